@@ -62,7 +62,7 @@ internal static class BackfillBench
             .ToList();
         var total = Stopwatch.StartNew();
         var asks = 0;
-        for (int made; (made = await installation.Services.GetRequiredService<PullBack>().Look(default)) > 0; )
+        for (int made; (made = await installation.Services.GetRequiredService<PullBack>().AskDueLoggers(default)) > 0; )
             asks += made;
         var seconds = total.Elapsed.TotalSeconds;
         await done.CancelAsync();

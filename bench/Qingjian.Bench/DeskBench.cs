@@ -111,13 +111,13 @@ internal static class DeskBench
         packer.Begin();
         foreach (var factor in plant.Factors)
         {
-            packer.Factor(Encoding.ASCII.GetBytes(factor.Code));
+            packer.OpenFactor(Encoding.ASCII.GetBytes(factor.Code));
             var value = Encoding.ASCII.GetBytes(
                 Math.Round(factor.Level + factor.Spread * (Random.Shared.NextDouble() - 0.5), factor.Decimals).ToString(CultureInfo.InvariantCulture)
             );
-            packer.Value("Avg"u8, value);
+            packer.AddValue("Avg"u8, value);
             if (factor.Converted)
-                packer.Value("ZsAvg"u8, value);
+                packer.AddValue("ZsAvg"u8, value);
             packer.Flag('N');
         }
         return new IncomingReading(

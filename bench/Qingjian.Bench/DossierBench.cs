@@ -62,7 +62,7 @@ internal static class DossierBench
         return 0;
 
         async Task<StoredFile> Stored(byte[] bytes, string name) =>
-            (await files.Save(new MemoryStream(bytes), name, "611000", null, FileKinds.Max, default)).Try(out var stored, out var why)
+            (await files.Save(new MemoryStream(bytes), name, "611000", null, FileKinds.MaxBytes, default)).Try(out var stored, out var why)
                 ? stored
                 : throw new InvalidOperationException(why.Message);
     }

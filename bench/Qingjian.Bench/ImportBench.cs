@@ -74,7 +74,7 @@ internal static class ImportBench
             var head = string.Create(CultureInfo.InvariantCulture, $"91611002MA{row:D7}");
             table.Append(
                 CultureInfo.InvariantCulture,
-                $"测量第{row}号水泥有限公司,{head}{CreditCode.CheckSymbol(head)},商州区,水泥制造,测量路{row}号,甲某,乙某,13900000001\n"
+                $"测量第{row}号水泥有限公司,{head}{CreditCode.ComputeCheckSymbol(head)},商州区,水泥制造,测量路{row}号,甲某,乙某,13900000001\n"
             );
         }
         return table.ToString();

@@ -240,7 +240,7 @@ internal sealed class BenchStations : IStations
 
     public IReadOnlyCollection<Station> All => byMn.Values;
 
-    public IReadOnlyList<Station> SpeakingFor(string outletId) => [];
+    public IReadOnlyList<Station> ListForOutlet(string outletId) => [];
 
     public long Generation => 1;
 

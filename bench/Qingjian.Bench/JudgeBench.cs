@@ -105,11 +105,11 @@ internal static class JudgeBench
                         }
                     );
                 }
-                if (!rules.Limits.Names(code))
+                if (!rules.Limits.HasLimitFor(code))
                     continue;
                 foreach (var hour in hours)
                     Judge.BriefHour(hour, rules);
-                if (rules.Limits.For(code, LimitPeriod.Day).Any())
+                if (rules.Limits.ListFor(code, LimitPeriod.Day).Any())
                     Judge.BriefDay(new DayValue(code, day.Key, hours), rules);
             }
         }
@@ -128,11 +128,11 @@ internal static class JudgeBench
                 packer.Begin();
                 foreach (var code in Codes)
                 {
-                    packer.Factor(Encoding.UTF8.GetBytes(code));
+                    packer.OpenFactor(Encoding.UTF8.GetBytes(code));
                     var value = code == "a19001" ? 10m : Math.Round((decimal)(5 + random.NextDouble() * 30), 2);
-                    packer.Value("Avg"u8, Encoding.UTF8.GetBytes(value.ToString(CultureInfo.InvariantCulture)));
+                    packer.AddValue("Avg"u8, Encoding.UTF8.GetBytes(value.ToString(CultureInfo.InvariantCulture)));
                     if (code is not ("a19001" or "a00000" or "a01012"))
-                        packer.Value("ZsAvg"u8, Encoding.UTF8.GetBytes((value * 0.9m).ToString(CultureInfo.InvariantCulture)));
+                        packer.AddValue("ZsAvg"u8, Encoding.UTF8.GetBytes((value * 0.9m).ToString(CultureInfo.InvariantCulture)));
                     packer.Flag('N');
                 }
                 incoming.Add(

@@ -23,19 +23,19 @@ internal static class SealBench
         var length = args.Length > 1 ? int.Parse(args[1], CultureInfo.InvariantCulture) : 5;
         await using var installation = await CrowdInstallation.Open(1, new Dictionary<string, string?> { ["Schedule:Enabled"] = "false" });
         var (converter, now, number) = (installation.Services.GetRequiredService<PdfConverter>(), TimeProvider.System.GetUtcNow(), 0);
-        var picture = Made(await installation.Services.GetRequiredService<SealDrawing>().Draw(Agency, null, SealPicture.Usual, default));
+        var picture = Made(await installation.Services.GetRequiredService<SealDrawing>().Draw(Agency, null, SealPicture.UsualWidth, default));
 
         var pdf = (await Timed("beforehand: LibreOffice, one paper", 3, () => Print(1)))[0];
         await Timed("beforehand: LibreOffice, ten papers in one start", 1, () => Print(10));
         foreach (var algorithm in new[] { KeyAlgorithm.Sm2, KeyAlgorithm.Rsa })
         {
             var stored = StoredKey.Make(algorithm);
-            var key = new VerifiedKey(stored.TrialCertificate(Agency, now), stored.Signer);
+            var key = new VerifiedKey(stored.CreateTrialCertificate(Agency, now), stored.Signer);
             var use = new SealUse(Agency, "1", "公章", "行政处罚决定书", now);
             var files = await Timed($"sealing with {algorithm} (goal 2 s)", 9, () => PaperSealer.Seal(pdf, picture, key, key, use, default));
             var mark = new SealMark("1", "公章", picture.Png, files.Place.Page - 1, files.Place.Left, files.Place.Top, files.Place.Width, files.Place.Height);
             var pages = await Timed("  reading the PDF", 5, () => Task.FromResult(PdfPages.Read(pdf)));
-            var about = new OfdWriter.About($"{Guid.NewGuid():N}", use.Title, Agency, BeijingTime.DayOf(now));
+            var about = new OfdWriter.DocumentInfo($"{Guid.NewGuid():N}", use.Title, Agency, BeijingTime.DayOf(now));
             var ofd = await Timed<byte[]>("  writing the OFD", 5, async () => await OfdWriter.Write(pages, about, default));
             await Timed("  signing the PDF", 5, () => PdfSignature.Sign(pdf, key, mark, now, default));
             await Timed("  signing the OFD", 5, () => OfdSignature.Sign(ofd, key, mark, now, default));

@@ -26,7 +26,7 @@ namespace Qingjian.Cases;
 public static class CasesModule
 {
     /// <summary>Every action on a case.</summary>
-    internal static readonly StateMachine<Case, CaseState> StateMachine = Acts();
+    internal static readonly StateMachine<Case, CaseState> StateMachine = BuildStateMachine();
 
     /// <summary>Registers the module. Call it after the matters module, because its tables are stored with that module's.</summary>
     public static IServiceCollection AddCases(this IServiceCollection services)
@@ -41,7 +41,7 @@ public static class CasesModule
                         x => x.Closing?.Archived is not null,
                         "案卷已经归档，不得修改（生态环境行政处罚办法第八十条）。发现记错的，请写出说明，交档案人员记入备考表。"
                     )
-                    .Parts<CorrectCase>((finder, x, ct) => finder.Parts(x, ct))
+                    .Parts<CorrectCase>((finder, x, ct) => finder.ListParts(x, ct))
                     .AfterChange(correction => correction.Get<CorrectCase>().Correct(correction))
                     .CorrectedBy("correct-party", "correct-paper", "return-filing", "return-to-investigation", "replace-officer", "exclude-evidence")
                     .NotCorrected("送达和缴款的记录由执法人员申请更正；决定撤销或者变更以前的缴款已经结转，不能再改。已经送达的文书不改写。")
@@ -93,18 +93,18 @@ public static class CasesModule
         app.MapPaperChecks();
     }
 
-    private static StateMachine<Case, CaseState> Acts()
+    private static StateMachine<Case, CaseState> BuildStateMachine()
     {
-        var stateMachine = CaseStateMachine.Ordinary();
-        stateMachine.WithMeasures();
-        stateMachine.Weigh();
+        var stateMachine = CaseStateMachine.BuildOrdinary();
+        stateMachine.AddMeasureActions();
+        stateMachine.AddWeighingActions();
         stateMachine.AddQualityActs();
-        TransfersModule.Acts(stateMachine);
-        SpecialModule.Acts(stateMachine);
-        CollectionModule.Acts(stateMachine);
-        ArchivingModule.Acts(stateMachine);
-        RedressModule.Acts(stateMachine);
-        stateMachine.WithPast();
+        TransfersModule.AddCaseActions(stateMachine);
+        SpecialModule.AddCaseActions(stateMachine);
+        CollectionModule.AddCaseActions(stateMachine);
+        ArchivingModule.AddCaseActions(stateMachine);
+        RedressModule.AddCaseActions(stateMachine);
+        stateMachine.AddImportActions();
         return stateMachine;
     }
 }

@@ -17,7 +17,7 @@ public static class ExchangeModule
     }
 
     /// <summary>Stands before the sign-in.</summary>
-    public static void UseExchange(this IApplicationBuilder app) => app.Use(TokenAsPassword.Take);
+    public static void UseExchange(this IApplicationBuilder app) => app.Use(TokenAsPassword.UsePasswordAsToken);
 
     /// <summary>Maps the module's endpoints.</summary>
     public static void MapExchange(this IEndpointRouteBuilder app)

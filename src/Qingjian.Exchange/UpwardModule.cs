@@ -54,8 +54,8 @@ internal static class UpwardModule
     public static void MapUpward(this IEndpointRouteBuilder app)
     {
         var forms = app.MapGroup("/api/upward-forms").WithTags(Tag);
-        forms.MapGet("/", ReadUpwardForms.All).Requires(Permission.ReadReports).WithSummary("列出上报报表");
-        forms.MapGet("/sheet", ReadUpwardForms.Sheet).Requires(Permission.ReadReports).WithSummary("下载一张上报报表的定义");
+        forms.MapGet("/", ReadUpwardForms.ListForms).Requires(Permission.ReadReports).WithSummary("列出上报报表");
+        forms.MapGet("/sheet", ReadUpwardForms.DownloadSheet).Requires(Permission.ReadReports).WithSummary("下载一张上报报表的定义");
         forms.MapPost("/", AddUpwardForm.Handle).Requires(Permission.ReportUpward).WithSummary("添加上报报表或者它的新版");
         forms.MapPost("/preview", AddUpwardForm.Preview).Requires(Permission.ReportUpward).WithSummary("添加之前看报表读成了什么");
 
@@ -64,38 +64,38 @@ internal static class UpwardModule
         batches.MapWorkflow(UpwardBatchStateMachine.Table, ReadUpwardBatches.Definition);
         batches.MapGet("/{id}/file", ReadUpwardBatches.Download).Requires(Permission.ReportUpward).WithSummary("下载批次的上报文件");
         batches.MapGet("/{id}/parcel", HandOutParcel.Handle).Requires(Permission.ReportUpward).WithSummary("下载批次的交换包");
-        batches.MapGet("/{id}/rows", ReadUpwardRows.OfBatch).Requires(Permission.ReadCases).WithSummary("列出批次的各行");
+        batches.MapGet("/{id}/rows", ReadUpwardRows.ListOfBatch).Requires(Permission.ReadCases).WithSummary("列出批次的各行");
 
         var rows = app.MapGroup("/api/upward-rows").WithTags(Tag);
-        rows.MapGet("/{id}", ReadUpwardRows.One).Requires(Permission.MendReturns).WithSummary("查看上报的一行");
+        rows.MapGet("/{id}", ReadUpwardRows.ReadRow).Requires(Permission.MendReturns).WithSummary("查看上报的一行");
         rows.MapPost("/{id}/supply", SupplyUpwardRow.Handle).Requires(Permission.MendReturns).WithSummary("补填本系统没有的列");
 
         var returned = app.MapGroup("/api/returned-rows").WithTags(Tag);
         returned.MapWorkflow(ReturnedRowStateMachine.Table, ListReturnedRows.Definition);
-        returned.MapGet("/of/{matterId}", ListReturnedRows.OfMatter).Requires(Permission.ReadReports).WithSummary("列出一个事项被退回的记录");
+        returned.MapGet("/of/{matterId}", ListReturnedRows.ListForMatter).Requires(Permission.ReadReports).WithSummary("列出一个事项被退回的记录");
 
         var systems = app.MapGroup("/api/outside-systems").WithTags(Tag);
-        systems.MapGet("/", SetOutsideSystem.All).Requires(Permission.ReadReports).WithSummary("列出要录入的外部系统");
+        systems.MapGet("/", SetOutsideSystem.ListSystems).Requires(Permission.ReadReports).WithSummary("列出要录入的外部系统");
         systems.MapPost("/", SetOutsideSystem.Handle).Requires(Permission.ReportUpward).WithSummary("设定或者停用一个外部系统");
 
         var entries = app.MapGroup("/api/outside-entries").WithTags(Tag);
         ListOutsideEntries.Map(entries);
         entries.MapWorkflow(OutsideEntry.StateMachine);
         entries.MapGet("/{id}/sheet", ReadCopySheet.Handle).Requires(Permission.MendReturns).WithSummary("按对方系统的栏目查看事项");
-        entries.MapPost("/{id}/personal", ReadCopySheet.Personal).Requires(Permission.MendReturns).WithSummary("复制证件号码等栏目的全文，留下记录");
+        entries.MapPost("/{id}/personal", ReadCopySheet.RevealPersonal).Requires(Permission.MendReturns).WithSummary("复制证件号码等栏目的全文，留下记录");
         entries.MapPost("/{id}/supply", ReadCopySheet.Supply).Requires(Permission.MendReturns).WithSummary("补填本系统没有的栏目");
 
         var parcels = app.MapGroup("/api/parcels").WithTags(Tag);
         parcels.MapPost("/", ReceiveParcel.Handle).Requires(Permission.ReportUpward).WithSummary("接收交换包");
         parcels.MapWorkflow(Parcel.StateMachine, ReadParcels.Definition);
-        parcels.MapGet("/{id}/rows", ReadParcels.Rows).Requires(Permission.ReportUpward).WithSummary("查看交换包的各行");
+        parcels.MapGet("/{id}/rows", ReadParcels.ListRows).Requires(Permission.ReportUpward).WithSummary("查看交换包的各行");
         parcels.MapGet("/{id}/table", ReadParcels.Table).Requires(Permission.ReportUpward).WithSummary("下载交换包中待导入的表格");
-        parcels.MapGet("/{id}/receipt", ReadParcels.Receipt).Requires(Permission.ReportUpward).WithSummary("下载交换包的回执");
+        parcels.MapGet("/{id}/receipt", ReadParcels.DownloadReceipt).Requires(Permission.ReportUpward).WithSummary("下载交换包的回执");
 
         var senders = app.MapGroup("/api/parcel-senders").WithTags(Tag);
-        senders.MapGet("/", KnowSender.All).Requires(Permission.ReadReports).WithSummary("列出交换包的发送方和本系统的公钥");
+        senders.MapGet("/", KnowSender.ListSenders).Requires(Permission.ReadReports).WithSummary("列出交换包的发送方和本系统的公钥");
         senders.MapPost("/", KnowSender.Handle).Requires(Permission.ReportUpward).WithSummary("登记交换包的发送方");
-        senders.MapPost("/partners", KnowSender.Partner).Requires(Permission.ReportUpward).WithSummary("登记互相移送线索的外地协作单位");
-        senders.MapDelete("/{id}", KnowSender.Forget).Requires(Permission.ReportUpward).WithSummary("删除交换包的发送方");
+        senders.MapPost("/partners", KnowSender.RegisterPartner).Requires(Permission.ReportUpward).WithSummary("登记互相移送线索的外地协作单位");
+        senders.MapDelete("/{id}", KnowSender.RemoveSender).Requires(Permission.ReportUpward).WithSummary("删除交换包的发送方");
     }
 }

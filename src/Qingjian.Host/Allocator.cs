@@ -5,8 +5,8 @@ namespace Qingjian.Host;
 /// <summary>The heap of glibc, from which SQLite, the compiler and the decoder of photos take their memory. Another C library is left alone.</summary>
 internal static class Allocator
 {
-    private static readonly TrimCall? MallocTrim = Find<TrimCall>("malloc_trim");
-    private static readonly InfoCall? MallInfo = Find<InfoCall>("mallinfo2");
+    private static readonly TrimCall? MallocTrim = FindExport<TrimCall>("malloc_trim");
+    private static readonly InfoCall? MallInfo = FindExport<InfoCall>("mallinfo2");
 
     private delegate int TrimCall(nuint keep);
 
@@ -18,7 +18,7 @@ internal static class Allocator
     /// <summary>Gives whole free pages back to the system.</summary>
     public static void Trim() => MallocTrim?.Invoke(0);
 
-    private static T? Find<T>(string name)
+    private static T? FindExport<T>(string name)
         where T : Delegate =>
         NativeLibrary.TryGetExport(NativeLibrary.GetMainProgramHandle(), name, out var address) ? Marshal.GetDelegateForFunctionPointer<T>(address) : null;
 

@@ -14,7 +14,7 @@ internal sealed class BuiltEndpoints(EndpointDataSource[] mapped) : EndpointData
     public override IChangeToken GetChangeToken() => NullChangeToken.Singleton;
 
     /// <summary>Replaces all endpoint sources mapped so far with a single cached source.</summary>
-    public static void Keep(IEndpointRouteBuilder app)
+    public static void ReplaceDataSources(IEndpointRouteBuilder app)
     {
         var all = new BuiltEndpoints([.. app.DataSources]);
         app.DataSources.Clear();
@@ -24,9 +24,9 @@ internal sealed class BuiltEndpoints(EndpointDataSource[] mapped) : EndpointData
     /// <exception cref="InvalidOperationException">An endpoint does not say who may call it, or would answer a refusal with 200.</exception>
     public static void DemandAccessRules(EndpointDataSource all)
     {
-        var mute = all.Endpoints.OfType<RouteEndpoint>().Where(e => e.Metadata.GetMetadata<AccessRule>() is null).Select(e => e.DisplayName).ToList();
-        if (mute.Count > 0)
-            throw new InvalidOperationException($"Endpoints that do not say who may call them: {string.Join(", ", mute)}");
+        var withoutRule = all.Endpoints.OfType<RouteEndpoint>().Where(e => e.Metadata.GetMetadata<AccessRule>() is null).Select(e => e.DisplayName).ToList();
+        if (withoutRule.Count > 0)
+            throw new InvalidOperationException($"Endpoints that do not say who may call them: {string.Join(", ", withoutRule)}");
         var unconverted = all.Endpoints.Where(e => e.Metadata.GetOrderedMetadata<IProducesResponseTypeMetadata>().Any(answer => CanRefuse(answer.Type))).ToList();
         if (unconverted.Count > 0)
             throw new InvalidOperationException($"Map these endpoints on a route group, which converts their refusals: {string.Join(", ", unconverted)}");

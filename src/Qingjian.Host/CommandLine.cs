@@ -7,13 +7,13 @@ namespace Qingjian.Host;
 /// <summary>Parses the command line: an optional command with its argument, then settings. Without a command the program runs as a server.</summary>
 internal static class CommandLine
 {
-    private const int Misused = 5;
+    private const int UsageExitCode = 5;
 
     /// <summary>Runs the command and returns the program's exit code.</summary>
     public static Task<int> Run(string[] args)
     {
         if (args.Contains("--help") || args.Contains("-h"))
-            return Help();
+            return PrintHelp();
         if (args is not [var command, .. var rest] || IsSetting(command))
             return Startup.Guard("启动", () => Startup.Serve(args));
         return (command, rest) switch
@@ -25,7 +25,7 @@ internal static class CommandLine
             ("check", _) => Startup.Guard("核验", () => CheckData.Run(rest)),
             ("new-key", [var file]) when !IsOption(file) => Startup.Guard("生成主密钥", () => NewKey.Run(file)),
             ("new-key", _) => Refuse("new-key 后面只写一个文件名，例如：new-key /etc/qingjian/master.key"),
-            ("new-backup-key", [var file]) when !IsOption(file) => Startup.Guard("生成备份密钥", () => NewKey.ForBackups(file)),
+            ("new-backup-key", [var file]) when !IsOption(file) => Startup.Guard("生成备份密钥", () => NewKey.CreateBackupKey(file)),
             ("new-backup-key", _) => Refuse("new-backup-key 后面只写一个文件名，例如：new-backup-key /etc/qingjian/backup.key"),
             ("drill", [var folder, .. var settings]) when !IsOption(folder) => Startup.Guard("演练", () => Drill.Run(folder, settings)),
             ("drill", _) => Startup.Guard("演练", () => Drill.Run(null, rest)),
@@ -54,10 +54,10 @@ internal static class CommandLine
     private static async Task<int> Refuse(string sentence)
     {
         await Console.Error.WriteLineAsync(sentence);
-        return Misused;
+        return UsageExitCode;
     }
 
-    private static Task<int> Help()
+    private static Task<int> PrintHelp()
     {
         Console.WriteLine(
             """

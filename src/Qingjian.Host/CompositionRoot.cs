@@ -28,13 +28,13 @@ internal static class CompositionRoot
 {
     /// <summary>Builds the program; nothing runs and no port is open yet.</summary>
     /// <param name="args">Command line.</param>
-    /// <param name="furnish">Adds services specific to the process. Tests supply their clock and settings here, before anything reads them.</param>
-    public static WebApplication Build(string[] args, Action<WebApplicationBuilder>? furnish = null)
+    /// <param name="configure">Adds services specific to the process. Tests supply their clock and settings here, before anything reads them.</param>
+    public static WebApplication Build(string[] args, Action<WebApplicationBuilder>? configure = null)
     {
         var builder = WebApplication.CreateBuilder(new WebApplicationOptions { Args = args, ContentRootPath = AppContext.BaseDirectory });
         builder.Configuration.AddEnvironmentVariables("QINGJIAN_").AddCommandLine(args);
         builder.WebHost.ConfigureKestrel(HttpLimits.Apply);
-        furnish?.Invoke(builder);
+        configure?.Invoke(builder);
         // With ASPNETCORE_FORWARDEDHEADERS_ENABLED, which many container images set, the framework would trust every client as a proxy.
         builder.Configuration["ForwardedHeaders_Enabled"] = "false";
         if (builder.Configuration.GetValue<bool>("Demo:Enabled"))
@@ -129,7 +129,7 @@ internal static class CompositionRoot
         app.MapPhoneAddress();
         DemoProgress.Map(app);
         app.MapPages();
-        BuiltEndpoints.Keep(app);
+        BuiltEndpoints.ReplaceDataSources(app);
         app.UseEndpoints(static _ => { });
         return app;
     }

@@ -9,10 +9,10 @@ internal static class ConfirmDate
     public static async Task<int> Run(DateOnly today, string[] settings)
     {
         await using var app = CommandSettings.Build(settings);
-        var why = await app.Services.GetRequiredService<MainDatabase>().HasTable("platform_clock", CancellationToken.None)
+        var refusalText = await app.Services.GetRequiredService<MainDatabase>().HasTable("platform_clock", CancellationToken.None)
             ? (await app.Services.ConfirmDate(today, CancellationToken.None))?.Message
             : "本版本尚未打开过这些数据。请先启动清鉴，再确认日期。";
-        await (why is null ? Console.Out : Console.Error).WriteLineAsync(why ?? $"已确认今天是{BeijingTime.InChinese(today)}。");
-        return why is null ? 0 : 1;
+        await (refusalText is null ? Console.Out : Console.Error).WriteLineAsync(refusalText ?? $"已确认今天是{BeijingTime.InChinese(today)}。");
+        return refusalText is null ? 0 : 1;
     }
 }

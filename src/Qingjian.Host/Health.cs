@@ -15,35 +15,35 @@ internal static class Health
     {
         // Pages send their cookie along, and must be answered while its session cannot be looked up.
         var health = app.MapGroup("").ExcludeFromDescription().WithMetadata(new SameForAll());
-        health.MapGet("/health/live", () => TypedResults.Ok(new View(Word(HealthStatus.Healthy), new Dictionary<string, string>()))).Open();
-        health.MapGet("/health/ready", Ready).Open();
-        health.MapGet("/health/standby", Standby).Open();
-        health.MapGet("/health", Ready).Open();
+        health.MapGet("/health/live", () => TypedResults.Ok(new View(FormatStatus(HealthStatus.Healthy), new Dictionary<string, string>()))).Open();
+        health.MapGet("/health/ready", GetReadiness).Open();
+        health.MapGet("/health/standby", GetStandbyHealth).Open();
+        health.MapGet("/health", GetReadiness).Open();
         app.MapFallback("/health/{**path}", () => Refusal.NotFound.ToProblem()).Open();
     }
 
-    private static async Task<IResult> Ready(HealthCheckService health, CancellationToken ct)
+    private static async Task<IResult> GetReadiness(HealthCheckService health, CancellationToken ct)
     {
         var report = await health.CheckHealthAsync(ct);
         return TypedResults.Json(
-            new View(Word(report.Status), report.Entries.ToDictionary(entry => entry.Key, entry => Word(entry.Value.Status))),
+            new View(FormatStatus(report.Status), report.Entries.ToDictionary(entry => entry.Key, entry => FormatStatus(entry.Value.Status))),
             statusCode: report.Status == HealthStatus.Unhealthy ? 503 : 200
         );
     }
 
     // Answered from memory, because every open page polls it, especially when the database does not answer.
-    private static JsonHttpResult<View> Standby(StandbyWatch watch, Node node, RestoredCopy restored)
+    private static JsonHttpResult<View> GetStandbyHealth(StandbyWatch watch, Node node, RestoredCopy restored)
     {
-        var word = Word(
+        var word = FormatStatus(
             watch.CannotCommit ? HealthStatus.Unhealthy
             : watch.Synchronous == 0 ? HealthStatus.Degraded
             : HealthStatus.Healthy
         );
         Dictionary<string, string> checks = node.Clustered ? new() { ["standby"] = word } : [];
         if (restored.OnlyReads)
-            checks["restored"] = Word(HealthStatus.Degraded);
+            checks["restored"] = FormatStatus(HealthStatus.Degraded);
         return TypedResults.Json(new View(word, checks), statusCode: watch.CannotCommit ? 503 : 200);
     }
 
-    private static string Word(HealthStatus status) => status.ToString().ToLowerInvariant();
+    private static string FormatStatus(HealthStatus status) => status.ToString().ToLowerInvariant();
 }

@@ -7,7 +7,7 @@ namespace Qingjian.Host;
 /// Names with a hash are kept by browsers for a year.</summary>
 internal static class Pages
 {
-    private static string Root(IServiceProvider services) =>
+    private static string GetWebRoot(IServiceProvider services) =>
         Path.GetFullPath(
             services.GetRequiredService<IConfiguration>()["Web:Root"]
                 ?? Path.Combine(services.GetRequiredService<IHostEnvironment>().ContentRootPath, "wwwroot")
@@ -15,7 +15,7 @@ internal static class Pages
 
     public static void UsePages(this WebApplication app)
     {
-        var root = Root(app.Services);
+        var root = GetWebRoot(app.Services);
         if (!Directory.Exists(root))
             return;
         var types = new FileExtensionContentTypeProvider();
@@ -38,26 +38,26 @@ internal static class Pages
     public static void MapPages(this WebApplication app)
     {
         app.MapFallback("/api/{**path}", () => Refusal.NotFound.ToProblem()).Open();
-        app.MapFallback("/public/{**path}", (HttpRequest request) => Page(request, "public.html")).ForAll();
-        app.MapFallback("/public", (HttpRequest request) => Page(request, "public.html")).ForAll();
-        app.MapFallback("/field/{**path}", (HttpRequest request) => request.Path == "/field" ? TypedResults.Redirect("/field/") : Page(request, "field.html"))
-            .ForAll();
+        app.MapFallback("/public/{**path}", (HttpRequest request) => ServePage(request, "public.html")).OpenToAll();
+        app.MapFallback("/public", (HttpRequest request) => ServePage(request, "public.html")).OpenToAll();
+        app.MapFallback("/field/{**path}", (HttpRequest request) => request.Path == "/field" ? TypedResults.Redirect("/field/") : ServePage(request, "field.html"))
+            .OpenToAll();
         // Pages of the manual may be asked for by their file names.
-        app.MapFallback("/manual/{**path}", (HttpRequest request) => Page(request, "index.html")).ForAll();
-        app.MapFallback("/sign-in", (HttpRequest request) => Page(request, "sign-in.html")).ForAll();
+        app.MapFallback("/manual/{**path}", (HttpRequest request) => ServePage(request, "index.html")).OpenToAll();
+        app.MapFallback("/sign-in", (HttpRequest request) => ServePage(request, "sign-in.html")).OpenToAll();
         // Redirect visitors who are not signed in, so that they need not load the console first.
         app.MapFallback("/", (HttpRequest request, CallerContext caller) =>
-                caller.Current.PersonId is "" ? TypedResults.Redirect("/sign-in") : Page(request, "index.html")
+                caller.Current.PersonId is "" ? TypedResults.Redirect("/sign-in") : ServePage(request, "index.html")
             )
             .Open();
-        app.MapFallback((HttpRequest request) => Page(request, "index.html")).ForAll();
+        app.MapFallback((HttpRequest request) => ServePage(request, "index.html")).OpenToAll();
     }
 
-    private static void ForAll(this IEndpointConventionBuilder page) => page.Open().WithMetadata(new SameForAll());
+    private static void OpenToAll(this IEndpointConventionBuilder page) => page.Open().WithMetadata(new SameForAll());
 
-    private static IResult Page(HttpRequest request, string name)
+    private static IResult ServePage(HttpRequest request, string name)
     {
-        var file = Path.Combine(Root(request.HttpContext.RequestServices), name);
+        var file = Path.Combine(GetWebRoot(request.HttpContext.RequestServices), name);
         return File.Exists(file)
             ? TypedResults.PhysicalFile(file, "text/html; charset=utf-8")
             : TypedResults.Text($"没有找到网页 {file}。从源代码启动请用 ./run；安装的程序请重新安装。", "text/plain; charset=utf-8", statusCode: 503);

@@ -9,10 +9,10 @@ namespace Qingjian.Host;
 /// services that <see cref="IStartsEarly">start early</see>, so it runs once the gateway listens and before any other service starts.</summary>
 internal sealed class Preparation(IServiceProvider services) : IStartsEarly
 {
-    private Task? run;
+    private Task? preparation;
 
     /// <summary>Runs the preparation on the first call only.</summary>
-    public Task StartingAsync(CancellationToken ct) => run ??= Run(ct);
+    public Task StartingAsync(CancellationToken ct) => preparation ??= Run(ct);
 
     public Task StartAsync(CancellationToken ct) => Task.CompletedTask;
 
@@ -23,12 +23,12 @@ internal sealed class Preparation(IServiceProvider services) : IStartsEarly
 
     private async Task PrepareData(CancellationToken ct)
     {
-        await services.RecallRules(ct);
-        await services.RecallCalendar(ct);
-        await services.RecallStatutes(ct);
+        await services.LoadEnactedRules(ct);
+        await services.LoadCalendar(ct);
+        await services.LoadStatutes(ct);
         await services.GetRequiredService<DataMigrations>().RunUnfinished(atStart: true, ct);
         await services.RecallStoredQuotes(ct);
         var law = services.GetRequiredService<ILawInForce>().Book;
-        await services.GetRequiredService<CaughtUp>().Once($"{law.Digest} {law.Calendar.Years.Count()}", () => services.RecountWaitingDeadlines(ct), ct);
+        await services.GetRequiredService<CaughtUp>().RunOnce($"{law.Digest} {law.Calendar.Years.Count()}", () => services.RecountWaitingDeadlines(ct), ct);
     }
 }

@@ -6,14 +6,14 @@ namespace Qingjian.Host;
 /// <c>/metrics</c>, which has its own endpoint before this check.</summary>
 internal static class RoleRoutes
 {
-    private static readonly PathString[] PublicSite = ["/public", "/assets", "/qingjian.svg", "/api/public", "/api/log", "/api/regions"];
+    private static readonly PathString[] PublicSitePaths = ["/public", "/assets", "/qingjian.svg", "/api/public", "/api/log", "/api/regions"];
 
     public static void UseRoleRoutes(this WebApplication app)
     {
         var node = app.Services.GetRequiredService<Node>();
-        if (node.Plays(NodeRoles.Web))
+        if (node.HasAnyRole(NodeRoles.Web))
             return;
-        var servesPublic = node.Plays(NodeRoles.Public);
+        var servesPublic = node.HasAnyRole(NodeRoles.Public);
         app.Use(
             (http, next) =>
             {
@@ -22,7 +22,7 @@ internal static class RoleRoutes
                     return next(http);
                 if (servesPublic && request.Path == "/")
                     return TypedResults.Redirect("/public").ExecuteAsync(http);
-                if (!servesPublic || !Array.Exists(PublicSite, door => request.Path.StartsWithSegments(door)))
+                if (!servesPublic || !Array.Exists(PublicSitePaths, prefix => request.Path.StartsWithSegments(prefix)))
                     return Refusal.NotFound.ExecuteAsync(http);
                 // Requests here are always anonymous, even if they carry credentials from the console.
                 request.Headers.Remove("Cookie");

@@ -22,9 +22,9 @@ namespace Qingjian.Host;
 internal static class Startup
 {
     /// <summary>Exit codes: 0 stopped in order, 3 address in use, 4 store unusable, 5 settings wrong, 1 anything else.</summary>
-    /// <param name="doing">The attempted action in Chinese, for the error message.</param>
+    /// <param name="actionName">The attempted action in Chinese, for the error message.</param>
     /// <param name="run">Gives the exit code when nothing fails.</param>
-    public static async Task<int> Guard(string doing, Func<Task<int>> run)
+    public static async Task<int> Guard(string actionName, Func<Task<int>> run)
     {
         try
         {
@@ -35,14 +35,14 @@ internal static class Startup
         {
             return 0;
         }
-        catch (Exception fault) when (Explain(fault) is var (code, sentence))
+        catch (Exception fault) when (ExplainFailure(fault) is var (code, sentence))
         {
-            await Console.Error.WriteLineAsync($"无法{doing}：{sentence}");
+            await Console.Error.WriteLineAsync($"无法{actionName}：{sentence}");
             return code;
         }
     }
 
-    private static (int, string)? Explain(Exception fault)
+    private static (int, string)? ExplainFailure(Exception fault)
     {
         for (var e = fault; e is not null; e = e.InnerException)
         {
@@ -51,7 +51,7 @@ internal static class Startup
                 case IOException { InnerException: AddressInUseException } pages:
                     return (
                         3,
-                        $"网页地址 {AddressIn(pages.Message)} 的端口已被占用。请停止占用它的程序，或换一个端口（./run --port，或 --Urls；给手机的是 --Https:Port）。"
+                        $"网页地址 {ExtractAddress(pages.Message)} 的端口已被占用。请停止占用它的程序，或换一个端口（./run --port，或 --Urls；给手机的是 --Https:Port）。"
                     );
                 case IOException { InnerException: SocketException { SocketErrorCode: SocketError.AddressAlreadyInUse } } gateway:
                     return (3, $"{gateway.Message}。请停止占用它的程序，或换一个端口（./run --gateway-port，或 --Gateway:Port）。");
@@ -70,7 +70,7 @@ internal static class Startup
                 case SqliteException { SqliteErrorCode: 14 }:
                     return (4, "打不开数据库文件。请检查数据目录是否存在、是否可写。");
                 case NpgsqlException postgres:
-                    return (4, PostgresFaults.Say(postgres));
+                    return (4, PostgresFaults.Describe(postgres));
                 case UnauthorizedAccessException:
                     return (4, $"没有权限：{e.Message}");
                 case NetworkDiskException or DataFolderException or UnfitStoreException or DamagedBackupException:
@@ -92,7 +92,7 @@ internal static class Startup
     }
 
     // Kestrel names the address in its own English sentence.
-    private static string AddressIn(string message) =>
+    private static string ExtractAddress(string message) =>
         message.Split(' ').FirstOrDefault(word => word.StartsWith("http", StringComparison.Ordinal))?.TrimEnd(':', '.') ?? "";
 
     /// <summary>Runs the program until it is told to stop.</summary>
@@ -103,7 +103,7 @@ internal static class Startup
             try
             {
                 await app.Start();
-                await Task.WhenAll(Addresses.Keep(app), app.WaitForShutdownAsync());
+                await Task.WhenAll(Addresses.MaintainAddressFile(app), app.WaitForShutdownAsync());
                 return 0;
             }
             catch (Exception fault) when (app.Services.GetRequiredService<MainDatabase>().Damage.IsMarkedBy(fault))
@@ -128,26 +128,26 @@ internal static class Startup
         var database = app.Services.GetRequiredService<MainDatabase>();
         await LostData.RefuseNewStart(database, app.Configuration);
         if (database.Kind == StorageKind.Embedded)
-            LocalDisk.Demand(database.Folder);
-        database.Hold();
+            LocalDisk.EnsureLocal(database.Folder);
+        database.LockFolder();
         Console.WriteLine($"数据目录：{Path.GetFullPath(database.Folder)}");
-        foreach (var torn in TornLog.In(database.Folder))
+        foreach (var torn in TornLog.FindAll(database.Folder))
             Console.WriteLine(torn);
         if (!await StopOnDamage.IsFoundAtStart(database))
-            await database.Prove(CancellationToken.None);
+            await database.VerifyUsable(CancellationToken.None);
         if (database.Damage.IsFound || await StopOnDamage.IsLost(database))
         {
             await Console.Error.WriteLineAsync(DatabaseDamage.Refusal.Message);
             app.PrepareTls();
-            await StartOrEnd(app);
+            await StartOrStop(app);
             return;
         }
-        if (database.Kind == StorageKind.Postgres && PostgresFitness.Warning(await database.Postgres.ServerVersion(CancellationToken.None)) is { } warning)
+        if (database.Kind == StorageKind.Postgres && PostgresFitness.DescribeOldVersion(await database.Postgres.ServerVersion(CancellationToken.None)) is { } warning)
             Console.WriteLine(warning);
-        await using var turn = await app.Services.TakeTurnToStart(Console.WriteLine, CancellationToken.None);
+        await using var startLock = await app.Services.TakeTurnToStart(Console.WriteLine, CancellationToken.None);
         await app.Services.WaitForStores(Console.WriteLine, CancellationToken.None);
         var migrations = app.Services.GetRequiredService<Migrations>();
-        var state = await migrations.Look(CancellationToken.None);
+        var state = await migrations.LoadState(CancellationToken.None);
         if (state.Waiting.Count > 0)
         {
             app.Services.DemandOthersStopped();
@@ -156,16 +156,16 @@ internal static class Startup
         ProgramVersions.Note(database.Folder, app.Services.GetRequiredService<TimeProvider>().GetUtcNow(), state);
         await migrations.Run(CancellationToken.None);
         // Before anything asks for the ScheduleHold, which is made from this state.
-        if (await RestoreMark.IsLeft(database, CancellationToken.None))
-            database.Restored.Hold();
-        if (await RestoreMark.Unconfirmed(database, CancellationToken.None) is not null)
+        if (await RestoreMark.IsPending(database, CancellationToken.None))
+            database.Restored.MakeReadOnly();
+        if (await RestoreMark.FindUnconfirmed(database, CancellationToken.None) is not null)
             Console.WriteLine("这是从备份恢复的只读副本。如原系统已停用，请执行 qingjian confirm-restore。");
         var wrongClock = await app.Services.CheckClock(CancellationToken.None);
         if (wrongClock is not null)
             Console.WriteLine($"{wrongClock}。办理和定时任务已暂停。请校正时钟；如时间无误，请在页面上确认日期，或执行 qingjian confirm-date 年-月-日。");
         await app.Services.JoinInstallation(Console.WriteLine, CancellationToken.None);
-        await KeyRotation.Begin(app.Services, Console.WriteLine, CancellationToken.None);
-        await app.Services.RecallSettings(CancellationToken.None);
+        await KeyRotation.EnsureKey(app.Services, Console.WriteLine, CancellationToken.None);
+        await app.Services.LoadStoredSettings(CancellationToken.None);
         await app.Services.GetRequiredService<ReadOnlyCopy>().ReleaseIfConfirmed(CancellationToken.None);
         var demo = app.Configuration.GetSection("Demo").Get<DemoOptions>() ?? new DemoOptions();
         // The demo's loggers must be registered before the gateway listens, and a gateway of a cluster must not listen on what it read minutes ago.
@@ -174,15 +174,15 @@ internal static class Startup
         if (demo.Enabled && wrongClock is null)
             await DemoSeed.Run(app);
         app.PrepareTls();
-        await StartOrEnd(app);
-        app.InvitePhones(Console.Out);
+        await StartOrStop(app);
+        app.PrintPhoneInvitation(Console.Out);
         if (!demo.Enabled && await app.Services.FirstAdministratorCode() is { } code)
-            Console.WriteLine(Addresses.FirstUse(app, code));
+            Console.WriteLine(Addresses.DescribeFirstUse(app, code));
         _ = FinishInBackground(app);
     }
 
     // After a failed start, stops the services that did start. Disposed of while running, they would log errors that obscure the real cause.
-    private static async Task StartOrEnd(WebApplication app)
+    private static async Task StartOrStop(WebApplication app)
     {
         try
         {
@@ -195,9 +195,9 @@ internal static class Startup
             {
                 await app.StopAsync(limit.Token);
             }
-            catch (Exception second)
+            catch (Exception stopFault)
             {
-                app.Logger.LogDebug(second, "Ending after a failed start.");
+                app.Logger.LogDebug(stopFault, "Ending after a failed start.");
             }
             throw;
         }
@@ -207,8 +207,8 @@ internal static class Startup
     private static async Task FinishInBackground(WebApplication app)
     {
         await Task.Delay(TimeSpan.FromSeconds(2), app.Lifetime.ApplicationStopping);
-        foreach (var paper in app.Services.PapersWithoutRow())
+        foreach (var paper in app.Services.FindUnknownPapers())
             Console.WriteLine($"文书目录 law/documents 中没有 {paper.Code}，{paper.Issuer} 不能制作这种文书。请在目录中补上这一行。");
-        app.Services.LearnTables();
+        app.Services.BuildModels();
     }
 }

@@ -12,11 +12,11 @@ internal sealed class WarmUp(IServiceProvider services, IHostApplicationLifetime
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(200);
 
     // A team lead, the role that sees most pages, with no area of their own.
-    private static readonly Caller Reader = Caller.System with { PersonId = "warm-up", Role = Role.EnforcementLead };
+    private static readonly Caller WarmUpCaller = Caller.System with { PersonId = "warm-up", Role = Role.EnforcementLead };
 
     /// <summary>In the order in which people reach them. <c>{id}</c> stands for the first row of the preceding list; if that list is empty, the address is
     /// skipped.</summary>
-    internal static readonly string[] Asked =
+    internal static readonly string[] Addresses =
     [
         "/api/menu",
         "/api/inbox/open",
@@ -54,7 +54,7 @@ internal sealed class WarmUp(IServiceProvider services, IHostApplicationLifetime
     ];
 
     /// <summary>Requests each address after a wait, and returns those that failed.</summary>
-    internal async Task<List<string>> AskAll(Func<Task> wait, CancellationToken ct)
+    internal async Task<List<string>> RequestAll(Func<Task> wait, CancellationToken ct)
     {
         var routes = services
             .GetRequiredService<EndpointDataSource>()
@@ -62,16 +62,16 @@ internal sealed class WarmUp(IServiceProvider services, IHostApplicationLifetime
             .Where(endpoint => endpoint.Metadata.GetMetadata<IHttpMethodMetadata>()?.HttpMethods.Contains(HttpMethods.Get) == true)
             .ToLookup(endpoint => endpoint.RoutePattern.RawText!.TrimEnd('/'));
         var (failed, id) = (new List<string>(), (string?)null);
-        foreach (var address in Asked)
+        foreach (var address in Addresses)
         {
-            var ofOne = address.Contains("{id}", StringComparison.Ordinal);
-            if (ofOne && id is null)
+            var needsId = address.Contains("{id}", StringComparison.Ordinal);
+            if (needsId && id is null)
                 continue;
             await wait();
             try
             {
-                var answer = await Ask(routes[address.Split('?')[0]].Single(), address, ofOne ? id : null, ct);
-                id = ofOne ? id : ((answer as JsonObject)?["items"] as JsonArray)?.FirstOrDefault()?["id"]?.ToString();
+                var answer = await CallEndpoint(routes[address.Split('?')[0]].Single(), address, needsId ? id : null, ct);
+                id = needsId ? id : ((answer as JsonObject)?["items"] as JsonArray)?.FirstOrDefault()?["id"]?.ToString();
             }
             catch (Exception fault) when (!ct.IsCancellationRequested)
             {
@@ -85,17 +85,17 @@ internal sealed class WarmUp(IServiceProvider services, IHostApplicationLifetime
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        if (!Background.Wanted || !services.GetRequiredService<Node>().Plays(NodeRoles.Web))
+        if (!Background.Wanted || !services.GetRequiredService<Node>().HasAnyRole(NodeRoles.Web))
             return;
         if (!services.GetRequiredService<IConfiguration>().GetValue("Schedule:Enabled", true))
             return;
         while (!lifetime.ApplicationStarted.IsCancellationRequested)
             await Task.Delay(Pause, stoppingToken);
-        await AskAll(() => UntilIdle(stoppingToken), stoppingToken);
+        await RequestAll(() => WaitUntilIdle(stoppingToken), stoppingToken);
     }
 
     // Gives priority to loggers, pages and jobs. The wait is limited, so a program that is never idle still warms up.
-    private static async Task UntilIdle(CancellationToken ct)
+    private static async Task WaitUntilIdle(CancellationToken ct)
     {
         for (var pauses = 0; pauses < MaxPauses; pauses++)
         {
@@ -107,13 +107,13 @@ internal sealed class WarmUp(IServiceProvider services, IHostApplicationLifetime
     }
 
     // Calls the endpoint directly, bypassing the middleware, which would count the call, audit the read and cache the response.
-    private async Task<JsonNode?> Ask(RouteEndpoint endpoint, string address, string? id, CancellationToken ct)
+    private async Task<JsonNode?> CallEndpoint(RouteEndpoint endpoint, string address, string? id, CancellationToken ct)
     {
         await using var scope = services.CreateAsyncScope();
         var caller = scope.ServiceProvider.GetRequiredService<CallerContext>();
-        (caller.Current, caller.OnlyReads) = (Reader, true);
+        (caller.Current, caller.OnlyReads) = (WarmUpCaller, true);
         using var body = new MemoryStream();
-        var asked = new Uri(new Uri("http://localhost"), address.Replace("{id}", id, StringComparison.Ordinal));
+        var uri = new Uri(new Uri("http://localhost"), address.Replace("{id}", id, StringComparison.Ordinal));
         var http = new DefaultHttpContext
         {
             RequestServices = scope.ServiceProvider,
@@ -121,8 +121,8 @@ internal sealed class WarmUp(IServiceProvider services, IHostApplicationLifetime
             Request =
             {
                 Method = HttpMethods.Get,
-                Path = PathString.FromUriComponent(asked),
-                QueryString = QueryString.FromUriComponent(asked),
+                Path = PathString.FromUriComponent(uri),
+                QueryString = QueryString.FromUriComponent(uri),
                 RouteValues = { ["id"] = id },
             },
             Response = { Body = body },

@@ -50,9 +50,9 @@ internal sealed class InsightDb(DbContextOptions<InsightDb> options, CallerConte
             typical.Property(t => t.Editors).AsJson();
         });
         modelBuilder.Entity<PublicTypicalCase>();
-        EvaluationModule.Tables(modelBuilder);
-        YearlyModule.Tables(modelBuilder);
-        DrillsModule.Tables(modelBuilder);
+        EvaluationModule.MapTables(modelBuilder);
+        YearlyModule.MapTables(modelBuilder);
+        DrillsModule.MapTables(modelBuilder);
         BoardsModule.Map(modelBuilder);
         CanvassingModule.Map(modelBuilder);
         modelBuilder.Entity<Report>(report =>

@@ -111,9 +111,9 @@ public static class InsightModule
             .AddHandler<PublicationMoved, NoteInCaseFile>()
             .AddHandler<PublicationMoved, NoteUnpublished>()
             .AddHandler<PublicationMoved, KeepPublicityClocks>()
-            .AddHandler<CaseDecisionUndone, HearFall>()
-            .AddHandler<CaseDecisionRestored, HearFall>()
-            .AddHandler<CaseDecisionRestored, HearRestoration>()
+            .AddHandler<CaseDecisionUndone, HandleRevocation>()
+            .AddHandler<CaseDecisionRestored, HandleRevocation>()
+            .AddHandler<CaseDecisionRestored, HandleRestoration>()
             .AddHandler<PublicationMoved, FillBatches>()
             .AddHandler<RowMended, FillBatches>()
             .AddHandler<PublicationMoved, WatchLetters>()
@@ -149,7 +149,7 @@ public static class InsightModule
         app.MapPortraits();
 
         PublicPowers.Map(app.MapGroup("/api/public/enforcement").WithTags("public"));
-        app.MapGroup("/api/public/announcements").WithTags("public").MapGet("/", ReadAnnouncements.Public).Open().WithSummary("列出听证和送达公告");
+        app.MapGroup("/api/public/announcements").WithTags("public").MapGet("/", ReadAnnouncements.ListPublic).Open().WithSummary("列出听证和送达公告");
         PublicTypicalCases.Map(app.MapGroup("/api/public/typical-cases").WithTags("public"));
         PublicCards.Map(app.MapGroup("/api/public/cards").WithTags("public"));
         app.MapAnalysis();

@@ -14,7 +14,7 @@ public static class DayFinding
     public static string? NameOf(string code) => FurnaceVerdict.NameOf(code) ?? MarkVerdict.NameOf(code);
 
     /// <summary>Builds the verdict on a count that is compared with the allowed number.</summary>
-    internal static Verdict Of(
+    internal static Verdict BuildVerdict(
         string subject,
         string code,
         DateOnly day,

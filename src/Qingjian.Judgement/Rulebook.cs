@@ -42,7 +42,7 @@ public sealed class Rulebook
     }
 
     /// <summary>Reads law files; see <see cref="RulebookLoading"/> for faults.</summary>
-    public static RulebookLoading Load(IEnumerable<LawFile> files) => RulebookLoading.Of(files);
+    public static RulebookLoading Load(IEnumerable<LawFile> files) => RulebookLoading.Load(files);
 
     /// <summary>Reads a law folder and any further local folders (a local rule is a further file, never a changed one).</summary>
     public static RulebookLoading Load(string folder, params string[] local) =>
@@ -65,8 +65,8 @@ public sealed class Rulebook
 
     /// <summary>The limits of an outlet on the day of the data.</summary>
     public LimitSet LimitsFor(LimitRequest request, DateOnly day) =>
-        SelectLimits.For(request with { Sets = [.. request.Sets.Select(set => FollowAmendment(set, day))] }, day, id =>
-            InForce(shelves.Limits.Where(each => each.Rule.Id == id), each => each.Rule, day)
+        SelectLimits.Select(request with { Sets = [.. request.Sets.Select(set => FollowAmendment(set, day))] }, day, id =>
+            FindInForce(shelves.Limits.Where(each => each.Rule.Id == id), each => each.Rule, day)
         );
 
     /// <summary>The categories of a standard that an amendment has replaced.</summary>
@@ -109,43 +109,43 @@ public sealed class Rulebook
         );
 
     /// <summary>The known changes since this version, in Chinese sentences; null where none is known.</summary>
-    public string? ChangedInWords(Rule version) => string.Concat(ChangesSince(version).Select(change => change.Text)) is { Length: > 0 } text ? text : null;
+    public string? DescribeChanges(Rule version) => string.Concat(ChangesSince(version).Select(change => change.Text)) is { Length: > 0 } text ? text : null;
 
     /// <summary>All that a judgement of one outlet and day needs; refused when a rule of data validity is missing for the day.</summary>
     public Outcome<DayRules> RulesOn(LimitRequest request, DateOnly day)
     {
-        var validity = InForce(shelves.Validity.Where(each => each.Medium == request.Medium), each => each.Rule, day);
-        var rulings = InForce(shelves.Rulings, each => each.Rule, day);
+        var validity = FindInForce(shelves.Validity.Where(each => each.Medium == request.Medium), each => each.Rule, day);
+        var rulings = FindInForce(shelves.Rulings, each => each.Rule, day);
         if (validity is null || rulings is null)
             return Refusal.Of("no-rule-on-day", $"{day:yyyy-MM-dd}没有施行中的{(request.Medium == Medium.Water ? "废水" : "废气")}数据有效性规则，不能判定");
         return new DayRules(LimitsFor(request, day), validity, rulings, code => FactorOn(code, day));
     }
 
     /// <summary>The rulings in force on a day, or null.</summary>
-    public Rulings? RulingsOn(DateOnly day) => InForce(shelves.Rulings, each => each.Rule, day);
+    public Rulings? RulingsOn(DateOnly day) => FindInForce(shelves.Rulings, each => each.Rule, day);
 
     /// <summary>A factor as the law names it on a day, or null.</summary>
     public Factor? FactorOn(string code, DateOnly day) =>
-        InForce(shelves.Factors, each => each.Rule, day).Factors?.FirstOrDefault(factor => factor.Code == code);
+        FindInForce(shelves.Factors, each => each.Rule, day).Factors?.FirstOrDefault(factor => factor.Code == code);
 
     /// <summary>The deadline table for a clock that starts on <paramref name="day"/>. The oldest table also serves earlier days.</summary>
     public DeadlineTable? DeadlinesOn(DateOnly day) =>
-        InForce(shelves.Deadlines, each => each.Rule, day) ?? shelves.Deadlines.MinBy(each => each.Rule.InForceFrom);
+        FindInForce(shelves.Deadlines, each => each.Rule, day) ?? shelves.Deadlines.MinBy(each => each.Rule.InForceFrom);
 
     /// <summary>The engine that computes deadlines from this book.</summary>
     public DeadlineEngine Deadlines => new(this);
 
     /// <summary>The rules of electronic supervision on a day, or null.</summary>
     public SupervisionRule? SupervisionOn(DateOnly day) =>
-        InForce(shelves.Supervision, each => each.Rule, day) is { } rule ? rule with { Pulls = TriggersOn(day) } : null;
+        FindInForce(shelves.Supervision, each => each.Rule, day) is { } rule ? rule with { Pulls = TriggersOn(day) } : null;
 
     /// <summary>The mapping from findings to triggers of electronic supervision on a day, or null.</summary>
-    public TriggerRule? TriggersOn(DateOnly day) => InForce(shelves.Triggers, each => each.Rule, day);
+    public TriggerRule? TriggersOn(DateOnly day) => FindInForce(shelves.Triggers, each => each.Rule, day);
 
     /// <summary>The violation catalogue on a day.</summary>
     public CauseCatalogue Causes(DateOnly day)
     {
-        var files = shelves.Causes.GroupBy(each => each.Rule.Id).Select(versions => InForce(versions, each => each.Rule, day)).OfType<CauseFile>().ToList();
+        var files = shelves.Causes.GroupBy(each => each.Rule.Id).Select(versions => FindInForce(versions, each => each.Rule, day)).OfType<CauseFile>().ToList();
         return catalogues.GetOrAdd(string.Join(' ', files.Select(each => each.Rule.Path)), _ => new(files));
     }
 
@@ -153,7 +153,7 @@ public sealed class Rulebook
     public IEnumerable<CauseEntry> CausesEver() => shelves.CauseEditions.SelectMany(file => file.Entries);
 
     /// <summary>The kinds of papers on a day.</summary>
-    public IReadOnlyList<PaperKind> PapersOn(DateOnly day) => PaperCatalogue.On(shelves.Papers, day);
+    public IReadOnlyList<PaperKind> PapersOn(DateOnly day) => PaperCatalogue.ListInForce(shelves.Papers, day);
 
     /// <summary>A kind of paper as it stands on a day.</summary>
     /// <exception cref="KeyNotFoundException">No file has such a code.</exception>
@@ -162,7 +162,7 @@ public sealed class Rulebook
 
     /// <summary>The checklist of an industry (class of GB/T 4754) on a day, with its file; null where there is none.</summary>
     public (Rule Rule, FormDefinition Form)? ChecklistFor(string industry, DateOnly day) =>
-        InForce(shelves.Checklists.Where(each => each.Form.Industries.Any(code => industry.StartsWith(code, StringComparison.Ordinal))), each => each.Rule, day)
+        FindInForce(shelves.Checklists.Where(each => each.Form.Industries.Any(code => industry.StartsWith(code, StringComparison.Ordinal))), each => each.Rule, day)
             is { Rule: not null } found
             ? found
             : null;
@@ -187,7 +187,7 @@ public sealed class Rulebook
         ];
 
     /// <summary>A discretion table by id, or null.</summary>
-    public DiscretionTable? Discretion(string id, DateOnly day) => InForce(shelves.Discretion.Where(each => each.Rule.Id == id), each => each.Rule, day);
+    public DiscretionTable? Discretion(string id, DateOnly day) => FindInForce(shelves.Discretion.Where(each => each.Rule.Id == id), each => each.Rule, day);
 
     /// <summary>Every version of every discretion table.</summary>
     public IReadOnlyList<DiscretionTable> DiscretionTables => shelves.Discretion;
@@ -213,43 +213,43 @@ public sealed class Rulebook
         ];
 
     /// <summary>From which fine a hearing must be offered in a division; null when no rule is loaded for the day.</summary>
-    public HearingArea? HearingOn(string division, DateOnly day) => InForce(shelves.Hearing, each => each.Rule, day)?.For(division);
+    public HearingArea? HearingOn(string division, DateOnly day) => FindInForce(shelves.Hearing, each => each.Rule, day)?.FindArea(division);
 
     /// <summary>How missing data of a medium are replaced for amounts on a day, or null.</summary>
     public SubstitutionRule? SubstitutionOn(Medium medium, DateOnly day) =>
-        InForce(shelves.Substitution.Where(each => each.Medium == medium), each => each.Rule, day);
+        FindInForce(shelves.Substitution.Where(each => each.Medium == medium), each => each.Rule, day);
 
     /// <summary>Calibration, verification and loss of control of instruments of a medium on a day, or null.</summary>
     public InstrumentRule? InstrumentsOn(Medium medium, DateOnly day) =>
-        InForce(shelves.Instruments.Where(each => each.Medium == medium), each => each.Rule, day);
+        FindInForce(shelves.Instruments.Where(each => each.Medium == medium), each => each.Rule, day);
 
     /// <summary>The tolerances between monitors of a medium and a manual measurement on a day, or null.</summary>
     public ComparisonRule? ComparisonOn(Medium medium, DateOnly day) =>
-        InForce(shelves.Comparisons.Where(each => each.Medium == medium), each => each.Rule, day);
+        FindInForce(shelves.Comparisons.Where(each => each.Medium == medium), each => each.Rule, day);
 
     /// <summary>The data flags of an edition of HJ 212 on a day, or null. A logger may use an edition before it is in force.</summary>
     public FlagTable? FlagsOn(string edition, DateOnly day)
     {
         var versions = shelves.Flags.Where(each => each.Rule.Id == edition);
-        return InForce(versions, each => each.Rule, day) ?? versions.MinBy(each => each.Rule.InForceFrom);
+        return FindInForce(versions, each => each.Rule, day) ?? versions.MinBy(each => each.Rule.InForceFrom);
     }
 
     /// <summary>How means of a medium are worked out on a day, or null.</summary>
-    public MeanRule? MeansOn(Medium medium, DateOnly day) => InForce(shelves.Means.Where(each => each.Medium == medium), each => each.Rule, day);
+    public MeanRule? MeansOn(Medium medium, DateOnly day) => FindInForce(shelves.Means.Where(each => each.Medium == medium), each => each.Rule, day);
 
     /// <summary>How transmission and validity are counted on a day, or null.</summary>
-    public TransmissionRule? TransmissionOn(DateOnly day) => InForce(shelves.Transmission, each => each.Rule, day);
+    public TransmissionRule? TransmissionOn(DateOnly day) => FindInForce(shelves.Transmission, each => each.Rule, day);
 
     /// <summary>The rule of incinerators of a kind (<c>waste</c>, <c>hazardous</c>) on a day, or null.</summary>
     public IncinerationRule? IncinerationOn(string kind, DateOnly day) =>
-        InForce(shelves.Incineration.Where(each => each.Rule.Id == kind), each => each.Rule, day);
+        FindInForce(shelves.Incineration.Where(each => each.Rule.Id == kind), each => each.Rule, day);
 
     /// <summary>The marks that an outlet under these standards may be given on a day: those of its industry, else the general device marks.
     /// Null before the first rule of marking.</summary>
     public MarkCatalogue? MarksOn(IReadOnlyCollection<string> standards, DateOnly day)
     {
-        var device = InForce(shelves.Marks.Where(each => each.Standards.Count == 0), each => each.Rule, day);
-        return InForce(shelves.Marks.Where(each => each.Standards.Any(standards.Contains)), each => each.Rule, day)?.With(device) ?? device;
+        var device = FindInForce(shelves.Marks.Where(each => each.Standards.Count == 0), each => each.Rule, day);
+        return FindInForce(shelves.Marks.Where(each => each.Standards.Any(standards.Contains)), each => each.Rule, day)?.AddDeviceMarks(device) ?? device;
     }
 
     /// <summary>The catalogues in force on a day, the general one first.</summary>
@@ -264,10 +264,10 @@ public sealed class Rulebook
         ];
 
     /// <summary>The checks on marks in force on a day, or null.</summary>
-    public MarkChecks? MarkChecksOn(DateOnly day) => InForce(shelves.MarkChecks, each => each.Rule, day);
+    public MarkChecks? MarkChecksOn(DateOnly day) => FindInForce(shelves.MarkChecks, each => each.Rule, day);
 
     /// <summary>The rule for trend reminders on a day, or null.</summary>
-    public TrendRule? TrendsOn(DateOnly day) => InForce(shelves.Trends, each => each.Rule, day);
+    public TrendRule? TrendsOn(DateOnly day) => FindInForce(shelves.Trends, each => each.Rule, day);
 
     /// <summary>All versions of the settings of anomaly recognition, oldest first.</summary>
     public IReadOnlyList<PatternRule> PatternVersions => [.. shelves.Patterns.OrderBy(each => each.Rule.InForceFrom)];
@@ -276,16 +276,16 @@ public sealed class Rulebook
     public IReadOnlyList<MarkChecks> MarkCheckVersions => [.. shelves.MarkChecks.OrderBy(each => each.Rule.InForceFrom)];
 
     /// <summary>The settings of anomaly recognition on a day, or null.</summary>
-    public PatternRule? PatternsOn(DateOnly day) => InForce(shelves.Patterns, each => each.Rule, day);
+    public PatternRule? PatternsOn(DateOnly day) => FindInForce(shelves.Patterns, each => each.Rule, day);
 
     /// <summary>How yellow and red cards are given on a day, or null.</summary>
     /// <param name="day">The day.</param>
-    /// <param name="holds">Returns whether the file at a path applies to the caller's area; null accepts every file.</param>
-    public CardRule? CardsOn(DateOnly day, Func<string, bool>? holds = null) =>
-        InForce(shelves.Cards.Where(each => holds?.Invoke(each.Rule.Path) != false), each => each.Rule, day);
+    /// <param name="appliesHere">Returns whether the file at a path applies to the caller's area; null accepts every file.</param>
+    public CardRule? CardsOn(DateOnly day, Func<string, bool>? appliesHere = null) =>
+        FindInForce(shelves.Cards.Where(each => appliesHere?.Invoke(each.Rule.Path) != false), each => each.Rule, day);
 
     /// <summary>The settings of electricity monitoring on a day, or null.</summary>
-    public ElectricityRule? ElectricityOn(DateOnly day) => InForce(shelves.Electricity, each => each.Rule, day);
+    public ElectricityRule? ElectricityOn(DateOnly day) => FindInForce(shelves.Electricity, each => each.Rule, day);
 
     /// <summary>The ways of exceeding persistently that are known on a day, of all files in force.</summary>
     public IReadOnlyList<PersistenceRow> PersistenceOn(DateOnly day) =>
@@ -299,10 +299,10 @@ public sealed class Rulebook
         ];
 
     /// <summary>The rule for comparing a year's amount with the permit on a day, or null.</summary>
-    public TotalRule? TotalsOn(DateOnly day) => InForce(shelves.Totals, each => each.Rule, day);
+    public TotalRule? TotalsOn(DateOnly day) => FindInForce(shelves.Totals, each => each.Rule, day);
 
     /// <summary>The settings of automatic sampling on a day, or null.</summary>
-    public SamplingRule? SamplingOn(DateOnly day) => InForce(shelves.Sampling, each => each.Rule, day);
+    public SamplingRule? SamplingOn(DateOnly day) => FindInForce(shelves.Sampling, each => each.Rule, day);
 
     /// <summary>The same book with provisional calendar years (weekends and fixed-date holidays) where no notice is loaded.
     /// Dates computed on them are marked 暂定. The administrator decides; the demo does so for each year without a notice.</summary>
@@ -310,11 +310,11 @@ public sealed class Rulebook
     {
         var calendar = Calendar;
         for (var year = from; year <= through; year++)
-            if (!calendar.Covers(year) && InForce(shelves.Provisional, each => each.Rule, new DateOnly(year, 1, 1)) is { } rule)
+            if (!calendar.Covers(year) && FindInForce(shelves.Provisional, each => each.Rule, new DateOnly(year, 1, 1)) is { } rule)
                 calendar = calendar.With(rule.Build(year));
         return new Rulebook(shelves, calendar);
     }
 
-    private static T? InForce<T>(IEnumerable<T> versions, Func<T, Rule> rule, DateOnly day) =>
+    private static T? FindInForce<T>(IEnumerable<T> versions, Func<T, Rule> rule, DateOnly day) =>
         versions.Where(each => rule(each).HoldsOn(day)).OrderByDescending(each => rule(each).InForceFrom).FirstOrDefault();
 }

@@ -30,37 +30,37 @@ namespace Qingjian.Judgement;
 /// start.</param>
 public sealed record RulebookLoading(Rulebook Book, IReadOnlyList<Refusal> Faults)
 {
-    internal static RulebookLoading Of(IEnumerable<LawFile> files)
+    internal static RulebookLoading Load(IEnumerable<LawFile> files)
     {
         var shelves = new RuleShelves();
         var faults = new List<Refusal>();
-        var read = new List<(Rule Rule, Action Keep)>();
+        var parsedFiles = new List<(Rule Rule, Action Keep)>();
         var sorted = files.OrderBy(file => file.Path, StringComparer.Ordinal).ToList();
-        shelves.Checks.AddRange(LawCheck.Among(sorted));
+        shelves.Checks.AddRange(LawCheck.ReadAll(sorted));
         foreach (var file in sorted)
         {
-            var own = new List<Refusal>();
-            if (Read(file, shelves, own) is { } sound && own.Count == 0)
+            var fileFaults = new List<Refusal>();
+            if (Read(file, shelves, fileFaults) is { } parsed && fileFaults.Count == 0)
             {
-                shelves.All.Add(sound.Rule);
-                read.Add(sound);
+                shelves.All.Add(parsed.Rule);
+                parsedFiles.Add(parsed);
             }
-            else if (StraySign.In(file.Bytes.Span) is { } stray)
-                own.Insert(0, Refusal.OfField("law-file", "", $"规则文件 {file.Path} {stray}"));
-            faults.AddRange(own);
+            else if (StrayCharacter.DescribeFirst(file.Bytes.Span) is { } stray)
+                fileFaults.Insert(0, Refusal.OfField("law-file", "", $"规则文件 {file.Path} {stray}"));
+            faults.AddRange(fileFaults);
         }
         // A corrected file can still be found by its digest for old verdicts, but is not used for new ones.
-        var corrected = read.Select(each => each.Rule.Corrects).OfType<string>().ToHashSet(StringComparer.Ordinal);
-        foreach (var (_, keep) in read.Where(each => !corrected.Contains(each.Rule.Path)))
+        var corrected = parsedFiles.Select(each => each.Rule.Corrects).OfType<string>().ToHashSet(StringComparer.Ordinal);
+        foreach (var (_, keep) in parsedFiles.Where(each => !corrected.Contains(each.Rule.Path)))
             keep();
         foreach (var (id, supplement) in shelves.Supplements)
             for (var at = 0; at < shelves.Limits.Count; at++)
                 if (shelves.Limits[at].Rule.Id == id)
-                    shelves.Limits[at] = shelves.Limits[at].With(supplement);
-        foreach (var more in shelves.RulingSupplements)
-            if (shelves.Rulings.FindIndex(each => each.Rule.Path == more.Rule.Supplements) is >= 0 and var place)
-                shelves.Rulings[place] = shelves.Rulings[place].WordedAs(more);
-        OwnSettings.Carry(shelves.Patterns);
+                    shelves.Limits[at] = shelves.Limits[at].AddSupplement(supplement);
+        foreach (var rulingSupplement in shelves.RulingSupplements)
+            if (shelves.Rulings.FindIndex(each => each.Rule.Path == rulingSupplement.Rule.Supplements) is >= 0 and var place)
+                shelves.Rulings[place] = shelves.Rulings[place].ApplySupplement(rulingSupplement);
+        OwnSettings.ApplyTunings(shelves.Patterns);
         LeaveOutUnmeasurable(shelves, faults);
         return new(new Rulebook(shelves), faults);
     }
@@ -71,7 +71,7 @@ public sealed record RulebookLoading(Rulebook Book, IReadOnlyList<Refusal> Fault
         var factors = shelves.Factors.OrderByDescending(each => each.Rule.InForceFrom).SelectMany(each => each.Factors).ToList();
         foreach (var (rule, form) in shelves.Checklists.ToList())
         foreach (var (at, question) in form.Items.Index())
-            if (question.FactorFlaw(code => factors.Find(factor => factor.Code == code)) is { } flaw)
+            if (question.ValidateFactor(code => factors.Find(factor => factor.Code == code)) is { } flaw)
             {
                 faults.Add(Refusal.OfField("law-file", $"items[{at}].factor", $"规则文件 {rule.Path} 的 items[{at}].factor：{flaw}"));
                 shelves.Checklists.Remove((rule, form));
@@ -114,17 +114,17 @@ public sealed record RulebookLoading(Rulebook Book, IReadOnlyList<Refusal> Fault
                 Setting = node.TextOr("trust") == LawCheck.Setting,
                 Supplements = node.TextOr("kind") == "rulings" ? node.TextOr("supplements") : null,
             };
-            rule = shelves.Checks.Aggregate(rule, (head, check) => check.On(head));
+            rule = shelves.Checks.Aggregate(rule, (head, check) => check.ApplyTo(head));
             if (rule.InForceUntil < rule.InForceFrom)
-                node.Fault("in_force_until", "早于in_force_from");
-            if (shelves.All.FirstOrDefault(other => Twins(rule, other) && shelves.All.All(each => each.Corrects != other.Path)) is { } twin)
-                node.Fault("in_force_from", $"与{twin.Path}是同一规则的同一施行日期");
+                node.AddFault("in_force_until", "早于in_force_from");
+            if (shelves.All.FirstOrDefault(other => AreDuplicates(rule, other) && shelves.All.All(each => each.Corrects != other.Path)) is { } twin)
+                node.AddFault("in_force_from", $"与{twin.Path}是同一规则的同一施行日期");
             node.Items("examples");
-            return (rule, Body(node, rule, shelves));
+            return (rule, ReadBody(node, rule, shelves));
         }
     }
 
-    private static bool Twins(Rule one, Rule other) =>
+    private static bool AreDuplicates(Rule one, Rule other) =>
         one.Kind == other.Kind
         && one.Id == other.Id
         && one.InForceFrom == other.InForceFrom
@@ -133,7 +133,7 @@ public sealed record RulebookLoading(Rulebook Book, IReadOnlyList<Refusal> Fault
         && OwnSettings.IsTuning(one) == OwnSettings.IsTuning(other);
 
     // Reads the whole body, so that every fault is noted, and returns the action that adds it to its list.
-    private static Action Body(LawNode node, Rule rule, RuleShelves shelves)
+    private static Action ReadBody(LawNode node, Rule rule, RuleShelves shelves)
     {
         switch (rule.Kind)
         {
@@ -373,7 +373,7 @@ public sealed record RulebookLoading(Rulebook Book, IReadOnlyList<Refusal> Fault
                 return () => shelves.Trends.Add(read);
             }
             default:
-                node.Fault("kind", $"没有“{rule.Kind}”这种规则文件");
+                node.AddFault("kind", $"没有“{rule.Kind}”这种规则文件");
                 return () => { };
         }
     }

@@ -12,12 +12,12 @@ namespace Qingjian.Judgement;
 internal static class VerdictJson
 {
     // The JSON of most hourly verdicts is shorter than this.
-    private const int Usual = 2_048;
+    private const int InitialBufferSize = 2_048;
     private static readonly JsonWriterOptions Options = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
     internal static ArrayBufferWriter<byte> Write(Verdict verdict)
     {
-        var buffer = new ArrayBufferWriter<byte>(Usual);
+        var buffer = new ArrayBufferWriter<byte>(InitialBufferSize);
         using (var json = new Utf8JsonWriter(buffer, Options))
         {
             json.WriteStartObject();
@@ -25,19 +25,19 @@ internal static class VerdictJson
             json.WriteString("subject", verdict.Subject);
             json.WriteString("pollutant", verdict.Pollutant);
             json.WriteString("period", verdict.Period == LimitPeriod.Day ? "day" : "hour");
-            json.WriteString("start", Clock(verdict.Start));
+            json.WriteString("start", FormatClock(verdict.Start));
             json.WriteString("outcome", verdict.Outcome.ToString());
             json.WriteString("reason", verdict.Reason);
             json.WriteString("validity", verdict.Validity.ToString());
-            Number(json, "value", verdict.Value);
-            Text(json, "value_kind", verdict.ValueKind);
-            Text(json, "unit", verdict.Unit);
+            WriteNumber(json, "value", verdict.Value);
+            WriteText(json, "value_kind", verdict.ValueKind);
+            WriteText(json, "unit", verdict.Unit);
             WriteLimit(json, verdict.Limit);
-            Number(json, "multiple", verdict.Multiple);
+            WriteNumber(json, "multiple", verdict.Multiple);
             if (verdict.ValidHours is { } hours)
                 json.WriteNumber("valid_hours", hours);
-            Texts(json, "working", verdict.Working);
-            Texts(json, "rulings", verdict.Rulings);
+            WriteTexts(json, "working", verdict.Working);
+            WriteTexts(json, "rulings", verdict.Rulings);
             WriteRules(json, verdict.Rules);
             json.WriteString("trust", verdict.Trust.Word());
             json.WriteString("sentence", verdict.Sentence);
@@ -51,7 +51,7 @@ internal static class VerdictJson
     }
 
     /// <summary>Without trailing zeros and exponent, so that a store that drops zeros changes nothing.</summary>
-    internal static string Plain(decimal number)
+    internal static string FormatNumber(decimal number)
     {
         var text = number.ToString(CultureInfo.InvariantCulture);
         return text.Contains('.', StringComparison.Ordinal)
@@ -70,7 +70,7 @@ internal static class VerdictJson
         json.WriteString("unit", limit.Unit);
         json.WriteString("authority", limit.Authority.ToString());
         json.WriteString("name", limit.Name);
-        Number(json, "reference_oxygen", limit.ReferenceOxygen);
+        WriteNumber(json, "reference_oxygen", limit.ReferenceOxygen);
         json.WriteEndObject();
     }
 
@@ -93,49 +93,49 @@ internal static class VerdictJson
     private static void WriteHour(Utf8JsonWriter json, HourValue hour)
     {
         json.WriteStartObject();
-        json.WriteString("start", Clock(hour.Start));
+        json.WriteString("start", FormatClock(hour.Start));
         if (!hour.Received)
             json.WriteBoolean("received", false);
-        Number(json, "avg", hour.Avg);
-        Number(json, "zs_avg", hour.ZsAvg);
-        Number(json, "min", hour.Min);
-        Number(json, "max", hour.Max);
-        Text(json, "unit", hour.Unit);
+        WriteNumber(json, "avg", hour.Avg);
+        WriteNumber(json, "zs_avg", hour.ZsAvg);
+        WriteNumber(json, "min", hour.Min);
+        WriteNumber(json, "max", hour.Max);
+        WriteText(json, "unit", hour.Unit);
         json.WriteString("flag", hour.Meaning?.Sent ?? hour.Flag.ToString());
-        Text(json, "flag_name", hour.Meaning?.Name);
+        WriteText(json, "flag_name", hour.Meaning?.Name);
         if (hour.ValidMinutes is { } minutes)
             json.WriteNumber("valid_minutes", minutes);
         if (hour.MinutesInDoubt)
             json.WriteBoolean("minutes_in_doubt", true);
-        Number(json, "discharge", hour.Discharge);
-        Number(json, "oxygen", hour.Oxygen);
-        Number(json, "water_temperature", hour.WaterTemperature);
-        Text(json, "suspect", hour.Suspect);
+        WriteNumber(json, "discharge", hour.Discharge);
+        WriteNumber(json, "oxygen", hour.Oxygen);
+        WriteNumber(json, "water_temperature", hour.WaterTemperature);
+        WriteText(json, "suspect", hour.Suspect);
         foreach (var mark in hour.Marks)
             json.WriteString("mark", $"{mark.Name}|{mark.Effect}|{mark.Minutes}");
         if (hour.Manual is { } manual)
             json.WriteString("manual", $"{manual.Valid}|{manual.By}|{manual.Reason}");
-        Text(json, "origin", hour.Origin);
-        Text(json, "file", hour.File);
+        WriteText(json, "origin", hour.Origin);
+        WriteText(json, "file", hour.File);
         if (hour.IsDayMean)
             json.WriteBoolean("day_mean", true);
-        Number(json, "valid_hours", hour.ValidHours);
+        WriteNumber(json, "valid_hours", hour.ValidHours);
         json.WriteEndObject();
     }
 
-    private static void Number(Utf8JsonWriter json, string name, decimal? value)
+    private static void WriteNumber(Utf8JsonWriter json, string name, decimal? value)
     {
         if (value is { } number)
-            json.WriteString(name, Plain(number));
+            json.WriteString(name, FormatNumber(number));
     }
 
-    private static void Text(Utf8JsonWriter json, string name, string? value)
+    private static void WriteText(Utf8JsonWriter json, string name, string? value)
     {
         if (value is not null)
             json.WriteString(name, value);
     }
 
-    private static void Texts(Utf8JsonWriter json, string name, IReadOnlyList<string> values)
+    private static void WriteTexts(Utf8JsonWriter json, string name, IReadOnlyList<string> values)
     {
         json.WriteStartArray(name);
         foreach (var value in values)
@@ -143,5 +143,5 @@ internal static class VerdictJson
         json.WriteEndArray();
     }
 
-    private static string Clock(DateTime start) => start.ToString("yyyy-MM-ddTHH:mm:ss", CultureInfo.InvariantCulture);
+    private static string FormatClock(DateTime start) => start.ToString("yyyy-MM-ddTHH:mm:ss", CultureInfo.InvariantCulture);
 }

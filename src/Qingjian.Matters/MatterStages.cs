@@ -28,7 +28,7 @@ internal sealed class MatterStages(MattersDb db) : IStageSource
             .Select(i => new { i.ThreadId, i.StartedAt })
             .Shared(ct);
 
-        var registered = clues.GroupBy(clue => clue.ThreadId).ToDictionary(group => group.Key, group => group.Min(clue => clue.RegisteredAt));
+        var registeredAtByThread = clues.GroupBy(clue => clue.ThreadId).ToDictionary(group => group.Key, group => group.Min(clue => clue.RegisteredAt));
         var waiting = await db.Clues.AsNoTracking().InDivision(division).CountAsync(c => c.State == ClueState.Registered, ct);
         var drafts = await db.Inspections.AsNoTracking().InDivision(division).Where(i => i.State == InspectionState.Draft).SharedCount(ct);
 
@@ -36,31 +36,31 @@ internal sealed class MatterStages(MattersDb db) : IStageSource
         [
             new(
                 30,
-                Counts("登记线索", clues.Count(c => c.RegisteredAt >= from), "条", $"近{span.Length}天登记的线索，督办核实转来的和其他来源的都计", "/clues"),
-                [Waits("待初核", waiting, "条", "已登记、还没有初核的线索", "/clues?state=registered")],
+                CountFigure("登记线索", clues.Count(c => c.RegisteredAt >= from), "条", $"近{span.Length}天登记的线索，督办核实转来的和其他来源的都计", "/clues"),
+                [WaitingFigure("待初核", waiting, "条", "已登记、还没有初核的线索", "/clues?state=registered")],
                 StageSpan.Median(clues.Where(c => c.RegisteredAt >= from).Select(c => c.RegisteredAt - c.FoundAt)),
                 StageSpan.Median(clues.Where(c => c.RegisteredAt < from).Select(c => c.RegisteredAt - c.FoundAt)),
                 Permission.ReadClues
             ),
             new(
                 40,
-                Counts("现场检查", visits.Count(i => i.StartedAt >= from), "次", $"近{span.Length}天开始的现场检查", "/inspections"),
-                [Waits("检查中", drafts, "次", "已开始、笔录还没有封存的现场检查", "/inspections?state=draft")],
-                StageSpan.Median(Took(thisTime: true)),
-                StageSpan.Median(Took(thisTime: false)),
+                CountFigure("现场检查", visits.Count(i => i.StartedAt >= from), "次", $"近{span.Length}天开始的现场检查", "/inspections"),
+                [WaitingFigure("检查中", drafts, "次", "已开始、笔录还没有封存的现场检查", "/inspections?state=draft")],
+                StageSpan.Median(TimesToVisit(thisTime: true)),
+                StageSpan.Median(TimesToVisit(thisTime: false)),
                 Permission.ReadClues
             ),
         ];
 
-        IEnumerable<TimeSpan> Took(bool thisTime) =>
+        IEnumerable<TimeSpan> TimesToVisit(bool thisTime) =>
             visits
-                .Where(visit => visit.StartedAt >= from == thisTime && registered.ContainsKey(visit.ThreadId))
-                .Select(visit => visit.StartedAt - registered[visit.ThreadId]);
+                .Where(visit => visit.StartedAt >= from == thisTime && registeredAtByThread.ContainsKey(visit.ThreadId))
+                .Select(visit => visit.StartedAt - registeredAtByThread[visit.ThreadId]);
 
-        Figure Counts(string title, int value, string unit, string definition, string path) =>
-            new(title, value, unit, definition, $"{path}?{span.Asked(division)}");
+        Figure CountFigure(string title, int value, string unit, string definition, string path) =>
+            new(title, value, unit, definition, $"{path}?{span.ToQueryString(division)}");
 
-        Figure Waits(string title, int value, string unit, string definition, string path) =>
-            new(title, value, unit, definition, path + StageSpan.Area('&', division));
+        Figure WaitingFigure(string title, int value, string unit, string definition, string path) =>
+            new(title, value, unit, definition, path + StageSpan.FormatDivisionQuery('&', division));
     }
 }

@@ -13,7 +13,7 @@ internal sealed class MattersDb(
     DbContextOptions<MattersDb> options,
     CallerContext caller,
     TimeProvider clock,
-    IEnumerable<FeatureTables> wings,
+    IEnumerable<FeatureTables> featureTables,
     IPostHolders holders
 ) : ModuleDb(options, caller, clock)
 {
@@ -26,58 +26,58 @@ internal sealed class MattersDb(
     public DbSet<Inspection> Inspections => Set<Inspection>();
 
     // Read by the query filters at each query: the caller's id, if the caller may read only their own reports.
-    private string? Reporter => Caller.OnlyReports ? Caller.PersonId : null;
-    private string? Body => Caller.Role == Role.ThirdParty ? Caller.OrganisationId ?? "" : null;
-    private string NamedReporter => NameList.Of([Caller.PersonId]);
+    private string? ReporterId => Caller.OnlyReports ? Caller.PersonId : null;
+    private string? ThirdPartyId => Caller.Role == Role.ThirdParty ? Caller.OrganisationId ?? "" : null;
+    private string CallerAsNameList => NameList.Of([Caller.PersonId]);
 
     // A campaign's waiting points reveal where officers will go. Only heads see them and, once the campaign runs, those who enter results.
-    private string? PointReader => Caller.Role is null || Caller.HeadsVisits ? null : Caller.PersonId;
-    private bool RecordsPoints => Caller.May(Permission.CheckOrders) || Guest is not null;
-    private string? Guest => Caller.Role == Role.GuestOfficer ? Caller.PersonId : null;
+    private string? PointReaderId => Caller.Role is null || Caller.HeadsVisits ? null : Caller.PersonId;
+    private bool RecordsPoints => Caller.May(Permission.CheckOrders) || GuestId is not null;
+    private string? GuestId => Caller.Role == Role.GuestOfficer ? Caller.PersonId : null;
     private DbSet<CampaignGuest> CampaignGuests => Set<CampaignGuest>();
     private DbSet<Campaign> AllCampaigns => Set<Campaign>();
 
     /// <summary>Lists the recusals in force in any area, for one enterprise or for all. A recusal declared before its account was joined to a person binds that
     /// person.</summary>
-    public async Task<List<(string PersonId, Recusal Row)>> StandingRecusals(string? enterpriseId, CancellationToken ct)
+    public async Task<List<(string PersonId, Recusal Row)>> ListStandingRecusals(string? enterpriseId, CancellationToken ct)
     {
         var all = Recusals.IgnoreQueryFilters().AsNoTracking().Where(row => row.EndedAt == null);
         var rows = await (enterpriseId is null ? all : all.Where(row => row.EnterpriseId == enterpriseId)).ToListAsync(ct);
         if (rows.Count == 0)
             return [];
-        var joined = await holders.Joined(ct);
-        return rows.ConvertAll(row => (joined.TryGetValue(row.PersonId, out var now) ? now.PersonId : row.PersonId, row));
+        var joined = await holders.ListJoinedAccounts(ct);
+        return rows.ConvertAll(row => (joined.TryGetValue(row.PersonId, out var joinedPerson) ? joinedPerson.PersonId : row.PersonId, row));
     }
 
-    protected override LambdaExpression? Known(Type entity)
+    protected override LambdaExpression? GetModuleFilter(Type entity)
     {
-        Expression<Func<Clue, bool>> reported = clue => IsAbsent(Reporter) || clue.RegisteredBy == Reporter || clue.RegisteredBy == Caller.FirstPersonId;
-        Expression<Func<FieldTask, bool>> given = task => IsAbsent(Reporter) || task.Guests.Contains(NamedReporter);
-        Expression<Func<CampaignPoint, bool>> reached = point =>
+        Expression<Func<Clue, bool>> clueFilter = clue => IsAbsent(ReporterId) || clue.RegisteredBy == ReporterId || clue.RegisteredBy == Caller.FirstPersonId;
+        Expression<Func<FieldTask, bool>> taskFilter = task => IsAbsent(ReporterId) || task.Guests.Contains(CallerAsNameList);
+        Expression<Func<CampaignPoint, bool>> pointFilter = point =>
             (
-                IsAbsent(PointReader)
+                IsAbsent(PointReaderId)
                 || point.State != PointState.Waiting
                 || (RecordsPoints && AllCampaigns.Any(campaign => campaign.Id == point.CampaignId && campaign.State == CampaignState.Running))
             )
             && (
-                IsAbsent(Guest)
+                IsAbsent(GuestId)
                 || (
-                    CampaignGuests.Any(one => one.PersonId == Guest && one.CampaignId == point.CampaignId && (one.Group == null || one.Group == point.Group))
+                    CampaignGuests.Any(one => one.PersonId == GuestId && one.CampaignId == point.CampaignId && (one.Group == null || one.Group == point.Group))
                     && AllCampaigns.Any(one => one.Id == point.CampaignId && one.State == CampaignState.Running && one.From <= Today && one.Until >= Today)
                 )
             );
-        Expression<Func<ThirdPartyFinding, bool>> own = finding => IsAbsent(Body) || finding.BodyId == Body;
-        return entity == typeof(Clue) ? reported
-            : entity == typeof(ThirdPartyFinding) ? own
-            : entity == typeof(FieldTask) ? given
-            : entity == typeof(CampaignPoint) ? reached
+        Expression<Func<ThirdPartyFinding, bool>> findingFilter = finding => IsAbsent(ThirdPartyId) || finding.BodyId == ThirdPartyId;
+        return entity == typeof(Clue) ? clueFilter
+            : entity == typeof(ThirdPartyFinding) ? findingFilter
+            : entity == typeof(FieldTask) ? taskFilter
+            : entity == typeof(CampaignPoint) ? pointFilter
             : null;
     }
 
     protected override void OnModelCreating(ModelBuilder modelBuilder)
     {
-        foreach (var wing in wings)
-            wing.Map(modelBuilder);
+        foreach (var feature in featureTables)
+            feature.Map(modelBuilder);
         modelBuilder.MayQuoteInformants([
             .. "Title Target Place Facts Matter Opinion Findings Proves Party PartyName Further Filing Report Daily Undone".Split(' '),
             .. "Text Reply Remark CalledBack ExtendedFor Appeals EnterpriseName".Split(' ').Select(name => $"Complaint.{name}"),

@@ -29,9 +29,9 @@ internal sealed class MattersHappenings(MattersDb db) : ISourceHappenings
             ["linked-measure"] = Permission.ReadCases,
         };
 
-    public async Task<IReadOnlyList<SourceHappening>> Of(string enterpriseId, DateTimeOffset? until, int max, CancellationToken ct)
+    public async Task<IReadOnlyList<SourceHappening>> ListHappenings(string enterpriseId, DateTimeOffset? until, int max, CancellationToken ct)
     {
-        string Now(string state) => until is null ? $"（{state}）" : "";
+        string StateSuffix(string state) => until is null ? $"（{state}）" : "";
         var found = new List<SourceHappening>();
         if (db.Caller.May(Permission.ReadClues))
         {
@@ -46,7 +46,7 @@ internal sealed class MattersHappenings(MattersDb db) : ISourceHappenings
                     c.Id,
                     "线索",
                     c.RegisteredAt,
-                    $"登记线索{c.Number}{Now(c.State.InChinese())}",
+                    $"登记线索{c.Number}{StateSuffix(c.State.InChinese())}",
                     c.RegisteredByName,
                     c.Content,
                     $"/clues/{c.Id}",
@@ -64,7 +64,7 @@ internal sealed class MattersHappenings(MattersDb db) : ISourceHappenings
                     t.Id,
                     "任务",
                     t.InitiatedAt,
-                    t.ImportedOn is null ? $"发起任务{t.Number}：{t.Title}{Now(t.State.InChinese())}" : $"{t.Number}：{t.Title}",
+                    t.ImportedOn is null ? $"发起任务{t.Number}：{t.Title}{StateSuffix(t.State.InChinese())}" : $"{t.Number}：{t.Title}",
                     t.InitiatedByName,
                     null,
                     $"/tasks/{t.Id}",
@@ -100,7 +100,7 @@ internal sealed class MattersHappenings(MattersDb db) : ISourceHappenings
         if (db.Caller.May(Permission.ReadCases))
         {
             // Steps are joined to their points, because a point is withheld while it would reveal a coming visit.
-            var ofPoints =
+            var pointHappenings =
                 from point in db.Set<CampaignPoint>()
                 join step in db.KnownSteps() on point.Id equals step.ObjectId
                 where point.EnterpriseId == enterpriseId && (until == null || step.At <= until)
@@ -115,7 +115,7 @@ internal sealed class MattersHappenings(MattersDb db) : ISourceHappenings
                     "/campaigns/" + point.CampaignId,
                     null
                 );
-            found.AddRange(await ofPoints.Take(max).ToListAsync(ct));
+            found.AddRange(await pointHappenings.Take(max).ToListAsync(ct));
             // Only the number and kind are shown, because an informant's words may identify them.
             var complaints = await db.Set<Complaint>()
                 .AsNoTracking()
@@ -128,7 +128,7 @@ internal sealed class MattersHappenings(MattersDb db) : ISourceHappenings
                     c.Id,
                     "举报",
                     c.ReceivedAt,
-                    $"收到举报{c.Number}：{c.Kind.InChinese()}{Now(c.State.InChinese())}{(c.ImportedOn is null ? "" : "（历史导入）")}",
+                    $"收到举报{c.Number}：{c.Kind.InChinese()}{StateSuffix(c.State.InChinese())}{(c.ImportedOn is null ? "" : "（历史导入）")}",
                     null,
                     null,
                     $"/complaints/{c.Id}",

@@ -120,10 +120,10 @@ public static class MattersModule
     }
 
     /// <summary>Loads the calendar years that administrators added. Runs once, after the migrations and before anything counts days.</summary>
-    public static Task RecallCalendar(this IServiceProvider services, CancellationToken ct) => services.GetRequiredService<LoadedYears>().Take(ct);
+    public static Task LoadCalendar(this IServiceProvider services, CancellationToken ct) => services.GetRequiredService<LoadedYears>().ApplyLoadedYears(ct);
 
     /// <summary>Loads the statutes that the legal desk imported. Their articles are not parsed until somebody reads one.</summary>
-    public static Task RecallStatutes(this IServiceProvider services, CancellationToken ct) => services.GetRequiredService<LoadedStatutes>().Take(ct);
+    public static Task LoadStatutes(this IServiceProvider services, CancellationToken ct) => services.GetRequiredService<LoadedStatutes>().Reload(ct);
 
     /// <summary>Loads the words that are hidden in stored texts; at each start, after the data migrations and before a page is answered.</summary>
     public static async Task RecallStoredQuotes(this IServiceProvider services, CancellationToken ct) =>

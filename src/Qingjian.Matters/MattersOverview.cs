@@ -18,7 +18,7 @@ internal sealed class MattersOverview(MattersDb db) : IOverviewSource
         var today = BeijingTime.DayOf(now);
         return
         [
-            Clue(
+            ClueCard(
                     "clues-registered",
                     "待初核线索",
                     "已登记、还没有初核的线索",
@@ -26,7 +26,7 @@ internal sealed class MattersOverview(MattersDb db) : IOverviewSource
                     "/clues?state=registered"
                 )
                 .NearAboveZero(),
-            Clue(
+            ClueCard(
                     "clues-overdue",
                     "立案期限已过",
                     "立案期限已过、既没有立案也没有了结的线索",
@@ -34,7 +34,7 @@ internal sealed class MattersOverview(MattersDb db) : IOverviewSource
                     "/clues?overdue=true"
                 )
                 .BadAboveZero(),
-            Task(
+            TaskCard(
                     "tasks-initiated",
                     "待研判任务",
                     "已发起、还没有研判的任务",
@@ -42,7 +42,7 @@ internal sealed class MattersOverview(MattersDb db) : IOverviewSource
                     "/tasks?state=initiated"
                 )
                 .NearAboveZero(),
-            Task(
+            TaskCard(
                     "tasks-dispatched",
                     "已派发待接受",
                     "已派发、执法人员还没有接受的任务",
@@ -50,7 +50,7 @@ internal sealed class MattersOverview(MattersDb db) : IOverviewSource
                     "/tasks?state=dispatched"
                 )
                 .NearAboveZero(),
-            Task(
+            TaskCard(
                     "tasks-late",
                     "本环节超期任务",
                     "现在所处环节的期限已过的任务",
@@ -60,9 +60,9 @@ internal sealed class MattersOverview(MattersDb db) : IOverviewSource
                 .BadAboveZero(),
         ];
 
-        static OverviewCard Clue(string key, string title, string definition, int value, string path) =>
+        static OverviewCard ClueCard(string key, string title, string definition, int value, string path) =>
             new(key, "线索与任务", title, value, "条", definition, path, Permission.ReadClues);
-        static OverviewCard Task(string key, string title, string definition, int value, string path) =>
+        static OverviewCard TaskCard(string key, string title, string definition, int value, string path) =>
             new(key, "线索与任务", title, value, "件", definition, path, Permission.ReadClues);
     }
 }

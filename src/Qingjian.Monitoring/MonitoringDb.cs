@@ -36,7 +36,7 @@ internal sealed class MonitoringDb(DbContextOptions<MonitoringDb> options, Calle
     /// <param name="key">Whose position.</param>
     /// <param name="value">Position, day number or hour, as its owner counts.</param>
     /// <param name="ct">Cancels.</param>
-    public Task MoveTo(string key, long value, CancellationToken ct) =>
+    public Task SavePosition(string key, long value, CancellationToken ct) =>
         Database.ExecuteSqlAsync(
             $"INSERT INTO monitoring_judgement_state (key, value) VALUES ({key}, {value}) ON CONFLICT (key) DO UPDATE SET value = excluded.value",
             ct

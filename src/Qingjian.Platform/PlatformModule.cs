@@ -66,14 +66,14 @@ public static class PlatformModule
         services.AddHealthChecks().AddCheck<StoreCheck>("store", failureStatus: null, tags: [], timeout: TimeSpan.FromSeconds(5));
         services.AddModuleDb<PlatformDb>("platform");
         services.AddScoped<CallerContext>();
-        services.AddScoped<StoredInbox>().AddScoped<KeptInbox>().AddSingleton<OpenInboxEntries>().AddMatterSearch();
+        services.AddScoped<StoredInbox>().AddScoped<CachedInbox>().AddSingleton<OpenInboxEntries>().AddMatterSearch();
         services.AddSingleton<Core.Law.OwnLaw>();
         services.AddScoped(scope => new StepFeed(scope.GetRequiredService<PlatformDb>()));
         services.AddScoped(scope => new AuditTrail(scope.GetRequiredService<PlatformDb>()));
         services.AddScoped(scope => new FileStore(scope.GetRequiredService<PlatformDb>(), scope.GetRequiredService<MainDatabase>(), scope));
         services.AddSingleton<SharedContents>();
         services.AddScoped(scope => new InformantFiles(scope.GetRequiredService<PlatformDb>(), scope.GetRequiredService<FileStore>()));
-        services.AddStrangers();
+        services.AddPublicUploads();
         services.AddMany();
         services.AddExports();
         services.AddAssistant();
@@ -83,7 +83,7 @@ public static class PlatformModule
             return new FileParts(database.Folder, all.GetRequiredService<TimeProvider>(), database.Shared ? new(database.Postgres) : null);
         });
         services.AddSingleton<PhotoDecoders>().AddScoped<MarkedCopies>().AddRecurring<ForgetAbandonedParts>(ForgetAbandonedParts.Every);
-        services.AddScoped<IInboxSource, FontInbox>().AddRecurring<LookAtFonts>(LookAtFonts.Every);
+        services.AddScoped<IInboxSource, FontInbox>().AddRecurring<LookAtFonts>(LookAtFonts.Interval);
         services.AddSingleton<MachineClock>().AddRecurring<AskDatabaseClock>(AskDatabaseClock.Every).AddClockHold();
         services.AddScoped<IInboxSource, JumpInbox>().AddScoped<IInboxSource, NumberCheckInbox>().AddScoped<IInboxSource, OldDuplicateInbox>();
         services.AddScoped<WholeInbox>().AddSetting(Core.Menu.MenuModule.Parts);
@@ -126,7 +126,7 @@ public static class PlatformModule
     }
 
     /// <summary>Builds the models of all modules, which takes seconds. Code that needs a model sooner builds it on first use.</summary>
-    public static void LearnTables(this IServiceProvider services)
+    public static void BuildModels(this IServiceProvider services)
     {
         using var scope = services.CreateScope();
         foreach (var tables in services.GetServices<TablesOf>())
@@ -145,7 +145,7 @@ public static class PlatformModule
         app.Use(UploadRoom.Guard);
         app.Use(VisitLooks.Record);
         app.Use((http, next) => http.RequestServices.GetRequiredService<AnswerSharing>().Run(http, next));
-        app.Use(app.ApplicationServices.GetRequiredService<ReadLimiter>().Take);
+        app.Use(app.ApplicationServices.GetRequiredService<ReadLimiter>().RunInSlot);
     }
 
     /// <summary>Refuses a body that is too large for its route; right after routing, before anything reads one.</summary>

@@ -6,17 +6,17 @@ namespace Qingjian.Registry;
 /// <summary>Names enterprises, counties and approvers for corrections.</summary>
 internal sealed class CorrectionLookups(ISources sources, IDivisions divisions, IPostHolders holders, SignInDb db) : ICorrectionLookups
 {
-    public async Task<CorrectedFirm?> Firm(string id, CancellationToken ct) =>
-        await sources.Enterprise(id, ct) is { } firm
-            ? new(firm.Id, firm.Name, firm.Division, [("地址", Filled(firm.Address)), ("区县", firm.DivisionName), ("行业", Filled(firm.IndustryName))])
+    public async Task<CorrectedFirm?> FindFirm(string id, CancellationToken ct) =>
+        await sources.FindEnterprise(id, ct) is { } firm
+            ? new(firm.Id, firm.Name, firm.Division, [("地址", OrUnfilled(firm.Address)), ("区县", firm.DivisionName), ("行业", OrUnfilled(firm.IndustryName))])
             : null;
 
-    public string? County(string code) => divisions.Find(code)?.Name;
+    public string? FindCountyName(string code) => divisions.Find(code)?.Name;
 
-    public async Task<IReadOnlyList<string>> Others(Permission permission, string division, CancellationToken ct)
+    public async Task<IReadOnlyList<string>> ListOtherHolders(Permission permission, string division, CancellationToken ct)
     {
-        var people = (await holders.HoldingIn(permission, division, ct)).Where(person => !db.Caller.Is(person)).ToList();
-        var areas = await holders.Holding(permission, ct);
+        var people = (await holders.ListHoldersIn(permission, division, ct)).Where(person => !db.Caller.Is(person)).ToList();
+        var areas = await holders.ListHolders(permission, ct);
         var accounts = await db
             .Accounts.Where(each => people.Contains(each.PersonId))
             .Select(each => new { each.PersonId, each.DisplayName })
@@ -30,5 +30,5 @@ internal sealed class CorrectionLookups(ISources sources, IDivisions divisions, 
         ];
     }
 
-    private static string Filled(string text) => text.Length > 0 ? text : "未填写";
+    private static string OrUnfilled(string text) => text.Length > 0 ? text : "未填写";
 }

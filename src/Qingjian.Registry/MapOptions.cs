@@ -28,7 +28,7 @@ public sealed class MapOptions : IValidatableObject
 
     /// <inheritdoc/>
     public IEnumerable<ValidationResult> Validate(ValidationContext validationContext) =>
-        Base.Select(map => map.Fault())
+        Base.Select(map => map.CheckSettings())
             .Append(Platform.Core.Http.Networks.AreReadable(Networks) ? null : "Map:Networks 应为地址或者网段，用逗号隔开。")
             .OfType<string>()
             .Select(fault => new ValidationResult(fault));
@@ -73,7 +73,7 @@ public sealed class BaseMapOptions
     /// <summary>Its address was typed on the page: only public addresses and <see cref="MapOptions.Networks"/> are called, and no proxy.</summary>
     public bool Guarded { get; set; }
 
-    internal string? Fault()
+    internal string? CheckSettings()
     {
         string[] addresses = Names.Length > 0 ? [Address, Names] : [Address];
         return Name.Length == 0 ? "Map:Base 缺少名称（Name）。"

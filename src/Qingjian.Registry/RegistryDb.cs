@@ -123,25 +123,25 @@ internal sealed class RegistryDb(DbContextOptions<RegistryDb> options, CallerCon
         modelBuilder.Entity<Binding>().Property(b => b.Codes).AsJson();
         // The unique index is declared in the model so that a row is deleted before another takes its place.
         modelBuilder.Entity<Factor>().HasIndex(f => new { f.OutletId, f.Code }).IsUnique();
-        Belongs<Outlet, Enterprise>(modelBuilder, nameof(Outlet.EnterpriseId));
-        Belongs<OutletStandard, Outlet>(modelBuilder, nameof(OutletStandard.OutletId));
-        Belongs<Factor, Outlet>(modelBuilder, nameof(Factor.OutletId));
-        Belongs<OutletLimit, Outlet>(modelBuilder, nameof(OutletLimit.OutletId));
-        Belongs<Monitor, Enterprise>(modelBuilder, nameof(Monitor.EnterpriseId));
-        Belongs<Entries.Entry, Enterprise>(modelBuilder, nameof(Outlet.EnterpriseId));
-        Belongs<Vehicles.VehicleCheck, Vehicles.Vehicle>(modelBuilder, "Plate");
-        Belongs<Disclosures.Disclosure, Enterprise>(modelBuilder, nameof(Outlet.EnterpriseId));
-        Belongs<Grids.Patrol, Grids.Grid>(modelBuilder, "GridId");
-        Belongs<Grids.GridBorder, Grids.Grid>(modelBuilder, "Id");
-        Belongs<Labels.Labelled, Enterprise>(modelBuilder, nameof(Outlet.EnterpriseId));
-        Belongs<Labels.Labelled, Labels.Label>(modelBuilder, "LabelId");
-        Belongs<Risk.RiskScore, Enterprise>(modelBuilder, "Id");
-        Belongs<FormerKey, Monitor>(modelBuilder, nameof(FormerKey.MonitorId));
-        Belongs<Binding, Monitor>(modelBuilder, nameof(Binding.MonitorId));
-        Belongs<Binding, Outlet>(modelBuilder, nameof(Binding.OutletId));
-        Belongs<Person, Organisation>(modelBuilder, nameof(Person.OrganisationId));
-        Belongs<Certificate, Person>(modelBuilder, nameof(Certificate.PersonId));
-        Belongs<Absence, Person>(modelBuilder, nameof(Absence.PersonId));
+        AddForeignKey<Outlet, Enterprise>(modelBuilder, nameof(Outlet.EnterpriseId));
+        AddForeignKey<OutletStandard, Outlet>(modelBuilder, nameof(OutletStandard.OutletId));
+        AddForeignKey<Factor, Outlet>(modelBuilder, nameof(Factor.OutletId));
+        AddForeignKey<OutletLimit, Outlet>(modelBuilder, nameof(OutletLimit.OutletId));
+        AddForeignKey<Monitor, Enterprise>(modelBuilder, nameof(Monitor.EnterpriseId));
+        AddForeignKey<Entries.Entry, Enterprise>(modelBuilder, nameof(Outlet.EnterpriseId));
+        AddForeignKey<Vehicles.VehicleCheck, Vehicles.Vehicle>(modelBuilder, "Plate");
+        AddForeignKey<Disclosures.Disclosure, Enterprise>(modelBuilder, nameof(Outlet.EnterpriseId));
+        AddForeignKey<Grids.Patrol, Grids.Grid>(modelBuilder, "GridId");
+        AddForeignKey<Grids.GridBorder, Grids.Grid>(modelBuilder, "Id");
+        AddForeignKey<Labels.Labelled, Enterprise>(modelBuilder, nameof(Outlet.EnterpriseId));
+        AddForeignKey<Labels.Labelled, Labels.Label>(modelBuilder, "LabelId");
+        AddForeignKey<Risk.RiskScore, Enterprise>(modelBuilder, "Id");
+        AddForeignKey<FormerKey, Monitor>(modelBuilder, nameof(FormerKey.MonitorId));
+        AddForeignKey<Binding, Monitor>(modelBuilder, nameof(Binding.MonitorId));
+        AddForeignKey<Binding, Outlet>(modelBuilder, nameof(Binding.OutletId));
+        AddForeignKey<Person, Organisation>(modelBuilder, nameof(Person.OrganisationId));
+        AddForeignKey<Certificate, Person>(modelBuilder, nameof(Certificate.PersonId));
+        AddForeignKey<Absence, Person>(modelBuilder, nameof(Absence.PersonId));
         base.OnModelCreating(modelBuilder);
         modelBuilder.Entity<Imports.ImportBatch>().ToTable("registry_import");
 
@@ -164,7 +164,7 @@ internal sealed class RegistryDb(DbContextOptions<RegistryDb> options, CallerCon
     }
 
     // Declares a foreign key only so that rows are written in the right order; the tables define the constraints themselves.
-    private static void Belongs<TPart, TWhole>(ModelBuilder model, string key)
+    private static void AddForeignKey<TPart, TWhole>(ModelBuilder model, string key)
         where TPart : class
         where TWhole : class => model.Entity<TPart>().HasOne<TWhole>().WithMany().HasForeignKey(key).OnDelete(DeleteBehavior.Restrict);
 }

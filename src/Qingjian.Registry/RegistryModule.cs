@@ -78,7 +78,7 @@ public static class RegistryModule
                     .While(x => x.Year is null)
                     .LaterField(x => x.Until)
                     .While(x => x.Year is null)
-                    .AfterChange(correction => Task.FromResult(CorrectListing.Days(correction)))
+                    .AfterChange(correction => Task.FromResult(CorrectListing.CheckDates(correction)))
                     .NotCorrected("企业或名单选错的，请不予列入或者移出，再重新提出。")
                     .WithdrawnBy("refuse", "remove")
             )
@@ -102,7 +102,7 @@ public static class RegistryModule
         services
             .AddWorkflow<RegistryDb, ThirdParty>(ThirdPartyStateMachine.Table)
             .Corrects<ThirdParty>(it =>
-                it.CorrectedBy("edit", "readmit").RequiresAny(Permission.EditSources).Withdraws().KeptWhen(x => x.BarredOn is not null, "列入过禁入的机构不能撤回。")
+                it.CorrectedBy("edit", "readmit").RequiresAny(Permission.EditSources).Withdraws().NotWithdrawnWhen(x => x.BarredOn is not null, "列入过禁入的机构不能撤回。")
             )
             .AddRecurring<Barred>(TimeSpan.FromHours(1))
             .AddScoped<IThirdParties, Barred>();
@@ -206,7 +206,7 @@ public static class RegistryModule
         PatrolActions.Map(grids);
         GridBorders.Map(grids);
         sources.MapGet("/tags", ListTags.Handle).Requires(Permission.ReadSources).WithSummary("企业已用的标签");
-        sources.MapGet("/alike", FindDoubles.Alike).Requires(Permission.KeepSources).WithSummary("查找名称相近的企业");
+        sources.MapGet("/alike", FindDoubles.FindSimilar).Requires(Permission.KeepSources).WithSummary("查找名称相近的企业");
         sources.MapPost("/{id}/merge", MergeSources.Handle).Requires(Permission.KeepSources).WithSummary("合并重复的企业");
         sources.MapGet("/doubles", FindDoubles.Handle).Requires(Permission.KeepSources).WithSummary("疑似重复的企业");
         KeepSuppliers.Map(app.MapGroup("/api/suppliers").WithTags("supply"));

@@ -46,9 +46,9 @@ public static class SignInModule
         {
             AutoSaveChanges = false,
         });
-        services.AddOptions<PasswordHasherOptions>().Configure<IOptions<AccessOptions>>((hasher, mine) => hasher.IterationCount = mine.Value.PasswordRounds);
+        services.AddOptions<PasswordHasherOptions>().Configure<IOptions<AccessOptions>>((hasher, access) => hasher.IterationCount = access.Value.PasswordRounds);
         IdentityService.Add(services, configuration);
-        services.AddSingleton<Policies.Memory>().AddScoped<Policies>().AddSingleton<CallRates>().AddScoped<SecondFactors>();
+        services.AddSingleton<Policies.Cache>().AddScoped<Policies>().AddSingleton<CallRates>().AddScoped<SecondFactors>();
         services.AddScoped<Tallies>().AddScoped<CredentialChecker>().AddScoped<FailedSignIns>().AddScoped<IInboxSource, GuessingInbox>();
         services.AddScoped<IInboxSource, GraceInbox>();
         services.AddRecurring<SumFailedSignIns>(FailedSignIns.Window);
@@ -93,7 +93,7 @@ public static class SignInModule
     /// <summary>The one-time code with which the first administrator is created; null once there is an account, and in a program without pages.</summary>
     public static async Task<string?> FirstAdministratorCode(this IServiceProvider services)
     {
-        if (!services.GetRequiredService<Node>().Plays(NodeRoles.Web))
+        if (!services.GetRequiredService<Node>().HasAnyRole(NodeRoles.Web))
             return null;
         await using var scope = services.CreateAsyncScope();
         return await FirstAdministrator.Code(
@@ -134,7 +134,7 @@ public static class SignInModule
     /// <summary>Whether the key of another system can be given the right to a call.</summary>
     /// <param name="call">Method and route, e.g. <c>POST /api/clues</c>.</param>
     /// <param name="asked">The permission that the call's endpoint requires.</param>
-    public static bool OpensToKeys(string call, Platform.Core.Access.Permission asked) => KeyRights.Opens(call, asked);
+    public static bool OpensToKeys(string call, Platform.Core.Access.Permission asked) => KeyRights.CanAnyKeyCall(call, asked);
 
     /// <summary>Whether an endpoint with this metadata refuses tokens, so that only a signed-in browser can call it.</summary>
     public static bool IsForBrowsers(IEnumerable<object> metadata) => metadata.OfType<Reauthentication>().LastOrDefault() == Reauthentication.Always;

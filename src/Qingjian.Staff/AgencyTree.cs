@@ -18,21 +18,21 @@ internal enum AgencyLevel
 /// <summary>The hierarchy of organisations. An organisation's parent is the one that it names, otherwise the nearest bureau or branch that covers it.</summary>
 internal sealed class AgencyTree
 {
-    private readonly ILookup<string?, OrganisationCard> below;
+    private readonly ILookup<string?, OrganisationCard> children;
 
     public AgencyTree(IReadOnlyList<Employer> all)
     {
-        var known = all.Select(each => each.Card.Id).ToHashSet();
+        var knownIds = all.Select(each => each.Card.Id).ToHashSet();
         var parents = new Dictionary<string, string?>();
-        foreach (var (card, named) in all)
+        foreach (var (card, namedParent) in all)
         {
-            var parent = named is not null && known.Contains(named) ? named : Covering(card, all);
+            var parent = namedParent is not null && knownIds.Contains(namedParent) ? namedParent : FindCoveringId(card, all);
             // Two organisations may have been registered as each other's superior.
-            parents[card.Id] = Upwards(parent).Contains(card.Id) ? null : parent;
+            parents[card.Id] = ListAncestors(parent).Contains(card.Id) ? null : parent;
         }
-        below = all.Select(each => each.Card).ToLookup(card => parents[card.Id]);
+        children = all.Select(each => each.Card).ToLookup(card => parents[card.Id]);
 
-        IEnumerable<string> Upwards(string? from)
+        IEnumerable<string> ListAncestors(string? from)
         {
             for (var at = from; at is not null; at = parents.GetValueOrDefault(at))
                 yield return at;
@@ -40,10 +40,10 @@ internal sealed class AgencyTree
     }
 
     /// <summary>The organisations directly below the given one; the topmost ones for null.</summary>
-    public IEnumerable<OrganisationCard> Below(string? id) => below[id];
+    public IEnumerable<OrganisationCard> ListChildren(string? id) => children[id];
 
     /// <summary>Ids of an organisation and all organisations below it.</summary>
-    public IEnumerable<string> Within(string id) => below[id].SelectMany(card => Within(card.Id)).Prepend(id);
+    public IEnumerable<string> ListSubtreeIds(string id) => children[id].SelectMany(card => ListSubtreeIds(card.Id)).Prepend(id);
 
     public static AgencyLevel LevelOf(OrganisationCard card) =>
         DivisionScope.Prefix(card.Division).Length switch
@@ -54,12 +54,12 @@ internal sealed class AgencyTree
             _ => AgencyLevel.Township,
         };
 
-    private static string? Covering(OrganisationCard card, IEnumerable<Employer> all) =>
+    private static string? FindCoveringId(OrganisationCard card, IEnumerable<Employer> all) =>
         all.Select(each => each.Card)
-            .Where(other => Heads(other) && card.Division.StartsWith(DivisionScope.Prefix(other.Division), StringComparison.Ordinal))
-            .Where(other => !Heads(card) || other.Division != card.Division || other.Kind < card.Kind)
+            .Where(other => IsBureauOrBranch(other) && card.Division.StartsWith(DivisionScope.Prefix(other.Division), StringComparison.Ordinal))
+            .Where(other => !IsBureauOrBranch(card) || other.Division != card.Division || other.Kind < card.Kind)
             .MaxBy(other => DivisionScope.Prefix(other.Division).Length)
             ?.Id;
 
-    private static bool Heads(OrganisationCard card) => card.Kind is OrganisationKind.Bureau or OrganisationKind.Branch;
+    private static bool IsBureauOrBranch(OrganisationCard card) => card.Kind is OrganisationKind.Bureau or OrganisationKind.Branch;
 }

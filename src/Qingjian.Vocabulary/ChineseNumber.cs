@@ -14,18 +14,18 @@ public static class ChineseNumber
         if (number == 0)
             return "零";
         var text = "";
-        var gap = false;
+        var pendingZero = false;
         foreach (var (place, word) in new[] { (1000, "千"), (100, "百"), (10, "十"), (1, "") })
         {
             var digit = number / place % 10;
             if (digit == 0)
             {
-                gap = text.Length > 0;
+                pendingZero = text.Length > 0;
                 continue;
             }
             // 十五, not 一十五.
-            text += $"{(gap ? "零" : "")}{(text.Length == 0 && digit == 1 && place == 10 ? "" : digits[digit])}{word}";
-            gap = false;
+            text += $"{(pendingZero ? "零" : "")}{(text.Length == 0 && digit == 1 && place == 10 ? "" : digits[digit])}{word}";
+            pendingZero = false;
         }
         return text;
     }
@@ -35,28 +35,28 @@ public static class ChineseNumber
     {
         ArgumentNullException.ThrowIfNull(words);
         const string digits = "零一二三四五六七八九",
-            written = "〇○两壹贰叁肆伍陆柒捌玖拾佰仟貳參陸萬億",
-            plain = "零零二一二三四五六七八九十百千二三六万亿";
-        var text = string.Concat(words.Select(sign => written.IndexOf(sign, StringComparison.Ordinal) is >= 0 and var at ? plain[at] : sign));
+            variantSigns = "〇○两壹贰叁肆伍陆柒捌玖拾佰仟貳參陸萬億",
+            plainSigns = "零零二一二三四五六七八九十百千二三六万亿";
+        var text = string.Concat(words.Select(sign => variantSigns.IndexOf(sign, StringComparison.Ordinal) is >= 0 and var at ? plainSigns[at] : sign));
         if (text.Length is 0 or > 24)
             return null;
         if (text.All(digits.Contains))
             return text.Aggregate(0m, (sum, sign) => sum * 10 + digits.IndexOf(sign, StringComparison.Ordinal));
-        return Below(text, 0, first: true);
+        return ReadFromPlace(text, 0, first: true);
 
         // Reads a number that is written with the given place and smaller ones.
-        static decimal? Below(string text, int place, bool first)
+        static decimal? ReadFromPlace(string text, int place, bool first)
         {
             (char Sign, decimal Size)[] places = [('亿', 100_000_000), ('万', 10_000), ('千', 1_000), ('百', 100), ('十', 10)];
             if (place == places.Length)
                 return text is [var sign] && digits.IndexOf(sign, StringComparison.Ordinal) is > 0 and var digit ? digit : null;
             var parts = text.Split(places[place].Sign);
             if (parts is not [var high, var low])
-                return parts.Length == 1 ? Below(text, place + 1, first) : null;
-            var times = place == 4 && high.Length == 0 && first ? 1 : Below(high, place < 2 ? place + 1 : places.Length, first);
+                return parts.Length == 1 ? ReadFromPlace(text, place + 1, first) : null;
+            var multiplier = place == 4 && high.Length == 0 && first ? 1 : ReadFromPlace(high, place < 2 ? place + 1 : places.Length, first);
             if (low.Length == 1 && place < 4)
                 return null;
-            return times * places[place].Size + (low.Length == 0 ? 0 : Below(low[0] == '零' ? low[1..] : low, place + 1, first: low[0] == '零'));
+            return multiplier * places[place].Size + (low.Length == 0 ? 0 : ReadFromPlace(low[0] == '零' ? low[1..] : low, place + 1, first: low[0] == '零'));
         }
     }
 }

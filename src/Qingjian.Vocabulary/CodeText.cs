@@ -12,15 +12,15 @@ public static partial class CodeText
     /// <summary>Normalises a code, optionally keeping plain hyphens where they may be part of the code.</summary>
     public static string Normalise(string? text, out bool changed, bool keepHyphens)
     {
-        var built = new StringBuilder(text?.Length ?? 0);
+        var builder = new StringBuilder(text?.Length ?? 0);
         foreach (var typed in UserInput.Text(text))
         {
-            var symbol = Narrow(typed);
+            var symbol = ToHalfWidth(typed);
             if (char.IsWhiteSpace(symbol) || symbol == '-' && !keepHyphens || symbol is '\u2010' or '\u2011' or '\u2012' or '\u2013' or '\u2014')
                 continue;
-            built.Append(char.ToUpperInvariant(symbol));
+            builder.Append(char.ToUpperInvariant(symbol));
         }
-        var result = built.ToString();
+        var result = builder.ToString();
         changed = !string.Equals(result, text ?? "", StringComparison.Ordinal);
         return result;
     }
@@ -29,11 +29,11 @@ public static partial class CodeText
     /// <param name="text">A cell.</param>
     /// <param name="isCode">Whether the cell is known to be a code. Otherwise 2.4E+04 may be an ordinary number, and only eleven digits or more count as a
     /// code.</param>
-    public static bool BecameNumber(string text, bool isCode) => Exponent().IsMatch(text) && (isCode || text[^2] != '0');
+    public static bool IsInExponentForm(string text, bool isCode) => ExponentPattern().IsMatch(text) && (isCode || text[^2] != '0');
 
     /// <summary>The half-width form of a full-width symbol; others as they are.</summary>
     // U+FF01..U+FF5E are the full-width forms of the printable ASCII characters.
-    public static char Narrow(char symbol) =>
+    public static char ToHalfWidth(char symbol) =>
         symbol switch
         {
             >= '\uFF01' and <= '\uFF5E' => (char)(symbol - 0xFEE0),
@@ -42,5 +42,5 @@ public static partial class CodeText
         };
 
     [GeneratedRegex(@"^\d(\.\d+)?E\+\d{2}$", RegexOptions.IgnoreCase)]
-    private static partial Regex Exponent();
+    private static partial Regex ExponentPattern();
 }

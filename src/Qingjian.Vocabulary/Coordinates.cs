@@ -3,7 +3,7 @@ namespace Qingjian.Vocabulary;
 /// <summary>A place by longitude and latitude in degrees, CGCS2000 unless said otherwise.</summary>
 public readonly record struct Coordinates(double Longitude, double Latitude)
 {
-    private const double A = 6378245.0,
+    private const double SemiMajorAxis = 6378245.0,
         Eccentricity = 0.00669342162296594323,
         BaiduPi = Math.PI * 3000.0 / 180.0;
 
@@ -18,10 +18,10 @@ public readonly record struct Coordinates(double Longitude, double Latitude)
     {
         // The forward shift has no closed inverse, so the estimate is corrected repeatedly until it maps back to the input.
         var (lon, lat) = (longitude, latitude);
-        for (var turn = 0; turn < 30; turn++)
+        for (var iteration = 0; iteration < 30; iteration++)
         {
-            var there = new Coordinates(lon, lat).ToGcj02();
-            var (dx, dy) = (there.Longitude - longitude, there.Latitude - latitude);
+            var shifted = new Coordinates(lon, lat).ToGcj02();
+            var (dx, dy) = (shifted.Longitude - longitude, shifted.Latitude - latitude);
             (lon, lat) = (lon - dx, lat - dy);
             if (Math.Abs(dx) < 1e-9 && Math.Abs(dy) < 1e-9)
                 break;
@@ -66,22 +66,22 @@ public readonly record struct Coordinates(double Longitude, double Latitude)
         var magic = 1 - Eccentricity * Math.Sin(radians) * Math.Sin(radians);
         var root = Math.Sqrt(magic);
         return new(
-            Longitude + east * 180.0 / (A / root * Math.Cos(radians) * Math.PI),
-            Latitude + north * 180.0 / (A * (1 - Eccentricity) / (magic * root) * Math.PI)
+            Longitude + east * 180.0 / (SemiMajorAxis / root * Math.Cos(radians) * Math.PI),
+            Latitude + north * 180.0 / (SemiMajorAxis * (1 - Eccentricity) / (magic * root) * Math.PI)
         );
     }
 
     /// <summary>Metres to another place on a sphere of 6,371 km.</summary>
     public double MetresTo(Coordinates other)
     {
-        var (a, b) = (Math.Sin(Rad(other.Latitude - Latitude) / 2), Math.Sin(Rad(other.Longitude - Longitude) / 2));
-        return 2 * EarthRadius * Math.Asin(Math.Sqrt(a * a + Math.Cos(Rad(Latitude)) * Math.Cos(Rad(other.Latitude)) * b * b));
+        var (a, b) = (Math.Sin(ToRadians(other.Latitude - Latitude) / 2), Math.Sin(ToRadians(other.Longitude - Longitude) / 2));
+        return 2 * EarthRadius * Math.Asin(Math.Sqrt(a * a + Math.Cos(ToRadians(Latitude)) * Math.Cos(ToRadians(other.Latitude)) * b * b));
     }
 
     /// <summary>The initial bearing to another place, in degrees clockwise from north, 0 up to 360.</summary>
     public double DegreesTo(Coordinates other)
     {
-        var (here, there, across) = (Rad(Latitude), Rad(other.Latitude), Rad(other.Longitude - Longitude));
+        var (here, there, across) = (ToRadians(Latitude), ToRadians(other.Latitude), ToRadians(other.Longitude - Longitude));
         var degrees =
             Math.Atan2(Math.Sin(across) * Math.Cos(there), Math.Cos(here) * Math.Sin(there) - Math.Sin(here) * Math.Cos(there) * Math.Cos(across))
             * 180
@@ -89,5 +89,5 @@ public readonly record struct Coordinates(double Longitude, double Latitude)
         return (degrees + 360) % 360;
     }
 
-    private static double Rad(double degrees) => degrees * Math.PI / 180.0;
+    private static double ToRadians(double degrees) => degrees * Math.PI / 180.0;
 }

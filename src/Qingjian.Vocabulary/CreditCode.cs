@@ -29,45 +29,45 @@ public readonly record struct CreditCode
     public static Outcome<CreditCodeReading> Read(string? typed)
     {
         var value = CodeText.Normalise(typed, out var changed);
-        if (OrganisationCodeOf(value) is not null)
+        if (ReadOrganisationCode(value) is not null)
             return Refusal.Of("credit-code-length", "这是9位的组织机构代码，它是统一社会信用代码的第9至17位；请对照现在的营业执照填写18位代码");
         if (value.Length != 18)
             return Refusal.Of("credit-code-length", $"统一社会信用代码应为18位，现为{value.Length}位，请对照营业执照核对");
-        var strange = value.FirstOrDefault(symbol => !Symbols.Contains(symbol));
-        if (strange != default)
-            return Refusal.Of("credit-code-symbol", $"统一社会信用代码不使用字符“{strange}”（不含I、O、S、V、Z），请对照营业执照核对");
+        var invalidSymbol = value.FirstOrDefault(symbol => !Symbols.Contains(symbol));
+        if (invalidSymbol != default)
+            return Refusal.Of("credit-code-symbol", $"统一社会信用代码不使用字符“{invalidSymbol}”（不含I、O、S、V、Z），请对照营业执照核对");
         // The mistake may be in any symbol, and the check symbol that would fit could make somebody else's code, so the message never names it.
-        if (value[17] != CheckSymbol(value))
+        if (value[17] != ComputeCheckSymbol(value))
             return Refusal.Of("credit-code-check", "统一社会信用代码写错了：校验码对不上，错的可能是任何一位，请对照营业执照逐位核对");
 
         var findings = new List<CodeFinding>();
         if (changed)
             findings.Add(new("credit-code-normalised", $"已将录入的“{typed}”规范为“{value}”"));
-        if (OrganisationCheck(value.Substring(8, 8)) is { } check && check != value[16])
+        if (ComputeOrganisationCheck(value.Substring(8, 8)) is { } check && check != value[16])
             findings.Add(new("credit-code-organisation", "第9至17位组织机构代码的校验码对不上；整体校验码正确，予以接受，请核对"));
         return new CreditCodeReading(new CreditCode(value), findings);
     }
 
     /// <summary>Reads a code as typed; a refusal also suggests the code contained in the given permit number.</summary>
     public static Outcome<CreditCodeReading> Read(string? typed, string? permitNo) =>
-        Read(typed) is var read && !read.Try(out _, out var why) && OfPermit(permitNo) is { } offered
+        Read(typed) is var read && !read.Try(out _, out var why) && ExtractFromPermit(permitNo) is { } permitCode
             ? why with
             {
-                Message = $"{why.Message}。排污许可证编号里的代码是{offered}，与营业执照一致的请改填它",
+                Message = $"{why.Message}。排污许可证编号里的代码是{permitCode}，与营业执照一致的请改填它",
             }
             : read;
 
     /// <summary>HJ 608: the number of a permit begins with the credit code of its holder. Null where it begins with no valid one.</summary>
-    public static string? OfPermit(string? permitNo) =>
+    public static string? ExtractFromPermit(string? permitNo) =>
         CodeText.Normalise(permitNo, out _) is { Length: 22 } permit && Read(permit[..18]).Try(out _, out _) ? permit[..18] : null;
 
     /// <summary>Reads a 组织机构代码 (GB 11714) as papers before 2016 give it, e.g. 69922961-7: its nine symbols, or null when the text is not such a code or its
     /// check symbol is wrong.</summary>
-    public static string? OrganisationCodeOf(string? typed) =>
-        CodeText.Normalise(typed, out _) is { Length: 9 } value && value.All(char.IsAsciiLetterOrDigit) && OrganisationCheck(value) == value[8] ? value : null;
+    public static string? ReadOrganisationCode(string? typed) =>
+        CodeText.Normalise(typed, out _) is { Length: 9 } value && value.All(char.IsAsciiLetterOrDigit) && ComputeOrganisationCheck(value) == value[8] ? value : null;
 
     /// <summary>The check symbol that belongs to the first 17 symbols.</summary>
-    public static char CheckSymbol(ReadOnlySpan<char> code)
+    public static char ComputeCheckSymbol(ReadOnlySpan<char> code)
     {
         var sum = 0;
         for (var place = 0; place < 17; place++)
@@ -76,7 +76,7 @@ public readonly record struct CreditCode
     }
 
     // GB 11714: eight symbols, weights 3 7 9 10 5 8 4 2, 11 - sum mod 11; 10 is X and 11 is 0.
-    private static char? OrganisationCheck(string code)
+    private static char? ComputeOrganisationCheck(string code)
     {
         var sum = 0;
         for (var place = 0; place < 8; place++)

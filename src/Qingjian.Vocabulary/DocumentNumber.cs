@@ -9,12 +9,12 @@ public static partial class DocumentNumber
     /// returned as typed.</summary>
     public static string Read(string? typed)
     {
-        var text = UserInput.Narrow(typed ?? "").Replace(" ", "", StringComparison.Ordinal);
-        return Parts().Match(text) is { Success: true } found
+        var text = UserInput.ToHalfWidth(typed ?? "").Replace(" ", "", StringComparison.Ordinal);
+        return PartsPattern().Match(text) is { Success: true } found
             ? $"{found.Groups["kind"].Value}〔{found.Groups["year"].Value}〕{found.Groups["count"].Value.TrimStart('0')}号"
             : text;
     }
 
     [GeneratedRegex(@"^(?<kind>.*?\D)[\[\(（〔【﹝]?(?<year>20\d{2})[\]\)）〕】﹞]?(?:第|年)?(?<count>\d+)号?$")]
-    private static partial Regex Parts();
+    private static partial Regex PartsPattern();
 }

@@ -16,7 +16,7 @@ public static class EncodedText
     /// <summary>Decodes the response of another system. The character set that it declares is often wrong or unknown, so that decides only where the bytes are
     /// valid in both encodings: 郑伟 in GBK is also valid UTF-8. Bytes that are not text are read as Latin-1, which preserves their ASCII and keeps different
     /// responses different.</summary>
-    public static string OfAnswer(byte[] bytes, string? charset = null) =>
+    public static string ReadResponse(byte[] bytes, string? charset = null) =>
         (charset?.Contains("GB", StringComparison.OrdinalIgnoreCase) == true && !IsChineseUtf8(bytes) ? Decode(bytes, Gb18030) : null)
         ?? Read(bytes)
         ?? Encoding.Latin1.GetString(bytes);

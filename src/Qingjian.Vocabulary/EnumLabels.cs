@@ -58,7 +58,7 @@ public static class EnumLabels
         where T : struct, Enum => Words<T>.All[value].Tone;
 
     /// <summary>All values of an enumeration that have a word, with it; empty when none has.</summary>
-    public static IReadOnlyDictionary<string, LabelAttribute> Of(Type enumeration) =>
+    public static IReadOnlyDictionary<string, LabelAttribute> ListLabels(Type enumeration) =>
         enumeration
             .GetFields(BindingFlags.Public | BindingFlags.Static)
             .Where(field => field.IsDefined(typeof(LabelAttribute)))
@@ -67,6 +67,6 @@ public static class EnumLabels
     private static class Words<T>
         where T : struct, Enum
     {
-        public static readonly FrozenDictionary<T, LabelAttribute> All = Of(typeof(T)).ToFrozenDictionary(pair => Enum.Parse<T>(pair.Key), pair => pair.Value);
+        public static readonly FrozenDictionary<T, LabelAttribute> All = ListLabels(typeof(T)).ToFrozenDictionary(pair => Enum.Parse<T>(pair.Key), pair => pair.Value);
     }
 }

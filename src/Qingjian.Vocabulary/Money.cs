@@ -33,10 +33,10 @@ public readonly record struct Money(decimal Yuan) : IComparable<Money>
     public static Money Max(Money a, Money b) => new(Math.Max(a.Yuan, b.Yuan));
 
     /// <summary>The amount, limited to between zero and <paramref name="max"/>.</summary>
-    public Money UpTo(Money max) => new(Math.Clamp(Yuan, 0, max.Yuan));
+    public Money ClampTo(Money max) => new(Math.Clamp(Yuan, 0, max.Yuan));
 
     /// <summary>What is left when <paramref name="other"/> is subtracted; never less than zero.</summary>
-    public Money Beyond(Money other) => Max(Zero, this - other);
+    public Money ExcessOver(Money other) => Max(Zero, this - other);
 
     /// <summary>Adds amounts.</summary>
     public static Money operator +(Money a, Money b) => new(a.Yuan + b.Yuan);
@@ -75,13 +75,13 @@ public readonly record struct Money(decimal Yuan) : IComparable<Money>
         ArgumentOutOfRangeException.ThrowIfNegative(fen, nameof(Yuan));
         var yuan = fen / 100;
         var text = "";
-        var zero = false;
+        var pendingZero = false;
         for (var group = 2; group >= 0; group--)
         {
             var part = (int)(yuan / (long)Math.Pow(10, group * 4) % 10000);
             if (part == 0)
             {
-                zero |= text.Length > 0;
+                pendingZero |= text.Length > 0;
                 continue;
             }
             for (var place = 3; place >= 0; place--)
@@ -89,29 +89,29 @@ public readonly record struct Money(decimal Yuan) : IComparable<Money>
                 var digit = part / (int)Math.Pow(10, place) % 10;
                 if (digit == 0)
                 {
-                    zero |= text.Length > 0;
+                    pendingZero |= text.Length > 0;
                     continue;
                 }
-                if (zero)
+                if (pendingZero)
                     text += "零";
-                zero = false;
+                pendingZero = false;
                 text += digits[digit] + places[place];
             }
-            zero = false;
+            pendingZero = false;
             text += groups[group];
         }
         if (text.Length == 0)
             text = "零";
         text += "元";
         var jiao = (int)(fen / 10 % 10);
-        var rest = (int)(fen % 10);
-        if (jiao == 0 && rest == 0)
+        var fenDigit = (int)(fen % 10);
+        if (jiao == 0 && fenDigit == 0)
             return text + "整";
         if (jiao > 0)
             text += digits[jiao] + "角";
         else
             text += "零";
-        return rest > 0 ? text + digits[rest] + "分" : text;
+        return fenDigit > 0 ? text + digits[fenDigit] + "分" : text;
     }
 
     private sealed class MoneyJson : JsonConverter<Money>

@@ -26,7 +26,7 @@ public sealed record PaperKind(string Code, string Name, bool Numbered, bool Ser
     /// <param name="division">Division code of the agency; its last four digits are {div4}.</param>
     /// <param name="year">Year of the series.</param>
     /// <param name="sequence">From 1.</param>
-    public string NumberOf(string prefix, string division, int year, int sequence) =>
+    public string FormatNumber(string prefix, string division, int year, int sequence) =>
         NumberTemplate
             .Replace("{prefix}", prefix, StringComparison.Ordinal)
             .Replace("{div4}", division.Length >= 6 ? division[2..6] : division, StringComparison.Ordinal)

@@ -1,27 +1,27 @@
 namespace Qingjian.Vocabulary;
 
-/// <summary>Numbers of people as those read them who need not know them.</summary>
+/// <summary>Masks people's telephone and identity numbers for readers who need not know them.</summary>
 public static class PersonalText
 {
-    private const string Hidden = "****";
+    private const string Mask = "****";
 
     /// <summary>138****5678; a short or empty number stays as it is.</summary>
-    public static string Phone(string phone)
+    public static string MaskPhone(string phone)
     {
         ArgumentNullException.ThrowIfNull(phone);
-        return phone.Length < 7 ? phone : $"{phone[..3]}{Hidden}{phone[^4..]}";
+        return phone.Length < 7 ? phone : $"{phone[..3]}{Mask}{phone[^4..]}";
     }
 
-    /// <summary>611002****123X: the place stays, the day of birth does not.</summary>
-    public static string Identity(string number)
+    /// <summary>611002****123X: the place code stays visible and the date of birth is hidden.</summary>
+    public static string MaskIdentity(string number)
     {
         ArgumentNullException.ThrowIfNull(number);
-        return number.Length < 12 ? number : $"{number[..6]}{Hidden}{number[^4..]}";
+        return number.Length < 12 ? number : $"{number[..6]}{Mask}{number[^4..]}";
     }
 
-    /// <summary>Whether a form came back with a number as the page showed it.</summary>
-    public static bool IsMasked(string? typed) => typed?.Contains(Hidden, StringComparison.Ordinal) == true;
+    /// <summary>Whether a form sent a number back in its masked form.</summary>
+    public static bool IsMasked(string? typed) => typed?.Contains(Mask, StringComparison.Ordinal) == true;
 
-    /// <summary>What a form leaves in the store: a number that came back masked stays as it is.</summary>
-    public static string Kept(string? typed, string stored) => IsMasked(typed) ? stored : UserInput.Narrow(typed ?? "");
+    /// <summary>The number to store from a form: if it came back masked, the stored number is kept.</summary>
+    public static string ResolveMasked(string? typed, string stored) => IsMasked(typed) ? stored : UserInput.ToHalfWidth(typed ?? "");
 }

@@ -11,7 +11,7 @@ public sealed record Refusal(string Code, string Message, IReadOnlyDictionary<st
     /// <summary>This person is refused although his post is allowed: separation of duties. The attempt is recorded in the audit log.</summary>
     public bool OfPerson { get; init; }
 
-    /// <summary>Console address of the form in which the cause is mended, where that is another page than the one that asked.</summary>
+    /// <summary>Console address of the form in which the cause can be fixed, where that is not the page that made the request.</summary>
     public string? Path { get; init; }
 
     /// <summary>The HTTP status with which it is answered.</summary>
@@ -33,7 +33,7 @@ public sealed record Refusal(string Code, string Message, IReadOnlyDictionary<st
     /// <summary>A refusal without field messages.</summary>
     public static Refusal Of(string code, string message) => new(code, message);
 
-    /// <summary>A refusal that is about who asks (<see cref="OfPerson"/>): he is offered no button.</summary>
+    /// <summary>A refusal that depends on who the caller is (<see cref="OfPerson"/>); that caller is not offered the action's button.</summary>
     public static Refusal OfCaller(string code, string message) => new(code, message) { OfPerson = true };
 
     /// <summary>A refusal caused by one field.</summary>

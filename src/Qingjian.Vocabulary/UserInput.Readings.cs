@@ -7,28 +7,28 @@ namespace Qingjian.Vocabulary;
 public static partial class UserInput
 {
     private const string Figure = @"(?<number>[+-]?[0-9][0-9,.]*([eE][+-]?[0-9]+|\s*[×xX*]\s*10(\^[+-]?[0-9]+|[⁻⁺]?[⁰¹²³⁴⁵⁶⁷⁸⁹]+))?)",
-        NotFound = @"(N\.?D\.?|B?DL|L|<\s*(M?DL|LOD|LOQ)|未检测?[出到]|(低于|小于|<)(方法)?(最低)?检[出测]限)";
+        NotDetectedWords = @"(N\.?D\.?|B?DL|L|<\s*(M?DL|LOD|LOQ)|未检测?[出到]|(低于|小于|<)(方法)?(最低)?检[出测]限)";
 
     /// <summary>A measured value as instruments and laboratories write it, with or without its unit: 12.5, 2.4E+04, below the detection limit (&lt;0.06,
     /// 0.06L, ND, 未检出(0.06)) or above the range (&gt;700, ≥24000, 超量程).</summary>
-    public static Outcome<MeasuredValue> Reading(string typed)
+    public static Outcome<MeasuredValue> ReadMeasuredValue(string typed)
     {
-        var text = Narrow(typed);
-        if (Undetected().Match(text) is { Success: true } undetected)
+        var text = ToHalfWidth(typed);
+        if (UndetectedPattern().Match(text) is { Success: true } undetected)
             return new MeasuredValue(null, undetected.Groups["unit"].Value, Bound.Below);
         if (OverRange().IsMatch(text))
             return new MeasuredValue(null, "", Bound.Above);
-        var bounded = new[] { SignBefore(), MarkBehind(), LimitInBrackets() }.Select(form => form.Match(text)).FirstOrDefault(match => match.Success);
-        if (bounded is null)
-            return Measured(typed).Try(out var exact, out var unread) ? new MeasuredValue(exact.Value, exact.Unit, Bound.Exact) : unread;
-        if (!Measured(bounded.Groups["number"].Value + bounded.Groups["unit"].Value).Try(out var read, out _))
+        var boundMatch = new[] { SignBefore(), MarkBehind(), LimitInBrackets() }.Select(form => form.Match(text)).FirstOrDefault(match => match.Success);
+        if (boundMatch is null)
+            return ReadWithUnit(typed).Try(out var exact, out var refusal) ? new MeasuredValue(exact.Value, exact.Unit, Bound.Exact) : refusal;
+        if (!ReadWithUnit(boundMatch.Groups["number"].Value + boundMatch.Groups["unit"].Value).Try(out var read, out _))
             return Refusal.Of("typed-number", $"“{typed}”不是数字。");
-        var bound = bounded.Groups["above"].Success ? Bound.Above : Bound.Below;
-        return new MeasuredValue(read.Value, read.Unit, bound) { OrEqual = bounded.Groups["equal"].Success };
+        var bound = boundMatch.Groups["above"].Success ? Bound.Above : Bound.Below;
+        return new MeasuredValue(read.Value, read.Unit, bound) { OrEqual = boundMatch.Groups["equal"].Success };
     }
 
-    [GeneratedRegex($@"^{NotFound}(\s+(?<unit>{UnitStart}\S*))?$", RegexOptions.IgnoreCase)]
-    private static partial Regex Undetected();
+    [GeneratedRegex($@"^{NotDetectedWords}(\s+(?<unit>{UnitStart}\S*))?$", RegexOptions.IgnoreCase)]
+    private static partial Regex UndetectedPattern();
 
     [GeneratedRegex(@"^(OVER|OVER ?RANGE|超出?(量程|测量范围|检测上限|测定上限|上限)|(高于|大于|>)(量程|检测上限|测定上限))$", RegexOptions.IgnoreCase)]
     private static partial Regex OverRange();
@@ -44,29 +44,29 @@ public static partial class UserInput
     private static partial Regex MarkBehind();
 
     [GeneratedRegex(
-        $@"^{NotFound}\s*\(\s*((方法)?检出限[:为]?)?\s*<?\s*{Figure}L?\s*((?<unit>[^0-9.\s()L][^()]*)\)|\)\s*(?<unit>\S.*)?)$",
+        $@"^{NotDetectedWords}\s*\(\s*((方法)?检出限[:为]?)?\s*<?\s*{Figure}L?\s*((?<unit>[^0-9.\s()L][^()]*)\)|\)\s*(?<unit>\S.*)?)$",
         RegexOptions.IgnoreCase
     )]
     private static partial Regex LimitInBrackets();
 }
 
-/// <summary>How the true value lies to the number that was reported.</summary>
+/// <summary>How the true value relates to the number that was reported.</summary>
 public enum Bound
 {
-    /// <summary>It is that number.</summary>
+    /// <summary>The true value is the reported number.</summary>
     Exact,
 
-    /// <summary>It is less: below the detection limit.</summary>
+    /// <summary>The true value is less: below the detection limit.</summary>
     Below,
 
-    /// <summary>It is more: above the range.</summary>
+    /// <summary>The true value is more: above the range.</summary>
     Above,
 }
 
 /// <summary>A measured value as it was reported.</summary>
 /// <param name="Value">The value, the detection limit or the end of the range; null for a word without a number, such as 未检出.</param>
 /// <param name="Unit">Unit written behind it, or empty.</param>
-/// <param name="Bound">How the true value lies to it.</param>
+/// <param name="Bound">How the true value relates to the reported number.</param>
 public sealed record MeasuredValue(decimal? Value, string Unit, Bound Bound)
 {
     /// <summary>The true value may be the number itself: ≥24000.</summary>
@@ -97,6 +97,6 @@ public sealed record MeasuredValue(decimal? Value, string Unit, Bound Bound)
             Bound.Above => OrEqual ? "不低于" : "高于",
             _ => "",
         };
-        return side + UserInput.Trimmed(value).ToString(CultureInfo.InvariantCulture);
+        return side + UserInput.TrimZeros(value).ToString(CultureInfo.InvariantCulture);
     }
 }

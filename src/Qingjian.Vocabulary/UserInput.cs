@@ -4,26 +4,25 @@ using System.Text.RegularExpressions;
 
 namespace Qingjian.Vocabulary;
 
-/// <summary>One reader for what people type, paste and save: numbers, ranges, days, degrees. What is not plain is refused with its cause and never
-/// guessed.</summary>
+/// <summary>Parses what people type, paste and save: numbers, ranges, days, degrees. Unclear input is refused with its cause and never guessed.</summary>
 public static partial class UserInput
 {
-    private static readonly HashSet<string> Nothing = ["/", "\\", "-", "--", "—", "——", "－", "–", "无", "暂无", "空", "N/A", "n/a", "NA", "null", "NULL"];
+    private static readonly HashSet<string> EmptyMarks = ["/", "\\", "-", "--", "—", "——", "－", "–", "无", "暂无", "空", "N/A", "n/a", "NA", "null", "NULL"];
 
-    /// <summary>The text without what nobody sees: blanks around it, zero-width symbols, and blanks that only forbid a line break.</summary>
+    /// <summary>Removes surrounding blanks and zero-width characters from a text, and turns non-breaking spaces into ordinary ones.</summary>
     public static string Text(string? typed)
     {
         if (string.IsNullOrEmpty(typed))
             return "";
-        if (!typed.AsSpan().ContainsAny(Unseen))
+        if (!typed.AsSpan().ContainsAny(InvisibleChars))
             return typed.Trim();
-        var built = new StringBuilder(typed.Length);
+        var builder = new StringBuilder(typed.Length);
         foreach (var symbol in typed)
             if (symbol is '\u00A0' or '\u2007' or '\u202F')
-                built.Append(' ');
-            else if (!Unseen.Contains(symbol))
-                built.Append(symbol);
-        return built.ToString().Trim();
+                builder.Append(' ');
+            else if (!InvisibleChars.Contains(symbol))
+                builder.Append(symbol);
+        return builder.ToString().Trim();
     }
 
     /// <summary>The text of an optional field without blanks around it; null when nothing was written.</summary>
@@ -32,124 +31,124 @@ public static partial class UserInput
     /// <summary>The text on one line: a name that a table breaks to fit its column is the same name.</summary>
     public static string Line(string? typed) => LineBreak().Replace(BreakInWord().Replace(Text(typed), ""), " ");
 
-    private static readonly System.Buffers.SearchValues<char> Unseen = System.Buffers.SearchValues.Create(
+    private static readonly System.Buffers.SearchValues<char> InvisibleChars = System.Buffers.SearchValues.Create(
         "\u00A0\u2007\u202F\u200B\u200C\u200E\u200F\u202A\u202B\u202C\u202D\u2060\u2066\u2067\u2068\u2069\uFEFF"
     );
 
     /// <summary>The text, empty when it is one of the signs by which tables say that there is nothing: /, —, 无.</summary>
-    public static string Filled(string? typed) => Text(typed) is var text && Nothing.Contains(text) ? "" : text;
+    public static string TextOrEmpty(string? typed) => Text(typed) is var text && EmptyMarks.Contains(text) ? "" : text;
 
     /// <summary>A number: full width, thousands and a percent sign are read; 0,5 is refused, for its comma may mean either.</summary>
-    public static Outcome<decimal> Number(string typed)
+    public static Outcome<decimal> ReadNumber(string typed)
     {
-        var text = Narrow(typed).TrimEnd('%');
+        var text = ToHalfWidth(typed).TrimEnd('%');
         if (Thousands().IsMatch(text))
             text = text.Replace(",", "", StringComparison.Ordinal).Replace(" ", "", StringComparison.Ordinal);
-        if (decimal.TryParse(Scientific(text), NumberStyles.Float, CultureInfo.InvariantCulture, out var number))
+        if (decimal.TryParse(ToENotation(text), NumberStyles.Float, CultureInfo.InvariantCulture, out var number))
             return number;
         return Refusal.Of(
             "typed-number",
-            SunkenPower().IsMatch(text) ? $"“{typed}”的指数不是上标，看不出是10的几次方，请写成1.2×10^3或者1200的样子。"
+            PowerWithoutSuperscript().IsMatch(text) ? $"“{typed}”的指数不是上标，看不出是10的几次方，请写成1.2×10^3或者1200的样子。"
                 : text.Contains(',', StringComparison.Ordinal) && text.All(c => char.IsAsciiDigit(c) || c is ',' or '.')
                     ? $"“{typed}”里的逗号看不出是小数点还是千分位，请写成0.5或者1000的样子。"
-                : MonthAndDay().IsMatch(text) || DayOf(text) is not null ? $"“{typed}”是日期：表格软件把录入的内容变成了日期。请把该列设为文本格式，重新填写。"
+                : MonthAndDay().IsMatch(text) || ParseDay(text) is not null ? $"“{typed}”是日期：表格软件把录入的内容变成了日期。请把该列设为文本格式，重新填写。"
                 : $"“{typed}”不是数字。"
         );
     }
 
-    // 1.2×10³, 1.2×10^3 and 10³ as a parser reads them.
-    private static string Scientific(string text) =>
-        Power().Match(text.StartsWith("10", StringComparison.Ordinal) && !Power().IsMatch(text) ? $"1×{text}" : text) is { Success: true } power
-            ? $"{power.Groups["number"].Value}E{string.Concat(power.Groups["power"].Value.Select(symbol => Raised.IndexOf(symbol, StringComparison.Ordinal) is >= 0 and var at ? "0123456789-+"[at] : symbol))}"
+    // Converts 1.2×10³, 1.2×10^3 and 10³ to the E notation that the parser reads.
+    private static string ToENotation(string text) =>
+        PowerPattern().Match(text.StartsWith("10", StringComparison.Ordinal) && !PowerPattern().IsMatch(text) ? $"1×{text}" : text) is { Success: true } power
+            ? $"{power.Groups["number"].Value}E{string.Concat(power.Groups["power"].Value.Select(symbol => Superscripts.IndexOf(symbol, StringComparison.Ordinal) is >= 0 and var at ? "0123456789-+"[at] : symbol))}"
             : text;
 
-    private const string Raised = "⁰¹²³⁴⁵⁶⁷⁸⁹⁻⁺";
+    private const string Superscripts = "⁰¹²³⁴⁵⁶⁷⁸⁹⁻⁺";
 
-    /// <summary>The same number without noughts at its end: 62.000 is 62.</summary>
-    public static decimal Trimmed(decimal number) => number / 1.0000000000000000000000000000m;
+    /// <summary>The same number without trailing zeros: 62.000 becomes 62.</summary>
+    public static decimal TrimZeros(decimal number) => number / 1.0000000000000000000000000000m;
 
     /// <summary>A limit as tables write it: 50, ≤50, 6-9, 6～9（无量纲）, 0.5mg/L.</summary>
-    public static Outcome<Bounds> Bounds(string typed)
+    public static Outcome<Bounds> ReadBounds(string typed)
     {
-        var text = Narrow(typed);
+        var text = ToHalfWidth(typed);
         if (Range().Match(text) is { Success: true } range)
-            return new Bounds(Plain(range, "low"), Plain(range, "high"), range.Groups["unit"].Value.Trim());
-        if (!Reading(typed).Try(out var read, out var why))
+            return new Bounds(ParseGroup(range, "low"), ParseGroup(range, "high"), range.Groups["unit"].Value.Trim());
+        if (!ReadMeasuredValue(typed).Try(out var read, out var why))
             return why;
         if (read.Value is not { } bound)
             return Refusal.Of("typed-number", $"“{typed}”不是数字。");
         var unit = read.Unit.Length == 0 && text.EndsWith('%') ? "%" : read.Unit;
         return read.Bound == Bound.Above ? new Bounds(bound, null, unit) : new Bounds(null, bound, unit);
 
-        static decimal Plain(Match match, string group) => decimal.Parse(match.Groups[group].Value, NumberStyles.Float, CultureInfo.InvariantCulture);
+        static decimal ParseGroup(Match match, string group) => decimal.Parse(match.Groups[group].Value, NumberStyles.Float, CultureInfo.InvariantCulture);
     }
 
     /// <summary>A measured value, with its unit where one stands behind it: 12.5, -3, 0.5 mg/L.</summary>
-    public static Outcome<(decimal Value, string Unit)> Measured(string typed)
+    public static Outcome<(decimal Value, string Unit)> ReadWithUnit(string typed)
     {
         // The E of 4E-05 begins no unit.
-        if (Number(typed).Try(out var bare, out _))
+        if (ReadNumber(typed).Try(out var bare, out _))
             return (bare, "");
-        var match = WithUnit().Match(Narrow(typed));
-        return Number(match.Success ? match.Groups["number"].Value : typed).Try(out var number, out var why)
+        var match = WithUnit().Match(ToHalfWidth(typed));
+        return ReadNumber(match.Success ? match.Groups["number"].Value : typed).Try(out var number, out var why)
             ? (number, match.Success ? match.Groups["unit"].Value : "")
             : why;
     }
 
     /// <summary>Degrees east or north, decimal: 109.93865, 109.9°, 109°56′19.1″, 东经109度56分19.1秒. Whole degrees alone are refused: minutes and seconds
     /// stand elsewhere then.</summary>
-    public static Outcome<double> Degrees(string typed)
+    public static Outcome<double> ReadDegrees(string typed)
     {
-        var text = Compass().Replace(Narrow(typed), "").Trim();
-        if (Decimal().Match(text) is { Success: true } plain)
+        var text = CompassPattern().Replace(ToHalfWidth(typed), "").Trim();
+        if (DecimalPattern().Match(text) is { Success: true } plain)
             return plain.Groups["fraction"].Success
                 ? double.Parse(plain.Groups["number"].Value, CultureInfo.InvariantCulture)
                 : Refusal.Of("typed-degrees", $"“{typed}”只有整度数。分和秒在别的列时，请合并成109°56′19.1″，或者换算成十进制度109.93865。");
         if (Sexagesimal().Match(text) is { Success: true } parts)
         {
-            var (minutes, seconds) = (Part("minutes"), Part("seconds"));
+            var (minutes, seconds) = (ReadGroup("minutes"), ReadGroup("seconds"));
             if (minutes < 60 && seconds < 60)
-                return (Part("degrees") + minutes / 60 + seconds / 3600).RoundTo(6);
+                return (ReadGroup("degrees") + minutes / 60 + seconds / 3600).RoundTo(6);
 
-            double Part(string name) => parts.Groups[name] is { Success: true } found ? double.Parse(found.Value, CultureInfo.InvariantCulture) : 0;
+            double ReadGroup(string name) => parts.Groups[name] is { Success: true } found ? double.Parse(found.Value, CultureInfo.InvariantCulture) : 0;
         }
         return Refusal.Of("typed-degrees", $"“{typed}”不是经纬度，请写成109.93865或者109°56′19.1″。");
     }
 
-    /// <summary>A telephone in half width, with whatever separates its parts: 13912345678, 0914-2312345转8001, 12369, +86 139 1234 5678. A word is refused, and
-    /// an area code without its first 0, as spreadsheets leave it.</summary>
-    public static Outcome<string> Phone(string typed)
+    /// <summary>Reads a telephone number in half width, keeping its separators: 13912345678, 0914-2312345转8001, 12369, +86 139 1234 5678. It refuses a word,
+    /// and an area code whose first 0 is missing, as spreadsheets leave it.</summary>
+    public static Outcome<string> ReadPhone(string typed)
     {
-        var text = Narrow(typed);
+        var text = ToHalfWidth(typed);
         // A program that took the column for numbers writes 13912345678.0.
         if (text.EndsWith(".0", StringComparison.Ordinal))
             text = text[..^2];
         var digits = Separators().Replace(Extension().Replace(text, ""), "");
-        // The number is not repeated: it may be an informant's, and refusals are kept.
-        if (!Dialled().IsMatch(digits))
+        // The message does not repeat the number: it may be an informant's, and refusals are stored.
+        if (!PhoneDigitsPattern().IsMatch(digits))
             return Refusal.Of("typed-phone", "不像电话号码，请填写一个手机号或者带区号的座机号。");
-        return WithoutNought().IsMatch(digits) ? Refusal.Of("typed-phone", "缺少区号开头的0（表格软件会去掉它），请写成0914-2312345的样子。") : text;
+        return MissingZeroPattern().IsMatch(digits) ? Refusal.Of("typed-phone", "缺少区号开头的0（表格软件会去掉它），请写成0914-2312345的样子。") : text;
     }
 
     /// <summary>The text in half width, without blanks around it.</summary>
-    public static string Narrow(string typed) =>
+    public static string ToHalfWidth(string typed) =>
         Text(typed) is var text && (text.AsSpan().ContainsAnyInRange('\uFF01', '\uFF5E') || text.Contains('\u3000', StringComparison.Ordinal))
-            ? string.Concat(text.Select(CodeText.Narrow)).Trim()
+            ? string.Concat(text.Select(CodeText.ToHalfWidth)).Trim()
             : text;
 
-    /// <summary>A name for comparing: width, blanks and the kind of brackets make no other firm.</summary>
-    public static string NameKey(string name) => string.Concat(Narrow(name).Where(c => !char.IsWhiteSpace(c))).ToUpperInvariant();
+    /// <summary>A key for comparing names, which ignores character width, blanks and the kind of brackets.</summary>
+    public static string NameKey(string name) => string.Concat(ToHalfWidth(name).Where(c => !char.IsWhiteSpace(c))).ToUpperInvariant();
 
     // A unit in brackets, or with a remark behind it: (mg/L), mg/m3 (标态), mg/L 以N计.
     private const string UnitStart = "[A-Za-zμµ㎎㎍%℃°毫微纳千公吨升立标无元亿万亩平兆小天个倍度]",
         UnitBehind = $@"(\((?<unit>{UnitStart}[^()]*)\)|(?<unit>{UnitStart}\S*(\s*\([^()]*\)|\s+(TEQ|[\u4E00-\u9FFF])\S*)?))";
 
-    // Figures are 0-9: \d takes those of every script, which no parser reads.
+    // Digits are matched as 0-9, because \d matches the digits of every script, which no parser reads.
     [GeneratedRegex(@"^(?<number>[+-]?[0-9]+(\.[0-9]+)?)\s*[×xX*]\s*10\s*(\^\s*(?<power>[+-]?[0-9]{1,2})|(?<power>[⁻⁺]?[⁰¹²³⁴⁵⁶⁷⁸⁹]{1,2}))$")]
-    private static partial Regex Power();
+    private static partial Regex PowerPattern();
 
     [GeneratedRegex(@"^[+-]?[0-9]+(\.[0-9]+)?\s*[×xX*]\s*10-?[0-9]{1,2}$")]
-    private static partial Regex SunkenPower();
+    private static partial Regex PowerWithoutSuperscript();
 
     [GeneratedRegex(@"^[+-]?[0-9]{1,3}([, ][0-9]{3})+(\.[0-9]+)?$")]
     private static partial Regex Thousands();
@@ -173,17 +172,17 @@ public static partial class UserInput
     private static partial Regex Separators();
 
     [GeneratedRegex(@"^\+?[0-9]{3,18}$")]
-    private static partial Regex Dialled();
+    private static partial Regex PhoneDigitsPattern();
 
     // Area codes have two or three digits behind their 0; 400 and 800 have none.
     [GeneratedRegex(@"^(10[0-9]{8}|(?![48]00)[2-9][0-9]{8,10})$")]
-    private static partial Regex WithoutNought();
+    private static partial Regex MissingZeroPattern();
 
     [GeneratedRegex("^(东经|北纬|经度|纬度|[EN])[:：]?|[EN]$", RegexOptions.IgnoreCase)]
-    private static partial Regex Compass();
+    private static partial Regex CompassPattern();
 
     [GeneratedRegex(@"^(?<number>[0-9]{1,3}(?<fraction>\.[0-9]+)?)\s*[°度º˚]?$")]
-    private static partial Regex Decimal();
+    private static partial Regex DecimalPattern();
 
     [GeneratedRegex(
         """^(?<degrees>[0-9]{1,3})\s*[°度º˚:\s]\s*(?<minutes>[0-9]{1,2}(\.[0-9]+)?)\s*[′'’‘´`分:\s]?\s*((?<seconds>[0-9]{1,2}(\.[0-9]+)?)\s*([″"”“秒]|['′’]{2})?)?$"""
@@ -198,15 +197,15 @@ public static partial class UserInput
 public sealed record Bounds(decimal? Lower, decimal? Upper, string Unit)
 {
     /// <summary>Without the unit, as the pages show it: 50, 6-9, ≥5.</summary>
-    public string InFigures()
+    public string FormatFigures()
     {
         return (Lower, Upper) switch
         {
-            ({ } lower, { } upper) => $"{Text(lower)}-{Text(upper)}",
-            ({ } lower, null) => $"≥{Text(lower)}",
-            _ => Text(Upper ?? 0),
+            ({ } lower, { } upper) => $"{FormatBound(lower)}-{FormatBound(upper)}",
+            ({ } lower, null) => $"≥{FormatBound(lower)}",
+            _ => FormatBound(Upper ?? 0),
         };
 
-        static string Text(decimal bound) => UserInput.Trimmed(bound).ToString(CultureInfo.InvariantCulture);
+        static string FormatBound(decimal bound) => UserInput.TrimZeros(bound).ToString(CultureInfo.InvariantCulture);
     }
 }

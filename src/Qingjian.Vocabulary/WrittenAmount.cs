@@ -12,28 +12,28 @@ public sealed partial record WrittenAmount(char Unit, decimal? From, decimal To)
     private const string Figure = "(?:[0-9]{1,12}(?:\\.[0-9]{1,6})?[百千]?[万亿]?|[零〇一二两三四五六七八九十百千万亿点]{1,20})";
 
     [GeneratedRegex($"(?<part>[百千万])分之(?<figure>{Figure})")]
-    private static partial Regex Share { get; }
+    private static partial Regex FractionPattern { get; }
 
     [GeneratedRegex($"(?:(?<from>{Figure})(?<first>[元倍%])?(?:以上[,、]?|[至到~—-]))?(?<to>{Figure})(?<unit>[元倍%])")]
-    private static partial Regex Written { get; }
+    private static partial Regex AmountPattern { get; }
 
     [GeneratedRegex("(?<=[0-9])[, ](?=[0-9]{3}(?![0-9]))| ")]
-    private static partial Regex Grouping { get; }
+    private static partial Regex GroupingPattern { get; }
 
     /// <summary>The amounts in the words of a law: 二万元以上二十万元以下, 5千元, 1.5万元, 1至3倍, 百分之一, 1％, 等值.</summary>
-    public static List<WrittenAmount> In(string words)
+    public static List<WrittenAmount> FindAll(string words)
     {
-        var plain = Share.Replace(Grouping.Replace(string.Concat(words.Select(CodeText.Narrow)), "").Replace("等值", "1倍", StringComparison.Ordinal), share =>
+        var plain = FractionPattern.Replace(GroupingPattern.Replace(string.Concat(words.Select(CodeText.ToHalfWidth)), "").Replace("等值", "1倍", StringComparison.Ordinal), share =>
             string.Create(CultureInfo.InvariantCulture, $"{Read(share.Groups["figure"].Value) * 100 / Read("1" + share.Groups["part"].Value):0.######}%")
         );
         var found = new List<WrittenAmount>();
-        foreach (Match match in Written.Matches(plain))
+        foreach (Match match in AmountPattern.Matches(plain))
         {
             var (unit, low) = (match.Groups["unit"].Value[0], Read(match.Groups["from"].Value));
             // 一倍以上十万元以下 is two figures, not a range.
-            if (low is { } alone && match.Groups["first"].Value is [var first] && first != unit)
+            if (low is { } singleAmount && match.Groups["first"].Value is [var firstUnit] && firstUnit != unit)
             {
-                found.Add(new(first, null, alone));
+                found.Add(new(firstUnit, null, singleAmount));
                 low = null;
             }
             if (Read(match.Groups["to"].Value) is { } to)

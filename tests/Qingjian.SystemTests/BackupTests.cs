@@ -39,7 +39,7 @@ public sealed class BackupTests(ITestOutputHelper output) : IDisposable
     private async Task CopyAndRestore(string city, int files, Func<string?> newDatabase)
     {
         var (copy, key, settings) = (Path.Combine(folder.FullName, "copy"), Path.Combine(folder.FullName, "backup.key"), On(newDatabase()));
-        MasterKey.Make(key);
+        MasterKey.Create(key);
         string[] schedule =
         [
             $"--Backup:Folder={Folder("first")}",

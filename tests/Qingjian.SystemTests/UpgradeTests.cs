@@ -50,12 +50,12 @@ public sealed class UpgradeTests(ITestOutputHelper output) : IDisposable
             installation = await Unpack(kind);
             await using var app = CompositionRoot.Build(installation.Settings);
             var migrations = app.Services.GetRequiredService<Migrations>();
-            var left = new List<int> { (await migrations.Look(default)).Waiting.Count };
+            var left = new List<int> { (await migrations.LoadState(default)).Waiting.Count };
             // A kill that comes too late for the last migration does not count.
             for (var turn = Campaign.Size(2, 5); turn > 0 && left[^1] > 0; turn--)
             {
                 await KillAfter(installation, random.Next(1, Math.Max(2, left[^1] / turn)));
-                left.Add((await migrations.Look(default)).Waiting.Count);
+                left.Add((await migrations.LoadState(default)).Waiting.Count);
                 kills += left[^1] > 0 ? 1 : 0;
             }
             await migrations.Run(default);

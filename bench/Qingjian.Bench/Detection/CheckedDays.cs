@@ -22,7 +22,7 @@ internal sealed record CheckedDays(int First, IReadOnlyList<IReadOnlyList<Patter
         foreach (var (at, hits) in Hits.Index())
         {
             var now = Outlet.Origin.AddDays(First + at + 1).AddHours(2);
-            findings = FindPatterns.Joined(findings.Where(hit => hit.To > now.AddDays(-rule.ScoreDays)).Concat(hits));
+            findings = FindPatterns.MergeTouching(findings.Where(hit => hit.To > now.AddDays(-rule.ScoreDays)).Concat(hits));
             yield return (First + at, now, findings);
         }
     }
@@ -35,7 +35,7 @@ internal sealed record CheckedDays(int First, IReadOnlyList<IReadOnlyList<Patter
         {
             var (tuned, days, raised) = (rule with { ClueFrom = threshold }, new List<int>(), new List<RaisedClue>());
             foreach (var (day, now, all) in matters)
-                if (all.FirstOrDefault(matter => matter.IsClue(tuned) && !CluePause.Holds(raised, matter, now, tuned)) is { } free)
+                if (all.FirstOrDefault(matter => matter.IsClue(tuned) && !CluePause.IsPaused(raised, matter, now, tuned)) is { } free)
                 {
                     days.Add(day);
                     raised.Add(new(now, free.Hits));

@@ -100,18 +100,18 @@ internal sealed class MorningMonth(PatternRule rule, TriggerRule triggers)
         var clues = raised[outlet] = raised.GetValueOrDefault(outlet, []);
         var opens =
             !matters.TryGetValue(key, out var known)
-            || known.Usual?.Worse(scored, now, rule) is not null
-            || (known.Stage == MorningStage.Clue && CluePause.Ended(clues, scored, now, rule) is not null);
+            || known.Usual?.DescribeWorsening(scored, now, rule) is not null
+            || (known.Stage == MorningStage.Clue && CluePause.DescribeException(clues, scored, now, rule) is not null);
         var matter = opens ? matters[key] = new(outlet, scored) : known!;
         (matter.Scored, matter.LastScored) = (scored, day);
-        if (scored.IsClue(rule) && !CluePause.Holds(clues, scored, now, rule) && matter.Stage is not (MorningStage.Normal or MorningStage.Clue))
+        if (scored.IsClue(rule) && !CluePause.IsPaused(clues, scored, now, rule) && matter.Stage is not (MorningStage.Normal or MorningStage.Clue))
         {
             (matter.Stage, matter.Since) = (MorningStage.Clue, day);
             clues.Add(new(now, scored.Hits));
             Seen.Add((outlet, key, day, true));
         }
         // A supervision order asks the plant by itself.
-        else if (matter.Stage == MorningStage.Unasked && scored.Hits.Any(hit => triggers.OfFinding(hit.Code) is not null))
+        else if (matter.Stage == MorningStage.Unasked && scored.Hits.Any(hit => triggers.FindForFinding(hit.Code) is not null))
             (matter.Stage, matter.Since) = (MorningStage.Asked, day);
         // It goes on, or comes back, after the day of the answer.
         else if (matter.Stage == MorningStage.Answered && scored.Hits.Any(hit => hit.To > Outlet.Origin.AddDays(matter.Since + 2)))

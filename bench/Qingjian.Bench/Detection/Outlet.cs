@@ -20,7 +20,7 @@ internal sealed record Outlet(string Name, string Group, IReadOnlyList<FactorSer
     {
         var hours = (24 * Math.Max(0, day + 1 - HistoryDays))..(24 * (day + 1));
         var known = Factors.Select(series => series with { Hours = series.Hours.Take(hours).ToList() }).ToList();
-        return FindPatterns.SaidOnce(FindPatterns.In(known, Origin.AddDays(day), rule));
+        return FindPatterns.MergeAcrossFactors(FindPatterns.FindHits(known, Origin.AddDays(day), rule));
     }
 
     public static decimal StepOf(int decimals) => new(1, 0, 0, false, (byte)decimals);

@@ -36,7 +36,7 @@ internal sealed class Land(CrowdInstallation front, IReadOnlyList<CrowdInstallat
     {
         var key = Path.Combine(ground.Folder, "master.key");
         if (workers > 0)
-            MasterKey.Make(key);
+            MasterKey.Create(key);
         var front = await CrowdInstallation.Open(outfalls, Settings("front", "gateway,web,public"), clock, County);
         ground.OnPostgres("ANALYZE");
         await using (var scope = front.Services.GetRequiredService<IServiceScopeFactory>().AsSystem())

@@ -135,7 +135,7 @@ internal sealed class NationBench(Ground ground, Land land, LoggerLines loggers,
                 await Send("hour packets", 1, new LoggerLines.Upload(2061, now.AddHours(-1)));
                 await Send("day packets", 1.0 / 24, new LoggerLines.Upload(2031, now.AddDays(-1)));
             }
-            await Step("KeepLinks", Halves, () => land.Front.Services.GetRequiredService<KeepLinks>().Keep(default));
+            await Step("KeepLinks", Halves, () => land.Front.Services.GetRequiredService<KeepLinks>().StoreChanged(default));
             foreach (var kind in kinds.Where(kind => kind.Every.TotalMinutes <= Minutes && minute % Math.Ceiling(kind.Every.TotalMinutes) == 0))
                 await Run(kind, Halves);
         }

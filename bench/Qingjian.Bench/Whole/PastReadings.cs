@@ -60,7 +60,7 @@ internal sealed class PastReadings(Copies copies, MainDatabase store, DateOnly t
         using (var writer = new PostgresWriter(store.Postgres, PostgresWriter.Readings))
             foreach (var kind in Kinds)
                 for (var at = end - (weeks + 1) * Week; at < end; at += Week)
-                    writer.Partition($"monitoring.reading_{(int)kind}", Month.OfLocal(at * 1000), 1000);
+                    writer.EnsurePartition($"monitoring.reading_{(int)kind}", Month.OfLocal(at * 1000), 1000);
         var (cities, stations) = (Growth.Cities(Place.Cities), await copies.Value("SELECT count(*) FROM monitoring.reading_station"));
         await copies.Rows("monitoring.reading_station", "TRUE", cities, ("no", $"one.no + n.i * {stations}"));
         await copies.Run($"DELETE FROM monitoring.reading WHERE time < {end - Week}");

@@ -4,10 +4,10 @@ namespace Qingjian.Ambient.Contract;
 public interface ISiteChanges
 {
     /// <summary>Position of the installation's newest change; no lower position is added after it.</summary>
-    Task<long> Last(CancellationToken ct);
+    Task<long> FindLastPosition(CancellationToken ct);
 
     /// <summary>Lists the changes after one position and up to another, each with the current values of its period.</summary>
-    Task<IReadOnlyList<SiteValuesChanged>> Between(long after, long last, CancellationToken ct);
+    Task<IReadOnlyList<SiteValuesChanged>> ListChanges(long after, long last, CancellationToken ct);
 }
 
 /// <summary>A period of a site whose values arrived or changed.</summary>

@@ -5,7 +5,7 @@ namespace Qingjian.Ambient.Contract;
 public interface ISiteTimes
 {
     /// <summary>Lists the oldest or the newest period starts in a time range whose end is exclusive, oldest or newest first as requested.</summary>
-    Task<IReadOnlyList<DateTimeOffset>> Take(
+    Task<IReadOnlyList<DateTimeOffset>> ListTimes(
         string siteId,
         SitePeriod period,
         DateTimeOffset from,

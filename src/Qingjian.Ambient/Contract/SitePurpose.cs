@@ -47,19 +47,19 @@ internal sealed record PurposeHistory(SitePurpose? Presumed, IReadOnlyList<Purpo
     public PurposeEntry? EntryOn(DateOnly day) =>
         Entries.Where(entry => entry.Withdrawn is null && !(entry.From > day)).OrderBy(entry => entry.From).LastOrDefault();
 
-    public SitePurpose? On(DateOnly day) => Presumed is null ? null : EntryOn(day)?.Purpose ?? Presumed;
+    public SitePurpose? PurposeOn(DateOnly day) => Presumed is null ? null : EntryOn(day)?.Purpose ?? Presumed;
 
     /// <summary>Whether the site counts at least for its county on the day.</summary>
-    public bool Counts(DateOnly day) => On(day) is SitePurpose.City or SitePurpose.County;
+    public bool IsEvaluated(DateOnly day) => PurposeOn(day) is SitePurpose.City or SitePurpose.County;
 
     /// <summary>Whether the site counts at least for its county on any day from the first to the last.</summary>
-    public bool Counts(DateOnly first, DateOnly last) =>
-        Counts(first) || Entries.Any(entry => entry.From is { } day && day > first && day <= last && Counts(day));
+    public bool IsEvaluated(DateOnly first, DateOnly last) =>
+        IsEvaluated(first) || Entries.Any(entry => entry.From is { } day && day > first && day <= last && IsEvaluated(day));
 
-    public bool EverCounts => Counts(DateOnly.MinValue, DateOnly.MaxValue);
+    public bool EverCounts => IsEvaluated(DateOnly.MinValue, DateOnly.MaxValue);
 
     /// <param name="area">Code of an area in which the site lies.</param>
-    public bool CountsFor(string area, DateOnly day) => Serves(On(day), area);
+    public bool CountsFor(string area, DateOnly day) => Serves(PurposeOn(day), area);
 
     public static bool Serves(SitePurpose? purpose, string area) =>
         purpose is SitePurpose.City || (purpose is SitePurpose.County && area is not [_, _, _, _, '0', '0']);

@@ -7,12 +7,12 @@ namespace Qingjian.Ambient.Elements;
 internal static class AssessGases
 {
     // The prefix of the HJ 212 codes for weather factors.
-    private const string Weather = "a01";
+    private const string WeatherPrefix = "a01";
 
-    public static SiteAssessment Of(AmbientSite site, IReadOnlyList<SiteReading> readings, SiteLaw.Network network)
+    public static SiteAssessment Assess(AmbientSite site, IReadOnlyList<SiteReading> readings, SiteLaw.Network network)
     {
         var (parts, curves) = (new List<SiteAssessment.Part>(), new List<SiteAssessment.Curve>());
-        foreach (var factor in network.Factors.Where(each => !each.Code.StartsWith(Weather, StringComparison.Ordinal)))
+        foreach (var factor in network.Factors.Where(each => !each.Code.StartsWith(WeatherPrefix, StringComparison.Ordinal)))
         {
             var days = readings
                 .Where(reading => reading.Values.ContainsKey(factor.Code))

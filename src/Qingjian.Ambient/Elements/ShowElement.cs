@@ -7,7 +7,7 @@ namespace Qingjian.Ambient.Elements;
 /// <summary>Assesses the bureau's own sites of one environmental element over a range of days.</summary>
 internal static class ShowElement
 {
-    private const int UsualDays = 30;
+    private const int DefaultDays = 30;
 
     internal sealed record Asked(Word<SiteKind>? Kind = null, string? Division = null, DateOnly? From = null, DateOnly? To = null);
 
@@ -35,43 +35,43 @@ internal static class ShowElement
         var kind = asked.Kind?.Value ?? SiteKind.Noise;
         if (kind is SiteKind.Air or SiteKind.Water)
             return Refusal.OfField("element-elsewhere", "kind", "空气和地表水另有专门的评价，请选择其他要素。");
-        var network = factors.Of(kind);
-        var sampled = network.EveryHours is null;
-        var (usual, max) = sampled ? (DaySpan.OfSamples / 4, DaySpan.OfSamples) : (UsualDays, DaySpan.OfHours);
-        if (!DaySpan.Of(asked.From, asked.To ?? BeijingTime.DayOf(clock.GetUtcNow()), usual, max).Try(out var days, out var why))
+        var network = factors.GetNetwork(kind);
+        var isSampled = network.EveryHours is null;
+        var (defaultDays, max) = isSampled ? (DaySpan.MaxSampleDays / 4, DaySpan.MaxSampleDays) : (DefaultDays, DaySpan.MaxHourlyDays);
+        if (!DaySpan.Of(asked.From, asked.To ?? BeijingTime.DayOf(clock.GetUtcNow()), defaultDays, max).Try(out var days, out var why))
             return why;
 
         var area = DivisionScope.Prefix(asked.Division ?? "");
-        var found = new List<SiteAssessment>();
+        var assessments = new List<SiteAssessment>();
         foreach (var site in await sites.All(ct))
         {
             if (site.Kind != kind || site.Department != Site.OwnDepartment || !site.Division.StartsWith(area, StringComparison.Ordinal))
                 continue;
-            var period = sampled ? SitePeriod.Sample : SitePeriod.Hour;
-            var readings = await Read(site, period);
+            var period = isSampled ? SitePeriod.Sample : SitePeriod.Hour;
+            var readings = await LoadReadings(site, period);
             if (readings.Count == 0)
-                readings = await Read(site, period = sampled ? SitePeriod.Hour : SitePeriod.Sample);
+                readings = await LoadReadings(site, period = isSampled ? SitePeriod.Hour : SitePeriod.Sample);
             if (readings.Count > 0)
-                found.Add(
+                assessments.Add(
                     kind switch
                     {
-                        SiteKind.Noise => noise.Of(site, readings, period, days),
-                        SiteKind.Greenhouse or SiteKind.Hydrocarbons => AssessGases.Of(site, readings, network),
-                        _ => samples.Of(site, readings),
+                        SiteKind.Noise => noise.Assess(site, readings, period, days),
+                        SiteKind.Greenhouse or SiteKind.Hydrocarbons => AssessGases.Assess(site, readings, network),
+                        _ => samples.Assess(site, readings),
                     }
                 );
             else if (!site.Closed)
-                found.Add(new(site, "这段时间没有数据"));
+                assessments.Add(new(site, "这段时间没有数据"));
         }
-        var rules = found.Select(each => law.RuleOf(each.Site, each.On ?? days.To)).OfType<ElementLaw.Rule>().Distinct();
-        return new Board(kind, days.From, days.To, [.. rules], GradesOf(kind, law, days.To), found);
+        var rules = assessments.Select(each => law.RuleOf(each.Site, each.On ?? days.To)).OfType<ElementLaw.Rule>().Distinct();
+        return new Board(kind, days.From, days.To, [.. rules], GradesOf(kind, law, days.To), assessments);
 
         // The last night ends on the following day. For elements that are normally sampled by hand, hourly values are read only for the last days of the range.
-        Task<IReadOnlyList<SiteReading>> Read(AmbientSite site, SitePeriod period) =>
+        Task<IReadOnlyList<SiteReading>> LoadReadings(AmbientSite site, SitePeriod period) =>
             sites.Readings(
                 [site.Id],
                 period,
-                sampled && period is SitePeriod.Hour && days.Until.AddDays(-UsualDays) is var lately && lately > days.Since ? lately : days.Since,
+                isSampled && period is SitePeriod.Hour && days.Until.AddDays(-DefaultDays) is var recentStart && recentStart > days.Since ? recentStart : days.Since,
                 kind is SiteKind.Noise ? days.Until.AddHours(law.Noise(days.To).Body.DayBegins) : days.Until,
                 ct
             );

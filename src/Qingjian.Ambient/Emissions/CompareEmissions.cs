@@ -15,9 +15,9 @@ internal sealed class CompareEmissions(
     TimeProvider clock
 )
 {
-    private const string Emitted = "emitted";
-    private static readonly string[] OfAir = [SiteDays.Wind, SiteDays.Warmth, SiteDays.Humidity],
-        OfWater = ["w00000", "w01010"];
+    private const string EmissionKey = "emitted";
+    private static readonly string[] AirConditionCodes = [SiteDays.Wind, SiteDays.Temperature, SiteDays.Humidity],
+        WaterConditionCodes = ["w00000", "w01010"];
 
     /// <param name="Pairing">Key of an <see cref="EmissionPairing"/>.</param>
     /// <param name="Industry">大类 of GB/T 4754, two digits.</param>
@@ -54,13 +54,13 @@ internal sealed class CompareEmissions(
     );
 
     public async Task<Outcome<Answer>> Read(Asked asked, CancellationToken ct) =>
-        (await Of(asked, ct)).Try(out var found, out var why) ? found : why;
+        (await Compare(asked, ct)).Try(out var found, out var why) ? found : why;
 
-    public async Task<Outcome<Answer>> Of(Asked asked, CancellationToken ct)
+    public async Task<Outcome<Answer>> Compare(Asked asked, CancellationToken ct)
     {
         if (
             !QualityPeriod.ReadYear(asked.Year, clock.GetUtcNow()).Try(out var year, out var why)
-            || !(await areas.Of(asked.Division, ct)).Try(out var area, out why)
+            || !(await areas.ResolveArea(asked.Division, ct)).Try(out var area, out why)
         )
             return why;
         if (Array.Find(EmissionPairing.All, each => string.IsNullOrEmpty(asked.Pairing) || each.Key == asked.Pairing) is not { } pairing)
@@ -68,23 +68,23 @@ internal sealed class CompareEmissions(
         var periods = year.Months.Where(month => month.Elapsed > 0).ToList();
         var sums = new List<(int Month, EmittedSum Sum)>();
         foreach (var (at, month) in periods.Index())
-            sums.AddRange((await amounts.ByEnterprise(new(pairing.Emitted, area.Code, month.From, month.To), ct)).Select(sum => (at, sum)));
-        var firms = await sources.Enterprises([.. sums.Select(each => each.Sum.EnterpriseId).Distinct()], ct);
-        var narrowed = !string.IsNullOrEmpty(asked.Industry);
-        var industries = Lines(IndustryOf, code => code.Length == 0 ? "未填行业" : divisions.IndustryName(code));
-        sums.RemoveAll(each => narrowed && IndustryOf(each.Sum) != asked.Industry);
-        var emitted = await amounts.ByDay(
+            sums.AddRange((await amounts.SumByEnterprise(new(pairing.Emitted, area.Code, month.From, month.To), ct)).Select(sum => (at, sum)));
+        var firms = await sources.LoadEnterprises([.. sums.Select(each => each.Sum.EnterpriseId).Distinct()], ct);
+        var hasIndustry = !string.IsNullOrEmpty(asked.Industry);
+        var industries = BuildLines(IndustryOf, code => code.Length == 0 ? "未填行业" : divisions.IndustryName(code));
+        sums.RemoveAll(each => hasIndustry && IndustryOf(each.Sum) != asked.Industry);
+        var emitted = await amounts.SumByDay(
             new(pairing.Emitted, area.Code, year.From, year.To),
-            narrowed ? [.. sums.Select(each => each.Sum.EnterpriseId).Distinct()] : null,
+            hasIndustry ? [.. sums.Select(each => each.Sum.EnterpriseId).Distinct()] : null,
             ct
         );
 
-        var (measuring, conditions) = (area.Evaluated(pairing.Kind), pairing.Kind is SiteKind.Air ? OfAir : OfWater);
+        var (evaluatedSites, conditions) = (area.ListEvaluatedSites(pairing.Kind), pairing.Kind is SiteKind.Air ? AirConditionCodes : WaterConditionCodes);
         var factors = sites.FactorsOf(pairing.Kind).ToDictionary(factor => factor.Code);
-        var known = await days.Of(measuring, year.From, year.To, ct);
-        var measured =
-            pairing.Kind is SiteKind.Air ? air.Days(area, known) : [.. AirEvaluation.Together(measuring.SelectMany(site => area.DaysOf(site, known)))];
-        var months = periods.ConvertAll(MonthOf);
+        var siteDays = await days.LoadDays(evaluatedSites, year.From, year.To, ct);
+        var measuredDays =
+            pairing.Kind is SiteKind.Air ? air.ListAreaDays(area, siteDays) : [.. AirEvaluation.AverageByDay(evaluatedSites.SelectMany(site => area.DaysOf(site, siteDays)))];
+        var months = periods.ConvertAll(BuildMonth);
         var byDay = emitted.ToDictionary(day => day.Day, day => day.Kilograms);
         return new Answer(
             area.Name,
@@ -93,48 +93,48 @@ internal sealed class CompareEmissions(
             factors[pairing.Measured],
             [.. conditions.Select(code => factors[code])],
             months,
-            Lines(sum => sum.Division[..6], areas.NameOf),
+            BuildLines(sum => sum.Division[..6], areas.NameOf),
             industries,
-            Lines(sum => sum.EnterpriseId, id => firms.GetValueOrDefault(id)?.Name ?? "已注销的企业"),
+            BuildLines(sum => sum.EnterpriseId, id => firms.GetValueOrDefault(id)?.Name ?? "已注销的企业"),
             // Months differ in their number of days with amounts, so the daily mean is compared.
-            Relations(months.ConvertAll(month => With(month.Values, month.Days == 0 ? null : month.Tonnes / month.Days))),
-            Relations(measured.ConvertAll(day => With(day.Values, byDay.TryGetValue(day.Day, out var kilograms) ? kilograms : null)))
+            BuildRelations(months.ConvertAll(month => AddEmission(month.Values, month.Days == 0 ? null : month.Tonnes / month.Days))),
+            BuildRelations(measuredDays.ConvertAll(day => AddEmission(day.Values, byDay.TryGetValue(day.Day, out var kilograms) ? kilograms : null)))
         );
 
         string IndustryOf(EmittedSum sum) => firms.GetValueOrDefault(sum.EnterpriseId)?.Industry is { Length: >= 2 } code ? code[..2] : "";
 
-        List<Line> Lines(Func<EmittedSum, string> key, Func<string, string> name) =>
+        List<Line> BuildLines(Func<EmittedSum, string> key, Func<string, string> name) =>
             [
                 .. from each in sums
                 group each by key(each.Sum) into same
                 let byMonth = same.ToLookup(each => each.Month, each => each.Sum.Kilograms / 1000)
-                let whole = same.Sum(each => each.Sum.Kilograms / 1000)
-                orderby whole descending
-                select new Line(same.Key, name(same.Key), [.. periods.Select((_, at) => byMonth.Contains(at) ? byMonth[at].Sum() : (decimal?)null)], whole),
+                let totalTonnes = same.Sum(each => each.Sum.Kilograms / 1000)
+                orderby totalTonnes descending
+                select new Line(same.Key, name(same.Key), [.. periods.Select((_, at) => byMonth.Contains(at) ? byMonth[at].Sum() : (decimal?)null)], totalTonnes),
             ];
 
-        Month MonthOf(QualityPeriod month)
+        Month BuildMonth(QualityPeriod month)
         {
-            var own = emitted.Where(day => month.Holds(day.Day)).ToList();
+            var emittedDays = emitted.Where(day => month.Contains(day.Day)).ToList();
             var means = AirEvaluation
-                .Mean(measured.Where(day => month.Holds(day.Day)).Select(day => day.Values))
+                .Mean(measuredDays.Where(day => month.Contains(day.Day)).Select(day => day.Values))
                 .Where(pair => pair.Key == pairing.Measured || conditions.Contains(pair.Key))
                 .ToDictionary(pair => pair.Key, pair => Math.Round(pair.Value, factors[pair.Key].Decimals + 1));
-            return own.Count == 0
+            return emittedDays.Count == 0
                 ? new(month.Key, null, null, 0, 0, means)
-                : new(month.Key, own.Sum(day => day.Kilograms) / 1000, own.Sum(day => day.Substituted) / 1000, own.Count, own.Max(day => day.Outlets), means);
+                : new(month.Key, emittedDays.Sum(day => day.Kilograms) / 1000, emittedDays.Sum(day => day.Substituted) / 1000, emittedDays.Count, emittedDays.Max(day => day.Outlets), means);
         }
 
-        List<RankRelation> Relations(List<Dictionary<string, decimal>> points)
+        List<RankRelation> BuildRelations(List<Dictionary<string, decimal>> points)
         {
             return
             [
-                Relation("排放量", Emitted),
-                Relation($"排放量（扣除{factors[conditions[0]].Name}的影响）", Emitted, conditions[0]),
-                .. conditions.Select(code => Relation(factors[code].Name, code)),
+                Correlate("排放量", EmissionKey),
+                Correlate($"排放量（扣除{factors[conditions[0]].Name}的影响）", EmissionKey, conditions[0]),
+                .. conditions.Select(code => Correlate(factors[code].Name, code)),
             ];
 
-            RankRelation Relation(string name, params string[] others)
+            RankRelation Correlate(string name, params string[] others)
             {
                 string[] codes = [pairing.Measured, .. others];
                 return RankRelation.Of(
@@ -145,6 +145,6 @@ internal sealed class CompareEmissions(
         }
     }
 
-    private static Dictionary<string, decimal> With(IReadOnlyDictionary<string, decimal> values, decimal? emitted) =>
-        emitted is { } amount ? new(values) { [Emitted] = amount } : new(values);
+    private static Dictionary<string, decimal> AddEmission(IReadOnlyDictionary<string, decimal> values, decimal? emitted) =>
+        emitted is { } amount ? new(values) { [EmissionKey] = amount } : new(values);
 }

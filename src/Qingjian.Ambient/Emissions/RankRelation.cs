@@ -9,36 +9,36 @@ namespace Qingjian.Ambient.Emissions;
 /// <param name="Say">The interpretation, in words.</param>
 internal sealed record RankRelation(string Name, int Points, double? Coefficient, double? Low, double? High, string Say)
 {
-    private const int Min = 8;
+    private const int MinPoints = 8;
 
     /// <param name="name">The name of the second value of each point.</param>
     /// <param name="points">In time order. If each point has a third value, its effect is removed from both series.</param>
     public static RankRelation Of(string name, IReadOnlyList<double[]> points)
     {
-        if (points.Count < Min)
-            return new(name, points.Count, null, null, null, $"数据太少，至少要{Min}组");
+        if (points.Count < MinPoints)
+            return new(name, points.Count, null, null, null, $"数据太少，至少要{MinPoints}组");
         var ranks = points[0].Select((_, at) => points.Select(point => point[at]).Ranks()).ToList();
-        var (one, other) = ranks is [var a, var b, var third] ? (Without(a, third), Without(b, third)) : (ranks[0], ranks[1]);
-        if (!(one.StandardDeviation() > 1e-6 && other.StandardDeviation() > 1e-6))
+        var (firstRanks, secondRanks) = ranks is [var a, var b, var third] ? (RemoveEffect(a, third), RemoveEffect(b, third)) : (ranks[0], ranks[1]);
+        if (!(firstRanks.StandardDeviation() > 1e-6 && secondRanks.StandardDeviation() > 1e-6))
             return new(name, points.Count, null, null, null, "数值没有自己的变化，无从比较");
-        var coefficient = Correlation.Pearson(one, other);
+        var coefficient = Correlation.Pearson(firstRanks, secondRanks);
         // Consecutive days are autocorrelated, so there are fewer independent points than days (Bartlett).
-        var alike = Math.Clamp(Memory(one) * Memory(other), 0, 1);
-        var free = points.Count * (1 - alike) / (1 + alike) - 1 - ranks.Count;
-        var (middle, reach) = (Math.Atanh(Math.Clamp(coefficient, -0.999, 0.999)), free > 0 ? 1.96 * Math.Sqrt(1.06 / free) : double.PositiveInfinity);
-        var (low, high) = (Math.Tanh(middle - reach), Math.Tanh(middle + reach));
-        var say =
+        var autocorrelation = Math.Clamp(Autocorrelate(firstRanks) * Autocorrelate(secondRanks), 0, 1);
+        var effectiveCount = points.Count * (1 - autocorrelation) / (1 + autocorrelation) - 1 - ranks.Count;
+        var (middle, margin) = (Math.Atanh(Math.Clamp(coefficient, -0.999, 0.999)), effectiveCount > 0 ? 1.96 * Math.Sqrt(1.06 / effectiveCount) : double.PositiveInfinity);
+        var (low, high) = (Math.Tanh(middle - margin), Math.Tanh(middle + margin));
+        var conclusion =
             low > 0 ? "它高的时候，浓度往往也高"
             : high < 0 ? "它高的时候，浓度往往较低"
             : "看不出关系，也不能说明没有关系";
-        return new(name, points.Count, coefficient.RoundTo(2), low.RoundTo(2), high.RoundTo(2), say);
+        return new(name, points.Count, coefficient.RoundTo(2), low.RoundTo(2), high.RoundTo(2), conclusion);
     }
 
-    private static double Memory(double[] series) => Correlation.Pearson(series[1..], series[..^1]) is var found && double.IsFinite(found) ? found : 0;
+    private static double Autocorrelate(double[] series) => Correlation.Pearson(series[1..], series[..^1]) is var found && double.IsFinite(found) ? found : 0;
 
-    private static double[] Without(double[] series, double[] cause)
+    private static double[] RemoveEffect(double[] series, double[] cause)
     {
         var slope = cause.Variance() > 0 ? series.Covariance(cause) / cause.Variance() : 0;
-        return [.. series.Zip(cause, (value, owed) => value - slope * owed)];
+        return [.. series.Zip(cause, (value, causeValue) => value - slope * causeValue)];
     }
 }

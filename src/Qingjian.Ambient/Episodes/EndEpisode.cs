@@ -5,8 +5,8 @@ internal sealed class EndEpisode : EntityAction<Episode, ReasonRequest>
 {
     public override Task<Refusal?> Execute(Episode entity, ReasonRequest request, UnitOfWork work)
     {
-        entity.HoldUntil(entity.Within(work.Now));
-        work.AddHistory("解除预警").Publish(entity.Changed(work, over: true));
+        entity.EndStageAt(entity.ClampToStage(work.Now));
+        work.AddHistory("解除预警").Publish(entity.ToChangedEvent(work, over: true));
         return Task.FromResult<Refusal?>(null);
     }
 }

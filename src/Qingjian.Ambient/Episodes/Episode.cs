@@ -25,7 +25,7 @@ internal sealed class Episode : IStateful<EpisodeState>, INumbered, IShared
     public const int LongestDays = 30;
 
     /// <summary>Kind of the message to an enterprise that has an order to sign for.</summary>
-    public const string Ordered = "episode.ordered";
+    public const string OrderedMessageKind = "episode.ordered";
 
     public required string Id { get; init; }
     public required string Number { get; init; }
@@ -83,20 +83,20 @@ internal sealed class Episode : IStateful<EpisodeState>, INumbered, IShared
         );
 
     /// <summary>Sets the end of the current level, which is also the end of the episode unless another level follows.</summary>
-    public void HoldUntil(DateTimeOffset until) => (UntilAt, Stages) = (until, [.. Stages.SkipLast(1), Stages[^1] with { To = until }]);
+    public void EndStageAt(DateTimeOffset until) => (UntilAt, Stages) = (until, [.. Stages.SkipLast(1), Stages[^1] with { To = until }]);
 
     /// <summary>Clamps an instant to the time span of the current level.</summary>
-    public DateTimeOffset Within(DateTimeOffset at) =>
+    public DateTimeOffset ClampToStage(DateTimeOffset at) =>
         at < Stages[^1].From ? Stages[^1].From
         : at > UntilAt ? UntilAt
         : at;
 
     /// <summary>Sends a message to each enterprise that the current level binds, as for a supervision order.</summary>
-    public void TellBound(UnitOfWork work)
+    public void NotifyEnterprises(UnitOfWork work)
     {
         foreach (var order in Stages[^1].Cuts.Select(cut => cut.Order))
             work.Publish(
-                new OutsideNotice(Ordered, Level.ToString().ToLowerInvariant(), Number, order.Division, order.EnterpriseId, ["enterprise"])
+                new OutsideNotice(OrderedMessageKind, Level.ToString().ToLowerInvariant(), Number, order.Division, order.EnterpriseId, ["enterprise"])
                 {
                     Path = "/control-orders",
                     InPerson = true,
@@ -105,7 +105,7 @@ internal sealed class Episode : IStateful<EpisodeState>, INumbered, IShared
     }
 
     /// <summary>Builds the event from which the orders and the alert are updated.</summary>
-    public PollutionWarningChanged Changed(UnitOfWork work, bool over = false) =>
+    public PollutionWarningChanged ToChangedEvent(UnitOfWork work, bool over = false) =>
         new(
             Id,
             Number,

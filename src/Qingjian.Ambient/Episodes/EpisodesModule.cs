@@ -11,7 +11,7 @@ internal static class EpisodesModule
     public static IServiceCollection AddEpisodes(this IServiceCollection services) =>
         services
             .AddSingleton(new KindWord(EmissionCut.Type, "应急减排清单"))
-            .AddMessageKind(Episode.Ordered, "重污染天气停限产", "重污染停限产")
+            .AddMessageKind(Episode.OrderedMessageKind, "重污染天气停限产", "重污染停限产")
             .AddScoped<Staging>()
             .AddScoped<IImportKind, ImportCuts>()
             .AddWorkflow<AmbientDb, Episode>(EpisodeStateMachine.Table)

@@ -9,14 +9,14 @@ internal sealed class ExtendEpisode(Staging staging) : EntityAction<Episode, Ext
     {
         if (request.UntilAt <= entity.UntilAt)
             return Refusal.OfField("episode-shorter", "untilAt", "延长后的时间应晚于原定的解除时间；要提前结束，请用“解除”。");
-        await staging.Queue(work.Cancellation);
-        if (await staging.Unfit(entity, request.UntilAt, work.Cancellation) is { } unfit)
+        await staging.LockDecisions(work.Cancellation);
+        if (await staging.CheckEndTime(entity, request.UntilAt, work.Cancellation) is { } unfit)
             return unfit;
-        entity.HoldUntil(request.UntilAt);
-        if (await staging.TakeOver(entity, work) is { } why)
+        entity.EndStageAt(request.UntilAt);
+        if (await staging.AbsorbLowerEpisodes(entity, work) is { } why)
             return why;
-        work.AddHistory($"预警延长至{BeijingTime.ClockOf(request.UntilAt):yyyy-MM-dd HH:mm}").Publish(entity.Changed(work));
-        entity.TellBound(work);
+        work.AddHistory($"预警延长至{BeijingTime.ClockOf(request.UntilAt):yyyy-MM-dd HH:mm}").Publish(entity.ToChangedEvent(work));
+        entity.NotifyEnterprises(work);
         return null;
     }
 }

@@ -29,7 +29,7 @@ internal static class ProposeEpisode
         CancellationToken ct
     )
     {
-        if ((FormFields.Validate(request) ?? Untimely(request, db.Now)) is { } fault)
+        if ((FormFields.Validate(request) ?? ValidateTimes(request, db.Now)) is { } fault)
             return fault;
         if (
             divisions.Find(request.Division ?? db.Caller.DivisionCode) is not { Code.Length: 6 } area
@@ -37,10 +37,10 @@ internal static class ProposeEpisode
         )
             return Refusal.OfField("episode-area", "division", "请选择本辖区内的地区。");
         var day = BeijingTime.DayOf(request.FromAt < db.Now ? request.FromAt : db.Now);
-        var official = (await outlook.From(day, db.Now, ct))[area.Code].ToList();
+        var official = (await outlook.LoadInForce(day, db.Now, ct))[area.Code].ToList();
         // Pollution forecast for days after the proposed end does not justify the warning.
-        var meant = official.FindAll(each => BeijingTime.StartOf(each.Day) < request.UntilAt);
-        var suggested = grading.Level(meant, day);
+        var relevantForecasts = official.FindAll(each => BeijingTime.StartOf(each.Day) < request.UntilAt);
+        var suggested = grading.FindWarningLevel(relevantForecasts, day);
         if ((request.Level ?? suggested) is not { } level || !Enum.IsDefined(level))
             return Refusal.OfField("episode-level", "level", "没有达到预警条件的正式预报；按会商意见提请的，请选择预警级别。");
         var year = db.Today.Year;
@@ -57,12 +57,12 @@ internal static class ProposeEpisode
             UntilAt = request.UntilAt,
             Recorded = request.Recorded,
             Reason = UserInput.Text(request.Reason),
-            ForecastSaid = meant.Count > 0 ? $"{Reaches(suggested)}：{OfficialOutlook.InWords(meant)}" : "没有本地区的正式预报",
+            ForecastSaid = relevantForecasts.Count > 0 ? $"{DescribeLevelMet(suggested)}：{OfficialOutlook.InWords(relevantForecasts)}" : "没有本地区的正式预报",
             ProposedById = db.Caller.PersonId,
             ProposedBy = db.Caller.Name,
             ProposedAt = db.Now,
         };
-        if (await staging.Unfit(episode, episode.UntilAt, ct) is { } unfit)
+        if (await staging.CheckEndTime(episode, episode.UntilAt, ct) is { } unfit)
         {
             await db.DiscardChanges();
             return unfit;
@@ -71,11 +71,11 @@ internal static class ProposeEpisode
         return new Proposed(episode.Id);
     }
 
-    private static Refusal? Untimely(Request request, DateTimeOffset now) =>
+    private static Refusal? ValidateTimes(Request request, DateTimeOffset now) =>
         request.FromAt < now.AddDays(-RecordedDaysBack) || request.FromAt > now.AddDays(Episode.LongestDays)
             ? Refusal.OfField("episode-from", "fromAt", "启动时间离现在太远，请核对。")
         : !request.Recorded && request.UntilAt <= now ? Refusal.OfField("episode-past", "untilAt", "预计解除时间已经过去；已经另行发布过的预警，请打开“补录”。")
         : null;
 
-    private static string Reaches(ControlLevel? level) => level is { } met ? $"达到{met.InChinese()}预警条件" : "未达到预警条件";
+    private static string DescribeLevelMet(ControlLevel? level) => level is { } met ? $"达到{met.InChinese()}预警条件" : "未达到预警条件";
 }

@@ -20,7 +20,7 @@ internal static class PublicForecast
             .OrderBy(each => each.Division)
             .Select(each => new Warning(each.AreaName, each.Level, each.FromAt, each.UntilAt, ""))
             .ToListAsync(ct);
-        var official = await scope.ServiceProvider.GetRequiredService<OfficialOutlook>().Now(ct);
+        var official = await scope.ServiceProvider.GetRequiredService<OfficialOutlook>().LoadCurrent(ct);
         var steps = law.On(db.Today).Body.Levels;
         return TypedResults.Ok(
             new Outlook(

@@ -27,7 +27,7 @@ internal static class ShowEffect
     /// <param name="ForecastId">The stored forecast of the former model that it was proposed on.</param>
     internal sealed record Effect(
         IReadOnlyList<Stage> Stages,
-        IReadOnlyList<ControlKept> Orders,
+        IReadOnlyList<ControlCompliance> Orders,
         int BaselineDays,
         IReadOnlyList<Pollutant> Pollutants,
         string? ForecastId
@@ -35,7 +35,7 @@ internal static class ShowEffect
 
     public static async Task<Outcome<Effect>> Handle([ById<AmbientDb>] Episode episode, AmbientDb db, IControlResults results, IEmissionChanges emissions, CancellationToken ct)
     {
-        var (now, first) = (db.Now, BeijingTime.DayOf(episode.FromAt));
+        var (now, firstDay) = (db.Now, BeijingTime.DayOf(episode.FromAt));
         var stages = episode
             .Stages.Where(stage => stage.To > stage.From)
             .Select(stage => stage with { Cuts = [.. stage.Cuts.Where(cut => cut.Order.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal))] })
@@ -45,10 +45,10 @@ internal static class ShowEffect
             .DistinctBy(cut => cut.Order.EnterpriseId)
             .ToDictionary(cut => cut.Order.EnterpriseId, cut => cut.Order.EnterpriseName);
         var planned = AirMasses.Sum(stages.SelectMany(stage => stage.Cuts.Select(cut => cut.Saves.Times(DaysSoFar(stage, now)))));
-        var changes = await emissions.Of(
+        var changes = await emissions.ListChanges(
             [.. names.Keys],
             [.. Pollutants.Select(each => each.Code)],
-            first.AddDays(-BaselineDays),
+            firstDay.AddDays(-BaselineDays),
             episode.FromAt,
             episode.UntilAt < now ? episode.UntilAt : now,
             ct
@@ -67,7 +67,7 @@ internal static class ShowEffect
                     stage.Cuts.Count(cut => cut.Order.Percent == EmissionCut.Stop),
                     stage.Cuts.Count(cut => cut.Order.Percent != EmissionCut.Stop)
                 )),
-                await results.Of(stages.ConvertAll(stage => stage.Id), ct),
+                await results.ListResults(stages.ConvertAll(stage => stage.Id), ct),
                 BaselineDays,
                 [.. Pollutants.Select(each => new Pollutant(each.Name, each.Of(planned), [.. plants[each.Code]]))],
                 episode.ForecastId

@@ -5,15 +5,15 @@ internal sealed class Staging(AmbientDb db, ISources sources)
 {
     /// <summary>Adds a level that lasts until the end of the episode, with the cuts that the plan requires of the area's enterprises.</summary>
     /// <returns>A text saying how many enterprises the level binds.</returns>
-    public async Task<string> Begin(Episode episode, ControlLevel level, DateTimeOffset from, DateTimeOffset until, CancellationToken ct)
+    public async Task<string> BeginStage(Episode episode, ControlLevel level, DateTimeOffset from, DateTimeOffset until, CancellationToken ct)
     {
-        var plan = (await db.EmissionCuts.AsNoTracking().InDivision(episode.Division).ToListAsync(ct)).FindAll(cut => cut.At(level) > 0);
-        var enterprises = await sources.Enterprises(plan.ConvertAll(cut => cut.Id), ct);
+        var plan = (await db.EmissionCuts.AsNoTracking().InDivision(episode.Division).ToListAsync(ct)).FindAll(cut => cut.PercentAt(level) > 0);
+        var enterprises = await sources.LoadEnterprises(plan.ConvertAll(cut => cut.Id), ct);
         var cuts = (
             from cut in plan
             let enterprise = enterprises.GetValueOrDefault(cut.Id)
             where enterprise is { State: not EnterpriseState.Closed }
-            select new EpisodeCut(new(enterprise.Id, enterprise.Name, enterprise.Division, cut.At(level)), cut.Daily.Times(cut.At(level) / 100m))
+            select new EpisodeCut(new(enterprise.Id, enterprise.Name, enterprise.Division, cut.PercentAt(level)), cut.Daily.Times(cut.PercentAt(level) / 100m))
         )
             .DistinctBy(cut => cut.Order.EnterpriseId)
             .ToList();
@@ -22,27 +22,27 @@ internal sealed class Staging(AmbientDb db, ISources sources)
     }
 
     /// <summary>Waits for any concurrent start or extension of an episode, and blocks the next one until this transaction commits.</summary>
-    public Task Queue(CancellationToken ct) => db.NextNumber("episode-decision", "", 0, ct);
+    public Task LockDecisions(CancellationToken ct) => db.NextNumber("episode-decision", "", 0, ct);
 
     /// <summary>Checks that an episode may last until the given time.</summary>
-    public async Task<Refusal?> Unfit(Episode episode, DateTimeOffset until, CancellationToken ct)
+    public async Task<Refusal?> CheckEndTime(Episode episode, DateTimeOffset until, CancellationToken ct)
     {
         if (until <= episode.FromAt || until - episode.FromAt > TimeSpan.FromDays(Episode.LongestDays))
             return Refusal.OfField("episode-time", "untilAt", $"预计解除时间应晚于启动时间，且相距不超过{Episode.LongestDays}天，请改正。");
         await db.ClaimUnique(["episode", episode.Division], ct);
-        return await Rival(episode, episode.FromAt, until, ct) is { } number
+        return await FindOverlap(episode, episode.FromAt, until, ct) is { } number
             ? Refusal.OfField("episode-overlap", "untilAt", $"这段时间已有{number}，请在它的页面办理，或者改正时间。")
             : null;
     }
 
     /// <summary>Finds the serial number of another episode in the period that binds the same plants: one of the same area, or one started for an area above
     /// it.</summary>
-    public Task<string?> Rival(Episode episode, DateTimeOffset from, DateTimeOffset until, CancellationToken ct)
+    public Task<string?> FindOverlap(Episode episode, DateTimeOffset from, DateTimeOffset until, CancellationToken ct)
     {
-        var below = NameList.Of([episode.Division]);
+        var guestKey = NameList.Of([episode.Division]);
         return db
             .Episodes.Where(other => other.Id != episode.Id && other.State != EpisodeState.Dropped)
-            .Where(other => other.Division == episode.Division || (other.State != EpisodeState.Proposed && other.Guests.Contains(below)))
+            .Where(other => other.Division == episode.Division || (other.State != EpisodeState.Proposed && other.Guests.Contains(guestKey)))
             .Where(other => other.FromAt < until && other.UntilAt > from && other.UntilAt > other.FromAt)
             .Select(other => (string?)other.Number)
             .FirstOrDefaultAsync(ct);
@@ -50,14 +50,14 @@ internal sealed class Staging(AmbientDb db, ISources sources)
 
     /// <summary>Merges the running episodes of lower areas into this one, from its start or from now. Refuses rather than silently lowering a higher
     /// level.</summary>
-    public async Task<Refusal?> TakeOver(Episode episode, UnitOfWork work)
+    public async Task<Refusal?> AbsorbLowerEpisodes(Episode episode, UnitOfWork work)
     {
         var (from, until) = (episode.FromAt > work.Now ? episode.FromAt : work.Now, episode.UntilAt);
-        var below = await db
+        var lowerEpisodes = await db
             .Episodes.InDivision(episode.Division)
             .Where(other => other.Division != episode.Division && other.State == EpisodeState.Running && other.FromAt < until && other.UntilAt > from)
             .ToListAsync(work.Cancellation);
-        foreach (var other in below)
+        foreach (var other in lowerEpisodes)
         {
             if (other.Level > episode.Level)
                 return Refusal.Of(

@@ -8,7 +8,7 @@ internal sealed class WatchEpisodes(AmbientDb db, Workflow<Episode> workflow) : 
     public async Task Run(CancellationToken ct)
     {
         var now = db.Now;
-        var over = await db.Episodes.Where(each => each.State == EpisodeState.Running && each.UntilAt <= now).Select(each => each.Id).ToListAsync(ct);
-        await workflow.RunOnEach<EndEpisode, ReasonRequest>(over, episode => episode.UntilAt <= now ? new(episode.Version, "已到预计解除时间，没有延长。") : null, ct);
+        var expiredIds = await db.Episodes.Where(each => each.State == EpisodeState.Running && each.UntilAt <= now).Select(each => each.Id).ToListAsync(ct);
+        await workflow.RunOnEach<EndEpisode, ReasonRequest>(expiredIds, episode => episode.UntilAt <= now ? new(episode.Version, "已到预计解除时间，没有延长。") : null, ct);
     }
 }

@@ -7,12 +7,12 @@ internal sealed class YieldEpisode : EntityAction<Episode, YieldEpisode.Above>
 
     public override Task<Refusal?> Execute(Episode entity, Above request, UnitOfWork work)
     {
-        entity.HoldUntil(entity.Within(request.From));
+        entity.EndStageAt(entity.ClampToStage(request.From));
         var over = entity.UntilAt <= work.Now || entity.UntilAt == entity.FromAt;
         if (over)
             entity.State = EpisodeState.Ended;
         work.AddHistory($"自{BeijingTime.ClockOf(entity.UntilAt):yyyy-MM-dd HH:mm}起并入{request.Number}").WithReason("此后按上级预警的指令执行。");
-        work.Publish(entity.Changed(work, over));
+        work.Publish(entity.ToChangedEvent(work, over));
         return Task.FromResult<Refusal?>(null);
     }
 }

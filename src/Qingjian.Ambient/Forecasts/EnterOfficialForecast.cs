@@ -22,11 +22,11 @@ internal static class EnterOfficialForecast
         )
             return Refusal.OfField("forecast-days", "days", $"请填写1至{OfficialForecast.MaxLead + 1}天的预报，每天一行。");
         List<Refusal> faults = [];
-        var forecasts = request.Days.Select(line => Read(request, line, reader, faults)).OfType<OfficialForecast>().ToList();
+        var forecasts = request.Days.Select(line => ReadLine(request, line, reader, faults)).OfType<OfficialForecast>().ToList();
         if (faults.Join() is { } refusal)
             return refusal;
         var first = forecasts[0];
-        var known = await db
+        var publishedDays = await db
             .OfficialForecasts.Where(each =>
                 each.Division == first.Division
                 && each.Issuer == first.Issuer
@@ -35,9 +35,9 @@ internal static class EnterOfficialForecast
             )
             .Select(each => each.Day)
             .ToListAsync(ct);
-        if (forecasts.Find(each => known.Contains(each.Day)) is { } twice)
+        if (forecasts.Find(each => publishedDays.Contains(each.Day)) is { } duplicate)
             return Refusal
-                .OfField("forecast-known", "days", $"{BeijingTime.InChinese(twice.Day)}的这份预报已经录入。有误的请打开它订正；是新一期的，请改发布时间。");
+                .OfField("forecast-known", "days", $"{BeijingTime.InChinese(duplicate.Day)}的这份预报已经录入。有误的请打开它订正；是新一期的，请改发布时间。");
         var work = workflow.BeginCreate(first, "enter", $"发布：{first.Wordings[0].InWords()}", ct).AddEvidenceDetail(first.Wordings[0]);
         foreach (var other in forecasts.Skip(1))
             work.Create(other, "enter", $"发布：{other.Wordings[0].InWords()}", other.Wordings[0]);
@@ -53,15 +53,15 @@ internal static class EnterOfficialForecast
     }
 
     // An error in the form's header is reported once. An error in a line is reported with the line's day.
-    private static OfficialForecast? Read(Request request, ForecastReader.Line line, ForecastReader reader, List<Refusal> all)
+    private static OfficialForecast? ReadLine(Request request, ForecastReader.Line line, ForecastReader reader, List<Refusal> formCheck)
     {
         List<Refusal> faults = [];
         var forecast = reader.Read(request.Division, request.Issuer, request.IssuedAt, line, faults);
         foreach (var (field, messages) in faults.GroupByField())
             if (field is not ("division" or "issuer" or "issuedAt"))
-                all.Add("days", $"{line.Day.Month}月{line.Day.Day}日：{messages[0]}");
-            else if (!all.HasField(field))
-                all.Add(field, messages[0]);
+                formCheck.Add("days", $"{line.Day.Month}月{line.Day.Day}日：{messages[0]}");
+            else if (!formCheck.HasField(field))
+                formCheck.Add(field, messages[0]);
         return forecast;
     }
 }

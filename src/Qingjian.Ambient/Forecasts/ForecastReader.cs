@@ -43,7 +43,7 @@ internal sealed partial class ForecastReader(AmbientDb db, AmbientLaw law, IDivi
             faults.Add("issuedAt", "发布时间应是已经过去的时间，请核对年份和钟点。");
         else if (line.Day.DayNumber - BeijingTime.DayOf(issuedAt).DayNumber is < 0 or > OfficialForecast.MaxLead)
             faults.Add("day", $"预报日期应在发布当天至其后{OfficialForecast.MaxLead}天之间，请核对预报日期和发布时间。");
-        if (Wording(line, faults) is not { } wording)
+        if (ReadWording(line, faults) is not { } wording)
             return null;
         return new()
         {
@@ -60,12 +60,12 @@ internal sealed partial class ForecastReader(AmbientDb db, AmbientLaw law, IDivi
     }
 
     /// <summary>Null where there is a fault.</summary>
-    public ForecastWording? Wording(Line line, List<Refusal> faults)
+    public ForecastWording? ReadWording(Line line, List<Refusal> faults)
     {
         var index = law.Air(line.Day).Body;
         line = FormFields.ReadRequest(line, faults);
-        var (range, levels) = (Range(Key(line.Range), index, faults), Levels(Key(line.Grade), index, faults));
-        var (primary, words) = (Primary(Key(line.Primary), line.Day, faults), UserInput.Line(UserInput.Filled(line.Words)));
+        var (range, levels) = (ParseRange(NormaliseCell(line.Range), index, faults), ParseLevels(NormaliseCell(line.Grade), index, faults));
+        var (primary, words) = (ParsePrimary(NormaliseCell(line.Primary), line.Day, faults), UserInput.Line(UserInput.TextOrEmpty(line.Words)));
         if (range is var (low, high))
         {
             var (best, worst) = (index.GradeOf(low).Level, index.GradeOf(high).Level);
@@ -76,13 +76,13 @@ internal sealed partial class ForecastReader(AmbientDb db, AmbientLaw law, IDivi
         }
         if (faults.Count == 0 && levels is null)
             faults.Add("range", "请填写AQI范围，如80-110；只报了级别的，请填写级别。");
-        return faults.Count == 0 && levels is var (from, to) ? new(db.Now, range?.Low, range?.High, Grade(from), Grade(to), primary, words) : null;
+        return faults.Count == 0 && levels is var (from, to) ? new(db.Now, range?.Low, range?.High, ToGrade(from), ToGrade(to), primary, words) : null;
 
-        static string Key(string? typed) => UserInput.Filled(typed) is { Length: <= LongestCell } text ? UserInput.NameKey(text) : "";
-        ForecastGrade Grade(int level) => new(level, index.Grades[level - 1].Name, index.Grades[level - 1].Colour);
+        static string NormaliseCell(string? typed) => UserInput.TextOrEmpty(typed) is { Length: <= LongestCell } text ? UserInput.NameKey(text) : "";
+        ForecastGrade ToGrade(int level) => new(level, index.Grades[level - 1].Name, index.Grades[level - 1].Colour);
     }
 
-    private static (int Low, int High)? Range(string text, AirIndex index, List<Refusal> faults)
+    private static (int Low, int High)? ParseRange(string text, AirIndex index, List<Refusal> faults)
     {
         if (text.Length == 0)
             return null;
@@ -93,21 +93,21 @@ internal sealed partial class ForecastReader(AmbientDb db, AmbientLaw law, IDivi
         return null;
     }
 
-    private static (int Best, int Worst)? Levels(string text, AirIndex index, List<Refusal> faults)
+    private static (int Best, int Worst)? ParseLevels(string text, AirIndex index, List<Refusal> faults)
     {
         if (text.Length == 0)
             return null;
         var levels = GradeSeparator()
             .Split(text)
             .Where(word => word.Length > 0)
-            .Select(word => index.Grades.FirstOrDefault(grade => Names(grade, word))?.Level ?? 0)
+            .Select(word => index.Grades.FirstOrDefault(grade => IsNameOf(grade, word))?.Level ?? 0)
             .ToList();
         if (levels.Count > 0 && !levels.Contains(0))
             return (levels.Min(), levels.Max());
         faults.Add("grade", $"读不懂级别“{text}”，请写{string.Join('、', index.Grades.Select(grade => grade.Name))}，跨级的写成“良-轻度”。");
         return null;
 
-        static bool Names(AirIndex.Grade grade, string word) =>
+        static bool IsNameOf(AirIndex.Grade grade, string word) =>
             grade.Name.StartsWith(word, StringComparison.Ordinal)
             || (
                 word is [var sign]
@@ -115,7 +115,7 @@ internal sealed partial class ForecastReader(AmbientDb db, AmbientLaw law, IDivi
             );
     }
 
-    private List<string> Primary(string text, DateOnly day, List<Refusal> faults)
+    private List<string> ParsePrimary(string text, DateOnly day, List<Refusal> faults)
     {
         var rest = string.Concat(text.Select(sign => sign is >= '₀' and <= '₉' ? (char)(sign - '₀' + '0') : sign));
         var names = new List<string>();
@@ -126,7 +126,7 @@ internal sealed partial class ForecastReader(AmbientDb db, AmbientLaw law, IDivi
                 names.Add(factor.Name);
             rest = without;
         }
-        if (text.Length > 0 && (names.Count == 0 || BetweenPollutants().Replace(rest, "").Length > 0))
+        if (text.Length > 0 && (names.Count == 0 || PollutantSeparator().Replace(rest, "").Length > 0))
             faults.Add("primary", $"读不懂首要污染物“{text}”，请写PM2.5、PM10、O3、NO2、SO2、CO中的一项或者几项；沙尘等原因请写在预报说明里。");
         return names;
     }
@@ -138,5 +138,5 @@ internal sealed partial class ForecastReader(AmbientDb db, AmbientLaw law, IDivi
     private static partial Regex GradeSeparator();
 
     [GeneratedRegex("8H|8小时|八小时|颗粒物|[-_/、,;()+和或及]")]
-    private static partial Regex BetweenPollutants();
+    private static partial Regex PollutantSeparator();
 }

@@ -9,5 +9,5 @@ internal sealed record ForecastRules(int HeavyAbove, int RangePercent, int SameD
     public DateTimeOffset Deadline(DateOnly day, int lead) =>
         lead == 0 ? BeijingTime.StartOf(day).AddHours(SameDayUntilHour) : BeijingTime.EndOf(day.AddDays(-lead));
 
-    public (int Low, int High) Around(int index) => ((int)Math.Ceiling(index * (100m - RangePercent) / 100), index * (100 + RangePercent) / 100);
+    public (int Low, int High) RangeAround(int index) => ((int)Math.Ceiling(index * (100m - RangePercent) / 100), index * (100 + RangePercent) / 100);
 }

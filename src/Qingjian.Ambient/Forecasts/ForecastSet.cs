@@ -8,7 +8,7 @@ internal sealed class ForecastSet(AmbientDb db) : IDataset
 {
     private sealed record Row(ListForecasts.Row Forecast) : CountedRow(Forecast.Name, $"/forecasts/{Forecast.Id}", Forecast.Division, Forecast.Day);
 
-    private static readonly DatasetModel Described = new("forecasts", "历史模型预报", "起报日期", Permission.ReadReports)
+    private static readonly DatasetModel ForecastModel = new("forecasts", "历史模型预报", "起报日期", Permission.ReadReports)
     {
         Dimensions =
         [
@@ -29,8 +29,8 @@ internal sealed class ForecastSet(AmbientDb db) : IDataset
         ],
     };
 
-    public DatasetModel Model => Described;
+    public DatasetModel Model => ForecastModel;
 
     public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken ct) =>
-        ListForecasts.Found(db, slice, new()).Select(ListForecasts.View).ToCounted(each => new Row(each), ct);
+        ListForecasts.QueryFiltered(db, slice, new()).Select(ListForecasts.View).ToCounted(each => new Row(each), ct);
 }

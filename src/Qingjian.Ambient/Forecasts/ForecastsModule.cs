@@ -44,14 +44,14 @@ internal static class ForecastsModule
         var forecasts = app.MapGroup("/api/forecasts").WithTags("forecasts");
         ListForecasts.Map(forecasts);
         forecasts.MapGet("/comparison", CompareForecasts.Handle).Requires(Permission.ReadReports).WithSummary("正式预报与实况对照");
-        forecasts.MapGet("/outlook", Outlook).Requires(Permission.ReadReports).WithSummary("现行的正式预报");
+        forecasts.MapGet("/outlook", ReadOutlook).Requires(Permission.ReadReports).WithSummary("现行的正式预报");
         forecasts.MapGet("/{id}", ReadForecast.Handle).Requires(Permission.ReadReports).WithSummary("预报详情");
         app.MapGroup("/api/forecast-warnings").WithTags("forecasts").MapWorkflow(ForecastWarningStateMachine.Table, ForecastWarningStateMachine.Definition);
         var official = app.MapGroup("/api/official-forecasts").WithTags("forecasts");
         official.MapPost("/", EnterOfficialForecast.Handle).Requires(Permission.WriteReports).WithSummary("录入正式预报");
         official.MapWorkflow(OfficialForecastStateMachine.Table, OfficialForecastStateMachine.Definition);
-        app.MapGroup("/api").MapGet("/screen/forecast", Outlook).Requires(Permission.ReadDuty).WithTags("screen").WithSummary("驾驶舱：空气质量预报");
+        app.MapGroup("/api").MapGet("/screen/forecast", ReadOutlook).Requires(Permission.ReadDuty).WithTags("screen").WithSummary("驾驶舱：空气质量预报");
     }
 
-    private static Task<List<OfficialOutlook.Area>> Outlook(OfficialOutlook outlook, CancellationToken ct) => outlook.Now(ct);
+    private static Task<List<OfficialOutlook.Area>> ReadOutlook(OfficialOutlook outlook, CancellationToken ct) => outlook.LoadCurrent(ct);
 }

@@ -8,17 +8,17 @@ namespace Qingjian.Ambient.Forecasts;
 internal sealed class Grading(AmbientLaw law, LawTable<WarningLevels> warnings, LawTable<ForecastRules> rules)
 {
     /// <summary>The warning whose criteria official forecasts meet, by their upper ends. A day without one breaks a spell.</summary>
-    public ControlLevel? Level(IEnumerable<OfficialForecast> days, DateOnly first)
+    public ControlLevel? FindWarningLevel(IEnumerable<OfficialForecast> days, DateOnly first)
     {
         var levels = warnings.On(first).Body;
-        var apart = law.Factors(SiteKind.Air, first).Where(factor => levels.Apart.Contains(factor.Code)).Select(factor => factor.Name).ToList();
-        var counted = days.Where(each => each.Day >= first && (each.Wordings[^1].Primary is [] || each.Wordings[^1].Primary.Except(apart).Any()))
-            .ToDictionary(each => each.Day.DayNumber - first.DayNumber, each => Upper(each.Wordings[^1], each.Day));
-        return levels.Of([.. Enumerable.Range(0, counted.Keys.DefaultIfEmpty().Max() + 1).Select(later => counted.GetValueOrDefault(later))]);
+        var excludedNames = law.Factors(SiteKind.Air, first).Where(factor => levels.Apart.Contains(factor.Code)).Select(factor => factor.Name).ToList();
+        var counted = days.Where(each => each.Day >= first && (each.Wordings[^1].Primary is [] || each.Wordings[^1].Primary.Except(excludedNames).Any()))
+            .ToDictionary(each => each.Day.DayNumber - first.DayNumber, each => GetUpperIndex(each.Wordings[^1], each.Day));
+        return levels.FindLevel([.. Enumerable.Range(0, counted.Keys.DefaultIfEmpty().Max() + 1).Select(dayOffset => counted.GetValueOrDefault(dayOffset))]);
     }
 
     /// <summary>The upper end of the forecast range or, without a range, the lowest index of the worst grade.</summary>
-    public int Upper(ForecastWording said, DateOnly day) => said.High ?? (said.Worst.Level == 1 ? 0 : law.Air(day).Body.Grades[said.Worst.Level - 2].UpTo + 1);
+    public int GetUpperIndex(ForecastWording wording, DateOnly day) => wording.High ?? (wording.Worst.Level == 1 ? 0 : law.Air(day).Body.Grades[wording.Worst.Level - 2].UpTo + 1);
 
     public bool IsHeavy(int? index, DateOnly day) => index > rules.On(day).Body.HeavyAbove;
 }

@@ -61,7 +61,7 @@ internal sealed partial class ImportOfficialForecasts(
 
     public Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
     {
-        var (stored, seen, now) = (
+        var (storedByDay, placeByKey, now) = (
             new Dictionary<DateOnly, List<OfficialForecast>>(),
             new Dictionary<(string, DateOnly, string, DateTimeOffset), string>(),
             db.Now
@@ -69,100 +69,100 @@ internal sealed partial class ImportOfficialForecasts(
         return Task.FromResult<CheckRow>(async row =>
         {
             var cells = new Cells(columns, row);
-            if (Read(cells, now) is not { } forecast)
-                return cells.Close(Titles, () => Task.FromResult<AuditRecord?>(null));
-            if (!stored.TryGetValue(forecast.Day, out var ofDay))
-                stored[forecast.Day] = ofDay = await db.OfficialForecasts.AsNoTracking().Where(each => each.Day == forecast.Day).ToListAsync(ct);
-            var (said, key) = (forecast.Wordings[0], (forecast.Division, forecast.Day, forecast.Issuer, forecast.IssuedAt));
-            var (others, dated) = (ofDay.FindAll(each => each.Division == forecast.Division), cells.Optional(Issued) is not null);
-            var known = Known(forecast, others, dated);
-            var differences = known is null ? null : Differences(known.Wordings[^1], said);
-            if (known?.WithdrawnAt is not null)
-                cells.Known(Area, "这份预报已经撤回；要重新发布，请在页面上录入。");
-            else if (differences is not [] && !seen.TryAdd(key, row.Place()))
-                cells.Fault(Day, $"{seen[key]}已经有这个地区这一天的预报；是不同的两期的，请填写各自的发布时间。");
+            if (ReadForecastRow(cells, now) is not { } forecast)
+                return cells.ToCheckedRow(Titles, () => Task.FromResult<AuditRecord?>(null));
+            if (!storedByDay.TryGetValue(forecast.Day, out var ofDay))
+                storedByDay[forecast.Day] = ofDay = await db.OfficialForecasts.AsNoTracking().Where(each => each.Day == forecast.Day).ToListAsync(ct);
+            var (wording, key) = (forecast.Wordings[0], (forecast.Division, forecast.Day, forecast.Issuer, forecast.IssuedAt));
+            var (others, hasIssueTime) = (ofDay.FindAll(each => each.Division == forecast.Division), cells.Optional(Issued) is not null);
+            var existing = FindExisting(forecast, others, hasIssueTime);
+            var differences = existing is null ? null : ListDifferences(existing.Wordings[^1], wording);
+            if (existing?.WithdrawnAt is not null)
+                cells.MarkKnown(Area, "这份预报已经撤回；要重新发布，请在页面上录入。");
+            else if (differences is not [] && !placeByKey.TryAdd(key, row.DescribePlace()))
+                cells.AddFault(Day, $"{placeByKey[key]}已经有这个地区这一天的预报；是不同的两期的，请填写各自的发布时间。");
             else if (differences is { Count: > 0 } && !changes)
-                cells.Fault(Area, "这份预报已经录入，内容不同；要按文件订正，请勾选“更改已登记的内容”。");
-            else if (known is null && !dated && others.Exists(each => each.Issuer == forecast.Issuer && each.Wordings.Any(said.SaysSame)))
-                cells.Fault(Issued, "与一份已被取代、订正或者撤回的预报相同，可能是旧表；确是新一期的，请填写发布时间。");
+                cells.AddFault(Area, "这份预报已经录入，内容不同；要按文件订正，请勾选“更改已登记的内容”。");
+            else if (existing is null && !hasIssueTime && others.Exists(each => each.Issuer == forecast.Issuer && each.Wordings.Any(wording.HasSameContent)))
+                cells.AddFault(Issued, "与一份已被取代、订正或者撤回的预报相同，可能是旧表；确是新一期的，请填写发布时间。");
             cells.Effect =
                 forecast.Day < db.Today ? "日期已过，只存档，不计入预报检验"
-                : OfficialForecast.InForce(others, now)?.IssuedAt > forecast.IssuedAt ? "已有发布时间更晚的一期，只存档；要以这份为准，请写明发布的钟点"
+                : OfficialForecast.FindInForce(others, now)?.IssuedAt > forecast.IssuedAt ? "已有发布时间更晚的一期，只存档；要以这份为准，请写明发布的钟点"
                 : now > rules.On(forecast.Day).Body.Deadline(forecast.Day, 0) ? "立即向社会公开，录入太晚，不计入预报检验"
                 : "立即向社会公开";
-            return cells.Close(Titles, () => Take(forecast, known)) with { Changes = differences };
+            return cells.ToCheckedRow(Titles, () => StoreForecast(forecast, existing)) with { Changes = differences };
         });
     }
 
-    public Task Taken(CancellationToken ct)
+    public Task OnCompleted(CancellationToken ct)
     {
         live.Raise(OfficialForecast.Topic);
         return Task.CompletedTask;
     }
 
     // Finds the stored forecast that a row repeats. A row without an issue time is matched by its content.
-    private OfficialForecast? Known(OfficialForecast read, List<OfficialForecast> ofDay, bool dated)
+    private OfficialForecast? FindExisting(OfficialForecast imported, List<OfficialForecast> ofDay, bool hasIssueTime)
     {
-        var standing = dated ? null : OfficialForecast.InForce(ofDay, db.Now);
-        var same = ofDay.Where(each => each.Issuer == read.Issuer && (each.IssuedAt == read.IssuedAt || each == standing)).OrderBy(each => each.State).ToList();
-        return same.Find(each => each.Wordings[^1].SaysSame(read.Wordings[0])) ?? same.Find(each => each.WithdrawnAt is null && each.IssuedAt == read.IssuedAt);
+        var inForce = hasIssueTime ? null : OfficialForecast.FindInForce(ofDay, db.Now);
+        var same = ofDay.Where(each => each.Issuer == imported.Issuer && (each.IssuedAt == imported.IssuedAt || each == inForce)).OrderBy(each => each.State).ToList();
+        return same.Find(each => each.Wordings[^1].HasSameContent(imported.Wordings[0])) ?? same.Find(each => each.WithdrawnAt is null && each.IssuedAt == imported.IssuedAt);
     }
 
-    private Task<AuditRecord?> Take(OfficialForecast forecast, OfficialForecast? known)
+    private Task<AuditRecord?> StoreForecast(OfficialForecast forecast, OfficialForecast? existing)
     {
-        var said = forecast.Wordings[0];
-        if (known is null)
-            workflow.AddNew(forecast, "enter", $"导入：{said.InWords()}", said);
+        var wording = forecast.Wordings[0];
+        if (existing is null)
+            workflow.AddNew(forecast, "enter", $"导入：{wording.InWords()}", wording);
         else
-            workflow.AddNew(db.Attach(known).Entity, "revise", known.Revise(said), said, "按导入的表格");
+            workflow.AddNew(db.Attach(existing).Entity, "revise", existing.Revise(wording), wording, "按导入的表格");
         return Task.FromResult<AuditRecord?>(null);
     }
 
-    private OfficialForecast? Read(Cells cells, DateTimeOffset now)
+    private OfficialForecast? ReadForecastRow(Cells cells, DateTimeOffset now)
     {
         var issuedAt = cells.Moment(Issued) is { } clock ? BeijingTime.InstantOf(clock) : now;
-        cells.Fills(Issued, "导入的时间");
-        var day = DayOf(cells, BeijingTime.DayOf(issuedAt));
+        cells.ReportFilled(Issued, "导入的时间");
+        var day = ReadDay(cells, BeijingTime.DayOf(issuedAt));
         if (day is null)
-            cells.Fault(Day, "请填写预报日期。");
-        var line = new ForecastReader.Line(day ?? BeijingTime.DayOf(issuedAt), RangeOf(cells), cells.Text(Grade), cells.Text(Primary), cells.Text(Words));
-        var forecast = reader.Read(cells.County(Area, divisions, db.Caller.Division), cells.Text(Issuer), issuedAt, line, cells.Faults);
-        if (forecast?.Wordings[0] is { } said)
+            cells.AddFault(Day, "请填写预报日期。");
+        var line = new ForecastReader.Line(day ?? BeijingTime.DayOf(issuedAt), ReadRange(cells), cells.Text(Grade), cells.Text(Primary), cells.Text(Words));
+        var forecast = reader.Read(cells.ReadDivision(Area, divisions, db.Caller.Division), cells.Text(Issuer), issuedAt, line, cells.Faults);
+        if (forecast?.Wordings[0] is { } wording)
         {
-            cells.Stores(Range, said.Range());
-            cells.Stores(Grade, said.Grades(), cells.Optional(Grade) is null ? "按AQI范围定级。" : null);
-            cells.Stores(Primary, said.Pollutants());
+            cells.ReportStored(Range, wording.FormatRange());
+            cells.ReportStored(Grade, wording.FormatGrades(), cells.Optional(Grade) is null ? "按AQI范围定级。" : null);
+            cells.ReportStored(Primary, wording.FormatPollutants());
         }
         return forecast;
     }
 
     // Forecast dates are usually written without the year, so the year is derived from the issue date.
-    private static DateOnly? DayOf(Cells cells, DateOnly issued)
+    private static DateOnly? ReadDay(Cells cells, DateOnly issued)
     {
         foreach (var year in (int[])[issued.Year, issued.Year + 1])
             if (
                 cells.Text(Day).Contains('月', StringComparison.Ordinal)
-                && UserInput.Day($"{year}年{cells.Text(Day)}").Try(out var day, out _)
+                && UserInput.ReadDay($"{year}年{cells.Text(Day)}").Try(out var day, out _)
                 && day.DayNumber - issued.DayNumber is >= 0 and <= OfficialForecast.MaxLead
             )
             {
-                cells.Stores(Day, $"{day:O}", "年份按发布时间补上。");
+                cells.ReportStored(Day, $"{day:O}", "年份按发布时间补上。");
                 return day;
             }
         return cells.Day(Day);
     }
 
-    private static string? RangeOf(Cells cells)
+    private static string? ReadRange(Cells cells)
     {
         if (cells.Optional(Range) is not { } text)
             return cells.Optional(Low) is null && cells.Optional(High) is null ? null : $"{cells.Text(Low)}-{cells.Text(High)}";
-        return BeforeDate(text) is { } typed
-            ? cells.Which(Range, [typed], each => each, "像是被表格软件改成了日期。", $"“{text}”像是被表格软件改成了日期，请按原件写成{typed}的样子。")
+        return RecoverRange(text) is { } typed
+            ? cells.AskWhich(Range, [typed], each => each, "像是被表格软件改成了日期。", $"“{text}”像是被表格软件改成了日期，请按原件写成{typed}的样子。")
             : text;
     }
 
     // Recovers a range that a spreadsheet turned into a date: 10-30 becomes 30 October, and 10-40 becomes 1 October 1940.
-    private static string? BeforeDate(string text)
+    private static string? RecoverRange(string text)
     {
         if (MonthAndNumber().Match(text) is { Success: true } part)
         {
@@ -175,16 +175,16 @@ internal sealed partial class ImportOfficialForecasts(
             );
             return month ? $"{first.Month}～{part.Groups["high"].Value}" : null;
         }
-        return UserInput.Day(text).Try(out var day, out _) ? $"{day.Month}～{day.Day}" : null;
+        return UserInput.ReadDay(text).Try(out var day, out _) ? $"{day.Month}～{day.Day}" : null;
     }
 
-    private static List<CellChange> Differences(ForecastWording was, ForecastWording now)
+    private static List<CellChange> ListDifferences(ForecastWording was, ForecastWording now)
     {
         CellChange[] all =
         [
-            new(2, was.Range(), now.Range()),
-            new(3, was.Grades(), now.Grades()),
-            new(4, was.Pollutants(), now.Pollutants()),
+            new(2, was.FormatRange(), now.FormatRange()),
+            new(3, was.FormatGrades(), now.FormatGrades()),
+            new(4, was.FormatPollutants(), now.FormatPollutants()),
             new(5, was.Words, now.Words),
         ];
         return [.. all.Where(each => each.From != each.To)];

@@ -46,7 +46,7 @@ internal static class ListForecasts
         f.Checks
     );
 
-    private static readonly ListDefinition<Forecast, Row> Definition = new("预报记录", Permission.ReadReports, ("forecast.export", Forecast.Type, "list"), Rows, View)
+    private static readonly ListDefinition<Forecast, Row> Definition = new("预报记录", Permission.ReadReports, ("forecast.export", Forecast.Type, "list"), QueryRows, View)
     {
         Texts = [f => f.Name],
         County = f => f.Division,
@@ -61,9 +61,9 @@ internal static class ListForecasts
         ["name"] = new("预报对象", 17),
         ["day"] = new("起报日期"),
         ["scale"] = new("层级", 10),
-        ["first"] = new("当天", row => InWords(row, 1), 33),
-        ["second"] = new("次日", row => InWords(row, 2), 33),
-        ["third"] = new("第三天", row => InWords(row, 3), 33),
+        ["first"] = new("当天", row => DescribeLead(row, 1), 33),
+        ["second"] = new("次日", row => DescribeLead(row, 2), 33),
+        ["third"] = new("第三天", row => DescribeLead(row, 3), 33),
         ["reforecast"] = new("方式", row => row.Reforecast ? "回算" : "当天发布", 13),
         ["issuedBy"] = new("发布人"),
         ["issuedAt"] = new("发布时间"),
@@ -72,9 +72,9 @@ internal static class ListForecasts
 
     public static void Map(RouteGroupBuilder forecasts) => Definition.Map<Filter>(forecasts);
 
-    public static IQueryable<Forecast> Found(AmbientDb db, ListQuery query, Filter filter) => Definition.Narrowed(Rows(db, query, filter), query);
+    public static IQueryable<Forecast> QueryFiltered(AmbientDb db, ListQuery query, Filter filter) => Definition.ApplyFilters(QueryRows(db, query, filter), query);
 
-    private static IQueryable<Forecast> Rows(AmbientDb db, ListQuery query, Filter filter) =>
+    private static IQueryable<Forecast> QueryRows(AmbientDb db, ListQuery query, Filter filter) =>
         db
             .Forecasts.AsNoTracking()
             .Where(f => f.Given && (filter.Reforecast == null || f.Reforecast == filter.Reforecast))
@@ -83,8 +83,8 @@ internal static class ListForecasts
             .WhereEquals(f => f.Scale, filter.Scale)
             .WhereEquals(f => f.SubjectId, filter.Subject);
 
-    private static string InWords(Row row, int lead) =>
-        $"预报{InWords(row.Days[lead - 1].Likely)}，实况{(row.Checks.Count < lead ? "未检验" : InWords(row.Checks[lead - 1].Came))}";
+    private static string DescribeLead(Row row, int lead) =>
+        $"预报{DescribeState(row.Days[lead - 1].Likely)}，实况{(row.Checks.Count < lead ? "未检验" : DescribeState(row.Checks[lead - 1].Came))}";
 
-    private static string InWords(ForecastState? state) => state is null ? "无类别" : $"{state.Grade.Name}{state.Index}";
+    private static string DescribeState(ForecastState? state) => state is null ? "无类别" : $"{state.Grade.Name}{state.Index}";
 }

@@ -40,8 +40,8 @@ internal sealed class OfficialForecast : IStateful<OfficialForecastState>, IShar
     public long Version { get; set; }
 
     /// <summary>Of the forecasts of one area and day, the one that was in force at an instant. Nothing done later changes the answer.</summary>
-    public static OfficialForecast? InForce(IEnumerable<OfficialForecast> same, DateTimeOffset at) =>
-        same.Where(each => each.Wordings[0].At <= at && !(each.WithdrawnAt <= at)).MaxBy(each => (each.IssuedAt, each.Wordings[0].At, each.Id));
+    public static OfficialForecast? FindInForce(IEnumerable<OfficialForecast> forecasts, DateTimeOffset at) =>
+        forecasts.Where(each => each.Wordings[0].At <= at && !(each.WithdrawnAt <= at)).MaxBy(each => (each.IssuedAt, each.Wordings[0].At, each.Id));
 
     /// <returns>The line for its history.</returns>
     public string Revise(ForecastWording wording)
@@ -68,13 +68,13 @@ internal sealed record ForecastWording(
     string Words
 )
 {
-    public string Range() => Low == High ? $"{Low}" : $"{Low}～{High}";
+    public string FormatRange() => Low == High ? $"{Low}" : $"{Low}～{High}";
 
-    public string Grades() => Best.Level == Worst.Level ? Best.Name : $"{Best.Name.Replace("污染", "", StringComparison.Ordinal)}至{Worst.Name}";
+    public string FormatGrades() => Best.Level == Worst.Level ? Best.Name : $"{Best.Name.Replace("污染", "", StringComparison.Ordinal)}至{Worst.Name}";
 
-    public string Pollutants() => string.Join('、', Primary);
+    public string FormatPollutants() => string.Join('、', Primary);
 
-    public string InWords() => Grades() + (Low is null ? "" : $"，AQI {Range()}") + (Primary.Count > 0 ? $"（{Pollutants()}）" : "");
+    public string InWords() => FormatGrades() + (Low is null ? "" : $"，AQI {FormatRange()}") + (Primary.Count > 0 ? $"（{FormatPollutants()}）" : "");
 
-    public bool SaysSame(ForecastWording other) => InWords() == other.InWords() && Words == other.Words;
+    public bool HasSameContent(ForecastWording other) => InWords() == other.InWords() && Words == other.Words;
 }

@@ -15,9 +15,9 @@ internal sealed class ReviseOfficialForecast(ForecastReader reader) : EntityActi
     public override Task<Refusal?> Execute(OfficialForecast entity, Request request, UnitOfWork work)
     {
         List<Refusal> faults = [];
-        if (reader.Wording(new(entity.Day, request.Range, request.Grade, request.Primary, request.Words), faults) is not { } wording)
+        if (reader.ReadWording(new(entity.Day, request.Range, request.Grade, request.Primary, request.Words), faults) is not { } wording)
             return Task.FromResult<Refusal?>(faults.Join());
-        if (wording.SaysSame(entity.Wordings[^1]))
+        if (wording.HasSameContent(entity.Wordings[^1]))
             return Task.FromResult<Refusal?>(Refusal.OfField("forecast-same", "range", "内容没有变化，请改动要订正的一项。"));
         work.AddHistory(entity.Revise(wording)).AddEvidenceDetail(wording);
         return Task.FromResult<Refusal?>(null);

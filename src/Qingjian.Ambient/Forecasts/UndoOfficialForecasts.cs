@@ -8,7 +8,7 @@ internal sealed class UndoOfficialForecasts(AmbientDb db, LawTable<ForecastRules
 {
     public override string Table => "ambient_official_forecast";
 
-    public override Task Hold(IReadOnlyList<ImportedRecord> records, CancellationToken ct)
+    public override Task KeepNeededRecords(IReadOnlyList<ImportedRecord> records, CancellationToken ct)
     {
         foreach (var record in records)
         {
@@ -19,7 +19,7 @@ internal sealed class UndoOfficialForecasts(AmbientDb db, LawTable<ForecastRules
                     .Select(lead => rules.On(day).Body.Deadline(day, lead))
                     .Any(at => record.At <= at && at < db.Now)
             )
-                record.Stays("已经计入预报检验，请在正式预报中订正或者撤回。");
+                record.Keep("已经计入预报检验，请在正式预报中订正或者撤回。");
         }
         return Task.CompletedTask;
     }

@@ -12,11 +12,11 @@ internal sealed record WarningLevels(IReadOnlyList<WarningLevels.Step> Levels, I
     internal sealed record Spell(int Above, int Hours);
 
     /// <summary>The highest level that the AQI of days in a row meets.</summary>
-    public ControlLevel? Of(IReadOnlyList<int> days) =>
+    public ControlLevel? FindLevel(IReadOnlyList<int> days) =>
         Levels
-            .Where(step => step.When.Any(spells => spells.All(spell => Longest(days, spell.Above) * 24 >= spell.Hours)))
+            .Where(step => step.When.Any(spells => spells.All(spell => CountLongestRun(days, spell.Above) * 24 >= spell.Hours)))
             .Max(step => (ControlLevel?)step.Level);
 
-    private static int Longest(IReadOnlyList<int> days, int above) =>
+    private static int CountLongestRun(IReadOnlyList<int> days, int above) =>
         Enumerable.Range(0, days.Count).Select(first => days.Skip(first).TakeWhile(index => index > above).Count()).DefaultIfEmpty().Max();
 }

@@ -11,26 +11,26 @@ internal sealed class WatchOfficialForecasts(AmbientDb db, OfficialOutlook outlo
     public async Task Run(CancellationToken ct)
     {
         var (now, today) = (db.Now, db.Today);
-        var running = await db
+        var activeWarnings = await db
             .ForecastWarnings.AsNoTracking()
             .Where(each => each.ForecastId == "" && each.UntilAt > now && each.State != ForecastWarningState.Lapsed)
             .ToListAsync(ct);
-        var areas = await outlook.From(running.Select(each => BeijingTime.DayOf(each.RaisedAt)).Append(today).Min(), now, ct);
-        var outdated = running.FindAll(each => IsOutdated(each, areas[each.SubjectId]));
+        var areas = await outlook.LoadInForce(activeWarnings.Select(each => BeijingTime.DayOf(each.RaisedAt)).Append(today).Min(), now, ct);
+        var outdated = activeWarnings.FindAll(each => IsOutdated(each, areas[each.SubjectId]));
         await workflow.RunOnEach<LapseWarning, EmptyRequest>(
             outdated.Where(each => each.State == ForecastWarningState.Open).Select(each => each.Id),
             each => new(each.Version),
             ct
         );
         // A reminder that has been assessed covers its own days at its level and below, even after the forecast has improved.
-        var told = running.Where(each => each.State != ForecastWarningState.Open || !outdated.Contains(each)).ToLookup(each => each.SubjectId);
+        var coveringWarnings = activeWarnings.Where(each => each.State != ForecastWarningState.Open || !outdated.Contains(each)).ToLookup(each => each.SubjectId);
         foreach (var area in areas)
         {
             var days = area.Where(each => each.Day >= today).ToList();
-            if (grading.Level(days, today) is not { } level || told[area.Key].Any(each => each.Severity >= (int)level))
+            if (grading.FindWarningLevel(days, today) is not { } level || coveringWarnings[area.Key].Any(each => each.Severity >= (int)level))
                 continue;
             // The reminder ends with the days that triggered it, so that a later polluted spell gets its own reminder.
-            var last = days.Where((_, at) => grading.Level(days.Take(at + 1), today) == level).First();
+            var last = days.Where((_, at) => grading.FindWarningLevel(days.Take(at + 1), today) == level).First();
             var warning = new ForecastWarning
             {
                 Id = NewId.Make(),
@@ -51,5 +51,5 @@ internal sealed class WatchOfficialForecasts(AmbientDb db, OfficialOutlook outlo
 
     // Days are counted from the day of the reminder, so that the passing of time alone does not make a reminder outdated.
     private bool IsOutdated(ForecastWarning warning, IEnumerable<OfficialForecast> days) =>
-        grading.Level(days, BeijingTime.DayOf(warning.RaisedAt)) != warning.Level;
+        grading.FindWarningLevel(days, BeijingTime.DayOf(warning.RaisedAt)) != warning.Level;
 }

@@ -45,9 +45,9 @@ internal static class LaboratoriesModule
         stations.MapPost("/{id}/items/{itemId}/remove", KeepAccreditation.Remove).Requires(Permission.ManageMonitors).WithSummary("删除监测站的资质项目");
 
         var samples = app.MapGroup("/api/lab-samples").WithTags("laboratories");
-        samples.MapGet("/bottles", ReceiveLabSample.Bottles).Requires(Permission.ReviewData).WithSummary("实验室可接收的执法样品");
-        samples.MapPost("/", ReceiveLabSample.OfSite).Requires(Permission.ReviewData).WithSummary("实验室接收点位的样品");
-        samples.MapPost("/of-bottle", ReceiveLabSample.OfBottle).Requires(Permission.ReviewData).WithSummary("实验室接收执法样品");
+        samples.MapGet("/bottles", ReceiveLabSample.ListBottles).Requires(Permission.ReviewData).WithSummary("实验室可接收的执法样品");
+        samples.MapPost("/", ReceiveLabSample.ReceiveFromSite).Requires(Permission.ReviewData).WithSummary("实验室接收点位的样品");
+        samples.MapPost("/of-bottle", ReceiveLabSample.ReceiveBottle).Requires(Permission.ReviewData).WithSummary("实验室接收执法样品");
         samples.MapWorkflow(LabSampleStateMachine.Table, ListLabSamples.Definition);
     }
 }

@@ -4,7 +4,7 @@ using Qingjian.Platform.Core.Datasets;
 namespace Qingjian.Ambient.Quality;
 
 /// <summary>The air of each county and day.</summary>
-internal sealed class AirDaySet(QualityAreas areas, SiteDays days, AreaAir together, AirEvaluation evaluation, TimeProvider clock) : IDataset
+internal sealed class AirDaySet(QualityAreas areas, SiteDays days, AreaAir areaAir, AirEvaluation evaluation, TimeProvider clock) : IDataset
 {
     private sealed record Row(
         string Title,
@@ -16,9 +16,9 @@ internal sealed class AirDaySet(QualityAreas areas, SiteDays days, AreaAir toget
         bool? Good
     ) : CountedRow(Title, Path, Division, Day);
 
-    private const string Each = "每个区县每天一条，取参与评价各站的均值，不含待核实的小时";
+    private const string RowNote = "每个区县每天一条，取参与评价各站的均值，不含待核实的小时";
 
-    private static readonly DatasetModel Described = new("air-days", "空气质量日", "监测日期", Permission.ReadReports)
+    private static readonly DatasetModel AirDayModel = new("air-days", "空气质量日", "监测日期", Permission.ReadReports)
     {
         Dimensions =
         [
@@ -28,28 +28,28 @@ internal sealed class AirDaySet(QualityAreas areas, SiteDays days, AreaAir toget
         ],
         Measures =
         [
-            Measure.Rate<Row>("good-rate", "优良天数比例", $"空气质量为优或者良的天数 ÷ 有指数的天数；{Each}", row => row.Good),
-            Measure.Count<Row>("good", "优良天数", "天", $"空气质量为优或者良的天数；{Each}", row => row.Good == true),
-            Measure.Count<Row>("polluted", "污染天数", "天", $"轻度污染及以上的天数；{Each}", row => row.Good == false),
-            Mean("fine-particles", "PM2.5", AirEvaluation.FineParticles),
-            Mean("particles", "PM10", AirEvaluation.Particles),
-            Mean("nitrogen-dioxide", "二氧化氮", "a21004"),
-            Mean("sulphur-dioxide", "二氧化硫", "a21026"),
+            Measure.Rate<Row>("good-rate", "优良天数比例", $"空气质量为优或者良的天数 ÷ 有指数的天数；{RowNote}", row => row.Good),
+            Measure.Count<Row>("good", "优良天数", "天", $"空气质量为优或者良的天数；{RowNote}", row => row.Good == true),
+            Measure.Count<Row>("polluted", "污染天数", "天", $"轻度污染及以上的天数；{RowNote}", row => row.Good == false),
+            MeanMeasure("fine-particles", "PM2.5", AirEvaluation.FineParticles),
+            MeanMeasure("particles", "PM10", AirEvaluation.Particles),
+            MeanMeasure("nitrogen-dioxide", "二氧化氮", "a21004"),
+            MeanMeasure("sulphur-dioxide", "二氧化硫", "a21026"),
         ],
     };
 
-    public DatasetModel Model => Described;
+    public DatasetModel Model => AirDayModel;
 
     public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken ct)
     {
-        if (!(await areas.Of(slice.Division, ct)).Try(out var area, out _))
+        if (!(await areas.ResolveArea(slice.Division, ct)).Try(out var area, out _))
             return [];
         var last = QualityPeriod.Yesterday(clock.GetUtcNow());
-        var known = await days.Of(area.Evaluated(SiteKind.Air), slice.From ?? DateOnly.MinValue, slice.To < last ? slice.To.Value : last, ct);
+        var siteDays = await days.LoadDays(area.ListEvaluatedSites(SiteKind.Air), slice.From ?? DateOnly.MinValue, slice.To < last ? slice.To.Value : last, ct);
         return
         [
             .. from county in area.Counties
-            from day in evaluation.OfDays(together.Days(county, known))
+            from day in evaluation.EvaluateDays(areaAir.ListAreaDays(county, siteDays))
             select new Row(
                 $"{county.Name} {day.Day:yyyy-MM-dd}",
                 $"/air?part=days&place={county.Code}&year={day.Day.Year}&day={day.Day:yyyy-MM-dd}",
@@ -62,8 +62,8 @@ internal sealed class AirDaySet(QualityAreas areas, SiteDays days, AreaAir toget
         ];
     }
 
-    private static Measure Mean(string key, string name, string code) =>
-        Measure.Over<Row>(Aggregate.Mean, key, $"{name}平均浓度", "μg/m³", $"有效日均值的平均，颗粒物扣除沙尘天气；{Each}", row =>
+    private static Measure MeanMeasure(string key, string name, string code) =>
+        Measure.Over<Row>(Aggregate.Mean, key, $"{name}平均浓度", "μg/m³", $"有效日均值的平均，颗粒物扣除沙尘天气；{RowNote}", row =>
             row.Assessed.Where(each => each.Key == code).Select(each => (decimal?)each.Value).FirstOrDefault()
         );
 }

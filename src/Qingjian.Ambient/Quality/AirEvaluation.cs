@@ -62,21 +62,21 @@ internal sealed class AirEvaluation(AmbientLaw standards, QualityLaw law)
         stations.SelectMany(values => values).GroupBy(pair => pair.Key).ToDictionary(same => same.Key, same => same.Average(pair => pair.Value));
 
     /// <summary>Averages the daily means of several sites, in date order.</summary>
-    public static IEnumerable<DayMeans> Together(IEnumerable<DayMeans> days) =>
+    public static IEnumerable<DayMeans> AverageByDay(IEnumerable<DayMeans> days) =>
         days.GroupBy(day => day.Day, day => day.Values).OrderBy(same => same.Key).Select(same => new DayMeans(same.Key, Mean(same)));
 
-    public AirVerdict OfHour(IReadOnlyDictionary<string, decimal> values, DateOnly day) => Said(standards.Air(day).Body.OfHour(values), day);
+    public AirVerdict EvaluateHour(IReadOnlyDictionary<string, decimal> values, DateOnly day) => ToVerdict(standards.Air(day).Body.EvaluateHour(values), day);
 
     /// <param name="yearsLater">Judges each day by the law in force this many years later, so that years can be compared across a revision.</param>
-    public IReadOnlyList<AirOfDay> OfDays(IEnumerable<DayMeans> days, int yearsLater = 0) =>
+    public IReadOnlyList<AirOfDay> EvaluateDays(IEnumerable<DayMeans> days, int yearsLater = 0) =>
         [
             .. from day in days
-            let judged = day.Day.AddYears(yearsLater)
-            let air = Said(standards.Air(judged).Body.OfDayParts(day.Values), judged)
+            let ruleDay = day.Day.AddYears(yearsLater)
+            let air = ToVerdict(standards.Air(ruleDay).Body.EvaluateDayMeans(day.Values), ruleDay)
             where air.Values.Count > 0
             select new AirOfDay(day.Day, air)
             {
-                Assessed = day.AfterDust is { } left ? Said(standards.Air(judged).Body.OfDayParts(left), judged).Values : air.Values,
+                Assessed = day.AfterDust is { } afterDust ? ToVerdict(standards.Air(ruleDay).Body.EvaluateDayMeans(afterDust), ruleDay).Values : air.Values,
             },
         ];
 
@@ -84,38 +84,38 @@ internal sealed class AirEvaluation(AmbientLaw standards, QualityLaw law)
 
     /// <param name="all">Days outside the period are ignored.</param>
     /// <param name="lawDay">The day whose law applies, if it is not the period's own.</param>
-    public AirSummary Sum(QualityPeriod period, IEnumerable<AirOfDay> all, DateOnly? lawDay = null)
+    public AirSummary Summarise(QualityPeriod period, IEnumerable<AirOfDay> all, DateOnly? lawDay = null)
     {
-        var (days, on) = (all.Where(day => period.Holds(day.Day)).ToList(), lawDay ?? period.LawDay);
-        var (limits, rules, factors) = (law.Limits(on), law.Rules(on), Factors(on));
-        var parts = rules.Body.Pollutants.Select(PartOf).ToList();
-        var (needed, indexed, good) = (limits.Body.DaysOf(period), days.Count(day => day.Air.Index is not null), days.Count(IsGood));
+        var (days, ruleDay) = (all.Where(day => period.Contains(day.Day)).ToList(), lawDay ?? period.LawDay);
+        var (limits, rules, factors) = (law.Limits(ruleDay), law.Rules(ruleDay), Factors(ruleDay));
+        var parts = rules.Body.Pollutants.Select(SummarisePollutant).ToList();
+        var (needed, indexedDays, good) = (limits.Body.CountNeededDays(period), days.Count(day => day.Air.Index is not null), days.Count(IsGood));
         var enough = parts.TrueForAll(part => part.Days >= needed && part.Value is not null);
-        var whole =
+        var isCompleteYear =
             period is { IsYear: true, Ended: true }
             && period.Months.All(month =>
-                parts.TrueForAll(part => days.Count(day => month.Holds(day.Day) && day.Air.Values.ContainsKey(part.Code)) >= limits.Body.DaysOf(month))
+                parts.TrueForAll(part => days.Count(day => month.Contains(day.Day) && day.Air.Values.ContainsKey(part.Code)) >= limits.Body.CountNeededDays(month))
             );
         return new(
             period.Key,
             period.Name,
             period.Ended,
-            indexed,
+            indexedDays,
             needed,
             good,
-            indexed == 0 ? null : Math.Round(100m * good / indexed, 1),
-            [.. Grades(on).Select(grade => days.Count(day => day.Air.Grade?.Level == grade.Level))],
+            indexedDays == 0 ? null : Math.Round(100m * good / indexedDays, 1),
+            [.. Grades(ruleDay).Select(grade => days.Count(day => day.Air.Grade?.Level == grade.Level))],
             parts,
             enough ? parts.Zip(rules.Body.Pollutants, (part, rule) => rule.Weight * Math.Round(part.Value!.Value / part.Limit, 2)).Sum() : null,
-            enough && whole ? parts.TrueForAll(part => part.Value <= part.Limit && part.High <= part.DayLimit) : null,
+            enough && isCompleteYear ? parts.TrueForAll(part => part.Value <= part.Limit && part.High <= part.DayLimit) : null,
             limits.Document,
             rules.Document
         );
 
-        AirSummary.Part PartOf(EvaluationRules.Pollutant rule)
+        AirSummary.Part SummarisePollutant(EvaluationRules.Pollutant rule)
         {
             var values = days.Where(day => day.Assessed.ContainsKey(rule.Code)).Select(day => day.Assessed[rule.Code]).ToList();
-            var (ofYear, ofDay) = (limits.Body.OfYear(rule.Code), limits.Body.OfDay(rule.Code));
+            var (ofYear, ofDay) = (limits.Body.YearLimit(rule.Code), limits.Body.DayLimit(rule.Code));
             var decimals = factors.First(factor => factor.Code == rule.Code).Decimals;
             decimal? high = values.Count == 0 ? null : Math.Round(EvaluationRules.Percentile(values, rule.Percentile), decimals);
             var value = ofYear is null || values.Count == 0 ? high : Math.Round(values.Average(), decimals);
@@ -133,7 +133,7 @@ internal sealed class AirEvaluation(AmbientLaw standards, QualityLaw law)
         }
     }
 
-    private AirVerdict Said(AirIndex.Result result, DateOnly day) =>
+    private AirVerdict ToVerdict(AirIndex.Result result, DateOnly day) =>
         new(
             result.Index,
             result.Grade is { } grade ? QualityGrade.Of(grade) : null,

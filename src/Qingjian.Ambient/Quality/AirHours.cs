@@ -19,40 +19,40 @@ internal sealed class AirHours(ISites sites, AirEvaluation evaluation, TimeProvi
     /// <param name="Department">Set only if the station belongs to a department other than the bureau's.</param>
     internal sealed record Station(string Id, double Longitude, double Latitude, string? Department, AirPlace Place, SitePurpose? Purpose);
 
-    internal sealed record Present(AirPlace Area, IReadOnlyList<AirPlace> Counties, IReadOnlyList<Station> Stations);
+    internal sealed record CurrentAir(AirPlace Area, IReadOnlyList<AirPlace> Counties, IReadOnlyList<Station> Stations);
 
-    public async Task<IReadOnlyList<AirOfHour>> Of(IEnumerable<AmbientSite> stations, DateTimeOffset from, DateTimeOffset until, CancellationToken ct) =>
-        Together(await sites.Readings([.. stations.Select(station => station.Id)], SitePeriod.Hour, from, until, ct));
+    public async Task<IReadOnlyList<AirOfHour>> LoadHours(IEnumerable<AmbientSite> stations, DateTimeOffset from, DateTimeOffset until, CancellationToken ct) =>
+        AverageByHour(await sites.Readings([.. stations.Select(station => station.Id)], SitePeriod.Hour, from, until, ct));
 
-    public async Task<Present> Now(QualityArea area, CancellationToken ct)
+    public async Task<CurrentAir> LoadCurrent(QualityArea area, CancellationToken ct)
     {
         var now = clock.GetUtcNow();
         var end = now.AddTicks(-(now.UtcTicks % TimeSpan.TicksPerHour));
-        var open = area.Sites.Where(site => site is { Kind: SiteKind.Air, Closed: false }).ToList();
-        var readings = (await sites.Readings(open.ConvertAll(site => site.Id), SitePeriod.Hour, end.AddHours(-TrendHours), end, ct)).ToLookup(reading =>
+        var openSites = area.Sites.Where(site => site is { Kind: SiteKind.Air, Closed: false }).ToList();
+        var readings = (await sites.Readings(openSites.ConvertAll(site => site.Id), SitePeriod.Hour, end.AddHours(-TrendHours), end, ct)).ToLookup(reading =>
             reading.SiteId
         );
         return new(
-            Place(area.Code, area.Name, area.Stations),
-            [.. area.Counties.Where(county => county.Stations.Any(open.Contains)).Select(county => Place(county.Code, county.Name, county.Stations))],
-            open.ConvertAll(site => new Station(
+            BuildPlace(area.Code, area.Name, area.Stations),
+            [.. area.Counties.Where(county => county.Stations.Any(openSites.Contains)).Select(county => BuildPlace(county.Code, county.Name, county.Stations))],
+            openSites.ConvertAll(site => new Station(
                 site.Id,
                 site.Longitude,
                 site.Latitude,
                 site.Purpose is not null ? null : site.Department,
-                Place(site.Division, site.Name, [site]),
+                BuildPlace(site.Division, site.Name, [site]),
                 site.Purpose
             ))
         );
 
-        AirPlace Place(string division, string name, IReadOnlyList<AmbientSite> stations)
+        AirPlace BuildPlace(string division, string name, IReadOnlyList<AmbientSite> stations)
         {
-            var own = stations.SelectMany(station => readings[station.Id]).ToList();
-            var hours = Together(own).ToDictionary(hour => hour.Until);
+            var placeReadings = stations.SelectMany(station => readings[station.Id]).ToList();
+            var hours = AverageByHour(placeReadings).ToDictionary(hour => hour.Until);
             // The first station to send does not represent the area. An hour is shown once more than half of the active stations have sent it.
-            var recent = own.FindAll(reading => reading.At >= end.AddHours(-FreshHours) && hours.ContainsKey(reading.At.AddHours(1)));
-            var sending = recent.DistinctBy(reading => reading.SiteId).Count();
-            var newest = recent.CountBy(reading => reading.At).Where(hour => 2 * hour.Value > sending).Max(hour => (DateTimeOffset?)hour.Key.AddHours(1));
+            var recent = placeReadings.FindAll(reading => reading.At >= end.AddHours(-FreshHours) && hours.ContainsKey(reading.At.AddHours(1)));
+            var sendingCount = recent.DistinctBy(reading => reading.SiteId).Count();
+            var newest = recent.CountBy(reading => reading.At).Where(hour => 2 * hour.Value > sendingCount).Max(hour => (DateTimeOffset?)hour.Key.AddHours(1));
             return new(
                 division,
                 name,
@@ -67,12 +67,12 @@ internal sealed class AirHours(ISites sites, AirEvaluation evaluation, TimeProvi
         }
     }
 
-    private List<AirOfHour> Together(IEnumerable<SiteReading> readings) =>
+    private List<AirOfHour> AverageByHour(IEnumerable<SiteReading> readings) =>
         [
             .. from reading in readings
             group reading.Values by reading.At into hour
             orderby hour.Key
-            let air = evaluation.OfHour(AirEvaluation.Mean(hour), BeijingTime.DayOf(hour.Key))
+            let air = evaluation.EvaluateHour(AirEvaluation.Mean(hour), BeijingTime.DayOf(hour.Key))
             where air.Values.Count > 0
             select new AirOfHour(hour.Key.AddHours(1), air),
         ];

@@ -12,24 +12,24 @@ internal sealed record AirBasis(IReadOnlyList<string> Stations, int WaitingHours
 /// dust.</summary>
 internal sealed class AreaAir(QualityLaw law)
 {
-    public List<DayMeans> Days(QualityArea area, ILookup<string, DayMeans> known) =>
+    public List<DayMeans> ListAreaDays(QualityArea area, ILookup<string, DayMeans> siteDays) =>
         [
-            .. from each in Counted(area, known)
-            group (Values: each.Day.Sound(), Dusty: IsDusty(area, each.Site, each.Day)) by each.Day.Day into same
+            .. from each in ListCountedDays(area, siteDays)
+            group (Values: each.Day.ValuesWithoutSuspects(), Dusty: IsDusty(area, each.Site, each.Day)) by each.Day.Day into same
             orderby same.Key
             select new DayMeans(same.Key, AirEvaluation.Mean(same.Select(one => one.Values)))
             {
-                AfterDust = same.Any(one => one.Dusty) ? AirEvaluation.Mean(same.Select(one => one.Dusty ? Deducted(one.Values, same.Key) : one.Values)) : null,
+                AfterDust = same.Any(one => one.Dusty) ? AirEvaluation.Mean(same.Select(one => one.Dusty ? DeductDustFactors(one.Values, same.Key) : one.Values)) : null,
             },
         ];
 
-    public static AirBasis Basis(QualityArea area, QualityPeriod period, ILookup<string, DayMeans> known)
+    public static AirBasis BuildBasis(QualityArea area, QualityPeriod period, ILookup<string, DayMeans> siteDays)
     {
-        var days = Counted(area, known).Where(each => period.Holds(each.Day.Day)).ToList();
+        var days = ListCountedDays(area, siteDays).Where(each => period.Contains(each.Day.Day)).ToList();
         var names =
             from site in days.Select(each => each.Site).DistinctBy(site => site.Id)
-            let counted = Enumerable.Range(0, period.Elapsed).Count(later => site.Purposes.CountsFor(area.Code, period.From.AddDays(later)))
-            select counted < period.Elapsed ? $"{site.Name}（计入{counted}天）" : site.Name;
+            let countedDays = Enumerable.Range(0, period.Elapsed).Count(later => site.Purposes.CountsFor(area.Code, period.From.AddDays(later)))
+            select countedDays < period.Elapsed ? $"{site.Name}（计入{countedDays}天）" : site.Name;
         return new(
             [.. names],
             days.Sum(each => SuspectHours.Count(each.Day.Suspects)),
@@ -37,13 +37,13 @@ internal sealed class AreaAir(QualityLaw law)
         );
     }
 
-    private static IEnumerable<(AmbientSite Site, DayMeans Day)> Counted(QualityArea area, ILookup<string, DayMeans> known) =>
-        from site in area.Evaluated(SiteKind.Air)
-        from day in area.DaysOf(site, known)
+    private static IEnumerable<(AmbientSite Site, DayMeans Day)> ListCountedDays(QualityArea area, ILookup<string, DayMeans> siteDays) =>
+        from site in area.ListEvaluatedSites(SiteKind.Air)
+        from day in area.DaysOf(site, siteDays)
         select (site, day);
 
     private static bool IsDusty(QualityArea area, AmbientSite site, DayMeans day) => area.Dust.Any(period => period.Covers(site.Division, day.Day));
 
-    private Dictionary<string, decimal> Deducted(Dictionary<string, decimal> values, DateOnly day) =>
+    private Dictionary<string, decimal> DeductDustFactors(Dictionary<string, decimal> values, DateOnly day) =>
         values.ExceptBy(law.Dust(day).Body.Codes, pair => pair.Key).ToDictionary();
 }

@@ -21,7 +21,7 @@ internal static class DecideSuspects
     /// <param name="Id">The id of the decision.</param>
     internal sealed record Decided(string Id, int Hours);
 
-    internal sealed record Undoing(string DecisionId, [FormField("理由", MaxLength = 500)] string Reason);
+    internal sealed record UndoRequest(string DecisionId, [FormField("理由", MaxLength = 500)] string Reason);
 
     public static async Task<Outcome<Decided>> Handle(
         string id,
@@ -35,9 +35,9 @@ internal static class DecideSuspects
         var seenAt = request.SeenAt ?? db.Now;
         if (await matters.Find(id, ct) is not { Site: var site } matter)
             return Refusal.NotFound;
-        if ((site.NotKeptBy(db.Caller) ?? FormFields.Validate(request)) is { } fault)
+        if ((site.CheckMayManage(db.Caller) ?? FormFields.Validate(request)) is { } fault)
             return fault;
-        var meant = (
+        var codesByHour = (
             from day in matter.Days
             where !(day.Day < request.From) && !(day.Day > request.To)
             from suspect in day.Suspects
@@ -45,10 +45,10 @@ internal static class DecideSuspects
             from hour in suspect.Hours
             select (At: BeijingTime.StartOf(day.Day).AddHours(hour), suspect.Code)
         ).ToLookup(each => each.At, each => each.Code);
-        var rows = meant.Count == 0 ? [] : await Hours(db, site.Id, meant.Min(hour => hour.Key), meant.Max(hour => hour.Key).AddHours(1), ct);
+        var rows = codesByHour.Count == 0 ? [] : await LoadHours(db, site.Id, codesByHour.Min(hour => hour.Key), codesByHour.Max(hour => hour.Key).AddHours(1), ct);
         var reviewed = (
             from row in rows
-            let codes = meant[row.At].Where(code => row.Present(code) is { Flaw: null, Confirmed: false } && row.SourceOf(code)?.At <= seenAt).ToList()
+            let codes = codesByHour[row.At].Where(code => row.CurrentValue(code) is { Flaw: null, Confirmed: false } && row.SourceOf(code)?.At <= seenAt).ToList()
             where codes.Count > 0
             select (Row: row, Codes: codes)
         ).ToList();
@@ -64,7 +64,7 @@ internal static class DecideSuspects
             FirstDay = BeijingTime.DayOf(reviewed.Min(each => each.Row.At)),
             LastDay = BeijingTime.DayOf(reviewed.Max(each => each.Row.At)),
             Hours = reviewed.Count,
-            Factors = matters.NamesOf(reviewed.SelectMany(each => each.Codes)),
+            Factors = matters.FormatFactorNames(reviewed.SelectMany(each => each.Codes)),
             Reason = UserInput.Text(request.Reason),
             ByName = db.Caller.Name,
             At = db.Now,
@@ -72,7 +72,7 @@ internal static class DecideSuspects
         db.Add(decision);
         foreach (var (row, codes) in reviewed)
             row.Review(codes, decision.Valid, decision.ByName, decision.At, decision.Reason, decision.Id);
-        await db.Commit(new AuditRecord(decision.Valid ? "site.confirm" : "site.void", "site", site.Id, Said(site, decision)) { Reason = decision.Reason }, ct);
+        await db.Commit(new AuditRecord(decision.Valid ? "site.confirm" : "site.void", "site", site.Id, DescribeDecision(site, decision)) { Reason = decision.Reason }, ct);
         live.Raise(Site.Topic);
         return new Decided(decision.Id, decision.Hours);
     }
@@ -80,7 +80,7 @@ internal static class DecideSuspects
     /// <summary>Values that were replaced or reviewed since stay as they are.</summary>
     public static async Task<Refusal?> Undo(
         string id,
-        Undoing request,
+        UndoRequest request,
         SuspectMatters matters,
         AmbientDb db,
         LiveSignals live,
@@ -89,27 +89,27 @@ internal static class DecideSuspects
     {
         if (await matters.Find(id, ct) is not { Site: var site } matter)
             return Refusal.NotFound;
-        if ((site.NotKeptBy(db.Caller) ?? FormFields.Validate(request)) is { } fault)
+        if ((site.CheckMayManage(db.Caller) ?? FormFields.Validate(request)) is { } fault)
             return fault;
         if (matter.Decisions.FirstOrDefault(each => each.Id == request.DecisionId) is not { Undone: null } decision)
             return Refusal.Of("suspect-undone", "没有这次核实，或者它已经撤销，请刷新页面。");
         var (reason, days) = (UserInput.Text(request.Reason), new DaySpan(decision.FirstDay, decision.LastDay));
         db.Attach(decision);
         decision.Undone = $"{db.Caller.Name}于{BeijingTime.InChinese(db.Today)}撤销：{reason}";
-        foreach (var row in await Hours(db, site.Id, days.Since, days.Until, ct))
+        foreach (var row in await LoadHours(db, site.Id, days.Since, days.Until, ct))
         {
             var since = row.Entries.SkipWhile(entry => entry.DecisionId != decision.Id).ToList();
             if (since is [var decided, .. var later])
                 row.Review([.. decided.Values.Keys.Except(later.SelectMany(entry => entry.Values.Keys))], null, db.Caller.Name, db.Now, $"撤销核实：{reason}");
         }
-        await db.Commit(new AuditRecord("site.undo-review", "site", site.Id, $"撤销：{Said(site, decision)}") { Reason = reason }, ct);
+        await db.Commit(new AuditRecord("site.undo-review", "site", site.Id, $"撤销：{DescribeDecision(site, decision)}") { Reason = reason }, ct);
         live.Raise(Site.Topic);
         return null;
     }
 
-    private static Task<List<SiteValues>> Hours(AmbientDb db, string siteId, DateTimeOffset from, DateTimeOffset until, CancellationToken ct) =>
+    private static Task<List<SiteValues>> LoadHours(AmbientDb db, string siteId, DateTimeOffset from, DateTimeOffset until, CancellationToken ct) =>
         db.Values.Where(row => row.SiteId == siteId && row.Period == SitePeriod.Hour && row.At >= from && row.At < until).ToListAsync(ct);
 
-    private static string Said(Site site, SuspectDecision decision) =>
+    private static string DescribeDecision(Site site, SuspectDecision decision) =>
         $"{site.Name}{decision.Cause.InChinese()}的{decision.Hours}个小时{(decision.Valid ? "确认有效" : "判为无效")}";
 }

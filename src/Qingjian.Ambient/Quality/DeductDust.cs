@@ -29,20 +29,20 @@ internal static class DeductDust
         var stations = await db.Sites.AsNoTracking().Where(site => site.Kind == SiteKind.Air).ToListAsync(ct);
         if (
             stations
-                .Where(site => site.History().Counts(days.From, days.To))
-                .Select(site => site.NotKeptBy(db.Caller))
+                .Where(site => site.ToPurposeHistory().IsEvaluated(days.From, days.To))
+                .Select(site => site.CheckMayManage(db.Caller))
                 .FirstOrDefault(bar => bar is not null) is
-            { } above
+            { } refusal
         )
-            return above;
-        var standing = await db.Set<DustPeriod>().IgnoreQueryFilters().AsNoTracking().Where(each => each.State == DustPeriodState.Deducted).ToListAsync(ct);
+            return refusal;
+        var activePeriods = await db.Set<DustPeriod>().IgnoreQueryFilters().AsNoTracking().Where(each => each.State == DustPeriodState.Deducted).ToListAsync(ct);
         if (
-            standing.Find(each =>
+            activePeriods.Find(each =>
                 each.FirstDay <= days.To && each.LastDay >= days.From && code.StartsWith(DivisionScope.Prefix(each.Division), StringComparison.Ordinal)
             ) is
-            { } known
+            { } overlapping
         )
-            return Refusal.OfField("dust-known", "firstDay", $"{known.Said()}已经扣除，请只登记其余的日期，或者先撤销那一条。");
+            return Refusal.OfField("dust-known", "firstDay", $"{overlapping.Describe()}已经扣除，请只登记其余的日期，或者先撤销那一条。");
         var period = new DustPeriod
         {
             Id = NewId.Make(),

@@ -27,9 +27,9 @@ internal sealed class DustPeriod : IStateful<DustPeriodState>
     public bool Covers(string division, DateOnly day) =>
         day >= FirstDay && day <= LastDay && division.StartsWith(DivisionScope.Prefix(Division), StringComparison.Ordinal);
 
-    public string Said() => Area + BeijingTime.InChinese(FirstDay) + (LastDay == FirstDay ? "" : $"至{LastDay.Month}月{LastDay.Day}日");
+    public string Describe() => Area + BeijingTime.InChinese(FirstDay) + (LastDay == FirstDay ? "" : $"至{LastDay.Month}月{LastDay.Day}日");
 
-    public InboxSummary DescribeForInbox() => new("dust-period", "沙尘天气", $"{Said()}沙尘天气", "", State.InChinese(), $"/dust-periods/{Id}", []);
+    public InboxSummary DescribeForInbox() => new("dust-period", "沙尘天气", $"{Describe()}沙尘天气", "", State.InChinese(), $"/dust-periods/{Id}", []);
 }
 
 internal static class DustPeriodStateMachine

@@ -13,9 +13,9 @@ internal static class ExportWater
         CancellationToken ct
     )
     {
-        if (!QualityPeriod.ReadYear(year, clock.GetUtcNow()).Try(out var period, out var why) || !(await areas.Of(division, ct)).Try(out var area, out why))
+        if (!QualityPeriod.ReadYear(year, clock.GetUtcNow()).Try(out var period, out var why) || !(await areas.ResolveArea(division, ct)).Try(out var area, out why))
             return why;
-        var found = await water.Of(area, period, ct);
+        var found = await water.BuildYear(area, period, ct);
         var columns = new SheetColumns<ShowWater.Line> { ["river"] = new("水体", row => row.River), ["name"] = new("断面", row => row.Name, 24) };
         foreach (var (at, month) in found.Months.Index())
             columns[month.Period] = new($"{at + 1}月{(month.Ended ? "" : "至今")}", row => row.Months[at]?.Grade.Name, 10);

@@ -12,15 +12,15 @@ internal sealed class KeepSiteDays(AmbientDb db, ISites sites, SiteDays days, Ai
     {
         var last = SiteDay.NumberOf(QualityPeriod.Yesterday(db.Now));
         var stale = db.Set<SiteDay>().Where(row => (row.Changes != row.Counted || row.ByHand == null) && row.Number <= last);
-        var blocks = await stale.Select(row => row.Number / SiteDays.Block).Distinct().ToListAsync(ct);
-        foreach (var first in blocks.Select(block => block * SiteDays.Block))
+        var blocks = await stale.Select(row => row.Number / SiteDays.BlockDays).Distinct().ToListAsync(ct);
+        foreach (var first in blocks.Select(block => block * SiteDays.BlockDays))
         {
-            var rows = await stale.Where(row => row.Number >= first && row.Number < first + SiteDays.Block).ToListAsync(ct);
+            var rows = await stale.Where(row => row.Number >= first && row.Number < first + SiteDays.BlockDays).ToListAsync(ct);
             if (rows.Count == 0)
                 continue;
-            var outdated = await screening.Changed(ct, rows);
-            var near = outdated.Numbers;
-            await screening.Screen(await db.Set<SiteDay>().Where(row => near.Contains(row.Number)).ToListAsync(ct), outdated, ct);
+            var outdated = await screening.FindOutdatedDays(ct, rows);
+            var outdatedDayNumbers = outdated.Numbers;
+            await screening.Screen(await db.Set<SiteDay>().Where(row => outdatedDayNumbers.Contains(row.Number)).ToListAsync(ct), outdated, ct);
             await days.Count(rows, (await sites.All(ct)).ToDictionary(site => site.Id), ct);
             // The means and the change count are written together, regardless of what another process wrote meanwhile.
             foreach (var row in rows)

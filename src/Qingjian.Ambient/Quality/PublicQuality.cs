@@ -5,7 +5,7 @@ namespace Qingjian.Ambient.Quality;
 /// <summary>Public air and river quality, from the sites that count. Computed at most once a minute, so that the public cannot overload the program.</summary>
 internal sealed class PublicQuality(IServiceScopeFactory scopes, TimeProvider clock, AirEvaluation air, WaterEvaluation water, QualityLaw law)
 {
-    private readonly MinuteCache<Answer> kept = new(clock);
+    private readonly MinuteCache<Answer> cache = new(clock);
 
     internal sealed record Air(
         AirPlace Area,
@@ -25,25 +25,25 @@ internal sealed class PublicQuality(IServiceScopeFactory scopes, TimeProvider cl
     public static void Map(RouteGroupBuilder quality) =>
         quality.MapGet("/", (PublicQuality all, CancellationToken ct) => all.Read(ct)).Open().WithSummary("公开的空气和水环境质量");
 
-    private async Task<Ok<Answer>> Read(CancellationToken ct) => TypedResults.Ok(await kept.Of(() => Look(ct), ct));
+    private async Task<Ok<Answer>> Read(CancellationToken ct) => TypedResults.Ok(await cache.GetOrCompute(() => BuildAnswer(ct), ct));
 
-    private async Task<Answer> Look(CancellationToken ct)
+    private async Task<Answer> BuildAnswer(CancellationToken ct)
     {
         await using var scope = scopes.AsSystem();
         var (request, rivers) = (scope.ServiceProvider, scope.ServiceProvider.GetRequiredService<RiverSections>());
-        var (area, today) = (await request.GetRequiredService<QualityAreas>().Own(ct), rivers.Today);
-        var present = await request.GetRequiredService<AirHours>().Now(area with { Sites = [.. area.Sites.Where(site => site.Purposes.Counts(today))] }, ct);
+        var (area, today) = (await request.GetRequiredService<QualityAreas>().LoadCallerArea(ct), rivers.Today);
+        var currentAir = await request.GetRequiredService<AirHours>().LoadCurrent(area with { Sites = [.. area.Sites.Where(site => site.Purposes.IsEvaluated(today))] }, ct);
         return new(
             clock.GetUtcNow(),
             new(
-                present.Area,
-                present.Counties,
-                [.. present.Stations.Select(each => each.Place)],
+                currentAir.Area,
+                currentAir.Counties,
+                [.. currentAir.Stations.Select(each => each.Place)],
                 air.Factors(today),
                 air.Grades(today),
                 law.Rules(today).Body.Advice
             ),
-            new(rivers.LastMonth.Name, [.. (await rivers.Now(area.Sections, ct)).Select(each => each.Now)], water.Grades(today))
+            new(rivers.LastMonth.Name, [.. (await rivers.LoadCurrent(area.Sections, ct)).Select(each => each.Now)], water.Grades(today))
         );
     }
 }

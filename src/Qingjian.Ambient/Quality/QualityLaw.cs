@@ -31,13 +31,13 @@ internal sealed record AirLimits(IReadOnlyList<AirLimits.Limit> Limits, int Mont
     internal sealed record Limit(string Code, Span Mean, decimal SecondClass);
 
     /// <summary>Null for a pollutant that is judged by its percentile alone.</summary>
-    public decimal? OfYear(string code) => Limits.FirstOrDefault(limit => limit.Code == code && limit.Mean is Span.Year)?.SecondClass;
+    public decimal? YearLimit(string code) => Limits.FirstOrDefault(limit => limit.Code == code && limit.Mean is Span.Year)?.SecondClass;
 
-    public decimal OfDay(string code) => Limits.First(limit => limit.Code == code && limit.Mean is Span.Day or Span.EightHours).SecondClass;
+    public decimal DayLimit(string code) => Limits.First(limit => limit.Code == code && limit.Mean is Span.Day or Span.EightHours).SecondClass;
 
     /// <summary>Valid days that a period needs; while it runs, the same share of its days so far.</summary>
-    public int DaysOf(QualityPeriod period) =>
-        QualityPeriod.Share(
+    public int CountNeededDays(QualityPeriod period) =>
+        QualityPeriod.Prorate(
             period.IsYear ? YearDays
                 : period.From.Month == 2 ? FebruaryDays
                 : MonthDays,

@@ -34,7 +34,7 @@ internal static class QualityModule
         ShowWater.Map(app.MapGroup("/api/water").WithTags("ambient-quality"));
         var suspects = app.MapGroup("/api/site-suspects").WithTags("ambient-quality");
         ShowSuspects.Definition.Map<ShowSuspects.Filter>(suspects);
-        suspects.MapGet("/{id}", ShowSuspects.One).Requires(Permission.ReadReports).WithSummary("一个站点一种疑点的可疑数据");
+        suspects.MapGet("/{id}", ShowSuspects.ReadMatter).Requires(Permission.ReadReports).WithSummary("一个站点一种疑点的可疑数据");
         suspects.MapPost("/{id}/decide", DecideSuspects.Handle).Requires(Permission.ReviewData).WithSummary("确认可疑数据有效或者判为无效");
         suspects.MapPost("/{id}/undo", DecideSuspects.Undo).Requires(Permission.ReviewData).WithSummary("撤销对可疑数据的核实");
         var dust = app.MapGroup("/api/dust-periods").WithTags("ambient-quality");

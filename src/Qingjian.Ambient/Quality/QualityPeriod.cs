@@ -31,12 +31,12 @@ internal sealed record QualityPeriod(DateOnly From, DateOnly End, DateOnly To)
         }
     }
 
-    public bool Holds(DateOnly day) => day >= From && day <= To;
+    public bool Contains(DateOnly day) => day >= From && day <= To;
 
-    public static QualityPeriod Year(int year, DateOnly last) => Until(new(year, 1, 1), new(year, 12, 31), last);
+    public static QualityPeriod Year(int year, DateOnly last) => CreateUpTo(new(year, 1, 1), new(year, 12, 31), last);
 
     public static QualityPeriod Month(DateOnly day, DateOnly last) =>
-        Until(new(day.Year, day.Month, 1), new(day.Year, day.Month, DateTime.DaysInMonth(day.Year, day.Month)), last);
+        CreateUpTo(new(day.Year, day.Month, 1), new(day.Year, day.Month, DateTime.DaysInMonth(day.Year, day.Month)), last);
 
     /// <summary>The last day that has ended.</summary>
     public static DateOnly Yesterday(DateTimeOffset now) => BeijingTime.DayOf(now).AddDays(-1);
@@ -62,7 +62,7 @@ internal sealed record QualityPeriod(DateOnly From, DateOnly End, DateOnly To)
     }
 
     /// <summary>Scales a count by part / whole, rounded up and at least 1.</summary>
-    public static int Share(int count, int part, int whole) => Math.Max(1, (count * part + whole - 1) / whole);
+    public static int Prorate(int count, int part, int whole) => Math.Max(1, (count * part + whole - 1) / whole);
 
-    private static QualityPeriod Until(DateOnly from, DateOnly end, DateOnly last) => new(from, end, last < end ? last : end);
+    private static QualityPeriod CreateUpTo(DateOnly from, DateOnly end, DateOnly last) => new(from, end, last < end ? last : end);
 }

@@ -13,29 +13,29 @@ internal sealed record RiverVerdict(QualityGrade Grade, string Basis, string Pol
 internal sealed class RiverEvaluation(AmbientLaw standards, WaterEvaluation water)
 {
     /// <summary>The placeholder river name for sections that lie on no known reach.</summary>
-    public const string Elsewhere = "其他水体";
+    public const string OtherWaters = "其他水体";
 
     /// <summary>Whether a section is part of a river at all.</summary>
-    public static bool Takes(AmbientSite site, string river) => !site.Lake && river != Elsewhere;
+    public static bool IsRiverSection(AmbientSite site, string river) => !site.Lake && river != OtherWaters;
 
     /// <summary>Sections without a class are left out; null where none has one.</summary>
-    public RiverVerdict? Of(IEnumerable<WaterVerdict?> sections, DateOnly day)
+    public RiverVerdict? Evaluate(IEnumerable<WaterVerdict?> sections, DateOnly day)
     {
         var (judged, classes, rules) = (sections.OfType<WaterVerdict>().ToList(), standards.Water(day).Body, standards.WaterRules(day));
         if (judged.Count < rules.SectionsForShares)
-            return water.OfMean(judged, day) is { } mean
-                ? new(Named(mean.Quality), $"{judged.Count}个断面的平均浓度为{mean.Grade.Name}", mean.Polluting)
+            return water.EvaluateMean(judged, day) is { } mean
+                ? new(ToGrade(mean.Quality), $"{judged.Count}个断面的平均浓度为{mean.Grade.Name}", mean.Polluting)
                 : null;
-        var (good, worst) = (Percent(judged.Count(each => each.Good)), Percent(judged.Count(each => each.Grade.Level == classes.Grades.Count)));
+        var (goodPercent, worstPercent) = (Percent(judged.Count(each => each.Good)), Percent(judged.Count(each => each.Grade.Level == classes.Grades.Count)));
         var exceeding = judged.SelectMany(each => each.Parts).Where(part => !part.Apart && part.Level > classes.GoodUpTo).CountBy(part => part.Code);
         var names = water.Factors(day).ToDictionary(factor => factor.Code, factor => factor.Name);
         return new(
-            Named(rules.QualityOf(good, worst)),
-            $"{judged.Count}个断面中优良的占{good:0.#}%，{classes.Grades[^1].Name}占{worst:0.#}%",
-            string.Join('、', water.Leading(exceeding, each => each.Value, day).Select(each => $"{names[each.Key]}（{each.Value}个断面超标）"))
+            ToGrade(rules.QualityOf(goodPercent, worstPercent)),
+            $"{judged.Count}个断面中优良的占{goodPercent:0.#}%，{classes.Grades[^1].Name}占{worstPercent:0.#}%",
+            string.Join('、', water.TakeLeading(exceeding, each => each.Value, day).Select(each => $"{names[each.Key]}（{each.Value}个断面超标）"))
         );
 
         decimal Percent(int count) => 100m * count / judged.Count;
-        QualityGrade Named(string quality) => QualityGrade.Of(classes.Grades.Last(grade => grade.Quality == quality)) with { Name = quality };
+        QualityGrade ToGrade(string quality) => QualityGrade.Of(classes.Grades.Last(grade => grade.Quality == quality)) with { Name = quality };
     }
 }

@@ -11,10 +11,10 @@ internal static class ScreenQuality
 
     public static async Task<Ok<Answer>> Handle(QualityAreas areas, AirHours hours, RiverSections rivers, CancellationToken ct)
     {
-        var area = await areas.Own(ct);
-        var air = await hours.Now(area, ct);
+        var area = await areas.LoadCallerArea(ct);
+        var air = await hours.LoadCurrent(area, ct);
         var sections =
-            from each in await rivers.Now(area.Sections, ct)
+            from each in await rivers.LoadCurrent(area.Sections, ct)
             let latest = each.Now.Latest
             select new Section(
                 each.Site.Name,

@@ -57,7 +57,7 @@ internal static class ShowSuspects
             new(row.Id, row.Valid, row.FirstDay, row.LastDay, row.Hours, row.Factors, row.Reason, row.ByName, row.At, row.Undone);
     }
 
-    public static readonly ListDefinition<Row, Row> Definition = new("站点可疑数据", Permission.ReadReports, ("site-suspects.export", "list", "site-suspects"), Rows)
+    public static readonly ListDefinition<Row, Row> Definition = new("站点可疑数据", Permission.ReadReports, ("site-suspects.export", "list", "site-suspects"), ListRows)
     {
         Topic = Site.Topic,
         Texts = [row => row.Name],
@@ -79,7 +79,7 @@ internal static class ShowSuspects
         ["decidedAt"] = new("上次核实") { EmptyText = "暂无" },
     };
 
-    public static async Task<Outcome<View>> One(
+    public static async Task<Outcome<View>> ReadMatter(
         string id,
         SuspectMatters matters,
         QualityAreas areas,
@@ -92,28 +92,28 @@ internal static class ShowSuspects
         var now = db.Now;
         if (await matters.Find(id, ct) is not { } matter)
             return Refusal.NotFound;
-        var row = RowOf(matter, matters, areas);
+        var row = ToRow(matter, matters, areas);
         var factors = air.Factors(db.Today).IntersectBy(row.Factors.Split('、'), factor => factor.Name).ToList();
         List<OfDay> days = [.. matter.Days.Select(day => new OfDay(day.Day, day.Suspects))];
         return new View(
                 row,
-                RuleOf(matter.Cause, law.On(row.LastDay), factors),
+                DescribeRule(matter.Cause, law.On(row.LastDay), factors),
                 factors,
                 days,
                 [.. matter.Decisions.Select(Decision.Of)],
-                matter.Site.NotKeptBy(db.Caller)?.Message,
+                matter.Site.CheckMayManage(db.Caller)?.Message,
                 now
             );
     }
 
-    private static async Task<List<Row>> Rows(SuspectMatters matters, QualityAreas areas, Filter filter, CancellationToken ct) =>
-        (await matters.Of(filter.SiteId, ct)).ConvertAll(matter => RowOf(matter, matters, areas));
+    private static async Task<List<Row>> ListRows(SuspectMatters matters, QualityAreas areas, Filter filter, CancellationToken ct) =>
+        (await matters.ListMatters(filter.SiteId, ct)).ConvertAll(matter => ToRow(matter, matters, areas));
 
-    private static Row RowOf(SuspectMatter matter, SuspectMatters matters, QualityAreas areas)
+    private static Row ToRow(SuspectMatter matter, SuspectMatters matters, QualityAreas areas)
     {
         var (site, days, decisions) = (matter.Site, matter.Days, matter.Decisions);
         var (factors, first, last) =
-            days.Count > 0 ? (matters.NamesOf(matter.Codes), days[0].Day, days[^1].Day) : (decisions[0].Factors, decisions[0].FirstDay, decisions[0].LastDay);
+            days.Count > 0 ? (matters.FormatFactorNames(matter.Codes), days[0].Day, days[^1].Day) : (decisions[0].Factors, decisions[0].FirstDay, decisions[0].LastDay);
         var (hours, decidedAt) = (days.Sum(day => SuspectHours.Count(day.Suspects)), decisions.FirstOrDefault(each => each.Undone is null)?.At);
         return new(
             matter.Id,
@@ -131,20 +131,20 @@ internal static class ShowSuspects
         );
     }
 
-    private static string RuleOf(SuspectCause cause, StationReview rules, List<SiteFactor> factors)
+    private static string DescribeRule(SuspectCause cause, StationReview rules, List<SiteFactor> factors)
     {
-        var (near, apart) = (rules.Neighbours, rules.Inversion);
+        var (neighbourRule, inversionRule) = (rules.Neighbours, rules.Inversion);
         return cause switch
         {
-            SuspectCause.Inverted => $"PM2.5是PM10的一部分，这些小时却比PM10高出{apart.Percent}%和{apart.Absolute}μg/m³以上。请查看切割器、加热除湿和纸带。",
+            SuspectCause.Inverted => $"PM2.5是PM10的一部分，这些小时却比PM10高出{inversionRule.Percent}%和{inversionRule.Absolute}μg/m³以上。请查看切割器、加热除湿和纸带。",
             SuspectCause.Constant =>
-                $"同一个数值连续出现（{Each((rule, _) => $"至少{rule.ConstantHours}小时")}），又不在检出限附近。请查看仪器和数采仪是否卡死。",
+                $"同一个数值连续出现（{DescribePerFactor((rule, _) => $"至少{rule.ConstantHours}小时")}），又不在检出限附近。请查看仪器和数采仪是否卡死。",
             _ =>
-                $"日评价值与{near.WithinKilometres}公里内最近的多数评价点相差{near.TimesApart}倍以上（{Each((rule, unit) => $"差值超过{rule.LeastDifference}{unit}")}）。"
+                $"日评价值与{neighbourRule.WithinKilometres}公里内最近的多数评价点相差{neighbourRule.TimesApart}倍以上（{DescribePerFactor((rule, unit) => $"差值超过{rule.LeastDifference}{unit}")}）。"
                     + "确有局地污染的，应当确认有效。",
         };
 
-        string Each(Func<StationReview.Pollutant, string, string> say) =>
-            string.Join('，', factors.Join(rules.Pollutants, factor => factor.Code, rule => rule.Code, (factor, rule) => factor.Name + say(rule, factor.Unit)));
+        string DescribePerFactor(Func<StationReview.Pollutant, string, string> describe) =>
+            string.Join('，', factors.Join(rules.Pollutants, factor => factor.Code, rule => rule.Code, (factor, rule) => factor.Name + describe(rule, factor.Unit)));
     }
 }

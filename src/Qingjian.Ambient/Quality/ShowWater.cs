@@ -9,15 +9,15 @@ internal sealed class ShowWater(
     RiverSections rivers,
     SiteDays days,
     WaterEvaluation evaluation,
-    RiverEvaluation whole,
+    RiverEvaluation riverEvaluation,
     TimeProvider clock
 )
 {
     /// <param name="Department">Set only if the section belongs to a department other than the bureau's.</param>
-    internal sealed record Placed(string Id, double Longitude, double Latitude, string? Department, SectionNow Now);
+    internal sealed record MappedSection(string Id, double Longitude, double Latitude, string? Department, SectionNow Now);
 
     /// <param name="Month">Name of the last month that has ended.</param>
-    internal sealed record Now(string Division, string Month, IReadOnlyList<Placed> Sections, IReadOnlyList<QualityGrade> Grades);
+    internal sealed record Now(string Division, string Month, IReadOnlyList<MappedSection> Sections, IReadOnlyList<QualityGrade> Grades);
 
     /// <param name="Months">One entry for each month that has begun.</param>
     /// <param name="Year">Null with too few months.</param>
@@ -48,96 +48,96 @@ internal sealed class ShowWater(
     public static void Map(RouteGroupBuilder water)
     {
         water
-            .MapGet("/now", (string? division, ShowWater show, CancellationToken ct) => show.OfNow(division, ct))
+            .MapGet("/now", (string? division, ShowWater show, CancellationToken ct) => show.ReadCurrent(division, ct))
             .Requires(Permission.ReadReports)
             .WithSummary("当前地表水水质");
         water
-            .MapGet("/year", (string? division, int? year, ShowWater show, CancellationToken ct) => show.OfYear(division, year, ct))
+            .MapGet("/year", (string? division, int? year, ShowWater show, CancellationToken ct) => show.ReadYear(division, year, ct))
             .Requires(Permission.ReadReports)
             .WithSummary("一年的地表水水质");
         water.MapGet("/year/export", ExportWater.Handle).Requires(Permission.ReadReports);
         water
-            .MapGet("/sections/{id}", (string id, string? period, ShowWater show, CancellationToken ct) => show.OfSection(id, period, ct))
+            .MapGet("/sections/{id}", (string id, string? period, ShowWater show, CancellationToken ct) => show.ReadSection(id, period, ct))
             .Requires(Permission.ReadReports)
             .WithSummary("一个断面的月度水质");
     }
 
-    private async Task<Outcome<Now>> OfNow(string? division, CancellationToken ct)
+    private async Task<Outcome<Now>> ReadCurrent(string? division, CancellationToken ct)
     {
-        if (!(await areas.Of(division, ct)).Try(out var area, out var why))
+        if (!(await areas.ResolveArea(division, ct)).Try(out var area, out var why))
             return why;
         var placed =
-            from each in await rivers.Now(area.Sites, ct)
-            select new Placed(each.Site.Id, each.Site.Longitude, each.Site.Latitude, Foreign(each.Site), each.Now);
+            from each in await rivers.LoadCurrent(area.Sites, ct)
+            select new MappedSection(each.Site.Id, each.Site.Longitude, each.Site.Latitude, OtherDepartmentOf(each.Site), each.Now);
         return new Now(area.Code, rivers.LastMonth.Name, [.. placed], evaluation.Grades(rivers.Today));
     }
 
-    private async Task<Outcome<Year>> OfYear(string? division, int? year, CancellationToken ct)
+    private async Task<Outcome<Year>> ReadYear(string? division, int? year, CancellationToken ct)
     {
-        if (!QualityPeriod.ReadYear(year, clock.GetUtcNow()).Try(out var period, out var why) || !(await areas.Of(division, ct)).Try(out var area, out why))
+        if (!QualityPeriod.ReadYear(year, clock.GetUtcNow()).Try(out var period, out var why) || !(await areas.ResolveArea(division, ct)).Try(out var area, out why))
             return why;
-        return await Of(area, period, ct);
+        return await BuildYear(area, period, ct);
     }
 
-    public async Task<Year> Of(QualityArea area, QualityPeriod period, CancellationToken ct)
+    public async Task<Year> BuildYear(QualityArea area, QualityPeriod period, CancellationToken ct)
     {
-        var sections = await rivers.InOrder(area.Sites, ct);
-        var known = await days.Of(sections.Select(each => each.Site), period.From, period.To, ct);
+        var sections = await rivers.ListInRiverOrder(area.Sites, ct);
+        var siteDays = await days.LoadDays(sections.Select(each => each.Site), period.From, period.To, ct);
         var months = period.Months.Where(month => month.Elapsed > 0).ToList();
         var lines = sections
-            .Where(each => !each.Site.Closed || known.Contains(each.Site.Id))
+            .Where(each => !each.Site.Closed || siteDays.Contains(each.Site.Id))
             .Select(each => new Line(
                 each.Site.Id,
                 each.Site.Name,
                 each.River,
-                Foreign(each.Site),
-                months.ConvertAll(month => evaluation.Of(each.Site, month, known[each.Site.Id])),
-                evaluation.Valid(each.Site, period, known[each.Site.Id])
+                OtherDepartmentOf(each.Site),
+                months.ConvertAll(month => evaluation.EvaluatePeriod(each.Site, month, siteDays[each.Site.Id])),
+                evaluation.EvaluateIfSufficient(each.Site, period, siteDays[each.Site.Id])
             )
             {
-                Purpose = each.Site.Purposes.On(period.LawDay),
+                Purpose = each.Site.Purposes.PurposeOn(period.LawDay),
             })
             .ToList();
         return new(
             lines,
-            [.. months.Select(month => ShareOf(month, site => evaluation.Of(site, month, area.DaysOf(site, known))))],
-            ShareOf(period, site => evaluation.Valid(site, period, area.DaysOf(site, known))),
-            evaluation.Needed(period),
+            [.. months.Select(month => CalculateShare(month, site => evaluation.EvaluatePeriod(site, month, area.DaysOf(site, siteDays))))],
+            CalculateShare(period, site => evaluation.EvaluateIfSufficient(site, period, area.DaysOf(site, siteDays))),
+            evaluation.CountNeededMonths(period),
             [
                 .. from line in lines
                 join each in sections on line.Id equals each.Site.Id
-                where each.Site.Purposes.Counts(period.From, period.End) && RiverEvaluation.Takes(each.Site, each.River)
-                let counted = QualityArea.Counted([each.Site], known)[line.Id]
+                where each.Site.Purposes.IsEvaluated(period.From, period.End) && RiverEvaluation.IsRiverSection(each.Site, each.River)
+                let counted = QualityArea.ListCountedDays([each.Site], siteDays)[line.Id]
                 group (each.Site, Days: counted) by line.River into river
                 select new River(
                     river.Key,
-                    [.. months.Select(month => whole.Of(river.Select(one => evaluation.Of(one.Site, month, one.Days)), month.LawDay))],
-                    whole.Of(river.Select(one => evaluation.Valid(one.Site, period, one.Days)), period.LawDay)
+                    [.. months.Select(month => riverEvaluation.Evaluate(river.Select(one => evaluation.EvaluatePeriod(one.Site, month, one.Days)), month.LawDay))],
+                    riverEvaluation.Evaluate(river.Select(one => evaluation.EvaluateIfSufficient(one.Site, period, one.Days)), period.LawDay)
                 ),
             ]
         );
 
-        Share ShareOf(QualityPeriod span, Func<AmbientSite, WaterVerdict?> water)
+        Share CalculateShare(QualityPeriod span, Func<AmbientSite, WaterVerdict?> water)
         {
-            var judged = area.Evaluated(SiteKind.Water).Select(water).OfType<WaterVerdict>().ToList();
+            var judged = area.ListEvaluatedSites(SiteKind.Water).Select(water).OfType<WaterVerdict>().ToList();
             var good = judged.Count(each => each.Good);
             return new(span.Key, span.Ended, judged.Count, good, judged.Count == 0 ? null : Math.Round(100m * good / judged.Count, 1));
         }
     }
 
-    private async Task<Outcome<Month>> OfSection(string id, string? key, CancellationToken ct)
+    private async Task<Outcome<Month>> ReadSection(string id, string? key, CancellationToken ct)
     {
         if (await sites.Find(id, ct) is not { Kind: SiteKind.Water } section)
             return Refusal.NotFound;
         if (!QualityPeriod.Read(key, clock.GetUtcNow()).Try(out var period, out var why))
             return why;
-        var known = (await days.Of([section], period.From, period.End, ct))[id];
-        var judged = rivers.Judged(section, known).ToList();
+        var siteDays = (await days.LoadDays([section], period.From, period.End, ct))[id];
+        var judged = rivers.JudgeDays(section, siteDays).ToList();
         var measured = evaluation
             .Factors(period.LawDay)
             .IntersectBy(judged.SelectMany(day => day.Water.Parts).Select(part => part.Code), factor => factor.Code);
-        return new Month(section.Name, period.Name, evaluation.Of(section, period, known), judged, [.. measured], evaluation.Grades(period.LawDay));
+        return new Month(section.Name, period.Name, evaluation.EvaluatePeriod(section, period, siteDays), judged, [.. measured], evaluation.Grades(period.LawDay));
     }
 
-    private static string? Foreign(AmbientSite site) => site.Purpose is not null ? null : site.Department;
+    private static string? OtherDepartmentOf(AmbientSite site) => site.Purpose is not null ? null : site.Department;
 }

@@ -42,7 +42,7 @@ internal sealed record DayMeans(DateOnly Day, IReadOnlyDictionary<string, decima
     public IReadOnlyDictionary<string, decimal>? AfterDust { get; init; }
 
     /// <summary>Returns the values without the hours that are pending review.</summary>
-    public Dictionary<string, decimal> Sound()
+    public Dictionary<string, decimal> ValuesWithoutSuspects()
     {
         var values = Values.ToDictionary();
         foreach (var suspect in Suspects)

@@ -29,24 +29,24 @@ internal sealed record SuspectMatter(
 
     public SuspectState State =>
         Days.Count == 0 ? SuspectState.Decided
-        : Days.Any(day => Site.History().Counts(day.Day)) ? SuspectState.Waiting
+        : Days.Any(day => Site.ToPurposeHistory().IsEvaluated(day.Day)) ? SuspectState.Waiting
         : SuspectState.Uncounted;
 }
 
 /// <summary>Gathers the suspect hours of the caller's area. Matters are not stored, so one ends when its values are corrected.</summary>
 internal sealed class SuspectMatters(AmbientDb db, AirScreening screening, AirEvaluation evaluation)
 {
-    public async Task<SuspectMatter?> Find(string id, CancellationToken ct) => (await Of(id.Split('-')[0], ct)).Find(matter => matter.Id == id);
+    public async Task<SuspectMatter?> Find(string id, CancellationToken ct) => (await ListMatters(id.Split('-')[0], ct)).Find(matter => matter.Id == id);
 
     /// <param name="siteId">Null for all sites.</param>
-    public async Task<List<SuspectMatter>> Of(string? siteId, CancellationToken ct)
+    public async Task<List<SuspectMatter>> ListMatters(string? siteId, CancellationToken ct)
     {
-        var outdated = await screening.Changed(ct);
+        var outdated = await screening.FindOutdatedDays(ct);
         var ids = (await db.Sites.Select(site => site.Id).ToListAsync(ct)).FindAll(id => (siteId ?? id) == id && outdated.Stations.ContainsKey(id));
-        var changed = outdated.Numbers;
+        var outdatedDayNumbers = outdated.Numbers;
         var rows = await db.Set<SiteDay>()
             .AsNoTracking()
-            .Where(row => ids.Contains(row.SiteId) && (row.Held > 0 || changed.Contains(row.Number)))
+            .Where(row => ids.Contains(row.SiteId) && (row.Held > 0 || outdatedDayNumbers.Contains(row.Number)))
             .ToListAsync(ct);
         await screening.Screen(rows, outdated, ct);
         var days = (
@@ -68,6 +68,6 @@ internal sealed class SuspectMatters(AmbientDb db, AirScreening screening, AirEv
         ];
     }
 
-    public string NamesOf(IEnumerable<string> codes) =>
+    public string FormatFactorNames(IEnumerable<string> codes) =>
         string.Join('、', evaluation.Factors(db.Today).IntersectBy(codes, factor => factor.Code).Select(factor => factor.Name));
 }

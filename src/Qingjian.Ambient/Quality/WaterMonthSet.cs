@@ -9,9 +9,9 @@ internal sealed class WaterMonthSet(QualityAreas areas, SiteDays days, WaterEval
     private sealed record Row(string Title, string Path, string Division, DateOnly? Day, AmbientSite Section, WaterVerdict Water)
         : CountedRow(Title, Path, Division, Day);
 
-    private const string Each = "参与评价的每个断面每月一条，按月均值定类";
+    private const string RowNote = "参与评价的每个断面每月一条，按月均值定类";
 
-    private static readonly DatasetModel Described = new("water-months", "地表水月评价", "监测月份", Permission.ReadReports)
+    private static readonly DatasetModel WaterMonthModel = new("water-months", "地表水月评价", "监测月份", Permission.ReadReports)
     {
         Grain = Grain.Month,
         Dimensions =
@@ -23,26 +23,26 @@ internal sealed class WaterMonthSet(QualityAreas areas, SiteDays days, WaterEval
         ],
         Measures =
         [
-            Measure.Rate<Row>("good-rate", "优良水体比例", $"水质优或者良好的断面月数 ÷ 有评价的断面月数；{Each}", row => row.Water.Good),
-            Measure.Count<Row>("count", "评价的断面月数", "个", Each, _ => true),
-            Measure.Count<Row>("polluted", "受污染的断面月数", "个", $"轻度污染及以上；{Each}", row => !row.Water.Good),
+            Measure.Rate<Row>("good-rate", "优良水体比例", $"水质优或者良好的断面月数 ÷ 有评价的断面月数；{RowNote}", row => row.Water.Good),
+            Measure.Count<Row>("count", "评价的断面月数", "个", RowNote, _ => true),
+            Measure.Count<Row>("polluted", "受污染的断面月数", "个", $"轻度污染及以上；{RowNote}", row => !row.Water.Good),
         ],
     };
 
-    public DatasetModel Model => Described;
+    public DatasetModel Model => WaterMonthModel;
 
     public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken ct)
     {
-        if (!(await areas.Of(slice.Division, ct)).Try(out var area, out _))
+        if (!(await areas.ResolveArea(slice.Division, ct)).Try(out var area, out _))
             return [];
         var last = QualityPeriod.Yesterday(clock.GetUtcNow());
-        var sections = area.Evaluated(SiteKind.Water);
-        var known = QualityArea.Counted(sections, await days.Of(sections, slice.From ?? DateOnly.MinValue, slice.To < last ? slice.To.Value : last, ct));
+        var sections = area.ListEvaluatedSites(SiteKind.Water);
+        var siteDays = QualityArea.ListCountedDays(sections, await days.LoadDays(sections, slice.From ?? DateOnly.MinValue, slice.To < last ? slice.To.Value : last, ct));
         return
         [
             .. from section in sections
-            from month in known[section.Id].GroupBy(day => QualityPeriod.Month(day.Day, last))
-            let water = evaluation.Of(section, month.Key, month)
+            from month in siteDays[section.Id].GroupBy(day => QualityPeriod.Month(day.Day, last))
+            let water = evaluation.EvaluatePeriod(section, month.Key, month)
             where water is not null
             select new Row(
                 $"{section.Name} {month.Key.Name}",

@@ -9,7 +9,7 @@ internal sealed class EditBulletin : EntityAction<QualityBulletin, EditBulletin.
     public override Task<Refusal?> Execute(QualityBulletin entity, Request request, UnitOfWork work)
     {
         entity.Remarks = UserInput.Text(request.Remarks);
-        entity.WorkedOnBy(work.Caller);
+        entity.AddWriter(work.Caller);
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -56,18 +56,18 @@ internal static class ExportRanks
         CancellationToken ct
     )
     {
-        if (!(await ranks.Of(division, period, ct, keepDust is true)).Try(out var found, out var why))
+        if (!(await ranks.BuildSheet(division, period, ct, keepDust is true)).Try(out var found, out var why))
             return why;
         return await (
             table?.Value switch
             {
-                Table.Water => Answer("地表水排名", Water, found.Water),
-                Table.Sections => Answer("断面水质", Sections, found.Sections),
-                _ => Answer("空气质量排名", Air, found.Air.Count > 1 ? [.. found.Air, found.Whole] : found.Air),
+                Table.Water => ExportTable("地表水排名", Water, found.Water),
+                Table.Sections => ExportTable("断面水质", Sections, found.Sections),
+                _ => ExportTable("空气质量排名", Air, found.Air.Count > 1 ? [.. found.Air, found.Whole] : found.Air),
             }
         );
 
-        Task<FileStreamHttpResult> Answer<T>(string name, SheetColumns<T> columns, IReadOnlyList<T> rows)
+        Task<FileStreamHttpResult> ExportTable<T>(string name, SheetColumns<T> columns, IReadOnlyList<T> rows)
         {
             var title = $"{found.Area}{found.PeriodName}{name}";
             return sheet.Answer(

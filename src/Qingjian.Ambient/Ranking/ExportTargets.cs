@@ -29,9 +29,9 @@ internal static class ExportTargets
         CancellationToken ct
     )
     {
-        if (!QualityPeriod.ReadYear(year, clock.GetUtcNow()).Try(out var period, out var why) || !(await areas.Of(division, ct)).Try(out var area, out why))
+        if (!QualityPeriod.ReadYear(year, clock.GetUtcNow()).Try(out var period, out var why) || !(await areas.ResolveArea(division, ct)).Try(out var area, out why))
             return why;
-        var found = await targets.Of(area, period, await targets.TwoYears(area, period, ct), ct);
+        var found = await targets.Track(area, period, await targets.LoadTwoYears(area, period, ct), ct);
         Row[] rows =
         [
             .. found.Air.Select(each => new Row(each.Name, null, "PM2.5年均浓度（μg/m³）", each.FineParticles, figure => figure)),

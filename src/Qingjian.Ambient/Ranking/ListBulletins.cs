@@ -15,7 +15,7 @@ internal static class ListBulletins
         DateTimeOffset? IssuedAt
     );
 
-    internal sealed record Whole(
+    internal sealed record Details(
         string Id,
         string Division,
         string Title,
@@ -45,7 +45,7 @@ internal static class ListBulletins
     {
         bulletins.MapList(BulletinStateMachine.Table, Definition);
         bulletins.MapDetails(Permission.ReadReports, (QualityBulletin b) =>
-            new Whole(b.Id, b.Division, b.Title, b.Period, b.Number, b.State, b.DraftedByName, b.CountedAt, b.IssuedAt, b.WithdrawnReason, b.Remarks, b.Figures)
+            new Details(b.Id, b.Division, b.Title, b.Period, b.Number, b.State, b.DraftedByName, b.CountedAt, b.IssuedAt, b.WithdrawnReason, b.Remarks, b.Figures)
         );
     }
 }

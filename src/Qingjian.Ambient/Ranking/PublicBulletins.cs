@@ -3,12 +3,12 @@ namespace Qingjian.Ambient.Ranking;
 /// <summary>Issued bulletins for everybody, as they were signed.</summary>
 internal static class PublicBulletins
 {
-    private const int Listed = 200;
+    private const int MaxListed = 200;
 
     internal sealed record Row(string Id, string Title, string Number, bool Withdrawn);
 
     /// <param name="Figures">Null once it is withdrawn.</param>
-    internal sealed record Whole(
+    internal sealed record Details(
         string Id,
         string Title,
         string Number,
@@ -23,38 +23,38 @@ internal static class PublicBulletins
     {
         bulletins.MapGet("/", List).Open().WithSummary("列出公开的环境质量通报");
         bulletins.MapGet("/{id}", Read).Open().WithSummary("环境质量通报全文");
-        bulletins.MapGet("/{id}/docx", Docx).Open().WithSummary("下载环境质量通报（Word）");
+        bulletins.MapGet("/{id}/docx", DownloadDocx).Open().WithSummary("下载环境质量通报（Word）");
     }
 
     private static async Task<Ok<List<Row>>> List(AmbientDb db, CancellationToken ct) =>
         TypedResults.Ok(
-            await Published(db)
+            await QueryPublished(db)
                 .OrderByDescending(b => b.IssuedAt)
-                .Take(Listed)
+                .Take(MaxListed)
                 .Select(b => new Row(b.Id, b.Title, b.Number!, b.State == QualityBulletinState.Withdrawn))
                 .ToListAsync(ct)
         );
 
-    private static async Task<Outcome<Whole>> Read(string id, AmbientDb db, CancellationToken ct)
+    private static async Task<Outcome<Details>> Read(string id, AmbientDb db, CancellationToken ct)
     {
-        if (await Published(db).FirstOrDefaultAsync(each => each.Id == id, ct) is not { } b)
+        if (await QueryPublished(db).FirstOrDefaultAsync(each => each.Id == id, ct) is not { } b)
             return Refusal.NotFound;
-        var whole = new Whole(b.Id, b.Title, b.Number!, b.Agency!, b.IssuedAt!.Value, b.WithdrawnReason, "", null);
+        var whole = new Details(b.Id, b.Title, b.Number!, b.Agency!, b.IssuedAt!.Value, b.WithdrawnReason, "", null);
         return b.State == QualityBulletinState.Issued ? whole with { Remarks = b.Remarks, Figures = b.Figures } : whole;
     }
 
-    private static async Task<Outcome<FileContentHttpResult>> Docx(string id, AmbientDb db, CancellationToken ct)
+    private static async Task<Outcome<FileContentHttpResult>> DownloadDocx(string id, AmbientDb db, CancellationToken ct)
     {
         var found =
-            from b in Published(db)
+            from b in QueryPublished(db)
             where b.Id == id && b.State == QualityBulletinState.Issued
-            join kept in db.Set<PaperFile>() on b.PaperId equals kept.PaperId
-            select new { b.Title, kept.Docx };
+            join paperFile in db.Set<PaperFile>() on b.PaperId equals paperFile.PaperId
+            select new { b.Title, paperFile.Docx };
         return await found.FirstOrDefaultAsync(ct) is { } paper
             ? TypedResults.File(paper.Docx, ReadPaper.DocxType, $"{paper.Title}.docx")
             : Refusal.NotFound;
     }
 
-    private static IQueryable<QualityBulletin> Published(AmbientDb db) =>
+    private static IQueryable<QualityBulletin> QueryPublished(AmbientDb db) =>
         db.Set<QualityBulletin>().IgnoreQueryFilters().AsNoTracking().Where(b => b.IssuedAt != null);
 }

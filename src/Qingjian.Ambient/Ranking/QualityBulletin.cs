@@ -52,7 +52,7 @@ internal sealed class QualityBulletin : IStateful<QualityBulletinState>, IShared
 
     public string Path => $"/quality-bulletins/{Id}";
 
-    public void WorkedOnBy(Caller caller) => Writers = NameList.Of([.. NameList.In(Writers), caller.PersonId]);
+    public void AddWriter(Caller caller) => Writers = NameList.Of([.. NameList.Split(Writers), caller.PersonId]);
 
     public InboxSummary DescribeForInbox() =>
         new(
@@ -64,8 +64,8 @@ internal sealed class QualityBulletin : IStateful<QualityBulletinState>, IShared
             Path,
             State switch
             {
-                QualityBulletinState.Draft => [new InboxEntry("提交签发", StandsSince) { Permission = Permission.WriteReports, People = NameList.In(Writers) }],
-                QualityBulletinState.Submitted => [new InboxEntry("签发并公开", StandsSince) { Permission = Permission.ApproveReports, Except = NameList.In(Writers) }],
+                QualityBulletinState.Draft => [new InboxEntry("提交签发", StandsSince) { Permission = Permission.WriteReports, People = NameList.Split(Writers) }],
+                QualityBulletinState.Submitted => [new InboxEntry("签发并公开", StandsSince) { Permission = Permission.ApproveReports, Except = NameList.Split(Writers) }],
                 _ => [],
             }
         );

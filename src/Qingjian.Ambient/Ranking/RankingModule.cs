@@ -8,7 +8,7 @@ internal static class RankingModule
     public static IServiceCollection AddRanking(this IServiceCollection services)
     {
         services.AddSingleton<AirTracking>().AddSingleton<WaterTracking>().AddScoped<TrackTargets>().AddScoped<RankCounties>();
-        services.AddMessageKind(IssueBulletin.Warned, "环境质量预警通报", "环境质量预警");
+        services.AddMessageKind(IssueBulletin.WarnedMessageKind, "环境质量预警通报", "环境质量预警");
         return services
             .AddWorkflow<AmbientDb, QualityBulletin>(BulletinStateMachine.Table)
             .Corrects<QualityBulletin>(it => it.CorrectedBy("edit", "recount", "send-back").WithdrawnBy("drop", "withdraw"));
@@ -33,8 +33,8 @@ internal static class RankingModule
             .Requires(Permission.ReadReports)
             .WithSummary("环境质量目标的完成情况");
         all.MapGet("/quality-targets/export", ExportTargets.Handle).Requires(Permission.ReadReports);
-        all.MapPost("/quality-targets/air", SetTarget.Air).Requires(Permission.ApproveReports).WithSummary("设定空气质量目标");
-        all.MapPost("/quality-targets/water", SetTarget.Water).Requires(Permission.ApproveReports).WithSummary("设定水质目标");
+        all.MapPost("/quality-targets/air", SetTarget.SetAirTarget).Requires(Permission.ApproveReports).WithSummary("设定空气质量目标");
+        all.MapPost("/quality-targets/water", SetTarget.SetWaterTarget).Requires(Permission.ApproveReports).WithSummary("设定水质目标");
         var bulletins = all.MapGroup("/quality-bulletins");
         bulletins.MapPost("/", DraftBulletin.Handle).Requires(Permission.WriteReports).WithSummary("起草环境质量通报");
         ListBulletins.Map(bulletins);

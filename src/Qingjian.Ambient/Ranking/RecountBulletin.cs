@@ -5,10 +5,10 @@ internal sealed class RecountBulletin(RankCounties ranks) : EntityAction<Quality
 {
     public override async Task<Refusal?> Execute(QualityBulletin entity, EmptyRequest request, UnitOfWork work)
     {
-        if (!(await ranks.Of(entity.Division, entity.Period, work.Cancellation)).Try(out var figures, out var why))
+        if (!(await ranks.BuildSheet(entity.Division, entity.Period, work.Cancellation)).Try(out var figures, out var why))
             return why;
         (entity.Figures, entity.CountedAt) = (figures, work.Now);
-        entity.WorkedOnBy(work.Caller);
+        entity.AddWriter(work.Caller);
         return null;
     }
 }

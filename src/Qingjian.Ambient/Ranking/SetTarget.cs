@@ -20,20 +20,20 @@ internal static class SetTarget
     /// <param name="Level">1 for Ⅰ类.</param>
     internal sealed record OfWater(string SiteId, int Year, long Version, int? Level = null);
 
-    public static async Task<Refusal?> Air(OfAir request, AmbientDb db, QualityAreas areas, LiveSignals live, CancellationToken ct)
+    public static async Task<Refusal?> SetAirTarget(OfAir request, AmbientDb db, QualityAreas areas, LiveSignals live, CancellationToken ct)
     {
         if (!QualityPeriod.ReadYear(request.Year, db.Now).Try(out var year, out var why))
             return why;
-        if (!(await areas.Of(request.Area, ct)).Try(out var area, out _) || area.Code != request.Area)
+        if (!(await areas.ResolveArea(request.Area, ct)).Try(out var area, out _) || area.Code != request.Area)
             return Refusal.NotFound;
         if (request.FineParticles is < 1 or > MaxParticles)
             return Refusal.OfField("target-particles", "fineParticles", $"浓度应在1至{MaxParticles}之间，请改正。");
         if (request.GoodDays < 1 || request.GoodDays > year.Length)
             return Refusal.OfField("target-days", "goodDays", $"优良天数应在1至{year.Length}之间，请改正。");
-        var said =
+        var description =
             $"{area.Name}{year.Name}的空气质量目标：PM2.5 {request.FineParticles?.ToString(CultureInfo.InvariantCulture) ?? "不设"}，优良天数 {request.GoodDays?.ToString(CultureInfo.InvariantCulture) ?? "不设"}";
-        return await Keep(
-            new(area.Code, area.Code, request.Year, request.Version, said),
+        return await SaveTarget(
+            new(area.Code, area.Code, request.Year, request.Version, description),
             target => (target.FineParticles, target.GoodDays) = (request.FineParticles, request.GoodDays),
             db,
             live,
@@ -41,7 +41,7 @@ internal static class SetTarget
         );
     }
 
-    public static async Task<Refusal?> Water(
+    public static async Task<Refusal?> SetWaterTarget(
         OfWater request,
         AmbientDb db,
         ISites sites,
@@ -57,13 +57,13 @@ internal static class SetTarget
         var grade = water.Grades(year.LawDay).SkipLast(1).FirstOrDefault(each => each.Level == request.Level);
         if (request.Level is not null && grade is null)
             return Refusal.OfField("target-class", "level", "请在Ⅰ类至Ⅴ类中选择。");
-        var said = $"{section.Name}{year.Name}的水质目标：{grade?.Name ?? "不设"}";
-        return await Keep(new(section.Id, section.Division, request.Year, request.Version, said), target => target.WaterLevel = request.Level, db, live, ct);
+        var description = $"{section.Name}{year.Name}的水质目标：{grade?.Name ?? "不设"}";
+        return await SaveTarget(new(section.Id, section.Division, request.Year, request.Version, description), target => target.WaterLevel = request.Level, db, live, ct);
     }
 
     private sealed record Change(string Subject, string Division, int Year, long Version, string Said);
 
-    private static async Task<Refusal?> Keep(
+    private static async Task<Refusal?> SaveTarget(
         Change change,
         Action<QualityTarget> set,
         AmbientDb db,

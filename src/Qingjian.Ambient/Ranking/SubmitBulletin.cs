@@ -6,7 +6,7 @@ internal sealed class SubmitBulletin : EntityAction<QualityBulletin, EmptyReques
     public override Task<Refusal?> Execute(QualityBulletin entity, EmptyRequest request, UnitOfWork work)
     {
         entity.StandsSince = work.Now;
-        entity.WorkedOnBy(work.Caller);
+        entity.AddWriter(work.Caller);
         return Task.FromResult<Refusal?>(null);
     }
 }

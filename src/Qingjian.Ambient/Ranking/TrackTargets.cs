@@ -8,7 +8,7 @@ internal sealed class TrackTargets(
     AmbientDb db,
     QualityAreas areas,
     SiteDays days,
-    AreaAir together,
+    AreaAir areaAir,
     AirTracking air,
     WaterTracking water,
     WaterEvaluation classes
@@ -22,33 +22,33 @@ internal sealed class TrackTargets(
     internal sealed record Answer(int Year, DateOnly Until, IReadOnlyList<OfAir> Air, IReadOnlyList<OfWater> Water, IReadOnlyList<QualityGrade> Grades);
 
     public async Task<Outcome<Answer>> Read(string? division, int? year, CancellationToken ct) =>
-        QualityPeriod.ReadYear(year, db.Now).Try(out var period, out var why) && (await areas.Of(division, ct)).Try(out var area, out why)
-            ? await Of(area, period, await TwoYears(area, period, ct), ct)
+        QualityPeriod.ReadYear(year, db.Now).Try(out var period, out var why) && (await areas.ResolveArea(division, ct)).Try(out var area, out why)
+            ? await Track(area, period, await LoadTwoYears(area, period, ct), ct)
             : why;
 
     /// <summary>Loads the days of the sites that count, from the beginning of the previous year.</summary>
-    public async Task<ILookup<string, DayMeans>> TwoYears(QualityArea area, QualityPeriod period, CancellationToken ct) =>
-        QualityArea.Counted(area.Sites, await days.Of(area.Sites.Where(site => site.Purposes.EverCounts), new(period.From.Year - 1, 1, 1), period.To, ct));
+    public async Task<ILookup<string, DayMeans>> LoadTwoYears(QualityArea area, QualityPeriod period, CancellationToken ct) =>
+        QualityArea.ListCountedDays(area.Sites, await days.LoadDays(area.Sites.Where(site => site.Purposes.EverCounts), new(period.From.Year - 1, 1, 1), period.To, ct));
 
-    public async Task<Answer> Of(QualityArea area, QualityPeriod year, ILookup<string, DayMeans> known, CancellationToken ct)
+    public async Task<Answer> Track(QualityArea area, QualityPeriod year, ILookup<string, DayMeans> siteDays, CancellationToken ct)
     {
-        var number = year.From.Year;
-        var targets = await db.Set<QualityTarget>().AsNoTracking().Where(row => row.Year == number).ToDictionaryAsync(row => row.Subject, ct);
-        var ofAir =
+        var yearNumber = year.From.Year;
+        var targets = await db.Set<QualityTarget>().AsNoTracking().Where(row => row.Year == yearNumber).ToDictionaryAsync(row => row.Subject, ct);
+        var airRows =
             from each in area.Counties.Prepend(area).DistinctBy(one => one.Code)
-            where each.Evaluated(SiteKind.Air, year).Count > 0
+            where each.ListEvaluatedSites(SiteKind.Air, year).Count > 0
             let target = targets.GetValueOrDefault(each.Code)
-            let tracks = air.Of(target, year, together.Days(each, known))
-            select new OfAir(each.Code, each.Name, target?.Version ?? 0, FromAbove(target), tracks.Particles, tracks.GoodDays);
-        var ofWater =
-            from section in area.Evaluated(SiteKind.Water, year)
+            let tracks = air.TrackYear(target, year, areaAir.ListAreaDays(each, siteDays))
+            select new OfAir(each.Code, each.Name, target?.Version ?? 0, IsSetFromAbove(target), tracks.Particles, tracks.GoodDays);
+        var waterRows =
+            from section in area.ListEvaluatedSites(SiteKind.Water, year)
             let target = targets.GetValueOrDefault(section.Id)
             where !section.Closed || target is not null
             let county = section.Division[..6]
-            let track = water.Of(target?.WaterLevel, section, year, [.. known[section.Id]])
-            select new OfWater(section.Id, county, areas.NameOf(county), section.Name, target?.Version ?? 0, FromAbove(target), track);
-        return new(number, year.To, [.. ofAir], [.. ofWater], classes.Grades(year.LawDay));
+            let track = water.TrackYear(target?.WaterLevel, section, year, [.. siteDays[section.Id]])
+            select new OfWater(section.Id, county, areas.NameOf(county), section.Name, target?.Version ?? 0, IsSetFromAbove(target), track);
+        return new(yearNumber, year.To, [.. airRows], [.. waterRows], classes.Grades(year.LawDay));
     }
 
-    private bool FromAbove(QualityTarget? target) => target?.SetFrom.StartsWith(db.Caller.Division, StringComparison.Ordinal) is false;
+    private bool IsSetFromAbove(QualityTarget? target) => target?.SetFrom.StartsWith(db.Caller.Division, StringComparison.Ordinal) is false;
 }

@@ -6,12 +6,12 @@ internal sealed class ApproveRelease(ComparePlaces compare) : EntityAction<DataR
     public override async Task<Refusal?> Guard(DataRelease entity, UnitOfWork work) =>
         work.Caller.Is(entity.SubmitterId)
             ? Refusal.OfCaller("release-own", "自己报批的不能自己批准，请由其他负责人批准。")
-            : SubmitRelease.Unexplained(entity, await compare.Shared(entity.Division, entity.Days(), work.Cancellation));
+            : SubmitRelease.CheckExplained(entity, await compare.ListShared(entity.Division, entity.Days(), work.Cancellation));
 
     public override async Task<Refusal?> Execute(DataRelease entity, EmptyRequest request, UnitOfWork work)
     {
-        var places = await compare.All(entity.Division, entity.Days(), work.Cancellation);
-        if (SubmitRelease.Unexplained(entity, places) is { } why)
+        var places = await compare.ListAll(entity.Division, entity.Days(), work.Cancellation);
+        if (SubmitRelease.CheckExplained(entity, places) is { } why)
             return why;
         (entity.Places, entity.ReleasedBy, entity.ReleasedAt) = (places, work.Caller.Name, work.Now);
         work.AddHistory($"批准发布{places.Count}项数据").AddEvidenceDetail(new { entity.Places, entity.Explanations });

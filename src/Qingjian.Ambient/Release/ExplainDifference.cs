@@ -9,16 +9,16 @@ internal sealed class ExplainDifference(ComparePlaces compare) : EntityAction<Da
 
     public override async Task<Refusal?> Execute(DataRelease entity, Request request, UnitOfWork work)
     {
-        if ((await compare.Shared(entity.Division, entity.Days(), work.Cancellation)).Find(each => each.Key == request.Key && each.Differs()) is not { } place)
+        if ((await compare.ListShared(entity.Division, entity.Days(), work.Cancellation)).Find(each => each.Key == request.Key && each.Differs()) is not { } place)
             return Refusal.Of("release-no-difference", "这一项现在没有超出允许范围的差异，请刷新页面。");
-        if (place.Figures.FirstOrDefault(figure => figure.SiteId == request.Holds) is not { } holds)
+        if (place.Figures.FirstOrDefault(figure => figure.SiteId == request.Holds) is not { } chosenFigure)
             return Refusal.OfField("release-holds", "holds", "请选择以哪个部门的数据为准。");
         entity.Explanations =
         [
             .. entity.Explanations.Where(each => each.Key != place.Key),
-            new(place.Key, place.Seen(), holds.SiteId, UserInput.Text(request.Reason), work.Caller.Name, work.Now),
+            new(place.Key, place.Fingerprint(), chosenFigure.SiteId, UserInput.Text(request.Reason), work.Caller.Name, work.Now),
         ];
-        work.AddHistory($"{place.Place}的{place.Factor}以{holds.Department}部门为准");
+        work.AddHistory($"{place.Place}的{place.Factor}以{chosenFigure.Department}部门为准");
         return null;
     }
 }

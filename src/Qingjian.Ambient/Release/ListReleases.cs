@@ -42,8 +42,8 @@ internal static class ListReleases
         ["reason"] = new("差异原因", line => line.Outdated ? null : line.Explanation?.Reason, 50),
     };
 
-    public static async Task<Outcome<List<ReleaseLine>>> Lines(string id, AmbientDb db, ComparePlaces compare, CancellationToken ct) =>
-        await Find(id, db, ct) is { } release ? await LinesOf(release, compare, ct) : Refusal.NotFound;
+    public static async Task<Outcome<List<ReleaseLine>>> ListLines(string id, AmbientDb db, ComparePlaces compare, CancellationToken ct) =>
+        await Find(id, db, ct) is { } release ? await BuildLines(release, compare, ct) : Refusal.NotFound;
 
     public static async Task<Outcome<FileStreamHttpResult>> Export(
         string id,
@@ -57,7 +57,7 @@ internal static class ListReleases
                 release.Title,
                 release.State.InChinese(),
                 Columns,
-                await LinesOf(release, compare, ct),
+                await BuildLines(release, compare, ct),
                 new AuditRecord("data-release.export", "data-release", id, $"导出{release.Title}"),
                 ct
             )
@@ -66,9 +66,9 @@ internal static class ListReleases
     private static Task<DataRelease?> Find(string id, AmbientDb db, CancellationToken ct) =>
         db.Set<DataRelease>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct);
 
-    private static async Task<List<ReleaseLine>> LinesOf(DataRelease release, ComparePlaces compare, CancellationToken ct)
+    private static async Task<List<ReleaseLine>> BuildLines(DataRelease release, ComparePlaces compare, CancellationToken ct)
     {
-        var places = release.ReleasedAt is null ? await compare.All(release.Division, release.Days(), ct) : release.Places;
+        var places = release.ReleasedAt is null ? await compare.ListAll(release.Division, release.Days(), ct) : release.Places;
         return [.. places.Select(place => ReleaseLine.Of(place, release.Explanations))];
     }
 }

@@ -36,5 +36,5 @@ internal sealed record PlaceFigures(
     public bool Differs() => Spread > Allowed;
 
     /// <summary>Identifies the figures that an explanation refers to. The explanation becomes outdated once any figure changes.</summary>
-    public string Seen() => string.Join(';', Figures.Select(figure => FormattableString.Invariant($"{figure.SiteId}={figure.Mean}")));
+    public string Fingerprint() => string.Join(';', Figures.Select(figure => FormattableString.Invariant($"{figure.SiteId}={figure.Mean}")));
 }

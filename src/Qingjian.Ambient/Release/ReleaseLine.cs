@@ -9,9 +9,9 @@ internal sealed record ReleaseLine(PlaceFigures Place, bool Differs, PlaceFigure
     {
         if (!place.Differs())
             return new(place, false, place.Figures[0], null, false);
-        var given = explanations.FirstOrDefault(each => each.Key == place.Key);
-        return given?.Seen == place.Seen()
-            ? new(place, true, place.Figures.First(figure => figure.SiteId == given.Holds), given, false)
-            : new(place, true, null, given, given is not null);
+        var explanation = explanations.FirstOrDefault(each => each.Key == place.Key);
+        return explanation?.Seen == place.Fingerprint()
+            ? new(place, true, place.Figures.First(figure => figure.SiteId == explanation.Holds), explanation, false)
+            : new(place, true, null, explanation, explanation is not null);
     }
 }

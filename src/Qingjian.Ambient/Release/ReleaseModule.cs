@@ -24,7 +24,7 @@ internal static class ReleaseModule
         app.MapGroup("/api").MapGet("/site-differences", ShowDifferences.Handle).Requires(Permission.ReadReports).WithTags("data-releases").WithSummary("部门间点位数据的比对");
         var releases = app.MapGroup("/api/data-releases").WithTags("data-releases");
         releases.MapPost("/", DraftRelease.Handle).Requires(Permission.WriteReports).WithSummary("起草一个月的统一发布");
-        releases.MapGet("/{id}/lines", ListReleases.Lines).Requires(Permission.ReadReports).WithSummary("统一发布的各项数据");
+        releases.MapGet("/{id}/lines", ListReleases.ListLines).Requires(Permission.ReadReports).WithSummary("统一发布的各项数据");
         releases.MapGet("/{id}/lines/export", ListReleases.Export).Requires(Permission.ReadReports);
         releases.MapWorkflow(ReleaseStateMachine.Table, ListReleases.Definition);
     }

@@ -20,9 +20,9 @@ internal static class ShowDifferences
     {
         var today = BeijingTime.DayOf(clock.GetUtcNow());
         var last = to ?? (from is null ? today.AddDays(-today.Day) : today);
-        if (!DaySpan.Of(from, last, last.Day, DaySpan.OfHours).Try(out var days, out var why))
+        if (!DaySpan.Of(from, last, last.Day, DaySpan.MaxHourlyDays).Try(out var days, out var why))
             return why;
-        var lines = (await compare.Shared(division, days, ct)).ConvertAll(place => ReleaseLine.Of(place, []));
+        var lines = (await compare.ListShared(division, days, ct)).ConvertAll(place => ReleaseLine.Of(place, []));
         return new View(days.From, days.To, ElementLaw.Rule.Of(law.On(days.From)), lines);
     }
 }

@@ -3,7 +3,7 @@ namespace Qingjian.Ambient.Release;
 /// <summary>报批, once every difference is explained.</summary>
 internal sealed class SubmitRelease(ComparePlaces compare) : EntityAction<DataRelease, EmptyRequest>
 {
-    public override async Task<Refusal?> Guard(DataRelease entity, UnitOfWork work) => Unexplained(entity, await compare.Shared(entity.Division, entity.Days(), work.Cancellation));
+    public override async Task<Refusal?> Guard(DataRelease entity, UnitOfWork work) => CheckExplained(entity, await compare.ListShared(entity.Division, entity.Days(), work.Cancellation));
 
     public override Task<Refusal?> Execute(DataRelease entity, EmptyRequest request, UnitOfWork work)
     {
@@ -11,7 +11,7 @@ internal sealed class SubmitRelease(ComparePlaces compare) : EntityAction<DataRe
         return Task.FromResult<Refusal?>(null);
     }
 
-    public static Refusal? Unexplained(DataRelease release, List<PlaceFigures> places) =>
+    public static Refusal? CheckExplained(DataRelease release, List<PlaceFigures> places) =>
         places.FindAll(place => ReleaseLine.Of(place, release.Explanations).Holds is null) is [var first, ..] open
             ? Refusal.Of(
                 "release-unexplained",

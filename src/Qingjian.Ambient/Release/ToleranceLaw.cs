@@ -14,11 +14,11 @@ internal sealed class ToleranceLaw(IOptions<StorageOptions> storage)
     {
         /// <summary>The greater of a percentage of the figures' mean and a fixed amount. If the law gives no amount, it is one unit of the last digit
         /// shown.</summary>
-        public decimal Allowed(FactorRule factor, decimal mean)
+        public decimal CalculateAllowedSpread(FactorRule factor, decimal mean)
         {
-            var own = Factors.FirstOrDefault(each => each.Code == factor.Code);
-            var share = Math.Round(Math.Abs(mean) * (own?.Percent ?? Percent) / 100, factor.Decimals + 1);
-            return UserInput.Trimmed(Math.Max(share, own?.Absolute ?? new decimal(1, 0, 0, false, (byte)factor.Decimals)));
+            var factorTolerance = Factors.FirstOrDefault(each => each.Code == factor.Code);
+            var share = Math.Round(Math.Abs(mean) * (factorTolerance?.Percent ?? Percent) / 100, factor.Decimals + 1);
+            return UserInput.TrimZeros(Math.Max(share, factorTolerance?.Absolute ?? new decimal(1, 0, 0, false, (byte)factor.Decimals)));
         }
     }
 

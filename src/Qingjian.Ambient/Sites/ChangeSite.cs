@@ -20,18 +20,18 @@ internal static class ChangeSite
 
     public static async Task<Refusal?> Handle([ById<AmbientDb>] Site site, Request request, AmbientDb db, IDivisions divisions, LiveSignals live, CancellationToken ct)
     {
-        if (site.NotKeptBy(db.Caller) is { } above)
-            return above;
+        if (site.CheckMayManage(db.Caller) is { } refusal)
+            return refusal;
         var (version, name, level, longitude, latitude, department, lake, keeper, method, zone) = request;
-        var whole = new RegisterSite.Request(site.Code, name, site.Kind, level, site.Division, longitude, latitude, department, lake, keeper, method, zone);
-        if (whole.Fault(divisions, db.Caller.Division) is { } fault)
+        var registration = new RegisterSite.Request(site.Code, name, site.Kind, level, site.Division, longitude, latitude, department, lake, keeper, method, zone);
+        if (registration.Validate(divisions, db.Caller.Division) is { } fault)
             return fault;
-        if (site.NotHandedOverBy(db.Caller, whole.Make().Department, await SetPurpose.Divisions(db, ct)) is { } ranked)
-            return ranked;
+        if (site.CheckMayHandOver(db.Caller, registration.ToSite().Department, await SetPurpose.ListSiteDivisions(db, ct)) is { } handoverRefusal)
+            return handoverRefusal;
         db.ExpectVersion(site, version);
-        var moved = level == site.Level ? "" : $"，事权由{site.Level.InChinese()}改为{level.InChinese()}";
-        moved += department == site.Department ? "" : $"，监测部门由{site.Department}改为{department}";
-        await db.Commit(new AuditRecord("site.change", "site", site.Id, $"修改点位{whole.Onto(site).Name}{moved}"), ct);
+        var changeNote = level == site.Level ? "" : $"，事权由{site.Level.InChinese()}改为{level.InChinese()}";
+        changeNote += department == site.Department ? "" : $"，监测部门由{site.Department}改为{department}";
+        await db.Commit(new AuditRecord("site.change", "site", site.Id, $"修改点位{registration.ApplyTo(site).Name}{changeNote}"), ct);
         live.Raise(Site.Topic);
         return null;
     }

@@ -7,8 +7,8 @@ internal static class CloseSite
 
     public static async Task<Refusal?> Handle([ById<AmbientDb>(ChecksVersion = true)] Site site, Request request, AmbientDb db, IStations stations, LiveSignals live, CancellationToken ct)
     {
-        if (site.NotKeptBy(db.Caller) is { } above)
-            return above;
+        if (site.CheckMayManage(db.Caller) is { } refusal)
+            return refusal;
         if (FormFields.Validate(request) is { } fault)
             return fault;
         if (site.Closed == request.Closed)

@@ -31,7 +31,7 @@ internal sealed record FactorRule(
     }
 
     // Converting a larger number could overflow.
-    private const decimal Absurd = 1e15m;
+    private const decimal MaxConvertible = 1e15m;
 
     private static readonly string[] UsualUnits =
     [
@@ -58,31 +58,31 @@ internal sealed record FactorRule(
     public static bool IsFiller(decimal number) => number is 9999 or 9999.9m or 32766 or 99999 or 999999;
 
     /// <summary>The units that a logger may send it in; none where there is no choice.</summary>
-    public List<string> Units() => [.. UsualUnits.Where(unit => Ratio(unit) is not null && unit.EndsWith('L') == Unit.EndsWith('L'))];
+    public List<string> ListUnits() => [.. UsualUnits.Where(unit => FindRatio(unit) is not null && unit.EndsWith('L') == Unit.EndsWith('L'))];
 
     /// <summary>Converts a number in some unit to the stored form; null when the unit is not one of this factor. An empty unit means the factor's
     /// own.</summary>
     public SiteValue? Read(decimal number, string unit = "")
     {
-        if (Ratio(unit) is not { } ratio)
+        if (FindRatio(unit) is not { } ratio)
             return null;
-        var sent = FormattableString.Invariant($"{number} {unit}").Trim();
-        if (Math.Abs(number) > Absurd)
-            return new(null, sent, ValueFlaw.Impossible);
-        var value = ratio == 1 ? number : UserInput.Trimmed(Math.Round(number * ratio, Decimals + 4));
+        var sentText = FormattableString.Invariant($"{number} {unit}").Trim();
+        if (Math.Abs(number) > MaxConvertible)
+            return new(null, sentText, ValueFlaw.Impossible);
+        var value = ratio == 1 ? number : UserInput.TrimZeros(Math.Round(number * ratio, Decimals + 4));
         var possible = value >= Least && value <= Most && !(number > 0 && value < Finest) && !IsFiller(number);
-        return new(value, ratio == 1 ? null : sent, possible ? null : ValueFlaw.Impossible);
+        return new(value, ratio == 1 ? null : sentText, possible ? null : ValueFlaw.Impossible);
     }
 
     /// <summary>The mean, with one more decimal than the values show. Null where a mean is meaningless, as for wind direction.</summary>
     public decimal? MeanOf(IReadOnlyCollection<decimal> values) =>
         values.Count == 0 || Averaged is Averaging.Never ? null
         : Averaged is Averaging.Energy ? NoiseLimits.Leq(values)
-        : UserInput.Trimmed(Math.Round(Averaged is Averaging.Activity ? WaterClasses.MeanPh(values) : values.Average(), Decimals + 1));
+        : UserInput.TrimZeros(Math.Round(Averaged is Averaging.Activity ? WaterClasses.MeanPh(values) : values.Average(), Decimals + 1));
 
-    private decimal? Ratio(string unit)
+    private decimal? FindRatio(string unit)
     {
-        var (from, to) = (Plain(unit), Plain(Unit));
+        var (from, to) = (NormaliseUnit(unit), NormaliseUnit(Unit));
         var weight = GramsPerMole / LitresPerMole;
         return from.Length == 0 || from.Equals(to, StringComparison.OrdinalIgnoreCase)
             ? 1
@@ -91,7 +91,7 @@ internal sealed record FactorRule(
                 ?? Amounts.Ratio(from, "ug/m3") / weight * Amounts.Ratio("ppb", to);
     }
 
-    private static string Plain(string unit) =>
+    private static string NormaliseUnit(string unit) =>
         UnitText.Normalise(unit) switch
         {
             "degree" or "deg" => "°",

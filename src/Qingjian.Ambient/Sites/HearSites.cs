@@ -13,18 +13,18 @@ internal sealed class HearSites(AmbientDb db, IReadings readings, ValueGate gate
 
     public async Task Run(CancellationToken ct)
     {
-        var heard = db.Sites.AsNoTracking().Where(site => site.Mn != null);
-        if (!await heard.AnyAsync(ct))
+        var loggerSites = db.Sites.AsNoTracking().Where(site => site.Mn != null);
+        if (!await loggerSites.AnyAsync(ct))
             return;
         var position = (await db.Database.SqlQuery<long>($"""SELECT up_to AS "Value" FROM ambient_heard""").ToListAsync(ct))[0];
-        while (readings.Changes(position, ChangesAtOnce) is { Count: > 0 } changes)
+        while (readings.ListChanges(position, ChangesAtOnce) is { Count: > 0 } changes)
         {
             // The sites are read after the changes, so that a logger set up in the meantime is not skipped.
-            var sites = await heard.ToDictionaryAsync(site => site.Mn!, StringComparer.OrdinalIgnoreCase, ct);
+            var sites = await loggerSites.ToDictionaryAsync(site => site.Mn!, StringComparer.OrdinalIgnoreCase, ct);
             var audits = new List<AuditRecord>();
             foreach (var hours in changes.Where(change => change.Kind is PeriodKind.Hour && sites.ContainsKey(change.Mn)).GroupBy(change => sites[change.Mn]))
                 if (
-                    await gate.Admit(hours.Key, SitePeriod.Hour, [.. Arrivals(hours.Key, hours.Select(change => change.Time).Distinct())], ct)
+                    await gate.Admit(hours.Key, SitePeriod.Hour, [.. BuildEntries(hours.Key, hours.Select(change => change.Time).Distinct())], ct)
                     is > 0
                         and var entered
                 )
@@ -40,40 +40,40 @@ internal sealed class HearSites(AmbientDb db, IReadings readings, ValueGate gate
         }
     }
 
-    private IEnumerable<(DateTimeOffset At, ValueEntry Entry)> Arrivals(Site site, IEnumerable<DateTimeOffset> hours)
+    private IEnumerable<(DateTimeOffset At, ValueEntry Entry)> BuildEntries(Site site, IEnumerable<DateTimeOffset> hours)
     {
-        var network = law.Of(site.Kind);
+        var network = law.GetNetwork(site.Kind);
         return from hour in hours
-            where gate.Bar(site, SitePeriod.Hour, hour) is null
+            where gate.CheckAccepts(site, SitePeriod.Hour, hour) is null
             from reading in readings.Of(site.Mn!, PeriodKind.Hour, hour, hour.AddSeconds(1))
             from packet in reading.Factors.GroupBy(factor => factor.RawPacketId)
-            let values = ValuesOf(site, network, packet)
+            let values = ReadValues(site, network, packet)
             select (hour, new ValueEntry(ValueWay.Logger, site.Mn!, packet.First().ReceivedAt, packet.Key.ToString(CultureInfo.InvariantCulture), values));
     }
 
-    private static Dictionary<string, SiteValue> ValuesOf(Site site, SiteLaw.Network network, IEnumerable<FactorReading> factors)
+    private static Dictionary<string, SiteValue> ReadValues(Site site, SiteLaw.Network network, IEnumerable<FactorReading> factors)
     {
         var values = new Dictionary<string, SiteValue>();
-        foreach (var sent in factors)
+        foreach (var factorReading in factors)
         {
-            if (network.Find(sent.Code) is not { } factor || NumberOf(sent) is not { } number)
+            if (network.Find(factorReading.Code) is not { } factor || ReadNumber(factorReading) is not { } number)
                 continue;
-            var unit = site.SentIn.GetValueOrDefault(sent.Code) ?? factor.SentIn ?? factor.Unit;
+            var unit = site.SentIn.GetValueOrDefault(factorReading.Code) ?? factor.SentIn ?? factor.Unit;
             if (factor.Read(number, unit) is not { } value)
                 continue;
             // A value above the instrument's range counts, because leaving out the worst hours would make the air look better.
-            values[sent.Code] = sent is { Flag: 'N', FlagIsState: false }
+            values[factorReading.Code] = factorReading is { Flag: 'N', FlagIsState: false }
                 ? value
                 : value with
                 {
-                    Sent = FormattableString.Invariant($"{number} {unit} {sent.FlagName}"),
-                    Flaw = sent.Flag == 'T' ? value.Flaw : ValueFlaw.Flagged,
+                    Sent = FormattableString.Invariant($"{number} {unit} {factorReading.FlagName}"),
+                    Flaw = factorReading.Flag == 'T' ? value.Flaw : ValueFlaw.Flagged,
                 };
         }
         return values;
     }
 
     // Noise levels arrive as Leq-Data.
-    private static decimal? NumberOf(FactorReading sent) =>
-        sent.Value ?? (decimal.TryParse(sent.Others.GetValueOrDefault("Data"), NumberStyles.Float, CultureInfo.InvariantCulture, out var level) ? level : null);
+    private static decimal? ReadNumber(FactorReading factorReading) =>
+        factorReading.Value ?? (decimal.TryParse(factorReading.Others.GetValueOrDefault("Data"), NumberStyles.Float, CultureInfo.InvariantCulture, out var level) ? level : null);
 }

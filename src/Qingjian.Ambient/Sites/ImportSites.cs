@@ -76,80 +76,80 @@ internal sealed class ImportSites(AmbientDb db, IDivisions divisions, FirstPurpo
 
     public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
     {
-        var stored = await db.Sites.IgnoreQueryFilters().AsNoTracking().ToDictionaryAsync(site => site.Code, ct);
+        var siteByCode = await db.Sites.IgnoreQueryFilters().AsNoTracking().ToDictionaryAsync(site => site.Code, ct);
         await purposes.Load(ct);
-        var seen = new Dictionary<string, string>();
+        var placeByCode = new Dictionary<string, string>();
         return row => ValueTask.FromResult(Check(row));
 
         CheckedRow Check(ImportRow row)
         {
             var cells = new Cells(columns, row);
-            var code = UserInput.Narrow(cells.Text(Code)).ToUpperInvariant();
-            var known = stored.GetValueOrDefault(code);
-            if (code.Length > 0 && !seen.TryAdd(code, row.Place()))
-                cells.Fault(Code, $"与{seen[code]}的编码重复。");
-            if (known?.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal) == false)
+            var code = UserInput.ToHalfWidth(cells.Text(Code)).ToUpperInvariant();
+            var existing = siteByCode.GetValueOrDefault(code);
+            if (code.Length > 0 && !placeByCode.TryAdd(code, row.DescribePlace()))
+                cells.AddFault(Code, $"与{placeByCode[code]}的编码重复。");
+            if (existing?.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal) == false)
             {
-                cells.Fault(Code, "这个编码已由其他地区登记，请换一个编码。");
-                known = null;
+                cells.AddFault(Code, "这个编码已由其他地区登记，请换一个编码。");
+                existing = null;
             }
-            var request = Read(cells, code, known);
-            cells.Stores(Code, code);
-            cells.LiesIn(Division, divisions, request.Division);
-            if (known is null)
-                cells.Fills(Department, Site.OwnDepartment);
-            cells.LiesAt(request.Name, request.Longitude, request.Latitude);
-            if (cells.IsGood && request.Fault(divisions, db.Caller.Division) is { } fault)
-                cells.Fault(fault);
+            var request = ReadRequest(cells, code, existing);
+            cells.ReportStored(Code, code);
+            cells.ReportDivision(Division, divisions, request.Division);
+            if (existing is null)
+                cells.ReportFilled(Department, Site.OwnDepartment);
+            cells.PlaceOnMap(request.Name, request.Longitude, request.Latitude);
+            if (cells.IsGood && request.Validate(divisions, db.Caller.Division) is { } fault)
+                cells.AddFault(fault);
             else if (cells.IsGood && divisions.IsOutside(request.Division, request.Longitude, request.Latitude))
                 cells.Note(Longitude, "位置不在所填的区县内，请核对。");
-            if (known is null)
-                return New(cells, request);
-            if ((request.Kind, request.Division) != (known.Kind, known.Division))
-                cells.Fault(Code, "已登记点位的要素和所在区县不能更改；请停用它，另用新编码登记。");
+            if (existing is null)
+                return CheckNewSite(cells, request);
+            if ((request.Kind, request.Division) != (existing.Kind, existing.Division))
+                cells.AddFault(Code, "已登记点位的要素和所在区县不能更改；请停用它，另用新编码登记。");
             List<CellChange> differences =
             [
-                .. Texts(known)
-                    .Zip(Texts(request.Make()))
+                .. FormatCells(existing)
+                    .Zip(FormatCells(request.ToSite()))
                     .Select((pair, at) => new CellChange(at, pair.First, pair.Second))
                     .Where(cell => cell.From != cell.To),
             ];
-            var entry = Repurposed(cells, known, request, stored.Values.Select(site => site.Division));
+            var entry = ReadPurposeChange(cells, existing, request, siteByCode.Values.Select(site => site.Division));
             if (entry is not null)
-                differences.Add(new(Texts(known).Length, known.History().On(entry.From ?? db.Today)?.InChinese() ?? "", entry.Purpose.InChinese()));
-            if (differences.Count > 0 && known.NotKeptBy(db.Caller) is { } above)
-                cells.Fault(Code, above.Message);
-            else if (known.NotHandedOverBy(db.Caller, request.Make().Department, stored.Values.Select(site => site.Division)) is { } ranked)
-                cells.Fault(Department, ranked.Message);
+                differences.Add(new(FormatCells(existing).Length, existing.ToPurposeHistory().PurposeOn(entry.From ?? db.Today)?.InChinese() ?? "", entry.Purpose.InChinese()));
+            if (differences.Count > 0 && existing.CheckMayManage(db.Caller) is { } levelRefusal)
+                cells.AddFault(Code, levelRefusal.Message);
+            else if (existing.CheckMayHandOver(db.Caller, request.ToSite().Department, siteByCode.Values.Select(site => site.Division)) is { } handoverRefusal)
+                cells.AddFault(Department, handoverRefusal.Message);
             else if (!changes && differences.Count > 0)
-                cells.Fault(Code, "这个点位已经登记，内容不同；要按文件更改，请勾选“更改已登记的内容”。");
-            return cells.Close(Titles, () => Change(known.Id, request, entry, ct)) with { Changes = differences };
+                cells.AddFault(Code, "这个点位已经登记，内容不同；要按文件更改，请勾选“更改已登记的内容”。");
+            return cells.ToCheckedRow(Titles, () => UpdateSite(existing.Id, request, entry, ct)) with { Changes = differences };
         }
     }
 
-    public Task Taken(CancellationToken ct)
+    public Task OnCompleted(CancellationToken ct)
     {
         live.Raise(Site.Topic);
         return Task.CompletedTask;
     }
 
-    private CheckedRow New(Cells cells, RegisterSite.Request request)
+    private CheckedRow CheckNewSite(Cells cells, RegisterSite.Request request)
     {
-        var site = request.Make();
-        if (cells.IsGood && purposes.Give(site, request.Purpose, request.PurposeFrom) is { } unfit)
-            cells.Fault(unfit);
-        if (cells.IsGood && site.History().Presumed is { } presumed)
-            cells.Fills(Purpose, presumed.InChinese(), "没有填写，按名称和监测方法推定。");
-        return cells.Close(Titles, () => Task.FromResult<AuditRecord?>(Add(site)));
+        var site = request.ToSite();
+        if (cells.IsGood && purposes.AssignPurpose(site, request.Purpose, request.PurposeFrom) is { } refusal)
+            cells.AddFault(refusal);
+        if (cells.IsGood && site.ToPurposeHistory().Presumed is { } presumed)
+            cells.ReportFilled(Purpose, presumed.InChinese(), "没有填写，按名称和监测方法推定。");
+        return cells.ToCheckedRow(Titles, () => Task.FromResult<AuditRecord?>(Add(site)));
     }
 
     // Returns null if the row does not change the purpose.
-    private PurposeEntry? Repurposed(Cells cells, Site known, RegisterSite.Request request, IEnumerable<string> areas)
+    private PurposeEntry? ReadPurposeChange(Cells cells, Site existing, RegisterSite.Request request, IEnumerable<string> areas)
     {
         if (request.Purpose is not { } purpose)
             return null;
-        var (day, history) = (request.PurposeFrom ?? db.Today, known.History());
-        if (history.On(day) == purpose)
+        var (day, history) = (request.PurposeFrom ?? db.Today, existing.ToPurposeHistory());
+        if (history.PurposeOn(day) == purpose)
         {
             if (request.PurposeFrom is not null && request.PurposeFrom != history.EntryOn(day)?.From)
                 cells.Note(Since, "这一天已经是这个用途，不改动；要推迟起始日期，请在点位的页面上更正。");
@@ -157,41 +157,41 @@ internal sealed class ImportSites(AmbientDb db, IDivisions divisions, FirstPurpo
         }
         if (
             (
-                known.NotRepurposedBy(db.Caller, areas)
-                ?? known.NotPurposedBy(db.Caller, purpose, request.PurposeFrom)
-                ?? known.NeedsDay(request.PurposeFrom, db.Today)
+                existing.CheckMayRepurpose(db.Caller, areas)
+                ?? existing.ValidatePurpose(db.Caller, purpose, request.PurposeFrom)
+                ?? existing.CheckStartDay(request.PurposeFrom, db.Today)
             ) is
-            { } unfit
+            { } refusal
         )
-            cells.Fault(unfit);
+            cells.AddFault(refusal);
         return new(purpose, request.PurposeFrom, "按导入的表格", db.Caller.Name, db.Now);
     }
 
-    private RegisterSite.Request Read(Cells cells, string code, Site? known)
+    private RegisterSite.Request ReadRequest(Cells cells, string code, Site? existing)
     {
         string[] needed = [Kind, Level, Longitude, Latitude];
         foreach (var title in needed.Where(title => cells.Text(title).Length == 0))
-            cells.Fault(title, $"请填写{title}。");
+            cells.AddFault(title, $"请填写{title}。");
         return new(
             code,
             cells.Text(Title),
             cells.Choice(Kind, [.. Kinds, ("噪声", SiteKind.Noise)], default),
             cells.Choice(Level, [.. Levels, ("区控", SiteLevel.County)], default),
-            cells.County(Division, divisions, db.Caller.Division),
+            cells.ReadDivision(Division, divisions, db.Caller.Division),
             cells.Degrees(Longitude) ?? 0,
             cells.Degrees(Latitude) ?? 0,
-            cells.Optional(Department) ?? known?.Department ?? Site.OwnDepartment,
-            cells.Optional(Lake) is null ? known?.Lake == true : cells.Flag(Lake),
-            cells.Optional(Keeper) ?? known?.Keeper ?? "",
-            cells.Optional(Method) ?? known?.Method ?? "",
-            cells.Choice(Zone, [.. Zones, ("旱地", SiteZone.Field), ("水浇地", SiteZone.Field)], known?.Zone),
+            cells.Optional(Department) ?? existing?.Department ?? Site.OwnDepartment,
+            cells.Optional(Lake) is null ? existing?.Lake == true : cells.Flag(Lake),
+            cells.Optional(Keeper) ?? existing?.Keeper ?? "",
+            cells.Optional(Method) ?? existing?.Method ?? "",
+            cells.Choice(Zone, [.. Zones, ("旱地", SiteZone.Field), ("水浇地", SiteZone.Field)], existing?.Zone),
             cells.Choice(Purpose, [.. Purposes, ("城市评价点", SitePurpose.City), ("区县评价点", SitePurpose.County), ("微站", SitePurpose.Micro)], null),
             cells.Day(Since)
         );
     }
 
     // In the order of the columns.
-    private static string[] Texts(Site site) =>
+    private static string[] FormatCells(Site site) =>
         [
             site.Code,
             site.Name,
@@ -213,9 +213,9 @@ internal sealed class ImportSites(AmbientDb db, IDivisions divisions, FirstPurpo
         return new("site.import", "site", site.Id, $"导入登记点位{site.Name}");
     }
 
-    private async Task<AuditRecord?> Change(string id, RegisterSite.Request request, PurposeEntry? entry, CancellationToken ct)
+    private async Task<AuditRecord?> UpdateSite(string id, RegisterSite.Request request, PurposeEntry? entry, CancellationToken ct)
     {
-        var site = request.Onto(await db.Sites.SingleAsync(each => each.Id == id, ct));
+        var site = request.ApplyTo(await db.Sites.SingleAsync(each => each.Id == id, ct));
         if (entry is not null)
             site.Purposes = [.. site.Purposes, entry];
         return new("site.change", "site", id, $"导入修改点位{site.Name}");

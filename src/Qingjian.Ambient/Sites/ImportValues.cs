@@ -8,7 +8,7 @@ internal sealed class ImportValues(SiteKind kind, AmbientDb db, ValueGate gate, 
 {
     private const string Place = "点位",
         At = "监测时间",
-        Beside = "时刻",
+        ClockTime = "时刻",
         Year = "年份",
         Month = "月份",
         Meaning = "时间含义",
@@ -38,7 +38,7 @@ internal sealed class ImportValues(SiteKind kind, AmbientDb db, ValueGate gate, 
 
     public async Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct)
     {
-        var network = law.Of(kind);
+        var network = law.GetNetwork(kind);
         var open = db.Sites.Where(site => site.Kind == kind && !site.Closed).OrderBy(site => site.Code);
         return
         [
@@ -51,7 +51,7 @@ internal sealed class ImportValues(SiteKind kind, AmbientDb db, ValueGate gate, 
             {
                 Also = ["时间", "数据时间", "日期", "监测日期", "采样时间", "采样日期", "时段开始", "datetime", "date", "time", "日", "day"],
             },
-            new(Beside, "日期和时刻分成两列的表才用，如1、13:00。", Width: 10)
+            new(ClockTime, "日期和时刻分成两列的表才用，如1、13:00。", Width: 10)
             {
                 Also = ["小时", "时", "时次", "hour", "时间", "采样时间", "日期", "监测日期", "采样日期", "time", "date"],
             },
@@ -71,8 +71,8 @@ internal sealed class ImportValues(SiteKind kind, AmbientDb db, ValueGate gate, 
             {
                 Also = [factor.Code, .. factor.Names ?? [], .. (factor.Names ?? []).Append(factor.Name).Select(name => $"{name}浓度")],
                 Measured = true,
-                Units = factor.Units(),
-                Most = factor.Units().Count > 1 ? factor.Most : null,
+                Units = factor.ListUnits(),
+                Most = factor.ListUnits().Count > 1 ? factor.Most : null,
             }),
             new(Year, "年、月、日分列的表才用，如2026。", Width: 8) { Also = ["年", "year"] },
             new(Month, "年、月、日分列的表才用，如3。", Width: 8) { Also = ["月", "month"] },
@@ -81,92 +81,92 @@ internal sealed class ImportValues(SiteKind kind, AmbientDb db, ValueGate gate, 
 
     public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
     {
-        var network = law.Of(kind);
+        var network = law.GetNetwork(kind);
         var sites = (await db.Sites.AsNoTracking().Where(site => site.Kind == kind).ToListAsync(ct))
             .SelectMany(site => new[] { site.Code, site.Name, site.Code + site.Name }.Select(UserInput.NameKey).Distinct().Select(key => (key, site)))
             .ToLookup(pair => pair.key, pair => pair.site);
-        var places = columns.Index().ToDictionary(column => column.Item.Title, column => column.Index);
-        var seen = new Dictionary<(string, SitePeriod, DateTimeOffset, string), string>();
+        var columnIndexes = columns.Index().ToDictionary(column => column.Item.Title, column => column.Index);
+        var placeByValue = new Dictionary<(string, SitePeriod, DateTimeOffset, string), string>();
         var months = new Dictionary<string, (SitePeriod Period, DateOnly Month, Dictionary<DateTimeOffset, SiteValues> Rows)>();
         return Check;
 
         async ValueTask<CheckedRow> Check(ImportRow row)
         {
             var cells = new Cells(columns, row);
-            var (site, when, read) = (SiteOf(cells, sites), TimeOf(cells, network), ValuesOf(cells, network));
-            if (site is null || when is not var (period, at) || !cells.IsGood || (read.Count == 0 && row.AwaitsColumn()))
-                return cells.Close(Titles, Nothing);
-            if (gate.Bar(site, period, at) is { } bar)
+            var (site, when, rowValues) = (FindSite(cells, sites), ReadTime(cells, network), ReadValues(cells, network));
+            if (site is null || when is not var (period, at) || !cells.IsGood || (rowValues.Count == 0 && row.AwaitsColumn()))
+                return cells.ToCheckedRow(Titles, StoreNothing);
+            if (gate.CheckAccepts(site, period, at) is { } refusal)
             {
-                cells.Fault(bar);
-                return cells.Close(Titles, Nothing);
+                cells.AddFault(refusal);
+                return cells.ToCheckedRow(Titles, StoreNothing);
             }
-            if (read.FindAll(each => !seen.TryAdd((site.Id, period, at, each.Code), row.Place())) is [var twice, ..])
-                cells.Fault(twice.Title, $"与{seen[(site.Id, period, at, twice.Code)]}是同一个点位、同一个时间的同一个因子。");
-            if (read.Count == 0)
+            if (rowValues.FindAll(each => !placeByValue.TryAdd((site.Id, period, at, each.Code), row.DescribePlace())) is [var duplicate, ..])
+                cells.AddFault(duplicate.Title, $"与{placeByValue[(site.Id, period, at, duplicate.Code)]}是同一个点位、同一个时间的同一个因子。");
+            if (rowValues.Count == 0)
                 cells.Note(At, "这一行没有数值，不写入。");
-            var before = await Stored(site, period, at);
+            var storedRow = await FindStoredValues(site, period, at);
             // An export shows a value as the review left it, so an identical value is not a change.
-            var news = read.FindAll(each =>
-                before is null
+            var newValues = rowValues.FindAll(each =>
+                storedRow is null
                 || (
-                    before.IsNews(ValueWay.File, each.Code, each.Value)
-                    && (before.Present(each.Code) is not { } now || (now.Number, now.Flaw) != (each.Value.Number, each.Value.Flaw))
+                    storedRow.IsNewValue(ValueWay.File, each.Code, each.Value)
+                    && (storedRow.CurrentValue(each.Code) is not { } now || (now.Number, now.Flaw) != (each.Value.Number, each.Value.Flaw))
                 )
             );
             List<CellChange> replaced =
             [
-                .. from each in news
-                let was = before?.Present(each.Code)
+                .. from each in newValues
+                let was = storedRow?.CurrentValue(each.Code)
                 where was is not null
-                select new CellChange(places[each.Title], TextOf(was), TextOf(each.Value)),
+                select new CellChange(columnIndexes[each.Title], TextOf(was), TextOf(each.Value)),
             ];
-            if (replaced.Count > 0 && site.NotCorrectedBy(db.Caller) is { } above)
-                cells.Fault(At, above.Message);
+            if (replaced.Count > 0 && site.CheckMayCorrect(db.Caller) is { } levelRefusal)
+                cells.AddFault(At, levelRefusal.Message);
             else if (!changes && replaced.Count > 0)
-                cells.Fault(At, "这个时间已经有数据，数值不同；要按文件更改，请勾选“更改已登记的内容”。");
-            return cells.Close(Titles, Take) with { Changes = news.Count > 0 && replaced.Count == 0 ? null : replaced };
+                cells.AddFault(At, "这个时间已经有数据，数值不同；要按文件更改，请勾选“更改已登记的内容”。");
+            return cells.ToCheckedRow(Titles, StoreRow) with { Changes = newValues.Count > 0 && replaced.Count == 0 ? null : replaced };
 
             // The import's own audit record covers all its rows.
-            async Task<AuditRecord?> Take()
+            async Task<AuditRecord?> StoreRow()
             {
-                var entry = new ValueEntry(ValueWay.File, db.Caller.Name, db.Now, row.Place(), news.ToDictionary(each => each.Code, each => each.Value));
+                var entry = new ValueEntry(ValueWay.File, db.Caller.Name, db.Now, row.DescribePlace(), newValues.ToDictionary(each => each.Code, each => each.Value));
                 await gate.Admit(site, period, [(at, entry)], ct);
                 return null;
             }
         }
 
         // Files are ordered by time, so one month of each site is cached.
-        async Task<SiteValues?> Stored(Site site, SitePeriod period, DateTimeOffset at)
+        async Task<SiteValues?> FindStoredValues(Site site, SitePeriod period, DateTimeOffset at)
         {
             var day = BeijingTime.DayOf(at);
             var month = day.AddDays(1 - day.Day);
-            if (!months.TryGetValue(site.Id, out var kept) || (kept.Period, kept.Month) != (period, month))
+            if (!months.TryGetValue(site.Id, out var cached) || (cached.Period, cached.Month) != (period, month))
             {
                 var (since, until) = (BeijingTime.StartOf(month), BeijingTime.StartOf(month.AddMonths(1)));
                 var rows = db.Values.AsNoTracking().Where(row => row.SiteId == site.Id && row.Period == period && row.At >= since && row.At < until);
-                months[site.Id] = kept = (period, month, await rows.ToDictionaryAsync(row => row.At, ct));
+                months[site.Id] = cached = (period, month, await rows.ToDictionaryAsync(row => row.At, ct));
             }
-            return kept.Rows.GetValueOrDefault(at);
+            return cached.Rows.GetValueOrDefault(at);
         }
     }
 
-    public Task Taken(CancellationToken ct)
+    public Task OnCompleted(CancellationToken ct)
     {
         live.Raise(Site.Topic);
         return Task.CompletedTask;
     }
 
-    private Site? SiteOf(Cells cells, ILookup<string, Site> sites)
+    private Site? FindSite(Cells cells, ILookup<string, Site> sites)
     {
         var typed = cells.Text(Place);
         var found = sites[UserInput.NameKey(typed)].ToList();
         if (found is [var site])
         {
-            cells.Names(Place, site.Name);
+            cells.ReportMatch(Place, site.Name);
             return site;
         }
-        return cells.Which(
+        return cells.AskWhich(
             Place,
             found,
             each => $"{each.Code} {each.Name}",
@@ -175,36 +175,36 @@ internal sealed class ImportValues(SiteKind kind, AmbientDb db, ValueGate gate, 
         );
     }
 
-    private static (SitePeriod Period, DateTimeOffset At)? TimeOf(Cells cells, SiteLaw.Network network)
+    private static (SitePeriod Period, DateTimeOffset At)? ReadTime(Cells cells, SiteLaw.Network network)
     {
-        var (period, back) = cells.Choice(Meaning, Meanings, (SitePeriod.Sample, 0));
+        var (period, hoursBack) = cells.Choice(Meaning, Meanings, (SitePeriod.Sample, 0));
         if (network.EveryHours is not null && cells.Text(Meaning).Length == 0)
-            cells.Fault(Meaning, "请选择时间是小时开始、小时结束还是手工采样的时间。");
-        var (typed, hour) = (UserInput.Narrow(cells.Text(At)), UserInput.Narrow(cells.Text(Beside)));
-        var split = typed.TrimEnd('日').Length is 1 or 2 && hour.Length <= "00:00:00".Length && cells.Text(Year).Length + cells.Text(Month).Length > 0;
-        if (split)
+            cells.AddFault(Meaning, "请选择时间是小时开始、小时结束还是手工采样的时间。");
+        var (typed, hour) = (UserInput.ToHalfWidth(cells.Text(At)), UserInput.ToHalfWidth(cells.Text(ClockTime)));
+        var hasSplitDate = typed.TrimEnd('日').Length is 1 or 2 && hour.Length <= "00:00:00".Length && cells.Text(Year).Length + cells.Text(Month).Length > 0;
+        if (hasSplitDate)
             typed = $"{cells.Text(Year).TrimEnd('年')}年{cells.Text(Month).TrimEnd('月')}月{typed.TrimEnd('日')}日";
-        if ((split ? cells.MomentOn(At, typed, Beside) : cells.Moment(At, Beside)) is not { } clock)
+        if ((hasSplitDate ? cells.MomentOn(At, typed, ClockTime) : cells.Moment(At, ClockTime)) is not { } clock)
         {
             if (cells.Text(At).Length == 0)
-                cells.Fault(At, "请填写监测时间。");
+                cells.AddFault(At, "请填写监测时间。");
             return null;
         }
         if (clock.Year is < DaySpan.FirstYear or > 2200)
         {
-            cells.Fault(At, $"时间的年份是{clock.Year}，请核对。");
+            cells.AddFault(At, $"时间的年份是{clock.Year}，请核对。");
             return null;
         }
         if (period is SitePeriod.Hour && clock.TimeOfDay == TimeSpan.Zero)
         {
-            if (hour.Length == 0 && !UserInput.HasClock(typed))
-                cells.Fault(At, "小时值请写明时刻；日均值不能作为小时值导入。");
-            else if (back == 0 && (hour.StartsWith("24", StringComparison.Ordinal) || typed == "24" || EndsDay(typed)))
-                cells.Fault(Meaning, "表里有24时，说明它按小时结束标记；请把整张表的时间含义改为小时结束，不要只收下其余各行。");
+            if (hour.Length == 0 && !UserInput.HasTimeOfDay(typed))
+                cells.AddFault(At, "小时值请写明时刻；日均值不能作为小时值导入。");
+            else if (hoursBack == 0 && (hour.StartsWith("24", StringComparison.Ordinal) || typed == "24" || EndsDay(typed)))
+                cells.AddFault(Meaning, "表里有24时，说明它按小时结束标记；请把整张表的时间含义改为小时结束，不要只收下其余各行。");
         }
-        if (back > 0)
-            cells.Stores(At, FormattableString.Invariant($"{clock.AddHours(-back):yyyy-MM-dd HH:mm}"), "按小时结束标记的，记为这个小时开始的时刻。");
-        return (period, BeijingTime.InstantOf(clock).AddHours(-back));
+        if (hoursBack > 0)
+            cells.ReportStored(At, FormattableString.Invariant($"{clock.AddHours(-hoursBack):yyyy-MM-dd HH:mm}"), "按小时结束标记的，记为这个小时开始的时刻。");
+        return (period, BeijingTime.InstantOf(clock).AddHours(-hoursBack));
 
         static bool EndsDay(string text) =>
             text.Contains("24:00", StringComparison.Ordinal)
@@ -212,22 +212,22 @@ internal sealed class ImportValues(SiteKind kind, AmbientDb db, ValueGate gate, 
             || (text.Length >= 10 && text.All(char.IsAsciiDigit) && text[8..10] == "24");
     }
 
-    private static List<(string Title, string Code, SiteValue Value)> ValuesOf(Cells cells, SiteLaw.Network network)
+    private static List<(string Title, string Code, SiteValue Value)> ReadValues(Cells cells, SiteLaw.Network network)
     {
-        var asked = network.Factors.Select(factor => (Title: TitleOf(factor), Rule: factor, Beside: "")).ToList();
+        var valueColumns = network.Factors.Select(factor => (Title: TitleOf(factor), Rule: factor, Beside: "")).ToList();
         if (cells.Optional(Factor) is not { } name)
         {
             if (cells.Text(Value).Length > 0)
-                cells.Fault(Factor, "请填写这个数值是哪个因子的。");
+                cells.AddFault(Factor, "请填写这个数值是哪个因子的。");
         }
-        else if ((Named(network, name) ?? Named(network, UserInput.Narrow(name).Split('(')[0])) is { } named)
-            asked.Add((Value, named, cells.Optional(Unit) ?? Amounts.UnitOf(name)));
+        else if ((FindFactor(network, name) ?? FindFactor(network, UserInput.ToHalfWidth(name).Split('(')[0])) is { } named)
+            valueColumns.Add((Value, named, cells.Optional(Unit) ?? Amounts.ExtractUnit(name)));
         else
-            cells.Fault(Factor, $"这类点位没有“{name}”这个因子，请核对名称，或者删去这一行。");
+            cells.AddFault(Factor, $"这类点位没有“{name}”这个因子，请核对名称，或者删去这一行。");
         var flag = UserInput.NameKey(cells.Text(Flag));
         return
         [
-            .. from each in asked
+            .. from each in valueColumns
             let value = ValueText.Read(cells, each.Title, each.Rule, each.Beside)
             where value is not null
             select (
@@ -238,7 +238,7 @@ internal sealed class ImportValues(SiteKind kind, AmbientDb db, ValueGate gate, 
         ];
     }
 
-    private static FactorRule? Named(SiteLaw.Network network, string name) =>
+    private static FactorRule? FindFactor(SiteLaw.Network network, string name) =>
         network.Factors.FirstOrDefault(factor =>
             (factor.Names ?? []).Append(factor.Code).Append(factor.Name).Select(UserInput.NameKey).Contains(UserInput.NameKey(name))
         );
@@ -247,5 +247,5 @@ internal sealed class ImportValues(SiteKind kind, AmbientDb db, ValueGate gate, 
 
     private static string TextOf(SiteValue value) => FormattableString.Invariant($"{value.Number} {value.Flaw?.InChinese()}").Trim();
 
-    private static Task<AuditRecord?> Nothing() => Task.FromResult<AuditRecord?>(null);
+    private static Task<AuditRecord?> StoreNothing() => Task.FromResult<AuditRecord?>(null);
 }

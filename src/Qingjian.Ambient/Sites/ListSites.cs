@@ -33,13 +33,13 @@ internal static class ListSites
         public SitePurpose? Purpose { get; init; }
         public DateOnly? PurposeFrom { get; init; }
 
-        public Row With(Site site, DateOnly today) =>
-            site.History().On(today) is { } purpose ? this with { Purpose = purpose, PurposeFrom = site.History().EntryOn(today)?.From } : this;
+        public Row WithPurpose(Site site, DateOnly today) =>
+            site.ToPurposeHistory().PurposeOn(today) is { } purpose ? this with { Purpose = purpose, PurposeFrom = site.ToPurposeHistory().EntryOn(today)?.From } : this;
     }
 
     internal sealed record Filter([Offered("要素")] Word<SiteKind>? Kind = null, [Offered("事权")] Word<SiteLevel>? Level = null, string? Department = null);
 
-    private static readonly ListDefinition<Site, Row> Definition = new("监测点位", Permission.ReadReports, ("site.export", "site", "list"), Found)
+    private static readonly ListDefinition<Site, Row> Definition = new("监测点位", Permission.ReadReports, ("site.export", "site", "list"), QuerySites)
     {
         ToRows = Shown,
         Topic = Site.Topic,
@@ -96,10 +96,10 @@ internal static class ListSites
         [
             .. sites
                 .Where(site => rows.ContainsKey(site.Id))
-                .Select(site => rows[site.Id].With(site, db.Today) with { DivisionName = divisions.NameOf(site.Division) }),
+                .Select(site => rows[site.Id].WithPurpose(site, db.Today) with { DivisionName = divisions.NameOf(site.Division) }),
         ];
     }
 
-    private static IQueryable<Site> Found(AmbientDb db, Filter filter) =>
+    private static IQueryable<Site> QuerySites(AmbientDb db, Filter filter) =>
         db.Sites.AsNoTracking().WhereEquals(site => site.Kind, filter.Kind).WhereEquals(site => site.Level, filter.Level).WhereEquals(site => site.Department, filter.Department);
 }

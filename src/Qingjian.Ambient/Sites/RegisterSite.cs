@@ -22,10 +22,10 @@ internal static class RegisterSite
         DateOnly? PurposeFrom = null
     )
     {
-        public string PlainCode() => UserInput.Narrow(Code).ToUpperInvariant();
+        public string NormaliseCode() => UserInput.ToHalfWidth(Code).ToUpperInvariant();
 
         /// <summary>Validates the request for a new or a changed site.</summary>
-        public Refusal? Fault(IDivisions divisions, string area)
+        public Refusal? Validate(IDivisions divisions, string area)
         {
             if (FormFields.Validate(this) is { } fault)
                 return fault;
@@ -47,12 +47,12 @@ internal static class RegisterSite
                 : Refusal.OfField("site-zone", "zone", "声环境点位请选声功能区，土壤点位请选用地类型，其他点位不填。");
         }
 
-        public Site Make() =>
-            Onto(
+        public Site ToSite() =>
+            ApplyTo(
                 new()
                 {
                     Id = NewId.Make(),
-                    Code = PlainCode(),
+                    Code = NormaliseCode(),
                     Name = Name,
                     Kind = Kind,
                     Division = Division,
@@ -61,7 +61,7 @@ internal static class RegisterSite
             );
 
         /// <summary>Copies all changeable fields to the site.</summary>
-        public Site Onto(Site site)
+        public Site ApplyTo(Site site)
         {
             (site.Name, site.Level, site.Longitude, site.Latitude, site.Zone) = (UserInput.Line(Name), Level, Longitude, Latitude, Zone);
             (site.Keeper, site.Method, site.Lake) = (UserInput.Line(Keeper), UserInput.Line(Method), Lake && Kind is SiteKind.Water);
@@ -82,17 +82,17 @@ internal static class RegisterSite
         CancellationToken ct
     )
     {
-        if (request.Fault(divisions, db.Caller.Division) is { } fault)
+        if (request.Validate(divisions, db.Caller.Division) is { } fault)
             return fault;
-        var site = request.Make();
+        var site = request.ToSite();
         if (await db.Sites.IgnoreQueryFilters().AnyAsync(other => other.Code == site.Code, ct))
             return Refusal.OfField("site-known", "code", $"点位编码{site.Code}已经登记，请换一个编码。");
         await purposes.Load(ct);
-        if (purposes.Give(site, request.Purpose, request.PurposeFrom) is { } unfit)
-            return unfit;
+        if (purposes.AssignPurpose(site, request.Purpose, request.PurposeFrom) is { } refusal)
+            return refusal;
         db.Sites.Add(site);
         await db.Commit(new AuditRecord("site.register", "site", site.Id, $"登记点位{site.Name}"), ct);
         live.Raise(Site.Topic);
-        return new Registered(site.Id, site.History().On(db.Today));
+        return new Registered(site.Id, site.ToPurposeHistory().PurposeOn(db.Today));
     }
 }

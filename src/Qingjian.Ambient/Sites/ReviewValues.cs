@@ -30,17 +30,17 @@ internal static class ReviewValues
     {
         if (await db.Sites.AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } site)
             return Refusal.NotFound;
-        if (site.NotKeptBy(db.Caller) is { } above)
-            return above;
+        if (site.CheckMayManage(db.Caller) is { } refusal)
+            return refusal;
         if (FormFields.Validate(request) is { } fault)
             return fault;
-        if (request.From > request.To || (request.To - request.From).TotalDays > DaySpan.OfHours)
-            return Refusal.OfField("site-review-times", "from", $"开始时间应不晚于结束时间，一次最多{DaySpan.OfHours}天，请改正。");
+        if (request.From > request.To || (request.To - request.From).TotalDays > DaySpan.MaxHourlyDays)
+            return Refusal.OfField("site-review-times", "from", $"开始时间应不晚于结束时间，一次最多{DaySpan.MaxHourlyDays}天，请改正。");
         var (reason, changed) = (UserInput.Text(request.Reason), 0);
         var rows = db.Values.Where(row => row.SiteId == id && row.Period == request.Period && row.At >= request.From && row.At <= request.To);
         foreach (var row in await rows.ToListAsync(ct))
         {
-            var values = Turned(row, request.Valid).Where(each => request.Codes is not { Count: > 0 } codes || codes.Contains(each)).ToList();
+            var values = ListCodesToChange(row, request.Valid).Where(each => request.Codes is not { Count: > 0 } codes || codes.Contains(each)).ToList();
             row.Review(values, request.Valid, db.Caller.Name, db.Now, reason);
             changed += values.Count;
         }
@@ -53,9 +53,9 @@ internal static class ReviewValues
         return new Reviewed(changed);
     }
 
-    private static IEnumerable<string> Turned(SiteValues row, bool valid) =>
+    private static IEnumerable<string> ListCodesToChange(SiteValues row, bool valid) =>
         from code in row.Entries.SelectMany(entry => entry.Values.Keys).Distinct()
-        let value = row.Present(code)
+        let value = row.CurrentValue(code)
         where value.Flaw == (valid ? ValueFlaw.Void : null)
         select code;
 }

@@ -5,7 +5,7 @@ namespace Qingjian.Ambient.Sites;
 /// <summary>Receives a site's values from another system. Either all are accepted or none. An impossible value is stored but does not count.</summary>
 internal static class SendValues
 {
-    private const int MaxRows = DaySpan.OfHours * 24;
+    private const int MaxRows = DaySpan.MaxHourlyDays * 24;
 
     /// <param name="At">Start of the period.</param>
     /// <param name="Values">By code, in the units of <c>law/site-factors</c>.</param>
@@ -34,23 +34,23 @@ internal static class SendValues
     {
         if (await db.Sites.AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } site)
             return Refusal.NotFound;
-        var network = law.Of(site.Kind);
-        if ((Fault(request, network) ?? request.Rows.Select(row => gate.Bar(site, request.Period, row.At)).FirstOrDefault(bar => bar is not null)) is { } fault)
+        var network = law.GetNetwork(site.Kind);
+        if ((ValidateRequest(request, network) ?? request.Rows.Select(row => gate.CheckAccepts(site, request.Period, row.At)).FirstOrDefault(bar => bar is not null)) is { } fault)
             return fault;
-        var arrivals = request.Rows.Select(row => (row.At, Entry: EntryOf(row))).ToList();
-        if (site.NotCorrectedBy(db.Caller) is { } above && await gate.Replaces(site, request.Period, arrivals, ct))
-            return above;
+        var arrivals = request.Rows.Select(row => (row.At, Entry: ToEntry(row))).ToList();
+        if (site.CheckMayCorrect(db.Caller) is { } levelRefusal && await gate.WouldReplace(site, request.Period, arrivals, ct))
+            return levelRefusal;
         await gate.Admit(site, request.Period, arrivals, ct);
         await db.Commit(new AuditRecord("site.values", "site", id, $"接收{site.Name}的{request.Rows.Count}条数据"), ct);
         live.Raise(Site.Topic);
         var impossible = from each in arrivals from pair in each.Entry.Values where pair.Value.Flaw is not null select new Flawed(each.At, pair.Key);
         return new Taken([.. impossible]);
 
-        ValueEntry EntryOf(Row row) =>
+        ValueEntry ToEntry(Row row) =>
             new(ValueWay.Interface, db.Caller.Name, db.Now, "", row.Values.ToDictionary(pair => pair.Key, pair => network.Find(pair.Key)!.Read(pair.Value)!));
     }
 
-    private static Refusal? Fault(Request request, SiteLaw.Network network)
+    private static Refusal? ValidateRequest(Request request, SiteLaw.Network network)
     {
         if (request.Rows is not { Count: > 0 and <= MaxRows } rows)
             return Refusal.OfField("site-rows", "rows", $"每次请发送1至{MaxRows}条数据。");

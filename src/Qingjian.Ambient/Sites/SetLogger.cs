@@ -16,15 +16,15 @@ internal static class SetLogger
 
     public static async Task<Refusal?> Handle([ById<AmbientDb>(ChecksVersion = true)] Site site, Request request, AmbientDb db, SiteLaw law, IStations stations, SecretBox secrets, LiveSignals live, CancellationToken ct)
     {
-        if (site.NotKeptBy(db.Caller) is { } above)
-            return above;
-        var (mn, password) = (UserInput.Narrow(request.Mn).ToUpperInvariant(), request.Password?.Trim());
+        if (site.CheckMayManage(db.Caller) is { } refusal)
+            return refusal;
+        var (mn, password) = (UserInput.ToHalfWidth(request.Mn).ToUpperInvariant(), request.Password?.Trim());
         var audit = new AuditRecord("site.logger", "site", site.Id, mn.Length == 0 ? $"取消{site.Name}的数采仪" : $"设置{site.Name}的数采仪{mn}");
         if (mn.Length == 0)
             (site.Mn, site.SealedPassword) = (null, null);
         else
         {
-            if (Fault(mn, password, request, site, law.Of(site.Kind)) is { } fault)
+            if (ValidateLogger(mn, password, request, site, law.GetNetwork(site.Kind)) is { } fault)
                 return fault;
             // Another process of the installation may have registered this MN a moment ago.
             await stations.Refresh(ct);
@@ -41,7 +41,7 @@ internal static class SetLogger
         return null;
     }
 
-    private static Refusal? Fault(string mn, string? password, Request request, Site site, SiteLaw.Network network)
+    private static Refusal? ValidateLogger(string mn, string? password, Request request, Site site, SiteLaw.Network network)
     {
         if (network.SystemType is null)
             return Refusal.Of("site-no-logger", "HJ 212没有这类点位的系统编码，数据请用文件或者接口报送。");
@@ -49,7 +49,7 @@ internal static class SetLogger
             return Refusal.OfField("site-mn", "mn", $"MN应与报文中的写法一致：最多{LongestMn}位字母、数字或者符号，不含逗号、分号和&。");
         if (password is null ? site.SealedPassword is null : password.Length == 0 || !FitsHeader(password, LongestPassword))
             return Refusal.OfField("site-password", "password", $"请按报文填写访问密码（PW）：最多{LongestPassword}位字母、数字或者符号，不含逗号、分号和&。");
-        return request.Units?.FirstOrDefault(pair => network.Find(pair.Key)?.Units().Contains(pair.Value) != true).Key is { } code
+        return request.Units?.FirstOrDefault(pair => network.Find(pair.Key)?.ListUnits().Contains(pair.Value) != true).Key is { } code
             ? Refusal.OfField("site-unit", "units", $"因子{code}没有这个单位，请从列表中选择。")
             : null;
     }

@@ -5,7 +5,7 @@ namespace Qingjian.Ambient.Sites;
 /// <summary>设定评价用途 of one site or many, and 撤回 of an entry made by mistake. Entries are never removed.</summary>
 internal static class SetPurpose
 {
-    private const int Max = 1000;
+    private const int MaxSites = 1000;
 
     internal sealed record Request(
         IReadOnlyList<string> SiteIds,
@@ -20,21 +20,21 @@ internal static class SetPurpose
     public static async Task<Refusal?> Handle([Validated] Request request, AmbientDb db, LiveSignals live, CancellationToken ct)
     {
         var ids = request.SiteIds.Distinct().ToList();
-        if (ids.Count is 0 or > Max)
-            return Refusal.OfField("site-purpose-sites", "siteIds", $"请勾选1至{Max}个点位。");
+        if (ids.Count is 0 or > MaxSites)
+            return Refusal.OfField("site-purpose-sites", "siteIds", $"请勾选1至{MaxSites}个点位。");
         var sites = await db.Sites.AsNoTracking().Where(site => ids.Contains(site.Id)).OrderBy(site => site.Code).ToListAsync(ct);
         if (sites.Count < ids.Count)
             return Refusal.NotFound;
         var entry = new PurposeEntry(request.Purpose, request.From, UserInput.Line(request.Basis), db.Caller.Name, db.Now);
-        var divisions = await Divisions(db, ct);
-        if (sites.Select(site => Bar(site, entry, db, divisions) ?? site.NeedsDay(entry.From, db.Today)).FirstOrDefault(bar => bar is not null) is { } why)
+        var divisions = await ListSiteDivisions(db, ct);
+        if (sites.Select(site => CheckMaySet(site, entry, db, divisions) ?? site.CheckStartDay(entry.From, db.Today)).FirstOrDefault(bar => bar is not null) is { } why)
             return why;
         // A request that is sent twice adds only one entry.
         foreach (var site in sites.Where(site => site.Purposes is not [.., var last] || last with { At = entry.At } != entry))
         {
             db.Attach(site);
             site.Purposes = [.. site.Purposes, entry];
-            await db.Commit(new AuditRecord("site.purpose", "site", site.Id, $"设定{site.Name}的评价用途：{Said(entry)}") { Reason = entry.Basis }, ct);
+            await db.Commit(new AuditRecord("site.purpose", "site", site.Id, $"设定{site.Name}的评价用途：{DescribeEntry(entry)}") { Reason = entry.Basis }, ct);
             db.ChangeTracker.Clear();
         }
         live.Raise(Site.Topic);
@@ -45,21 +45,21 @@ internal static class SetPurpose
     {
         if (site.Purposes.ElementAtOrDefault(request.Entry) is not { Withdrawn: null } entry)
             return Refusal.Of("site-purpose-gone", "没有这条设定，或者它已经撤回，请刷新页面。");
-        if ((Bar(site, entry, db, await Divisions(db, ct)) ?? FormFields.Validate(request)) is { } why)
+        if ((CheckMaySet(site, entry, db, await ListSiteDivisions(db, ct)) ?? FormFields.Validate(request)) is { } why)
             return why;
         var reason = UserInput.Text(request.Reason);
         var withdrawn = entry with { Withdrawn = $"{db.Caller.Name}于{BeijingTime.InChinese(db.Today)}撤回：{reason}" };
         site.Purposes = [.. site.Purposes.Select((each, at) => at == request.Entry ? withdrawn : each)];
-        await db.Commit(new AuditRecord("site.withdraw-purpose", "site", site.Id, $"撤回{site.Name}的评价用途：{Said(entry)}") { Reason = reason }, ct);
+        await db.Commit(new AuditRecord("site.withdraw-purpose", "site", site.Id, $"撤回{site.Name}的评价用途：{DescribeEntry(entry)}") { Reason = reason }, ct);
         live.Raise(Site.Topic);
         return null;
     }
 
-    public static Task<List<string>> Divisions(AmbientDb db, CancellationToken ct) =>
+    public static Task<List<string>> ListSiteDivisions(AmbientDb db, CancellationToken ct) =>
         db.Sites.IgnoreQueryFilters().Select(site => site.Division).Distinct().ToListAsync(ct);
 
-    private static Refusal? Bar(Site site, PurposeEntry entry, AmbientDb db, List<string> divisions) =>
-        site.NotKeptBy(db.Caller) ?? site.NotRepurposedBy(db.Caller, divisions) ?? site.NotPurposedBy(db.Caller, entry.Purpose, entry.From);
+    private static Refusal? CheckMaySet(Site site, PurposeEntry entry, AmbientDb db, List<string> divisions) =>
+        site.CheckMayManage(db.Caller) ?? site.CheckMayRepurpose(db.Caller, divisions) ?? site.ValidatePurpose(db.Caller, entry.Purpose, entry.From);
 
-    private static string Said(PurposeEntry entry) => entry.Purpose.InChinese() + (entry.From is { } day ? $"，自{BeijingTime.InChinese(day)}起" : "");
+    private static string DescribeEntry(PurposeEntry entry) => entry.Purpose.InChinese() + (entry.From is { } day ? $"，自{BeijingTime.InChinese(day)}起" : "");
 }

@@ -26,18 +26,18 @@ internal static class ShowSite
 
     public static async Task<Outcome<View>> Handle(string id, AmbientDb db, SiteLaw law, ElementLaw standards, CancellationToken ct)
     {
-        var asked = db.Sites.AsNoTracking().Where(each => each.Id == id);
-        if (await asked.FirstOrDefaultAsync(ct) is not { } site)
+        var siteQuery = db.Sites.AsNoTracking().Where(each => each.Id == id);
+        if (await siteQuery.FirstOrDefaultAsync(ct) is not { } site)
             return Refusal.NotFound;
-        var network = law.Of(site.Kind);
-        List<Sent> sending =
+        var network = law.GetNetwork(site.Kind);
+        List<Sent> unitChoices =
         [
             .. from factor in network.Factors
             let standard = factor.SentIn ?? factor.Unit
-            where factor.Units().Count > 1
-            select new Sent(factor.Code, factor.Name, standard, site.SentIn.GetValueOrDefault(factor.Code, standard), factor.Units()),
+            where factor.ListUnits().Count > 1
+            select new Sent(factor.Code, factor.Name, standard, site.SentIn.GetValueOrDefault(factor.Code, standard), factor.ListUnits()),
         ];
-        var (row, rule) = (await asked.Select(ListSites.View(db)).FirstAsync(ct), standards.RuleOf(site.Shown(db.Today), db.Today));
-        return new View(row.With(site, db.Today), site.Version, rule, network.SystemType, site.LabelsEnd, sending, site.History().Presumed, site.Purposes);
+        var (row, rule) = (await siteQuery.Select(ListSites.View(db)).FirstAsync(ct), standards.RuleOf(site.ToAmbientSite(db.Today), db.Today));
+        return new View(row.WithPurpose(site, db.Today), site.Version, rule, network.SystemType, site.LabelsEnd, unitChoices, site.ToPurposeHistory().Presumed, site.Purposes);
     }
 }

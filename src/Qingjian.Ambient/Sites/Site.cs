@@ -49,22 +49,22 @@ internal sealed class Site : IDivisionScoped, IVersioned
     public long Version { get; set; }
 
     /// <summary>A county is ranked by the sites of higher levels, so it may not change those sites or void their values.</summary>
-    public Refusal? NotKeptBy(Caller caller) =>
+    public Refusal? CheckMayManage(Caller caller) =>
         caller.Division.Length >= CountyDigits && Level is not SiteLevel.County
             ? Refusal.Of("site-level", $"{Name}是{Level.InChinese()}点位，请由上级办理。")
             : null;
 
     /// <summary>A county may fill gaps at a higher-level site, but may not replace its values.</summary>
-    public Refusal? NotCorrectedBy(Caller caller) =>
-        NotKeptBy(caller) is null ? null : Refusal.Of("site-level", $"{Name}是{Level.InChinese()}点位，已有的数值请由上级更正；这里只能补报还没有的。");
+    public Refusal? CheckMayCorrect(Caller caller) =>
+        CheckMayManage(caller) is null ? null : Refusal.Of("site-level", $"{Name}是{Level.InChinese()}点位，已有的数值请由上级更正；这里只能补报还没有的。");
 
     /// <summary>Other departments measure by their own methods, so their sites never count for an area.</summary>
-    public PurposeHistory History() => new(Kind is SiteKind.Air or SiteKind.Water && Department == OwnDepartment ? Presumed : null, Purposes);
+    public PurposeHistory ToPurposeHistory() => new(Kind is SiteKind.Air or SiteKind.Water && Department == OwnDepartment ? Presumed : null, Purposes);
 
     /// <summary>Checks that the caller may give the site this purpose, or withdraw that purpose.</summary>
-    public Refusal? NotPurposedBy(Caller caller, SitePurpose purpose, DateOnly? from)
+    public Refusal? ValidatePurpose(Caller caller, SitePurpose purpose, DateOnly? from)
     {
-        if (History().Presumed is null)
+        if (ToPurposeHistory().Presumed is null)
             return Refusal.OfField("site-purpose-kind", "purpose", $"{Name}不是生态环境部门的空气站或者地表水断面，请不要为它填写评价用途。");
         if (!Enum.IsDefined(purpose))
             return Refusal.OfField("site-purpose", "purpose", "请从列表中选择评价用途。");
@@ -77,29 +77,29 @@ internal sealed class Site : IDivisionScoped, IVersioned
 
     /// <summary>A county that is ranked against others may not choose which of its registered sites count.</summary>
     /// <param name="divisions">The divisions of all sites in the installation.</param>
-    public Refusal? NotRepurposedBy(Caller caller, IEnumerable<string> divisions) =>
+    public Refusal? CheckMayRepurpose(Caller caller, IEnumerable<string> divisions) =>
         caller.Division.Length >= CountyDigits && divisions.Any(division => !division.StartsWith(caller.Division, StringComparison.Ordinal))
             ? Refusal.OfField("site-purpose-city", "purpose", $"{Name}的评价用途关系到区县排名，请由市级更改。")
             : null;
 
     /// <summary>Handing a site to another department removes it from all figures, including past ones, so it counts as a change of purpose.</summary>
-    public Refusal? NotHandedOverBy(Caller caller, string department, IEnumerable<string> divisions) =>
-        department != OwnDepartment && History().EverCounts && NotRepurposedBy(caller, divisions) is not null
+    public Refusal? CheckMayHandOver(Caller caller, string department, IEnumerable<string> divisions) =>
+        department != OwnDepartment && ToPurposeHistory().EverCounts && CheckMayRepurpose(caller, divisions) is not null
             ? Refusal.OfField("site-purpose-city", "department", $"{Name}的监测部门关系到区县排名，请由市级更改。")
             : null;
 
     /// <summary>A purpose without a start day would not override a purpose that has one, so it would change nothing today.</summary>
-    public Refusal? NeedsDay(DateOnly? from, DateOnly today) =>
-        from is null && History().EntryOn(today)?.From is not null
+    public Refusal? CheckStartDay(DateOnly? from, DateOnly today) =>
+        from is null && ToPurposeHistory().EntryOn(today)?.From is not null
             ? Refusal.OfField("site-purpose-day", "from", $"{Name}现在的用途有起始日期，请填写新用途从哪一天起算，或者先撤回那一条。")
             : null;
 
-    public AmbientSite Shown(DateOnly today) =>
+    public AmbientSite ToAmbientSite(DateOnly today) =>
         new(Id, Code, Name, Kind, Level, Division, Longitude, Latitude, Department, Lake, Closed)
         {
             Method = Method,
             Zone = Zone,
-            Purpose = History().On(today),
-            Purposes = History(),
+            Purpose = ToPurposeHistory().PurposeOn(today),
+            Purposes = ToPurposeHistory(),
         };
 }

@@ -7,10 +7,10 @@ namespace Qingjian.Ambient.Sites;
 internal sealed class SiteDirectory(AmbientDb db, AmbientLaw law) : ISites
 {
     public async Task<IReadOnlyList<AmbientSite>> All(CancellationToken ct) =>
-        [.. (await db.Sites.AsNoTracking().OrderBy(site => site.Code).ToListAsync(ct)).Select(site => site.Shown(db.Today))];
+        [.. (await db.Sites.AsNoTracking().OrderBy(site => site.Code).ToListAsync(ct)).Select(site => site.ToAmbientSite(db.Today))];
 
     public async Task<AmbientSite?> Find(string id, CancellationToken ct) =>
-        (await db.Sites.AsNoTracking().FirstOrDefaultAsync(site => site.Id == id, ct))?.Shown(db.Today);
+        (await db.Sites.AsNoTracking().FirstOrDefaultAsync(site => site.Id == id, ct))?.ToAmbientSite(db.Today);
 
     public async Task<IReadOnlyList<SiteReading>> Readings(
         IReadOnlyCollection<string> siteIds,

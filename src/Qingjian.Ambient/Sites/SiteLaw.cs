@@ -17,13 +17,13 @@ internal sealed class SiteLaw(IOptions<StorageOptions> storage, TimeProvider clo
 
     private readonly LawTable<Table> table = new(storage.Value, "site-factors");
 
-    public Network Of(SiteKind kind)
+    public Network GetNetwork(SiteKind kind)
     {
-        var today = table.On(BeijingTime.DayOf(clock.GetUtcNow())).Body;
-        return today.Sites.FirstOrDefault(network => network.Element == kind) is { } found
+        var currentTable = table.On(BeijingTime.DayOf(clock.GetUtcNow())).Body;
+        return currentTable.Sites.FirstOrDefault(network => network.Element == kind) is { } found
             ? found with
             {
-                Factors = [.. found.Factors.Select(factor => factor with { LitresPerMole = today.LitresPerMole })],
+                Factors = [.. found.Factors.Select(factor => factor with { LitresPerMole = currentTable.LitresPerMole })],
             }
             : new(kind, []);
     }

@@ -9,7 +9,7 @@ internal sealed class SiteLoggers(MainDatabase database, SiteLaw law, SecretBox 
     private sealed record Row(string Id, string Mn, string Name, string Division, SiteKind Kind, bool Closed, string SealedPassword, bool LabelsEnd);
 
     // The sum of the versions works as a change stamp, because sites are never removed and their versions only increase.
-    public async Task<long> Stamp(CancellationToken ct) =>
+    public async Task<long> ReadStamp(CancellationToken ct) =>
         (await database.Rows("SELECT CAST(coalesce(sum(version), 0) AS BIGINT) FROM ambient_site", row => row.GetInt64(0), ct))[0];
 
     public async Task<IReadOnlyList<Station>> Read(CancellationToken ct)
@@ -21,19 +21,19 @@ internal sealed class SiteLoggers(MainDatabase database, SiteLaw law, SecretBox 
                 row.GetString(1),
                 row.GetString(2),
                 row.GetString(3),
-                row.Member<SiteKind>(4),
+                row.ReadEnum<SiteKind>(4),
                 row.GetBoolean(5),
                 row.GetString(6),
                 row.GetBoolean(7)
             ),
             ct
         );
-        return [.. sites.Select(StationOf)];
+        return [.. sites.Select(ToStation)];
     }
 
-    private Station StationOf(Row site)
+    private Station ToStation(Row site)
     {
-        var password = PasswordOf(site);
+        var password = DecryptPassword(site);
         return new(
             site.Id,
             site.Mn,
@@ -45,7 +45,7 @@ internal sealed class SiteLoggers(MainDatabase database, SiteLaw law, SecretBox 
             Encoding.ASCII.GetBytes(password ?? ""),
             ProtocolEdition.Auto,
             site.Kind is SiteKind.Water or SiteKind.Groundwater ? Medium.Water : Medium.Air,
-            law.Of(site.Kind).SystemType ?? "",
+            law.GetNetwork(site.Kind).SystemType ?? "",
             CrcMode.Standard,
             AcceptWrongLength: false,
             AcceptWrongPassword: false,
@@ -60,7 +60,7 @@ internal sealed class SiteLoggers(MainDatabase database, SiteLaw law, SecretBox 
         };
     }
 
-    private string? PasswordOf(Row site)
+    private string? DecryptPassword(Row site)
     {
         try
         {

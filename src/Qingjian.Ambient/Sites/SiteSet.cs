@@ -8,7 +8,7 @@ internal sealed class SiteSet(AmbientDb db) : IDataset
 {
     private sealed record Row(Site Site) : CountedRow(Site.Name, $"/sites/{Site.Id}", Site.Division, null);
 
-    private static readonly DatasetModel Described = new("sites", "监测点位", null, Permission.ReadReports)
+    private static readonly DatasetModel SiteModel = new("sites", "监测点位", null, Permission.ReadReports)
     {
         Dimensions =
         [
@@ -23,7 +23,7 @@ internal sealed class SiteSet(AmbientDb db) : IDataset
         ],
     };
 
-    public DatasetModel Model => Described;
+    public DatasetModel Model => SiteModel;
 
     public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken ct) =>
         [.. (await db.Sites.AsNoTracking().InDivision(slice.Division).Where(site => !site.Closed).ToListAsync(ct)).Select(site => new Row(site))];

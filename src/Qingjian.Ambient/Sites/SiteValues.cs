@@ -19,39 +19,39 @@ internal sealed class SiteValues : IDivisionScoped, IVersioned
     public long Version { get; set; }
 
     /// <summary>The current value of a factor, whether or not it counts.</summary>
-    public SiteValue? Present(string code) => Last(code, _ => true);
+    public SiteValue? CurrentValue(string code) => FindLastValue(code, _ => true);
 
     /// <summary>Finds the entry that supplied a factor's value, ignoring later reviews.</summary>
     public ValueEntry? SourceOf(string code) => Entries.LastOrDefault(entry => entry.Way is not ValueWay.Review && entry.Values.ContainsKey(code));
 
     /// <summary>Whether an incoming value differs from the last one received. A repeated value is not new, so it stays void if a review voided it, and a value
     /// that a logger repeats does not undo a correction.</summary>
-    public bool IsNews(ValueWay way, string code, SiteValue value) =>
-        Last(code, entry => way is ValueWay.Logger ? entry.Way is ValueWay.Logger : entry.Way is not ValueWay.Review) is not { } last
+    public bool IsNewValue(ValueWay way, string code, SiteValue value) =>
+        FindLastValue(code, entry => way is ValueWay.Logger ? entry.Way is ValueWay.Logger : entry.Way is not ValueWay.Review) is not { } last
         || (last.Number, last.Flaw) != (value.Number, value.Flaw);
 
     public void Enter(ValueEntry entry)
     {
-        var counting = Measured.ToDictionary();
+        var validValues = Measured.ToDictionary();
         foreach (var (code, value) in entry.Values)
             if (value is { Flaw: null, Number: { } number })
-                counting[code] = number;
+                validValues[code] = number;
             else
-                counting.Remove(code);
-        (Measured, Entries) = (counting, [.. Entries, entry]);
+                validValues.Remove(code);
+        (Measured, Entries) = (validValues, [.. Entries, entry]);
     }
 
     /// <summary>审核: records a person's review of some of the period's factors.</summary>
     /// <param name="valid">Null undoes a review.</param>
     public void Review(IReadOnlyCollection<string> codes, bool? valid, string by, DateTimeOffset at, string reason, string? decisionId = null)
     {
-        var values = codes.ToDictionary(code => code, code => Present(code)! with { Flaw = valid is false ? ValueFlaw.Void : null, Confirmed = valid is true });
+        var values = codes.ToDictionary(code => code, code => CurrentValue(code)! with { Flaw = valid is false ? ValueFlaw.Void : null, Confirmed = valid is true });
         if (values.Count > 0)
             Enter(new(ValueWay.Review, by, at, reason, values, decisionId));
     }
 
-    private SiteValue? Last(string code, Func<ValueEntry, bool> among) =>
-        Entries.LastOrDefault(entry => among(entry) && entry.Values.ContainsKey(code))?.Values[code];
+    private SiteValue? FindLastValue(string code, Func<ValueEntry, bool> filter) =>
+        Entries.LastOrDefault(entry => filter(entry) && entry.Values.ContainsKey(code))?.Values[code];
 }
 
 /// <summary>Values of one period that arrived together.</summary>

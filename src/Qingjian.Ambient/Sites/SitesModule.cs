@@ -47,7 +47,7 @@ internal static class SitesModule
         sites.MapGet("/{id}", ShowSite.Handle).Requires(Permission.ReadReports).WithSummary("环境质量点位详情");
         sites.MapGet("/{id}/values", ShowValues.Handle).Requires(Permission.ReadReports).WithSummary("点位的监测数据");
         sites.MapGet("/{id}/values/export", ShowValues.Export).Requires(Permission.ReadReports);
-        sites.MapGet("/{id}/values/origins", ShowValues.Origins).Requires(Permission.ReadReports).WithSummary("点位一个时段数据的来源");
+        sites.MapGet("/{id}/values/origins", ShowValues.ListOrigins).Requires(Permission.ReadReports).WithSummary("点位一个时段数据的来源");
         sites.MapPost("/", RegisterSite.Handle).Requires(Permission.ManageMonitors).WithSummary("登记环境质量点位");
         sites.MapPut("/{id}", ChangeSite.Handle).Requires(Permission.ManageMonitors).WithSummary("修改环境质量点位");
         sites.MapPost("/{id}/close", CloseSite.Handle).Requires(Permission.ManageMonitors).WithSummary("停用环境质量点位");

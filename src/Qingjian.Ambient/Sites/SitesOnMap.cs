@@ -8,7 +8,7 @@ internal sealed class SitesOnMap(ISites sites) : IMapLayer
     public string Key => "sites";
     public Permission Duty => Permission.ReadReports;
 
-    public async Task<IReadOnlyList<MapMark>> Marks(CancellationToken ct) =>
+    public async Task<IReadOnlyList<MapMark>> ListMarks(CancellationToken ct) =>
         [
             .. from site in await sites.All(ct)
             where !site.Closed

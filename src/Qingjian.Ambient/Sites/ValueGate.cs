@@ -6,7 +6,7 @@ namespace Qingjian.Ambient.Sites;
 internal sealed class ValueGate(AmbientDb db)
 {
     /// <summary>Checks that the site accepts a value for this time.</summary>
-    public Refusal? Bar(Site site, SitePeriod period, DateTimeOffset at) =>
+    public Refusal? CheckAccepts(Site site, SitePeriod period, DateTimeOffset at) =>
         site.Closed ? Refusal.Of("site-closed", $"点位{site.Name}已经停用，不再接收数据；仍在监测的请先恢复使用。")
         : at.Year < DaySpan.FirstYear || at.Year > db.Now.Year + 1 ? Refusal.OfField("site-year", "rows", $"时间的年份是{at.Year}，请核对。")
         : at > db.Now || (period is SitePeriod.Hour && at.UtcTicks % TimeSpan.TicksPerHour != 0)
@@ -19,46 +19,46 @@ internal sealed class ValueGate(AmbientDb db)
     {
         if (arrivals.Count == 0)
             return 0;
-        var kept = await Kept(site.Id, period, Key(arrivals.Min(each => each.At)), Key(arrivals.Max(each => each.At)), ct);
-        var entered = 0;
+        var rowByTime = await LoadRows(site.Id, period, NormaliseTime(arrivals.Min(each => each.At)), NormaliseTime(arrivals.Max(each => each.At)), ct);
+        var enteredCount = 0;
         foreach (var (at, entry) in arrivals)
         {
-            var row = kept.GetValueOrDefault(Key(at));
-            var news = entry.Values.Where(pair => row?.IsNews(entry.Way, pair.Key, pair.Value) != false).ToDictionary();
-            if (news.Count == 0)
+            var row = rowByTime.GetValueOrDefault(NormaliseTime(at));
+            var newValues = entry.Values.Where(pair => row?.IsNewValue(entry.Way, pair.Key, pair.Value) != false).ToDictionary();
+            if (newValues.Count == 0)
                 continue;
-            row ??= kept[Key(at)] = db
+            row ??= rowByTime[NormaliseTime(at)] = db
                 .Values.Add(
                     new()
                     {
                         SiteId = site.Id,
                         Period = period,
-                        At = Key(at),
+                        At = NormaliseTime(at),
                         Division = site.Division,
                         Measured = new Dictionary<string, decimal>(),
                     }
                 )
                 .Entity;
-            row.Enter(entry with { Values = news });
-            entered++;
+            row.Enter(entry with { Values = newValues });
+            enteredCount++;
         }
-        return entered;
+        return enteredCount;
     }
 
     /// <summary>Whether any of the entries would replace an existing value.</summary>
-    public async Task<bool> Replaces(Site site, SitePeriod period, IReadOnlyList<(DateTimeOffset At, ValueEntry Entry)> arrivals, CancellationToken ct)
+    public async Task<bool> WouldReplace(Site site, SitePeriod period, IReadOnlyList<(DateTimeOffset At, ValueEntry Entry)> arrivals, CancellationToken ct)
     {
-        var kept = await Kept(site.Id, period, Key(arrivals.Min(each => each.At)), Key(arrivals.Max(each => each.At)), ct);
+        var rowByTime = await LoadRows(site.Id, period, NormaliseTime(arrivals.Min(each => each.At)), NormaliseTime(arrivals.Max(each => each.At)), ct);
         return arrivals.Any(each =>
-            kept.TryGetValue(Key(each.At), out var row)
-            && each.Entry.Values.Any(pair => row.Present(pair.Key) is not null && row.IsNews(each.Entry.Way, pair.Key, pair.Value))
+            rowByTime.TryGetValue(NormaliseTime(each.At), out var row)
+            && each.Entry.Values.Any(pair => row.CurrentValue(pair.Key) is not null && row.IsNewValue(each.Entry.Way, pair.Key, pair.Value))
         );
     }
 
     // Converts a time to the form that the store returns, because tracked rows are also distinguished by their offset.
-    private static DateTimeOffset Key(DateTimeOffset at) => DateTimeOffset.FromUnixTimeMilliseconds(at.ToUnixTimeMilliseconds());
+    private static DateTimeOffset NormaliseTime(DateTimeOffset at) => DateTimeOffset.FromUnixTimeMilliseconds(at.ToUnixTimeMilliseconds());
 
-    private async Task<Dictionary<DateTimeOffset, SiteValues>> Kept(
+    private async Task<Dictionary<DateTimeOffset, SiteValues>> LoadRows(
         string siteId,
         SitePeriod period,
         DateTimeOffset first,

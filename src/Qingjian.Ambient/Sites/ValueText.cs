@@ -5,7 +5,7 @@ namespace Qingjian.Ambient.Sites;
 /// <summary>Reads a measured value as stations and laboratories write it into a cell.</summary>
 internal static partial class ValueText
 {
-    private static readonly HashSet<string> Missing =
+    private static readonly HashSet<string> MissingWords =
     [
         "NAN",
         "NONE",
@@ -28,7 +28,7 @@ internal static partial class ValueText
     ];
 
     // The 16 compass points, clockwise from north.
-    private static readonly string[] Winds =
+    private static readonly string[] WindNames =
     [
         "N 北",
         "NNE 北东北 北北东 东北偏北",
@@ -49,50 +49,50 @@ internal static partial class ValueText
     ];
 
     /// <summary>Returns null if the cell has no value or an error was reported for it.</summary>
-    /// <param name="beside">The unit of a number that is written without one.</param>
-    public static SiteValue? Read(Cells cells, string title, FactorRule factor, string beside)
+    /// <param name="defaultUnit">The unit of a number that is written without one.</param>
+    public static SiteValue? Read(Cells cells, string title, FactorRule factor, string defaultUnit)
     {
-        var text = UserInput.Narrow(cells.Text(title));
+        var text = UserInput.ToHalfWidth(cells.Text(title));
         var word = text.ToUpperInvariant();
         if (text.Length == 0)
             return null;
-        if (Missing.Contains(word))
-            return Uncounted(null, "缺测", null);
-        if (Marked().Match(word) is { Success: true } marked)
-            return Flawed(marked.Groups["mark"].Value is "L" or "ND" ? ValueFlaw.Undetected : ValueFlaw.Flagged);
-        if (factor.Unit == "°" && Array.FindIndex(Winds, names => names.Split(' ').Contains(word.TrimEnd('风'))) is >= 0 and var sixteenth)
-            return Counted(new(sixteenth * 22.5m, text), Bound.Exact);
+        if (MissingWords.Contains(word))
+            return KeepUncounted(null, "缺测", null);
+        if (MarkPattern().Match(word) is { Success: true } marked)
+            return KeepFlawed(marked.Groups["mark"].Value is "L" or "ND" ? ValueFlaw.Undetected : ValueFlaw.Flagged);
+        if (factor.Unit == "°" && Array.FindIndex(WindNames, names => names.Split(' ').Contains(word.TrimEnd('风'))) is >= 0 and var sixteenth)
+            return AcceptValue(new(sixteenth * 22.5m, text), Bound.Exact);
 
         if (cells.Reading(title) is not { } read)
             return null;
         if (read.Value is not { } number)
-            return Flawed(read.Bound == Bound.Below ? ValueFlaw.Undetected : ValueFlaw.Flagged);
-        var unit = read.Unit.Length > 0 ? read.Unit : beside;
+            return KeepFlawed(read.Bound == Bound.Below ? ValueFlaw.Undetected : ValueFlaw.Flagged);
+        var unit = read.Unit.Length > 0 ? read.Unit : defaultUnit;
         if (factor.Read(read.Bound == Bound.Below ? number / 2 : number, unit) is not { } value)
-            return Fault($"单位{unit}不能换算为{factor.Name}的单位，请核对。");
+            return ReportError($"单位{unit}不能换算为{factor.Name}的单位，请核对。");
         if (value.Flaw is null)
-            return Counted(read.Bound == Bound.Exact ? value : value with { Sent = text }, read.Bound);
+            return AcceptValue(read.Bound == Bound.Exact ? value : value with { Sent = text }, read.Bound);
         if (number >= 0 && number is not (999 or 999.9m) && !FactorRule.IsFiller(number))
-            return Fault($"{factor.Name}不可能是{value.Number ?? number}{factor.Unit}，请核对数值和表头的单位。表头没写单位的，可在列对应里选择。");
-        return Uncounted(null, "缺测", $"不是{factor.Name}的测值。");
+            return ReportError($"{factor.Name}不可能是{value.Number ?? number}{factor.Unit}，请核对数值和表头的单位。表头没写单位的，可在列对应里选择。");
+        return KeepUncounted(null, "缺测", $"不是{factor.Name}的测值。");
 
-        SiteValue Counted(SiteValue counted, Bound bound)
+        SiteValue AcceptValue(SiteValue counted, Bound bound)
         {
-            cells.Shows(title, FormattableString.Invariant($"{UserInput.Trimmed(counted.Number ?? 0)}"), factor.Unit, Cells.WhyCounted(bound));
+            cells.ReportFigure(title, FormattableString.Invariant($"{UserInput.TrimZeros(counted.Number ?? 0)}"), factor.Unit, Cells.DescribeBound(bound));
             return counted;
         }
 
-        SiteValue? Flawed(ValueFlaw flaw) => Uncounted(new(null, text, flaw), flaw.InChinese(), "保留原文，不参与评价。");
+        SiteValue? KeepFlawed(ValueFlaw flaw) => KeepUncounted(new(null, text, flaw), flaw.InChinese(), "保留原文，不参与评价。");
 
-        SiteValue? Uncounted(SiteValue? kept, string shown, string? why)
+        SiteValue? KeepUncounted(SiteValue? storedValue, string shown, string? why)
         {
-            cells.Stores(title, shown, why);
-            return kept;
+            cells.ReportStored(title, shown, why);
+            return storedValue;
         }
 
-        SiteValue? Fault(string message)
+        SiteValue? ReportError(string message)
         {
-            cells.Fault(title, message);
+            cells.AddFault(title, message);
             return null;
         }
     }
@@ -100,5 +100,5 @@ internal static partial class ValueText
     // 35(H), (RM): the mark of an instrument or a reviewer.
     // The unit of the heading may follow; a detection limit with its unit is read as a figure.
     [GeneratedRegex(@"^(-?[\d.]+)?\s*\((?<mark>(?!N\))[A-Z]{1,3})\)((?<!\((L|ND)\)) .+)?$")]
-    private static partial Regex Marked();
+    private static partial Regex MarkPattern();
 }

@@ -39,7 +39,7 @@ internal sealed record AirIndex(
     /// <param name="Primary">Codes of the 首要污染物; none while the air is of the first grade.</param>
     internal sealed record Result(int? Index, Grade? Grade, IReadOnlyList<string> Primary, IReadOnlyList<Part> Parts);
 
-    private const int Eight = 8;
+    private const int WindowHours = 8;
 
     /// <summary>The six pollutants.</summary>
     public IEnumerable<string> Codes => Scales.Select(scale => scale.Code).Distinct();
@@ -47,7 +47,7 @@ internal sealed record AirIndex(
     public Grade GradeOf(int index) => Grades.First(grade => index <= grade.UpTo);
 
     /// <summary>IAQI, rounded up. Null above a scale where another scale applies, and if the pollutant has no scale for that averaging period.</summary>
-    public Part? PartOf(string code, AirMean mean, decimal concentration)
+    public Part? CalculatePart(string code, AirMean mean, decimal concentration)
     {
         if (Scales.FirstOrDefault(each => each.Code == code && each.Mean == mean) is not { } scale)
             return null;
@@ -64,57 +64,57 @@ internal sealed record AirIndex(
     /// <summary>实时报. Particles have no scale for hours and take that of the day.</summary>
     /// <param name="values">Of the hour, by code.</param>
     /// <param name="dayMeans">The means of the last 24 hours, for SO2 above its 2012 scale. Without them, the hour's own value is used.</param>
-    public Result OfHour(IReadOnlyDictionary<string, decimal> values, IReadOnlyDictionary<string, decimal>? dayMeans = null) =>
-        Sum(
+    public Result EvaluateHour(IReadOnlyDictionary<string, decimal> values, IReadOnlyDictionary<string, decimal>? dayMeans = null) =>
+        CombineParts(
             Codes
                 .Where(values.ContainsKey)
                 .Select(code =>
-                    PartOf(code, AirMean.Hour, values[code])
-                    ?? PartOf(code, AirMean.Day, Has(code, AirMean.Hour) ? dayMeans?.GetValueOrDefault(code, values[code]) ?? values[code] : values[code])
+                    CalculatePart(code, AirMean.Hour, values[code])
+                    ?? CalculatePart(code, AirMean.Day, HasScale(code, AirMean.Hour) ? dayMeans?.GetValueOrDefault(code, values[code]) ?? values[code] : values[code])
                 )
         );
 
     /// <summary>日报: means of the day, and for ozone the greatest sliding mean of eight hours.</summary>
     /// <param name="hours">Values by code of the hours that have some, by the hour (0 to 23) at which they begin.</param>
-    public Result OfDay(IReadOnlyDictionary<int, IReadOnlyDictionary<string, decimal>> hours) =>
-        Sum(
+    public Result EvaluateDay(IReadOnlyDictionary<int, IReadOnlyDictionary<string, decimal>> hours) =>
+        CombineParts(
             Codes.Select(code =>
             {
                 var series = hours.Where(hour => hour.Value.ContainsKey(code)).ToDictionary(hour => hour.Key, hour => hour.Value[code]);
-                if (Has(code, AirMean.EightHours))
-                    return OfEightHours(code, series);
-                return series.Count >= DayHours ? PartOf(code, AirMean.Day, series.Values.Average()) : null;
+                if (HasScale(code, AirMean.EightHours))
+                    return CalculateEightHourPart(code, series);
+                return series.Count >= DayHours ? CalculatePart(code, AirMean.Day, series.Values.Average()) : null;
             })
         );
 
     /// <summary>The index of a day from the concentrations of its parts, such as the means of several stations.</summary>
-    public Result OfDayParts(IReadOnlyDictionary<string, decimal> values) =>
-        Sum(
+    public Result EvaluateDayMeans(IReadOnlyDictionary<string, decimal> values) =>
+        CombineParts(
             Codes
                 .Where(values.ContainsKey)
                 .Select(code =>
-                    PartOf(code, AirMean.Day, values[code]) ?? PartOf(code, AirMean.EightHours, values[code]) ?? PartOf(code, AirMean.Hour, values[code])
+                    CalculatePart(code, AirMean.Day, values[code]) ?? CalculatePart(code, AirMean.EightHours, values[code]) ?? CalculatePart(code, AirMean.Hour, values[code])
                 )
         );
 
     // Too few means still count when the greatest of them already shows pollution (GB 3095, validity of data).
-    private Part? OfEightHours(string code, Dictionary<int, decimal> series)
+    private Part? CalculateEightHourPart(string code, Dictionary<int, decimal> series)
     {
         var means = Enumerable
-            .Range(0, 24 - Eight + 1)
-            .Select(first => Enumerable.Range(first, Eight).Where(series.ContainsKey).Select(hour => series[hour]).ToList())
+            .Range(0, 24 - WindowHours + 1)
+            .Select(first => Enumerable.Range(first, WindowHours).Where(series.ContainsKey).Select(hour => series[hour]).ToList())
             .Where(window => window.Count >= EightHourHours)
             .Select(window => window.Average())
             .ToList();
         if (means.Count == 0)
             return null;
-        var part = PartOf(code, AirMean.EightHours, means.Max()) ?? PartOf(code, AirMean.Hour, series.Values.Max());
+        var part = CalculatePart(code, AirMean.EightHours, means.Max()) ?? CalculatePart(code, AirMean.Hour, series.Values.Max());
         return means.Count >= DayEightHourMeans || part?.Index > PartialAbove ? part : null;
     }
 
-    private bool Has(string code, AirMean mean) => Scales.Any(scale => scale.Code == code && scale.Mean == mean);
+    private bool HasScale(string code, AirMean mean) => Scales.Any(scale => scale.Code == code && scale.Mean == mean);
 
-    private Result Sum(IEnumerable<Part?> found)
+    private Result CombineParts(IEnumerable<Part?> found)
     {
         var parts = found.OfType<Part>().ToList();
         var index = parts.Select(part => part.Index).DefaultIfEmpty().Max();

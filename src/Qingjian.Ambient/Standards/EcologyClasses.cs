@@ -15,7 +15,7 @@ internal sealed record EcologyClasses(
     internal sealed record Share(string Code, decimal Weight, decimal? TakenFrom = null);
 
     /// <summary>The index as reported, or else calculated from all its parts; null if a part is missing.</summary>
-    public decimal? IndexOf(IReadOnlyDictionary<string, decimal> values) =>
+    public decimal? CalculateIndex(IReadOnlyDictionary<string, decimal> values) =>
         values.TryGetValue(Code, out var reported) ? reported
         : Weights.All(share => values.ContainsKey(share.Code))
             ? Math.Round(Weights.Sum(share => share.Weight * (share.TakenFrom - values[share.Code] ?? values[share.Code])), 2)

@@ -24,7 +24,7 @@ internal sealed record NoiseLimits(
         Math.Round((10 * Math.Log10(levels.Average(level => Math.Pow(10, (double)level / 10)))).ToDecimal(), 1);
 
     /// <summary>A level is rounded to whole decibels, as the limit is written, before it is compared (GB/T 8170).</summary>
-    public static bool Meets(decimal level, decimal limit) => Math.Round(level) <= limit;
+    public static bool MeetsLimit(decimal level, decimal limit) => Math.Round(level) <= limit;
 
     /// <summary>The day or night that a Beijing time lies in. A night belongs to the day on which it begins.</summary>
     public (DateOnly Day, bool Night) StretchOf(DateTime clock) =>

@@ -21,7 +21,7 @@ internal sealed record SoilLimits(IReadOnlyList<decimal> PhUpTo, IReadOnlyList<S
     }
 
     /// <summary>Evaluates each measured factor that has a limit. Returns null if a limit depends on the pH and the pH was not measured.</summary>
-    public List<Part>? Of(IReadOnlyDictionary<string, decimal> values, SiteZone use)
+    public List<Part>? Evaluate(IReadOnlyDictionary<string, decimal> values, SiteZone use)
     {
         var limits = Limits.Where(limit => limit.Uses.Contains(use) && values.ContainsKey(limit.Code)).ToList();
         if (!values.TryGetValue(Ph, out var ph) && limits.Exists(limit => limit.Screening.Count > 1))
@@ -30,10 +30,10 @@ internal sealed record SoilLimits(IReadOnlyList<decimal> PhUpTo, IReadOnlyList<S
         return limits.ConvertAll(limit => new Part(
             limit.Code,
             values[limit.Code],
-            InBand(limit.Screening),
-            limit.Control is { } control ? InBand(control) : null
+            ValueForBand(limit.Screening),
+            limit.Control is { } control ? ValueForBand(control) : null
         ));
 
-        decimal InBand(IReadOnlyList<decimal> bounds) => bounds[bounds.Count > 1 ? band : 0];
+        decimal ValueForBand(IReadOnlyList<decimal> bounds) => bounds[bounds.Count > 1 ? band : 0];
     }
 }

@@ -23,17 +23,17 @@ internal sealed record StationReview(
     internal sealed record Pollutant(string Code, int ConstantHours, decimal DetectionFloor, decimal LeastDifference);
 
     /// <summary>The number of days before and after a day that can reveal one of its hours to be part of a constant run.</summary>
-    public int Reach() => (Pollutants.Max(each => each.ConstantHours) + BridgedHours + 23) / 24;
+    public int ReachInDays() => (Pollutants.Max(each => each.ConstantHours) + BridgedHours + 23) / 24;
 
-    public bool IsInverted(decimal fine, decimal all) => fine - all > Math.Max(Inversion.Absolute, all * Inversion.Percent / 100);
+    public bool IsInverted(decimal fine, decimal pm10) => fine - pm10 > Math.Max(Inversion.Absolute, pm10 * Inversion.Percent / 100);
 
     /// <summary>Whether the value is far above or far below most neighbours, so that one faulty neighbour does not make a working station suspect.</summary>
-    public bool IsOutlying(Pollutant rule, decimal own, IReadOnlyList<decimal> others)
+    public bool IsOutlying(Pollutant rule, decimal stationValue, IReadOnlyList<decimal> others)
     {
         return others.Count >= Neighbours.LeastStations
-            && 2 * Math.Max(others.Count(other => Far(own, other)), others.Count(other => Far(other, own))) > others.Count;
+            && 2 * Math.Max(others.Count(other => IsFarAbove(stationValue, other)), others.Count(other => IsFarAbove(other, stationValue))) > others.Count;
 
-        bool Far(decimal high, decimal low) => high > low * Neighbours.TimesApart && high - low > rule.LeastDifference;
+        bool IsFarAbove(decimal high, decimal low) => high > low * Neighbours.TimesApart && high - low > rule.LeastDifference;
     }
 }
 

@@ -37,11 +37,11 @@ internal sealed record WaterClasses(IReadOnlyList<WaterClasses.Limit> Limits, IR
     public static decimal MeanPh(IEnumerable<decimal> values) =>
         -Math.Log10(values.Average(value => Math.Pow(10, -(double)Math.Clamp(value, 0, 14)))).ToDecimal();
 
-    public Result Of(IReadOnlyDictionary<string, decimal> values, bool lake)
+    public Result Classify(IReadOnlyDictionary<string, decimal> values, bool lake)
     {
         var parts = Limits
             .Where(limit => (limit.Lakes ?? lake) == lake && values.ContainsKey(limit.Code))
-            .Select(limit => PartOf(limit, values[limit.Code], Saturated(values)))
+            .Select(limit => ClassifyFactor(limit, values[limit.Code], SaturatedOxygen(values)))
             .ToList();
         var deciding = parts.Where(part => !part.Apart).ToList();
         if (deciding.Count == 0)
@@ -51,11 +51,11 @@ internal sealed record WaterClasses(IReadOnlyList<WaterClasses.Limit> Limits, IR
     }
 
     // Oxygen of saturated fresh water at normal pressure, in mg/L. A temperature that no river has must not improve the class.
-    private static decimal? Saturated(IReadOnlyDictionary<string, decimal> values) =>
+    private static decimal? SaturatedOxygen(IReadOnlyDictionary<string, decimal> values) =>
         values.TryGetValue(Temperature, out var degrees) && degrees is >= 0 and <= 40 ? 468 / (31.6m + degrees) : null;
 
     // A value at a limit meets it.
-    private Part PartOf(Limit limit, decimal value, decimal? saturated)
+    private Part ClassifyFactor(Limit limit, decimal value, decimal? saturated)
     {
         var level =
             value >= saturated * limit.SaturationPercent / 100 ? 1

@@ -14,8 +14,8 @@ internal sealed record WaterRules(
 {
     internal sealed record State(string Quality, decimal GoodFromPercent = 0, decimal WorstFromPercent = 0);
 
-    /// <param name="good">Percent of the sections in classes Ⅰ to Ⅲ.</param>
-    /// <param name="worst">Percent of them beyond class Ⅴ.</param>
-    public string QualityOf(decimal good, decimal worst) =>
-        RiverStates.First(state => good >= state.GoodFromPercent && worst >= state.WorstFromPercent).Quality;
+    /// <param name="goodPercent">Percent of the sections in classes Ⅰ to Ⅲ.</param>
+    /// <param name="worstPercent">Percent of them beyond class Ⅴ.</param>
+    public string QualityOf(decimal goodPercent, decimal worstPercent) =>
+        RiverStates.First(state => goodPercent >= state.GoodFromPercent && worstPercent >= state.WorstFromPercent).Quality;
 }

@@ -18,7 +18,7 @@ internal static class EnterOffsiteFinding
 
     public static async Task<Outcome<Entered>> Handle([Validated] Request request, AmbientDb db, Workflow<OffsiteFinding> workflow, ISources sources, FileStore files, CancellationToken ct)
     {
-        if (await sources.Enterprise(request.EnterpriseId, ct) is not { } source)
+        if (await sources.FindEnterprise(request.EnterpriseId, ct) is not { } source)
             return Refusal.OfField("offsite-source", "enterpriseId", "没有找到这家企业，或不在您的管辖范围内，请重新选择。");
         if (request.FoundAt > db.Now || request.FoundAt.Year < 2000)
             return Refusal.OfField("offsite-time", "foundAt", "发现时间晚于现在，或者年份不对，请改正。");
@@ -26,7 +26,7 @@ internal static class EnterOffsiteFinding
         var pictures = await files.Find(ids, ct);
         if (pictures.Count != ids.Count)
             return Refusal.OfField("file-unknown", "fileIds", "有附件没有找到，请重新上传。");
-        var finding = OffsiteFinding.At(source, request.Kind, request.Element, request.FoundAt, UserInput.Text(request.Text), db);
+        var finding = OffsiteFinding.Create(source, request.Kind, request.Element, request.FoundAt, UserInput.Text(request.Text), db);
         finding.FileIds = ids;
         var work = workflow.BeginCreate(finding, "enter", "登记", ct).WithReason(finding.Text);
         foreach (var picture in pictures)

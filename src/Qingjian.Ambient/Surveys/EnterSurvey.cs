@@ -27,16 +27,16 @@ internal static class EnterSurvey
     public static async Task<Outcome<Entered>> Handle([Validated] Request request, AmbientDb db, Workflow<Survey> workflow, FileStore files, IDivisions divisions, IServiceScopeFactory scopes, CancellationToken ct)
     {
         var file = request.FileIds is [{ } id] && await files.Find([id], ct) is [var found] ? found : null;
-        if (!Came(request, file, files).Try(out var came, out var why) || !came.Cleaned(request.Datum, db.Now).Try(out var rows, out why))
+        if (!ReadTrackRows(request, file, files).Try(out var rawRows, out var why) || !rawRows.CleanTrack(request.Datum, db.Now).Try(out var rows, out why))
             return (request.Rows is null ? Refusal.OfField(why.Code, "fileIds", why.Message) : why);
-        var track = rows.InColumns();
+        var track = rows.ToColumns();
         await using var system = scopes.AsSystem();
-        var spots = await system.ServiceProvider.GetRequiredService<MatchSpots>().Of(rows, track, request.Craft, request.WindFrom, ct);
+        var spots = await system.ServiceProvider.GetRequiredService<MatchSpots>().FindSpots(rows, track, request.Craft, request.WindFrom, ct);
         var survey = new Survey
         {
             Id = NewId.Make(),
             Name = UserInput.Line(request.Name),
-            Division = DivisionOf(track, divisions, db.Caller),
+            Division = ChooseDivision(track, divisions, db.Caller),
             Craft = request.Craft,
             Device = UserInput.Line(request.Device) is { Length: > 0 } device ? device : null,
             ByName = db.Caller.Name,
@@ -67,7 +67,7 @@ internal static class EnterSurvey
         return new Entered(survey.Id);
     }
 
-    private static Outcome<TrackRows> Came(Request request, StoredFile? file, FileStore files)
+    private static Outcome<TrackRows> ReadTrackRows(Request request, StoredFile? file, FileStore files)
     {
         if (request is { Factors: { } factors, Rows: { } rows, FileIds: null or [] })
             return new TrackRows(factors, rows, []);
@@ -78,15 +78,15 @@ internal static class EnterSurvey
     }
 
     // A survey that stays within one county belongs to that county, whoever carried it out.
-    private static string DivisionOf(MeasuredTrack track, IDivisions divisions, Caller caller) =>
+    private static string ChooseDivision(MeasuredTrack track, IDivisions divisions, Caller caller) =>
         Enumerable
             .Range(0, 9)
             .Select(eighth => (track.Times.Length - 1) * eighth / 8)
-            .Select(point => divisions.At(track.Longitudes[point], track.Latitudes[point]))
+            .Select(point => divisions.Locate(track.Longitudes[point], track.Latitudes[point]))
             .Distinct()
             .ToList()
             is [{ } county]
-        && ReadTrace.Sees(caller, county)
+        && ReadTrace.CanSee(caller, county)
             ? county
             : caller.DivisionCode;
 }

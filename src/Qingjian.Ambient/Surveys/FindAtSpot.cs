@@ -21,24 +21,24 @@ internal static class FindAtSpot
             return Refusal.NotFound;
         if (survey.State is SurveyState.Withdrawn)
             return Refusal.Of("survey-withdrawn", "这次走航已经作废，请用有效的走航登记发现。");
-        var kept = await db.Set<SurveyTrack>().AsNoTracking().SingleAsync(each => each.Id == id, ct);
+        var surveyTrack = await db.Set<SurveyTrack>().AsNoTracking().SingleAsync(each => each.Id == id, ct);
         if (
-            kept.Spots.FirstOrDefault(each => each.Number == request.Spot) is not { } spot
+            surveyTrack.Spots.FirstOrDefault(each => each.Number == request.Spot) is not { } spot
             || spot.Sources.FirstOrDefault(each => each.EnterpriseId == request.EnterpriseId) is not { } matched
-            || await sources.Enterprise(matched.EnterpriseId, ct) is not { } source
+            || await sources.FindEnterprise(matched.EnterpriseId, ct) is not { } source
         )
             return Refusal.Of("survey-source", "这处高值区没有这个来源，或者它不在您的管辖范围内，请刷新后重新选择。");
         await db.ClaimUnique(["survey finding", id, $"{spot.Number}", source.Id], ct);
         if (await db.OffsiteFindings.AnyAsync(each => each.SurveyId == id && each.Spot == spot.Number && each.EnterpriseId == source.Id, ct))
             return Refusal.Of("offsite-known", "这条发现已经登记，请刷新后打开它。");
-        var unit = kept.Track.Columns.First(column => column.Name == spot.Factor).Unit;
-        var finding = OffsiteFinding.At(
+        var unit = surveyTrack.Track.Columns.First(column => column.Name == spot.Factor).Unit;
+        var finding = OffsiteFinding.Create(
             source,
             survey.Craft is SurveyCraft.Drone ? OffsiteKind.Drone : OffsiteKind.MobileLab,
             survey.Craft is SurveyCraft.Boat ? OffsiteElement.Water : OffsiteElement.Air,
             spot.At,
             $"“{survey.Name}”在（{spot.Longitude:0.#####}，{spot.Latitude:0.#####}）测得{spot.Factor}最高{(spot.AboveRange ? "至少" : "")}"
-                + $"{Curves.Said(spot.Peak)} {unit}{(spot.AboveRange ? "（超出量程）" : "")}，背景为{Curves.Said(spot.Background)}。{spot.Way}：该单位位于高值区{matched.Where}。",
+                + $"{Curves.FormatValue(spot.Peak)} {unit}{(spot.AboveRange ? "（超出量程）" : "")}，背景为{Curves.FormatValue(spot.Background)}。{spot.Way}：该单位位于高值区{matched.Where}。",
             db
         );
         (finding.SurveyId, finding.Spot) = (id, spot.Number);

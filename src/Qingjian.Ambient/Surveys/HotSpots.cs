@@ -12,19 +12,19 @@ internal static class HotSpots
     public static Usual BackgroundOf(TrackColumn column) => Usual.Of(column.Values.OfType<double>());
 
     /// <summary>Returns the points of each hot spot, highest spot first. A hot spot consists of high points that are each near another of them.</summary>
-    public static List<List<int>> Of(MeasuredTrack track, TrackColumn column, TracingRules.Spots rule)
+    public static List<List<int>> FindSpots(MeasuredTrack track, TrackColumn column, TracingRules.Spots rule)
     {
-        var threshold = BackgroundOf(column).Above(rule.Spreads);
-        var high = Enumerable.Range(0, column.Values.Length).Where(point => column.Values[point] > threshold).ToList();
+        var threshold = BackgroundOf(column).ThresholdAt(rule.Spreads);
+        var highPoints = Enumerable.Range(0, column.Values.Length).Where(point => column.Values[point] > threshold).ToList();
         // A cell is at least as wide as the joining distance, so neighbours lie in the nine cells around a point.
-        var tall = double.RadiansToDegrees(rule.JoinsMetres / Coordinates.EarthRadius);
-        var wide = tall / Math.Cos(double.DegreesToRadians(track.Latitudes.Max()));
+        var cellHeight = double.RadiansToDegrees(rule.JoinsMetres / Coordinates.EarthRadius);
+        var cellWidth = cellHeight / Math.Cos(double.DegreesToRadians(track.Latitudes.Max()));
         // A stationary vehicle gives thousands of points in one place, so distances are measured only for the first of them.
         var grain = SamePlaceMetres / rule.JoinsMetres;
-        var places = high.GroupBy(point => Cell(point, grain)).ToDictionary(same => same.First(), same => same.ToList());
-        var free = places.Keys.GroupBy(point => Cell(point)).ToDictionary(cell => cell.Key, cell => cell.ToHashSet());
+        var places = highPoints.GroupBy(point => CellOf(point, grain)).ToDictionary(same => same.First(), same => same.ToList());
+        var unassignedByCell = places.Keys.GroupBy(point => CellOf(point)).ToDictionary(cell => cell.Key, cell => cell.ToHashSet());
         var spots = new List<List<int>>();
-        foreach (var seed in high.Where(point => places.ContainsKey(point) && free[Cell(point)].Remove(point)))
+        foreach (var seed in highPoints.Where(point => places.ContainsKey(point) && unassignedByCell[CellOf(point)].Remove(point)))
         {
             List<int> joined = [seed];
             for (var next = 0; next < joined.Count; next++)
@@ -35,13 +35,13 @@ internal static class HotSpots
         }
         return [.. spots.OrderByDescending(spot => spot.Max(point => column.Values[point]))];
 
-        (int X, int Y) Cell(int point, double size = 1) => ((int)(track.Longitudes[point] / wide / size), (int)(track.Latitudes[point] / tall / size));
+        (int X, int Y) CellOf(int point, double size = 1) => ((int)(track.Longitudes[point] / cellWidth / size), (int)(track.Latitudes[point] / cellHeight / size));
 
         List<int> TakeNear(int point)
         {
-            var ((x, y), place, near) = (Cell(point), track.PlaceOf(point), new List<int>());
+            var ((x, y), place, near) = (CellOf(point), track.PlaceOf(point), new List<int>());
             for (var cell = 0; cell < 9; cell++)
-                if (free.GetValueOrDefault((x - 1 + cell % 3, y - 1 + cell / 3)) is { Count: > 0 } others)
+                if (unassignedByCell.GetValueOrDefault((x - 1 + cell % 3, y - 1 + cell / 3)) is { Count: > 0 } others)
                 {
                     var taken = others.Where(other => place.MetresTo(track.PlaceOf(other)) <= rule.JoinsMetres).ToList();
                     others.ExceptWith(taken);

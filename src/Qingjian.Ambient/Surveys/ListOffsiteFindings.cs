@@ -20,7 +20,7 @@ internal static class ListOffsiteFindings
         string Path
     );
 
-    private static readonly ListDefinition<Row, Row> Definition = new("非现场发现", Permission.ReadReports, ("offsite-finding.export", "offsite-finding", "list"), All)
+    private static readonly ListDefinition<Row, Row> Definition = new("非现场发现", Permission.ReadReports, ("offsite-finding.export", "offsite-finding", "list"), ListRows)
     {
         RowsOf = typeof(OffsiteFinding),
         County = row => row.Division,
@@ -38,7 +38,7 @@ internal static class ListOffsiteFindings
 
     public static void Map(RouteGroupBuilder findings) => Definition.Map(findings);
 
-    private static async Task<List<Row>> All(ListQuery query, AmbientDb db, IElectricity electricity, CancellationToken ct)
+    private static async Task<List<Row>> ListRows(ListQuery query, AmbientDb db, IElectricity electricity, CancellationToken ct)
     {
         var entered = await db
             .OffsiteFindings.InDivision(query.Division)
@@ -46,7 +46,7 @@ internal static class ListOffsiteFindings
             .WhereContains(query, f => f.EnterpriseName, f => f.Text)
             .Select(f => new Row(f.Id, f.Kind, f.EnterpriseId, f.EnterpriseName, f.Division, f.FoundAt, f.Text, f.ByName, f.State, OffsiteFinding.Pages + f.Id))
             .ToListAsync(ct);
-        var metered = (await electricity.Breaches(query, ct)).Select(b => new Row(
+        var metered = (await electricity.ListBreaches(query, ct)).Select(b => new Row(
             b.Id,
             OffsiteKind.Electricity,
             b.EnterpriseId,

@@ -14,21 +14,21 @@ internal sealed class MatchSpots(ISites sites, IRivers rivers, Mouths mouths, Tr
     private sealed record Wind(double? From, double? Speed, string Told);
 
     /// <param name="windFrom">The wind direction that the crew noted for the whole survey.</param>
-    public async Task<List<SurveySpot>> Of(TrackRows rows, MeasuredTrack track, SurveyCraft craft, double? windFrom, CancellationToken ct)
+    public async Task<List<SurveySpot>> FindSpots(TrackRows rows, MeasuredTrack track, SurveyCraft craft, double? windFrom, CancellationToken ct)
     {
         var (rules, spots) = (law.At(track.TimeOf(0)).Body, new List<SurveySpot>());
         foreach (var column in track.Columns)
-        foreach (var points in HotSpots.Of(track, column, rules.HotSpots).Take(MaxSpots))
+        foreach (var points in HotSpots.FindSpots(track, column, rules.HotSpots).Take(MaxSpots))
         {
             var peak = points.MaxBy(point => column.Values[point]);
             var (place, at) = (track.PlaceOf(peak), track.TimeOf(peak));
-            var (direction, way, found) =
+            var (direction, searchNote, found) =
                 craft is SurveyCraft.Boat
-                    ? await Upstream(place, rules, ct)
-                    : await Upwind(
+                    ? await FindUpstreamSources(place, rules, ct)
+                    : await FindUpwindSources(
                         place,
-                        Carried(points.ConvertAll(point => rows.Rows[point]), rules)
-                            ?? (windFrom is null ? await OfStation(place, at, rules, ct) : new(windFrom, null, "登记的")),
+                        AverageOnboardWind(points.ConvertAll(point => rows.Rows[point]), rules)
+                            ?? (windFrom is null ? await FindStationWind(place, at, rules, ct) : new(windFrom, null, "登记的")),
                         rules,
                         ct
                     );
@@ -44,7 +44,7 @@ internal sealed class MatchSpots(ISites sites, IRivers rivers, Mouths mouths, Tr
                     points.Average(point => column.Values[point]!.Value),
                     HotSpots.BackgroundOf(column).Median,
                     direction,
-                    way,
+                    searchNote,
                     [.. found.DistinctBy(source => source.EnterpriseId).Take(MaxSources)]
                 )
                 {
@@ -56,7 +56,7 @@ internal sealed class MatchSpots(ISites sites, IRivers rivers, Mouths mouths, Tr
     }
 
     // Directions are averaged as vectors, so 350 and 10 give north.
-    private static Wind? Carried(List<TrackRow> rows, TracingRules rules)
+    private static Wind? AverageOnboardWind(List<TrackRow> rows, TracingRules rules)
     {
         var speed = rows.Average(row => row.WindSpeed);
         var angles = rows.Select(row => row.WindFrom).OfType<double>().Select(double.DegreesToRadians).ToList();
@@ -65,11 +65,11 @@ internal sealed class MatchSpots(ISites sites, IRivers rivers, Mouths mouths, Tr
             : null;
     }
 
-    private async Task<Wind?> OfStation(Coordinates place, DateTimeOffset at, TracingRules rules, CancellationToken ct)
+    private async Task<Wind?> FindStationWind(Coordinates place, DateTimeOffset at, TracingRules rules, CancellationToken ct)
     {
         var near = (await sites.All(ct))
-            .Where(site => site.Kind is SiteKind.Air && Away(site) <= rules.HotSpots.WindKilometres * 1000)
-            .OrderBy(Away)
+            .Where(site => site.Kind is SiteKind.Air && MetresAway(site) <= rules.HotSpots.WindKilometres * 1000)
+            .OrderBy(MetresAway)
             .ToList();
         // The hour that contains the moment may not have ended yet, in which case the previous hour is used.
         var readings = await sites.Readings(near.ConvertAll(site => site.Id), SitePeriod.Hour, at.AddHours(-2), at.AddMilliseconds(1), ct);
@@ -81,40 +81,40 @@ internal sealed class MatchSpots(ISites sites, IRivers rivers, Mouths mouths, Tr
             .Select(each => new Wind(each.Hour.From, each.Hour.Speed, $"空气站“{each.Site.Name}”的"))
             .FirstOrDefault();
 
-        double Away(AmbientSite site) => place.MetresTo(new(site.Longitude, site.Latitude));
+        double MetresAway(AmbientSite site) => place.MetresTo(new(site.Longitude, site.Latitude));
     }
 
-    private async Task<(double?, string, IEnumerable<SpotSource>)> Upwind(Coordinates place, Wind? wind, TracingRules rules, CancellationToken ct)
+    private async Task<(double?, string, IEnumerable<SpotSource>)> FindUpwindSources(Coordinates place, Wind? wind, TracingRules rules, CancellationToken ct)
     {
-        var (reach, calm) = (rules.HotSpots.Kilometres, wind?.Speed < rules.Wind.CalmBelow);
+        var (reachKm, calm) = (rules.HotSpots.Kilometres, wind?.Speed < rules.Wind.CalmBelow);
         var direction = calm ? null : wind?.From;
-        var around = await mouths.Around(place, reach * 1000, Medium.Air, rules, ct);
+        var nearbyMouths = await mouths.ListAround(place, reachKm * 1000, Medium.Air, rules, ct);
         return (
             direction,
             direction is { } degrees
-                ? $"按{wind!.Told}{Compass.Word(degrees)}风（{degrees:0}°），查找上风向{reach}公里内的来源"
-                : $"{(calm ? "当时为静风" : "没有风向数据")}，列出周围{reach}公里内的来源",
-            around
-                .Where(mouth => direction is null || Approach.Apart(direction.Value, place.DegreesTo(mouth.Place)) <= rules.Wind.HalfSector)
+                ? $"按{wind!.Told}{Compass.ToWord(degrees)}风（{degrees:0}°），查找上风向{reachKm}公里内的来源"
+                : $"{(calm ? "当时为静风" : "没有风向数据")}，列出周围{reachKm}公里内的来源",
+            nearbyMouths
+                .Where(mouth => direction is null || Approach.AngleBetween(direction.Value, place.DegreesTo(mouth.Place)) <= rules.Wind.HalfSector)
                 .OrderBy(mouth => place.MetresTo(mouth.Place))
-                .Select(mouth => Source(mouth, Compass.Word(place.DegreesTo(mouth.Place)) + Approach.Far(place.MetresTo(mouth.Place))))
+                .Select(mouth => Source(mouth, Compass.ToWord(place.DegreesTo(mouth.Place)) + Approach.FormatDistance(place.MetresTo(mouth.Place))))
         );
     }
 
-    private async Task<(double?, string, IEnumerable<SpotSource>)> Upstream(Coordinates place, TracingRules rules, CancellationToken ct)
+    private async Task<(double?, string, IEnumerable<SpotSource>)> FindUpstreamSources(Coordinates place, TracingRules rules, CancellationToken ct)
     {
-        var reach = rules.HotSpots.Kilometres;
-        if (await rivers.Above(place, reach * 1000, ct) is not { } water)
+        var reachKm = rules.HotSpots.Kilometres;
+        if (await rivers.FindUpstream(place, reachKm * 1000, ct) is not { } water)
             return (null, "附近没有登记的河段，无法查找上游的来源", []);
-        var around = await mouths.Around(place, reach * 1000 + water.FarthestOff, Medium.Water, rules, ct);
+        var nearbyMouths = await mouths.ListAround(place, reachKm * 1000 + water.FarthestOff, Medium.Water, rules, ct);
         return (
             null,
-            $"沿河查找上游{reach}公里内的来源",
-            around
+            $"沿河查找上游{reachKm}公里内的来源",
+            nearbyMouths
                 .Select(mouth => (Mouth: mouth, Metres: water.MetresFrom(mouth.Place)))
                 .Where(each => each.Metres is not null)
                 .OrderBy(each => each.Metres)
-                .Select(each => Source(each.Mouth, $"上游{Approach.Far(each.Metres!.Value)}"))
+                .Select(each => Source(each.Mouth, $"上游{Approach.FormatDistance(each.Metres!.Value)}"))
         );
     }
 

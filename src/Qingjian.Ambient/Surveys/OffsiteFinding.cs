@@ -83,7 +83,7 @@ internal sealed class OffsiteFinding : IStateful<OffsiteState>
     public OffsiteState State { get; set; }
     public long Version { get; set; }
 
-    public static OffsiteFinding At(SourceEnterprise source, OffsiteKind kind, OffsiteElement element, DateTimeOffset foundAt, string text, ModuleDb db) =>
+    public static OffsiteFinding Create(SourceEnterprise source, OffsiteKind kind, OffsiteElement element, DateTimeOffset foundAt, string text, ModuleDb db) =>
         new()
         {
             Id = NewId.Make(),

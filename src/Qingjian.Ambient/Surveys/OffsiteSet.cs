@@ -8,7 +8,7 @@ internal sealed class OffsiteSet(AmbientDb db) : IDataset
     private sealed record Row(string Title, string Path, string Division, DateOnly? Day, OffsiteKind Kind, OffsiteState State)
         : CountedRow(Title, Path, Division, Day);
 
-    private static readonly DatasetModel Described = new("offsite-findings", "非现场发现", "发现日期", Permission.ReadReports)
+    private static readonly DatasetModel OffsiteModel = new("offsite-findings", "非现场发现", "发现日期", Permission.ReadReports)
     {
         OfEnterprises = true,
         Dimensions =
@@ -25,7 +25,7 @@ internal sealed class OffsiteSet(AmbientDb db) : IDataset
         ],
     };
 
-    public DatasetModel Model => Described;
+    public DatasetModel Model => OffsiteModel;
 
     public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken ct) =>
         db

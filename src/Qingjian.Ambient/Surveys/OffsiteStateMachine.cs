@@ -20,6 +20,6 @@ internal sealed class OffsiteHappenings : ISourceHappenings
     public IReadOnlyDictionary<string, Permission> Matters { get; } = new Dictionary<string, Permission> { [OffsiteStateMachine.Table.Type] = Permission.ReadReports };
     public IReadOnlyDictionary<string, Permission> Stepwise => Matters;
 
-    public Task<IReadOnlyList<SourceHappening>> Of(string enterpriseId, DateTimeOffset? until, int max, CancellationToken ct) =>
+    public Task<IReadOnlyList<SourceHappening>> ListHappenings(string enterpriseId, DateTimeOffset? until, int max, CancellationToken ct) =>
         Task.FromResult<IReadOnlyList<SourceHappening>>([]);
 }

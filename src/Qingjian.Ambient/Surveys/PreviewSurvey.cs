@@ -3,7 +3,7 @@ namespace Qingjian.Ambient.Surveys;
 /// <summary>Shows how each column of an instrument's file is interpreted, and the resulting track. Nothing is stored.</summary>
 internal static class PreviewSurvey
 {
-    private const int MaxShown = 2000;
+    private const int MaxPointsShown = 2000;
 
     /// <param name="FileId">As uploaded.</param>
     /// <param name="Columns">Overrides for how columns are interpreted.</param>
@@ -14,7 +14,7 @@ internal static class PreviewSurvey
     internal sealed record Column(int At, string Name, string Unit, TrackUse Use, IReadOnlyList<string> Samples);
 
     /// <param name="Line">Longitude and latitude, CGCS2000; thinned where the track is long.</param>
-    internal sealed record Way(
+    internal sealed record TrackPreview(
         DateTimeOffset FromAt,
         DateTimeOffset UntilAt,
         int Points,
@@ -25,7 +25,7 @@ internal static class PreviewSurvey
 
     /// <param name="Region">The division whose borders are shown under the track.</param>
     /// <param name="Fault">Why these columns make no track; null where they do.</param>
-    internal sealed record View(string Region, IReadOnlyList<Column> Columns, Way? Track, string? Fault);
+    internal sealed record View(string Region, IReadOnlyList<Column> Columns, TrackPreview? Track, string? Fault);
 
     public static async Task<Outcome<View>> Handle(Request request, AmbientDb db, FileStore files, CancellationToken ct)
     {
@@ -34,17 +34,17 @@ internal static class PreviewSurvey
         await using var content = files.Open(file);
         if (!TrackColumns.Read(content, request.Columns).Try(out var table, out var why))
             return why;
-        List<Column> columns = [.. table.Headings.Select(one => new Column(one.At, one.Name, one.Unit, one.Use, Samples(table, one)))];
+        List<Column> columns = [.. table.Headings.Select(one => new Column(one.At, one.Name, one.Unit, one.Use, ListSamples(table, one)))];
         var region = db.Caller.Division.PadRight(6, '0');
-        if (!TrackFile.Read(table).Try(out var came, out why) || !came.Cleaned(request.Datum, db.Now).Try(out var track, out why))
+        if (!TrackFile.Read(table).Try(out var rawRows, out why) || !rawRows.CleanTrack(request.Datum, db.Now).Try(out var track, out why))
             return new View(region, columns, null, why.Message);
-        var shown = track.Rows.Chunk((track.Rows.Count / MaxShown) + 1).Select(few => few[0]).Append(track.Rows[^1]);
-        var way = new Way(track.Rows[0].At, track.Rows[^1].At, track.Rows.Count, track.Metres, Places(shown), track.Notes);
-        return new View(region, columns, way, null);
+        var shownRows = track.Rows.Chunk((track.Rows.Count / MaxPointsShown) + 1).Select(few => few[0]).Append(track.Rows[^1]);
+        var preview = new TrackPreview(track.Rows[0].At, track.Rows[^1].At, track.Rows.Count, track.Metres, ToLine(shownRows), track.Notes);
+        return new View(region, columns, preview, null);
     }
 
-    private static List<string> Samples(TrackColumns table, TrackHeading heading) =>
-        [.. table.Rows.Take(200).Select(row => row.Cell(heading.At)).Where(cell => cell.Length > 0).Distinct().Take(2).Select(TrackFile.Quoted)];
+    private static List<string> ListSamples(TrackColumns table, TrackHeading heading) =>
+        [.. table.Rows.Take(200).Select(row => row.Cell(heading.At)).Where(cell => cell.Length > 0).Distinct().Take(2).Select(TrackFile.Excerpt)];
 
-    private static List<double[]> Places(IEnumerable<TrackRow> rows) => [.. rows.Select(row => new[] { row.Longitude, row.Latitude })];
+    private static List<double[]> ToLine(IEnumerable<TrackRow> rows) => [.. rows.Select(row => new[] { row.Longitude, row.Latitude })];
 }

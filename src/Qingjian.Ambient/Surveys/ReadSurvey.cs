@@ -6,7 +6,7 @@ namespace Qingjian.Ambient.Surveys;
 internal static class ReadSurvey
 {
     /// <summary>A longer track is thinned to the highest point of each small group, so that no peak is lost.</summary>
-    private const int MaxShown = 3000;
+    private const int MaxPointsShown = 3000;
 
     /// <param name="At">Unix milliseconds.</param>
     internal sealed record Point(long At, double Longitude, double Latitude, double? Value);
@@ -32,40 +32,40 @@ internal static class ReadSurvey
     /// <param name="factor">The factor's name; defaults to the first factor that has a hot spot.</param>
     public static async Task<Outcome<View>> Handle(string id, string? factor, AmbientDb db, TracingLaw law, CancellationToken ct)
     {
-        if (await db.Set<SurveyTrack>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { Track: var track } kept)
+        if (await db.Set<SurveyTrack>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { Track: var track } surveyTrack)
             return Refusal.NotFound;
-        var wanted = factor ?? (kept.Spots is [var first, ..] ? first.Factor : null);
-        var column = track.Columns.FirstOrDefault(each => each.Name == wanted) ?? track.Columns[0];
+        var factorName = factor ?? (surveyTrack.Spots is [var first, ..] ? first.Factor : null);
+        var column = track.Columns.FirstOrDefault(each => each.Name == factorName) ?? track.Columns[0];
         var (rules, background) = (law.At(track.TimeOf(0)).Body, HotSpots.BackgroundOf(column));
-        var made = await db.OffsiteFindings.AsNoTracking().Where(finding => finding.SurveyId == id).ToListAsync(ct);
+        var surveyFindings = await db.OffsiteFindings.AsNoTracking().Where(finding => finding.SurveyId == id).ToListAsync(ct);
         return new View(
                 [.. track.Columns.Select(each => each.Name)],
                 new(column.Name, column.Unit),
                 background.Median,
-                background.Above(rules.HotSpots.Spreads),
+                background.ThresholdAt(rules.HotSpots.Spreads),
                 rules.HotSpots.Kilometres,
                 rules.Wind.HalfSector,
                 [
                     .. Enumerable
                         .Range(0, track.Times.Length)
-                        .Chunk((track.Times.Length + MaxShown - 1) / MaxShown)
+                        .Chunk((track.Times.Length + MaxPointsShown - 1) / MaxPointsShown)
                         .Select(few => few.MaxBy(point => column.Values[point] ?? double.MinValue))
                         .Select(point => new Point(track.Times[point], track.Longitudes[point], track.Latitudes[point], column.Values[point])),
                 ],
-                [.. kept.Spots.Where(spot => spot.Factor == column.Name).Select(Shown)],
-                kept.Notes
+                [.. surveyTrack.Spots.Where(spot => spot.Factor == column.Name).Select(ToSpot)],
+                surveyTrack.Notes
             );
 
-        Spot Shown(SurveySpot spot)
+        Spot ToSpot(SurveySpot spot)
         {
-            List<SpotSource> seen = [.. spot.Sources.Where(source => ReadTrace.Sees(db.Caller, source.Division))];
-            var findings = made.Where(finding => finding.Spot == spot.Number).DistinctBy(finding => finding.EnterpriseId);
+            List<SpotSource> visibleSources = [.. spot.Sources.Where(source => ReadTrace.CanSee(db.Caller, source.Division))];
+            var findings = surveyFindings.Where(finding => finding.Spot == spot.Number).DistinctBy(finding => finding.EnterpriseId);
             return new(
                 spot with
                 {
-                    Sources = seen,
+                    Sources = visibleSources,
                 },
-                seen.Count < spot.Sources.Count,
+                visibleSources.Count < spot.Sources.Count,
                 findings.ToDictionary(finding => finding.EnterpriseId, finding => finding.Id)
             );
         }

@@ -56,7 +56,7 @@ internal static class SurveysModule
         ListOffsiteFindings.Map(findings);
         findings.MapPost("/", EnterOffsiteFinding.Handle).Requires(Permission.CheckOrders).WithSummary("登记非现场发现");
         findings.MapGet("/{id}/beside", ReadOffsiteFinding.Handle).Requires(Permission.ReadReports).WithSummary("与非现场发现相关的情况");
-        findings.MapDetails<OffsiteFinding, ReadOffsiteFinding.View>(Permission.ReadReports, ReadOffsiteFinding.Of);
+        findings.MapDetails<OffsiteFinding, ReadOffsiteFinding.View>(Permission.ReadReports, ReadOffsiteFinding.ToView);
         findings.MapWorkflow(OffsiteStateMachine.Table);
     }
 }

@@ -19,17 +19,17 @@ internal sealed class HearFindingResult(AmbientDb db, Workflow<OffsiteFinding> w
 {
     public async Task HandleEvent(ResponseAnswered message, CancellationToken ct)
     {
-        if (await FindingOf(message.Origin, ct) is { } finding)
+        if (await FindByOrigin(message.Origin, ct) is { } finding)
             await workflow.Run<TakeFindingResult, ResponseAnswered>(finding, message, ct);
     }
 
     public async Task HandleEvent(ResponseCalledOff message, CancellationToken ct)
     {
-        if (await FindingOf(message.Origin, ct) is { } finding)
+        if (await FindByOrigin(message.Origin, ct) is { } finding)
             await workflow.Run<StateChange<OffsiteFinding, ResponseCalledOff>, ResponseCalledOff>(finding, message, ct);
     }
 
-    private async Task<OffsiteFinding?> FindingOf(string origin, CancellationToken ct)
+    private async Task<OffsiteFinding?> FindByOrigin(string origin, CancellationToken ct)
     {
         if (!origin.StartsWith(OffsiteFinding.Pages, StringComparison.Ordinal))
             return null;

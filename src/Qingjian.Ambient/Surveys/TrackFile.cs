@@ -4,17 +4,17 @@ namespace Qingjian.Ambient.Surveys;
 /// effects.</summary>
 internal static partial class TrackFile
 {
-    private const int MaxNamed = 8;
+    private const int MaxNamesShown = 8;
 
-    /// <param name="chosen">Overrides for how columns are interpreted.</param>
-    public static Outcome<TrackRows> Read(Stream content, IReadOnlyList<TrackChoice>? chosen = null) =>
-        TrackColumns.Read(content, chosen).Try(out var table, out var why) ? Read(table) : why;
+    /// <param name="choices">Overrides for how columns are interpreted.</param>
+    public static Outcome<TrackRows> Read(Stream content, IReadOnlyList<TrackChoice>? choices = null) =>
+        TrackColumns.Read(content, choices).Try(out var table, out var why) ? Read(table) : why;
 
     public static Outcome<TrackRows> Read(TrackColumns table)
     {
-        var single = table.Headings.Where(heading => heading.Use is not (TrackUse.Unread or TrackUse.Factor));
-        if (single.GroupBy(heading => heading.Use).FirstOrDefault(same => same.Count() > 1) is { } twice)
-            return Refusal.Of("survey-headings", $"{Named(twice.Select(one => one.Name))}都选成了{twice.Key.InChinese()}，请只留一列。");
+        var singleUseColumns = table.Headings.Where(heading => heading.Use is not (TrackUse.Unread or TrackUse.Factor));
+        if (singleUseColumns.GroupBy(heading => heading.Use).FirstOrDefault(same => same.Count() > 1) is { } duplicates)
+            return Refusal.Of("survey-headings", $"{FormatNames(duplicates.Select(one => one.Name))}都选成了{duplicates.Key.InChinese()}，请只留一列。");
         if ((table[TrackUse.Longitude], table[TrackUse.Latitude]) is not ({ } east, { } north))
             return Refusal.Of("survey-headings", "文件里没有找到“经度”和“纬度”两列，请核对表头，或者指定是哪两列。");
         var (day, direction, speed) = (table[TrackUse.Day], table[TrackUse.WindFrom], table[TrackUse.WindSpeed]);
@@ -28,33 +28,33 @@ internal static partial class TrackFile
             return Refusal.Of("survey-values", "文件里没有浓度的列，请核对：每个因子一列，表头如“TVOC（ppb）”。");
         if (factors.Count > TrackRows.MaxFactors)
             return Refusal.Of("survey-factors", $"一次最多读入{TrackRows.MaxFactors}个因子，现在选了{factors.Count}个，请把不用的列选成不读。");
-        var timed = table.Rows.Select(row => (Row: row, At: Moment(row, day, time))).Where(each => each.At is not null).ToList();
+        var timed = table.Rows.Select(row => (Row: row, At: ReadMoment(row, day, time))).Where(each => each.At is not null).ToList();
         if (timed.Count == 0)
             return Refusal.Of("survey-time", $"“{time.Name}”一列读不出日期和时刻，请写成2026-01-31 10:00:05的样子。");
 
         var (rows, notes) = (timed.ConvertAll(each => each.Row), new List<string>());
         if (rows.Count < table.Rows.Count)
             notes.Add($"有{table.Rows.Count - rows.Count}行读不出时间，未计入。");
-        var measured = factors.ConvertAll(factor => Measured(factor, rows, notes));
+        var measured = factors.ConvertAll(factor => ReadColumn(factor, rows, notes));
         if (measured.Sum(column => column.Undetected) is > 0 and var undetected)
             notes.Add($"有{undetected}个值低于检出限，按0计。");
-        var speeds = speed is null ? null : Measured(speed, rows, notes).Values;
-        var winds = rows.ConvertAll(row => direction is null ? null : Number(row, direction) ?? Compass.Degrees(row.Cell(direction.At)));
+        var speeds = speed is null ? null : ReadColumn(speed, rows, notes).Values;
+        var winds = rows.ConvertAll(row => direction is null ? null : ReadNumber(row, direction) ?? Compass.ToDegrees(row.Cell(direction.At)));
         if (direction is not null)
-            SayUnread(direction, [.. rows.Where((row, at) => winds[at] is null && row.Cell(direction.At) is not ("静风" or "C"))], notes);
+            NoteUnreadable(direction, [.. rows.Where((row, at) => winds[at] is null && row.Cell(direction.At) is not ("静风" or "C"))], notes);
         if (table.Headings.Where(heading => heading.Use == TrackUse.Unread).ToList() is { Count: > 0 } unread)
-            notes.Add($"没有读入的列：{Named(unread.Select(heading => heading.Name))}。");
+            notes.Add($"没有读入的列：{FormatNames(unread.Select(heading => heading.Name))}。");
         if (table.OtherSheets.Count > 0)
-            notes.Add($"没有读入的工作表：{Named(table.OtherSheets)}。");
+            notes.Add($"没有读入的工作表：{FormatNames(table.OtherSheets)}。");
         return new TrackRows(
             measured.ConvertAll(column => column.Factor),
             [
                 .. timed.Select(
                     (each, at) =>
                         new TrackRow(
-                            IsClockOfUtc(each.Row, time) ? each.At!.Value + BeijingTime.Offset : each.At!.Value,
-                            Degrees(each.Row, east),
-                            Degrees(each.Row, north),
+                            IsUtcClockTime(each.Row, time) ? each.At!.Value + BeijingTime.Offset : each.At!.Value,
+                            ReadDegrees(each.Row, east),
+                            ReadDegrees(each.Row, north),
                             measured.ConvertAll(column => column.Values[at]),
                             winds[at],
                             speeds?[at]
@@ -69,18 +69,18 @@ internal static partial class TrackFile
     }
 
     /// <summary>The first characters of a cell, for quoting in a message.</summary>
-    public static string Quoted(string cell) => string.Concat(UserInput.Line(cell).EnumerateRunes().Take(24));
+    public static string Excerpt(string cell) => string.Concat(UserInput.Line(cell).EnumerateRunes().Take(24));
 
-    private static (TrackFactor Factor, double?[] Values, int Undetected, HashSet<double> RangeEnds) Measured(
+    private static (TrackFactor Factor, double?[] Values, int Undetected, HashSet<double> RangeEnds) ReadColumn(
         TrackHeading heading,
         List<SheetRow> rows,
         List<string> notes
     )
     {
         var (unit, values, undetected) = (heading.Unit, new double?[rows.Count], 0);
-        var (above, unread) = (new List<int>(), new List<SheetRow>());
-        foreach (var (at, row) in rows.Index().Where(row => UserInput.Filled(row.Item.Cell(heading.At)).Length > 0))
-            if (!UserInput.Reading(row.Cell(heading.At)).Try(out var read, out _) || Ratio(read.Unit) is not { } times)
+        var (aboveRangeRows, unread) = (new List<int>(), new List<SheetRow>());
+        foreach (var (at, row) in rows.Index().Where(row => UserInput.TextOrEmpty(row.Item.Cell(heading.At)).Length > 0))
+            if (!UserInput.ReadMeasuredValue(row.Cell(heading.At)).Try(out var read, out _) || FindUnitRatio(read.Unit) is not { } times)
                 unread.Add(row);
             // If undetected values were left out, clean air would be missing from the background, and the plume would be mistaken for the background.
             else if (read.Bound == Bound.Below)
@@ -89,23 +89,23 @@ internal static partial class TrackFile
             {
                 values[at] = (double?)read.Value * times;
                 if (read.Bound == Bound.Above)
-                    above.Add(at);
+                    aboveRangeRows.Add(at);
             }
         // An over-range mark without a number counts as at least the highest value that the instrument did report.
         var highest = values.Max();
-        above.ForEach(at => values[at] ??= highest);
-        var ends = above.Select(at => values[at]).OfType<double>().ToHashSet();
-        if (ends.Count > 0)
+        aboveRangeRows.ForEach(at => values[at] ??= highest);
+        var rangeEnds = aboveRangeRows.Select(at => values[at]).OfType<double>().ToHashSet();
+        if (rangeEnds.Count > 0)
             notes.Add(
-                string.Create(CultureInfo.InvariantCulture, $"{heading.Name}有{above.Count}个值超出量程，按至少{ends.Min():0.######}{unit}计，实际值更高。")
+                string.Create(CultureInfo.InvariantCulture, $"{heading.Name}有{aboveRangeRows.Count}个值超出量程，按至少{rangeEnds.Min():0.######}{unit}计，实际值更高。")
             );
         else
-            unread.AddRange(above.Select(at => rows[at]));
-        SayUnread(heading, unread, notes);
-        return (new(heading.Name, unit), values, undetected, ends);
+            unread.AddRange(aboveRangeRows.Select(at => rows[at]));
+        NoteUnreadable(heading, unread, notes);
+        return (new(heading.Name, unit), values, undetected, rangeEnds);
 
         // If the heading has no unit, the first unit found in a cell becomes the column's unit.
-        double? Ratio(string typed)
+        double? FindUnitRatio(string typed)
         {
             if (unit.Length == 0)
                 unit = typed;
@@ -115,32 +115,32 @@ internal static partial class TrackFile
         }
     }
 
-    private static void SayUnread(TrackHeading heading, List<SheetRow> rows, List<string> notes)
+    private static void NoteUnreadable(TrackHeading heading, List<SheetRow> rows, List<string> notes)
     {
-        if (rows.FindAll(row => UserInput.Filled(row.Cell(heading.At)).Length > 0) is [var first, ..] filled)
-            notes.Add($"{heading.Name}有{filled.Count}个值读不出，如第{first.Number}行的“{Quoted(first.Cell(heading.At))}”，按未测计。");
+        if (rows.FindAll(row => UserInput.TextOrEmpty(row.Cell(heading.At)).Length > 0) is [var first, ..] filled)
+            notes.Add($"{heading.Name}有{filled.Count}个值读不出，如第{first.Number}行的“{Excerpt(first.Cell(heading.At))}”，按未测计。");
     }
 
-    private static string Named(IEnumerable<string> names) =>
-        names.ToList() is var all && all.Count > MaxNamed
-            ? $"{string.Join('、', all.Take(MaxNamed).Select(Quoted))}等{all.Count}个"
-            : string.Join('、', all.Select(Quoted));
+    private static string FormatNames(IEnumerable<string> names) =>
+        names.ToList() is var all && all.Count > MaxNamesShown
+            ? $"{string.Join('、', all.Take(MaxNamesShown).Select(Excerpt))}等{all.Count}个"
+            : string.Join('、', all.Select(Excerpt));
 
-    private static double? Number(SheetRow row, TrackHeading heading) =>
-        row.Cell(heading.At) is { Length: > 0 } text && UserInput.Number(text.TrimEnd('°')).Try(out var number, out _) ? (double)number : null;
+    private static double? ReadNumber(SheetRow row, TrackHeading heading) =>
+        row.Cell(heading.At) is { Length: > 0 } text && UserInput.ReadNumber(text.TrimEnd('°')).Try(out var number, out _) ? (double)number : null;
 
     // Unix times and those that name their offset are instants already.
-    private static bool IsClockOfUtc(SheetRow row, TrackHeading time) =>
-        Utc().IsMatch($"{time.Name} {time.Unit}") && !OwnOffset().IsMatch(row.Cell(time.At)) && Number(row, time) is not (> 1e9 and < 2e12);
+    private static bool IsUtcClockTime(SheetRow row, TrackHeading time) =>
+        UtcPattern().IsMatch($"{time.Name} {time.Unit}") && !OffsetPattern().IsMatch(row.Cell(time.At)) && ReadNumber(row, time) is not (> 1e9 and < 2e12);
 
-    private static double Degrees(SheetRow row, TrackHeading heading) =>
-        Number(row, heading) ?? (UserInput.Degrees(row.Cell(heading.At)).Try(out var degrees, out _) ? degrees : 0);
+    private static double ReadDegrees(SheetRow row, TrackHeading heading) =>
+        ReadNumber(row, heading) ?? (UserInput.ReadDegrees(row.Cell(heading.At)).Try(out var degrees, out _) ? degrees : 0);
 
-    public static DateTimeOffset? Moment(SheetRow row, TrackHeading? day, TrackHeading time) =>
-        Moment(row.Cell(time.At)) ?? (day is null ? null : Moment($"{row.Cell(day.At)} {row.Cell(time.At)}"));
+    public static DateTimeOffset? ReadMoment(SheetRow row, TrackHeading? day, TrackHeading time) =>
+        ParseMoment(row.Cell(time.At)) ?? (day is null ? null : ParseMoment($"{row.Cell(day.At)} {row.Cell(time.At)}"));
 
     // Lists made by people stop at minutes, but an instrument also records seconds.
-    private static DateTimeOffset? Moment(string text) =>
+    private static DateTimeOffset? ParseMoment(string text) =>
         DateTime.TryParseExact(text, "yyyyMMddHHmmss", CultureInfo.InvariantCulture, DateTimeStyles.None, out var compact) && compact.Year > 1900
             ? BeijingTime.InstantOf(compact)
         : double.TryParse(text, CultureInfo.InvariantCulture, out var count)
@@ -151,12 +151,12 @@ internal static partial class TrackFile
                 > 1e12 and < 2e12 => DateTimeOffset.FromUnixTimeMilliseconds((long)count),
                 _ => null,
             }
-        : UserInput.HasClock(text) && UserInput.Moment(text).Try(out var clock, out _) && clock.Year > 1900 ? BeijingTime.InstantOf(clock)
+        : UserInput.HasTimeOfDay(text) && UserInput.ReadMoment(text).Try(out var clock, out _) && clock.Year > 1900 ? BeijingTime.InstantOf(clock)
         : null;
 
     [GeneratedRegex(@"(utc|gmt)(?!\s*\+\s*0?8)", RegexOptions.IgnoreCase)]
-    private static partial Regex Utc();
+    private static partial Regex UtcPattern();
 
     [GeneratedRegex(@":\d{2}(\.\d+)?(Z|[+-]\d{2}:?\d{2})$")]
-    private static partial Regex OwnOffset();
+    private static partial Regex OffsetPattern();
 }

@@ -5,9 +5,9 @@ namespace Qingjian.Ambient.Times;
 /// <summary>The change list is not scoped by area. The scope comes from the values that it is joined to.</summary>
 internal sealed class SiteChanges(AmbientDb db) : ISiteChanges
 {
-    public async Task<long> Last(CancellationToken ct) => await db.Set<SiteChange>().MaxAsync(change => (long?)change.Position, ct) ?? 0;
+    public async Task<long> FindLastPosition(CancellationToken ct) => await db.Set<SiteChange>().MaxAsync(change => (long?)change.Position, ct) ?? 0;
 
-    public async Task<IReadOnlyList<SiteValuesChanged>> Between(long after, long last, CancellationToken ct)
+    public async Task<IReadOnlyList<SiteValuesChanged>> ListChanges(long after, long last, CancellationToken ct)
     {
         var changed = await (
             from change in db.Set<SiteChange>()

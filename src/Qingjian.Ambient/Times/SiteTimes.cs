@@ -5,7 +5,7 @@ namespace Qingjian.Ambient.Times;
 /// <summary>Reads only the key columns of the values.</summary>
 internal sealed class SiteTimes(AmbientDb db) : ISiteTimes
 {
-    public async Task<IReadOnlyList<DateTimeOffset>> Take(
+    public async Task<IReadOnlyList<DateTimeOffset>> ListTimes(
         string siteId,
         SitePeriod period,
         DateTimeOffset from,

@@ -9,51 +9,51 @@ internal sealed record Approach(double Metres, string Where, double Share, doubl
 
     /// <summary>The range of whole hours by which the site may lag behind the mouth. The lag is zero for a mouth whose emissions did not reach the
     /// site.</summary>
-    public (int Least, int Most) Lags(Medium medium, TracingRules rules)
+    public (int Least, int Most) LagRange(Medium medium, TracingRules rules)
     {
-        var max = Share == 0 ? 0 : Math.Min(rules.By(medium).LongestLagHours, (int)Math.Ceiling(Hours * rules.SpeedSpread));
+        var max = Share == 0 ? 0 : Math.Min(rules.CarrierOf(medium).LongestLagHours, (int)Math.Ceiling(Hours * rules.SpeedSpread));
         return (Math.Min(max, (int)(Hours / rules.SpeedSpread)), max);
     }
 
     /// <summary>Degrees between two directions, 0 to 180.</summary>
-    public static double Apart(double one, double other) => Math.Abs((one - other + 540) % 360 - 180);
+    public static double AngleBetween(double one, double other) => Math.Abs((one - other + 540) % 360 - 180);
 
-    public static string Far(double metres) => metres < 995 ? $"{Math.Round(metres / 10) * 10:0}米" : $"{metres / 1000:0.#}公里";
+    public static string FormatDistance(double metres) => metres < 995 ? $"{Math.Round(metres / 10) * 10:0}米" : $"{metres / 1000:0.#}公里";
 
     /// <param name="hours">The wind of the hours that are weighed.</param>
     public static Approach ByWind(Coordinates site, Coordinates mouth, List<TraceWind> hours, TracingRules rules)
     {
         var (metres, direction, rule) = (site.MetresTo(mouth), site.DegreesTo(mouth), rules.Wind);
-        var blowing = hours.FindAll(hour => hour.From is not null);
-        var upwind = blowing.FindAll(hour => Apart(hour.From!.Value, direction) <= rule.HalfSector);
+        var windyHours = hours.FindAll(hour => hour.From is not null);
+        var upwind = windyHours.FindAll(hour => AngleBetween(hour.From!.Value, direction) <= rule.HalfSector);
         var calm = hours.Count(hour => hour.Calm);
-        var (drifting, unknown) = (metres <= rule.CalmKilometres * 1000 ? calm : 0, hours.Count - blowing.Count - calm);
-        var share = (upwind.Count + rule.UndirectedShare * (drifting + unknown)) / hours.Count;
+        var (nearCalmHours, unknown) = (metres <= rule.CalmKilometres * 1000 ? calm : 0, hours.Count - windyHours.Count - calm);
+        var share = (upwind.Count + rule.UndirectedShare * (nearCalmHours + unknown)) / hours.Count;
 
         var reasons = new List<TraceReason>();
         List<string> ways = [];
         if (upwind.Count > 0)
             ways.Add(upwind.Count == hours.Count ? $"这{hours.Count}个小时都处在上风向" : $"{hours.Count}个小时中有{upwind.Count}个处在上风向");
-        if (drifting > 0)
-            ways.Add($"静风{drifting}个小时，近处的排放会在站点周围积聚");
+        if (nearCalmHours > 0)
+            ways.Add($"静风{nearCalmHours}个小时，近处的排放会在站点周围积聚");
         if (unknown > 0)
             ways.Add($"有{unknown}个小时没有风向，不能排除");
         if (ways.Count > 0)
             reasons.Add(new(string.Join('；', ways), (int)Math.Round(rules.Scoring.OnTheWay * share)));
-        if (blowing.Count - upwind.Count is > 0 and var elsewhere)
+        if (windyHours.Count - upwind.Count is > 0 and var otherWindHours)
         {
-            var downwind = blowing.TrueForAll(hour => Apart(hour.From!.Value, direction) >= 180 - 2 * rule.HalfSector);
-            reasons.Add(new(downwind ? "处在下风向，风把它的排放吹离站点" : $"有{elsewhere}个小时风不从它的方向来", 0, true));
+            var downwind = windyHours.TrueForAll(hour => AngleBetween(hour.From!.Value, direction) >= 180 - 2 * rule.HalfSector);
+            reasons.Add(new(downwind ? "处在下风向，风把它的排放吹离站点" : $"有{otherWindHours}个小时风不从它的方向来", 0, true));
         }
-        if (calm > drifting)
+        if (calm > nearCalmHours)
             reasons.Add(new($"静风时，{rule.CalmKilometres}公里以外的排放难以到达站点", 0, true));
-        var speed = upwind.Average(hour => hour.Speed) ?? (drifting > 0 ? rule.CalmBelow : rules.ByAir.UsualSpeed);
-        return new(metres, Compass.Word(direction) + Far(metres), share, speed, reasons);
+        var speed = upwind.Average(hour => hour.Speed) ?? (nearCalmHours > 0 ? rule.CalmBelow : rules.ByAir.UsualSpeed);
+        return new(metres, Compass.ToWord(direction) + FormatDistance(metres), share, speed, reasons);
     }
 
-    /// <param name="along">Metres along the water; null where the mouth does not drain to the site.</param>
-    public static Approach ByRiver(Coordinates site, Coordinates mouth, double? along, double speed, TracingRules rules) =>
-        along is { } metres
-            ? new(metres, $"上游{Far(metres)}", 1, speed, [new("位于断面上游，排水流经断面", rules.Scoring.OnTheWay)])
-            : new(site.MetresTo(mouth), Compass.Word(site.DegreesTo(mouth)) + Far(site.MetresTo(mouth)), 0, speed, [new("不在断面上游的溯源河段上", 0, true)]);
+    /// <param name="metresAlongRiver">Metres along the water; null where the mouth does not drain to the site.</param>
+    public static Approach ByRiver(Coordinates site, Coordinates mouth, double? metresAlongRiver, double speed, TracingRules rules) =>
+        metresAlongRiver is { } metres
+            ? new(metres, $"上游{FormatDistance(metres)}", 1, speed, [new("位于断面上游，排水流经断面", rules.Scoring.OnTheWay)])
+            : new(site.MetresTo(mouth), Compass.ToWord(site.DegreesTo(mouth)) + FormatDistance(site.MetresTo(mouth)), 0, speed, [new("不在断面上游的溯源河段上", 0, true)]);
 }

@@ -7,12 +7,12 @@ namespace Qingjian.Ambient.Tracing;
 /// <param name="Power">Null without meters.</param>
 internal sealed record Candidate(Mouth Mouth, Approach Approach, bool Monitored, OutfallMatch? Match, PowerUse? Power)
 {
-    public TraceSuspect Weigh(TraceQuestion asked, TraceRise rise, IEnumerable<ReportedNuisance> complaints, TracingRules rules)
+    public TraceSuspect Weigh(TraceQuestion question, TraceRise rise, IEnumerable<ReportedNuisance> complaints, TracingRules rules)
     {
         var (reached, regional) = (Approach.Share > 0, rise.Extent is RiseExtent.Regional);
         List<TraceReason> reasons = reached
-            ? [.. Approach.Reasons, Nearness(asked.Medium, rules), .. Outfall(asked, rules), .. Besides(complaints, rules)]
-            : [.. Approach.Reasons, .. Outfall(asked, rules).Take(1).Select(reason => reason with { Points = 0 })];
+            ? [.. Approach.Reasons, ScoreNearness(question.Medium, rules), .. ScoreOutfall(question, rules), .. ScoreOtherEvidence(complaints, rules)]
+            : [.. Approach.Reasons, .. ScoreOutfall(question, rules).Take(1).Select(reason => reason with { Points = 0 })];
         if (reached && regional)
             reasons.Add(new("周边站点同期一起升高，一家企业解释不了", 0, true));
         var score = Math.Max(0, reasons.Sum(reason => reason.Points));
@@ -21,7 +21,7 @@ internal sealed record Candidate(Mouth Mouth, Approach Approach, bool Monitored,
             : score >= rules.Scoring.StrongFrom && !regional && rise.Extent is not RiseExtent.Flat ? SuspectLevel.Strong
             : score >= rules.Scoring.PossibleFrom ? SuspectLevel.Possible
             : SuspectLevel.Weak;
-        var around = rules.By(asked.Medium).AroundHours;
+        var aroundHours = rules.CarrierOf(question.Medium).AroundHours;
         return new(
             Mouth.Source.Id,
             Mouth.Source.Name,
@@ -38,31 +38,31 @@ internal sealed record Candidate(Mouth Mouth, Approach Approach, bool Monitored,
             Match is { } match
                 ? new(
                     match.Cause.Name,
-                    Unit(asked.Medium),
+                    DisplayUnit(question.Medium),
                     match.Lag,
                     match.Rose,
-                    match.Curve.Within(asked.From.AddHours(-around - match.Lag), asked.Until.AddHours(around))
+                    match.Curve.Within(question.From.AddHours(-aroundHours - match.Lag), question.Until.AddHours(aroundHours))
                 )
                 : null
         );
     }
 
-    private static string Unit(Medium medium) => UnitText.Shown(OutfallHours.UnitOf(medium));
+    private static string DisplayUnit(Medium medium) => UnitText.Format(OutfallHours.UnitOf(medium));
 
-    private TraceReason Nearness(Medium medium, TracingRules rules)
+    private TraceReason ScoreNearness(Medium medium, TracingRules rules)
     {
         var travel = Math.Round(Approach.Hours * 60) < 60 ? $"{Math.Max(1, Math.Round(Approach.Hours * 60))}分钟" : $"{Approach.Hours:0.#}小时";
         return new(
-            $"相距{Approach.Far(Approach.Metres)}，按{(medium is Medium.Air ? "风速" : "流速")}{Approach.Speed:0.0#}米/秒约{travel}到达",
-            (int)Math.Round(rules.Scoring.Nearness * Math.Max(0, 1 - Approach.Metres / 1000 / rules.By(medium).Kilometres))
+            $"相距{Approach.FormatDistance(Approach.Metres)}，按{(medium is Medium.Air ? "风速" : "流速")}{Approach.Speed:0.0#}米/秒约{travel}到达",
+            (int)Math.Round(rules.Scoring.Nearness * Math.Max(0, 1 - Approach.Metres / 1000 / rules.CarrierOf(medium).Kilometres))
         );
     }
 
-    private List<TraceReason> Outfall(TraceQuestion asked, TracingRules rules)
+    private List<TraceReason> ScoreOutfall(TraceQuestion question, TracingRules rules)
     {
         if (Match is not { } match)
-            return Unseen(asked.Medium, rules);
-        var (level, usual) = ($"{Curves.Said(match.Level)} {Unit(asked.Medium)}", Curves.Said(match.Usual));
+            return ScoreUnmeasured(question.Medium, rules);
+        var (level, usual) = ($"{Curves.FormatValue(match.Level)} {DisplayUnit(question.Medium)}", Curves.FormatValue(match.Usual));
         if (!match.Rose)
             return
             [
@@ -73,16 +73,16 @@ internal sealed record Candidate(Mouth Mouth, Approach Approach, bool Monitored,
                 ),
             ];
         var when = match.Lag == 0 ? "在同一小时" : $"早{match.Lag}小时";
-        var rose = new TraceReason(
+        var riseReason = new TraceReason(
             $"排放的{match.Cause.Name}{when}由平时的{usual}升到{level}",
             (int)Math.Round(rules.Scoring.RoseBefore * match.Strength(rules))
         );
-        var shape = (int)Math.Round(rules.Scoring.SameShape * match.Likeness);
-        return [rose, shape > 0 ? new($"两条曲线对齐后的相关系数为{match.Likeness:0.00}", shape) : new("两条曲线的起落不一致，或者可比的数值太少", 0, true)];
+        var shapePoints = (int)Math.Round(rules.Scoring.SameShape * match.Likeness);
+        return [riseReason, shapePoints > 0 ? new($"两条曲线对齐后的相关系数为{match.Likeness:0.00}", shapePoints) : new("两条曲线的起落不一致，或者可比的数值太少", 0, true)];
     }
 
     // An outlet that is not measured cannot be cleared by its values.
-    private List<TraceReason> Unseen(Medium medium, TracingRules rules) =>
+    private List<TraceReason> ScoreUnmeasured(Medium medium, TracingRules rules) =>
         Mouth is { Outlet: null, Source.Kind: "industry" }
             ? [new($"没有登记{(medium is Medium.Air ? "废气" : "废水")}排放口，只可能是无组织排放或者未登记的排口", 0, true)]
             :
@@ -91,15 +91,15 @@ internal sealed record Candidate(Mouth Mouth, Approach Approach, bool Monitored,
                 new("没有排放数据可以印证，要到现场查看", 0, true),
             ];
 
-    private IEnumerable<TraceReason> Besides(IEnumerable<ReportedNuisance> complaints, TracingRules rules)
+    private IEnumerable<TraceReason> ScoreOtherEvidence(IEnumerable<ReportedNuisance> complaints, TracingRules rules)
     {
         if (Power is { Breaches: [var breach, ..] })
             yield return new($"用电监控：{breach}", rules.Scoring.TreatmentOff);
         // A plant whose outfall rose was operating, whatever its meters or its file say.
         if (Match is not { Rose: true } && (Power is { Stood: true } || Mouth.Source.State is EnterpriseState.Stopped))
             yield return new(Power is { Stood: true } ? "用电监控显示当时生产设施没有运行" : "档案登记为停产", rules.Scoring.StoodStill, true);
-        var about = complaints.Count(complaint => Mouth.IsMeantBy(complaint, rules));
-        if (about > 0)
-            yield return new($"前后{rules.ComplaintHours}小时内有{about}件举报指向它或者它的附近", rules.Scoring.ComplainedOf);
+        var complaintCount = complaints.Count(complaint => Mouth.IsMeantBy(complaint, rules));
+        if (complaintCount > 0)
+            yield return new($"前后{rules.ComplaintHours}小时内有{complaintCount}件举报指向它或者它的附近", rules.Scoring.ComplainedOf);
     }
 }

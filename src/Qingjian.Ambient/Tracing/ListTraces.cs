@@ -29,7 +29,7 @@ internal static class ListTraces
         ["factorName"] = new("因子", 16),
         ["fromAt"] = new("开始"),
         ["untilAt"] = new("结束") { Hidden = true },
-        ["peak"] = new("最高值", row => $"{Curves.Said(row.Peak)} {row.Unit}", 17),
+        ["peak"] = new("最高值", row => $"{Curves.FormatValue(row.Peak)} {row.Unit}", 17),
         ["extent"] = new("范围") { As = CellKind.State },
         ["foremost"] = new("首要嫌疑", 34) { EmptyText = "没有突出的" },
         ["state"] = new("状态"),

@@ -17,7 +17,7 @@ internal static class OfferSites
         );
 
     /// <summary>Reads the last hours of a factor, on which the user marks the rise.</summary>
-    public static async Task<Outcome<List<TracePoint>>> Lately(
+    public static async Task<Outcome<List<TracePoint>>> ReadRecentHours(
         string id,
         string factor,
         ISites sites,
@@ -29,6 +29,6 @@ internal static class OfferSites
         if (await sites.Find(id, ct) is null)
             return Refusal.NotFound;
         var now = clock.GetUtcNow();
-        return (await sites.Readings([id], SitePeriod.Hour, now.AddHours(-law.At(now).Body.SiteRise.PastHours), now, ct)).Curve(factor);
+        return (await sites.Readings([id], SitePeriod.Hour, now.AddHours(-law.At(now).Body.SiteRise.PastHours), now, ct)).ToCurve(factor);
     }
 }

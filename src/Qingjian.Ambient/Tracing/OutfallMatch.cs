@@ -23,43 +23,43 @@ internal sealed record OutfallMatch(
 
     /// <summary>Finds the match at the lag where the outfall rose and is most like the site or, if it rose at no lag, at the travel time. Returns null without
     /// enough values.</summary>
-    /// <param name="site">The site's curve around the rise.</param>
+    /// <param name="siteCurve">The site's curve around the rise.</param>
     /// <param name="hours">The hours of the rise.</param>
-    public static OutfallMatch? Of(
+    public static OutfallMatch? FindBest(
         TracingRules.Cause cause,
         List<TracePoint> curve,
-        List<TracePoint> site,
+        List<TracePoint> siteCurve,
         IReadOnlyList<DateTimeOffset> hours,
         (int Least, int Most) lags,
-        double travel,
+        double travelHours,
         TracingRules rules
     )
     {
-        if (rules.OutfallRise.Before(curve, hours[0].AddHours(-lags.Most)) is not { } usual)
+        if (rules.OutfallRise.FindUsualBefore(curve, hours[0].AddHours(-lags.Most)) is not { } usual)
             return null;
         var (threshold, values) = (rules.OutfallRise.Threshold(usual, cause.LeastRise), curve.ToDictionary(point => point.At, point => point.Value));
-        var tried = Enumerable.Range(lags.Least, lags.Most - lags.Least + 1).Select(At).OfType<OutfallMatch>().ToList();
-        if (tried.Where(match => match.Rose).OrderByDescending(match => match.Likeness.RoundTo(2)).ThenBy(Off).FirstOrDefault() is { } best)
+        var matches = Enumerable.Range(lags.Least, lags.Most - lags.Least + 1).Select(MatchAtLag).OfType<OutfallMatch>().ToList();
+        if (matches.Where(match => match.Rose).OrderByDescending(match => match.Likeness.RoundTo(2)).ThenBy(LagError).FirstOrDefault() is { } best)
             return best;
-        return tried.MinBy(Off) is { } flat ? flat with { RoseLater = Enumerable.Range(1, hours.Count).Any(later => LevelAt(-later) > threshold) } : null;
+        return matches.MinBy(LagError) is { } flat ? flat with { RoseLater = Enumerable.Range(1, hours.Count).Any(later => LevelAt(-later) > threshold) } : null;
 
-        double Off(OutfallMatch match) => Math.Abs(match.Lag - travel);
+        double LagError(OutfallMatch match) => Math.Abs(match.Lag - travelHours);
 
-        double? Shifted(DateTimeOffset at, int lag) => values.TryGetValue(at.AddHours(-lag), out var value) ? value : null;
+        double? ValueAtLag(DateTimeOffset at, int lag) => values.TryGetValue(at.AddHours(-lag), out var value) ? value : null;
 
         // At least half of the hours must have values, because a monitor that sent nothing cannot clear its outlet.
         double? LevelAt(int lag) =>
-            hours.Select(hour => Shifted(hour, lag)).OfType<double>().ToList() is var known && known.Count * 2 >= hours.Count ? known.Average() : null;
+            hours.Select(hour => ValueAtLag(hour, lag)).OfType<double>().ToList() is var known && known.Count * 2 >= hours.Count ? known.Average() : null;
 
-        OutfallMatch? At(int lag) =>
-            LevelAt(lag) is { } level ? new(cause, curve, lag, level, usual.Median, level > threshold, level > threshold ? Like(lag) : 0, false) : null;
+        OutfallMatch? MatchAtLag(int lag) =>
+            LevelAt(lag) is { } level ? new(cause, curve, lag, level, usual.Median, level > threshold, level > threshold ? LikenessAtLag(lag) : 0, false) : null;
 
-        double Like(int lag)
+        double LikenessAtLag(int lag)
         {
-            var both = site.FindAll(point => Shifted(point.At, lag) is not null);
+            var pairedPoints = siteCurve.FindAll(point => ValueAtLag(point.At, lag) is not null);
             return
-                both.Count >= MinPairs
-                && Correlation.Pearson(both.Select(point => point.Value), both.Select(point => Shifted(point.At, lag)!.Value)) is > 0 and var likeness
+                pairedPoints.Count >= MinPairs
+                && Correlation.Pearson(pairedPoints.Select(point => point.Value), pairedPoints.Select(point => ValueAtLag(point.At, lag)!.Value)) is > 0 and var likeness
                 ? likeness
                 : 0;
         }

@@ -11,19 +11,19 @@ internal static class ReadTrace
 
     public static async Task<Outcome<View>> Handle([ById<AmbientDb>] SourceTrace trace, AmbientDb db, IQuickResponse response, CancellationToken ct)
     {
-        var (all, caller) = (trace.Report, db.Caller);
-        var mine = all with
+        var (fullReport, caller) = (trace.Report, db.Caller);
+        var visibleReport = fullReport with
         {
-            Suspects = [.. Seen(all.Suspects, caller).Where((suspect, place) => place < TraceSources.MaxKept || trace.Visited.Contains(suspect.EnterpriseId))],
-            Cleared = [.. Seen(all.Cleared, caller).Take(TraceSources.MaxKept)],
-            Complaints = [.. all.Complaints.Where(complaint => Sees(caller, complaint.Division))],
+            Suspects = [.. FilterVisible(fullReport.Suspects, caller).Where((suspect, place) => place < TraceSources.MaxSuspectsPerCounty || trace.Visited.Contains(suspect.EnterpriseId))],
+            Cleared = [.. FilterVisible(fullReport.Cleared, caller).Take(TraceSources.MaxSuspectsPerCounty)],
+            Complaints = [.. fullReport.Complaints.Where(complaint => CanSee(caller, complaint.Division))],
         };
-        var origins = mine.Suspects.Select(suspect => suspect.EnterpriseId).Intersect(trace.Visited).ToDictionary(trace.OriginOf);
-        var standings = await response.Of(origins.Keys, ct);
-        return new View(mine, all.Suspects.Any(suspect => !Sees(caller, suspect.Division)), standings.ToDictionary(each => origins[each.Key], each => each.Value));
+        var origins = visibleReport.Suspects.Select(suspect => suspect.EnterpriseId).Intersect(trace.Visited).ToDictionary(trace.OriginOf);
+        var standings = await response.FindStandings(origins.Keys, ct);
+        return new View(visibleReport, fullReport.Suspects.Any(suspect => !CanSee(caller, suspect.Division)), standings.ToDictionary(each => origins[each.Key], each => each.Value));
     }
 
-    public static bool Sees(Caller caller, string division) => division.StartsWith(caller.Division, StringComparison.Ordinal);
+    public static bool CanSee(Caller caller, string division) => division.StartsWith(caller.Division, StringComparison.Ordinal);
 
-    public static List<TraceSuspect> Seen(IEnumerable<TraceSuspect> suspects, Caller caller) => [.. suspects.Where(suspect => Sees(caller, suspect.Division))];
+    public static List<TraceSuspect> FilterVisible(IEnumerable<TraceSuspect> suspects, Caller caller) => [.. suspects.Where(suspect => CanSee(caller, suspect.Division))];
 }

@@ -9,20 +9,20 @@ internal sealed class SendToSuspect(IQuickResponse response) : EntityAction<Sour
 
     public override async Task<Refusal?> Execute(SourceTrace entity, Request request, UnitOfWork work)
     {
-        if (ReadTrace.Seen(entity.Report.Suspects, work.Caller).Find(each => each.EnterpriseId == request.EnterpriseId) is not { } suspect)
+        if (ReadTrace.FilterVisible(entity.Report.Suspects, work.Caller).Find(each => each.EnterpriseId == request.EnterpriseId) is not { } suspect)
             return Refusal.Of("tracing-suspect", "这家企业不在您能看到的嫌疑源里，请刷新后重新选择。");
         var origin = entity.OriginOf(suspect.EnterpriseId);
-        if (entity.Visited.Contains(suspect.EnterpriseId) && (await response.Of([origin], work.Cancellation)).GetValueOrDefault(origin) is not { CalledOff: true })
+        if (entity.Visited.Contains(suspect.EnterpriseId) && (await response.FindStandings([origin], work.Cancellation)).GetValueOrDefault(origin) is not { CalledOff: true })
             return Refusal.Of("tracing-visited", "已经对这家企业发起了任务，请打开那个任务。");
         var element = entity.Report.Medium is Medium.Air ? "air" : "water";
-        var wanted = new ResponseCall(origin, suspect.EnterpriseId, "auto_monitoring", element, Content(entity, suspect))
+        var call = new ResponseCall(origin, suspect.EnterpriseId, "auto_monitoring", element, DescribeTask(entity, suspect))
         {
             OutletId = suspect.OutletId,
             From = entity.FromAt,
             Until = entity.UntilAt,
             Urgent = true,
         };
-        if (await response.Start(wanted, work.Cancellation) is { } why)
+        if (await response.Start(call, work.Cancellation) is { } why)
             return why;
         entity.Visited = [.. entity.Visited.Union([suspect.EnterpriseId])];
         // The history names no suspect: the site's county reads it, and the suspect may be in another county.
@@ -31,14 +31,14 @@ internal sealed class SendToSuspect(IQuickResponse response) : EntityAction<Sour
         return null;
     }
 
-    private static string Content(SourceTrace trace, TraceSuspect suspect)
+    private static string DescribeTask(SourceTrace trace, TraceSuspect suspect)
     {
-        var said = suspect.Reasons.ToLookup(reason => reason.Against, reason => reason.Words);
+        var reasonsByAgainst = suspect.Reasons.ToLookup(reason => reason.Against, reason => reason.Words);
         return $"{trace.SiteName}{trace.FactorName}溯源指向该单位。"
-            + $"{trace.Number}：{Hour(trace.FromAt)}至{Hour(trace.UntilAt)}，{trace.SiteName}{trace.Report.Rise.Words}"
-            + $"该单位位于站点{suspect.Where}。依据：{string.Join('；', said[false])}。"
-            + (said[true].Any() ? $"疑点：{string.Join('；', said[true])}。" : "");
+            + $"{trace.Number}：{FormatHour(trace.FromAt)}至{FormatHour(trace.UntilAt)}，{trace.SiteName}{trace.Report.Rise.Words}"
+            + $"该单位位于站点{suspect.Where}。依据：{string.Join('；', reasonsByAgainst[false])}。"
+            + (reasonsByAgainst[true].Any() ? $"疑点：{string.Join('；', reasonsByAgainst[true])}。" : "");
 
-        static string Hour(DateTimeOffset at) => BeijingTime.HourInChinese(BeijingTime.ClockOf(at));
+        static string FormatHour(DateTimeOffset at) => BeijingTime.HourInChinese(BeijingTime.ClockOf(at));
     }
 }

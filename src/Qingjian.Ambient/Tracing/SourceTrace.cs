@@ -64,7 +64,7 @@ internal sealed class SourceTrace : IStateful<TraceState>, INumbered
     /// <summary>The origin by which the clue on a suspect links back to this tracing.</summary>
     public string OriginOf(string enterpriseId) => $"{Pages}{Id}?suspect={enterpriseId}";
 
-    public void Take(TraceReport report, DateTimeOffset now)
+    public void ApplyReport(TraceReport report, DateTimeOffset now)
     {
         (Report, TracedAt, Extent, Peak) = (report, now, report.Rise.Extent, report.Rise.Peak);
         State = Extent is RiseExtent.Regional ? TraceState.Regional : TraceState.Open;

@@ -30,17 +30,17 @@ internal sealed class HearTraceResult(AmbientDb db, Workflow<SourceTrace> workfl
 {
     public async Task HandleEvent(ResponseAnswered message, CancellationToken ct)
     {
-        if (await TraceOf(message.Origin, ct) is { } trace)
+        if (await FindByOrigin(message.Origin, ct) is { } trace)
             await workflow.Run<TakeTraceResult, ResponseAnswered>(trace, message, ct);
     }
 
     public async Task HandleEvent(ResponseCalledOff message, CancellationToken ct)
     {
-        if (await TraceOf(message.Origin, ct) is { } trace)
+        if (await FindByOrigin(message.Origin, ct) is { } trace)
             await workflow.Run<TakeTraceBack, ResponseCalledOff>(trace, message, ct);
     }
 
-    private async Task<SourceTrace?> TraceOf(string origin, CancellationToken ct)
+    private async Task<SourceTrace?> FindByOrigin(string origin, CancellationToken ct)
     {
         if (!origin.StartsWith(SourceTrace.Pages, StringComparison.Ordinal))
             return null;

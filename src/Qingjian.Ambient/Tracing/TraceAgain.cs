@@ -9,21 +9,21 @@ internal sealed class TraceAgain(ISites sites, IServiceScopeFactory scopes) : En
     {
         if (await sites.Find(entity.SiteId, work.Cancellation) is not { } site)
             return Refusal.Of("tracing-site", "没有找到这个站点，请另行发起溯源。");
-        var asked = new TraceQuestion(site, new(entity.FactorCode, entity.FactorName, entity.Unit, 0), entity.FromAt, entity.UntilAt, entity.Speed);
-        if (!(await TraceSources.AsSystem(scopes, asked, work.Cancellation)).Try(out var report, out var why))
+        var question = new TraceQuestion(site, new(entity.FactorCode, entity.FactorName, entity.Unit, 0), entity.FromAt, entity.UntilAt, entity.Speed);
+        if (!(await TraceSources.AsSystem(scopes, question, work.Cancellation)).Try(out var report, out var why))
             return why;
-        entity.Take(report, work.Now);
+        entity.ApplyReport(report, work.Now);
         work.AddHistory($"重新溯源：{report.Rise.Extent.InChinese()}");
         return null;
     }
 }
 
 /// <summary>Extends a tracing whose rise continues and on which nobody has acted yet.</summary>
-internal sealed class ProlongTrace(TraceAgain again) : EntityAction<SourceTrace, ProlongTrace.Lasts>
+internal sealed class ProlongTrace(TraceAgain again) : EntityAction<SourceTrace, ProlongTrace.Extension>
 {
-    internal sealed record Lasts(DateTimeOffset Until);
+    internal sealed record Extension(DateTimeOffset Until);
 
-    public override async Task<Refusal?> Execute(SourceTrace entity, Lasts request, UnitOfWork work)
+    public override async Task<Refusal?> Execute(SourceTrace entity, Extension request, UnitOfWork work)
     {
         entity.UntilAt = request.Until;
         if (await again.Execute(entity, new(entity.Version), work) is { } why)

@@ -8,7 +8,7 @@ internal sealed class TraceSet(AmbientDb db) : IDataset
     private sealed record Row(string Title, string Path, string Division, DateOnly? Day, string Factor, RiseExtent Extent, TraceState State)
         : CountedRow(Title, Path, Division, Day);
 
-    private static readonly DatasetModel Described = new("tracings", "站点溯源", "升高日期", Permission.ReadReports)
+    private static readonly DatasetModel TraceModel = new("tracings", "站点溯源", "升高日期", Permission.ReadReports)
     {
         Dimensions =
         [
@@ -19,7 +19,7 @@ internal sealed class TraceSet(AmbientDb db) : IDataset
         Measures = [Measure.Count<Row>("count", "溯源次数", "次", "系统发现或者人工发起的溯源", _ => true)],
     };
 
-    public DatasetModel Model => Described;
+    public DatasetModel Model => TraceModel;
 
     public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken ct) =>
         db

@@ -9,7 +9,7 @@ internal static class TracingModule
     public static IServiceCollection AddSourceTracing(this IServiceCollection services) =>
         services
             .AddSingleton<TracingLaw>()
-            .AddSingleton<WatchSites.Pace>()
+            .AddSingleton<WatchSites.LastSeen>()
             .AddScoped<Mouths>()
             .AddScoped<OutfallHours>()
             .AddScoped<TraceSources>()
@@ -35,7 +35,7 @@ internal static class TracingModule
         var tracings = app.MapGroup("/api/tracings").WithTags("tracings");
         tracings.MapPost("/", BeginTrace.Handle).Requires(Permission.CheckOrders).WithSummary("发起溯源");
         tracings.MapGet("/sites", OfferSites.Handle).Requires(Permission.ReadReports).WithSummary("可以溯源的点位");
-        tracings.MapGet("/sites/{id}/{factor}", OfferSites.Lately).Requires(Permission.ReadReports).WithSummary("点位一种因子的小时数据，供选择溯源时段");
+        tracings.MapGet("/sites/{id}/{factor}", OfferSites.ReadRecentHours).Requires(Permission.ReadReports).WithSummary("点位一种因子的小时数据，供选择溯源时段");
         tracings.MapGet("/{id}/report", ReadTrace.Handle).Requires(Permission.ReadReports).WithSummary("溯源报告");
         tracings.MapWorkflow(TraceStateMachine.Table, ListTraces.Definition);
     }

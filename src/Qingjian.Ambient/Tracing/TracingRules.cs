@@ -66,7 +66,7 @@ internal sealed record TracingRules(
     /// <param name="WindKilometres">The maximum distance of the station that supplies the wind for a track.</param>
     internal sealed record Spots(double Spreads, double JoinsMetres, int LeastValues, double Kilometres, double WindKilometres);
 
-    public Carrier By(Medium medium) => medium is Medium.Air ? ByAir : ByWater;
+    public Carrier CarrierOf(Medium medium) => medium is Medium.Air ? ByAir : ByWater;
 
     public Factor? FactorOf(string code) => Traced.FirstOrDefault(factor => factor.Code == code);
 }
@@ -75,9 +75,9 @@ internal sealed record TracingRules(
 internal sealed record RiseRule(int PastHours, int LeastPast, double Spreads, double TimesUsual)
 {
     /// <summary>Finds the usual level before the given time; null if too little was measured.</summary>
-    public Usual? Before(IEnumerable<TracePoint> curve, DateTimeOffset at) =>
+    public Usual? FindUsualBefore(IEnumerable<TracePoint> curve, DateTimeOffset at) =>
         curve.Within(at.AddHours(-PastHours), at) is var past && past.Count >= LeastPast ? Usual.Of(past.Select(point => point.Value)) : null;
 
     /// <summary>A value above this threshold is clear of the noise, a multiple of the usual level, and large enough to matter.</summary>
-    public double Threshold(Usual usual, double minRise) => Math.Max(usual.Above(Spreads), Math.Max(usual.Median * TimesUsual, usual.Median + minRise));
+    public double Threshold(Usual usual, double minRise) => Math.Max(usual.ThresholdAt(Spreads), Math.Max(usual.Median * TimesUsual, usual.Median + minRise));
 }

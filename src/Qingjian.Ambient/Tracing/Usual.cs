@@ -15,5 +15,5 @@ internal readonly record struct Usual(double Median, double Spread)
         return new(median, deviations.Median() is > 0 and var deviation ? 1.4826 * deviation : 1.2533 * deviations.Average());
     }
 
-    public double Above(double spreads) => Median + spreads * Spread;
+    public double ThresholdAt(double spreads) => Median + spreads * Spread;
 }

@@ -21,52 +21,52 @@ internal sealed class ArchiveCase(CaseServices services, MattersDb db, SubProced
     ) : IRequest;
 
     /// <summary>Checks whether the case is still waiting for something; null if it is not.</summary>
-    public Task<Refusal?> Awaits(Case caseFile, CancellationToken ct) => db.Check(Waits, (caseFile, ct));
+    public Task<Refusal?> CheckPending(Case caseFile, CancellationToken ct) => db.Check(PendingRules, (caseFile, ct));
 
-    private Rule<(Case Case, CancellationToken Stop)>[] Waits =>
+    private Rule<(Case Case, CancellationToken Stop)>[] PendingRules =>
         [
             new("track-open", "查封扣押、移送、复议等事项都已办完", Article, async it =>
-                (await procedures.Of(it.Case, it.Stop)).Select(TrackLine.Of).FirstOrDefault(track => track.Step is not null) is { } open
+                (await procedures.ListForCase(it.Case, it.Stop)).Select(TrackLine.Of).FirstOrDefault(track => track.Step is not null) is { } open
                     ? $"{open.Kind}尚未办完，案卷归档后不得增加材料。请办完后归档。"
                     : null
             ),
-            new("paper-waiting", "没有等待盖章、签名的文书", "", it => db.AwaitsStampOrSignature(it.Case.Owners(), it.Stop)),
+            new("paper-waiting", "没有等待盖章、签名的文书", "", it => db.CheckNonePending(it.Case.ListOwnerIds(), it.Stop)),
             new(
                 "unpaid",
                 "款项已经缴清、核销或者退还",
                 Article,
-                async it => (await debts.Book(it.Case, it.Stop)).On(db.Today) is { Outstanding.Yuan: > 0 } or { ToRefund.Yuan: > 0 },
+                async it => (await debts.LoadBook(it.Case, it.Stop)).BalanceOn(db.Today) is { Outstanding.Yuan: > 0 } or { ToRefund.Yuan: > 0 },
                 "尚有款项没有缴清、核销或者退还，案卷归档后不得增加材料。请了结后归档。"
             ),
             new(SuitOpen, "起诉期限已经届满", Article, async it =>
                 it.Case.Decision is { NoPenalty: false }
-                && CourtWindow.ContestedUntil(it.Case, await debts.ClocksOf(it.Case, it.Stop)) is { } last
+                && CourtWindow.ContestedUntil(it.Case, await debts.LoadClocks(it.Case, it.Stop)) is { } last
                 && db.Today <= last
                     ? $"当事人到{BeijingTime.InChinese(last)}仍可以起诉，案卷归档后不得增加材料。请在期满后归档。"
                     : null
             ),
         ];
 
-    protected override Rule<CaseWork>[] Rules => [.. Waits.Select(rule => rule.For<CaseWork>(it => (it.Case, it.Cancellation)))];
+    protected override Rule<CaseWork>[] Rules => [.. PendingRules.Select(rule => rule.For<CaseWork>(it => (it.Case, it.Cancellation)))];
 
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         // An action on the volume passes the volume in as Part, already filled in.
         if (work.Part is not CaseVolume volume)
         {
-            var known = await volumes.Find(work.Case.Id, work.Cancellation);
-            volume = known ?? await volumes.New(work.Case, work.Cancellation);
-            if (await volumes.Enter(volume, work.Case, request, work.UnitOfWork) is { } why)
+            var existing = await volumes.Find(work.Case.Id, work.Cancellation);
+            volume = existing ?? await volumes.CreateVolume(work.Case, work.Cancellation);
+            if (await volumes.AssignNumberAndTerm(volume, work.Case, request, work.UnitOfWork) is { } why)
                 return why;
             // A bureau without a fonds number may keep its archive on paper, so its packages are made only on request.
-            var next = await volumes.FondsOf(volume.Division, work.Cancellation) is null ? VolumeState.Archived : volume.Queue(work.UnitOfWork);
-            if (known is null)
+            var nextState = await volumes.FindFonds(volume.Division, work.Cancellation) is null ? VolumeState.Archived : volume.Queue(work.UnitOfWork);
+            if (existing is null)
             {
-                volume.State = next;
+                volume.State = nextState;
                 work.UnitOfWork.Create(volume, "archive", volume.Line());
             }
-            else if (await work.UnitOfWork.RunAction<CaseVolume, MoveVolume, MoveVolume.To>(volume, new(next, volume.Line())) is { } stuck)
-                return stuck;
+            else if (await work.UnitOfWork.RunAction<CaseVolume, MoveVolume, MoveVolume.To>(volume, new(nextState, volume.Line())) is { } refusal)
+                return refusal;
         }
         await work.Clocks.Close(work.Case.Id, work.Today, "已届满", work.Cancellation);
         work.Case.Closing = work.Case.Closing! with { Archived = new(work.Today, volume.Number, volume.Term, work.Caller.Name) };

@@ -10,10 +10,10 @@ internal sealed record ArchiveRules(string ArchiveClass, string UsualRetention, 
     /// <summary>The longer term is for a case that was reviewed, sued over, handed to the police or corrected.</summary>
     public ArchiveTerm TermOf(Case caseFile, ArchiveFonds? fonds) =>
         caseFile.Undone.Count > 0 || caseFile.Tracks.Exists(track => track.Type is "remedy" or "crime-transfer" or "detention-transfer")
-            ? Term(ContestedRetention)
-            : fonds?.UsualTerm ?? Term(UsualRetention);
+            ? ParseTerm(ContestedRetention)
+            : fonds?.UsualTerm ?? ParseTerm(UsualRetention);
 
-    private static ArchiveTerm Term(string word) => Enum.GetValues<ArchiveTerm>().Single(term => term.InChinese() == word);
+    private static ArchiveTerm ParseTerm(string label) => Enum.GetValues<ArchiveTerm>().Single(term => term.InChinese() == label);
 }
 
 internal sealed class ArchiveLaw(IOptions<StorageOptions> storage)

@@ -15,7 +15,7 @@ internal enum ArchiveTransferState
 /// <summary>移交: packages that go to an archive together, and the archive's single receipt for them.</summary>
 internal sealed class ArchiveTransfer : IStateful<ArchiveTransferState>
 {
-    public const string TooEarly = "接收日期不能早于档案包制成的日期，请改正。";
+    public const string TooEarlyMessage = "接收日期不能早于档案包制成的日期，请改正。";
 
     public required string Id { get; init; }
     public long Version { get; set; }
@@ -47,13 +47,13 @@ internal sealed class ArchiveTransfer : IStateful<ArchiveTransferState>
     /// <summary>The files of the receipt.</summary>
     public List<string> FileIds { get; set; } = [];
 
-    public bool ReceivedTooEarly() => ReceivedOn < PackedOn;
+    public bool IsReceivedTooEarly() => ReceivedOn < PackedOn;
 
     /// <summary>Moves the hand-over's volumes to a new state, except those that were sent back or are out of date.</summary>
-    public async Task<Refusal?> Move(MattersDb db, MoveVolume.To to, UnitOfWork work)
+    public async Task<Refusal?> MoveVolumes(MattersDb db, MoveVolume.To to, UnitOfWork work)
     {
-        var held = db.Set<CaseVolume>().Where(each => each.TransferId == Id && (each.State == VolumeState.Sent || each.State == VolumeState.Received));
-        foreach (var volume in await held.ToListAsync(work.Cancellation))
+        var transferVolumes = db.Set<CaseVolume>().Where(each => each.TransferId == Id && (each.State == VolumeState.Sent || each.State == VolumeState.Received));
+        foreach (var volume in await transferVolumes.ToListAsync(work.Cancellation))
             if (await work.RunAction<CaseVolume, MoveVolume, MoveVolume.To>(volume, to) is { } why)
                 return why;
         return null;

@@ -6,12 +6,12 @@ namespace Qingjian.Cases.Archiving;
 internal sealed class ArchiveVolume(Volumes volumes, ArchiveCase archive) : EntityAction<CaseVolume, ArchiveCase.Request>
 {
     public override async Task<Refusal?> Guard(CaseVolume entity, UnitOfWork work) =>
-        await volumes.CaseOf(entity.CaseId, work.Cancellation) is { } caseFile ? await volumes.Held(caseFile, work.Cancellation) ?? await archive.Guard(caseFile, work) : Volumes.NoCase;
+        await volumes.FindCase(entity.CaseId, work.Cancellation) is { } caseFile ? await volumes.CheckMayLeave(caseFile, work.Cancellation) ?? await archive.Guard(caseFile, work) : Volumes.NoCase;
 
     public override async Task<Refusal?> Execute(CaseVolume entity, ArchiveCase.Request request, UnitOfWork work)
     {
-        var caseFile = (await volumes.CaseOf(entity.CaseId, work.Cancellation))!;
-        if ((await volumes.Enter(entity, caseFile, request, work) ?? await volumes.Claim(entity, work.Cancellation)) is { } why)
+        var caseFile = (await volumes.FindCase(entity.CaseId, work.Cancellation))!;
+        if ((await volumes.AssignNumberAndTerm(entity, caseFile, request, work) ?? await volumes.ClaimNumber(entity, work.Cancellation)) is { } why)
             return why;
         entity.Queue(work.AddHistory(entity.Line()));
         return caseFile.OnTheSpot ? null : await work.RunAction<Case, ArchiveCase, ArchiveCase.Request>(caseFile, entity, request);

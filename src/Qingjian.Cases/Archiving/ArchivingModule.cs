@@ -30,7 +30,7 @@ internal static class ArchivingModule
         "档案移交",
         topic: Topic
     )
-        .AllSingly("每次移交各有回执，须逐件办理。")
+        .AllOneAtATime("每次移交各有回执，须逐件办理。")
         .UserAction<RecordArchiveReceipt, RecordArchiveReceipt.Request>(
             "receive",
             "登记签收",
@@ -40,7 +40,7 @@ internal static class ArchivingModule
         .UserAction<ReopenArchiveTransfer, ReasonRequest>("reopen", "撤回签收登记", Permission.CloseCases, Transition.From(ArchiveTransferState.Received).To(ArchiveTransferState.Open))
         .UserAction<CancelArchiveTransfer, ReasonRequest>("cancel", "撤销移交", Permission.CloseCases, Transition.From(ArchiveTransferState.Open).To(ArchiveTransferState.Cancelled));
 
-    public static void Acts(StateMachine<Case, CaseState> stateMachine) =>
+    public static void AddCaseActions(StateMachine<Case, CaseState> stateMachine) =>
         stateMachine.UserAction<ArchiveCase, ArchiveCase.Request>("archive", "归档", Permission.CloseCases, Transition.From(CaseState.Closed));
 
     public static IServiceCollection AddArchiving(this IServiceCollection services)
@@ -67,7 +67,7 @@ internal static class ArchivingModule
                     .LaterField(x => x.Receiver)
                     .LaterField(x => x.ReceivedOn)
                     .LaterField(x => x.ReceiptNumber)
-                    .Meets([new("correction-value", "接收不早于移交", "", x => x.ReceivedTooEarly() ? ArchiveTransfer.TooEarly : null)])
+                    .Meets([new("correction-value", "接收不早于移交", "", x => x.IsReceivedTooEarly() ? ArchiveTransfer.TooEarlyMessage : null)])
                     .CorrectedBy("reopen")
                     .WithdrawnBy("cancel")
             );

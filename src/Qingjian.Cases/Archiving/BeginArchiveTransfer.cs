@@ -3,7 +3,7 @@ namespace Qingjian.Cases.Archiving;
 /// <summary>Draws up a hand-over list of the newest packages of some volumes.</summary>
 internal static class BeginArchiveTransfer
 {
-    private const int Max = 1000;
+    private const int MaxVolumes = 1000;
 
     internal sealed record Request(IReadOnlyList<string> VolumeIds, [FormField<ArchiveTransfer>(Hint = "档案室或者档案馆的全称")] string Archive);
 
@@ -12,16 +12,16 @@ internal static class BeginArchiveTransfer
     public static async Task<Outcome<Begun>> Handle([Validated] Request request, MattersDb db, Workflow<ArchiveTransfer> workflow, CancellationToken ct)
     {
         var ids = request.VolumeIds.Distinct().ToList();
-        if (ids.Count is 0 or > Max)
-            return Refusal.Of("volumes-unfit", $"请选择要移交的案卷，一次不超过{Max}卷。");
+        if (ids.Count is 0 or > MaxVolumes)
+            return Refusal.Of("volumes-unfit", $"请选择要移交的案卷，一次不超过{MaxVolumes}卷。");
         var volumes = await db.Set<CaseVolume>().Where(each => ids.Contains(each.Id)).ToDictionaryAsync(each => each.Id, ct);
         if (volumes.Count < ids.Count)
             return Refusal.NotFound;
-        if (volumes.Values.FirstOrDefault(each => each.State is not (VolumeState.Packed or VolumeState.Returned)) is { } unfit)
-            return Refusal.Of("volume-unfit", $"{unfit.CaseNumber}的档案现在是“{unfit.State.InChinese()}”，不能移交，请不要选它。");
-        if (await VolumeSource.Outdated(db).Where(id => ids.Contains(id)).Distinct().ToListAsync(ct) is { Count: > 0 } old)
+        if (volumes.Values.FirstOrDefault(each => each.State is not (VolumeState.Packed or VolumeState.Returned)) is { } unreadyVolume)
+            return Refusal.Of("volume-unfit", $"{unreadyVolume.CaseNumber}的档案现在是“{unreadyVolume.State.InChinese()}”，不能移交，请不要选它。");
+        if (await VolumeSource.QueryOutdatedIds(db).Where(id => ids.Contains(id)).Distinct().ToListAsync(ct) is { Count: > 0 } outdatedIds)
             return Refusal
-                .Of("package-outdated", $"{string.Join('、', old.Select(id => volumes[id].Number))}：{VolumeSource.Changed}请重新制作后移交。");
+                .Of("package-outdated", $"{string.Join('、', outdatedIds.Select(id => volumes[id].Number))}：{VolumeSource.ChangedMessage}请重新制作后移交。");
         var editions = await db.Set<VolumeEdition>().AsNoTracking().Where(each => ids.Contains(each.VolumeId)).ToListAsync(ct);
         editions.RemoveAll(each => each.Ordinal != volumes[each.VolumeId].Edition);
         var transfer = new ArchiveTransfer

@@ -4,5 +4,5 @@ namespace Qingjian.Cases.Archiving;
 internal sealed class CancelArchiveTransfer(MattersDb db) : EntityAction<ArchiveTransfer, ReasonRequest>
 {
     public override Task<Refusal?> Execute(ArchiveTransfer entity, ReasonRequest request, UnitOfWork work) =>
-        entity.Move(db, new(VolumeState.Packed, $"撤销移交 {entity.Number}"), work);
+        entity.MoveVolumes(db, new(VolumeState.Packed, $"撤销移交 {entity.Number}"), work);
 }

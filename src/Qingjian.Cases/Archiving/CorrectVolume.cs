@@ -4,20 +4,20 @@ namespace Qingjian.Cases.Archiving;
 internal sealed partial class CorrectVolume(Volumes volumes)
 {
     [GeneratedRegex("^SA[0-9]")]
-    private static partial Regex ClassCode { get; }
+    private static partial Regex ClassCodePattern { get; }
 
     public async Task<Refusal?> Correct(CorrectionContext<CaseVolume> correction)
     {
         var (volume, ct) = (correction.Entity, correction.Work.Cancellation);
-        correction.Set(x => x.Number, Volumes.Plain(volume.Number));
-        if (correction.Changed(nameof(CaseVolume.ClassCode)) && !ClassCode.IsMatch(volume.ClassCode))
+        correction.Set(x => x.Number, Volumes.NormaliseCode(volume.Number));
+        if (correction.Changed(nameof(CaseVolume.ClassCode)) && !ClassCodePattern.IsMatch(volume.ClassCode))
             return Refusal.OfField("correction-value", "classCode", "分类号以 SA 和数字开头，例如 SA151，请查 HJ 7—2022。");
-        if (correction.Changed(nameof(CaseVolume.Number)) && await volumes.Claim(volume, ct) is { } taken)
-            return taken;
-        if (correction.Changed(nameof(CaseVolume.Number), nameof(CaseVolume.Term)) && await volumes.CaseOf(volume.CaseId, ct) is { Closing.Archived: { } was } caseFile)
+        if (correction.Changed(nameof(CaseVolume.Number)) && await volumes.ClaimNumber(volume, ct) is { } refusal)
+            return refusal;
+        if (correction.Changed(nameof(CaseVolume.Number), nameof(CaseVolume.Term)) && await volumes.FindCase(volume.CaseId, ct) is { Closing.Archived: { } archived } caseFile)
             correction.With(caseFile)
-                .Set(x => x.Closing, caseFile.Closing with { Archived = was with { Number = volume.Number, Term = volume.Term } })
-                .AddHistory("档号和保管期限", $"{was.Number}，{was.Term.InChinese()}", $"{volume.Number}，{volume.Term.InChinese()}");
+                .Set(x => x.Closing, caseFile.Closing with { Archived = archived with { Number = volume.Number, Term = volume.Term } })
+                .AddHistory("档号和保管期限", $"{archived.Number}，{archived.Term.InChinese()}", $"{volume.Number}，{volume.Term.InChinese()}");
         if (!volume.HasPackage())
             return null;
         correction.NoteConsequence("档案包", "需要重新制作；已经移交的，请把新的一版再移交一次。");

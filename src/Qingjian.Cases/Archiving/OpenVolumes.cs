@@ -23,7 +23,7 @@ internal sealed class OpenVolumes(MattersDb db, Volumes volumes, ArchiveCase arc
         var spots = db.Set<SpotPenalty>()
             .Where(spot => (spot.State == SpotState.Closed || spot.State == SpotState.Revoked) && !db.Set<CaseVolume>().Any(volume => volume.CaseId == spot.Id))
             .Select(spot => spot.Id);
-        return [.. await Among(cases, changed, ct), .. await Among(spots, changed, ct)];
+        return [.. await FilterChanged(cases, changed, ct), .. await FilterChanged(spots, changed, ct)];
     }
 
     protected override async Task WorkOn(List<string> ids, CancellationToken ct)
@@ -31,25 +31,25 @@ internal sealed class OpenVolumes(MattersDb db, Volumes volumes, ArchiveCase arc
         foreach (var id in ids)
         {
             // A penalty on the spot has to wait until an agency covers its division again.
-            if (await volumes.CaseOf(id, ct) is not { } caseFile)
-                await LookAgain(id, db.Now.AddHours(1), ct);
+            if (await volumes.FindCase(id, ct) is not { } caseFile)
+                await ScheduleRecheck(id, db.Now.AddHours(1), ct);
             else if (await volumes.Find(id, ct) is null)
-                await Open(caseFile, ct);
+                await CreateVolume(caseFile, ct);
             db.ChangeTracker.Clear();
         }
     }
 
-    private async Task Open(Case caseFile, CancellationToken ct)
+    private async Task CreateVolume(Case caseFile, CancellationToken ct)
     {
-        var volume = await volumes.New(caseFile, ct);
+        var volume = await volumes.CreateVolume(caseFile, ct);
         if (caseFile.Closing?.Archived is { } archived)
         {
             (volume.State, volume.Number, volume.Term) = (VolumeState.Archived, archived.Number, archived.Term);
             (volume.ArchivedOn, volume.ArchivedByName) = (archived.On, archived.ByName);
-            volume.Obstacle = (await volumes.Claim(volume, ct))?.Message;
+            volume.Obstacle = (await volumes.ClaimNumber(volume, ct))?.Message;
         }
         else
-            volume.Obstacle = (await volumes.Held(caseFile, ct) ?? await archive.Awaits(caseFile, ct))?.Message;
+            volume.Obstacle = (await volumes.CheckMayLeave(caseFile, ct) ?? await archive.CheckPending(caseFile, ct))?.Message;
         await workflow.Commit(volume, workflow.BeginCreate(volume, "open", volume.ArchivedOn is null ? "案件已办结，等待归档" : $"此前已经{volume.Line()}", ct));
     }
 }

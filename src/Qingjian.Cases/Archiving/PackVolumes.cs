@@ -10,12 +10,12 @@ internal sealed class PackVolumes(MattersDb db, Workflow<CaseVolume> workflow, I
 
     public async Task Run(CancellationToken ct)
     {
-        var waiting = db.Set<CaseVolume>()
+        var packingQueue = db.Set<CaseVolume>()
             .AsNoTracking()
             .Where(each => each.State == VolumeState.Packing)
             .OrderBy(each => each.ActedAt)
             .ThenBy(each => each.Id);
-        while (await waiting.FirstOrDefaultAsync(ct) is { } volume)
+        while (await packingQueue.FirstOrDefaultAsync(ct) is { } volume)
         {
             await db.Set<CaseVolume>()
                 .Where(each => each.Id == volume.Id)

@@ -36,18 +36,18 @@ internal static class ReadArchiveTransfer
 
     public static void Map(RouteGroupBuilder transfers)
     {
-        transfers.MapGet("/{id}/volumes", Lines).Requires(Permission.ReadCases).WithSummary("移交清单上的案卷");
-        transfers.MapGet("/{id}/sheet", Sheet).Requires(Permission.ReadCases).WithSummary("下载移交清单");
+        transfers.MapGet("/{id}/volumes", ListLines).Requires(Permission.ReadCases).WithSummary("移交清单上的案卷");
+        transfers.MapGet("/{id}/sheet", DownloadSheet).Requires(Permission.ReadCases).WithSummary("下载移交清单");
         transfers
-            .MapGet("/{id}/packages", Packages)
+            .MapGet("/{id}/packages", DownloadPackages)
             .Requires(Permission.CloseCases)
             .WithSummary("下载移交清单和全部档案包")
             .Produces<string>(StatusCodes.Status200OK, "application/zip");
     }
 
-    public static async Task<List<Line>> LinesOf(MattersDb db, string id, CancellationToken ct) => (await Listed(db, id, ct)).ConvertAll(each => each.Line);
+    public static async Task<List<Line>> LoadLines(MattersDb db, string id, CancellationToken ct) => (await LoadLinesWithFiles(db, id, ct)).ConvertAll(each => each.Line);
 
-    private static async Task<List<(Line Line, string FileId)>> Listed(MattersDb db, string id, CancellationToken ct)
+    private static async Task<List<(Line Line, string FileId)>> LoadLinesWithFiles(MattersDb db, string id, CancellationToken ct)
     {
         var rows = await (
             from line in db.Set<TransferredVolume>()
@@ -65,18 +65,18 @@ internal static class ReadArchiveTransfer
         ];
     }
 
-    private static async Task<Outcome<List<Line>>> Lines(string id, MattersDb db, CancellationToken ct) =>
-        await Find(db, id, ct) is null ? Refusal.NotFound : await LinesOf(db, id, ct);
+    private static async Task<Outcome<List<Line>>> ListLines(string id, MattersDb db, CancellationToken ct) =>
+        await Find(db, id, ct) is null ? Refusal.NotFound : await LoadLines(db, id, ct);
 
-    private static async Task<Outcome<FileStreamHttpResult>> Sheet(string id, MattersDb db, AuditTrail auditTrail, CancellationToken ct)
+    private static async Task<Outcome<FileStreamHttpResult>> DownloadSheet(string id, MattersDb db, AuditTrail auditTrail, CancellationToken ct)
     {
         if (await Find(db, id, ct) is not { } transfer)
             return Refusal.NotFound;
         await auditTrail.Record(new AuditRecord("archive-transfer.sheet", "archive-transfer", id, $"下载移交清单 {transfer.Number}"), ct);
-        return SheetExport.Answer("xlsx", Head(transfer), Columns, (await LinesOf(db, id, ct)).Index());
+        return SheetExport.Answer("xlsx", BuildSheetHead(transfer), Columns, (await LoadLines(db, id, ct)).Index());
     }
 
-    private static async Task<Outcome<PushStreamHttpResult>> Packages(
+    private static async Task<Outcome<PushStreamHttpResult>> DownloadPackages(
         string id,
         MattersDb db,
         FileStore files,
@@ -87,22 +87,22 @@ internal static class ReadArchiveTransfer
         var ct = http.RequestAborted;
         if (await Find(db, id, ct) is not { } transfer)
             return Refusal.NotFound;
-        var listed = await Listed(db, id, ct);
-        var stored = (await files.FindNamed(listed.ConvertAll(each => each.FileId), ct)).ToDictionary(each => each.Id);
+        var listed = await LoadLinesWithFiles(db, id, ct);
+        var fileById = (await files.FindNamed(listed.ConvertAll(each => each.FileId), ct)).ToDictionary(each => each.Id);
         await auditTrail.Record(new AuditRecord("archive-transfer.download", "archive-transfer", id, $"下载{transfer.Number}的全部档案包"), ct);
-        return TypedResults.Stream(_ => Write(), "application/zip", $"{transfer.Number}.zip");
+        return TypedResults.Stream(_ => WriteZip(), "application/zip", $"{transfer.Number}.zip");
 
-        async Task Write()
+        async Task WriteZip()
         {
             // The zip writes its small headers synchronously, which the response's own stream refuses.
             await using var zip = new ZipArchive(http.Response.BodyWriter.AsStream(leaveOpen: true), ZipArchiveMode.Create);
             using var sheet = new MemoryStream();
-            SheetExport.WriteXlsx(sheet, Head(transfer), Columns, listed.Select(each => each.Line).Index());
-            await Put("移交清单.xlsx", new MemoryStream(sheet.ToArray()));
+            SheetExport.WriteXlsx(sheet, BuildSheetHead(transfer), Columns, listed.Select(each => each.Line).Index());
+            await AddZipEntry("移交清单.xlsx", new MemoryStream(sheet.ToArray()));
             foreach (var (at, (_, fileId)) in listed.Index().Where(each => each.Item.Line.ReturnedFor is null))
-                await Put(FormattableString.Invariant($"{at + 1:000} {stored[fileId].Name}"), files.Open(stored[fileId]));
+                await AddZipEntry(FormattableString.Invariant($"{at + 1:000} {fileById[fileId].Name}"), files.Open(fileById[fileId]));
 
-            async Task Put(string name, Stream content)
+            async Task AddZipEntry(string name, Stream content)
             {
                 await using (content)
                 await using (var member = await zip.CreateEntry(name, CompressionLevel.NoCompression).OpenAsync(ct))
@@ -111,7 +111,7 @@ internal static class ReadArchiveTransfer
         }
     }
 
-    private static SheetHead Head(ArchiveTransfer transfer) =>
+    private static SheetHead BuildSheetHead(ArchiveTransfer transfer) =>
         new(
             $"电子档案移交清单 {transfer.Number}",
             $"接收单位：{transfer.Archive}；共{transfer.Volumes}卷；"

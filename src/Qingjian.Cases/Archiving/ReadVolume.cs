@@ -46,9 +46,9 @@ internal static class ReadVolume
 
     private static async Task<Outcome<View>> Handle(string id, MattersDb db, Volumes volumes, CancellationToken ct)
     {
-        if (await volumes.CaseOf(id, ct) is not { } caseFile)
+        if (await volumes.FindCase(id, ct) is not { } caseFile)
             return Refusal.NotFound;
-        var term = await volumes.Proposed(caseFile, ct);
+        var term = await volumes.ProposeTerm(caseFile, ct);
         if (await db.Set<CaseVolume>().Where(each => each.CaseId == id).Select(ListVolumes.Definition.View).SingleOrDefaultAsync(ct) is not { } volume)
             return new View(null, term, false, []);
         var editions = await db.Set<VolumeEdition>()
@@ -56,7 +56,7 @@ internal static class ReadVolume
             .Where(each => each.VolumeId == volume.Id)
             .OrderByDescending(each => each.Ordinal)
             .ToListAsync(ct);
-        var sent = await (
+        var transferLines = await (
             from line in db.Set<TransferredVolume>()
             join transfer in db.Set<ArchiveTransfer>() on line.TransferId equals transfer.Id
             where line.VolumeId == volume.Id && (transfer.State != ArchiveTransferState.Cancelled || line.ReturnedFor != null)
@@ -66,15 +66,15 @@ internal static class ReadVolume
             .IgnoreQueryFilters()
             .AsNoTracking()
             .ToListAsync(ct);
-        var receipts = sent.ToLookup(each => each.line.EditionId, each => Of(each.transfer, each.line.ReturnedFor));
+        var receipts = transferLines.ToLookup(each => each.line.EditionId, each => ToReceipt(each.transfer, each.line.ReturnedFor));
         return new View(
                 volume,
                 term,
-                await VolumeSource.Outdated(db).AnyAsync(each => each == volume.Id, ct),
+                await VolumeSource.QueryOutdatedIds(db).AnyAsync(each => each == volume.Id, ct),
                 editions.ConvertAll(it => new Edition(it.Ordinal, it.MadeAt, it.Sha256, it.Size, it.Pieces, it.Pages, it.Checks, [.. receipts[it.Id]]))
             );
 
-        Receipt Of(ArchiveTransfer it, string? returnedFor) =>
+        Receipt ToReceipt(ArchiveTransfer it, string? returnedFor) =>
             new(
                 it.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal) ? it.Id : null,
                 it.Number,
@@ -96,12 +96,12 @@ internal static class ReadVolume
     )
     {
         var ct = http.RequestAborted;
-        var asked =
+        var editionQuery =
             from volume in db.Set<CaseVolume>()
             join each in db.Set<VolumeEdition>() on volume.Id equals each.VolumeId
             where volume.Id == id && each.Ordinal == (edition ?? volume.Edition)
             select each;
-        if (await asked.AsNoTracking().SingleOrDefaultAsync(ct) is not { } found)
+        if (await editionQuery.AsNoTracking().SingleOrDefaultAsync(ct) is not { } found)
             return Refusal.NotFound;
         await auditTrail.Record(new AuditRecord("case-volume.download", "case-volume", id, $"下载{VolumeEdition.NameOf(found.Number, found.Ordinal)}"), ct);
         return await files.ShowNamed(found.FileId, http, ct);

@@ -17,11 +17,11 @@ internal sealed class RecordArchiveReceipt(MattersDb db, FileStore files) : Enti
         entity.ReceiptNumber = UserInput.Line(request.ReceiptNumber ?? "") is { Length: > 0 } number ? number : null;
         if (entity is { ReceiptNumber: null, FileIds: [] })
             return Refusal.OfField("no-receipt", "receiptNumber", "请填写回执编号，或者上传回执文件。");
-        if (entity.ReceivedTooEarly())
-            return Refusal.OfField("receipt-day", "receivedOn", ArchiveTransfer.TooEarly);
-        if (await files.Lacking(entity.FileIds, work.Cancellation) is { } lacking)
+        if (entity.IsReceivedTooEarly())
+            return Refusal.OfField("receipt-day", "receivedOn", ArchiveTransfer.TooEarlyMessage);
+        if (await files.CheckFileIds(entity.FileIds, work.Cancellation) is { } lacking)
             return lacking;
-        var received = await ReadArchiveTransfer.LinesOf(db, entity.Id, work.Cancellation);
+        var received = await ReadArchiveTransfer.LoadLines(db, entity.Id, work.Cancellation);
         received.RemoveAll(each => each.ReturnedFor is not null);
         if (received.Count == 0)
             return Refusal.Of("all-returned", "清单上的案卷都已退回，请撤销这次移交。");
@@ -29,6 +29,6 @@ internal sealed class RecordArchiveReceipt(MattersDb db, FileStore files) : Enti
             work.Audit.AttachFile(file.Id, file.Sha256, file.Size);
         var line = $"{entity.Archive}{entity.Receiver}于{BeijingTime.InChinese(request.ReceivedOn)}签收";
         work.AddHistory($"{line}{received.Count}卷").AddEvidenceDetail(new { entity.ReceiptNumber, packages = received.ConvertAll(each => each.Sha256) });
-        return await entity.Move(db, new(VolumeState.Received, line), work);
+        return await entity.MoveVolumes(db, new(VolumeState.Received, line), work);
     }
 }

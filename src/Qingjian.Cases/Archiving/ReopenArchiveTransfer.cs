@@ -6,6 +6,6 @@ internal sealed class ReopenArchiveTransfer(MattersDb db) : EntityAction<Archive
     public override Task<Refusal?> Execute(ArchiveTransfer entity, ReasonRequest request, UnitOfWork work)
     {
         (entity.Receiver, entity.ReceivedOn, entity.ReceiptNumber, entity.FileIds) = (null, null, null, []);
-        return entity.Move(db, new(VolumeState.Sent, $"撤回{entity.Number}的签收登记"), work);
+        return entity.MoveVolumes(db, new(VolumeState.Sent, $"撤回{entity.Number}的签收登记"), work);
     }
 }

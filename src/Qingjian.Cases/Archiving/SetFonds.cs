@@ -20,7 +20,7 @@ internal static class SetFonds
 
     public static async Task<Ok<View>> Read(MattersDb db, Volumes volumes, CancellationToken ct) =>
         TypedResults.Ok(
-            await volumes.FondsOf(db.Caller.DivisionCode, ct) is { } fonds
+            await volumes.FindFonds(db.Caller.DivisionCode, ct) is { } fonds
                 ? new View(
                     fonds.Id == db.Caller.DivisionCode ? fonds.Version : 0,
                     fonds.Code,
@@ -34,14 +34,14 @@ internal static class SetFonds
 
     public static async Task<Refusal?> Handle([Validated] Request request, MattersDb db, CancellationToken ct)
     {
-        var code = Volumes.Plain(request.Code).ToUpperInvariant();
+        var code = Volumes.NormaliseCode(request.Code).ToUpperInvariant();
         if (!code.All(char.IsAsciiLetterOrDigit))
             return Refusal.OfField("fonds-code", "code", "全宗号只能由字母和数字组成，例如 G258。");
         var fonds = await db.Set<ArchiveFonds>().FindAsync([db.Caller.DivisionCode], ct);
         if (request.Version != (fonds?.Version ?? 0))
             return Refusal.ChangedByOther;
         fonds ??= db.Add(new ArchiveFonds { Id = db.Caller.DivisionCode }).Entity;
-        (fonds.Code, fonds.Archive, fonds.ArchiveCode) = (code, UserInput.Line(request.Archive), Volumes.Plain(request.ArchiveCode));
+        (fonds.Code, fonds.Archive, fonds.ArchiveCode) = (code, UserInput.Line(request.Archive), Volumes.NormaliseCode(request.ArchiveCode));
         (fonds.UsedUpTo, fonds.UsualTerm) = (request.UsedUpTo ?? 0, request.UsualTerm);
         db.RemoveRange(await db.Set<FondsCheck>().Where(check => check.Id == fonds.Id).ToListAsync(ct));
         await db.Commit(new AuditRecord("setting.fonds", "setting", fonds.Id, $"设置全宗号 {code}"), ct);

@@ -26,6 +26,6 @@ internal sealed record VolumePiece(int Ordinal, DossierItem Item, IReadOnlyList<
     /// <summary>Whether the format is one that the program does not recognise as a document, picture, video or audio.</summary>
     public bool Strange { get; init; }
 
-    public static PlacedContent Content(string path, byte[] bytes) =>
+    public static PlacedContent CreateContent(string path, byte[] bytes) =>
         new(path, Convert.ToHexStringLower(SHA256.HashData(bytes)), bytes.Length, () => new MemoryStream(bytes));
 }

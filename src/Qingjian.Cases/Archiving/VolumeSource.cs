@@ -6,10 +6,10 @@ namespace Qingjian.Cases.Archiving;
 /// different counts mean that the package is out of date, whichever action caused it.</summary>
 internal sealed class VolumeSource
 {
-    public const string Changed = "档案包制成以后，案件又有新的办理记录、签名或者用印变化。";
+    public const string ChangedMessage = "档案包制成以后，案件又有新的办理记录、签名或者用印变化。";
 
     // Every publication ends after its term, and a linked case reports its own actions. Neither changes this case file.
-    private static readonly string[] Beside = ["case.published", "case.follow-linked"];
+    private static readonly string[] IgnoredStepKinds = ["case.published", "case.follow-linked"];
 
     public required string VolumeId { get; init; }
     public required string ObjectId { get; init; }
@@ -18,7 +18,7 @@ internal sealed class VolumeSource
     public int Annulled { get; set; }
     public int Signatures { get; set; }
 
-    public static async Task<VolumeSource> Now(MattersDb db, string volumeId, string objectId, CancellationToken ct)
+    public static async Task<VolumeSource> CountCurrent(MattersDb db, string volumeId, string objectId, CancellationToken ct)
     {
         var stamps = await (
             from paper in db.Set<Paper>()
@@ -32,23 +32,23 @@ internal sealed class VolumeSource
         {
             VolumeId = volumeId,
             ObjectId = objectId,
-            Steps = await db.Set<Step>().IgnoreQueryFilters().CountAsync(step => step.ObjectId == objectId && !Beside.Contains(step.Kind), ct),
-            Signatures = await db.SignedOwners().IgnoreQueryFilters().CountAsync(owner => owner == objectId, ct),
+            Steps = await db.Set<Step>().IgnoreQueryFilters().CountAsync(step => step.ObjectId == objectId && !IgnoredStepKinds.Contains(step.Kind), ct),
+            Signatures = await db.QuerySignedOwnerIds().IgnoreQueryFilters().CountAsync(owner => owner == objectId, ct),
             Stamps = stamps.Count,
             Annulled = stamps.Count(reason => reason is not null),
         };
     }
 
     /// <summary>Ids of the volumes, of all areas, whose newest package is out of date.</summary>
-    public static IQueryable<string> Outdated(MattersDb db)
+    public static IQueryable<string> QueryOutdatedIds(MattersDb db)
     {
         var stamps = db.Set<Paper>()
             .Join(db.Set<StampedPaper>(), paper => paper.Id, stamp => stamp.PaperId, (paper, stamp) => new { paper.OwnerId, stamp.AnnulledReason });
-        var signed = db.SignedOwners();
+        var signed = db.QuerySignedOwnerIds();
         return db.Set<VolumeSource>()
             .IgnoreQueryFilters()
             .Where(source =>
-                source.Steps != db.Set<Step>().Count(step => step.ObjectId == source.ObjectId && !Beside.Contains(step.Kind))
+                source.Steps != db.Set<Step>().Count(step => step.ObjectId == source.ObjectId && !IgnoredStepKinds.Contains(step.Kind))
                 || source.Signatures != signed.Count(owner => owner == source.ObjectId)
                 || source.Stamps != stamps.Count(stamp => stamp.OwnerId == source.ObjectId)
                 || source.Annulled != stamps.Count(stamp => stamp.OwnerId == source.ObjectId && stamp.AnnulledReason != null)

@@ -7,7 +7,7 @@ namespace Qingjian.Cases.Archiving;
 /// <summary>Finds and creates volumes, and assigns their 档号.</summary>
 internal sealed class Volumes(MattersDb db, ArchiveLaw law, IStandIns standIns)
 {
-    private static readonly Rule<(Refusal? Taken, bool HasFonds)>[] Unique =
+    private static readonly Rule<(Refusal? Taken, bool HasFonds)>[] UniqueNumberRules =
     [
         new("volume-number-taken", "设置了全宗号的，档号不重复", "", it => it.HasFonds ? it.Taken : null),
         new("volume-number-taken", "档号不重复", "", it => it.Taken),
@@ -16,23 +16,23 @@ internal sealed class Volumes(MattersDb db, ArchiveLaw law, IStandIns standIns)
     public static readonly Refusal NoCase = Refusal.Of("no-case", "没有找到这卷档案的案件，或者它的执法机关已不在“机构”中，请联系系统管理员。");
 
     /// <summary>Normalises a typed code to half-width letters, digits and dashes.</summary>
-    public static string Plain(string? typed) =>
+    public static string NormaliseCode(string? typed) =>
         string.Concat(UserInput.Line(typed ?? "").Select(sign => sign is '－' or (>= '０' and <= '９') or (>= 'Ａ' and <= 'ｚ') ? (char)(sign - 0xFEE0) : sign));
 
     public Task<CaseVolume?> Find(string caseId, CancellationToken ct) => db.Set<CaseVolume>().SingleOrDefaultAsync(each => each.CaseId == caseId, ct);
 
-    public async Task<Case?> CaseOf(string caseId, CancellationToken ct) =>
+    public async Task<Case?> FindCase(string caseId, CancellationToken ct) =>
         await db.Set<Case>().FindAsync([caseId], ct) ?? await standIns.Find(caseId, ct);
 
-    public Task<ArchiveFonds?> FondsOf(string division, CancellationToken ct)
+    public Task<ArchiveFonds?> FindFonds(string division, CancellationToken ct)
     {
-        string[] above = [division, DivisionScope.CityOf(division), $"{division[..2]}0000", "000000"];
-        return db.Set<ArchiveFonds>().AsNoTracking().Where(each => above.Contains(each.Id)).OrderByDescending(each => each.Id).FirstOrDefaultAsync(ct);
+        string[] divisionChain = [division, DivisionScope.CityOf(division), $"{division[..2]}0000", "000000"];
+        return db.Set<ArchiveFonds>().AsNoTracking().Where(each => divisionChain.Contains(each.Id)).OrderByDescending(each => each.Id).FirstOrDefaultAsync(ct);
     }
 
-    public async Task<ArchiveTerm> Proposed(Case caseFile, CancellationToken ct) => law.On(db.Today).TermOf(caseFile, await FondsOf(caseFile.Division, ct));
+    public async Task<ArchiveTerm> ProposeTerm(Case caseFile, CancellationToken ct) => law.On(db.Today).TermOf(caseFile, await FindFonds(caseFile.Division, ct));
 
-    public async Task<CaseVolume> New(Case caseFile, CancellationToken ct) =>
+    public async Task<CaseVolume> CreateVolume(Case caseFile, CancellationToken ct) =>
         new()
         {
             Id = NewId.Make(),
@@ -50,11 +50,11 @@ internal sealed class Volumes(MattersDb db, ArchiveLaw law, IStandIns standIns)
                 ?? caseFile.ActedAt,
             ActedAt = db.Now,
             ClassCode = law.On(db.Today).ArchiveClass,
-            Term = await Proposed(caseFile, ct),
+            Term = await ProposeTerm(caseFile, ct),
         };
 
     /// <summary>Checks that the case file may go to the archive now.</summary>
-    public async Task<Refusal?> Held(Case caseFile, CancellationToken ct) =>
+    public async Task<Refusal?> CheckMayLeave(Case caseFile, CancellationToken ct) =>
         !(caseFile.State == CaseState.Closed || caseFile is { OnTheSpot: true, State: CaseState.Revoked })
             ? Refusal.Of("case-reopened", $"案件现在是“{caseFile.State.InChinese()}”，请在重新结案并归档以后制作档案包。")
         : await db.CaseSeals.AnyAsync(seal => seal.ObjectId == caseFile.Id, ct)
@@ -62,10 +62,10 @@ internal sealed class Volumes(MattersDb db, ArchiveLaw law, IStandIns standIns)
         : null;
 
     /// <summary>Assigns a volume's number and term. A volume that is archived again keeps its number unless another is typed.</summary>
-    public async Task<Refusal?> Enter(CaseVolume volume, Case caseFile, ArchiveCase.Request request, UnitOfWork work)
+    public async Task<Refusal?> AssignNumberAndTerm(CaseVolume volume, Case caseFile, ArchiveCase.Request request, UnitOfWork work)
     {
-        var fonds = await FondsOf(volume.Division, work.Cancellation);
-        if (Plain(request.Number) is { Length: > 0 } typed)
+        var fonds = await FindFonds(volume.Division, work.Cancellation);
+        if (NormaliseCode(request.Number) is { Length: > 0 } typed)
             volume.Number = typed;
         else if (volume.Number.Length == 0)
         {
@@ -77,18 +77,18 @@ internal sealed class Volumes(MattersDb db, ArchiveLaw law, IStandIns standIns)
                     "number",
                     "系统从备份恢复过，不知道备份之后编了哪些档号。请设置全宗号的执法机构负责人在“案卷归档”中核对“已用到的案卷号”并保存，或者直接填写档号。"
                 );
-            volume.Number = await Next(fonds, volume.ClassCode, work.Cancellation);
+            volume.Number = await NextNumber(fonds, volume.ClassCode, work.Cancellation);
         }
         // Stored volumes may share a number. Such a volume gets no package until its number is corrected.
-        if (await work.Check(Unique, (await Claim(volume, work.Cancellation), fonds is not null)) is { } taken)
+        if (await work.Check(UniqueNumberRules, (await ClaimNumber(volume, work.Cancellation), fonds is not null)) is { } taken)
             return taken;
-        volume.Term = request.Term ?? await Proposed(caseFile, work.Cancellation);
+        volume.Term = request.Term ?? await ProposeTerm(caseFile, work.Cancellation);
         (volume.Title, volume.ArchivedOn, volume.ArchivedByName) = (caseFile.Title, work.Today, work.Caller.Name);
         return null;
     }
 
     /// <summary>Reserves the volume's number with the next commit, or refuses if another volume has it.</summary>
-    public async Task<Refusal?> Claim(CaseVolume volume, CancellationToken ct)
+    public async Task<Refusal?> ClaimNumber(CaseVolume volume, CancellationToken ct)
     {
         // The counter's row is locked until the commit, so two users who type the same number are handled one after the other.
         await db.NextNumber("volume-claim", volume.AgencyId, 0, ct);
@@ -105,7 +105,7 @@ internal sealed class Volumes(MattersDb db, ArchiveLaw law, IStandIns standIns)
     }
 
     // 全宗号-分类号-案卷号 (HJ 9-2022, 9.9.3). Bureaus with one fonds share the series.
-    private async Task<string> Next(ArchiveFonds fonds, string classCode, CancellationToken ct)
+    private async Task<string> NextNumber(ArchiveFonds fonds, string classCode, CancellationToken ct)
     {
         while (true)
         {

@@ -21,23 +21,23 @@ internal sealed class WatchVolumes(MattersDb db, Volumes volumes, ArchiveCase ar
         // Only a change gives a waiting volume its first obstacle.
         if (changed is null)
             return await watched.Where(each => each.State != VolumeState.Waiting || each.Obstacle != null).Select(each => each.CaseId).ToListAsync(ct);
-        var packed =
+        var packedCaseIds =
             from source in db.Set<VolumeSource>()
             where changed.Contains(source.ObjectId)
             join volume in db.Set<CaseVolume>() on source.VolumeId equals volume.Id
             select volume.CaseId;
-        var ordered = db.Set<SiteOrder>().Where(order => changed.Contains(order.Id) && order.CaseId != null).Select(order => order.CaseId!);
-        string[] cases = [.. changed, .. await procedures.CasesOf(changed, ct), .. await packed.ToListAsync(ct), .. await ordered.ToListAsync(ct)];
-        return await Among(watched.Select(each => each.CaseId), cases, ct);
+        var orderCaseIds = db.Set<SiteOrder>().Where(order => changed.Contains(order.Id) && order.CaseId != null).Select(order => order.CaseId!);
+        string[] cases = [.. changed, .. await procedures.ListCaseIds(changed, ct), .. await packedCaseIds.ToListAsync(ct), .. await orderCaseIds.ToListAsync(ct)];
+        return await FilterChanged(watched.Select(each => each.CaseId), cases, ct);
     }
 
     protected override async Task WorkOn(List<string> ids, CancellationToken ct)
     {
         var found = await db.Set<CaseVolume>().AsNoTracking().Where(each => ids.Contains(each.CaseId)).ToListAsync(ct);
-        string[] packed = [.. found.Where(volume => volume.HasPackage()).Select(volume => volume.Id)];
+        string[] packedIds = [.. found.Where(volume => volume.HasPackage()).Select(volume => volume.Id)];
         await workflow.RunOnEach<MoveVolume, MoveVolume.To>(
-            (await Among(VolumeSource.Outdated(db), packed, ct)).Distinct(),
-            volume => volume.HasPackage() ? new(VolumeState.Outdated, "档案包需要重新制作", VolumeSource.Changed) : null,
+            (await FilterChanged(VolumeSource.QueryOutdatedIds(db), packedIds, ct)).Distinct(),
+            volume => volume.HasPackage() ? new(VolumeState.Outdated, "档案包需要重新制作", VolumeSource.ChangedMessage) : null,
             ct
         );
         foreach (var volume in found.Where(each => each.State == VolumeState.Waiting))
@@ -47,18 +47,18 @@ internal sealed class WatchVolumes(MattersDb db, Volumes volumes, ArchiveCase ar
     private async Task NoteObstacle(CaseVolume volume, CancellationToken ct)
     {
         db.ChangeTracker.Clear();
-        var (today, caseFile) = (db.Today, await volumes.CaseOf(volume.CaseId, ct));
-        var why = caseFile is null ? Volumes.NoCase : await volumes.Held(caseFile, ct) ?? await archive.Awaits(caseFile, ct);
-        var said = why?.Message;
+        var (today, caseFile) = (db.Today, await volumes.FindCase(volume.CaseId, ct));
+        var why = caseFile is null ? Volumes.NoCase : await volumes.CheckMayLeave(caseFile, ct) ?? await archive.CheckPending(caseFile, ct);
+        var obstacle = why?.Message;
         // The obstacle only mirrors the case, so it needs no new version and no audit record.
-        if (said != volume.Obstacle)
+        if (obstacle != volume.Obstacle)
             await db.Set<CaseVolume>()
                 .Where(each => each.Id == volume.Id && each.State == VolumeState.Waiting)
-                .ExecuteUpdateAsync(set => set.SetProperty(each => each.Obstacle, said), ct);
+                .ExecuteUpdateAsync(set => set.SetProperty(each => each.Obstacle, obstacle), ct);
         if (why is null)
             return;
         // Most volumes wait for months until the time to sue is over. The few others are checked daily.
-        var last = why.Code == ArchiveCase.SuitOpen ? CourtWindow.ContestedUntil(caseFile!, await debts.ClocksOf(caseFile!, ct)) : null;
-        await LookAgain(volume.CaseId, BeijingTime.StartOf((last ?? today).AddDays(1)), ct);
+        var lastDayToSue = why.Code == ArchiveCase.SuitOpen ? CourtWindow.ContestedUntil(caseFile!, await debts.LoadClocks(caseFile!, ct)) : null;
+        await ScheduleRecheck(volume.CaseId, BeijingTime.StartOf((lastDayToSue ?? today).AddDays(1)), ct);
     }
 }

@@ -37,7 +37,7 @@ internal sealed class DraftForCase(MattersDb db, Workflow<Case> workflow, Statut
     {
         var one = app.MapGroup("/api/cases/{id}").WithTags(DraftingModule.Tag);
         one.MapPost("/draft", Handle).Requires(Permission.InvestigateCases).WithSummary("请助手按封存的笔录起草违法事实、调查经过或者复核理由，并核对草稿");
-        one.MapPost("/take-draft", TakeDraft.Of<Case>).Requires(Permission.InvestigateCases).WithSummary("逐处处理标记后，采用助手为案件起草的文字");
+        one.MapPost("/take-draft", TakeDraft.TakeForEntity<Case>).Requires(Permission.InvestigateCases).WithSummary("逐处处理标记后，采用助手为案件起草的文字");
     }
 
     private static Task<Outcome<Assisted<CheckedDraft>>> Handle(string id, Request request, DraftForCase drafts, CancellationToken ct) =>
@@ -48,20 +48,20 @@ internal sealed class DraftForCase(MattersDb db, Workflow<Case> workflow, Statut
         var caseFile = await db.Set<Case>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct);
         if (caseFile?.Violations().FirstOrDefault(each => each.Number == (request.Violation ?? 1)) is not { } violation)
             return Refusal.NotFound;
-        var (act, instruction) = TaskOf(request);
-        if (await workflow.NotOpen(caseFile, act, ct) is { } closed)
-            return closed;
-        var (argument, answers) = (UserInput.Text(request.Argument), request.Field == DraftedField.Finding);
-        if (answers && argument.Length is 0 or > LongestArgument)
+        var (act, instruction) = ChooseInstruction(request);
+        if (await workflow.CheckActionOpen(caseFile, act, ct) is { } refusal)
+            return refusal;
+        var (argument, isFinding) = (UserInput.Text(request.Argument), request.Field == DraftedField.Finding);
+        if (isFinding && argument.Length is 0 or > LongestArgument)
             return Refusal.OfField("argument", "argument", $"请先写出当事人的这一条意见（不超过{LongestArgument}个字），并选定是否采纳。");
         var evidence = db.Set<CaseEvidence>().Where(each => each.CaseId == id && each.Origin == "inspection" && each.Excluded == null);
         var ids = await evidence.Select(each => each.OriginId).ToListAsync(ct);
         if (!(await RecordSources.Read(db, ids, caseFile.ClueId, forOutsiders: false, ct)).Try(out var record, out var why))
             return why;
-        var sources = new AnswerSources(violation.ActTo, answers ? Basis(caseFile) : [], [.. record.Texts, new("办案机关", caseFile.Agency.Name)])
+        var sources = new AnswerSources(violation.ActTo, isFinding ? ListBasisArticles(caseFile) : [], [.. record.Texts, new("办案机关", caseFile.Agency.Name)])
         {
             Claimed =
-                answers ? new("当事人的意见", argument)
+                isFinding ? new("当事人的意见", argument)
                 : request.Field == DraftedField.Facts ? new("案由", violation.CauseName)
                 : null,
             Persons = caseFile.Party.Kind == PartyKind.Organisation ? record.Persons : [.. record.Persons, caseFile.Party.Name],
@@ -78,20 +78,20 @@ internal sealed class DraftForCase(MattersDb db, Workflow<Case> workflow, Statut
         );
     }
 
-    private List<ShownArticle> Basis(Case caseFile) =>
+    private List<ShownArticle> ListBasisArticles(Case caseFile) =>
         [
             .. (
                 from one in caseFile.Violations()
                 where one.Law is not null
                 let chosen = one.Law!.Chosen
-                from place in new[] { chosen.ViolatedLaw, chosen.PenaltyLaw }.SelectMany(cited => Citation.Read(cited) ?? [])
-                select ArticlesForQuestion.Whole(place, Statutes.DayFor(one.ActTo, chosen.ValidFrom, chosen.ValidTo), statutes)
+                from place in new[] { chosen.ViolatedLaw, chosen.PenaltyLaw }.SelectMany(cited => Citation.Parse(cited) ?? [])
+                select ArticlesForQuestion.FindWholeArticle(place, Statutes.DayFor(one.ActTo, chosen.ValidFrom, chosen.ValidTo), statutes)
             )
                 .OfType<ShownArticle>()
                 .DistinctBy(each => each.Label),
         ];
 
-    private static (string Act, string Instruction) TaskOf(Request request) =>
+    private static (string Act, string Instruction) ChooseInstruction(Request request) =>
         request.Field switch
         {
             DraftedField.Facts => (
@@ -104,7 +104,7 @@ internal sealed class DraftForCase(MattersDb db, Workflow<Case> workflow, Statut
             ),
             _ => (
                 "answerStatement",
-                $"办案人员决定{ArgumentFinding.Word(request.Accepted, request.Partly)}“当事人的意见”。请根据检查笔录和条文写一段理由；材料不支持这个决定的，直接说明。不得因申辩加重处罚。"
+                $"办案人员决定{ArgumentFinding.FormatVerdict(request.Accepted, request.Partly)}“当事人的意见”。请根据检查笔录和条文写一段理由；材料不支持这个决定的，直接说明。不得因申辩加重处罚。"
             ),
         };
 }

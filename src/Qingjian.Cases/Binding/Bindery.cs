@@ -22,70 +22,70 @@ internal sealed partial class Bindery(
 )
 {
     [GeneratedRegex(@"[\\/:*?""<>|\p{C}]")]
-    private static partial Regex Forbidden { get; }
+    private static partial Regex ForbiddenChars { get; }
 
     // Matches the actions whose records show the agency's internal discussions, or where the case came from.
     [GeneratedRegex("review|discuss|return|propose-filing|hearing-report")]
-    private static partial Regex InnerAct { get; }
+    private static partial Regex InternalActionPattern { get; }
 
     /// <summary>Builds a valid file name from 案卷, the case number and the party.</summary>
-    public static string Name(Case caseFile) => Plain($"案卷 {(caseFile.Number.Length > 0 ? caseFile.Number : caseFile.ClueNumber)} {caseFile.Party.Name}");
+    public static string BuildFileName(Case caseFile) => ToSafeFileName($"案卷 {(caseFile.Number.Length > 0 ? caseFile.Number : caseFile.ClueNumber)} {caseFile.Party.Name}");
 
     /// <summary>Checks the steps of the case, its tracks and its visits against the evidence log.</summary>
-    public async Task<ProvedLine> Line(Case caseFile, bool sign, CancellationToken ct) =>
-        await proofs.Of(
-            [.. Dossier.Objects(caseFile), .. (await dossier.Visits(caseFile, ct)).Select(visit => new EvidenceObject("inspection", visit.Id))],
+    public async Task<ProvedLine> ProveSteps(Case caseFile, bool sign, CancellationToken ct) =>
+        await proofs.VerifyHistory(
+            [.. Dossier.ListEvidenceObjects(caseFile), .. (await dossier.ListVisits(caseFile, ct)).Select(visit => new EvidenceObject("inspection", visit.Id))],
             sign,
             ct
         );
 
     /// <summary>Writes a zip of every document as it was issued or received.</summary>
-    public async Task Zip(Case caseFile, Stream into, CancellationToken ct)
+    public async Task WriteZip(Case caseFile, Stream into, CancellationToken ct)
     {
-        var items = await Items(caseFile, ct);
+        var items = await ListItems(caseFile, ct);
         var names = items
-            .Select((item, at) => $"{(item.Side ? "副卷" : "正卷")}/{at + 1:000} {Plain($"{item.Title} {item.Number}".Trim())}{Ending(item)}")
+            .Select((item, at) => $"{(item.Side ? "副卷" : "正卷")}/{at + 1:000} {ToSafeFileName($"{item.Title} {item.Number}".Trim())}{ExtensionOf(item)}")
             .ToList();
         await using var archive = new ZipArchive(into, ZipArchiveMode.Create, leaveOpen: true);
-        await Put(archive, "卷内目录.docx", new MemoryStream(DossierCatalogue.Docx(caseFile, items, names, "文件名")), ct);
+        await AddZipEntry(archive, "卷内目录.docx", new MemoryStream(DossierCatalogue.WriteDocx(caseFile, items, names, "文件名")), ct);
         foreach (var (item, name) in items.Zip(names))
         {
-            await Put(archive, name, item.Docx is { } docx ? new MemoryStream(await docx()) : files.Open(item.File!), ct);
+            await AddZipEntry(archive, name, item.Docx is { } docx ? new MemoryStream(await docx()) : files.Open(item.File!), ct);
             if (item.Stamped is not { } stamped)
                 continue;
-            var signed = await db.FilesOf(stamped, ct);
-            await Put(archive, Path.ChangeExtension(name, ".pdf"), new MemoryStream(signed.Pdf), ct);
-            await Put(archive, Path.ChangeExtension(name, ".ofd"), new MemoryStream(signed.Ofd), ct);
+            var signed = await db.LoadStampedFiles(stamped, ct);
+            await AddZipEntry(archive, Path.ChangeExtension(name, ".pdf"), new MemoryStream(signed.Pdf), ct);
+            await AddZipEntry(archive, Path.ChangeExtension(name, ".ofd"), new MemoryStream(signed.Ofd), ct);
         }
     }
 
     /// <summary>正卷 and 副卷 as one PDF.</summary>
-    public async Task<Outcome<byte[]>> Pdf(Case caseFile, Func<BindingProgress, Task> tell, CancellationToken ct) =>
-        await Bind(caseFile, await Items(caseFile, ct), tell, ct);
+    public async Task<Outcome<byte[]>> BindPdf(Case caseFile, Func<BindingProgress, Task> reportProgress, CancellationToken ct) =>
+        await Bind(caseFile, await ListItems(caseFile, ct), reportProgress, ct);
 
     /// <summary>Writes a zip of the 正卷 as a PDF and the bundle that proves it. Neither contains anything about the 副卷, the clue or the informant.</summary>
     /// <param name="scratch">An empty file for the inner zip.</param>
     /// <returns>Why the zip could not be made; null if it was written.</returns>
-    public async Task<Refusal?> ForCourt(Case caseFile, Stream into, Stream scratch, Func<BindingProgress, Task> tell, CancellationToken ct)
+    public async Task<Refusal?> WriteCourtPackage(Case caseFile, Stream into, Stream scratch, Func<BindingProgress, Task> reportProgress, CancellationToken ct)
     {
-        var all = await Items(caseFile, ct);
-        var shown = all.FindAll(item => !item.Side);
-        if (!(await Bind(caseFile, shown, tell, ct)).Try(out var pdf, out var why))
+        var all = await ListItems(caseFile, ct);
+        var mainItems = all.FindAll(item => !item.Side);
+        if (!(await Bind(caseFile, mainItems, reportProgress, ct)).Try(out var pdf, out var why))
             return why;
-        if (!(await bundles.Write(await Bundle(caseFile, shown, all.FindAll(item => item.Side), ct), scratch, ct)).Try(out _, out why))
+        if (!(await bundles.Write(await BuildBundleRequest(caseFile, mainItems, all.FindAll(item => item.Side), ct), scratch, ct)).Try(out _, out why))
             return why;
         scratch.Position = 0;
         await using var archive = new ZipArchive(into, ZipArchiveMode.Create, leaveOpen: true);
-        await Put(archive, "正卷.pdf", new MemoryStream(pdf), ct);
-        await Put(archive, "证据包.zip", scratch, ct);
+        await AddZipEntry(archive, "正卷.pdf", new MemoryStream(pdf), ct);
+        await AddZipEntry(archive, "证据包.zip", scratch, ct);
         return null;
     }
 
     /// <summary>The documents, with the verified history at the end of the 正卷.</summary>
-    public async Task<List<DossierItem>> Items(Case caseFile, CancellationToken ct)
+    public async Task<List<DossierItem>> ListItems(Case caseFile, CancellationToken ct)
     {
-        var items = (await dossier.Of(caseFile, ct)).ToList();
-        var line = ProvedSteps.Docx(caseFile, await Line(caseFile, sign: true, ct), db.Now);
+        var items = (await dossier.ListItems(caseFile, ct)).ToList();
+        var line = ProvedSteps.WriteDocx(caseFile, await ProveSteps(caseFile, sign: true, ct), db.Now);
         items.Insert(
             items.Count(item => !item.Side),
             new(DossierPart.Other, ProvedSteps.Title, null, caseFile.Agency.Name, db.Today) { Docx = () => Task.FromResult(line) }
@@ -93,52 +93,52 @@ internal sealed partial class Bindery(
         return items;
     }
 
-    private async Task<Outcome<byte[]>> Bind(Case caseFile, List<DossierItem> items, Func<BindingProgress, Task> tell, CancellationToken ct)
+    private async Task<Outcome<byte[]>> Bind(Case caseFile, List<DossierItem> items, Func<BindingProgress, Task> reportProgress, CancellationToken ct)
     {
-        await tell(new(0, items.Count));
+        await reportProgress(new(0, items.Count));
         var sheets = new List<BoundSheet>();
         foreach (var item in items)
             sheets.Add(
                 new($"{(item.Side ? "副卷 " : "")}{item.Title}", item.Docx is { } docx ? await docx() : null, item.InRecord ? null : item.File)
                 {
-                    StampedPdf = item.Stamped is { } stamped ? (await db.FilesOf(stamped, ct)).Pdf : null,
+                    StampedPdf = item.Stamped is { } stamped ? (await db.LoadStampedFiles(stamped, ct)).Pdf : null,
                 }
             );
         return await binder.Bind(
             sheets,
-            pages => DossierCatalogue.Docx(caseFile, items, [.. pages.Zip(items, Page)], "页号"),
-            done => tell(new(done, items.Count)),
+            pages => DossierCatalogue.WriteDocx(caseFile, items, [.. pages.Zip(items, FormatPage)], "页号"),
+            done => reportProgress(new(done, items.Count)),
             ct
         );
     }
 
     /// <summary>Builds the proof for the documents shown, leaving out the records that reveal anything about the 副卷.</summary>
-    public async Task<BundleRequest> Bundle(Case caseFile, List<DossierItem> shown, List<DossierItem> side, CancellationToken ct)
+    public async Task<BundleRequest> BuildBundleRequest(Case caseFile, List<DossierItem> mainItems, List<DossierItem> sideItems, CancellationToken ct)
     {
         var visits = new List<BundleRequest>();
-        foreach (var visit in await dossier.Visits(caseFile, ct))
+        foreach (var visit in await dossier.ListVisits(caseFile, ct))
             visits.Add((await inspections.Gather(visit.Id, ct))!);
         var papers = new List<BundlePaper>();
-        foreach (var item in shown.Where(item => item.Paper is not null))
+        foreach (var item in mainItems.Where(item => item.Paper is not null))
         {
             papers.Add(new($"{item.Title}{item.Number}.docx", await item.Docx!()));
             if (item.Stamped is { } stamped)
-                papers.AddRange((await db.FilesOf(stamped, ct)).InBundle($"{item.Title}{item.Number}"));
+                papers.AddRange((await db.LoadStampedFiles(stamped, ct)).ToBundlePapers($"{item.Title}{item.Number}"));
         }
         List<EvidenceObject> objects =
         [
-            .. Dossier.Objects(caseFile),
+            .. Dossier.ListEvidenceObjects(caseFile),
             .. visits.SelectMany(visit => visit.Further.Prepend(visit.About)),
-            .. shown.Select(item => item.Paper).OfType<Paper>().Select(paper => new EvidenceObject(paper.OwnerType, paper.OwnerId)),
+            .. mainItems.Select(item => item.Paper).OfType<Paper>().Select(paper => new EvidenceObject(paper.OwnerType, paper.OwnerId)),
         ];
-        var inner = side.SelectMany(item => new[] { item.Paper?.DocxSha256 ?? item.File?.Sha256, item.Stamped?.PdfSha256, item.Stamped?.OfdSha256 })
+        var sideDigests = sideItems.SelectMany(item => new[] { item.Paper?.DocxSha256 ?? item.File?.Sha256, item.Stamped?.PdfSha256, item.Stamped?.OfdSha256 })
             .OfType<string>()
             .ToHashSet();
         var ids = objects.ConvertAll(each => each.Id);
         var steps = await db.Set<Step>().AsNoTracking().Where(step => ids.Contains(step.ObjectId)).ToListAsync(ct);
         // Only a task's papers are included, because its steps repeat the clue.
-        var withheld = steps.Where(step => step.ObjectType == "task" || InnerAct.IsMatch(step.Kind) || inner.Contains(step.Sha256 ?? ""));
-        var exhibits = shown.Where(item => item.File is not null).ToList();
+        var withheldSteps = steps.Where(step => step.ObjectType == "task" || InternalActionPattern.IsMatch(step.Kind) || sideDigests.Contains(step.Sha256 ?? ""));
+        var exhibits = mainItems.Where(item => item.File is not null).ToList();
         return new(
             objects[0],
             objects[1..],
@@ -152,28 +152,28 @@ internal sealed partial class Bindery(
                 .. visits.SelectMany(visit => visit.Notes),
                 .. exhibits.Select(item => new BundleNote(item.File!.Sha256, item.Title, item.Part.InChinese(), [("提供者", item.By)])),
             ],
-            Withheld = withheld.Select(step => step.EntryId).OfType<string>().Concat(inner).ToHashSet(),
+            Withheld = withheldSteps.Select(step => step.EntryId).OfType<string>().Concat(sideDigests).ToHashSet(),
         };
     }
 
-    private static async Task Put(ZipArchive archive, string name, Stream content, CancellationToken ct)
+    private static async Task AddZipEntry(ZipArchive archive, string name, Stream content, CancellationToken ct)
     {
         await using (content)
         await using (var entry = await archive.CreateEntry(name, CompressionLevel.Fastest).OpenAsync(ct))
             await content.CopyToAsync(entry, ct);
     }
 
-    private static string Page(int? first, DossierItem item) =>
+    private static string FormatPage(int? first, DossierItem item) =>
         first is { } page ? $"{page}"
         : item.InRecord ? "见笔录"
         : "电子件";
 
-    private static string Ending(DossierItem item) => item.Docx is not null ? ".docx" : Plain(Path.GetExtension(item.File!.Name).ToLowerInvariant());
+    private static string ExtensionOf(DossierItem item) => item.Docx is not null ? ".docx" : ToSafeFileName(Path.GetExtension(item.File!.Name).ToLowerInvariant());
 
     /// <summary>Removes the characters that file systems reject, and limits the length.</summary>
-    public static string Plain(string name, int max = 80)
+    public static string ToSafeFileName(string name, int max = 80)
     {
-        var plain = Forbidden.Replace(name, "");
+        var plain = ForbiddenChars.Replace(name, "");
         return plain.Length > max ? plain[..max] : plain;
     }
 }

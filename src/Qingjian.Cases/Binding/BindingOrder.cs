@@ -25,5 +25,5 @@ internal static class BindingOrder
         .ToDictionary();
 
     /// <summary>Null for a kind that is not named here.</summary>
-    public static DossierPart? Of(string code) => Parts.TryGetValue(code, out var part) ? part : null;
+    public static DossierPart? FindPart(string code) => Parts.TryGetValue(code, out var part) ? part : null;
 }

@@ -9,11 +9,11 @@ namespace Qingjian.Cases.Binding;
 /// payments.</summary>
 internal sealed class CaseRecords(MattersDb db, IPrintedVerdicts verdicts)
 {
-    public async Task<List<DossierItem>> Of(Case caseFile, CancellationToken ct) =>
-        [.. await Monitored(caseFile, ct), .. Entered(caseFile), .. await HearingWaiver(caseFile, ct)];
+    public async Task<List<DossierItem>> ListSheets(Case caseFile, CancellationToken ct) =>
+        [.. await ListMonitoringSheets(caseFile, ct), .. ListEnteredSheets(caseFile), .. await ListHearingWaiver(caseFile, ct)];
 
     // After a statement only the hearing can be waived, and only the history says who did so and when.
-    private async Task<List<DossierItem>> HearingWaiver(Case caseFile, CancellationToken ct) =>
+    private async Task<List<DossierItem>> ListHearingWaiver(Case caseFile, CancellationToken ct) =>
         caseFile.Defence is { HearingWaived: true, WaivedAt: null, WaiverFileId: null, HearingWaiverFileId: null, WaiverText: { } words }
         && await db.Set<Step>()
             .AsNoTracking()
@@ -21,36 +21,36 @@ internal sealed class CaseRecords(MattersDb db, IPrintedVerdicts verdicts)
             .OrderByDescending(each => each.Position)
             .FirstOrDefaultAsync(ct)
             is { } step
-            ? [OfParty(caseFile, "放弃听证声明", words, Online(step.PersonName), step.At)]
+            ? [BuildPartySheet(caseFile, "放弃听证声明", words, DescribeOnlineAccount(step.PersonName), step.At)]
             : [];
 
-    private async Task<List<DossierItem>> Monitored(Case caseFile, CancellationToken ct)
+    private async Task<List<DossierItem>> ListMonitoringSheets(Case caseFile, CancellationToken ct)
     {
         var pieces = await db.Set<CaseEvidence>()
             .AsNoTracking()
             .Where(e => e.CaseId == caseFile.Id && e.Origin == "verdict")
             .OrderBy(e => e.Ordinal)
             .ToListAsync(ct);
-        var first = caseFile.FirmCaseId ?? caseFile.OriginalId ?? caseFile.Id;
-        var clues = await db.Clues.AsNoTracking().Where(clue => clue.Id == caseFile.ClueId || clue.CaseId == caseFile.Id || clue.CaseId == first).ToListAsync(ct);
+        var rootCaseId = caseFile.FirmCaseId ?? caseFile.OriginalId ?? caseFile.Id;
+        var clues = await db.Clues.AsNoTracking().Where(clue => clue.Id == caseFile.ClueId || clue.CaseId == caseFile.Id || clue.CaseId == rootCaseId).ToListAsync(ct);
         var items = new List<DossierItem>();
         foreach (var piece in pieces)
         {
             // A piece of evidence refers to the first verdict of its clue and represents all the clue's verdicts.
             List<string> ids = [.. clues.Where(clue => clue.VerdictIds.Contains(piece.OriginId)).SelectMany(clue => clue.VerdictIds).Union([piece.OriginId])];
-            var printed = await verdicts.Of(ids, ct);
+            var printed = await verdicts.BuildBlocks(ids, ct);
             if (printed.Count == 0)
                 continue;
             var blocks = printed.SelectMany(each => each).ToList();
             if (piece.Excluded is { } why)
-                blocks.Insert(0, Body($"本项已不作为本案证据：{Ended(why)}"));
-            var sheet = Sheet(caseFile, DossierPart.Evidence, piece.Name, piece.Provider, piece.TakenOn, blocks);
+                blocks.Insert(0, Body($"本项已不作为本案证据：{WithFullStop(why)}"));
+            var sheet = BuildSheet(caseFile, DossierPart.Evidence, piece.Name, piece.Provider, piece.TakenOn, blocks);
             items.Add(sheet with { Path = $"/verdicts/{piece.OriginId}", EvidenceId = printed.Count == ids.Count ? piece.Id : null });
         }
         return items;
     }
 
-    private static IEnumerable<DossierItem> Entered(Case caseFile)
+    private static IEnumerable<DossierItem> ListEnteredSheets(Case caseFile)
     {
         if (caseFile.MonitorReview is { } review)
         {
@@ -59,13 +59,13 @@ internal sealed class CaseRecords(MattersDb db, IPrintedVerdicts verdicts)
                 new([new("审核结果", review.Faults.Count == 0 ? "符合要求" : string.Join("，", review.Faults))]),
                 new([new("审核人", review.ByName), new("日期", PaperWords.Of(review.On))]),
             ]);
-            yield return Sheet(caseFile, DossierPart.Evidence, "监控设备和记录审核情况", caseFile.Agency.Name, review.On, [form]);
+            yield return BuildSheet(caseFile, DossierPart.Evidence, "监控设备和记录审核情况", caseFile.Agency.Name, review.On, [form]);
         }
         if (caseFile.Defence is { Statement: { } words, StatedAt: { } stated })
-            yield return OfParty(caseFile, "陈述申辩内容", words, caseFile.Defence.StatedByName, stated, caseFile.Defence.StatedOn);
+            yield return BuildPartySheet(caseFile, "陈述申辩内容", words, caseFile.Defence.StatedByName, stated, caseFile.Defence.StatedOn);
         // A waiver on paper is already in the case file as a document.
         if (caseFile.Defence is { WaiverText: { } waiver, WaivedAt: { } waived, WaiverFileId: null })
-            yield return OfParty(caseFile, "放弃陈述申辩声明", waiver, Online(caseFile.Defence.WaivedByName), waived);
+            yield return BuildPartySheet(caseFile, "放弃陈述申辩声明", waiver, DescribeOnlineAccount(caseFile.Defence.WaivedByName), waived);
         if (caseFile.Execution?.Payments is { Count: > 0 } payments)
         {
             var table = new DataTable(
@@ -76,17 +76,17 @@ internal sealed class CaseRecords(MattersDb db, IPrintedVerdicts verdicts)
                 ],
                 4
             );
-            yield return Sheet(caseFile, DossierPart.Execution, "缴款记录", caseFile.Agency.Name, payments.Max(each => each.On), [table]);
+            yield return BuildSheet(caseFile, DossierPart.Execution, "缴款记录", caseFile.Agency.Name, payments.Max(each => each.On), [table]);
         }
     }
 
     private static IReadOnlyList<string> Row(Payment paid) => [PaperWords.Of(paid.On), paid.ReceiptNo, paid.Channel, paid.ByName, $"{paid.Sum()}"];
 
     // An officer can enter a waiver only with its paper, so one without a paper came from the party's own account.
-    private static string Online(string? account) => $"{account}（登录企业端提交）";
+    private static string DescribeOnlineAccount(string? account) => $"{account}（登录企业端提交）";
 
-    private static DossierItem OfParty(Case caseFile, string title, string words, string? by, DateTimeOffset at, DateOnly? madeOn = null) =>
-        Sheet(
+    private static DossierItem BuildPartySheet(Case caseFile, string title, string words, string? by, DateTimeOffset at, DateOnly? madeOn = null) =>
+        BuildSheet(
             caseFile,
             DossierPart.Notices,
             title,
@@ -98,7 +98,7 @@ internal sealed class CaseRecords(MattersDb db, IPrintedVerdicts verdicts)
             ]
         );
 
-    private static DossierItem Sheet(Case caseFile, DossierPart part, string title, string by, DateOnly day, IReadOnlyList<Block> blocks)
+    private static DossierItem BuildSheet(Case caseFile, DossierPart part, string title, string by, DateOnly day, IReadOnlyList<Block> blocks)
     {
         var note = new Paragraph($"{caseFile.Title} {caseFile.Number}。本页由系统按保存的记录生成。", ParagraphKind.Note);
         // Under the agency's name a waiver would read as the agency's own.

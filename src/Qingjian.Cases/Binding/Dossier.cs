@@ -45,33 +45,33 @@ internal sealed record DossierItem(DossierPart Part, string Title, string? Numbe
 /// <summary>案卷: everything of a case in the order in which it is bound.</summary>
 internal sealed class Dossier(MattersDb db, FileStore files, PrintedRecord printed, RecordSheets sheets, IExpertAdvice advice, CaseRecords records)
 {
-    private const string Complaint = "public_complaint";
+    private const string ComplaintSource = "public_complaint";
 
     /// <summary>Lists the sealed records of the case's visits, oldest first.</summary>
-    public async Task<IReadOnlyList<Inspection>> Visits(Case caseFile, CancellationToken ct)
+    public async Task<IReadOnlyList<Inspection>> ListVisits(Case caseFile, CancellationToken ct)
     {
-        var further = db.Set<CaseEvidence>().Where(e => e.CaseId == caseFile.Id && e.Origin == "inspection").Select(e => e.OriginId);
+        var furtherVisitIds = db.Set<CaseEvidence>().Where(e => e.CaseId == caseFile.Id && e.Origin == "inspection").Select(e => e.OriginId);
         // An on-the-spot penalty refers to no record; it is based on the visit of its clue.
         var task = caseFile.OnTheSpot ? await db.Clues.Where(clue => clue.Id == caseFile.ClueId).Select(clue => clue.TaskId).SingleOrDefaultAsync(ct) : null;
         return await db
             .Inspections.AsNoTracking()
-            .Where(i => i.State == InspectionState.Sealed && (i.Id == caseFile.InspectionId || i.TaskId == task || further.Contains(i.Id)))
+            .Where(i => i.State == InspectionState.Sealed && (i.Id == caseFile.InspectionId || i.TaskId == task || furtherVisitIds.Contains(i.Id)))
             .OrderBy(i => i.StartedAt)
             .ToListAsync(ct);
     }
 
     /// <summary>The case and its sub-procedures.</summary>
-    public static List<EvidenceObject> Objects(Case caseFile) =>
-        [new(caseFile.OnTheSpot ? "spot-penalty" : "case", caseFile.Id), .. caseFile.Companions().Select(track => new EvidenceObject(track.Type, track.Id))];
+    public static List<EvidenceObject> ListEvidenceObjects(Case caseFile) =>
+        [new(caseFile.OnTheSpot ? "spot-penalty" : "case", caseFile.Id), .. caseFile.ListCompanions().Select(track => new EvidenceObject(track.Type, track.Id))];
 
     /// <summary>Lists the documents in order. Each paper is followed by its notice, proof of service and corrections, and each file appears only
     /// once.</summary>
-    public async Task<IReadOnlyList<DossierItem>> Of(Case caseFile, CancellationToken ct)
+    public async Task<IReadOnlyList<DossierItem>> ListItems(Case caseFile, CancellationToken ct)
     {
-        var visits = await Visits(caseFile, ct);
-        var asked = await db.Set<AssistRequest>().Where(each => each.ClueId == caseFile.ClueId).Select(each => each.Id).ToListAsync(ct);
-        List<string> owners = [caseFile.ClueId, .. caseFile.Owners(), .. asked, .. visits.SelectMany(visit => new[] { visit.Id, visit.TaskId })];
-        var opinions = await advice.On(owners, ct);
+        var visits = await ListVisits(caseFile, ct);
+        var assistRequestIds = await db.Set<AssistRequest>().Where(each => each.ClueId == caseFile.ClueId).Select(each => each.Id).ToListAsync(ct);
+        List<string> owners = [caseFile.ClueId, .. caseFile.ListOwnerIds(), .. assistRequestIds, .. visits.SelectMany(visit => new[] { visit.Id, visit.TaskId })];
+        var opinions = await advice.ListFor(owners, ct);
         owners.AddRange(opinions.Select(each => each.Id));
         var papers = await db.Set<Paper>()
             .AsNoTracking()
@@ -79,13 +79,13 @@ internal sealed class Dossier(MattersDb db, FileStore files, PrintedRecord print
             .OldestFirst()
             .ThenBy(p => p.Code)
             .ToListAsync(ct);
-        List<List<DossierItem>> groups = [.. await Papers(caseFile, papers, ct)];
-        groups.AddRange(await Copies(caseFile, ct));
+        List<List<DossierItem>> groups = [.. await GroupPapers(caseFile, papers, ct)];
+        groups.AddRange(await ListCopiedPapers(caseFile, ct));
         foreach (var visit in visits)
-            groups.Add(await Visit(caseFile, visit, ct));
+            groups.Add(await ListVisitItems(caseFile, visit, ct));
         groups.AddRange((await Files(caseFile, papers, ct)).Select(item => new List<DossierItem> { item }));
-        groups.AddRange((await records.Of(caseFile, ct)).Select(item => new List<DossierItem> { item }));
-        groups.AddRange(await Enclosures(opinions, ct));
+        groups.AddRange((await records.ListSheets(caseFile, ct)).Select(item => new List<DossierItem> { item }));
+        groups.AddRange(await ListEnclosures(opinions, ct));
         // The investigation report follows the evidence that it sums up, and the approval of a visit precedes its record.
         return
         [
@@ -99,12 +99,12 @@ internal sealed class Dossier(MattersDb db, FileStore files, PrintedRecord print
     }
 
     // An expert's opinion is advice to the agency, not evidence, so its enclosures go in the 副卷 with the opinion itself.
-    private async Task<IEnumerable<List<DossierItem>>> Enclosures(IReadOnlyList<ExpertAdvice> opinions, CancellationToken ct)
+    private async Task<IEnumerable<List<DossierItem>>> ListEnclosures(IReadOnlyList<ExpertAdvice> opinions, CancellationToken ct)
     {
         var stored = await files.FindNamed([.. opinions.SelectMany(each => each.EnclosureIds)], ct);
-        return opinions.Select(Of).Where(group => group.Count > 0);
+        return opinions.Select(ToEnclosureItems).Where(group => group.Count > 0);
 
-        List<DossierItem> Of(ExpertAdvice opinion) =>
+        List<DossierItem> ToEnclosureItems(ExpertAdvice opinion) =>
             [
                 .. from each in stored
                 where opinion.EnclosureIds.Contains(each.Id)
@@ -117,30 +117,30 @@ internal sealed class Dossier(MattersDb db, FileStore files, PrintedRecord print
     }
 
     // Papers of another case that are evidence here, such as the orders behind a daily fine. They are copies, so that case's log entries are not included.
-    private async Task<IEnumerable<List<DossierItem>>> Copies(Case caseFile, CancellationToken ct)
+    private async Task<IEnumerable<List<DossierItem>>> ListCopiedPapers(Case caseFile, CancellationToken ct)
     {
         var cited = db.Set<CaseEvidence>().Where(e => e.CaseId == caseFile.Id && e.Origin == "paper").Select(e => e.OriginId);
         var papers = await db.Set<Paper>().AsNoTracking().Where(p => cited.Contains(p.Id)).OldestFirst().ToListAsync(ct);
         var proofs = papers.Select(paper => paper.Service?.ProofPaperId).OfType<string>().ToList();
         papers.AddRange(await db.Set<Paper>().AsNoTracking().Where(p => proofs.Contains(p.CorrectsId ?? p.Id)).ToListAsync(ct));
-        return (await Papers(caseFile, papers, ct)).Select(group =>
+        return (await GroupPapers(caseFile, papers, ct)).Select(group =>
             group.ConvertAll(item => item with { Part = DossierPart.Evidence, Title = $"{item.Title}（原案副本）", Paper = null })
         );
     }
 
-    private async Task<IEnumerable<List<DossierItem>>> Papers(Case caseFile, List<Paper> papers, CancellationToken ct)
+    private async Task<IEnumerable<List<DossierItem>>> GroupPapers(Case caseFile, List<Paper> papers, CancellationToken ct)
     {
         var ids = papers.ConvertAll(paper => paper.Id);
         var notices = await db.Set<Announcement>().Where(each => ids.Contains(each.Id)).ToDictionaryAsync(each => each.Id, each => each.NoticeId, ct);
-        var proofs = await Stored(papers.Select(paper => paper.Service?.ProofFileId), ct);
-        var (stamped, signatures) = (await db.Stamped(ids, ct), await db.SignaturePagesOf(papers, ct));
-        var behind = papers.SelectMany(Behind).ToHashSet();
-        return papers.Where(paper => !behind.Contains(paper)).Select(paper => Items(paper, PartOf(paper, caseFile, papers)).ToList());
+        var proofs = await FindFilesById(papers.Select(paper => paper.Service?.ProofFileId), ct);
+        var (stamped, signatures) = (await db.FindStamped(ids, ct), await db.LoadSignaturePages(papers, ct));
+        var followers = papers.SelectMany(FollowersOf).ToHashSet();
+        return papers.Where(paper => !followers.Contains(paper)).Select(paper => ToItems(paper, PartOf(paper, caseFile, papers)).ToList());
 
-        IEnumerable<Paper> Behind(Paper paper) =>
+        IEnumerable<Paper> FollowersOf(Paper paper) =>
             papers.Where(each => each.Id == notices.GetValueOrDefault(paper.Id) || each.Id == paper.Service?.ProofPaperId || each.CorrectsId == paper.Id);
 
-        IEnumerable<DossierItem> Items(Paper paper, DossierPart part)
+        IEnumerable<DossierItem> ToItems(Paper paper, DossierPart part)
         {
             // The confirmation of an address is the party's own statement.
             yield return new(part, paper.Title, paper.Number, paper.Code == "DOC37" ? caseFile.Party.Name : caseFile.Agency.Name, paper.PrintedOn)
@@ -156,11 +156,11 @@ internal sealed class Dossier(MattersDb db, FileStore files, PrintedRecord print
                     Path = $"/papers/{paper.Id}",
                 };
             // The notice of a visit has only the signed receipt, without a proof-of-service paper.
-            if (paper.Service is { ProofPaperId: "", ProofFileId: { } only } && proofs.TryGetValue(only, out var signed))
+            if (paper.Service is { ProofPaperId: "", ProofFileId: { } receiptFileId } && proofs.TryGetValue(receiptFileId, out var signed))
                 yield return new(part, $"送达凭证（{paper.Title}）", null, caseFile.Agency.Name, paper.Service.ReceivedOn) { File = signed };
-            foreach (var next in Behind(paper))
+            foreach (var next in FollowersOf(paper))
             {
-                foreach (var item in Items(next, part))
+                foreach (var item in ToItems(next, part))
                     yield return item;
                 if (paper.Service is { ProofFileId: { } id } service && next.Id == service.ProofPaperId && proofs.TryGetValue(id, out var proof))
                     yield return new(part, $"送达凭证（{paper.Title}）", null, caseFile.Agency.Name, service.ReceivedOn) { File = proof };
@@ -171,31 +171,31 @@ internal sealed class Dossier(MattersDb db, FileStore files, PrintedRecord print
     // A kind of paper without a part of its own goes with the other papers of its track. Papers not meant for outsiders stay in the 副卷, as does an approval
     // that repeats a complaint.
     private static DossierPart PartOf(Paper paper, Case caseFile, List<Paper> papers) =>
-        (paper.Code == "DOC02" && (caseFile.SourceCode == Complaint || caseFile.OnTheSpot) ? DossierPart.Source : BindingOrder.Of(paper.Code))
+        (paper.Code == "DOC02" && (caseFile.SourceCode == ComplaintSource || caseFile.OnTheSpot) ? DossierPart.Source : BindingOrder.FindPart(paper.Code))
         ?? (paper.OwnerId == caseFile.Id ? null : PartOfOwner(paper.OwnerId, papers))
         ?? (paper.ForParty ? DossierPart.Other : DossierPart.Inner);
 
     private static DossierPart? PartOfOwner(string owner, List<Paper> papers) =>
         papers
             .Where(each => each.OwnerId == owner)
-            .Select(each => BindingOrder.Of(each.Code))
+            .Select(each => BindingOrder.FindPart(each.Code))
             .FirstOrDefault(part => part is not null and not DossierPart.Decision);
 
-    private async Task<List<DossierItem>> Visit(Case caseFile, Inspection record, CancellationToken ct)
+    private async Task<List<DossierItem>> ListVisitItems(Case caseFile, Inspection record, CancellationToken ct)
     {
         List<DossierItem> items =
         [
             new(DossierPart.Evidence, "现场检查（勘察）笔录", record.Number, caseFile.Agency.Name, BeijingTime.DayOf(record.StartedAt))
             {
-                Docx = () => printed.Docx(record, ct),
+                Docx = () => printed.RenderDocx(record, ct),
             },
         ];
-        foreach (var sheet in await sheets.Of(record, ct))
+        foreach (var sheet in await sheets.ListSheets(record, ct))
         {
             items.Add(
-                new(DossierPart.Evidence, sheet.Name, sheet.Content.Number, sheet.By, sheet.Day) { Docx = () => Task.FromResult(sheets.Docx(record, sheet)) }
+                new(DossierPart.Evidence, sheet.Name, sheet.Content.Number, sheet.By, sheet.Day) { Docx = () => Task.FromResult(sheets.RenderDocx(record, sheet)) }
             );
-            var reports = await Stored(sheet.Files.Select(each => each.Id), ct);
+            var reports = await FindFilesById(sheet.Files.Select(each => each.Id), ct);
             items.AddRange(reports.Values.Select(report => new DossierItem(DossierPart.Evidence, NameOf(report), null, sheet.By, sheet.Day) { File = report }));
         }
         return items;
@@ -209,42 +209,42 @@ internal sealed class Dossier(MattersDb db, FileStore files, PrintedRecord print
             .Where(e => e.CaseId == caseFile.Id && e.FileId != null)
             .OrderBy(e => e.Ordinal)
             .ToListAsync(ct);
-        var informed = caseFile.SourceCode == Complaint ? await Informed(caseFile, ct) : null;
-        var stored = await Stored(evidence.Select(e => e.FileId), ct);
+        var informantFileIds = caseFile.SourceCode == ComplaintSource ? await FindInformantFileIds(caseFile, ct) : null;
+        var stored = await FindFilesById(evidence.Select(e => e.FileId), ct);
         var items = evidence
             .Where(e => stored.ContainsKey(e.FileId!))
-            .Select(e => new DossierItem(informed?.Contains(e.FileId!) == true ? DossierPart.Source : DossierPart.Evidence, e.Name, null, e.Provider, e.TakenOn)
+            .Select(e => new DossierItem(informantFileIds?.Contains(e.FileId!) == true ? DossierPart.Source : DossierPart.Evidence, e.Name, null, e.Provider, e.TakenOn)
             {
                 File = stored[e.FileId!],
                 InRecord = e.Origin == "photo",
             })
             .ToList();
-        var handedIn = await Stored([.. caseFile.Defence?.FileIds ?? [], caseFile.Defence?.WaiverFileId, caseFile.Defence?.HearingWaiverFileId], ct);
-        items.AddRange(handedIn.Values.Select(each => Item(DossierPart.Notices, each, caseFile.Party.Name)));
+        var handedIn = await FindFilesById([.. caseFile.Defence?.FileIds ?? [], caseFile.Defence?.WaiverFileId, caseFile.Defence?.HearingWaiverFileId], ct);
+        items.AddRange(handedIn.Values.Select(each => ToItem(DossierPart.Notices, each, caseFile.Party.Name)));
 
-        var known = (await Stored(papers.Select(paper => paper.Service?.ProofFileId), ct)).Values.Concat(items.Select(item => item.File!));
-        var entered = await files.EnteredBy([.. Objects(caseFile).Select(each => (each.Type, each.Id))], ct);
+        var listedFiles = (await FindFilesById(papers.Select(paper => paper.Service?.ProofFileId), ct)).Values.Concat(items.Select(item => item.File!));
+        var entered = await files.ListEnteredFiles([.. ListEvidenceObjects(caseFile).Select(each => (each.Type, each.Id))], ct);
         items.AddRange(
             entered
-                .ExceptBy(known.Select(each => each.Sha256), each => each.File.Sha256)
-                .Select(each => Item((each.ObjectId == caseFile.Id ? null : PartOfOwner(each.ObjectId, papers)) ?? DossierPart.Other, each.File, caseFile.Agency.Name))
+                .ExceptBy(listedFiles.Select(each => each.Sha256), each => each.File.Sha256)
+                .Select(each => ToItem((each.ObjectId == caseFile.Id ? null : PartOfOwner(each.ObjectId, papers)) ?? DossierPart.Other, each.File, caseFile.Agency.Name))
                 .ToList()
         );
         return items;
 
-        static DossierItem Item(DossierPart part, StoredFile each, string by) => new(part, NameOf(each), null, by, BeijingTime.DayOf(each.At)) { File = each };
+        static DossierItem ToItem(DossierPart part, StoredFile each, string by) => new(part, NameOf(each), null, by, BeijingTime.DayOf(each.At)) { File = each };
     }
 
     // Finds the files that an informant handed in. A case derived from another shares those files and has no clue of its own.
-    private async Task<List<string>?> Informed(Case caseFile, CancellationToken ct)
+    private async Task<List<string>?> FindInformantFileIds(Case caseFile, CancellationToken ct)
     {
-        var first = caseFile.FirmCaseId ?? caseFile.OriginalId ?? caseFile.Id;
-        var clue = await db.Set<Case>().IgnoreQueryFilters().Where(c => c.Id == first).Select(c => c.ClueId).SingleOrDefaultAsync(ct) ?? caseFile.ClueId;
+        var rootCaseId = caseFile.FirmCaseId ?? caseFile.OriginalId ?? caseFile.Id;
+        var clue = await db.Set<Case>().IgnoreQueryFilters().Where(c => c.Id == rootCaseId).Select(c => c.ClueId).SingleOrDefaultAsync(ct) ?? caseFile.ClueId;
         return (await db.Clues.IgnoreQueryFilters().AsNoTracking().SingleOrDefaultAsync(c => c.Id == clue, ct))?.FileIds;
     }
 
     private static string NameOf(StoredFile file) => Path.GetFileNameWithoutExtension(file.Name);
 
-    private async Task<Dictionary<string, StoredFile>> Stored(IEnumerable<string?> ids, CancellationToken ct) =>
+    private async Task<Dictionary<string, StoredFile>> FindFilesById(IEnumerable<string?> ids, CancellationToken ct) =>
         (await files.FindNamed([.. ids.OfType<string>()], ct)).ToDictionary(each => each.Id);
 }

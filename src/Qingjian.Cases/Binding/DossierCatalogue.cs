@@ -11,8 +11,8 @@ internal static class DossierCatalogue
     /// <param name="caseFile">The case.</param>
     /// <param name="items">Its documents in order.</param>
     /// <param name="places">Where each document is found: a page number or a file name.</param>
-    /// <param name="place">Heading of that column.</param>
-    public static byte[] Docx(Case caseFile, IReadOnlyList<DossierItem> items, IReadOnlyList<string> places, string place)
+    /// <param name="placeHeading">Heading of that column.</param>
+    public static byte[] WriteDocx(Case caseFile, IReadOnlyList<DossierItem> items, IReadOnlyList<string> places, string placeHeading)
     {
         var volumes = items.Index().GroupBy(each => each.Item.Side, each => Row($"{each.Index + 1}", each.Item, places[each.Index]));
         IReadOnlyList<Block> blocks =
@@ -25,15 +25,15 @@ internal static class DossierCatalogue
 
         DataTable Table(IEnumerable<IReadOnlyList<string>> lines) =>
             new(
-                place == "页号" ? [8, 28, 18, 22, 15, 9] : [8, 20, 16, 20, 16, 20],
+                placeHeading == "页号" ? [8, 28, 18, 22, 15, 9] : [8, 20, 16, 20, 16, 20],
                 [
-                    ["顺号", "文号", "责任者", "题名", "日期", place],
+                    ["顺号", "文号", "责任者", "题名", "日期", placeHeading],
                     .. lines,
                 ],
                 6
             );
     }
 
-    private static IReadOnlyList<string> Row(string ordinal, DossierItem item, string place) =>
-        [ordinal, item.Number ?? "无", item.By, item.Title, FormattableString.Invariant($"{item.Day:yyyyMMdd}"), place];
+    private static IReadOnlyList<string> Row(string ordinal, DossierItem item, string placeHeading) =>
+        [ordinal, item.Number ?? "无", item.By, item.Title, FormattableString.Invariant($"{item.Day:yyyyMMdd}"), placeHeading];
 }

@@ -11,72 +11,72 @@ internal static class DownloadDossier
         PdfType = "application/pdf";
 
     // Writes the file, or returns the reason why it cannot.
-    private delegate Task<Refusal?> Making(Case caseFile, Stream into, Func<BindingProgress, Task> tell);
+    private delegate Task<Refusal?> FileWriter(Case caseFile, Stream into, Func<BindingProgress, Task> reportProgress);
 
-    internal sealed record Asked(string Id, MattersDb Db, Bindery Bindery, MainDatabase House, AuditTrail Trail, HttpContext Http, bool Progress = false)
+    internal sealed record DownloadContext(string Id, MattersDb Db, Bindery Bindery, MainDatabase House, AuditTrail Trail, HttpContext Http, bool Progress = false)
     {
-        public CancellationToken Stop() => Http.RequestAborted;
+        public CancellationToken GetCancellation() => Http.RequestAborted;
 
         // Evidence may be videos, so temporary files are made on the installation's disk.
-        public FileStream Scratch() => TemporaryFile.Open(Path.Combine(House.Folder, "tmp"));
+        public FileStream OpenScratchFile() => TemporaryFile.Open(Path.Combine(House.Folder, "tmp"));
     }
 
     public static void Map(RouteGroupBuilder cases)
     {
-        cases.MapGet("/{id}/dossier", Zip).Requires(Permission.ReadCases).Produces<string>(StatusCodes.Status200OK, ZipType).WithSummary("下载案卷");
-        cases.MapGet("/{id}/dossier/pdf", Pdf).Requires(Permission.ReadCases).Produces<string>(StatusCodes.Status200OK, PdfType).WithSummary("下载案卷（PDF）");
+        cases.MapGet("/{id}/dossier", DownloadZip).Requires(Permission.ReadCases).Produces<string>(StatusCodes.Status200OK, ZipType).WithSummary("下载案卷");
+        cases.MapGet("/{id}/dossier/pdf", DownloadPdf).Requires(Permission.ReadCases).Produces<string>(StatusCodes.Status200OK, PdfType).WithSummary("下载案卷（PDF）");
         cases
-            .MapGet("/{id}/dossier/court", Court)
+            .MapGet("/{id}/dossier/court", DownloadForCourt)
             .Requires(Permission.ReadCases)
             .Produces<string>(StatusCodes.Status200OK, ZipType)
             .WithSummary("下载提交法院的案卷");
     }
 
-    private static Task<Outcome<IResult>> Zip([AsParameters] Asked asked) =>
-        Answer(asked, "案卷", ".zip", async (caseFile, into, _) =>
+    private static Task<Outcome<IResult>> DownloadZip([AsParameters] DownloadContext asked) =>
+        SendFile(asked, "案卷", ".zip", async (caseFile, into, _) =>
         {
-            await asked.Bindery.Zip(caseFile, into, asked.Stop());
+            await asked.Bindery.WriteZip(caseFile, into, asked.GetCancellation());
             return null;
         });
 
-    private static Task<Outcome<IResult>> Pdf([AsParameters] Asked asked) =>
-        Answer(asked, "案卷", ".pdf", async (caseFile, into, tell) =>
+    private static Task<Outcome<IResult>> DownloadPdf([AsParameters] DownloadContext asked) =>
+        SendFile(asked, "案卷", ".pdf", async (caseFile, into, reportProgress) =>
         {
-            if (!(await asked.Bindery.Pdf(caseFile, tell, asked.Stop())).Try(out var pdf, out var why))
+            if (!(await asked.Bindery.BindPdf(caseFile, reportProgress, asked.GetCancellation())).Try(out var pdf, out var why))
                 return why;
-            await into.WriteAsync(pdf, asked.Stop());
+            await into.WriteAsync(pdf, asked.GetCancellation());
             return null;
         });
 
-    private static Task<Outcome<IResult>> Court([AsParameters] Asked asked) =>
-        Answer(asked, "提交法院的案卷", " 提交法院.zip", async (caseFile, into, tell) =>
+    private static Task<Outcome<IResult>> DownloadForCourt([AsParameters] DownloadContext asked) =>
+        SendFile(asked, "提交法院的案卷", " 提交法院.zip", async (caseFile, into, reportProgress) =>
         {
-            await using var scratch = asked.Scratch();
-            return await asked.Bindery.ForCourt(caseFile, into, scratch, tell, asked.Stop());
+            await using var scratch = asked.OpenScratchFile();
+            return await asked.Bindery.WriteCourtPackage(caseFile, into, scratch, reportProgress, asked.GetCancellation());
         });
 
-    private static async Task<Outcome<IResult>> Answer(Asked asked, string what, string ending, Making make)
+    private static async Task<Outcome<IResult>> SendFile(DownloadContext asked, string auditName, string nameSuffix, FileWriter make)
     {
-        var (response, ct) = (asked.Http.Response, asked.Stop());
+        var (response, ct) = (asked.Http.Response, asked.GetCancellation());
         if (await asked.Db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == asked.Id, ct) is not { } caseFile)
             return Refusal.NotFound;
-        var made = asked.Scratch();
-        response.RegisterForDisposeAsync(made);
-        if (await make(caseFile, made, Tell) is { } why)
+        var tempFile = asked.OpenScratchFile();
+        response.RegisterForDisposeAsync(tempFile);
+        if (await make(caseFile, tempFile, WriteProgressLine) is { } why)
         {
-            await Tell(new { why.Code, Title = why.Message });
+            await WriteProgressLine(new { why.Code, Title = why.Message });
             return asked.Progress ? TypedResults.Empty : why.WithStatus(why.Code == "file-too-large" ? 422 : StatusCodes.Status503ServiceUnavailable);
         }
-        await asked.Trail.Record(new AuditRecord("case.dossier", "case", caseFile.Id, $"下载{what} {caseFile.Number}"), ct);
-        made.Position = 0;
-        var name = Bindery.Name(caseFile) + ending;
+        await asked.Trail.Record(new AuditRecord("case.dossier", "case", caseFile.Id, $"下载{auditName} {caseFile.Number}"), ct);
+        tempFile.Position = 0;
+        var name = Bindery.BuildFileName(caseFile) + nameSuffix;
         if (!asked.Progress)
-            return TypedResults.File(made, ending == ".pdf" ? PdfType : ZipType, name);
-        await Tell(new { Name = name, Size = made.Length });
-        await made.CopyToAsync(response.Body, ct);
+            return TypedResults.File(tempFile, nameSuffix == ".pdf" ? PdfType : ZipType, name);
+        await WriteProgressLine(new { Name = name, Size = tempFile.Length });
+        await tempFile.CopyToAsync(response.Body, ct);
         return TypedResults.Empty;
 
-        async Task Tell(object line)
+        async Task WriteProgressLine(object line)
         {
             if (!asked.Progress)
                 return;

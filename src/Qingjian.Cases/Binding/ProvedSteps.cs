@@ -9,7 +9,7 @@ internal static class ProvedSteps
     public const string Title = "办案经过存证核对表";
 
     /// <summary>What the check found, in one sentence.</summary>
-    public static string Finding(ProvedLine line)
+    public static string DescribeFinding(ProvedLine line)
     {
         var (differing, waiting) = (Count(StepProof.Differs), Count(StepProof.Waiting));
         return differing + line.Lost > 0 ? $"共{line.Steps.Count}步，{differing}步与存证日志不符，另有{line.Lost}步已存证而不在办理记录中。请告知审计管理员。"
@@ -19,7 +19,7 @@ internal static class ProvedSteps
         int Count(StepProof proof) => line.Steps.Count(step => step.Proof == proof);
     }
 
-    public static byte[] Docx(Case caseFile, ProvedLine line, DateTimeOffset at) =>
+    public static byte[] WriteDocx(Case caseFile, ProvedLine line, DateTimeOffset at) =>
         PaperWriter.Write(
             new(
                 "STEPS",
@@ -27,7 +27,7 @@ internal static class ProvedSteps
                 Title,
                 null,
                 [
-                    Note($"{caseFile.Title}。{PaperWords.Of(at)}由系统核对：{Finding(line)}"),
+                    Note($"{caseFile.Title}。{PaperWords.Of(at)}由系统核对：{DescribeFinding(line)}"),
                     Note(line.Root is null ? "本次没有读到存证日志的检查点。" : $"所依据的检查点：日志共{line.LogSize}条，根摘要（SHA-256）为\n{line.Root}"),
                     Note("每一步在办理时即写入只能追加的存证日志。用证据包中的核验页可以脱机复核。"),
                     new DataTable(

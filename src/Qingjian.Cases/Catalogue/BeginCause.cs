@@ -23,28 +23,28 @@ internal sealed class BeginCause(MattersDb db, Rulebook book, Workflow<CauseDraf
 
     public static async Task<Outcome<Begun>> Handle(Request request, BeginCause begin, IInstallationArea area, CancellationToken ct)
     {
-        if (await area.NotKeeper(ct) is { } beyond)
-            return beyond.WithStatus(StatusCodes.Status403Forbidden);
-        return (await begin.Draft(request, ct)).Try(out var draft, out var why) ? new Begun(draft.Id, draft.Code) : why;
+        if (await area.CheckMayEditCauses(ct) is { } refusal)
+            return refusal.WithStatus(StatusCodes.Status403Forbidden);
+        return (await begin.CreateDraft(request, ct)).Try(out var draft, out var why) ? new Begun(draft.Id, draft.Code) : why;
     }
 
-    private async Task<Outcome<CauseDraft>> Draft(Request request, CancellationToken ct)
+    private async Task<Outcome<CauseDraft>> CreateDraft(Request request, CancellationToken ct)
     {
-        var (catalogue, whole) = (book.Causes(db.Today), await home.Division(ct));
+        var (catalogue, homeDivision) = (book.Causes(db.Today), await home.Division(ct));
         var code = request.Code ?? await NextCode(catalogue, ct);
         var versions = await db.Set<CauseDraft>().AsNoTracking().Where(each => each.Code == code && each.State != CauseDraftState.Withdrawn).ToListAsync(ct);
         if (versions.Find(each => each.IsOpen()) is { } open)
             return Refusal.Of("cause-has-draft", $"这个案由已有{open.DraftedByName}的草案，请在那一份上修改。");
-        var (last, inForce, shipped) = (versions.MaxBy(each => each.Number), catalogue.Entry(code), catalogue.Shipped(code));
+        var (last, inForce, shipped) = (versions.MaxBy(each => each.Number), catalogue.FindEntry(code), catalogue.FindShipped(code));
         if (last is not null && book.Rules.All(rule => rule.Path != CauseDraft.PathOf(code, last.Number)))
             return Refusal.Of("cause-enacting", "上一版刚刚确认，正在启用。请稍后再修改。");
         var entry = request switch
         {
-            { Code: null, CaseId: { } id } => await OfCase(id, code, whole, catalogue, ct),
-            { Code: null } => new CauseEntry(code, "", "all", [new(CauseBasis.Local, "", [new() { Fine = new() }]) { Area = whole }]),
+            { Code: null, CaseId: { } id } => await BuildEntryFromCase(id, code, homeDivision, catalogue, ct),
+            { Code: null } => new CauseEntry(code, "", "all", [new(CauseBasis.Local, "", [new() { Fine = new() }]) { Area = homeDivision }]),
             { From: null } => inForce,
             { From: 0 } => shipped,
-            _ => versions.Find(each => each.Number == request.From) is { } earlier ? CauseVersions.Again(earlier, shipped) : null,
+            _ => versions.Find(each => each.Number == request.From) is { } earlier ? CauseVersions.RestoreVersion(earlier, shipped) : null,
         };
         if (entry is null)
             return Refusal.Of(
@@ -60,35 +60,35 @@ internal sealed class BeginCause(MattersDb db, Rulebook book, Workflow<CauseDraf
             Text = CauseVersions.Write(entry),
             BeforeText = inForce is null ? null : CauseVersions.Write(inForce),
             ShippedText = shipped is null ? null : CauseVersions.Write(shipped),
-            FollowsRelease = CauseVersions.Released(last, shipped).Count > 0,
-            Area = whole,
+            FollowsRelease = CauseVersions.ListReleaseChanges(last, shipped).Count > 0,
+            Area = homeDivision,
             DraftedBy = db.Caller.PersonId,
             DraftedByName = db.Caller.Name,
             DraftedAt = db.Now,
             SavedAt = db.Now,
             MovedAt = db.Now,
         };
-        draft.WrittenBy(db.Caller);
-        var back =
+        draft.AddWriter(db.Caller);
+        var restoreNote =
             request.Code is null || request.From is null ? ""
             : request.From == 0 ? "，恢复随附版本"
             : $"，恢复第{request.From}版";
-        await workflow.Commit(draft, workflow.BeginCreate(draft, "begin", $"起草本局第{draft.Number}版{back}", ct));
+        await workflow.Commit(draft, workflow.BeginCreate(draft, "begin", $"起草本局第{draft.Number}版{restoreNote}", ct));
         return draft;
     }
 
     // Local codes are L001, L002 and so on, because no release ships a code with that letter.
     private async Task<string> NextCode(CauseCatalogue catalogue, CancellationToken ct)
     {
-        var taken = (await db.Set<CauseDraft>().Select(each => each.Code).Distinct().ToListAsync(ct)).ToHashSet();
+        var usedCodes = (await db.Set<CauseDraft>().Select(each => each.Code).Distinct().ToListAsync(ct)).ToHashSet();
         return Enumerable
             .Range(1, int.MaxValue)
             .Select(number => string.Create(CultureInfo.InvariantCulture, $"L{number:000}"))
-            .First(code => !taken.Contains(code) && catalogue.Entry(code) is null);
+            .First(code => !usedCodes.Contains(code) && catalogue.FindEntry(code) is null);
     }
 
     // The regulation's first day is left for the lawyer to enter.
-    private async Task<CauseEntry?> OfCase(string id, string code, string? area, CauseCatalogue catalogue, CancellationToken ct)
+    private async Task<CauseEntry?> BuildEntryFromCase(string id, string code, string? area, CauseCatalogue catalogue, CancellationToken ct)
     {
         var caseFile = await db.Set<Case>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct);
         var typed = caseFile
@@ -98,7 +98,7 @@ internal sealed class BeginCause(MattersDb db, Rulebook book, Workflow<CauseDraf
             .FirstOrDefault(chosen => chosen is not null && catalogue.All.All(row => row.PenaltyArticle != chosen.PenaltyLaw));
         if (typed is null)
             return null;
-        var basis = new CauseBasis(CauseBasis.Local, typed.PenaltyLaw, [typed.Terms()])
+        var basis = new CauseBasis(CauseBasis.Local, typed.PenaltyLaw, [typed.GetTier()])
         {
             Duty = typed.ViolatedLaw,
             Title = typed.Name,

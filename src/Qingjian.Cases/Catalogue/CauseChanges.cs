@@ -49,37 +49,37 @@ internal static class CauseChanges
 
     /// <param name="before">Null for a new cause.</param>
     /// <param name="after">The newer version.</param>
-    /// <param name="area">Returns the name of a division.</param>
-    public static List<CauseChange> Between(CauseEntry? before, CauseEntry after, Func<string, string>? area = null)
+    /// <param name="areaName">Returns the name of a division.</param>
+    public static List<CauseChange> Compare(CauseEntry? before, CauseEntry after, Func<string, string>? areaName = null)
     {
-        var (old, now) = (Lines(before, area).ToList(), Lines(after, area).ToList());
-        var (was, stays) = (old.ToLookup(line => (line.Key, line.What)), now.Select(line => (line.Key, line.What)).ToHashSet());
+        var (oldLines, newLines) = (ListLines(before, areaName).ToList(), ListLines(after, areaName).ToList());
+        var (oldByKey, newKeys) = (oldLines.ToLookup(line => (line.Key, line.What)), newLines.Select(line => (line.Key, line.What)).ToHashSet());
         List<CauseChange> changes =
         [
-            .. now.Select(line => new CauseChange(line.Where, line.What, was[(line.Key, line.What)].FirstOrDefault()?.Text, line.Text, line.Basis, line.Tier)),
-            .. old.Where(line => !stays.Contains((line.Key, line.What))).Select(line => new CauseChange(line.Where, line.What, line.Text, null, null, null)),
-            Listed("俗称", before?.Words ?? [], after.Words),
-            Listed("典型案情", before?.Told ?? [], after.Told),
+            .. newLines.Select(line => new CauseChange(line.Where, line.What, oldByKey[(line.Key, line.What)].FirstOrDefault()?.Text, line.Text, line.Basis, line.Tier)),
+            .. oldLines.Where(line => !newKeys.Contains((line.Key, line.What))).Select(line => new CauseChange(line.Where, line.What, line.Text, null, null, null)),
+            CompareLists("俗称", before?.Words ?? [], after.Words),
+            CompareLists("典型案情", before?.Told ?? [], after.Told),
         ];
         return changes.FindAll(change => change.Before != change.After);
 
         // For a list, only the removed and the added items are shown.
-        static CauseChange Listed(string what, IReadOnlyList<string> was, IReadOnlyList<string> now) =>
-            new("", what, Joined(was.Except(now)), Joined(now.Except(was)), null, null);
+        static CauseChange CompareLists(string what, IReadOnlyList<string> oldByKey, IReadOnlyList<string> newLines) =>
+            new("", what, JoinTexts(oldByKey.Except(newLines)), JoinTexts(newLines.Except(oldByKey)), null, null);
     }
 
     /// <summary>水污染防治法（未联网）.</summary>
     public static string NameOf(CauseBasis basis) => $"{LawOf(basis)}{(basis.ItemName is { } item ? $"（{item}）" : "")}";
 
-    public static string LawOf(CauseBasis basis) => Citation.Read(basis.Penalty) is [var first, ..] ? first.Law : "新依据";
+    public static string LawOf(CauseBasis basis) => Citation.Parse(basis.Penalty) is [var first, ..] ? first.Law : "新依据";
 
     public static string NameOf(CauseBasis basis, int tier) => $"{NameOf(basis)}第{ChineseNumber.Of(tier + 1)}档";
 
-    private static IEnumerable<Line> Lines(CauseEntry? entry, Func<string, string>? area)
+    private static IEnumerable<Line> ListLines(CauseEntry? entry, Func<string, string>? areaName)
     {
         if (entry is null)
             yield break;
-        yield return new("", "", "名称", Joined([entry.Name]));
+        yield return new("", "", "名称", JoinTexts([entry.Name]));
         yield return new("", "", "类别", Elements.GetValueOrDefault(entry.Element));
         yield return new("", "", "与相近案由的区别", entry.Hint);
         foreach (var each in entry.Proves)
@@ -89,61 +89,61 @@ internal static class CauseChanges
                 $"{at}",
                 "",
                 "本地分工的文件",
-                $"{each.Document}（{(each.Area is { } code ? area?.Invoke(code) ?? code : "")}，{each.From:O}至{each.Until:O}{(each.Until is null ? "今" : "")}）"
+                $"{each.Document}（{(each.Area is { } code ? areaName?.Invoke(code) ?? code : "")}，{each.From:O}至{each.Until:O}{(each.Until is null ? "今" : "")}）"
             );
         foreach (var (at, basis) in entry.Bases.Index())
         {
-            foreach (var (what, text) in Of(basis, area))
+            foreach (var (what, text) in DescribeBasis(basis, areaName))
                 yield return new($"/{basis.Key()}", NameOf(basis), what, text, at);
             foreach (var (step, tier) in basis.Tiers.Index())
-            foreach (var (what, text) in Of(tier))
+            foreach (var (what, text) in DescribeTier(tier))
                 yield return new($"/{basis.Key()}#{tier.Id}", NameOf(basis, step), what, text, at, step);
         }
     }
 
-    private static (string What, string? Text)[] Of(CauseBasis basis, Func<string, string>? area) =>
+    private static (string What, string? Text)[] DescribeBasis(CauseBasis basis, Func<string, string>? areaName) =>
         [
             ("法规种类", Regimes.GetValueOrDefault(basis.Regime)),
-            ("适用区域", basis.Area is { } code ? area?.Invoke(code) ?? code : null),
+            ("适用区域", basis.Area is { } code ? areaName?.Invoke(code) ?? code : null),
             ("情形", basis.ItemName),
             ("施行日期", basis.From is { } from ? BeijingTime.InChinese(from) : null),
             ("最后一日", basis.Until is { } until ? BeijingTime.InChinese(until) : null),
             ("此后适用", basis.Successor == CauseBasis.NoSuccessor ? "不再处罚" : basis.Successor?.Split('/')[0]),
             ("案件名称用语", basis.Title),
             ("违反的条款", basis.Duty),
-            ("处罚依据", Joined([basis.Penalty])),
+            ("处罚依据", JoinTexts([basis.Penalty])),
             ("责令的内容", basis.Orders),
             ("按日连续处罚", basis.DailyFine is { } daily ? (daily ? "可以" : "不适用") : null),
-            ("移送拘留", Joined(basis.Detention.Select(each => $"{each.Article}{Within(Condition(each.If, each.When))}"))),
+            ("移送拘留", JoinTexts(basis.Detention.Select(each => $"{each.Article}{InBrackets(DescribeCondition(each.If, each.When))}"))),
             ("可能涉嫌犯罪", basis.Crime ? "是" : null),
-            ("处罚机关", Joined([basis.Authority, basis.HigherLevel ? "市、县生态环境部门无权处罚" : null])),
+            ("处罚机关", JoinTexts([basis.Authority, basis.HigherLevel ? "市、县生态环境部门无权处罚" : null])),
             ("说明", basis.Note),
-            ("这一情形的俗称和案情", Joined(basis.Words.Concat(basis.Told))),
+            ("这一情形的俗称和案情", JoinTexts(basis.Words.Concat(basis.Told))),
         ];
 
-    private static (string What, string? Text)[] Of(FineTier tier) =>
+    private static (string What, string? Text)[] DescribeTier(FineTier tier) =>
         [
-            ("当事人", Joined(tier.Parties.Select(party => party.InChinese())) ?? "不区分"),
-            ("适用条件", Condition(tier.If, tier.When)),
+            ("当事人", JoinTexts(tier.Parties.Select(party => party.InChinese())) ?? "不区分"),
+            ("适用条件", DescribeCondition(tier.If, tier.When)),
             ("案件名称用语", tier.Title),
             ("违反的条款", tier.Duty),
             ("处罚依据", tier.Penalty),
             ("罚款", tier.Fine is { } fine ? $"{fine.Order.InChinese()}处{fine.InWords()}" : "不罚款"),
-            ("其他处罚", Joined(tier.Further.Select(Said))),
+            ("其他处罚", JoinTexts(tier.Further.Select(DescribeFurther))),
             ("按日连续处罚", tier.DailyFine is { } daily ? (daily ? "可以" : "不适用") : null),
-            ("对责任人", tier.Persons is { } persons ? Said(persons) : null),
+            ("对责任人", tier.Persons is { } persons ? DescribePersonsFine(persons) : null),
         ];
 
-    private static string Said(FurtherPenalty each) => (each with { When = Condition(each.If, each.When) }).InWords() + Within(each.Article);
+    private static string DescribeFurther(FurtherPenalty each) => (each with { When = DescribeCondition(each.If, each.When) }).InWords() + InBrackets(each.Article);
 
-    private static string Said(PersonsFine persons) =>
-        Joined([(persons with { When = Condition(persons.If, persons.When) }).Said() + Within(persons.Penalty), .. persons.Further.Select(Said)])!;
+    private static string DescribePersonsFine(PersonsFine persons) =>
+        JoinTexts([(persons with { When = DescribeCondition(persons.If, persons.When) }).Describe() + InBrackets(persons.Penalty), .. persons.Further.Select(DescribeFurther)])!;
 
-    private static string? Condition(Aggravation? kind, string? when) =>
+    private static string? DescribeCondition(Aggravation? kind, string? when) =>
         kind is { } proved ? $"{when ?? proved.InChinese()}（须证明{proved.InChinese()}）" : when;
 
-    private static string Within(string? text) => text is null ? "" : $"（{text}）";
+    private static string InBrackets(string? text) => text is null ? "" : $"（{text}）";
 
-    private static string? Joined(IEnumerable<string?> texts) =>
+    private static string? JoinTexts(IEnumerable<string?> texts) =>
         string.Join('；', texts.Where(text => !string.IsNullOrEmpty(text))) is { Length: > 0 } all ? all : null;
 }

@@ -64,13 +64,13 @@ internal sealed class CauseDraft : IStateful<CauseDraftState>, IInstallationWide
     /// <summary>The path of a version's law file.</summary>
     public static string PathOf(string code, int number) => $"{OwnLaw.Folder}causes/{code}/{number:0000}.json";
 
-    public CauseEntry Entry() => CauseVersions.Read(Text)!;
+    public CauseEntry ReadEntry() => CauseVersions.Read(Text)!;
 
     public bool IsOpen() => State is CauseDraftState.Drafting or CauseDraftState.Waiting;
 
-    public bool IsBy(Caller caller) => caller.IsAmong(NameList.In(Writers));
+    public bool IsWrittenBy(Caller caller) => caller.IsAmong(NameList.Split(Writers));
 
-    public void WrittenBy(Caller caller) => Writers = NameList.Of(NameList.In(Writers).Union([caller.PersonId]));
+    public void AddWriter(Caller caller) => Writers = NameList.Of(NameList.Split(Writers).Union([caller.PersonId]));
 
     InboxSummary IStateful.DescribeForInbox() =>
         new("cause-draft", "案由草案", $"{Code} {(Name.Length > 0 ? Name : "新案由")}", DraftedByName, State.InChinese(), $"/causes/{Code}", [.. InboxEntries()]);
@@ -90,7 +90,7 @@ internal sealed class CauseDraft : IStateful<CauseDraftState>, IInstallationWide
                 {
                     Permission = permission,
                     Division = Area,
-                    Except = [.. NameList.In(Writers)],
+                    Except = [.. NameList.Split(Writers)],
                 };
     }
 }

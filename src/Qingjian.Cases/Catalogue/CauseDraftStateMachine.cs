@@ -15,30 +15,30 @@ internal static class CauseDraftStateMachine
         .UserAction<WithdrawCause, ReasonRequest>("withdraw", "放弃草案", Permission.ConfirmRules, From(Drafting).To(Withdrawn));
 
     /// <summary>The catalogue applies to the whole installation, so this refuses a caller whose post covers only part of it.</summary>
-    public static async Task<Refusal?> NotKeeper(this IInstallationArea area, CancellationToken ct) =>
-        await area.NotCovered("案由库", "法制审核起草，再由另一名法制审核人员或者局领导确认", ct) is { } beyond
+    public static async Task<Refusal?> CheckMayEditCauses(this IInstallationArea area, CancellationToken ct) =>
+        await area.CheckCovered("案由库", "法制审核起草，再由另一名法制审核人员或者局领导确认", ct) is { } beyond
             ? Refusal.OfCaller("rule-beyond-area", beyond.Message)
             : null;
 
     /// <summary>Checks that the caller may act as the second person. A small bureau has only one lawyer, so a head may also do so.</summary>
-    public static async Task<Refusal?> NotSecond(this IInstallationArea area, CauseDraft draft, UnitOfWork work) =>
+    public static async Task<Refusal?> CheckSecondPerson(this IInstallationArea area, CauseDraft draft, UnitOfWork work) =>
         !work.Caller.May(Permission.ConfirmRules) && !work.Caller.May(Permission.DecideCases) ? Refusal.OfCaller("no-duty", "案由草案由法制审核人员或者局领导核对。")
-        : draft.IsBy(work.Caller) ? Refusal.OfCaller("own-draft", "起草人不能核对自己的草案，请另一名法制审核人员或者局领导核对。")
-        : await area.NotKeeper(work.Cancellation);
+        : draft.IsWrittenBy(work.Caller) ? Refusal.OfCaller("own-draft", "起草人不能核对自己的草案，请另一名法制审核人员或者局领导核对。")
+        : await area.CheckMayEditCauses(work.Cancellation);
 }
 
 /// <summary>送确认: from now on the draft is not edited.</summary>
 internal sealed class SubmitCause(IInstallationArea area, CauseReader reader) : EntityAction<CauseDraft, ReasonRequest>
 {
-    public override Task<Refusal?> Guard(CauseDraft entity, UnitOfWork work) => area.NotKeeper(work.Cancellation);
+    public override Task<Refusal?> Guard(CauseDraft entity, UnitOfWork work) => area.CheckMayEditCauses(work.Cancellation);
 
     public override async Task<Refusal?> Execute(CauseDraft entity, ReasonRequest request, UnitOfWork work)
     {
-        if (await reader.Faults(entity.Entry(), work.Cancellation) is [_, ..] faults)
+        if (await reader.ListFaults(entity.ReadEntry(), work.Cancellation) is [_, ..] faults)
             return Refusal.Of("cause-unfit", string.Concat(faults.Take(5).Select(fault => fault.Says)));
-        if (!entity.FollowsRelease && CauseVersions.Same(CauseVersions.Read(entity.BeforeText), entity.Entry()))
+        if (!entity.FollowsRelease && CauseVersions.AreEqual(CauseVersions.Read(entity.BeforeText), entity.ReadEntry()))
             return Refusal.Of("cause-unchanged", "草案与在用的版本相同，不必确认。不再修改的，请放弃草案。");
-        entity.WrittenBy(work.Caller);
+        entity.AddWriter(work.Caller);
         (entity.DraftedBy, entity.DraftedByName, entity.Reason, entity.MovedAt) = (work.Caller.PersonId, work.Caller.Name, request.Reason.Trim(), work.Now);
         return null;
     }
@@ -54,24 +54,24 @@ internal sealed class ConfirmCause(IInstallationArea area, CauseReader reader, I
         public bool DespiteText { get; init; }
     }
 
-    public override Task<Refusal?> Guard(CauseDraft entity, UnitOfWork work) => area.NotSecond(entity, work);
+    public override Task<Refusal?> Guard(CauseDraft entity, UnitOfWork work) => area.CheckSecondPerson(entity, work);
 
     public override async Task<Refusal?> Execute(CauseDraft entity, Request request, UnitOfWork work)
     {
         // Another cause may have been confirmed since this one was sent.
-        if (await reader.Faults(entity.Entry(), work.Cancellation) is [var fault, ..])
+        if (await reader.ListFaults(entity.ReadEntry(), work.Cancellation) is [var fault, ..])
             return Refusal.Of("cause-unfit", $"{fault.Says}请退回起草人修改。");
-        if (!request.DespiteText && reader.Checks(entity.Entry()).FirstOrDefault(check => check.Result == TextAgreement.Differs) is { } differs)
+        if (!request.DespiteText && reader.CheckCitations(entity.ReadEntry()).FirstOrDefault(check => check.Result == TextAgreement.Differs) is { } differs)
             return Refusal.OfField("cause-differs", "despiteText", $"{differs.Says}请退回修改；核对后认为草案无误的，请勾选后再确认。");
-        (entity.ConfirmedByName, var sent, entity.MovedAt) = (work.Caller.Name, entity.MovedAt, work.Now);
-        var text = CauseVersions.LawFile(entity, await home.BureauName(work.Cancellation) ?? "本局", work.Caller.Name, work.Today);
+        (entity.ConfirmedByName, var submittedAt, entity.MovedAt) = (work.Caller.Name, entity.MovedAt, work.Now);
+        var text = CauseVersions.WriteLawFile(entity, await home.FindBureauName(work.Cancellation) ?? "本局", work.Caller.Name, work.Today);
         work.AddHistory($"确认启用本局第{entity.Number}版{(request.DespiteText ? "（已知与导入的原文不一致）" : "")}")
             .AddEvidenceDetail(new { entity.Code, text })
             .Publish(
                 new LawFileConfirmed(
                     CauseDraft.PathOf(entity.Code, entity.Number),
                     text,
-                    new(entity.DraftedBy, entity.DraftedByName, sent, entity.Reason),
+                    new(entity.DraftedBy, entity.DraftedByName, submittedAt, entity.Reason),
                     new(work.Caller.PersonId, work.Caller.Name, work.Now, request.Reason.Trim())
                 )
             );
@@ -82,7 +82,7 @@ internal sealed class ConfirmCause(IInstallationArea area, CauseReader reader, I
 /// <summary>退回: next time the second person is shown what changed since.</summary>
 internal sealed class SendBackCause(IInstallationArea area) : EntityAction<CauseDraft, ReasonRequest>
 {
-    public override Task<Refusal?> Guard(CauseDraft entity, UnitOfWork work) => area.NotSecond(entity, work);
+    public override Task<Refusal?> Guard(CauseDraft entity, UnitOfWork work) => area.CheckSecondPerson(entity, work);
 
     public override Task<Refusal?> Execute(CauseDraft entity, ReasonRequest request, UnitOfWork work)
     {
@@ -95,7 +95,7 @@ internal sealed class SendBackCause(IInstallationArea area) : EntityAction<Cause
 internal sealed class RecallCause(IInstallationArea area) : EntityAction<CauseDraft, EmptyRequest>
 {
     public override async Task<Refusal?> Guard(CauseDraft entity, UnitOfWork work) =>
-        entity.IsBy(work.Caller) ? await area.NotKeeper(work.Cancellation) : Refusal.OfCaller("not-drafter", "草案由起草人取回。您认为要改的，请退回。");
+        entity.IsWrittenBy(work.Caller) ? await area.CheckMayEditCauses(work.Cancellation) : Refusal.OfCaller("not-drafter", "草案由起草人取回。您认为要改的，请退回。");
 
     public override Task<Refusal?> Execute(CauseDraft entity, EmptyRequest request, UnitOfWork work)
     {
@@ -107,7 +107,7 @@ internal sealed class RecallCause(IInstallationArea area) : EntityAction<CauseDr
 /// <summary>放弃草案: the version in force stays.</summary>
 internal sealed class WithdrawCause(IInstallationArea area) : EntityAction<CauseDraft, ReasonRequest>
 {
-    public override Task<Refusal?> Guard(CauseDraft entity, UnitOfWork work) => area.NotKeeper(work.Cancellation);
+    public override Task<Refusal?> Guard(CauseDraft entity, UnitOfWork work) => area.CheckMayEditCauses(work.Cancellation);
 
     public override Task<Refusal?> Execute(CauseDraft entity, ReasonRequest request, UnitOfWork work)
     {

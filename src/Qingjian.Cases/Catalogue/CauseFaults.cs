@@ -12,41 +12,41 @@ internal sealed record CauseFault(int? Basis, int? Tier, string Says);
 
 /// <summary>Validates that a cause contains everything officers need to work with it.</summary>
 /// <param name="catalogue">The catalogue to which the cause would be added.</param>
-/// <param name="serves">Whether a division is known and has to do with this installation.</param>
-internal sealed partial class CauseFaults(CauseCatalogue catalogue, Func<string, bool> serves)
+/// <param name="isServedArea">Whether a division is known and has to do with this installation.</param>
+internal sealed partial class CauseFaults(CauseCatalogue catalogue, Func<string, bool> isServedArea)
 {
     private const decimal MaxYuan = 1_000_000_000;
     private const int LongestText = 300;
-    private static readonly string[] Counted = ["yuan", "yuan_per_time", "percent_of_total_investment", "times_of_disposal_cost"];
+    private static readonly string[] FixedBaseKinds = ["yuan", "yuan_per_time", "percent_of_total_investment", "times_of_disposal_cost"];
 
     [GeneratedRegex("^[a-z0-9_-]{1,40}$")]
     private static partial Regex Id { get; }
 
     /// <summary>Whether the fine is calculated from a base or a unit that it must name.</summary>
-    public static bool NamesItsBase(StatutoryFine fine) => fine.Basis is "times_of" or "percent_of" or "yuan_per";
+    public static bool NeedsBaseName(StatutoryFine fine) => fine.Basis is "times_of" or "percent_of" or "yuan_per";
 
     /// <summary>Refuses a cause that is too large even for a draft.</summary>
-    public static Refusal? TooLarge(CauseEntry entry) =>
+    public static Refusal? CheckSize(CauseEntry entry) =>
         entry.Bases.Count > 60 || entry.Bases.Any(basis => basis.Tiers.Count > 20) || CauseVersions.Write(entry).Length > 200_000
             ? Refusal.Of("cause-too-large", "一个案由最多60条依据，每条依据最多20个档次，全部内容不超过20万个字符。请拆成几个案由。")
             : null;
 
-    public List<CauseFault> Of(CauseEntry entry) =>
+    public List<CauseFault> ListFaults(CauseEntry entry) =>
         [
-            .. Whole(entry).Select(says => new CauseFault(null, null, says)),
+            .. CheckEntry(entry).Select(message => new CauseFault(null, null, message)),
             .. entry.Bases.SelectMany(
                 (basis, at) =>
-                    Of(entry, basis)
-                        .Select(says => new CauseFault(at, null, $"{CauseChanges.NameOf(basis)}：{says}"))
+                    CheckBasis(entry, basis)
+                        .Select(message => new CauseFault(at, null, $"{CauseChanges.NameOf(basis)}：{message}"))
                         .Concat(
                             basis.Tiers.SelectMany(
-                                (tier, step) => Of(basis, tier).Select(says => new CauseFault(at, step, $"{CauseChanges.NameOf(basis, step)}：{says}"))
+                                (tier, step) => CheckTier(basis, tier).Select(message => new CauseFault(at, step, $"{CauseChanges.NameOf(basis, step)}：{message}"))
                             )
                         )
             ),
         ];
 
-    private IEnumerable<string> Whole(CauseEntry entry)
+    private IEnumerable<string> CheckEntry(CauseEntry entry)
     {
         if (entry.Name.Length is 0 or > 60)
             yield return "请填写案由的名称，不超过60个字。";
@@ -60,50 +60,50 @@ internal sealed partial class CauseFaults(CauseCatalogue catalogue, Func<string,
             yield return "案由至少要有一条依据。不再适用的依据请填写最后一日，不要删除。";
         if (entry.Words.Count > 200 || entry.Words.Any(word => word.Length > 30))
             yield return "俗称最多200个，每个不超过30个字。";
-        if (entry.Told.Count > 100 || entry.Told.Append(entry.Hint).Any(Long))
+        if (entry.Told.Count > 100 || entry.Told.Append(entry.Hint).Any(IsTooLong))
             yield return $"典型案情最多100条；每一条和与相近案由的区别都不超过{LongestText}个字。";
-        if (entry.Proves.Count > 12 || entry.Proves.Any(each => each.Name.Length == 0 || each.How.Length == 0 || Long(each.Name) || Long(each.How)))
+        if (entry.Proves.Count > 12 || entry.Proves.Any(each => each.Name.Length == 0 || each.How.Length == 0 || IsTooLong(each.Name) || IsTooLong(each.How)))
             yield return $"每个证明要件请写明要证明什么、通常用什么证明，各不超过{LongestText}个字；最多12个。";
-        if (entry.Assignments.Count > 50 || entry.Assignments.Any(each => each.Document.Length < 4 || Long(each.Document)))
+        if (entry.Assignments.Count > 50 || entry.Assignments.Any(each => each.Document.Length < 4 || IsTooLong(each.Document)))
             yield return $"本地分工的文件请写明名称、文号和条款，不超过{LongestText}个字；最多50份。";
-        if (entry.Assignments.Any(each => each.Area is not { } area || !serves(area) || each.From is null || each.Until < each.From))
+        if (entry.Assignments.Any(each => each.Area is not { } area || !isServedArea(area) || each.From is null || each.Until < each.From))
             yield return "请为每份分工的文件选择适用区域，填写施行日期；最后一日不能早于施行日期。";
         var sorts = Enum.GetNames<EvidenceSort>().Select(name => name.ToLowerInvariant());
-        if (!AreKeys(entry.Proves.Select(each => each.Id)) || entry.Proves.SelectMany(each => each.ShownBy).Except(sorts).Any())
+        if (!AreValidKeys(entry.Proves.Select(each => each.Id)) || entry.Proves.SelectMany(each => each.ShownBy).Except(sorts).Any())
             yield return "证明要件有重复的，或者证据种类不对，请删除后重新添加。";
         if (entry.Bases.GroupBy(basis => basis.Key()).Any(same => same.Count() > 1) || entry.Bases.Any(basis => basis.Item is { } item && !Id.IsMatch(item)))
             yield return "同一种法规的同一情形有两条依据，请删除一条后重新添加。";
     }
 
-    private IEnumerable<string> Of(CauseEntry entry, CauseBasis basis)
+    private IEnumerable<string> CheckBasis(CauseEntry entry, CauseBasis basis)
     {
         if (!CauseChanges.Regimes.ContainsKey(basis.Regime))
             yield return "请选择法规的种类。";
         if (basis.Penalty.Length == 0)
             yield return "请填写处罚依据。";
-        var cited = CauseCheck.Claims(basis).Select(claim => claim.Cited).Distinct();
-        foreach (var text in cited.Where(text => Long(text) || Citation.Read(text)?.Any(Unread) != false))
+        var cited = CauseCheck.ListCitations(basis).Select(claim => claim.Cited).Distinct();
+        foreach (var text in cited.Where(text => IsTooLong(text) || Citation.Parse(text)?.Any(IsUnreadable) != false))
             yield return $"读不出“{text[..Math.Min(text.Length, 40)]}”是哪一条。请写明法规名称和条、款、项，例如“陕西省大气污染防治条例第58条第2款”。";
         if (basis.Detention.Any(ground => ground.Article.Length == 0))
             yield return "请填写移送拘留的条款。";
         if (basis.Title is not { Length: <= 40 })
             yield return "请填写案件名称用语（“某公司……案”中间的话），不超过40个字。";
-        if (new[] { basis.ItemName, basis.Orders, basis.Authority, basis.Note }.Concat(basis.Detention.Select(ground => ground.When)).Any(Long))
+        if (new[] { basis.ItemName, basis.Orders, basis.Authority, basis.Note }.Concat(basis.Detention.Select(ground => ground.When)).Any(IsTooLong))
             yield return $"情形、责令的内容、处罚机关和说明各不超过{LongestText}个字。";
         if (basis is { Item: not null, ItemName: null } && entry.Bases.Count(each => each.Regime == basis.Regime) > 1)
             yield return "同一种法规有几条依据，请写明这一条管哪种情形。";
-        if (basis.Tiers.Count == 0 || !AreKeys(basis.Tiers.Skip(1).Select(tier => tier.Id ?? "")))
+        if (basis.Tiers.Count == 0 || !AreValidKeys(basis.Tiers.Skip(1).Select(tier => tier.Id ?? "")))
             yield return "每条依据至少要有一个档次，档次不能重复。";
-        if (basis.Regime == CauseBasis.Local && (basis.Area is not { } area || !serves(area)))
+        if (basis.Regime == CauseBasis.Local && (basis.Area is not { } area || !isServedArea(area)))
             yield return "请选择这部地方法规的适用区域：本省、本市或者辖区内的一个地方。";
-        foreach (var says in Days(entry, basis))
-            yield return says;
+        foreach (var message in CheckDays(entry, basis))
+            yield return message;
 
-        static bool Unread(Citation place) =>
+        static bool IsUnreadable(Citation place) =>
             place.Law.Contains('第', StringComparison.Ordinal) || place.Article == 0 || place.Paragraph == 0 || place.Item == 0;
     }
 
-    private IEnumerable<string> Days(CauseEntry entry, CauseBasis basis)
+    private IEnumerable<string> CheckDays(CauseEntry entry, CauseBasis basis)
     {
         if (basis.From is null && basis.Regime is CauseBasis.Local or "code")
             yield return "请填写施行日期。";
@@ -119,13 +119,13 @@ internal sealed partial class CauseFaults(CauseCatalogue catalogue, Func<string,
         }
         if (basis.Successor is not { } next || next == CauseBasis.NoSuccessor)
             yield break;
-        var named = next.Split('/');
-        var bases = named[0] == entry.Code ? entry.Bases : catalogue.Entry(named[0])?.Bases ?? [];
-        if (!bases.Any(each => !ReferenceEquals(each, basis) && (named.Length == 1 || each.Item == named[1])))
+        var successorParts = next.Split('/');
+        var bases = successorParts[0] == entry.Code ? entry.Bases : catalogue.FindEntry(successorParts[0])?.Bases ?? [];
+        if (!bases.Any(each => !ReferenceEquals(each, basis) && (successorParts.Length == 1 || each.Item == successorParts[1])))
             yield return "此后适用的案由不在案由库中，请重新选择。";
     }
 
-    private static IEnumerable<string> Of(CauseBasis basis, FineTier tier)
+    private static IEnumerable<string> CheckTier(CauseBasis basis, FineTier tier)
     {
         if (basis.Tiers.Count > 1 && tier is { When: null, If: null, Parties.Count: 0 } && !ReferenceEquals(tier, basis.Tiers[0]))
             yield return "有几个档次的，请写明这一档的适用条件或者当事人。";
@@ -137,19 +137,19 @@ internal sealed partial class CauseFaults(CauseCatalogue catalogue, Func<string,
         var conditions = further.Select(each => (each.If, each.When)).Append((tier.If, tier.When)).Append((tier.Persons?.If, tier.Persons?.When)).ToList();
         if (conditions.Exists(each => each.Item1 == Aggravation.Other && each.Item2 is null))
             yield return "选了“其他情形”的，请按条文写明是什么情形。";
-        if (conditions.Exists(each => Long(each.Item2)) || Long(tier.Title) || Long(tier.Persons?.Who))
+        if (conditions.Exists(each => IsTooLong(each.Item2)) || IsTooLong(tier.Title) || IsTooLong(tier.Persons?.Who))
             yield return $"适用条件等文字各不超过{LongestText}个字。";
         if (tier.Persons is { Who.Length: 0 })
             yield return "请写明对哪些责任人罚款，例如“直接负责的主管人员和其他直接责任人员”。";
-        if (tier.Fine is { } fine && Of(fine) is { } says)
-            yield return $"罚款{says}";
-        if (tier.Persons is { } persons && Of(persons) is { } theirs)
-            yield return $"对责任人的罚款{theirs}";
+        if (tier.Fine is { } fine && CheckFine(fine) is { } message)
+            yield return $"罚款{message}";
+        if (tier.Persons is { } persons && CheckFine(persons) is { } personsMessage)
+            yield return $"对责任人的罚款{personsMessage}";
     }
 
-    private static string? Of(StatutoryFine fine) =>
-        !NamesItsBase(fine) && !Counted.Contains(fine.Basis) ? "请选择计算方式。"
-        : NamesItsBase(fine) && fine.Of is not { Length: <= 60 } ? "请写明按什么计算，例如“违法所得”或者“台”。"
+    private static string? CheckFine(StatutoryFine fine) =>
+        !NeedsBaseName(fine) && !FixedBaseKinds.Contains(fine.Basis) ? "请选择计算方式。"
+        : NeedsBaseName(fine) && fine.Of is not { Length: <= 60 } ? "请写明按什么计算，例如“违法所得”或者“台”。"
         : fine.Max is null ? "请填写最高额；数额固定的，最低额和最高额填同一个数。"
         : !IsBounded(fine) ? "的数额应当大于零，不超过10亿元。请核对单位。"
         : fine.Min > fine.Max || fine.Least > fine.Most ? "的最低额高于最高额，请核对。"
@@ -159,7 +159,7 @@ internal sealed partial class CauseFaults(CauseCatalogue catalogue, Func<string,
     public static bool IsBounded(StatutoryFine fine) =>
         new[] { fine.Min, fine.Max, fine.Floor, fine.Least, fine.Most }.All(figure => figure is null or (> 0 and <= MaxYuan));
 
-    private static bool AreKeys(IEnumerable<string> ids) => ids.CountBy(id => id).All(each => each.Value == 1 && Id.IsMatch(each.Key));
+    private static bool AreValidKeys(IEnumerable<string> ids) => ids.CountBy(id => id).All(each => each.Value == 1 && Id.IsMatch(each.Key));
 
-    private static bool Long(string? text) => text?.Length > LongestText;
+    private static bool IsTooLong(string? text) => text?.Length > LongestText;
 }

@@ -46,66 +46,66 @@ internal sealed record TierReading(
 /// <summary>Checks a cause against the catalogue's rules, the legal texts and an earlier version.</summary>
 internal sealed class CauseReader(MattersDb db, Rulebook book, Statutes statutes, IDivisions divisions, IHome home)
 {
-    public CauseEntry Tidy(CauseEntry typed) => new CauseTidying(statutes).Of(typed);
+    public CauseEntry Tidy(CauseEntry typed) => new CauseTidying(statutes).Tidy(typed);
 
-    public async Task<List<CauseFault>> Faults(CauseEntry entry, CancellationToken ct)
+    public async Task<List<CauseFault>> ListFaults(CauseEntry entry, CancellationToken ct)
     {
-        var whole = await home.Division(ct) ?? "";
-        return new CauseFaults(book.Causes(db.Today), area => area.Length == 6 && divisions.Find(area) is not null && Meet(area, whole)).Of(entry);
+        var homeDivision = await home.Division(ct) ?? "";
+        return new CauseFaults(book.Causes(db.Today), area => area.Length == 6 && divisions.Find(area) is not null && AreasOverlap(area, homeDivision)).ListFaults(entry);
 
-        static bool Meet(string one, string other) =>
+        static bool AreasOverlap(string one, string other) =>
             one.StartsWith(DivisionScope.Prefix(other), StringComparison.Ordinal) || other.StartsWith(DivisionScope.Prefix(one), StringComparison.Ordinal);
     }
 
-    public IReadOnlyList<CheckedCitation> Checks(CauseEntry entry) => statutes.Check(entry, db.Today);
+    public IReadOnlyList<CheckedCitation> CheckCitations(CauseEntry entry) => statutes.Check(entry, db.Today);
 
     /// <param name="entry">The cause, already tidied.</param>
     /// <param name="version">The draft or version that the entry belongs to; null for the cause currently in force.</param>
     /// <param name="ct">Cancels.</param>
-    public async Task<CauseReading> Of(CauseEntry entry, CauseDraft? version, CancellationToken ct)
+    public async Task<CauseReading> BuildReading(CauseEntry entry, CauseDraft? version, CancellationToken ct)
     {
-        var changes = version is null ? [] : CauseChanges.Between(CauseVersions.Read(version.BeforeText), entry, divisions.NameOf);
-        if (version?.IsOpen() == true && CauseVersions.Read(version.ReturnedText) is { } seen)
+        var changes = version is null ? [] : CauseChanges.Compare(CauseVersions.Read(version.BeforeText), entry, divisions.NameOf);
+        if (version?.IsOpen() == true && CauseVersions.Read(version.ReturnedText) is { } returnedEntry)
         {
-            var since = CauseChanges.Between(seen, entry).Select(change => (change.Where, change.What)).ToHashSet();
-            changes = changes.ConvertAll(change => change with { Fresh = since.Contains((change.Where, change.What)) });
+            var changedSinceReturn = CauseChanges.Compare(returnedEntry, entry).Select(change => (change.Where, change.What)).ToHashSet();
+            changes = changes.ConvertAll(change => change with { Fresh = changedSinceReturn.Contains((change.Where, change.What)) });
         }
-        var faults = version?.IsOpen() == true ? await Faults(entry, ct) : [];
-        return new(faults, Checks(entry), changes, [.. entry.Bases.Select(basis => Of(entry, basis))]);
+        var faults = version?.IsOpen() == true ? await ListFaults(entry, ct) : [];
+        return new(faults, CheckCitations(entry), changes, [.. entry.Bases.Select(basis => ReadBasis(entry, basis))]);
     }
 
-    private BasisReading Of(CauseEntry entry, CauseBasis basis)
+    private BasisReading ReadBasis(CauseEntry entry, CauseBasis basis)
     {
         var day = Statutes.DayFor(db.Today, basis.From, basis.Until);
-        return new(CauseChanges.LawOf(basis), day, basis.Area is { } area ? divisions.NameOf(area) : null, [.. basis.Tiers.Select(Read)])
+        return new(CauseChanges.LawOf(basis), day, basis.Area is { } area ? divisions.NameOf(area) : null, [.. basis.Tiers.Select(ReadTier)])
         {
-            Before = Before(Row(entry, basis)),
+            Before = DescribePredecessors(Row(entry, basis)),
             NeedsAssignment = Row(entry, basis).NeedsAssignment,
         };
 
-        TierReading Read(FineTier tier) =>
+        TierReading ReadTier(FineTier tier) =>
             new(
                 tier.Duty ?? basis.Duty,
                 tier.Penalty ?? basis.Penalty,
                 tier.Fine?.InWords(),
                 tier.Persons?.InWords(),
-                Lit(tier.Penalty ?? basis.Penalty, tier.Fine, day),
-                Lit(tier.Persons?.Penalty ?? tier.Penalty ?? basis.Penalty, tier.Persons, day),
-                Compared(entry, basis, tier)
+                FindFineClauses(tier.Penalty ?? basis.Penalty, tier.Fine, day),
+                FindFineClauses(tier.Persons?.Penalty ?? tier.Penalty ?? basis.Penalty, tier.Persons, day),
+                CompareWithOldLaw(entry, basis, tier)
             );
     }
 
-    private List<string> Lit(string cited, StatutoryFine? fine, DateOnly day) =>
+    private List<string> FindFineClauses(string cited, StatutoryFine? fine, DateOnly day) =>
         [
-            .. (Citation.Read(cited) ?? [])
+            .. (Citation.Parse(cited) ?? [])
                 .SelectMany(place => statutes.Read(place, day)?.Lines ?? [])
                 .SelectMany(line => line.Split('，', '；', '。', '：'))
-                .Where(clause => WrittenAmount.In(clause).Exists(each => each.To == fine?.Max && (each.From ?? fine.Min) == fine.Min))
+                .Where(clause => WrittenAmount.FindAll(clause).Exists(each => each.To == fine?.Max && (each.From ?? fine.Min) == fine.Min))
                 .Take(1),
         ];
 
     private Cause Row(CauseEntry entry, CauseBasis basis) =>
-        book.Causes(db.Today).Of(entry.Code).FirstOrDefault(row => row.Basis.Key() == basis.Key()) is { } listed
+        book.Causes(db.Today).ListRows(entry.Code).FirstOrDefault(row => row.Basis.Key() == basis.Key()) is { } listed
             ? listed with
             {
                 Entry = entry,
@@ -113,43 +113,43 @@ internal sealed class CauseReader(MattersDb db, Rulebook book, Statutes statutes
             }
             : new(entry, basis, book.Rules[0]);
 
-    private string? Before(Cause row)
+    private string? DescribePredecessors(Cause row)
     {
         if (row.PredecessorsOf(row.Basis.Tiers.Count > 0 ? row.Basis.Tiers[0] : new()) is not { } listed)
             return null;
         var catalogue = book.Causes(db.Today);
         var named =
             from each in listed.Rows
-            from old in catalogue.Of(each.Row.Split('/')[0])
-            where old.Key == each.WholeRow()
+            from old in catalogue.ListRows(each.Row.Split('/')[0])
+            where old.Key == each.GetRowKey()
             select $"{old.PenaltyArticle}{(each.Only is null ? "" : $"（只限：{each.Only}）")}";
         return listed.Rows.Count > 0 ? string.Join('；', named.Distinct()) : $"案由库中没有，施行以前的行为不能按它处罚。{listed.Why}";
     }
 
     // Compares only the ranges. An actual case also weighs its facts and the further penalties.
-    private string? Compared(CauseEntry entry, CauseBasis basis, FineTier tier)
+    private string? CompareWithOldLaw(CauseEntry entry, CauseBasis basis, FineTier tier)
     {
-        if (basis.From is not { Year: > 1 } first || InYuan(tier) is not { } range)
+        if (basis.From is not { Year: > 1 } first || ToYuanRange(tier) is not { } range)
             return null;
-        var eve = first.AddDays(-1);
-        var all = entry
-            .Bases.Where(each => each.From == first || (!(each.From > eve) && !(each.Until < eve)))
+        var dayBefore = first.AddDays(-1);
+        var provisions = entry
+            .Bases.Where(each => each.From == first || (!(each.From > dayBefore) && !(each.Until < dayBefore)))
             .SelectMany(each => each.Tiers.Select(step => Provision.Of(Row(entry, each), step)))
-            .Concat(book.Causes(db.Today).Provisions(entry.Code, eve, first).Where(each => !each.Row.StartsWith($"{entry.Code}/", StringComparison.Ordinal)))
+            .Concat(book.Causes(db.Today).Provisions(entry.Code, dayBefore, first).Where(each => !each.Row.StartsWith($"{entry.Code}/", StringComparison.Ordinal)))
             .ToList();
-        var old = Provision
+        var oldTiers = Provision
             .Of(Row(entry, basis), tier)
-            .Answering(all, eve)
+            .FindCounterparts(provisions, dayBefore)
             .Select(each => each.Tier)
             .Where(each => (each.If is null || each.If == tier.If) && (tier.Parties.Count == 0 || tier.Parties.Any(each.Fits)))
             .ToList();
-        var ranges = (old.Exists(each => each.If == tier.If) ? old.FindAll(each => each.If == tier.If) : old).ConvertAll(InYuan);
+        var ranges = (oldTiers.Exists(each => each.If == tier.If) ? oldTiers.FindAll(each => each.If == tier.If) : oldTiers).ConvertAll(ToYuanRange);
         return ranges.Count == 0 ? null
             : ranges.TrueForAll(each => each == range) ? "幅度相同"
-            : ranges.TrueForAll(each => each is not null && range.LighterThan(each)) ? "新法较轻"
-            : ranges.TrueForAll(each => each?.LighterThan(range) == true) ? "新法较重"
+            : ranges.TrueForAll(each => each is not null && range.IsLighterThan(each)) ? "新法较轻"
+            : ranges.TrueForAll(each => each?.IsLighterThan(range) == true) ? "新法较重"
             : "须个案比较";
 
-        static FineRange? InYuan(FineTier each) => each.Fine is { Basis: "yuan", Max: not null } fine ? fine.Range(null) : null;
+        static FineRange? ToYuanRange(FineTier each) => each.Fine is { Basis: "yuan", Max: not null } fine ? fine.CalculateRange(null) : null;
     }
 }

@@ -14,44 +14,44 @@ internal static class CauseVersions
 
     public static CauseEntry? Read(string? text) => text is null ? null : JsonSerializer.Deserialize<CauseEntry>(text, OwnLaw.Json);
 
-    public static bool Same<T>(T one, T other) =>
+    public static bool AreEqual<T>(T one, T other) =>
         JsonNode.DeepEquals(JsonSerializer.SerializeToNode(one, OwnLaw.Json), JsonSerializer.SerializeToNode(other, OwnLaw.Json));
 
     /// <summary>Finds what a version adds to the shipped cause. Returns null if it changes shipped content and therefore replaces the shipped cause.</summary>
-    public static CauseAddition? Addition(CauseEntry? shipped, CauseEntry entry)
+    public static CauseAddition? FindAddition(CauseEntry? shipped, CauseEntry entry)
     {
         if (shipped is null)
             return null;
-        var added = entry.Bases.ToLookup(basis => shipped.Bases.All(each => each.Key() != basis.Key()));
-        return Same(shipped, entry with { Words = shipped.Words, Told = shipped.Told, Assignments = shipped.Assignments, Bases = [.. added[false]] })
+        var basesByIsNew = entry.Bases.ToLookup(basis => shipped.Bases.All(each => each.Key() != basis.Key()));
+        return AreEqual(shipped, entry with { Words = shipped.Words, Told = shipped.Told, Assignments = shipped.Assignments, Bases = [.. basesByIsNew[false]] })
             ? new(entry.Code)
             {
                 Words = [.. entry.Words.Except(shipped.Words)],
                 Told = [.. entry.Told.Except(shipped.Told)],
                 Dropped = [.. shipped.Words.Except(entry.Words), .. shipped.Told.Except(entry.Told)],
-                Bases = [.. added[true]],
+                Bases = [.. basesByIsNew[true]],
                 Assignments = entry.Assignments,
             }
             : null;
     }
 
     /// <summary>Lists what releases have corrected in a shipped cause since a local version replaced it.</summary>
-    public static List<CauseChange> Released(CauseDraft? inForce, CauseEntry? shipped) =>
-        shipped is not null && Read(inForce?.ShippedText) is { } was && Addition(was, inForce!.Entry()) is null
-            ? CauseChanges.Between(was, shipped with { Words = was.Words, Told = was.Told })
+    public static List<CauseChange> ListReleaseChanges(CauseDraft? inForce, CauseEntry? shipped) =>
+        shipped is not null && Read(inForce?.ShippedText) is { } formerShipped && FindAddition(formerShipped, inForce!.ReadEntry()) is null
+            ? CauseChanges.Compare(formerShipped, shipped with { Words = formerShipped.Words, Told = formerShipped.Told })
             : [];
 
     /// <summary>Restores an earlier version as a starting point. A version that only made additions is applied to the currently shipped cause.</summary>
-    public static CauseEntry Again(CauseDraft earlier, CauseEntry? shipped) =>
-        shipped is not null && Addition(Read(earlier.ShippedText), earlier.Entry()) is { } addition ? addition.On(shipped) : earlier.Entry();
+    public static CauseEntry RestoreVersion(CauseDraft earlier, CauseEntry? shipped) =>
+        shipped is not null && FindAddition(Read(earlier.ShippedText), earlier.ReadEntry()) is { } addition ? addition.ApplyTo(shipped) : earlier.ReadEntry();
 
     /// <summary>Writes the law file of a version. It corrects the previous version's file, and is empty if the version goes back to the shipped
     /// cause.</summary>
-    public static string LawFile(CauseDraft draft, string issuer, string confirmedBy, DateOnly today)
+    public static string WriteLawFile(CauseDraft draft, string issuer, string confirmedBy, DateOnly today)
     {
-        var (entry, shipped) = (draft.Entry(), Read(draft.ShippedText));
-        var addition = Addition(shipped, entry);
-        var laws = entry.Bases.SelectMany(basis => Citation.Read(basis.Penalty) ?? []).Select(place => place.Law).Distinct();
+        var (entry, shipped) = (draft.ReadEntry(), Read(draft.ShippedText));
+        var addition = FindAddition(shipped, entry);
+        var laws = entry.Bases.SelectMany(basis => Citation.Parse(basis.Penalty) ?? []).Select(place => place.Law).Distinct();
         return JsonSerializer.Serialize(
             new
             {
@@ -66,7 +66,7 @@ internal static class CauseVersions
                 Trust = Trust.Text.Word(),
                 Origin = $"{draft.DraftedByName}在案由库起草，{confirmedBy}于{BeijingTime.InChinese(today)}确认",
                 Entries = addition is null ? new[] { entry } : [],
-                Additions = addition is null || Same(shipped, entry) ? null : new[] { addition },
+                Additions = addition is null || AreEqual(shipped, entry) ? null : new[] { addition },
                 Examples = Array.Empty<string>(),
             },
             OwnLaw.Json

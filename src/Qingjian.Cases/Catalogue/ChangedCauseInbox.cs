@@ -23,8 +23,8 @@ internal sealed class ChangedCauseInbox(MattersDb db, Rulebook book) : IInboxSou
             .ToListAsync(ct);
         if (confirmed.Count == 0)
             return InboxSlice.Empty;
-        var changed = confirmed.GroupBy(each => each.Code).ToDictionary(same => same.Key, same => same.Max(each => each.MovedAt));
-        var (codes, catalogue) = (changed.Keys.ToList(), book.Causes(db.Today));
+        var changedAtByCode = confirmed.GroupBy(each => each.Code).ToDictionary(same => same.Key, same => same.Max(each => each.MovedAt));
+        var (codes, catalogue) = (changedAtByCode.Keys.ToList(), book.Causes(db.Today));
         var cases = await db.Set<Case>()
             .AsNoTracking()
             .Where(caseFile => CaseStateMachine.Undecided.Contains(caseFile.State) || caseFile.State == CaseState.Suspended)
@@ -32,7 +32,7 @@ internal sealed class ChangedCauseInbox(MattersDb db, Rulebook book) : IInboxSou
             .ToListAsync(ct);
         var lines = new List<InboxItem>();
         foreach (var caseFile in cases.Where(caseFile => caseFile.Daily is null && caseFile.IsHandledBy(db.Caller.PersonId)))
-            if (caseFile.Violations().FirstOrDefault(Differs)?.Law?.Chosen is { } chosen)
+            if (caseFile.Violations().FirstOrDefault(HasChangedBasis)?.Law?.Chosen is { } chosen)
                 lines.Add(
                     new(
                         Kind,
@@ -40,7 +40,7 @@ internal sealed class ChangedCauseInbox(MattersDb db, Rulebook book) : IInboxSou
                         $"{caseFile.Number} {caseFile.Title}".Trim(),
                         "所选依据已修改，请核对后重新选定",
                         $"案由库：{chosen.Name}",
-                        changed[chosen.Code],
+                        changedAtByCode[chosen.Code],
                         null,
                         "仍按原版本",
                         $"/cases/{caseFile.Id}"
@@ -48,21 +48,21 @@ internal sealed class ChangedCauseInbox(MattersDb db, Rulebook book) : IInboxSou
                 );
         return new([.. lines.OrderBy(line => line.ArrivedAt).Take(max)], lines.Count);
 
-        bool Differs(Violation one) =>
-            one.Law is { } basis && changed.TryGetValue(basis.Chosen.Code, out var at) && at >= basis.At && !Stands(basis, catalogue, one.ActTo);
+        bool HasChangedBasis(Violation one) =>
+            one.Law is { } basis && changedAtByCode.TryGetValue(basis.Chosen.Code, out var at) && at >= basis.At && !IsUnchanged(basis, catalogue, one.ActTo);
     }
 
-    private static bool Stands(LawChoice basis, CauseCatalogue catalogue, DateOnly actDay)
+    private static bool IsUnchanged(LawChoice basis, CauseCatalogue catalogue, DateOnly actDay)
     {
         var chosen = basis.Chosen;
-        var row = catalogue.Of(chosen.Code).FirstOrDefault(each => each.Key == chosen.Row());
+        var row = catalogue.ListRows(chosen.Code).FirstOrDefault(each => each.Key == chosen.Row());
         if (row?.Basis.Tiers.FirstOrDefault(tier => tier.Id == chosen.Tier?.Id) is not { } tier)
             return false;
-        var now = LawCandidate.Of(row, tier, actDay);
+        var current = LawCandidate.Of(row, tier, actDay);
         return chosen.Responsible is not null
-            ? chosen.Terms().Fine?.InWords() == tier.Persons?.InWords()
-            : (now.PenaltyLaw, now.ValidTo, now.InForceOnActDay) == (chosen.PenaltyLaw, chosen.ValidTo, chosen.InForceOnActDay)
-                && (now.ViolatedLaw.Length == 0 || basis.DutyReason is not null || now.ViolatedLaw == chosen.ViolatedLaw)
-                && (chosen.Tier is null ? (now.FineMin, now.FineMax) == (chosen.FineMin, chosen.FineMax) : CauseVersions.Same(tier, chosen.Tier));
+            ? chosen.GetTier().Fine?.InWords() == tier.Persons?.InWords()
+            : (current.PenaltyLaw, current.ValidTo, current.InForceOnActDay) == (chosen.PenaltyLaw, chosen.ValidTo, chosen.InForceOnActDay)
+                && (current.ViolatedLaw.Length == 0 || basis.DutyReason is not null || current.ViolatedLaw == chosen.ViolatedLaw)
+                && (chosen.Tier is null ? (current.FineMin, current.FineMax) == (chosen.FineMin, chosen.FineMax) : CauseVersions.AreEqual(tier, chosen.Tier));
     }
 }

@@ -13,7 +13,7 @@ internal static class ListCauses
     /// <param name="Outdated">Whether a release corrected the shipped cause after the bureau's version replaced it.</param>
     /// <param name="Assignable">Whether an article of the cause lets the local government name the responsible department.</param>
     /// <param name="Searched">The searchable text: all the cause's articles, titles and words.</param>
-    internal sealed record Listed(
+    internal sealed record CauseLine(
         string Id,
         string Name,
         string Element,
@@ -42,7 +42,7 @@ internal static class ListCauses
         CauseDraftState? Draft
     );
 
-    private static readonly ListDefinition<Listed, Row> Definition = new("案由库", Permission.ReadCases, ("cause.export", "list", "causes"), Rows)
+    private static readonly ListDefinition<CauseLine, Row> Definition = new("案由库", Permission.ReadCases, ("cause.export", "list", "causes"), ListLines)
     {
         Topic = "rules",
         Numbers = [cause => cause.Id],
@@ -81,22 +81,22 @@ internal static class ListCauses
         : row.Holds ? new ColouredLabel("现行", Tone.Good)
         : new ColouredLabel("不在施行期", Tone.Paused);
 
-    private static async Task<List<Listed>> Rows(MattersDb db, Rulebook book, CancellationToken ct)
+    private static async Task<List<CauseLine>> ListLines(MattersDb db, Rulebook book, CancellationToken ct)
     {
         var (today, catalogue) = (db.Today, book.Causes(db.Today));
         var versions = (await db.Set<CauseDraft>().AsNoTracking().Where(each => each.State != CauseDraftState.Withdrawn).ToListAsync(ct)).ToLookup(each =>
             each.Code
         );
         var codes = catalogue.All.Select(row => row.Code).Union(versions.Select(each => each.Key));
-        return [.. codes.Order(StringComparer.Ordinal).Select(Of)];
+        return [.. codes.Order(StringComparer.Ordinal).Select(BuildLine)];
 
-        Listed Of(string code)
+        CauseLine BuildLine(string code)
         {
             var (open, last) = (versions[code].FirstOrDefault(each => each.IsOpen()), versions[code].Where(each => !each.IsOpen()).MaxBy(each => each.Number));
-            var (inForce, shipped) = (catalogue.Entry(code), catalogue.Shipped(code));
-            var entry = inForce ?? (open ?? last)!.Entry();
-            var holding = catalogue.Of(code).Where(row => row.HoldsOn(today)).Select(row => row.Basis).ToList();
-            var bases = holding.Count > 0 ? holding : entry.Bases;
+            var (inForce, shipped) = (catalogue.FindEntry(code), catalogue.FindShipped(code));
+            var entry = inForce ?? (open ?? last)!.ReadEntry();
+            var currentBases = catalogue.ListRows(code).Where(row => row.HoldsOn(today)).Select(row => row.Basis).ToList();
+            var bases = currentBases.Count > 0 ? currentBases : entry.Bases;
             var texts = entry.Bases.SelectMany(basis => basis.Words.Concat([basis.Penalty, basis.Duty, basis.Title, basis.ItemName]));
             return new(
                 code,
@@ -106,11 +106,11 @@ internal static class ListCauses
                 string.Join('；', bases.SelectMany(basis => basis.Tiers).Select(tier => tier.Fine?.InWords()).OfType<string>().Distinct()),
                 string.Join('、', entry.Words),
                 EditionOf(last, inForce, shipped),
-                holding.Count > 0,
+                currentBases.Count > 0,
                 shipped is null || !ReferenceEquals(inForce, shipped),
-                CauseVersions.Released(last, shipped).Count > 0,
+                CauseVersions.ListReleaseChanges(last, shipped).Count > 0,
                 open?.State,
-                catalogue.Of(code).Any(row => row.NeedsAssignment),
+                catalogue.ListRows(code).Any(row => row.NeedsAssignment),
                 string.Join('\n', texts.Concat(entry.Words).Append(entry.Hint))
             );
         }

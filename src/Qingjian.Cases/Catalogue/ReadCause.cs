@@ -50,25 +50,25 @@ internal sealed class ReadCause(MattersDb db, Rulebook book, CauseReader reader,
     /// <param name="number">A version number, or 0 for the shipped one. By default, those who work on an open draft get the draft, and others get the cause in
     /// force.</param>
     public static async Task<Outcome<Answer>> Handle(string code, int? number, ReadCause read, CancellationToken ct) =>
-        await read.Of(code, number, ct) is { } answer ? answer : Refusal.NotFound;
+        await read.BuildAnswer(code, number, ct) is { } answer ? answer : Refusal.NotFound;
 
-    public async Task<Answer?> Of(string code, int? number, CancellationToken ct)
+    public async Task<Answer?> BuildAnswer(string code, int? number, CancellationToken ct)
     {
         var catalogue = book.Causes(db.Today);
-        var (inForce, shipped) = (catalogue.Entry(code), catalogue.Shipped(code));
+        var (inForce, shipped) = (catalogue.FindEntry(code), catalogue.FindShipped(code));
         var all = await db.Set<CauseDraft>().AsNoTracking().Where(each => each.Code == code).ToListAsync(ct);
         var versions = all.Where(each => each.State != CauseDraftState.Withdrawn).OrderBy(each => each.Number).ToList();
         var (open, last) = (versions.Find(each => each.IsOpen()), versions.FindLast(each => !each.IsOpen()));
-        var (lawyer, beyond) = (db.Caller.May(Permission.ConfirmRules), await area.NotKeeper(ct));
-        var works = beyond is null && (lawyer || (db.Caller.May(Permission.DecideCases) && open?.State == CauseDraftState.Waiting));
-        var shown =
+        var (isLawyer, areaRefusal) = (db.Caller.May(Permission.ConfirmRules), await area.CheckMayEditCauses(ct));
+        var worksOnDraft = areaRefusal is null && (isLawyer || (db.Caller.May(Permission.DecideCases) && open?.State == CauseDraftState.Waiting));
+        var shownVersion =
             number is not null ? versions.Find(each => each.Number == number)
             : inForce is null ? open ?? last
-            : works ? open
+            : worksOnDraft ? open
             : null;
         if (
             (
-                shown?.Entry()
+                shownVersion?.ReadEntry()
                 ?? (
                     number is null ? inForce
                     : number == 0 ? shipped
@@ -80,8 +80,8 @@ internal sealed class ReadCause(MattersDb db, Rulebook book, CauseReader reader,
             return null;
         return new(
             entry,
-            await reader.Of(entry, shown, ct),
-            shown?.Number ?? number,
+            await reader.BuildReading(entry, shownVersion, ct),
+            shownVersion?.Number ?? number,
             ListCauses.EditionOf(last, inForce, shipped),
             shipped is not null,
             versions.ConvertAll(each => new Edition(
@@ -95,12 +95,12 @@ internal sealed class ReadCause(MattersDb db, Rulebook book, CauseReader reader,
                 each.MovedAt,
                 each.Version
             )),
-            CauseVersions.Released(last, shipped),
+            CauseVersions.ListReleaseChanges(last, shipped),
             last is not null && book.Rules.All(rule => rule.Path != CauseDraft.PathOf(code, last.Number)),
-            lawyer && beyond is null,
-            lawyer ? beyond?.Message : null,
-            await db.Steps.AsNoTracking().Of(all.ConvertAll(each => each.Id)).ToListAsync(ct),
-            shown is null ? [] : await workflow.NextActions(shown, ct),
+            isLawyer && areaRefusal is null,
+            isLawyer ? areaRefusal?.Message : null,
+            await db.Steps.AsNoTracking().ToHistory(all.ConvertAll(each => each.Id)).ToListAsync(ct),
+            shownVersion is null ? [] : await workflow.NextActions(shownVersion, ct),
             new(CauseChanges.Elements, CauseChanges.Regimes, FurtherPenalty.Known)
         );
     }

@@ -6,7 +6,7 @@ namespace Qingjian.Cases.Catalogue;
 /// submitting.</summary>
 internal static partial class ReadSelection
 {
-    private const int Longest = 1000;
+    private const int MaxLength = 1000;
 
     // The wordings that articles use for penalties, and the kinds that each means.
     private static readonly (string Words, string[] Kinds)[] Penalties =
@@ -32,33 +32,33 @@ internal static partial class ReadSelection
     internal sealed record Answer(StatutoryFine? Fine, Aggravation? If, string? When, string? Who, IReadOnlyList<FurtherPenalty> Further);
 
     [GeneratedRegex("(?<when>(?:(?<serious>情节(?:特别)?严重)|(?<defied>拒不|逾期[不未])|(?<harm>造成))[^，；。]*?)的，")]
-    private static partial Regex Condition { get; }
+    private static partial Regex ConditionPattern { get; }
 
     [GeneratedRegex("对(?<who>[^；。对]*(?:人员|负责人|代表人))")]
-    private static partial Regex Persons { get; }
+    private static partial Regex PersonsPattern { get; }
 
     [GeneratedRegex("处以?(?<of>[^，；。处]{2,20}?|所需处置费用)的?(?:[百千]分之|[0-9一二两三四五六七八九十]+(?:倍|[%％]))")]
-    private static partial Regex Base { get; }
+    private static partial Regex FineBasePattern { get; }
 
     [GeneratedRegex("每(?<unit>[台辆次吨个艘件只头])")]
-    private static partial Regex Unit { get; }
+    private static partial Regex UnitPattern { get; }
 
-    public static Ok<Answer> Handle(string? words) => TypedResults.Ok(Of(words is { Length: <= Longest } ? words : ""));
+    public static Ok<Answer> Handle(string? words) => TypedResults.Ok(ParseSelection(words is { Length: <= MaxLength } ? words : ""));
 
-    public static Answer Of(string words)
+    public static Answer ParseSelection(string words)
     {
-        var found = Condition.Match(words);
+        var found = ConditionPattern.Match(words);
         Aggravation? kind =
             !found.Success ? null
             : found.Groups["serious"].Success ? Aggravation.Serious
             : found.Groups["defied"].Success ? Aggravation.Defied
             : Aggravation.Harm;
-        var (when, clauses) = (Group(found, "when"), words.Split('，', '；', '。'));
+        var (when, clauses) = (ReadGroup(found, "when"), words.Split('，', '；', '。'));
         return new(
-            FineOf(words, clauses),
+            ParseFine(words, clauses),
             kind,
             when,
-            Group(Persons.Match(words), "who"),
+            ReadGroup(PersonsPattern.Match(words), "who"),
             [
                 .. from each in Penalties
                 let clause = clauses.FirstOrDefault(part => Regex.IsMatch(part, each.Words))
@@ -73,32 +73,32 @@ internal static partial class ReadSelection
         );
     }
 
-    private static StatutoryFine? FineOf(string words, string[] clauses)
+    private static StatutoryFine? ParseFine(string words, string[] clauses)
     {
-        if (WrittenAmount.In(words) is not [var amount])
+        if (WrittenAmount.FindAll(words) is not [var amount])
             return null;
-        var clause = clauses.FirstOrDefault(each => WrittenAmount.In(each).Count > 0) ?? words;
-        var (of, unit) = (Group(Base.Match(clause), "of"), Group(Unit.Match(words), "unit"));
+        var clause = clauses.FirstOrDefault(each => WrittenAmount.FindAll(each).Count > 0) ?? words;
+        var (baseName, unit) = (ReadGroup(FineBasePattern.Match(clause), "of"), ReadGroup(UnitPattern.Match(words), "unit"));
         var basis = amount.Unit switch
         {
-            '%' => of?.Contains("总投资", StringComparison.Ordinal) == true ? "percent_of_total_investment" : "percent_of",
-            '倍' => of?.Contains("处置费用", StringComparison.Ordinal) == true ? "times_of_disposal_cost" : "times_of",
+            '%' => baseName?.Contains("总投资", StringComparison.Ordinal) == true ? "percent_of_total_investment" : "percent_of",
+            '倍' => baseName?.Contains("处置费用", StringComparison.Ordinal) == true ? "times_of_disposal_cost" : "times_of",
             _ => unit is null ? "yuan"
             : unit == "次" ? "yuan_per_time"
             : "yuan_per",
         };
-        var (upTo, from) = (clause.Contains("以下", StringComparison.Ordinal), clause.Contains("以上", StringComparison.Ordinal));
+        var (hasUpperBound, hasLowerBound) = (clause.Contains("以下", StringComparison.Ordinal), clause.Contains("以上", StringComparison.Ordinal));
         var fine = new StatutoryFine
         {
-            Min = amount.From ?? (upTo ? null : amount.To),
-            Max = amount.From is null && from && !upTo ? null : amount.To,
+            Min = amount.From ?? (hasUpperBound ? null : amount.To),
+            Max = amount.From is null && hasLowerBound && !hasUpperBound ? null : amount.To,
             Basis = basis,
             Order = OrderOf(clause),
         };
-        return CauseFaults.NamesItsBase(fine) ? fine with { Of = amount.Unit == '元' ? unit : of } : fine;
+        return CauseFaults.NeedsBaseName(fine) ? fine with { Of = amount.Unit == '元' ? unit : baseName } : fine;
     }
 
     private static Ordered OrderOf(string clause) => clause.Contains("可以", StringComparison.Ordinal) ? Ordered.May : Ordered.Shall;
 
-    private static string? Group(Match match, string name) => match.Success ? match.Groups[name].Value : null;
+    private static string? ReadGroup(Match match, string name) => match.Success ? match.Groups[name].Value : null;
 }

@@ -35,7 +35,7 @@ internal static class TrialDecision
         CancellationToken ct
     )
     {
-        if (await read.Of(code, number, ct) is not { } cause || cause.Entry.Bases.ElementAtOrDefault(basis ?? 0) is not { } row)
+        if (await read.BuildAnswer(code, number, ct) is not { } cause || cause.Entry.Bases.ElementAtOrDefault(basis ?? 0) is not { } row)
             return Refusal.NotFound;
         if (row.Tiers.ElementAtOrDefault(tier ?? 0) is not { } terms)
             return Refusal.NotFound;
@@ -46,25 +46,25 @@ internal static class TrialDecision
         var choice = new LawChoice(chosen.ViolatedLaw.Length > 0 ? chosen : chosen with { ViolatedLaw = "由承办人填写的条款" }, [chosen], "", "", db.Now)
         {
             Counted =
-                chosen.Counts() is null ? null
+                chosen.FineBaseName() is null ? null
                 : terms.Fine!.UnitName() is null ? InventedBase
                 : 1,
             Condition = terms.If is null ? null : "（此处写明认定这一情形的事实）",
         };
-        var agency = await agencies.For(db.Caller.DivisionCode, ct) ?? new("", "【机关名称】", "", "", "", "", "");
-        var caseFile = SampleDecision.Invented(agency, new(false, null, []), law, db);
-        caseFile.Put(new(1, code, cause.Entry.Name, chosen.Title ?? cause.Entry.Name, "某某路1号", day, day, day, HarmDone.None) { Law = choice });
-        var penalty = OrderedPenalties.WithReferred(law, caseFile, Least(caseFile, choice, law, db.Today), db.Today);
+        var agency = await agencies.FindForDivision(db.Caller.DivisionCode, ct) ?? new("", "【机关名称】", "", "", "", "", "");
+        var caseFile = SampleDecision.BuildSampleCase(agency, new(false, null, []), law, db);
+        caseFile.SetViolation(new(1, code, cause.Entry.Name, chosen.Title ?? cause.Entry.Name, "某某路1号", day, day, day, HarmDone.None) { Law = choice });
+        var penalty = OrderedPenalties.WithReferred(law, caseFile, BuildMinimumPenalty(caseFile, choice, law, db.Today), db.Today);
         caseFile.Notice = new("", penalty, false, "", db.Now);
-        var blocks = PenaltyDecision.Blocks(caseFile, [], penalty, "", [SampleDecision.Heard], clocks.Limits(db.Today), db.Today);
-        var quoted = quotation.Into(blocks, choice.Chosen.ViolatedLaw, chosen.PenaltyLaw, day);
+        var blocks = PenaltyDecision.Blocks(caseFile, [], penalty, "", [SampleDecision.HearingPlaceholder], clocks.Limits(db.Today), db.Today);
+        var quoted = quotation.InsertQuotes(blocks, choice.Chosen.ViolatedLaw, chosen.PenaltyLaw, day);
         return ReadPaper.PaperSheet.Of(new("DOC25", agency.Name, "行政处罚决定书", null, quoted));
     }
 
-    private static Penalty Least(Case caseFile, LawChoice choice, CaseLaw law, DateOnly today)
+    private static Penalty BuildMinimumPenalty(Case caseFile, LawChoice choice, CaseLaw law, DateOnly today)
     {
-        var kinds = OrderedPenalties.Of(law, caseFile, null, today).Where(each => each.Penalty.By is null).Select(each => each.Penalty.Kinds[0]).ToList();
-        var range = choice.Chosen.Terms().Fine is null ? null : choice.Range();
+        var kinds = OrderedPenalties.ListOrdered(law, caseFile, null, today).Where(each => each.Penalty.By is null).Select(each => each.Penalty.Kinds[0]).ToList();
+        var range = choice.Chosen.GetTier().Fine is null ? null : choice.Range();
         return new(kinds.Contains(PenaltyKinds.Warning), Money.Of(range?.Min > 0 ? range.Min : range?.Max), [.. kinds.Except([PenaltyKinds.Warning])]);
     }
 }

@@ -11,7 +11,7 @@ internal sealed class AnswerObjectionToDemand(CaseServices services) : CaseActio
         [FormField("事实、理由成立，予以采纳", Optional = true, Hint = "采纳不改变应缴数额；漏登的缴款请补登，决定有误的报负责人变更或者撤销")] bool Accepted = false
     ) : IRequest, IHasReason;
 
-    protected override Task<bool> IsOffered(CaseWork work) => Allowed(work);
+    protected override Task<bool> IsOffered(CaseWork work) => PassesRules(work);
 
     protected override Rule<CaseWork>[] Rules =>
         [

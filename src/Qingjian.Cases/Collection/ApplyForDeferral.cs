@@ -20,7 +20,7 @@ internal sealed class ApplyForDeferral(CaseServices services, Debts debts, FileS
                 "nothing-owed",
                 "还有罚款没有缴纳",
                 "",
-                async it => !((await debts.Of(it.Case, it.Today, it.Cancellation))?.Principal.Yuan > 0),
+                async it => !((await debts.LoadDebt(it.Case, it.Today, it.Cancellation))?.Principal.Yuan > 0),
                 "本案没有未缴的罚款，无须申请。"
             )
             {
@@ -34,7 +34,7 @@ internal sealed class ApplyForDeferral(CaseServices services, Debts debts, FileS
                 it => it.Case.Execution?.Deferral is { Plan.Count: > 0 },
                 "已经批准延期（分期）缴纳，请按通知书缴纳。"
             ),
-            InTime.For<CaseWork>(it => (it, it.Today)).When(ByParty),
+            InTimeRule.For<CaseWork>(it => (it, it.Today)).When(IsByParty),
         ];
 
     protected override Rule<CaseRequest<Request>>[] RequestRules =>
@@ -43,20 +43,20 @@ internal sealed class ApplyForDeferral(CaseServices services, Debts debts, FileS
                 "deferral-day",
                 "申请日期在收到决定书之后，不晚于今天",
                 "",
-                it => AppliedOn(it.Work, it.Request.AppliedOn) is var on && (on < it.Case.Decision!.ReceivedOn || on > it.Today),
+                it => GetApplicationDay(it.Work, it.Request.AppliedOn) is var on && (on < it.Case.Decision!.ReceivedOn || on > it.Today),
                 "申请日期应在收到决定书之后、今天之前。"
             )
             {
                 Field = "appliedOn",
             },
-            InTime.For<CaseRequest<Request>>(it => (it.Work, AppliedOn(it.Work, it.Request.AppliedOn))),
+            InTimeRule.For<CaseRequest<Request>>(it => (it.Work, GetApplicationDay(it.Work, it.Request.AppliedOn))),
         ];
 
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var caseFile = work.Case;
-        var on = AppliedOn(work, request.AppliedOn);
-        if (await files.Lacking(request.FileIds, work.Cancellation) is { } why)
+        var on = GetApplicationDay(work, request.AppliedOn);
+        if (await files.CheckFileIds(request.FileIds, work.Cancellation) is { } why)
             return why;
         caseFile.Execution = (caseFile.Execution ?? new([])) with { Deferral = new(on, request.Hardship.Trim(), request.Wish.Trim(), request.FileIds) };
         await work.Attach(files, request.FileIds);
@@ -64,13 +64,13 @@ internal sealed class ApplyForDeferral(CaseServices services, Debts debts, FileS
         return null;
     }
 
-    private static bool ByParty(CaseWork work) => !work.Caller.May(Permission.ExecuteDecisions);
+    private static bool IsByParty(CaseWork work) => !work.Caller.May(Permission.ExecuteDecisions);
 
-    private static DateOnly AppliedOn(CaseWork work, DateOnly? typed) => ByParty(work) ? work.Today : typed ?? work.Today;
+    private static DateOnly GetApplicationDay(CaseWork work, DateOnly? typed) => IsByParty(work) ? work.Today : typed ?? work.Today;
 
-    private Rule<(CaseWork Work, DateOnly On)> InTime =>
+    private Rule<(CaseWork Work, DateOnly On)> InTimeRule =>
         new("deferral-late", "在缴纳期限届满以前申请", "生态环境行政处罚办法第七十四条", async it =>
-            Debts.PayClock(it.Work.Case, await debts.ClocksOf(it.Work.Case, it.Work.Cancellation))?.DueOn is { } due && it.On > due
+            Debts.FindPayClock(it.Work.Case, await debts.LoadClocks(it.Work.Case, it.Work.Cancellation))?.DueOn is { } due && it.On > due
                 ? $"缴纳期限已于{BeijingTime.InChinese(due)}届满，延期（分期）缴纳须在届满前书面申请。"
                 : null
         );

@@ -11,7 +11,7 @@ namespace Qingjian.Cases.Collection;
 internal sealed class ApproveDeferral(CaseServices services, Debts debts, CourtWindow window) : CaseAction<ApproveDeferral.Request>(services)
 {
     /// <summary>Maximum number of instalments in one plan; a limit set by this program.</summary>
-    public const int Max = 60;
+    public const int MaxInstalments = 60;
 
     /// <param name="Version">Version of the case shown.</param>
     /// <param name="Instalments">Earliest first. They must add up to the unpaid fine.</param>
@@ -23,49 +23,49 @@ internal sealed class ApproveDeferral(CaseServices services, Debts debts, CourtW
     /// <param name="Amount">Yuan.</param>
     internal sealed record Step(DateOnly On, Money Amount);
 
-    private sealed record Offered(IReadOnlyList<Step> Steps, Debt Debt, Deferral Asked);
+    private sealed record ProposedPlan(IReadOnlyList<Step> Steps, Debt Debt, Deferral Asked);
 
     protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 
-    protected override Rule<CaseWork>[] Rules => [RefuseDeferral.Asked];
+    protected override Rule<CaseWork>[] Rules => [RefuseDeferral.PendingApplicationRule];
 
     protected override IEnumerable<RuleHeading> ResultRules => PlanRules;
 
-    private static readonly Rule<Offered>[] PlanRules =
+    private static readonly Rule<ProposedPlan>[] PlanRules =
     [
-        Plan("分期不超过六十期", "", it =>
-            it.Steps.Count is 0 or > Max || it.Steps.Any(step => step is null) ? $"请填写各期的日期和金额，最多{Max}期。" : null
+        PlanRule("分期不超过六十期", "", it =>
+            it.Steps.Count is 0 or > MaxInstalments || it.Steps.Any(step => step is null) ? $"请填写各期的日期和金额，最多{MaxInstalments}期。" : null
         ),
-        Plan("每期金额大于零，精确到分", "", it =>
+        PlanRule("每期金额大于零，精确到分", "", it =>
             it.Steps.Any(step => step.Amount <= Money.Zero || step.Amount > it.Debt.Principal || !step.Amount.IsWholeFen)
                 ? "每期金额须大于零、不超过尚欠罚款，最多两位小数。"
                 : null
         ),
-        Plan("各期合计等于尚欠罚款", "行政处罚法第六十六条", it =>
+        PlanRule("各期合计等于尚欠罚款", "行政处罚法第六十六条", it =>
             it.Steps.Sum(step => step.Amount) is var sum && sum != it.Debt.Principal
                 ? $"各期合计 {sum} 元，应等于尚欠罚款 {it.Debt.Principal} 元；延期、分期不减免罚款。"
                 : null
         ),
-        Plan("各期在申请之后，一期比一期晚", "", it =>
+        PlanRule("各期在申请之后，一期比一期晚", "", it =>
             it.Steps[0].On < it.Asked.AppliedOn || it.Steps.Zip(it.Steps.Skip(1)).Any(pair => pair.Second.On <= pair.First.On)
                 ? "各期日期须在申请之后，并且一期比一期晚。"
                 : null
         ),
-        Plan("各期都不早于决定书确定的缴纳期限", "行政处罚法第六十七条、第七十二条", it =>
+        PlanRule("各期都不早于决定书确定的缴纳期限", "行政处罚法第六十七条、第七十二条", it =>
             it.Steps[0].On < it.Debt.DueOn ? "各期都不能早于决定书确定的缴纳期限，否则法定期限内就会加处罚款。" : null
         ),
-        Plan("最后一期晚于决定书确定的缴纳期限", "", it => it.Steps[^1].On <= it.Debt.DueOn ? "最后一期应晚于决定书确定的缴纳期限，否则无须延期。" : null),
-        Plan("最后一期不超过五年", "", it => it.Steps[^1].On.Year - it.Asked.AppliedOn.Year > Max / 12 ? "最后一期的年份过远，请核对。" : null),
+        PlanRule("最后一期晚于决定书确定的缴纳期限", "", it => it.Steps[^1].On <= it.Debt.DueOn ? "最后一期应晚于决定书确定的缴纳期限，否则无须延期。" : null),
+        PlanRule("最后一期不超过五年", "", it => it.Steps[^1].On.Year - it.Asked.AppliedOn.Year > MaxInstalments / 12 ? "最后一期的年份过远，请核对。" : null),
     ];
 
-    private static Rule<Offered> Plan(string condition, string article, Func<Offered, string?> why) =>
+    private static Rule<ProposedPlan> PlanRule(string condition, string article, Func<ProposedPlan, string?> why) =>
         new("deferral-plan", condition, article, why) { Field = "instalments" };
 
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var (caseFile, steps) = (work.Case, request.Instalments);
-        var (asked, debt) = (caseFile.Execution!.Deferral!, (await debts.Of(caseFile, work.Today, work.Cancellation))!);
-        if (await work.Check(PlanRules, new(steps, debt, asked)) is { } why)
+        var (deferral, debt) = (caseFile.Execution!.Deferral!, (await debts.LoadDebt(caseFile, work.Today, work.Cancellation))!);
+        if (await work.Check(PlanRules, new(steps, debt, deferral)) is { } why)
             return why;
         var plan = steps
             .Select(
@@ -73,12 +73,12 @@ internal sealed class ApproveDeferral(CaseServices services, Debts debts, CourtW
                     new Instalment(
                         step.Amount,
                         step.On,
-                        window.Open(work, "instalment", steps.Count == 1 ? "延期缴纳罚款" : $"缴纳第{at + 1}期罚款", step.On, []).Id
+                        window.OpenClock(work, "instalment", steps.Count == 1 ? "延期缴纳罚款" : $"缴纳第{at + 1}期罚款", step.On, []).Id
                     )
             )
             .ToList();
-        caseFile.Execution = caseFile.Execution with { Deferral = asked with { Plan = plan, AnsweredOn = work.Today, Answer = request.Reason.Trim() } };
-        var paper = await work.Issue("DOC38", _ => DeferralNotice.Blocks(caseFile, debt, work.Limits, work.Today), title: DeferralNotice.Title(caseFile));
+        caseFile.Execution = caseFile.Execution with { Deferral = deferral with { Plan = plan, AnsweredOn = work.Today, Answer = request.Reason.Trim() } };
+        var paper = await work.Issue("DOC38", _ => DeferralNotice.Blocks(caseFile, debt, work.Limits, work.Today), title: DeferralNotice.ChooseTitle(caseFile));
         await debts.Settle(work);
         work.AddHistory($"同意{(plan.Count == 1 ? "延期" : $"分{plan.Count}期")}缴纳 {paper.Number}，至{BeijingTime.InChinese(plan[^1].On)}");
         return null;

@@ -11,7 +11,7 @@ namespace Qingjian.Cases.Collection;
 /// <summary>What follows a served decision: instalments, the court, refunds, and the ledger of all fines.</summary>
 internal static class CollectionModule
 {
-    public static void Acts(StateMachine<Case, CaseState> stateMachine) =>
+    public static void AddCaseActions(StateMachine<Case, CaseState> stateMachine) =>
         stateMachine.UserAction<ApplyForDeferral, ApplyForDeferral.Request>(
                 "apply-for-deferral",
                 "申请延期（分期）缴纳",

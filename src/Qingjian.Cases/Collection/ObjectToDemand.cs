@@ -13,7 +13,7 @@ internal sealed class ObjectToDemand(CaseServices services, Debts debts, FileSto
         [FormField("收到日期", Optional = true, Hint = "不填为今天")] DateOnly? On = null
     ) : IRequest;
 
-    protected override Task<bool> IsOffered(CaseWork work) => Allowed(work);
+    protected override Task<bool> IsOffered(CaseWork work) => PassesRules(work);
 
     protected override Rule<CaseWork>[] Rules =>
         [
@@ -25,7 +25,7 @@ internal sealed class ObjectToDemand(CaseServices services, Debts debts, FileSto
                 it => it.Case.Execution!.Objections is [.., { AnsweredOn: null }],
                 "已经提出陈述申辩，请等待复核。"
             ),
-            new("nothing-owed", "还有款项没有缴清", "", async it => (await debts.Owed(it)).Yuan <= 0, "款项已经缴清，无须陈述申辩。"),
+            new("nothing-owed", "还有款项没有缴清", "", async it => (await debts.GetAmountOwed(it)).Yuan <= 0, "款项已经缴清，无须陈述申辩。"),
         ];
 
     protected override Rule<CaseRequest<Request>>[] RequestRules =>
@@ -34,7 +34,7 @@ internal sealed class ObjectToDemand(CaseServices services, Debts debts, FileSto
                 "objection-day",
                 "收到日期在催告书送达之后，不晚于今天",
                 "",
-                it => On(it.Work, it.Request) is var on && (on < it.Case.Execution!.DemandedOn || on > it.Today),
+                it => GetReceivedDay(it.Work, it.Request) is var on && (on < it.Case.Execution!.DemandedOn || on > it.Today),
                 "收到日期应在催告书送达之后、今天之前。"
             )
             {
@@ -45,8 +45,8 @@ internal sealed class ObjectToDemand(CaseServices services, Debts debts, FileSto
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var (execution, fileIds) = (work.Case.Execution!, request.FileIds ?? []);
-        var on = On(work, request);
-        if (await files.Lacking(fileIds, work.Cancellation) is { } why)
+        var on = GetReceivedDay(work, request);
+        if (await files.CheckFileIds(fileIds, work.Cancellation) is { } why)
             return why;
         work.Case.Execution = execution with { Objections = [.. execution.Objections, new(on, request.Text.Trim(), fileIds)] };
         await work.Attach(files, fileIds);
@@ -54,5 +54,5 @@ internal sealed class ObjectToDemand(CaseServices services, Debts debts, FileSto
         return null;
     }
 
-    private static DateOnly On(CaseWork work, Request request) => work.Caller.May(Permission.ExecuteDecisions) ? request.On ?? work.Today : work.Today;
+    private static DateOnly GetReceivedDay(CaseWork work, Request request) => work.Caller.May(Permission.ExecuteDecisions) ? request.On ?? work.Today : work.Today;
 }

@@ -49,25 +49,25 @@ internal static class ReadAccount
         CancellationToken ct
     )
     {
-        var office = db.Caller.May(Permission.ReadCases);
-        if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == id && (office || c.ToldParty), ct) is not { } caseFile)
+        var isOfficeReader = db.Caller.May(Permission.ReadCases);
+        if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == id && (isOfficeReader || c.ToldParty), ct) is not { } caseFile)
             return Refusal.NotFound;
-        if (!ReadFines.DayOf(on, db).Try(out var day, out var why))
+        if (!ReadFines.ValidateDay(on, db).Try(out var day, out var why))
             return why;
-        var open = (await workflow.NextActions(caseFile, ct)).Where(next => next.Blocked is null).Select(next => next.Act).ToHashSet();
-        return await Of(caseFile, day, open.Contains("applyForDeferral"), debts, ct) with { MayObject = open.Contains("objectToDemand") };
+        var allowedActs = (await workflow.NextActions(caseFile, ct)).Where(next => next.Blocked is null).Select(next => next.Act).ToHashSet();
+        return await BuildView(caseFile, day, allowedActs.Contains("applyForDeferral"), debts, ct) with { MayObject = allowedActs.Contains("objectToDemand") };
     }
 
     /// <summary>Builds the account as at the end of a Beijing day.</summary>
-    public static async Task<View> Of(Case caseFile, DateOnly day, bool mayDefer, Debts debts, CancellationToken ct)
+    public static async Task<View> BuildView(Case caseFile, DateOnly day, bool mayDefer, Debts debts, CancellationToken ct)
     {
-        var book = await debts.Book(caseFile, ct);
-        var standing = book.Accounts.LastOrDefault(account => account.EndedOn is null && account.From <= day);
+        var book = await debts.LoadBook(caseFile, ct);
+        var currentAccount = book.Accounts.LastOrDefault(account => account.EndedOn is null && account.From <= day);
         return new(
             day,
-            book.On(day),
-            standing is null ? null : await debts.Of(caseFile, day, ct),
-            standing?.Parts(day) ?? [],
+            book.BalanceOn(day),
+            currentAccount is null ? null : await debts.LoadDebt(caseFile, day, ct),
+            currentAccount?.PartsOn(day) ?? [],
             [.. book.Accounts.SelectMany(account => account.Payments.Where(each => each.On <= day).Select(each => new Paid(account.Number, each)))],
             [.. caseFile.Refunds.Where(each => each.On <= day)],
             caseFile.Execution?.Deferral,

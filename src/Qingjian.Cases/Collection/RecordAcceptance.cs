@@ -13,7 +13,7 @@ internal sealed class RecordAcceptance(CaseServices services, Debts debts) : Cas
         [FormField("法院通知听取意见", Optional = true, Hint = "听取意见的，裁定期限按行政强制法第五十八条计算")] bool HearsOpinions = false
     ) : IRequest;
 
-    protected override Task<bool> IsOffered(CaseWork work) => Allowed(work);
+    protected override Task<bool> IsOffered(CaseWork work) => PassesRules(work);
 
     protected override Rule<CaseWork>[] Rules =>
         [
@@ -22,7 +22,7 @@ internal sealed class RecordAcceptance(CaseServices services, Debts debts) : Cas
                 "court-not-asked",
                 "已经申请强制执行",
                 "行政强制法第五十五条、第五十六条",
-                it => it.Case.Execution?.AppliedToCourtOn is null && !CourtWindow.OfReviewBody(it.Case),
+                it => it.Case.Execution?.AppliedToCourtOn is null && !CourtWindow.IsEnforcedByReviewBody(it.Case),
                 "尚未申请强制执行，不能登记受理。"
             ),
         ];

@@ -16,7 +16,7 @@ internal sealed class RecordRefund(CaseServices services, Debts debts) : CaseAct
     protected override bool AfterArchive => true;
 
     protected override async Task<bool> IsOffered(CaseWork work) =>
-        (work.Case.Undone.Count > 0 || work.Case.Execution is not null) && (await debts.Book(work.Case, work.Cancellation)).On(work.Today).ToRefund > Money.Zero;
+        (work.Case.Undone.Count > 0 || work.Case.Execution is not null) && (await debts.LoadBook(work.Case, work.Cancellation)).BalanceOn(work.Today).ToRefund > Money.Zero;
 
     protected override Rule<CaseRequest<Request>>[] RequestRules =>
         [
@@ -24,14 +24,14 @@ internal sealed class RecordRefund(CaseServices services, Debts debts) : CaseAct
                 "nothing-to-refund",
                 "有应当退还的款项",
                 "",
-                async it => (await debts.Book(it.Case, it.Work.Cancellation)).On(it.Today).ToRefund == Money.Zero,
+                async it => (await debts.LoadBook(it.Case, it.Work.Cancellation)).BalanceOn(it.Today).ToRefund == Money.Zero,
                 "没有应当退还的款项。"
             ),
             new(
                 "refund-day",
                 "退款日期在应退之日以后",
                 "",
-                async it => await debts.Book(it.Case, it.Work.Cancellation) is var book && book.On(it.Request.On).ToRefund < book.On(it.Today).ToRefund,
+                async it => await debts.LoadBook(it.Case, it.Work.Cancellation) is var book && book.BalanceOn(it.Request.On).ToRefund < book.BalanceOn(it.Today).ToRefund,
                 "退款日期应在应退之日以后、今天之前。"
             )
             {
@@ -41,7 +41,7 @@ internal sealed class RecordRefund(CaseServices services, Debts debts) : CaseAct
 
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
-        var amount = (await debts.Book(work.Case, work.Cancellation)).On(work.Today).ToRefund;
+        var amount = (await debts.LoadBook(work.Case, work.Cancellation)).BalanceOn(work.Today).ToRefund;
         var refund = new Refund(request.On, amount, request.VoucherNo.Trim(), work.Caller.Name);
         work.Case.Refunds = [.. work.Case.Refunds, refund];
         await debts.Settle(work);

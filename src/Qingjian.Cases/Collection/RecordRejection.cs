@@ -12,7 +12,7 @@ internal sealed class RecordRejection(CaseServices services, Debts debts) : Case
         [FormField("不予受理的理由", MaxLength = 1000)] string Reason
     ) : IRequest, IHasReason;
 
-    protected override Task<bool> IsOffered(CaseWork work) => Allowed(work);
+    protected override Task<bool> IsOffered(CaseWork work) => PassesRules(work);
 
     protected override Rule<CaseWork>[] Rules =>
         [new("court-accepted", "法院还没有受理", "", it => it.Case.Execution?.CourtAcceptedOn is not null, "法院已经受理，请登记法院的裁定。")];

@@ -15,7 +15,7 @@ internal sealed class RecordRuling(CaseServices services, Debts debts, FileStore
         [FormField("裁定书")] IReadOnlyList<string> FileIds
     ) : IRequest, IHasReason;
 
-    protected override Task<bool> IsOffered(CaseWork work) => Allowed(work);
+    protected override Task<bool> IsOffered(CaseWork work) => PassesRules(work);
 
     protected override Rule<CaseWork>[] Rules =>
         [
@@ -30,16 +30,16 @@ internal sealed class RecordRuling(CaseServices services, Debts debts, FileStore
                 "nothing-owed",
                 "还有款项没有缴清或者核销",
                 "",
-                async it => it.Case.Execution!.Rulings.Count > 0 && (await debts.Owed(it)).Yuan == 0,
+                async it => it.Case.Execution!.Rulings.Count > 0 && (await debts.GetAmountOwed(it)).Yuan == 0,
                 "款项已经缴清或者核销，没有需要登记的裁定。"
             ),
         ];
 
     protected override Rule<CaseRequest<Request>>[] RequestRules =>
         [new("ruling-order", "先有是否准予执行的裁定，再有终结执行的裁定", "行政强制法第五十七条、第五十八条", it => (it.Case.Execution!.Rulings.Count == 0)
-                    is var first
-                && first == it.Request.Result is RulingResult.Resting or RulingResult.Ended
-                    ? first
+                    is var isFirstRuling
+                && isFirstRuling == it.Request.Result is RulingResult.Resting or RulingResult.Ended
+                    ? isFirstRuling
                         ? "请先登记是否准予执行的裁定。"
                         : "已经登记准予执行的裁定，此后只能登记终结本次执行程序或者终结执行。"
                     : null) { Field = "result" }, new("court-day", "裁定日期在受理和前一份裁定之后", "", it => it.Request.On < (it.Case.Execution!.Rulings is [.., var last] ? last.On : it.Case.Execution.CourtAcceptedOn), "裁定日期应在受理和前一份裁定之后、今天之前。") { Field = "on" }];
@@ -47,7 +47,7 @@ internal sealed class RecordRuling(CaseServices services, Debts debts, FileStore
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var (caseFile, execution) = (work.Case, work.Case.Execution!);
-        if (await files.Lacking(request.FileIds, work.Cancellation) is { } why)
+        if (await files.CheckFileIds(request.FileIds, work.Cancellation) is { } why)
             return why;
         caseFile.Execution = execution with
         {
@@ -56,8 +56,8 @@ internal sealed class RecordRuling(CaseServices services, Debts debts, FileStore
         await work.Attach(files, request.FileIds);
         await work.EndClock("court_ruling", request.Result.InChinese(), request.On);
         await debts.Settle(work);
-        var waived = (await debts.Book(caseFile, work.Cancellation)).On(work.Today).WrittenOff;
-        work.AddHistory($"法院裁定{request.Result.InChinese()} {request.Number.Trim()}{(waived > Money.Zero ? $"，累计核销 {waived} 元" : "")}");
+        var writtenOff = (await debts.LoadBook(caseFile, work.Cancellation)).BalanceOn(work.Today).WrittenOff;
+        work.AddHistory($"法院裁定{request.Result.InChinese()} {request.Number.Trim()}{(writtenOff > Money.Zero ? $"，累计核销 {writtenOff} 元" : "")}");
         return null;
     }
 }

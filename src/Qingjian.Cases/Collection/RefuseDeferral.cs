@@ -9,7 +9,7 @@ namespace Qingjian.Cases.Collection;
 [Issues("DOC38")]
 internal sealed class RefuseDeferral(CaseServices services, Debts debts) : CaseAction<Ticked>(services)
 {
-    public static readonly Rule<CaseWork> Asked = new(
+    public static readonly Rule<CaseWork> PendingApplicationRule = new(
         "deferral-not-asked",
         "有等待答复的申请",
         "行政处罚法第六十六条",
@@ -22,14 +22,14 @@ internal sealed class RefuseDeferral(CaseServices services, Debts debts) : CaseA
 
     protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 
-    protected override Rule<CaseWork>[] Rules => [Asked];
+    protected override Rule<CaseWork>[] Rules => [PendingApplicationRule];
 
     protected override async Task<Refusal?> Execute(CaseWork work, Ticked request)
     {
         var caseFile = work.Case;
         caseFile.Execution = caseFile.Execution! with { Deferral = caseFile.Execution.Deferral! with { AnsweredOn = work.Today, Answer = request.Reason.Trim() } };
-        var debt = (await debts.Of(caseFile, work.Today, work.Cancellation))!;
-        var paper = await work.Issue("DOC38", _ => DeferralNotice.Blocks(caseFile, debt, work.Limits, work.Today), title: DeferralNotice.Title(caseFile));
+        var debt = (await debts.LoadDebt(caseFile, work.Today, work.Cancellation))!;
+        var paper = await work.Issue("DOC38", _ => DeferralNotice.Blocks(caseFile, debt, work.Limits, work.Today), title: DeferralNotice.ChooseTitle(caseFile));
         work.AddHistory($"不同意延期（分期）缴纳 {paper.Number}");
         return null;
     }

@@ -11,15 +11,15 @@ internal sealed class AddSpecialMember(CaseServices services, IOfficers officers
     internal sealed record Candidate(string PersonId, string Name, string Post);
 
     public static void Map(RouteGroupBuilder specials) =>
-        specials.MapGet("/{id}/candidates", Candidates).Requires(Permission.DecideCases).WithSummary("可以加入专案组的人员");
+        specials.MapGet("/{id}/candidates", ListCandidates).Requires(Permission.DecideCases).WithSummary("可以加入专案组的人员");
 
-    protected override async Task<Refusal?> Guard(SpecialCase procedure, CaseWork work) => procedure.IsSealed ? await work.NoStake() : null;
+    protected override async Task<Refusal?> Guard(SpecialCase procedure, CaseWork work) => procedure.IsSealed ? await work.CheckNoStake() : null;
 
     protected override async Task<Refusal?> Execute(SpecialCase procedure, Request request, CaseWork work)
     {
-        if (procedure.Has(request.PersonId))
+        if (procedure.HasMember(request.PersonId))
             return Refusal.OfField("member-twice", "personId", "这位人员已在专案组中。");
-        if ((await officers.Colleagues(procedure.Division, work.Cancellation)).FirstOrDefault(each => each.PersonId == request.PersonId) is not { } person)
+        if ((await officers.ListColleagues(procedure.Division, work.Cancellation)).FirstOrDefault(each => each.PersonId == request.PersonId) is not { } person)
             return Refusal.OfField("member-unknown", "personId", "请从本市在岗的人员中选择。");
         procedure.Members = [.. procedure.Members, new(person.PersonId, person.Name, request.Part.Trim())];
         await work.Reseal(procedure);
@@ -27,15 +27,15 @@ internal sealed class AddSpecialMember(CaseServices services, IOfficers officers
         return null;
     }
 
-    private static async Task<Outcome<List<Candidate>>> Candidates(
+    private static async Task<Outcome<List<Candidate>>> ListCandidates(
         string id,
         MattersDb db,
         IOfficers officers,
         CancellationToken ct
     ) =>
         await db.Set<SpecialCase>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is { } special
-            ? (await officers.Colleagues(special.Division, ct))
-                    .Where(person => !special.Has(person.PersonId))
+            ? (await officers.ListColleagues(special.Division, ct))
+                    .Where(person => !special.HasMember(person.PersonId))
                     .Select(person => new Candidate(person.PersonId, person.Name, $"{person.Organisation.ShortName} {person.JobTitle}"))
                     .ToList()
             : Refusal.NotFound;

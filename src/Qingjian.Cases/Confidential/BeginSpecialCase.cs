@@ -12,7 +12,7 @@ internal sealed class BeginSpecialCase(CaseServices services) : CaseAction<Begin
         [FormField("保密", Optional = true, Hint = "保密期间，专案组以外的人员查不到本案及其线索、任务和笔录；须派发、审查、审批的人员，请加入专案组")] bool Sealed
     ) : IRequest;
 
-    protected override Task<bool> IsOffered(CaseWork work) => Allowed(work);
+    protected override Task<bool> IsOffered(CaseWork work) => PassesRules(work);
 
     protected override Rule<CaseWork>[] Rules =>
         [
@@ -28,7 +28,7 @@ internal sealed class BeginSpecialCase(CaseServices services) : CaseAction<Begin
     protected override Rule<CaseRequest<Request>>[] RequestRules =>
         [
             new("seal-barred", "保密的，案件可以保密，组长与当事人没有利害关系", "", async it =>
-                it.Request.Sealed ? Sealing.Forbids(it.Case) ?? await it.Work.NoStake() : null
+                it.Request.Sealed ? Sealing.CheckSealable(it.Case) ?? await it.Work.CheckNoStake() : null
             ),
         ];
 

@@ -12,9 +12,9 @@ internal sealed class LeaderlessCases(MattersDb db, IPostHolders holders) : IInb
     public IReadOnlyList<string> Kinds { get; } = [Kind];
 
     /// <summary>Lists the leaderless cases that the caller may take over, oldest first.</summary>
-    public async Task<List<SpecialCase>> ForCaller(CancellationToken ct)
+    public async Task<List<SpecialCase>> ListForCaller(CancellationToken ct)
     {
-        var (area, found) = (db.Caller.Division, new List<SpecialCase>());
+        var (area, leaderless) = (db.Caller.Division, new List<SpecialCase>());
         var teams = await db.Set<SpecialCase>()
             .IgnoreQueryFilters()
             .AsNoTracking()
@@ -23,24 +23,24 @@ internal sealed class LeaderlessCases(MattersDb db, IPostHolders holders) : IInb
             .ToListAsync(ct);
         foreach (var team in teams)
         {
-            var file = await db.Set<Case>()
+            var ties = await db.Set<Case>()
                 .IgnoreQueryFilters()
                 .AsNoTracking()
                 .Where(each => each.Id == team.CaseId)
                 .Select(each => new Stake.Ties(each.EnterpriseId, each.Roles, each.Recusal))
                 .SingleAsync(ct);
-            var (heads, bound) = (await holders.HoldingIn(Permission.DecideCases, team.Division, ct), await Stake.Holders(file, db, ct));
-            if (!db.Caller.IsAmong(bound) && !team.Members.Any(member => heads.Contains(member.PersonId) && !bound.Contains(member.PersonId)))
-                found.Add(team);
+            var (heads, stakeholderIds) = (await holders.ListHoldersIn(Permission.DecideCases, team.Division, ct), await Stake.ListHolderIds(ties, db, ct));
+            if (!db.Caller.IsAmong(stakeholderIds) && !team.Members.Any(member => heads.Contains(member.PersonId) && !stakeholderIds.Contains(member.PersonId)))
+                leaderless.Add(team);
         }
-        return found;
+        return leaderless;
     }
 
     public async Task<InboxSlice> Read(InboxBox box, int max, CancellationToken ct)
     {
         if (box != InboxBox.Todo || !db.Caller.May(Permission.DecideCases))
             return InboxSlice.Empty;
-        var lines = (await ForCaller(ct)).ConvertAll(team => new InboxItem(
+        var lines = (await ListForCaller(ct)).ConvertAll(team => new InboxItem(
             Kind,
             team.Id,
             "一件保密专案没有在任的负责人",

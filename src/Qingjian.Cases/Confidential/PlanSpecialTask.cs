@@ -13,7 +13,7 @@ internal sealed class PlanSpecialTask(CaseServices services) : SubProcedureActio
         [FormField("完成期限", DaysAhead = 365, Code = "task-due")] DateOnly DueOn
     ) : IRequest;
 
-    protected override Task<Refusal?> Guard(SpecialCase procedure, CaseWork work) => Task.FromResult(procedure.NotMember(work.Caller));
+    protected override Task<Refusal?> Guard(SpecialCase procedure, CaseWork work) => Task.FromResult(procedure.CheckMember(work.Caller));
 
     protected override Task<Refusal?> Execute(SpecialCase procedure, Request request, CaseWork work)
     {

@@ -8,7 +8,7 @@ internal sealed class RemoveSpecialMember(CaseServices services) : SubProcedureA
 {
     internal sealed record Request(long Version, [FormField("人员")] string PersonId, [FormField("理由")] string Reason) : IRequest, IHasReason;
 
-    protected override async Task<Refusal?> Guard(SpecialCase procedure, CaseWork work) => procedure.IsSealed ? await work.NoStake() : null;
+    protected override async Task<Refusal?> Guard(SpecialCase procedure, CaseWork work) => procedure.IsSealed ? await work.CheckNoStake() : null;
 
     protected override async Task<Refusal?> Execute(SpecialCase procedure, Request request, CaseWork work)
     {
@@ -20,7 +20,7 @@ internal sealed class RemoveSpecialMember(CaseServices services) : SubProcedureA
             return Refusal.OfField("member-busy", "personId", $"{member.Name}还有未完成的任务，请先登记任务结果。");
         procedure.Members = [.. procedure.Members.Where(each => each != member)];
         await work.Reseal(procedure);
-        if (procedure.Has(member.PersonId))
+        if (procedure.HasMember(member.PersonId))
             return Refusal.OfField("member-busy", "personId", $"{member.Name}正在执行本案的检查任务，请等任务反馈或者改派以后再调出。");
         work.AddHistory($"调出成员{member.Name}");
         return null;

@@ -10,17 +10,17 @@ internal sealed class SealCase(CaseServices services) : SubProcedureAction<Speci
 
     protected override async Task<Refusal?> Guard(SpecialCase procedure, CaseWork work) =>
         procedure.IsSealed ? Refusal.Of("sealed-already", "本案已经保密。")
-        : Sealing.Open.Contains(work.Case.State) ? Sealing.Forbids(work.Case) ?? await work.NoStake()
+        : Sealing.SealableStates.Contains(work.Case.State) ? Sealing.CheckSealable(work.Case) ?? await work.CheckNoStake()
         : Refusal.Of("seal-too-late", "案件已作出决定或者已经终结，不能再设为保密。");
 
     protected override async Task<Refusal?> Execute(SpecialCase procedure, ReasonRequest request, CaseWork work)
     {
-        SpecialMember[] needed =
+        SpecialMember[] requiredMembers =
         [
             new(work.Caller.PersonId, work.Caller.Name, "负责人"),
             .. work.Case.Investigators.Select(officer => new SpecialMember(officer.PersonId, officer.Name, "承办人")),
         ];
-        (procedure.IsSealed, procedure.Members) = (true, [.. procedure.Members.UnionBy(needed, member => member.PersonId)]);
+        (procedure.IsSealed, procedure.Members) = (true, [.. procedure.Members.UnionBy(requiredMembers, member => member.PersonId)]);
         await work.Reseal(procedure);
         return null;
     }

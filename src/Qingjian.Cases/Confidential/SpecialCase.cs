@@ -49,18 +49,18 @@ internal sealed class SpecialCase : SubProcedure, IStateful<SpecialState>
     [FormField("专案总结", MaxLength = 4000)]
     public string? Result { get; set; }
 
-    public bool Has(string personId) => Members.Any(member => member.PersonId == personId);
+    public bool HasMember(string personId) => Members.Any(member => member.PersonId == personId);
 
-    public Refusal? NotMember(Caller caller) => Has(caller.PersonId) ? null : Refusal.OfCaller("not-member", "这一步由专案组成员办理。");
+    public Refusal? CheckMember(Caller caller) => HasMember(caller.PersonId) ? null : Refusal.OfCaller("not-member", "这一步由专案组成员办理。");
 
     public override InboxSummary DescribeForInbox() =>
         new("special-case", "专案", $"{Name} {CaseNumber}", PartyName, State.InChinese(), $"/special-cases/{Id}", State == SpecialState.Ended ? [] : InboxEntries());
 
-    public override string? BeforeClosing() => State == SpecialState.Working ? "作出专案总结" : null;
+    public override string? DescribeClosingBlocker() => State == SpecialState.Working ? "作出专案总结" : null;
 
     private List<InboxEntry> InboxEntries()
     {
-        List<InboxEntry> open =
+        List<InboxEntry> taskEntries =
         [
             .. from task in Tasks
             where task.DoneOn is null
@@ -73,8 +73,8 @@ internal sealed class SpecialCase : SubProcedure, IStateful<SpecialState>
                 EscalatesWhenDue = true,
             },
         ];
-        return open.Count > 0
-            ? open
+        return taskEntries.Count > 0
+            ? taskEntries
             : [new InboxEntry("安排任务或者作出总结", ActedAt) { Permission = Permission.DecideCases, People = [.. Members.Select(each => each.PersonId)] }];
     }
 }

@@ -10,7 +10,7 @@ namespace Qingjian.Cases.Confidential;
 internal static class SpecialModule
 {
     private static readonly StateMachine<SpecialCase, SpecialState> StateMachine = new StateMachine<SpecialCase, SpecialState>("special-case", "专案")
-        .AllSingly("专案须逐件办理。")
+        .AllOneAtATime("专案须逐件办理。")
         .UserAction<PlanSpecialTask, PlanSpecialTask.Request>("plan", "安排任务", Permission.ReadCases, From(Working))
         .UserAction<FinishSpecialTask, FinishSpecialTask.Request>("finish", "登记任务结果", Permission.ReadCases, From(Working))
         .UserAction<AddSpecialMember, AddSpecialMember.Request>("add-member", "增加成员", Permission.DecideCases, From(Working))
@@ -29,8 +29,8 @@ internal static class SpecialModule
                 it.RequiresAny(Permission.DecideCases).Field(x => x.Name).Field(x => x.Aim).LaterField(x => x.Result).CorrectedBy("add-member", "remove-member").WithdrawnBy("end")
             );
 
-    public static void Acts(StateMachine<Case, CaseState> stateMachine) =>
-        stateMachine.UserAction<BeginSpecialCase, BeginSpecialCase.Request>("begin-special", "成立专案组", Permission.DecideCases, From(Sealing.Open));
+    public static void AddCaseActions(StateMachine<Case, CaseState> stateMachine) =>
+        stateMachine.UserAction<BeginSpecialCase, BeginSpecialCase.Request>("begin-special", "成立专案组", Permission.DecideCases, From(Sealing.SealableStates));
 
     public static void MapSpecial(this IEndpointRouteBuilder app)
     {

@@ -11,18 +11,18 @@ internal static class Stake
     internal sealed record Ties(string? EnterpriseId, IReadOnlyList<CaseRole> Roles, RecusalRequest? Recusal);
 
     /// <summary>Ids of those who investigate it or did, were withdrawn from it, or have declared an interest in its party.</summary>
-    public static async Task<HashSet<string>> Holders(Ties file, MattersDb db, CancellationToken ct) =>
+    public static async Task<HashSet<string>> ListHolderIds(Ties ties, MattersDb db, CancellationToken ct) =>
         [
-            .. file
+            .. ties
                 .Roles.Where(held => held.Role is CaseRoleKind.Investigator or CaseRoleKind.FormerInvestigator or CaseRoleKind.WithdrawnFromHearing)
                 .Select(held => held.PersonId),
-            .. file.Recusal is { Granted: true } asked ? new[] { asked.PersonId } : [],
-            .. (await db.Recused(file.EnterpriseId, ct)).Keys,
+            .. ties.Recusal is { Granted: true } recusal ? new[] { recusal.PersonId } : [],
+            .. (await db.LoadRecusalReasons(ties.EnterpriseId, ct)).Keys,
         ];
 
     /// <summary>Checks that the caller may set or lift the seal, or change the team of a sealed case.</summary>
-    public static async Task<Refusal?> NoStake(this CaseWork work) =>
-        work.Caller.IsAmong(await Holders(new(work.Case.EnterpriseId, work.Case.Roles, work.Case.Recusal), work.Db, work.Cancellation))
+    public static async Task<Refusal?> CheckNoStake(this CaseWork work) =>
+        work.Caller.IsAmong(await ListHolderIds(new(work.Case.EnterpriseId, work.Case.Roles, work.Case.Recusal), work.Db, work.Cancellation))
             ? Refusal.OfCaller("own-case", "您是本案的调查人员，或者与本案有应当回避的情形，不能决定本案是否保密、由谁查看。请由其他局领导办理。")
             : null;
 }

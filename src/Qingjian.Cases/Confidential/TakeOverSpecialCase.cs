@@ -12,7 +12,7 @@ internal static class TakeOverSpecialCase
 
     internal sealed record Request([FormField("理由", Example = "例如：原负责人已调离，案件期限在即")] string Reason);
 
-    private static readonly ListDefinition<Row, Row> Definition = new("待接任的保密专案", Permission.DecideCases, ("special-case.export", "list", "leaderless"), Rows)
+    private static readonly ListDefinition<Row, Row> Definition = new("待接任的保密专案", Permission.DecideCases, ("special-case.export", "list", "leaderless"), ListRows)
     {
         Topic = "special-cases",
         ["formedBy"] = new("成立专案组的人", 24),
@@ -27,8 +27,8 @@ internal static class TakeOverSpecialCase
         leaderless.MapPost("/{id}/take-over", Handle).Requires(Permission.DecideCases).WithSummary("接任保密专案的负责人");
     }
 
-    private static async Task<List<Row>> Rows(LeaderlessCases leaderless, CancellationToken ct) =>
-        (await leaderless.ForCaller(ct)).ConvertAll(team => new Row(team.Id, team.Members[0].Name, team.BegunAt, team.ActedAt));
+    private static async Task<List<Row>> ListRows(LeaderlessCases leaderless, CancellationToken ct) =>
+        (await leaderless.ListForCaller(ct)).ConvertAll(team => new Row(team.Id, team.Members[0].Name, team.BegunAt, team.ActedAt));
 
     private static async Task<Refusal?> Handle(
         string id,
@@ -39,7 +39,7 @@ internal static class TakeOverSpecialCase
         CancellationToken ct
     )
     {
-        if ((await leaderless.ForCaller(ct)).Find(each => each.Id == id) is not { } team)
+        if ((await leaderless.ListForCaller(ct)).Find(each => each.Id == id) is not { } team)
             return Refusal.NotFound;
         if (FormFields.Validate(request) is { } fault)
             return fault;

@@ -9,21 +9,21 @@ namespace Qingjian.Cases.Corrections;
 /// state are updated to match.</summary>
 internal sealed class CorrectCase(CaseServices services, Debts debts)
 {
-    public async Task<IEnumerable<CorrectedPart>> Parts(Case caseFile, CancellationToken ct) =>
-        [.. await CorrectService.Parts(services.Db, caseFile, ct), .. CorrectPayment.Parts(caseFile)];
+    public async Task<IEnumerable<CorrectedPart>> ListParts(Case caseFile, CancellationToken ct) =>
+        [.. await CorrectService.ListParts(services.Db, caseFile, ct), .. CorrectPayment.ListParts(caseFile)];
 
     // Cash taken on the spot is printed on the decision, so such a penalty has no parts to correct.
-    public async Task<IEnumerable<CorrectedPart>> Parts(SpotPenalty spot, CancellationToken ct) =>
-        spot.Cash is null && await services.StandIns.Find(spot.Id, ct) is { } caseFile ? await Parts(caseFile, ct) : [];
+    public async Task<IEnumerable<CorrectedPart>> ListParts(SpotPenalty spot, CancellationToken ct) =>
+        spot.Cash is null && await services.StandIns.Find(spot.Id, ct) is { } caseFile ? await ListParts(caseFile, ct) : [];
 
-    public Task<Refusal?> Correct(CorrectionContext<Case> correction) => Correct(correction, correction.Entity, owed =>
+    public Task<Refusal?> Correct(CorrectionContext<Case> correction) => Correct(correction, correction.Entity, isOwed =>
         {
             var caseFile = correction.Entity;
-            var moves =
+            var changesState =
                 caseFile.State == CaseState.Closed
-                    ? owed && correction.Decide("结案", "款项没有缴清，结案的理由不再成立；恢复执行后才能催告、申请强制执行", "撤销结案，恢复执行")
+                    ? isOwed && correction.Decide("结案", "款项没有缴清，结案的理由不再成立；恢复执行后才能催告、申请强制执行", "撤销结案，恢复执行")
                     : caseFile is { State: CaseState.InExecution, Execution: { Payments.Count: 0, Deferral: null } };
-            if (!moves)
+            if (!changesState)
                 return Task.FromResult<Refusal?>(null);
             correction.NoteConsequence("案件状态", $"由“{caseFile.State.InChinese()}”改为“{ResumeExecution.StateOf(caseFile).InChinese()}”");
             return correction.Work.RunAction<Case, ResumeExecution, EmptyRequest>(caseFile, new(caseFile.Version));
@@ -33,36 +33,36 @@ internal sealed class CorrectCase(CaseServices services, Debts debts)
     {
         if (await services.StandIns.Find(correction.Entity.Id, correction.Work.Cancellation) is not { } caseFile)
             return SpotCases.NoAgency;
-        var why = await Correct(correction, caseFile, owed =>
+        var why = await Correct(correction, caseFile, isOwed =>
         {
-            if (owed && caseFile.State == CaseState.Closed)
-                correction.Unlawful("结案", "结案时罚款没有缴清。请通知当事人补缴，并在这里“登记缴款”");
+            if (isOwed && caseFile.State == CaseState.Closed)
+                correction.NoteUnlawful("结案", "结案时罚款没有缴清。请通知当事人补缴，并在这里“登记缴款”");
             return Task.FromResult<Refusal?>(null);
         });
         if (why is null)
-            await services.StandIns.Keep(caseFile, correction.Work.Cancellation);
+            await services.StandIns.CopyToPenalty(caseFile, correction.Work.Cancellation);
         return why;
     }
 
     // The state is changed by the callback, which knows the state machine; its argument says whether money is owed that no court has taken over.
-    private async Task<Refusal?> Correct<T>(CorrectionContext<T> correction, Case caseFile, Func<bool, Task<Refusal?>> move)
+    private async Task<Refusal?> Correct<T>(CorrectionContext<T> correction, Case caseFile, Func<bool, Task<Refusal?>> changeState)
         where T : class, IStateful
     {
         var (work, ct) = (new CaseWork(services, caseFile, correction.Work), correction.Work.Cancellation);
-        var (before, payments) = ((await debts.Book(caseFile, ct)).On(work.Today), caseFile.Execution?.Payments);
+        var (before, payments) = ((await debts.LoadBook(caseFile, ct)).BalanceOn(work.Today), caseFile.Execution?.Payments);
         var received = caseFile.Decision?.ReceivedOn;
         correction.ReliedOn("送达和缴款决定当事人的期限和应缴的数额");
         if ((await correction.Get<CorrectService>().Correct(correction, work) ?? await CorrectPayment.Correct(correction, work, debts)) is { } why)
             return why;
-        var clocks = await debts.ClocksOf(caseFile, ct);
+        var clocks = await debts.LoadClocks(caseFile, ct);
         if (caseFile.Decision?.ReceivedOn != received || !ReferenceEquals(payments, caseFile.Execution?.Payments))
         {
-            var after = (await debts.Book(caseFile, ct)).On(work.Today);
-            if (await move(after.Outstanding > Money.Zero && caseFile.Execution?.CourtAcceptedOn is null) is { } unmoved)
-                return unmoved;
+            var after = (await debts.LoadBook(caseFile, ct)).BalanceOn(work.Today);
+            if (await changeState(after.Outstanding > Money.Zero && caseFile.Execution?.CourtAcceptedOn is null) is { } refusal)
+                return refusal;
             // Clocks that were ended as paid are reopened, and are ended again if the amount is still paid.
-            var plan = (caseFile.Execution?.Deferral?.Plan ?? []).Select(each => each.ClockId).Append(Debts.PayClock(caseFile, clocks)?.Id).ToList();
-            foreach (var clock in clocks.Where(each => plan.Contains(each.Id) && each.Result?.StartsWith("已缴清", StringComparison.Ordinal) == true))
+            var paymentClockIds = (caseFile.Execution?.Deferral?.Plan ?? []).Select(each => each.ClockId).Append(Debts.FindPayClock(caseFile, clocks)?.Id).ToList();
+            foreach (var clock in clocks.Where(each => paymentClockIds.Contains(each.Id) && each.Result?.StartsWith("已缴清", StringComparison.Ordinal) == true))
                 (clock.DoneOn, clock.Result) = (null, null);
             await debts.Settle(work);
             if (caseFile.State == CaseState.Closed)
@@ -82,7 +82,7 @@ internal sealed class CorrectCase(CaseServices services, Debts debts)
                 correction.NoteUnchanged("已登记的退款", "不变，请核对是否多退");
             correction.NoteConsequence("罚没台账和统计", "按更正后的日期和数额重算");
         }
-        caseFile.Watch(await services.Clocks.Running(caseFile.Id, ct));
+        caseFile.UpdateDueDates(await services.Clocks.FindRunning(caseFile.Id, ct));
         return null;
     }
 }

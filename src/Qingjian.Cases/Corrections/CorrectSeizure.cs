@@ -8,12 +8,12 @@ namespace Qingjian.Cases.Corrections;
 /// <summary>Corrects the dates and numbers that were entered on a seizure. Its term is recalculated from the day on which it was carried out.</summary>
 internal sealed class CorrectSeizure(MattersDb db, Rulebook book, MeasureLaw law)
 {
-    public async Task<IEnumerable<CorrectedPart>> Parts(Seizure procedure, CancellationToken ct)
+    public async Task<IEnumerable<CorrectedPart>> ListParts(Seizure procedure, CancellationToken ct)
     {
         if (procedure.InEffectAt is not { } at)
             return [];
         List<CorrectedPart> parts = [new("seized.at", "实施", "开始时间", at)];
-        foreach (var clock in await ClocksOf(procedure).AsNoTracking().ToListAsync(ct))
+        foreach (var clock in await QueryClocks(procedure).AsNoTracking().ToListAsync(ct))
             if (clock.Key == Seizure.Check)
                 parts.Add(new($"applied.{clock.Id}", $"{BeijingTime.InChinese(clock.StartOn)}的解除申请", "收到日期", clock.StartOn));
             else if (clock is { Key: Seizure.Claim, DoneOn: { } fetched } && clock.Result?.StartsWith("已领回", StringComparison.Ordinal) == true)
@@ -32,31 +32,31 @@ internal sealed class CorrectSeizure(MattersDb db, Rulebook book, MeasureLaw law
 
     public async Task<Refusal?> Correct(CorrectionContext<Seizure> correction)
     {
-        var (procedure, today, days) = (correction.Entity, correction.Work.Today, new Redating(db, book, correction.NoteConsequence));
+        var (procedure, today, redating) = (correction.Entity, correction.Work.Today, new Redating(db, book, correction.NoteConsequence));
         if (procedure.InEffectAt is not { } was)
             return null;
         correction.ReliedOn("查封扣押已经实施");
-        var (clocks, at) = (await ClocksOf(procedure).ToListAsync(correction.Work.Cancellation), correction.Part("seized.at", was).ToUniversalTime());
-        if (at != was && await Begin(correction, was, at, clocks, days) is { } why)
+        var (clocks, at) = (await QueryClocks(procedure).ToListAsync(correction.Work.Cancellation), correction.Part("seized.at", was).ToUniversalTime());
+        if (at != was && await CorrectStart(correction, was, at, clocks, redating) is { } why)
             return why;
         foreach (var clock in clocks.Where(each => correction.HasPart($"applied.{each.Id}")))
         {
             var on = correction.Part($"applied.{clock.Id}", clock.StartOn);
             if (on < BeijingTime.DayOf(at) || on > (clock.DoneOn ?? today))
                 return Refusal.Of("measure-time", "收到解除申请的日期应在实施之后，不晚于今天和答复的那天。");
-            if (days.Start(clock, on) is { } failed)
+            if (redating.MoveStart(clock, on) is { } failed)
                 return failed;
         }
         foreach (var clock in clocks.Where(each => correction.HasPart($"fetched.{each.Id}")))
         {
             var on = correction.Part($"fetched.{clock.Id}", today);
             if (on < procedure.EndedOn || on > today)
-                return HandBack.WrongDay;
-            days.End(clock, on);
+                return HandBack.InvalidDayRefusal;
+            redating.MoveEnd(clock, on);
         }
         procedure.Releases = procedure.Releases.ConvertAll(part => part with { ReturnedOn = correction.Part($"returned.{part.PaperId}", part.ReturnedOn) });
         if (procedure.Releases.Exists(part => part.ReturnedOn < part.On || part.ReturnedOn > today))
-            return HandBack.WrongDay;
+            return HandBack.InvalidDayRefusal;
         procedure.Things =
         [
             .. procedure.Things.Select(
@@ -70,17 +70,17 @@ internal sealed class CorrectSeizure(MattersDb db, Rulebook book, MeasureLaw law
         ];
         if (at != was || correction.HasPart("thing."))
             correction.NoteUnchanged("决定书、清单和现场笔录", "写的是更正前的内容，请在案件里“补正文书”并送达");
-        procedure.Acted(procedure.ActedAt, clocks.Where(clock => clock.DoneOn is null));
+        procedure.RecordActivity(procedure.ActedAt, clocks.Where(clock => clock.DoneOn is null));
         return null;
     }
 
     /// <summary>Sets the seizure's last day from its recalculated term.</summary>
-    public static Task<Refusal?> Term(CorrectionContext<Seizure> correction, DeadlineInstance term, MeasureLaw law)
+    public static Task<Refusal?> ApplyTerm(CorrectionContext<Seizure> correction, DeadlineInstance term, MeasureLaw law)
     {
         var (procedure, today) = (correction.Entity, correction.Work.Today);
         (procedure.EndsOn, procedure.WarnOn) = (term.DueOn, term.DueOn?.AddDays(-law.On(today).SeizureWarnDays));
         if (term.DueOn < (procedure.EndedOn ?? today))
-            correction.Unlawful("查封扣押的期限", $"期限至{term.Shown}，到期没有解除（行政强制法第二十八条）{(procedure.EndedOn is null ? "，请立即解除" : "")}");
+            correction.NoteUnlawful("查封扣押的期限", $"期限至{term.Shown}，到期没有解除（行政强制法第二十八条）{(procedure.EndedOn is null ? "，请立即解除" : "")}");
         else if (procedure.State == SeizureState.Overdue)
         {
             correction.NoteConsequence("状态", "期限尚未届满，不再是“超期应解除”");
@@ -89,28 +89,28 @@ internal sealed class CorrectSeizure(MattersDb db, Rulebook book, MeasureLaw law
         return Task.FromResult<Refusal?>(null);
     }
 
-    private IQueryable<DeadlineInstance> ClocksOf(Seizure procedure) =>
+    private IQueryable<DeadlineInstance> QueryClocks(Seizure procedure) =>
         db.Set<DeadlineInstance>().Where(clock => clock.OwnerId == procedure.Id).OrderBy(clock => clock.Position).ThenBy(clock => clock.OpenedAt);
 
-    private async Task<Refusal?> Begin(CorrectionContext<Seizure> correction, DateTimeOffset was, DateTimeOffset at, List<DeadlineInstance> clocks, Redating days)
+    private async Task<Refusal?> CorrectStart(CorrectionContext<Seizure> correction, DateTimeOffset was, DateTimeOffset at, List<DeadlineInstance> clocks, Redating redating)
     {
         var (procedure, day, term) = (correction.Entity, BeijingTime.DayOf(at), clocks.First(clock => clock.Key == Seizure.Term));
-        var found = await db.Set<Case>().Where(caseFile => caseFile.Id == procedure.CaseId).Select(caseFile => caseFile.FoundOn).SingleAsync(correction.Work.Cancellation);
+        var foundOn = await db.Set<Case>().Where(caseFile => caseFile.Id == procedure.CaseId).Select(caseFile => caseFile.FoundOn).SingleAsync(correction.Work.Cancellation);
         // The term's clock was opened when the seizure was entered, so the start cannot be later than that.
-        if (day < found || at > term.OpenedAt || procedure.Tests.Exists(test => test.From < day))
+        if (day < foundOn || at > term.OpenedAt || procedure.Tests.Exists(test => test.From < day))
             return Refusal.Of("measure-time", "实施时间应在发现违法行为之后，不晚于登记实施的时间和检测开始的那天。");
         (procedure.InEffectAt, procedure.HaltedOn) = (at, procedure.HaltedOn is null ? null : day);
         if (clocks.Find(clock => clock.Key == Seizure.Backfill) is { } backfill)
         {
-            if (days.Start(backfill, at) is { } why)
+            if (redating.MoveStart(backfill, at) is { } why)
                 return why;
             if (backfill.DoneOn is { } done && procedure.ApprovedAt is { } approved)
-                Redating.Finish(backfill, done, approved);
+                Redating.RecordEnd(backfill, done, approved);
         }
-        if (OnSite.Early(at, procedure.ApprovedAt) && !OnSite.Early(was, procedure.ApprovedAt))
-            correction.Unlawful("审批", "实施早于负责人批准，只有情况紧急才可以（行政强制法第十九条）。请在理由里写明当时的情况");
+        if (OnSite.IsBeforeApproval(at, procedure.ApprovedAt) && !OnSite.IsBeforeApproval(was, procedure.ApprovedAt))
+            correction.NoteUnlawful("审批", "实施早于负责人批准，只有情况紧急才可以（行政强制法第十九条）。请在理由里写明当时的情况");
         if (procedure.HaltedOn is not null && day != BeijingTime.DayOf(was))
             correction.NoteConsequence("停止排污的日期", $"改为{BeijingTime.InChinese(day)}；有按日连续处罚的，请在该案“重新计罚”");
-        return days.Start(term, day) ?? await Term(correction, term, law);
+        return redating.MoveStart(term, day) ?? await ApplyTerm(correction, term, law);
     }
 }

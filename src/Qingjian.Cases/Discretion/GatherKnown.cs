@@ -14,39 +14,39 @@ namespace Qingjian.Cases.Discretion;
 /// complaints.</summary>
 internal sealed class GatherKnown(MattersDb db, ISources sources, IEntries entries, IStations stations, IReadings readings, IFlowBases bases)
 {
-    private const string SewagePlant = "4620";
+    private const string SewagePlantIndustry = "4620";
     private const int RepeatYears = 2,
         ComplaintYears = 1,
         MaxDaysRead = 366;
 
     private static readonly string[] PermitLevels = ["登记管理", "简化管理", "重点管理"];
 
-    public async Task<IReadOnlyList<Known>> Of(Case caseFile, Violation one, bool fromAct, CancellationToken ct)
+    public async Task<IReadOnlyList<Known>> Gather(Case caseFile, Violation violation, bool fromAct, CancellationToken ct)
     {
         // The clue's measurements concern only the violation for which the case was filed.
-        var first = one.Number == 1;
-        var clue = first ? await db.Clues.AsNoTracking().SingleOrDefaultAsync(each => each.Id == caseFile.ClueId, ct) : null;
+        var isFirstViolation = violation.Number == 1;
+        var clue = isFirstViolation ? await db.Clues.AsNoTracking().SingleOrDefaultAsync(each => each.Id == caseFile.ClueId, ct) : null;
         var evidence = (await db.Set<CaseEvidence>().AsNoTracking().Where(each => each.CaseId == caseFile.Id && each.Excluded == null).ToListAsync(ct)).ToLookup(
             each => each.Origin
         );
-        string[] measured = !first ? [] : [.. evidence["verdict"].Concat(evidence["file"].Where(each => each.MonitoringReport)).Select(each => each.Id)],
-            seen = [.. evidence["inspection"].Select(each => each.Id)];
-        var (anchor, days) = (fromAct ? one.ActFrom : one.FoundOn, one.ActTo.DayNumber - one.ActFrom.DayNumber + 1);
+        string[] monitoringEvidence = !isFirstViolation ? [] : [.. evidence["verdict"].Concat(evidence["file"].Where(each => each.MonitoringReport)).Select(each => each.Id)],
+            inspectionEvidence = [.. evidence["inspection"].Select(each => each.Id)];
+        var (anchor, days) = (fromAct ? violation.ActFrom : violation.FoundOn, violation.ActTo.DayNumber - violation.ActFrom.DayNumber + 1);
         Known?[] all =
         [
-            Multiple.Of(clue?.FactorCode, clue?.FactValue, clue?.FactLimit, one.Facts) is { } multiple
-                ? new(KnownFact.Multiple, multiple, $"超标{Plain(multiple, 4)}倍", measured, clue is null ? [] : [new(caseFile.ClueNumber, $"/clues/{clue.Id}")])
+            Multiple.Calculate(clue?.FactorCode, clue?.FactValue, clue?.FactLimit, violation.Facts) is { } multiple
+                ? new(KnownFact.Multiple, multiple, $"超标{FormatNumber(multiple, 4)}倍", monitoringEvidence, clue is null ? [] : [new(caseFile.ClueNumber, $"/clues/{clue.Id}")])
                 : null,
-            new(KnownFact.Days, days, $"{BeijingTime.InChinese(one.ActFrom)}至{BeijingTime.InChinese(one.ActTo)}，持续{days}日", [.. measured, .. seen], [])
+            new(KnownFact.Days, days, $"{BeijingTime.InChinese(violation.ActFrom)}至{BeijingTime.InChinese(violation.ActTo)}，持续{days}日", [.. monitoringEvidence, .. inspectionEvidence], [])
             {
                 OnPaper = days == 1 ? "行为发生在一日之内" : $"行为持续{days}日",
             },
-            clue?.OutletId is { } outlet ? await Flow(caseFile, one, outlet, clue.Element == "water", measured, ct) : null,
-            await Repeats(caseFile, one, anchor, ct),
-            await Complaints(caseFile, anchor, ct),
-            await Correction(caseFile, seen, ct),
-            await Permit(caseFile, one, ct),
-            one.Harm switch
+            clue?.OutletId is { } outlet ? await FindFlow(caseFile, violation, outlet, clue.Element == "water", monitoringEvidence, ct) : null,
+            await CountRepeats(caseFile, violation, anchor, ct),
+            await CountComplaints(caseFile, anchor, ct),
+            await FindRectification(caseFile, inspectionEvidence, ct),
+            await FindPermitLevel(caseFile, violation, ct),
+            violation.Harm switch
             {
                 HarmDone.Pollution => new(KnownFact.Harm, 1, "案卷认定造成环境污染、生态破坏等危害后果", [], []),
                 HarmDone.LifeOrHealth => new(KnownFact.Harm, 2, "案卷认定涉及公民生命健康安全且有危害后果", [], []),
@@ -56,33 +56,33 @@ internal sealed class GatherKnown(MattersDb db, ISources sources, IEntries entri
         return [.. all.OfType<Known>()];
     }
 
-    private static string Plain(decimal number, int decimals) =>
-        UserInput.Trimmed(Math.Round(number, decimals, MidpointRounding.ToZero)).ToString(CultureInfo.InvariantCulture);
+    private static string FormatNumber(decimal number, int decimals) =>
+        UserInput.TrimZeros(Math.Round(number, decimals, MidpointRounding.ToZero)).ToString(CultureInfo.InvariantCulture);
 
-    private async Task<Known?> Flow(Case caseFile, Violation one, string outlet, bool water, string[] evidence, CancellationToken ct)
+    private async Task<Known?> FindFlow(Case caseFile, Violation violation, string outlet, bool water, string[] evidence, CancellationToken ct)
     {
-        var first = one.ActTo.AddDays(-MaxDaysRead) is var earliest && earliest > one.ActFrom ? earliest : one.ActFrom;
+        var firstDay = violation.ActTo.AddDays(-MaxDaysRead) is var earliest && earliest > violation.ActFrom ? earliest : violation.ActFrom;
         var hours =
-            from station in stations.SpeakingFor(outlet)
-            from reading in readings.Of(station.Mn, PeriodKind.Hour, BeijingTime.StartOf(first), BeijingTime.StartOf(one.ActTo.AddDays(1)))
+            from station in stations.ListForOutlet(outlet)
+            from reading in readings.Of(station.Mn, PeriodKind.Hour, BeijingTime.StartOf(firstDay), BeijingTime.StartOf(violation.ActTo.AddDays(1)))
             where station.OutletOf(GreatestFlow.CodeOf(water), BeijingTime.DayOf(reading.Time)) is { Record: true } binding && binding.OutletId == outlet
             select reading;
-        if (GreatestFlow.Of(hours, water ? null : await bases.ConversionOf(outlet, ct)) is not { } most)
+        if (GreatestFlow.Of(hours, water ? null : await bases.LoadConversion(outlet, ct)) is not { } greatestFlow)
             return null;
         KnownSource[] source = [new("企业档案", $"/sources/{caseFile.EnterpriseId}")];
-        var day = BeijingTime.InChinese(most.Day);
+        var day = BeijingTime.InChinese(greatestFlow.Day);
         if (!water)
-            return new(KnownFact.GasFlow, most.Volume, $"自动监测的最大小时烟气量{Plain(most.Volume, 0)}立方米（{day}）", evidence, source);
-        var plant = caseFile.EnterpriseId is { } id && (await sources.Enterprise(id, ct))?.Industry == SewagePlant;
-        var said = $"自动监测的最大日排水量{Plain(most.Volume, 1)}吨（{day}，{most.Hours}个小时）";
-        return new(plant ? KnownFact.PlantFlow : KnownFact.WaterFlow, most.Volume, plant ? $"{said}，按生活污水厂计" : said, evidence, source);
+            return new(KnownFact.GasFlow, greatestFlow.Volume, $"自动监测的最大小时烟气量{FormatNumber(greatestFlow.Volume, 0)}立方米（{day}）", evidence, source);
+        var isSewagePlant = caseFile.EnterpriseId is { } id && (await sources.FindEnterprise(id, ct))?.Industry == SewagePlantIndustry;
+        var description = $"自动监测的最大日排水量{FormatNumber(greatestFlow.Volume, 1)}吨（{day}，{greatestFlow.Hours}个小时）";
+        return new(isSewagePlant ? KnownFact.PlantFlow : KnownFact.WaterFlow, greatestFlow.Volume, isSewagePlant ? $"{description}，按生活污水厂计" : description, evidence, source);
     }
 
     // A violation that was pardoned under a list item still counts; one that was not proven does not.
-    private async Task<Known?> Repeats(Case caseFile, Violation one, DateOnly anchor, CancellationToken ct)
+    private async Task<Known?> CountRepeats(Case caseFile, Violation violation, DateOnly anchor, CancellationToken ct)
     {
         var (since, code) = (anchor.AddYears(-RepeatYears), caseFile.Party.CreditCode);
-        var (name, older) = (UserInput.NameKey(caseFile.Party.Name), code is { Length: 18 } ? code[8..17] : code);
+        var (name, organisationCode) = (UserInput.NameKey(caseFile.Party.Name), code is { Length: 18 } ? code[8..17] : code);
         // The offender is the legal person, at whichever of its plants.
         List<string> plants = code is null ? [] : [.. await sources.AllPlantIds(code, ct)];
         if (caseFile.EnterpriseId is { } source)
@@ -91,7 +91,7 @@ internal sealed class GatherKnown(MattersDb db, ISources sources, IEntries entri
         var imported = await db.Set<BroughtIn>()
             .IgnoreQueryFilters()
             .Where(each =>
-                (code != null && (each.PartyCode == code || each.PartyCode == older)) || (each.PartyKey == name && (code == null || each.PartyCode == null))
+                (code != null && (each.PartyCode == code || each.PartyCode == organisationCode)) || (each.PartyKey == name && (code == null || each.PartyCode == null))
             )
             .Where(each => each.Kind == PastKind.Decision || each.Kind == PastKind.OpenCase)
             .Select(each => each.Id)
@@ -125,20 +125,20 @@ internal sealed class GatherKnown(MattersDb db, ISources sources, IEntries entri
                 .DistinctBy(each => each.Decision!.Number)
                 .Select(each => each.Sealed ? null : new KnownSource(each.Decision!.Number, $"/cases/{each.Id}")),
         ];
-        var named = earlier.OfType<KnownSource>().ToList();
-        var unnamed = named.Count == earlier.Count ? "" : $"（其中{earlier.Count - named.Count}次不在此列明，请向局领导核实）";
-        var cited = named.Count == 0 ? "" : $"（{string.Join('、', named.Select(each => each.Name))}{(unnamed.Length > 0 ? "等" : "")}）";
-        var said = earlier.Count == 0 ? "本系统和导入的历史决定中未查到其他违法记录" : $"另有{earlier.Count}次违法记录，连同本次共{earlier.Count + 1}次";
+        var namedRecords = earlier.OfType<KnownSource>().ToList();
+        var unnamedNote = namedRecords.Count == earlier.Count ? "" : $"（其中{earlier.Count - namedRecords.Count}次不在此列明，请向局领导核实）";
+        var cited = namedRecords.Count == 0 ? "" : $"（{string.Join('、', namedRecords.Select(each => each.Name))}{(unnamedNote.Length > 0 ? "等" : "")}）";
+        var description = earlier.Count == 0 ? "本系统和导入的历史决定中未查到其他违法记录" : $"另有{earlier.Count}次违法记录，连同本次共{earlier.Count + 1}次";
         // Violations found together do not count as prior records of one another. A person decides whether the later one is still a first offence.
-        var before = caseFile.Violations().Where(each => each.ActFrom < one.ActFrom).Select(each => each.Ordinal()).ToList();
-        var beside = before.Count == 0 ? "" : $"；本案{string.Join('、', before)}违法行为发生在本项之前，未计入，请一并判断";
-        return new(KnownFact.Repeats, earlier.Count + 1, $"{Window(since, anchor)}{said}{unnamed}{beside}", [], named)
+        var earlierViolations = caseFile.Violations().Where(each => each.ActFrom < violation.ActFrom).Select(each => each.Ordinal()).ToList();
+        var sameCaseNote = earlierViolations.Count == 0 ? "" : $"；本案{string.Join('、', earlierViolations)}违法行为发生在本项之前，未计入，请一并判断";
+        return new(KnownFact.Repeats, earlier.Count + 1, $"{DescribeWindow(since, anchor)}{description}{unnamedNote}{sameCaseNote}", [], namedRecords)
         {
-            OnPaper = Window(since, anchor).TrimEnd('，') + (earlier.Count == 0 ? "未查到其他环境违法记录" : $"另有环境违法记录{earlier.Count}次{cited}"),
+            OnPaper = DescribeWindow(since, anchor).TrimEnd('，') + (earlier.Count == 0 ? "未查到其他环境违法记录" : $"另有环境违法记录{earlier.Count}次{cited}"),
         };
     }
 
-    private async Task<Known?> Complaints(Case caseFile, DateOnly anchor, CancellationToken ct)
+    private async Task<Known?> CountComplaints(Case caseFile, DateOnly anchor, CancellationToken ct)
     {
         if (caseFile.EnterpriseId is null)
             return null;
@@ -156,35 +156,35 @@ internal sealed class GatherKnown(MattersDb db, ISources sources, IEntries entri
         return new(
             KnownFact.Complaints,
             found.Count,
-            $"{Window(since, anchor)}{(found.Count == 0 ? "未查到查实的投诉" : $"查实投诉{found.Count}件")}",
+            $"{DescribeWindow(since, anchor)}{(found.Count == 0 ? "未查到查实的投诉" : $"查实投诉{found.Count}件")}",
             [],
             found
         );
     }
 
-    private static string Window(DateOnly since, DateOnly anchor) => $"{BeijingTime.InChinese(since)}至{BeijingTime.InChinese(anchor.AddDays(-1))}，";
+    private static string DescribeWindow(DateOnly since, DateOnly anchor) => $"{BeijingTime.InChinese(since)}至{BeijingTime.InChinese(anchor.AddDays(-1))}，";
 
-    private async Task<Known?> Correction(Case caseFile, string[] seen, CancellationToken ct)
+    private async Task<Known?> FindRectification(Case caseFile, string[] inspectionEvidence, CancellationToken ct)
     {
         if (caseFile.Rectification is { ReinspectedOn: { } on, Finding: { } finding })
             return finding is ReinspectionFinding.Corrected or ReinspectionFinding.Stopped
                 ? new(KnownFact.Correction, 1, $"{BeijingTime.InChinese(on)}复查时违法行为已经改正或者停止", [], [])
                 : new(KnownFact.Correction, 2, $"{BeijingTime.InChinese(on)}复查时没有改正或者拒绝复查", [], []);
         return
-            await db.Inspections.AsNoTracking().SingleOrDefaultAsync(each => each.Id == caseFile.InspectionId, ct) is { Content.PutRight: [_, ..] mended } record
+            await db.Inspections.AsNoTracking().SingleOrDefaultAsync(each => each.Id == caseFile.InspectionId, ct) is { Content.PutRight: [_, ..] corrections } record
             ? new(
                 KnownFact.Correction,
                 0,
-                $"检查时当场改正：{string.Join('；', mended.Select(each => each.What.TrimEnd('。')))}",
-                seen,
+                $"检查时当场改正：{string.Join('；', corrections.Select(each => each.What.TrimEnd('。')))}",
+                inspectionEvidence,
                 [new("现场检查笔录", $"/inspections/{record.Id}")]
             )
             : null;
     }
 
-    private async Task<Known?> Permit(Case caseFile, Violation one, CancellationToken ct) =>
+    private async Task<Known?> FindPermitLevel(Case caseFile, Violation violation, CancellationToken ct) =>
         caseFile.EnterpriseId is { } id
-        && await entries.Of("permit", null, id, one.ActTo, ct) is [var permit, ..]
+        && await entries.ListValid("permit", null, id, violation.ActTo, ct) is [var permit, ..]
         && Array.IndexOf(PermitLevels, permit.Answers.GetValueOrDefault("level")) is >= 0 and var level
             ? new(KnownFact.Permit, level + 1, $"企业档案记载为{PermitLevels[level]}", [], [new("企业档案", $"/sources/{id}")])
             {

@@ -28,6 +28,6 @@ internal sealed record GreatestFlow(DateOnly Day, int Hours, decimal Volume)
             return null;
         if (dryStandard is null)
             return flow.Total ?? flow.Value * 3.6m;
-        return (flow.Total ?? flow.Value * 3600m) is { } sent ? dryStandard(hour, sent) : null;
+        return (flow.Total ?? flow.Value * 3600m) is { } sentVolume ? dryStandard(hour, sentVolume) : null;
     }
 }

@@ -28,19 +28,19 @@ internal static class ReadWeighing
     public static void Map(RouteGroupBuilder cases)
     {
         cases.MapGet("/{id}/weighing", Handle).Requires(Permission.ReadCases).WithSummary("裁量参考：已知情节、档次和类案");
-        cases.MapGet("/{id}/like", Like).Requires(Permission.ReadCases).WithSummary("查找类案");
+        cases.MapGet("/{id}/like", FindLikeCases).Requires(Permission.ReadCases).WithSummary("查找类案");
     }
 
     private static async Task<Outcome<Aid>> Handle([ById<MattersDb>] Case caseFile, int? violation, MattersDb db, IWeighing weighing, Rulebook book, CancellationToken ct)
     {
-        if (!caseFile.Violation(violation).Try(out var one, out var why))
+        if (!caseFile.FindViolation(violation).Try(out var one, out var why))
             return why;
-        var (known, tables) = (await weighing.Known(caseFile, one, false, ct), await weighing.Tables(caseFile, one, ct));
-        var sinceAct = tables.Any(table => table.LooksBackFromAct) ? await weighing.Known(caseFile, one, true, ct) : known;
+        var (known, tables) = (await weighing.ListKnownFacts(caseFile, one, false, ct), await weighing.ListTables(caseFile, one, ct));
+        var knownFromAct = tables.Any(table => table.LooksBackFromAct) ? await weighing.ListKnownFacts(caseFile, one, true, ct) : known;
         var proposals =
             from table in tables
             from factor in table.Factors
-            let found = Known.Grade(factor, table.LooksBackFromAct ? sinceAct : known)
+            let found = Known.FindGrade(factor, table.LooksBackFromAct ? knownFromAct : known)
             where found is not null
             select new Proposal(table.Rule.Id, factor.Id, found!.Value.Grade.Id, found.Value.By);
         var grounds = await db.Set<CaseGround>()
@@ -48,10 +48,10 @@ internal static class ReadWeighing
             .Where(each => each.CaseId == caseFile.Id && each.Violation == one.Number)
             .OrderBy(each => each.At)
             .ToListAsync(ct);
-        var shown = grounds.ConvertAll(each => new Ground(each.Id, each.ItemId, each.Name, each.Kind, each.Article, each.Conditions));
-        var items = await ItemFit.Of(db, book, caseFile, one, known, ct);
-        return new Aid(known, [.. proposals], items, shown) { Cut = CaseGround.CutOf(grounds) };
+        var groundViews = grounds.ConvertAll(each => new Ground(each.Id, each.ItemId, each.Name, each.Kind, each.Article, each.Conditions));
+        var items = await ItemFit.ListFits(db, book, caseFile, one, known, ct);
+        return new Aid(known, [.. proposals], items, groundViews) { Cut = CaseGround.FindLargestCut(grounds) };
     }
 
-    private static async Task<Outcome<LikeCases.Found>> Like([ById<MattersDb>] Case caseFile, int? violation, LikeCases like, CancellationToken ct) => caseFile.Violation(violation).Try(out var one, out var why) ? await like.Of(caseFile, one, ct) : why;
+    private static async Task<Outcome<LikeCases.Found>> FindLikeCases([ById<MattersDb>] Case caseFile, int? violation, LikeCases like, CancellationToken ct) => caseFile.FindViolation(violation).Try(out var one, out var why) ? await like.FindSimilar(caseFile, one, ct) : why;
 }

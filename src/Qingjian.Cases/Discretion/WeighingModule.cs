@@ -25,7 +25,7 @@ internal static class WeighingModule
             .AddAttachments<MattersDb>(Permission.ReadCases, (db, file) => db.Set<OwnTable>().Where(row => row.FileId == file));
 
     /// <summary>Adds the actions of weighing to the state machine of a case.</summary>
-    public static void Weigh(this StateMachine<Case, CaseState> stateMachine) =>
+    public static void AddWeighingActions(this StateMachine<Case, CaseState> stateMachine) =>
         stateMachine.UserAction<ClaimGround, ClaimGround.Request>("claim-ground", "适用清单事项", Permission.InvestigateCases, From(CaseState.Investigating))
             .UserAction<DropGround, DropGround.Request>("drop-ground", "撤回清单事项", Permission.InvestigateCases, From(CaseState.Investigating))
             .UserAction<ApproveDeviation, ReasonRequest>("approve-deviation", "批准偏离", Permission.DecideCases, From(CaseState.Investigating))
@@ -34,11 +34,11 @@ internal static class WeighingModule
     public static void MapWeighing(this IEndpointRouteBuilder app)
     {
         ReadWeighing.Map(app.MapGroup("/api/cases").WithTags("cases"));
-        var own = app.MapGroup("/api/discretion-tables").WithTags("discretion");
-        own.MapPost("/", ImportTable.Handle).Requires(Permission.DispatchTasks).WithSummary("导入裁量表");
-        own.MapPost("/sheets", ImportSheets.Handle).Requires(Permission.ReadDrafts).WithSummary("预览或者导入省里原样的裁量表和不予处罚目录");
-        own.MapWorkflow(OwnTableStateMachine.Table, ShowTables.Definition);
-        ShowTables.Map(own, app.MapGroup("/api/shipped-discretion-tables").WithTags("discretion"));
+        var ownTables = app.MapGroup("/api/discretion-tables").WithTags("discretion");
+        ownTables.MapPost("/", ImportTable.Handle).Requires(Permission.DispatchTasks).WithSummary("导入裁量表");
+        ownTables.MapPost("/sheets", ImportSheets.Handle).Requires(Permission.ReadDrafts).WithSummary("预览或者导入省里原样的裁量表和不予处罚目录");
+        ownTables.MapWorkflow(OwnTableStateMachine.Table, ShowTables.Definition);
+        ShowTables.Map(ownTables, app.MapGroup("/api/shipped-discretion-tables").WithTags("discretion"));
         var grounds = app.MapGroup("/api/case-grounds").WithTags("discretion");
         ListGrounds.Map(grounds);
         CountGrounds.Map(grounds);

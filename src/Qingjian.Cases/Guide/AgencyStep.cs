@@ -11,13 +11,13 @@ internal sealed class AgencyStep(MattersDb db, IOfficers officers) : IOpeningSou
 
     public async Task<IReadOnlyList<OpeningPart>> Read(CancellationToken ct)
     {
-        var all = await officers.Agencies(ct);
-        var (lacks, ready, of) = (new List<OpeningLack>(), 0, 0);
+        var all = await officers.ListAgencies(ct);
+        var (lacks, readyCount, total) = (new List<OpeningLack>(), 0, 0);
         foreach (var agency in all.Where(each => each.Kind == OrganisationKind.Bureau).Select(each => each.AsAgency()))
         {
-            var missing = PaperHeading.Lacks(agency, await NumberBook.IsChecked(db, agency.Division, ct));
-            var needed = PaperHeading.Fields(agency).Length + 1;
-            (ready, of) = (ready + needed - missing.Count, of + needed);
+            var missing = PaperHeading.ListMissingFields(agency, await NumberBook.IsChecked(db, agency.Division, ct));
+            var needed = PaperHeading.ListFields(agency).Length + 1;
+            (readyCount, total) = (readyCount + needed - missing.Count, total + needed);
             if (missing is [var first, ..])
                 lacks.Add(
                     new(
@@ -33,7 +33,7 @@ internal sealed class AgencyStep(MattersDb db, IOfficers officers) : IOpeningSou
                     }
                 );
         }
-        if (of == 0)
+        if (total == 0)
             lacks.Add(
                 new("还没有登记本机关", "人员要归属于机关，案件和文书要以它的名义办理", "登记机关", Path, Permission.ManagePeople)
                 {
@@ -43,6 +43,6 @@ internal sealed class AgencyStep(MattersDb db, IOfficers officers) : IOpeningSou
             );
         var branches = all.Count(each => each.Kind == OrganisationKind.Branch);
         var summary = lacks.Count > 0 ? "" : $"文书所需的信息已齐{(branches > 0 ? $"；已登记 {branches} 个分局" : "")}";
-        return [new(OpeningStep.Agency, ready, of, "项信息", summary, Path, Permission.ManagePeople, lacks)];
+        return [new(OpeningStep.Agency, readyCount, total, "项信息", summary, Path, Permission.ManagePeople, lacks)];
     }
 }

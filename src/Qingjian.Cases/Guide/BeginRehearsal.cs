@@ -19,7 +19,7 @@ internal static class BeginRehearsal
         var division = request.Division;
         if (divisions.Find(division) is null || !DivisionScope.Prefix(division).StartsWith(db.Caller.Division, StringComparison.Ordinal))
             return Refusal.OfField("rehearsal-division", "division", "请选择管辖范围内的一个区县。");
-        if (await agencies.For(division, ct) is null)
+        if (await agencies.FindForDivision(division, ct) is null)
             return Refusal.Of("no-agency", "这个区域还没有登记生态环境局。请先完成开通向导的“机关信息和文号”。") with
                 {
                     Path = "/opening/agency",

@@ -7,12 +7,12 @@ namespace Qingjian.Cases.Guide;
 /// made.</summary>
 internal sealed class OpeningInbox(MattersDb db) : IInboxSource
 {
-    private static readonly Permission[] Openers = [Permission.ManagePeople, Permission.ManageSettings, Permission.KeepSources, Permission.ConfirmRules];
+    private static readonly Permission[] SetupPermissions = [Permission.ManagePeople, Permission.ManageSettings, Permission.KeepSources, Permission.ConfirmRules];
 
     public IReadOnlyList<string> Kinds { get; } = ["开通"];
 
     /// <summary>When the opening began; null once it is over, and in an installation whose first administrator was not made on the page.</summary>
-    public static async Task<DateTimeOffset?> OpenSince(MattersDb db, CancellationToken ct) =>
+    public static async Task<DateTimeOffset?> FindOpeningStart(MattersDb db, CancellationToken ct) =>
         await db.Set<OpeningMark>().AsNoTracking().SingleOrDefaultAsync(ct) is { } mark
         && !await db.Set<Rehearsal>().IgnoreQueryFilters().AnyAsync(each => each.State == RehearsalState.Finished, ct)
         && !await db.Set<PaperNumber>().AnyAsync(each => each.Kind == SampleDecision.Series, ct)
@@ -21,7 +21,7 @@ internal sealed class OpeningInbox(MattersDb db) : IInboxSource
 
     public async Task<InboxSlice> Read(InboxBox box, int max, CancellationToken ct)
     {
-        if (box != InboxBox.Todo || !Openers.Any(db.Caller.May) || await OpenSince(db, ct) is not { } since)
+        if (box != InboxBox.Todo || !SetupPermissions.Any(db.Caller.May) || await FindOpeningStart(db, ct) is not { } since)
             return InboxSlice.Empty;
         var line = new InboxItem("开通", "opening", "开通向导：看第一个案件还差什么", "继续开通", "系统", since, null, "试运行", "/opening");
         return new(max > 0 ? [line] : [], 1);

@@ -5,18 +5,18 @@ namespace Qingjian.Cases.Guide;
 /// <summary>What all modules report about the initial setup, read once per request.</summary>
 internal sealed class OpeningParts(IServiceScopeFactory scopes)
 {
-    private List<OpeningPart>? read;
+    private List<OpeningPart>? cachedParts;
 
-    public async Task<IReadOnlyList<OpeningPart>> All(CancellationToken ct)
+    public async Task<IReadOnlyList<OpeningPart>> LoadAll(CancellationToken ct)
     {
-        if (read is not null)
-            return read;
+        if (cachedParts is not null)
+            return cachedParts;
         await using var system = scopes.AsSystem();
         var parts = new List<OpeningPart>();
         foreach (var source in system.ServiceProvider.GetServices<IOpeningSource>())
             parts.AddRange(await source.Read(ct));
         if (await system.ServiceProvider.GetRequiredService<IOffice>().HasNoLoggers(ct))
             parts.RemoveAll(part => part.Step == OpeningStep.Outlets);
-        return read = parts;
+        return cachedParts = parts;
     }
 }

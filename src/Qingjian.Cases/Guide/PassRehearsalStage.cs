@@ -9,24 +9,24 @@ internal sealed class PassRehearsalStage(CaseServices services, IOfficers office
 {
     public override async Task<Refusal?> Guard(Rehearsal entity, UnitOfWork work)
     {
-        var (stage, person) = (RehearsalStateMachine.DeskOf(entity.State)!, work.Caller.PersonId);
-        if (stage.Role is { } role && CaseSeparation.Check(entity.Roles, person, role) is { } same)
-            return same;
-        if (entity.State == RehearsalState.Investigation && entity.Officers().Contains(person))
+        var (stage, person) = (RehearsalStateMachine.FindStage(entity.State)!, work.Caller.PersonId);
+        if (stage.Role is { } role && CaseSeparation.Check(entity.Roles, person, role) is { } roleConflict)
+            return roleConflict;
+        if (entity.State == RehearsalState.Investigation && entity.ListOfficerIds().Contains(person))
             return Refusal.Of("two-officers", "调查须由两名执法人员进行（行政处罚法第四十二条）。您已做了现场检查这一步，这一步请另一名执法人员办理。");
-        if (entity.State == RehearsalState.Notice && !entity.Officers().Contains(person))
+        if (entity.State == RehearsalState.Notice && !entity.ListOfficerIds().Contains(person))
             return Refusal.Of("not-handler", "告知书由本案的承办人制作，请前面两名执法人员中的一人办理。");
-        if (stage.Role == CaseRoleKind.Investigator && await services.Uncertified(person, entity.Division, work.Cancellation) is { } uncertified)
+        if (stage.Role == CaseRoleKind.Investigator && await services.CheckCertificate(person, entity.Division, work.Cancellation) is { } uncertified)
             return uncertified;
-        if (stage.Role == CaseRoleKind.LegalReviewer && await officers.Person(person, work.Cancellation) is null or { LegalStanding: null or LegalStanding.Unqualified })
+        if (stage.Role == CaseRoleKind.LegalReviewer && await officers.FindPerson(person, work.Cancellation) is null or { LegalStanding: null or LegalStanding.Unqualified })
             return Refusal.Of(
                 "legal-unregistered",
                 "人员档案没有登记您具有法制审核资格（行政处罚法第五十八条第二款）。请安全管理员在人员档案中登记“法制审核资格”。"
             );
-        return (await opening.All(work.Cancellation)).SelectMany(part => part.Lacks).FirstOrDefault(lack => lack.Stops == stage.Stage) is { } stops
-            ? Refusal.Of("opening-incomplete", $"真实的案件会停在这一步：{stops.Title}。{stops.Detail.TrimEnd('。')}。") with
+        return (await opening.LoadAll(work.Cancellation)).SelectMany(part => part.Lacks).FirstOrDefault(lack => lack.Stops == stage.Stage) is { } blockingLack
+            ? Refusal.Of("opening-incomplete", $"真实的案件会停在这一步：{blockingLack.Title}。{blockingLack.Detail.TrimEnd('。')}。") with
             {
-                Path = stops.Path,
+                Path = blockingLack.Path,
             }
             : null;
     }
@@ -34,7 +34,7 @@ internal sealed class PassRehearsalStage(CaseServices services, IOfficers office
     public override Task<Refusal?> Execute(Rehearsal entity, EmptyRequest request, UnitOfWork work)
     {
         var caller = work.Caller;
-        if (RehearsalStateMachine.DeskOf(entity.State)!.Role is { } role && !entity.Roles.Exists(each => caller.Is(each.PersonId) && each.Role == role))
+        if (RehearsalStateMachine.FindStage(entity.State)!.Role is { } role && !entity.Roles.Exists(each => caller.Is(each.PersonId) && each.Role == role))
             entity.Roles = [.. entity.Roles, new(caller.PersonId, caller.Name, role, null, caller.PostTitle, work.Today)];
         entity.ActedAt = work.Now;
         return Task.FromResult<Refusal?>(null);

@@ -83,37 +83,37 @@ internal static class ReadGuide
 
     public static async Task<Ok<Guide>> Handle(OpeningParts opening, MattersDb db, IPostHolders holders, ICaseTeams teams, CancellationToken ct)
     {
-        var parts = await opening.All(ct);
+        var parts = await opening.LoadAll(ct);
         var names = new Dictionary<Permission, IReadOnlyList<string>>();
         foreach (var permission in parts.SelectMany(part => part.Lacks.Select(lack => lack.Duty).Append(part.Duty)).Distinct())
-            names[permission] = [.. (await holders.Names(permission, ct)).Take(MaxNames)];
-        List<StepLine> steps = [.. parts.GroupBy(part => part.Step).OrderBy(same => same.Key).Select(same => Line([.. same]))];
-        var begun = await OpeningInbox.OpenSince(db, ct);
+            names[permission] = [.. (await holders.ListHolderNames(permission, ct)).Take(MaxNames)];
+        List<StepLine> steps = [.. parts.GroupBy(part => part.Step).OrderBy(stepParts => stepParts.Key).Select(stepParts => BuildStepLine([.. stepParts]))];
+        var openedAt = await OpeningInbox.FindOpeningStart(db, ct);
         return TypedResults.Ok(
             new Guide(
-                begun is { } at ? db.Today.DayNumber - BeijingTime.DayOf(at).DayNumber + 1 : null,
+                openedAt is { } at ? db.Today.DayNumber - BeijingTime.DayOf(at).DayNumber + 1 : null,
                 db.Now,
                 await db.Set<Rehearsal>().IgnoreQueryFilters().AnyAsync(each => each.State == RehearsalState.Finished, ct),
-                Trial(
+                BuildStageViews(
                     [.. parts.SelectMany(part => part.Lacks).SelectMany(lack => lack.Stops is { } first ? [first, .. lack.AlsoStops] : lack.AlsoStops)],
                     [.. parts.SelectMany(part => part.Lacks).Select(lack => lack.StopsLarge).OfType<TrialStage>()],
-                    await teams.Best(ct)
+                    await teams.FindBest(ct)
                 ),
                 steps
             )
         );
 
-        StepLine Line(List<OpeningPart> same)
+        StepLine BuildStepLine(List<OpeningPart> stepParts)
         {
-            var (first, ready, of) = (same[0], same.Sum(part => part.Ready), same.Sum(part => part.Of));
-            var lacks = same.SelectMany(part => part.Lacks).OrderBy(lack => lack.Stops is null).ToList();
+            var (first, ready, total) = (stepParts[0], stepParts.Sum(part => part.Ready), stepParts.Sum(part => part.Of));
+            var lacks = stepParts.SelectMany(part => part.Lacks).OrderBy(lack => lack.Stops is null).ToList();
             return new(
                 first.Step,
-                StateOf(first.Step, ready, of, lacks),
+                StateOf(first.Step, ready, total, lacks),
                 ready,
-                of,
+                total,
                 first.Unit,
-                string.Join('；', same.Select(part => part.Summary).Where(said => said.Length > 0)),
+                string.Join('；', stepParts.Select(part => part.Summary).Where(said => said.Length > 0)),
                 first.Path,
                 names[first.Duty],
                 db.Caller.May(first.Duty),
@@ -133,20 +133,20 @@ internal static class ReadGuide
         }
     }
 
-    private static OpeningState StateOf(OpeningStep step, int ready, int of, List<OpeningLack> lacks) =>
+    private static OpeningState StateOf(OpeningStep step, int ready, int total, List<OpeningLack> lacks) =>
         lacks.Exists(lack => lack.Stops is not null) ? OpeningState.Blocks
-        : lacks.Count == 0 && of > 0 && ready >= of ? OpeningState.Done
+        : lacks.Count == 0 && total > 0 && ready >= total ? OpeningState.Done
         : step == OpeningStep.Past ? OpeningState.Optional
-        : ready == 0 && (of == 0 || step == OpeningStep.Rehearsal) ? OpeningState.NotBegun
+        : ready == 0 && (total == 0 || step == OpeningStep.Rehearsal) ? OpeningState.NotBegun
         : OpeningState.Incomplete;
 
-    private static List<StageView> Trial(HashSet<TrialStage> stopped, HashSet<TrialStage> stoppedIfLarge, CaseTeam? team) =>
+    private static List<StageView> BuildStageViews(HashSet<TrialStage> blockedStages, HashSet<TrialStage> stoppedIfLarge, CaseTeam? team) =>
         [
             .. from stage in Enum.GetValues<TrialStage>()
-            let reached = !stopped.Any(earlier => earlier < stage)
+            let reached = !blockedStages.Any(earlier => earlier < stage)
             select new StageView(
                 stage,
-                stopped.Contains(stage) ? (reached ? TrialState.Stops : TrialState.StopsToo)
+                blockedStages.Contains(stage) ? (reached ? TrialState.Stops : TrialState.StopsToo)
                     : stoppedIfLarge.Contains(stage) ? TrialState.StopsLarge
                     : reached ? TrialState.Passes
                     : TrialState.Ready,

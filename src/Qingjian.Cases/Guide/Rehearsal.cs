@@ -61,19 +61,19 @@ internal sealed class Rehearsal : IStateful<RehearsalState>
     public long Version { get; set; }
 
     /// <summary>Ids of the officers who have taken part.</summary>
-    public List<string> Officers() => [.. Roles.Where(each => each.Role == CaseRoleKind.Investigator).Select(each => each.PersonId)];
+    public List<string> ListOfficerIds() => [.. Roles.Where(each => each.Role == CaseRoleKind.Investigator).Select(each => each.PersonId)];
 
     public InboxSummary DescribeForInbox() =>
-        new("rehearsal", "演练", Title, BegunBy, State.InChinese(), $"/rehearsals/{Id}", RehearsalStateMachine.DeskOf(State) is { } stage ? [InboxEntryAt(stage)] : []);
+        new("rehearsal", "演练", Title, BegunBy, State.InChinese(), $"/rehearsals/{Id}", RehearsalStateMachine.FindStage(State) is { } stage ? [InboxEntryAt(stage)] : []);
 
     private InboxEntry InboxEntryAt(RehearsalStage stage) =>
         new(stage.Word, ActedAt)
         {
             Permission = stage.Duty,
-            People = State == RehearsalState.Notice ? Officers() : [],
+            People = State == RehearsalState.Notice ? ListOfficerIds() : [],
             Except =
                 State == RehearsalState.Investigation ? [.. Roles.Select(each => each.PersonId)]
-                : stage.Role is { } role ? CaseSeparation.Barred(Roles, role)
+                : stage.Role is { } role ? CaseSeparation.ListBarredPeople(Roles, role)
                 : [],
         };
 }

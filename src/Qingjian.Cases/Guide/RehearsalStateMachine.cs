@@ -11,7 +11,7 @@ internal sealed record RehearsalStage(RehearsalState State, TrialStage Stage, st
 internal static class RehearsalStateMachine
 {
     /// <summary>The stages in the order in which a case passes them.</summary>
-    public static readonly RehearsalStage[] Desks =
+    public static readonly RehearsalStage[] Stages =
     [
         new(RehearsalState.Clue, TrialStage.Clue, "dispatch", "受理工单并派发", Permission.DispatchTasks),
         new(RehearsalState.Inspection, TrialStage.Inspection, "inspect", "现场检查", Permission.Inspect, CaseRoleKind.Investigator),
@@ -25,12 +25,12 @@ internal static class RehearsalStateMachine
         new(RehearsalState.Service, TrialStage.Service, "publish", "送达并公开", Permission.Publish),
     ];
 
-    public static readonly StateMachine<Rehearsal, RehearsalState> Table = Desks
+    public static readonly StateMachine<Rehearsal, RehearsalState> Table = Stages
         .Aggregate(new StateMachine<Rehearsal, RehearsalState>("rehearsal", "演练"), (stateMachine, stage) =>
             stateMachine.UserAction<PassRehearsalStage, EmptyRequest>(stage.Act, stage.Word, stage.Duty, From(stage.State).To(stage.State + 1))
         )
-        .UserAction<ReasonRequest>("abandon", "中止演练", Permission.ManagePeople, From([.. Desks.Select(stage => stage.State)]).To(RehearsalState.Abandoned));
+        .UserAction<ReasonRequest>("abandon", "中止演练", Permission.ManagePeople, From([.. Stages.Select(stage => stage.State)]).To(RehearsalState.Abandoned));
 
     /// <summary>Returns null for a rehearsal that has ended.</summary>
-    public static RehearsalStage? DeskOf(RehearsalState state) => Array.Find(Desks, stage => stage.State == state);
+    public static RehearsalStage? FindStage(RehearsalState state) => Array.Find(Stages, stage => stage.State == state);
 }

@@ -18,7 +18,7 @@ internal static class SampleDecision
     private const decimal Fine = 200_000;
 
     /// <summary>A placeholder for the passage in which a real decision describes how the party was heard.</summary>
-    public static Block Heard => Passages.Body("（此处写明告知、陈述申辩和听证的情况。）");
+    public static Block HearingPlaceholder => Passages.Body("（此处写明告知、陈述申辩和听证的情况。）");
 
     /// <param name="Holes">The missing details. Each appears in the text as its name between 【 and 】.</param>
     internal sealed record Sample(string Agency, string Title, string Number, DateOnly Day, IReadOnlyList<Line> Lines, IReadOnlyList<Hole> Holes);
@@ -40,28 +40,28 @@ internal static class SampleDecision
         CancellationToken ct
     )
     {
-        var all = await officers.Agencies(ct);
+        var all = await officers.ListAgencies(ct);
         var found = all.FirstOrDefault(each => each.Id == agency) is { } named
-            ? named.AsAgency(await agencies.For(named.Division, ct))
-            : await agencies.For(db.Caller.DivisionCode, ct) ?? all.FirstOrDefault(each => each.Kind == OrganisationKind.Bureau)?.AsAgency();
-        var real = found ?? new("", "【机关名称】", "", "", "", "", "");
-        var isChecked = await NumberBook.IsChecked(db, real.Division, ct);
-        List<Hole> holes = [.. PaperHeading.Lacks(real, isChecked).Select(each => new Hole(each.Word, PaperHeading.PathOf(real, each.Field)))];
+            ? named.AsAgency(await agencies.FindForDivision(named.Division, ct))
+            : await agencies.FindForDivision(db.Caller.DivisionCode, ct) ?? all.FirstOrDefault(each => each.Kind == OrganisationKind.Bureau)?.AsAgency();
+        var actualAgency = found ?? new("", "【机关名称】", "", "", "", "", "");
+        var isChecked = await NumberBook.IsChecked(db, actualAgency.Division, ct);
+        List<Hole> holes = [.. PaperHeading.ListMissingFields(actualAgency, isChecked).Select(each => new Hole(each.Word, PaperHeading.PathOf(actualAgency, each.Field)))];
         if (found is null)
-            holes.Insert(0, new("机关名称", PaperHeading.PathOf(real, "name")));
-        var marked = real with
+            holes.Insert(0, new("机关名称", PaperHeading.PathOf(actualAgency, "name")));
+        var markedAgency = actualAgency with
         {
-            DocumentPrefix = real.DocumentPrefix.Length > 0 ? real.DocumentPrefix : "【文书字头】",
-            ReviewBody = real.ReviewBody ?? "【复议机关】",
-            Court = real.Court ?? "【管辖法院】",
-            Bank = real.Bank ?? "【缴款银行】",
+            DocumentPrefix = actualAgency.DocumentPrefix.Length > 0 ? actualAgency.DocumentPrefix : "【文书字头】",
+            ReviewBody = actualAgency.ReviewBody ?? "【复议机关】",
+            Court = actualAgency.Court ?? "【管辖法院】",
+            Bank = actualAgency.Bank ?? "【缴款银行】",
         };
-        var series = (await numbers.Of(db, marked, ct)).First(each => each.Kind == Series);
+        var series = (await numbers.ListSeries(db, markedAgency, ct)).First(each => each.Kind == Series);
         var penalty = new Penalty(false, new Money(Fine), []);
-        var blocks = PenaltyDecision.Blocks(Invented(marked, penalty, law, db), [], penalty, "", [Heard], clocks.Limits(db.Today), db.Today);
+        var blocks = PenaltyDecision.Blocks(BuildSampleCase(markedAgency, penalty, law, db), [], penalty, "", [HearingPlaceholder], clocks.Limits(db.Today), db.Today);
         return TypedResults.Ok(
             new Sample(
-                real.Name,
+                actualAgency.Name,
                 "行政处罚决定书",
                 isChecked ? series.Next : $"{series.Lead}〔{db.Today.Year}〕【{PaperHeading.UsedNumbers}】号",
                 db.Today,
@@ -72,9 +72,9 @@ internal static class SampleDecision
     }
 
     /// <summary>A case against a firm that does not exist.</summary>
-    public static Case Invented(Agency agency, Penalty penalty, CaseLaw law, MattersDb db)
+    public static Case BuildSampleCase(Agency agency, Penalty penalty, CaseLaw law, MattersDb db)
     {
-        var candidates = law.Candidates(Cause, db.Today, db.Today);
+        var candidates = law.ListCandidates(Cause, db.Today, db.Today);
         return new()
         {
             Id = "",

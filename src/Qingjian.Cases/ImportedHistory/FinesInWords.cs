@@ -11,30 +11,30 @@ internal sealed partial record FinesInWords(IReadOnlyList<decimal> Parts, decima
     public bool Any => Total is not null || Parts.Count > 0;
 
     /// <summary>A register may hold the fine of one of several parties, or the sum of several.</summary>
-    public bool Agree(decimal yuan) => Total is { } total ? total == yuan : Parts.Contains(yuan) || (Parts.Count > 1 && Parts.Sum() == yuan);
+    public bool MatchesAmount(decimal yuan) => Total is { } total ? total == yuan : Parts.Contains(yuan) || (Parts.Count > 1 && Parts.Sum() == yuan);
 
     /// <summary>Formats the fines in figures, e.g. 600000元、50000元.</summary>
     public string InFigures() => string.Join('、', (Total is { } total ? [total] : Parts).Select(InFigures));
 
-    public static string InFigures(decimal yuan) => FormattableString.Invariant($"{UserInput.Trimmed(yuan)}元");
+    public static string InFigures(decimal yuan) => FormattableString.Invariant($"{UserInput.TrimZeros(yuan)}元");
 
     public static FinesInWords Read(string words)
     {
-        var (text, parts, end) = (UserInput.Narrow(words), new List<decimal>(), 0);
+        var (text, parts, end) = (UserInput.ToHalfWidth(words), new List<decimal>(), 0);
         (decimal? total, decimal? last) = (null, null);
-        foreach (Match found in Amount().Matches(text))
+        foreach (Match found in AmountPattern().Matches(text))
         {
             var (between, before, after) = (text[end..found.Index], text[..found.Index], text[(found.Index + found.Length)..]);
             end = found.Index + found.Length;
-            var written = found.Groups["sum"].Value.Replace(" ", "", StringComparison.Ordinal).Replace('圆', '元');
+            var amountText = found.Groups["sum"].Value.Replace(" ", "", StringComparison.Ordinal).Replace('圆', '元');
             // Figures in brackets repeat the amount written before them in capital numerals.
-            if (!Amounts.Read(written, "元").Try(out var yuan, out _) || yuan <= 0 || (yuan == last && Repeats().IsMatch(between)))
+            if (!Amounts.Read(amountText, "元").Try(out var yuan, out _) || yuan <= 0 || (yuan == last && RepeatPattern().IsMatch(between)))
                 continue;
             last = yuan;
-            var purpose = Purpose().Match(before);
-            if (Bound().IsMatch(after) || !(purpose.Groups["fine"].Success || FineFollows().IsMatch(after) || Repeats().IsMatch(before + after)))
+            var purpose = PurposePattern().Match(before);
+            if (BoundPattern().IsMatch(after) || !(purpose.Groups["fine"].Success || FineSuffixPattern().IsMatch(after) || RepeatPattern().IsMatch(before + after)))
                 continue;
-            if (Sum().IsMatch(between))
+            if (SumPattern().IsMatch(between))
                 total = yuan;
             else
                 parts.Add(yuan);
@@ -46,21 +46,21 @@ internal sealed partial record FinesInWords(IReadOnlyList<decimal> Parts, decima
         @"(?<![0-9.万千百])(?:(?<sum>[0-9][0-9,]*(?:\.[0-9]+)?\s*(?:[万千]?[元圆]|万(?![吨立平0-9])))|[¥￥]\s*(?<sum>[0-9][0-9,]*(?:\.[0-9]+)?)(?![0-9.,]*\s*[万千元圆])"
             + "|(?<sum>[一二两三四五六七八九十壹贰叁肆伍陆柒捌玖拾貳參陸][零〇一二两三四五六七八九十百千万亿壹贰叁肆伍陆柒捌玖拾佰仟貳參陸萬億]*(?:[元圆](?:零?.角)?(?:零?.分)?|(?<=万)(?![吨立平]))))"
     )]
-    private static partial Regex Amount();
+    private static partial Regex AmountPattern();
 
     [GeneratedRegex(@"^(?:[\s():,。整正¥￥]|人民币|[大小]写|即)*$")]
-    private static partial Regex Repeats();
+    private static partial Regex RepeatPattern();
 
     // The last of these keywords in the sentence shows what an amount is for.
     [GeneratedRegex("(?<fine>罚款|处罚|罚金|罚|处以)|没收|所得|罚没款?|赔偿|费|价值|投资|加处罚款|[;。\n]", RegexOptions.RightToLeft)]
-    private static partial Regex Purpose();
+    private static partial Regex PurposePattern();
 
     [GeneratedRegex(@"^[整正]?(?:\([^()]*\))?\)?的?(?:行政)?罚款(?![0-9人:一二三四五六七八九十壹贰叁肆伍陆柒捌玖拾])")]
-    private static partial Regex FineFollows();
+    private static partial Regex FineSuffixPattern();
 
     [GeneratedRegex("^(?:以[上下]|至|的?百分之)")]
-    private static partial Regex Bound();
+    private static partial Regex BoundPattern();
 
     [GeneratedRegex("[合共总]计|合并|共处|总额")]
-    private static partial Regex Sum();
+    private static partial Regex SumPattern();
 }

@@ -12,7 +12,7 @@ namespace Qingjian.Cases.ImportedHistory;
 /// <summary>Imports a bureau's register of earlier decisions, one decision per row. A 双公示 file is also recognised, by its headings or its column codes. Each
 /// row becomes a closed case without papers, clocks or debt.</summary>
 internal sealed class ImportOldDecisions(
-    PastOffice office,
+    PastImportServices office,
     Workflow<Case> workflow,
     Rulebook book,
     InquiryLaw origins,
@@ -60,11 +60,11 @@ internal sealed class ImportOldDecisions(
         ]);
 
     /// <summary>Returns the reason to doubt the fine stored for a row, or null if the row gives none.</summary>
-    public static string? Doubt(BroughtIn row, Money? stored)
+    public static string? CheckStoredFine(BroughtIn row, Money? stored)
     {
-        var said = row.Cells.GetValueOrDefault(Imposed, "");
-        if (FinesInWords.Read(said) is { Any: true } words)
-            return (stored is { } fine ? words.Agree(fine.Yuan) : words.Fine is null) ? null : $"{Imposed}写的是{words.InFigures()}：{said}";
+        var penaltyText = row.Cells.GetValueOrDefault(Imposed, "");
+        if (FinesInWords.Read(penaltyText) is { Any: true } words)
+            return (stored is { } fine ? words.MatchesAmount(fine.Yuan) : words.Fine is null) ? null : $"{Imposed}写的是{words.InFigures()}：{penaltyText}";
         return row.Cells.GetValueOrDefault(Yuan) is { } figure && LooksLikeTenThousands(figure) && stored?.Yuan > 0
             ? $"表里写的是{figure}，可能以万元计。"
             : null;
@@ -74,19 +74,19 @@ internal sealed class ImportOldDecisions(
     /// with its reason, and is retried at the next start.</summary>
     async Task<bool> IDataMigration.Run(CancellationToken ct)
     {
-        if (await Db.Set<OldDecision>().OrderBy(each => each.ImportedAt).ThenBy(each => each.Id).Select(each => each.Id).ToListAsync(ct) is not [_, ..] all)
+        if (await Db.Set<OldDecision>().OrderBy(each => each.ImportedAt).ThenBy(each => each.Id).Select(each => each.Id).ToListAsync(ct) is not [_, ..] allIds)
             return true;
         Reader.Lenient = true;
-        var prepared = await Prepare(ct);
-        foreach (var ids in all.Chunk(200))
+        var prepared = await PrepareReader(ct);
+        foreach (var ids in allIds.Chunk(200))
             if (await Commit(ids) is not null)
             {
                 // One row has failed the whole batch, or another process of the installation has already converted it, so each row is retried separately.
                 foreach (var id in ids)
                     if (await Commit([id]) is { } fault && await Db.Set<OldDecision>().SingleOrDefaultAsync(each => each.Id == id, ct) is { } old)
-                        await Leave(
+                        await RecordFault(
                             old,
-                            await IsDouble(old, ct) ? "已经有同一文号的处罚决定，请核对是否重复。" : "保存时出错，原因已记入运行日志，请告诉系统管理员。",
+                            await IsDuplicate(old, ct) ? "已经有同一文号的处罚决定，请核对是否重复。" : "保存时出错，原因已记入运行日志，请告诉系统管理员。",
                             fault,
                             ct
                         );
@@ -101,12 +101,12 @@ internal sealed class ImportOldDecisions(
             try
             {
                 foreach (var old in rows)
-                    if (await Bring(New(old.Id, old.ImportedByName, old.ImportedAt), CellsOf(old), prepared, null, ct) is { } why)
+                    if (await ImportCells(CreateRecord(old.Id, old.ImportedByName, old.ImportedAt), ToCells(old), prepared, null, ct) is { } why)
                         refused.Add((old, why.Message));
                     else
                         Db.Remove(old);
-                if (rows.Count - refused.Count is > 0 and var made)
-                    await Db.Commit(new AuditRecord("past.adopt", "list", "old-decisions", $"把此前导入的历史处罚决定{made}件归入案件"), ct);
+                if (rows.Count - refused.Count is > 0 and var migratedCount)
+                    await Db.Commit(new AuditRecord("past.adopt", "list", "old-decisions", $"把此前导入的历史处罚决定{migratedCount}件归入案件"), ct);
             }
             catch (DbUpdateException fault)
             {
@@ -117,18 +117,18 @@ internal sealed class ImportOldDecisions(
                 await Db.DiscardChanges();
             }
             foreach (var (old, why) in refused)
-                await Leave(old, why, null, ct);
+                await RecordFault(old, why, null, ct);
             return null;
         }
     }
 
-    private Task<bool> IsDouble(OldDecision old, CancellationToken ct)
+    private Task<bool> IsDuplicate(OldDecision old, CancellationToken ct)
     {
         var key = PastNumbers.KeyOf(old.Number);
         return Db.Set<BroughtIn>().AnyAsync(each => each.Kind == PastKind.Decision && each.RowKey == key, ct);
     }
 
-    private async Task Leave(OldDecision old, string why, Exception? fault, CancellationToken ct)
+    private async Task RecordFault(OldDecision old, string why, Exception? fault, CancellationToken ct)
     {
         log.LogWarning(fault, "The imported decision {Number} ({Id}) did not become a case: {Why}", old.Number, old.Id, why);
         await Db.Database.ExecuteSqlAsync(
@@ -137,10 +137,10 @@ internal sealed class ImportOldDecisions(
         );
     }
 
-    protected override Task<Func<Cells, Task<PastRow<Case>>>> Read(CancellationToken ct) =>
+    protected override Task<Func<Cells, Task<PastRow<Case>>>> CreateRowReader(CancellationToken ct) =>
         Task.FromResult<Func<Cells, Task<PastRow<Case>>>>(cells => Row(cells, ct));
 
-    private static Dictionary<string, string> CellsOf(OldDecision old) =>
+    private static Dictionary<string, string> ToCells(OldDecision old) =>
         new()
         {
             [Number] = old.Number,
@@ -156,32 +156,32 @@ internal sealed class ImportOldDecisions(
 
     private async Task<PastRow<Case>> Row(Cells cells, CancellationToken ct)
     {
-        var (party, facts) = (Reader.Party(cells, Party), FactsOf(cells));
+        var (party, facts) = (Reader.ReadParty(cells, Party), ReadFacts(cells));
         PastReader.NoteUnregistered(cells, Party, party);
-        var seen = Reader.Day(cells, Found);
-        var filed = Reader.Day(cells, Filed, after: (Found, seen));
-        var decided = Reader.Day(cells, Decided, required: true, filed is null ? (Found, seen) : (Filed, filed));
-        var (closed, found) = (Reader.Day(cells, Closed, after: (Decided, decided)), seen ?? filed ?? decided ?? Db.Today);
-        var (number, filing, cause) = (NumberOf(cells, decided), Written(cells, FilingNumber), CauseOf(cells, facts, found, cells.Text(Basis)));
+        var statedFoundOn = Reader.ReadDay(cells, Found);
+        var filed = Reader.ReadDay(cells, Filed, after: (Found, statedFoundOn));
+        var decided = Reader.ReadDay(cells, Decided, required: true, filed is null ? (Found, statedFoundOn) : (Filed, filed));
+        var (closed, found) = (Reader.ReadDay(cells, Closed, after: (Decided, decided)), statedFoundOn ?? filed ?? decided ?? Db.Today);
+        var (number, filing, cause) = (ReadDecisionNumber(cells, decided), ReadPaperNumber(cells, FilingNumber), ReadCause(cells, facts, found, cells.Text(Basis)));
         if (cause is null)
             cells.Note(Cause, "看不出是目录中的哪个案由，记为“其他”；照常计入违法次数，不参加类案比较。");
-        var pardoned = number?.Kind == NumberedKind.NoPenalty;
+        var noPenalty = number?.Kind == NumberedKind.NoPenalty;
         var kind = cells.Choice(PartyType, PartyKinds, null) ?? PartyKind.Organisation;
-        var (fine, source) = (FineOf(cells, pardoned, Imposed), SourceOf(cells));
+        var (fine, source) = (ReadFine(cells, noPenalty, Imposed), ReadSource(cells));
         // A penalty without any kind would be read as no penalty.
-        var unnamed = fine is null || PenaltyKinds.All.Append(PenaltyKinds.Warning).Any(other => cells.Text(Imposed).Contains(other, StringComparison.Ordinal));
-        var imposed = unnamed && !pardoned ? cells.ReadLine(Imposed, 2000, "处罚内容未记载") : null;
-        cells.Fills(Imposed, imposed, "没有罚款，也没有填写处罚内容。");
-        if (!pardoned && PenaltyInWords.Read(cells.Text(Imposed), Money.Of(fine)) is { Other.Count: > 0 } read)
+        var needsWording = fine is null || PenaltyKinds.All.Append(PenaltyKinds.Warning).Any(other => cells.Text(Imposed).Contains(other, StringComparison.Ordinal));
+        var imposed = needsWording && !noPenalty ? cells.ReadLine(Imposed, 2000, "处罚内容未记载") : null;
+        cells.ReportFilled(Imposed, imposed, "没有罚款，也没有填写处罚内容。");
+        if (!noPenalty && PenaltyInWords.Read(cells.Text(Imposed), Money.Of(fine)) is { Other.Count: > 0 } read)
             cells.Note(
                 Imposed,
                 $"统计年报把它计入“{HeaviestKind.Of(read).Name}”{(read.Confiscated is { } gains ? $"，没收{FinesInWords.InFigures(gains.Yuan)}" : "")}。"
             );
-        cells.Fills(Found, found, "没有填写，取立案日期或者决定日期。");
+        cells.ReportFilled(Found, found, "没有填写，取立案日期或者决定日期。");
         if (cause is null)
-            cells.Stores(Cause, "其他");
+            cells.ReportStored(Cause, "其他");
         cells.ReadLine(Basis, 2000);
-        var officers = await Reader.Officers(cells, Officers, party.Division, ct);
+        var officers = await Reader.ReadOfficers(cells, Officers, party.Division, ct);
         return new(number is null ? null : PastNumbers.KeyOf(number.Written), party, decided ?? default, async (id, _) =>
         {
             var at = BeijingTime.StartOf(decided!.Value);
@@ -195,7 +195,7 @@ internal sealed class ImportOldDecisions(
                 ImportedOn = Db.Today,
                 Division = party.Division,
                 EnterpriseId = party.Source?.Id,
-                Agency = await AgencyOf(party.Division, ct) ?? new("", "未登记的机关", "未登记", party.Division, "", "", ""),
+                Agency = await FindAgency(party.Division, ct) ?? new("", "未登记的机关", "未登记", party.Division, "", "", ""),
                 // Today's address and legal representative may differ from those at the time of the decision.
                 Party = new(kind, party.Name, kind == PartyKind.Person ? null : party.Code ?? party.Source?.CreditCode, null, "未记载", null),
                 ClueId = id,
@@ -214,7 +214,7 @@ internal sealed class ImportOldDecisions(
                 FiledOn = filed,
                 Decision = new(
                     new(false, Money.Of(fine), imposed is null ? [] : [imposed]),
-                    pardoned,
+                    noPenalty,
                     "",
                     number!.Written,
                     Elsewhere.Id,
@@ -226,7 +226,7 @@ internal sealed class ImportOldDecisions(
                 CreatedAt = at,
                 ActedAt = BeijingTime.StartOf(closed ?? decided.Value),
             };
-            Tally(caseFile, []);
+            AddTally(caseFile, []);
             return (caseFile, number.Written);
         }) { Papers = [.. new[] { (Number, number?.Written ?? ""), (FilingNumber, filing) }.Where(paper => paper.Item2.Length > 0)] };
     }

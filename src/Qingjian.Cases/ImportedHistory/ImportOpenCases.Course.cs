@@ -31,7 +31,7 @@ internal sealed partial class ImportOpenCases
         PaidOn = "缴款日期",
         Applied = "申请强制执行日期";
 
-    private static readonly CaseState[] Offered =
+    private static readonly CaseState[] OfferedStates =
     [
         CaseState.Investigating,
         CaseState.Suspended,
@@ -46,7 +46,7 @@ internal sealed partial class ImportOpenCases
 
     private static readonly (string, CaseState?)[] Steps =
     [
-        .. Offered.Select(each => (each.InChinese(), (CaseState?)each)),
+        .. OfferedStates.Select(each => (each.InChinese(), (CaseState?)each)),
         ("已立案", CaseState.Investigating),
         ("调查终结", CaseState.UnderReview),
         ("执行中", CaseState.Served),
@@ -68,10 +68,10 @@ internal sealed partial class ImportOpenCases
         new(Step, "告知书已制作、还没有送达的，填案件审查。已经举行听证的，请在原渠道作出决定后按“已作决定”导入。", Required: true, Width: 14)
         {
             Also = ["案件状态", "办理阶段", "阶段", "状态"],
-            Offers = [.. Offered.Select(each => each.InChinese())],
+            Offers = [.. OfferedStates.Select(each => each.InChinese())],
         };
 
-    private static IEnumerable<TemplateColumn> CourseColumns =>
+    private static IEnumerable<TemplateColumn> ProgressColumns =>
         [
             new(Extended, "延长过办案期限的才填。听证、鉴定等不计入的时间，导入后在案件页登记。", Width: 12),
             new(ExtendedAgain, "经集体讨论再次延长的才填。", Width: 12),
@@ -95,53 +95,53 @@ internal sealed partial class ImportOpenCases
             new(Applied, "环节是申请强制执行的必填。", Width: 12),
         ];
 
-    private Course CourseOf(Cells cells, DateOnly? filed)
+    private Course ReadProgress(Cells cells, DateOnly? filed)
     {
         var state = cells.Choice(Step, Steps, null);
         if (cells.Optional(Step) is null)
-            cells.Fault(Step, "请填写当前环节。");
+            cells.AddFault(Step, "请填写当前环节。");
         if (state is null)
             return new(default, []);
         if (state is CaseState.Decided or CaseState.Served or CaseState.Court)
-            return AfterDecision(cells, state.Value, filed);
-        TooEarly(cells, state.Value, Number, Decided, Served, Paid, Applied);
-        var course = new Course(state.Value, Extensions(cells, filed, runs: state != CaseState.Suspended));
+            return ReadDecision(cells, state.Value, filed);
+        RejectLaterCells(cells, state.Value, Number, Decided, Served, Paid, Applied);
+        var progress = new Course(state.Value, ReadExtensions(cells, filed, clockRuns: state != CaseState.Suspended));
         if (state is CaseState.Investigating or CaseState.Suspended)
         {
-            TooEarly(cells, state.Value, Reported, Notified);
-            return state == CaseState.Suspended && Reader.Day(cells, Suspended, required: true, (Filed, filed)) is { } since
-                ? course with
+            RejectLaterCells(cells, state.Value, Reported, Notified);
+            return state == CaseState.Suspended && Reader.ReadDay(cells, Suspended, required: true, (Filed, filed)) is { } since
+                ? progress with
                 {
                     Suspension = new(since, "历史导入，理由见原案卷", ""),
                 }
-                : course;
+                : progress;
         }
-        var (reported, penalty) = (Reader.Day(cells, Reported, required: true, (Filed, filed)), PenaltyOf(cells, noPenalty: false));
+        var (reported, penalty) = (Reader.ReadDay(cells, Reported, required: true, (Filed, filed)), ReadPenalty(cells, noPenalty: false));
         var report = new Report("", "见原案卷", penalty, cells.Flag(Complex), false, Elsewhere.Id, "历史导入", BeijingTime.StartOf(reported ?? Db.Today));
         if (state == CaseState.UnderReview)
-            TooEarly(cells, state.Value, Notified);
+            RejectLaterCells(cells, state.Value, Notified);
         else if (state != CaseState.Notified && cells.Optional(Notified) is null)
-            cells.Fault(Notified, "请填写告知书送达日期；还没有告知的，当前环节请填案件审查。");
-        return state == CaseState.UnderReview ? course with { Report = report } : Told(cells, course with { Report = report }, reported);
+            cells.AddFault(Notified, "请填写告知书送达日期；还没有告知的，当前环节请填案件审查。");
+        return state == CaseState.UnderReview ? progress with { Report = report } : ReadNotice(cells, progress with { Report = report }, reported);
     }
 
-    private Course Told(Cells cells, Course course, DateOnly? reported)
+    private Course ReadNotice(Cells cells, Course progress, DateOnly? reported)
     {
         var (number, received) = (
-            Written(cells, NoticeNumber),
-            Reader.Day(cells, Notified, cells.Text(Notified).Length == 0 && course.State == CaseState.Notified, (Reported, reported))
+            ReadPaperNumber(cells, NoticeNumber),
+            Reader.ReadDay(cells, Notified, cells.Text(Notified).Length == 0 && progress.State == CaseState.Notified, (Reported, reported))
         );
         if (number.Length == 0)
-            cells.Fault(NoticeNumber, "请填写告知书文号，决定书要写明。");
+            cells.AddFault(NoticeNumber, "请填写告知书文号，决定书要写明。");
         if (cells.AsTyped(HearingOffered).Length == 0)
-            cells.Fault(HearingOffered, "请按告知书填写是或者否。");
-        var (offered, asked) = (cells.Flag(HearingOffered), Reader.Day(cells, HearingAsked, after: (Notified, received)));
+            cells.AddFault(HearingOffered, "请按告知书填写是或者否。");
+        var (offered, asked) = (cells.Flag(HearingOffered), Reader.ReadDay(cells, HearingAsked, after: (Notified, received)));
         if (asked is not null && !offered)
-            cells.Fault(HearingAsked, "没有告知听证权，却有申请听证的日期，请核对。");
-        var defence = DefenceOf(cells, (Notified, received));
-        return course with
+            cells.AddFault(HearingAsked, "没有告知听证权，却有申请听证的日期，请核对。");
+        var defence = ReadDefence(cells, (Notified, received));
+        return progress with
         {
-            Notice = new(Elsewhere.Id, course.Report!.Proposed, offered, $"历史导入：{number}", BeijingTime.StartOf(received ?? Db.Today))
+            Notice = new(Elsewhere.Id, progress.Report!.Proposed, offered, $"历史导入：{number}", BeijingTime.StartOf(received ?? Db.Today))
             {
                 ReceivedOn = received,
                 Number = number,
@@ -150,60 +150,60 @@ internal sealed partial class ImportOpenCases
         };
     }
 
-    private Course AfterDecision(Cells cells, CaseState state, DateOnly? filed)
+    private Course ReadDecision(Cells cells, CaseState state, DateOnly? filed)
     {
-        var decided = Reader.Day(cells, Decided, required: true, (Filed, filed));
-        var number = NumberOf(cells, decided);
-        var pardoned = number?.Kind == NumberedKind.NoPenalty;
-        var penalty = PenaltyOf(cells, pardoned);
+        var decided = Reader.ReadDay(cells, Decided, required: true, (Filed, filed));
+        var number = ReadDecisionNumber(cells, decided);
+        var noPenalty = number?.Kind == NumberedKind.NoPenalty;
+        var penalty = ReadPenalty(cells, noPenalty);
         if (state == CaseState.Decided)
-            TooEarly(cells, state, Served, Paid, Applied);
+            RejectLaterCells(cells, state, Served, Paid, Applied);
         else if (state == CaseState.Served)
-            TooEarly(cells, state, Applied);
-        var served = Reader.Day(cells, Served, required: state != CaseState.Decided, (Decided, decided));
-        var (paid, applied) = (cells.Number(Paid), Reader.Day(cells, Applied, required: state == CaseState.Court, (Served, served)));
+            RejectLaterCells(cells, state, Applied);
+        var served = Reader.ReadDay(cells, Served, required: state != CaseState.Decided, (Decided, decided));
+        var (paid, applied) = (cells.Number(Paid), Reader.ReadDay(cells, Applied, required: state == CaseState.Court, (Served, served)));
         if (paid < 0 || paid > (penalty.Fine?.Yuan ?? 0))
-            cells.Fault(Paid, "已缴罚款不能是负数，也不能多于罚款；加处罚款请导入后在案件页登记。");
+            cells.AddFault(Paid, "已缴罚款不能是负数，也不能多于罚款；加处罚款请导入后在案件页登记。");
         List<Payment> payments =
-            paid > 0 && paid <= penalty.Fine?.Yuan && Reader.Day(cells, PaidOn, required: true, (Served, served)) is { } on
+            paid > 0 && paid <= penalty.Fine?.Yuan && Reader.ReadDay(cells, PaidOn, required: true, (Served, served)) is { } on
                 ? [new(on, new(paid.Value), Money.Zero, "见原案卷", "历史导入", "")]
                 : [];
-        var now = state switch
+        var currentState = state switch
         {
-            CaseState.Decided when pardoned => CaseState.NoPenalty,
+            CaseState.Decided when noPenalty => CaseState.NoPenalty,
             CaseState.Served when payments.Count > 0 => CaseState.InExecution,
             _ => state,
         };
         var day = decided ?? Db.Today;
-        return new(now, [])
+        return new(currentState, [])
         {
-            Defence = pardoned ? null : DefenceOf(cells, (Filed, filed)),
-            Decision = new(penalty, pardoned, "", number?.Written ?? "", Elsewhere.Id, day, "", BeijingTime.StartOf(day)) { ReceivedOn = served },
+            Defence = noPenalty ? null : ReadDefence(cells, (Filed, filed)),
+            Decision = new(penalty, noPenalty, "", number?.Written ?? "", Elsewhere.Id, day, "", BeijingTime.StartOf(day)) { ReceivedOn = served },
             Execution = payments.Count > 0 || applied is not null ? new(payments) { AppliedToCourtOn = applied } : null,
         };
     }
 
     // Reports a fault for each filled cell that belongs to a later step, rather than ignoring it: either the step or the cell is wrong.
-    private static void TooEarly(Cells cells, CaseState state, params string[] titles)
+    private static void RejectLaterCells(Cells cells, CaseState state, params string[] titles)
     {
         foreach (var title in titles.Where(title => cells.Optional(title) is not (null or "0")))
-            cells.Fault(title, $"当前环节是“{state.InChinese()}”，不应有{title}，请核对当前环节。");
+            cells.AddFault(title, $"当前环节是“{state.InChinese()}”，不应有{title}，请核对当前环节。");
     }
 
-    private static Penalty PenaltyOf(Cells cells, bool noPenalty)
+    private static Penalty ReadPenalty(Cells cells, bool noPenalty)
     {
         var (fine, kinds, gains) = (
-            FineOf(cells, noPenalty),
-            cells.Several(Others, [.. PenaltyKinds.All.Prepend(PenaltyKinds.Warning).Distinct()]),
+            ReadFine(cells, noPenalty),
+            cells.ReadChoices(Others, [.. PenaltyKinds.All.Prepend(PenaltyKinds.Warning).Distinct()]),
             cells.Number(Confiscated)
         );
         if (gains is < 0 or > 10_000_000_000)
-            cells.Fault(Confiscated, "没收的数额不合理，请核对。");
-        decimal? taken = gains is > 0 and <= 10_000_000_000 ? new Money(gains.Value).Yuan : null;
-        var others = kinds.Where(kind => kind != PenaltyKinds.Warning).Union(taken is null ? [] : [PenaltyKinds.Confiscation]);
-        var penalty = new Penalty(kinds.Contains(PenaltyKinds.Warning), Money.Of(fine), [.. others]) { Confiscated = Money.Of(taken) };
+            cells.AddFault(Confiscated, "没收的数额不合理，请核对。");
+        decimal? confiscatedYuan = gains is > 0 and <= 10_000_000_000 ? new Money(gains.Value).Yuan : null;
+        var others = kinds.Where(kind => kind != PenaltyKinds.Warning).Union(confiscatedYuan is null ? [] : [PenaltyKinds.Confiscation]);
+        var penalty = new Penalty(kinds.Contains(PenaltyKinds.Warning), Money.Of(fine), [.. others]) { Confiscated = Money.Of(confiscatedYuan) };
         if (penalty.IsNone() != noPenalty)
-            cells.Fault(
+            cells.AddFault(
                 Yuan,
                 noPenalty ? "不予处罚决定不应有处罚，请核对文号。" : "请填写罚款金额或者其他处罚。拟不予处罚的，当前环节请填调查取证，在本系统提交调查报告。"
             );
@@ -211,28 +211,28 @@ internal sealed partial class ImportOpenCases
     }
 
     // If the case file has no statement, papers say that the party made none. An empty cell is therefore not accepted as meaning "no statement".
-    private Defence? DefenceOf(Cells cells, (string, DateOnly?) after)
+    private Defence? ReadDefence(Cells cells, (string, DateOnly?) after)
     {
         if (cells.AsTyped(Statement).Length == 0)
-            cells.Fault(Statement, "请写明当事人的陈述申辩；没有提出的填“无”。");
+            cells.AddFault(Statement, "请写明当事人的陈述申辩；没有提出的填“无”。");
         if (cells.ReadLines(Statement, 4000) is "" or "无" or "否" or "没有" or "未提出" or "放弃")
             return null;
-        var day = Reader.Day(cells, Stated, required: true, after);
+        var day = Reader.ReadDay(cells, Stated, required: true, after);
         return new() { Statement = cells.Text(Statement), StatedAt = BeijingTime.StartOf(day ?? Db.Today) };
     }
 
-    private List<DateOnly> Extensions(Cells cells, DateOnly? filed, bool runs)
+    private List<DateOnly> ReadExtensions(Cells cells, DateOnly? filed, bool clockRuns)
     {
-        var first = Reader.Day(cells, Extended, required: cells.Optional(ExtendedAgain) is not null, (Filed, filed));
-        List<DateOnly> days = [.. new[] { first, Reader.Day(cells, ExtendedAgain, after: (Extended, first)) }.OfType<DateOnly>()];
+        var first = Reader.ReadDay(cells, Extended, required: cells.Optional(ExtendedAgain) is not null, (Filed, filed));
+        List<DateOnly> days = [.. new[] { first, Reader.ReadDay(cells, ExtendedAgain, after: (Extended, first)) }.OfType<DateOnly>()];
         if (filed is not { } from)
             return days;
         var answer = Book.Deadlines.Compute(
             new DeadlineRequest("decision", from) { Extensions = [.. days.Select((day, at) => new ExtensionGrant(at + 1, day))] }
         );
         if (answer is DeadlineAnswer.Refused(var why))
-            cells.Fault(Extended, why.Message);
-        else if (runs && answer is DeadlineAnswer.Known(var limit) && limit.End < Db.Today)
+            cells.AddFault(Extended, why.Message);
+        else if (clockRuns && answer is DeadlineAnswer.Known(var limit) && limit.End < Db.Today)
             cells.Note(
                 Filed,
                 $"办案期限已于{BeijingTime.InChinese(limit.End)}届满，导入后显示为逾期。批准过延期的请填写{Extended}；不计入期限的时间在案件页登记。"
@@ -241,35 +241,35 @@ internal sealed partial class ImportOpenCases
     }
 
     // Starts only the clocks that are still running, each from its actual start date.
-    private async Task Resume(CaseWork work, Course course)
+    private async Task ResumeCase(CaseWork work, Course progress)
     {
         var caseFile = work.Case;
-        (caseFile.State, caseFile.Suspension, caseFile.Report, caseFile.Notice) = (course.State, course.Suspension, course.Report, course.Notice);
+        (caseFile.State, caseFile.Suspension, caseFile.Report, caseFile.Notice) = (progress.State, progress.Suspension, progress.Report, progress.Notice);
         if (caseFile.Notice is { } made)
-            caseFile.Notice = made with { Discussed = discussion.Told(caseFile, made.Penalty, work.Today) };
-        (caseFile.Defence, caseFile.Decision, caseFile.Execution) = (course.Defence, course.Decision, course.Execution);
-        caseFile.ToldParty |= (course.Notice?.ReceivedOn ?? course.Decision?.ReceivedOn) is not null;
-        if (course.Decision is { ReceivedOn: { } served })
-            await debts.Served(work, served, Elsewhere.Id, course.Decision.On);
-        else if (course.Decision is { } decision)
+            caseFile.Notice = made with { Discussed = discussion.DetermineForNotice(caseFile, made.Penalty, work.Today) };
+        (caseFile.Defence, caseFile.Decision, caseFile.Execution) = (progress.Defence, progress.Decision, progress.Execution);
+        caseFile.ToldParty |= (progress.Notice?.ReceivedOn ?? progress.Decision?.ReceivedOn) is not null;
+        if (progress.Decision is { ReceivedOn: { } served })
+            await debts.RecordService(work, served, Elsewhere.Id, progress.Decision.On);
+        else if (progress.Decision is { } decision)
             await Start("service", decision.On);
         else
         {
             await work.StartClock("decision", caseFile.FiledOn!.Value);
-            foreach (var day in course.Extensions)
+            foreach (var day in progress.Extensions)
                 await work.Clocks.Extend(caseFile.Id, "decision", "历史导入", "理由见原案卷", day, work.Cancellation);
-            if (course.Suspension is { } halted)
+            if (progress.Suspension is { } halted)
                 await work.Clocks.Pause(caseFile.Id, "decision", halted.From, "suspension", "中止", work.Cancellation);
-            if (course.Notice is { ReceivedOn: { } told } notice)
+            if (progress.Notice is { ReceivedOn: { } receivedOn } notice)
                 foreach (var key in notice.HearingOffered ? new[] { "statement", "hearing_request" } : ["statement"])
-                    await Start(key, told);
+                    await Start(key, receivedOn);
         }
-        var running = await work.Clocks.Running(caseFile.Id, work.Cancellation);
+        var running = await work.Clocks.FindRunning(caseFile.Id, work.Cancellation);
         // A deadline that was overdue before the import is shown as overdue, but triggers no notification.
         foreach (var clock in running.Where(clock => clock.DueOn < work.Today))
             clock.WarnedOn = work.Today;
-        caseFile.Acted(work.Now, running);
-        Tally(caseFile, [.. running.Where(clock => clock.Key == "decision")]);
+        caseFile.RecordAction(work.Now, running);
+        AddTally(caseFile, [.. running.Where(clock => clock.Key == "decision")]);
 
         Task Start(string key, DateOnly on) => work.Clocks.Start(caseFile.ClockOwner(), key, on, Elsewhere.Id, null, work.Cancellation);
     }

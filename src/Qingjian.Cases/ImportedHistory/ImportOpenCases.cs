@@ -15,7 +15,7 @@ namespace Qingjian.Cases.ImportedHistory;
 /// <summary>在办案件: imports cases that were filed before this program was introduced and continue in it. This file reads the party and the act; the other part of
 /// the class reads the progress.</summary>
 internal sealed partial class ImportOpenCases(
-    PastOffice office,
+    PastImportServices office,
     Workflow<Case> cases,
     Workflow<Clue> clues,
     Rulebook book,
@@ -66,40 +66,40 @@ internal sealed partial class ImportOpenCases(
             new(Place, "文书要写明；不填取企业档案中的地址。", Width: 30) { Also = ["案发地点"] },
             new(ActFrom, "不填与终了日期相同。", Width: 12),
             new(ActTo, "据以选用新旧法；不填为发现日期。", Width: 12),
-            .. CourseColumns,
+            .. ProgressColumns,
             .. UnitlessFineColumns,
         ]);
 
-    protected override Task<Func<Cells, Task<PastRow<Case>>>> Read(CancellationToken ct) =>
+    protected override Task<Func<Cells, Task<PastRow<Case>>>> CreateRowReader(CancellationToken ct) =>
         Task.FromResult<Func<Cells, Task<PastRow<Case>>>>(cells => Row(cells, ct));
 
     private async Task<PastRow<Case>> Row(Cells cells, CancellationToken ct)
     {
-        var (named, facts, number) = (Reader.Party(cells, Party), FactsOf(cells), Written(cells, FilingNumber));
+        var (pastParty, facts, number) = (Reader.ReadParty(cells, Party), ReadFacts(cells), ReadPaperNumber(cells, FilingNumber));
         if (number.Length == 0)
-            cells.Fault(FilingNumber, "请填写立案文号。还没有立案的请登记为线索。");
-        var (party, source) = (PartyOf(cells, named), SourceOf(cells));
+            cells.AddFault(FilingNumber, "请填写立案文号。还没有立案的请登记为线索。");
+        var (party, source) = (ReadParty(cells, pastParty), ReadSource(cells));
         if (cells.Optional(Source) is null)
-            cells.Fault(Source, "请填写案件来源，调查报告要写明。");
-        var place = cells.ReadLine(Place, otherwise: named.Source?.Address);
+            cells.AddFault(Source, "请填写案件来源，调查报告要写明。");
+        var place = cells.ReadLine(Place, otherwise: pastParty.Source?.Address);
         if (place.Length == 0)
-            cells.Fault(Place, "请填写违法地点，文书要写明。");
-        var (found, first) = (Reader.Day(cells, Found, required: true), Reader.Day(cells, ActFrom));
-        var (filed, last) = (Reader.Day(cells, Filed, required: true, (Found, found)), Reader.Day(cells, ActTo, after: (ActFrom, first)) ?? found);
-        if (first > last)
-            cells.Fault(ActTo, $"{ActFrom}晚于{Found}，请填写{ActTo}。");
-        cells.Fills(Place, place, "没有填写，取企业地址。");
-        cells.Fills(ActTo, last, "没有填写，取发现日期。");
-        cells.Fills(ActFrom, last, "没有填写，按只有一天。");
-        var cause = CauseOf(cells, facts, last ?? Db.Today) is { } listed ? law.Cause(listed.Code, last ?? Db.Today) : null;
+            cells.AddFault(Place, "请填写违法地点，文书要写明。");
+        var (found, actFrom) = (Reader.ReadDay(cells, Found, required: true), Reader.ReadDay(cells, ActFrom));
+        var (filed, actTo) = (Reader.ReadDay(cells, Filed, required: true, (Found, found)), Reader.ReadDay(cells, ActTo, after: (ActFrom, actFrom)) ?? found);
+        if (actFrom > actTo)
+            cells.AddFault(ActTo, $"{ActFrom}晚于{Found}，请填写{ActTo}。");
+        cells.ReportFilled(Place, place, "没有填写，取企业地址。");
+        cells.ReportFilled(ActTo, actTo, "没有填写，取发现日期。");
+        cells.ReportFilled(ActFrom, actTo, "没有填写，按只有一天。");
+        var cause = ReadCause(cells, facts, actTo ?? Db.Today) is { } listed ? law.FindCause(listed.Code, actTo ?? Db.Today) : null;
         if (cause is null)
-            cells.Fault(Cause, "在办案件要按目录中的案由选定法律依据，请从下拉列表中选择。目录中没有的，请在原渠道办结后按“历史处罚决定”导入。");
-        var agency = await AgencyOf(named.Division, ct);
+            cells.AddFault(Cause, "在办案件要按目录中的案由选定法律依据，请从下拉列表中选择。目录中没有的，请在原渠道办结后按“历史处罚决定”导入。");
+        var agency = await FindAgency(pastParty.Division, ct);
         if (agency is null)
-            cells.Fault(PastReader.Division, "没有找到本区域的执法机关，请先在“机构”中登记生态环境局。");
-        var (roles, course) = (await Investigators(cells, named.Division, filed, ct), CourseOf(cells, filed));
-        (string Title, string Number)[] papers = [(FilingNumber, number), (NoticeNumber, course.Notice?.Number ?? ""), (Number, course.Decision?.Number ?? "")];
-        return new(number.Length == 0 || filed is null ? null : PastNumbers.KeyOf(number, filed.Value), named, filed ?? default, async (id, _) =>
+            cells.AddFault(PastReader.Division, "没有找到本区域的执法机关，请先在“机构”中登记生态环境局。");
+        var (roles, progress) = (await ReadInvestigators(cells, pastParty.Division, filed, ct), ReadProgress(cells, filed));
+        (string Title, string Number)[] papers = [(FilingNumber, number), (NoticeNumber, progress.Notice?.Number ?? ""), (Number, progress.Decision?.Number ?? "")];
+        return new(number.Length == 0 || filed is null ? null : PastNumbers.KeyOf(number, filed.Value), pastParty, filed ?? default, async (id, _) =>
         {
             var caseFile = new Case
             {
@@ -107,19 +107,19 @@ internal sealed partial class ImportOpenCases(
                 Number = number,
                 Title = "",
                 ImportedOn = Db.Today,
-                Division = named.Division,
-                EnterpriseId = named.Source?.Id,
+                Division = pastParty.Division,
+                EnterpriseId = pastParty.Source?.Id,
                 Agency = agency!,
                 Party = party,
                 ClueId = NewId.Make(),
-                ClueNumber = await Numbers.Take("", "线索", found!.Value, named.Division, null, ct),
+                ClueNumber = await Numbers.AssignNumber("", "线索", found!.Value, pastParty.Division, null, ct),
                 ThreadId = id,
                 SourceCode = source,
                 FoundOn = found.Value,
                 Place = place,
                 Facts = facts,
-                ActFrom = first ?? last!.Value,
-                ActTo = last!.Value,
+                ActFrom = actFrom ?? actTo!.Value,
+                ActTo = actTo!.Value,
                 CauseCode = cause!.Code,
                 CauseName = cause.Name,
                 Roles = roles,
@@ -127,16 +127,16 @@ internal sealed partial class ImportOpenCases(
                 FiledOn = filed,
                 CreatedAt = BeijingTime.StartOf(filed.Value),
             };
-            caseFile.Name(law, Db.Today);
+            caseFile.FillMissingTitles(law, Db.Today);
             caseFile.Retitle();
-            clues.AddNew(ClueOf(caseFile), "bring-in", $"随在办案件{number}导入");
-            await Resume(new CaseWork(caseOffice, caseFile, workflow.BeginChange(caseFile, "bring-in", "", ct)), course);
+            clues.AddNew(BuildClue(caseFile), "bring-in", $"随在办案件{number}导入");
+            await ResumeCase(new CaseWork(caseOffice, caseFile, workflow.BeginChange(caseFile, "bring-in", "", ct)), progress);
             return (caseFile, number);
         }) { Papers = [.. papers.Where(paper => paper.Number.Length > 0)] };
     }
 
     // Builds a clue for the case, because further inspections are attached to a case's clue. The clue contains only what the row states.
-    private static Clue ClueOf(Case caseFile) =>
+    private static Clue BuildClue(Case caseFile) =>
         new()
         {
             Id = caseFile.ClueId,
@@ -162,21 +162,21 @@ internal sealed partial class ImportOpenCases(
             FilingDone = caseFile.FiledOn,
         };
 
-    private static Party PartyOf(Cells cells, PastParty named)
+    private static Party ReadParty(Cells cells, PastParty pastParty)
     {
-        var source = named.Source;
-        var kind = cells.Choice(PartyType, PartyKinds, source is null && named.Code is null ? null : PartyKind.Organisation);
+        var source = pastParty.Source;
+        var kind = cells.Choice(PartyType, PartyKinds, source is null && pastParty.Code is null ? null : PartyKind.Organisation);
         var address = cells.ReadLine(Address, otherwise: source?.Address);
-        if (named is { Source: null, Name.Length: > 0 } && (kind is null || address.Length == 0))
-            cells.Fault(
+        if (pastParty is { Source: null, Name.Length: > 0 } && (kind is null || address.Length == 0))
+            cells.AddFault(
                 Party,
-                $"“{named.Name}”没有登记为污染源。是登记过的企业，请核对名称或者填写{PastReader.Code}；不是的，请填写{PartyType}、{Address}和{Place}。"
+                $"“{pastParty.Name}”没有登记为污染源。是登记过的企业，请核对名称或者填写{PastReader.Code}；不是的，请填写{PartyType}、{Address}和{Place}。"
             );
-        var head = cells.ReadLine(Representative, 50, source?.LegalRepresentative);
-        cells.Fills(Address, address, "没有填写，取企业档案。");
-        cells.Fills(Representative, head, "没有填写，取企业档案。");
-        var code = kind == PartyKind.Person ? null : source?.CreditCode ?? named.Code;
-        return new(kind ?? default, named.Name, code, head.Length > 0 ? head : null, address, source?.ContactPhone)
+        var representative = cells.ReadLine(Representative, 50, source?.LegalRepresentative);
+        cells.ReportFilled(Address, address, "没有填写，取企业档案。");
+        cells.ReportFilled(Representative, representative, "没有填写，取企业档案。");
+        var code = kind == PartyKind.Person ? null : source?.CreditCode ?? pastParty.Code;
+        return new(kind ?? default, pastParty.Name, code, representative.Length > 0 ? representative : null, address, source?.ContactPhone)
         {
             Form = cells.Optional(PartyType) switch
             {
@@ -190,21 +190,21 @@ internal sealed partial class ImportOpenCases(
     }
 
     // 处罚法 art 42: two officers whose certificates are valid today.
-    private async Task<List<CaseRole>> Investigators(Cells cells, string division, DateOnly? filed, CancellationToken ct)
+    private async Task<List<CaseRole>> ReadInvestigators(Cells cells, string division, DateOnly? filed, CancellationToken ct)
     {
-        var (named, roles) = (await Reader.Officers(cells, Officers, division, ct), new List<CaseRole>());
-        if (named.DistinctBy(each => each.Id).Count() != 2)
-            cells.Fault(Officers, "请填写现在承办的两名执法人员，用顿号隔开（行政处罚法第四十二条）。");
-        foreach (var one in named)
+        var (namedOfficers, roles) = (await Reader.ReadOfficers(cells, Officers, division, ct), new List<CaseRole>());
+        if (namedOfficers.DistinctBy(each => each.Id).Count() != 2)
+            cells.AddFault(Officers, "请填写现在承办的两名执法人员，用顿号隔开（行政处罚法第四十二条）。");
+        foreach (var one in namedOfficers)
             if (one.Card is null)
-                cells.Fault(
+                cells.AddFault(
                     Officers,
                     $"人员名录中没有在岗的“{one.Name}”，或者不止一位。请先登记人员；同名的写成“姓名（机构简称）”；已经调离的请改填接手的人。"
                 );
             else if ((await people.MayEnforceAt(one.Id, Db.Now, division, ct)).Try(out var officer, out var why))
                 roles.Add(new(officer.PersonId, officer.Name, CaseRoleKind.Investigator, officer.CertificateNumber, officer.JobTitle, filed ?? Db.Today));
             else
-                cells.Fault(Officers, why.Message);
+                cells.AddFault(Officers, why.Message);
         return roles;
     }
 }

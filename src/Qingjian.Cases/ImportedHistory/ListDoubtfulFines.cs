@@ -7,7 +7,7 @@ namespace Qingjian.Cases.ImportedHistory;
 /// changed.</summary>
 internal static class ListDoubtfulFines
 {
-    private const int AtOnce = 500;
+    private const int BatchSize = 500;
 
     /// <param name="Fine">The stored fine; null for none.</param>
     /// <param name="Why">What the row says instead.</param>
@@ -18,7 +18,7 @@ internal static class ListDoubtfulFines
         var decisions = db.Set<BroughtIn>().AsNoTracking().Where(each => each.Kind == PastKind.Decision);
         List<Row> doubtful = [];
         foreach (
-            var ids in (await decisions.OrderByDescending(each => each.Day).ThenBy(each => each.Id).Select(each => each.Id).ToListAsync(ct)).Chunk(AtOnce)
+            var ids in (await decisions.OrderByDescending(each => each.Day).ThenBy(each => each.Id).Select(each => each.Id).ToListAsync(ct)).Chunk(BatchSize)
         )
         {
             var rows = await decisions.Where(each => ids.Contains(each.Id)).ToDictionaryAsync(each => each.Id, ct);
@@ -27,7 +27,7 @@ internal static class ListDoubtfulFines
                 .Select(caseFile => new { caseFile.Id, caseFile.Decision })
                 .ToDictionaryAsync(file => file.Id, ct);
             foreach (var row in ids.Select(id => rows.GetValueOrDefault(id)).OfType<BroughtIn>())
-                if (files.GetValueOrDefault(row.Id)?.Decision is { NoPenalty: false, Penalty.Fine: var fine } && ImportOldDecisions.Doubt(row, fine) is { } why)
+                if (files.GetValueOrDefault(row.Id)?.Decision is { NoPenalty: false, Penalty.Fine: var fine } && ImportOldDecisions.CheckStoredFine(row, fine) is { } why)
                     doubtful.Add(new(row.Id, row.Number, row.Name, fine, why));
         }
         return TypedResults.Ok(doubtful);

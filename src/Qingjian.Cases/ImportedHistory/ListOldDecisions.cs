@@ -11,20 +11,20 @@ internal static class ListOldDecisions
 
     public static void Map(RouteGroupBuilder old)
     {
-        old.MapGet("/left", ListLeft).Requires(Permission.ReadCases).WithSummary("列出升级时没有归入案件的历史处罚决定");
+        old.MapGet("/left", ListUnconverted).Requires(Permission.ReadCases).WithSummary("列出升级时没有归入案件的历史处罚决定");
         old.MapGet("/doubtful", ListDoubtfulFines.Handle).Requires(Permission.ReadCases).WithSummary("列出罚款金额与导入的文字不符的历史处罚决定");
         old.MapPost("/{id}/remove", Remove).Requires(Permission.Publish).WithSummary("删除没有归入案件的历史处罚决定");
     }
 
-    private static async Task<Ok<List<Left>>> ListLeft(MattersDb db, CancellationToken ct)
+    private static async Task<Ok<List<Left>>> ListUnconverted(MattersDb db, CancellationToken ct)
     {
-        var left =
+        var unconverted =
             from old in db.Set<OldDecision>().AsNoTracking()
             join fault in db.Set<OldDecisionFault>() on old.Id equals fault.Id
             orderby old.DecidedOn, old.Id
             select new { Old = old, fault.Why };
         return TypedResults.Ok(
-            (await left.ToListAsync(ct)).ConvertAll(each => new Left(
+            (await unconverted.ToListAsync(ct)).ConvertAll(each => new Left(
                 each.Old.Id,
                 each.Old.Number,
                 each.Old.Party,
@@ -37,11 +37,11 @@ internal static class ListOldDecisions
         );
     }
 
-    private static async Task<Refusal?> Remove([ById<MattersDb>] OldDecision left, [Validated] Removal removal, MattersDb db, CancellationToken ct)
+    private static async Task<Refusal?> Remove([ById<MattersDb>] OldDecision unconverted, [Validated] Removal removal, MattersDb db, CancellationToken ct)
     {
-        db.Remove(left);
-        db.RemoveRange(await db.Set<OldDecisionFault>().Where(each => each.Id == left.Id).ToListAsync(ct));
-        await db.Commit(new AuditRecord("past.remove", "case", left.Id, $"删除没有归入案件的历史处罚决定 {left.Number}") { Reason = removal.Reason.Trim() }, ct);
+        db.Remove(unconverted);
+        db.RemoveRange(await db.Set<OldDecisionFault>().Where(each => each.Id == unconverted.Id).ToListAsync(ct));
+        await db.Commit(new AuditRecord("past.remove", "case", unconverted.Id, $"删除没有归入案件的历史处罚决定 {unconverted.Number}") { Reason = removal.Reason.Trim() }, ct);
         return null;
     }
 }

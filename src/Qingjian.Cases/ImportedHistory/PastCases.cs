@@ -14,7 +14,7 @@ using Qingjian.Registry.Contract.Imports;
 namespace Qingjian.Cases.ImportedHistory;
 
 /// <summary>The code shared by the two case imports: cause, origin, fine and agency, and the rows stored alongside a case.</summary>
-internal abstract partial class PastCases(PastOffice office, Workflow<Case> workflow, Rulebook book, InquiryLaw origins, IAgencies agencies)
+internal abstract partial class PastCases(PastImportServices office, Workflow<Case> workflow, Rulebook book, InquiryLaw origins, IAgencies agencies)
     : PastImport<Case>(office, workflow)
 {
     protected const string Party = "当事人",
@@ -44,7 +44,7 @@ internal abstract partial class PastCases(PastOffice office, Workflow<Case> work
         ("个体工商户", PartyKind.Organisation),
     ];
 
-    private const decimal Max = 10_000_000_000;
+    private const decimal MaxYuan = 10_000_000_000;
     private readonly Dictionary<string, Agency?> bureaux = [];
 
     public override string Path => "/cases";
@@ -89,7 +89,7 @@ internal abstract partial class PastCases(PastOffice office, Workflow<Case> work
         new(Source, "线索从哪里来。", required, Width: 14) { Also = ["线索来源"], Offers = [.. origins.Sources(Db.Today).Sources.Select(each => each.Name)] };
 
     /// <summary>The code of the origin; empty where the row does not say.</summary>
-    protected string SourceOf(Cells cells) =>
+    protected string ReadSource(Cells cells) =>
         cells.Choice(
             Source,
             [
@@ -104,47 +104,47 @@ internal abstract partial class PastCases(PastOffice office, Workflow<Case> work
         );
 
     /// <summary>Returns the cause that the row names, or else the likeliest cause for its text; null if none fits.</summary>
-    protected Cause? CauseOf(Cells cells, string facts, DateOnly day, string cited = "")
+    protected Cause? ReadCause(Cells cells, string facts, DateOnly day, string cited = "")
     {
-        var (typed, catalogue) = (UserInput.Narrow(cells.Code(Cause)), book.Causes(Db.Today));
-        var named = catalogue.Of(typed.ToUpperInvariant()).FirstOrDefault() ?? Named(typed, catalogue);
-        if (named is not null)
-            cells.Names(Cause, named.Name);
+        var (typed, catalogue) = (UserInput.ToHalfWidth(cells.Code(Cause)), book.Causes(Db.Today));
+        var namedCause = catalogue.ListRows(typed.ToUpperInvariant()).FirstOrDefault() ?? FindCauseByName(typed, catalogue);
+        if (namedCause is not null)
+            cells.ReportMatch(Cause, namedCause.Name);
         var text = $"{typed}。{facts}";
-        if (named is not null)
-            return named;
+        if (namedCause is not null)
+            return namedCause;
         // 超标排放 alone is part of the names of several causes.
         if (
             typed.Length == 0
-            && facts.Trim('。') is { Length: > 0 } said
-            && catalogue.All.Where(row => row.Name.Contains(said, StringComparison.Ordinal)).DistinctBy(row => row.Code).Skip(1).Any()
+            && facts.Trim('。') is { Length: > 0 } trimmedFacts
+            && catalogue.All.Where(row => row.Name.Contains(trimmedFacts, StringComparison.Ordinal)).DistinctBy(row => row.Code).Skip(1).Any()
         )
             return null;
-        var hits = catalogue.Search(text, "", day).Take(3).Where(hit => Agrees(cited, hit.Row));
-        if (hits.FirstOrDefault(hit => hit.Sure || (!hit.Outdone && Holds(text, hit.Row))) is not { Row: var guessed })
+        var hits = catalogue.Search(text, "", day).Take(3).Where(hit => MatchesCitation(cited, hit.Row));
+        if (hits.FirstOrDefault(hit => hit.Sure || (!hit.Outdone && ContainsPhrase(text, hit.Row))) is not { Row: var guessed })
             return null;
         cells.Note(Cause, $"按文字推定为{guessed.Code} {guessed.Name}，请核对。");
-        cells.Stores(Cause, guessed.Name);
+        cells.ReportStored(Cause, guessed.Name);
         return guessed;
     }
 
     // A decision that cites articles has to cite one that punishes the cause. Only numbers are compared, because laws are abbreviated in many ways.
-    private static bool Agrees(string cited, Cause row) =>
+    private static bool MatchesCitation(string cited, Cause row) =>
         !cited.Contains('第', StringComparison.Ordinal)
-        || row.Entry.Bases.SelectMany(basis => Citation.Read(basis.Penalty) ?? [])
+        || row.Entry.Bases.SelectMany(basis => Citation.Parse(basis.Penalty) ?? [])
             .SelectMany(place => new[] { $"第{place.Article}条", $"第{ChineseNumber.Of(place.Article)}条" })
             .Any(article => cited.Contains(article, StringComparison.Ordinal));
 
     // Among hundreds of causes, some share a few characters with any text. A guess therefore needs the cause's full name or one of the officers' phrases in
     // full.
-    private static bool Holds(string text, Cause row) =>
+    private static bool ContainsPhrase(string text, Cause row) =>
         row
             .Entry.Words.Concat(row.Entry.Bases.SelectMany(basis => basis.Words.Append(basis.Title)))
             .Append(row.Name)
             .Any(phrase => phrase?.Split(' ').All(word => text.Contains(word, StringComparison.OrdinalIgnoreCase)) == true);
 
     // Lists also contain cause names from earlier catalogues, in full or cut at the first bracket. The current name takes precedence.
-    private Cause? Named(string typed, CauseCatalogue catalogue)
+    private Cause? FindCauseByName(string typed, CauseCatalogue catalogue)
     {
         if (typed.Length == 0)
             return null;
@@ -153,47 +153,47 @@ internal abstract partial class PastCases(PastOffice office, Workflow<Case> work
             var entries = catalogue.All.Select(each => each.Entry).Concat(book.CausesEver()).Select(each => (each.Name, each.Code)).Distinct().ToList();
             codesByName = entries
                 .Concat(entries.Select(each => (Name: each.Name.Split('(', '（', ':', '：')[0], each.Code)))
-                .ToLookup(each => UserInput.Narrow(each.Name), each => each.Code);
+                .ToLookup(each => UserInput.ToHalfWidth(each.Name), each => each.Code);
         }
-        return codesByName[typed].SelectMany(catalogue.Of).FirstOrDefault();
+        return codesByName[typed].SelectMany(catalogue.ListRows).FirstOrDefault();
     }
 
-    protected static string FactsOf(Cells cells)
+    protected static string ReadFacts(Cells cells)
     {
         if (cells.Text(Facts).Length is 0 or > 4000)
-            cells.Fault(Facts, "请填写违法事实，不超过4000个字。");
+            cells.AddFault(Facts, "请填写违法事实，不超过4000个字。");
         return cells.Text(Facts);
     }
 
     /// <summary>Reads the number of a penalty or no-penalty decision. An unreadable number gives null and a fault on its cell.</summary>
-    protected static DecisionNumber? NumberOf(Cells cells, DateOnly? decided)
+    protected static DecisionNumber? ReadDecisionNumber(Cells cells, DateOnly? decided)
     {
         var number = DecisionNumber.Read(cells.Text(Number));
         if (number is null)
-            cells.Fault(Number, $"“{cells.Text(Number)}”不是文号，应如“渝环罚〔2024〕10号”。");
+            cells.AddFault(Number, $"“{cells.Text(Number)}”不是文号，应如“渝环罚〔2024〕10号”。");
         else if (number.Kind is not (NumberedKind.Penalty or NumberedKind.NoPenalty))
-            cells.Fault(Number, $"从文号看这是{number.Kind.InChinese()}，这里只导入处罚决定和不予处罚决定。");
+            cells.AddFault(Number, $"从文号看这是{number.Kind.InChinese()}，这里只导入处罚决定和不予处罚决定。");
         else if (decided is { } day && Math.Abs(day.Year - number.Year) > 1)
-            cells.Fault(Decided, $"决定日期与文号的年份{number.Year}不符，请核对。");
+            cells.AddFault(Decided, $"决定日期与文号的年份{number.Year}不符，请核对。");
         else
-            Stores(cells, Number, number);
+            StoreNumber(cells, Number, number);
         return number;
     }
 
     /// <summary>Reads any other paper number, with the official brackets if it has the form of a document number; empty for none.</summary>
-    protected static string Written(Cells cells, string title)
+    protected static string ReadPaperNumber(Cells cells, string title)
     {
         var typed = cells.ReadLine(title, 60);
         if (DecisionNumber.Read(typed) is not { } number)
             return typed;
-        Stores(cells, title, number);
+        StoreNumber(cells, title, number);
         return number.Written;
     }
 
     // Warns if the number lacks 号, because 渝环罚〔2024〕1 may be a truncated 渝环罚〔2024〕10号.
-    private static void Stores(Cells cells, string title, DecisionNumber number)
+    private static void StoreNumber(Cells cells, string title, DecisionNumber number)
     {
-        cells.Stores(title, number.Written);
+        cells.ReportStored(title, number.Written);
         if (!cells.Text(title).Contains('号', StringComparison.Ordinal))
             cells.Note(title, $"文号末尾没有“号”字，可能被截断了。将记为“{number.Written}”，请对照原件核对序号。");
     }
@@ -203,42 +203,42 @@ internal abstract partial class PastCases(PastOffice office, Workflow<Case> work
     /// <param name="noPenalty">Whether the decision imposes no penalty.</param>
     /// <param name="wordsTitle">The column with the text of the decision, if the table has one. The text determines the unit, and must agree with the
     /// figure.</param>
-    protected static decimal? FineOf(Cells cells, bool noPenalty, string? wordsTitle = null)
+    protected static decimal? ReadFine(Cells cells, bool noPenalty, string? wordsTitle = null)
     {
         var words = FinesInWords.Read(wordsTitle is null || noPenalty ? "" : cells.Text(wordsTitle));
         var figures = new[] { Yuan, TenThousands, Unitless }
-            .Select(title => (Title: title, Yuan: FigureOf(cells, title, words)))
+            .Select(title => (Title: title, Yuan: ReadFigure(cells, title, words)))
             .Where(each => each.Yuan is not null)
             .ToList();
         if (figures.FindIndex(each => each.Yuan != figures[0].Yuan) is > 0 and var other)
-            cells.Fault(figures[other].Title, "两列罚款金额不一致，请只填一列。");
+            cells.AddFault(figures[other].Title, "两列罚款金额不一致，请只填一列。");
         else if (figures is [(var title, { } yuan and not 0), ..])
         {
-            var unsupported = title == Yuan && !words.Agree(yuan);
-            if (yuan is < 0 or > Max)
-                cells.Fault(title, "罚款金额不合理，请核对单位是元还是万元。");
+            var unsupported = title == Yuan && !words.MatchesAmount(yuan);
+            if (yuan is < 0 or > MaxYuan)
+                cells.AddFault(title, "罚款金额不合理，请核对单位是元还是万元。");
             else if (noPenalty)
-                cells.Fault(title, "不予处罚决定不应有罚款，请核对文号和金额。");
-            else if (words.Any && !words.Agree(yuan))
-                cells.Fault(title, $"这里是{FinesInWords.InFigures(yuan)}，{wordsTitle}写的却是{words.InFigures()}，请对照决定书改正其中一处。");
-            else if (yuan < 50 && !words.Agree(yuan))
-                cells.Fault(title, "罚款不到50元，可能是万元，请核对后填在正确的一列。");
+                cells.AddFault(title, "不予处罚决定不应有罚款，请核对文号和金额。");
+            else if (words.Any && !words.MatchesAmount(yuan))
+                cells.AddFault(title, $"这里是{FinesInWords.InFigures(yuan)}，{wordsTitle}写的却是{words.InFigures()}，请对照决定书改正其中一处。");
+            else if (yuan < 50 && !words.MatchesAmount(yuan))
+                cells.AddFault(title, "罚款不到50元，可能是万元，请核对后填在正确的一列。");
             else if (unsupported && LooksLikeTenThousands(cells.Text(Yuan)))
-                cells.Fault(title, "这样带多位小数的数额通常以万元计，请核对后填在正确的一列；确是元的，请在数字后面写上“元”。");
+                cells.AddFault(title, "这样带多位小数的数额通常以万元计，请核对后填在正确的一列；确是元的，请在数字后面写上“元”。");
             else
             {
                 // Such fines exist, but far more often somebody has typed yuan into this column.
-                if (title != Yuan && yuan >= 2_000_000 && !words.Agree(yuan) && UserInput.Number(cells.Text(title)).Try(out var bare, out _) && bare != yuan)
-                    cells.Note(title, $"这一列的单位是万元，将记为{UserInput.Trimmed(bare)}万元。原件是元的，请在数字后面写上“元”再导入。");
-                else if (yuan >= 20_000_000 && !words.Agree(yuan))
-                    cells.Note(title, $"将记为{UserInput.Trimmed(yuan / 10_000)}万元，数额很大，请核对单位。");
+                if (title != Yuan && yuan >= 2_000_000 && !words.MatchesAmount(yuan) && UserInput.ReadNumber(cells.Text(title)).Try(out var rawNumber, out _) && rawNumber != yuan)
+                    cells.Note(title, $"这一列的单位是万元，将记为{UserInput.TrimZeros(rawNumber)}万元。原件是元的，请在数字后面写上“元”再导入。");
+                else if (yuan >= 20_000_000 && !words.MatchesAmount(yuan))
+                    cells.Note(title, $"将记为{UserInput.TrimZeros(yuan / 10_000)}万元，数额很大，请核对单位。");
                 return yuan;
             }
         }
-        else if (words.Fine is <= Max and { } named)
+        else if (words.Fine is <= MaxYuan and { } fineInWords)
         {
-            cells.Stores(Yuan, FinesInWords.InFigures(named), $"没有填写，按{wordsTitle}。");
-            return named;
+            cells.ReportStored(Yuan, FinesInWords.InFigures(fineInWords), $"没有填写，按{wordsTitle}。");
+            return fineInWords;
         }
         else if (words.Any)
             cells.Note(Yuan, $"{wordsTitle}里有几笔罚款（{words.InFigures()}），没有合计，不计入罚款金额；要计入的请填写这一列。");
@@ -246,56 +246,56 @@ internal abstract partial class PastCases(PastOffice office, Workflow<Case> work
     }
 
     /// <summary>The national credit platform writes 万元 with six decimals.</summary>
-    protected static bool LooksLikeTenThousands(string cell) => SmallWithDecimals().IsMatch(UserInput.Narrow(cell));
+    protected static bool LooksLikeTenThousands(string cell) => SmallWithDecimals().IsMatch(UserInput.ToHalfWidth(cell));
 
-    private static decimal? FigureOf(Cells cells, string title, FinesInWords words)
+    private static decimal? ReadFigure(Cells cells, string title, FinesInWords words)
     {
         if (cells.Optional(title) is not { } text)
             return null;
-        if (UserInput.Number(text).Try(out var bare, out _) && bare is >= 0 and <= Max && !text.Contains('%', StringComparison.Ordinal))
+        if (UserInput.ReadNumber(text).Try(out var rawNumber, out _) && rawNumber is >= 0 and <= MaxYuan && !text.Contains('%', StringComparison.Ordinal))
         {
-            decimal? headed =
-                title == Yuan ? bare
-                : title == TenThousands ? bare * 10_000
+            decimal? yuanByHeading =
+                title == Yuan ? rawNumber
+                : title == TenThousands ? rawNumber * 10_000
                 : null;
-            if (bare > 0 && !words.Agree(headed ?? 0) && Array.Find([bare, bare * 10_000], words.Agree) is > 0 and var meant)
+            if (rawNumber > 0 && !words.MatchesAmount(yuanByHeading ?? 0) && Array.Find([rawNumber, rawNumber * 10_000], words.MatchesAmount) is > 0 and var yuanByWords)
             {
-                cells.Stores(title, FinesInWords.InFigures(meant), $"按决定的文字，这个数的单位是{(meant == bare ? "元" : "万元")}。");
-                return meant;
+                cells.ReportStored(title, FinesInWords.InFigures(yuanByWords), $"按决定的文字，这个数的单位是{(yuanByWords == rawNumber ? "元" : "万元")}。");
+                return yuanByWords;
             }
-            if (title == Unitless && bare > 0)
+            if (title == Unitless && rawNumber > 0)
             {
-                var unit = cells.Optional(FineUnit) ?? cells.Doubt(FineUnit, "", ["元", "万元"], "表里没有写明罚款金额的单位。");
+                var unit = cells.Optional(FineUnit) ?? cells.AskMeaning(FineUnit, "", ["元", "万元"], "表里没有写明罚款金额的单位。");
                 if (unit is null)
                     return null;
                 text += unit;
             }
         }
         if (title != Unitless)
-            return cells.Number(title) is { } number ? Math.Clamp(number, -1, Max + 1) * (title == Yuan ? 1 : 10_000) : null;
+            return cells.Number(title) is { } number ? Math.Clamp(number, -1, MaxYuan + 1) * (title == Yuan ? 1 : 10_000) : null;
         if (!Amounts.Read(text, "元").Try(out var yuan, out var why))
         {
-            cells.Fault(title, why.Message);
+            cells.AddFault(title, why.Message);
             return null;
         }
-        cells.Stores(title, FinesInWords.InFigures(yuan));
+        cells.ReportStored(title, FinesInWords.InFigures(yuan));
         return yuan;
     }
 
     [GeneratedRegex(@"^[0-9]{1,3}\.[0-9]{4,6}$")]
     private static partial Regex SmallWithDecimals();
 
-    protected async Task<Agency?> AgencyOf(string division, CancellationToken ct) =>
-        bureaux.TryGetValue(division, out var known) ? known : bureaux[division] = await agencies.For(division, ct);
+    protected async Task<Agency?> FindAgency(string division, CancellationToken ct) =>
+        bureaux.TryGetValue(division, out var known) ? known : bureaux[division] = await agencies.FindForDivision(division, ct);
 
     /// <summary>A filing known only to have taken place: nobody is named as having proposed or approved it.</summary>
     protected static Filing FilingElsewhere(DateOnly day) => new("历史导入，立案材料见原案卷", new(true, true, true, true), "", "", BeijingTime.StartOf(day));
 
     /// <summary>Adds the statistics row in the same commit as the case, so that the case counts at once.</summary>
-    protected void Tally(Case caseFile, IReadOnlyList<DeadlineInstance> clocks) =>
-        Db.Add(new CaseTally { Id = caseFile.Id, Division = caseFile.Division }).Entity.Follow(caseFile, clocks, []);
+    protected void AddTally(Case caseFile, IReadOnlyList<DeadlineInstance> clocks) =>
+        Db.Add(new CaseTally { Id = caseFile.Id, Division = caseFile.Division }).Entity.UpdateFrom(caseFile, clocks, []);
 
-    protected override async Task Clear(Case entity, bool forGood, CancellationToken ct)
+    protected override async Task RemoveDependents(Case entity, bool forGood, CancellationToken ct)
     {
         var id = entity.Id;
         await Db.BeginTransaction(ct);

@@ -15,25 +15,25 @@ internal sealed partial record HeldThing(string Name, string Quantity, string Mo
     public const int MaxLines = 200;
 
     /// <summary>Most characters of a cell.</summary>
-    public const int MaxWords = 200;
+    public const int MaxCellLength = 200;
 
     /// <summary>Returns the trimmed list to store, or a refusal that says what is wrong with it.</summary>
     /// <param name="things">As sent.</param>
     /// <param name="article">Article that asks for the list.</param>
-    public static Outcome<List<HeldThing>> Listed(IReadOnlyList<HeldThing?> things, string article)
+    public static Outcome<List<HeldThing>> ValidateList(IReadOnlyList<HeldThing?> things, string article)
     {
         if (things.Count > MaxLines)
             return Refusal.OfField("list-long", "things", $"一份清单不超过{MaxLines}项，请合并同类物品或者分开办理。");
         if (things.Count == 0 || things.Any(thing => thing is null || new[] { thing.Name, thing.Quantity, thing.Place }.Any(string.IsNullOrWhiteSpace)))
             return Refusal.OfField("list-missing", "things", $"须当场清点、开具清单（{article}），请逐项写明名称、数量和存放地点。");
         var listed = things.Select(one => new HeldThing(one!.Name.Trim(), one.Quantity.Trim(), one.Model.Trim(), one.Place.Trim(), one.Sort)).ToList();
-        if (listed.Exists(thing => new[] { thing.Name, thing.Quantity, thing.Model, thing.Place }.Any(cell => cell.Length > MaxWords)))
-            return Refusal.OfField("list-long", "things", $"清单的每一格不超过{MaxWords}个字，请写得简短些。");
+        if (listed.Exists(thing => new[] { thing.Name, thing.Quantity, thing.Model, thing.Place }.Any(cell => cell.Length > MaxCellLength)))
+            return Refusal.OfField("list-long", "things", $"清单的每一格不超过{MaxCellLength}个字，请写得简短些。");
         return listed;
     }
 
     /// <summary>Whether the two items may be the same: the names match however they are typed, and the models match or one is missing.</summary>
-    public bool MayBe(HeldThing other) => Alike(Name, other.Name) && (Model.Length == 0 || other.Model.Length == 0 || Alike(Model, other.Model));
+    public bool MayBeSameAs(HeldThing other) => IsSameText(Name, other.Name) && (Model.Length == 0 || other.Model.Length == 0 || IsSameText(Model, other.Model));
 
     /// <summary>Takes an amount off the line: 4 of 10桶 are 4桶, and 6桶 are left.</summary>
     /// <param name="amount">In the unit of <see cref="Quantity"/>; null for all of it.</param>
@@ -42,21 +42,21 @@ internal sealed partial record HeldThing(string Name, string Quantity, string Mo
     {
         if (amount is not { } taken)
             return (this, null);
-        if (Counted().Match(UserInput.Narrow(Quantity)) is not { Success: true } counted)
+        if (QuantityPattern().Match(UserInput.ToHalfWidth(Quantity)) is not { Success: true } quantityMatch)
             return null;
-        var all = decimal.Parse(counted.Groups[1].Value, CultureInfo.InvariantCulture);
+        var all = decimal.Parse(quantityMatch.Groups[1].Value, CultureInfo.InvariantCulture);
         return taken == all ? (this, null)
-            : taken > 0 && taken < all && decimal.Round(taken, 6) == taken ? (Of(taken), Of(all - taken))
+            : taken > 0 && taken < all && decimal.Round(taken, 6) == taken ? (WithQuantity(taken), WithQuantity(all - taken))
             : null;
 
-        HeldThing Of(decimal some) => this with { Quantity = some.ToString("0.######", CultureInfo.InvariantCulture) + counted.Groups[2].Value };
+        HeldThing WithQuantity(decimal some) => this with { Quantity = some.ToString("0.######", CultureInfo.InvariantCulture) + quantityMatch.Groups[2].Value };
     }
 
     /// <summary>A list in one line, e.g. 水泵2台、台账3本.</summary>
-    public static string Line(IEnumerable<HeldThing> things) => string.Join("、", things.Select(thing => thing.Name + thing.Quantity));
+    public static string FormatLine(IEnumerable<HeldThing> things) => string.Join("、", things.Select(thing => thing.Name + thing.Quantity));
 
     /// <summary>Converts the line to the material shown beside a review item.</summary>
-    public ItemMaterial Shown() =>
+    public ItemMaterial ToItemMaterial() =>
         new(Name + Quantity, Text: string.Join("，", new[] { Sort, Model, $"存放于{Place}", Seal }.Where(part => part is { Length: > 0 })));
 
     /// <summary>A list as papers print it; with the numbers of the seals once there are any.</summary>
@@ -71,8 +71,8 @@ internal sealed partial record HeldThing(string Name, string Quantity, string Mo
         return new(widths, [.. rows.Select(row => row[..widths.Length])], widths.Length);
     }
 
-    private static bool Alike(string one, string other) => CodeText.Normalise(one, out _) == CodeText.Normalise(other, out _);
+    private static bool IsSameText(string one, string other) => CodeText.Normalise(one, out _) == CodeText.Normalise(other, out _);
 
     [GeneratedRegex(@"^([0-9]{1,12}(?:\.[0-9]{1,6})?)\s*([^0-9]*)$")]
-    private static partial Regex Counted();
+    private static partial Regex QuantityPattern();
 }

@@ -18,7 +18,7 @@ internal abstract class Measure : SubProcedure
     public int Unserved { get; set; }
 
     /// <summary>Awaits the issue of a paper of the measure, and counts it as unserved if it is for the party.</summary>
-    public async Task<Paper> Issued(Task<Paper> issue)
+    public async Task<Paper> RecordIssue(Task<Paper> issue)
     {
         var paper = await issue;
         Unserved += paper.ForParty ? 1 : 0;
@@ -26,19 +26,19 @@ internal abstract class Measure : SubProcedure
     }
 
     /// <summary>Records that a paper of the measure was served. A correction is not counted here, because the case tracks it.</summary>
-    public void Served(Paper paper) => Unserved -= paper.CorrectsId is null && Unserved > 0 ? 1 : 0;
+    public void RecordService(Paper paper) => Unserved -= paper.CorrectsId is null && Unserved > 0 ? 1 : 0;
 
     /// <summary>Describes whether and when the measure was carried out, for the reviewer's checklist.</summary>
-    protected (string, string?) CarriedOut() => ("实施情况", InEffectAt is { } at ? $"已于{PaperWords.Of(at)}实施" : "尚未实施");
+    protected (string, string?) DescribeExecution() => ("实施情况", InEffectAt is { } at ? $"已于{PaperWords.Of(at)}实施" : "尚未实施");
 
-    protected InboxSummary Stands(string type, string word, string state, string path, IEnumerable<InboxEntry> entries) =>
-        new(type, word, $"{Number} {PartyName}".Trim(), CaseNumber, state, path, [.. Unserved > 0 ? entries.Prepend(ByOfficers("送达文书")) : entries])
+    protected InboxSummary BuildInboxSummary(string type, string word, string state, string path, IEnumerable<InboxEntry> entries) =>
+        new(type, word, $"{Number} {PartyName}".Trim(), CaseNumber, state, path, [.. Unserved > 0 ? entries.Prepend(EntryForOfficers("送达文书")) : entries])
         {
             Group = WorkGroup.Cases,
         };
 
     /// <summary>An inbox entry for the party, on the party's own page.</summary>
-    protected InboxEntry ByParty(string step) =>
+    protected InboxEntry EntryForParty(string step) =>
         new(step, ActedAt)
         {
             Permission = Permission.StateDefence,

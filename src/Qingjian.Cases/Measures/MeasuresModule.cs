@@ -20,14 +20,14 @@ internal static class MeasuresModule
             .AddSingleton<MeasureLaw>()
             .AddScoped<CurbTrust>()
             .AddScoped<Platform.Messaging.Inbox.IInboxSource, CurbTrustInbox>()
-            .AddScoped<DailyReckoning>()
+            .AddScoped<DailyFineCalculator>()
             .AddSingleton<CountedKinds>()
             .AddScoped<IBriefs, Seizures.SeizureBriefs>();
         services
             .AddTrack<Preservation, PreservationServed>(PreservationStateMachine.Table)
             .Corrects<Preservation>(it =>
                 it.RequiresAny(Permission.InvestigateCases)
-                    .NotFor(SubProcedureRegistration.IsStranger, SubProcedureRegistration.Handlers)
+                    .NotFor(SubProcedureRegistration.IsNotHandler, SubProcedureRegistration.HandlersOnlyMessage)
                     .Field(x => x.Reason)
                     .While(x => x.State == PreservationState.Proposed)
                     .NotCorrected("批准以后以文书为准。文字有误的，请在案件里补正文书。")
@@ -37,10 +37,10 @@ internal static class MeasuresModule
             .AddTrack<Seizure, SeizureServed>(SeizureStateMachine.Table)
             .Corrects<Seizure>(it =>
                 it.RequiresAny(Permission.InvestigateCases)
-                    .NotFor(SubProcedureRegistration.IsStranger, SubProcedureRegistration.Handlers)
+                    .NotFor(SubProcedureRegistration.IsNotHandler, SubProcedureRegistration.HandlersOnlyMessage)
                     .Field(x => x.Reason)
                     .While(x => x.State == SeizureState.Proposed)
-                    .Parts<CorrectSeizure>((finder, x, ct) => finder.Parts(x, ct))
+                    .Parts<CorrectSeizure>((finder, x, ct) => finder.ListParts(x, ct))
                     .AfterChange(correction => correction.Get<CorrectSeizure>().Correct(correction))
                     .NotCorrected("文书的送达日期在案件里更正。文书的文字有误的，请在案件里补正文书。")
                     .WithdrawnBy("refuse", "release")
@@ -57,7 +57,7 @@ internal static class MeasuresModule
     }
 
     /// <summary>The actions on a case by which measures begin.</summary>
-    public static void WithMeasures(this StateMachine<Case, CaseState> stateMachine) =>
+    public static void AddMeasureActions(this StateMachine<Case, CaseState> stateMachine) =>
         stateMachine.UserAction<ProposePreservation, ProposePreservation.Request>(
                 "propose-preservation",
                 "提请先行登记保存",
@@ -93,8 +93,8 @@ internal static class MeasuresModule
         ListCounted.Map(measures);
 
         Group("my/cases").MapGet("/{id}/measures", PartyMeasures.Read).Requires(Permission.StateDefence).WithSummary("本企业案件中被采取的措施");
-        Group("my/seizures").MapWorkflow<Seizure, PartyMeasures.Moved>(SeizureStateMachine.Table, Permission.StateDefence, PartyMeasures.Done);
-        Group("my/curbs").MapWorkflow<Curb, PartyMeasures.Moved>(CurbStateMachine.Table, Permission.StateDefence, PartyMeasures.Done);
+        Group("my/seizures").MapWorkflow<Seizure, PartyMeasures.Moved>(SeizureStateMachine.Table, Permission.StateDefence, PartyMeasures.ToResponse);
+        Group("my/curbs").MapWorkflow<Curb, PartyMeasures.Moved>(CurbStateMachine.Table, Permission.StateDefence, PartyMeasures.ToResponse);
         Group("public/seizures").MapGet("/", PublicRestraints.List<Seizure>).Open().WithSummary("列出公开的查封扣押决定");
         Group("public/curbs").MapGet("/", PublicRestraints.List<Curb>).Open().WithSummary("列出公开的限产停产决定");
 

@@ -29,7 +29,7 @@ internal static class PartyMeasures
     /// <summary>The response to an action of the party.</summary>
     internal sealed record Moved(string Id, long Version);
 
-    private static readonly string[] Own = [Seizure.Term, Seizure.Check, Seizure.Claim, Curb.Term, Curb.PlanTerm, Curb.ReportTerm];
+    private static readonly string[] PartyClockKeys = [Seizure.Term, Seizure.Check, Seizure.Claim, Curb.Term, Curb.PlanTerm, Curb.ReportTerm];
 
     public static async Task<Outcome<List<Held>>> Read(
         string id,
@@ -41,31 +41,31 @@ internal static class PartyMeasures
     {
         if (!await db.Set<Case>().AnyAsync(caseFile => caseFile.Id == id && caseFile.ToldParty, ct))
             return Refusal.NotFound;
-        var held = new List<Held>();
-        await Add(seizures, "seizures", one => $"{HeldThing.Line(one.Things)}{(one.Releases.Count > 0 ? $"。{SeizurePapers.Parts(one)}" : "")}");
-        await Add(curbs, "curbs", one => one.Manner);
-        return held;
+        var measures = new List<Held>();
+        await Add(seizures, "seizures", measure => $"{HeldThing.FormatLine(measure.Things)}{(measure.Releases.Count > 0 ? $"。{SeizurePapers.DescribeReleases(measure)}" : "")}");
+        await Add(curbs, "curbs", measure => measure.Manner);
+        return measures;
 
         async Task Add<T>(Workflow<T> workflow, string path, Func<T, string> demands)
             where T : Restraint
         {
-            foreach (var one in await db.Set<T>().AsNoTracking().Where(each => each.CaseId == id && each.InEffectAt != null).ToListAsync(ct))
+            foreach (var measure in await db.Set<T>().AsNoTracking().Where(each => each.CaseId == id && each.InEffectAt != null).ToListAsync(ct))
             {
                 var clocks = await db.Set<DeadlineInstance>()
                     .AsNoTracking()
-                    .Where(clock => clock.OwnerId == one.Id && Own.Contains(clock.Key))
+                    .Where(clock => clock.OwnerId == measure.Id && PartyClockKeys.Contains(clock.Key))
                     .OrderBy(clock => clock.Position)
                     .ThenBy(clock => clock.OpenedAt)
                     .ToListAsync(ct);
-                held.Add(
+                measures.Add(
                     new(
-                        PublicRestraints.View(one),
-                        $"/api/my/{path}/{one.Id}",
-                        one.DescribeForInbox().State,
-                        one.Version,
-                        demands(one),
+                        PublicRestraints.View(measure),
+                        $"/api/my/{path}/{measure.Id}",
+                        measure.DescribeForInbox().State,
+                        measure.Version,
+                        demands(measure),
                         clocks.ConvertAll(View),
-                        await workflow.NextActions(one, ct)
+                        await workflow.NextActions(measure, ct)
                     )
                 );
             }
@@ -75,14 +75,14 @@ internal static class PartyMeasures
     private static PartyCases.ClockView View(DeadlineInstance c) =>
         new(c.Id, c.Key, c.Name, c.StartOn, c.DueOn, c.NotBefore, c.Provisional, c.DoneOn, c.Working);
 
-    public static Task<Moved> Done(Measure measure, UnitOfWork _) => Task.FromResult(new Moved(measure.Id, measure.Version));
+    public static Task<Moved> ToResponse(Measure measure, UnitOfWork _) => Task.FromResult(new Moved(measure.Id, measure.Version));
 
     /// <summary>Allows the party's own account, or the officers of the case, who enter what the party submits on paper.</summary>
-    public static async Task<Refusal?> NeitherPartyNorOfficer(this CaseWork work) => work.Caller.EnterpriseId is null ? await work.Uncertified() : null;
+    public static async Task<Refusal?> CheckPartyOrOfficer(this CaseWork work) => work.Caller.EnterpriseId is null ? await work.CheckOfficers() : null;
 
     /// <summary>The Beijing day on which the agency received a submission: today if it came from the party's account, otherwise the day that the officer
     /// enters.</summary>
-    public static Outcome<DateOnly> ReceivedOn(this CaseWork work, Measure measure, DateOnly? given)
+    public static Outcome<DateOnly> ResolveReceiptDay(this CaseWork work, Measure measure, DateOnly? given)
     {
         var on = work.Caller.EnterpriseId is null ? given ?? work.Today : work.Today;
         if (on > work.Today || on < BeijingTime.DayOf(measure.InEffectAt!.Value))

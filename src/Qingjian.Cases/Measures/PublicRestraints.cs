@@ -35,26 +35,26 @@ internal static class PublicRestraints
         var page = await db.Set<T>()
             .IgnoreQueryFilters()
             .AsNoTracking()
-            .Where(one => one.InEffectAt != null)
-            .WhereContains(query, one => one.PartyName, one => one.Number)
+            .Where(measure => measure.InEffectAt != null)
+            .WhereContains(query, measure => measure.PartyName, measure => measure.Number)
             .InDivision(query.Division)
-            .Between(query, one => one.InEffectAt)
-            .ToPage(query, new Orders<T>("-from") { ["from"] = one => one.InEffectAt }, ct);
+            .Between(query, measure => measure.InEffectAt)
+            .ToPage(query, new Orders<T>("-from") { ["from"] = measure => measure.InEffectAt }, ct);
         return TypedResults.Ok(page.As(View));
     }
 
-    public static Row View(Restraint one) =>
+    public static Row View(Restraint measure) =>
         new(
-            one.Id,
-            one.PartyName,
-            one.Word,
-            one.Number,
-            one.AgencyName,
-            one.Ground,
-            BeijingTime.DayOf(one.InEffectAt!.Value),
-            one.EndsOn,
-            one.ExtendedOn,
-            one.EndedOn,
-            one.PartsReleasedOn()
+            measure.Id,
+            measure.PartyName,
+            measure.Word,
+            measure.Number,
+            measure.AgencyName,
+            measure.Ground,
+            BeijingTime.DayOf(measure.InEffectAt!.Value),
+            measure.EndsOn,
+            measure.ExtendedOn,
+            measure.EndedOn,
+            measure.PartsReleasedOn()
         );
 }

@@ -12,22 +12,22 @@ internal sealed class WatchMeasures(MattersDb db, Workflow<Preservation> preserv
 {
     public async Task Run(CancellationToken ct)
     {
-        await Sweep<Preservation, LapsePreservation>(preservations, Preservation.Term, ct);
-        await Sweep<Seizure, OverrunSeizure>(seizures, Seizure.Term, ct);
-        await Sweep<Seizure, EndClaimNotice>(seizures, Seizure.Claim, ct);
-        await Sweep<Curb, ExpireCurb>(curbs, Curb.Term, ct);
+        await ExpireOverdue<Preservation, LapsePreservation>(preservations, Preservation.Term, ct);
+        await ExpireOverdue<Seizure, OverrunSeizure>(seizures, Seizure.Term, ct);
+        await ExpireOverdue<Seizure, EndClaimNotice>(seizures, Seizure.Claim, ct);
+        await ExpireOverdue<Curb, ExpireCurb>(curbs, Curb.Term, ct);
     }
 
     // Selects by the deadlines, because their last day can move when a year's calendar is loaded. The workflow skips measures that have moved to another state.
-    private async Task Sweep<T, TAction>(Workflow<T> workflow, string key, CancellationToken ct)
+    private async Task ExpireOverdue<T, TAction>(Workflow<T> workflow, string key, CancellationToken ct)
         where T : Measure
         where TAction : EntityAction<T, TimeUp>
     {
         var today = db.Today;
-        var over = await db.Set<DeadlineInstance>()
+        var overdue = await db.Set<DeadlineInstance>()
             .Where(clock => clock.Key == key && clock.DoneOn == null && clock.DueOn < today)
             .Select(clock => new { clock.OwnerId, clock.DueOn })
             .ToDictionaryAsync(clock => clock.OwnerId, clock => clock.DueOn!.Value, ct);
-        await workflow.RunOnEach<TAction, TimeUp>(over.Keys, measure => new(over[measure.Id]), ct);
+        await workflow.RunOnEach<TAction, TimeUp>(overdue.Keys, measure => new(overdue[measure.Id]), ct);
     }
 }

@@ -8,42 +8,42 @@ namespace Qingjian.Cases.Mobile;
 /// of the case: its clocks are recalculated, and a second person approves.</summary>
 internal sealed class CorrectByReceipt(MattersDb db)
 {
-    private const string Counts = "counts",
+    private const string PrevailingKey = "counts",
         Office = "office",
         Phone = "phone";
 
-    public static IEnumerable<CorrectedPart> Parts(PhoneService service) =>
-        service.Differs ? [new(Counts, "两次登记不一致", "以哪一次为准", Office) { Choices = [new(Office, "已登记的送达"), new(Phone, "这份手机回证")] }] : [];
+    public static IEnumerable<CorrectedPart> ListParts(PhoneService service) =>
+        service.Differs ? [new(PrevailingKey, "两次登记不一致", "以哪一次为准", Office) { Choices = [new(Office, "已登记的送达"), new(Phone, "这份手机回证")] }] : [];
 
     public async Task<Refusal?> Correct(CorrectionContext<PhoneService> correction)
     {
         var (entity, work) = (correction.Entity, correction.Work);
         var paper = await db.Set<Paper>().SingleAsync(each => each.Id == entity.PaperId, work.Cancellation);
         correction.NoteUnchanged("签过名的回证", "不改写");
-        if (correction.Part(Counts, Office) == Office)
-            return !entity.IsOfCase() && paper.Service?.ProofFileId == entity.ReceiptId ? FileReceipt.WithoutClocks(entity, paper, work.Today) : null;
-        return await Replace(correction, paper) ?? await work.RunAction<PhoneService, PreferReceipt, EmptyRequest>(entity, new(entity.Version));
+        if (correction.Part(PrevailingKey, Office) == Office)
+            return !entity.IsOfCase() && paper.Service?.ProofFileId == entity.ReceiptId ? FileReceipt.RegisterWithoutClocks(entity, paper, work.Today) : null;
+        return await ReplaceService(correction, paper) ?? await work.RunAction<PhoneService, PreferReceipt, EmptyRequest>(entity, new(entity.Version));
     }
 
-    private async Task<Refusal?> Replace(CorrectionContext<PhoneService> correction, Paper paper)
+    private async Task<Refusal?> ReplaceService(CorrectionContext<PhoneService> correction, Paper paper)
     {
-        var (entity, signed, ct) = (correction.Entity, correction.Entity.AsService(), correction.Work.Cancellation);
+        var (entity, signed, ct) = (correction.Entity, correction.Entity.ToService(), correction.Work.Cancellation);
         if (!entity.IsOfCase())
-            return FileReceipt.WithoutClocks(entity, paper, correction.Work.Today);
-        var was = paper.Service!;
-        paper.Service = was with { ProofFileId = entity.ReceiptId, ServedByNames = signed.ServedByNames };
+            return FileReceipt.RegisterWithoutClocks(entity, paper, correction.Work.Today);
+        var oldService = paper.Service!;
+        paper.Service = oldService with { ProofFileId = entity.ReceiptId, ServedByNames = signed.ServedByNames };
         if (await db.Set<Case>().FindAsync([entity.OwnerId], ct) is not { } caseFile)
-            return await correction.Get<CorrectCase>().Correct(Entered(await db.Set<SpotPenalty>().SingleAsync(each => each.Id == entity.OwnerId, ct)));
+            return await correction.Get<CorrectCase>().Correct(EnterService(await db.Set<SpotPenalty>().SingleAsync(each => each.Id == entity.OwnerId, ct)));
         return caseFile.Closing?.Archived is not null
             ? Refusal.Of("case-archived", "案卷已经归档，不得修改（生态环境行政处罚办法第八十条）。请写出说明，交档案人员记入备考表。")
-            : await correction.Get<CorrectCase>().Correct(Entered(caseFile));
+            : await correction.Get<CorrectCase>().Correct(EnterService(caseFile));
 
-        CorrectionContext<T> Entered<T>(T owner)
+        CorrectionContext<T> EnterService<T>(T owner)
             where T : class, IStateful
         {
-            var other = correction.With(owner).AddHistory($"《{paper.Title}》的送达", FileReceipt.Told(was), FileReceipt.Told(signed));
-            CorrectService.Enter(other, paper.Id, signed);
-            return other;
+            var ownerCorrection = correction.With(owner).AddHistory($"《{paper.Title}》的送达", FileReceipt.DescribeService(oldService), FileReceipt.DescribeService(signed));
+            CorrectService.Enter(ownerCorrection, paper.Id, signed);
+            return ownerCorrection;
         }
     }
 }

@@ -22,7 +22,7 @@ internal sealed class FollowSighting(MattersDb db, ISources sources, SubProcedur
         var seen = await db.Set<Sighting>().IgnoreQueryFilters().AsNoTracking().SingleAsync(each => each.Id == message.SightingId, ct);
         var visits = db.Inspections.Where(record => record.ClueId != null && record.ClueId == seen.ClueId).Select(record => record.NotebookId);
         var orders = await db.Set<SiteOrder>().Where(each => each.NotebookId == seen.NotebookId || visits.Contains(each.NotebookId)).ToListAsync(ct);
-        List<object> rows = [.. orders.Where(each => each.EnterpriseId != seen.EnterpriseId), .. await Penalties(seen, message.Registered, ct)];
+        List<object> rows = [.. orders.Where(each => each.EnterpriseId != seen.EnterpriseId), .. await ListPenaltyRows(seen, message.Registered, ct)];
         if (rows.Count == 0)
             return;
         foreach (var row in rows)
@@ -31,34 +31,34 @@ internal sealed class FollowSighting(MattersDb db, ISources sources, SubProcedur
         live.Raise("sources");
     }
 
-    private async Task<List<object>> Penalties(Sighting seen, bool registered, CancellationToken ct)
+    private async Task<List<object>> ListPenaltyRows(Sighting sighting, bool registered, CancellationToken ct)
     {
-        if (seen is not { ClueId: { } clueId, EnterpriseId: { } sourceId })
+        if (sighting is not { ClueId: { } clueId, EnterpriseId: { } sourceId })
             return [];
         // The source register may receive a new source only after this code has run.
-        var source = await sources.Enterprise(sourceId, ct);
-        var code = source is null ? seen.CreditCode : source.CreditCode;
-        string?[] names = [seen.Target, source?.PartyName, registered ? seen.PartyName : null, code is null or "" ? source?.LegalRepresentative : null];
-        return await Penalties(clueId, code, names, ct);
+        var source = await sources.FindEnterprise(sourceId, ct);
+        var code = source is null ? sighting.CreditCode : source.CreditCode;
+        string?[] names = [sighting.Target, source?.PartyName, registered ? sighting.PartyName : null, code is null or "" ? source?.LegalRepresentative : null];
+        return await ListPenaltyRows(clueId, code, names, ct);
     }
 
     /// <summary>Lists the cases and penalties of a clue that belong to no source file and whose party has this code, or else one of these names, together with
     /// their dependent rows.</summary>
-    public async Task<List<object>> Penalties(string clueId, string? code, string?[] names, CancellationToken ct)
+    public async Task<List<object>> ListPenaltyRows(string clueId, string? code, string?[] names, CancellationToken ct)
     {
         var cases = (await db.Set<Case>().Where(each => each.ClueId == clueId && each.EnterpriseId == null).ToListAsync(ct)).FindAll(each =>
-            Owns(each.Party)
+            IsSameParty(each.Party)
         );
         var spots = (await db.Set<SpotPenalty>().Where(each => each.ClueId == clueId && each.EnterpriseId == null).ToListAsync(ct)).FindAll(each =>
-            Owns(each.Party)
+            IsSameParty(each.Party)
         );
         List<string> ids = [.. cases.Select(each => each.Id), .. spots.Select(each => each.Id)];
         List<object> rows = [.. cases, .. spots, .. await db.Set<FineStretch>().Where(row => ids.Contains(row.AccountId)).ToListAsync(ct)];
         foreach (var caseFile in cases)
-            rows.AddRange(await procedures.Of(caseFile, ct));
+            rows.AddRange(await procedures.ListForCase(caseFile, ct));
         return rows;
 
-        bool Owns(Party party) =>
+        bool IsSameParty(Party party) =>
             party.Post is null
             && (
                 code is { Length: > 0 } && party.CreditCode is not null

@@ -19,11 +19,11 @@ internal sealed record PaperOwner(string Type, string Id, string Matter, string 
 /// <summary>The issued papers that wait for their service.</summary>
 internal sealed class PapersToServe(MattersDb db, SubProcedureStore procedures, IStandIns standIns, Workflow<Case> cases, Workflow<SpotPenalty> spots)
 {
-    private const int Max = 300,
+    private const int MaxPapers = 300,
         MaxVisits = 30;
 
     // Transfer papers go to another authority, which responds by its own procedure.
-    private static readonly string[] Transfers = ["DOC43", "DOC45", "DOC46"];
+    private static readonly string[] TransferCodes = ["DOC43", "DOC45", "DOC46"];
 
     internal sealed record Due(string Id, string Title, string? Number, DateOnly PrintedOn, PaperOwner Owner);
 
@@ -43,24 +43,24 @@ internal sealed class PapersToServe(MattersDb db, SubProcedureStore procedures, 
             .ToListAsync(ct);
         var waiting = db.Set<Paper>()
             .AsNoTracking()
-            .Where(paper => paper.ForParty && paper.Service == null && paper.CancelledReason == null && !Transfers.Contains(paper.Code))
+            .Where(paper => paper.ForParty && paper.Service == null && paper.CancelledReason == null && !TransferCodes.Contains(paper.Code))
             .Where(paper => paper.OwnerType != "task" || visits.Contains(paper.OwnerId));
-        List<string> handled = [.. visits, .. await Handled(waiting.Select(paper => paper.OwnerId), ct)];
-        var own = waiting.Where(paper => paper.IssuedBy == me || handled.Contains(paper.OwnerId));
-        List<Paper> papers = [.. await Latest(waiting, ct), .. await Latest(own, ct)];
+        List<string> handledIds = [.. visits, .. await ListHandledIds(waiting.Select(paper => paper.OwnerId), ct)];
+        var ownPapers = waiting.Where(paper => paper.IssuedBy == me || handledIds.Contains(paper.OwnerId));
+        List<Paper> papers = [.. await ListLatest(waiting, ct), .. await ListLatest(ownPapers, ct)];
         var due = new List<Due>();
         // If a visit was dispatched again, only its latest notice is valid.
         foreach (var paper in papers.DistinctBy(paper => paper.OwnerType == "task" ? paper.OwnerId : paper.Id))
-            if (await OwnerOf(paper, ct) is { } owner && await MayGo(paper, owner, ct))
+            if (await FindOwner(paper, ct) is { } owner && await CanBeServed(paper, owner, ct))
                 due.Add(new(paper.Id, paper.Title, paper.Number, paper.PrintedOn, owner));
         return TypedResults.Ok(new Answer(due));
     }
 
     /// <summary>Null for a paper that is served on no party, or whose file the caller does not see.</summary>
-    public async Task<PaperOwner?> OwnerOf(Paper paper, CancellationToken ct)
+    public async Task<PaperOwner?> FindOwner(Paper paper, CancellationToken ct)
     {
         var me = db.Caller.PersonId;
-        if (!paper.ForParty || Transfers.Contains(paper.Code))
+        if (!paper.ForParty || TransferCodes.Contains(paper.Code))
             return null;
         if (paper.OwnerType == "task")
             return await db.Tasks.FindAsync([paper.OwnerId], ct) is { } task
@@ -68,7 +68,7 @@ internal sealed class PapersToServe(MattersDb db, SubProcedureStore procedures, 
                 : null;
         if (paper.OwnerType == "site-order")
             return paper.Code != "DOC15" && await db.Set<SiteOrder>().FindAsync([paper.OwnerId], ct) is { } order
-                ? new("site-order", order.Id, order.Cause, order.PartyName, null, null, "", NameList.In(order.OfficerIds).Contains(me))
+                ? new("site-order", order.Id, order.Cause, order.PartyName, null, null, "", NameList.Split(order.OfficerIds).Contains(me))
                 : null;
         var id = (await procedures.Find(new(paper.OwnerType, paper.OwnerId), ct))?.CaseId ?? paper.OwnerId;
         if ((await db.Set<Case>().FindAsync([id], ct) ?? await standIns.Find(id, ct)) is not { Party: var party } caseFile)
@@ -78,31 +78,31 @@ internal sealed class PapersToServe(MattersDb db, SubProcedureStore procedures, 
         return new(caseFile.OnTheSpot ? "spot-penalty" : "case", id, caseFile.Heading(), party.Name, form, signer, party.Address, mine);
     }
 
-    private static Task<List<Paper>> Latest(IQueryable<Paper> papers, CancellationToken ct) =>
-        papers.OrderByDescending(paper => paper.IssuedAt).ThenBy(paper => paper.Id).Take(Max).ToListAsync(ct);
+    private static Task<List<Paper>> ListLatest(IQueryable<Paper> papers, CancellationToken ct) =>
+        papers.OrderByDescending(paper => paper.IssuedAt).ThenBy(paper => paper.Id).Take(MaxPapers).ToListAsync(ct);
 
     // Ids of the paper owners that the caller handles as an officer, and of the caller's sub-procedures.
-    private async Task<List<string>> Handled(IQueryable<string> owners, CancellationToken ct)
+    private async Task<List<string>> ListHandledIds(IQueryable<string> owners, CancellationToken ct)
     {
         var me = db.Caller.PersonId;
-        var named = $"%\"{me}\"%";
+        var personPattern = $"%\"{me}\"%";
         var files = await db.Set<Case>()
-            .Where(caseFile => owners.Contains(caseFile.Id) && EF.Functions.Like((string)(object)caseFile.Roles, named))
+            .Where(caseFile => owners.Contains(caseFile.Id) && EF.Functions.Like((string)(object)caseFile.Roles, personPattern))
             .Select(caseFile => new { caseFile.Id, caseFile.Roles })
             .ToListAsync(ct);
-        var penalties = db.Set<SpotPenalty>().Where(spot => owners.Contains(spot.Id) && EF.Functions.Like((string)(object)spot.Officers, named));
+        var penalties = db.Set<SpotPenalty>().Where(spot => owners.Contains(spot.Id) && EF.Functions.Like((string)(object)spot.Officers, personPattern));
         var orders = db.Set<SiteOrder>().Where(order => owners.Contains(order.Id) && order.OfficerIds.Contains(me));
         return
         [
             .. files.Where(file => file.Roles.Exists(role => role.PersonId == me && role.Role == CaseRoleKind.Investigator)).Select(file => file.Id),
             .. await penalties.Select(spot => spot.Id).ToListAsync(ct),
             .. await orders.Select(order => order.Id).ToListAsync(ct),
-            .. await procedures.HandledBy(me, ct),
+            .. await procedures.ListIdsHandledBy(me, ct),
         ];
     }
 
     // Whether the case page would offer to serve the paper. A superseded notice must not reach the party.
-    private async Task<bool> MayGo(Paper paper, PaperOwner owner, CancellationToken ct)
+    private async Task<bool> CanBeServed(Paper paper, PaperOwner owner, CancellationToken ct)
     {
         var next = owner.Type switch
         {

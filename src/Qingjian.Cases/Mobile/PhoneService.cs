@@ -61,7 +61,7 @@ internal sealed class PhoneService : IStateful<PhoneServiceState>, IHoldsFiles
     /// <summary>Whether the paper belongs to a case or an on-the-spot penalty, whose clocks start with the service.</summary>
     public bool IsOfCase() => FileType is "case" or "spot-penalty";
 
-    public Service AsService()
+    public Service ToService()
     {
         var (method, names) = (RefusalReason is null ? ServiceMethod.Direct : ServiceMethod.Left, Officers.Split('、'));
         return new(method, Receiver, Relation, ReceivedOn, names, Witness, RefusalReason, ReceiptId, "", ArrivedAt, names[0]) { Place = Place };

@@ -57,7 +57,7 @@ internal static class PhoneServicesModule
                     .Field(x => x.ReceivedOn)
                     .Field(x => x.Receiver)
                     .Field(x => x.Relation)
-                    .Parts(CorrectByReceipt.Parts)
+                    .Parts(CorrectByReceipt.ListParts)
                     .ReliedOn(_ => true, "送达决定当事人的期限")
                     .AfterChange(correction => correction.Get<CorrectByReceipt>().Correct(correction))
                     .WithdrawnBy("set-aside")

@@ -16,7 +16,7 @@ internal sealed class ReceiveExported(
     IOptions<JsonOptions> json
 )
 {
-    private const string Place = "served";
+    private const string SealPlace = "served";
 
     /// <param name="Key">An AES-256 key, wrapped for the server.</param>
     /// <param name="Sealed">JSON with what the phone would have sent, as <c>order</c> or as <c>service</c>, sealed for the place <c>served</c>.</param>
@@ -34,24 +34,24 @@ internal sealed class ReceiveExported(
             return Refusal.Of("phone-unknown", "这份回证不是在您的手机上签的。请交给送达人所在单位的执法负责人收入。").WithStatus(StatusCodes.Status404NotFound);
         if (phone.State == PhoneState.Lost)
             return Refusal.Of("phone-lost", "这部手机已经报失。请核实并登记找回，再收入它的回证。");
-        var (owner, name) = await phone.Owner(holders, ct);
+        var (owner, name) = await phone.FindOwner(holders, ct);
         var officer = new OriginalActor(owner, name, "执法人员");
-        return Open(request, phone, await keys.Get(ct)) switch
+        return DecryptContent(request, phone, await keys.Get(ct)) switch
         {
-            { Order: { } order } => await db.DoneBy(officer, () => orders.Handle(order, officer.PersonId, ct)),
-            { Service: { } service } => (await db.DoneBy(officer, () => receipts.Handle(service, officer.PersonId, ct))).Fault(),
+            { Order: { } order } => await db.RunAsDoneBy(officer, () => orders.Handle(order, officer.PersonId, ct)),
+            { Service: { } service } => (await db.RunAsDoneBy(officer, () => receipts.Handle(service, officer.PersonId, ct))).Fault(),
             _ => Refusal.Of("notebook-unfit", "这份回证的签名或者密钥与本系统对不上，没有收下。请在手机上重新导出。"),
         };
     }
 
-    private Content? Open(Request request, Phone phone, InstallationKeys.Pair installation)
+    private Content? DecryptContent(Request request, Phone phone, InstallationKeys.Pair installation)
     {
         if (installation.Unwrap(request.Key) is not { Length: 32 } secret)
             return null;
-        using var key = new AesGcm(secret, PhoneSeal.Tag);
+        using var key = new AesGcm(secret, PhoneSeal.TagBytes);
         if (
-            PhoneSeal.Open(key, request.Sealed, Place) is not { } text
-            || !phone.Signed($"{Place}\n{Convert.ToHexStringLower(SHA256.HashData(text))}", request.Signature)
+            PhoneSeal.Open(key, request.Sealed, SealPlace) is not { } text
+            || !phone.HasSigned($"{SealPlace}\n{Convert.ToHexStringLower(SHA256.HashData(text))}", request.Signature)
         )
             return null;
         try

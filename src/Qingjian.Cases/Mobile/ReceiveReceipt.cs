@@ -17,12 +17,12 @@ internal sealed class ReceiveReceipt(MattersDb db, Workflow<PhoneService> workfl
     public async Task<Outcome<Taken>> Handle(Request request, string officerId, CancellationToken ct)
     {
         var (id, signed) = (SignedReceipt.RowId(officerId, request.Id), request.Receipt);
-        if (await db.Set<PhoneService>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is { } known)
-            return new Taken(id, known.Obstacle);
-        if (await db.Set<Paper>().FindAsync([request.PaperId], ct) is not { } paper || await papers.OwnerOf(paper, ct) is not { } owner)
+        if (await db.Set<PhoneService>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is { } existing)
+            return new Taken(id, existing.Obstacle);
+        if (await db.Set<Paper>().FindAsync([request.PaperId], ct) is not { } paper || await papers.FindOwner(paper, ct) is not { } owner)
             return Refusal.Of("paper-unknown", "您现在看不到这份文书。请打印回证，交给承办人登记。").WithStatus(StatusCodes.Status404NotFound);
-        if (!(await signed.Store(files, paper.Number, paper.Division, ct)).Try(out var sheet, out var unfit))
-            return unfit;
+        if (!(await signed.Store(files, paper.Number, paper.Division, ct)).Try(out var sheet, out var refusal))
+            return refusal;
 
         var service = new PhoneService
         {
@@ -46,15 +46,15 @@ internal sealed class ReceiveReceipt(MattersDb db, Workflow<PhoneService> workfl
             ReceiptId = sheet.Id,
             ArrivedAt = db.Now,
         };
-        var line = $"手机传来《{paper.Title}》的送达回证，{BeijingTime.InChinese(service.ReceivedOn)}{ServiceProof.WordOf(service.AsService().Method)}";
+        var line = $"手机传来《{paper.Title}》的送达回证，{BeijingTime.InChinese(service.ReceivedOn)}{ServiceProof.WordOf(service.ToService().Method)}";
         var work = workflow.BeginCreate(service, "receive", line, ct);
         if (await filing.Execute(service, new(0), work) is { } why)
         {
             await db.DiscardChanges();
-            (service.State, service.Obstacle, service.Differs) = (PhoneServiceState.Waiting, why.Message, why.Code == FileReceipt.Differs);
+            (service.State, service.Obstacle, service.Differs) = (PhoneServiceState.Waiting, why.Message, why.Code == FileReceipt.DiffersCode);
             work = workflow.BeginCreate(service, "receive", line, ct).WithReason(why.Message);
             // An archived case file accepts nothing more, so the receipt is then stored only here.
-            _ = await filing.Keep(service, $"{line}，有待核对：{why.Message}", work);
+            _ = await filing.FileSheet(service, $"{line}，有待核对：{why.Message}", work);
         }
         work.Audit.AttachFile(sheet.Id, sheet.Sha256, sheet.Size);
         await workflow.Commit(service, work);

@@ -15,7 +15,7 @@ internal sealed class AdvisedCases(MattersDb db) : IAdvisable
                 $"/cases/{id}",
                 caseFile.State == CaseState.Filing || CaseStateMachine.Underway.Contains(caseFile.State),
                 [.. caseFile.Roles.Select(role => role.PersonId)],
-                [.. (await db.Recused(caseFile.EnterpriseId, ct)).Keys]
+                [.. (await db.LoadRecusalReasons(caseFile.EnterpriseId, ct)).Keys]
             )
             : null;
 
@@ -23,11 +23,11 @@ internal sealed class AdvisedCases(MattersDb db) : IAdvisable
     public async Task<bool> IsArchived(string id, CancellationToken ct)
     {
         var visits = await db.Inspections.IgnoreQueryFilters().Where(each => each.TaskId == id).Select(each => each.Id).ToListAsync(ct);
-        var further = db.Set<CaseEvidence>().Where(each => each.Origin == "inspection" && visits.Contains(each.OriginId!)).Select(each => each.CaseId);
+        var casesCitingVisits = db.Set<CaseEvidence>().Where(each => each.Origin == "inspection" && visits.Contains(each.OriginId!)).Select(each => each.CaseId);
         var closings = await db.Set<Case>()
             .IgnoreQueryFilters()
             .AsNoTracking()
-            .Where(each => each.Id == id || visits.Contains(each.InspectionId!) || further.Contains(each.Id))
+            .Where(each => each.Id == id || visits.Contains(each.InspectionId!) || casesCitingVisits.Contains(each.Id))
             .Select(each => each.Closing)
             .ToListAsync(ct);
         return closings.Exists(closing => closing?.Archived is not null);

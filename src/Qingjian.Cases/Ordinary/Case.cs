@@ -221,20 +221,20 @@ internal sealed class Case : IStateful<CaseState>, INumbered, IOfEnterprise
 
     /// <summary>Ids under which the case's papers and deadlines are stored: its own, those of its sub-procedures, and those of the orders made on
     /// site.</summary>
-    public List<string> Owners() => [Id, .. Companions().Select(each => each.Id)];
+    public List<string> ListOwnerIds() => [Id, .. ListCompanions().Select(each => each.Id)];
 
     /// <summary>The entities whose papers and evidence are in this case's file.</summary>
-    public List<TrackName> Companions() =>
+    public List<TrackName> ListCompanions() =>
         [.. Tracks, .. Orders().Select(order => order.SiteOrderId).OfType<string>().Select(id => new TrackName("site-order", id))];
 
     /// <summary>Every order to rectify, round by round.</summary>
     public List<Rectification> Orders() => Rectification is null ? [] : [.. EarlierOrders, Rectification];
 
     /// <summary>Whether a re-inspection ever found an order to rectify not obeyed.</summary>
-    public bool Defied() => Orders().Exists(order => order.Finding is ReinspectionFinding.Continuing or ReinspectionFinding.Refused);
+    public bool HasDefiedOrder() => Orders().Exists(order => order.Finding is ReinspectionFinding.Continuing or ReinspectionFinding.Refused);
 
     /// <summary>Whether the article or the penalty requires something within a term (限期) that no served order has set yet.</summary>
-    public bool TermUnset() =>
+    public bool IsTermUnset() =>
         Party.Post is null
         && Daily is null
         && !Orders().Exists(order => order.ServedOn is not null)
@@ -254,14 +254,14 @@ internal sealed class Case : IStateful<CaseState>, INumbered, IOfEnterprise
     public bool IsHandledBy(string? personId) => Investigators.Any(each => each.PersonId == personId);
 
     /// <summary>Stores the time of the last action and the due dates of the running clocks, for the inbox.</summary>
-    public void Acted(DateTimeOffset at, IReadOnlyCollection<DeadlineInstance> running)
+    public void RecordAction(DateTimeOffset at, IReadOnlyCollection<DeadlineInstance> running)
     {
         ActedAt = at;
-        Watch(running);
+        UpdateDueDates(running);
     }
 
     /// <summary>Stores the due dates of the running clocks, for the inbox.</summary>
-    public void Watch(IReadOnlyCollection<DeadlineInstance> running)
+    public void UpdateDueDates(IReadOnlyCollection<DeadlineInstance> running)
     {
         DueOn = running.Where(clock => clock.Watched && clock.Key is not ("statement" or "hearing_request")).Min(clock => clock.DueOn);
         WorkDueOn = running
@@ -273,16 +273,16 @@ internal sealed class Case : IStateful<CaseState>, INumbered, IOfEnterprise
 
     /// <summary>A new statement by the party returns the case to the stage at which statements are answered. Without a served notice there is no such
     /// stage.</summary>
-    public void HearParty()
+    public void ReturnToNotified()
     {
         if (State is CaseState.LegalReview or CaseState.Collective && Notice?.ReceivedOn is not null)
             State = CaseState.Notified;
     }
 
     InboxSummary IStateful.DescribeForInbox() =>
-        new("case", "案件", Number.Length > 0 ? $"{Number} {Title}" : Title, Agency.ShortName, State.InChinese(), $"/cases/{Id}", [.. CaseInboxEntries.Of(this)])
+        new("case", "案件", Number.Length > 0 ? $"{Number} {Title}" : Title, Agency.ShortName, State.InChinese(), $"/cases/{Id}", [.. CaseInboxEntries.ListEntries(this)])
         {
             Group = WorkGroup.Cases,
-            Matter = CaseInboxEntries.Matter(this),
+            Matter = CaseInboxEntries.DescribeMatter(this),
         };
 }

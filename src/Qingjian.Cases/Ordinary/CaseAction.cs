@@ -52,7 +52,7 @@ internal abstract class CaseAction<TRequest>(CaseServices services) : EntityActi
     protected virtual Task<bool> IsOffered(CaseWork work) => Task.FromResult(true);
 
     /// <summary>Whether the action's own rules hold, for an action that is offered only then.</summary>
-    protected async Task<bool> Allowed(CaseWork work) => await work.Check(Rules) is null;
+    protected async Task<bool> PassesRules(CaseWork work) => await work.Check(Rules) is null;
 
     /// <summary>Performs the action. It refuses only if something cannot be found or read, or if its <see cref="ResultRules"/> are broken.</summary>
     protected virtual Task<Refusal?> Execute(CaseWork work, TRequest request) => Task.FromResult<Refusal?>(null);
@@ -61,7 +61,7 @@ internal abstract class CaseAction<TRequest>(CaseServices services) : EntityActi
         [
             CaseRules.NotClosedElsewhere,
             .. AfterArchive ? [] : new[] { CaseRules.NotArchived },
-            .. Role is { } role ? [CaseSeparation.Rule(role, RoleIn)] : Array.Empty<Rule<CaseWork>>(),
+            .. Role is { } role ? [CaseSeparation.BuildRule(role, RoleIn)] : Array.Empty<Rule<CaseWork>>(),
             .. Rules,
             .. PaperHeading.RulesFor(GetType()),
         ];
@@ -77,13 +77,13 @@ internal abstract class CaseAction<TRequest>(CaseServices services) : EntityActi
     public sealed override async Task<Refusal?> Execute(Case entity, TRequest request, UnitOfWork work)
     {
         var onCase = new CaseWork(services, entity, work);
-        if (RoleIn(entity) is { } role && onCase.AssignRole(role) is { } same)
-            return same;
-        services.Name(entity);
-        if ((await onCase.Tick(request) ?? await work.Check(RequestRules, new(onCase, request)) ?? await Execute(onCase, request)) is { } why)
+        if (RoleIn(entity) is { } role && onCase.AssignRole(role) is { } roleConflict)
+            return roleConflict;
+        services.FillMissingTitles(entity);
+        if ((await onCase.RecordTicks(request) ?? await work.Check(RequestRules, new(onCase, request)) ?? await Execute(onCase, request)) is { } why)
             return why;
         await services.UnitHeads.AskForNew(work);
-        if (services.Clocks.LateNow(entity.Id) is { } late)
+        if (services.Clocks.DescribeLateSteps(entity.Id) is { } late)
             work.AddHistory($"{work.Audit.Title}（{late}）");
         work.AddEvidenceDetail(
             new
@@ -93,7 +93,7 @@ internal abstract class CaseAction<TRequest>(CaseServices services) : EntityActi
                 ticks = onCase.Approval?.Items,
             }
         );
-        entity.Acted(work.Now, await services.Clocks.Running(entity.Id, work.Cancellation));
+        entity.RecordAction(work.Now, await services.Clocks.FindRunning(entity.Id, work.Cancellation));
         return null;
     }
 }

@@ -8,10 +8,10 @@ namespace Qingjian.Cases.Ordinary;
 internal sealed class CaseEvidence : IDivisionScoped, IHoldsFiles
 {
     /// <summary>The prefix of the name of a clue's attachment.</summary>
-    public const string OfClue = "线索材料";
+    public const string CluePrefix = "线索材料";
 
     /// <summary>The name for the rows of other systems' tables that raised a suspicion. Only their originals prove an element.</summary>
-    public const string ComparedSheet = $"{OfClue}（比对表）";
+    public const string ComparedSheet = $"{CluePrefix}（比对表）";
 
     public required string Id { get; init; }
     public required string CaseId { get; init; }
@@ -53,16 +53,16 @@ internal sealed class CaseEvidence : IDivisionScoped, IHoldsFiles
 
     /// <summary>Whether the piece is an attachment of the clue. It contains the clue's text, which may be an informant's, so no paper prints what it
     /// proves.</summary>
-    public bool CameWithClue() => this is { Origin: "file", Sha256: null } && Name.StartsWith(OfClue, StringComparison.Ordinal);
+    public bool CameWithClue() => this is { Origin: "file", Sha256: null } && Name.StartsWith(CluePrefix, StringComparison.Ordinal);
 
     /// <summary>The same piece in the file of another case.</summary>
     public CaseEvidence CopyFor(string caseId, int ordinal, DateTimeOffset at, string byName) => Copy(caseId, ordinal, at, byName, Proves, sameParty: true);
 
     /// <summary>Copies the piece for another party, who has not been told its result and whose identity it does not prove. The copy replaces 当事人 with the name
     /// of the original party, or with the firm's name for what was seen or measured on site.</summary>
-    public CaseEvidence SharedWith(Party giver, string caseId, int ordinal, DateTimeOffset at, string byName)
+    public CaseEvidence CopyForOtherParty(Party sourceParty, string caseId, int ordinal, DateTimeOffset at, string byName)
     {
-        var name = Origin is "inspection" or "interview" or "photo" or "verdict" ? giver.Post?.Firm ?? giver.Name : giver.Name;
+        var name = Origin is "inspection" or "interview" or "photo" or "verdict" ? sourceParty.Post?.Firm ?? sourceParty.Name : sourceParty.Name;
         return Copy(caseId, ordinal, at, byName, Proves.Replace("当事人", name, StringComparison.Ordinal), sameParty: false);
     }
 

@@ -9,7 +9,7 @@ namespace Qingjian.Cases.Ordinary;
 internal static class CaseGuards
 {
     /// <summary>The first violation whose fine deviates from the table and awaits a head's approval.</summary>
-    public static Violation? Deviating(this Case caseFile) => caseFile.Violations().FirstOrDefault(one => one.Assessment is { AwaitsApproval: true });
+    public static Violation? FindPendingDeviation(this Case caseFile) => caseFile.Violations().FirstOrDefault(one => one.Assessment is { AwaitsApproval: true });
 
     /// <summary>Whether the case rests on data of a monitor that nobody has reviewed (处罚法 art 41).</summary>
     /// <param name="caseFile">The case.</param>
@@ -18,32 +18,32 @@ internal static class CaseGuards
         caseFile.MonitorReview is null && evidence.Any(each => each.Origin == "verdict");
 
     /// <summary>Whether a review still stands on the present facts and evidence.</summary>
-    public static bool Stands(this Case caseFile, Review? review) =>
+    public static bool IsReviewValid(this Case caseFile, Review? review) =>
         review is not null && review.Items.All(i => i.Passed) && review.EvidenceVersion == caseFile.EvidenceVersion;
 
     /// <summary>Whether the legal review still stands: on the present facts, and on all that the party has said.</summary>
-    public static bool LegalReviewStands(this Case caseFile) => caseFile.Stands(caseFile.LegalReview) && !caseFile.HeardAfter(caseFile.LegalReview!.At);
+    public static bool LegalReviewStands(this Case caseFile) => caseFile.IsReviewValid(caseFile.LegalReview) && !caseFile.WasHeardAfter(caseFile.LegalReview!.At);
 
     /// <summary>Whether the heads agreed on the present facts, and on all that the party has said.</summary>
     public static bool DiscussionStands(this Case caseFile) =>
-        caseFile.Discussion is { Agreed: true } held && held.EvidenceVersion == caseFile.EvidenceVersion && !caseFile.HeardAfter(held.At);
+        caseFile.Discussion is { Agreed: true } discussion && discussion.EvidenceVersion == caseFile.EvidenceVersion && !caseFile.WasHeardAfter(discussion.At);
 
     /// <summary>Whether the heads still need to meet: they have not agreed, or the file has gained material since they did.</summary>
-    public static bool ToDiscuss(this Case caseFile) => !caseFile.DiscussionStands() || caseFile.LegalReview?.At > caseFile.Discussion!.At;
+    public static bool NeedsDiscussion(this Case caseFile) => !caseFile.DiscussionStands() || caseFile.LegalReview?.At > caseFile.Discussion!.At;
 
     /// <summary>Whether the party stated its case, or was heard, after an instant.</summary>
-    public static bool HeardAfter(this Case caseFile, DateTimeOffset at) =>
-        caseFile.Defence?.StatedAt > at || (caseFile.Hearing is { PartyAbsent: false } held && held.RecordedAt > at);
+    public static bool WasHeardAfter(this Case caseFile, DateTimeOffset at) =>
+        caseFile.Defence?.StatedAt > at || (caseFile.Hearing is { PartyAbsent: false } hearing && hearing.RecordedAt > at);
 
     /// <summary>Whether the party has waived every right for which its response period runs.</summary>
-    public static bool WindowWaived(this Case caseFile) =>
-        caseFile.Defence is { WaivedAt: not null } waived && (caseFile.Notice?.HearingOffered != true || waived.HearingWaived || waived.HearingAskedAt is not null);
+    public static bool IsWindowWaived(this Case caseFile) =>
+        caseFile.Defence is { WaivedAt: not null } defence && (caseFile.Notice?.HearingOffered != true || defence.HearingWaived || defence.HearingAskedAt is not null);
 
     /// <summary>Why the case needs legal review, by law or for one of its <see cref="Doubts"/>; null where it does not.</summary>
-    public static string? LegalReviewNeeded(Case caseFile) => LegalReviewOrdered(caseFile) ?? (caseFile.Report?.Doubts is [_, ..] ? "有易被撤销的疑点" : null);
+    public static string? ExplainReviewNeed(Case caseFile) => ExplainMandatoryReview(caseFile) ?? (caseFile.Report?.Doubts is [_, ..] ? "有易被撤销的疑点" : null);
 
     /// <summary>Why legal review is mandatory (办法30 art 49), or null.</summary>
-    public static string? LegalReviewOrdered(Case caseFile) =>
+    public static string? ExplainMandatoryReview(Case caseFile) =>
         // A party that stays away without reason has given up the hearing (处罚法 art 64).
         caseFile.Hearing
             is { PartyAbsent: false }
@@ -55,8 +55,8 @@ internal static class CaseGuards
         : null;
 
     /// <summary>Whether the notified penalty requires collective discussion. <see cref="DiscussionLaw"/> can also answer this before the notice.</summary>
-    public static DiscussionNeed DiscussionTold(this Case caseFile) =>
-        caseFile.Notice is { } notice ? (notice.Discussed ?? new(notice.HearingOffered ? notice.HearingReason : null)).Or(caseFile, notice.Penalty) : new(null);
+    public static DiscussionNeed NoticeDiscussionNeed(this Case caseFile) =>
+        caseFile.Notice is { } notice ? (notice.Discussed ?? new(notice.HearingOffered ? notice.HearingReason : null)).WithMandatoryReasons(caseFile, notice.Penalty) : new(null);
 
     /// <summary>A penalty that is not public yet; one that was held unlawful is taken out of public view instead (处罚法 art 48).</summary>
     public static bool AwaitsPublication(this Case caseFile) =>
@@ -65,14 +65,14 @@ internal static class CaseGuards
         && caseFile.Undone.All(each => each.Decision.PaperId != decision.PaperId);
 
     /// <summary>A key that identifies the chosen legal bases; null before any is chosen.</summary>
-    public static string? BasisKey(this Case caseFile) => caseFile.Joined(one => one.Law?.Chosen.Key) is { Length: > 0 } keys ? keys : null;
+    public static string? BasisKey(this Case caseFile) => caseFile.JoinDistinct(one => one.Law?.Chosen.Key) is { Length: > 0 } keys ? keys : null;
 
     /// <summary>Whether a penalty is heavier than the notified one: a larger fine in total or for one violation, or a warning or another kind that was not
     /// notified.</summary>
-    public static bool Heavier(Penalty penalty, Penalty told) =>
-        penalty.Fine > (told.Fine ?? Money.Zero)
-        || (penalty.Parts ?? []).Zip(told.Parts ?? []).Any(part => part.First.Fine > (part.Second.Fine ?? Money.Zero))
-        || (penalty.Warning && !told.Warning && (told.Fine ?? Money.Zero) == Money.Zero)
-        || penalty.Other.Except(told.Other).Any()
-        || penalty.Confiscated > (told.Confiscated ?? Money.Zero);
+    public static bool IsHeavier(Penalty penalty, Penalty notified) =>
+        penalty.Fine > (notified.Fine ?? Money.Zero)
+        || (penalty.Parts ?? []).Zip(notified.Parts ?? []).Any(part => part.First.Fine > (part.Second.Fine ?? Money.Zero))
+        || (penalty.Warning && !notified.Warning && (notified.Fine ?? Money.Zero) == Money.Zero)
+        || penalty.Other.Except(notified.Other).Any()
+        || penalty.Confiscated > (notified.Confiscated ?? Money.Zero);
 }

@@ -44,7 +44,7 @@ internal static class CaseRules
             "调查须由两名以上具有执法资格的人员进行，本案承办人不足两名。"
         ),
         Handler,
-        new("certificate", "承办人都在岗，执法证件当日有效", "行政处罚法第四十二条", it => it.UnfitOfficer()),
+        new("certificate", "承办人都在岗，执法证件当日有效", "行政处罚法第四十二条", it => it.CheckCertificates()),
     ];
 
     public static readonly Rule<CaseWork> NotDaily = new(
@@ -79,16 +79,16 @@ internal static class CaseRules
 
     /// <summary>For the steps that would have to be repeated if the legal basis changed.</summary>
     public static readonly Rule<CaseWork> BasisCurrent = new("law-changed", "选定依据以后法律有变化的，已经重新选定", "行政处罚法第三十七条", it =>
-        it.Law.Outdated(it.Case, it.Today)
+        it.Law.CheckOutdated(it.Case, it.Today)
     );
 
-    public static readonly Rule<CaseWork> InTime = new("limitation", "违法行为在追责期限内被发现", "行政处罚法第三十六条", it => it.Law.Lapsed(it.Case));
+    public static readonly Rule<CaseWork> InTime = new("limitation", "违法行为在追责期限内被发现", "行政处罚法第三十六条", it => it.Law.CheckLimitation(it.Case));
 
     public static readonly Rule<CaseWork> Reviewed = new(
         "not-reviewed",
         "案件审查已经通过，此后事实、证据没有变化",
         "生态环境行政处罚办法第三十九条",
-        it => !it.Case.Stands(it.Case.Review),
+        it => !it.Case.IsReviewValid(it.Case.Review),
         "案件审查尚未通过，或审查后事实、证据有变化。请先由审查人员审查。"
     );
 
@@ -107,7 +107,7 @@ internal static class CaseRules
         "no-evidence",
         "案卷中有证据",
         "生态环境行政处罚办法第二十六条",
-        async it => (await it.Evidence()).Count == 0,
+        async it => (await it.LoadEvidence()).Count == 0,
         "案卷中没有证据。请先登记证据。"
     )
     {
@@ -117,7 +117,7 @@ internal static class CaseRules
 
     /// <summary>Evidence added after the decision is ignored, because the decision was not based on it.</summary>
     public static readonly Rule<CaseWork> ResultTold = new("result-not-told", "监测报告的结果已经告知当事人", "生态环境行政处罚办法第二十九条", async it =>
-        (await it.Evidence()).FirstOrDefault(each =>
+        (await it.LoadEvidence()).FirstOrDefault(each =>
             each.MonitoringReport && !(each.AddedAt > it.Case.Decision?.At) && (each.ResultToldOn is null || each.ResultToldOn > it.Case.Decision?.On)
         )
             is { } untold
@@ -191,13 +191,13 @@ internal static class CaseRules
     );
 
     /// <summary>An administrative penalty must not replace a criminal one, and a case cannot end while a hint of a crime is open.</summary>
-    public static Rule<CaseWork> NoOpenHint(ICrimeHints hints) =>
+    public static Rule<CaseWork> RequireNoOpenHint(ICrimeHints hints) =>
         new("crime-hint-open", "有涉嫌犯罪提示的，已经提请移送，或者不移送的理由已经负责人批准", "行政处罚法第二十七条", async it =>
-            (await hints.Open(it.Case, it.Cancellation))?.Why
+            (await hints.FindOpenHint(it.Case, it.Cancellation))?.Why
         );
 
     /// <summary>Refuses answers to the party that lack their argument or their reason.</summary>
-    public static Rule<IEnumerable<ArgumentFinding>> Reasoned(string field) =>
+    public static Rule<IEnumerable<ArgumentFinding>> RequireReasons(string field) =>
         new(
             "required",
             "当事人的每条意见都写明采纳与否的理由",

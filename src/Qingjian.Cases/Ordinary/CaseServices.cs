@@ -33,9 +33,9 @@ internal sealed class CaseServices(
 )
 {
     public IOfficials Officials => officials;
-    private const string Correct = "请承办人先“补正当事人信息”。";
-    private readonly Dictionary<string, Refusal?> certified = [];
-    private readonly Dictionary<string, Refusal?> unfitAgencies = [];
+    private const string CorrectPartyAdvice = "请承办人先“补正当事人信息”。";
+    private readonly Dictionary<string, Refusal?> certificateChecks = [];
+    private readonly Dictionary<string, Refusal?> agencyChecks = [];
 
     public MattersDb Db => db;
     public CaseLaw Law => law;
@@ -52,30 +52,30 @@ internal sealed class CaseServices(
     public UnitHeads UnitHeads => unitHeads;
 
     /// <summary>Before an action or a paper: gives a title to violations that were stored without one.</summary>
-    public void Name(Case caseFile) => caseFile.Name(law, db.Today);
+    public void FillMissingTitles(Case caseFile) => caseFile.FillMissingTitles(law, db.Today);
 
     /// <summary>Before a paper is made: updates the articles and remedies to those registered now, rather than when the case began.</summary>
     public async Task Refresh(Case caseFile, CancellationToken ct)
     {
         foreach (var one in caseFile.Violations())
-            caseFile.Put(one with { Law = law.BasisOn(caseFile, one, db.Today) });
-        Name(caseFile);
-        caseFile.Agency = await Present(caseFile.Agency, ct);
+            caseFile.SetViolation(one with { Law = law.RefreshBasisOn(caseFile, one, db.Today) });
+        FillMissingTitles(caseFile);
+        caseFile.Agency = await LoadCurrentAgency(caseFile.Agency, ct);
     }
 
     /// <summary>Lists the details that the party and the agency of a case lack before a notice or decision can be issued.</summary>
-    public async Task<IReadOnlyList<Refusal>> Incomplete(Case caseFile, CancellationToken ct) =>
-        caseFile.OnTheSpot ? [] : [.. new[] { await Unnamed(caseFile, ct), await Unfit(caseFile.Agency, ct) }.OfType<Refusal>()];
+    public async Task<IReadOnlyList<Refusal>> ListHeadingFaults(Case caseFile, CancellationToken ct) =>
+        caseFile.OnTheSpot ? [] : [.. new[] { await CheckParty(caseFile, ct), await CheckAgency(caseFile.Agency, ct) }.OfType<Refusal>()];
 
     /// <summary>Returns a refusal if the party's details are not complete enough for a notice or decision.</summary>
-    public async Task<Refusal?> Unnamed(Case caseFile, CancellationToken ct) =>
-        PaperHeading.Of(caseFile.Party, Correct, $"/cases/{caseFile.Id}#correct-party")
-        ?? Unconfirmed(caseFile)
-        ?? (caseFile is { Decision: null, Daily: null } ? await OnlyPlant(caseFile.Party, caseFile.EnterpriseId, Correct, $"/cases/{caseFile.Id}#correct-party", ct) : null);
+    public async Task<Refusal?> CheckParty(Case caseFile, CancellationToken ct) =>
+        PaperHeading.CheckParty(caseFile.Party, CorrectPartyAdvice, $"/cases/{caseFile.Id}#correct-party")
+        ?? CheckPartyForm(caseFile)
+        ?? (caseFile is { Decision: null, Daily: null } ? await CheckNotPlantName(caseFile.Party, caseFile.EnterpriseId, CorrectPartyAdvice, $"/cases/{caseFile.Id}#correct-party", ct) : null);
 
-    private static Refusal? Unconfirmed(Case caseFile) =>
-        caseFile is { Decision: null, Daily: null } && caseFile.Party.Doubtful()
-            ? Refusal.Of("party-incomplete", $"当事人的类别还没有确认。是个体工商户或者自然人的，听证门槛和文书写法都不同。{Correct}") with
+    private static Refusal? CheckPartyForm(Case caseFile) =>
+        caseFile is { Decision: null, Daily: null } && caseFile.Party.MayBeCitizen()
+            ? Refusal.Of("party-incomplete", $"当事人的类别还没有确认。是个体工商户或者自然人的，听证门槛和文书写法都不同。{CorrectPartyAdvice}") with
             {
                 Path = $"/cases/{caseFile.Id}#correct-party",
             }
@@ -84,8 +84,8 @@ internal sealed class CaseServices(
     /// <summary>Refuses a party that is named after a plant, because a penalty is imposed on the holder of the business licence.</summary>
     /// <param name="remedy">What to do, as a sentence.</param>
     /// <param name="path">Console address of the form in which it is done.</param>
-    public async Task<Refusal?> OnlyPlant(Party party, string? enterpriseId, string remedy, string path, CancellationToken ct) =>
-        enterpriseId is not null && (await sources.Enterprise(enterpriseId, ct))?.Name == party.Name && await sources.HasPlantName(enterpriseId, ct)
+    public async Task<Refusal?> CheckNotPlantName(Party party, string? enterpriseId, string remedy, string path, CancellationToken ct) =>
+        enterpriseId is not null && (await sources.FindEnterprise(enterpriseId, ct))?.Name == party.Name && await sources.HasPlantName(enterpriseId, ct)
             ? Refusal.Of(
                 "party-incomplete",
                 $"“{party.Name}”可能是厂区的名称，文书须写营业执照上的名称（行政处罚法第五十九条）。{remedy}与营业执照相同的，请监控中心在企业档案中填写“营业执照名称”。"
@@ -97,19 +97,19 @@ internal sealed class CaseServices(
 
     /// <summary>Returns a refusal if no notice or decision can be issued in the agency's name. The result is cached, because the page asks for several
     /// buttons.</summary>
-    public async Task<Refusal?> Unfit(Agency agency, CancellationToken ct)
+    public async Task<Refusal?> CheckAgency(Agency agency, CancellationToken ct)
     {
-        if (!unfitAgencies.TryGetValue(agency.Id, out var why))
-            unfitAgencies[agency.Id] = why = await NumberBook.HeldSinceRestore(db, agency, ct)
-                ?? PaperHeading.Of(await Present(agency, ct), await NumberBook.IsChecked(db, agency.Division, ct));
+        if (!agencyChecks.TryGetValue(agency.Id, out var why))
+            agencyChecks[agency.Id] = why = await NumberBook.CheckRestoreHold(db, agency, ct)
+                ?? PaperHeading.CheckAgency(await LoadCurrentAgency(agency, ct), await NumberBook.IsChecked(db, agency.Division, ct));
         return why;
     }
 
     // Loads the agency's current details, but keeps the name under which the case was filed. For an organisation that has closed, the details stored in the
     // case remain.
-    private async Task<Agency> Present(Agency agency, CancellationToken ct) =>
-        (await officers.Agencies(ct)).FirstOrDefault(each => each.Id == agency.Id) is { } now
-            ? now.AsAgency(now.Kind == OrganisationKind.Branch ? await agencies.For(now.Division, ct) : null) with
+    private async Task<Agency> LoadCurrentAgency(Agency agency, CancellationToken ct) =>
+        (await officers.ListAgencies(ct)).FirstOrDefault(each => each.Id == agency.Id) is { } current
+            ? current.AsAgency(current.Kind == OrganisationKind.Branch ? await agencies.FindForDivision(current.Division, ct) : null) with
             {
                 Name = agency.Name,
                 ShortName = agency.ShortName,
@@ -118,15 +118,15 @@ internal sealed class CaseServices(
             : agency;
 
     /// <summary>Whether a person has left the bureau, or leaves so soon that the heads are asked to hand his work over.</summary>
-    public async Task<bool> Leaves(string personId, string division, CancellationToken ct) =>
+    public async Task<bool> IsLeaving(string personId, string division, CancellationToken ct) =>
         !(await officers.MayEnforceAt(personId, db.Now.AddDays(IOfficers.DaysOfNotice + 1), division, ct)).Try(out _, out var why)
         && why.Code == "officer-left";
 
     /// <summary>Returns a refusal if a person may not enforce in a division now. The result is cached, because the page asks for each of its buttons.</summary>
-    public async Task<Refusal?> Uncertified(string personId, string division, CancellationToken ct)
+    public async Task<Refusal?> CheckCertificate(string personId, string division, CancellationToken ct)
     {
-        if (!certified.TryGetValue(personId, out var why))
-            certified[personId] = why = (await officers.MayEnforceAt(personId, db.Now, division, ct)).Try(out _, out var refused) ? null : refused;
+        if (!certificateChecks.TryGetValue(personId, out var why))
+            certificateChecks[personId] = why = (await officers.MayEnforceAt(personId, db.Now, division, ct)).Try(out _, out var refused) ? null : refused;
         return why;
     }
 }

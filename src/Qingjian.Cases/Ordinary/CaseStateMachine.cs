@@ -91,10 +91,10 @@ internal enum CaseState
 internal static class CaseStateMachine
 {
     /// <summary>The states in which the party may be heard. Its time to respond does not end just because the agency moves on (处罚法 arts 44, 45, 64).</summary>
-    public static readonly CaseState[] Hears = [Investigating, Suspended, UnderReview, Notified, Hearing, LegalReview, Collective];
+    public static readonly CaseState[] HearingStates = [Investigating, Suspended, UnderReview, Notified, Hearing, LegalReview, Collective];
 
     /// <summary>The states in which the party's statement is answered.</summary>
-    public static readonly CaseState[] Answers = [Investigating, UnderReview, Notified, Hearing, LegalReview, Collective];
+    public static readonly CaseState[] AnsweringStates = [Investigating, UnderReview, Notified, Hearing, LegalReview, Collective];
 
     /// <summary>The states in which the time to decide runs.</summary>
     public static readonly CaseState[] Undecided = [Filed, Investigating, UnderReview, Notified, Hearing, LegalReview, Collective];
@@ -106,20 +106,20 @@ internal static class CaseStateMachine
     public static readonly CaseState[] Closable = [Served, InExecution, Demanded, Court, Terminated, Revoked, Transferred];
 
     /// <summary>The states in which papers are served: a sub-procedure may begin before the filing, and has to be wound up when the case is dropped.</summary>
-    public static readonly CaseState[] Serving = [.. Underway, CaseState.Filing, NotFiled, FilingRevoked, Terminated, Transferred];
+    public static readonly CaseState[] ServingStates = [.. Underway, CaseState.Filing, NotFiled, FilingRevoked, Terminated, Transferred];
 
     /// <summary>The actions of the ordinary procedure; each sub-procedure adds the action by which it begins.</summary>
-    public static StateMachine<Case, CaseState> Ordinary() =>
+    public static StateMachine<Case, CaseState> BuildOrdinary() =>
         new StateMachine<Case, CaseState>("case", "案件", refusal: "case-state")
-            .AllSingly("案件须逐件办理。")
-            .InOrder(CaseOrder.Why)
+            .AllOneAtATime("案件须逐件办理。")
+            .ExplainOrder(CaseOrder.ExplainOrder)
             // 立案 (arts 18-20)
             .UserAction<EndorseFiling, EndorseFiling.Request>("endorse-filing", "签署机构意见", Permission.DispatchTasks, From(CaseState.Filing))
             .AlsoWhile(UnitOpinion.IsOwedAfterFiling, "endorse-filing")
             .UserAction<ReturnFiling, ReasonRequest>("return-filing", "退回承办人", Permission.DispatchTasks, From(CaseState.Filing))
             .UserAction<ResubmitFiling, ResubmitFiling.Request>("resubmit-filing", "重新提请立案", Permission.InvestigateCases, From(CaseState.Filing))
             .UserAction<ApproveFiling, ApproveFiling.Request>("approve-filing", "批准立案", Permission.ApproveFiling, From(CaseState.Filing).To(Filed))
-            .Together()
+            .AllowInBulk()
             .UserAction<RefuseFiling, ReasonRequest>("refuse-filing", "不予立案", Permission.ApproveFiling, From(CaseState.Filing).To(NotFiled))
             .UserAction<RevokeFiling, ReasonRequest>("revoke-filing", "撤销立案", Permission.ApproveFiling, From(Filed, Investigating).To(FilingRevoked))
             .UserAction<BeginInvestigation, BeginInvestigation.Request>("begin-investigation", "开始调查", Permission.InvestigateCases, From(Filed).To(Investigating))
@@ -143,8 +143,8 @@ internal static class CaseStateMachine
             .UserAction<SubmitReport, SubmitReport.Request>("submit-report", "提交调查报告", Permission.InvestigateCases, From(Investigating).To(UnderReview))
             .UserAction<ForgoPenalty, ForgoPenalty.Request>("forgo-penalty", "说明不作其他处罚的理由", Permission.InvestigateCases, From(Underway))
             .UserAction<CorrectParty, CorrectParty.Request>("correct-party", "补正当事人信息", Permission.InvestigateCases, From([CaseState.Filing, .. Underway]))
-            .UserAction<ApprovePartyChange, ReasonRequest>("approve-party-change", "批准更正当事人", Permission.ApproveFiling, From(PartyChange.Open).Or(Investigating))
-            .UserAction<RefusePartyChange, ReasonRequest>("refuse-party-change", "不同意更正", Permission.ApproveFiling, From(PartyChange.Open))
+            .UserAction<ApprovePartyChange, ReasonRequest>("approve-party-change", "批准更正当事人", Permission.ApproveFiling, From(PartyChange.OpenStates).Or(Investigating))
+            .UserAction<RefusePartyChange, ReasonRequest>("refuse-party-change", "不同意更正", Permission.ApproveFiling, From(PartyChange.OpenStates))
             // 双罚
             .UserAction<FileResponsible, FileResponsible.Request>(
                 "file-responsible",
@@ -164,12 +164,12 @@ internal static class CaseStateMachine
             )
             .UserAction<DecideRecusal, DecideRecusal.Request>("decide-recusal", "决定回避", Permission.DecideCases, From(Underway))
             .UserAction<ReplaceOfficer, ReplaceOfficer.Request>("replace-officer", "更换承办人", Permission.DecideCases, From(Underway))
-            .Together()
+            .AllowInBulk()
             // 责令改正 and its re-inspection run beside the penalty, whatever its state (art 9)
             .UserAction<OrderRectification, OrderRectification.Request>("order-rectification", "责令改正", Permission.InvestigateCases, From(Underway))
             .SystemAction<TakeSiteOrder, SiteOrder>("take-site-order", "现场责令改正入卷", From(Underway))
-            .SystemAction<DropSiteOrder, SiteOrder>("drop-site-order", "现场责令改正已撤销", From([.. Serving, Closed]))
-            .SystemAction<KeepReceipt, KeepReceipt.Further>("keep-receipt", "手机签收的回证留卷", From([.. Serving, Closed]))
+            .SystemAction<DropSiteOrder, SiteOrder>("drop-site-order", "现场责令改正已撤销", From([.. ServingStates, Closed]))
+            .SystemAction<KeepReceipt, KeepReceipt.ExtraReceipt>("keep-receipt", "手机签收的回证留卷", From([.. ServingStates, Closed]))
             .UserAction<RecordReinspection, RecordReinspection.Request>("record-reinspection", "登记复查", Permission.InvestigateCases, From(Underway), path: "reinspection")
             // 审查 (arts 38-40)
             .UserAction<PassReview, PassReview.Request>("pass-review", "审查通过", Permission.ReviewCases, From(UnderReview), path: "review")
@@ -206,7 +206,7 @@ internal static class CaseStateMachine
                 "record-statement",
                 "登记陈述申辩",
                 Permission.InvestigateCases,
-                From(Hears).Or(Notified),
+                From(HearingStates).Or(Notified),
                 path: "statement",
                 also: Permission.StateDefence
             )
@@ -222,11 +222,11 @@ internal static class CaseStateMachine
                 "request-hearing",
                 "申请听证",
                 Permission.InvestigateCases,
-                From([.. Hears.Except([Hearing])]).Or(Notified),
+                From([.. HearingStates.Except([Hearing])]).Or(Notified),
                 path: "hearing-request",
                 also: Permission.StateDefence
             )
-            .UserAction<NameAgent, NameAgent.Request>("name-agent", "登记听证代理人", Permission.InvestigateCases, From(Hears), also: Permission.StateDefence)
+            .UserAction<NameAgent, NameAgent.Request>("name-agent", "登记听证代理人", Permission.InvestigateCases, From(HearingStates), also: Permission.StateDefence)
             .UserAction<NoticeHearing, NoticeHearing.Request>(
                 "notice-hearing",
                 "通知听证",
@@ -242,7 +242,7 @@ internal static class CaseStateMachine
                 path: "hearing/record"
             )
             .UserAction<ReportHearing, ReportHearing.Request>("report-hearing", "提交听证报告", Permission.LegalReview, From(Notified, Hearing, LegalReview, Collective))
-            .UserAction<AnswerStatement, AnswerStatement.Request>("answer-statement", "复核陈述申辩", Permission.InvestigateCases, From(Answers))
+            .UserAction<AnswerStatement, AnswerStatement.Request>("answer-statement", "复核陈述申辩", Permission.InvestigateCases, From(AnsweringStates))
             // 法制审核、集体讨论 (arts 49-52)
             .UserAction<SubmitToLegalReview, EmptyRequest>(
                 "submit-to-legal-review",
@@ -283,8 +283,8 @@ internal static class CaseStateMachine
             .UserAction<PauseDecision, PauseDecision.Request>("pause-decision", "登记不计入期限的时间", Permission.InvestigateCases, From([.. Undecided, Suspended]))
             .UserAction<ResumeDecision, ResumeDecision.Request>("resume-decision", "登记扣除结束", Permission.InvestigateCases, From([.. Undecided, Suspended]))
             // Any other paper of the case
-            .OnPart<ServePaper, ServePaper.Request>("serve-paper", "送达文书", Permission.ServeDocuments, From(Serving))
-            .OnPart<ProveService, ProveService.Request>("prove-service", "上传送达凭证", Permission.ServeDocuments, From([.. Serving, Closed]))
+            .OnPart<ServePaper, ServePaper.Request>("serve-paper", "送达文书", Permission.ServeDocuments, From(ServingStates))
+            .OnPart<ProveService, ProveService.Request>("prove-service", "上传送达凭证", Permission.ServeDocuments, From([.. ServingStates, Closed]))
             .OnPart<AnnouncePaper, AnnouncePaper.Request>("announce-paper", "公告", Permission.ServeDocuments, From(Underway))
             .UserAction<ConfirmAddress, ConfirmAddress.Request>("confirm-address", "送达地址确认", Permission.ServeDocuments, From(Underway))
             .UserAction<FileSignedAddress, FileSignedAddress.Request>("file-signed-address", "登记签名的确认书", Permission.ServeDocuments, From(Underway))

@@ -58,7 +58,7 @@ internal enum CaseStage
 }
 
 /// <summary>The steps of a case with their rules, for the page 办案条件 and for the check of the file.</summary>
-internal sealed class CaseSteps(StateMachine<Case> stateMachine, IEnumerable<FirstStep> openings, Workflow<Case> workflow, CaseServices caseServices, IServiceProvider services)
+internal sealed class CaseSteps(StateMachine<Case> stateMachine, IEnumerable<FirstStep> firstSteps, Workflow<Case> workflow, CaseServices caseServices, IServiceProvider services)
 {
     /// <summary>The steps at which a new stage begins, in the declaration order of the state machine. Every other step has the stage of the step before
     /// it.</summary>
@@ -106,46 +106,46 @@ internal sealed class CaseSteps(StateMachine<Case> stateMachine, IEnumerable<Fir
     internal sealed record Condition(string Code, string Text, string Article, bool Rechecked, int? Defect);
 
     public static void Map(IEndpointRouteBuilder app) =>
-        app.MapGroup("/api").MapGet("/case-conditions", (CaseSteps steps) => TypedResults.Ok(steps.All()))
+        app.MapGroup("/api").MapGet("/case-conditions", (CaseSteps steps) => TypedResults.Ok(steps.ListSteps()))
             .Requires(Permission.ReadCases)
             .WithTags("cases")
             .WithSummary("办案各步骤的条件和依据");
 
     /// <summary>Lists every user step by stage. A step that several posts take in different states is listed once for each post.</summary>
-    public List<StepConditions> All()
+    public List<StepConditions> ListSteps()
     {
         List<StepConditions> steps =
         [
-            .. openings.Select(each => Described(each.Stage, new(each.Kind, each.Word, each.Class, Permission.InvestigateCases, [], null))),
+            .. firstSteps.Select(each => DescribeStep(each.Stage, new(each.Kind, each.Word, each.Class, Permission.InvestigateCases, [], null))),
         ];
         var stage = CaseStage.Filing;
         foreach (var act in stateMachine.Declared)
         {
             stage = StageFrom.GetValueOrDefault(act.Kind, stage);
             if (act.Permission is not null)
-                steps.Add(Described(stage, act));
+                steps.Add(DescribeStep(stage, act));
         }
         return [.. steps.OrderBy(step => step.Stage)];
     }
 
     /// <summary>Finds the lasting rules of completed steps that the case breaks now, and the other rules that were skipped when a step was last
     /// taken.</summary>
-    public async Task<List<BrokenRule>> Broken(Case caseFile, IEnumerable<Step> history, CancellationToken ct)
+    public async Task<List<BrokenRule>> FindBrokenRules(Case caseFile, IEnumerable<Step> history, CancellationToken ct)
     {
         var work = new CaseWork(caseServices, caseFile, workflow.BeginChange(caseFile, "check", "案卷核查", ct));
-        var taken = history.Where(step => step.ObjectId == caseFile.Id).OrderByDescending(step => step.Position).DistinctBy(step => step.Kind).ToList();
-        var ids = taken.ConvertAll(step => step.Id);
+        var latestSteps = history.Where(step => step.ObjectId == caseFile.Id).OrderByDescending(step => step.Position).DistinctBy(step => step.Kind).ToList();
+        var ids = latestSteps.ConvertAll(step => step.Id);
         var skipped = (await work.Db.Set<SkippedRule>().Where(each => ids.Contains(each.StepId)).ToListAsync(ct)).ToLookup(
             each => each.StepId,
             each => each.Code
         );
         var acts = stateMachine
             .Declared.Select(act => (act.Kind, Word: act.Label, act.Class))
-            .Concat(openings.Select(each => (each.Kind, each.Word, each.Class)))
+            .Concat(firstSteps.Select(each => (each.Kind, each.Word, each.Class)))
             .Distinct()
             .ToLookup(act => act.Kind);
         var rules = (
-            from line in taken
+            from line in latestSteps
             from act in acts[line.Kind]
             let step = services.GetRequiredService(act.Class) as ICaseStep
             where step?.Stands(caseFile) == true
@@ -154,15 +154,15 @@ internal sealed class CaseSteps(StateMachine<Case> stateMachine, IEnumerable<Fir
         ).ToLookup(each => each.Rule.Condition);
         var broken = new List<BrokenRule>();
         // A condition that can be tested again is judged as the file stands now, whichever step skipped it.
-        foreach (var same in rules)
-            if (same.FirstOrDefault(each => each.Rule is Rule<CaseWork> { Lasts: true }) is not (var word, Rule<CaseWork> lasting, _))
-                broken.AddRange(same.Where(each => each.Skipped).Select(each => new BrokenRule(each.Word, each.Rule, $"办理时未满足“{same.Key}”")).Distinct());
-            else if (await lasting.Why(work) is { } why)
-                broken.Add(new(word, lasting, why.Message.Split('。')[0]));
+        foreach (var sameCondition in rules)
+            if (sameCondition.FirstOrDefault(each => each.Rule is Rule<CaseWork> { Lasts: true }) is not (var word, Rule<CaseWork> lastingRule, _))
+                broken.AddRange(sameCondition.Where(each => each.Skipped).Select(each => new BrokenRule(each.Word, each.Rule, $"办理时未满足“{sameCondition.Key}”")).Distinct());
+            else if (await lastingRule.Check(work) is { } why)
+                broken.Add(new(word, lastingRule, why.Message.Split('。')[0]));
         return broken;
     }
 
-    private StepConditions Described(CaseStage stage, ActionSummary act) =>
+    private StepConditions DescribeStep(CaseStage stage, ActionSummary act) =>
         new(
             act.Kind,
             act.Label,

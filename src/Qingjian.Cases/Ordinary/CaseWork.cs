@@ -20,9 +20,9 @@ namespace Qingjian.Cases.Ordinary;
 internal sealed class CaseWork(CaseServices services, Case caseFile, UnitOfWork work, SubProcedure? actedOn = null)
 {
     // The papers that impose something on the party, or say what will be imposed.
-    private static readonly string[] Titled = ["DOC15", "DOC16", "DOC18", "DOC18H", "DOC25", "DOC26", "DOC28"];
+    private static readonly string[] TitledPaperCodes = ["DOC15", "DOC16", "DOC18", "DOC18H", "DOC25", "DOC26", "DOC28"];
 
-    private readonly Dictionary<Type, object?> read = [];
+    private readonly Dictionary<Type, object?> cache = [];
 
     public MattersDb Db => services.Db;
     public Case Case => caseFile;
@@ -74,11 +74,11 @@ internal sealed class CaseWork(CaseServices services, Case caseFile, UnitOfWork 
 
     /// <summary>Notifies the supervision orders behind the case's clues that the matter has ended. Does nothing for a case that did not arise from an
     /// order.</summary>
-    public async Task Ends(string result)
+    public async Task PublishMatterEnded(string result)
     {
         var orders = await Db.Clues.Where(clue => clue.CaseId == caseFile.Id).Select(clue => clue.OrderId).ToListAsync(Cancellation);
         var established = caseFile.Decision is { } decision
-            ? !decision.NoPenalty || (await CaseGround.Pardoned(Db, caseFile.Id, Cancellation)).Count > 0
+            ? !decision.NoPenalty || (await CaseGround.ListPardonedViolations(Db, caseFile.Id, Cancellation)).Count > 0
             : caseFile.Closing?.Ground == ClosingGrounds.Transferred;
         foreach (var order in orders.Prepend(caseFile.OrderId).OfType<string>().Distinct())
             work.Publish(new MatterEnded(order, result, $"/cases/{caseFile.Id}", established));
@@ -99,23 +99,23 @@ internal sealed class CaseWork(CaseServices services, Case caseFile, UnitOfWork 
     public Task<Refusal?> Check<T>(IEnumerable<Rule<T>> rules, T subject) => work.Check(rules, subject);
 
     /// <summary>Loads a value once for all the rules that need it. The cache key is the value's type.</summary>
-    public async Task<T> Once<T>(Func<Task<T>> reading)
+    public async Task<T> LoadOnce<T>(Func<Task<T>> reading)
     {
-        if (!read.TryGetValue(typeof(T), out var value))
-            read[typeof(T)] = value = await reading();
+        if (!cache.TryGetValue(typeof(T), out var value))
+            cache[typeof(T)] = value = await reading();
         return (T)value!;
     }
 
     /// <summary>The evidence on the file in its order, without what was excluded.</summary>
-    public async Task<IReadOnlyList<CaseEvidence>> Evidence() =>
-        await Once(() => Db.Set<CaseEvidence>().AsNoTracking().Where(e => e.CaseId == caseFile.Id && e.Excluded == null).OrderBy(e => e.Ordinal).ToListAsync(Cancellation));
+    public async Task<IReadOnlyList<CaseEvidence>> LoadEvidence() =>
+        await LoadOnce(() => Db.Set<CaseEvidence>().AsNoTracking().Where(e => e.CaseId == caseFile.Id && e.Excluded == null).OrderBy(e => e.Ordinal).ToListAsync(Cancellation));
 
     /// <summary>Stores the ticks of a request that has any, or returns a refusal naming the item at fault.</summary>
-    public async Task<Refusal?> Tick(object? request)
+    public async Task<Refusal?> RecordTicks(object? request)
     {
         if (request is not ITicked ticked)
             return null;
-        if (!(await services.Approvals.Tick(ticked, caseFile.Id, caseFile.Division, work)).Try(out var approval, out var why))
+        if (!(await services.Approvals.RecordTicks(ticked, caseFile.Id, caseFile.Division, work)).Try(out var approval, out var why))
             return why;
         Approval = approval;
         return null;
@@ -123,19 +123,19 @@ internal sealed class CaseWork(CaseServices services, Case caseFile, UnitOfWork 
 
     /// <summary>Issues a paper of this case in the name of its agency. If the name of the paper's kind offers alternatives, the paper gets a specific
     /// title.</summary>
-    public async Task<Paper> Issue(string code, Func<PaperHead, IReadOnlyList<Block>> words, string? correctsId = null, string? title = null)
+    public async Task<Paper> Issue(string code, Func<PaperHead, IReadOnlyList<Block>> buildBlocks, string? correctsId = null, string? title = null)
     {
         await services.Refresh(caseFile, Cancellation);
         foreach (var (name, word) in CaseOutlines.Words)
             work.Names[name] = word(caseFile);
-        var ticks = await services.Approvals.Printed(code, caseFile.Id, work);
+        var ticks = await services.Approvals.BuildTickTables(code, caseFile.Id, work);
         return Paper = await work.Issue(
             code,
             head =>
             {
-                var written = correctsId is null ? caseFile.Party.Addressed(words(head)) : words(head);
-                var blocks = services.Quotation.Into([.. written, .. ticks], caseFile, Titled.Contains(code));
-                return Titled.Contains(code) ? services.Quotation.Titled(blocks, caseFile) : blocks;
+                var written = correctsId is null ? caseFile.Party.ApplyFormOfAddress(buildBlocks(head)) : buildBlocks(head);
+                var blocks = services.Quotation.InsertQuotes([.. written, .. ticks], caseFile, TitledPaperCodes.Contains(code));
+                return TitledPaperCodes.Contains(code) ? services.Quotation.ExpandTitles(blocks, caseFile) : blocks;
             },
             caseFile.Agency,
             correctsId: correctsId,
@@ -164,7 +164,7 @@ internal sealed class CaseWork(CaseServices services, Case caseFile, UnitOfWork 
         where T : SubProcedure
     {
         procedure.Join(caseFile, Now);
-        procedure.Acted(Now, []);
+        procedure.RecordActivity(Now, []);
         Approval?.OwnerId = procedure.Id;
         caseFile.Tracks = [.. caseFile.Tracks, new(services.Tracks.TypeOf(procedure), procedure.Id)];
         work.Create(procedure, name, title, new { procedure.CaseId }).LinkTo(procedure.DescribeForInbox().Path);
@@ -174,17 +174,17 @@ internal sealed class CaseWork(CaseServices services, Case caseFile, UnitOfWork 
     public void CreateCase(Case other, string title) => work.Create(other, "propose-filing", title, new { from = caseFile.Id }).LinkTo($"/cases/{other.Id}");
 
     /// <summary>The sub-procedures of the case, in the order in which they began.</summary>
-    public Task<IReadOnlyList<SubProcedure>> SubProcedures() => services.Tracks.Of(caseFile, Cancellation);
+    public Task<IReadOnlyList<SubProcedure>> SubProcedures() => services.Tracks.ListForCase(caseFile, Cancellation);
 
     /// <summary>Why a sub-procedure prevents deciding on this penalty, or on no penalty.</summary>
-    public async Task<Refusal?> HeldBack(Penalty? penalty) =>
-        (await SubProcedures()).Select(procedure => procedure.BeforeDeciding(penalty)).OfType<Refusal>().FirstOrDefault();
+    public async Task<Refusal?> CheckBeforeDeciding(Penalty? penalty) =>
+        (await SubProcedures()).Select(procedure => procedure.CheckCanDecide(penalty)).OfType<Refusal>().FirstOrDefault();
 
     /// <summary>Why a sub-procedure has ruled a fine out for good.</summary>
-    public async Task<Refusal?> FineBarred() => (await SubProcedures()).Select(procedure => procedure.BarsFine()).OfType<Refusal>().FirstOrDefault();
+    public async Task<Refusal?> CheckFineAllowed() => (await SubProcedures()).Select(procedure => procedure.CheckFineAllowed()).OfType<Refusal>().FirstOrDefault();
 
     /// <summary>Notifies the sub-procedure that owns a paper that the paper was received on a Beijing day.</summary>
-    public Task<Refusal?> Served(Paper paper, DateOnly on) => services.Tracks.Served(this, paper, on);
+    public Task<Refusal?> NotifyServed(Paper paper, DateOnly on) => services.Tracks.NotifyServed(this, paper, on);
 
     private ClockOwner Owner => new(Audit.ObjectType, Audit.ObjectId, caseFile.Division);
 
@@ -209,13 +209,13 @@ internal sealed class CaseWork(CaseServices services, Case caseFile, UnitOfWork 
     }
 
     /// <summary>For the actions of sub-procedures: checks that the caller is an officer of the case, and that both officers may enforce today.</summary>
-    public Task<Refusal?> Uncertified() => Check(CaseRules.Officers);
+    public Task<Refusal?> CheckOfficers() => Check(CaseRules.Officers);
 
     /// <summary>Why an officer of the case may not enforce in its division today, or null.</summary>
-    public async Task<Refusal?> UnfitOfficer()
+    public async Task<Refusal?> CheckCertificates()
     {
         foreach (var officer in caseFile.Investigators)
-            if (await services.Uncertified(officer.PersonId, caseFile.Division, Cancellation) is { } why)
+            if (await services.CheckCertificate(officer.PersonId, caseFile.Division, Cancellation) is { } why)
                 return why with { Message = why.Message.Replace("请另选人员", "请局领导“更换承办人”", StringComparison.Ordinal) };
         return null;
     }

@@ -16,7 +16,7 @@ internal class CorrectPaper(CaseServices services) : PaperAction<CorrectPaper.Re
 
     protected override Rule<CaseWork>[] PaperRules =>
         [
-            .. Correctable,
+            .. CorrectableRules,
             new("decision-corrected-by-head", "不是决定书", "", it => it.Sheet.IsDecision(), "决定书的补正由作出决定的负责人办理。"),
             CaseRules.Handler,
         ];
@@ -28,14 +28,14 @@ internal class CorrectPaper(CaseServices services) : PaperAction<CorrectPaper.Re
                 Field = "right",
             },
             new("not-in-paper", "文书中确有要补正的文字", "", it =>
-                it.Work.Sheet is var paper && !Says(paper, it.Request.Wrong.Trim()) ? $"《{paper.Title}》中没有这段文字，请照原文填写有误的文字。" : null
+                it.Work.Sheet is var paper && !ContainsText(paper, it.Request.Wrong.Trim()) ? $"《{paper.Title}》中没有这段文字，请照原文填写有误的文字。" : null
             )
             {
                 Field = "wrong",
             },
         ];
 
-    protected static readonly Rule<CaseWork>[] Correctable =
+    protected static readonly Rule<CaseWork>[] CorrectableRules =
     [
         new("paper-cancelled", "文书没有作废", "", it => it.Sheet.CancelledReason is not null, "该文书已作废，不需要补正。"),
         new("correction-of-correction", "不是补正书本身", "", it => it.Sheet.Code is "COR" or "COR-IN", "补正书有误的，请再次补正原文书。"),
@@ -49,7 +49,7 @@ internal class CorrectPaper(CaseServices services) : PaperAction<CorrectPaper.Re
         var correction = await work.Issue(
             paper.ForParty ? "COR" : "COR-IN",
             _ =>
-                CorrectionPaper.Blocks(
+                CorrectionPaper.BuildBlocks(
                     paper.ForParty ? caseFile.Party.Name : $"{caseFile.Title}案卷",
                     paper.Title,
                     paper.Number,
@@ -69,22 +69,22 @@ internal class CorrectPaper(CaseServices services) : PaperAction<CorrectPaper.Re
     }
 
     // The words must occur in the paper's frozen content, so that the correction can be compared with it.
-    private static bool Says(Paper paper, string words)
+    private static bool ContainsText(Paper paper, string words)
     {
         return PaperContent
             .FromJson(paper.Content)
             .Blocks.Any(block =>
                 block switch
                 {
-                    Paragraph paragraph => Has(paragraph.Text),
-                    Form form => form.Rows.SelectMany(row => row.Fields).Any(field => Has(field.Label) || Has(field.Value) || Has(field.Signature)),
-                    DataTable table => table.Rows.Any(row => row.Any(Has)),
-                    SignOff sign => Has(sign.Agency) || Has(PaperWords.Of(sign.Date)),
-                    SignatureLines lines => lines.Lines.Any(Has),
+                    Paragraph paragraph => ContainsWords(paragraph.Text),
+                    Form form => form.Rows.SelectMany(row => row.Fields).Any(field => ContainsWords(field.Label) || ContainsWords(field.Value) || ContainsWords(field.Signature)),
+                    DataTable table => table.Rows.Any(row => row.Any(ContainsWords)),
+                    SignOff sign => ContainsWords(sign.Agency) || ContainsWords(PaperWords.Of(sign.Date)),
+                    SignatureLines lines => lines.Lines.Any(ContainsWords),
                     _ => false,
                 }
             );
 
-        bool Has(string? text) => text?.Contains(words, StringComparison.Ordinal) == true;
+        bool ContainsWords(string? text) => text?.Contains(words, StringComparison.Ordinal) == true;
     }
 }

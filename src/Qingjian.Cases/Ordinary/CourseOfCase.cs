@@ -7,7 +7,7 @@ namespace Qingjian.Cases.Ordinary;
 /// <summary>Supplies the progress of a case to the page of a complaint.</summary>
 internal sealed class CourseOfCase(MattersDb db) : ICaseCourse
 {
-    public async Task<CaseCourse?> Of(string caseId, CancellationToken ct) =>
+    public async Task<CaseCourse?> FindCourse(string caseId, CancellationToken ct) =>
         await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == caseId, ct) is { } caseFile
             ? new(
                 caseFile.Id,
@@ -27,7 +27,7 @@ internal sealed class CourseOfCase(MattersDb db) : ICaseCourse
             )
             : null;
 
-    public async Task<ServedOrder?> OrderOnSite(string notebookId, CancellationToken ct)
+    public async Task<ServedOrder?> FindOrderOnSite(string notebookId, CancellationToken ct)
     {
         var orders = db.Set<SiteOrder>().AsNoTracking().Where(each => each.NotebookId == notebookId && each.State != SiteOrderState.Revoked);
         if (await orders.OrderByDescending(each => each.MadeAt).ThenBy(each => each.Id).FirstOrDefaultAsync(ct) is not { } order)

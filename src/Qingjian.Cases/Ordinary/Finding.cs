@@ -9,22 +9,22 @@ internal static class Finding
     public static readonly RuleHeading[] Rules = [FilingRules.ActDays, FilingRules.FinedOnce];
 
     /// <summary>Stores a violation as it was typed, under the cause picked for it, or returns a refusal. All reviews must then be repeated.</summary>
-    public static async Task<Refusal?> Find(this CaseWork work, CausePicks picks, Violation typed, IPicksCause pick)
+    public static async Task<Refusal?> RecordViolation(this CaseWork work, CausePicks picks, Violation typed, IPicksCause pick)
     {
         var caseFile = work.Case;
-        if (await work.Check([FilingRules.ActDays], (typed.ActFrom, typed.ActTo, work.Today)) is { } days)
-            return days;
-        if (!picks.Settle(typed, pick, caseFile.Division).Try(out var one, out var why))
+        if (await work.Check([FilingRules.ActDays], (typed.ActFrom, typed.ActTo, work.Today)) is { } dayRefusal)
+            return dayRefusal;
+        if (!picks.ApplyCause(typed, pick, caseFile.Division).Try(out var one, out var why))
             return why;
-        var was = caseFile.Violations().ElementAtOrDefault(one.Number - 1);
-        var moved = was is null || (was.CauseCode, was.ActFrom, was.ActTo) != (one.CauseCode, one.ActFrom, one.ActTo);
+        var previous = caseFile.Violations().ElementAtOrDefault(one.Number - 1);
+        var actChanged = previous is null || (previous.CauseCode, previous.ActFrom, previous.ActTo) != (one.CauseCode, one.ActFrom, one.ActTo);
         if (
-            (one.Number > 1 || caseFile.Further.Count > 0 || (moved && caseFile.State == CaseState.Filing))
-            && await work.Check([FilingRules.FinedOnce], (work.Db, caseFile.ThreadId, one, caseFile.Id, work.Cancellation)) is { } twice
+            (one.Number > 1 || caseFile.Further.Count > 0 || (actChanged && caseFile.State == CaseState.Filing))
+            && await work.Check([FilingRules.FinedOnce], (work.Db, caseFile.ThreadId, one, caseFile.Id, work.Cancellation)) is { } duplicateRefusal
         )
-            return twice;
-        caseFile.Put(one with { Facts = one.Facts.Trim(), Place = one.Place.Trim() });
-        if (was?.Title != one.Title)
+            return duplicateRefusal;
+        caseFile.SetViolation(one with { Facts = one.Facts.Trim(), Place = one.Place.Trim() });
+        if (previous?.Title != one.Title)
             caseFile.Retitle();
         caseFile.EvidenceVersion++;
         return null;

@@ -101,7 +101,7 @@ internal static class OrdinaryModule
         ReadLinked.Map(cases);
         SuggestFine.Map(cases);
         CaseLabelActions.Map(cases, app.MapGroup("/api/case-labels").WithTags("cases"));
-        cases.MapWorkflow(stateMachine, Done);
+        cases.MapWorkflow(stateMachine, ToCaseDone);
         cases.MapPreview(stateMachine, Permission.ReadCases);
         PartRoutes.Map(cases);
         ReadBlankReceipt.Map(app.MapGroup("/api/papers").WithTags("papers"));
@@ -114,14 +114,14 @@ internal static class OrdinaryModule
         WhatIf.Map(clocks);
 
         // The query filter shows an enterprise nothing but its own cases.
-        var mine = app.MapGroup("/api/my/cases").WithTags("my-cases");
-        ListPartyCases.Map(mine);
-        PartyCases.Map(mine);
-        PartyPapers.Map(mine);
-        PartRoutes.MapOfParty(mine);
-        ReadPlainPage.Map(app.MapGroup("/api/papers").WithTags("papers"), mine);
-        mine.MapWorkflow(stateMachine, Permission.StateDefence, Done);
+        var partyCases = app.MapGroup("/api/my/cases").WithTags("my-cases");
+        ListPartyCases.Map(partyCases);
+        PartyCases.Map(partyCases);
+        PartyPapers.Map(partyCases);
+        PartRoutes.MapPartyRoutes(partyCases);
+        ReadPlainPage.Map(app.MapGroup("/api/papers").WithTags("papers"), partyCases);
+        partyCases.MapWorkflow(stateMachine, Permission.StateDefence, ToCaseDone);
 
-        static Task<CaseDone> Done(Case caseFile, UnitOfWork work) => Task.FromResult(CaseDone.Of(caseFile, work));
+        static Task<CaseDone> ToCaseDone(Case caseFile, UnitOfWork work) => Task.FromResult(CaseDone.Of(caseFile, work));
     }
 }

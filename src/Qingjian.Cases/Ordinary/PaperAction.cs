@@ -4,7 +4,7 @@ namespace Qingjian.Cases.Ordinary;
 internal abstract class PaperAction<TRequest>(CaseServices services) : CaseAction<TRequest>(services)
 {
     /// <summary>Whether this action applies to this kind of paper.</summary>
-    protected virtual bool Fits(Paper paper) => true;
+    protected virtual bool AppliesTo(Paper paper) => true;
 
     /// <summary>What must be true of the paper, whatever is asked.</summary>
     protected abstract Rule<CaseWork>[] PaperRules { get; }
@@ -12,7 +12,7 @@ internal abstract class PaperAction<TRequest>(CaseServices services) : CaseActio
     /// <summary>Performs the action on the paper, or returns a refusal.</summary>
     protected abstract Task<Refusal?> Execute(CaseWork work, Paper paper, TRequest request);
 
-    protected sealed override async Task<bool> IsOffered(CaseWork work) => work.Part is Paper paper && Fits(paper) && await Allowed(work);
+    protected sealed override async Task<bool> IsOffered(CaseWork work) => work.Part is Paper paper && AppliesTo(paper) && await PassesRules(work);
 
     protected sealed override Rule<CaseWork>[] Rules =>
         [new("no-paper", "文书属于本案", "", it => it.Part is not Paper, "没有找到这份文书，请刷新后再试。"), .. PaperRules];

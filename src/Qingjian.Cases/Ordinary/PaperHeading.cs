@@ -10,25 +10,25 @@ internal static class PaperHeading
     /// <summary>The word for the series of numbers that nobody has checked.</summary>
     public const string UsedNumbers = "今年已用的文号";
 
-    public const string PartyNamed = "当事人的类别、名称、地址和负责人齐全",
-        AgencyNamed = "本机关的地址、电话、复议机关、法院、银行和已用文号已经登记",
+    public const string PartyCondition = "当事人的类别、名称、地址和负责人齐全",
+        AgencyCondition = "本机关的地址、电话、复议机关、法院、银行和已用文号已经登记",
         Article = "行政处罚法第五十九条";
 
-    private static readonly string[] Papers = ["DOC15", "DOC18", "DOC18H", "DOC25", "DOC26", "DOC28", "DOC30", "DOC34", "DOC35"];
-    private static readonly ConcurrentDictionary<Type, bool> Acts = new();
+    private static readonly string[] PaperCodes = ["DOC15", "DOC18", "DOC18H", "DOC25", "DOC26", "DOC28", "DOC30", "DOC34", "DOC35"];
+    private static readonly ConcurrentDictionary<Type, bool> IssuesPaperCache = new();
 
     public static readonly Rule<CaseWork>[] Rules =
     [
-        new("party-incomplete", PartyNamed, Article, async it => it.Case.OnTheSpot ? null : await it.Office.Unnamed(it.Case, it.Cancellation)),
-        new("agency-incomplete", AgencyNamed, Article, async it => it.Case.OnTheSpot ? null : await it.Office.Unfit(it.Case.Agency, it.Cancellation)),
+        new("party-incomplete", PartyCondition, Article, async it => it.Case.OnTheSpot ? null : await it.Office.CheckParty(it.Case, it.Cancellation)),
+        new("agency-incomplete", AgencyCondition, Article, async it => it.Case.OnTheSpot ? null : await it.Office.CheckAgency(it.Case.Agency, it.Cancellation)),
     ];
 
     /// <summary>The rules for an action that issues a notice or decision; none for other actions.</summary>
     public static Rule<CaseWork>[] RulesFor(Type act) =>
-        Acts.GetOrAdd(act, type => type.GetCustomAttribute<IssuesAttribute>()?.Codes.Any(Papers.Contains) == true) ? Rules : [];
+        IssuesPaperCache.GetOrAdd(act, type => type.GetCustomAttribute<IssuesAttribute>()?.Codes.Any(PaperCodes.Contains) == true) ? Rules : [];
 
     /// <summary>The details of an agency that papers print, each with its form field, its label and its value.</summary>
-    public static (string Field, string Word, string? Value)[] Fields(Agency agency) =>
+    public static (string Field, string Word, string? Value)[] ListFields(Agency agency) =>
         [
             ("documentPrefix", "文书字头", agency.DocumentPrefix),
             ("address", "地址", agency.Address),
@@ -39,9 +39,9 @@ internal static class PaperHeading
         ];
 
     /// <summary>Lists the empty fields, and the used numbers if nobody has checked them yet.</summary>
-    public static List<(string Field, string Word)> Lacks(Agency agency, bool numbersChecked) =>
+    public static List<(string Field, string Word)> ListMissingFields(Agency agency, bool numbersChecked) =>
         [
-            .. Fields(agency).Where(each => string.IsNullOrWhiteSpace(each.Value)).Select(each => (each.Field, each.Word)),
+            .. ListFields(agency).Where(each => string.IsNullOrWhiteSpace(each.Value)).Select(each => (each.Field, each.Word)),
             .. numbersChecked ? Array.Empty<(string, string)>() : [("numbers", UsedNumbers)],
         ];
 
@@ -51,8 +51,8 @@ internal static class PaperHeading
     /// <summary>Why no such paper can name this party; null when it can.</summary>
     /// <param name="remedy">What to do, as a sentence.</param>
     /// <param name="path">Console address of the form in which it is done.</param>
-    public static Refusal? Of(Party party, string remedy, string? path) =>
-        party.Lacks() is [_, ..] lacks
+    public static Refusal? CheckParty(Party party, string remedy, string? path) =>
+        party.ListMissingFields() is [_, ..] lacks
             ? Refusal.Of("party-incomplete", $"当事人的{string.Join('、', lacks)}还没有填写，文书须载明（行政处罚法第五十九条）。{remedy}") with
             {
                 Path = path,
@@ -60,8 +60,8 @@ internal static class PaperHeading
             : null;
 
     /// <summary>Why no such paper can go out in the name of this agency; null when it can.</summary>
-    public static Refusal? Of(Agency agency, bool numbersChecked) =>
-        Lacks(agency, numbersChecked) is [var first, ..] lacks
+    public static Refusal? CheckAgency(Agency agency, bool numbersChecked) =>
+        ListMissingFields(agency, numbersChecked) is [var first, ..] lacks
             ? Refusal.Of(
                 "agency-incomplete",
                 $"{agency.Name}的{string.Join('、', lacks.Select(each => each.Word))}还没有登记，文书会有空缺或者重号（行政处罚法第五十九条）。请安全管理员在“机关信息和文号”中补全。"

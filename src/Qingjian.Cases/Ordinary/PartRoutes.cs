@@ -23,10 +23,10 @@ internal static class PartRoutes
             .MapPost("/{id}/papers/{paper}/correct-decision", OnPaper<CorrectDecision, CorrectPaper.Request>)
             .Requires(Permission.DecideCases)
             .WithSummary("补正处罚决定");
-        cases.MapPost("/{id}/tell-result", Tell).Requires(Permission.InvestigateCases).WithSummary("告知监测结果");
+        cases.MapPost("/{id}/tell-result", NotifyResult).Requires(Permission.InvestigateCases).WithSummary("告知监测结果");
     }
 
-    public static void MapOfParty(RouteGroupBuilder mine)
+    public static void MapPartyRoutes(RouteGroupBuilder mine)
     {
         mine.MapPost("/{id}/papers/{paper}/acknowledge", OnPaper<AcknowledgePaper, EmptyRequest>).Requires(Permission.StateDefence).WithSummary("确认收到网上送达的文书");
         mine.MapPost("/{id}/confirm-online", Confirm).Requires(Permission.StateDefence).WithSummary("在网上签订送达地址确认书");
@@ -37,7 +37,7 @@ internal static class PartRoutes
         ConfirmOnline.Request request,
         Workflow<Case> workflow,
         CancellationToken ct
-    ) => Done(await workflow.RunForUser<ConfirmOnline, ConfirmOnline.Request>(id, request, ct));
+    ) => ToCaseDone(await workflow.RunForUser<ConfirmOnline, ConfirmOnline.Request>(id, request, ct));
 
     private static Task<Outcome<CaseDone>> Deliver(
         string id,
@@ -65,9 +65,9 @@ internal static class PartRoutes
         CancellationToken ct
     )
     {
-        if (await Find(db, id, paper, ct) is not { } served)
+        if (await FindPaper(db, id, paper, ct) is not { } served)
             return Refusal.NotFound;
-        return Done(
+        return ToCaseDone(
             served.IsNotice() ? await workflow.RunForUser<ServeNotice, ServePaper.Request>(id, served, request, ct)
             : served.IsDecision() ? await workflow.RunForUser<ServeDecision, ServePaper.Request>(id, served, request, ct)
             : await workflow.RunForUser<ServePaper, ServePaper.Request>(id, served, request, ct)
@@ -83,16 +83,16 @@ internal static class PartRoutes
         CancellationToken ct
     )
         where TAction : PaperAction<TRequest>
-        where TRequest : IRequest => Done(await workflow.RunForUser<TAction, TRequest>(id, await Find(db, id, paper, ct), request, ct));
+        where TRequest : IRequest => ToCaseDone(await workflow.RunForUser<TAction, TRequest>(id, await FindPaper(db, id, paper, ct), request, ct));
 
-    private static async Task<Outcome<CaseDone>> Tell(
+    private static async Task<Outcome<CaseDone>> NotifyResult(
         string id,
         TellResult.Request request,
         MattersDb db,
         Workflow<Case> workflow,
         CancellationToken ct
     ) =>
-        Done(
+        ToCaseDone(
             await workflow.RunForUser<TellResult, TellResult.Request>(
                 id,
                 await db.Set<CaseEvidence>().SingleOrDefaultAsync(e => e.Id == request.EvidenceId && e.CaseId == id, ct),
@@ -101,13 +101,13 @@ internal static class PartRoutes
             )
         );
 
-    private static async Task<Paper?> Find(MattersDb db, string id, string paper, CancellationToken ct) =>
+    private static async Task<Paper?> FindPaper(MattersDb db, string id, string paper, CancellationToken ct) =>
         await db.Set<Case>().SingleOrDefaultAsync(c => c.Id == id, ct) is { } caseFile
         && await db.Set<Paper>().SingleOrDefaultAsync(p => p.Id == paper, ct) is { } found
-        && caseFile.Owners().Contains(found.OwnerId)
+        && caseFile.ListOwnerIds().Contains(found.OwnerId)
             ? found
             : null;
 
-    private static Outcome<CaseDone> Done(Outcome<(Case Entity, UnitOfWork Work)> answer) =>
+    private static Outcome<CaseDone> ToCaseDone(Outcome<(Case Entity, UnitOfWork Work)> answer) =>
         answer.Try(out var done, out var problem) ? CaseDone.Of(done.Entity, done.Work) : problem;
 }

@@ -28,7 +28,7 @@ internal sealed class ReportableCases(MattersDb db, ISources sources) : IReporta
             caseFile.Party.Form == PartyForm.IndividualBusiness ? "个体工商户"
             : caseFile.Party.Kind == PartyKind.Organisation ? "法人及非法人组织"
             : "自然人",
-        ["统一社会信用代码"] = CodeOf,
+        ["统一社会信用代码"] = CreditCodeOf,
         ["法定代表人"] = (caseFile, source) =>
             caseFile.Party.Kind == PartyKind.Person ? null
             : caseFile.Party.LegalRepresentative is { Length: > 0 } named ? named
@@ -39,7 +39,7 @@ internal sealed class ReportableCases(MattersDb db, ISources sources) : IReporta
         ["办案机关"] = (caseFile, _) => caseFile.Agency.Name,
         ["办案人员"] = (caseFile, _) => string.Join('、', caseFile.Investigators.Select(one => one.Name)),
         ["立案日期"] = (caseFile, _) => caseFile.FiledOn,
-        ["违法行为类型"] = (caseFile, _) => caseFile.Joined(one => one.CauseName),
+        ["违法行为类型"] = (caseFile, _) => caseFile.JoinDistinct(one => one.CauseName),
         ["违法事实"] = (caseFile, _) => caseFile.AllFacts(),
         ["案件状态"] = (caseFile, _) => caseFile.State.InChinese(),
         ["决定书文号"] = (caseFile, _) => caseFile.Decision?.Number,
@@ -62,20 +62,20 @@ internal sealed class ReportableCases(MattersDb db, ISources sources) : IReporta
         ["当事人性质"] = (caseFile, source) =>
             caseFile.Party.Kind == PartyKind.Person
                 ? "个人"
-                : CodeOf(caseFile, source) switch
+                : CreditCodeOf(caseFile, source) switch
                 {
                     null => null,
                     ['9', '1', ..] => "企业",
                     ['1', '2', ..] => "事业单位",
                     _ => "其他",
                 },
-        ["组织机构代码"] = (caseFile, source) => CodeOf(caseFile, source) is { Length: 18 } code ? code[8..17] : null,
+        ["组织机构代码"] = (caseFile, source) => CreditCodeOf(caseFile, source) is { Length: 18 } code ? code[8..17] : null,
         ["身份证件号码"] = (caseFile, _) => new PersonalField(caseFile.Party.IdNumber()),
         ["当事人电话"] = (caseFile, _) => new PersonalField(caseFile.Party.Phone),
         ["当事人地址"] = (caseFile, _) => caseFile.Party.Kind == PartyKind.Person ? new PersonalField(caseFile.Party.Address) : caseFile.Party.Address,
         ["违法地点"] = (caseFile, _) => caseFile.Place,
-        ["违反的规定"] = (caseFile, _) => Articles(caseFile, law => law.Broken().ViolatedLaw),
-        ["处罚依据"] = (caseFile, _) => caseFile.Decision is { NoPenalty: false } ? Articles(caseFile, law => law.Chosen.PenaltyLaw) : null,
+        ["违反的规定"] = (caseFile, _) => JoinArticles(caseFile, law => law.FindViolatedBasis().ViolatedLaw),
+        ["处罚依据"] = (caseFile, _) => caseFile.Decision is { NoPenalty: false } ? JoinArticles(caseFile, law => law.Chosen.PenaltyLaw) : null,
         ["处罚种类"] = (caseFile, _) =>
             caseFile.Decision switch
             {
@@ -93,25 +93,25 @@ internal sealed class ReportableCases(MattersDb db, ISources sources) : IReporta
         ["行政命令"] = (caseFile, _) => string.Join('；', caseFile.Orders().Select(order => order.Content).Distinct()),
         ["是否举行听证"] = (caseFile, _) =>
             caseFile.Hearing is { RecordedAt: not null, PartyAbsent: false } ? true
-            : Here(caseFile) ? false
+            : WasDecidedHere(caseFile) ? false
             : null,
         ["送达日期"] = (caseFile, _) => caseFile.Decision?.ReceivedOn,
         ["执行情况"] = (caseFile, _) =>
-            Imposed(caseFile) == Money.Zero ? null
-            : PaidOn(caseFile) is not null ? "罚没款已缴清"
+            TotalImposed(caseFile) == Money.Zero ? null
+            : PaidInFullOn(caseFile) is not null ? "罚没款已缴清"
             : caseFile.Execution?.AppliedToCourtOn is not null ? "已申请法院强制执行"
             : caseFile.Execution?.Payments.Count > 0 ? "已缴纳部分罚没款"
-            : Here(caseFile) ? "尚未缴纳"
+            : WasDecidedHere(caseFile) ? "尚未缴纳"
             : null,
-        ["缴清日期"] = (caseFile, _) => PaidOn(caseFile),
-        ["是否复议"] = (caseFile, _) => Contested(caseFile, "行政复议"),
-        ["复议结果"] = (caseFile, _) => Contests(caseFile, "行政复议").LastOrDefault()?.Result,
-        ["是否诉讼"] = (caseFile, _) => Contested(caseFile, "行政诉讼"),
-        ["诉讼结果"] = (caseFile, _) => Contests(caseFile, "行政诉讼").LastOrDefault()?.Result,
+        ["缴清日期"] = (caseFile, _) => PaidInFullOn(caseFile),
+        ["是否复议"] = (caseFile, _) => WasContested(caseFile, "行政复议"),
+        ["复议结果"] = (caseFile, _) => ListContests(caseFile, "行政复议").LastOrDefault()?.Result,
+        ["是否诉讼"] = (caseFile, _) => WasContested(caseFile, "行政诉讼"),
+        ["诉讼结果"] = (caseFile, _) => ListContests(caseFile, "行政诉讼").LastOrDefault()?.Result,
         ["移送程序"] = (caseFile, _) => string.Join('、', caseFile.Tracks.Select(track => Transfers.GetValueOrDefault(track.Type)).OfType<string>().Distinct()),
         ["是否公开"] = (caseFile, _) =>
             caseFile.PublishedOn is not null ? true
-            : Here(caseFile) ? false
+            : WasDecidedHere(caseFile) ? false
             : null,
         ["公开日期"] = (caseFile, _) => caseFile.PublishedOn,
         ["案卷号"] = (caseFile, _) => caseFile.Closing?.Archived?.Number,
@@ -128,37 +128,37 @@ internal sealed class ReportableCases(MattersDb db, ISources sources) : IReporta
         var filed = db.Set<Case>().AsNoTracking().Where(caseFile => caseFile.FiledOn >= first);
         filed = (only is null ? filed : filed.Where(caseFile => only.Contains(caseFile.Id))).OrderBy(caseFile => caseFile.FiledOn).ThenBy(caseFile => caseFile.Id);
         var firms = only is null ? null : await filed.Where(caseFile => caseFile.EnterpriseId != null).Select(caseFile => caseFile.EnterpriseId!).ToListAsync(ct);
-        var known = (await sources.Wanted(firms, ct)).ToDictionary(source => source.Id);
+        var sourcesById = (await sources.LoadSomeOrAll(firms, ct)).ToDictionary(source => source.Id);
         await foreach (var caseFile in filed.AsAsyncEnumerable().WithCancellation(ct))
         {
             // What happened before the import was reported by the system of that time.
             if (caseFile.ImportedOn is not null && caseFile.Decision is null or { PaperId: Elsewhere.Id })
                 continue;
-            var source = known.GetValueOrDefault(caseFile.EnterpriseId ?? "");
+            var source = sourcesById.GetValueOrDefault(caseFile.EnterpriseId ?? "");
             List<string> officers = [.. caseFile.Investigators.Select(one => one.PersonId)];
             var matter = new ReportedMatter(caseFile.Id, caseFile.Division, caseFile.Number, $"/cases/{caseFile.Id}", Permission.InvestigateCases, officers);
             yield return new(matter, caseFile.Party.Name, name => Table[name](caseFile, source));
         }
     }
 
-    private static string? CodeOf(Case caseFile, SourceEnterprise? source) =>
+    private static string? CreditCodeOf(Case caseFile, SourceEnterprise? source) =>
         caseFile.Party.Kind == PartyKind.Organisation ? source?.CreditCode ?? caseFile.Party.CreditCode : null;
 
     // A missing record means "no" only for a case that was decided in this system.
-    private static bool Here(Case caseFile) => caseFile.Decision is not null && caseFile.ImportedOn is null;
+    private static bool WasDecidedHere(Case caseFile) => caseFile.Decision is not null && caseFile.ImportedOn is null;
 
-    private static string Articles(Case caseFile, Func<LawChoice, string> article) =>
+    private static string JoinArticles(Case caseFile, Func<LawChoice, string> article) =>
         string.Join('；', caseFile.Violations().Select(one => one.Law).OfType<LawChoice>().Select(article).Where(text => text.Length > 0).Distinct());
 
-    private static Money Imposed(Case caseFile) => (caseFile.Decision?.Penalty.Fine ?? Money.Zero) + (caseFile.Decision?.Penalty.Confiscated ?? Money.Zero);
+    private static Money TotalImposed(Case caseFile) => (caseFile.Decision?.Penalty.Fine ?? Money.Zero) + (caseFile.Decision?.Penalty.Confiscated ?? Money.Zero);
 
-    private static DateOnly? PaidOn(Case caseFile) =>
-        caseFile.Execution?.Payments is [_, ..] paid && paid.Sum(each => each.Sum() - each.LateFee) >= Imposed(caseFile) ? paid.Max(each => each.On) : null;
+    private static DateOnly? PaidInFullOn(Case caseFile) =>
+        caseFile.Execution?.Payments is [_, ..] paid && paid.Sum(each => each.Sum() - each.LateFee) >= TotalImposed(caseFile) ? paid.Max(each => each.On) : null;
 
-    private static IEnumerable<Contest> Contests(Case caseFile, string word) => (caseFile.Execution?.Contests ?? []).Where(each => each.Word == word);
+    private static IEnumerable<Contest> ListContests(Case caseFile, string word) => (caseFile.Execution?.Contests ?? []).Where(each => each.Word == word);
 
-    private static bool? Contested(Case caseFile, string word) =>
-        Contests(caseFile, word).Any() ? true
-        : Here(caseFile) ? false
+    private static bool? WasContested(Case caseFile, string word) =>
+        ListContests(caseFile, word).Any() ? true
+        : WasDecidedHere(caseFile) ? false
         : null;
 }

@@ -42,7 +42,7 @@ internal class ServePaper(CaseServices services, Rulebook book, FileStore files)
         internal bool ByPortal { get; init; }
     }
 
-    protected override bool Fits(Paper paper) => !paper.IsNotice() && !paper.IsDecision();
+    protected override bool AppliesTo(Paper paper) => !paper.IsNotice() && !paper.IsDecision();
 
     protected override Rule<CaseWork>[] PaperRules =>
         [
@@ -70,7 +70,7 @@ internal class ServePaper(CaseServices services, Rulebook book, FileStore files)
             .. EnteredRules.Select(rule => rule.When(it => !it.Request.ByPortal)),
             new("hearing-too-soon", "听证通知书在法定的通知期以前送达", "行政处罚法第六十四条", it =>
                 it.Case.Hearing is { RecordedAt: null } hearing && hearing.NoticePaperId == it.Work.Sheet.Id
-                    ? NoticeHearing.TooSoon(hearing.At, Received(it.Request), book, "请作废这份通知书，另定听证日期后重新通知。")
+                    ? NoticeHearing.CheckNoticePeriod(hearing.At, ReceiptDay(it.Request), book, "请作废这份通知书，另定听证日期后重新通知。")
                     : null
             ),
         ];
@@ -107,17 +107,17 @@ internal class ServePaper(CaseServices services, Rulebook book, FileStore files)
     protected override async Task<Refusal?> Execute(CaseWork work, Paper paper, Request request)
     {
         var caseFile = work.Case;
-        if (!(request.ByPortal ? await PortalService.Deliver(work, paper) : await Entered(work, paper, request)).Try(out var service, out var why))
+        if (!(request.ByPortal ? await PortalService.Deliver(work, paper) : await BuildEnteredService(work, paper, request)).Try(out var service, out var why))
             return why;
         var received = service.ReceivedOn;
-        await work.TellStamping(paper);
+        await work.NotifyStamping(paper);
         paper.Service = service with { ProofPaperId = (await work.Issue("DOC36", _ => ServiceProof.Blocks(caseFile, paper, service))).Id };
         caseFile.ToldParty = true;
         work.AddHistory($"送达《{paper.Title}》{paper.Number}，{ServiceProof.WordOf(request.Method)}，收到日期 {BeijingTime.InChinese(received)}");
-        var refused = await Announcement.End(work, paper, received, "已送达")
-            ?? (paper.OwnerId == caseFile.Id ? await Follow(work, paper, received) : await work.Served(paper, received));
+        var refused = await Announcement.EndNoticePeriod(work, paper, received, "已送达")
+            ?? (paper.OwnerId == caseFile.Id ? await ApplyReceipt(work, paper, received) : await work.NotifyServed(paper, received));
         var started = work.Db.ChangeTracker.Entries<DeadlineInstance>().Where(each => each.State == EntityState.Added).Select(each => each.Entity);
-        if (refused is null && PlainWords.Of(caseFile, paper, [.. started]) is { } page)
+        if (refused is null && PlainWords.BuildPage(caseFile, paper, [.. started]) is { } page)
             work.Db.Add(
                 new PlainPage
                 {
@@ -130,16 +130,16 @@ internal class ServePaper(CaseServices services, Rulebook book, FileStore files)
     }
 
     // Builds the record of a service that happened outside the program.
-    private async Task<Outcome<Service>> Entered(CaseWork work, Paper paper, Request request)
+    private async Task<Outcome<Service>> BuildEnteredService(CaseWork work, Paper paper, Request request)
     {
-        var through = await WaysOfService.Through(work, paper, request);
+        var through = await WaysOfService.DescribeChannel(work, paper, request);
         if (request.ProofFileId is { } proof)
         {
             if (await files.Find([proof], work.Cancellation) is not [var stored])
                 return Refusal.OfField("no-file", "proofFileId", "没有找到上传的送达凭证，请重新上传。");
             work.Audit.AttachFile(stored.Id, stored.Sha256, stored.Size);
         }
-        var received = Received(request);
+        var received = ReceiptDay(request);
 
         return new Service(
             request.Method,
@@ -161,14 +161,14 @@ internal class ServePaper(CaseServices services, Rulebook book, FileStore files)
     }
 
     // The Beijing day on which the party got it.
-    private DateOnly Received(Request request) => request.Method == ServiceMethod.PublicNotice ? NoticePeriod(request)!.OpensOn : request.ReceivedOn;
+    private DateOnly ReceiptDay(Request request) => request.Method == ServiceMethod.PublicNotice ? NoticePeriod(request)!.OpensOn : request.ReceivedOn;
 
     // A public notice takes effect on the day after its 30th day (ruling U4). Null if the calendar does not cover that day yet.
     private Deadline? NoticePeriod(Request request) =>
         book.Deadlines.Compute(new DeadlineRequest("service_public_notice", request.ReceivedOn)) is DeadlineAnswer.Known(var notice) ? notice : null;
 
     /// <summary>Updates the case and starts the clocks that run from receipt of the paper.</summary>
-    protected virtual async Task<Refusal?> Follow(CaseWork work, Paper paper, DateOnly received)
+    protected virtual async Task<Refusal?> ApplyReceipt(CaseWork work, Paper paper, DateOnly received)
     {
         var caseFile = work.Case;
         switch (paper.Code)

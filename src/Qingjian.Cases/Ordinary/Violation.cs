@@ -38,19 +38,19 @@ internal sealed record Violation(
     public string Ordinal() => $"第{ChineseNumber.Of(Number)}项";
 
     /// <summary>Its cause in a few words.</summary>
-    public string Named() => Title ?? CauseName;
+    public string ShortName() => Title ?? CauseName;
 
     /// <summary>Whether another is the same act: the same cause on some of its days, unless the two are known to be different items of it.</summary>
     public bool IsSameAct(Violation other) =>
-        CauseCode == other.CauseCode && ActFrom <= other.ActTo && ActTo >= other.ActFrom && (Item() is null || other.Item() is null || Item() == other.Item());
+        CauseCode == other.CauseCode && ActFrom <= other.ActTo && ActTo >= other.ActFrom && (CatalogueItem() is null || other.CatalogueItem() is null || CatalogueItem() == other.CatalogueItem());
 
-    private string? Item() =>
+    private string? CatalogueItem() =>
         Law?.Chosen is { Code: TypedBasis.Code } typed ? typed.PenaltyLaw
         : CauseKey?.Split('/') is [_, _, var item] ? item
         : Law?.Chosen.Item;
 
     /// <summary>Whether its article provides no fine, so that no assessment is needed.</summary>
-    public bool Unfined() => Law?.Chosen is { FineMin: null, FineMax: null, FineBasis: "" };
+    public bool CarriesNoFine() => Law?.Chosen is { FineMin: null, FineMax: null, FineBasis: "" };
 }
 
 /// <summary>The violations of a case as one list. The first stands in the columns of the case.</summary>
@@ -59,28 +59,28 @@ internal static class CaseViolations
     /// <summary>At least one, in their order.</summary>
     public static IReadOnlyList<Violation> Violations(this Case caseFile) =>
         [
-            new(1, caseFile.CauseCode, caseFile.CauseName, FoundFacts.Of(caseFile.Facts), caseFile.Place, caseFile.ActFrom, caseFile.ActTo, caseFile.FoundOn, caseFile.Filing.Conditions.Harm)
+            new(1, caseFile.CauseCode, caseFile.CauseName, FoundFacts.Extract(caseFile.Facts), caseFile.Place, caseFile.ActFrom, caseFile.ActTo, caseFile.FoundOn, caseFile.Filing.Conditions.Harm)
             {
                 Law = caseFile.Law,
                 Assessment = caseFile.Assessment,
                 Title = caseFile.Filing.ActTitle,
                 CauseKey = caseFile.Filing.CauseKey,
             },
-            .. caseFile.Further.Select(each => each with { Facts = FoundFacts.Of(each.Facts) }),
+            .. caseFile.Further.Select(each => each with { Facts = FoundFacts.Extract(each.Facts) }),
         ];
 
     /// <summary>The violations that the penalty does not pardon.</summary>
-    public static IReadOnlyList<Violation> Punished(this Case caseFile, Penalty? penalty) =>
+    public static IReadOnlyList<Violation> PunishedViolations(this Case caseFile, Penalty? penalty) =>
         [.. caseFile.Violations().Where(one => penalty?.PardonOf(one.Number) is null)];
 
     /// <summary>Finds the violation with the requested number; the first if no number is given.</summary>
-    public static Outcome<Violation> Violation(this Case caseFile, int? number) =>
+    public static Outcome<Violation> FindViolation(this Case caseFile, int? number) =>
         caseFile.Violations().FirstOrDefault(each => each.Number == (number ?? 1)) is { } found
             ? found
             : Refusal.OfField("no-violation", "violation", "本案没有这一项违法行为，请刷新后再选。");
 
     /// <summary>Stores the violation at the position given by its number.</summary>
-    public static void Put(this Case caseFile, Violation one)
+    public static void SetViolation(this Case caseFile, Violation one)
     {
         if (one.Number > 1)
         {
@@ -95,7 +95,7 @@ internal static class CaseViolations
     /// <summary>Names the case by its causes.</summary>
     public static void Retitle(this Case caseFile)
     {
-        var causes = caseFile.Violations().Select(each => each.Named()).Distinct().ToList();
+        var causes = caseFile.Violations().Select(each => each.ShortName()).Distinct().ToList();
         var acts = $"{string.Join('、', causes.Take(2))}{(causes.Count > 2 ? "等" : "")}";
         caseFile.Title = caseFile.Party.Post is { } post ? $"{caseFile.Party.Name}对{post.Firm}{acts}负有责任案" : $"{caseFile.Party.Name}{acts}案";
     }
@@ -109,18 +109,18 @@ internal static class CaseViolations
             : caseFile.Title;
 
     /// <summary>A label such as 第二项违法行为; empty if the case has only one violation.</summary>
-    public static string Which(this Case caseFile, int number) => caseFile.Further.Count == 0 ? "" : $"第{ChineseNumber.Of(number)}项违法行为";
+    public static string ViolationLabel(this Case caseFile, int number) => caseFile.Further.Count == 0 ? "" : $"第{ChineseNumber.Of(number)}项违法行为";
 
     /// <summary>Prefixes a sentence with the label of its violation, if the case has several.</summary>
-    public static string About(this Case caseFile, int number, string said) => caseFile.Further.Count == 0 ? said : $"{caseFile.Which(number)}：{said}";
+    public static string PrefixViolation(this Case caseFile, int number, string sentence) => caseFile.Further.Count == 0 ? sentence : $"{caseFile.ViolationLabel(number)}：{sentence}";
 
     /// <summary>Each violation with the words that a message about it begins with.</summary>
-    public static IEnumerable<(Violation, string)> EachViolation(this Case caseFile) => caseFile.Violations().Select(one => (one, caseFile.About(one.Number, "")));
+    public static IEnumerable<(Violation, string)> EachViolation(this Case caseFile) => caseFile.Violations().Select(one => (one, caseFile.PrefixViolation(one.Number, "")));
 
     /// <summary>Runs a check on each violation and returns the first refusal, prefixed with the violation's label.</summary>
-    public static Refusal? RefusedForOne(this Case caseFile, Func<Violation, Refusal?> why) =>
+    public static Refusal? CheckEachViolation(this Case caseFile, Func<Violation, Refusal?> check) =>
         caseFile.Violations()
-            .Select(one => why(one) is { } refusal ? refusal with { Message = caseFile.About(one.Number, refusal.Message) } : null)
+            .Select(one => check(one) is { } refusal ? refusal with { Message = caseFile.PrefixViolation(one.Number, refusal.Message) } : null)
             .OfType<Refusal>()
             .FirstOrDefault();
 
@@ -128,9 +128,9 @@ internal static class CaseViolations
     public static string AllFacts(this Case caseFile) => FactsOf(caseFile.Violations());
 
     /// <summary>The facts of the given violations in one text.</summary>
-    public static string FactsOf(IReadOnlyList<Violation> some) =>
-        some is [var only] ? only.Facts : string.Concat(some.Select((each, at) => $"（{ChineseNumber.Of(at + 1)}）{each.Facts.TrimEnd('。')}。"));
+    public static string FactsOf(IReadOnlyList<Violation> violations) =>
+        violations is [var only] ? only.Facts : string.Concat(violations.Select((each, at) => $"（{ChineseNumber.Of(at + 1)}）{each.Facts.TrimEnd('。')}。"));
 
     /// <summary>Selects a text from each violation and joins the distinct texts with ；.</summary>
-    public static string Joined(this Case caseFile, Func<Violation, string?> said) => string.Join('；', caseFile.Violations().Select(said).OfType<string>().Distinct());
+    public static string JoinDistinct(this Case caseFile, Func<Violation, string?> selectText) => string.Join('；', caseFile.Violations().Select(selectText).OfType<string>().Distinct());
 }

@@ -1,7 +1,7 @@
 namespace Qingjian.Cases.Oversight;
 
 /// <summary>提交稽查意见, once every file is examined.</summary>
-internal sealed class ConcludeOversight(MattersDb db) : ByInspector<ConcludeOversight.Request>
+internal sealed class ConcludeOversight(MattersDb db) : InspectorAction<ConcludeOversight.Request>
 {
     internal sealed record Request(
         long Version,
@@ -13,16 +13,16 @@ internal sealed class ConcludeOversight(MattersDb db) : ByInspector<ConcludeOver
     {
         if (await base.Guard(entity, work) is { } refused)
             return refused;
-        var left = await db.Set<OversightSample>().CountAsync(each => each.RoundId == entity.Id && each.ExaminedBy == null, work.Cancellation);
-        return left > 0 ? Refusal.Of("oversight-unexamined", $"还有{left}件没有查毕。组内的人都参与过办理的，请增加成员。") : null;
+        var unexaminedCount = await db.Set<OversightSample>().CountAsync(each => each.RoundId == entity.Id && each.ExaminedBy == null, work.Cancellation);
+        return unexaminedCount > 0 ? Refusal.Of("oversight-unexamined", $"还有{unexaminedCount}件没有查毕。组内的人都参与过办理的，请增加成员。") : null;
     }
 
     protected override Task<Refusal?> Change(OversightRound round, Request request, UnitOfWork work)
     {
         (round.Opinion, round.MendBy) = (UserInput.Text(request.Opinion), round.Unmended > 0 ? request.MendBy : null);
-        return Task.FromResult(round.Unmended > 0 ? UnfitDay(request.MendBy, work.Today) : null);
+        return Task.FromResult(round.Unmended > 0 ? ValidateDeadline(request.MendBy, work.Today) : null);
     }
 
-    public static Refusal? UnfitDay(DateOnly? mendBy, DateOnly today) =>
+    public static Refusal? ValidateDeadline(DateOnly? mendBy, DateOnly today) =>
         mendBy > today && mendBy <= today.AddYears(1) ? null : Refusal.OfField("oversight-mend-by", "mendBy", "请选择整改期限，须在明天起一年之内。");
 }

@@ -4,7 +4,7 @@ namespace Qingjian.Cases.Oversight;
 /// the last.</summary>
 internal sealed class EndFinding(MattersDb db) : EntityAction<OversightFinding, ReasonRequest>
 {
-    public override Task<Refusal?> Guard(OversightFinding entity, UnitOfWork work) => Task.FromResult(entity.Partial(work.Caller));
+    public override Task<Refusal?> Guard(OversightFinding entity, UnitOfWork work) => Task.FromResult(entity.CheckImpartial(work.Caller));
 
     public override async Task<Refusal?> Execute(OversightFinding entity, ReasonRequest request, UnitOfWork work)
     {

@@ -4,7 +4,7 @@ namespace Qingjian.Cases.Oversight;
 
 /// <summary>签发稽查意见书: issues the opinion and hands its findings to the agency. Without findings the oversight ends.</summary>
 [Issues("OVERSIGHT-OPINION")]
-internal sealed class IssueOpinion(MattersDb db, IAgencies agencies, IOfficers officers, IPostHolders holders) : ByInspector<EmptyRequest>
+internal sealed class IssueOpinion(MattersDb db, IAgencies agencies, IOfficers officers, IPostHolders holders) : InspectorAction<EmptyRequest>
 {
     public const string Notice = "oversight.issued";
 
@@ -14,14 +14,14 @@ internal sealed class IssueOpinion(MattersDb db, IAgencies agencies, IOfficers o
 
     protected override async Task<Refusal?> Change(OversightRound round, EmptyRequest request, UnitOfWork work)
     {
-        if (await db.Noted(round).AnyAsync(finding => db.Set<CaseSeal>().Any(seal => seal.ObjectId == finding.ObjectId), work.Cancellation))
+        if (await db.NotedFindings(round).AnyAsync(finding => db.Set<CaseSeal>().Any(seal => seal.ObjectId == finding.ObjectId), work.Cancellation))
             return Refusal.Of("oversight-sealed", "有问题涉及已设为保密的案件，不能写入意见书。请在解除保密后签发，或者退回稽查组作废这次稽查。");
-        var findings = await db.Noted(round).ToListAsync(work.Cancellation);
-        if (findings.Count > 0 && await PlanOversight.Headless(holders, round.Units, round.OrganisationName, work.Cancellation) is { } headless)
-            return headless;
+        var findings = await db.NotedFindings(round).ToListAsync(work.Cancellation);
+        if (findings.Count > 0 && await PlanOversight.CheckHasHead(holders, round.Units, round.OrganisationName, work.Cancellation) is { } noHeadRefusal)
+            return noHeadRefusal;
         var examined = await db.Set<OversightSample>().AsNoTracking().Where(each => each.RoundId == round.Id && each.ExaminedBy != null).ToListAsync(work.Cancellation);
-        var addressee = (await officers.Organisation(round.OrganisationId, work.Cancellation))?.Name ?? round.OrganisationName;
-        var bureau = await agencies.For(round.ByDivision, work.Cancellation);
+        var addressee = (await officers.FindOrganisation(round.OrganisationId, work.Cancellation))?.Name ?? round.OrganisationName;
+        var bureau = await agencies.FindForDivision(round.ByDivision, work.Cancellation);
         await work.Issue("OVERSIGHT-OPINION", head => OversightOpinion.Blocks(head, addressee, round, examined, findings), bureau);
         foreach (var finding in findings)
             if (await work.RunAction<OversightFinding, HandOverFinding, DateOnly>(finding, round.MendBy!.Value) is { } refused)
@@ -39,7 +39,7 @@ internal sealed class HandOverFinding : EntityAction<OversightFinding, DateOnly>
     public override Task<Refusal?> Execute(OversightFinding entity, DateOnly request, UnitOfWork work)
     {
         (entity.MendBy, entity.ActedAt) = (request, work.Now);
-        entity.DueOn(request);
+        entity.SetDueDay(request);
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -1,7 +1,7 @@
 namespace Qingjian.Cases.Oversight;
 
 /// <summary>增加成员: adds a team member, whose organisation must cover the agency's area without being part of the agency.</summary>
-internal sealed class JoinOversight(IPersonnel personnel) : ByInspector<JoinOversight.Request>
+internal sealed class JoinOversight(IPersonnel personnel) : InspectorAction<JoinOversight.Request>
 {
     internal sealed record Request(long Version, [FormField("稽查人员")] string MemberId) : IRequest;
 

@@ -100,49 +100,49 @@ internal static class ListFindings
     }
 
     /// <summary>Matches findings that the agency has still to rectify and whose deadline has passed.</summary>
-    public static Expression<Func<OversightFinding, bool>> Late(DateTimeOffset now) =>
+    public static Expression<Func<OversightFinding, bool>> IsLate(DateTimeOffset now) =>
         f => (f.State == OversightFindingState.Open || f.State == OversightFindingState.Mending) && f.DueAt < now;
 
     /// <summary>The findings that an oversight has noted but not handed over, including sealed ones, tracked for editing.</summary>
-    public static IQueryable<OversightFinding> Noted(this MattersDb db, OversightRound round) =>
+    public static IQueryable<OversightFinding> NotedFindings(this MattersDb db, OversightRound round) =>
         db.Set<OversightFinding>().IgnoreQueryFilters().Where(f => f.RoundId == round.Id && f.State == OversightFindingState.Noted).OrderBy(f => f.Place);
 
-    private static Expression<Func<OversightFinding, bool>> Upheld => f => f.State != OversightFindingState.Noted && f.State != OversightFindingState.Dropped;
+    private static Expression<Func<OversightFinding, bool>> IsUpheld => f => f.State != OversightFindingState.Noted && f.State != OversightFindingState.Dropped;
 
-    private static Tabs<OversightFinding, OversightFindingState> TabsOf(MattersDb db) => new(f => f.State) { ["late"] = Late(db.Now), ["upheld"] = Upheld };
+    private static Tabs<OversightFinding, OversightFindingState> TabsOf(MattersDb db) => new(f => f.State) { ["late"] = IsLate(db.Now), ["upheld"] = IsUpheld };
 
-    public static bool? Runs(OversightFinding finding) => Definition.Runs(Row.Of(finding));
+    public static bool? Runs(OversightFinding finding) => Definition.HasRunningDeadline(Row.Of(finding));
 
-    private static IQueryable<OversightFinding> Found(MattersDb db, ListQuery query, Filter filter) =>
+    private static IQueryable<OversightFinding> QueryFindings(MattersDb db, ListQuery query, Filter filter) =>
         db.Set<OversightFinding>()
             .AsNoTracking()
             .Between(query, f => f.FoundAt)
             .WhereEquals(f => f.OrganisationId, filter.Organisation)
             .WhereEquals(f => f.Sort, filter.Fault);
 
-    private static Tabbed<OversightFinding> WithTabs(MattersDb db, ListQuery query, Filter filter) => new(Found(db, query, filter), TabsOf(db));
+    private static Tabbed<OversightFinding> WithTabs(MattersDb db, ListQuery query, Filter filter) => new(QueryFindings(db, query, filter), TabsOf(db));
 
     private static async Task<Ok<Spread>> Count(string? division, MattersDb db, CancellationToken ct)
     {
-        var (rows, isLate) = (await db.Set<OversightFinding>().AsNoTracking().InDivision(division).Where(Upheld).ToListAsync(ct), Late(db.Now).Compile());
+        var (rows, isLate) = (await db.Set<OversightFinding>().AsNoTracking().InDivision(division).Where(IsUpheld).ToListAsync(ct), IsLate(db.Now).Compile());
         var area = string.IsNullOrEmpty(division) ? "" : $"&division={Uri.EscapeDataString(division)}";
         return TypedResults.Ok(
             new Spread(
-                Shares(f => $"fault={new Word<OversightFault>(f.Sort)}", f => f.Sort.InChinese()),
-                Shares(f => $"organisation={f.OrganisationId}", f => f.OrganisationName)
+                BuildShares(f => $"fault={new Word<OversightFault>(f.Sort)}", f => f.Sort.InChinese()),
+                BuildShares(f => $"organisation={f.OrganisationId}", f => f.OrganisationName)
             )
         );
 
-        List<Share> Shares(Func<OversightFinding, string> filter, Func<OversightFinding, string> name) =>
+        List<Share> BuildShares(Func<OversightFinding, string> filter, Func<OversightFinding, string> name) =>
             [
-                .. from same in rows.GroupBy(filter)
-                let path = $"/oversight-findings?{same.Key}{area}&state="
-                orderby same.Count() descending, same.Key
+                .. from sameGroup in rows.GroupBy(filter)
+                let path = $"/oversight-findings?{sameGroup.Key}{area}&state="
+                orderby sameGroup.Count() descending, sameGroup.Key
                 select new Share(
-                    name(same.First()),
-                    new("已认定", same.Count(), "个", "列入稽查意见书、没有被撤销的问题。", path + "upheld"),
-                    new("已销号", same.Count(f => f.State == OversightFindingState.Accepted), "个", "整改通过验收的问题。", path + "accepted"),
-                    new("逾期", same.Count(isLate), "个", "过了应完成的日期还没有报告整改的问题。", path + "late")
+                    name(sameGroup.First()),
+                    new("已认定", sameGroup.Count(), "个", "列入稽查意见书、没有被撤销的问题。", path + "upheld"),
+                    new("已销号", sameGroup.Count(f => f.State == OversightFindingState.Accepted), "个", "整改通过验收的问题。", path + "accepted"),
+                    new("逾期", sameGroup.Count(isLate), "个", "过了应完成的日期还没有报告整改的问题。", path + "late")
                 ),
             ];
     }

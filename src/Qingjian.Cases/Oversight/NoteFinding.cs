@@ -1,7 +1,7 @@
 namespace Qingjian.Cases.Oversight;
 
 /// <summary>记录问题, of one file or of the agency as a whole.</summary>
-internal sealed class NoteFinding(MattersDb db) : ByInspector<NoteFinding.Request>
+internal sealed class NoteFinding(MattersDb db) : InspectorAction<NoteFinding.Request>
 {
     internal sealed record Request(
         long Version,
@@ -12,12 +12,12 @@ internal sealed class NoteFinding(MattersDb db) : ByInspector<NoteFinding.Reques
         string? SampleId = null
     ) : IRequest;
 
-    public override Task<Refusal?> Guard(OversightRound entity, UnitOfWork work) => Task.FromResult(entity.NotMember(work.Caller));
+    public override Task<Refusal?> Guard(OversightRound entity, UnitOfWork work) => Task.FromResult(entity.CheckIsMember(work.Caller));
 
     protected override async Task<Refusal?> Change(OversightRound round, Request request, UnitOfWork work)
     {
         OversightSample? sample = null;
-        if (request.SampleId is { } id && !(await ExamineSample.Open(db, round, id, work)).Try(out sample, out var why))
+        if (request.SampleId is { } id && !(await ExamineSample.LoadSample(db, round, id, work)).Try(out sample, out var why))
             return why;
         sample?.ExaminedBy ??= work.Caller.Name;
         (round.Findings, round.Unmended) = (round.Findings + 1, round.Unmended + 1);

@@ -97,10 +97,10 @@ internal sealed class OversightFinding : IStateful<OversightFindingState>, IOver
     public DateTimeOffset FoundAt { get; init; }
     public DateTimeOffset ActedAt { get; set; }
 
-    public void DueOn(DateOnly day) => (DueAt, Reminded) = (BeijingTime.EndOf(day), false);
+    public void SetDueDay(DateOnly day) => (DueAt, Reminded) = (BeijingTime.EndOf(day), false);
 
     /// <summary>Refuses a caller who may not judge this finding; otherwise null.</summary>
-    public Refusal? Partial(Caller caller) => this.NotInspecting(caller) ?? (caller.IsAmong(Involved) || caller.Is(OwnerId) ? OversightSides.OwnWork : null);
+    public Refusal? CheckImpartial(Caller caller) => this.CheckIsInspector(caller) ?? (caller.IsAmong(Involved) || caller.Is(OwnerId) ? OversightSides.OwnWorkRefusal : null);
 
     public InboxSummary DescribeForInbox() =>
         new("oversight-finding", "稽查整改", $"{Number} {Sort.InChinese()}", OrganisationName, State.InChinese(), $"/oversight-findings/{Id}", InboxEntries());
@@ -108,8 +108,8 @@ internal sealed class OversightFinding : IStateful<OversightFindingState>, IOver
     private InboxEntry[] InboxEntries() =>
         State switch
         {
-            OversightFindingState.Open => [.. Heads("明确责任人"), Late()],
-            OversightFindingState.Mending => [Owed("报告整改") with { Permission = Permission.HandleTasks, People = [OwnerId ?? ""] }, .. Heads("报告整改"), Late()],
+            OversightFindingState.Open => [.. EntriesForHeads("明确责任人"), OverdueEntry()],
+            OversightFindingState.Mending => [DueEntry("报告整改") with { Permission = Permission.HandleTasks, People = [OwnerId ?? ""] }, .. EntriesForHeads("报告整改"), OverdueEntry()],
             OversightFindingState.Reported =>
             [
                 new("验收", ActedAt)
@@ -122,12 +122,12 @@ internal sealed class OversightFinding : IStateful<OversightFindingState>, IOver
             _ => [],
         };
 
-    private InboxEntry Owed(string step) => new(step, ActedAt) { Due = DueAt, EscalatesWhenDue = true };
+    private InboxEntry DueEntry(string step) => new(step, ActedAt) { Due = DueAt, EscalatesWhenDue = true };
 
-    private IEnumerable<InboxEntry> Heads(string step) =>
-        Units.DefaultIfEmpty(OrganisationId).Select(unit => Owed(step) with { Permission = Permission.DispatchTasks, Organisation = unit, Except = [OwnerId ?? ""] });
+    private IEnumerable<InboxEntry> EntriesForHeads(string step) =>
+        Units.DefaultIfEmpty(OrganisationId).Select(unit => DueEntry(step) with { Permission = Permission.DispatchTasks, Organisation = unit, Except = [OwnerId ?? ""] });
 
-    private InboxEntry Late() =>
+    private InboxEntry OverdueEntry() =>
         new("整改逾期", DueAt ?? ActedAt)
         {
             Box = InboxBox.Urged,

@@ -7,7 +7,7 @@ internal static class OversightModule
 {
     public static void AddOversight(this IServiceCollection services)
     {
-        services.AddRows(Tables).AddScoped<AgencyWork>().AddRecurring<WatchFindings>(TimeSpan.FromHours(1));
+        services.AddRows(ConfigureTables).AddScoped<AgencyWork>().AddRecurring<WatchFindings>(TimeSpan.FromHours(1));
         services
             .AddWorkflow<MattersDb, OversightRound>(OversightStateMachines.OfRound)
             .Corrects<OversightRound>(it =>
@@ -40,7 +40,7 @@ internal static class OversightModule
         findings.MapWorkflow(OversightStateMachines.OfFinding);
     }
 
-    private static void Tables(ModelBuilder model)
+    private static void ConfigureTables(ModelBuilder model)
     {
         model.Entity<OversightRound>(round =>
         {

@@ -49,16 +49,16 @@ internal static class OversightSides
     public static bool IsOfAgency(this IOverseen entity, Caller caller) => entity.Units.Contains(caller.OrganisationId);
 
     /// <summary>Why the caller may not act for those who inspect, or null.</summary>
-    public static Refusal? NotInspecting(this IOverseen entity, Caller caller) =>
+    public static Refusal? CheckIsInspector(this IOverseen entity, Caller caller) =>
         !entity.IsOfAgency(caller) && entity.ByDivision.StartsWith(caller.Division, StringComparison.Ordinal)
             ? null
             : Refusal.OfCaller("oversight-own-agency", "这一步由组织稽查的机关办理，被稽查单位的人员不能办理。");
 
     /// <summary>Why the caller may not act for the agency, or null.</summary>
-    public static Refusal? NotInspected(this IOverseen entity, Caller caller) =>
+    public static Refusal? CheckIsInspected(this IOverseen entity, Caller caller) =>
         entity.IsOfAgency(caller) ? null : Refusal.OfCaller("oversight-other-agency", "这一步由被稽查单位办理。");
 
-    public static Refusal OwnWork => Refusal.OfCaller("oversight-own-work", "您参与过这件的办理，请由稽查组的其他人员办理。");
+    public static Refusal OwnWorkRefusal => Refusal.OfCaller("oversight-own-work", "您参与过这件的办理，请由稽查组的其他人员办理。");
 }
 
 /// <summary>执法稽查 of one agency, stored in that agency's area. It runs from the plan until the last finding is rectified.</summary>
@@ -105,8 +105,8 @@ internal sealed class OversightRound : IStateful<OversightState>, IOverseen
     public List<string> TeamIds() => [.. Team.Select(member => member.PersonId)];
 
     /// <summary>Why the caller may not examine for it, or null.</summary>
-    public Refusal? NotMember(Caller caller) =>
-        caller.IsAmong(TeamIds()) ? this.NotInspecting(caller) : Refusal.OfCaller("oversight-not-member", "您不是这个稽查组的成员，请组长把您加入。");
+    public Refusal? CheckIsMember(Caller caller) =>
+        caller.IsAmong(TeamIds()) ? this.CheckIsInspector(caller) : Refusal.OfCaller("oversight-not-member", "您不是这个稽查组的成员，请组长把您加入。");
 
     public InboxSummary DescribeForInbox() =>
         new("oversight", "执法稽查", $"{Number} {OrganisationName}", Kind.InChinese(), State.InChinese(), $"/oversights/{Id}", InboxEntries());

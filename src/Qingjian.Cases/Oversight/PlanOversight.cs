@@ -40,16 +40,16 @@ internal static class PlanOversight
     )
     {
         var (caller, today) = (db.Caller, db.Today);
-        if ((FormFields.Validate(request) ?? Unfit(request, today) ?? UnfitDraw(request, today)) is { } fault)
+        if ((FormFields.Validate(request) ?? ValidatePlan(request, today) ?? ValidateDraw(request, today)) is { } fault)
             return fault;
-        var all = (await personnel.Employers(ct)).Select(each => each.Card).ToList();
-        if (all.Find(card => card.Id == request.OrganisationId) is not { } agency)
+        var organisations = (await personnel.ListEmployers(ct)).Select(each => each.Card).ToList();
+        if (organisations.Find(card => card.Id == request.OrganisationId) is not { } agency)
             return Refusal.OfField("oversight-agency-unknown", "organisationId", "辖区内没有这个单位，请重新选择。");
-        var units = UnitsOf(agency, all);
+        var units = UnitsOf(agency, organisations);
         if (units.Contains(caller.OrganisationId!) || units.Contains((await personnel.Find(caller.PersonId, ct))?.OrganisationId!))
             return Refusal.OfField("oversight-own-agency", "organisationId", "不能稽查自己所在的单位，请由上级机关组织。");
-        if (await Headless(holders, units, agency.ShortName, ct) is { } headless)
-            return Refusal.OfField(headless.Code, "organisationId", headless.Message);
+        if (await CheckHasHead(holders, units, agency.ShortName, ct) is { } noHeadRefusal)
+            return Refusal.OfField(noHeadRefusal.Code, "organisationId", noHeadRefusal.Message);
         var round = new OversightRound
         {
             Id = NewId.Make(),
@@ -69,7 +69,7 @@ internal static class PlanOversight
             PlannedAt = db.Now,
             ActedAt = db.Now,
         };
-        if ((await joining.Add(round, request.MemberId, ct) ?? await Seal(round, request, db, agencyWork, secrets, ct)) is { } refused)
+        if ((await joining.Add(round, request.MemberId, ct) ?? await SealDrawList(round, request, db, agencyWork, secrets, ct)) is { } refused)
             return refused;
         // The number is taken last, because from here on every other request for a number has to wait.
         round.Number = $"稽查〔{today.Year}〕{await db.NextNumber("oversight", caller.DivisionCode, today.Year, ct)}号";
@@ -83,26 +83,26 @@ internal static class PlanOversight
     }
 
     /// <summary>A bureau or branch comprises all organisations in its area; any other organisation only itself.</summary>
-    public static List<string> UnitsOf(OrganisationCard agency, IEnumerable<OrganisationCard> all) =>
+    public static List<string> UnitsOf(OrganisationCard agency, IEnumerable<OrganisationCard> organisations) =>
         agency.Kind is OrganisationKind.Bureau or OrganisationKind.Branch
-            ? [.. all.Where(card => card.Division.StartsWith(agency.Division, StringComparison.Ordinal)).Select(card => card.Id)]
+            ? [.. organisations.Where(card => card.Division.StartsWith(agency.Division, StringComparison.Ordinal)).Select(card => card.Id)]
             : [agency.Id];
 
     /// <summary>Refuses if the agency has no head to receive findings; otherwise null.</summary>
-    public static async Task<Refusal?> Headless(IPostHolders holders, IEnumerable<string> units, string name, CancellationToken ct) =>
-        (await holders.Staffed(Permission.DispatchTasks, ct)).Overlaps(units)
+    public static async Task<Refusal?> CheckHasHead(IPostHolders holders, IEnumerable<string> units, string name, CancellationToken ct) =>
+        (await holders.ListStaffedUnits(Permission.DispatchTasks, ct)).Overlaps(units)
             ? null
             : Refusal.Of(
                 "oversight-no-head",
                 $"{name}没有能登录的执法负责人，稽查问题无人接收。请安全管理员先为该单位设置负责人岗位，或者改为稽查它的上级单位。"
             );
 
-    private static async Task<Refusal?> Seal(OversightRound round, Request request, MattersDb db, AgencyWork work, SecretBox secrets, CancellationToken ct)
+    private static async Task<Refusal?> SealDrawList(OversightRound round, Request request, MattersDb db, AgencyWork work, SecretBox secrets, CancellationToken ct)
     {
         if (round.Kind == OversightKind.Directed)
             return null;
-        var objects = await work.Listed(round, ct);
-        var (cases, inspections) = (Class(OversightSampleKind.Case, request.Cases), Class(OversightSampleKind.Inspection, request.Inspections));
+        var objects = await work.ListDrawObjects(round, ct);
+        var (cases, inspections) = (BuildDrawClass(OversightSampleKind.Case, request.Cases), BuildDrawClass(OversightSampleKind.Inspection, request.Inspections));
         var picked = cases.Drawn.Count + inspections.Drawn.Count;
         if (picked == 0)
             return Refusal.OfField(
@@ -125,7 +125,7 @@ internal static class PlanOversight
         );
         return null;
 
-        (int Listed, DrawClass Drawn) Class(OversightSampleKind kind, int? wanted)
+        (int Listed, DrawClass Drawn) BuildDrawClass(OversightSampleKind kind, int? wanted)
         {
             var code = AgencyWork.ClassOf(kind);
             var listed = objects.Count(each => each.Class == code);
@@ -133,7 +133,7 @@ internal static class PlanOversight
         }
     }
 
-    private static Refusal? Unfit(Request request, DateOnly today) =>
+    private static Refusal? ValidatePlan(Request request, DateOnly today) =>
         request.PeriodTo < request.PeriodFrom || request.PeriodTo > today
             ? Refusal.OfField("oversight-period", "periodTo", "时段的截止日期须在开始日期和今天之间。")
         : request.PeriodFrom.Year < 2000 ? Refusal.OfField("oversight-period", "periodFrom", "开始日期的年份不对，请改正。")
@@ -143,7 +143,7 @@ internal static class PlanOversight
             ? Refusal.OfField("oversight-keyword", "keyword", "专项稽查只抽取与专项有关的案件和检查，请填写它们含有的词。")
         : null;
 
-    private static Refusal? UnfitDraw(Request request, DateOnly today) =>
+    private static Refusal? ValidateDraw(Request request, DateOnly today) =>
         request.Kind == OversightKind.Directed ? null
         : request.Cases is < 0 or > MaxPicked || request.Inspections is < 0 or > MaxPicked || (request.Cases ?? 0) + (request.Inspections ?? 0) == 0
             ? Refusal.OfField("oversight-count", "cases", $"案件和现场检查各抽取0到{MaxPicked}件，合计至少1件。")

@@ -34,15 +34,15 @@ internal static class ReadOversight
 
     public static void Map(RouteGroupBuilder oversights)
     {
-        oversights.MapGet("/choices", Offer).Requires(Permission.ReadPeople).WithSummary("执法稽查的可选项");
+        oversights.MapGet("/choices", ListChoices).Requires(Permission.ReadPeople).WithSummary("执法稽查的可选项");
         oversights.MapGet("/{id}/samples", Read).Requires(Permission.ReadCases).WithSummary("稽查的样本和发现的问题");
         oversights.MapGet("/{id}/file", Download).Requires(Permission.ReadCases).WithSummary("下载稽查抽样的核验文件");
     }
 
-    private static async Task<Ok<Choices>> Offer(IPersonnel personnel, IPostHolders holders, CallerContext context, CancellationToken ct)
+    private static async Task<Ok<Choices>> ListChoices(IPersonnel personnel, IPostHolders holders, CallerContext context, CancellationToken ct)
     {
-        var (caller, all) = (context.Current, (await personnel.Employers(ct)).Select(each => each.Card).ToList());
-        var readers = await holders.Holding(Permission.ReadCases, ct);
+        var (caller, all) = (context.Current, (await personnel.ListEmployers(ct)).Select(each => each.Card).ToList());
+        var readers = await holders.ListHolders(Permission.ReadCases, ct);
         return TypedResults.Ok(
             new Choices(
                 [
@@ -51,7 +51,7 @@ internal static class ReadOversight
                     select new Unit(card.Id, card.ShortName),
                 ],
                 [
-                    .. from person in await personnel.Present(ct)
+                    .. from person in await personnel.ListPresent(ct)
                     let above = person.Division == caller.DivisionCode && !caller.Is(person.Id) && readers.ContainsKey(person.Id)
                     select new Colleague(person.Id, $"{person.Name}（{person.Organisation}）", person.OrganisationId, above),
                 ]
@@ -63,10 +63,10 @@ internal static class ReadOversight
     {
         var samples = await db.Set<OversightSample>().AsNoTracking().Where(each => each.RoundId == round.Id).OrderBy(each => each.Place).ToListAsync(ct);
         var findings = await db.Set<OversightFinding>().AsNoTracking().Where(each => each.RoundId == round.Id).OrderBy(each => each.Place).ToListAsync(ct);
-        var examines = round.State == OversightState.Examining && round.NotMember(db.Caller) is null;
-        return new Papers(round.Version, examines, samples.ConvertAll(Show), findings.ConvertAll(ListFindings.Row.Of));
+        var examines = round.State == OversightState.Examining && round.CheckIsMember(db.Caller) is null;
+        return new Papers(round.Version, examines, samples.ConvertAll(ToSample), findings.ConvertAll(ListFindings.Row.Of));
 
-        Sample Show(OversightSample s) =>
+        Sample ToSample(OversightSample s) =>
             new(s.Id, s.Kind, $"/{AgencyWork.ClassOf(s.Kind)}s/{s.ObjectId}", s.Number, s.Title, s.Drawn, db.Caller.IsAmong(s.Involved), s.ExaminedBy, s.Note);
     }
 

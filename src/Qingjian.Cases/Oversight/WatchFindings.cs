@@ -8,7 +8,7 @@ internal sealed class WatchFindings(MattersDb db, Workflow<OversightFinding> wor
 {
     public async Task Run(CancellationToken ct)
     {
-        var late = await db.Set<OversightFinding>().Where(ListFindings.Late(db.Now)).Where(each => !each.Reminded).Select(each => each.Id).ToListAsync(ct);
+        var late = await db.Set<OversightFinding>().Where(ListFindings.IsLate(db.Now)).Where(each => !each.Reminded).Select(each => each.Id).ToListAsync(ct);
         await workflow.RunOnEach<RemindOfFinding, EmptyRequest>(late, each => each.Reminded || each.DueAt >= db.Now ? null : new(each.Version), ct);
     }
 }

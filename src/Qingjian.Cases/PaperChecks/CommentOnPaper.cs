@@ -8,7 +8,7 @@ internal static class CommentOnPaper
 {
     public static async Task<Outcome<FileContentHttpResult>> Handle(string id, MattersDb db, CancellationToken ct)
     {
-        if (await PaperCheck.Open(db).AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } check)
+        if (await PaperCheck.VisibleToCaller(db).AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } check)
             return Refusal.NotFound;
         if (check.Report is not { } report)
             return Refusal.Of("paper-unread", check.Unread!);
@@ -18,9 +18,9 @@ internal static class CommentOnPaper
             .Select(each => Remark(each.Finding, each.Number, each.Review))
             .Append(new(0, 0, ["没能核对的事项（不等于没有问题）：", .. report.Unchecked.Select(point => point.What).Distinct()]));
         return TypedResults.File(
-            CommentedText.Write(SecondReader.Masked(check.Text), [.. remarks], "文书核查"),
+            CommentedText.Write(SecondReader.MaskIdentityNumbers(check.Text), [.. remarks], "文书核查"),
             ReadPaper.DocxType,
-            SentName.Kept($"带批注的文书 {check.Number ?? check.Party}".TrimEnd().Replace('/', '_') + ".docx")
+            SentName.Sanitise($"带批注的文书 {check.Number ?? check.Party}".TrimEnd().Replace('/', '_') + ".docx")
         );
     }
 
@@ -33,8 +33,8 @@ internal static class CommentOnPaper
             [
                 $"{number}．{finding.Title}（{finding.Grade.InChinese()}）",
                 finding.Says,
-                .. finding.Quotes.Select(ReviewOpinionOnPaper.Quoted),
-                review is null ? "尚未经人确认。" : $"{review.ByName}已确认{(review.Note is null ? "。" : $"：{Passages.Ended(review.Note)}")}",
+                .. finding.Quotes.Select(ReviewOpinionOnPaper.FormatQuote),
+                review is null ? "尚未经人确认。" : $"{review.ByName}已确认{(review.Note is null ? "。" : $"：{Passages.WithFullStop(review.Note)}")}",
             ]
         );
     }

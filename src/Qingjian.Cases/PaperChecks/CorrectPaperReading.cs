@@ -6,9 +6,9 @@ namespace Qingjian.Cases.PaperChecks;
 /// <summary>A person corrects what was read, and the paper is checked again by the law that is loaded now.</summary>
 internal static class CorrectPaperReading
 {
-    private const int LongestName = 100;
-    private const int LongestArticles = 600;
-    private const decimal Dearest = 1e12m;
+    private const int MaxNameLength = 100;
+    private const int MaxArticlesLength = 600;
+    private const decimal MaxAmount = 1e12m;
 
     internal sealed record Request(long Version, PaperReading Reading);
 
@@ -21,29 +21,29 @@ internal static class CorrectPaperReading
         CancellationToken ct
     )
     {
-        if (await PaperCheck.Open(db).SingleOrDefaultAsync(each => each.Id == id, ct) is not { } check)
+        if (await PaperCheck.VisibleToCaller(db).SingleOrDefaultAsync(each => each.Id == id, ct) is not { } check)
             return Refusal.NotFound;
         db.ExpectVersion(check, request.Version);
         if (check.Unread is { } unread)
             return Refusal.Of("paper-unread", unread);
-        if (Fault(request.Reading, reader) is { } fault)
+        if (ValidateReading(request.Reading, reader) is { } fault)
             return fault;
-        var reading = Tidied(request.Reading, reader);
-        check.Take(reading, reader.Check(check.Text, reading, check.Division, db.Today));
+        var reading = NormaliseReading(request.Reading, reader);
+        check.SetReport(reading, reader.Check(check.Text, reading, check.Division, db.Today));
         check.CorrectedByName = db.Caller.Name;
         await db.Commit(new AuditRecord("paper-check.correct", PaperCheck.Type, id, "更正文书核查读出的内容"), ct);
         live.Raise("paper-checks");
-        return ReadPaperCheck.Of(check);
+        return ReadPaperCheck.ToView(check);
     }
 
-    private static Refusal? Fault(PaperReading typed, SecondReader reader)
+    private static Refusal? ValidateReading(PaperReading typed, SecondReader reader)
     {
         if (
             typed.Charges.Count is 0 or > SecondReader.MaxCharges
             || typed.Parts.Count > SecondReader.MaxCharges
             || typed.Charges.Any(charge => charge is null)
         )
-            return Wrong("charges", $"违法行为应有1至{SecondReader.MaxCharges}项。");
+            return RefuseField("charges", $"违法行为应有1至{SecondReader.MaxCharges}项。");
         (string Field, string? Value)[] names =
         [
             ("agency", typed.Agency),
@@ -81,35 +81,35 @@ internal static class CorrectPaperReading
             .. typed.Parts.Select(part => ("parts", (decimal?)part)),
             .. typed.Charges.SelectMany(charge => new[] { charge.Fine, charge.Counted }, (_, yuan) => ("charges", yuan)),
         ];
-        return First(names, text => text?.Length > LongestName, $"不能超过{LongestName}个字。")
-            ?? First(names, text => text is not null && SecondReader.Masked(text) != text, "这里不要填写身份证号码。")
-            ?? First(periods, text => UserInput.Optional(text) is not null && ToldPeriod.Read(text) is null, "期限请写成数字加“日”“个月”或者“个工作日”。")
-            ?? First(
+        return CheckFields(names, text => text?.Length > MaxNameLength, $"不能超过{MaxNameLength}个字。")
+            ?? CheckFields(names, text => text is not null && SecondReader.MaskIdentityNumbers(text) != text, "这里不要填写身份证号码。")
+            ?? CheckFields(periods, text => UserInput.Optional(text) is not null && ToldPeriod.Read(text) is null, "期限请写成数字加“日”“个月”或者“个工作日”。")
+            ?? CheckFields(
                 articles,
-                text => UserInput.Optional(text) is { } given && (given.Length > LongestArticles || reader.Articles(given) is null),
+                text => UserInput.Optional(text) is { } given && (given.Length > MaxArticlesLength || reader.ParseArticles(given) is null),
                 "条款请写成“《大气污染防治法》第四十五条”，几条之间用分号隔开。"
             )
-            ?? First(days, day => day?.Year is < 1900 or > 2099, "日期的年份不对，请核对。")
-            ?? First(amounts, yuan => yuan is < 0 or > Dearest, "数额不能是负数，也不能超过一万亿。")
-            ?? (typed.Others.Except(FurtherPenalty.Known).Any() ? Wrong("others", "请从列出的处罚种类中选择。") : null);
+            ?? CheckFields(days, day => day?.Year is < 1900 or > 2099, "日期的年份不对，请核对。")
+            ?? CheckFields(amounts, yuan => yuan is < 0 or > MaxAmount, "数额不能是负数，也不能超过一万亿。")
+            ?? (typed.Others.Except(FurtherPenalty.Known).Any() ? RefuseField("others", "请从列出的处罚种类中选择。") : null);
     }
 
-    private static Refusal? First<T>((string Field, T Value)[] fields, Func<T, bool> wrong, string message) =>
-        fields.Where(each => wrong(each.Value)).Select(each => Wrong(each.Field, message)).FirstOrDefault();
+    private static Refusal? CheckFields<T>((string Field, T Value)[] fields, Func<T, bool> isInvalid, string message) =>
+        fields.Where(each => isInvalid(each.Value)).Select(each => RefuseField(each.Field, message)).FirstOrDefault();
 
-    private static Refusal Wrong(string field, string message) => Refusal.OfField("paper-reading", field, message);
+    private static Refusal RefuseField(string field, string message) => Refusal.OfField("paper-reading", field, message);
 
-    private static PaperReading Tidied(PaperReading typed, SecondReader reader) =>
+    private static PaperReading NormaliseReading(PaperReading typed, SecondReader reader) =>
         typed with
         {
-            Agency = Line(typed.Agency),
-            Number = Line(typed.Number),
-            Party = Line(typed.Party),
-            CreditCode = Line(typed.CreditCode),
-            ReviewBody = Line(typed.ReviewBody),
+            Agency = ToOptionalLine(typed.Agency),
+            Number = ToOptionalLine(typed.Number),
+            Party = ToOptionalLine(typed.Party),
+            CreditCode = ToOptionalLine(typed.CreditCode),
+            ReviewBody = ToOptionalLine(typed.ReviewBody),
             Charges =
             [
-                .. typed.Charges.Select(charge => charge with { Duty = reader.Articles(charge.Duty) ?? "", Penalty = reader.Articles(charge.Penalty) ?? "" }),
+                .. typed.Charges.Select(charge => charge with { Duty = reader.ParseArticles(charge.Duty) ?? "", Penalty = reader.ParseArticles(charge.Penalty) ?? "" }),
             ],
             Others = [.. typed.Others.Distinct()],
             StateWithin = ToldPeriod.Read(typed.StateWithin)?.ToString(),
@@ -117,8 +117,8 @@ internal static class CorrectPaperReading
             PayWithin = ToldPeriod.Read(typed.PayWithin)?.ToString(),
             ReviewWithin = ToldPeriod.Read(typed.ReviewWithin)?.ToString(),
             SueWithin = ToldPeriod.Read(typed.SueWithin)?.ToString(),
-            LateArticle = reader.Articles(typed.LateArticle ?? ""),
+            LateArticle = reader.ParseArticles(typed.LateArticle ?? ""),
         };
 
-    private static string? Line(string? typed) => UserInput.Optional(UserInput.Line(typed));
+    private static string? ToOptionalLine(string? typed) => UserInput.Optional(UserInput.Line(typed));
 }

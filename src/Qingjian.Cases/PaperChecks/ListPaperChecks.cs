@@ -25,7 +25,7 @@ internal static class ListPaperChecks
         DateTimeOffset UploadedAt
     );
 
-    private static readonly ListDefinition<PaperCheck, Row> Definition = new("文书核查", Permission.CheckPapers, ("paper-check.export", "list", PaperCheck.Topic), Rows)
+    private static readonly ListDefinition<PaperCheck, Row> Definition = new("文书核查", Permission.CheckPapers, ("paper-check.export", "list", PaperCheck.Topic), QueryChecks)
     {
         Topic = PaperCheck.Topic,
         Numbers = [check => check.Number],
@@ -40,7 +40,7 @@ internal static class ListPaperChecks
             { "unread", "没能读取", check => check.Unread != null },
         },
         ["name"] = new("文件", 28),
-        ["result"] = new("结果", Result, 21) { As = CellKind.State },
+        ["result"] = new("结果", ResultLabel, 21) { As = CellKind.State },
         ["summary"] = new("问题", row => row.Unread ?? row.Summary, 36) { EmptyText = "未见" },
         ["party"] = new("当事人", 26) { EmptyText = "未读到" },
         ["number"] = new("文号", 24) { EmptyText = "未读到" },
@@ -58,9 +58,9 @@ internal static class ListPaperChecks
 
     public static void Map(RouteGroupBuilder checks) => Definition.Map<Filter>(checks);
 
-    private static IQueryable<PaperCheck> Rows(MattersDb db, Filter filter) => PaperCheck.Open(db).AsNoTracking().WhereEquals(check => check.Batch, filter.Batch);
+    private static IQueryable<PaperCheck> QueryChecks(MattersDb db, Filter filter) => PaperCheck.VisibleToCaller(db).AsNoTracking().WhereEquals(check => check.Batch, filter.Batch);
 
-    private static ColouredLabel Result(Row row) =>
+    private static ColouredLabel ResultLabel(Row row) =>
         row switch
         {
             { Unread: not null } => new("没能读取", Tone.Orange),

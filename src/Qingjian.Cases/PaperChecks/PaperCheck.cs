@@ -50,35 +50,35 @@ internal sealed class PaperCheck : IDivisionScoped, IVersioned
     public string NotChecked { get; private set; } = "";
 
     /// <summary>The checks that the caller may open: his own, and all in his area if he reviews or decides cases.</summary>
-    public static IQueryable<PaperCheck> Open(MattersDb db)
+    public static IQueryable<PaperCheck> VisibleToCaller(MattersDb db)
     {
-        string[] own = [db.Caller.PersonId, db.Caller.FirstPersonId];
+        string[] callerIds = [db.Caller.PersonId, db.Caller.FirstPersonId];
         var all = db.Set<PaperCheck>();
-        return db.Caller.May(Permission.ScoreFiles) || db.Caller.May(Permission.DecideCases) ? all : all.Where(check => own.Contains(check.UploaderId));
+        return db.Caller.May(Permission.ScoreFiles) || db.Caller.May(Permission.DecideCases) ? all : all.Where(check => callerIds.Contains(check.UploaderId));
     }
 
     /// <summary>Stores a new report. A review is retained only if the new report contains exactly the same finding.</summary>
-    public void Take(PaperReading reading, PaperReport report)
+    public void SetReport(PaperReading reading, PaperReport report)
     {
-        var said = Reviews.Select(review => (Review: review, Was: Report!.Findings[review.Finding - 1])).ToList();
+        var oldReviews = Reviews.Select(review => (Review: review, Was: Report!.Findings[review.Finding - 1])).ToList();
         (Reading, Report) = (reading, report);
         (Party, Number, SignedOn, Fine) = (reading.Party, reading.Number, reading.SignedOn, Money.Of(reading.Fine));
         NotChecked = string.Join('；', report.Unchecked.Select(point => point.What).Distinct());
         Reviews =
         [
-            .. from each in said
-            from now in report.Findings.Index()
-            where (now.Item.Code, now.Item.Grade, now.Item.Says) == (each.Was.Code, each.Was.Grade, each.Was.Says)
+            .. from each in oldReviews
+            from current in report.Findings.Index()
+            where (current.Item.Code, current.Item.Grade, current.Item.Says) == (each.Was.Code, each.Was.Grade, each.Was.Says)
             select each.Review with
             {
-                Finding = now.Index + 1,
+                Finding = current.Index + 1,
             },
         ];
         Count();
     }
 
     /// <summary>Stores a person's review of a finding; null makes the finding unreviewed again.</summary>
-    public void Review(int finding, FindingReview? review)
+    public void SetReview(int finding, FindingReview? review)
     {
         Reviews = [.. Reviews.Where(each => each.Finding != finding).Append(review).OfType<FindingReview>().OrderBy(each => each.Finding)];
         Count();
@@ -86,9 +86,9 @@ internal sealed class PaperCheck : IDivisionScoped, IVersioned
 
     private void Count()
     {
-        var standing = Report!.Findings.Where((_, at) => !Reviews.Any(review => review.Finding == at + 1 && !review.Confirmed)).ToList();
-        int Of(FindingGrade grade) => standing.Count(finding => finding.Grade == grade);
-        (Grave, Defects, Doubts, Unreviewed) = (Of(FindingGrade.Grave), Of(FindingGrade.Defect), Of(FindingGrade.Doubt), Report.Findings.Count - Reviews.Count);
-        Summary = string.Join('；', standing.Select(finding => finding.Title).Distinct());
+        var unrejected = Report!.Findings.Where((_, at) => !Reviews.Any(review => review.Finding == at + 1 && !review.Confirmed)).ToList();
+        int CountGrade(FindingGrade grade) => unrejected.Count(finding => finding.Grade == grade);
+        (Grave, Defects, Doubts, Unreviewed) = (CountGrade(FindingGrade.Grave), CountGrade(FindingGrade.Defect), CountGrade(FindingGrade.Doubt), Report.Findings.Count - Reviews.Count);
+        Summary = string.Join('；', unrejected.Select(finding => finding.Title).Distinct());
     }
 }

@@ -26,11 +26,11 @@ internal static class ReadPaperCheck
     );
 
     public static async Task<Outcome<View>> Handle(string id, MattersDb db, CancellationToken ct) =>
-        await PaperCheck.Open(db).AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is { } check
-            ? Of(check)
+        await PaperCheck.VisibleToCaller(db).AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is { } check
+            ? ToView(check)
             : Refusal.NotFound;
 
-    public static View Of(PaperCheck check) =>
+    public static View ToView(PaperCheck check) =>
         new(
             check.Id,
             check.Version,
@@ -38,7 +38,7 @@ internal static class ReadPaperCheck
             check.Batch,
             check.UploaderName,
             check.UploadedAt,
-            SecondReader.Masked(check.Text),
+            SecondReader.MaskIdentityNumbers(check.Text),
             check.Unread,
             check.Reading,
             check.CorrectedByName,

@@ -3,15 +3,15 @@ namespace Qingjian.Cases.PaperChecks;
 /// <summary>Deletes a check with its text, or all checks of a batch. The audit log records who did so.</summary>
 internal static class RemovePaperCheck
 {
-    internal sealed record OfBatch([FormField("批次", MaxLength = 80)] string Batch);
+    internal sealed record BatchRequest([FormField("批次", MaxLength = 80)] string Batch);
 
-    public static async Task<Refusal?> One(string id, MattersDb db, LiveSignals live, CancellationToken ct) =>
-        await Remove(await PaperCheck.Open(db).Where(each => each.Id == id).ToListAsync(ct), db, live, ct);
+    public static async Task<Refusal?> RemoveOne(string id, MattersDb db, LiveSignals live, CancellationToken ct) =>
+        await Remove(await PaperCheck.VisibleToCaller(db).Where(each => each.Id == id).ToListAsync(ct), db, live, ct);
 
-    public static async Task<Refusal?> All(OfBatch request, MattersDb db, LiveSignals live, CancellationToken ct) =>
+    public static async Task<Refusal?> RemoveBatch(BatchRequest request, MattersDb db, LiveSignals live, CancellationToken ct) =>
         FormFields.Validate(request, db.Today) is { } fault
             ? fault
-            : await Remove(await PaperCheck.Open(db).Where(each => each.Batch == request.Batch).ToListAsync(ct), db, live, ct);
+            : await Remove(await PaperCheck.VisibleToCaller(db).Where(each => each.Batch == request.Batch).ToListAsync(ct), db, live, ct);
 
     private static async Task<Refusal?> Remove(List<PaperCheck> checks, MattersDb db, LiveSignals live, CancellationToken ct)
     {

@@ -11,18 +11,18 @@ internal static class ReviewOpinionOnPaper
 
     public static async Task<Outcome<FileContentHttpResult>> Handle(string id, MattersDb db, IAgencies agencies, CancellationToken ct)
     {
-        if (await PaperCheck.Open(db).AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } check)
+        if (await PaperCheck.VisibleToCaller(db).AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } check)
             return Refusal.NotFound;
         if (check is not { Reading: { } reading, Report: { } report })
             return Refusal.Of("paper-unread", check.Unread!);
         if (check.Unreviewed > 0)
             return Refusal.Of("paper-findings-open", $"还有{check.Unreviewed}处问题没有确认或者排除。请逐条处理后再生成评查意见。");
-        var agency = await agencies.For(db.Caller.DivisionCode, ct);
+        var agency = await agencies.FindForDivision(db.Caller.DivisionCode, ct);
         var paper = new PaperContent("PAPER-CHECK", agency?.Name ?? "", Title, null, [.. Blocks(check, reading, report)]);
         return TypedResults.File(
             PaperWriter.Write(paper, PaperLook.Official, db.Now),
             ReadPaper.DocxType,
-            SentName.Kept($"{Title} {check.Number ?? check.Party}".TrimEnd().Replace('/', '_') + ".docx")
+            SentName.Sanitise($"{Title} {check.Number ?? check.Party}".TrimEnd().Replace('/', '_') + ".docx")
         );
     }
 
@@ -47,24 +47,24 @@ internal static class ReviewOpinionOnPaper
             yield return Head($"{ChineseNumber.Of(++part)}、{group.Key}");
             foreach (var (review, finding) in group)
             {
-                var note = review.Note is null ? "" : $"{review.ByName}说明：{Ended(review.Note)}";
+                var note = review.Note is null ? "" : $"{review.ByName}说明：{WithFullStop(review.Note)}";
                 yield return Body($"{++number}．{finding.Title}。{(review.Confirmed ? finding.Says : "")}{note}");
                 if (review.Confirmed && finding.Days.Count > 0)
-                    yield return Body($"期间计算：{string.Join('；', finding.Days.Select(Counted))}。");
+                    yield return Body($"期间计算：{string.Join('；', finding.Days.Select(FormatCountedDay))}。");
                 foreach (var quote in review.Confirmed ? finding.Quotes : [])
-                    yield return Body(Quoted(quote));
+                    yield return Body(FormatQuote(quote));
             }
         }
         yield return Head($"{ChineseNumber.Of(++part)}、未能核对的事项");
         foreach (var point in report.Unchecked.DistinctBy(point => point.What))
-            yield return Body($"{point.What}：{Ended(point.Why.Split("，请")[0].Split('；')[0])}");
+            yield return Body($"{point.What}：{WithFullStop(point.Why.Split("，请")[0].Split('；')[0])}");
         if (check.Reviews.Count > 0)
             yield return Ending($"逐条核对：{string.Join('、', check.Reviews.Select(review => review.ByName).Distinct())}");
         yield return new SignatureLines(["评查人（签名）："]);
     }
 
-    public static string Quoted(QuotedArticle quote) => quote.Words is null ? $"依据：{quote.Article}。" : $"{quote.Article}规定：“{quote.Words}”";
+    public static string FormatQuote(QuotedArticle quote) => quote.Words is null ? $"依据：{quote.Article}。" : $"{quote.Article}规定：“{quote.Words}”";
 
-    private static string Counted(DayInCount day) =>
+    private static string FormatCountedDay(DayInCount day) =>
         $"{day.Day.Month}月{day.Day.Day}日{string.Join('，', new[] { day.Count is { } count ? $"第{count}个工作日" : "", day.Note }.Where(words => words.Length > 0))}";
 }

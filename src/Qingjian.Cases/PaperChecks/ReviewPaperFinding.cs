@@ -15,14 +15,14 @@ internal static class ReviewPaperFinding
         CancellationToken ct
     )
     {
-        if (await PaperCheck.Open(db).SingleOrDefaultAsync(each => each.Id == id, ct) is not { } check)
+        if (await PaperCheck.VisibleToCaller(db).SingleOrDefaultAsync(each => each.Id == id, ct) is not { } check)
             return Refusal.NotFound;
         db.ExpectVersion(check, request.Version);
         if (FormFields.Validate(request, db.Today) is { } fault)
             return fault;
         if (request.Finding < 1 || check.Report?.Findings.ElementAtOrDefault(request.Finding - 1) is not { } finding)
             return Refusal.OfField("paper-finding", "finding", "没有这一条问题，请刷新页面后再试。");
-        check.Review(
+        check.SetReview(
             request.Finding,
             request.Confirmed is { } confirmed ? new(request.Finding, confirmed, UserInput.Optional(request.Note), db.Caller.Name, db.Now) : null
         );
@@ -34,6 +34,6 @@ internal static class ReviewPaperFinding
         };
         await db.Commit(new AuditRecord("paper-check.review", PaperCheck.Type, id, $"{verb}文书核查的问题：{finding.Title}"), ct);
         live.Raise("paper-checks");
-        return ReadPaperCheck.Of(check);
+        return ReadPaperCheck.ToView(check);
     }
 }

@@ -15,7 +15,7 @@ internal static class QualityModule
 
     public static IServiceCollection AddQuality(this IServiceCollection services)
     {
-        services.AddRows(Tables).AddSingleton<ScoringLaw>();
+        services.AddRows(ConfigureTables).AddSingleton<ScoringLaw>();
         services.AddScoped<FileReader>().AddScoped<VisitReader>().AddScoped<QualityFigures>();
         services.AddScoped<CountedCases>().AddScoped<IDataset, CaseSet>().AddScoped<IDataset, DecisionSet>();
         services.AddScoped<IDataset, KindSet>().AddScoped<IDataset, FineSet>().AddScoped<IDataset, RemedySet>();
@@ -56,7 +56,7 @@ internal static class QualityModule
         RouteGroupBuilder Group(string path) => app.MapGroup(path).WithTags("case-quality");
     }
 
-    private static void Tables(ModelBuilder model)
+    private static void ConfigureTables(ModelBuilder model)
     {
         model.Entity<CaseTally>();
         model.Entity<UndoneDecision>();

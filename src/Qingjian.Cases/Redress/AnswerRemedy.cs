@@ -16,9 +16,9 @@ internal sealed class AnswerRemedy(CaseServices services) : SubProcedureAction<R
     {
         var caseFile = work.Case;
         var decision = caseFile.Undone.Select(each => each.Decision).Prepend(caseFile.Decision).First(each => each?.PaperId == procedure.DecisionPaperId)!;
-        var evidence = await work.Evidence();
+        var evidence = await work.LoadEvidence();
         var paper = await work.Issue(procedure.Kind == RemedyKind.Review ? "ANSWER" : "DEFENCE", _ =>
-            RemedyPapers.Answer(caseFile, decision, procedure, evidence, request.Opinion, work.Today)
+            RemedyPapers.AnswerBlocks(caseFile, decision, procedure, evidence, request.Opinion, work.Today)
         );
         procedure.AnsweredOn = work.Today;
         await work.EndClock(procedure.AnswerKey(), "已提交");

@@ -29,7 +29,7 @@ internal abstract class BeginRemedy<TRequest>(CaseServices services, Debts debts
     /// <summary>The last day to apply for this remedy (null while unknown), and the article that sets it.</summary>
     protected abstract (DateOnly? Day, string Article) LastDay(Case caseFile, IReadOnlyList<DeadlineInstance> clocks);
 
-    protected virtual bool Simplified(TRequest request) => false;
+    protected virtual bool IsSimplified(TRequest request) => false;
 
     protected static DateOnly? DueOf(Case caseFile, IReadOnlyList<DeadlineInstance> clocks, string key) =>
         clocks.LastOrDefault(clock => clock.Key == key && clock.PaperId == caseFile.Decision!.PaperId)?.DueOn;
@@ -38,7 +38,7 @@ internal abstract class BeginRemedy<TRequest>(CaseServices services, Debts debts
         [
             new("not-served", "决定已经送达", "", it => it.Case.Decision?.ReceivedOn is null, "本案没有已经送达的决定，不能登记复议、诉讼。") { Hides = true },
             new("remedy-open", "没有正在进行的复议、诉讼", "行政复议法第三十条、行政诉讼法第四十五条", it =>
-                CourtWindow.Running(it.Case) is { } open ? $"{open.Word}尚未结束，不能同时进行另一项复议或者诉讼。请先登记它的结果。" : null
+                CourtWindow.FindRunningContest(it.Case) is { } open ? $"{open.Word}尚未结束，不能同时进行另一项复议或者诉讼。请先登记它的结果。" : null
             ),
         ];
 
@@ -64,7 +64,7 @@ internal abstract class BeginRemedy<TRequest>(CaseServices services, Debts debts
                 Field = "copyReceivedOn",
             },
             new("remedy-late", "逾期申请而被受理的，写明理由", "", async it =>
-                LastDay(it.Case, await debts.ClocksOf(it.Case, it.Work.Cancellation)) is var (last, article)
+                LastDay(it.Case, await debts.LoadClocks(it.Case, it.Work.Cancellation)) is var (last, article)
                 && it.Request.AppliedOn > last
                 && string.IsNullOrWhiteSpace(it.Request.LateReason)
                     ? $"{Kind.InChinese()}的期限已于{BeijingTime.InChinese(last!.Value)}届满（{article}）。请核对日期；确已受理的，写明逾期受理的理由，答复时可以提出异议。"
@@ -78,8 +78,8 @@ internal abstract class BeginRemedy<TRequest>(CaseServices services, Debts debts
     protected sealed override async Task<Refusal?> Execute(CaseWork work, TRequest request)
     {
         var (caseFile, decision) = (work.Case, work.Case.Decision!);
-        var late = request.AppliedOn > LastDay(caseFile, await debts.ClocksOf(caseFile, work.Cancellation)).Day;
-        if (await files.Lacking(request.FileIds ?? [], work.Cancellation) is { } why)
+        var late = request.AppliedOn > LastDay(caseFile, await debts.LoadClocks(caseFile, work.Cancellation)).Day;
+        if (await files.CheckFileIds(request.FileIds ?? [], work.Cancellation) is { } why)
             return why;
         var remedy = new Remedy
         {
@@ -92,7 +92,7 @@ internal abstract class BeginRemedy<TRequest>(CaseServices services, Debts debts
             Claim = request.Claim.Trim(),
             AppliedOn = request.AppliedOn,
             CopyReceivedOn = request.CopyReceivedOn,
-            Simplified = Simplified(request),
+            Simplified = IsSimplified(request),
             LateReason = late ? request.LateReason!.Trim() : null,
             FileIds = [.. request.FileIds ?? []],
         };

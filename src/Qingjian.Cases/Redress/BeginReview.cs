@@ -21,7 +21,7 @@ internal sealed class BeginReview(CaseServices services, Debts debts, FileStore 
 
     protected override RemedyKind Kind => RemedyKind.Review;
 
-    protected override bool Simplified(Request request) => request.Simplified;
+    protected override bool IsSimplified(Request request) => request.Simplified;
 
     protected override (DateOnly? Day, string Article) LastDay(Case caseFile, IReadOnlyList<DeadlineInstance> clocks) =>
         (DueOf(caseFile, clocks, "review_apply"), "行政复议法第二十条");

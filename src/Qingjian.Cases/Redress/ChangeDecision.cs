@@ -44,9 +44,9 @@ internal sealed class ChangeDecision(CaseServices services, Undoing undoing) : C
 
     protected override Rule<CaseRequest<Request>>[] RequestRules =>
         [
-            new("not-lighter", "变更后的处罚轻于原决定", "", it => Undoing.Lighter(it.Case.Decision!, it.Request.Fine, it.Request.Confiscated).Fault()),
+            new("not-lighter", "变更后的处罚轻于原决定", "", it => Undoing.ReducePenalty(it.Case.Decision!, it.Request.Fine, it.Request.Confiscated).Fault()),
             new("fine-under", "罚款低于法定最低额的，写明法定的减轻情形", "行政处罚法第三十二条", it =>
-                Undercut(it.Case, it.Request) is { } min && string.IsNullOrWhiteSpace(it.Request.Mitigation)
+                FindUndercutMinimum(it.Case, it.Request) is { } min && string.IsNullOrWhiteSpace(it.Request.Mitigation)
                     ? $"罚款低于法定最低额 {min} 元的属于减轻处罚，请写明法定的减轻情形；不应处罚的，请按撤销办理。"
                     : null
             )
@@ -58,20 +58,20 @@ internal sealed class ChangeDecision(CaseServices services, Undoing undoing) : C
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var (caseFile, decision) = (work.Case, work.Case.Decision!);
-        var (penalty, reason) = (Undoing.Lighter(decision, request.Fine, request.Confiscated).Result(), request.Reason.Trim());
-        if (Undercut(caseFile, request) is not null)
-            reason = $"{Passages.Ended(reason)}依照《行政处罚法》第三十二条的规定减轻处罚：{request.Mitigation!.Trim()}";
+        var (penalty, reason) = (Undoing.ReducePenalty(decision, request.Fine, request.Confiscated).Result(), request.Reason.Trim());
+        if (FindUndercutMinimum(caseFile, request) is not null)
+            reason = $"{Passages.WithFullStop(reason)}依照《行政处罚法》第三十二条的规定减轻处罚：{request.Mitigation!.Trim()}";
         var undone = new UndoneDecision(work.Today, UndoneHow.Changed, UndoneBy.Agency, caseFile.Agency.Name, request.Ground, "", reason, decision);
-        var paid = await undoing.Paid(work);
-        var paper = await work.Issue("AMEND", _ => RemedyPapers.Change(caseFile, undone, penalty, paid, work.Limits, work.Today));
+        var paid = await undoing.LoadAmountPaid(work);
+        var paper = await work.Issue("AMEND", _ => RemedyPapers.ChangeBlocks(caseFile, undone, penalty, paid, work.Limits, work.Today));
         await undoing.Change(work, undone with { Number = paper.Number!, PaperId = paper.Id }, penalty, paper);
         work.AddHistory($"变更{decision.Number}（{paper.Number}）：{CaseText.PenaltyLine(penalty)}");
         return null;
     }
 
     // The statutory minimum fine, if the new fine is below it; otherwise null.
-    private static Money? Undercut(Case caseFile, Request request) =>
-        Least(caseFile, caseFile.Decision!.Penalty, dropped: request.Fine == Money.Zero) is var min
+    private static Money? FindUndercutMinimum(Case caseFile, Request request) =>
+        MinimumFine(caseFile, caseFile.Decision!.Penalty, dropped: request.Fine == Money.Zero) is var min
         && request.Fine < min
         && request.Fine < caseFile.Decision.Penalty.Fine
             ? min
@@ -79,10 +79,10 @@ internal sealed class ChangeDecision(CaseServices services, Undoing undoing) : C
 
     // The lower ends of the ranges, or a fine that was mitigated already. The range of a daily fine is that of one day.
     // To drop a fine that the article leaves to the bureau (可以) is no mitigation.
-    private static Money Least(Case caseFile, Penalty penalty, bool dropped) =>
+    private static Money MinimumFine(Case caseFile, Penalty penalty, bool dropped) =>
         caseFile.Daily is not null
             ? Money.Zero
-            : caseFile.Punished(penalty)
-                .Where(one => !dropped || one.Law?.Chosen.Terms().Fine?.Order != Ordered.May)
-                .Sum(one => one.Assessment is { } weighed ? Money.Min(new(one.Law?.Range()?.Min ?? 0), weighed.Confirmed) : Money.Zero);
+            : caseFile.PunishedViolations(penalty)
+                .Where(one => !dropped || one.Law?.Chosen.GetTier().Fine?.Order != Ordered.May)
+                .Sum(one => one.Assessment is { } assessment ? Money.Min(new(one.Law?.Range()?.Min ?? 0), assessment.Confirmed) : Money.Zero);
 }

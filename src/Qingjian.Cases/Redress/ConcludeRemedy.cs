@@ -26,7 +26,7 @@ internal sealed class ConcludeRemedy(CaseServices services, Debts debts, FileSto
     {
         var caseFile = work.Case;
         var undoes = request.Outcome is not (RemedyOutcome.Upheld or RemedyOutcome.Withdrawn or RemedyOutcome.Inadmissible);
-        if ((Unfit(procedure, request, undoes, work.Today) ?? await files.Lacking(request.FileIds, work.Cancellation)) is { } why)
+        if ((ValidateOutcome(procedure, request, undoes, work.Today) ?? await files.CheckFileIds(request.FileIds, work.Cancellation)) is { } why)
             return why;
         (procedure.EndedOn, procedure.Outcome, procedure.Ground) = (request.On, request.Outcome, undoes ? request.Ground : null);
         (procedure.OutcomeNumber, procedure.Reason, procedure.FileIds) = (request.Number.Trim(), request.Reason.Trim(), [.. procedure.FileIds, .. request.FileIds]);
@@ -34,23 +34,23 @@ internal sealed class ConcludeRemedy(CaseServices services, Debts debts, FileSto
         await work.EndClock(procedure.AnswerKey(), "未答复", request.On);
         work.AddHistory($"{procedure.Body}{request.Outcome.InChinese()}（{procedure.OutcomeNumber}）");
         // The agency may have revoked or changed the decision itself meanwhile.
-        var stands = caseFile.Decision?.PaperId == procedure.DecisionPaperId;
-        var heard = stands && (undoes || request.Outcome == RemedyOutcome.Upheld);
-        foreach (var clock in await debts.ClocksOf(caseFile, work.Cancellation))
-            if (heard && clock.DoneOn is null && DeadlineInstance.Remedies.Contains(clock.Key))
+        var decisionStands = caseFile.Decision?.PaperId == procedure.DecisionPaperId;
+        var decidedOnMerits = decisionStands && (undoes || request.Outcome == RemedyOutcome.Upheld);
+        foreach (var clock in await debts.LoadClocks(caseFile, work.Cancellation))
+            if (decidedOnMerits && clock.DoneOn is null && DeadlineInstance.Remedies.Contains(clock.Key))
                 clock.End(request.On, $"已经{procedure.Kind.InChinese()}", work.Now);
-        DateOnly? final = heard ? await FinalOn(procedure, request.On, work) : null;
-        caseFile.Note(procedure, contest => contest with { Until = request.On, FinalOn = final, Result = procedure.Result() });
-        if (undoes && stands)
+        DateOnly? final = decidedOnMerits ? await StartTimeToSue(procedure, request.On, work) : null;
+        caseFile.Note(procedure, contest => contest with { Until = request.On, FinalOn = final, Result = procedure.DescribeResult() });
+        if (undoes && decisionStands)
         {
-            var told = new FollowOutcome.Told(procedure, request.Fine, request.Confiscated);
-            return await (caseFile.OnTheSpot ? onTheSpot.Follow(work, told) : work.RunAction<Case, FollowOutcome, FollowOutcome.Told>(caseFile, told));
+            var outcome = new FollowOutcome.RemedyResult(procedure, request.Fine, request.Confiscated);
+            return await (caseFile.OnTheSpot ? onTheSpot.Follow(work, outcome) : work.RunAction<Case, FollowOutcome, FollowOutcome.RemedyResult>(caseFile, outcome));
         }
         await debts.Settle(work);
         return null;
     }
 
-    private static Refusal? Unfit(Remedy procedure, Request request, bool undoes, DateOnly today) =>
+    private static Refusal? ValidateOutcome(Remedy procedure, Request request, bool undoes, DateOnly today) =>
         request.On < (procedure.AppealedOn ?? procedure.AppliedOn) || request.On > today
             ? Refusal.OfField("remedy-day", "on", "生效日期应在申请（上诉）之后、今天之前。")
         : request.Outcome == RemedyOutcome.Upheld && procedure.AnsweredOn is null
@@ -62,12 +62,12 @@ internal sealed class ConcludeRemedy(CaseServices services, Debts debts, FileSto
 
     // Returns the day on which the result is final. A judgment is entered only once it is final. After a review that leaves a penalty standing, this starts the
     // party's time to sue (行政诉讼法 art 45).
-    private static async Task<DateOnly> FinalOn(Remedy procedure, DateOnly on, CaseWork work)
+    private static async Task<DateOnly> StartTimeToSue(Remedy procedure, DateOnly on, CaseWork work)
     {
         if (procedure is not { Kind: RemedyKind.Review, Outcome: RemedyOutcome.Upheld or RemedyOutcome.Changed or RemedyOutcome.HeldUnlawful })
             return on;
         await work.Clocks.Start(work.Case.ClockOwner(), Remedy.SuitAfterReview, on, procedure.DecisionPaperId, null, work.Cancellation);
-        var clock = (await work.Clocks.Running(work.Case.Id, Remedy.SuitAfterReview, work.Cancellation))!;
+        var clock = (await work.Clocks.FindRunning(work.Case.Id, Remedy.SuitAfterReview, work.Cancellation))!;
         return clock.DueOn ?? clock.NotBefore ?? on;
     }
 }

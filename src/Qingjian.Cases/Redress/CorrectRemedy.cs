@@ -8,49 +8,49 @@ namespace Qingjian.Cases.Redress;
 /// its dates.</summary>
 internal sealed class CorrectRemedy(CaseServices services, Debts debts, Rulebook book)
 {
-    private const string Withdrawn = "outcome.withdrawn";
+    private const string WithdrawnPart = "outcome.withdrawn";
 
     /// <summary>Whether the review or suit ended without an examination of the decision.</summary>
-    public static bool Unheard(RemedyOutcome? outcome) => outcome is RemedyOutcome.Withdrawn or RemedyOutcome.Inadmissible;
+    public static bool EndedUnheard(RemedyOutcome? outcome) => outcome is RemedyOutcome.Withdrawn or RemedyOutcome.Inadmissible;
 
     /// <summary>Whether the review or suit ended and left the decision unchanged.</summary>
-    public static bool LeftStanding(Remedy procedure) => procedure.Outcome == RemedyOutcome.Upheld || Unheard(procedure.Outcome);
+    public static bool LeftDecisionStanding(Remedy procedure) => procedure.Outcome == RemedyOutcome.Upheld || EndedUnheard(procedure.Outcome);
 
     /// <summary>A wrong result is withdrawn, and the right result is then entered in the usual way.</summary>
     public static IEnumerable<CorrectedPart> Parts(Remedy procedure) =>
-        procedure.Outcome is { } outcome ? [new(Withdrawn, $"结果“{outcome.InChinese()}”", "撤回，重新登记", false)] : [];
+        procedure.Outcome is { } outcome ? [new(WithdrawnPart, $"结果“{outcome.InChinese()}”", "撤回，重新登记", false)] : [];
 
     public async Task<Refusal?> Correct(CorrectionContext<Remedy> correction)
     {
         var (procedure, ct) = (correction.Entity, correction.Work.Cancellation);
-        if (correction.Part(Withdrawn, false))
+        if (correction.Part(WithdrawnPart, false))
             return await Reopen(correction);
         var caseFile = await services.Db.Set<Case>().IgnoreQueryFilters().SingleOrDefaultAsync(each => each.Id == procedure.CaseId, ct)
             ?? (await services.StandIns.Find(procedure.CaseId, ct))!;
-        if (Unfit(correction, caseFile) is { } why)
+        if (ValidateCorrection(correction, caseFile) is { } why)
             return why;
-        if (correction.Changed(nameof(procedure.CopyReceivedOn)) && await services.Clocks.Latest(procedure.Id, procedure.AnswerKey(), ct) is { } answer)
+        if (correction.Changed(nameof(procedure.CopyReceivedOn)) && await services.Clocks.FindLatest(procedure.Id, procedure.AnswerKey(), ct) is { } answer)
         {
             if (services.Clocks.Limits(procedure.CopyReceivedOn).Find(procedure.AnswerKey()) is null)
                 return Refusal.OfField("remedy-day", "copyReceivedOn", "期限表中没有这一天适用的答复期限，请核对日期。");
-            if (Restart(correction, answer, procedure.CopyReceivedOn) is { } refused)
+            if (RestartClock(correction, answer, procedure.CopyReceivedOn) is { } refused)
                 return refused;
-            procedure.Acted(procedure.ActedAt, await services.Clocks.Running(procedure.Id, ct));
+            procedure.RecordActivity(procedure.ActedAt, await services.Clocks.FindRunning(procedure.Id, ct));
         }
-        var moved = correction.Changed(nameof(procedure.AppliedOn), nameof(procedure.EndedOn));
-        if (!moved && (procedure.EndedOn is null || !correction.Changed(nameof(procedure.Outcome), nameof(procedure.Body), nameof(procedure.OutcomeNumber))))
+        var datesChanged = correction.Changed(nameof(procedure.AppliedOn), nameof(procedure.EndedOn));
+        if (!datesChanged && (procedure.EndedOn is null || !correction.Changed(nameof(procedure.Outcome), nameof(procedure.Body), nameof(procedure.OutcomeNumber))))
             return null;
-        caseFile.Note(procedure, contest => contest with { From = procedure.AppliedOn, Until = procedure.EndedOn, Result = procedure.Outcome is null ? null : procedure.Result() });
-        if (moved)
+        caseFile.Note(procedure, contest => contest with { From = procedure.AppliedOn, Until = procedure.EndedOn, Result = procedure.Outcome is null ? null : procedure.DescribeResult() });
+        if (datesChanged)
         {
-            if (await Follow(correction, caseFile) is { } failed)
+            if (await UpdateCaseClocks(correction, caseFile) is { } failed)
                 return failed;
             await debts.Settle(new CaseWork(services, caseFile, correction.Work, procedure));
             correction.NoteConsequence("加处罚款和申请强制执行的期限", "按更正后的日期重新计算");
             correction.ReliedOn("这个日期决定加处罚款和案件的期限");
         }
         if (caseFile.OnTheSpot)
-            await services.StandIns.Keep(caseFile, ct);
+            await services.StandIns.CopyToPenalty(caseFile, ct);
         return null;
     }
 
@@ -63,7 +63,7 @@ internal sealed class CorrectRemedy(CaseServices services, Debts debts, Rulebook
         correction.ReliedOn("复议、诉讼的结果决定处罚是否执行");
         correction.NoteConsequence(procedure.Kind.InChinese(), "回到登记结果以前；生效后请立即“登记结果”，填写正确的");
         correction.NoteConsequence("加处罚款和各项期限", "按审理期间处理，重新登记后按正确的结果计算");
-        if (!LeftStanding(procedure))
+        if (!LeftDecisionStanding(procedure))
         {
             correction.NoteConsequence(procedure.DecisionNumber, "决定、罚款、已缴的款项、案件状态和随之作废的文书恢复原状，不再统计为被纠正的决定");
             correction.NoteConsequence("决定公开", "还没有撤回的继续公开，还没有公开的回到待公开；已经撤回的，请在“处罚公示”里重新公开");
@@ -76,10 +76,10 @@ internal sealed class CorrectRemedy(CaseServices services, Debts debts, Rulebook
         return correction.Work.RunAction<Remedy, ReopenRemedy, EmptyRequest>(procedure, new(procedure.Version));
     }
 
-    private static Refusal? Unfit(CorrectionContext<Remedy> correction, Case caseFile)
+    private static Refusal? ValidateCorrection(CorrectionContext<Remedy> correction, Case caseFile)
     {
         var (procedure, today) = (correction.Entity, correction.Work.Today);
-        if (correction.Changed(nameof(procedure.Outcome)) && !Unheard(procedure.Outcome))
+        if (correction.Changed(nameof(procedure.Outcome)) && !EndedUnheard(procedure.Outcome))
             return Refusal.OfField("correction-value", "outcome", "这里只能在撤回申请（撤诉）和驳回申请（驳回起诉）之间更正。其他结果请点“撤回，重新登记”。");
         if (correction.Changed(nameof(procedure.AppliedOn), nameof(procedure.CopyReceivedOn)))
             if (procedure.CopyReceivedOn < procedure.AppliedOn || procedure.CopyReceivedOn > (procedure.AnsweredOn ?? today))
@@ -99,11 +99,11 @@ internal sealed class CorrectRemedy(CaseServices services, Debts debts, Rulebook
             : null;
     }
 
-    private async Task<Refusal?> Follow(CorrectionContext<Remedy> correction, Case caseFile)
+    private async Task<Refusal?> UpdateCaseClocks(CorrectionContext<Remedy> correction, Case caseFile)
     {
-        var (procedure, applied) = (correction.Entity, correction.Was(each => each.AppliedOn));
-        var clocks = await debts.ClocksOf(caseFile, correction.Work.Cancellation);
-        foreach (var clock in clocks.Where(each => each.DoneOn == applied && each.Result == "当事人已提出"))
+        var (procedure, oldAppliedOn) = (correction.Entity, correction.Was(each => each.AppliedOn));
+        var clocks = await debts.LoadClocks(caseFile, correction.Work.Cancellation);
+        foreach (var clock in clocks.Where(each => each.DoneOn == oldAppliedOn && each.Result == "当事人已提出"))
             clock.DoneOn = procedure.AppliedOn;
         if (!correction.Changed(nameof(procedure.EndedOn)) || procedure is not { Outcome: RemedyOutcome.Upheld, EndedOn: { } ended })
             return null;
@@ -111,7 +111,7 @@ internal sealed class CorrectRemedy(CaseServices services, Debts debts, Rulebook
         var suit = clocks.LastOrDefault(each => each.Key == Remedy.SuitAfterReview && each.PaperId == procedure.DecisionPaperId);
         if (procedure.Kind == RemedyKind.Review && suit is not null)
         {
-            if (Restart(correction, suit, ended) is { } why)
+            if (RestartClock(correction, suit, ended) is { } why)
                 return why;
             final = suit.DueOn ?? suit.NotBefore ?? ended;
         }
@@ -119,7 +119,7 @@ internal sealed class CorrectRemedy(CaseServices services, Debts debts, Rulebook
         return null;
     }
 
-    private Refusal? Restart(CorrectionContext<Remedy> correction, DeadlineInstance clock, DateOnly from)
+    private Refusal? RestartClock(CorrectionContext<Remedy> correction, DeadlineInstance clock, DateOnly from)
     {
         services.Db.Entry(clock).Property(each => each.StartOn).CurrentValue = from;
         if (Clocks.Recount(clock, book, correction.Work.Today, "更正起算的日期") is { } why)

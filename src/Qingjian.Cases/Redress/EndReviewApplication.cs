@@ -6,10 +6,10 @@ namespace Qingjian.Cases.Redress;
 /// <summary>Ends the bureau's handling of a review application, and stops its clocks.</summary>
 internal abstract class EndReviewApplication<TRequest>(CaseServices services) : SubProcedureAction<ReviewApplication, TRequest>(services)
 {
-    protected static async Task<Refusal?> End(ReviewApplication procedure, CaseWork work, string result, DateOnly on)
+    protected static async Task<Refusal?> EndApplication(ReviewApplication procedure, CaseWork work, string result, DateOnly on)
     {
         procedure.EndedOn = on;
-        foreach (var key in ReviewApplication.Limits)
+        foreach (var key in ReviewApplication.DeadlineKeys)
             await work.EndClock(key, result, on);
         return null;
     }
@@ -29,9 +29,9 @@ internal sealed class PassReviewOn(CaseServices services) : EndReviewApplication
     {
         if ((string.IsNullOrWhiteSpace(request.Body) ? work.Case.Agency.ReviewBody : request.Body.Trim()) is not { } body)
             return Refusal.OfField("required", "body", "本机关没有登记复议机关，请填写。");
-        var paper = await work.Issue("REVIEW-FORWARD", head => RemedyPapers.PassingOn(work.Case, procedure, body, request.Reason, head));
+        var paper = await work.Issue("REVIEW-FORWARD", head => RemedyPapers.ForwardingBlocks(work.Case, procedure, body, request.Reason, head));
         work.AddHistory($"复议申请转送{body}（{paper.Number}）");
-        return await End(procedure, work, "已转送", work.Today);
+        return await EndApplication(procedure, work, "已转送", work.Today);
     }
 }
 
@@ -59,12 +59,12 @@ internal sealed class RecordOwnCorrection(CaseServices services) : EndReviewAppl
         var corrected = work.Case.Undone.FindLast(each => each.Decision.PaperId == procedure.DecisionPaperId)?.On;
         return request.On < procedure.ReceivedOn || request.On < corrected
             ? Refusal.OfField("remedy-day", "on", "告知的日期不能早于收到申请和纠正决定的日期。")
-            : await End(procedure, work, "已自行纠正", request.On);
+            : await EndApplication(procedure, work, "已自行纠正", request.On);
     }
 }
 
 /// <summary>登记撤回: the party took it back, or it was entered by mistake.</summary>
 internal sealed class WithdrawReviewApplication(CaseServices services) : EndReviewApplication<ReasonRequest>(services)
 {
-    protected override Task<Refusal?> Execute(ReviewApplication procedure, ReasonRequest request, CaseWork work) => End(procedure, work, "申请已撤回", work.Today);
+    protected override Task<Refusal?> Execute(ReviewApplication procedure, ReasonRequest request, CaseWork work) => EndApplication(procedure, work, "申请已撤回", work.Today);
 }

@@ -41,7 +41,7 @@ internal sealed class ReceiveReview(CaseServices services) : CaseAction<ReceiveR
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var decision = work.Case.Decision!;
-        if (await work.Files.Lacking(request.FileIds ?? [], work.Cancellation) is { } why)
+        if (await work.Files.CheckFileIds(request.FileIds ?? [], work.Cancellation) is { } why)
             return why;
         var application = new ReviewApplication
         {
@@ -65,7 +65,7 @@ internal sealed class AwaitPassingOn(CaseServices services) : SubProcedureAction
 {
     protected override async Task<Refusal?> Execute(ReviewApplication procedure, EmptyRequest request, CaseWork work)
     {
-        foreach (var key in ReviewApplication.Limits)
+        foreach (var key in ReviewApplication.DeadlineKeys)
         {
             if (work.Clocks.Limits(procedure.ReceivedOn).Find(key) is null)
                 return Refusal.OfField("remedy-day", "on", "期限表中没有这一天适用的转送期限，请核对日期。");

@@ -10,7 +10,7 @@ namespace Qingjian.Cases.Redress;
 internal static class RedressModule
 {
     public static readonly StateMachine<Remedy, RemedyState> StateMachine = new StateMachine<Remedy, RemedyState>("remedy", "复议诉讼", topic: "cases")
-        .AllSingly("复议诉讼须逐件办理。")
+        .AllOneAtATime("复议诉讼须逐件办理。")
         .SystemAction<AwaitAnswer, EmptyRequest>("await-answer", "起算答复期限", From(Answering))
         .UserAction<AnswerRemedy, AnswerRemedy.Request>("answer", "提交答复", Permission.LegalReview, From(Answering).To(Pending))
         .UserAction<StayExecution, StayExecution.Request>("stay", "登记停止执行", Permission.LegalReview, From(Answering, Pending))
@@ -18,32 +18,32 @@ internal static class RedressModule
         .UserAction<ConcludeRemedy, ConcludeRemedy.Request>("conclude", "登记结果", Permission.LegalReview, From(Answering, Pending).To(Ended))
         .SystemAction<ReopenRemedy, EmptyRequest>("reopen", "撤回登记错的结果", From(Ended).Or(Answering, Pending));
 
-    private static readonly Transition<ReviewApplicationState> Waiting = From(ReviewApplicationState.Received);
+    private static readonly Transition<ReviewApplicationState> FromReceived = From(ReviewApplicationState.Received);
 
     private static readonly StateMachine<ReviewApplication, ReviewApplicationState> Applications = new StateMachine<ReviewApplication, ReviewApplicationState>(
         "review-application",
         "复议申请转送",
         topic: "cases"
     )
-        .SystemAction<AwaitPassingOn, EmptyRequest>("await", "起算转送期限", Waiting)
-        .UserAction<PassReviewOn, PassReviewOn.Request>("pass-on", "转送复议机关", Permission.LegalReview, Waiting.To(ReviewApplicationState.PassedOn))
-        .UserAction<RecordOwnCorrection, RecordOwnCorrection.Request>("correct", "登记自行纠正", Permission.LegalReview, Waiting.To(ReviewApplicationState.Corrected))
-        .UserAction<WithdrawReviewApplication, ReasonRequest>("withdraw", "登记撤回", Permission.LegalReview, Waiting.To(ReviewApplicationState.Withdrawn));
+        .SystemAction<AwaitPassingOn, EmptyRequest>("await", "起算转送期限", FromReceived)
+        .UserAction<PassReviewOn, PassReviewOn.Request>("pass-on", "转送复议机关", Permission.LegalReview, FromReceived.To(ReviewApplicationState.PassedOn))
+        .UserAction<RecordOwnCorrection, RecordOwnCorrection.Request>("correct", "登记自行纠正", Permission.LegalReview, FromReceived.To(ReviewApplicationState.Corrected))
+        .UserAction<WithdrawReviewApplication, ReasonRequest>("withdraw", "登记撤回", Permission.LegalReview, FromReceived.To(ReviewApplicationState.Withdrawn));
 
-    public static void Acts(StateMachine<Case, CaseState> stateMachine)
+    public static void AddCaseActions(StateMachine<Case, CaseState> stateMachine)
     {
-        CaseState[] standing = [Served, InExecution, Demanded, Court, Closed];
-        stateMachine.UserAction<BeginReview, BeginReview.Request>("begin-review", "登记行政复议", Permission.LegalReview, From(standing))
-            .UserAction<ReceiveReview, ReceiveReview.Request>("receive-review", "收到复议申请", Permission.LegalReview, From(standing))
-            .UserAction<BeginSuit, BeginSuit.Request>("begin-suit", "登记行政诉讼", Permission.LegalReview, From(standing))
-            .UserAction<RevokeDecision, RevokeDecision.Request>("revoke-decision", "撤销决定", Permission.DecideCases, From([Decided, .. standing]).To(Revoked))
+        CaseState[] standingStates = [Served, InExecution, Demanded, Court, Closed];
+        stateMachine.UserAction<BeginReview, BeginReview.Request>("begin-review", "登记行政复议", Permission.LegalReview, From(standingStates))
+            .UserAction<ReceiveReview, ReceiveReview.Request>("receive-review", "收到复议申请", Permission.LegalReview, From(standingStates))
+            .UserAction<BeginSuit, BeginSuit.Request>("begin-suit", "登记行政诉讼", Permission.LegalReview, From(standingStates))
+            .UserAction<RevokeDecision, RevokeDecision.Request>("revoke-decision", "撤销决定", Permission.DecideCases, From([Decided, .. standingStates]).To(Revoked))
             .RequiresReauthentication()
-            .UserAction<ChangeDecision, ChangeDecision.Request>("change-decision", "变更决定", Permission.DecideCases, From(standing).To(Decided))
+            .UserAction<ChangeDecision, ChangeDecision.Request>("change-decision", "变更决定", Permission.DecideCases, From(standingStates).To(Decided))
             .RequiresReauthentication()
             .UserAction<Reinvestigate, ReasonRequest>("reinvestigate", "重新调查", Permission.DecideCases, From(Revoked).To(Investigating))
             .SystemAction<ResumeExecution, EmptyRequest>("resume-execution", "随更正恢复执行", From(InExecution, Closed).Or(Served, InExecution, Demanded, Court))
-            .SystemAction<RestoreDecision, EmptyRequest>("restore-decision", "随更正恢复原决定", From([Decided, Revoked, .. standing]).Or(standing))
-            .SystemAction<FollowOutcome, FollowOutcome.Told>("follow-outcome", "履行复议决定或者判决", From(standing).Or(Decided, Revoked, Investigating));
+            .SystemAction<RestoreDecision, EmptyRequest>("restore-decision", "随更正恢复原决定", From([Decided, Revoked, .. standingStates]).Or(standingStates))
+            .SystemAction<FollowOutcome, FollowOutcome.RemedyResult>("follow-outcome", "履行复议决定或者判决", From(standingStates).Or(Decided, Revoked, Investigating));
     }
 
     public static IServiceCollection AddRedress(this IServiceCollection services) =>
@@ -62,9 +62,9 @@ internal static class RedressModule
                     .Field(x => x.AppliedOn)
                     .Field(x => x.CopyReceivedOn)
                     .LaterField(x => x.EndedOn)
-                    .While(CorrectRemedy.LeftStanding)
+                    .While(CorrectRemedy.LeftDecisionStanding)
                     .LaterField(x => x.Outcome)
-                    .While(x => CorrectRemedy.Unheard(x.Outcome))
+                    .While(x => CorrectRemedy.EndedUnheard(x.Outcome))
                     .LaterField(x => x.Reason)
                     .Parts(CorrectRemedy.Parts)
                     .AfterChange(correction => correction.Get<CorrectRemedy>().Correct(correction))

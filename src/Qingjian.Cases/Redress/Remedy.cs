@@ -69,7 +69,7 @@ internal sealed class Remedy : SubProcedure, IStateful<RemedyState>
         : "review_answer";
 
     /// <summary>The outcome as papers word it.</summary>
-    public string Result() =>
+    public string DescribeResult() =>
         $"经{Body}审理，"
         + (Outcome, Kind) switch
         {
@@ -83,7 +83,7 @@ internal sealed class Remedy : SubProcedure, IStateful<RemedyState>
         }
         + $"（{OutcomeNumber}）";
 
-    public override string? BeforeClosing() => State == RemedyState.Ended ? null : $"登记{Kind.InChinese()}的结果";
+    public override string? DescribeClosingBlocker() => State == RemedyState.Ended ? null : $"登记{Kind.InChinese()}的结果";
 
     public override InboxSummary DescribeForInbox() =>
         new(
@@ -93,7 +93,7 @@ internal sealed class Remedy : SubProcedure, IStateful<RemedyState>
             Body,
             Outcome?.InChinese() ?? State.InChinese(),
             $"/remedies/{Id}",
-            State == RemedyState.Ended ? [] : [By(Permission.LegalReview, State == RemedyState.Answering ? "提交答复" : "登记结果")]
+            State == RemedyState.Ended ? [] : [EntryForOthers(Permission.LegalReview, State == RemedyState.Answering ? "提交答复" : "登记结果")]
         );
 }
 

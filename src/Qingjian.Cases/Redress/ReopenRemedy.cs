@@ -11,16 +11,16 @@ internal sealed class ReopenRemedy(CaseServices services, Debts debts) : SubProc
     protected override async Task<Refusal?> Execute(Remedy procedure, EmptyRequest request, CaseWork work)
     {
         var caseFile = work.Case;
-        if (Unsafe(procedure, caseFile) is { } why)
+        if (CheckCanReopen(procedure, caseFile) is { } why)
             return Refusal.Of("correction-barred", why);
-        if (!CorrectRemedy.LeftStanding(procedure) && await work.RunAction<Case, RestoreDecision, EmptyRequest>(caseFile, new(caseFile.Version)) is { } refused)
+        if (!CorrectRemedy.LeftDecisionStanding(procedure) && await work.RunAction<Case, RestoreDecision, EmptyRequest>(caseFile, new(caseFile.Version)) is { } refused)
             return refused;
-        foreach (var clock in (await debts.ClocksOf(caseFile, work.Cancellation)).Where(each => DeadlineInstance.Remedies.Contains(each.Key)))
+        foreach (var clock in (await debts.LoadClocks(caseFile, work.Cancellation)).Where(each => DeadlineInstance.Remedies.Contains(each.Key)))
             if (procedure.Kind == RemedyKind.Review && clock.Key == Remedy.SuitAfterReview && clock.StartOn == procedure.EndedOn)
                 work.Db.Remove(clock);
             else if (clock.DoneOn == procedure.EndedOn && clock.Result == $"已经{procedure.Kind.InChinese()}")
                 (clock.DoneOn, clock.Result) = (null, null);
-        if (procedure.AnsweredOn is null && await work.Clocks.Latest(procedure.Id, procedure.AnswerKey(), work.Cancellation) is { } answer)
+        if (procedure.AnsweredOn is null && await work.Clocks.FindLatest(procedure.Id, procedure.AnswerKey(), work.Cancellation) is { } answer)
             (answer.DoneOn, answer.Result) = (null, null);
         work.AddHistory(
             $"撤回登记错的结果：{procedure.Outcome!.Value.InChinese()}（{procedure.OutcomeNumber}，{BeijingTime.InChinese(procedure.EndedOn!.Value)}生效）",
@@ -33,7 +33,7 @@ internal sealed class ReopenRemedy(CaseServices services, Debts debts) : SubProc
         return null;
     }
 
-    private static string Instead(Remedy procedure) =>
+    private static string DescribeAlternative(Remedy procedure) =>
         procedure.Outcome switch
         {
             RemedyOutcome.HeldUnlawful => "实际是维持的，照常执行，并在本局网站重新公开；"
@@ -44,11 +44,11 @@ internal sealed class ReopenRemedy(CaseServices services, Debts debts) : SubProc
                 + "实际是维持或者变更的，决定仍然有效：不要登记退款，不要重新处罚，按原文书在本系统以外催缴、申请执行和公开。",
         };
 
-    private static string? Unsafe(Remedy procedure, Case caseFile)
+    private static string? CheckCanReopen(Remedy procedure, Case caseFile)
     {
         const string note = "请在这里更正“主要理由”，写明文书上的实际结果";
-        if (!CorrectRemedy.LeftStanding(procedure))
-            return RestoreDecision.Obstacle(procedure, caseFile) is { } obstacle ? $"{obstacle}，这个结果不能撤回。{note}。{Instead(procedure)}" : null;
+        if (!CorrectRemedy.LeftDecisionStanding(procedure))
+            return RestoreDecision.DescribeObstacle(procedure, caseFile) is { } obstacle ? $"{obstacle}，这个结果不能撤回。{note}。{DescribeAlternative(procedure)}" : null;
         if (caseFile.Decision?.PaperId != procedure.DecisionPaperId)
             return $"原决定后来已经撤销或者变更，这个结果不再影响执行。{note}。";
         return caseFile.Execution?.Contests is [.., var last] && last.TrackId == procedure.Id

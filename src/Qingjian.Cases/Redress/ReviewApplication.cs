@@ -7,7 +7,7 @@ namespace Qingjian.Cases.Redress;
 internal sealed class ReviewApplication : SubProcedure, IStateful<ReviewApplicationState>
 {
     /// <summary>Keys of the deadlines to forward the application and to correct the decision, in <c>law/deadlines</c>.</summary>
-    public static readonly string[] Limits = ["review_forward", "review_self_correct"];
+    public static readonly string[] DeadlineKeys = ["review_forward", "review_self_correct"];
 
     public ReviewApplicationState State { get; set; }
 
@@ -23,7 +23,7 @@ internal sealed class ReviewApplication : SubProcedure, IStateful<ReviewApplicat
     public List<string> FileIds { get; init; } = [];
     public DateOnly? EndedOn { get; set; }
 
-    public override string? BeforeClosing() => State == ReviewApplicationState.Received ? "处理收到的复议申请" : null;
+    public override string? DescribeClosingBlocker() => State == ReviewApplicationState.Received ? "处理收到的复议申请" : null;
 
     public override InboxSummary DescribeForInbox() =>
         new(
@@ -33,7 +33,7 @@ internal sealed class ReviewApplication : SubProcedure, IStateful<ReviewApplicat
             "",
             State.InChinese(),
             $"/review-applications/{Id}",
-            State == ReviewApplicationState.Received ? [By(Permission.LegalReview, "转送复议机关或者自行纠正")] : []
+            State == ReviewApplicationState.Received ? [EntryForOthers(Permission.LegalReview, "转送复议机关或者自行纠正")] : []
         )
         {
             Group = WorkGroup.Cases,

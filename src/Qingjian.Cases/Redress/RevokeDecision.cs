@@ -26,9 +26,9 @@ internal sealed class RevokeDecision(CaseServices services, Undoing undoing) : C
 
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
-        var (caseFile, decision, paid) = (work.Case, work.Case.Decision!, await undoing.Paid(work));
+        var (caseFile, decision, paid) = (work.Case, work.Case.Decision!, await undoing.LoadAmountPaid(work));
         var paper = await work.Issue("REVOKE", head =>
-            RemedyPapers.Revocation(caseFile.Party, decision.Number, decision.On, request.Ground, request.Reason, paid, head, work.Limits)
+            RemedyPapers.RevocationBlocks(caseFile.Party, decision.Number, decision.On, request.Ground, request.Reason, paid, head, work.Limits)
         );
         await undoing.Revoke(
             work,

@@ -26,46 +26,46 @@ internal sealed class Undoing(Debts debts)
     private static readonly string[] PapersOfDecision = ["DOC25", "DOC28", "AMEND", "AMEND-PAY", "DOC38", "DOC39"];
 
     /// <summary>Returns the penalty with reduced amounts, or a refusal. Null leaves an amount unchanged; zero removes it.</summary>
-    public static Outcome<Penalty> Lighter(Decision decision, Money? fine, Money? confiscated)
+    public static Outcome<Penalty> ReducePenalty(Decision decision, Money? fine, Money? confiscated)
     {
-        var was = decision.Penalty;
-        var (fined, taken) = (fine ?? was.Fine ?? Money.Zero, confiscated ?? was.Confiscated ?? Money.Zero);
-        if (fined > (was.Fine ?? Money.Zero) || taken > (was.Confiscated ?? Money.Zero))
+        var oldPenalty = decision.Penalty;
+        var (newFine, newConfiscated) = (fine ?? oldPenalty.Fine ?? Money.Zero, confiscated ?? oldPenalty.Confiscated ?? Money.Zero);
+        if (newFine > (oldPenalty.Fine ?? Money.Zero) || newConfiscated > (oldPenalty.Confiscated ?? Money.Zero))
             return Refusal.OfField(
                 "heavier-than-decision",
                 "fine",
                 "变更不得加重处罚（行政复议法第六十三条、行政诉讼法第七十七条）。确需加重的，应撤销后重新调查、重新告知（行政处罚法第四十四条）。"
             );
         if (
-            new[] { fined, taken }.Any(amount => amount < Money.Zero || !amount.IsWholeFen)
-            || fined + taken == (was.Fine ?? Money.Zero) + (was.Confiscated ?? Money.Zero)
+            new[] { newFine, newConfiscated }.Any(amount => amount < Money.Zero || !amount.IsWholeFen)
+            || newFine + newConfiscated == (oldPenalty.Fine ?? Money.Zero) + (oldPenalty.Confiscated ?? Money.Zero)
         )
             return Refusal.OfField("not-changed", "fine", "请填写变更后的数额：低于原数额，不小于零，最多两位小数。");
-        var other = was.Other.Where(kind => kind != PenaltyKinds.Confiscation || taken > Money.Zero || was.Confiscated is null).ToList();
-        if (fined + taken == Money.Zero && !was.Warning && other.Count == 0)
+        var other = oldPenalty.Other.Where(kind => kind != PenaltyKinds.Confiscation || newConfiscated > Money.Zero || oldPenalty.Confiscated is null).ToList();
+        if (newFine + newConfiscated == Money.Zero && !oldPenalty.Warning && other.Count == 0)
             return Refusal.OfField("nothing-left", "fine", "变更后不再有任何处罚的，请按撤销办理。");
         // A change states only the total. The share of each violation is known only if just one of them was fined.
-        var alone = was.Parts?.Count(part => part.Fine is not null) == 1 && fined > Money.Zero;
+        var onlyOneFined = oldPenalty.Parts?.Count(part => part.Fine is not null) == 1 && newFine > Money.Zero;
         var parts =
-            fined == (was.Fine ?? Money.Zero)
-                ? was.Parts
-                : was.Parts?.Select(part => part with { Fine = alone && part.Fine is not null ? fined : null }).ToList();
-        return was with { Fine = fined > Money.Zero ? fined : null, Confiscated = taken > Money.Zero ? taken : null, Other = other, Parts = parts };
+            newFine == (oldPenalty.Fine ?? Money.Zero)
+                ? oldPenalty.Parts
+                : oldPenalty.Parts?.Select(part => part with { Fine = onlyOneFined && part.Fine is not null ? newFine : null }).ToList();
+        return oldPenalty with { Fine = newFine > Money.Zero ? newFine : null, Confiscated = newConfiscated > Money.Zero ? newConfiscated : null, Other = other, Parts = parts };
     }
 
     /// <summary>The result of the clocks that end with the decision.</summary>
-    public static string EndedFor(UndoneDecision undone) => $"决定已{undone.How.InChinese()}";
+    public static string FormatClockResult(UndoneDecision undone) => $"决定已{undone.How.InChinese()}";
 
     /// <summary>The reason on the unserved papers that are voided with it.</summary>
-    public static string VoidedFor(UndoneDecision undone) => $"{undone.Decision.Number}已{undone.How.InChinese()}";
+    public static string FormatVoidReason(UndoneDecision undone) => $"{undone.Decision.Number}已{undone.How.InChinese()}";
 
     /// <summary>Yuan that the party has paid under the decision that stands.</summary>
-    public async Task<Money> Paid(CaseWork work) => (await debts.Book(work.Case, work.Cancellation)).On(work.Today).Paid;
+    public async Task<Money> LoadAmountPaid(CaseWork work) => (await debts.LoadBook(work.Case, work.Cancellation)).BalanceOn(work.Today).Paid;
 
     /// <summary>Records a decision as unlawful. It stays in force and is still owed; only its publication is withdrawn.</summary>
     public async Task HoldUnlawful(CaseWork work, UndoneDecision undone)
     {
-        await Keep(work, undone);
+        await RecordUndone(work, undone);
         await debts.Settle(work);
     }
 
@@ -73,25 +73,25 @@ internal sealed class Undoing(Debts debts)
     public async Task Revoke(CaseWork work, UndoneDecision undone)
     {
         var caseFile = work.Case;
-        await End(work, undone, Money.Zero);
+        await EndDecision(work, undone, Money.Zero);
         (caseFile.Decision, caseFile.Execution) = (null, null);
         if (!caseFile.OnTheSpot && caseFile.Undone.Exists(each => each.ClosedOn is not null))
-            await work.Ends($"案件{caseFile.Number}的{undone.Decision.Number}不再有效（{undone.How.InChinese()}）");
+            await work.PublishMatterEnded($"案件{caseFile.Number}的{undone.Decision.Number}不再有效（{undone.How.InChinese()}）");
         await debts.Settle(work);
     }
 
     /// <summary>Replaces the decision with the given paper. Earlier payments count towards the new amounts, and the accrued late fee is dropped.</summary>
     public async Task Change(CaseWork work, UndoneDecision undone, Penalty penalty, Paper paper)
     {
-        var (caseFile, paid) = (work.Case, await Paid(work));
+        var (caseFile, paid) = (work.Case, await LoadAmountPaid(work));
         var (fine, confiscated) = (penalty.Fine ?? Money.Zero, penalty.Confiscated ?? Money.Zero);
-        var former = await End(work, undone, fine + confiscated);
+        var formerAccount = await EndDecision(work, undone, fine + confiscated);
         var credit = Money.Min(paid, fine + confiscated);
         // Money paid as confiscated gains stays in that category; only the excess of one category moves to the other.
-        var taken = Money.Max(credit - fine, Money.Min(Money.Min(confiscated, credit), former?.Payments.Sum(each => each.Confiscated) ?? Money.Zero));
+        var confiscatedCredit = Money.Max(credit - fine, Money.Min(Money.Min(confiscated, credit), formerAccount?.Payments.Sum(each => each.Confiscated) ?? Money.Zero));
         Payment[] credited =
             credit > Money.Zero
-                ? [new(former!.EndedOn!.Value, credit - taken, Money.Zero, $"{undone.Decision.Number}已缴", "抵缴", work.Caller.Name) { Confiscated = taken }]
+                ? [new(formerAccount!.EndedOn!.Value, credit - confiscatedCredit, Money.Zero, $"{undone.Decision.Number}已缴", "抵缴", work.Caller.Name) { Confiscated = confiscatedCredit }]
                 : [];
         // The agency's own change can be contested afresh; a change by a review body or court only within the existing time limit.
         caseFile.Execution = new(credited) { Contests = [.. (caseFile.Execution?.Contests ?? []).Where(each => undone.By != UndoneBy.Agency || each.Until is null)] };
@@ -99,10 +99,10 @@ internal sealed class Undoing(Debts debts)
         await debts.Settle(work);
     }
 
-    private static async Task Keep(CaseWork work, UndoneDecision undone)
+    private static async Task RecordUndone(CaseWork work, UndoneDecision undone)
     {
         var (caseFile, decision) = (work.Case, undone.Decision);
-        caseFile.Undone = [.. caseFile.Undone, undone with { Facts = caseFile.AllFacts(), Pieces = (await work.Evidence()).Count, BasisKey = caseFile.BasisKey() }];
+        caseFile.Undone = [.. caseFile.Undone, undone with { Facts = caseFile.AllFacts(), Pieces = (await work.LoadEvidence()).Count, BasisKey = caseFile.BasisKey() }];
         work.Audit.Publish(
             new CaseDecisionUndone(
                 caseFile.Id,
@@ -117,22 +117,22 @@ internal sealed class Undoing(Debts debts)
         );
     }
 
-    private async Task<FineAccount?> End(CaseWork work, UndoneDecision undone, Money remains)
+    private async Task<FineAccount?> EndDecision(CaseWork work, UndoneDecision undone, Money remains)
     {
         var caseFile = work.Case;
-        var account = await debts.Account(caseFile, work.Cancellation);
+        var account = await debts.LoadAccount(caseFile, work.Cancellation);
         if (account is not null)
         {
             // Payments or refunds may have been made before the agency learnt of the result, so the account ends on the last such day.
-            var last = account.Payments.Select(each => each.On).Concat(caseFile.Refunds.Select(each => each.On)).Concat([account.From, undone.On]).Max();
-            account = account with { EndedOn = last, Remains = remains };
+            var lastDay = account.Payments.Select(each => each.On).Concat(caseFile.Refunds.Select(each => each.On)).Concat([account.From, undone.On]).Max();
+            account = account with { EndedOn = lastDay, Remains = remains };
         }
-        await Keep(work, undone with { Account = account, ClosedOn = caseFile.Closing?.On, Archived = caseFile.Closing?.Archived });
+        await RecordUndone(work, undone with { Account = account, ClosedOn = caseFile.Closing?.On, Archived = caseFile.Closing?.Archived });
         (caseFile.Closing, caseFile.PublishedOn) = (null, null);
-        foreach (var clock in await debts.ClocksOf(caseFile, work.Cancellation))
+        foreach (var clock in await debts.LoadClocks(caseFile, work.Cancellation))
             if (clock.DoneOn is null && (clock.Key == Remedy.SuitAfterReview ? undone.By != UndoneBy.ReviewBody : ClocksOfDecision.Contains(clock.Key)))
-                clock.End(undone.On, EndedFor(undone), work.Now);
-        await work.VoidUnserved(VoidedFor(undone), PapersOfDecision);
+                clock.End(undone.On, FormatClockResult(undone), work.Now);
+        await work.VoidUnserved(FormatVoidReason(undone), PapersOfDecision);
         return account;
     }
 }

@@ -15,13 +15,13 @@ internal sealed class CloseSpotPenalty(Clocks clocks, MattersDb db, Approvals ap
 
     public override Task<Refusal?> Guard(SpotPenalty entity, UnitOfWork work) =>
         Task.FromResult(
-            ByOfficer(entity, work) ? Refusal.OfCaller("same-person", "作出决定的执法人员不得审批结案，请由负责人审批。")
+            IsDecidingOfficer(entity, work) ? Refusal.OfCaller("same-person", "作出决定的执法人员不得审批结案，请由负责人审批。")
             : entity.FiledOn is null ? Refusal.Of("not-filed", "尚未报机关备案，不能结案（行政处罚法第五十二条）。")
             : entity.Cash is { BankedOn: null } ? Refusal.Of("cash-open", "当场收缴的罚款尚未交至机关并缴付银行，不能结案（行政处罚法第七十一条）。")
-            : entity.Contested() is { } contest ? Refusal.Of("track-open", $"结案以前须先登记{contest.Word}的结果。")
+            : entity.FindOpenContest() is { } contest ? Refusal.Of("track-open", $"结案以前须先登记{contest.Word}的结果。")
             : entity.Amended is { ReceivedOn: null } ? Refusal.Of("not-served", "变更后的缴款通知尚未送达，请送达后再结案。")
             : entity.Overpaid ? Refusal.Of("refund-open", "尚有款项应当退还当事人（行政处罚法第七十四条），请退还并登记后再结案。")
-            : !entity.MoneyDone() ? Refusal.Of("unpaid", "罚款（含加处罚款）尚未缴清，法院也没有受理强制执行申请，不能结案（生态环境行政处罚办法第七十七条）。")
+            : !entity.IsMoneySettled() ? Refusal.Of("unpaid", "罚款（含加处罚款）尚未缴清，法院也没有受理强制执行申请，不能结案（生态环境行政处罚办法第七十七条）。")
             : null
         );
 
@@ -29,8 +29,8 @@ internal sealed class CloseSpotPenalty(Clocks clocks, MattersDb db, Approvals ap
     public static async Task<Refusal?> EndOrigin(MattersDb db, SpotPenalty spot, string result, bool stands, UnitOfWork work)
     {
         var clue = await db.Clues.IgnoreQueryFilters().AsNoTracking().SingleAsync(each => each.Id == spot.ClueId, work.Cancellation);
-        var settled = db.Clues.IgnoreQueryFilters().Where(each => each.ThreadId == clue.ThreadId && each.SpotPenaltyId == spot.Id);
-        foreach (var order in (await settled.Select(each => each.OrderId).ToListAsync(work.Cancellation)).Prepend(clue.OrderId).OfType<string>().Distinct())
+        var settledClues = db.Clues.IgnoreQueryFilters().Where(each => each.ThreadId == clue.ThreadId && each.SpotPenaltyId == spot.Id);
+        foreach (var order in (await settledClues.Select(each => each.OrderId).ToListAsync(work.Cancellation)).Prepend(clue.OrderId).OfType<string>().Distinct())
             work.Publish(new MatterEnded(order, $"当场处罚{spot.Number}{result}", $"/spot-penalties/{spot.Id}", stands));
         var tasks = db.Tasks.Where(task => task.Id == clue.TaskId && (task.State == TaskState.Feedback || task.State == TaskState.Verified));
         return await tasks.SingleOrDefaultAsync(work.Cancellation) is { } visit
@@ -40,10 +40,10 @@ internal sealed class CloseSpotPenalty(Clocks clocks, MattersDb db, Approvals ap
 
     protected override async Task<Refusal?> Change(SpotPenalty spot, Request request, UnitOfWork work)
     {
-        if (!(await approvals.Tick(request, spot.Id, spot.Division, work)).Try(out var approval, out var why))
+        if (!(await approvals.RecordTicks(request, spot.Id, spot.Division, work)).Try(out var approval, out var why))
             return why;
-        var ticks = await approvals.Printed("DOC41", spot.Id, work);
-        var paper = await work.Issue("DOC41", _ => [.. SpotPapers.Closing(spot, work.Caller.Name, work.Today), .. ticks]);
+        var ticks = await approvals.BuildTickTables("DOC41", spot.Id, work);
+        var paper = await work.Issue("DOC41", _ => [.. SpotPapers.ClosingBlocks(spot, work.Caller.Name, work.Today), .. ticks]);
         await Clocks.Close(spot.Id, work.Today, "已结案", work.Cancellation);
         work.AddHistory($"批准结案 {paper.Number}").AddEvidenceDetail(new { ticks = approval.Items });
         return await EndOrigin(db, spot, $"已结案（{CaseText.PenaltyLine(spot.Penalty())}）", stands: true, work);

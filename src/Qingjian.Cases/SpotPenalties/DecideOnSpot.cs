@@ -25,7 +25,7 @@ internal sealed class DecideOnSpot(
     CaseServices services,
     Rulebook book,
     Statutes statutes,
-    OneFine once,
+    OneFine oneFine,
     IReceipts receipts
 ) : ICaseStep
 {
@@ -100,21 +100,21 @@ internal sealed class DecideOnSpot(
 
     internal sealed record Decided(string Id, string Number);
 
-    public IEnumerable<RuleHeading> Conditions => [.. Rules, .. SpotRules.OfBasis, .. OneFine.Rules, .. NamedOfficers.Rules];
+    public IEnumerable<RuleHeading> Conditions => [.. Rules, .. SpotRules.CatalogueBasisRules, .. OneFine.Rules, .. NamedOfficers.Rules];
 
     private Rule<SpotDraft>[] Rules =>
         [
-            new("spot-late", "在检查的当天作出", "行政处罚法第五十一条、第五十二条", it => VisitOver(it.Draft, it.Stop)),
-            .. SpotRules.OfRequest,
-            new("party-incomplete", PaperHeading.PartyNamed, PaperHeading.Article, it => Nameless(it.Party, it.SourceId, it.Stop)),
-            new("agency-incomplete", PaperHeading.AgencyNamed, PaperHeading.Article, it => services.Unfit(it.Draft.Agency!, it.Stop)),
-            new("limitation", "违法行为在追责期限内被发现", "行政处罚法第三十六条", it => law.Lapsed(it.Draft.ActTo, it.Draft.FoundOn, HarmDone.None)
+            new("spot-late", "在检查的当天作出", "行政处罚法第五十一条、第五十二条", it => CheckSameDay(it.Draft, it.Stop)),
+            .. SpotRules.RequestRules,
+            new("party-incomplete", PaperHeading.PartyCondition, PaperHeading.Article, it => CheckPartyComplete(it.Party, it.SourceId, it.Stop)),
+            new("agency-incomplete", PaperHeading.AgencyCondition, PaperHeading.Article, it => services.CheckAgency(it.Draft.Agency!, it.Stop)),
+            new("limitation", "违法行为在追责期限内被发现", "行政处罚法第三十六条", it => law.CheckLimitation(it.Draft.ActTo, it.Draft.FoundOn, HarmDone.None)
                     is not { } lapsed
                     ? null
                 : it.Ask.ActTo is null ? lapsed
                 : Refusal.OfField(lapsed.Code, "actTo", $"{lapsed.Message}危害后果须回到线索，在“提出立案”时注明。")),
             new("days-differ", PenaltyRules.DaysAgree, "行政处罚法第三十六条、第三十七条", it =>
-                law.Misdated(it.Ask.BasisKey?.Split('/')[0] ?? TypedBasis.Code, it.Ask.Facts, it.Draft.ActTo, it.Draft.FoundOn, HarmDone.None)
+                law.CheckActEndDate(it.Ask.BasisKey?.Split('/')[0] ?? TypedBasis.Code, it.Ask.Facts, it.Draft.ActTo, it.Draft.FoundOn, HarmDone.None)
             )
             {
                 Field = "actTo",
@@ -123,7 +123,7 @@ internal sealed class DecideOnSpot(
                 "exceedance-unproven",
                 "不当场认定超标",
                 "行政处罚法第五十一条",
-                it => ElementLaw.Exceeds.IsMatch($"{it.Ask.Facts}。{Bases(it.Draft).FirstOrDefault(each => each.Key == it.Ask.BasisKey)?.Title}"),
+                it => ElementLaw.Exceeds.IsMatch($"{it.Ask.Facts}。{ListBases(it.Draft).FirstOrDefault(each => each.Key == it.Ask.BasisKey)?.Title}"),
                 "超标须由监测报告或者经过审核的自动监测数据证明，不能当场认定。请提请立案；处罚的不是超标的，请不在违法事实中认定超标。"
             )
             {
@@ -134,7 +134,7 @@ internal sealed class DecideOnSpot(
     public static void Map(RouteGroupBuilder clues)
     {
         clues
-            .MapGet("/{clue}/spot-penalty", (string clue, DateOnly? actTo, DecideOnSpot act, CancellationToken ct) => act.Read(clue, actTo, ct))
+            .MapGet("/{clue}/spot-penalty", (string clue, DateOnly? actTo, DecideOnSpot act, CancellationToken ct) => act.ReadDraft(clue, actTo, ct))
             .Requires(Permission.InvestigateCases)
             .WithSummary("由线索预填的当场处罚内容");
         clues.MapPost("/{clue}/spot-penalty", Handle).Requires(Permission.InvestigateCases).WithSummary("作出当场处罚");
@@ -151,7 +151,7 @@ internal sealed class DecideOnSpot(
     {
         if (await db.Clues.SingleOrDefaultAsync(each => each.Id == clue, ct) is not { } found)
             return Refusal.NotFound;
-        if (!(await act.Make(found, request, ct)).Try(out var spot, out var why))
+        if (!(await act.BuildPenalty(found, request, ct)).Try(out var spot, out var why))
             return why;
         var work = workflow.BeginCreate(spot, "decide", "当场处罚", ct);
         if (await act.HandOver(spot, found, request, work) is { } refused)
@@ -163,27 +163,27 @@ internal sealed class DecideOnSpot(
         return TypedResults.Created($"/api/spot-penalties/{spot.Id}", new Decided(spot.Id, spot.Number));
     }
 
-    private async Task<Outcome<Draft>> Read(string clue, DateOnly? actTo, CancellationToken ct)
+    private async Task<Outcome<Draft>> ReadDraft(string clue, DateOnly? actTo, CancellationToken ct)
     {
         if (await db.Clues.AsNoTracking().SingleOrDefaultAsync(each => each.Id == clue, ct) is not { } found)
             return Refusal.NotFound;
-        if (InFuture(actTo) is { } future)
+        if (CheckNotFuture(actTo) is { } future)
             return future;
-        var (draft, limits) = (await origin.Draft(found, await db.VisitedWith(found, ct), actTo, ct), summary.On(db.Today));
-        var others = (await officers.Qualified(found.Division, db.Now, ct)).Where(each => !db.Caller.Is(each.PersonId));
+        var (draft, limits) = (await origin.BuildDraft(found, await db.ListVisitedWith(found, ct), actTo, ct), summary.On(db.Today));
+        var others = (await officers.ListQualified(found.Division, db.Now, ct)).Where(each => !db.Caller.Is(each.PersonId));
         return new Draft(
                 draft,
                 limits,
-                [.. Bases(draft).Where(each => each.Range(null)!.Min <= limits.Organisation.Yuan)],
+                [.. ListBases(draft).Where(each => each.Range(null)!.Min <= limits.Organisation.Yuan)],
                 [.. others.Select(each => new DraftOfficer(each.PersonId, each.Name, each.CertificateNumber))],
                 found.SpotPenaltyId ?? await db.Set<SpotPenalty>().Where(spot => spot.ClueId == clue).Select(spot => spot.Id).FirstOrDefaultAsync(ct),
-                (await VisitOver(draft, ct))?.Message
+                (await CheckSameDay(draft, ct))?.Message
             );
     }
 
-    private Refusal? InFuture(DateOnly? actTo) => actTo > db.Today ? Refusal.OfField("act-days", "actTo", "违法行为终了日不能晚于今天，请核对。") : null;
+    private Refusal? CheckNotFuture(DateOnly? actTo) => actTo > db.Today ? Refusal.OfField("act-days", "actTo", "违法行为终了日不能晚于今天，请核对。") : null;
 
-    private async Task<Refusal?> VisitOver(CaseDraft draft, CancellationToken ct)
+    private async Task<Refusal?> CheckSameDay(CaseDraft draft, CancellationToken ct)
     {
         if (draft.InspectionId is not { } id)
             return null;
@@ -195,53 +195,53 @@ internal sealed class DecideOnSpot(
     }
 
     // The bases usable on the spot, where nobody can have a rule confirmed or calculate a cost or an investment.
-    private IEnumerable<LawCandidate> Bases(CaseDraft draft) =>
+    private IEnumerable<LawCandidate> ListBases(CaseDraft draft) =>
         draft
-            .Causes.SelectMany(cause => Unaggravated(law.Candidates(cause.Code, draft.ActTo, db.Today, db.Caller.Division)))
+            .Causes.SelectMany(cause => WithoutAggravation(law.ListCandidates(cause.Code, draft.ActTo, db.Today, db.Caller.Division)))
             .Where(each => each.Trust != "memory" && each.ViolatedLaw.Length > 0 && each.Range(null) is not null)
-            .Where(each => each.Terms().Fine is not null || SpotRules.Warning(each) is not null)
+            .Where(each => each.GetTier().Fine is not null || SpotRules.FindWarning(each) is not null)
             .DistinctBy(each => each.Key);
 
     /// <summary>The tiers that require no more aggravation than the first tier of their article, such as the tier for a citizen beside that for a
     /// unit.</summary>
-    internal static IEnumerable<LawCandidate> Unaggravated(IReadOnlyList<LawCandidate> all) =>
+    internal static IEnumerable<LawCandidate> WithoutAggravation(IReadOnlyList<LawCandidate> all) =>
         all.Where(each => each.Tier?.If is not { } asked || all.Any(first => first.Key == each.Row() && first.Tier?.If == asked));
 
-    private LawChoice Choice(LawCandidate basis, CaseDraft draft, string division) =>
-        new(basis, law.Candidates(basis.Code, draft.ActTo, db.Today), "", "", db.Now)
+    private LawChoice BuildLawChoice(LawCandidate basis, CaseDraft draft, string division) =>
+        new(basis, law.ListCandidates(basis.Code, draft.ActTo, db.Today), "", "", db.Now)
         {
             NamesEarlierDuty = !basis.InForceOnActDay,
-            Power = law.Power(basis, division, db.Today),
+            Power = law.FindPowerDocument(basis, division, db.Today),
         };
 
-    private async Task<Outcome<SpotPenalty>> Make(Clue clue, Request request, CancellationToken ct)
+    private async Task<Outcome<SpotPenalty>> BuildPenalty(Clue clue, Request request, CancellationToken ct)
     {
-        if (InFuture(request.ActTo) is { } future)
+        if (CheckNotFuture(request.ActTo) is { } future)
             return future;
-        var (draft, today) = (await origin.Draft(clue, await db.VisitedWith(clue, ct), request.ActTo, ct), db.Today);
+        var (draft, today) = (await origin.BuildDraft(clue, await db.ListVisitedWith(clue, ct), request.ActTo, ct), db.Today);
         var party = draft.Party;
         if (request.Party is { } entered && !entered.Read(draft.Party).Try(out party, out var faulty))
             return faulty;
-        var source = request.Party is null || party.Is(draft.Party) ? clue.EnterpriseId : null;
+        var sourceId = request.Party is null || party.MatchesSource(draft.Party) ? clue.EnterpriseId : null;
         var limits = summary.On(today);
         if (draft.Agency is null)
             return SpotCases.NoAgency;
-        var pair = new NamedOfficers(db, officers, [db.Caller.PersonId, request.SecondOfficerId], clue.Division, clue.EnterpriseId, ct);
-        var spot = new SpotDraft(request, draft, party, source, limits, today, ct);
-        if ((FormFields.Validate(request) ?? await db.Check(Rules, spot)) is { } unfit)
+        var namedOfficers = new NamedOfficers(db, officers, [db.Caller.PersonId, request.SecondOfficerId], clue.Division, clue.EnterpriseId, ct);
+        var spotDraft = new SpotDraft(request, draft, party, sourceId, limits, today, ct);
+        if ((FormFields.Validate(request) ?? await db.Check(Rules, spotDraft)) is { } unfit)
             return unfit;
-        if (!Articles(request, draft, party, clue.Division).Try(out var articles, out var why))
+        if (!ResolveArticles(request, draft, party, clue.Division).Try(out var articles, out var why))
             return why;
-        if (await db.Check(NamedOfficers.Rules, pair) is { } barred)
+        if (await db.Check(NamedOfficers.Rules, namedOfficers) is { } barred)
             return barred;
-        var basis = Bases(draft).FirstOrDefault(each => each.Key == request.BasisKey);
+        var basis = ListBases(draft).FirstOrDefault(each => each.Key == request.BasisKey);
         if (request.Fine is not null && UserInput.Optional(request.AnotherAct) is null)
         {
             var typed = new LawCandidate("", "", "", null, null, articles.Violated, articles.Basis, null, null, "", "", false, true, "");
             var act = new Violation(
                 1,
                 basis?.Code ?? TypedBasis.Code,
-                basis?.Name ?? $"违反{CaseText.Article(articles.Violated)}",
+                basis?.Name ?? $"违反{CaseText.FormatArticle(articles.Violated)}",
                 request.Facts,
                 draft.Place,
                 draft.ActTo,
@@ -253,27 +253,27 @@ internal sealed class DecideOnSpot(
                 Law = new(basis ?? typed, [], "", "", db.Now),
             };
             // A second penalty for the clue itself is refused by the clue.
-            if (await db.Check(OneFine.Rules, await once.Of(party, source, [act], other => other.ClueId != clue.Id, ct)) is { } twice)
+            if (await db.Check(OneFine.Rules, await oneFine.FindDuplicates(party, sourceId, [act], other => other.ClueId != clue.Id, ct)) is { } twice)
                 return twice;
         }
         return new SpotPenalty
         {
             Id = NewId.Make(),
             Division = clue.Division,
-            EnterpriseId = source,
+            EnterpriseId = sourceId,
             ClueId = clue.Id,
             ClueNumber = clue.Number,
             PartyName = party.Name,
             Party = party,
             Place = draft.Place,
-            Facts = request.ActTo < today ? $"{Passages.Ended(request.Facts.Trim())}该行为终了于{BeijingTime.InChinese(draft.ActTo)}。" : request.Facts.Trim(),
+            Facts = request.ActTo < today ? $"{Passages.WithFullStop(request.Facts.Trim())}该行为终了于{BeijingTime.InChinese(draft.ActTo)}。" : request.Facts.Trim(),
             Violated = articles.Violated,
             Basis = articles.Basis,
             CauseName = basis?.Name,
             Warning = request.Warning,
             Fine = request.Fine,
-            Officers = await pair.Roles(),
-            Statement = $"{Passages.Ended(request.Statement)}复核意见：{Passages.Ended(request.Finding)}",
+            Officers = await namedOfficers.BuildRoles(),
+            Statement = $"{Passages.WithFullStop(request.Statement)}复核意见：{Passages.WithFullStop(request.Finding)}",
             DecidedAt = db.Now,
             Cash = request.Cash is { } cash ? new(cash.Ground, cash.Note?.Trim() ?? "", cash.ReceiptNo.Trim()) { LandsOn = cash.LandsOn } : null,
             Payments = request.Cash is { } paid ? [new(today, request.Fine!.Value, Money.Zero, paid.ReceiptNo.Trim(), "当场收缴", db.Caller.Name)] : [],
@@ -285,15 +285,15 @@ internal sealed class DecideOnSpot(
         if (spot.Cash is { } taken && await receipts.Claim(taken.ReceiptNo, spot.Id, "cash", work.Cancellation) is { } twice)
             return twice;
         var receiver = request.Receiver.Trim();
-        var draft = await origin.Draft(clue, await db.VisitedWith(clue, work.Cancellation), request.ActTo, work.Cancellation);
-        var choice = request.BasisKey is null ? null : Choice(Bases(draft).First(each => each.Key == request.BasisKey), draft, clue.Division);
+        var draft = await origin.BuildDraft(clue, await db.ListVisitedWith(clue, work.Cancellation), request.ActTo, work.Cancellation);
+        var choice = request.BasisKey is null ? null : BuildLawChoice(ListBases(draft).First(each => each.Key == request.BasisKey), draft, clue.Division);
         var decision = await work.Issue("DOC27", head =>
-            services.Quotation.Into(
-                spot.Party.Addressed(SpotPapers.Decision(spot, choice, head, request.RefusedToSign, clocks.Limits(work.Today))),
+            services.Quotation.InsertQuotes(
+                spot.Party.ApplyFormOfAddress(SpotPapers.DecisionBlocks(spot, choice, head, request.RefusedToSign, clocks.Limits(work.Today))),
                 spot.Violated,
                 spot.Basis,
                 Statutes.DayFor(draft.ActTo, choice?.Chosen.ValidFrom, choice?.Chosen.ValidTo),
-                choice?.Broken() is { InForceOnActDay: true } ? draft.ActTo : null
+                choice?.FindViolatedBasis() is { InForceOnActDay: true } ? draft.ActTo : null
             )
         );
         (spot.Number, spot.PaperId) = (decision.Number!, decision.Id);
@@ -329,48 +329,48 @@ internal sealed class DecideOnSpot(
             choice is null ? $"自填依据规定的处罚：{request.Provides!.InWords()}" : null,
             UserInput.Optional(request.AnotherAct) is { } another ? $"{OneFine.Label}：{another}" : null,
         ];
-        if (string.Join('；', reasons.OfType<string>()) is { Length: > 0 } because)
-            work.WithReason(because);
+        if (string.Join('；', reasons.OfType<string>()) is { Length: > 0 } reasonText)
+            work.WithReason(reasonText);
         // One act is fined once (处罚法 art 29), however many clues spoke of it.
-        foreach (var each in (await db.VisitedWith(clue, work.Cancellation)).Prepend(clue))
+        foreach (var each in (await db.ListVisitedWith(clue, work.Cancellation)).Prepend(clue))
             if (await work.RunAction<Clue, PunishOnSpot, PunishOnSpot.Decided>(each, new(spot.Id, spot.Number, $"/spot-penalties/{spot.Id}")) is { } open)
                 return open;
         return null;
     }
 
-    private async Task<Refusal?> Nameless(Party party, string? enterpriseId, CancellationToken ct) =>
+    private async Task<Refusal?> CheckPartyComplete(Party party, string? enterpriseId, CancellationToken ct) =>
         party.Form is not null
-            ? PaperHeading.Of(party, "请在本页填全。", null) ?? await services.OnlyPlant(party, enterpriseId, "", $"/sources/{enterpriseId}?edit=basic", ct)
-        : enterpriseId is null ? PaperHeading.Of(party, "当事人是公民的请在本页填全；是单位的，请按普通程序立案后补正当事人信息。", null)
-        : PaperHeading.Of(party, "请监控中心或者监管科室先在企业档案中补全。", $"/sources/{enterpriseId}?edit=basic")
-            ?? await services.OnlyPlant(party, enterpriseId, "", $"/sources/{enterpriseId}?edit=basic", ct);
+            ? PaperHeading.CheckParty(party, "请在本页填全。", null) ?? await services.CheckNotPlantName(party, enterpriseId, "", $"/sources/{enterpriseId}?edit=basic", ct)
+        : enterpriseId is null ? PaperHeading.CheckParty(party, "当事人是公民的请在本页填全；是单位的，请按普通程序立案后补正当事人信息。", null)
+        : PaperHeading.CheckParty(party, "请监控中心或者监管科室先在企业档案中补全。", $"/sources/{enterpriseId}?edit=basic")
+            ?? await services.CheckNotPlantName(party, enterpriseId, "", $"/sources/{enterpriseId}?edit=basic", ct);
 
-    private Outcome<(string Violated, string Basis)> Articles(Request request, CaseDraft draft, Party party, string division)
+    private Outcome<(string Violated, string Basis)> ResolveArticles(Request request, CaseDraft draft, Party party, string division)
     {
         if (request.BasisKey is null)
-            return TypedArticles(request, draft.ActTo);
-        if (Bases(draft).FirstOrDefault(each => each.Key == request.BasisKey) is not { } basis)
+            return ParseTypedArticles(request, draft.ActTo);
+        if (ListBases(draft).FirstOrDefault(each => each.Key == request.BasisKey) is not { } basis)
             return Refusal.OfField("no-basis", "basisKey", "这项依据不能用于当场处罚，请重新选择（行政处罚法第五十一条）。");
-        var choice = Choice(basis, draft, division);
-        var compared = OldOrLighter.Compare(choice, choice.Candidates, party, false, db.Today, SpotRules.Imposed(request.Fine, request.Warning));
-        var applied = new AppliedBasis(choice, party, compared, law.NotOurs(basis, draft.Agency!.Division, db.Today))
+        var choice = BuildLawChoice(basis, draft, division);
+        var compared = OldOrLighter.Compare(choice, choice.Candidates, party, false, db.Today, SpotRules.ToImposed(request.Fine, request.Warning));
+        var applied = new AppliedBasis(choice, party, compared, law.CheckOwnPower(basis, draft.Agency!.Division, db.Today))
         {
             Fine = request.Fine,
-            Unassigned = law.Unassigned(basis, division, db.Today),
+            Unassigned = law.CheckAssignment(basis, division, db.Today),
         };
-        return db.CheckNow(SpotRules.OfBasis, (applied, request.Warning)) is { } unlawful ? unlawful : (choice.Broken().ViolatedLaw, basis.PenaltyLaw);
+        return db.CheckNow(SpotRules.CatalogueBasisRules, (applied, request.Warning)) is { } unlawful ? unlawful : (choice.FindViolatedBasis().ViolatedLaw, basis.PenaltyLaw);
     }
 
     // The form shows both articles in one field.
-    private Outcome<(string Violated, string Basis)> TypedArticles(Request request, DateOnly actDay)
+    private Outcome<(string Violated, string Basis)> ParseTypedArticles(Request request, DateOnly actDay)
     {
         List<Refusal> faults = [];
-        var duty = TypedBasis.Cited(faults, "basis", "违反的条款", request.Violated ?? "", actDay, statutes);
-        var penalty = TypedBasis.CitedPenalty(faults, "basis", request.Basis ?? "", actDay, book.Causes(db.Today), statutes);
-        var tier = (request.Provides ?? new()).Read(faults, "provides");
+        var duty = TypedBasis.ReadCitations(faults, "basis", "违反的条款", request.Violated ?? "", actDay, statutes);
+        var penalty = TypedBasis.ReadPenaltyCitations(faults, "basis", request.Basis ?? "", actDay, book.Causes(db.Today), statutes);
+        var tier = (request.Provides ?? new()).ToTier(faults, "provides");
         if (faults.Join() is { } refusal)
             return refusal with { Code = "no-basis" };
-        var basis = TypedBasis.Candidate("", duty, penalty, tier);
-        return db.CheckNow(SpotRules.OfPenalty, (basis, request.Fine, request.Warning)) is { } unlawful ? unlawful : (basis.ViolatedLaw, basis.PenaltyLaw);
+        var basis = TypedBasis.BuildCandidate("", duty, penalty, tier);
+        return db.CheckNow(SpotRules.PenaltyRangeRules, (basis, request.Fine, request.Warning)) is { } unlawful ? unlawful : (basis.ViolatedLaw, basis.PenaltyLaw);
     }
 }

@@ -6,21 +6,21 @@ namespace Qingjian.Cases.SpotPenalties;
 
 /// <summary>Applies the ruling of a review body or court to an on-the-spot penalty. A changed penalty is collected and closed again.</summary>
 [Issues("AMEND-PAY")]
-internal sealed class FollowOnSpot(SpotCases cases, FollowOutcome act, MattersDb db, Clocks clocks) : EntityAction<SpotPenalty, FollowOnSpot.Told>
+internal sealed class FollowOnSpot(SpotCases cases, FollowOutcome caseAction, MattersDb db, Clocks clocks) : EntityAction<SpotPenalty, FollowOnSpot.SpotOutcome>
 {
     /// <param name="StandIn">The stand-in case, as updated by the end of the review or suit.</param>
     /// <param name="Outcome">What was decided.</param>
-    internal sealed record Told(Case StandIn, FollowOutcome.Told Outcome);
+    internal sealed record SpotOutcome(Case StandIn, FollowOutcome.RemedyResult Outcome);
 
-    public override async Task<Refusal?> Execute(SpotPenalty entity, Told request, UnitOfWork work)
+    public override async Task<Refusal?> Execute(SpotPenalty entity, SpotOutcome request, UnitOfWork work)
     {
-        if (await act.Execute(request.StandIn, request.Outcome, work) is { } why)
+        if (await caseAction.Execute(request.StandIn, request.Outcome, work) is { } why)
             return why;
-        await cases.Keep(request.StandIn, work.Cancellation);
+        await cases.CopyToPenalty(request.StandIn, work.Cancellation);
         if (request.StandIn.State == CaseState.Revoked)
         {
-            if (await RevokeSpotPenalty.WindUp(db, clocks, entity, work) is { } open)
-                return open;
+            if (await RevokeSpotPenalty.WindUp(db, clocks, entity, work) is { } refusal)
+                return refusal;
             entity.State = SpotState.Revoked;
         }
         else if (request.StandIn.State == CaseState.Decided && entity.State != SpotState.Issued)
@@ -32,9 +32,9 @@ internal sealed class FollowOnSpot(SpotCases cases, FollowOutcome act, MattersDb
 /// <summary>Finds the penalty that a review or suit was about.</summary>
 internal sealed class FollowsOnTheSpot(MattersDb db) : IFollowsOnTheSpot
 {
-    public async Task<Refusal?> Follow(CaseWork work, FollowOutcome.Told told) =>
-        await work.RunAction<SpotPenalty, FollowOnSpot, FollowOnSpot.Told>(
+    public async Task<Refusal?> Follow(CaseWork work, FollowOutcome.RemedyResult outcome) =>
+        await work.RunAction<SpotPenalty, FollowOnSpot, FollowOnSpot.SpotOutcome>(
             (await db.Set<SpotPenalty>().FindAsync([work.Case.Id], work.Cancellation))!,
-            new(work.Case, told)
+            new(work.Case, outcome)
         );
 }

@@ -19,7 +19,7 @@ internal sealed class PaySpotPenalty(SpotCases cases, RecordPayment act) : AsOnC
     public override async Task<Refusal?> Guard(SpotPenalty entity, UnitOfWork work) =>
         entity.Unsettled ? await base.Guard(entity, work) : Refusal.Of("nothing-owed", "没有未缴的罚款。");
 
-    protected override RecordPayment.Request Asked(Request request) =>
+    protected override RecordPayment.Request ToCaseRequest(Request request) =>
         new(request.On, request.Principal, request.LateFee ?? Money.Zero, request.ReceiptNo, request.Channel ?? "银行", request.Version);
 }
 
@@ -28,7 +28,7 @@ internal sealed class PayableSpotPenalties(MattersDb db, SpotCases cases, Debts 
 {
     public bool OnTheSpot => true;
 
-    public async Task<FineBook> Book(string id, CancellationToken ct) => await cases.Find(id, ct) is { } caseFile ? await debts.Book(caseFile, ct) : new([], []);
+    public async Task<FineBook> LoadBook(string id, CancellationToken ct) => await cases.Find(id, ct) is { } caseFile ? await debts.LoadBook(caseFile, ct) : new([], []);
 
     public async Task<Refusal?> Pay(string id, Payment payment, CancellationToken ct)
     {

@@ -12,7 +12,7 @@ internal sealed class ReceiveCash(Clocks clocks) : SpotPenaltyAction<ReceiveCash
     public override Task<Refusal?> Guard(SpotPenalty entity, UnitOfWork work) =>
         Task.FromResult(
             entity.Cash is not { HandedInOn: null } ? Refusal.Of("no-cash", "没有待交的当场收缴罚款。")
-            : ByOfficer(entity, work) ? Refusal.Of("same-person", "罚款须交至机关，请由收款的其他人员确认（行政处罚法第七十一条）。")
+            : IsDecidingOfficer(entity, work) ? Refusal.Of("same-person", "罚款须交至机关，请由收款的其他人员确认（行政处罚法第七十一条）。")
             : null
         );
 

@@ -11,7 +11,7 @@ internal sealed class RevokeSpotPenalty(SpotCases cases, RevokeDecision act, Mat
     public static async Task<Refusal?> WindUp(MattersDb db, Clocks clocks, SpotPenalty spot, UnitOfWork work)
     {
         await clocks.End(spot.Id, "summary_filing", work.Today, "决定已撤销", work.Cancellation);
-        spot.Acted(work.Now, await clocks.Running(spot.Id, work.Cancellation));
+        spot.RecordActivity(work.Now, await clocks.FindRunning(spot.Id, work.Cancellation));
         return await CloseSpotPenalty.EndOrigin(db, spot, "已撤销", stands: false, work);
     }
 

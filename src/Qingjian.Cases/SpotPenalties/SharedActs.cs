@@ -18,7 +18,7 @@ internal sealed class ReceiveSpotReview(SpotCases cases, ReceiveReview act) : As
 internal sealed class ProveSpotService(SpotCases cases, ProveService act) : AsOnCase<ProveService.Request>(cases, act);
 
 /// <summary>手机签收的回证留卷.</summary>
-internal sealed class KeepSpotReceipt(SpotCases cases, KeepReceipt act) : AsOnCase<KeepReceipt.Further>(cases, act);
+internal sealed class KeepSpotReceipt(SpotCases cases, KeepReceipt act) : AsOnCase<KeepReceipt.ExtraReceipt>(cases, act);
 
 /// <summary>登记行政诉讼.</summary>
 internal sealed class BeginSpotSuit(SpotCases cases, BeginSuit act) : AsOnCase<BeginSuit.Request>(cases, act);
@@ -50,7 +50,7 @@ internal sealed class ApplySpotToCourt(SpotCases cases, ApplyToCourt act) : AsOn
 {
     internal sealed record Request(long Version, [FormField("受理法院", Picker = Picker.Court, MaxLength = 100)] string Court) : IRequest;
 
-    protected override ApplyToCourt.Request Asked(Request request) => new(request.Court, request.Version);
+    protected override ApplyToCourt.Request ToCaseRequest(Request request) => new(request.Court, request.Version);
 }
 
 /// <summary>登记法院受理.</summary>

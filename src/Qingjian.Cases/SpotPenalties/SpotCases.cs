@@ -17,9 +17,9 @@ internal sealed class SpotCases(MattersDb db, IAgencies agencies, Clocks clocks,
     private readonly Dictionary<string, (Agency? Agency, string? ThreadId)> origins = [];
 
     public async Task<Case?> Find(string id, CancellationToken ct) =>
-        await db.Set<SpotPenalty>().FindAsync([id], ct) is { } spot ? await Of(spot, ct) : null;
+        await db.Set<SpotPenalty>().FindAsync([id], ct) is { } spot ? await BuildStandIn(spot, ct) : null;
 
-    public async Task<IReadOnlyList<Case>> Fined(DateOnly from, DateOnly to, Func<Party, string?, bool> meant, CancellationToken ct)
+    public async Task<IReadOnlyList<Case>> ListFined(DateOnly from, DateOnly to, Func<Party, string?, bool> isParty, CancellationToken ct)
     {
         var (first, last) = (BeijingTime.StartOf(from), BeijingTime.EndOf(to));
         var spots = await db.Set<SpotPenalty>()
@@ -29,25 +29,25 @@ internal sealed class SpotCases(MattersDb db, IAgencies agencies, Clocks clocks,
             .OrderBy(spot => spot.DecidedAt)
             .ToListAsync(ct);
         var standIns = new List<Case>();
-        foreach (var spot in spots.Where(spot => meant(spot.Party, spot.EnterpriseId)))
-            if (await Of(spot, ct) is { } standIn)
+        foreach (var spot in spots.Where(spot => isParty(spot.Party, spot.EnterpriseId)))
+            if (await BuildStandIn(spot, ct) is { } standIn)
                 standIns.Add(standIn);
         return standIns;
     }
 
     /// <summary>Its stand-in; null where no agency covers its division any more.</summary>
-    public async Task<Case?> Of(SpotPenalty spot, CancellationToken ct)
+    public async Task<Case?> BuildStandIn(SpotPenalty spot, CancellationToken ct)
     {
         if (!origins.TryGetValue(spot.Id, out var origin))
             origins[spot.Id] = origin = (
-                await agencies.For(spot.Division, ct),
+                await agencies.FindForDivision(spot.Division, ct),
                 await db.Clues.Where(clue => clue.Id == spot.ClueId).Select(clue => clue.ThreadId).SingleOrDefaultAsync(ct)
             );
         if (origin.Agency is not { } agency)
             return null;
-        var (day, by) = (BeijingTime.DayOf(spot.DecidedAt), string.Join('、', spot.Officers.Select(each => each.Name)));
-        var decision = spot.Amended ?? new(spot.Penalty(), false, "", spot.Number, spot.PaperId, day, by, spot.DecidedAt) { ReceivedOn = day };
-        var cause = spot.CauseName ?? $"违反{CaseText.Article(spot.Violated)}";
+        var (day, officerNames) = (BeijingTime.DayOf(spot.DecidedAt), string.Join('、', spot.Officers.Select(each => each.Name)));
+        var decision = spot.Amended ?? new(spot.Penalty(), false, "", spot.Number, spot.PaperId, day, officerNames, spot.DecidedAt) { ReceivedOn = day };
+        var cause = spot.CauseName ?? $"违反{CaseText.FormatArticle(spot.Violated)}";
         var basis = new LawCandidate("", cause, "", null, null, spot.Violated, spot.Basis, null, null, "", "", false, true, "text");
         var revoked = spot.RevokedOn is not null;
         return new Case
@@ -73,17 +73,17 @@ internal sealed class SpotCases(MattersDb db, IAgencies agencies, Clocks clocks,
             CauseCode = "",
             CauseName = cause,
             Roles = [.. spot.Officers],
-            Filing = new("", new(true, true, true, true), "", by, spot.DecidedAt),
-            Law = new(basis, [basis], "", by, spot.DecidedAt),
+            Filing = new("", new(true, true, true, true), "", officerNames, spot.DecidedAt),
+            Law = new(basis, [basis], "", officerNames, spot.DecidedAt),
             Decision = revoked ? null : decision,
             Execution = revoked ? null : (spot.Execution ?? new([])) with { Payments = spot.Payments },
-            Undone = revoked && spot.Undone.Count == 0 ? [await Revocation(spot, decision, agency, ct)] : spot.Undone,
+            Undone = revoked && spot.Undone.Count == 0 ? [await RebuildRevocation(spot, decision, agency, ct)] : spot.Undone,
             Refunds = spot.Refunds,
             Tracks = spot.Tracks,
         };
     }
 
-    public async Task Keep(Case standIn, CancellationToken ct)
+    public async Task CopyToPenalty(Case standIn, CancellationToken ct)
     {
         var spot = (await db.Set<SpotPenalty>().FindAsync([standIn.Id], ct))!;
         (spot.Undone, spot.Refunds, spot.Tracks) = (standIn.Undone, standIn.Refunds, standIn.Tracks);
@@ -93,9 +93,9 @@ internal sealed class SpotCases(MattersDb db, IAgencies agencies, Clocks clocks,
             (spot.Fine, spot.Payments) = (decision.Penalty.Fine, [.. standIn.Execution?.Payments ?? []]);
         else
             (spot.RevokedOn, spot.Ground) = (standIn.Undone[^1].On, standIn.Undone[^1].Ground);
-        var balance = (await debts.Book(standIn, ct)).On(db.Today);
+        var balance = (await debts.LoadBook(standIn, ct)).BalanceOn(db.Today);
         (spot.Unsettled, spot.Overpaid) = (balance is { Outstanding.Yuan: > 0 } or { ToRefund.Yuan: > 0 }, balance.ToRefund > Money.Zero);
-        spot.Acted(db.Now, await clocks.Running(spot.Id, ct));
+        spot.RecordActivity(db.Now, await clocks.FindRunning(spot.Id, ct));
     }
 
     private static CaseState StateOf(SpotPenalty spot) =>
@@ -109,9 +109,9 @@ internal sealed class SpotCases(MattersDb db, IAgencies agencies, Clocks clocks,
         };
 
     // An older build stored only the day and ground of a revocation.
-    private async Task<UndoneDecision> Revocation(SpotPenalty spot, Decision decision, Agency agency, CancellationToken ct)
+    private async Task<UndoneDecision> RebuildRevocation(SpotPenalty spot, Decision decision, Agency agency, CancellationToken ct)
     {
-        var (on, due) = (spot.RevokedOn!.Value, (await clocks.Latest(spot.Id, "pay_fine", ct))?.DueOn);
+        var (on, due) = (spot.RevokedOn!.Value, (await clocks.FindLatest(spot.Id, "pay_fine", ct))?.DueOn);
         return new(on, UndoneHow.Revoked, UndoneBy.Agency, agency.Name, spot.Ground!.Value, "", "", decision)
         {
             Account = spot.Fine is { } fine

@@ -6,14 +6,14 @@ internal sealed class SpotHappenings : ISourceHappenings
     public IReadOnlyDictionary<string, Permission> Matters { get; } = new Dictionary<string, Permission> { ["spot-penalty"] = Permission.ReadCases };
     public IReadOnlyDictionary<string, Permission> Stepwise => Matters;
 
-    public Task<IReadOnlyList<SourceHappening>> Of(string enterpriseId, DateTimeOffset? until, int max, CancellationToken ct) =>
+    public Task<IReadOnlyList<SourceHappening>> ListHappenings(string enterpriseId, DateTimeOffset? until, int max, CancellationToken ct) =>
         Task.FromResult<IReadOnlyList<SourceHappening>>([]);
 }
 
 /// <summary>A penalty on the spot is a penalty on record, unless it was revoked.</summary>
 internal sealed class SpotConduct(MattersDb db) : IConduct
 {
-    public async Task<IReadOnlyList<Deed>> Of(string kind, IReadOnlyCollection<string>? enterpriseIds, DateOnly from, DateOnly to, CancellationToken ct)
+    public async Task<IReadOnlyList<Deed>> ListDeeds(string kind, IReadOnlyCollection<string>? enterpriseIds, DateOnly from, DateOnly to, CancellationToken ct)
     {
         if (kind != "penalty")
             return [];

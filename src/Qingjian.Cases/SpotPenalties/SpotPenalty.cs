@@ -88,19 +88,19 @@ internal sealed class SpotPenalty : IStateful<SpotState>, INumbered, IOfEnterpri
     public Penalty Penalty() => new(Warning, Fine, []);
 
     /// <summary>The review or suit that runs now, or null.</summary>
-    public Contest? Contested() => Execution?.Contests.FirstOrDefault(each => each.Until is null);
+    public Contest? FindOpenContest() => Execution?.Contests.FirstOrDefault(each => each.Until is null);
 
     /// <summary>Nothing is to be paid or given back, or the court has taken the debt over (办法30 art 77).</summary>
-    public bool MoneyDone() => !Overpaid && (!Unsettled || Execution?.CourtAcceptedOn is not null);
+    public bool IsMoneySettled() => !Overpaid && (!Unsettled || Execution?.CourtAcceptedOn is not null);
 
     /// <summary>Stores the time of the last action and the earliest running deadlines, for the inbox lines.</summary>
-    public void Acted(DateTimeOffset at, IReadOnlyCollection<DeadlineInstance> running)
+    public void RecordActivity(DateTimeOffset at, IReadOnlyCollection<DeadlineInstance> running)
     {
         (ActedAt, DueAt) = (at, running.Where(clock => clock.Watched).Min(clock => clock.EndsAt));
         CourtBy = running.Where(clock => clock.Key == CourtWindow.Key).Min(clock => clock.DueOn ?? clock.NotBefore);
     }
 
-    public IEnumerable<string> Companions() => Tracks.Select(track => track.Id);
+    public IEnumerable<string> GetCompanionIds() => Tracks.Select(track => track.Id);
 
     public InboxSummary DescribeForInbox() =>
         new("spot-penalty", "当场处罚", $"{Number} {PartyName}".Trim(), ClueNumber, State.InChinese(), $"/spot-penalties/{Id}", [.. InboxEntries()])
@@ -130,14 +130,14 @@ internal sealed class SpotPenalty : IStateful<SpotState>, INumbered, IOfEnterpri
                 Permission = Permission.DecideCases,
                 Except = officers,
             };
-        if (CourtBy is { } last)
+        if (CourtBy is { } lastDay)
             yield return new InboxEntry("申请强制执行的期限将满", ActedAt)
             {
                 Box = InboxBox.Urged,
                 Permission = Permission.ExecuteDecisions,
                 People = officers,
-                Due = BeijingTime.EndOf(last),
-                ShowsFrom = BeijingTime.StartOf(last.AddDays(-CourtWindow.WarnedDays)),
+                Due = BeijingTime.EndOf(lastDay),
+                ShowsFrom = BeijingTime.StartOf(lastDay.AddDays(-CourtWindow.WarnedDays)),
             };
         if (Cash is { BankedOn: null } cash)
             yield return entry with
@@ -145,13 +145,13 @@ internal sealed class SpotPenalty : IStateful<SpotState>, INumbered, IOfEnterpri
                 Step = cash.HandedInOn is null ? "收到交来的罚款" : "罚款缴付银行",
                 Except = officers,
             };
-        else if (StepOfOfficers() is { } step)
+        else if (NextOfficerStep() is { } step)
             yield return entry with
             {
                 Step = step,
                 People = officers,
             };
-        else if (State is SpotState.Filed or SpotState.Demanded or SpotState.Court && Contested() is null)
+        else if (State is SpotState.Filed or SpotState.Demanded or SpotState.Court && FindOpenContest() is null)
             yield return entry with
             {
                 Step = "批准结案",
@@ -160,13 +160,13 @@ internal sealed class SpotPenalty : IStateful<SpotState>, INumbered, IOfEnterpri
             };
     }
 
-    private string? StepOfOfficers() =>
+    private string? NextOfficerStep() =>
         this switch
         {
             { State: SpotState.Issued } => null,
             { Amended.ReceivedOn: null } => "送达变更后的缴款通知",
             { Overpaid: true } => "登记退款",
-            _ when MoneyDone() => null,
+            _ when IsMoneySettled() => null,
             { State: SpotState.Demanded, Execution.DemandedOn: null } => "送达催告书",
             { State: SpotState.Demanded, Execution.Objections: [.., { AnsweredOn: null }] } => "复核催告后的申辩",
             { State: SpotState.Demanded } => "登记缴款或者申请强制执行",

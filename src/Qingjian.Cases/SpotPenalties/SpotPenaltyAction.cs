@@ -11,14 +11,14 @@ internal abstract class SpotPenaltyAction<TRequest>(Clocks clocks) : EntityActio
     {
         if (await Change(entity, request, work) is { } why)
             return why;
-        if (clocks.LateNow(entity.Id) is { } late)
+        if (clocks.DescribeLateSteps(entity.Id) is { } late)
             work.AddHistory($"{work.Audit.Title}（{late}）");
-        entity.Acted(work.Now, await clocks.Running(entity.Id, work.Cancellation));
+        entity.RecordActivity(work.Now, await clocks.FindRunning(entity.Id, work.Cancellation));
         return null;
     }
 
     /// <summary>Performs the action, or returns a refusal.</summary>
     protected abstract Task<Refusal?> Change(SpotPenalty spot, TRequest request, UnitOfWork work);
 
-    protected static bool ByOfficer(SpotPenalty spot, UnitOfWork work) => spot.Officers.Any(each => work.Caller.Is(each.PersonId));
+    protected static bool IsDecidingOfficer(SpotPenalty spot, UnitOfWork work) => spot.Officers.Any(each => work.Caller.Is(each.PersonId));
 }

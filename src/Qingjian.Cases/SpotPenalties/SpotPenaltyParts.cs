@@ -44,20 +44,20 @@ internal static class SpotPenaltyParts
 
     private static async Task<Outcome<Standing>> Read([ById<MattersDb>] SpotPenalty spot, MattersDb db, SpotCases cases, Debts debts, SubProcedureStore procedures, Workflow<SpotPenalty> workflow, CancellationToken ct)
     {
-        if (await cases.Of(spot, ct) is not { } caseFile)
+        if (await cases.BuildStandIn(spot, ct) is not { } caseFile)
             return SpotCases.NoAgency;
-        var account = await ReadAccount.Of(caseFile, db.Today, mayDefer: false, debts, ct);
+        var account = await ReadAccount.BuildView(caseFile, db.Today, mayDefer: false, debts, ct);
         var papers = new List<ReadCase.PaperView>();
         foreach (var paper in await db.Set<Paper>().AsNoTracking().Where(each => each.OwnerId == spot.Id).OldestFirst().ToListAsync(ct))
             papers.Add(ReadCase.View(paper) with { Next = await workflow.NextActions(spot, paper, ct) });
         return new Standing(
                 account.Balance,
                 spot.Payments,
-                [.. (await debts.ClocksOf(caseFile, ct)).Select(ClockLine.Of)],
+                [.. (await debts.LoadClocks(caseFile, ct)).Select(ClockLine.Of)],
                 account,
                 caseFile.Execution,
                 papers,
-                [.. (await procedures.Of(caseFile, ct)).Select(TrackLine.Of)],
+                [.. (await procedures.ListForCase(caseFile, ct)).Select(TrackLine.Of)],
                 [.. spot.Undone.Select(ReadCase.UndoneView.Of)],
                 spot.Version
             );

@@ -20,7 +20,7 @@ internal sealed record SpotDraft(
 /// <summary>The requirements for an on-the-spot penalty (处罚法 arts 51, 52; 办法30 art 68).</summary>
 internal static class SpotRules
 {
-    public static readonly Rule<SpotDraft>[] OfRequest =
+    public static readonly Rule<SpotDraft>[] RequestRules =
     [
         new(
             "spot-penalty",
@@ -117,11 +117,11 @@ internal static class SpotRules
     ];
 
     /// <summary>Rules on the kind and amount of the penalty under any basis, from the catalogue or typed.</summary>
-    public static readonly Rule<(LawCandidate Basis, Money? Fine, bool Warns)>[] OfPenalty =
+    public static readonly Rule<(LawCandidate Basis, Money? Fine, bool Warns)>[] PenaltyRangeRules =
     [
         new("ordered-by-law", "条文没有规定应当没收非法财物，或者给予其他不能当场作出的处罚", "行政处罚法第五十一条", it =>
             it
-                .Basis.Terms()
+                .Basis.GetTier()
                 .Further.Where(each => each is { Order: Ordered.Shall, If: null })
                 .SelectMany(each => each.Kinds)
                 .FirstOrDefault(kind => kind is not (PenaltyKinds.Warning or PenaltyKinds.Confiscation))
@@ -133,24 +133,24 @@ internal static class SpotRules
             Field = "basisKey",
         },
         new("ordered-by-law", "条文规定应当警告的，一并警告", "", it =>
-            !it.Warns && Warning(it.Basis) is { Order: Ordered.Shall, If: null }
-                ? $"{CaseText.Article(it.Basis.PenaltyLaw)}规定应当给予警告，请一并勾选。"
+            !it.Warns && FindWarning(it.Basis) is { Order: Ordered.Shall, If: null }
+                ? $"{CaseText.FormatArticle(it.Basis.PenaltyLaw)}规定应当给予警告，请一并勾选。"
                 : null
         )
         {
             Field = "warning",
         },
-        new("spot-range", "处罚的种类和数额在条文规定的范围内", "行政处罚法第五十一条", it => Outside(it.Basis, it.Fine, it.Warns)) { Field = "fine" },
+        new("spot-range", "处罚的种类和数额在条文规定的范围内", "行政处罚法第五十一条", it => CheckWithinRange(it.Basis, it.Fine, it.Warns)) { Field = "fine" },
     ];
 
     /// <summary>Rules for a basis from the catalogue. The form accepts neither a reason for applying the old law nor a confiscation.</summary>
-    public static readonly Rule<(AppliedBasis Basis, bool Warns)>[] OfBasis =
+    public static readonly Rule<(AppliedBasis Basis, bool Warns)>[] CatalogueBasisRules =
     [
-        OnSpot(BasisRules.OurPower),
-        OnSpot(BasisRules.Assigned),
-        OnSpot(BasisRules.FitsParty),
+        ToSpotRule(BasisRules.OurPower),
+        ToSpotRule(BasisRules.Assigned),
+        ToSpotRule(BasisRules.FitsParty),
         BasisRules.NotOverLighter.For<(AppliedBasis Basis, bool Warns)>(it => it.Basis),
-        OnSpot(BasisRules.NotNewerHeavier),
+        ToSpotRule(BasisRules.NotNewerHeavier),
         new("spot-lighter", "没有较轻的新法", OldOrLighter.Rule, it =>
             it.Basis.Compared is ({ NeedsReason: true } or { OtherIsLighter: true }) and { } compared
                 ? $"{compared.Said}请提请立案，比较新旧法后选定依据（{OldOrLighter.Rule}）。"
@@ -165,12 +165,12 @@ internal static class SpotRules
         {
             Field = "basisKey",
         },
-        .. OfPenalty.Select(rule => rule.For<(AppliedBasis Basis, bool Warns)>(it => (it.Basis.Chosen, it.Basis.Fine, it.Warns))),
+        .. PenaltyRangeRules.Select(rule => rule.For<(AppliedBasis Basis, bool Warns)>(it => (it.Basis.Chosen, it.Basis.Fine, it.Warns))),
         new(
             "duty-later",
             BasisRules.DutyOfActDay.Condition,
             "",
-            it => BasisRules.DutyOfActDay.WhyNow(it.Basis) is not null,
+            it => BasisRules.DutyOfActDay.CheckNow(it.Basis) is not null,
             "目录不能确定行为违反了当时的哪一条。请改选行为发生时的依据，或者按“其他依据”自行填写条款。"
         )
         {
@@ -179,23 +179,23 @@ internal static class SpotRules
     ];
 
     /// <summary>Converts an on-the-spot penalty to the form in which the old and new laws are compared.</summary>
-    public static Imposed Imposed(Money? fine, bool warns) => new(fine ?? Money.Zero, warns ? [PenaltyKinds.Warning] : []);
+    public static Imposed ToImposed(Money? fine, bool warns) => new(fine ?? Money.Zero, warns ? [PenaltyKinds.Warning] : []);
 
     /// <summary>The warning that a tier provides for; null without one.</summary>
-    public static FurtherPenalty? Warning(LawCandidate basis) => basis.Terms().Further.FirstOrDefault(each => each.Kinds.Contains(PenaltyKinds.Warning));
+    public static FurtherPenalty? FindWarning(LawCandidate basis) => basis.GetTier().Further.FirstOrDefault(each => each.Kinds.Contains(PenaltyKinds.Warning));
 
-    private static Rule<(AppliedBasis Basis, bool Warns)> OnSpot(Rule<AppliedBasis> rule) =>
+    private static Rule<(AppliedBasis Basis, bool Warns)> ToSpotRule(Rule<AppliedBasis> rule) =>
         rule.For<(AppliedBasis Basis, bool Warns)>(it => it.Basis) with
         {
             Field = "basisKey",
         };
 
-    private static string? Outside(LawCandidate basis, Money? fined, bool warns)
+    private static string? CheckWithinRange(LawCandidate basis, Money? fineAmount, bool warns)
     {
-        var (fine, range) = (basis.Terms().Fine, basis.Range(null)!);
-        var outside = fined is { Yuan: var yuan } ? fine is null || yuan < range.Min || yuan > range.Max : fine is { Order: Ordered.Shall } && range.Min > 0;
-        return outside || (warns && Warning(basis) is null)
-            ? $"{CaseText.Article(basis.PenaltyLaw)}没有规定这样的处罚（{(fine is null ? "没有罚款" : $"罚款{fine.InWords()}")}）。"
+        var (fine, range) = (basis.GetTier().Fine, basis.Range(null)!);
+        var outside = fineAmount is { Yuan: var yuan } ? fine is null || yuan < range.Min || yuan > range.Max : fine is { Order: Ordered.Shall } && range.Min > 0;
+        return outside || (warns && FindWarning(basis) is null)
+            ? $"{CaseText.FormatArticle(basis.PenaltyLaw)}没有规定这样的处罚（{(fine is null ? "没有罚款" : $"罚款{fine.InWords()}")}）。"
                 + "请核对；不能当场处罚的按普通程序办理（行政处罚法第五十一条）。"
             : null;
     }

@@ -14,21 +14,21 @@ namespace Qingjian.Cases.SpotPenalties;
 /// <summary>简易程序: penalties decided on the spot.</summary>
 internal static class SummaryModule
 {
-    private static readonly SpotState[] Open = [SpotState.Issued, Filed, Demanded, Court];
-    private static readonly SpotState[] InForce = [.. Open, Closed];
+    private static readonly SpotState[] OpenStates = [SpotState.Issued, Filed, Demanded, Court];
+    private static readonly SpotState[] InForceStates = [.. OpenStates, Closed];
 
     public static readonly StateMachine<SpotPenalty, SpotState> StateMachine = new StateMachine<SpotPenalty, SpotState>("spot-penalty", "当场处罚", topic: "cases")
-        .AllSingly("当场处罚须逐件办理。")
+        .AllOneAtATime("当场处罚须逐件办理。")
         .UserAction<FileSpotPenalty, EmptyRequest>("file", "报机关备案", Permission.ExecuteDecisions, From(SpotState.Issued).To(Filed))
         .UserAction<ReceiveCash, ReceiveCash.Request>("receive-cash", "收到交来的罚款", Permission.ExecuteDecisions, From(SpotState.Issued, Filed, Revoked))
         .UserAction<BankCash, BankCash.Request>("bank-cash", "罚款缴付银行", Permission.ExecuteDecisions, From(SpotState.Issued, Filed, Revoked))
-        .UserAction<PaySpotPenalty, PaySpotPenalty.Request>("record-payment", "登记缴款", Permission.ExecuteDecisions, From(InForce))
-        .UserAction<CloseSpotPenalty, CloseSpotPenalty.Request>("close", "批准结案", Permission.DecideCases, From(Open).To(Closed))
-        .SystemAction<TakeEffect, EmptyRequest>("take-effect", "起算复议、诉讼的期限", From(InForce))
-        .OnPart<ServeSpotPaper, ServePaper.Request>("serve-paper", "送达文书", Permission.ServeDocuments, From([.. InForce, Revoked]))
-        .OnPart<ServeSpotChange, ServePaper.Request>("serve-decision", "送达变更后的缴款通知", Permission.ServeDocuments, From(Open))
-        .SystemAction<KeepSpotReceipt, KeepReceipt.Further>("keep-receipt", "手机签收的回证留卷", From([.. InForce, Revoked]))
-        .OnPart<ProveSpotService, ProveService.Request>("prove-service", "上传送达凭证", Permission.ServeDocuments, From([.. InForce, Revoked]))
+        .UserAction<PaySpotPenalty, PaySpotPenalty.Request>("record-payment", "登记缴款", Permission.ExecuteDecisions, From(InForceStates))
+        .UserAction<CloseSpotPenalty, CloseSpotPenalty.Request>("close", "批准结案", Permission.DecideCases, From(OpenStates).To(Closed))
+        .SystemAction<TakeEffect, EmptyRequest>("take-effect", "起算复议、诉讼的期限", From(InForceStates))
+        .OnPart<ServeSpotPaper, ServePaper.Request>("serve-paper", "送达文书", Permission.ServeDocuments, From([.. InForceStates, Revoked]))
+        .OnPart<ServeSpotChange, ServePaper.Request>("serve-decision", "送达变更后的缴款通知", Permission.ServeDocuments, From(OpenStates))
+        .SystemAction<KeepSpotReceipt, KeepReceipt.ExtraReceipt>("keep-receipt", "手机签收的回证留卷", From([.. InForceStates, Revoked]))
+        .OnPart<ProveSpotService, ProveService.Request>("prove-service", "上传送达凭证", Permission.ServeDocuments, From([.. InForceStates, Revoked]))
         // 延期、催告、强制执行
         .UserAction<ApplyForSpotDeferral, ApplyForDeferral.Request>("apply-for-deferral", "申请延期（分期）缴纳", Permission.ExecuteDecisions, From(SpotState.Issued, Filed))
         .UserAction<ApproveSpotDeferral, ApproveDeferral.Request>("approve-deferral", "同意延期（分期）缴纳", Permission.DecideCases, From(SpotState.Issued, Filed))
@@ -41,13 +41,13 @@ internal static class SummaryModule
         .UserAction<RecordSpotRejection, RecordRejection.Request>("record-rejection", "登记不予受理", Permission.ExecuteDecisions, From(Court).To(Demanded))
         .UserAction<RecordSpotRuling, RecordRuling.Request>("record-ruling", "登记法院裁定", Permission.ExecuteDecisions, From(Court, Closed))
         // 复议、诉讼、撤销
-        .UserAction<ReceiveSpotReview, ReceiveReview.Request>("receive-review", "收到复议申请", Permission.LegalReview, From(InForce))
-        .UserAction<BeginSpotReview, BeginReview.Request>("begin-review", "登记行政复议", Permission.LegalReview, From(InForce))
-        .UserAction<BeginSpotSuit, BeginSuit.Request>("begin-suit", "登记行政诉讼", Permission.LegalReview, From(InForce))
-        .SystemAction<FollowOnSpot, FollowOnSpot.Told>("follow-outcome", "履行复议决定或者判决", From(InForce).Or(Filed, Revoked))
-        .UserAction<RevokeSpotPenalty, RevokeDecision.Request>("revoke", "撤销决定", Permission.DecideCases, From(InForce).To(Revoked))
+        .UserAction<ReceiveSpotReview, ReceiveReview.Request>("receive-review", "收到复议申请", Permission.LegalReview, From(InForceStates))
+        .UserAction<BeginSpotReview, BeginReview.Request>("begin-review", "登记行政复议", Permission.LegalReview, From(InForceStates))
+        .UserAction<BeginSpotSuit, BeginSuit.Request>("begin-suit", "登记行政诉讼", Permission.LegalReview, From(InForceStates))
+        .SystemAction<FollowOnSpot, FollowOnSpot.SpotOutcome>("follow-outcome", "履行复议决定或者判决", From(InForceStates).Or(Filed, Revoked))
+        .UserAction<RevokeSpotPenalty, RevokeDecision.Request>("revoke", "撤销决定", Permission.DecideCases, From(InForceStates).To(Revoked))
         .RequiresReauthentication()
-        .UserAction<RefundSpotPenalty, RecordRefund.Request>("record-refund", "登记退款", Permission.ExecuteDecisions, From([.. InForce, Revoked]));
+        .UserAction<RefundSpotPenalty, RecordRefund.Request>("record-refund", "登记退款", Permission.ExecuteDecisions, From([.. InForceStates, Revoked]));
 
     public static IServiceCollection AddSummary(this IServiceCollection services)
     {
@@ -57,7 +57,7 @@ internal static class SummaryModule
             .AddWorkflow<MattersDb, SpotPenalty>(StateMachine)
             .Corrects<SpotPenalty>(it =>
                 it.RequiresAny(Permission.ExecuteDecisions)
-                    .Parts<CorrectCase>((finder, x, ct) => finder.Parts(x, ct))
+                    .Parts<CorrectCase>((finder, x, ct) => finder.ListParts(x, ct))
                     .AfterChange(correction => correction.Get<CorrectCase>().Correct(correction))
                     .NotCorrected("决定书已经当场交给当事人，它和当场收缴的记录不能改写。有错的请撤销决定，重新作出。")
                     .WithdrawnBy("revoke")

@@ -11,12 +11,12 @@ internal sealed class TakeEffect(SpotCases cases, CaseServices services, Debts d
 {
     public override async Task<Refusal?> Execute(SpotPenalty entity, EmptyRequest request, UnitOfWork work)
     {
-        if (await cases.Of(entity, work.Cancellation) is not { Decision: { } decision } caseFile)
+        if (await cases.BuildStandIn(entity, work.Cancellation) is not { Decision: { } decision } caseFile)
             return SpotCases.NoAgency;
         foreach (var key in new[] { "review_apply", "litigation" })
             await services.Clocks.Start(caseFile.ClockOwner(), key, decision.On, decision.PaperId, null, work.Cancellation);
         await debts.Settle(new CaseWork(services, caseFile, work));
-        await cases.Keep(caseFile, work.Cancellation);
+        await cases.CopyToPenalty(caseFile, work.Cancellation);
         if (entity.State != SpotState.Closed)
             work.Publish(new CaseDecided(caseFile.Id, decision.PaperId, decision.Number, caseFile.Division, caseFile.EnterpriseId, decision.On, NoPenalty: false));
         return null;
@@ -28,10 +28,10 @@ internal sealed class CatchUpSpotPenalties(MattersDb db, Workflow<SpotPenalty> w
 {
     public async Task<bool> Run(CancellationToken ct)
     {
-        var behind = await db.Set<SpotPenalty>()
+        var outdatedIds = await db.Set<SpotPenalty>()
             .Where(spot => spot.State != SpotState.Revoked && !db.Set<DeadlineInstance>().Any(clock => clock.OwnerId == spot.Id && clock.Key == "litigation"))
             .Select(spot => spot.Id)
             .ToListAsync(ct);
-        return await workflow.RunOnEach<TakeEffect, EmptyRequest>(behind, spot => new(spot.Version), ct) == behind.Count;
+        return await workflow.RunOnEach<TakeEffect, EmptyRequest>(outdatedIds, spot => new(spot.Version), ct) == outdatedIds.Count;
     }
 }

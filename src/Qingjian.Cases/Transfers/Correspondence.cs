@@ -17,12 +17,12 @@ internal abstract class Correspondence : SubProcedure, IHandedOut, IHoldsFiles
     public IReadOnlyList<TransferReply> Replies { get; set; } = [];
 
     /// <summary>The papers and files that it holds.</summary>
-    public virtual IEnumerable<Enclosure> Enclosed() => Replies.SelectMany(reply => reply.Files);
+    public virtual IEnumerable<Enclosure> ListEnclosures() => Replies.SelectMany(reply => reply.Files);
 
-    public IEnumerable<string> Files() => Enclosed().Where(each => each.Kind == EnclosureKind.Upload).Select(each => each.Id);
+    public IEnumerable<string> Files() => ListEnclosures().Where(each => each.Kind == EnclosureKind.Upload).Select(each => each.Id);
 
     /// <summary>Adds what the agency itself wrote to the other side today.</summary>
-    public void Wrote(CaseWork work, string text, IEnumerable<Enclosure> files, DateOnly? on = null) =>
+    public void AddOutgoingReply(CaseWork work, string text, IEnumerable<Enclosure> files, DateOnly? on = null) =>
         Replies = [
             .. Replies,
             new(work.Audit.Title, text.Trim(), work.Paper?.Number, on ?? work.Today, on ?? work.Today, $"{work.Caller.Name}（{Sender}）", false, [.. files]),

@@ -9,31 +9,31 @@ internal abstract class Deliver<T, TRequest>(CaseServices services, Materials ma
     where T : Transfer
 {
     /// <summary>Sets the transfer's recipients and issues the letter.</summary>
-    protected abstract Task<Paper> Send(T procedure, TRequest request, IReadOnlyList<MaterialLine> lines, CaseWork work);
+    protected abstract Task<Paper> IssueLetter(T procedure, TRequest request, IReadOnlyList<MaterialLine> lines, CaseWork work);
 
     /// <summary>Ends and starts the clocks affected by the delivery.</summary>
-    protected virtual Task<Refusal?> Follow(T procedure, CaseWork work) => TransferGuards.Done;
+    protected virtual Task<Refusal?> AfterDelivery(T procedure, CaseWork work) => TransferGuards.Done;
 
     protected sealed override async Task<Refusal?> Guard(T procedure, CaseWork work)
     {
-        if (work.NotHandler() is { } other)
-            return other;
-        var missing = (await materials.Of(procedure, work.Cancellation)).Where(line => line.Missing).Select(line => line.Material.InChinese()).ToList();
+        if (work.CheckIsHandler() is { } refusal)
+            return refusal;
+        var missing = (await materials.ListLines(procedure, work.Cancellation)).Where(line => line.Missing).Select(line => line.Material.InChinese()).ToList();
         return missing.Count == 0
             ? null
-            : Refusal.Of("materials-missing", $"移送材料尚缺{string.Join("、", missing)}（{CaseText.Article(materials.SetOf(procedure).Source)}）。请先补充材料。");
+            : Refusal.Of("materials-missing", $"移送材料尚缺{string.Join("、", missing)}（{CaseText.FormatArticle(materials.SetOf(procedure).Source)}）。请先补充材料。");
     }
 
     protected sealed override async Task<Refusal?> Execute(T procedure, TRequest request, CaseWork work)
     {
-        var lines = await materials.Of(procedure, work.Cancellation);
-        var letter = await Send(procedure, request, lines, work);
+        var lines = await materials.ListLines(procedure, work.Cancellation);
+        var letter = await IssueLetter(procedure, request, lines, work);
         procedure.Enclosures = [.. lines.SelectMany(line => line.Items), Enclosure.Of(TransferMaterial.Other, letter)];
         (procedure.Number, procedure.DeliveredAt) = (letter.Number!, work.Now);
         work.AddHistory($"移送{procedure.Recipient} {letter.Number}");
-        return await Follow(procedure, work);
+        return await AfterDelivery(procedure, work);
     }
 
     /// <summary>The division of the receiving police: the agency's own level, or the county where the act happened.</summary>
-    protected static string Area(Case caseFile, bool toCounty) => toCounty ? caseFile.Division[..6] : caseFile.Agency.Division;
+    protected static string RecipientDivision(Case caseFile, bool toCounty) => toCounty ? caseFile.Division[..6] : caseFile.Agency.Division;
 }

@@ -17,23 +17,23 @@ internal sealed class Enclose<T>(CaseServices services, FileStore files, Materia
 {
     protected override async Task<Refusal?> Execute(T procedure, Enclosing request, CaseWork work)
     {
-        if (!(await files.Uploaded(request.FileIds, work)).Try(out var found, out var why))
+        if (!(await files.AttachUploads(request.FileIds, work)).Try(out var uploads, out var why))
             return why;
         var (name, set) = (request.Material.InChinese(), materials.SetOf(procedure));
-        if (found.Count == 0 && string.IsNullOrWhiteSpace(request.Excuse))
+        if (uploads.Count == 0 && string.IsNullOrWhiteSpace(request.Excuse))
             return Refusal.OfField("required", "fileIds", "请上传文件，或者写明没有这项材料的原因。");
-        if (found.Count == 0 && set.Materials.Any(rule => rule.Material == request.Material && rule.Need == MaterialNeed.Always))
-            return Refusal.OfField("material-needed", "fileIds", $"{name}必须随案移送，不能以说明代替（{CaseText.Article(set.Source)}）。");
+        if (uploads.Count == 0 && set.Materials.Any(rule => rule.Material == request.Material && rule.Need == MaterialNeed.Always))
+            return Refusal.OfField("material-needed", "fileIds", $"{name}必须随案移送，不能以说明代替（{CaseText.FormatArticle(set.Source)}）。");
         procedure.Enclosures =
         [
             .. procedure.Enclosures.Where(each =>
-                each.Material != request.Material || (each.Kind != EnclosureKind.Excuse && found.All(file => file.Id != each.Id))
+                each.Material != request.Material || (each.Kind != EnclosureKind.Excuse && uploads.All(file => file.Id != each.Id))
             ),
-            .. found.Count > 0
-                ? found.Select(file => Enclosure.Of(request.Material, file))
+            .. uploads.Count > 0
+                ? uploads.Select(file => Enclosure.Of(request.Material, file))
                 : [new(request.Material, EnclosureKind.Excuse, "", request.Excuse!.Trim(), null)],
         ];
-        work.AddHistory(found.Count > 0 ? $"补充{name}{found.Count}件" : $"说明没有{name}", found.Count > 0 ? null : request.Excuse);
+        work.AddHistory(uploads.Count > 0 ? $"补充{name}{uploads.Count}件" : $"说明没有{name}", uploads.Count > 0 ? null : request.Excuse);
         return null;
     }
 }

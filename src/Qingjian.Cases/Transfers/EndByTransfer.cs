@@ -20,17 +20,17 @@ internal sealed class EndByTransfer(CaseServices services, ICrimeHints hints) : 
             new(
                 "not-taken-over",
                 "公安机关已经立案，或者受移送的机关已经接收",
-                $"{TransferLaw.Penalties}第七十七条第五项",
-                async it => !(await it.SubProcedures()).OfType<Transfer>().Any(transfer => transfer.TakenOver()),
+                $"{TransferLaw.PenaltyMeasures}第七十七条第五项",
+                async it => !(await it.SubProcedures()).OfType<Transfer>().Any(transfer => transfer.IsTakenOver()),
                 "公安机关立案，或者受移送的机关接收以后，才能以移送结束本案。"
             ),
-            CaseRules.NoOpenHint(hints),
+            CaseRules.RequireNoOpenHint(hints),
         ];
 
     // While the police have the case, the decision deadline is paused rather than ended, because the case may be returned until it is closed.
     protected override async Task<Refusal?> Execute(CaseWork work, Ticked request)
     {
-        var crime = (await work.SubProcedures()).OfType<CrimeTransfer>().FirstOrDefault(procedure => procedure.TakenOver());
+        var crime = (await work.SubProcedures()).OfType<CrimeTransfer>().FirstOrDefault(procedure => procedure.IsTakenOver());
         if (crime is null or { State: CrimeState.Convicted })
             await work.EndClock("decision", crime is null ? "已移送其他机关" : "已移送并判决");
         return null;

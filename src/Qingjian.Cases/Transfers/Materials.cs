@@ -10,22 +10,22 @@ internal sealed record MaterialLine(TransferMaterial Material, MaterialNeed Need
 /// <summary>Compares the materials that the law requires for a transfer with those in the case file.</summary>
 internal sealed class Materials(MattersDb db, TransferLaw law, SubProcedureStore procedures)
 {
-    public MaterialSet SetOf(Transfer transfer) => law.Set(procedures.TypeOf(transfer), BeijingTime.DayOf(transfer.DeliveredAt ?? db.Now));
+    public MaterialSet SetOf(Transfer transfer) => law.MaterialSetFor(procedures.TypeOf(transfer), BeijingTime.DayOf(transfer.DeliveredAt ?? db.Now));
 
     /// <summary>The materials that would be sent now; after the delivery, those that were sent.</summary>
-    public async Task<IReadOnlyList<MaterialLine>> Of(Transfer transfer, CancellationToken ct)
+    public async Task<IReadOnlyList<MaterialLine>> ListLines(Transfer transfer, CancellationToken ct)
     {
         var rules = SetOf(transfer).Materials;
-        var all = (transfer.DeliveredAt is null ? [.. await InFile(transfer.CaseId, rules, ct), .. transfer.Enclosures] : transfer.Enclosures).ToLookup(
+        var itemsByMaterial = (transfer.DeliveredAt is null ? [.. await LoadFromCaseFile(transfer.CaseId, rules, ct), .. transfer.Enclosures] : transfer.Enclosures).ToLookup(
             each => each.Material
         );
         var needs = rules.ToDictionary(rule => rule.Material, rule => rule.Need);
         return
         [
-            .. from material in rules.Select(rule => rule.Material).Union(all.Select(same => same.Key))
+            .. from material in rules.Select(rule => rule.Material).Union(itemsByMaterial.Select(same => same.Key))
             let need = needs.GetValueOrDefault(material, MaterialNeed.IfAny)
-            let real = all[material].Where(each => each.Kind != EnclosureKind.Excuse).ToList()
-            let items = real.Count > 0 ? real : all[material].ToList()
+            let realItems = itemsByMaterial[material].Where(each => each.Kind != EnclosureKind.Excuse).ToList()
+            let items = realItems.Count > 0 ? realItems : itemsByMaterial[material].ToList()
             where items.Count > 0 || need != MaterialNeed.IfAny
             select new MaterialLine(material, need, items, items.Count == 0),
         ];
@@ -38,9 +38,9 @@ internal sealed class Materials(MattersDb db, TransferLaw law, SubProcedureStore
             && each.Words?.Any(word => name.Contains(word, StringComparison.Ordinal)) == true
         ) ?? rules.FirstOrDefault(each => each.EvidenceKinds?.Contains(kind) == true);
 
-    private async Task<List<Enclosure>> InFile(string caseId, IReadOnlyList<MaterialRule> rules, CancellationToken ct)
+    private async Task<List<Enclosure>> LoadFromCaseFile(string caseId, IReadOnlyList<MaterialRule> rules, CancellationToken ct)
     {
-        var owners = (await db.Set<Case>().AsNoTracking().SingleAsync(caseFile => caseFile.Id == caseId, ct)).Owners();
+        var owners = (await db.Set<Case>().AsNoTracking().SingleAsync(caseFile => caseFile.Id == caseId, ct)).ListOwnerIds();
         var papers = await db.Set<Paper>()
             .AsNoTracking()
             .Where(paper => owners.Contains(paper.OwnerId) && paper.CancelledReason == null)
@@ -63,20 +63,20 @@ internal sealed class Materials(MattersDb db, TransferLaw law, SubProcedureStore
                 piece.Origin == "inspection" ? (EnclosureKind.Record, piece.OriginId)
                 : piece.FileId is { } file ? (EnclosureKind.File, file)
                 : (EnclosureKind.Listed, "");
-            var whole = new Enclosure(rule?.Material ?? TransferMaterial.Evidence, kind, id, piece.Name, piece.Sha256);
-            found.Add(whole);
+            var enclosure = new Enclosure(rule?.Material ?? TransferMaterial.Evidence, kind, id, piece.Name, piece.Sha256);
+            found.Add(enclosure);
             if (kind == EnclosureKind.Record)
-                found.AddRange((await InRecord(whole, ct)).Where(part => rules.Any(each => each.Material == part.Material)));
+                found.AddRange((await LoadFromRecord(enclosure, ct)).Where(part => rules.Any(each => each.Material == part.Material)));
         }
         return found;
     }
 
     // The interviews and samples of a visit are contained in its record.
-    private async Task<IEnumerable<Enclosure>> InRecord(Enclosure record, CancellationToken ct) =>
+    private async Task<IEnumerable<Enclosure>> LoadFromRecord(Enclosure record, CancellationToken ct) =>
         await db.Inspections.AsNoTracking().SingleOrDefaultAsync(each => each.Id == record.Id, ct) is { Content: var content }
             ?
             [
-                .. content.Interviews.Select(talk => record with { Material = TransferMaterial.Interview, Name = $"对{talk.Person}的询问，载于{record.Name}" }),
+                .. content.Interviews.Select(interview => record with { Material = TransferMaterial.Interview, Name = $"对{interview.Person}的询问，载于{record.Name}" }),
                 .. (content.Samples ?? []).Select(sample =>
                     record with
                     {

@@ -8,7 +8,7 @@ namespace Qingjian.Cases.Transfers;
 /// <summary>What both sides read beside a transfer: its materials, its deadlines, and each item that was handed over.</summary>
 internal static class ReadTransfer
 {
-    private const string Word = "application/vnd.openxmlformats-officedocument.wordprocessingml.document";
+    private const string DocxType = "application/vnd.openxmlformats-officedocument.wordprocessingml.document";
 
     /// <param name="Source">The article that lists the materials.</param>
     internal sealed record Parts(string Source, IReadOnlyList<MaterialLine> Materials, IReadOnlyList<ClockLine> Clocks);
@@ -24,17 +24,17 @@ internal static class ReadTransfer
     }
 
     public static void MapAddressees<T>(RouteGroupBuilder transfers)
-        where T : Transfer => transfers.MapGet("/{id}/addressees", Address<T>).Requires(Permission.ReadCases).WithSummary("可选的接收机关");
+        where T : Transfer => transfers.MapGet("/{id}/addressees", FindAddressees<T>).Requires(Permission.ReadCases).WithSummary("可选的接收机关");
 
     public static void MapEnclosures<T>(RouteGroupBuilder tracks, Permission reads)
-        where T : Correspondence => tracks.MapGet("/{id}/enclosures/{item}", Open<T>).Requires(reads).WithSummary("下载附件");
+        where T : Correspondence => tracks.MapGet("/{id}/enclosures/{item}", OpenEnclosure<T>).Requires(reads).WithSummary("下载附件");
 
     private static async Task<Outcome<Parts>> Handle<T>(string id, MattersDb db, Materials materials, CancellationToken ct)
         where T : Transfer =>
         await db.Set<T>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is { } transfer
             ? new Parts(
-                    CaseText.Article(materials.SetOf(transfer).Source),
-                    await materials.Of(transfer, ct),
+                    CaseText.FormatArticle(materials.SetOf(transfer).Source),
+                    await materials.ListLines(transfer, ct),
                     await db.Set<DeadlineInstance>()
                         .AsNoTracking()
                         .Where(clock => clock.OwnerId == id)
@@ -45,16 +45,16 @@ internal static class ReadTransfer
                 )
             : Refusal.NotFound;
 
-    private static async Task<Outcome<Addressees>> Address<T>(string id, MattersDb db, IOutsideBodies bodies, CancellationToken ct)
+    private static async Task<Outcome<Addressees>> FindAddressees<T>(string id, MattersDb db, IOutsideBodies bodies, CancellationToken ct)
         where T : Transfer =>
         await db.Set<Case>()
             .AsNoTracking()
             .SingleOrDefaultAsync(caseFile => db.Set<T>().Where(each => each.Id == id).Select(each => each.CaseId).Contains(caseFile.Id), ct)
             is { Agency.Division: var area }
-            ? new Addressees(await bodies.Name(Role.Police, area, ct), await bodies.Name(Role.Prosecutor, area, ct))
+            ? new Addressees(await bodies.FindName(Role.Police, area, ct), await bodies.FindName(Role.Prosecutor, area, ct))
             : Refusal.NotFound;
 
-    private static async Task<Outcome<IResult>> Open<T>(
+    private static async Task<Outcome<IResult>> OpenEnclosure<T>(
         string id,
         string item,
         MattersDb db,
@@ -68,15 +68,15 @@ internal static class ReadTransfer
     {
         if (await db.Set<T>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } procedure)
             return Refusal.NotFound;
-        var all = procedure.Enclosed().Concat(procedure is Transfer transfer ? (await materials.Of(transfer, ct)).SelectMany(line => line.Items) : []);
-        switch (all.FirstOrDefault(each => each.Id == item)?.Kind)
+        var enclosures = procedure.ListEnclosures().Concat(procedure is Transfer transfer ? (await materials.ListLines(transfer, ct)).SelectMany(line => line.Items) : []);
+        switch (enclosures.FirstOrDefault(each => each.Id == item)?.Kind)
         {
             case EnclosureKind.Paper:
-                var sent = await ReadPaper.AsSent(db, await db.Set<Paper>().AsNoTracking().SingleAsync(paper => paper.Id == item, ct), ct);
-                return sent.Try(out var whole, out var refusal) ? whole : refusal;
+                var sent = await ReadPaper.LoadAsSent(db, await db.Set<Paper>().AsNoTracking().SingleAsync(paper => paper.Id == item, ct), ct);
+                return sent.Try(out var paperFile, out var refusal) ? paperFile : refusal;
             case EnclosureKind.Record:
                 var record = await db.Inspections.AsNoTracking().SingleAsync(each => each.Id == item, ct);
-                return TypedResults.File(await records.Docx(record, ct), Word, $"现场检查（勘察）笔录 {record.Number}.docx");
+                return TypedResults.File(await records.RenderDocx(record, ct), DocxType, $"现场检查（勘察）笔录 {record.Number}.docx");
             case EnclosureKind.File or EnclosureKind.Upload when (await files.ShowNamed(item, http, ct)) is FileStreamHttpResult shown:
                 return shown;
             default:

@@ -51,39 +51,39 @@ internal abstract class ReplyAction<T, TRequest>(CaseServices services, FileStor
     where TRequest : IReplying
 {
     /// <summary>Applies the effects of the reply.</summary>
-    protected abstract Task<Refusal?> Follow(T procedure, TRequest request, TransferReply reply, CaseWork work);
+    protected abstract Task<Refusal?> ApplyReply(T procedure, TRequest request, TransferReply reply, CaseWork work);
 
-    protected override Task<Refusal?> Guard(T procedure, CaseWork work) => Task.FromResult(work.Caller.IsOutside ? null : work.NotHandler());
+    protected override Task<Refusal?> Guard(T procedure, CaseWork work) => Task.FromResult(work.Caller.IsOutside ? null : work.CheckIsHandler());
 
     protected sealed override async Task<Refusal?> Execute(T procedure, TRequest request, CaseWork work)
     {
         var fromPaper = !work.Caller.IsOutside;
-        var told = fromPaper ? request.ToldOn ?? work.Today : work.Today;
-        var on = request.On ?? told;
-        var since =
+        var receivedOn = fromPaper ? request.ToldOn ?? work.Today : work.Today;
+        var on = request.On ?? receivedOn;
+        var earliestDay =
             procedure.Replies is [.., var last] ? last.On
             : procedure is Transfer { DeliveredAt: { } delivered } ? BeijingTime.DayOf(delivered)
             : work.Case.FoundOn;
-        if (told > work.Today)
+        if (receivedOn > work.Today)
             return Refusal.OfField("reply-day", "toldOn", "收到日期不能晚于今天。");
-        if (on < since || on > told)
-            return Refusal.OfField("reply-day", "on", $"作出日期应在上一步（{BeijingTime.InChinese(since)}）之后，且不晚于收到日期。");
-        if (!(await files.Uploaded(request.FileIds, work)).Try(out var found, out var why))
+        if (on < earliestDay || on > receivedOn)
+            return Refusal.OfField("reply-day", "on", $"作出日期应在上一步（{BeijingTime.InChinese(earliestDay)}）之后，且不晚于收到日期。");
+        if (!(await files.AttachUploads(request.FileIds, work)).Try(out var uploads, out var why))
             return why;
-        if (fromPaper && found.Count == 0)
+        if (fromPaper && uploads.Count == 0)
             return Refusal.OfField("reply-paper", "fileIds", "代对方机关登记，须上传它的文书或者回执。");
         var reply = new TransferReply(
             work.Audit.Title,
             request.Text?.Trim() ?? "",
             UserInput.Optional(request.Number),
             on,
-            told,
+            receivedOn,
             $"{work.Caller.Name}（{work.Caller.PostTitle}）",
             fromPaper,
-            [.. found.Select(file => Enclosure.Of(TransferMaterial.Other, file))]
+            [.. uploads.Select(file => Enclosure.Of(TransferMaterial.Other, file))]
         );
         work.AddHistory(fromPaper ? $"依文书登记：{reply.Word}" : reply.Word, request.Text);
         procedure.Replies = [.. procedure.Replies, reply];
-        return await Follow(procedure, request, reply, work);
+        return await ApplyReply(procedure, request, reply, work);
     }
 }

@@ -8,27 +8,27 @@ internal sealed class ResumeAfterTransfer(CaseServices services) : CaseAction<Re
 {
     protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 
-    protected override Task<bool> IsOffered(CaseWork work) => Allowed(work);
+    protected override Task<bool> IsOffered(CaseWork work) => PassesRules(work);
 
     protected override Rule<CaseWork>[] Rules =>
         [
             new(
                 "still-taken-over",
                 "案件已经退回",
-                $"{TransferLaw.Link}第十六条",
-                async it => (await it.SubProcedures()).OfType<Transfer>().Any(transfer => transfer.TakenOver()),
+                $"{TransferLaw.LinkageMeasures}第十六条",
+                async it => (await it.SubProcedures()).OfType<Transfer>().Any(transfer => transfer.IsTakenOver()),
                 "案件仍由受移送的机关办理，退回以后才能恢复办理。"
             ),
         ];
 
     protected override async Task<Refusal?> Execute(CaseWork work, ReasonRequest request)
     {
-        var before = await work
+        var stateBefore = await work
             .Db.Steps.Where(step => step.ObjectId == work.Case.Id && step.Kind == $"case.{EndByTransfer.Name}")
             .OrderByDescending(step => step.Position)
             .Select(step => step.FromState)
             .FirstAsync(work.Cancellation);
-        (work.Case.State, work.Case.Closing) = (Enum.Parse<CaseState>(before!), null);
+        (work.Case.State, work.Case.Closing) = (Enum.Parse<CaseState>(stateBefore!), null);
         return null;
     }
 }

@@ -16,14 +16,14 @@ internal sealed class Supplement<T>(CaseServices services, FileStore files) : By
 {
     protected override async Task<Refusal?> Execute(T procedure, Completion request, CaseWork work)
     {
-        if (!(await files.Uploaded(request.FileIds, work)).Try(out var found, out var why))
+        if (!(await files.AttachUploads(request.FileIds, work)).Try(out var uploads, out var why))
             return why;
         var on = request.On ?? work.Today;
-        if (EventDay.TooEarly(on, procedure.Replies is [.., var asked] ? asked.ToldOn : null, "收到公安机关通知的日期") is { } early)
+        if (EventDay.CheckNotBefore(on, procedure.Replies is [.., var lastReply] ? lastReply.ToldOn : null, "收到公安机关通知的日期") is { } early)
             return early;
-        procedure.Wrote(work, request.Text, found.Select(file => Enclosure.Of(TransferMaterial.Evidence, file)), on);
+        procedure.AddOutgoingReply(work, request.Text, uploads.Select(file => Enclosure.Of(TransferMaterial.Evidence, file)), on);
         await work.EndClock("crime_complete", "已补正", on);
-        work.AddHistory(found.Count > 0 ? $"补正材料{found.Count}件" : "书面说明补正情况", request.Text);
+        work.AddHistory(uploads.Count > 0 ? $"补正材料{uploads.Count}件" : "书面说明补正情况", request.Text);
         return null;
     }
 }

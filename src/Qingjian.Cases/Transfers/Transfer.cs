@@ -21,9 +21,9 @@ internal abstract class Transfer : Correspondence
     public IReadOnlyList<Enclosure> Enclosures { get; set; } = [];
 
     /// <summary>Whether the other authority has the case, so that the agency may end its own (办法30 art 77 item 5).</summary>
-    public virtual bool TakenOver() => false;
+    public virtual bool IsTakenOver() => false;
 
-    public override IEnumerable<Enclosure> Enclosed() => Enclosures.Concat(base.Enclosed());
+    public override IEnumerable<Enclosure> ListEnclosures() => Enclosures.Concat(base.ListEnclosures());
 
     public override IEnumerable<ItemMaterial> Shows(FileMaterial material) =>
         material == FileMaterial.Evidence
@@ -34,7 +34,7 @@ internal abstract class Transfer : Correspondence
         new(type, kind, $"{(Number.Length > 0 ? Number : CaseNumber)} {PartyName}", Sender, state, $"/{type}s/{Id}", [.. entries]) { Group = WorkGroup.Cases };
 
     /// <summary>An inbox entry for the authority that received the transfer. The officers see it too, because the answer may come on paper.</summary>
-    protected IEnumerable<InboxEntry> ByOutside(Role role, string step) =>
+    protected IEnumerable<InboxEntry> EntriesForOutside(Role role, string step) =>
         [
             new(step, ActedAt)
             {
@@ -44,7 +44,7 @@ internal abstract class Transfer : Correspondence
                 Due = DueAt,
                 EscalatesWhenDue = true,
             },
-            ByOfficers($"等候{(role == Role.Police ? "公安机关" : "检察院")}：{step}") with
+            EntryForOfficers($"等候{(role == Role.Police ? "公安机关" : "检察院")}：{step}") with
             {
                 Box = InboxBox.Copied,
             },

@@ -9,39 +9,39 @@ namespace Qingjian.Cases.Transfers;
 /// <summary>Grounds of detention, sets of materials and triggers of a crime, as <c>law/transfers</c> and <c>law/crime-triggers</c> have them.</summary>
 internal sealed class TransferLaw(IOptions<StorageOptions> storage)
 {
-    public const string Link = "《环境保护行政执法与刑事司法衔接工作办法》";
-    public const string Crimes = "《行政执法机关移送涉嫌犯罪案件的规定》";
-    public const string Detention = "《行政主管部门移送适用行政拘留环境违法案件暂行办法》";
-    public const string Penalties = "《生态环境行政处罚办法》";
+    public const string LinkageMeasures = "《环境保护行政执法与刑事司法衔接工作办法》";
+    public const string CrimeTransferRules = "《行政执法机关移送涉嫌犯罪案件的规定》";
+    public const string DetentionMeasures = "《行政主管部门移送适用行政拘留环境违法案件暂行办法》";
+    public const string PenaltyMeasures = "《生态环境行政处罚办法》";
 
     private readonly LawTable<TransferRules> rules = new(storage.Value, "transfers");
     private readonly LawTable<CrimeTriggers> triggers = new(storage.Value, "crime-triggers");
 
     /// <summary>The grounds of detention for an act that ended on a Beijing day.</summary>
-    private IEnumerable<DetentionGround> Grounds(DateOnly actDay) =>
+    private IEnumerable<DetentionGround> ListGrounds(DateOnly actDay) =>
         rules.On(actDay).Body.Grounds.Where(ground => !(ground.ValidFrom > actDay) && !(ground.ValidTo < actDay));
 
     /// <summary>The grounds of detention available for a violation. The catalogue of causes says which articles apply and on which condition; this table
     /// supplies each ground's name and term, and adds those available for any cause.</summary>
-    public IEnumerable<DetentionGround> Grounds(Violation one, CaseLaw causes)
+    public IEnumerable<DetentionGround> ListGrounds(Violation one, CaseLaw causes)
     {
-        var named = Grounds(one.ActTo).ToList();
-        var listed =
-            from ground in causes.OfActDay(one).SelectMany(basis => basis.Detention ?? [])
-            let known = named.Find(each => ground.Article.Split('；').Any(article => article.StartsWith(each.Source, StringComparison.Ordinal)))
+        var tableGrounds = ListGrounds(one.ActTo).ToList();
+        var catalogueGrounds =
+            from ground in causes.ListActDayBases(one).SelectMany(basis => basis.Detention ?? [])
+            let known = tableGrounds.Find(each => ground.Article.Split('；').Any(article => article.StartsWith(each.Source, StringComparison.Ordinal)))
                 ?? new DetentionGround(ground.Article, ground.When ?? one.CauseName, ground.Article, null, null, null, false, null, Ordered: true)
             select known with
             {
                 Source = ground.Article,
                 Causes = [one.CauseCode],
                 AfterOrder = ground.If == Aggravation.Defied,
-                Ordered = known.Ordered && (ground.If is null or Aggravation.Defied || one.Law?.Holds(ground.If, false) == true),
+                Ordered = known.Ordered && (ground.If is null or Aggravation.Defied || one.Law?.MeetsCondition(ground.If, false) == true),
             };
-        return listed.Concat(named.Where(each => each.Causes is [] || each.Causes?.Contains(one.CauseCode) == true)).DistinctBy(each => each.Code);
+        return catalogueGrounds.Concat(tableGrounds.Where(each => each.Causes is [] || each.Causes?.Contains(one.CauseCode) == true)).DistinctBy(each => each.Code);
     }
 
     /// <summary>The materials that accompany a kind of transfer on a Beijing day.</summary>
-    public MaterialSet Set(string type, DateOnly day) => rules.On(day).Body.Sets.Single(set => set.Id == type);
+    public MaterialSet MaterialSetFor(string type, DateOnly day) => rules.On(day).Body.Sets.Single(set => set.Id == type);
 
     public LawVersion<CrimeTriggers> Triggers(DateOnly day) => triggers.On(day);
 }

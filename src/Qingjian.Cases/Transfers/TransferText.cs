@@ -28,11 +28,11 @@ internal static class TransferText
             ]),
         ];
 
-    public static Paragraph Handlers(Case caseFile) =>
-        Ending($"案件主办人：{CaseText.Officers(caseFile)}。联系电话：{caseFile.Agency.Phone}。地址：{caseFile.Agency.Address}。");
+    public static Paragraph BuildContactLine(Case caseFile) =>
+        Ending($"案件主办人：{CaseText.FormatOfficers(caseFile)}。联系电话：{caseFile.Agency.Phone}。地址：{caseFile.Agency.Address}。");
 
     /// <summary>The rows with which every form of approval begins.</summary>
-    public static IEnumerable<FormRow> Opening(Case caseFile) =>
+    public static IEnumerable<FormRow> BuildOpeningRows(Case caseFile) =>
         [
             new([new("案由", caseFile.Heading())], 2),
             new([new("立案文号", caseFile.Number), new("案件来源", CaseSources.WordOf(caseFile.SourceCode))]),
@@ -40,12 +40,12 @@ internal static class TransferText
         ];
 
     /// <summary>Name and day below an opinion.</summary>
-    public static string Signed(string who, DateOnly on) => $"{who}\n{PaperWords.Of(on)}";
+    public static string FormatSignature(string who, DateOnly on) => $"{who}\n{PaperWords.Of(on)}";
 
     private static IReadOnlyList<string> Row(MaterialLine line, int index)
     {
         var excused = line.Items is [{ Kind: EnclosureKind.Excuse }];
         var names = string.Join("；", line.Items.Select(item => item.Name));
-        return [$"{index + 1}", line.Material.InChinese(), excused ? $"无。{Ended(names)}" : names, excused ? "0" : $"{line.Items.Count}"];
+        return [$"{index + 1}", line.Material.InChinese(), excused ? $"无。{WithFullStop(names)}" : names, excused ? "0" : $"{line.Items.Count}"];
     }
 }

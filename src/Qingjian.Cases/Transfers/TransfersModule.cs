@@ -18,7 +18,7 @@ namespace Qingjian.Cases.Transfers;
 /// <summary>What goes from a case to police, prosecutor or another authority, and what the polluter owes for the damage.</summary>
 internal static class TransfersModule
 {
-    private const string Answered =
+    private const string RepliesCorrectionNote =
         "移送以后，依纸质文书登记的回执和答复可以更正日期、文号和内容。对方自己登记的，请它来函说明；本局的文书有误的，请在案件里补正文书。";
 
     public static IServiceCollection AddTransfers(this IServiceCollection services) =>
@@ -38,7 +38,7 @@ internal static class TransfersModule
             .AddTrack(CrimeStateMachine.Table)
             .Corrects<CrimeTransfer>(it =>
                 it.RequiresAny(Permission.InvestigateCases)
-                    .NotFor(SubProcedureRegistration.IsStranger, SubProcedureRegistration.Handlers)
+                    .NotFor(SubProcedureRegistration.IsNotHandler, SubProcedureRegistration.HandlersOnlyMessage)
                     .Field(x => x.Charge)
                     .While(x => x.State == CrimeState.Proposed)
                     .Field(x => x.Basis)
@@ -48,19 +48,19 @@ internal static class TransfersModule
                     .Field(x => x.Suspects)
                     .While(x => x.State == CrimeState.Proposed)
                     .Guarded()
-                    .Parts(CorrectReplies.Parts)
+                    .Parts(CorrectReplies.ListParts)
                     .AfterChange(correction => correction.Get<CorrectReplies>().Correct(correction))
-                    .NotCorrected(Answered)
+                    .NotCorrected(RepliesCorrectionNote)
                     .CorrectedBy("enclose", "supplement")
                     .WithdrawnBy("refuse")
             )
             .AddTrack(DemandStateMachine.Table)
             .Corrects<TransferDemand>(it =>
                 it.RequiresAny(Permission.InvestigateCases)
-                    .NotFor(SubProcedureRegistration.IsStranger, SubProcedureRegistration.Handlers)
+                    .NotFor(SubProcedureRegistration.IsNotHandler, SubProcedureRegistration.HandlersOnlyMessage)
                     .Field(x => x.Procuratorate)
                     .Field(x => x.Number)
-                    .Parts(CorrectReplies.Parts)
+                    .Parts(CorrectReplies.ListParts)
                     .AfterChange(correction => correction.Get<CorrectReplies>().Correct(correction))
                     .ReliedOn(_ => true, "检察意见是案卷的一部分")
                     .WithdrawnBy("withdraw")
@@ -68,7 +68,7 @@ internal static class TransfersModule
             .AddTrack(DetentionStateMachine.Table)
             .Corrects<DetentionTransfer>(it =>
                 it.RequiresAny(Permission.InvestigateCases)
-                    .NotFor(SubProcedureRegistration.IsStranger, SubProcedureRegistration.Handlers)
+                    .NotFor(SubProcedureRegistration.IsNotHandler, SubProcedureRegistration.HandlersOnlyMessage)
                     .Field(x => x.Persons)
                     .While(x => x.State is DetentionState.Proposed or DetentionState.SentBack)
                     .Guarded()
@@ -78,29 +78,29 @@ internal static class TransfersModule
                         new("correction-value", "拘留日数在法定范围内", "", x => x.Days is < 1 or > 15 ? "拘留日数应为1至15的整数，请按决定书填写。" : null),
                     ])
                     .ReliedOn(x => x.State == DetentionState.Detained, "公安机关已经决定拘留")
-                    .Parts(CorrectReplies.Parts)
+                    .Parts(CorrectReplies.ListParts)
                     .AfterChange(correction => correction.Get<CorrectReplies>().Correct(correction))
-                    .NotCorrected(Answered)
+                    .NotCorrected(RepliesCorrectionNote)
                     .CorrectedBy("resubmit", "supplement")
                     .WithdrawnBy("refuse")
             )
             .AddTrack(ReferralStateMachine.Table)
             .Corrects<Referral>(it =>
                 it.RequiresAny(Permission.InvestigateCases)
-                    .NotFor(SubProcedureRegistration.IsStranger, SubProcedureRegistration.Handlers)
+                    .NotFor(SubProcedureRegistration.IsNotHandler, SubProcedureRegistration.HandlersOnlyMessage)
                     .Field(x => x.Why)
                     .While(x => x.State == ReferralState.Proposed)
                     .Field(x => x.Designation)
                     .While(x => x.State == ReferralState.Proposed)
-                    .Parts(CorrectReplies.Parts)
+                    .Parts(CorrectReplies.ListParts)
                     .AfterChange(correction => correction.Get<CorrectReplies>().Correct(correction))
-                    .NotCorrected($"受移送机关选错的，请不批准移送后重新提请。{Answered}")
+                    .NotCorrected($"受移送机关选错的，请不批准移送后重新提请。{RepliesCorrectionNote}")
                     .WithdrawnBy("refuse")
             )
             .AddTrack(DamageStateMachine.Table)
             .Corrects<DamageClaim>(it =>
                 it.RequiresAny(Permission.InvestigateCases)
-                    .NotFor(SubProcedureRegistration.IsStranger, SubProcedureRegistration.Handlers)
+                    .NotFor(SubProcedureRegistration.IsNotHandler, SubProcedureRegistration.HandlersOnlyMessage)
                     .Field(x => x.Harm)
                     .Field(x => x.Liable)
                     .LaterField(x => x.Appraised)
@@ -110,23 +110,23 @@ internal static class TransfersModule
                     .WithdrawnBy("decline")
             );
 
-    public static void Acts(StateMachine<Case, CaseState> stateMachine)
+    public static void AddCaseActions(StateMachine<Case, CaseState> stateMachine)
     {
-        CaseState[] open = [.. CaseStateMachine.Underway, CaseState.Terminated, CaseState.Transferred],
-            any = [.. open, .. ProposeCrimeTransfer.OnDemand],
-            undecided = [.. CaseStateMachine.Undecided, CaseState.Suspended];
-        stateMachine.UserAction<EnterCrimeFigures, EnterCrimeFigures.Request>("enter-crime-figures", "核对是否涉嫌犯罪", Permission.InvestigateCases, From(HintsOfCase.Answered))
-            .UserAction<DismissCrimeHints, ReasonRequest>("dismiss-crime-hints", "认定不涉嫌犯罪", Permission.InvestigateCases, From(HintsOfCase.Answered))
-            .UserAction<ApproveNoCrime, ReasonRequest>("approve-no-crime", "批准不移送涉嫌犯罪", Permission.DecideCases, From(HintsOfCase.Answered))
-            .UserAction<RejectNoCrime, ReasonRequest>("reject-no-crime", "退回不涉嫌犯罪的认定", Permission.DecideCases, From(HintsOfCase.Answered))
-            .UserAction<ProposeCrimeTransfer, ProposeCrimeTransfer.Request>("propose-crime-transfer", "提请移送涉嫌犯罪", Permission.InvestigateCases, From(any))
-            .UserAction<EnterDemand, EnterDemand.Request>("enter-demand", "登记检察意见", Permission.InvestigateCases, From(any))
-            .UserAction<ProposeDetention, ProposeDetention.Request>("propose-detention", "移送行政拘留", Permission.InvestigateCases, From(open))
+        CaseState[] openStates = [.. CaseStateMachine.Underway, CaseState.Terminated, CaseState.Transferred],
+            allowedStates = [.. openStates, .. ProposeCrimeTransfer.DemandOnlyStates],
+            undecidedStates = [.. CaseStateMachine.Undecided, CaseState.Suspended];
+        stateMachine.UserAction<EnterCrimeFigures, EnterCrimeFigures.Request>("enter-crime-figures", "核对是否涉嫌犯罪", Permission.InvestigateCases, From(HintsOfCase.AnswerableStates))
+            .UserAction<DismissCrimeHints, ReasonRequest>("dismiss-crime-hints", "认定不涉嫌犯罪", Permission.InvestigateCases, From(HintsOfCase.AnswerableStates))
+            .UserAction<ApproveNoCrime, ReasonRequest>("approve-no-crime", "批准不移送涉嫌犯罪", Permission.DecideCases, From(HintsOfCase.AnswerableStates))
+            .UserAction<RejectNoCrime, ReasonRequest>("reject-no-crime", "退回不涉嫌犯罪的认定", Permission.DecideCases, From(HintsOfCase.AnswerableStates))
+            .UserAction<ProposeCrimeTransfer, ProposeCrimeTransfer.Request>("propose-crime-transfer", "提请移送涉嫌犯罪", Permission.InvestigateCases, From(allowedStates))
+            .UserAction<EnterDemand, EnterDemand.Request>("enter-demand", "登记检察意见", Permission.InvestigateCases, From(allowedStates))
+            .UserAction<ProposeDetention, ProposeDetention.Request>("propose-detention", "移送行政拘留", Permission.InvestigateCases, From(openStates))
             .UserAction<ForgoDetention, ReasonRequest>("forgo-detention", "说明不移送拘留的理由", Permission.InvestigateCases, From(CaseStateMachine.Underway))
-            .UserAction<ProposeReferral, ProposeReferral.Request>("propose-referral", "移送其他机关", Permission.InvestigateCases, From(open))
-            .UserAction<RaiseDamageClue, RaiseDamageClue.Request>("raise-damage-clue", "登记损害赔偿线索", Permission.InvestigateCases, From(open))
-            .UserAction<EndByTransfer, Ticked>(EndByTransfer.Name, "移送后不再处罚", Permission.DecideCases, From(undecided).To(CaseState.Transferred))
-            .UserAction<ResumeAfterTransfer, ReasonRequest>("resume-after-transfer", "恢复办理", Permission.DecideCases, From(CaseState.Transferred).Or(undecided));
+            .UserAction<ProposeReferral, ProposeReferral.Request>("propose-referral", "移送其他机关", Permission.InvestigateCases, From(openStates))
+            .UserAction<RaiseDamageClue, RaiseDamageClue.Request>("raise-damage-clue", "登记损害赔偿线索", Permission.InvestigateCases, From(openStates))
+            .UserAction<EndByTransfer, Ticked>(EndByTransfer.Name, "移送后不再处罚", Permission.DecideCases, From(undecidedStates).To(CaseState.Transferred))
+            .UserAction<ResumeAfterTransfer, ReasonRequest>("resume-after-transfer", "恢复办理", Permission.DecideCases, From(CaseState.Transferred).Or(undecidedStates));
     }
 
     public static void MapTransfers(this IEndpointRouteBuilder app)
@@ -156,7 +156,7 @@ internal static class TransfersModule
 
         var claims = app.MapGroup("/api/damage-claims").WithTags("transfers");
         claims.MapWorkflow(DamageStateMachine.Table, ListDamageClaims.Definition);
-        claims.MapGet("/{id}/files/{file}", ListDamageClaims.Open).Requires(Permission.ReadCases).WithSummary("下载损害赔偿的材料");
+        claims.MapGet("/{id}/files/{file}", ListDamageClaims.OpenFile).Requires(Permission.ReadCases).WithSummary("下载损害赔偿的材料");
     }
 
     private static void Map(ModelBuilder model)

@@ -24,7 +24,7 @@ internal sealed class CaseActSet(MattersDb db) : IDataset
         Review = new("review", "法制审核"),
         Crime = new("crime", "涉嫌犯罪移送");
 
-    private static readonly DatasetModel Described = new("case-acts", "强制、法制审核和移送（年报口径）", "实施日期", Permission.ReadCases)
+    private static readonly DatasetModel ModelDefinition = new("case-acts", "强制、法制审核和移送（年报口径）", "实施日期", Permission.ReadCases)
     {
         Dimensions = [Dimension.One<Row>("kind", "种类", row => row.Kind)],
         Measures =
@@ -36,25 +36,25 @@ internal sealed class CaseActSet(MattersDb db) : IDataset
                 "查封、扣押、加处罚款、申请法院强制执行、法制审核和涉嫌犯罪移送，一案有几种的各算一件",
                 _ => true
             ),
-            Of(Sealing, "已实施的查封，按实施日期"),
-            Of(Impounding, "已实施的扣押，按实施日期"),
-            Of(LateFee, "缴纳了加处罚款的决定，按最后一次缴纳加处罚款的日期"),
-            Of(Court, "已向人民法院申请强制执行的决定，按申请日期"),
-            Of(Review, "期间内经过法制审核的案件，审核几次都算一件"),
+            CountMeasure(Sealing, "已实施的查封，按实施日期"),
+            CountMeasure(Impounding, "已实施的扣押，按实施日期"),
+            CountMeasure(LateFee, "缴纳了加处罚款的决定，按最后一次缴纳加处罚款的日期"),
+            CountMeasure(Court, "已向人民法院申请强制执行的决定，按申请日期"),
+            CountMeasure(Review, "期间内经过法制审核的案件，审核几次都算一件"),
             Measure.Count<Row>("review-returned", "法制审核纠错", "件", "期间内被法制审核退回过的案件", row => row.Kind == Review && row.Marked),
-            Of(Crime, "已移送公安机关的涉嫌犯罪案件，按移送日期"),
+            CountMeasure(Crime, "已移送公安机关的涉嫌犯罪案件，按移送日期"),
             Measure.Count<Row>("crime-received", "司法机关受理", "件", "期间内移送、公安机关已经签收的涉嫌犯罪案件", row => row.Kind == Crime && row.Marked),
         ],
     };
 
-    public DatasetModel Model => Described;
+    public DatasetModel Model => ModelDefinition;
 
     public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken ct) =>
-        [.. await Seized(slice, ct), .. await Executed(slice, ct), .. await Reviewed(slice, ct), .. await Transferred(slice, ct)];
+        [.. await ReadSeizures(slice, ct), .. await ReadEnforcements(slice, ct), .. await ReadLegalReviews(slice, ct), .. await ReadCrimeTransfers(slice, ct)];
 
-    private static Measure Of(Member kind, string definition) => Measure.Count<Row>(kind.Key, kind.Name, "件", definition, row => row.Kind == kind);
+    private static Measure CountMeasure(Member kind, string definition) => Measure.Count<Row>(kind.Key, kind.Name, "件", definition, row => row.Kind == kind);
 
-    private Task<IReadOnlyList<CountedRow>> Seized(ListQuery slice, CancellationToken ct) =>
+    private Task<IReadOnlyList<CountedRow>> ReadSeizures(ListQuery slice, CancellationToken ct) =>
         db.Set<Seizure>()
             .Where(one => one.InEffectAt != null)
             .InDivision(slice.Division)
@@ -78,7 +78,7 @@ internal sealed class CaseActSet(MattersDb db) : IDataset
                 ct
             );
 
-    private async Task<IEnumerable<Row>> Executed(ListQuery slice, CancellationToken ct)
+    private async Task<IEnumerable<Row>> ReadEnforcements(ListQuery slice, CancellationToken ct)
     {
         var cases = db.Set<Case>().InDivision(slice.Division).Where(one => one.Execution != null);
         List<Account> accounts =
@@ -90,13 +90,13 @@ internal sealed class CaseActSet(MattersDb db) : IDataset
                 .ToListAsync(ct),
         ];
         return from one in accounts
-            let paid = (one.Payments ?? one.Execution!.Payments).Where(payment => payment.LateFee.Yuan > 0).Max(payment => (DateOnly?)payment.On)
-            from act in new[] { (Day: paid, Kind: LateFee), (Day: one.Execution?.AppliedToCourtOn, Kind: Court) }
+            let lateFeePaidOn = (one.Payments ?? one.Execution!.Payments).Where(payment => payment.LateFee.Yuan > 0).Max(payment => (DateOnly?)payment.On)
+            from act in new[] { (Day: lateFeePaidOn, Kind: LateFee), (Day: one.Execution?.AppliedToCourtOn, Kind: Court) }
             where act.Day is { } day && !(day < slice.From || day > slice.To)
             select new Row($"{one.Number} {one.Title}", $"/{(one.Payments is null ? "cases" : "spot-penalties")}/{one.Id}", one.Division, act.Day, act.Kind);
     }
 
-    private async Task<IEnumerable<Row>> Reviewed(ListQuery slice, CancellationToken ct)
+    private async Task<IEnumerable<Row>> ReadLegalReviews(ListQuery slice, CancellationToken ct)
     {
         var reviews = await (
             from file in db.Set<Case>().InDivision(slice.Division)
@@ -117,7 +117,7 @@ internal sealed class CaseActSet(MattersDb db) : IDataset
             select new Row(first.Title, $"/cases/{first.Id}", first.Division, BeijingTime.DayOf(first.At), Review, ofCase.Any(review => review.Returned));
     }
 
-    private Task<IReadOnlyList<CountedRow>> Transferred(ListQuery slice, CancellationToken ct) =>
+    private Task<IReadOnlyList<CountedRow>> ReadCrimeTransfers(ListQuery slice, CancellationToken ct) =>
         db.Set<CrimeTransfer>()
             .Where(one => one.DeliveredAt != null)
             .InDivision(slice.Division)

@@ -19,7 +19,7 @@ internal sealed class PenaltySet(MattersDb db) : IDataset, IPenalisedCases
     // Marks in the number of an imported decision that show it was made on the spot.
     private static readonly string[] SummaryMarks = ["当罚", "简罚", "现罚"];
 
-    private static readonly DatasetModel Described = new("penalties", "行政处罚（年报口径）", "决定日期", Permission.ReadCases)
+    private static readonly DatasetModel ModelDefinition = new("penalties", "行政处罚（年报口径）", "决定日期", Permission.ReadCases)
     {
         OfEnterprises = true,
         Imported = "Decision",
@@ -44,19 +44,19 @@ internal sealed class PenaltySet(MattersDb db) : IDataset, IPenalisedCases
                 "决定的罚没金额",
                 "元",
                 "决定所处的罚款和没收违法所得之和，不论是否缴纳；没收的财物没有价值记录，不计",
-                row => Amount(row.Penalty)
+                row => TotalAmount(row.Penalty)
             ),
         ],
     };
 
-    public DatasetModel Model => Described;
+    public DatasetModel Model => ModelDefinition;
 
     public IQueryable<string> Ids => db.Set<CaseTally>().Where(tally => tally.Article != null).Select(tally => tally.Id);
 
     public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken ct)
     {
         var (decided, undone) = (
-            new TallyFilter().Of(slice, db).Select(tally => tally.Id),
+            new TallyFilter().QueryTallies(slice, db).Select(tally => tally.Id),
             db.Set<Quality.Statistics.UndoneDecision>().Select(each => each.CaseId)
         );
         var cases = await db.Set<Case>()
@@ -72,7 +72,7 @@ internal sealed class PenaltySet(MattersDb db) : IDataset, IPenalisedCases
                 caseFile.Decision,
                 caseFile.Undone,
             })
-            .Take(IDataset.Max + 1)
+            .Take(IDataset.MaxRows + 1)
             .ToListAsync(ct);
         var imported = await db.Set<BroughtIn>()
             .Where(row => row.Kind == PastKind.Decision && decided.Contains(row.Id))
@@ -80,12 +80,12 @@ internal sealed class PenaltySet(MattersDb db) : IDataset, IPenalisedCases
             .ToDictionaryAsync(row => row.Id, row => row.Cells.GetValueOrDefault(ImportOldDecisions.Imposed, ""), ct);
         var ordinary =
             from file in cases
-            from one in Decisions(file.Decision, file.Undone)
+            from one in ListDecisions(file.Decision, file.Undone)
             where !one.Last.NoPenalty && !(one.On < slice.From || one.On > slice.To)
-            let words = one.Last.PaperId == Elsewhere.Id ? imported.GetValueOrDefault(file.Id) : null
-            let penalty = words is null ? one.Last.Penalty : PenaltyInWords.Read(words, one.Last.Penalty.Fine)
-            let summary = words is not null && SummaryMarks.Any(one.Last.Number.Contains)
-            select new Row($"{one.Last.Number} {file.Title}", $"/cases/{file.Id}", file.Division, one.On, penalty, summary, one.Stands)
+            let penaltyText = one.Last.PaperId == Elsewhere.Id ? imported.GetValueOrDefault(file.Id) : null
+            let penalty = penaltyText is null ? one.Last.Penalty : PenaltyInWords.Read(penaltyText, one.Last.Penalty.Fine)
+            let isSummary = penaltyText is not null && SummaryMarks.Any(one.Last.Number.Contains)
+            select new Row($"{one.Last.Number} {file.Title}", $"/cases/{file.Id}", file.Division, one.On, penalty, isSummary, one.Stands)
             {
                 EnterpriseId = file.EnterpriseId,
             };
@@ -122,14 +122,14 @@ internal sealed class PenaltySet(MattersDb db) : IDataset, IPenalisedCases
         return [.. ordinary, .. onTheSpot];
     }
 
-    private static decimal? Amount(Penalty penalty) =>
+    private static decimal? TotalAmount(Penalty penalty) =>
         penalty is { Fine: null, Confiscated: null } ? null : (penalty.Fine?.Yuan ?? 0) + (penalty.Confiscated?.Yuan ?? 0);
 
     // Each decision of a case in its last version, with the day on which it was first made. A new decision after a revocation counts separately.
-    private static IEnumerable<(Decision Last, DateOnly On, bool Stands)> Decisions(Decision? standing, List<Ordinary.Accounts.UndoneDecision> undone)
+    private static IEnumerable<(Decision Last, DateOnly On, bool Stands)> ListDecisions(Decision? standing, List<Ordinary.Accounts.UndoneDecision> undone)
     {
-        foreach (var (at, fall) in undone.Index().Where(each => each.Item.How is UndoneHow.Revoked or UndoneHow.Void))
-            yield return (fall.Decision, Case.FirstDecision(fall.Decision, undone.Take(at))!.On, false);
+        foreach (var (at, revocation) in undone.Index().Where(each => each.Item.How is UndoneHow.Revoked or UndoneHow.Void))
+            yield return (revocation.Decision, Case.FirstDecision(revocation.Decision, undone.Take(at))!.On, false);
         if (standing is not null)
             yield return (standing, Case.FirstDecision(standing, undone)!.On, true);
     }

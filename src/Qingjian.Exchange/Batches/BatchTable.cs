@@ -5,17 +5,17 @@ namespace Qingjian.Exchange.Batches;
 /// <summary>The outgoing rows of a batch in the layout that platforms read: headings in the very first row, and every cell as text.</summary>
 internal sealed class BatchTable(UpwardForm form, List<List<string>> rows)
 {
-    public static async Task<Outcome<BatchTable>> Of(UpwardBatch batch, ExchangeDb db, CancellationToken ct)
+    public static async Task<Outcome<BatchTable>> Load(UpwardBatch batch, ExchangeDb db, CancellationToken ct)
     {
         if (batch.State is UpwardBatchState.Draft or UpwardBatchState.Dropped)
             return Refusal.Of("batch-not-sealed", "请先定稿，再下载上报文件。");
-        var rows = await db.Leaving(batch).Where(row => !db.CaseSeals.Any(seal => seal.ObjectId == row.MatterId)).Select(row => row.Cells).ToListAsync(ct);
+        var rows = await db.OutgoingRows(batch).Where(row => !db.CaseSeals.Any(seal => seal.ObjectId == row.MatterId)).Select(row => row.Cells).ToListAsync(ct);
         return rows.Count == batch.Count
             ? new BatchTable(batch.Form, rows)
             : Refusal.Of("batch-secret", "这一批里有事项后来列入了专案，不能再导出。还没有上报的，请作废后重新生成。");
     }
 
-    public byte[] Csv(bool byCodes)
+    public byte[] ToCsv(bool byCodes)
     {
         using var file = new MemoryStream();
         List<SheetColumn<List<string>>> columns =
@@ -26,7 +26,7 @@ internal sealed class BatchTable(UpwardForm form, List<List<string>> rows)
         return file.ToArray();
     }
 
-    public byte[] Xlsx()
+    public byte[] ToXlsx()
     {
         using var file = new MemoryStream();
         using (var book = new XlsxBook(file))
@@ -42,15 +42,15 @@ internal sealed class BatchTable(UpwardForm form, List<List<string>> rows)
 internal static class LeavingRows
 {
     /// <summary>The batch's attachments, each with the zero-based index of its row, in a stable order.</summary>
-    public static async Task<List<(int Row, StoredFile File)>> Attached(this ExchangeDb db, UpwardBatch batch, FileStore files, CancellationToken ct)
+    public static async Task<List<(int Row, StoredFile File)>> ListAttachments(this ExchangeDb db, UpwardBatch batch, FileStore files, CancellationToken ct)
     {
-        var matters = batch.Form.Partner is null ? [] : await db.Leaving(batch).Select(row => row.Matter).ToListAsync(ct);
-        var named = matters.SelectMany((matter, row) => (matter.Files ?? []).Select(file => (Row: row, file.Id))).ToList();
-        var stored = (await files.FindNamed(named.ConvertAll(each => each.Id), ct)).ToDictionary(file => file.Id);
-        return named.ConvertAll(each => (each.Row, stored[each.Id]));
+        var matters = batch.Form.Partner is null ? [] : await db.OutgoingRows(batch).Select(row => row.Matter).ToListAsync(ct);
+        var fileRefs = matters.SelectMany((matter, row) => (matter.Files ?? []).Select(file => (Row: row, file.Id))).ToList();
+        var stored = (await files.FindNamed(fileRefs.ConvertAll(each => each.Id), ct)).ToDictionary(file => file.Id);
+        return fileRefs.ConvertAll(each => (each.Row, stored[each.Id]));
     }
 
     /// <summary>The rows of a batch that are not held back, in their order.</summary>
-    public static IQueryable<UpwardRow> Leaving(this ExchangeDb db, UpwardBatch batch) =>
+    public static IQueryable<UpwardRow> OutgoingRows(this ExchangeDb db, UpwardBatch batch) =>
         db.Rows.Where(row => row.BatchId == batch.Id && row.Ordinal != null).OrderBy(row => row.Place);
 }

@@ -18,12 +18,12 @@ internal static class MakeUpwardBatch
         CancellationToken ct
     )
     {
-        if (await forms.OfBatch(request.Form, ct) is not { } form)
+        if (await forms.FindForBatch(request.Form, ct) is not { } form)
             return Refusal.OfField("no-form", "form", "没有这张报表，请从列表中选择。");
-        if (await db.Unsent(db.Caller.DivisionCode, form.Name).Select(one => one.Number).FirstOrDefaultAsync(ct) is { } open)
-            return Refusal.Of("batch-open", $"这张报表的{open}还没有上报，请先上报或者作废。");
-        var batch = Empty(form, db);
-        if (await gather.Into(batch, ct) is { } why)
+        if (await db.UnsentBatches(db.Caller.DivisionCode, form.Name).Select(one => one.Number).FirstOrDefaultAsync(ct) is { } openNumber)
+            return Refusal.Of("batch-open", $"这张报表的{openNumber}还没有上报，请先上报或者作废。");
+        var batch = NewEmptyBatch(form, db);
+        if (await gather.AddRowsTo(batch, ct) is { } why)
             return why;
         if (batch.Count + batch.Held == 0 && gather.Waiting > 0)
             return Refusal.Of("batch-open", $"有{gather.Waiting}条已列入其他单位尚未上报的批次，请联系其上报或者作废。");
@@ -37,7 +37,7 @@ internal static class MakeUpwardBatch
     }
 
     /// <summary>A batch of the caller without rows and number.</summary>
-    public static UpwardBatch Empty(UpwardForm form, ExchangeDb db) =>
+    public static UpwardBatch NewEmptyBatch(UpwardForm form, ExchangeDb db) =>
         new()
         {
             Id = NewId.Make(),
@@ -50,7 +50,7 @@ internal static class MakeUpwardBatch
             MadeAt = db.Now,
         };
 
-    public static IQueryable<UpwardBatch> Unsent(this ExchangeDb db, string division, string form) =>
+    public static IQueryable<UpwardBatch> UnsentBatches(this ExchangeDb db, string division, string form) =>
         db.Batches.Where(one =>
             one.Division == division && one.FormName == form && (one.State == UpwardBatchState.Draft || one.State == UpwardBatchState.Sealed)
         );

@@ -16,7 +16,7 @@ internal sealed record ManifestFile(string Name, string Sha256, long Size, int R
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Title { get; init; }
 
-    public bool Describes(byte[] content) => Size == content.Length && Sha256 == Convert.ToHexStringLower(SHA256.HashData(content));
+    public bool Matches(byte[] content) => Size == content.Length && Sha256 == Convert.ToHexStringLower(SHA256.HashData(content));
 
     public static ManifestFile Of(string name, byte[] content, int rows) => new(name, Convert.ToHexStringLower(SHA256.HashData(content)), content.Length, rows);
 }
@@ -45,15 +45,15 @@ internal sealed record Manifest(
     IReadOnlyList<ManifestFile> Files
 )
 {
-    public const int Present = 1;
-    public const string Rows = "rows.csv";
+    public const int CurrentFormat = 1;
+    public const string RowsFileName = "rows.csv";
 
     /// <summary>Division code of the receiving partner; null in a parcel for the bureau above.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? To { get; init; }
 
     /// <summary>Name in the zip of the attachment at a place, from 0.</summary>
-    public static string Attachment(int at) => $"files/{at + 1}";
+    public static string AttachmentName(int at) => $"files/{at + 1}";
 
     public byte[] ToBytes() => JsonSerializer.SerializeToUtf8Bytes(this, StoredJson.Options);
 }

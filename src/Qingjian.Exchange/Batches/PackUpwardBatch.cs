@@ -8,19 +8,19 @@ internal sealed class PackUpwardBatch(ExchangeDb db, FileStore files) : SendUpwa
 {
     public override async Task<Refusal?> Execute(UpwardBatch entity, EmptyRequest request, UnitOfWork work)
     {
-        if (!(await BatchTable.Of(entity, Db, work.Cancellation)).Try(out var table, out var why))
+        if (!(await BatchTable.Load(entity, Db, work.Cancellation)).Try(out var table, out var why))
             return why;
         var previous = await Db
             .Batches.Where(one => one.Division == entity.Division && one.FormName == entity.FormName && one.ParcelNumber != null)
             .OrderByDescending(one => one.ParcelNumber)
             .Select(one => new { one.ParcelNumber, one.ManifestSha256 })
             .FirstOrDefaultAsync(work.Cancellation);
-        var attached = (await Db.Attached(entity, files, work.Cancellation)).Select(
-            (each, at) => new ManifestFile(Manifest.Attachment(at), each.File.Sha256, each.File.Size, 0) { Row = each.Row, Title = each.File.Name }
+        var attached = (await Db.ListAttachments(entity, files, work.Cancellation)).Select(
+            (each, at) => new ManifestFile(Manifest.AttachmentName(at), each.File.Sha256, each.File.Size, 0) { Row = each.Row, Title = each.File.Name }
         );
         var (form, number) = (entity.Form, (previous?.ParcelNumber ?? 0) + 1);
         var manifest = new Manifest(
-            Manifest.Present,
+            Manifest.CurrentFormat,
             entity.Division,
             form.Name,
             form.Subject,
@@ -29,7 +29,7 @@ internal sealed class PackUpwardBatch(ExchangeDb db, FileStore files) : SendUpwa
             previous?.ManifestSha256,
             entity.Number,
             work.Now.ToOffset(BeijingTime.Offset),
-            [ManifestFile.Of(Manifest.Rows, table.Csv(byCodes: false), entity.Count), .. attached]
+            [ManifestFile.Of(Manifest.RowsFileName, table.ToCsv(byCodes: false), entity.Count), .. attached]
         )
         {
             To = form.Partner?.Area,

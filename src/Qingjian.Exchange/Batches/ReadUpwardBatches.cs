@@ -29,7 +29,7 @@ internal static class ReadUpwardBatches
         string? Partner
     );
 
-    public static readonly ListDefinition<UpwardBatch, Row> Definition = new("上报批次", Permission.ReadReports, batch => batch.MadeAt, batch => Of(batch))
+    public static readonly ListDefinition<UpwardBatch, Row> Definition = new("上报批次", Permission.ReadReports, batch => batch.MadeAt, batch => ToRow(batch))
     {
         Numbers = [each => each.Number],
         ["number"] = new("批次", 23),
@@ -45,15 +45,15 @@ internal static class ReadUpwardBatches
     /// <param name="format"><c>csv</c> has the platform's codes as headings; anything else is xlsx with its Chinese ones.</param>
     public static async Task<Outcome<FileContentHttpResult>> Download([ById<ExchangeDb>] UpwardBatch batch, string? format, ExchangeDb db, AuditTrail auditTrail, CancellationToken ct)
     {
-        if (!(await BatchTable.Of(batch, db, ct)).Try(out var table, out var why))
+        if (!(await BatchTable.Load(batch, db, ct)).Try(out var table, out var why))
             return why;
         await auditTrail.Record(new AuditRecord("upward-batch.export", UpwardBatchStateMachine.Type, batch.Id, $"下载{batch.Number}的上报文件 {batch.Count} 条"), ct);
         return string.Equals(format, "csv", StringComparison.OrdinalIgnoreCase)
-            ? TypedResults.File(table.Csv(byCodes: true), "text/csv; charset=utf-8", $"{batch.FormName}-{batch.Number}.csv")
-            : TypedResults.File(table.Xlsx(), XlsxBook.MediaType, $"{batch.FormName}-{batch.Number}.xlsx");
+            ? TypedResults.File(table.ToCsv(byCodes: true), "text/csv; charset=utf-8", $"{batch.FormName}-{batch.Number}.csv")
+            : TypedResults.File(table.ToXlsx(), XlsxBook.MediaType, $"{batch.FormName}-{batch.Number}.xlsx");
     }
 
-    private static Row Of(UpwardBatch batch) =>
+    private static Row ToRow(UpwardBatch batch) =>
         new(
             batch.Id,
             batch.Division,

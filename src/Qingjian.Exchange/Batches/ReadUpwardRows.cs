@@ -20,7 +20,7 @@ internal static class ReadUpwardRows
     private static readonly Tabs<UpwardRow, UpwardRowState> Tabs = new(row => row.State);
     private static readonly Orders<UpwardRow> Orders = new() { ["place"] = row => row.Place };
 
-    public static async Task<Outcome<Page<Row>>> OfBatch(
+    public static async Task<Outcome<Page<Row>>> ListOfBatch(
         string id,
         [AsParameters] ListQuery query,
         ExchangeDb db,
@@ -30,12 +30,12 @@ internal static class ReadUpwardRows
         if (!await db.Batches.AnyAsync(batch => batch.Id == id, ct))
             return Refusal.NotFound;
         var page = await db.Rows.AsNoTracking().Where(row => row.BatchId == id).ToPage(query, Orders, Tabs, ct);
-        var shown = page.Items.Select(row => row.Id).ToList();
-        var refused = await db.Returns.AsNoTracking().Where(one => shown.Contains(one.RowId)).ToDictionaryAsync(one => one.RowId, one => one.Reasons, ct);
+        var rowIds = page.Items.Select(row => row.Id).ToList();
+        var refused = await db.Returns.AsNoTracking().Where(one => rowIds.Contains(one.RowId)).ToDictionaryAsync(one => one.RowId, one => one.Reasons, ct);
         return page.As(row => new Row(row.Id, row.Matter.Title, row.Party, row.Matter.Path, row.Cause, row.State, refused.GetValueOrDefault(row.Id, row.Faults)));
     }
 
-    public static async Task<Outcome<Whole>> One([ById<ExchangeDb>] UpwardRow row, ExchangeDb db, CancellationToken ct)
+    public static async Task<Outcome<Whole>> ReadRow([ById<ExchangeDb>] UpwardRow row, ExchangeDb db, CancellationToken ct)
     {
         // A county reads its own row in a batch of the city.
         var form = await db.Batches.IgnoreQueryFilters().Where(batch => batch.Id == row.BatchId).Select(batch => batch.Form).SingleAsync(ct);
@@ -45,10 +45,10 @@ internal static class ReadUpwardRows
             .ToDictionaryAsync(one => one.Heading, ct);
         var cells = form.Columns.Zip(row.Cells, (column, text) =>
         {
-            var given = supplied.GetValueOrDefault(column.Name);
-            var pending = given is not null && row.Lacks(given, form);
-            return new Cell(column.Name, text, row.Blanks.Contains(column.Name), given?.Text, pending, [.. column.Codes?.Keys ?? []]);
+            var supplement = supplied.GetValueOrDefault(column.Name);
+            var pending = supplement is not null && row.IsOutdatedBy(supplement, form);
+            return new Cell(column.Name, text, row.Blanks.Contains(column.Name), supplement?.Text, pending, [.. column.Codes?.Keys ?? []]);
         });
-        return new Whole([.. cells], form.Partner is null && row.Matter.NotFor(db.Caller) is null);
+        return new Whole([.. cells], form.Partner is null && row.Matter.CheckMayCorrect(db.Caller) is null);
     }
 }

@@ -10,15 +10,15 @@ internal sealed class SealUpwardBatch(ExchangeDb db) : EntityAction<UpwardBatch,
     {
         var supplied =
             from row in db.Rows
-            join given in db.Supplements on new { row.FormName, row.MatterId } equals new { given.FormName, given.MatterId }
+            join supplement in db.Supplements on new { row.FormName, row.MatterId } equals new { supplement.FormName, supplement.MatterId }
             where row.BatchId == entity.Id
-            select new { Row = row, Given = given };
-        if ((await supplied.AsNoTracking().ToListAsync(work.Cancellation)).Find(each => each.Row.Lacks(each.Given, entity.Form)) is { } late)
+            select new { Row = row, Given = supplement };
+        if ((await supplied.AsNoTracking().ToListAsync(work.Cancellation)).Find(each => each.Row.IsOutdatedBy(each.Given, entity.Form)) is { } outdated)
             return Refusal.Of(
                 "batch-unchecked",
-                $"“{late.Row.Matter.Title}”的{late.Given.Heading}在核对以后又作了补填，还不在这一批里。请先重新核对，再定稿。"
+                $"“{outdated.Row.Matter.Title}”的{outdated.Given.Heading}在核对以后又作了补填，还不在这一批里。请先重新核对，再定稿。"
             );
-        work.AddHistory($"定稿，共{entity.Count}条").AddEvidenceDetail(await db.Leaving(entity).Select(row => row.Sha256).ToListAsync(work.Cancellation));
+        work.AddHistory($"定稿，共{entity.Count}条").AddEvidenceDetail(await db.OutgoingRows(entity).Select(row => row.Sha256).ToListAsync(work.Cancellation));
         return null;
     }
 }

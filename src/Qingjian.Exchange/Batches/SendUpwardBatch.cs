@@ -23,12 +23,12 @@ internal class SendUpwardBatch(ExchangeDb db) : EntityAction<UpwardBatch, EmptyR
         foreach (var returned in (await unsettled.ToListAsync(work.Cancellation)).Where(one => matters.Contains(one.MatterId)))
             if (await work.RunAction<ReturnedRow, CloseReturnedRow, string>(returned, entity.Number) is { } why)
                 return why;
-        var open = await db
+        var openEntries = await db
             .Entries.Where(one => one.FormName == entity.FormName && (one.State == OutsideEntryState.Waiting || one.State == OutsideEntryState.Changed))
             .ToDictionaryAsync(one => one.MatterId, work.Cancellation);
         foreach (var row in rows)
             if (
-                open.TryGetValue(row.MatterId, out var entry)
+                openEntries.TryGetValue(row.MatterId, out var entry)
                 && await work.RunAction<OutsideEntry, EnterByBatch, EnterByBatch.Sent>(entry, new(entity.Number, entity.Form.ByHeading(row.Cells))) is { } why
             )
                 return why;

@@ -6,9 +6,9 @@ namespace Qingjian.Exchange.Batches;
 /// <summary>The rows sent in the batches of the caller's area, for matching with receipts.</summary>
 internal sealed class SentUpwardRows(ExchangeDb db, UpwardForms forms) : ISentRows
 {
-    public async Task<IReadOnlyList<SentForm>> Forms(CancellationToken ct) =>
+    public async Task<IReadOnlyList<SentForm>> ListForms(CancellationToken ct) =>
         [
-            .. from form in await forms.All(ct)
+            .. from form in await forms.ListAll(ct)
             select new SentForm(form.Name, form.KnownBy, form.Columns.FirstOrDefault(column => column.Name == form.KnownBy)?.Code),
         ];
 

@@ -77,6 +77,6 @@ internal sealed class UpwardRow : IDivisionScoped
     public UpwardRowState State { get; set; }
 
     /// <summary>Whether the supplement was given, changed or withdrawn after this row was built.</summary>
-    public bool Lacks(Supplement given, UpwardForm form) =>
-        Blanks.Contains(given.Heading) && form.Columns.Zip(Cells).Any(cell => cell.First.Name == given.Heading && cell.First.Coded(given.Text) != cell.Second);
+    public bool IsOutdatedBy(Supplement supplement, UpwardForm form) =>
+        Blanks.Contains(supplement.Heading) && form.Columns.Zip(Cells).Any(cell => cell.First.Name == supplement.Heading && cell.First.ToCode(supplement.Text) != cell.Second);
 }

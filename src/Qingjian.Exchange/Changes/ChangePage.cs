@@ -10,26 +10,26 @@ internal sealed record ChangePage<T>(IReadOnlyList<T> Changes, long Cursor, bool
 /// <summary>How a feed goes on from a cursor, or why it cannot.</summary>
 internal static class Cursors
 {
-    private const int MaxLookedAt = 5_000;
+    private const int MaxScanned = 5_000;
 
     /// <summary>Reads the next page of a feed whose entries never expire.</summary>
     /// <param name="after">The reader's cursor.</param>
     /// <param name="end">The cursor of somebody who has read it all.</param>
-    /// <param name="upTo">Reads the changes between the reader's cursor and the given one.</param>
-    public static async Task<Outcome<ChangePage<T>>> Next<T>(long after, long end, Func<long, Task<IReadOnlyList<T>>> upTo)
+    /// <param name="readUpTo">Reads the changes between the reader's cursor and the given one.</param>
+    public static async Task<Outcome<ChangePage<T>>> ReadNextPage<T>(long after, long end, Func<long, Task<IReadOnlyList<T>>> readUpTo)
     {
         if (after < 0 || after > end)
-            return Unknown();
-        var cursor = Math.Min(after + MaxLookedAt, end);
-        return new ChangePage<T>(await upTo(cursor), cursor, cursor < end);
+            return RefuseUnknown();
+        var cursor = Math.Min(after + MaxScanned, end);
+        return new ChangePage<T>(await readUpTo(cursor), cursor, cursor < end);
     }
 
-    public static Refusal Expired() =>
+    public static Refusal RefuseExpired() =>
         Refusal
             .Of("cursor-expired", "这个游标之后的变更已有一部分不再保留。请重新导出所需的数据，再不带 after 从头读取变更。")
             .WithStatus(StatusCodes.Status410Gone);
 
-    public static Refusal Unknown() =>
+    public static Refusal RefuseUnknown() =>
         Refusal
             .Of("cursor-unknown", "本系统没有给出过这个游标，或者数据已从备份恢复。请重新导出所需的数据，再不带 after 从头读取变更。")
             .WithStatus(StatusCodes.Status410Gone);

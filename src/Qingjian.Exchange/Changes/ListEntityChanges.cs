@@ -6,7 +6,7 @@ internal static class ListEntityChanges
     private const string Episode = "episode";
 
     /// <summary>The entity kinds in the feed, each with the permission needed to open one. Staff files, drafts and examinations are more restricted.</summary>
-    public static readonly IReadOnlyDictionary<string, Permission> Told = new Dictionary<string, Permission>
+    public static readonly IReadOnlyDictionary<string, Permission> FeedKinds = new Dictionary<string, Permission>
     {
         ["mark"] = Permission.ReadReadings,
         ["card"] = Permission.ReadVerdicts,
@@ -39,21 +39,21 @@ internal static class ListEntityChanges
         long after = 0
     )
     {
-        List<string> kinds = [.. Told.Where(kind => caller.Current.May(kind.Value)).Select(kind => kind.Key)];
-        return await Cursors.Next<Change>(after, await steps.Length(ct), async cursor =>
+        List<string> kinds = [.. FeedKinds.Where(kind => caller.Current.May(kind.Value)).Select(kind => kind.Key)];
+        return await Cursors.ReadNextPage<Change>(after, await steps.Length(ct), async cursor =>
             [
-                .. (await steps.Between(after, cursor, kinds, ct))
-                    .Concat(await FromAbove(cursor))
+                .. (await steps.ListBetween(after, cursor, kinds, ct))
+                    .Concat(await ListCityEpisodes(cursor))
                     .Select(step => new Change(step.Kind, step.Id, step.Act, step.At, step.Division, step.FromState, step.ToState)),
             ]
         );
 
         // A city's episode binds its counties, so they receive its changes too.
-        async Task<List<EntityMoved>> FromAbove(long cursor)
+        async Task<List<EntityMoved>> ListCityEpisodes(long cursor)
         {
             await using var system = scopes.AsSystem();
-            var (own, all) = (caller.Current.Division, await system.ServiceProvider.GetRequiredService<StepFeed>().Between(after, cursor, [Episode], ct));
-            return all.FindAll(step => DivisionScope.Prefix(step.Division) is var area && area != own && own.StartsWith(area, StringComparison.Ordinal));
+            var (callerArea, all) = (caller.Current.Division, await system.ServiceProvider.GetRequiredService<StepFeed>().ListBetween(after, cursor, [Episode], ct));
+            return all.FindAll(step => DivisionScope.Prefix(step.Division) is var area && area != callerArea && callerArea.StartsWith(area, StringComparison.Ordinal));
         }
     }
 }

@@ -12,7 +12,7 @@ internal static class ListSiteChanges
 
     /// <param name="after">The cursor of the last response; without it the feed begins with the installation's first value.</param>
     public static async Task<Outcome<ChangePage<Change>>> Handle(ISiteChanges sites, CancellationToken ct, long after = 0) =>
-        await Cursors.Next<Change>(after, await sites.Last(ct), async cursor =>
-            [.. (await sites.Between(after, cursor, ct)).Select(each => new Change(each.SiteId, each.Period, each.Time, each.Values))]
+        await Cursors.ReadNextPage<Change>(after, await sites.FindLastPosition(ct), async cursor =>
+            [.. (await sites.ListChanges(after, cursor, ct)).Select(each => new Change(each.SiteId, each.Period, each.Time, each.Values))]
         );
 }

@@ -5,7 +5,7 @@ namespace Qingjian.Exchange.Changes;
 /// <summary>Values of the reader's outlets that arrived or were revised, each period with its current values.</summary>
 internal static class ListValueChanges
 {
-    private const int MaxLookedAt = 10_000,
+    private const int MaxScanned = 10_000,
         MaxShown = 500;
 
     /// <param name="OfRecord">The logger is the one whose values count for the outlet.</param>
@@ -29,14 +29,14 @@ internal static class ListValueChanges
     )
     {
         var cursor = after ?? 0;
-        var changes = readings.Changes(cursor, MaxLookedAt);
+        var changes = readings.ListChanges(cursor, MaxScanned);
         // The cursor is checked after the read, so that changes discarded in the meantime are noticed too.
-        if (after is not null && readings.Changes(0, 1) is [var oldest])
+        if (after is not null && readings.ListChanges(0, 1) is [var oldest])
         {
             if (cursor < oldest.Position - 1)
-                return Cursors.Expired();
-            if (changes.Count == 0 && readings.Changes(cursor - 1, 1).Count == 0)
-                return Cursors.Unknown();
+                return Cursors.RefuseExpired();
+            if (changes.Count == 0 && readings.ListChanges(cursor - 1, 1).Count == 0)
+                return Cursors.RefuseUnknown();
         }
         var shown = new List<Change>();
         foreach (var change in changes.TakeWhile(_ => shown.Count < MaxShown))
@@ -46,7 +46,7 @@ internal static class ListValueChanges
                 if (FiguresOf(change, logger, readings) is { Count: > 0 } figures)
                     shown.Add(new(change.Mn, change.Kind, change.Time, change.Late, figures));
         }
-        return new ChangePage<Change>(shown, cursor, changes.Count == MaxLookedAt || (changes.Count > 0 && cursor < changes[^1].Position));
+        return new ChangePage<Change>(shown, cursor, changes.Count == MaxScanned || (changes.Count > 0 && cursor < changes[^1].Position));
     }
 
     private static List<Figure> FiguresOf(ReadingChange change, Station logger, IReadings readings) =>

@@ -39,7 +39,7 @@ internal static class ReadMatter
         // Titles and deadlines are written for the bureau. Enterprises and other authorities have pages that show them less.
         if (
             caller.Current is not { EnterpriseId: null, IsOutside: false }
-            || !ListEntityChanges.Told.TryGetValue(kind, out var permission)
+            || !ListEntityChanges.FeedKinds.TryGetValue(kind, out var permission)
             || !caller.Current.May(permission)
         )
             return Refusal.NotFound;

@@ -21,14 +21,14 @@ internal sealed class TellWebhooks(IWebhooks webhooks, ISources sources, TimePro
             .AddSingleton(new WebhookKind(Verdict, "超标和预警", Permission.ReadVerdicts))
             .AddSingleton(new WebhookKind(Alarm, "报警条件触发", Permission.ReadDuty))
             .AddSingleton(new WebhookKind(Silence, "传输中断和恢复", Permission.ReadReadings));
-        foreach (var (kind, permission) in ListEntityChanges.Told)
+        foreach (var (kind, permission) in ListEntityChanges.FeedKinds)
             services.AddSingleton(all => new WebhookKind(kind, all.GetRequiredService<ObjectWords>().All[kind], permission));
         services.AddHandler<VerdictReached, TellWebhooks>().AddHandler<ExceedanceEnded, TellWebhooks>().AddHandler<AlarmConditionRaised, TellWebhooks>();
         services.AddHandler<LinkSilent, TellWebhooks>().AddHandler<LinkBack, TellWebhooks>();
     }
 
     public Task HandleEvent(VerdictReached message, CancellationToken ct) =>
-        webhooks.Tell(
+        webhooks.Publish(
             new($"{message.VerdictId} {message.Trigger}", Verdict, "reached", message.VerdictId, message.Division, clock.GetUtcNow(), $"/verdicts/{message.VerdictId}")
             {
                 State = message.Trigger,
@@ -39,12 +39,12 @@ internal sealed class TellWebhooks(IWebhooks webhooks, ISources sources, TimePro
 
     public Task HandleEvent(ExceedanceEnded message, CancellationToken ct) =>
         message.Withdrawn is { } id
-            ? AtOutlet(message.OutletId, new(id, Verdict, "withdrawn", id, "", clock.GetUtcNow(), $"/verdicts/{id}"), ct)
+            ? NotifyForOutlet(message.OutletId, new(id, Verdict, "withdrawn", id, "", clock.GetUtcNow(), $"/verdicts/{id}"), ct)
             : Task.CompletedTask;
 
     public async Task HandleEvents(IReadOnlyList<AlarmConditionRaised> messages, CancellationToken ct)
     {
-        var outlets = await sources.Outlets([.. messages.Select(fact => fact.OutletId).Distinct()], ct);
+        var outlets = await sources.LoadOutlets([.. messages.Select(fact => fact.OutletId).Distinct()], ct);
         var events =
             from fact in messages
             join outlet in outlets.Values on fact.OutletId equals outlet.Id
@@ -53,18 +53,18 @@ internal sealed class TellWebhooks(IWebhooks webhooks, ISources sources, TimePro
                 State = fact.Colour,
                 OutletId = outlet.Id,
             };
-        await webhooks.TellAll([.. events], ct);
+        await webhooks.PublishAll([.. events], ct);
     }
 
     public Task HandleEvent(LinkSilent message, CancellationToken ct) =>
-        AtOutlet(message.OutletId, new($"{message.SilenceId} {message.OutletId}", Silence, "began", message.SilenceId, "", message.Since, "/links/silences"), ct);
+        NotifyForOutlet(message.OutletId, new($"{message.SilenceId} {message.OutletId}", Silence, "began", message.SilenceId, "", message.Since, "/links/silences"), ct);
 
     public Task HandleEvent(LinkBack message, CancellationToken ct) =>
-        AtOutlet(message.OutletId, new($"{message.SilenceId} {message.OutletId}", Silence, "ended", message.SilenceId, "", message.At, "/links/silences"), ct);
+        NotifyForOutlet(message.OutletId, new($"{message.SilenceId} {message.OutletId}", Silence, "ended", message.SilenceId, "", message.At, "/links/silences"), ct);
 
-    private async Task AtOutlet(string outletId, WebhookEvent happened, CancellationToken ct)
+    private async Task NotifyForOutlet(string outletId, WebhookEvent webhookEvent, CancellationToken ct)
     {
-        if (await sources.Outlet(outletId, ct) is { } outlet)
-            await webhooks.Tell(happened with { Division = outlet.Division, OutletId = outletId }, ct);
+        if (await sources.FindOutlet(outletId, ct) is { } outlet)
+            await webhooks.Publish(webhookEvent with { Division = outlet.Division, OutletId = outletId }, ct);
     }
 }

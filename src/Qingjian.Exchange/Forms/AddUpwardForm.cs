@@ -19,26 +19,26 @@ internal static class AddUpwardForm
     internal sealed record Sheet(string Subject, IReadOnlyList<string> FileIds);
 
     /// <param name="KnownBy">Heading of the column by which receipts name a row.</param>
-    internal sealed record Understood(IReadOnlyList<UpwardColumn> Columns, string KnownBy);
+    internal sealed record ParsedForm(IReadOnlyList<UpwardColumn> Columns, string KnownBy);
 
     /// <summary>Shows how the sheet is parsed; nothing is stored.</summary>
-    public static async Task<Outcome<Understood>> Preview(Sheet sheet, UpwardForms forms, FileStore files, CancellationToken ct) =>
-        (await Read(sheet, forms, files, ct)).Try(out var found, out var why) ? found.Read : why;
+    public static async Task<Outcome<ParsedForm>> Preview(Sheet sheet, UpwardForms forms, FileStore files, CancellationToken ct) =>
+        (await ParseSheet(sheet, forms, files, ct)).Try(out var found, out var why) ? found.Read : why;
 
     public static async Task<Outcome<Added>> Handle([Validated] Request request, ExchangeDb db, UpwardForms forms, IEnumerable<ISentRows> senders, FileStore files, CancellationToken ct)
     {
-        if (!(await Read(new(request.Subject, request.FileIds), forms, files, ct)).Try(out var sheet, out var why))
+        if (!(await ParseSheet(new(request.Subject, request.FileIds), forms, files, ct)).Try(out var sheet, out var why))
             return why;
         var (rows, read) = sheet;
         var name = UserInput.Line(request.Name);
-        var last = await db.OwnForms.AsNoTracking().Where(one => one.Name == name).OrderByDescending(one => one.Edition).FirstOrDefaultAsync(ct);
-        if (last is null ? await IsTaken(name, senders, ct) : last.Area != db.Caller.DivisionCode || last.Form.Subject != rows.Subject)
+        var lastEdition = await db.OwnForms.AsNoTracking().Where(one => one.Name == name).OrderByDescending(one => one.Edition).FirstOrDefaultAsync(ct);
+        if (lastEdition is null ? await IsTaken(name, senders, ct) : lastEdition.Area != db.Caller.DivisionCode || lastEdition.Form.Subject != rows.Subject)
             return Refusal.OfField("form-name", "name", "这个名称已经用于其他单位或者其他内容的报表，请换一个名称。");
-        var edition = (last?.Edition ?? 0) + 1;
+        var edition = (lastEdition?.Edition ?? 0) + 1;
         var form = new UpwardForm(name, rows.Subject, UserInput.Line(request.Source), read.KnownBy, read.Columns, request.DateFormat, request.Since, edition);
-        if (form.Fault(rows) is { } unfit)
-            return unfit;
-        var own = new OwnForm
+        if (form.Validate(rows) is { } refusal)
+            return refusal;
+        var ownForm = new OwnForm
         {
             Id = NewId.Make(),
             Name = name,
@@ -46,14 +46,14 @@ internal static class AddUpwardForm
             Area = db.Caller.DivisionCode,
             Form = form,
         };
-        db.Add(own);
-        await db.Commit(new AuditRecord("upward-form.add", "upward-form", own.Id, $"添加报表“{name}”第{edition}版").AddEvidence("config", form), ct);
+        db.Add(ownForm);
+        await db.Commit(new AuditRecord("upward-form.add", "upward-form", ownForm.Id, $"添加报表“{name}”第{edition}版").AddEvidence("config", form), ct);
         return new Added(edition);
     }
 
-    private static async Task<Outcome<(IReportable Rows, Understood Read)>> Read(Sheet sheet, UpwardForms forms, FileStore files, CancellationToken ct)
+    private static async Task<Outcome<(IReportable Rows, ParsedForm Read)>> ParseSheet(Sheet sheet, UpwardForms forms, FileStore files, CancellationToken ct)
     {
-        if (forms.Rows(sheet.Subject) is not { } rows)
+        if (forms.FindReportable(sheet.Subject) is not { } rows)
             return Refusal.OfField("form-subject", "subject", "请从列表中选择上报内容。");
         if (await files.Find(sheet.FileIds, ct) is not [var file])
             return Refusal.OfField("no-file", "fileIds", "请上传一个表格文件。");
@@ -63,13 +63,13 @@ internal static class AddUpwardForm
         content.Position = 0;
         if (!FormSheet.Read(content, rows).Try(out var read, out var why))
             return Refusal.OfField(why.Code, "fileIds", why.Message);
-        return (rows, new Understood(read.Columns, read.KnownBy));
+        return (rows, new ParsedForm(read.Columns, read.KnownBy));
     }
 
     private static async Task<bool> IsTaken(string name, IEnumerable<ISentRows> senders, CancellationToken ct)
     {
         foreach (var sender in senders)
-            if ((await sender.Forms(ct)).Any(form => form.Name == name))
+            if ((await sender.ListForms(ct)).Any(form => form.Name == name))
                 return true;
         return false;
     }

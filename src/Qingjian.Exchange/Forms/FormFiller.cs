@@ -10,28 +10,28 @@ namespace Qingjian.Exchange.Forms;
 internal sealed record FilledRow(List<string> Cells, string KnownAs, List<string> Blanks, List<string> Faults);
 
 /// <summary>Puts matters into a form, and checks them as its platform would.</summary>
-/// <param name="personal">Identity numbers and the like are filled in too, for a person who copies them.</param>
-internal sealed class FormFiller(UpwardForm form, bool personal = false)
+/// <param name="includePersonal">Identity numbers and the like are filled in too, for a person who copies them.</param>
+internal sealed class FormFiller(UpwardForm form, bool includePersonal = false)
 {
-    private readonly List<(UpwardColumn Column, Regex? Fitting)> columns = [.. form.Columns.Select(column => (column, column.Fitting()))];
+    private readonly List<(UpwardColumn Column, Regex? Fitting)> columns = [.. form.Columns.Select(column => (column, column.CompilePattern()))];
 
     /// <param name="matter">The matter in its current state.</param>
     /// <param name="supplied">What a person has supplied for a heading; it counts only while the program has no value.</param>
     public FilledRow Fill(MatterFields matter, Func<string, string?> supplied)
     {
         var row = new FilledRow([], "", [], []);
-        foreach (var (column, fitting) in columns)
+        foreach (var (column, pattern) in columns)
         {
             var value = column.Field is { } field ? matter.Value(field) : column.Text;
-            var word = form.Written(personal && value is PersonalField own ? own.Text : value);
+            var word = form.FormatValue(includePersonal && value is PersonalField personalField ? personalField.Text : value);
             if (word.Length == 0)
             {
                 row.Blanks.Add(column.Name);
                 word = supplied(column.Name) ?? "";
             }
-            var text = column.Coded(word);
+            var text = column.ToCode(word);
             row.Cells.Add(text);
-            if (Fault(column, fitting, text) is { } fault)
+            if (ValidateCell(column, pattern, text) is { } fault)
                 row.Faults.Add(fault);
             if (column.Name == form.KnownBy)
                 row = row with { KnownAs = text };
@@ -39,12 +39,12 @@ internal sealed class FormFiller(UpwardForm form, bool personal = false)
         return row;
     }
 
-    public string? Fault(UpwardColumn column, string text) => Fault(column, columns.Find(each => each.Column == column).Fitting, text);
+    public string? ValidateCell(UpwardColumn column, string text) => ValidateCell(column, columns.Find(each => each.Column == column).Fitting, text);
 
-    private string? Fault(UpwardColumn column, Regex? fitting, string text) =>
+    private string? ValidateCell(UpwardColumn column, Regex? pattern, string text) =>
         text.Length == 0 ? (column.Required || column.Name == form.KnownBy ? $"缺少{column.Name}" : null)
         : column.Codes?.Values.Contains(text) == false ? $"{column.Name}“{text}”没有对应的代码"
         : text.Length > column.Most ? $"{column.Name}超过{column.Most}个字"
-        : fitting?.IsMatch(text) == false ? $"{column.Name}“{text}”不合格式"
+        : pattern?.IsMatch(text) == false ? $"{column.Name}“{text}”不合格式"
         : null;
 }

@@ -19,10 +19,10 @@ internal static class FormSheet
     public static byte[] Write(UpwardForm form, IReportable rows)
     {
         using var file = new MemoryStream();
-        SheetTemplate.Write(file, "报表的列", Headings(rows), form.Columns.Select(Line));
+        SheetTemplate.Write(file, "报表的列", TemplateColumns(rows), form.Columns.Select(ToSheetRow));
         return file.ToArray();
 
-        IReadOnlyList<SheetCell> Line(UpwardColumn column) =>
+        IReadOnlyList<SheetCell> ToSheetRow(UpwardColumn column) =>
             [
                 new(column.Name),
                 new(column.Code),
@@ -42,31 +42,31 @@ internal static class FormSheet
         if (!SheetReader.Read(content).Try(out var table, out var why))
             return why;
         if (table.FirstOrDefault(row => row.Cells.Contains(Name) && row.Cells.Contains(Field)) is not { } head)
-            return Unfit($"没有找到“{Name}”和“{Field}”两列。请下载一张现有报表，在它上面修改。");
-        var (headings, titles) = (Headings(rows), head.Cells.ToList());
+            return RefuseSheet($"没有找到“{Name}”和“{Field}”两列。请下载一张现有报表，在它上面修改。");
+        var (headings, titles) = (TemplateColumns(rows), head.Cells.ToList());
         var (columns, keys) = (new List<UpwardColumn>(), new List<string>());
         foreach (var line in table.Where(row => row.Number > head.Number))
         {
             var cells = new Cells(headings, new(line.Number, headings.ConvertAll(heading => line.Cell(titles.IndexOf(heading.Title)))));
-            columns.Add(Column(cells));
+            columns.Add(ParseColumn(cells));
             if (cells.Flag(Key))
                 keys.Add(columns[^1].Name);
             if (cells.Faults.GroupByField().FirstOrDefault() is { Value: [var fault, ..] } wrong)
-                return Unfit($"第{line.Number}行“{wrong.Key}”：{fault}");
+                return RefuseSheet($"第{line.Number}行“{wrong.Key}”：{fault}");
         }
         if (columns.Count > SheetReader.MaxColumns)
-            return Unfit($"一张报表最多{SheetReader.MaxColumns}列，请删去多余的行。");
-        return keys is [var key] ? (columns, key) : Unfit($"请在一行（只能一行）的“{Key}”填“是”：平台的回执用这一列指明是哪一条。");
+            return RefuseSheet($"一张报表最多{SheetReader.MaxColumns}列，请删去多余的行。");
+        return keys is [var key] ? (columns, key) : RefuseSheet($"请在一行（只能一行）的“{Key}”填“是”：平台的回执用这一列指明是哪一条。");
     }
 
-    private static UpwardColumn Column(Cells cells)
+    private static UpwardColumn ParseColumn(Cells cells)
     {
-        var (max, codes) = (cells.Whole(Most), new Dictionary<string, string>());
+        var (max, codes) = (cells.ReadInteger(Most), new Dictionary<string, string>());
         if (max < 1)
-            cells.Fault(Most, "应当大于0。");
+            cells.AddFault(Most, "应当大于0。");
         foreach (var pair in cells.Text(Codes).Split(['；', ';', '\n'], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries))
             if (pair.Split(['=', '＝'], StringSplitOptions.TrimEntries) is not [{ Length: > 0 } word, { Length: > 0 } code] || !codes.TryAdd(word, code))
-                cells.Fault(Codes, $"“{pair}”应写成“在产=1”，每个词只写一次。");
+                cells.AddFault(Codes, $"“{pair}”应写成“在产=1”，每个词只写一次。");
         return new(
             cells.RequireLine(Name, 60),
             cells.Optional(Code),
@@ -83,9 +83,9 @@ internal static class FormSheet
         );
     }
 
-    private static Refusal Unfit(string said) => Refusal.Of("form-sheet", said);
+    private static Refusal RefuseSheet(string message) => Refusal.Of("form-sheet", message);
 
-    private static List<TemplateColumn> Headings(IReportable rows) =>
+    private static List<TemplateColumn> TemplateColumns(IReportable rows) =>
         [
             new(Name, "平台模板里的列名，按模板的顺序每列一行。", Required: true, Example: "单位名称", Width: 24),
             new(Code, "平台的字段代码，用作CSV文件的表头；不填时用列名。", Example: "DWMC"),

@@ -5,11 +5,11 @@ internal static class ReadUpwardForms
 {
     internal sealed record View(IReadOnlyList<UpwardForm> Forms, IReadOnlyList<string> Subjects);
 
-    public static async Task<Ok<View>> All(UpwardForms forms, CancellationToken ct) =>
-        TypedResults.Ok(new View(await forms.All(ct), [.. forms.Subjects.Select(rows => rows.Subject)]));
+    public static async Task<Ok<View>> ListForms(UpwardForms forms, CancellationToken ct) =>
+        TypedResults.Ok(new View(await forms.ListAll(ct), [.. forms.Subjects.Select(rows => rows.Subject)]));
 
-    public static async Task<Outcome<FileContentHttpResult>> Sheet(string name, UpwardForms forms, CancellationToken ct) =>
-        await forms.Named(name, ct) is { } form && forms.Rows(form.Subject) is { } rows
+    public static async Task<Outcome<FileContentHttpResult>> DownloadSheet(string name, UpwardForms forms, CancellationToken ct) =>
+        await forms.FindByName(name, ct) is { } form && forms.FindReportable(form.Subject) is { } rows
             ? TypedResults.File(FormSheet.Write(form, rows), XlsxBook.MediaType, $"{form.Name}-第{form.Edition}版.xlsx")
             : Refusal.NotFound;
 }

@@ -15,16 +15,16 @@ internal sealed class Supplement
     public required string Text { get; set; }
 
     /// <summary>The texts of a form by matter and heading.</summary>
-    /// <param name="only">Ids of the matters; null for all.</param>
-    public static Task<Dictionary<(string MatterId, string Heading), string>> Of(
+    /// <param name="matterIds">Ids of the matters; null for all.</param>
+    public static Task<Dictionary<(string MatterId, string Heading), string>> LoadTexts(
         ExchangeDb db,
         string form,
-        IReadOnlyList<string>? only,
+        IReadOnlyList<string>? matterIds,
         CancellationToken ct
     )
     {
         var all = db.Supplements.AsNoTracking().Where(one => one.FormName == form);
-        return (only is null ? all : all.Where(one => only.Contains(one.MatterId))).ToDictionaryAsync(
+        return (matterIds is null ? all : all.Where(one => matterIds.Contains(one.MatterId))).ToDictionaryAsync(
             one => (one.MatterId, one.Heading),
             one => one.Text,
             ct
@@ -34,7 +34,7 @@ internal sealed class Supplement
     /// <summary>Stages a supplied text without committing. A value that the program has must be corrected in the matter itself, so that both agree.</summary>
     /// <param name="blanks">The headings for which the program has no value.</param>
     /// <returns>What was done, for the audit log.</returns>
-    public static async Task<Outcome<string>> Give(
+    public static async Task<Outcome<string>> SetText(
         ExchangeDb db,
         string form,
         ReportedMatter matter,
@@ -47,8 +47,8 @@ internal sealed class Supplement
         if (!blanks.Contains(heading))
             return Refusal.OfField("not-blank", "heading", "只能补填本系统没有的内容。已有的内容，请到事项的页面更正。");
         var text = UserInput.Text(typed);
-        if (await db.Supplements.FindAsync([form, matter.Id, heading], ct) is { } given)
-            given.Text = text;
+        if (await db.Supplements.FindAsync([form, matter.Id, heading], ct) is { } existing)
+            existing.Text = text;
         else
             db.Add(
                 new Supplement

@@ -24,12 +24,12 @@ internal sealed record UpwardColumn(
 )
 {
     /// <summary>Converts a label to the platform's code; a label without a code is returned unchanged.</summary>
-    public string Coded(string word) => Codes?.GetValueOrDefault(word) ?? word;
+    public string ToCode(string word) => Codes?.GetValueOrDefault(word) ?? word;
 
     /// <summary>Compiles the pattern without backtracking, so that matching takes linear time whatever a bureau has written.</summary>
     /// <exception cref="ArgumentException">The pattern is malformed.</exception>
     /// <exception cref="NotSupportedException">The pattern uses lookahead or lookbehind.</exception>
-    public Regex? Fitting() => Pattern is null ? null : new($"^(?:{Pattern})\\z", RegexOptions.NonBacktracking | RegexOptions.CultureInvariant);
+    public Regex? CompilePattern() => Pattern is null ? null : new($"^(?:{Pattern})\\z", RegexOptions.NonBacktracking | RegexOptions.CultureInvariant);
 }
 
 /// <summary>报表: the columns, codes and required fields of an upper platform.</summary>
@@ -61,13 +61,13 @@ internal sealed record UpwardForm(
     public Partner? Partner { get; init; }
 
     /// <summary>One of the program's values as text; empty where nothing is known.</summary>
-    public string Written(object? value) =>
+    public string FormatValue(object? value) =>
         value switch
         {
             PersonalField => "",
             bool yes => yes ? "是" : "否",
             DateOnly day => day.ToString(DateFormat, CultureInfo.InvariantCulture),
-            decimal number => UserInput.Trimmed(number).ToString(CultureInfo.InvariantCulture),
+            decimal number => UserInput.TrimZeros(number).ToString(CultureInfo.InvariantCulture),
             _ => Convert.ToString(value, CultureInfo.InvariantCulture)?.Trim() ?? "",
         };
 
@@ -76,13 +76,13 @@ internal sealed record UpwardForm(
 
     /// <summary>Refuses if the form is faulty, so that no batch can be made in it; otherwise null.</summary>
     /// <param name="rows">The subject of the form; null where the program has no such subject.</param>
-    public Refusal? Fault(IReportable? rows)
+    public Refusal? Validate(IReportable? rows)
     {
-        var faults = rows is null ? [$"没有“{Subject}”这种上报内容。"] : Faults([.. rows.Fields]).ToList();
+        var faults = rows is null ? [$"没有“{Subject}”这种上报内容。"] : ListFaults([.. rows.Fields]).ToList();
         return faults.Count == 0 ? null : Refusal.Of("form-unfit", $"报表“{Name}”有误：{string.Concat(faults.Take(5))}请改正后重新上传。");
     }
 
-    private IEnumerable<string> Faults(HashSet<string> fields)
+    private IEnumerable<string> ListFaults(HashSet<string> fields)
     {
         if (!DateFormats.Contains(DateFormat))
             yield return "日期的写法不在可选的三种之内。";
@@ -96,16 +96,16 @@ internal sealed record UpwardForm(
                 yield return $"“{column.Name}”取自“{field}”，{Subject}没有这一项。";
             if (column is { Field: not null, Text: not null })
                 yield return $"“{column.Name}”不能既取自数据又有固定值。";
-            if (!Compiles(column))
+            if (!HasValidPattern(column))
                 yield return $"“{column.Name}”的格式不是可用的正则表达式。";
         }
     }
 
-    private static bool Compiles(UpwardColumn column)
+    private static bool HasValidPattern(UpwardColumn column)
     {
         try
         {
-            _ = column.Fitting();
+            _ = column.CompilePattern();
             return true;
         }
         catch (Exception fault) when (fault is ArgumentException or NotSupportedException)

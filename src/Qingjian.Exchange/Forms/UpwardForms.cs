@@ -31,41 +31,41 @@ internal sealed class UpwardForms(ExchangeDb db, ShippedForms shipped, IEnumerab
 {
     public IEnumerable<IReportable> Subjects => reportable;
 
-    public IReportable? Rows(string subject) => reportable.FirstOrDefault(rows => rows.Subject == subject);
+    public IReportable? FindReportable(string subject) => reportable.FirstOrDefault(rows => rows.Subject == subject);
 
-    public IReportable? Rows(UpwardForm form) => form.Partner is { } partner ? partners.For(partner) : Rows(form.Subject);
+    public IReportable? FindReportable(UpwardForm form) => form.Partner is { } partner ? partners.GetReportable(partner) : FindReportable(form.Subject);
 
     /// <summary>The form in which clues and their results go to a partner. Each partner has its own form, and so its own parcel sequence, which restarts when
     /// its name or code is corrected.</summary>
-    public UpwardForm For(Partner partner)
+    public UpwardForm BuildPartnerForm(Partner partner)
     {
-        var rows = partners.For(partner);
+        var rows = partners.GetReportable(partner);
         var columns = rows.Fields.Select(field => new UpwardColumn(field, Field: field)).ToList();
         return new($"线索移送和反馈（致{partner.Area}{partner.Name}）", rows.Subject, "两地系统之间的交换格式", columns[0].Name, columns) { Partner = partner };
     }
 
-    /// <summary>A form in which a batch can be made: that of a partner, or one of <see cref="All"/>.</summary>
-    public async Task<UpwardForm?> OfBatch(string name, CancellationToken ct)
+    /// <summary>A form in which a batch can be made: that of a partner, or one of <see cref="ListAll"/>.</summary>
+    public async Task<UpwardForm?> FindForBatch(string name, CancellationToken ct)
     {
         var division = db.Caller.DivisionCode;
-        var known = await db.Senders.AsNoTracking().Where(one => one.Division == division).ToListAsync(ct);
-        return known.Select(one => one.AsPartner()).OfType<Partner>().Select(For).FirstOrDefault(form => form.Name == name) ?? await Named(name, ct);
+        var senders = await db.Senders.AsNoTracking().Where(one => one.Division == division).ToListAsync(ct);
+        return senders.Select(one => one.AsPartner()).OfType<Partner>().Select(BuildPartnerForm).FirstOrDefault(form => form.Name == name) ?? await FindByName(name, ct);
     }
 
-    public async Task<IReadOnlyList<UpwardForm>> All(CancellationToken ct)
+    public async Task<IReadOnlyList<UpwardForm>> ListAll(CancellationToken ct)
     {
-        var own = await db.OwnForms.AsNoTracking().OrderBy(one => one.Name).ThenByDescending(one => one.Edition).ToListAsync(ct);
-        return [.. own.Where(one => Shares(DivisionScope.Prefix(one.Area))).Select(one => one.Form).Concat(shipped.On(db.Today)).DistinctBy(form => form.Name)];
+        var ownForms = await db.OwnForms.AsNoTracking().OrderBy(one => one.Name).ThenByDescending(one => one.Edition).ToListAsync(ct);
+        return [.. ownForms.Where(one => IsRelatedArea(DivisionScope.Prefix(one.Area))).Select(one => one.Form).Concat(shipped.On(db.Today)).DistinctBy(form => form.Name)];
     }
 
-    public async Task<UpwardForm?> Named(string name, CancellationToken ct) => (await All(ct)).FirstOrDefault(form => form.Name == name);
+    public async Task<UpwardForm?> FindByName(string name, CancellationToken ct) => (await ListAll(ct)).FirstOrDefault(form => form.Name == name);
 
     /// <summary>Finds a form regardless of area, because a city may use one county's form for all counties.</summary>
-    public async Task<UpwardForm?> OfAnyArea(string name, CancellationToken ct) =>
+    public async Task<UpwardForm?> FindInAnyArea(string name, CancellationToken ct) =>
         (await db.OwnForms.AsNoTracking().Where(one => one.Name == name).OrderByDescending(one => one.Edition).FirstOrDefaultAsync(ct))?.Form
         ?? shipped.On(db.Today).FirstOrDefault(form => form.Name == name);
 
     /// <summary>Whether the bureau of an area is the caller's, or one above or below it.</summary>
-    public bool Shares(string area) =>
+    public bool IsRelatedArea(string area) =>
         area.StartsWith(db.Caller.Division, StringComparison.Ordinal) || db.Caller.Division.StartsWith(area, StringComparison.Ordinal);
 }

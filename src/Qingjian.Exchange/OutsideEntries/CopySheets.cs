@@ -18,17 +18,17 @@ internal sealed record CopySheet(UpwardForm Form, MatterFields Fields, FormFille
 
 internal sealed class CopySheets(ExchangeDb db, UpwardForms forms)
 {
-    public async Task<Outcome<CopySheet>> Of(OutsideEntry entry, CancellationToken ct)
+    public async Task<Outcome<CopySheet>> LoadSheet(OutsideEntry entry, CancellationToken ct)
     {
         // A sealed case is never reported, not even by its own team.
         if (await db.CaseSeals.AnyAsync(seal => seal.ObjectId == entry.MatterId, ct))
             return Refusal.Of("entry-secret", "这个事项属于保密的专案，不录入外部系统。");
         if (
-            await forms.OfAnyArea(entry.FormName, ct) is not { } form
-            || await forms.Rows(form.Subject)!.Read(null, [entry.MatterId], ct).ToListAsync(ct) is not [var fields]
+            await forms.FindInAnyArea(entry.FormName, ct) is not { } form
+            || await forms.FindReportable(form.Subject)!.Read(null, [entry.MatterId], ct).ToListAsync(ct) is not [var fields]
         )
             return Refusal.Of("entry-gone", "这个事项已经撤回，或者不再属于这个系统，不用录入。已经录入的，请在对方系统里撤销。");
-        var (filler, supplied) = (new FormFiller(form, personal: true), await Supplement.Of(db, form.Name, [entry.MatterId], ct));
+        var (filler, supplied) = (new FormFiller(form, includePersonal: true), await Supplement.LoadTexts(db, form.Name, [entry.MatterId], ct));
         var filled = filler.Fill(fields, heading => supplied.GetValueOrDefault((entry.MatterId, heading)));
         return new CopySheet(form, fields, filler, filled.Blanks, form.ByHeading(filled.Cells));
     }

@@ -11,19 +11,19 @@ internal sealed class EnterOutside(ExchangeDb db, CopySheets sheets, FileStore f
         [FormField("回执截图", Optional = true)] IReadOnlyList<string>? FileIds = null
     ) : IRequest;
 
-    public override Task<Refusal?> Guard(OutsideEntry entity, UnitOfWork work) => Task.FromResult(entity.NotFor(work.Caller));
+    public override Task<Refusal?> Guard(OutsideEntry entity, UnitOfWork work) => Task.FromResult(entity.CheckMayEnter(work.Caller));
 
     public override async Task<Refusal?> Execute(OutsideEntry entity, Request request, UnitOfWork work)
     {
-        if (!(await sheets.Of(entity, work.Cancellation)).Try(out var sheet, out var why))
+        if (!(await sheets.LoadSheet(entity, work.Cancellation)).Try(out var sheet, out var why))
             return why;
         if (request.Seen is not null && request.Seen != sheet.Digest)
             return Refusal.Of("sheet-changed", "这个事项刚刚有了改动。请核对标出的栏目，在对方系统里改好后再登记。");
-        if (await files.Lacking(request.FileIds, work.Cancellation) is { } lacking)
-            return lacking;
-        var number = UserInput.Optional(UserInput.Narrow(request.OutsideNumber ?? "")) ?? entity.OutsideNumber;
-        if (await RenumberOutside.Taken(db, entity, number, work.Cancellation) is { } twice)
-            return twice;
+        if (await files.CheckFileIds(request.FileIds, work.Cancellation) is { } missingFile)
+            return missingFile;
+        var number = UserInput.Optional(UserInput.ToHalfWidth(request.OutsideNumber ?? "")) ?? entity.OutsideNumber;
+        if (await RenumberOutside.CheckNumberUnused(db, entity, number, work.Cancellation) is { } duplicate)
+            return duplicate;
         work.AddHistory((entity.State == OutsideEntryState.Changed ? $"已在对方系统更正{entity.Changes}" : "已录入") + (number is null ? "" : $"，对方编号{number}"));
         (entity.OutsideNumber, entity.Cells, entity.ByFile, entity.Changes) = (number, sheet.Cells, false, "");
         (entity.EnteredBy, entity.EnteredAt, entity.FileIds) = (work.Caller.Name, work.Now, [.. entity.FileIds.Union(request.FileIds ?? [])]);
@@ -36,36 +36,36 @@ internal sealed class RenumberOutside(ExchangeDb db) : EntityAction<OutsideEntry
 {
     internal sealed record Request(long Version, [FormField<OutsideEntry>(Optional = true)] string? OutsideNumber = null) : IRequest;
 
-    public override Task<Refusal?> Guard(OutsideEntry entity, UnitOfWork work) => Task.FromResult(entity.NotFor(work.Caller));
+    public override Task<Refusal?> Guard(OutsideEntry entity, UnitOfWork work) => Task.FromResult(entity.CheckMayEnter(work.Caller));
 
     public override async Task<Refusal?> Execute(OutsideEntry entity, Request request, UnitOfWork work)
     {
-        var number = UserInput.Optional(UserInput.Narrow(request.OutsideNumber ?? ""));
+        var number = UserInput.Optional(UserInput.ToHalfWidth(request.OutsideNumber ?? ""));
         if (number == entity.OutsideNumber)
             return Refusal.OfField("outside-number-same", "outsideNumber", "编号没有改动。");
-        if (await Taken(db, entity, number, work.Cancellation) is { } twice)
-            return twice;
+        if (await CheckNumberUnused(db, entity, number, work.Cancellation) is { } duplicate)
+            return duplicate;
         work.AddHistory($"对方编号由“{entity.OutsideNumber ?? "未填"}”改为“{number ?? "未填"}”");
         entity.OutsideNumber = number;
         return null;
     }
 
     // Refuses a number that another entry has, because the clipboard often still holds the previous matter's number.
-    public static async Task<Refusal?> Taken(ExchangeDb db, OutsideEntry entity, string? number, CancellationToken ct) =>
+    public static async Task<Refusal?> CheckNumberUnused(ExchangeDb db, OutsideEntry entity, string? number, CancellationToken ct) =>
         number is not null
         && await db
             .Entries.Where(other => other.OutsideNumber == number && other.FormName == entity.FormName && other.Id != entity.Id)
             .Select(other => other.Title)
             .FirstOrDefaultAsync(ct)
-            is { } twin
-            ? Refusal.OfField("outside-number-used", "outsideNumber", $"这个编号已经登记给{twin}，请核对。")
+            is { } otherTitle
+            ? Refusal.OfField("outside-number-used", "outsideNumber", $"这个编号已经登记给{otherTitle}，请核对。")
             : null;
 }
 
 /// <summary>Reopens an entry that was marked by mistake, or that the other system has lost.</summary>
 internal sealed class ReopenOutside : EntityAction<OutsideEntry, ReasonRequest>
 {
-    public override Task<Refusal?> Guard(OutsideEntry entity, UnitOfWork work) => Task.FromResult(entity.NotFor(work.Caller));
+    public override Task<Refusal?> Guard(OutsideEntry entity, UnitOfWork work) => Task.FromResult(entity.CheckMayEnter(work.Caller));
 
     public override Task<Refusal?> Execute(OutsideEntry entity, ReasonRequest request, UnitOfWork work)
     {

@@ -4,11 +4,11 @@ using static Qingjian.Exchange.OutsideEntries.OutsideEntryState;
 namespace Qingjian.Exchange.OutsideEntries;
 
 /// <summary>Brings an entry in line with its matter and with the bureau's setting.</summary>
-internal sealed class FollowMatter : EntityAction<OutsideEntry, FollowMatter.Found>
+internal sealed class FollowMatter : EntityAction<OutsideEntry, FollowMatter.TargetState>
 {
     /// <summary>The state and values that the entry should have.</summary>
     /// <param name="Matter">Null if the matter no longer exists; then only the state is applied.</param>
-    internal sealed record Found(OutsideEntryState State, ReportedMatter? Matter = null)
+    internal sealed record TargetState(OutsideEntryState State, ReportedMatter? Matter = null)
     {
         public string Party { get; init; } = "";
         public string Persons { get; init; } = "";
@@ -19,7 +19,7 @@ internal sealed class FollowMatter : EntityAction<OutsideEntry, FollowMatter.Fou
 
         /// <summary>The history line for the update that the entry needs; null if it needs none. The person and due day of a settled entry are not
         /// updated.</summary>
-        public string? Against(OutsideEntry entry) =>
+        public string? DescribeChange(OutsideEntry entry) =>
             (entry.State, State) switch
             {
                 (not Lapsed, Lapsed) => "不再需要录入：事项已撤回、转为专案，或者设定已改变",
@@ -33,7 +33,7 @@ internal sealed class FollowMatter : EntityAction<OutsideEntry, FollowMatter.Fou
                 _ => null,
             };
 
-        public void Onto(OutsideEntry entry)
+        public void ApplyTo(OutsideEntry entry)
         {
             entry.State = State;
             if (Matter is null)
@@ -44,10 +44,10 @@ internal sealed class FollowMatter : EntityAction<OutsideEntry, FollowMatter.Fou
         }
     }
 
-    public override Task<Refusal?> Execute(OutsideEntry entity, Found request, UnitOfWork work)
+    public override Task<Refusal?> Execute(OutsideEntry entity, TargetState request, UnitOfWork work)
     {
-        work.AddHistory(request.Against(entity) ?? "随事项更正");
-        request.Onto(entity);
+        work.AddHistory(request.DescribeChange(entity) ?? "随事项更正");
+        request.ApplyTo(entity);
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -13,7 +13,7 @@ internal sealed class KeepEntries(ExchangeDb db, UpwardForms forms, IWorkingDays
     // A case may be closed long after it was filed, and a pass chooses cases by their filing.
     private const int YearsBack = 3;
 
-    private readonly Dictionary<string, string> names = [];
+    private readonly Dictionary<string, string> personNames = [];
 
     protected override ModuleDb Db => db;
     protected override bool Daily => true;
@@ -23,58 +23,58 @@ internal sealed class KeepEntries(ExchangeDb db, UpwardForms forms, IWorkingDays
         if (changed is not null)
             return [.. changed];
         var ids = await db.Entries.Where(entry => entry.State != Waived).Select(entry => entry.MatterId).ToHashSetAsync(ct);
-        foreach (var (form, systems) in await Used(ct))
+        foreach (var (form, systems) in await ListUsedForms(ct))
             if (systems.Where(one => !one.Stopped).Min(one => (DateOnly?)one.Since) is { } since)
-                await foreach (var fields in forms.Rows(form.Subject)!.Read(since.AddYears(-YearsBack), null, ct))
-                    if (OutsideSystem.For(systems, fields.Matter.Division) is { } system && DayOf(fields, system) is not null)
+                await foreach (var fields in forms.FindReportable(form.Subject)!.Read(since.AddYears(-YearsBack), null, ct))
+                    if (OutsideSystem.FindNearest(systems, fields.Matter.Division) is { } system && FindStartDay(fields, system) is not null)
                         ids.Add(fields.Matter.Id);
         return [.. ids];
     }
 
     protected override async Task WorkOn(List<string> ids, CancellationToken ct)
     {
-        var secret = await db.CaseSeals.Where(seal => ids.Contains(seal.ObjectId)).Select(seal => seal.ObjectId).ToHashSetAsync(ct);
-        foreach (var (form, systems) in await Used(ct))
+        var sealedIds = await db.CaseSeals.Where(seal => ids.Contains(seal.ObjectId)).Select(seal => seal.ObjectId).ToHashSetAsync(ct);
+        foreach (var (form, systems) in await ListUsedForms(ct))
         {
             var matters = await forms
-                .Rows(form.Subject)!
-                .Read(null, [.. ids.Except(secret)], ct)
+                .FindReportable(form.Subject)!
+                .Read(null, [.. ids.Except(sealedIds)], ct)
                 .ToDictionaryAsync(each => each.Matter.Id, cancellationToken: ct);
-            var supplied = await Supplement.Of(db, form.Name, ids, ct);
+            var supplied = await Supplement.LoadTexts(db, form.Name, ids, ct);
             var entries = await db
                 .Entries.AsNoTracking()
                 .Where(one => one.FormName == form.Name && ids.Contains(one.MatterId))
                 .ToDictionaryAsync(one => one.MatterId, ct);
-            var (whole, asFile) = (new FormFiller(form, personal: true), new FormFiller(form));
-            var (moves, fresh) = (new Dictionary<string, FollowMatter.Found>(), 0);
+            var (fullFiller, fileFiller) = (new FormFiller(form, includePersonal: true), new FormFiller(form));
+            var (updates, addedCount) = (new Dictionary<string, FollowMatter.TargetState>(), 0);
             foreach (var id in ids)
             {
                 var (entry, fields) = (entries.GetValueOrDefault(id), matters.GetValueOrDefault(id));
-                var found = await Wanted(entry, fields, systems, Cells, ct);
-                if (entry is null && found is { State: Waiting, Matter: { } matter })
-                    fresh += Add(form, matter, found);
-                else if (entry is { State: not Waived } && found.Against(entry) is not null)
-                    moves[entry.Id] = found;
+                var target = await BuildTargetState(entry, fields, systems, FillCells, ct);
+                if (entry is null && target is { State: Waiting, Matter: { } matter })
+                    addedCount += Add(form, matter, target);
+                else if (entry is { State: not Waived } && target.DescribeChange(entry) is not null)
+                    updates[entry.Id] = target;
 
-                Dictionary<string, string> Cells() =>
-                    form.ByHeading((entry!.ByFile ? asFile : whole).Fill(fields!, heading => supplied.GetValueOrDefault((id, heading))).Cells);
+                Dictionary<string, string> FillCells() =>
+                    form.ByHeading((entry!.ByFile ? fileFiller : fullFiller).Fill(fields!, heading => supplied.GetValueOrDefault((id, heading))).Cells);
             }
-            if (fresh > 0)
+            if (addedCount > 0)
             {
-                await db.Commit(new AuditRecord("outside-entry.list", OutsideEntry.Type, "list", $"{fresh}个事项要录入“{form.Name}”"), ct);
+                await db.Commit(new AuditRecord("outside-entry.list", OutsideEntry.Type, "list", $"{addedCount}个事项要录入“{form.Name}”"), ct);
                 live.Raise(OutsideEntry.StateMachine.Topic);
                 live.Raise("inbox");
             }
             // An entry that a person changed meanwhile is skipped; that change queued it again.
-            await workflow.RunOnEach<FollowMatter, FollowMatter.Found>(
-                moves.Keys,
-                entry => entry.Version == entries[entry.MatterId].Version ? moves[entry.Id] : null,
+            await workflow.RunOnEach<FollowMatter, FollowMatter.TargetState>(
+                updates.Keys,
+                entry => entry.Version == entries[entry.MatterId].Version ? updates[entry.Id] : null,
                 ct
             );
         }
     }
 
-    private async Task<FollowMatter.Found> Wanted(
+    private async Task<FollowMatter.TargetState> BuildTargetState(
         OutsideEntry? entry,
         MatterFields? fields,
         List<OutsideSystem> systems,
@@ -83,11 +83,11 @@ internal sealed class KeepEntries(ExchangeDb db, UpwardForms forms, IWorkingDays
     )
     {
         var entered = entry?.Cells is not null;
-        if (fields is null || OutsideSystem.For(systems, fields.Matter.Division) is not { } system || (!entered && DayOf(fields, system) is null))
+        if (fields is null || OutsideSystem.FindNearest(systems, fields.Matter.Division) is not { } system || (!entered && FindStartDay(fields, system) is null))
             return new(entered && entry!.State != Changed ? entry.State : Lapsed);
-        var changes = entered ? string.Join('、', entry!.Differing(cells())) : "";
+        var changes = entered ? string.Join('、', entry!.ListChangedHeadings(cells())) : "";
         var from =
-            !entered ? DayOf(fields, system)!.Value
+            !entered ? FindStartDay(fields, system)!.Value
             : entry!.State == Changed ? entry.RunsFrom
             : db.Today;
         var due = BeijingTime.EndOf(calendar.After(from, system.WorkingDays));
@@ -95,8 +95,8 @@ internal sealed class KeepEntries(ExchangeDb db, UpwardForms forms, IWorkingDays
             system.PersonId is { } one ? [one]
             : system.TakesFile ? []
             : fields.Matter.People;
-        foreach (var person in people.Where(each => !names.ContainsKey(each)))
-            names[person] = (await officers.Person(person, ct))?.Name ?? "承办人员";
+        foreach (var person in people.Where(each => !personNames.ContainsKey(each)))
+            personNames[person] = (await officers.FindPerson(person, ct))?.Name ?? "承办人员";
         return new(
             !entered ? Waiting
                 : changes.Length > 0 ? Changed
@@ -105,7 +105,7 @@ internal sealed class KeepEntries(ExchangeDb db, UpwardForms forms, IWorkingDays
         )
         {
             Party = fields.Party,
-            Persons = string.Join('、', people.Select(person => names[person])),
+            Persons = string.Join('、', people.Select(person => personNames[person])),
             People = NameList.Of(people),
             Changes = changes,
             RunsFrom = from,
@@ -113,7 +113,7 @@ internal sealed class KeepEntries(ExchangeDb db, UpwardForms forms, IWorkingDays
         };
     }
 
-    private int Add(UpwardForm form, ReportedMatter matter, FollowMatter.Found found)
+    private int Add(UpwardForm form, ReportedMatter matter, FollowMatter.TargetState target)
     {
         var entry = new OutsideEntry
         {
@@ -123,28 +123,28 @@ internal sealed class KeepEntries(ExchangeDb db, UpwardForms forms, IWorkingDays
             MatterId = matter.Id,
             Matter = matter,
             Title = matter.Title,
-            Party = found.Party,
-            Persons = found.Persons,
-            People = found.People,
+            Party = target.Party,
+            Persons = target.Persons,
+            People = target.People,
             ListedAt = db.Now,
         };
-        found.Onto(entry);
+        target.ApplyTo(entry);
         workflow.AddNew(entry, "list", $"要录入{form.Name}");
         return 1;
     }
 
-    private static DateOnly? DayOf(MatterFields fields, OutsideSystem system) =>
+    private static DateOnly? FindStartDay(MatterFields fields, OutsideSystem system) =>
         fields.Value(system.DayField) is DateOnly day && day >= system.Since ? day : null;
 
-    private async Task<List<(UpwardForm Form, List<OutsideSystem> Systems)>> Used(CancellationToken ct)
+    private async Task<List<(UpwardForm Form, List<OutsideSystem> Systems)>> ListUsedForms(CancellationToken ct)
     {
         var systems = (await db.Systems.AsNoTracking().ToListAsync(ct)).ToLookup(one => one.FormName);
         return systems.Count == 0
             ? []
             :
             [
-                .. from form in await forms.All(ct)
-                where systems.Contains(form.Name) && forms.Rows(form.Subject) is not null
+                .. from form in await forms.ListAll(ct)
+                where systems.Contains(form.Name) && forms.FindReportable(form.Subject) is not null
                 select (form, systems[form.Name].ToList()),
             ];
     }

@@ -28,10 +28,10 @@ internal static class ListOutsideEntries
         "外部系统录入",
         Permission.ReadCases,
         ("outside-entry.export", OutsideEntry.Type, "list"),
-        Rows
+        QueryEntries
     )
     {
-        ToRows = Of,
+        ToRows = ToRow,
         Topic = OutsideEntry.StateMachine.Topic,
         Numbers = [one => one.OutsideNumber],
         Texts = [one => one.Title, one => one.FormName, one => one.Persons],
@@ -64,17 +64,17 @@ internal static class ListOutsideEntries
     public static void Map(RouteGroupBuilder entries)
     {
         Definition.Map<Filter>(entries).WithSummary("列出要录入外部系统的事项");
-        entries.MapDetails<OutsideEntry, Row>(Permission.ReadCases, Of, one => one.State is OutsideEntryState.Waiting or OutsideEntryState.Changed);
+        entries.MapDetails<OutsideEntry, Row>(Permission.ReadCases, ToRow, one => one.State is OutsideEntryState.Waiting or OutsideEntryState.Changed);
     }
 
-    private static IQueryable<OutsideEntry> Rows(ExchangeDb db, Filter filter)
+    private static IQueryable<OutsideEntry> QueryEntries(ExchangeDb db, Filter filter)
     {
-        var (me, reports) = (NameList.Of([db.Caller.PersonId]), db.Caller.May(Permission.ReportUpward));
+        var (me, mayReport) = (NameList.Of([db.Caller.PersonId]), db.Caller.May(Permission.ReportUpward));
         var rows = db.Entries.AsNoTracking().WhereEquals(one => one.MatterId, filter.MatterId);
-        return filter.Mine ? rows.Where(one => one.People.Contains(me) || (reports && one.People == "")) : rows;
+        return filter.Mine ? rows.Where(one => one.People.Contains(me) || (mayReport && one.People == "")) : rows;
     }
 
-    private static Row Of(OutsideEntry one) =>
+    private static Row ToRow(OutsideEntry one) =>
         new(
             one.Id,
             one.Division,

@@ -34,11 +34,11 @@ internal sealed class OutsideEntry : IStateful<OutsideEntryState>
     public static readonly StateMachine<OutsideEntry, OutsideEntryState> StateMachine = new StateMachine<OutsideEntry, OutsideEntryState>(Type, "录入事项", topic: "outside-entries")
         .UserAction<EnterOutside, EnterOutside.Request>("enter", "登记已录入", Permission.MendReturns, From(Waiting, Changed).To(Entered))
         .UserAction<RenumberOutside, RenumberOutside.Request>("renumber", "更正对方编号", Permission.MendReturns, From(Entered, Changed))
-        .Singly("每个事项有自己的编号，请逐个更正。")
+        .OneAtATime("每个事项有自己的编号，请逐个更正。")
         .UserAction<ReasonRequest>("waive", "不录入", Permission.ReportUpward, From(Waiting).To(Waived))
         .UserAction<ReopenOutside, ReasonRequest>("reopen", "重新列入待录", Permission.MendReturns, From(Entered, Changed, Waived).To(Waiting))
         .SystemAction<EnterByBatch, EnterByBatch.Sent>("upload", "随表格上传", From(Waiting, Changed).To(Entered))
-        .SystemAction<FollowMatter, FollowMatter.Found>("follow", "随事项变动", From(Waiting, Changed, Entered, Lapsed).Or(Waiting, Changed, Entered, Lapsed));
+        .SystemAction<FollowMatter, FollowMatter.TargetState>("follow", "随事项变动", From(Waiting, Changed, Entered, Lapsed).Or(Waiting, Changed, Entered, Lapsed));
 
     public required string Id { get; init; }
     public required string Division { get; set; }
@@ -84,14 +84,14 @@ internal sealed class OutsideEntry : IStateful<OutsideEntryState>
     public long Version { get; set; }
 
     /// <summary>Why this caller may not enter it; null when he may.</summary>
-    public Refusal? NotFor(Caller caller) =>
-        caller.IsAmong(NameList.In(People)) || Matter.NotFor(caller) is null
+    public Refusal? CheckMayEnter(Caller caller) =>
+        caller.IsAmong(NameList.Split(People)) || Matter.CheckMayCorrect(caller) is null
             ? null
             : Refusal.OfCaller("not-mender", "这一条由它的承办人员、指定的录入人员或者负责上报的人员录入。");
 
     /// <summary>The headings whose cells differ from what the other system has. A column that the form has gained since is no change.</summary>
-    public List<string> Differing(Dictionary<string, string> now) =>
-        [.. now.Where(cell => Cells?.GetValueOrDefault(cell.Key) is { } was && was != cell.Value).Select(cell => cell.Key)];
+    public List<string> ListChangedHeadings(Dictionary<string, string> currentCells) =>
+        [.. currentCells.Where(cell => Cells?.GetValueOrDefault(cell.Key) is { } was && was != cell.Value).Select(cell => cell.Key)];
 
     public InboxSummary DescribeForInbox() =>
         new(Type, "外部系统录入", Title, FormName, State.InChinese(), $"/outside-entries/{Id}", [.. InboxEntries()])
@@ -115,8 +115,8 @@ internal sealed class OutsideEntry : IStateful<OutsideEntryState>
             yield return entry with
             {
                 Permission = Permission.MendReturns,
-                People = [.. NameList.In(People)],
+                People = [.. NameList.Split(People)],
             };
-        yield return People.Length == 0 ? entry : entry with { Box = InboxBox.Urged, ShowsFrom = DueAt, EscalatesWhenDue = false, Except = [.. NameList.In(People)] };
+        yield return People.Length == 0 ? entry : entry with { Box = InboxBox.Urged, ShowsFrom = DueAt, EscalatesWhenDue = false, Except = [.. NameList.Split(People)] };
     }
 }

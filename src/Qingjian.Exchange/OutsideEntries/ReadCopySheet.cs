@@ -27,17 +27,17 @@ internal static class ReadCopySheet
     /// <param name="Digest">Goes back with 登记已录入, which is refused if the matter has changed since.</param>
     internal sealed record View(IReadOnlyList<Cell> Cells, string Digest, string Source, bool TakesFile, IReadOnlyList<PaperLink> Papers);
 
-    internal sealed record Wanted([FormField("栏目")] string Heading);
+    internal sealed record RevealRequest([FormField("栏目")] string Heading);
 
     internal sealed record Whole(string Text);
 
-    internal sealed record Given(
+    internal sealed record SupplyRequest(
         [FormField("补填项目")] string Heading,
         [FormField("内容", Optional = true, MaxLength = 2000, Hint = "填错的可以再改，清空后保存即为撤回")] string? Text = null
     );
 
     public static Task<Outcome<View>> Handle(string id, ExchangeDb db, CopySheets sheets, CancellationToken ct) =>
-        With<View>(
+        RunWithSheet<View>(
             id,
             db,
             sheets,
@@ -45,25 +45,25 @@ internal static class ReadCopySheet
             {
                 var systems = await db.Systems.AsNoTracking().Where(one => one.FormName == entry.FormName).ToListAsync(ct);
                 return new View(
-                    [.. sheet.Form.Columns.Select(column => CellOf(column, entry, sheet))],
+                    [.. sheet.Form.Columns.Select(column => ToCell(column, entry, sheet))],
                     sheet.Digest,
                     sheet.Form.Source,
-                    OutsideSystem.For(systems, entry.Division)?.TakesFile == true,
+                    OutsideSystem.FindNearest(systems, entry.Division)?.TakesFile == true,
                     await db.Papers(entry.MatterId, ct)
                 );
             },
             ct
         );
 
-    public static Task<Outcome<Whole>> Personal(
+    public static Task<Outcome<Whole>> RevealPersonal(
         string id,
-        Wanted request,
+        RevealRequest request,
         ExchangeDb db,
         CopySheets sheets,
         AuditTrail auditTrail,
         CancellationToken ct
     ) =>
-        With<Whole>(
+        RunWithSheet<Whole>(
             id,
             db,
             sheets,
@@ -77,8 +77,8 @@ internal static class ReadCopySheet
             ct
         );
 
-    public static Task<Outcome<Whole>> Supply(string id, Given request, ExchangeDb db, CopySheets sheets, CancellationToken ct) =>
-        With<Whole>(
+    public static Task<Outcome<Whole>> Supply(string id, SupplyRequest request, ExchangeDb db, CopySheets sheets, CancellationToken ct) =>
+        RunWithSheet<Whole>(
             id,
             db,
             sheets,
@@ -86,15 +86,15 @@ internal static class ReadCopySheet
             {
                 if (FormFields.Validate(request) is { } fault)
                     return fault;
-                if (!(await Supplement.Give(db, entry.FormName, entry.Matter, sheet.Blanks, request.Heading, request.Text, ct)).Try(out var did, out var why))
+                if (!(await Supplement.SetText(db, entry.FormName, entry.Matter, sheet.Blanks, request.Heading, request.Text, ct)).Try(out var auditTitle, out var why))
                     return why;
-                await db.Commit(new AuditRecord("outside-entry.supply", OutsideEntry.Type, id, did), ct);
+                await db.Commit(new AuditRecord("outside-entry.supply", OutsideEntry.Type, id, auditTitle), ct);
                 return new Whole(UserInput.Text(request.Text));
             },
             ct
         );
 
-    private static async Task<Outcome<T>> With<T>(
+    private static async Task<Outcome<T>> RunWithSheet<T>(
         string id,
         ExchangeDb db,
         CopySheets sheets,
@@ -105,30 +105,30 @@ internal static class ReadCopySheet
     {
         if (await db.Entries.AsNoTracking().SingleOrDefaultAsync(one => one.Id == id, ct) is not { } entry)
             return Refusal.NotFound;
-        if (entry.NotFor(db.Caller) is { } stranger)
-            return stranger;
-        return (await sheets.Of(entry, ct)).Try(out var sheet, out var why) && (await answer(entry, sheet)).Try(out var found, out why)
+        if (entry.CheckMayEnter(db.Caller) is { } refusal)
+            return refusal;
+        return (await sheets.LoadSheet(entry, ct)).Try(out var sheet, out var why) && (await answer(entry, sheet)).Try(out var found, out why)
             ? found
             : why;
     }
 
-    private static Cell CellOf(UpwardColumn column, OutsideEntry entry, CopySheet sheet)
+    private static Cell ToCell(UpwardColumn column, OutsideEntry entry, CopySheet sheet)
     {
         var (text, personal) = (sheet.Cells[column.Name], sheet.IsPersonal(column));
-        var was = entry.Cells?.GetValueOrDefault(column.Name) is { } given && given != text && !(personal && entry.ByFile) ? given : null;
-        var fault = sheet.Filler.Fault(column, text);
+        var enteredText = entry.Cells?.GetValueOrDefault(column.Name) is { } given && given != text && !(personal && entry.ByFile) ? given : null;
+        var fault = sheet.Filler.ValidateCell(column, text);
         return new(
             column.Name,
-            personal ? Masked(text) : text,
+            personal ? MaskText(text) : text,
             personal ? null : column.Codes?.FirstOrDefault(pair => pair.Value == text && pair.Key != text).Key,
-            personal && was is not null ? Masked(was) : was,
+            personal && enteredText is not null ? MaskText(enteredText) : enteredText,
             sheet.Blanks.Contains(column.Name),
             personal,
             [.. column.Codes?.Keys ?? []],
             column.Most,
-            personal && text.Length > 0 ? fault?.Replace(text, Masked(text), StringComparison.Ordinal) : fault
+            personal && text.Length > 0 ? fault?.Replace(text, MaskText(text), StringComparison.Ordinal) : fault
         );
     }
 
-    private static string Masked(string text) => text.Length == 0 ? "" : $"{text[..Math.Min(3, text.Length / 3)]}******{text[^Math.Min(2, text.Length / 4)..]}";
+    private static string MaskText(string text) => text.Length == 0 ? "" : $"{text[..Math.Min(3, text.Length / 3)]}******{text[^Math.Min(2, text.Length / 4)..]}";
 }

@@ -24,20 +24,20 @@ internal static class SetOutsideSystem
 
     internal sealed record View(IReadOnlyList<Row> Systems, IReadOnlyList<Offer> Forms);
 
-    public static async Task<Ok<View>> All(ExchangeDb db, UpwardForms forms, IDivisions divisions, CancellationToken ct)
+    public static async Task<Ok<View>> ListSystems(ExchangeDb db, UpwardForms forms, IDivisions divisions, CancellationToken ct)
     {
         var systems = await db.Systems.AsNoTracking().OrderBy(one => one.FormName).ThenBy(one => one.Area).ToListAsync(ct);
         var rows =
             from one in systems
-            where forms.Shares(DivisionScope.Prefix(one.Area))
+            where forms.IsRelatedArea(DivisionScope.Prefix(one.Area))
             let set = new Request(one.FormName, one.DayField, one.WorkingDays, one.Since, one.PersonId, one.TakesFile, one.Stopped)
             select new Row(divisions.Find(one.Area)?.Name ?? one.Area, one.Area == db.Caller.DivisionCode, set, one.PersonName);
-        return TypedResults.Ok(new View([.. rows], await Offers(forms, ct)));
+        return TypedResults.Ok(new View([.. rows], await ListOffers(forms, ct)));
     }
 
     public static async Task<Refusal?> Handle([Validated] Request request, ExchangeDb db, UpwardForms forms, IOfficers officers, LiveSignals live, CancellationToken ct)
     {
-        if ((await Offers(forms, ct)).Find(offer => offer.Form == request.Form) is not { } form)
+        if ((await ListOffers(forms, ct)).Find(offer => offer.Form == request.Form) is not { } form)
             return Refusal.OfField("no-form", "form", "没有这个系统的栏目，请从列表中选择。");
         if (!form.Days.Contains(request.DayField))
             return Refusal.OfField("system-day", "dayField", $"请选择其中一项：{string.Join('、', form.Days)}。");
@@ -47,7 +47,7 @@ internal static class SetOutsideSystem
             return Refusal.OfField("system-since", "since", "起录日期最早为去年的今天，请核对。");
         var person = string.IsNullOrEmpty(request.PersonId)
             ? null
-            : (await officers.Colleagues(area, ct)).FirstOrDefault(one => one.PersonId == request.PersonId);
+            : (await officers.ListColleagues(area, ct)).FirstOrDefault(one => one.PersonId == request.PersonId);
         if (person is null && !string.IsNullOrEmpty(request.PersonId))
             return Refusal.OfField("system-person", "personId", "请从在岗人员中选择。");
         if (system is null)
@@ -68,6 +68,6 @@ internal static class SetOutsideSystem
         return null;
     }
 
-    private static async Task<List<Offer>> Offers(UpwardForms forms, CancellationToken ct) =>
-        [.. (await forms.All(ct)).Select(form => new Offer(form.Name, [.. forms.Rows(form.Subject)?.Days ?? []])).Where(offer => offer.Days.Count > 0)];
+    private static async Task<List<Offer>> ListOffers(UpwardForms forms, CancellationToken ct) =>
+        [.. (await forms.ListAll(ct)).Select(form => new Offer(form.Name, [.. forms.FindReportable(form.Subject)?.Days ?? []])).Where(offer => offer.Days.Count > 0)];
 }

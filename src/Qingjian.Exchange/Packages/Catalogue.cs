@@ -16,13 +16,13 @@ internal sealed class Catalogue(
 {
     public IEnumerable<IPackageTable> Tables =>
         [
-            Values(ofOutlets: true, Cadence.Hour),
-            Values(ofOutlets: true, Cadence.Day),
-            Values(ofOutlets: true, Cadence.Minute),
-            Values(ofOutlets: false, Cadence.Hour),
-            Values(ofOutlets: false, Cadence.Sample),
+            BuildValueTable(ofOutlets: true, Cadence.Hour),
+            BuildValueTable(ofOutlets: true, Cadence.Day),
+            BuildValueTable(ofOutlets: true, Cadence.Minute),
+            BuildValueTable(ofOutlets: false, Cadence.Hour),
+            BuildValueTable(ofOutlets: false, Cadence.Sample),
             .. datasets.Where(dataset => caller.Current.May(dataset.Model.Needs)).Select(dataset => new DatasetTable(dataset, sources, divisions)),
         ];
 
-    private ValueTable Values(bool ofOutlets, Cadence cadence) => new(ofOutlets, cadence, places, reader, clock);
+    private ValueTable BuildValueTable(bool ofOutlets, Cadence cadence) => new(ofOutlets, cadence, places, reader, clock);
 }

@@ -19,19 +19,19 @@ internal static class DataPackage
         var count = 0;
         await using var zip = await ZipArchive.CreateAsync(target, ZipArchiveMode.Create, leaveOpen: true, null, ct);
         // No byte order mark: readers of data packages take it for a part of the first heading.
-        await using (var csv = new StreamWriter(await Open($"{head.Key}.csv"), new UTF8Encoding(false), 1 << 16) { NewLine = "\r\n" })
+        await using (var csv = new StreamWriter(await OpenEntry($"{head.Key}.csv"), new UTF8Encoding(false), 1 << 16) { NewLine = "\r\n" })
         {
             await csv.WriteLineAsync(string.Join(',', head.Columns.Select(column => column.Name)));
             await foreach (var cells in rows.WithCancellation(ct))
             {
-                await csv.WriteLineAsync(string.Join(',', cells.Select(Cell)));
+                await csv.WriteLineAsync(string.Join(',', cells.Select(FormatCell)));
                 count++;
             }
         }
-        await using var description = await Open("datapackage.json");
+        await using var description = await OpenEntry("datapackage.json");
         await JsonSerializer.SerializeAsync(description, Describe(head, count, origin, now), Json, ct);
 
-        Task<Stream> Open(string name)
+        Task<Stream> OpenEntry(string name)
         {
             var entry = zip.CreateEntry(name, CompressionLevel.Fastest);
             entry.LastWriteTime = now;
@@ -46,7 +46,7 @@ internal static class DataPackage
             Name = $"qingjian-{head.Key}",
             head.Title,
             Description = head.Description + origin,
-            Created = Cell(now),
+            Created = FormatCell(now),
             TimeZone = "Asia/Shanghai",
             Resources = new[]
             {
@@ -76,11 +76,11 @@ internal static class DataPackage
             Unit = column.Unit is "" ? null : column.Unit,
         };
 
-    private static string Cell(object? value) =>
+    private static string FormatCell(object? value) =>
         value switch
         {
             null or "" => "",
-            string text => $"\"{SheetText.Safe(text).Replace("\"", "\"\"", StringComparison.Ordinal)}\"",
+            string text => $"\"{SheetText.ToCsvText(text).Replace("\"", "\"\"", StringComparison.Ordinal)}\"",
             bool yes => yes ? "true" : "false",
             DateOnly day => day.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture),
             DateTimeOffset at => at.ToOffset(BeijingTime.Offset).ToString("yyyy-MM-dd'T'HH:mm:sszzz", CultureInfo.InvariantCulture),

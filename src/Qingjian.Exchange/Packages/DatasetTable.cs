@@ -15,28 +15,28 @@ internal sealed class DatasetTable(IDataset dataset, ISources sources, IDivision
             "统计所用的明细：自助分析里的每个数字，都可以由这些行重新算出。",
             dataset.Model.DayWord,
             false,
-            IDataset.Max
+            IDataset.MaxRows
         )
         {
-            Columns = Columns().Described,
+            Columns = BuildColumns().Described,
         };
 
-    public async Task<Outcome<IAsyncEnumerable<object?[]>>> Rows(ListQuery slice, SeriesChoice choice, CancellationToken ct)
+    public async Task<Outcome<IAsyncEnumerable<object?[]>>> ReadRows(ListQuery slice, SeriesChoice choice, CancellationToken ct)
     {
         var rows = await dataset.Read(slice, ct);
-        if (rows.Count > IDataset.Max)
-            return Refusal.Of("package-too-many", $"“{dataset.Model.Title}”在这个范围内超过 {IDataset.Max / 10_000} 万行，请缩短时间或者选一个地区。");
+        if (rows.Count > IDataset.MaxRows)
+            return Refusal.Of("package-too-many", $"“{dataset.Model.Title}”在这个范围内超过 {IDataset.MaxRows / 10_000} 万行，请缩短时间或者选一个地区。");
         var enterprises = new Dictionary<string, SourceEnterprise>();
         foreach (var ids in rows.Select(row => row.EnterpriseId).OfType<string>().Distinct().Chunk(2_000))
-        foreach (var (id, enterprise) in await sources.Enterprises(ids, ct))
+        foreach (var (id, enterprise) in await sources.LoadEnterprises(ids, ct))
             enterprises[id] = enterprise;
         var lines = rows.OrderBy(row => row.Day)
             .ThenBy(row => row.Title, StringComparer.Ordinal)
             .Select(row => new Line(row, enterprises.GetValueOrDefault(row.EnterpriseId ?? "")));
-        return lines.Select(Columns().Cells).ToAsyncEnumerable();
+        return lines.Select(BuildColumns().ToCells).ToAsyncEnumerable();
     }
 
-    private PackageColumns<Line> Columns()
+    private PackageColumns<Line> BuildColumns()
     {
         var (model, columns) = (dataset.Model, new PackageColumns<Line>());
         columns.Add("title", "名称", line => line.Row.Title);
@@ -53,11 +53,11 @@ internal sealed class DatasetTable(IDataset dataset, ISources sources, IDivision
         }
         if (model.OfOfficers)
             columns.Add("officers", "执法人员", line => string.Join('|', line.Row.Officers.Select(one => one.Name)), description: "几个人之间用 | 分开");
-        foreach (var by in model.Dimensions)
+        foreach (var dimension in model.Dimensions)
         {
-            var note = by.Several ? "几项之间用 | 分开" : "";
-            columns.Add($"by_{by.Key}", $"{by.Title}代码", line => string.Join('|', by.Of(line.Row).Select(one => one.Key)), description: note);
-            columns.Add($"by_{by.Key}_name", by.Title, line => string.Join('|', by.Of(line.Row).Select(one => one.Name)), description: note);
+            var note = dimension.Several ? "几项之间用 | 分开" : "";
+            columns.Add($"by_{dimension.Key}", $"{dimension.Title}代码", line => string.Join('|', dimension.Of(line.Row).Select(one => one.Key)), description: note);
+            columns.Add($"by_{dimension.Key}_name", dimension.Title, line => string.Join('|', dimension.Of(line.Row).Select(one => one.Name)), description: note);
         }
         foreach (var measure in model.Measures)
         {
@@ -67,18 +67,18 @@ internal sealed class DatasetTable(IDataset dataset, ISources sources, IDivision
                 measure.Title,
                 line => measure.Of(line.Row),
                 ColumnType.Number,
-                $"{measure.Definition}。{How(measure)}",
+                $"{measure.Definition}。{DescribeAggregate(measure)}",
                 unit
             );
             if (measure.How is Aggregate.Ratio)
-                columns.Add($"whole_{measure.Key}", $"{measure.Title}的基数", line => WholeOf(measure, line.Row), ColumnType.Number);
+                columns.Add($"whole_{measure.Key}", $"{measure.Title}的基数", line => DenominatorOf(measure, line.Row), ColumnType.Number);
         }
         return columns;
     }
 
-    private static decimal? WholeOf(Measure measure, CountedRow row) => measure.Of(row) is null ? null : measure.Whole(row);
+    private static decimal? DenominatorOf(Measure measure, CountedRow row) => measure.Of(row) is null ? null : measure.Whole(row);
 
-    private static string How(Measure measure) =>
+    private static string DescribeAggregate(Measure measure) =>
         measure.How switch
         {
             Aggregate.Count => "计入的行为 1，对本列求和",

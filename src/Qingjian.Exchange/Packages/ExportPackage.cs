@@ -38,10 +38,10 @@ internal static class ExportPackage
         var slice = new ListQuery(Division: asked.Division, Segment: asked.Segment);
         if (head.DayWord is not null)
             slice = slice with { From = asked.From, To = asked.To };
-        if ((DaysFault(slice, head) ?? AreaFault(slice.Division, caller.Current, divisions)) is { } fault)
+        if ((ValidateDays(slice, head) ?? ValidateArea(slice.Division, caller.Current, divisions)) is { } fault)
             return fault;
         var choice = head.IsSeries ? SeriesChoice.Of(asked.Place, asked.Factor) : new([], []);
-        if (!(await table.Rows(slice, choice, ct)).Try(out var rows, out var why))
+        if (!(await table.ReadRows(slice, choice, ct)).Try(out var rows, out var why))
             return why;
 
         var (scope, now) = ((slice.Scope ?? "全部") + choice.Said, clock.GetUtcNow().ToOffset(BeijingTime.Offset));
@@ -52,14 +52,14 @@ internal static class ExportPackage
         return TypedResults.Stream(body => DataPackage.Write(body, head, rows, origin, now, ct), "application/zip", $"{head.Title}-{now:yyyyMMdd-HHmm}.zip");
     }
 
-    private static Refusal? DaysFault(ListQuery slice, PackageHead head) =>
+    private static Refusal? ValidateDays(ListQuery slice, PackageHead head) =>
         head.IsSeries && (slice.From is null || slice.To is null) ? Refusal.OfField("package-days", "from", "请选择开始日期和结束日期。")
         : slice.From > slice.To ? Refusal.OfField("package-days", "from", "开始日期晚于结束日期，请改正。")
         : slice.From?.Year is < 1900 or > 2100 || slice.To?.Year is < 1900 or > 2100 ? Refusal.OfField("package-days", "from", "年份不对，请核对日期。")
         : null;
 
     // Another area is refused, because its hidden rows would look like an absence of data.
-    private static Refusal? AreaFault(string? asked, Caller caller, IDivisions divisions) =>
+    private static Refusal? ValidateArea(string? asked, Caller caller, IDivisions divisions) =>
         asked is null or ""
         || caller.Division.StartsWith(DivisionScope.Prefix(asked), StringComparison.Ordinal)
         || (asked.StartsWith(caller.Division, StringComparison.Ordinal) && divisions.Find(asked) is not null)

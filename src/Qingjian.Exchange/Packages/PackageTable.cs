@@ -43,18 +43,18 @@ internal interface IPackageTable
     PackageHead Head { get; }
 
     /// <summary>The cells of each row that the caller may see. A request that is too large is refused before the first row.</summary>
-    Task<Outcome<IAsyncEnumerable<object?[]>>> Rows(ListQuery slice, SeriesChoice choice, CancellationToken ct);
+    Task<Outcome<IAsyncEnumerable<object?[]>>> ReadRows(ListQuery slice, SeriesChoice choice, CancellationToken ct);
 }
 
 /// <summary>A list of columns, each with the function that produces its cell.</summary>
 internal sealed class PackageColumns<TRow>
 {
-    private readonly List<(PackageColumn Column, Func<TRow, object?> Cell)> all = [];
+    private readonly List<(PackageColumn Column, Func<TRow, object?> Cell)> columns = [];
 
-    public IReadOnlyList<PackageColumn> Described => all.ConvertAll(each => each.Column);
+    public IReadOnlyList<PackageColumn> Described => columns.ConvertAll(each => each.Column);
 
     public void Add(string name, string title, Func<TRow, object?> cell, ColumnType type = ColumnType.String, string description = "", string unit = "") =>
-        all.Add((new(name.Replace('-', '_'), title, type, description, unit), cell));
+        columns.Add((new(name.Replace('-', '_'), title, type, description, unit), cell));
 
-    public object?[] Cells(TRow row) => [.. all.Select(each => each.Cell(row))];
+    public object?[] ToCells(TRow row) => [.. columns.Select(each => each.Cell(row))];
 }

@@ -8,34 +8,34 @@ namespace Qingjian.Exchange.Packages;
 internal sealed record SeriesChoice(string[] Places, string[] Factors)
 {
     /// <summary>Parses two lists as people type them.</summary>
-    public static SeriesChoice Of(string? places, string? factors) => new(Listed(places), Listed(factors));
+    public static SeriesChoice Of(string? places, string? factors) => new(SplitList(places), SplitList(factors));
 
     /// <summary>For the description and the audit log; empty where all is wanted.</summary>
     public string Said => (Places is [] ? "" : $"，地点“{string.Join('、', Places)}”") + (Factors is [] ? "" : $"，因子“{string.Join('、', Factors)}”");
 
-    public bool Names(Place place) => Places is [] || Places.Any(word => Names(word, place));
+    public bool Matches(Place place) => Places is [] || Places.Any(word => Matches(word, place));
 
-    public bool Takes(Place place) => Names(place) && (Factors is [] || place.Factors.Any(Takes));
+    public bool Includes(Place place) => Matches(place) && (Factors is [] || place.Factors.Any(Includes));
 
     /// <summary>The place has every factor that is named.</summary>
-    public bool IsMetBy(Place place) => Factors.All(word => place.Factors.Any(factor => Names(word, factor)));
+    public bool IsMetBy(Place place) => Factors.All(word => place.Factors.Any(factor => Matches(word, factor)));
 
-    public bool Takes(PlaceFactor factor) => Factors is [] || Factors.Any(word => Names(word, factor));
+    public bool Includes(PlaceFactor factor) => Factors is [] || Factors.Any(word => Matches(word, factor));
 
     /// <summary>Refuses a word that matches no place or factor, because the result would look like an absence of data.</summary>
-    public Refusal? Fault(List<Place> taken) =>
-        Factors.FirstOrDefault(word => !taken.SelectMany(place => place.Factors).Any(factor => Names(word, factor))) is { } unmeasured
+    public Refusal? CheckAllMatched(List<Place> chosenPlaces) =>
+        Factors.FirstOrDefault(word => !chosenPlaces.SelectMany(place => place.Factors).Any(factor => Matches(word, factor))) is { } unmeasured
             ? Refusal.OfField("package-factor", "factor", $"所选的地区和地点里没有监测“{unmeasured}”的，请核对地点和因子的写法。")
-        : Places.FirstOrDefault(word => !taken.Exists(place => Names(word, place))) is { } unknown
+        : Places.FirstOrDefault(word => !chosenPlaces.Exists(place => Matches(word, place))) is { } unknown
             ? Refusal.OfField("package-place", "place", $"所选地区里没有找到地点“{unknown}”，或者它不监测所选因子，请核对。")
         : null;
 
-    private static bool Names(string word, Place place) =>
-        word == place.Id || word == place.Code || UserInput.Narrow(place.Name).Contains(word, StringComparison.OrdinalIgnoreCase);
+    private static bool Matches(string word, Place place) =>
+        word == place.Id || word == place.Code || UserInput.ToHalfWidth(place.Name).Contains(word, StringComparison.OrdinalIgnoreCase);
 
-    private static bool Names(string word, PlaceFactor factor) =>
-        word.Equals(factor.Code, StringComparison.OrdinalIgnoreCase) || word.Equals(UserInput.Narrow(factor.Name), StringComparison.OrdinalIgnoreCase);
+    private static bool Matches(string word, PlaceFactor factor) =>
+        word.Equals(factor.Code, StringComparison.OrdinalIgnoreCase) || word.Equals(UserInput.ToHalfWidth(factor.Name), StringComparison.OrdinalIgnoreCase);
 
-    private static string[] Listed(string? text) =>
-        UserInput.Narrow(text ?? "").Split([',', '、', ';'], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
+    private static string[] SplitList(string? text) =>
+        UserInput.ToHalfWidth(text ?? "").Split([',', '、', ';'], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
 }

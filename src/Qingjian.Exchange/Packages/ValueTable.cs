@@ -6,9 +6,9 @@ namespace Qingjian.Exchange.Packages;
 /// <summary>The values of outlets or of sites in one cadence, a row for each factor and period.</summary>
 internal sealed class ValueTable(bool ofOutlets, Cadence cadence, Places places, SeriesReader reader, TimeProvider clock) : IPackageTable
 {
-    private const int Max = 5_000_000,
-        Page = 1_000,
-        Glance = 24;
+    private const int MaxRows = 5_000_000,
+        PageSize = 1_000,
+        ProbeSize = 24;
 
     private sealed record Line(Place Place, PlaceFactor Factor, Measurement Measured);
 
@@ -22,32 +22,32 @@ internal sealed class ValueTable(bool ofOutlets, Cadence cadence, Places places,
                 : "环境质量点位的有效数值，一个因子一个时段一行。没有数据的时段没有行。",
             "数据日期",
             true,
-            Max
+            MaxRows
         )
         {
-            Columns = Columns().Described,
+            Columns = BuildColumns().Described,
         };
 
-    public async Task<Outcome<IAsyncEnumerable<object?[]>>> Rows(ListQuery slice, SeriesChoice choice, CancellationToken ct)
+    public async Task<Outcome<IAsyncEnumerable<object?[]>>> ReadRows(ListQuery slice, SeriesChoice choice, CancellationToken ct)
     {
         var (area, days) = (DivisionScope.Prefix(slice.Division ?? ""), Stretch.OfDays(slice.From, slice.To));
-        var named = (ofOutlets ? await places.Outlets(null, ct) : await places.Sites(null, ct))
+        var matchingPlaces = (ofOutlets ? await places.ListOutlets(null, ct) : await places.ListSites(null, ct))
             .Where(place => place.Division.StartsWith(area, StringComparison.Ordinal))
-            .Where(choice.Names)
+            .Where(choice.Matches)
             .OrderBy(place => place.Name, StringComparer.Ordinal);
         var chosen = new List<Place>();
-        foreach (var place in named)
-            if (await WithFormerFactors(place, choice, days, ct) is var then && choice.Takes(then))
-                chosen.Add(then);
-        if (choice.Fault(chosen) is { } fault)
+        foreach (var place in matchingPlaces)
+            if (await WithFormerFactors(place, choice, days, ct) is var withFormerFactors && choice.Includes(withFormerFactors))
+                chosen.Add(withFormerFactors);
+        if (choice.CheckAllMatched(chosen) is { } fault)
             return fault;
-        var due = chosen.Sum(place => Math.Max(1, place.Factors.Count(choice.Takes)) * Periods(place, days.And(Stretch.UpTo(clock.GetUtcNow()))));
-        if (due > Max)
+        var expectedRows = chosen.Sum(place => Math.Max(1, place.Factors.Count(choice.Includes)) * EstimatePeriods(place, days.Intersect(Stretch.UpTo(clock.GetUtcNow()))));
+        if (expectedRows > MaxRows)
             return Refusal.Of(
                 "package-too-many",
-                $"这个范围应有约 {due / 10_000:0} 万行，一次最多 {Max / 10_000} 万行，请缩短时间，或者限定地区、地点、因子。"
+                $"这个范围应有约 {expectedRows / 10_000:0} 万行，一次最多 {MaxRows / 10_000} 万行，请缩短时间，或者限定地区、地点、因子。"
             );
-        return Read(chosen, choice, days, ct);
+        return StreamRows(chosen, choice, days, ct);
     }
 
     // The register forgets a factor that is removed from an outlet, so such factors are found from the values at both ends of the period.
@@ -55,14 +55,14 @@ internal sealed class ValueTable(bool ofOutlets, Cadence cadence, Places places,
     {
         if (place is not OutletPlace || choice.IsMetBy(place))
             return place;
-        var oldest = await reader.Take(place, cadence, days, Glance, newestFirst: false, ct);
-        var newest = oldest.Rest is { } rest ? (await reader.Take(place, cadence, rest, Glance, newestFirst: true, ct)).Values : [];
+        var oldest = await reader.ReadPortion(place, cadence, days, ProbeSize, newestFirst: false, ct);
+        var newest = oldest.Rest is { } rest ? (await reader.ReadPortion(place, cadence, rest, ProbeSize, newestFirst: true, ct)).Values : [];
         var former = oldest.Values.Concat(newest).Select(value => value.Code).Except(place.Factors.Select(factor => factor.Code));
-        return place with { Factors = [.. place.Factors, .. former.Select(places.Known)] };
+        return place with { Factors = [.. place.Factors, .. former.Select(places.LookUpFactor)] };
     }
 
     // The number of periods if none is missing; samples are assumed to come once a day.
-    private double Periods(Place place, Stretch days)
+    private double EstimatePeriods(Place place, Stretch days)
     {
         var length = place is OutletPlace outlet
             ? outlet.Loggers.Min(logger => SeriesReader.KindOf(cadence, logger).Length)
@@ -70,24 +70,24 @@ internal sealed class ValueTable(bool ofOutlets, Cadence cadence, Places places,
         return days.IsEmpty ? 0 : (days.Until - days.From) / length;
     }
 
-    private async IAsyncEnumerable<object?[]> Read(List<Place> chosen, SeriesChoice choice, Stretch days, [EnumeratorCancellation] CancellationToken ct)
+    private async IAsyncEnumerable<object?[]> StreamRows(List<Place> chosen, SeriesChoice choice, Stretch days, [EnumeratorCancellation] CancellationToken ct)
     {
-        var columns = Columns();
+        var columns = BuildColumns();
         foreach (var place in chosen)
             for (Stretch? rest = days; rest is { } left; )
             {
                 ct.ThrowIfCancellationRequested();
-                (var values, rest) = await reader.Take(place, cadence, left, Page, newestFirst: false, ct);
+                (var values, rest) = await reader.ReadPortion(place, cadence, left, PageSize, newestFirst: false, ct);
                 foreach (var value in values.OrderBy(each => each.At).ThenBy(each => each.Code, StringComparer.Ordinal))
                 {
-                    var factor = place.Factors.FirstOrDefault(each => each.Code == value.Code) ?? places.Known(value.Code);
-                    if (choice.Takes(factor))
-                        yield return columns.Cells(new(place, factor, value));
+                    var factor = place.Factors.FirstOrDefault(each => each.Code == value.Code) ?? places.LookUpFactor(value.Code);
+                    if (choice.Includes(factor))
+                        yield return columns.ToCells(new(place, factor, value));
                 }
             }
     }
 
-    private PackageColumns<Line> Columns()
+    private PackageColumns<Line> BuildColumns()
     {
         var (columns, (name, word)) = (new PackageColumns<Line>(), ofOutlets ? ("outlet", "排放口") : ("site", "点位"));
         columns.Add($"{name}_id", $"{word}标识", line => line.Place.Id);

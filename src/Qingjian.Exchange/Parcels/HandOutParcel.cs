@@ -12,14 +12,14 @@ internal static class HandOutParcel
         if (batch is not { Manifest: { } manifest, ManifestSha256: { } digest })
             return Refusal.Of("not-packed", "这一批没有制成交换包。");
         if (
-            !(await BatchTable.Of(batch, db, ct)).Try(out var table, out var why)
-            || !(await attestations.Of(new(UpwardBatchStateMachine.Type, batch.Id), digest, ct)).Try(out var attestation, out why)
+            !(await BatchTable.Load(batch, db, ct)).Try(out var table, out var why)
+            || !(await attestations.Attest(new(UpwardBatchStateMachine.Type, batch.Id), digest, ct)).Try(out var attestation, out why)
         )
             return why;
         await auditTrail.Record(new AuditRecord("upward-batch.export", UpwardBatchStateMachine.Type, batch.Id, $"下载{batch.Number}的交换包 {batch.Count} 条"), ct);
-        var zip = new ParcelZip(Encoding.UTF8.GetBytes(manifest), table.Csv(byCodes: false), attestation)
+        var zip = new ParcelZip(Encoding.UTF8.GetBytes(manifest), table.ToCsv(byCodes: false), attestation)
         {
-            Attached = (await db.Attached(batch, files, ct)).ConvertAll(each =>
+            Attached = (await db.ListAttachments(batch, files, ct)).ConvertAll(each =>
             {
                 using var content = files.Open(each.File);
                 var bytes = new byte[each.File.Size];

@@ -12,7 +12,7 @@ internal static class KnowSender
     );
 
     /// <summary>登记协作单位: registers a bureau of another city or province as a sender.</summary>
-    internal sealed record OfPartner(
+    internal sealed record PartnerRequest(
         [FormField("单位名称", MaxLength = 100, Picker = Picker.Unit, Hint = "移送线索时选这个单位")] string Name,
         [FormField("区划代码", MaxLength = 12, Hint = "显示在对方的“交换包”页面上", Example = "例如：510100")] string Area,
         [FormField("公钥", MaxLength = 4000, Hint = "请通过公文等其他途径取得，不要用随交换包带来的")] string Keys
@@ -32,16 +32,16 @@ internal static class KnowSender
     /// <param name="Keys">The public keys that a receiver must register, one per line.</param>
     internal sealed record View(string Area, string Keys, IReadOnlyList<Sender> Senders);
 
-    public static async Task<Ok<View>> All(ExchangeDb db, Attestations attestations, PartnerInbox partners, CancellationToken ct)
+    public static async Task<Ok<View>> ListSenders(ExchangeDb db, Attestations attestations, PartnerInbox partners, CancellationToken ct)
     {
         var (senders, division) = (new List<Sender>(), db.Caller.DivisionCode);
-        foreach (var one in await Own(db).AsNoTracking().OrderBy(one => one.SenderDivision).ToListAsync(ct))
+        foreach (var one in await CallersSenders(db).AsNoTracking().OrderBy(one => one.SenderDivision).ToListAsync(ct))
         {
             var sender = new Sender(one.Id, one.SenderDivision, one.Name, one.PublicKeys, one.KnownAt);
             if (one.AsPartner() is { } partner)
             {
-                var (form, waiting, open) = await partners.For(partner, ct);
-                sender = sender with { Form = form, Waiting = waiting, BatchId = open };
+                var (form, waiting, openBatchId) = await partners.LoadBacklog(partner, ct);
+                sender = sender with { Form = form, Waiting = waiting, BatchId = openBatchId };
             }
             senders.Add(sender);
         }
@@ -50,30 +50,30 @@ internal static class KnowSender
 
     public static async Task<Refusal?> Handle([Validated] Request request, ExchangeDb db, IDivisions divisions, CancellationToken ct)
     {
-        var area = UserInput.Narrow(request.Area);
+        var area = UserInput.ToHalfWidth(request.Area);
         if (divisions.Find(area) is null || !area.StartsWith(db.Caller.Division, StringComparison.Ordinal))
             return Refusal.OfField("sender-area", "area", "请填写管辖范围内的区划代码。外地的单位，请点“登记协作单位”。");
-        return await Know(area, UserInput.Line(request.Name), request.Keys, db, ct);
+        return await SaveSender(area, UserInput.Line(request.Name), request.Keys, db, ct);
     }
 
-    public static async Task<Refusal?> Partner([Validated] OfPartner request, ExchangeDb db, Attestations attestations, CancellationToken ct)
+    public static async Task<Refusal?> RegisterPartner([Validated] PartnerRequest request, ExchangeDb db, Attestations attestations, CancellationToken ct)
     {
-        var (area, name) = (UserInput.Narrow(request.Area), UserInput.Line(request.Name));
+        var (area, name) = (UserInput.ToHalfWidth(request.Area), UserInput.Line(request.Name));
         if (area.Length != 6 || !area.All(char.IsAsciiDigit) || area.StartsWith(db.Caller.Division, StringComparison.Ordinal))
             return Refusal.OfField("sender-area", "area", "请填写对方的6位区划代码；它不在本局的管辖范围内。");
-        if (Attestations.Checkable(request.Keys) is { Length: > 0 } keys && keys == attestations.Keys)
+        if (Attestations.FilterUsableKeys(request.Keys) is { Length: > 0 } keys && keys == attestations.Keys)
             return Refusal.OfField("sender-keys", "keys", "这是本系统自己的公钥，请填写对方的。同一系统里的单位之间直接移送，不用交换包。");
-        if (await Own(db).AnyAsync(one => one.Name == name && one.SenderDivision != area, ct))
+        if (await CallersSenders(db).AnyAsync(one => one.Name == name && one.SenderDivision != area, ct))
             return Refusal.OfField("sender-name", "name", "这个单位已经用另一个区划代码登记过。代码填错的，请先移除那一条。");
-        return await Know(area, name, request.Keys, db, ct);
+        return await SaveSender(area, name, request.Keys, db, ct);
     }
 
-    private static async Task<Refusal?> Know(string area, string name, string typedKeys, ExchangeDb db, CancellationToken ct)
+    private static async Task<Refusal?> SaveSender(string area, string name, string typedKeys, ExchangeDb db, CancellationToken ct)
     {
-        var keys = Attestations.Checkable(typedKeys);
+        var keys = Attestations.FilterUsableKeys(typedKeys);
         if (keys.Length == 0)
             return Refusal.OfField("sender-keys", "keys", "这不是完整的公钥。请照对方“交换包”页面上显示的整行复制。");
-        var sender = await Own(db).SingleOrDefaultAsync(one => one.SenderDivision == area, ct);
+        var sender = await CallersSenders(db).SingleOrDefaultAsync(one => one.SenderDivision == area, ct);
         if (sender is null)
             db.Add(
                 sender = new KnownSender
@@ -90,16 +90,16 @@ internal static class KnowSender
         return null;
     }
 
-    public static async Task<Refusal?> Forget(string id, ExchangeDb db, CancellationToken ct)
+    public static async Task<Refusal?> RemoveSender(string id, ExchangeDb db, CancellationToken ct)
     {
-        if (await Own(db).SingleOrDefaultAsync(one => one.Id == id, ct) is not { } sender)
+        if (await CallersSenders(db).SingleOrDefaultAsync(one => one.Id == id, ct) is not { } sender)
             return Refusal.NotFound;
         db.Remove(sender);
         await db.Commit(new AuditRecord("parcel-sender.forget", "parcel-sender", id, $"移除发送方{sender.Name}"), ct);
         return null;
     }
 
-    private static IQueryable<KnownSender> Own(ExchangeDb db)
+    private static IQueryable<KnownSender> CallersSenders(ExchangeDb db)
     {
         var division = db.Caller.DivisionCode;
         return db.Senders.Where(one => one.Division == division);

@@ -47,7 +47,7 @@ internal sealed class Parcel : IStateful<ParcelState>
     public long Version { get; set; }
 
     /// <summary>One row of a partner's parcel, without its attachments.</summary>
-    public PartnerRow RowOf(SheetRow headings, SheetRow row) =>
+    public PartnerRow ToPartnerRow(SheetRow headings, SheetRow row) =>
         new(
             Division,
             new(SenderDivision, Sender),

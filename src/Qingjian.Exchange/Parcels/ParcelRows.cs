@@ -36,10 +36,10 @@ internal sealed record ParcelTable(Manifest Manifest, List<string> Headings, Lis
 /// <summary>Reads a received parcel. The import of sources determines each row's state, so the receipt always agrees with the preview.</summary>
 internal sealed class ParcelRows(FileStore files, IEnumerable<IImportKind> kinds, IPartnerRows partners)
 {
-    private const string Sources = "污染源",
-        Place = "区划代码";
+    private const string SourcesSubject = "污染源",
+        DivisionHeading = "区划代码";
 
-    public async Task<Outcome<ParcelTable>> Of(Parcel parcel, CancellationToken ct)
+    public async Task<Outcome<ParcelTable>> ReadTable(Parcel parcel, CancellationToken ct)
     {
         await using var content = files.Open((await files.FindNamed([parcel.FileId], ct))[0]);
         if (!ParcelZip.Open(content).Try(out var opened, out var why))
@@ -47,38 +47,38 @@ internal sealed class ParcelRows(FileStore files, IEnumerable<IImportKind> kinds
         if (!opened.Zip.Table().Try(out var table, out why))
             return why;
         if (opened.Manifest.To is not null)
-            return new ParcelTable(opened.Manifest, [.. table[0].Cells], await OfPartner(parcel, table, ct), false);
+            return new ParcelTable(opened.Manifest, [.. table[0].Cells], await ReadPartnerRows(parcel, table, ct), false);
         var (headings, import) = (table[0].Cells.ToList(), kinds.Single(kind => kind.Key == "enterprises"));
         var columns = await import.Columns(ct);
-        var imports = parcel.Subject == Sources && columns.All(column => !column.Required || headings.Contains(column.Title));
-        var check = imports ? await import.Begin(columns, changes: true, ct) : null;
+        var isImportable = parcel.Subject == SourcesSubject && columns.All(column => !column.Required || headings.Contains(column.Title));
+        var check = isImportable ? await import.Begin(columns, changes: true, ct) : null;
         var rows = new List<ParcelRow>();
         foreach (var row in table.Skip(1))
         {
-            var found = check is null ? null : await check(new(row.Number, [.. columns.Select(column => row.Cell(headings.IndexOf(column.Title)))]));
-            var unfit =
-                parcel.Subject != Sources ? null
-                : !imports ? "这张报表不能导入，请改用“污染源档案（报上级的本系统）”。"
-                : !row.Cell(headings.IndexOf(Place)).StartsWith(DivisionScope.Prefix(parcel.SenderDivision), StringComparison.Ordinal) ? "不在发送方的辖区内。"
-                : found!.Changes?.Any(change => columns[change.Column].Title == Place) == true
+            var checkedRow = check is null ? null : await check(new(row.Number, [.. columns.Select(column => row.Cell(headings.IndexOf(column.Title)))]));
+            var refusalReason =
+                parcel.Subject != SourcesSubject ? null
+                : !isImportable ? "这张报表不能导入，请改用“污染源档案（报上级的本系统）”。"
+                : !row.Cell(headings.IndexOf(DivisionHeading)).StartsWith(DivisionScope.Prefix(parcel.SenderDivision), StringComparison.Ordinal) ? "不在发送方的辖区内。"
+                : checkedRow!.Changes?.Any(change => columns[change.Column].Title == DivisionHeading) == true
                     ? "上级登记的同一企业在另一个区划。确实迁移的，请上级手工更改后再报。"
                 : null;
             var state =
-                unfit is not null || found is { IsGood: false } ? ParcelRowState.Refused
-                : found is null or { Changes.Count: 0 } ? ParcelRowState.Accepted
+                refusalReason is not null || checkedRow is { IsGood: false } ? ParcelRowState.Refused
+                : checkedRow is null or { Changes.Count: 0 } ? ParcelRowState.Accepted
                 : ParcelRowState.Waiting;
-            var faults = found?.Faults.Select(fault => fault.Column < 0 ? fault.Message : $"{columns[fault.Column].Title}：{fault.Message}") ?? [];
-            rows.Add(new([.. headings.Select((_, at) => row.Cell(at))], state, unfit ?? string.Concat(faults)));
+            var faults = checkedRow?.Faults.Select(fault => fault.Column < 0 ? fault.Message : $"{columns[fault.Column].Title}：{fault.Message}") ?? [];
+            rows.Add(new([.. headings.Select((_, at) => row.Cell(at))], state, refusalReason ?? string.Concat(faults)));
         }
-        return new ParcelTable(opened.Manifest, headings, rows, imports);
+        return new ParcelTable(opened.Manifest, headings, rows, isImportable);
     }
 
-    private async Task<List<ParcelRow>> OfPartner(Parcel parcel, IReadOnlyList<SheetRow> table, CancellationToken ct)
+    private async Task<List<ParcelRow>> ReadPartnerRows(Parcel parcel, IReadOnlyList<SheetRow> table, CancellationToken ct)
     {
         var rows = new List<ParcelRow>();
         foreach (var row in table.Skip(1))
         {
-            var (path, refused) = await partners.Taken(parcel.RowOf(table[0], row), ct);
+            var (path, refused) = await partners.FindOutcome(parcel.ToPartnerRow(table[0], row), ct);
             var state =
                 refused is not null ? ParcelRowState.Refused
                 : path is null ? ParcelRowState.Waiting

@@ -11,13 +11,13 @@ namespace Qingjian.Exchange.Parcels;
 internal sealed record ParcelZip(byte[] ManifestBytes, byte[] Rows, Attestation Attestation)
 {
     /// <summary>Most bytes of the zip, and of each member unpacked.</summary>
-    public const int Max = 30 << 20;
+    public const int MaxBytes = 30 << 20;
 
     private const string ManifestName = "manifest.json",
         CheckpointName = "checkpoint",
         ProofName = "proof.json";
 
-    private static readonly JsonSerializerOptions Strict = new(StoredJson.Options)
+    private static readonly JsonSerializerOptions StrictJson = new(StoredJson.Options)
     {
         RespectNullableAnnotations = true,
         RespectRequiredConstructorParameters = true,
@@ -40,14 +40,14 @@ internal sealed record ParcelZip(byte[] ManifestBytes, byte[] Rows, Attestation 
         using var file = new MemoryStream();
         using (var zip = new ZipArchive(file, ZipArchiveMode.Create, leaveOpen: true))
         {
-            Put(ManifestName, ManifestBytes);
-            Put(Manifest.Rows, Rows);
+            WriteEntry(ManifestName, ManifestBytes);
+            WriteEntry(Manifest.RowsFileName, Rows);
             foreach (var (at, content) in Attached.Index())
-                Put(Manifest.Attachment(at), content);
-            Put(CheckpointName, Attestation.Checkpoint);
-            Put(ProofName, JsonSerializer.SerializeToUtf8Bytes(new Proof(Attestation.Index, Attestation.Entry, Attestation.Path), Strict));
+                WriteEntry(Manifest.AttachmentName(at), content);
+            WriteEntry(CheckpointName, Attestation.Checkpoint);
+            WriteEntry(ProofName, JsonSerializer.SerializeToUtf8Bytes(new Proof(Attestation.Index, Attestation.Entry, Attestation.Path), StrictJson));
 
-            void Put(string name, byte[] content)
+            void WriteEntry(string name, byte[] content)
             {
                 using var member = zip.CreateEntry(name).Open();
                 member.Write(content);
@@ -62,17 +62,17 @@ internal sealed record ParcelZip(byte[] ManifestBytes, byte[] Rows, Attestation 
         try
         {
             using var zip = new ZipArchive(content, ZipArchiveMode.Read, leaveOpen: true);
-            var said = Member(zip, ManifestName);
+            var manifestBytes = ReadEntry(zip, ManifestName);
             if (
-                zip.Entries.Sum(entry => Math.Clamp(entry.Length, 0, Max)) <= 2L * Max
-                && JsonSerializer.Deserialize<Manifest>(said, Strict) is { Format: Manifest.Present, Files: [not null, ..] } manifest
+                zip.Entries.Sum(entry => Math.Clamp(entry.Length, 0, MaxBytes)) <= 2L * MaxBytes
+                && JsonSerializer.Deserialize<Manifest>(manifestBytes, StrictJson) is { Format: Manifest.CurrentFormat, Files: [not null, ..] } manifest
                 && zip.Entries.Count == 3 + manifest.Files.Count
-                && JsonSerializer.Deserialize<Proof>(Member(zip, ProofName), Strict) is { } proof
+                && JsonSerializer.Deserialize<Proof>(ReadEntry(zip, ProofName), StrictJson) is { } proof
             )
             {
-                var parcel = new ParcelZip(said, Member(zip, Manifest.Rows), new(Member(zip, CheckpointName), proof.Index, proof.Entry, proof.Path))
+                var parcel = new ParcelZip(manifestBytes, ReadEntry(zip, Manifest.RowsFileName), new(ReadEntry(zip, CheckpointName), proof.Index, proof.Entry, proof.Path))
                 {
-                    Attached = [.. manifest.Files.Skip(1).Select((_, at) => Member(zip, Manifest.Attachment(at)))],
+                    Attached = [.. manifest.Files.Skip(1).Select((_, at) => ReadEntry(zip, Manifest.AttachmentName(at)))],
                 };
                 return (parcel, manifest);
             }
@@ -83,9 +83,9 @@ internal sealed record ParcelZip(byte[] ManifestBytes, byte[] Rows, Attestation 
         return Refusal.Of("parcel-unreadable", "这个文件不是完整的交换包，或者出自更新的版本。请发送方重新下载，不要解压，原样拷贝。");
     }
 
-    private static byte[] Member(ZipArchive zip, string name)
+    private static byte[] ReadEntry(ZipArchive zip, string name)
     {
-        if (zip.GetEntry(name) is not { Length: >= 0 and <= Max } entry)
+        if (zip.GetEntry(name) is not { Length: >= 0 and <= MaxBytes } entry)
             throw new InvalidDataException($"No member {name} of a fit size.");
         var bytes = new byte[entry.Length];
         using var member = entry.Open();

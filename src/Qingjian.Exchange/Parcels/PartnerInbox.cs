@@ -8,17 +8,17 @@ namespace Qingjian.Exchange.Parcels;
 /// <summary>Reminds those who send parcels of each partner for which clues or results wait. Once a batch is made, its own inbox entries take over.</summary>
 internal sealed class PartnerInbox(ExchangeDb db, UpwardForms forms, GatherRows gather) : IInboxSource
 {
-    private const string Word = "交换包";
+    private const string InboxKind = "交换包";
 
-    public IReadOnlyList<string> Kinds { get; } = [Word];
+    public IReadOnlyList<string> Kinds { get; } = [InboxKind];
 
     /// <summary>Returns the form of a partner's batches, the number of rows waiting for the next batch, and the id of its unsent batch.</summary>
-    public async Task<(string Form, int Waiting, string? BatchId)> For(Partner partner, CancellationToken ct)
+    public async Task<(string Form, int Waiting, string? BatchId)> LoadBacklog(Partner partner, CancellationToken ct)
     {
-        var next = MakeUpwardBatch.Empty(forms.For(partner), db);
-        await gather.Into(next, ct);
+        var trialBatch = MakeUpwardBatch.NewEmptyBatch(forms.BuildPartnerForm(partner), db);
+        await gather.AddRowsTo(trialBatch, ct);
         await db.DiscardChanges();
-        return (next.FormName, next.Count + next.Further, await db.Unsent(next.Division, next.FormName).Select(batch => batch.Id).FirstOrDefaultAsync(ct));
+        return (trialBatch.FormName, trialBatch.Count + trialBatch.Further, await db.UnsentBatches(trialBatch.Division, trialBatch.FormName).Select(batch => batch.Id).FirstOrDefaultAsync(ct));
     }
 
     public async Task<InboxSlice> Read(InboxBox box, int max, CancellationToken ct)
@@ -27,9 +27,9 @@ internal sealed class PartnerInbox(ExchangeDb db, UpwardForms forms, GatherRows 
             return InboxSlice.Empty;
         var (division, items) = (db.Caller.DivisionCode, new List<InboxItem>());
         foreach (var one in await db.Senders.AsNoTracking().Where(one => one.Division == division).OrderBy(one => one.SenderDivision).ToListAsync(ct))
-            if (one.AsPartner() is { } partner && await For(partner, ct) is (_, > 0 and var waiting, null))
+            if (one.AsPartner() is { } partner && await LoadBacklog(partner, ct) is (_, > 0 and var waiting, null))
                 items.Add(
-                    new(Word, one.Id, one.Name, "发交换包", Caller.System.Name, BeijingTime.StartOf(db.Today), null, "待发", "/parcels")
+                    new(InboxKind, one.Id, one.Name, "发交换包", Caller.System.Name, BeijingTime.StartOf(db.Today), null, "待发", "/parcels")
                     {
                         Matter = $"{waiting}条线索或者结果待发",
                     }

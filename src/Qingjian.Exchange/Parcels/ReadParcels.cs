@@ -34,7 +34,7 @@ internal static class ReadParcels
         ["receivedAt"] = new("接收时间"),
     };
 
-    public static async Task<Outcome<Contents>> Rows(
+    public static async Task<Outcome<Contents>> ListRows(
         string id,
         [AsParameters] ListQuery query,
         ExchangeDb db,
@@ -44,13 +44,13 @@ internal static class ReadParcels
     {
         if (await Find(id, db, ct) is not { } parcel)
             return Refusal.NotFound;
-        if (!(await reader.Of(parcel, ct)).Try(out var table, out var why))
+        if (!(await reader.ReadTable(parcel, ct)).Try(out var table, out var why))
             return why;
-        var counts = table.Rows.CountBy(Tab).ToDictionary();
-        var rows = table.Rows.FindAll(row => string.IsNullOrEmpty(query.State) || Tab(row) == query.State);
+        var counts = table.Rows.CountBy(TabOf).ToDictionary();
+        var rows = table.Rows.FindAll(row => string.IsNullOrEmpty(query.State) || TabOf(row) == query.State);
         return new Contents(table.Headings, table.Imports, rows.ToPage(query, counts), table.Manifest.To is not null);
 
-        static string Tab(ParcelRow row) => JsonNamingPolicy.CamelCase.ConvertName(row.State.ToString());
+        static string TabOf(ParcelRow row) => JsonNamingPolicy.CamelCase.ConvertName(row.State.ToString());
     }
 
     /// <summary>Its table as it came, for the import or for another program.</summary>
@@ -64,7 +64,7 @@ internal static class ReadParcels
     {
         if (await Find(id, db, ct) is not { } parcel)
             return Refusal.NotFound;
-        if (!(await reader.Of(parcel, ct)).Try(out var table, out var why))
+        if (!(await reader.ReadTable(parcel, ct)).Try(out var table, out var why))
             return why;
         // Later parcels may have changed the same sources since.
         if (table.Imports && parcel.State == ParcelState.Finished)
@@ -77,7 +77,7 @@ internal static class ReadParcels
     }
 
     /// <summary>Builds the receipt for the sender, leaving out rows that still wait for the import.</summary>
-    public static async Task<Outcome<FileContentHttpResult>> Receipt(
+    public static async Task<Outcome<FileContentHttpResult>> DownloadReceipt(
         string id,
         ExchangeDb db,
         ParcelRows reader,
@@ -87,9 +87,9 @@ internal static class ReadParcels
     {
         if (await Find(id, db, ct) is not { } parcel)
             return Refusal.NotFound;
-        if (!(await reader.Of(parcel, ct)).Try(out var table, out var why))
+        if (!(await reader.ReadTable(parcel, ct)).Try(out var table, out var why))
             return why;
-        var (settled, key) = (table.Rows.FindAll(row => row.State != ParcelRowState.Waiting), table.Headings.IndexOf(table.Manifest.KnownBy));
+        var (settled, keyColumn) = (table.Rows.FindAll(row => row.State != ParcelRowState.Waiting), table.Headings.IndexOf(table.Manifest.KnownBy));
         if (settled.Count == 0)
             return Refusal.Of("parcel-waiting", "这个交换包还没有导入，请导入后再出回执。");
         await auditTrail.Record(new AuditRecord("parcel.export", "parcel", id, $"出具交换包的回执 {settled.Count} 条"), ct);
@@ -97,7 +97,7 @@ internal static class ReadParcels
         [
             new(ImportReceipts.Form, _ => parcel.FormName),
             new(ImportReceipts.Batch, _ => parcel.Batch),
-            new(table.Manifest.KnownBy, row => row.Cells.ElementAtOrDefault(key)),
+            new(table.Manifest.KnownBy, row => row.Cells.ElementAtOrDefault(keyColumn)),
             new(ImportReceipts.Result, row => row.State == ParcelRowState.Accepted ? ImportReceipts.Accepted : ImportReceipts.Refused),
             new(ImportReceipts.Reason, row => row.Reason),
         ];

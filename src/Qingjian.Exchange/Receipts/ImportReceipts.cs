@@ -24,8 +24,8 @@ internal sealed partial class ImportReceipts(ExchangeDb db, IEnumerable<ISentRow
 
     public async Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct)
     {
-        var forms = (await Forms(ct)).ConvertAll(each => each.Form);
-        TemplateColumn[] own =
+        var forms = (await ListForms(ct)).ConvertAll(each => each.Form);
+        TemplateColumn[] fixedColumns =
         [
             new(Form, "是哪张报表的回执。", Required: true, Choices: [.. forms.Select(form => form.Name)], Width: 30),
             new(Batch, "本系统的批次号；不填为这一条最近上报的一批。", Example: "上报〔2026〕1号", Width: 20),
@@ -44,48 +44,48 @@ internal sealed partial class ImportReceipts(ExchangeDb db, IEnumerable<ISentRow
             {
                 Also = [.. same.Select(form => form.KeyCode).OfType<string>()],
             });
-        return [.. own.Concat(keys).DistinctBy(column => column.Title)];
+        return [.. fixedColumns.Concat(keys).DistinctBy(column => column.Title)];
     }
 
     public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
     {
-        var forms = await Forms(ct);
+        var forms = await ListForms(ct);
         var keys = forms.Select(each => each.Form.KeyName).Distinct().ToList();
         var sent = new Dictionary<string, ILookup<string, SentRow>>();
         var returned = await db.Returns.Select(one => new { one.RowId, one.Reasons }).ToDictionaryAsync(one => one.RowId, one => one.Reasons, ct);
         return async row =>
         {
             var cells = new Cells(columns, row);
-            var (reason, named) = (ReasonOf(cells), UserInput.NameKey(cells.Text(Form)));
-            var (sender, form) = forms.Find(each => UserInput.NameKey(each.Form.Name) == named);
+            var (reason, formKey) = (ParseRefusalReason(cells), UserInput.NameKey(cells.Text(Form)));
+            var (sender, form) = forms.Find(each => UserInput.NameKey(each.Form.Name) == formKey);
             if (form is null)
             {
-                cells.Fault(Form, "请从列表中选择报表。");
-                return Unchanged(cells);
+                cells.AddFault(Form, "请从列表中选择报表。");
+                return ToUnchangedRow(cells);
             }
             if (!sent.TryGetValue(form.Name, out var rows))
-                sent[form.Name] = rows = (await sender.Read(form.Name, ct)).ToLookup(one => Plain(one.Key));
+                sent[form.Name] = rows = (await sender.Read(form.Name, ct)).ToLookup(one => NormaliseKey(one.Key));
             // A receipt may use another form's heading for the key column.
-            var title = cells.Text(form.KeyName).Length > 0 ? form.KeyName : keys.Find(key => rows.Contains(Plain(cells.Text(key)))) ?? form.KeyName;
-            if (Meant(cells, title, [.. rows[Plain(cells.Text(title))]]) is not { } meant)
-                return Unchanged(cells);
-            if (returned.GetValueOrDefault(meant.Id) is { } known && (reason is null || known.Contains(reason)))
+            var title = cells.Text(form.KeyName).Length > 0 ? form.KeyName : keys.Find(key => rows.Contains(NormaliseKey(cells.Text(key)))) ?? form.KeyName;
+            if (FindSentRow(cells, title, [.. rows[NormaliseKey(cells.Text(title))]]) is not { } sentRow)
+                return ToUnchangedRow(cells);
+            if (returned.GetValueOrDefault(sentRow.Id) is { } knownReasons && (reason is null || knownReasons.Contains(reason)))
             {
                 if (reason is null)
                     cells.Note(Result, "这一条已经登记为退回，不再改动。");
-                return Unchanged(cells);
+                return ToUnchangedRow(cells);
             }
-            cells.Stores(Result, reason is null ? Accepted : Refused);
-            cells.Names(title, meant.Key);
-            cells.Fills(Batch, meant.Batch, "没有填写，取这一条最近上报的一批。");
+            cells.ReportStored(Result, reason is null ? Accepted : Refused);
+            cells.ReportMatch(title, sentRow.Key);
+            cells.ReportFilled(Batch, sentRow.Batch, "没有填写，取这一条最近上报的一批。");
             if (reason is not null && SaysRefused(cells))
-                cells.Note(Reason, $"退回给“{meant.Matter.Title}”（{meant.Batch}）。");
+                cells.Note(Reason, $"退回给“{sentRow.Matter.Title}”（{sentRow.Batch}）。");
             cells.Effect = reason is null ? null : "退回承办人的待办";
-            return cells.Close(new Dictionary<string, string>(), () => Take(form, meant, reason, ct));
+            return cells.ToCheckedRow(new Dictionary<string, string>(), () => ApplyReceipt(form, sentRow, reason, ct));
         };
     }
 
-    public Task Taken(CancellationToken ct)
+    public Task OnCompleted(CancellationToken ct)
     {
         live.Raise(UpwardBatchStateMachine.Table.Topic);
         live.Raise(ReturnedRowStateMachine.Table.Topic);
@@ -93,50 +93,50 @@ internal sealed partial class ImportReceipts(ExchangeDb db, IEnumerable<ISentRow
         return Task.CompletedTask;
     }
 
-    private async Task<List<(ISentRows Sender, SentForm Form)>> Forms(CancellationToken ct)
+    private async Task<List<(ISentRows Sender, SentForm Form)>> ListForms(CancellationToken ct)
     {
         var all = new List<(ISentRows, SentForm)>();
         foreach (var sender in senders)
-            all.AddRange((await sender.Forms(ct)).Select(form => (sender, form)));
+            all.AddRange((await sender.ListForms(ct)).Select(form => (sender, form)));
         return all;
     }
 
     // The reason for a refusal; null for an accepted row. An ambiguous result is reported as a fault, because a refusal must never be taken for an acceptance.
-    private static string? ReasonOf(Cells cells)
+    private static string? ParseRefusalReason(Cells cells)
     {
         var (result, reason) = (cells.Text(Result), cells.ReadLine(Reason, 1000));
-        if (Accepting().IsMatch(result.Length > 0 ? result : reason))
+        if (AcceptancePattern().IsMatch(result.Length > 0 ? result : reason))
             return null;
         if (result.Length == 0 && reason.Length == 0)
-            cells.Fault(Result, "这一行没有结果，也没有原因。平台已经接收的，请填“接收”。");
-        else if (result.Length > 0 && !Refuses(result))
-            cells.Fault(Result, $"看不出“{result}”是接收还是退回，请改填“接收”或者“退回”。");
-        else if (result.Length == 0 && Undecided().IsMatch(reason))
-            cells.Fault(Result, $"看不出“{reason}”是接收还是退回，请填写结果；平台还没有结论的，请删去这一行。");
+            cells.AddFault(Result, "这一行没有结果，也没有原因。平台已经接收的，请填“接收”。");
+        else if (result.Length > 0 && !IsRefusalText(result))
+            cells.AddFault(Result, $"看不出“{result}”是接收还是退回，请改填“接收”或者“退回”。");
+        else if (result.Length == 0 && PendingPattern().IsMatch(reason))
+            cells.AddFault(Result, $"看不出“{reason}”是接收还是退回，请填写结果；平台还没有结论的，请删去这一行。");
         return reason.Length > 0 ? reason : "平台没有说明原因";
     }
 
     private static bool SaysRefused(Cells cells) =>
-        cells.Text(Result) is { Length: > 0 } result ? Refuses(result) : cells.Text(Reason).Length > 0 && !Undecided().IsMatch(cells.Text(Reason));
+        cells.Text(Result) is { Length: > 0 } result ? IsRefusalText(result) : cells.Text(Reason).Length > 0 && !PendingPattern().IsMatch(cells.Text(Reason));
 
-    private static SentRow? Meant(Cells cells, string title, List<SentRow> rows)
+    private static SentRow? FindSentRow(Cells cells, string title, List<SentRow> rows)
     {
-        var batch = Plain(cells.Text(Batch));
-        var meant = rows.FindLast(one => batch.Length == 0 || Plain(one.Batch) == batch);
-        if (meant is null)
-            cells.Fault(
+        var batch = NormaliseKey(cells.Text(Batch));
+        var sentRow = rows.FindLast(one => batch.Length == 0 || NormaliseKey(one.Batch) == batch);
+        if (sentRow is null)
+            cells.AddFault(
                 title,
                 cells.Text(title) is { Length: > 0 } key ? $"已登记上报的批次里没有“{key}”。请核对报表和批次；还没有登记上报的，请先登记。" : $"请填写{title}。"
             );
-        else if (rows.FindLast(one => one.Matter.Id == meant.Matter.Id) is { } last && last.Id != meant.Id)
+        else if (rows.FindLast(one => one.Matter.Id == sentRow.Matter.Id) is { } last && last.Id != sentRow.Id)
         {
             cells.Note(title, $"这一条此后又随{last.Batch}上报，这份回执对它不再适用。");
             return null;
         }
-        return meant;
+        return sentRow;
     }
 
-    private async Task<AuditRecord?> Take(SentForm form, SentRow sent, string? reason, CancellationToken ct)
+    private async Task<AuditRecord?> ApplyReceipt(SentForm form, SentRow sent, string? reason, CancellationToken ct)
     {
         var row = await db.Rows.FindAsync([sent.Id], ct);
         if (row is not null && row.State != UpwardRowState.Refused)
@@ -148,9 +148,9 @@ internal sealed partial class ImportReceipts(ExchangeDb db, IEnumerable<ISentRow
         if (reason is null)
             return null;
         // Platforms write a line for each fault of a row.
-        var known = db.Returns.Local.FirstOrDefault(one => one.RowId == sent.Id) ?? await db.Returns.FirstOrDefaultAsync(one => one.RowId == sent.Id, ct);
-        if (known is not null)
-            known.Reasons = [.. known.Reasons.Union([reason])];
+        var existingReturn = db.Returns.Local.FirstOrDefault(one => one.RowId == sent.Id) ?? await db.Returns.FirstOrDefaultAsync(one => one.RowId == sent.Id, ct);
+        if (existingReturn is not null)
+            existingReturn.Reasons = [.. existingReturn.Reasons.Union([reason])];
         else
             workflow.AddNew(
                 new ReturnedRow
@@ -174,10 +174,10 @@ internal sealed partial class ImportReceipts(ExchangeDb db, IEnumerable<ISentRow
         return null;
     }
 
-    private static CheckedRow Unchanged(Cells cells) => cells.Close(new Dictionary<string, string>(), () => Task.FromResult<AuditRecord?>(null)) with { Changes = [] };
+    private static CheckedRow ToUnchangedRow(Cells cells) => cells.ToCheckedRow(new Dictionary<string, string>(), () => Task.FromResult<AuditRecord?>(null)) with { Changes = [] };
 
     // Platforms hand numbers back with other brackets than they were sent with.
-    private static string Plain(string key) => Brackets().Replace(UserInput.NameKey(key), "|");
+    private static string NormaliseKey(string key) => Brackets().Replace(UserInput.NameKey(key), "|");
 
     [GeneratedRegex(@"[〔〕\[\]【】()]")]
     private static partial Regex Brackets();
@@ -185,18 +185,18 @@ internal sealed partial class ImportReceipts(ExchangeDb db, IEnumerable<ISentRow
     [GeneratedRegex(
         "^(((已|校验|审核|处理|上传|上报|导入|入库|接收)?(成功|通过|接收|入库|正常|合格|同意|无误|(无|没有|未见|未[发出]现|不存在)(任何)?(错误|异常|问题))|不退回)[，,。！!]?){1,2}$"
     )]
-    private static partial Regex Accepting();
+    private static partial Regex AcceptancePattern();
 
     // Matches progress notes of the platform, which are not reasons for a refusal.
     [GeneratedRegex(
         "^((已(提交|上传|上报|受理)|(等?待|正在)(上级|平台|人工|[省市部]级)?(审核|审批|复核|处理|校验|受理|确认|入库|接收|定)中?|[尚暂]?未(审核|处理)"
             + "|(审核|审批|复核|处理|校验|排队|入库)中|(未|不予|无需|撤销)退回|请稍[后候](查询)?)[，,。！!]?){1,2}$"
     )]
-    private static partial Regex Undecided();
+    private static partial Regex PendingPattern();
 
     // 未退回, 不予退回 and 未出现异常 contain a word of refusal, but are not refusals.
-    private static bool Refuses(string result) => Refusing().Matches(result).Any(word => UserInput.Mention(result, word.Value) >= 0);
+    private static bool IsRefusalText(string result) => RefusalPattern().Matches(result).Any(word => UserInput.FindMention(result, word.Value) >= 0);
 
     [GeneratedRegex("失败|退回|驳回|拒|错误|异常|(不予?|未[予能被]?|没有)(成功|通过|接收|入库|合格|同意)")]
-    private static partial Regex Refusing();
+    private static partial Regex RefusalPattern();
 }

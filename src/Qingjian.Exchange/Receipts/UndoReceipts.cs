@@ -18,7 +18,7 @@ internal sealed class UndoAnsweredRows(ExchangeDb db) : UndoRule
 
     public override string PathOf(ImportedRecord record) => $"/upward-batches/{record.As<UpwardRow>().BatchId}";
 
-    public override async Task Undoing(IReadOnlyList<ImportedRecord> records, CancellationToken ct)
+    public override async Task OnUndoing(IReadOnlyList<ImportedRecord> records, CancellationToken ct)
     {
         foreach (var undone in records.Select(each => each.As<UpwardRow>()).GroupBy(row => row.BatchId))
         {
@@ -39,10 +39,10 @@ internal sealed class UndoReturnedRows : UndoRule
 {
     public override string Table => "exchange_returned_row";
 
-    public override Task Hold(IReadOnlyList<ImportedRecord> records, CancellationToken ct)
+    public override Task KeepNeededRecords(IReadOnlyList<ImportedRecord> records, CancellationToken ct)
     {
         foreach (var record in records.Where(each => each.As<ReturnedRow>().State != ReturnedRowState.Open))
-            record.Stays("退回以后已经更正、再报，或者决定不再上报。");
+            record.Keep("退回以后已经更正、再报，或者决定不再上报。");
         return Task.CompletedTask;
     }
 }

@@ -17,7 +17,7 @@ internal static class ListReturnedRows
         ReturnedRowState State
     );
 
-    public static readonly ListDefinition<ReturnedRow, Row> Definition = new("上报退回", Permission.ReadReports, one => one.ReturnedAt, one => Of(one))
+    public static readonly ListDefinition<ReturnedRow, Row> Definition = new("上报退回", Permission.ReadReports, one => one.ReturnedAt, one => ToRow(one))
     {
         ["title"] = new("事项", 29),
         ["reasons"] = new("退回原因", row => string.Join('；', row.Reasons), 34),
@@ -28,17 +28,17 @@ internal static class ListReturnedRows
     };
 
     /// <summary>The unsettled refusals of one matter, for the matter's page.</summary>
-    public static async Task<Ok<List<Row>>> OfMatter(string matterId, ExchangeDb db, CancellationToken ct) =>
+    public static async Task<Ok<List<Row>>> ListForMatter(string matterId, ExchangeDb db, CancellationToken ct) =>
         TypedResults.Ok(
             await db
                 .Returns.AsNoTracking()
                 .Where(one => one.MatterId == matterId && (one.State == ReturnedRowState.Open || one.State == ReturnedRowState.Mended))
                 .OrderBy(one => one.ReturnedAt)
-                .Select(one => Of(one))
+                .Select(one => ToRow(one))
                 .ToListAsync(ct)
         );
 
-    private static Row Of(ReturnedRow one) =>
+    private static Row ToRow(ReturnedRow one) =>
         new(
             one.Id,
             one.Division,

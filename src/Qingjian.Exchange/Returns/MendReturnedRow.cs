@@ -5,7 +5,7 @@ namespace Qingjian.Exchange.Returns;
 /// <summary>更正后再报: the matter goes with the next batch, even if it is unchanged because the fault was the platform's.</summary>
 internal sealed class MendReturnedRow : EntityAction<ReturnedRow, EmptyRequest>
 {
-    public override Task<Refusal?> Guard(ReturnedRow entity, UnitOfWork work) => Task.FromResult(entity.Matter.NotFor(work.Caller));
+    public override Task<Refusal?> Guard(ReturnedRow entity, UnitOfWork work) => Task.FromResult(entity.Matter.CheckMayCorrect(work.Caller));
 
     public override Task<Refusal?> Execute(ReturnedRow entity, EmptyRequest request, UnitOfWork work)
     {

@@ -61,12 +61,12 @@ internal static class ReturnedRowStateMachine
 {
     public static readonly StateMachine<ReturnedRow, ReturnedRowState> Table = new StateMachine<ReturnedRow, ReturnedRowState>("returned-row", "退回事项")
         .UserAction<MendReturnedRow, EmptyRequest>("mend", "更正后再报", Permission.MendReturns, From(Open).To(Mended).Or(Resent))
-        .UserAction<ReasonRequest>("waive", "不再上报", Permission.ReportUpward, From(Open).To(Waived), guard: (row, caller) => row.Matter.NotFor(caller))
+        .UserAction<ReasonRequest>("waive", "不再上报", Permission.ReportUpward, From(Open).To(Waived), guard: (row, caller) => row.Matter.CheckMayCorrect(caller))
         .SystemAction<CloseReturnedRow, string>("resend", "再报", From(Open, Mended).To(Resent));
 
     /// <summary>Refuses a caller who may not correct the matter. The reporting staff may stand in for officers who have left, but not for those who
     /// publish.</summary>
-    public static Refusal? NotFor(this ReportedMatter matter, Caller caller) =>
+    public static Refusal? CheckMayCorrect(this ReportedMatter matter, Caller caller) =>
         (caller.May(Permission.ReportUpward) && matter.Mends != Permission.Publish)
         || (caller.May(matter.Mends) && (matter.People.Count == 0 || caller.IsAmong(matter.People)))
             ? null

@@ -10,7 +10,7 @@ internal static class ServeRequest
 {
     public const string Root = "/api/sta/v1.1";
 
-    private static readonly string[] Met = ["datamodel", "resource-path/resource-path-to-entities", "request-data", "data-array/data-array"];
+    private static readonly string[] ConformanceClasses = ["datamodel", "resource-path/resource-path-to-entities", "request-data", "data-array/data-array"];
 
     public static async Task<IResult> Handle(
         string? path,
@@ -31,11 +31,11 @@ internal static class ServeRequest
             if (segments.Count == 0)
                 return Json(ServiceRoot(root));
             var options = request.Query.SelectMany(option => option.Value.Select(text => (Name: option.Key, Text: text ?? ""))).ToList();
-            var only = OnlyPlace(segments[0], $"{path} {string.Join(' ', options)}");
-            var network = new Network([.. await places.Outlets(only, ct), .. await places.Sites(only, ct)]);
+            var placeId = FindSinglePlaceId(segments[0], $"{path} {string.Join(' ', options)}");
+            var network = new Network([.. await places.ListOutlets(placeId, ct), .. await places.ListSites(placeId, ct)]);
             using var effort = new Effort(limits.Value, ct);
             var finder = new Finder(network, new ObservationScan(reader, effort), effort);
-            var resource = await Resource.At(segments, network, finder);
+            var resource = await Resource.Resolve(segments, network, finder);
             var query = new Query(resource.Set, resource.One is null, options, clock.GetUtcNow().ToOffset(BeijingTime.Offset));
             return await Answer(resource, query, $"{root}{new PathString($"/{path}")}", new Presenter(root, network, finder, effort));
         }
@@ -48,29 +48,29 @@ internal static class ServeRequest
     private static object ServiceRoot(string root) =>
         new
         {
-            serverSettings = new { conformance = Met.Select(name => $"http://www.opengis.net/spec/iot_sensing/1.1/req/{name}") },
+            serverSettings = new { conformance = ConformanceClasses.Select(name => $"http://www.opengis.net/spec/iot_sensing/1.1/req/{name}") },
             value = Sensing.Sets.Select(set => new { name = set.Name, url = $"{root}/{set.Name}" }),
         };
 
     // An id begins with that of its place, and only the streams of an observed property lead from one place to others.
-    private static string? OnlyPlace(string first, string asked)
+    private static string? FindSinglePlaceId(string first, string asked)
     {
-        var leaves = asked.Split("ObservedPropert", 2) is [_, var behind] && behind.Contains("Datastreams", StringComparison.Ordinal);
-        return Resource.FirstSet(first) != Sensing.ObservedProperties && !leaves && Tokens.Bracketed(first).Within is { } id
-            ? Tokens.Unquoted(id).Split('.')[0]
+        var reachesOtherPlaces = asked.Split("ObservedPropert", 2) is [_, var behind] && behind.Contains("Datastreams", StringComparison.Ordinal);
+        return Resource.FirstSet(first) != Sensing.ObservedProperties && !reachesOtherPlaces && Tokens.SplitBrackets(first).Within is { } id
+            ? Tokens.Unquote(id).Split('.')[0]
             : null;
     }
 
     private static async Task<IResult> Answer(Resource resource, Query query, string address, Presenter presenter)
     {
         if (resource.Rest.Count > 0 && (query.Select is not null || query.Expand.Count > 0 || query.AsArray))
-            throw UnansweredException.Wrong("属性和 $ref 不能与 $select、$expand、$resultFormat 同用");
+            throw UnansweredException.BadRequest("属性和 $ref 不能与 $select、$expand、$resultFormat 同用");
         return resource switch
         {
-            { One: null, Rest: [] or ["$ref"] } => Json(await presenter.Many(address, resource.Among, query, references: resource.Rest.Count > 0)),
-            { One: null } => throw UnansweredException.Wrong($"{resource.Set.Name} 是集合，要先在括号里写明是哪一个"),
-            { One: { } entity, Rest: [] } => Json(await presenter.One(entity, query)),
-            { One: { } entity, Rest: ["$ref"] } => Json(presenter.Reference(resource.Set, entity)),
+            { One: null, Rest: [] or ["$ref"] } => Json(await presenter.PresentCollection(address, resource.Among, query, references: resource.Rest.Count > 0)),
+            { One: null } => throw UnansweredException.BadRequest($"{resource.Set.Name} 是集合，要先在括号里写明是哪一个"),
+            { One: { } entity, Rest: [] } => Json(await presenter.PresentEntity(entity, query)),
+            { One: { } entity, Rest: ["$ref"] } => Json(presenter.PresentReference(resource.Set, entity)),
             { Rest: [_, .., "$value"] } => resource.ValueAt(resource.Rest[..^1]) switch
             {
                 null => TypedResults.NoContent(),

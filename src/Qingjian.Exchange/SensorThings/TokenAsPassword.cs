@@ -5,7 +5,7 @@ namespace Qingjian.Exchange.SensorThings;
 /// <summary>Clients of SensorThings often know nothing but a user name and a password. Here alone, the password may be a personal token.</summary>
 internal static class TokenAsPassword
 {
-    public static Task Take(HttpContext http, RequestDelegate next)
+    public static Task UsePasswordAsToken(HttpContext http, RequestDelegate next)
     {
         if (!http.Request.Path.StartsWithSegments(ServeRequest.Root, StringComparison.OrdinalIgnoreCase))
             return next(http);

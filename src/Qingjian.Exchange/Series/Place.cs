@@ -38,7 +38,7 @@ internal sealed record OutletPlace(SourceOutlet Outlet, IReadOnlyList<Station> L
         logger
             .Bindings.Where(binding => binding.OutletId == Id)
             .Select(binding => Stretch.OfDays(binding.From, binding.Until))
-            .Aggregate((a, b) => a.Around(b));
+            .Aggregate((a, b) => a.SpanWith(b));
 }
 
 /// <summary>A site of environmental quality.</summary>

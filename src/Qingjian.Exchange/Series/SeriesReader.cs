@@ -17,55 +17,55 @@ internal sealed record Portion(IReadOnlyList<Measurement> Values, Stretch? Rest)
 internal sealed class SeriesReader(IReadings readings, IImportedReadings imported, ISites sites, ISiteTimes times)
 {
     // The store of the loggers counts seconds from 1970.
-    private static readonly Stretch OfLoggers = Stretch.Since(DateTimeOffset.UnixEpoch);
+    private static readonly Stretch LoggerStoreRange = Stretch.Since(DateTimeOffset.UnixEpoch);
 
-    public async Task<Portion> Take(Place place, Cadence cadence, Stretch stretch, int max, bool newestFirst, CancellationToken ct) =>
+    public async Task<Portion> ReadPortion(Place place, Cadence cadence, Stretch stretch, int max, bool newestFirst, CancellationToken ct) =>
         place is OutletPlace outlet
-            ? await OfOutlet(outlet, cadence, stretch, max, newestFirst, ct)
-            : await OfSite(place.Id, cadence, stretch, max, newestFirst, ct);
+            ? await ReadOutlet(outlet, cadence, stretch, max, newestFirst, ct)
+            : await ReadSite(place.Id, cadence, stretch, max, newestFirst, ct);
 
-    private async Task<Portion> OfSite(string id, Cadence cadence, Stretch stretch, int max, bool newestFirst, CancellationToken ct)
+    private async Task<Portion> ReadSite(string id, Cadence cadence, Stretch stretch, int max, bool newestFirst, CancellationToken ct)
     {
         var (period, length) = cadence is Cadence.Hour ? (SitePeriod.Hour, TimeSpan.FromHours(1)) : (SitePeriod.Sample, TimeSpan.Zero);
-        var starts = await times.Take(id, period, stretch.From, stretch.Until, max, newestFirst, ct);
+        var starts = await times.ListTimes(id, period, stretch.From, stretch.Until, max, newestFirst, ct);
         var rows = starts.Count == 0 ? [] : await sites.Readings([id], period, starts.Min(), starts.Max() + Stretch.Tick, ct);
         return new(
             [.. from row in rows from pair in row.Values select new Measurement(pair.Key, row.At.ToOffset(BeijingTime.Offset), length, pair.Value)],
-            starts.Count == max ? stretch.Beyond(starts[^1], newestFirst) : null
+            starts.Count == max ? stretch.RemainingAfter(starts[^1], newestFirst) : null
         );
     }
 
     // The series continues across replaced loggers; if two report at once, the logger of record wins. Imported values fill the periods that no logger reported.
-    private async Task<Portion> OfOutlet(OutletPlace place, Cadence cadence, Stretch stretch, int max, bool newestFirst, CancellationToken ct)
+    private async Task<Portion> ReadOutlet(OutletPlace place, Cadence cadence, Stretch stretch, int max, bool newestFirst, CancellationToken ct)
     {
         var (kind, length) = KindOf(cadence, place.Loggers[0]);
-        var past = await imported.Take(place.Id, kind, stretch.From, stretch.Until, max, newestFirst, ct);
-        var pages = place.Loggers.Select(logger => (Logger: logger, Rows: Rows(logger))).ToList();
+        var importedRows = await imported.Take(place.Id, kind, stretch.From, stretch.Until, max, newestFirst, ct);
+        var pages = place.Loggers.Select(logger => (Logger: logger, Rows: ReadLoggerRows(logger))).ToList();
         var ends = pages.Where(page => page.Rows.Count == max).Select(page => page.Rows[^1].Time).ToList();
-        if (past.Count == max)
-            ends.Add(past[^1].Time);
-        Stretch? rest = ends.Count == 0 ? null : stretch.Beyond(newestFirst ? ends.Max() : ends.Min(), newestFirst);
-        var spoken = pages.SelectMany(page =>
-            Spoken(place, page.Logger, KindOf(cadence, page.Logger).Length, page.Rows.Where(row => rest?.Holds(row.Time) != true))
+        if (importedRows.Count == max)
+            ends.Add(importedRows[^1].Time);
+        Stretch? rest = ends.Count == 0 ? null : stretch.RemainingAfter(newestFirst ? ends.Max() : ends.Min(), newestFirst);
+        var loggerValues = pages.SelectMany(page =>
+            ToRankedValues(place, page.Logger, KindOf(cadence, page.Logger).Length, page.Rows.Where(row => rest?.Contains(row.Time) != true))
         );
         // Most series have one source, and nothing to decide.
-        if (past.Count == 0 && pages.Count(page => page.Rows.Count > 0) <= 1)
-            return new([.. spoken.Select(each => each.Value)], rest);
-        var values = spoken.OrderByDescending(each => each.Rank).Select(each => each.Value);
-        var filling =
-            from row in past
-            where rest?.Holds(row.Time) != true
-            from said in row.Factors
-            select new Measurement(said.Code, row.Time, length, said.Value, said);
-        return new([.. values.Concat(filling).DistinctBy(value => (value.At, value.Code))], rest);
+        if (importedRows.Count == 0 && pages.Count(page => page.Rows.Count > 0) <= 1)
+            return new([.. loggerValues.Select(each => each.Value)], rest);
+        var values = loggerValues.OrderByDescending(each => each.Rank).Select(each => each.Value);
+        var importedValues =
+            from row in importedRows
+            where rest?.Contains(row.Time) != true
+            from factorReading in row.Factors
+            select new Measurement(factorReading.Code, row.Time, length, factorReading.Value, factorReading);
+        return new([.. values.Concat(importedValues).DistinctBy(value => (value.At, value.Code))], rest);
 
-        IReadOnlyList<Reading> Rows(Station logger) =>
-            stretch.And(place.DaysOf(logger)).And(OfLoggers) is { IsEmpty: false } own
-                ? readings.Take(logger.Mn, KindOf(cadence, logger).Kind, NextSecond(own.From), NextSecond(own.Until), max, newestFirst)
+        IReadOnlyList<Reading> ReadLoggerRows(Station logger) =>
+            stretch.Intersect(place.DaysOf(logger)).Intersect(LoggerStoreRange) is { IsEmpty: false } loggerStretch
+                ? readings.Take(logger.Mn, KindOf(cadence, logger).Kind, RoundUpToSecond(loggerStretch.From), RoundUpToSecond(loggerStretch.Until), max, newestFirst)
                 : [];
     }
 
-    private static IEnumerable<(Measurement Value, (bool OfRecord, bool Active) Rank)> Spoken(
+    private static IEnumerable<(Measurement Value, (bool OfRecord, bool Active) Rank)> ToRankedValues(
         OutletPlace place,
         Station logger,
         TimeSpan length,
@@ -92,6 +92,6 @@ internal sealed class SeriesReader(IReadings readings, IImportedReadings importe
             _ => (PeriodKind.Day, TimeSpan.FromDays(1)),
         };
 
-    private static DateTimeOffset NextSecond(DateTimeOffset at) =>
+    private static DateTimeOffset RoundUpToSecond(DateTimeOffset at) =>
         DateTimeOffset.FromUnixTimeSeconds(at.AddTicks(TimeSpan.TicksPerSecond - 1).ToUnixTimeSeconds());
 }

@@ -18,24 +18,24 @@ internal readonly record struct Stretch(DateTimeOffset From, DateTimeOffset Unti
             last is { Year: < 2200 } to ? BeijingTime.StartOf(to.AddDays(1)) : Always.Until
         );
 
-    public static Stretch Since(DateTimeOffset at) => Always with { From = Near(at) };
+    public static Stretch Since(DateTimeOffset at) => Always with { From = ClampInstant(at) };
 
     /// <summary>Up to and including an instant.</summary>
-    public static Stretch UpTo(DateTimeOffset at) => Always with { Until = Near(at) + Tick };
+    public static Stretch UpTo(DateTimeOffset at) => Always with { Until = ClampInstant(at) + Tick };
 
-    public static Stretch At(DateTimeOffset at) => Since(at).And(UpTo(at));
+    public static Stretch At(DateTimeOffset at) => Since(at).Intersect(UpTo(at));
 
-    public bool Holds(DateTimeOffset at) => at >= From && at < Until;
+    public bool Contains(DateTimeOffset at) => at >= From && at < Until;
 
-    public Stretch And(Stretch other) => new(From > other.From ? From : other.From, Until < other.Until ? Until : other.Until);
+    public Stretch Intersect(Stretch other) => new(From > other.From ? From : other.From, Until < other.Until ? Until : other.Until);
 
     /// <summary>The smallest stretch that covers both.</summary>
-    public Stretch Around(Stretch other) => new(From < other.From ? From : other.From, Until > other.Until ? Until : other.Until);
+    public Stretch SpanWith(Stretch other) => new(From < other.From ? From : other.From, Until > other.Until ? Until : other.Until);
 
     /// <summary>The part that is left to read after reaching the given instant.</summary>
-    public Stretch Beyond(DateTimeOffset at, bool newestFirst) => newestFirst ? this with { Until = at } : this with { From = at + Tick };
+    public Stretch RemainingAfter(DateTimeOffset at, bool newestFirst) => newestFirst ? this with { Until = at } : this with { From = at + Tick };
 
-    private static DateTimeOffset Near(DateTimeOffset at) =>
+    private static DateTimeOffset ClampInstant(DateTimeOffset at) =>
         at < Always.From ? Always.From
         : at > Always.Until ? Always.Until
         : at.ToUniversalTime();

@@ -21,40 +21,40 @@ internal sealed class BackUpOnSchedule(
 ) : IRecurringJob
 {
     public const string By = "自动";
-    private static readonly TimeSpan AgainAfterFault = TimeSpan.FromHours(1);
+    private static readonly TimeSpan RetryAfterFault = TimeSpan.FromHours(1);
 
     // One run uses one set of folders and one key, whatever is saved on the page meanwhile.
-    private readonly BackupOptions set = options.Value;
+    private readonly BackupOptions backupOptions = options.Value;
 
     public async Task Run(CancellationToken ct)
     {
         await using var lease = await leases.TryTake("backup.schedule", ct);
         if (lease is null)
             return;
-        foreach (var killed in UnfinishedBackup.Clear(set.Folder, clock.GetUtcNow()))
-            await book.Add(killed, ct);
-        if (set.Pace(database.Shared) is not { } every)
+        foreach (var interrupted in UnfinishedBackup.RemoveAbandoned(backupOptions.Folder, clock.GetUtcNow()))
+            await book.Add(interrupted, ct);
+        if (backupOptions.ScheduleInterval(database.Shared) is not { } every)
             return;
-        var (now, last) = (clock.GetUtcNow(), await book.LastScheduled(ct));
-        var pause = (last?.Fault ?? last?.Mismatch ?? last?.SecondFault) is not null && every > AgainAfterFault ? AgainAfterFault : every;
-        if (last is not null && last.At <= now && now - last.At < pause)
+        var (now, last) = (clock.GetUtcNow(), await book.FindLastScheduled(ct));
+        var interval = (last?.Fault ?? last?.Mismatch ?? last?.SecondFault) is not null && every > RetryAfterFault ? RetryAfterFault : every;
+        if (last is not null && last.At <= now && now - last.At < interval)
             return;
 
-        var line = last is { Mismatch: null } && BeijingTime.DayOf(last.At) == BeijingTime.DayOf(now) ? last : null;
-        var readBack = line?.CheckedAt is null;
-        var (note, mismatch) = await Take(now, readBack, sweep: (last?.Fault ?? last?.SecondFault) is not null, ct);
-        if (line is not null && (line.Fault is null) == (note.Fault is null))
-            await book.Repeat(line.Id, note, ct);
+        var todaysNote = last is { Mismatch: null } && BeijingTime.DayOf(last.At) == BeijingTime.DayOf(now) ? last : null;
+        var readBack = todaysNote?.CheckedAt is null;
+        var (note, mismatch) = await TakeBackup(now, readBack, sweep: (last?.Fault ?? last?.SecondFault) is not null, ct);
+        if (todaysNote is not null && (todaysNote.Fault is null) == (note.Fault is null))
+            await book.AddRun(todaysNote.Id, note, ct);
         else
-            await book.Add(line = note, ct);
+            await book.Add(todaysNote = note, ct);
         if (readBack && note.Fault is null)
-            await book.Checked(line.Id, mismatch, ct);
+            await book.RecordCheck(todaysNote.Id, mismatch, ct);
         live.Raise("backups");
     }
 
-    private async Task<(BackupNote Note, string? Mismatch)> Take(DateTimeOffset at, bool readBack, bool sweep, CancellationToken ct)
+    private async Task<(BackupNote Note, string? Mismatch)> TakeBackup(DateTimeOffset at, bool readBack, bool sweep, CancellationToken ct)
     {
-        var (began, place) = (Stopwatch.GetTimestamp(), Path.GetFullPath(set.Folder!));
+        var (began, place) = (Stopwatch.GetTimestamp(), Path.GetFullPath(backupOptions.Folder!));
         long? bytes = null,
             added = null;
         string? fault = null,
@@ -63,21 +63,21 @@ internal sealed class BackUpOnSchedule(
         var onOtherDisk = false;
         try
         {
-            using var library = await Hold(place);
-            await Tidy(library, place, sweep, ct);
-            var (name, point, _) = await TakePoint.Into(library, database, settings, set, at, ct);
+            using var library = await OpenForWriting(place);
+            await FreeSpace(library, place, sweep, ct);
+            var (name, point, _) = await TakePoint.AddTo(library, database, settings, backupOptions, at, ct);
             (place, bytes, added) = (library.PathOf(name), point.Bytes(), library.Pieces.Added);
-            mismatch = Tend(library, name, readBack, ct);
+            mismatch = VerifyAndThinOut(library, name, readBack, ct);
             onOtherDisk = disks.IsOnOtherDisk(place);
-            if (mismatch is null && set.SecondFolder is { Length: > 0 } second)
+            if (mismatch is null && backupOptions.SecondFolder is { Length: > 0 } second)
             {
-                secondFault = await CopyTo(Path.GetFullPath(second), library, point, readBack, sweep, ct);
+                secondFault = await CopyToSecondPlace(Path.GetFullPath(second), library, point, readBack, sweep, ct);
                 onOtherDisk |= secondFault is null && disks.IsOnOtherDisk(second);
             }
         }
-        catch (Exception failed) when (!ct.IsCancellationRequested)
+        catch (Exception exception) when (!ct.IsCancellationRequested)
         {
-            fault = BackupFaults.Say(failed);
+            fault = BackupFaults.Describe(exception);
         }
         var note = new BackupNote
         {
@@ -97,32 +97,32 @@ internal sealed class BackUpOnSchedule(
     }
 
     // Copies the point to an independent library, not a mirror, so that whatever is lost or deleted in the first library survives here.
-    private async Task<string?> CopyTo(string folder, BackupLibrary first, RestorePoint point, bool readBack, bool sweep, CancellationToken ct)
+    private async Task<string?> CopyToSecondPlace(string folder, BackupLibrary first, RestorePoint point, bool readBack, bool sweep, CancellationToken ct)
     {
         try
         {
-            using var second = await Hold(folder);
-            await Tidy(second, folder, sweep, ct);
+            using var second = await OpenForWriting(folder);
+            await FreeSpace(second, folder, sweep, ct);
             second.Pieces.CopyFrom(first.Pieces, point.Files.SelectMany(file => file.Pieces), ct);
-            return Tend(second, second.Add(point, ct), readBack, ct);
+            return VerifyAndThinOut(second, second.Add(point, ct), readBack, ct);
         }
-        catch (Exception failed) when (!ct.IsCancellationRequested)
+        catch (Exception exception) when (!ct.IsCancellationRequested)
         {
-            return BackupFaults.Say(failed);
+            return BackupFaults.Describe(exception);
         }
     }
 
     // The previous attempt may have filled the disk with pieces that no point needs. The library of another installation is refused before anything is deleted.
-    private async Task Tidy(BackupLibrary library, string below, bool sweep, CancellationToken ct)
+    private async Task FreeSpace(BackupLibrary library, string parentFolder, bool sweep, CancellationToken ct)
     {
-        library.LastOf(await BackupContents.FirstEntry(database));
+        library.FindLastPoint(await BackupContents.ReadFirstEntryId(database));
         try
         {
             if (sweep)
                 library.Sweep(ct);
             // Older points are not deleted to make room if the latest one was found damaged.
-            if (await book.LastScheduled(ct) is not { Mismatch: not null })
-                library.MakeRoom(() => BackupRoom.IsShort(Path.Combine(below, set.Library), library.Pieces.Reserves), ct);
+            if (await book.FindLastScheduled(ct) is not { Mismatch: not null })
+                library.MakeRoom(() => BackupRoom.IsShortOfRoom(Path.Combine(parentFolder, backupOptions.Library), library.Pieces.Reserves), ct);
         }
         catch (DamagedBackupException)
         {
@@ -131,9 +131,9 @@ internal sealed class BackUpOnSchedule(
     }
 
     // Old points are deleted only if the new one is not known to be damaged.
-    private static string? Tend(BackupLibrary library, string point, bool readBack, CancellationToken ct)
+    private static string? VerifyAndThinOut(BackupLibrary library, string point, bool readBack, CancellationToken ct)
     {
-        var mismatch = readBack ? BackupFaults.Say(library.Check([point], mend: true, ct)) : null;
+        var mismatch = readBack ? BackupFaults.Describe(library.Check([point], setAsideDamaged: true, ct)) : null;
         try
         {
             if (mismatch is null)
@@ -146,11 +146,11 @@ internal sealed class BackUpOnSchedule(
         }
     }
 
-    private async Task<BackupLibrary> Hold(string below)
+    private async Task<BackupLibrary> OpenForWriting(string parentFolder)
     {
-        var reserves = room.Prepare(below);
-        await new BackupContents(database, settings).Demand(below, set.Key);
-        var library = BackupLibrary.Hold(Path.Combine(below, set.Library), set.Cipher());
+        var reserves = room.Prepare(parentFolder);
+        await new BackupContents(database, settings).EnsureCanBackUp(parentFolder, backupOptions.Key);
+        var library = BackupLibrary.OpenForWriting(Path.Combine(parentFolder, backupOptions.Library), backupOptions.CurrentKey());
         library.Pieces.Reserves = reserves;
         return library;
     }

@@ -6,7 +6,7 @@ using Qingjian.Platform.Operations.Secrets;
 namespace Qingjian.Host.Backup;
 
 /// <summary>The contents of a backup besides the databases. The parts are consistent when taken in this order: <see cref="CopyLog"/>, the databases,
-/// <see cref="Rest"/>. A cluster stores log, files and keys in its database.</summary>
+/// <see cref="CopyFilesAndKeys"/>. A cluster stores log, files and keys in its database.</summary>
 internal sealed class BackupContents(MainDatabase database, IConfiguration settings)
 {
     /// <summary>Where the bureau's own rule files are in a backup; in an installation they may be anywhere.</summary>
@@ -16,12 +16,12 @@ internal sealed class BackupContents(MainDatabase database, IConfiguration setti
     public static readonly string SealingKeys = Path.Combine("keys", "sealing");
 
     // Entries that belong to one run of the program, or that are copied separately.
-    private static readonly string[] Apart = ["in-use", "tmp", DatabaseDamage.Mark, FileParts.Folder, DataVerification.LogFolder, "evidence-second"];
+    private static readonly string[] ExcludedNames = ["in-use", "tmp", DatabaseDamage.MarkFileName, FileParts.Folder, DataVerification.LogFolder, "evidence-second"];
 
     private string Folder => Path.GetFullPath(database.Folder);
 
     /// <summary>The first entry of the evidence log, which tells one installation from another; null while the log is empty.</summary>
-    public static async Task<string?> FirstEntry(MainDatabase database)
+    public static async Task<string?> ReadFirstEntryId(MainDatabase database)
     {
         await using var connection = await database.Open(CancellationToken.None);
         await using var first = connection.CreateCommand();
@@ -31,20 +31,20 @@ internal sealed class BackupContents(MainDatabase database, IConfiguration setti
 
     /// <exception cref="DataFolderException">There is no installation that may be backed up, or the backup or its key would be stored where they are of no
     /// use.</exception>
-    public async Task Demand(string to, string? key)
+    public async Task EnsureCanBackUp(string to, string? key)
     {
-        if (File.Exists(Path.Combine(Folder, DatabaseDamage.Mark)))
+        if (File.Exists(Path.Combine(Folder, DatabaseDamage.MarkFileName)))
             throw new DataFolderException(DatabaseDamage.Refusal.Message);
         if (!await database.HasTable("platform_migration", CancellationToken.None))
             throw new DataFolderException($"数据目录 {Folder} 里没有数据。请用 --Storage:Folder 指出要备份的目录。");
-        if (await RestoreMark.Unconfirmed(database, CancellationToken.None) is not null)
+        if (await RestoreMark.FindUnconfirmed(database, CancellationToken.None) is not null)
             throw new DataFolderException("这是从备份恢复的只读副本，不做备份。如原系统已停用，请先执行 qingjian confirm-restore。");
-        await SealingFolder.Demand(database, CancellationToken.None);
+        await SealingFolder.EnsureKeysPresent(database, CancellationToken.None);
         if (Disk.IsWithin(Folder, to))
             throw new DataFolderException($"备份不能放在数据目录 {Folder} 里。请换一个目录，最好在另一块磁盘上。");
-        string?[] unfit = [Folder, to, Setting("Backup:Folder"), Setting("Backup:SecondFolder"), Setting("Storage:SealingKeys"), Setting("Law:LocalFolder")];
-        if (key is { Length: > 0 } && unfit.FirstOrDefault(folder => folder is not null && Disk.IsWithin(folder, key)) is { } around)
-            throw new DataFolderException($"备份密钥不能放在 {around} 里，否则它会随数据一起丢失，或者随备份一起泄露。请把它移到别处，例如 /etc/qingjian。");
+        string?[] forbiddenFolders = [Folder, to, FolderSetting("Backup:Folder"), FolderSetting("Backup:SecondFolder"), FolderSetting("Storage:SealingKeys"), FolderSetting("Law:LocalFolder")];
+        if (key is { Length: > 0 } && forbiddenFolders.FirstOrDefault(folder => folder is not null && Disk.IsWithin(folder, key)) is { } containingFolder)
+            throw new DataFolderException($"备份密钥不能放在 {containingFolder} 里，否则它会随数据一起丢失，或者随备份一起泄露。请把它移到别处，例如 /etc/qingjian。");
     }
 
     /// <summary>Copies the evidence log before the database rows. Missing log entries are rewritten from the rows at the next start, but an entry without a row
@@ -54,24 +54,24 @@ internal sealed class BackupContents(MainDatabase database, IConfiguration setti
     {
         if (!database.Shared)
             return LogCopy.Run(Path.Combine(Folder, DataVerification.LogFolder), Path.Combine(to, DataVerification.LogFolder))?.Size ?? 0;
-        await using var ask = database.Postgres.CreateCommand("SELECT min(size) FROM platform_log_head");
-        return (long)(await ask.ExecuteScalarAsync())!;
+        await using var command = database.Postgres.CreateCommand("SELECT min(size) FROM platform_log_head");
+        return (long)(await command.ExecuteScalarAsync())!;
     }
 
     /// <summary>Hands over files and keys. This comes after the rows that need them, because files and keys are only ever added.</summary>
     /// <param name="take">Gets the name in the backup and the path in the installation.</param>
-    public void Rest(Action<string, string> take)
+    public void CopyFilesAndKeys(Action<string, string> take)
     {
-        string?[] others = [Setting("Evidence:SecondPlace"), Setting("Backup:WorkFolder")];
-        var own =
+        string?[] excludedFolders = [FolderSetting("Evidence:SecondPlace"), FolderSetting("Backup:WorkFolder")];
+        var dataFiles =
             from entry in database.Shared ? [] : new DirectoryInfo(Folder).GetFileSystemInfos()
-            where !Apart.Contains(entry.Name) && !others.Contains(entry.FullName)
+            where !ExcludedNames.Contains(entry.Name) && !excludedFolders.Contains(entry.FullName)
             where entry is DirectoryInfo || !entry.Name.Contains(".db", StringComparison.Ordinal)
-            from file in entry is DirectoryInfo ? Below(entry.FullName, entry.Name) : [(entry.Name, entry.FullName)]
+            from file in entry is DirectoryInfo ? ListFilesBelow(entry.FullName, entry.Name) : [(entry.Name, entry.FullName)]
             select file;
         // Processes that share a database may share these keys somewhere else; a backup holds them where a single-process installation has them.
-        var keys = Setting("Storage:SealingKeys") is { } elsewhere ? Below(elsewhere, SealingKeys) : [];
-        foreach (var (name, path) in keys.Concat(Below(Setting("Law:LocalFolder"), LocalLaw)).Concat(own).DistinctBy(file => file.Name))
+        var keys = FolderSetting("Storage:SealingKeys") is { } elsewhere ? ListFilesBelow(elsewhere, SealingKeys) : [];
+        foreach (var (name, path) in keys.Concat(ListFilesBelow(FolderSetting("Law:LocalFolder"), LocalLaw)).Concat(dataFiles).DistinctBy(file => file.Name))
             try
             {
                 take(name, path);
@@ -82,10 +82,10 @@ internal sealed class BackupContents(MainDatabase database, IConfiguration setti
             }
     }
 
-    private static IEnumerable<(string Name, string Path)> Below(string? folder, string name) =>
+    private static IEnumerable<(string Name, string Path)> ListFilesBelow(string? folder, string name) =>
         Directory.Exists(folder)
             ? Directory.EnumerateFiles(folder, "*", SearchOption.AllDirectories).Select(path => (Path.Combine(name, Path.GetRelativePath(folder, path)), path))
             : [];
 
-    private string? Setting(string name) => settings[name] is { Length: > 0 } folder ? Path.TrimEndingDirectorySeparator(Path.GetFullPath(folder)) : null;
+    private string? FolderSetting(string name) => settings[name] is { Length: > 0 } folder ? Path.TrimEndingDirectorySeparator(Path.GetFullPath(folder)) : null;
 }

@@ -22,7 +22,7 @@ internal enum BackupState
 /// <summary>The endpoints of the 备份 page. No backup can be downloaded, because it contains the keys.</summary>
 internal static class BackupEndpoints
 {
-    public const int Listed = 60;
+    public const int BackupsListed = 60;
     private const int DrillsListed = 12;
 
     /// <param name="Folder">Where the page makes backups; null where it cannot.</param>
@@ -104,11 +104,11 @@ internal static class BackupEndpoints
     {
         var backups = app.MapGroup("/api/backups").WithTags("running").ForWholeInstallation();
         backups.MapGet("/", List).Requires(Permission.ManageSettings).WithSummary("备份记录和当前状态");
-        backups.MapPost("/", Make).Requires(Permission.ManageSettings).WithSummary("立即备份");
-        backups.MapPost("/{id}/check", Check).Requires(Permission.ManageSettings).WithSummary("校验一份备份");
+        backups.MapPost("/", RequestBackup).Requires(Permission.ManageSettings).WithSummary("立即备份");
+        backups.MapPost("/{id}/check", RequestCheck).Requires(Permission.ManageSettings).WithSummary("校验一份备份");
         backups.MapPost("/drills", BeginDrill).Requires(Permission.ManageSettings).WithSummary("发起恢复演练");
         backups
-            .MapPost("/confirm-restore", ConfirmRestore.OnPage)
+            .MapPost("/confirm-restore", ConfirmRestore.ConfirmFromPage)
             .Requires(Permission.ManageSettings)
             .WithMetadata(Reauthentication.ByPolicy)
             .WithSummary("把恢复出的只读副本确认为正式系统");
@@ -123,20 +123,20 @@ internal static class BackupEndpoints
         CancellationToken ct
     )
     {
-        var doing = await queue.Doing(ct) switch
+        var doing = await queue.FindRunningChore(ct) switch
         {
             Chore.Make => "正在备份并核验",
             Chore.Check => "正在核验",
             Chore.Drill => "正在演练",
             _ => null,
         };
-        var rows = (await book.Latest(Listed, ct)).ConvertAll(note => new Row(
+        var rows = (await book.ListLatest(BackupsListed, ct)).ConvertAll(note => new Row(
             note.Id,
             note.At,
             StateOf(note),
             note.MadeBy,
             note.Folder,
-            CheckBackup.IsThere(note),
+            CheckBackup.IsPresent(note),
             note.Bytes,
             note.Seconds,
             note.CheckedAt,
@@ -145,7 +145,7 @@ internal static class BackupEndpoints
             note.Added,
             note.SecondFault
         ));
-        var drills = (await book.Drills(DrillsListed, ct)).ConvertAll(note => new DrillRow(
+        var drills = (await book.ListDrills(DrillsListed, ct)).ConvertAll(note => new DrillRow(
             note.Id,
             note.At,
             note.MadeBy,
@@ -158,23 +158,23 @@ internal static class BackupEndpoints
         ));
         return TypedResults.Ok(
             new View(
-                await health.OfBackups(ct),
+                await health.AssessBackups(ct),
                 FullPath(options.Value.Folder),
                 doing,
                 rows,
-                options.Value.Pace(database.Shared) is { } every ? (int)Math.Ceiling(every.TotalMinutes) : null,
-                options.Value.Cipher() is not null,
+                options.Value.ScheduleInterval(database.Shared) is { } every ? (int)Math.Ceiling(every.TotalMinutes) : null,
+                options.Value.CurrentKey() is not null,
                 FullPath(options.Value.SecondFolder),
-                await health.OfArchive(ct),
-                await health.OfDrills(ct),
+                await health.AssessArchive(ct),
+                await health.AssessDrills(ct),
                 drills,
-                queue.Progress?.Show() is { Bytes: > 0 } progress ? progress : null,
-                await RestoreMark.Unconfirmed(database, ct)
+                queue.Progress?.ToView() is { Bytes: > 0 } progress ? progress : null,
+                await RestoreMark.FindUnconfirmed(database, ct)
             )
         );
     }
 
-    private static async Task<Refusal?> Make(
+    private static async Task<Refusal?> RequestBackup(
         IOptions<BackupOptions> options,
         BackupQueue queue,
         Jobs jobs,
@@ -183,18 +183,18 @@ internal static class BackupEndpoints
         TimeProvider clock
     )
     {
-        if (FullPath(options.Value.Folder) is not { } below)
+        if (FullPath(options.Value.Folder) is not { } backupFolder)
             return Refusal.Of("backup-folder-unset", "还没有设置备份目录。请先在“系统设置”里设置备份。");
-        var wish = new BackupWish(
+        var wish = new BackupRequest(
             Chore.Make,
             NewId.Make(),
-            Path.Combine(below, $"{BeijingTime.ClockOf(clock.GetUtcNow()):yyyy-MM-dd-HHmmss}"),
+            Path.Combine(backupFolder, $"{BeijingTime.ClockOf(clock.GetUtcNow()):yyyy-MM-dd-HHmmss}"),
             caller.Current.Name
         );
-        return await Ask(wish, new AuditRecord("backup.ask", "backup", wish.Id, "发起备份"), queue, jobs, auditTrail);
+        return await EnqueueRequest(wish, new AuditRecord("backup.ask", "backup", wish.Id, "发起备份"), queue, jobs, auditTrail);
     }
 
-    private static async Task<Refusal?> Check(
+    private static async Task<Refusal?> RequestCheck(
         string id,
         BackupBook book,
         BackupQueue queue,
@@ -207,12 +207,12 @@ internal static class BackupEndpoints
     {
         if (await book.Find(id, ct) is not { } note)
             return Refusal.NotFound;
-        if (!CheckBackup.IsThere(note))
+        if (!CheckBackup.IsPresent(note))
             return Refusal.Of("backup-away", "这份备份不在原来的目录，或者程序读不到它。请在它所在的机器上用命令 qingjian check 核验。");
-        if (options.Value.FormerKeyOf(note.Folder) is { } number)
+        if (options.Value.FormerKeyNumberOf(note.Folder) is { } number)
             return Refusal
                 .Of("backup-former-key", $"这份备份用的是以前的密钥（编号 {number}）。请在服务器上用命令 qingjian check 和那个密钥核验。");
-        return await Ask(new(Chore.Check, id, note.Folder, caller.Current.Name), new AuditRecord("backup.check", "backup", id, "发起备份核验"), queue, jobs, auditTrail);
+        return await EnqueueRequest(new(Chore.Check, id, note.Folder, caller.Current.Name), new AuditRecord("backup.check", "backup", id, "发起备份核验"), queue, jobs, auditTrail);
     }
 
     private static async Task<Refusal?> BeginDrill(
@@ -228,16 +228,16 @@ internal static class BackupEndpoints
     {
         if (!options.Value.CanDrill(database.Kind))
             return Refusal.Of("drill-server-unset", "还没有指定演练用的数据库服务器。请按备份手册设置后重启。");
-        if (await Drill.Newest(book, options.Value, ct) is not { } backup)
+        if (await Drill.FindNewestBackup(book, options.Value, ct) is not { } backup)
             return Refusal.Of("backup-none", "没有可以演练的备份。请先做一次备份。");
-        var wish = new BackupWish(Chore.Drill, NewId.Make(), backup, caller.Current.Name);
-        return await Ask(wish, new AuditRecord("backup.drill", "backup", wish.Id, "发起恢复演练"), queue, jobs, auditTrail);
+        var wish = new BackupRequest(Chore.Drill, NewId.Make(), backup, caller.Current.Name);
+        return await EnqueueRequest(wish, new AuditRecord("backup.drill", "backup", wish.Id, "发起恢复演练"), queue, jobs, auditTrail);
     }
 
-    private static async Task<Refusal?> Ask(BackupWish wish, AuditRecord audit, BackupQueue queue, Jobs jobs, AuditTrail auditTrail)
+    private static async Task<Refusal?> EnqueueRequest(BackupRequest wish, AuditRecord audit, BackupQueue queue, Jobs jobs, AuditTrail auditTrail)
     {
         jobs.DemandTrustedClock();
-        if (!await queue.Take(wish))
+        if (!await queue.TryEnqueue(wish))
             return Refusal.Of("backup-running", "正在备份、核验或者演练，请等它结束。");
         try
         {
@@ -248,7 +248,7 @@ internal static class BackupEndpoints
             await queue.Clear();
             throw;
         }
-        jobs.Ask(typeof(RunBackups));
+        jobs.RequestRun(typeof(RunBackups));
         return null;
     }
 

@@ -13,10 +13,10 @@ internal sealed class BackupInbox(BackupBook book, BackupHealth health, CallerCo
 
     public async Task<InboxSlice> Read(InboxBox box, int max, CancellationToken ct)
     {
-        if (box != InboxBox.Todo || !caller.Current.InEachPost().Any(IsTold) || await book.FirstAt(ct) is not { } since)
+        if (box != InboxBox.Todo || !caller.Current.InEachPost().Any(IsNotified) || await book.FindFirstTime(ct) is not { } since)
             return InboxSlice.Empty;
-        var part = await health.OfBackups(ct);
-        if (part.State == HealthLevel.Sound || await area.NotCovered("备份", "系统管理员办理", ct) is not null)
+        var part = await health.AssessBackups(ct);
+        if (part.State == HealthLevel.Sound || await area.CheckCovered("备份", "系统管理员办理", ct) is not null)
             return InboxSlice.Empty;
         var (title, step, page) =
             part.State == HealthLevel.Faulty
@@ -27,6 +27,6 @@ internal sealed class BackupInbox(BackupBook book, BackupHealth health, CallerCo
         return new InboxSlice(max > 0 ? [line] : [], 1);
     }
 
-    private static bool IsTold(Caller post) =>
+    private static bool IsNotified(Caller post) =>
         post.Role is Role.BureauLeader or Role.SystemAdministrator or Role.SecurityAdministrator or Role.AuditAdministrator;
 }

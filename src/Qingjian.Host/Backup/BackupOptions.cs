@@ -5,7 +5,7 @@ namespace Qingjian.Host.Backup;
 /// <summary>Configuration section <c>Backup</c>.</summary>
 internal sealed class BackupOptions
 {
-    private static readonly TimeSpan Longest = TimeSpan.FromDays(1);
+    private static readonly TimeSpan LongestInterval = TimeSpan.FromDays(1);
 
     /// <summary>The library of scheduled backups, in <see cref="Folder"/> and in <see cref="SecondFolder"/>. A library has one key, so each key of the page
     /// gets its own.</summary>
@@ -57,11 +57,11 @@ internal sealed class BackupOptions
     public static string NumberOf(string fingerprint) => fingerprint[..8];
 
     /// <summary>The key in force; null where backups are not encrypted.</summary>
-    public BackupKey? Cipher() =>
-        BackupKey.InFile(Key) ?? (Secret is { Length: > 0 } || KeyNumber is { Length: > 0 } ? BackupKey.Written("系统设置里的密钥", Secret) : null);
+    public BackupKey? CurrentKey() =>
+        BackupKey.FromFile(Key) ?? (Secret is { Length: > 0 } || KeyNumber is { Length: > 0 } ? BackupKey.FromText("系统设置里的密钥", Secret) : null);
 
     /// <summary>The number of the key of a backup that was made before the page got its present one; null for any other backup.</summary>
-    public string? FormerKeyOf(string backup) =>
+    public string? FormerKeyNumberOf(string backup) =>
         KeyNumber is { Length: > 0 } && BackupLibrary.FingerprintAt(backup) is { } key && NumberOf(key) != KeyNumber ? NumberOf(key) : null;
 
     /// <summary>A drill does not duplicate the database on the installation's servers unless it is configured to.</summary>
@@ -69,9 +69,9 @@ internal sealed class BackupOptions
 
     /// <summary>From one scheduled backup to the next; null while there are none.</summary>
     /// <param name="cluster">The installation is a cluster, whose database archives its log and gives a large dump.</param>
-    public TimeSpan? Pace(bool cluster) =>
+    public TimeSpan? ScheduleInterval(bool cluster) =>
         string.IsNullOrEmpty(Folder) || OffForTests ? null
-        : Every is { Ticks: > 0 } every ? (every < Longest ? every : Longest)
-        : cluster ? Longest
+        : Every is { Ticks: > 0 } every ? (every < LongestInterval ? every : LongestInterval)
+        : cluster ? LongestInterval
         : TimeSpan.FromMinutes(10);
 }

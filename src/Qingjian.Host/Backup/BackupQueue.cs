@@ -12,41 +12,41 @@ internal enum Chore
 /// <param name="Id">Of the backup, or of the drill.</param>
 /// <param name="Folder">Where the backup is stored, or is to be stored.</param>
 /// <param name="By">Who requested it.</param>
-internal sealed record BackupWish(Chore Chore, string Id, string Folder, string By);
+internal sealed record BackupRequest(Chore Chore, string Id, string Folder, string By);
 
 /// <summary>The one backup request that the installation is working on. Other processes know of it by its leases, which end with the process that has it. If
 /// stored, the request would be part of the backup and come back with a restore.</summary>
 internal sealed class BackupQueue(Leases leases, LiveSignals live)
 {
-    private const string Turn = "backup.wish";
-    private volatile Taken? taken;
+    private const string QueueLeaseName = "backup.wish";
+    private volatile ActiveRequest? active;
 
     /// <summary>The request that this process has to carry out.</summary>
-    public BackupWish? Wish => taken?.Wish;
+    public BackupRequest? Wish => active?.Wish;
 
     /// <summary>How far this program has come with it; null before it begins.</summary>
     public BackupProgress? Progress { get; set; }
 
     /// <summary>The backup task that any process of the installation is running; null for none.</summary>
-    public async Task<Chore?> Doing(CancellationToken ct) =>
-        !await leases.IsHeld(Turn, ct) ? null
-        : await leases.IsHeld(SignOf(Chore.Drill), ct) ? Chore.Drill
-        : await leases.IsHeld(SignOf(Chore.Check), ct) ? Chore.Check
+    public async Task<Chore?> FindRunningChore(CancellationToken ct) =>
+        !await leases.IsHeld(QueueLeaseName, ct) ? null
+        : await leases.IsHeld(ChoreLeaseName(Chore.Drill), ct) ? Chore.Drill
+        : await leases.IsHeld(ChoreLeaseName(Chore.Check), ct) ? Chore.Check
         : Chore.Make;
 
     /// <returns>False while the installation works on another request.</returns>
-    public async Task<bool> Take(BackupWish wish)
+    public async Task<bool> TryEnqueue(BackupRequest wish)
     {
-        if (await leases.TryTake(Turn, CancellationToken.None) is not { } lease)
+        if (await leases.TryTake(QueueLeaseName, CancellationToken.None) is not { } lease)
             return false;
-        taken = new(wish, lease, await leases.TryTake(SignOf(wish.Chore), CancellationToken.None));
+        active = new(wish, lease, await leases.TryTake(ChoreLeaseName(wish.Chore), CancellationToken.None));
         live.Raise("backups");
         return true;
     }
 
     public async Task Clear()
     {
-        if (Interlocked.Exchange(ref taken, null) is not { } done)
+        if (Interlocked.Exchange(ref active, null) is not { } done)
             return;
         Progress = null;
         if (done.Sign is not null)
@@ -55,7 +55,7 @@ internal sealed class BackupQueue(Leases leases, LiveSignals live)
         live.Raise("backups");
     }
 
-    private static string SignOf(Chore chore) => $"{Turn}.{chore}";
+    private static string ChoreLeaseName(Chore chore) => $"{QueueLeaseName}.{chore}";
 
-    private sealed record Taken(BackupWish Wish, Lease Turn, Lease? Sign);
+    private sealed record ActiveRequest(BackupRequest Wish, Lease Turn, Lease? Sign);
 }

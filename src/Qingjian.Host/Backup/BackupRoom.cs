@@ -14,14 +14,14 @@ internal sealed class BackupRoom(Disks disks, IOptions<BackupOptions> options)
     /// <exception cref="DataFolderException">The folder does not exist, as when a disk is not mounted.</exception>
     public int Prepare(string folder)
     {
-        var byDefault = folder == options.Value.DefaultFolder;
-        if (byDefault)
-            Disk.MakePrivate(folder);
+        var isDefaultFolder = folder == options.Value.DefaultFolder;
+        if (isDefaultFolder)
+            Disk.CreatePrivateFolder(folder);
         Disk.DemandFolder(folder);
-        return byDefault || disks.SharesRoomWithData(folder) ? SharedReserves : 1;
+        return isDefaultFolder || disks.SharesRoomWithData(folder) ? SharedReserves : 1;
     }
 
     /// <summary>Whether a library on a shared disk has to give up points: it takes more than it leaves free, or will soon have to stop.</summary>
-    public static bool IsShort(string library, int reserves) =>
+    public static bool IsShortOfRoom(string library, int reserves) =>
         reserves == SharedReserves && !(DiskReserve.HasRoom(library, 0, reserves + 1) && DiskReserve.HasRoom(library, Disk.SizeOf(library), 0));
 }

@@ -12,57 +12,57 @@ internal static class CheckBackup
     public static async Task<int> Run(string folder, string[] settings)
     {
         // Without building the application, since this machine may have no installation.
-        using var read = new ConfigurationManager();
-        read.AddJsonFile(Path.Combine(AppContext.BaseDirectory, "appsettings.json"), optional: true)
+        using var configuration = new ConfigurationManager();
+        configuration.AddJsonFile(Path.Combine(AppContext.BaseDirectory, "appsettings.json"), optional: true)
             .AddEnvironmentVariables("QINGJIAN_")
             .AddCommandLine(settings);
         var path = Path.GetFullPath(folder);
-        var key = BackupOptions.Of(read).Cipher() ?? await StoredKey(path, read["Storage:Folder"], settings) ?? CommandSettings.AskKey(path);
-        return CheckData.Say(Of(path, key, mend: false, null, CancellationToken.None), Console.Out);
+        var key = BackupOptions.Of(configuration).CurrentKey() ?? await FindStoredKey(path, configuration["Storage:Folder"], settings) ?? CommandSettings.AskKey(path);
+        return CheckData.PrintReport(Verify(path, key, setAsideDamaged: false, null, CancellationToken.None), Console.Out);
     }
 
     // The key set on the page, where this machine has the installation and the backup was made with that key.
-    private static async Task<BackupKey?> StoredKey(string backup, string? data, string[] settings)
+    private static async Task<BackupKey?> FindStoredKey(string backup, string? data, string[] settings)
     {
         if (BackupLibrary.FingerprintAt(backup) is null || !Directory.Exists(data))
             return null;
         await using var app = CommandSettings.Build(settings);
-        var options = await CommandSettings.Backups(app);
-        return options.FormerKeyOf(backup) is null ? options.Cipher() : null;
+        var options = await CommandSettings.LoadBackupOptions(app);
+        return options.FormerKeyNumberOf(backup) is null ? options.CurrentKey() : null;
     }
 
     /// <summary>Whether the backup is still in its folder, as far as this program can see.</summary>
-    public static bool IsThere(BackupNote note) =>
+    public static bool IsPresent(BackupNote note) =>
         note.Fault is null && (File.Exists(Path.Combine(note.Folder, Manifest.Name)) || BackupLibrary.IsAt(note.Folder));
 
     /// <summary>What is wrong with a backup, in a sentence; null for nothing. Damaged pieces are set aside.</summary>
-    public static string? Mismatch(string folder, BackupKey? key, BackupProgress progress, CancellationToken ct)
+    public static string? DescribeMismatch(string folder, BackupKey? key, BackupProgress progress, CancellationToken ct)
     {
         try
         {
-            return BackupFaults.Say(Of(folder, key, mend: true, progress, ct));
+            return BackupFaults.Describe(Verify(folder, key, setAsideDamaged: true, progress, ct));
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {
-            return BackupFaults.Say(fault);
+            return BackupFaults.Describe(fault);
         }
     }
 
-    private static IntegrityReport Of(string path, BackupKey? key, bool mend, BackupProgress? progress, CancellationToken ct)
+    private static IntegrityReport Verify(string path, BackupKey? key, bool setAsideDamaged, BackupProgress? progress, CancellationToken ct)
     {
         if (!BackupLibrary.IsAt(path))
-            return Of(path);
+            return VerifyPlain(path);
         using var library = BackupLibrary.Open(path, key);
         library.Pieces.Moved = progress is null ? null : progress.Add;
         var points = BackupLibrary.PointAt(path) is { } one ? [one] : library.Points;
-        return points.Count > 0 ? library.Check(points, mend, ct) : throw new DataFolderException($"{path} 不是完整的备份：里面没有恢复点。");
+        return points.Count > 0 ? library.Check(points, setAsideDamaged, ct) : throw new DataFolderException($"{path} 不是完整的备份：里面没有恢复点。");
     }
 
     /// <summary>Verifies a plain backup.</summary>
     /// <exception cref="DataFolderException">The folder contains no complete backup.</exception>
-    public static IntegrityReport Of(string folder)
+    public static IntegrityReport VerifyPlain(string folder)
     {
-        if (!Manifest.IsWhole(folder))
+        if (!Manifest.IsIntact(folder))
             return new IntegrityReport(0, 0, 0, 1, [new IntegrityFault(Manifest.Name, null, $"与 {Manifest.DigestName} 不符，其余文件无从核对")]);
         var manifest = Manifest.Read(folder);
         var faults = new List<IntegrityFault>();
@@ -90,7 +90,7 @@ internal static class CheckBackup
             log.Files + manifest.Files.Count,
             0,
             faults.Count + log.FaultCount,
-            [.. faults, .. log.Faults.Select(CheckIntegrity.FaultOf)]
+            [.. faults, .. log.Faults.Select(CheckIntegrity.ToIntegrityFault)]
         );
     }
 }

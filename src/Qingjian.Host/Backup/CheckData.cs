@@ -9,21 +9,21 @@ internal static class CheckData
     public static async Task<int> Run(string[] settings)
     {
         await using var app = CommandSettings.Build(settings);
-        if (app.Services.GetRequiredService<MainDatabase>() is var database && database.Damage.Check(database.Kind))
+        if (app.Services.GetRequiredService<MainDatabase>() is var database && database.Damage.DetectDamage(database.Kind))
             throw new DataFolderException("数据库文件损坏。请从备份恢复，不要删除原文件。");
-        var state = await app.Services.GetRequiredService<Migrations>().Look(CancellationToken.None);
+        var state = await app.Services.GetRequiredService<Migrations>().LoadState(CancellationToken.None);
         if (state.RanAt.Count == 0)
             throw new DataFolderException($"数据目录 {Path.GetFullPath(database.Folder)} 里没有数据。请用 --Storage:Folder 指出要核验的目录。");
         if (state.Waiting.Count + state.Foreign.Count > 0)
             throw new UnfitStoreException("数据是另一个版本的格式。请用那个版本核验，或者先用这个版本启动一次。");
-        if (await RestoreMark.IsLeft(database, CancellationToken.None))
-            database.Restored.Hold();
-        await app.Services.RecallSettings(CancellationToken.None);
-        return Say(await app.Services.GetRequiredService<CheckIntegrity>().Run(CancellationToken.None), Console.Out);
+        if (await RestoreMark.IsPending(database, CancellationToken.None))
+            database.Restored.MakeReadOnly();
+        await app.Services.LoadStoredSettings(CancellationToken.None);
+        return PrintReport(await app.Services.GetRequiredService<CheckIntegrity>().Run(CancellationToken.None), Console.Out);
     }
 
     /// <returns>The exit code: 0 when all is as it was entered, otherwise 1.</returns>
-    public static int Say(IntegrityReport report, TextWriter output)
+    public static int PrintReport(IntegrityReport report, TextWriter output)
     {
         output.WriteLine(
             report.FaultCount > 0 ? $"发现 {report.FaultCount} 处不符"

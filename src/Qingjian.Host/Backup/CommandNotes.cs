@@ -10,12 +10,12 @@ internal static class CommandNotes
 
     /// <summary>Writes the note if possible; a failure here does not undo the command. No note is written to data of another version or to a full
     /// disk.</summary>
-    public static async Task Enter(IServiceProvider services, Func<BackupBook, Task> write)
+    public static async Task WriteNote(IServiceProvider services, Func<BackupBook, Task> write)
     {
         try
         {
             await using var scope = services.AsSystem();
-            if (await HasBook(services))
+            if (await HasCurrentTables(services))
                 await write(scope.ServiceProvider.GetRequiredService<BackupBook>());
         }
         catch (Exception fault) when (fault.GetBaseException() is DbException or IOException)
@@ -26,7 +26,7 @@ internal static class CommandNotes
 
     /// <summary>A backup does not contain its own row in the list of backups, so the restored installation would take the previous backup for its newest. The
     /// row is added without an audit record, because the data may be of another version and their evidence log stays as it was checked.</summary>
-    public static async Task EnterRestored(MainDatabase database, OpenedBackup backup, CancellationToken ct)
+    public static async Task NoteRestoredBackup(MainDatabase database, OpenedBackup backup, CancellationToken ct)
     {
         if (await database.HasTable("platform_backup", ct))
             await database.Execute(
@@ -41,6 +41,6 @@ internal static class CommandNotes
     }
 
     /// <summary>Whether the data have the tables of this version.</summary>
-    public static async Task<bool> HasBook(IServiceProvider services) =>
-        (await services.GetRequiredService<Migrations>().Look(CancellationToken.None)).Waiting.Count == 0;
+    public static async Task<bool> HasCurrentTables(IServiceProvider services) =>
+        (await services.GetRequiredService<Migrations>().LoadState(CancellationToken.None)).Waiting.Count == 0;
 }

@@ -17,9 +17,9 @@ internal static class CommandSettings
         });
 
     /// <summary>The settings of backups, the stored ones included.</summary>
-    public static async Task<BackupOptions> Backups(WebApplication app)
+    public static async Task<BackupOptions> LoadBackupOptions(WebApplication app)
     {
-        await app.Services.RecallSettings(CancellationToken.None);
+        await app.Services.LoadStoredSettings(CancellationToken.None);
         return BackupOptions.Of(app.Configuration);
     }
 
@@ -29,6 +29,6 @@ internal static class CommandSettings
         if (Console.IsInputRedirected || Console.IsOutputRedirected || BackupLibrary.FingerprintAt(backup) is not { } fingerprint)
             return null;
         Console.Write($"这份备份是加密的。请输入或者粘贴编号为 {BackupOptions.NumberOf(fingerprint)} 的备份密钥（44 个字符，屏幕上只显示星号），再按回车：");
-        return BackupKey.Written("输入的密钥", HiddenInput.Read(() => Console.ReadKey(intercept: true), Console.Out));
+        return BackupKey.FromText("输入的密钥", HiddenInput.Read(() => Console.ReadKey(intercept: true), Console.Out));
     }
 }

@@ -14,9 +14,9 @@ internal sealed class Disks(MainDatabase database)
     /// <summary>Whether a folder survives the loss of the data's disk. Another partition or volume of that disk does not, nor does a folder in memory.
     /// What cannot be found out counts as no.</summary>
     public bool IsOnOtherDisk(string folder) =>
-        MountOf(folder) is { Type: not ("tmpfs" or "ramfs") } there
+        MountOf(folder) is { Type: not ("tmpfs" or "ramfs") } folderMount
         && MountOf(database.Folder) is { } data
-        && !DisksOf(there.Device).Intersect(DisksOf(data.Device)).Any();
+        && !DisksOf(folderMount.Device).Intersect(DisksOf(data.Device)).Any();
 
     /// <summary>Whether what is written to a folder takes room from the data.</summary>
     public bool SharesRoomWithData(string folder) => MountOf(folder)?.Device == MountOf(database.Folder)?.Device;
@@ -24,11 +24,11 @@ internal sealed class Disks(MainDatabase database)
     // The service sees its folders as mounts of their own, so the mount point says nothing; its device does.
     private Mount? MountOf(string folder)
     {
-        var real = Disk.Real(folder);
+        var realPath = Disk.ResolveRealPath(folder);
         return (File.Exists(Mounts) ? File.ReadAllLines(Mounts) : [])
             .Select(line => line.Split(' '))
             .Select(parts => new Mount(parts[2], parts[4].Replace("\\040", " ", StringComparison.Ordinal), parts[Array.IndexOf(parts, "-") + 1]))
-            .Where(mount => Disk.IsWithin(mount.Point, real))
+            .Where(mount => Disk.IsWithin(mount.Point, realPath))
             .OrderBy(mount => mount.Point.Length)
             .LastOrDefault();
     }
@@ -38,11 +38,11 @@ internal sealed class Disks(MainDatabase database)
 
     private static IEnumerable<string> DisksBelow(string block)
     {
-        var real = Disk.Real(block);
-        if (File.Exists(Path.Combine(real, "partition")))
-            return DisksBelow(Path.GetDirectoryName(real)!);
-        var parts = Path.Combine(real, "slaves");
-        return Directory.Exists(parts) && Directory.GetFileSystemEntries(parts) is [_, ..] lower ? lower.SelectMany(DisksBelow) : [real];
+        var realPath = Disk.ResolveRealPath(block);
+        if (File.Exists(Path.Combine(realPath, "partition")))
+            return DisksBelow(Path.GetDirectoryName(realPath)!);
+        var parts = Path.Combine(realPath, "slaves");
+        return Directory.Exists(parts) && Directory.GetFileSystemEntries(parts) is [_, ..] lower ? lower.SelectMany(DisksBelow) : [realPath];
     }
 
     private sealed record Mount(string Device, string Point, string Type);

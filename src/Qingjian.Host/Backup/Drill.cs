@@ -19,32 +19,32 @@ internal static class Drill
     {
         await using var app = CommandSettings.Build(settings);
         await using var scope = app.Services.AsSystem();
-        var options = await CommandSettings.Backups(app);
-        if (backup is null && await CommandNotes.HasBook(app.Services))
-            backup = await Newest(scope.ServiceProvider.GetRequiredService<BackupBook>(), options, CancellationToken.None);
+        var options = await CommandSettings.LoadBackupOptions(app);
+        if (backup is null && await CommandNotes.HasCurrentTables(app.Services))
+            backup = await FindNewestBackup(scope.ServiceProvider.GetRequiredService<BackupBook>(), options, CancellationToken.None);
         if (backup is null)
             throw new DataFolderException("没有可以演练的备份。请先做一次备份，或者在 drill 后面写出备份目录。");
         var (database, now) = (app.Services.GetRequiredService<MainDatabase>(), app.Services.GetRequiredService<TimeProvider>().GetUtcNow());
-        var note = await Of(new(Chore.Drill, NewId.Make(), Path.GetFullPath(backup), CommandNotes.By), database, app.Configuration, options, now, default);
+        var note = await Perform(new(Chore.Drill, NewId.Make(), Path.GetFullPath(backup), CommandNotes.By), database, app.Configuration, options, now, default);
         Console.WriteLine(
             note is { Fault: null, BackupAt: { } at, Bytes: { } bytes }
-                ? $"演练通过：{note.Folder}，数据截至 {BeijingTime.ClockOf(at):yyyy-MM-dd HH:mm:ss}，{HealthPart.Size(bytes)}，存证 {note.Entries} 条。"
+                ? $"演练通过：{note.Folder}，数据截至 {BeijingTime.ClockOf(at):yyyy-MM-dd HH:mm:ss}，{HealthPart.FormatSize(bytes)}，存证 {note.Entries} 条。"
                     + $"恢复并核验用时 {note.Seconds} 秒，目标 {GoalSeconds(bytes)} 秒。"
                 : $"演练失败：{note.Fault}"
         );
-        await CommandNotes.Enter(app.Services, book => book.Add(note, CancellationToken.None));
+        await CommandNotes.WriteNote(app.Services, book => book.Add(note, CancellationToken.None));
         return note.Fault is null ? 0 : 1;
     }
 
     /// <summary>The folder of the newest good backup that is still in place; null if there is none.</summary>
-    public static async Task<string?> Newest(BackupBook book, BackupOptions options, CancellationToken ct) =>
-        (await book.Latest(BackupEndpoints.Listed, ct))
-            .Find(note => note.Mismatch is null && CheckBackup.IsThere(note) && options.FormerKeyOf(note.Folder) is null)
+    public static async Task<string?> FindNewestBackup(BackupBook book, BackupOptions options, CancellationToken ct) =>
+        (await book.ListLatest(BackupEndpoints.BackupsListed, ct))
+            .Find(note => note.Mismatch is null && CheckBackup.IsPresent(note) && options.FormerKeyNumberOf(note.Folder) is null)
             ?.Folder;
 
     /// <summary>Runs a drill. A failure is recorded in the returned note.</summary>
-    public static async Task<DrillNote> Of(
-        BackupWish wish,
+    public static async Task<DrillNote> Perform(
+        BackupRequest wish,
         MainDatabase mainDatabase,
         IConfiguration settings,
         BackupOptions options,
@@ -62,17 +62,17 @@ internal static class Drill
         };
         try
         {
-            var backup = OpenedBackup.Of(wish.Folder, options.Cipher());
+            var backup = OpenedBackup.Open(wish.Folder, options.CurrentKey());
             (note.Folder, note.BackupAt, note.Bytes) = (backup.Place, backup.At, backup.Bytes);
             using var scratch = new Scratch(mainDatabase, options);
             Disk.DemandRoom(scratch.Folder, backup.Bytes * 6 / 5);
             await using var database = backup.Kind == StorageKind.Postgres ? await DrillDatabase.Make(options.DrillServer, ct) : null;
             var report = await RestoreAndCheck(backup, scratch.Folder, database?.Address, settings, ct);
-            (note.Entries, note.Fault) = (report.Entries, BackupFaults.Say(report));
+            (note.Entries, note.Fault) = (report.Entries, BackupFaults.Describe(report));
         }
         catch (Exception fault) when (!ct.IsCancellationRequested)
         {
-            note.Fault = BackupFaults.Say(fault);
+            note.Fault = BackupFaults.Describe(fault);
         }
         note.Seconds = (int)Math.Ceiling(Stopwatch.GetElapsedTime(began).TotalSeconds);
         return note;
@@ -108,10 +108,10 @@ internal static class Drill
         var mainDatabase = copy.Services.GetRequiredService<MainDatabase>();
         try
         {
-            if (await RestoreBackup.Into(copy, backup, TextWriter.Null, ct) is { Verdict: not Verdict.Intact } log)
-                return new IntegrityReport(log.Entries, log.Files, 0, Math.Max(log.FaultCount, 1), [.. log.Faults.Select(CheckIntegrity.FaultOf)]);
-            if (Directory.GetFiles(folder, "*.db").Select(Unsound).OfType<IntegrityFault>().ToList() is [_, ..] unsound)
-                return new IntegrityReport(0, 0, 0, unsound.Count, unsound);
+            if (await RestoreBackup.RestoreInto(copy, backup, TextWriter.Null, ct) is { Verdict: not Verdict.Intact } log)
+                return new IntegrityReport(log.Entries, log.Files, 0, Math.Max(log.FaultCount, 1), [.. log.Faults.Select(CheckIntegrity.ToIntegrityFault)]);
+            if (Directory.GetFiles(folder, "*.db").Select(FindDatabaseDamage).OfType<IntegrityFault>().ToList() is [_, ..] damagedFiles)
+                return new IntegrityReport(0, 0, 0, damagedFiles.Count, damagedFiles);
             await copy.Services.GetRequiredService<Migrations>().Run(ct);
             return await copy.Services.GetRequiredService<CheckIntegrity>().Run(ct);
         }
@@ -124,6 +124,6 @@ internal static class Drill
     }
 
     // Checks the database file itself, because most rows are not evidence and the integrity check never reads them.
-    private static IntegrityFault? Unsound(string file) =>
-        DatabaseDamage.InFile(file) is { } said ? new IntegrityFault(Path.GetFileName(file), null, $"数据库文件损坏（{said}）") : null;
+    private static IntegrityFault? FindDatabaseDamage(string file) =>
+        DatabaseDamage.CheckFile(file) is { } damage ? new IntegrityFault(Path.GetFileName(file), null, $"数据库文件损坏（{damage}）") : null;
 }

@@ -12,9 +12,9 @@ internal sealed class DrillMonthly(BackupBook book, BackupQueue queue, Jobs jobs
         if (options.Value.Folder is not { Length: > 0 } || !options.Value.CanDrill(database.Kind))
             return;
         var now = clock.GetUtcNow();
-        if (await book.Drills(1, ct) is [var last] && last.At <= now && now - last.At < TimeSpan.FromDays(last.Fault is null ? 30 : 1))
+        if (await book.ListDrills(1, ct) is [var last] && last.At <= now && now - last.At < TimeSpan.FromDays(last.Fault is null ? 30 : 1))
             return;
-        if (await Drill.Newest(book, options.Value, ct) is { } backup && await queue.Take(new(Chore.Drill, NewId.Make(), backup, BackUpOnSchedule.By)))
-            jobs.Ask(typeof(RunBackups));
+        if (await Drill.FindNewestBackup(book, options.Value, ct) is { } backup && await queue.TryEnqueue(new(Chore.Drill, NewId.Make(), backup, BackUpOnSchedule.By)))
+            jobs.RequestRun(typeof(RunBackups));
     }
 }

@@ -26,7 +26,7 @@ internal static class DurableCopy
 
     /// <summary>Flushes to disk a file that another program wrote.</summary>
     /// <returns>SHA-256 of the bytes.</returns>
-    public static string Seal(string path)
+    public static string FlushAndDigest(string path)
     {
         using (var file = File.OpenHandle(path, FileMode.Open, FileAccess.ReadWrite))
             RandomAccess.FlushToDisk(file);

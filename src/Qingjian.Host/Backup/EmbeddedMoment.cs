@@ -5,8 +5,8 @@ namespace Qingjian.Host.Backup;
 /// <summary>All SQLite files of an installation as they were at one moment, while the program goes on writing them.</summary>
 internal sealed class EmbeddedMoment : IDisposable
 {
-    private const int Busy = 5,
-        Attempts = 60;
+    private const int SqliteBusy = 5,
+        MaxAttempts = 60;
     private readonly List<(string Name, SqliteConnection Snapshot)> files = [];
 
     /// <summary>Takes a consistent snapshot of all files, retrying while a file is locked.</summary>
@@ -20,7 +20,7 @@ internal sealed class EmbeddedMoment : IDisposable
                 if (TryTake(folder) is { } moment)
                     return moment;
             }
-            catch (SqliteException fault) when (fault.SqliteErrorCode == Busy && attempt < Attempts) { }
+            catch (SqliteException fault) when (fault.SqliteErrorCode == SqliteBusy && attempt < MaxAttempts) { }
             await Task.Delay(Random.Shared.Next(100, 500), ct);
         }
     }
@@ -30,14 +30,14 @@ internal sealed class EmbeddedMoment : IDisposable
     private static EmbeddedMoment? TryTake(string folder)
     {
         var moment = new EmbeddedMoment();
-        var turns = new List<SqliteConnection>();
+        var writeLocks = new List<SqliteConnection>();
         try
         {
-            var names = Names(folder);
+            var names = ListDatabaseFiles(folder);
             foreach (var name in names)
-                turns.Add(Open(Path.Combine(folder, name), "BEGIN IMMEDIATE"));
+                writeLocks.Add(Open(Path.Combine(folder, name), "BEGIN IMMEDIATE"));
             // If a new month began meanwhile, its file was not locked, so the attempt is abandoned.
-            if (!Names(folder).SequenceEqual(names))
+            if (!ListDatabaseFiles(folder).SequenceEqual(names))
                 return null;
             foreach (var name in names)
                 moment.files.Add((name, Open(Path.Combine(folder, name), "BEGIN; SELECT count(*) FROM sqlite_master")));
@@ -50,16 +50,16 @@ internal sealed class EmbeddedMoment : IDisposable
         }
         finally
         {
-            turns.ForEach(turn => turn.Dispose());
+            writeLocks.ForEach(turn => turn.Dispose());
         }
     }
 
     // By month, house.db last.
-    private static List<string> Names(string folder) =>
+    private static List<string> ListDatabaseFiles(string folder) =>
         [.. Directory.EnumerateFiles(folder, "*.db").Select(path => Path.GetFileName(path)).OrderBy(name => name.Split('-', 2)[^1]).ThenBy(name => name)];
 
     // Two seconds for each file: shorter than any of the program's writers will wait for this lock.
-    private static SqliteConnection Open(string path, string begin)
+    private static SqliteConnection Open(string path, string beginSql)
     {
         var settings = new SqliteConnectionStringBuilder
         {
@@ -73,7 +73,7 @@ internal sealed class EmbeddedMoment : IDisposable
         {
             connection.Open();
             using var command = connection.CreateCommand();
-            command.CommandText = begin;
+            command.CommandText = beginSql;
             command.ExecuteNonQuery();
             return connection;
         }
@@ -85,12 +85,12 @@ internal sealed class EmbeddedMoment : IDisposable
     }
 
     /// <summary>Writes the files into a folder, the busiest first, because SQLite cannot restart a file's log while its snapshot is open.</summary>
-    /// <param name="wanted">Decides by name whether a file is copied.</param>
-    public void CopyTo(string folder, Func<string, bool> wanted)
+    /// <param name="isWanted">Decides by name whether a file is copied.</param>
+    public void CopyTo(string folder, Func<string, bool> isWanted)
     {
         for (; files is [.., var (name, snapshot)]; files.RemoveAt(files.Count - 1))
             using (snapshot)
-                if (wanted(name))
+                if (isWanted(name))
                     Copy(snapshot, Path.Combine(folder, name));
     }
 
@@ -99,10 +99,10 @@ internal sealed class EmbeddedMoment : IDisposable
     {
         using var copy = new SqliteConnection(new SqliteConnectionStringBuilder { DataSource = to, Pooling = false }.ToString());
         copy.Open();
-        using (var hurry = copy.CreateCommand())
+        using (var pragmas = copy.CreateCommand())
         {
-            hurry.CommandText = "PRAGMA journal_mode=OFF; PRAGMA synchronous=OFF";
-            hurry.ExecuteNonQuery();
+            pragmas.CommandText = "PRAGMA journal_mode=OFF; PRAGMA synchronous=OFF";
+            pragmas.ExecuteNonQuery();
         }
         snapshot.BackupDatabase(copy);
     }

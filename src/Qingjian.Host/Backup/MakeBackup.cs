@@ -15,23 +15,23 @@ internal static class MakeBackup
     public static async Task<int> Run(string folder, string[] settings)
     {
         await using var app = CommandSettings.Build([.. settings.Where(word => word != PlainFlag)]);
-        var (database, options) = (app.Services.GetRequiredService<MainDatabase>(), await CommandSettings.Backups(app));
+        var (database, options) = (app.Services.GetRequiredService<MainDatabase>(), await CommandSettings.LoadBackupOptions(app));
         if (settings.Contains(PlainFlag))
             (options.Key, options.Secret, options.KeyNumber) = (null, null, null);
         // The keys of a cluster are encrypted with its master key, which is in no backup.
-        else if (options.Cipher() is null && !database.Shared)
+        else if (options.CurrentKey() is null && !database.Shared)
             throw new DataFolderException(
                 "尚未设置备份密钥，未加密的备份会连同密封密钥一起写出，拿到它的人能读取全部数据。"
                     + $"请在“系统设置”中设置备份密钥，或用 --Backup:Key 指定密钥文件；确需未加密的备份，请加 {PlainFlag}。"
             );
-        var to = Path.TrimEndingDirectorySeparator(Path.GetFullPath(folder));
+        var targetFolder = Path.TrimEndingDirectorySeparator(Path.GetFullPath(folder));
         var (at, began) = (app.Services.GetRequiredService<TimeProvider>().GetUtcNow(), Stopwatch.GetTimestamp());
-        var (bytes, entries) = await Into(to, database, app.Configuration, options, at, null, CancellationToken.None);
+        var (bytes, entries) = await BackUpTo(targetFolder, database, app.Configuration, options, at, null, CancellationToken.None);
         Console.WriteLine(
-            $"已备份到 {to}：{bytes / 1e6:N0} MB，存证 {entries} 条。"
+            $"已备份到 {targetFolder}：{bytes / 1e6:N0} MB，存证 {entries} 条。"
                 + (
                     options.Key is { Length: > 0 } key ? $"备份已加密，恢复时要用 {key}，它不在备份里。"
-                    : options.Cipher() is not null
+                    : options.CurrentKey() is not null
                         ? $"备份已加密，恢复时要用另行保管的备份密钥{(options.KeyNumber is { } number ? $"（编号 {number}）" : "")}。"
                     : "其中有存证和密封用的密钥，请像密钥一样保管。"
                 )
@@ -43,19 +43,19 @@ internal static class MakeBackup
             Id = NewId.Make(),
             At = at,
             MadeBy = CommandNotes.By,
-            Folder = to,
+            Folder = targetFolder,
             Bytes = bytes,
             Seconds = (int)Stopwatch.GetElapsedTime(began).TotalSeconds,
-            OnOtherDisk = app.Services.GetRequiredService<Disks>().IsOnOtherDisk(to),
+            OnOtherDisk = app.Services.GetRequiredService<Disks>().IsOnOtherDisk(targetFolder),
         };
-        await CommandNotes.Enter(app.Services, book => book.Add(note, CancellationToken.None));
+        await CommandNotes.WriteNote(app.Services, book => book.Add(note, CancellationToken.None));
         return 0;
     }
 
     /// <summary>Copies the installation into a folder, given by its full path.</summary>
     /// <returns>The uncompressed size of the copy, and the number of entries in its evidence log.</returns>
-    public static async Task<(long Bytes, long Entries)> Into(
-        string to,
+    public static async Task<(long Bytes, long Entries)> BackUpTo(
+        string targetFolder,
         MainDatabase database,
         IConfiguration settings,
         BackupOptions options,
@@ -64,17 +64,17 @@ internal static class MakeBackup
         CancellationToken ct
     )
     {
-        await new BackupContents(database, settings).Demand(to, options.Key);
-        if (Directory.Exists(to) && Directory.EnumerateFileSystemEntries(to).Any())
-            throw new DataFolderException($"{to} 不是空目录。每次备份请用一个新目录。");
-        using var unfinished = new UnfinishedBackup(to);
-        var made = await Write(unfinished.Folder, database, settings, options, at, progress, ct);
+        await new BackupContents(database, settings).EnsureCanBackUp(targetFolder, options.Key);
+        if (Directory.Exists(targetFolder) && Directory.EnumerateFileSystemEntries(targetFolder).Any())
+            throw new DataFolderException($"{targetFolder} 不是空目录。每次备份请用一个新目录。");
+        using var unfinished = new UnfinishedBackup(targetFolder);
+        var totals = await Write(unfinished.Folder, database, settings, options, at, progress, ct);
         unfinished.Finish();
-        return made;
+        return totals;
     }
 
     private static async Task<(long Bytes, long Entries)> Write(
-        string to,
+        string targetFolder,
         MainDatabase database,
         IConfiguration settings,
         BackupOptions options,
@@ -83,42 +83,42 @@ internal static class MakeBackup
         CancellationToken ct
     )
     {
-        if (options.Cipher() is { } key)
+        if (options.CurrentKey() is { } key)
         {
-            using var library = BackupLibrary.Hold(to, key);
+            using var library = BackupLibrary.OpenForWriting(targetFolder, key);
             library.Pieces.Moved = progress is null ? null : progress.Add;
-            var taken = await TakePoint.Into(library, database, settings, options, at, ct);
-            return (taken.Point.Bytes(), taken.Entries);
+            var newPoint = await TakePoint.AddTo(library, database, settings, options, at, ct);
+            return (newPoint.Point.Bytes(), newPoint.Entries);
         }
 
-        Disk.MakePrivate(to);
+        Disk.CreatePrivateFolder(targetFolder);
         var contents = new BackupContents(database, settings);
         var manifest = new Manifest(1, ProgramVersions.Current, at, database.Kind, []);
-        var entries = await contents.CopyLog(to);
-        await CopyDatabases(database, settings["Storage:ConnectionString"], to, ct);
-        foreach (var file in Directory.GetFiles(to, "*", SearchOption.AllDirectories))
-            manifest.Files[Path.GetRelativePath(to, file)] = DurableCopy.Seal(file);
-        contents.Rest(
+        var entries = await contents.CopyLog(targetFolder);
+        await CopyDatabases(database, settings["Storage:ConnectionString"], targetFolder, ct);
+        foreach (var file in Directory.GetFiles(targetFolder, "*", SearchOption.AllDirectories))
+            manifest.Files[Path.GetRelativePath(targetFolder, file)] = DurableCopy.FlushAndDigest(file);
+        contents.CopyFilesAndKeys(
             (name, path) =>
             {
                 ct.ThrowIfCancellationRequested();
-                var digest = DurableCopy.Run(path, Path.Combine(to, name));
+                var digest = DurableCopy.Run(path, Path.Combine(targetFolder, name));
                 if (name.Split(Path.DirectorySeparatorChar)[0] != DataVerification.FilesFolder)
                     manifest.Files[name] = digest;
             }
         );
-        manifest.Write(to);
-        return (Disk.SizeOf(to), entries);
+        manifest.Write(targetFolder);
+        return (Disk.SizeOf(targetFolder), entries);
     }
 
-    private static async Task CopyDatabases(MainDatabase mainDatabase, string? database, string to, CancellationToken ct)
+    private static async Task CopyDatabases(MainDatabase mainDatabase, string? database, string targetFolder, CancellationToken ct)
     {
         if (mainDatabase.Kind == StorageKind.Postgres)
         {
-            await PostgresDump.Write(database!, to, ct);
+            await PostgresDump.Write(database!, targetFolder, ct);
             return;
         }
         using var moment = await EmbeddedMoment.Take(mainDatabase.Folder, ct);
-        moment.CopyTo(to, _ => true);
+        moment.CopyTo(targetFolder, _ => true);
     }
 }

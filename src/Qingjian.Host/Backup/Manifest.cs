@@ -29,14 +29,14 @@ internal sealed record Manifest(int Format, string Program, DateTimeOffset At, S
         var path = Path.Combine(folder, Name);
         if (!File.Exists(path))
             throw new DataFolderException($"{folder} 不是完整的备份：缺少 {Name}。");
-        if (!IsWhole(folder))
+        if (!IsIntact(folder))
             throw new DataFolderException($"备份中的 {Name} 与 {DigestName} 不符，不能恢复。请换另一份备份。");
-        var read = JsonSerializer.Deserialize<Manifest>(File.ReadAllBytes(path), Json)!;
-        return read.Format == 1 ? read : throw new DataFolderException($"这份备份由更新的版本 {read.Program} 制作，请用那个版本恢复。");
+        var manifest = JsonSerializer.Deserialize<Manifest>(File.ReadAllBytes(path), Json)!;
+        return manifest.Format == 1 ? manifest : throw new DataFolderException($"这份备份由更新的版本 {manifest.Program} 制作，请用那个版本恢复。");
     }
 
     /// <summary>False if the manifest does not match its digest file.</summary>
-    public static bool IsWhole(string folder)
+    public static bool IsIntact(string folder)
     {
         var (path, digest) = (Path.Combine(folder, Name), Path.Combine(folder, DigestName));
         return !File.Exists(path) || !File.Exists(digest) || File.ReadAllBytes(digest).AsSpan().SequenceEqual(DigestLine(File.ReadAllBytes(path)));

@@ -10,19 +10,19 @@ internal static class PostgresDump
     public const string Name = "postgres.dump";
 
     // The table of parts holds a cluster's unfinished uploads and exported files, which are in no backup.
-    private static readonly string[] Form = ["--format=custom", "--no-owner", "--no-privileges", "--exclude-table-data=platform_part"];
+    private static readonly string[] DumpOptions = ["--format=custom", "--no-owner", "--no-privileges", "--exclude-table-data=platform_part"];
 
     /// <exception cref="UnfitStoreException">The program is missing or failed.</exception>
     public static Task Write(string database, string folder, CancellationToken ct) =>
-        Run("pg_dump", database, [.. Form, "--compress=1", $"--file={Path.Combine(folder, Name)}"], null, ct);
+        Run("pg_dump", database, [.. DumpOptions, "--compress=1", $"--file={Path.Combine(folder, Name)}"], null, ct);
 
     /// <summary>Streams the dump while it is being made. It is uncompressed, so unchanged rows produce the same bytes again.</summary>
     /// <exception cref="UnfitStoreException">The program is missing or failed.</exception>
-    public static Task Pour(string database, Action<Stream> take, CancellationToken ct) => Run("pg_dump", database, [.. Form, "--compress=0"], take, ct);
+    public static Task StreamDump(string database, Action<Stream> consume, CancellationToken ct) => Run("pg_dump", database, [.. DumpOptions, "--compress=0"], consume, ct);
 
     /// <summary>Fills an empty database in one transaction.</summary>
     /// <exception cref="UnfitStoreException">The program is missing or failed.</exception>
-    public static Task Read(string database, string folder, CancellationToken ct) =>
+    public static Task Restore(string database, string folder, CancellationToken ct) =>
         Run(
             "pg_restore",
             database,
@@ -44,19 +44,19 @@ internal static class PostgresDump
         return await count.ExecuteScalarAsync() is 0L;
     }
 
-    private static async Task Run(string program, string database, string[] arguments, Action<Stream>? take, CancellationToken ct)
+    private static async Task Run(string program, string database, string[] arguments, Action<Stream>? consume, CancellationToken ct)
     {
-        var start = new ProcessStartInfo(program, arguments) { RedirectStandardError = true, RedirectStandardOutput = take is not null };
-        foreach (var (name, value) in Address(PostgresServers.Settings(database)))
+        var start = new ProcessStartInfo(program, arguments) { RedirectStandardError = true, RedirectStandardOutput = consume is not null };
+        foreach (var (name, value) in BuildEnvironment(PostgresServers.ParseSettings(database)))
             if (!string.IsNullOrEmpty(value))
                 start.Environment[name] = value;
         try
         {
             using var process = Process.Start(start)!;
-            var said = process.StandardError.ReadToEndAsync(CancellationToken.None);
+            var errorOutput = process.StandardError.ReadToEndAsync(CancellationToken.None);
             try
             {
-                take?.Invoke(process.StandardOutput.BaseStream);
+                consume?.Invoke(process.StandardOutput.BaseStream);
                 await process.WaitForExitAsync(ct);
             }
             catch
@@ -65,7 +65,7 @@ internal static class PostgresDump
                 throw;
             }
             if (process.ExitCode != 0)
-                throw new UnfitStoreException($"{program} 失败：{(await said).Trim()}");
+                throw new UnfitStoreException($"{program} 失败：{(await errorOutput).Trim()}");
         }
         catch (Win32Exception missing)
         {
@@ -74,9 +74,9 @@ internal static class PostgresDump
     }
 
     // Without a certificate file the driver trusts the system's certificate authorities. libpq does so only when it is given their file.
-    private static string? RootCertificate(NpgsqlConnectionStringBuilder to) =>
-        to.RootCertificate is not null || to.SslMode != SslMode.VerifyFull
-            ? to.RootCertificate
+    private static string? FindRootCertificate(NpgsqlConnectionStringBuilder connection) =>
+        connection.RootCertificate is not null || connection.SslMode != SslMode.VerifyFull
+            ? connection.RootCertificate
             : Array.Find(
                 [
                     Environment.GetEnvironmentVariable("PGSSLROOTCERT"),
@@ -88,23 +88,23 @@ internal static class PostgresDump
             );
 
     // Passes the connection settings as environment variables, so that other users of the machine cannot see the password.
-    internal static Dictionary<string, string?> Address(NpgsqlConnectionStringBuilder to) =>
+    internal static Dictionary<string, string?> BuildEnvironment(NpgsqlConnectionStringBuilder connection) =>
         new()
         {
-            ["PGHOST"] = string.Join(',', PostgresServers.Servers(to).Select(server => server.Host)),
-            ["PGPORT"] = string.Join(',', PostgresServers.Servers(to).Select(server => server.Port)),
-            ["PGTARGETSESSIONATTRS"] = to.TargetSessionAttributes,
-            ["PGCONNECT_TIMEOUT"] = to.Timeout.ToString(CultureInfo.InvariantCulture),
-            ["PGUSER"] = to.Username,
-            ["PGPASSWORD"] = to.Password,
-            ["PGPASSFILE"] = to.Passfile,
-            ["PGDATABASE"] = to.Database,
-            ["PGCHANNELBINDING"] = to.ChannelBinding == ChannelBinding.Require ? "require" : null,
-            ["PGGSSENCMODE"] = to.GssEncryptionMode == GssEncryptionMode.Require ? "require" : null,
-            ["PGSSLROOTCERT"] = RootCertificate(to),
-            ["PGSSLCERT"] = to.SslCertificate,
-            ["PGSSLKEY"] = to.SslKey,
-            ["PGSSLMODE"] = to.SslMode switch
+            ["PGHOST"] = string.Join(',', PostgresServers.ListServers(connection).Select(server => server.Host)),
+            ["PGPORT"] = string.Join(',', PostgresServers.ListServers(connection).Select(server => server.Port)),
+            ["PGTARGETSESSIONATTRS"] = connection.TargetSessionAttributes,
+            ["PGCONNECT_TIMEOUT"] = connection.Timeout.ToString(CultureInfo.InvariantCulture),
+            ["PGUSER"] = connection.Username,
+            ["PGPASSWORD"] = connection.Password,
+            ["PGPASSFILE"] = connection.Passfile,
+            ["PGDATABASE"] = connection.Database,
+            ["PGCHANNELBINDING"] = connection.ChannelBinding == ChannelBinding.Require ? "require" : null,
+            ["PGGSSENCMODE"] = connection.GssEncryptionMode == GssEncryptionMode.Require ? "require" : null,
+            ["PGSSLROOTCERT"] = FindRootCertificate(connection),
+            ["PGSSLCERT"] = connection.SslCertificate,
+            ["PGSSLKEY"] = connection.SslKey,
+            ["PGSSLMODE"] = connection.SslMode switch
             {
                 SslMode.VerifyCA => "verify-ca",
                 SslMode.VerifyFull => "verify-full",

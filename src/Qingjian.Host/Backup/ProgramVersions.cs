@@ -13,7 +13,7 @@ internal static class ProgramVersions
     public static string Current { get; } = typeof(ProgramVersions).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()!.InformationalVersion;
 
     /// <summary>Oldest first.</summary>
-    public static IReadOnlyList<Line> Read(string folder) => [.. TextOf(folder).Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(LineOf)];
+    public static IReadOnlyList<Line> Read(string folder) => [.. ReadText(folder).Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(ParseLine)];
 
     /// <summary>Appends the current version if a different version used the folder last. The line is on disk before the first migration runs, so a killed start
     /// leaves no unrecorded change. A version that has to refuse the data does not change them and is not recorded.</summary>
@@ -22,18 +22,18 @@ internal static class ProgramVersions
         if (data.Foreign.Count > 0 || Read(folder) is [.., var last] && last.Version == Current)
             return;
         var line = string.Create(CultureInfo.InvariantCulture, $"{since.UtcDateTime:O} {Current} {data.RanAt.Count + data.Waiting.Count}\n");
-        Durable.Replace(Path.GetFullPath(PathOf(folder)), Encoding.UTF8.GetBytes(TextOf(folder) + line));
+        Durable.Replace(Path.GetFullPath(PathOf(folder)), Encoding.UTF8.GetBytes(ReadText(folder) + line));
     }
 
-    private static string TextOf(string folder) => File.Exists(PathOf(folder)) ? File.ReadAllText(PathOf(folder)) : "";
+    private static string ReadText(string folder) => File.Exists(PathOf(folder)) ? File.ReadAllText(PathOf(folder)) : "";
 
-    private static Line LineOf(string text)
+    private static Line ParseLine(string text)
     {
         var words = text.Split(' ');
-        return new Line(InstantOf(words[0]), words[1], words.Length > 2 ? int.Parse(words[2], CultureInfo.InvariantCulture) : null);
+        return new Line(ParseInstant(words[0]), words[1], words.Length > 2 ? int.Parse(words[2], CultureInfo.InvariantCulture) : null);
     }
 
     private static string PathOf(string folder) => Path.Combine(folder, "versions");
 
-    private static DateTimeOffset InstantOf(string text) => DateTimeOffset.Parse(text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal);
+    private static DateTimeOffset ParseInstant(string text) => DateTimeOffset.Parse(text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal);
 }

@@ -6,10 +6,10 @@ namespace Qingjian.Host.Backup;
 /// command or in another program.</summary>
 internal sealed class ReadOnlyCopy(MainDatabase database, ClockHold hold, IConfiguration settings, TimeProvider clock, ILogger<ReadOnlyCopy> log) : BackgroundService
 {
-    private static readonly TimeSpan LookEvery = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(2);
 
     // People have to sign in to read, and to confirm the restore and the date.
-    private static readonly PathString[] Allowed = ["/api/session", "/api/backups/confirm-restore", "/api/server-clock/confirm"];
+    private static readonly PathString[] AllowedPaths = ["/api/session", "/api/backups/confirm-restore", "/api/server-clock/confirm"];
 
     private readonly SemaphoreSlim mutex = new(1, 1);
 
@@ -17,7 +17,7 @@ internal sealed class ReadOnlyCopy(MainDatabase database, ClockHold hold, IConfi
     public static Task Guard(HttpContext http, RequestDelegate next) =>
         !http.RequestServices.GetRequiredService<RestoredCopy>().OnlyReads
         || ReadingCalls.Includes(http)
-        || Array.Exists(Allowed, path => http.Request.Path.StartsWithSegments(path))
+        || Array.Exists(AllowedPaths, path => http.Request.Path.StartsWithSegments(path))
             ? next(http)
             : RestoredCopy.Refusal.WithStatus(StatusCodes.Status503ServiceUnavailable).ExecuteAsync(http);
 
@@ -28,9 +28,9 @@ internal sealed class ReadOnlyCopy(MainDatabase database, ClockHold hold, IConfi
         await mutex.WaitAsync(ct);
         try
         {
-            if (!database.Restored.OnlyReads || hold.IsHeld || await RestoreMark.Unconfirmed(database, ct) is not null)
+            if (!database.Restored.OnlyReads || hold.IsHeld || await RestoreMark.FindUnconfirmed(database, ct) is not null)
                 return;
-            if (await RestoreMark.Confirmed(database, ct) is [_, ..] backups)
+            if (await RestoreMark.ListConfirmed(database, ct) is [_, ..] backups)
                 SetCheckpointsAside(backups.Max());
             await RestoreMark.Handle(database, clock.GetUtcNow(), ct);
             database.Restored.Release();
@@ -59,7 +59,7 @@ internal sealed class ReadOnlyCopy(MainDatabase database, ClockHold hold, IConfi
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        using var timer = new PeriodicTimer(LookEvery);
+        using var timer = new PeriodicTimer(PollInterval);
         while (database.Restored.OnlyReads && await timer.WaitForNextTickAsync(stoppingToken))
             try
             {

@@ -8,31 +8,31 @@ namespace Qingjian.Host.Backup;
 /// <summary>The command <c>restore</c>: puts a backup into an empty data folder, and into an empty database, and checks the evidence log.</summary>
 internal static class RestoreBackup
 {
-    private const int Damaged = 1;
+    private const int DamagedExitCode = 1;
 
     public static async Task<int> Run(string folder, string[] settings)
     {
         var began = Stopwatch.GetTimestamp();
         await using var app = CommandSettings.Build(settings);
         var path = Path.GetFullPath(BackupLibrary.NewestIn(folder) ?? folder);
-        var key = BackupOptions.Of(app.Configuration).Cipher() ?? CommandSettings.AskKey(path);
-        var backup = OpenedBackup.Of(path, key);
+        var key = BackupOptions.Of(app.Configuration).CurrentKey() ?? CommandSettings.AskKey(path);
+        var backup = OpenedBackup.Open(path, key);
         if (key is not null && !backup.Encrypted)
             Console.WriteLine("这份备份没有加密，密钥不能证明它的来历。");
         var database = app.Services.GetRequiredService<MainDatabase>();
-        database.Restored.Hold();
-        var report = await Into(app, backup, Console.Out, CancellationToken.None);
+        database.Restored.MakeReadOnly();
+        var report = await RestoreInto(app, backup, Console.Out, CancellationToken.None);
         if (report.Verdict != Verdict.Intact)
         {
             Console.WriteLine($"存证日志核验不通过（{report.FaultCount} 处）。用 qj-verify {database.Folder} 查看详情；查明之前不要启动。");
-            return Damaged;
+            return DamagedExitCode;
         }
         if (database.Damage.IsFound)
         {
             Console.WriteLine($"{backup.Place} 中的数据库在备份时已经损坏。请清空 {database.Folder}，改用 points 下更早的恢复点或更早的备份。");
-            return Damaged;
+            return DamagedExitCode;
         }
-        await CommandNotes.EnterRestored(database, backup, CancellationToken.None);
+        await CommandNotes.NoteRestoredBackup(database, backup, CancellationToken.None);
         await app.Services.GetRequiredService<CaughtUp>().Forget(CancellationToken.None);
         Console.WriteLine(
             $"已恢复到 {database.Folder}，用时 {Stopwatch.GetElapsedTime(began).TotalSeconds:0} 秒：数据截至 {BeijingTime.ClockOf(backup.At):yyyy-MM-dd HH:mm:ss}。"
@@ -47,39 +47,39 @@ internal static class RestoreBackup
 
     /// <summary>Restores the data into an application that is built but not started. Unless the log and the database are intact, no program can start on the
     /// restored data.</summary>
-    public static async Task<VerificationReport> Into(WebApplication app, OpenedBackup backup, TextWriter output, CancellationToken ct)
+    public static async Task<VerificationReport> RestoreInto(WebApplication app, OpenedBackup backup, TextWriter output, CancellationToken ct)
     {
         var database = app.Services.GetRequiredService<MainDatabase>();
-        await Demand(database, backup);
-        database.Hold();
-        var marker = Path.Combine(database.Folder, MainDatabase.Restoring);
+        await DemandEmptyTarget(database, backup);
+        database.LockFolder();
+        var marker = Path.Combine(database.Folder, MainDatabase.RestoringFileName);
         await File.WriteAllTextAsync(marker, backup.Place, ct);
 
-        var apart = backup.Unpack(database.Folder, ct);
+        var extrasFolder = backup.Unpack(database.Folder, ct);
         if (app.Configuration["Storage:SealingKeys"] is { Length: > 0 } keys)
             CopyMissing(Path.Combine(database.Folder, BackupContents.SealingKeys), keys);
         if (database.Kind == StorageKind.Postgres)
         {
-            await PostgresDump.Read(app.Configuration["Storage:ConnectionString"]!, apart, ct);
-            if (apart != backup.Place)
-                File.Delete(Path.Combine(apart, PostgresDump.Name));
+            await PostgresDump.Restore(app.Configuration["Storage:ConnectionString"]!, extrasFolder, ct);
+            if (extrasFolder != backup.Place)
+                File.Delete(Path.Combine(extrasFolder, PostgresDump.Name));
         }
-        RestoreLocalLaw(apart, app.Configuration["Law:LocalFolder"], output);
+        RestoreLocalLaw(extrasFolder, app.Configuration["Law:LocalFolder"], output);
 
         var report = new VerificationReport();
-        if (database.LookIfShared())
-            report = app.Services.GetRequiredService<CheckIntegrity>().InDatabase(ct);
+        if (database.RefreshShared())
+            report = app.Services.GetRequiredService<CheckIntegrity>().CheckInDatabase(ct);
         else if (Directory.Exists(Path.Combine(database.Folder, DataVerification.LogFolder)))
             DataVerification.Run(database.Folder, [], null, "", [], report);
-        if (report.Verdict != Verdict.Intact || database.Damage.Check(database.Kind))
+        if (report.Verdict != Verdict.Intact || database.Damage.DetectDamage(database.Kind))
             return report;
         // Write the mark before the folder becomes startable, so that a killed restore leaves no copy that looks like the real system.
-        await RestoreMark.Leave(database, backup.At, app.Services.GetRequiredService<TimeProvider>().GetUtcNow(), ct);
+        await RestoreMark.Write(database, backup.At, app.Services.GetRequiredService<TimeProvider>().GetUtcNow(), ct);
         File.Delete(marker);
         return report;
     }
 
-    private static async Task Demand(MainDatabase database, OpenedBackup backup)
+    private static async Task DemandEmptyTarget(MainDatabase database, OpenedBackup backup)
     {
         if (backup.Kind != database.Kind)
             throw new UnfitStoreException($"这份备份来自 Storage:Kind={backup.Kind} 的系统，现在的设置是 {database.Kind}。请改成一致后再恢复。");
@@ -92,15 +92,15 @@ internal static class RestoreBackup
     // Restores the bureau's local rules, on which its judgements depend. Rules already in the target folder may be newer and are left untouched.
     private static void RestoreLocalLaw(string from, string? to, TextWriter output)
     {
-        var kept = Path.Combine(from, BackupContents.LocalLaw);
-        if (!Directory.Exists(kept))
+        var backedUpRules = Path.Combine(from, BackupContents.LocalLaw);
+        if (!Directory.Exists(backedUpRules))
             return;
         if (to is not { Length: > 0 } || Directory.Exists(to) && Directory.EnumerateFileSystemEntries(to).Any())
         {
-            output.WriteLine($"本地规则文件没有恢复，它们在 {kept}。请核对 Law:LocalFolder 所指的目录与它一致。");
+            output.WriteLine($"本地规则文件没有恢复，它们在 {backedUpRules}。请核对 Law:LocalFolder 所指的目录与它一致。");
             return;
         }
-        CopyMissing(kept, to);
+        CopyMissing(backedUpRules, to);
     }
 
     private static void CopyMissing(string from, string to)

@@ -6,7 +6,7 @@ namespace Qingjian.Host.Backup;
 /// <c>fact_id</c> is the instant of the backup. <c>scripts/debian/cluster/archive.sh</c> writes the same row.</remarks>
 internal static class RestoreMark
 {
-    public static async Task Leave(MainDatabase database, DateTimeOffset backupAt, DateTimeOffset now, CancellationToken ct)
+    public static async Task Write(MainDatabase database, DateTimeOffset backupAt, DateTimeOffset now, CancellationToken ct)
     {
         if (await database.HasTable("platform_inbox", ct))
             await database.Execute(
@@ -18,17 +18,17 @@ internal static class RestoreMark
     }
 
     /// <summary>The instant of the backup while nobody has declared the data the real system; otherwise null.</summary>
-    public static async Task<DateTimeOffset?> Unconfirmed(MainDatabase database, CancellationToken ct) =>
+    public static async Task<DateTimeOffset?> FindUnconfirmed(MainDatabase database, CancellationToken ct) =>
         await database.HasTable("platform_inbox", ct)
             ? (await database.Rows("SELECT fact_id FROM platform_inbox WHERE listener = 'restore'", row => (DateTimeOffset?)row.Instant(0), ct)).Max()
             : null;
 
     /// <summary>Whether there is a mark, confirmed or not, that was not handled yet.</summary>
-    public static async Task<bool> IsLeft(MainDatabase database, CancellationToken ct) =>
-        await Unconfirmed(database, ct) is not null || (await Confirmed(database, ct)).Count > 0;
+    public static async Task<bool> IsPending(MainDatabase database, CancellationToken ct) =>
+        await FindUnconfirmed(database, ct) is not null || (await ListConfirmed(database, ct)).Count > 0;
 
     /// <summary>The instants of the backups whose restore is confirmed and not handled yet.</summary>
-    public static async Task<List<DateTimeOffset>> Confirmed(MainDatabase database, CancellationToken ct) =>
+    public static async Task<List<DateTimeOffset>> ListConfirmed(MainDatabase database, CancellationToken ct) =>
         [.. await database.Rows("SELECT fact_id FROM platform_inbox WHERE listener = 'restore-confirmed'", row => row.Instant(0), ct)];
 
     /// <summary>Declares the data the real system. Like a restore it needs no migrations.</summary>
@@ -39,7 +39,7 @@ internal static class RestoreMark
     /// It may be cut off, and may run in several processes.</summary>
     public static async Task Handle(MainDatabase database, DateTimeOffset now, CancellationToken ct)
     {
-        var backups = await Confirmed(database, ct);
+        var backups = await ListConfirmed(database, ct);
         if (backups.Count == 0)
             return;
         await SerialFloor.Raise(database, backups.Min(), now, ct);

@@ -18,7 +18,7 @@ internal sealed class RunBackups(
 ) : IRecurringJob
 {
     // A backup is checked with the key that it was made with, whatever is saved on the page meanwhile.
-    private readonly BackupOptions set = options.Value;
+    private readonly BackupOptions backupOptions = options.Value;
 
     public async Task Run(CancellationToken ct)
     {
@@ -27,11 +27,11 @@ internal sealed class RunBackups(
         try
         {
             if (wish.Chore == Chore.Drill)
-                await book.Add(await Drill.Of(wish, database, settings, set, clock.GetUtcNow(), ct), ct);
-            else if (wish.Chore == Chore.Check || await Make(wish, ct))
+                await book.Add(await Drill.Perform(wish, database, settings, backupOptions, clock.GetUtcNow(), ct), ct);
+            else if (wish.Chore == Chore.Check || await TryMakeBackup(wish, ct))
             {
                 queue.Progress = new(checking: true, (await book.Find(wish.Id, ct))?.Bytes);
-                await book.Checked(wish.Id, CheckBackup.Mismatch(wish.Folder, set.Cipher(), queue.Progress, ct), ct);
+                await book.RecordCheck(wish.Id, CheckBackup.DescribeMismatch(wish.Folder, backupOptions.CurrentKey(), queue.Progress, ct), ct);
             }
         }
         finally
@@ -40,24 +40,24 @@ internal sealed class RunBackups(
         }
     }
 
-    private async Task<bool> Make(BackupWish wish, CancellationToken ct)
+    private async Task<bool> TryMakeBackup(BackupRequest wish, CancellationToken ct)
     {
         var (at, began) = (clock.GetUtcNow(), Stopwatch.GetTimestamp());
         long? bytes = null;
         string? fault = null;
         try
         {
-            var below = Path.GetDirectoryName(wish.Folder)!;
-            var reserves = room.Prepare(below);
-            var (here, before) = (Disk.SizeOf(database.Folder), (await book.LastGood(ct))?.Bytes);
-            Disk.DemandRoom(below, Math.Max(here, before ?? 0) * 6 / 5, reserves);
-            queue.Progress = new(checking: false, database.Kind == StorageKind.Embedded ? here : before);
-            (bytes, _) = await MakeBackup.Into(wish.Folder, database, settings, set, at, queue.Progress, ct);
+            var parentFolder = Path.GetDirectoryName(wish.Folder)!;
+            var reserves = room.Prepare(parentFolder);
+            var (dataSize, lastBackupSize) = (Disk.SizeOf(database.Folder), (await book.FindLastGood(ct))?.Bytes);
+            Disk.DemandRoom(parentFolder, Math.Max(dataSize, lastBackupSize ?? 0) * 6 / 5, reserves);
+            queue.Progress = new(checking: false, database.Kind == StorageKind.Embedded ? dataSize : lastBackupSize);
+            (bytes, _) = await MakeBackup.BackUpTo(wish.Folder, database, settings, backupOptions, at, queue.Progress, ct);
         }
-        catch (Exception failed)
+        catch (Exception exception)
         {
             ct.ThrowIfCancellationRequested();
-            fault = BackupFaults.Say(failed);
+            fault = BackupFaults.Describe(exception);
         }
         await book.Add(
             new BackupNote

@@ -9,9 +9,9 @@ namespace Qingjian.Host.Backup;
 internal sealed class UnfinishedBackup : IDisposable
 {
     private const string Suffix = ".unfinished",
-        Lock = ".lock";
+        LockSuffix = ".lock";
     private readonly string target;
-    private readonly FileStream? held;
+    private readonly FileStream? lockFile;
 
     /// <param name="target">A full path. An empty folder that is there already may be a mount point, so it is filled in place.</param>
     /// <exception cref="DataFolderException">Another program is writing the same backup.</exception>
@@ -22,7 +22,7 @@ internal sealed class UnfinishedBackup : IDisposable
             return;
         Folder = target + Suffix;
         Directory.CreateDirectory(Path.GetDirectoryName(target)!);
-        held = Disk.TryHold(Folder + Lock) ?? throw new DataFolderException($"另一个程序正在写 {target}。每次备份请用一个新目录。");
+        lockFile = Disk.TryLockFile(Folder + LockSuffix) ?? throw new DataFolderException($"另一个程序正在写 {target}。每次备份请用一个新目录。");
         Delete(Folder);
     }
 
@@ -31,19 +31,19 @@ internal sealed class UnfinishedBackup : IDisposable
 
     /// <summary>Removes the unfinished backups in a backup folder that no process is writing any more.</summary>
     /// <returns>An entry for the list of backups for each one removed.</returns>
-    public static IEnumerable<BackupNote> Clear(string? below, DateTimeOffset now)
+    public static IEnumerable<BackupNote> RemoveAbandoned(string? backupFolder, DateTimeOffset now)
     {
-        foreach (var mark in Directory.Exists(below) ? Directory.GetFiles(below, $"*{Suffix}{Lock}", new EnumerationOptions()) : [])
+        foreach (var mark in Directory.Exists(backupFolder) ? Directory.GetFiles(backupFolder, $"*{Suffix}{LockSuffix}", new EnumerationOptions()) : [])
         {
-            if (Disk.TryHold(mark) is not { } left)
+            if (Disk.TryLockFile(mark) is not { } staleLock)
                 continue;
-            Remove(left);
+            Remove(staleLock);
             yield return new BackupNote
             {
                 Id = NewId.Make(),
                 At = now,
                 MadeBy = "手动",
-                Folder = mark[..^(Suffix + Lock).Length],
+                Folder = mark[..^(Suffix + LockSuffix).Length],
                 Fault = "备份过程中程序被终止，未完成的文件已清除。请重新备份。",
             };
         }
@@ -51,7 +51,7 @@ internal sealed class UnfinishedBackup : IDisposable
 
     public void Finish()
     {
-        if (held is null)
+        if (lockFile is null)
             return;
         Directory.Move(Folder, target);
         Durable.SyncFolder(Path.GetDirectoryName(target)!);
@@ -59,15 +59,15 @@ internal sealed class UnfinishedBackup : IDisposable
 
     public void Dispose()
     {
-        if (held is not null)
-            Remove(held);
+        if (lockFile is not null)
+            Remove(lockFile);
     }
 
     private static void Remove(FileStream mark)
     {
         using (mark)
         {
-            Delete(mark.Name[..^Lock.Length]);
+            Delete(mark.Name[..^LockSuffix.Length]);
             File.Delete(mark.Name);
         }
     }

@@ -4,32 +4,32 @@ namespace Qingjian.Host.Damage;
 
 /// <summary>Once the database is found damaged, all background work ends, the gateway included, and every request is answered with a notice. Loggers and phones
 /// retain their unacknowledged data.</summary>
-internal sealed class StopOnDamage(MainDatabase database, List<IHostedService> running, IOptions<HostOptions> host, ILogger<StopOnDamage> log)
+internal sealed class StopOnDamage(MainDatabase database, List<IHostedService> runningServices, IOptions<HostOptions> host, ILogger<StopOnDamage> log)
     : IHostedLifecycleService
 {
     /// <summary>How long startup waits for the database check. The check of a large database continues in the background.</summary>
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan StartCheckWait = TimeSpan.FromSeconds(3);
 
     /// <summary>Wraps every hosted service registered so far, so that none starts on a database that is known to be damaged.</summary>
     public static void AddTo(IServiceCollection services)
     {
-        List<IHostedService> running = [];
+        List<IHostedService> runningServices = [];
         foreach (var hosted in services.Where(each => each.ServiceType == typeof(IHostedService)).ToList())
             services[services.IndexOf(hosted)] = ServiceDescriptor.Singleton<IHostedService>(all =>
             {
                 if (all.GetRequiredService<MainDatabase>().Damage.IsFound)
-                    return new Idle();
-                var made = hosted.ImplementationInstance ?? hosted.ImplementationFactory?.Invoke(all);
-                running.Add((IHostedService)(made ?? ActivatorUtilities.CreateInstance(all, hosted.ImplementationType!)));
-                return running[^1];
+                    return new IdleService();
+                var instance = hosted.ImplementationInstance ?? hosted.ImplementationFactory?.Invoke(all);
+                runningServices.Add((IHostedService)(instance ?? ActivatorUtilities.CreateInstance(all, hosted.ImplementationType!)));
+                return runningServices[^1];
             });
-        services.AddHostedService(all => ActivatorUtilities.CreateInstance<StopOnDamage>(all, running));
+        services.AddHostedService(all => ActivatorUtilities.CreateInstance<StopOnDamage>(all, runningServices));
     }
 
     /// <summary>Whether a program that is starting has found its database damaged.</summary>
     public static async Task<bool> IsFoundAtStart(MainDatabase database)
     {
-        await Task.WhenAny(Task.Run(() => database.Damage.Check(database.Kind)), Task.Delay(Patience));
+        await Task.WhenAny(Task.Run(() => database.Damage.DetectDamage(database.Kind)), Task.Delay(StartCheckWait));
         return database.Damage.IsFound;
     }
 
@@ -69,10 +69,10 @@ internal sealed class StopOnDamage(MainDatabase database, List<IHostedService> r
         log.LogCritical("{Notice}", DatabaseDamage.Refusal.Message);
         // The host would treat a service that ends as a crash, and stop serving the pages too.
         host.Value.BackgroundServiceExceptionBehavior = BackgroundServiceExceptionBehavior.Ignore;
-        await Task.WhenAll(running.Select(service => Task.Run(() => service.StopAsync(CancellationToken.None))));
+        await Task.WhenAll(runningServices.Select(service => Task.Run(() => service.StopAsync(CancellationToken.None))));
     }
 
-    private sealed class Idle : BackgroundService
+    private sealed class IdleService : BackgroundService
     {
         protected override Task ExecuteAsync(CancellationToken stoppingToken) => Task.CompletedTask;
     }

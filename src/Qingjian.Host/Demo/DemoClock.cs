@@ -5,30 +5,30 @@ namespace Qingjian.Host.Demo;
 internal sealed class DemoClock : TimeProvider
 {
     // The longest matter takes 35 working days, which may span the Spring Festival.
-    private static readonly TimeSpan Past = TimeSpan.FromDays(70);
+    private static readonly TimeSpan ReplayPeriod = TimeSpan.FromDays(70);
 
     // The matters are written for the Code.
     private static readonly DateTimeOffset Earliest = BeijingTime.StartOf(new(2026, 8, 15));
 
-    private readonly TimeProvider real;
-    private long behind = Past.Ticks;
+    private readonly TimeProvider realClock;
+    private long ticksBehind = ReplayPeriod.Ticks;
 
-    private DemoClock(TimeProvider real) => this.real = real;
+    private DemoClock(TimeProvider realClock) => this.realClock = realClock;
 
-    public TimeSpan Behind => new(Volatile.Read(ref behind));
+    public TimeSpan Behind => new(Volatile.Read(ref ticksBehind));
 
-    public DateTimeOffset Present => real.GetUtcNow();
+    public DateTimeOffset Present => realClock.GetUtcNow();
 
     /// <summary>Returns null if data may already be stored, or if the demo is not enabled.</summary>
-    public static DemoClock? ForFirstStart(IConfiguration settings, TimeProvider real) =>
+    public static DemoClock? ForFirstStart(IConfiguration settings, TimeProvider realClock) =>
         settings.GetValue<bool>("Demo:Enabled")
         && settings.GetSection("Storage").Get<StorageOptions>() is { Kind: StorageKind.Embedded, Folder: var folder }
         && !(Directory.Exists(folder) && Directory.EnumerateFileSystemEntries(folder).Any())
-        && real.GetUtcNow() - Past >= Earliest
-            ? new(real)
+        && realClock.GetUtcNow() - ReplayPeriod >= Earliest
+            ? new(realClock)
             : null;
 
     public override DateTimeOffset GetUtcNow() => Present - Behind;
 
-    public void MoveTo(DateTimeOffset time) => Volatile.Write(ref behind, Math.Clamp((Present - time).Ticks, 0, behind));
+    public void MoveTo(DateTimeOffset time) => Volatile.Write(ref ticksBehind, Math.Clamp((Present - time).Ticks, 0, ticksBehind));
 }

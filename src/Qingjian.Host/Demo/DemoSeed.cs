@@ -18,16 +18,16 @@ internal static class DemoSeed
 
     public static async Task Run(WebApplication app)
     {
-        var past = app.Services.GetRequiredService<TimeProvider>() as DemoClock;
-        await app.Services.SeedDemoCity(CityFile(app), CancellationToken.None, past?.Present);
+        var demoClock = app.Services.GetRequiredService<TimeProvider>() as DemoClock;
+        await app.Services.SeedDemoCity(CityFile(app), CancellationToken.None, demoClock?.Present);
         await app.Services.SeedDemoStandards(CancellationToken.None);
         await app.Services.SeedDemoFlowBases(CancellationToken.None);
-        if (past is null)
-            await RecentDays(app, hasPlayed: false);
+        if (demoClock is null)
+            await SeedRecentDays(app, hasPlayed: false);
     }
 
     /// <summary>Seeds the data that are dated relative to today, and therefore must wait until the clock has reached the real time.</summary>
-    public static async Task RecentDays(WebApplication app, bool hasPlayed)
+    public static async Task SeedRecentDays(WebApplication app, bool hasPlayed)
     {
         await app.Services.SeedDemoMeters(CityFile(app), CancellationToken.None);
         await app.Services.SeedDemoPermits(CityFile(app), CancellationToken.None);

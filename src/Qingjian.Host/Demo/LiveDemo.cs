@@ -36,51 +36,51 @@ internal static class LiveDemo
 
     public static async Task<int> Run(string[] settings)
     {
-        DemoClock? past = null;
-        var arrived = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        DemoClock? demoClock = null;
+        var reachedPresent = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         await using var app = CompositionRoot.Build([.. Settings, .. settings], builder =>
         {
-            if ((past = DemoClock.ForFirstStart(builder.Configuration, TimeProvider.System)) is not null)
-                builder.Services.AddSingleton<TimeProvider>(past).AddSingleton(new ScheduleHold(arrived.Task));
+            if ((demoClock = DemoClock.ForFirstStart(builder.Configuration, TimeProvider.System)) is not null)
+                builder.Services.AddSingleton<TimeProvider>(demoClock).AddSingleton(new ScheduleHold(reachedPresent.Task));
         });
         var progress = app.Services.GetRequiredService<DemoProgress>();
-        progress.Now = new(Open: past is null, Percent: 0);
+        progress.Now = new(Open: demoClock is null, Percent: 0);
         await app.Start();
         // A port that serves TLS to the network answers this machine in plain HTTP too.
-        var pages = new Uri(app.Urls.First()) is { Scheme: "https" } open ? $"http://127.0.0.1:{open.Port}" : app.Urls.First();
-        var gateway = app.Configuration["Gateway:Port"]!;
+        var pagesUrl = new Uri(app.Urls.First()) is { Scheme: "https" } open ? $"http://127.0.0.1:{open.Port}" : app.Urls.First();
+        var gatewayPort = app.Configuration["Gateway:Port"]!;
         var folder = app.Services.GetRequiredService<MainDatabase>().Folder;
-        using var city = StartSimulator(app, pages, gateway);
+        using var simulatorProcess = StartSimulator(app, pagesUrl, gatewayPort);
         Console.WriteLine(
             $"""
 
-            清鉴演示城市   {pages}
-            公众网站       {pages}/public
-            数采仪接入     127.0.0.1:{gateway}
+            清鉴演示城市   {pagesUrl}
+            公众网站       {pagesUrl}/public
+            数采仪接入     127.0.0.1:{gatewayPort}
 
             账号都在登录页上，口令 Qingjian-Demo-2026。按 Ctrl-C 停止；数据留在 {folder}。
             """
         );
-        if (city is not null)
-            Console.WriteLine(past is null ? "现在就可以登录，今天的数据会陆续出现。" : "正在办理演示城市最近几周的事项，办完就可以登录。登录页上有进度。");
+        if (simulatorProcess is not null)
+            Console.WriteLine(demoClock is null ? "现在就可以登录，今天的数据会陆续出现。" : "正在办理演示城市最近几周的事项，办完就可以登录。登录页上有进度。");
         // Stop the simulator before the server: otherwise its simulated people would report failed connections.
         var stopping = app.Lifetime.ApplicationStopping;
-        stopping.Register(() => city?.Kill(entireProcessTree: true));
-        await Task.WhenAll(Follow(), app.WaitForShutdownAsync());
+        stopping.Register(() => simulatorProcess?.Kill(entireProcessTree: true));
+        await Task.WhenAll(FollowSimulator(), app.WaitForShutdownAsync());
         return 0;
 
-        async Task Follow()
+        async Task FollowSimulator()
         {
-            if (city is not null)
-                await Listen(city);
-            await Arrive();
+            if (simulatorProcess is not null)
+                await ReadSimulatorOutput(simulatorProcess);
+            await SwitchToRealTime();
             progress.Now = new(Open: true, Percent: 100);
         }
 
-        async Task Listen(Process simulator)
+        async Task ReadSimulatorOutput(Process simulator)
         {
             await using var log = new StreamWriter(Path.Combine(folder, "simulator.log")) { AutoFlush = true };
-            var plays = false;
+            var simulatesPast = false;
             await foreach (var output in simulator.ReadAllLinesAsync())
             {
                 var line = output.Content;
@@ -88,11 +88,11 @@ internal static class LiveDemo
                     await log.WriteLineAsync(line);
                 else if (line.Split(' ') is ["time", var time])
                 {
-                    plays = true;
-                    past?.MoveTo(DateTimeOffset.Parse(time, CultureInfo.InvariantCulture));
-                    var behind = past?.Behind.Ticks ?? 0;
+                    simulatesPast = true;
+                    demoClock?.MoveTo(DateTimeOffset.Parse(time, CultureInfo.InvariantCulture));
+                    var behind = demoClock?.Behind.Ticks ?? 0;
                     if (behind == 0)
-                        await Arrive();
+                        await SwitchToRealTime();
                     // A simulator that has just ended reads no answer.
                     await simulator.StandardInput.WriteLineAsync($"{behind}").ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
                 }
@@ -102,35 +102,35 @@ internal static class LiveDemo
                 {
                     await log.WriteLineAsync(line);
                     // An older simulator does not simulate the past weeks.
-                    if (!plays)
-                        await Arrive();
+                    if (!simulatesPast)
+                        await SwitchToRealTime();
                     if (line.Contains("demo city is ready", StringComparison.Ordinal))
-                        Console.WriteLine($"演示城市已经准备好，请打开 {pages}");
+                        Console.WriteLine($"演示城市已经准备好，请打开 {pagesUrl}");
                 }
             }
         }
 
         // From here on the time is the real one, whatever became of the simulator.
-        async Task Arrive()
+        async Task SwitchToRealTime()
         {
-            if (past is null || arrived.Task.IsCompleted || stopping.IsCancellationRequested)
+            if (demoClock is null || reachedPresent.Task.IsCompleted || stopping.IsCancellationRequested)
                 return;
-            past.MoveTo(DateTimeOffset.MaxValue);
+            demoClock.MoveTo(DateTimeOffset.MaxValue);
             try
             {
-                await DemoSeed.RecentDays(app, hasPlayed: true);
+                await DemoSeed.SeedRecentDays(app, hasPlayed: true);
             }
             catch (Exception fault)
             {
                 app.Logger.LogError(fault, "The recent days of the demo city are incomplete.");
             }
-            arrived.SetResult();
+            reachedPresent.SetResult();
             progress.Now = progress.Now with { Open = true };
-            Console.WriteLine($"导览已经准备好，请打开 {pages}，点“从这里开始”。其余数据会陆续出现。");
+            Console.WriteLine($"导览已经准备好，请打开 {pagesUrl}，点“从这里开始”。其余数据会陆续出现。");
         }
     }
 
-    private static Process? StartSimulator(WebApplication app, string pages, string gateway)
+    private static Process? StartSimulator(WebApplication app, string pagesUrl, string gatewayPort)
     {
         var demo = app.Configuration.GetSection("Demo").Get<DemoOptions>()!;
         var program = Path.Combine(AppContext.BaseDirectory, demo.Simulator);
@@ -139,15 +139,15 @@ internal static class LiveDemo
             Console.WriteLine($"没有找到 {program}，这座城市不会有新数据。");
             return null;
         }
-        string[] asked =
+        string[] arguments =
         [
             "city",
             "--file",
             DemoSeed.CityFile(app),
             "--port",
-            gateway,
+            gatewayPort,
             "--pages",
-            pages,
+            pagesUrl,
             "--history-days",
             demo.HistoryDays.ToString(CultureInfo.InvariantCulture),
             "--more",
@@ -156,8 +156,8 @@ internal static class LiveDemo
         ];
         // A simulator that is built but not installed has no runtime of its own, so it is run by the host executable of this program.
         var start = program.EndsWith(".dll", StringComparison.Ordinal)
-            ? new ProcessStartInfo(Environment.ProcessPath!, [program, .. asked])
-            : new ProcessStartInfo(program, asked);
+            ? new ProcessStartInfo(Environment.ProcessPath!, [program, .. arguments])
+            : new ProcessStartInfo(program, arguments);
         (start.RedirectStandardInput, start.RedirectStandardOutput, start.RedirectStandardError) = (true, true, true);
         return Process.Start(start);
     }

@@ -9,13 +9,13 @@ namespace Qingjian.Host.Interface;
 /// <summary>Documents who may make each call, using the same access rule that guards the call.</summary>
 internal static class CallAccess
 {
-    private const string Token = "token",
-        Key = "key";
+    private const string TokenScheme = "token",
+        KeyScheme = "key";
 
     public static void AddSchemes(OpenApiDocument document)
     {
-        document.AddComponent(Token, Bearer("个人令牌，在“我的会话与令牌”页新建。权限和数据范围与本人的岗位相同。"));
-        document.AddComponent(Key, Bearer("接口密钥，以 qjk_ 开头，由安全管理员签发给其他系统。只能调用列有 key 的接口，并须获授相应的权限。"));
+        document.AddComponent(TokenScheme, Bearer("个人令牌，在“我的会话与令牌”页新建。权限和数据范围与本人的岗位相同。"));
+        document.AddComponent(KeyScheme, Bearer("接口密钥，以 qjk_ 开头，由安全管理员签发给其他系统。只能调用列有 key 的接口，并须获授相应的权限。"));
     }
 
     /// <summary>Writes a call as its method and route, without the constraints of parameters.</summary>
@@ -29,7 +29,7 @@ internal static class CallAccess
             operation.Description = "无须登录。";
             return Task.CompletedTask;
         }
-        var keys = SignInModule.OpensToKeys(FormatCall(call), permission);
+        var acceptsKeys = SignInModule.OpensToKeys(FormatCall(call), permission);
         operation.Description = permission == Permission.SignedIn ? "须登录，不要求其他职责。" : $"所需职责：{PermissionLabels.All.First(each => each.Duty == permission).Words}。";
         (operation.Extensions ??= new Dictionary<string, IOpenApiExtension>())["x-duty"] = new JsonNodeExtension(
             JsonValue.Create(JsonNamingPolicy.CamelCase.ConvertName(permission.ToString()))
@@ -37,10 +37,10 @@ internal static class CallAccess
         if (SignInModule.IsForBrowsers(call.ActionDescriptor.EndpointMetadata))
             operation.Description += "只能登录后在页面上办理，不接受令牌。";
         else
-            operation.Security = keys ? [By(Token), By(Key)] : [By(Token)];
+            operation.Security = acceptsKeys ? [RequireScheme(TokenScheme), RequireScheme(KeyScheme)] : [RequireScheme(TokenScheme)];
         return Task.CompletedTask;
 
-        OpenApiSecurityRequirement By(string scheme) => new() { [new OpenApiSecuritySchemeReference(scheme, context.Document)] = [] };
+        OpenApiSecurityRequirement RequireScheme(string scheme) => new() { [new OpenApiSecuritySchemeReference(scheme, context.Document)] = [] };
     }
 
     private static OpenApiSecurityScheme Bearer(string description) =>

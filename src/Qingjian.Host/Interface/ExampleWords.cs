@@ -8,7 +8,7 @@ internal static partial class ExampleWords
 {
     private const string Id = "5f0c2a9e7b3d4c18a6e1d2b4c8f09a37";
 
-    public static string Text(IOpenApiSchema schema, string field, JsonNode? asked) =>
+    public static string PickText(IOpenApiSchema schema, string field, JsonNode? formField) =>
         schema.Format switch
         {
             "date" => "2026-11-18",
@@ -17,10 +17,10 @@ internal static partial class ExampleWords
             "byte" => "5riF6Ym0",
             "char" => "N",
             _ when schema.Pattern is not null => "01:00:00",
-            _ => Hinted(asked) ?? Named(field) ?? (asked?["label"]?.GetValue<string>() is { } label ? $"（{label}）" : "示例"),
+            _ => FindFormExample(formField) ?? FindByFieldName(field) ?? (formField?["label"]?.GetValue<string>() is { } label ? $"（{label}）" : "示例"),
         };
 
-    public static JsonNode Number(string field, JsonSchemaType type) =>
+    public static JsonNode PickNumber(string field, JsonSchemaType type) =>
         LastWord(field) switch
         {
             "year" => 2026,
@@ -30,10 +30,10 @@ internal static partial class ExampleWords
             _ => type.HasFlag(JsonSchemaType.Number) ? (JsonNode)12.5 : 1,
         };
 
-    private static string? Hinted(JsonNode? asked) =>
-        asked?["example"]?.GetValue<string>() is { Length: > 0 } example ? example.Replace("例如：", "", StringComparison.Ordinal) : null;
+    private static string? FindFormExample(JsonNode? formField) =>
+        formField?["example"]?.GetValue<string>() is { Length: > 0 } example ? example.Replace("例如：", "", StringComparison.Ordinal) : null;
 
-    private static string? Named(string field) =>
+    private static string? FindByFieldName(string field) =>
         field switch
         {
             "enterpriseName" => "示例水泥有限公司",
@@ -67,8 +67,8 @@ internal static partial class ExampleWords
             },
         };
 
-    private static string LastWord(string field) => Word().Match(field).Value.ToLowerInvariant();
+    private static string LastWord(string field) => LastWordPattern().Match(field).Value.ToLowerInvariant();
 
     [GeneratedRegex("[A-Z]?[a-z0-9]*$")]
-    private static partial Regex Word();
+    private static partial Regex LastWordPattern();
 }

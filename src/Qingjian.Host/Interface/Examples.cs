@@ -8,11 +8,11 @@ namespace Qingjian.Host.Interface;
 internal sealed class Examples
 {
     // Lists nested deeper than this stay empty; otherwise the example of a case file would fill pages.
-    private const int DeepestList = 3;
+    private const int MaxListDepth = 3;
 
     private readonly OpenApiDocument document;
     private readonly IDictionary<string, IOpenApiSchema> schemas;
-    private readonly HashSet<string> within = [];
+    private readonly HashSet<string> schemasInProgress = [];
 
     private Examples(OpenApiDocument document) => (this.document, schemas) = (document, document.Components!.Schemas!);
 
@@ -22,62 +22,62 @@ internal sealed class Examples
         foreach (var operation in document.Paths.Values.SelectMany(path => path.Operations ?? []).Select(call => call.Value))
         {
             foreach (var parameter in (operation.Parameters ?? []).OfType<OpenApiParameter>().Where(each => each.Required))
-                parameter.Example = examples.Of(parameter.Schema!, parameter.Name!, null, 0);
+                parameter.Example = examples.BuildExample(parameter.Schema!, parameter.Name!, null, 0);
             foreach (var content in operation.Responses!.Values.Select(answer => answer.Content).Append(operation.RequestBody?.Content))
                 if (content is not null && content.TryGetValue("application/json", out var media) && media is OpenApiMediaType { Schema: { } schema } json)
-                    examples.Give(json, schema);
+                    examples.AttachExample(json, schema);
         }
     }
 
     // Many calls share a schema, so their example is stored once, under the schema's name.
-    private void Give(OpenApiMediaType json, IOpenApiSchema schema)
+    private void AttachExample(OpenApiMediaType json, IOpenApiSchema schema)
     {
         if (schema is not OpenApiSchemaReference { Reference.Id: { } name })
         {
-            json.Example = Of(schema, "", null, 0);
+            json.Example = BuildExample(schema, "", null, 0);
             return;
         }
         if (document.Components!.Examples?.ContainsKey(name) != true)
-            document.AddComponent(name, new OpenApiExample { Value = Of(schema, "", null, 0) });
+            document.AddComponent(name, new OpenApiExample { Value = BuildExample(schema, "", null, 0) });
         json.Examples = new Dictionary<string, IOpenApiExample> { ["example"] = new OpenApiExampleReference(name, document) };
     }
 
-    /// <param name="asked">The form metadata of the field, if people fill it in on a form.</param>
-    private JsonNode? Of(IOpenApiSchema schema, string field, JsonNode? asked, int depth)
+    /// <param name="formField">The form metadata of the field, if people fill it in on a form.</param>
+    private JsonNode? BuildExample(IOpenApiSchema schema, string field, JsonNode? formField, int depth)
     {
         if (schema is OpenApiSchemaReference { Reference.Id: { } name })
         {
             // Stop at a recursive reference. It is always in a list or in a nullable field, so it can be left out.
-            if (!within.Add(name))
+            if (!schemasInProgress.Add(name))
                 return null;
-            var example = Of(schemas[name], field, asked, depth);
-            within.Remove(name);
+            var example = BuildExample(schemas[name], field, formField, depth);
+            schemasInProgress.Remove(name);
             return example;
         }
         if (schema.OneOf is { Count: > 0 } choices)
-            return Of(choices.First(choice => choice.Type != JsonSchemaType.Null), field, asked, depth);
+            return BuildExample(choices.First(choice => choice.Type != JsonSchemaType.Null), field, formField, depth);
         if (schema.Enum is [var word, ..])
             return word?.DeepClone();
         return (schema.Type & ~JsonSchemaType.Null) switch
         {
-            JsonSchemaType.String => ExampleWords.Text(schema, field, asked),
-            JsonSchemaType.Integer or JsonSchemaType.Number => schema.Default?.DeepClone() ?? ExampleWords.Number(field, schema.Type!.Value),
+            JsonSchemaType.String => ExampleWords.PickText(schema, field, formField),
+            JsonSchemaType.Integer or JsonSchemaType.Number => schema.Default?.DeepClone() ?? ExampleWords.PickNumber(field, schema.Type!.Value),
             JsonSchemaType.Boolean => false,
-            JsonSchemaType.Array => depth < DeepestList && schema.Items is { } items && Of(items, field.TrimEnd('s'), asked, depth + 1) is { } item
+            JsonSchemaType.Array => depth < MaxListDepth && schema.Items is { } items && BuildExample(items, field.TrimEnd('s'), formField, depth + 1) is { } item
                 ? new JsonArray(item)
                 : new JsonArray(),
-            _ => Fields(schema, depth),
+            _ => BuildObject(schema, depth),
         };
     }
 
-    private JsonObject Fields(IOpenApiSchema schema, int depth)
+    private JsonObject BuildObject(IOpenApiSchema schema, int depth)
     {
         var form = schema.Extensions?.TryGetValue("x-fields", out var fields) == true ? ((JsonNodeExtension)fields).Node : null;
         var example = new JsonObject();
         foreach (var (name, field) in schema.Properties ?? new Dictionary<string, IOpenApiSchema>())
             if (schema.Required is not { Count: > 0 } required || required.Contains(name) || form?[name] is not null)
-                example[name] = Of(field, name, form?[name], depth + 1);
-        if (schema.AdditionalProperties is { } values && Of(values, "", null, depth + 1) is { } value)
+                example[name] = BuildExample(field, name, form?[name], depth + 1);
+        if (schema.AdditionalProperties is { } values && BuildExample(values, "", null, depth + 1) is { } value)
             example["key"] = value;
         return example;
     }

@@ -15,16 +15,16 @@ internal static class InterfaceDescription
 {
     public const string Name = "v1";
 
-    private static readonly ConcurrentDictionary<string, Type> Named = new();
+    private static readonly ConcurrentDictionary<string, Type> TypesBySchemaName = new();
 
     public static IServiceCollection AddInterfaceDescription(this IServiceCollection services) =>
         services
-            .AddSingleton<KeptDocument>()
+            .AddSingleton<CachedDocument>()
             .AddOpenApi(Name, options =>
             {
                 ConfigureBoth(options);
-                options.CreateSchemaReferenceId = NameOf;
-                options.AddOperationTransformer(DescribeShown);
+                options.CreateSchemaReferenceId = GetSchemaName;
+                options.AddOperationTransformer(DescribeListColumns);
                 options.AddOperationTransformer(StableDescription.MarkOperation);
                 options.AddDocumentTransformer(AddTablesOfPages);
             })
@@ -37,8 +37,8 @@ internal static class InterfaceDescription
     private static Task AddTablesOfPages(OpenApiDocument document, OpenApiDocumentTransformerContext context, CancellationToken ct)
     {
         Add(document.Extensions ??= new Dictionary<string, IOpenApiExtension>(), "x-kinds", context.ApplicationServices.GetRequiredService<ObjectWords>().All);
-        Add(document.Extensions, "x-files", new { Most = FileKinds.Max, FileKinds.Endings });
-        Add(document.Extensions, "x-topics", LiveTopics.With(context.ApplicationServices.GetServices<IStateMachine>().Select(stateMachine => stateMachine.Topic)));
+        Add(document.Extensions, "x-files", new { Most = FileKinds.MaxBytes, FileKinds.Endings });
+        Add(document.Extensions, "x-topics", LiveTopics.ListAll(context.ApplicationServices.GetServices<IStateMachine>().Select(stateMachine => stateMachine.Topic)));
         return Task.CompletedTask;
     }
 
@@ -50,7 +50,7 @@ internal static class InterfaceDescription
             (operation, context, _) =>
             {
                 foreach (var parameter in (operation.Parameters ?? []).OfType<OpenApiParameter>().Where(p => p.In == ParameterLocation.Query))
-                    Speak(
+                    NormaliseQueryParameter(
                         parameter,
                         context.Description.ParameterDescriptions.FirstOrDefault(d => d.Name == parameter.Name)?.ParameterDescriptor?.ParameterType
                     );
@@ -60,7 +60,7 @@ internal static class InterfaceDescription
         options.AddSchemaTransformer(
             (schema, context, _) =>
             {
-                var words = EnumLabels.Of(Nullable.GetUnderlyingType(context.JsonTypeInfo.Type) ?? context.JsonTypeInfo.Type);
+                var words = EnumLabels.ListLabels(Nullable.GetUnderlyingType(context.JsonTypeInfo.Type) ?? context.JsonTypeInfo.Type);
                 if (words.Count > 0)
                     Add(
                         schema.Extensions ??= new Dictionary<string, IOpenApiExtension>(),
@@ -76,7 +76,7 @@ internal static class InterfaceDescription
         options.AddSchemaTransformer(
             (schema, context, _) =>
             {
-                if (FormFields.Of(context.JsonTypeInfo.Type) is { Count: > 0 } fields)
+                if (FormFields.ListFields(context.JsonTypeInfo.Type) is { Count: > 0 } fields)
                     Add(
                         schema.Extensions ??= new Dictionary<string, IOpenApiExtension>(),
                         "x-fields",
@@ -102,13 +102,13 @@ internal static class InterfaceDescription
         options.AddSchemaTransformer(
             (schema, context, _) =>
             {
-                var (type, plain) = (context.JsonTypeInfo.Type, Nullable.GetUnderlyingType(context.JsonTypeInfo.Type));
+                var (type, underlying) = (context.JsonTypeInfo.Type, Nullable.GetUnderlyingType(context.JsonTypeInfo.Type));
                 // An amount of money is written as a number of yuan.
-                if ((plain ?? type) == typeof(Money))
-                    (schema.Type, schema.Format) = (plain is null ? JsonSchemaType.Number : JsonSchemaType.Number | JsonSchemaType.Null, "double");
+                if ((underlying ?? type) == typeof(Money))
+                    (schema.Type, schema.Format) = (underlying is null ? JsonSchemaType.Number : JsonSchemaType.Number | JsonSchemaType.Null, "double");
                 // One schema serves both the required and the nullable form of an enum; nullability is stated where the schema is used.
-                if (plain is { IsEnum: true } && context.DocumentName == Name)
-                    schema.Enum = WordsOf(plain);
+                if (underlying is { IsEnum: true } && context.DocumentName == Name)
+                    schema.Enum = ListEnumNames(underlying);
                 // The framework treats a read-only property as nullable, because nothing says that it cannot be set to null.
                 if (context.JsonPropertyInfo is { Set: null, IsGetNullable: false })
                     schema.Type &= ~JsonSchemaType.Null;
@@ -120,7 +120,7 @@ internal static class InterfaceDescription
         options.AddDocumentTransformer(
             (document, _, _) =>
             {
-                AnswersAreWhole(document);
+                RequireResponseFields(document);
                 document.Info.Title = "清鉴 Qingjian";
                 document.Info.Description =
                     "每次写入须带请求头 X-Requested-With: qingjian，或以个人令牌、接口密钥调用（Authorization: Bearer 令牌）。错误按 RFC 9457，另有 code 与 errors。"
@@ -136,7 +136,7 @@ internal static class InterfaceDescription
     }
 
     // Omits default values: there are some 1,500 columns, and most set few properties.
-    private static readonly JsonSerializerOptions Brief = new(JsonSerializerOptions.Web)
+    private static readonly JsonSerializerOptions CompactJson = new(JsonSerializerOptions.Web)
     {
         DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingDefault,
         Converters = { new JsonStringEnumConverter(JsonNamingPolicy.CamelCase) },
@@ -145,14 +145,14 @@ internal static class InterfaceDescription
     public static void MapInterfaceDescription(this WebApplication app)
     {
         foreach (var name in new[] { Name, StableDescription.Name })
-            app.MapGet($"/openapi/{name}.json", (KeptDocument documents, HttpContext http) => documents.Serve(name, http)).ExcludeFromDescription().Open();
+            app.MapGet($"/openapi/{name}.json", (CachedDocument documents, HttpContext http) => documents.Serve(name, http)).ExcludeFromDescription().Open();
     }
 
-    private static Task DescribeShown(OpenApiOperation operation, OpenApiOperationTransformerContext context, CancellationToken ct)
+    private static Task DescribeListColumns(OpenApiOperation operation, OpenApiOperationTransformerContext context, CancellationToken ct)
     {
         if (context.Description.ActionDescriptor.EndpointMetadata.OfType<DeclaredList>().FirstOrDefault() is { } list)
             (operation.Extensions ??= new Dictionary<string, IOpenApiExtension>())["x-shown"] = new JsonNodeExtension(
-                JsonSerializer.SerializeToNode(list.Describe(context.ApplicationServices), Brief)!
+                JsonSerializer.SerializeToNode(list.Describe(context.ApplicationServices), CompactJson)!
             );
         return Task.CompletedTask;
     }
@@ -162,63 +162,63 @@ internal static class InterfaceDescription
         to[name] = new JsonNodeExtension(JsonSerializer.SerializeToNode(words, JsonSerializerOptions.Web)!);
 
     // Describes query parameters like body fields: camelCase names, and the allowed values of an enumeration.
-    private static void Speak(OpenApiParameter parameter, Type? type)
+    private static void NormaliseQueryParameter(OpenApiParameter parameter, Type? type)
     {
         parameter.Name = JsonNamingPolicy.CamelCase.ConvertName(parameter.Name!);
-        var plain = type is null ? null : Nullable.GetUnderlyingType(type) ?? type;
-        if (plain is not { IsGenericType: true } || plain.GetGenericTypeDefinition() != typeof(Word<>))
+        var underlying = type is null ? null : Nullable.GetUnderlyingType(type) ?? type;
+        if (underlying is not { IsGenericType: true } || underlying.GetGenericTypeDefinition() != typeof(Word<>))
             return;
-        parameter.Schema = new OpenApiSchema { Type = JsonSchemaType.String, Enum = WordsOf(plain.GetGenericArguments()[0]) };
+        parameter.Schema = new OpenApiSchema { Type = JsonSchemaType.String, Enum = ListEnumNames(underlying.GetGenericArguments()[0]) };
     }
 
-    private static List<JsonNode> WordsOf(Type words) => [.. Enum.GetNames(words).Select(name => (JsonNode)JsonNamingPolicy.CamelCase.ConvertName(name))];
+    private static List<JsonNode> ListEnumNames(Type words) => [.. Enum.GetNames(words).Select(name => (JsonNode)JsonNamingPolicy.CamelCase.ConvertName(name))];
 
     // The program writes every field of a response, empty ones too. A request may omit fields that have a default.
-    private static void AnswersAreWhole(OpenApiDocument document)
+    private static void RequireResponseFields(OpenApiDocument document)
     {
         var schemas = document.Components?.Schemas ?? new Dictionary<string, IOpenApiSchema>();
-        var sent = new HashSet<string>();
+        var requestSchemas = new HashSet<string>();
         foreach (
             var body in document
                 .Paths.Values.SelectMany(path => path.Operations ?? [])
                 .SelectMany(operation => operation.Value.RequestBody?.Content ?? new Dictionary<string, IOpenApiMediaType>())
         )
-            Reach(body.Value.Schema);
-        foreach (var schema in schemas.Where(schema => !sent.Contains(schema.Key)).Select(schema => schema.Value).OfType<OpenApiSchema>())
+            MarkAsRequest(body.Value.Schema);
+        foreach (var schema in schemas.Where(schema => !requestSchemas.Contains(schema.Key)).Select(schema => schema.Value).OfType<OpenApiSchema>())
             if (schema.Properties is { Count: > 0 } fields)
                 schema.Required = new HashSet<string>(fields.Keys);
 
-        void Reach(IOpenApiSchema? schema)
+        void MarkAsRequest(IOpenApiSchema? schema)
         {
             if (schema is null)
                 return;
             if (schema is OpenApiSchemaReference { Reference.Id: { } name })
             {
-                if (sent.Add(name) && schemas.TryGetValue(name, out var meant))
-                    Reach(meant);
+                if (requestSchemas.Add(name) && schemas.TryGetValue(name, out var referenced))
+                    MarkAsRequest(referenced);
                 return;
             }
             foreach (var part in (schema.Properties?.Values ?? []).Concat(schema.OneOf ?? []).Append(schema.Items).Append(schema.AdditionalProperties))
-                Reach(part);
+                MarkAsRequest(part);
         }
     }
 
     // By default all nested records called Request or View would silently share the schema of the first one found.
-    private static string? NameOf(JsonTypeInfo type)
+    private static string? GetSchemaName(JsonTypeInfo type)
     {
-        var plain = Nullable.GetUnderlyingType(type.Type) ?? type.Type;
-        if (OpenApiOptions.CreateDefaultSchemaReferenceId(type) is null || plain == typeof(Money))
+        var underlying = Nullable.GetUnderlyingType(type.Type) ?? type.Type;
+        if (OpenApiOptions.CreateDefaultSchemaReferenceId(type) is null || underlying == typeof(Money))
             return null;
-        var name = NameOf(plain);
-        return Named.GetOrAdd(name, plain) == plain ? name : $"{ModuleOf(plain)}{name}";
+        var name = GetSchemaName(underlying);
+        return TypesBySchemaName.GetOrAdd(name, underlying) == underlying ? name : $"{ModuleOf(underlying)}{name}";
     }
 
-    private static string NameOf(Type type)
+    private static string GetSchemaName(Type type)
     {
-        var own = type.IsGenericType
-            ? $"{type.Name[..type.Name.IndexOf('`', StringComparison.Ordinal)]}Of{string.Concat(type.GetGenericArguments().Select(NameOf))}"
+        var shortName = type.IsGenericType
+            ? $"{type.Name[..type.Name.IndexOf('`', StringComparison.Ordinal)]}Of{string.Concat(type.GetGenericArguments().Select(GetSchemaName))}"
             : type.Name;
-        return type.DeclaringType is { } outer && !type.IsGenericParameter ? NameOf(outer) + own : own;
+        return type.DeclaringType is { } outer && !type.IsGenericParameter ? GetSchemaName(outer) + shortName : shortName;
     }
 
     private static string ModuleOf(Type type) => type.Namespace?.Split('.').ElementAtOrDefault(1) ?? "";

@@ -6,23 +6,23 @@ namespace Qingjian.Host.Interface;
 /// from <c>groups.txt</c>.</summary>
 internal static class Summaries
 {
-    private const string Lists = "列出",
-        Export = "/export";
+    private const string ListPrefix = "列出",
+        ExportSuffix = "/export";
 
     public static void Write(OpenApiDocument document)
     {
         var calls = document
             .Paths.SelectMany(path => path.Value.Operations ?? [], (path, call) => (Key: (call.Key.Method, Path: path.Key), Operation: call.Value))
             .ToDictionary(call => call.Key, call => call.Operation);
-        foreach (var ((method, path), operation) in calls.Where(call => call.Key.Path.EndsWith(Export, StringComparison.Ordinal)))
-            if (calls.GetValueOrDefault((method, path[..^Export.Length]))?.Summary is { } list)
-                operation.Summary ??= "导出" + (list.StartsWith(Lists, StringComparison.Ordinal) ? list[Lists.Length..] : list);
-        var groups = Groups();
+        foreach (var ((method, path), operation) in calls.Where(call => call.Key.Path.EndsWith(ExportSuffix, StringComparison.Ordinal)))
+            if (calls.GetValueOrDefault((method, path[..^ExportSuffix.Length]))?.Summary is { } list)
+                operation.Summary ??= "导出" + (list.StartsWith(ListPrefix, StringComparison.Ordinal) ? list[ListPrefix.Length..] : list);
+        var groups = ReadGroups();
         foreach (var tag in document.Tags ?? new HashSet<OpenApiTag>())
             tag.Description = groups.GetValueOrDefault(tag.Name!);
     }
 
-    private static Dictionary<string, string> Groups()
+    private static Dictionary<string, string> ReadGroups()
     {
         using var text = new StreamReader(typeof(Summaries).Assembly.GetManifestResourceStream("groups.txt")!);
         var groups = new Dictionary<string, string>();

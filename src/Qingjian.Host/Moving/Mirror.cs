@@ -6,9 +6,9 @@ namespace Qingjian.Host.Moving;
 
 /// <summary>Makes a target table match the source rows. Both sides are checksummed in slices, and slices that differ are rewritten and read back. So the table
 /// may start empty, or with rows from an earlier pass or a migration.</summary>
-internal sealed class Mirror(NpgsqlConnection target, TableRows tableRows, Action step)
+internal sealed class Mirror(NpgsqlConnection target, TableRows tableRows, Action onRow)
 {
-    private static readonly Dictionary<string, NpgsqlDbType> Known = new(StringComparer.Ordinal)
+    private static readonly Dictionary<string, NpgsqlDbType> SupportedTypes = new(StringComparer.Ordinal)
     {
         ["boolean"] = NpgsqlDbType.Boolean,
         ["smallint"] = NpgsqlDbType.Smallint,
@@ -31,38 +31,38 @@ internal sealed class Mirror(NpgsqlConnection target, TableRows tableRows, Actio
     /// <returns>The count and checksum of the copied rows as read from the target, and how many rows were written.</returns>
     public (RowSum Held, long Written) Run()
     {
-        var held = Sums(Read(tableRows.Scope));
+        var targetSums = SumBySlice(ReadTarget(tableRows.Scope));
         var scope = tableRows.Scope;
-        HashSet<long>? stale = null;
-        if (held.Count > 0)
+        HashSet<long>? staleSlices = null;
+        if (targetSums.Count > 0)
         {
-            var wanted = Sums(Source());
-            stale = [.. held.Keys.Union(wanted.Keys).Where(slice => held.GetValueOrDefault(slice) != wanted.GetValueOrDefault(slice))];
-            if (stale.Count == 0)
-                return (Total(held.Values), 0);
-            scope = $"{scope} AND {SliceInSql()} = ANY ('{{{string.Join(',', stale)}}}'::bigint[])";
+            var sourceSums = SumBySlice(Source());
+            staleSlices = [.. targetSums.Keys.Union(sourceSums.Keys).Where(slice => targetSums.GetValueOrDefault(slice) != sourceSums.GetValueOrDefault(slice))];
+            if (staleSlices.Count == 0)
+                return (Total(targetSums.Values), 0);
+            scope = $"{scope} AND {SliceInSql()} = ANY ('{{{string.Join(',', staleSlices)}}}'::bigint[])";
             using var delete = new NpgsqlCommand($"DELETE FROM {tableRows.Table} WHERE {scope}", target);
             delete.ExecuteNonQuery();
         }
-        var written = Write(Source().Where(row => stale?.Contains(SliceOf(row)) ?? true));
-        var found = Total(Sums(Read(scope)).Values);
-        if (found != written)
+        var written = Write(Source().Where(row => staleSlices?.Contains(SliceOf(row)) ?? true));
+        var readBack = Total(SumBySlice(ReadTarget(scope)).Values);
+        if (readBack != written)
             throw new UnfitStoreException(
-                $"{tableRows.Table} 读回的内容与写入的不同（写入 {written.Rows} 行，读回 {found.Rows} 行）。请确认没有别的程序或触发器在改这个数据库，再运行一次。"
+                $"{tableRows.Table} 读回的内容与写入的不同（写入 {written.Rows} 行，读回 {readBack.Rows} 行）。请确认没有别的程序或触发器在改这个数据库，再运行一次。"
             );
-        return (found + Total(held.Where(slice => !stale!.Contains(slice.Key)).Select(slice => slice.Value)), written.Rows);
+        return (readBack + Total(targetSums.Where(slice => !staleSlices!.Contains(slice.Key)).Select(slice => slice.Value)), written.Rows);
     }
 
     private static RowSum Total(IEnumerable<RowSum> sums) => sums.Aggregate(default(RowSum), (a, b) => a + b);
 
-    private Dictionary<long, RowSum> Sums(IEnumerable<object?[]> rows)
+    private Dictionary<long, RowSum> SumBySlice(IEnumerable<object?[]> rows)
     {
         var sums = new Dictionary<long, RowSum>();
         foreach (var row in rows)
         {
             var slice = SliceOf(row);
             sums[slice] = sums.GetValueOrDefault(slice) + RowSum.Of(row, buffer);
-            step();
+            onRow();
         }
         return sums;
     }
@@ -87,52 +87,52 @@ internal sealed class Mirror(NpgsqlConnection target, TableRows tableRows, Actio
             _ => "0",
         };
 
-    private IEnumerable<object?[]> Read(string scope)
+    private IEnumerable<object?[]> ReadTarget(string scope)
     {
         using var select = new NpgsqlCommand($"SELECT {columns} FROM {tableRows.Table} WHERE {scope}", target);
         using var rows = select.ExecuteReader();
-        types = [.. tableRows.Columns.Select((column, place) => TypeOf(column, rows.GetPostgresType(place).Name))];
+        types = [.. tableRows.Columns.Select((column, ordinal) => TypeOf(column, rows.GetPostgresType(ordinal).Name))];
         while (rows.Read())
         {
             var row = new object?[types.Length];
-            for (var place = 0; place < row.Length; place++)
-                row[place] = rows.IsDBNull(place) ? null : rows.GetValue(place);
+            for (var ordinal = 0; ordinal < row.Length; ordinal++)
+                row[ordinal] = rows.IsDBNull(ordinal) ? null : rows.GetValue(ordinal);
             yield return tableRows.Unpack(row);
         }
     }
 
     private NpgsqlDbType TypeOf(string column, string name) =>
-        Known.TryGetValue(name, out var type) ? type : throw new UnfitStoreException($"{tableRows.Table}.{column} 的类型 {name} 不能迁移。请换用更新的版本。");
+        SupportedTypes.TryGetValue(name, out var type) ? type : throw new UnfitStoreException($"{tableRows.Table}.{column} 的类型 {name} 不能迁移。请换用更新的版本。");
 
     private IEnumerable<object?[]> Source()
     {
         foreach (var row in tableRows.Rows())
         {
-            for (var place = 0; place < row.Length; place++)
-                row[place] = Fit(row, place);
+            for (var ordinal = 0; ordinal < row.Length; ordinal++)
+                row[ordinal] = ConvertValue(row, ordinal);
             yield return row;
         }
     }
 
     // Converts a value to the PostgreSQL column type. SQLite allows any value in any column.
-    private object? Fit(object?[] row, int place)
+    private object? ConvertValue(object?[] row, int ordinal)
     {
-        if (row[place] is string text && text.Contains('\0', StringComparison.Ordinal))
+        if (row[ordinal] is string text && text.Contains('\0', StringComparison.Ordinal))
         {
-            Replaced.Add($"{tableRows.Table}.{tableRows.Columns[place]}");
-            row[place] = text.Replace('\0', '\uFFFD');
+            Replaced.Add($"{tableRows.Table}.{tableRows.Columns[ordinal]}");
+            row[ordinal] = text.Replace('\0', '\uFFFD');
         }
-        return (types[place], row[place]) switch
+        return (types[ordinal], row[ordinal]) switch
         {
             (_, null) => null,
-            (NpgsqlDbType.Bigint, long) or (NpgsqlDbType.Double, double) or (NpgsqlDbType.Bytea, byte[]) => row[place],
-            (NpgsqlDbType.Text or NpgsqlDbType.Varchar, string) => row[place],
+            (NpgsqlDbType.Bigint, long) or (NpgsqlDbType.Double, double) or (NpgsqlDbType.Bytea, byte[]) => row[ordinal],
+            (NpgsqlDbType.Text or NpgsqlDbType.Varchar, string) => row[ordinal],
             (NpgsqlDbType.Boolean, long number and (0 or 1)) => number == 1,
             (NpgsqlDbType.Smallint, long number and >= short.MinValue and <= short.MaxValue) => (short)number,
             (NpgsqlDbType.Integer, long number and >= int.MinValue and <= int.MaxValue) => (int)number,
             (NpgsqlDbType.Uuid, byte[] { Length: 16 } bytes) => new Guid(bytes, bigEndian: true),
             _ => throw new UnfitStoreException(
-                $"{tableRows.Table} 中 {tableRows.Columns[0]} 为 {row[0]} 的行，{tableRows.Columns[place]} 的值不是 {types[place]}，PostgreSQL 存不下。请先改正这一行。"
+                $"{tableRows.Table} 中 {tableRows.Columns[0]} 为 {row[0]} 的行，{tableRows.Columns[ordinal]} 的值不是 {types[ordinal]}，PostgreSQL 存不下。请先改正这一行。"
             ),
         };
     }
@@ -146,12 +146,12 @@ internal sealed class Mirror(NpgsqlConnection target, TableRows tableRows, Actio
             sum += RowSum.Of(row, buffer);
             var packed = tableRows.Pack(row);
             copy.StartRow();
-            for (var place = 0; place < packed.Length; place++)
-                if (packed[place] is { } value)
-                    copy.Write(value, types[place]);
+            for (var ordinal = 0; ordinal < packed.Length; ordinal++)
+                if (packed[ordinal] is { } value)
+                    copy.Write(value, types[ordinal]);
                 else
                     copy.WriteNull();
-            step();
+            onRow();
         }
         copy.Complete();
         return sum;

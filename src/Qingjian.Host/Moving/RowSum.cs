@@ -22,9 +22,9 @@ internal readonly record struct RowSum(long Rows, UInt128 Sum)
                 int whole => (whole, null),
                 long large => (large, null),
                 double real => (BitConverter.DoubleToInt64Bits(real), null),
-                string text => Sized(Encoding.UTF8.GetBytes(text)),
-                Guid guid => Sized(guid.ToByteArray()),
-                byte[] blob => Sized(blob),
+                string text => WithLength(Encoding.UTF8.GetBytes(text)),
+                Guid guid => WithLength(guid.ToByteArray()),
+                byte[] blob => WithLength(blob),
                 _ => (0L, null),
             };
             var head = buffer.GetSpan(9);
@@ -37,6 +37,6 @@ internal readonly record struct RowSum(long Rows, UInt128 Sum)
         SHA256.HashData(buffer.WrittenSpan, digest);
         return new(1, BinaryPrimitives.ReadUInt128BigEndian(digest));
 
-        static (long, byte[]?) Sized(byte[] bytes) => (bytes.Length, bytes);
+        static (long, byte[]?) WithLength(byte[] bytes) => (bytes.Length, bytes);
     }
 }

@@ -10,8 +10,8 @@ namespace Qingjian.Host.Settings;
 internal static class BackupSettings
 {
     // Folders and key are separate groups, so that a key file configured by the operator does not prevent choosing the folder on the page.
-    public static readonly SettingGroup Folders = new("backup", "备份目录", "Backup:Folder", "Backup:SecondFolder"),
-        Key = new("backup-key", "备份密钥", "Backup:Key", "Backup:Secret");
+    public static readonly SettingGroup FoldersGroup = new("backup", "备份目录", "Backup:Folder", "Backup:SecondFolder"),
+        KeyGroup = new("backup-key", "备份密钥", "Backup:Key", "Backup:Secret");
 
     /// <param name="BesideData">All backup folders are on the same file system as the data.</param>
     /// <param name="Proposed">A suggested folder that is writable without further setup.</param>
@@ -49,11 +49,11 @@ internal static class BackupSettings
 
     private static async Task<Ok<View>> Show(SettingsStore settingsStore, FolderTrial trial, IOptions<BackupOptions> options, CancellationToken ct)
     {
-        var (folders, key) = (await settingsStore.StateOf(Folders, ct), await settingsStore.StateOf(Key, ct));
-        var now = options.Value;
-        string[] places = [now.Folder ?? "", now.SecondFolder ?? ""];
-        var beside = places[0].Length > 0 && places.Where(place => place.Length > 0).All(trial.IsBesideData);
-        return TypedResults.Ok(new View(folders, places[0], places[1], beside, trial.Proposed, key, now.KeyNumber));
+        var (folders, key) = (await settingsStore.LoadState(FoldersGroup, ct), await settingsStore.LoadState(KeyGroup, ct));
+        var current = options.Value;
+        string[] places = [current.Folder ?? "", current.SecondFolder ?? ""];
+        var onDataDisk = places[0].Length > 0 && places.Where(place => place.Length > 0).All(trial.IsBesideData);
+        return TypedResults.Ok(new View(folders, places[0], places[1], onDataDisk, trial.Proposed, key, current.KeyNumber));
     }
 
     private static async Task<Outcome<FolderTrial.Passed>> TryFolder(
@@ -63,9 +63,9 @@ internal static class BackupSettings
         CancellationToken ct
     )
     {
-        if (!trial.Try(request.Folder, "folder", 0).Try(out var passed, out var why))
+        if (!trial.TestFolder(request.Folder, "folder", 0).Try(out var passed, out var why))
             return why;
-        await auditTrail.Record(new AuditRecord("setting.try", "setting", Folders.Id, $"试写目录：{passed.Folder}"), ct);
+        await auditTrail.Record(new AuditRecord("setting.try", "setting", FoldersGroup.Id, $"试写目录：{passed.Folder}"), ct);
         return passed;
     }
 
@@ -77,44 +77,44 @@ internal static class BackupSettings
         CancellationToken ct
     )
     {
-        if (await settingsStore.Barred(Folders, request.Version, ct) is { } barred)
+        if (await settingsStore.CheckChangeable(FoldersGroup, request.Version, ct) is { } barred)
             return barred;
-        if (options.Value.Cipher() is null)
+        if (options.Value.CurrentKey() is null)
             return Refusal.OfField("backup-key-unset", "key", "请先生成并保管好备份密钥。");
-        var room = Disk.SizeOf(trial.Data);
-        if (!trial.Try(request.Folder, "folder", request.Folder == options.Value.Folder ? 0 : room).Try(out var first, out var why))
+        var neededBytes = Disk.SizeOf(trial.Data);
+        if (!trial.TestFolder(request.Folder, "folder", request.Folder == options.Value.Folder ? 0 : neededBytes).Try(out var first, out var why))
             return why;
         if (UserInput.Text(request.SecondFolder).Length == 0)
-            return await settingsStore.Save(Folders, new(request.Version, first.Folder) { Values = { ["Backup:Folder"] = first.Folder } }, ct);
-        if (!trial.Try(request.SecondFolder, "secondFolder", request.SecondFolder == options.Value.SecondFolder ? 0 : room).Try(out var second, out why))
+            return await settingsStore.Save(FoldersGroup, new(request.Version, first.Folder) { Values = { ["Backup:Folder"] = first.Folder } }, ct);
+        if (!trial.TestFolder(request.SecondFolder, "secondFolder", request.SecondFolder == options.Value.SecondFolder ? 0 : neededBytes).Try(out var second, out why))
             return why;
-        if (FolderTrial.Overlap(first.Folder, second.Folder))
+        if (FolderTrial.AreOverlapping(first.Folder, second.Folder))
             return Refusal.OfField("folder-same", "secondFolder", "第二存放处不能和备份目录相同，也不能互相包含。请选另一块磁盘上的目录。");
         var change = new SettingChange(request.Version, $"{first.Folder}，第二存放处 {second.Folder}")
         {
             Values = { ["Backup:Folder"] = first.Folder, ["Backup:SecondFolder"] = second.Folder },
         };
-        return await settingsStore.Save(Folders, change, ct);
+        return await settingsStore.Save(FoldersGroup, change, ct);
     }
 
     private static async Task<Ok<MadeKey>> MakeKey(AuditTrail auditTrail, CancellationToken ct)
     {
-        var key = BackupKey.Make();
-        await auditTrail.Record(new AuditRecord("backup.key", "setting", Key.Id, $"生成备份密钥，编号 {NumberOf(key)}"), ct);
-        return TypedResults.Ok(new MadeKey(key, NumberOf(key)));
+        var key = BackupKey.Generate();
+        await auditTrail.Record(new AuditRecord("backup.key", "setting", KeyGroup.Id, $"生成备份密钥，编号 {GetKeyNumber(key)}"), ct);
+        return TypedResults.Ok(new MadeKey(key, GetKeyNumber(key)));
     }
 
     private static async Task<Refusal?> UseKey(KeptKey request, SettingsStore settingsStore, CancellationToken ct)
     {
         if (BackupKey.Parse(request.Key) is null)
             return Refusal.OfField("backup-key-unfit", "key", "备份密钥应当是 44 个字符。请重新生成。");
-        var change = new SettingChange(request.Version, $"启用编号 {NumberOf(request.Key)}")
+        var change = new SettingChange(request.Version, $"启用编号 {GetKeyNumber(request.Key)}")
         {
-            Values = { ["Backup:KeyNumber"] = NumberOf(request.Key) },
+            Values = { ["Backup:KeyNumber"] = GetKeyNumber(request.Key) },
             Secrets = { ["Backup:Secret"] = request.Key },
         };
-        return await settingsStore.Save(Key, change, ct);
+        return await settingsStore.Save(KeyGroup, change, ct);
     }
 
-    private static string NumberOf(string key) => BackupOptions.NumberOf(Envelope.Of(BackupKey.Written("备份密钥", key)).Fingerprint!);
+    private static string GetKeyNumber(string key) => BackupOptions.NumberOf(Envelope.Of(BackupKey.FromText("备份密钥", key)).Fingerprint!);
 }

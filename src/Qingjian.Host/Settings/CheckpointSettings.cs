@@ -23,12 +23,12 @@ internal sealed class CheckpointSettings(IOptions<LogOptions> options, MainDatab
         settings.MapPut("/checkpoint", Set).Requires(Permission.ManageSettings).WithMetadata(Reauthentication.ByPolicy).WithSummary("设置存证检查点的第二存放处");
     }
 
-    public Task<IReadOnlyList<HealthPart>> Look(CancellationToken ct) =>
+    public Task<IReadOnlyList<HealthPart>> CheckHealth(CancellationToken ct) =>
         Task.FromResult<IReadOnlyList<HealthPart>>(
             options.Value.ChosenPlaceOf(database) is { } place
                 ?
                 [
-                    new HealthPart("存证检查点", HealthLevel.Sound, "另存第二处", $"最新的检查点另存在 {place}。") { Path = "/settings", OfHouse = true }.Unless(
+                    new HealthPart("存证检查点", HealthLevel.Sound, "另存第二处", $"最新的检查点另存在 {place}。") { Path = "/settings", OfHouse = true }.WorsenIf(
                         !Directory.Exists(place),
                         HealthLevel.Faulty,
                         "这个目录不见了，检查点现在只存在数据目录里。请挂载它的磁盘，或者在系统设置里另选目录。"
@@ -39,7 +39,7 @@ internal sealed class CheckpointSettings(IOptions<LogOptions> options, MainDatab
 
     private static async Task<Ok<View>> Show(SettingsStore settingsStore, IOptions<LogOptions> options, MainDatabase database, CancellationToken ct)
     {
-        var state = await settingsStore.StateOf(Group, ct);
+        var state = await settingsStore.LoadState(Group, ct);
         var chosen = options.Value.ChosenPlaceOf(database);
         return TypedResults.Ok(
             new View(
@@ -62,13 +62,13 @@ internal sealed class CheckpointSettings(IOptions<LogOptions> options, MainDatab
         CancellationToken ct
     )
     {
-        if (await settingsStore.Barred(Group, request.Version, ct) is { } barred)
+        if (await settingsStore.CheckChangeable(Group, request.Version, ct) is { } barred)
             return barred;
         if (database.Shared)
             return Refusal.Of("checkpoint-cluster", "集群的每台机器各有自己的第二存放处。请在各台机器的配置文件里设置。");
         if (UserInput.Text(request.Folder).Length == 0)
             return await settingsStore.Save(Group, new(request.Version, "不另存"), ct);
-        if (!trial.Try(request.Folder, "folder", 0).Try(out var place, out var why))
+        if (!trial.TestFolder(request.Folder, "folder", 0).Try(out var place, out var why))
             return why;
         // The folder must be empty, because a checkpoint of another log would stop this log.
         if (place.Folder != options.Value.ChosenPlaceOf(database) && Directory.EnumerateFileSystemEntries(place.Folder).Any())

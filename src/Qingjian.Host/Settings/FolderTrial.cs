@@ -7,7 +7,7 @@ namespace Qingjian.Host.Settings;
 /// <summary>Tests a folder entered on the settings page, with the rights of the program that will write to it.</summary>
 internal sealed class FolderTrial(MainDatabase database, Disks disks, IConfiguration settings, IOptions<BackupOptions> backups)
 {
-    private const int LongestPath = 300;
+    private const int MaxPathLength = 300;
 
     /// <param name="Folder">Its full path.</param>
     /// <param name="Free">Free space in bytes.</param>
@@ -19,58 +19,58 @@ internal sealed class FolderTrial(MainDatabase database, Disks disks, IConfigura
 
     public string Data => Path.TrimEndingDirectorySeparator(Path.GetFullPath(database.Folder));
 
-    public static bool Overlap(string one, string other) => Disk.IsWithin(Disk.Real(one), Disk.Real(other)) || Disk.IsWithin(Disk.Real(other), Disk.Real(one));
+    public static bool AreOverlapping(string one, string other) => Disk.IsWithin(Disk.ResolveRealPath(one), Disk.ResolveRealPath(other)) || Disk.IsWithin(Disk.ResolveRealPath(other), Disk.ResolveRealPath(one));
 
     public bool IsBesideData(string folder) => !disks.IsOnOtherDisk(folder);
 
     /// <summary>Makes the last part of the path if it is missing, then writes, reads and deletes a file there.</summary>
     /// <param name="field">The form field that a refusal points to.</param>
-    /// <param name="room">Bytes that must be free.</param>
-    public Outcome<Passed> Try(string? typed, string field, long room)
+    /// <param name="neededBytes">Bytes that must be free.</param>
+    public Outcome<Passed> TestFolder(string? typed, string field, long neededBytes)
     {
         var text = UserInput.Text(typed);
-        if (text.Length > LongestPath || !Path.IsPathFullyQualified(text) || text.Any(char.IsControl))
-            return Wrong($"请填写服务器上的完整路径，例如 {Proposed}。不能填本人电脑上的位置；网络存储要先挂载到服务器上。");
+        if (text.Length > MaxPathLength || !Path.IsPathFullyQualified(text) || text.Any(char.IsControl))
+            return RefuseFolder($"请填写服务器上的完整路径，例如 {Proposed}。不能填本人电脑上的位置；网络存储要先挂载到服务器上。");
         var folder = Path.TrimEndingDirectorySeparator(Path.GetFullPath(text));
         try
         {
-            if (Unfit(folder) is { } unfit)
-                return Wrong(unfit);
+            if (CheckLocation(folder) is { } problem)
+                return RefuseFolder(problem);
             // A missing parent folder means a disk that is not mounted, or a typing mistake.
             if (Path.GetDirectoryName(folder) is var parent && !Directory.Exists(parent))
-                return Wrong($"服务器上没有目录 {parent}，或者系统无权进入。请核对路径，确认磁盘已经挂载。");
-            Disk.MakePrivate(folder);
-            Disk.DemandRoom(folder, room);
-            return WritesAndReads(folder)
+                return RefuseFolder($"服务器上没有目录 {parent}，或者系统无权进入。请核对路径，确认磁盘已经挂载。");
+            Disk.CreatePrivateFolder(folder);
+            Disk.DemandRoom(folder, neededBytes);
+            return CanWriteAndRead(folder)
                 ? new Passed(folder, new DriveInfo(folder).AvailableFreeSpace, IsBesideData(folder))
-                : Wrong($"写入 {folder} 的内容读出来不一样。请换一块磁盘。");
+                : RefuseFolder($"写入 {folder} 的内容读出来不一样。请换一块磁盘。");
         }
         catch (DataFolderException full)
         {
-            return Wrong(full.Message);
+            return RefuseFolder(full.Message);
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {
-            return Wrong($"系统不能写入 {folder}。请让机房管理员建立这个目录，并交给用户 {Environment.UserName}；也可以先用 {Proposed}。");
+            return RefuseFolder($"系统不能写入 {folder}。请让机房管理员建立这个目录，并交给用户 {Environment.UserName}；也可以先用 {Proposed}。");
         }
 
-        Refusal Wrong(string why) => Refusal.OfField("folder-unfit", field, why);
+        Refusal RefuseFolder(string why) => Refusal.OfField("folder-unfit", field, why);
     }
 
-    private string? Unfit(string folder)
+    private string? CheckLocation(string folder)
     {
-        if (Overlap(folder, Data))
+        if (AreOverlapping(folder, Data))
             return $"不能放在数据目录 {Data} 里，也不能用它的上级目录。请另选一个目录，最好在另一块磁盘上。";
         // The pages' folder is served to everybody, and the others are part of each backup.
-        string?[] taken = [AppContext.BaseDirectory, settings["Web:Root"], settings["Law:LocalFolder"], settings["Storage:SealingKeys"]];
-        if (taken.FirstOrDefault(each => each is { Length: > 0 } && Overlap(folder, each)) is { } own)
-            return $"{own} 是系统自己使用的目录。请另选一个目录。";
+        string?[] reservedFolders = [AppContext.BaseDirectory, settings["Web:Root"], settings["Law:LocalFolder"], settings["Storage:SealingKeys"]];
+        if (reservedFolders.FirstOrDefault(each => each is { Length: > 0 } && AreOverlapping(folder, each)) is { } reserved)
+            return $"{reserved} 是系统自己使用的目录。请另选一个目录。";
         // These folders are private to the service, and systemd empties them when it stops.
-        string[] passing = SystemdHelpers.IsSystemdService() ? ["/run", "/dev", "/tmp", "/var/tmp"] : [];
-        return passing.Any(each => Disk.IsWithin(each, Disk.Real(folder))) ? "这是临时目录，重启后里面的文件会消失。请另选一个目录。" : null;
+        string[] temporaryFolders = SystemdHelpers.IsSystemdService() ? ["/run", "/dev", "/tmp", "/var/tmp"] : [];
+        return temporaryFolders.Any(each => Disk.IsWithin(each, Disk.ResolveRealPath(folder))) ? "这是临时目录，重启后里面的文件会消失。请另选一个目录。" : null;
     }
 
-    private static bool WritesAndReads(string folder)
+    private static bool CanWriteAndRead(string folder)
     {
         var (path, content) = (Path.Combine(folder, $".try-{NewId.Make()}"), RandomNumberGenerator.GetBytes(4096));
         try

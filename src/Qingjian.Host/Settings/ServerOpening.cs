@@ -13,25 +13,25 @@ internal sealed class ServerOpening(SiteReadiness site, SettingsStore settingsSt
 {
     public async Task<IReadOnlyList<OpeningPart>> Read(CancellationToken ct)
     {
-        var (map, good) = (await settingsStore.StateOf(MapOptions.Setting, ct), await book.LastGood(ct));
-        OpeningLack?[] all =
+        var (map, lastGoodBackup) = (await settingsStore.LoadState(MapOptions.Setting, ct), await book.FindLastGood(ct));
+        OpeningLack?[] checks =
         [
-            await Backup(good, ct),
-            site.Address(),
-            await site.Fonts(ct),
+            await CheckBackups(lastGoodBackup, ct),
+            site.CheckAddress(),
+            await site.CheckFonts(ct),
             maps.Value.Base.Count > 0 || (map.IsDecided() && !map.Unreadable)
                 ? null
-                : SiteReadiness.Lack("没有底图", "地图上只有边界和点位，看不到道路、河流和地名。", "设置底图", "map"),
-            await site.Messages(ct),
+                : SiteReadiness.CreateLack("没有底图", "地图上只有边界和点位，看不到道路、河流和地名。", "设置底图", "map"),
+            await site.CheckMessages(ct),
         ];
-        var lacks = all.OfType<OpeningLack>().ToList();
-        var summary = good is null ? "" : $"最近一次备份在{BeijingTime.ClockOf(good.At):M月d日 HH:mm}";
-        return [new(OpeningStep.Server, all.Length - lacks.Count, all.Length, "项", summary, "/settings", Permission.ManageSettings, lacks)];
+        var lacks = checks.OfType<OpeningLack>().ToList();
+        var summary = lastGoodBackup is null ? "" : $"最近一次备份在{BeijingTime.ClockOf(lastGoodBackup.At):M月d日 HH:mm}";
+        return [new(OpeningStep.Server, checks.Length - lacks.Count, checks.Length, "项", summary, "/settings", Permission.ManageSettings, lacks)];
     }
 
-    private async Task<OpeningLack?> Backup(BackupNote? good, CancellationToken ct) =>
-        await book.Latest(1, ct) is [var last] && last.Id != good?.Id
+    private async Task<OpeningLack?> CheckBackups(BackupNote? lastGoodBackup, CancellationToken ct) =>
+        await book.ListLatest(1, ct) is [var last] && last.Id != lastGoodBackup?.Id
             ? new("最近一次备份没有成功", "原因写在备份记录里，排除后请再备份一次。", "查看原因", "/backups", Permission.ManageSettings)
-        : !await backups.IsOnOtherDisk(ct) ? SiteReadiness.Lack("备份未存到另一块磁盘", "磁盘损坏时，案卷和监测数据都无法找回。", "设置备份", "backup")
+        : !await backups.IsOnOtherDisk(ct) ? SiteReadiness.CreateLack("备份未存到另一块磁盘", "磁盘损坏时，案卷和监测数据都无法找回。", "设置备份", "backup")
         : null;
 }

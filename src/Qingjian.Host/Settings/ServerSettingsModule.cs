@@ -12,8 +12,8 @@ internal static class ServerSettingsModule
 {
     public static IServiceCollection AddServerSettings(this IServiceCollection services) =>
         services
-            .AddSetting<BackupOptions>(BackupSettings.Folders)
-            .AddSetting(BackupSettings.Key)
+            .AddSetting<BackupOptions>(BackupSettings.FoldersGroup)
+            .AddSetting(BackupSettings.KeyGroup)
             .AddSetting<LogOptions>(CheckpointSettings.Group)
             .AddSingleton<FolderTrial>()
             .AddScoped<IHealthSource, CheckpointSettings>()

@@ -13,18 +13,18 @@ internal static class StartSettings
     /// <param name="FixedBy">Where the setting is configured; null if the default applies.</param>
     internal sealed record Row(string Name, string Value, string Why, string? FixedBy);
 
-    public static Ok<List<Row>> List(SettingsStore settingsStore, IConfiguration now, MainDatabase database, IOptions<LogOptions> log, IOptions<GatewayOptions> gateway) =>
+    public static Ok<List<Row>> List(SettingsStore settingsStore, IConfiguration configuration, MainDatabase database, IOptions<LogOptions> log, IOptions<GatewayOptions> gateway) =>
         TypedResults.Ok<List<Row>>([
-            new("数据目录", Path.GetFullPath(database.Folder), "页面上的设置就保存在数据里。", settingsStore.FixedBy("Storage:Folder")),
-            new("数据库", database.Kind == StorageKind.Embedded ? "内置数据库" : "PostgreSQL", "以后要换，用迁移命令。", settingsStore.FixedBy("Storage:Kind")),
-            new("网页的监听地址", now["Urls"] ?? "无", "先有它，才能打开页面。", settingsStore.FixedBy("Urls")),
+            new("数据目录", Path.GetFullPath(database.Folder), "页面上的设置就保存在数据里。", settingsStore.FindFixingSource("Storage:Folder")),
+            new("数据库", database.Kind == StorageKind.Embedded ? "内置数据库" : "PostgreSQL", "以后要换，用迁移命令。", settingsStore.FindFixingSource("Storage:Kind")),
+            new("网页的监听地址", configuration["Urls"] ?? "无", "先有它，才能打开页面。", settingsStore.FindFixingSource("Urls")),
             new(
                 "加密访问",
-                LocalTls.IsWanted(now) ? "系统自己签发证书" : "由前面的代理服务器负责；没有代理的，只有服务器自己能打开",
+                LocalTls.IsWanted(configuration) ? "系统自己签发证书" : "由前面的代理服务器负责；没有代理的，只有服务器自己能打开",
                 "经过网络的访问一律加密，不能关闭。",
-                settingsStore.FixedBy("Https:Enabled")
+                settingsStore.FindFixingSource("Https:Enabled")
             ),
-            new("数采仪接入端口", $"{gateway.Value.Port}", "端口在启动时打开，还要在防火墙上放行。", settingsStore.FixedBy("Gateway:Port")),
-            new("存证日志的名称", log.Value.Origin, "第一次启动时写入签名，以后改了也不生效；不改也能使用。", settingsStore.FixedBy("Evidence:Origin")),
+            new("数采仪接入端口", $"{gateway.Value.Port}", "端口在启动时打开，还要在防火墙上放行。", settingsStore.FindFixingSource("Gateway:Port")),
+            new("存证日志的名称", log.Value.Origin, "第一次启动时写入签名，以后改了也不生效；不改也能使用。", settingsStore.FindFixingSource("Evidence:Origin")),
         ]);
 }

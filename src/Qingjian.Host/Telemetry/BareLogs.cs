@@ -7,19 +7,19 @@ namespace Qingjian.Host.Telemetry;
 /// a row or an address, so they stay in the local log.</summary>
 internal sealed class BareLogs : BaseProcessor<LogRecord>
 {
-    private const string Template = "{OriginalFormat}";
-    private static readonly HashSet<string> Harmless = ["Job", "Work", "Listener", "Source", "Module", "TraceIdentifier"];
+    private const string TemplateKey = "{OriginalFormat}";
+    private static readonly HashSet<string> AllowedKeys = ["Job", "Work", "Listener", "Source", "Module", "TraceIdentifier"];
 
     public override void OnEnd(LogRecord data)
     {
         var values = data.Attributes ?? [];
-        data.Body = values.FirstOrDefault(value => value.Key == Template).Value as string ?? data.CategoryName;
-        List<KeyValuePair<string, object?>> kept = [.. values.Where(value => value.Value is int or long or double or bool || Harmless.Contains(value.Key))];
+        data.Body = values.FirstOrDefault(value => value.Key == TemplateKey).Value as string ?? data.CategoryName;
+        List<KeyValuePair<string, object?>> exported = [.. values.Where(value => value.Value is int or long or double or bool || AllowedKeys.Contains(value.Key))];
         if (data.Exception is { } fault)
-            kept.AddRange([new("exception.type", fault.GetType().FullName), new("exception.stacktrace", Stack(fault))]);
-        (data.Attributes, data.FormattedMessage, data.Exception) = (kept, null, null);
+            exported.AddRange([new("exception.type", fault.GetType().FullName), new("exception.stacktrace", FormatStackTrace(fault))]);
+        (data.Attributes, data.FormattedMessage, data.Exception) = (exported, null, null);
     }
 
-    private static string Stack(Exception fault) =>
-        $"{fault.GetType().FullName}\n{fault.StackTrace}" + (fault.InnerException is { } cause ? $"\n---> {Stack(cause)}" : "");
+    private static string FormatStackTrace(Exception fault) =>
+        $"{fault.GetType().FullName}\n{fault.StackTrace}" + (fault.InnerException is { } cause ? $"\n---> {FormatStackTrace(cause)}" : "");
 }

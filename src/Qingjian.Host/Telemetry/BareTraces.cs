@@ -7,11 +7,11 @@ namespace Qingjian.Host.Telemetry;
 /// personal data. Any tag not listed here is removed too, whatever a later library version adds.</summary>
 internal sealed class BareTraces : BaseProcessor<Activity>
 {
-    private static readonly HashSet<string> Harmless = ["http.request.method", "http.route", "http.response.status_code", "error.type"];
+    private static readonly HashSet<string> AllowedTags = ["http.request.method", "http.route", "http.response.status_code", "error.type"];
 
     public override void OnEnd(Activity data)
     {
-        foreach (var tag in data.TagObjects.Where(tag => !Harmless.Contains(tag.Key)).ToList())
+        foreach (var tag in data.TagObjects.Where(tag => !AllowedTags.Contains(tag.Key)).ToList())
             data.SetTag(tag.Key, null);
         data.SetStatus(data.Status);
         data.TraceStateString = null;

@@ -8,25 +8,25 @@ internal sealed class MemoryMeters(IMeterFactory meters) : IHostedService
     public Task StartAsync(CancellationToken ct)
     {
         SQLitePCL.Batteries_V2.Init();
-        meters.Create("Qingjian.Memory").CreateObservableGauge("qingjian.memory", Parts, "By", "Memory of the program by what holds it");
+        meters.Create("Qingjian.Memory").CreateObservableGauge("qingjian.memory", MeasureParts, "By", "Memory of the program by what holds it");
         return Task.CompletedTask;
     }
 
     public Task StopAsync(CancellationToken ct) => Task.CompletedTask;
 
-    private static IEnumerable<Measurement<long>> Parts()
+    private static IEnumerable<Measurement<long>> MeasureParts()
     {
         // Only a full garbage collection shows which objects are still alive.
-        var whole = new[] { GCKind.Background, GCKind.FullBlocking }.Select(GC.GetGCMemoryInfo).MaxBy(collection => collection.Index);
-        if (whole.Index > 0)
-            yield return Part("objects", whole.PromotedBytes);
+        var lastFullCollection = new[] { GCKind.Background, GCKind.FullBlocking }.Select(GC.GetGCMemoryInfo).MaxBy(collection => collection.Index);
+        if (lastFullCollection.Index > 0)
+            yield return ToMeasurement("objects", lastFullCollection.PromotedBytes);
         var sqlite = SQLitePCL.raw.sqlite3_memory_used();
-        yield return Part("sqlite", sqlite);
+        yield return ToMeasurement("sqlite", sqlite);
         if (Allocator.Bytes is not var (used, free))
             yield break;
-        yield return Part("native", used - sqlite);
-        yield return Part("holes", free);
+        yield return ToMeasurement("native", used - sqlite);
+        yield return ToMeasurement("holes", free);
     }
 
-    private static Measurement<long> Part(string name, long bytes) => new(bytes, KeyValuePair.Create<string, object?>("part", name));
+    private static Measurement<long> ToMeasurement(string name, long bytes) => new(bytes, KeyValuePair.Create<string, object?>("part", name));
 }

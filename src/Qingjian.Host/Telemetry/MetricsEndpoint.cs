@@ -9,22 +9,22 @@ internal static class MetricsEndpoint
     public const string Path = "/metrics";
 
     // The framework renames the proxy headers that it has accepted to X-Original-….
-    private static readonly string[] OfProxy = ["X-Forwarded-", "X-Original-", "X-Real-IP", "Forwarded", "Via"];
+    private static readonly string[] ProxyHeaderPrefixes = ["X-Forwarded-", "X-Original-", "X-Real-IP", "Forwarded", "Via"];
 
     public static void UseMetricsEndpoint(this WebApplication app)
     {
         var options = app.Services.GetRequiredService<TelemetryOptions>();
         app.MapWhen(
             http => http.Request.Path == Path,
-            door =>
+            branch =>
             {
                 if (!options.Scraping || !Background.Wanted)
                 {
-                    door.Run(http => Refusal.NotFound.ExecuteAsync(http));
+                    branch.Run(http => Refusal.NotFound.ExecuteAsync(http));
                     return;
                 }
-                door.UseOpenTelemetryPrometheusScrapingEndpoint(http => Admits(http, options.Token));
-                door.Run(http =>
+                branch.UseOpenTelemetryPrometheusScrapingEndpoint(http => IsAllowed(http, options.Token));
+                branch.Run(http =>
                     Refusal.Of("metrics-closed", "运行指标只供本机或者持有令牌的监控系统读取，请联系系统管理员。").WithStatus(403).ExecuteAsync(http)
                 );
             }
@@ -33,14 +33,14 @@ internal static class MetricsEndpoint
 
     /// <summary>If a token is configured, allows any caller who presents it. Otherwise allows only this machine. A local proxy also connects from loopback, and
     /// is recognised by its headers or by the requested host name.</summary>
-    public static bool Admits(HttpContext http, string? token)
+    public static bool IsAllowed(HttpContext http, string? token)
     {
         var request = http.Request;
         if (token is { Length: > 0 })
             return CryptographicOperations.FixedTimeEquals(Digest($"{request.Headers.Authorization}"), Digest($"Bearer {token}"));
         return IsLoopback(http.Connection.RemoteIpAddress)
-            && (request.Host.Host == "localhost" || (IPAddress.TryParse(request.Host.Host, out var asked) && IsLoopback(asked)))
-            && !request.Headers.Keys.Any(name => Array.Exists(OfProxy, mark => name.StartsWith(mark, StringComparison.OrdinalIgnoreCase)));
+            && (request.Host.Host == "localhost" || (IPAddress.TryParse(request.Host.Host, out var hostAddress) && IsLoopback(hostAddress)))
+            && !request.Headers.Keys.Any(name => Array.Exists(ProxyHeaderPrefixes, prefix => name.StartsWith(prefix, StringComparison.OrdinalIgnoreCase)));
     }
 
     private static bool IsLoopback(IPAddress? address) =>

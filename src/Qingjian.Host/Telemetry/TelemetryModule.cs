@@ -13,15 +13,15 @@ namespace Qingjian.Host.Telemetry;
 /// <summary>OpenTelemetry. The modules know only <c>System.Diagnostics</c>: whatever they name <c>Qingjian.…</c> is collected.</summary>
 internal static class TelemetryModule
 {
-    private const string Ours = "Qingjian.*";
+    private const string OwnSources = "Qingjian.*";
 
     // Monitoring polls the first two paths constantly, and a request to the third lasts as long as a page is open.
-    private static readonly PathString[] Untraced = ["/health", MetricsEndpoint.Path, "/api/live"];
+    private static readonly PathString[] UntracedPaths = ["/health", MetricsEndpoint.Path, "/api/live"];
 
     /// <exception cref="OptionsValidationException">A setting is wrong.</exception>
     public static IServiceCollection AddTelemetry(this IServiceCollection services, IConfiguration configuration)
     {
-        var options = Read(configuration.GetSection("Telemetry"));
+        var options = ReadOptions(configuration.GetSection("Telemetry"));
         services.AddSingleton(options);
         var collector = options.Address is { Length: > 0 } address ? address.TrimEnd('/') : null;
         if (!Background.Wanted || (collector is null && !options.Scraping))
@@ -33,11 +33,11 @@ internal static class TelemetryModule
         var telemetry = services.AddOpenTelemetry().ConfigureResource(it => it.AddService("qingjian", serviceVersion: version, serviceInstanceId: name));
         telemetry.WithMetrics(metrics =>
         {
-            metrics.AddMeter(Ours, "Microsoft.AspNetCore.Hosting", "System.Runtime");
+            metrics.AddMeter(OwnSources, "Microsoft.AspNetCore.Hosting", "System.Runtime");
             if (options.Scraping)
                 metrics.AddPrometheusExporter(page => page.ScopeInfoEnabled = false);
             if (collector is not null)
-                metrics.AddOtlpExporter("metrics", To("metrics"));
+                metrics.AddOtlpExporter("metrics", ConfigureExporter("metrics"));
         });
         if (collector is null)
             return services;
@@ -47,21 +47,21 @@ internal static class TelemetryModule
             traces
                 // Ignore the sampling flag in a request's header, because anybody can send one.
                 .SetSampler(new TraceIdRatioBasedSampler(options.TraceShare))
-                .AddSource(Ours)
-                .AddAspNetCoreInstrumentation(web => web.Filter = http => !Array.Exists(Untraced, path => http.Request.Path.StartsWithSegments(path)))
+                .AddSource(OwnSources)
+                .AddAspNetCoreInstrumentation(web => web.Filter = http => !Array.Exists(UntracedPaths, path => http.Request.Path.StartsWithSegments(path)))
                 .AddProcessor(new BareTraces())
-                .AddOtlpExporter("traces", To("traces"))
+                .AddOtlpExporter("traces", ConfigureExporter("traces"))
         );
-        telemetry.WithLogging(logs => logs.AddProcessor(new BareLogs()).AddOtlpExporter("logs", To("logs")));
+        telemetry.WithLogging(logs => logs.AddProcessor(new BareLogs()).AddOtlpExporter("logs", ConfigureExporter("logs")));
         return services;
 
-        Action<OtlpExporterOptions> To(string signal) =>
+        Action<OtlpExporterOptions> ConfigureExporter(string signal) =>
             exporter =>
                 (exporter.Protocol, exporter.Endpoint, exporter.Headers) = (OtlpExportProtocol.HttpProtobuf, new($"{collector}/v1/{signal}"), options.Headers);
     }
 
     // Reads and validates the options. They are needed before the application is built, so they cannot wait for validation at startup.
-    private static TelemetryOptions Read(IConfigurationSection section)
+    private static TelemetryOptions ReadOptions(IConfigurationSection section)
     {
         var (options, faults) = (section.Get<TelemetryOptions>() ?? new(), new List<ValidationResult>());
         if (Validator.TryValidateObject(options, new(options), faults, validateAllProperties: true) && options.Address is { Length: > 0 } address)

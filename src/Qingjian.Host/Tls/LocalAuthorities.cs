@@ -8,23 +8,23 @@ internal sealed class LocalAuthorities(IOptions<HttpsOptions> options, MainDatab
 {
     private readonly ConcurrentDictionary<string, LocalAuthority> byHost = new();
 
-    /// <param name="own">The address of this machine that somebody connects to.</param>
-    public LocalAuthority At(IPAddress own) =>
-        byHost.GetOrAdd(options.Value.Host ?? (own.IsIPv4MappedToIPv6 ? own.MapToIPv4() : new IPAddress(own.GetAddressBytes())).ToString(), host =>
+    /// <param name="localAddress">The address of this machine that somebody connects to.</param>
+    public LocalAuthority GetAuthority(IPAddress localAddress) =>
+        byHost.GetOrAdd(options.Value.Host ?? (localAddress.IsIPv4MappedToIPv6 ? localAddress.MapToIPv4() : new IPAddress(localAddress.GetAddressBytes())).ToString(), host =>
             new(host, database, clock)
         );
 
     /// <summary>The addresses at which the last opened HTTPS port can be reached, the likeliest first.</summary>
     /// <param name="listening">The addresses that the server has bound.</param>
-    public List<Entrance> Entrances(IEnumerable<string> listening)
+    public List<Entrance> ListEntrances(IEnumerable<string> listening)
     {
-        var port = new Uri(listening.Last(address => address.StartsWith("https", StringComparison.Ordinal)));
+        var listenUrl = new Uri(listening.Last(address => address.StartsWith("https", StringComparison.Ordinal)));
         return
         [
             .. OwnAddresses
-                .Behind(IPAddress.TryParse(port.DnsSafeHost, out var bound) ? bound : IPAddress.Loopback)
+                .ListReachable(IPAddress.TryParse(listenUrl.DnsSafeHost, out var bound) ? bound : IPAddress.Loopback)
                 .DefaultIfEmpty(IPAddress.Loopback)
-                .Select(own => new Entrance(At(own), own, port.Port)),
+                .Select(localAddress => new Entrance(GetAuthority(localAddress), localAddress, listenUrl.Port)),
         ];
     }
 

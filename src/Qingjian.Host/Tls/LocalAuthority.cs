@@ -8,7 +8,7 @@ namespace Qingjian.Host.Tls;
 /// The server's own certificate is issued at each start and again before it expires.</summary>
 internal sealed class LocalAuthority(string name, MainDatabase database, TimeProvider clock)
 {
-    private const UnixFileMode OwnerAlone = UnixFileMode.UserRead | UnixFileMode.UserWrite;
+    private const UnixFileMode OwnerOnlyMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
 
     // Apple rejects server certificates that are valid for more than 825 days, or that lack the name as SAN or the purpose serverAuth.
     private static readonly TimeSpan ServerLife = TimeSpan.FromDays(365);
@@ -16,13 +16,13 @@ internal sealed class LocalAuthority(string name, MainDatabase database, TimePro
     private static readonly TimeSpan RenewBefore = TimeSpan.FromDays(30);
 
     // The clock of a phone may be behind.
-    private static readonly TimeSpan Backdated = TimeSpan.FromDays(2);
+    private static readonly TimeSpan BackdateMargin = TimeSpan.FromDays(2);
 
     // An authority created while the clock was ahead must stay valid after the clock is corrected.
     private static readonly DateTimeOffset AuthorityFrom = new(2020, 1, 1, 0, 0, 0, TimeSpan.Zero);
 
     private readonly IPAddress? address = IPAddress.TryParse(name, out var parsed) ? parsed : null;
-    private readonly Lock turn = new();
+    private readonly Lock certificateLock = new();
     private X509Certificate2? authority;
     private X509Certificate2? server;
 
@@ -36,38 +36,38 @@ internal sealed class LocalAuthority(string name, MainDatabase database, TimePro
     {
         get
         {
-            lock (turn)
-                return IsFresh(authority ??= Read()) ? authority! : authority = MakeAuthority();
+            lock (certificateLock)
+                return IsFresh(authority ??= ReadAuthority()) ? authority! : authority = MakeAuthority();
         }
     }
 
     /// <summary>SHA-256 of <see cref="Authority"/> as phones show it: pairs of upper-case hexadecimal digits.</summary>
-    public string Fingerprint => InPairs(Authority.GetCertHashString(HashAlgorithmName.SHA256));
+    public string Fingerprint => FormatHexPairs(Authority.GetCertHashString(HashAlgorithmName.SHA256));
 
     /// <summary>The SHA-1 of the authority's certificate, which is all that Windows shows.</summary>
-    public string Thumbprint => InPairs(Authority.Thumbprint);
+    public string Thumbprint => FormatHexPairs(Authority.Thumbprint);
 
     /// <summary>The certificate of the server with its key, good for at least 30 more days.</summary>
     public X509Certificate2 Server
     {
         get
         {
-            lock (turn)
+            lock (certificateLock)
                 return IsFresh(server) && server!.NotBefore.ToUniversalTime() <= clock.GetUtcNow().UtcDateTime ? server : server = MakeServer(Authority);
         }
     }
 
     private string KeyFile => Path.Combine(database.Folder, "keys", "tls", $"{Name}.pem");
 
-    private static string InPairs(string digits) => string.Join(' ', digits.Chunk(2).Select(pair => new string(pair)));
+    private static string FormatHexPairs(string digits) => string.Join(' ', digits.Chunk(2).Select(pair => new string(pair)));
 
     private bool IsFresh(X509Certificate2? certificate) => certificate?.NotAfter.ToUniversalTime() > (clock.GetUtcNow() + RenewBefore).UtcDateTime;
 
-    private X509Certificate2? Read()
+    private X509Certificate2? ReadAuthority()
     {
         if (!File.Exists(KeyFile))
             return null;
-        if (!OperatingSystem.IsWindows() && (File.GetUnixFileMode(KeyFile) & ~OwnerAlone) != 0)
+        if (!OperatingSystem.IsWindows() && (File.GetUnixFileMode(KeyFile) & ~OwnerOnlyMode) != 0)
             throw new UnauthorizedAccessException($"证书密钥 {KeyFile} 可被其他用户读取。请执行 chmod 600 后再启动。");
         try
         {
@@ -84,20 +84,20 @@ internal sealed class LocalAuthority(string name, MainDatabase database, TimePro
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         var request = Request($"CN=Qingjian Local CA, OU={Name}", key, X509KeyUsageFlags.KeyCertSign | X509KeyUsageFlags.CrlSign);
         request.CertificateExtensions.Add(X509BasicConstraintsExtension.CreateForCertificateAuthority(pathLengthConstraint: 0));
-        request.CertificateExtensions.Add(NameConstraints());
-        var made = request.CreateSelfSigned(AuthorityFrom, new[] { clock.GetUtcNow(), AuthorityFrom }.Max() + AuthorityLife);
+        request.CertificateExtensions.Add(BuildNameConstraints());
+        var certificate = request.CreateSelfSigned(AuthorityFrom, new[] { clock.GetUtcNow(), AuthorityFrom }.Max() + AuthorityLife);
 
         Directory.CreateDirectory(Path.GetDirectoryName(KeyFile)!);
-        var create = new FileStreamOptions { Mode = FileMode.Create, Access = FileAccess.Write };
+        var fileOptions = new FileStreamOptions { Mode = FileMode.Create, Access = FileAccess.Write };
         if (!OperatingSystem.IsWindows())
-            create.UnixCreateMode = OwnerAlone;
-        using (var file = new FileStream(KeyFile + ".new", create))
+            fileOptions.UnixCreateMode = OwnerOnlyMode;
+        using (var file = new FileStream(KeyFile + ".new", fileOptions))
         {
-            file.Write(Encoding.ASCII.GetBytes($"{made.ExportCertificatePem()}\n{key.ExportPkcs8PrivateKeyPem()}\n"));
+            file.Write(Encoding.ASCII.GetBytes($"{certificate.ExportCertificatePem()}\n{key.ExportPkcs8PrivateKeyPem()}\n"));
             file.Flush(flushToDisk: true);
         }
         File.Move(KeyFile + ".new", KeyFile, overwrite: true);
-        return made;
+        return certificate;
     }
 
     private X509Certificate2 MakeServer(X509Certificate2 issuer)
@@ -113,11 +113,11 @@ internal sealed class LocalAuthority(string name, MainDatabase database, TimePro
         request.CertificateExtensions.Add(names.Build());
         request.CertificateExtensions.Add(X509BasicConstraintsExtension.CreateForEndEntity(critical: true));
         request.CertificateExtensions.Add(X509AuthorityKeyIdentifierExtension.CreateFromCertificate(issuer, true, false));
-        var from = new[] { clock.GetUtcNow() - Backdated, issuer.NotBefore }.Max();
+        var from = new[] { clock.GetUtcNow() - BackdateMargin, issuer.NotBefore }.Max();
         using var signed = request.Create(issuer, from, new[] { from + ServerLife, issuer.NotAfter }.Min(), RandomNumberGenerator.GetBytes(16));
-        using var whole = signed.CopyWithPrivateKey(key);
+        using var withKey = signed.CopyWithPrivateKey(key);
         // TLS on Windows cannot use a key that never was in a store.
-        return X509CertificateLoader.LoadPkcs12(whole.Export(X509ContentType.Pkcs12), null);
+        return X509CertificateLoader.LoadPkcs12(withKey.Export(X509ContentType.Pkcs12), null);
     }
 
     private static CertificateRequest Request(string subject, ECDsa key, X509KeyUsageFlags usage)
@@ -131,7 +131,7 @@ internal sealed class LocalAuthority(string name, MainDatabase database, TimePro
 
     // RFC 5280 4.2.1.10: permits this name with its subdomains and no IP address, or this IP address and no real name. So a stolen key cannot be used to
     // impersonate any other site to the devices that trust it.
-    private X509Extension NameConstraints()
+    private X509Extension BuildNameConstraints()
     {
         static Asn1Tag Tag(int number) => new(TagClass.ContextSpecific, number);
         var der = new AsnWriter(AsnEncodingRules.DER);

@@ -12,7 +12,7 @@ namespace Qingjian.Host.Tls;
 /// <summary>TLS without a proxy, on every port that the network can reach.</summary>
 internal static class LocalTls
 {
-    private const string FieldApp = "/field/";
+    private const string FieldAppPath = "/field/";
 
     /// <param name="Field">Address of the field app.</param>
     /// <param name="Guides">Addresses of the guide to trusting the installation; empty unless it serves TLS with its own certificate authority.</param>
@@ -22,7 +22,7 @@ internal static class LocalTls
     /// <summary>Whether the program terminates TLS itself: either this is configured, or it listens on the network in plain HTTP and no proxy is
     /// configured.</summary>
     public static bool IsWanted(IConfiguration configuration) =>
-        configuration.GetValue<bool>("Https:Enabled") || (!Proxies.AreNamed(configuration) && UrlsOf(configuration).Any(IsPlainToNetwork));
+        configuration.GetValue<bool>("Https:Enabled") || (!Proxies.AreConfigured(configuration) && UrlsOf(configuration).Any(IsPlainToNetwork));
 
     public static IServiceCollection AddLocalTls(this IServiceCollection services, IConfiguration configuration)
     {
@@ -55,8 +55,8 @@ internal static class LocalTls
             return;
         var options = app.Services.GetRequiredService<IOptions<HttpsOptions>>().Value;
         // Load the keys now, so that an unusable key fails the start and not the first browser request.
-        foreach (var own in OwnAddresses.Behind(IPAddress.Any).DefaultIfEmpty(IPAddress.Loopback))
-            _ = authorities.At(own).Server;
+        foreach (var localAddress in OwnAddresses.ListReachable(IPAddress.Any).DefaultIfEmpty(IPAddress.Loopback))
+            _ = authorities.GetAuthority(localAddress).Server;
         if (!options.Enabled)
             return;
         if (app.Urls.Count == 0)
@@ -66,18 +66,18 @@ internal static class LocalTls
     }
 
     /// <summary>Prints the QR code for phones, once the ports are open.</summary>
-    public static void InvitePhones(this WebApplication app, TextWriter terminal)
+    public static void PrintPhoneInvitation(this WebApplication app, TextWriter terminal)
     {
-        if (app.Services.GetService<LocalAuthorities>()?.Entrances(app.Urls) is not [var first, ..] entrances)
+        if (app.Services.GetService<LocalAuthorities>()?.ListEntrances(app.Urls) is not [var first, ..] entrances)
             return;
-        using var data = QRCodeGenerator.GenerateQrCode(first.Guide + FieldApp, QRCodeGenerator.ECCLevel.L);
+        using var data = QRCodeGenerator.GenerateQrCode(first.Guide + FieldAppPath, QRCodeGenerator.ECCLevel.L);
         using var code = new AsciiQRCode(data);
         List<string> lines =
         [
             "手机连上同一个网络，用系统浏览器扫码，按页面的步骤信任证书：",
             .. code.GetGraphicSmall().Split('\n'),
             $"安装指引  {string.Join("  ", entrances.Select(entrance => entrance.Guide))}",
-            $"现场执法  {first.Origin}{FieldApp}",
+            $"现场执法  {first.Origin}{FieldAppPath}",
             $"证书指纹  {first.Authority.Fingerprint}",
         ];
         if (app.Configuration.GetValue<bool>("Demo:Enabled"))
@@ -86,12 +86,12 @@ internal static class LocalTls
     }
 
     public static void MapPhoneAddress(this IEndpointRouteBuilder app) =>
-        app.MapGroup("/api").MapGet("/phone-address", Read).Requires(Permission.ReadClues).WithTags("phone").WithSummary("手机访问本系统的地址");
+        app.MapGroup("/api").MapGet("/phone-address", GetPhoneAddress).Requires(Permission.ReadClues).WithTags("phone").WithSummary("手机访问本系统的地址");
 
     private static void Configure(KestrelServerOptions kestrel, LocalAuthorities authorities)
     {
         kestrel.ConfigureHttpsDefaults(tls =>
-            tls.ServerCertificateSelector = (connection, _) => authorities.At(((IPEndPoint)connection!.LocalEndPoint!).Address).Server
+            tls.ServerCertificateSelector = (connection, _) => authorities.GetAuthority(((IPEndPoint)connection!.LocalEndPoint!).Address).Server
         );
         kestrel.ConfigureEndpointDefaults(port =>
         {
@@ -109,15 +109,15 @@ internal static class LocalTls
         && BindingAddress.Parse(url) is { IsUnixPipe: false, IsNamedPipe: false, Host: var host }
         && !Networks.IsLoopback(host);
 
-    private static Ok<PhoneAddress> Read(HttpContext http, PublicSite site)
+    private static Ok<PhoneAddress> GetPhoneAddress(HttpContext http, PublicSite site)
     {
         var (services, request) = (http.RequestServices, http.Request);
         var byProxy = request.IsHttps && http.Features.Get<ITlsHandshakeFeature>() is null;
         if (byProxy || services.GetService<LocalAuthorities>() is not { } authorities)
-            return TypedResults.Ok(new PhoneAddress(request.IsHttps ? $"https://{request.Host}{FieldApp}" : site.AddressOnScreen(FieldApp), [], null));
-        var entrances = authorities.Entrances(services.GetRequiredService<IServer>().Features.GetRequiredFeature<IServerAddressesFeature>().Addresses);
+            return TypedResults.Ok(new PhoneAddress(request.IsHttps ? $"https://{request.Host}{FieldAppPath}" : site.AddressOnScreen(FieldAppPath), [], null));
+        var entrances = authorities.ListEntrances(services.GetRequiredService<IServer>().Features.GetRequiredFeature<IServerAddressesFeature>().Addresses);
         var chosen = entrances.Find(entrance => entrance.Authority.Name == request.Host.Host) ?? entrances[0];
-        var guides = entrances.Where(entrance => entrance.Authority == chosen.Authority).Select(entrance => entrance.Guide + FieldApp);
-        return TypedResults.Ok(new PhoneAddress(chosen.Origin + FieldApp, [.. guides.Distinct()], chosen.Authority.Fingerprint));
+        var guides = entrances.Where(entrance => entrance.Authority == chosen.Authority).Select(entrance => entrance.Guide + FieldAppPath);
+        return TypedResults.Ok(new PhoneAddress(chosen.Origin + FieldAppPath, [.. guides.Distinct()], chosen.Authority.Fingerprint));
     }
 }

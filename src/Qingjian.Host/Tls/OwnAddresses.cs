@@ -10,7 +10,7 @@ internal static class OwnAddresses
     /// <summary>Lists the likeliest address first: bridges of containers and virtual machines have no gateway. Empty while the machine is not on a
     /// network.</summary>
     /// <param name="bound">What the port listens on, which may be every address.</param>
-    public static IEnumerable<IPAddress> Behind(IPAddress bound) =>
+    public static IEnumerable<IPAddress> ListReachable(IPAddress bound) =>
         !bound.Equals(IPAddress.Any) && !bound.Equals(IPAddress.IPv6Any)
             ? [bound]
             : NetworkInterface

@@ -8,7 +8,7 @@ namespace Qingjian.Host.Tls;
 internal static class SharedPort
 {
     // The first byte of every TLS connection, and of no HTTP request.
-    private const byte Handshake = 0x16;
+    private const byte TlsHandshakeByte = 0x16;
 
     public static void UseHttpsBesidePlain(this ListenOptions port)
     {
@@ -16,8 +16,8 @@ internal static class SharedPort
         port.Use(tls =>
             async connection =>
             {
-                if (await FirstByte(connection, port.KestrelServerOptions.Limits.RequestHeadersTimeout) is { } first)
-                    await (first == Handshake ? tls : plain!)(connection);
+                if (await PeekFirstByte(connection, port.KestrelServerOptions.Limits.RequestHeadersTimeout) is { } first)
+                    await (first == TlsHandshakeByte ? tls : plain!)(connection);
             }
         );
         port.UseHttps();
@@ -25,11 +25,11 @@ internal static class SharedPort
     }
 
     // Returns the first byte without consuming it. Null if none arrives in time, or the server stops meanwhile.
-    private static async Task<byte?> FirstByte(ConnectionContext connection, TimeSpan patience)
+    private static async Task<byte?> PeekFirstByte(ConnectionContext connection, TimeSpan timeout)
     {
         var closing = connection.Features.Get<IConnectionLifetimeNotificationFeature>()?.ConnectionClosedRequested ?? CancellationToken.None;
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(closing);
-        limit.CancelAfter(patience);
+        limit.CancelAfter(timeout);
         try
         {
             var buffer = (await connection.Transport.Input.ReadAsync(limit.Token)).Buffer;

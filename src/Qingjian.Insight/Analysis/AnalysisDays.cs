@@ -49,17 +49,17 @@ internal sealed record AnalysisDays(DateOnly From, DateOnly To, DateOnly End)
     {
         if (period is AnalysisPeriod.Days && !(from <= to && from?.Year >= FirstYear && to?.Year <= LastYear))
             return Refusal.OfField("analysis-days", "from", $"请选择开始和结束日期：在{FirstYear}年至{LastYear}年之间，开始不晚于结束。");
-        var month = Rhythm.Month.Around(until);
+        var month = Rhythm.Month.PeriodContaining(until);
         var (first, last) = period switch
         {
-            AnalysisPeriod.ThisWeek => Rhythm.Week.Around(until),
-            AnalysisPeriod.LastWeek => Rhythm.Week.Before(today),
+            AnalysisPeriod.ThisWeek => Rhythm.Week.PeriodContaining(until),
+            AnalysisPeriod.LastWeek => Rhythm.Week.PeriodBefore(today),
             AnalysisPeriod.ThisMonth => month,
-            AnalysisPeriod.LastMonth => Rhythm.Month.Before(today),
-            AnalysisPeriod.ThisQuarter => Rhythm.Quarter.Around(until),
-            AnalysisPeriod.LastQuarter => Rhythm.Quarter.Before(today),
-            AnalysisPeriod.ThisYear => Rhythm.Year.Around(until),
-            AnalysisPeriod.LastYear => Rhythm.Year.Before(today),
+            AnalysisPeriod.LastMonth => Rhythm.Month.PeriodBefore(today),
+            AnalysisPeriod.ThisQuarter => Rhythm.Quarter.PeriodContaining(until),
+            AnalysisPeriod.LastQuarter => Rhythm.Quarter.PeriodBefore(today),
+            AnalysisPeriod.ThisYear => Rhythm.Year.PeriodContaining(until),
+            AnalysisPeriod.LastYear => Rhythm.Year.PeriodBefore(today),
             AnalysisPeriod.TwelveMonths => (month.From.AddMonths(-11), month.To),
             _ => (from!.Value, to!.Value),
         };
@@ -69,30 +69,30 @@ internal sealed record AnalysisDays(DateOnly From, DateOnly To, DateOnly End)
     }
 
     /// <summary>The days of the comparison period; null if there is no comparison.</summary>
-    public AnalysisDays? Against(AnalysisCompare compare)
+    public AnalysisDays? GetComparisonDays(AnalysisCompare compare)
     {
         if (compare is AnalysisCompare.None)
             return null;
         var length = End.DayNumber - From.DayNumber + 1;
-        return compare is AnalysisCompare.YearBefore ? Back(12)
-            : From.Day == 1 && EndsMonth(End) ? Back(((End.Year - From.Year) * 12) + End.Month - From.Month + 1)
+        return compare is AnalysisCompare.YearBefore ? ShiftBack(12)
+            : From.Day == 1 && IsMonthEnd(End) ? ShiftBack(((End.Year - From.Year) * 12) + End.Month - From.Month + 1)
             : new(From.AddDays(-length), To.AddDays(-length), End.AddDays(-length));
     }
 
     /// <summary>Formats the days as people say them: 2026年11月, 2026年第3季度, 2026年11月9日至11月15日.</summary>
-    public string InWords() =>
-        (From, To) == Rhythm.Year.Around(From) ? $"{From.Year}年"
-        : (From, To) == Rhythm.Quarter.Around(From) ? $"{From.Year}年第{(From.Month + 2) / 3}季度"
-        : (From, To) == Rhythm.Month.Around(From) ? $"{From.Year}年{From.Month}月"
+    public string Describe() =>
+        (From, To) == Rhythm.Year.PeriodContaining(From) ? $"{From.Year}年"
+        : (From, To) == Rhythm.Quarter.PeriodContaining(From) ? $"{From.Year}年第{(From.Month + 2) / 3}季度"
+        : (From, To) == Rhythm.Month.PeriodContaining(From) ? $"{From.Year}年{From.Month}月"
         : From == To ? BeijingTime.InChinese(From)
         : $"{BeijingTime.InChinese(From)}至{(From.Year == To.Year ? $"{To.Month}月{To.Day}日" : BeijingTime.InChinese(To))}";
 
-    private AnalysisDays Back(int months)
+    private AnalysisDays ShiftBack(int months)
     {
-        return new(From.AddMonths(-months), Last(To), Last(End));
+        return new(From.AddMonths(-months), ShiftEndDay(To), ShiftEndDay(End));
 
-        DateOnly Last(DateOnly day) => EndsMonth(day) ? Rhythm.Month.Around(day.AddMonths(-months)).To : day.AddMonths(-months);
+        DateOnly ShiftEndDay(DateOnly day) => IsMonthEnd(day) ? Rhythm.Month.PeriodContaining(day.AddMonths(-months)).To : day.AddMonths(-months);
     }
 
-    private static bool EndsMonth(DateOnly day) => day.AddDays(1).Day == 1;
+    private static bool IsMonthEnd(DateOnly day) => day.AddDays(1).Day == 1;
 }

@@ -17,8 +17,8 @@ internal sealed record AnalysisFile(string Agency, string Name, string? Days, IR
 {
     public string Title => Days is null ? Name : $"{Name}（{Days}）";
 
-    public static async Task<string> AgencyOf(Caller caller, IOfficers officers, CancellationToken ct) =>
-        (await officers.Organisation(caller.OrganisationId ?? "", ct))?.Name ?? caller.PostTitle;
+    public static async Task<string> FindAgencyName(Caller caller, IOfficers officers, CancellationToken ct) =>
+        (await officers.FindOrganisation(caller.OrganisationId ?? "", ct))?.Name ?? caller.PostTitle;
 
     public static FileContentHttpResult Download(byte[] content, string title, AnalysisFormat format) =>
         format is AnalysisFormat.Xlsx

@@ -14,7 +14,7 @@ internal static class AnalysisModule
     {
         var analysis = app.MapGroup("/api/analysis").WithTags("analysis");
         analysis.MapGet("/", Answer).Requires(Permission.ReadReports).WithSummary("自助分析：按所选维度和指标统计");
-        analysis.MapGet("/file", File).Requires(Permission.ReadReports).WithSummary("下载自助分析的结果");
+        analysis.MapGet("/file", DownloadFile).Requires(Permission.ReadReports).WithSummary("下载自助分析的结果");
     }
 
     private static async Task<Outcome<AnalysisAnswer>> Answer(
@@ -23,7 +23,7 @@ internal static class AnalysisModule
         CancellationToken ct
     )
     {
-        if (!(await analyst.Answer(asked.Question(), asked.Division, null, ct)).Try(out var answer, out var why))
+        if (!(await analyst.Answer(asked.ToQuestion(), asked.Division, null, ct)).Try(out var answer, out var why))
             return why;
         if (answer.Rows.Count <= MaxRows)
             return answer;
@@ -31,7 +31,7 @@ internal static class AnalysisModule
         return answer with { Rows = [.. answer.Rows.Take(MaxRows)], Notes = [.. answer.Notes, note] };
     }
 
-    private static async Task<Outcome<FileContentHttpResult>> File(
+    private static async Task<Outcome<FileContentHttpResult>> DownloadFile(
         [AsParameters] AnalysisAddress asked,
         Word<AnalysisFormat>? format,
         Analyst analyst,
@@ -43,11 +43,11 @@ internal static class AnalysisModule
         CancellationToken ct
     )
     {
-        if (!(await analyst.Answer(asked.Question(), asked.Division, null, ct)).Try(out var answer, out var why))
+        if (!(await analyst.Answer(asked.ToQuestion(), asked.Division, null, ct)).Try(out var answer, out var why))
             return why;
         await auditTrail.Record(new AuditRecord("analysis.export", "list", asked.Dataset!, $"导出分析：{answer.Title}"), ct);
-        var agency = await AnalysisFile.AgencyOf(caller.Current, officers, ct);
-        var file = new AnalysisFile(agency, divisions.Called(answer.Area) + answer.Title, null, [new(answer.Title, answer)], clock.GetUtcNow());
+        var agency = await AnalysisFile.FindAgencyName(caller.Current, officers, ct);
+        var file = new AnalysisFile(agency, divisions.GetAreaName(answer.Area) + answer.Title, null, [new(answer.Title, answer)], clock.GetUtcNow());
         return file.Download(format?.Value ?? AnalysisFormat.Xlsx);
     }
 }

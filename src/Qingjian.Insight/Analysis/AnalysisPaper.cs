@@ -9,9 +9,9 @@ internal static class AnalysisPaper
         MaxColumns = 6;
 
     public static byte[] Write(AnalysisFile file) =>
-        PaperWriter.Write(new("REPORT", file.Agency, file.Name, file.Days, [.. Blocks(file)]), PaperLook.Report, file.At);
+        PaperWriter.Write(new("REPORT", file.Agency, file.Name, file.Days, [.. BuildBlocks(file)]), PaperLook.Report, file.At);
 
-    private static IEnumerable<Block> Blocks(AnalysisFile file)
+    private static IEnumerable<Block> BuildBlocks(AnalysisFile file)
     {
         var definitions = new List<string>();
         foreach (var (at, section) in file.Sections.Index())
@@ -32,7 +32,7 @@ internal static class AnalysisPaper
                     chart is { Lying: true, Slices: null } ? Math.Clamp(24 + (5 * chart.Categories.Count * chart.Series.Count), 45, 150) : 60
                 );
             if (answer.Shape is not AnalysisShape.Figure && (answer.By.Count == 0 || answer.Total.Any(cell => cell.Now.Rows > 0 || cell.Before?.Rows > 0)))
-                foreach (var block in Tables(answer.Shape is AnalysisShape.Pivot ? AnalysisGrid.Crossed(answer) : AnalysisGrid.Of(answer), section.Heading))
+                foreach (var block in BuildTables(answer.Shape is AnalysisShape.Pivot ? AnalysisGrid.BuildCrossTable(answer) : AnalysisGrid.Of(answer), section.Heading))
                     yield return block;
             foreach (var note in answer.Notes)
                 yield return new Paragraph($"注：{note}");
@@ -44,17 +44,17 @@ internal static class AnalysisPaper
     }
 
     // A table that is wider than the page continues in another table.
-    private static IEnumerable<Block> Tables(AnalysisGrid grid, string heading)
+    private static IEnumerable<Block> BuildTables(AnalysisGrid grid, string heading)
     {
         List<IReadOnlyList<object>> rows = [grid.Heads, .. grid.Rows.SkipLast(1).Take(MaxRows), grid.Rows[^1]];
-        var cut = grid.Rows.Count - 1 > MaxRows ? $"（前{MaxRows}行，共{grid.Rows.Count - 1}行，全部见Excel文件）" : "";
-        foreach (var (at, figures) in Enumerable.Range(grid.Names, grid.Heads.Count - grid.Names).Chunk(MaxColumns).Index())
+        var truncationNote = grid.Rows.Count - 1 > MaxRows ? $"（前{MaxRows}行，共{grid.Rows.Count - 1}行，全部见Excel文件）" : "";
+        foreach (var (at, valueColumns) in Enumerable.Range(grid.Names, grid.Heads.Count - grid.Names).Chunk(MaxColumns).Index())
         {
-            List<int> columns = [.. Enumerable.Range(0, grid.Names), .. figures];
-            yield return new Paragraph(heading + (at > 0 ? "（续）" : cut), ParagraphKind.Caption);
+            List<int> columns = [.. Enumerable.Range(0, grid.Names), .. valueColumns];
+            yield return new Paragraph(heading + (at > 0 ? "（续）" : truncationNote), ParagraphKind.Caption);
             yield return new DataTable(
                 columns.ConvertAll(column => column < grid.Names ? 26 : 14),
-                [.. rows.Select(row => columns.ConvertAll(column => row[column] is decimal value ? AnalysisWords.Number(value) : $"{row[column]}"))],
+                [.. rows.Select(row => columns.ConvertAll(column => row[column] is decimal value ? AnalysisWords.FormatNumber(value) : $"{row[column]}"))],
                 grid.Names
             );
         }

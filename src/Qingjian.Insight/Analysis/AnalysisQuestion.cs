@@ -60,13 +60,13 @@ internal sealed record AnalysisQuestion(
 )
 {
     private const int MaxMeasures = 6;
-    private const int Longest = 4_000;
+    private const int MaxTotalLength = 4_000;
 
     /// <summary>Checks the question, independently of its dataset.</summary>
-    public Refusal? Fault() =>
-        CountQuestion.Parts(Measures, ',').Length > MaxMeasures ? Refusal.Of("analysis-measures", $"一次最多选{MaxMeasures}个指标，请去掉多余的。")
-        : Dataset.Length + Measures.Length + By.Length + Where.Length > Longest ? Refusal.Of("analysis-long", "条件太多，请去掉一些。")
-        : new CountQuestion(Where: Where).Conditions().Any(each => Periods.Has(each.Dimension))
+    public Refusal? Validate() =>
+        CountQuestion.SplitList(Measures, ',').Length > MaxMeasures ? Refusal.Of("analysis-measures", $"一次最多选{MaxMeasures}个指标，请去掉多余的。")
+        : Dataset.Length + Measures.Length + By.Length + Where.Length > MaxTotalLength ? Refusal.Of("analysis-long", "条件太多，请去掉一些。")
+        : new CountQuestion(Where: Where).ParseConditions().Any(each => Periods.IsPeriod(each.Dimension))
             ? Refusal.Of("analysis-time", "时间不能作为条件，请在“时段”里选择。")
         : Top < 0 || !Enum.IsDefined(Period) || !Enum.IsDefined(Compare) || !Enum.IsDefined(Shape)
             ? Refusal.Of("analysis-choice", "时段、比较、名次或者图形的选择不对，请重新选择。")
@@ -93,7 +93,7 @@ internal sealed record AnalysisAddress(
     string? Segment = null
 )
 {
-    public AnalysisQuestion Question() =>
+    public AnalysisQuestion ToQuestion() =>
         new(
             Dataset ?? "",
             Measures ?? "",

@@ -7,92 +7,92 @@ namespace Qingjian.Insight.Analysis;
 internal static class AnalysisRows
 {
     /// <summary>Whether the groups of the first measure are parts of its total.</summary>
-    public static bool AddsUp(Selection selection) =>
+    public static bool IsAdditive(Selection selection) =>
         selection.Measures[0].How is Aggregate.Count or Aggregate.Sum && !selection.By.Any(dimension => dimension.Several);
 
-    public static bool IsTime(Selection selection) => selection.By is [var first, ..] && Periods.Has(first.Key);
+    public static bool IsGroupedByTime(Selection selection) => selection.By is [var first, ..] && Periods.IsPeriod(first.Key);
 
-    public static IReadOnlyList<AnalysisCell> Total(Selection now, Selection? before) => Beside(now, [], Whole(now), before is null ? null : Whole(before));
+    public static IReadOnlyList<AnalysisCell> BuildTotals(Selection current, Selection? before) => PairCells(current, [], CountTotalCells(current), before is null ? null : CountTotalCells(before));
 
     /// <param name="expected">Members that have a row although nothing was counted under them.</param>
-    public static Outcome<List<AnalysisRow>> Of(Selection now, Selection? before, IEnumerable<Member> expected)
+    public static Outcome<List<AnalysisRow>> BuildRows(Selection current, Selection? before, IEnumerable<Member> expected)
     {
-        if (!now.Table().Try(out var table, out var why))
+        if (!current.Table().Try(out var table, out var why))
             return why;
         // With two dimensions, one of which is time, no group has a counterpart in the earlier period.
-        if (now.By.Count > 1 && now.By.Any(dimension => Periods.Has(dimension.Key)))
+        if (current.By.Count > 1 && current.By.Any(dimension => Periods.IsPeriod(dimension.Key)))
             before = null;
         CountedTable? earlier = null;
         if (before is not null && !before.Table().Try(out earlier, out why))
             return why;
-        var was = earlier?.Groups ?? [];
-        if (IsTime(now))
+        var earlierGroups = earlier?.Groups ?? [];
+        if (IsGroupedByTime(current))
             return table
-                .Groups.Select((group, at) => new AnalysisRow(group.Members, Beside(now, group.Members, group.Cells, Counterpart(group, at))))
-                .Select(Marked)
+                .Groups.Select((group, at) => new AnalysisRow(group.Members, PairCells(current, group.Members, group.Cells, FindCounterpart(group, at))))
+                .Select(MarkIfPartial)
                 .ToList();
 
-        var (has, had) = (table.Groups.ToDictionary(group => KeyOf(group.Members)), was.ToDictionary(group => KeyOf(group.Members)));
+        var (currentByKey, earlierByKey) = (table.Groups.ToDictionary(group => KeyOf(group.Members)), earlierGroups.ToDictionary(group => KeyOf(group.Members)));
         return table
-            .Groups.Concat(was)
+            .Groups.Concat(earlierGroups)
             .Select(group => group.Members)
             .Concat(expected.Select(IReadOnlyList<Member> (member) => [member]))
             .DistinctBy(KeyOf)
             .Select(members => new AnalysisRow(
                 members,
-                Beside(now, members, CellsOf(now, has, members), before is null ? null : CellsOf(before, had, members))
+                PairCells(current, members, CellsOf(current, currentByKey, members), before is null ? null : CellsOf(before, earlierByKey, members))
             ))
             .OrderByDescending(row => row.Cells[0].Now.Value)
             .ToList();
 
         // The first and last period of each side may be cut short, and a week is not compared with one day of another.
-        IReadOnlyList<CountedCell>? Counterpart(CountedGroup group, int at)
+        IReadOnlyList<CountedCell>? FindCounterpart(CountedGroup group, int at)
         {
-            if (was.ElementAtOrDefault(at) is not { } then)
+            if (earlierGroups.ElementAtOrDefault(at) is not { } earlierGroup)
                 return null;
-            var (own, other) = (Length(now.DaysOf(group.Members)), Length(before!.DaysOf(then.Members)));
-            return Math.Abs(own - other) * 10 <= Math.Max(own, other) ? then.Cells : null;
+            var (currentLength, earlierLength) = (Length(current.DaysOf(group.Members)), Length(before!.DaysOf(earlierGroup.Members)));
+            return Math.Abs(currentLength - earlierLength) * 10 <= Math.Max(currentLength, earlierLength) ? earlierGroup.Cells : null;
         }
     }
 
     /// <summary>Returns the rows with share and rank filled in, where requested.</summary>
-    public static List<AnalysisRow> Placed(Selection selection, List<AnalysisRow> rows, decimal? total, bool share, bool rank)
+    public static List<AnalysisRow> AddShareAndRank(Selection selection, List<AnalysisRow> rows, decimal? total, bool share, bool rank)
     {
-        var places = new Dictionary<decimal, int>();
-        foreach (var (at, value) in rows.Select(row => Ranked(selection, row)).OfType<decimal>().OrderDescending().Index())
-            places.TryAdd(value, at + 1);
+        var ranks = new Dictionary<decimal, int>();
+        foreach (var (at, value) in rows.Select(row => GetRankValue(selection, row)).OfType<decimal>().OrderDescending().Index())
+            ranks.TryAdd(value, at + 1);
         return rows.ConvertAll(row =>
             row with
             {
                 Share = share ? AnalysisCell.Percent(row.Cells[0].Now.Value, total) : null,
-                Rank = rank && Ranked(selection, row) is { } value ? places[value] : null,
+                Rank = rank && GetRankValue(selection, row) is { } value ? ranks[value] : null,
             }
         );
     }
 
     /// <summary>The value by which a row is ranked. A period has none where it is partly unknown, or where its count is cut short.</summary>
-    public static decimal? Ranked(Selection selection, AnalysisRow row)
+    public static decimal? GetRankValue(Selection selection, AnalysisRow row)
     {
-        if (!IsTime(selection))
+        if (!IsGroupedByTime(selection))
             return row.Cells[0].Now.Value;
-        var cut =
+        var isCutShort =
             selection is { Question.From: not null, Measures: [{ How: Aggregate.Count or Aggregate.Sum }, ..] }
-            && Periods.DaysOf(selection.By[0].Key, row.Members[0]) is { } whole
-            && Length(selection.DaysOf(row.Members)) * 10 < Length(whole) * 9;
-        return cut || row.Cells[0].Partial ? null : row.Cells[0].Now.Value;
+            && Periods.DaysOf(selection.By[0].Key, row.Members[0]) is { } fullPeriod
+            && Length(selection.DaysOf(row.Members)) * 10 < Length(fullPeriod) * 9;
+        return isCutShort || row.Cells[0].Partial ? null : row.Cells[0].Now.Value;
     }
 
     public static (string First, string Last) KeyOf(IReadOnlyList<Member> members) => (members[0].Key, members[^1].Key);
 
-    private static IReadOnlyList<CountedCell> Whole(Selection selection) => selection.Cells(new([], [.. selection.Rows]));
+    private static IReadOnlyList<CountedCell> CountTotalCells(Selection selection) => selection.CountCells(new([], [.. selection.Rows]));
 
     private static IReadOnlyList<CountedCell> CellsOf(Selection selection, Dictionary<(string, string), CountedGroup> groups, IReadOnlyList<Member> members) =>
-        groups.GetValueOrDefault(KeyOf(members))?.Cells ?? selection.Cells(new(members, []));
+        groups.GetValueOrDefault(KeyOf(members))?.Cells ?? selection.CountCells(new(members, []));
 
     private static int Length((DateOnly From, DateOnly To) days) => days.To.DayNumber - days.From.DayNumber + 1;
 
     // Marks a partial period in its name, because chart, table and exports all show the name.
-    private static AnalysisRow Marked(AnalysisRow row) =>
+    private static AnalysisRow MarkIfPartial(AnalysisRow row) =>
         row.Cells[0] is { Partial: true, Now.Value: not null }
             ? row with
             {
@@ -100,10 +100,10 @@ internal static class AnalysisRows
             }
             : row;
 
-    private static List<AnalysisCell> Beside(
+    private static List<AnalysisCell> PairCells(
         Selection selection,
         IReadOnlyList<Member> members,
-        IReadOnlyList<CountedCell> now,
+        IReadOnlyList<CountedCell> current,
         IReadOnlyList<CountedCell>? before
-    ) => [.. selection.Measures.Select((measure, at) => AnalysisCell.Of(measure, now[at], before?[at], !selection.IsCovered(measure, members)))];
+    ) => [.. selection.Measures.Select((measure, at) => AnalysisCell.Of(measure, current[at], before?[at], !selection.IsCovered(measure, members)))];
 }

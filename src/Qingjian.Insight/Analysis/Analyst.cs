@@ -10,97 +10,97 @@ internal sealed class Analyst(Counter counter, SharedDimensions shared, IDivisio
     /// <param name="until">Last day of a report, from which relative periods are counted; null for today.</param>
     public async Task<Outcome<AnalysisAnswer>> Answer(AnalysisQuestion question, string? division, DateOnly? until, CancellationToken ct)
     {
-        if (question.Fault() is { } fault)
+        if (question.Validate() is { } fault)
             return fault;
-        if (!divisions.Within(caller.Current, division).Try(out var area, out var why))
+        if (!divisions.ResolveArea(caller.Current, division).Try(out var area, out var why))
             return why;
         var today = BeijingTime.DayOf(clock.GetUtcNow());
-        var dated = counter.Models.Any(model => model.Key == question.Dataset && model.DayWord is not null);
+        var hasDates = counter.Models.Any(model => model.Key == question.Dataset && model.DayWord is not null);
         AnalysisDays? days = null;
         if (
-            dated
+            hasDates
             && !AnalysisDays
                 .Of(question.Period, question.From, question.To, until < today ? until.Value.AddDays(1) : today, until ?? today)
                 .Try(out days, out why)
         )
             return why;
-        var asked = new CountQuestion(question.Measures, question.By, question.Where, area, days?.From, days?.To, caller.Segment);
-        if (!(await counter.Select(question.Dataset, asked, ct)).Try(out var now, out why))
+        var countQuestion = new CountQuestion(question.Measures, question.By, question.Where, area, days?.From, days?.To, caller.Segment);
+        if (!(await counter.Select(question.Dataset, countQuestion, ct)).Try(out var current, out why))
             return why;
-        var earlier = days?.Against(question.Compare);
+        var earlier = days?.GetComparisonDays(question.Compare);
         Selection? before = null;
         if (
             earlier is not null
-            && !(await counter.Select(question.Dataset, asked with { From = earlier.From, To = earlier.To }, ct)).Try(out before, out why)
+            && !(await counter.Select(question.Dataset, countQuestion with { From = earlier.From, To = earlier.To }, ct)).Try(out before, out why)
         )
             return why;
 
         before = before is null ? null : before with { IsBaseline = true };
         string[] scope =
         [
-            divisions.Called(area),
-            days is null ? $"{BeijingTime.InChinese(today)}的现状" : days.InWords(),
-            .. Conditions(now),
-            .. earlier is null ? Array.Empty<string>() : [$"{question.Compare.InChinese()}为{earlier.InWords()}"],
+            divisions.GetAreaName(area),
+            days is null ? $"{BeijingTime.InChinese(today)}的现状" : days.Describe(),
+            .. DescribeConditions(current),
+            .. earlier is null ? Array.Empty<string>() : [$"{question.Compare.InChinese()}为{earlier.Describe()}"],
         ];
-        return Answer(question, now, before, area, string.Join(" · ", scope));
+        return BuildAnswer(question, current, before, area, string.Join(" · ", scope));
     }
 
-    private Outcome<AnalysisAnswer> Answer(AnalysisQuestion question, Selection now, Selection? before, string area, string scope)
+    private Outcome<AnalysisAnswer> BuildAnswer(AnalysisQuestion question, Selection current, Selection? before, string area, string scope)
     {
-        var (total, against) = (AnalysisRows.Total(now, before), before is null ? null : question.Compare.InChinese());
-        var (sum, notes, words) = (total[0].Now.Value, new List<string>(), AnalysisWords.OfTotals(now, total, against).ToList());
-        if ((now.Note("这段时间") ?? before?.Note(against!)) is { } begun)
-            notes.Add(begun);
+        var (total, comparisonName) = (AnalysisRows.BuildTotals(current, before), before is null ? null : question.Compare.InChinese());
+        var (sum, notes, words) = (total[0].Now.Value, new List<string>(), AnalysisWords.DescribeTotals(current, total, comparisonName).ToList());
+        if ((current.Note("这段时间") ?? before?.Note(comparisonName!)) is { } coverageNote)
+            notes.Add(coverageNote);
         List<AnalysisRow> down = [],
             across = [];
-        if (now.By.Count > 0)
+        if (current.By.Count > 0)
         {
-            if (!Along(0, now, before, area).Try(out down, out var why))
+            if (!GroupByDimension(0, current, before, area).Try(out down, out var why))
                 return why;
-            words.AddRange(AnalysisWords.OfGroups(now with { By = [now.By[0]] }, down, sum, against));
+            words.AddRange(AnalysisWords.DescribeGroups(current with { By = [current.By[0]] }, down, sum, comparisonName));
         }
         var rows = down;
-        if (now.By.Count > 1)
+        if (current.By.Count > 1)
         {
-            if (!Along(1, now, null, area).Try(out across, out var why) || !AnalysisRows.Of(now, before, []).Try(out rows, out why))
+            if (!GroupByDimension(1, current, null, area).Try(out across, out var why) || !AnalysisRows.BuildRows(current, before, []).Try(out rows, out why))
                 return why;
-            words.AddRange(AnalysisWords.OfGroups(now with { By = [now.By[1]] }, across, sum, null));
+            words.AddRange(AnalysisWords.DescribeGroups(current with { By = [current.By[1]] }, across, sum, null));
         }
 
-        if (question.Share && now.By.Count > 0 && !AnalysisRows.AddsUp(now))
-            notes.Add($"各项的{now.Measures[0].Title}相加不等于合计，不算占比。");
-        rows = AnalysisRows.Placed(now, rows, sum, question.Share && AnalysisRows.AddsUp(now), question.Rank);
-        var whole = question.Top == 0 || question.Top >= down.Count || AnalysisRows.IsTime(now);
-        if (!whole)
+        if (question.Share && current.By.Count > 0 && !AnalysisRows.IsAdditive(current))
+            notes.Add($"各项的{current.Measures[0].Title}相加不等于合计，不算占比。");
+        rows = AnalysisRows.AddShareAndRank(current, rows, sum, question.Share && AnalysisRows.IsAdditive(current), question.Rank);
+        var hasAllGroups = question.Top == 0 || question.Top >= down.Count || AnalysisRows.IsGroupedByTime(current);
+        if (!hasAllGroups)
         {
-            notes.Add($"{now.By[0].Title}共{down.Count}项，只看前{question.Top}项；合计是全部的。");
+            notes.Add($"{current.By[0].Title}共{down.Count}项，只看前{question.Top}项；合计是全部的。");
             down = down[..question.Top];
         }
         var order = down.Index().ToDictionary(each => each.Item.Members[0].Key, each => each.Index);
         rows = [.. rows.Where(row => order.ContainsKey(row.Members[0].Key)).OrderBy(row => order[row.Members[0].Key])];
 
-        var plots = new AnalysisPlots(now, notes);
-        var mapped = now.By is [var only] && Parts(only, area).Count > 0;
-        var undivided = !mapped && now.By is [var one] && SharedDimensions.IsArea(one.Key) && divisions.Find(area)?.Level is not (null or "province");
-        var shape = plots.Fit(question.Shape, rows, mapped, undivided, whole);
+        var plots = new AnalysisPlots(current, notes);
+        var mapped = current.By is [var only] && ListSubareas(only, area).Count > 0;
+        var undivided = !mapped && current.By is [var one] && SharedDimensions.IsArea(one.Key) && divisions.Find(area)?.Level is not (null or "province");
+        var shape = plots.ChooseShape(question.Shape, rows, mapped, undivided, hasAllGroups);
         var plot =
             shape is AnalysisShape.Figure or AnalysisShape.Table ? new AnalysisPlot([], [], [])
-            : now.By.Count == 1 ? plots.Of(shape, rows, against)
-            : plots.Of(shape, rows, down, across);
+            : current.By.Count == 1 ? plots.BuildPlot(shape, rows, comparisonName)
+            : plots.BuildPlot(shape, rows, down, across);
         var title =
-            string.Join('、', now.Measures.Select(measure => measure.Title))
-            + (now.By.Count == 0 ? "" : $"（按{string.Join('、', now.By.Select(dimension => dimension.Title))}）");
+            string.Join('、', current.Measures.Select(measure => measure.Title))
+            + (current.By.Count == 0 ? "" : $"（按{string.Join('、', current.By.Select(dimension => dimension.Title))}）");
         return new AnalysisAnswer(
             title,
             scope,
             area,
-            now.Question.From,
-            now.Question.To,
-            against,
+            current.Question.From,
+            current.Question.To,
+            comparisonName,
             shape,
-            [.. now.By.Select(DimensionHead.Of)],
-            [.. now.Measures.Select(MeasureHead.Of)],
+            [.. current.By.Select(DimensionHead.Of)],
+            [.. current.Measures.Select(MeasureHead.Of)],
             rows,
             total,
             plot
@@ -112,25 +112,25 @@ internal sealed class Analyst(Counter counter, SharedDimensions shared, IDivisio
     }
 
     // Groups by only one of the dimensions. A county with no activity still gets a row, unless a condition excludes it.
-    private Outcome<List<AnalysisRow>> Along(int at, Selection now, Selection? before, string area)
+    private Outcome<List<AnalysisRow>> GroupByDimension(int at, Selection current, Selection? before, string area)
     {
-        var (dimension, chosen) = (now.By[at], now.Question.Conditions().Where(each => SharedDimensions.IsArea(each.Dimension)).ToList());
-        var expected = Parts(dimension, area).Where(part => chosen.TrueForAll(each => each.Holds(part)));
-        return AnalysisRows.Of(now with { By = [dimension] }, before is null ? null : before with { By = [dimension] }, expected);
+        var (dimension, areaConditions) = (current.By[at], current.Question.ParseConditions().Where(each => SharedDimensions.IsArea(each.Dimension)).ToList());
+        var expected = ListSubareas(dimension, area).Where(part => areaConditions.TrueForAll(each => each.Matches(part)));
+        return AnalysisRows.BuildRows(current with { By = [dimension] }, before is null ? null : before with { By = [dimension] }, expected);
     }
 
-    private List<Member> Parts(Dimension dimension, string area) =>
+    private List<Member> ListSubareas(Dimension dimension, string area) =>
         [.. divisions.PartsOf(area).Where(part => part.Level == dimension.Key).Select(part => new Member(part.Code, part.Name))];
 
-    private IEnumerable<string> Conditions(Selection selection)
+    private IEnumerable<string> DescribeConditions(Selection selection)
     {
-        var dimensions = shared.Of(selection.Model);
-        foreach (var condition in selection.Question.Conditions())
+        var dimensions = shared.ListDimensions(selection.Model);
+        foreach (var condition in selection.Question.ParseConditions())
         {
             var (key, members) = (condition.Dimension, condition.Members);
             var dimension = dimensions.First(each => each.Key == key);
-            var found = selection.Rows.SelectMany(dimension.Of).Where(condition.Holds).DistinctBy(member => member.Key);
-            var names = SharedDimensions.IsArea(key) ? members.Select(divisions.Called).ToList() : [.. found.Select(member => member.Name).Order()];
+            var found = selection.Rows.SelectMany(dimension.Of).Where(condition.Matches).DistinctBy(member => member.Key);
+            var names = SharedDimensions.IsArea(key) ? members.Select(divisions.GetAreaName).ToList() : [.. found.Select(member => member.Name).Order()];
             yield return $"{dimension.Title}：{string.Join('、', names)}{(names.Count < members.Count ? $"（所选{members.Count}项中有记录的{names.Count}项）" : "")}";
         }
         if (caller.Segment is { Length: > 0 } label)

@@ -19,7 +19,7 @@ internal enum Rhythm
 internal static class Rhythms
 {
     /// <summary>The first and last day of the period that contains a day. A week begins on Monday.</summary>
-    public static (DateOnly From, DateOnly To) Around(this Rhythm rhythm, DateOnly day)
+    public static (DateOnly From, DateOnly To) PeriodContaining(this Rhythm rhythm, DateOnly day)
     {
         var monday = day.AddDays(-(((int)day.DayOfWeek + 6) % 7));
         var months = rhythm switch
@@ -33,5 +33,5 @@ internal static class Rhythms
     }
 
     /// <summary>The last period that ended before a day.</summary>
-    public static (DateOnly From, DateOnly To) Before(this Rhythm rhythm, DateOnly day) => rhythm.Around(rhythm.Around(day).From.AddDays(-1));
+    public static (DateOnly From, DateOnly To) PeriodBefore(this Rhythm rhythm, DateOnly day) => rhythm.PeriodContaining(rhythm.PeriodContaining(day).From.AddDays(-1));
 }

@@ -22,19 +22,19 @@ internal sealed class WatchAnnouncements(InsightDb db, Workflow<Announcement> wo
 {
     public async Task Run(CancellationToken ct)
     {
-        foreach (var notice in await db.Set<Announcement>().AsNoTracking().Running().ToListAsync(ct))
+        foreach (var notice in await db.Set<Announcement>().AsNoTracking().WhereRunning().ToListAsync(ct))
             if (await Why(notice, ct) is { } why)
                 await workflow.RunOnEach<EndAnnouncement, EndAnnouncement.Why>([notice.Id], now => now.State == notice.State ? why : null, ct);
     }
 
     private async Task<EndAnnouncement.Why?> Why(Announcement notice, CancellationToken ct)
     {
-        var (file, over) = (await cases.Announceable(notice.CaseId, ct), notice.LastDay < db.Today);
+        var (file, expired) = (await cases.FindAnnounceable(notice.CaseId, ct), notice.LastDay < db.Today);
         var hearing = notice.Kind == AnnouncementKind.Hearing;
-        var wanted = hearing ? file?.Hearing?.PaperId == notice.PaperId : file?.Unserved.Any(paper => paper.PaperId == notice.PaperId) == true;
-        if (!over && await db.Publications.Withholding(notice.CaseId).AnyAsync(ct))
+        var stillNeeded = hearing ? file?.Hearing?.PaperId == notice.PaperId : file?.Unserved.Any(paper => paper.PaperId == notice.PaperId) == true;
+        if (!expired && await db.Publications.WhereWithheld(notice.CaseId).AnyAsync(ct))
             return new(AnnouncementState.TakenDown, "决定不予公开，撤下公告");
-        return (hearing, over, wanted) switch
+        return (hearing, expired, stillNeeded) switch
         {
             (true, true, _) => new(AnnouncementState.Ended, "听证日期已过，公告结束"),
             (true, false, false) => new(AnnouncementState.Ended, "听证已举行、改期或者取消，公告结束"),

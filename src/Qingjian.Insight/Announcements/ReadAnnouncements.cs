@@ -38,11 +38,11 @@ internal static class ReadAnnouncements
     private static readonly Orders<Announcement> Order = new("-posted") { ["posted"] = a => a.PostedAt };
 
     /// <summary>Notices that are being shown, or are waiting for their service to be recorded.</summary>
-    public static IQueryable<Announcement> Running(this IQueryable<Announcement> all) =>
+    public static IQueryable<Announcement> WhereRunning(this IQueryable<Announcement> all) =>
         all.Where(a => a.State == AnnouncementState.Shown || a.State == AnnouncementState.Ran);
 
     /// <summary>Filters by date instead of relying on the job that ends notices, so that no notice is shown after its last day.</summary>
-    public static async Task<Ok<Page<Shown>>> Public([AsParameters] ListQuery query, InsightDb db, CancellationToken ct)
+    public static async Task<Ok<Page<Shown>>> ListPublic([AsParameters] ListQuery query, InsightDb db, CancellationToken ct)
     {
         var today = db.Today;
         return TypedResults.Ok(

@@ -12,42 +12,42 @@ internal static class BoardTemplates
 
     public static readonly IReadOnlyList<Board> All =
     [
-        Of("overview", "总览", AnalysisPeriod.ThisMonth, [.. Blocks.Select((block, at) => new BoardPiece("", at % 2 == 0 ? 7 : 5, 2, null, false, block))]),
-        Of(
+        CreateBoard("overview", "总览", AnalysisPeriod.ThisMonth, [.. Blocks.Select((block, at) => new BoardPiece("", at % 2 == 0 ? 7 : 5, 2, null, false, block))]),
+        CreateBoard(
             "weekly",
             "执法工作周报",
             AnalysisPeriod.LastWeek,
             [
-                .. Headlines(Before),
-                Piece("每日检查", 6, Bar, "inspections", "count,found", "day"),
-                Piece("各区县检查", 6, Bar, "inspections", "count", "county", Before),
-                Piece("举报反映的问题", 6, Bar, "complaints", "count", "kind", Before),
-                Piece("各区县电子督办", 6, Table, "orders", "count,in-time-rate", "county"),
+                .. HeadlinePieces(Before),
+                CreatePiece("每日检查", 6, Bar, "inspections", "count,found", "day"),
+                CreatePiece("各区县检查", 6, Bar, "inspections", "count", "county", Before),
+                CreatePiece("举报反映的问题", 6, Bar, "complaints", "count", "kind", Before),
+                CreatePiece("各区县电子督办", 6, Table, "orders", "count,in-time-rate", "county"),
             ]
         ),
-        Of(
+        CreateBoard(
             "monthly",
             "执法工作月报",
             AnalysisPeriod.LastMonth,
             [
-                .. Headlines(Before),
-                Piece("各区县检查", 6, Map, "inspections", "count", "county"),
-                Piece("线索来源", 6, Pie, "clues", "count", "source"),
-                Piece("各区县决定（含不予处罚）", 6, Table, "decisions", "count,fines", "county"),
-                Piece("各区县电子督办", 6, Bar, "orders", "count", "county", Before),
-                Piece("本年逐月立案", 12, Line, "cases", "count", "month", YearBefore, AnalysisPeriod.ThisYear),
+                .. HeadlinePieces(Before),
+                CreatePiece("各区县检查", 6, Map, "inspections", "count", "county"),
+                CreatePiece("线索来源", 6, Pie, "clues", "count", "source"),
+                CreatePiece("各区县决定（含不予处罚）", 6, Table, "decisions", "count,fines", "county"),
+                CreatePiece("各区县电子督办", 6, Bar, "orders", "count", "county", Before),
+                CreatePiece("本年逐月立案", 12, Line, "cases", "count", "month", YearBefore, AnalysisPeriod.ThisYear),
             ]
         ),
-        Of("quarterly", "执法工作季报", AnalysisPeriod.LastQuarter, [.. Headlines(YearBefore), .. Review()]),
-        Of(
+        CreateBoard("quarterly", "执法工作季报", AnalysisPeriod.LastQuarter, [.. HeadlinePieces(YearBefore), .. ReviewPieces()]),
+        CreateBoard(
             "yearly",
             "执法工作年报",
             AnalysisPeriod.ThisYear,
             [
-                .. Headlines(YearBefore),
-                .. Review(),
-                Piece("各行业决定（含不予处罚）", 6, Bar, "decisions", "count", "industry"),
-                Piece("各区县办案时长", 6, Table, "decisions", "median-days,p90-days", "county"),
+                .. HeadlinePieces(YearBefore),
+                .. ReviewPieces(),
+                CreatePiece("各行业决定（含不予处罚）", 6, Bar, "decisions", "count", "industry"),
+                CreatePiece("各区县办案时长", 6, Table, "decisions", "median-days,p90-days", "county"),
             ]
         ),
     ];
@@ -56,26 +56,26 @@ internal static class BoardTemplates
     public static async Task<Board?> FindBoard(this InsightDb db, string id, CancellationToken ct) =>
         All.FirstOrDefault(board => board.Id == id) ?? await db.Set<Board>().FirstOrDefaultAsync(board => board.Id == id, ct);
 
-    private static BoardPiece[] Headlines(AnalysisCompare compare) =>
+    private static BoardPiece[] HeadlinePieces(AnalysisCompare compare) =>
         [
-            Piece("现场检查", 3, Figure, "inspections", "count", "", compare),
-            Piece("信访举报", 3, Figure, "complaints", "count", "", compare),
-            Piece("立案", 3, Figure, "cases", "count", "", compare),
-            Piece("罚款（不含当场处罚）", 3, Figure, "decisions", "fines", "", compare),
+            CreatePiece("现场检查", 3, Figure, "inspections", "count", "", compare),
+            CreatePiece("信访举报", 3, Figure, "complaints", "count", "", compare),
+            CreatePiece("立案", 3, Figure, "cases", "count", "", compare),
+            CreatePiece("罚款（不含当场处罚）", 3, Figure, "decisions", "fines", "", compare),
         ];
 
-    private static BoardPiece[] Review() =>
+    private static BoardPiece[] ReviewPieces() =>
         [
-            Piece("逐月检查", 6, Line, "inspections", "count", "month", YearBefore),
-            Piece("各区县立案", 6, Map, "cases", "count", "county"),
-            Piece("各类检查的发现率", 6, Bar, "inspections", "find-rate", "trigger"),
-            Piece("线索来源", 6, Pie, "clues", "count", "source"),
-            Piece("各区县逐月电子督办", 12, Pivot, "orders", "count", "county,month"),
-            Piece("各区县举报办理", 6, Table, "complaints", "count,in-time-rate", "county"),
-            Piece("各区县问题整改", 6, Table, "problems", "count,closed-rate", "county"),
+            CreatePiece("逐月检查", 6, Line, "inspections", "count", "month", YearBefore),
+            CreatePiece("各区县立案", 6, Map, "cases", "count", "county"),
+            CreatePiece("各类检查的发现率", 6, Bar, "inspections", "find-rate", "trigger"),
+            CreatePiece("线索来源", 6, Pie, "clues", "count", "source"),
+            CreatePiece("各区县逐月电子督办", 12, Pivot, "orders", "count", "county,month"),
+            CreatePiece("各区县举报办理", 6, Table, "complaints", "count,in-time-rate", "county"),
+            CreatePiece("各区县问题整改", 6, Table, "problems", "count,closed-rate", "county"),
         ];
 
-    private static Board Of(string id, string title, AnalysisPeriod period, IReadOnlyList<BoardPiece> pieces) =>
+    private static Board CreateBoard(string id, string title, AnalysisPeriod period, IReadOnlyList<BoardPiece> pieces) =>
         new()
         {
             Id = id,
@@ -84,7 +84,7 @@ internal static class BoardTemplates
             Pieces = pieces,
         };
 
-    private static BoardPiece Piece(
+    private static BoardPiece CreatePiece(
         string title,
         int width,
         AnalysisShape shape,
@@ -92,14 +92,14 @@ internal static class BoardTemplates
         string measures,
         string by,
         AnalysisCompare compare = None,
-        AnalysisPeriod? own = null
+        AnalysisPeriod? ownPeriod = null
     ) =>
         new(
             title,
             width,
             shape is Figure ? 1 : 3,
-            new(dataset, measures, by, "", own ?? AnalysisPeriod.ThisYear, null, null, compare, shape is Pie, shape is Map, 0, shape),
-            own is not null,
+            new(dataset, measures, by, "", ownPeriod ?? AnalysisPeriod.ThisYear, null, null, compare, shape is Pie, shape is Map, 0, shape),
+            ownPeriod is not null,
             ""
         );
 }

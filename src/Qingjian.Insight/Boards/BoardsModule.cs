@@ -10,7 +10,7 @@ internal static class BoardsModule
         services
             .AddSingleton(new KindWord(Board.Type, "看板"))
             .AddMessageKind(MakeIssue.Message, "定时报告")
-            .AddScoped<PutOutBoard>()
+            .AddScoped<ExportBoard>()
             .AddScoped<MakeIssue>()
             .AddRecurring<MakeDueIssues>(MakeDueIssues.Every);
 
@@ -25,10 +25,10 @@ internal static class BoardsModule
     public static void MapBoards(this IEndpointRouteBuilder app)
     {
         var boards = app.MapGroup("/api/boards").WithTags("boards");
-        KeepBoards.Map(boards);
-        boards.MapGet("/{id}/file", PutOutBoard.Handle).Requires(Permission.ReadReports).WithSummary("下载看板");
+        ManageBoards.Map(boards);
+        boards.MapGet("/{id}/file", ExportBoard.Handle).Requires(Permission.ReadReports).WithSummary("下载看板");
         ChooseHome.Map(app.MapGroup("/api/home-board").WithTags("boards"));
-        KeepSchedules.Map(app.MapGroup("/api/board-schedules").WithTags("boards"));
+        ManageSchedules.Map(app.MapGroup("/api/board-schedules").WithTags("boards"));
         ReadIssues.Map(app.MapGroup("/api/board-issues").WithTags("boards"));
     }
 }

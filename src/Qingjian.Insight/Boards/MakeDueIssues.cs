@@ -12,7 +12,7 @@ internal sealed class MakeDueIssues(InsightDb db, IPostHolders holders, IService
         foreach (var schedule in await db.Set<BoardSchedule>().AsNoTracking().Where(each => each.DueOn <= today).ToListAsync(ct))
             try
             {
-                await Make(schedule, ct);
+                await MakeAsOwner(schedule, ct);
             }
             catch (DbUpdateConcurrencyException)
             { /* another process made it, or its owner ended it */
@@ -23,20 +23,20 @@ internal sealed class MakeDueIssues(InsightDb db, IPostHolders holders, IService
             }
     }
 
-    private async Task Make(BoardSchedule schedule, CancellationToken ct)
+    private async Task MakeAsOwner(BoardSchedule schedule, CancellationToken ct)
     {
         await using var scope = scopes.AsSystem();
-        var own = scope.ServiceProvider.GetRequiredService<InsightDb>();
-        own.Attach(schedule);
+        var scopedDb = scope.ServiceProvider.GetRequiredService<InsightDb>();
+        scopedDb.Attach(schedule);
         Refusal? why = Refusal.Of("schedule-post", "设定时所在的岗位已经结束，或者账号已停用。请取消这项定时，在现在的岗位上重新设定。");
-        if (await holders.Of(schedule.PostId, ct) is { } owner && owner.May(Permission.ReadReports))
+        if (await holders.FindCaller(schedule.PostId, ct) is { } owner && owner.May(Permission.ReadReports))
         {
             scope.ServiceProvider.GetRequiredService<CallerContext>().Current = owner;
-            why = await scope.ServiceProvider.GetRequiredService<MakeIssue>().Of(schedule, ct);
+            why = await scope.ServiceProvider.GetRequiredService<MakeIssue>().MakeDueIssue(schedule, ct);
         }
         if (why is null || why.Message == schedule.Halted)
             return;
         schedule.Halted = why.Message;
-        await own.Commit(new AuditRecord("board.halt", Board.Type, schedule.BoardId, $"定时报告“{schedule.Title}”未能生成") { Reason = why.Message }, ct);
+        await scopedDb.Commit(new AuditRecord("board.halt", Board.Type, schedule.BoardId, $"定时报告“{schedule.Title}”未能生成") { Reason = why.Message }, ct);
     }
 }

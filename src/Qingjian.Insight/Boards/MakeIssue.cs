@@ -4,19 +4,19 @@ using Qingjian.Platform.Messaging.Messages;
 namespace Qingjian.Insight.Boards;
 
 /// <summary>Makes the due issue, as the caller. The files, the message and the next due day are saved in one commit.</summary>
-internal sealed class MakeIssue(InsightDb db, PutOutBoard output, LiveSignals live)
+internal sealed class MakeIssue(InsightDb db, ExportBoard output, LiveSignals live)
 {
     public const string Message = "board.issued",
         Topic = "board-issues";
 
     /// <returns>Why the issue cannot be made; null on success.</returns>
-    public async Task<Refusal?> Of(BoardSchedule schedule, CancellationToken ct)
+    public async Task<Refusal?> MakeDueIssue(BoardSchedule schedule, CancellationToken ct)
     {
         if (await db.FindBoard(schedule.BoardId, ct) is not { } board)
             return Refusal.Of("schedule-board", "看板已被删除。请取消这项定时，另选看板。");
-        var (from, to) = schedule.Rhythm.Before(schedule.DueOn);
+        var (from, to) = schedule.Rhythm.PeriodBefore(schedule.DueOn);
         var days = new AnalysisDays(from, to, to);
-        if (!(await output.Of(board, days, null, to, ct)).Try(out var file, out var why))
+        if (!(await output.BuildReport(board, days, null, to, ct)).Try(out var file, out var why))
             return why;
         var issue = new BoardIssue
         {
@@ -29,13 +29,13 @@ internal sealed class MakeIssue(InsightDb db, PutOutBoard output, LiveSignals li
             FromDay = from,
             ToDay = to,
             MadeAt = db.Now,
-            Sections = [.. file.Sections.Select(InWords)],
+            Sections = [.. file.Sections.Select(ToIssueSection)],
             Docx = AnalysisPaper.Write(file),
             Xlsx = AnalysisBook.Write(file),
         };
         db.Add(issue);
-        (schedule.Title, schedule.DueOn, schedule.Halted) = (board.Title, schedule.Rhythm.Around(schedule.DueOn).To.AddDays(1), "");
-        var notice = new OutsideNotice(Message, "", days.InWords(), issue.Division, null, [])
+        (schedule.Title, schedule.DueOn, schedule.Halted) = (board.Title, schedule.Rhythm.PeriodContaining(schedule.DueOn).To.AddDays(1), "");
+        var notice = new OutsideNotice(Message, "", days.Describe(), issue.Division, null, [])
         {
             Path = $"/board-issues/{issue.Id}",
             PostId = schedule.PostId,
@@ -46,6 +46,6 @@ internal sealed class MakeIssue(InsightDb db, PutOutBoard output, LiveSignals li
         return null;
     }
 
-    private static BoardIssueSection InWords(AnalysisSection section) =>
+    private static BoardIssueSection ToIssueSection(AnalysisSection section) =>
         new(section.Heading, section.Answer.Try(out var answer, out var why) ? string.Concat(answer.Words) : $"未能统计：{why.Message}");
 }

@@ -16,7 +16,7 @@ internal static class ReadIssues
         IReadOnlyList<BoardIssueSection> Sections
     );
 
-    private static readonly ListDefinition<BoardIssue, Row> Definition = new("定时报告", Permission.ReadReports, ("board.export", "list", "board-issues"), Own)
+    private static readonly ListDefinition<BoardIssue, Row> Definition = new("定时报告", Permission.ReadReports, ("board.export", "list", "board-issues"), QueryOwnIssues)
     {
         Topic = "board-issues",
         Texts = [issue => issue.Title],
@@ -35,27 +35,27 @@ internal static class ReadIssues
     {
         Definition.Map(issues);
         issues.MapGet("/{id}", Read).Requires(Permission.ReadReports).WithSummary("一期定时报告");
-        issues.MapGet("/{id}/file", File).Requires(Permission.ReadReports).WithSummary("下载一期定时报告");
+        issues.MapGet("/{id}/file", Download).Requires(Permission.ReadReports).WithSummary("下载一期定时报告");
     }
 
     private static async Task<Outcome<Row>> Read(string id, InsightDb db, CancellationToken ct) =>
-        await Own(db).Where(issue => issue.Id == id).Select(Definition.View).FirstOrDefaultAsync(ct) is { } row ? row : Refusal.NotFound;
+        await QueryOwnIssues(db).Where(issue => issue.Id == id).Select(Definition.View).FirstOrDefaultAsync(ct) is { } row ? row : Refusal.NotFound;
 
-    private static async Task<Outcome<FileContentHttpResult>> File(
+    private static async Task<Outcome<FileContentHttpResult>> Download(
         string id,
         Word<AnalysisFormat>? format,
         InsightDb db,
         CancellationToken ct
     )
     {
-        if (await Own(db).FirstOrDefaultAsync(each => each.Id == id, ct) is not { } issue)
+        if (await QueryOwnIssues(db).FirstOrDefaultAsync(each => each.Id == id, ct) is not { } issue)
             return Refusal.NotFound;
         await db.Commit(new AuditRecord("board.export", Board.Type, issue.BoardId, $"下载{issue.Title}"), ct);
         var kind = format?.Value ?? AnalysisFormat.Docx;
         return AnalysisFile.Download(kind is AnalysisFormat.Xlsx ? issue.Xlsx : issue.Docx, issue.Title, kind);
     }
 
-    private static IQueryable<BoardIssue> Own(InsightDb db)
+    private static IQueryable<BoardIssue> QueryOwnIssues(InsightDb db)
     {
         var (person, former) = (db.Caller.PersonId, db.Caller.FirstPersonId);
         return db.Set<BoardIssue>().AsNoTracking().Where(issue => issue.PersonId == person || issue.PersonId == former);

@@ -21,16 +21,16 @@ internal sealed record CountQuestion(
 {
     public ListQuery Slice() => new(Division: Division, From: From, To: To);
 
-    public IEnumerable<CountCondition> Conditions() =>
-        Parts(Where, ';')
+    public IEnumerable<CountCondition> ParseConditions() =>
+        SplitList(Where, ';')
             .Select(condition => condition.Split(':', 2))
             .Select(sides => new CountCondition(sides[0], sides.ElementAtOrDefault(1)?.Split('|') ?? []));
 
     /// <summary>Returns the question with one more condition.</summary>
-    public CountQuestion Narrowed(string dimension, string member) =>
+    public CountQuestion WithCondition(string dimension, string member) =>
         this with
         {
-            Where = string.Join(';', Parts(Where, ';').Append($"{dimension}:{Uri.EscapeDataString(member)}")),
+            Where = string.Join(';', SplitList(Where, ';').Append($"{dimension}:{Uri.EscapeDataString(member)}")),
         };
 
     /// <summary>Console address of the rows behind a measure.</summary>
@@ -45,10 +45,10 @@ internal sealed record CountQuestion(
             ("from", From?.ToString("O", CultureInfo.InvariantCulture)),
             ("to", To?.ToString("O", CultureInfo.InvariantCulture)),
         ];
-        var asked = all.Where(part => !string.IsNullOrEmpty(part.Value)).Select(part => KeyValuePair.Create(part.Name, part.Value));
-        return $"/datasets/{dataset}/rows{QueryString.Create(asked)}";
+        var parameters = all.Where(part => !string.IsNullOrEmpty(part.Value)).Select(part => KeyValuePair.Create(part.Name, part.Value));
+        return $"/datasets/{dataset}/rows{QueryString.Create(parameters)}";
     }
 
-    public static string[] Parts(string? text, char between) =>
-        (text ?? "").Split(between, StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
+    public static string[] SplitList(string? text, char separator) =>
+        (text ?? "").Split(separator, StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
 }

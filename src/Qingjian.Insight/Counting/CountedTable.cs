@@ -43,13 +43,13 @@ internal sealed record CountedCell(decimal? Value, decimal Part, decimal Whole, 
             Aggregate.Count or Aggregate.Sum => part,
             _ when count == 0 => null,
             Aggregate.Mean => part / count,
-            Aggregate.Median => (At((count - 1) / 2) + At(count / 2)) / 2,
-            Aggregate.NinthDecile => At(((count * 9) + 9) / 10 - 1),
+            Aggregate.Median => (ValueAt((count - 1) / 2) + ValueAt(count / 2)) / 2,
+            Aggregate.NinthDecile => ValueAt(((count * 9) + 9) / 10 - 1),
             _ => 100 * part / whole,
         };
         return new(exact is { } known ? Math.Round(known, 2, MidpointRounding.AwayFromZero) : null, part, whole, count, path);
 
-        decimal At(int place) => values.Find(each => (place -= each.Times) < 0).Value;
+        decimal ValueAt(int place) => values.Find(each => (place -= each.Times) < 0).Value;
     }
 }
 
@@ -57,7 +57,7 @@ internal sealed record CountedCell(decimal? Value, decimal Part, decimal Whole, 
 /// <param name="Period">The dimension's members are periods of time.</param>
 internal sealed record DimensionHead(string Key, string Title, bool Several, bool Period)
 {
-    public static DimensionHead Of(Dimension dimension) => new(dimension.Key, dimension.Title, dimension.Several, Periods.Has(dimension.Key));
+    public static DimensionHead Of(Dimension dimension) => new(dimension.Key, dimension.Title, dimension.Several, Periods.IsPeriod(dimension.Key));
 }
 
 internal sealed record MeasureHead(string Key, string Title, string Unit, string Definition, Aggregate How)

@@ -23,7 +23,7 @@ internal static class CountingModule
                 model.Key,
                 model.Title,
                 model.DayWord,
-                [.. shared.Of(model).Select(DimensionHead.Of)],
+                [.. shared.ListDimensions(model).Select(DimensionHead.Of)],
                 [.. model.Measures.Select(MeasureHead.Of)]
             ))
         );
@@ -35,5 +35,5 @@ internal static class CountingModule
         IDivisions divisions,
         CallerContext caller,
         CancellationToken ct
-    ) => divisions.Within(caller.Current, question.Division).Try(out _, out var why) ? await counter.Table(key, question, ct) : why;
+    ) => divisions.ResolveArea(caller.Current, question.Division).Try(out _, out var why) ? await counter.Table(key, question, ct) : why;
 }

@@ -13,12 +13,12 @@ internal static class ListCounted
 
     /// <param name="Measure">The measure's key; defaults to the dataset's first measure.</param>
     /// <param name="Where">In the same format as in a <see cref="CountQuestion"/>.</param>
-    internal sealed record Behind(string? Measure = null, string? Where = null);
+    internal sealed record Drilldown(string? Measure = null, string? Where = null);
 
     public static async Task<Outcome<Page<Row>>> Handle(
         string key,
         [AsParameters] ListQuery query,
-        [AsParameters] Behind behind,
+        [AsParameters] Drilldown behind,
         Counter counter,
         IDivisions divisions,
         CancellationToken ct
@@ -26,15 +26,15 @@ internal static class ListCounted
     {
         if (!(await Select(key, query, behind, counter, ct)).Try(out var selection, out var why))
             return why;
-        var (measure, found) = (selection.Measures[0], Found(selection, query));
-        var counts = measure.How is Aggregate.Rate ? found.CountBy(row => Tab(measure, row)).ToDictionary() : null;
-        return Shown(found, measure, query).ToPage(query, counts, each => View(each, selection, divisions));
+        var (measure, found) = (selection.Measures[0], FilterRows(selection, query));
+        var counts = measure.How is Aggregate.Rate ? found.CountBy(row => GetTab(measure, row)).ToDictionary() : null;
+        return SelectTabAndSort(found, measure, query).ToPage(query, counts, each => View(each, selection, divisions));
     }
 
     public static async Task<Outcome<FileStreamHttpResult>> Export(
         string key,
         [AsParameters] ListQuery query,
-        [AsParameters] Behind behind,
+        [AsParameters] Drilldown behind,
         [AsParameters] SheetRequest sheet,
         Counter counter,
         IDivisions divisions,
@@ -44,7 +44,7 @@ internal static class ListCounted
         if (!(await Select(key, query, behind, counter, ct)).Try(out var selection, out var why))
             return why;
         var measure = selection.Measures[0];
-        var (shown, title) = (Shown(Found(selection, query), measure, query), $"{measure.Title}明细");
+        var (shown, title) = (SelectTabAndSort(FilterRows(selection, query), measure, query), $"{measure.Title}明细");
         var columns = new SheetColumns<Row>
         {
             ["title"] = new(selection.Model.Title, row => row.Title, 48),
@@ -59,18 +59,18 @@ internal static class ListCounted
         return await sheet.Answer(title, query, columns, shown.Select(each => View(each, selection, divisions)), audit, ct);
     }
 
-    private static Task<Outcome<Selection>> Select(string key, ListQuery query, Behind behind, Counter counter, CancellationToken ct) =>
+    private static Task<Outcome<Selection>> Select(string key, ListQuery query, Drilldown behind, Counter counter, CancellationToken ct) =>
         counter.List(key, new(behind.Measure, null, behind.Where, query.Division, query.From, query.To), ct);
 
-    private static List<CountedRow> Found(Selection selection, ListQuery query) =>
+    private static List<CountedRow> FilterRows(Selection selection, ListQuery query) =>
         [.. selection.Rows.Where(row => selection.Measures[0].Of(row) is not null && query.Matches([row.Title, .. row.Officers.Select(one => one.Name)]))];
 
-    private static string Tab(Measure measure, CountedRow row) => measure.Of(row) > 0 ? "yes" : "no";
+    private static string GetTab(Measure measure, CountedRow row) => measure.Of(row) > 0 ? "yes" : "no";
 
-    private static List<(int Index, CountedRow Row)> Shown(List<CountedRow> found, Measure measure, ListQuery query)
+    private static List<(int Index, CountedRow Row)> SelectTabAndSort(List<CountedRow> found, Measure measure, ListQuery query)
     {
         var rows = found
-            .Where(row => measure.How is not Aggregate.Rate || string.IsNullOrEmpty(query.State) || Tab(measure, row) == query.State)
+            .Where(row => measure.How is not Aggregate.Rate || string.IsNullOrEmpty(query.State) || GetTab(measure, row) == query.State)
             .OrderByDescending(row => row.Day)
             .ThenBy(row => row.Division, StringComparer.Ordinal)
             .ThenBy(row => row.Title, StringComparer.Ordinal)

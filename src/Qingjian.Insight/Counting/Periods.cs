@@ -9,14 +9,14 @@ internal static class Periods
 
     private static Dimension[] All() =>
         [
-            By("year", "年", day => new(Text($"{day:yyyy}"), Text($"{day.Year}年"))),
-            By("quarter", "季度", day => new(Text($"{day:yyyy}-Q{(day.Month + 2) / 3}"), Text($"{day.Year}年第{(day.Month + 2) / 3}季度"))),
-            By("month", "月", day => new(Text($"{day:yyyy-MM}"), Text($"{day.Year}年{day.Month}月"))),
-            By("week", "周", day => new(Text($"{Monday(day):O}"), Text($"{Monday(day):yyyy年M月d日}起一周"))),
-            By("day", "日", day => new(Text($"{day:O}"), Text($"{day:yyyy年M月d日}"))),
+            CreateDimension("year", "年", day => new(FormatInvariant($"{day:yyyy}"), FormatInvariant($"{day.Year}年"))),
+            CreateDimension("quarter", "季度", day => new(FormatInvariant($"{day:yyyy}-Q{(day.Month + 2) / 3}"), FormatInvariant($"{day.Year}年第{(day.Month + 2) / 3}季度"))),
+            CreateDimension("month", "月", day => new(FormatInvariant($"{day:yyyy-MM}"), FormatInvariant($"{day.Year}年{day.Month}月"))),
+            CreateDimension("week", "周", day => new(FormatInvariant($"{MondayOf(day):O}"), FormatInvariant($"{MondayOf(day):yyyy年M月d日}起一周"))),
+            CreateDimension("day", "日", day => new(FormatInvariant($"{day:O}"), FormatInvariant($"{day:yyyy年M月d日}"))),
         ];
 
-    public static IEnumerable<Dimension> DownTo(Grain grain) =>
+    public static IEnumerable<Dimension> ListDownTo(Grain grain) =>
         grain switch
         {
             Grain.Day => All(),
@@ -24,7 +24,7 @@ internal static class Periods
             _ => [],
         };
 
-    public static bool Has(string dimension) => dimension is "year" or "quarter" or "month" or "week" or "day";
+    public static bool IsPeriod(string dimension) => dimension is "year" or "quarter" or "month" or "week" or "day";
 
     /// <summary>Every period that contains a day of the range.</summary>
     public static IEnumerable<Member> Between(Dimension period, DateOnly from, DateOnly to) =>
@@ -41,23 +41,23 @@ internal static class Periods
         var parts = member.Key.Split('-').Select(part => int.Parse(part.TrimStart('Q'), CultureInfo.InvariantCulture)).ToList();
         return period switch
         {
-            "year" => Months(1, 12),
-            "quarter" => Months((parts[1] * 3) - 2, parts[1] * 3),
-            "month" => Months(parts[1], parts[1]),
+            "year" => MonthRange(1, 12),
+            "quarter" => MonthRange((parts[1] * 3) - 2, parts[1] * 3),
+            "month" => MonthRange(parts[1], parts[1]),
             _ => (new(parts[0], parts[1], parts[2]), new DateOnly(parts[0], parts[1], parts[2]).AddDays(period == "week" ? 6 : 0)),
         };
 
-        (DateOnly, DateOnly) Months(int first, int last) => (new(parts[0], first, 1), new(parts[0], last, DateTime.DaysInMonth(parts[0], last)));
+        (DateOnly, DateOnly) MonthRange(int first, int last) => (new(parts[0], first, 1), new(parts[0], last, DateTime.DaysInMonth(parts[0], last)));
     }
 
-    private static Dimension By(string key, string title, Func<DateOnly, Member> of)
+    private static Dimension CreateDimension(string key, string title, Func<DateOnly, Member> toMember)
     {
-        var said = new Dictionary<DateOnly, Member>();
-        return new(key, title, row => [row.Day is { } day ? said.GetValueOrDefault(day) ?? (said[day] = of(day)) : Member.None], false, Day);
+        var memberByDay = new Dictionary<DateOnly, Member>();
+        return new(key, title, row => [row.Day is { } day ? memberByDay.GetValueOrDefault(day) ?? (memberByDay[day] = toMember(day)) : Member.None], false, Day);
     }
 
     // The first day of the calendar was a Monday.
-    private static DateOnly Monday(DateOnly day) => day.AddDays(-(day.DayNumber % 7));
+    private static DateOnly MondayOf(DateOnly day) => day.AddDays(-(day.DayNumber % 7));
 
-    private static string Text(FormattableString text) => text.ToString(CultureInfo.InvariantCulture);
+    private static string FormatInvariant(FormattableString text) => text.ToString(CultureInfo.InvariantCulture);
 }

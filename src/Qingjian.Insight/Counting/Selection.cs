@@ -25,21 +25,21 @@ internal sealed record Selection(
 
     public Outcome<CountedTable> Table()
     {
-        var parts = Parts();
-        if (By is [var only] && Periods.Has(only.Key))
-            parts.AddRange(Gaps(only, parts).Take(MaxGroups + 1).ToList());
+        var parts = GroupRows();
+        if (By is [var only] && Periods.IsPeriod(only.Key))
+            parts.AddRange(ListEmptyPeriods(only, parts).Take(MaxGroups + 1).ToList());
         if (parts.Count > MaxGroups)
             return Refusal.Of("dataset-groups", $"分出的组超过 {MaxGroups} 个，请少选一个分组，或者缩小范围。");
-        var groups = parts.Select(part => new CountedGroup(part.Members, Cells(part)));
+        var groups = parts.Select(part => new CountedGroup(part.Members, CountCells(part)));
         groups =
-            By is [var first, ..] && (Periods.Has(first.Key) || SharedDimensions.IsArea(first.Key) || By.Count > 1)
+            By is [var first, ..] && (Periods.IsPeriod(first.Key) || SharedDimensions.IsArea(first.Key) || By.Count > 1)
                 ? groups.OrderBy(group => group.Members[0].Key, StringComparer.Ordinal).ThenBy(group => group.Members[^1].Key, StringComparer.Ordinal)
                 : groups.OrderByDescending(group => group.Cells[0].Value).ThenBy(group => group.Members[0].Key, StringComparer.Ordinal);
-        return new CountedTable([.. By.Select(DimensionHead.Of)], [.. Measures.Select(MeasureHead.Of)], [.. groups], Cells(new([], [.. Rows])), AsOf);
+        return new CountedTable([.. By.Select(DimensionHead.Of)], [.. Measures.Select(MeasureHead.Of)], [.. groups], CountCells(new([], [.. Rows])), AsOf);
     }
 
     /// <summary>Groups the rows by the requested dimensions; empty if none is requested.</summary>
-    public List<Part> Parts()
+    public List<Part> GroupRows()
     {
         var parts = new Dictionary<(string, string), Part>();
         foreach (var row in By.Count == 0 ? [] : Rows)
@@ -54,57 +54,57 @@ internal sealed record Selection(
     }
 
     /// <summary>Each measure of one part.</summary>
-    public IReadOnlyList<CountedCell> Cells(Part part)
+    public IReadOnlyList<CountedCell> CountCells(Part part)
     {
-        var asked = part.Members.Zip(By).Aggregate(Question, (so, each) => so.Narrowed(each.Second.Key, each.First.Key));
+        var partQuestion = part.Members.Zip(By).Aggregate(Question, (narrowed, each) => narrowed.WithCondition(each.Second.Key, each.First.Key));
         return
         [
             .. from measure in Measures
-            let cell = CountedCell.Of(measure, part.Rows, asked.PathTo(Model.Key, measure.Key))
+            let cell = CountedCell.Of(measure, part.Rows, partQuestion.PathTo(Model.Key, measure.Key))
             let known = IsBaseline
                 ? IsCovered(measure, part.Members)
-                : (KnownDaysOf(measure, part.Members) is not 0 || (cell.Rows > 0 && Model.Grain != Grain.Whole))
+                : (CountKnownDays(measure, part.Members) is not 0 || (cell.Rows > 0 && Model.Grain != Grain.Whole))
             select known ? cell : cell with { Value = null },
         ];
     }
 
     /// <summary>Whether enough of the members' days are on record for a comparison. Without members, the whole period is checked.</summary>
     public bool IsCovered(Measure measure, IReadOnlyList<Member> members) =>
-        KnownOf(measure) is not { } known || DaysOf(members) is var (from, to) && known.Covers(from, to);
+        GetKnownDays(measure) is not { } known || DaysOf(members) is var (from, to) && known.Covers(from, to);
 
     /// <summary>How many of these days are on record; null where all are.</summary>
-    public int? KnownDaysOf(Measure measure, IReadOnlyList<Member> members) =>
-        KnownOf(measure) is { } known && DaysOf(members) is var (from, to) ? known.Among(from, to) : null;
+    public int? CountKnownDays(Measure measure, IReadOnlyList<Member> members) =>
+        GetKnownDays(measure) is { } known && DaysOf(members) is var (from, to) ? known.CountKnown(from, to) : null;
 
     /// <summary>Says which days are on record; null where all are.</summary>
-    public string? Brief(Measure measure) =>
-        KnownOf(measure) is { } known && DaysOf([]) is var (from, to)
+    public string? DescribeCoverage(Measure measure) =>
+        GetKnownDays(measure) is { } known && DaysOf([]) is var (from, to)
             ? Model.PartlyImported
                 ? "只有启用以来的数据是全的"
-                : known.Brief(from, to)
+                : known.DescribeKnown(from, to)
             : null;
 
     /// <summary>Says which days are on record for the first measure, as a note.</summary>
-    /// <param name="called">The name of the period in the note.</param>
-    public string? Note(string called) => Brief(Measures[0]) is { } brief ? Known!.Note(Model.PartlyImported ? brief : called + brief) : null;
+    /// <param name="periodName">The name of the period in the note.</param>
+    public string? Note(string periodName) => DescribeCoverage(Measures[0]) is { } brief ? Known!.Note(Model.PartlyImported ? brief : periodName + brief) : null;
 
     /// <summary>The first and the last day that count for some members. The question has to name its first day.</summary>
     public (DateOnly From, DateOnly To) DaysOf(IReadOnlyList<Member> members)
     {
         var (from, to) = (Question.From!.Value, Question.To ?? BeijingTime.DayOf(AsOf));
         foreach (var (member, dimension) in members.Zip(By))
-            if (Periods.Has(dimension.Key) && Periods.DaysOf(dimension.Key, member) is { } days)
+            if (Periods.IsPeriod(dimension.Key) && Periods.DaysOf(dimension.Key, member) is { } days)
                 (from, to) = (days.From > from ? days.From : from, days.To < to ? days.To : to);
         return (from, to);
     }
 
-    private KnownDays? KnownOf(Measure measure) => Known is not null && measure.NotImported ? Known with { Earlier = [] } : Known;
+    private KnownDays? GetKnownDays(Measure measure) => Known is not null && measure.NotImported ? Known with { Earlier = [] } : Known;
 
     // A month in which nothing happened still appears in the chart; a month that has not begun does not.
-    private IEnumerable<Part> Gaps(Dimension period, List<Part> found)
+    private IEnumerable<Part> ListEmptyPeriods(Dimension period, List<Part> found)
     {
         var today = BeijingTime.DayOf(AsOf);
-        if ((Question.From ?? Rows.Min(row => row.Day)) is not { } from || Question.Conditions().Any(each => Periods.Has(each.Dimension)))
+        if ((Question.From ?? Rows.Min(row => row.Day)) is not { } from || Question.ParseConditions().Any(each => Periods.IsPeriod(each.Dimension)))
             return [];
         return Periods
             .Between(period, from, Question.To < today ? Question.To.Value : today)

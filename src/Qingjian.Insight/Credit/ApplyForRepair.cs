@@ -14,20 +14,20 @@ internal sealed class ApplyForRepair(InsightDb db, Workflow<CreditRepair> workfl
     internal sealed record Applied(string Id);
 
     public static Task<Outcome<Applied>> Handle(string id, Request request, ApplyForRepair act, CancellationToken ct) =>
-        act.Do(id, request, ct);
+        act.Apply(id, request, ct);
 
     /// <summary>Why repair cannot be applied for now; null if it can.</summary>
     public async Task<Refusal?> Guard(Publication publication, CancellationToken ct) =>
         await db.Set<CreditRepair>().AnyAsync(r => r.Id == publication.RepairId && r.State == CreditRepairState.Asked, ct)
             ? Refusal.Of("repair-pending", "这份决定已有一份修复申请在审核，请等待答复。")
-            : await conditions.Unmet(publication, ct);
+            : await conditions.CheckConditions(publication, ct);
 
     public void SetDue(CreditRepair repair) =>
         repair.DueAt = book.Calendar.DueAfter(repair.AskedAt, terms.On(BeijingTime.DayOf(repair.AskedAt)).Body.AnswerWorkingDays);
 
-    private async Task<Outcome<Applied>> Do(string id, Request request, CancellationToken ct)
+    private async Task<Outcome<Applied>> Apply(string id, Request request, CancellationToken ct)
     {
-        if (await db.Publications.OfParty(db.Caller).SingleOrDefaultAsync(p => p.Id == id, ct) is not { } publication)
+        if (await db.Publications.VisibleTo(db.Caller).SingleOrDefaultAsync(p => p.Id == id, ct) is not { } publication)
             return Refusal.NotFound;
         if ((await Guard(publication, ct) ?? FormFields.Validate(request)) is { } why)
             return why;
@@ -42,7 +42,7 @@ internal sealed class ApplyForRepair(InsightDb db, Workflow<CreditRepair> workfl
             PublicationId = publication.Id,
             Division = publication.Division,
             EnterpriseId = publication.PartyId,
-            Party = publication.Fields.Said("party"),
+            Party = publication.Fields.GetPublicText("party"),
             Number = publication.Number,
             Statement = request.Statement.Trim(),
             FileIds = proofs,

@@ -33,7 +33,7 @@ internal enum CreditPurpose
 internal sealed class CreditBatch : IStateful<CreditBatchState>
 {
     /// <summary>The maximum number of decisions in a batch; a further decision opens a new batch.</summary>
-    public const int Max = 500;
+    public const int MaxEntries = 500;
 
     public required string Id { get; init; }
 

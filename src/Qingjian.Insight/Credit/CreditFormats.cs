@@ -56,7 +56,7 @@ internal sealed record CreditColumn(
 internal sealed record CreditFormat(string Code, string Name, bool Persons, string DateFormat, int Days, IReadOnlyList<CreditColumn> Columns)
 {
     /// <summary>One cell: amounts are numbers in 万元 to six places, everything else is text, codes and days too. Null where nothing is known.</summary>
-    public object? Cell(CreditColumn column, CreditFacts facts, string? agencyCode, string? identity) =>
+    public object? GetCell(CreditColumn column, CreditFacts facts, string? agencyCode, string? identity) =>
         column.Value switch
         {
             CreditValue.Party => facts.Party,
@@ -74,11 +74,11 @@ internal sealed record CreditFormat(string Code, string Name, bool Persons, stri
             CreditValue.Kinds => string.Join(';', facts.Kinds.Select(kind => column.Choices?.Contains(kind) == false ? column.OtherPrefix + kind : kind)),
             CreditValue.Licence => facts.Licence,
             CreditValue.Result => facts.Result,
-            CreditValue.Fine => TenThousands(facts.Fine),
-            CreditValue.Confiscated => TenThousands(facts.Confiscated),
-            CreditValue.DecidedOn => Day(facts.DecidedOn),
-            CreditValue.PublishedOn => Day(facts.PublishedOn),
-            CreditValue.ShownUntil => Day(facts.ShownUntil),
+            CreditValue.Fine => ToTenThousands(facts.Fine),
+            CreditValue.Confiscated => ToTenThousands(facts.Confiscated),
+            CreditValue.DecidedOn => FormatDay(facts.DecidedOn),
+            CreditValue.PublishedOn => FormatDay(facts.PublishedOn),
+            CreditValue.ShownUntil => FormatDay(facts.ShownUntil),
             CreditValue.Agency => facts.Agency,
             CreditValue.AgencyCode => agencyCode,
             CreditValue.Remark => facts.Remark,
@@ -86,10 +86,10 @@ internal sealed record CreditFormat(string Code, string Name, bool Persons, stri
         };
 
     /// <summary>The headings of required columns whose values are unknown.</summary>
-    public IReadOnlyList<string> Gaps(CreditFacts facts, string? agencyCode, string? identity) =>
-        [.. Columns.Where(column => column.Required && Fits(column, facts) && Cell(column, facts, agencyCode, identity) is null or "").Select(c => c.Name)];
+    public IReadOnlyList<string> ListMissingColumns(CreditFacts facts, string? agencyCode, string? identity) =>
+        [.. Columns.Where(column => column.Required && IsApplicable(column, facts) && GetCell(column, facts, agencyCode, identity) is null or "").Select(c => c.Name)];
 
-    private static bool Fits(CreditColumn column, CreditFacts facts) =>
+    private static bool IsApplicable(CreditColumn column, CreditFacts facts) =>
         column.Value switch
         {
             CreditValue.CreditCode or CreditValue.Representative => facts.IsOrganisation,
@@ -98,9 +98,9 @@ internal sealed record CreditFormat(string Code, string Name, bool Persons, stri
             _ => true,
         };
 
-    private static decimal? TenThousands(Money? money) => money is { } amount ? Math.Round(amount.Yuan / 10_000, 6, MidpointRounding.AwayFromZero) : null;
+    private static decimal? ToTenThousands(Money? money) => money is { } amount ? Math.Round(amount.Yuan / 10_000, 6, MidpointRounding.AwayFromZero) : null;
 
-    private string? Day(DateOnly? day) => day?.ToString(DateFormat, CultureInfo.InvariantCulture);
+    private string? FormatDay(DateOnly? day) => day?.ToString(DateFormat, CultureInfo.InvariantCulture);
 }
 
 /// <summary>The credit platforms to which decisions are reported, as defined in <c>law/credit-formats</c>.</summary>
@@ -111,7 +111,7 @@ internal sealed class CreditFormats(IOptions<StorageOptions> storage)
     public IReadOnlyList<CreditFormat> On(DateOnly day) => tables.On(day).Body.Formats;
 
     /// <summary>The field list with which a batch was sealed, so that its file stays as it was sent. An unsealed batch uses today's list.</summary>
-    public CreditFormat Of(CreditBatch batch, DateOnly today) =>
+    public CreditFormat FindForBatch(CreditBatch batch, DateOnly today) =>
         On(batch.SealedOn is null ? today : batch.FieldsOn ?? tables.All.Min(version => version.From))
             .Concat(tables.All.Reverse().SelectMany(version => version.Body.Formats))
             .First(format => format.Code == batch.Format);

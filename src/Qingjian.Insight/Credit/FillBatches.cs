@@ -18,80 +18,80 @@ internal sealed class FillBatches(InsightDb db, Workflow<CreditBatch> workflow, 
             return;
         foreach (var format in formats.On(db.Today))
         {
-            var last = await Last(publication, format, ct);
-            var shown = publication.State is PublicationState.Published or PublicationState.Expired && publication.FellOn is null;
+            var last = await FindLastEntry(publication, format, ct);
+            var shouldBeShown = publication.State is PublicationState.Published or PublicationState.Expired && publication.FellOn is null;
             // An entry that has not been sent yet is simply removed.
-            if (last is { Purpose: CreditPurpose.Show } && (!shown || last.Sha256 != publication.Sha256))
-                last = await TakeOut(last, ct) ? await Last(publication, format, ct) : await TakeDown(publication, format, last, ct);
+            if (last is { Purpose: CreditPurpose.Show } && (!shouldBeShown || last.Sha256 != publication.Sha256))
+                last = await TryTakeOut(last, ct) ? await FindLastEntry(publication, format, ct) : await AddTakeDownEntry(publication, format, last, ct);
             if (publication.State == PublicationState.Published && last is not { Purpose: CreditPurpose.Show })
-                await Show(publication, format, last, ct);
+                await AddShowEntry(publication, format, last, ct);
         }
     }
 
     /// <summary>An entry that a platform rejected goes into its next batch, unless the decision has a later entry.</summary>
     public async Task HandleEvent(RowMended message, CancellationToken ct)
     {
-        if (await db.Set<CreditEntry>().SingleOrDefaultAsync(e => e.Id == message.RowId, ct) is not { } refused)
+        if (await db.Set<CreditEntry>().SingleOrDefaultAsync(e => e.Id == message.RowId, ct) is not { } refusedEntry)
             return;
-        var (today, told) = (db.Today, await db.Set<CreditBatch>().SingleAsync(b => b.Id == refused.BatchId, ct));
-        var (publication, format) = (await db.Publications.AsNoTracking().SingleAsync(p => p.Id == refused.PublicationId, ct), formats.Of(told, today));
-        if ((await Last(publication, format, ct))?.Id != refused.Id || (refused.Purpose == CreditPurpose.Show && refused.Sha256 != publication.Sha256))
+        var (today, sentBatch) = (db.Today, await db.Set<CreditBatch>().SingleAsync(b => b.Id == refusedEntry.BatchId, ct));
+        var (publication, format) = (await db.Publications.AsNoTracking().SingleAsync(p => p.Id == refusedEntry.PublicationId, ct), formats.FindForBatch(sentBatch, today));
+        if ((await FindLastEntry(publication, format, ct))?.Id != refusedEntry.Id || (refusedEntry.Purpose == CreditPurpose.Show && refusedEntry.Sha256 != publication.Sha256))
             return;
-        var batch = await Collecting(format, refused.Purpose, told.AgencyId, told.Agency, told.Division, ct);
-        await Add(batch, publication, refused, refused.Facts, refused.DueOn ?? today, ct);
+        var batch = await FindOrOpenBatch(format, refusedEntry.Purpose, sentBatch.AgencyId, sentBatch.Agency, sentBatch.Division, ct);
+        await Add(batch, publication, refusedEntry, refusedEntry.Facts, refusedEntry.DueOn ?? today, ct);
     }
 
-    private Task<CreditEntry?> Last(Publication publication, CreditFormat format, CancellationToken ct) =>
+    private Task<CreditEntry?> FindLastEntry(Publication publication, CreditFormat format, CancellationToken ct) =>
         db.Set<CreditEntry>()
             .Where(e => e.PublicationId == publication.Id && e.Format == format.Code)
             .OrderByDescending(e => e.Ordinal)
             .FirstOrDefaultAsync(ct);
 
-    private async Task Show(Publication publication, CreditFormat format, CreditEntry? last, CancellationToken ct)
+    private async Task AddShowEntry(Publication publication, CreditFormat format, CreditEntry? last, CancellationToken ct)
     {
-        if (await decisions.Find(publication.CaseId, ct) is not { } text || text.PaperId != publication.PaperId || !(text.IsOrganisation || format.Persons))
+        if (await decisions.Find(publication.CaseId, ct) is not { } decision || decision.PaperId != publication.PaperId || !(decision.IsOrganisation || format.Persons))
             return;
-        var said = publication.Fields;
+        var publicFields = publication.Fields;
         var facts = new CreditFacts(
-            text.IsOrganisation,
-            said.Said("party"),
-            text.CreditCode,
-            text.IsOrganisation ? said.Said("legalRepresentative") : null,
+            decision.IsOrganisation,
+            publicFields.GetPublicText("party"),
+            decision.CreditCode,
+            decision.IsOrganisation ? publicFields.GetPublicText("legalRepresentative") : null,
             publication.Number,
-            said.Said("cause"),
-            said.Said("facts"),
-            said.Said("basis"),
-            text.Kinds,
-            said.Said("result"),
-            text.Fine,
-            text.Confiscated,
+            publicFields.GetPublicText("cause"),
+            publicFields.GetPublicText("facts"),
+            publicFields.GetPublicText("basis"),
+            decision.Kinds,
+            publicFields.GetPublicText("result"),
+            decision.Fine,
+            decision.Confiscated,
             publication.DecidedOn,
             BeijingTime.DayOf(publication.PublishedAt!.Value),
             publication.ShownUntil,
-            text.Agency,
-            text.Changes is { } first ? $"本决定变更{BeijingTime.InChinese(first.DecidedOn)}作出的{first.Number}，不是另一次处罚。" : null,
-            text.IsIndividualBusiness,
+            decision.Agency,
+            decision.Changes is { } first ? $"本决定变更{BeijingTime.InChinese(first.DecidedOn)}作出的{first.Number}，不是另一次处罚。" : null,
+            decision.IsIndividualBusiness,
             // Text that is masked in the publication must not leak through another column.
-            text.Licence
+            decision.Licence
                 is { } licence
-            && said.Said("result").Contains(licence, StringComparison.Ordinal)
+            && publicFields.GetPublicText("result").Contains(licence, StringComparison.Ordinal)
                 ? licence
                 : null
         );
-        var batch = await Collecting(format, CreditPurpose.Show, text.AgencyId, text.Agency, text.AgencyDivision, ct);
+        var batch = await FindOrOpenBatch(format, CreditPurpose.Show, decision.AgencyId, decision.Agency, decision.AgencyDivision, ct);
         var from = last is null ? publication.DecidedOn : facts.PublishedOn;
         await Add(batch, publication, last, facts, book.Calendar.WorkdaysAfter(from, format.Days).Day, ct);
     }
 
-    private async Task<CreditEntry> TakeDown(Publication publication, CreditFormat format, CreditEntry last, CancellationToken ct)
+    private async Task<CreditEntry> AddTakeDownEntry(Publication publication, CreditFormat format, CreditEntry last, CancellationToken ct)
     {
-        var told = await db.Set<CreditBatch>().SingleAsync(b => b.Id == last.BatchId, ct);
-        var batch = await Collecting(format, CreditPurpose.TakeDown, told.AgencyId, told.Agency, told.Division, ct);
+        var sentBatch = await db.Set<CreditBatch>().SingleAsync(b => b.Id == last.BatchId, ct);
+        var batch = await FindOrOpenBatch(format, CreditPurpose.TakeDown, sentBatch.AgencyId, sentBatch.Agency, sentBatch.Division, ct);
         var remark = publication.FallReason ?? (publication.State == PublicationState.Repaired ? "已完成信用修复。" : "原公开信息已撤回。");
-        return await Add(batch, publication, last, last.Facts with { Remark = remark }, publication.UndoBy(book, db.Today), ct);
+        return await Add(batch, publication, last, last.Facts with { Remark = remark }, publication.GetTakeDownDeadline(book, db.Today), ct);
     }
 
-    private async Task<CreditBatch> Collecting(
+    private async Task<CreditBatch> FindOrOpenBatch(
         CreditFormat format,
         CreditPurpose purpose,
         string agencyId,
@@ -102,7 +102,7 @@ internal sealed class FillBatches(InsightDb db, Workflow<CreditBatch> workflow, 
         await db.Set<CreditBatch>()
             .Where(b => b.State == CreditBatchState.Collecting && b.Format == format.Code && b.Purpose == purpose && b.AgencyId == agencyId)
             .OrderBy(b => b.OpenedAt)
-            .FirstOrDefaultAsync(b => b.Count < CreditBatch.Max, ct)
+            .FirstOrDefaultAsync(b => b.Count < CreditBatch.MaxEntries, ct)
         ?? new CreditBatch
         {
             Id = NewId.Make(),
@@ -132,13 +132,13 @@ internal sealed class FillBatches(InsightDb db, Workflow<CreditBatch> workflow, 
         };
         db.Add(entry);
         (batch.Count, batch.DueOn) = (batch.Count + 1, batch.DueOn < due ? batch.DueOn : due);
-        var line = $"列入{facts.Number}";
-        var work = batch.Count == 1 ? workflow.BeginCreate(batch, "open", line, ct) : workflow.BeginChange(batch, "enter", line, ct);
+        var historyText = $"列入{facts.Number}";
+        var work = batch.Count == 1 ? workflow.BeginCreate(batch, "open", historyText, ct) : workflow.BeginChange(batch, "enter", historyText, ct);
         await workflow.Commit(batch, work.Publish(new PublicationMoved(publication.Id)));
         return entry;
     }
 
-    private async Task<bool> TakeOut(CreditEntry entry, CancellationToken ct)
+    private async Task<bool> TryTakeOut(CreditEntry entry, CancellationToken ct)
     {
         if (await db.Set<CreditBatch>().SingleAsync(b => b.Id == entry.BatchId, ct) is not { State: CreditBatchState.Collecting } batch)
             return false;

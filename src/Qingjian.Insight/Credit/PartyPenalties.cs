@@ -22,8 +22,8 @@ internal static class PartyPenalties
     /// <param name="Applications">Newest first.</param>
     internal sealed record Outlook(Row Decision, IReadOnlyList<RepairCondition> Conditions, string? Blocked, IReadOnlyList<ReadRepairs.Row> Applications);
 
-    private static readonly ListDefinition<Publication, Row> Definition = new("处罚公示", Permission.StateDefence, ("publication.export", "publication", "list"), Found, p =>
-        RowOf(p)
+    private static readonly ListDefinition<Publication, Row> Definition = new("处罚公示", Permission.StateDefence, ("publication.export", "publication", "list"), QueryPublications, p =>
+        ToRow(p)
     )
     {
         Topic = "publications",
@@ -42,12 +42,12 @@ internal static class PartyPenalties
 
     /// <summary>An enterprise sees only its own decisions, and only those that have been published. It may not see what the bureau is preparing or
     /// withholding.</summary>
-    public static IQueryable<Publication> OfParty(this IQueryable<Publication> all, Caller caller)
+    public static IQueryable<Publication> VisibleTo(this IQueryable<Publication> all, Caller caller)
     {
         if (caller.EnterpriseId is not { } own)
             return all;
-        List<string> mine = [own, .. caller.Enterprises];
-        return all.Where(p => mine.Contains(p.PartyId!) && p.PublishedAt != null && p.WithheldFor == null);
+        List<string> enterpriseIds = [own, .. caller.Enterprises];
+        return all.Where(p => enterpriseIds.Contains(p.PartyId!) && p.PublishedAt != null && p.WithheldFor == null);
     }
 
     public static void Map(RouteGroupBuilder mine, RouteGroupBuilder publications)
@@ -59,8 +59,8 @@ internal static class PartyPenalties
         publications.MapPost("/{id}/repair", ApplyForRepair.Handle).Requires(Permission.Publish).WithSummary("登记信用修复申请");
     }
 
-    private static IQueryable<Publication> Found(InsightDb db, ListQuery query) =>
-        db.Publications.AsNoTracking().OfParty(db.Caller).Between(query, p => p.DecidedOn);
+    private static IQueryable<Publication> QueryPublications(InsightDb db, ListQuery query) =>
+        db.Publications.AsNoTracking().VisibleTo(db.Caller).Between(query, p => p.DecidedOn);
 
     private static async Task<Outcome<Outlook>> Read(
         string id,
@@ -70,16 +70,16 @@ internal static class PartyPenalties
         CancellationToken ct
     )
     {
-        if (await db.Publications.AsNoTracking().OfParty(db.Caller).SingleOrDefaultAsync(p => p.Id == id, ct) is not { } publication)
+        if (await db.Publications.AsNoTracking().VisibleTo(db.Caller).SingleOrDefaultAsync(p => p.Id == id, ct) is not { } publication)
             return Refusal.NotFound;
-        var asked = await db.Set<CreditRepair>().AsNoTracking().Where(r => r.PublicationId == id).OrderByDescending(r => r.AskedAt).ToListAsync(ct);
+        var applications = await db.Set<CreditRepair>().AsNoTracking().Where(r => r.PublicationId == id).OrderByDescending(r => r.AskedAt).ToListAsync(ct);
         return new Outlook(
-                RowOf(publication),
-                publication is { State: PublicationState.Published, NoPenalty: false } ? await conditions.Of(publication, ct) : [],
+                ToRow(publication),
+                publication is { State: PublicationState.Published, NoPenalty: false } ? await conditions.EvaluateConditions(publication, ct) : [],
                 (await apply.Guard(publication, ct))?.Message,
-                asked.ConvertAll(ReadRepairs.RowOf)
+                applications.ConvertAll(ReadRepairs.ToRow)
             );
     }
 
-    private static Row RowOf(Publication p) => new(p.Id, p.Number, p.Title, p.State, p.Serious, p.DecidedOn, p.RepairFrom, p.ShownUntil);
+    private static Row ToRow(Publication p) => new(p.Id, p.Number, p.Title, p.State, p.Serious, p.DecidedOn, p.RepairFrom, p.ShownUntil);
 }

@@ -23,7 +23,7 @@ internal static class ReadBatches
     /// <summary>One decision of a batch, with the headings of required columns whose values are unknown.</summary>
     internal sealed record Line(string PublicationId, string Number, string Party, string Result, string? Remark, DateOnly? DueOn, IReadOnlyList<string> Gaps);
 
-    private sealed record Filled(CreditEntry Entry, string? AgencyCode, string? Identity);
+    private sealed record UploadRow(CreditEntry Entry, string? AgencyCode, string? Identity);
 
     public static readonly ListDefinition<CreditBatch, Row> Definition = new("信用报送", Permission.ReadPublicity, b => b.OpenedAt)
     {
@@ -46,10 +46,10 @@ internal static class ReadBatches
 
     private static async Task<Outcome<IReadOnlyList<Line>>> Entries([ById<InsightDb>] CreditBatch batch, InsightDb db, CreditFormats formats, ICasePublicity cases, IOfficers people, CancellationToken ct)
     {
-        var format = formats.Of(batch, db.Today);
-        var code = batch.SealedOn is null ? (await people.Organisation(batch.AgencyId, ct))?.CreditCode : batch.AgencyCode;
+        var format = formats.FindForBatch(batch, db.Today);
+        var code = batch.SealedOn is null ? (await people.FindOrganisation(batch.AgencyId, ct))?.CreditCode : batch.AgencyCode;
         return (IReadOnlyList<Line>)[
-            .. from row in await Fill(batch, code, db, cases, ct)
+            .. from row in await LoadUploadRows(batch, code, db, cases, ct)
             let facts = row.Entry.Facts
             select new Line(
                 row.Entry.PublicationId,
@@ -58,7 +58,7 @@ internal static class ReadBatches
                 facts.Result,
                 facts.Remark,
                 row.Entry.DueOn,
-                format.Gaps(facts, code, row.Identity)
+                format.ListMissingColumns(facts, code, row.Identity)
             ),
         ];
     }
@@ -68,18 +68,18 @@ internal static class ReadBatches
     {
         if (batch.SealedOn is not { } day)
             return Refusal.Of("batch-not-sealed", "请先定稿，再下载报送文件。");
-        var (list, rows) = (formats.Of(batch, day), await Fill(batch, batch.AgencyCode, db, cases, ct));
-        var identities = list.Columns.Any(column => column.Value == CreditValue.IdentityNumber) ? rows.Count(row => row.Identity is not null) : 0;
+        var (fieldList, rows) = (formats.FindForBatch(batch, day), await LoadUploadRows(batch, batch.AgencyCode, db, cases, ct));
+        var identities = fieldList.Columns.Any(column => column.Value == CreditValue.IdentityNumber) ? rows.Count(row => row.Identity is not null) : 0;
         if (identities > 0 && !db.Caller.May(Permission.ExportIdentities))
             return Refusal.Of("batch-identities", "这批文件含有自然人的证件号码，请由法制审核人员下载。");
-        var said = $"下载{batch.FormatName}报送文件 {rows.Count} 条{(identities > 0 ? $"，含证件号码 {identities} 个" : "")}";
-        await auditTrail.Record(new AuditRecord("credit-batch.export", "credit-batch", batch.Id, said), ct);
+        var auditTitle = $"下载{batch.FormatName}报送文件 {rows.Count} 条{(identities > 0 ? $"，含证件号码 {identities} 个" : "")}";
+        await auditTrail.Record(new AuditRecord("credit-batch.export", "credit-batch", batch.Id, auditTitle), ct);
 
         using var file = new MemoryStream();
         var csv = string.Equals(format, "csv", StringComparison.OrdinalIgnoreCase);
-        List<SheetColumn<Filled>> columns =
+        List<SheetColumn<UploadRow>> columns =
         [
-            .. list.Columns.Select(c => new SheetColumn<Filled>(csv ? c.Code : c.Name, row => list.Cell(c, row.Entry.Facts, row.AgencyCode, row.Identity))),
+            .. fieldList.Columns.Select(c => new SheetColumn<UploadRow>(csv ? c.Code : c.Name, row => fieldList.GetCell(c, row.Entry.Facts, row.AgencyCode, row.Identity))),
         ];
         if (csv)
             SheetExport.WriteCsv(file, columns, rows);
@@ -89,7 +89,7 @@ internal static class ReadBatches
         return TypedResults.File(file.ToArray(), csv ? "text/csv; charset=utf-8" : XlsxBook.MediaType, name);
     }
 
-    private static void WriteXlsx(Stream file, List<SheetColumn<Filled>> columns, List<Filled> rows)
+    private static void WriteXlsx(Stream file, List<SheetColumn<UploadRow>> columns, List<UploadRow> rows)
     {
         using var book = new XlsxBook(file);
         book.Add(
@@ -99,13 +99,13 @@ internal static class ReadBatches
         );
     }
 
-    private static async Task<List<Filled>> Fill(CreditBatch batch, string? agencyCode, InsightDb db, ICasePublicity cases, CancellationToken ct)
+    private static async Task<List<UploadRow>> LoadUploadRows(CreditBatch batch, string? agencyCode, InsightDb db, ICasePublicity cases, CancellationToken ct)
     {
-        var rows = new List<Filled>();
+        var rows = new List<UploadRow>();
         foreach (
             var entry in await db.Set<CreditEntry>().AsNoTracking().Where(e => e.BatchId == batch.Id).OrderBy(e => e.DueOn).ThenBy(e => e.Id).ToListAsync(ct)
         )
-            rows.Add(new(entry, agencyCode, entry.Facts.IsOrganisation ? null : await cases.IdentityNumber(entry.CaseId, ct)));
+            rows.Add(new(entry, agencyCode, entry.Facts.IsOrganisation ? null : await cases.FindIdentityNumber(entry.CaseId, ct)));
         return rows;
     }
 }

@@ -17,7 +17,7 @@ internal static class ReadRepairs
         CreditRepairState State
     );
 
-    public static readonly ListDefinition<CreditRepair, Row> Definition = new("信用修复", Permission.ReadPublicity, r => r.AskedAt, r => RowOf(r))
+    public static readonly ListDefinition<CreditRepair, Row> Definition = new("信用修复", Permission.ReadPublicity, r => r.AskedAt, r => ToRow(r))
     {
         Numbers = [each => each.Number],
         ["party"] = new("申请人", 34),
@@ -28,6 +28,6 @@ internal static class ReadRepairs
         ["answer"] = new("答复", 34) { EmptyText = "未答复" },
     };
 
-    public static Row RowOf(CreditRepair r) =>
+    public static Row ToRow(CreditRepair r) =>
         new(r.Id, r.PublicationId, r.Division, r.Party, r.Number, r.Statement, r.FileIds, r.AskedAt, r.DueAt, r.Answer, r.State);
 }

@@ -25,7 +25,7 @@ internal sealed class SealBatch(InsightDb db, IOfficers people) : EntityAction<C
     public override async Task<Refusal?> Execute(CreditBatch entity, EmptyRequest request, UnitOfWork work)
     {
         entity.FieldsOn = work.Today;
-        (entity.SealedOn, entity.AgencyCode) = (work.Today, (await people.Organisation(entity.AgencyId, work.Cancellation))?.CreditCode);
+        (entity.SealedOn, entity.AgencyCode) = (work.Today, (await people.FindOrganisation(entity.AgencyId, work.Cancellation))?.CreditCode);
         work.AddHistory($"定稿，共{entity.Count}件").AddEvidenceDetail(await db.Set<CreditEntry>().Where(e => e.BatchId == entity.Id).Select(e => e.Sha256).ToListAsync(work.Cancellation));
         return null;
     }

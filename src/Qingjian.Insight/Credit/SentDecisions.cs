@@ -5,7 +5,7 @@ namespace Qingjian.Insight.Credit;
 /// <summary>The entries sent to the credit platforms, for matching with their receipts, which identify a decision by its number.</summary>
 internal sealed class SentDecisions(InsightDb db, CreditFormats formats) : ISentRows
 {
-    public Task<IReadOnlyList<SentForm>> Forms(CancellationToken ct) =>
+    public Task<IReadOnlyList<SentForm>> ListForms(CancellationToken ct) =>
         Task.FromResult<IReadOnlyList<SentForm>>([
             .. from format in formats.On(db.Today)
             from key in format.Columns.Where(column => column.Value == CreditValue.Number).Take(1)
@@ -16,7 +16,7 @@ internal sealed class SentDecisions(InsightDb db, CreditFormats formats) : ISent
     {
         if (!db.Caller.May(Permission.Publish))
             return [];
-        var told =
+        var sentEntries =
             from entry in db.Set<CreditEntry>()
             join batch in db.Set<CreditBatch>() on entry.BatchId equals batch.Id
             where batch.State == CreditBatchState.Sent && batch.FormatName == form
@@ -29,7 +29,7 @@ internal sealed class SentDecisions(InsightDb db, CreditFormats formats) : ISent
                 batch.Division,
                 batch.SentOn,
             };
-        return (await told.ToListAsync(ct)).ConvertAll(row => new SentRow(
+        return (await sentEntries.ToListAsync(ct)).ConvertAll(row => new SentRow(
             row.Id,
             row.Facts.Number,
             $"{BeijingTime.InChinese(row.SentOn!.Value)}报送的一批",

@@ -6,8 +6,8 @@ namespace Qingjian.Insight.DataRequests;
 /// may answer again.</summary>
 internal sealed class AnswerCanvass(InsightDb db, Prefill prefill) : EntityAction<CanvassReply, AnswerCanvass.Request>
 {
-    private const int Longest = 500;
-    private const decimal Greatest = 1_000_000_000_000;
+    private const int MaxTextLength = 500;
+    private const decimal MaxValue = 1_000_000_000_000;
 
     /// <param name="Cells">One for each column.</param>
     internal sealed record Request(long Version, IReadOnlyList<Cell> Cells) : IRequest;
@@ -27,14 +27,14 @@ internal sealed class AnswerCanvass(InsightDb db, Prefill prefill) : EntityActio
         var canvass = await db.Set<Canvass>().AsNoTracking().FirstAsync(each => each.Id == entity.CanvassId, work.Cancellation);
         if (request.Cells.Count != canvass.Columns.Count || request.Cells.Any(cell => cell is null))
             return Refusal.Of("canvass-cells", "填报的内容与调度表的列对不上，请刷新后重填。");
-        var counts = await prefill.Of(canvass, entity.Division, work.Cancellation);
-        var (cells, faults, said) = (new List<CanvassCell>(), new Dictionary<string, string[]>(), new List<string>());
+        var counts = await prefill.CountColumns(canvass, entity.Division, work.Cancellation);
+        var (cells, faults, corrections) = (new List<CanvassCell>(), new Dictionary<string, string[]>(), new List<string>());
         foreach (var (at, column) in canvass.Columns.Index())
-            if (Read(column, request.Cells[at], counts[at]).Try(out var cell, out var why))
+            if (ParseCell(column, request.Cells[at], counts[at]).Try(out var cell, out var why))
             {
                 cells.Add(cell);
                 if (cell.Reason.Length > 0)
-                    said.Add($"{column.Title}由{Said(cell.Counted?.Value)}改为{Said(cell.Value)}：{cell.Reason}");
+                    corrections.Add($"{column.Title}由{FormatValue(cell.Counted?.Value)}改为{FormatValue(cell.Value)}：{cell.Reason}");
             }
             else
                 faults[$"cells.{at}"] = [why.Message];
@@ -43,21 +43,21 @@ internal sealed class AnswerCanvass(InsightDb db, Prefill prefill) : EntityActio
         entity.FirstAnsweredAt ??= work.Now;
         (entity.Cells, entity.AnsweredBy, entity.AnsweredAt, entity.StandsSince) = (cells, work.Caller.Name, work.Now, work.Now);
         var step = work.Caller.DivisionCode == entity.Division ? "填报" : "代为填报";
-        work.AddHistory(said.Count > 0 ? $"{step}，更正{said.Count}项" : step).WithReason(string.Join('；', said)).AddEvidenceDetail(cells);
+        work.AddHistory(corrections.Count > 0 ? $"{step}，更正{corrections.Count}项" : step).WithReason(string.Join('；', corrections)).AddEvidenceDetail(cells);
         return null;
     }
 
-    private static Outcome<CanvassCell> Read(CanvassColumn column, Cell typed, CanvassCount? counted)
+    private static Outcome<CanvassCell> ParseCell(CanvassColumn column, Cell typed, CanvassCount? counted)
     {
         var (text, reason) = (UserInput.Text(typed.Text), UserInput.Line(typed.Reason));
-        if (text.Length > Longest || reason.Length > Longest)
-            return Refusal.Of("canvass-long", $"不超过{Longest}个字，请缩短。");
+        if (text.Length > MaxTextLength || reason.Length > MaxTextLength)
+            return Refusal.Of("canvass-long", $"不超过{MaxTextLength}个字，请缩短。");
         if (column.Kind is CanvassKind.Text)
             return new CanvassCell(null, text, "", null);
         decimal? value = null;
         if (text.Length > 0)
         {
-            if (!UserInput.Number(text).Try(out var number, out _) || Math.Abs(number) >= Greatest)
+            if (!UserInput.ReadNumber(text).Try(out var number, out _) || Math.Abs(number) >= MaxValue)
                 return Refusal.Of("canvass-number", "请只填一个数字，不带单位；没有就填0，不掌握就留空。");
             value = number;
         }
@@ -65,8 +65,8 @@ internal sealed class AnswerCanvass(InsightDb db, Prefill prefill) : EntityActio
             return new CanvassCell(value, "", "", counted);
         return reason.Length > 0
             ? new CanvassCell(value, "", reason, counted)
-            : Refusal.Of("canvass-reason", $"系统现在统计为{Said(counted.Value)}。请照此确认，或者写明更正的理由。");
+            : Refusal.Of("canvass-reason", $"系统现在统计为{FormatValue(counted.Value)}。请照此确认，或者写明更正的理由。");
     }
 
-    private static string Said(decimal? value) => value is { } known ? AnalysisWords.Number(known) : "空";
+    private static string FormatValue(decimal? value) => value is { } known ? AnalysisWords.FormatNumber(known) : "空";
 }

@@ -8,7 +8,7 @@ namespace Qingjian.Insight.DataRequests;
 internal sealed class AskCounties(InsightDb db, Counter counter, IDivisions divisions, IOfficers officers, IPostHolders holders, Workflow<Canvass> workflow)
 {
     private const int MaxColumns = 20,
-        LongestHead = 40;
+        MaxHeadingLength = 40;
 
     /// <param name="Areas">Division codes; empty for all below the caller's.</param>
     internal sealed record Request(
@@ -27,16 +27,16 @@ internal sealed class AskCounties(InsightDb db, Counter counter, IDivisions divi
     internal sealed record Asked(string Id);
 
     /// <summary>The areas to which the caller can send a canvass.</summary>
-    public static Ok<IReadOnlyList<Division>> Areas(InsightDb db, IDivisions divisions) => TypedResults.Ok(divisions.PartsOf(db.Caller.DivisionCode));
+    public static Ok<IReadOnlyList<Division>> ListAreas(InsightDb db, IDivisions divisions) => TypedResults.Ok(divisions.PartsOf(db.Caller.DivisionCode));
 
     public static async Task<Outcome<Asked>> Handle(Request request, AskCounties input, CancellationToken ct) =>
         await input.Ask(request, ct);
 
     private async Task<Outcome<Asked>> Ask(Request request, CancellationToken ct)
     {
-        var (own, today) = (db.Caller.DivisionCode, db.Today);
-        var below = divisions.PartsOf(own);
-        if (below.Count == 0 || request.Areas.Except(below.Select(area => area.Code)).Any())
+        var (callerArea, today) = (db.Caller.DivisionCode, db.Today);
+        var subareas = divisions.PartsOf(callerArea);
+        if (subareas.Count == 0 || request.Areas.Except(subareas.Select(area => area.Code)).Any())
             return Refusal.OfField("canvass-areas", "areas", "调度表由省、市发给本辖区的下一级，请从列表中选择。");
         if (FormFields.Validate(request) is { } fault)
             return fault;
@@ -44,24 +44,24 @@ internal sealed class AskCounties(InsightDb db, Counter counter, IDivisions divi
             return why;
         if (request.DueOn < today || request.DueOn > today.AddYears(1))
             return Refusal.OfField("canvass-due", "dueOn", "填报期限请选今天起一年以内的日期。");
-        var columns = request.Columns.Select(Described).OfType<CanvassColumn>().DistinctBy(column => column.Title).ToList();
+        var columns = request.Columns.Select(ToCanvassColumn).OfType<CanvassColumn>().DistinctBy(column => column.Title).ToList();
         if (columns.Count is 0 or > MaxColumns || columns.Count < request.Columns.Count)
             return Refusal.OfField(
                 "canvass-columns",
                 "columns",
-                $"请设1至{MaxColumns}列，列名不能重复：系统预填的列要选指标，其他列要写列名（连单位不超过{LongestHead}个字）。"
+                $"请设1至{MaxColumns}列，列名不能重复：系统预填的列要选指标，其他列要写列名（连单位不超过{MaxHeadingLength}个字）。"
             );
 
-        var areas = below.Where(area => request.Areas.Count == 0 || request.Areas.Contains(area.Code)).ToList();
-        var (offices, staffed) = (new Dictionary<string, List<string>>(), await holders.Staffed(Permission.HandleTasks, ct));
+        var areas = subareas.Where(area => request.Areas.Count == 0 || request.Areas.Contains(area.Code)).ToList();
+        var (offices, staffed) = (new Dictionary<string, List<string>>(), await holders.ListStaffedUnits(Permission.HandleTasks, ct));
         foreach (var area in areas)
-            offices[area.Code] = (await OfficesOf(area.Code, ct)).FindAll(staffed.Contains);
+            offices[area.Code] = (await ListOffices(area.Code, ct)).FindAll(staffed.Contains);
         var canvass = new Canvass
         {
             Id = NewId.Make(),
-            Division = own,
+            Division = callerArea,
             Guests = NameList.Of(areas.Select(area => area.Code)),
-            Number = $"调度〔{today.Year}〕{await db.NextNumber("canvass", own, today.Year, ct)}号",
+            Number = $"调度〔{today.Year}〕{await db.NextNumber("canvass", callerArea, today.Year, ct)}号",
             Title = UserInput.Line(request.Title),
             Note = UserInput.Text(request.Note),
             FromDay = request.From,
@@ -73,40 +73,40 @@ internal sealed class AskCounties(InsightDb db, Counter counter, IDivisions divi
             DueAt = BeijingTime.EndOf(request.DueOn),
         };
         var work = workflow.BeginCreate(canvass, "ask", $"下发给{areas.Count}个地区", ct);
-        foreach (var reply in areas.Select(area => ReplyOf(canvass, area, offices[area.Code])))
-            work.Create(reply, "ask", "收到调度表").Publish(reply.Notice(CanvassStateMachine.Asked));
+        foreach (var reply in areas.Select(area => CreateReply(canvass, area, offices[area.Code])))
+            work.Create(reply, "ask", "收到调度表").Publish(reply.CreateNotice(CanvassStateMachine.AskedMessage));
         await workflow.Commit(canvass, work);
         return new Asked(canvass.Id);
     }
 
-    private CanvassColumn? Described(Column? asked)
+    private CanvassColumn? ToCanvassColumn(Column? column)
     {
-        if (asked?.Kind is CanvassKind.Counted)
+        if (column?.Kind is CanvassKind.Counted)
             return
                 counter
-                    .Models.FirstOrDefault(model => model.Key == asked.Dataset && Permissions.Of(Role.SuperiorReader).Contains(model.Needs))
-                    ?.Measures.FirstOrDefault(each => each.Key == asked.Measure)
+                    .Models.FirstOrDefault(model => model.Key == column.Dataset && Permissions.Of(Role.SuperiorReader).Contains(model.Needs))
+                    ?.Measures.FirstOrDefault(each => each.Key == column.Measure)
                     is { } measure
-                ? new(measure.Title, asked.Kind, measure.Unit, asked.Dataset, measure.Key, measure.Definition, measure.How)
+                ? new(measure.Title, column.Kind, measure.Unit, column.Dataset, measure.Key, measure.Definition, measure.How)
                 : null;
         return
-            asked?.Kind is CanvassKind.Number or CanvassKind.Text
-            && UserInput.Line(asked.Title) is { Length: > 0 } title
-            && title.Length + asked.Unit.Length <= LongestHead
-            ? new(title, asked.Kind, asked.Kind is CanvassKind.Number ? UserInput.Line(asked.Unit) : "", "", "", "", Aggregate.Sum)
+            column?.Kind is CanvassKind.Number or CanvassKind.Text
+            && UserInput.Line(column.Title) is { Length: > 0 } title
+            && title.Length + column.Unit.Length <= MaxHeadingLength
+            ? new(title, column.Kind, column.Kind is CanvassKind.Number ? UserInput.Line(column.Unit) : "", "", "", "", Aggregate.Sum)
             : null;
     }
 
-    private async Task<List<string>> OfficesOf(string area, CancellationToken ct)
+    private async Task<List<string>> ListOffices(string area, CancellationToken ct)
     {
         var found = new List<string>();
         foreach (var kind in (OrganisationKind[])[OrganisationKind.Bureau, OrganisationKind.Branch, OrganisationKind.Team])
-            if (await officers.OrganisationFor(area, kind, ct) is { } office && office.Division == area)
+            if (await officers.FindCovering(area, kind, ct) is { } office && office.Division == area)
                 found.Add(office.Id);
         return found;
     }
 
-    private static CanvassReply ReplyOf(Canvass canvass, Division area, List<string> offices) =>
+    private static CanvassReply CreateReply(Canvass canvass, Division area, List<string> offices) =>
         new()
         {
             Id = NewId.Make(),

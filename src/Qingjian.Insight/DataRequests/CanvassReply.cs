@@ -35,7 +35,7 @@ internal sealed class CanvassReply : IStateful<CanvassReplyState>
 
     private string Path => $"/canvass-replies/{Id}";
 
-    public OutsideNotice Notice(string kind) =>
+    public OutsideNotice CreateNotice(string kind) =>
         new(kind, "", Number, Division, null, [Division.EndsWith("00", StringComparison.Ordinal) ? "city" : "county"]) { Path = Path };
 
     public InboxSummary DescribeForInbox() => new("canvass-reply", "调度表", $"{Title}（{Area}）", AskerName, State.InChinese(), Path, [.. InboxEntries()]);
@@ -44,17 +44,17 @@ internal sealed class CanvassReply : IStateful<CanvassReplyState>
     {
         if (State is not CanvassReplyState.Waiting)
             yield break;
-        var owed = new InboxEntry("填报", StandsSince)
+        var baseEntry = new InboxEntry("填报", StandsSince)
         {
             Permission = Permission.HandleTasks,
             Due = DueAt,
             EscalatesWhenDue = UrgedAt is null,
         };
-        foreach (var fill in Offices.Select(office => owed with { Organisation = office }).DefaultIfEmpty(owed with { Step = "代为填报", People = [AskerId] }))
+        foreach (var entry in Offices.Select(office => baseEntry with { Organisation = office }).DefaultIfEmpty(baseEntry with { Step = "代为填报", People = [AskerId] }))
         {
-            yield return fill;
+            yield return entry;
             if (UrgedAt is { } urged)
-                yield return fill with
+                yield return entry with
                 {
                     Box = InboxBox.Urged,
                     Since = urged,

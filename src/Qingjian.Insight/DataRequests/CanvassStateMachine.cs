@@ -30,8 +30,8 @@ internal enum CanvassReplyState
 /// <summary>The state machines of a canvass and of its replies.</summary>
 internal static class CanvassStateMachine
 {
-    public const string Asked = "canvass.asked",
-        Urged = "canvass.urged";
+    public const string AskedMessage = "canvass.asked",
+        UrgedMessage = "canvass.urged";
 
     public static readonly StateMachine<Canvass, CanvassState> Table = new StateMachine<Canvass, CanvassState>("canvass", "调度表")
         .UserAction<UrgeCanvass, EmptyRequest>("urge", "催报", Permission.DispatchTasks, From(CanvassState.Open))

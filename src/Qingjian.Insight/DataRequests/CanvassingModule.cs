@@ -16,8 +16,8 @@ internal static class CanvassingModule
             )
             .AddWorkflow<InsightDb, CanvassReply>(CanvassStateMachine.Replies)
             .Corrects<CanvassReply>(it => it.CorrectedBy("answer", "send-back").NotWithdrawn("填报表随调度表发出，每个单位一份；填错的请重新填报。"))
-            .AddMessageKind(CanvassStateMachine.Asked, "调度表待填报")
-            .AddMessageKind(CanvassStateMachine.Urged, "调度表催报")
+            .AddMessageKind(CanvassStateMachine.AskedMessage, "调度表待填报")
+            .AddMessageKind(CanvassStateMachine.UrgedMessage, "调度表催报")
             .AddScoped<AskCounties>()
             .AddScoped<Prefill>()
             .AddRecurring<UrgeLateReplies>(UrgeLateReplies.Every);
@@ -33,12 +33,12 @@ internal static class CanvassingModule
     {
         var canvasses = app.MapGroup("/api/canvasses").WithTags("canvasses");
         canvasses.MapPost("/", AskCounties.Handle).Requires(Permission.DispatchTasks).WithSummary("下发调度表");
-        canvasses.MapGet("/areas", AskCounties.Areas).Requires(Permission.DispatchTasks).WithSummary("可以下发调度表的地区");
+        canvasses.MapGet("/areas", AskCounties.ListAreas).Requires(Permission.DispatchTasks).WithSummary("可以下发调度表的地区");
         canvasses.MapGet("/{id}/table", MergeReplies.Read).Requires(Permission.ReadReports).WithSummary("调度表的汇总表");
         canvasses.MapGet("/{id}/table/export", MergeReplies.Export).Requires(Permission.ReadReports);
         canvasses.MapWorkflow(CanvassStateMachine.Table, ListCanvasses.Definition);
         var replies = app.MapGroup("/api/canvass-replies").WithTags("canvasses");
-        replies.MapDetails<CanvassReply, ListCanvasses.Reply>(Permission.ReadReports, ListCanvasses.Show);
+        replies.MapDetails<CanvassReply, ListCanvasses.Reply>(Permission.ReadReports, ListCanvasses.ToReply);
         replies.MapWorkflow<CanvassReply>(CanvassStateMachine.Replies);
     }
 }

@@ -40,5 +40,5 @@ internal static class ListCanvasses
         ["dueAt"] = new("填报期限") { IsRunning = row => row.State == CanvassState.Open },
     };
 
-    public static Reply Show(CanvassReply one) => new(one.Id, one.CanvassId, one.Number, one.Title, one.Area, one.State, one.AskerName, one.DueAt);
+    public static Reply ToReply(CanvassReply one) => new(one.Id, one.CanvassId, one.Number, one.Title, one.Area, one.State, one.AskerName, one.DueAt);
 }

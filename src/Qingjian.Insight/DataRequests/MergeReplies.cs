@@ -56,19 +56,19 @@ internal static class MergeReplies
         columns["state"] = new("状态", row => row is null ? null : row.State.InChinese() + (row.Late ? "（逾期）" : ""));
         columns["answeredBy"] = new("填报人", row => row?.AnsweredBy);
         columns["answeredAt"] = new("填报时间", row => row?.AnsweredAt, 20);
-        columns["notes"] = new("说明", row => string.Join('；', Notes(table, row)), 60);
+        columns["notes"] = new("说明", row => string.Join('；', ListNotes(table, row)), 60);
         var audit = new AuditRecord("canvass.export", "canvass", id, $"导出调度表“{table.Title}”");
         return await sheet.Answer<Row?>(table.Title, table.Days, columns, [.. table.Rows, null], audit, ct);
     }
 
-    private static IEnumerable<string> Notes(Table table, Row? row) =>
+    private static IEnumerable<string> ListNotes(Table table, Row? row) =>
         row is null
             ? table.Columns.Zip(table.Sums).Where(each => each.Second.Note.Length > 0).Select(each => $"{each.First.Title}：{each.Second.Note}")
             : table
                 .Columns.Zip(row.Cells)
                 .Where(each => row.Counts && each.Second.Reason.Length > 0)
                 .Select(each =>
-                    $"{each.First.Title}（系统数{(each.Second.Counted?.Value is { } was ? AnalysisWords.Number(was) : "为空")}）：{each.Second.Reason}"
+                    $"{each.First.Title}（系统数{(each.Second.Counted?.Value is { } countedValue ? AnalysisWords.FormatNumber(countedValue) : "为空")}）：{each.Second.Reason}"
                 );
 
     private static async Task<Table?> Merge(string id, InsightDb db, Prefill prefill, CancellationToken ct)
@@ -87,13 +87,13 @@ internal static class MergeReplies
                     reply.AnsweredBy,
                     reply.AnsweredAt,
                     reply.Cells,
-                    canvass.State is CanvassState.Open ? await prefill.Of(canvass, reply.Division, ct) : []
+                    canvass.State is CanvassState.Open ? await prefill.CountColumns(canvass, reply.Division, ct) : []
                 )
             );
         return new(
             canvass.Title,
             canvass.Note,
-            new AnalysisDays(canvass.FromDay, canvass.ToDay, canvass.ToDay).InWords(),
+            new AnalysisDays(canvass.FromDay, canvass.ToDay, canvass.ToDay).Describe(),
             canvass.Columns,
             rows,
             [.. canvass.Columns.Select((column, at) => CanvassSum.Of(column, rows.ConvertAll(row => row.Counts ? row.Cells[at] : null)))]

@@ -11,7 +11,7 @@ internal sealed class SendBackReply : EntityAction<CanvassReply, ReasonRequest>
     public override Task<Refusal?> Execute(CanvassReply entity, ReasonRequest request, UnitOfWork work)
     {
         (entity.StandsSince, entity.UrgedAt) = (work.Now, null);
-        work.Publish(entity.Notice(CanvassStateMachine.Asked));
+        work.Publish(entity.CreateNotice(CanvassStateMachine.AskedMessage));
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -4,11 +4,11 @@ namespace Qingjian.Insight.DataRequests;
 internal sealed class UrgeCanvass(InsightDb db) : EntityAction<Canvass, EmptyRequest>
 {
     public override async Task<Refusal?> Guard(Canvass entity, UnitOfWork work) =>
-        await Waiting(entity).AnyAsync(work.Cancellation) ? null : Refusal.Of("canvass-answered", "各地都已填报，可以截止并汇总。");
+        await QueryWaiting(entity).AnyAsync(work.Cancellation) ? null : Refusal.Of("canvass-answered", "各地都已填报，可以截止并汇总。");
 
     public override async Task<Refusal?> Execute(Canvass entity, EmptyRequest request, UnitOfWork work)
     {
-        var late = await Waiting(entity).OrderBy(reply => reply.Division).ToListAsync(work.Cancellation);
+        var late = await QueryWaiting(entity).OrderBy(reply => reply.Division).ToListAsync(work.Cancellation);
         foreach (var reply in late)
             if (await work.RunAction<CanvassReply, UrgeReply, EmptyRequest>(reply, request) is { } why)
                 return why;
@@ -16,7 +16,7 @@ internal sealed class UrgeCanvass(InsightDb db) : EntityAction<Canvass, EmptyReq
         return null;
     }
 
-    private IQueryable<CanvassReply> Waiting(Canvass canvass) =>
+    private IQueryable<CanvassReply> QueryWaiting(Canvass canvass) =>
         db.Set<CanvassReply>().Where(reply => reply.CanvassId == canvass.Id && reply.State == CanvassReplyState.Waiting);
 }
 
@@ -26,7 +26,7 @@ internal sealed class UrgeReply : EntityAction<CanvassReply, EmptyRequest>
     public override Task<Refusal?> Execute(CanvassReply entity, EmptyRequest request, UnitOfWork work)
     {
         entity.UrgedAt = work.Now;
-        work.Publish(entity.Notice(CanvassStateMachine.Urged));
+        work.Publish(entity.CreateNotice(CanvassStateMachine.UrgedMessage));
         return Task.FromResult<Refusal?>(null);
     }
 }

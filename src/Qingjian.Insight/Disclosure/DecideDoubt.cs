@@ -13,13 +13,13 @@ internal sealed class DecideDoubt(IDecisions decisions) : EntityAction<Publicati
     internal sealed record Request(string Words, bool Hidden, long Version) : IRequest
     {
         /// <summary>Refuses words that are not for a person to decide.</summary>
-        public Refusal? NoDoubt(List<PublicField> fields) =>
-            fields.Exists(field => field.Hits.Any(hit => hit.MayStay && field.Typed().Substring(hit.Start, hit.Length) == Words))
+        public Refusal? CheckWords(List<PublicField> fields) =>
+            fields.Exists(field => field.Hits.Any(hit => hit.MayStay && field.GetUnmaskedText().Substring(hit.Start, hit.Length) == Words))
                 ? null
                 : Refusal.OfField("no-doubt", "words", $"“{Words}”不是可以由人决定的内容：证件、电话、账号、住址和案卷中的人名一律隐去。");
 
         /// <summary>Returns all masking choices, including this one. The history does not reveal what was hidden.</summary>
-        public List<Decided> Enter(IEnumerable<Decided> before, UnitOfWork work)
+        public List<Decided> RecordDecision(IEnumerable<Decided> before, UnitOfWork work)
         {
             work.AddHistory(Hidden ? "隐去一处存疑内容" : $"照登“{Words}”");
             return [.. before.Where(each => each.Words != Words), new Decided(Words, Hidden)];
@@ -28,16 +28,16 @@ internal sealed class DecideDoubt(IDecisions decisions) : EntityAction<Publicati
 
     public override Task<bool> IsOffered(Publication entity, UnitOfWork work) => Task.FromResult(entity.FellOn is null);
 
-    public override Task<Refusal?> Guard(Publication entity, UnitOfWork work) => Task.FromResult(entity.Fell());
+    public override Task<Refusal?> Guard(Publication entity, UnitOfWork work) => Task.FromResult(entity.CheckStillInForce());
 
     public override async Task<Refusal?> Execute(Publication entity, Request request, UnitOfWork work)
     {
-        if (await decisions.Find(entity.CaseId, work.Cancellation) is not { } text)
-            return PublishDecision.Foreign;
-        if (request.NoDoubt(entity.Fields) is { } why)
+        if (await decisions.Find(entity.CaseId, work.Cancellation) is not { } decision)
+            return PublishDecision.CaseOutOfScope;
+        if (request.CheckWords(entity.Fields) is { } why)
             return why;
-        entity.Decided = request.Enter(entity.Decided, work);
-        entity.Fields = PublicText.Masked(entity.Fields, text, entity.Decided);
+        entity.Decided = request.RecordDecision(entity.Decided, work);
+        entity.Fields = PublicText.MaskFields(entity.Fields, decision, entity.Decided);
         return null;
     }
 

@@ -13,24 +13,24 @@ internal sealed class EditPublication(IDecisions decisions) : EntityAction<Publi
     internal sealed record Edited(long Version);
 
     // Fields taken whole from the decision are never reworded.
-    private static readonly string[] Fixed = ["number", "creditCode", "agency", "decidedOn", "result"];
+    private static readonly string[] FixedFields = ["number", "creditCode", "agency", "decidedOn", "result"];
 
     public override Task<bool> IsOffered(Publication entity, UnitOfWork work) => Task.FromResult(entity.FellOn is null);
 
-    public override Task<Refusal?> Guard(Publication entity, UnitOfWork work) => Task.FromResult(entity.Fell());
+    public override Task<Refusal?> Guard(Publication entity, UnitOfWork work) => Task.FromResult(entity.CheckStillInForce());
 
     public override async Task<Refusal?> Execute(Publication entity, Request request, UnitOfWork work)
     {
         if (entity.Fields.Find(field => field.Key == request.Key) is not { } field)
             return Refusal.OfField("no-field", "key", "没有这个公开项目，请刷新后再试。");
-        if (Fixed.Contains(request.Key))
+        if (FixedFields.Contains(request.Key))
             return Refusal.OfField("fixed-field", "key", "文号、代码、机关、日期和处罚结果取自决定书，不能改写。");
         if (string.IsNullOrWhiteSpace(request.Text))
             return Refusal.OfField("required", "text", "公开内容不能为空。");
-        if (await decisions.Find(entity.CaseId, work.Cancellation) is not { } text)
-            return PublishDecision.Foreign;
-        var worded = entity.Fields.Select(each => each == field ? each with { Worded = request.Text.Trim(), Edited = true } : each);
-        entity.Fields = PublicText.Masked(worded, text, entity.Decided);
+        if (await decisions.Find(entity.CaseId, work.Cancellation) is not { } decision)
+            return PublishDecision.CaseOutOfScope;
+        var editedFields = entity.Fields.Select(each => each == field ? each with { Worded = request.Text.Trim(), Edited = true } : each);
+        entity.Fields = PublicText.MaskFields(editedFields, decision, entity.Decided);
         work.AddHistory($"修改公开文本：{field.Label}");
         return null;
     }

@@ -5,7 +5,7 @@ internal sealed class EndWithholding : EntityAction<Publication, ReasonRequest>
 {
     public override Task<bool> IsOffered(Publication entity, UnitOfWork work) => Task.FromResult(entity.FellOn is null);
 
-    public override Task<Refusal?> Guard(Publication entity, UnitOfWork work) => Task.FromResult(entity.Fell());
+    public override Task<Refusal?> Guard(Publication entity, UnitOfWork work) => Task.FromResult(entity.CheckStillInForce());
 
     public override Task<Refusal?> Execute(Publication entity, ReasonRequest request, UnitOfWork work)
     {

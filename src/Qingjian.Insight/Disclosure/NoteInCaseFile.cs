@@ -18,11 +18,11 @@ internal sealed class NoteInCaseFile(InsightDb db, IDecisions decisions, LiveSig
         if (publication.State == PublicationState.Fallen)
             return;
         // If the case was decided again, only the publication of the new decision updates the case file.
-        if (await decisions.Find(publication.CaseId, ct) is { } standing && standing.PaperId != publication.PaperId)
+        if (await decisions.Find(publication.CaseId, ct) is { } currentDecision && currentDecision.PaperId != publication.PaperId)
             return;
-        var shown = publication is { PublishedAt: not null, WithdrawnAt: null };
-        var by = (shown ? publication.ConfirmedByName : publication.WithdrawnByName) ?? "";
-        await decisions.NotePublished(publication.CaseId, shown ? BeijingTime.DayOf(publication.PublishedAt!.Value) : null, by, ct);
+        var isPublic = publication is { PublishedAt: not null, WithdrawnAt: null };
+        var actorName = (isPublic ? publication.ConfirmedByName : publication.WithdrawnByName) ?? "";
+        await decisions.NotePublished(publication.CaseId, isPublic ? BeijingTime.DayOf(publication.PublishedAt!.Value) : null, actorName, ct);
         live.Raise("cases");
     }
 }

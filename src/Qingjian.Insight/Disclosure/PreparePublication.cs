@@ -13,39 +13,39 @@ internal sealed class PreparePublication(InsightDb db, IDecisions decisions, Rul
         if (await db.Publications.AnyAsync(p => p.PaperId == message.PaperId, ct))
             return;
         // A decision that was undone or replaced before this event was handled has nothing to publish.
-        if (await decisions.Find(message.CaseId, ct) is not { } text || text.PaperId != message.PaperId)
+        if (await decisions.Find(message.CaseId, ct) is not { } decision || decision.PaperId != message.PaperId)
             return;
-        var shown = IsShown(message, book);
+        var shouldPublish = ShouldPublish(message, book);
         var publication = new Publication
         {
             Id = NewId.Make(),
             CaseId = message.CaseId,
             PaperId = message.PaperId,
             Number = message.Number,
-            Title = text.Title,
+            Title = decision.Title,
             Division = message.Division,
             DecidedOn = message.DecidedOn,
-            Fields = PublicText.Of(text),
+            Fields = PublicText.BuildFields(decision),
             PreparedAt = db.Now,
             NoPenalty = message.NoPenalty,
-            OnTheSpot = text.OnTheSpot,
-            FirstDecidedOn = text.Changes?.DecidedOn,
-            State = shown ? PublicationState.Prepared : PublicationState.NotPublished,
+            OnTheSpot = decision.OnTheSpot,
+            FirstDecidedOn = decision.Changes?.DecidedOn,
+            State = shouldPublish ? PublicationState.Prepared : PublicationState.NotPublished,
         };
-        Clock(publication, book);
-        terms.Set(publication, text);
+        SetPublishDeadline(publication, book);
+        terms.AssignTerm(publication, decision);
         db.Add(publication);
         await workflow.Commit(
             publication,
-            workflow.BeginCreate(publication, "prepare", shown ? "准备公开" : "不予处罚，不公开", ct).Publish(new PublicationMoved(publication.Id))
+            workflow.BeginCreate(publication, "prepare", shouldPublish ? "准备公开" : "不予处罚，不公开", ct).Publish(new PublicationMoved(publication.Id))
         );
     }
 
     /// <summary>Whether a decision of this kind is published, by the rulings of its day.</summary>
-    public static bool IsShown(CaseDecided fact, Rulebook book) => !fact.NoPenalty || book.RulingsOn(fact.DecidedOn)?.Find("U19")?.Setting == "published";
+    public static bool ShouldPublish(CaseDecided fact, Rulebook book) => !fact.NoPenalty || book.RulingsOn(fact.DecidedOn)?.Find("U19")?.Setting == "published";
 
     /// <summary>Seven working days after the decision (办法30 art 65).</summary>
-    public static void Clock(Publication publication, Rulebook book)
+    public static void SetPublishDeadline(Publication publication, Rulebook book)
     {
         switch (book.Deadlines.Compute(new DeadlineRequest("disclosure", publication.DecidedOn)))
         {

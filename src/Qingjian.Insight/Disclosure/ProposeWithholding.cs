@@ -33,7 +33,7 @@ internal sealed class ProposeWithholding : EntityAction<Publication, ProposeWith
 
     public override Task<bool> IsOffered(Publication entity, UnitOfWork work) => Task.FromResult(entity.FellOn is null);
 
-    public override Task<Refusal?> Guard(Publication entity, UnitOfWork work) => Task.FromResult(entity.Fell());
+    public override Task<Refusal?> Guard(Publication entity, UnitOfWork work) => Task.FromResult(entity.CheckStillInForce());
 
     public override Refusal? StateRefusal(Publication entity) =>
         entity.State == PublicationState.Published ? Refusal.Of("publication-state", "决定已经公开，请先撤回公开，再提请不予公开。") : null;

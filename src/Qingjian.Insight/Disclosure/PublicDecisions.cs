@@ -43,7 +43,7 @@ internal static class PublicDecisions
 
     internal sealed record Withdrawal(string Id, string Number, string Agency, DateOnly DecidedOn, DateTimeOffset? WithdrawnAt, string? Reason);
 
-    private static readonly Orders<PublicDecision> LastWithdrawn = new("-withdrawn") { ["withdrawn"] = d => d.WithdrawnAt };
+    private static readonly Orders<PublicDecision> WithdrawalOrder = new("-withdrawn") { ["withdrawn"] = d => d.WithdrawnAt };
 
     private static readonly Orders<PublicDecision> Order = new("-decided")
     {
@@ -55,7 +55,7 @@ internal static class PublicDecisions
     public static void Map(RouteGroupBuilder decisions)
     {
         decisions.MapGet("/", List).Open().WithSummary("列出公开的行政处罚决定");
-        decisions.MapGet("/withdrawn", Withdrawn).Open().WithSummary("列出公开决定的撤回说明");
+        decisions.MapGet("/withdrawn", ListWithdrawn).Open().WithSummary("列出公开决定的撤回说明");
         decisions.MapGet("/{id}", Read).Open().WithSummary("公开的行政处罚决定全文");
     }
 
@@ -73,7 +73,7 @@ internal static class PublicDecisions
     }
 
     // Withdrawn decisions are searched by number only: a search for the party must not reveal that there once was a decision.
-    private static async Task<Ok<Page<Withdrawal>>> Withdrawn([AsParameters] ListQuery query, InsightDb db, CancellationToken ct) =>
+    private static async Task<Ok<Page<Withdrawal>>> ListWithdrawn([AsParameters] ListQuery query, InsightDb db, CancellationToken ct) =>
         TypedResults.Ok(
             await db
                 .Decisions.AsNoTracking()
@@ -81,7 +81,7 @@ internal static class PublicDecisions
                 .WhereContains(query, d => d.Number)
                 .InDivision(query.Division, d => d.AreaCode)
                 .Between(query, d => d.WithdrawnAt)
-                .ToPage(query, LastWithdrawn, d => new Withdrawal(d.Id, d.Number, d.Agency, d.DecidedOn, d.WithdrawnAt, d.WithdrawnReason), ct)
+                .ToPage(query, WithdrawalOrder, d => new Withdrawal(d.Id, d.Number, d.Agency, d.DecidedOn, d.WithdrawnAt, d.WithdrawnReason), ct)
         );
 
     private static async Task<Outcome<PublicPage>> Read(string id, InsightDb db, CancellationToken ct)

@@ -22,7 +22,7 @@ internal sealed record PublicField(
 )
 {
     /// <summary>The text to which the positions of the hits refer.</summary>
-    public string Typed() => Worded ?? Before;
+    public string GetUnmaskedText() => Worded ?? Before;
 }
 
 /// <summary>The public text of a decision. It is masked again whenever it may have changed, and finally on publication. So masking does not depend on who wrote
@@ -30,53 +30,53 @@ internal sealed record PublicField(
 internal static class PublicText
 {
     // These fields are copied without masking, unless a person rewords them.
-    private static readonly string[] Whole = ["number", "party", "creditCode", "legalRepresentative", "agency", "decidedOn"];
+    private static readonly string[] UnmaskedFields = ["number", "party", "creditCode", "legalRepresentative", "agency", "decidedOn"];
 
     /// <summary>The fields of 办法30 art 62, and no others.</summary>
-    public static List<PublicField> Of(DecisionText text)
+    public static List<PublicField> BuildFields(DecisionText decision)
     {
         var fields = new List<PublicField>
         {
-            New("number", "行政处罚决定书文号", text.Number),
-            New("party", text.IsOrganisation ? "当事人名称" : "当事人姓名", text.PartyName),
+            CreateField("number", "行政处罚决定书文号", decision.Number),
+            CreateField("party", decision.IsOrganisation ? "当事人名称" : "当事人姓名", decision.PartyName),
         };
-        if (text.IsOrganisation)
+        if (decision.IsOrganisation)
         {
-            fields.Add(New("creditCode", "统一社会信用代码", text.CreditCode ?? ""));
-            fields.Add(New("legalRepresentative", text.RepresentativeWord, text.LegalRepresentative ?? ""));
+            fields.Add(CreateField("creditCode", "统一社会信用代码", decision.CreditCode ?? ""));
+            fields.Add(CreateField("legalRepresentative", decision.RepresentativeWord, decision.LegalRepresentative ?? ""));
         }
-        fields.Add(New("cause", "违法行为类型", text.CauseName));
-        fields.Add(New("facts", "主要违法事实", text.Facts));
-        fields.Add(New("place", "违法地点", text.Place));
-        fields.Add(New("basis", "处罚依据", text.Basis));
-        fields.Add(New("result", "处罚结果", text.Result));
-        fields.Add(New("agency", "作出决定的机关", text.Agency));
-        fields.Add(New("decidedOn", "决定日期", text.DecidedOn.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture)));
-        return Masked(fields, text, []);
+        fields.Add(CreateField("cause", "违法行为类型", decision.CauseName));
+        fields.Add(CreateField("facts", "主要违法事实", decision.Facts));
+        fields.Add(CreateField("place", "违法地点", decision.Place));
+        fields.Add(CreateField("basis", "处罚依据", decision.Basis));
+        fields.Add(CreateField("result", "处罚结果", decision.Result));
+        fields.Add(CreateField("agency", "作出决定的机关", decision.Agency));
+        fields.Add(CreateField("decidedOn", "决定日期", decision.DecidedOn.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture)));
+        return MaskFields(fields, decision, []);
 
-        static PublicField New(string key, string label, string value) => new(key, label, value, value, []);
+        static PublicField CreateField(string key, string label, string value) => new(key, label, value, value, []);
     }
 
     /// <summary>Masks the fields again, using the current case data and masking choices.</summary>
-    public static List<PublicField> Masked(IEnumerable<PublicField> fields, DecisionText text, IReadOnlyCollection<Decided> decided)
+    public static List<PublicField> MaskFields(IEnumerable<PublicField> fields, DecisionText decision, IReadOnlyCollection<Decided> decided)
     {
-        var rules = Rules(text) with { Decided = decided };
-        return [.. fields.Select(field => Whole.Contains(field.Key) && !field.Edited ? field : Mask(field))];
+        var rules = Rules(decision) with { Decided = decided };
+        return [.. fields.Select(field => UnmaskedFields.Contains(field.Key) && !field.Edited ? field : MaskField(field))];
 
-        PublicField Mask(PublicField field)
+        PublicField MaskField(PublicField field)
         {
             // Fields edited under an earlier build have no stored wording, so their published text is used.
             var worded = field.Edited ? field.Worded ?? field.After : null;
-            var masked = Platform.Documents.Masking.Mask.Text(worded ?? field.Before, rules);
+            var masked = Platform.Documents.Masking.Mask.MaskText(worded ?? field.Before, rules);
             return field with { After = masked.After, Hits = masked.Hits, Worded = worded };
         }
     }
 
     /// <summary>The public text of a field; empty if there is no such field.</summary>
-    public static string Said(this IEnumerable<PublicField> fields, string key) => fields.FirstOrDefault(field => field.Key == key)?.After ?? "";
+    public static string GetPublicText(this IEnumerable<PublicField> fields, string key) => fields.FirstOrDefault(field => field.Key == key)?.After ?? "";
 
     /// <summary>Records the digest of the fields' public text in the evidence log, and returns the digest.</summary>
-    public static string Publishes(this UnitOfWork work, IEnumerable<PublicField> fields)
+    public static string RecordPublicDigest(this UnitOfWork work, IEnumerable<PublicField> fields)
     {
         var bytes = Encoding.UTF8.GetBytes(
             JsonSerializer.Serialize(
@@ -95,15 +95,15 @@ internal static class PublicText
     }
 
     /// <summary>The rules for which people and organisations may be named in the public text of a decision.</summary>
-    public static MaskRules Rules(DecisionText text)
+    public static MaskRules Rules(DecisionText decision)
     {
-        string?[] keep =
+        string?[] allowedNames =
         [
-            text.PartyName,
-            text.Agency,
-            text.Number,
-            .. text.IsOrganisation ? [text.CreditCode, text.LegalRepresentative] : Array.Empty<string?>(),
+            decision.PartyName,
+            decision.Agency,
+            decision.Number,
+            .. decision.IsOrganisation ? [decision.CreditCode, decision.LegalRepresentative] : Array.Empty<string?>(),
         ];
-        return new([.. keep.OfType<string>()], text.OtherPersons) { Unnamed = text.OtherOrganisations };
+        return new([.. allowedNames.OfType<string>()], decision.OtherPersons) { Unnamed = decision.OtherOrganisations };
     }
 }

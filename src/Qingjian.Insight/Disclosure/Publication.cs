@@ -78,11 +78,11 @@ internal sealed class Publication : IStateful<PublicationState>
     public DateOnly PenalisedOn() => FirstDecidedOn ?? DecidedOn;
 
     /// <summary>Refuses further publication once the decision has been undone; null while it is in force.</summary>
-    public Refusal? Fell() => FellOn is null ? null : Refusal.Of("decision-fell", $"{FallReason}不得再公开或者使用（《行政处罚法》第四十八条）。");
+    public Refusal? CheckStillInForce() => FellOn is null ? null : Refusal.Of("decision-fell", $"{FallReason}不得再公开或者使用（《行政处罚法》第四十八条）。");
 
     /// <summary>Last day to withdraw what was sent to others. If the decision is still in force the law sets no deadline, and this program allows the same
     /// period.</summary>
-    public DateOnly UndoBy(Rulebook book, DateOnly today) =>
+    public DateOnly GetTakeDownDeadline(Rulebook book, DateOnly today) =>
         WithdrawBy ?? book.Calendar.WorkdaysAfter(today, book.DeadlinesOn(today)!["disclosure_withdraw"].Limit).Day;
 
     InboxSummary IStateful.DescribeForInbox() => new("publication", "决定公开", $"{Number} {Title}", "处罚决定", State.InChinese(), $"/publication/{Id}", [.. InboxEntries()]);
@@ -90,33 +90,33 @@ internal sealed class Publication : IStateful<PublicationState>
     private IEnumerable<InboxEntry> InboxEntries()
     {
         if (State == PublicationState.Prepared)
-            yield return new InboxEntry("核对脱敏文本并公开", PreparedAt) { Permission = Permission.Publish, Due = End(DueOn) };
+            yield return new InboxEntry("核对脱敏文本并公开", PreparedAt) { Permission = Permission.Publish, Due = ToEndOfDay(DueOn) };
         if (State == PublicationState.Withholding)
             yield return new InboxEntry("批准不予公开", PreparedAt)
             {
                 Permission = Permission.DecideCases,
                 Except = [WithheldAskedBy ?? ""],
-                Due = End(DueOn),
+                Due = ToEndOfDay(DueOn),
                 EscalatesWhenDue = true,
             };
         if (State == PublicationState.Fallen)
             yield return new InboxEntry("撤回公开", FellOn is { } fell ? BeijingTime.StartOf(fell) : PreparedAt)
             {
                 Permission = Permission.Publish,
-                Due = End(WithdrawBy),
+                Due = ToEndOfDay(WithdrawBy),
                 EscalatesWhenDue = true,
             };
     }
 
     /// <summary>The last instant of a day in Beijing time; null if the day is unknown.</summary>
-    public static DateTimeOffset? End(DateOnly? last) => last is { } known ? BeijingTime.EndOf(known) : null;
+    public static DateTimeOffset? ToEndOfDay(DateOnly? last) => last is { } known ? BeijingTime.EndOf(known) : null;
 }
 
 /// <summary>Queries on publications that other folders use.</summary>
-internal static class PublicationQuestions
+internal static class PublicationQueries
 {
     /// <summary>The publications of a case that are withheld, or proposed to be.</summary>
-    public static IQueryable<Publication> Withholding(this IQueryable<Publication> all, string caseId) =>
+    public static IQueryable<Publication> WhereWithheld(this IQueryable<Publication> all, string caseId) =>
         all.Where(p => p.CaseId == caseId && p.WithheldFor != null);
 }
 

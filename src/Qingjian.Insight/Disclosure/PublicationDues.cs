@@ -8,8 +8,8 @@ internal static class PublicationDues
             .AddDue<Publication, Rulebook>(
                 "公开期限",
                 one => (one.State == PublicationState.Prepared || one.State == PublicationState.Withholding) && one.PublishedAt == null,
-                one => Publication.End(one.DueOn ?? one.NotBefore),
-                PreparePublication.Clock,
+                one => Publication.ToEndOfDay(one.DueOn ?? one.NotBefore),
+                PreparePublication.SetPublishDeadline,
                 one =>
                     one.DueOn is null ? "（最早）"
                     : one.Provisional ? "（暂定）"
@@ -18,7 +18,7 @@ internal static class PublicationDues
             .AddDue<Publication, Rulebook>(
                 "撤回期限",
                 one => one.State == PublicationState.Fallen && one.FellOn != null,
-                one => Publication.End(one.WithdrawBy),
-                NoteFall.Clock
+                one => Publication.ToEndOfDay(one.WithdrawBy),
+                RecordRevocation.SetWithdrawDeadline
             );
 }

@@ -8,7 +8,7 @@ internal sealed class PublicationSet(InsightDb db) : IStoredDataset
     private sealed record Row(string Title, string Path, string Division, DateOnly? Day, PublicationState State, bool? InTime)
         : CountedRow(Title, Path, Division, Day);
 
-    private static readonly DatasetModel Described = new("publications", "决定公开", "决定日期", Permission.ReadCases)
+    private static readonly DatasetModel Definition = new("publications", "决定公开", "决定日期", Permission.ReadCases)
     {
         OfEnterprises = true,
         Dimensions = [Dimension.One<Row>("state", "状态", row => Member.Word<PublicationState>(row.State))],
@@ -19,7 +19,7 @@ internal sealed class PublicationSet(InsightDb db) : IStoredDataset
         ],
     };
 
-    public DatasetModel Model => Described;
+    public DatasetModel Model => Definition;
 
     public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken ct)
     {
@@ -50,7 +50,7 @@ internal sealed class PublicationSet(InsightDb db) : IStoredDataset
                     one.Division,
                     one.DecidedOn,
                     one.State,
-                    InTime(one.DueOn, CountedQueries.DayOf(one.FirstAt), today)
+                    IsOnTime(one.DueOn, CountedQueries.DayOf(one.FirstAt), today)
                 )
                 {
                     EnterpriseId = one.PartyId,
@@ -59,7 +59,7 @@ internal sealed class PublicationSet(InsightDb db) : IStoredDataset
             );
     }
 
-    private static bool? InTime(DateOnly? due, DateOnly? published, DateOnly today) =>
+    private static bool? IsOnTime(DateOnly? due, DateOnly? published, DateOnly today) =>
         due is null ? null
         : published is not null ? published <= due
         : today > due ? false

@@ -75,7 +75,7 @@ internal static class PublicationStateMachine
         .UserAction<ProposeWithholding, ProposeWithholding.Request>("propose-withholding", "提请不予公开", Permission.Publish, From(Prepared, Withdrawn).To(Withholding))
         .UserAction<WithholdDecision, EmptyRequest>("withhold", "批准不予公开", Permission.DecideCases, From(Withholding).To(PublicationState.Withheld))
         .UserAction<EndWithholding, ReasonRequest>("release", "决定应予公开", Permission.DecideCases, From(Withholding, PublicationState.Withheld).To(Prepared).Or(Withdrawn))
-        .SystemAction<NoteFall, CaseDecisionUndone>("fall", "决定被变更、撤销", From(Enum.GetValues<PublicationState>()).Or(Fallen, Withdrawn, NotPublished))
+        .SystemAction<RecordRevocation, CaseDecisionUndone>("fall", "决定被变更、撤销", From(Enum.GetValues<PublicationState>()).Or(Fallen, Withdrawn, NotPublished))
         .SystemAction<RestorePublication, EmptyRequest>(
             "restore",
             "决定恢复原状",

@@ -12,17 +12,17 @@ internal sealed class PublishDecision(InsightDb db, IDecisions decisions) : Enti
 
     internal sealed record Done(string Id, DateTimeOffset PublishedAt, string Sha256);
 
-    public static readonly Refusal Foreign = Refusal.Of("no-decision", "这份决定所属的案件不在您的管辖范围内，不能由您公开。");
+    public static readonly Refusal CaseOutOfScope = Refusal.Of("no-decision", "这份决定所属的案件不在您的管辖范围内，不能由您公开。");
 
-    public static readonly Refusal Replaced = Refusal.Of("decision-replaced", "本案已经另行作出决定，请使用新的决定（《行政处罚法》第四十八条）。");
+    public static readonly Refusal DecisionReplaced = Refusal.Of("decision-replaced", "本案已经另行作出决定，请使用新的决定（《行政处罚法》第四十八条）。");
 
     public override Task<bool> IsOffered(Publication entity, UnitOfWork work) => Task.FromResult(entity.FellOn is null);
 
     public override async Task<Refusal?> Guard(Publication entity, UnitOfWork work) =>
-        entity.Fell()
+        entity.CheckStillInForce()
         ?? (
-            await decisions.Find(entity.CaseId, work.Cancellation) is not { } text ? Foreign
-            : text.PaperId != entity.PaperId ? Replaced
+            await decisions.Find(entity.CaseId, work.Cancellation) is not { } decision ? CaseOutOfScope
+            : decision.PaperId != entity.PaperId ? DecisionReplaced
             : null
         );
 
@@ -37,16 +37,16 @@ internal sealed class PublishDecision(InsightDb db, IDecisions decisions) : Enti
             return Refusal.OfField("not-compared", "compared", "请逐项核对脱敏前后的文本，确认后再公开。");
         if (await WithdrawEarlier(entity, work) is { } why)
             return why;
-        var text = (await decisions.Find(entity.CaseId, work.Cancellation))!;
-        entity.Fields = PublicText.Masked(entity.Fields, text, entity.Decided);
-        entity.Sha256 = work.Publishes(entity.Fields);
+        var decision = (await decisions.Find(entity.CaseId, work.Cancellation))!;
+        entity.Fields = PublicText.MaskFields(entity.Fields, decision, entity.Decided);
+        entity.Sha256 = work.RecordPublicDigest(entity.Fields);
         (entity.PublishedAt, entity.ConfirmedBy, entity.ConfirmedByName) = (work.Now, work.Caller.PersonId, work.Caller.Name);
         (entity.WithdrawnAt, entity.WithdrawnByName, entity.WithdrawnReason) = (null, null, null);
-        var shown = Project(entity, text);
+        var publicCopy = Project(entity, decision);
         if (await db.Decisions.SingleOrDefaultAsync(each => each.Id == entity.Id, work.Cancellation) is { } withdrawn)
-            db.Entry(withdrawn).CurrentValues.SetValues(shown);
+            db.Entry(withdrawn).CurrentValues.SetValues(publicCopy);
         else
-            db.Add(shown);
+            db.Add(publicCopy);
         work.Publish(new PublicationMoved(entity.Id));
         return null;
     }
@@ -56,10 +56,10 @@ internal sealed class PublishDecision(InsightDb db, IDecisions decisions) : Enti
     // The public must never see two penalties for one act, so the decision that this one replaces is withdrawn in the same commit.
     private async Task<Refusal?> WithdrawEarlier(Publication entity, UnitOfWork work)
     {
-        var shown = db.Publications.Where(p =>
+        var stillPublic = db.Publications.Where(p =>
             p.CaseId == entity.CaseId && p.Id != entity.Id && (p.State == PublicationState.Published || p.State == PublicationState.Fallen)
         );
-        foreach (var earlier in await shown.ToListAsync(work.Cancellation))
+        foreach (var earlier in await stillPublic.ToListAsync(work.Cancellation))
         {
             if (earlier.FallReason is not { } reason)
                 return Refusal.Of("earlier-shown", $"{earlier.Number}仍在公开，请先撤回，再公开新的决定（《行政处罚法》第四十八条）。");
@@ -69,23 +69,23 @@ internal sealed class PublishDecision(InsightDb db, IDecisions decisions) : Enti
         return null;
     }
 
-    private static PublicDecision Project(Publication publication, DecisionText text)
+    private static PublicDecision Project(Publication publication, DecisionText decision)
     {
-        string Of(string key) => publication.Fields.Said(key);
+        string FieldText(string key) => publication.Fields.GetPublicText(key);
         return new PublicDecision
         {
             Id = publication.Id,
             Number = publication.Number,
-            Party = Of("party"),
-            CreditCode = text.IsOrganisation ? Of("creditCode") : null,
-            LegalRepresentative = text.IsOrganisation ? Of("legalRepresentative") : null,
-            Cause = Of("cause"),
-            Facts = Of("facts"),
-            Place = Of("place"),
-            Basis = Of("basis"),
-            Result = Of("result"),
-            Fine = text.Fine,
-            Agency = Of("agency"),
+            Party = FieldText("party"),
+            CreditCode = decision.IsOrganisation ? FieldText("creditCode") : null,
+            LegalRepresentative = decision.IsOrganisation ? FieldText("legalRepresentative") : null,
+            Cause = FieldText("cause"),
+            Facts = FieldText("facts"),
+            Place = FieldText("place"),
+            Basis = FieldText("basis"),
+            Result = FieldText("result"),
+            Fine = decision.Fine,
+            Agency = FieldText("agency"),
             AreaCode = publication.Division,
             DecidedOn = publication.DecidedOn,
             PublishedAt = publication.PublishedAt!.Value,

@@ -85,7 +85,7 @@ internal static class ReadPublications
                 p.WithdrawnAt,
                 p.WithdrawnByName,
                 p.WithdrawnReason,
-                await db.Steps.AsNoTracking().Of([id]).ToListAsync(ct),
+                await db.Steps.AsNoTracking().ToHistory([id]).ToListAsync(ct),
                 await workflow.NextActions(p, ct)
             )
             {

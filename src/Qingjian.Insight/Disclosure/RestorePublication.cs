@@ -14,7 +14,7 @@ internal sealed class RestorePublication : EntityAction<Publication, EmptyReques
             PublicationState.Fallen => PublicationState.Published,
             PublicationState.Withdrawn or PublicationState.NotPublished when entity.WithheldFor is not null => PublicationState.Withholding,
             PublicationState.NotPublished when !entity.NoPenalty => PublicationState.Prepared,
-            var stays => stays,
+            var unchanged => unchanged,
         };
         work.WithReason("复议、诉讼的结果登记有误，已经撤回").Publish(new PublicationMoved(entity.Id));
         return Task.FromResult<Refusal?>(null);
@@ -23,7 +23,7 @@ internal sealed class RestorePublication : EntityAction<Publication, EmptyReques
 
 /// <summary>Handles the event that a decision was restored, and updates its publication.</summary>
 [StoredName("Qingjian.Insight.Disclosure.HearRestoration", Title = "决定恢复后恢复公开")]
-internal sealed class HearRestoration(InsightDb db, IDecisions decisions, Workflow<Publication> workflow) : IHandle<CaseDecisionRestored>
+internal sealed class HandleRestoration(InsightDb db, IDecisions decisions, Workflow<Publication> workflow) : IHandle<CaseDecisionRestored>
 {
     public async Task HandleEvent(CaseDecisionRestored message, CancellationToken ct)
     {

@@ -12,7 +12,7 @@ internal sealed class SetMissingTerms(InsightDb db, IDecisions decisions, Showin
             return true;
         foreach (var publication in without)
         {
-            terms.Set(publication, await decisions.Find(publication.CaseId, ct));
+            terms.AssignTerm(publication, await decisions.Find(publication.CaseId, ct));
             if (await db.Decisions.SingleOrDefaultAsync(d => d.Id == publication.Id, ct) is { } shown)
                 shown.ShownUntil = publication.ShownUntil;
         }

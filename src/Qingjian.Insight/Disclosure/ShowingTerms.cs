@@ -25,11 +25,11 @@ internal sealed class ShowingTerms(IOptions<StorageOptions> storage)
     public LawVersion<TermTable> On(DateOnly day) => tables.On(day);
 
     /// <summary>Sets the term of a publication. If the decision no longer exists, the ordinary term applies.</summary>
-    public void Set(Publication publication, DecisionText? text)
+    public void AssignTerm(Publication publication, DecisionText? decision)
     {
         var table = On(publication.PenalisedOn()).Body;
-        publication.PartyId = text?.EnterpriseId;
-        publication.Serious = text is not null && (text.CauseCodes.Intersect(table.SeriousCauses).Any() || text.Kinds.Intersect(table.SeriousKinds).Any());
+        publication.PartyId = decision?.EnterpriseId;
+        publication.Serious = decision is not null && (decision.CauseCodes.Intersect(table.SeriousCauses).Any() || decision.Kinds.Intersect(table.SeriousKinds).Any());
         var term = publication.Serious ? table.Serious : table.Ordinary;
         publication.RepairFrom = publication.PenalisedOn().AddMonths(term.LeastMonths).AddDays(1);
         publication.ShownUntil = publication.PenalisedOn().AddMonths(term.MostMonths);

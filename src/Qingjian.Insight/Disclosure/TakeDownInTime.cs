@@ -8,10 +8,10 @@ internal sealed class TakeDownInTime(InsightDb db, Workflow<Publication> workflo
 
     public async Task Run(CancellationToken ct)
     {
-        var (today, soon) = (db.Today, BeijingTime.DayOf(db.Now.AddHours(1)));
-        var fallen = await db.Publications.Where(p => p.State == PublicationState.Fallen && p.WithdrawBy < soon).Select(p => p.Id).ToListAsync(ct);
-        await workflow.RunOnEach<WithdrawDecision, ReasonRequest>(fallen, p => new(p.Version, p.FallReason!), ct);
-        var over = await db.Publications.Where(p => p.State == PublicationState.Published && p.ShownUntil < today).Select(p => p.Id).ToListAsync(ct);
-        await workflow.RunOnEach<EndShowing, EndShowing.Why>(over, _ => new(Repaired: false), ct);
+        var (today, dayInAnHour) = (db.Today, BeijingTime.DayOf(db.Now.AddHours(1)));
+        var toWithdraw = await db.Publications.Where(p => p.State == PublicationState.Fallen && p.WithdrawBy < dayInAnHour).Select(p => p.Id).ToListAsync(ct);
+        await workflow.RunOnEach<WithdrawDecision, ReasonRequest>(toWithdraw, p => new(p.Version, p.FallReason!), ct);
+        var expired = await db.Publications.Where(p => p.State == PublicationState.Published && p.ShownUntil < today).Select(p => p.Id).ToListAsync(ct);
+        await workflow.RunOnEach<EndShowing, EndShowing.Why>(expired, _ => new(Repaired: false), ct);
     }
 }

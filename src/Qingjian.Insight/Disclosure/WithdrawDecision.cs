@@ -12,12 +12,12 @@ internal sealed class WithdrawDecision(InsightDb db, IDecisions decisions) : Ent
     {
         var reason = work.Audit.Reason!;
         (entity.WithdrawnAt, entity.WithdrawnByName, entity.WithdrawnReason) = (work.Now, work.Caller.Name, reason);
-        var shown = await db.Decisions.SingleAsync(decision => decision.Id == entity.Id, work.Cancellation);
+        var publicCopy = await db.Decisions.SingleAsync(decision => decision.Id == entity.Id, work.Cancellation);
         // The reason is public, so it is masked too.
         var rules = await decisions.Find(entity.CaseId, work.Cancellation) is { } text ? PublicText.Rules(text) : new([], []);
         if (entity.FallReason is { } fall)
             rules = rules with { Keep = [.. rules.Keep, fall] };
-        (shown.WithdrawnAt, shown.WithdrawnReason) = (work.Now, Mask.Text(reason, rules).After);
+        (publicCopy.WithdrawnAt, publicCopy.WithdrawnReason) = (work.Now, Mask.MaskText(reason, rules).After);
         work.Publish(new PublicationMoved(entity.Id))
             .Audit.AddEvidence(
                 "publish",

@@ -15,7 +15,7 @@ internal sealed class AmendDrill(InsightDb db, DrillForm form) : EntityAction<Dr
 
     public override async Task<Refusal?> Execute(Drill entity, Request request, UnitOfWork work)
     {
-        if (await form.Fill(entity, new(request.Title, request.FromDay, request.ToDay, request.Items, request.PersonIds), work.Cancellation) is { } why)
+        if (await form.ApplyPlan(entity, new(request.Title, request.FromDay, request.ToDay, request.Items, request.PersonIds), work.Cancellation) is { } why)
             return why;
         var scores = await db.Set<DrillScore>().AsNoTracking().Where(score => score.DrillId == entity.Id).ToListAsync(work.Cancellation);
         if (scores.Find(score => !entity.Items.Any(item => item.Title == score.Item && item.Measure is null && item.Most >= score.Score)) is { } lost)

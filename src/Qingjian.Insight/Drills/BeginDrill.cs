@@ -20,7 +20,7 @@ internal static class BeginDrill
             OrganiserId = db.Caller.OrganisationId,
             BegunAt = db.Now,
         };
-        if (await form.Fill(drill, plan, ct) is { } why)
+        if (await form.ApplyPlan(drill, plan, ct) is { } why)
             return why;
         await workflow.Commit(drill, workflow.BeginCreate(drill, "begin", $"发起，{drill.Participants.Count}人参加", ct).AddEvidenceDetail(drill.Items));
         return new Begun(drill.Id);

@@ -20,15 +20,15 @@ internal sealed class CloseDrill(InsightDb db, RankDrill rank) : EntityAction<Dr
     {
         if (request.Officers < 0 || request.Units < 0)
             return Refusal.OfField("drill-honours", request.Officers < 0 ? "officers" : "units", "名额不能是负数，请改正。");
-        if (!(await rank.Of(entity, work.Cancellation)).Try(out var counted, out var why))
+        if (!(await rank.CalculateRanks(entity, work.Cancellation)).Try(out var currentRanks, out var why))
             return why;
-        var ranks = counted with
+        var ranks = currentRanks with
         {
             Officers =
             [
-                .. counted.Officers.Select(one => one.Rank <= request.Officers && one.Points > 0 ? one with { Honour = UserInput.Line(request.OfficerHonour) } : one),
+                .. currentRanks.Officers.Select(one => one.Rank <= request.Officers && one.Points > 0 ? one with { Honour = UserInput.Line(request.OfficerHonour) } : one),
             ],
-            Units = [.. counted.Units.Select(one => one.Rank <= request.Units && one.Points > 0 ? one with { Honour = UserInput.Line(request.UnitHonour) } : one)],
+            Units = [.. currentRanks.Units.Select(one => one.Rank <= request.Units && one.Points > 0 ? one with { Honour = UserInput.Line(request.UnitHonour) } : one)],
         };
         db.Add(new KeptRanks { Id = entity.Id, Ranks = ranks });
         foreach (var one in ranks.Officers.Where(one => one.Honour is not null))

@@ -73,7 +73,7 @@ internal sealed class DrillScore
     public decimal Score { get; set; }
 
     /// <summary>Why the caller cannot enter this score for somebody, or null.</summary>
-    public static Refusal? Unfit(DrillItem item, string personId, decimal? score, Caller caller) =>
+    public static Refusal? ValidateScore(DrillItem item, string personId, decimal? score, Caller caller) =>
         caller.Is(personId) ? Refusal.OfField("drill-own-score", "personId", "不能录入本人的成绩，请由其他人员录入。")
         : score < 0 || score > item.Most ? Refusal.OfField("drill-score", "score", $"“{item.Title}”的成绩应在0到{item.Most}分之间，请改正。")
         : null;

@@ -23,7 +23,7 @@ internal sealed class DrillForm(Counter counter, IPersonnel personnel, IOfficerR
             Key = $"{model.Key}.{measure.Key}",
         };
 
-    public async Task<Refusal?> Fill(Drill drill, DrillPlan plan, CancellationToken ct)
+    public async Task<Refusal?> ApplyPlan(Drill drill, DrillPlan plan, CancellationToken ct)
     {
         var title = UserInput.Line(plan.Title);
         if (title.Length is 0 or > 60)
@@ -34,38 +34,38 @@ internal sealed class DrillForm(Counter counter, IPersonnel personnel, IOfficerR
         [
             .. plan.Items.Select(item => item with { Title = UserInput.Line(item.Title), Measure = item.Measure is "" ? null : item.Measure }),
         ];
-        if (Fault(items) is { } fault)
+        if (ValidateItems(items) is { } fault)
             return Refusal.OfField("drill-items", "items", fault);
 
         var area = DivisionScope.Prefix(drill.Division);
-        var present = (await personnel.Present(ct)).Where(person => person.Division.StartsWith(area, StringComparison.Ordinal)).ToList();
+        var currentStaff = (await personnel.ListPresent(ct)).Where(person => person.Division.StartsWith(area, StringComparison.Ordinal)).ToList();
         // An existing participant's details stay unchanged, even after a transfer or departure.
-        var known = drill
-            .Participants.UnionBy(present.Select(one => new DrillParticipant(one.Id, one.Name, one.Division, one.OrganisationId, one.Organisation)), one =>
+        var candidates = drill
+            .Participants.UnionBy(currentStaff.Select(one => new DrillParticipant(one.Id, one.Name, one.Division, one.OrganisationId, one.Organisation)), one =>
                 one.Id
             )
             .ToDictionary(one => one.Id);
-        var certified = (await roll.On(BeijingTime.DayOf(clock.GetUtcNow()), ct)).Select(officer => officer.PersonId);
-        var ids = (plan.PersonIds.Count > 0 ? plan.PersonIds : present.Select(person => person.Id).Intersect(certified)).Distinct().ToList();
-        if (ids.Count == 0 || !ids.TrueForAll(known.ContainsKey))
+        var certified = (await roll.ListOnRoll(BeijingTime.DayOf(clock.GetUtcNow()), ct)).Select(officer => officer.PersonId);
+        var ids = (plan.PersonIds.Count > 0 ? plan.PersonIds : currentStaff.Select(person => person.Id).Intersect(certified)).Distinct().ToList();
+        if (ids.Count == 0 || !ids.TrueForAll(candidates.ContainsKey))
             return Refusal.OfField("drill-people", "personIds", "请从本地区的在岗人员中选择参加人员。");
 
-        (drill.Title, drill.FromDay, drill.ToDay, drill.Items, drill.Participants) = (title, plan.FromDay, plan.ToDay, items, ids.ConvertAll(id => known[id]));
+        (drill.Title, drill.FromDay, drill.ToDay, drill.Items, drill.Participants) = (title, plan.FromDay, plan.ToDay, items, ids.ConvertAll(id => candidates[id]));
         drill.Guests = NameList.Of(drill.Participants.Select(one => DivisionScope.Prefix(one.Division).PadRight(6, '0')));
         return null;
     }
 
-    private string? Fault(List<DrillItem> items)
+    private string? ValidateItems(List<DrillItem> items)
     {
         if (items.Count is 0 or > MaxItems)
             return $"请设置1到{MaxItems}个计分项目。";
-        var (offered, titles) = (Measures.Select(measure => measure.Key).ToHashSet(), ImportDrillScores.OwnColumns.ToHashSet());
-        return items.Select((item, at) => Why(item) is { } why ? $"第{at + 1}项{why}" : null).FirstOrDefault(fault => fault is not null);
+        var (offeredMeasures, titles) = (Measures.Select(measure => measure.Key).ToHashSet(), ImportDrillScores.OwnColumns.ToHashSet());
+        return items.Select((item, at) => ValidateItem(item) is { } why ? $"第{at + 1}项{why}" : null).FirstOrDefault(fault => fault is not null);
 
-        string? Why(DrillItem item) =>
+        string? ValidateItem(DrillItem item) =>
             item.Title.Length is 0 or > 20 ? "请填写名称，不超过20个字。"
             : !titles.Add(item.Title) ? $"的名称“{item.Title}”已被使用，请换一个。"
-            : item.Measure is { } key && !offered.Contains(key) ? "的指标不能用于计分，请重新选择。"
+            : item.Measure is { } key && !offeredMeasures.Contains(key) ? "的指标不能用于计分，请重新选择。"
             : item.Points is 0 or < -MaxPoints or > MaxPoints ? $"请填写分值：不为0，在负{MaxPoints}到{MaxPoints}之间。"
             : item is { Measure: null, Most: null } ? "是录入的成绩，请在上限处填写满分。"
             : item.Most is <= 0 or > MaxValue ? "的上限应大于0且不超过十亿，请改正。"

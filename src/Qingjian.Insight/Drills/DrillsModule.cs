@@ -31,7 +31,7 @@ internal static class DrillsModule
         ReadDrills.Map(drills);
     }
 
-    public static void Tables(ModelBuilder model)
+    public static void MapTables(ModelBuilder model)
     {
         model.Entity<Drill>(drill =>
         {

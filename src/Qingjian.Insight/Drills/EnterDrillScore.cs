@@ -20,15 +20,15 @@ internal sealed class EnterDrillScore(InsightDb db) : EntityAction<Drill, EnterD
             return Refusal.OfField("drill-person", "personId", "请从参加人员中选择。");
         if (entity.Items.FirstOrDefault(each => each.Title == request.Item && each.Measure is null) is not { } item)
             return Refusal.OfField("drill-item", "item", "请选择一个需要录入成绩的项目。");
-        if (DrillScore.Unfit(item, person.Id, request.Score, work.Caller) is { } unfit)
-            return unfit;
-        var kept = await db.Set<DrillScore>()
+        if (DrillScore.ValidateScore(item, person.Id, request.Score, work.Caller) is { } refusal)
+            return refusal;
+        var storedScore = await db.Set<DrillScore>()
             .SingleOrDefaultAsync(each => each.DrillId == entity.Id && each.PersonId == person.Id && each.Item == item.Title, work.Cancellation);
-        var was = kept is null ? "" : $"（原为{Gauge.Number(kept.Score)}分）";
+        var oldScoreNote = storedScore is null ? "" : $"（原为{Gauge.FormatNumber(storedScore.Score)}分）";
         if (request.Score is { } score)
         {
             (
-                kept
+                storedScore
                 ?? db.Add(
                     new DrillScore
                     {
@@ -38,13 +38,13 @@ internal sealed class EnterDrillScore(InsightDb db) : EntityAction<Drill, EnterD
                     }
                 ).Entity
             ).Score = score;
-            work.AddHistory($"录入{person.Name}的{item.Title}{Gauge.Number(score)}分{was}");
+            work.AddHistory($"录入{person.Name}的{item.Title}{Gauge.FormatNumber(score)}分{oldScoreNote}");
             return null;
         }
-        if (kept is null)
+        if (storedScore is null)
             return Refusal.OfField("drill-score", "score", "请填写成绩。");
-        db.Remove(kept);
-        work.AddHistory($"清除{person.Name}的{item.Title}{was}");
+        db.Remove(storedScore);
+        work.AddHistory($"清除{person.Name}的{item.Title}{oldScoreNote}");
         return null;
     }
 }

@@ -6,14 +6,14 @@ namespace Qingjian.Insight.Drills;
 /// <summary>A sheet of results: one row per person, one column per item. The import fills gaps; a score is corrected by hand, with a history entry.</summary>
 internal sealed class ImportDrillScores(InsightDb db, LiveSignals live) : IImportKind
 {
-    private const string Activity = "活动",
-        Person = "姓名",
-        Unit = "单位";
+    private const string ActivityColumn = "活动",
+        PersonColumn = "姓名",
+        UnitColumn = "单位";
 
     /// <summary>Fixed column headings, which no item may use as its title.</summary>
-    public static readonly IReadOnlyList<string> OwnColumns = [Activity, Person, Unit];
+    public static readonly IReadOnlyList<string> OwnColumns = [ActivityColumn, PersonColumn, UnitColumn];
 
-    private static readonly string[] Absent = ["缺考", "缺赛", "弃考", "弃权", "未参加"];
+    private static readonly string[] AbsenceWords = ["缺考", "缺赛", "弃考", "弃权", "未参加"];
     private static readonly Dictionary<string, string> Titles = [];
 
     public string Key => "drill-scores";
@@ -24,16 +24,16 @@ internal sealed class ImportDrillScores(InsightDb db, LiveSignals live) : IImpor
 
     public async Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct)
     {
-        var drills = await Running(ct);
+        var drills = await ListRunningDrills(ct);
         return
         [
-            new(Activity, "进行中的活动的名称。只有一项活动时可以不填；不填的与上一行相同。", Example: drills.FirstOrDefault()?.Title ?? "", Width: 28)
+            new(ActivityColumn, "进行中的活动的名称。只有一项活动时可以不填；不填的与上一行相同。", Example: drills.FirstOrDefault()?.Title ?? "", Width: 28)
             {
                 Also = ["活动名称"],
             },
-            new(Person, "参加人员的姓名。", Required: true, Width: 12) { Also = ["参赛人员", "选手", "人员"] },
-            new(Unit, "所在机构的简称；有同名人员时必填。", Width: 18) { Also = ["所在单位", "机构", "代表队"] },
-            .. Entered(drills)
+            new(PersonColumn, "参加人员的姓名。", Required: true, Width: 12) { Also = ["参赛人员", "选手", "人员"] },
+            new(UnitColumn, "所在机构的简称；有同名人员时必填。", Width: 18) { Also = ["所在单位", "机构", "代表队"] },
+            .. ListManualItems(drills)
                 .Select(title => new TemplateColumn(title, "这一项的成绩；没有参加的不填，或者写缺考。", Width: 14)
                 {
                     Also = [$"{title}成绩", $"{title}得分"],
@@ -43,9 +43,9 @@ internal sealed class ImportDrillScores(InsightDb db, LiveSignals live) : IImpor
 
     public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
     {
-        var drills = await Running(ct);
+        var drills = await ListRunningDrills(ct);
         var ids = drills.ConvertAll(each => each.Id);
-        var known = await db.Set<DrillScore>()
+        var storedScores = await db.Set<DrillScore>()
             .AsNoTracking()
             .Where(each => ids.Contains(each.DrillId))
             .ToDictionaryAsync(each => (each.DrillId, each.PersonId, each.Item), each => each.Score, ct);
@@ -53,32 +53,32 @@ internal sealed class ImportDrillScores(InsightDb db, LiveSignals live) : IImpor
         return row =>
         {
             var cells = new Cells(columns, row);
-            if (cells.Optional(Activity) is { } named)
-                drill = drills.FindAll(each => UserInput.NameKey(each.Title) == UserInput.NameKey(named)) is [var one] ? one : null;
+            if (cells.Optional(ActivityColumn) is { } drillTitle)
+                drill = drills.FindAll(each => UserInput.NameKey(each.Title) == UserInput.NameKey(drillTitle)) is [var one] ? one : null;
             if (drill is null)
-                cells.Fault(Activity, "请写明一项进行中的活动的全名；有同名活动的，请先修改其中一项的名称。");
-            cells.Fills(Activity, drill?.Title, "没有填写，取上一行的或者唯一的活动。");
-            var person = drill is null ? null : Participant(drill, cells);
-            var scores = person is null ? [] : Scores(drill!, person, columns.Skip(OwnColumns.Count), cells, known);
+                cells.AddFault(ActivityColumn, "请写明一项进行中的活动的全名；有同名活动的，请先修改其中一项的名称。");
+            cells.ReportFilled(ActivityColumn, drill?.Title, "没有填写，取上一行的或者唯一的活动。");
+            var person = drill is null ? null : FindParticipant(drill, cells);
+            var scores = person is null ? [] : ReadNewScores(drill!, person, columns.Skip(OwnColumns.Count), cells, storedScores);
             if (cells.IsGood)
-                scores.ForEach(score => known[(score.DrillId, score.PersonId, score.Item)] = score.Score);
-            return ValueTask.FromResult(cells.Close(Titles, () =>
+                scores.ForEach(score => storedScores[(score.DrillId, score.PersonId, score.Item)] = score.Score);
+            return ValueTask.FromResult(cells.ToCheckedRow(Titles, () =>
                 {
                     db.AddRange(scores);
-                    var said = string.Join('、', scores.Select(score => $"{score.Item}{Gauge.Number(score.Score)}分"));
-                    return Task.FromResult<AuditRecord?>(new("drill.import", "drill", scores[0].DrillId, $"导入{person!.Name}的{said}"));
+                    var scoreText = string.Join('、', scores.Select(score => $"{score.Item}{Gauge.FormatNumber(score.Score)}分"));
+                    return Task.FromResult<AuditRecord?>(new("drill.import", "drill", scores[0].DrillId, $"导入{person!.Name}的{scoreText}"));
                 }));
         };
     }
 
-    public Task Taken(CancellationToken ct)
+    public Task OnCompleted(CancellationToken ct)
     {
         live.Raise(DrillsModule.StateMachine.Topic);
         return Task.CompletedTask;
     }
 
     // The running drills of the caller's own area. Guests can only view a drill.
-    private Task<List<Drill>> Running(CancellationToken ct) =>
+    private Task<List<Drill>> ListRunningDrills(CancellationToken ct) =>
         db.Set<Drill>()
             .AsNoTracking()
             .InDivision(db.Caller.DivisionCode)
@@ -86,49 +86,49 @@ internal sealed class ImportDrillScores(InsightDb db, LiveSignals live) : IImpor
             .OrderBy(each => each.BegunAt)
             .ToListAsync(ct);
 
-    private static IEnumerable<string> Entered(List<Drill> drills) =>
+    private static IEnumerable<string> ListManualItems(List<Drill> drills) =>
         drills.SelectMany(drill => drill.Items).Where(item => item.Measure is null).Select(item => item.Title).Distinct();
 
-    private static DrillParticipant? Participant(Drill drill, Cells cells)
+    private static DrillParticipant? FindParticipant(Drill drill, Cells cells)
     {
-        var (name, unit) = (UserInput.NameKey(cells.Text(Person)), UserInput.NameKey(cells.Text(Unit)));
-        var named = drill.Participants.Where(one => UserInput.NameKey(one.Name) == name).ToList();
+        var (name, unit) = (UserInput.NameKey(cells.Text(PersonColumn)), UserInput.NameKey(cells.Text(UnitColumn)));
+        var namesakes = drill.Participants.Where(one => UserInput.NameKey(one.Name) == name).ToList();
         // A sheet may list a namesake who is not a participant, and a unit may be written in full or abbreviated.
         if (
-            named.FindAll(one =>
-                UserInput.NameKey(one.Unit) is var his && (unit.EndsWith(his, StringComparison.Ordinal) || his.EndsWith(unit, StringComparison.Ordinal))
+            namesakes.FindAll(one =>
+                UserInput.NameKey(one.Unit) is var participantUnit && (unit.EndsWith(participantUnit, StringComparison.Ordinal) || participantUnit.EndsWith(unit, StringComparison.Ordinal))
             )
             is [var person]
         )
         {
-            cells.Names(Unit, person.Unit);
+            cells.ReportMatch(UnitColumn, person.Unit);
             return person;
         }
-        if (named.Count == 0)
-            cells.Fault(Person, "参加人员中没有这个人，请核对姓名。");
+        if (namesakes.Count == 0)
+            cells.AddFault(PersonColumn, "参加人员中没有这个人，请核对姓名。");
         else
-            cells.Fault(Unit, $"叫这个名字的参加人员在{string.Join('、', named.Select(one => one.Unit))}，请照此写明单位；同一单位同名的请在活动页面录入。");
+            cells.AddFault(UnitColumn, $"叫这个名字的参加人员在{string.Join('、', namesakes.Select(one => one.Unit))}，请照此写明单位；同一单位同名的请在活动页面录入。");
         return null;
     }
 
-    private List<DrillScore> Scores(
+    private List<DrillScore> ReadNewScores(
         Drill drill,
         DrillParticipant person,
         IEnumerable<TemplateColumn> columns,
         Cells cells,
-        Dictionary<(string, string, string), decimal> known
+        Dictionary<(string, string, string), decimal> storedScores
     )
     {
         var scores = new List<DrillScore>();
         foreach (var title in columns.Select(column => column.Title))
         {
-            if (Absent.Contains(cells.AsTyped(title)) || cells.Number(title) is not { } score)
+            if (AbsenceWords.Contains(cells.AsTyped(title)) || cells.Number(title) is not { } score)
                 continue;
             if (drill.Items.FirstOrDefault(each => each.Title == title && each.Measure is null) is not { } item)
-                cells.Fault(title, $"“{drill.Title}”没有这个项目，请清空这一格。");
-            else if (DrillScore.Unfit(item, person.Id, score, db.Caller) is { } unfit)
-                cells.Fault(title, unfit.Message);
-            else if (!known.TryGetValue((drill.Id, person.Id, title), out var was))
+                cells.AddFault(title, $"“{drill.Title}”没有这个项目，请清空这一格。");
+            else if (DrillScore.ValidateScore(item, person.Id, score, db.Caller) is { } unfit)
+                cells.AddFault(title, unfit.Message);
+            else if (!storedScores.TryGetValue((drill.Id, person.Id, title), out var storedScore))
                 scores.Add(
                     new()
                     {
@@ -138,11 +138,11 @@ internal sealed class ImportDrillScores(InsightDb db, LiveSignals live) : IImpor
                         Score = score,
                     }
                 );
-            else if (was != score)
-                cells.Fault(title, $"已经录入了{Gauge.Number(was)}分；要更正，请在活动页面录入。");
+            else if (storedScore != score)
+                cells.AddFault(title, $"已经录入了{Gauge.FormatNumber(storedScore)}分；要更正，请在活动页面录入。");
         }
         if (scores.Count == 0 && cells.IsGood)
-            cells.Known(Person, "这一行没有新的成绩，不需要导入。");
+            cells.MarkKnown(PersonColumn, "这一行没有新的成绩，不需要导入。");
         return scores;
     }
 }

@@ -6,51 +6,51 @@ namespace Qingjian.Insight.Drills;
 /// <summary>Ranks a drill by the current records, with the same result for every caller.</summary>
 internal sealed class RankDrill(InsightDb db, IServiceScopeFactory scopes)
 {
-    public async Task<Outcome<DrillRanks>> Of(Drill drill, CancellationToken ct)
+    public async Task<Outcome<DrillRanks>> CalculateRanks(Drill drill, CancellationToken ct)
     {
         await using var reader = scopes.AsReaderOf(drill.Division);
-        var (reckoner, extent) = (reader.ServiceProvider.GetRequiredService<Reckoner>(), new Extent(drill.Division, drill.FromDay, drill.ToDay));
-        if (await reckoner.Read(drill.Items.Select(item => item.Measure).OfType<string>(), extent, ct) is { } why)
+        var (calculator, extent) = (reader.ServiceProvider.GetRequiredService<MeasureCalculator>(), new Extent(drill.Division, drill.FromDay, drill.ToDay));
+        if (await calculator.LoadDatasets(drill.Items.Select(item => item.Measure).OfType<string>(), extent, ct) is { } why)
             return why;
-        var entered = await db.Set<DrillScore>()
+        var enteredScores = await db.Set<DrillScore>()
             .AsNoTracking()
             .Where(score => score.DrillId == drill.Id)
             .ToDictionaryAsync(score => (score.PersonId, score.Item), score => (decimal?)score.Score, ct);
-        var measured = new Dictionary<string, Reckoned>();
+        var resultsByItem = new Dictionary<string, MeasureResult>();
         foreach (var item in drill.Items.Where(item => item.Measure is not null))
-            measured[item.Title] = await reckoner.Of(item.Measure!, extent, "officer", null, ct);
+            resultsByItem[item.Title] = await calculator.Calculate(item.Measure!, extent, "officer", null, ct);
 
         var officers = (
             from person in drill.Participants
-            let marks = drill.Items.Select(item => Mark(item, person)).ToList()
+            let marks = drill.Items.Select(item => ScoreItem(item, person)).ToList()
             select new OfficerRank(0, person, marks.Sum(mark => mark.Points), marks)
         ).ToList();
         var units = officers
             .GroupBy(one => one.Person.UnitId)
-            .Select(same => new UnitRank(0, same.Key, same.First().Person.Unit, same.Count(), Rounded(same.Average(one => one.Points))));
+            .Select(same => new UnitRank(0, same.Key, same.First().Person.Unit, same.Count(), RoundPoints(same.Average(one => one.Points))));
         return new DrillRanks(
-            Ranked(officers, one => one.Points, (one, rank) => one with { Rank = rank }),
-            Ranked(units, one => one.Points, (one, rank) => one with { Rank = rank }),
+            AssignRanks(officers, one => one.Points, (one, rank) => one with { Rank = rank }),
+            AssignRanks(units, one => one.Points, (one, rank) => one with { Rank = rank }),
             db.Now
         );
 
-        DrillMark Mark(DrillItem item, DrillParticipant person)
+        DrillMark ScoreItem(DrillItem item, DrillParticipant person)
         {
-            var cell = measured.GetValueOrDefault(item.Title)?.Of(new Member(person.Id, person.Name));
-            var value = cell is null ? entered.GetValueOrDefault((person.Id, item.Title)) : cell.Value;
-            return new(value, Rounded(item.Points * ((value > item.Most ? item.Most : value) ?? 0)), cell?.Rows > 0 ? cell.Path : null);
+            var cell = resultsByItem.GetValueOrDefault(item.Title)?.Of(new Member(person.Id, person.Name));
+            var value = cell is null ? enteredScores.GetValueOrDefault((person.Id, item.Title)) : cell.Value;
+            return new(value, RoundPoints(item.Points * ((value > item.Most ? item.Most : value) ?? 0)), cell?.Rows > 0 ? cell.Path : null);
         }
     }
 
-    private static decimal Rounded(decimal points) => Math.Round(points, 2, MidpointRounding.AwayFromZero);
+    private static decimal RoundPoints(decimal points) => Math.Round(points, 2, MidpointRounding.AwayFromZero);
 
-    private static List<T> Ranked<T>(IEnumerable<T> all, Func<T, decimal> points, Func<T, int, T> placed)
+    private static List<T> AssignRanks<T>(IEnumerable<T> all, Func<T, decimal> points, Func<T, int, T> withRank)
     {
         var ranked = new List<T>();
-        foreach (var equals in all.GroupBy(points).OrderByDescending(same => same.Key))
+        foreach (var tied in all.GroupBy(points).OrderByDescending(same => same.Key))
         {
             var rank = ranked.Count + 1;
-            ranked.AddRange(equals.Select(one => placed(one, rank)));
+            ranked.AddRange(tied.Select(one => withRank(one, rank)));
         }
         return ranked;
     }

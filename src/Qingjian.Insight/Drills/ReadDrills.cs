@@ -11,7 +11,7 @@ internal static class ReadDrills
 
     internal sealed record Candidate(string Id, string Name, string Organisation);
 
-    public static readonly ListDefinition<Drill, Row> Definition = new("练兵比武", Permission.ReadReports, d => d.BegunAt, d => RowOf(d))
+    public static readonly ListDefinition<Drill, Row> Definition = new("练兵比武", Permission.ReadReports, d => d.BegunAt, d => ToRow(d))
     {
         ["title"] = new("活动", 34),
         ["fromDay"] = new("开始日期"),
@@ -22,23 +22,23 @@ internal static class ReadDrills
 
     public static void Map(RouteGroupBuilder drills)
     {
-        drills.MapGet("/choices", Offer).Requires(Permission.RunTraining).WithSummary("练兵比武的可选项");
-        drills.MapGet("/{id}/ranks", Ranks).Requires(Permission.ReadReports).WithSummary("练兵比武的排名");
+        drills.MapGet("/choices", ListChoices).Requires(Permission.RunTraining).WithSummary("练兵比武的可选项");
+        drills.MapGet("/{id}/ranks", GetRanks).Requires(Permission.ReadReports).WithSummary("练兵比武的排名");
         drills.MapGet("/{id}/ranks/export", Export).Requires(Permission.ReadReports);
     }
 
-    private static Row RowOf(Drill drill) => new(drill.Id, drill.Title, drill.FromDay, drill.ToDay, drill.Items, drill.Participants.Count, drill.State);
+    private static Row ToRow(Drill drill) => new(drill.Id, drill.Title, drill.FromDay, drill.ToDay, drill.Items, drill.Participants.Count, drill.State);
 
-    private static async Task<Ok<Choices>> Offer(DrillForm form, IPersonnel personnel, CancellationToken ct) =>
+    private static async Task<Ok<Choices>> ListChoices(DrillForm form, IPersonnel personnel, CancellationToken ct) =>
         TypedResults.Ok(
-            new Choices([.. form.Measures], (await personnel.Present(ct)).Select(person => new Candidate(person.Id, person.Name, person.Organisation)))
+            new Choices([.. form.Measures], (await personnel.ListPresent(ct)).Select(person => new Candidate(person.Id, person.Name, person.Organisation)))
         );
 
-    private static async Task<Outcome<DrillRanks>> Ranks(string id, InsightDb db, RankDrill rank, CancellationToken ct)
+    private static async Task<Outcome<DrillRanks>> GetRanks(string id, InsightDb db, RankDrill rank, CancellationToken ct)
     {
         if (await Find(id, db, ct) is not { } drill)
             return Refusal.NotFound;
-        if (!(await RanksOf(drill, db, rank, ct)).Try(out var ranks, out var why))
+        if (!(await LoadRanks(drill, db, rank, ct)).Try(out var ranks, out var why))
             return why;
         // A guest sees all points, but gets links to the underlying rows only for people of their own area.
         var officers = ranks.Officers.Select(one =>
@@ -62,7 +62,7 @@ internal static class ReadDrills
     {
         if (await Find(id, db, ct) is not { } drill)
             return Refusal.NotFound;
-        if (!(await RanksOf(drill, db, rank, ct)).Try(out var ranks, out var why))
+        if (!(await LoadRanks(drill, db, rank, ct)).Try(out var ranks, out var why))
             return why;
         var units = ranks.Units.ToDictionary(unit => unit.Id);
         var columns = new SheetColumns<OfficerRank>
@@ -88,8 +88,8 @@ internal static class ReadDrills
     private static Task<Drill?> Find(string id, InsightDb db, CancellationToken ct) =>
         db.Set<Drill>().AsNoTracking().SingleOrDefaultAsync(drill => drill.Id == id, ct);
 
-    private static async Task<Outcome<DrillRanks>> RanksOf(Drill drill, InsightDb db, RankDrill rank, CancellationToken ct) =>
+    private static async Task<Outcome<DrillRanks>> LoadRanks(Drill drill, InsightDb db, RankDrill rank, CancellationToken ct) =>
         drill.State == DrillState.Closed
             ? (await db.Set<KeptRanks>().AsNoTracking().SingleAsync(kept => kept.Id == drill.Id, ct)).Ranks
-            : await rank.Of(drill, ct);
+            : await rank.CalculateRanks(drill, ct);
 }

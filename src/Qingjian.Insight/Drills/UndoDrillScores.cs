@@ -9,12 +9,12 @@ internal sealed class UndoDrillScores(InsightDb db) : UndoRule
 
     public override string PathOf(ImportedRecord record) => $"/drills/{record.As<DrillScore>().DrillId}";
 
-    public override async Task Hold(IReadOnlyList<ImportedRecord> records, CancellationToken ct)
+    public override async Task KeepNeededRecords(IReadOnlyList<ImportedRecord> records, CancellationToken ct)
     {
         var ids = records.Select(each => each.As<DrillScore>().DrillId).Distinct().ToList();
         var drills = await db.Set<Drill>().Where(each => ids.Contains(each.Id)).ToDictionaryAsync(each => each.Id, ct);
         foreach (var record in records)
             if (drills.GetValueOrDefault(record.As<DrillScore>().DrillId) is not { State: not DrillState.Closed })
-                record.Stays("已经按这些成绩公布名次。");
+                record.Keep("已经按这些成绩公布名次。");
     }
 }

@@ -10,10 +10,10 @@ internal static class BlindSpots
     /// <param name="rule">The thresholds for many signals and few cases.</param>
     public static Breakdown Mark(Breakdown table, Thresholds rule)
     {
-        var (allSignals, allCases) = (Signals(table.Total), table.Total[^1].Rows);
+        var (allSignals, allCases) = (CountSignals(table.Total), table.Total[^1].Rows);
         var lines =
             from line in table.Lines
-            let signals = Signals(line.Cells)
+            let signals = CountSignals(line.Cells)
             let cases = line.Cells[^1].Rows
             let blind = line.Key.Length > 0 && signals >= rule.BlindSignals && 100m * cases * allSignals <= (decimal)rule.BlindPercent * allCases * signals
             orderby blind descending, signals descending
@@ -29,5 +29,5 @@ internal static class BlindSpots
         return table with { Lines = [.. lines] };
     }
 
-    private static int Signals(IReadOnlyList<CountedCell> cells) => cells.SkipLast(1).Sum(cell => cell.Rows);
+    private static int CountSignals(IReadOnlyList<CountedCell> cells) => cells.SkipLast(1).Sum(cell => cell.Rows);
 }

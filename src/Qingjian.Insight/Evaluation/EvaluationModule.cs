@@ -8,7 +8,7 @@ internal static class EvaluationModule
 {
     public static void AddEvaluation(this IServiceCollection services)
     {
-        services.AddSingleton<EvaluationLaw>().AddScoped<Reckoner>().AddScoped<DrawUpSheet>().AddScoped<IntegrityHints>().AddSingleton<ImprovementFigures>();
+        services.AddSingleton<EvaluationLaw>().AddScoped<MeasureCalculator>().AddScoped<DrawUpSheet>().AddScoped<IntegrityHints>().AddSingleton<ImprovementFigures>();
         services
             .AddWorkflow<InsightDb, ConcludedEvaluation>(EvaluationStateMachine.Table)
             .Corrects<ConcludedEvaluation>(it => it.NotCorrected("结论和当时的指标一起存档。写错的请作废后重新作出。").WithdrawnBy("withdraw"))
@@ -41,7 +41,7 @@ internal static class EvaluationModule
         RouteGroupBuilder Group(string path) => app.MapGroup(path).WithTags("evaluation");
     }
 
-    public static void Tables(ModelBuilder model)
+    public static void MapTables(ModelBuilder model)
     {
         model.Entity<ConcludedEvaluation>();
         model.Entity<KeptSheet>().Property(kept => kept.Sheet).AsJson();

@@ -39,11 +39,11 @@ internal sealed record Gauge(
 )
 {
     /// <summary>Appends to a text a note on which days the value is based on.</summary>
-    public string WithDays(string words) => Known is null || Now.Value is null ? words : $"{words}（{Known}{(Partial ? "，不与上期比较" : "")}）";
+    public string AppendCoverage(string words) => Known is null || Now.Value is null ? words : $"{words}（{Known}{(Partial ? "，不与上期比较" : "")}）";
 
-    public static string Number(decimal? value) => value?.ToString("0.##", CultureInfo.InvariantCulture) ?? "无数据";
+    public static string FormatNumber(decimal? value) => value?.ToString("0.##", CultureInfo.InvariantCulture) ?? "无数据";
 
-    public static string WorkingOf(MeasureHead head, CountedCell cell) =>
+    public static string DescribeFormula(MeasureHead head, CountedCell cell) =>
         cell.Value is null
             ? "没有可以计算的记录"
             : head.How switch
@@ -52,8 +52,8 @@ internal sealed record Gauge(
                 Aggregate.Sum => $"{cell.Rows}条记录之和",
                 Aggregate.Median => $"{cell.Rows}条记录的中位数",
                 Aggregate.NinthDecile => $"{cell.Rows}条记录的第90百分位数",
-                Aggregate.Mean => $"{Number(cell.Part)} ÷ {Number(cell.Whole)}",
-                _ => $"{Number(cell.Part)} ÷ {Number(cell.Whole)} × 100",
+                Aggregate.Mean => $"{FormatNumber(cell.Part)} ÷ {FormatNumber(cell.Whole)}",
+                _ => $"{FormatNumber(cell.Part)} ÷ {FormatNumber(cell.Whole)} × 100",
             };
 }
 

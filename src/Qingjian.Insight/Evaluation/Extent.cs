@@ -10,14 +10,14 @@ internal sealed record Extent(string Division, DateOnly From, DateOnly To, strin
 {
     /// <summary>The previous period (上期), as the analysis defines it. If no period is named, a range that starts at New Year and ends within a month is treated
     /// as the year to date.</summary>
-    public Extent Before()
+    public Extent GetPrevious()
     {
         var end = End ?? (From == new DateOnly(To.Year, 1, 1) && To.AddDays(1).Day != 1 ? new(To.Year, 12, 31) : To);
-        var before = new AnalysisDays(From, To, end).Against(AnalysisCompare.Before)!;
+        var before = new AnalysisDays(From, To, end).GetComparisonDays(AnalysisCompare.Before)!;
         return this with { From = before.From, To = before.To, End = null };
     }
 
-    public CountQuestion Question(string measures, string? by = null, string? where = null) => new(measures, by, where, Division, From, To, Segment);
+    public CountQuestion ToQuestion(string measures, string? by = null, string? where = null) => new(measures, by, where, Division, From, To, Segment);
 
     public string AreaName(IDivisions divisions) => DivisionScope.Prefix(Division).Length == 0 ? "全部地区" : divisions.NameOf(Division);
 }
@@ -33,9 +33,9 @@ internal sealed record AskedExtent(
 )
 {
     /// <summary>Resolves the extent, limited to the caller's area and to days up to today.</summary>
-    public Outcome<Extent> Settle(ModuleDb db, IDivisions divisions)
+    public Outcome<Extent> Resolve(ModuleDb db, IDivisions divisions)
     {
-        var (today, own) = (db.Today, db.Caller.Division);
+        var (today, callerPrefix) = (db.Today, db.Caller.Division);
         var to = To < today ? To.Value : today;
         var from = From ?? new(to.Year, 1, 1);
         if (from > to || from.Year < 2000)
@@ -44,9 +44,9 @@ internal sealed record AskedExtent(
             Period is not { } period ? (DateOnly?)null
             : AnalysisDays.Of(period, from, To ?? to, to, to).Try(out var days, out _) && (days.From, days.To) == (from, to) ? days.End
             : to;
-        if (string.IsNullOrEmpty(Division) || own.StartsWith(DivisionScope.Prefix(Division), StringComparison.Ordinal))
+        if (string.IsNullOrEmpty(Division) || callerPrefix.StartsWith(DivisionScope.Prefix(Division), StringComparison.Ordinal))
             return new Extent(db.Caller.DivisionCode, from, to, Segment, end);
-        if (!Division.StartsWith(own, StringComparison.Ordinal) || divisions.Find(Division) is null)
+        if (!Division.StartsWith(callerPrefix, StringComparison.Ordinal) || divisions.Find(Division) is null)
             return Refusal.OfField("evaluation-area", "division", "请选择本岗位管辖范围内的地区。");
         return new Extent(Division, from, to, Segment, end);
     }

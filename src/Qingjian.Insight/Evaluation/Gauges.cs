@@ -4,21 +4,21 @@ namespace Qingjian.Insight.Evaluation;
 internal static class Gauges
 {
     /// <param name="Better">1 where more is better, -1 where less is, 0 where the number alone does not say.</param>
-    internal sealed record Listed(string Group, string Key, int Better = 0);
+    internal sealed record GaugeSpec(string Group, string Key, int Better = 0);
 
     /// <param name="By">Dimension of its lines.</param>
     /// <param name="Heading">The heading of the column that names the lines.</param>
     /// <param name="Measures">Its columns; lines are sorted by the first.</param>
     internal sealed record Table(string Key, string Title, string By, string Heading, params IReadOnlyList<string> Measures);
 
-    public static readonly IReadOnlyList<Listed> All =
+    public static readonly IReadOnlyList<GaugeSpec> All =
     [
         new("办案", "cases.count"),
         new("办案", "decisions.count"),
         new("办案", "decisions.fines"),
         new("办案", "case-kinds.spot-fines"),
         new("办案", "head-count.average"),
-        new("办案", Reckoner.PerHead),
+        new("办案", MeasureCalculator.PerHead),
         new("办案", "cases.off-site-share", 1),
         new("检查", "inspections.count"),
         new("检查", "inspections.person-times"),
@@ -71,7 +71,7 @@ internal static class Gauges
             "机构",
             "decisions.count",
             "head-count.average",
-            Reckoner.PerHead,
+            MeasureCalculator.PerHead,
             "decisions.fines",
             "inspections.count",
             "inspections.find-rate",
@@ -102,7 +102,7 @@ internal static class Gauges
     ];
 
     /// <summary>Exceedances and complaints against cases: the last column is the cases.</summary>
-    public static readonly IReadOnlyList<Table> Blind =
+    public static readonly IReadOnlyList<Table> BlindSpotTables =
     [
         new("blind-counties", "各地区的超标、举报与立案", "county", "地区", "orders.exceedances", "complaints.count", "cases.count"),
         new("blind-industries", "各行业的超标、举报与立案", "industry", "行业", "orders.exceedances", "complaints.count", "cases.count"),

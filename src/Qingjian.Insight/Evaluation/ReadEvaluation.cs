@@ -5,18 +5,18 @@ internal static class ReadEvaluation
 {
     public static void Map(RouteGroupBuilder evaluation)
     {
-        evaluation.MapGet("/", Sheet).Requires(Permission.ReadReports).WithSummary("效能评估表");
+        evaluation.MapGet("/", GetSheet).Requires(Permission.ReadReports).WithSummary("效能评估表");
         evaluation.MapGet("/export", Export).Requires(Permission.ReadReports);
-        evaluation.MapGet("/hints", Hints).Requires(Permission.KeepStaffFiles).WithSummary("廉政风险提示");
+        evaluation.MapGet("/hints", GetHints).Requires(Permission.KeepStaffFiles).WithSummary("廉政风险提示");
     }
 
-    private static async Task<Outcome<EvaluationSheet>> Sheet(
+    private static async Task<Outcome<EvaluationSheet>> GetSheet(
         [AsParameters] AskedExtent asked,
         InsightDb db,
         IDivisions divisions,
         DrawUpSheet draw,
         CancellationToken ct
-    ) => asked.Settle(db, divisions).Try(out var extent, out var why) ? await draw.Of(extent, ct) : why;
+    ) => asked.Resolve(db, divisions).Try(out var extent, out var why) ? await draw.BuildSheet(extent, ct) : why;
 
     private static async Task<Outcome<FileStreamHttpResult>> Export(
         [AsParameters] AskedExtent asked,
@@ -26,15 +26,15 @@ internal static class ReadEvaluation
         DrawUpSheet draw,
         CancellationToken ct
     ) =>
-        asked.Settle(db, divisions).Try(out var extent, out var why) && (await draw.Of(extent, ct)).Try(out var sheet, out why)
+        asked.Resolve(db, divisions).Try(out var extent, out var why) && (await draw.BuildSheet(extent, ct)).Try(out var sheet, out why)
             ? await SheetLines.Export(sheet, "执法效能评估", "list", request, ct)
             : why;
 
-    private static async Task<Outcome<IntegrityHints.Found>> Hints(
+    private static async Task<Outcome<IntegrityHints.Found>> GetHints(
         [AsParameters] AskedExtent asked,
         InsightDb db,
         IDivisions divisions,
         IntegrityHints hints,
         CancellationToken ct
-    ) => asked.Settle(db, divisions).Try(out var extent, out var why) ? await hints.Of(extent, ct) : why;
+    ) => asked.Resolve(db, divisions).Try(out var extent, out var why) ? await hints.FindHints(extent, ct) : why;
 }

@@ -16,20 +16,20 @@ internal static class SheetLines
         ["note"] = new("说明", line => line.Note, 70),
     };
 
-    public static string Days(Extent extent) => $"{BeijingTime.InChinese(extent.From)}至{BeijingTime.InChinese(extent.To)}";
+    public static string FormatDays(Extent extent) => $"{BeijingTime.InChinese(extent.From)}至{BeijingTime.InChinese(extent.To)}";
 
     public static Task<FileStreamHttpResult> Export(EvaluationSheet sheet, string title, string id, SheetRequest request, CancellationToken ct) =>
         request.Answer(
             title,
-            $"{sheet.Area}{(sheet.Extent.Segment is { Length: > 0 } label ? $"（{label}）" : "")}，{Days(sheet.Extent)}，上期为{Days(sheet.Before)}，统计于{PaperWords.Of(sheet.AsOf)}"
-                + (sheet.Incomplete is { } said ? $"。{said}" : ""),
+            $"{sheet.Area}{(sheet.Extent.Segment is { Length: > 0 } label ? $"（{label}）" : "")}，{FormatDays(sheet.Extent)}，上期为{FormatDays(sheet.Before)}，统计于{PaperWords.Of(sheet.AsOf)}"
+                + (sheet.Incomplete is { } note ? $"。{note}" : ""),
             Columns,
-            Of(sheet),
+            ToLines(sheet),
             new AuditRecord("evaluation.export", "evaluation", id, $"导出{title}"),
             ct
         );
 
-    private static IEnumerable<Line> Of(EvaluationSheet sheet) =>
+    private static IEnumerable<Line> ToLines(EvaluationSheet sheet) =>
         [
             .. from gauge in sheet.Gauges
             select new Line(
@@ -39,7 +39,7 @@ internal static class SheetLines
                 gauge.Now.Value,
                 gauge.Head.Unit,
                 gauge.Before.Value,
-                gauge.WithDays($"{gauge.Head.Definition}：{gauge.Working}")
+                gauge.AppendCoverage($"{gauge.Head.Definition}：{gauge.Working}")
             ),
             .. from level in sheet.Sources
             from share in level.Shares

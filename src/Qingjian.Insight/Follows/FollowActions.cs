@@ -9,10 +9,10 @@ namespace Qingjian.Insight.Follows;
 internal static class FollowActions
 {
     /// <summary>Maximum number of unconfirmed follows for one address; more would flood the mailbox of somebody who never asked.</summary>
-    private const int MaxAsked = 3;
+    private const int MaxPerAddress = 3;
 
     /// <summary>Maximum number of unconfirmed follows in the whole installation.</summary>
-    private const int MaxOpen = 500;
+    private const int MaxUnconfirmed = 500;
 
     /// <param name="ByMail">The installation can send mails to the public.</param>
     internal sealed record Ways(bool ByMail);
@@ -27,32 +27,32 @@ internal static class FollowActions
     {
         follows
             .MapGet("/", async (IOptions<PublicOptions> installation, PublicMail mail, CancellationToken ct) =>
-                TypedResults.Ok(new Ways(installation.Value.Address.Length > 0 && await mail.IsThere(ct)))
+                TypedResults.Ok(new Ways(installation.Value.Address.Length > 0 && await mail.IsAvailable(ct)))
             )
             .Open()
             .WithSummary("关注企业的可用方式");
-        follows.MapPost("/", Ask).Open().WithSummary("申请以邮件关注企业");
-        follows.MapGet("/{code}", Look).Open().WithSummary("查看一项关注");
+        follows.MapPost("/", RequestFollow).Open().WithSummary("申请以邮件关注企业");
+        follows.MapGet("/{code}", GetFollow).Open().WithSummary("查看一项关注");
         follows.MapPost("/{code}/confirm", Confirm).Open().WithSummary("确认关注");
         follows.MapPost("/{code}/end", End).Open().WithSummary("取消关注");
     }
 
-    private static async Task<Refusal?> Ask([Validated] Request request, PublicSources sources, IOptions<PublicOptions> installation, IServiceScopeFactory scopes, CancellationToken ct)
+    private static async Task<Refusal?> RequestFollow([Validated] Request request, PublicSources sources, IOptions<PublicOptions> installation, IServiceScopeFactory scopes, CancellationToken ct)
     {
-        if (PublicMail.Read(request.Address) is not { } address)
+        if (PublicMail.ParseAddress(request.Address) is not { } address)
             return Refusal.OfField("follow-address", "address", "请填写完整的邮箱地址，如name@example.com。");
         await using var scope = scopes.AsSystem();
-        var input = scope.ServiceProvider;
-        if (installation.Value.Address.Length == 0 || !await input.GetRequiredService<PublicMail>().IsThere(ct))
+        var services = scope.ServiceProvider;
+        if (installation.Value.Address.Length == 0 || !await services.GetRequiredService<PublicMail>().IsAvailable(ct))
             return Refusal.Of("follow-no-mail", "现在不能用邮件关注，请改用订阅地址。");
-        if (await sources.In(request.EnterpriseId, request.Division, ct) is not [var known, ..])
+        if (await sources.ListInScope(request.EnterpriseId, request.Division, ct) is not [var firstSource, ..])
             return Refusal.NotFound;
-        var (db, box) = (input.GetRequiredService<InsightDb>(), input.GetRequiredService<SecretBox>());
-        var open = await db.Follows.AsNoTracking().Where(f => f.ConfirmedAt == null).Select(f => f.SealedAddress).ToListAsync(ct);
-        if (open.Count >= MaxOpen)
+        var (db, box) = (services.GetRequiredService<InsightDb>(), services.GetRequiredService<SecretBox>());
+        var unconfirmed = await db.Follows.AsNoTracking().Where(f => f.ConfirmedAt == null).Select(f => f.SealedAddress).ToListAsync(ct);
+        if (unconfirmed.Count >= MaxUnconfirmed)
             return Refusal.Of("follow-many", "现在申请的人太多，请过一天再试，或者改用订阅地址。");
         // Excess requests get the normal response, because a refusal would reveal that the address is known.
-        if (open.Count(each => box.Open(each) == address) >= MaxAsked)
+        if (unconfirmed.Count(each => box.Open(each) == address) >= MaxPerAddress)
             return null;
         var made = new Follow
         {
@@ -61,7 +61,7 @@ internal static class FollowActions
             SealedAddress = box.Seal(address),
             EnterpriseId = request.EnterpriseId,
             Division = request.EnterpriseId is null ? request.Division : null,
-            Name = request.EnterpriseId is null ? input.GetRequiredService<Registry.Contract.IDivisions>().NameOf(request.Division!) : known.Name,
+            Name = request.EnterpriseId is null ? services.GetRequiredService<Registry.Contract.IDivisions>().NameOf(request.Division!) : firstSource.Name,
             MadeAt = db.Now,
             ToldAt = db.Now,
         };
@@ -70,27 +70,27 @@ internal static class FollowActions
         return null;
     }
 
-    private static async Task<Outcome<Seen>> Look(string code, IServiceScopeFactory scopes, CancellationToken ct)
+    private static async Task<Outcome<Seen>> GetFollow(string code, IServiceScopeFactory scopes, CancellationToken ct)
     {
         await using var scope = scopes.AsSystem();
-        return await Find(scope, code, ct) is { } follow ? new Seen(follow.Name, follow.ConfirmedAt is not null) : Unknown();
+        return await Find(scope, code, ct) is { } follow ? new Seen(follow.Name, follow.ConfirmedAt is not null) : RefuseUnknownLink();
     }
 
     private static async Task<Outcome<Seen>> Confirm(string code, IServiceScopeFactory scopes, CancellationToken ct)
     {
         await using var scope = scopes.AsSystem();
         if (await Find(scope, code, ct) is not { } follow)
-            return Unknown();
+            return RefuseUnknownLink();
         var (db, box) = (scope.ServiceProvider.GetRequiredService<InsightDb>(), scope.ServiceProvider.GetRequiredService<SecretBox>());
         if (follow.ConfirmedAt is null)
         {
             follow.ConfirmedAt = follow.ToldAt = db.Now;
             // Remove duplicates, so that somebody who subscribed twice gets one mail.
             var address = box.Open(follow.SealedAddress);
-            var same = await db
+            var sameTarget = await db
                 .Follows.Where(f => f.Id != follow.Id && f.EnterpriseId == follow.EnterpriseId && f.Division == follow.Division)
                 .ToListAsync(ct);
-            db.RemoveRange(same.Where(each => box.Open(each.SealedAddress) == address));
+            db.RemoveRange(sameTarget.Where(each => box.Open(each.SealedAddress) == address));
             await db.Commit(new AuditRecord("follow.confirm", "follow", follow.Id, "确认用邮件关注"), ct);
         }
         return new Seen(follow.Name, true);
@@ -112,6 +112,6 @@ internal static class FollowActions
     private static Task<Follow?> Find(AsyncServiceScope scope, string code, CancellationToken ct) =>
         scope.ServiceProvider.GetRequiredService<InsightDb>().Follows.SingleOrDefaultAsync(f => f.Code == code, ct);
 
-    private static Refusal Unknown() =>
+    private static Refusal RefuseUnknownLink() =>
         Refusal.Of("follow-unknown", "这个链接已经失效：关注已经取消，或者24小时内没有确认。可以重新申请。").WithStatus(404);
 }

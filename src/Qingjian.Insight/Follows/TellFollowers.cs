@@ -10,7 +10,7 @@ namespace Qingjian.Insight.Follows;
 internal sealed class TellFollowers(InsightDb db, PublicSources sources, PublicMail mail, SecretBox box, IOptions<PublicOptions> installation) : IRecurringJob
 {
     public static readonly TimeSpan Every = TimeSpan.FromMinutes(1);
-    private static readonly TimeSpan Morning = TimeSpan.FromHours(8);
+    private static readonly TimeSpan SendTimeOfDay = TimeSpan.FromHours(8);
     private const int MaxLines = 30;
 
     private string Site => installation.Value.Address.TrimEnd('/');
@@ -19,23 +19,23 @@ internal sealed class TellFollowers(InsightDb db, PublicSources sources, PublicM
     {
         var now = db.Now;
         await db.Follows.Where(f => f.ConfirmedAt == null && f.MadeAt < now.AddDays(-1)).ExecuteDeleteAsync(ct);
-        if (Site.Length == 0 || !await mail.IsThere(ct))
+        if (Site.Length == 0 || !await mail.IsAvailable(ct))
             return;
         foreach (var follow in await db.Follows.AsNoTracking().Where(f => f.AskedAt == null).ToListAsync(ct))
-            if (await Send(follow, "请确认关注", Question(follow), ct))
+            if (await TrySend(follow, "请确认关注", FormatConfirmation(follow), ct))
                 await db.Follows.Where(f => f.Id == follow.Id).ExecuteUpdateAsync(set => set.SetProperty(f => f.AskedAt, now), ct);
 
-        var morning = BeijingTime.StartOf(BeijingTime.DayOf(now)) + Morning;
+        var morning = BeijingTime.StartOf(BeijingTime.DayOf(now)) + SendTimeOfDay;
         if (now < morning)
             return;
         var due = await db.Follows.AsNoTracking().Where(f => f.ConfirmedAt != null && f.ToldAt < morning).ToListAsync(ct);
-        foreach (var same in due.GroupBy(f => (f.EnterpriseId, f.Division)))
+        foreach (var followers in due.GroupBy(f => (f.EnterpriseId, f.Division)))
         {
-            var news = await News(same.Key.EnterpriseId, same.Key.Division, same.Min(f => f.ToldAt), now, ct);
-            foreach (var follow in same)
+            var news = await CollectNews(followers.Key.EnterpriseId, followers.Key.Division, followers.Min(f => f.ToldAt), now, ct);
+            foreach (var follow in followers)
             {
-                var fresh = news.FindAll(line => line.Known > follow.ToldAt);
-                if (fresh.Count == 0 || await Send(follow, $"{follow.Name}有新的环境信息", Letter(follow, fresh), ct))
+                var unsent = news.FindAll(line => line.Known > follow.ToldAt);
+                if (unsent.Count == 0 || await TrySend(follow, $"{follow.Name}有新的环境信息", FormatNewsMail(follow, unsent), ct))
                     await db.Follows.Where(f => f.Id == follow.Id).ExecuteUpdateAsync(set => set.SetProperty(f => f.ToldAt, now), ct);
             }
         }
@@ -43,14 +43,14 @@ internal sealed class TellFollowers(InsightDb db, PublicSources sources, PublicM
 
     private sealed record Line(DateTimeOffset Known, string Text);
 
-    private async Task<List<Line>> News(string? enterprise, string? division, DateTimeOffset since, DateTimeOffset now, CancellationToken ct)
+    private async Task<List<Line>> CollectNews(string? enterprise, string? division, DateTimeOffset since, DateTimeOffset now, CancellationToken ct)
     {
         var lines = new List<Line>();
-        foreach (var row in await sources.In(enterprise, division, ct))
+        foreach (var row in await sources.ListInScope(enterprise, division, ct))
             if (await sources.Find(row.Id, ct) is { } page)
                 lines.AddRange(
                     EventFeed
-                        .Lines(page)
+                        .ListEvents(page)
                         .Where(line => line.Known > since && line.Known <= now)
                         .Select(line => new Line(
                             line.Known,
@@ -62,7 +62,7 @@ internal sealed class TellFollowers(InsightDb db, PublicSources sources, PublicM
 
     /// <summary>Returns false if the mail was not accepted. If the mailbox does not exist, the follow is deleted; otherwise the mail has to be
     /// retried.</summary>
-    private async Task<bool> Send(Follow follow, string subject, string text, CancellationToken ct)
+    private async Task<bool> TrySend(Follow follow, string subject, string text, CancellationToken ct)
     {
         var posted = await mail.Send(box.Open(follow.SealedAddress), subject, text, ct);
         if (posted == Posted.Never)
@@ -70,7 +70,7 @@ internal sealed class TellFollowers(InsightDb db, PublicSources sources, PublicM
         return posted == Posted.Taken;
     }
 
-    private string Question(Follow follow) =>
+    private string FormatConfirmation(Follow follow) =>
         $"""
             有人用这个邮箱申请关注“{follow.Name}”。确认以后，公布了处罚、黄红牌、信用评价，或者排放高于限值，会用邮件告诉您，每天最多一封。
 
@@ -79,7 +79,7 @@ internal sealed class TellFollowers(InsightDb db, PublicSources sources, PublicM
             不是您本人申请的，不用理会，24小时后自动作废。
             """;
 
-    private string Letter(Follow follow, List<Line> news) =>
+    private string FormatNewsMail(Follow follow, List<Line> news) =>
         $"""
             “{follow.Name}”有新的环境信息：
 

@@ -3,17 +3,17 @@ using Qingjian.Platform.Core.Law;
 namespace Qingjian.Insight.Indicators;
 
 /// <summary>The indicators of plans, as <c>law/plan-indicators</c> and the bureau's own sheets say.</summary>
-internal sealed class IndicatorLaw(IOptions<StorageOptions> storage, OwnLaw own)
+internal sealed class IndicatorLaw(IOptions<StorageOptions> storage, OwnLaw ownLaw)
 {
-    private readonly LawTable<IndicatorPlan> plans = new(storage.Value, "plan-indicators", own);
+    private readonly LawTable<IndicatorPlan> plans = new(storage.Value, "plan-indicators", ownLaw);
 
-    public bool HasOwn => plans.All.Any(plan => OwnLaw.Has(plan.Path));
+    public bool HasOwn => plans.All.Any(plan => OwnLaw.IsUploaded(plan.Path));
 
     /// <summary>The indicators that the program can count: those of the shipped plans that name a dataset. Their targets do not bind other bureaus.</summary>
     public IReadOnlyList<Indicator> Countable =>
         [
             .. plans
-                .All.Where(plan => !OwnLaw.Has(plan.Path))
+                .All.Where(plan => !OwnLaw.IsUploaded(plan.Path))
                 .OrderByDescending(plan => plan.From)
                 .SelectMany(plan => plan.Body.Indicators)
                 .Where(indicator => indicator.Dataset is not null)
@@ -21,15 +21,15 @@ internal sealed class IndicatorLaw(IOptions<StorageOptions> storage, OwnLaw own)
         ];
 
     /// <summary>The plans of a place, the latest first: the bureau's own where it has any.</summary>
-    /// <param name="holds">Whether the law file at a path applies to the place.</param>
-    public List<LawVersion<IndicatorPlan>> Of(Func<string, bool> holds) =>
-        [.. plans.All.Where(plan => HasOwn ? OwnLaw.Has(plan.Path) : holds(plan.Path)).OrderByDescending(plan => plan.From)];
+    /// <param name="appliesHere">Whether the law file at a path applies to the place.</param>
+    public List<LawVersion<IndicatorPlan>> ListPlans(Func<string, bool> appliesHere) =>
+        [.. plans.All.Where(plan => HasOwn ? OwnLaw.IsUploaded(plan.Path) : appliesHere(plan.Path)).OrderByDescending(plan => plan.From)];
 }
 
 internal sealed record IndicatorPlan(int FirstYear, int PlanYears, IReadOnlyList<Indicator> Indicators)
 {
     /// <summary>The first day of the term that contains a year. A plan without a successor starts again when its years are over.</summary>
-    public DateOnly TermOf(int year) => new(year - ((year - FirstYear) % PlanYears), 1, 1);
+    public DateOnly GetTermStart(int year) => new(year - ((year - FirstYear) % PlanYears), 1, 1);
 }
 
 /// <summary>Which days an indicator counts.</summary>

@@ -35,7 +35,7 @@ internal static class ReadIndicators
     }
 
     private static async Task<Outcome<View>> Handle([AsParameters] Scope scope, CountIndicators count, CancellationToken ct) =>
-        await count.All(scope, ct);
+        await count.CountAll(scope, ct);
 
     private static async Task<Outcome<FileStreamHttpResult>> Export(
         [AsParameters] Scope scope,
@@ -43,7 +43,7 @@ internal static class ReadIndicators
         CountIndicators count,
         CancellationToken ct
     ) =>
-        (await count.All(scope, ct)).Try(out var view, out var why)
+        (await count.CountAll(scope, ct)).Try(out var view, out var why)
             ? await sheet.Answer(
                 $"{view.Year}年规划指标",
                 new ListQuery(Division: scope.Division, Segment: scope.Segment),

@@ -16,8 +16,8 @@ internal static class DraftLetter
     internal sealed record Drafted(string Id);
 
     /// <summary>Why no letter may be based on a decision; null if one may.</summary>
-    public static Refusal? Unfounded(Publication publication) =>
-        publication.Fell()
+    public static Refusal? CheckGround(Publication publication) =>
+        publication.CheckStillInForce()
         ?? (
             publication is { State: PublicationState.Published, NoPenalty: false }
                 ? null
@@ -34,7 +34,7 @@ internal static class DraftLetter
     {
         if (await db.Publications.AsNoTracking().SingleOrDefaultAsync(p => p.Id == id, ct) is not { } publication)
             return Refusal.NotFound;
-        if ((Unfounded(publication) ?? FormFields.Validate(request)) is { } why)
+        if ((CheckGround(publication) ?? FormFields.Validate(request)) is { } why)
             return why;
         if (request.ReplyBy <= db.Today || request.ReplyBy > publication.ShownUntil)
             return Refusal.OfField("reply-day", "replyBy", "回复期限应在今天之后、公示期满之前。");
@@ -43,7 +43,7 @@ internal static class DraftLetter
             Id = NewId.Make(),
             PublicationId = id,
             Division = publication.Division,
-            Party = publication.Fields.Said("party"),
+            Party = publication.Fields.GetPublicText("party"),
             Decision = publication.Number,
             Recipient = request.Recipient.Trim(),
             Measures = request.Measures.Trim(),

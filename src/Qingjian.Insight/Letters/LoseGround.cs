@@ -37,10 +37,10 @@ internal sealed class WatchLetters(InsightDb db, Workflow<JointLetter> workflow,
         };
         if (reason is null)
             return;
-        var standing = await db.Set<JointLetter>()
+        var activeLetters = await db.Set<JointLetter>()
             .Where(l => l.PublicationId == publication.Id && l.RecallReason == null && l.State != JointLetterState.Dropped)
             .ToListAsync(ct);
-        foreach (var letter in standing)
-            await workflow.Run<LoseGround, LoseGround.Why>(letter, new(reason, publication.UndoBy(book, db.Today)), ct);
+        foreach (var letter in activeLetters)
+            await workflow.Run<LoseGround, LoseGround.Why>(letter, new(reason, publication.GetTakeDownDeadline(book, db.Today)), ct);
     }
 }

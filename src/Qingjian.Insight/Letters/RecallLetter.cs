@@ -8,12 +8,12 @@ internal sealed class RecallLetter : EntityAction<JointLetter, EmptyRequest>
 {
     public override async Task<Refusal?> Execute(JointLetter entity, EmptyRequest request, UnitOfWork work)
     {
-        var paper = await work.Issue("SANCTION-END", head => Blocks(entity, head));
+        var paper = await work.Issue("SANCTION-END", head => BuildBlocks(entity, head));
         work.AddHistory($"通知停止联合惩戒 {paper.Number}");
         return null;
     }
 
-    private static IReadOnlyList<Block> Blocks(JointLetter letter, PaperHead head) =>
+    private static IReadOnlyList<Block> BuildBlocks(JointLetter letter, PaperHead head) =>
         [
             Flush($"{letter.Recipient}："),
             Body($"我局曾以{letter.Number}函，就{letter.Party}受到的行政处罚（{letter.Decision}）建议你单位实施联合惩戒。{letter.RecallReason}"),

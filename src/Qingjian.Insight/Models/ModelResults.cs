@@ -24,7 +24,7 @@ internal enum ModelWorth
 /// <summary>模型成效: the clues of models by model, industry and county, beside what visits for other reasons find.</summary>
 internal static class ModelResults
 {
-    private const string Routine = "trigger:routine_inspection|double_random|list_lot";
+    private const string RoutineFilter = "trigger:routine_inspection|double_random|list_lot";
 
     private static readonly (string Key, string Title)[] Groupings = [("model", "模型"), ("industry", "行业"), ("county", "区县")];
 
@@ -71,51 +71,51 @@ internal static class ModelResults
     )
     {
         if (
-            !asked.Settle(db, divisions).Try(out var extent, out var why)
-            || !(await counter.Table("inspections", extent.Question("find-rate", where: Routine), ct)).Try(out var routine, out why)
-            || !(await counter.Table("inspections", extent.Question("find-rate", where: "trigger:list_ranked"), ct)).Try(out var ranked, out why)
+            !asked.Resolve(db, divisions).Try(out var extent, out var why)
+            || !(await counter.Table("inspections", extent.ToQuestion("find-rate", where: RoutineFilter), ct)).Try(out var routine, out why)
+            || !(await counter.Table("inspections", extent.ToQuestion("find-rate", where: "trigger:list_ranked"), ct)).Try(out var ranked, out why)
         )
             return why;
         var (rule, groupings) = (clues.Rule, new List<Grouping>());
-        var bar = Math.Max(rule.WorthPercent, routine.Total[0].Value ?? 0);
-        Line? whole = null;
+        var barPercent = Math.Max(rule.WorthPercent, routine.Total[0].Value ?? 0);
+        Line? totalLine = null;
         foreach (var (key, title) in Groupings)
         {
             if (
-                !(await counter.Select("model-hits", extent.Question("count,aside", key), ct)).Try(out var hits, out why)
-                || !(await counter.Select("model-clues", extent.Question("count,pending,filed,precision,yield", key), ct)).Try(out var raised, out why)
+                !(await counter.Select("model-hits", extent.ToQuestion("count,aside", key), ct)).Try(out var hits, out why)
+                || !(await counter.Select("model-clues", extent.ToQuestion("count,pending,filed,precision,yield", key), ct)).Try(out var raisedClues, out why)
             )
                 return why;
-            var (ofHits, ofClues) = (ByKey(hits), ByKey(raised));
+            var (hitsByKey, cluesByKey) = (GroupByKey(hits), GroupByKey(raisedClues));
             var lines =
-                from member in ofClues.Values.Concat(ofHits.Values).Select(part => part.Members[0]).DistinctBy(member => member.Key)
-                let none = new Selection.Part([member], [])
-                let line = LineOf(member, hits.Cells(ofHits.GetValueOrDefault(member.Key, none)), raised.Cells(ofClues.GetValueOrDefault(member.Key, none)))
+                from member in cluesByKey.Values.Concat(hitsByKey.Values).Select(part => part.Members[0]).DistinctBy(member => member.Key)
+                let emptyPart = new Selection.Part([member], [])
+                let line = BuildLine(member, hits.CountCells(hitsByKey.GetValueOrDefault(member.Key, emptyPart)), raisedClues.CountCells(cluesByKey.GetValueOrDefault(member.Key, emptyPart)))
                 orderby line.Yield.Cell.Rows descending, line.Clues.Rows descending, line.Hits.Rows descending, line.Key
                 select line;
             groupings.Add(new(key, title, [.. lines]));
-            whole ??= LineOf(new("", "全部"), hits.Cells(new([], [.. hits.Rows])), raised.Cells(new([], [.. raised.Rows])));
+            totalLine ??= BuildLine(new("", "全部"), hits.CountCells(new([], [.. hits.Rows])), raisedClues.CountCells(new([], [.. raisedClues.Rows])));
         }
-        Way[] ways = [new("模型线索", whole!.Precision), new("按排序安排的检查", Banded(ranked.Total[0])), new("日常检查和随机抽查", Banded(routine.Total[0]))];
-        return new Answer(extent, rule.BandPercent, rule.WorthPercent, bar, whole, ways, groupings);
+        Way[] ways = [new("模型线索", totalLine!.Precision), new("按排序安排的检查", ToRate(ranked.Total[0])), new("日常检查和随机抽查", ToRate(routine.Total[0]))];
+        return new Answer(extent, rule.BandPercent, rule.WorthPercent, barPercent, totalLine, ways, groupings);
 
-        Rate Banded(CountedCell cell) => new(cell, cell.Rows == 0 ? null : rule.Banded((double)(cell.Part / cell.Whole), cell.Rows));
+        Rate ToRate(CountedCell cell) => new(cell, cell.Rows == 0 ? null : rule.WithInterval((double)(cell.Part / cell.Whole), cell.Rows));
 
-        FindChance? Telling(Rate rate) => rate.Cell.Rows >= rule.LeastVerdicts ? rate.Band : null;
+        FindChance? GetReliableBand(Rate rate) => rate.Cell.Rows >= rule.LeastVerdicts ? rate.Band : null;
 
-        Line LineOf(Member member, IReadOnlyList<CountedCell> hits, IReadOnlyList<CountedCell> raised)
+        Line BuildLine(Member member, IReadOnlyList<CountedCell> hits, IReadOnlyList<CountedCell> raisedClues)
         {
-            var (precision, yielded) = (Banded(raised[3]), Banded(raised[4]));
+            var (precision, yielded) = (ToRate(raisedClues[3]), ToRate(raisedClues[4]));
             // Clues that are all dismissed in the office cost no visit but find nothing either, so a low yield also fails.
-            var (visited, ended) = (Telling(precision), Telling(yielded));
+            var (precisionBand, yieldBand) = (GetReliableBand(precision), GetReliableBand(yielded));
             var worth =
-                visited?.High < bar || ended?.High < rule.WorthPercent ? ModelWorth.Fails
-                : visited?.Low > bar ? ModelWorth.Pays
+                precisionBand?.High < barPercent || yieldBand?.High < rule.WorthPercent ? ModelWorth.Fails
+                : precisionBand?.Low > barPercent ? ModelWorth.Pays
                 : yielded.Band is null ? ModelWorth.Unknown
                 : ModelWorth.Unsure;
-            return new(member.Key, member.Name, hits[0], hits[1], raised[0], raised[1], raised[2], precision, yielded, worth);
+            return new(member.Key, member.Name, hits[0], hits[1], raisedClues[0], raisedClues[1], raisedClues[2], precision, yielded, worth);
         }
     }
 
-    private static Dictionary<string, Selection.Part> ByKey(Selection selection) => selection.Parts().ToDictionary(part => part.Members[0].Key);
+    private static Dictionary<string, Selection.Part> GroupByKey(Selection selection) => selection.GroupRows().ToDictionary(part => part.Members[0].Key);
 }

@@ -33,38 +33,38 @@ internal static class ShowBudget
 
     public static async Task<Ok<Answer>> Handle(InsightDb db, ISources sources, IModelClues clues, Rulebook book, CancellationToken ct)
     {
-        var (newest, running) = (book.PatternVersions[^1], FirstOf(db.Today));
+        var (newest, currentMonth) = (book.PatternVersions[^1], StartOfMonth(db.Today));
         var outlets = (await sources.MonitoredOutlets(ct)).Count;
-        var raised = (await clues.Of(new(From: running.AddMonths(1 - MonthsShown)), ct))
+        var cluesByMonth = (await clues.ListClues(new(From: currentMonth.AddMonths(1 - MonthsShown)), ct))
             .Where(clue => clue.ToldAt is not null)
-            .ToLookup(clue => FirstOf(BeijingTime.DayOf(clue.RegisteredAt)));
-        var opened = FirstOf(await db.FirstDay(ct) ?? db.Today);
-        var months = Enumerable.Range(0, MonthsShown).Select(back => running.AddMonths(-back)).Where(first => first >= opened || raised.Contains(first));
+            .ToLookup(clue => StartOfMonth(BeijingTime.DayOf(clue.RegisteredAt)));
+        var firstMonth = StartOfMonth(await db.FindFirstDay(ct) ?? db.Today);
+        var months = Enumerable.Range(0, MonthsShown).Select(back => currentMonth.AddMonths(-back)).Where(first => first >= firstMonth || cluesByMonth.Contains(first));
         return TypedResults.Ok(
             new Answer(
-                SettingOf(book.PatternsOn(db.Today) ?? newest),
-                newest.Rule.InForceFrom > db.Today ? SettingOf(newest) : null,
+                ToSetting(book.PatternsOn(db.Today) ?? newest),
+                newest.Rule.InForceFrom > db.Today ? ToSetting(newest) : null,
                 newest.Scoring?.Budgets ?? [],
-                newest.Shipped?.Patterns.Values.Any(check => Differs(check, newest.Find(check.Code))) ?? false,
+                newest.Shipped?.Patterns.Values.Any(check => IsCustomised(check, newest.Find(check.Code))) ?? false,
                 outlets,
-                [.. months.Select(first => MonthOf(first, [.. raised[first]], outlets))]
+                [.. months.Select(first => SummariseMonth(first, [.. cluesByMonth[first]], outlets))]
             )
         );
     }
 
-    private static DateOnly FirstOf(DateOnly day) => new(day.Year, day.Month, 1);
+    private static DateOnly StartOfMonth(DateOnly day) => new(day.Year, day.Month, 1);
 
-    private static bool Differs(Pattern shipped, Pattern? own) => own is null || own.Weight != shipped.Weight || own.Numbers.Except(shipped.Numbers).Any();
+    private static bool IsCustomised(Pattern shipped, Pattern? own) => own is null || own.Weight != shipped.Weight || own.Numbers.Except(shipped.Numbers).Any();
 
-    private static Setting SettingOf(PatternRule rule) =>
+    private static Setting ToSetting(PatternRule rule) =>
         new(rule.Rule.InForceFrom, rule.WithBudget(rule.Scoring?.DefaultBudget).ClueFrom == rule.ClueFrom ? rule.Scoring?.DefaultBudget : null, rule.ClueFrom);
 
-    private static Month MonthOf(DateOnly first, List<ModelClue> clues, int outlets)
+    private static Month SummariseMonth(DateOnly first, List<ModelClue> clues, int outlets)
     {
         var (found, unfounded) = (clues.Count(clue => clue.Found == true), clues.Count(clue => clue.Found == false));
         var dismissed = clues.Count(clue => clue.Verdict is ModelVerdict.Dismissed);
-        var known = found + unfounded + dismissed;
-        decimal? groundless = outlets == 0 || known == 0 ? null : Math.Round(100m * (unfounded + dismissed) / outlets, 1);
-        return new(first, clues.Count, found, unfounded, dismissed, clues.Count - known, groundless);
+        var withVerdict = found + unfounded + dismissed;
+        decimal? groundless = outlets == 0 || withVerdict == 0 ? null : Math.Round(100m * (unfounded + dismissed) / outlets, 1);
+        return new(first, clues.Count, found, unfounded, dismissed, clues.Count - withVerdict, groundless);
     }
 }

@@ -52,43 +52,43 @@ internal static class ThresholdWhatIf
         CancellationToken ct
     )
     {
-        if (book.PatternVersions[^1].Find(code) is not { } check || models.Of(check).Count == 0)
+        if (book.PatternVersions[^1].Find(code) is not { } pattern || models.ListThresholds(pattern).Count == 0)
             return Refusal.NotFound;
-        if (!asked.Settle(db, divisions).Try(out var extent, out var why))
+        if (!asked.Resolve(db, divisions).Try(out var extent, out var why))
             return why;
-        var behind = (
-            from clue in await clues.Of(new(Division: extent.Division, From: extent.From), ct)
+        var cluesByHit = (
+            from clue in await clues.ListClues(new(Division: extent.Division, From: extent.From), ct)
             from hit in clue.Hits
             where hit.Code == code && hit.HitId is not null
             orderby clue.Found descending
             select (HitId: hit.HitId!, Clue: clue)
         ).ToLookup(each => each.HitId, each => each.Clue);
-        var answered = behind.Where(same => same.First().Found is not null).Select(same => same.Key).ToHashSet();
-        if (!(await models.Try(code, WhatIf.NumbersOf(thresholds), extent.Division, extent.From, extent.To, answered, ct)).Try(out var trial, out why))
+        var hitsWithVerdict = cluesByHit.Where(same => same.First().Found is not null).Select(same => same.Key).ToHashSet();
+        if (!(await models.RunTrial(code, WhatIf.ParseNumbers(thresholds), extent.Division, extent.From, extent.To, hitsWithVerdict, ct)).Try(out var trial, out why))
             return why;
 
         var (past, sampled) = (trial.Past.ToLookup(hit => hit.Fate), trial.Sampled.ToLookup(hit => hit.Fate));
         var rows = past[ClueFate.Lost].Concat(sampled[ClueFate.Added].Take(MaxListed)).Concat(past[ClueFate.Kept]);
         return new Answer(
                 trial.Findings,
-                Known(ClueFate.Kept),
-                Known(ClueFate.Lost),
+                CountVerdicts(ClueFate.Kept),
+                CountVerdicts(ClueFate.Lost),
                 trial.Sample,
                 sampled[ClueFate.Kept].Count() + sampled[ClueFate.Lost].Count(),
                 sampled[ClueFate.Added].Count(),
                 sampled[ClueFate.Lost].Count(),
-                [.. rows.Select(hit => RowOf(hit, ClueOf(hit)))]
+                [.. rows.Select(hit => ToRow(hit, FindClue(hit)))]
             );
 
-        ModelClue? ClueOf(TriedHit hit) => hit.FindingId is { } id ? behind[id].FirstOrDefault() : null;
+        ModelClue? FindClue(TriedHit hit) => hit.FindingId is { } id ? cluesByHit[id].FirstOrDefault() : null;
 
-        WhatIf.Known Known(ClueFate fate) => WhatIf.Known.Of([.. past[fate].Select(hit => ClueOf(hit)?.Found)]);
+        WhatIf.Known CountVerdicts(ClueFate fate) => WhatIf.Known.Of([.. past[fate].Select(hit => FindClue(hit)?.Found)]);
     }
 
-    private static Row RowOf(TriedHit hit, ModelClue? clue)
+    private static Row ToRow(TriedHit hit, ModelClue? clue)
     {
         var day = BeijingTime.DayOf(hit.From);
-        var data = $"/readings?outlets={hit.Outlet.Id}&factors={hit.Factor}&period={day.AddDays(-2):O}T00:00~{day.AddDays(2):O}T00:00";
+        var readingsPath = $"/readings?outlets={hit.Outlet.Id}&factors={hit.Factor}&period={day.AddDays(-2):O}T00:00~{day.AddDays(2):O}T00:00";
         return new(
             hit.Outlet.EnterpriseName,
             $"{hit.Outlet.Code} {hit.Outlet.Name}",
@@ -97,7 +97,7 @@ internal static class ThresholdWhatIf
             hit.Say,
             hit.Fate,
             clue?.Verdict,
-            hit.FindingId is { } id ? $"/findings/{id}" : data
+            hit.FindingId is { } id ? $"/findings/{id}" : readingsPath
         );
     }
 }

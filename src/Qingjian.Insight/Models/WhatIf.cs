@@ -9,7 +9,7 @@ namespace Qingjian.Insight.Models;
 /// nobody visited.</summary>
 internal static class WhatIf
 {
-    private const int Steps = 20,
+    private const int CurveSteps = 20,
         MaxListed = 500;
 
     /// <param name="ClueFrom">The combined score at which a clue is raised; defaults to that of the rule.</param>
@@ -71,82 +71,82 @@ internal static class WhatIf
         CancellationToken ct
     )
     {
-        var present = book.PatternVersions[^1];
+        var currentRule = book.PatternVersions[^1];
         if (
-            !asked.Settle(db, divisions).Try(out var extent, out var why)
-            || !present.Tuned(settings.ClueFrom, NumbersOf(settings.Weights)).Try(out var rule, out why)
-            || !(await hits.Past(extent.Division, extent.From, extent.To, rule, ct)).Try(out var past, out why)
+            !asked.Resolve(db, divisions).Try(out var extent, out var why)
+            || !currentRule.ApplyTuning(settings.ClueFrom, ParseNumbers(settings.Weights)).Try(out var rule, out why)
+            || !(await hits.LoadPast(extent.Division, extent.From, extent.To, rule, ct)).Try(out var past, out why)
         )
             return why;
         // No end date is set: a clue is registered a moment after it is raised, which may be on the next day.
-        var raised = (await clues.Of(new(Division: extent.Division, From: extent.From), ct)).ToLookup(clue => (clue.OutletId, clue.ToldAt));
-        var weighed = Weighed(rule);
-        var chosen = weighed(rule.ClueFrom);
-        var steps = Enumerable.Range(0, Steps + 1).Select(step => (decimal)step / Steps);
+        var raisedClues = (await clues.ListClues(new(Division: extent.Division, From: extent.From), ct)).ToLookup(clue => (clue.OutletId, clue.ToldAt));
+        var replay = PrepareReplay(rule);
+        var chosen = replay(rule.ClueFrom);
+        var steps = Enumerable.Range(0, CurveSteps + 1).Select(step => (decimal)step / CurveSteps);
         var curve = rule.Find(settings.Along ?? "") is { } along
-            ? steps.Select(weight => PointOf(weight, Weighed(With(rule, along with { Weight = weight }))(rule.ClueFrom)))
-            : steps.Skip(1).Select(clueFrom => PointOf(clueFrom, weighed(clueFrom)));
+            ? steps.Select(weight => BuildPoint(weight, PrepareReplay(ReplacePattern(rule, along with { Weight = weight }))(rule.ClueFrom)))
+            : steps.Skip(1).Select(clueFrom => BuildPoint(clueFrom, replay(clueFrom)));
         var rows = chosen
             .OrderBy(each => each.Clue.Fate is ClueFate.Kept)
             .ThenByDescending(each => each.Raised?.Found)
             .ThenByDescending(each => each.Clue.At)
             .Take(MaxListed)
-            .Select(each => RowOf(each, rule));
+            .Select(each => ToRow(each, rule));
         return new Answer(
                 extent,
-                present.Rule.InForceFrom,
-                present.ClueFrom,
-                [.. present.Patterns.Values.Select(check => new Model(check.Code, check.Name, check.Weight, thresholds.Of(check)))],
-                PointOf(rule.ClueFrom, chosen),
+                currentRule.Rule.InForceFrom,
+                currentRule.ClueFrom,
+                [.. currentRule.Patterns.Values.Select(pattern => new Model(pattern.Code, pattern.Name, pattern.Weight, thresholds.ListThresholds(pattern)))],
+                BuildPoint(rule.ClueFrom, chosen),
                 [.. curve],
                 [.. rows]
             );
 
-        Func<decimal, List<Replayed>> Weighed(PatternRule by)
+        Func<decimal, List<Replayed>> PrepareReplay(PatternRule trialRule)
         {
-            var outlets = past.Select(each => (each.Outlet, Clues: each.Replay.WeighedBy(by))).ToList();
+            var outlets = past.Select(each => (each.Outlet, Clues: each.Replay.BuildReplay(trialRule))).ToList();
             return clueFrom =>
                 [
                     .. from each in outlets
                     from clue in each.Clues(clueFrom)
-                    select new Replayed(each.Outlet, clue, clue.Fate is ClueFate.Added ? null : raised[(each.Outlet.Id, clue.At)].FirstOrDefault()),
+                    select new Replayed(each.Outlet, clue, clue.Fate is ClueFate.Added ? null : raisedClues[(each.Outlet.Id, clue.At)].FirstOrDefault()),
                 ];
         }
     }
 
-    private static PatternRule With(PatternRule rule, Pattern check) =>
+    private static PatternRule ReplacePattern(PatternRule rule, Pattern pattern) =>
         rule with
         {
-            Patterns = new Dictionary<string, Pattern>(rule.Patterns) { [check.Code] = check },
+            Patterns = new Dictionary<string, Pattern>(rule.Patterns) { [pattern.Code] = pattern },
         };
 
     /// <summary>Parses pairs of key and number. An unparsable value becomes -1, which is outside every range and is refused as such.</summary>
-    public static Dictionary<string, decimal> NumbersOf(string? asked) =>
+    public static Dictionary<string, decimal> ParseNumbers(string? asked) =>
         CountQuestion
-            .Parts(asked, ',')
+            .SplitList(asked, ',')
             .Select(part => part.Split(':', 2))
             .DistinctBy(sides => sides[0])
             .ToDictionary(sides => sides[0], sides => decimal.TryParse(sides[^1], CultureInfo.InvariantCulture, out var number) ? number : -1);
 
-    private static Point PointOf(decimal at, List<Replayed> clues)
+    private static Point BuildPoint(decimal at, List<Replayed> clues)
     {
         var fates = clues.ToLookup(each => each.Clue.Fate, each => each.Raised?.Found);
         return new(at, Known.Of([.. fates[ClueFate.Kept]]), Known.Of([.. fates[ClueFate.Lost]]), fates[ClueFate.Added].Count());
     }
 
-    private static Row RowOf(Replayed each, PatternRule rule)
+    private static Row ToRow(Replayed each, PatternRule rule)
     {
-        var (outlet, clue, raised) = each;
+        var (outlet, clue, raisedClue) = each;
         var day = BeijingTime.DayOf(clue.At);
         return new(
             outlet.EnterpriseName,
             $"{outlet.Code} {outlet.Name}",
             clue.At,
-            string.Join('、', clue.Codes.Select(rule.Find).OfType<Pattern>().OrderByDescending(check => check.Weight).Select(check => check.Name)),
+            string.Join('、', clue.Codes.Select(rule.Find).OfType<Pattern>().OrderByDescending(pattern => pattern.Weight).Select(pattern => pattern.Name)),
             clue.Score,
             clue.Fate,
-            raised?.Verdict,
-            raised is null ? $"/findings?outletId={outlet.Id}&from={day.AddDays(-rule.ScoreDays):O}&to={day:O}" : $"/clues/{raised.Id}"
+            raisedClue?.Verdict,
+            raisedClue is null ? $"/findings?outletId={outlet.Id}&from={day.AddDays(-rule.ScoreDays):O}&to={day:O}" : $"/clues/{raisedClue.Id}"
         );
     }
 }

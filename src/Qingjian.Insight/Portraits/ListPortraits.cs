@@ -5,7 +5,7 @@ namespace Qingjian.Insight.Portraits;
 /// <summary>The subjects of a kind at a glance. Those that stand out negatively in most traits come first.</summary>
 internal static class ListPortraits
 {
-    private const int Max = 48;
+    private const int MaxCards = 48;
 
     internal sealed record Tag(string Word, Tone Tone);
 
@@ -21,47 +21,47 @@ internal static class ListPortraits
         [AsParameters] AskedExtent asked,
         InsightDb db,
         IDivisions divisions,
-        GatherSitters gather,
+        ListSubjects gather,
         IServiceScopeFactory scopes,
         CancellationToken ct
     )
     {
-        if (PortraitKind.Find(kind) is not { } of)
+        if (PortraitKind.Find(kind) is not { } portraitKind)
             return Refusal.NotFound;
-        if (!asked.Settle(db, divisions).Try(out var extent, out var why) || !(await gather.Of(of, extent, ct)).Try(out var shown, out why))
+        if (!asked.Resolve(db, divisions).Try(out var extent, out var why) || !(await gather.ListAll(portraitKind, extent, ct)).Try(out var visibleSubjects, out why))
             return why;
-        var (keys, cards) = (shown.Select(sitter => sitter.Key).ToHashSet(), new List<(Card Card, decimal Members)>());
-        foreach (var division in shown.Select(sitter => sitter.Area).Distinct())
+        var (keys, cards) = (visibleSubjects.Select(subject => subject.Key).ToHashSet(), new List<(Card Card, decimal Members)>());
+        foreach (var division in visibleSubjects.Select(subject => subject.Area).Distinct())
         {
             await using var area = new PeerArea(scopes, extent with { Division = division });
             if (
-                !(await area.Gather.Of(of, area.Extent, ct)).Try(out var sitters, out why)
-                || !(await area.Measure.Of(of, area.Extent, ct)).Try(out var traits, out why)
+                !(await area.Gather.ListAll(portraitKind, area.Extent, ct)).Try(out var subjects, out why)
+                || !(await area.Measure.CountTraits(portraitKind, area.Extent, ct)).Try(out var traits, out why)
             )
                 return why;
             cards.AddRange(
-                from peers in sitters.GroupBy(sitter => sitter.Peers)
-                let field = new PeerField([.. peers], traits)
-                let words = new PortraitWords(of, traits, field)
-                from sitter in peers
-                where sitter.Area == division && keys.Contains(sitter.Key)
-                select (CardOf(sitter, field, words), sitter.Members)
+                from peers in subjects.GroupBy(subject => subject.Peers)
+                let field = new PeerGroup([.. peers], traits)
+                let words = new PortraitWords(portraitKind, traits, field)
+                from subject in peers
+                where subject.Area == division && keys.Contains(subject.Key)
+                select (BuildCard(subject, field, words), subject.Members)
             );
         }
         var ordered =
             from each in cards
             orderby each.Card.Tags.Count(tag => tag.Tone is Tone.Bad) descending, each.Members descending, each.Card.Name
             select each.Card;
-        return new Gallery(extent, shown.Count, [.. ordered.Take(Max)]);
+        return new Gallery(extent, visibleSubjects.Count, [.. ordered.Take(MaxCards)]);
     }
 
-    public static Card CardOf(Sitter sitter, PeerField field, PortraitWords words) =>
+    public static Card BuildCard(PortraitSubject subject, PeerGroup field, PortraitWords words) =>
         new(
-            sitter.Key,
-            sitter.Name,
-            sitter.About,
-            [.. words.Outstanding(sitter).Select(at => new Tag(words.Tag(sitter, at), words.ToneOf(sitter, at)))],
-            [.. field.Ranks(sitter).Select(rank => rank?.Percentile)],
-            words.IsPartial(sitter)
+            subject.Key,
+            subject.Name,
+            subject.About,
+            [.. words.ListOutstanding(subject).Select(at => new Tag(words.FormatTag(subject, at), words.ToneOf(subject, at)))],
+            [.. field.GetRanks(subject).Select(rank => rank?.Percentile)],
+            words.IsPartial(subject)
         );
 }

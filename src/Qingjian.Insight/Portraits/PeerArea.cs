@@ -7,12 +7,12 @@ namespace Qingjian.Insight.Portraits;
 /// caller.</summary>
 internal sealed class PeerArea(IServiceScopeFactory scopes, Extent extent) : IAsyncDisposable
 {
-    private readonly AsyncServiceScope reader = scopes.AsReaderOf(extent.Division, extent.Segment);
+    private readonly AsyncServiceScope readerScope = scopes.AsReaderOf(extent.Division, extent.Segment);
 
     public Extent Extent => extent;
-    public GatherSitters Gather => reader.ServiceProvider.GetRequiredService<GatherSitters>();
-    public MeasureSitters Measure => reader.ServiceProvider.GetRequiredService<MeasureSitters>();
-    public Counter Counter => reader.ServiceProvider.GetRequiredService<Counter>();
+    public ListSubjects Gather => readerScope.ServiceProvider.GetRequiredService<ListSubjects>();
+    public MeasureSubjects Measure => readerScope.ServiceProvider.GetRequiredService<MeasureSubjects>();
+    public Counter Counter => readerScope.ServiceProvider.GetRequiredService<Counter>();
 
-    public ValueTask DisposeAsync() => reader.DisposeAsync();
+    public ValueTask DisposeAsync() => readerScope.DisposeAsync();
 }

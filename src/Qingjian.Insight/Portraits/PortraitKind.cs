@@ -35,7 +35,7 @@ internal sealed record PortraitKind(string Key, string By, string Each, IReadOnl
         AgencyVisits = Visits with { By = "agency" },
         AgencyCases = new("立案", "cases", "count", 0, Per.Member);
 
-    private static readonly Trait[] OfEnterprises =
+    private static readonly Trait[] EnterpriseTraits =
     [
         new("超标督办", "orders", "exceedances", -1, Per.Monitored),
         Hits,
@@ -49,13 +49,13 @@ internal sealed record PortraitKind(string Key, string By, string Each, IReadOnl
         new("罚没款", "fines", "imposed", -1, Per.Member),
     ];
 
-    private static readonly Makeup Models = new("命中的模型", Hits, "model"),
-        Exceeding = new("超标督办多的企业", OfEnterprises[0], "enterprise");
+    private static readonly Makeup ModelMakeup = new("命中的模型", Hits, "model"),
+        ExceedingMakeup = new("超标督办多的企业", EnterpriseTraits[0], "enterprise");
 
     public static readonly PortraitKind Enterprise =
-            new("enterprise", "enterprise", "", OfEnterprises, [Models, new("超标的污染物", OfEnterprises[0], "factor")]),
-        Industry = new("industry", "industry", "户均", OfEnterprises, [Models, Exceeding]),
-        Park = new("park", "park", "户均", OfEnterprises, [Models, Exceeding]),
+            new("enterprise", "enterprise", "", EnterpriseTraits, [ModelMakeup, new("超标的污染物", EnterpriseTraits[0], "factor")]),
+        Industry = new("industry", "industry", "户均", EnterpriseTraits, [ModelMakeup, ExceedingMakeup]),
+        Park = new("park", "park", "户均", EnterpriseTraits, [ModelMakeup, ExceedingMakeup]),
         Agency =
             new(
                 "agency",

@@ -3,7 +3,7 @@ namespace Qingjian.Insight.Portraits;
 /// <summary>画像: an enterprise, an industry, a park or an agency among its peers, counted from the data model.</summary>
 internal static class PortraitsModule
 {
-    public static void AddPortraits(this IServiceCollection services) => services.AddScoped<GatherSitters>().AddScoped<MeasureSitters>();
+    public static void AddPortraits(this IServiceCollection services) => services.AddScoped<ListSubjects>().AddScoped<MeasureSubjects>();
 
     public static void MapPortraits(this IEndpointRouteBuilder app)
     {

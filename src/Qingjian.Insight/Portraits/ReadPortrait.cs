@@ -35,7 +35,7 @@ internal static class ReadPortrait
 
     internal sealed record Part(string Name, CountedCell Cell);
 
-    internal sealed record Parted(string Title, string Unit, IReadOnlyList<Part> Parts);
+    internal sealed record MakeupView(string Title, string Unit, IReadOnlyList<Part> Parts);
 
     /// <param name="Peers">Whom it is compared with.</param>
     /// <param name="PeerCount">The size of the peer group, including the subject.</param>
@@ -50,7 +50,7 @@ internal static class ReadPortrait
         IReadOnlyList<PortraitSentence> Standing,
         IReadOnlyList<PortraitSentence> Changes,
         IReadOnlyList<Near> Nearest,
-        IReadOnlyList<Parted> Makeups
+        IReadOnlyList<MakeupView> Makeups
     );
 
     public static async Task<Outcome<Portrait>> Handle(
@@ -59,76 +59,76 @@ internal static class ReadPortrait
         [AsParameters] AskedExtent asked,
         InsightDb db,
         IDivisions divisions,
-        GatherSitters gather,
+        ListSubjects gather,
         IServiceScopeFactory scopes,
         CancellationToken ct
     )
     {
-        if (PortraitKind.Find(kind) is not { } of)
+        if (PortraitKind.Find(kind) is not { } portraitKind)
             return Refusal.NotFound;
-        if (!asked.Settle(db, divisions).Try(out var own, out var why) || !(await gather.Of(of, own, ct)).Try(out var shown, out why))
+        if (!asked.Resolve(db, divisions).Try(out var requestedExtent, out var why) || !(await gather.ListAll(portraitKind, requestedExtent, ct)).Try(out var visibleSubjects, out why))
             return why;
-        if (of == PortraitKind.Agency && own.To < await db.FirstDay(ct))
+        if (portraitKind == PortraitKind.Agency && requestedExtent.To < await db.FindFirstDay(ct))
             return Refusal.OfField("portrait-early", "from", "启用本系统以前的在岗人数不详，不能为机构画像。请改选启用以后的时间。");
-        if (shown.Find(each => each.Key == key) is not { } found)
+        if (visibleSubjects.Find(each => each.Key == key) is not { } found)
             return Refusal.NotFound;
-        var extent = own with { Division = found.Area };
+        var extent = requestedExtent with { Division = found.Area };
         await using var area = new PeerArea(scopes, extent);
-        if (!(await area.Gather.Of(of, extent, ct)).Try(out var sitters, out why))
+        if (!(await area.Gather.ListAll(portraitKind, extent, ct)).Try(out var subjects, out why))
             return why;
-        if (sitters.Find(each => each.Key == key) is not { } sitter)
+        if (subjects.Find(each => each.Key == key) is not { } subject)
             return Refusal.NotFound;
-        var earlier = extent.Before();
+        var earlier = extent.GetPrevious();
         if (
-            !(await area.Measure.Of(of, extent, ct)).Try(out var traits, out why)
-            || !(await area.Measure.Of(of, earlier, ct)).Try(out var past, out why)
-            || !(of == PortraitKind.Agency ? await area.Gather.Of(of, earlier, ct) : sitters).Try(out var then, out why)
+            !(await area.Measure.CountTraits(portraitKind, extent, ct)).Try(out var traits, out why)
+            || !(await area.Measure.CountTraits(portraitKind, earlier, ct)).Try(out var pastTraits, out why)
+            || !(portraitKind == PortraitKind.Agency ? await area.Gather.ListAll(portraitKind, earlier, ct) : subjects).Try(out var pastSubjects, out why)
         )
             return why;
 
-        var field = new PeerField(sitters.FindAll(each => each.Peers == sitter.Peers), traits);
-        var (words, was) = (new PortraitWords(of, traits, field), then.Find(each => each.Key == key));
+        var field = new PeerGroup(subjects.FindAll(each => each.Peers == subject.Peers), traits);
+        var (words, pastSubject) = (new PortraitWords(portraitKind, traits, field), pastSubjects.Find(each => each.Key == key));
         var sides = traits
             .Select(
                 (trait, at) =>
                     new Side(
-                        of.TitleOf(trait.Trait),
+                        portraitKind.TitleOf(trait.Trait),
                         MeasureHead.Of(trait.Measure),
                         trait.Trait.Better,
-                        trait.Of(sitter),
-                        trait.Cell(sitter),
-                        was is null || past[at].IsEmpty ? null : past[at].Of(was),
-                        past[at].Cell(sitter),
-                        field.Ranks(sitter)[at],
-                        field.Spread(at, MaxDots),
+                        trait.GetValue(subject),
+                        trait.GetCell(subject),
+                        pastSubject is null || pastTraits[at].IsEmpty ? null : pastTraits[at].GetValue(pastSubject),
+                        pastTraits[at].GetCell(subject),
+                        field.GetRanks(subject)[at],
+                        field.SampleValues(at, MaxDots),
                         trait.Known
                     )
             )
             .ToList();
         // Peers outside the requested area count in the figures but are not named.
-        var named = shown.Select(each => each.Key).ToHashSet();
+        var visibleKeys = visibleSubjects.Select(each => each.Key).ToHashSet();
         var nearest =
-            from near in field.Nearest(sitter).Where(each => named.Contains(each.Peer.Key)).Take(MaxNear)
-            select new Near(ListPortraits.CardOf(near.Peer, field, words), (int)Math.Round(100 - near.Distance), words.Likeness(sitter, near.Peer));
-        var makeups = new List<Parted>();
-        foreach (var makeup in of.Makeups)
+            from near in field.ListNearest(subject).Where(each => visibleKeys.Contains(each.Peer.Key)).Take(MaxNear)
+            select new Near(ListPortraits.BuildCard(near.Peer, field, words), (int)Math.Round(100 - near.Distance), words.DescribeLikeness(subject, near.Peer));
+        var makeups = new List<MakeupView>();
+        foreach (var makeup in portraitKind.Makeups)
         {
-            var question = extent.Question(makeup.Of.Measure, makeup.Dimension).Narrowed(of.DimensionOf(makeup.Of), key);
+            var question = extent.ToQuestion(makeup.Of.Measure, makeup.Dimension).WithCondition(portraitKind.DimensionOf(makeup.Of), key);
             if (!(await area.Counter.Table(makeup.Of.Dataset, question, ct)).Try(out var table, out why))
                 return why;
             var parts = table.Groups.Where(group => group.Cells[0].Rows > 0).Take(MaxParts).Select(group => new Part(group.Members[0].Name, group.Cells[0]));
             makeups.Add(new(makeup.Title, table.Measures[0].Unit, [.. parts]));
         }
         return new Portrait(
-                ListPortraits.CardOf(sitter, field, words),
+                ListPortraits.BuildCard(subject, field, words),
                 extent,
                 earlier,
                 extent.AreaName(divisions),
-                sitter.Peers,
+                subject.Peers,
                 field.Sitters.Count,
                 sides,
-                [.. words.Outstanding(sitter).Select(at => words.Standing(sitter, at))],
-                [.. sides.Select((side, at) => side.Known is null ? words.Change(sitter, at, side.Before, side.CellBefore) : null).OfType<PortraitSentence>()],
+                [.. words.ListOutstanding(subject).Select(at => words.DescribeStanding(subject, at))],
+                [.. sides.Select((side, at) => side.Known is null ? words.DescribeChange(subject, at, side.Before, side.CellBefore) : null).OfType<PortraitSentence>()],
                 [.. nearest],
                 makeups
             );

@@ -40,40 +40,40 @@ internal static class PublicPowers
     /// <summary>An officer as he identifies himself on arriving at a site (ruling U14).</summary>
     internal sealed record Holder(string Name, string Organisation, string Certificate, DateOnly ValidTo);
 
-    private static readonly string[] Procedure = ["case_filing", "statement", "hearing_notify", "decision", "service", "disclosure", "pay_fine"];
-    private static readonly string[] Remedies = ["statement", "hearing_request", "review_apply", "litigation"];
+    private static readonly string[] ProcedureDeadlines = ["case_filing", "statement", "hearing_notify", "decision", "service", "disclosure", "pay_fine"];
+    private static readonly string[] RemedyDeadlines = ["statement", "hearing_request", "review_apply", "litigation"];
 
     public static void Map(RouteGroupBuilder enforcement)
     {
         enforcement.MapGet("/", Read).Open().WithSummary("执法公示：主体、职权、程序和救济途径");
-        enforcement.MapGet("/officers", Officers).Open().WithSummary("列出公示的执法人员");
+        enforcement.MapGet("/officers", ListOfficers).Open().WithSummary("列出公示的执法人员");
     }
 
     private static async Task<Ok<Charter>> Read(IServiceScopeFactory scopes, Rulebook book, IDivisions divisions, TimeProvider clock, CancellationToken ct)
     {
         await using var system = scopes.AsSystem();
         var today = BeijingTime.DayOf(clock.GetUtcNow());
-        var agencies = await system.ServiceProvider.GetRequiredService<IOfficers>().Agencies(ct);
-        var plans = await system.ServiceProvider.GetRequiredService<IVisitPlans>().Of(today.Year, ct);
-        var causes = book.Causes(today).For(today).Where(cause => !cause.Basis.HigherLevel).ToList();
+        var agencies = await system.ServiceProvider.GetRequiredService<IOfficers>().ListAgencies(ct);
+        var plans = await system.ServiceProvider.GetRequiredService<IVisitPlans>().ListForYear(today.Year, ct);
+        var causes = book.Causes(today).ListInForce(today).Where(cause => !cause.Basis.HigherLevel).ToList();
         // An example table is not an official benchmark.
         var tables = causes.DistinctBy(cause => cause.Code).SelectMany(cause => book.DiscretionFor(cause.Code, today)).Where(table => !table.ExampleOnly);
         return TypedResults.Ok(
             new Charter(
                 today,
-                [.. agencies.Select(a => new Body(a.Name, divisions.NameOf(a.Division), a.Address, a.Phone, a.ReviewBody, a.Court, Hearing(a.Division)))],
-                [.. causes.Select(cause => PowerOf(cause, divisions))],
-                Limits(Procedure),
-                Limits(Remedies),
-                [.. tables.GroupBy(table => table.Rule.Id).Select(versions => BenchmarkOf(versions.MaxBy(table => table.Rule.InForceFrom)!))],
+                [.. agencies.Select(a => new Body(a.Name, divisions.NameOf(a.Division), a.Address, a.Phone, a.ReviewBody, a.Court, DescribeHearingLimits(a.Division)))],
+                [.. causes.Select(cause => ToPower(cause, divisions))],
+                ListLimits(ProcedureDeadlines),
+                ListLimits(RemedyDeadlines),
+                [.. tables.GroupBy(table => table.Rule.Id).Select(versions => ToBenchmark(versions.MaxBy(table => table.Rule.InForceFrom)!))],
                 [.. plans.Select(plan => new Plan(divisions.NameOf(plan.PlannedBy), plan.Area, plan.Enterprises, plan.Quarters))]
             )
         );
 
-        string? Hearing(string division) =>
-            book.HearingOn(division, today) is { } area ? $"公民{Yuan(area.Person)}，法人或者其他组织{Yuan(area.Organisation)}" : null;
+        string? DescribeHearingLimits(string division) =>
+            book.HearingOn(division, today) is { } area ? $"公民{FormatYuan(area.Person)}，法人或者其他组织{FormatYuan(area.Organisation)}" : null;
 
-        List<Limit> Limits(string[] keys) =>
+        List<Limit> ListLimits(string[] keys) =>
             [
                 .. from rule in keys.Select(key => book.DeadlinesOn(today)?.Find(key)).OfType<DeadlineRule>()
                 let longest = rule.Extensions.Any(each => each.Kind == "extend") ? $"，经批准最长{rule.LongestInChinese}" : ""
@@ -81,7 +81,7 @@ internal static class PublicPowers
             ];
     }
 
-    private static async Task<Ok<Page<Holder>>> Officers(
+    private static async Task<Ok<Page<Holder>>> ListOfficers(
         [AsParameters] ListQuery query,
         IServiceScopeFactory scopes,
         TimeProvider clock,
@@ -89,17 +89,17 @@ internal static class PublicPowers
     )
     {
         await using var system = scopes.AsSystem();
-        var roll = await system.ServiceProvider.GetRequiredService<IOfficerRoll>().On(BeijingTime.DayOf(clock.GetUtcNow()), ct);
+        var roll = await system.ServiceProvider.GetRequiredService<IOfficerRoll>().ListOnRoll(BeijingTime.DayOf(clock.GetUtcNow()), ct);
         List<Officer> found = [.. roll.Where(each => query.Matches(each.Name, each.CertificateNumber, each.OrganisationName))];
         return TypedResults.Ok(found.ToPage(query, null, each => new Holder(each.Name, each.OrganisationName, each.CertificateNumber, each.CertificateTo)));
     }
 
-    private static Power PowerOf(Cause cause, IDivisions divisions)
+    private static Power ToPower(Cause cause, IDivisions divisions)
     {
         var (basis, tiers) = (cause.Basis, cause.Basis.Tiers);
         // Sanctions that all tiers share are listed once.
-        var shared = tiers[0].BesideTheFine().Where(words => tiers.All(tier => tier.BesideTheFine().Contains(words))).ToList();
-        var besides = tiers.SelectMany(tier => tier.BesideTheFine().Except(shared).Select(words => Under(tier, words, "一般情形")));
+        var commonSanctions = tiers[0].DescribeOtherPenalties().Where(words => tiers.All(tier => tier.DescribeOtherPenalties().Contains(words))).ToList();
+        var tierSanctions = tiers.SelectMany(tier => tier.DescribeOtherPenalties().Except(commonSanctions).Select(words => PrefixCondition(tier, words, "一般情形")));
         string?[] limits = [basis.Area is { } area ? $"适用于{divisions.NameOf(area)}" : null, basis.Authority];
         return new(
             cause.ItemName is { } item ? $"{cause.Name}（{item}）" : cause.Name,
@@ -107,16 +107,16 @@ internal static class PublicPowers
             string.Join('；', tiers.Select(tier => tier.Penalty ?? basis.Penalty).Distinct()),
             string.Join(
                 '；',
-                tiers.Select(tier => Under(tier, tier.Fine is { } fine ? $"{(fine.Order == Ordered.May ? "可以处" : "")}{fine.InWords()}" : "不罚款"))
+                tiers.Select(tier => PrefixCondition(tier, tier.Fine is { } fine ? $"{(fine.Order == Ordered.May ? "可以处" : "")}{fine.InWords()}" : "不罚款"))
             ),
-            string.Join('；', shared.Concat(besides)),
+            string.Join('；', commonSanctions.Concat(tierSanctions)),
             cause.Trust != Trust.Memory
         )
         {
             Limited = string.Join('；', limits.OfType<string>()) is { Length: > 0 } limited ? limited : null,
         };
 
-        string Under(FineTier tier, string words, string? ordinary = null)
+        string PrefixCondition(FineTier tier, string words, string? ordinary = null)
         {
             var parties = tiers.Count > 1 && tier.Parties.Count > 0 ? string.Join('、', tier.Parties.Select(party => party.InChinese())) : null;
             var condition = tier.When ?? tier.If?.InChinese() ?? parties ?? ordinary;
@@ -124,15 +124,15 @@ internal static class PublicPowers
         }
     }
 
-    private static Benchmark BenchmarkOf(DiscretionTable table) =>
+    private static Benchmark ToBenchmark(DiscretionTable table) =>
         new(
             table.Rule.Title,
             table.Rule.Document,
             table.Rule.InForceFrom,
-            [.. table.Factors.Select(factor => new Grading(factor.Name, [.. factor.Options.Select(option => $"{option.Text}：{Figure(option.Percent)}%")]))]
+            [.. table.Factors.Select(factor => new Grading(factor.Name, [.. factor.Options.Select(option => $"{option.Text}：{FormatNumber(option.Percent)}%")]))]
         );
 
-    private static string Yuan(decimal yuan) => yuan >= 10_000 ? $"{Figure(yuan / 10_000)}万元" : $"{Figure(yuan)}元";
+    private static string FormatYuan(decimal yuan) => yuan >= 10_000 ? $"{FormatNumber(yuan / 10_000)}万元" : $"{FormatNumber(yuan)}元";
 
-    private static string Figure(decimal figure) => figure.ToString("0.######", CultureInfo.InvariantCulture);
+    private static string FormatNumber(decimal figure) => figure.ToString("0.######", CultureInfo.InvariantCulture);
 }

@@ -34,14 +34,14 @@ internal static class PublicityOfCase
 
     public static async Task<Outcome<View>> Read(string id, InsightDb db, ICasePublicity cases, CancellationToken ct)
     {
-        if (await cases.Announceable(id, ct) is not { } file)
+        if (await cases.FindAnnounceable(id, ct) is not { } file)
             return Refusal.NotFound;
         var notices = await db.Set<Announcement>().AsNoTracking().Where(a => a.CaseId == id).OrderBy(a => a.PostedAt).ToListAsync(ct);
-        var lines = notices.ConvertAll(notice => LineOf(notice, null));
+        var lines = notices.ConvertAll(notice => ToLine(notice, null));
         foreach (var publication in await db.Publications.AsNoTracking().Where(p => p.CaseId == id).OrderBy(p => p.PreparedAt).ToListAsync(ct))
         {
-            var of = publication.Id;
-            var batches = db.Set<CreditEntry>().Where(e => e.PublicationId == of).Select(e => e.BatchId);
+            var sourcePublicationId = publication.Id;
+            var batches = db.Set<CreditEntry>().Where(e => e.PublicationId == sourcePublicationId).Select(e => e.BatchId);
             IStateful[] entities =
             [
                 publication,
@@ -51,22 +51,22 @@ internal static class PublicityOfCase
                     .OrderBy(b => b.OpenedAt)
                     .ThenBy(b => b.Format)
                     .ToListAsync(ct),
-                .. await db.Set<JointLetter>().AsNoTracking().Where(l => l.PublicationId == of).OrderBy(l => l.DraftedAt).ToListAsync(ct),
-                .. await db.Set<CreditRepair>().AsNoTracking().Where(r => r.PublicationId == of).OrderBy(r => r.AskedAt).ToListAsync(ct),
-                .. await db.Set<TypicalCase>().AsNoTracking().Where(t => t.PublicationId == of).ToListAsync(ct),
+                .. await db.Set<JointLetter>().AsNoTracking().Where(l => l.PublicationId == sourcePublicationId).OrderBy(l => l.DraftedAt).ToListAsync(ct),
+                .. await db.Set<CreditRepair>().AsNoTracking().Where(r => r.PublicationId == sourcePublicationId).OrderBy(r => r.AskedAt).ToListAsync(ct),
+                .. await db.Set<TypicalCase>().AsNoTracking().Where(t => t.PublicationId == sourcePublicationId).ToListAsync(ct),
             ];
-            lines.AddRange(entities.Select(entity => LineOf(entity, of)));
+            lines.AddRange(entities.Select(entity => ToLine(entity, sourcePublicationId)));
         }
         return new View(
                 lines,
-                file.Hearing is { } hearing && hearing.At > db.Now && !Runs(AnnouncementKind.Hearing, hearing.PaperId) ? hearing.At : null,
-                [.. file.Unserved.Where(paper => !Runs(AnnouncementKind.Service, paper.PaperId))]
+                file.Hearing is { } hearing && hearing.At > db.Now && !IsRunning(AnnouncementKind.Hearing, hearing.PaperId) ? hearing.At : null,
+                [.. file.Unserved.Where(paper => !IsRunning(AnnouncementKind.Service, paper.PaperId))]
             );
 
-        bool Runs(AnnouncementKind kind, string paperId) =>
+        bool IsRunning(AnnouncementKind kind, string paperId) =>
             notices.Exists(a => a.Kind == kind && a.PaperId == paperId && a.State is AnnouncementState.Shown or AnnouncementState.Ran);
 
-        Line LineOf(IStateful entity, string? publicationId)
+        Line ToLine(IStateful entity, string? publicationId)
         {
             var summary = entity.DescribeForInbox();
             return new(

@@ -6,20 +6,20 @@ namespace Qingjian.Insight.Reports;
 internal sealed class DraftReport(InsightDb db, ISupervisionFigures figures, IDivisions divisions, AreaOffices offices)
 {
     /// <summary>Creates the draft for the period that contains a day, without saving it.</summary>
-    public async Task<Report> Of(ReportKind kind, string division, DateOnly day, CancellationToken ct)
+    public async Task<Report> CreateDraft(ReportKind kind, string division, DateOnly day, CancellationToken ct)
     {
-        var (from, to) = ReportPeriod.Of(kind, day);
-        var agency = await offices.Of(division, ct);
+        var (from, to) = ReportPeriod.GetRange(kind, day);
+        var agency = await offices.FindOffice(division, ct);
         var area = divisions.NameOf(division);
         var (counted, sections) = await Count(kind, division, from, to, ct);
         return new Report
         {
             Id = NewId.Make(),
             Kind = kind,
-            Number = ReportPeriod.Number(kind, agency?.DocumentPrefix ?? area, from),
-            Title = ReportPeriod.Title(kind, area, from, to),
+            Number = ReportPeriod.FormatNumber(kind, agency?.DocumentPrefix ?? area, from),
+            Title = ReportPeriod.FormatTitle(kind, area, from, to),
             Division = division,
-            Agency = await offices.NameOf(division, ct),
+            Agency = await offices.FindOfficeName(division, ct),
             FromDay = from,
             ToDay = to,
             Figures = counted,
@@ -40,9 +40,9 @@ internal sealed class DraftReport(InsightDb db, ISupervisionFigures figures, IDi
         CancellationToken ct
     )
     {
-        var counted = await figures.Of(division, from, to, ct);
-        var (beforeFrom, beforeTo) = ReportPeriod.Of(kind, from.AddDays(-1));
-        return (counted, ReportWords.Of(kind, divisions.NameOf(division), from, to, counted, await figures.Of(division, beforeFrom, beforeTo, ct)));
+        var counted = await figures.Count(division, from, to, ct);
+        var (beforeFrom, beforeTo) = ReportPeriod.GetRange(kind, from.AddDays(-1));
+        return (counted, ReportWords.DraftSections(kind, divisions.NameOf(division), from, to, counted, await figures.Count(division, beforeFrom, beforeTo, ct)));
     }
 }
 
@@ -63,23 +63,23 @@ internal sealed class DraftDueReports(InsightDb db, DraftReport draft, IOptions<
         foreach (var division in options.Value.Divisions)
         foreach (var kind in Enum.GetValues<ReportKind>())
         {
-            var last = ReportPeriod.Of(kind, ReportPeriod.Of(kind, today).From.AddDays(-1)).From;
-            if (await db.Reports.FirstOrDefaultAsync(r => r.Kind == kind && r.Division == division && r.FromDay == last, ct) is { } there)
+            var previousStart = ReportPeriod.GetRange(kind, ReportPeriod.GetRange(kind, today).From.AddDays(-1)).From;
+            if (await db.Reports.FirstOrDefaultAsync(r => r.Kind == kind && r.Division == division && r.FromDay == previousStart, ct) is { } existing)
             {
-                if (await Untouched(there, ct))
-                    await Follow(there, ct);
+                if (await IsUntouched(existing, ct))
+                    await RefreshDraft(existing, ct);
                 continue;
             }
-            var report = await draft.Of(kind, division, last, ct);
+            var report = await draft.CreateDraft(kind, division, previousStart, ct);
             db.Reports.Add(report);
             await workflow.Commit(report, workflow.BeginCreate(report, "make", "到期自动编制草稿", ct));
         }
     }
 
-    private async Task<bool> Untouched(Report report, CancellationToken ct) =>
+    private async Task<bool> IsUntouched(Report report, CancellationToken ct) =>
         report.State == ReportState.Draft && !await db.Steps.AnyAsync(step => step.ObjectId == report.Id && step.PersonId != Caller.System.PersonId, ct);
 
-    private async Task Follow(Report report, CancellationToken ct)
+    private async Task RefreshDraft(Report report, CancellationToken ct)
     {
         var (counted, sections) = await draft.Count(report.Kind, report.Division, report.FromDay, report.ToDay, ct);
         if (!sections.SequenceEqual(report.Sections))

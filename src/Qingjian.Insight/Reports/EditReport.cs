@@ -9,14 +9,14 @@ internal sealed class EditReport : EntityAction<Report, EditReport.Request>
 
     public override Task<Refusal?> Execute(Report entity, Request request, UnitOfWork work)
     {
-        if (Fault(request.Sections) is { } fault)
+        if (ValidateSections(request.Sections) is { } fault)
             return Task.FromResult<Refusal?>(fault);
         entity.Sections = [.. request.Sections.Select(each => new ReportSection(each.Heading.Trim(), each.Text.Trim()))];
         return Task.FromResult<Refusal?>(null);
     }
 
     /// <summary>Validates the sections, without side effects.</summary>
-    internal static Refusal? Fault(IReadOnlyList<ReportSection> sections)
+    internal static Refusal? ValidateSections(IReadOnlyList<ReportSection> sections)
     {
         if (sections.Count is 0 or > 10)
             return Refusal.OfField("sections-count", "sections", "报告须有1到10个部分。");

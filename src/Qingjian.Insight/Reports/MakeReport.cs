@@ -24,20 +24,20 @@ internal static class MakeReport
         var division = string.IsNullOrEmpty(request.Division) ? db.Caller.DivisionCode : request.Division;
         if (divisions.Find(division) is null || !DivisionScope.Prefix(division).StartsWith(db.Caller.Division, StringComparison.Ordinal))
             return Refusal.OfField("area-outside", "division", "只能为本岗位管辖范围内的区划编制报告。");
-        var (from, to) = ReportPeriod.Of(request.Kind, request.Day);
+        var (from, to) = ReportPeriod.GetRange(request.Kind, request.Day);
         if (from > db.Today)
             return Refusal.OfField("period-ahead", "day", "这一期还没有开始，没有数据可报。");
         if (to >= db.Today)
             return Refusal
                 .OfField("period-running", "day", $"这一期尚未结束，请在{BeijingTime.InChinese(to.AddDays(1))}或以后编制，或改选已结束的一期。");
-        var there = await db.Reports.FirstOrDefaultAsync(r => r.Kind == request.Kind && r.Division == division && r.FromDay == from, ct);
-        if (there is { State: ReportState.Approved or ReportState.Sent } && there.IsPartial())
-            return await workflow.Run<RedoReport, EmptyRequest>(there, new(there.Version), ct) is { } why
+        var existing = await db.Reports.FirstOrDefaultAsync(r => r.Kind == request.Kind && r.Division == division && r.FromDay == from, ct);
+        if (existing is { State: ReportState.Approved or ReportState.Sent } && existing.IsPartial())
+            return await workflow.Run<RedoReport, EmptyRequest>(existing, new(existing.Version), ct) is { } why
                 ? why
-                : new Changed(there.Id, there.Version);
-        if (there is not null)
-            return Refusal.OfField("report-exists", "day", $"这一期已有{there.Number}（{there.State.InChinese()}），请打开它修改或者重新统计。");
-        var report = await draft.Of(request.Kind, division, from, ct);
+                : new Changed(existing.Id, existing.Version);
+        if (existing is not null)
+            return Refusal.OfField("report-exists", "day", $"这一期已有{existing.Number}（{existing.State.InChinese()}），请打开它修改或者重新统计。");
+        var report = await draft.CreateDraft(request.Kind, division, from, ct);
         db.Reports.Add(report);
         await workflow.Commit(report, workflow.BeginCreate(report, "make", "编制草稿", ct));
         return new Changed(report.Id, report.Version);

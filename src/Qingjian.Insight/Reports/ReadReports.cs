@@ -39,10 +39,10 @@ internal static class ReadReports
         IReadOnlyList<NextAction> Next
     );
 
-    private static readonly ListDefinition<Report, Row> Definition = new("分析报告", Permission.ReadReports, ("report.export", "list", "reports"), Rows)
+    private static readonly ListDefinition<Report, Row> Definition = new("分析报告", Permission.ReadReports, ("report.export", "list", "reports"), QueryReports)
     {
         Topic = "reports",
-        ToRows = Show,
+        ToRows = ToRow,
         Numbers = [r => r.Number],
         Texts = [r => r.Title],
         County = r => r.Division,
@@ -65,7 +65,7 @@ internal static class ReadReports
     {
         Definition.Map<Filter>(reports);
         reports.MapGet("/{id}", Read).Requires(Permission.ReadReports).WithSummary("监控报告详情");
-        reports.MapGet("/{id}/docx", Docx).Requires(Permission.ReadReports).WithSummary("下载监控报告（Word）");
+        reports.MapGet("/{id}/docx", DownloadDocx).Requires(Permission.ReadReports).WithSummary("下载监控报告（Word）");
     }
 
     private static async Task<Outcome<ReportView>> Read([ById<InsightDb>] Report r, InsightDb db, ISupervisionFigures figures, Workflow<Report> workflow, CancellationToken ct)
@@ -78,12 +78,12 @@ internal static class ReadReports
             .ToListAsync(ct);
         var next = await workflow.NextActions(r, ct);
         return new ReportView(
-                Show(r),
+                ToRow(r),
                 r.Version,
                 r.Agency,
                 r.Sections,
                 r.Figures,
-                figures.Behind(r.Figures, r.Division, r.FromDay, r.ToDay),
+                figures.ExplainCounts(r.Figures, r.Division, r.FromDay, r.ToDay),
                 steps,
                 r.DocxSha256,
                 [.. next.Where(each => each.Blocked is null).Select(each => each.Act)],
@@ -91,7 +91,7 @@ internal static class ReadReports
             );
     }
 
-    private static async Task<Outcome<FileContentHttpResult>> Docx([ById<InsightDb>] Report report, InsightDb db, CancellationToken ct)
+    private static async Task<Outcome<FileContentHttpResult>> DownloadDocx([ById<InsightDb>] Report report, InsightDb db, CancellationToken ct)
     {
         var kept = await db.ReportFiles.AsNoTracking().FirstOrDefaultAsync(f => f.ReportId == report.Id, ct);
         if (kept is not null && Convert.ToHexStringLower(SHA256.HashData(kept.Docx)) != report.DocxSha256)
@@ -99,11 +99,11 @@ internal static class ReadReports
         return TypedResults.File(
             kept?.Docx ?? ReportPaper.Write(report, db.Now, draft: true),
             "application/vnd.openxmlformats-officedocument.wordprocessingml.document",
-            $"{report.ShownTitle()}{(kept is null ? "（草稿）" : "")}.docx"
+            $"{report.GetDisplayTitle()}{(kept is null ? "（草稿）" : "")}.docx"
         );
     }
 
-    private static IQueryable<Report> Rows(InsightDb db, ListQuery query, Filter filter)
+    private static IQueryable<Report> QueryReports(InsightDb db, ListQuery query, Filter filter)
     {
         var rows = db.Reports.AsNoTracking().WhereEquals(r => r.Kind, filter.Kind);
         if (query.From is { } from)
@@ -111,13 +111,13 @@ internal static class ReadReports
         return query.To is { } to ? rows.Where(r => r.FromDay <= to) : rows;
     }
 
-    private static Row Show(Report r) =>
+    private static Row ToRow(Report r) =>
         new(
             r.Id,
             r.Kind,
-            Report.WordOf(r.Kind),
+            Report.GetKindName(r.Kind),
             r.Number,
-            r.ShownTitle(),
+            r.GetDisplayTitle(),
             r.Division,
             r.FromDay,
             r.ToDay,

@@ -51,7 +51,7 @@ internal sealed class Report : IStateful<ReportState>
     public DateTimeOffset? SentAt { get; set; }
     public string? DocxSha256 { get; set; }
 
-    public static string WordOf(ReportKind kind) =>
+    public static string GetKindName(ReportKind kind) =>
         kind switch
         {
             ReportKind.Daily => "日预警",
@@ -63,10 +63,10 @@ internal sealed class Report : IStateful<ReportState>
     public bool IsPartial() => BeijingTime.DayOf(MadeAt) <= ToDay;
 
     /// <summary>Its title, which says so if it covers only a part of its period.</summary>
-    public string ShownTitle() => IsPartial() ? $"{Title}（截至{BeijingTime.InChinese(BeijingTime.DayOf(MadeAt))}，数据不全）" : Title;
+    public string GetDisplayTitle() => IsPartial() ? $"{Title}（截至{BeijingTime.InChinese(BeijingTime.DayOf(MadeAt))}，数据不全）" : Title;
 
     /// <summary>Refuses to pass on a partial report; null if its figures cover the whole period.</summary>
-    public Refusal? Incomplete() =>
+    public Refusal? CheckComplete() =>
         IsPartial()
             ? Refusal.Of(
                 "report-partial",
@@ -87,13 +87,13 @@ internal sealed class Report : IStateful<ReportState>
 
     private IEnumerable<InboxEntry> InboxEntries()
     {
-        var write = new InboxEntry("修改并提交审批", StandsSince) { Permission = Permission.WriteReports };
+        var writerEntry = new InboxEntry("修改并提交审批", StandsSince) { Permission = Permission.WriteReports };
         switch (State)
         {
             case ReportState.Draft:
-                yield return write;
+                yield return writerEntry;
                 if (SubmittedBy is not null)
-                    yield return write with
+                    yield return writerEntry with
                     {
                         Box = InboxBox.Returned,
                     };
@@ -102,7 +102,7 @@ internal sealed class Report : IStateful<ReportState>
                 yield return new InboxEntry("审批", StandsSince) { Permission = Permission.ApproveReports, Except = Writers };
                 break;
             case ReportState.Approved:
-                yield return write with
+                yield return writerEntry with
                 {
                     Step = "发送",
                 };
@@ -130,10 +130,10 @@ internal sealed class ReportFile
 internal static class ReportPeriod
 {
     /// <summary>First and last day of the period that contains a day.</summary>
-    public static (DateOnly From, DateOnly To) Of(ReportKind kind, DateOnly day) =>
-        kind is ReportKind.Daily ? (day, day) : (kind is ReportKind.Weekly ? Rhythm.Week : Rhythm.Month).Around(day);
+    public static (DateOnly From, DateOnly To) GetRange(ReportKind kind, DateOnly day) =>
+        kind is ReportKind.Daily ? (day, day) : (kind is ReportKind.Weekly ? Rhythm.Week : Rhythm.Month).PeriodContaining(day);
 
-    public static string Title(ReportKind kind, string area, DateOnly from, DateOnly to) =>
+    public static string FormatTitle(ReportKind kind, string area, DateOnly from, DateOnly to) =>
         kind switch
         {
             ReportKind.Daily => $"{area}污染源自动监控日预警（{BeijingTime.InChinese(from)}）",
@@ -141,7 +141,7 @@ internal static class ReportPeriod
             _ => $"{area}污染源自动监控月通报（{from.Year}年{from.Month}月）",
         };
 
-    public static string Number(ReportKind kind, string prefix, DateOnly from)
+    public static string FormatNumber(ReportKind kind, string prefix, DateOnly from)
     {
         // A week belongs to the year of its Thursday (ISO 8601).
         var thursday = from.AddDays(3);
@@ -151,6 +151,6 @@ internal static class ReportPeriod
             ReportKind.Weekly => (thursday.Year, (thursday.DayOfYear + 6) / 7),
             _ => (from.Year, from.Month),
         };
-        return $"{prefix}{Report.WordOf(kind)}〔{year}〕{count}号";
+        return $"{prefix}{Report.GetKindName(kind)}〔{year}〕{count}号";
     }
 }

@@ -19,64 +19,64 @@ internal static class ReportPaper
     /// <param name="draft">Marked as a draft in its head.</param>
     public static byte[] Write(Report report, DateTimeOffset at, bool draft) =>
         PaperWriter.Write(
-            new("REPORT", report.Agency, report.ShownTitle(), draft ? $"{report.Number}（草稿）" : report.Number, [.. Blocks(report, at)]),
+            new("REPORT", report.Agency, report.GetDisplayTitle(), draft ? $"{report.Number}（草稿）" : report.Number, [.. BuildBlocks(report, at)]),
             PaperLook.Report,
             at
         );
 
-    private static IEnumerable<Block> Blocks(Report report, DateTimeOffset at)
+    private static IEnumerable<Block> BuildBlocks(Report report, DateTimeOffset at)
     {
         foreach (var (section, index) in report.Sections.Select((section, index) => (section, index)))
         {
             yield return new Paragraph($"{ChineseNumber.Of(index + 1)}、{section.Heading}", ParagraphKind.Heading);
             foreach (var line in section.Text.Split('\n', StringSplitOptions.RemoveEmptyEntries))
                 yield return new Paragraph(line.Trim());
-            foreach (var block in Figures(section.Heading, index == 0, report.Figures))
+            foreach (var block in BuildSectionFigures(section.Heading, index == 0, report.Figures))
                 yield return block;
         }
         yield return new SignOff(report.Agency, BeijingTime.DayOf(at));
     }
 
-    private static IEnumerable<Block> Figures(string heading, bool first, SupervisionFigures f) =>
+    private static IEnumerable<Block> BuildSectionFigures(string heading, bool first, SupervisionFigures figures) =>
         [
-            .. first && f.Days.Count > 1 && !f.NothingArrived ? [Days(f)] : Array.Empty<Block>(),
-            .. heading.StartsWith("超标", StringComparison.Ordinal) ? Exceeded(f) : [],
-            .. heading.StartsWith("电子督办", StringComparison.Ordinal) && f.Orders.Issued > 0 ? Orders(f) : [],
+            .. first && figures.Days.Count > 1 && !figures.NothingArrived ? [BuildDailyChart(figures)] : Array.Empty<Block>(),
+            .. heading.StartsWith("超标", StringComparison.Ordinal) ? BuildExceedanceBlocks(figures) : [],
+            .. heading.StartsWith("电子督办", StringComparison.Ordinal) && figures.Orders.Issued > 0 ? BuildOrderBlocks(figures) : [],
         ];
 
-    private static Diagram Days(SupervisionFigures f) =>
+    private static Diagram BuildDailyChart(SupervisionFigures figures) =>
         new(
             new(
                 "超标次数和督办单逐日变化",
-                [.. f.Days.Select(day => $"{day.Day.Month}.{day.Day.Day}")],
+                [.. figures.Days.Select(day => $"{day.Day.Month}.{day.Day.Day}")],
                 [
-                    new("超标（次）", [.. f.Days.Select(day => day.NothingArrived ? null : (decimal?)day.Exceeded)], Red),
-                    new("下发督办（件）", [.. f.Days.Select(day => (decimal)day.Issued)], Blue),
+                    new("超标（次）", [.. figures.Days.Select(day => day.NothingArrived ? null : (decimal?)day.Exceeded)], Red),
+                    new("下发督办（件）", [.. figures.Days.Select(day => (decimal)day.Issued)], Blue),
                 ],
                 Lines: true
             ),
             62
         );
 
-    private static IEnumerable<Block> Exceeded(SupervisionFigures f)
+    private static IEnumerable<Block> BuildExceedanceBlocks(SupervisionFigures figures)
     {
-        var factors = f.Factors.Take(12).ToList();
+        var factors = figures.Factors.Take(12).ToList();
         if (factors.Count > 0)
             yield return new Diagram(
                 new("各因子超标次数", [.. factors.Select(each => each.Name)], [new("超标（次）", [.. factors.Select(each => (decimal)each.Exceeded)], Orange)]),
                 58
             );
-        if (f.Enterprises.Count == 0)
+        if (figures.Enterprises.Count == 0)
             yield break;
         yield return new Paragraph(
-            f.Enterprises.Count > MaxRows ? $"超标企业（前{MaxRows}家，共{f.Enterprises.Count}家）" : "超标企业",
+            figures.Enterprises.Count > MaxRows ? $"超标企业（前{MaxRows}家，共{figures.Enterprises.Count}家）" : "超标企业",
             ParagraphKind.Caption
         );
         yield return new DataTable(
             [30, 18, 20, 11, 12, 11],
             [
                 ["企业", "区县", "因子", "小时（次）", "日均（天次）", "最高倍数"],
-                .. f
+                .. figures
                     .Enterprises.Take(MaxRows)
                     .Select(e =>
                         (string[])
@@ -94,16 +94,16 @@ internal static class ReportPaper
         );
     }
 
-    private static IEnumerable<Block> Orders(SupervisionFigures f) =>
+    private static IEnumerable<Block> BuildOrderBlocks(SupervisionFigures figures) =>
         [
             new Diagram(
                 new(
                     "各县（区）督办单办理情况",
-                    [.. f.ByCounty.Select(each => each.Name)],
+                    [.. figures.ByCounty.Select(each => each.Name)],
                     [
-                        new("下发（件）", [.. f.ByCounty.Select(each => (decimal)each.Issued)], Blue),
-                        new("已反馈（件）", [.. f.ByCounty.Select(each => (decimal)each.Answered)], Yellow),
-                        new("办结（件）", [.. f.ByCounty.Select(each => (decimal)each.Closed)], Green),
+                        new("下发（件）", [.. figures.ByCounty.Select(each => (decimal)each.Issued)], Blue),
+                        new("已反馈（件）", [.. figures.ByCounty.Select(each => (decimal)each.Answered)], Yellow),
+                        new("办结（件）", [.. figures.ByCounty.Select(each => (decimal)each.Closed)], Green),
                     ]
                 ),
                 66
@@ -113,9 +113,9 @@ internal static class ReportPaper
                 [23, 8, 10, 10, 8, 8, 14, 14, 14],
                 [
                     ["分组", "下发", "须反馈", "已反馈", "按期", "办结", "反馈率", "按期率", "处理率"],
-                    .. f
-                        .ByClass.Concat(f.ByCounty)
-                        .Append(f.Orders)
+                    .. figures
+                        .ByClass.Concat(figures.ByCounty)
+                        .Append(figures.Orders)
                         .Where(each => each.Issued > 0)
                         .Select(each =>
                             (string[])
@@ -126,9 +126,9 @@ internal static class ReportPaper
                                     $"{each.Answered}",
                                     $"{each.OnTime}",
                                     $"{each.Closed}",
-                                    Rate(each.AnsweredRate),
-                                    Rate(each.OnTimeRate),
-                                    Rate(each.ClosedRate),
+                                    FormatRate(each.AnsweredRate),
+                                    FormatRate(each.OnTimeRate),
+                                    FormatRate(each.ClosedRate),
                                 ]
                         ),
                 ],
@@ -136,5 +136,5 @@ internal static class ReportPaper
             ),
         ];
 
-    private static string Rate(decimal? rate) => rate is { } value ? $"{value.ToString("0.##", CultureInfo.InvariantCulture)}%" : "—";
+    private static string FormatRate(decimal? rate) => rate is { } value ? $"{value.ToString("0.##", CultureInfo.InvariantCulture)}%" : "—";
 }

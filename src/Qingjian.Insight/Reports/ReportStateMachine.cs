@@ -23,12 +23,12 @@ internal enum ReportState
 /// <summary>The state machine of a report.</summary>
 internal static class ReportStateMachine
 {
-    private const string NotDraft = "report-not-draft";
+    private const string NotDraftCode = "report-not-draft";
 
     /// <summary>The actions on a report.</summary>
     public static readonly StateMachine<Report, ReportState> Table = new StateMachine<Report, ReportState>("report", "报告", refusal: "report-act-not-allowed")
-        .UserAction<EditReport, EditReport.Request>("edit", "修改文字", Permission.WriteReports, From(Draft), path: "", closed: NotDraft)
-        .UserAction<RecountReport, EmptyRequest>("recount", "重新统计", Permission.WriteReports, From(Draft), closed: NotDraft)
+        .UserAction<EditReport, EditReport.Request>("edit", "修改文字", Permission.WriteReports, From(Draft), path: "", refusalCode: NotDraftCode)
+        .UserAction<RecountReport, EmptyRequest>("recount", "重新统计", Permission.WriteReports, From(Draft), refusalCode: NotDraftCode)
         .UserAction<SubmitReport, Opinion>("submit", "提交审批", Permission.WriteReports, From(Draft).To(Submitted))
         .UserAction<ApproveReport, Opinion>("approve", "审批通过", Permission.ApproveReports, From(Submitted).To(Approved))
         .UserAction<SendBackReport, SendBackReport.Request>("send-back", "退回修改", Permission.ApproveReports, From(Submitted).To(Draft))

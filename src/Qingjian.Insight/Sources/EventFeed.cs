@@ -8,7 +8,7 @@ internal static class EventFeed
     private static readonly XNamespace Atom = "http://www.w3.org/2005/Atom";
 
     /// <summary>The enterprise's public events and the days on which it exceeded a limit, the latest first.</summary>
-    public static IEnumerable<PublicSources.Event> Lines(PublicSources.PublicSource source) =>
+    public static IEnumerable<PublicSources.Event> ListEvents(PublicSources.PublicSource source) =>
         source
             .Events.Concat(
                 source
@@ -20,25 +20,25 @@ internal static class EventFeed
     public static string Write(PublicSources.PublicSource source, string site)
     {
         var page = $"{site}/public/sources/{source.Id}";
-        var lines = Lines(source).Take(50).ToList();
+        var lines = ListEvents(source).Take(50).ToList();
         var feed = new XElement(
             Atom + "feed",
             new XElement(Atom + "id", page),
-            new XElement(Atom + "title", XmlText.Of($"{source.Name}：环境信息")),
-            new XElement(Atom + "updated", Instant(lines.Count > 0 ? lines[0].On : BeijingTime.DayOf(source.At))),
+            new XElement(Atom + "title", XmlText.Sanitise($"{source.Name}：环境信息")),
+            new XElement(Atom + "updated", FormatInstant(lines.Count > 0 ? lines[0].On : BeijingTime.DayOf(source.At))),
             new XElement(Atom + "author", new XElement(Atom + "name", "生态环境信息公开")),
             new XElement(Atom + "link", new XAttribute("href", page)),
             lines.Select(line => new XElement(
                 Atom + "entry",
-                new XElement(Atom + "id", XmlText.Of($"{page}#{line.On:yyyy-MM-dd}-{line.Title}")),
-                new XElement(Atom + "title", XmlText.Of($"{line.On:M月d日} {line.Title}")),
-                new XElement(Atom + "updated", Instant(line.On)),
+                new XElement(Atom + "id", XmlText.Sanitise($"{page}#{line.On:yyyy-MM-dd}-{line.Title}")),
+                new XElement(Atom + "title", XmlText.Sanitise($"{line.On:M月d日} {line.Title}")),
+                new XElement(Atom + "updated", FormatInstant(line.On)),
                 new XElement(Atom + "link", new XAttribute("href", line.Path is null ? page : $"{site}/public{line.Path}")),
-                new XElement(Atom + "summary", XmlText.Of(line.Say))
+                new XElement(Atom + "summary", XmlText.Sanitise(line.Say))
             ))
         );
         return new XDeclaration("1.0", "utf-8", null) + "\n" + feed;
 
-        static string Instant(DateOnly day) => $"{day:yyyy-MM-dd}T00:00:00+08:00";
+        static string FormatInstant(DateOnly day) => $"{day:yyyy-MM-dd}T00:00:00+08:00";
     }
 }

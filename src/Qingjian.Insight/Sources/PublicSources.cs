@@ -6,10 +6,10 @@ namespace Qingjian.Insight.Sources;
 /// questions that were answered. Computed at most once a minute, so that the public cannot overload the program.</summary>
 internal sealed class PublicSources(IServiceScopeFactory scopes, TimeProvider clock)
 {
-    private readonly MinuteCache<PublicSource?> pages = new(clock);
-    private readonly MinuteCache<Names> names = new(clock);
+    private readonly MinuteCache<PublicSource?> pageCache = new(clock);
+    private readonly MinuteCache<SourceIndex> indexCache = new(clock);
 
-    private sealed record Names(IReadOnlyDictionary<string, Row> ById, IReadOnlyDictionary<string, Coordinates> Places);
+    private sealed record SourceIndex(IReadOnlyDictionary<string, Row> ById, IReadOnlyDictionary<string, Coordinates> Places);
 
     /// <param name="Standing">Its status according to its newest values, in Chinese.</param>
     internal sealed record Row(string Id, string Name, string Division, string DivisionName, string IndustryName, string Standing);
@@ -50,7 +50,7 @@ internal sealed class PublicSources(IServiceScopeFactory scopes, TimeProvider cl
             .WithSummary("列出公开信息的企业");
         sources.MapGet("/{id}", (string id, PublicSources all, CancellationToken ct) => all.Read(id, ct)).Open().WithSummary("企业的公开信息");
         sources
-            .MapGet("/{id}/feed", (string id, PublicSources all, HttpContext http, CancellationToken ct) => all.Feed(id, http, ct))
+            .MapGet("/{id}/feed", (string id, PublicSources all, HttpContext http, CancellationToken ct) => all.GetFeed(id, http, ct))
             .Open()
             .WithSummary("企业公开信息的订阅源");
     }
@@ -59,12 +59,12 @@ internal sealed class PublicSources(IServiceScopeFactory scopes, TimeProvider cl
     private async Task<Ok<Page<Row>>> List(ListQuery query, string? near, CancellationToken ct)
     {
         if (!string.IsNullOrEmpty(near))
-            return TypedResults.Ok(Around(await All(ct), near).ToPage(query));
+            return TypedResults.Ok(ListNearby(await GetIndex(ct), near).ToPage(query));
         // Each word may match any field, as in 水泥 山阳.
         var words = (query.Text ?? "").Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries).Select(UserInput.NameKey).ToList();
         var area = string.IsNullOrEmpty(query.Division) ? "" : DivisionScope.Prefix(query.Division);
         return TypedResults.Ok(
-            (await All(ct))
+            (await GetIndex(ct))
                 .ById.Values.Where(row => row.Division.StartsWith(area, StringComparison.Ordinal))
                 .Where(row => words.Count == 0 || UserInput.NameKey(row.Name + row.DivisionName + row.IndustryName) is var all && words.TrueForAll(all.Contains))
                 .OrderByDescending(row => row.Standing == "高于限值")
@@ -74,7 +74,7 @@ internal sealed class PublicSources(IServiceScopeFactory scopes, TimeProvider cl
         );
     }
 
-    private static List<Row> Around(Names all, string near)
+    private static List<Row> ListNearby(SourceIndex all, string near)
     {
         var degrees = near.Split(',');
         if (
@@ -89,23 +89,23 @@ internal sealed class PublicSources(IServiceScopeFactory scopes, TimeProvider cl
     private async Task<Outcome<PublicSource>> Read(string id, CancellationToken ct) =>
         await Find(id, ct) is { } page ? page : Refusal.NotFound;
 
-    private async Task<Outcome<ContentHttpResult>> Feed(string id, HttpContext http, CancellationToken ct) =>
+    private async Task<Outcome<ContentHttpResult>> GetFeed(string id, HttpContext http, CancellationToken ct) =>
         await Find(id, ct) is { } page
             ? TypedResults.Content(EventFeed.Write(page, $"{http.Request.Scheme}://{http.Request.Host}"), "application/atom+xml; charset=utf-8")
             : Refusal.NotFound;
 
     /// <summary>The page of one public enterprise, or null. An unknown id causes no database query.</summary>
     public async Task<PublicSource?> Find(string id, CancellationToken ct) =>
-        (await All(ct)).ById.TryGetValue(id, out var row) ? await pages.Of(id, () => Look(row, ct), ct) : null;
+        (await GetIndex(ct)).ById.TryGetValue(id, out var row) ? await pageCache.GetOrCompute(id, () => BuildPage(row, ct), ct) : null;
 
-    private async Task<PublicSource?> Look(Row row, CancellationToken ct)
+    private async Task<PublicSource?> BuildPage(Row row, CancellationToken ct)
     {
         var (id, now) = (row.Id, clock.GetUtcNow());
         await using var scope = scopes.AsSystem();
         var request = scope.ServiceProvider;
-        if (await request.GetRequiredService<ISources>().Enterprise(id, ct) is not { } source)
+        if (await request.GetRequiredService<ISources>().FindEnterprise(id, ct) is not { } source)
             return null;
-        var figures = await request.GetRequiredService<IPublicFigures>().Of(id, ct);
+        var figures = await request.GetRequiredService<IPublicFigures>().LoadFigures(id, ct);
         return new(
             id,
             row.Name,
@@ -120,9 +120,9 @@ internal sealed class PublicSources(IServiceScopeFactory scopes, TimeProvider cl
     }
 
     /// <summary>The public enterprise with the id, or all those of a county; empty if there is no match.</summary>
-    public async Task<IReadOnlyList<Row>> In(string? id, string? division, CancellationToken ct)
+    public async Task<IReadOnlyList<Row>> ListInScope(string? id, string? division, CancellationToken ct)
     {
-        var all = (await All(ct)).ById;
+        var all = (await GetIndex(ct)).ById;
         return id is not null
             ? all.TryGetValue(id, out var row)
                 ? [row]
@@ -132,19 +132,19 @@ internal sealed class PublicSources(IServiceScopeFactory scopes, TimeProvider cl
                 : [];
     }
 
-    private Task<Names> All(CancellationToken ct) => names.Of(() => Gather(ct), ct);
+    private Task<SourceIndex> GetIndex(CancellationToken ct) => indexCache.GetOrCompute(() => BuildIndex(ct), ct);
 
-    private async Task<Names> Gather(CancellationToken ct)
+    private async Task<SourceIndex> BuildIndex(CancellationToken ct)
     {
         await using var scope = scopes.AsSystem();
-        var standing = await scope.ServiceProvider.GetRequiredService<IPublicFigures>().Standing(ct);
-        var known = (await scope.ServiceProvider.GetRequiredService<ISources>().Enterprises([.. standing.Keys], ct)).Values.OrderBy(
+        var standing = await scope.ServiceProvider.GetRequiredService<IPublicFigures>().LoadStates(ct);
+        var enterprises = (await scope.ServiceProvider.GetRequiredService<ISources>().LoadEnterprises([.. standing.Keys], ct)).Values.OrderBy(
             each => each.Name,
             StringComparer.Ordinal
         );
         return new(
-            known.ToDictionary(each => each.Id, each => new Row(each.Id, each.Name, each.Division, each.DivisionName, each.IndustryName, standing[each.Id])),
-            known
+            enterprises.ToDictionary(each => each.Id, each => new Row(each.Id, each.Name, each.Division, each.DivisionName, each.IndustryName, standing[each.Id])),
+            enterprises
                 .Where(each => each is { Longitude: not null, Latitude: not null })
                 .ToDictionary(each => each.Id, each => new Coordinates(each.Longitude!.Value, each.Latitude!.Value))
         );
@@ -162,7 +162,7 @@ internal sealed class PublicSources(IServiceScopeFactory scopes, TimeProvider cl
             )
             .ToListAsync(ct);
         var cards = await db.Set<PublicCard>().AsNoTracking().Where(c => c.EnterpriseName == source.Name).ToListAsync(ct);
-        var credits = await request.GetRequiredService<ICredit>().Of(source.Id, ct);
+        var credits = await request.GetRequiredService<ICredit>().ListPublished(source.Id, ct);
         var answers = await db.Doubts.AsNoTracking().Where(d => d.EnterpriseId == source.Id && d.State == DoubtState.Answered).ToListAsync(ct);
         return
         [

@@ -4,10 +4,10 @@ namespace Qingjian.Insight.Sources;
 internal static class RaiseDoubt
 {
     /// <summary>Set by this system: working days for the answer.</summary>
-    private const int AnswerDays = 5;
+    private const int AnswerWorkingDays = 5;
 
     /// <summary>Maximum number of open questions on one enterprise; more would only repeat them and overload the staff who answer.</summary>
-    private const int MaxOpen = 20;
+    private const int MaxOpenDoubts = 20;
 
     /// <param name="EnterpriseId">Whose figure.</param>
     /// <param name="Figure">Which figure, as the page names it.</param>
@@ -39,21 +39,21 @@ internal static class RaiseDoubt
     public static void Map(RouteGroupBuilder doubts)
     {
         doubts.MapPost("/", Raise).Open().WithSummary("公众对公开的数据提出质疑");
-        doubts.MapGet("/{code}", Look).Open().WithSummary("凭查询码查看质疑的答复");
+        doubts.MapGet("/{code}", FindByCode).Open().WithSummary("凭查询码查看质疑的答复");
     }
 
-    public static void SetDue(FigureDoubt doubt, Rulebook book) => doubt.DueAt = book.Calendar.DueAfter(doubt.RaisedAt, AnswerDays);
+    public static void SetDue(FigureDoubt doubt, Rulebook book) => doubt.DueAt = book.Calendar.DueAfter(doubt.RaisedAt, AnswerWorkingDays);
 
     private static async Task<Outcome<Raised>> Raise([Validated] Request request, PublicSources sources, IServiceScopeFactory scopes, CancellationToken ct)
     {
         if (await sources.Find(request.EnterpriseId, ct) is not { } page)
             return Refusal.NotFound;
         await using var scope = scopes.AsSystem();
-        var input = scope.ServiceProvider;
-        var db = input.GetRequiredService<InsightDb>();
-        if (await db.Doubts.CountAsync(d => d.EnterpriseId == page.Id && d.State == DoubtState.Raised, ct) >= MaxOpen)
-            return Refusal.Of("doubt-many", $"对这家企业的数据已有{MaxOpen}条质疑正在处理，请过几天再来看答复。");
-        var source = (await input.GetRequiredService<ISources>().Enterprise(page.Id, ct))!;
+        var services = scope.ServiceProvider;
+        var db = services.GetRequiredService<InsightDb>();
+        if (await db.Doubts.CountAsync(d => d.EnterpriseId == page.Id && d.State == DoubtState.Raised, ct) >= MaxOpenDoubts)
+            return Refusal.Of("doubt-many", $"对这家企业的数据已有{MaxOpenDoubts}条质疑正在处理，请过几天再来看答复。");
+        var source = (await services.GetRequiredService<ISources>().FindEnterprise(page.Id, ct))!;
         var doubt = new FigureDoubt
         {
             Id = NewId.Make(),
@@ -62,32 +62,32 @@ internal static class RaiseDoubt
             EnterpriseId = source.Id,
             EnterpriseName = source.Name,
             Figure = request.Figure.Trim(),
-            Shown = Shown(page.Figures, request.Figure),
+            Shown = DescribeShownValues(page.Figures, request.Figure),
             Text = request.Text.Trim(),
             RaisedAt = db.Now,
         };
-        SetDue(doubt, input.GetRequiredService<Rulebook>());
-        var workflow = input.GetRequiredService<Workflow<FigureDoubt>>();
+        SetDue(doubt, services.GetRequiredService<Rulebook>());
+        var workflow = services.GetRequiredService<Workflow<FigureDoubt>>();
         await workflow.Commit(doubt, workflow.BeginCreate(doubt, "raise", $"公众质疑“{doubt.Figure}”", ct));
         return new Raised(doubt.Code, doubt.DueAt);
     }
 
     // The page names a figure by its outlet, its day or its factor.
-    private static string Shown(PublicFigures figures, string asked)
+    private static string DescribeShownValues(PublicFigures figures, string figureName)
     {
-        var outlet = figures.Outlets.FirstOrDefault(one => asked.StartsWith(one.Name, StringComparison.Ordinal));
-        var day = figures.Days.FirstOrDefault(one => asked.StartsWith($"{one.Day:yyyy-MM-dd}", StringComparison.Ordinal));
+        var outlet = figures.Outlets.FirstOrDefault(one => figureName.StartsWith(one.Name, StringComparison.Ordinal));
+        var day = figures.Days.FirstOrDefault(one => figureName.StartsWith($"{one.Day:yyyy-MM-dd}", StringComparison.Ordinal));
         var values = outlet?.Values.Select(each =>
             each.Value is { } value
-                ? $"{each.Name} {value:0.####}{each.Unit.Replace("m3", "m³", StringComparison.Ordinal)}{Limit(each)}"
+                ? $"{each.Name} {value:0.####}{each.Unit.Replace("m3", "m³", StringComparison.Ordinal)}{FormatLimit(each)}"
                 : $"{each.Name} {each.Word}"
         );
         return values is not null ? string.Join('；', values) : day?.Say ?? "";
 
-        static string Limit(PublicValue value) => value.Limit is { } limit ? $"（限值 {limit:0.####}）" : "";
+        static string FormatLimit(PublicValue value) => value.Limit is { } limit ? $"（限值 {limit:0.####}）" : "";
     }
 
-    private static async Task<Outcome<Seen>> Look(string code, IServiceScopeFactory scopes, CancellationToken ct)
+    private static async Task<Outcome<Seen>> FindByCode(string code, IServiceScopeFactory scopes, CancellationToken ct)
     {
         await using var scope = scopes.AsSystem();
         var typed = CodeText.Normalise(code, out _);

@@ -12,23 +12,23 @@ internal sealed class ApproveTypical(InsightDb db, TypicalSource source) : Typic
     protected override async Task<Refusal?> Execute(TypicalCase entity, EmptyRequest request, DecisionText text, UnitOfWork work)
     {
         entity.PublishedAt = work.Now;
-        var shown = new PublicTypicalCase
+        var publicCopy = new PublicTypicalCase
         {
             Id = entity.Id,
             Title = entity.Title,
             Cause = text.CauseName,
-            Facts = entity.Fields.Said("facts"),
-            Handling = entity.Fields.Said("handling"),
-            Lesson = entity.Fields.Said("lesson"),
+            Facts = entity.Fields.GetPublicText("facts"),
+            Handling = entity.Fields.GetPublicText("handling"),
+            Lesson = entity.Fields.GetPublicText("lesson"),
             Agency = text.Agency,
             AreaCode = entity.Division,
             PublishedAt = work.Now,
-            Sha256 = work.Publishes(entity.Fields),
+            Sha256 = work.RecordPublicDigest(entity.Fields),
         };
         if (await db.Set<PublicTypicalCase>().SingleOrDefaultAsync(each => each.Id == entity.Id, work.Cancellation) is { } withdrawn)
-            db.Entry(withdrawn).CurrentValues.SetValues(shown);
+            db.Entry(withdrawn).CurrentValues.SetValues(publicCopy);
         else
-            db.Add(shown);
+            db.Add(publicCopy);
         return null;
     }
 }

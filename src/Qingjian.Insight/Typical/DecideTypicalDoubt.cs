@@ -8,10 +8,10 @@ internal sealed class DecideTypicalDoubt(TypicalSource source) : TypicalAction<D
 {
     protected override Task<Refusal?> Execute(TypicalCase entity, DecideDoubt.Request request, DecisionText text, UnitOfWork work)
     {
-        if (request.NoDoubt(entity.Fields) is { } why)
+        if (request.CheckWords(entity.Fields) is { } why)
             return Task.FromResult<Refusal?>(why);
-        entity.Decided = request.Enter(entity.Decided, work);
-        entity.Word(entity.Fields, text, work.Caller.PersonId);
+        entity.Decided = request.RecordDecision(entity.Decided, work);
+        entity.SetMaskedText(entity.Fields, text, work.Caller.PersonId);
         return Task.FromResult<Refusal?>(null);
     }
 }

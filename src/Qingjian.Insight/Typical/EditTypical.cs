@@ -14,14 +14,14 @@ internal sealed class EditTypical(TypicalSource source) : TypicalAction<EditTypi
         [FormField("案件启示", MaxLength = 4000)] string Lesson
     ) : IRequest;
 
-    public static IEnumerable<PublicField> Fields(string title, string facts, string handling, string lesson) =>
+    public static IEnumerable<PublicField> CreateFields(string title, string facts, string handling, string lesson) =>
         new[] { ("title", "标题", title), ("facts", "基本案情", facts), ("handling", "查处情况", handling), ("lesson", "案件启示", lesson) }.Select(
             each => new PublicField(each.Item1, each.Item2, each.Item3.Trim(), "", [])
         );
 
     protected override Task<Refusal?> Execute(TypicalCase entity, Request request, DecisionText text, UnitOfWork work)
     {
-        entity.Word(Fields(request.Title, request.Facts, request.Handling, request.Lesson), text, work.Caller.PersonId);
+        entity.SetMaskedText(CreateFields(request.Title, request.Facts, request.Handling, request.Lesson), text, work.Caller.PersonId);
         return Task.FromResult<Refusal?>(null);
     }
 }

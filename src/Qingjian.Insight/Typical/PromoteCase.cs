@@ -18,7 +18,7 @@ internal static class PromoteCase
     {
         if (await db.Publications.AsNoTracking().SingleOrDefaultAsync(p => p.Id == id, ct) is not { } publication)
             return Refusal.NotFound;
-        if (!(await source.Of(id, ct)).Try(out var text, out var why))
+        if (!(await source.LoadDecision(id, ct)).Try(out var decision, out var why))
             return why;
         if (await db.Set<TypicalCase>().AnyAsync(t => t.PublicationId == id, ct))
             return Refusal.Of("typical-exists", "这份决定已经编为典型案例，请在典型案例中修改。");
@@ -37,9 +37,9 @@ internal static class PromoteCase
             BegunAt = db.Now,
         };
         // Prefer the reworded facts: whoever reworded them for the publication may have removed a trade secret.
-        var facts = publication.Fields.Find(field => field.Key == "facts")?.Typed() ?? text.Facts;
-        var handling = $"{(text.Basis.Length > 0 ? $"该行为{text.Basis}，" : "")}{text.Agency}决定：{text.Result}。";
-        typical.Word(EditTypical.Fields(text.Title, facts, handling, ""), text, db.Caller.PersonId);
+        var facts = publication.Fields.Find(field => field.Key == "facts")?.GetUnmaskedText() ?? decision.Facts;
+        var handling = $"{(decision.Basis.Length > 0 ? $"该行为{decision.Basis}，" : "")}{decision.Agency}决定：{decision.Result}。";
+        typical.SetMaskedText(EditTypical.CreateFields(decision.Title, facts, handling, ""), decision, db.Caller.PersonId);
         await workflow.Commit(typical, workflow.BeginCreate(typical, "promote", "编为典型案例", ct).WithReason(request.Reason));
         return new Promoted(typical.Id);
     }

@@ -10,13 +10,13 @@ internal sealed class SubmitTypical(TypicalSource source) : TypicalAction<Submit
         : IRequest;
 
     public override async Task<Refusal?> Guard(TypicalCase entity, UnitOfWork work) =>
-        await base.Guard(entity, work) ?? (entity.Fields.Said("lesson").Length == 0 ? Refusal.Of("typical-no-lesson", "请先编写案件启示。") : null);
+        await base.Guard(entity, work) ?? (entity.Fields.GetPublicText("lesson").Length == 0 ? Refusal.Of("typical-no-lesson", "请先编写案件启示。") : null);
 
     protected override Task<Refusal?> Execute(TypicalCase entity, Request request, DecisionText text, UnitOfWork work)
     {
         if (!request.Compared)
             return Task.FromResult<Refusal?>(Refusal.OfField("not-compared", "compared", "请逐项核对脱敏前后的文本，确认后再提交。"));
-        entity.Word(entity.Fields, text, work.Caller.PersonId);
+        entity.SetMaskedText(entity.Fields, text, work.Caller.PersonId);
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -47,13 +47,13 @@ internal sealed class TypicalCase : IStateful<TypicalCaseState>
     public long Version { get; set; }
 
     /// <summary>Sets the text, masks it using the current case data and masking choices, and records the editor.</summary>
-    public void Word(IEnumerable<PublicField> fields, DecisionText text, string editor)
+    public void SetMaskedText(IEnumerable<PublicField> fields, DecisionText decision, string editor)
     {
-        string?[] persons = [.. text.OtherPersons, text.IsOrganisation ? text.LegalRepresentative : text.PartyName];
-        string?[] unnamed = [text.IsOrganisation ? text.PartyName : null, text.CreditCode, text.Number, .. text.OtherOrganisations];
-        var rules = new MaskRules([text.Agency], [.. persons.OfType<string>()]) { Decided = Decided, Unnamed = [.. unnamed.OfType<string>()] };
-        Fields = [.. from field in fields let masked = Mask.Text(field.Before, rules) select field with { After = masked.After, Hits = masked.Hits }];
-        (Title, Editors) = (Fields.Said("title"), [.. Editors.Union([editor])]);
+        string?[] persons = [.. decision.OtherPersons, decision.IsOrganisation ? decision.LegalRepresentative : decision.PartyName];
+        string?[] unnamed = [decision.IsOrganisation ? decision.PartyName : null, decision.CreditCode, decision.Number, .. decision.OtherOrganisations];
+        var rules = new MaskRules([decision.Agency], [.. persons.OfType<string>()]) { Decided = Decided, Unnamed = [.. unnamed.OfType<string>()] };
+        Fields = [.. from field in fields let masked = Mask.MaskText(field.Before, rules) select field with { After = masked.After, Hits = masked.Hits }];
+        (Title, Editors) = (Fields.GetPublicText("title"), [.. Editors.Union([editor])]);
     }
 
     public InboxSummary DescribeForInbox() => new("typical-case", "典型案例", Title, Number, State.InChinese(), $"/typical-cases/{Id}", [.. InboxEntries()]);

@@ -8,8 +8,8 @@ internal sealed class WithdrawTypical(InsightDb db) : EntityAction<TypicalCase, 
     public override async Task<Refusal?> Execute(TypicalCase entity, ReasonRequest request, UnitOfWork work)
     {
         var how = await db.Publications.Where(p => p.Id == entity.PublicationId).Select(p => p.FellHow).SingleOrDefaultAsync(work.Cancellation);
-        if (await db.Set<PublicTypicalCase>().SingleOrDefaultAsync(each => each.Id == entity.Id, work.Cancellation) is { } shown)
-            shown.WithdrawnReason = how is null ? "本案例已由发布单位撤下。" : $"本案例所依据的决定已被依法{how}，案例已撤下。";
+        if (await db.Set<PublicTypicalCase>().SingleOrDefaultAsync(each => each.Id == entity.Id, work.Cancellation) is { } publicCopy)
+            publicCopy.WithdrawnReason = how is null ? "本案例已由发布单位撤下。" : $"本案例所依据的决定已被依法{how}，案例已撤下。";
         return null;
     }
 }

@@ -36,7 +36,7 @@ internal static class ReadYearly
 
     internal sealed record Shown(string Id, string Title, DateOnly PublishedOn, IReadOnlyList<ShownSheet> Sheets, string Words, string Remarks);
 
-    public static readonly ListDefinition<YearlyReport, Row> Definition = new(YearlyReport.Word, Permission.ReadReports, one => one.CountedAt)
+    public static readonly ListDefinition<YearlyReport, Row> Definition = new(YearlyReport.KindName, Permission.ReadReports, one => one.CountedAt)
     {
         ["agency"] = new("机关", 34),
         ["year"] = new("年度", row => $"{row.Year}年", 10),
@@ -48,38 +48,38 @@ internal static class ReadYearly
 
     private static readonly Orders<YearlyReport> Order = new("-year") { ["year"] = one => one.Year };
 
-    public static async Task<Outcome<List<Sheet>>> Sheets([ById<InsightDb>] YearlyReport report, CountYear count, CancellationToken ct)
+    public static async Task<Outcome<List<Sheet>>> GetSheets([ById<InsightDb>] YearlyReport report, CountYear count, CancellationToken ct)
     {
-        var now = ((await count.Tables(report, ct)).Try(out var tables, out _) ? tables : [])
+        var currentValues = ((await count.CountTables(report, ct)).Try(out var tables, out _) ? tables : [])
             .SelectMany(table => table.Figures)
             .ToDictionary(figure => figure.Key, figure => figure.Counted);
-        return report.Tables.Select(table => new Sheet(table.Title, table.Note, [.. table.Figures.Select(CellOf)])).ToList();
+        return report.Tables.Select(table => new Sheet(table.Title, table.Note, [.. table.Figures.Select(ToCell)])).ToList();
 
-        Cell CellOf(YearFigure figure) =>
+        Cell ToCell(YearFigure figure) =>
             new(
-                report.Heading(figure),
-                report.Printed(figure),
+                report.FormatHeading(figure),
+                report.FormatFigure(figure),
                 figure,
-                now.GetValueOrDefault(figure.Key) is var today && today != figure.Counted ? today : null
+                currentValues.GetValueOrDefault(figure.Key) is var currentValue && currentValue != figure.Counted ? currentValue : null
             );
     }
 
-    public static async Task<Outcome<FileContentHttpResult>> Paper([ById<InsightDb>] YearlyReport report, InsightDb db, AuditTrail auditTrail, CancellationToken ct)
+    public static async Task<Outcome<FileContentHttpResult>> DownloadPaper([ById<InsightDb>] YearlyReport report, InsightDb db, AuditTrail auditTrail, CancellationToken ct)
     {
         await auditTrail.Record(new AuditRecord("yearly-report.export", YearlyReport.Type, report.Id, $"下载{report.Title()}"), ct);
-        return await YearlyPaper.File(report, db, ct);
+        return await YearlyPaper.Download(report, db, ct);
     }
 
-    public static async Task<Ok<Page<Shown>>> Public([AsParameters] ListQuery query, InsightDb db, CancellationToken ct) =>
-        TypedResults.Ok(await Published(db).WhereContains(query, one => one.Agency).InDivision(query.Division).ToPage(query, Order, one => ShownOf(one), ct));
+    public static async Task<Ok<Page<Shown>>> ListPublic([AsParameters] ListQuery query, InsightDb db, CancellationToken ct) =>
+        TypedResults.Ok(await QueryPublished(db).WhereContains(query, one => one.Agency).InDivision(query.Division).ToPage(query, Order, one => ToPublicView(one), ct));
 
-    public static async Task<Outcome<FileContentHttpResult>> PublicPaper(string id, InsightDb db, CancellationToken ct) =>
-        await Published(db).SingleOrDefaultAsync(one => one.Id == id, ct) is { } report ? await YearlyPaper.File(report, db, ct) : Refusal.NotFound;
+    public static async Task<Outcome<FileContentHttpResult>> DownloadPublicPaper(string id, InsightDb db, CancellationToken ct) =>
+        await QueryPublished(db).SingleOrDefaultAsync(one => one.Id == id, ct) is { } report ? await YearlyPaper.Download(report, db, ct) : Refusal.NotFound;
 
-    private static IQueryable<YearlyReport> Published(InsightDb db) =>
+    private static IQueryable<YearlyReport> QueryPublished(InsightDb db) =>
         db.Set<YearlyReport>().IgnoreQueryFilters().AsNoTracking().Where(one => one.State == YearlyState.Published);
 
-    private static Shown ShownOf(YearlyReport report) =>
+    private static Shown ToPublicView(YearlyReport report) =>
         new(
             report.Id,
             report.Title(),
@@ -88,10 +88,10 @@ internal static class ReadYearly
                 .. report.Tables.Select(table => new ShownSheet(
                     table.Title,
                     table.Note,
-                    [.. table.Figures.Select(figure => new ShownCell(report.Heading(figure), report.Printed(figure)))]
+                    [.. table.Figures.Select(figure => new ShownCell(report.FormatHeading(figure), report.FormatFigure(figure)))]
                 )),
             ],
-            report.Text(),
-            YearlyPaper.Remarks(report)
+            report.GetFullText(),
+            YearlyPaper.FormatRemarks(report)
         );
 }

@@ -33,10 +33,10 @@ internal sealed class RenameCountyReports(InsightDb db, IAgencies agencies, Area
                 .ToListAsync(ct)
         )
         {
-            if (await agencies.For(report.Division, ct) is not { } above || above.Division == report.Division || above.Name != report.Agency)
+            if (await agencies.FindForDivision(report.Division, ct) is not { } parentAgency || parentAgency.Division == report.Division || parentAgency.Name != report.Agency)
                 continue;
-            var own = await offices.NameOf(report.Division, ct);
-            await workflow.RunOnEach<RenameYearly, string>([report.Id], one => one.Agency == own ? null : own, ct);
+            var ownOfficeName = await offices.FindOfficeName(report.Division, ct);
+            await workflow.RunOnEach<RenameYearly, string>([report.Id], one => one.Agency == ownOfficeName ? null : ownOfficeName, ct);
         }
     }
 }

@@ -7,7 +7,7 @@ namespace Qingjian.Insight.Yearly;
 /// last year has nothing to count.</summary>
 internal sealed class YearlyInbox(InsightDb db, YearlyLaw law) : IInboxSource
 {
-    public IReadOnlyList<string> Kinds { get; } = [YearlyReport.Word];
+    public IReadOnlyList<string> Kinds { get; } = [YearlyReport.KindName];
 
     public async Task<InboxSlice> Read(InboxBox box, int max, CancellationToken ct)
     {
@@ -18,11 +18,11 @@ internal sealed class YearlyInbox(InsightDb db, YearlyLaw law) : IInboxSource
             || !db.Caller.May(Permission.Publish)
             || db.Today > due.AddMonths(1)
             || await db.Set<YearlyReport>().AnyAsync(one => one.Division == division && one.Year == year, ct)
-            || !((await db.FirstDay(ct))?.Year <= year)
+            || !((await db.FindFirstDay(ct))?.Year <= year)
         )
             return InboxSlice.Empty;
         var item = new InboxItem(
-            YearlyReport.Word,
+            YearlyReport.KindName,
             $"{YearlyReport.Type}-{year}",
             $"{year}年度行政执法统计年报",
             "编制年报",

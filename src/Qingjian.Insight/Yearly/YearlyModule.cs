@@ -19,12 +19,12 @@ internal static class YearlyModule
         var reports = app.MapGroup("/api/yearly-reports").WithTags("reports");
         reports.MapPost("/", MakeYearly.Handle).Requires(Permission.Publish).WithSummary("编制行政执法统计年报");
         reports.MapWorkflow(YearlyStateMachine.Table, ReadYearly.Definition);
-        reports.MapGet("/{id}/sheets", ReadYearly.Sheets).Requires(Permission.ReadReports).WithSummary("年报的各表，每个数字带着它的明细");
-        reports.MapGet("/{id}/paper", ReadYearly.Paper).Requires(Permission.ReadReports).WithSummary("下载年报");
+        reports.MapGet("/{id}/sheets", ReadYearly.GetSheets).Requires(Permission.ReadReports).WithSummary("年报的各表，每个数字带着它的明细");
+        reports.MapGet("/{id}/paper", ReadYearly.DownloadPaper).Requires(Permission.ReadReports).WithSummary("下载年报");
         var open = app.MapGroup("/api/public/yearly-reports").WithTags("public");
-        open.MapGet("/", ReadYearly.Public).Open().WithSummary("列出公开的行政执法统计年报");
-        open.MapGet("/{id}/paper", ReadYearly.PublicPaper).Open().WithSummary("下载公开的年报");
+        open.MapGet("/", ReadYearly.ListPublic).Open().WithSummary("列出公开的行政执法统计年报");
+        open.MapGet("/{id}/paper", ReadYearly.DownloadPublicPaper).Open().WithSummary("下载公开的年报");
     }
 
-    public static void Tables(ModelBuilder model) => model.Entity<YearlyReport>().Property(report => report.Tables).AsJson();
+    public static void MapTables(ModelBuilder model) => model.Entity<YearlyReport>().Property(report => report.Tables).AsJson();
 }

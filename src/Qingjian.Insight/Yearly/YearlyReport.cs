@@ -47,7 +47,7 @@ internal sealed record YearTable(string Title, string Note, IReadOnlyList<YearFi
 internal sealed class YearlyReport : IStateful<YearlyState>
 {
     public const string Type = "yearly-report",
-        Word = "执法统计年报";
+        KindName = "执法统计年报";
 
     public required string Id { get; init; }
     public required string Division { get; init; }
@@ -90,19 +90,19 @@ internal sealed class YearlyReport : IStateful<YearlyState>
 
     public string Title() => $"{Agency}{Year}年度行政执法统计年报";
 
-    public string Text() => $"{Drafted}\n{Words}".Trim();
+    public string GetFullText() => $"{Drafted}\n{Words}".Trim();
 
-    public IEnumerable<YearFigure> Figures() => Tables.SelectMany(table => table.Figures);
+    public IEnumerable<YearFigure> AllFigures() => Tables.SelectMany(table => table.Figures);
 
     public decimal? ValueOf(string key) => Tables.SelectMany(table => table.Figures.Where(each => each.Key == key).Select(table.ValueOf)).FirstOrDefault();
 
     /// <summary>A figure as the tables print it; null while it is not known.</summary>
-    public string? Printed(YearFigure figure) =>
+    public string? FormatFigure(YearFigure figure) =>
         (figure.Money && !InYuan ? ValueOf(figure.Key) / 10_000 : ValueOf(figure.Key))?.ToString("0.######", CultureInfo.InvariantCulture);
 
-    public string Heading(YearFigure figure) => figure.Money ? $"{figure.Title}（{(InYuan ? "元" : "万元")}）" : figure.Title;
+    public string FormatHeading(YearFigure figure) => figure.Money ? $"{figure.Title}（{(InYuan ? "元" : "万元")}）" : figure.Title;
 
-    public InboxSummary DescribeForInbox() => new(Type, Word, $"{Year}年度行政执法统计年报", Agency, State.InChinese(), $"/yearly-reports/{Id}", [.. InboxEntries()]);
+    public InboxSummary DescribeForInbox() => new(Type, KindName, $"{Year}年度行政执法统计年报", Agency, State.InChinese(), $"/yearly-reports/{Id}", [.. InboxEntries()]);
 
     // The report is in the inbox from the end of its year until the next report is due.
     private IEnumerable<InboxEntry> InboxEntries()

@@ -6,13 +6,13 @@ namespace Qingjian.Insight.Yearly;
 
 internal static class YearlyStateMachine
 {
-    private const string OwnFigures = "每份年报有自己的内容，请逐份办理。";
+    private const string NoBatchReason = "每份年报有自己的内容，请逐份办理。";
 
-    public static readonly StateMachine<YearlyReport, YearlyState> Table = new StateMachine<YearlyReport, YearlyState>(YearlyReport.Type, YearlyReport.Word)
+    public static readonly StateMachine<YearlyReport, YearlyState> Table = new StateMachine<YearlyReport, YearlyState>(YearlyReport.Type, YearlyReport.KindName)
         .UserAction<FillYearly, FillYearly.Request>("fill", "填写数字", Permission.Publish, From(Draft))
-        .Singly(OwnFigures)
+        .OneAtATime(NoBatchReason)
         .UserAction<EditYearly, EditYearly.Request>("edit", "补充文字", Permission.Publish, From(Draft))
-        .Singly(OwnFigures)
+        .OneAtATime(NoBatchReason)
         .UserAction<RecountYearly, RecountYearly.Request>("recount", "重新统计", Permission.Publish, From(Draft))
         .UserAction<SubmitYearly, EmptyRequest>("submit", "提交批准", Permission.Publish, From(Draft).To(Submitted))
         .UserAction<PublishYearly, EmptyRequest>("publish", "批准并公开", Permission.ApproveReports, From(Submitted).To(Published))
@@ -36,17 +36,17 @@ internal static class MakeYearly
             return Refusal.OfField("yearly-early", "year", "这一年还没有开始，请核对年度。");
         if (await db.Set<YearlyReport>().AnyAsync(one => one.Division == division && one.Year == request.Year, ct))
             return Refusal.OfField("yearly-twice", "year", "这一年的年报已经编制，请在列表里打开它。");
-        if (await agencies.For(division, ct) is null)
+        if (await agencies.FindForDivision(division, ct) is null)
             return Refusal.Of("yearly-no-agency", "还没有登记本机关，请管理员先在开通向导里登记。");
         var report = new YearlyReport
         {
             Id = NewId.Make(),
             Division = division,
             Year = request.Year,
-            Agency = await offices.NameOf(division, ct),
+            Agency = await offices.FindOfficeName(division, ct),
             DueOn = law.DueOn(request.Year),
         };
-        if (await count.Into(report, ct) is { } why)
+        if (await count.Recount(report, ct) is { } why)
             return why;
         await workflow.Commit(report, workflow.BeginCreate(report, "make", "编制草稿", ct));
         return new Made(report.Id);
@@ -56,7 +56,7 @@ internal static class MakeYearly
 /// <summary>填写数字: enters the figures that the program cannot count, and adjustments to counted figures. Replaces all earlier entries.</summary>
 internal sealed class FillYearly(CountYear count) : EntityAction<YearlyReport, FillYearly.Request>
 {
-    private const decimal Max = 100_000_000_000;
+    private const decimal MaxValue = 100_000_000_000;
 
     /// <param name="Figures">By key; amounts in yuan.</param>
     internal sealed record Request(long Version, IReadOnlyDictionary<string, decimal> Figures, [FormField<YearlyReport>(Optional = true)] string? TypedNote = null)
@@ -64,22 +64,22 @@ internal sealed class FillYearly(CountYear count) : EntityAction<YearlyReport, F
 
     public override async Task<Refusal?> Execute(YearlyReport entity, Request request, UnitOfWork work)
     {
-        var open = entity.Figures().Where(figure => figure.Parts.Count == 0).ToDictionary(figure => figure.Key);
+        var editable = entity.AllFigures().Where(figure => figure.Parts.Count == 0).ToDictionary(figure => figure.Key);
         foreach (var (key, value) in request.Figures)
-            if (!open.TryGetValue(key, out var figure))
+            if (!editable.TryGetValue(key, out var figure))
                 return Refusal.Of("yearly-figure", "年报里没有这个可以填写的数字，请刷新后重新填写。");
-            else if (value > Max || value + (figure.Counted ?? 0) < 0 || value != Math.Round(value, figure.Money ? 2 : 0))
+            else if (value > MaxValue || value + (figure.Counted ?? 0) < 0 || value != Math.Round(value, figure.Money ? 2 : 0))
                 return Refusal.Of("yearly-figure", $"“{figure.Title}”应当是{(figure.Money ? "精确到分的金额" : "整数")}，增减以后不小于0，请改正。");
-        var added = request.Figures.Any(each => each.Value != 0 && open[each.Key].Counted is not null);
-        if (added && UserInput.Optional(request.TypedNote) is null)
+        var isAdjusted = request.Figures.Any(each => each.Value != 0 && editable[each.Key].Counted is not null);
+        if (isAdjusted && UserInput.Optional(request.TypedNote) is null)
             return Refusal.OfField("yearly-note", "typedNote", "增减了系统统计的数字，请写明理由；这句话印在年报里。");
-        entity.TypedNote = added ? UserInput.Line(request.TypedNote) : null;
-        entity.Tables = [.. entity.Tables.Select(table => table with { Figures = [.. table.Figures.Select(Filled)] })];
-        var told = request.Figures.Where(each => each.Value != 0).Select(each => $"{open[each.Key].Title}{UserInput.Trimmed(each.Value)}");
-        work.WithReason(string.Join('、', told));
-        return await count.Into(entity, work.Cancellation);
+        entity.TypedNote = isAdjusted ? UserInput.Line(request.TypedNote) : null;
+        entity.Tables = [.. entity.Tables.Select(table => table with { Figures = [.. table.Figures.Select(WithEnteredValue)] })];
+        var enteredTexts = request.Figures.Where(each => each.Value != 0).Select(each => $"{editable[each.Key].Title}{UserInput.TrimZeros(each.Value)}");
+        work.WithReason(string.Join('、', enteredTexts));
+        return await count.Recount(entity, work.Cancellation);
 
-        YearFigure Filled(YearFigure figure) =>
+        YearFigure WithEnteredValue(YearFigure figure) =>
             figure with
             {
                 Typed = request.Figures.TryGetValue(figure.Key, out var value) && (value != 0 || figure is { Counted: null } or { Partial: true }) ? value : null,
@@ -114,7 +114,7 @@ internal sealed class RecountYearly(CountYear count) : EntityAction<YearlyReport
     public override Task<Refusal?> Execute(YearlyReport entity, Request request, UnitOfWork work)
     {
         (entity.WithRevoked, entity.InYuan) = (request.WithRevoked, request.InYuan);
-        return count.Into(entity, work.Cancellation);
+        return count.Recount(entity, work.Cancellation);
     }
 }
 
@@ -125,7 +125,7 @@ internal sealed class SubmitYearly(CountYear count) : EntityAction<YearlyReport,
     [
         new("yearly-early", "年度已经结束", "", it => it.Today.Year <= it.Report.Year, "这一年还没有结束。草稿可以先看，1月1日以后重新统计再提交。"),
         new("yearly-blank", "数字都已填写", "", it =>
-            it.Report.Figures().Count(figure => figure.IsBlank()) is > 0 and var blank
+            it.Report.AllFigures().Count(figure => figure.IsBlank()) is > 0 and var blank
                 ? $"还有{blank}个数字本系统没有记录。请点“填写数字”，没有发生的填0。"
                 : null
         ),
@@ -140,9 +140,9 @@ internal sealed class SubmitYearly(CountYear count) : EntityAction<YearlyReport,
 
     public override async Task<Refusal?> Execute(YearlyReport entity, EmptyRequest request, UnitOfWork work)
     {
-        if (!(await count.Tables(entity, work.Cancellation)).Try(out var now, out var why))
+        if (!(await count.CountTables(entity, work.Cancellation)).Try(out var currentTables, out var why))
             return why;
-        if (!now.SelectMany(table => table.Figures).Select(figure => figure.Counted).SequenceEqual(entity.Figures().Select(figure => figure.Counted)))
+        if (!currentTables.SelectMany(table => table.Figures).Select(figure => figure.Counted).SequenceEqual(entity.AllFigures().Select(figure => figure.Counted)))
             return Refusal.Of("yearly-stale", "统计以后，这一年的记录有了变动。请点“重新统计”，核对后再提交。");
         entity.SubmittedBy = work.Caller.PersonId;
         return null;

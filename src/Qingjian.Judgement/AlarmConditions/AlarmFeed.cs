@@ -23,7 +23,7 @@ public sealed record AlarmReading(DateTime From, DateTime Until, bool Valid)
     public decimal? Total { get; init; }
 
     /// <summary>The field a comparison asks for; null when it does not count or was not sent.</summary>
-    public decimal? Of(AlarmValue value) =>
+    public decimal? GetField(AlarmValue value) =>
         !Valid
             ? null
             : value switch
@@ -65,25 +65,25 @@ public sealed class AlarmFeed
     public Func<DateTime, int, DateTime> SilentAt { get; init; } = (since, minutes) => since.AddMinutes(minutes);
 
     /// <summary>The reading that covers a moment; null if there is none.</summary>
-    public AlarmReading? At(string factor, AlarmPeriod period, DateTime at)
+    public AlarmReading? FindReading(string factor, AlarmPeriod period, DateTime at)
     {
         if (!Values.TryGetValue((factor, period), out var list))
             return null;
-        var last = Before(list.Count, n => list[n].From, at);
+        var last = FindLastIndex(list.Count, n => list[n].From, at);
         return last >= 0 && list[last].Until > at ? list[last] : null;
     }
 
     /// <summary>When data last arrived at or before a moment; null if never.</summary>
-    public DateTime? LastCame(string factor, AlarmPeriod period, DateTime at)
+    public DateTime? FindLastArrival(string factor, AlarmPeriod period, DateTime at)
     {
         if (!Came.TryGetValue((factor, period), out var list))
             return null;
-        var last = Before(list.Count, n => list[n], at);
+        var last = FindLastIndex(list.Count, n => list[n], at);
         return last >= 0 ? list[last] : null;
     }
 
     // The index of the last item of a sorted list at or before a moment, or -1.
-    private static int Before(int count, Func<int, DateTime> time, DateTime at)
+    private static int FindLastIndex(int count, Func<int, DateTime> time, DateTime at)
     {
         var (low, high) = (0, count);
         while (low < high)
@@ -98,14 +98,14 @@ public sealed class AlarmFeed
     }
 
     /// <summary>The moments in a time range at which the result of a condition's leaf may change.</summary>
-    internal IEnumerable<DateTime> TurnsOf(AlarmTerm leaf, DateTime from, DateTime until)
+    internal IEnumerable<DateTime> ListChangePoints(AlarmTerm leaf, DateTime from, DateTime until)
     {
         if (leaf.Kind == AlarmTermKind.NoData)
         {
-            foreach (var came in Came.GetValueOrDefault((leaf.Factor, leaf.Period)) ?? [])
+            foreach (var arrival in Came.GetValueOrDefault((leaf.Factor, leaf.Period)) ?? [])
             {
-                yield return came;
-                yield return SilentAt(came, leaf.Minutes);
+                yield return arrival;
+                yield return SilentAt(arrival, leaf.Minutes);
             }
             yield break;
         }
@@ -130,7 +130,7 @@ public sealed class AlarmFeed
         var known = now;
         foreach (var leaf in rule.Leaves())
         {
-            var until = now - Patience(leaf);
+            var until = now - GetWaitTime(leaf);
             if (leaf.Kind == AlarmTermKind.Compare && Came.GetValueOrDefault((leaf.Factor, leaf.Period)) is [.., var last] && last > until)
                 // A momentary value is known in its own second.
                 until = leaf.Period == AlarmPeriod.Realtime ? last.AddSeconds(1) : last;
@@ -140,7 +140,7 @@ public sealed class AlarmFeed
         return known;
     }
 
-    private static TimeSpan Patience(AlarmTerm leaf) =>
+    private static TimeSpan GetWaitTime(AlarmTerm leaf) =>
         (leaf.Kind, leaf.Period) switch
         {
             (AlarmTermKind.NoData, AlarmPeriod.Realtime) => TimeSpan.FromSeconds(30),

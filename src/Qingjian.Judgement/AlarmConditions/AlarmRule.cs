@@ -36,24 +36,24 @@ public enum AlarmDays
 public sealed record AlarmSchedule(IReadOnlyList<int> Weekdays, TimeOnly From, TimeOnly To, AlarmDays Days)
 {
     /// <summary>Whether a moment (Beijing time) is within the schedule.</summary>
-    public bool Watches(DateTime at, WorkCalendar calendar)
+    public bool IsActiveAt(DateTime at, WorkCalendar calendar)
     {
         var (day, time) = (DateOnly.FromDateTime(at), TimeOnly.FromDateTime(at));
         if (From < To)
-            return time >= From && time < To && Holds(day, calendar);
-        return (time >= From && Holds(day, calendar)) || (time < To && Holds(day.AddDays(-1), calendar));
+            return time >= From && time < To && IsActiveOn(day, calendar);
+        return (time >= From && IsActiveOn(day, calendar)) || (time < To && IsActiveOn(day.AddDays(-1), calendar));
     }
 
     /// <summary>The moments of a day at which the schedule may begin or end.</summary>
-    public IEnumerable<DateTime> TurnsOf(DateOnly day) => [day.ToDateTime(TimeOnly.MinValue), day.ToDateTime(From), day.ToDateTime(To)];
+    public IEnumerable<DateTime> ListChangePoints(DateOnly day) => [day.ToDateTime(TimeOnly.MinValue), day.ToDateTime(From), day.ToDateTime(To)];
 
     // In a year without a calendar, Saturdays and Sundays are the rest days.
-    private bool Holds(DateOnly day, WorkCalendar calendar)
+    private bool IsActiveOn(DateOnly day, WorkCalendar calendar)
     {
-        var number = day.DayOfWeek == DayOfWeek.Sunday ? 7 : (int)day.DayOfWeek;
-        if (Weekdays.Count > 0 && !Weekdays.Contains(number))
+        var weekday = day.DayOfWeek == DayOfWeek.Sunday ? 7 : (int)day.DayOfWeek;
+        if (Weekdays.Count > 0 && !Weekdays.Contains(weekday))
             return false;
-        return Days == AlarmDays.Every || (calendar.On(day)?.IsWorkday ?? number < 6) == (Days == AlarmDays.Workdays);
+        return Days == AlarmDays.Every || (calendar.FindDay(day)?.IsWorkday ?? weekday < 6) == (Days == AlarmDays.Workdays);
     }
 }
 

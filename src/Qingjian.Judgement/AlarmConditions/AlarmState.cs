@@ -27,14 +27,14 @@ public sealed record AlarmState(DateTime At, int Level)
     public static AlarmState New(DateTime at) => new(at, 0);
 
     /// <summary>Whether another state is equal, ignoring when it was evaluated.</summary>
-    public bool SameAs(AlarmState other) =>
+    public bool IsSameAs(AlarmState other) =>
         other is not null
         && (Level, RaisedAt, LastAt, Repeats, Say) == (other.Level, other.RaisedAt, other.LastAt, other.Repeats, other.Say)
         && HoldsSince.SequenceEqual(other.HoldsSince)
         && GoneSince.SequenceEqual(other.GoneSince);
 
     /// <summary>The state after a gap in evaluation: all durations start again from this moment.</summary>
-    public AlarmState Resumed(DateTime at) => at <= At ? this : this with { At = at, HoldsSince = [], GoneSince = [] };
+    public AlarmState ResumeAt(DateTime at) => at <= At ? this : this with { At = at, HoldsSince = [], GoneSince = [] };
 }
 
 /// <summary>What happened to a condition.</summary>

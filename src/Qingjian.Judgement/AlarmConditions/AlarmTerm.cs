@@ -113,11 +113,11 @@ public sealed record AlarmTerm(AlarmTermKind Kind)
     public int Minutes { get; init; }
 
     /// <summary>The term and all terms in it.</summary>
-    public IEnumerable<AlarmTerm> Everything() => Terms.SelectMany(term => term.Everything()).Prepend(this);
+    public IEnumerable<AlarmTerm> SelfAndDescendants() => Terms.SelectMany(term => term.SelfAndDescendants()).Prepend(this);
 
     /// <summary>Comparisons and silences in it.</summary>
-    public IEnumerable<AlarmTerm> Leaves() => Everything().Where(term => term.Kind is AlarmTermKind.Compare or AlarmTermKind.NoData);
+    public IEnumerable<AlarmTerm> Leaves() => SelfAndDescendants().Where(term => term.Kind is AlarmTermKind.Compare or AlarmTermKind.NoData);
 
     /// <summary>Whether a bigger value is worse.</summary>
-    public bool Upwards() => Comparison is AlarmComparison.Above or AlarmComparison.AtLeast;
+    public bool IsUpward() => Comparison is AlarmComparison.Above or AlarmComparison.AtLeast;
 }

@@ -9,36 +9,36 @@ internal static class AlarmTruth
     /// <param name="feed">The outlet's data.</param>
     /// <param name="at">Beijing clock.</param>
     /// <param name="raised">Use the clearing thresholds instead of the raising ones.</param>
-    internal static bool? Of(AlarmTerm term, AlarmFeed feed, DateTime at, bool raised) =>
+    internal static bool? Evaluate(AlarmTerm term, AlarmFeed feed, DateTime at, bool raised) =>
         term.Kind switch
         {
-            AlarmTermKind.All => Joined(term, feed, at, raised, decides: false),
-            AlarmTermKind.Any => Joined(term, feed, at, raised, decides: true),
-            AlarmTermKind.NoData => feed.LastCame(term.Factor, term.Period, at) is { } last ? at >= feed.SilentAt(last, term.Minutes) : null,
-            _ => Compared(term, feed, at, raised),
+            AlarmTermKind.All => EvaluateGroup(term, feed, at, raised, decisiveValue: false),
+            AlarmTermKind.Any => EvaluateGroup(term, feed, at, raised, decisiveValue: true),
+            AlarmTermKind.NoData => feed.FindLastArrival(term.Factor, term.Period, at) is { } last ? at >= feed.SilentAt(last, term.Minutes) : null,
+            _ => EvaluateComparison(term, feed, at, raised),
         };
 
     /// <summary>The comparisons and silences that make a condition hold, in words.</summary>
-    internal static string Say(AlarmTerm term, AlarmFeed feed, DateTime at) =>
-        string.Join("；", term.Leaves().Where(leaf => Of(leaf, feed, at, false) == true).Select(leaf => Words(leaf, feed, at)).Distinct());
+    internal static string DescribeCauses(AlarmTerm term, AlarmFeed feed, DateTime at) =>
+        string.Join("；", term.Leaves().Where(leaf => Evaluate(leaf, feed, at, false) == true).Select(leaf => DescribeLeaf(leaf, feed, at)).Distinct());
 
-    private static bool? Joined(AlarmTerm term, AlarmFeed feed, DateTime at, bool raised, bool decides)
+    private static bool? EvaluateGroup(AlarmTerm term, AlarmFeed feed, DateTime at, bool raised, bool decisiveValue)
     {
-        bool? all = !decides;
+        bool? result = !decisiveValue;
         foreach (var part in term.Terms)
         {
-            var truth = Of(part, feed, at, raised);
-            if (truth == decides)
-                return decides;
+            var truth = Evaluate(part, feed, at, raised);
+            if (truth == decisiveValue)
+                return decisiveValue;
             if (truth is null)
-                all = null;
+                result = null;
         }
-        return all;
+        return result;
     }
 
-    private static bool? Compared(AlarmTerm term, AlarmFeed feed, DateTime at, bool raised)
+    private static bool? EvaluateComparison(AlarmTerm term, AlarmFeed feed, DateTime at, bool raised)
     {
-        if (feed.At(term.Factor, term.Period, at)?.Of(term.Value) is not { } value || Bound(term, feed, at, raised) is not { } bound)
+        if (feed.FindReading(term.Factor, term.Period, at)?.GetField(term.Value) is not { } value || GetThreshold(term, feed, at, raised) is not { } bound)
             return null;
         return term.Comparison switch
         {
@@ -49,13 +49,13 @@ internal static class AlarmTruth
         };
     }
 
-    private static decimal? Bound(AlarmTerm term, AlarmFeed feed, DateTime at, bool raised)
+    private static decimal? GetThreshold(AlarmTerm term, AlarmFeed feed, DateTime at, bool raised)
     {
         var number = raised ? term.Clear ?? term.Number : term.Number;
         return term.Measure == AlarmMeasure.Number ? number : feed.LimitOf(term.Factor, term.Measure, DateOnly.FromDateTime(at))?.Bound * number / 100m;
     }
 
-    private static string Words(AlarmTerm leaf, AlarmFeed feed, DateTime at)
+    private static string DescribeLeaf(AlarmTerm leaf, AlarmFeed feed, DateTime at)
     {
         var period = leaf.Period switch
         {
@@ -64,8 +64,8 @@ internal static class AlarmTruth
             _ => "小时",
         };
         if (leaf.Kind == AlarmTermKind.NoData)
-            return $"{(leaf.Factor.Length == 0 ? "" : feed.NameOf(leaf.Factor))}{period}数据已{leaf.Minutes}分钟没有收到（最后一次{feed.LastCame(leaf.Factor, leaf.Period, at)?.ToString("M月d日HH:mm", CultureInfo.InvariantCulture)}）";
-        var value = feed.At(leaf.Factor, leaf.Period, at)!;
+            return $"{(leaf.Factor.Length == 0 ? "" : feed.NameOf(leaf.Factor))}{period}数据已{leaf.Minutes}分钟没有收到（最后一次{feed.FindLastArrival(leaf.Factor, leaf.Period, at)?.ToString("M月d日HH:mm", CultureInfo.InvariantCulture)}）";
+        var value = feed.FindReading(leaf.Factor, leaf.Period, at)!;
         var field = leaf.Value switch
         {
             AlarmValue.Judged => value.Converted is null ? "值" : "折算值",
@@ -75,7 +75,7 @@ internal static class AlarmTruth
             AlarmValue.Max => "最大值",
             _ => "累计值",
         };
-        var than = leaf.Comparison switch
+        var comparisonWord = leaf.Comparison switch
         {
             AlarmComparison.Above => "高于",
             AlarmComparison.AtLeast => "达到",
@@ -83,12 +83,12 @@ internal static class AlarmTruth
             _ => "不高于",
         };
         var unit = leaf.Value == AlarmValue.Total ? "" : feed.UnitOf(leaf.Factor);
-        var said = $"{feed.NameOf(leaf.Factor)}{period}{field}{Plain(value.Of(leaf.Value)!.Value)}{unit}，{than}";
+        var valueText = $"{feed.NameOf(leaf.Factor)}{period}{field}{FormatNumber(value.GetField(leaf.Value)!.Value)}{unit}，{comparisonWord}";
         if (leaf.Measure == AlarmMeasure.Number)
-            return $"{said}{Plain(leaf.Number)}{unit}";
+            return $"{valueText}{FormatNumber(leaf.Number)}{unit}";
         var limit = feed.LimitOf(leaf.Factor, leaf.Measure, DateOnly.FromDateTime(at))!;
-        return $"{said}{(leaf.Measure == AlarmMeasure.HourLimit ? "小时" : "日均")}限值{Plain(limit.Bound)}{unit}{(leaf.Number == 100 ? "" : $"的{Plain(leaf.Number)}%")}（{limit.Name}）";
+        return $"{valueText}{(leaf.Measure == AlarmMeasure.HourLimit ? "小时" : "日均")}限值{FormatNumber(limit.Bound)}{unit}{(leaf.Number == 100 ? "" : $"的{FormatNumber(leaf.Number)}%")}（{limit.Name}）";
     }
 
-    private static string Plain(decimal number) => VerdictJson.Plain(number);
+    private static string FormatNumber(decimal number) => VerdictJson.FormatNumber(number);
 }

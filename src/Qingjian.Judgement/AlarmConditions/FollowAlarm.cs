@@ -13,7 +13,7 @@ public static class FollowAlarm
     /// <param name="feed">What is known of the outlet, at least from the state to the moment.</param>
     /// <param name="until">Up to here, Beijing clock; nothing happens when it is not after the state.</param>
     /// <param name="calendar">For schedules that depend on workdays.</param>
-    public static (AlarmState State, IReadOnlyList<AlarmEvent> Events) To(
+    public static (AlarmState State, IReadOnlyList<AlarmEvent> Events) Advance(
         AlarmRule rule,
         AlarmState state,
         AlarmFeed feed,
@@ -27,17 +27,17 @@ public static class FollowAlarm
         var events = new List<AlarmEvent>();
         if (until <= state.At)
             return (state, events);
-        var turns = Turns(rule, feed, state.At, until);
-        for (var at = 0; at < turns.Count - 1; at++)
+        var changePoints = ListChangePoints(rule, feed, state.At, until);
+        for (var at = 0; at < changePoints.Count - 1; at++)
         {
-            var watched = rule.Schedule?.Watches(turns[at], calendar) ?? true;
-            state = Look(rule, state, feed, turns[at], watched);
-            while (Next(rule, state, watched) is { } next && next.Due <= turns[at + 1])
+            var watched = rule.Schedule?.IsActiveAt(changePoints[at], calendar) ?? true;
+            state = EvaluateLevels(rule, state, feed, changePoints[at], watched);
+            while (FindNextEvent(rule, state, watched) is { } next && next.Due <= changePoints[at + 1])
             {
                 // A step that fell due while a lower step was still waiting happens together with that step.
-                var when = new[] { next.Due, turns[at], state.LastAt ?? default }.Max();
-                state = Step(state, next.Kind, when);
-                events.Add(new(next.Kind, when, state.Level, Words(rule, state, feed, turns[at], next.Kind, when)));
+                var when = new[] { next.Due, changePoints[at], state.LastAt ?? default }.Max();
+                state = ApplyEvent(state, next.Kind, when);
+                events.Add(new(next.Kind, when, state.Level, DescribeEvent(rule, state, feed, changePoints[at], next.Kind, when)));
                 if (next.Kind is AlarmEventKind.Raised or AlarmEventKind.Again)
                     state = state with { Say = events[^1].Say };
             }
@@ -46,42 +46,42 @@ public static class FollowAlarm
     }
 
     // The moments at which the condition's inputs may change. Between two adjacent moments nothing changes.
-    private static List<DateTime> Turns(AlarmRule rule, AlarmFeed feed, DateTime from, DateTime until)
+    private static List<DateTime> ListChangePoints(AlarmRule rule, AlarmFeed feed, DateTime from, DateTime until)
     {
-        var turns = new SortedSet<DateTime> { from, until };
-        foreach (var turn in rule.Leaves().SelectMany(leaf => feed.TurnsOf(leaf, from, until)))
-            Put(turn);
+        var changePoints = new SortedSet<DateTime> { from, until };
+        foreach (var point in rule.Leaves().SelectMany(leaf => feed.ListChangePoints(leaf, from, until)))
+            AddIfInRange(point);
         if (rule.Schedule is { } schedule)
             for (var day = DateOnly.FromDateTime(from); day <= DateOnly.FromDateTime(until); day = day.AddDays(1))
-                foreach (var turn in schedule.TurnsOf(day))
-                    Put(turn);
-        return [.. turns];
+                foreach (var point in schedule.ListChangePoints(day))
+                    AddIfInRange(point);
+        return [.. changePoints];
 
-        void Put(DateTime turn)
+        void AddIfInRange(DateTime point)
         {
-            if (turn > from && turn < until)
-                turns.Add(turn);
+            if (point > from && point < until)
+                changePoints.Add(point);
         }
     }
 
-    private static AlarmState Look(AlarmRule rule, AlarmState state, AlarmFeed feed, DateTime at, bool watched)
+    private static AlarmState EvaluateLevels(AlarmRule rule, AlarmState state, AlarmFeed feed, DateTime at, bool watched)
     {
         var (holds, gone) = (new DateTime?[rule.Levels.Count], new DateTime?[rule.Levels.Count]);
         for (var level = 0; level < rule.Levels.Count; level++)
         {
             var when = rule.Levels[level].When;
-            if (watched && AlarmTruth.Of(when, feed, at, raised: false) == true)
-                holds[level] = Known(state.HoldsSince, level) ?? at;
-            if (AlarmTruth.Of(when, feed, at, raised: true) == false)
-                gone[level] = Known(state.GoneSince, level) ?? at;
+            if (watched && AlarmTruth.Evaluate(when, feed, at, raised: false) == true)
+                holds[level] = GetSince(state.HoldsSince, level) ?? at;
+            if (AlarmTruth.Evaluate(when, feed, at, raised: true) == false)
+                gone[level] = GetSince(state.GoneSince, level) ?? at;
         }
         return state with { HoldsSince = holds, GoneSince = gone };
 
-        static DateTime? Known(IReadOnlyList<DateTime?> since, int level) => level < since.Count ? since[level] : null;
+        static DateTime? GetSince(IReadOnlyList<DateTime?> since, int level) => level < since.Count ? since[level] : null;
     }
 
     // The next event and its time if nothing changes. Of two simultaneous events, the step down comes first.
-    private static (AlarmEventKind Kind, DateTime Due)? Next(AlarmRule rule, AlarmState state, bool watched)
+    private static (AlarmEventKind Kind, DateTime Due)? FindNextEvent(AlarmRule rule, AlarmState state, bool watched)
     {
         (AlarmEventKind Kind, DateTime Due)? next = null;
         if (state.Level > 0 && state.GoneSince[state.Level - 1] is { } gone)
@@ -89,10 +89,10 @@ public static class FollowAlarm
         if (
             state.Level < rule.Levels.Count
             && state.HoldsSince[state.Level] is { } since
-            && since.AddMinutes(rule.Levels[state.Level].HoldMinutes) is var up
-            && !(next?.Due <= up)
+            && since.AddMinutes(rule.Levels[state.Level].HoldMinutes) is var raiseAt
+            && !(next?.Due <= raiseAt)
         )
-            next = (AlarmEventKind.Raised, up);
+            next = (AlarmEventKind.Raised, raiseAt);
         if (
             state.Level > 0
             && watched
@@ -100,14 +100,14 @@ public static class FollowAlarm
             && state.Repeats < repeat.Most
             && state.GoneSince[state.Level - 1] is null
             && state.LastAt is { } last
-            && last.AddMinutes(repeat.EveryMinutes) is var again
-            && !(next?.Due <= again)
+            && last.AddMinutes(repeat.EveryMinutes) is var repeatAt
+            && !(next?.Due <= repeatAt)
         )
-            next = (AlarmEventKind.Again, again);
+            next = (AlarmEventKind.Again, repeatAt);
         return next;
     }
 
-    private static AlarmState Step(AlarmState state, AlarmEventKind kind, DateTime at) =>
+    private static AlarmState ApplyEvent(AlarmState state, AlarmEventKind kind, DateTime at) =>
         kind switch
         {
             AlarmEventKind.Raised => state with { Level = state.Level + 1, RaisedAt = state.RaisedAt ?? at, LastAt = at, Repeats = 0 },
@@ -116,18 +116,18 @@ public static class FollowAlarm
             _ => state with { Level = 0, RaisedAt = null, LastAt = null, Repeats = 0, Say = "" },
         };
 
-    private static string Words(AlarmRule rule, AlarmState state, AlarmFeed feed, DateTime from, AlarmEventKind kind, DateTime at)
+    private static string DescribeEvent(AlarmRule rule, AlarmState state, AlarmFeed feed, DateTime from, AlarmEventKind kind, DateTime at)
     {
         if (kind == AlarmEventKind.Cleared)
             return "已不满足报警条件，解除";
         var level = rule.Levels[state.Level - 1];
         if (kind == AlarmEventKind.Lowered)
             return $"已不满足{rule.Levels[state.Level].Name}条件，降为{level.Name}";
-        var said = AlarmTruth.Say(level.When, feed, from);
-        if (said.Length == 0)
-            said = "仍在解除值以内，未解除";
+        var text = AlarmTruth.DescribeCauses(level.When, feed, from);
+        if (text.Length == 0)
+            text = "仍在解除值以内，未解除";
         if (state.HoldsSince[state.Level - 1] is { } since && at - since is { TotalMinutes: >= 1 } lasted)
-            said += $"，已持续{((int)lasted.TotalMinutes).ToString(CultureInfo.InvariantCulture)}分钟";
-        return kind == AlarmEventKind.Again ? $"{said}（第{state.Repeats}次重复）" : said;
+            text += $"，已持续{((int)lasted.TotalMinutes).ToString(CultureInfo.InvariantCulture)}分钟";
+        return kind == AlarmEventKind.Again ? $"{text}（第{state.Repeats}次重复）" : text;
     }
 }

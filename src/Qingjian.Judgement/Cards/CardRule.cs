@@ -38,6 +38,6 @@ public sealed record CardRule(
             node.OneOf("yellow_join", ("either", CardJoin.Either), ("both", CardJoin.Both)),
             node.Texts("air_factors"),
             node.Texts("water_factors"),
-            node.Whole("correction_days")
+            node.Integer("correction_days")
         );
 }

@@ -45,24 +45,24 @@ public static class JudgeCard
     /// <param name="facts">The unit's quarter.</param>
     /// <param name="rule">The rule in force at the end of the quarter.</param>
     /// <param name="listedOn">Day of the list, Beijing: a correction due later is still open.</param>
-    public static CardFinding Of(CardFacts facts, CardRule rule, DateOnly listedOn)
+    public static CardFinding Judge(CardFacts facts, CardRule rule, DateOnly listedOn)
     {
         ArgumentNullException.ThrowIfNull(facts);
         ArgumentNullException.ThrowIfNull(rule);
         var working = new List<string>();
         decimal? share = facts.Valid > 0 ? (decimal)facts.Exceeding / facts.Valid : null;
-        var often = share >= rule.YellowShare;
+        var reachesShare = share >= rule.YellowShare;
         working.Add(
             share is { } part
-                ? $"超标日均值{facts.Exceeding}个÷有效日均值{facts.Valid}个＝{Percent(part)}，{(often ? "达到" : "低于")}{Percent(rule.YellowShare)}"
+                ? $"超标日均值{facts.Exceeding}个÷有效日均值{facts.Valid}个＝{FormatPercent(part)}，{(reachesShare ? "达到" : "低于")}{FormatPercent(rule.YellowShare)}"
                 : "本季度没有可与日均限值比较的有效日均值（只有小时限值的排放口不计入），不计算超标比例"
         );
-        var over = facts.Amounts.Where(amount => amount.IsOver).ToList();
+        var overPermit = facts.Amounts.Where(amount => amount.IsOver).ToList();
         if (facts.Amounts.Count == 0)
             working.Add("没有同时具备年排放量和许可排放量的主要污染物，不比较总量");
         foreach (var amount in facts.Amounts)
-            working.Add($"{amount.Factor}年排放量{Number(amount.Tonnes)}吨，许可{Number(amount.Permitted)}吨，{(amount.IsOver ? "超过许可量" : "未超过")}");
-        var yellow = rule.Join == CardJoin.Either ? often || over.Count > 0 : often && over.Count > 0;
+            working.Add($"{amount.Factor}年排放量{FormatTonnes(amount.Tonnes)}吨，许可{FormatTonnes(amount.Permitted)}吨，{(amount.IsOver ? "超过许可量" : "未超过")}");
+        var yellow = rule.Join == CardJoin.Either ? reachesShare || overPermit.Count > 0 : reachesShare && overPermit.Count > 0;
         working.Add($"两项条件按“{(rule.Join == CardJoin.Either ? "满足一项" : "同时满足")}”合并：{(yellow ? "符合" : "不符合")}黄牌条件");
 
         var uncorrected = facts is { YellowBefore: true, CorrectionDue: { } due } && due < listedOn && !(facts.CorrectedOn <= due);
@@ -83,7 +83,7 @@ public static class JudgeCard
         );
     }
 
-    private static string Percent(decimal share) => $"{Math.Round(share * 100, 2, MidpointRounding.ToEven).ToString("0.##", CultureInfo.InvariantCulture)}%";
+    private static string FormatPercent(decimal share) => $"{Math.Round(share * 100, 2, MidpointRounding.ToEven).ToString("0.##", CultureInfo.InvariantCulture)}%";
 
-    private static string Number(decimal tonnes) => tonnes.ToString("0.###", CultureInfo.InvariantCulture);
+    private static string FormatTonnes(decimal tonnes) => tonnes.ToString("0.###", CultureInfo.InvariantCulture);
 }

@@ -65,7 +65,7 @@ public sealed record Cause(CauseEntry Entry, CauseBasis Basis, Rule Rule)
             '；',
             Basis
                 .Tiers[0]
-                .BesideTheFine()
+                .DescribeOtherPenalties()
                 .Concat(Basis.Tiers.Skip(1).Select(tier => $"{tier.When}：{(tier.Fine is { } fine ? $"罚款{fine.InWords()}" : "不罚款")}"))
         );
 
@@ -85,12 +85,12 @@ public sealed record Cause(CauseEntry Entry, CauseBasis Basis, Rule Rule)
     /// <summary>The assignment in force for a place on a day, or null.</summary>
     /// <param name="division">Six-digit code of the place.</param>
     /// <param name="day">Day on which the power is used.</param>
-    public Assignment? AssignmentIn(string division, DateOnly day) =>
+    public Assignment? FindAssignment(string division, DateOnly day) =>
         Entry
             .Assignments.Where(each =>
-                each.Area is { } area && division.StartsWith(Leading(area), StringComparison.Ordinal) && each.From <= day && !(each.Until < day)
+                each.Area is { } area && division.StartsWith(TrimToPrefix(area), StringComparison.Ordinal) && each.From <= day && !(each.Until < day)
             )
-            .MaxBy(each => Leading(each.Area!).Length);
+            .MaxBy(each => TrimToPrefix(each.Area!).Length);
 
     /// <summary>Trust in the row.</summary>
     public Trust Trust => Rule.Trust;
@@ -99,10 +99,10 @@ public sealed record Cause(CauseEntry Entry, CauseBasis Basis, Rule Rule)
     /// <param name="division">Its code, or the leading digits of that; empty for anywhere.</param>
     public bool HoldsIn(string division) =>
         Basis.Area is not { } area
-        || division.StartsWith(Leading(area), StringComparison.Ordinal)
-        || area.StartsWith(Leading(division), StringComparison.Ordinal);
+        || division.StartsWith(TrimToPrefix(area), StringComparison.Ordinal)
+        || area.StartsWith(TrimToPrefix(division), StringComparison.Ordinal);
 
-    private static string Leading(string code) => code.Length <= 6 && code.EndsWith("00", StringComparison.Ordinal) ? Leading(code[..^2]) : code;
+    private static string TrimToPrefix(string code) => code.Length <= 6 && code.EndsWith("00", StringComparison.Ordinal) ? TrimToPrefix(code[..^2]) : code;
 
     /// <summary>True when the row applies to an act of this day.</summary>
     public bool HoldsOn(DateOnly day) => (ValidFrom is not { } from || day >= from) && (ValidTo is not { } to || day <= to);

@@ -24,7 +24,7 @@ public sealed record CauseAddition(string Code)
     public IReadOnlyList<Assignment> Assignments { get; init; } = [];
 
     /// <summary>The shipped cause with these additions applied.</summary>
-    public CauseEntry On(CauseEntry shipped) =>
+    public CauseEntry ApplyTo(CauseEntry shipped) =>
         shipped with
         {
             Words = [.. shipped.Words.Except(Dropped).Union(Words)],
@@ -33,8 +33,8 @@ public sealed record CauseAddition(string Code)
             Assignments = [.. shipped.Assignments, .. Assignments],
             Bases =
             [
-                .. shipped.Bases.Select(basis => Bases.FirstOrDefault(own => own.Key() == basis.Key()) ?? basis),
-                .. Bases.Where(own => shipped.Bases.All(basis => basis.Key() != own.Key())),
+                .. shipped.Bases.Select(basis => Bases.FirstOrDefault(addedBasis => addedBasis.Key() == basis.Key()) ?? basis),
+                .. Bases.Where(addedBasis => shipped.Bases.All(basis => basis.Key() != addedBasis.Key())),
             ],
         };
 }

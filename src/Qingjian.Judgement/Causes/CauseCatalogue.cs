@@ -7,11 +7,11 @@ namespace Qingjian.Judgement.Causes;
 public sealed class CauseCatalogue
 {
     private readonly ILookup<string, Cause> byCode;
-    private readonly ILookup<string, Cause> followers;
+    private readonly ILookup<string, Cause> successorsByKey;
     private readonly Lazy<CauseSearch> search;
-    private readonly Dictionary<string, CauseEntry> shipped = new(StringComparer.Ordinal);
-    private readonly List<Cause> local;
-    private readonly ConcurrentDictionary<string, CauseCatalogue> areas = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, CauseEntry> shippedEntries = new(StringComparer.Ordinal);
+    private readonly List<Cause> localRows;
+    private readonly ConcurrentDictionary<string, CauseCatalogue> cataloguesByArea = new(StringComparer.Ordinal);
 
     // Shipped revisions are applied to the shipped causes. A cause in the bureau's own file replaces the shipped one; an addition is applied on top of the
     // shipped one.
@@ -26,73 +26,73 @@ public sealed class CauseCatalogue
         var origins = new Dictionary<CauseBasis, Rule>(ReferenceEqualityComparer.Instance);
         foreach (var file in ordered)
         {
-            var added = file.Additions.Where(each => shipped.ContainsKey(each.Code)).Select(each => each.On(shipped[each.Code]));
+            var added = file.Additions.Where(each => shippedEntries.ContainsKey(each.Code)).Select(each => each.ApplyTo(shippedEntries[each.Code]));
             foreach (var entry in file.Entries.Concat(added))
             {
                 foreach (var basis in entry.Bases)
                     origins.TryAdd(basis, file.Rule);
                 rows[entry.Code] = [.. entry.Bases.Select(basis => new Cause(entry, basis, origins[basis]))];
                 if (file.Shipped)
-                    shipped[entry.Code] = entry;
+                    shippedEntries[entry.Code] = entry;
             }
         }
-        var listed = ordered.SelectMany(file => file.Predecessors).ToLookup(each => each.Row, StringComparer.Ordinal);
+        var predecessorLists = ordered.SelectMany(file => file.Predecessors).ToLookup(each => each.Row, StringComparer.Ordinal);
         var own = rows.Values.SelectMany(each => each).Where(row => row.ValidTo is not null && IsOwn(row)).ToList();
         var assigned = ordered.SelectMany(file => file.Assigned).ToHashSet(StringComparer.Ordinal);
         All =
         [
             .. from row in rows.OrderBy(each => each.Key, StringComparer.Ordinal).SelectMany(each => each.Value)
-            select Paired(row, listed[row.Key], own) with
+            select WithPredecessors(row, predecessorLists[row.Key], own) with
             {
                 NeedsAssignment = assigned.Contains(row.Key),
             },
         ];
         Reviews = ordered.SelectMany(file => file.Reviews).ToLookup(each => each.Row, StringComparer.Ordinal);
         LeftOut = [.. ordered.SelectMany(file => file.LeftOut)];
-        (byCode, followers, search, local) = Indexes(All);
+        (byCode, successorsByKey, search, localRows) = BuildIndexes(All);
     }
 
     private CauseCatalogue(CauseCatalogue whole, IEnumerable<Cause> rows)
     {
-        (All, LeftOut, Reviews, shipped) = (rows.ToList(), whole.LeftOut, whole.Reviews, whole.shipped);
-        (byCode, followers, search, local) = Indexes(All);
+        (All, LeftOut, Reviews, shippedEntries) = (rows.ToList(), whole.LeftOut, whole.Reviews, whole.shippedEntries);
+        (byCode, successorsByKey, search, localRows) = BuildIndexes(All);
     }
 
     // Whether the bureau wrote the row or changed its successor. The shipped predecessor lists cannot know such an ended row.
     private bool IsOwn(Cause row) =>
-        Shipped(row.Code)?.Bases.FirstOrDefault(each => each.Key() == row.Basis.Key()) is not { } basis || basis.Successor != row.Basis.Successor;
+        FindShipped(row.Code)?.Bases.FirstOrDefault(each => each.Key() == row.Basis.Key()) is not { } basis || basis.Successor != row.Basis.Successor;
 
-    private static Cause Paired(Cause row, IEnumerable<Predecessors> listed, List<Cause> own)
+    private static Cause WithPredecessors(Cause row, IEnumerable<Predecessors> predecessorLists, List<Cause> own)
     {
         var added = own.Where(old => old.ValidTo < row.ValidFrom && LeadsTo(old, row)).Select(old => new Predecessor(old.Key)).ToList();
-        return row with { Predecessors = [.. listed.Select(each => added.Count == 0 ? each : each with { Rows = [.. each.Rows, .. added] })] };
+        return row with { Predecessors = [.. predecessorLists.Select(each => added.Count == 0 ? each : each with { Rows = [.. each.Rows, .. added] })] };
 
         static bool LeadsTo(Cause old, Cause next) =>
-            (old.Basis.Successor?.Split('/') ?? [old.Code]) is var named
-            && named[0] == next.Code
-            && (next.Item is null || next.Item == (named.ElementAtOrDefault(1) ?? old.Item));
+            (old.Basis.Successor?.Split('/') ?? [old.Code]) is var successorParts
+            && successorParts[0] == next.Code
+            && (next.Item is null || next.Item == (successorParts.ElementAtOrDefault(1) ?? old.Item));
     }
 
-    private static (ILookup<string, Cause>, ILookup<string, Cause>, Lazy<CauseSearch>, List<Cause>) Indexes(IReadOnlyList<Cause> rows) =>
+    private static (ILookup<string, Cause>, ILookup<string, Cause>, Lazy<CauseSearch>, List<Cause>) BuildIndexes(IReadOnlyList<Cause> rows) =>
         (
             rows.ToLookup(row => row.Code, StringComparer.Ordinal),
-            rows.SelectMany(Named, (row, older) => (row, older)).ToLookup(each => each.older, each => each.row, StringComparer.Ordinal),
+            rows.SelectMany(ListPredecessorKeys, (row, older) => (row, older)).ToLookup(each => each.older, each => each.row, StringComparer.Ordinal),
             new Lazy<CauseSearch>(() => new(rows)),
             [.. rows.Where(row => row.Basis.Area is not null)]
         );
 
     /// <summary>The catalogue without the local regulations of other places.</summary>
     /// <param name="division">As <see cref="Cause.HoldsIn"/> takes it.</param>
-    public CauseCatalogue In(string division) =>
-        local.FindAll(row => !row.HoldsIn(division)) is [_, ..] foreign
-            ? areas.GetOrAdd(string.Join(' ', foreign.Select(row => row.Key)), _ => new(this, All.Where(row => row.HoldsIn(division))))
+    public CauseCatalogue ForDivision(string division) =>
+        localRows.FindAll(row => !row.HoldsIn(division)) is [_, ..] otherAreaRows
+            ? cataloguesByArea.GetOrAdd(string.Join(' ', otherAreaRows.Select(row => row.Key)), _ => new(this, All.Where(row => row.HoldsIn(division))))
             : this;
 
     /// <summary>The effective entry of a cause, or null.</summary>
-    public CauseEntry? Entry(string code) => Of(code).FirstOrDefault()?.Entry;
+    public CauseEntry? FindEntry(string code) => ListRows(code).FirstOrDefault()?.Entry;
 
     /// <summary>One cause as the program ships it, or null.</summary>
-    public CauseEntry? Shipped(string code) => shipped.GetValueOrDefault(code);
+    public CauseEntry? FindShipped(string code) => shippedEntries.GetValueOrDefault(code);
 
     /// <summary>Every row of every regime, by code.</summary>
     public IReadOnlyList<Cause> All { get; }
@@ -104,34 +104,34 @@ public sealed class CauseCatalogue
     public ILookup<string, ReviewGround> Reviews { get; }
 
     /// <summary>The rows of one cause.</summary>
-    public IEnumerable<Cause> Of(string code) => byCode[code];
+    public IEnumerable<Cause> ListRows(string code) => byCode[code];
 
     /// <summary>The rows that apply to an act of this day.</summary>
-    public IReadOnlyList<Cause> For(DateOnly actDay) => All.Where(cause => cause.HoldsOn(actDay)).ToArray();
+    public IReadOnlyList<Cause> ListInForce(DateOnly actDay) => All.Where(cause => cause.HoldsOn(actDay)).ToArray();
 
     /// <summary>The candidate bases for a decision (从旧兼从轻, 处罚法 art 37): the rows of the day of the act, and those that came into force
     /// since and hold on the day of the decision, under the same code or the one that took its place. An act that outlasted its cause has those of
     /// the successor. <see cref="ChoiceOfLaw"/> says which applies.</summary>
     public IReadOnlyList<Cause> Candidates(string code, DateOnly actDay, DateOnly decisionDay)
     {
-        var own = Of(code).Where(cause => cause.HoldsOn(actDay)).ToList();
-        var successors = (own.Count > 0 ? own : Of(code).Where(cause => cause.ValidTo < actDay))
+        var actDayRows = ListRows(code).Where(cause => cause.HoldsOn(actDay)).ToList();
+        var successors = (actDayRows.Count > 0 ? actDayRows : ListRows(code).Where(cause => cause.ValidTo < actDay))
             .Where(cause => cause.SuccessorCode is not null)
             .SelectMany(cause =>
-                Of(cause.SuccessorCode!).Where(next => cause.Basis.Successor == next.Code || cause.Basis.Successor == $"{next.Code}/{next.Item}")
+                ListRows(cause.SuccessorCode!).Where(next => cause.Basis.Successor == next.Code || cause.Basis.Successor == $"{next.Code}/{next.Item}")
             );
         List<Cause> rows =
         [
-            .. Of(code)
+            .. ListRows(code)
                 .Concat(successors.DistinctBy(cause => cause.Key))
-                .Where(cause => (cause.HoldsOn(actDay) && (cause.Code == code || own.Count == 0)) || IsNewer(cause)),
+                .Where(cause => (cause.HoldsOn(actDay) && (cause.Code == code || actDayRows.Count == 0)) || IsNewer(cause)),
         ];
         // The other half of an old and new pair may be under another code. A row with a successor of its own is not offered the special articles of other
         // causes.
-        var earlier = rows.Where(cause => cause.Code == code && IsNewer(cause)).SelectMany(Named).Distinct();
-        var paired = earlier
-            .SelectMany(key => Of(key.Split('/')[0]).Where(cause => cause.Key == key && cause.HoldsOn(actDay)))
-            .Concat(own.Where(cause => !rows.Exists(next => Named(next).Contains(cause.Key))).SelectMany(cause => followers[cause.Key]).Where(IsNewer));
+        var predecessorKeys = rows.Where(cause => cause.Code == code && IsNewer(cause)).SelectMany(ListPredecessorKeys).Distinct();
+        var paired = predecessorKeys
+            .SelectMany(key => ListRows(key.Split('/')[0]).Where(cause => cause.Key == key && cause.HoldsOn(actDay)))
+            .Concat(actDayRows.Where(cause => !rows.Exists(next => ListPredecessorKeys(next).Contains(cause.Key))).SelectMany(cause => successorsByKey[cause.Key]).Where(IsNewer));
         return [.. rows.Concat(paired).DistinctBy(cause => cause.Key)];
 
         bool IsNewer(Cause cause) => cause.ValidFrom > actDay && cause.HoldsOn(decisionDay);
@@ -141,7 +141,7 @@ public sealed class CauseCatalogue
     public IReadOnlyList<Provision> Provisions(string code, DateOnly actDay, DateOnly decisionDay) =>
         [.. Candidates(code, actDay, decisionDay).SelectMany(row => row.Basis.Tiers.Select(tier => Provision.Of(row, tier)))];
 
-    private static IEnumerable<string> Named(Cause row) => row.Predecessors.SelectMany(each => each.Rows).Select(each => each.WholeRow()).Distinct();
+    private static IEnumerable<string> ListPredecessorKeys(Cause row) => row.Predecessors.SelectMany(each => each.Rows).Select(each => each.GetRowKey()).Distinct();
 
     /// <summary>The rows that some words or a text of facts point to: one for each act, the likeliest first. A person chooses.</summary>
     /// <param name="text">Chinese, as an officer or a verdict words it; or a code, or an article.</param>

@@ -49,9 +49,9 @@ public sealed record OtherTitle(string Title, IReadOnlyList<string> Words, IRead
     /// <summary>Whether it describes these facts.</summary>
     public bool Fits(string facts)
     {
-        return Words.Any(Holds) && !Unless.Any(Holds);
+        return Words.Any(IsInFacts) && !Unless.Any(IsInFacts);
 
-        bool Holds(string word) => facts.Contains(word, StringComparison.OrdinalIgnoreCase);
+        bool IsInFacts(string word) => facts.Contains(word, StringComparison.OrdinalIgnoreCase);
     }
 }
 

@@ -13,7 +13,7 @@ public sealed record CauseHit(Cause Row, bool Sure, bool Outdone = false);
 /// used.</summary>
 internal sealed partial class CauseSearch
 {
-    private const int Max = 12;
+    private const int MaxHits = 12;
 
     // A hit is sure if it reaches the minimum score and this multiple of the next hit's score. A hit below the minimum share of the top score is not offered.
     private const double SureScore = 60,
@@ -38,23 +38,23 @@ internal sealed partial class CauseSearch
     }
 
     [GeneratedRegex("^(?<law>[^0-9第]*)第?(?<article>[0-9]{1,4})条?$")]
-    private static partial Regex Article { get; }
+    private static partial Regex ArticlePattern { get; }
 
     /// <summary>One row for each cause.</summary>
     /// <param name="typed">Words or facts.</param>
-    /// <param name="allowed">The rows that may be offered.</param>
-    /// <param name="tooLate">Rows whose earlier wording the catalogue lacks. Where one of them fits better than the first hit, that hit is not sure.</param>
-    public IReadOnlyList<CauseHit> Find(string typed, Func<Cause, bool> allowed, Func<Cause, bool> tooLate)
+    /// <param name="isAllowed">The rows that may be offered.</param>
+    /// <param name="isTooNew">Rows whose earlier wording the catalogue lacks. Where one of them fits better than the first hit, that hit is not sure.</param>
+    public IReadOnlyList<CauseHit> Find(string typed, Func<Cause, bool> isAllowed, Func<Cause, bool> isTooNew)
     {
-        var text = UserInput.Narrow(typed).Trim().ToUpperInvariant();
-        if (Named(text, allowed) is { Count: > 0 } named)
-            return named;
-        var (scores, items) = (byCode.Scores(text), byItem.Scores(text));
+        var text = UserInput.ToHalfWidth(typed).Trim().ToUpperInvariant();
+        if (FindByCodeOrArticle(text, isAllowed) is { Count: > 0 } exactHits)
+            return exactHits;
+        var (scores, itemScores) = (byCode.ScoreDocuments(text), byItem.ScoreDocuments(text));
         var ranked = causes
-            .Where(cause => scores.ContainsKey(cause.Key) && cause.Any(allowed))
-            .Select(cause => (Rows: cause, Score: Score(cause.First().Entry, scores[cause.Key], text)))
+            .Where(cause => scores.ContainsKey(cause.Key) && cause.Any(isAllowed))
+            .Select(cause => (Rows: cause, Score: CalculateScore(cause.First().Entry, scores[cause.Key], text)))
             .OrderByDescending(each => each.Score)
-            .Take(Max)
+            .Take(MaxHits)
             .ToList();
         return
         [
@@ -63,29 +63,29 @@ internal sealed partial class CauseSearch
                 .Select(
                     (each, at) =>
                         new CauseHit(
-                            each.Rows.Where(allowed).OrderByDescending(ItemScore).ThenBy(row => row.Rank).First(),
-                            at == 0 && each.Score >= Math.Max(SureScore, SureLead * ranked.ElementAtOrDefault(1).Score) && !Outdone(each.Rows, each.Score),
-                            OutdoneByAnother(each.Score)
+                            each.Rows.Where(isAllowed).OrderByDescending(ItemScore).ThenBy(row => row.Rank).First(),
+                            at == 0 && each.Score >= Math.Max(SureScore, SureLead * ranked.ElementAtOrDefault(1).Score) && !IsOutdone(each.Rows, each.Score),
+                            IsOutdoneByAnother(each.Score)
                         )
                 ),
         ];
 
-        bool Outdone(IGrouping<string, Cause> first, double score) =>
-            first.Any(row => tooLate(row) && ItemScore(row) > first.Where(allowed).Max(ItemScore)) || OutdoneByAnother(score);
+        bool IsOutdone(IGrouping<string, Cause> first, double score) =>
+            first.Any(row => isTooNew(row) && ItemScore(row) > first.Where(isAllowed).Max(ItemScore)) || IsOutdoneByAnother(score);
 
-        bool OutdoneByAnother(double score) =>
+        bool IsOutdoneByAnother(double score) =>
             causes.Exists(cause =>
-                cause.Any(tooLate)
+                cause.Any(isTooNew)
                 && scores.TryGetValue(cause.Key, out var byWords)
-                && Score(cause.First().Entry, byWords, text) * SureLead > score
-                && !cause.Any(allowed)
+                && CalculateScore(cause.First().Entry, byWords, text) * SureLead > score
+                && !cause.Any(isAllowed)
             );
 
-        double ItemScore(Cause row) => row.Item is null ? scores[row.Code] * WholeShare : items.GetValueOrDefault((row.Code, row.Item));
+        double ItemScore(Cause row) => row.Item is null ? scores[row.Code] * WholeShare : itemScores.GetValueOrDefault((row.Code, row.Item));
     }
 
     // Common causes have more example facts, and rank first among equals.
-    private static double Score(CauseEntry entry, double byWords, string text)
+    private static double CalculateScore(CauseEntry entry, double byWords, string text)
     {
         var phrases = PhrasesOf(entry)
             .Select(phrase => phrase.Split(' '))
@@ -95,20 +95,20 @@ internal sealed partial class CauseSearch
     }
 
     // Finds rows by a code, or by the number of a penalty article with or without its law.
-    private List<CauseHit> Named(string text, Func<Cause, bool> allowed)
+    private List<CauseHit> FindByCodeOrArticle(string text, Func<Cause, bool> isAllowed)
     {
-        var article = Article.Match(text.Replace(" ", "", StringComparison.Ordinal));
+        var article = ArticlePattern.Match(text.Replace(" ", "", StringComparison.Ordinal));
         return
         [
             .. causes
-                .Select(cause => cause.FirstOrDefault(row => allowed(row) && (row.Code == text || (article.Success && Cites(row)))))
+                .Select(cause => cause.FirstOrDefault(row => isAllowed(row) && (row.Code == text || (article.Success && Cites(row)))))
                 .OfType<Cause>()
                 .Select(row => new CauseHit(row, false)),
         ];
 
         bool Cites(Cause row) =>
             Citation
-                .Read(row.PenaltyArticle)
+                .Parse(row.PenaltyArticle)
                 ?.Any(place =>
                     place.Article == int.Parse(article.Groups["article"].ValueSpan, CultureInfo.InvariantCulture)
                     && article.Groups["law"].Value.All(place.Law.Contains)

@@ -15,76 +15,76 @@ public static class ChoiceOfLaw
     /// <param name="chosen">The tier on which the case is, or is to be, based.</param>
     /// <param name="all">As <see cref="CauseCatalogue.Provisions"/> gives them.</param>
     /// <param name="facts">The facts of the case.</param>
-    public static LawOutcome? Of(Provision chosen, IReadOnlyList<Provision> all, ActFacts facts)
+    public static LawOutcome? Decide(Provision chosen, IReadOnlyList<Provision> all, ActFacts facts)
     {
-        var old = chosen.HoldsOn(facts.ActTo);
-        var (its, own) = (old ? "新法" : "行为时的法律", new LawSide(chosen, RangeOf(chosen, facts.Counted), facts.Fine));
-        LawOutcome With(LawApplied applies, string said, LawSide? other) => new(applies, said) { Old = old ? own : other, New = old ? other : own };
+        var chosenIsOld = chosen.HoldsOn(facts.ActTo);
+        var (otherLawName, chosenSide) = (chosenIsOld ? "新法" : "行为时的法律", new LawSide(chosen, RangeOf(chosen, facts.Counted), facts.Fine));
+        LawOutcome CreateOutcome(LawApplied applies, string explanation, LawSide? other) => new(applies, explanation) { Old = chosenIsOld ? chosenSide : other, New = chosenIsOld ? other : chosenSide };
 
-        var answering = chosen.Answering(all, facts.ActTo);
-        if (answering.Count == 0 && !old)
-            return With(LawApplied.Neither, Unpunished(chosen), null);
-        if (answering.Count == 0)
+        var counterparts = chosen.FindCounterparts(all, facts.ActTo);
+        if (counterparts.Count == 0 && !chosenIsOld)
+            return CreateOutcome(LawApplied.Neither, DescribeUnpunished(chosen), null);
+        if (counterparts.Count == 0)
             return !(chosen.Until < facts.DecidedOn) ? null
-                : chosen.Successor == CauseBasis.NoSuccessor ? With(LawApplied.Neither, $"{chosen.Penalty}已不再适用，新法对这一行为不再处罚。", null)
-                : With(LawApplied.ByReview, Gone(chosen.Penalty), null);
-        var fitting = answering.Where(each => facts.Party.Any(each.Tier.Fits)).ToList();
+                : chosen.Successor == CauseBasis.NoSuccessor ? CreateOutcome(LawApplied.Neither, $"{chosen.Penalty}已不再适用，新法对这一行为不再处罚。", null)
+                : CreateOutcome(LawApplied.ByReview, DescribeRepealed(chosen.Penalty), null);
+        var fitting = counterparts.Where(each => facts.Party.Any(each.Tier.Fits)).ToList();
         // A regulation that is still in force continues to apply to parties whom the new law leaves out.
-        var stays = old && !(chosen.Until < facts.DecidedOn);
+        var staysInForce = chosenIsOld && !(chosen.Until < facts.DecidedOn);
         if (fitting.Count == 0)
-            return stays ? null : With(LawApplied.Neither, $"{its}（{answering[0].Penalty}）不处罚这一类当事人。", null);
+            return staysInForce ? null : CreateOutcome(LawApplied.Neither, $"{otherLawName}（{counterparts[0].Penalty}）不处罚这一类当事人。", null);
 
-        bool Holds(Aggravation? condition) => condition is not { } asked || asked == chosen.Tier.If || facts.Found.Contains(asked);
+        bool IsEstablished(Aggravation? condition) => condition is not { } asked || asked == chosen.Tier.If || facts.Found.Contains(asked);
         List<Aggravation> conditions = [.. fitting.Select(each => each.Tier.If).OfType<Aggravation>().Distinct()];
-        var held = fitting.FindAll(each => Holds(each.Tier.If));
+        var established = fitting.FindAll(each => IsEstablished(each.Tier.If));
         // An aggravated tier that applies replaces the corresponding ordinary tier.
-        var options = held.FindAll(each =>
-            each.Tier.If is not null || !held.Exists(up => up.Tier.If is not null && up.Row == each.Row && up.Tier.Parties.SequenceEqual(each.Tier.Parties))
+        var options = established.FindAll(each =>
+            each.Tier.If is not null || !established.Exists(aggravated => aggravated.Tier.If is not null && aggravated.Row == each.Row && aggravated.Tier.Parties.SequenceEqual(each.Tier.Parties))
         );
         if (options.Count == 0)
         {
-            var said = $"{its}（{fitting[0].Penalty}）只在“{fitting[0].Tier.When ?? fitting[0].Tier.If?.InChinese()}”时处罚，本案没有认定这一情形。";
-            return With(LawApplied.Neither, said, new(fitting[0], new(0, 0), 0)) with { Conditions = conditions };
+            var explanation = $"{otherLawName}（{fitting[0].Penalty}）只在“{fitting[0].Tier.When ?? fitting[0].Tier.If?.InChinese()}”时处罚，本案没有认定这一情形。";
+            return CreateOutcome(LawApplied.Neither, explanation, new(fitting[0], new(0, 0), 0)) with { Conditions = conditions };
         }
 
         // Until somebody selects an article, the general article represents the act, and not those on its special kinds.
-        var named = options.FindAll(each => each.Key == facts.Compared);
+        var selected = options.FindAll(each => each.Key == facts.Compared);
         var pool =
-            named.Count > 0 ? named
+            selected.Count > 0 ? selected
             : options.FindAll(each => each.Item == chosen.Item) is [_, ..] alike ? alike
             : options;
-        var counts = BaseOf(chosen) ?? pool.Select(BaseOf).OfType<string>().FirstOrDefault();
-        FineRange? Range(Provision each) =>
-            BaseOf(each) is null || (BaseOf(each) == counts && (facts.Counted is not null || BaseOf(chosen) == counts)) ? RangeOf(each, facts.Counted) : null;
-        var other = pool.MaxBy(each => (Range(each)?.Max ?? decimal.MaxValue, Range(each)?.Min))!;
-        var theirs = new LawSide(other, Range(other), OtherFine(own, other, Range(other), facts));
-        var (then, now) = old ? (own, theirs) : (theirs, own);
-        var consequences = OtherPenalties.Compared(then.Provision, now.Provision, Holds, facts.Imposed);
-        var byFine = ByFine(then, now);
+        var fineBase = BaseOf(chosen) ?? pool.Select(BaseOf).OfType<string>().FirstOrDefault();
+        FineRange? ComparableRange(Provision each) =>
+            BaseOf(each) is null || (BaseOf(each) == fineBase && (facts.Counted is not null || BaseOf(chosen) == fineBase)) ? RangeOf(each, facts.Counted) : null;
+        var other = pool.MaxBy(each => (ComparableRange(each)?.Max ?? decimal.MaxValue, ComparableRange(each)?.Min))!;
+        var otherSide = new LawSide(other, ComparableRange(other), CalculateOtherFine(chosenSide, other, ComparableRange(other), facts));
+        var (oldSide, newSide) = chosenIsOld ? (chosenSide, otherSide) : (otherSide, chosenSide);
+        var consequences = OtherPenalties.Compare(oldSide.Provision, newSide.Provision, IsEstablished, facts.Imposed);
+        var byFine = CompareFines(oldSide, newSide);
         var (applies, why) =
-            then.Range is null || now.Range is null
+            oldSide.Range is null || newSide.Range is null
                 ? facts.Counted is null
-                    ? (LawApplied.ByAmount, $"新旧法的罚款基数不同，请填写{counts}，换算后再比较。")
+                    ? (LawApplied.ByAmount, $"新旧法的罚款基数不同，请填写{fineBase}，换算后再比较。")
                     : (LawApplied.ByReview, "新旧法的罚款基数不同，无法换算，须写明理由，由法制审核确定。")
-                : Weighed(then, now, byFine, consequences, weighed: facts.Fine is not null);
+                : WeighSides(oldSide, newSide, byFine, consequences, fineKnown: facts.Fine is not null);
         return new(applies, why)
         {
-            Old = then,
-            New = now,
+            Old = oldSide,
+            New = newSide,
             ByFine = byFine,
             Consequences = consequences,
             Options = options,
             Conditions = conditions,
-            Undecided = named.Count == 0 && options.Select(each => (BaseOf(each), each.Tier.Fine?.Min, each.Tier.Fine?.Max)).Distinct().Count() > 1,
+            Undecided = selected.Count == 0 && options.Select(each => (BaseOf(each), each.Tier.Fine?.Min, each.Tier.Fine?.Max)).Distinct().Count() > 1,
             // An old row for one item of a cause names its act itself.
-            Only = old && chosen.Item is not null ? null : now.Provision.Only(then.Provision),
+            Only = chosenIsOld && chosen.Item is not null ? null : newSide.Provision.GetPunishedPart(oldSide.Provision),
         };
     }
 
     /// <summary>The explanation for an article that has ended without a known successor.</summary>
-    public static string Gone(string article) => $"{article}已不再适用，目录中没有接替它的罚则：这一行为可能已经不再处罚，请先请法制机构核对。";
+    public static string DescribeRepealed(string article) => $"{article}已不再适用，目录中没有接替它的罚则：这一行为可能已经不再处罚，请先请法制机构核对。";
 
-    private static string Unpunished(Provision newer) =>
+    private static string DescribeUnpunished(Provision newer) =>
         newer.Predecessors switch
         {
             { Outside: true, Why: var why } => $"案由库中没有行为时处罚这一行为的条款：{why?.TrimEnd('。')}。",
@@ -92,15 +92,15 @@ public static class ChoiceOfLaw
             _ => "行为时的法律对这一行为、这一类当事人没有规定处罚。",
         };
 
-    private static (LawApplied, string) Weighed(LawSide then, LawSide now, Lighter? byFine, IReadOnlyList<Consequence> consequences, bool weighed)
+    private static (LawApplied, string) WeighSides(LawSide oldSide, LawSide newSide, Lighter? byFine, IReadOnlyList<Consequence> consequences, bool fineKnown)
     {
-        string Kinds(Lighter side) => string.Join('、', consequences.Where(each => each.Lighter == side).Select(each => $"“{each.Name}”"));
-        var (oldKinds, newKinds) = (Kinds(Lighter.Old), Kinds(Lighter.New));
+        string JoinKinds(Lighter side) => string.Join('、', consequences.Where(each => each.Lighter == side).Select(each => $"“{each.Name}”"));
+        var (oldKinds, newKinds) = (JoinKinds(Lighter.Old), JoinKinds(Lighter.New));
         var fines =
-            then.Fine is { } before && now.Fine is { } after && (before, after) != (0, 0)
+            oldSide.Fine is { } before && newSide.Fine is { } after && (before, after) != (0, 0)
                 ? before == after
-                    ? $"按本案情节，新旧法都罚款{Yuan(before)}元"
-                    : $"按本案情节，旧法{Fined(before)}，新法{Fined(after)}"
+                    ? $"按本案情节，新旧法都罚款{FormatYuan(before)}元"
+                    : $"按本案情节，旧法{DescribeFine(before)}，新法{DescribeFine(after)}"
                 : byFine switch
                 {
                     Lighter.Old => "旧法的罚款幅度较轻",
@@ -111,9 +111,9 @@ public static class ChoiceOfLaw
         var others = (newKinds.Length > 0 ? $"；在{newKinds}上新法较轻" : "") + (oldKinds.Length > 0 ? $"；在{oldKinds}上旧法较轻" : "");
         var (forOld, forNew) = (byFine == Lighter.Old || oldKinds.Length > 0, byFine == Lighter.New || newKinds.Length > 0);
         var applies =
-            byFine is null ? (weighed ? LawApplied.ByReview : LawApplied.ByAmount)
+            byFine is null ? (fineKnown ? LawApplied.ByReview : LawApplied.ByAmount)
             // The fines of ranges with a common end may yet come out equal.
-            : forOld && forNew ? (weighed || oldKinds.Length > 0 || !CommonEnd(then.Range!, now.Range!) ? LawApplied.ByReview : LawApplied.ByAmount)
+            : forOld && forNew ? (fineKnown || oldKinds.Length > 0 || !HasCommonEnd(oldSide.Range!, newSide.Range!) ? LawApplied.ByReview : LawApplied.ByAmount)
             : forNew ? LawApplied.New
             : LawApplied.Old;
         var result = applies switch
@@ -125,31 +125,31 @@ public static class ChoiceOfLaw
         };
         return (applies, $"{fines}{others}。{result}。");
 
-        static string Fined(decimal yuan) => yuan == 0 ? "不罚款" : $"罚款{Yuan(yuan)}元";
+        static string DescribeFine(decimal yuan) => yuan == 0 ? "不罚款" : $"罚款{FormatYuan(yuan)}元";
     }
 
-    private static bool CommonEnd(FineRange one, FineRange other) => one.Min == other.Min || one.Max == other.Max;
+    private static bool HasCommonEnd(FineRange one, FineRange other) => one.Min == other.Min || one.Max == other.Max;
 
-    private static Lighter? ByFine(LawSide then, LawSide now)
+    private static Lighter? CompareFines(LawSide oldSide, LawSide newSide)
     {
-        if (then.Fine is { } before && now.Fine is { } after)
+        if (oldSide.Fine is { } before && newSide.Fine is { } after)
             return before == after ? Lighter.Neither
                 : after < before ? Lighter.New
                 : Lighter.Old;
-        if (then.Range is not { } old || now.Range is not { } newer)
+        if (oldSide.Range is not { } old || newSide.Range is not { } newer)
             return null;
         // A range that is lower at one end only gives the same fine at the other end, and equal means the old law. So the amount has to be awaited.
-        var weighed = (then.Fine ?? now.Fine) is not null;
+        var fineKnown = (oldSide.Fine ?? newSide.Fine) is not null;
         return old == newer ? Lighter.Neither
-            : old.LighterThan(newer) ? Lighter.Old
-            : newer.LighterThan(old) && (weighed || !CommonEnd(old, newer) || newer.Max == 0) ? Lighter.New
+            : old.IsLighterThan(newer) ? Lighter.Old
+            : newer.IsLighterThan(old) && (fineKnown || !HasCommonEnd(old, newer) || newer.Max == 0) ? Lighter.New
             : null;
     }
 
     // The fine for the same facts under the other law.
-    private static decimal? OtherFine(LawSide own, Provision other, FineRange? range, ActFacts facts)
+    private static decimal? CalculateOtherFine(LawSide chosenSide, Provision other, FineRange? range, ActFacts facts)
     {
-        if (facts.Fine is not { } fine || own.Range is not { } from || range is not { } to)
+        if (facts.Fine is not { } fine || chosenSide.Range is not { } from || range is not { } to)
             return null;
         if (facts.OtherFine is { } computed && computed.Key == other.Key)
             return computed.Yuan;
@@ -157,20 +157,20 @@ public static class ChoiceOfLaw
             return fine;
         // 减轻 takes the same share off either minimum.
         if (fine < from.Min)
-            return Whole(to.Min * fine / from.Min);
+            return RoundYuan(to.Min * fine / from.Min);
         if (to.Min == to.Max)
             return to.Min;
         if (facts.TablesDiffer || from.Max is not { } max || max == from.Min || to.Max is not { } top)
             return null;
-        return Whole(to.Min + (top - to.Min) * Math.Min(1, (fine - from.Min) / (max - from.Min)));
+        return RoundYuan(to.Min + (top - to.Min) * Math.Min(1, (fine - from.Min) / (max - from.Min)));
 
         // A difference of less than a yuan is a rounding error.
-        decimal Whole(decimal yuan) => Math.Abs(yuan - fine) < 1 ? fine : Math.Round(yuan, 0, MidpointRounding.AwayFromZero);
+        decimal RoundYuan(decimal yuan) => Math.Abs(yuan - fine) < 1 ? fine : Math.Round(yuan, 0, MidpointRounding.AwayFromZero);
     }
 
-    private static FineRange? RangeOf(Provision one, decimal? counted) => one.Tier.Fine is { } fine ? fine.Range(counted) : new(0, 0);
+    private static FineRange? RangeOf(Provision provision, decimal? counted) => provision.Tier.Fine is { } fine ? fine.CalculateRange(counted) : new(0, 0);
 
-    private static string? BaseOf(Provision one) => one.Tier.Fine?.CountedFrom();
+    private static string? BaseOf(Provision provision) => provision.Tier.Fine?.GetInputLabel();
 
-    private static string Yuan(decimal yuan) => yuan.ToString("#,0.##", CultureInfo.InvariantCulture);
+    private static string FormatYuan(decimal yuan) => yuan.ToString("#,0.##", CultureInfo.InvariantCulture);
 }

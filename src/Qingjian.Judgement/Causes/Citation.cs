@@ -11,23 +11,23 @@ namespace Qingjian.Judgement.Causes;
 public sealed partial record Citation(string Law, int Article, int? Paragraph, int? Item)
 {
     [GeneratedRegex("^(?<law>.+?)(?<places>第[0-9]{1,4}条(?:、?第[0-9]{1,4}[条款项])*)$")]
-    private static partial Regex OfOneLaw { get; }
+    private static partial Regex OneLawPattern { get; }
 
     [GeneratedRegex("第([0-9]+)(.)")]
-    private static partial Regex Step { get; }
+    private static partial Regex NumberedPartPattern { get; }
 
     /// <summary>Parses citations in the catalogue's form, such as 生态环境法典第1175条第1款第8项、第2款；水污染防治法第10条. Null if the text is not in that form.</summary>
-    public static IReadOnlyList<Citation>? Read(string text)
+    public static IReadOnlyList<Citation>? Parse(string text)
     {
         var places = new List<Citation>();
         foreach (var part in text.Split('；'))
         {
-            if (OfOneLaw.Match(part.Trim()) is not { Success: true } match)
+            if (OneLawPattern.Match(part.Trim()) is not { Success: true } match)
                 return null;
             var place = new Citation(match.Groups["law"].Value, 0, null, null);
             foreach (var piece in match.Groups["places"].Value.Split('、'))
             {
-                foreach (Match step in Step.Matches(piece))
+                foreach (Match step in NumberedPartPattern.Matches(piece))
                 {
                     var number = int.Parse(step.Groups[1].ValueSpan, CultureInfo.InvariantCulture);
                     place = step.Groups[2].Value switch
@@ -44,8 +44,8 @@ public sealed partial record Citation(string Law, int Article, int? Paragraph, i
     }
 
     /// <summary>The first place of such a text, or null.</summary>
-    public static Citation? First(string text) => Read(text) is [var first, ..] ? first : null;
+    public static Citation? ParseFirst(string text) => Parse(text) is [var first, ..] ? first : null;
 
-    /// <summary>The citation in the form that <see cref="Read"/> accepts.</summary>
+    /// <summary>The citation in the form that <see cref="Parse"/> accepts.</summary>
     public override string ToString() => $"{Law}第{Article}条{(Paragraph is { } paragraph ? $"第{paragraph}款" : "")}{(Item is { } item ? $"第{item}项" : "")}";
 }

@@ -10,12 +10,12 @@ public sealed record FineRange(decimal Min, decimal? Max)
     /// <param name="max">Highest figure of the law.</param>
     /// <param name="basis">What the figures count; see <see cref="StatutoryFine.Basis"/>.</param>
     /// <param name="floor">A smaller cost counts as this much, yuan.</param>
-    /// <param name="counted">The base in yuan, such as the cost of disposal or the total investment.</param>
-    public static FineRange? Of(decimal? min, decimal? max, string basis, decimal? floor, decimal? counted)
+    /// <param name="baseAmount">The base in yuan, such as the cost of disposal or the total investment.</param>
+    public static FineRange? Of(decimal? min, decimal? max, string basis, decimal? floor, decimal? baseAmount)
     {
         if (!IsCounted(basis))
             return new(min ?? 0, max);
-        if (counted is not { } amount)
+        if (baseAmount is not { } amount)
             return null;
         var unit = Math.Max(amount, floor ?? 0) * (basis is "percent_of_total_investment" or "percent_of" ? 0.01m : 1);
         return new((min ?? 0) * unit, max * unit);
@@ -25,10 +25,10 @@ public sealed record FineRange(decimal Min, decimal? Max)
     public static bool IsCounted(string basis) => basis is "percent_of_total_investment" or "times_of_disposal_cost" or "times_of" or "percent_of";
 
     /// <summary>True when neither end is higher and at least one is lower. Ranges that cross are neither lighter nor heavier: a person weighs them.</summary>
-    public bool LighterThan(FineRange other)
+    public bool IsLighterThan(FineRange other)
     {
         ArgumentNullException.ThrowIfNull(other);
-        var (mine, its) = (Max ?? decimal.MaxValue, other.Max ?? decimal.MaxValue);
-        return Min <= other.Min && mine <= its && (Min < other.Min || mine < its);
+        var (thisMax, otherMax) = (Max ?? decimal.MaxValue, other.Max ?? decimal.MaxValue);
+        return Min <= other.Min && thisMax <= otherMax && (Min < other.Min || thisMax < otherMax);
     }
 }

@@ -42,7 +42,7 @@ public sealed record FineTier
     public bool Fits(PartyForm party) => Parties.Count == 0 || Parties.Contains(party);
 
     /// <summary>What it imposes beside the fine, for people to read.</summary>
-    public IEnumerable<string> BesideTheFine() => Further.Select(each => each.InWords()).Concat(Persons is null ? [] : [Persons.Said()]);
+    public IEnumerable<string> DescribeOtherPenalties() => Further.Select(each => each.InWords()).Concat(Persons is null ? [] : [Persons.Describe()]);
 }
 
 /// <summary>The fine of a tier as the article gives it.</summary>
@@ -92,48 +92,48 @@ public record StatutoryFine
         };
 
     /// <summary>The form label of the input needed to calculate the fine: 违法所得（元）, 次数, 数量（台）. Null for a fine stated in yuan.</summary>
-    public string? CountedFrom() =>
+    public string? GetInputLabel() =>
         BaseName() is { } name ? $"{name}（元）"
         : UnitName() is { } unit ? (unit == "次" ? "次数" : $"数量（{unit}）")
         : null;
 
     /// <summary>The range in yuan; null while its base is unknown. A fine per unit is calculated for one unit while the number is unknown.</summary>
     /// <param name="counted">The base in yuan, or the number of units.</param>
-    public FineRange? Range(decimal? counted)
+    public FineRange? CalculateRange(decimal? counted)
     {
         var range = UnitName() is not null && counted is { } units ? new((Min ?? 0) * units, Max * units) : FineRange.Of(Min, Max, Basis, Floor, counted);
         // A fixed share is rounded down to the fen, so that it can be paid.
         if (range is not null && range.Min == range.Max)
             range = new(decimal.Round(range.Min, 2, MidpointRounding.ToZero), decimal.Round(range.Min, 2, MidpointRounding.ToZero));
-        return range is null ? null : new(Bound(range.Min), range.Max is { } max ? Bound(max) : Most);
+        return range is null ? null : new(Clamp(range.Min), range.Max is { } max ? Clamp(max) : Most);
 
-        decimal Bound(decimal yuan) => Math.Min(Math.Max(yuan, Least ?? 0), Most ?? decimal.MaxValue);
+        decimal Clamp(decimal yuan) => Math.Min(Math.Max(yuan, Least ?? 0), Most ?? decimal.MaxValue);
     }
 
     /// <summary>20万元以上100万元以下; 违法所得1倍以上3倍以下.</summary>
     public string InWords()
     {
         var range =
-            Min is { } fixedOne && Min == Max
-                ? Figure(fixedOne)
-                : $"{(Min is { } min ? $"{Figure(min)}以上" : "")}{(Max is { } max ? $"{Figure(max)}以下" : "")}";
+            Min is { } fixedAmount && Min == Max
+                ? FormatFigure(fixedAmount)
+                : $"{(Min is { } min ? $"{FormatFigure(min)}以上" : "")}{(Max is { } max ? $"{FormatFigure(max)}以下" : "")}";
         var bounds = string.Join(
             '，',
             new[] { (Floor, "不足{0}的按{0}计算"), (Least, "不低于{0}"), (Most, "不超过{0}") }
                 .Where(each => each.Item1 is not null)
-                .Select(each => each.Item2.Replace("{0}", Yuan(each.Item1!.Value), StringComparison.Ordinal))
+                .Select(each => each.Item2.Replace("{0}", FormatYuan(each.Item1!.Value), StringComparison.Ordinal))
         );
         return $"{(UnitName() is { } unit ? $"每{unit}" : BaseName())}{range}{(bounds.Length > 0 ? $"（{bounds}）" : "")}";
 
-        string Figure(decimal figure) =>
-            BaseName() is null ? Yuan(figure)
-            : Basis.StartsWith("percent", StringComparison.Ordinal) ? $"{Plain(figure)}%"
-            : $"{Plain(figure)}倍";
+        string FormatFigure(decimal figure) =>
+            BaseName() is null ? FormatYuan(figure)
+            : Basis.StartsWith("percent", StringComparison.Ordinal) ? $"{FormatNumber(figure)}%"
+            : $"{FormatNumber(figure)}倍";
     }
 
-    private static string Yuan(decimal yuan) => yuan >= 10_000 ? $"{Plain(yuan / 10_000)}万元" : $"{Plain(yuan)}元";
+    private static string FormatYuan(decimal yuan) => yuan >= 10_000 ? $"{FormatNumber(yuan / 10_000)}万元" : $"{FormatNumber(yuan)}元";
 
-    private static string Plain(decimal figure) => figure.ToString("0.######", CultureInfo.InvariantCulture);
+    private static string FormatNumber(decimal figure) => figure.ToString("0.######", CultureInfo.InvariantCulture);
 }
 
 /// <summary>双罚: the fine on those who are responsible in the party.</summary>
@@ -155,7 +155,7 @@ public sealed record PersonsFine : StatutoryFine
     public IReadOnlyList<FurtherPenalty> Further { get; init; } = [];
 
     /// <summary>对直接负责的主管人员处…的罚款.</summary>
-    public string Said() => $"{(When is null ? "" : $"{When}：")}对{Who}{(Order == Ordered.May ? "可以" : "")}处{InWords()}的罚款";
+    public string Describe() => $"{(When is null ? "" : $"{When}：")}对{Who}{(Order == Ordered.May ? "可以" : "")}处{InWords()}的罚款";
 }
 
 /// <summary>A penalty beside the fine.</summary>
@@ -200,12 +200,12 @@ public sealed record FurtherPenalty(IReadOnlyList<string> Kinds, Ordered Order)
     public bool Instead { get; init; }
 
     /// <summary>Whether this penalty is the alternative to the given one in such a choice.</summary>
-    /// <param name="own">A penalty of the same tier.</param>
-    public bool Replaces(FurtherPenalty own) =>
-        Instead && By is not null && own.By is null && own.If == If && own.Kinds.Any(kind => kind.StartsWith("责令", StringComparison.Ordinal));
+    /// <param name="ownPenalty">A penalty of the same tier.</param>
+    public bool Replaces(FurtherPenalty ownPenalty) =>
+        Instead && By is not null && ownPenalty.By is null && ownPenalty.If == If && ownPenalty.Kinds.Any(kind => kind.StartsWith("责令", StringComparison.Ordinal));
 
     /// <summary>Its kinds as the articles word them.</summary>
-    public string Named() =>
+    public string DescribeKinds() =>
         Kinds switch
         {
             ["责令停产停业", "责令关闭"] => "责令停业、关闭",
@@ -217,7 +217,7 @@ public sealed record FurtherPenalty(IReadOnlyList<string> Kinds, Ordered Order)
 
     /// <summary>情节严重：应当责令停业、关闭（报政府批准）.</summary>
     public string InWords() =>
-        $"{(When is null ? "" : $"{When}：")}{(Instead ? "或者" : Order.InChinese())}{Named()}{(By is { } by ? $"（{by.InChinese()}）" : "")}";
+        $"{(When is null ? "" : $"{When}：")}{(Instead ? "或者" : Order.InChinese())}{DescribeKinds()}{(By is { } by ? $"（{by.InChinese()}）" : "")}";
 }
 
 /// <summary>Whether an article leaves a choice.</summary>

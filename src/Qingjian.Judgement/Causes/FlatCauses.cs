@@ -23,7 +23,7 @@ public static class FlatCauses
     ];
 
     /// <summary>The single tier of such a row. Every penalty that its summary names is optional; none is mandatory.</summary>
-    public static FineTier Tier(decimal? min, decimal? max, string basis, decimal? floor, string summary) =>
+    public static FineTier BuildTier(decimal? min, decimal? max, string basis, decimal? floor, string summary) =>
         new()
         {
             Fine =
@@ -46,50 +46,50 @@ public static class FlatCauses
         [
             .. file.Items("causes")
                 .GroupBy(row => row.Text("code"))
-                .Select(rows => new CauseEntry(rows.Key, rows.Last().Text("name_zh"), rows.Last().Text("element"), [.. rows.Select(Basis)])
+                .Select(rows => new CauseEntry(rows.Key, rows.Last().Text("name_zh"), rows.Last().Text("element"), [.. rows.Select(ReadBasis)])
                 {
                     Words = [.. words[rows.Key].SelectMany(each => each)],
                 }),
         ];
     }
 
-    private static CauseBasis Basis(LawNode row)
+    private static CauseBasis ReadBasis(LawNode row)
     {
         var summary = row.Text("aggravated_zh");
-        var tier = Tier(Amount(row, "fine_min"), Amount(row, "fine_max"), row.Text("fine_basis"), row.NumberOr("fine_base_floor"), summary);
-        string[] curbs = ["限制开展生产经营活动", "责令停产整治"];
-        FurtherPenalty[] curb = row.TextOr("limit_or_stop") switch
+        var tier = BuildTier(ReadOptionalAmount(row, "fine_min"), ReadOptionalAmount(row, "fine_max"), row.Text("fine_basis"), row.NumberOr("fine_base_floor"), summary);
+        string[] restrictionKinds = ["限制开展生产经营活动", "责令停产整治"];
+        FurtherPenalty[] restrictions = row.TextOr("limit_or_stop") switch
         {
-            "yes" => [new(curbs, Ordered.May)],
-            "yes (shall)" => [new(curbs, Ordered.Shall)],
+            "yes" => [new(restrictionKinds, Ordered.May)],
+            "yes (shall)" => [new(restrictionKinds, Ordered.Shall)],
             "if refuses" when summary.Contains("整治", StringComparison.Ordinal) && !summary.Contains("可责令", StringComparison.Ordinal) =>
             [
-                new(curbs, Ordered.Shall) { If = Aggravation.Defied, When = "拒不改正" },
+                new(restrictionKinds, Ordered.Shall) { If = Aggravation.Defied, When = "拒不改正" },
             ],
             _ => [],
         };
-        return new(row.Text("regime"), row.Text("penalty_article_zh"), [tier with { Further = [.. curb, .. tier.Further] }])
+        return new(row.Text("regime"), row.Text("penalty_article_zh"), [tier with { Further = [.. restrictions, .. tier.Further] }])
         {
             Item = row.TextOr("item"),
             ItemName = row.TextOr("item_zh"),
-            From = Day(row, "valid_from"),
-            Until = Day(row, "valid_to"),
-            Duty = Filled(row, "law_article_zh"),
-            Successor = Filled(row, "successor_code"),
+            From = ReadOptionalDay(row, "valid_from"),
+            Until = ReadOptionalDay(row, "valid_to"),
+            Duty = ReadOptionalText(row, "law_article_zh"),
+            Successor = ReadOptionalText(row, "successor_code"),
             DailyFine = row.Text("day_penalty") switch
             {
                 "yes" => true,
                 "no" => false,
                 _ => null,
             },
-            Note = Filled(row, "note"),
+            Note = ReadOptionalText(row, "note"),
         };
     }
 
     // An empty column means that the law names nothing.
-    private static string? Filled(LawNode row, string name) => row.Text(name) is { Length: > 0 } text ? text : null;
+    private static string? ReadOptionalText(LawNode row, string name) => row.Text(name) is { Length: > 0 } text ? text : null;
 
-    private static DateOnly? Day(LawNode row, string name) => Filled(row, name) is null ? null : row.Day(name);
+    private static DateOnly? ReadOptionalDay(LawNode row, string name) => ReadOptionalText(row, name) is null ? null : row.Day(name);
 
-    private static decimal? Amount(LawNode row, string name) => Filled(row, name) is null ? null : row.Number(name);
+    private static decimal? ReadOptionalAmount(LawNode row, string name) => ReadOptionalText(row, name) is null ? null : row.Number(name);
 }

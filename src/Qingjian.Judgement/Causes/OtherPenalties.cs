@@ -4,7 +4,7 @@ namespace Qingjian.Judgement.Causes;
 /// it.</summary>
 internal static class OtherPenalties
 {
-    private const string Gains = "没收违法所得";
+    private const string ConfiscateGains = "没收违法所得";
 
     // Two laws word the same measure differently, so kinds are compared in groups.
     private static readonly (string Name, string[] Kinds)[] Groups =
@@ -18,46 +18,46 @@ internal static class OtherPenalties
         ("限制从业", ["一定时期内不得申请行政许可", "限制从业", "禁止从业"]),
     ];
 
-    public static List<Consequence> Compared(Provision old, Provision newer, Func<Aggravation?, bool> holds, IReadOnlyList<string> imposed)
+    public static List<Consequence> Compare(Provision old, Provision newer, Func<Aggravation?, bool> isEstablished, IReadOnlyList<string> imposed)
     {
-        var all = new List<Consequence>();
+        var consequences = new List<Consequence>();
         // 行政处罚法 art 28 confiscates gains under any law.
-        if (Of(old, [Gains]).Count + Of(newer, [Gains]).Count > 0)
-            all.Add(new(Gains, GainsUnder(old), GainsUnder(newer), Lighter.Neither, "有违法所得的都应当没收"));
+        if (FindPenalties(old, [ConfiscateGains]).Count + FindPenalties(newer, [ConfiscateGains]).Count > 0)
+            consequences.Add(new(ConfiscateGains, DescribeGainsBasis(old), DescribeGainsBasis(newer), Lighter.Neither, "有违法所得的都应当没收"));
         foreach (var (name, kinds) in Groups)
         {
-            var (then, now) = (Of(old, kinds), Of(newer, kinds));
-            if (then.Count + now.Count == 0)
+            var (oldPenalties, newPenalties) = (FindPenalties(old, kinds), FindPenalties(newer, kinds));
+            if (oldPenalties.Count + newPenalties.Count == 0)
                 continue;
-            var taken = kinds.Any(imposed.Contains);
-            bool Falls(List<FurtherPenalty> some) =>
-                some.Exists(each => (holds(each.If) || (taken && each.If == Aggravation.Other)) && (taken || each.Order == Ordered.Shall));
-            var (lighter, inCase) = (Falls(then), Falls(now)) switch
+            var isImposed = kinds.Any(imposed.Contains);
+            bool AnyApplies(List<FurtherPenalty> penalties) =>
+                penalties.Exists(each => (isEstablished(each.If) || (isImposed && each.If == Aggravation.Other)) && (isImposed || each.Order == Ordered.Shall));
+            var (lighter, inCase) = (AnyApplies(oldPenalties), AnyApplies(newPenalties)) switch
             {
                 (true, true) => (Lighter.Neither, "新旧法下都有"),
                 (true, false) => (Lighter.New, "只在旧法下有"),
                 (false, true) => (Lighter.Old, "只在新法下有"),
-                _ => (Lighter.Neither, then.Concat(now).Any(each => holds(each.If)) ? "本案不适用" : "本案没有这一情形"),
+                _ => (Lighter.Neither, oldPenalties.Concat(newPenalties).Any(each => isEstablished(each.If)) ? "本案不适用" : "本案没有这一情形"),
             };
-            all.Add(new(name, Said(then), Said(now), lighter, inCase));
+            consequences.Add(new(name, DescribePenalties(oldPenalties), DescribePenalties(newPenalties), lighter, inCase));
         }
         // These penalties apply to other people, each in a separate case.
         if ((old.Tier.Persons ?? newer.Tier.Persons) is not null)
         {
             var inCase = old.Tier.Persons is null || newer.Tier.Persons is null ? "不得处罚责任人员" : "在责任人员的案件中比较";
-            all.Add(new("对责任人员的罚款", old.Tier.Persons?.Said() ?? "", newer.Tier.Persons?.Said() ?? "", Lighter.Neither, inCase));
+            consequences.Add(new("对责任人员的罚款", old.Tier.Persons?.Describe() ?? "", newer.Tier.Persons?.Describe() ?? "", Lighter.Neither, inCase));
         }
         if (old.Detention.Count + newer.Detention.Count > 0)
-            all.Add(new("移送拘留", Detention(old), Detention(newer), Lighter.Neither, "由公安机关决定"));
-        return all;
+            consequences.Add(new("移送拘留", DescribeDetention(old), DescribeDetention(newer), Lighter.Neither, "由公安机关决定"));
+        return consequences;
     }
 
-    private static List<FurtherPenalty> Of(Provision one, string[] kinds) => [.. one.Tier.Further.Where(each => each.Kinds.Any(kinds.Contains))];
+    private static List<FurtherPenalty> FindPenalties(Provision provision, string[] kinds) => [.. provision.Tier.Further.Where(each => each.Kinds.Any(kinds.Contains))];
 
-    private static string GainsUnder(Provision one) => Of(one, [Gains]).Count > 0 ? "本条有规定" : "依行政处罚法";
+    private static string DescribeGainsBasis(Provision provision) => FindPenalties(provision, [ConfiscateGains]).Count > 0 ? "本条有规定" : "依行政处罚法";
 
-    private static string Said(List<FurtherPenalty> some) => string.Join('；', some.Select(each => each.InWords()));
+    private static string DescribePenalties(List<FurtherPenalty> penalties) => string.Join('；', penalties.Select(each => each.InWords()));
 
-    private static string Detention(Provision one) =>
-        string.Join('；', one.Detention.Select(each => $"{(each.When is null ? "" : $"{each.When}：")}{each.Article}"));
+    private static string DescribeDetention(Provision provision) =>
+        string.Join('；', provision.Detention.Select(each => $"{(each.When is null ? "" : $"{each.When}：")}{each.Article}"));
 }

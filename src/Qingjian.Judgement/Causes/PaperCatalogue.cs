@@ -6,7 +6,7 @@ namespace Qingjian.Judgement.Causes;
 internal sealed record PaperCatalogue(Rule Rule, IReadOnlyList<PaperKind> Papers)
 {
     /// <summary>The kinds of paper on a day, each in its newest row in force. The oldest row of a paper also applies to earlier days.</summary>
-    internal static IReadOnlyList<PaperKind> On(IEnumerable<PaperCatalogue> files, DateOnly day) =>
+    internal static IReadOnlyList<PaperKind> ListInForce(IEnumerable<PaperCatalogue> files, DateOnly day) =>
         [
             .. files
                 .SelectMany(file => file.Papers.Select(paper => (From: file.Rule.InForceFrom, Holds: file.Rule.HoldsOn(day), Paper: paper)))
@@ -24,9 +24,9 @@ internal sealed record PaperCatalogue(Rule Rule, IReadOnlyList<PaperKind> Papers
                     .Select(item =>
                     {
                         var word = item.TextOr("number_word");
-                        var own = item.TextOr("number_template") ?? template;
-                        if (word is not null && own is null)
-                            item.Fault("number_template", "有number_word的文书须有文号格式，写在本条或者文件头");
+                        var itemTemplate = item.TextOr("number_template") ?? template;
+                        if (word is not null && itemTemplate is null)
+                            item.AddFault("number_template", "有number_word的文书须有文号格式，写在本条或者文件头");
                         return new PaperKind(
                             item.Text("code"),
                             item.Text("name_zh"),
@@ -38,7 +38,7 @@ internal sealed record PaperCatalogue(Rule Rule, IReadOnlyList<PaperKind> Papers
                         {
                             NumberWord = word,
                             Stamped = item.Flag("seal"),
-                            NumberTemplate = own ?? "",
+                            NumberTemplate = itemTemplate ?? "",
                         };
                     }),
             ]

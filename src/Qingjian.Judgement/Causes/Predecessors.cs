@@ -23,5 +23,5 @@ public sealed record Predecessor(string Row)
     public string? Only { get; init; }
 
     /// <summary>Its key without a tier.</summary>
-    public string WholeRow() => Row.Split('#')[0];
+    public string GetRowKey() => Row.Split('#')[0];
 }

@@ -46,38 +46,38 @@ public sealed record Provision(string Row, string Penalty, FineTier Tier)
     /// <summary>The tiers on the other side of a change of law that punish the same act, whatever their conditions and parties.</summary>
     /// <param name="all">The tiers of the day of the act, and those that have come into force since.</param>
     /// <param name="actTo">Day on which the act ended.</param>
-    public IReadOnlyList<Provision> Answering(IReadOnlyList<Provision> all, DateOnly actTo)
+    public IReadOnlyList<Provision> FindCounterparts(IReadOnlyList<Provision> all, DateOnly actTo)
     {
-        var old = HoldsOn(actTo);
-        var (mine, others) = (all.Where(each => each.HoldsOn(actTo) == old).ToList(), all.Where(each => each.HoldsOn(actTo) != old).ToList());
-        var rows = others.FindAll(each => old ? each.Follows(this, others) : Follows(each, mine));
+        var isOld = HoldsOn(actTo);
+        var (sameSide, otherSide) = (all.Where(each => each.HoldsOn(actTo) == isOld).ToList(), all.Where(each => each.HoldsOn(actTo) != isOld).ToList());
+        var rows = otherSide.FindAll(each => isOld ? each.IsSuccessorOf(this, otherSide) : IsSuccessorOf(each, sameSide));
         // What one law has as an item the other may have as a tier, under the same name.
-        var named = rows.FindAll(each =>
-            (old ? each.Names(this) : Names(each)) || (each.Tier.Id is { } id ? id == Tier.Id || id == Item : each.Item is not null && each.Item == Tier.Id)
+        var matched = rows.FindAll(each =>
+            (isOld ? each.ListsAsPredecessor(this) : ListsAsPredecessor(each)) || (each.Tier.Id is { } id ? id == Tier.Id || id == Item : each.Item is not null && each.Item == Tier.Id)
         );
-        var tiers = mine.Where(each => each.Row == Row).Select(each => each.Tier.Id).OfType<string>().ToHashSet();
-        var taken = tiers.Union(mine.Where(each => each.Regime == Regime).Select(each => each.Item).OfType<string>()).ToHashSet();
-        var rest = rows.FindAll(each => each.Tier.Id is { } id ? !taken.Contains(id) : each.Item is null || !tiers.Contains(each.Item));
-        return named.Count > 0 ? [.. named.Union(rest.Where(each => each.Tier is { Id: not null, If: not null }))]
-            : rest.Count > 0 ? rest
+        var tiers = sameSide.Where(each => each.Row == Row).Select(each => each.Tier.Id).OfType<string>().ToHashSet();
+        var takenNames = tiers.Union(sameSide.Where(each => each.Regime == Regime).Select(each => each.Item).OfType<string>()).ToHashSet();
+        var unmatched = rows.FindAll(each => each.Tier.Id is { } id ? !takenNames.Contains(id) : each.Item is null || !tiers.Contains(each.Item));
+        return matched.Count > 0 ? [.. matched.Union(unmatched.Where(each => each.Tier is { Id: not null, If: not null }))]
+            : unmatched.Count > 0 ? unmatched
             : rows;
     }
 
     /// <summary>The part of its acts that an older tier punished; null where that punished all of them.</summary>
-    public string? Only(Provision older) => Predecessors?.Rows.FirstOrDefault(each => each.Row == older.Key || each.Row == older.Row)?.Only;
+    public string? GetPunishedPart(Provision older) => Predecessors?.Rows.FirstOrDefault(each => each.Row == older.Key || each.Row == older.Row)?.Only;
 
-    private bool Names(Provision older) => older.Tier.Id is not null && Predecessors?.Rows.Any(each => each.Row == older.Key) == true;
+    private bool ListsAsPredecessor(Provision older) => older.Tier.Id is not null && Predecessors?.Rows.Any(each => each.Row == older.Key) == true;
 
-    private bool Follows(Provision older, List<Provision> newer)
+    private bool IsSuccessorOf(Provision older, List<Provision> newer)
     {
         if (older.Successor == CauseBasis.NoSuccessor)
             return false;
         if (Predecessors is { } listed)
             return listed.Rows.Any(each => each.Row == older.Row || each.Row == older.Key);
-        var named = older.Successor?.Split('/') ?? [older.Code];
-        var (rows, item) = (newer.FindAll(each => each.Code == named[0]), named.ElementAtOrDefault(1) ?? older.Item);
+        var successorParts = older.Successor?.Split('/') ?? [older.Code];
+        var (rows, item) = (newer.FindAll(each => each.Code == successorParts[0]), successorParts.ElementAtOrDefault(1) ?? older.Item);
         return older.Until is not null
-            && Code == named[0]
+            && Code == successorParts[0]
             && (Item == item || (!rows.Exists(each => each.Item == item) && (Item is null || rows.TrueForAll(each => each.Item is not null))));
     }
 }

@@ -22,13 +22,13 @@ public sealed record ReviewGround(string Row, string Why)
     public bool Ordinary { get; init; }
 
     /// <summary>Whether this ground applies to a case.</summary>
-    /// <param name="told">Its facts and the name of its party.</param>
+    /// <param name="caseText">Its facts and the name of its party.</param>
     /// <param name="tier">The chosen tier.</param>
     /// <param name="party">The kinds that the party may be.</param>
     /// <param name="imposed">The penalties beside the fine.</param>
-    public bool Holds(string told, FineTier tier, IEnumerable<PartyForm> party, IEnumerable<string> imposed) =>
-        (Words.Count == 0 || Words.Any(told.Contains))
-        && !Unless.Any(told.Contains)
+    public bool AppliesTo(string caseText, FineTier tier, IEnumerable<PartyForm> party, IEnumerable<string> imposed) =>
+        (Words.Count == 0 || Words.Any(caseText.Contains))
+        && !Unless.Any(caseText.Contains)
         && (Parties.Count == 0 || Parties.Intersect(party).Any())
         && (Imposes.Count == 0 || Imposes.Intersect(imposed).Any())
         && (!Ordinary || tier.Id is null);

@@ -14,15 +14,15 @@ internal sealed class WordIndex<TKey>
     /// <param name="documents">Each with its texts; a term counts once in each text.</param>
     public WordIndex(IEnumerable<(TKey Key, IEnumerable<string> Texts)> documents)
     {
-        var counted = documents.Select(each => (each.Key, Terms: each.Texts.SelectMany(Terms).CountBy(term => term).ToList())).ToList();
-        var spread = counted.SelectMany(each => each.Terms).CountBy(term => term.Key).ToDictionary();
-        var usual = counted.Sum(each => each.Terms.Sum(term => term.Value)) / (double)Math.Max(1, counted.Count);
-        foreach (var (key, terms) in counted)
+        var termCounts = documents.Select(each => (each.Key, Terms: each.Texts.SelectMany(ExtractTerms).CountBy(term => term).ToList())).ToList();
+        var documentCounts = termCounts.SelectMany(each => each.Terms).CountBy(term => term.Key).ToDictionary();
+        var averageLength = termCounts.Sum(each => each.Terms.Sum(term => term.Value)) / (double)Math.Max(1, termCounts.Count);
+        foreach (var (key, terms) in termCounts)
         {
-            var damping = Saturation * (1 - LengthWeight + (LengthWeight * terms.Sum(term => term.Value) / usual));
+            var damping = Saturation * (1 - LengthWeight + (LengthWeight * terms.Sum(term => term.Value) / averageLength));
             foreach (var (term, count) in terms)
             {
-                var rarity = Math.Log(1 + ((counted.Count - spread[term] + 0.5) / (spread[term] + 0.5)));
+                var rarity = Math.Log(1 + ((termCounts.Count - documentCounts[term] + 0.5) / (documentCounts[term] + 0.5)));
                 if (!postings.TryGetValue(term, out var list))
                     postings[term] = list = [];
                 list.Add((key, rarity * count * (Saturation + 1) / (count + damping) * (term.Length == 1 ? CharacterWeight : 1)));
@@ -31,17 +31,17 @@ internal sealed class WordIndex<TKey>
     }
 
     /// <summary>The documents that share more than single characters with a text.</summary>
-    public Dictionary<TKey, double> Scores(string text)
+    public Dictionary<TKey, double> ScoreDocuments(string text)
     {
         var scores = new Dictionary<TKey, double>();
-        foreach (var term in Terms(text).OrderByDescending(term => term.Length))
+        foreach (var term in ExtractTerms(text).OrderByDescending(term => term.Length))
         foreach (var (key, weight) in postings.GetValueOrDefault(term) ?? [])
             if (term.Length > 1 || text.Length == 1 || scores.ContainsKey(key))
                 scores[key] = scores.GetValueOrDefault(key) + weight;
         return scores;
     }
 
-    private static HashSet<string> Terms(string text)
+    private static HashSet<string> ExtractTerms(string text)
     {
         var terms = new HashSet<string>(StringComparer.Ordinal);
         for (var at = 0; at < text.Length; at++)
@@ -60,6 +60,6 @@ internal sealed class WordIndex<TKey>
             }
         return terms;
 
-        static bool IsChinese(char sign) => sign is >= '\u4e00' and <= '\u9fff';
+        static bool IsChinese(char character) => character is >= '\u4e00' and <= '\u9fff';
     }
 }

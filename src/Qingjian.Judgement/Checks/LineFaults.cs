@@ -47,33 +47,33 @@ public sealed record LineHour(DateTime From)
 public static class LineFaults
 {
     /// <summary>All hits of one line and hour, in order of check.</summary>
-    public static IReadOnlyList<PatternHit> In(LineHour line, PatternRule rule)
+    public static IReadOnlyList<PatternHit> FindHits(LineHour line, PatternRule rule)
     {
         ArgumentNullException.ThrowIfNull(line);
-        return [.. All(line, rule)];
+        return [.. RunChecks(line, rule)];
     }
 
-    private static IEnumerable<PatternHit> All(LineHour line, PatternRule rule)
+    private static IEnumerable<PatternHit> RunChecks(LineHour line, PatternRule rule)
     {
-        if (rule.Find("L01") is { } crc && line.Packets >= crc["packets"] && (decimal)line.CrcWrong / line.Packets is var wrong && wrong > crc["share"])
-            yield return Hit(
+        if (rule.Find("L01") is { } crc && line.Packets >= crc["packets"] && (decimal)line.CrcWrong / line.Packets is var wrongShare && wrongShare > crc["share"])
+            yield return CreateHit(
                 crc,
-                wrong,
+                wrongShare,
                 crc["share"],
-                wrong / (4m * crc["share"]),
-                $"本小时{line.Packets}包中有{line.CrcWrong}包校验错误（{FindPatterns.Percent(wrong)}）"
+                wrongShare / (4m * crc["share"]),
+                $"本小时{line.Packets}包中有{line.CrcWrong}包校验错误（{FindPatterns.Percent(wrongShare)}）"
             );
         var skew = Math.Abs(line.ClockSeconds ?? 0m);
         if (rule.Find("L03") is { } far && skew > far["seconds"])
-            yield return Hit(far, skew, far["seconds"], 0.6m, Clock(line.ClockSeconds!.Value));
+            yield return CreateHit(far, skew, far["seconds"], 0.6m, DescribeClockSkew(line.ClockSeconds!.Value));
         else if (rule.Find("L02") is { } near && skew > near["seconds"])
-            yield return Hit(near, skew, near["seconds"], 0.3m, Clock(line.ClockSeconds!.Value));
+            yield return CreateHit(near, skew, near["seconds"], 0.3m, DescribeClockSkew(line.ClockSeconds!.Value));
         if (rule.Find("L04") is { } twice && line.TwoAddresses)
-            yield return Hit(twice, 2m, 1m, 0.8m, "10分钟内有两个地址以同一MN发送数据，可能存在仿冒的数采仪");
+            yield return CreateHit(twice, 2m, 1m, 0.8m, "10分钟内有两个地址以同一MN发送数据，可能存在仿冒的数采仪");
         if (rule.Find("L05") is { } silent && line.SilentMinutes > line.SilentAfterMinutes)
-            yield return Hit(silent, line.SilentMinutes, line.SilentAfterMinutes, 0.5m, $"已有{FindPatterns.Show(line.SilentMinutes)}分钟没有任何数据");
+            yield return CreateHit(silent, line.SilentMinutes, line.SilentAfterMinutes, 0.5m, $"已有{FindPatterns.Format(line.SilentMinutes)}分钟没有任何数据");
         if (rule.Find("L06") is { } label && line.HourValues >= label["hours"] && line.LabelledByEnd == line.HourValues)
-            yield return Hit(
+            yield return CreateHit(
                 label,
                 line.LabelledByEnd,
                 label["hours"],
@@ -81,17 +81,17 @@ public static class LineFaults
                 $"最近{line.HourValues}个小时值的数据时间都等于收到的小时，数采仪可能用时段的终点标注时间"
             );
         if (rule.Find("L07") is { } system && line.SystemMismatch > system["packets"])
-            yield return Hit(system, line.SystemMismatch, system["packets"], 0.3m, $"{line.SystemMismatch}包的系统编码ST与因子的介质不符");
+            yield return CreateHit(system, line.SystemMismatch, system["packets"], 0.3m, $"{line.SystemMismatch}包的系统编码ST与因子的介质不符");
         if (rule.Find("L08") is { } password && line.PasswordWrong > password["packets"])
-            yield return Hit(password, line.PasswordWrong, password["packets"], 0.5m, $"{line.PasswordWrong}包的访问密码不正确");
+            yield return CreateHit(password, line.PasswordWrong, password["packets"], 0.5m, $"{line.PasswordWrong}包的访问密码不正确");
         if (rule.Find("L09") is { } time && line.OutsideTime > time["packets"])
-            yield return Hit(time, line.OutsideTime, time["packets"], 0.6m, $"{line.OutsideTime}包的数据时间不可能，已隔离");
+            yield return CreateHit(time, line.OutsideTime, time["packets"], 0.6m, $"{line.OutsideTime}包的数据时间不可能，已隔离");
         if (rule.Find("L10") is { } code && line.CodeUnknown > code["packets"])
-            yield return Hit(code, line.CodeUnknown, code["packets"], 0.3m, $"{line.CodeUnknown}包含有编码表以外的因子编码");
+            yield return CreateHit(code, line.CodeUnknown, code["packets"], 0.3m, $"{line.CodeUnknown}包含有编码表以外的因子编码");
 
-        PatternHit Hit(Pattern check, decimal statistic, decimal threshold, decimal score, string say) =>
+        PatternHit CreateHit(Pattern check, decimal statistic, decimal threshold, decimal score, string say) =>
             FindPatterns.Hit(check, "", line.From, line.From.AddHours(1), statistic, threshold, score, say);
     }
 
-    private static string Clock(decimal seconds) => $"数采仪时钟{(seconds > 0 ? "快" : "慢")}{FindPatterns.Show(Math.Round(Math.Abs(seconds)))}秒";
+    private static string DescribeClockSkew(decimal seconds) => $"数采仪时钟{(seconds > 0 ? "快" : "慢")}{FindPatterns.Format(Math.Round(Math.Abs(seconds)))}秒";
 }

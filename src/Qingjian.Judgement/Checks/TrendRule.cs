@@ -26,13 +26,13 @@ public sealed record TrendRule(
     internal static TrendRule Read(LawNode node, Rule rule) =>
         new(
             rule,
-            node.Whole("rising_hours"),
+            node.Integer("rising_hours"),
             node.Number("rising_near"),
             node.Number("reaches_within_hours"),
             node.Number("forecast_share"),
-            node.Whole("forecast_from_hour"),
-            node.Whole("forecast_least_hours"),
-            node.Whole("forecast_recent_hours")
+            node.Integer("forecast_from_hour"),
+            node.Integer("forecast_least_hours"),
+            node.Integer("forecast_recent_hours")
         );
 }
 
@@ -66,7 +66,7 @@ public static class Trends
     /// <param name="hourLimit">Limit of the hour; null without one.</param>
     /// <param name="dayLimit">Limit of the day mean; null without one.</param>
     /// <param name="rule">The settings in force.</param>
-    public static IReadOnlyList<Trend> In(
+    public static IReadOnlyList<Trend> FindTrends(
         IReadOnlyList<(DateTime Start, decimal Value)> hours,
         DateTime now,
         decimal? hourLimit,
@@ -76,51 +76,51 @@ public static class Trends
     {
         ArgumentNullException.ThrowIfNull(rule);
         var found = new List<Trend>();
-        if (hourLimit is { } limit and > 0 && Rising(hours, now, limit, rule) is { } rising)
+        if (hourLimit is { } limit and > 0 && DetectRise(hours, now, limit, rule) is { } rising)
             found.Add(rising);
-        if (dayLimit is { } bound and > 0 && Forecast(hours, now, bound, rule) is { } forecast)
+        if (dayLimit is { } bound and > 0 && ForecastDayMean(hours, now, bound, rule) is { } forecast)
             found.Add(forecast);
         return found;
     }
 
-    private static Trend? Rising(IReadOnlyList<(DateTime Start, decimal Value)> hours, DateTime now, decimal limit, TrendRule rule)
+    private static Trend? DetectRise(IReadOnlyList<(DateTime Start, decimal Value)> hours, DateTime now, decimal limit, TrendRule rule)
     {
         if (hours.Count < rule.RisingHours)
             return null;
-        var last = hours.Skip(hours.Count - rule.RisingHours).ToList();
-        for (var at = 1; at < last.Count; at++)
-            if (last[at].Value <= last[at - 1].Value || last[at].Start != last[at - 1].Start.AddHours(1))
+        var lastHours = hours.Skip(hours.Count - rule.RisingHours).ToList();
+        for (var at = 1; at < lastHours.Count; at++)
+            if (lastHours[at].Value <= lastHours[at - 1].Value || lastHours[at].Start != lastHours[at - 1].Start.AddHours(1))
                 return null;
-        var value = last[^1].Value;
-        if (last[^1].Start.AddHours(1) != now || value > limit || value < rule.RisingNear * limit)
+        var value = lastHours[^1].Value;
+        if (lastHours[^1].Start.AddHours(1) != now || value > limit || value < rule.RisingNear * limit)
             return null;
         // Mean rise per hour over the stretch.
-        var slope = (value - last[0].Value) / (last.Count - 1);
-        var left = (limit - value) / slope;
-        return left > rule.ReachesWithinHours
+        var slope = (value - lastHours[0].Value) / (lastHours.Count - 1);
+        var hoursLeft = (limit - value) / slope;
+        return hoursLeft > rule.ReachesWithinHours
             ? null
             : new(
                 TrendKind.Rising,
                 value,
                 value + slope,
                 limit,
-                Math.Round(left, 1, MidpointRounding.ToEven),
-                $"连续{last.Count}小时上升，由{FindPatterns.Show(last[0].Value)}升到{FindPatterns.Show(value)}，"
-                    + $"照此约{FindPatterns.Show(Math.Round(left, 1, MidpointRounding.ToEven))}小时后达到小时限值{FindPatterns.Show(limit)}"
+                Math.Round(hoursLeft, 1, MidpointRounding.ToEven),
+                $"连续{lastHours.Count}小时上升，由{FindPatterns.Format(lastHours[0].Value)}升到{FindPatterns.Format(value)}，"
+                    + $"照此约{FindPatterns.Format(Math.Round(hoursLeft, 1, MidpointRounding.ToEven))}小时后达到小时限值{FindPatterns.Format(limit)}"
             );
     }
 
-    private static Trend? Forecast(IReadOnlyList<(DateTime Start, decimal Value)> hours, DateTime now, decimal limit, TrendRule rule)
+    private static Trend? ForecastDayMean(IReadOnlyList<(DateTime Start, decimal Value)> hours, DateTime now, decimal limit, TrendRule rule)
     {
         // The hour that ends at midnight belongs to the day that began 24 hours ago; nothing of it is left to forecast.
         var day = now.AddTicks(-1).Date;
-        var left = (int)(day.AddDays(1) - now).TotalHours;
+        var hoursLeft = (int)(day.AddDays(1) - now).TotalHours;
         var today = hours.Where(hour => hour.Start.Date == day).ToList();
-        if (now.Hour < rule.ForecastFromHour || left == 0 || today.Count < rule.ForecastLeastHours)
+        if (now.Hour < rule.ForecastFromHour || hoursLeft == 0 || today.Count < rule.ForecastLeastHours)
             return null;
         var mean = today.Average(hour => hour.Value);
         var recent = today.TakeLast(rule.ForecastRecentHours).Average(hour => hour.Value);
-        var expected = (today.Sum(hour => hour.Value) + left * recent) / (today.Count + left);
+        var expected = (today.Sum(hour => hour.Value) + hoursLeft * recent) / (today.Count + hoursLeft);
         return expected < rule.ForecastShare * limit
             ? null
             : new(
@@ -129,8 +129,8 @@ public static class Trends
                 expected,
                 limit,
                 null,
-                $"截至{now:H时}日均值为{FindPatterns.Show(Math.Round(mean, 2))}，预计全天为{FindPatterns.Show(Math.Round(expected, 2))}，"
-                    + $"是日均限值{FindPatterns.Show(limit)}的{FindPatterns.Percent(expected / limit)}"
+                $"截至{now:H时}日均值为{FindPatterns.Format(Math.Round(mean, 2))}，预计全天为{FindPatterns.Format(Math.Round(expected, 2))}，"
+                    + $"是日均限值{FindPatterns.Format(limit)}的{FindPatterns.Percent(expected / limit)}"
             );
     }
 }

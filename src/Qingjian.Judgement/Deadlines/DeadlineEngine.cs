@@ -12,34 +12,34 @@ public sealed class DeadlineEngine
     public DeadlineAnswer Compute(DeadlineRequest request)
     {
         if (book.DeadlinesOn(request.LawOn ?? request.Start) is not { } table || table.Find(request.Key) is not { } rule)
-            return Refused("deadline-unknown", $"期限表中没有“{request.Key}”，请核对规则文件");
+            return Refuse("deadline-unknown", $"期限表中没有“{request.Key}”，请核对规则文件");
         if (rule.Calendar == DeadlineCalendar.Rate)
-            return Refused("deadline-is-rate", $"“{rule.Name}”是按日计算的比率，不是期限，请用加处罚款的计算");
-        if (Faulty(request, rule) is { } fault)
+            return Refuse("deadline-is-rate", $"“{rule.Name}”是按日计算的比率，不是期限，请用加处罚款的计算");
+        if (Validate(request, rule) is { } fault)
             return new DeadlineAnswer.Refused(fault);
-        if (LateExtension(request, rule) is var (step, late))
-            return request.LateExtensionsLapse ? Without(step, late, request, rule) : new DeadlineAnswer.Refused(late);
+        if (FindLateExtension(request, rule) is var (step, late))
+            return request.LateExtensionsLapse ? ComputeWithoutLate(step, late, request, rule) : new DeadlineAnswer.Refused(late);
 
         var sheet = new DeadlineSheet(table, rule, book.RulingsOn(request.Start), book.Calendar);
-        if (request.LawOn is { } told && table != book.DeadlinesOn(request.Start))
-            sheet.Say($"期限按{BeijingTime.InChinese(told)}的文书所告知的计算，此后修改的规定不影响本次期限");
-        return rule.Calendar == DeadlineCalendar.Clock ? ByClock(request, rule, sheet) : ByDays(request, rule, sheet);
+        if (request.LawOn is { } paperDay && table != book.DeadlinesOn(request.Start))
+            sheet.AddLine($"期限按{BeijingTime.InChinese(paperDay)}的文书所告知的计算，此后修改的规定不影响本次期限");
+        return rule.Calendar == DeadlineCalendar.Clock ? ComputeByHours(request, rule, sheet) : ComputeByDays(request, rule, sheet);
     }
 
-    private static DeadlineAnswer ByClock(DeadlineRequest request, DeadlineRule rule, DeadlineSheet sheet)
+    private static DeadlineAnswer ComputeByHours(DeadlineRequest request, DeadlineRule rule, DeadlineSheet sheet)
     {
         if (request.StartInstant is not { } start)
-            return Refused("deadline-instant", $"“{rule.Name}”以小时计，须有起算的准确时刻，请补充");
+            return Refuse("deadline-instant", $"“{rule.Name}”以小时计，须有起算的准确时刻，请补充");
         var end = start.AddHours(rule.Limit);
-        sheet.Say($"起算事件：{rule.EventFrom}，{Clock(start)}，自该时刻起算");
-        sheet.Say($"期限：{rule.LimitInChinese}，按实际时刻计算，不顺延");
-        sheet.Say($"届满：{Clock(end)}{After(rule)}");
-        sheet.Close();
+        sheet.AddLine($"起算事件：{rule.EventFrom}，{FormatInstant(start)}，自该时刻起算");
+        sheet.AddLine($"期限：{rule.LimitInChinese}，按实际时刻计算，不顺延");
+        sheet.AddLine($"届满：{FormatInstant(end)}{FormatExpiryNote(rule)}");
+        sheet.AddClosingLines();
         var day = BeijingTime.DayOf(end);
-        return Known(rule, BeijingTime.DayOf(start), day, day, end, 0, sheet);
+        return CreateKnownAnswer(rule, BeijingTime.DayOf(start), day, day, end, 0, sheet);
     }
 
-    private static DeadlineAnswer ByDays(DeadlineRequest request, DeadlineRule rule, DeadlineSheet sheet)
+    private static DeadlineAnswer ComputeByDays(DeadlineRequest request, DeadlineRule rule, DeadlineSheet sheet)
     {
         var pauses = request.Pauses.Select(pause => (pause.From, pause.To ?? request.AsOf!.Value.AddDays(1)));
         var start = request.Start;
@@ -47,37 +47,37 @@ public sealed class DeadlineEngine
             rule.Backwards ? "当日不计，自前一日起倒算"
             : rule.Unit is DeadlineUnit.Month or DeadlineUnit.Year ? "至对应日届满"
             : "当日不计，自次日起算";
-        sheet.Say($"起算事件：{(rule.Backwards ? rule.EventTo : rule.EventFrom)}，{DeadlineSheet.Long(start)}，{counting}");
+        sheet.AddLine($"起算事件：{(rule.Backwards ? rule.EventTo : rule.EventFrom)}，{DeadlineSheet.FormatLongDate(start)}，{counting}");
 
-        var (limit, unit, calendar, from) = Total(request, rule, sheet);
-        var union = PauseUnion.Of(from, pauses);
+        var (limit, unit, calendar, from) = ApplyExtensions(request, rule, sheet);
+        var union = PauseUnion.Merge(from, pauses);
         var counted =
             calendar == DeadlineCalendar.Working
                 ? WorkingDays.Count(from, limit, rule.Backwards, union, sheet)
                 : CalendarDays.Count(from, limit, unit, union, sheet);
         if (request.Extensions.Any(grant => grant.RestartFrom is not null))
-            counted = LaterOf(counted, request, rule, union, sheet);
+            counted = PickLaterEnd(counted, request, rule, union, sheet);
         if (counted.Paused > 0)
         {
-            sheet.Use("U5");
+            sheet.UseRuling("U5");
             foreach (var pause in request.Pauses)
-                sheet.Say(
+                sheet.AddLine(
                     $"扣除：{rule.Pauses.First(each => each.Reason == pause.Reason).Name}，"
                         + $"{BeijingTime.InChinese(pause.From)}起{(pause.To is { } to ? $"至{BeijingTime.InChinese(to.AddDays(-1))}" : "，尚未结束")}"
                 );
-            sheet.Say($"扣除合计{counted.Paused}{(calendar == DeadlineCalendar.Working ? "个工作日" : "日")}（重叠的只计一次）");
+            sheet.AddLine($"扣除合计{counted.Paused}{(calendar == DeadlineCalendar.Working ? "个工作日" : "日")}（重叠的只计一次）");
         }
-        if (counted.End is not { } raw)
-            return Unknown(rule, start, counted.NotBefore, counted.Missing, sheet);
+        if (counted.End is not { } rawEnd)
+            return CreateOpenAnswer(rule, start, counted.NotBefore, counted.Missing, sheet);
 
-        var (end, missing) = Shift(rule, calendar, raw, sheet);
+        var (end, missingYear) = ShiftToWorkday(rule, calendar, rawEnd, sheet);
         if (end is not { } last)
-            return Unknown(rule, start, raw, missing, sheet);
-        sheet.Say($"{(rule.Backwards ? "最迟" : "届满")}日：{DeadlineSheet.Long(last)}{After(rule)}");
-        sheet.Close();
+            return CreateOpenAnswer(rule, start, rawEnd, missingYear, sheet);
+        sheet.AddLine($"{(rule.Backwards ? "最迟" : "届满")}日：{DeadlineSheet.FormatLongDate(last)}{FormatExpiryNote(rule)}");
+        sheet.AddClosingLines();
         // A pause that begins after the last day cannot move it, however long it lasts.
-        if (!request.Pauses.Any(pause => pause.To is null && pause.From <= raw))
-            return Known(rule, start, raw, last, null, counted.Paused, sheet);
+        if (!request.Pauses.Any(pause => pause.To is null && pause.From <= rawEnd))
+            return CreateKnownAnswer(rule, start, rawEnd, last, null, counted.Paused, sheet);
         return new DeadlineAnswer.Open(
             rule,
             start,
@@ -88,34 +88,34 @@ public sealed class DeadlineEngine
     }
 
     // All extensions are added before the one shift at the very end (ruling U2); an "instead" row replaces the limit, a restart its beginning.
-    private static (int Limit, DeadlineUnit Unit, DeadlineCalendar Calendar, DateOnly From) Total(
+    private static (int Limit, DeadlineUnit Unit, DeadlineCalendar Calendar, DateOnly From) ApplyExtensions(
         DeadlineRequest request,
         DeadlineRule rule,
         DeadlineSheet sheet
     )
     {
         var (limit, unit, calendar, from) = (rule.Limit, rule.Unit, rule.Calendar, request.Start);
-        sheet.Say($"期限：{rule.LimitInChinese}");
+        sheet.AddLine($"期限：{rule.LimitInChinese}");
         foreach (var grant in request.Extensions.OrderBy(grant => grant.Step))
         {
             var extension = rule.Extensions.First(each => each.Step == grant.Step);
             sheet.Cite(extension.Source, extension.Trust);
             var words = extension.LimitInChinese;
-            var by = string.Join('，', new[] { extension.Approver, extension.Condition }.Where(part => part.Length > 0));
+            var approval = string.Join('，', new[] { extension.Approver, extension.Condition }.Where(part => part.Length > 0));
             switch (extension.Kind)
             {
                 case "extend":
-                    sheet.Use("U2");
+                    sheet.UseRuling("U2");
                     limit += extension.Limit;
-                    sheet.Say($"延长{words}（{by}），合计{LimitWords.OnPages(limit, unit, calendar)}");
+                    sheet.AddLine($"延长{words}（{approval}），合计{LimitWords.FormatForPages(limit, unit, calendar)}");
                     break;
                 case "instead":
                     (limit, unit, calendar) = (extension.Limit, extension.Unit, extension.Calendar);
-                    sheet.Say($"改为{words}（{by}）");
+                    sheet.AddLine($"改为{words}（{approval}）");
                     break;
                 default:
                     from = grant.RestartFrom!.Value;
-                    sheet.Say($"{by}，自{BeijingTime.InChinese(from)}起{words}");
+                    sheet.AddLine($"{approval}，自{BeijingTime.InChinese(from)}起{words}");
                     break;
             }
         }
@@ -123,50 +123,50 @@ public sealed class DeadlineEngine
     }
 
     // With instalments, the later of both ends (ruling U17).
-    private static Counted LaterOf(Counted restarted, DeadlineRequest request, DeadlineRule rule, List<(DateOnly From, DateOnly To)> union, DeadlineSheet sheet)
+    private static CountResult PickLaterEnd(CountResult restarted, DeadlineRequest request, DeadlineRule rule, List<(DateOnly From, DateOnly To)> union, DeadlineSheet sheet)
     {
-        sheet.Use("U17");
+        sheet.UseRuling("U17");
         var ordinary = CalendarDays.Count(request.Start, rule.Limit, rule.Unit, union, sheet);
         return restarted.End >= ordinary.End ? restarted : ordinary;
     }
 
-    private static (DateOnly? End, int Missing) Shift(DeadlineRule rule, DeadlineCalendar calendar, DateOnly raw, DeadlineSheet sheet)
+    private static (DateOnly? End, int Missing) ShiftToWorkday(DeadlineRule rule, DeadlineCalendar calendar, DateOnly rawEnd, DeadlineSheet sheet)
     {
         if (rule.Backwards || calendar == DeadlineCalendar.Working)
-            return (raw, 0);
-        var setting = sheet.Setting("U3", "party_and_agency");
+            return (rawEnd, 0);
+        var setting = sheet.UseSetting("U3", "party_and_agency");
         if (calendar == DeadlineCalendar.CalendarNoShift || rule.Side == DeadlineSide.Power || setting == "never")
         {
-            sheet.Say("届满日遇非工作日不顺延");
-            return (raw, 0);
+            sheet.AddLine("届满日遇非工作日不顺延");
+            return (rawEnd, 0);
         }
         sheet.ForgetSkipped();
-        for (var day = raw; ; day = day.AddDays(1))
+        for (var day = rawEnd; ; day = day.AddDays(1))
         {
             if (sheet.IsWorkday(day) is not { } workday)
                 return (null, day.Year);
             if (!workday)
                 continue;
-            if (day == raw)
+            if (day == rawEnd)
             {
                 sheet.ForgetSkipped();
                 return (day, 0);
             }
-            sheet.SaySkipped();
-            sheet.Say(
-                $"{DeadlineSheet.Long(raw)}不是工作日，顺延至{DeadlineSheet.Long(day)}" + (rule.Side == DeadlineSide.Agency ? "；机关应按原届满日提醒" : "")
+            sheet.AddSkippedLines();
+            sheet.AddLine(
+                $"{DeadlineSheet.FormatLongDate(rawEnd)}不是工作日，顺延至{DeadlineSheet.FormatLongDate(day)}" + (rule.Side == DeadlineSide.Agency ? "；机关应按原届满日提醒" : "")
             );
             return (day, 0);
         }
     }
 
-    private static Refusal? Faulty(DeadlineRequest request, DeadlineRule rule)
+    private static Refusal? Validate(DeadlineRequest request, DeadlineRule rule)
     {
-        if (request.Pauses.FirstOrDefault(pause => rule.Pauses.All(each => each.Reason != pause.Reason)) is { } strange)
+        if (request.Pauses.FirstOrDefault(pause => rule.Pauses.All(each => each.Reason != pause.Reason)) is { } unlisted)
             return Refusal.OfField(
                 "pause-not-listed",
                 "pauses",
-                $"“{strange.Reason}”不是“{rule.Name}”的法定扣除事由，不予扣除；可用的事由："
+                $"“{unlisted.Reason}”不是“{rule.Name}”的法定扣除事由，不予扣除；可用的事由："
                     + $"{(rule.Pauses.Count == 0 ? "无" : string.Join('、', rule.Pauses.Select(each => each.Name)))}"
             );
         if (request.Pauses.Any(pause => pause.To is { } to && to < pause.From))
@@ -191,7 +191,7 @@ public sealed class DeadlineEngine
     }
 
     // An extension asked between the raw and the shifted end is in time (ruling U18).
-    private (int Step, Refusal Why)? LateExtension(DeadlineRequest request, DeadlineRule rule)
+    private (int Step, Refusal Why)? FindLateExtension(DeadlineRequest request, DeadlineRule rule)
     {
         foreach (
             var grant in request.Extensions.Where(grant => grant.AskedOn is not null && rule.Extensions.First(each => each.Step == grant.Step).Kind == "extend")
@@ -212,19 +212,19 @@ public sealed class DeadlineEngine
     }
 
     // Extensions that build on a late extension lapse with it.
-    private DeadlineAnswer Without(int late, Refusal why, DeadlineRequest request, DeadlineRule rule)
+    private DeadlineAnswer ComputeWithoutLate(int late, Refusal why, DeadlineRequest request, DeadlineRule rule)
     {
-        var standing = request.Extensions.Where(grant => grant.Step < late || rule.Extensions.First(each => each.Step == grant.Step).Kind != "extend");
-        var answer = Compute(request with { Extensions = [.. standing] });
+        var remaining = request.Extensions.Where(grant => grant.Step < late || rule.Extensions.First(each => each.Step == grant.Step).Kind != "extend");
+        var answer = Compute(request with { Extensions = [.. remaining] });
         return answer is DeadlineAnswer.Known(var known) ? new DeadlineAnswer.Known(known with { Working = [.. known.Working, why.Message] }) : answer;
     }
 
-    private static DeadlineAnswer.Open Unknown(DeadlineRule rule, DateOnly start, DateOnly? notBefore, int year, DeadlineSheet sheet)
+    private static DeadlineAnswer.Open CreateOpenAnswer(DeadlineRule rule, DateOnly start, DateOnly? notBefore, int year, DeadlineSheet sheet)
     {
         sheet.ForgetSkipped();
-        sheet.Use("U16");
-        sheet.Say($"{year}年工作日历未载入，届满日不能确定" + (notBefore is { } day ? $"，不早于{DeadlineSheet.Long(day)}（暂定）" : ""));
-        sheet.Close();
+        sheet.UseRuling("U16");
+        sheet.AddLine($"{year}年工作日历未载入，届满日不能确定" + (notBefore is { } day ? $"，不早于{DeadlineSheet.FormatLongDate(day)}（暂定）" : ""));
+        sheet.AddClosingLines();
         var why = Refusal.Of(
             "calendar-missing",
             $"{year}年工作日历未发布，“{rule.Name}”的届满日不能确定"
@@ -234,21 +234,21 @@ public sealed class DeadlineEngine
         return new(rule, start, notBefore, why, sheet.Lines);
     }
 
-    private static DeadlineAnswer.Known Known(
+    private static DeadlineAnswer.Known CreateKnownAnswer(
         DeadlineRule rule,
         DateOnly start,
-        DateOnly raw,
+        DateOnly rawEnd,
         DateOnly end,
         DateTimeOffset? exact,
         int paused,
         DeadlineSheet sheet
-    ) => new(new Deadline(rule, start, raw, end, exact, paused, sheet.Provisional, sheet.Weakest, sheet.Rulings, sheet.Citations, sheet.Lines));
+    ) => new(new Deadline(rule, start, rawEnd, end, exact, paused, sheet.Provisional, sheet.Weakest, sheet.Rulings, sheet.Citations, sheet.Lines));
 
-    private static DeadlineAnswer.Refused Refused(string code, string message) => new(Refusal.Of(code, message));
+    private static DeadlineAnswer.Refused Refuse(string code, string message) => new(Refusal.Of(code, message));
 
-    private static string After(DeadlineRule rule) => rule.OnExpiry.Length > 0 ? $"；{rule.OnExpiry}" : "";
+    private static string FormatExpiryNote(DeadlineRule rule) => rule.OnExpiry.Length > 0 ? $"；{rule.OnExpiry}" : "";
 
-    private static string Clock(DateTimeOffset instant)
+    private static string FormatInstant(DateTimeOffset instant)
     {
         var clock = BeijingTime.ClockOf(instant);
         return $"{BeijingTime.InChinese(DateOnly.FromDateTime(clock))}{clock:HH:mm:ss}";

@@ -6,28 +6,28 @@ namespace Qingjian.Judgement.Deadlines;
 internal sealed class DeadlineSheet(DeadlineTable table, DeadlineRule rule, Rulings? rulings, WorkCalendar calendar)
 {
     private readonly List<string> lines = [];
-    private readonly List<string> used = [];
+    private readonly List<string> usedRulings = [];
     private readonly List<RuleCitation> citations = [RuleCitation.Of(table.Rule) with { Clause = rule.Source, Trust = rule.Trust }];
     private readonly Dictionary<string, List<DateOnly>> skipped = [];
 
     internal bool Provisional { get; private set; }
     internal IReadOnlyList<string> Lines => lines;
-    internal IReadOnlyList<string> Rulings => used;
+    internal IReadOnlyList<string> Rulings => usedRulings;
     internal IReadOnlyList<RuleCitation> Citations => citations;
     internal Trust Weakest => citations.Max(citation => citation.Trust);
 
-    internal void Say(string line) => lines.Add(line);
+    internal void AddLine(string line) => lines.Add(line);
 
-    internal void Use(string ruling)
+    internal void UseRuling(string ruling)
     {
-        if (!used.Contains(ruling))
-            used.Add(ruling);
+        if (!usedRulings.Contains(ruling))
+            usedRulings.Add(ruling);
     }
 
-    internal string Setting(string ruling, string otherwise)
+    internal string UseSetting(string ruling, string fallback)
     {
-        Use(ruling);
-        return rulings?.Find(ruling)?.Setting ?? otherwise;
+        UseRuling(ruling);
+        return rulings?.Find(ruling)?.Setting ?? fallback;
     }
 
     internal void Cite(string source, Trust trust)
@@ -40,7 +40,7 @@ internal sealed class DeadlineSheet(DeadlineTable table, DeadlineRule rule, Ruli
     /// <summary>Whether a day is a workday, noting special days for the working; null if its year is not loaded.</summary>
     internal bool? IsWorkday(DateOnly day)
     {
-        if (calendar.On(day) is not { } found)
+        if (calendar.FindDay(day) is not { } found)
             return null;
         if (found.Provisional)
             Provisional = true;
@@ -53,18 +53,18 @@ internal sealed class DeadlineSheet(DeadlineTable table, DeadlineRule rule, Ruli
         return found.IsWorkday;
     }
 
-    internal void SaySkipped()
+    internal void AddSkippedLines()
     {
         foreach (var (name, days) in skipped.OrderBy(each => each.Value.Min()))
-            lines.Add($"{string.Join('、', Runs(days))}：{name}");
+            lines.Add($"{string.Join('、', FormatDayRanges(days))}：{name}");
         skipped.Clear();
     }
 
     internal void ForgetSkipped() => skipped.Clear();
 
-    internal void Close()
+    internal void AddClosingLines()
     {
-        foreach (var code in used)
+        foreach (var code in usedRulings)
             if (rulings?.Find(code) is { } ruling)
                 lines.Add($"适用处理规则{ruling.Code}（{ruling.Question}）：{ruling.Answer}");
         lines.Add(
@@ -82,7 +82,7 @@ internal sealed class DeadlineSheet(DeadlineTable table, DeadlineRule rule, Ruli
             days.Add(day);
     }
 
-    private static IEnumerable<string> Runs(List<DateOnly> days)
+    private static IEnumerable<string> FormatDayRanges(List<DateOnly> days)
     {
         days.Sort();
         for (var at = 0; at < days.Count; )
@@ -90,12 +90,12 @@ internal sealed class DeadlineSheet(DeadlineTable table, DeadlineRule rule, Ruli
             var end = at;
             while (end + 1 < days.Count && days[end + 1] == days[end].AddDays(1))
                 end++;
-            yield return end == at ? Short(days[at]) : $"{Short(days[at])}至{Short(days[end])}";
+            yield return end == at ? FormatShortDate(days[at]) : $"{FormatShortDate(days[at])}至{FormatShortDate(days[end])}";
             at = end + 1;
         }
     }
 
-    internal static string Long(DateOnly day) => $"{BeijingTime.InChinese(day)}（星期{"日一二三四五六"[(int)day.DayOfWeek]}）";
+    internal static string FormatLongDate(DateOnly day) => $"{BeijingTime.InChinese(day)}（星期{"日一二三四五六"[(int)day.DayOfWeek]}）";
 
-    private static string Short(DateOnly day) => $"{day.Month}月{day.Day}日";
+    private static string FormatShortDate(DateOnly day) => $"{day.Month}月{day.Day}日";
 }

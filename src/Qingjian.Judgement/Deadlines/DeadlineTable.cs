@@ -71,10 +71,10 @@ public sealed record ExtensionRule(int Step, string Kind, int Limit, DeadlineUni
     public DeadlineCalendar Calendar { get; init; } = DeadlineCalendar.Calendar;
 
     /// <summary>For example 30日.</summary>
-    public string LimitInChinese => LimitWords.OnPages(Limit, Unit, Calendar);
+    public string LimitInChinese => LimitWords.FormatForPages(Limit, Unit, Calendar);
 
     /// <summary>The same as papers write it: 三十日.</summary>
-    public string LimitOnPaper => LimitWords.OnPaper(Limit, Unit, Calendar);
+    public string LimitOnPaper => LimitWords.FormatForPaper(Limit, Unit, Calendar);
 }
 
 /// <summary>A reason for which time is not counted.</summary>
@@ -113,25 +113,25 @@ public sealed record DeadlineRule(
 )
 {
     /// <summary>For example 5个工作日, 6个月, 24小时, 每日3%.</summary>
-    public string LimitInChinese => LimitWords.OnPages(Limit, Unit, Calendar);
+    public string LimitInChinese => LimitWords.FormatForPages(Limit, Unit, Calendar);
 
     /// <summary>The same as papers write it: 五个工作日, 六个月, 二十四小时; a daily rate without its 每日: 百分之三.</summary>
-    public string LimitOnPaper => LimitWords.OnPaper(Limit, Unit, Calendar);
+    public string LimitOnPaper => LimitWords.FormatForPaper(Limit, Unit, Calendar);
 
     /// <summary>The limit with all that its extensions may add, e.g. 150日.</summary>
-    public string LongestInChinese => LimitWords.OnPages(Limit + Extensions.Where(each => each.Kind == "extend").Sum(each => each.Limit), Unit, Calendar);
+    public string LongestInChinese => LimitWords.FormatForPages(Limit + Extensions.Where(each => each.Kind == "extend").Sum(each => each.Limit), Unit, Calendar);
 }
 
 /// <summary>A length of time in words.</summary>
 internal static class LimitWords
 {
-    internal static string OnPages(int limit, DeadlineUnit unit, DeadlineCalendar calendar) =>
-        unit == DeadlineUnit.PercentPerDay ? $"每日{limit}%" : $"{limit}{Of(unit, calendar)}";
+    internal static string FormatForPages(int limit, DeadlineUnit unit, DeadlineCalendar calendar) =>
+        unit == DeadlineUnit.PercentPerDay ? $"每日{limit}%" : $"{limit}{GetUnitWord(unit, calendar)}";
 
-    internal static string OnPaper(int limit, DeadlineUnit unit, DeadlineCalendar calendar) =>
-        unit == DeadlineUnit.PercentPerDay ? $"百分之{ChineseNumber.Of(limit)}" : $"{ChineseNumber.Of(limit)}{Of(unit, calendar)}";
+    internal static string FormatForPaper(int limit, DeadlineUnit unit, DeadlineCalendar calendar) =>
+        unit == DeadlineUnit.PercentPerDay ? $"百分之{ChineseNumber.Of(limit)}" : $"{ChineseNumber.Of(limit)}{GetUnitWord(unit, calendar)}";
 
-    private static string Of(DeadlineUnit unit, DeadlineCalendar calendar) =>
+    private static string GetUnitWord(DeadlineUnit unit, DeadlineCalendar calendar) =>
         unit switch
         {
             DeadlineUnit.Hour => "小时",
@@ -162,9 +162,9 @@ public sealed record DeadlineTable(Rule Rule, IReadOnlyList<DeadlineRule> All)
                     item.Text("name"),
                     item.Text("event_from_zh"),
                     item.Text("event_to_zh"),
-                    item.Whole("limit"),
-                    Unit(item),
-                    Calendar(item),
+                    item.Integer("limit"),
+                    ReadUnit(item),
+                    ReadCalendar(item),
                     item.OneOf("count_start", ("next_day", false), ("same_date", false), ("exact_time", false), ("previous_day_backwards", true)),
                     item.OneOf(
                         "side",
@@ -178,17 +178,17 @@ public sealed record DeadlineTable(Rule Rule, IReadOnlyList<DeadlineRule> All)
                     item.Trust(),
                     item.Items("extensions", required: false)
                         .Select(each => new ExtensionRule(
-                            each.Whole("step"),
+                            each.Integer("step"),
                             each.OneOf("kind", ("extend", "extend"), ("instead", "instead"), ("restart", "restart")),
-                            each.Whole("limit"),
-                            Unit(each),
+                            each.Integer("limit"),
+                            ReadUnit(each),
                             each.Text("approver_zh"),
                             each.Text("condition_zh"),
                             each.Text("source_zh"),
                             each.Trust()
                         )
                         {
-                            Calendar = Calendar(each),
+                            Calendar = ReadCalendar(each),
                         })
                         .ToArray(),
                     item.Items("pauses", required: false)
@@ -198,7 +198,7 @@ public sealed record DeadlineTable(Rule Rule, IReadOnlyList<DeadlineRule> All)
                 .ToArray()
         );
 
-    private static DeadlineUnit Unit(LawNode item) =>
+    private static DeadlineUnit ReadUnit(LawNode item) =>
         item.OneOf(
             "unit",
             ("hour", DeadlineUnit.Hour),
@@ -208,7 +208,7 @@ public sealed record DeadlineTable(Rule Rule, IReadOnlyList<DeadlineRule> All)
             ("percent_per_day", DeadlineUnit.PercentPerDay)
         );
 
-    private static DeadlineCalendar Calendar(LawNode item) =>
+    private static DeadlineCalendar ReadCalendar(LawNode item) =>
         item.OneOf(
             "calendar",
             ("working", DeadlineCalendar.Working),

@@ -23,7 +23,7 @@ public sealed record LateFee(Money Fee, int OverdueDays, bool Capped, IReadOnlyL
     /// <param name="percentPerDay">From the deadline table: the <c>late_fee</c> row.</param>
     /// <param name="payments">Payments; one lowers the base from the next day.</param>
     /// <param name="appeals">Appeals whose days do not count.</param>
-    public static LateFee Of(
+    public static LateFee Calculate(
         Money fine,
         DateOnly due,
         DateOnly asOf,
@@ -33,16 +33,16 @@ public sealed record LateFee(Money Fee, int OverdueDays, bool Capped, IReadOnlyL
     )
     {
         var (fee, days) = (0m, 0);
-        var lines = new List<string> { $"到期日{BeijingTime.InChinese(due)}，自次日起每日按{VerdictJson.Plain(percentPerDay)}%加处" };
+        var lines = new List<string> { $"到期日{BeijingTime.InChinese(due)}，自次日起每日按{VerdictJson.FormatNumber(percentPerDay)}%加处" };
         for (var day = due.AddDays(1); day <= asOf; day = day.AddDays(1))
         {
-            var left = fine.Yuan - payments.Where(payment => payment.On < day).Sum(payment => payment.Amount.Yuan);
-            if (left <= 0)
+            var unpaid = fine.Yuan - payments.Where(payment => payment.On < day).Sum(payment => payment.Amount.Yuan);
+            if (unpaid <= 0)
                 break;
             if (appeals.Any(appeal => day >= appeal.From && day <= appeal.Until))
                 continue;
             days++;
-            fee += left * percentPerDay / 100m;
+            fee += unpaid * percentPerDay / 100m;
         }
         var capped = fee > fine.Yuan;
         if (capped)

@@ -6,7 +6,7 @@ namespace Qingjian.Judgement.Deadlines;
 public static class Limitation
 {
     /// <summary>The key of the longer limit. For pollution or ecological harm it applies to acts that end on or after the first day of 生态环境法典.</summary>
-    private const string LongForHarm = "limitation_harm";
+    private const string HarmLimitKey = "limitation_harm";
 
     /// <summary>The key of the limit for an act that ended on a day.</summary>
     /// <param name="catalogue">The violation catalogue, whose code rows give the day from which the Code applies.</param>
@@ -15,7 +15,7 @@ public static class Limitation
     /// <param name="pollutes">环境污染、生态破坏等危害后果.</param>
     public static string KeyFor(CauseCatalogue catalogue, DateOnly actEnded, bool harmsLifeOrHealth, bool pollutes)
     {
-        var codeHolds = catalogue.All.Any(cause => cause is { Regime: "code", ValidFrom: not null } && actEnded >= cause.ValidFrom);
-        return harmsLifeOrHealth || (pollutes && codeHolds) ? LongForHarm : "limitation_general";
+        var codeInForce = catalogue.All.Any(cause => cause is { Regime: "code", ValidFrom: not null } && actEnded >= cause.ValidFrom);
+        return harmsLifeOrHealth || (pollutes && codeInForce) ? HarmLimitKey : "limitation_general";
     }
 }

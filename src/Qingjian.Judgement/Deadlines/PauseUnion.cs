@@ -4,7 +4,7 @@ namespace Qingjian.Judgement.Deadlines;
 internal static class PauseUnion
 {
     /// <summary>Disjoint intervals in order, from included, to excluded; nothing on or before the start day.</summary>
-    internal static List<(DateOnly From, DateOnly To)> Of(DateOnly start, IEnumerable<(DateOnly From, DateOnly To)> pauses)
+    internal static List<(DateOnly From, DateOnly To)> Merge(DateOnly start, IEnumerable<(DateOnly From, DateOnly To)> pauses)
     {
         var merged = new List<(DateOnly From, DateOnly To)>();
         var clipped = pauses

@@ -19,16 +19,16 @@ public sealed record CalendarYear(int Year, bool Provisional, Rule Source, IRead
     internal static CalendarYear Read(LawNode node, Rule rule)
     {
         if (!int.TryParse(rule.Id, NumberStyles.None, CultureInfo.InvariantCulture, out var year))
-            node.Fault("id", "应为年份");
+            node.AddFault("id", "应为年份");
         var provisional = node.OneOf("status", ("published", false), ("provisional", true));
         var special = new Dictionary<DateOnly, CalendarDay>();
         foreach (var item in node.Items("days"))
         {
             var day = item.Day("date");
             if (day.Year != year)
-                item.Fault("date", $"不在{year}年内");
+                item.AddFault("date", $"不在{year}年内");
             else if (!special.TryAdd(day, new CalendarDay(item.Flag("workday"), item.Text("name"), provisional)))
-                item.Fault("date", "重复");
+                item.AddFault("date", "重复");
         }
         return new(year, provisional, rule, special);
     }
@@ -38,7 +38,7 @@ public sealed record CalendarYear(int Year, bool Provisional, Rule Source, IRead
 internal sealed record ProvisionalCalendar(Rule Rule, IReadOnlyList<(int Month, int Day, string Name)> Fixed)
 {
     internal static ProvisionalCalendar Read(LawNode node, Rule rule) =>
-        new(rule, node.Items("fixed_days").Select(item => (item.Whole("month"), item.Whole("day"), item.Text("name"))).ToArray());
+        new(rule, node.Items("fixed_days").Select(item => (item.Integer("month"), item.Integer("day"), item.Text("name"))).ToArray());
 
     internal CalendarYear Build(int year) =>
         new(year, true, Rule, Fixed.ToDictionary(each => new DateOnly(year, each.Month, each.Day), each => new CalendarDay(false, each.Name, true)));
@@ -60,7 +60,7 @@ public sealed class WorkCalendar
     public bool Covers(int year) => years.ContainsKey(year);
 
     /// <summary>The day; null when its year is not loaded.</summary>
-    public CalendarDay? On(DateOnly day)
+    public CalendarDay? FindDay(DateOnly day)
     {
         if (!years.TryGetValue(day.Year, out var year))
             return null;
@@ -82,7 +82,7 @@ public sealed class WorkCalendar
         while (count > 0)
         {
             day = day.AddDays(1);
-            var found = On(day);
+            var found = FindDay(day);
             provisional |= found is null or { Provisional: true };
             if (found is null or { IsWorkday: true })
                 count--;

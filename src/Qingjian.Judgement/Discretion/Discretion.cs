@@ -110,13 +110,13 @@ public static class Discretion
     {
         if (table.Max <= 0 || table.Max < table.Min)
             return Refusal.Of("discretion-range", $"裁量表《{table.Rule.Title}》按法定幅度计算，请先选定有罚款上限的法律依据");
-        if (choices.Keys.FirstOrDefault(id => table.Factors.All(factor => factor.Id != id)) is { } strange)
-            return Refusal.OfField("discretion-factor", "choices", $"裁量表{table.Rule.Id}没有因素{strange}，请核对");
+        if (choices.Keys.FirstOrDefault(id => table.Factors.All(factor => factor.Id != id)) is { } unknownFactor)
+            return Refusal.OfField("discretion-factor", "choices", $"裁量表{table.Rule.Id}没有因素{unknownFactor}，请核对");
 
-        var percents = table.AddsPercents;
-        var range = table.OpenEnded ? $"法定幅度{Yuan(table.Min)}元以上" : $"法定幅度{Yuan(table.Min)}至{Yuan(table.Max)}元";
-        var start = $"，起点{Show(table.Start)}%{(table is { StartPercent: null, Model: "percent_sum" } ? "（法定最低额÷最高额）" : "")}";
-        List<string> lines = [percents ? range + start : range],
+        var addsPercents = table.AddsPercents;
+        var range = table.OpenEnded ? $"法定幅度{FormatYuan(table.Min)}元以上" : $"法定幅度{FormatYuan(table.Min)}至{FormatYuan(table.Max)}元";
+        var start = $"，起点{FormatNumber(table.Start)}%{(table is { StartPercent: null, Model: "percent_sum" } ? "（法定最低额÷最高额）" : "")}";
+        List<string> lines = [addsPercents ? range + start : range],
             rulings = [],
             unknown = [];
         if (table.ExampleOnly)
@@ -130,58 +130,58 @@ public static class Discretion
         foreach (var factor in table.Factors)
         {
             var chosen = choices.GetValueOrDefault(factor.Id) ?? [];
-            if (WrongChoice(table, factor, chosen) is { } wrong)
+            if (ValidateChoice(table, factor, chosen) is { } wrong)
                 return Refusal.OfField("discretion-option", "choices", wrong);
             if (table.Model == "bands")
-                band = BandOf(table, factor, chosen, unknown, lines);
+                band = SelectBand(table, factor, chosen, unknown, lines);
             else
-                weights[factor.Id.ToUpperInvariant()] = Weight(factor, chosen, percents, unknown, lines);
+                weights[factor.Id.ToUpperInvariant()] = WeighFactor(factor, chosen, addsPercents, unknown, lines);
         }
         if (unknown.Count > 0)
             rulings.Add("U10");
         if (
             !(
-                percents ? Summed(table, weights, lines)
-                : band is not null ? Middle(band, lines)
-                : table.Model == "interval" ? Middle(table, lines)
-                : Computed(table, weights, lines)
+                addsPercents ? ComputeBySum(table, weights, lines)
+                : band is not null ? ComputeMidpoint(band, lines)
+                : table.Model == "interval" ? ComputeMidpoint(table, lines)
+                : ComputeByFormula(table, weights, lines)
             ).Try(out var raw, out var why)
         )
             return why;
         var fine = Math.Clamp(raw, table.Min, table.Max);
         if (fine != raw)
-            lines.Add(raw < fine ? $"低于法定最低额，取{Yuan(fine)}元" : $"以法定最高额{Yuan(fine)}元为限");
-        var (final, discuss, refusal) = Adjust(table, fine, adjustment, lines, rulings);
+            lines.Add(raw < fine ? $"低于法定最低额，取{FormatYuan(fine)}元" : $"以法定最高额{FormatYuan(fine)}元为限");
+        var (final, needsDiscussion, refusal) = Adjust(table, fine, adjustment, lines, rulings);
         if (refusal is not null)
             return refusal;
         var row = band;
         band = band is null ? null : new(Math.Clamp(band.Min, table.Min, table.Max), Math.Clamp(band.Max!.Value, table.Min, table.Max));
-        var stays = adjustment is { Kind: AdjustmentKind.Heavier } or { Kind: AdjustmentKind.Lighter, Cut: null };
-        if (band is { Max: { } top } && stays && Math.Clamp(final, band.Min, top) is var held && held != final)
+        var staysInBand = adjustment is { Kind: AdjustmentKind.Heavier } or { Kind: AdjustmentKind.Lighter, Cut: null };
+        if (band is { Max: { } top } && staysInBand && Math.Clamp(final, band.Min, top) is var clamped && clamped != final)
         {
-            final = held;
-            lines.Add($"不出本档的罚款区间，取{Yuan(final)}元");
+            final = clamped;
+            lines.Add($"不出本档的罚款区间，取{FormatYuan(final)}元");
         }
         var (adjusted, mitigated) = (final, adjustment?.Kind == AdjustmentKind.Mitigated);
-        var whole = Whole(adjusted, mitigated ? 0 : table.Min, table.Max);
-        final = Rounded(table, adjusted, whole, mitigated, band);
-        var rounded = table.Rounding is { } rule ? $"{rule.InWords()}{(rule.Of(adjusted) == final ? "" : "且不超出适用的罚款幅度")}，为{Yuan(final)}元" : null;
+        var wholeYuan = RoundToYuan(adjusted, mitigated ? 0 : table.Min, table.Max);
+        final = ApplyRounding(table, adjusted, wholeYuan, mitigated, band);
+        var rounded = table.Rounding is { } rule ? $"{rule.InWords()}{(rule.Round(adjusted) == final ? "" : "且不超出适用的罚款幅度")}，为{FormatYuan(final)}元" : null;
         if (rounded is not null)
             lines.Add($"取整：{rounded}");
-        var sum = percents ? Math.Min(Sum(table, weights), table.CapPercent) : fine / table.Max * 100m;
-        var based = Whole(fine, table.Min, table.Max);
-        return new DiscretionResult(table, sum, new Money(based), new Money(final), discuss, unknown, lines, rulings)
+        var sum = addsPercents ? Math.Min(SumWeights(table, weights), table.CapPercent) : fine / table.Max * 100m;
+        var baseFine = RoundToYuan(fine, table.Min, table.Max);
+        return new DiscretionResult(table, sum, new Money(baseFine), new Money(final), needsDiscussion, unknown, lines, rulings)
         {
             Paragraph =
-                $"本案{range}。{Considered(table, choices, unknown)}按裁量表计算为{Yuan(based)}元{Adjusted(adjustment, whole)}"
+                $"本案{range}。{DescribeFactors(table, choices, unknown)}按裁量表计算为{FormatYuan(baseFine)}元{DescribeAdjustment(adjustment, wholeYuan)}"
                 + (rounded is null ? "。" : $"；{rounded}。"),
-            Steps = FineSteps.Of(table, choices, weights, row, adjustment, new(raw, fine, adjusted, final)),
+            Steps = FineSteps.BuildSteps(table, choices, weights, row, adjustment, new(raw, fine, adjusted, final)),
             Band = band,
             Cut = adjustment?.Kind == AdjustmentKind.Lighter ? adjustment.Cut : null,
         };
     }
 
-    private static string? WrongChoice(DiscretionTable table, DiscretionFactor factor, IReadOnlyList<string> chosen)
+    private static string? ValidateChoice(DiscretionTable table, DiscretionFactor factor, IReadOnlyList<string> chosen)
     {
         if (!chosen.Contains(DiscretionFactor.NotApplicable))
             return chosen.FirstOrDefault(id => factor.Options.All(option => option.Id != id)) is { } missing
@@ -193,24 +193,24 @@ public static class Discretion
     }
 
     // Applies the table's rounding rule within the statutory range and the chosen row. Rounding neither reduces a fine to zero nor undoes 减轻.
-    private static decimal Rounded(DiscretionTable table, decimal yuan, decimal whole, bool mitigated, FineRange? band)
+    private static decimal ApplyRounding(DiscretionTable table, decimal yuan, decimal wholeYuan, bool mitigated, FineRange? band)
     {
-        if (table.Rounding?.Of(yuan) is not { } rounded)
-            return whole;
+        if (table.Rounding?.Round(yuan) is not { } rounded)
+            return wholeYuan;
         var (min, max) =
             mitigated ? (0, table.Min)
             : band is { Max: { } top } && yuan >= band.Min ? (band.Min, top)
             : (table.Min, table.Max);
-        var held = Math.Clamp(rounded, min, max);
-        return held == 0 || (mitigated && held == table.Min) ? whole : held;
+        var clamped = Math.Clamp(rounded, min, max);
+        return clamped == 0 || (mitigated && clamped == table.Min) ? wholeYuan : clamped;
     }
 
-    private static decimal Sum(DiscretionTable table, Dictionary<string, decimal?> weights) => table.Start + (weights.Values.Sum() ?? 0);
+    private static decimal SumWeights(DiscretionTable table, Dictionary<string, decimal?> weights) => table.Start + (weights.Values.Sum() ?? 0);
 
     // Rounding must not carry a fine over an end of the range that is no whole yuan.
-    private static decimal Whole(decimal yuan, decimal min, decimal max) => Math.Clamp(Math.Round(yuan, 0, MidpointRounding.AwayFromZero), min, max);
+    private static decimal RoundToYuan(decimal yuan, decimal min, decimal max) => Math.Clamp(Math.Round(yuan, 0, MidpointRounding.AwayFromZero), min, max);
 
-    private static string Considered(DiscretionTable table, IReadOnlyDictionary<string, IReadOnlyList<string>> choices, List<string> unknown)
+    private static string DescribeFactors(DiscretionTable table, IReadOnlyDictionary<string, IReadOnlyList<string>> choices, List<string> unknown)
     {
         var known = (
             from factor in table.Factors
@@ -218,56 +218,56 @@ public static class Discretion
             where texts.Count > 0
             select $"{factor.Name}为“{string.Join('、', texts)}”"
         ).ToList();
-        var open = table.Factors.Where(factor => unknown.Contains(factor.Id)).Select(factor => factor.Name);
-        var apart = table
+        var unknownNames = table.Factors.Where(factor => unknown.Contains(factor.Id)).Select(factor => factor.Name);
+        var inapplicableNames = table
             .Factors.Where(factor => choices.GetValueOrDefault(factor.Id) is [DiscretionFactor.NotApplicable])
             .Select(factor => factor.Name)
             .ToList();
         return (known.Count > 0 ? $"经查，{string.Join('，', known)}。" : "")
-            + (apart.Count > 0 ? $"本案不涉及{string.Join('、', apart)}，不计入。" : "")
-            + (unknown.Count > 0 ? $"{string.Join('、', open)}未查明，按最轻档计。" : "");
+            + (inapplicableNames.Count > 0 ? $"本案不涉及{string.Join('、', inapplicableNames)}，不计入。" : "")
+            + (unknown.Count > 0 ? $"{string.Join('、', unknownNames)}未查明，按最轻档计。" : "");
     }
 
-    private static string Adjusted(Adjustment? adjustment, decimal final) =>
+    private static string DescribeAdjustment(Adjustment? adjustment, decimal final) =>
         adjustment?.Kind switch
         {
-            AdjustmentKind.Heavier => $"，从重后为{Yuan(final)}元",
-            AdjustmentKind.Lighter => $"，从轻后为{Yuan(final)}元",
-            AdjustmentKind.Mitigated => $"，减轻后为{Yuan(final)}元",
+            AdjustmentKind.Heavier => $"，从重后为{FormatYuan(final)}元",
+            AdjustmentKind.Lighter => $"，从轻后为{FormatYuan(final)}元",
+            AdjustmentKind.Mitigated => $"，减轻后为{FormatYuan(final)}元",
             _ => "",
         };
 
-    private static Outcome<decimal> Summed(DiscretionTable table, Dictionary<string, decimal?> weights, List<string> lines)
+    private static Outcome<decimal> ComputeBySum(DiscretionTable table, Dictionary<string, decimal?> weights, List<string> lines)
     {
-        var sum = Sum(table, weights);
+        var sum = SumWeights(table, weights);
         if (sum > table.CapPercent)
         {
-            lines.Add($"合计{Show(sum)}%，以{Show(table.CapPercent)}%为限");
+            lines.Add($"合计{FormatNumber(sum)}%，以{FormatNumber(table.CapPercent)}%为限");
             sum = table.CapPercent;
         }
         // A start such as a third is not exact, and without rounding would fall just below the minimum.
         var fine = Math.Round(table.Max * sum / 100m, 8);
-        lines.Add($"合计{Show(sum)}%，基础罚款 = {Show(sum)}% × {Yuan(table.Max)} = {Yuan(fine)}元");
+        lines.Add($"合计{FormatNumber(sum)}%，基础罚款 = {FormatNumber(sum)}% × {FormatYuan(table.Max)} = {FormatYuan(fine)}元");
         return fine;
     }
 
-    private static Outcome<decimal> Middle(DiscretionTable table, List<string> lines)
+    private static Outcome<decimal> ComputeMidpoint(DiscretionTable table, List<string> lines)
     {
         var fine = table.OpenEnded ? 2 * table.Min : (table.Min + table.Max) / 2;
         lines.Add(
-            table.OpenEnded ? $"一般情形为最低额的2倍，即{Yuan(fine)}元，从重不超过5倍" : $"一般情形取幅度的平均值{Yuan(fine)}元，从重不低于它，从轻低于它"
+            table.OpenEnded ? $"一般情形为最低额的2倍，即{FormatYuan(fine)}元，从重不超过5倍" : $"一般情形取幅度的平均值{FormatYuan(fine)}元，从重不低于它，从轻低于它"
         );
         return fine;
     }
 
-    private static Outcome<decimal> Middle(FineRange band, List<string> lines)
+    private static Outcome<decimal> ComputeMidpoint(FineRange band, List<string> lines)
     {
         var fine = (band.Min + band.Max!.Value) / 2;
-        lines.Add(band.Min == band.Max ? $"本档罚款为{Yuan(fine)}元" : $"一般情形取本档区间的平均值{Yuan(fine)}元，从重不低于它，从轻低于它");
+        lines.Add(band.Min == band.Max ? $"本档罚款为{FormatYuan(fine)}元" : $"一般情形取本档区间的平均值{FormatYuan(fine)}元，从重不低于它，从轻低于它");
         return fine;
     }
 
-    private static FineRange BandOf(DiscretionTable table, DiscretionFactor factor, IReadOnlyList<string> chosen, List<string> unknown, List<string> lines)
+    private static FineRange SelectBand(DiscretionTable table, DiscretionFactor factor, IReadOnlyList<string> chosen, List<string> unknown, List<string> lines)
     {
         var row = factor.Options.Where(option => chosen.Contains(option.Id)).MaxBy(option => option.Weight);
         if (row is null)
@@ -278,19 +278,19 @@ public static class Discretion
         return new(min, Math.Max(min, band.Most * table.BandUnit ?? table.Max));
     }
 
-    private static Outcome<decimal> Computed(DiscretionTable table, Dictionary<string, decimal?> weights, List<string> lines)
+    private static Outcome<decimal> ComputeByFormula(DiscretionTable table, Dictionary<string, decimal?> weights, List<string> lines)
     {
         if (table.Formula is not { } formula)
             return Refusal.Of("discretion-model", $"裁量表{table.Rule.Id}没有写明公式，请由人员按该表计算并记录");
         if (!FineFormula.Compute(formula, weights, table.Min, table.Max).Try(out var fine, out var why))
             return why;
-        lines.Add($"基础罚款 = {formula} = {Yuan(fine)}元（LOW、HIGH为法定最低额、最高额）");
+        lines.Add($"基础罚款 = {formula} = {FormatYuan(fine)}元（LOW、HIGH为法定最低额、最高额）");
         return fine;
     }
 
-    private static decimal? Weight(DiscretionFactor factor, IReadOnlyList<string> chosen, bool percents, List<string> unknown, List<string> lines)
+    private static decimal? WeighFactor(DiscretionFactor factor, IReadOnlyList<string> chosen, bool addsPercents, List<string> unknown, List<string> lines)
     {
-        var name = percents ? factor.Name : $"{factor.Id} {factor.Name}";
+        var name = addsPercents ? factor.Name : $"{factor.Id} {factor.Name}";
         if (chosen is [DiscretionFactor.NotApplicable])
         {
             lines.Add($"{name}：不涉及，不计入");
@@ -301,15 +301,15 @@ public static class Discretion
             if (!factor.Required)
                 return 0;
             unknown.Add(factor.Id);
-            lines.Add($"{name}：未选定，按最轻档“{factor.Mildest.Text}”计{Said(factor.Mildest.Weight)}");
+            lines.Add($"{name}：未选定，按最轻档“{factor.Mildest.Text}”计{FormatWeight(factor.Mildest.Weight)}");
             return factor.Mildest.Weight;
         }
         var options = factor.Options.Where(option => chosen.Contains(option.Id)).ToList();
         var weight = factor.Sums ? options.Sum(option => option.Weight) : options.Max(option => option.Weight);
-        lines.Add($"{name}：{string.Join('、', options.Select(option => option.Text))}，计{Said(weight)}");
+        lines.Add($"{name}：{string.Join('、', options.Select(option => option.Text))}，计{FormatWeight(weight)}");
         return weight;
 
-        string Said(decimal number) => percents ? $"{Show(number)}%" : Show(number);
+        string FormatWeight(decimal number) => addsPercents ? $"{FormatNumber(number)}%" : FormatNumber(number);
     }
 
     private static (decimal Final, bool Discuss, Refusal? Why) Adjust(
@@ -327,7 +327,7 @@ public static class Discretion
         if (adjustment.Percent is < 0 or > 100)
             return (0, false, Refusal.OfField("adjustment-percent", "percent", "调整幅度应在0至100%之间，请核对"));
         if (adjustment is { Kind: AdjustmentKind.Lighter, Cut: { } cut })
-            return CutBy(table, fine, adjustment.Percent, cut, lines);
+            return ApplyCut(table, fine, adjustment.Percent, cut, lines);
         var max = adjustment.Kind switch
         {
             AdjustmentKind.Heavier => table.HeavierMost,
@@ -335,11 +335,11 @@ public static class Discretion
             _ => table.MitigatedMost,
         };
         // Within an interval a person may adjust freely.
-        var discuss = adjustment.Percent > max && (!table.GivesInterval || adjustment.Kind == AdjustmentKind.Mitigated);
-        if (discuss)
+        var needsDiscussion = adjustment.Percent > max && (!table.GivesInterval || adjustment.Kind == AdjustmentKind.Mitigated);
+        if (needsDiscussion)
         {
             rulings.Add("U11");
-            lines.Add($"调整幅度{Show(adjustment.Percent)}%超出裁量表的{Show(max)}%，须经集体讨论并说明理由");
+            lines.Add($"调整幅度{FormatNumber(adjustment.Percent)}%超出裁量表的{FormatNumber(max)}%，须经集体讨论并说明理由");
         }
         switch (adjustment.Kind)
         {
@@ -348,44 +348,44 @@ public static class Discretion
                 rulings.Add("U6");
                 var heavier = fine + table.Max * adjustment.Percent / 100m;
                 lines.Add(
-                    $"从重：{Yuan(fine)} + {Yuan(table.Max)} × {Show(adjustment.Percent)}% = {Yuan(heavier)}元"
-                        + (heavier > table.Max ? $"，以法定最高额{Yuan(table.Max)}元为限" : "")
+                    $"从重：{FormatYuan(fine)} + {FormatYuan(table.Max)} × {FormatNumber(adjustment.Percent)}% = {FormatYuan(heavier)}元"
+                        + (heavier > table.Max ? $"，以法定最高额{FormatYuan(table.Max)}元为限" : "")
                 );
-                return (Math.Min(heavier, table.Max), discuss, null);
+                return (Math.Min(heavier, table.Max), needsDiscussion, null);
             }
             case AdjustmentKind.Lighter:
             {
                 var lighter = fine - table.Max * adjustment.Percent / 100m;
                 lines.Add(
-                    $"从轻：{Yuan(fine)} − {Yuan(table.Max)} × {Show(adjustment.Percent)}% = {Yuan(lighter)}元"
-                        + (lighter < table.Min ? $"，低于法定最低额，取{Yuan(table.Min)}元" : "")
+                    $"从轻：{FormatYuan(fine)} − {FormatYuan(table.Max)} × {FormatNumber(adjustment.Percent)}% = {FormatYuan(lighter)}元"
+                        + (lighter < table.Min ? $"，低于法定最低额，取{FormatYuan(table.Min)}元" : "")
                 );
-                return (Math.Max(lighter, table.Min), discuss, null);
+                return (Math.Max(lighter, table.Min), needsDiscussion, null);
             }
             default:
             {
                 rulings.Add("U6");
                 var mitigated = Math.Max(0, table.Min - table.Min * adjustment.Percent / 100m);
-                lines.Add($"减轻：法定最低额{Yuan(table.Min)} − {Yuan(table.Min)} × {Show(adjustment.Percent)}% = {Yuan(mitigated)}元");
-                return (mitigated, discuss, null);
+                lines.Add($"减轻：法定最低额{FormatYuan(table.Min)} − {FormatYuan(table.Min)} × {FormatNumber(adjustment.Percent)}% = {FormatYuan(mitigated)}元");
+                return (mitigated, needsDiscussion, null);
             }
         }
     }
 
-    private static (decimal Final, bool Discuss, Refusal? Why) CutBy(DiscretionTable table, decimal fine, decimal percent, FineCut cut, List<string> lines)
+    private static (decimal Final, bool Discuss, Refusal? Why) ApplyCut(DiscretionTable table, decimal fine, decimal percent, FineCut cut, List<string> lines)
     {
         if (percent < cut.Least || percent > cut.Most)
             return (
                 0,
                 false,
-                Refusal.OfField("adjustment-percent", "percent", $"所适用的清单事项规定降低{Show(cut.Least)}%至{Show(cut.Most)}%，请在此范围内填写")
+                Refusal.OfField("adjustment-percent", "percent", $"所适用的清单事项规定降低{FormatNumber(cut.Least)}%至{FormatNumber(cut.Most)}%，请在此范围内填写")
             );
         var lower = fine * (100 - percent) / 100m;
-        lines.Add($"从轻：{Yuan(fine)} ×（1 − {Show(percent)}%）= {Yuan(lower)}元" + (lower < table.Min ? $"，低于法定最低额，取{Yuan(table.Min)}元" : ""));
+        lines.Add($"从轻：{FormatYuan(fine)} ×（1 − {FormatNumber(percent)}%）= {FormatYuan(lower)}元" + (lower < table.Min ? $"，低于法定最低额，取{FormatYuan(table.Min)}元" : ""));
         return (Math.Max(lower, table.Min), false, null);
     }
 
-    private static string Show(decimal number) => VerdictJson.Plain(Math.Round(number, 4));
+    private static string FormatNumber(decimal number) => VerdictJson.FormatNumber(Math.Round(number, 4));
 
-    private static string Yuan(decimal yuan) => FineSteps.Yuan(yuan);
+    private static string FormatYuan(decimal yuan) => FineSteps.FormatYuan(yuan);
 }

@@ -25,7 +25,7 @@ public sealed record DiscretionOption(string Id, string Text, decimal Percent)
 public sealed record FineBand(decimal Least, decimal? Most, string Said)
 {
     /// <summary>Whether the whole band is within an article's statutory fine.</summary>
-    public bool Inside(StatutoryFine fine) => (Least == 0 || Least >= (fine.Min ?? 0)) && !((Most ?? Least) > fine.Max) && !(Most < fine.Min);
+    public bool IsWithin(StatutoryFine fine) => (Least == 0 || Least >= (fine.Min ?? 0)) && !((Most ?? Least) > fine.Max) && !(Most < fine.Min);
 }
 
 /// <summary>What a province's sheet says of the fine that it was written for.</summary>
@@ -56,10 +56,10 @@ public sealed record DiscretionFactor(string Id, string Name, string Circumstanc
     internal DiscretionOption Mildest => Options.MinBy(option => option.Weight)!;
 
     /// <summary>The grade that a value of a fact falls under; null if the factor does not use that fact, or no grade begins so low.</summary>
-    public DiscretionOption? GradeOf(KnownFact fact, decimal value) => Options.LastOrDefault(option => Least(option, fact) <= value);
+    public DiscretionOption? FindGrade(KnownFact fact, decimal value) => Options.LastOrDefault(option => GetLowerBound(option, fact) <= value);
 
     /// <summary>The least value of a fact that falls under a grade; null where the fact does not lead to it.</summary>
-    public decimal? Least(DiscretionOption option, KnownFact fact) =>
+    public decimal? GetLowerBound(DiscretionOption option, KnownFact fact) =>
         Facts.ToList().IndexOf(fact) is >= 0 and var at && at < option.From.Count ? option.From[at] : null;
 }
 
@@ -69,7 +69,7 @@ public sealed record DiscretionFactor(string Id, string Name, string Circumstanc
 /// <param name="Model">percent_sum, weight_sum, interval, bands or expression.</param>
 /// <param name="Causes">V-codes it serves.</param>
 /// <param name="Min">Statutory minimum in yuan.</param>
-/// <param name="Max">Statutory maximum in yuan; nought in a table that takes the range of each case, until <see cref="Within"/>.</param>
+/// <param name="Max">Statutory maximum in yuan; nought in a table that takes the range of each case, until <see cref="ForRange"/>.</param>
 /// <param name="StartPercent">Starting percent; null means minimum / maximum.</param>
 /// <param name="CapPercent">Cap on the sum.</param>
 /// <param name="Factors">The factors, in order.</param>
@@ -133,7 +133,7 @@ public sealed record DiscretionTable(
     public decimal Start => StartPercent ?? (Model == "weight_sum" || Max == 0 ? 0 : Min / Max * 100m);
 
     /// <summary>The table for the statutory range of one case. The ends are rounded inwards to the fen.</summary>
-    public DiscretionTable Within(FineRange range) =>
+    public DiscretionTable ForRange(FineRange range) =>
         this with
         {
             Min = Math.Round(range.Min, 2, MidpointRounding.ToPositiveInfinity),
@@ -144,15 +144,15 @@ public sealed record DiscretionTable(
     /// <summary>The table for one tier of an article; rows whose fines belong to another tier are left out.</summary>
     /// <param name="fine">The statutory fine of the tier.</param>
     /// <param name="counted">Its base in yuan, or the number of units.</param>
-    public DiscretionTable Under(StatutoryFine fine, decimal? counted)
+    public DiscretionTable ForTier(StatutoryFine fine, decimal? counted)
     {
-        if (fine.Range(counted) is not { } range)
+        if (fine.CalculateRange(counted) is not { } range)
             return this;
         if (Model != "bands")
-            return Within(range);
-        var one = fine with { Min = 1, Max = null, Least = null, Most = null };
-        var rows = Factors.Select(factor => factor with { Options = [.. factor.Options.Where(option => option.Band!.Inside(fine))] }).ToList();
-        return Within(range) with { BandUnit = one.Range(counted)!.Min, Factors = rows.Exists(factor => factor.Options.Count == 0) ? Factors : rows };
+            return ForRange(range);
+        var unitFine = fine with { Min = 1, Max = null, Least = null, Most = null };
+        var fittingFactors = Factors.Select(factor => factor with { Options = [.. factor.Options.Where(option => option.Band!.IsWithin(fine))] }).ToList();
+        return ForRange(range) with { BandUnit = unitFine.CalculateRange(counted)!.Min, Factors = fittingFactors.Exists(factor => factor.Options.Count == 0) ? Factors : fittingFactors };
     }
 
     /// <summary>A table from the bytes of a law file of the kind <c>discretion</c>; refused with the first fault.</summary>
@@ -170,10 +170,10 @@ public sealed record DiscretionTable(
         string[] models = ["percent_sum", "interval", "weight_sum", "expression", "bands"];
         var model = node.OneOf("model", models.Select(each => (each, each)).ToArray());
         if (model == "bands" && (node.Items("factors") is not [var only] || !only.Items("options").All(option => option.Part("band") is not null)))
-            node.Fault("factors", "分档幅度的表只有一个因素，每个档次都要有罚款区间");
+            node.AddFault("factors", "分档幅度的表只有一个因素，每个档次都要有罚款区间");
         var adjust = node.Part("adjustments");
         if (model == "percent_sum" && adjust is null)
-            node.Fault("adjustments", "缺少从重从轻减轻的幅度");
+            node.AddFault("adjustments", "缺少从重从轻减轻的幅度");
         return new(
             rule,
             node.Flag("example_only"),
@@ -183,7 +183,7 @@ public sealed record DiscretionTable(
             statutory?.Number("max") ?? 0,
             node.NumberOr("start_percent"),
             node.NumberOr("cap_percent") ?? 100m,
-            [.. node.Items("factors", required: model == "percent_sum").Select(Factor)],
+            [.. node.Items("factors", required: model == "percent_sum").Select(ReadFactor)],
             adjust?.Part("heavier")?.Number("max_percent_of_statutory_max") ?? 0,
             adjust?.Part("lighter")?.Number("max_percent_of_statutory_max") ?? 0,
             adjust?.Part("mitigated")?.Number("max_percent_of_statutory_min") ?? 0
@@ -193,7 +193,7 @@ public sealed record DiscretionTable(
             AllCauses = node.Flag("all_causes"),
             Element = node.TextOr("element"),
             NationalFactors = node.Flag("national_factors"),
-            WrittenFor = node.Part("written_for") is { } aim ? new(aim.TextOr("figures"), aim.NumberOr("most"), aim.Flag("of_persons")) : null,
+            WrittenFor = node.Part("written_for") is { } writtenFor ? new(writtenFor.TextOr("figures"), writtenFor.NumberOr("most"), writtenFor.Flag("of_persons")) : null,
             Formula = node.TextOr("formula"),
             // A published example has this field without <c>way</c>; there it only describes the rounding to whole yuan that every table does.
             Rounding = node.Part("rounding") is { } rounding && rounding.Has("way") ? FineRounding.Read(rounding) : null,
@@ -202,11 +202,11 @@ public sealed record DiscretionTable(
         };
     }
 
-    private static DiscretionFactor Factor(LawNode item)
+    private static DiscretionFactor ReadFactor(LawNode item)
     {
         var options = item.Items("options");
         if (options.Count == 0)
-            item.Fault("options", "至少要有一个档次");
+            item.AddFault("options", "至少要有一个档次");
         return new(
             item.Text("id"),
             item.Text("name_zh"),

@@ -20,7 +20,7 @@ public enum RoundingWay
 /// <param name="Unit">1, 10, 100, 1,000 or 10,000 yuan.</param>
 public sealed record FineRounding(RoundingWay Way, int Unit)
 {
-    private static readonly Dictionary<int, string> Units = new()
+    private static readonly Dictionary<int, string> UnitNames = new()
     {
         [1] = "元",
         [10] = "十元",
@@ -31,7 +31,7 @@ public sealed record FineRounding(RoundingWay Way, int Unit)
 
     /// <summary>Every rule that a table may have.</summary>
     public static IReadOnlyList<FineRounding> All { get; } =
-    [.. from way in Enum.GetValues<RoundingWay>() from unit in Units.Keys select new FineRounding(way, unit)];
+    [.. from way in Enum.GetValues<RoundingWay>() from unit in UnitNames.Keys select new FineRounding(way, unit)];
 
     /// <summary>The rule in Chinese, e.g. 向下取整到百元.</summary>
     public string InWords() =>
@@ -40,10 +40,10 @@ public sealed record FineRounding(RoundingWay Way, int Unit)
             RoundingWay.Down => "向下取整到",
             RoundingWay.Up => "向上取整到",
             _ => "四舍五入到",
-        } + Units.GetValueOrDefault(Unit, $"{Unit}元");
+        } + UnitNames.GetValueOrDefault(Unit, $"{Unit}元");
 
     /// <summary>The rounded amount, regardless of the statutory range.</summary>
-    public decimal Of(decimal yuan)
+    public decimal Round(decimal yuan)
     {
         // A third is not exact, and an amount that falls just short of a unit must not lose the whole unit.
         var units = Math.Round(yuan, 4) / Unit;
@@ -60,10 +60,10 @@ public sealed record FineRounding(RoundingWay Way, int Unit)
     {
         var rule = new FineRounding(
             node.OneOf("way", ("down", RoundingWay.Down), ("nearest", RoundingWay.Nearest), ("up", RoundingWay.Up)),
-            node.Whole("unit")
+            node.Integer("unit")
         );
-        if (!Units.ContainsKey(rule.Unit))
-            node.Fault("unit", "只能取整到1、10、100、1000或者10000元");
+        if (!UnitNames.ContainsKey(rule.Unit))
+            node.AddFault("unit", "只能取整到1、10、100、1000或者10000元");
         return rule;
     }
 }

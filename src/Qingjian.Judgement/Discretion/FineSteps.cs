@@ -6,8 +6,8 @@ namespace Qingjian.Judgement.Discretion;
 /// <summary>Writes a calculation as rows from which the party can work out the fine again.</summary>
 internal static class FineSteps
 {
-    private const string Least = "法定下限",
-        Most = "法定上限",
+    private const string MinLabel = "法定下限",
+        MaxLabel = "法定上限",
         Unchanged = "不变";
 
     /// <summary>The amounts in yuan that a calculation passes through.</summary>
@@ -23,7 +23,7 @@ internal static class FineSteps
     /// <param name="band">The fines of the chosen row, in a table of bands.</param>
     /// <param name="adjustment">A person's adjustment, if any.</param>
     /// <param name="amounts">The results of the calculation.</param>
-    public static List<FineStep> Of(
+    public static List<FineStep> BuildSteps(
         DiscretionTable table,
         IReadOnlyDictionary<string, IReadOnlyList<string>> choices,
         IReadOnlyDictionary<string, decimal?> weights,
@@ -33,33 +33,33 @@ internal static class FineSteps
     )
     {
         var sum = table.Start + (weights.Values.Sum() ?? 0);
-        var capped = sum > table.CapPercent ? $"为{Number(sum)}%，以{Number(table.CapPercent)}%为限" : "";
-        var held = Same(amounts.Raw, amounts.Fine)
+        var capNote = sum > table.CapPercent ? $"为{FormatNumber(sum)}%，以{FormatNumber(table.CapPercent)}%为限" : "";
+        var clampNote = IsSameToFen(amounts.Raw, amounts.Fine)
             ? ""
-            : $" = {Yuan(amounts.Raw)}，{(amounts.Raw < amounts.Fine ? $"低于{Least}，按下限计" : $"高于{Most}，按上限计")}";
-        List<FineStep> steps = [new(Least, "", Yuan(table.Min)), new(Most, "", table.OpenEnded ? "未规定" : Yuan(table.Max))];
+            : $" = {FormatYuan(amounts.Raw)}，{(amounts.Raw < amounts.Fine ? $"低于{MinLabel}，按下限计" : $"高于{MaxLabel}，按上限计")}";
+        List<FineStep> steps = [new(MinLabel, "", FormatYuan(table.Min)), new(MaxLabel, "", table.OpenEnded ? "未规定" : FormatYuan(table.Max))];
         if (table.AddsPercents)
-            steps.Add(new("起点", table is { StartPercent: null, Model: "percent_sum" } ? $"{Least} ÷ {Most}" : "裁量基准规定", $"{Number(table.Start)}%"));
-        steps.AddRange(table.Factors.Select(factor => Factor(table, factor, choices.GetValueOrDefault(factor.Id) ?? [], weights)));
+            steps.Add(new("起点", table is { StartPercent: null, Model: "percent_sum" } ? $"{MinLabel} ÷ {MaxLabel}" : "裁量基准规定", $"{FormatNumber(table.Start)}%"));
+        steps.AddRange(table.Factors.Select(factor => BuildFactorStep(table, factor, choices.GetValueOrDefault(factor.Id) ?? [], weights)));
         if (table.AddsPercents)
-            steps.Add(new("合计", $"起点与各项情节相加{capped}", $"{Number(Math.Min(sum, table.CapPercent))}%"));
+            steps.Add(new("合计", $"起点与各项情节相加{capNote}", $"{FormatNumber(Math.Min(sum, table.CapPercent))}%"));
         return
         [
             .. steps,
-            new("按基准算得", Formula(table, weights, band, Math.Min(sum, table.CapPercent)) + held, Yuan(amounts.Fine)),
-            Adjusted(table, adjustment, amounts),
-            Rounded(table.Rounding ?? new(RoundingWay.Nearest, 1), amounts),
-            new("罚款", "", Yuan(amounts.Final)),
+            new("按基准算得", DescribeFormula(table, weights, band, Math.Min(sum, table.CapPercent)) + clampNote, FormatYuan(amounts.Fine)),
+            BuildAdjustmentStep(table, adjustment, amounts),
+            BuildRoundingStep(table.Rounding ?? new(RoundingWay.Nearest, 1), amounts),
+            new("罚款", "", FormatYuan(amounts.Final)),
         ];
     }
 
     /// <summary>An amount as the rows and the lines of a calculation write it.</summary>
-    public static string Yuan(decimal yuan) => yuan.ToString("#,0.##", CultureInfo.InvariantCulture);
+    public static string FormatYuan(decimal yuan) => yuan.ToString("#,0.##", CultureInfo.InvariantCulture);
 
     /// <summary>Six decimal places of a percentage keep a fine of 100 million accurate to the yuan.</summary>
-    public static string Number(decimal number) => number.ToString("#,0.######", CultureInfo.InvariantCulture);
+    public static string FormatNumber(decimal number) => number.ToString("#,0.######", CultureInfo.InvariantCulture);
 
-    private static FineStep Factor(DiscretionTable table, DiscretionFactor factor, IReadOnlyList<string> chosen, IReadOnlyDictionary<string, decimal?> weights)
+    private static FineStep BuildFactorStep(DiscretionTable table, DiscretionFactor factor, IReadOnlyList<string> chosen, IReadOnlyDictionary<string, decimal?> weights)
     {
         var options = factor.Options.Where(option => chosen.Contains(option.Id)).ToList();
         var (weight, heaviest) = (weights.GetValueOrDefault(factor.Id.ToUpperInvariant()), options.MaxBy(option => option.Weight) ?? factor.Mildest);
@@ -69,44 +69,44 @@ internal static class FineSteps
             : options.Count > 0 ? heaviest.Text
             : factor.Required ? $"未查明，按最轻档“{heaviest.Text}”计"
             : "未认定";
-        var value = heaviest.Band?.Said ?? (weight is { } counted ? Number(counted) + (table.AddsPercents ? "%" : "") : "不计入");
+        var value = heaviest.Band?.Said ?? (weight is { } counted ? FormatNumber(counted) + (table.AddsPercents ? "%" : "") : "不计入");
         return new(table.Model == "expression" ? $"{factor.Id} {factor.Name}" : factor.Name, grade, value) { FactorId = factor.Id };
     }
 
-    private static string Formula(DiscretionTable table, IReadOnlyDictionary<string, decimal?> weights, FineRange? band, decimal sum) =>
-        table.AddsPercents ? $"{Most} × 合计 = {Yuan(table.Max)} × {Number(sum)}%"
-        : band is { Max: { } top } ? (band.Min == top ? "本档规定的数额" : $"本档区间的平均值 = ({Yuan(band.Min)} + {Yuan(top)}) ÷ 2")
-        : table.Model != "interval" ? FormulaText.Of(table.Formula!, weights, table.Min, table.Max)
-        : table.OpenEnded ? $"{Least} × 2 = {Yuan(table.Min)} × 2"
-        : $"法定幅度的平均值 = ({Yuan(table.Min)} + {Yuan(table.Max)}) ÷ 2";
+    private static string DescribeFormula(DiscretionTable table, IReadOnlyDictionary<string, decimal?> weights, FineRange? band, decimal sum) =>
+        table.AddsPercents ? $"{MaxLabel} × 合计 = {FormatYuan(table.Max)} × {FormatNumber(sum)}%"
+        : band is { Max: { } top } ? (band.Min == top ? "本档规定的数额" : $"本档区间的平均值 = ({FormatYuan(band.Min)} + {FormatYuan(top)}) ÷ 2")
+        : table.Model != "interval" ? FormulaText.Format(table.Formula!, weights, table.Min, table.Max)
+        : table.OpenEnded ? $"{MinLabel} × 2 = {FormatYuan(table.Min)} × 2"
+        : $"法定幅度的平均值 = ({FormatYuan(table.Min)} + {FormatYuan(table.Max)}) ÷ 2";
 
-    private static FineStep Adjusted(DiscretionTable table, Adjustment? adjustment, Amounts amounts)
+    private static FineStep BuildAdjustmentStep(DiscretionTable table, Adjustment? adjustment, Amounts amounts)
     {
         if (adjustment is null or { Kind: AdjustmentKind.None })
             return new("从重、从轻、减轻", "无", Unchanged);
-        var (percent, share) = ($"{Number(adjustment.Percent)}%", adjustment.Percent / 100m);
-        var (name, said, free) = adjustment switch
+        var (percent, share) = ($"{FormatNumber(adjustment.Percent)}%", adjustment.Percent / 100m);
+        var (name, calculation, unclamped) = adjustment switch
         {
-            { Kind: AdjustmentKind.Heavier } => ("从重", $"加{Yuan(table.Max)} × {percent}", amounts.Fine + table.Max * share),
-            { Kind: AdjustmentKind.Lighter, Cut: null } => ("从轻", $"减{Yuan(table.Max)} × {percent}", amounts.Fine - table.Max * share),
-            { Kind: AdjustmentKind.Lighter } => ("从轻", $"减{Yuan(amounts.Fine)} × {percent}", amounts.Fine * (1 - share)),
-            _ => ("减轻", $"减至{Least} × (1 - {percent}) = {Yuan(amounts.Adjusted)}", amounts.Adjusted),
+            { Kind: AdjustmentKind.Heavier } => ("从重", $"加{FormatYuan(table.Max)} × {percent}", amounts.Fine + table.Max * share),
+            { Kind: AdjustmentKind.Lighter, Cut: null } => ("从轻", $"减{FormatYuan(table.Max)} × {percent}", amounts.Fine - table.Max * share),
+            { Kind: AdjustmentKind.Lighter } => ("从轻", $"减{FormatYuan(amounts.Fine)} × {percent}", amounts.Fine * (1 - share)),
+            _ => ("减轻", $"减至{MinLabel} × (1 - {percent}) = {FormatYuan(amounts.Adjusted)}", amounts.Adjusted),
         };
-        var end =
-            Same(free, amounts.Adjusted) ? ""
-            : amounts.Adjusted == table.Min ? $"，以{Least}为限"
-            : amounts.Adjusted == table.Max && !table.OpenEnded ? $"，以{Most}为限"
+        var limitNote =
+            IsSameToFen(unclamped, amounts.Adjusted) ? ""
+            : amounts.Adjusted == table.Min ? $"，以{MinLabel}为限"
+            : amounts.Adjusted == table.Max && !table.OpenEnded ? $"，以{MaxLabel}为限"
             : "，以基准规定的区间为限";
-        return new(name, said + end, Change(amounts.Fine, amounts.Adjusted));
+        return new(name, calculation + limitNote, FormatChange(amounts.Fine, amounts.Adjusted));
     }
 
-    private static FineStep Rounded(FineRounding rule, Amounts amounts) =>
-        new("取整", rule.InWords() + (rule.Of(amounts.Adjusted) == amounts.Final ? "" : "，但不超出适用的罚款幅度"), Change(amounts.Adjusted, amounts.Final));
+    private static FineStep BuildRoundingStep(FineRounding rule, Amounts amounts) =>
+        new("取整", rule.InWords() + (rule.Round(amounts.Adjusted) == amounts.Final ? "" : "，但不超出适用的罚款幅度"), FormatChange(amounts.Adjusted, amounts.Final));
 
     // The rows show fen, and their changes have to add up as they are shown.
-    private static string Change(decimal from, decimal to) => Same(from, to) ? Unchanged : $"{(to > from ? "+" : "")}{Yuan(Fen(to) - Fen(from))}";
+    private static string FormatChange(decimal from, decimal to) => IsSameToFen(from, to) ? Unchanged : $"{(to > from ? "+" : "")}{FormatYuan(RoundToFen(to) - RoundToFen(from))}";
 
-    private static bool Same(decimal one, decimal other) => Fen(one) == Fen(other);
+    private static bool IsSameToFen(decimal one, decimal other) => RoundToFen(one) == RoundToFen(other);
 
-    private static decimal Fen(decimal yuan) => Math.Round(yuan, 2, MidpointRounding.AwayFromZero);
+    private static decimal RoundToFen(decimal yuan) => Math.Round(yuan, 2, MidpointRounding.AwayFromZero);
 }

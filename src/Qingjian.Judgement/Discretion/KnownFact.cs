@@ -51,14 +51,14 @@ public enum KnownFact
 public static class KnownFacts
 {
     /// <summary>Its word in law files, e.g. <c>gas_flow</c>.</summary>
-    public static string Word(this KnownFact fact) => JsonNamingPolicy.SnakeCaseLower.ConvertName(fact.ToString());
+    public static string ToLawWord(this KnownFact fact) => JsonNamingPolicy.SnakeCaseLower.ConvertName(fact.ToString());
 
     internal static KnownFact Read(LawNode node, string field, string word)
     {
         foreach (var fact in Enum.GetValues<KnownFact>())
-            if (fact.Word() == word)
+            if (fact.ToLawWord() == word)
                 return fact;
-        node.Fault(field, $"“{word}”不在可取值（{string.Join("、", Enum.GetValues<KnownFact>().Select(Word))}）之内");
+        node.AddFault(field, $"“{word}”不在可取值（{string.Join("、", Enum.GetValues<KnownFact>().Select(ToLawWord))}）之内");
         return default;
     }
 }

@@ -54,7 +54,7 @@ public sealed record LeniencyItem(
     public FineCut? Cut { get; init; }
 
     /// <summary>True when it is for this V-code.</summary>
-    public bool Serves(string cause) => Causes.Count == 0 || Causes.Contains(cause);
+    public bool AppliesTo(string cause) => Causes.Count == 0 || Causes.Contains(cause);
 }
 
 /// <summary>A list of cases of no, lighter or mitigated penalty, or of no coercion.</summary>
@@ -63,7 +63,7 @@ public sealed record LeniencyItem(
 /// <param name="Items">Its items.</param>
 public sealed record LeniencyList(Rule Rule, string Province, IReadOnlyList<LeniencyItem> Items)
 {
-    private static readonly Dictionary<string, LeniencyKind> Words = new()
+    private static readonly Dictionary<string, LeniencyKind> KindsByWord = new()
     {
         ["shall"] = LeniencyKind.Shall,
         ["may"] = LeniencyKind.May,
@@ -81,39 +81,39 @@ public sealed record LeniencyList(Rule Rule, string Province, IReadOnlyList<Leni
             : Refusal.Of("law-file", $"规则文件 {file.Path} 不是事项清单");
     }
 
-    internal static LeniencyList Read(LawNode node, Rule rule) => new(rule, node.TextOr("province") ?? "", [.. node.Items("items").Select(Item)]);
+    internal static LeniencyList Read(LawNode node, Rule rule) => new(rule, node.TextOr("province") ?? "", [.. node.Items("items").Select(ReadItem)]);
 
-    private static LeniencyItem Item(LawNode item)
+    private static LeniencyItem ReadItem(LawNode item)
     {
         var kinds = item.Texts("effects");
-        if (kinds.Count == 0 || !kinds.All(Words.ContainsKey))
-            item.Fault("effects", $"应为{string.Join("、", Words.Keys)}中的一项或者几项");
+        if (kinds.Count == 0 || !kinds.All(KindsByWord.ContainsKey))
+            item.AddFault("effects", $"应为{string.Join("、", KindsByWord.Keys)}中的一项或者几项");
         if (item.Items("conditions", required: false).Count == 0)
-            item.Fault("conditions", "至少要有一项条件");
+            item.AddFault("conditions", "至少要有一项条件");
         return new(
             item.Text("id"),
             item.Text("name_zh"),
-            [.. kinds.Where(Words.ContainsKey).Select(word => Words[word])],
+            [.. kinds.Where(KindsByWord.ContainsKey).Select(word => KindsByWord[word])],
             item.Text("article"),
             item.Texts("violation_codes"),
-            [.. item.Items("conditions", required: false).Select(Condition)]
+            [.. item.Items("conditions", required: false).Select(ReadCondition)]
         )
         {
-            Cut = CutOf(item, kinds),
+            Cut = ReadCut(item, kinds),
         };
     }
 
-    private static FineCut? CutOf(LawNode item, IReadOnlyList<string> kinds)
+    private static FineCut? ReadCut(LawNode item, IReadOnlyList<string> kinds)
     {
         if (item.Part("lowers_percent") is not { } part)
             return null;
         var cut = new FineCut(part.Number("least"), part.Number("most"));
         if (cut.Least <= 0 || cut.Most < cut.Least || cut.Most > 100 || !kinds.Contains("lighter"))
-            item.Fault("lowers_percent", "只用于从轻（lighter）的事项，并且应为 0 < least ≤ most ≤ 100");
+            item.AddFault("lowers_percent", "只用于从轻（lighter）的事项，并且应为 0 < least ≤ most ≤ 100");
         return cut;
     }
 
-    private static LeniencyCondition Condition(LawNode node) =>
+    private static LeniencyCondition ReadCondition(LawNode node) =>
         node.TextOr("known_fact") is { } fact
             ? new(node.Text("id"), node.Text("text_zh"), node.Text("proof_zh"), KnownFacts.Read(node, "known_fact", fact), node.Number("holds_up_to"))
             : new(node.Text("id"), node.Text("text_zh"), node.Text("proof_zh"), null, 0);

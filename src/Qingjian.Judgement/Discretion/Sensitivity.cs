@@ -20,11 +20,11 @@ public static class Sensitivity
     /// <param name="table">The table.</param>
     /// <param name="choices">As for <see cref="Discretion.Suggest"/>.</param>
     /// <param name="adjustment">A person's adjustment, if any.</param>
-    public static IReadOnlyList<Sway> Of(DiscretionTable table, IReadOnlyDictionary<string, IReadOnlyList<string>> choices, Adjustment? adjustment = null)
+    public static IReadOnlyList<Sway> Analyse(DiscretionTable table, IReadOnlyDictionary<string, IReadOnlyList<string>> choices, Adjustment? adjustment = null)
     {
-        return [.. table.Factors.Select(factor => new Sway(factor.Id, factor.Name, [.. Steps(factor)]))];
+        return [.. table.Factors.Select(factor => new Sway(factor.Id, factor.Name, [.. ListSteps(factor)]))];
 
-        IEnumerable<SwayStep> Steps(DiscretionFactor factor)
+        IEnumerable<SwayStep> ListSteps(DiscretionFactor factor)
         {
             var chosen = choices.GetValueOrDefault(factor.Id) is { Count: > 0 } some ? some : [factor.Mildest.Id];
             foreach (var option in factor.Options)

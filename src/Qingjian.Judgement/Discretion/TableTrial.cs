@@ -26,12 +26,12 @@ public sealed record TestVector(FineRange? Range, IReadOnlyDictionary<string, st
 /// <summary>The tests that a table must pass before any fine is based on it.</summary>
 public static class TableTrial
 {
-    private static readonly FineRange Usual = new(100_000, 1_000_000);
+    private static readonly FineRange TrialRange = new(100_000, 1_000_000);
 
     /// <summary>The calculation of one vector, or why there is none.</summary>
     public static Outcome<DiscretionResult> Run(DiscretionTable table, TestVector vector) =>
         Discretion.Suggest(
-            vector.Range is { } range ? table.Within(range) : table,
+            vector.Range is { } range ? table.ForRange(range) : table,
             vector.Choices.ToDictionary(each => each.Key, each => (IReadOnlyList<string>)[each.Value]),
             new Adjustment(vector.Adjustment, vector.Percent, "测试向量")
         );
@@ -41,15 +41,15 @@ public static class TableTrial
     /// their gravest and at 30 mixed choices: every step must be computable, and none may lower the fine. A fine must also come out where a
     /// factor does not apply.
     /// </summary>
-    public static string? Flaw(DiscretionTable table)
+    public static string? FindFlaw(DiscretionTable table)
     {
-        var fitted = table.Within(Usual);
+        var fitted = table.ForRange(TrialRange);
         for (var round = 0; round < 32; round++)
         {
-            var choices = fitted.Factors.Index().ToDictionary(each => each.Item.Id, each => (IReadOnlyList<string>)[Pick(each.Item, each.Index, round).Id]);
+            var choices = fitted.Factors.Index().ToDictionary(each => each.Item.Id, each => (IReadOnlyList<string>)[PickGrade(each.Item, each.Index, round).Id]);
             if (!Discretion.Suggest(fitted, choices).Try(out _, out var why))
                 return why.Message;
-            foreach (var (factor, sway) in fitted.Factors.Zip(Sensitivity.Of(fitted, choices)))
+            foreach (var (factor, sway) in fitted.Factors.Zip(Sensitivity.Analyse(fitted, choices)))
             {
                 if (sway.Steps.Count < factor.Options.Count)
                     return $"因素“{factor.Name}”的某些档次算不出罚款，请检查公式是否会除以零。";
@@ -65,11 +65,11 @@ public static class TableTrial
     }
 
     // Picks the same mixed choices on every run, so that a table is never accepted today and refused tomorrow.
-    private static DiscretionOption Pick(DiscretionFactor factor, int place, int round) =>
+    private static DiscretionOption PickGrade(DiscretionFactor factor, int factorIndex, int round) =>
         round switch
         {
             0 => factor.Options[0],
             1 => factor.Options[^1],
-            _ => factor.Options[(int)((round * 31L + place) * 2654435761L / 65536 % factor.Options.Count)],
+            _ => factor.Options[(int)((round * 31L + factorIndex) * 2654435761L / 65536 % factor.Options.Count)],
         };
 }

@@ -51,33 +51,33 @@ public static class AssessControl
     /// <param name="used">The energy used in the hours of the order on this day.</param>
     /// <param name="hours">Hours of the day under the order, above 0, at most 24.</param>
     /// <param name="rule">The rule in force.</param>
-    public static ControlFinding Day(ControlMeasure measure, decimal limit, decimal? baseline, Energy used, decimal hours, ElectricityRule rule)
+    public static ControlFinding AssessDay(ControlMeasure measure, decimal limit, decimal? baseline, Energy used, decimal hours, ElectricityRule rule)
     {
-        var silent = used is { Kwh: 0, Covered: 0 };
-        if (baseline is not { } whole || whole <= 0)
-            return new(ControlResult.NoBaseline, null, $"{(silent ? "没有用电数据" : $"用电{Show(used.Kwh)}千瓦时")}；此前正常生产日不足，没有基准，不作认定");
-        var usual = whole * hours / 24m;
-        var allowed = decimal.Round(measure == ControlMeasure.Stop ? rule.StopShare * usual : (limit + rule.LimitTolerance) * usual, 1);
+        var hasNoData = used is { Kwh: 0, Covered: 0 };
+        if (baseline is not { } dailyBaseline || dailyBaseline <= 0)
+            return new(ControlResult.NoBaseline, null, $"{(hasNoData ? "没有用电数据" : $"用电{FormatNumber(used.Kwh)}千瓦时")}；此前正常生产日不足，没有基准，不作认定");
+        var baselineForHours = dailyBaseline * hours / 24m;
+        var allowed = decimal.Round(measure == ControlMeasure.Stop ? rule.StopShare * baselineForHours : (limit + rule.LimitTolerance) * baselineForHours, 1);
         var demand =
             measure == ControlMeasure.Stop
-                ? $"停产，允许不超过基准的{Percent(rule.StopShare)}"
-                : $"限产至{Percent(limit)}，另允许{Percent(rule.LimitTolerance)}误差";
-        var within = hours < 24 ? $"{hours:0.#}小时内" : "当日";
-        if (silent)
-            return new(ControlResult.Insufficient, allowed, $"{within}没有用电数据；{demand}（{Show(allowed)}千瓦时）；不作认定");
-        var say = $"{within}用电{Show(used.Kwh)}千瓦时，为基准{Show(usual)}千瓦时的{Percent(used.Kwh / usual)}；{demand}（{Show(allowed)}千瓦时）";
+                ? $"停产，允许不超过基准的{FormatPercent(rule.StopShare)}"
+                : $"限产至{FormatPercent(limit)}，另允许{FormatPercent(rule.LimitTolerance)}误差";
+        var periodText = hours < 24 ? $"{hours:0.#}小时内" : "当日";
+        if (hasNoData)
+            return new(ControlResult.Insufficient, allowed, $"{periodText}没有用电数据；{demand}（{FormatNumber(allowed)}千瓦时）；不作认定");
+        var explanation = $"{periodText}用电{FormatNumber(used.Kwh)}千瓦时，为基准{FormatNumber(baselineForHours)}千瓦时的{FormatPercent(used.Kwh / baselineForHours)}；{demand}（{FormatNumber(allowed)}千瓦时）";
         if (used.Kwh <= allowed)
             return used.Covered < rule.CoveredShare
-                ? new(ControlResult.Insufficient, allowed, $"{say}；数据只覆盖{Percent(used.Covered)}，不作认定")
-                : new(ControlResult.Executed, allowed, $"{say}，已执行");
-        var reduced = usual > allowed ? (usual - used.Kwh) / (usual - allowed) : 0;
+                ? new(ControlResult.Insufficient, allowed, $"{explanation}；数据只覆盖{FormatPercent(used.Covered)}，不作认定")
+                : new(ControlResult.Executed, allowed, $"{explanation}，已执行");
+        var reduced = baselineForHours > allowed ? (baselineForHours - used.Kwh) / (baselineForHours - allowed) : 0;
         return reduced >= rule.PartlyShare
-            ? new(ControlResult.Partly, allowed, $"{say}，完成应压减量的{Percent(reduced)}，部分执行")
-            : new(ControlResult.NotExecuted, allowed, $"{say}，{(reduced > 0 ? $"只完成应压减量的{Percent(reduced)}" : "没有压减")}，未执行");
+            ? new(ControlResult.Partly, allowed, $"{explanation}，完成应压减量的{FormatPercent(reduced)}，部分执行")
+            : new(ControlResult.NotExecuted, allowed, $"{explanation}，{(reduced > 0 ? $"只完成应压减量的{FormatPercent(reduced)}" : "没有压减")}，未执行");
     }
 
     /// <summary>The whole order, from its days; null while no day can be assessed.</summary>
-    public static ControlResult? Whole(IEnumerable<ControlResult> days)
+    public static ControlResult? AssessOrder(IEnumerable<ControlResult> days)
     {
         var decided = days.Where(day => day is ControlResult.Executed or ControlResult.Partly or ControlResult.NotExecuted).Distinct().ToList();
         return decided.Count switch
@@ -88,7 +88,7 @@ public static class AssessControl
         };
     }
 
-    private static string Show(decimal number) => number.ToString("0.#", CultureInfo.InvariantCulture);
+    private static string FormatNumber(decimal number) => number.ToString("0.#", CultureInfo.InvariantCulture);
 
-    private static string Percent(decimal share) => $"{(share * 100).ToString("0.#", CultureInfo.InvariantCulture)}%";
+    private static string FormatPercent(decimal share) => $"{(share * 100).ToString("0.#", CultureInfo.InvariantCulture)}%";
 }

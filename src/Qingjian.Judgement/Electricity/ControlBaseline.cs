@@ -19,16 +19,16 @@ public sealed record ControlBaseline(decimal Kwh, IReadOnlyList<DayEnergy> Days)
     /// <param name="first">First day of the order.</param>
     /// <param name="controlled">Days under another order, which do not count as normal days.</param>
     /// <param name="rule">In force on the first day.</param>
-    public static ControlBaseline? Before(IEnumerable<DayEnergy> days, DateOnly first, IReadOnlySet<DateOnly> controlled, ElectricityRule rule)
+    public static ControlBaseline? Calculate(IEnumerable<DayEnergy> days, DateOnly first, IReadOnlySet<DateOnly> controlled, ElectricityRule rule)
     {
-        var known = days.Where(day =>
+        var candidates = days.Where(day =>
                 day.Day < first && day.Day >= first.AddDays(-rule.LookBackDays) && day.Covered >= rule.CoveredShare && !controlled.Contains(day.Day)
             )
             .ToList();
-        if (known.Count == 0)
+        if (candidates.Count == 0)
             return null;
-        var median = FindPatterns.Median([.. known.Select(day => day.Kwh)]);
-        var normal = known
+        var median = FindPatterns.Median([.. candidates.Select(day => day.Kwh)]);
+        var normal = candidates
             .Where(day => day.Kwh > 0 && day.Kwh >= rule.NormalShare * median)
             .OrderByDescending(day => day.Day)
             .Take(rule.BaselineDays)

@@ -44,20 +44,20 @@ public sealed record ElectricityRule(
             rule,
             node.Number("off_share"),
             node.Number("idle_share"),
-            TimeSpan.FromMinutes(node.Whole("hysteresis_minutes")),
-            TimeSpan.FromMinutes(node.Whole("holds_minutes")),
-            TimeSpan.FromMinutes(node.Whole("unsynchronised_minutes")),
-            node.Whole("baseline_days"),
-            node.Whole("baseline_least_days"),
-            node.Whole("look_back_days"),
+            TimeSpan.FromMinutes(node.Integer("hysteresis_minutes")),
+            TimeSpan.FromMinutes(node.Integer("holds_minutes")),
+            TimeSpan.FromMinutes(node.Integer("unsynchronised_minutes")),
+            node.Integer("baseline_days"),
+            node.Integer("baseline_least_days"),
+            node.Integer("look_back_days"),
             node.Number("normal_share"),
             node.Number("covered_share"),
             node.Number("stop_share"),
             node.Number("limit_tolerance"),
             node.Number("partly_share"),
-            node.Whole("clue_again_days")
+            node.Integer("clue_again_days")
         )
         {
-            LongestOrderDays = node.WholeOr("longest_order_days"),
+            LongestOrderDays = node.IntegerOr("longest_order_days"),
         };
 }

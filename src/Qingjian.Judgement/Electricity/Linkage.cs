@@ -46,7 +46,7 @@ public static class Linkage
     /// <param name="lead">How long before production treatment must run; zero for no demand.</param>
     /// <param name="lag">How long after production it must go on; zero for no demand.</param>
     /// <param name="rule">The rule in force.</param>
-    public static IReadOnlyList<LinkageFinding> Findings(
+    public static IReadOnlyList<LinkageFinding> FindFaults(
         IReadOnlyList<IReadOnlyList<MeterSpan>> production,
         IReadOnlyList<IReadOnlyList<MeterSpan>> treatment,
         LinkageRelation relation,
@@ -57,20 +57,20 @@ public static class Linkage
     {
         if (production.Count == 0 || treatment.Count == 0)
             return [];
-        var runs = Combine(production, LinkageRelation.Any);
-        var treats = Combine(treatment, relation);
+        var productionSpans = Combine(production, LinkageRelation.Any);
+        var treatmentSpans = Combine(treatment, relation);
         var found = new List<LinkageFinding>();
-        foreach (var (from, to) in Overlaps(runs, treats))
+        foreach (var (from, to) in FindUntreatedSpans(productionSpans, treatmentSpans))
             if (to - from >= rule.Unsynchronised)
                 found.Add(new(LinkageFault.During, from, to));
-        for (var i = 0; i < runs.Count; i++)
+        for (var i = 0; i < productionSpans.Count; i++)
         {
-            if (runs[i].State != MeterState.Running)
+            if (productionSpans[i].State != MeterState.Running)
                 continue;
             // A start or an end next to a data gap is not known to be a real start or end.
-            if (lead > TimeSpan.Zero && i > 0 && Stands(runs[i - 1]) && Missing(treats, runs[i].From - lead, runs[i].From) is { } late)
+            if (lead > TimeSpan.Zero && i > 0 && IsStopped(productionSpans[i - 1]) && FindTreatmentGap(treatmentSpans, productionSpans[i].From - lead, productionSpans[i].From) is { } late)
                 found.Add(new(LinkageFault.Lead, late.From, late.To));
-            if (lag > TimeSpan.Zero && i + 1 < runs.Count && Stands(runs[i + 1]) && Missing(treats, runs[i].To, runs[i].To + lag) is { } early)
+            if (lag > TimeSpan.Zero && i + 1 < productionSpans.Count && IsStopped(productionSpans[i + 1]) && FindTreatmentGap(treatmentSpans, productionSpans[i].To, productionSpans[i].To + lag) is { } early)
                 found.Add(new(LinkageFault.Lag, early.From, early.To));
         }
         return [.. found.OrderBy(finding => finding.From).ThenBy(finding => finding.Fault)];
@@ -80,11 +80,11 @@ public static class Linkage
     public static IReadOnlyList<MeterSpan> Combine(IReadOnlyList<IReadOnlyList<MeterSpan>> devices, LinkageRelation relation)
     {
         var edges = devices.SelectMany(spans => spans.SelectMany(span => new[] { span.From, span.To })).Distinct().Order().ToList();
-        var at = new int[devices.Count];
+        var cursors = new int[devices.Count];
         var combined = new List<MeterSpan>();
         for (var i = 0; i + 1 < edges.Count; i++)
         {
-            var state = relation == LinkageRelation.Any ? Most(edges[i]) : Least(edges[i]);
+            var state = relation == LinkageRelation.Any ? StateOfAny(edges[i]) : StateOfAll(edges[i]);
             if (combined.Count > 0 && combined[^1].State == state)
                 combined[^1] = combined[^1] with { To = edges[i + 1] };
             else
@@ -95,13 +95,13 @@ public static class Linkage
         MeterState StateAt(int device, DateTimeOffset moment)
         {
             var spans = devices[device];
-            while (at[device] < spans.Count && spans[at[device]].To <= moment)
-                at[device]++;
-            return at[device] < spans.Count && spans[at[device]].From <= moment ? spans[at[device]].State : MeterState.Unknown;
+            while (cursors[device] < spans.Count && spans[cursors[device]].To <= moment)
+                cursors[device]++;
+            return cursors[device] < spans.Count && spans[cursors[device]].From <= moment ? spans[cursors[device]].State : MeterState.Unknown;
         }
 
         // One running device decides "any". If none runs, a device in an unknown state could be running.
-        MeterState Most(DateTimeOffset moment)
+        MeterState StateOfAny(DateTimeOffset moment)
         {
             var states = Enumerable.Range(0, devices.Count).Select(device => StateAt(device, moment)).ToList();
             return states.Contains(MeterState.Running) ? MeterState.Running
@@ -110,7 +110,7 @@ public static class Linkage
         }
 
         // One device that is known not to run decides "all".
-        MeterState Least(DateTimeOffset moment)
+        MeterState StateOfAll(DateTimeOffset moment)
         {
             var states = Enumerable.Range(0, devices.Count).Select(device => StateAt(device, moment)).ToList();
             var known = states.Where(state => state != MeterState.Unknown).ToList();
@@ -120,11 +120,11 @@ public static class Linkage
         }
     }
 
-    private static IEnumerable<(DateTimeOffset From, DateTimeOffset To)> Overlaps(IReadOnlyList<MeterSpan> runs, IReadOnlyList<MeterSpan> treats)
+    private static IEnumerable<(DateTimeOffset From, DateTimeOffset To)> FindUntreatedSpans(IReadOnlyList<MeterSpan> productionSpans, IReadOnlyList<MeterSpan> treatmentSpans)
     {
         (DateTimeOffset From, DateTimeOffset To)? last = null;
-        foreach (var run in runs.Where(run => run.State == MeterState.Running))
-        foreach (var off in treats.Where(each => Stands(each) && each.To > run.From && each.From < run.To))
+        foreach (var run in productionSpans.Where(run => run.State == MeterState.Running))
+        foreach (var off in treatmentSpans.Where(each => IsStopped(each) && each.To > run.From && each.From < run.To))
         {
             var (from, to) = (off.From > run.From ? off.From : run.From, off.To < run.To ? off.To : run.To);
             if (last is { } before && before.To == from)
@@ -140,13 +140,13 @@ public static class Linkage
             yield return end;
     }
 
-    private static (DateTimeOffset From, DateTimeOffset To)? Missing(IReadOnlyList<MeterSpan> treats, DateTimeOffset from, DateTimeOffset to)
+    private static (DateTimeOffset From, DateTimeOffset To)? FindTreatmentGap(IReadOnlyList<MeterSpan> treatmentSpans, DateTimeOffset from, DateTimeOffset to)
     {
-        var gaps = treats.Where(each => Stands(each) && each.To > from && each.From < to).ToList();
+        var gaps = treatmentSpans.Where(each => IsStopped(each) && each.To > from && each.From < to).ToList();
         if (gaps.Count == 0)
             return null;
         return (gaps[0].From > from ? gaps[0].From : from, gaps[^1].To < to ? gaps[^1].To : to);
     }
 
-    private static bool Stands(MeterSpan span) => span.State is MeterState.Off or MeterState.Idle;
+    private static bool IsStopped(MeterSpan span) => span.State is MeterState.Off or MeterState.Idle;
 }

@@ -42,7 +42,7 @@ public readonly record struct MeterSpan(DateTimeOffset From, DateTimeOffset To, 
 public sealed record MeterThresholds(decimal RatedKw, decimal? OffShare = null, decimal? IdleShare = null)
 {
     /// <summary>State at a power, without regard to what was before.</summary>
-    public MeterState At(decimal kw, ElectricityRule rule) =>
+    public MeterState GetState(decimal kw, ElectricityRule rule) =>
         kw < (OffShare ?? rule.OffShare) * RatedKw ? MeterState.Off
         : kw < (IdleShare ?? rule.IdleShare) * RatedKw ? MeterState.Idle
         : MeterState.Running;
@@ -58,7 +58,7 @@ public static class MeterStates
     /// <param name="from">Beginning.</param>
     /// <param name="until">End, exclusive; not after now.</param>
     /// <param name="rule">The rule in force.</param>
-    public static IReadOnlyList<MeterSpan> Of(
+    public static IReadOnlyList<MeterSpan> BuildSpans(
         IReadOnlyList<PowerReading> readings,
         MeterThresholds thresholds,
         DateTimeOffset from,
@@ -75,23 +75,23 @@ public static class MeterStates
             if (end <= at || end <= begin)
                 continue;
             if (begin > at)
-                Join(raw, new(at, begin < until ? begin : until, MeterState.Unknown));
+                AppendSpan(raw, new(at, begin < until ? begin : until, MeterState.Unknown));
             if (begin >= until)
                 break;
-            Join(raw, new(begin > at ? begin : at, end, thresholds.At(readings[i].Kw, rule)));
+            AppendSpan(raw, new(begin > at ? begin : at, end, thresholds.GetState(readings[i].Kw, rule)));
             at = end;
         }
         if (at < until)
-            Join(raw, new(at, until, MeterState.Unknown));
-        return Settle(raw, rule.Hysteresis);
+            AppendSpan(raw, new(at, until, MeterState.Unknown));
+        return ApplyHysteresis(raw, rule.Hysteresis);
     }
 
     // A short span takes the state of the preceding span, unless that is a data gap.
-    private static List<MeterSpan> Settle(List<MeterSpan> raw, TimeSpan hysteresis)
+    private static List<MeterSpan> ApplyHysteresis(List<MeterSpan> raw, TimeSpan hysteresis)
     {
         var settled = new List<MeterSpan>();
         foreach (var span in raw)
-            Join(
+            AppendSpan(
                 settled,
                 span.State != MeterState.Unknown && span.Length < hysteresis && settled.Count > 0 && settled[^1].State != MeterState.Unknown
                     ? span with
@@ -103,7 +103,7 @@ public static class MeterStates
         return settled;
     }
 
-    private static void Join(List<MeterSpan> spans, MeterSpan span)
+    private static void AppendSpan(List<MeterSpan> spans, MeterSpan span)
     {
         if (span.Length <= TimeSpan.Zero)
             return;

@@ -5,7 +5,7 @@ public static class Conversion
 {
     /// <summary>(28) concentration at the reference oxygen; all oxygen values dry and in percent.</summary>
     /// <exception cref="ArgumentOutOfRangeException">The oxygen is that of air or more: the conversion is undefined.</exception>
-    public static decimal ByReferenceOxygen(decimal concentration, decimal oxygen, decimal reference, decimal air = 21m)
+    public static decimal ToReferenceOxygen(decimal concentration, decimal oxygen, decimal reference, decimal air = 21m)
     {
         ArgumentOutOfRangeException.ThrowIfGreaterThanOrEqual(oxygen, air);
         return concentration * (air - reference) / (air - oxygen);
@@ -19,7 +19,7 @@ public static class Conversion
     public static decimal HourAmount(decimal measured, decimal dryStandardFlow) => measured * dryStandardFlow * 0.000001m;
 
     /// <summary>Mean weighted by discharge; null when nothing was discharged.</summary>
-    public static decimal? FlowWeighted(IEnumerable<(decimal Concentration, decimal Discharge)> hours)
+    public static decimal? FlowWeightedMean(IEnumerable<(decimal Concentration, decimal Discharge)> hours)
     {
         var (load, volume) = hours.Aggregate((Load: 0m, Volume: 0m), (sum, hour) =>
             (sum.Load + hour.Concentration * hour.Discharge, sum.Volume + hour.Discharge)

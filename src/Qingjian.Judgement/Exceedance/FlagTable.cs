@@ -15,7 +15,7 @@ public sealed record FlagMeaning(string Sent, string Name, char ReadAs)
     public const char NoLetter = '?';
 
     /// <summary>The maximum length of a flag. A longer text is a fault of the logger, not a flag.</summary>
-    public const int Longest = 20;
+    public const int MaxLength = 20;
 
     /// <summary>The standard flag that this is, or that an engineer has mapped it to; null while unknown.</summary>
     public string? Standard { get; init; }
@@ -31,15 +31,15 @@ public sealed record FlagMeaning(string Sent, string Name, char ReadAs)
 
     /// <summary>A flag that neither the standard nor an engineer has explained.</summary>
     public static FlagMeaning Unknown(string sent) =>
-        new(Shown(sent), "未知标记", sent is [var letter] && !Letters.Contains(letter, StringComparison.Ordinal) ? letter : NoLetter);
+        new(Sanitise(sent), "未知标记", sent is [var letter] && !Letters.Contains(letter, StringComparison.Ordinal) ? letter : NoLetter);
 
     /// <summary>A flag of which an earlier version stored only the first letter.</summary>
-    public static FlagMeaning Cut(char first) => new($"{first}…", "只存有首字母的标记", NoLetter);
+    public static FlagMeaning Truncated(char first) => new($"{first}…", "只存有首字母的标记", NoLetter);
 
     // The flag appears in stored sentences, and PostgreSQL cannot store U+0000.
-    private static string Shown(string sent)
+    private static string Sanitise(string sent)
     {
-        var length = sent.Take(Longest).TakeWhile(sign => !char.IsControl(sign) && !char.IsSurrogate(sign)).Count();
+        var length = sent.Take(MaxLength).TakeWhile(character => !char.IsControl(character) && !char.IsSurrogate(character)).Count();
         return length == sent.Length ? sent : $"{sent[..length]}…";
     }
 }
@@ -51,8 +51,8 @@ public sealed record FlagMeaning(string Sent, string Name, char ReadAs)
 public sealed record FlagTable(Rule Rule, IReadOnlyDictionary<string, FlagMeaning> Flags, int StateMinutes)
 {
     /// <summary>Ids of the tables. Packets of 2005 are read by that of 2017.</summary>
-    public const string Of2017 = "2017",
-        Of2025 = "2025";
+    public const string Edition2017 = "2017",
+        Edition2025 = "2025";
 
     internal static FlagTable Read(LawNode node, Rule rule)
     {
@@ -67,8 +67,8 @@ public sealed record FlagTable(Rule Rule, IReadOnlyDictionary<string, FlagMeanin
                 StateMarks = row.Has("state_marks") ? row.Texts("state_marks") : null,
             };
             if (!flags.TryAdd(flag, meaning))
-                row.Fault("flag", "同一标记写了两次");
+                row.AddFault("flag", "同一标记写了两次");
         }
-        return new(rule, flags, node.WholeOr("state_minutes") ?? 0);
+        return new(rule, flags, node.IntegerOr("state_minutes") ?? 0);
     }
 }

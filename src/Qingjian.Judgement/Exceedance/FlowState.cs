@@ -27,7 +27,7 @@ public static class DryStandard
     /// <param name="volume">m³ as the logger gives it.</param>
     /// <param name="state">Its state.</param>
     /// <param name="gas">Parameters of the same hour.</param>
-    public static decimal? Of(decimal volume, FlowState state, GasState gas)
+    public static decimal? ConvertVolume(decimal volume, FlowState state, GasState gas)
     {
         ArgumentNullException.ThrowIfNull(gas);
         return state switch

@@ -8,32 +8,32 @@ public static partial class Judge
     /// the flow-weighted mean. A day with too few valid hours is insufficient, whatever the values.</summary>
     public static Verdict Day(string subject, DayValue day, DayRules rules)
     {
-        var sheet = new Worksheet(rules, words: true);
+        var sheet = new Worksheet(rules, writesWorking: true);
         var name = rules.Factors(day.Pollutant)?.Name ?? day.Pollutant;
         var hours = day.Hours.OrderBy(hour => hour.Start).ToList();
-        var (come, validity, because, valid) = Decide(day, hours, name, rules, sheet);
-        if (come.Outcome == VerdictOutcome.NotJudged && because is null)
+        var (comparison, validity, because, valid) = Decide(day, hours, name, rules, sheet);
+        if (comparison.Outcome == VerdictOutcome.NotJudged && because is null)
             because = sheet.Lines[^1];
-        sheet.SayRulings();
+        sheet.AddRulingLines();
         return new Verdict(
             subject,
             day.Pollutant,
             LimitPeriod.Day,
             day.Day.ToDateTime(TimeOnly.MinValue),
-            come.Outcome,
-            come.Reason,
+            comparison.Outcome,
+            comparison.Reason,
             validity,
-            come.Value,
-            come.ValueKind,
-            come.Limit?.Unit,
-            come.Limit,
-            come.Multiple,
+            comparison.Value,
+            comparison.ValueKind,
+            comparison.Limit?.Unit,
+            comparison.Limit,
+            comparison.Multiple,
             valid,
             sheet.Lines,
             sheet.Rulings,
             sheet.Citations(),
             sheet.WeakestTrust(),
-            Sentence.Day(name, day.Day, come, because),
+            Sentence.DescribeDay(name, day.Day, comparison, because),
             hours
         );
     }
@@ -41,8 +41,8 @@ public static partial class Judge
     /// <summary>The outcome of <see cref="Day"/>, without the working or the sentence.</summary>
     public static Brief BriefDay(DayValue day, DayRules rules)
     {
-        var (come, _, _, _) = Decide(day, [.. day.Hours.OrderBy(hour => hour.Start)], "", rules, new Worksheet(rules, words: false));
-        return new(come.Outcome, come.Reason);
+        var (comparison, _, _, _) = Decide(day, [.. day.Hours.OrderBy(hour => hour.Start)], "", rules, new Worksheet(rules, writesWorking: false));
+        return new(comparison.Outcome, comparison.Reason);
     }
 
     private static (Comparison.Result Come, Validity Validity, string? Because, int? Valid) Decide(
@@ -53,28 +53,28 @@ public static partial class Judge
         Worksheet sheet
     )
     {
-        if (hours is [{ IsDayMean: true } given])
-            return DecideGiven(given, name, rules, sheet);
-        sheet.Say($"{BeijingTime.InChinese(day.Day)}，{name}（{day.Pollutant}）日均值，收到{hours.Count(hour => hour.Received)}个小时值");
+        if (hours is [{ IsDayMean: true } dayMean])
+            return DecideFromDayMean(dayMean, name, rules, sheet);
+        sheet.AddLine($"{BeijingTime.InChinese(day.Day)}，{name}（{day.Pollutant}）日均值，收到{hours.Count(hour => hour.Received)}个小时值");
 
         var assessed = Enumerable
             .Range(0, 24)
             .Select(clock =>
                 hours.FirstOrDefault(hour => hour.Start.Hour == clock) is { } hour
-                    ? (Clock: clock, Hour: (HourValue?)hour, Result: AssessHour.Of(hour, rules.Validity, sheet))
+                    ? (Clock: clock, Hour: (HourValue?)hour, Result: AssessHour.Assess(hour, rules.Validity, sheet))
                     : (Clock: clock, Hour: null, Result: new AssessHour.Result(Validity.Missing, "missing", "未收到该小时数据"))
             )
             .ToList();
         foreach (var group in sheet.Words ? assessed.Where(each => each.Result.Validity != Validity.Valid).GroupBy(each => each.Result.Because) : [])
-            sheet.Say($"{string.Join('、', group.Select(each => each.Clock))}时不计入：{group.Key}");
-        var valid = assessed.Where(each => each.Result.Validity == Validity.Valid).Select(each => each.Hour!).ToList();
+            sheet.AddLine($"{string.Join('、', group.Select(each => each.Clock))}时不计入：{group.Key}");
+        var validHours = assessed.Where(each => each.Result.Validity == Validity.Valid).Select(each => each.Hour!).ToList();
 
-        var limits = rules.Limits.Applicable(day.Pollutant, LimitPeriod.Day);
+        var limits = rules.Limits.GetApplicable(day.Pollutant, LimitPeriod.Day);
         if (limits.Limits.Count == 0)
         {
-            var why = rules.Limits.For(day.Pollutant, LimitPeriod.Instant).Any(limit => limit.Range.Low is not null)
+            var why = rules.Limits.ListFor(day.Pollutant, LimitPeriod.Instant).Any(limit => limit.Range.Low is not null)
                 ? "该因子只判定小时值，不计日均值"
-                : NoLimit(day.Pollutant, rules, sheet);
+                : ExplainNoLimit(day.Pollutant, rules, sheet);
             return Finish(NotJudged("no-limit"), Validity.Valid, why);
         }
         var stopped = assessed.Count(each => each.Result.Validity == Validity.Stopped);
@@ -82,64 +82,64 @@ public static partial class Judge
             return Finish(NotJudged("stopped"), Validity.Stopped, "全天停运");
 
         // The completeness rule looks at hours that have a value for the named limit: an hour without oxygen has no converted value.
-        var lead = limits.Chosen.Binding ?? limits.Limits[0];
-        var usable = valid.Select(hour => (Hour: hour, Value: ChooseValue.Of(hour, lead, rules, sheet))).ToList();
+        var leadLimit = limits.Chosen.Binding ?? limits.Limits[0];
+        var usable = validHours.Select(hour => (Hour: hour, Value: ChooseValue.Choose(hour, leadLimit, rules, sheet))).ToList();
         foreach (var group in sheet.Words ? usable.Where(each => each.Value.Value is null).GroupBy(each => each.Value.Because) : [])
-            sheet.Say($"{string.Join('、', group.Select(each => each.Hour.Start.Hour))}时不计入：{group.Key}");
-        var counted = usable.Where(each => each.Value.Value is not null).Select(each => each.Hour).ToList();
+            sheet.AddLine($"{string.Join('、', group.Select(each => each.Hour.Start.Hour))}时不计入：{group.Key}");
+        var countedHours = usable.Where(each => each.Value.Value is not null).Select(each => each.Hour).ToList();
         var due = rules.Validity.DayValidHours is null ? (int)Math.Ceiling(day.Scheduled * (24 - stopped) / 24m) : 24;
         var needed = rules.Validity.HoursNeeded(due);
-        sheet.Say($"有效小时{counted.Count}个，应有不少于{needed}个");
-        if (counted.Count < needed)
+        sheet.AddLine($"有效小时{countedHours.Count}个，应有不少于{needed}个");
+        if (countedHours.Count < needed)
         {
-            sheet.Use("M22");
-            sheet.Cite(lead);
-            return Finish(NotJudged("insufficient"), Validity.Insufficient, $"有效小时值{counted.Count}个，少于{needed}个，有效数据不足");
+            sheet.UseRuling("M22");
+            sheet.Cite(leadLimit);
+            return Finish(NotJudged("insufficient"), Validity.Insufficient, $"有效小时值{countedHours.Count}个，少于{needed}个，有效数据不足");
         }
 
-        var temperatures = counted.Where(hour => hour.WaterTemperature is not null).Select(hour => hour.WaterTemperature!.Value).ToList();
-        var result = Comparison.Of(
+        var temperatures = countedHours.Where(hour => hour.WaterTemperature is not null).Select(hour => hour.WaterTemperature!.Value).ToList();
+        var result = Comparison.Compare(
             limits,
-            limit => Mean(counted, limit, rules, sheet),
-            counted.Any(hour => hour.Flag == 'T'),
+            limit => CalculateDayMean(countedHours, limit, rules, sheet),
+            countedHours.Any(hour => hour.Flag == 'T'),
             temperatures.Count > 0 ? temperatures.Average() : null,
             rules,
             sheet
         );
-        if (day.LoggerMean is { } sent && result.Value is { } mean)
-            sheet.Say($"记录器上报的日均值为{Comparison.Show(sent)}，与计算值相差{Comparison.Show(Math.Abs(sent - mean))}，以计算值为准");
+        if (day.LoggerMean is { } loggerMean && result.Value is { } mean)
+            sheet.AddLine($"记录器上报的日均值为{Comparison.FormatValue(loggerMean)}，与计算值相差{Comparison.FormatValue(Math.Abs(loggerMean - mean))}，以计算值为准");
         return Finish(result, result is { Outcome: VerdictOutcome.NotJudged, Reason: not "over-range" } ? Validity.Invalid : Validity.Valid, null);
 
-        (Comparison.Result, Validity, string?, int) Finish(Comparison.Result come, Validity validity, string? because) =>
-            (come, validity, because, valid.Count);
+        (Comparison.Result, Validity, string?, int) Finish(Comparison.Result comparison, Validity validity, string? because) =>
+            (comparison, validity, because, validHours.Count);
     }
 
     // Judges a day mean from another system. The hours behind it are unknown, so it cannot be converted here, and a mark on any hour excludes the whole day.
-    private static (Comparison.Result Come, Validity Validity, string? Because, int? Valid) DecideGiven(
+    private static (Comparison.Result Come, Validity Validity, string? Because, int? Valid) DecideFromDayMean(
         HourValue mean,
         string name,
         DayRules rules,
         Worksheet sheet
     )
     {
-        sheet.Say($"{BeijingTime.InChinese(DateOnly.FromDateTime(mean.Start))}，{name}（{mean.Pollutant}）日均值，没有小时值，取{mean.Origin}的日均值");
-        var limits = rules.Limits.Applicable(mean.Pollutant, LimitPeriod.Day);
+        sheet.AddLine($"{BeijingTime.InChinese(DateOnly.FromDateTime(mean.Start))}，{name}（{mean.Pollutant}）日均值，没有小时值，取{mean.Origin}的日均值");
+        var limits = rules.Limits.GetApplicable(mean.Pollutant, LimitPeriod.Day);
         if (limits.Limits.Count == 0)
-            return (NotJudged("no-limit"), Validity.Valid, NoLimit(mean.Pollutant, rules, sheet), mean.ValidHours);
-        if (AssessHour.Of(mean, rules.Validity, sheet) is { Validity: not Validity.Valid } assessed)
+            return (NotJudged("no-limit"), Validity.Valid, ExplainNoLimit(mean.Pollutant, rules, sheet), mean.ValidHours);
+        if (AssessHour.Assess(mean, rules.Validity, sheet) is { Validity: not Validity.Valid } assessed)
             return (NotJudged(assessed.Reason), assessed.Validity, assessed.Because, mean.ValidHours);
         var needed = rules.Validity.HoursNeeded(24);
-        sheet.Say(
+        sheet.AddLine(
             mean.ValidHours is { } hours ? $"有效小时{hours}个，应有不少于{needed}个" : $"表中没有有效小时数，是否不少于{needed}个须向出具该表的平台核实"
         );
         if (mean.ValidHours < needed)
             return (NotJudged("insufficient"), Validity.Insufficient, $"有效小时值{mean.ValidHours}个，少于{needed}个，有效数据不足", mean.ValidHours);
-        var result = Comparison.Of(
+        var result = Comparison.Compare(
             limits,
             limit =>
                 limit.ReferenceOxygen is not null && mean.ZsAvg is null
                     ? new(null, "zs-avg", "missing", "表中没有折算日均值，实测日均值不能折算")
-                    : ChooseValue.Of(mean, limit, rules, sheet),
+                    : ChooseValue.Choose(mean, limit, rules, sheet),
             mean.Flag == 'T',
             mean.WaterTemperature,
             rules,
@@ -150,10 +150,10 @@ public static partial class Judge
 
     private static Comparison.Result NotJudged(string reason) => new(VerdictOutcome.NotJudged, reason, null, null, null, null);
 
-    private static ChooseValue.Result Mean(IReadOnlyList<HourValue> hours, Limit limit, DayRules rules, Worksheet sheet)
+    private static ChooseValue.Result CalculateDayMean(IReadOnlyList<HourValue> hours, Limit limit, DayRules rules, Worksheet sheet)
     {
         var values = hours
-            .Select(hour => (Hour: hour, Chosen: ChooseValue.Of(hour, limit, rules, sheet)))
+            .Select(hour => (Hour: hour, Chosen: ChooseValue.Choose(hour, limit, rules, sheet)))
             .Where(each => each.Chosen.Value is not null)
             .Select(each => (each.Hour, Value: each.Chosen.Value!.Value, each.Chosen.Kind))
             .ToList();
@@ -164,17 +164,17 @@ public static partial class Judge
         {
             if (values.All(each => each.Hour.Discharge is not null))
             {
-                if (Conversion.FlowWeighted(values.Select(each => (each.Value, each.Hour.Discharge!.Value))) is not { } weighted)
+                if (Conversion.FlowWeightedMean(values.Select(each => (each.Value, each.Hour.Discharge!.Value))) is not { } weighted)
                     return new(null, "flow-weighted", "no-discharge", "全天排放量为零，没有日均值");
                 var volume = values.Sum(each => each.Hour.Discharge!.Value);
                 return new(
                     weighted,
                     "flow-weighted",
                     null,
-                    sheet.Line($"日均值按排放量加权：{values.Count}个小时值，总排放量{Comparison.Show(volume)} m³，加权平均 = {Comparison.Show(weighted)}")
+                    sheet.FormatLine($"日均值按排放量加权：{values.Count}个小时值，总排放量{Comparison.FormatValue(volume)} m³，加权平均 = {Comparison.FormatValue(weighted)}")
                 );
             }
-            sheet.Use("J7");
+            sheet.UseRuling("J7");
         }
         var sum = values.Sum(each => each.Value);
         var mean = sum / values.Count;
@@ -182,7 +182,7 @@ public static partial class Judge
             mean,
             converted ? "zs-avg" : "plain",
             null,
-            sheet.Line($"日均值 = {values.Count}个小时{(converted ? "折算" : "")}值之和{Comparison.Show(sum)} ÷ {values.Count} = {Comparison.Show(mean)}")
+            sheet.FormatLine($"日均值 = {values.Count}个小时{(converted ? "折算" : "")}值之和{Comparison.FormatValue(sum)} ÷ {values.Count} = {Comparison.FormatValue(mean)}")
         );
     }
 }

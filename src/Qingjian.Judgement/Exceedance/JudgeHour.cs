@@ -12,31 +12,31 @@ public static partial class Judge
     /// <param name="rules">The rules of the day of the data.</param>
     public static Verdict Hour(string subject, HourValue hour, DayRules rules)
     {
-        var sheet = new Worksheet(rules, words: true);
+        var sheet = new Worksheet(rules, writesWorking: true);
         var name = rules.Factors(hour.Pollutant)?.Name ?? hour.Pollutant;
-        var (come, validity, because) = Decide(hour, name, rules, sheet);
-        if (come is { Outcome: VerdictOutcome.NotJudged } && because is null)
+        var (comparison, validity, because) = Decide(hour, name, rules, sheet);
+        if (comparison is { Outcome: VerdictOutcome.NotJudged } && because is null)
             because = sheet.Lines[^1];
-        sheet.SayRulings();
+        sheet.AddRulingLines();
         return new Verdict(
             subject,
             hour.Pollutant,
             LimitPeriod.Hour,
             hour.Start,
-            come.Outcome,
-            come.Reason,
+            comparison.Outcome,
+            comparison.Reason,
             validity,
-            come.Value,
-            come.ValueKind,
-            come.Limit?.Unit,
-            come.Limit,
-            come.Multiple,
+            comparison.Value,
+            comparison.ValueKind,
+            comparison.Limit?.Unit,
+            comparison.Limit,
+            comparison.Multiple,
             null,
             sheet.Lines,
             sheet.Rulings,
             sheet.Citations(),
             sheet.WeakestTrust(),
-            Sentence.Hour(name, hour, come, because),
+            Sentence.DescribeHour(name, hour, comparison, because),
             [hour]
         );
     }
@@ -44,31 +44,31 @@ public static partial class Judge
     /// <summary>The outcome of <see cref="Hour"/>, without the working or the sentence.</summary>
     public static Brief BriefHour(HourValue hour, DayRules rules)
     {
-        var (come, _, _) = Decide(hour, "", rules, new Worksheet(rules, words: false));
-        return new(come.Outcome, come.Reason);
+        var (comparison, _, _) = Decide(hour, "", rules, new Worksheet(rules, writesWorking: false));
+        return new(comparison.Outcome, comparison.Reason);
     }
 
     private static (Comparison.Result Come, Validity Validity, string? Because) Decide(HourValue hour, string name, DayRules rules, Worksheet sheet)
     {
-        sheet.Say($"{BeijingTime.HourInChinese(hour.Start)}，{name}（{hour.Pollutant}）小时值{(hour.Origin is { } origin ? $"，来自{origin}" : "")}");
-        var assessed = AssessHour.Of(hour, rules.Validity, sheet);
-        sheet.Say($"有效性：{Word(assessed.Validity)}，{assessed.Because}");
+        sheet.AddLine($"{BeijingTime.HourInChinese(hour.Start)}，{name}（{hour.Pollutant}）小时值{(hour.Origin is { } origin ? $"，来自{origin}" : "")}");
+        var assessed = AssessHour.Assess(hour, rules.Validity, sheet);
+        sheet.AddLine($"有效性：{DescribeValidity(assessed.Validity)}，{assessed.Because}");
         if (assessed.Validity != Validity.Valid)
             return (new(VerdictOutcome.NotJudged, assessed.Reason, null, null, null, null), assessed.Validity, assessed.Because);
 
-        var applicable = rules.Limits.Applicable(hour.Pollutant, LimitPeriod.Hour);
+        var applicable = rules.Limits.GetApplicable(hour.Pollutant, LimitPeriod.Hour);
         var warnOnly = false;
         if (applicable.Limits.Count == 0 && rules.Limits.Medium == Medium.Water)
         {
-            applicable = rules.Limits.Applicable(hour.Pollutant, LimitPeriod.Day);
+            applicable = rules.Limits.GetApplicable(hour.Pollutant, LimitPeriod.Day);
             warnOnly = applicable.Limits.Count > 0;
         }
-        if (applicable.Limits.Count == 0 || (warnOnly && sheet.Use("M44") != "warn"))
-            return (new(VerdictOutcome.NotJudged, "no-limit", null, null, null, null), Validity.Valid, NoLimit(hour.Pollutant, rules, sheet));
+        if (applicable.Limits.Count == 0 || (warnOnly && sheet.UseRuling("M44") != "warn"))
+            return (new(VerdictOutcome.NotJudged, "no-limit", null, null, null, null), Validity.Valid, ExplainNoLimit(hour.Pollutant, rules, sheet));
 
-        var result = Comparison.Of(
+        var result = Comparison.Compare(
             applicable,
-            limit => ChooseValue.Of(hour, limit, rules, sheet),
+            limit => ChooseValue.Choose(hour, limit, rules, sheet),
             hour.Flag == 'T' && applicable.HaveNoLow,
             hour.WaterTemperature,
             rules,
@@ -76,39 +76,39 @@ public static partial class Judge
         );
         if (result.Outcome == VerdictOutcome.Exceeded && warnOnly)
             result = result with { Outcome = VerdictOutcome.Warning, Reason = "water-hour" };
-        else if (result.Outcome == VerdictOutcome.Exceeded && !applicable.HourIsEvidence && sheet.Use("J5") == "dispatch")
+        else if (result.Outcome == VerdictOutcome.Exceeded && !applicable.HourIsEvidence && sheet.UseRuling("J5") == "dispatch")
             result = result with { Outcome = VerdictOutcome.Warning, Reason = "incinerator-hour" };
         else if (result is { Outcome: VerdictOutcome.Compliant, Limit.Range.Low: not null })
-            result = Extremes(hour, result, sheet);
+            result = CheckExtremes(hour, result, sheet);
         return (result, result.Outcome == VerdictOutcome.NotJudged && result.Reason != "over-range" ? Validity.Invalid : Validity.Valid, null);
     }
 
     // Warns of a pH whose mean is within range although single values were not (ruling J2).
-    private static Comparison.Result Extremes(HourValue hour, Comparison.Result result, Worksheet sheet)
+    private static Comparison.Result CheckExtremes(HourValue hour, Comparison.Result result, Worksheet sheet)
     {
-        if (sheet.Use("J2") != "average" || result.Limit is not { } limit)
+        if (sheet.UseRuling("J2") != "average" || result.Limit is not { } limit)
             return result;
         foreach (var (value, kind, word) in new[] { (hour.Min, "min", "最小值"), (hour.Max, "max", "最大值") })
-            if (value is { } extreme && limit.Range.IsPassedBy(extreme))
+            if (value is { } extreme && limit.Range.IsExceededBy(extreme))
             {
-                sheet.Say($"小时{word}{Comparison.Show(extreme)}不在{limit.Text}之内，小时均值在范围内，作预警");
+                sheet.AddLine($"小时{word}{Comparison.FormatValue(extreme)}不在{limit.Text}之内，小时均值在范围内，作预警");
                 return result with { Outcome = VerdictOutcome.Warning, Reason = "ph-extreme", Value = extreme, ValueKind = kind };
             }
         return result;
     }
 
-    private static string NoLimit(string pollutant, DayRules rules, Worksheet sheet)
+    private static string ExplainNoLimit(string pollutant, DayRules rules, Worksheet sheet)
     {
         foreach (var note in rules.Limits.Notes)
-            sheet.Say(note.Text);
+            sheet.AddLine(note.Text);
         var why = rules.Limits.Limits.Any(limit => limit.Pollutant == pollutant && limit.ManualOnly)
             ? "该因子的限值只适用于手工监测"
             : "该因子在当日没有适用的限值";
-        sheet.Say(why);
+        sheet.AddLine(why);
         return why;
     }
 
-    private static string Word(Validity validity) =>
+    private static string DescribeValidity(Validity validity) =>
         validity switch
         {
             Validity.Valid => "有效",

@@ -27,13 +27,13 @@ public sealed record ValidityRule(
             node.OneOf("medium", ("water", Medium.Water), ("air", Medium.Air)),
             node.Texts("valid_flags"),
             node.Text("top_flag"),
-            node.WholeOr("hour_valid_minutes"),
+            node.IntegerOr("hour_valid_minutes"),
             node.OneOf("day_mean", ("plain", false), ("flow-weighted", true)),
-            node.WholeOr("day_valid_hours"),
+            node.IntegerOr("day_valid_hours"),
             node.NumberOr("day_valid_share"),
             node.NumberOr("oxygen_undefined_from"),
             node.NumberOr("oxygen_air"),
-            node.Whole("mark_minutes_to_exempt")
+            node.Integer("mark_minutes_to_exempt")
         );
 }
 

@@ -99,8 +99,8 @@ public sealed record Verdict(
     public DateOnly Day => DateOnly.FromDateTime(Start);
 
     /// <summary>The canonical form: JSON in UTF-8 with fixed order, decimals as text without trailing zeros.</summary>
-    public byte[] Canonical() => VerdictJson.Write(this).WrittenSpan.ToArray();
+    public byte[] ToCanonicalJson() => VerdictJson.Write(this).WrittenSpan.ToArray();
 
-    /// <summary>SHA-256 of <see cref="Canonical"/>, 64 lower-case hex digits.</summary>
-    public string Digest() => Convert.ToHexStringLower(System.Security.Cryptography.SHA256.HashData(VerdictJson.Write(this).WrittenSpan));
+    /// <summary>SHA-256 of <see cref="ToCanonicalJson"/>, 64 lower-case hex digits.</summary>
+    public string ComputeDigest() => Convert.ToHexStringLower(System.Security.Cryptography.SHA256.HashData(VerdictJson.Write(this).WrittenSpan));
 }

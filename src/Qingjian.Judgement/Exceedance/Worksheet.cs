@@ -7,41 +7,41 @@ namespace Qingjian.Judgement.Exceedance;
 
 /// <summary>Collects the lines, rulings and rules of one judgement while it is made. With the working turned off the decision is the same but nothing is
 /// written, so that years of data can be judged again in minutes.</summary>
-internal sealed class Worksheet(DayRules rules, bool words)
+internal sealed class Worksheet(DayRules rules, bool writesWorking)
 {
     private readonly List<string> lines = [];
     private readonly List<string> rulings = [];
-    private readonly List<RuleCitation> citations = words ? [RuleCitation.Of(rules.Validity.Rule)] : [];
+    private readonly List<RuleCitation> citations = writesWorking ? [RuleCitation.Of(rules.Validity.Rule)] : [];
 
     internal IReadOnlyList<string> Lines => lines;
     internal IReadOnlyList<string> Rulings => rulings;
 
     /// <summary>Whether the working is written down.</summary>
-    internal bool Words => words;
+    internal bool Words => writesWorking;
 
-    internal void Say(string line)
+    internal void AddLine(string line)
     {
-        if (words)
+        if (writesWorking)
             lines.Add(line);
     }
 
     /// <summary>Adds an interpolated line, which is formatted only if the working is written.</summary>
-    internal void Say([InterpolatedStringHandlerArgument("")] ref Text line)
+    internal void AddLine([InterpolatedStringHandlerArgument("")] ref LineHandler line)
     {
-        if (words)
+        if (writesWorking)
             lines.Add(line.ToStringAndClear());
     }
 
     /// <summary>The formatted text, or an empty string if the working is not written.</summary>
-    internal string Line([InterpolatedStringHandlerArgument("")] ref Text text) => words ? text.ToStringAndClear() : "";
+    internal string FormatLine([InterpolatedStringHandlerArgument("")] ref LineHandler text) => writesWorking ? text.ToStringAndClear() : "";
 
     /// <summary>Formats an interpolated string in the invariant culture, or skips formatting if the working is not written.</summary>
     [InterpolatedStringHandler]
-    internal ref struct Text
+    internal ref struct LineHandler
     {
         private DefaultInterpolatedStringHandler handler;
 
-        public Text(int literal, int formatted, Worksheet sheet, out bool wanted)
+        public LineHandler(int literal, int formatted, Worksheet sheet, out bool wanted)
         {
             wanted = sheet.Words;
             handler = wanted ? new(literal, formatted, CultureInfo.InvariantCulture) : default;
@@ -57,9 +57,9 @@ internal sealed class Worksheet(DayRules rules, bool words)
     }
 
     /// <summary>Records that a ruling was used, and returns its setting.</summary>
-    internal string Use(string ruling)
+    internal string UseRuling(string ruling)
     {
-        if (words && !rulings.Contains(ruling))
+        if (writesWorking && !rulings.Contains(ruling))
             rulings.Add(ruling);
         return rules.Rulings.Setting(ruling);
     }
@@ -68,7 +68,7 @@ internal sealed class Worksheet(DayRules rules, bool words)
 
     internal void Cite(RuleCitation? citation)
     {
-        if (words && citation is not null && !citations.Contains(citation))
+        if (writesWorking && citation is not null && !citations.Contains(citation))
             citations.Add(citation);
     }
 
@@ -77,9 +77,9 @@ internal sealed class Worksheet(DayRules rules, bool words)
 
     internal IReadOnlyList<RuleCitation> Citations() => rulings.Count == 0 ? citations : [.. citations, RuleCitation.Of(rules.Rulings.Rule)];
 
-    internal void SayRulings()
+    internal void AddRulingLines()
     {
-        if (!words)
+        if (!writesWorking)
             return;
         foreach (var code in rulings)
             if (rules.Rulings.Find(code) is { } ruling)

@@ -11,9 +11,9 @@ public sealed record FormCondition(IReadOnlyList<IReadOnlyList<FormTest>> AnyOf)
     public IEnumerable<FormTest> Tests() => AnyOf.SelectMany(tests => tests);
 
     /// <summary>Returns the condition with each test transformed.</summary>
-    public FormCondition With(Func<FormTest, FormTest> change) => new([.. AnyOf.Select(tests => tests.Select(change).ToList())]);
+    public FormCondition MapTests(Func<FormTest, FormTest> change) => new([.. AnyOf.Select(tests => tests.Select(change).ToList())]);
 
-    internal bool Holds(Func<string, (FormQuestion? Question, string Answer)> given) => AnyOf.Any(tests => tests.All(test => test.Holds(given)));
+    internal bool Holds(Func<string, (FormQuestion? Question, string Answer)> findAnswer) => AnyOf.Any(tests => tests.All(test => test.Holds(findAnswer)));
 }
 
 /// <summary>One comparison of an answer. An answer that is missing or hidden is equal to nothing, and neither less nor greater than anything.</summary>
@@ -26,48 +26,48 @@ public sealed record FormCondition(IReadOnlyList<IReadOnlyList<FormTest>> AnyOf)
 public sealed record FormTest(string Item, FormComparison Comparison, string Value, bool Negated, bool Counted, string? Other)
 {
     /// <summary>Why the test cannot be applied to the question, in Chinese; null if it can.</summary>
-    public string? Flaw(FormQuestion of)
+    public string? Validate(FormQuestion question)
     {
-        ArgumentNullException.ThrowIfNull(of);
-        if (of.AnswerType is AnswerType.Photo or AnswerType.Note)
-            return $"“{of.Question}”没有可以比较的答案";
+        ArgumentNullException.ThrowIfNull(question);
+        if (question.AnswerType is AnswerType.Photo or AnswerType.Note)
+            return $"“{question.Question}”没有可以比较的答案";
         if (Comparison == FormComparison.Answered || Other is not null)
             return null;
         if (Value.Length == 0)
-            return $"还没有填写“{of.Question}”与什么比较";
+            return $"还没有填写“{question.Question}”与什么比较";
         var ordered = Comparison != FormComparison.Equal;
-        if (Counted || of.AnswerType is AnswerType.Number or AnswerType.Repeat || (ordered && of.AnswerType == AnswerType.Text))
-            return FormQuestion.NumberOf(Value) is null ? $"“{Value}”不是数值" : null;
-        if (ordered && !of.IsTime())
-            return $"“{of.Question}”的答案不能比大小";
-        return of.Unreadable(Value) is null ? null : $"“{of.Question}”不会有“{Value}”这个答案";
+        if (Counted || question.AnswerType is AnswerType.Number or AnswerType.Repeat || (ordered && question.AnswerType == AnswerType.Text))
+            return FormQuestion.ParseNumber(Value) is null ? $"“{Value}”不是数值" : null;
+        if (ordered && !question.IsTime())
+            return $"“{question.Question}”的答案不能比大小";
+        return question.ValidateAnswer(Value) is null ? null : $"“{question.Question}”不会有“{Value}”这个答案";
     }
 
-    internal bool Holds(Func<string, (FormQuestion? Question, string Answer)> given)
+    internal bool Holds(Func<string, (FormQuestion? Question, string Answer)> findAnswer)
     {
-        var (question, answer) = given(Item);
-        return Compares(question, answer, Other is null ? Value : given(Other).Answer) != Negated;
+        var (question, answer) = findAnswer(Item);
+        return MatchesValue(question, answer, Other is null ? Value : findAnswer(Other).Answer) != Negated;
     }
 
-    private bool Compares(FormQuestion? question, string answer, string value)
+    private bool MatchesValue(FormQuestion? question, string answer, string value)
     {
         if (Comparison == FormComparison.Answered)
             return answer.Length > 0;
         var several = question?.AnswerType == AnswerType.Several;
         if (Counted)
-            answer = (several ? FormQuestion.Chosen(answer).Length : answer.Length).ToString(CultureInfo.InvariantCulture);
+            answer = (several ? FormQuestion.SplitChoices(answer).Length : answer.Length).ToString(CultureInfo.InvariantCulture);
         else if (question is null || answer.Length == 0 || value.Length == 0)
             return false;
         else if (question.IsTime())
-            return Fits(string.CompareOrdinal(answer, value));
+            return MatchesOrder(string.CompareOrdinal(answer, value));
         else if (Comparison == FormComparison.Equal && question.AnswerType is not (AnswerType.Number or AnswerType.Repeat))
-            return several ? FormQuestion.Chosen(answer).Contains(value) : answer == value;
-        else if (question.Below(answer) is not null)
-            return FormQuestion.NumberOf(value) is { } limit && Fits(limit > 0 ? -1 : 1);
-        return FormQuestion.NumberOf(answer) is { } left && FormQuestion.NumberOf(value) is { } right && Fits(left.CompareTo(right));
+            return several ? FormQuestion.SplitChoices(answer).Contains(value) : answer == value;
+        else if (question.ParseUndetected(answer) is not null)
+            return FormQuestion.ParseNumber(value) is { } limit && MatchesOrder(limit > 0 ? -1 : 1);
+        return FormQuestion.ParseNumber(answer) is { } left && FormQuestion.ParseNumber(value) is { } right && MatchesOrder(left.CompareTo(right));
     }
 
-    private bool Fits(int order) =>
+    private bool MatchesOrder(int order) =>
         Comparison switch
         {
             FormComparison.Less => order < 0,
@@ -106,7 +106,7 @@ public enum FormComparison
 /// <param name="Whole">No fractions.</param>
 public sealed record FormRange(decimal? Least, decimal? Most, bool Whole)
 {
-    internal bool Takes(decimal number) => !(number < Least) && !(number > Most) && (!Whole || decimal.IsInteger(number));
+    internal bool Accepts(decimal number) => !(number < Least) && !(number > Most) && (!Whole || decimal.IsInteger(number));
 
     internal string InWords() =>
         (Least, Most) switch

@@ -7,23 +7,23 @@ namespace Qingjian.Judgement.Forms;
 /// <param name="Sentence">What the record says. The officer fills in each named blank, as in <c>在{位置}露天堆放{物料}。</c></param>
 public sealed partial record FormFact(string Label, string Sentence)
 {
-    private const int LongestLabel = 20;
+    private const int MaxLabelLength = 20;
 
     [GeneratedRegex(@"\{[^{}\s]{1,12}\}")]
-    private static partial Regex Blank { get; }
+    private static partial Regex BlankPattern { get; }
 
-    internal IEnumerable<string> Flaws()
+    internal IEnumerable<string> ListFlaws()
     {
-        if (Label.Length is 0 or > LongestLabel || Label.AsSpan().ContainsAny(':', '：'))
-            yield return $"每种情况要有简称，不超过{LongestLabel}个字，不带冒号";
-        var fixedWords = Blank.Replace(Sentence, "＿");
+        if (Label.Length is 0 or > MaxLabelLength || Label.AsSpan().ContainsAny(':', '：'))
+            yield return $"每种情况要有简称，不超过{MaxLabelLength}个字，不带冒号";
+        var fixedWords = BlankPattern.Replace(Sentence, "＿");
         if (fixedWords.Length == 0)
             yield return $"请填写“{Label}”写入笔录的语句";
         if (fixedWords.AsSpan().ContainsAny('{', '}'))
             yield return $"“{Label}”里留给现场填写的空，请写成{{位置}}的样子，名称不超过12个字";
         if (fixedWords.Contains('或', StringComparison.Ordinal) || fixedWords.Contains("是否", StringComparison.Ordinal))
             yield return $"“{Label}”的语句带有“或”“是否”，不是确定的事实，请分成几种情况";
-        if (FoundFacts.TellOfInspecting(fixedWords))
+        if (FoundFacts.DescribesInspection(fixedWords))
             yield return $"“{Label}”的语句在文书里接在“你（单位）”后面，请直接写事实，去掉“经检查”“执法人员”等字样";
     }
 }

@@ -97,7 +97,7 @@ public sealed partial record FormQuestion(
     public IReadOnlyList<FormFact>? Facts { get; init; }
 
     /// <summary>The condition for asking the question, in whichever form it is written; null for always.</summary>
-    public FormCondition? Condition() =>
+    public FormCondition? GetCondition() =>
         ShownWhen is { } when
             ? new([.. when.Answers.Select(answer => new[] { new FormTest(when.Item, FormComparison.Equal, answer, false, false, null) })])
             : AskedWhen;
@@ -107,7 +107,7 @@ public sealed partial record FormQuestion(
         !string.IsNullOrWhiteSpace(answer) && (FindingWhen?.Holds(_ => (this, answer.Trim())) ?? (AnswerType == AnswerType.YesNoNa && answer.Trim() == "no"));
 
     /// <summary>The defects that prevent the question from being asked or recorded, by field of the law file, in Chinese.</summary>
-    public IEnumerable<(string Field, string Message)> Flaws()
+    public IEnumerable<(string Field, string Message)> ListFlaws()
     {
         if (AnswerType == AnswerType.Choice && Choices.Count < 2)
             yield return ("choices", "至少要有两个选项");
@@ -115,9 +115,9 @@ public sealed partial record FormQuestion(
             yield return ("choices", "至少要有一个选项");
         if (Factor is not null && (AnswerType != AnswerType.Number || Unit is null))
             yield return ("factor", "只有带单位的数值题才能对应监测因子");
-        foreach (var flaw in Says?.Flaws(AnswerType == AnswerType.YesNoNa) ?? [])
+        foreach (var flaw in Says?.ListFlaws(AnswerType == AnswerType.YesNoNa) ?? [])
             yield return flaw;
-        foreach (var flaw in Facts?.SelectMany(fact => fact.Flaws()) ?? [])
+        foreach (var flaw in Facts?.SelectMany(fact => fact.ListFlaws()) ?? [])
             yield return ("facts", flaw);
         if (Facts?.DistinctBy(fact => fact.Label).Count() < Facts?.Count)
             yield return ("facts", "各种情况的简称不能重复");
@@ -125,29 +125,29 @@ public sealed partial record FormQuestion(
 
     /// <summary>Why the answer cannot be compared with the limit of its factor, in Chinese; null if it can, or if there is no factor.</summary>
     /// <param name="find">The factor of a code, or null.</param>
-    public string? FactorFlaw(Func<string, Factor?> find)
+    public string? ValidateFactor(Func<string, Factor?> find)
     {
         ArgumentNullException.ThrowIfNull(find);
         if (Factor is null)
             return null;
         if (find(Factor) is not { } factor)
             return $"没有“{Factor}”这个监测因子，请填写HJ 212的因子编码，如a21002";
-        return Unit is null || factor.Unit.Length == 0 || Spelt(Unit) == Spelt(factor.Unit)
+        return Unit is null || factor.Unit.Length == 0 || NormaliseUnit(Unit) == NormaliseUnit(factor.Unit)
             ? null
             : $"{factor.Name}的单位应为{factor.Unit}，否则不能与限值比较";
 
-        static string Spelt(string unit) => unit.Replace('³', '3').Replace('μ', 'u').Replace("℃", "degC", StringComparison.Ordinal).ToUpperInvariant();
+        static string NormaliseUnit(string unit) => unit.Replace('³', '3').Replace('μ', 'u').Replace("℃", "degC", StringComparison.Ordinal).ToUpperInvariant();
     }
 
     /// <summary>The answer as the record states it. An answer given for a whole group reads 未发现问题, which claims less than 是.</summary>
-    public string Said(FormAnswer given)
+    public string DescribeAnswer(FormAnswer given)
     {
         ArgumentNullException.ThrowIfNull(given);
-        return given is { Together: true, Answer: "yes" or "no" } && !IsFinding(given.Answer) ? "未发现问题" : InWords(given.Answer);
+        return given is { Together: true, Answer: "yes" or "no" } && !IsFinding(given.Answer) ? "未发现问题" : FormatAnswer(given.Answer);
     }
 
     /// <summary>The answer as a paper says it.</summary>
-    public string InWords(string answer) =>
+    public string FormatAnswer(string answer) =>
         AnswerType switch
         {
             AnswerType.YesNoNa => answer switch
@@ -157,55 +157,55 @@ public sealed partial record FormQuestion(
                 "na" => "不适用",
                 _ => answer,
             },
-            AnswerType.Number when Unit is not null => Below(answer)?.InWords(Unit) ?? $"{answer}{Unit}",
-            AnswerType.Day when DayOf(answer) is { } day => BeijingTime.InChinese(day),
-            AnswerType.Several => string.Join('、', Chosen(answer)),
-            AnswerType.Time when Clock(answer, "HH:mm") is { } time => $"{time.Hour}时{time.Minute}分",
-            AnswerType.Moment when Clock(answer, "yyyy-MM-dd'T'HH:mm") is { } at => at.ToString("yyyy年M月d日H时m分", CultureInfo.InvariantCulture),
-            AnswerType.Position when Degrees(answer) is var (east, north) =>
+            AnswerType.Number when Unit is not null => ParseUndetected(answer)?.InWords(Unit) ?? $"{answer}{Unit}",
+            AnswerType.Day when ParseDay(answer) is { } day => BeijingTime.InChinese(day),
+            AnswerType.Several => string.Join('、', SplitChoices(answer)),
+            AnswerType.Time when ParseDateTime(answer, "HH:mm") is { } time => $"{time.Hour}时{time.Minute}分",
+            AnswerType.Moment when ParseDateTime(answer, "yyyy-MM-dd'T'HH:mm") is { } at => at.ToString("yyyy年M月d日H时m分", CultureInfo.InvariantCulture),
+            AnswerType.Position when ParsePosition(answer) is var (east, north) =>
                 $"{(east[0] == '-' ? "西经" : "东经")}{east.TrimStart('-')}°、{(north[0] == '-' ? "南纬" : "北纬")}{north.TrimStart('-')}°",
             AnswerType.Repeat => $"共{answer}项",
             _ => answer,
         };
 
     /// <summary>Why a text is not a valid answer of this kind, in Chinese; null if it is valid.</summary>
-    public string? Unreadable(string answer) =>
+    public string? ValidateAnswer(string answer) =>
         AnswerType switch
         {
             AnswerType.YesNoNa when answer is not ("yes" or "no" or "na") => "请答是、否或者不适用。",
             AnswerType.Choice when !Choices.Contains(answer) => $"请从{string.Join('、', Choices)}中选择。",
-            AnswerType.Several when Chosen(answer) is var chosen && chosen.Intersect(Choices).Count() < chosen.Length =>
+            AnswerType.Several when SplitChoices(answer) is var chosen && chosen.Intersect(Choices).Count() < chosen.Length =>
                 $"请从{string.Join('、', Choices)}中选择。",
-            AnswerType.Number when (Unit is not null || Range is not null) && Below(answer) is null && NumberOf(answer) is null => Unit is null
+            AnswerType.Number when (Unit is not null || Range is not null) && ParseUndetected(answer) is null && ParseNumber(answer) is null => Unit is null
                 ? "请只填数值。"
                 : $"请只填数值，单位为{Unit}。",
-            AnswerType.Number when Range is { } range && NumberOf(answer) is { } number && !range.Takes(number) => ConstraintMessage
+            AnswerType.Number when Range is { } range && ParseNumber(answer) is { } number && !range.Accepts(number) => ConstraintMessage
                 ?? $"请填写{range.InWords()}。",
-            AnswerType.Day when DayOf(answer) is null => "请填写日期。",
-            AnswerType.Time when Clock(answer, "HH:mm") is null => "请填写时刻。",
-            AnswerType.Moment when Clock(answer, "yyyy-MM-dd'T'HH:mm") is null => "请填写日期和时刻。",
-            AnswerType.Position when Degrees(answer) is null => "请先写经度，再写纬度，如109.94,33.87。",
+            AnswerType.Day when ParseDay(answer) is null => "请填写日期。",
+            AnswerType.Time when ParseDateTime(answer, "HH:mm") is null => "请填写时刻。",
+            AnswerType.Moment when ParseDateTime(answer, "yyyy-MM-dd'T'HH:mm") is null => "请填写日期和时刻。",
+            AnswerType.Position when ParsePosition(answer) is null => "请先写经度，再写纬度，如109.94,33.87。",
             AnswerType.Repeat when answer != "0" && Entries(answer) == 0 => $"请填写0至{MaxEntries}的整数。",
             _ => null,
         };
 
     /// <summary>Parses a numeric answer; null for any other text.</summary>
-    public static decimal? NumberOf(string answer) =>
+    public static decimal? ParseNumber(string answer) =>
         decimal.TryParse(answer, NumberStyles.AllowDecimalPoint | NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number) ? number : null;
 
-    internal static string[] Chosen(string answer) => answer.Split('\n', StringSplitOptions.RemoveEmptyEntries);
+    internal static string[] SplitChoices(string answer) => answer.Split('\n', StringSplitOptions.RemoveEmptyEntries);
 
     internal static int Entries(string answer) =>
         answer is [not '0', ..] && int.TryParse(answer, NumberStyles.None, CultureInfo.InvariantCulture, out var count) && count <= MaxEntries ? count : 0;
 
     internal bool IsTime() => AnswerType is AnswerType.Day or AnswerType.Time or AnswerType.Moment;
 
-    internal IEnumerable<string> Faults(FormAnswer? given, bool pictured, Func<string, (FormQuestion? Question, string Answer)> others)
+    internal IEnumerable<string> ListFaults(FormAnswer? given, bool hasPhoto, Func<string, (FormQuestion? Question, string Answer)> findAnswer)
     {
         var answer = given?.Answer.Trim() ?? "";
         if (AnswerType == AnswerType.Photo)
         {
-            if (Key && !pictured)
+            if (Key && !hasPhoto)
                 yield return $"“{Question}”还没有照片，请拍照或录像。";
         }
         else if (answer.Length == 0)
@@ -213,39 +213,39 @@ public sealed partial record FormQuestion(
             if (Key)
                 yield return $"“{Question}”是必答项，请作答。";
         }
-        else if ((Unreadable(answer) ?? (Constraint?.Holds(others) == false ? ConstraintMessage ?? "答案不符合清单的要求，请核对。" : null)) is { } why)
+        else if ((ValidateAnswer(answer) ?? (Constraint?.Holds(findAnswer) == false ? ConstraintMessage ?? "答案不符合清单的要求，请核对。" : null)) is { } why)
             yield return $"“{Question}”{why}";
         else if (IsFinding(answer))
         {
             if (string.IsNullOrWhiteSpace(given!.Note))
-                yield return $"“{Question}”答为{InWords(answer)}，请写明所见。";
-            if (EvidenceOnNo && !pictured)
-                yield return $"“{Question}”答为{InWords(answer)}，请拍照或录像取证。";
+                yield return $"“{Question}”答为{FormatAnswer(answer)}，请写明所见。";
+            if (EvidenceOnNo && !hasPhoto)
+                yield return $"“{Question}”答为{FormatAnswer(answer)}，请拍照或录像取证。";
         }
     }
 
     // The parser accepts 24:00 as the next midnight, but the phone does not, so it is rejected.
-    private static DateTime? Clock(string answer, string format) =>
+    private static DateTime? ParseDateTime(string answer, string format) =>
         DateTime.TryParseExact(answer, format, CultureInfo.InvariantCulture, DateTimeStyles.NoCurrentDateDefault, out var at)
         && at.ToString(format, CultureInfo.InvariantCulture) == answer
             ? at
             : null;
 
-    private static (string East, string North)? Degrees(string answer) =>
-        TwoNumbers().IsMatch(answer)
+    private static (string East, string North)? ParsePosition(string answer) =>
+        PositionPattern().IsMatch(answer)
         && answer.Split(',') is [var east, var north]
-        && NumberOf(east) is >= -180 and <= 180
-        && NumberOf(north) is >= -90 and <= 90
+        && ParseNumber(east) is >= -180 and <= 180
+        && ParseNumber(north) is >= -90 and <= 90
             ? (east, north)
             : null;
 
     [GeneratedRegex(@"^-?[0-9]+(\.[0-9]+)?,-?[0-9]+(\.[0-9]+)?$")]
-    private static partial Regex TwoNumbers();
+    private static partial Regex PositionPattern();
 
     // Only a concentration has a detection limit: for anything else, 5L means litres.
-    internal Undetected? Below(string answer) => Factor is not null || Unit?.Contains("g/", StringComparison.Ordinal) == true ? Undetected.Read(answer) : null;
+    internal Undetected? ParseUndetected(string answer) => Factor is not null || Unit?.Contains("g/", StringComparison.Ordinal) == true ? Undetected.Parse(answer) : null;
 
-    private static DateOnly? DayOf(string answer) =>
+    private static DateOnly? ParseDay(string answer) =>
         DateOnly.TryParseExact(answer, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var day) ? day : null;
 
     internal static FormQuestion Read(LawNode node)

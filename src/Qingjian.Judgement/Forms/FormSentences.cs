@@ -9,7 +9,7 @@ namespace Qingjian.Judgement.Forms;
 /// <param name="Value">The sentence for any other answer, which replaces <c>{}</c> together with its unit.</param>
 public sealed record FormSentences(RecordPart Part, string? Yes, string? No, string? Value)
 {
-    internal IEnumerable<(string Field, string Message)> Flaws(bool yesOrNo)
+    internal IEnumerable<(string Field, string Message)> ListFlaws(bool yesOrNo)
     {
         if (yesOrNo && Value is not null)
             yield return ("says.value", "是否题的语句分别写在答为是、答为否的两处，这里请留空");

@@ -7,9 +7,9 @@ namespace Qingjian.Judgement.Forms;
 internal sealed record Undetected(string? Limit)
 {
     /// <summary>Null for any other answer.</summary>
-    public static Undetected? Read(string answer) =>
-        UserInput.Reading(answer).Try(out var read, out _) && read is { Bound: Bound.Below, Unit: "", OrEqual: false, Value: null or >= 0 }
-            ? new(read.Value?.ToString(CultureInfo.InvariantCulture))
+    public static Undetected? Parse(string answer) =>
+        UserInput.ReadMeasuredValue(answer).Try(out var reading, out _) && reading is { Bound: Bound.Below, Unit: "", OrEqual: false, Value: null or >= 0 }
+            ? new(reading.Value?.ToString(CultureInfo.InvariantCulture))
             : null;
 
     public string InWords(string? unit) => Limit is null ? "未检出" : $"未检出（检出限 {Limit}{unit}）";

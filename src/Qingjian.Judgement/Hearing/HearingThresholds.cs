@@ -25,7 +25,7 @@ public sealed record HearingArea(string Division, decimal Person, decimal Organi
 public sealed record HearingThresholds(Rule Rule, IReadOnlyList<HearingArea> Areas)
 {
     /// <summary>The row of the longest prefix that fits a division code.</summary>
-    public HearingArea For(string division) =>
+    public HearingArea FindArea(string division) =>
         Areas.Where(area => division.StartsWith(area.Division, StringComparison.Ordinal)).MaxBy(area => area.Division.Length)
         ?? throw new InvalidOperationException($"{Rule.Path} has no row for the whole country.");
 
@@ -42,7 +42,7 @@ public sealed record HearingThresholds(Rule Rule, IReadOnlyList<HearingArea> Are
             ))
             .ToArray();
         if (areas.All(area => area.Division.Length > 0))
-            node.Fault("thresholds", "缺少全国适用的一行");
+            node.AddFault("thresholds", "缺少全国适用的一行");
         return new(rule, areas);
     }
 }

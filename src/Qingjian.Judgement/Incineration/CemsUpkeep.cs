@@ -17,25 +17,25 @@ public sealed record CemsUpkeep(DateOnly Quarter, DateOnly Day, int Marked, int 
     /// <param name="day">Beijing day.</param>
     /// <param name="since">First hour counted: the beginning of the quarter, or of the outlet's data when that is later.</param>
     /// <param name="year">The marks of the furnace, evaluated at least to the end of the day.</param>
-    /// <param name="valid">Whether an hour has valid data of all judged factors.</param>
+    /// <param name="hasValidData">Whether an hour has valid data of all judged factors.</param>
     /// <param name="rule">The rule in force.</param>
     /// <returns>Null where the rule has no such allowance.</returns>
-    public static CemsUpkeep? Of(DateOnly day, DateTime since, FurnaceYear year, Func<DateTime, bool> valid, IncinerationRule rule)
+    public static CemsUpkeep? Calculate(DateOnly day, DateTime since, FurnaceYear year, Func<DateTime, bool> hasValidData, IncinerationRule rule)
     {
         if (rule.Marks.FirstOrDefault(mark => mark.Effect == FurnaceEffect.LeftOut)?.Account is not { } account)
             return null;
         var (midnight, quarter) = (day.ToDateTime(TimeOnly.MinValue), account.PeriodOf(day.ToDateTime(TimeOnly.MinValue)));
-        var (marked, unmarked, before) = (0, 0, 0);
+        var (marked, unmarked, minutesBeforeDay) = (0, 0, 0);
         var begin = quarter.ToDateTime(TimeOnly.MinValue);
         for (var hour = since > begin ? since : begin; hour < midnight.AddDays(1); hour = hour.AddHours(1))
         {
             if (hour == midnight)
-                before = marked + unmarked;
-            var known = year.Hours.GetValueOrDefault(hour);
-            marked += known?.LeftOut ?? 0;
-            if (known?.Kind is null or FurnaceHourKind.Judged && !valid(hour))
+                minutesBeforeDay = marked + unmarked;
+            var furnaceHour = year.Hours.GetValueOrDefault(hour);
+            marked += furnaceHour?.LeftOut ?? 0;
+            if (furnaceHour?.Kind is null or FurnaceHourKind.Judged && !hasValidData(hour))
                 unmarked += 60;
         }
-        return new(quarter, day, marked, unmarked, before, account.Minutes);
+        return new(quarter, day, marked, unmarked, minutesBeforeDay, account.Minutes);
     }
 }

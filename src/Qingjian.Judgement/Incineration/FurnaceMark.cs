@@ -13,7 +13,7 @@ public sealed record FurnaceMark(string Code, DateTime From, DateTime To)
     public bool Reviewed { get; init; }
 
     /// <summary>Minutes of the hour that the mark covers, one bit each, the first minute lowest.</summary>
-    internal ulong MinutesOf(DateTime hour)
+    internal ulong GetMinuteMask(DateTime hour)
     {
         var begin = Math.Clamp((int)Math.Floor((From - hour).TotalMinutes), 0, 60);
         var end = Math.Clamp((int)Math.Ceiling((To - hour).TotalMinutes), 0, 60);

@@ -31,8 +31,8 @@ public static class FurnaceTemperature
 
     /// <summary>Temperature of a moment in °C: half of the median of the valid probes of the middle section and of the upper section;
     /// null when a section has no valid probe.</summary>
-    public static decimal? Of(IReadOnlyCollection<decimal> middle, IReadOnlyCollection<decimal> upper) =>
-        Median(middle) is { } one && Median(upper) is { } other ? (one + other) / 2m : null;
+    public static decimal? CombineProbes(IReadOnlyCollection<decimal> middle, IReadOnlyCollection<decimal> upper) =>
+        Median(middle) is { } middleMedian && Median(upper) is { } upperMedian ? (middleMedian + upperMedian) / 2m : null;
 
     /// <summary>Counts the low slots of a day.</summary>
     /// <param name="day">Beijing day.</param>
@@ -42,29 +42,29 @@ public static class FurnaceTemperature
     public static LowTemperatureDay Judge(DateOnly day, IReadOnlyDictionary<DateTime, decimal> means, FurnaceYear year, IncinerationRule rule)
     {
         var start = day.ToDateTime(TimeOnly.MinValue);
-        var (low, free, missing) = (new List<DateTime>(), 0, 0);
+        var (lowSlots, exemptSlots, missingSlots) = (new List<DateTime>(), 0, 0);
         for (var at = start; at < start.AddDays(1); at += Slot)
         {
             if (!means.TryGetValue(at, out var mean))
-                missing++;
+                missingSlots++;
             else if (mean >= rule.FurnaceCelsius)
                 continue;
             // A slot is exempt when the mark covers its beginning.
             else if (year.Hours.TryGetValue(at.Date.AddHours(at.Hour), out var hour) && (hour.Free >> at.Minute & 1) == 1)
-                free++;
+                exemptSlots++;
             else
-                low.Add(at);
+                lowSlots.Add(at);
         }
         var outcome =
-            low.Count > rule.LowSlotsAllowed ? LowTemperatureOutcome.Clue
-            : rule.LowSlotsWarn.Any(count => low.Count >= count) ? LowTemperatureOutcome.Warning
+            lowSlots.Count > rule.LowSlotsAllowed ? LowTemperatureOutcome.Clue
+            : rule.LowSlotsWarn.Any(count => lowSlots.Count >= count) ? LowTemperatureOutcome.Warning
             : LowTemperatureOutcome.None;
         var because =
-            $"焚烧炉炉膛温度5分钟均值低于{VerdictJson.Plain(rule.FurnaceCelsius)}℃的有{low.Count}个"
-            + (free > 0 ? $"（另有{free}个在标记时段内，不计）" : "")
+            $"焚烧炉炉膛温度5分钟均值低于{VerdictJson.FormatNumber(rule.FurnaceCelsius)}℃的有{lowSlots.Count}个"
+            + (exemptSlots > 0 ? $"（另有{exemptSlots}个在标记时段内，不计）" : "")
             + $"，一日内允许不超过{rule.LowSlotsAllowed}个"
-            + (missing > 0 ? $"；缺少{missing}个5分钟均值" : "");
-        return new(day, low, free, missing, outcome, because);
+            + (missingSlots > 0 ? $"；缺少{missingSlots}个5分钟均值" : "");
+        return new(day, lowSlots, exemptSlots, missingSlots, outcome, because);
     }
 
     private static decimal? Median(IReadOnlyCollection<decimal> values) => values.Count == 0 ? null : FindPatterns.Median([.. values]);

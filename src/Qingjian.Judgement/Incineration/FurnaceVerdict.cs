@@ -7,25 +7,25 @@ namespace Qingjian.Judgement.Incineration;
 public static class FurnaceVerdict
 {
     /// <summary>Code under which the furnace temperature is judged (HJ 212-2017).</summary>
-    public const string Temperature = "a01901";
+    public const string TemperatureCode = "a01901";
 
     /// <summary>The code under which the hours without valid data are judged. It is this program's own, not a code of the protocol.</summary>
-    public const string Upkeep = "cems-upkeep";
+    public const string UpkeepCode = "cems-upkeep";
 
     /// <summary>Chinese name of what is judged; null for a usual factor.</summary>
     public static string? NameOf(string code) =>
         code switch
         {
-            Temperature => "炉膛温度",
-            Upkeep => "CEMS维护、数据无效时长",
+            TemperatureCode => "炉膛温度",
+            UpkeepCode => "CEMS维护、数据无效时长",
             _ => null,
         };
 
     /// <summary>The day's low five-minute means.</summary>
-    public static Verdict Of(string subject, LowTemperatureDay day, IncinerationRule rule)
+    public static Verdict BuildVerdict(string subject, LowTemperatureDay day, IncinerationRule rule)
     {
-        var all = day.Missing == 288;
-        var (outcome, reason) = all
+        var allMissing = day.Missing == 288;
+        var (outcome, reason) = allMissing
             ? (VerdictOutcome.NotJudged, "missing")
             : day.Outcome switch
             {
@@ -37,22 +37,22 @@ public static class FurnaceVerdict
         if (day.Low.Count > 0)
             working.Add($"计入的时段：{string.Join('、', day.Low.Select(slot => slot.ToString("HH:mm", CultureInfo.InvariantCulture)))}");
         working.Add(
-            $"一日内超过{rule.LowSlotsAllowed}个5分钟均值低于{VerdictJson.Plain(rule.FurnaceCelsius)}℃的，属于未按照国家有关规定采取有利于减少持久性有机污染物排放的技术方法和工艺（第十一条）"
+            $"一日内超过{rule.LowSlotsAllowed}个5分钟均值低于{VerdictJson.FormatNumber(rule.FurnaceCelsius)}℃的，属于未按照国家有关规定采取有利于减少持久性有机污染物排放的技术方法和工艺（第十一条）"
         );
-        var end = reason switch
+        var conclusion = reason switch
         {
             "missing" => "没有收到炉膛温度数据，不能判定",
             "furnace-low" => "属于未按照国家有关规定采取有利于减少持久性有机污染物排放的技术方法和工艺的情形",
             "furnace-low-warning" => "接近允许的次数，请立即调整工况",
             _ => "符合要求",
         };
-        return DayFinding.Of(
+        return DayFinding.BuildVerdict(
             subject,
-            Temperature,
+            TemperatureCode,
             day.Day,
             outcome,
             reason,
-            all ? null : day.Low.Count,
+            allMissing ? null : day.Low.Count,
             "low-slots",
             "个",
             rule.LowSlotsAllowed,
@@ -60,32 +60,32 @@ public static class FurnaceVerdict
             rule.Rule,
             working,
             [],
-            $"{BeijingTime.InChinese(day.Day)}，{day.Because}，{end}。"
+            $"{BeijingTime.InChinese(day.Day)}，{day.Because}，{conclusion}。"
         );
     }
 
     /// <summary>The quarter's hours without valid data. They are a violation only once, on the day on which the allowance is exceeded.</summary>
-    public static Verdict Of(string subject, CemsUpkeep upkeep, IncinerationRule rule)
+    public static Verdict BuildVerdict(string subject, CemsUpkeep upkeep, IncinerationRule rule)
     {
         // A warning share is reached at equality, but the allowance is exceeded only beyond it.
-        var reached = rule.QuotaWarn.Where(share => upkeep.Before < share * upkeep.Allowed && upkeep.Total >= share * upkeep.Allowed).DefaultIfEmpty(0).Max();
+        var reachedShare = rule.QuotaWarn.Where(share => upkeep.Before < share * upkeep.Allowed && upkeep.Total >= share * upkeep.Allowed).DefaultIfEmpty(0).Max();
         var (outcome, reason) =
             upkeep.Before <= upkeep.Allowed && upkeep.Total > upkeep.Allowed ? (VerdictOutcome.Exceeded, "upkeep-beyond")
-            : reached > 0 ? (VerdictOutcome.Warning, "upkeep-warning")
+            : reachedShare > 0 ? (VerdictOutcome.Warning, "upkeep-warning")
             : (VerdictOutcome.Compliant, "compliant");
-        var (total, allowed) = (Hours(upkeep.Total), Hours(upkeep.Allowed));
-        var said =
-            $"本季度（自{BeijingTime.InChinese(upkeep.Quarter)}起）CEMS维护标记{Hours(upkeep.Marked)}小时，未标记的缺失、无效{Hours(upkeep.Unmarked)}小时，合计{total}小时，允许{allowed}小时";
-        List<string> working = [said, $"当日开始时合计{Hours(upkeep.Before)}小时；停运和豁免时段不计（第十二条，M33、M34）"];
-        var end = reason switch
+        var (total, allowed) = (FormatHours(upkeep.Total), FormatHours(upkeep.Allowed));
+        var summary =
+            $"本季度（自{BeijingTime.InChinese(upkeep.Quarter)}起）CEMS维护标记{FormatHours(upkeep.Marked)}小时，未标记的缺失、无效{FormatHours(upkeep.Unmarked)}小时，合计{total}小时，允许{allowed}小时";
+        List<string> working = [summary, $"当日开始时合计{FormatHours(upkeep.Before)}小时；停运和豁免时段不计（第十二条，M33、M34）"];
+        var conclusion = reason switch
         {
             "upkeep-beyond" => "当日超过允许时长，属于未保证自动监测设备正常运行的情形",
-            "upkeep-warning" => $"已达到允许时长的{reached * 100:0}%，请尽快恢复设备正常运行",
+            "upkeep-warning" => $"已达到允许时长的{reachedShare * 100:0}%，请尽快恢复设备正常运行",
             _ => upkeep.Total > upkeep.Allowed ? "此前已超过允许时长" : "在允许时长之内",
         };
-        return DayFinding.Of(
+        return DayFinding.BuildVerdict(
             subject,
-            Upkeep,
+            UpkeepCode,
             upkeep.Day,
             outcome,
             reason,
@@ -97,9 +97,9 @@ public static class FurnaceVerdict
             rule.Rule,
             working,
             [],
-            $"{BeijingTime.InChinese(upkeep.Day)}，{said}，{end}。"
+            $"{BeijingTime.InChinese(upkeep.Day)}，{summary}，{conclusion}。"
         );
     }
 
-    private static string Hours(int minutes) => VerdictJson.Plain(Math.Round(minutes / 60m, 1));
+    private static string FormatHours(int minutes) => VerdictJson.FormatNumber(Math.Round(minutes / 60m, 1));
 }

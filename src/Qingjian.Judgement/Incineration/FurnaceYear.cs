@@ -52,14 +52,14 @@ public sealed record FurnaceYear(IReadOnlyDictionary<DateTime, FurnaceHour> Hour
     /// <param name="marks">Marks of one furnace.</param>
     /// <param name="particulate">Valid converted hourly particulate mean in mg/m3, or null, by beginning of the hour.</param>
     /// <param name="rule">The rule in force.</param>
-    public static FurnaceYear Of(IEnumerable<FurnaceMark> marks, Func<DateTime, decimal?> particulate, IncinerationRule rule)
+    public static FurnaceYear Calculate(IEnumerable<FurnaceMark> marks, Func<DateTime, decimal?> particulate, IncinerationRule rule)
     {
-        var standing = marks.Where(mark => mark.InTime && mark.To > mark.From && rule.Kind(mark.Code) is not null).ToList();
-        var books = new Dictionary<(string, DateOnly), AccountUse>();
+        var effectiveMarks = marks.Where(mark => mark.InTime && mark.To > mark.From && rule.FindKind(mark.Code) is not null).ToList();
+        var accountUses = new Dictionary<(string, DateOnly), AccountUse>();
         var hours = new SortedDictionary<DateTime, FurnaceHour>();
-        foreach (var hour in standing.SelectMany(HoursOf).Distinct().Order())
-            hours[hour] = Reckon(hour, standing, particulate(hour), rule, books);
-        return new(hours, [.. books.Values.OrderBy(use => use.Period).ThenBy(use => use.Account.Code, StringComparer.Ordinal)]);
+        foreach (var hour in effectiveMarks.SelectMany(HoursOf).Distinct().Order())
+            hours[hour] = EvaluateHour(hour, effectiveMarks, particulate(hour), rule, accountUses);
+        return new(hours, [.. accountUses.Values.OrderBy(use => use.Period).ThenBy(use => use.Account.Code, StringComparer.Ordinal)]);
     }
 
     private static IEnumerable<DateTime> HoursOf(FurnaceMark mark)
@@ -68,46 +68,46 @@ public sealed record FurnaceYear(IReadOnlyDictionary<DateTime, FurnaceHour> Hour
             yield return hour;
     }
 
-    private static FurnaceHour Reckon(
+    private static FurnaceHour EvaluateHour(
         DateTime hour,
         List<FurnaceMark> marks,
         decimal? particulate,
         IncinerationRule rule,
-        Dictionary<(string, DateOnly), AccountUse> books
+        Dictionary<(string, DateOnly), AccountUse> accountUses
     )
     {
-        var taken = Covered(mark => mark.Effect == FurnaceEffect.Stopped);
-        if (BitOperations.PopCount(taken) > rule.ExemptMinutes)
-            return new(hour, FurnaceHourKind.Stopped, taken | Slots(), BitOperations.PopCount(taken), Names(FurnaceEffect.Stopped), "已标记“停运”")
+        var stoppedMask = CoveredMinutes(mark => mark.Effect == FurnaceEffect.Stopped);
+        if (BitOperations.PopCount(stoppedMask) > rule.ExemptMinutes)
+            return new(hour, FurnaceHourKind.Stopped, stoppedMask | SlotExemptMinutes(), BitOperations.PopCount(stoppedMask), JoinMarkNames(FurnaceEffect.Stopped), "已标记“停运”")
             {
-                LeftOut = BookLeftOut(Covered(mark => mark.Effect == FurnaceEffect.LeftOut) & ~taken),
+                LeftOut = RecordLeftOut(CoveredMinutes(mark => mark.Effect == FurnaceEffect.LeftOut) & ~stoppedMask),
             };
 
         // Exempting accounts are processed in the order of the law file. Drying, start-up and the like never overlap, because only one condition applies at a
         // time.
-        ulong exempt = Covered(mark => mark is { Effect: FurnaceEffect.Exempt, Account: null }) & ~taken;
+        ulong exempt = CoveredMinutes(mark => mark is { Effect: FurnaceEffect.Exempt, Account: null }) & ~stoppedMask;
         var grants = new List<(FurnaceAccount Account, ulong Granted, ulong Marked)>();
-        string? vain = null;
+        string? denialReason = null;
         foreach (var account in rule.Accounts)
         {
-            var marked = Covered(mark => mark.Effect == FurnaceEffect.Exempt && mark.Account == account) & ~taken & ~exempt;
+            var marked = CoveredMinutes(mark => mark.Effect == FurnaceEffect.Exempt && mark.Account == account) & ~stoppedMask & ~exempt;
             // Too much dust, or no valid value of it: judged, and the account is not used.
             if (marked == 0)
                 continue;
             if (account.ParticulateThrough is { } max && !(particulate <= max))
             {
-                vain = particulate is null
+                denialReason = particulate is null
                     ? "没有有效的颗粒物小时均值"
-                    : $"颗粒物小时均值{VerdictJson.Plain(particulate.Value)}超过{VerdictJson.Plain(max)}mg/m³";
+                    : $"颗粒物小时均值{VerdictJson.FormatNumber(particulate.Value)}超过{VerdictJson.FormatNumber(max)}mg/m³";
                 continue;
             }
-            var granted = First(marked, Left(account, hour, books));
+            var granted = TakeFirstMinutes(marked, GetMinutesLeft(account, hour, accountUses));
             if (granted != marked)
-                vain = $"“{account.Name}”的{account.Minutes / 60}小时已经用完";
+                denialReason = $"“{account.Name}”的{account.Minutes / 60}小时已经用完";
             grants.Add((account, granted, marked));
             exempt |= granted;
         }
-        var maintenance = Covered(mark => mark.Effect == FurnaceEffect.LeftOut) & ~taken & ~exempt;
+        var maintenance = CoveredMinutes(mark => mark.Effect == FurnaceEffect.LeftOut) & ~stoppedMask & ~exempt;
         var kind =
             BitOperations.PopCount(exempt) > rule.ExemptMinutes ? FurnaceHourKind.Exempt
             : BitOperations.PopCount(exempt | maintenance) > rule.ExemptMinutes ? FurnaceHourKind.LeftOut
@@ -115,75 +115,75 @@ public sealed record FurnaceYear(IReadOnlyDictionary<DateTime, FurnaceHour> Hour
 
         // Only hours that are not judged use the accounts. Minutes marked beyond an account are counted only if room in the account would have exempted the
         // hour.
-        var freed = BitOperations.PopCount(grants.Aggregate(exempt | maintenance, (all, grant) => all | grant.Marked)) > rule.ExemptMinutes;
+        var wouldBeFreed = BitOperations.PopCount(grants.Aggregate(exempt | maintenance, (all, grant) => all | grant.Marked)) > rule.ExemptMinutes;
         foreach (var (account, granted, marked) in grants)
-            Book(account, kind == FurnaceHourKind.Judged ? 0UL : granted, freed ? marked & ~granted : 0UL);
-        var leftOut = kind == FurnaceHourKind.Judged ? 0 : BookLeftOut(maintenance);
+            RecordUse(account, kind == FurnaceHourKind.Judged ? 0UL : granted, wouldBeFreed ? marked & ~granted : 0UL);
+        var leftOut = kind == FurnaceHourKind.Judged ? 0 : RecordLeftOut(maintenance);
         var minutes =
             kind == FurnaceHourKind.Judged
-                ? Covered(mark => mark.Effect is FurnaceEffect.Stopped or FurnaceEffect.Exempt or FurnaceEffect.LeftOut)
+                ? CoveredMinutes(mark => mark.Effect is FurnaceEffect.Stopped or FurnaceEffect.Exempt or FurnaceEffect.LeftOut)
                 : exempt | maintenance;
         return new(
             hour,
             kind,
-            taken | exempt | Slots(),
+            stoppedMask | exempt | SlotExemptMinutes(),
             BitOperations.PopCount(minutes),
-            Names(FurnaceEffect.Stopped, FurnaceEffect.Exempt, FurnaceEffect.LeftOut),
-            Because(kind)
+            JoinMarkNames(FurnaceEffect.Stopped, FurnaceEffect.Exempt, FurnaceEffect.LeftOut),
+            ExplainKind(kind)
         )
         {
             LeftOut = leftOut,
         };
 
-        ulong Covered(Func<FurnaceMarkKind, bool> wanted) =>
-            marks.Where(mark => wanted(rule.Kind(mark.Code)!)).Aggregate(0UL, (minutes, mark) => minutes | mark.MinutesOf(hour));
+        ulong CoveredMinutes(Func<FurnaceMarkKind, bool> matches) =>
+            marks.Where(mark => matches(rule.FindKind(mark.Code)!)).Aggregate(0UL, (minutes, mark) => minutes | mark.GetMinuteMask(hour));
 
-        ulong Slots() =>
-            Covered(mark => mark.Effect == FurnaceEffect.Slots)
+        ulong SlotExemptMinutes() =>
+            CoveredMinutes(mark => mark.Effect == FurnaceEffect.Slots)
             | marks
-                .Where(mark => mark.Reviewed && rule.Kind(mark.Code)!.Effect == FurnaceEffect.ReviewedSlots)
-                .Aggregate(0UL, (minutes, mark) => minutes | mark.MinutesOf(hour));
+                .Where(mark => mark.Reviewed && rule.FindKind(mark.Code)!.Effect == FurnaceEffect.ReviewedSlots)
+                .Aggregate(0UL, (minutes, mark) => minutes | mark.GetMinuteMask(hour));
 
-        int BookLeftOut(ulong maintained)
+        int RecordLeftOut(ulong maintained)
         {
             if (maintained != 0)
                 foreach (var account in rule.Accounts.Where(account => rule.Marks.Any(mark => mark.Effect == FurnaceEffect.LeftOut && mark.Account == account)))
                 {
-                    var within = First(maintained, Left(account, hour, books));
-                    Book(account, within, maintained & ~within);
+                    var within = TakeFirstMinutes(maintained, GetMinutesLeft(account, hour, accountUses));
+                    RecordUse(account, within, maintained & ~within);
                 }
             return BitOperations.PopCount(maintained);
         }
 
-        void Book(FurnaceAccount account, ulong within, ulong beyond)
+        void RecordUse(FurnaceAccount account, ulong within, ulong beyond)
         {
             var key = (account.Code, account.PeriodOf(hour));
-            var use = books.GetValueOrDefault(key) ?? new(account, key.Item2, 0, 0);
-            books[key] = use with { Used = use.Used + BitOperations.PopCount(within), Beyond = use.Beyond + BitOperations.PopCount(beyond) };
+            var use = accountUses.GetValueOrDefault(key) ?? new(account, key.Item2, 0, 0);
+            accountUses[key] = use with { Used = use.Used + BitOperations.PopCount(within), Beyond = use.Beyond + BitOperations.PopCount(beyond) };
         }
 
-        string Names(params FurnaceEffect[] effects) =>
+        string JoinMarkNames(params FurnaceEffect[] effects) =>
             string.Join(
                 '、',
                 marks
-                    .Where(mark => mark.MinutesOf(hour) != 0 && effects.Contains(rule.Kind(mark.Code)!.Effect))
-                    .Select(mark => rule.Kind(mark.Code)!.Name)
+                    .Where(mark => mark.GetMinuteMask(hour) != 0 && effects.Contains(rule.FindKind(mark.Code)!.Effect))
+                    .Select(mark => rule.FindKind(mark.Code)!.Name)
                     .Distinct()
                     .Order(StringComparer.Ordinal)
             );
 
-        string? Because(FurnaceHourKind what) =>
-            what == FurnaceHourKind.Judged
+        string? ExplainKind(FurnaceHourKind hourKind) =>
+            hourKind == FurnaceHourKind.Judged
                 ? BitOperations.PopCount(minutes) > rule.ExemptMinutes
-                    ? vain
+                    ? denialReason
                     : null
-                : $"已标记“{Names(FurnaceEffect.Exempt, FurnaceEffect.LeftOut)}”" + (what == FurnaceHourKind.Exempt ? "，在豁免时长内" : "，不计入均值");
+                : $"已标记“{JoinMarkNames(FurnaceEffect.Exempt, FurnaceEffect.LeftOut)}”" + (hourKind == FurnaceHourKind.Exempt ? "，在豁免时长内" : "，不计入均值");
     }
 
-    private static int Left(FurnaceAccount account, DateTime hour, Dictionary<(string, DateOnly), AccountUse> books) =>
-        account.Minutes - (books.GetValueOrDefault((account.Code, account.PeriodOf(hour)))?.Used ?? 0);
+    private static int GetMinutesLeft(FurnaceAccount account, DateTime hour, Dictionary<(string, DateOnly), AccountUse> accountUses) =>
+        account.Minutes - (accountUses.GetValueOrDefault((account.Code, account.PeriodOf(hour)))?.Used ?? 0);
 
-    private static ulong First(ulong minutes, int max)
+    private static ulong TakeFirstMinutes(ulong minutes, int max)
     {
         while (BitOperations.PopCount(minutes) > Math.Max(0, max))
             minutes &= ~(1UL << (63 - BitOperations.LeadingZeroCount(minutes)));

@@ -85,7 +85,7 @@ public sealed record IncinerationRule(
 )
 {
     /// <summary>The kind of a mark, or null.</summary>
-    public FurnaceMarkKind? Kind(string code) => Marks.FirstOrDefault(mark => mark.Code == code);
+    public FurnaceMarkKind? FindKind(string code) => Marks.FirstOrDefault(mark => mark.Code == code);
 
     internal static IncinerationRule Read(LawNode node, Rule rule)
     {
@@ -93,34 +93,34 @@ public sealed record IncinerationRule(
             .Select(item => new FurnaceAccount(
                 item.Text("code"),
                 item.Text("name"),
-                item.Whole("hours") * 60,
+                item.Integer("hours") * 60,
                 item.OneOf("period", ("year", AccountPeriod.Year), ("quarter", AccountPeriod.Quarter)),
-                item.WholeOr("event_hours"),
+                item.IntegerOr("event_hours"),
                 item.NumberOr("particulate_through")
             ))
             .ToList();
         return new(
             rule,
             node.Number("furnace_celsius"),
-            node.Whole("low_slots_allowed"),
+            node.Integer("low_slots_allowed"),
             [.. node.Numbers("low_slots_warn").Select(count => (int)count)],
             node.Texts("day_factors"),
             node.Text("particulate"),
-            node.Whole("exempt_minutes"),
-            node.WholeOr("exceedance_days_a_month"),
+            node.Integer("exempt_minutes"),
+            node.IntegerOr("exceedance_days_a_month"),
             node.Numbers("quota_warn"),
             accounts,
-            [.. node.Items("marks").Select(item => Mark(item, accounts))],
+            [.. node.Items("marks").Select(item => ReadMark(item, accounts))],
             [.. node.Lists("follows").Where(pair => pair.Count == 2).Select(pair => (pair[0], pair[1]))]
         );
     }
 
-    private static FurnaceMarkKind Mark(LawNode item, List<FurnaceAccount> accounts)
+    private static FurnaceMarkKind ReadMark(LawNode item, List<FurnaceAccount> accounts)
     {
         var code = item.TextOr("account");
         var account = accounts.Find(each => each.Code == code);
         if (code is not null && account is null)
-            item.Fault("account", $"没有“{code}”这个时长账户");
+            item.AddFault("account", $"没有“{code}”这个时长账户");
         return new(
             item.Text("code"),
             item.Text("name"),

@@ -25,7 +25,7 @@ public sealed record ComparisonGrade(
 )
 {
     /// <summary>Whether a manual value falls within the grade.</summary>
-    public bool Holds(decimal manual) =>
+    public bool Contains(decimal manual) =>
         (From is not { } from || (FromIncluded ? manual >= from : manual > from)) && (To is not { } to || (ToIncluded ? manual <= to : manual < to));
 }
 
@@ -39,16 +39,16 @@ public sealed record ComparisonRule(Rule Rule, Medium Medium, IReadOnlyList<Comp
     /// <param name="factor">HJ 212-2017 code.</param>
     /// <param name="manual">Value of the manual measurement.</param>
     /// <param name="unit">Its unit.</param>
-    public ComparisonGrade? GradeOf(string factor, decimal manual, string unit)
+    public ComparisonGrade? FindGrade(string factor, decimal manual, string unit)
     {
-        var own = Grades.Where(grade => grade.Factors.Contains(factor)).ToList();
+        var factorGrades = Grades.Where(grade => grade.Factors.Contains(factor)).ToList();
         // A named factor in another unit is not compared by the general row.
-        return (own.Count > 0 ? own : [.. Grades.Where(grade => grade.Factors.Count == 0)]).Find(grade => Same(grade.Unit, unit) && grade.Holds(manual));
+        return (factorGrades.Count > 0 ? factorGrades : [.. Grades.Where(grade => grade.Factors.Count == 0)]).Find(grade => IsSameUnit(grade.Unit, unit) && grade.Contains(manual));
     }
 
-    private static bool Same(string unit, string other) => string.Equals(Plain(unit), Plain(other), StringComparison.OrdinalIgnoreCase);
+    private static bool IsSameUnit(string unit, string other) => string.Equals(NormaliseUnit(unit), NormaliseUnit(other), StringComparison.OrdinalIgnoreCase);
 
-    private static string Plain(string unit) => unit.Trim() is "" or "无量纲" ? "" : unit.Trim().Replace("³", "3", StringComparison.Ordinal);
+    private static string NormaliseUnit(string unit) => unit.Trim() is "" or "无量纲" ? "" : unit.Trim().Replace("³", "3", StringComparison.Ordinal);
 
     internal static ComparisonRule Read(LawNode node, Rule rule) =>
         new(

@@ -80,22 +80,22 @@ public sealed record InstrumentRule(Rule Rule, Medium Medium, bool BackToLastPas
 {
     /// <summary>The limits of the figures that a check of a factor has to report.</summary>
     public IReadOnlyList<InstrumentLimit> LimitsOf(InstrumentCheckKind kind, string factor) =>
-        Limits.Where(limit => limit.Kind == kind && limit.Factors.Contains(factor)).ToList() is { Count: > 0 } own
-            ? own
+        Limits.Where(limit => limit.Kind == kind && limit.Factors.Contains(factor)).ToList() is { Count: > 0 } factorLimits
+            ? factorLimits
             : [.. Limits.Where(limit => limit.Kind == kind && limit.Factors.Count == 0)];
 
     /// <summary>Days until the next check; null when none is laid down.</summary>
-    public int? DueDays(InstrumentCheckKind kind, string factor) =>
+    public int? GetIntervalDays(InstrumentCheckKind kind, string factor) =>
         (
             Dues.FirstOrDefault(due => due.Kind == kind && due.Factors.Contains(factor))
             ?? Dues.FirstOrDefault(due => due.Kind == kind && due.Factors.Count == 0)
         )?.Days;
 
     /// <summary>The result of a check, with its worst figure in words.</summary>
-    public (InstrumentCheckResult Result, string Say) ResultOf(InstrumentCheck check)
+    public (InstrumentCheckResult Result, string Say) EvaluateCheck(InstrumentCheck check)
     {
         ArgumentNullException.ThrowIfNull(check);
-        var (worst, say) = (InstrumentCheckResult.Passed, "各项指标合格");
+        var (worst, explanation) = (InstrumentCheckResult.Passed, "各项指标合格");
         foreach (var limit in LimitsOf(check.Kind, check.Factor))
         {
             if (!check.Figures.TryGetValue(limit.Measure, out var figure))
@@ -106,7 +106,7 @@ public sealed record InstrumentRule(Rule Rule, Medium Medium, bool BackToLastPas
                 : InstrumentCheckResult.Passed;
             if (result <= worst)
                 continue;
-            (worst, say) = (
+            (worst, explanation) = (
                 result,
                 string.Create(
                     CultureInfo.InvariantCulture,
@@ -115,12 +115,12 @@ public sealed record InstrumentRule(Rule Rule, Medium Medium, bool BackToLastPas
                 )
             );
         }
-        return (worst, say);
+        return (worst, explanation);
     }
 
     internal static InstrumentRule Read(LawNode node, Rule rule)
     {
-        static InstrumentCheckKind Kind(LawNode item) =>
+        static InstrumentCheckKind ReadKind(LawNode item) =>
             item.OneOf("kind", ("calibration", InstrumentCheckKind.Calibration), ("verification", InstrumentCheckKind.Verification));
         return new(
             rule,
@@ -129,7 +129,7 @@ public sealed record InstrumentRule(Rule Rule, Medium Medium, bool BackToLastPas
             [
                 .. node.Items("limits")
                     .Select(item => new InstrumentLimit(
-                        Kind(item),
+                        ReadKind(item),
                         item.Texts("factors"),
                         item.OneOf(
                             "measure",
@@ -142,7 +142,7 @@ public sealed record InstrumentRule(Rule Rule, Medium Medium, bool BackToLastPas
                         item.Number("control")
                     )),
             ],
-            [.. node.Items("due").Select(item => new InstrumentDue(Kind(item), item.Texts("factors"), item.Whole("days")))]
+            [.. node.Items("due").Select(item => new InstrumentDue(ReadKind(item), item.Texts("factors"), item.Integer("days")))]
         );
     }
 }

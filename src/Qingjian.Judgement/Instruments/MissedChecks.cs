@@ -14,7 +14,7 @@ public static class MissedChecks
     /// <param name="checks">Checks of one outlet with whatever result, any order.</param>
     /// <param name="now">Beijing clock.</param>
     /// <param name="rule">The rule in force.</param>
-    public static IReadOnlyList<MissedCheck> Of(IEnumerable<InstrumentCheck> checks, DateTime now, InstrumentRule rule)
+    public static IReadOnlyList<MissedCheck> Find(IEnumerable<InstrumentCheck> checks, DateTime now, InstrumentRule rule)
     {
         ArgumentNullException.ThrowIfNull(rule);
         return
@@ -24,7 +24,7 @@ public static class MissedChecks
                 .GroupBy(check => (check.Factor, check.Kind))
                 .OrderBy(group => group.Key.Factor, StringComparer.Ordinal)
                 .ThenBy(group => group.Key.Kind)
-                .Select(group => (group.Key, Last: group.Max(check => check.At), Days: rule.DueDays(group.Key.Kind, group.Key.Factor)))
+                .Select(group => (group.Key, Last: group.Max(check => check.At), Days: rule.GetIntervalDays(group.Key.Kind, group.Key.Factor)))
                 .Where(each => each.Days is { } days && now > each.Last.AddDays(days))
                 .Select(each => new MissedCheck(each.Key.Factor, each.Key.Kind, each.Last, each.Last.AddDays(each.Days!.Value), each.Days.Value)),
         ];

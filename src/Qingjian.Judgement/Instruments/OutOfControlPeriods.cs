@@ -16,62 +16,62 @@ public static class OutOfControlPeriods
     /// <param name="checks">Checks of one outlet, any order.</param>
     /// <param name="until">The end of the time examined, Beijing clock.</param>
     /// <param name="rule">The rule in force.</param>
-    public static IReadOnlyList<OutOfControlPeriod> Of(IEnumerable<InstrumentCheck> checks, DateTime until, InstrumentRule rule)
+    public static IReadOnlyList<OutOfControlPeriod> FindPeriods(IEnumerable<InstrumentCheck> checks, DateTime until, InstrumentRule rule)
     {
         ArgumentNullException.ThrowIfNull(rule);
         var found = new List<OutOfControlPeriod>();
         foreach (
-            var same in checks
+            var sameKindChecks in checks
                 .Where(check => check.At <= until)
                 .GroupBy(check => (check.Factor, check.Kind))
                 .OrderBy(group => group.Key.Factor, StringComparer.Ordinal)
                 .ThenBy(group => group.Key.Kind)
         )
             found.AddRange(
-                Of(
-                    [.. same.OrderBy(check => check.At).ThenBy(check => check.Id, StringComparer.Ordinal)],
+                FindPeriods(
+                    [.. sameKindChecks.OrderBy(check => check.At).ThenBy(check => check.Id, StringComparer.Ordinal)],
                     until,
-                    rule.DueDays(same.Key.Kind, same.Key.Factor),
+                    rule.GetIntervalDays(sameKindChecks.Key.Kind, sameKindChecks.Key.Factor),
                     rule
                 )
             );
         return found;
     }
 
-    private static IEnumerable<OutOfControlPeriod> Of(List<InstrumentCheck> checks, DateTime until, int? days, InstrumentRule rule)
+    private static IEnumerable<OutOfControlPeriod> FindPeriods(List<InstrumentCheck> checks, DateTime until, int? days, InstrumentRule rule)
     {
-        OutOfControlPeriod? open = null;
-        DateTime? passed = null;
+        OutOfControlPeriod? openPeriod = null;
+        DateTime? lastPassedAt = null;
         for (var at = 0; at < checks.Count; at++)
         {
             var check = checks[at];
-            var (result, say) = rule.ResultOf(check);
-            if (open is null && result == InstrumentCheckResult.Out)
-                open = new(
+            var (result, explanation) = rule.EvaluateCheck(check);
+            if (openPeriod is null && result == InstrumentCheckResult.Out)
+                openPeriod = new(
                     check.Factor,
-                    rule.BackToLastPassed && passed is { } last ? last : check.At,
+                    rule.BackToLastPassed && lastPassedAt is { } last ? last : check.At,
                     null,
-                    $"{check.At:M月d日HH:mm}{Word(check.Kind, rule)}不合格：{say}",
+                    $"{check.At:M月d日HH:mm}{GetCheckName(check.Kind, rule)}不合格：{explanation}",
                     check.Id
                 );
             if (result == InstrumentCheckResult.Passed)
             {
-                if (open is not null)
-                    yield return open with
+                if (openPeriod is not null)
+                    yield return openPeriod with
                     {
                         To = check.At,
                     };
-                (open, passed) = (null, check.At);
+                (openPeriod, lastPassedAt) = (null, check.At);
             }
             var next = at + 1 < checks.Count ? checks[at + 1].At : until;
-            if (open is null && days is { } max && next > check.At.AddDays(max))
-                open = new(check.Factor, check.At.AddDays(max), null, $"{Word(check.Kind, rule)}已满{max}天未做（上次为{check.At:M月d日HH:mm}）", check.Id);
+            if (openPeriod is null && days is { } max && next > check.At.AddDays(max))
+                openPeriod = new(check.Factor, check.At.AddDays(max), null, $"{GetCheckName(check.Kind, rule)}已满{max}天未做（上次为{check.At:M月d日HH:mm}）", check.Id);
         }
-        if (open is not null && open.From < until)
-            yield return open;
+        if (openPeriod is not null && openPeriod.From < until)
+            yield return openPeriod;
     }
 
-    private static string Word(InstrumentCheckKind kind, InstrumentRule rule) =>
+    private static string GetCheckName(InstrumentCheckKind kind, InstrumentRule rule) =>
         (kind, rule.Medium) switch
         {
             (InstrumentCheckKind.Calibration, Vocabulary.Medium.Water) => "标样核查",

@@ -3,7 +3,7 @@ namespace Qingjian.Judgement.Limits;
 /// <summary>The limits that one value is compared with, and which of them a violation cites.</summary>
 internal sealed record ApplicableLimits(IReadOnlyList<Limit> Limits)
 {
-    internal BindingLimit Chosen { get; } = BindingLimit.Among(Limits);
+    internal BindingLimit Chosen { get; } = BindingLimit.Choose(Limits);
     internal IReadOnlyList<Limit> Policies { get; } = Limits.Where(limit => !limit.IsBinding).ToArray();
     internal int Binding { get; } = Limits.Count(limit => limit.IsBinding);
 
@@ -18,20 +18,20 @@ internal sealed record ApplicableLimits(IReadOnlyList<Limit> Limits)
 /// <param name="LaxPermit">A permit limit that is laxer than the standard and was therefore passed over.</param>
 internal sealed record BindingLimit(Limit? Binding, Limit? Strictest, Limit? LaxPermit)
 {
-    internal static BindingLimit Among(IEnumerable<Limit> applicable)
+    internal static BindingLimit Choose(IEnumerable<Limit> applicable)
     {
         var limits = applicable.Where(limit => !limit.ManualOnly).ToList();
-        var strictest = Strict(limits);
-        var permit = Strict(limits.Where(limit => limit.Authority == LimitAuthority.Permit));
-        var standard = Strict(limits.Where(limit => limit.Authority is LimitAuthority.National or LimitAuthority.Local));
+        var strictest = FindStrictest(limits);
+        var permit = FindStrictest(limits.Where(limit => limit.Authority == LimitAuthority.Permit));
+        var standard = FindStrictest(limits.Where(limit => limit.Authority is LimitAuthority.National or LimitAuthority.Local));
         if (permit is null || standard is null)
             return new(permit ?? standard, strictest, null);
         return standard.Range.IsStricterThan(permit.Range) ? new(standard, strictest, permit) : new(permit, strictest, null);
     }
 
     // Units of one factor's limits agree within a medium, save where a permit writes ug/L; those are compared after conversion.
-    private static Limit? Strict(IEnumerable<Limit> limits) =>
-        limits.Aggregate((Limit?)null, (best, next) => best is null || InFirstUnit(next, best.Unit).IsStricterThan(best.Range) ? next : best);
+    private static Limit? FindStrictest(IEnumerable<Limit> limits) =>
+        limits.Aggregate((Limit?)null, (best, next) => best is null || ConvertRange(next, best.Unit).IsStricterThan(best.Range) ? next : best);
 
-    private static LimitRange InFirstUnit(Limit limit, string unit) => Units.Factor(limit.Unit, unit) is { } factor ? limit.Range.Times(factor) : limit.Range;
+    private static LimitRange ConvertRange(Limit limit, string unit) => Units.FindRatio(limit.Unit, unit) is { } factor ? limit.Range.Times(factor) : limit.Range;
 }

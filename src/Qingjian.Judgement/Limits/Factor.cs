@@ -10,5 +10,5 @@ namespace Qingjian.Judgement.Limits;
 public sealed record Factor(string Code, string Name, string Unit, int Decimals)
 {
     internal static IReadOnlyList<Factor> Read(LawNode node) =>
-        node.Items("factors").Select(item => new Factor(item.Text("code"), item.Text("name"), item.Text("unit"), item.Whole("decimals"))).ToArray();
+        node.Items("factors").Select(item => new Factor(item.Text("code"), item.Text("name"), item.Text("unit"), item.Integer("decimals"))).ToArray();
 }

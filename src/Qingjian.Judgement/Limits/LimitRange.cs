@@ -9,18 +9,18 @@ public readonly record struct LimitRange(decimal? Low, decimal High)
     public static bool TryRead(string text, out LimitRange range)
     {
         var dash = text.IndexOf('-', StringComparison.Ordinal);
-        if (dash > 0 && TryNumber(text[..dash], out var low) && TryNumber(text[(dash + 1)..], out var high) && low <= high)
+        if (dash > 0 && TryParseNumber(text[..dash], out var low) && TryParseNumber(text[(dash + 1)..], out var high) && low <= high)
         {
             range = new LimitRange(low, high);
             return true;
         }
-        var read = TryNumber(text, out var bound);
+        var parsed = TryParseNumber(text, out var bound);
         range = new LimitRange(null, bound);
-        return read;
+        return parsed;
     }
 
     /// <summary>True when the value is outside the range; a value equal to an end is inside.</summary>
-    public bool IsPassedBy(decimal value) => value > High || (Low is { } low && value < low);
+    public bool IsExceededBy(decimal value) => value > High || (Low is { } low && value < low);
 
     /// <summary>True when this bound allows less than <paramref name="other"/>.</summary>
     public bool IsStricterThan(LimitRange other) => High < other.High || (High == other.High && (Low ?? decimal.MinValue) > (other.Low ?? decimal.MinValue));
@@ -28,6 +28,6 @@ public readonly record struct LimitRange(decimal? Low, decimal High)
     /// <summary>The bound with both ends multiplied, for a change of unit.</summary>
     public LimitRange Times(decimal factor) => new(Low * factor, High * factor);
 
-    private static bool TryNumber(string text, out decimal number) =>
+    private static bool TryParseNumber(string text, out decimal number) =>
         decimal.TryParse(text, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out number);
 }

@@ -13,24 +13,24 @@ public sealed record LimitNote(string Code, string Text);
 public sealed record LimitSet(DateOnly Day, Medium Medium, IReadOnlyList<Limit> Limits, IReadOnlyList<LimitNote> Notes)
 {
     // Caches the applicable limits of each factor, because years of data are judged with one set.
-    private readonly ConcurrentDictionary<(string Pollutant, LimitPeriod Period), ApplicableLimits> applicable = new();
+    private readonly ConcurrentDictionary<(string Pollutant, LimitPeriod Period), ApplicableLimits> applicableCache = new();
 
     /// <summary>The limits automatic data of a factor are compared with: for an hour those of hours and single values, for a day those of days.</summary>
-    internal ApplicableLimits Applicable(string pollutant, LimitPeriod period) => applicable.GetOrAdd((pollutant, period), key =>
+    internal ApplicableLimits GetApplicable(string pollutant, LimitPeriod period) => applicableCache.GetOrAdd((pollutant, period), key =>
         {
             var limits =
                 key.Period == LimitPeriod.Hour
-                    ? For(key.Pollutant, LimitPeriod.Hour).Concat(For(key.Pollutant, LimitPeriod.Instant))
-                    : For(key.Pollutant, key.Period);
+                    ? ListFor(key.Pollutant, LimitPeriod.Hour).Concat(ListFor(key.Pollutant, LimitPeriod.Instant))
+                    : ListFor(key.Pollutant, key.Period);
             return new(limits.Where(limit => !limit.ManualOnly).ToArray());
         });
 
     /// <summary>The binding limit that automatic data of a factor are compared with, and that a violation cites; null if there is none.</summary>
-    public Limit? Binding(string pollutant, LimitPeriod period) => Applicable(pollutant, period).Chosen.Binding;
+    public Limit? FindBinding(string pollutant, LimitPeriod period) => GetApplicable(pollutant, period).Chosen.Binding;
 
     /// <summary>The limits of one factor and period.</summary>
-    public IEnumerable<Limit> For(string pollutant, LimitPeriod period) => Limits.Where(limit => limit.Pollutant == pollutant && limit.Period == period);
+    public IEnumerable<Limit> ListFor(string pollutant, LimitPeriod period) => Limits.Where(limit => limit.Pollutant == pollutant && limit.Period == period);
 
     /// <summary>True when any limit names the factor.</summary>
-    public bool Names(string pollutant) => Limits.Any(limit => limit.Pollutant == pollutant);
+    public bool HasLimitFor(string pollutant) => Limits.Any(limit => limit.Pollutant == pollutant);
 }

@@ -67,14 +67,14 @@ public sealed record LimitCategory(string Name, Medium Medium, bool? ForExisting
                 LimitPeriod.Day => "日均值",
                 _ => null,
             },
-            line.ReferenceOxygen is { } oxygen ? $"基准氧含量{VerdictJson.Plain(oxygen)}%" : null,
+            line.ReferenceOxygen is { } oxygen ? $"基准氧含量{VerdictJson.FormatNumber(oxygen)}%" : null,
             line.OnlyWithText,
             .. line.Variants.Select(variant => $"{variant.Text}：{variant.Limit}"),
             line.Remark,
             line.Clause,
         ];
-        var said = string.Join("；", conditions.OfType<string>());
-        return $"{factor} {line.Text} {line.Unit}".TrimEnd() + (said.Length == 0 ? "" : $"（{said}）");
+        var conditionText = string.Join("；", conditions.OfType<string>());
+        return $"{factor} {line.Text} {line.Unit}".TrimEnd() + (conditionText.Length == 0 ? "" : $"（{conditionText}）");
     }
 }
 
@@ -87,13 +87,13 @@ public sealed record LimitCategory(string Name, Medium Medium, bool? ForExisting
 public sealed record LimitStandard(Rule Rule, LimitAuthority Authority, DateOnly InForceNew, DateOnly InForceExisting, IReadOnlyList<LimitCategory> Categories)
 {
     /// <summary>The standard with the categories of a supplementing file added, except those that it already has.</summary>
-    internal LimitStandard With(LimitStandard supplement) =>
+    internal LimitStandard AddSupplement(LimitStandard supplement) =>
         this with
         {
             Categories =
             [
                 .. Categories,
-                .. supplement.Categories.Where(more => Categories.All(own => own.Name != more.Name)).Select(more => more with { AddedBy = supplement.Rule }),
+                .. supplement.Categories.Where(addedCategory => Categories.All(own => own.Name != addedCategory.Name)).Select(addedCategory => addedCategory with { AddedBy = supplement.Rule }),
             ],
         };
 
@@ -162,7 +162,7 @@ public sealed record LimitStandard(Rule Rule, LimitAuthority Authority, DateOnly
     {
         if (LimitRange.TryRead(node.Text("limit"), out var range))
             return range;
-        node.Fault("limit", "不是数值，也不是“低-高”形式的范围");
+        node.AddFault("limit", "不是数值，也不是“低-高”形式的范围");
         return default;
     }
 }

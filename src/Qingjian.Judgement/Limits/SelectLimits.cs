@@ -9,7 +9,7 @@ namespace Qingjian.Judgement.Limits;
 /// (new or existing) gives no limit and a note that says so.</summary>
 internal static class SelectLimits
 {
-    internal static LimitSet For(LimitRequest request, DateOnly day, Func<string, LimitStandard?> versionOn)
+    internal static LimitSet Select(LimitRequest request, DateOnly day, Func<string, LimitStandard?> versionOn)
     {
         var limits = new List<Limit>();
         var notes = new List<LimitNote>();
@@ -30,14 +30,14 @@ internal static class SelectLimits
     private static void AddFrom(LimitStandard standard, LimitSetName set, LimitRequest request, DateOnly day, List<Limit> limits, List<LimitNote> notes)
     {
         var category = set.Category;
-        var named = standard.Categories.FirstOrDefault(each => each.Name == category);
-        if (named is null)
+        var namedCategory = standard.Categories.FirstOrDefault(each => each.Name == category);
+        if (namedCategory is null)
         {
             notes.Add(new("category-unknown", $"{standard.Rule.Id}中没有“{category}”一类，请核对排放口的执行标准"));
             return;
         }
         // A category written for existing (or new) units decides the age itself.
-        var age = named.ForExisting switch
+        var age = namedCategory.ForExisting switch
         {
             true => SourceAge.Existing,
             false => SourceAge.New,
@@ -54,23 +54,23 @@ internal static class SelectLimits
             );
             return;
         }
-        var shared = standard.Categories.Where(each =>
-            each.Name != category && each.Medium == named.Medium && each.AlsoFor.Any(prefix => category.StartsWith(prefix, StringComparison.Ordinal))
+        var sharedCategories = standard.Categories.Where(each =>
+            each.Name != category && each.Medium == namedCategory.Medium && each.AlsoFor.Any(prefix => category.StartsWith(prefix, StringComparison.Ordinal))
         );
-        foreach (var each in shared.Prepend(named))
+        foreach (var each in sharedCategories.Prepend(namedCategory))
         foreach (var line in each.Lines)
-            if (Choose(standard, each, line, request, notes) is { } limit && !limits.Contains(limit))
+            if (BuildLimit(standard, each, line, request, notes) is { } limit && !limits.Contains(limit))
                 limits.Add(limit);
     }
 
-    private static Limit? Choose(LimitStandard standard, LimitCategory category, LimitLine line, LimitRequest request, List<LimitNote> notes)
+    private static Limit? BuildLimit(LimitStandard standard, LimitCategory category, LimitLine line, LimitRequest request, List<LimitNote> notes)
     {
         if (line.OnlyWithTrait is { } trait && !request.Traits.Contains(trait))
         {
             notes.Add(new("condition-not-met", $"{standard.Rule.Id}的{line.Pollutant}限值仅适用于{line.OnlyWithText}的情形，该排放口未登记此情形"));
             return null;
         }
-        var chosen = line.Variants.FirstOrDefault(variant => Holds(variant, request));
+        var chosen = line.Variants.FirstOrDefault(variant => IsVariantMet(variant, request));
         var remark = line.Remark;
         if (chosen is not null)
             remark = $"因{chosen.Text}取{chosen.Limit}" + (remark is null ? "" : $"；{remark}");
@@ -102,7 +102,7 @@ internal static class SelectLimits
         );
     }
 
-    private static bool Holds(LimitVariant variant, LimitRequest request) =>
+    private static bool IsVariantMet(LimitVariant variant, LimitRequest request) =>
         variant.When switch
         {
             "division" => request.Division is { } division && variant.Divisions.Any(prefix => division.StartsWith(prefix, StringComparison.Ordinal)),
@@ -120,12 +120,12 @@ internal static class SelectLimits
             notes.Add(new("permit-limit-unreadable", $"排污许可证{permit.PermitNo}的{permit.Pollutant}限值“{permit.Limit}”无法识别，不据以判定"));
             return;
         }
-        var written = string.Create(
+        var canonicalText = string.Create(
             CultureInfo.InvariantCulture,
             $"{permit.PermitNo}|{permit.Pollutant}|{permit.Period}|{permit.Limit}|{permit.Unit}|{permit.From:yyyy-MM-dd}|{permit.Until:yyyy-MM-dd}|{permit.ReferenceOxygen}|{permit.Authority}"
         );
         var source = permit.Authority == LimitAuthority.Permit ? $"排污许可证 {permit.PermitNo}" : permit.PermitNo;
-        var digest = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(written)));
+        var digest = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(canonicalText)));
         limits.Add(
             new Limit(
                 permit.Pollutant,

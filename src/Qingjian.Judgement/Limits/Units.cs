@@ -3,7 +3,7 @@ namespace Qingjian.Judgement.Limits;
 /// <summary>Units of concentration and their ratios.</summary>
 public static class Units
 {
-    private static readonly Dictionary<string, (string Kind, decimal Size)> Known = new(StringComparer.Ordinal)
+    private static readonly Dictionary<string, (string Kind, decimal Size)> KnownUnits = new(StringComparer.Ordinal)
     {
         ["g/m3"] = ("mass per m3 of gas", 1_000_000_000m),
         ["mg/m3"] = ("mass per m3 of gas", 1_000_000m),
@@ -22,8 +22,8 @@ public static class Units
     };
 
     /// <summary>What a value in <paramref name="from"/> is multiplied by to be in <paramref name="to"/>; null when the two cannot be compared.</summary>
-    public static decimal? Factor(string from, string to) =>
+    public static decimal? FindRatio(string from, string to) =>
         from == to ? 1m
-        : Known.TryGetValue(from, out var a) && Known.TryGetValue(to, out var b) && a.Kind == b.Kind ? a.Size / b.Size
+        : KnownUnits.TryGetValue(from, out var a) && KnownUnits.TryGetValue(to, out var b) && a.Kind == b.Kind ? a.Size / b.Size
         : null;
 }

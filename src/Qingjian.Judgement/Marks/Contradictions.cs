@@ -37,7 +37,7 @@ public static class Contradictions
     /// <param name="usualFlow">Mean flow of unmarked time before it; null when unknown.</param>
     /// <param name="factors">Factors with a day limit.</param>
     /// <param name="checks">Settings.</param>
-    public static IReadOnlyList<MarkDoubt> Of(
+    public static IReadOnlyList<MarkDoubt> FindDoubts(
         PlacedMark mark,
         MarkDefinition kind,
         IReadOnlyCollection<MarkSample> samples,
@@ -49,11 +49,11 @@ public static class Contradictions
         var doubts = new List<MarkDoubt?>();
         var inside = samples.Where(sample => sample.At >= mark.From && sample.At.AddMinutes(sample.Minutes) <= mark.To).OrderBy(sample => sample.At).ToList();
         // Nothing burns while drying out by auxiliary fuel is over, cooling, or stopped; drying itself burns a little.
-        var still = kind.Effect == MarkEffect.Stopped || kind.Code is "drying" or "cool-down" or "disconnection" or "peak-shift";
-        if (still && kind.Level == MarkLevel.Source)
+        var isIdle = kind.Effect == MarkEffect.Stopped || kind.Code is "drying" or "cool-down" or "disconnection" or "peak-shift";
+        if (isIdle && kind.Level == MarkLevel.Source)
         {
             doubts.Add(
-                Lasting(
+                CheckSustained(
                     "oxygen-low",
                     inside,
                     sample => sample.Oxygen,
@@ -64,7 +64,7 @@ public static class Contradictions
             );
             if (usualFlow is { } usual and > 0 && checks.Find("flow-on") is { } flow)
                 doubts.Add(
-                    Lasting(
+                    CheckSustained(
                         "flow-on",
                         inside,
                         sample => sample.Flow / usual,
@@ -76,7 +76,7 @@ public static class Contradictions
         }
         if (kind is { Effect: MarkEffect.Stopped, Level: MarkLevel.Source })
             doubts.Add(
-                Lasting(
+                CheckSustained(
                     "stopped-hot",
                     inside,
                     sample => sample.Furnace,
@@ -86,9 +86,9 @@ public static class Contradictions
                 )
             );
         if (kind.Code is "fault" or "accident")
-            doubts.AddRange(factors.Select(factor => Forecast(mark, kind, factor, checks)));
+            doubts.AddRange(factors.Select(factor => CheckFaultAfterExcess(mark, kind, factor, checks)));
         if (kind is { Level: MarkLevel.Device, Effect: MarkEffect.Invalid, Code: not "device-fault" })
-            doubts.AddRange(factors.Select(factor => Falls(mark, kind, factor, checks)));
+            doubts.AddRange(factors.Select(factor => CheckDropAtEnd(mark, kind, factor, checks)));
         if (kind.Code == "normal-device" && inside.Where(sample => sample.Flagged).ToList() is { Count: > 0 } flagged)
             doubts.Add(
                 MarkDoubt.Of(
@@ -99,41 +99,41 @@ public static class Contradictions
             );
         return [.. doubts.OfType<MarkDoubt>()];
 
-        MarkDoubt? Lasting(
+        MarkDoubt? CheckSustained(
             string key,
             List<MarkSample> all,
             Func<MarkSample, decimal?> value,
-            Func<decimal, decimal, bool> against,
-            Func<MarkCheck, int, decimal, FormattableString> say,
+            Func<decimal, decimal, bool> contradicts,
+            Func<MarkCheck, int, decimal, FormattableString> describe,
             Func<IEnumerable<decimal>, decimal> worst
         )
         {
             if (checks.Find(key) is not { } check)
                 return null;
-            var hits = all.Where(sample => value(sample) is { } found && against(found, check.Threshold)).ToList();
+            var hits = all.Where(sample => value(sample) is { } found && contradicts(found, check.Threshold)).ToList();
             var minutes = hits.Sum(sample => sample.Minutes);
             return minutes < check.Minutes
                 ? null
                 : MarkDoubt.Of(
                     check,
                     hits[0].At,
-                    say(check, minutes, worst(hits.Select(sample => value(sample)!.Value))).ToString(CultureInfo.InvariantCulture)
+                    describe(check, minutes, worst(hits.Select(sample => value(sample)!.Value))).ToString(CultureInfo.InvariantCulture)
                 );
         }
     }
 
     // Detects a fault marked within minutes of the end of the hour at which the day's running mean exceeded the limit.
-    private static MarkDoubt? Forecast(PlacedMark mark, MarkDefinition kind, MarkedFactor factor, MarkChecks checks)
+    private static MarkDoubt? CheckFaultAfterExcess(PlacedMark mark, MarkDefinition kind, MarkedFactor factor, MarkChecks checks)
     {
         if (checks.Find("fault-after-forecast") is not { } check)
             return null;
         var (sum, count) = (0m, 0);
         foreach (var (hour, value) in factor.Hours.Where(hour => hour.Key.Date == mark.From.Date && hour.Key < mark.From).OrderBy(hour => hour.Key))
         {
-            var before = count > 0 && sum / count > factor.DayLimit;
+            var wasOverLimit = count > 0 && sum / count > factor.DayLimit;
             (sum, count) = (sum + value, count + 1);
             var end = hour.AddHours(1);
-            if (!before && sum / count > factor.DayLimit && mark.From >= end && mark.From <= end.AddMinutes(check.Minutes))
+            if (!wasOverLimit && sum / count > factor.DayLimit && mark.From >= end && mark.From <= end.AddMinutes(check.Minutes))
                 return MarkDoubt.Of(
                     check,
                     mark.From,
@@ -147,15 +147,15 @@ public static class Contradictions
     }
 
     // Detects a mark that ends exactly as the concentration falls: high in the last covered hour, and within the limit in the first hour after.
-    private static MarkDoubt? Falls(PlacedMark mark, MarkDefinition kind, MarkedFactor factor, MarkChecks checks)
+    private static MarkDoubt? CheckDropAtEnd(PlacedMark mark, MarkDefinition kind, MarkedFactor factor, MarkChecks checks)
     {
         if (checks.Find("ends-as-it-falls") is not { } check)
             return null;
-        var after = mark.To.Minute == 0 ? mark.To : mark.To.Date.AddHours(mark.To.Hour + 1);
+        var hourAfter = mark.To.Minute == 0 ? mark.To : mark.To.Date.AddHours(mark.To.Hour + 1);
         var last = mark.To.AddMinutes(-1);
-        var within = last.Date.AddHours(last.Hour);
+        var lastMarkedHour = last.Date.AddHours(last.Hour);
         return
-            factor.Hours.TryGetValue(within, out var high) && factor.Hours.TryGetValue(after, out var low) && high > factor.DayLimit && low <= factor.DayLimit
+            factor.Hours.TryGetValue(lastMarkedHour, out var high) && factor.Hours.TryGetValue(hourAfter, out var low) && high > factor.DayLimit && low <= factor.DayLimit
             ? MarkDoubt.Of(
                 check,
                 mark.To,

@@ -7,15 +7,15 @@ public static class FullQuota
 {
     /// <summary>The doubt, or null when the account has room for the whole mark.</summary>
     /// <param name="mark">The mark being checked.</param>
-    /// <param name="without">The year of the furnace without it.</param>
-    /// <param name="with">The same year with it.</param>
+    /// <param name="yearWithoutMark">The year of the furnace without it.</param>
+    /// <param name="yearWithMark">The same year with it.</param>
     /// <param name="checks">Settings.</param>
-    public static MarkDoubt? Of(PlacedMark mark, FurnaceYear without, FurnaceYear with, MarkChecks checks)
+    public static MarkDoubt? FindDoubt(PlacedMark mark, FurnaceYear yearWithoutMark, FurnaceYear yearWithMark, MarkChecks checks)
     {
         ArgumentNullException.ThrowIfNull(mark);
-        foreach (var use in with.Accounts)
+        foreach (var use in yearWithMark.Accounts)
         {
-            var before = without.Accounts.FirstOrDefault(other => other.Account.Code == use.Account.Code && other.Period == use.Period);
+            var before = yearWithoutMark.Accounts.FirstOrDefault(other => other.Account.Code == use.Account.Code && other.Period == use.Period);
             var beyond = use.Beyond - (before?.Beyond ?? 0);
             if (beyond > 0)
                 return MarkDoubt.Of(

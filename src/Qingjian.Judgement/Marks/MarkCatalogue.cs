@@ -41,10 +41,10 @@ public sealed record MarkCatalogue(
     public DateTime DueFor(DateOnly day) => day.AddDays(DeadlineDays).ToDateTime(new TimeOnly(DeadlineHour, 0));
 
     /// <summary>Whether one condition may follow another.</summary>
-    public bool Follows(string before, string after) => before == after || Find(after) is not { Level: MarkLevel.Source } kind || kind.After.Contains(before);
+    public bool CanFollow(string before, string after) => before == after || Find(after) is not { Level: MarkLevel.Source } kind || kind.After.Contains(before);
 
     /// <summary>The catalogue with the general device marks appended to its own.</summary>
-    internal MarkCatalogue With(MarkCatalogue? device) =>
+    internal MarkCatalogue AddDeviceMarks(MarkCatalogue? device) =>
         !TakesDeviceMarks || device is null
             ? this
             : this with
@@ -61,10 +61,10 @@ public sealed record MarkCatalogue(
             node.TextOr("incineration"),
             node.Flag("device_marks"),
             node.TextMap("device_counts_as"),
-            node.Whole("deadline_days"),
-            node.Whole("deadline_hour"),
-            node.Whole("future_minutes"),
-            node.Whole("longest_days"),
+            node.Integer("deadline_days"),
+            node.Integer("deadline_hour"),
+            node.Integer("future_minutes"),
+            node.Integer("longest_days"),
             [.. node.Items("marks").Select(MarkDefinition.Read)]
         );
 }

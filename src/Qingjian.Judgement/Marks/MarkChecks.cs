@@ -23,7 +23,7 @@ public sealed record MarkChecks(Rule Rule, int UsualDays, IReadOnlyList<MarkChec
     internal static MarkChecks Read(LawNode node, Rule rule) =>
         new(
             rule,
-            node.Whole("usual_days"),
+            node.Integer("usual_days"),
             [
                 .. node.Items("checks")
                     .Select(item => new MarkCheck(
@@ -31,7 +31,7 @@ public sealed record MarkChecks(Rule Rule, int UsualDays, IReadOnlyList<MarkChec
                         item.Text("key"),
                         item.OneOf("severity", ("note", false), ("doubtful", true)),
                         item.Text("name"),
-                        item.WholeOr("minutes") ?? item.WholeOr("within_minutes") ?? 0,
+                        item.IntegerOr("minutes") ?? item.IntegerOr("within_minutes") ?? 0,
                         item.NumberOr("oxygen_below")
                             ?? item.NumberOr("share_above")
                             ?? item.NumberOr("celsius_above")

@@ -55,10 +55,10 @@ public sealed record MarkDefinition(
             item.Text("name"),
             item.OneOf("level", ("source", MarkLevel.Source), ("device", MarkLevel.Device)),
             item.OneOf("effect", ("none", (MarkEffect?)null), ("exempt", MarkEffect.Exempt), ("invalid", MarkEffect.Invalid), ("stopped", MarkEffect.Stopped)),
-            item.WholeOr("quota_hours") is { } hours
+            item.IntegerOr("quota_hours") is { } hours
                 ? new MarkQuota(hours, item.OneOf("quota_period", ("year", AccountPeriod.Year), ("quarter", AccountPeriod.Quarter)))
                 : null,
-            item.WholeOr("event_hours"),
+            item.IntegerOr("event_hours"),
             item.OneOf("beyond", ("doubt", false), ("judged", true)),
             item.Texts("factors"),
             item.Texts("after"),

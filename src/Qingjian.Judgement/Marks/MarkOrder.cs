@@ -12,7 +12,7 @@ public static class MarkOrder
     /// <param name="catalogue">Kinds of the industry.</param>
     /// <param name="checks">Settings.</param>
     /// <param name="now">Beijing clock: what follows the mark may still be marked until the day is due. Null when nothing more will be marked.</param>
-    public static IReadOnlyList<MarkDoubt> Doubts(
+    public static IReadOnlyList<MarkDoubt> FindDoubts(
         PlacedMark mark,
         IEnumerable<PlacedMark> others,
         MarkCatalogue catalogue,
@@ -23,7 +23,7 @@ public static class MarkOrder
         if (catalogue.Find(mark.Code) is not { } kind)
             return [];
         var doubts = new List<MarkDoubt?>();
-        var rest = others.Where(other => other.Id != mark.Id).ToList();
+        var otherMarks = others.Where(other => other.Id != mark.Id).ToList();
         var hours = (mark.To - mark.From).TotalHours.ToDecimal();
         if (kind.EventHours is { } longest && hours > longest && kind.Level == MarkLevel.Source)
             doubts.Add(
@@ -62,12 +62,12 @@ public static class MarkOrder
                 );
         }
         if (kind.Level == MarkLevel.Source)
-            doubts.AddRange(Neighbours(mark, kind, rest, catalogue, checks, now));
-        doubts.Add(Daily(mark, kind, rest, checks));
+            doubts.AddRange(CheckNeighbours(mark, kind, otherMarks, catalogue, checks, now));
+        doubts.Add(CheckDailyRepeat(mark, kind, otherMarks, checks));
         return [.. doubts.OfType<MarkDoubt>()];
     }
 
-    private static IEnumerable<MarkDoubt?> Neighbours(
+    private static IEnumerable<MarkDoubt?> CheckNeighbours(
         PlacedMark mark,
         MarkDefinition kind,
         List<PlacedMark> others,
@@ -81,25 +81,25 @@ public static class MarkOrder
             yield return MarkDoubt.Of(
                 checks.Find("overlap"),
                 other.From > mark.From ? other.From : mark.From,
-                $"与{Span(other)}的“{catalogue.Find(other.Code)!.Name}”重叠，重叠部分以后作的标记为准"
+                $"与{FormatSpan(other)}的“{catalogue.Find(other.Code)!.Name}”重叠，重叠部分以后作的标记为准"
             );
         // Between two marks that do not touch the source ran normally.
         var before = conditions.Where(other => other.To <= mark.From).MaxBy(other => other.To);
         var after = conditions.Where(other => other.From >= mark.To).MinBy(other => other.From);
-        if (before is not null && before.To < mark.From && !catalogue.Follows(before.Code, MarkCatalogue.Normal))
-            yield return Skip(before.To, before.Code, MarkCatalogue.Normal, catalogue, checks);
-        var was = before is not null && before.To == mark.From ? before.Code : MarkCatalogue.Normal;
-        if (!catalogue.Follows(was, mark.Code))
-            yield return Skip(mark.From, was, mark.Code, catalogue, checks);
-        if (after is not null && after.From == mark.To && !catalogue.Follows(mark.Code, after.Code))
-            yield return Skip(mark.To, mark.Code, after.Code, catalogue, checks);
+        if (before is not null && before.To < mark.From && !catalogue.CanFollow(before.Code, MarkCatalogue.Normal))
+            yield return CreateOrderDoubt(before.To, before.Code, MarkCatalogue.Normal, catalogue, checks);
+        var previousCode = before is not null && before.To == mark.From ? before.Code : MarkCatalogue.Normal;
+        if (!catalogue.CanFollow(previousCode, mark.Code))
+            yield return CreateOrderDoubt(mark.From, previousCode, mark.Code, catalogue, checks);
+        if (after is not null && after.From == mark.To && !catalogue.CanFollow(mark.Code, after.Code))
+            yield return CreateOrderDoubt(mark.To, mark.Code, after.Code, catalogue, checks);
         // A later mark after a gap reports the missing transition in its own check. Without a later mark, the source has run normally since.
         var followed = after is not null || conditions.Exists(other => other.From < mark.To && other.To > mark.To);
-        if (!followed && !catalogue.Follows(mark.Code, MarkCatalogue.Normal) && !(now <= catalogue.DueFor(DateOnly.FromDateTime(mark.To))))
-            yield return Skip(mark.To, mark.Code, MarkCatalogue.Normal, catalogue, checks);
+        if (!followed && !catalogue.CanFollow(mark.Code, MarkCatalogue.Normal) && !(now <= catalogue.DueFor(DateOnly.FromDateTime(mark.To))))
+            yield return CreateOrderDoubt(mark.To, mark.Code, MarkCatalogue.Normal, catalogue, checks);
     }
 
-    private static MarkDoubt? Skip(DateTime at, string before, string after, MarkCatalogue catalogue, MarkChecks checks) =>
+    private static MarkDoubt? CreateOrderDoubt(DateTime at, string before, string after, MarkCatalogue catalogue, MarkChecks checks) =>
         MarkDoubt.Of(
             checks.Find("order"),
             at,
@@ -107,16 +107,16 @@ public static class MarkOrder
         );
 
     // Detects the same kind of mark beginning at the same time of day on several days in a row.
-    private static MarkDoubt? Daily(PlacedMark mark, MarkDefinition kind, List<PlacedMark> others, MarkChecks checks)
+    private static MarkDoubt? CheckDailyRepeat(PlacedMark mark, MarkDefinition kind, List<PlacedMark> others, MarkChecks checks)
     {
         if (checks.Find("same-hour-daily") is not { } check || kind.Effect is null)
             return null;
-        var same = others.Where(other => other.Code == mark.Code).ToList();
+        var sameKind = others.Where(other => other.Code == mark.Code).ToList();
         var days = 1;
-        for (var back = 1; back < check.Threshold && same.Any(other => Math.Abs((other.From.AddDays(back) - mark.From).TotalMinutes) <= check.Minutes); back++)
+        for (var back = 1; back < check.Threshold && sameKind.Any(other => Math.Abs((other.From.AddDays(back) - mark.From).TotalMinutes) <= check.Minutes); back++)
             days++;
         return days < check.Threshold ? null : MarkDoubt.Of(check, mark.From, $"连续{days}天都在{mark.From:HH:mm}前后标记“{kind.Name}”");
     }
 
-    private static string Span(PlacedMark mark) => $"{mark.From:M月d日HH:mm}至{mark.To:M月d日HH:mm}";
+    private static string FormatSpan(PlacedMark mark) => $"{mark.From:M月d日HH:mm}至{mark.To:M月d日HH:mm}";
 }

@@ -21,20 +21,20 @@ public sealed record TimedMark(string Name, DateTime From, DateTime To, DateTime
 public sealed record MarkTimeliness(DateOnly Day, DateTime Due, IReadOnlyList<DateTime> Unmarked, IReadOnlyList<TimedMark> Late)
 {
     /// <summary>Flags of the logger that are marks themselves (automatic marks of notice 21 of 2022): they say why a value does not count.</summary>
-    public const string SelfMarked = "FMCDT";
+    public const string SelfMarkingFlags = "FMCDT";
 
     /// <summary>Evaluates a day. The order in which gaps and marks are given does not matter.</summary>
     /// <param name="day">Beijing day.</param>
     /// <param name="gaps">Hours that needed a mark.</param>
     /// <param name="marks">Marks of the outlet that are in force or await review.</param>
     /// <param name="catalogue">Gives the time limit.</param>
-    public static MarkTimeliness Of(DateOnly day, IEnumerable<MarkGap> gaps, IEnumerable<TimedMark> marks, MarkCatalogue catalogue)
+    public static MarkTimeliness Evaluate(DateOnly day, IEnumerable<MarkGap> gaps, IEnumerable<TimedMark> marks, MarkCatalogue catalogue)
     {
         var (begin, due) = (day.ToDateTime(TimeOnly.MinValue), catalogue.DueFor(day));
-        var mine = marks.Where(mark => mark.From < begin.AddDays(1) && mark.To > begin).ToList();
+        var dayMarks = marks.Where(mark => mark.From < begin.AddDays(1) && mark.To > begin).ToList();
         var unmarked = gaps.Where(gap =>
                 gap.Factors.Any(factor =>
-                    !mine.Exists(mark => mark.From < gap.Hour.AddHours(1) && mark.To > gap.Hour && (mark.Factors.Count == 0 || mark.Factors.Contains(factor)))
+                    !dayMarks.Exists(mark => mark.From < gap.Hour.AddHours(1) && mark.To > gap.Hour && (mark.Factors.Count == 0 || mark.Factors.Contains(factor)))
                 )
             )
             .Select(gap => gap.Hour)
@@ -45,7 +45,7 @@ public sealed record MarkTimeliness(DateOnly Day, DateTime Due, IReadOnlyList<Da
             due,
             [.. unmarked],
             [
-                .. mine.Where(mark => mark.MadeAt > due)
+                .. dayMarks.Where(mark => mark.MadeAt > due)
                     .OrderBy(mark => mark.From)
                     .ThenBy(mark => mark.To)
                     .ThenBy(mark => mark.MadeAt)

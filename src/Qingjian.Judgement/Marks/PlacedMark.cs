@@ -31,29 +31,29 @@ public static class MarksInForce
 {
     /// <summary>Pieces in order of time. What a later condition covers is cut from an earlier one; device marks are left whole.
     /// The order in which marks are given does not matter.</summary>
-    public static IReadOnlyList<PlacedMark> Of(IEnumerable<PlacedMark> marks, MarkCatalogue catalogue)
+    public static IReadOnlyList<PlacedMark> ResolveOverlaps(IEnumerable<PlacedMark> marks, MarkCatalogue catalogue)
     {
-        var (taken, pieces) = (new List<(DateTime From, DateTime To)>(), new List<PlacedMark>());
-        foreach (var mark in LatestFirst(marks.Where(mark => mark.To > mark.From)))
+        var (coveredSpans, pieces) = (new List<(DateTime From, DateTime To)>(), new List<PlacedMark>());
+        foreach (var mark in SortLatestFirst(marks.Where(mark => mark.To > mark.From)))
         {
             if (catalogue.Find(mark.Code) is not { Level: MarkLevel.Source })
             {
                 pieces.Add(mark);
                 continue;
             }
-            foreach (var (from, to) in Without(mark.From, mark.To, taken))
+            foreach (var (from, to) in SubtractSpans(mark.From, mark.To, coveredSpans))
                 pieces.Add(mark with { From = from, To = to });
-            taken.Add((mark.From, mark.To));
+            coveredSpans.Add((mark.From, mark.To));
         }
         return [.. pieces.OrderBy(piece => piece.From).ThenBy(piece => piece.To).ThenBy(piece => piece.Id, StringComparer.Ordinal)];
     }
 
     /// <summary>The pieces in order of time, without what exceeds an allowance or the maximum event length. Pass all marks from the beginning of the year, or
     /// the remaining allowances are overstated. Not for incinerators, whose accounts <see cref="FurnaceYear"/> maintains.</summary>
-    public static IReadOnlyList<PlacedMark> Granted(IReadOnlyList<PlacedMark> pieces, MarkCatalogue catalogue)
+    public static IReadOnlyList<PlacedMark> ApplyAllowances(IReadOnlyList<PlacedMark> pieces, MarkCatalogue catalogue)
     {
-        var used = new Dictionary<(string, DateOnly), TimeSpan>();
-        var began = new Dictionary<string, DateTime>();
+        var usedTime = new Dictionary<(string, DateOnly), TimeSpan>();
+        var eventStarts = new Dictionary<string, DateTime>();
         var granted = new List<PlacedMark>();
         foreach (var piece in pieces)
         {
@@ -63,18 +63,18 @@ public static class MarksInForce
                 continue;
             }
             // The pieces of one mark are one event, whose time runs on while another mark interrupts it.
-            began.TryAdd(piece.Id, piece.From);
-            var end = kind is { EndsAtEventHours: true, EventHours: { } longest } ? began[piece.Id].AddHours(longest) : piece.To;
+            eventStarts.TryAdd(piece.Id, piece.From);
+            var end = kind is { EndsAtEventHours: true, EventHours: { } longest } ? eventStarts[piece.Id].AddHours(longest) : piece.To;
             if (end <= piece.From)
                 continue;
             var to = end < piece.To ? end : piece.To;
             if (kind.Quota is { } quota)
             {
                 var key = (kind.Code, quota.Period == AccountPeriod.Year ? new DateOnly(piece.From.Year, 1, 1) : CaptureRate.QuarterOf(piece.From));
-                var left = TimeSpan.FromHours(quota.Hours) - used.GetValueOrDefault(key);
+                var left = TimeSpan.FromHours(quota.Hours) - usedTime.GetValueOrDefault(key);
                 if (to - piece.From > left)
                     to = piece.From + left;
-                used[key] = used.GetValueOrDefault(key) + (to - piece.From);
+                usedTime[key] = usedTime.GetValueOrDefault(key) + (to - piece.From);
             }
             if (to > piece.From)
                 granted.Add(piece with { To = to });
@@ -83,7 +83,7 @@ public static class MarksInForce
     }
 
     // A mark that was stored after another counts as made after it, even if the clock was set back in between.
-    private static IEnumerable<PlacedMark> LatestFirst(IEnumerable<PlacedMark> marks)
+    private static IEnumerable<PlacedMark> SortLatestFirst(IEnumerable<PlacedMark> marks)
     {
         var (timed, latest) = (new List<(PlacedMark Mark, DateTime At)>(), DateTime.MinValue);
         foreach (var mark in marks.OrderBy(mark => mark.Position).ThenBy(mark => mark.MadeAt))
@@ -99,10 +99,10 @@ public static class MarksInForce
             .Select(each => each.Mark);
     }
 
-    private static IEnumerable<(DateTime From, DateTime To)> Without(DateTime from, DateTime to, List<(DateTime From, DateTime To)> taken)
+    private static IEnumerable<(DateTime From, DateTime To)> SubtractSpans(DateTime from, DateTime to, List<(DateTime From, DateTime To)> coveredSpans)
     {
         var at = from;
-        foreach (var (begin, end) in taken.Where(each => each.From < to && each.To > from).OrderBy(each => each.From))
+        foreach (var (begin, end) in coveredSpans.Where(each => each.From < to && each.To > from).OrderBy(each => each.From))
         {
             if (begin > at)
                 yield return (at, begin);

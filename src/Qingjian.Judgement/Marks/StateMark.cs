@@ -21,7 +21,7 @@ public sealed record MarkPart(DateTime From, DateTime To, DateTime Due, bool Lat
 /// <summary>Whether a mark can be made at all, and which part of it is late.</summary>
 public static class StateMark
 {
-    private const int LongestReason = 1000;
+    private const int MaxReasonLength = 1000;
 
     /// <summary>Refuses a mark that is impossible; otherwise its kind.</summary>
     /// <param name="wanted">The mark.</param>
@@ -48,19 +48,19 @@ public static class StateMark
             return Refusal.OfField("mark-too-long", "to", $"一次标记最长{catalogue.LongestDays}天，请分段标记。");
         if (string.IsNullOrWhiteSpace(wanted.Reason))
             return Refusal.OfField("mark-reason", "reason", "请写明原因：发生了什么、做了什么。");
-        if (wanted.Reason.Length > LongestReason)
-            return Refusal.OfField("mark-reason-long", "reason", $"原因不超过{LongestReason}字，详细材料请作为附件上传。");
+        if (wanted.Reason.Length > MaxReasonLength)
+            return Refusal.OfField("mark-reason-long", "reason", $"原因不超过{MaxReasonLength}字，详细材料请作为附件上传。");
         if (kind.Level == MarkLevel.Source && wanted.Factors.Count > 0)
             return Refusal.OfField("mark-factors", "factors", $"“{kind.Name}”是整台设施的工况，不分因子；请不要选因子。");
-        if (wanted.Factors.Where(factor => !factors.Contains(factor)).ToList() is { Count: > 0 } strange)
-            return Refusal.OfField("mark-factor-unknown", "factors", $"该排放口没有监测{string.Join('、', strange)}，请核对因子。");
+        if (wanted.Factors.Where(factor => !factors.Contains(factor)).ToList() is { Count: > 0 } unknownFactors)
+            return Refusal.OfField("mark-factor-unknown", "factors", $"该排放口没有监测{string.Join('、', unknownFactors)}，请核对因子。");
         if (kind.ProofNeeded && wanted.Files == 0)
             return Refusal.OfField("mark-proof", "fileIds", $"“{kind.Name}”须附证明材料（检修记录、事故报告、照片等），请上传后再提交。");
         return kind;
     }
 
     /// <summary>A mark over midnight has the deadline of each day for that day's part: at most one late part and one in time.</summary>
-    public static IReadOnlyList<MarkPart> Parts(DateTime from, DateTime to, DateTime now, MarkCatalogue catalogue)
+    public static IReadOnlyList<MarkPart> SplitByDeadline(DateTime from, DateTime to, DateTime now, MarkCatalogue catalogue)
     {
         var parts = new List<MarkPart>();
         for (var at = from; at < to; )

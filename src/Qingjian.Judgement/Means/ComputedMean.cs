@@ -32,7 +32,7 @@ public sealed record ComputedMean(decimal? Value, decimal? Converted, int Count,
     public bool DiffersFrom(decimal sent, decimal lastDecimal, MeanRule rule)
     {
         ArgumentNullException.ThrowIfNull(rule);
-        return Value is { } own && Math.Abs(sent - own) > lastDecimal && Math.Abs(sent - own) > rule.Differs * Math.Abs(sent);
+        return Value is { } computed && Math.Abs(sent - computed) > lastDecimal && Math.Abs(sent - computed) > rule.Differs * Math.Abs(sent);
     }
 }
 
@@ -49,7 +49,7 @@ public static class MeanOf
     {
         var (count, full) = (instants.Count(each => each.Counts), rule.MinuteInstants * minutes);
         var needed = due >= full ? full : Math.Max(1, (int)Math.Ceiling(due * rule.InstantsShare));
-        return Mean(instants, count, needed, FlagOf(instants, Math.Max(due, instants.Count), rule), rule);
+        return ComputeMean(instants, count, needed, ChooseFlag(instants, Math.Max(due, instants.Count), rule), rule);
     }
 
     /// <summary>Hour mean from its minute values.</summary>
@@ -59,8 +59,8 @@ public static class MeanOf
     public static ComputedMean Hour(IReadOnlyCollection<ShortValue> records, int interval, MeanRule rule)
     {
         var count = records.Count(each => each.Counts);
-        var flag = FlagOf(records, 60 / Math.Max(1, interval), rule);
-        return rule.HourMinutes is { } minutes ? Mean(records, count * interval, minutes, flag, rule) : Mean(records, count, 1, flag, rule);
+        var flag = ChooseFlag(records, 60 / Math.Max(1, interval), rule);
+        return rule.HourMinutes is { } minutes ? ComputeMean(records, count * interval, minutes, flag, rule) : ComputeMean(records, count, 1, flag, rule);
     }
 
     /// <summary>Day mean from hour values. Invalid hours are either left out by the caller or carry their flag.</summary>
@@ -72,10 +72,10 @@ public static class MeanOf
     {
         var count = hours.Count(each => each.Counts);
         var dry = rule.ByFlow && count > 0 && hours.All(each => !each.Counts || each.Discharge == 0m);
-        return Mean(dry ? [] : hours, count, rule.DayHours ?? Math.Max(1, (int)Math.Ceiling(due * (rule.DayShare ?? 1m))), ('N', 'N'), rule);
+        return ComputeMean(dry ? [] : hours, count, rule.DayHours ?? Math.Max(1, (int)Math.Ceiling(due * (rule.DayShare ?? 1m))), ('N', 'N'), rule);
     }
 
-    private static ComputedMean Mean(IReadOnlyCollection<ShortValue> values, int count, int needed, (char Flag, char Shown) flag, MeanRule rule)
+    private static ComputedMean ComputeMean(IReadOnlyCollection<ShortValue> values, int count, int needed, (char Flag, char Shown) flag, MeanRule rule)
     {
         var counted = values.Where(each => each.Counts).ToList();
         if (counted.Count == 0)
@@ -83,7 +83,7 @@ public static class MeanOf
         // Unless every value has a discharge, the arithmetic mean is used (ruling J7).
         var weighted =
             rule.ByFlow && counted.TrueForAll(each => each.Discharge is not null) && counted.Sum(each => each.Discharge!.Value) > 0
-                ? Conversion.FlowWeighted(counted.Select(each => (each.Value!.Value, each.Discharge!.Value)))
+                ? Conversion.FlowWeightedMean(counted.Select(each => (each.Value!.Value, each.Discharge!.Value)))
                 : null;
         var mean = weighted ?? counted.Sum(each => each.Value!.Value) / counted.Count;
         var converted = counted.TrueForAll(each => each.Converted is not null) ? counted.Sum(each => each.Converted!.Value) / counted.Count : (decimal?)null;
@@ -91,7 +91,7 @@ public static class MeanOf
     }
 
     // Normal by a share of the records due, stopped ones left out (rulings M20 for gas, M21 for water).
-    private static (char Flag, char Shown) FlagOf(IReadOnlyCollection<ShortValue> records, int due, MeanRule rule)
+    private static (char Flag, char Shown) ChooseFlag(IReadOnlyCollection<ShortValue> records, int due, MeanRule rule)
     {
         // For gas, the stop flag is shown only when there is no other abnormal flag.
         var shown = records

@@ -8,9 +8,9 @@ public static class HourValidity
     /// <summary>The validity of an hour.</summary>
     /// <param name="hour">The hour; <see cref="HourValue.Received"/> false when nothing came.</param>
     /// <param name="rules">Rules of the day.</param>
-    public static Validity Of(HourValue hour, DayRules rules)
+    public static Validity Assess(HourValue hour, DayRules rules)
     {
         ArgumentNullException.ThrowIfNull(rules);
-        return AssessHour.Of(hour, rules.Validity, new Worksheet(rules, words: false)).Validity;
+        return AssessHour.Assess(hour, rules.Validity, new Worksheet(rules, writesWorking: false)).Validity;
     }
 }

@@ -30,11 +30,11 @@ public sealed record MeanRule(
         new(
             rule,
             node.OneOf("medium", ("water", Medium.Water), ("air", Medium.Air)),
-            node.Whole("minute_instants"),
+            node.Integer("minute_instants"),
             node.Number("instants_share"),
-            node.WholeOr("hour_minutes"),
+            node.IntegerOr("hour_minutes"),
             node.Number("normal_share"),
-            node.WholeOr("day_hours"),
+            node.IntegerOr("day_hours"),
             node.NumberOr("day_share"),
             node.Flag("by_flow"),
             node.Number("differs")

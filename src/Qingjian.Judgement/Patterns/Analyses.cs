@@ -7,22 +7,22 @@ internal static class Analyses
     private const int MinStretches = 3;
 
     /// <summary>Indexes of the hours that have their own analysis, in order, and the usual number of hours between two analyses.</summary>
-    internal static (IReadOnlyList<int> At, int Apart) Of(IReadOnlyList<SeriesHour> hours)
+    internal static (IReadOnlyList<int> At, int Apart) FindAnalysisHours(IReadOnlyList<SeriesHour> hours)
     {
-        var valued = Enumerable.Range(0, hours.Count).Where(at => hours[at].Value is not null).ToList();
-        var stretches = Stretches(hours, valued);
+        var indexesWithValue = Enumerable.Range(0, hours.Count).Where(at => hours[at].Value is not null).ToList();
+        var stretches = GroupIntoStretches(hours, indexesWithValue);
         // Without sampling times, the usual length of a run of equal values shows how long an analysis is carried forward.
-        var carried = stretches.Count < MinStretches ? 1 : Middle([.. stretches.Select(stretch => stretch.Count)]);
-        var own = stretches.SelectMany(stretch => stretch.Where((at, n) => hours[at].Sample is null ? n % carried == 0 : n == 0)).ToList();
-        var apart = own.Count < 2 ? 1 : Middle([.. own.Zip(own.Skip(1), (one, next) => (int)(hours[next].Start - hours[one].Start).TotalHours)]);
-        return (own, apart);
+        var carriedHours = stretches.Count < MinStretches ? 1 : LowerMedian([.. stretches.Select(stretch => stretch.Count)]);
+        var analysisIndexes = stretches.SelectMany(stretch => stretch.Where((at, n) => hours[at].Sample is null ? n % carriedHours == 0 : n == 0)).ToList();
+        var apart = analysisIndexes.Count < 2 ? 1 : LowerMedian([.. analysisIndexes.Zip(analysisIndexes.Skip(1), (one, next) => (int)(hours[next].Start - hours[one].Start).TotalHours)]);
+        return (analysisIndexes, apart);
     }
 
     // Groups successive hours that may hold one analysis: those with the same sampling time or, where none is sent, the same value.
-    private static List<List<int>> Stretches(IReadOnlyList<SeriesHour> hours, List<int> valued)
+    private static List<List<int>> GroupIntoStretches(IReadOnlyList<SeriesHour> hours, List<int> indexesWithValue)
     {
         var stretches = new List<List<int>>();
-        foreach (var at in valued)
+        foreach (var at in indexesWithValue)
             if (
                 stretches is [.., var last]
                 && hours[last[^1]] is var before
@@ -36,7 +36,7 @@ internal static class Analyses
         return stretches;
     }
 
-    private static int Middle(List<int> numbers)
+    private static int LowerMedian(List<int> numbers)
     {
         numbers.Sort();
         return numbers[(numbers.Count - 1) / 2];

@@ -56,11 +56,11 @@ public static class Balances
 {
     /// <summary>HJ 212-2017 codes of what is balanced.</summary>
     public const string SulfurDioxide = "a21026",
-        Demand = "w01018",
+        ChemicalOxygenDemand = "w01018",
         WaterFlow = "w00000";
 
     /// <summary>P19: the monitored output does not match the plant's input.</summary>
-    public static IReadOnlyList<PatternHit> Of(PlantBalance balance, PatternRule rule)
+    public static IReadOnlyList<PatternHit> FindHits(PlantBalance balance, PatternRule rule)
     {
         ArgumentNullException.ThrowIfNull(balance);
         if (rule.Find("P19") is not { } pattern)
@@ -75,18 +75,18 @@ public static class Balances
                     SulfurDioxide,
                     ratio,
                     ratio < pattern["so2_low"] ? pattern["so2_low"] : pattern["so2_high"],
-                    $"二氧化硫排放量{Round(emitted)}千克，按燃煤和脱硫效率应约为{Round(expected)}千克"
+                    $"二氧化硫排放量{FormatNumber(emitted)}千克，按燃煤和脱硫效率应约为{FormatNumber(expected)}千克"
                 )
             );
         if (balance is { DemandIn: { } before, DemandOut: { } after } && after > before)
-            hits.Add(Hit(Demand, after, before, $"出水化学需氧量{Round(after)}高于进水{Round(before)}{From(balance.DemandFrom)}"));
+            hits.Add(Hit(ChemicalOxygenDemand, after, before, $"出水化学需氧量{FormatNumber(after)}高于进水{FormatNumber(before)}{FormatSource(balance.DemandFrom)}"));
         if (balance is { WaterRatio: { } times, WaterIn: { } entered, WaterOut: { } left } && times > pattern["water_times"])
             hits.Add(
                 Hit(
                     WaterFlow,
                     times,
                     pattern["water_times"],
-                    $"出水量{Round(left)}立方米，超过进水量{Round(entered)}立方米{From(balance.WaterFrom)}的{FindPatterns.Show(pattern["water_times"])}倍"
+                    $"出水量{FormatNumber(left)}立方米，超过进水量{FormatNumber(entered)}立方米{FormatSource(balance.WaterFrom)}的{FindPatterns.Format(pattern["water_times"])}倍"
                 )
             );
         return hits;
@@ -96,7 +96,7 @@ public static class Balances
     }
 
     /// <summary>The arithmetic of P19 in Chinese, hit or not; empty where nothing can be compared.</summary>
-    public static string Working(PlantBalance balance, PatternRule rule)
+    public static string DescribeCalculation(PlantBalance balance, PatternRule rule)
     {
         ArgumentNullException.ThrowIfNull(balance);
         if (rule.Find("P19") is not { } pattern)
@@ -114,23 +114,23 @@ public static class Balances
             }
         )
             lines.Add(
-                $"燃煤{Round(coal)}千克 × 全硫{Share(sulfur)} × 2 ×（1 − 脱硫{Share(efficiency)}）= 应排二氧化硫{Round(expected)}千克；排放量{Round(emitted)}千克，是应排的{Round(ratio)}倍，"
-                    + $"相符范围为{FindPatterns.Show(pattern["so2_low"])}至{FindPatterns.Show(pattern["so2_high"])}倍"
+                $"燃煤{FormatNumber(coal)}千克 × 全硫{FormatPercent(sulfur)} × 2 ×（1 − 脱硫{FormatPercent(efficiency)}）= 应排二氧化硫{FormatNumber(expected)}千克；排放量{FormatNumber(emitted)}千克，是应排的{FormatNumber(ratio)}倍，"
+                    + $"相符范围为{FindPatterns.Format(pattern["so2_low"])}至{FindPatterns.Format(pattern["so2_high"])}倍"
             );
         if (balance is { DemandIn: { } before, DemandOut: { } after })
-            lines.Add($"进水化学需氧量{Round(before)} mg/L{From(balance.DemandFrom)}，出水{Round(after)} mg/L，出水不应高于进水");
+            lines.Add($"进水化学需氧量{FormatNumber(before)} mg/L{FormatSource(balance.DemandFrom)}，出水{FormatNumber(after)} mg/L，出水不应高于进水");
         if (balance is { WaterRatio: { } times, WaterIn: { } entered, WaterOut: { } left })
             lines.Add(
-                $"进水{Round(entered)}立方米{From(balance.WaterFrom)}，出水{Round(left)}立方米，是进水的{Round(times)}倍，不应超过{FindPatterns.Show(pattern["water_times"])}倍"
+                $"进水{FormatNumber(entered)}立方米{FormatSource(balance.WaterFrom)}，出水{FormatNumber(left)}立方米，是进水的{FormatNumber(times)}倍，不应超过{FindPatterns.Format(pattern["water_times"])}倍"
             );
         return string.Join("。", lines);
     }
 
-    private static string From(string source) => source.Length == 0 ? "" : $"（{source}）";
+    private static string FormatSource(string source) => source.Length == 0 ? "" : $"（{source}）";
 
-    private static string Round(decimal value) => VerdictJson.Plain(Math.Round(value, Math.Abs(value) < 10m ? 3 : 1, MidpointRounding.ToEven));
+    private static string FormatNumber(decimal value) => VerdictJson.FormatNumber(Math.Round(value, Math.Abs(value) < 10m ? 3 : 1, MidpointRounding.ToEven));
 
-    private static string Share(decimal share) => $"{VerdictJson.Plain(Math.Round(share * 100m, 3, MidpointRounding.ToEven))}%";
+    private static string FormatPercent(decimal share) => $"{VerdictJson.FormatNumber(Math.Round(share * 100m, 3, MidpointRounding.ToEven))}%";
 
     /// <summary>P21: the automatic value differs from a manual one taken at the same time by more than the tolerance of the comparison.</summary>
     /// <param name="factor">HJ 212-2017 code.</param>
@@ -140,7 +140,7 @@ public static class Balances
     /// <param name="unit">Unit of both.</param>
     /// <param name="comparison">Graded tolerances in force; where they have no grade, the one tolerance of the pattern is used.</param>
     /// <param name="rule">The settings in force.</param>
-    public static IReadOnlyList<PatternHit> AgainstManual(
+    public static IReadOnlyList<PatternHit> CompareWithManual(
         string factor,
         DateTime at,
         decimal automatic,
@@ -153,16 +153,16 @@ public static class Balances
         ArgumentOutOfRangeException.ThrowIfNegative(manual);
         if (rule.Find("P21") is not { } pattern)
             return [];
-        var grade = comparison?.GradeOf(factor, manual, unit);
+        var grade = comparison?.FindGrade(factor, manual, unit);
         var relative = grade?.Relative ?? true;
         // A relative deviation from zero is undefined.
         if (relative && manual == 0)
             return [];
-        var (off, allowed) = (relative ? Math.Abs(automatic - manual) / manual : Math.Abs(automatic - manual), grade?.Tolerance ?? pattern["tolerance"]);
+        var (deviation, allowed) = (relative ? Math.Abs(automatic - manual) / manual : Math.Abs(automatic - manual), grade?.Tolerance ?? pattern["tolerance"]);
         var words = relative
-            ? $"相差{FindPatterns.Percent(off)}，{grade?.Name ?? "相对误差"}允许±{FindPatterns.Percent(allowed)}"
-            : $"相差{FindPatterns.Show(off)}，{grade!.Name}允许±{FindPatterns.Show(allowed)}";
-        return off <= allowed
+            ? $"相差{FindPatterns.Percent(deviation)}，{grade?.Name ?? "相对误差"}允许±{FindPatterns.Percent(allowed)}"
+            : $"相差{FindPatterns.Format(deviation)}，{grade!.Name}允许±{FindPatterns.Format(allowed)}";
+        return deviation <= allowed
             ? []
             :
             [
@@ -171,10 +171,10 @@ public static class Balances
                     factor,
                     at,
                     at.AddHours(1),
-                    off,
+                    deviation,
                     allowed,
-                    off / (2m * allowed),
-                    $"自动监测{FindPatterns.Show(automatic)}，手工监测{FindPatterns.Show(manual)}，{words}（{(grade is null ? "核查目录" : comparison!.Rule.Document)}）"
+                    deviation / (2m * allowed),
+                    $"自动监测{FindPatterns.Format(automatic)}，手工监测{FindPatterns.Format(manual)}，{words}（{(grade is null ? "核查目录" : comparison!.Rule.Document)}）"
                 ),
             ];
     }

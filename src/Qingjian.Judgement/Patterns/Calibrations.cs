@@ -4,16 +4,16 @@ namespace Qingjian.Judgement.Patterns;
 /// level.</summary>
 internal static class Calibrations
 {
-    internal static IEnumerable<PatternHit> In(FactorSeries series, PatternRule rule)
+    internal static IEnumerable<PatternHit> FindHits(FactorSeries series, PatternRule rule)
     {
         var pattern = rule.Patterns["P10"];
-        var hits = OfMonth(series, pattern);
-        return pattern.Numbers.ContainsKey("near") ? hits.Concat(NearTheLimit(series, pattern)).Concat(LongOnes(series, pattern)) : hits;
+        var hits = FindMonthlyExcess(series, pattern);
+        return pattern.Numbers.ContainsKey("near") ? hits.Concat(FindNearLimit(series, pattern)).Concat(FindLongOrShifted(series, pattern)) : hits;
     }
 
-    private static bool Away(SeriesHour hour) => hour is { Received: true, Flag: 'C' or 'M' };
+    private static bool IsInMaintenance(SeriesHour hour) => hour is { Received: true, Flag: 'C' or 'M' };
 
-    private static IEnumerable<PatternHit> OfMonth(FactorSeries series, Pattern pattern)
+    private static IEnumerable<PatternHit> FindMonthlyExcess(FactorSeries series, Pattern pattern)
     {
         foreach (
             var month in series
@@ -21,7 +21,7 @@ internal static class Calibrations
                 .Where(month => month.Count() >= pattern.Count("hours"))
         )
         {
-            var share = (decimal)month.Count(Away) / month.Count();
+            var share = (decimal)month.Count(IsInMaintenance) / month.Count();
             if (share > pattern["share"])
                 yield return FindPatterns.Hit(
                     pattern,
@@ -37,41 +37,41 @@ internal static class Calibrations
     }
 
     // The previous hour serves as the forecast: compares P(C/M | previous hour near the limit) with P(C/M).
-    private static IEnumerable<PatternHit> NearTheLimit(FactorSeries series, Pattern pattern)
+    private static IEnumerable<PatternHit> FindNearLimit(FactorSeries series, Pattern pattern)
     {
         if (series.Limit is not { } limit || limit <= 0 || series.Hours.Count < pattern.Count("hours"))
             yield break;
-        var (near, nearAway, away) = (0, 0, 0);
+        var (nearHours, startsNearLimit, allStarts) = (0, 0, 0);
         for (var at = 1; at < series.Hours.Count; at++)
         {
-            var begins = Away(series.Hours[at]) && !Away(series.Hours[at - 1]);
+            var begins = IsInMaintenance(series.Hours[at]) && !IsInMaintenance(series.Hours[at - 1]);
             if (begins)
-                away++;
+                allStarts++;
             if (series.Hours[at - 1].Value is not { } before || before <= pattern["near"] * limit)
                 continue;
-            near++;
+            nearHours++;
             if (begins)
-                nearAway++;
+                startsNearLimit++;
         }
-        if (near == 0 || nearAway < pattern.Count("cases"))
+        if (nearHours == 0 || startsNearLimit < pattern.Count("cases"))
             yield break;
-        var (given, always) = ((decimal)nearAway / near, (decimal)away / (series.Hours.Count - 1));
-        if (given > pattern["times"] * always)
+        var (rateNearLimit, usualRate) = ((decimal)startsNearLimit / nearHours, (decimal)allStarts / (series.Hours.Count - 1));
+        if (rateNearLimit > pattern["times"] * usualRate)
             yield return FindPatterns.Hit(
                 pattern,
                 series,
                 0,
                 series.Hours.Count,
-                given,
-                pattern["times"] * always,
-                1m - pattern["times"] * always / (2m * given),
-                $"临近限值后转入校准、维护的比例为{FindPatterns.Percent(given)}（{nearAway}次），平时只有{FindPatterns.Percent(always)}"
+                rateNearLimit,
+                pattern["times"] * usualRate,
+                1m - pattern["times"] * usualRate / (2m * rateNearLimit),
+                $"临近限值后转入校准、维护的比例为{FindPatterns.Percent(rateNearLimit)}（{startsNearLimit}次），平时只有{FindPatterns.Percent(usualRate)}"
             );
     }
 
-    private static IEnumerable<PatternHit> LongOnes(FactorSeries series, Pattern pattern)
+    private static IEnumerable<PatternHit> FindLongOrShifted(FactorSeries series, Pattern pattern)
     {
-        foreach (var (from, count) in FindPatterns.Runs(series.Hours, pattern.Count("longest") + 1, hour => hour is { Received: true, Flag: 'C' }))
+        foreach (var (from, count) in FindPatterns.FindRuns(series.Hours, pattern.Count("longest") + 1, hour => hour is { Received: true, Flag: 'C' }))
             yield return FindPatterns.Hit(
                 pattern,
                 series,
@@ -82,7 +82,7 @@ internal static class Calibrations
                 count / (6m * pattern["longest"]),
                 $"一次校准持续{count}小时，超过{pattern.Count("longest")}小时"
             );
-        foreach (var (from, count) in FindPatterns.Runs(series.Hours, 1, Away))
+        foreach (var (from, count) in FindPatterns.FindRuns(series.Hours, 1, IsInMaintenance))
         {
             if (
                 from == 0
@@ -102,7 +102,7 @@ internal static class Calibrations
                     change,
                     pattern["level_change"],
                     0.5m,
-                    $"校准、维护{count}小时前后数值由{FindPatterns.Show(before)}变为{FindPatterns.Show(after)}，相差{FindPatterns.Percent(change)}"
+                    $"校准、维护{count}小时前后数值由{FindPatterns.Format(before)}变为{FindPatterns.Format(after)}，相差{FindPatterns.Percent(change)}"
                 );
         }
     }

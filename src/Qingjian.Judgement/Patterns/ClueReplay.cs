@@ -46,7 +46,7 @@ public sealed record PastHit(string Code, decimal Score, DateTimeOffset FoundAt,
         Enumerable.Range(0, 1 + Math.Max(0, (int)Math.Ceiling((To - FoundAt).TotalDays))).Select(days => FoundAt.AddDays(days));
 
     /// <summary>The hit as far as it had grown at a given moment.</summary>
-    internal PatternHit At(DateTimeOffset at)
+    internal PatternHit ToHitAsOf(DateTimeOffset at)
     {
         var to = To < at ? To : at;
         var from = From is { } first && first < to ? first : to.AddHours(-1);
@@ -70,30 +70,30 @@ public sealed record ReplayedClue(DateTimeOffset At, decimal Score, IEnumerable<
 public sealed class ClueReplay
 {
     private readonly List<(DateTimeOffset At, List<PatternHit> Hits, bool OnlyGrown)> moments = [];
-    private readonly List<DateTimeOffset> told;
+    private readonly List<DateTimeOffset> raisedTimes;
     private readonly DateTimeOffset since;
     private readonly DateTimeOffset until;
 
     /// <param name="hits">Hits that counted at some time in the period, or within the score days after it.</param>
-    /// <param name="told">When clues were raised; those just outside the period suppress others.</param>
+    /// <param name="raisedTimes">When clues were raised; those just outside the period suppress others.</param>
     /// <param name="since">Beginning of the stretch.</param>
     /// <param name="until">Its end, exclusive.</param>
     /// <param name="scoreDays">Days for which a hit counts after its window.</param>
-    public ClueReplay(IEnumerable<PastHit> hits, IEnumerable<DateTimeOffset> told, DateTimeOffset since, DateTimeOffset until, int scoreDays)
+    public ClueReplay(IEnumerable<PastHit> hits, IEnumerable<DateTimeOffset> raisedTimes, DateTimeOffset since, DateTimeOffset until, int scoreDays)
     {
-        (this.told, this.since, this.until) = ([.. told], since, until);
-        var (coming, counting) = (hits.ToLookup(hit => hit.FoundAt), new List<PastHit>());
+        (this.raisedTimes, this.since, this.until) = ([.. raisedTimes], since, until);
+        var (hitsByFoundAt, activeHits) = (hits.ToLookup(hit => hit.FoundAt), new List<PastHit>());
         // A score rises only when a hit is found or grows.
-        foreach (var at in coming.SelectMany(same => same).SelectMany(hit => hit.Moments()).Union(this.told).Order())
+        foreach (var at in hitsByFoundAt.SelectMany(same => same).SelectMany(hit => hit.Moments()).Union(this.raisedTimes).Order())
         {
-            counting.AddRange(coming[at]);
-            counting.RemoveAll(hit => hit.To.AddDays(scoreDays) <= at || hit.EndedAt < at);
-            moments.Add((at, counting.ConvertAll(hit => hit.At(at)), !coming.Contains(at) && !this.told.Contains(at)));
+            activeHits.AddRange(hitsByFoundAt[at]);
+            activeHits.RemoveAll(hit => hit.To.AddDays(scoreDays) <= at || hit.EndedAt < at);
+            moments.Add((at, activeHits.ConvertAll(hit => hit.ToHitAsOf(at)), !hitsByFoundAt.Contains(at) && !this.raisedTimes.Contains(at)));
         }
     }
 
     /// <summary>Returns a function that gives the clues of the period for any clue threshold, using the weights of a rule.</summary>
-    public Func<decimal, IReadOnlyList<ReplayedClue>> WeighedBy(PatternRule rule)
+    public Func<decimal, IReadOnlyList<ReplayedClue>> BuildReplay(PatternRule rule)
     {
         var weighed = moments
             .FindAll(moment => rule.Scoring is not null || !moment.OnlyGrown)
@@ -101,30 +101,30 @@ public sealed class ClueReplay
                 moment => moment.At,
                 moment => ScoreMatters.Of(moment.Hits, BeijingTime.ClockOf(moment.At), rule).Where(matter => matter.MayBeClue).ToList()
             );
-        var scored = weighed.OrderBy(moment => moment.Key).Select(moment => Added(moment.Key, moment.Value.FirstOrDefault())).ToList();
+        var scored = weighed.OrderBy(moment => moment.Key).Select(moment => ToAddedClue(moment.Key, moment.Value.FirstOrDefault())).ToList();
         // A clue is raised when its score passes the threshold. A higher threshold would often have raised it some days later, and then it does not count as
         // lost.
-        var peaks = told.FindAll(Within)
+        var peaks = raisedTimes.FindAll(IsInPeriod)
             .ConvertAll(at => scored.Where(each => each.At >= at && each.At < at.AddDays(rule.ScoreDays)).MaxBy(each => each.Score)! with { At = at });
         return clueFrom =>
         {
             var clues = peaks.ConvertAll(peak => peak with { Fate = peak.Score >= clueFrom ? ClueFate.Kept : ClueFate.Lost });
-            var raised = told.Except(clues.Where(clue => clue.Fate == ClueFate.Lost).Select(clue => clue.At))
+            var raised = raisedTimes.Except(clues.Where(clue => clue.Fate == ClueFate.Lost).Select(clue => clue.At))
                 .Select(at => new RaisedClue(BeijingTime.ClockOf(at), weighed[at].FirstOrDefault()?.Hits ?? []))
                 .ToList();
             var tuned = rule with { ClueFrom = clueFrom };
-            foreach (var at in scored.Where(each => each.Score >= clueFrom && Within(each.At)).Select(each => each.At))
-                if (weighed[at].Find(matter => matter.IsClue(tuned) && !CluePause.Holds(raised, matter, BeijingTime.ClockOf(at), tuned)) is { } free)
+            foreach (var at in scored.Where(each => each.Score >= clueFrom && IsInPeriod(each.At)).Select(each => each.At))
+                if (weighed[at].Find(matter => matter.IsClue(tuned) && !CluePause.IsPaused(raised, matter, BeijingTime.ClockOf(at), tuned)) is { } unpausedMatter)
                 {
-                    clues.Add(Added(at, free));
-                    raised.Add(new(BeijingTime.ClockOf(at), free.Hits));
+                    clues.Add(ToAddedClue(at, unpausedMatter));
+                    raised.Add(new(BeijingTime.ClockOf(at), unpausedMatter.Hits));
                 }
             return clues;
         };
     }
 
-    private static ReplayedClue Added(DateTimeOffset at, ScoredMatter? matter) =>
+    private static ReplayedClue ToAddedClue(DateTimeOffset at, ScoredMatter? matter) =>
         new(at, matter?.Score ?? 0m, matter?.Hits.Select(hit => hit.Code).Distinct() ?? [], ClueFate.Added);
 
-    private bool Within(DateTimeOffset at) => at >= since && at < until;
+    private bool IsInPeriod(DateTimeOffset at) => at >= since && at < until;
 }

@@ -5,20 +5,20 @@ internal static class Copies
 {
     internal const string Code = "P13";
 
-    internal static IEnumerable<PatternHit> In(FactorSeries series, DateTime from, PatternRule rule)
+    internal static IEnumerable<PatternHit> FindHits(FactorSeries series, DateTime from, PatternRule rule)
     {
         var pattern = rule.Patterns[Code];
         var (hours, length) = (series.Hours, pattern.Count("hours"));
         if (series.LastDecimal <= 0)
             yield break;
         var steps = hours.Select(hour => hour.Value is { } value ? (double)Math.Round(value / series.LastDecimal) : double.NaN).ToArray();
-        bool Whole(int at) => hours[at + length - 1].Start == hours[at].Start.AddHours(length - 1);
-        for (var at = FindPatterns.Place(series, from.AddHours(-length)); at + length <= hours.Count; at++)
+        bool IsContiguous(int at) => hours[at + length - 1].Start == hours[at].Start.AddHours(length - 1);
+        for (var at = FindPatterns.FirstIndexFrom(series, from.AddHours(-length)); at + length <= hours.Count; at++)
         {
-            if (!Whole(at) || !IsLively(steps[at..(at + length)], pattern.Count("distinct")))
+            if (!IsContiguous(at) || !IsVaried(steps[at..(at + length)], pattern.Count("distinct")))
                 continue;
             var before = at - 1;
-            while (before >= 0 && !(steps[before] == steps[at] && steps.AsSpan(before, length).SequenceEqual(steps.AsSpan(at, length)) && Whole(before)))
+            while (before >= 0 && !(steps[before] == steps[at] && steps.AsSpan(before, length).SequenceEqual(steps.AsSpan(at, length)) && IsContiguous(before)))
                 before--;
             if (before < 0 || before + length > at || hours[at].Start - hours[before].Start > TimeSpan.FromDays((double)pattern["days"]))
                 continue;
@@ -40,9 +40,9 @@ internal static class Copies
     }
 
     /// <summary>A copied stretch shows in every factor, each with its own start and end. Touching hits of several factors are merged into one.</summary>
-    internal static IEnumerable<PatternHit> ByStretch(List<PatternHit> hits) =>
+    internal static IEnumerable<PatternHit> MergeAcrossFactors(List<PatternHit> hits) =>
         FindPatterns
-            .Joined(hits.Select(hit => hit with { Factor = "" }))
+            .MergeTouching(hits.Select(hit => hit with { Factor = "" }))
             .SelectMany(stretch =>
             {
                 var within = hits.FindAll(hit => hit.From >= stretch.From && hit.To <= stretch.To);
@@ -50,5 +50,5 @@ internal static class Copies
                 return factors == 1 ? within : [stretch with { Say = $"{stretch.Say}（{factors}个因子）", Nearness = within.Max(hit => hit.Nearness) }];
             });
 
-    private static bool IsLively(double[] steps, int distinct) => !Array.Exists(steps, double.IsNaN) && steps.Distinct().Count() >= distinct;
+    private static bool IsVaried(double[] steps, int distinct) => !Array.Exists(steps, double.IsNaN) && steps.Distinct().Count() >= distinct;
 }

@@ -13,12 +13,12 @@ internal sealed record Course(FactorSeries Series, DateTime First, double[] Valu
     /// <summary>The factors of an outlet over the same hours, ordered by code. An analysis that is carried forward appears only in its first hour.</summary>
     internal static List<Course> Of(IReadOnlyList<FactorSeries> factors, PatternRule? rule = null, HashSet<DateTime>? stopped = null)
     {
-        var some = factors.Where(series => series.Hours.Count > 0).OrderBy(series => series.Factor, StringComparer.Ordinal).ToList();
-        if (some.Count == 0)
+        var nonEmpty = factors.Where(series => series.Hours.Count > 0).OrderBy(series => series.Factor, StringComparer.Ordinal).ToList();
+        if (nonEmpty.Count == 0)
             return [];
-        var (first, last) = (some.Min(series => series.Hours[0].Start).Date, some.Max(series => series.Hours[^1].Start));
-        stopped ??= Standstill.Of(some, rule);
-        return some.ConvertAll(series =>
+        var (first, last) = (nonEmpty.Min(series => series.Hours[0].Start).Date, nonEmpty.Max(series => series.Hours[^1].Start));
+        stopped ??= Standstill.FindHours(nonEmpty, rule);
+        return nonEmpty.ConvertAll(series =>
         {
             var course = new Course(series, first, new double[(int)(last - first).TotalHours + 1])
             {
@@ -26,10 +26,10 @@ internal sealed record Course(FactorSeries Series, DateTime First, double[] Valu
             };
             Array.Fill(course.Values, double.NaN);
             foreach (
-                var at in series is { Medium: Medium.Water, Factor: not WaterFlow } ? Analyses.Of(series.Hours).At : Enumerable.Range(0, series.Hours.Count)
+                var at in series is { Medium: Medium.Water, Factor: not WaterFlow } ? Analyses.FindAnalysisHours(series.Hours).At : Enumerable.Range(0, series.Hours.Count)
             )
                 if (series.Hours[at] is { Value: { } value } hour && (series.Factor == WaterFlow || !stopped.Contains(hour.Start)))
-                    course.Values[course.At(hour.Start)] = (double)value;
+                    course.Values[course.IndexOf(hour.Start)] = (double)value;
             return course;
         });
     }
@@ -53,12 +53,12 @@ internal sealed record Course(FactorSeries Series, DateTime First, double[] Valu
     /// <summary>The days of the series, starting with the day of a given moment.</summary>
     internal IEnumerable<DateTime> Days(DateTime from)
     {
-        for (var day = from > First ? from.Date : First; At(day) < Values.Length; day = day.AddDays(1))
+        for (var day = from > First ? from.Date : First; IndexOf(day) < Values.Length; day = day.AddDays(1))
             yield return day;
     }
 
     /// <summary>Index of the hour that contains a moment; may be out of range.</summary>
-    internal int At(DateTime moment) => (int)Math.Floor((moment - First).TotalHours);
+    internal int IndexOf(DateTime moment) => (int)Math.Floor((moment - First).TotalHours);
 
     internal DateTime Hour(int at) => First.AddHours(at);
 
@@ -70,10 +70,10 @@ internal sealed record Course(FactorSeries Series, DateTime First, double[] Valu
     }
 
     /// <summary>The series as known at the end of a day, with the given number of earlier days.</summary>
-    internal Course Until(DateTime day, int days)
+    internal Course CutAtDayEnd(DateTime day, int days)
     {
-        var from = Math.Max(0, At(day.AddDays(-days)));
-        return this with { First = Hour(from), Values = Between(from, At(day.AddDays(1))).ToArray() };
+        var from = Math.Max(0, IndexOf(day.AddDays(-days)));
+        return this with { First = Hour(from), Values = Between(from, IndexOf(day.AddDays(1))).ToArray() };
     }
 
     /// <summary>The step in which the values really move, which may be coarser than their last decimal.</summary>
@@ -88,18 +88,18 @@ internal sealed record Course(FactorSeries Series, DateTime First, double[] Valu
 
     /// <summary>Whether two values differ by a share of the greater, or by as many units of pH as count the same.</summary>
     internal bool Differ(double one, double other, decimal share) =>
-        Math.Abs(one - other) > (Units(share) ?? (double)share * Math.Max(Math.Abs(one), Math.Abs(other)));
+        Math.Abs(one - other) > (ToPhUnits(share) ?? (double)share * Math.Max(Math.Abs(one), Math.Abs(other)));
 
     /// <summary>The units of pH that count as a fall by a share; null for other factors.</summary>
-    internal double? Units(decimal share) => -Math.Log(1 - (double)share) / PerUnit;
+    internal double? ToPhUnits(decimal share) => -Math.Log(1 - (double)share) / PerUnit;
 
     /// <summary>A hit whose score is a half at the threshold and full at twice the threshold.</summary>
-    internal PatternHit Hit(Pattern pattern, int from, int until, double statistic, decimal threshold, string say, bool? falls = null) =>
-        FindPatterns.Hit(pattern, Factor, Hour(from), Hour(until), Robust.Kept(statistic), threshold, Robust.Kept(statistic) / (2m * threshold), say) with
+    internal PatternHit BuildHit(Pattern pattern, int from, int until, double statistic, decimal threshold, string say, bool? falls = null) =>
+        FindPatterns.Hit(pattern, Factor, Hour(from), Hour(until), Robust.ToStoredDecimal(statistic), threshold, Robust.ToStoredDecimal(statistic) / (2m * threshold), say) with
         {
             Falls = falls,
         };
 
     /// <summary>A value with as many decimals as the factor is sent with.</summary>
-    internal string Show(double value) => FindPatterns.Show(Math.Round(Robust.Kept(value), Series.LastDecimal.Scale));
+    internal string Format(double value) => FindPatterns.Format(Math.Round(Robust.ToStoredDecimal(value), Series.LastDecimal.Scale));
 }

@@ -5,44 +5,44 @@ internal static class DataStretches
 {
     private const string Oxygen = "a19001";
 
-    internal static IEnumerable<PatternHit> In(FactorSeries series, DateTime from, PatternRule rule) =>
-        Long(series, rule.Find("D04"), hour => !hour.Received && !hour.MarkedStopped && !hour.Excused, (count, _) => $"连续{count}小时没有收到数据")
+    internal static IEnumerable<PatternHit> FindHits(FactorSeries series, DateTime from, PatternRule rule) =>
+        FindLongRuns(series, rule.Find("D04"), hour => !hour.Received && !hour.MarkedStopped && !hour.Excused, (count, _) => $"连续{count}小时没有收到数据")
             .Concat(
-                Long(
+                FindLongRuns(
                     series,
                     rule.Find("D08"),
                     hour => hour.Flag == 'D',
                     (count, check) => $"故障标记（D）已持续{count}小时，超过{check.Count("hours")}小时内恢复的要求"
                 )
             )
-            .Concat(Long(series, rule.Find("D22"), hour => hour.Flag == 'M', (count, _) => $"维护标记（M）连续{count}小时"))
-            .Concat(RunningOxygen(series, rule.Find("D11")))
-            .Concat(Dilution(series, from, rule.Find("D12")))
-            .Concat(SparseDays(FindPatterns.Since(series, from.Date), rule.Find("D15")))
-            .Concat(DayMeans(FindPatterns.Since(series, from.Date), rule.Find("D19")))
-            .Concat(NeverCalibrated(series, rule.Find("D23")))
-            .Concat(Registered(series, rule));
+            .Concat(FindLongRuns(series, rule.Find("D22"), hour => hour.Flag == 'M', (count, _) => $"维护标记（M）连续{count}小时"))
+            .Concat(FindImplausibleOxygen(series, rule.Find("D11")))
+            .Concat(FindDilution(series, from, rule.Find("D12")))
+            .Concat(FindSparseDays(FindPatterns.TrimBefore(series, from.Date), rule.Find("D15")))
+            .Concat(FindWrongDayMeans(FindPatterns.TrimBefore(series, from.Date), rule.Find("D19")))
+            .Concat(FindMissingCalibration(series, rule.Find("D23")))
+            .Concat(FindRegistrationFaults(series, rule));
 
-    private static IEnumerable<PatternHit> Long(FactorSeries series, Pattern? check, Func<SeriesHour, bool> wanted, Func<int, Pattern, string> say) =>
+    private static IEnumerable<PatternHit> FindLongRuns(FactorSeries series, Pattern? check, Func<SeriesHour, bool> wanted, Func<int, Pattern, string> say) =>
         check is null
             ? []
             : FindPatterns
-                .Runs(series.Hours, check.Count("hours"), wanted)
+                .FindRuns(series.Hours, check.Count("hours"), wanted)
                 .Select(run =>
                     FindPatterns.Hit(check, series, run.From, run.Count, run.Count, check["hours"], run.Count / (2m * check["hours"]), say(run.Count, check))
                 );
 
-    private static IEnumerable<PatternHit> RunningOxygen(FactorSeries series, Pattern? check)
+    private static IEnumerable<PatternHit> FindImplausibleOxygen(FactorSeries series, Pattern? check)
     {
         if (check is null || series.Factor != Oxygen)
             return [];
-        bool Implausible(SeriesHour hour) =>
+        bool IsImplausible(SeriesHour hour) =>
             hour is { Flag: 'N', MarkedStopped: false, Value: { } value }
             && (value < check["low"] || value > check["high"])
             && hour.Velocity is { } velocity
             && velocity > check["velocity_above"];
         return FindPatterns
-            .Runs(series.Hours, check.Count("hours"), Implausible)
+            .FindRuns(series.Hours, check.Count("hours"), IsImplausible)
             .Select(run =>
             {
                 var worst = series
@@ -58,18 +58,18 @@ internal static class DataStretches
                     worst,
                     worst < check["low"] ? check["low"] : check["high"],
                     run.Count / (2m * check["hours"]),
-                    $"设施运行时氧含量{FindPatterns.Show(worst)}%，连续{run.Count}小时不合常理"
+                    $"设施运行时氧含量{FindPatterns.Format(worst)}%，连续{run.Count}小时不合常理"
                 );
             });
     }
 
     // 稀释: oxygen rises while the flow stays as it was.
-    private static IEnumerable<PatternHit> Dilution(FactorSeries series, DateTime from, Pattern? check)
+    private static IEnumerable<PatternHit> FindDilution(FactorSeries series, DateTime from, Pattern? check)
     {
         if (check is null || series.Factor != Oxygen)
             yield break;
         var window = check.Count("window");
-        for (var at = Math.Max(window, FindPatterns.Place(series, from.Date)); at < series.Hours.Count; at++)
+        for (var at = Math.Max(window, FindPatterns.FirstIndexFrom(series, from.Date)); at < series.Hours.Count; at++)
         {
             if (series.Hours[at] is not { Flag: 'N', Value: { } now, Velocity: { } flow and > 0 })
                 continue;
@@ -90,12 +90,12 @@ internal static class DataStretches
                 now - oxygen,
                 check["points"],
                 (now - oxygen) / (2m * check["points"]),
-                $"氧含量由{FindPatterns.Show(oxygen)}%升到{FindPatterns.Show(now)}%，而流速没有变化，可能漏入空气稀释"
+                $"氧含量由{FindPatterns.Format(oxygen)}%升到{FindPatterns.Format(now)}%，而流速没有变化，可能漏入空气稀释"
             );
         }
     }
 
-    private static IEnumerable<PatternHit> SparseDays(FactorSeries series, Pattern? check)
+    private static IEnumerable<PatternHit> FindSparseDays(FactorSeries series, Pattern? check)
     {
         if (check is null || series.Limit is null)
             yield break;
@@ -119,7 +119,7 @@ internal static class DataStretches
         }
     }
 
-    private static IEnumerable<PatternHit> DayMeans(FactorSeries series, Pattern? check)
+    private static IEnumerable<PatternHit> FindWrongDayMeans(FactorSeries series, Pattern? check)
     {
         if (check is null || series.Medium != Medium.Air)
             yield break;
@@ -139,12 +139,12 @@ internal static class DataStretches
                 Math.Abs(sent - mean) / mean,
                 check["differs"],
                 0.5m,
-                $"上报日均值{FindPatterns.Show(sent)}，{values.Count}个小时值的均值为{FindPatterns.Show(mean)}"
+                $"上报日均值{FindPatterns.Format(sent)}，{values.Count}个小时值的均值为{FindPatterns.Format(mean)}"
             );
         }
     }
 
-    private static IEnumerable<PatternHit> NeverCalibrated(FactorSeries series, Pattern? check)
+    private static IEnumerable<PatternHit> FindMissingCalibration(FactorSeries series, Pattern? check)
     {
         if (check is null || series.Medium != Medium.Air || series.Limit is null)
             yield break;
@@ -164,29 +164,29 @@ internal static class DataStretches
         );
     }
 
-    private static IEnumerable<PatternHit> Registered(FactorSeries series, PatternRule rule)
+    private static IEnumerable<PatternHit> FindRegistrationFaults(FactorSeries series, PatternRule rule)
     {
         if (series.Hours.Count == 0)
             yield break;
-        var came = series.Hours.Where(hour => hour.Received).ToList();
-        if (rule.Find("D24") is { } stranger && !series.Registered && came.Count >= stranger["hours"])
+        var receivedHours = series.Hours.Where(hour => hour.Received).ToList();
+        if (rule.Find("D24") is { } unregisteredCheck && !series.Registered && receivedHours.Count >= unregisteredCheck["hours"])
             yield return FindPatterns.Hit(
-                stranger,
+                unregisteredCheck,
                 series.Factor,
-                came[0].Start,
-                came[^1].Start.AddHours(1),
-                came.Count,
-                stranger["hours"],
+                receivedHours[0].Start,
+                receivedHours[^1].Start.AddHours(1),
+                receivedHours.Count,
+                unregisteredCheck["hours"],
                 0.3m,
-                $"{came.Count}小时上报了没有登记在该排放口的因子"
+                $"{receivedHours.Count}小时上报了没有登记在该排放口的因子"
             );
         if (
-            rule.Find("D25") is { } never
+            rule.Find("D25") is { } neverSentCheck
             && series.Registered
-            && came.Count == 0
+            && receivedHours.Count == 0
             && series.Hours.Count(hour => !hour.MarkedStopped) is var due
-            && due >= never["hours"]
+            && due >= neverSentCheck["hours"]
         )
-            yield return FindPatterns.Hit(never, series, 0, series.Hours.Count, due, never["hours"], 0.5m, $"登记的因子在{due}小时内一次也没有上报");
+            yield return FindPatterns.Hit(neverSentCheck, series, 0, series.Hours.Count, due, neverSentCheck["hours"], 0.5m, $"登记的因子在{due}小时内一次也没有上报");
     }
 }

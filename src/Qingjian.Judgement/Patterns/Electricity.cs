@@ -20,7 +20,7 @@ public static class Electricity
     /// <param name="hours">In order of time, history included.</param>
     /// <param name="from">Hits that end before it are left out.</param>
     /// <param name="rule">The settings in force.</param>
-    public static IReadOnlyList<PatternHit> FlowAgainstPower(IReadOnlyList<PowerHour> hours, DateTime from, PatternRule rule)
+    public static IReadOnlyList<PatternHit> FindFlowPowerMismatch(IReadOnlyList<PowerHour> hours, DateTime from, PatternRule rule)
     {
         if (rule.Find("P08") is not { } pattern)
             return [];
@@ -28,8 +28,8 @@ public static class Electricity
         var powers = hours.Where(hour => hour.Power > 0).Select(hour => hour.Power!.Value).ToList();
         if (powers.Count == 0)
             return [];
-        var (hits, normal, factor) = (new List<PatternHit>(), FindPatterns.Median(powers), pattern["factor"]);
-        foreach (var run in Runs(hours, hour => hour is { Flow: 0m, Power: { } power } && power > pattern["power_share"] * normal, pattern.Count("hours")))
+        var (hits, medianPower, factor) = (new List<PatternHit>(), FindPatterns.Median(powers), pattern["factor"]);
+        foreach (var run in FindRuns(hours, hour => hour is { Flow: 0m, Power: { } power } && power > pattern["power_share"] * medianPower, pattern.Count("hours")))
             hits.Add(
                 FindPatterns.Hit(
                     pattern,
@@ -42,9 +42,9 @@ public static class Electricity
                     $"风机、水泵用电正常而流量连续{run.Count}小时为零"
                 )
             );
-        foreach (var run in Runs(hours, hour => Off(hour) is { } off && off > factor, pattern.Count("hours")))
+        foreach (var run in FindRuns(hours, hour => DeviationFactor(hour) is { } off && off > factor, pattern.Count("hours")))
         {
-            var worst = run.Max(hour => Off(hour)!.Value);
+            var worst = run.Max(hour => DeviationFactor(hour)!.Value);
             hits.Add(
                 FindPatterns.Hit(
                     pattern,
@@ -54,14 +54,14 @@ public static class Electricity
                     worst,
                     factor,
                     worst / (2m * factor),
-                    $"流量与用电量之比连续{run.Count}小时偏离近{FindPatterns.Show(pattern["days"])}日中位数{FindPatterns.Show(worst, 2)}倍以上"
+                    $"流量与用电量之比连续{run.Count}小时偏离近{FindPatterns.Format(pattern["days"])}日中位数{FindPatterns.Format(worst, 2)}倍以上"
                 )
             );
         }
         return [.. hits.Where(hit => hit.To > from).OrderBy(hit => hit.From)];
 
         // How many times the ratio lies above or below the median of the days before; |log(r/median)| > log(factor).
-        decimal? Off(PowerHour hour)
+        decimal? DeviationFactor(PowerHour hour)
         {
             if (hour is not { Flow: { } flow and > 0, Power: { } power and > 0 })
                 return null;
@@ -82,7 +82,7 @@ public static class Electricity
     /// <param name="productionRated">Rated power of production in kW.</param>
     /// <param name="treatmentRated">Rated power of treatment in kW.</param>
     /// <param name="rule">The settings in force.</param>
-    public static IReadOnlyList<PatternHit> ProductionWithoutTreatment(
+    public static IReadOnlyList<PatternHit> FindUntreatedProduction(
         IReadOnlyList<PlantPower> readings,
         decimal productionRated,
         decimal treatmentRated,
@@ -95,12 +95,12 @@ public static class Electricity
         DateTime? began = null;
         for (var at = 0; at <= readings.Count; at++)
         {
-            var bad =
+            var isUntreated =
                 at < readings.Count
                 && readings[at].Production > pattern["production_share"] * productionRated
                 && readings[at].Treatment < pattern["treatment_share"] * treatmentRated
                 && (began is null || readings[at].At <= readings[at - 1].Until);
-            if (bad)
+            if (isUntreated)
             {
                 began ??= readings[at].At;
                 continue;
@@ -120,7 +120,7 @@ public static class Electricity
                         minutes,
                         pattern["minutes"],
                         minutes / (3m * pattern["minutes"]),
-                        $"生产设施运行而治理设施停用{FindPatterns.Show(minutes)}分钟"
+                        $"生产设施运行而治理设施停用{FindPatterns.Format(minutes)}分钟"
                     )
                 );
             began = null;
@@ -128,7 +128,7 @@ public static class Electricity
         return hits;
     }
 
-    private static IEnumerable<List<PowerHour>> Runs(IReadOnlyList<PowerHour> hours, Func<PowerHour, bool> wanted, int min)
+    private static IEnumerable<List<PowerHour>> FindRuns(IReadOnlyList<PowerHour> hours, Func<PowerHour, bool> wanted, int min)
     {
         var run = new List<PowerHour>();
         foreach (var hour in hours)

@@ -10,29 +10,29 @@ public static class FindPatterns
     /// <param name="factors">The factors of one outlet over the same hours, history included.</param>
     /// <param name="from">Hits that end before this hour are history and are left out.</param>
     /// <param name="rule">The settings in force.</param>
-    public static IReadOnlyList<PatternHit> In(IReadOnlyList<FactorSeries> factors, DateTime from, PatternRule rule)
+    public static IReadOnlyList<PatternHit> FindHits(IReadOnlyList<FactorSeries> factors, DateTime from, PatternRule rule)
     {
-        var stopped = Standstill.Of(factors, rule);
+        var stopped = Standstill.FindHours(factors, rule);
         var (courses, witnesses) = (Course.Of(factors, rule, stopped), new Witnesses(factors, stopped, rule));
         var hits = courses.SelectMany(course =>
             Level
-                .In(course, from, rule)
-                .Concat(Spread.In(course, from, rule))
-                .Concat(Calibrations.In(course.Series, rule))
-                .Concat(Beside.In(Since(course.Series, from.Date), rule))
-                .Concat(Copies.In(course.Series, from, rule))
-                .Concat(Nights.In(course.Series, rule))
-                .Concat(DataFaults.In(course.Series, from, rule))
-                .Concat(DataStretches.In(course.Series, from, rule))
+                .FindHits(course, from, rule)
+                .Concat(Spread.FindHits(course, from, rule))
+                .Concat(Calibrations.FindHits(course.Series, rule))
+                .Concat(RelatedValues.FindHits(TrimBefore(course.Series, from.Date), rule))
+                .Concat(Copies.FindHits(course.Series, from, rule))
+                .Concat(Nights.FindHits(course.Series, rule))
+                .Concat(DataFaults.FindHits(course.Series, from, rule))
+                .Concat(DataStretches.FindHits(course.Series, from, rule))
         );
         return
         [
-            .. hits.Concat(Together.In(factors, from, rule))
-                .Concat(RoomTemperature.In(courses, from, rule))
-                .Concat(Learned.In(courses, from, rule))
+            .. hits.Concat(JointPatterns.FindHits(factors, from, rule))
+                .Concat(RoomTemperature.FindHits(courses, from, rule))
+                .Concat(LearnedPatterns.FindHits(courses, from, rule))
                 .Where(hit => hit.To > from)
-                .Select(hit => Circumstances.Of(hit, courses.Find(course => course.Factor == hit.Factor), rule))
-                .Select(hit => hit with { Doubt = witnesses.DoubtOf(hit) })
+                .Select(hit => Circumstances.AddTo(hit, courses.Find(course => course.Factor == hit.Factor), rule))
+                .Select(hit => hit with { Doubt = witnesses.FindDoubt(hit) })
                 .OrderBy(hit => hit.Code, StringComparer.Ordinal)
                 .ThenBy(hit => hit.Factor, StringComparer.Ordinal)
                 .ThenBy(hit => hit.From),
@@ -41,11 +41,11 @@ public static class FindPatterns
 
     /// <summary>Faults of a line or a plant show in every factor at once: where several factors have the same fault over the same hours it is one
     /// hit.</summary>
-    public static IReadOnlyList<PatternHit> SaidOnce(IReadOnlyList<PatternHit> hits) =>
+    public static IReadOnlyList<PatternHit> MergeAcrossFactors(IReadOnlyList<PatternHit> hits) =>
         [
-            .. Refilled([.. hits.Where(hit => hit.Code == Refill)]),
-            .. Copies.ByStretch([.. hits.Where(hit => hit.Code == Copies.Code)]),
-            .. hits.Where(hit => hit.Code is not (Refill or Copies.Code))
+            .. MergeLateDataHits([.. hits.Where(hit => hit.Code == LateDataCode)]),
+            .. Copies.MergeAcrossFactors([.. hits.Where(hit => hit.Code == Copies.Code)]),
+            .. hits.Where(hit => hit.Code is not (LateDataCode or Copies.Code))
                 .GroupBy(hit => (hit.Code, hit.From, hit.To))
                 .SelectMany(
                     IEnumerable<PatternHit> (same) =>
@@ -55,10 +55,10 @@ public static class FindPatterns
                 ),
         ];
 
-    private const string Refill = "D02";
+    private const string LateDataCode = "D02";
 
     // A restored connection fills many gaps of all factors at once: that is one incident, and the most delayed value shows how bad it was.
-    private static List<PatternHit> Refilled(List<PatternHit> late)
+    private static List<PatternHit> MergeLateDataHits(List<PatternHit> late)
     {
         if (late.Count < 2)
             return late;
@@ -76,7 +76,7 @@ public static class FindPatterns
     }
 
     /// <summary>Merges touching hits of the same check and factor into one hit with the highest of their scores.</summary>
-    public static List<PatternHit> Joined(IEnumerable<PatternHit> hits)
+    public static List<PatternHit> MergeTouching(IEnumerable<PatternHit> hits)
     {
         var joined = new List<PatternHit>();
         foreach (var hit in hits.OrderBy(hit => hit.Code, StringComparer.Ordinal).ThenBy(hit => hit.Factor, StringComparer.Ordinal).ThenBy(hit => hit.From))
@@ -88,7 +88,7 @@ public static class FindPatterns
     }
 
     /// <summary>Index of the first hour at or after a moment.</summary>
-    internal static int Place(FactorSeries series, DateTime from)
+    internal static int FirstIndexFrom(FactorSeries series, DateTime from)
     {
         var at = series.Hours.Count;
         while (at > 0 && series.Hours[at - 1].Start >= from)
@@ -97,10 +97,10 @@ public static class FindPatterns
     }
 
     /// <summary>The hours from a moment on, for checks that need no more of the history.</summary>
-    internal static FactorSeries Since(FactorSeries series, DateTime from) => series with { Hours = [.. series.Hours.Skip(Place(series, from))] };
+    internal static FactorSeries TrimBefore(FactorSeries series, DateTime from) => series with { Hours = [.. series.Hours.Skip(FirstIndexFrom(series, from))] };
 
     /// <summary>Stretches of successive hours that fulfil a condition, at least so long.</summary>
-    internal static IEnumerable<(int From, int Count)> Runs(IReadOnlyList<SeriesHour> hours, int min, Func<SeriesHour, bool> wanted)
+    internal static IEnumerable<(int From, int Count)> FindRuns(IReadOnlyList<SeriesHour> hours, int min, Func<SeriesHour, bool> wanted)
     {
         var from = -1;
         for (var at = 0; at <= hours.Count; at++)
@@ -146,7 +146,7 @@ public static class FindPatterns
         return values.Count % 2 == 1 ? values[middle] : (values[middle - 1] + values[middle]) / 2m;
     }
 
-    internal static string Show(decimal value, int decimals = 4) => VerdictJson.Plain(Math.Round(value, decimals, MidpointRounding.ToEven));
+    internal static string Format(decimal value, int decimals = 4) => VerdictJson.FormatNumber(Math.Round(value, decimals, MidpointRounding.ToEven));
 
-    internal static string Percent(decimal share) => $"{VerdictJson.Plain(Math.Round(share * 100m, 1, MidpointRounding.ToEven))}%";
+    internal static string Percent(decimal share) => $"{VerdictJson.FormatNumber(Math.Round(share * 100m, 1, MidpointRounding.ToEven))}%";
 }

@@ -8,35 +8,35 @@ internal static class Level
     private const int Week = 7 * 24;
     private const decimal UsualScore = 0.2m;
 
-    internal static IEnumerable<PatternHit> In(Course course, DateTime from, PatternRule rule)
+    internal static IEnumerable<PatternHit> FindHits(Course course, DateTime from, PatternRule rule)
     {
         var series = course.Series;
         // Temperature, pressure and moisture of the gas may naturally be constant or negative. A rule version that compares a factor with its history can also
         // check the other factors that have no limit.
-        var asksPast = rule.Patterns["P02"].Numbers.ContainsKey("rarity");
-        var looked =
+        var usesHistory = rule.Patterns["P02"].Numbers.ContainsKey("rarity");
+        var isChecked =
             series.Limit is not null
             || series.Factor is Acidity or WaterFlow or GasFlow
-            || (asksPast && series.Factor is not (Oxygen or Velocity) && !IsCondition(series.Factor));
-        return looked ? Stretches(series, rule).Where(hit => hit.To > from && !IsUsual(course, hit, rule.Patterns[hit.Code])) : [];
+            || (usesHistory && series.Factor is not (Oxygen or Velocity) && !IsCondition(series.Factor));
+        return isChecked ? FindFlatStretches(series, rule).Where(hit => hit.To > from && !IsUsual(course, hit, rule.Patterns[hit.Code])) : [];
     }
 
     private static bool IsUsual(Course course, PatternHit hit, Pattern pattern)
     {
-        var before = course.Between(0, course.At(hit.From));
+        var before = course.Between(0, course.IndexOf(hit.From));
         if (pattern.Numbers.TryGetValue("usual_share", out var share))
             return Robust.Quantile(before, (double)share) <= 0;
-        var during = course.Between(course.At(hit.From), course.At(hit.To));
+        var during = course.Between(course.IndexOf(hit.From), course.IndexOf(hit.To));
         return pattern.Numbers.TryGetValue("rarity", out var rarity)
-            && Repeats.Rarity(before, Robust.Median(during), (double)hit.Statistic, Robust.Known(during) - 1) < (double)rarity;
+            && Repeats.Rarity(before, Robust.Median(during), (double)hit.Statistic, Robust.CountKnown(during) - 1) < (double)rarity;
     }
 
-    private static IEnumerable<PatternHit> Stretches(FactorSeries series, PatternRule rule)
+    private static IEnumerable<PatternHit> FindFlatStretches(FactorSeries series, PatternRule rule)
     {
         var zero = rule.Patterns["P01"];
         foreach (
-            var (from, count) in FindPatterns.Runs(series.Hours, zero.Count("hours"), hour =>
-                hour.Value <= 0m && series.Factor != WaterFlow && Running(hour, zero)
+            var (from, count) in FindPatterns.FindRuns(series.Hours, zero.Count("hours"), hour =>
+                hour.Value <= 0m && series.Factor != WaterFlow && IsSourceRunning(hour, zero)
             )
         )
             yield return FindPatterns.Hit(
@@ -56,9 +56,9 @@ internal static class Level
             // A coarse probe, well buffered water or water that does not flow gives constant values again and again. Such a hit is still reported, with a low
             // score.
             var usual = frozen.Numbers.GetValueOrDefault("usual_times", decimal.MaxValue);
-            bool Stood(int from, int count) =>
+            bool IsMostlyWithoutFlow(int from, int count) =>
                 rule is { Learning.WithoutStops: true } && series.Hours.Skip(from).Take(count).Count(hour => hour.Discharge <= 0m) > count / 2;
-            var stretches = Narrow(series, frozen.Count("hours"), frozen["range"], inclusive: false).ToList();
+            var stretches = FindNarrowRuns(series, frozen.Count("hours"), frozen["range"], inclusive: false).ToList();
             foreach (var (from, count, range) in stretches)
                 yield return FindPatterns.Hit(
                     frozen,
@@ -67,7 +67,7 @@ internal static class Level
                     count,
                     range,
                     frozen["range"],
-                    stretches.Count(earlier => earlier.From < from - Week) >= usual || Stood(from, count) ? UsualScore : count / (2m * frozen["hours"]),
+                    stretches.Count(earlier => earlier.From < from - Week) >= usual || IsMostlyWithoutFlow(from, count) ? UsualScore : count / (2m * frozen["hours"]),
                     $"pH值连续{count}小时几乎没有变化"
                 );
             yield break;
@@ -75,10 +75,10 @@ internal static class Level
         var constant = rule.Patterns["P02"];
         var analysed = series.Medium == Medium.Water && series.Factor != WaterFlow;
         var min = constant.Count(series.Medium == Medium.Water ? "hours_water" : "hours_air");
-        foreach (var (from, count, range) in analysed ? Equal(series, min) : Narrow(series, min, series.LastDecimal, inclusive: true))
+        foreach (var (from, count, range) in analysed ? FindEqualAnalyses(series, min) : FindNarrowRuns(series, min, series.LastDecimal, inclusive: true))
             if (
                 series.Hours[from].Value > 0m
-                && !AtDetectionLimit(series.Hours.Skip(from).Take(count).Max(hour => hour.Value)!.Value, series.DetectionLimit, series.LastDecimal)
+                && !IsAtDetectionLimit(series.Hours.Skip(from).Take(count).Max(hour => hour.Value)!.Value, series.DetectionLimit, series.LastDecimal)
             )
                 yield return FindPatterns.Hit(
                     constant,
@@ -88,15 +88,15 @@ internal static class Level
                     range,
                     series.LastDecimal,
                     count / (2m * min),
-                    $"连续{count}小时{(analysed ? "分析结果" : "数值")}恒定，最大与最小相差{FindPatterns.Show(range)}"
+                    $"连续{count}小时{(analysed ? "分析结果" : "数值")}恒定，最大与最小相差{FindPatterns.Format(range)}"
                 );
     }
 
     /// <summary>Whether a value is practically zero: at most the detection limit or, where that is unknown, two last decimals.</summary>
-    internal static bool AtDetectionLimit(decimal value, decimal? limit, decimal lastDecimal) => value <= (limit ?? 2m * lastDecimal);
+    internal static bool IsAtDetectionLimit(decimal value, decimal? limit, decimal lastDecimal) => value <= (limit ?? 2m * lastDecimal);
 
     // The source runs when one of its signs says so; without any sign it is taken to run.
-    private static bool Running(SeriesHour hour, Pattern zero) =>
+    private static bool IsSourceRunning(SeriesHour hour, Pattern zero) =>
         !hour.MarkedStopped
         && (
             hour is { Velocity: null, Oxygen: null, Discharge: null }
@@ -106,27 +106,27 @@ internal static class Level
         );
 
     // Stretches of successive analyses that lie within one last decimal, from the first hour to the last.
-    private static IEnumerable<(int From, int Count, decimal Range)> Equal(FactorSeries series, int min)
+    private static IEnumerable<(int From, int Count, decimal Range)> FindEqualAnalyses(FactorSeries series, int min)
     {
-        var (own, apart) = Analyses.Of(series.Hours);
-        for (var from = 0; from < own.Count; )
+        var (analysisHours, hoursApart) = Analyses.FindAnalysisHours(series.Hours);
+        for (var from = 0; from < analysisHours.Count; )
         {
-            var (low, high, end) = (series.Hours[own[from]].Value!.Value, series.Hours[own[from]].Value!.Value, from + 1);
-            for (; end < own.Count && series.Hours[own[end]].Start <= series.Hours[own[end - 1]].Start.AddHours(apart); end++)
+            var (low, high, end) = (series.Hours[analysisHours[from]].Value!.Value, series.Hours[analysisHours[from]].Value!.Value, from + 1);
+            for (; end < analysisHours.Count && series.Hours[analysisHours[end]].Start <= series.Hours[analysisHours[end - 1]].Start.AddHours(hoursApart); end++)
             {
-                var next = series.Hours[own[end]].Value!.Value;
+                var next = series.Hours[analysisHours[end]].Value!.Value;
                 if (Math.Max(high, next) - Math.Min(low, next) > series.LastDecimal)
                     break;
                 (low, high) = (Math.Min(low, next), Math.Max(high, next));
             }
             if (end - from >= min)
-                yield return (own[from], own[end - 1] - own[from] + 1, high - low);
+                yield return (analysisHours[from], analysisHours[end - 1] - analysisHours[from] + 1, high - low);
             from = end - from >= min ? end : from + 1;
         }
     }
 
     // Longest stretches whose values lie within a range of one another, at least so long, not overlapping.
-    private static IEnumerable<(int From, int Count, decimal Range)> Narrow(FactorSeries series, int min, decimal width, bool inclusive)
+    private static IEnumerable<(int From, int Count, decimal Range)> FindNarrowRuns(FactorSeries series, int min, decimal width, bool inclusive)
     {
         var hours = series.Hours;
         for (var from = 0; from < hours.Count; )

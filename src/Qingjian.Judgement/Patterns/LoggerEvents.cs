@@ -37,7 +37,7 @@ public static class LoggerEvents
     /// <param name="works">Known maintenance and replacements; each explains changes of its own factors and, where it names one, of its own serial number.</param>
     /// <param name="limits">Limit of a factor, null without one.</param>
     /// <param name="rule">The settings in force.</param>
-    public static IReadOnlyList<PatternHit> Parameters(
+    public static IReadOnlyList<PatternHit> FindParameterChanges(
         IReadOnlyList<DeviceParameter> uploads,
         IReadOnlyList<KnownWork> works,
         Func<string, decimal?> limits,
@@ -51,7 +51,7 @@ public static class LoggerEvents
             foreach (var now in same)
             {
                 if (before is not null && before.Value != now.Value && !works.Any(work => work.Explains(before, now)))
-                    if (Changed(before, now, limits(now.Factor), rule) is { } hit)
+                    if (CheckChange(before, now, limits(now.Factor), rule) is { } hit)
                         hits.Add(hit);
                 before = now;
             }
@@ -59,7 +59,7 @@ public static class LoggerEvents
         return [.. hits.OrderBy(hit => hit.From).ThenBy(hit => hit.Code, StringComparer.Ordinal)];
     }
 
-    private static PatternHit? Changed(DeviceParameter before, DeviceParameter now, decimal? limit, PatternRule rule)
+    private static PatternHit? CheckChange(DeviceParameter before, DeviceParameter now, decimal? limit, PatternRule rule)
     {
         if (now.Code == "SN")
             return rule.Find("P16") is { } serial
@@ -67,9 +67,9 @@ public static class LoggerEvents
                 : null;
         if (rule.Find("P15") is not { } pattern)
             return null;
-        var (was, set) = (Number(before.Value), Number(now.Value));
+        var (oldValue, newValue) = (ParseNumber(before.Value), ParseNumber(now.Value));
         // A slope moves a little at each calibration, so only a large step is reported. A range is serious when it is lowered to near the limit.
-        if (now.Code == "i13008" && was is { } slope and not 0 && set is { } next)
+        if (now.Code == "i13008" && oldValue is { } slope and not 0 && newValue is { } next)
         {
             var step = Math.Abs(next - slope) / Math.Abs(slope);
             return step > pattern["slope_change"]
@@ -85,7 +85,7 @@ public static class LoggerEvents
                 )
                 : null;
         }
-        if (now.Code == "i13001" && set is { } range && limit is { } bound && range < pattern["range_times"] * bound)
+        if (now.Code == "i13001" && newValue is { } range && limit is { } bound && range < pattern["range_times"] * bound)
             return FindPatterns.Hit(
                 pattern,
                 now.Factor,
@@ -94,7 +94,7 @@ public static class LoggerEvents
                 range,
                 pattern["range_times"] * bound,
                 1m,
-                $"量程由{before.Value}改为{now.Value}，低于限值{FindPatterns.Show(bound)}的{FindPatterns.Show(pattern["range_times"])}倍"
+                $"量程由{before.Value}改为{now.Value}，低于限值{FindPatterns.Format(bound)}的{FindPatterns.Format(pattern["range_times"])}倍"
             );
         return now.Code is "i13001" or "i13006" or "i13007"
             ? FindPatterns.Hit(
@@ -114,14 +114,14 @@ public static class LoggerEvents
     /// <param name="factors">The series in which they were found.</param>
     /// <param name="hits">Hits of all checks.</param>
     /// <param name="rule">The settings in force.</param>
-    public static IReadOnlyList<PatternHit> Drops(IReadOnlyList<FactorSeries> factors, IReadOnlyList<PatternHit> hits, PatternRule rule)
+    public static IReadOnlyList<PatternHit> SelectDrops(IReadOnlyList<FactorSeries> factors, IReadOnlyList<PatternHit> hits, PatternRule rule)
     {
         if (rule.Find("P04") is not { } jumps)
             return [];
         return
         [
             .. hits.Where(hit =>
-                hit.Code == "P04" && factors.FirstOrDefault(series => series.Factor == hit.Factor) is { } series && Spread.Fell(series, hit, jumps)
+                hit.Code == "P04" && factors.FirstOrDefault(series => series.Factor == hit.Factor) is { } series && Spread.IsDropFromLimit(series, hit, jumps)
             ),
         ];
     }
@@ -130,7 +130,7 @@ public static class LoggerEvents
     /// <param name="openings">When doors were opened.</param>
     /// <param name="drops">Jumps of the series (P04) that went down from near the limit.</param>
     /// <param name="rule">The settings in force.</param>
-    public static IReadOnlyList<PatternHit> Doors(IReadOnlyList<DateTime> openings, IReadOnlyList<PatternHit> drops, PatternRule rule)
+    public static IReadOnlyList<PatternHit> FindDropsAfterDoor(IReadOnlyList<DateTime> openings, IReadOnlyList<PatternHit> drops, PatternRule rule)
     {
         if (rule.Find("P18") is not { } pattern)
             return [];
@@ -159,7 +159,7 @@ public static class LoggerEvents
     /// <param name="silences">Beginnings of silences, in order.</param>
     /// <param name="series">The factor that came near its limit.</param>
     /// <param name="rule">The settings in force.</param>
-    public static IReadOnlyList<PatternHit> LinkCuts(IReadOnlyList<DateTime> silences, FactorSeries series, PatternRule rule)
+    public static IReadOnlyList<PatternHit> FindLinkCuts(IReadOnlyList<DateTime> silences, FactorSeries series, PatternRule rule)
     {
         if (rule.Find("P24") is not { } pattern || series.Limit is not { } limit || silences.Count < pattern.Count("of"))
             return [];
@@ -185,12 +185,12 @@ public static class LoggerEvents
                 near.Count,
                 pattern["cases"],
                 (decimal)near.Count / last.Count,
-                $"最近{last.Count}次断线中有{near.Count}次发生在数值临近限值之后{FindPatterns.Show(pattern["hours"])}小时内"
+                $"最近{last.Count}次断线中有{near.Count}次发生在数值临近限值之后{FindPatterns.Format(pattern["hours"])}小时内"
             ),
         ];
     }
 
-    private static decimal? Number(string text) => decimal.TryParse(text, NumberStyles.Number, CultureInfo.InvariantCulture, out var number) ? number : null;
+    private static decimal? ParseNumber(string text) => decimal.TryParse(text, NumberStyles.Number, CultureInfo.InvariantCulture, out var number) ? number : null;
 
     private static string NameOf(string code) =>
         code switch

@@ -26,12 +26,12 @@ public static class MinuteValues
     /// <param name="factors">The factors of one outlet.</param>
     /// <param name="from">Hits that end before it are left out.</param>
     /// <param name="rule">The settings in force.</param>
-    public static IReadOnlyList<PatternHit> In(IReadOnlyList<MinuteSeries> factors, DateTime from, PatternRule rule)
+    public static IReadOnlyList<PatternHit> FindHits(IReadOnlyList<MinuteSeries> factors, DateTime from, PatternRule rule)
     {
         var hits = new List<PatternHit>();
         foreach (var series in factors)
-            hits.AddRange(Constant(series, rule).Concat(Realtime(series, rule)));
-        hits.AddRange(Together(factors, rule));
+            hits.AddRange(FindConstantMinutes(series, rule).Concat(FindRealtimeMismatches(series, rule)));
+        hits.AddRange(FindJointFlatRuns(factors, rule));
         return
         [
             .. hits.Where(hit => hit.To > from)
@@ -41,15 +41,15 @@ public static class MinuteValues
         ];
     }
 
-    private static IEnumerable<PatternHit> Constant(MinuteSeries series, PatternRule rule)
+    private static IEnumerable<PatternHit> FindConstantMinutes(MinuteSeries series, PatternRule rule)
     {
         if (series.Medium != Medium.Air || rule.Find("P02") is not { } pattern || !pattern.Numbers.ContainsKey("minutes_air"))
             yield break;
-        foreach (var (from, to, value) in Flat(series))
+        foreach (var (from, to, value) in FindFlatRuns(series))
         {
             var minutes = (to - from).TotalMinutes.ToDecimal();
             // A value of zero is left to the check for zero (P01).
-            if (minutes >= pattern["minutes_air"] && value > 0m && !Level.AtDetectionLimit(value, null, series.LastDecimal))
+            if (minutes >= pattern["minutes_air"] && value > 0m && !Level.IsAtDetectionLimit(value, null, series.LastDecimal))
                 yield return FindPatterns.Hit(
                     pattern,
                     series.Factor,
@@ -58,13 +58,13 @@ public static class MinuteValues
                     minutes,
                     pattern["minutes_air"],
                     minutes / (6m * pattern["minutes_air"]),
-                    $"分钟值连续{FindPatterns.Show(minutes)}分钟恒定"
+                    $"分钟值连续{FindPatterns.Format(minutes)}分钟恒定"
                 );
         }
     }
 
     // A stretch begins and ends with received values, and is returned with its greatest value. Zero and non-zero values are never in the same stretch.
-    private static IEnumerable<(DateTime From, DateTime To, decimal Most)> Flat(MinuteSeries series)
+    private static IEnumerable<(DateTime From, DateTime To, decimal Most)> FindFlatRuns(MinuteSeries series)
     {
         for (var from = 0; from < series.Minutes.Count; )
         {
@@ -92,7 +92,7 @@ public static class MinuteValues
         }
     }
 
-    private static IEnumerable<PatternHit> Realtime(MinuteSeries series, PatternRule rule)
+    private static IEnumerable<PatternHit> FindRealtimeMismatches(MinuteSeries series, PatternRule rule)
     {
         if (rule.Find("P12") is not { } pattern)
             yield break;
@@ -100,37 +100,37 @@ public static class MinuteValues
         {
             if (minute is not { Value: { } sent and not 0, RealtimeMean: { } mean } || minute.Realtimes < pattern.Count("values"))
                 continue;
-            var off = Math.Abs(mean - sent) / Math.Abs(sent);
-            if (off > pattern["differs"] && Math.Abs(mean - sent) > series.LastDecimal)
+            var deviation = Math.Abs(mean - sent) / Math.Abs(sent);
+            if (deviation > pattern["differs"] && Math.Abs(mean - sent) > series.LastDecimal)
                 yield return FindPatterns.Hit(
                     pattern,
                     series.Factor,
                     minute.Start,
                     minute.Start + series.Interval,
-                    off,
+                    deviation,
                     pattern["differs"],
-                    off,
-                    $"分钟值{FindPatterns.Show(sent)}，{minute.Realtimes}个实时值的均值{FindPatterns.Show(mean)}，相差{FindPatterns.Percent(off)}"
+                    deviation,
+                    $"分钟值{FindPatterns.Format(sent)}，{minute.Realtimes}个实时值的均值{FindPatterns.Format(mean)}，相差{FindPatterns.Percent(deviation)}"
                 );
         }
     }
 
-    private static IEnumerable<PatternHit> Together(IReadOnlyList<MinuteSeries> factors, PatternRule rule)
+    private static IEnumerable<PatternHit> FindJointFlatRuns(IReadOnlyList<MinuteSeries> factors, PatternRule rule)
     {
         if (rule.Find("P07") is not { } pattern || !pattern.Numbers.ContainsKey("minutes"))
             yield break;
-        var begins = factors
+        var runsByStart = factors
             .SelectMany(series =>
-                Flat(series)
+                FindFlatRuns(series)
                     .Where(run =>
-                        (run.To - run.From).TotalMinutes.ToDecimal() >= pattern["minutes"] && (run.Most > 0m || Runs(factors, run.From, run.To, rule))
+                        (run.To - run.From).TotalMinutes.ToDecimal() >= pattern["minutes"] && (run.Most > 0m || IsSourceRunning(factors, run.From, run.To, rule))
                     )
                     .Select(run => (run.From, run.To, series.Factor))
             )
             .GroupBy(run => run.From)
             .Where(group => group.Count() >= pattern.Count("factors"))
             .OrderBy(group => group.Key);
-        foreach (var group in begins)
+        foreach (var group in runsByStart)
             yield return FindPatterns.Hit(
                 pattern,
                 "",
@@ -144,7 +144,7 @@ public static class MinuteValues
     }
 
     // Zeros are in order while the source stands still: no flow, and oxygen like air. Without any of these signs it is taken to run.
-    private static bool Runs(IReadOnlyList<MinuteSeries> factors, DateTime from, DateTime to, PatternRule rule)
+    private static bool IsSourceRunning(IReadOnlyList<MinuteSeries> factors, DateTime from, DateTime to, PatternRule rule)
     {
         if (rule.Find("P01") is not { } zero)
             return true;

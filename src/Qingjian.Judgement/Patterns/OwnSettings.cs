@@ -14,45 +14,45 @@ public static class OwnSettings
 
     /// <summary>Replaces each version with the one that applies: the latest shipped version in force on its first day, with the changes of the latest
     /// tuning.</summary>
-    internal static void Carry(List<PatternRule> versions)
+    internal static void ApplyTunings(List<PatternRule> versions)
     {
-        var read = versions.OrderBy(version => version.Rule.InForceFrom).ToLookup(version => IsTuning(version.Rule));
+        var byIsTuning = versions.OrderBy(version => version.Rule.InForceFrom).ToLookup(version => IsTuning(version.Rule));
         for (var at = 0; at < versions.Count; at++)
         {
             var head = versions[at].Rule;
             if (
-                read[true].LastOrDefault(each => each.Rule.HoldsOn(head.InForceFrom)) is { } own
-                && read[false].LastOrDefault(each => each.Rule.HoldsOn(head.InForceFrom)) is { } shipped
+                byIsTuning[true].LastOrDefault(each => each.Rule.HoldsOn(head.InForceFrom)) is { } tuning
+                && byIsTuning[false].LastOrDefault(each => each.Rule.HoldsOn(head.InForceFrom)) is { } shipped
                 // The copy keeps the origin of the file that it was made from.
-                && read[false].LastOrDefault(each => each.Rule.Origin == own.Rule.Origin) is { } copied
+                && byIsTuning[false].LastOrDefault(each => each.Rule.Origin == tuning.Rule.Origin) is { } original
             )
-                versions[at] = (ReferenceEquals(copied, shipped) ? own : Changed(shipped, copied, own)) with { Rule = head, Shipped = shipped };
+                versions[at] = (ReferenceEquals(original, shipped) ? tuning : ApplyChanges(shipped, original, tuning)) with { Rule = head, Shipped = shipped };
         }
     }
 
-    private static PatternRule Changed(PatternRule shipped, PatternRule copied, PatternRule own)
+    private static PatternRule ApplyChanges(PatternRule shipped, PatternRule original, PatternRule tuning)
     {
-        var budget = own.Scoring?.DefaultBudget == copied.Scoring?.DefaultBudget ? null : own.Scoring?.DefaultBudget;
+        var budget = tuning.Scoring?.DefaultBudget == original.Scoring?.DefaultBudget ? null : tuning.Scoring?.DefaultBudget;
         return shipped with
         {
             // A threshold that was derived from a budget is derived from it again, using the new table.
-            ClueFrom = own.ClueFrom == copied.WithBudget(budget).ClueFrom ? shipped.WithBudget(budget).ClueFrom : own.ClueFrom,
+            ClueFrom = tuning.ClueFrom == original.WithBudget(budget).ClueFrom ? shipped.WithBudget(budget).ClueFrom : tuning.ClueFrom,
             Scoring = shipped.Scoring is { } scoring ? scoring with { DefaultBudget = budget ?? scoring.DefaultBudget } : null,
             Patterns = shipped.Patterns.Values.ToDictionary(
                 check => check.Code,
-                check => copied.Find(check.Code) is { } was && own.Find(check.Code) is { } tuned ? Changed(check, was, tuned) : check,
+                check => original.Find(check.Code) is { } was && tuning.Find(check.Code) is { } tuned ? ApplyChanges(check, was, tuned) : check,
                 StringComparer.Ordinal
             ),
         };
     }
 
-    private static Pattern Changed(Pattern shipped, Pattern copied, Pattern own) =>
+    private static Pattern ApplyChanges(Pattern shipped, Pattern original, Pattern tuning) =>
         shipped with
         {
-            Weight = own.Weight == copied.Weight ? shipped.Weight : own.Weight,
+            Weight = tuning.Weight == original.Weight ? shipped.Weight : tuning.Weight,
             Numbers = shipped.Numbers.ToDictionary(
                 number => number.Key,
-                number => own.Numbers.TryGetValue(number.Key, out var tuned) && tuned != copied.Numbers.GetValueOrDefault(number.Key) ? tuned : number.Value,
+                number => tuning.Numbers.TryGetValue(number.Key, out var tuned) && tuned != original.Numbers.GetValueOrDefault(number.Key) ? tuned : number.Value,
                 StringComparer.Ordinal
             ),
         };

@@ -78,7 +78,7 @@ public sealed record Learning(int Days, int LeastHours)
 /// <param name="Patterns">By code.</param>
 public sealed record PatternRule(Rule Rule, decimal ClueFrom, IReadOnlyDictionary<string, Pattern> Patterns)
 {
-    private static readonly FrozenSet<string> Own = new[]
+    private static readonly FrozenSet<string> NonThresholdKeys = new[]
     {
         "code",
         "name",
@@ -128,13 +128,13 @@ public sealed record PatternRule(Rule Rule, decimal ClueFrom, IReadOnlyDictionar
 
     /// <summary>The score of versions without causes: 1 − product of (1 − weight × score), over the gravest hit of each check.
     /// <see cref="ScoreMatters"/> scores by any version.</summary>
-    public decimal CombinedOf(IEnumerable<(string Code, decimal Score)> hits) =>
+    public decimal CombineScores(IEnumerable<(string Code, decimal Score)> hits) =>
         1m
         - hits.GroupBy(hit => hit.Code, StringComparer.Ordinal)
             .Aggregate(1m, (left, same) => left * (1m - (Find(same.Key)?.Weight ?? 0m) * same.Max(hit => hit.Score)));
 
     /// <summary>Combined score of hits.</summary>
-    public decimal Combined(IEnumerable<PatternHit> hits) => CombinedOf(hits.Select(hit => (hit.Code, hit.Score)));
+    public decimal CombineHits(IEnumerable<PatternHit> hits) => CombineScores(hits.Select(hit => (hit.Code, hit.Score)));
 
     internal static PatternRule Read(LawNode node, Rule rule) =>
         new(
@@ -146,7 +146,7 @@ public sealed record PatternRule(Rule Rule, decimal ClueFrom, IReadOnlyDictionar
                     item.Text("name"),
                     item.OneOf("severity", ("note", Severity.Note), ("doubtful", Severity.Doubtful), ("breach", Severity.Breach), ("fatal", Severity.Fatal)),
                     item.Number("weight"),
-                    item.Names().Where(name => !Own.Contains(name)).ToDictionary(name => name, item.Number, StringComparer.Ordinal)
+                    item.Names().Where(name => !NonThresholdKeys.Contains(name)).ToDictionary(name => name, item.Number, StringComparer.Ordinal)
                 )
                 {
                     Medium = item.Has("medium") ? item.OneOf("medium", ("air", Vocabulary.Medium.Air), ("water", Vocabulary.Medium.Water)) : null,
@@ -159,12 +159,12 @@ public sealed record PatternRule(Rule Rule, decimal ClueFrom, IReadOnlyDictionar
                 .ToDictionary(pattern => pattern.Code, StringComparer.Ordinal)
         )
         {
-            ScoreDays = node.WholeOr("score_days") ?? 7,
-            ClueAgainDays = node.WholeOr("clue_again_days") ?? 30,
+            ScoreDays = node.IntegerOr("score_days") ?? 7,
+            ClueAgainDays = node.IntegerOr("clue_again_days") ?? 30,
             Scoring = node.Has("causes") ? MatterScoring.Read(node) : null,
             Beside = node.Has("standstill_share") ? BesideCurve.Read(node) : null,
-            Learning = node.WholeOr("learn_days") is { } days
-                ? new(days, node.Whole("learn_hours"))
+            Learning = node.IntegerOr("learn_days") is { } days
+                ? new(days, node.Integer("learn_hours"))
                 {
                     PhUnit = node.NumberOr("ph_unit"),
                     Margin = node.NumberOr("learn_margin"),

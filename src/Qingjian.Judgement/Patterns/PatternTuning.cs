@@ -7,7 +7,7 @@ public static class PatternTuning
     /// <param name="rule">The rule.</param>
     /// <param name="clueFrom">Combined score from which a clue is raised; null keeps it.</param>
     /// <param name="weights">By code; those that are not named stay.</param>
-    public static Outcome<PatternRule> Tuned(this PatternRule rule, decimal? clueFrom, IReadOnlyDictionary<string, decimal>? weights)
+    public static Outcome<PatternRule> ApplyTuning(this PatternRule rule, decimal? clueFrom, IReadOnlyDictionary<string, decimal>? weights)
     {
         if (clueFrom is { } score && (score is <= 0 or > 1 || score != Math.Round(score, 2)))
             return Refusal.OfField("tuning-range", "clueFrom", "提示线索的综合得分应大于0、不超过1，最多两位小数，请改正。");

@@ -33,31 +33,31 @@ public static class Pictures
     private const int Day = 24;
 
     /// <summary>Whether hits of a check have a picture of their own.</summary>
-    public static bool Draws(string code) =>
-        code is Visits.Inspected or "P26" or "P27" or Twins.Code or "P29" or "P30" or "P31" or "P32" or "P33" or "P34" or "P35" or "P36" or "P37";
+    public static bool HasPicture(string code) =>
+        code is Visits.InspectionCode or "P26" or "P27" or Twins.Code or "P29" or "P30" or "P31" or "P32" or "P33" or "P34" or "P35" or "P36" or "P37";
 
     /// <summary>The picture of a hit; null where the hours themselves are all that its check looks at.</summary>
     /// <param name="hit">The hit.</param>
     /// <param name="factors">The series of its outlet, history included.</param>
     /// <param name="rule">The settings that found it.</param>
-    public static Picture? Of(PatternHit hit, IReadOnlyList<FactorSeries> factors, PatternRule rule)
+    public static Picture? Draw(PatternHit hit, IReadOnlyList<FactorSeries> factors, PatternRule rule)
     {
         var courses = Course.Of(factors, rule);
         if (courses.Find(each => each.Factor == hit.Factor) is not { } course || rule.Find(hit.Code) is not { } pattern)
             return null;
-        var (from, until) = (course.At(hit.From), course.At(hit.To));
-        var room = hit.Code is "P30" or "P32" or "P33" or "P35" or "P36" or "P37" ? 4 * Day : Day + Day / 2;
-        var (first, last) = (Math.Max(0, from - room), Math.Min(course.Values.Length, Math.Min(until + Day, from + MaxDays * Day)));
-        var measured = Measured(course, first, last);
+        var (from, until) = (course.IndexOf(hit.From), course.IndexOf(hit.To));
+        var hoursBefore = hit.Code is "P30" or "P32" or "P33" or "P35" or "P36" or "P37" ? 4 * Day : Day + Day / 2;
+        var (first, last) = (Math.Max(0, from - hoursBefore), Math.Min(course.Values.Length, Math.Min(until + Day, from + MaxDays * Day)));
+        var measured = MeasuredLine(course, first, last);
 
         // Each day is calculated from the data known at its end, as when it was judged.
-        PictureLine ByDays(string name, Func<Habit, List<Habit>, Func<int, PicturePoint>> model) =>
+        PictureLine BuildDailyLine(string name, Func<Habit, List<Habit>, Func<int, PicturePoint>> model) =>
             new(
                 name,
                 true,
                 [
-                    .. from day in course.Days(course.Hour(first)).TakeWhile(day => course.At(day) < last)
-                    let habits = Habit.Of(courses, day, rule.Learning!)
+                    .. from day in course.Days(course.Hour(first)).TakeWhile(day => course.IndexOf(day) < last)
+                    let habits = Habit.LearnAll(courses, day, rule.Learning!)
                     from habit in habits
                     where habit.Course.Factor == hit.Factor
                     from point in Enumerable.Range(habit.Today, habit.Levels.Length - habit.Today).Select(model(habit, habits))
@@ -66,24 +66,24 @@ public static class Pictures
                 ]
             );
 
-        PictureLine Expected() => ByDays("应有走势", (habit, all) => Plain(habit, new Relation(habit, all).Hourly));
+        PictureLine ExpectedLine() => BuildDailyLine("应有走势", (habit, all) => PlainPoints(habit, new Relation(habit, all).ExpectedForHour));
 
         // The peer factors on the last drawn day of the hit.
-        List<string> Peers()
+        List<string> ListPeers()
         {
-            var habits = Habit.Of(courses, course.Hour(Math.Min(until, last) - 1).Date, rule.Learning!);
+            var habits = Habit.LearnAll(courses, course.Hour(Math.Min(until, last) - 1).Date, rule.Learning!);
             return [.. from habit in habits where habit.Course.Factor == hit.Factor from peer in new Relation(habit, habits).Peers select peer.Course.Factor];
         }
 
         switch (hit.Code)
         {
             case "P29":
-                var band = ByDays("预测值", (habit, all) => Band(habit, new Forecast(habit, all).Value, pattern["band"], pattern["band"]));
+                var band = BuildDailyLine("预测值", (habit, all) => BandPoints(habit, new Forecast(habit, all).Value, pattern["band"], pattern["band"]));
                 // Hides the forecasts within the hit, which are based on the outlier and only repeat it.
-                var sound = band.Points.Select(point => point.At > hit.From && point.At < hit.To ? new(point.At, null) : point);
-                return new("实测值与预测区间", "虚线是按此前各小时和同时的其他因子作出的预测，色带是预测区间", [measured, band with { Points = [.. sound] }]);
+                var bandPoints = band.Points.Select(point => point.At > hit.From && point.At < hit.To ? new(point.At, null) : point);
+                return new("实测值与预测区间", "虚线是按此前各小时和同时的其他因子作出的预测，色带是预测区间", [measured, band with { Points = [.. bandPoints] }]);
             case "P30":
-                var days = ByDays($"{Relation.Hours}小时中位数", (habit, all) => Plain(habit, new Relation(habit, all).Actual));
+                var days = BuildDailyLine($"{Relation.Hours}小时中位数", (habit, all) => PlainPoints(habit, new Relation(habit, all).Actual));
                 return new(
                     "实测水平与其他因子给出的水平",
                     $"色带是{Relation.Hours}小时中位数应在的范围；看中位数的线是否离开色带，单个小时不算",
@@ -93,47 +93,47 @@ public static class Pictures
                         {
                             Reckoned = false,
                         },
-                        ByDays("应有水平", (habit, all) => Band(habit, new Relation(habit, all).Expected, pattern["z"], Departures.Rise(course, pattern))),
+                        BuildDailyLine("应有水平", (habit, all) => BandPoints(habit, new Relation(habit, all).Expected, pattern["z"], Departures.RiseThreshold(course, pattern))),
                     ]
                 )
                 {
-                    Peers = Peers(),
+                    Peers = ListPeers(),
                 };
             case "P32":
-                PictureLine Low(string name, decimal widths) => ByDays(name, (habit, _) => Steady(habit, new Lows(habit, pattern).Below((double)widths)));
+                PictureLine LowLine(string name, decimal widths) => BuildDailyLine(name, (habit, _) => ConstantPoints(habit, new Lows(habit, pattern).ValueBelowUsual((double)widths)));
                 return new(
                     "实测值与以往的低位",
                     "上面的虚线是以往各日的低位；一天中有几个小时落到下面的虚线以下才提示。两条线逐日重算，也参照每周的同一天",
-                    [measured, Low("以往的低位", 0), Low("提示线", pattern["z"])]
+                    [measured, LowLine("以往的低位", 0), LowLine("提示线", pattern["z"])]
                 );
             case "P33":
                 return new("逐小时的起伏", "实测的曲线总带着细小的锯齿；看阴影里的一段是否比此前几天光滑得多，高低不论", [measured]);
             case "P34":
-                return new("实测值与应有的走势", "虚线是同时的其他因子和平日的规律给出的走势；看两条线是否一同升降，高低不论", [measured, Expected()])
+                return new("实测值与应有的走势", "虚线是同时的其他因子和平日的规律给出的走势；看两条线是否一同升降，高低不论", [measured, ExpectedLine()])
                 {
-                    Peers = Peers(),
+                    Peers = ListPeers(),
                 };
             case "P31":
-                var (before, after) = ChangePoints.Levels(course, from + 1, until);
+                var (before, after) = ChangePoints.LevelsAround(course, from + 1, until);
                 return new(
                     "变点前后的水平",
-                    $"两段水平的虚线是变点前后各{Shift.Echoes}小时的中位数；应有走势由同时的其他因子和平日的规律给出，看它是否也在这里改变",
+                    $"两段水平的虚线是变点前后各{Shift.FollowingHours}小时的中位数；应有走势由同时的其他因子和平日的规律给出，看它是否也在这里改变",
                     [
                         measured,
-                        Flat(course, "变点前", from + 1 - Day / 2, from + 1, before),
-                        Flat(course, "变点后", from + 1, Math.Min(until, last), after),
-                        Expected(),
+                        FlatLine(course, "变点前", from + 1 - Day / 2, from + 1, before),
+                        FlatLine(course, "变点后", from + 1, Math.Min(until, last), after),
+                        ExpectedLine(),
                     ]
                 )
                 {
-                    Peers = Peers(),
+                    Peers = ListPeers(),
                 };
             case "P35":
-                PictureLine Middle(string name, int start, int end) => Flat(course, name, start, end, Robust.Median(course.Values, start, end));
+                PictureLine MedianLine(string name, int start, int end) => FlatLine(course, name, start, end, Robust.Median(course.Values, start, end));
                 return new(
                     "此前与其间的水平",
                     "虚线是图中两段时间的中位数",
-                    [measured, Middle("此前", first, from), Middle("其间", from, Math.Min(until, last))]
+                    [measured, MedianLine("此前", first, from), MedianLine("其间", from, Math.Min(until, last))]
                 );
             case "P36":
                 return new("每夜的下降和回升", "看阴影里的曲线是否每夜在相近的时刻下降又回升，而此前几天没有", [measured]);
@@ -141,18 +141,18 @@ public static class Pictures
                 return new("高峰的有无", "看阴影里的一段是否缺少此前几天常有的高峰", [measured]);
             case "P26":
                 var top = Robust.Quantile(course.Between(from, until), 1);
-                return new("数值与上限", "虚线是数值反复停住的高度", [measured, Flat(course, "上限", first, last, top)]);
-            case Visits.Inspected or "P27":
+                return new("数值与上限", "虚线是数值反复停住的高度", [measured, FlatLine(course, "上限", first, last, top)]);
+            case Visits.InspectionCode or "P27":
                 var hours = pattern.Count("hours");
-                var (since, left, who, then) = hit.Code == "P27" ? (until - hours, until - hours, "运维", "运维后") : (from, until, "现场检查", "检查期间");
-                var levels = Visits.Levels(course, from, since, until, hours);
+                var (since, left, visitLabel, afterLabel) = hit.Code == "P27" ? (until - hours, until - hours, "运维", "运维后") : (from, until, "现场检查", "检查期间");
+                var levels = Visits.LevelsAround(course, from, since, until, hours);
                 return new(
-                    $"{who}前后的水平",
+                    $"{visitLabel}前后的水平",
                     "虚线是两段时间的中位数",
-                    [measured, Flat(course, $"{who}前", from - hours, from, levels.Before), Flat(course, then, since, until, levels.After)]
+                    [measured, FlatLine(course, $"{visitLabel}前", from - hours, from, levels.Before), FlatLine(course, afterLabel, since, until, levels.After)]
                 )
                 {
-                    Visit = (hit.From, course.Hour(left), who),
+                    Visit = (hit.From, course.Hour(left), visitLabel),
                 };
             default:
                 return null;
@@ -164,16 +164,16 @@ public static class Pictures
     /// <param name="plant">What the other plant is called.</param>
     /// <param name="factors">The series of the outlet.</param>
     /// <param name="until">End of the finding.</param>
-    public static Picture Of(Twin twin, string plant, IReadOnlyList<FactorSeries> factors, DateTime until)
+    public static Picture Draw(Twin twin, string plant, IReadOnlyList<FactorSeries> factors, DateTime until)
     {
         var course = Course.Of(factors).Single(each => each.Factor == twin.Other.Factor);
-        var first = Math.Max(0, course.At(twin.Day) - Day / 2);
-        var own = Measured(course, first, Math.Min(course.Values.Length, Math.Min(course.At(until), first + MaxDays * Day)));
-        var other = own.Points.Select(point => new PicturePoint(point.At, Shown(twin.Scale * twin.Other.At(point.At.AddHours(-twin.Lag)) + twin.Offset)));
+        var first = Math.Max(0, course.IndexOf(twin.Day) - Day / 2);
+        var own = MeasuredLine(course, first, Math.Min(course.Values.Length, Math.Min(course.IndexOf(until), first + MaxDays * Day)));
+        var other = own.Points.Select(point => new PicturePoint(point.At, ToPointValue(twin.Scale * twin.Other.At(point.At.AddHours(-twin.Lag)) + twin.Offset)));
         return new("两家企业的曲线", "虚线是另一家企业的曲线，已按比例、差值和时差对齐", [own, new(plant, true, [.. other])]);
     }
 
-    private static PictureLine Measured(Course course, int first, int last) =>
+    private static PictureLine MeasuredLine(Course course, int first, int last) =>
         new(
             "实测值",
             false,
@@ -184,15 +184,15 @@ public static class Pictures
             ]
         );
 
-    private static Func<int, PicturePoint> Band(Habit habit, Func<int, double, double> value, decimal below, decimal above) =>
-        at => new(habit.Course.Hour(at), Shown(value(at, 0)), Shown(value(at, -(double)below)), Shown(value(at, (double)above)));
+    private static Func<int, PicturePoint> BandPoints(Habit habit, Func<int, double, double> value, decimal below, decimal above) =>
+        at => new(habit.Course.Hour(at), ToPointValue(value(at, 0)), ToPointValue(value(at, -(double)below)), ToPointValue(value(at, (double)above)));
 
-    private static Func<int, PicturePoint> Plain(Habit habit, Func<int, double> value) => at => new(habit.Course.Hour(at), Shown(value(at)));
+    private static Func<int, PicturePoint> PlainPoints(Habit habit, Func<int, double> value) => at => new(habit.Course.Hour(at), ToPointValue(value(at)));
 
-    private static Func<int, PicturePoint> Steady(Habit habit, double value) => Plain(habit, _ => value);
+    private static Func<int, PicturePoint> ConstantPoints(Habit habit, double value) => PlainPoints(habit, _ => value);
 
-    private static PictureLine Flat(Course course, string name, int from, int until, double level) =>
-        new(name, true, [.. Enumerable.Range(from, Math.Max(0, until - from)).Select(at => new PicturePoint(course.Hour(at), Shown(level)))]);
+    private static PictureLine FlatLine(Course course, string name, int from, int until, double level) =>
+        new(name, true, [.. Enumerable.Range(from, Math.Max(0, until - from)).Select(at => new PicturePoint(course.Hour(at), ToPointValue(level)))]);
 
-    private static decimal? Shown(double value) => double.IsFinite(value) ? Robust.Kept(value) : null;
+    private static decimal? ToPointValue(double value) => double.IsFinite(value) ? Robust.ToStoredDecimal(value) : null;
 }

@@ -4,10 +4,10 @@ namespace Qingjian.Judgement.Patterns;
 internal static class Repeats
 {
     private const int Neighbours = 100,
-        Teaching = 3;
+        MaxLearntRepeats = 3;
 
     // The weight of the history against the run itself, in hours.
-    private const double Firmness = 20;
+    private const double PriorWeight = 20;
 
     /// <summary>Orders of magnitude by which so many repeats at a level are less likely than none, judged by the hours before that lay nearest to it.</summary>
     /// <param name="before">The hours before.</param>
@@ -17,15 +17,15 @@ internal static class Repeats
     internal static double Rarity(ReadOnlySpan<double> before, double level, double width, int repeats)
     {
         // Only the beginning of a run is learnt from; otherwise one frozen day would excuse the next.
-        var fresh = before.ToArray();
+        var trainingValues = before.ToArray();
         for (var (at, run) = (1, 0); at < before.Length; at++)
-            if ((run = before[at] == before[at - 1] ? run + 1 : 0) >= Teaching)
-                fresh[at] = double.NaN;
-        var near = Robust.Within(fresh, Math.Min(1, (double)Neighbours / Math.Max(1, Robust.Known(fresh))), level);
+            if ((run = before[at] == before[at - 1] ? run + 1 : 0) >= MaxLearntRepeats)
+                trainingValues[at] = double.NaN;
+        var near = Robust.DistanceQuantile(trainingValues, Math.Min(1, (double)Neighbours / Math.Max(1, Robust.CountKnown(trainingValues))), level);
         var (pairs, same) = (0, 0);
         for (var at = 1; at < before.Length; at++)
         {
-            if (!(Math.Abs(fresh[at - 1] - level) <= near) || double.IsNaN(before[at]))
+            if (!(Math.Abs(trainingValues[at - 1] - level) <= near) || double.IsNaN(before[at]))
                 continue;
             pairs++;
             same += Math.Abs(before[at] - before[at - 1]) <= width * 1.001 ? 1 : 0;
@@ -33,7 +33,7 @@ internal static class Repeats
         // Repeats come in runs: each makes the next likelier (Pólya's urn, begun with the share that was seen).
         var (share, rarity) = ((same + 0.2) / (pairs + 10), 0.0);
         for (var seen = 0; seen < repeats; seen++)
-            rarity -= Math.Log10((share * Firmness + seen) / (Firmness + seen));
+            rarity -= Math.Log10((share * PriorWeight + seen) / (PriorWeight + seen));
         return rarity;
     }
 }

@@ -7,12 +7,12 @@ internal static class Robust
     internal const double PerMad = 1.4826;
 
     private const int Rounds = 3,
-        OnStack = 2400;
+        MaxOnStack = 2400;
 
     /// <summary>The value below which the given share of the values lie; NaN if there are no values.</summary>
     internal static double Quantile(ReadOnlySpan<double> values, double share)
     {
-        var known = values.Length <= OnStack ? stackalloc double[values.Length] : new double[values.Length];
+        var known = values.Length <= MaxOnStack ? stackalloc double[values.Length] : new double[values.Length];
         var count = 0;
         foreach (var value in values)
             if (!double.IsNaN(value))
@@ -27,15 +27,15 @@ internal static class Robust
         Median(values.AsSpan(Math.Clamp(from, 0, values.Length)..Math.Clamp(until, 0, values.Length)));
 
     /// <summary>The distance from a centre within which the given share of the values lie.</summary>
-    internal static double Within(ReadOnlySpan<double> values, double share, double centre = 0)
+    internal static double DistanceQuantile(ReadOnlySpan<double> values, double share, double centre = 0)
     {
-        var distances = values.Length <= OnStack ? stackalloc double[values.Length] : new double[values.Length];
+        var distances = values.Length <= MaxOnStack ? stackalloc double[values.Length] : new double[values.Length];
         for (var at = 0; at < values.Length; at++)
             distances[at] = Math.Abs(values[at] - centre);
         return Quantile(distances, share);
     }
 
-    internal static int Known(ReadOnlySpan<double> values)
+    internal static int CountKnown(ReadOnlySpan<double> values)
     {
         var count = 0;
         foreach (var value in values)
@@ -77,15 +77,15 @@ internal static class Robust
 
     /// <summary>Regression with a constant, learnt from the first hours by reweighted least squares with Cauchy weights (Holland and Welsch 1977).</summary>
     /// <returns>A coefficient for each column, and the fitted value of every hour.</returns>
-    internal static (double[] Slopes, double[] Fitted) Regress(double[] target, double[][] columns, int learn, int rounds = Rounds)
+    internal static (double[] Slopes, double[] Fitted) Regress(double[] target, double[][] columns, int trainingEnd, int rounds = Rounds)
     {
         var size = columns.Length + 1;
-        var (fitted, errors, row, slopes) = (new double[target.Length], new double[learn], new double[size + 1], new double[size]);
+        var (fitted, errors, row, slopes) = (new double[target.Length], new double[trainingEnd], new double[size + 1], new double[size]);
         var width = double.PositiveInfinity;
         for (var round = 0; round < rounds; round++)
         {
             var sums = new double[size * (size + 1)];
-            for (var at = 0; at < learn; at++)
+            for (var at = 0; at < trainingEnd; at++)
             {
                 var all = row[size] = target[at];
                 for (var column = 0; column < columns.Length; column++)
@@ -112,9 +112,9 @@ internal static class Robust
             }
             if (round == rounds - 1)
                 break;
-            for (var at = 0; at < learn; at++)
+            for (var at = 0; at < trainingEnd; at++)
                 errors[at] = target[at] - fitted[at];
-            width = Math.Max(2.385 * PerMad * Within(errors, 0.5), 1e-9);
+            width = Math.Max(2.385 * PerMad * DistanceQuantile(errors, 0.5), 1e-9);
         }
         return (slopes, fitted);
     }
@@ -123,25 +123,25 @@ internal static class Robust
     internal static double Surprise(double z) => 3 * Math.Log(1 + z * z / 5);
 
     /// <summary>Rounds and clamps a statistic for storage in a finding.</summary>
-    internal static decimal Kept(double value) => double.IsNaN(value) ? 0m : Math.Round(Math.Clamp(value, -1e15, 1e15).ToDecimal(), 4);
+    internal static decimal ToStoredDecimal(double value) => double.IsNaN(value) ? 0m : Math.Round(Math.Clamp(value, -1e15, 1e15).ToDecimal(), 4);
 
     // Gaussian elimination on the upper half of the normal equations. A column that adds no information gets no coefficient.
     private static double[] Solve(double[] sums, int size)
     {
-        var (wide, slopes, own) = (size + 1, new double[size], new double[size]);
+        var (rowLength, slopes, diagonal) = (size + 1, new double[size], new double[size]);
         for (var i = 0; i < size; i++)
-            own[i] = sums[i * wide + i];
-        bool Says(int i) => sums[i * wide + i] > 1e-10 * own[i];
+            diagonal[i] = sums[i * rowLength + i];
+        bool IsInformative(int i) => sums[i * rowLength + i] > 1e-10 * diagonal[i];
         for (var i = 0; i < size; i++)
-        for (var below = i + 1; below < size && Says(i); below++)
+        for (var below = i + 1; below < size && IsInformative(i); below++)
         for (var j = below; j <= size; j++)
-            sums[below * wide + j] -= sums[i * wide + below] / sums[i * wide + i] * sums[i * wide + j];
+            sums[below * rowLength + j] -= sums[i * rowLength + below] / sums[i * rowLength + i] * sums[i * rowLength + j];
         for (var i = size - 1; i >= 0; i--)
         {
-            var rest = sums[i * wide + size];
+            var rest = sums[i * rowLength + size];
             for (var j = i + 1; j < size; j++)
-                rest -= sums[i * wide + j] * slopes[j];
-            slopes[i] = Says(i) ? rest / sums[i * wide + i] : 0;
+                rest -= sums[i * rowLength + j] * slopes[j];
+            slopes[i] = IsInformative(i) ? rest / sums[i * rowLength + i] : 0;
         }
         return slopes;
     }

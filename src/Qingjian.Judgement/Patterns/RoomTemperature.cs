@@ -7,7 +7,7 @@ internal static class RoomTemperature
         UsualDays = 14,
         MinHours = 3 * Day;
 
-    internal static IEnumerable<PatternHit> In(IReadOnlyList<Course> courses, DateTime from, PatternRule rule)
+    internal static IEnumerable<PatternHit> FindHits(IReadOnlyList<Course> courses, DateTime from, PatternRule rule)
     {
         var pattern = rule.Patterns["P20"];
         if (
@@ -15,26 +15,26 @@ internal static class RoomTemperature
             || courses.FirstOrDefault(each => each.Factor == Course.WaterTemperature) is not { } water
         )
             yield break;
-        foreach (var at in water.Days(from).Select(water.At))
+        foreach (var at in water.Days(from).Select(water.IndexOf))
         {
             var (day, before) = (water.Between(at, at + Day).ToArray(), water.Between(at - UsualDays * Day, at).ToArray());
             // Standing water takes the ambient temperature naturally; the course has no values for those hours.
-            if (Robust.Known(day) < Day * 3 / 4 || Robust.Known(before) < MinHours)
+            if (Robust.CountKnown(day) < Day * 3 / 4 || Robust.CountKnown(before) < MinHours)
                 continue;
             var (low, high, usual) = (Robust.Quantile(day, 0), Robust.Quantile(day, 1), Robust.Median(before));
-            var apart = Math.Max(low - usual, usual - high);
+            var distance = Math.Max(low - usual, usual - high);
             if (low < (double)pattern["room_low"] || high > (double)pattern["room_high"] || high - low > (double)pattern["room_range"])
                 continue;
             // A seasonal change takes weeks, whereas moving the probe into a bottle causes a jump within hours.
-            bool Jumped(int hour) => Math.Abs(Robust.Median(water.Values, hour, hour + Day) - Robust.Median(water.Values, hour - Day, hour)) >= (double)needed;
-            if (apart >= (double)needed && Enumerable.Range(0, UsualDays + 1).Any(back => Jumped(at - back * Day / 2)))
-                yield return water.Hit(
+            bool HasJump(int hour) => Math.Abs(Robust.Median(water.Values, hour, hour + Day) - Robust.Median(water.Values, hour - Day, hour)) >= (double)needed;
+            if (distance >= (double)needed && Enumerable.Range(0, UsualDays + 1).Any(back => HasJump(at - back * Day / 2)))
+                yield return water.BuildHit(
                     pattern,
                     at,
                     at + day.Length,
-                    apart,
+                    distance,
                     needed,
-                    $"水温全天停在{water.Show(low)}至{water.Show(high)}℃，接近室温，此前一般为{water.Show(usual)}℃"
+                    $"水温全天停在{water.Format(low)}至{water.Format(high)}℃，接近室温，此前一般为{water.Format(usual)}℃"
                 );
         }
     }

@@ -4,12 +4,12 @@ namespace Qingjian.Judgement.Patterns;
 internal sealed class Signal(Dictionary<DateTime, double> values)
 {
     /// <summary>Returns one signal, or none if the outlet has no such values.</summary>
-    internal static IEnumerable<Signal> Of(IReadOnlyList<FactorSeries> factors, string? factor, Func<SeriesHour, decimal?>? beside = null)
+    internal static IEnumerable<Signal> Extract(IReadOnlyList<FactorSeries> factors, string? factor, Func<SeriesHour, decimal?>? attachedValue = null)
     {
         var values = new Dictionary<DateTime, double>();
-        foreach (var series in factors.Where(series => beside is not null || series.Factor == factor))
+        foreach (var series in factors.Where(series => attachedValue is not null || series.Factor == factor))
         foreach (var hour in series.Hours)
-            if (((series.Factor == factor ? hour.Value : null) ?? beside?.Invoke(hour)) is { } value)
+            if (((series.Factor == factor ? hour.Value : null) ?? attachedValue?.Invoke(hour)) is { } value)
                 values.TryAdd(hour.Start, (double)value);
         return values.Count == 0 ? [] : [new(values)];
     }

@@ -3,25 +3,25 @@ namespace Qingjian.Judgement.Patterns;
 /// <summary>Patterns in the distribution of values: too even (P03), jumps (P04), pinned under the limit (P05), last digits (P14).</summary>
 internal static class Spread
 {
-    internal static IEnumerable<PatternHit> In(Course course, DateTime from, PatternRule rule) =>
-        TooEven(course.Series, from, rule.Patterns["P03"])
-            .Concat(Jumps(course, from, rule.Patterns["P04"]).Where(hit => IsUnheardOf(course, hit, rule.Patterns["P04"])))
-            .Concat(Pinned(course.Series, from, rule.Patterns["P05"]))
-            .Concat(PinnedDays(course.Series, from, rule.Patterns["P05"]))
-            .Concat(Digits(course.Series, rule.Patterns["P14"]));
+    internal static IEnumerable<PatternHit> FindHits(Course course, DateTime from, PatternRule rule) =>
+        FindEvenDays(course.Series, from, rule.Patterns["P03"])
+            .Concat(FindJumps(course, from, rule.Patterns["P04"]).Where(hit => IsUnheardOf(course, hit, rule.Patterns["P04"])))
+            .Concat(FindPinnedHours(course.Series, from, rule.Patterns["P05"]))
+            .Concat(FindPinnedDays(course.Series, from, rule.Patterns["P05"]))
+            .Concat(FindUnevenDigits(course.Series, rule.Patterns["P14"]));
 
-    private static IEnumerable<PatternHit> TooEven(FactorSeries series, DateTime from, Pattern pattern)
+    private static IEnumerable<PatternHit> FindEvenDays(FactorSeries series, DateTime from, Pattern pattern)
     {
         var window = pattern.Count("window");
         // Only the days that can be compared with a judged day are calculated, each once.
         var days = (
-            from hour in series.Hours.Skip(FindPatterns.Place(series, @from.Date.AddDays(-(double)pattern["days"])))
+            from hour in series.Hours.Skip(FindPatterns.FirstIndexFrom(series, @from.Date.AddDays(-(double)pattern["days"])))
             where hour.Value is not null
             group hour.Value!.Value by hour.Start.Date into day
             let values = day.ToList()
             let mean = values.Average()
             where values.Count >= window * 3 / 4 && mean > 0
-            select (Day: day.Key, Mean: mean, Relative: Relative(values, mean))
+            select (Day: day.Key, Mean: mean, Relative: VariationCoefficient(values, mean))
         ).ToList();
         for (var at = 7; at < days.Count; at++)
         {
@@ -30,33 +30,33 @@ internal static class Spread
             var before = days.Take(at).Where(day => day.Day >= days[at].Day.AddDays(-(double)pattern["days"])).ToList();
             if (before.Count < 7)
                 continue;
-            var (own, usual) = (days[at].Relative, FindPatterns.Median([.. before.Select(day => day.Relative)]));
+            var (dayVariation, usual) = (days[at].Relative, FindPatterns.Median([.. before.Select(day => day.Relative)]));
             var mean = FindPatterns.Median([.. before.Select(day => day.Mean)]);
-            if (own >= pattern["share"] * usual || Math.Abs(days[at].Mean - mean) >= pattern["mean_change"] * mean)
+            if (dayVariation >= pattern["share"] * usual || Math.Abs(days[at].Mean - mean) >= pattern["mean_change"] * mean)
                 continue;
             yield return new(
                 pattern.Code,
                 series.Factor,
                 days[at].Day,
                 days[at].Day.AddDays(1),
-                own,
+                dayVariation,
                 pattern["share"] * usual,
-                usual == 0 ? 1m : 1m - own / usual,
-                $"当日离散系数{FindPatterns.Show(own)}，近{before.Count}日中位数为{FindPatterns.Show(usual)}，而均值几乎不变"
+                usual == 0 ? 1m : 1m - dayVariation / usual,
+                $"当日离散系数{FindPatterns.Format(dayVariation)}，近{before.Count}日中位数为{FindPatterns.Format(usual)}，而均值几乎不变"
             );
         }
     }
 
-    private static decimal Relative(List<decimal> values, decimal mean) =>
+    private static decimal VariationCoefficient(List<decimal> values, decimal mean) =>
         Math.Sqrt((double)(values.Sum(value => (value - mean) * (value - mean)) / values.Count)).ToDecimal() / mean;
 
     // The window ends before the hour judged; a median absolute deviation of 0 counts as one last decimal.
-    private static IEnumerable<PatternHit> Jumps(Course course, DateTime from, Pattern pattern)
+    private static IEnumerable<PatternHit> FindJumps(Course course, DateTime from, Pattern pattern)
     {
         var series = course.Series;
         var (hours, window) = (series.Hours, pattern.Count("window"));
-        PatternHit? open = null;
-        for (var at = Math.Max(window, FindPatterns.Place(series, from)); at < hours.Count; at++)
+        PatternHit? pendingHit = null;
+        for (var at = Math.Max(window, FindPatterns.FirstIndexFrom(series, from)); at < hours.Count; at++)
         {
             if (hours[at].Value is not { } value)
                 continue;
@@ -72,7 +72,7 @@ internal static class Spread
                 mad = series.LastDecimal;
             var threshold = Math.Max(
                 pattern["mads"] * 1.4826m * mad,
-                course.Units(pattern["share"]) is { } units ? Robust.Kept(units) : pattern["share"] * Math.Abs(median)
+                course.ToPhUnits(pattern["share"]) is { } units ? Robust.ToStoredDecimal(units) : pattern["share"] * Math.Abs(median)
             );
             var jump = Math.Abs(value - median);
             if (jump <= threshold)
@@ -86,26 +86,26 @@ internal static class Spread
                 jump,
                 threshold,
                 (dropped ? 1m : 0.5m) * Math.Min(1m, jump / (2m * threshold)),
-                $"数值{FindPatterns.Show(value)}，前{before.Count}小时中位数{FindPatterns.Show(median)}，相差{FindPatterns.Show(jump)}，超过{FindPatterns.Show(threshold)}"
+                $"数值{FindPatterns.Format(value)}，前{before.Count}小时中位数{FindPatterns.Format(median)}，相差{FindPatterns.Format(jump)}，超过{FindPatterns.Format(threshold)}"
                     + (dropped ? "；前一小时临近限值" : "")
             ) with
             {
                 Falls = value < median,
             };
             // The hours of one event are merged into one hit with the highest of their scores.
-            if (open is not null && open.To != hit.From)
-                yield return open;
-            open =
-                open is null || open.To != hit.From ? hit
-                : hit.Score > open.Score ? hit with { From = open.From }
-                : open with { To = hit.To };
+            if (pendingHit is not null && pendingHit.To != hit.From)
+                yield return pendingHit;
+            pendingHit =
+                pendingHit is null || pendingHit.To != hit.From ? hit
+                : hit.Score > pendingHit.Score ? hit with { From = pendingHit.From }
+                : pendingHit with { To = hit.To };
         }
-        if (open is not null)
-            yield return open;
+        if (pendingHit is not null)
+            yield return pendingHit;
     }
 
     /// <summary>Whether a jump fell from near the limit.</summary>
-    internal static bool Fell(FactorSeries series, PatternHit jump, Pattern pattern)
+    internal static bool IsDropFromLimit(FactorSeries series, PatternHit jump, Pattern pattern)
     {
         decimal? ValueAt(DateTime hour) => series.Hours.FirstOrDefault(each => each.Start == hour)?.Value;
         return series.Limit is { } limit && ValueAt(jump.From.AddHours(-1)) > pattern["near"] * limit && ValueAt(jump.From) < pattern["dropped"] * limit;
@@ -114,22 +114,22 @@ internal static class Spread
     // Many sources jump every day. Where the version asks for it, a jump has to dwarf those of the past, unless it fell from near the limit.
     private static bool IsUnheardOf(Course course, PatternHit jump, Pattern pattern)
     {
-        if (!pattern.Numbers.TryGetValue("times", out var times) || Fell(course.Series, jump, pattern))
+        if (!pattern.Numbers.TryGetValue("times", out var times) || IsDropFromLimit(course.Series, jump, pattern))
             return true;
-        var before = course.Between(0, course.At(jump.From));
-        return (double)jump.Statistic >= (double)times * Robust.Within(before, 0.99, Robust.Median(before));
+        var before = course.Between(0, course.IndexOf(jump.From));
+        return (double)jump.Statistic >= (double)times * Robust.DistanceQuantile(before, 0.99, Robust.Median(before));
     }
 
-    private static IEnumerable<PatternHit> Pinned(FactorSeries series, DateTime from, Pattern pattern)
+    private static IEnumerable<PatternHit> FindPinnedHours(FactorSeries series, DateTime from, Pattern pattern)
     {
         if (series.Limit is not { } limit || limit <= 0)
             yield break;
         var values = series.Hours.Where(hour => hour.Value is not null && hour.Start >= from.AddHours(-pattern.Count("hours"))).ToList();
         if (values.Count < pattern.Count("hours"))
             yield break;
-        decimal Share(decimal low, decimal high) => (decimal)values.Count(hour => hour.Value > low * limit && hour.Value <= high * limit) / values.Count;
-        var (under, over) = (Share(pattern["low"], 1m), Share(1m, pattern["over"]));
-        var (below, above) = (Share(1m - pattern["z_band"], 1m) * values.Count, Share(1m, 1m + pattern["z_band"]) * values.Count);
+        decimal ShareBetween(decimal low, decimal high) => (decimal)values.Count(hour => hour.Value > low * limit && hour.Value <= high * limit) / values.Count;
+        var (under, over) = (ShareBetween(pattern["low"], 1m), ShareBetween(1m, pattern["over"]));
+        var (below, above) = (ShareBetween(1m - pattern["z_band"], 1m) * values.Count, ShareBetween(1m, 1m + pattern["z_band"]) * values.Count);
         var z = below + above == 0 ? 0m : (below - above) / Math.Sqrt((double)(below + above)).ToDecimal();
         if (!(under >= pattern["share"] && over <= pattern["over_share"]) || z <= pattern["z"])
             yield break;
@@ -141,48 +141,48 @@ internal static class Spread
             under,
             pattern["share"],
             under,
-            $"{values.Count}个小时值中{FindPatterns.Percent(under)}紧贴在限值{FindPatterns.Show(limit)}以下，几乎没有略高于限值的值（z={FindPatterns.Show(z, 1)}）"
+            $"{values.Count}个小时值中{FindPatterns.Percent(under)}紧贴在限值{FindPatterns.Format(limit)}以下，几乎没有略高于限值的值（z={FindPatterns.Format(z, 1)}）"
         );
     }
 
     // The greatest hour of the day lies just below the limit, on most days of a week.
-    private static IEnumerable<PatternHit> PinnedDays(FactorSeries series, DateTime from, Pattern pattern)
+    private static IEnumerable<PatternHit> FindPinnedDays(FactorSeries series, DateTime from, Pattern pattern)
     {
         if (series.Limit is not { } limit || limit <= 0 || !pattern.Numbers.ContainsKey("day_low"))
             yield break;
         var days = series
-            .Hours.Skip(FindPatterns.Place(series, from.Date.AddDays(-pattern.Count("of_days"))))
+            .Hours.Skip(FindPatterns.FirstIndexFrom(series, from.Date.AddDays(-pattern.Count("of_days"))))
             .Where(hour => hour.Value is not null)
             .GroupBy(hour => hour.Start.Date)
             .Where(day => day.Count() >= 18)
             .Select(day => (Day: day.Key, Most: day.Max(hour => hour.Value!.Value)))
             .OrderBy(day => day.Day)
             .ToList();
-        var (window, free) = (pattern.Count("of_days"), 0);
+        var (window, nextFreeIndex) = (pattern.Count("of_days"), 0);
         for (var at = 0; at + window <= days.Count; at++)
         {
             var week = days.GetRange(at, window);
-            if (at < free || week[^1].Day < from.Date || week[^1].Day != week[0].Day.AddDays(window - 1))
+            if (at < nextFreeIndex || week[^1].Day < from.Date || week[^1].Day != week[0].Day.AddDays(window - 1))
                 continue;
-            var close = week.Count(day => day.Most >= pattern["day_low"] * limit && day.Most <= limit);
-            if (close < pattern.Count("days"))
+            var daysNearLimit = week.Count(day => day.Most >= pattern["day_low"] * limit && day.Most <= limit);
+            if (daysNearLimit < pattern.Count("days"))
                 continue;
-            free = at + window;
+            nextFreeIndex = at + window;
             yield return FindPatterns.Hit(
                 pattern,
                 series.Factor,
                 week[0].Day,
                 week[^1].Day.AddDays(1),
-                close,
+                daysNearLimit,
                 pattern["days"],
-                (decimal)close / window,
-                $"{window}天中有{close}天的最大小时值落在限值{FindPatterns.Show(limit)}以下{FindPatterns.Percent(1m - pattern["day_low"])}之内"
+                (decimal)daysNearLimit / window,
+                $"{window}天中有{daysNearLimit}天的最大小时值落在限值{FindPatterns.Format(limit)}以下{FindPatterns.Percent(1m - pattern["day_low"])}之内"
             );
         }
     }
 
     // The digits as sent. Chi-square of ten classes, nine degrees of freedom.
-    private static IEnumerable<PatternHit> Digits(FactorSeries series, Pattern pattern)
+    private static IEnumerable<PatternHit> FindUnevenDigits(FactorSeries series, Pattern pattern)
     {
         var values = series.Hours.Where(hour => hour.Measured is not null).ToList();
         if (values.Count < pattern.Count("values") || series.LastDecimal <= 0)
@@ -193,7 +193,7 @@ internal static class Spread
         {
             values = [.. values.Where((hour, at) => at == 0 || hour.Measured != values[at - 1].Measured)];
             var split = values.Count - pattern.Count("values");
-            if (split < earlier || Uneven(values[(split - (int)earlier)..split], series.LastDecimal) > pattern["earlier_chi_square"])
+            if (split < earlier || DigitChiSquare(values[(split - (int)earlier)..split], series.LastDecimal) > pattern["earlier_chi_square"])
                 yield break;
             values = values[split..];
         }
@@ -203,7 +203,7 @@ internal static class Spread
             && values.Max(hour => hour.Measured) - values.Min(hour => hour.Measured) < steps * series.LastDecimal
         )
             yield break;
-        var chi = Uneven(values, series.LastDecimal);
+        var chi = DigitChiSquare(values, series.LastDecimal);
         if (chi > pattern["chi_square"])
             yield return new(
                 pattern.Code,
@@ -213,11 +213,11 @@ internal static class Spread
                 chi,
                 pattern["chi_square"],
                 Math.Min(1m, chi / (2m * pattern["chi_square"])),
-                $"{values.Count}个小时值的末位数字分布不均匀（卡方{FindPatterns.Show(chi, 1)}）"
+                $"{values.Count}个小时值的末位数字分布不均匀（卡方{FindPatterns.Format(chi, 1)}）"
             );
     }
 
-    private static decimal Uneven(List<SeriesHour> values, decimal step)
+    private static decimal DigitChiSquare(List<SeriesHour> values, decimal step)
     {
         var digits = new int[10];
         foreach (var hour in values)

@@ -31,11 +31,11 @@ public static class Twins
     /// <param name="others">Curves of the firm's other customers, from the day before the first on.</param>
     /// <param name="from">First hour that is looked at.</param>
     /// <param name="pattern">The settings in force.</param>
-    public static IReadOnlyList<Twin> Of(IReadOnlyList<FactorSeries> factors, IReadOnlyList<Curve> others, DateTime from, Pattern pattern) =>
+    public static IReadOnlyList<Twin> FindMatches(IReadOnlyList<FactorSeries> factors, IReadOnlyList<Curve> others, DateTime from, Pattern pattern) =>
         [
             .. from course in Course.Of(factors)
             from day in course.Days(@from)
-            let twin = Closest(course, day, others.Where(other => other.Factor == course.Factor), pattern)
+            let twin = FindClosest(course, day, others.Where(other => other.Factor == course.Factor), pattern)
             where twin is not null
             select twin,
         ];
@@ -51,38 +51,38 @@ public static class Twins
             twin.Other.Factor,
             twin.Day,
             twin.Day.AddDays(1),
-            Robust.Kept(twin.Correlation),
+            Robust.ToStoredDecimal(twin.Correlation),
             pattern["correlation"],
-            0.5m + (Robust.Kept(twin.Correlation) - pattern["correlation"]) / (2m * (1m - pattern["correlation"])),
-            $"逐小时的起伏与同由{firm}运维的{plant}{(twin.Lag > 0 ? $"{twin.Lag}小时前" : "同时")}的曲线一致（相关系数{FindPatterns.Show(Robust.Kept(twin.Correlation))}），"
-                + $"幅度为其{FindPatterns.Show(Math.Round(Robust.Kept(twin.Scale), 2))}倍"
+            0.5m + (Robust.ToStoredDecimal(twin.Correlation) - pattern["correlation"]) / (2m * (1m - pattern["correlation"])),
+            $"逐小时的起伏与同由{firm}运维的{plant}{(twin.Lag > 0 ? $"{twin.Lag}小时前" : "同时")}的曲线一致（相关系数{FindPatterns.Format(Robust.ToStoredDecimal(twin.Correlation))}），"
+                + $"幅度为其{FindPatterns.Format(Math.Round(Robust.ToStoredDecimal(twin.Scale), 2))}倍"
         );
 
-    private static Twin? Closest(Course course, DateTime day, IEnumerable<Curve> others, Pattern pattern)
+    private static Twin? FindClosest(Course course, DateTime day, IEnumerable<Curve> others, Pattern pattern)
     {
         var own = new Curve("", course.Factor, course.First, course.Values);
-        var (ticks, needed, lags) = (Ticks(own, day, Day), (double)pattern["correlation"], pattern.Count("lag_hours"));
+        var (ticks, needed, lags) = (HourlyChanges(own, day, Day), (double)pattern["correlation"], pattern.Count("lag_hours"));
         // A day that is like the one before is a timetable, which plants may share.
         if (
             ticks.Where(double.IsFinite).Distinct().Count() < pattern["distinct"]
-            || Robust.Correlation(ticks, Ticks(own, day.AddDays(-1), Day)) > needed * needed
+            || Robust.Correlation(ticks, HourlyChanges(own, day.AddDays(-1), Day)) > needed * needed
         )
             return null;
         Twin? best = null;
         foreach (var other in others)
         {
-            var theirs = Ticks(other, day.AddHours(-lags), Day + lags);
+            var theirs = HourlyChanges(other, day.AddHours(-lags), Day + lags);
             for (var lag = 0; lag <= lags; lag++)
             {
                 var close = Robust.Correlation(ticks, theirs.AsSpan(lags - lag, Day - 1));
                 if (close >= needed && close > (best?.Correlation ?? 0) && AgreeInRank(ticks, theirs[(lags - lag)..], pattern))
-                    best = Fitted(own, day, other, lag, close);
+                    best = FitTwin(own, day, other, lag, close);
             }
         }
         return best;
     }
 
-    private static double[] Ticks(Curve curve, DateTime from, int hours)
+    private static double[] HourlyChanges(Curve curve, DateTime from, int hours)
     {
         var ticks = new double[hours - 1];
         for (var (at, before) = (0, curve.At(from)); at < ticks.Length; at++)
@@ -102,10 +102,10 @@ public static class Twins
             && Robust.Correlation(Ranks(pair => pair.First), Ranks(pair => pair.Second)) >= (double)pattern["rank_correlation"];
     }
 
-    private static Twin Fitted(Curve own, DateTime day, Curve other, int lag, double close)
+    private static Twin FitTwin(Curve own, DateTime day, Curve other, int lag, double correlation)
     {
         double[] Values(Curve curve, DateTime from) => [.. Enumerable.Range(0, Day).Select(at => curve.At(from.AddHours(at)))];
         var line = Robust.Regress(Values(own, day), [Values(other, day.AddHours(-lag))], Day, rounds: 1).Slopes;
-        return new(day, other, lag, close, line[0], line[1]);
+        return new(day, other, lag, correlation, line[0], line[1]);
     }
 }

@@ -10,21 +10,21 @@ internal static class CitationMatching
     /// <summary>Whether two citations name the same article and do not contradict each other in paragraph or item. An item without a paragraph is taken to be
     /// in the first.</summary>
     public static bool Agrees(this Citation one, Citation other) =>
-        one.SameArticle(other) && Alike(ParagraphOf(one), ParagraphOf(other)) && Alike(one.Item, other.Item);
+        one.SameArticle(other) && AreCompatible(ParagraphOf(one), ParagraphOf(other)) && AreCompatible(one.Item, other.Item);
 
     /// <summary>《大气污染防治法》第一百零八条第一项.</summary>
-    public static string InChinese(this Citation place) => $"《{place.Law}》{Within(place)}";
+    public static string InChinese(this Citation place) => $"《{place.Law}》{FormatNumbers(place)}";
 
     public static string InChinese(this IEnumerable<Citation> places) =>
-        string.Join('、', places.Distinct().GroupBy(place => place.Law).Select(law => $"《{law.Key}》{string.Join('、', law.Select(Within))}"));
+        string.Join('、', places.Distinct().GroupBy(place => place.Law).Select(law => $"《{law.Key}》{string.Join('、', law.Select(FormatNumbers))}"));
 
-    public static IReadOnlyList<Citation> Places(string? written) => [.. (written ?? "").Split('；').SelectMany(part => Citation.Read(part) ?? [])];
+    public static IReadOnlyList<Citation> ParsePlaces(string? written) => [.. (written ?? "").Split('；').SelectMany(part => Citation.Parse(part) ?? [])];
 
-    private static string Within(Citation place) => $"{Part(place.Article, '条')}{Part(place.Paragraph, '款')}{Part(place.Item, '项')}";
+    private static string FormatNumbers(Citation place) => $"{FormatPart(place.Article, '条')}{FormatPart(place.Paragraph, '款')}{FormatPart(place.Item, '项')}";
 
     private static int? ParagraphOf(Citation place) => place.Paragraph ?? (place.Item is null ? null : 1);
 
-    private static bool Alike(int? one, int? other) => one is null || other is null || one == other;
+    private static bool AreCompatible(int? one, int? other) => one is null || other is null || one == other;
 
-    private static string Part(int? number, char level) => number is { } given ? $"第{ChineseNumber.Of(given)}{level}" : "";
+    private static string FormatPart(int? number, char level) => number is { } given ? $"第{ChineseNumber.Of(given)}{level}" : "";
 }

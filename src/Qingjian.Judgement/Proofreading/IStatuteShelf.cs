@@ -21,7 +21,7 @@ public interface IStatuteShelf
     IReadOnlyList<CitedPlaces> CitedIn(string text);
 
     /// <summary>The wording of a provision on a day; null where it is not loaded.</summary>
-    string? Words(Citation place, DateOnly day);
+    string? FindWording(Citation place, DateOnly day);
 
     /// <summary>Whether the law has this place on a day; null where the texts at hand cannot tell.</summary>
     bool? Has(Citation place, DateOnly day);

@@ -9,7 +9,7 @@ namespace Qingjian.Judgement.Proofreading;
 public sealed class SecondReader(Rulebook book, IStatuteShelf shelf)
 {
     /// <summary>Characters of one paper: some fifty printed pages.</summary>
-    public const int Longest = 30_000;
+    public const int MaxLength = 30_000;
 
     /// <summary>Violations in one paper.</summary>
     public const int MaxCharges = 20;
@@ -17,8 +17,8 @@ public sealed class SecondReader(Rulebook book, IStatuteShelf shelf)
     /// <summary>What the text says, or why it is no paper that can be checked.</summary>
     public Outcome<PaperReading> Read(string text)
     {
-        if (text.Length > Longest)
-            return Refusal.Of("paper-too-long", $"一份文书不能超过{Longest / 10_000}万字。请一份文书一个文件，并删去附件。");
+        if (text.Length > MaxLength)
+            return Refusal.Of("paper-too-long", $"一份文书不能超过{MaxLength / 10_000}万字。请一份文书一个文件，并删去附件。");
         var plain = new FlatText(text);
         return PaperHead.KindOf(plain).Try(out var kind, out var why) ? new PaperScan(plain, kind, shelf).Reading : why;
     }
@@ -33,7 +33,7 @@ public sealed class SecondReader(Rulebook book, IStatuteShelf shelf)
         var proof = new Proof(new PaperScan(new FlatText(text), reading.Kind, shelf), reading, book, shelf, division, today);
         var charges = reading.Charges.Select(charge => new ChargeInLaw(proof, charge)).ToList();
         foreach (var charge in charges)
-            if (LawInForceCheck.Passes(proof, charge) && ArticleCheck.Passes(proof, charge))
+            if (LawInForceCheck.CheckCharge(proof, charge) && ArticleCheck.CheckCharge(proof, charge))
                 OldAndNewCheck.Run(proof, charge);
         FineCheck.Run(proof, charges);
         HearingCheck.Run(proof);
@@ -45,24 +45,24 @@ public sealed class SecondReader(Rulebook book, IStatuteShelf shelf)
     }
 
     /// <summary>Articles as a person types them, in the form of <see cref="ReadCharge"/>; null where no law with an article can be read.</summary>
-    public string? Articles(string typed) =>
+    public string? ParseArticles(string typed) =>
         shelf.CitedIn(new FlatText(typed).Plain).Where(cited => cited.Places.Count > 0).ToList() is [_, ..] all && all.TrueForAll(cited => cited.Law.Length > 0)
-            ? ChargeReader.Written(all)
+            ? ChargeReader.FormatPlaces(all)
             : null;
 
     /// <summary>The last day that the facts give for the act, if their wording rules out that it ended on the given day; else null.</summary>
-    public static DateOnly? ToldEnd(string facts, DateOnly ended) => new DayReader(new FlatText($"{DayReader.Spelled(facts).TrimEnd()}。")).Against(ended);
+    public static DateOnly? FindConflictingEnd(string facts, DateOnly ended) => new DayReader(new FlatText($"{DayReader.NormaliseDates(facts).TrimEnd()}。")).FindConflictingEnd(ended);
 
     /// <summary>The text with stars in the middle of each identity number. Every character keeps its position.</summary>
-    public static string Masked(string text)
+    public static string MaskIdentityNumbers(string text)
     {
-        var (plain, signs) = (new FlatText(text), text.ToCharArray());
+        var (plain, characters) = (new FlatText(text), text.ToCharArray());
         foreach (var number in PaperHead.IdentityNumbers(plain))
         {
-            var hidden = plain.Stretch(number.Start + 6, number.End - 4);
+            var hidden = plain.ToOriginalStretch(number.Start + 6, number.End - 4);
             for (var at = hidden.Start; at < hidden.End; at++)
-                signs[at] = char.IsWhiteSpace(signs[at]) ? signs[at] : '*';
+                characters[at] = char.IsWhiteSpace(characters[at]) ? characters[at] : '*';
         }
-        return new(signs);
+        return new(characters);
     }
 }

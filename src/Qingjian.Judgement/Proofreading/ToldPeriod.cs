@@ -12,12 +12,12 @@ public sealed partial record ToldPeriod(int Count, DeadlineUnit Unit, bool Worki
     internal const string Pattern = "(?:半年|(?<count>[0-9]{1,3}|[一二两三四五六七八九十百]{1,5})(?<unit>个?工作日|个?自然日|日|天|个月|年))";
 
     [GeneratedRegex($"^{Pattern}[以之]?内?$")]
-    private static partial Regex Whole { get; }
+    private static partial Regex FullPattern { get; }
 
     /// <summary>Reads 六十日, 6个月 or 5个工作日内; null for anything else.</summary>
     public static ToldPeriod? Read(string? words)
     {
-        if (Whole.Match(UserInput.Narrow(words ?? "")) is not { Success: true } match)
+        if (FullPattern.Match(UserInput.ToHalfWidth(words ?? "")) is not { Success: true } match)
             return null;
         if (!match.Groups["count"].Success)
             return new(6, DeadlineUnit.Month, false);
@@ -28,8 +28,8 @@ public sealed partial record ToldPeriod(int Count, DeadlineUnit Unit, bool Worki
     }
 
     /// <summary>Whether this is the statutory period. A law that counts working days writes 五日 for them, and a paper may do the same.</summary>
-    public bool Is(DeadlineRule rule) => Count == rule.Limit && Unit == rule.Unit && (!Working || rule.Calendar == DeadlineCalendar.Working);
+    public bool Matches(DeadlineRule rule) => Count == rule.Limit && Unit == rule.Unit && (!Working || rule.Calendar == DeadlineCalendar.Working);
 
     /// <summary>For example 60日, 6个月, 5个工作日.</summary>
-    public override string ToString() => LimitWords.OnPages(Count, Unit, Working ? DeadlineCalendar.Working : DeadlineCalendar.Calendar);
+    public override string ToString() => LimitWords.FormatForPages(Count, Unit, Working ? DeadlineCalendar.Working : DeadlineCalendar.Calendar);
 }

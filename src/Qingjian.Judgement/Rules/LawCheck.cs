@@ -10,15 +10,15 @@ namespace Qingjian.Judgement.Rules;
 public sealed record LawCheck(DateOnly Day, DateOnly UpTo, string Scope, IReadOnlyList<string> Missing)
 {
     internal const string Setting = "setting",
-        Folder = "trust/";
+        TrustFolder = "trust/";
 
     private IReadOnlyList<Finding> Findings { get; init; } = [];
 
     private sealed record Finding(IReadOnlyList<string> Paths, Trust? Trust, bool IsSetting, string? Issuer, string? Origin, string? Note, string Why);
 
     /// <summary>Reads the checks among the files, the oldest first. Their faults are reported later, when they are read with the other files.</summary>
-    internal static List<LawCheck> Among(IEnumerable<LawFile> files) =>
-        [.. files.Where(file => file.Path.StartsWith(Folder, StringComparison.Ordinal)).Select(Of).OfType<LawCheck>().OrderBy(check => check.Day)];
+    internal static List<LawCheck> ReadAll(IEnumerable<LawFile> files) =>
+        [.. files.Where(file => file.Path.StartsWith(TrustFolder, StringComparison.Ordinal)).Select(TryParse).OfType<LawCheck>().OrderBy(check => check.Day)];
 
     internal static LawCheck Read(LawNode node) =>
         new(node.Day("in_force_from"), node.Day("checked_up_to"), node.Text("compared"), node.Texts("known_missing"))
@@ -39,7 +39,7 @@ public sealed record LawCheck(DateOnly Day, DateOnly UpTo, string Scope, IReadOn
         };
 
     /// <summary>The header of a file, updated with this check's findings.</summary>
-    internal Rule On(Rule rule) =>
+    internal Rule ApplyTo(Rule rule) =>
         Findings
             .Where(finding => finding.Paths.Contains(rule.Path))
             .Aggregate(rule, (head, finding) =>
@@ -54,7 +54,7 @@ public sealed record LawCheck(DateOnly Day, DateOnly UpTo, string Scope, IReadOn
                 }
             );
 
-    private static LawCheck? Of(LawFile file)
+    private static LawCheck? TryParse(LawFile file)
     {
         try
         {

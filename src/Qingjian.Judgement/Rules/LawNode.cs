@@ -7,7 +7,7 @@ namespace Qingjian.Judgement.Rules;
 /// <summary>A JSON object of a law file. A wrong field is noted with file and field and read as empty, so one reading names every fault.</summary>
 internal sealed class LawNode(JsonElement element, string file, string at, List<Refusal> faults)
 {
-    private static readonly JsonSerializerOptions AsRecords = new()
+    private static readonly JsonSerializerOptions RecordOptions = new()
     {
         PropertyNamingPolicy = JsonNamingPolicy.SnakeCaseLower,
         Converters = { new JsonStringEnumConverter(JsonNamingPolicy.SnakeCaseLower) },
@@ -26,7 +26,7 @@ internal sealed class LawNode(JsonElement element, string file, string at, List<
     {
         if (Find(name) is { ValueKind: JsonValueKind.String } found)
             return found.GetString()!;
-        Fault(name, "缺少文字值");
+        AddFault(name, "缺少文字值");
         return "";
     }
 
@@ -42,7 +42,7 @@ internal sealed class LawNode(JsonElement element, string file, string at, List<
         var text = Text(name);
         if (DateOnly.TryParseExact(text, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var day))
             return day;
-        Fault(name, $"“{text}”不是日期（yyyy-MM-dd）");
+        AddFault(name, $"“{text}”不是日期（yyyy-MM-dd）");
         return default;
     }
 
@@ -63,22 +63,22 @@ internal sealed class LawNode(JsonElement element, string file, string at, List<
             )
         )
             return parsed;
-        Fault(name, "缺少数值");
+        AddFault(name, "缺少数值");
         return 0;
     }
 
     internal decimal? NumberOr(string name) => Has(name) ? Number(name) : null;
 
-    internal int Whole(string name)
+    internal int Integer(string name)
     {
         var number = Number(name);
         if (number == decimal.Truncate(number) && number is >= int.MinValue and <= int.MaxValue)
             return (int)number;
-        Fault(name, "应为整数");
+        AddFault(name, "应为整数");
         return 0;
     }
 
-    internal int? WholeOr(string name) => Has(name) ? Whole(name) : null;
+    internal int? IntegerOr(string name) => Has(name) ? Integer(name) : null;
 
     internal bool Flag(string name, bool missing = false) =>
         Find(name) switch
@@ -88,14 +88,14 @@ internal sealed class LawNode(JsonElement element, string file, string at, List<
             _ => missing,
         };
 
-    internal LawNode? Part(string name) => Find(name) is { ValueKind: JsonValueKind.Object } found ? new LawNode(found, file, Under(name), faults) : null;
+    internal LawNode? Part(string name) => Find(name) is { ValueKind: JsonValueKind.Object } found ? new LawNode(found, file, PathOf(name), faults) : null;
 
     internal IReadOnlyList<LawNode> Items(string name, bool required = true)
     {
         if (Find(name) is { ValueKind: JsonValueKind.Array } found)
-            return found.EnumerateArray().Select((item, index) => new LawNode(item, file, $"{Under(name)}[{index}]", faults)).ToArray();
+            return found.EnumerateArray().Select((item, index) => new LawNode(item, file, $"{PathOf(name)}[{index}]", faults)).ToArray();
         if (required)
-            Fault(name, "缺少列表");
+            AddFault(name, "缺少列表");
         return [];
     }
 
@@ -105,12 +105,12 @@ internal sealed class LawNode(JsonElement element, string file, string at, List<
         try
         {
             if (Find(name) is { ValueKind: JsonValueKind.Array } found)
-                return found.Deserialize<List<T>>(AsRecords)!;
-            Fault(name, "缺少列表");
+                return found.Deserialize<List<T>>(RecordOptions)!;
+            AddFault(name, "缺少列表");
         }
         catch (JsonException fault)
         {
-            Fault(name + fault.Path?.TrimStart('$'), "缺少字段、没有这个字段，或者取值不对");
+            AddFault(name + fault.Path?.TrimStart('$'), "缺少字段、没有这个字段，或者取值不对");
         }
         return [];
     }
@@ -127,7 +127,7 @@ internal sealed class LawNode(JsonElement element, string file, string at, List<
             if (decimal.TryParse(text, NumberStyles.AllowDecimalPoint | NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number))
                 numbers.Add(number);
             else
-                Fault(name, $"“{text}”不是数值");
+                AddFault(name, $"“{text}”不是数值");
         return numbers;
     }
 
@@ -151,7 +151,7 @@ internal sealed class LawNode(JsonElement element, string file, string at, List<
         foreach (var (word, value) in choices)
             if (word == text)
                 return value;
-        Fault(name, $"“{text}”不在可取值（{string.Join("、", choices.Select(choice => choice.Word))}）之内");
+        AddFault(name, $"“{text}”不在可取值（{string.Join("、", choices.Select(choice => choice.Word))}）之内");
         return choices[0].Value;
     }
 
@@ -164,10 +164,10 @@ internal sealed class LawNode(JsonElement element, string file, string at, List<
             (LawCheck.Setting, Rules.Trust.Memory)
         );
 
-    internal void Fault(string field, string message) =>
-        faults.Add(Refusal.OfField("law-file", Under(field), $"规则文件 {file} 的字段 {Under(field)}：{message}"));
+    internal void AddFault(string field, string message) =>
+        faults.Add(Refusal.OfField("law-file", PathOf(field), $"规则文件 {file} 的字段 {PathOf(field)}：{message}"));
 
     private JsonElement? Find(string name) => element.ValueKind == JsonValueKind.Object && element.TryGetProperty(name, out var found) ? found : null;
 
-    private string Under(string name) => at.Length == 0 ? name : $"{at}.{name}";
+    private string PathOf(string name) => at.Length == 0 ? name : $"{at}.{name}";
 }

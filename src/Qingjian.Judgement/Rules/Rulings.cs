@@ -34,10 +34,10 @@ public sealed class Rulings
         byCode.TryGetValue(code, out var ruling) ? ruling.Setting : throw new KeyNotFoundException($"Ruling {code} is not in {Rule.Path}.");
 
     // A supplement changes no setting that the file has, so verdicts keep their digests and the confirmation of the file stands.
-    internal Rulings WordedAs(Rulings more) =>
+    internal Rulings ApplySupplement(Rulings supplement) =>
         new(
             Rule,
-            [.. All.Select(each => each with { Answer = more.Find(each.Code)?.Answer ?? each.Answer }), .. more.All.Where(each => Find(each.Code) is null)]
+            [.. All.Select(each => each with { Answer = supplement.Find(each.Code)?.Answer ?? each.Answer }), .. supplement.All.Where(each => Find(each.Code) is null)]
         );
 
     internal static Rulings Read(LawNode node, Rule rule)
@@ -47,7 +47,7 @@ public sealed class Rulings
         {
             var ruling = new Ruling(item.Text("code"), item.Text("question"), item.Text("answer"), item.Text("setting"));
             if (read.Any(other => other.Code == ruling.Code))
-                item.Fault("code", $"{ruling.Code}重复");
+                item.AddFault("code", $"{ruling.Code}重复");
             else
                 read.Add(ruling);
         }

@@ -27,7 +27,7 @@ public sealed record SamplingRule(
     /// <param name="lastOrder">When it was last ordered, or null.</param>
     /// <param name="emptyBottles">Bottles left.</param>
     /// <param name="now">Now.</param>
-    public Refusal? Against(DateTimeOffset? lastOrder, int emptyBottles, DateTimeOffset now)
+    public Refusal? CheckOrder(DateTimeOffset? lastOrder, int emptyBottles, DateTimeOffset now)
     {
         if (emptyBottles <= 0)
             return Refusal.Of("bottles-full", "留样瓶已全部用完，请先取走样品或者换瓶，再下达留样。");
@@ -39,11 +39,11 @@ public sealed record SamplingRule(
     internal static SamplingRule Read(LawNode node, Rule rule) =>
         new(
             rule,
-            TimeSpan.FromMinutes(node.Whole("apart_minutes")),
-            TimeSpan.FromHours(node.Whole("keep_hours")),
+            TimeSpan.FromMinutes(node.Integer("apart_minutes")),
+            TimeSpan.FromHours(node.Integer("keep_hours")),
             node.Number("keep_celsius"),
-            TimeSpan.FromMinutes(node.Whole("answer_minutes")),
+            TimeSpan.FromMinutes(node.Integer("answer_minutes")),
             node.Texts("triggers"),
-            node.Items("factors").ToDictionary(item => item.Text("code"), item => TimeSpan.FromHours(item.Whole("keep_hours")), StringComparer.Ordinal)
+            node.Items("factors").ToDictionary(item => item.Text("code"), item => TimeSpan.FromHours(item.Integer("keep_hours")), StringComparer.Ordinal)
         );
 }

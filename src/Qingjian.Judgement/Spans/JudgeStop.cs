@@ -33,7 +33,7 @@ public sealed record StopDay(
 public static class JudgeStop
 {
     /// <summary>Null for a day on which the order was obeyed, or that cannot be assessed.</summary>
-    public static Verdict? Of(string subject, string orderId, StopDay day, ElectricityRule rule)
+    public static Verdict? Judge(string subject, string orderId, StopDay day, ElectricityRule rule)
     {
         ArgumentNullException.ThrowIfNull(day);
         ArgumentNullException.ThrowIfNull(rule);
@@ -42,14 +42,14 @@ public static class JudgeStop
         List<string> working =
         [
             $"{day.Order}（{day.Measure}），依据：{day.Basis}",
-            $"当日受控{VerdictJson.Plain(day.Hours)}小时，生产用电{VerdictJson.Plain(Math.Round(day.Kwh, 1))}千瓦时，读数覆盖{SpanVerdict.Share(Math.Round(day.Covered, 4))}；"
-                + $"允许{VerdictJson.Plain(Math.Round(allowed, 1))}千瓦时",
+            $"当日受控{VerdictJson.FormatNumber(day.Hours)}小时，生产用电{VerdictJson.FormatNumber(Math.Round(day.Kwh, 1))}千瓦时，读数覆盖{SpanVerdict.FormatPercent(Math.Round(day.Covered, 4))}；"
+                + $"允许{VerdictJson.FormatNumber(Math.Round(allowed, 1))}千瓦时",
             day.Baseline,
             day.Say,
         ];
         var sentence =
             $"{BeijingTime.InChinese(day.Day)}，{day.Order}要求{day.Measure}期间，{day.Say}，属于{(day.Measure == "停产" ? "停产" : "限产")}期间生产的情形，由生态环境部门现场核实。";
-        return SpanVerdict.Of(
+        return SpanVerdict.Create(
             subject,
             $"power:stop-{orderId[..8]}",
             day.Day,

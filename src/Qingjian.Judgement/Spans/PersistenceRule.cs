@@ -41,7 +41,7 @@ public sealed record PersistenceRow(
 )
 {
     /// <summary>First day of the window that ends on <paramref name="day"/>.</summary>
-    public DateOnly WindowOf(DateOnly day) => WindowDays is { } days ? day.AddDays(1 - days) : new(day.Year, day.Month, 1);
+    public DateOnly WindowStart(DateOnly day) => WindowDays is { } days ? day.AddDays(1 - days) : new(day.Year, day.Month, 1);
 
     internal static IReadOnlyList<PersistenceRow> Read(LawNode node, Rule rule) =>
         [
@@ -52,8 +52,8 @@ public sealed record PersistenceRow(
                     row.Text("name"),
                     row.OneOf("period", ("day", LimitPeriod.Day), ("hour", LimitPeriod.Hour)),
                     row.Number("over"),
-                    row.Whole("least"),
-                    row.TextOr("window") == "natural_month" ? null : row.Whole("window_days"),
+                    row.Integer("least"),
+                    row.TextOr("window") == "natural_month" ? null : row.Integer("window_days"),
                     row.OneOf("counted_by", ("factor", PersistenceSubject.Factor), ("enterprise", PersistenceSubject.Enterprise)),
                     row.OneOf("outcome", ("exceeded", VerdictOutcome.Exceeded), ("warning", VerdictOutcome.Warning)),
                     row.Texts("standards"),
@@ -88,33 +88,33 @@ public static class JudgePersistence
     /// <summary>The verdict of a day; null while the required number is not reached or no exceedance of that day counts. A verdict is given only on a day with
     /// a new exceedance.</summary>
     /// <param name="subject">Outlet the verdict is about.</param>
-    /// <param name="about">Factor code; empty where several are counted together.</param>
+    /// <param name="factorCode">Factor code; empty where several are counted together.</param>
     /// <param name="name">Whose exceedances, Chinese: a factor, or the plant.</param>
     /// <param name="day">Last day of the window.</param>
     /// <param name="exceedances">Of the subject, in any order, at least those of the window.</param>
     /// <param name="row">The rule.</param>
-    public static Verdict? Of(string subject, string about, string name, DateOnly day, IEnumerable<CountedExceedance> exceedances, PersistenceRow row)
+    public static Verdict? Judge(string subject, string factorCode, string name, DateOnly day, IEnumerable<CountedExceedance> exceedances, PersistenceRow row)
     {
         ArgumentNullException.ThrowIfNull(row);
-        var counted = Counted(day, exceedances, row);
+        var counted = GroupCounted(day, exceedances, row);
         if (counted.Count < row.Least || DateOnly.FromDateTime(counted[^1][0].Start) != day)
             return null;
-        var hours = row.Period == LimitPeriod.Hour;
-        var (unit, mean) = hours ? ("小时", "小时均值") : ("天", "日均值");
-        var size = row.Over > 0 ? $"超标{VerdictJson.Plain(row.Over)}倍以上" : "超标";
-        var window = row.WindowDays is { } days ? $"{days}日内（自{BeijingTime(row.WindowOf(day))}起）" : $"{day.Year}年{day.Month}月";
-        List<string> working = [$"计数规则：{row.Name}（{row.Rule.Document}，{row.Rule.Clause}），窗口{BeijingTime(row.WindowOf(day))}至{BeijingTime(day)}"];
+        var isHourly = row.Period == LimitPeriod.Hour;
+        var (unit, mean) = isHourly ? ("小时", "小时均值") : ("天", "日均值");
+        var size = row.Over > 0 ? $"超标{VerdictJson.FormatNumber(row.Over)}倍以上" : "超标";
+        var window = row.WindowDays is { } days ? $"{days}日内（自{FormatDay(row.WindowStart(day))}起）" : $"{day.Year}年{day.Month}月";
+        List<string> working = [$"计数规则：{row.Name}（{row.Rule.Document}，{row.Rule.Clause}），窗口{FormatDay(row.WindowStart(day))}至{FormatDay(day)}"];
         foreach (var each in counted.SelectMany(group => group))
             working.Add(
-                $"{SpanVerdict.DayOf(each.Start, hours)}：{each.OutletName} "
-                    + $"{each.FactorName}{mean}{(each.Value is { } value ? VerdictJson.Plain(Math.Round(value, 3)) : "")}{each.Unit?.Replace("m3", "m³", StringComparison.Ordinal)}{(each.Multiple is { } multiple ? $"，超标{VerdictJson.Plain(multiple)}倍" : "")}（判定摘要 {each.Digest[..16]}）"
+                $"{SpanVerdict.FormatPeriod(each.Start, isHourly)}：{each.OutletName} "
+                    + $"{each.FactorName}{mean}{(each.Value is { } value ? VerdictJson.FormatNumber(Math.Round(value, 3)) : "")}{each.Unit?.Replace("m3", "m³", StringComparison.Ordinal)}{(each.Multiple is { } multiple ? $"，超标{VerdictJson.FormatNumber(multiple)}倍" : "")}（判定摘要 {each.Digest[..16]}）"
             );
         working.Add($"共{counted.Count}{unit}，达到{row.Least}{unit}");
-        var sentence = $"{BeijingTime(day)}，{name}{mean}在{window}第{counted.Count}次{size}，达到{row.Least}次，{row.Consequence}。";
+        var sentence = $"{FormatDay(day)}，{name}{mean}在{window}第{counted.Count}次{size}，达到{row.Least}次，{row.Consequence}。";
         IReadOnlyList<string> rulings = row.CountedBy == PersistenceSubject.Enterprise ? ["M40"] : [];
-        return SpanVerdict.Of(
+        return SpanVerdict.Create(
             subject,
-            $"{about}:{row.Code}",
+            $"{factorCode}:{row.Code}",
             day,
             row.Outcome,
             row.Outcome == VerdictOutcome.Exceeded ? "persistent" : "persistent-hours",
@@ -131,12 +131,12 @@ public static class JudgePersistence
     }
 
     /// <summary>The number of exceedances that count on a day.</summary>
-    public static int CountOf(DateOnly day, IEnumerable<CountedExceedance> exceedances, PersistenceRow row) => Counted(day, exceedances, row).Count;
+    public static int CountOf(DateOnly day, IEnumerable<CountedExceedance> exceedances, PersistenceRow row) => GroupCounted(day, exceedances, row).Count;
 
     // Groups the exceedances that count; several in the same hour or day count as one.
-    private static List<IReadOnlyList<CountedExceedance>> Counted(DateOnly day, IEnumerable<CountedExceedance> exceedances, PersistenceRow row)
+    private static List<IReadOnlyList<CountedExceedance>> GroupCounted(DateOnly day, IEnumerable<CountedExceedance> exceedances, PersistenceRow row)
     {
-        var (from, until) = (row.WindowOf(day).ToDateTime(TimeOnly.MinValue), day.AddDays(1).ToDateTime(TimeOnly.MinValue));
+        var (from, until) = (row.WindowStart(day).ToDateTime(TimeOnly.MinValue), day.AddDays(1).ToDateTime(TimeOnly.MinValue));
         return
         [
             .. exceedances
@@ -150,5 +150,5 @@ public static class JudgePersistence
         ];
     }
 
-    private static string BeijingTime(DateOnly day) => Vocabulary.BeijingTime.InChinese(day);
+    private static string FormatDay(DateOnly day) => Vocabulary.BeijingTime.InChinese(day);
 }

@@ -10,12 +10,12 @@ namespace Qingjian.Judgement.Spans;
 public static class SpanVerdict
 {
     /// <summary>Whether a code names such a verdict: the factor, a colon, and what was counted.</summary>
-    public static bool Is(string code) => code is not null && code.Contains(':', StringComparison.Ordinal);
+    public static bool IsSpanCode(string code) => code is not null && code.Contains(':', StringComparison.Ordinal);
 
     /// <summary>Reasons of such verdicts.</summary>
     public static IReadOnlyList<string> Reasons { get; } = ["persistent", "persistent-hours", "total-warning", "total-exceeded", "work-in-stop"];
 
-    internal static Verdict Of(
+    internal static Verdict Create(
         string subject,
         string code,
         DateOnly day,
@@ -37,7 +37,7 @@ public static class SpanVerdict
             code,
             LimitPeriod.Day,
             new LimitRange(null, bound),
-            VerdictJson.Plain(bound),
+            VerdictJson.FormatNumber(bound),
             unit,
             LimitAuthority.National,
             rule.Document,
@@ -75,7 +75,7 @@ public static class SpanVerdict
         );
     }
 
-    internal static string Share(decimal share) => (share * 100m).ToString("0.##", CultureInfo.InvariantCulture) + "%";
+    internal static string FormatPercent(decimal share) => (share * 100m).ToString("0.##", CultureInfo.InvariantCulture) + "%";
 
-    internal static string DayOf(DateTime start, bool hour) => hour ? BeijingTime.HourInChinese(start) : BeijingTime.InChinese(DateOnly.FromDateTime(start));
+    internal static string FormatPeriod(DateTime start, bool hour) => hour ? BeijingTime.HourInChinese(start) : BeijingTime.InChinese(DateOnly.FromDateTime(start));
 }

@@ -27,40 +27,40 @@ public sealed record YearTotal(DateOnly Day, decimal Before, decimal Measured, d
 public static class JudgeTotal
 {
     /// <summary>Null on a day that passes no share.</summary>
-    public static Verdict? Of(string subject, string factor, string name, YearTotal total, TotalRule rule)
+    public static Verdict? Judge(string subject, string factor, string name, YearTotal total, TotalRule rule)
     {
         ArgumentNullException.ThrowIfNull(total);
         ArgumentNullException.ThrowIfNull(rule);
         if (total.PermitTonnes <= 0)
             return null;
         var permit = total.PermitTonnes * 1000m;
-        var passed = rule.WarnShares.Append(1m).Where(share => total.Before <= share * permit && total.After > share * permit).DefaultIfEmpty(0).Max();
-        if (passed == 0)
+        var passedShare = rule.WarnShares.Append(1m).Where(share => total.Before <= share * permit && total.After > share * permit).DefaultIfEmpty(0).Max();
+        if (passedShare == 0)
             return null;
-        var over = passed >= 1;
-        var (after, share) = (Math.Round(total.After, 3), SpanVerdict.Share(Math.Round(total.After / permit, 4)));
+        var isExceeded = passedShare >= 1;
+        var (after, share) = (Math.Round(total.After, 3), SpanVerdict.FormatPercent(Math.Round(total.After / permit, 4)));
         List<string> working =
         [
-            $"许可年排放量{VerdictJson.Plain(total.PermitTonnes)}吨，即{VerdictJson.Plain(permit)}千克",
-            $"{total.Day.Year}年1月1日至{BeijingTime.InChinese(total.Day)}：实测{VerdictJson.Plain(Math.Round(total.Measured, 3))}千克，"
-                + $"替代{VerdictJson.Plain(Math.Round(total.Substituted, 3))}千克，合计{VerdictJson.Plain(after)}千克",
-            $"当日之前{VerdictJson.Plain(Math.Round(total.Before, 3))}千克；合计为许可量的{share}，当日越过{SpanVerdict.Share(passed)}",
+            $"许可年排放量{VerdictJson.FormatNumber(total.PermitTonnes)}吨，即{VerdictJson.FormatNumber(permit)}千克",
+            $"{total.Day.Year}年1月1日至{BeijingTime.InChinese(total.Day)}：实测{VerdictJson.FormatNumber(Math.Round(total.Measured, 3))}千克，"
+                + $"替代{VerdictJson.FormatNumber(Math.Round(total.Substituted, 3))}千克，合计{VerdictJson.FormatNumber(after)}千克",
+            $"当日之前{VerdictJson.FormatNumber(Math.Round(total.Before, 3))}千克；合计为许可量的{share}，当日越过{SpanVerdict.FormatPercent(passedShare)}",
         ];
         var sentence =
-            $"{BeijingTime.InChinese(total.Day)}，{name}本年累计排放{VerdictJson.Plain(after)}千克，为许可年排放量{VerdictJson.Plain(total.PermitTonnes)}吨的{share}，"
-            + (over ? "超过许可排放量。" : $"已越过{SpanVerdict.Share(passed)}，请合理安排生产，避免超过许可排放量。");
-        return SpanVerdict.Of(
+            $"{BeijingTime.InChinese(total.Day)}，{name}本年累计排放{VerdictJson.FormatNumber(after)}千克，为许可年排放量{VerdictJson.FormatNumber(total.PermitTonnes)}吨的{share}，"
+            + (isExceeded ? "超过许可排放量。" : $"已越过{SpanVerdict.FormatPercent(passedShare)}，请合理安排生产，避免超过许可排放量。");
+        return SpanVerdict.Create(
             subject,
             $"{factor}:total",
             total.Day,
-            over ? VerdictOutcome.Exceeded : VerdictOutcome.Warning,
-            over ? "total-exceeded" : "total-warning",
+            isExceeded ? VerdictOutcome.Exceeded : VerdictOutcome.Warning,
+            isExceeded ? "total-exceeded" : "total-warning",
             after,
             "year-amount",
             "千克",
             permit,
             rule.Rule,
-            over ? rule.Rule.Clause : $"{rule.Rule.Clause}；提示比例为平台设置",
+            isExceeded ? rule.Rule.Clause : $"{rule.Rule.Clause}；提示比例为平台设置",
             [],
             working,
             sentence

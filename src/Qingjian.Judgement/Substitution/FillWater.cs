@@ -24,10 +24,10 @@ public static class FillWater
     /// <param name="factor">HJ 212-2017 code.</param>
     /// <param name="hours">Hours of one factor, each at most once; earlier hours serve as history. An hour that is absent was not due.</param>
     /// <param name="rule">The rule in force.</param>
-    public static IReadOnlyList<FilledHour> Of(string factor, IEnumerable<WaterHour> hours, SubstitutionRule rule)
+    public static IReadOnlyList<FilledHour> FillGaps(string factor, IEnumerable<WaterHour> hours, SubstitutionRule rule)
     {
         var ordered = hours.OrderBy(hour => hour.Start).ToList();
-        var median = rule.MedianFactors.Contains(factor);
+        var useMedian = rule.MedianFactors.Contains(factor);
         var found = new List<FilledHour>();
         for (var at = 0; at < ordered.Count; )
         {
@@ -38,14 +38,14 @@ public static class FillWater
                 at++;
             else
             {
-                Fill(ordered, at, end, median, found);
+                Fill(ordered, at, end, useMedian, found);
                 at = end;
             }
         }
         return found;
     }
 
-    private static void Fill(List<WaterHour> hours, int from, int end, bool median, List<FilledHour> found)
+    private static void Fill(List<WaterHour> hours, int from, int end, bool useMedian, List<FilledHour> found)
     {
         var length = end - from;
         for (var start = from - length; start >= 0; start -= length)
@@ -54,7 +54,7 @@ public static class FillWater
             if (window.Exists(hour => hour.Value is null))
                 continue;
             var values = window.ConvertAll(hour => hour.Value!.Value);
-            var value = median ? FindPatterns.Median(values) : values.Average();
+            var value = useMedian ? FindPatterns.Median(values) : values.Average();
             for (var at = from; at < end; at++)
                 found.Add(
                     new(
@@ -62,7 +62,7 @@ public static class FillWater
                         value,
                         window[0].Start,
                         length,
-                        $"缺失{length}小时，取{window[0].Start:MM-dd HH}时起{length}小时有效值的{(median ? "中位数" : "算术平均值")}{VerdictJson.Plain(Math.Round(value, 4))}"
+                        $"缺失{length}小时，取{window[0].Start:MM-dd HH}时起{length}小时有效值的{(useMedian ? "中位数" : "算术平均值")}{VerdictJson.FormatNumber(Math.Round(value, 4))}"
                     )
                 );
             return;

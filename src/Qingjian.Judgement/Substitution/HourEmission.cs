@@ -8,14 +8,14 @@ namespace Qingjian.Judgement.Substitution;
 public readonly record struct HourEmission(decimal? Reported, decimal? Recomputed)
 {
     private const decimal Tolerance = 0.05m,
-        Smallest = 0.0001m;
+        MinDifference = 0.0001m;
 
     /// <summary>The value of record; the recomputed one where nothing was reported.</summary>
     public decimal? Kilograms => Reported ?? Recomputed;
 
     /// <summary>Reported and recomputed differ by more than 5 % of what was reported and by more than the last decimal sent.</summary>
     public bool Differs =>
-        Reported is { } told && Recomputed is { } made && Math.Abs(told - made) > Smallest && Math.Abs(told - made) > Tolerance * Math.Abs(told);
+        Reported is { } reported && Recomputed is { } recomputed && Math.Abs(reported - recomputed) > MinDifference && Math.Abs(reported - recomputed) > Tolerance * Math.Abs(reported);
 
     /// <summary>HJ 212-2017 D2.5 (33) for gas, D.1 for water.</summary>
     /// <param name="medium">Air or water.</param>
@@ -45,7 +45,7 @@ public readonly record struct HourEmission(decimal? Reported, decimal? Recompute
             return AmountState.Stopped;
         if (!hour.Received)
             return AmountState.Missing;
-        return AssessHour.Of(hour, rules.Validity, new Worksheet(rules, words: false)).Validity switch
+        return AssessHour.Assess(hour, rules.Validity, new Worksheet(rules, writesWorking: false)).Validity switch
         {
             Validity.Valid or Validity.Exempt => AmountState.Valid,
             Validity.Stopped => AmountState.Stopped,

@@ -30,11 +30,11 @@ public static class SubstituteAmounts
     /// <summary>Returns a substitute for each hour that is neither valid nor stopped, in order of time.</summary>
     /// <param name="hours">Hours of one factor; order does not matter, each hour at most once. Earlier hours serve as history.</param>
     /// <param name="rule">The rule in force on the days of the data.</param>
-    /// <param name="passed">Moments of passed checks of the instrument on record, Beijing clock, any order: each is a calibration as an hour flagged C
+    /// <param name="passedChecks">Moments of passed checks of the instrument on record, Beijing clock, any order: each is a calibration as an hour flagged C
     /// is.</param>
-    public static IReadOnlyList<SubstitutedHour> Of(IEnumerable<AmountHour> hours, SubstitutionRule rule, IEnumerable<DateTime>? passed = null)
+    public static IReadOnlyList<SubstitutedHour> Calculate(IEnumerable<AmountHour> hours, SubstitutionRule rule, IEnumerable<DateTime>? passedChecks = null)
     {
-        var checks = (passed ?? []).Select(at => at.Date.AddHours(at.Hour)).Order().ToList();
+        var checks = (passedChecks ?? []).Select(at => at.Date.AddHours(at.Hour)).Order().ToList();
         var ordered = hours.OrderBy(hour => hour.Start).ToList();
         var rates = CaptureRate.ByQuarter(ordered);
         var found = new List<SubstitutedHour>();
@@ -64,10 +64,10 @@ public static class SubstituteAmounts
                 break;
             if (hours[end].State == AmountState.Calibration)
                 continue;
-            var lost = hours[end].State == AmountState.OutOfControl;
-            if (cause is { } known && known != lost)
+            var isOutOfControl = hours[end].State == AmountState.OutOfControl;
+            if (cause is { } known && known != isOutOfControl)
                 break;
-            cause = lost;
+            cause = isOutOfControl;
         }
         return end;
     }
@@ -85,14 +85,14 @@ public static class SubstituteAmounts
     )
     {
         var run = end - from;
-        var lost = Enumerable.Range(from, run).Any(at => hours[at].State == AmountState.OutOfControl);
+        var isOutOfControl = Enumerable.Range(from, run).Any(at => hours[at].State == AmountState.OutOfControl);
         var before = from;
-        if (lost)
+        if (isOutOfControl)
         {
             // Without an earlier calibration, the run is treated like other invalid hours.
             var calibration = Math.Max(
                 hours.FindLastIndex(from - 1 < 0 ? 0 : from - 1, from, hour => hour.State == AmountState.Calibration),
-                OnRecord(hours, from, checks)
+                FindRecordedCheck(hours, from, checks)
             );
             if (calibration >= 0)
                 before = calibration;
@@ -107,7 +107,7 @@ public static class SubstituteAmounts
                 continue;
             }
             var band = rule.BandFor(capture, run);
-            var amounts = band is null ? [] : LastValid(hours, before, band.Values);
+            var amounts = band is null ? [] : LastValidAmounts(hours, before, band.Values);
             found.Add(
                 new(
                     hours[at].Start,
@@ -118,20 +118,20 @@ public static class SubstituteAmounts
                     run,
                     capture,
                     hours[before].Start,
-                    Because(run, lost && before != from, capture, band, amounts)
+                    DescribeReason(run, isOutOfControl && before != from, capture, band, amounts)
                 )
             );
         }
     }
 
     // The index of the hour of the last recorded check before the run; a check before the first known hour is ignored.
-    private static int OnRecord(List<AmountHour> hours, int from, List<DateTime> checks)
+    private static int FindRecordedCheck(List<AmountHour> hours, int from, List<DateTime> checks)
     {
         var last = checks.FindLastIndex(check => check < hours[from].Start);
         return last < 0 || checks[last] < hours[0].Start ? -1 : hours.FindIndex(hour => hour.Start >= checks[last]);
     }
 
-    private static List<decimal> LastValid(List<AmountHour> hours, int before, int wanted)
+    private static List<decimal> LastValidAmounts(List<AmountHour> hours, int before, int wanted)
     {
         var amounts = new List<decimal>(Math.Min(wanted, before));
         for (var at = before - 1; at >= 0 && amounts.Count < wanted; at--)
@@ -140,14 +140,14 @@ public static class SubstituteAmounts
         return amounts;
     }
 
-    private static string Because(int run, bool fromCalibration, decimal capture, SubstitutionBand? band, List<decimal> amounts)
+    private static string DescribeReason(int run, bool fromCalibration, decimal capture, SubstitutionBand? band, List<decimal> amounts)
     {
         var rate = (capture * 100m).ToString("0.##", CultureInfo.InvariantCulture);
         if (band is null)
             return $"季度有效数据捕集率{rate}%，低于自动替代的下限，须以比对监测结果或者主管部门的决定为准";
         if (amounts.Count == 0)
             return $"连续无效{run}小时，之前没有有效排放量，无法替代";
-        var short_ = amounts.Count < band.Values ? $"（应取{band.Values}个，仅有{amounts.Count}个）" : "";
-        return $"季度有效数据捕集率{rate}%，连续无效{run}小时，取{(fromCalibration ? "上次校准前" : "失效前")}{amounts.Count}个有效小时排放量的最大值{VerdictJson.Plain(amounts.Max())} kg{short_}";
+        var shortfallNote = amounts.Count < band.Values ? $"（应取{band.Values}个，仅有{amounts.Count}个）" : "";
+        return $"季度有效数据捕集率{rate}%，连续无效{run}小时，取{(fromCalibration ? "上次校准前" : "失效前")}{amounts.Count}个有效小时排放量的最大值{VerdictJson.FormatNumber(amounts.Max())} kg{shortfallNote}";
     }
 }

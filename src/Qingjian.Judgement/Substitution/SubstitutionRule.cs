@@ -29,7 +29,7 @@ public sealed record SubstitutionRule(Rule Rule, Medium Medium, IReadOnlyList<Su
             medium,
             [
                 .. node.Items("bands", medium == Medium.Air)
-                    .Select(item => new SubstitutionBand(item.Number("capture_from"), item.WholeOr("run_hours_through"), item.Whole("values"))),
+                    .Select(item => new SubstitutionBand(item.Number("capture_from"), item.IntegerOr("run_hours_through"), item.Integer("values"))),
             ],
             node.Texts("median_factors")
         );

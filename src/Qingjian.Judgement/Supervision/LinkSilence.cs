@@ -29,17 +29,17 @@ public sealed record LinkSilence(LinkState State, TimeSpan SilentFor, TimeSpan S
     /// <param name="interval">The monitor's RtdInterval.</param>
     /// <param name="rule">The rules of the day.</param>
     /// <param name="grace">How long a packet may be overdue before the link counts as late.</param>
-    public static LinkSilence At(DateTimeOffset? last, DateTimeOffset now, TimeSpan interval, SupervisionRule rule, TimeSpan grace = default)
+    public static LinkSilence Assess(DateTimeOffset? last, DateTimeOffset now, TimeSpan interval, SupervisionRule rule, TimeSpan grace = default)
     {
         var byInterval = interval * rule.SilenceIntervals;
-        var after = byInterval > rule.SilenceMinimum ? byInterval : rule.SilenceMinimum;
+        var silentAfter = byInterval > rule.SilenceMinimum ? byInterval : rule.SilenceMinimum;
         if (last is not { } seen)
-            return new(LinkState.Never, TimeSpan.Zero, after, false);
-        var quiet = now > seen ? now - seen : TimeSpan.Zero;
+            return new(LinkState.Never, TimeSpan.Zero, silentAfter, false);
+        var silentFor = now > seen ? now - seen : TimeSpan.Zero;
         var state =
-            quiet >= after ? LinkState.Silent
-            : quiet > interval + grace ? LinkState.Late
+            silentFor >= silentAfter ? LinkState.Silent
+            : silentFor > interval + grace ? LinkState.Late
             : LinkState.Online;
-        return new(state, quiet, after, quiet >= after && quiet >= rule.SilenceOrderAfter);
+        return new(state, silentFor, silentAfter, silentFor >= silentAfter && silentFor >= rule.SilenceOrderAfter);
     }
 }

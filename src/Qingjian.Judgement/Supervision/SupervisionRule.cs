@@ -71,7 +71,7 @@ public sealed record SupervisionRule(
     public int MarkBesideDays { get; init; } = 3;
 
     /// <summary>The trigger and the order class for a verdict code; null when no order follows.</summary>
-    public (OrderTrigger Trigger, OrderClass Class)? Answer(string verdict)
+    public (OrderTrigger Trigger, OrderClass Class)? FindTrigger(string verdict)
     {
         var trigger = Triggers.FirstOrDefault(each => each.Verdict == verdict);
         var found = trigger is null ? null : Classes.FirstOrDefault(each => each.Code == trigger.Class);
@@ -82,7 +82,7 @@ public sealed record SupervisionRule(
     public TriggerRule? Pulls { get; init; }
 
     /// <summary>The trigger word of a verdict; null when it needs no one's attention.</summary>
-    public string? TriggerOf(Verdict verdict) => Pulls?.Of(verdict, this);
+    public string? TriggerOf(Verdict verdict) => Pulls?.FindForVerdict(verdict, this);
 
     /// <summary>blue, yellow, orange or red.</summary>
     /// <param name="verdict">An exceedance or warning.</param>
@@ -105,23 +105,23 @@ public sealed record SupervisionRule(
         var silence = node.Part("silence");
         var colours = node.Part("colours");
         if (silence is null)
-            node.Fault("silence", "缺少断线规则");
+            node.AddFault("silence", "缺少断线规则");
         if (colours is null)
-            node.Fault("colours", "缺少颜色规则");
+            node.AddFault("colours", "缺少颜色规则");
         return new(
             rule,
-            silence?.Whole("intervals") ?? 0,
-            TimeSpan.FromMinutes(silence?.Whole("minimum_minutes") ?? 0),
-            TimeSpan.FromMinutes(silence?.Whole("order_after_minutes") ?? 0),
-            node.Whole("enterprise_answer_hours"),
+            silence?.Integer("intervals") ?? 0,
+            TimeSpan.FromMinutes(silence?.Integer("minimum_minutes") ?? 0),
+            TimeSpan.FromMinutes(silence?.Integer("order_after_minutes") ?? 0),
+            node.Integer("enterprise_answer_hours"),
             node.Items("classes")
                 .Select(item => new OrderClass(
                     item.Text("class"),
                     item.Text("name"),
                     item.Text("recipient"),
                     item.Texts("copy_to"),
-                    item.WholeOr("answer_hours"),
-                    item.WholeOr("answer_working_days")
+                    item.IntegerOr("answer_hours"),
+                    item.IntegerOr("answer_working_days")
                 ))
                 .ToArray(),
             node.Items("triggers")
@@ -129,11 +129,11 @@ public sealed record SupervisionRule(
                     item.Text("verdict"),
                     item.Text("class"),
                     item.Text("name"),
-                    item.WholeOr("answer_hours"),
+                    item.IntegerOr("answer_hours"),
                     item.Texts("copy_to")
                 ))
                 .ToArray(),
-            node.Items("levels").Select(item => new OrderLevel(item.Whole("level"), item.Text("name"), item.Whole("after_hours"))).ToArray(),
+            node.Items("levels").Select(item => new OrderLevel(item.Integer("level"), item.Text("name"), item.Integer("after_hours"))).ToArray(),
             node.Items("causes").Select(item => new OrderCause(item.Text("code"), item.Text("name"))).ToArray(),
             node.Items("marks")
                 .Select(item => new MarkKind(
@@ -143,17 +143,17 @@ public sealed record SupervisionRule(
                 ))
                 .ToArray(),
             new ColourRule(
-                colours?.Whole("repeated_hours_count") ?? 0,
-                colours?.Whole("repeated_hours_window") ?? 0,
+                colours?.Integer("repeated_hours_count") ?? 0,
+                colours?.Integer("repeated_hours_window") ?? 0,
                 colours?.Number("hour_multiple_yellow") ?? 0,
                 colours?.Number("day_multiple_red") ?? 0
             )
         )
         {
-            WarningClosesAfterHours = node.WholeOr("warning_closes_after_hours") ?? 48,
-            MissingHours = node.WholeOr("missing_hours"),
-            MissingWithinHours = node.WholeOr("missing_within_hours") ?? 24,
-            MarkBesideDays = node.WholeOr("mark_beside_days") ?? 3,
+            WarningClosesAfterHours = node.IntegerOr("warning_closes_after_hours") ?? 48,
+            MissingHours = node.IntegerOr("missing_hours"),
+            MissingWithinHours = node.IntegerOr("missing_within_hours") ?? 24,
+            MarkBesideDays = node.IntegerOr("mark_beside_days") ?? 3,
         };
     }
 }

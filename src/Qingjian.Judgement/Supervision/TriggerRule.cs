@@ -12,7 +12,7 @@ namespace Qingjian.Judgement.Supervision;
 /// <param name="Trigger">Trigger code in the supervision rules; null for none.</param>
 /// <param name="FromMissingHours">Applies only from the number of missing hours that the supervision rules set.</param>
 /// <param name="OrUsual">If the supervision rules do not know the code, the usual trigger for the period and outcome applies.</param>
-public sealed record VerdictPull(
+public sealed record VerdictTrigger(
     IReadOnlyList<string> Reasons,
     LimitPeriod? Period,
     VerdictOutcome? Outcome,
@@ -32,7 +32,7 @@ public sealed record VerdictPull(
 /// <param name="Effect">Doubts about a mark: only of marks with this effect; null for any.</param>
 /// <param name="Trigger">Trigger code in the supervision rules.</param>
 /// <param name="Colour">blue, yellow, orange or red.</param>
-public sealed record FindingPull(IReadOnlyList<string> Codes, MarkEffect? Effect, string Trigger, string Colour);
+public sealed record FindingTrigger(IReadOnlyList<string> Codes, MarkEffect? Effect, string Trigger, string Colour);
 
 /// <summary>Maps verdicts, findings, doubts and missed checks to triggers of electronic supervision, as read from a law file. The supervision rules say what
 /// each trigger leads to.</summary>
@@ -43,49 +43,49 @@ public sealed record FindingPull(IReadOnlyList<string> Codes, MarkEffect? Effect
 /// <param name="Missed">By kind of the check on an instrument.</param>
 public sealed record TriggerRule(
     Rule Rule,
-    IReadOnlyList<VerdictPull> Verdicts,
-    IReadOnlyList<FindingPull> Findings,
-    IReadOnlyList<FindingPull> Doubts,
-    IReadOnlyDictionary<InstrumentCheckKind, FindingPull> Missed
+    IReadOnlyList<VerdictTrigger> Verdicts,
+    IReadOnlyList<FindingTrigger> Findings,
+    IReadOnlyList<FindingTrigger> Doubts,
+    IReadOnlyDictionary<InstrumentCheckKind, FindingTrigger> Missed
 )
 {
     /// <summary>The trigger of a verdict; null when it needs no one's attention.</summary>
     /// <param name="verdict">The verdict.</param>
     /// <param name="rules">The supervision rules in force.</param>
-    public string? Of(Verdict verdict, SupervisionRule rules)
+    public string? FindForVerdict(Verdict verdict, SupervisionRule rules)
     {
         ArgumentNullException.ThrowIfNull(verdict);
         ArgumentNullException.ThrowIfNull(rules);
-        foreach (var pull in Verdicts.Where(pull => pull.Fits(verdict)))
+        foreach (var mapping in Verdicts.Where(mapping => mapping.Fits(verdict)))
         {
-            if (pull.OrUsual && rules.Triggers.All(trigger => trigger.Verdict != pull.Trigger))
+            if (mapping.OrUsual && rules.Triggers.All(trigger => trigger.Verdict != mapping.Trigger))
                 continue;
-            return pull.FromMissingHours && !(verdict.Value >= (rules.MissingHours ?? 1)) ? null : pull.Trigger;
+            return mapping.FromMissingHours && !(verdict.Value >= (rules.MissingHours ?? 1)) ? null : mapping.Trigger;
         }
         return null;
     }
 
     /// <summary>The trigger for a finding of a check; null for a finding that only counts towards a clue.</summary>
-    public FindingPull? OfFinding(string code) => Findings.FirstOrDefault(pull => pull.Codes.Contains(code));
+    public FindingTrigger? FindForFinding(string code) => Findings.FirstOrDefault(mapping => mapping.Codes.Contains(code));
 
     /// <summary>The trigger for a doubt about a mark; null for a doubt that is only pointed out.</summary>
-    public FindingPull? OfDoubt(string key, MarkEffect? effect) =>
-        Doubts.FirstOrDefault(pull => pull.Codes.Contains(key) && (pull.Effect is null || pull.Effect == effect));
+    public FindingTrigger? FindForDoubt(string key, MarkEffect? effect) =>
+        Doubts.FirstOrDefault(mapping => mapping.Codes.Contains(key) && (mapping.Effect is null || mapping.Effect == effect));
 
     /// <summary>The trigger for an instrument check that was due and not made; null for none.</summary>
-    public FindingPull? OfMissed(InstrumentCheckKind kind) => Missed.GetValueOrDefault(kind);
+    public FindingTrigger? FindForMissedCheck(InstrumentCheckKind kind) => Missed.GetValueOrDefault(kind);
 
     /// <summary>The trigger codes for verdicts with the given reasons.</summary>
-    public IReadOnlyList<string> WordsOf(IReadOnlyCollection<string> reasons) =>
-        [.. Verdicts.Where(pull => pull.Reasons.Any(reasons.Contains)).Select(pull => pull.Trigger).OfType<string>().Distinct()];
+    public IReadOnlyList<string> ListTriggerCodes(IReadOnlyCollection<string> reasons) =>
+        [.. Verdicts.Where(mapping => mapping.Reasons.Any(reasons.Contains)).Select(mapping => mapping.Trigger).OfType<string>().Distinct()];
 
     internal static TriggerRule Read(LawNode node, Rule rule)
     {
-        static FindingPull Pull(LawNode item, IReadOnlyList<string> codes, MarkEffect? effect) =>
+        static FindingTrigger ReadTrigger(LawNode item, IReadOnlyList<string> codes, MarkEffect? effect) =>
             new(codes, effect, item.Text("trigger"), item.OneOf("colour", ("blue", "blue"), ("yellow", "yellow"), ("orange", "orange"), ("red", "red")));
-        var missed = new Dictionary<InstrumentCheckKind, FindingPull>();
+        var missed = new Dictionary<InstrumentCheckKind, FindingTrigger>();
         foreach (var item in node.Items("missed_checks"))
-            missed[item.OneOf("kind", ("calibration", InstrumentCheckKind.Calibration), ("verification", InstrumentCheckKind.Verification))] = Pull(
+            missed[item.OneOf("kind", ("calibration", InstrumentCheckKind.Calibration), ("verification", InstrumentCheckKind.Verification))] = ReadTrigger(
                 item,
                 [],
                 null
@@ -94,7 +94,7 @@ public sealed record TriggerRule(
             rule,
             [
                 .. node.Items("verdicts")
-                    .Select(item => new VerdictPull(
+                    .Select(item => new VerdictTrigger(
                         item.Texts("reasons"),
                         item.Has("period") ? item.OneOf("period", ("hour", LimitPeriod.Hour), ("day", LimitPeriod.Day)) : null,
                         item.Has("outcome") ? item.OneOf("outcome", ("exceeded", VerdictOutcome.Exceeded), ("warning", VerdictOutcome.Warning)) : null,
@@ -103,11 +103,11 @@ public sealed record TriggerRule(
                         item.Flag("or_usual")
                     )),
             ],
-            [.. node.Items("findings").Select(item => Pull(item, item.Texts("codes"), null))],
+            [.. node.Items("findings").Select(item => ReadTrigger(item, item.Texts("codes"), null))],
             [
                 .. node.Items("doubts")
                     .Select(item =>
-                        Pull(
+                        ReadTrigger(
                             item,
                             item.Texts("keys"),
                             item.OneOf(

@@ -20,7 +20,7 @@ public static class AssessTransmission
 {
     /// <summary>Assesses the hours of one day.</summary>
     /// <param name="hours">Each of the 24 hours at most once; one that is absent did not come and is due.</param>
-    /// <param name="asThen">The same hours as they stood when the day was counted in time (即时), without later values, marks and decisions; null for a day
+    /// <param name="hoursAtCutoff">The same hours as they stood when the day was counted in time (即时), without later values, marks and decisions; null for a day
     /// before the program began to receive data, for which the arrival time of values is not checked.</param>
     /// <param name="factor">HJ 212-2017 code.</param>
     /// <param name="day">The natural day, Beijing.</param>
@@ -28,9 +28,9 @@ public static class AssessTransmission
     /// <param name="rule">The transmission rule of the day.</param>
     /// <param name="pendingFrom">Hours that begin at this moment or later and have not come may still come; null when the day is over.</param>
     /// <param name="excused">Beginnings of the hours that an outage of the platform excuses; null for none.</param>
-    public static TransmissionDay Day(
+    public static TransmissionDay AssessDay(
         IEnumerable<HourArrival> hours,
-        IEnumerable<HourArrival>? asThen,
+        IEnumerable<HourArrival>? hoursAtCutoff,
         string factor,
         DateOnly day,
         DayRules rules,
@@ -40,9 +40,9 @@ public static class AssessTransmission
     )
     {
         var letters = new char[24];
-        var open = asThen is null;
+        var arrivalUnknown = hoursAtCutoff is null;
         var due = new List<(DueHour Hour, string Reason)>();
-        foreach (var each in Assessed(hours, factor, day, rules, open))
+        foreach (var each in AssessHours(hours, factor, day, rules, arrivalUnknown))
         {
             if (each.Hour.ReceivedAt is null && !each.Hour.Stopped && each.Hour.Start >= pendingFrom)
                 letters[each.Hour.Start.Hour] = DueCell.Pending.Letter;
@@ -50,21 +50,21 @@ public static class AssessTransmission
                 due.Add((WithExcuse(each.Hour), each.Reason));
         }
         var reasons = due.ToDictionary(each => each.Hour.Start, each => each.Reason);
-        foreach (var counted in TransmissionRate.Each(due.Select(each => each.Hour), rule))
-            letters[counted.Hour.Start.Hour] = CellOf(counted, reasons[counted.Hour.Start], open).Letter;
-        var result = TransmissionRate.Of(due.Select(each => each.Hour), rule);
-        var then = asThen is null
+        foreach (var counted in TransmissionRate.ClassifyHours(due.Select(each => each.Hour), rule))
+            letters[counted.Hour.Start.Hour] = CellOf(counted, reasons[counted.Hour.Start], arrivalUnknown).Letter;
+        var result = TransmissionRate.CountHours(due.Select(each => each.Hour), rule);
+        var inTimeResult = hoursAtCutoff is null
             ? null
-            : TransmissionRate.Of(
-                Assessed(asThen, factor, day, rules, false).Select(each => WithExcuse(each.Hour)).Where(hour => reasons.ContainsKey(hour.Start)),
+            : TransmissionRate.CountHours(
+                AssessHours(hoursAtCutoff, factor, day, rules, false).Select(each => WithExcuse(each.Hour)).Where(hour => reasons.ContainsKey(hour.Start)),
                 rule
             );
-        return new(factor, new string(letters), result.Completed, then?.InTime, result.TakenOut);
+        return new(factor, new string(letters), result.Completed, inTimeResult?.InTime, result.TakenOut);
 
         DueHour WithExcuse(DueHour hour) => excused?.Contains(hour.Start) == true ? hour with { Excused = true } : hour;
     }
 
-    private static DueCell CellOf(CountedHour counted, string reason, bool open)
+    private static DueCell CellOf(CountedHour counted, string reason, bool arrivalUnknown)
     {
         if (counted.TakenOut)
             return counted.Hour.Stopped ? DueCell.Stopped
@@ -76,13 +76,13 @@ public static class AssessTransmission
             return DueCell.TooLate;
         if (!counted.Hour.Valid)
             return DueCell.Invalid(reason);
-        return open ? DueCell.Earlier
+        return arrivalUnknown ? DueCell.Earlier
             : counted.InTime ? DueCell.Received
             : counted.Hour.Excused ? DueCell.AfterOutage
             : DueCell.Late;
     }
 
-    private static IEnumerable<(DueHour Hour, string Reason)> Assessed(IEnumerable<HourArrival> hours, string factor, DateOnly day, DayRules rules, bool open)
+    private static IEnumerable<(DueHour Hour, string Reason)> AssessHours(IEnumerable<HourArrival> hours, string factor, DateOnly day, DayRules rules, bool arrivalUnknown)
     {
         var known = hours.ToDictionary(hour => hour.Value.Start.Hour);
         for (var clock = 0; clock < 24; clock++)
@@ -94,14 +94,14 @@ public static class AssessTransmission
                 yield return (new DueHour(factor, start, null, false, IsStopped(hour.Value, rules)), "missing");
             else
             {
-                var result = AssessHour.Of(hour.Value, rules.Validity, new Worksheet(rules, words: false));
+                var result = AssessHour.Assess(hour.Value, rules.Validity, new Worksheet(rules, writesWorking: false));
                 // An exempt hour is excluded from judging but still counts as received and valid data.
                 var valid = result.Validity is Validity.Valid or Validity.Exempt;
                 yield return (
                     new DueHour(
                         factor,
                         start,
-                        open ? start.AddHours(1) : at,
+                        arrivalUnknown ? start.AddHours(1) : at,
                         valid,
                         result.Validity == Validity.Stopped || IsStopped(hour.Value, rules),
                         hour.Value.Flag

@@ -71,7 +71,7 @@ public sealed record DueCell(char Letter, DueState State, string Word)
 
     private static readonly DueCell Other = new('O', DueState.Invalid, "无效");
 
-    private static readonly FrozenDictionary<string, DueCell> Reasons = new Dictionary<string, DueCell>
+    private static readonly FrozenDictionary<string, DueCell> CellsByReason = new Dictionary<string, DueCell>
     {
         ["flag-F"] = new('F', DueState.Invalid, "停运标记未经确认"),
         ["flag-M"] = new('M', DueState.Invalid, "维护"),
@@ -87,7 +87,7 @@ public sealed record DueCell(char Letter, DueState State, string Word)
         ["missing"] = new('E', DueState.Invalid, "有报文无数值"),
     }.ToFrozenDictionary();
 
-    private static readonly FrozenDictionary<char, DueCell> Letters = new[]
+    private static readonly FrozenDictionary<char, DueCell> CellsByLetter = new[]
     {
         Received,
         Earlier,
@@ -101,15 +101,15 @@ public sealed record DueCell(char Letter, DueState State, string Word)
         AfterOutage,
         Other,
     }
-        .Concat(Reasons.Values)
+        .Concat(CellsByReason.Values)
         .ToFrozenDictionary(cell => cell.Letter);
 
     /// <summary>Every cell there is, by letter.</summary>
-    public static IReadOnlyCollection<DueCell> All => Letters.Values;
+    public static IReadOnlyCollection<DueCell> All => CellsByLetter.Values;
 
     /// <summary>The cell of a stored letter.</summary>
-    public static DueCell Of(char letter) => Letters.GetValueOrDefault(letter) ?? Other;
+    public static DueCell Of(char letter) => CellsByLetter.GetValueOrDefault(letter) ?? Other;
 
     /// <summary>An hour that came and does not count, by the reason of its judgement.</summary>
-    public static DueCell Invalid(string reason) => Reasons.GetValueOrDefault(reason) ?? Other;
+    public static DueCell Invalid(string reason) => CellsByReason.GetValueOrDefault(reason) ?? Other;
 }

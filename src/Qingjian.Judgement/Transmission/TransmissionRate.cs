@@ -49,12 +49,12 @@ public static class TransmissionRate
     /// <summary>Counts hours of any number of factors and days.</summary>
     /// <param name="hours">Each hour of each assessed factor once; order does not matter.</param>
     /// <param name="rule">The rule in force.</param>
-    public static TransmissionResult Of(IEnumerable<DueHour> hours, TransmissionRule rule)
+    public static TransmissionResult CountHours(IEnumerable<DueHour> hours, TransmissionRule rule)
     {
         TransmissionCount inTime = default,
             completed = default;
         var takenOut = 0;
-        foreach (var counted in Each(hours, rule))
+        foreach (var counted in ClassifyHours(hours, rule))
         {
             if (counted.TakenOut)
             {
@@ -71,15 +71,15 @@ public static class TransmissionRate
     /// <summary>How each hour is counted, by factor and in order of time.</summary>
     /// <param name="hours">Each hour of each assessed factor once; order does not matter.</param>
     /// <param name="rule">The rule in force.</param>
-    public static IEnumerable<CountedHour> Each(IEnumerable<DueHour> hours, TransmissionRule rule)
+    public static IEnumerable<CountedHour> ClassifyHours(IEnumerable<DueHour> hours, TransmissionRule rule)
     {
         foreach (var day in hours.GroupBy(hour => (hour.Factor, Day: DateOnly.FromDateTime(hour.Start))))
         {
-            var checks = rule.CheckFactors.Contains(day.Key.Factor) ? rule.CheckHoursADay : 0;
+            var checkHoursLeft = rule.CheckFactors.Contains(day.Key.Factor) ? rule.CheckHoursADay : 0;
             foreach (var hour in day.OrderBy(hour => hour.Start))
                 yield return new(
                     hour,
-                    hour.Stopped || hour is { Excused: true, ReceivedAt: null } || (hour.Flag == rule.CheckFlag && checks-- > 0),
+                    hour.Stopped || hour is { Excused: true, ReceivedAt: null } || (hour.Flag == rule.CheckFlag && checkHoursLeft-- > 0),
                     hour.ReceivedAt is { } soon && soon <= rule.InTimeUntil(hour.Start),
                     hour.ReceivedAt is { } at && (hour.Excused || at <= rule.CompletedUntil(hour.Start))
                 );
@@ -87,7 +87,7 @@ public static class TransmissionRate
     }
 
     /// <summary>Missing intervals of one factor: first hour and length, in order of time.</summary>
-    public static IReadOnlyList<(DateTime From, int Hours)> Gaps(IEnumerable<DueHour> hours)
+    public static IReadOnlyList<(DateTime From, int Hours)> FindGaps(IEnumerable<DueHour> hours)
     {
         var gaps = new List<(DateTime From, int Hours)>();
         foreach (var hour in hours.Where(hour => hour is { ReceivedAt: null, Stopped: false }).OrderBy(hour => hour.Start))

@@ -51,16 +51,16 @@ public sealed record TransmissionRule(
     {
         var read = new TransmissionRule(
             rule,
-            TimeSpan.FromDays(node.Whole("window_days")),
+            TimeSpan.FromDays(node.Integer("window_days")),
             node.Texts("air_factors"),
             node.Texts("water_factors"),
-            node.Whole("check_hours_a_day"),
+            node.Integer("check_hours_a_day"),
             node.Texts("check_factors"),
             node.Text("check_flag") is [var flag, ..] ? flag : 'C',
             node.Number("target")
         )
         {
-            InTimeHour = node.WholeOr("in_time_hour"),
+            InTimeHour = node.IntegerOr("in_time_hour"),
             AskAgainAfter = node.Has("ask_again_after_hours")
                 ? [.. node.Numbers("ask_again_after_hours").Select(hours => TimeSpan.FromHours((double)hours))]
                 : [],
@@ -68,8 +68,8 @@ public sealed record TransmissionRule(
         return node.Part("missing_after_minutes") is { } missing
             ? read with
             {
-                AirMissingAfter = TimeSpan.FromMinutes(missing.Whole("air")),
-                WaterMissingAfter = TimeSpan.FromMinutes(missing.Whole("water")),
+                AirMissingAfter = TimeSpan.FromMinutes(missing.Integer("air")),
+                WaterMissingAfter = TimeSpan.FromMinutes(missing.Integer("water")),
             }
             : read;
     }

@@ -13,7 +13,7 @@ internal sealed class AnswerAssist(FileStore files) : EntityAction<AssistRequest
         [FormField("取证方式", Example = "例如：现场拍摄；复印件经核对与原件无误，原件存于该公司财务室")] string How
     ) : IRequest;
 
-    public override Task<Refusal?> Guard(AssistRequest entity, UnitOfWork work) => Task.FromResult(entity.NotHelper(work.Caller));
+    public override Task<Refusal?> Guard(AssistRequest entity, UnitOfWork work) => Task.FromResult(entity.CheckIsHelper(work.Caller));
 
     public override async Task<Refusal?> Execute(AssistRequest entity, Request request, UnitOfWork work)
     {

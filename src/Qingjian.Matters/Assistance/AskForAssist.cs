@@ -21,7 +21,7 @@ internal static class AskForAssist
         if (await db.Clues.AsNoTracking().SingleOrDefaultAsync(each => each.Id == request.ClueId, ct) is not { } clue)
             return Refusal.NotFound;
         var today = db.Today;
-        var (agencies, name) = (await officers.Agencies(ct), UserInput.NameKey(request.Helper));
+        var (agencies, name) = (await officers.ListAgencies(ct), UserInput.NameKey(request.Helper));
         var helper = agencies.FirstOrDefault(each => UserInput.NameKey(each.Name) == name || UserInput.NameKey(each.ShortName) == name);
         if (helper?.Division == db.Caller.DivisionCode)
             return Refusal.OfField("assist-self", "helper", "这是您自己的单位，请直接调查，或者填写其他单位。");
@@ -29,23 +29,23 @@ internal static class AskForAssist
         if (
             helper is null
             && agencies.FirstOrDefault(each => UserInput.NameKey(each.Name).Contains(name.Replace("县", "", StringComparison.Ordinal), StringComparison.Ordinal))
-                is { } near
+                is { } partialMatch
         )
-            return Refusal.OfField("assist-unclear", "helper", $"是“{near.ShortName}”吗？请写它的名称；是其他单位的，请写全称。");
+            return Refusal.OfField("assist-unclear", "helper", $"是“{partialMatch.ShortName}”吗？请写它的名称；是其他单位的，请写全称。");
 
-        var own = agencies.FirstOrDefault(each => each.Division == db.Caller.DivisionCode);
+        var ownAgency = agencies.FirstOrDefault(each => each.Division == db.Caller.DivisionCode);
         var assist = new AssistRequest
         {
             Id = NewId.Make(),
             Number = await db.NextWrittenNumber<AssistRequest>(
-                $"{own?.DocumentPrefix ?? db.Caller.DivisionCode}协查",
+                $"{ownAgency?.DocumentPrefix ?? db.Caller.DivisionCode}协查",
                 "assist",
                 db.Caller.DivisionCode,
                 today.Year,
                 ct
             ),
             Division = db.Caller.DivisionCode,
-            Asker = own?.Name ?? db.Caller.PostTitle,
+            Asker = ownAgency?.Name ?? db.Caller.PostTitle,
             AskedById = db.Caller.PersonId,
             AskedAt = db.Now,
             Helper = helper?.Name ?? request.Helper.Trim(),

@@ -76,12 +76,12 @@ internal sealed class AssistRequest : IStateful<AssistState>, IShared
     public InboxSummary DescribeForInbox() => new("assist-request", "协助调查", $"{Number} {Target}", Asker, State.InChinese(), $"/assist-requests/{Id}", [.. InboxEntries()]);
 
     /// <summary>A refusal when the caller does not speak for the bureau that is asked.</summary>
-    public Refusal? NotHelper(Caller caller) =>
+    public Refusal? CheckIsHelper(Caller caller) =>
         HelperDivision is null || HelperDivision == caller.DivisionCode ? null : Refusal.OfCaller("not-helper", $"这一步由{Helper}办理。");
 
     /// <summary>A refusal when the caller belongs to the bureau that is asked: a higher bureau sees the request as its own area's, but is still not the
     /// requester.</summary>
-    public Refusal? NotAsker(Caller caller) => HelperDivision == caller.DivisionCode ? Refusal.OfCaller("not-asker", $"这一步由{Asker}办理。") : null;
+    public Refusal? CheckIsAsker(Caller caller) => HelperDivision == caller.DivisionCode ? Refusal.OfCaller("not-asker", $"这一步由{Asker}办理。") : null;
 
     private IEnumerable<InboxEntry> InboxEntries()
     {

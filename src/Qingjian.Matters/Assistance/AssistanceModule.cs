@@ -71,13 +71,13 @@ internal static class AssistanceModule
     {
         var requests = app.MapGroup("/api/assist-requests").WithTags("clues");
         AskForAssist.Map(requests);
-        requests.MapGet("/{id}/exhibits/{file}", Open).Requires(Permission.ReadCases).WithSummary("下载协助调查的证据材料");
+        requests.MapGet("/{id}/exhibits/{file}", DownloadExhibit).Requires(Permission.ReadCases).WithSummary("下载协助调查的证据材料");
         requests.MapWorkflow(AssistStateMachine.Table, Definition);
     }
 
     private static void Map(ModelBuilder model) => model.Entity<AssistRequest>().Property(request => request.Custodies).AsJson();
 
-    private static async Task<Outcome<FileStreamHttpResult>> Open(
+    private static async Task<Outcome<FileStreamHttpResult>> DownloadExhibit(
         string id,
         string file,
         MattersDb db,

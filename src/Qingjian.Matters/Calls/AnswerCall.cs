@@ -19,20 +19,20 @@ internal static class AnswerCall
         CancellationToken ct
     )
     {
-        var (task, call, problem) = await calls.Enter(id, callId, ct);
-        if ((problem ?? call.Over()) is { } refused)
+        var (task, call, problem) = await calls.LoadCall(id, callId, ct);
+        if ((problem ?? call.CheckNotEnded()) is { } refused)
             return refused;
         if (task.NotOfCrew(db.Caller) is null || db.Caller.Is(call.PersonId))
             return Refusal.Of("call-own", "连线由当班的值班人员、负责派发的人员或者局领导接听。");
         var fromOther = call.AnswererId is not null && !db.Caller.Is(call.AnswererId);
         if (fromOther && !request.TakeOver)
             return Refusal.Of("call-answered", $"{call.AnswererName}已经接听。要改由您来的，请按“接替”。");
-        var line = fromOther ? $"接替{call.AnswererName}接听视频连线" : $"接听{call.PersonName}的视频连线";
-        var former = call.AnswererId;
+        var historyText = fromOther ? $"接替{call.AnswererName}接听视频连线" : $"接听{call.PersonName}的视频连线";
+        var formerAnswererId = call.AnswererId;
         (call.AnswererId, call.AnswererName) = (db.Caller.PersonId, db.Caller.Name);
-        await calls.Keep(task, "video-answer", line, ct);
+        await calls.SaveChange(task, "video-answer", historyText, ct);
         if (fromOther)
-            await calls.Disconnect(call, former, ct);
+            await calls.Disconnect(call, formerAnswererId, ct);
         return null;
     }
 }

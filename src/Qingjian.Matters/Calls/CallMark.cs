@@ -4,8 +4,8 @@ namespace Qingjian.Matters.Calls;
 [TamperEvident("task", nameof(TaskId))]
 internal sealed class CallMark : IVersioned
 {
-    public static readonly TimeSpan Before = TimeSpan.FromSeconds(30),
-        After = TimeSpan.FromSeconds(15);
+    public static readonly TimeSpan ClipBefore = TimeSpan.FromSeconds(30),
+        ClipAfter = TimeSpan.FromSeconds(15);
 
     public required string Id { get; init; }
     public required string CallId { get; init; }

@@ -12,7 +12,7 @@ internal static class CallsModule
         services
             .AddRows(Map)
             .AddScoped<VideoCalls>()
-            .AddScoped<IBesideRecord, CallsOfRecord>()
+            .AddScoped<IRecordAnnexSource, CallsOfRecord>()
             .AddRecurring<WatchCalls>(TimeSpan.FromSeconds(30))
             .AddRecurring<KeepCallClips>(TimeSpan.FromSeconds(30))
             .AddAttachments<MattersDb>(Permission.ReadCases, (db, file) =>

@@ -4,9 +4,9 @@ using Qingjian.Platform.Files.EvidenceLog;
 namespace Qingjian.Matters.Calls;
 
 /// <summary>The clips of a visit go into the bundle of its record, withdrawn ones with their reason.</summary>
-internal sealed class CallsOfRecord(MattersDb db) : IBesideRecord
+internal sealed class CallsOfRecord(MattersDb db) : IRecordAnnexSource
 {
-    public async Task<RecordAnnex> Of(Inspection record, CancellationToken ct)
+    public async Task<RecordAnnex> LoadAnnex(Inspection record, CancellationToken ct)
     {
         var clips = await (
             from clip in db.Set<CallClip>().AsNoTracking()
@@ -32,13 +32,13 @@ internal sealed class CallsOfRecord(MattersDb db) : IBesideRecord
             [
                 ("证明内容", mark.Note),
                 ("拍摄人", officer),
-                ("拍摄时间", $"{Time(clip.FromAt)} 至 {Time(clip.ToAt)}（服务器时钟）"),
-                ("标记", $"{mark.PersonName} {Time(mark.At)}"),
+                ("拍摄时间", $"{FormatTime(clip.FromAt)} 至 {FormatTime(clip.ToAt)}（服务器时钟）"),
+                ("标记", $"{mark.PersonName} {FormatTime(mark.At)}"),
                 ("制作方法", "手机实时传送，服务器录制后截取，未重新编码"),
                 ("签名", "不在笔录签名的范围内"),
                 ("标注", mark.WithdrawnFor is { } why ? $"已撤回：{why}" : mark.Fault ?? ""),
             ]
         );
 
-    private static string Time(DateTimeOffset at) => FormattableString.Invariant($"{BeijingTime.ClockOf(at):yyyy-MM-dd HH:mm:ss}");
+    private static string FormatTime(DateTimeOffset at) => FormattableString.Invariant($"{BeijingTime.ClockOf(at):yyyy-MM-dd HH:mm:ss}");
 }

@@ -6,7 +6,7 @@ namespace Qingjian.Matters.Calls;
 /// <summary>Says what a clip shows, or that it was marked by mistake. The clip itself is never changed or removed.</summary>
 internal static class DescribeCallMark
 {
-    private const int Longest = 200;
+    private const int MaxLength = 200;
 
     /// <param name="Note">What it shows.</param>
     /// <param name="WithdrawnFor">Why it is not to count as evidence; empty if it counts.</param>
@@ -15,8 +15,8 @@ internal static class DescribeCallMark
     public static void Map(RouteGroupBuilder calls) =>
         calls.MapPut("/marks/{markId}", Handle).Requires(Permission.ReadCases).WithSummary("说明或者撤回视频连线的片段");
 
-    public static bool May(FieldTask task, CallMark mark, Caller caller) =>
-        caller.Is(mark.PersonId) || task.NotOfCrew(caller) is null || Outing.Watches(task, caller);
+    public static bool CanEdit(FieldTask task, CallMark mark, Caller caller) =>
+        caller.Is(mark.PersonId) || task.NotOfCrew(caller) is null || Outing.CanWatch(task, caller);
 
     private static async Task<Refusal?> Handle(
         string id,
@@ -34,20 +34,20 @@ internal static class DescribeCallMark
             || await db.Set<CallMark>().FirstOrDefaultAsync(each => each.Id == markId && each.TaskId == id, ct) is not { } mark
         )
             return Refusal.NotFound;
-        if (!May(task, mark, db.Caller))
+        if (!CanEdit(task, mark, db.Caller))
             return Refusal.Of("call-of-others", "片段由标记人、承办人或者负责派发的人员说明。");
-        var (note, why) = (request.Note.Trim(), request.WithdrawnFor?.Trim() is { Length: > 0 } given ? given : null);
-        if (note.Length > Longest || why?.Length > Longest)
-            return Refusal.OfField("call-note", note.Length > Longest ? "note" : "withdrawnFor", $"请写在{Longest}字以内。");
+        var (note, withdrawalReason) = (request.Note.Trim(), request.WithdrawnFor?.Trim() is { Length: > 0 } given ? given : null);
+        if (note.Length > MaxLength || withdrawalReason?.Length > MaxLength)
+            return Refusal.OfField("call-note", note.Length > MaxLength ? "note" : "withdrawnFor", $"请写在{MaxLength}字以内。");
         if (mark.Version != request.Version)
             return Refusal.ChangedByOther;
         var verb =
-            why is not null ? "撤回"
+            withdrawalReason is not null ? "撤回"
             : mark.WithdrawnFor is not null ? "恢复"
             : "说明";
-        (mark.Note, mark.WithdrawnFor) = (note, why);
+        (mark.Note, mark.WithdrawnFor) = (note, withdrawalReason);
         var line = FormattableString.Invariant($"{verb} {BeijingTime.ClockOf(mark.At):M月d日 HH:mm:ss} 的连线片段");
-        await calls.Keep(task, workflow.BeginChange(task, "video-note", line, ct).WithReason(why ?? note));
+        await calls.SaveChange(task, workflow.BeginChange(task, "video-note", line, ct).WithReason(withdrawalReason ?? note));
         return null;
     }
 }

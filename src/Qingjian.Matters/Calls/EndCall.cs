@@ -7,8 +7,8 @@ internal static class EndCall
 
     private static async Task<Refusal?> Handle(string id, string callId, MattersDb db, VideoCalls calls, CancellationToken ct)
     {
-        var (task, call, problem) = await calls.Enter(id, callId, ct);
-        if ((problem ?? call.NotIn(db.Caller)) is { } refused)
+        var (task, call, problem) = await calls.LoadCall(id, callId, ct);
+        if ((problem ?? call.CheckParticipant(db.Caller)) is { } refused)
             return refused;
         if (call.EndedAt is null)
             await calls.End(task, call, $"{db.Caller.Name}挂断", ct);

@@ -9,64 +9,64 @@ namespace Qingjian.Matters.Calls;
 internal sealed class KeepCallClips(MattersDb db, Workflow<FieldTask> workflow, VideoCalls calls, MediaServer media, FileStore files) : IRecurringJob
 {
     // The media server writes its recording once a second.
-    private static readonly TimeSpan Written = TimeSpan.FromSeconds(3),
-        RecordingKept = TimeSpan.FromDays(1);
+    private static readonly TimeSpan WriteDelay = TimeSpan.FromSeconds(3),
+        RecordingRetention = TimeSpan.FromDays(1);
 
     private sealed record Piece(StoredFile File, RecordedSpan Span, MediaFacts? Facts);
 
     public Task Run(CancellationToken ct)
     {
-        var due = db.Now - CallMark.After - Written;
+        var due = db.Now - CallMark.ClipAfter - WriteDelay;
         var waiting = db.Set<CallMark>().Where(mark => mark.CutAt == null && mark.At <= due);
-        return db.WorkOff(waiting.OrderBy(mark => mark.At), CutAndKeep, ct);
+        return db.ProcessEach(waiting.OrderBy(mark => mark.At), CutAndStore, ct);
     }
 
-    private async Task CutAndKeep(CallMark mark, CancellationToken ct)
+    private async Task CutAndStore(CallMark mark, CancellationToken ct)
     {
         var task = await db.Tasks.IgnoreQueryFilters().SingleAsync(each => each.Id == mark.TaskId, ct);
         List<Piece> pieces;
         try
         {
-            pieces = await Cut(task, mark, ct);
+            pieces = await CutClips(task, mark, ct);
         }
-        catch (Exception fault) when (db.Now - mark.At > RecordingKept && !ct.IsCancellationRequested)
+        catch (Exception fault) when (db.Now - mark.At > RecordingRetention && !ct.IsCancellationRequested)
         {
-            await Keep(task, mark, [], $"一天之内没能取出录像。{(fault is MediaServerException or DiskReserveException ? fault.Message : "")}", ct);
+            await SaveClips(task, mark, [], $"一天之内没能取出录像。{(fault is MediaServerException or DiskReserveException ? fault.Message : "")}", ct);
             return;
         }
         catch (MediaServerException)
         {
             return;
         }
-        await Keep(task, mark, pieces, FaultOf(mark, pieces), ct);
+        await SaveClips(task, mark, pieces, DescribeFault(mark, pieces), ct);
     }
 
-    private async Task<List<Piece>> Cut(FieldTask task, CallMark mark, CancellationToken ct)
+    private async Task<List<Piece>> CutClips(FieldTask task, CallMark mark, CancellationToken ct)
     {
         var (path, pieces) = (VideoCall.FieldPath(mark.CallId), new List<Piece>());
-        foreach (var span in await media.Recorded(path, mark.At - CallMark.Before, mark.At + CallMark.After, ct))
+        foreach (var span in await media.ListRecordedSpans(path, mark.At - CallMark.ClipBefore, mark.At + CallMark.ClipAfter, ct))
         {
             await using var content = TemporaryFile.Open();
-            if (!await media.Clip(path, span, content, ct) || content.Length == 0)
+            if (!await media.WriteClip(path, span, content, ct) || content.Length == 0)
                 continue;
             content.Position = 0;
             var name = FormattableString.Invariant($"视频连线-{BeijingTime.ClockOf(span.From):yyyyMMdd-HHmmss}.mp4");
-            if (!(await files.Keep(content, name, task.Division, null, ct)).Try(out var file, out var why))
+            if (!(await files.SaveEvidence(content, name, task.Division, null, ct)).Try(out var file, out var why))
                 throw new MediaServerException(why.Message);
             pieces.Add(new(file, span, files.Examine(file).Try(out var facts, out _) ? facts : null));
         }
         return pieces;
     }
 
-    private static string? FaultOf(CallMark mark, List<Piece> pieces) =>
+    private static string? DescribeFault(CallMark mark, List<Piece> pieces) =>
         pieces.Count == 0 ? "标记前后没有录到内容，没有留下片段。"
         : pieces.Exists(piece => piece.Facts is null) ? "有的片段不完整，可能放不出来。"
         : pieces.TrueForAll(piece => piece.Facts!.Width is null) ? "只录到声音，没有画面。请用手机另行拍摄。"
-        : !pieces.Exists(piece => piece.Span.From <= mark.At && mark.At <= piece.Span.To + Written) ? "标记的那一刻信号中断，只留下了前后的部分。"
+        : !pieces.Exists(piece => piece.Span.From <= mark.At && mark.At <= piece.Span.To + WriteDelay) ? "标记的那一刻信号中断，只留下了前后的部分。"
         : pieces.Count > 1 ? $"录像不连续，分为{pieces.Count}段。"
         : null;
 
-    private async Task Keep(FieldTask task, CallMark mark, List<Piece> pieces, string? fault, CancellationToken ct)
+    private async Task SaveClips(FieldTask task, CallMark mark, List<Piece> pieces, string? fault, CancellationToken ct)
     {
         (mark.CutAt, mark.Fault) = (db.Now, fault);
         var work = workflow.BeginChange(task, "video-clip", pieces.Count > 0 ? "留存视频连线的片段" : "视频连线的片段没能留存", ct).WithReason(fault);
@@ -86,6 +86,6 @@ internal sealed class KeepCallClips(MattersDb db, Workflow<FieldTask> workflow, 
             db.Add(clip);
             work.Audit.AttachFile(file.Id, file.Sha256, file.Size).AddEvidence("evidence.add", clip);
         }
-        await calls.Keep(task, work);
+        await calls.SaveChange(task, work);
     }
 }

@@ -43,7 +43,7 @@ internal static class ListIncomingCalls
             .OrderByDescending(call => call.RungAt)
             .ToListAsync(ct);
         foreach (var call in calls)
-            if (await outing.Find(call.TaskId, ct) is { } task && await outing.SideOf(task, ct) == OutingSide.Headquarters)
+            if (await outing.Find(call.TaskId, ct) is { } task && await outing.FindCallerSide(task, ct) == OutingSide.Headquarters)
                 rows.Add(
                     new(
                         call.Id,
@@ -51,18 +51,18 @@ internal static class ListIncomingCalls
                         task.Number,
                         task.Target,
                         task.Place,
-                        Outing.Watches(task, db.Caller) ? call.BeyondFence : null,
+                        Outing.CanWatch(task, db.Caller) ? call.BeyondFence : null,
                         call.PersonName,
                         call.RungAt,
-                        call.Rings(db.Now),
+                        call.IsRinging(db.Now),
                         call.AnswererName,
                         db.Caller.Is(call.AnswererId),
                         call.SilentSince is not null,
                         call.EndedAt is not null
                     )
                 );
-        db.LooksAtNone();
-        db.LooksAt(rows.Select(row => row.TaskId));
+        db.ClearTaskReads();
+        db.RecordTaskReads(rows.Select(row => row.TaskId));
         return TypedResults.Ok(new Answer(true, rows));
     }
 }

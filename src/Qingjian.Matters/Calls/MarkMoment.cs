@@ -12,8 +12,8 @@ internal static class MarkMoment
 
     private static async Task<Outcome<Answer>> Handle(string id, string callId, MattersDb db, VideoCalls calls, CancellationToken ct)
     {
-        var (task, call, problem) = await calls.Enter(id, callId, ct);
-        if ((problem ?? (call.NotIn(db.Caller) ?? call.Over())) is { } refused)
+        var (task, call, problem) = await calls.LoadCall(id, callId, ct);
+        if ((problem ?? (call.CheckParticipant(db.Caller) ?? call.CheckNotEnded())) is { } refused)
             return refused;
         // A second tap, or both sides at once.
         var since = db.Now - SameMoment;
@@ -29,7 +29,7 @@ internal static class MarkMoment
             At = db.Now,
         };
         db.Add(mark);
-        await calls.Keep(task, "video-mark", "标记视频连线的画面", ct);
+        await calls.SaveChange(task, "video-mark", "标记视频连线的画面", ct);
         return new Answer(mark.Id);
     }
 }

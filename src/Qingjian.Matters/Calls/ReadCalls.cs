@@ -49,7 +49,7 @@ internal static class ReadCalls
             clip => clip.MarkId,
             clip => new Clip(clip.FileId, clip.Name, clip.Sha256, clip.FromAt, clip.ToAt)
         );
-        var shown = marks.ToLookup(
+        var marksByCall = marks.ToLookup(
             mark => mark.CallId,
             mark => new Mark(
                 mark.Id,
@@ -60,7 +60,7 @@ internal static class ReadCalls
                 mark.CutAt is null,
                 mark.Fault,
                 mark.WithdrawnFor,
-                DescribeCallMark.May(task, mark, db.Caller),
+                DescribeCallMark.CanEdit(task, mark, db.Caller),
                 [.. clips[mark.Id]]
             )
         );
@@ -69,11 +69,11 @@ internal static class ReadCalls
                     call.Id,
                     call.PersonName,
                     call.StartedAt,
-                    call.Rings(db.Now),
+                    call.IsRinging(db.Now),
                     call.AnswererName,
                     call.EndedAt,
                     call.Ending,
-                    [.. shown[call.Id]]
+                    [.. marksByCall[call.Id]]
                 ))
             );
     }

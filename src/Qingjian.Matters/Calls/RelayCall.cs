@@ -21,8 +21,8 @@ internal static class RelayCall
         CancellationToken ct
     )
     {
-        var (task, call, problem) = await calls.Enter(id, callId, ct);
-        if ((problem ?? (call.NotIn(db.Caller) ?? call.Over())) is { } refused)
+        var (task, call, problem) = await calls.LoadCall(id, callId, ct);
+        if ((problem ?? (call.CheckParticipant(db.Caller) ?? call.CheckNotEnded())) is { } refused)
             return refused;
         var path = db.Caller.Is(call.PersonId) ? VideoCall.FieldPath(call.Id) : VideoCall.DeskPath(call.Id);
         return await relay.Publish(path, offer, new AuditRecord("task.video-send", "task", id, $"{task.Number} 视频连线开始发送"), ct);
@@ -38,8 +38,8 @@ internal static class RelayCall
         CancellationToken ct
     )
     {
-        var (task, call, problem) = await calls.Enter(id, callId, ct);
-        if ((problem ?? (call.NotIn(db.Caller) ?? call.Over())) is { } refused)
+        var (task, call, problem) = await calls.LoadCall(id, callId, ct);
+        if ((problem ?? (call.CheckParticipant(db.Caller) ?? call.CheckNotEnded())) is { } refused)
             return refused;
         var path = db.Caller.Is(call.PersonId) ? VideoCall.DeskPath(call.Id) : VideoCall.FieldPath(call.Id);
         return await relay.Watch(path, offer, new AuditRecord("task.video-receive", "task", id, $"{task.Number} 视频连线开始接收"), ct);

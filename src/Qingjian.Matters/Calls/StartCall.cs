@@ -26,16 +26,16 @@ internal static class StartCall
         CancellationToken ct
     )
     {
-        var (task, problem) = await outing.Enter(id, "video-call", OutingSide.Crew, ct);
+        var (task, problem) = await outing.CheckAccess(id, "video-call", OutingSide.Crew, ct);
         if (problem is not null)
             return problem;
-        if (!(await TaskTime.Of(db, task, law.Rules, ct)).Holds(db.Now))
+        if (!(await TaskTime.Load(db, task, law.Rules, ct)).Contains(db.Now))
             return Refusal.Of("outing-over", $"任务现在是“{task.State.InChinese()}”，不在外出期间，不能视频连线。有事请打电话。");
-        if (await media.Missing(ct) is { } missing)
-            return Refusal.Of("media-missing", missing);
+        if (await media.CheckAvailable(ct) is { } unavailableReason)
+            return Refusal.Of("media-missing", unavailableReason);
         var me = db.Caller.PersonId;
         var call = await db.Set<VideoCall>().FirstOrDefaultAsync(each => each.TaskId == id && each.PersonId == me && each.EndedAt == null, ct);
-        var line =
+        var historyText =
             call is null ? "发起视频连线"
             : call.AnswererId is null ? "再次呼叫视频连线"
             : "回到视频连线";
@@ -53,10 +53,10 @@ internal static class StartCall
         (call.RungAt, call.SilentSince) = (db.Now, null);
         call.BeyondFence =
             request is { Longitude: >= -180 and <= 180 and { } east, Latitude: >= -90 and <= 90 and { } north }
-            && (await fences.Of([task], ct)).TryGetValue(id, out var fence)
+            && (await fences.LoadFences([task], ct)).TryGetValue(id, out var fence)
                 ? (int)Math.Max(0, new Coordinates(east, north).MetresTo(new(fence.Longitude, fence.Latitude)) - fence.Metres)
                 : null;
-        await calls.Keep(task, "video-call", line, ct);
+        await calls.SaveChange(task, "video-call", historyText, ct);
         return new Answer(call.Id);
     }
 }

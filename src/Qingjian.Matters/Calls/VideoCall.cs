@@ -33,11 +33,11 @@ internal sealed class VideoCall : IVersioned
     /// <summary>The path of the command centre's audio, which is not recorded.</summary>
     public static string DeskPath(string id) => $"call-{id}-desk";
 
-    public bool Rings(DateTimeOffset now) => EndedAt is null && AnswererId is null && now - RungAt < RingsFor;
+    public bool IsRinging(DateTimeOffset now) => EndedAt is null && AnswererId is null && now - RungAt < RingsFor;
 
-    public Refusal? Over() => EndedAt is null ? null : Refusal.Of("call-ended", $"连线已经结束：{Ending}。");
+    public Refusal? CheckNotEnded() => EndedAt is null ? null : Refusal.Of("call-ended", $"连线已经结束：{Ending}。");
 
-    public Refusal? NotIn(Caller caller) =>
+    public Refusal? CheckParticipant(Caller caller) =>
         caller.Is(PersonId) || caller.Is(AnswererId) ? null : Refusal.Of("call-of-others", "这次连线只对发起人和接听人开放。");
 
     public void End(string why, DateTimeOffset at) => (EndedAt, Ending, BeyondFence) = (at, why, null);

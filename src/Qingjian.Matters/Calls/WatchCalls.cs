@@ -10,17 +10,17 @@ internal sealed class WatchCalls(MattersDb db, VideoCalls calls, MediaServer med
 {
     // Long enough to take a film with the phone's own camera, or to walk through a basement.
     private const int SilentMinutes = 5;
-    private const int LongestHours = 2;
+    private const int MaxHours = 2;
 
     public async Task Run(CancellationToken ct)
     {
-        var open = await db.Set<VideoCall>().Where(call => call.EndedAt == null).ToListAsync(ct);
-        var arriving = open.Count == 0 ? [] : await Arriving(ct);
-        foreach (var call in open)
+        var openCalls = await db.Set<VideoCall>().Where(call => call.EndedAt == null).ToListAsync(ct);
+        var liveStreams = openCalls.Count == 0 ? [] : await ListLiveStreams(ct);
+        foreach (var call in openCalls)
         {
             var task = await db.Tasks.IgnoreQueryFilters().SingleAsync(each => each.Id == call.TaskId, ct);
-            var silent = !arriving.Contains(VideoCall.FieldPath(call.Id)) && db.Now - call.RungAt > TimeSpan.FromSeconds(20);
-            if (await WhyEnded(task, call, silent, ct) is { } why)
+            var silent = !liveStreams.Contains(VideoCall.FieldPath(call.Id)) && db.Now - call.RungAt > TimeSpan.FromSeconds(20);
+            if (await FindReasonToEnd(task, call, silent, ct) is { } why)
                 await calls.End(task, call, why, ct);
             else if (silent != call.SilentSince.HasValue)
             {
@@ -31,17 +31,17 @@ internal sealed class WatchCalls(MattersDb db, VideoCalls calls, MediaServer med
         }
     }
 
-    private async Task<string?> WhyEnded(FieldTask task, VideoCall call, bool silent, CancellationToken ct) =>
+    private async Task<string?> FindReasonToEnd(FieldTask task, VideoCall call, bool silent, CancellationToken ct) =>
         silent && db.Now - call.SilentSince >= TimeSpan.FromMinutes(SilentMinutes) ? $"信号中断超过{SilentMinutes}分钟"
-        : db.Now - call.StartedAt >= TimeSpan.FromHours(LongestHours) ? $"已满{LongestHours}小时"
-        : !task.Crew.Exists(member => member.PersonId == call.PersonId) || !(await TaskTime.Of(db, task, law.Rules, ct)).Holds(db.Now) ? "任务已结束或者改派"
+        : db.Now - call.StartedAt >= TimeSpan.FromHours(MaxHours) ? $"已满{MaxHours}小时"
+        : !task.Crew.Exists(member => member.PersonId == call.PersonId) || !(await TaskTime.Load(db, task, law.Rules, ct)).Contains(db.Now) ? "任务已结束或者改派"
         : null;
 
-    private async Task<HashSet<string>> Arriving(CancellationToken ct)
+    private async Task<HashSet<string>> ListLiveStreams(CancellationToken ct)
     {
         try
         {
-            return [.. (await media.Streams(ct)).Where(stream => stream.Ready).Select(stream => stream.Name)];
+            return [.. (await media.ListStreams(ct)).Where(stream => stream.Ready).Select(stream => stream.Name)];
         }
         catch (MediaServerException)
         {

@@ -4,12 +4,12 @@ namespace Qingjian.Matters.Campaigns;
 internal static partial class AddPoints
 {
     /// <summary>Points that one campaign may have.</summary>
-    public const int Max = 5000;
+    public const int MaxPoints = 5000;
 
-    public const string Outside = "位置不在管辖范围内，请核对经度和纬度是否填反。";
+    public const string OutsideMessage = "位置不在管辖范围内，请核对经度和纬度是否填反。";
 
     /// <summary>Two places with the same name within this many metres are the same place; each county has its own 城关中学.</summary>
-    private const int SamePlace = 500;
+    private const int SamePlaceMetres = 500;
 
     internal sealed record Request(
         [FormField("按标签添加企业", Optional = true, Hint = "污染源 › 企业标签中的名称，或者“重点排污单位”")] string? Label = null,
@@ -35,40 +35,40 @@ internal static partial class AddPoints
         if (campaign.State == CampaignState.Ended)
             return Refusal.Of("campaign-ended", "行动已经结束，不能再添加点位。");
         var group = UserInput.Text(request.Group) is { Length: > 0 } named ? named : null;
-        if (campaign.Lacks(group, "group") is { } lacking)
-            return lacking;
-        var there = await db.Set<CampaignPoint>().AsNoTracking().Where(each => each.CampaignId == id).ToListAsync(ct);
+        if (campaign.CheckGroup(group, "group") is { } groupRefusal)
+            return groupRefusal;
+        var existingPoints = await db.Set<CampaignPoint>().AsNoTracking().Where(each => each.CampaignId == id).ToListAsync(ct);
         // A removed place may be pasted again. A removed enterprise returns only through RestorePoint, not each time a label or radius matches it.
-        there.RemoveAll(each => each is { State: PointState.Removed, EnterpriseId: null });
+        existingPoints.RemoveAll(each => each is { State: PointState.Removed, EnterpriseId: null });
         var found = new List<CampaignPoint>();
         if (UserInput.Text(request.Label) is { Length: > 0 } label)
         {
-            IReadOnlySet<string> bearing =
+            IReadOnlySet<string> labelledIds =
                 label == "重点排污单位"
-                    ? await sources.KeyUnits(ct)
+                    ? await sources.ListKeyUnitIds(ct)
                     : await db.Segments.Where(each => each.Name == label).Select(each => each.EnterpriseId).ToHashSetAsync(ct);
-            if (bearing.Count == 0)
+            if (labelledIds.Count == 0)
                 return Refusal.OfField("campaign-label", "label", "没有企业带这个标签，请核对名称。");
-            found.AddRange((await Operating(sources, ct)).Where(each => bearing.Contains(each.Id)).Select(each => Of(each, null)));
+            found.AddRange((await ListOperating(sources, ct)).Where(each => labelledIds.Contains(each.Id)).Select(each => ToPoint(each, null)));
         }
         if (!ReadPlaces(request.Places, db.Caller, divisions).Try(out var places, out var unread))
             return unread;
         var firms = (await sources.AllEnterprises(ct)).ToLookup(each => UserInput.NameKey(each.Name));
-        var pasted = places.ConvertAll(Pasted);
+        var pasted = places.ConvertAll(ToPastedPoint);
         found.AddRange(pasted);
         if (request.Around is { } metres)
         {
             if (metres is < 50 or > 20_000)
                 return Refusal.OfField("campaign-around", "around", "半径在50到20000米之间。");
-            var centres = there.Where(each => each is { EnterpriseId: null, Longitude: not null, Latitude: not null }).Concat(pasted).ToList();
+            var centres = existingPoints.Where(each => each is { EnterpriseId: null, Longitude: not null, Latitude: not null }).Concat(pasted).ToList();
             if (centres.Count == 0)
                 return Refusal.OfField("campaign-around", "around", "先添加有经纬度的地点，再查找它周边的单位。");
             found.AddRange(
-                from firm in await Operating(sources, ct)
+                from firm in await ListOperating(sources, ct)
                 where firm is { Longitude: not null, Latitude: not null }
                 let near = centres.Select(centre => (centre.Name, Far: Distance(centre, firm.Longitude!.Value, firm.Latitude!.Value))).MinBy(each => each.Far)
                 where near.Far <= metres
-                select Of(firm, near.Name)
+                select ToPoint(firm, near.Name)
             );
         }
         if (found.Count == 0)
@@ -79,22 +79,22 @@ internal static partial class AddPoints
                         ? "没有找到要添加的点位：请选一个标签、粘贴地点，或者填写半径。"
                         : "这个半径内没有登记了坐标的在产单位，可以加大半径。"
                 );
-        var fresh = Fresh(found, there);
-        if (there.Count + fresh.Count > Max)
-            return Refusal.Of("campaign-many", $"一次行动最多{Max}个点位，这次会达到{there.Count + fresh.Count}个，请用条件更窄的标签。");
-        foreach (var point in fresh)
+        var newPoints = SelectNew(found, existingPoints);
+        if (existingPoints.Count + newPoints.Count > MaxPoints)
+            return Refusal.Of("campaign-many", $"一次行动最多{MaxPoints}个点位，这次会达到{existingPoints.Count + newPoints.Count}个，请用条件更窄的标签。");
+        foreach (var point in newPoints)
             points.AddNew(point, "add", $"列入{campaign.Title}");
-        campaign.Guests = NameList.Of([.. NameList.In(campaign.Guests), .. fresh.Select(point => point.Division[..6])]);
-        await workflow.Commit(campaign, workflow.BeginChange(campaign, "add-points", $"添加{fresh.Count}个点位", ct));
-        return new Answer(fresh.Count, found.Count - fresh.Count);
+        campaign.Guests = NameList.Of([.. NameList.Split(campaign.Guests), .. newPoints.Select(point => point.Division[..6])]);
+        await workflow.Commit(campaign, workflow.BeginChange(campaign, "add-points", $"添加{newPoints.Count}个点位", ct));
+        return new Answer(newPoints.Count, found.Count - newPoints.Count);
 
-        CampaignPoint Of(SourceEnterprise firm, string? near) => PointOf(firm, id, near, group);
+        CampaignPoint ToPoint(SourceEnterprise firm, string? near) => PointOf(firm, id, near, group);
 
         // A registered name means that enterprise. Of several, it is the nearest one in operation.
-        CampaignPoint Pasted(Place place)
+        CampaignPoint ToPastedPoint(Place place)
         {
             var here = new Coordinates(place.Longitude, place.Latitude);
-            var meant = firms[UserInput.NameKey(place.Name)]
+            var matchedFirm = firms[UserInput.NameKey(place.Name)]
                 .OrderBy(each => each.State != EnterpriseState.Operating)
                 .ThenBy(each => each is { Longitude: { } east, Latitude: { } north } ? here.MetresTo(new(east, north)) : double.MaxValue)
                 .FirstOrDefault();
@@ -102,9 +102,9 @@ internal static partial class AddPoints
             {
                 Id = NewId.Make(),
                 CampaignId = id,
-                Division = meant?.Division ?? place.Division,
-                Name = meant?.Name ?? place.Name,
-                EnterpriseId = meant?.Id,
+                Division = matchedFirm?.Division ?? place.Division,
+                Name = matchedFirm?.Name ?? place.Name,
+                EnterpriseId = matchedFirm?.Id,
                 Longitude = place.Longitude,
                 Latitude = place.Latitude,
                 Group = group,
@@ -129,15 +129,15 @@ internal static partial class AddPoints
     /// <summary>Places that were pasted, one a line: name, longitude, latitude.</summary>
     public static Outcome<List<Place>> ReadPlaces(string? text, Caller caller, IDivisions divisions)
     {
-        var (found, wrong) = (new List<Place>(), new List<string>());
-        foreach (var (line, at) in UserInput.Narrow(text ?? "").Split('\n').Select((line, at) => (line.Trim(), at + 1)).Where(each => each.Item1.Length > 0))
+        var (found, lineErrors) = (new List<Place>(), new List<string>());
+        foreach (var (line, at) in UserInput.ToHalfWidth(text ?? "").Split('\n').Select((line, at) => (line.Trim(), at + 1)).Where(each => each.Item1.Length > 0))
             if (Read(line).Try(out var place, out var why))
                 found.Add(place);
             // Skips the header row, which is often copied with the table.
             else if (at > 1 || !line.Contains("经度", StringComparison.Ordinal))
-                wrong.Add($"第{at}行“{line[..Math.Min(20, line.Length)]}”{why.Message}");
-        if (wrong.Count > 0)
-            return Refusal.OfField("campaign-places", "places", string.Join("；", wrong.Take(10)));
+                lineErrors.Add($"第{at}行“{line[..Math.Min(20, line.Length)]}”{why.Message}");
+        if (lineErrors.Count > 0)
+            return Refusal.OfField("campaign-places", "places", string.Join("；", lineErrors.Take(10)));
         return found;
 
         Outcome<Place> Read(string line)
@@ -145,42 +145,42 @@ internal static partial class AddPoints
             if (PointLine().Match(line) is not { Success: true } cells)
                 return Refusal.Of("campaign-place", "要有名称、经度、纬度三项。");
             if (
-                !UserInput.Degrees(cells.Groups["east"].Value).Try(out var lon, out var why)
-                || !UserInput.Degrees(cells.Groups["north"].Value).Try(out var lat, out why)
+                !UserInput.ReadDegrees(cells.Groups["east"].Value).Try(out var lon, out var why)
+                || !UserInput.ReadDegrees(cells.Groups["north"].Value).Try(out var lat, out why)
             )
                 return why;
             if (DivisionAt(lon, lat, caller, divisions) is not { } division)
-                return Refusal.Of("campaign-place", Outside);
+                return Refusal.Of("campaign-place", OutsideMessage);
             return new Place(cells.Groups["name"].Value.Trim(), lon, lat, division);
         }
     }
 
     /// <summary>The division of a place within the caller's area; null outside.</summary>
     public static string? DivisionAt(double longitude, double latitude, Caller caller, IDivisions divisions) =>
-        divisions.AtOrIn(longitude, latitude, caller.DivisionCode) is { } division && division.StartsWith(caller.Division, StringComparison.Ordinal)
+        divisions.LocateOrAssume(longitude, latitude, caller.DivisionCode) is { } division && division.StartsWith(caller.Division, StringComparison.Ordinal)
             ? division
             : null;
 
     [GeneratedRegex("^(?<name>.+?)[\\s,;]+(?<east>[\\d.°度′'分″秒EW东西经]+)[\\s,;]+(?<north>[\\d.°度′'分″秒NS南北纬]+)[\\s,;]*$")]
     private static partial Regex PointLine();
 
-    public static async Task<IEnumerable<SourceEnterprise>> Operating(ISources sources, CancellationToken ct) =>
+    public static async Task<IEnumerable<SourceEnterprise>> ListOperating(ISources sources, CancellationToken ct) =>
         (await sources.AllEnterprises(ct)).Where(each => each.State == EnterpriseState.Operating);
 
     /// <summary>The points that are not in the campaign yet, without duplicates.</summary>
-    public static List<CampaignPoint> Fresh(List<CampaignPoint> found, List<CampaignPoint> there)
+    public static List<CampaignPoint> SelectNew(List<CampaignPoint> found, List<CampaignPoint> existingPoints)
     {
-        var known = there.GroupBy(KeyOf).ToDictionary(same => same.Key, same => same.ToList());
-        var fresh = new List<CampaignPoint>();
+        var known = existingPoints.GroupBy(KeyOf).ToDictionary(same => same.Key, same => same.ToList());
+        var newPoints = new List<CampaignPoint>();
         foreach (var point in found)
         {
             var alike = known[KeyOf(point)] = known.GetValueOrDefault(KeyOf(point), []);
-            if (alike.Exists(other => point.EnterpriseId is not null || Distance(point, other.Longitude!.Value, other.Latitude!.Value) <= SamePlace))
+            if (alike.Exists(other => point.EnterpriseId is not null || Distance(point, other.Longitude!.Value, other.Latitude!.Value) <= SamePlaceMetres))
                 continue;
             alike.Add(point);
-            fresh.Add(point);
+            newPoints.Add(point);
         }
-        return fresh;
+        return newPoints;
     }
 
     private static string KeyOf(CampaignPoint point) => point.EnterpriseId ?? UserInput.NameKey(point.Name);

@@ -3,7 +3,7 @@ namespace Qingjian.Matters.Campaigns;
 /// <summary>添加考点, a single site or a table of them. Every enterprise operating within their radius becomes a point.</summary>
 internal sealed class AddSites(ExamRings rings, IDivisions divisions) : EntityAction<Campaign, AddSites.Request>
 {
-    private const int Max = 300;
+    private const int MaxSites = 300;
 
     internal sealed record Request(
         long Version,
@@ -16,7 +16,7 @@ internal sealed class AddSites(ExamRings rings, IDivisions divisions) : EntityAc
         [FormField("考试期间值守", Optional = true, Picker = Picker.Colleagues)] string? Keeper = null
     ) : IRequest;
 
-    public static Refusal? Reversed(DateTimeOffset begins, DateTimeOffset ends) =>
+    public static Refusal? CheckTimeOrder(DateTimeOffset begins, DateTimeOffset ends) =>
         ends > begins ? null : Refusal.OfField("campaign-days", "endsAt", "考试结束时间应在开考以后。");
 
     public override Task<bool> IsOffered(Campaign entity, UnitOfWork work) => Task.FromResult(entity.Kind == CampaignKind.Exams);
@@ -27,19 +27,19 @@ internal sealed class AddSites(ExamRings rings, IDivisions divisions) : EntityAc
     public override async Task<Refusal?> Execute(Campaign entity, Request request, UnitOfWork work)
     {
         var group = UserInput.Text(request.Group) is { Length: > 0 } named ? named : null;
-        if ((Reversed(request.BeginsAt, request.EndsAt) ?? entity.Lacks(group, "group")) is { } unfit)
-            return unfit;
+        if ((CheckTimeOrder(request.BeginsAt, request.EndsAt) ?? entity.CheckGroup(group, "group")) is { } refusal)
+            return refusal;
         if (
             !QuietTimes.Read(request.QuietHours).Try(out var hours, out var why)
             || !AddPoints.ReadPlaces(request.Places, work.Caller, divisions).Try(out var places, out why)
         )
             return why;
-        var there = await rings.Sites(entity.Id, work.Cancellation);
-        if (places.Count == 0 || there.Count + places.Count > Max)
-            return Refusal.OfField("campaign-places", "places", $"一次行动可以有1到{Max}个考点。");
-        var names = there.Select(site => UserInput.NameKey(site.Name)).ToHashSet();
-        if (places.Find(place => !names.Add(UserInput.NameKey(place.Name))) is { } twice)
-            return Refusal.OfField("campaign-places", "places", $"已经有考点“{twice.Name}”；同名的请加上区县或者校区。");
+        var existingSites = await rings.LoadSites(entity.Id, work.Cancellation);
+        if (places.Count == 0 || existingSites.Count + places.Count > MaxSites)
+            return Refusal.OfField("campaign-places", "places", $"一次行动可以有1到{MaxSites}个考点。");
+        var names = existingSites.Select(site => UserInput.NameKey(site.Name)).ToHashSet();
+        if (places.Find(place => !names.Add(UserInput.NameKey(place.Name))) is { } duplicate)
+            return Refusal.OfField("campaign-places", "places", $"已经有考点“{duplicate.Name}”；同名的请加上区县或者校区。");
         var sites = places.ConvertAll(place => new ExamSite
         {
             Id = NewId.Make(),
@@ -57,8 +57,8 @@ internal sealed class AddSites(ExamRings rings, IDivisions divisions) : EntityAc
         });
         foreach (var site in sites)
             work.Create(site, "add", $"列为{entity.Title}的考点");
-        entity.Guests = NameList.Of([.. NameList.In(entity.Guests), .. sites.Select(site => site.Division[..6])]);
-        if (!(await rings.Gather(entity, sites, group, work)).Try(out var added, out why))
+        entity.Guests = NameList.Of([.. NameList.Split(entity.Guests), .. sites.Select(site => site.Division[..6])]);
+        if (!(await rings.AddPointsInRings(entity, sites, group, work)).Try(out var added, out why))
             return why;
         work.AddHistory($"添加{sites.Count}个考点，周边{request.Radius}米内新列入{added}个点位");
         return null;

@@ -25,7 +25,7 @@ internal static class BeginCampaign
 
     internal sealed record Begun(string Id);
 
-    private static readonly CampaignGroup[] Assistance =
+    private static readonly CampaignGroup[] AssistanceGroups =
     [
         new("现场监督帮扶组", "到点位查问题、帮整改", ""),
         new("法制审核组", "审核认定的问题和依据", ""),
@@ -41,7 +41,7 @@ internal static class BeginCampaign
             return Refusal.OfField("campaign-days", "until", "结束日期不能早于开始日期。");
         var catalogue = law.Matters(db.Today).Body.Matters;
         var matters = UserInput
-            .Narrow(request.Matters ?? "")
+            .ToHalfWidth(request.Matters ?? "")
             .Split(['、', ',', ';', '\n'], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
             .Select(name => catalogue.FirstOrDefault(each => UserInput.NameKey(each.Name) == UserInput.NameKey(name)))
             .Distinct()
@@ -63,7 +63,7 @@ internal static class BeginCampaign
                 : "",
             From = request.From,
             Until = request.Until,
-            Groups = request.Kind == CampaignKind.Assistance ? Assistance : [],
+            Groups = request.Kind == CampaignKind.Assistance ? AssistanceGroups : [],
             BegunBy = db.Caller.Name,
             BegunAt = db.Now,
         };

@@ -55,7 +55,7 @@ internal sealed record CampaignGroup(string Name, string Duty, string Members)
 internal sealed class Campaign : IStateful<CampaignState>, IShared, IWithdrawable
 {
     /// <summary>The kinds that are 专项检查.</summary>
-    public static readonly CampaignKind[] Inspecting = [CampaignKind.Special, CampaignKind.Joint];
+    public static readonly CampaignKind[] InspectionKinds = [CampaignKind.Special, CampaignKind.Joint];
 
     public required string Id { get; init; }
     public required string Division { get; init; }
@@ -103,7 +103,7 @@ internal sealed class Campaign : IStateful<CampaignState>, IShared, IWithdrawabl
     public long Version { get; set; }
 
     /// <summary>Refuses a group name that the campaign does not have.</summary>
-    public Refusal? Lacks(string? group, string field) =>
+    public Refusal? CheckGroup(string? group, string field) =>
         group is null || Groups.Any(each => each.Name == group)
             ? null
             : Refusal.OfField(
@@ -112,9 +112,9 @@ internal sealed class Campaign : IStateful<CampaignState>, IShared, IWithdrawabl
                 Groups.Count == 0 ? "还没有分组，请先编组。" : $"没有这个组，现有：{string.Join("、", Groups.Select(each => each.Name))}。"
             );
 
-    public Refusal? Unapproved() => Approval is null ? Refusal.Of("campaign-unapproved", "还没有登记批准。请先点“登记批准”。") : null;
+    public Refusal? CheckApproved() => Approval is null ? Refusal.Of("campaign-unapproved", "还没有登记批准。请先点“登记批准”。") : null;
 
-    public InboxSummary DescribeForInbox() => new("campaign", "专项行动", Title, BegunBy, State.InChinese(), $"/campaigns/{Id}", [.. AfterApproval(), .. InboxEntries()]);
+    public InboxSummary DescribeForInbox() => new("campaign", "专项行动", Title, BegunBy, State.InChinese(), $"/campaigns/{Id}", [.. EntriesAfterApproval(), .. InboxEntries()]);
 
     private InboxEntry[] InboxEntries() =>
         State switch
@@ -124,7 +124,7 @@ internal sealed class Campaign : IStateful<CampaignState>, IShared, IWithdrawabl
             [
                 new InboxEntry("检查点位", BeijingTime.StartOf(From)) { Permission = Permission.CheckOrders, Due = BeijingTime.EndOf(Until) },
                 .. NameList
-                    .In(Guests)
+                    .Split(Guests)
                     .Select(county => new InboxEntry("检查点位", BeijingTime.StartOf(From))
                     {
                         Permission = Permission.CheckOrders,
@@ -143,7 +143,7 @@ internal sealed class Campaign : IStateful<CampaignState>, IShared, IWithdrawabl
         };
 
     // A campaign ordered by a higher body is published by that body.
-    private IEnumerable<InboxEntry> AfterApproval()
+    private IEnumerable<InboxEntry> EntriesAfterApproval()
     {
         if (Approval is not { } approval || State == CampaignState.Ended)
             yield break;

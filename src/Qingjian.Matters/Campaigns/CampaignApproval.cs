@@ -20,7 +20,7 @@ internal sealed class StartCampaign : EntityAction<Campaign, EmptyRequest>
             "campaign-unapproved",
             "专项检查已经登记批准",
             "国办发〔2024〕54号",
-            it => it.Approval is null && Campaign.Inspecting.Contains(it.Kind),
+            it => it.Approval is null && Campaign.InspectionKinds.Contains(it.Kind),
             "专项检查须经县级以上政府或者实行垂直管理的上一级机关批准。请先点“登记批准”；上级统一部署的，登记部署的文件。"
         ),
     ];
@@ -45,10 +45,10 @@ internal sealed class RecordApproval(IUnits units) : EntityAction<Campaign, Reco
     {
         if (entity.Filing?.On < request.On)
             return Refusal.OfField("campaign-days", "on", "批准日期晚于已经登记的备案日期，请核对；备案日期有误的，先重新登记备案。");
-        if ((await units.Book(work.Cancellation)).Find(request.By, entity.Division) is { Own: true } unit && unit.Division == entity.Division)
+        if ((await units.LoadBook(work.Cancellation)).Find(request.By, entity.Division) is { Own: true } unit && unit.Division == entity.Division)
             return Refusal.OfField("campaign-own-approval", "by", "本机关不能批准自己的专项检查。请填写县级以上政府或者上一级机关。");
-        var (was, now) = (entity.Approval, entity.Approval = new(UserInput.Line(request.By), UserInput.Line(request.Number), request.On, request.FromAbove, entity.From, entity.Until));
-        work.AddHistory($"{(was is null ? "" : "更正为")}{now.By}于{BeijingTime.InChinese(now.On)}{(now.FromAbove ? "部署" : "批准")}，{now.Number}");
+        var (previous, now) = (entity.Approval, entity.Approval = new(UserInput.Line(request.By), UserInput.Line(request.Number), request.On, request.FromAbove, entity.From, entity.Until));
+        work.AddHistory($"{(previous is null ? "" : "更正为")}{now.By}于{BeijingTime.InChinese(now.On)}{(now.FromAbove ? "部署" : "批准")}，{now.Number}");
         return null;
     }
 }
@@ -64,14 +64,14 @@ internal sealed class RecordFiling : EntityAction<Campaign, RecordFiling.Request
 
     public override Task<bool> IsOffered(Campaign entity, UnitOfWork work) => Task.FromResult(entity.Approval is not null);
 
-    public override Task<Refusal?> Guard(Campaign entity, UnitOfWork work) => Task.FromResult(entity.Unapproved());
+    public override Task<Refusal?> Guard(Campaign entity, UnitOfWork work) => Task.FromResult(entity.CheckApproved());
 
     public override Task<Refusal?> Execute(Campaign entity, Request request, UnitOfWork work)
     {
         if (request.On < entity.Approval!.On)
             return Task.FromResult<Refusal?>(Refusal.OfField("campaign-days", "on", "备案日期不能早于批准日期。"));
-        var (was, now) = (entity.Filing, entity.Filing = new(UserInput.Line(request.With), request.On));
-        work.AddHistory($"{(was is null ? "" : "更正为")}{BeijingTime.InChinese(now.On)}向{now.With}备案");
+        var (previous, now) = (entity.Filing, entity.Filing = new(UserInput.Line(request.With), request.On));
+        work.AddHistory($"{(previous is null ? "" : "更正为")}{BeijingTime.InChinese(now.On)}向{now.With}备案");
         return Task.FromResult<Refusal?>(null);
     }
 }
@@ -83,7 +83,7 @@ internal sealed class PublishCampaign : EntityAction<Campaign, PublishCampaign.R
 
     public override Task<bool> IsOffered(Campaign entity, UnitOfWork work) => Task.FromResult(entity.Approval is not null);
 
-    public override Task<Refusal?> Guard(Campaign entity, UnitOfWork work) => Task.FromResult(entity.Unapproved());
+    public override Task<Refusal?> Guard(Campaign entity, UnitOfWork work) => Task.FromResult(entity.CheckApproved());
 
     public override Task<Refusal?> Execute(Campaign entity, Request request, UnitOfWork work)
     {

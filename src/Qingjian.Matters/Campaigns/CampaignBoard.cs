@@ -64,11 +64,11 @@ internal static class CampaignBoard
 
     public static async Task<Outcome<Board>> Handle([ById<MattersDb>] Campaign campaign, MattersDb db, ExamRings rings, CancellationToken ct)
     {
-        var sites = await rings.Sites(campaign.Id, ct);
+        var sites = await rings.LoadSites(campaign.Id, ct);
         var points = await db.Set<CampaignPoint>().AsNoTracking().Where(each => each.CampaignId == campaign.Id).OrderBy(each => each.Id).ToListAsync(ct);
         var spots = points.ConvertAll(point =>
         {
-            var ring = ExamSite.Around(sites, point.Longitude, point.Latitude);
+            var ring = ExamSite.FindNearest(sites, point.Longitude, point.Latitude);
             DateOnly? on = point is { State: PointState.Clean or PointState.Found, VisitedAt: { } at } ? BeijingTime.DayOf(at) : null;
             return new Spot(ListCampaigns.View(point), point.Version, ring?.Site.Id, ring?.Metres, on, point.PledgedOn);
         });
@@ -77,7 +77,7 @@ internal static class CampaignBoard
             .Where(each => each.CampaignId == campaign.Id && each.State != ProblemState.Withdrawn)
             .OrderBy(each => each.Id)
             .ToListAsync(ct);
-        var rechecks = db.Caller.May(Permission.ReadClues) ? await RecheckProblem.Latest(db, campaign.Id, ct) : [];
+        var rechecks = db.Caller.May(Permission.ReadClues) ? await RecheckProblem.LoadLatest(db, campaign.Id, ct) : [];
         return new Board(
                 sites.ConvertAll(s => new Ring(
                     s.Id,
@@ -92,22 +92,22 @@ internal static class CampaignBoard
                     s.IsQuietAt(db.Now)
                 )),
                 spots,
-                problems.ConvertAll(problem => Of(problem, spots, sites, rechecks.GetValueOrDefault(problem.Id))),
-                sites.Count > 0 && db.Caller.May(Permission.ReadClues) ? await Complaints(campaign, sites, spots, db, ct) : null
+                problems.ConvertAll(problem => ToFinding(problem, spots, sites, rechecks.GetValueOrDefault(problem.Id))),
+                sites.Count > 0 && db.Caller.May(Permission.ReadClues) ? await ListComplaints(campaign, sites, spots, db, ct) : null
             );
     }
 
-    private static Finding Of(Problem it, List<Spot> spots, List<ExamSite> sites, RecheckProblem.Recheck? recheck)
+    private static Finding ToFinding(Problem it, List<Spot> spots, List<ExamSite> sites, RecheckProblem.Recheck? recheck)
     {
         var spot = spots.Find(each => each.Point.ProblemId == it.Id || (it.TaskId is not null && each.Point.TaskId == it.TaskId));
         var quiet = sites.Find(site => site.Id == spot?.SiteId)?.IsQuietAt(it.ListedAt) == true;
-        return new(it.Id, it.Version, spot?.Point.Id, it.Target, it.Matter, it.State, it.Owner, it.MendBy, it.HandedTo, it.Proposal(), quiet, recheck);
+        return new(it.Id, it.Version, spot?.Point.Id, it.Target, it.Matter, it.State, it.Owner, it.MendBy, it.HandedTo, it.GetProposedStep(), quiet, recheck);
     }
 
-    private static async Task<List<RingComplaint>> Complaints(Campaign campaign, List<ExamSite> sites, List<Spot> spots, MattersDb db, CancellationToken ct)
+    private static async Task<List<RingComplaint>> ListComplaints(Campaign campaign, List<ExamSite> sites, List<Spot> spots, MattersDb db, CancellationToken ct)
     {
         var (first, last) = (BeijingTime.StartOf(campaign.From), BeijingTime.EndOf(campaign.Until));
-        var within = spots
+        var siteByEnterprise = spots
             .Where(spot => spot is { SiteId: not null, Point.EnterpriseId: not null })
             .ToLookup(spot => spot.Point.EnterpriseId, spot => spot.SiteId);
         var clues = await db
@@ -124,7 +124,7 @@ internal static class CampaignBoard
         return
         [
             .. from clue in clues
-            let site = within[clue.EnterpriseId].FirstOrDefault() ?? ExamSite.Around(sites, clue.Longitude, clue.Latitude)?.Site.Id
+            let site = siteByEnterprise[clue.EnterpriseId].FirstOrDefault() ?? ExamSite.FindNearest(sites, clue.Longitude, clue.Latitude)?.Site.Id
             where site is not null
             select new RingComplaint(clue.Id, clue.Number, clue.Target, clue.State, site!, clue.RegisteredAt, arrivals.GetValueOrDefault(clue.TaskId ?? "")),
         ];

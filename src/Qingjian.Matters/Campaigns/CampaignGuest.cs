@@ -28,19 +28,19 @@ internal sealed class InviteGuest(MattersDb db, IPostHolders holders) : EntityAc
     ) : IRequest;
 
     /// <summary>The guest officers whose post's area lies within the area of the campaign, or contains it.</summary>
-    public async Task<List<PostHolder>> Offered(Campaign campaign, CancellationToken ct) =>
+    public async Task<List<PostHolder>> ListInvitable(Campaign campaign, CancellationToken ct) =>
         [
-            .. (await holders.Expected(Role.GuestOfficer, ct))
-                .Where(one => Holds(one.Division, campaign.Division) || Holds(campaign.Division, one.Division))
+            .. (await holders.ListRoleHolders(Role.GuestOfficer, ct))
+                .Where(one => IsWithinArea(one.Division, campaign.Division) || IsWithinArea(campaign.Division, one.Division))
                 .DistinctBy(one => one.PersonId),
         ];
 
     public override async Task<Refusal?> Execute(Campaign entity, Request request, UnitOfWork work)
     {
-        var (group, certificate) = (UserInput.Optional(request.Group), UserInput.Narrow(request.Certificate));
-        if (entity.Lacks(group, "group") is { } lacking)
-            return lacking;
-        if ((await Offered(entity, work.Cancellation)).Find(one => one.PersonId == request.PersonId) is not { } person)
+        var (group, certificate) = (UserInput.Optional(request.Group), UserInput.ToHalfWidth(request.Certificate));
+        if (entity.CheckGroup(group, "group") is { } groupRefusal)
+            return groupRefusal;
+        if ((await ListInvitable(entity, work.Cancellation)).Find(one => one.PersonId == request.PersonId) is not { } person)
             return Refusal.OfField("guest-unknown", "personId", "请从列表中选择。还没有账号的，请安全管理员开设“外地参加人员”账号。");
         var guest = await db.Set<CampaignGuest>().SingleOrDefaultAsync(one => one.CampaignId == entity.Id && one.PersonId == person.PersonId, work.Cancellation);
         if (guest is null)
@@ -60,7 +60,7 @@ internal sealed class InviteGuest(MattersDb db, IPostHolders holders) : EntityAc
         return null;
     }
 
-    private static bool Holds(string area, string division) => division.StartsWith(DivisionScope.Prefix(area), StringComparison.Ordinal);
+    private static bool IsWithinArea(string area, string division) => division.StartsWith(DivisionScope.Prefix(area), StringComparison.Ordinal);
 }
 
 /// <summary>取消邀请: he sees nothing of the campaign any more. What he has entered stays.</summary>

@@ -61,7 +61,7 @@ internal sealed class CampaignPoint : IStateful<PointState>, ITellsOfTask, IWith
     public PointState State { get; set; }
     public long Version { get; set; }
 
-    public string? TaskTold() => State == PointState.Inspecting ? TaskId : null;
+    public string? RevealedTaskId() => State == PointState.Inspecting ? TaskId : null;
 
     public InboxSummary DescribeForInbox() => new("campaign-point", "点位", Name, "", State.InChinese(), $"/campaigns/{CampaignId}", []) { EnterpriseId = EnterpriseId };
 }

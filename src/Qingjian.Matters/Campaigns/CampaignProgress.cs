@@ -19,7 +19,7 @@ internal sealed class CampaignProgress(MattersDb db, IDivisions divisions)
     public static void Map(RouteGroupBuilder campaigns)
     {
         campaigns
-            .MapGet("/totals", async (CampaignProgress progress, CancellationToken ct) => TypedResults.Ok(await progress.All(ct)))
+            .MapGet("/totals", async (CampaignProgress progress, CancellationToken ct) => TypedResults.Ok(await progress.LoadAllTotals(ct)))
             .Requires(Permission.ReadCases)
             .WithSummary("各专项行动的合计");
         campaigns
@@ -27,35 +27,35 @@ internal sealed class CampaignProgress(MattersDb db, IDivisions divisions)
                 "/{id}/progress",
                 async Task<Outcome<Progress>> (string id, MattersDb db, CampaignProgress progress, CancellationToken ct) =>
                     await db.Set<Campaign>().AnyAsync(each => each.Id == id, ct)
-                        ? await progress.Of(id, null, null, ct)
+                        ? await progress.LoadProgress(id, null, null, ct)
                         : Refusal.NotFound
             )
             .Requires(Permission.ReadCases)
             .WithSummary("专项行动的每日统计");
     }
 
-    private async Task<List<Totals>> All(CancellationToken ct)
+    private async Task<List<Totals>> LoadAllTotals(CancellationToken ct)
     {
         var points = await db.Set<CampaignPoint>()
             .EvenWithheld()
             .Where(each => each.State != PointState.Removed && each.State != PointState.Discovered)
             .GroupBy(each => each.CampaignId)
-            .Select(of => new
+            .Select(grouped => new
             {
-                of.Key,
-                Points = of.Count(),
-                Done = of.Count(each => each.State == PointState.Clean || each.State == PointState.Found),
-                Found = of.Count(each => each.State == PointState.Found),
+                grouped.Key,
+                Points = grouped.Count(),
+                Done = grouped.Count(each => each.State == PointState.Clean || each.State == PointState.Found),
+                Found = grouped.Count(each => each.State == PointState.Found),
             })
             .ToListAsync(ct);
         var problems = await db.Set<Problem>()
             .Where(each => each.CampaignId != null && each.State != ProblemState.Withdrawn)
             .GroupBy(each => each.CampaignId!)
-            .Select(of => new
+            .Select(grouped => new
             {
-                of.Key,
-                Count = of.Count(),
-                Mended = of.Count(each => each.State == ProblemState.Closed),
+                grouped.Key,
+                Count = grouped.Count(),
+                Mended = grouped.Count(each => each.State == ProblemState.Closed),
             })
             .ToDictionaryAsync(each => each.Key, ct);
         return points.ConvertAll(each => new Totals(
@@ -69,7 +69,7 @@ internal sealed class CampaignProgress(MattersDb db, IDivisions divisions)
     }
 
     /// <summary>The figures of one campaign. Given two Beijing days, only the visits between them count.</summary>
-    public async Task<Progress> Of(string id, DateOnly? from, DateOnly? until, CancellationToken ct)
+    public async Task<Progress> LoadProgress(string id, DateOnly? from, DateOnly? until, CancellationToken ct)
     {
         var points = await db.Set<CampaignPoint>()
             .EvenWithheld()
@@ -91,8 +91,8 @@ internal sealed class CampaignProgress(MattersDb db, IDivisions divisions)
             (
                 County: divisions.Find(each.Division[..Math.Min(6, each.Division.Length)])?.Name ?? each.Division,
                 Group: each.Group ?? "未分组",
-                Found: each.State == PointState.Found && Within(each.VisitedAt),
-                Done: each.State is PointState.Found or PointState.Clean && Within(each.VisitedAt),
+                Found: each.State == PointState.Found && IsInPeriod(each.VisitedAt),
+                Done: each.State is PointState.Found or PointState.Clean && IsInPeriod(each.VisitedAt),
                 On: each.VisitedAt is { } at ? BeijingTime.DayOf(at) : (DateOnly?)null
             )
         );
@@ -108,20 +108,20 @@ internal sealed class CampaignProgress(MattersDb db, IDivisions divisions)
             [
                 .. rows.Where(each => each.Done)
                     .GroupBy(each => each.On!.Value)
-                    .OrderBy(of => of.Key)
-                    .Select(of => new Day(of.Key, of.Count(), of.Count(each => each.Found))),
+                    .OrderBy(grouped => grouped.Key)
+                    .Select(grouped => new Day(grouped.Key, grouped.Count(), grouped.Count(each => each.Found))),
             ],
-            Parts(rows.Select(each => (each.County, each.Done, each.Found))),
-            Parts(rows.Select(each => (each.Group, each.Done, each.Found)))
+            CountByName(rows.Select(each => (each.County, each.Done, each.Found))),
+            CountByName(rows.Select(each => (each.Group, each.Done, each.Found)))
         );
 
-        bool Within(DateTimeOffset? at) => from is null || (at is { } moment && BeijingTime.DayOf(moment) is var day && day >= from && day <= until);
+        bool IsInPeriod(DateTimeOffset? at) => from is null || (at is { } moment && BeijingTime.DayOf(moment) is var day && day >= from && day <= until);
     }
 
-    private static IReadOnlyList<Part> Parts(IEnumerable<(string Name, bool Done, bool Found)> rows) =>
+    private static IReadOnlyList<Part> CountByName(IEnumerable<(string Name, bool Done, bool Found)> rows) =>
         [
             .. rows.GroupBy(each => each.Name)
-                .OrderBy(of => of.Key, StringComparer.Ordinal)
-                .Select(of => new Part(of.Key, of.Count(), of.Count(each => each.Done), of.Count(each => each.Found))),
+                .OrderBy(grouped => grouped.Key, StringComparer.Ordinal)
+                .Select(grouped => new Part(grouped.Key, grouped.Count(), grouped.Count(each => each.Done), grouped.Count(each => each.Found))),
         ];
 }

@@ -10,17 +10,17 @@ internal static class CampaignStateMachine
         .UserAction<RecordApproval, RecordApproval.Request>("approve", "登记批准", Permission.DispatchTasks, From(Enum.GetValues<CampaignState>()))
         .UserAction<RecordFiling, RecordFiling.Request>("file", "登记备案", Permission.DispatchTasks, From(Enum.GetValues<CampaignState>()))
         .UserAction<PublishCampaign, PublishCampaign.Request>("publish", "向社会公布", Permission.Publish, From(Enum.GetValues<CampaignState>()))
-        .Singly("每次行动公布的内容不同，请逐个公布。")
+        .OneAtATime("每次行动公布的内容不同，请逐个公布。")
         .UserAction<UnpublishCampaign, ReasonRequest>("unpublish", "撤下公布", Permission.Publish, From(Enum.GetValues<CampaignState>()))
         .UserAction<InviteGuest, InviteGuest.Request>("invite", "邀请外地人员", Permission.DispatchTasks, From(CampaignState.Preparing, CampaignState.Running))
-        .Singly("每次行动有自己的分组，请逐个邀请。")
+        .OneAtATime("每次行动有自己的分组，请逐个邀请。")
         .UserAction<EndGuest, EndGuest.Request>("end-guest", "取消邀请", Permission.DispatchTasks, From(CampaignState.Preparing, CampaignState.Running))
-        .Singly("每次行动有自己的外地人员，请逐个取消。")
+        .OneAtATime("每次行动有自己的外地人员，请逐个取消。")
         .UserAction<ChangeGroups, ChangeGroups.Request>("group", "编组", Permission.DispatchTasks, From(CampaignState.Preparing, CampaignState.Running))
         .UserAction<AddSites, AddSites.Request>("sites", "添加考点", Permission.DispatchTasks, From(CampaignState.Preparing, CampaignState.Running))
-        .Singly("每次行动有自己的考点，请逐个添加。")
+        .OneAtATime("每次行动有自己的考点，请逐个添加。")
         .UserAction<SharePoints, SharePoints.Request>("share", "调整点位分组", Permission.DispatchTasks, From(CampaignState.Preparing, CampaignState.Running))
-        .Singly("每次行动有自己的分组，请逐个调整。")
+        .OneAtATime("每次行动有自己的分组，请逐个调整。")
         .UserAction<IssueBulletin, IssueBulletin.Request>("bulletin", "编发通报", Permission.DispatchTasks, From(CampaignState.Running, CampaignState.Ended))
         .UserAction<EndCampaign, EndCampaign.Request>("end", "结束", Permission.DispatchTasks, From(CampaignState.Running).To(CampaignState.Ended));
 
@@ -56,8 +56,8 @@ internal static class CampaignStateMachine
             From(PointState.Waiting, PointState.Inspecting, PointState.Missed, PointState.Clean, PointState.Found)
         )
         .SystemAction<LeaveRing, EmptyRequest>("leave-ring", "不在禁噪范围内", From(PointState.Waiting).To(PointState.Removed))
-        .SystemAction<MissPoint, MissPoint.For>("miss", "没有检查", From(PointState.Waiting).To(PointState.Missed))
-        .SystemAction<DropPoint, DropPoint.Why>("drop", "自动移除", From(PointState.Waiting).To(PointState.Removed))
+        .SystemAction<MissPoint, MissPoint.ReasonInput>("miss", "没有检查", From(PointState.Waiting).To(PointState.Missed))
+        .SystemAction<DropPoint, DropPoint.ReasonInput>("drop", "自动移除", From(PointState.Waiting).To(PointState.Removed))
         .SystemAction<EndPoint, Visit>("inspected", "检查结果", From(PointState.Inspecting).To(PointState.Clean).Or(PointState.Found));
 
     public static readonly StateMachine<ExamSite, ExamSiteState> Sites = new StateMachine<ExamSite, ExamSiteState>("exam-site", "考点", topic: "campaigns")

@@ -64,7 +64,7 @@ internal static class CampaignsModule
         CampaignProgress.Map(campaigns);
         campaigns.MapGet("/{id}/board", CampaignBoard.Handle).Requires(Permission.ReadCases).WithSummary("专项行动的考点、点位和问题");
         campaigns.MapGet("/{id}/plan", ReadCampaignPlan.Handle).Requires(Permission.ReadCases).WithSummary("专项行动的批准、备案、公布和外地人员");
-        app.MapGroup("/api/public/campaigns").WithTags("public").MapGet("/", ReadCampaignPlan.Public).Open().WithSummary("列出公布的专项检查");
+        app.MapGroup("/api/public/campaigns").WithTags("public").MapGet("/", ReadCampaignPlan.ListPublic).Open().WithSummary("列出公布的专项检查");
         GuestPoints.Map(app);
         campaigns.MapPost("/{id}/rechecks", RecheckProblem.Handle).Requires(Permission.DispatchTasks).WithSummary("派人复查专项行动发现的问题");
         campaigns.MapWorkflow(CampaignStateMachine.Table, ListCampaigns.Definition);

@@ -11,8 +11,8 @@ internal sealed class ChangeGroups(IOfficers officers, IUnits units) : EntityAct
         [FormField("参加的外部门", MaxLength = 500, Optional = true, Picker = Picker.Units)] string? Partners = null
     ) : IRequest;
 
-    private static readonly Rule<string?> Members = new("campaign-member", "成员都在人员名录里", "", stranger =>
-        stranger is null ? null : $"人员名录里没有“{stranger}”，请从列表中选择；外单位的，选在“参加的外部门”里。"
+    private static readonly Rule<string?> MembersKnown = new("campaign-member", "成员都在人员名录里", "", unknownMember =>
+        unknownMember is null ? null : $"人员名录里没有“{unknownMember}”，请从列表中选择；外单位的，选在“参加的外部门”里。"
     )
     {
         Field = "members",
@@ -20,34 +20,34 @@ internal sealed class ChangeGroups(IOfficers officers, IUnits units) : EntityAct
 
     public override async Task<Refusal?> Execute(Campaign entity, Request request, UnitOfWork work)
     {
-        if (await work.Check([Members], await Stranger(entity, request.Members, work.Cancellation)) is { } stranger)
-            return stranger;
-        var book = await units.Book(work.Cancellation);
+        if (await work.Check([MembersKnown], await FindUnknownMember(entity, request.Members, work.Cancellation)) is { } unknownMember)
+            return unknownMember;
+        var book = await units.LoadBook(work.Cancellation);
         if (
-            Names(request.Partners).Select(partner => book.Unknown("partners", partner, entity.Division, work)).FirstOrDefault(why => why is not null) is { } unknown
+            SplitNames(request.Partners).Select(partner => book.CheckKnown("partners", partner, entity.Division, work)).FirstOrDefault(why => why is not null) is { } unknown
         )
             return unknown;
         var name = request.Name.Trim();
-        var before = entity.Groups.FirstOrDefault(group => group.Name == name);
-        var group = new CampaignGroup(name, UserInput.Text(request.Duty) is { Length: > 0 } duty ? duty : before?.Duty ?? "", request.Members.Trim())
+        var existingGroup = entity.Groups.FirstOrDefault(group => group.Name == name);
+        var group = new CampaignGroup(name, UserInput.Text(request.Duty) is { Length: > 0 } duty ? duty : existingGroup?.Duty ?? "", request.Members.Trim())
         {
             Partners = UserInput.Text(request.Partners) is { Length: > 0 } partners ? partners : null,
         };
-        entity.Groups = before is null ? [.. entity.Groups, group] : [.. entity.Groups.Select(each => each == before ? group : each)];
+        entity.Groups = existingGroup is null ? [.. entity.Groups, group] : [.. entity.Groups.Select(each => each == existingGroup ? group : each)];
         work.AddHistory($"{name}：{group.Members}{(group.Partners is null ? "" : $"；{group.Partners}")}");
         return null;
     }
 
-    private async Task<string?> Stranger(Campaign entity, string members, CancellationToken ct)
+    private async Task<string?> FindUnknownMember(Campaign entity, string members, CancellationToken ct)
     {
-        var known = (await officers.Colleagues(entity.Division, ct))
+        var known = (await officers.ListColleagues(entity.Division, ct))
             .SelectMany(each => new[] { each.Name, $"{each.Name}（{each.Organisation.ShortName}）" })
             .Select(UserInput.NameKey)
             .ToHashSet();
-        return Array.Find(Names(members), member => !known.Contains(UserInput.NameKey(member)));
+        return Array.Find(SplitNames(members), member => !known.Contains(UserInput.NameKey(member)));
     }
 
-    private static string[] Names(string? text) =>
+    private static string[] SplitNames(string? text) =>
         (text ?? "").Split(['、', '，', ','], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
 }
 
@@ -57,7 +57,7 @@ internal sealed class SharePoints(MattersDb db) : EntityAction<Campaign, SharePo
     internal sealed record Request(
         long Version,
         [FormField("调入的检查组", MaxLength = 30)] string To,
-        [FormField("点位数", Min = 1, Max = AddPoints.Max)] int Count,
+        [FormField("点位数", Min = 1, Max = AddPoints.MaxPoints)] int Count,
         [FormField("调出的检查组", MaxLength = 30, Optional = true, Hint = "不选为还没有分组的点位")] string? From = null
     ) : IRequest;
 
@@ -66,8 +66,8 @@ internal sealed class SharePoints(MattersDb db) : EntityAction<Campaign, SharePo
     public override async Task<Refusal?> Execute(Campaign entity, Request request, UnitOfWork work)
     {
         var (from, to) = (UserInput.Text(request.From) is { Length: > 0 } named ? named : null, request.To.Trim());
-        if ((entity.Lacks(from, "from") ?? entity.Lacks(to, "to")) is { } lacking)
-            return lacking;
+        if ((entity.CheckGroup(from, "from") ?? entity.CheckGroup(to, "to")) is { } groupRefusal)
+            return groupRefusal;
         var points = await db.Set<CampaignPoint>()
             .Where(each => each.CampaignId == entity.Id && each.State == PointState.Waiting && each.Group == from)
             .OrderBy(each => each.Near ?? "")
@@ -93,8 +93,8 @@ internal sealed class RegroupPoint(MattersDb db) : EntityAction<CampaignPoint, R
     {
         if (await db.FindAsync<Campaign>([entity.CampaignId], work.Cancellation) is not { State: not CampaignState.Ended } campaign)
             return Refusal.Of("campaign-ended", "行动已经结束，不能再改分组。");
-        if (campaign.Lacks(request.Group.Trim(), "group") is { } lacking)
-            return lacking;
+        if (campaign.CheckGroup(request.Group.Trim(), "group") is { } groupRefusal)
+            return groupRefusal;
         work.AddHistory($"由{entity.Group ?? "未分组"}改分给{request.Group.Trim()}");
         entity.Group = request.Group.Trim();
         return null;

@@ -47,20 +47,20 @@ internal static class CorrectCampaign
     public static async Task<Refusal?> FollowSite(CorrectionContext<ExamSite> correction)
     {
         var (site, rings) = (correction.Entity, correction.Get<ExamRings>());
-        if (AddSites.Reversed(site.BeginsAt, site.EndsAt) is { } reversed)
+        if (AddSites.CheckTimeOrder(site.BeginsAt, site.EndsAt) is { } reversed)
             return reversed;
         if (!QuietTimes.Read(site.QuietHours).Try(out var hours, out var why))
             return why;
         if (AddPoints.DivisionAt(site.Longitude, site.Latitude, correction.Work.Caller, correction.Get<IDivisions>()) is not { } division)
-            return Refusal.Of("campaign-place", AddPoints.Outside);
-        if ((await rings.Sites(site.CampaignId, correction.Work.Cancellation)).Exists(other => other.Id != site.Id && UserInput.NameKey(other.Name) == UserInput.NameKey(site.Name)))
+            return Refusal.Of("campaign-place", AddPoints.OutsideMessage);
+        if ((await rings.LoadSites(site.CampaignId, correction.Work.Cancellation)).Exists(other => other.Id != site.Id && UserInput.NameKey(other.Name) == UserInput.NameKey(site.Name)))
             return Refusal.Of("campaign-places", $"已经有考点“{site.Name}”；同名的请加上区县或者校区。");
         (site.QuietHours, site.Division) = (hours, division);
         if (!correction.Changed(nameof(ExamSite.Name), nameof(ExamSite.Longitude), nameof(ExamSite.Latitude), nameof(ExamSite.Radius)))
             return null;
         correction.NoteConsequence("点位", "新进入圈内的单位列为点位，不在任何圈内的待查点位移除");
         correction.NoteUnchanged("已经检查的点位", "结果和问题不变");
-        return await rings.Follow(site, correction.Was(s => s.Name), correction.Work);
+        return await rings.UpdatePoints(site, correction.Was(s => s.Name), correction.Work);
     }
 }
 
@@ -70,7 +70,7 @@ internal sealed class DropSite(ExamRings rings) : EntityAction<ExamSite, ReasonR
     public override Task<Refusal?> Execute(ExamSite entity, ReasonRequest request, UnitOfWork work)
     {
         entity.State = ExamSiteState.Withdrawn;
-        return rings.Follow(entity, entity.Name, work);
+        return rings.UpdatePoints(entity, entity.Name, work);
     }
 }
 
@@ -80,19 +80,19 @@ internal sealed class ReopenPoint(MattersDb db) : EntityAction<CampaignPoint, Re
     public override async Task<Refusal?> Guard(CampaignPoint entity, UnitOfWork work) =>
         entity.TaskId is not null ? Refusal.Of("point-inspected", "这个结果来自检查笔录，请在任务中办理。")
         : (await db.FindAsync<Campaign>([entity.CampaignId], work.Cancellation))?.State != CampaignState.Running ? Refusal.Of("campaign-not-running", "行动已经结束。")
-        : await ProblemOf(entity, work.Cancellation) is { State: not ProblemState.Listed } problem
+        : await FindProblem(entity, work.Cancellation) is { State: not ProblemState.Listed } problem
             ? Refusal.Of("point-problem", $"问题{problem.Number}已经交办，请先在它的页面撤回。")
         : null;
 
     public override async Task<Refusal?> Execute(CampaignPoint entity, ReasonRequest request, UnitOfWork work)
     {
-        if (await ProblemOf(entity, work.Cancellation) is { } problem && await work.RunAction<Problem, DropProblem, ReasonRequest>(problem, request) is { } refused)
+        if (await FindProblem(entity, work.Cancellation) is { } problem && await work.RunAction<Problem, DropProblem, ReasonRequest>(problem, request) is { } refused)
             return refused;
         work.AddHistory($"撤回结果：{entity.State.InChinese()}{(entity.Note is null ? "" : $"，{entity.Note}")}");
         (entity.Note, entity.VisitedBy, entity.VisitedAt, entity.ProblemId, entity.FileIds) = (null, null, null, null, []);
         return null;
     }
 
-    private Task<Problem?> ProblemOf(CampaignPoint point, CancellationToken ct) =>
+    private Task<Problem?> FindProblem(CampaignPoint point, CancellationToken ct) =>
         db.Set<Problem>().FirstOrDefaultAsync(each => each.Id == point.ProblemId && each.State != ProblemState.Withdrawn, ct);
 }

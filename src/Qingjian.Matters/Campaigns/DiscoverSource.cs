@@ -39,7 +39,7 @@ internal sealed class DiscoverSource(MattersDb db, ISources sources, IDivisions 
     public override async Task<Refusal?> Execute(CampaignPoint entity, Request request, UnitOfWork work)
     {
         if (
-            divisions.AtOrIn(request.Longitude, request.Latitude, work.Caller.DivisionCode) is not { } division
+            divisions.LocateOrAssume(request.Longitude, request.Latitude, work.Caller.DivisionCode) is not { } division
             || !division.StartsWith(work.Caller.Division, StringComparison.Ordinal)
         )
             return Refusal.OfField("survey-place", "longitude", "位置不在管辖范围内，请核对经度和纬度是否填反。");
@@ -49,8 +49,8 @@ internal sealed class DiscoverSource(MattersDb db, ISources sources, IDivisions 
         )
             return Refusal.OfField("survey-photos", "fileIds", "请上传现场的照片，不要用其他文件。");
         var (name, key) = (UserInput.Line(request.Name), UserInput.NameKey(request.Name));
-        var found = await db.Set<CampaignPoint>().Where(each => each.State == PointState.Discovered).Select(each => each.Name).ToListAsync(work.Cancellation);
-        if ((await sources.AllEnterprises(work.Cancellation)).Select(each => each.Name).Concat(found).Any(known => UserInput.NameKey(known) == key))
+        var discoveredNames = await db.Set<CampaignPoint>().Where(each => each.State == PointState.Discovered).Select(each => each.Name).ToListAsync(work.Cancellation);
+        if ((await sources.AllEnterprises(work.Cancellation)).Select(each => each.Name).Concat(discoveredNames).Any(known => UserInput.NameKey(known) == key))
             return Refusal.OfField("survey-known", "name", $"“{name}”已经有档案；确是另一处的，请在名称里写明位置。");
         var owner = $"责任主体：{(UserInput.Text(request.Owner) is { Length: > 0 } named ? named : "待查")}";
         var point = new CampaignPoint

@@ -16,14 +16,14 @@ internal sealed class DropDoubledPoints(MattersDb db, Workflow<CampaignPoint> wo
             .GroupBy(each => each.CampaignId)
             .SelectMany(same => same.OrderBy(each => each.State == PointState.Waiting).Skip(1))
             .Where(each => each.State == PointState.Waiting);
-        await workflow.RunOnEach<DropPoint, DropPoint.Why>(doubled.Select(each => each.Id), _ => new("档案合并后重复列入"), ct);
+        await workflow.RunOnEach<DropPoint, DropPoint.ReasonInput>(doubled.Select(each => each.Id), _ => new("档案合并后重复列入"), ct);
     }
 }
 
 /// <summary>Removes a point because another point covers the same enterprise.</summary>
-internal sealed class DropPoint : EntityAction<CampaignPoint, DropPoint.Why>
+internal sealed class DropPoint : EntityAction<CampaignPoint, DropPoint.ReasonInput>
 {
-    internal sealed record Why(string Reason) : IHasReason;
+    internal sealed record ReasonInput(string Reason) : IHasReason;
 
-    public override Task<Refusal?> Execute(CampaignPoint entity, Why request, UnitOfWork work) => Task.FromResult<Refusal?>(null);
+    public override Task<Refusal?> Execute(CampaignPoint entity, ReasonInput request, UnitOfWork work) => Task.FromResult<Refusal?>(null);
 }

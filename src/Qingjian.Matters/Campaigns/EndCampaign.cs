@@ -12,11 +12,11 @@ internal sealed class EndCampaign(MattersDb db) : EntityAction<Campaign, EndCamp
     public override async Task<Refusal?> Execute(Campaign entity, Request request, UnitOfWork work)
     {
         var waiting = await db.Set<CampaignPoint>().Where(each => each.CampaignId == entity.Id && each.State == PointState.Waiting).ToListAsync(work.Cancellation);
-        var why = UserInput.Text(request.Unvisited);
-        if (waiting.Count > 0 && why.Length == 0)
+        var unvisitedReason = UserInput.Text(request.Unvisited);
+        if (waiting.Count > 0 && unvisitedReason.Length == 0)
             return Refusal.OfField("campaign-unvisited", "unvisited", $"还有{waiting.Count}个点位没有查，请写明原因。");
         foreach (var point in waiting)
-            if (await work.RunAction<CampaignPoint, MissPoint, MissPoint.For>(point, new(why)) is { } refused)
+            if (await work.RunAction<CampaignPoint, MissPoint, MissPoint.ReasonInput>(point, new(unvisitedReason)) is { } refused)
                 return refused;
         entity.Summary = request.Summary.Trim();
         return null;
@@ -24,11 +24,11 @@ internal sealed class EndCampaign(MattersDb db) : EntityAction<Campaign, EndCamp
 }
 
 /// <summary>Marks a point as missed because the campaign ended before it was visited.</summary>
-internal sealed class MissPoint : EntityAction<CampaignPoint, MissPoint.For>
+internal sealed class MissPoint : EntityAction<CampaignPoint, MissPoint.ReasonInput>
 {
-    internal sealed record For(string Reason);
+    internal sealed record ReasonInput(string Reason);
 
-    public override Task<Refusal?> Execute(CampaignPoint entity, For request, UnitOfWork work)
+    public override Task<Refusal?> Execute(CampaignPoint entity, ReasonInput request, UnitOfWork work)
     {
         entity.Note = request.Reason;
         return Task.FromResult<Refusal?>(null);

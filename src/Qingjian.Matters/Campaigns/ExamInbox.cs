@@ -26,7 +26,7 @@ internal sealed class ExamInbox(MattersDb db) : IInboxSource
                 .Where(point => point.CampaignId == campaign.Id)
                 .Where(point => point.State == PointState.Waiting || point.State == PointState.Inspecting || point.State == PointState.Missed)
                 .ToListAsync(ct);
-            var dues = waiting.Select(point => ExamSite.Around(sites, point.Longitude, point.Latitude)?.Site.BeginsAt).OfType<DateTimeOffset>().ToList();
+            var dues = waiting.Select(point => ExamSite.FindNearest(sites, point.Longitude, point.Latitude)?.Site.BeginsAt).OfType<DateTimeOffset>().ToList();
             if (dues.Count > 0)
                 rows.Add(
                     new(

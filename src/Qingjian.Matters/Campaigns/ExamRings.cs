@@ -5,7 +5,7 @@ namespace Qingjian.Matters.Campaigns;
 internal sealed class ExamRings(MattersDb db, ISources sources)
 {
     /// <summary>The sites in use, including those that the current action has added or changed.</summary>
-    public async Task<List<ExamSite>> Sites(string campaignId, CancellationToken ct)
+    public async Task<List<ExamSite>> LoadSites(string campaignId, CancellationToken ct)
     {
         await db.Set<ExamSite>().Where(each => each.CampaignId == campaignId).LoadAsync(ct);
         return [.. db.Set<ExamSite>().Local.Where(each => each.CampaignId == campaignId && each.State == ExamSiteState.InUse).OrderBy(each => each.Id)];
@@ -13,38 +13,38 @@ internal sealed class ExamRings(MattersDb db, ISources sources)
 
     /// <summary>Adds the enterprises within the rings that are not points yet. A point that a user removed stays removed.</summary>
     /// <returns>How many were added.</returns>
-    public async Task<Outcome<int>> Gather(Campaign campaign, IReadOnlyList<ExamSite> sites, string? group, UnitOfWork work)
+    public async Task<Outcome<int>> AddPointsInRings(Campaign campaign, IReadOnlyList<ExamSite> sites, string? group, UnitOfWork work)
     {
-        var there = await db.Set<CampaignPoint>()
+        var existingPoints = await db.Set<CampaignPoint>()
             .EvenWithheld()
             .AsNoTracking()
             .Where(each => each.CampaignId == campaign.Id && (each.State != PointState.Removed || each.Note != LeaveRing.Note))
             .ToListAsync(work.Cancellation);
-        var found = (await AddPoints.Operating(sources, work.Cancellation))
+        var found = (await AddPoints.ListOperating(sources, work.Cancellation))
             .Select(firm =>
-                ExamSite.Around(sites, firm.Longitude, firm.Latitude) is { } ring ? AddPoints.PointOf(firm, campaign.Id, ring.Site.Name, group) : null
+                ExamSite.FindNearest(sites, firm.Longitude, firm.Latitude) is { } ring ? AddPoints.PointOf(firm, campaign.Id, ring.Site.Name, group) : null
             )
             .OfType<CampaignPoint>();
-        var fresh = AddPoints.Fresh([.. found], there);
-        if (there.Count + fresh.Count > AddPoints.Max)
-            return Refusal.OfField("campaign-many", "radius", $"一次行动最多{AddPoints.Max}个点位，请缩小半径。");
-        foreach (var point in fresh)
+        var newPoints = AddPoints.SelectNew([.. found], existingPoints);
+        if (existingPoints.Count + newPoints.Count > AddPoints.MaxPoints)
+            return Refusal.OfField("campaign-many", "radius", $"一次行动最多{AddPoints.MaxPoints}个点位，请缩小半径。");
+        foreach (var point in newPoints)
             work.Create(point, "add", $"在{point.Near}周边，列入{campaign.Title}");
-        campaign.Guests = NameList.Of([.. NameList.In(campaign.Guests), .. fresh.Select(point => point.Division[..6])]);
-        return fresh.Count;
+        campaign.Guests = NameList.Of([.. NameList.Split(campaign.Guests), .. newPoints.Select(point => point.Division[..6])]);
+        return newPoints.Count;
     }
 
     /// <summary>Updates the points after a site has been moved, renamed or withdrawn.</summary>
-    /// <param name="name">The site's previous name.</param>
-    public async Task<Refusal?> Follow(ExamSite site, string name, UnitOfWork work)
+    /// <param name="oldName">The site's previous name.</param>
+    public async Task<Refusal?> UpdatePoints(ExamSite site, string oldName, UnitOfWork work)
     {
         if (await db.FindAsync<Campaign>([site.CampaignId], work.Cancellation) is not { State: not CampaignState.Ended } campaign)
             return null;
-        var sites = await Sites(site.CampaignId, work.Cancellation);
-        var points = await db.Set<CampaignPoint>().Where(each => each.CampaignId == site.CampaignId && each.Near == name).ToListAsync(work.Cancellation);
+        var sites = await LoadSites(site.CampaignId, work.Cancellation);
+        var points = await db.Set<CampaignPoint>().Where(each => each.CampaignId == site.CampaignId && each.Near == oldName).ToListAsync(work.Cancellation);
         foreach (var point in points)
         {
-            point.Near = ExamSite.Around(sites, point.Longitude, point.Latitude)?.Site.Name;
+            point.Near = ExamSite.FindNearest(sites, point.Longitude, point.Latitude)?.Site.Name;
             if (
                 point is { Near: null, State: PointState.Waiting }
                 && await work.RunAction<CampaignPoint, LeaveRing, EmptyRequest>(point, new(point.Version)) is { } refused
@@ -52,7 +52,7 @@ internal sealed class ExamRings(MattersDb db, ISources sources)
                 return refused;
         }
         var group = points.Select(point => point.Group).Distinct().ToList() is [var only] ? only : null;
-        return site.State != ExamSiteState.InUse || (await Gather(campaign, [site], group, work)).Try(out _, out var why) ? null : why;
+        return site.State != ExamSiteState.InUse || (await AddPointsInRings(campaign, [site], group, work)).Try(out _, out var why) ? null : why;
     }
 }
 

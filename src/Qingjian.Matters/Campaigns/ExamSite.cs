@@ -50,7 +50,7 @@ internal sealed class ExamSite : IStateful<ExamSiteState>, IWithdrawable
     public long Version { get; set; }
 
     /// <summary>The nearest site whose ring holds a place, and the metres to it; null when none does.</summary>
-    public static (ExamSite Site, int Metres)? Around(IEnumerable<ExamSite> sites, double? longitude, double? latitude) =>
+    public static (ExamSite Site, int Metres)? FindNearest(IEnumerable<ExamSite> sites, double? longitude, double? latitude) =>
         longitude is { } east && latitude is { } north
             ? sites
                 .Select(site => (Site: site, Metres: (int)Math.Round(new Coordinates(site.Longitude, site.Latitude).MetresTo(new(east, north)))))
@@ -66,7 +66,7 @@ internal sealed class ExamSite : IStateful<ExamSiteState>, IWithdrawable
         var time = TimeOnly.FromDateTime(BeijingTime.ClockOf(at));
         return at <= EndsAt
             && QuietTimes
-                .In(QuietHours)
+                .ParseSpans(QuietHours)
                 .Any(span => time.IsBetween(span.From, span.Until) && (span.Until < span.From || BeijingTime.DayOf(at) >= BeijingTime.DayOf(BeginsAt)));
     }
 
@@ -81,17 +81,17 @@ internal static partial class QuietTimes
     /// <summary>Validates the typed hours and returns them in a normalised form.</summary>
     public static Outcome<string> Read(string? typed)
     {
-        var spans = In(UserInput.Narrow(typed ?? ""));
-        if (spans.Count == 0 || Span().Replace(UserInput.Narrow(typed ?? ""), "").Any(char.IsLetterOrDigit) || spans.Exists(span => span.From == span.Until))
+        var spans = ParseSpans(UserInput.ToHalfWidth(typed ?? ""));
+        if (spans.Count == 0 || SpanPattern().Replace(UserInput.ToHalfWidth(typed ?? ""), "").Any(char.IsLetterOrDigit) || spans.Exists(span => span.From == span.Until))
             return Refusal.OfField("exam-hours", "quietHours", "禁噪时段请写成“22:00-06:00、08:30-11:30”这样。");
         return string.Join('、', spans.Select(span => string.Create(CultureInfo.InvariantCulture, $"{span.From:HH:mm}-{span.Until:HH:mm}")));
     }
 
-    public static List<(TimeOnly From, TimeOnly Until)> In(string hours) =>
-        [.. Span().Matches(hours).Select(span => (Time(span.Groups["from"].Value), Time(span.Groups["until"].Value)))];
+    public static List<(TimeOnly From, TimeOnly Until)> ParseSpans(string hours) =>
+        [.. SpanPattern().Matches(hours).Select(span => (ParseTime(span.Groups["from"].Value), ParseTime(span.Groups["until"].Value)))];
 
-    private static TimeOnly Time(string text) => text == "24:00" ? TimeOnly.MinValue : TimeOnly.ParseExact(text, "H:mm", CultureInfo.InvariantCulture);
+    private static TimeOnly ParseTime(string text) => text == "24:00" ? TimeOnly.MinValue : TimeOnly.ParseExact(text, "H:mm", CultureInfo.InvariantCulture);
 
     [GeneratedRegex(@"(?<![0-9])(?<from>(?:[01]?[0-9]|2[0-3]):[0-5][0-9])\s*[-~—–至到]+\s*(?:次日)?(?<until>(?:[01]?[0-9]|2[0-3]):[0-5][0-9]|24:00)")]
-    private static partial Regex Span();
+    private static partial Regex SpanPattern();
 }

@@ -25,15 +25,15 @@ internal static class GuestPoints
         string? Accompanied
     );
 
-    internal sealed record Joined(string Id, string Title, string Scheme, DateOnly From, DateOnly Until, string? Group, IReadOnlyList<Point> Points);
+    internal sealed record JoinedCampaign(string Id, string Title, string Scheme, DateOnly From, DateOnly Until, string? Group, IReadOnlyList<Point> Points);
 
-    internal sealed record Entered(string Id, PointState State);
+    internal sealed record PointStatus(string Id, PointState State);
 
     public static void Map(IEndpointRouteBuilder app)
     {
         var points = app.MapGroup("/api/guest-points").WithTags("campaigns");
         points.MapGet("/", Read).Requires(Permission.JoinCampaigns).WithSummary("外地参加人员今天参加的行动和点位");
-        points.MapWorkflow(CampaignStateMachine.Points, Permission.JoinCampaigns, (point, _) => Task.FromResult(new Entered(point.Id, point.State)));
+        points.MapWorkflow(CampaignStateMachine.Points, Permission.JoinCampaigns, (point, _) => Task.FromResult(new PointStatus(point.Id, point.State)));
         points.MapPost("/{id}/accompany", Accompany).Requires(Permission.JoinCampaigns).WithSummary("点位：登记协同情况");
     }
 
@@ -44,7 +44,7 @@ internal static class GuestPoints
         CancellationToken ct
     ) => (await workflow.RunForUser<AccompanyVisit, NoteOnTask.Request>(id, request, ct)).Try(out _, out var problem) ? null : problem;
 
-    private static async Task<Ok<List<Joined>>> Read(MattersDb db, ISources sources, CancellationToken ct)
+    private static async Task<Ok<List<JoinedCampaign>>> Read(MattersDb db, ISources sources, CancellationToken ct)
     {
         var (me, today) = (db.Caller.PersonId, db.Today);
         var joined = await (
@@ -61,13 +61,13 @@ internal static class GuestPoints
             .Where(point => point.State != PointState.Removed)
             .OrderBy(point => point.Name)
             .ToListAsync(ct);
-        var firms = await sources.Enterprises([.. points.Select(point => point.EnterpriseId).OfType<string>()], ct);
-        var visits = points.Select(point => point.TaskId).OfType<string>().ToList();
+        var firms = await sources.LoadEnterprises([.. points.Select(point => point.EnterpriseId).OfType<string>()], ct);
+        var taskIds = points.Select(point => point.TaskId).OfType<string>().ToList();
         var notes = (
-            await db.Tasks.AsNoTracking().Where(task => visits.Contains(task.Id)).Select(task => new { task.Id, task.Companions }).ToListAsync(ct)
+            await db.Tasks.AsNoTracking().Where(task => taskIds.Contains(task.Id)).Select(task => new { task.Id, task.Companions }).ToListAsync(ct)
         ).ToDictionary(task => task.Id, task => task.Companions.FirstOrDefault(each => each.PersonId == me)?.Note);
         return TypedResults.Ok(
-            joined.ConvertAll(one => new Joined(
+            joined.ConvertAll(one => new JoinedCampaign(
                 one.Campaign.Id,
                 one.Campaign.Title,
                 one.Campaign.Scheme,

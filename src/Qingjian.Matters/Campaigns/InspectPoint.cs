@@ -12,9 +12,9 @@ internal sealed class InspectPoint(MattersDb db, ISources sources, MakeTask make
     {
         if (await db.FindAsync<Campaign>([entity.CampaignId], work.Cancellation) is not { State: CampaignState.Running } campaign)
             return Refusal.Of("campaign-not-running", "行动还没有启动，或者已经结束。");
-        if (await sources.Enterprise(entity.EnterpriseId!, work.Cancellation) is not { State: EnterpriseState.Operating } source)
+        if (await sources.FindEnterprise(entity.EnterpriseId!, work.Cancellation) is not { State: EnterpriseState.Operating } source)
             return Refusal.Of("point-closed", $"{entity.Name}已不在生产，请登记为未能检查。");
-        var task = await maker.For(source, new(campaign.Title, campaign.Scheme) { CampaignId = campaign.Id, PointId = entity.Id }, work.Cancellation);
+        var task = await maker.ForPurpose(source, new(campaign.Title, campaign.Scheme) { CampaignId = campaign.Id, PointId = entity.Id }, work.Cancellation);
         if (campaign.Matters.Count > 0)
             task.Matters = campaign.Matters;
         work.Create(task, "plan", $"发起检查，来自{campaign.Title}").AddHistory("派发检查").LinkTo($"/tasks/{task.Id}");

@@ -19,8 +19,8 @@ internal sealed class IssueBulletin(MattersDb db, CampaignProgress progress) : E
             return Refusal.OfField("campaign-days", "until", "结束日期不能早于开始日期。");
         if (request.From < entity.From || request.Until > work.Today)
             return Refusal.OfField("campaign-span", request.Until > work.Today ? "until" : "from", $"通报的时间在行动开始（{entity.From:yyyy-MM-dd}）到今天之间。");
-        var (whole, span) = (await progress.Of(entity.Id, null, null, work.Cancellation), await progress.Of(entity.Id, request.From, request.Until, work.Cancellation));
-        var worst = await db.Set<Problem>()
+        var (overall, inPeriod) = (await progress.LoadProgress(entity.Id, null, null, work.Cancellation), await progress.LoadProgress(entity.Id, request.From, request.Until, work.Cancellation));
+        var problems = await db.Set<Problem>()
             .AsNoTracking()
             .Where(each => each.CampaignId == entity.Id && each.FoundOn >= request.From && each.FoundOn <= request.Until && each.State != ProblemState.Withdrawn)
             .OrderBy(each => each.ListedAt)
@@ -32,15 +32,15 @@ internal sealed class IssueBulletin(MattersDb db, CampaignProgress progress) : E
             [
                 new("行动名称", entity.Title),
                 new("时间", $"{PaperWords.Of(request.From)}至{PaperWords.Of(request.Until)}"),
-                new("本期检查", $"检查点位{span.Totals.Done}个，发现问题的{span.Totals.Found}个。"),
+                new("本期检查", $"检查点位{inPeriod.Totals.Done}个，发现问题的{inPeriod.Totals.Found}个。"),
                 new(
                     "总体进展",
-                    $"共{whole.Totals.Points}个点位，已检查{whole.Totals.Done}个；列入问题清单{whole.Totals.Problems}个，已销号{whole.Totals.Mended}个。"
+                    $"共{overall.Totals.Points}个点位，已检查{overall.Totals.Done}个；列入问题清单{overall.Totals.Problems}个，已销号{overall.Totals.Mended}个。"
                 ),
-                new("各区县", string.Join("\n", whole.Counties.Select(each => $"{each.Name}：{each.Points}个点位，已检查{each.Done}个，有问题{each.Found}个"))),
+                new("各区县", string.Join("\n", overall.Counties.Select(each => $"{each.Name}：{each.Points}个点位，已检查{each.Done}个，有问题{each.Found}个"))),
                 new(
                     "主要问题",
-                    worst.Count == 0 ? "本期没有发现问题。" : string.Join("\n", worst.Select((each, at) => $"{at + 1}．{each.Target}：{each.Matter}"))
+                    problems.Count == 0 ? "本期没有发现问题。" : string.Join("\n", problems.Select((each, at) => $"{at + 1}．{each.Target}：{each.Matter}"))
                 ),
                 new("下一步安排", request.Next.Trim()),
             ]

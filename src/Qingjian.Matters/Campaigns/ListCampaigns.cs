@@ -101,11 +101,11 @@ internal static class ListCampaigns
     public static void Map(RouteGroupBuilder points)
     {
         Points.Map<Filter>(points);
-        points.MapGet("/{id}/photos/{file}", Photo).Requires(Permission.ReadCases).WithSummary("下载行动点位的照片");
+        points.MapGet("/{id}/photos/{file}", DownloadPhoto).Requires(Permission.ReadCases).WithSummary("下载行动点位的照片");
         points.MapDetails<CampaignPoint, Point>(Permission.ReadCases, View);
     }
 
-    private static async Task<Outcome<FileStreamHttpResult>> Photo(
+    private static async Task<Outcome<FileStreamHttpResult>> DownloadPhoto(
         string id,
         string file,
         MattersDb db,

@@ -18,7 +18,7 @@ internal static class ReadCampaignPlan
         IReadOnlyList<PostHolder> Offered
     );
 
-    internal sealed record Shown(string Id, string Title, string Area, CampaignApproval Approval, CampaignNotice Notice);
+    internal sealed record PublicCampaign(string Id, string Title, string Area, CampaignApproval Approval, CampaignNotice Notice);
 
     private static readonly Orders<Campaign> Order = new("-from") { ["from"] = each => each.From };
 
@@ -26,7 +26,7 @@ internal static class ReadCampaignPlan
     {
         var (first, last) = (new DateOnly(campaign.From.Year, 1, 1), new DateOnly(campaign.From.Year, 12, 31));
         var ofYear = await db.OnRecord<Campaign>()
-            .Where(each => each.Division == campaign.Division && Campaign.Inspecting.Contains(each.Kind) && each.From >= first && each.From <= last)
+            .Where(each => each.Division == campaign.Division && Campaign.InspectionKinds.Contains(each.Kind) && each.From >= first && each.From <= last)
             .Select(each => each.Approval)
             .ToListAsync(ct);
         var guests = await db.Set<CampaignGuest>()
@@ -35,22 +35,22 @@ internal static class ReadCampaignPlan
             .Select(one => new Guest(one.PersonId, one.Name, one.Unit, one.Certificate, one.Group))
             .ToListAsync(ct);
         return new Plan(
-                Campaign.Inspecting.Contains(campaign.Kind),
+                Campaign.InspectionKinds.Contains(campaign.Kind),
                 campaign.Approval,
                 campaign.Filing,
                 campaign.Notice,
                 ofYear.Count(approval => approval is not { FromAbove: true }),
                 guests,
-                db.Caller.May(Permission.DispatchTasks) ? await invite.Offered(campaign, ct) : []
+                db.Caller.May(Permission.DispatchTasks) ? await invite.ListInvitable(campaign, ct) : []
             );
     }
 
-    public static async Task<Ok<Page<Shown>>> Public([AsParameters] ListQuery query, MattersDb db, IDivisions divisions, CancellationToken ct) =>
+    public static async Task<Ok<Page<PublicCampaign>>> ListPublic([AsParameters] ListQuery query, MattersDb db, IDivisions divisions, CancellationToken ct) =>
         TypedResults.Ok(
             await db.OnRecord<Campaign>()
                 .Where(each => each.Notice != null)
                 .WhereContains(query, each => each.Title)
                 .InDivision(query.Division)
-                .ToPage(query, Order, each => new Shown(each.Id, each.Title, divisions.NameOf(each.Division), each.Approval!, each.Notice!), ct)
+                .ToPage(query, Order, each => new PublicCampaign(each.Id, each.Title, divisions.NameOf(each.Division), each.Approval!, each.Notice!), ct)
         );
 }

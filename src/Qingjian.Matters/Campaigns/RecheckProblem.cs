@@ -30,32 +30,32 @@ internal static class RecheckProblem
             return Refusal.Of("recheck-foreign", "这个问题不在您的辖区，请由当地或者上级机关派人复查。");
         if (problem.State is ProblemState.Closed or ProblemState.Withdrawn)
             return Refusal.Of("recheck-ended", "这个问题已经销号或者撤销，不用复查。");
-        if ((await Latest(db, id, ct)).GetValueOrDefault(problem.Id) is { Found: null })
+        if ((await LoadLatest(db, id, ct)).GetValueOrDefault(problem.Id) is { Found: null })
             return Refusal.Of("recheck-open", "已经安排了复查，请刷新后打开那项任务。");
         var purpose = new MakeTask.Purpose("整改复查", $"核实{problem.Number}是否已经改正：{problem.Matter}") { ProblemId = problem.Id, CampaignId = id };
         var task =
-            problem.EnterpriseId is { } firm && await sources.Enterprise(firm, ct) is { } source
-                ? await maker.For(source, purpose, ct)
-                : await maker.For(problem.EnterpriseId, problem.Target, problem.Division, problem.Place, purpose, ct);
+            problem.EnterpriseId is { } firm && await sources.FindEnterprise(firm, ct) is { } source
+                ? await maker.ForPurpose(source, purpose, ct)
+                : await maker.ForPurpose(problem.EnterpriseId, problem.Target, problem.Division, problem.Place, purpose, ct);
         await workflow.Commit(task, workflow.BeginCreate(task, "plan", $"发起复查，来自问题 {problem.Number}", ct));
         return new Begun(task.Id);
     }
 
     /// <summary>The latest recheck of each problem that the reader may see. A recheck that was merged into another task shows that task's progress.</summary>
-    public static async Task<Dictionary<string, Recheck>> Latest(MattersDb db, string campaignId, CancellationToken ct)
+    public static async Task<Dictionary<string, Recheck>> LoadLatest(MattersDb db, string campaignId, CancellationToken ct)
     {
         var tasks = await (
-            from own in db.Tasks
-            where own.CampaignId == campaignId && own.ProblemId != null
-            join visit in db.Tasks on own.MergedInto ?? own.Id equals visit.Id
+            from recheckTask in db.Tasks
+            where recheckTask.CampaignId == campaignId && recheckTask.ProblemId != null
+            join visit in db.Tasks on recheckTask.MergedInto ?? recheckTask.Id equals visit.Id
             where visit.State != TaskState.Dismissed
-            orderby own.InitiatedAt descending, own.Number descending
-            select new { own.ProblemId, Visit = visit }
+            orderby recheckTask.InitiatedAt descending, recheckTask.Number descending
+            select new { recheckTask.ProblemId, Visit = visit }
         )
             .AsNoTracking()
             .ToListAsync(ct);
-        return tasks.DistinctBy(each => each.ProblemId).ToDictionary(each => each.ProblemId!, each => Of(each.Visit));
+        return tasks.DistinctBy(each => each.ProblemId).ToDictionary(each => each.ProblemId!, each => ToRecheck(each.Visit));
     }
 
-    private static Recheck Of(FieldTask task) => new(task.Id, task.State, task.Crew.ConvertAll(member => member.Name), task.VisitOn, task.Found);
+    private static Recheck ToRecheck(FieldTask task) => new(task.Id, task.State, task.Crew.ConvertAll(member => member.Name), task.VisitOn, task.Found);
 }

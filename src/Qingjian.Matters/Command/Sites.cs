@@ -10,12 +10,12 @@ internal sealed record Whereabouts(double Longitude, double Latitude)
 internal sealed class Sites(MattersDb db, ISources sources)
 {
     /// <returns>A function that gives the site for a source and a clue; null where neither has a position.</returns>
-    public async Task<Func<string?, string?, Whereabouts?>> Of(IEnumerable<(string? EnterpriseId, string? ClueId)> entities, CancellationToken ct)
+    public async Task<Func<string?, string?, Whereabouts?>> LoadLookup(IEnumerable<(string? EnterpriseId, string? ClueId)> entities, CancellationToken ct)
     {
         var all = entities.ToList();
-        var firms = await sources.Enterprises([.. all.Select(each => each.EnterpriseId).OfType<string>().Distinct()], ct);
+        var firms = await sources.LoadEnterprises([.. all.Select(each => each.EnterpriseId).OfType<string>().Distinct()], ct);
         var ids = all.Select(each => each.ClueId).OfType<string>().ToList();
-        var seen = await db
+        var clueSites = await db
             .Clues.Where(clue => ids.Contains(clue.Id))
             .Select(clue => new
             {
@@ -26,6 +26,6 @@ internal sealed class Sites(MattersDb db, ISources sources)
             .ToDictionaryAsync(clue => clue.Id, clue => Whereabouts.Of(clue.Longitude, clue.Latitude), ct);
         return (enterpriseId, clueId) =>
             (firms.GetValueOrDefault(enterpriseId ?? "") is { } firm ? Whereabouts.Of(firm.Longitude, firm.Latitude) : null)
-            ?? seen.GetValueOrDefault(clueId ?? "");
+            ?? clueSites.GetValueOrDefault(clueId ?? "");
     }
 }

@@ -19,7 +19,7 @@ internal sealed class AcceptComplaint(MattersDb db, ISources sources, ReceiveCom
     private static readonly Rule<(Complaint Other, Clue Clue, DateTimeOffset Received)>[] JoinRules =
     [
         new("complaint-join-ended", "并入的线索没有在收到举报之前结束", "", it =>
-            EndedBefore(it.Clue, it.Received)
+            HasEndedBefore(it.Clue, it.Received)
                 ? $"{it.Other.Number}的线索在收到这件举报之前就已结束（{it.Clue.State.InChinese()}），并入后没有人去查。请清空这一项，另行登记线索。"
                 : null
         )
@@ -30,26 +30,26 @@ internal sealed class AcceptComplaint(MattersDb db, ISources sources, ReceiveCom
 
     public override async Task<Refusal?> Execute(Complaint entity, Request request, UnitOfWork work)
     {
-        var firm = string.IsNullOrEmpty(request.EnterpriseId) ? null : await sources.Enterprise(request.EnterpriseId, work.Cancellation);
+        var firm = string.IsNullOrEmpty(request.EnterpriseId) ? null : await sources.FindEnterprise(request.EnterpriseId, work.Cancellation);
         if (!string.IsNullOrEmpty(request.EnterpriseId) && firm is null)
             return Refusal.OfField("complaint-firm", "enterpriseId", "没有找到这家企业，或不在您的管辖范围内。");
-        var (mask, _) = await seal.Recall(entity, firm?.Id, work.Cancellation);
+        var (mask, _) = await seal.LoadMask(entity, firm?.Id, work.Cancellation);
         request = request with { Matter = db.Seal(entity.Id, "受理时写的事项", request.Matter, mask) };
         var place = db.Seal(entity.Id, "受理时写的地点", UserInput.Text(request.Place), mask);
         if (DocumentNumber.Read(request.JoinNumber) is { Length: > 0 } number)
         {
             var other = await db.Set<Complaint>().AsNoTracking().FirstOrDefaultAsync(each => each.Number == number && each.Id != entity.Id, work.Cancellation);
-            if (other?.ClueId is not { } shared)
+            if (other?.ClueId is not { } sharedClueId)
                 return Refusal.OfField("complaint-join", "joinNumber", "没有找到这个编号的举报件，或者它还没有受理。");
-            var joined = await db.Clues.IgnoreQueryFilters().SingleAsync(clue => clue.Id == shared, work.Cancellation);
-            if (work.CheckNow(JoinRules, (other, joined, entity.ReceivedAt)) is { } ended)
+            var joinedClue = await db.Clues.IgnoreQueryFilters().SingleAsync(clue => clue.Id == sharedClueId, work.Cancellation);
+            if (work.CheckNow(JoinRules, (other, joinedClue, entity.ReceivedAt)) is { } ended)
                 return ended;
             if (
-                ClueStateMachine.Open.Contains(joined.State)
-                && await work.RunAction<Clue, AddToClue, AddToClue.Further>(joined, new(entity.Number, request.Matter.Trim())) is { } why
+                ClueStateMachine.Open.Contains(joinedClue.State)
+                && await work.RunAction<Clue, AddToClue, AddToClue.FurtherComplaint>(joinedClue, new(entity.Number, request.Matter.Trim())) is { } why
             )
                 return why;
-            (entity.ClueId, entity.EnterpriseId, entity.EnterpriseName) = (shared, other.EnterpriseId, other.EnterpriseName);
+            (entity.ClueId, entity.EnterpriseId, entity.EnterpriseName) = (sharedClueId, other.EnterpriseId, other.EnterpriseName);
             work.WithReason(request.Matter).AddHistory($"受理，与{other.Number}一并办理");
         }
         else if (firm is null && place.Length == 0)
@@ -66,24 +66,24 @@ internal sealed class AcceptComplaint(MattersDb db, ISources sources, ReceiveCom
                     Target = firm?.Name ?? place,
                     Division = firm?.Division ?? entity.Division,
                     // The place as the informant wrote it may reveal who he is.
-                    Place = place.Length > 0 ? place : Raised.Place(firm, null),
+                    Place = place.Length > 0 ? place : RaisedClues.DescribePlace(firm, null),
                     Element = entity.Kind.Element(),
                     Content = request.Matter.Trim(),
                 },
                 work.Cancellation
             );
-            clue.AssignBy = receive.Last("complaint_assign", work.Today);
+            clue.AssignBy = receive.DeadlineEnd("complaint_assign", work.Today);
             work.Create(clue, "register", $"登记线索，来自群众举报{entity.Number}");
             (entity.ClueId, entity.EnterpriseId, entity.EnterpriseName) = (clue.Id, firm?.Id, firm?.Name);
             work.AddHistory($"受理，登记线索{clue.Number}").LinkTo($"/clues/{clue.Id}");
         }
         entity.AcceptedAt = work.Now;
-        entity.CloseBy = receive.Last("complaint_close", work.Today);
-        entity.DueAt = ReceiveComplaint.Nearer(entity.CloseBy, entity.OuterDueAt);
+        entity.CloseBy = receive.DeadlineEnd("complaint_close", work.Today);
+        entity.DueAt = ReceiveComplaint.EarlierOf(entity.CloseBy, entity.OuterDueAt);
         return null;
     }
 
     // An earlier conclusion says nothing about what was observed since. A clue with a running case, or with another authority, does not count as ended.
-    private static bool EndedBefore(Clue clue, DateTimeOffset received) =>
+    private static bool HasEndedBefore(Clue clue, DateTimeOffset received) =>
         clue.State is ClueState.Unfounded or ClueState.Dismissed or ClueState.NotFiled or ClueState.Punished && (clue.FindingsAt ?? clue.ReviewedAt) < received;
 }

@@ -10,7 +10,7 @@ internal sealed class AddToComplaint(MattersDb db) : EntityAction<Complaint, Add
 
     public override Task<Refusal?> Execute(Complaint entity, Further request, UnitOfWork work)
     {
-        db.KeepFileName(entity.Id, entity.FileIds.Count, request.SentName);
+        db.StoreFileName(entity.Id, entity.FileIds.Count, request.SentName);
         entity.FileIds = [.. entity.FileIds, request.FileId];
         return Task.FromResult<Refusal?>(null);
     }

@@ -16,6 +16,6 @@ internal sealed class CancelLateExtensions(Workflow<Complaint> workflow, Receive
     private void CancelExtension(Complaint one)
     {
         (one.Extended, one.ExtendedFor) = (false, null);
-        ComplaintDues.Closing(one, receive);
+        ComplaintDues.RecalculateCloseBy(one, receive);
     }
 }

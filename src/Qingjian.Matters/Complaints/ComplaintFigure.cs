@@ -30,18 +30,18 @@ internal enum ComplaintFigure
 internal static class ComplaintFigures
 {
     /// <summary>The reply decides whether a complaint is true; until there is a reply, the result of the visit does.</summary>
-    public static IQueryable<Complaint> Having(this IQueryable<Complaint> rows, ComplaintFigure? figure, MattersDb db)
+    public static IQueryable<Complaint> WhereFigure(this IQueryable<Complaint> rows, ComplaintFigure? figure, MattersDb db)
     {
-        var (now, looked) = (db.Now, db.Clues.Where(clue => clue.Findings != null));
+        var (now, cluesWithFindings) = (db.Now, db.Clues.Where(clue => clue.Findings != null));
         return figure switch
         {
             ComplaintFigure.Accepted => rows.Where(one => one.AcceptedAt != null || one.State == ComplaintState.Replied),
             ComplaintFigure.Replied => rows.Where(one => one.RepliedAt != null || one.ImportedOn != null),
             ComplaintFigure.InTime => rows.Where(one => one.RepliedAt <= one.DueAt),
             ComplaintFigure.Overdue => rows.Where(one => one.RepliedAt > one.DueAt || (one.RepliedAt == null && one.DueAt < now)),
-            ComplaintFigure.Looked => rows.Where(one => one.Proved != null || looked.Any(clue => clue.Id == one.ClueId)),
+            ComplaintFigure.Looked => rows.Where(one => one.Proved != null || cluesWithFindings.Any(clue => clue.Id == one.ClueId)),
             ComplaintFigure.Proved => rows.Where(one =>
-                one.Proved == true || (one.Proved == null && looked.Any(clue => clue.Id == one.ClueId && clue.State != ClueState.Unfounded))
+                one.Proved == true || (one.Proved == null && cluesWithFindings.Any(clue => clue.Id == one.ClueId && clue.State != ClueState.Unfounded))
             ),
             _ => rows,
         };

@@ -4,7 +4,7 @@ namespace Qingjian.Matters.Complaints;
 internal static partial class ComplaintKinds
 {
     // Hotlines sort by element, people by what they notice.
-    private static readonly (string[] Words, Nuisance Kind)[] Named =
+    private static readonly (string[] Words, Nuisance Kind)[] KindWords =
     [
         (["黑烟", "烟尘"], Nuisance.Smoke),
         (["扬尘", "粉尘"], Nuisance.Dust),
@@ -37,44 +37,44 @@ internal static partial class ComplaintKinds
         };
 
     /// <summary>The kinds that the name of a class means, in order. The nuisance comes last, after its origin: 水泵噪声 is noise.</summary>
-    public static List<Nuisance> OfClass(string typed) =>
+    public static List<Nuisance> FromClassName(string typed) =>
         [
-            .. Parts(typed)
-                .Select(part => Named.Select(each => (each.Kind, At: each.Words.Max(word => Ending(part, word)))).MaxBy(each => each.At))
+            .. SplitParts(typed)
+                .Select(part => KindWords.Select(each => (each.Kind, At: each.Words.Max(word => EndOfMention(part, word)))).MaxBy(each => each.At))
                 .Where(each => each.At >= 0)
                 .Select(each => each.Kind)
                 .Distinct(),
         ];
 
     /// <summary>Whether the text contains any word of a kind, even a negated one.</summary>
-    public static bool IsTouched(string typed) =>
-        Parts(typed).Any(part => Named.Any(each => each.Words.Any(word => part.Contains(word, StringComparison.Ordinal))));
+    public static bool HasKindWord(string typed) =>
+        SplitParts(typed).Any(part => KindWords.Any(each => each.Words.Any(word => part.Contains(word, StringComparison.Ordinal))));
 
     /// <summary>The kind that a free description names; null unless it names exactly one. Single characters are too vague there: 水 may be a puddle.</summary>
-    public static Nuisance? OfStory(string told)
+    public static Nuisance? FromDescription(string description)
     {
-        var text = Plain(told);
-        (string[] Words, Nuisance Kind)[] spoken =
+        var text = RemoveMisleadingWords(description);
+        (string[] Words, Nuisance Kind)[] descriptionWords =
         [
-            .. Named.Select(each => (each.Words.Where(word => word.Length > 1 && word is not ("大气" or "声音")).ToArray(), each.Kind)),
+            .. KindWords.Select(each => (each.Words.Where(word => word.Length > 1 && word is not ("大气" or "声音")).ToArray(), each.Kind)),
             (["异味", "臭味", "恶臭", "气味", "刺鼻"], Nuisance.Smell),
             (["污水", "废水"], Nuisance.Sewage),
             (["噪声", "噪音"], Nuisance.Noise),
         ];
-        return spoken.Where(each => each.Words.Any(word => UserInput.Mention(text, word) >= 0)).Select(each => each.Kind).Distinct().ToList() is [var only]
+        return descriptionWords.Where(each => each.Words.Any(word => UserInput.FindMention(text, word) >= 0)).Select(each => each.Kind).Distinct().ToList() is [var only]
             ? only
             : null;
     }
 
-    private static int Ending(string part, string word) => UserInput.Mention(part, word) is >= 0 and var at ? at + word.Length : -1;
+    private static int EndOfMention(string part, string word) => UserInput.FindMention(part, word) is >= 0 and var at ? at + word.Length : -1;
 
-    private static string[] Parts(string typed) => Plain(typed).Split(['、', '，', ',', '；', ';', '和', '及']);
+    private static string[] SplitParts(string typed) => RemoveMisleadingWords(typed).Split(['、', '，', ',', '；', ';', '和', '及']);
 
     // Names of plants and things say nothing of the kind, and fumes always smell.
-    private static string Plain(string typed) => SmellOfFumes().Replace(Things().Replace(typed, "某处"), "油烟");
+    private static string RemoveMisleadingWords(string typed) => SmellOfFumes().Replace(FacilityNames().Replace(typed, "某处"), "油烟");
 
     [GeneratedRegex("(污水|废水|垃圾|固废|废物|自来水|水)(处理|处置|焚烧|填埋|中转)?[厂站场车泵]|水[泥果产电利]")]
-    private static partial Regex Things();
+    private static partial Regex FacilityNames();
 
     [GeneratedRegex("油烟(异味|气味|废气|味)")]
     private static partial Regex SmellOfFumes();

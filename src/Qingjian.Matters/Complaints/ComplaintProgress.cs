@@ -102,16 +102,16 @@ internal sealed class ComplaintProgress(
         complaints.MapGet("/{id}/progress", Handle).Requires(Permission.ReadCases).WithSummary("举报件的派发、核查、处理情况和答复稿");
 
     private static async Task<Outcome<Progress>> Handle(string id, MattersDb db, ComplaintProgress progress, CancellationToken ct) =>
-        await db.Set<Complaint>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is { } one
-            ? await progress.Of(one, ct)
+        await db.Set<Complaint>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is { } complaint
+            ? await progress.Load(complaint, ct)
             : Refusal.NotFound;
 
     /// <summary>The latest reported visit to an enterprise, excluding one task.</summary>
-    public static async Task<EarlierVisit?> LastVisit(MattersDb db, string? firm, string? but, CancellationToken ct) =>
+    public static async Task<EarlierVisit?> FindLastVisit(MattersDb db, string? firm, string? exceptTaskId, CancellationToken ct) =>
         firm is not null
         && await db
             .Tasks.AsNoTracking()
-            .Where(task => task.EnterpriseId == firm && task.Id != but && task.FeedbackAt != null && task.Found != null)
+            .Where(task => task.EnterpriseId == firm && task.Id != exceptTaskId && task.FeedbackAt != null && task.Found != null)
             .OrderByDescending(task => task.FeedbackAt)
             .ThenBy(task => task.Id)
             .FirstOrDefaultAsync(ct)
@@ -119,15 +119,15 @@ internal sealed class ComplaintProgress(
             ? new(last.Id, last.ArrivedAt ?? last.FeedbackAt!.Value, [.. last.Crew.Select(member => member.Name)], last.Found == true, last.Findings ?? "")
             : null;
 
-    private async Task<Progress> Of(Complaint one, CancellationToken ct)
+    private async Task<Progress> Load(Complaint complaint, CancellationToken ct)
     {
-        var clue = await db.Clues.AsNoTracking().SingleOrDefaultAsync(each => each.Id == one.ClueId, ct);
+        var clue = await db.Clues.AsNoTracking().SingleOrDefaultAsync(each => each.Id == complaint.ClueId, ct);
         var taskId = clue?.TaskId;
         var task = taskId is null ? null : await db.Tasks.AsNoTracking().SingleOrDefaultAsync(each => each.Id == taskId, ct);
-        var reported = task is { State: TaskState.Feedback or TaskState.Verified or TaskState.Closed, Found: not null } ? task : null;
-        var record = reported?.InspectionId is { } written ? await db.Inspections.AsNoTracking().SingleOrDefaultAsync(each => each.Id == written, ct) : null;
-        var seen = reported is null ? null : await SeenOn(reported, record, ct);
-        var problems = reported is null
+        var reportedTask = task is { State: TaskState.Feedback or TaskState.Verified or TaskState.Closed, Found: not null } ? task : null;
+        var record = reportedTask?.InspectionId is { } inspectionId ? await db.Inspections.AsNoTracking().SingleOrDefaultAsync(each => each.Id == inspectionId, ct) : null;
+        var seen = reportedTask is null ? null : await DescribeVisit(reportedTask, record, ct);
+        var problems = reportedTask is null
             ? []
             : await db.Set<Problem>()
                 .Where(each => each.TaskId == taskId && each.State != ProblemState.Withdrawn)
@@ -135,54 +135,54 @@ internal sealed class ComplaintProgress(
                 .ThenBy(each => each.Number)
                 .Select(each => new Mend(each.Id, each.Matter, each.State, each.Demand, each.MendBy, each.InCase && each.AssignedIn == null))
                 .ToListAsync(ct);
-        var course = clue?.CaseId is { } filed ? await cases.Of(filed, ct) : null;
-        var onSite = record?.NotebookId is { } notebook ? await cases.OrderOnSite(notebook, ct) : null;
-        var agency = (await officers.OrganisationFor(one.Division, OrganisationKind.Bureau, ct))?.Name ?? "";
-        var open = one.State is ComplaintState.Received or ComplaintState.Accepted;
-        var last = one.OuterDueAt is null ? null : ReceiveComplaint.Nearer(one.CloseBy, one.OuterDueAt);
+        var course = clue?.CaseId is { } caseId ? await cases.FindCourse(caseId, ct) : null;
+        var onSite = record?.NotebookId is { } notebook ? await cases.FindOrderOnSite(notebook, ct) : null;
+        var agency = (await officers.FindCovering(complaint.Division, OrganisationKind.Bureau, ct))?.Name ?? "";
+        var open = complaint.State is ComplaintState.Received or ComplaintState.Accepted;
+        var last = complaint.OuterDueAt is null ? null : ReceiveComplaint.EarlierOf(complaint.CloseBy, complaint.OuterDueAt);
         var feedback = open && task is null && last is { } end ? timetable.FeedbackBy(end, db.Now) : null;
-        var reports = task?.FeedbackBy ?? feedback;
+        var reportDue = task?.FeedbackBy ?? feedback;
         var together = await db.Set<Complaint>()
             .AsNoTracking()
-            .Where(each => each.ClueId != null && each.ClueId == one.ClueId && each.Id != one.Id && each.State == ComplaintState.Accepted)
+            .Where(each => each.ClueId != null && each.ClueId == complaint.ClueId && each.Id != complaint.Id && each.State == ComplaintState.Accepted)
             .ToListAsync(ct);
         ReplyDraft? draft = null;
-        if (one.State == ComplaintState.Accepted && clue?.State is not (ClueState.Registered or ClueState.Verified or ClueState.Inspecting))
+        if (complaint.State == ComplaintState.Accepted && clue?.State is not (ClueState.Registered or ClueState.Verified or ClueState.Inspecting))
         {
             // Members of a secret case can read its steps here, but the draft for the informant omits them.
             var secret = clue is null || await db.IsSealedFrom(clue.Id, "public", ct);
-            var (mask, _) = await seal.Recall(one, one.EnterpriseId, ct);
+            var (mask, _) = await seal.LoadMask(complaint, complaint.EnterpriseId, ct);
             string[] people = record is null
                 ? []
                 : [record.Content.SiteContact, record.Content.LegalRepresentative, .. record.Content.Interviews.Select(talk => talk.Person)];
-            draft = ReplyDraft.Of(secret ? new(one, agency, null, [], null, null) : new(one, agency, seen, problems, course, clue, onSite), text =>
-                people.Where(name => name.Length > 1).Aggregate(mask.Hide(text), (said, name) => said.Replace(name, "有关人员", StringComparison.Ordinal))
+            draft = ReplyDraft.Of(secret ? new(complaint, agency, null, [], null, null) : new(complaint, agency, seen, problems, course, clue, onSite), text =>
+                people.Where(name => name.Length > 1).Aggregate(mask.Hide(text), (maskedText, name) => maskedText.Replace(name, "有关人员", StringComparison.Ordinal))
             );
         }
         return new(
-            law.Sources(db.Today).Element(one.Kind.Element()),
+            law.Sources(db.Today).DescribeElement(complaint.Kind.Element()),
             feedback,
-            open && last is { } due ? timetable.ReplyBy(due, reports > db.Now && seen is null ? reports.Value : db.Now) : null,
-            [.. Enumerable.Range(0, MaxDaysShown).Select(BeijingTime.DayOf(one.ReceivedAt).AddDays).Where(day => !timetable.IsWorkday(day))],
-            task is null ? null : await SentOn(task, ct),
+            open && last is { } due ? timetable.ReplyBy(due, reportDue > db.Now && seen is null ? reportDue.Value : db.Now) : null,
+            [.. Enumerable.Range(0, MaxDaysShown).Select(BeijingTime.DayOf(complaint.ReceivedAt).AddDays).Where(day => !timetable.IsWorkday(day))],
+            task is null ? null : await DescribeTask(task, ct),
             seen,
             problems,
             course,
             clue is { State: ClueState.Confirmed, FilingDone: null } ? clue.FilingDue : null,
-            await Before(one, ct),
-            seen is null ? await LastVisit(db, one.EnterpriseId, taskId, ct) : null,
+            await ListEarlier(complaint, ct),
+            seen is null ? await FindLastVisit(db, complaint.EnterpriseId, taskId, ct) : null,
             [.. together.OrderBy(each => each.ReceivedAt).Select(ProposeDispatch.Running.Of)],
-            one is { OuterNumber: { } outer, AcceptedAt: { } accepted, State: ComplaintState.Accepted }
-                ? $"工单{outer}已由{agency}于{BeijingTime.InChinese(BeijingTime.DayOf(accepted))}受理（{one.Number}），核查后答复。"
+            complaint is { OuterNumber: { } outer, AcceptedAt: { } accepted, State: ComplaintState.Accepted }
+                ? $"工单{outer}已由{agency}于{BeijingTime.InChinese(BeijingTime.DayOf(accepted))}受理（{complaint.Number}），核查后答复。"
                 : null,
             draft,
             onSite
         );
     }
 
-    private async Task<Sent> SentOn(FieldTask task, CancellationToken ct)
+    private async Task<Sent> DescribeTask(FieldTask task, CancellationToken ct)
     {
-        var may = (await tasks.NextActions(task, ct)).Where(next => next.Blocked is null).Select(next => next.Act).ToList();
+        var allowedActions = (await tasks.NextActions(task, ct)).Where(next => next.Blocked is null).Select(next => next.Act).ToList();
         return new(
             task.Id,
             task.Number,
@@ -196,47 +196,47 @@ internal sealed class ComplaintProgress(
             task.ArrivedAt,
             task.FeedbackAt,
             task.ClosedAt,
-            may.Contains("verify") || may.Contains("close"),
-            may.Contains("sendBack"),
-            await approval.Awaited(task, ct)
+            allowedActions.Contains("verify") || allowedActions.Contains("close"),
+            allowedActions.Contains("sendBack"),
+            await approval.DescribeAwaited(task, ct)
         );
     }
 
-    private async Task<Seen> SeenOn(FieldTask task, Inspection? record, CancellationToken ct)
+    private async Task<Seen> DescribeVisit(FieldTask task, Inspection? record, CancellationToken ct)
     {
         var answers = record?.Content.Answers.DistinctBy(answer => answer.ItemId).ToList() ?? [];
-        var photos = record is null ? [] : await db.Photos(record.Id, ct);
-        var pictures = photos.Where(photo => !photo.ShowsOwnPapers() && (photo.ShownFileId is not null || !Film(photo.Name)));
+        var photos = record is null ? [] : await db.LoadPhotos(record.Id, ct);
+        var pictures = photos.Where(photo => !photo.ShowsOwnPapers() && (photo.ShownFileId is not null || !IsVideo(photo.Name)));
         return new(
             record is null ? $"/tasks/{task.Id}" : $"/inspections/{record.Id}",
             record?.StartedAt ?? task.ArrivedAt ?? task.FeedbackAt!.Value,
             task.ArrivedAt is not null,
             task.Target,
             task.Found == true,
-            Rectification.AfterVisit.Each(task.Findings ?? ""),
+            Rectification.AfterVisit.SplitFindings(task.Findings ?? ""),
             task.Measures ?? "",
-            record?.Checklist?.Asked(answers).Count(each => each.Answer is { Answer.Length: > 0 }) ?? 0,
-            [.. record?.Checklist?.Findings(answers).Select(each => each.Answer.Note.Length > 0 ? each.Answer.Note : each.Question.Question) ?? []],
+            record?.Checklist?.ListAsked(answers).Count(each => each.Answer is { Answer.Length: > 0 }) ?? 0,
+            [.. record?.Checklist?.ListFindings(answers).Select(each => each.Answer.Note.Length > 0 ? each.Answer.Note : each.Question.Question) ?? []],
             [.. pictures.Take(MaxPhotos).Select(photo => new Photo(photo.ShownFileId ?? photo.FileId, photo.Subject))]
         );
 
-        static bool Film(string name) => Path.GetExtension(name).ToUpperInvariant() is ".MP4" or ".MOV" or ".WEBM" or ".AVI";
+        static bool IsVideo(string name) => Path.GetExtension(name).ToUpperInvariant() is ".MP4" or ".MOV" or ".WEBM" or ".AVI";
     }
 
-    private async Task<List<Earlier>> Before(Complaint one, CancellationToken ct)
+    private async Task<List<Earlier>> ListEarlier(Complaint complaint, CancellationToken ct)
     {
-        var since = one.ReceivedAt.AddDays(-EarlierDays);
-        var period = db.Set<Complaint>().AsNoTracking().Where(each => each.Id != one.Id && each.ReceivedAt >= since && each.ReceivedAt <= one.ReceivedAt);
-        var near = (await receive.Like(one, ct, EarlierDays)).Where(each => each.Metres is null or <= NearMetres).Select(each => each.Complaint.Id).ToList();
-        var same = period.Where(each => near.Contains(each.Id) || (each.EnterpriseId != null && each.EnterpriseId == one.EnterpriseId));
-        var looked = await same.Having(ComplaintFigure.Looked, db).Select(each => each.Id).ToListAsync(ct);
-        var proved = await same.Having(ComplaintFigure.Proved, db).Select(each => each.Id).ToListAsync(ct);
-        return (await same.OrderByDescending(each => each.ReceivedAt).ThenBy(each => each.Id).ToListAsync(ct)).ConvertAll(each => new Earlier(
+        var since = complaint.ReceivedAt.AddDays(-EarlierDays);
+        var period = db.Set<Complaint>().AsNoTracking().Where(each => each.Id != complaint.Id && each.ReceivedAt >= since && each.ReceivedAt <= complaint.ReceivedAt);
+        var nearbyIds = (await receive.FindSimilar(complaint, ct, EarlierDays)).Where(each => each.Metres is null or <= NearMetres).Select(each => each.Complaint.Id).ToList();
+        var related = period.Where(each => nearbyIds.Contains(each.Id) || (each.EnterpriseId != null && each.EnterpriseId == complaint.EnterpriseId));
+        var checkedIds = await related.WhereFigure(ComplaintFigure.Looked, db).Select(each => each.Id).ToListAsync(ct);
+        var provedIds = await related.WhereFigure(ComplaintFigure.Proved, db).Select(each => each.Id).ToListAsync(ct);
+        return (await related.OrderByDescending(each => each.ReceivedAt).ThenBy(each => each.Id).ToListAsync(ct)).ConvertAll(each => new Earlier(
             each.Id,
             each.ReceivedAt,
             ListComplaints.GistOf(each.Text),
-            proved.Contains(each.Id) ? "属实"
-                : looked.Contains(each.Id) ? "未发现问题"
+            provedIds.Contains(each.Id) ? "属实"
+                : checkedIds.Contains(each.Id) ? "未发现问题"
                 : each.State.InChinese()
         ));
     }

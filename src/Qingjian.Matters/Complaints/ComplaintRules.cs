@@ -8,7 +8,7 @@ internal sealed class ComplaintRules(MattersDb db, IDivisions divisions)
     internal sealed record Entry(string Division, DateTimeOffset? ReceivedAt, DateTimeOffset? OuterDueAt, DateTimeOffset Latest);
 
     /// <summary>The clock of an office computer may be ahead. An order may be overdue when it comes, but not by half a year.</summary>
-    public static readonly Rule<Entry>[] Days =
+    public static readonly Rule<Entry>[] DateRules =
     [
         new("complaint-received", "收到时间不晚于现在和受理时间", "", it =>
             it.ReceivedAt > it.Latest.AddMinutes(10) || it.ReceivedAt?.Year < 1979 ? "收到时间不能晚于现在和受理时间，请核对年份和日期。" : null
@@ -34,13 +34,13 @@ internal sealed class ComplaintRules(MattersDb db, IDivisions divisions)
             {
                 Field = "division",
             },
-            .. Days,
+            .. DateRules,
         ];
 
     /// <summary>Refuses a hotline order that is already registered. An import instead looks all its numbers up at once and skips known rows.</summary>
     public Rule<(Channel Channel, string? Number, string? Id)> Once =>
         new("complaint-known", "同一个工单只登记一次", "", async it =>
-            it.Number is not null && await Same(it.Channel, it.Number, it.Id) is { } known ? $"这个工单已经登记为{known}。" : null
+            it.Number is not null && await FindDuplicateNumber(it.Channel, it.Number, it.Id) is { } known ? $"这个工单已经登记为{known}。" : null
         )
         {
             Field = "outerNumber",
@@ -57,7 +57,7 @@ internal sealed class ComplaintRules(MattersDb db, IDivisions divisions)
             },
         ];
 
-    private Task<string?> Same(Channel channel, string number, string? id) =>
+    private Task<string?> FindDuplicateNumber(Channel channel, string number, string? id) =>
         db.Set<Complaint>()
             .Where(each => each.OuterNumber == number && each.Channel == channel && each.Id != id)
             .Select(each => each.Number)

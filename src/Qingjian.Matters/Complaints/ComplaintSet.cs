@@ -16,7 +16,7 @@ internal sealed class ComplaintSet(MattersDb db) : IStoredDataset
         public bool? Filed { get; init; }
     }
 
-    private static readonly DatasetModel Described = new("complaints", "信访举报", "接到日期", Permission.ReadClues)
+    private static readonly DatasetModel Definition = new("complaints", "信访举报", "接到日期", Permission.ReadClues)
     {
         OfEnterprises = true,
         Imported = "Complaint",
@@ -35,7 +35,7 @@ internal sealed class ComplaintSet(MattersDb db) : IStoredDataset
         ],
     };
 
-    public DatasetModel Model => Described;
+    public DatasetModel Model => Definition;
 
     public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken ct)
     {

@@ -15,7 +15,7 @@ internal static class ComplaintStateMachine
         .UserAction<ForwardComplaint, ForwardComplaint.Request>("forward", "转其他部门", Permission.TriageClues, From(Received, ComplaintState.Accepted).To(Forwarded))
         .UserAction<ReturnComplaint, ReturnComplaint.Request>("return", "异议退回", Permission.TriageClues, From(Received).To(Forwarded))
         .UserAction<ReplyToComplaint, ReplyToComplaint.Request>("reply", "答复", Permission.TriageClues, From(ComplaintState.Accepted).To(Replied))
-        .Singly("答复写的是这一件查到的情况。同一件事的几件举报，在其中一件上一并答复。")
+        .OneAtATime("答复写的是这一件查到的情况。同一件事的几件举报，在其中一件上一并答复。")
         .UserAction<ExtendComplaint, ReasonRequest>("extend", "延长办理期限", Permission.ApproveFiling, From(ComplaintState.Accepted))
         .UserAction<ExtendOuterDue, ExtendOuterDue.Request>("extend-outer", "登记热线延期", Permission.TriageClues, From(Received, ComplaintState.Accepted))
         .UserAction<CallBack, CallBack.Request>("call-back", "登记回访", Permission.TriageClues, From(Replied))
@@ -23,7 +23,7 @@ internal static class ComplaintStateMachine
         .UserAction<ConcludeAppeal, ConcludeAppeal.Request>("conclude-appeal", "登记复查、复核意见", Permission.TriageClues, From(Replied))
         .SystemAction<ResumeComplaint, EmptyRequest>("resume", "随更正重新办理", From(Replied).To(ComplaintState.Accepted))
         .SystemAction<AddToComplaint, AddToComplaint.Further>("add", "补充材料", From(Received, ComplaintState.Accepted))
-        .SystemAction<DetachFiles, DetachFiles.These>("remove-files", "删除所附文件", From(Declined))
+        .SystemAction<DetachFiles, DetachFiles.FileList>("remove-files", "删除所附文件", From(Declined))
         .SystemAction<RateReply, RateReply.Request>("rate", "评价", From(Replied))
         .SystemAction<LookAtInformant, ReasonRequest>("reveal", "查看举报人", From(Received, ComplaintState.Accepted, Replied, Declined, Forwarded));
 }

@@ -64,26 +64,26 @@ internal static class ComplaintTable
 
     private static async Task<Ok<Table>> Show([AsParameters] ListQuery query, MattersDb db, IDivisions divisions, IKnownDays days, CancellationToken ct)
     {
-        query = Period(query, db.Today);
-        var first = FirstOf(query.To!.Value).AddMonths(1 - Months);
+        query = ResolvePeriod(query, db.Today);
+        var first = FirstOfMonth(query.To!.Value).AddMonths(1 - Months);
         var year = Rows(db, query with { From = first, To = first.AddMonths(Months).AddDays(-1) });
-        var came = (await year.Select(one => one.ReceivedAt).ToListAsync(ct)).ToLookup(at => FirstOf(BeijingTime.DayOf(at)));
-        var late = (await year.Having(ComplaintFigure.Overdue, db).Select(one => one.ReceivedAt).ToListAsync(ct)).ToLookup(at =>
-            FirstOf(BeijingTime.DayOf(at))
+        var receivedByMonth = (await year.Select(one => one.ReceivedAt).ToListAsync(ct)).ToLookup(at => FirstOfMonth(BeijingTime.DayOf(at)));
+        var overdueByMonth = (await year.WhereFigure(ComplaintFigure.Overdue, db).Select(one => one.ReceivedAt).ToListAsync(ct)).ToLookup(at =>
+            FirstOfMonth(BeijingTime.DayOf(at))
         );
         var (from, to) = (query.From!.Value, query.To.Value);
-        var known = await Known(query with { From = from < first ? from : first, To = first.AddMonths(Months).AddDays(-1) }, db, days, ct);
+        var known = await LoadKnownDays(query with { From = from < first ? from : first, To = first.AddMonths(Months).AddDays(-1) }, db, days, ct);
         var trend =
             from month in Enumerable.Range(0, Months).Select(first.AddMonths)
             let last = month.AddMonths(1).AddDays(-1)
             select new Month(
                 month,
-                came[month].Count(),
-                late[month].Count(),
-                known?.Among(month, last) is 0,
+                receivedByMonth[month].Count(),
+                overdueByMonth[month].Count(),
+                known?.CountKnown(month, last) is 0,
                 last > db.Today || known?.Covers(month, last) is false
             );
-        return TypedResults.Ok(new Table(from, to, await Lines(query, db, divisions, ct), [.. trend], known?.Among(from, to) is 0, Note(known, from, to)));
+        return TypedResults.Ok(new Table(from, to, await LoadLines(query, db, divisions, ct), [.. trend], known?.CountKnown(from, to) is 0, Note(known, from, to)));
     }
 
     private static async Task<FileStreamHttpResult> Export(
@@ -95,38 +95,38 @@ internal static class ComplaintTable
         CancellationToken ct
     )
     {
-        query = Period(query, db.Today);
+        query = ResolvePeriod(query, db.Today);
         var audit = new AuditRecord("complaint.export", "complaint", "monthly", string.Create(CultureInfo.InvariantCulture, $"导出信访举报月报 {query.From:yyyy-MM}"));
-        var (from, to, known) = (query.From!.Value, query.To!.Value, await Known(query, db, days, ct));
-        var scope = Note(known, from, to) is { } said ? $"{query.Scope}。{said}" : query.Scope;
-        return await sheet.Answer("信访举报月报", scope, Columns, known?.Among(from, to) is 0 ? [] : await Lines(query, db, divisions, ct), audit, ct);
+        var (from, to, known) = (query.From!.Value, query.To!.Value, await LoadKnownDays(query, db, days, ct));
+        var scope = Note(known, from, to) is { } missingDaysNote ? $"{query.Scope}。{missingDaysNote}" : query.Scope;
+        return await sheet.Answer("信访举报月报", scope, Columns, known?.CountKnown(from, to) is 0 ? [] : await LoadLines(query, db, divisions, ct), audit, ct);
     }
 
-    private static string? Note(KnownDays? known, DateOnly from, DateOnly to) => known?.Brief(from, to) is { } brief ? known.Note($"这段时间{brief}") : null;
+    private static string? Note(KnownDays? known, DateOnly from, DateOnly to) => known?.DescribeKnown(from, to) is { } brief ? known.Note($"这段时间{brief}") : null;
 
-    private static Task<KnownDays?> Known(ListQuery query, MattersDb db, IKnownDays days, CancellationToken ct) =>
-        days.Of("Complaint", query, async slice => (await Rows(db, slice).Select(one => one.ReceivedAt).ToListAsync(ct)).Select(BeijingTime.DayOf), ct);
+    private static Task<KnownDays?> LoadKnownDays(ListQuery query, MattersDb db, IKnownDays days, CancellationToken ct) =>
+        days.Find("Complaint", query, async slice => (await Rows(db, slice).Select(one => one.ReceivedAt).ToListAsync(ct)).Select(BeijingTime.DayOf), ct);
 
     // The period defaults to the present month. Future days are cut off, so that a running month is not mistaken for a whole one.
-    private static ListQuery Period(ListQuery query, DateOnly today)
+    private static ListQuery ResolvePeriod(ListQuery query, DateOnly today)
     {
-        var from = query.From is { Year: >= 1990 and <= 2100 } first ? first : FirstOf(query.To is { Year: >= 1990 and <= 2100 } only ? only : today);
-        var to = query.To is { Year: >= 1990 and <= 2100 } last ? last : FirstOf(from).AddMonths(1).AddDays(-1);
+        var from = query.From is { Year: >= 1990 and <= 2100 } first ? first : FirstOfMonth(query.To is { Year: >= 1990 and <= 2100 } only ? only : today);
+        var to = query.To is { Year: >= 1990 and <= 2100 } last ? last : FirstOfMonth(from).AddMonths(1).AddDays(-1);
         return query with { From = from, To = from <= today && today < to ? today : to };
     }
 
-    private static DateOnly FirstOf(DateOnly day) => new(day.Year, day.Month, 1);
+    private static DateOnly FirstOfMonth(DateOnly day) => new(day.Year, day.Month, 1);
 
     private static IQueryable<Complaint> Rows(MattersDb db, ListQuery query) =>
         db.Set<Complaint>().AsNoTracking().InDivision(query.Division).Between(query, one => one.ReceivedAt);
 
-    private static async Task<List<Line>> Lines(ListQuery query, MattersDb db, IDivisions divisions, CancellationToken ct)
+    private static async Task<List<Line>> LoadLines(ListQuery query, MattersDb db, IDivisions divisions, CancellationToken ct)
     {
         List<Cell> cells = [];
         foreach (var figure in Figures)
         {
             var groups = await Rows(db, query)
-                .Having(figure, db)
+                .WhereFigure(figure, db)
                 .GroupBy(one => new
                 {
                     one.Division,
@@ -139,23 +139,23 @@ internal static class ComplaintTable
         }
         return
         [
-            Sum("合计", "全部", null, null, cells),
+            SumLine("合计", "全部", null, null, cells),
             .. cells
                 .GroupBy(cell => cell.County)
                 .OrderBy(same => same.Key, StringComparer.Ordinal)
-                .Select(same => Sum("区县", divisions.Find(same.Key)?.Name ?? same.Key, "county", same.Key, [.. same])),
+                .Select(same => SumLine("区县", divisions.Find(same.Key)?.Name ?? same.Key, "county", same.Key, [.. same])),
             .. cells
                 .GroupBy(cell => cell.Kind)
                 .OrderBy(same => same.Key)
-                .Select(same => Sum("类别", same.Key.InChinese(), "kind", new Word<Nuisance>(same.Key).ToString(), [.. same])),
+                .Select(same => SumLine("类别", same.Key.InChinese(), "kind", new Word<Nuisance>(same.Key).ToString(), [.. same])),
             .. cells
                 .GroupBy(cell => cell.Channel)
                 .OrderBy(same => same.Key)
-                .Select(same => Sum("渠道", same.Key.InChinese(), "channel", new Word<Channel>(same.Key).ToString(), [.. same])),
+                .Select(same => SumLine("渠道", same.Key.InChinese(), "channel", new Word<Channel>(same.Key).ToString(), [.. same])),
         ];
     }
 
-    private static Line Sum(string part, string name, string? filter, string? value, List<Cell> cells)
+    private static Line SumLine(string part, string name, string? filter, string? value, List<Cell> cells)
     {
         var sums = Array.ConvertAll(Figures, figure => cells.Where(cell => cell.Figure == figure).Sum(cell => cell.Count));
         return new(part, name, filter, value, sums[0], sums[1], sums[2], sums[3], sums[4], sums[5]);

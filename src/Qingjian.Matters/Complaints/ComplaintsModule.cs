@@ -56,9 +56,9 @@ internal static class ComplaintsModule
         ComplaintTable.Map(complaints);
         complaints.MapWorkflow(ComplaintStateMachine.Table);
         app.MapGroup("/api/rewards").WithTags("complaints").MapWorkflow(RewardStateMachine.Table, ListRewards.Definition);
-        var open = app.MapGroup("/api/public/complaints").WithTags("public");
-        SendComplaint.Map(open);
-        FollowComplaint.Map(open);
+        var publicComplaints = app.MapGroup("/api/public/complaints").WithTags("public");
+        SendComplaint.Map(publicComplaints);
+        FollowComplaint.Map(publicComplaints);
     }
 
     private static void Map(ModelBuilder model)

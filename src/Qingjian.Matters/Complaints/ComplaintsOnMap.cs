@@ -7,7 +7,7 @@ internal sealed class ComplaintsOnMap(MattersDb db) : IMapLayer
 
     public Permission Duty => Permission.ReadCases;
 
-    public async Task<IReadOnlyList<MapMark>> Marks(CancellationToken ct)
+    public async Task<IReadOnlyList<MapMark>> ListMarks(CancellationToken ct)
     {
         var open = await db.Set<Complaint>()
             .AsNoTracking()

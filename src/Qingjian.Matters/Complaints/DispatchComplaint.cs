@@ -26,9 +26,9 @@ internal sealed class DispatchComplaint(MattersDb db, AcceptComplaint accept, Ca
         IReadOnlyList<string>? Matters = null
     ) : IRequest;
 
-    public override async Task<bool> IsOffered(Complaint entity, UnitOfWork work) => entity.State == ComplaintState.Received || await WaitsForCrew(entity, work);
+    public override async Task<bool> IsOffered(Complaint entity, UnitOfWork work) => entity.State == ComplaintState.Received || await IsWaitingForCrew(entity, work);
 
-    private sealed record Sent(Complaint Complaint, Request Ask);
+    private sealed record DispatchInput(Complaint Complaint, Request Ask);
 
     private Rule<(Complaint Complaint, UnitOfWork Work)>[] Rules =>
         [
@@ -37,7 +37,7 @@ internal sealed class DispatchComplaint(MattersDb db, AcceptComplaint accept, Ca
             ),
         ];
 
-    private Rule<Sent>[] RequestRules =>
+    private Rule<DispatchInput>[] RequestRules =>
         [
             new("field-unfit", "写明核查事项", "", it =>
                 it.Complaint.State == ComplaintState.Received
@@ -47,23 +47,23 @@ internal sealed class DispatchComplaint(MattersDb db, AcceptComplaint accept, Ca
             {
                 Field = "matter",
             },
-            FormFields.Limit<FieldTask, Sent>(nameof(FieldTask.Place), it => it.Ask.Place),
-            FormFields.Limit<FieldTask, Sent>(nameof(FieldTask.Instruction), it => it.Ask.Instruction),
-            rules.KnownMatters.For<Sent>(it => it.Ask.Matters),
+            FormFields.BuildLengthRule<FieldTask, DispatchInput>(nameof(FieldTask.Place), it => it.Ask.Place),
+            FormFields.BuildLengthRule<FieldTask, DispatchInput>(nameof(FieldTask.Instruction), it => it.Ask.Instruction),
+            rules.KnownMatters.For<DispatchInput>(it => it.Ask.Matters),
             new("complaint-feedback-by", "反馈期限晚于现在，不早于到场日期", "", it =>
                 it.Ask.FeedbackBy is { } by && (by <= db.Now || BeijingTime.DayOf(by) < it.Ask.VisitOn) ? "反馈期限应晚于现在，并且不早于到场日期。" : null
             )
             {
                 Field = "feedbackBy",
             },
-            InTime("feedbackBy", (request, last) => request.FeedbackBy > last),
-            InTime("visitOn", (request, last) => request.VisitOn > BeijingTime.DayOf(last)),
+            NotAfterOuterDue("feedbackBy", (request, last) => request.FeedbackBy > last),
+            NotAfterOuterDue("visitOn", (request, last) => request.VisitOn > BeijingTime.DayOf(last)),
         ];
 
-    private Rule<Sent> InTime(string field, Func<Request, DateTimeOffset, bool> later) =>
+    private Rule<DispatchInput> NotAfterOuterDue(string field, Func<Request, DateTimeOffset, bool> isLater) =>
         new("complaint-beyond-outer", "不晚于来源平台的期限", "", it =>
-            it.Complaint.OuterDueAt is { } last && last > db.Now && later(it.Ask, last)
-                ? $"不能晚于{it.Complaint.Channel.InChinese()}的期限（{OuterLimit.Moment(last)}）。来不及的，请先申请延期。"
+            it.Complaint.OuterDueAt is { } last && last > db.Now && isLater(it.Ask, last)
+                ? $"不能晚于{it.Complaint.Channel.InChinese()}的期限（{OuterLimit.FormatMoment(last)}）。来不及的，请先申请延期。"
                 : null
         )
         {
@@ -74,45 +74,45 @@ internal sealed class DispatchComplaint(MattersDb db, AcceptComplaint accept, Ca
 
     public override async Task<Refusal?> Execute(Complaint entity, Request request, UnitOfWork work)
     {
-        var fresh = entity.State == ComplaintState.Received;
-        if (work.CheckNow(RequestRules, new(entity, request)) is { } unfit)
-            return unfit;
-        if (fresh && await accept.Execute(entity, new(request.Version, request.Matter!, request.EnterpriseId, request.Place), work) is { } refused)
+        var isUnaccepted = entity.State == ComplaintState.Received;
+        if (work.CheckNow(RequestRules, new(entity, request)) is { } invalid)
+            return invalid;
+        if (isUnaccepted && await accept.Execute(entity, new(request.Version, request.Matter!, request.EnterpriseId, request.Place), work) is { } refused)
             return refused;
-        await lastDay.Carry(entity, work);
-        var clue = (await db.ClueOf(entity.ClueId, work.Cancellation))!;
+        await lastDay.UpdateClues(entity, work);
+        var clue = (await db.FindClue(entity.ClueId, work.Cancellation))!;
         if (
             clue.State != ClueState.Inspecting
             && await work.RunAction<Clue, VerifyClue, VerifyClue.Request>(clue, new(clue.Version, "群众举报，派员现场核查。", null)) is { } unverified
         )
             return unverified;
-        var task = (await db.TaskOf(clue.TaskId, work.Cancellation))!;
+        var task = (await db.FindTask(clue.TaskId, work.Cancellation))!;
         task.Matters = [.. task.Matters.Union(request.Matters ?? [])];
-        task.FeedbackBy = request.FeedbackBy ?? CountedBack(entity, request, work);
-        var (mask, _) = await seal.Recall(entity, entity.EnterpriseId, work.Cancellation);
+        task.FeedbackBy = request.FeedbackBy ?? DefaultFeedbackBy(entity, request, work);
+        var (mask, _) = await seal.LoadMask(entity, entity.EnterpriseId, work.Cancellation);
         var instruction = mask.Hide(UserInput.Text(request.Instruction));
         // Where the bureau asks for a form or another role at a step, the task waits there.
         if (
             task.State == TaskState.Initiated
-            && TaskRules.Step.WhyNow((task, work)) is null
-            && await work.RunAction<FieldTask, TriageTask, TriageTask.Request>(task, new(task.Version, task.Priority, task.Alert, null, instruction)) is { } stuck
+            && TaskRules.StepRules.FindFirstRefusal((task, work)) is null
+            && await work.RunAction<FieldTask, TriageTask, TriageTask.Request>(task, new(task.Version, task.Priority, task.Alert, null, instruction)) is { } triageRefusal
         )
-            return stuck;
-        if (TaskRules.Step.WhyNow((task, work)) is { } waits)
+            return triageRefusal;
+        if (TaskRules.StepRules.FindFirstRefusal((task, work)) is { } waitRefusal)
         {
-            if (!fresh)
-                return waits;
+            if (!isUnaccepted)
+                return waitRefusal;
             work.AddHistory($"受理，登记线索{clue.Number}；按本单位的联动规则，任务等待{task.WaitsFor}");
             return null;
         }
-        work.AddHistory(fresh ? $"受理，登记线索{clue.Number}，派员核查" : "派员核查");
+        work.AddHistory(isUnaccepted ? $"受理，登记线索{clue.Number}，派员核查" : "派员核查");
         return await work.RunAction<FieldTask, DispatchTask, DispatchTask.Request>(task, new(task.Version, request.Lead, request.Second, request.VisitOn, instruction));
     }
 
-    private DateTimeOffset? CountedBack(Complaint entity, Request request, UnitOfWork work) =>
-        entity.OuterDueAt is { } last ? timetable.FeedbackBy(last, DispatchTask.Instant(request.VisitOn ?? work.Today, work.Now)) : null;
+    private DateTimeOffset? DefaultFeedbackBy(Complaint entity, Request request, UnitOfWork work) =>
+        entity.OuterDueAt is { } last ? timetable.FeedbackBy(last, DispatchTask.CertificateCheckTime(request.VisitOn ?? work.Today, work.Now)) : null;
 
-    private async Task<bool> WaitsForCrew(Complaint entity, UnitOfWork work)
+    private async Task<bool> IsWaitingForCrew(Complaint entity, UnitOfWork work)
     {
         var (clues, tasks) = (db.Clues.Where(clue => clue.Id == entity.ClueId && clue.CaseId == null), db.Tasks);
         return await clues.AnyAsync(

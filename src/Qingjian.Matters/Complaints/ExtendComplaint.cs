@@ -6,12 +6,12 @@ internal sealed class ExtendComplaint(ReceiveComplaint receive, MattersDb db, IP
     private Rule<(Complaint Complaint, UnitOfWork Work)>[] Rules =>
         [
             new("complaint-extended", "办理期限只延长一次", "信访工作条例第三十四条", it => it.Complaint.Extended, "办理期限只能延长一次。"),
-            new("extension-late", "办理期限还没有届满", "", it => Extended(it.Complaint, it.Work) is null, "办理期限已经届满，不能再延长，请尽快答复。"),
+            new("extension-late", "办理期限还没有届满", "", it => ExtendedDeadline(it.Complaint, it.Work) is null, "办理期限已经届满，不能再延长，请尽快答复。"),
             new("calendar-missing", "能够算出期限是否届满", "", it =>
                 it.Work.Now > it.Complaint.CloseBy ? "最早的届满日已过，能否延长要看当年的工作日历。请系统管理员载入后再试。" : null
             ),
             new("own-approval", "有另一位局领导的，不由经办人自己批准", "", async it =>
-                await IsHis(it.Complaint, it.Work) ? await holders.LeaveToAnother(Permission.ApproveFiling, it.Complaint.Division, it.Work) : null
+                await IsInvestigator(it.Complaint, it.Work) ? await holders.CheckOwnApproval(Permission.ApproveFiling, it.Complaint.Division, it.Work) : null
             ),
         ];
 
@@ -19,20 +19,20 @@ internal sealed class ExtendComplaint(ReceiveComplaint receive, MattersDb db, IP
 
     public override async Task<Refusal?> Execute(Complaint entity, ReasonRequest request, UnitOfWork work)
     {
-        (entity.Extended, entity.ExtendedFor, entity.CloseBy) = (true, request.Reason.Trim(), Extended(entity, work));
-        entity.DueAt = ReceiveComplaint.Nearer(entity.CloseBy, entity.OuterDueAt);
-        if (await IsHis(entity, work))
-            work.AddHistory(work.Audit.Title + OwnApproval.Noted);
+        (entity.Extended, entity.ExtendedFor, entity.CloseBy) = (true, request.Reason.Trim(), ExtendedDeadline(entity, work));
+        entity.DueAt = ReceiveComplaint.EarlierOf(entity.CloseBy, entity.OuterDueAt);
+        if (await IsInvestigator(entity, work))
+            work.AddHistory(work.Audit.Title + OwnApproval.HistorySuffix);
         return null;
     }
 
     // Whether the caller is one of the two officers who investigate the complaint.
-    private Task<bool> IsHis(Complaint entity, UnitOfWork work)
+    private Task<bool> IsInvestigator(Complaint entity, UnitOfWork work)
     {
-        var (me, sent) = (work.Caller.PersonId, db.Clues.Where(clue => clue.Id == entity.ClueId).Select(clue => clue.TaskId));
-        return db.Tasks.AnyAsync(task => sent.Contains(task.Id) && (task.LeadPersonId == me || task.SecondPersonId == me), work.Cancellation);
+        var (me, taskIds) = (work.Caller.PersonId, db.Clues.Where(clue => clue.Id == entity.ClueId).Select(clue => clue.TaskId));
+        return db.Tasks.AnyAsync(task => taskIds.Contains(task.Id) && (task.LeadPersonId == me || task.SecondPersonId == me), work.Cancellation);
     }
 
-    private DateTimeOffset? Extended(Complaint entity, UnitOfWork work) =>
-        receive.Last("complaint_close", BeijingTime.DayOf(entity.AcceptedAt ?? work.Now), work.Today);
+    private DateTimeOffset? ExtendedDeadline(Complaint entity, UnitOfWork work) =>
+        receive.DeadlineEnd("complaint_close", BeijingTime.DayOf(entity.AcceptedAt ?? work.Now), work.Today);
 }

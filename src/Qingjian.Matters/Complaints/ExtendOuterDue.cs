@@ -21,7 +21,7 @@ internal sealed class ExtendOuterDue : EntityAction<Complaint, ExtendOuterDue.Re
     private static readonly Rule<(DateTimeOffset Was, DateTimeOffset Until, DateTimeOffset Now)>[] RequestRules =
     [
         new("extension-backwards", "延期后的期限晚于原期限，并在一年以内", "", it =>
-            it.Until <= it.Was || it.Until > it.Now.AddYears(1) ? $"延期后的期限应晚于原期限（{OuterLimit.Moment(it.Was)}），并在一年以内，请核对。" : null
+            it.Until <= it.Was || it.Until > it.Now.AddYears(1) ? $"延期后的期限应晚于原期限（{OuterLimit.FormatMoment(it.Was)}），并在一年以内，请核对。" : null
         )
         {
             Field = "until",
@@ -39,8 +39,8 @@ internal sealed class ExtendOuterDue : EntityAction<Complaint, ExtendOuterDue.Re
         if (work.CheckNow(RequestRules, (was, request.Until, work.Now)) is { } why)
             return Task.FromResult<Refusal?>(why);
         entity.OuterDueAt = request.Until;
-        entity.DueAt = ReceiveComplaint.Nearer(entity.State == ComplaintState.Received ? entity.AcceptBy : entity.CloseBy, request.Until);
-        work.AddHistory($"{entity.Channel.InChinese()}的期限由{OuterLimit.Moment(was)}延至{OuterLimit.Moment(request.Until)}");
+        entity.DueAt = ReceiveComplaint.EarlierOf(entity.State == ComplaintState.Received ? entity.AcceptBy : entity.CloseBy, request.Until);
+        work.AddHistory($"{entity.Channel.InChinese()}的期限由{OuterLimit.FormatMoment(was)}延至{OuterLimit.FormatMoment(request.Until)}");
         return Task.FromResult<Refusal?>(null);
     }
 }

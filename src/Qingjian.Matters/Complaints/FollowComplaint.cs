@@ -40,13 +40,13 @@ internal static class FollowComplaint
 
     public static void Map(RouteGroupBuilder complaints)
     {
-        complaints.MapGet("/{code}", Look).Open().AtMost(300, "查询得太频繁，请过一会儿再查。").WithSummary("凭查询码查看投诉举报的进度");
+        complaints.MapGet("/{code}", ReadProgress).Open().LimitPerHour(300, "查询得太频繁，请过一会儿再查。").WithSummary("凭查询码查看投诉举报的进度");
         complaints
             .MapPost("/{code}/files", Add)
             .Open()
             .DisableAntiforgery()
-            .AtMost(SendComplaint.MaxAnHour * MaxFiles, "这个网络一小时内上传的文件太多，请稍后再传。")
-            .WithMetadata(new FileSizeLimit(FileKinds.Max))
+            .LimitPerHour(SendComplaint.MaxPerHour * MaxFiles, "这个网络一小时内上传的文件太多，请稍后再传。")
+            .WithMetadata(new FileSizeLimit(FileKinds.MaxBytes))
             .WithSummary("凭查询码补充投诉举报的附件");
         complaints.MapPost("/{code}/rate", Rate).Open().WithSummary("凭查询码评价答复");
     }
@@ -57,39 +57,39 @@ internal static class FollowComplaint
         return system.GetRequiredService<MattersDb>().Set<Complaint>().SingleOrDefaultAsync(each => each.Code == typed, ct);
     }
 
-    private static async Task<Outcome<Followed>> Look(string code, IServiceScopeFactory scopes, CancellationToken ct)
+    private static async Task<Outcome<Followed>> ReadProgress(string code, IServiceScopeFactory scopes, CancellationToken ct)
     {
         await using var scope = scopes.AsSystem();
         var system = scope.ServiceProvider;
-        if (await Find(system, code, ct) is not { } found)
+        if (await Find(system, code, ct) is not { } complaint)
             return Refusal.NotFound;
         var db = system.GetRequiredService<MattersDb>();
         var receive = system.GetRequiredService<ReceiveComplaint>();
-        var clue = found.ClueId is { } id ? await db.Clues.AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) : null;
+        var clue = complaint.ClueId is { } id ? await db.Clues.AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) : null;
         var reward = await db.Set<Reward>()
             .AsNoTracking()
-            .SingleOrDefaultAsync(each => each.ComplaintId == found.Id && (each.State == RewardState.Approved || each.State == RewardState.Paid), ct);
+            .SingleOrDefaultAsync(each => each.ComplaintId == complaint.Id && (each.State == RewardState.Approved || each.State == RewardState.Paid), ct);
         return new Followed(
-                found.Number,
-                found.Kind,
-                found.Place,
-                found.State,
-                (await receive.DeskOf(found.Division, ct))?.Name ?? "",
-                found.ReceivedAt,
-                found.AcceptBy,
-                found.AcceptedAt,
+                complaint.Number,
+                complaint.Kind,
+                complaint.Place,
+                complaint.State,
+                (await receive.FindDesk(complaint.Division, ct))?.Name ?? "",
+                complaint.ReceivedAt,
+                complaint.AcceptBy,
+                complaint.AcceptedAt,
                 clue?.FindingsAt is not null,
-                found.CloseBy,
-                found.ExtendedFor,
-                found.ForwardedTo,
-                found.Reply,
-                found.RepliedAt,
-                receive.AppealBy(found),
-                found.Appeals,
-                found.Satisfaction,
-                found.FileIds.Count,
+                complaint.CloseBy,
+                complaint.ExtendedFor,
+                complaint.ForwardedTo,
+                complaint.Reply,
+                complaint.RepliedAt,
+                receive.AppealBy(complaint),
+                complaint.Appeals,
+                complaint.Satisfaction,
+                complaint.FileIds.Count,
                 reward is null ? null : new(reward.Amount, reward.State, reward.State == RewardState.Approved ? reward.PayCode : null, reward.ClaimBy!.Value),
-                await RemoveDeclinedFiles.When(db, found.Id, ct)
+                await RemoveDeclinedFiles.FindRemovalTime(db, complaint.Id, ct)
             );
     }
 
@@ -109,20 +109,20 @@ internal static class FollowComplaint
             return Refusal.Of("complaint-files", $"一件投诉最多附{MaxFiles}个文件。");
         // All checks that can refuse run before the file is stored.
         var workflow = system.GetRequiredService<Workflow<Complaint>>();
-        if ((Unwanted(file.ContentType) ?? await workflow.StateRefusal<AddToComplaint>(found, ct)) is { } said)
-            return said;
+        if ((CheckFileType(file.ContentType) ?? await workflow.StateRefusal<AddToComplaint>(found, ct)) is { } refusal)
+            return refusal;
         await using var content = file.OpenReadStream();
         var name = InformantFiles.PlainName(file.FileName, found.FileIds.Count);
-        var saved = await system.GetRequiredService<FileStore>().Save(content, name, found.Division, null, FileKinds.Max, Unwanted, ct);
-        if (!saved.Try(out var kept, out var why))
+        var saved = await system.GetRequiredService<FileStore>().Save(content, name, found.Division, null, FileKinds.MaxBytes, CheckFileType, ct);
+        if (!saved.Try(out var storedFile, out var why))
             return why;
         var added = false;
-        await strangers.Note(kept, CancellationToken.None);
+        await strangers.Note(storedFile, CancellationToken.None);
         try
         {
             // The upload is completed even if the sender has disconnected.
-            await system.GetRequiredService<InformantFiles>().Seal(kept, found.FileIds.Count, CancellationToken.None);
-            if (await workflow.Run<AddToComplaint, AddToComplaint.Further>(found, new(kept.Id, file.FileName), CancellationToken.None) is { } refused)
+            await system.GetRequiredService<InformantFiles>().Seal(storedFile, found.FileIds.Count, CancellationToken.None);
+            if (await workflow.Run<AddToComplaint, AddToComplaint.Further>(found, new(storedFile.Id, file.FileName), CancellationToken.None) is { } refused)
                 return refused;
             added = true;
             return found.FileIds.Count;
@@ -130,11 +130,11 @@ internal static class FollowComplaint
         finally
         {
             if (!added)
-                await strangers.GiveUp([kept.Id], CancellationToken.None);
+                await strangers.MarkForRemoval([storedFile.Id], CancellationToken.None);
         }
     }
 
-    private static Refusal? Unwanted(string type) =>
+    private static Refusal? CheckFileType(string type) =>
         type.Split('/')[0] is "image" or "video" ? null : Refusal.Of("complaint-file-kind", "只能附照片或者录像。");
 
     private static async Task<Refusal?> Rate(
@@ -145,8 +145,8 @@ internal static class FollowComplaint
     )
     {
         await using var scope = scopes.AsSystem();
-        if (await Find(scope.ServiceProvider, code, ct) is not { } found)
+        if (await Find(scope.ServiceProvider, code, ct) is not { } complaint)
             return Refusal.NotFound;
-        return await scope.ServiceProvider.GetRequiredService<Workflow<Complaint>>().Run<RateReply, RateReply.Request>(found, request, ct);
+        return await scope.ServiceProvider.GetRequiredService<Workflow<Complaint>>().Run<RateReply, RateReply.Request>(complaint, request, ct);
     }
 }

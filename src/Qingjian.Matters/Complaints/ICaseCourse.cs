@@ -4,10 +4,10 @@ namespace Qingjian.Matters.Complaints;
 internal interface ICaseCourse
 {
     /// <summary>Null for a case that is unknown or outside the caller's scope.</summary>
-    Task<CaseCourse?> Of(string caseId, CancellationToken ct);
+    Task<CaseCourse?> FindCourse(string caseId, CancellationToken ct);
 
     /// <summary>The latest order that was served on a visit and is not revoked; null for none.</summary>
-    Task<ServedOrder?> OrderOnSite(string notebookId, CancellationToken ct);
+    Task<ServedOrder?> FindOrderOnSite(string notebookId, CancellationToken ct);
 }
 
 /// <summary>The steps of a case that the party knows of. The day of a planned re-inspection is not among them.</summary>

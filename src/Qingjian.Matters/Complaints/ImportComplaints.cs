@@ -74,50 +74,50 @@ internal sealed class ImportComplaints(
             })
             .ToListAsync(ct);
         // An export of the list names a complaint by its own number.
-        var known = stored
+        var knownNumbers = stored
             .SelectMany(each => new[] { each.OuterNumber, each.Number }.OfType<string>(), (each, number) => (Key: (each.Channel, number), each.Number))
             .DistinctBy(each => each.Key)
             .ToDictionary(each => each.Key, each => each.Number);
-        var above = new Dictionary<(Channel, string), string>();
+        var earlierRows = new Dictionary<(Channel, string), string>();
         var open = await db.Set<Complaint>()
             .Where(each => each.State == ComplaintState.Received || each.State == ComplaintState.Accepted)
             .Select(each => new { each.Number, Matter = new EnteredMatter(null, each.Division, each.Place, each.Text) })
             .ToListAsync(ct);
-        var doubles = new KnownMatters(open.Select(each => (each.Number, each.Matter)));
+        var knownMatters = new KnownMatters(open.Select(each => (each.Number, each.Matter)));
         return async row =>
         {
             var cells = new Cells(columns, row);
             var number = cells.ReadField<Complaint>(Number, nameof(Complaint.OuterNumber), optional: false);
-            var inspected = InspectorateNumber.DayOf(number) is not null && !known.ContainsKey((Channel.CityLine, number));
-            var channel = cells.Choice(From, Channels, inspected ? Channel.Superior : Channel.CityLine);
-            cells.Fills(From, channel.InChinese(), inspected ? InspectorateNumber.Why : null);
-            if (known.TryGetValue((channel, number), out var registered))
-                cells.Known(Number, $"这个工单已经登记：{registered}。");
-            else if (number.Length > 0 && !above.TryAdd((channel, number), row.Place()))
-                cells.Fault(Number, $"这个工单已经登记：{above[(channel, number)]}。");
-            var division = cells.County(Division, divisions, db.Caller.Division);
+            var fromInspectorate = InspectorateNumber.DayOf(number) is not null && !knownNumbers.ContainsKey((Channel.CityLine, number));
+            var channel = cells.Choice(From, Channels, fromInspectorate ? Channel.Superior : Channel.CityLine);
+            cells.ReportFilled(From, channel.InChinese(), fromInspectorate ? InspectorateNumber.FillNote : null);
+            if (knownNumbers.TryGetValue((channel, number), out var registered))
+                cells.MarkKnown(Number, $"这个工单已经登记：{registered}。");
+            else if (number.Length > 0 && !earlierRows.TryAdd((channel, number), row.DescribePlace()))
+                cells.AddFault(Number, $"这个工单已经登记：{earlierRows[(channel, number)]}。");
+            var division = cells.ReadDivision(Division, divisions, db.Caller.Division);
 
             var place = cells.ReadField<Complaint>(Place, nameof(Complaint.Place), optional: true, otherwise: divisions.Find(division)?.Name);
-            cells.Fills(Place, place, "没有填写，只记区县；具体位置见经过。");
+            cells.ReportFilled(Place, place, "没有填写，只记区县；具体位置见经过。");
             var text = cells.ReadField<Complaint>(Text, nameof(Complaint.Text));
-            var mask = await masks.Of(("", ""), null, [], [text, place], ct);
-            SealInformant.Announce(cells, Place, place, mask);
-            SealInformant.Announce(cells, Text, text, mask);
-            if (registered is null && doubles.Note(row.Place(), new(null, division, place, text)) is { } twin)
-                cells.Note(Text, $"可能和{twin}是同一件事；确是同一件的，可以在受理时并入。");
-            var (received, due) = (Instant(cells, Received, BeijingTime.StartOf), Instant(cells, Due, BeijingTime.EndOf));
+            var mask = await masks.BuildMask(("", ""), null, [], [text, place], ct);
+            SealInformant.AnnounceMasking(cells, Place, place, mask);
+            SealInformant.AnnounceMasking(cells, Text, text, mask);
+            if (registered is null && knownMatters.Note(row.DescribePlace(), new(null, division, place, text)) is { } similarMatter)
+                cells.Note(Text, $"可能和{similarMatter}是同一件事；确是同一件的，可以在受理时并入。");
+            var (received, due) = (ReadInstant(cells, Received, BeijingTime.StartOf), ReadInstant(cells, Due, BeijingTime.EndOf));
             if (cells.Optional(Received) is null && InspectorateNumber.DayOf(number) is { } named && named <= db.Today)
             {
                 received = BeijingTime.StartOf(named);
-                cells.Fills(Received, named, InspectorateNumber.Why);
+                cells.ReportFilled(Received, named, InspectorateNumber.FillNote);
             }
             else if (cells.Optional(Received) is null && registered is null)
-                cells.Fault(Received, "请填写收到时间，法定期限从这天起算。");
-            var broken = db.CheckEach(rules.All, new(division, received, due, db.Now));
-            cells.Fault(broken, ("division", Division), ("receivedAt", Received), ("outerDueAt", Due));
-            if (due < db.Now && broken.Count == 0)
+                cells.AddFault(Received, "请填写收到时间，法定期限从这天起算。");
+            var brokenRules = db.CheckEach(rules.All, new(division, received, due, db.Now));
+            cells.AddFault(brokenRules, ("division", Division), ("receivedAt", Received), ("outerDueAt", Due));
+            if (due < db.Now && brokenRules.Count == 0)
                 cells.Note(Due, "期限已经过去，导入后显示为逾期；已经办结的请改用“已办结的信访举报”导入。");
-            var what = new ReceiveComplaint.What(channel, KindOf(cells, Kind), Lasting.Unsaid, place, text, division, "", "")
+            var details = new ReceiveComplaint.Details(channel, ReadKind(cells, Kind), Lasting.Unsaid, place, text, division, "", "")
             {
                 OuterNumber = number,
                 OuterDueAt = due,
@@ -125,44 +125,44 @@ internal sealed class ImportComplaints(
                 // A word that is not understood counts as a yes.
                 Secret = cells.Text(Secret).ToUpperInvariant() is not ("" or "否" or "无" or "不保密" or "公开" or "N" or "NO" or "0" or "FALSE" or "-" or "/"),
             };
-            return cells.Close(new Dictionary<string, string>(), async () =>
+            return cells.ToCheckedRow(new Dictionary<string, string>(), async () =>
             {
-                workflow.AddNew(await receive.Make(what, ct), "receive", $"收到举报：{what.Kind.InChinese()}");
+                workflow.AddNew(await receive.Make(details, ct), "receive", $"收到举报：{details.Kind.InChinese()}");
                 return null;
             });
         };
     }
 
-    public Task Taken(CancellationToken ct)
+    public Task OnCompleted(CancellationToken ct)
     {
         live.Raise("complaints");
         live.Raise("inbox");
         return Task.CompletedTask;
     }
 
-    private static DateTimeOffset? Instant(Cells cells, string title, Func<DateOnly, DateTimeOffset> ofDay) =>
-        UserInput.HasClock(cells.Text(title)) ? (cells.Moment(title) is { } clock ? BeijingTime.InstantOf(clock) : null)
+    private static DateTimeOffset? ReadInstant(Cells cells, string title, Func<DateOnly, DateTimeOffset> ofDay) =>
+        UserInput.HasTimeOfDay(cells.Text(title)) ? (cells.Moment(title) is { } clock ? BeijingTime.InstantOf(clock) : null)
         : cells.Day(title) is { } day ? ofDay(day)
         : null;
 
     /// <summary>The kind that the words of a column mean.</summary>
-    public static Nuisance KindOf(Cells cells, string title)
+    public static Nuisance ReadKind(Cells cells, string title)
     {
         var typed = cells.Text(title);
         if (typed.Length == 0)
         {
-            cells.Fills(title, Nuisance.Other.InChinese());
+            cells.ReportFilled(title, Nuisance.Other.InChinese());
             return Nuisance.Other;
         }
-        var named = ComplaintKinds.OfClass(typed);
+        var named = ComplaintKinds.FromClassName(typed);
         var kind = named.FirstOrDefault(Nuisance.Other);
-        if (named.Count == 0 && ComplaintKinds.IsTouched(typed))
+        if (named.Count == 0 && ComplaintKinds.HasKindWord(typed))
         {
             var all = Enum.GetValues<Nuisance>().OrderBy(each => each != Nuisance.Other).ToList();
-            var chosen = cells.Doubt(title, typed, all.ConvertAll(each => each.InChinese()), "带有否定或者限定的字。");
+            var chosen = cells.AskMeaning(title, typed, all.ConvertAll(each => each.InChinese()), "带有否定或者限定的字。");
             kind = all.FirstOrDefault(each => each.InChinese() == chosen, Nuisance.Other);
         }
-        cells.Stores(title, kind.InChinese(), named.Count > 1 ? "写了几类，按第一类记。" : null);
+        cells.ReportStored(title, kind.InChinese(), named.Count > 1 ? "写了几类，按第一类记。" : null);
         return kind;
     }
 }

@@ -4,15 +4,15 @@ namespace Qingjian.Matters.Complaints;
 /// with round, province, day and serial number. Its tables have neither channel nor day.</summary>
 internal static partial class InspectorateNumber
 {
-    public const string Why = "没有填写，按督察组的受理编号。";
+    public const string FillNote = "没有填写，按督察组的受理编号。";
 
     /// <summary>The day on which the inspectorate received the complaint; null for any other number.</summary>
     public static DateOnly? DayOf(string number) =>
-        Form().Match(UserInput.NameKey(number)) is { Success: true } found
+        NumberPattern().Match(UserInput.NameKey(number)) is { Success: true } found
         && DateOnly.TryParseExact(found.Groups["day"].Value, "yyyyMMdd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var day)
             ? day
             : null;
 
     [GeneratedRegex(@"^\*?[DX][0-9]?([A-Z]{2,4}|[0-9]{6})(?<day>20[0-9]{6})[0-9]{3,4}\*?$")]
-    private static partial Regex Form();
+    private static partial Regex NumberPattern();
 }

@@ -100,7 +100,7 @@ internal static class ListComplaints
 
     public static readonly ListDefinition<Complaint, Row> Definition = new("信访举报", Permission.ReadCases, ("complaint.export", "complaint", "list"), Rows)
     {
-        ToRows = Listed,
+        ToRows = ToListRow,
         Topic = "complaints",
         // The same fields as the search index, which lacks ProvedAs.
         Texts =
@@ -146,7 +146,7 @@ internal static class ListComplaints
         ["outerDueAt"] = new("来源平台的期限") { Hidden = true },
     };
 
-    private static readonly Lazy<Func<Complaint, Row>> Plain = new(() => Definition.View.Compile());
+    private static readonly Lazy<Func<Complaint, Row>> ToBasicRow = new(() => Definition.View.Compile());
 
     public static string CountyOf(string division) => division.Length > 6 ? division[..6] : division;
 
@@ -166,9 +166,9 @@ internal static class ListComplaints
     public static void Map(RouteGroupBuilder complaints)
     {
         Definition.Map<Filter>(complaints).WithSummary("列出信访举报");
-        complaints.MapDetails(Permission.ReadCases, (Complaint one) => Plain.Value(one), one => Definition.Runs(Plain.Value(one)));
-        complaints.MapGet("/{id}/beside", Around).Requires(Permission.ReadCases).WithSummary("举报件的附件、相似举报、线索和奖励");
-        complaints.MapGet("/rates", Sum).Requires(Permission.ReadCases).WithSummary("信访举报的办理比率");
+        complaints.MapDetails(Permission.ReadCases, (Complaint one) => ToBasicRow.Value(one), one => Definition.HasRunningDeadline(ToBasicRow.Value(one)));
+        complaints.MapGet("/{id}/beside", ReadRelated).Requires(Permission.ReadCases).WithSummary("举报件的附件、相似举报、线索和奖励");
+        complaints.MapGet("/rates", ReadRates).Requires(Permission.ReadCases).WithSummary("信访举报的办理比率");
     }
 
     private static IQueryable<Complaint> Rows(MattersDb db, Filter filter)
@@ -179,15 +179,15 @@ internal static class ListComplaints
             .WhereEquals(each => each.Channel, filter.Channel)
             .WhereEquals(each => each.EnterpriseId, filter.EnterpriseId)
             .WhereEquals(each => each.ClueId, filter.ClueId)
-            .Having(filter.Figure?.Value, db);
+            .WhereFigure(filter.Figure?.Value, db);
         if (filter.TaskId is { Length: > 0 } task)
             rows = rows.Where(each => db.Clues.Any(clue => clue.Id == each.ClueId && clue.TaskId == task));
         return filter.County is { Length: > 0 } county ? rows.Where(each => each.Division.StartsWith(county)) : rows;
     }
 
-    private static Row Listed(Complaint one, IDivisions divisions) => Plain.Value(one) with { County = divisions.Find(CountyOf(one.Division))?.Name };
+    private static Row ToListRow(Complaint one, IDivisions divisions) => ToBasicRow.Value(one) with { County = divisions.Find(CountyOf(one.Division))?.Name };
 
-    private static async Task<Outcome<Beside>> Around([ById<MattersDb>] Complaint one, MattersDb db, ReceiveComplaint receive, FileStore files, IDecisions decisions, CancellationToken ct)
+    private static async Task<Outcome<Beside>> ReadRelated([ById<MattersDb>] Complaint one, MattersDb db, ReceiveComplaint receive, FileStore files, IDecisions decisions, CancellationToken ct)
     {
         var clue = await db.Clues.AsNoTracking().SingleOrDefaultAsync(each => each.Id == one.ClueId, ct);
         var reward = await db.Set<Reward>()
@@ -196,13 +196,13 @@ internal static class ListComplaints
             .OrderByDescending(each => each.ProposedAt)
             .FirstOrDefaultAsync(ct);
         var assignBy = (clue?.State, one.AcceptedAt) is (ClueState.Registered or ClueState.Verified, { } accepted)
-            ? receive.Last("complaint_assign", BeijingTime.DayOf(accepted))
+            ? receive.DeadlineEnd("complaint_assign", BeijingTime.DayOf(accepted))
             : null;
         var decision = clue?.CaseId is { } filed ? await decisions.Find(filed, ct) : null;
         return new Beside(
                 [.. (await files.Find([.. one.FileIds], ct)).Select(file => new FileLine(file.Id, file.Name, file.Type))],
                 [
-                    .. (await receive.Like(one, ct)).Select(each => new Similar(
+                    .. (await receive.FindSimilar(one, ct)).Select(each => new Similar(
                         each.Complaint.Id,
                         each.Complaint.Number,
                         each.Complaint.Place,
@@ -224,11 +224,11 @@ internal static class ListComplaints
             )
             {
                 Sealed = await db.HasSealed(one.Id, ct),
-                FilesRemovedAt = await RemoveDeclinedFiles.When(db, one.Id, ct),
+                FilesRemovedAt = await RemoveDeclinedFiles.FindRemovalTime(db, one.Id, ct),
             };
     }
 
-    private static async Task<Ok<Rates>> Sum([AsParameters] ListQuery query, MattersDb db, CancellationToken ct)
+    private static async Task<Ok<Rates>> ReadRates([AsParameters] ListQuery query, MattersDb db, CancellationToken ct)
     {
         var (rows, now) = (db.Set<Complaint>().InDivision(query.Division).Between(query, each => each.ReceivedAt), db.Now);
         var sums = await rows.GroupBy(each => 1)
@@ -254,8 +254,8 @@ internal static class ListComplaints
         return TypedResults.Ok(
             (sums ?? new(0, 0, 0, 0, 0, 0, 0, 0, [])) with
             {
-                Looked = await rows.Having(ComplaintFigure.Looked, db).CountAsync(ct),
-                Proved = await rows.Having(ComplaintFigure.Proved, db).CountAsync(ct),
+                Looked = await rows.WhereFigure(ComplaintFigure.Looked, db).CountAsync(ct),
+                Proved = await rows.WhereFigure(ComplaintFigure.Proved, db).CountAsync(ct),
                 Spots = spots,
             }
         );

@@ -13,7 +13,7 @@ internal sealed class LookAtInformant(MattersDb db, SecretBox secrets) : EntityA
     public static void Map(RouteGroupBuilder complaints)
     {
         complaints.MapPost("/{id}/informant", Handle).Requires(Permission.TriageClues).WithSummary("写明理由，查看举报人信息");
-        complaints.MapGet("/{id}/originals/{fileId}", Original).Requires(Permission.TriageClues).WithSummary("下载举报附件的原件，留下记录");
+        complaints.MapGet("/{id}/originals/{fileId}", DownloadOriginal).Requires(Permission.TriageClues).WithSummary("下载举报附件的原件，留下记录");
     }
 
     private static async Task<Outcome<Person>> Handle(string id, ReasonRequest request, Workflow<Complaint> workflow, CancellationToken ct) =>
@@ -21,7 +21,7 @@ internal sealed class LookAtInformant(MattersDb db, SecretBox secrets) : EntityA
             ? done.Work.Created.OfType<Person>().Single()
             : problem;
 
-    private static async Task<Outcome<FileStreamHttpResult>> Original(
+    private static async Task<Outcome<FileStreamHttpResult>> DownloadOriginal(
         string id,
         string fileId,
         MattersDb db,
@@ -29,7 +29,7 @@ internal sealed class LookAtInformant(MattersDb db, SecretBox secrets) : EntityA
         CancellationToken ct
     ) =>
         await db.Set<Complaint>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is { } one && one.FileIds.Contains(fileId)
-            ? await originals.Answer("complaint", id, one.Number, fileId, ct)
+            ? await originals.Download("complaint", id, one.Number, fileId, ct)
             : Refusal.NotFound;
 
     private Rule<(Complaint Complaint, UnitOfWork Work)>[] Rules =>
@@ -37,16 +37,16 @@ internal sealed class LookAtInformant(MattersDb db, SecretBox secrets) : EntityA
             new("informant-none", "登记了举报人", "", async it =>
                 it.Complaint.Named || await db.HasSealed(it.Complaint.Id, it.Work.Cancellation) ? null : "本系统没有登记举报人的姓名和电话。"
             ),
-            LookAtReporter.NotInvestigator(db).For<(Complaint Complaint, UnitOfWork Work)>(it => (it.Complaint.ClueId, it.Work.Cancellation)),
+            LookAtReporter.NotInvestigatorRule(db).For<(Complaint Complaint, UnitOfWork Work)>(it => (it.Complaint.ClueId, it.Work.Cancellation)),
         ];
 
     public override Task<Refusal?> Guard(Complaint entity, UnitOfWork work) => work.Check(Rules, (entity, work));
 
     public override async Task<Refusal?> Execute(Complaint entity, ReasonRequest request, UnitOfWork work)
     {
-        var given = await db.Set<Informant>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == entity.Id, work.Cancellation);
-        var (name, phone) = given is null ? ("", "") : (secrets.Open(given.SealedName), secrets.Open(given.SealedPhone));
-        work.AddResult(new Person(name, phone, await db.Originals(entity.Id, work.Cancellation)));
+        var informant = await db.Set<Informant>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == entity.Id, work.Cancellation);
+        var (name, phone) = informant is null ? ("", "") : (secrets.Open(informant.SealedName), secrets.Open(informant.SealedPhone));
+        work.AddResult(new Person(name, phone, await db.ListOriginals(entity.Id, work.Cancellation)));
         return null;
     }
 }

@@ -9,13 +9,13 @@ internal static class NoteSecrecy
         complaints.MapPost("/{id}/secrecy", Handle).Requires(Permission.TriageClues).WithSummary("记下举报人要求保密或者奖励");
 
     /// <summary>Records the request, which is saved with the next commit.</summary>
-    public static void Keep(MattersDb db, string id) => db.KeepSealed(id, "举报人的要求", "要求保密或者奖励");
+    public static void RecordRequest(MattersDb db, string id) => db.StoreSealed(id, "举报人的要求", "要求保密或者奖励");
 
     private static async Task<Refusal?> Handle(string id, MattersDb db, CancellationToken ct)
     {
         if (await db.Set<Complaint>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } one)
             return Refusal.NotFound;
-        Keep(db, id);
+        RecordRequest(db, id);
         await db.Commit(new AuditRecord("complaint.secrecy", "complaint", id, $"{one.Number} 记下举报人的要求"), ct);
         return null;
     }

@@ -18,9 +18,9 @@ internal sealed partial class ProposeDispatch(
     Timetable timetable
 )
 {
-    private const int Metres = 1000,
+    private const int NearMetres = 1000,
         MaxSuspects = 3,
-        ShortName = 4;
+        MinNameLength = 4;
 
     /// <summary>Sent instead of an enterprise id when the visit is to identify the enterprise.</summary>
     private const string NoFirm = "none";
@@ -70,7 +70,7 @@ internal sealed partial class ProposeDispatch(
         CancellationToken ct
     ) =>
         await db.Set<Complaint>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is { } one
-            ? await propose.For(one, enterpriseId, on is { Year: <= 2100 } day && day > db.Today ? day : db.Today, ct)
+            ? await propose.Propose(one, enterpriseId, on is { Year: <= 2100 } day && day > db.Today ? day : db.Today, ct)
             : Refusal.NotFound;
 
     /// <summary>Removes the opening in which a hotline says who called, as in 市民某某来电反映：. The complaint follows it.</summary>
@@ -79,91 +79,91 @@ internal sealed partial class ProposeDispatch(
     /// <summary>Clauses in which the writer speaks of himself or his home are left out: the words go into the task and its papers.</summary>
     internal static string MatterOf(Nuisance kind, string text)
     {
-        var told = string.Concat(Clause().Matches(WithoutOpening(text)).Select(clause => clause.Value).Where(clause => !OfHimself().IsMatch(clause)))
+        var matterText = string.Concat(Clause().Matches(WithoutOpening(text)).Select(clause => clause.Value).Where(clause => !SelfReference().IsMatch(clause)))
             .Trim()
             .TrimEnd('，', ',', '；');
-        return told.Length > 0 ? told : $"群众反映{(kind == Nuisance.Other ? "生态环境" : kind.InChinese())}问题。";
+        return matterText.Length > 0 ? matterText : $"群众反映{(kind == Nuisance.Other ? "生态环境" : kind.InChinese())}问题。";
     }
 
-    private async Task<Proposal> For(Complaint one, string? chosen, DateOnly day, CancellationToken ct)
+    private async Task<Proposal> Propose(Complaint one, string? chosenFirmId, DateOnly day, CancellationToken ct)
     {
-        var like = (await receive.Like(one, ct)).Select(each => each.Complaint).ToList();
-        var suspects = one.State == ComplaintState.Received ? await Suspects(one, like, ct) : [];
-        var id = one.State != ComplaintState.Received ? one.EnterpriseId : chosen ?? suspects.Find(each => each.Likely)?.Id;
-        var firm = id is null or NoFirm ? null : await sources.Enterprise(id, ct);
+        var similar = (await receive.FindSimilar(one, ct)).Select(each => each.Complaint).ToList();
+        var suspects = one.State == ComplaintState.Received ? await FindSuspects(one, similar, ct) : [];
+        var id = one.State != ComplaintState.Received ? one.EnterpriseId : chosenFirmId ?? suspects.Find(each => each.Likely)?.Id;
+        var firm = id is null or NoFirm ? null : await sources.FindEnterprise(id, ct);
         var division = firm?.Division ?? one.Division;
-        var checklist = firm is null ? null : (await checklists.For(firm.Industry, division, day, ct))?.Form;
-        var at = DispatchTask.Instant(day, db.Now);
+        var checklist = firm is null ? null : (await checklists.FindChecklist(firm.Industry, division, day, ct))?.Form;
+        var at = DispatchTask.CertificateCheckTime(day, db.Now);
         return new(
             suspects,
             firm?.Id,
             MatterOf(one.Kind, one.Text),
             one.Place.Contains(InformantMask.Hidden, StringComparison.Ordinal) ? "" : one.Place,
-            AtNight().IsMatch(one.Text) ? "来件说的是夜间，请夜间到场。" : "",
+            NightWords().IsMatch(one.Text) ? "来件说的是夜间，请夜间到场。" : "",
             day,
             one.OuterDueAt is { } last ? timetable.FeedbackBy(last, at) : null,
-            await Candidates(division, firm?.Id, day, ct),
+            await ListCandidates(division, firm?.Id, day, ct),
             checklist is null ? null : $"{checklist.Title}（{checklist.Items.Count}项）",
             [.. law.Matters(db.Today).Body.Matters.OrderBy(each => each.Element != one.Kind.Element()).Select(each => new CodeName(each.Code, each.Name))],
-            one.State == ComplaintState.Received ? await RunningFor(firm?.Id, one.ReceivedAt, like, ct) : null,
-            await ComplaintProgress.LastVisit(db, firm?.Id, null, ct)
+            one.State == ComplaintState.Received ? await FindRunning(firm?.Id, one.ReceivedAt, similar, ct) : null,
+            await ComplaintProgress.FindLastVisit(db, firm?.Id, null, ct)
         );
     }
 
-    private async Task<List<Suspect>> Suspects(Complaint one, List<Complaint> like, CancellationToken ct)
+    private async Task<List<Suspect>> FindSuspects(Complaint one, List<Complaint> similar, CancellationToken ct)
     {
-        var (said, earlier) = (UserInput.NameKey(one.Place + one.Text), like.Select(each => each.EnterpriseId).OfType<string>().CountBy(id => id).ToDictionary());
+        var (complaintText, earlier) = (UserInput.NameKey(one.Place + one.Text), similar.Select(each => each.EnterpriseId).OfType<string>().CountBy(id => id).ToDictionary());
         var pin = one is { Longitude: { } east, Latitude: { } north } ? new Coordinates(east, north) : (Coordinates?)null;
         var found = (
             from firm in await sources.AllEnterprises(ct)
             where firm.State != EnterpriseState.Closed
-            let core = LegalForm().Replace(UserInput.NameKey(firm.Name), "")
-            let named = core.Length >= ShortName && said.Contains(core, StringComparison.Ordinal)
-            let hinted = core.Length > ShortName
+            let coreName = LegalForm().Replace(UserInput.NameKey(firm.Name), "")
+            let named = coreName.Length >= MinNameLength && complaintText.Contains(coreName, StringComparison.Ordinal)
+            let hinted = coreName.Length > MinNameLength
                 && ListComplaints.CountyOf(firm.Division) == ListComplaints.CountyOf(one.Division)
-                && said.Contains(core[^ShortName..], StringComparison.Ordinal)
+                && complaintText.Contains(coreName[^MinNameLength..], StringComparison.Ordinal)
             let site = firm is { Longitude: { } x, Latitude: { } y } ? new Coordinates(x, y) : (Coordinates?)null
             let metres = pin is { } here && site is { } there ? here.MetresTo(there) : double.MaxValue
-            let before = earlier.GetValueOrDefault(firm.Id)
-            where named || hinted || before > 0 || metres <= Metres
-            orderby named descending, before descending, hinted descending, metres
+            let earlierCount = earlier.GetValueOrDefault(firm.Id)
+            where named || hinted || earlierCount > 0 || metres <= NearMetres
+            orderby named descending, earlierCount descending, hinted descending, metres
             select (
                 Firm: firm,
                 Named: named,
-                Before: before,
+                Before: earlierCount,
                 Why: string.Join(
                     '；',
                     new[]
                     {
                         named ? "来件写了它的名称"
-                        : hinted ? $"来件提到“{core[^ShortName..]}”"
+                        : hinted ? $"来件提到“{coreName[^MinNameLength..]}”"
                         : null,
-                        metres <= Metres ? $"{Compass.Word(pin!.Value.DegreesTo(site!.Value))}方向{metres:0}米" : null,
-                        before > 0 ? $"这里此前{before}件举报指向它" : null,
+                        metres <= NearMetres ? $"{Compass.ToWord(pin!.Value.DegreesTo(site!.Value))}方向{metres:0}米" : null,
+                        earlierCount > 0 ? $"这里此前{earlierCount}件举报指向它" : null,
                     }.OfType<string>()
                 )
             )
         ).ToList();
-        var sure = found.Count(each => each.Named) is var names && (names == 1 || (names == 0 && found.Count(each => each.Before > 0) == 1));
+        var isFirstLikely = found.Count(each => each.Named) is var names && (names == 1 || (names == 0 && found.Count(each => each.Before > 0) == 1));
         return
         [
             .. found
                 .Take(MaxSuspects)
-                .Select((each, at) => new Suspect(each.Firm.Id, each.Firm.Name, each.Why, sure && at == 0, each.Firm.Longitude, each.Firm.Latitude)),
+                .Select((each, at) => new Suspect(each.Firm.Id, each.Firm.Name, each.Why, isFirstLikely && at == 0, each.Firm.Longitude, each.Firm.Latitude)),
         ];
     }
 
-    private async Task<List<Candidate>> Candidates(string division, string? firm, DateOnly day, CancellationToken ct)
+    private async Task<List<Candidate>> ListCandidates(string division, string? firm, DateOnly day, CancellationToken ct)
     {
-        var recused = await db.Recused(firm, ct);
-        var free = (await officers.Qualified(division, DispatchTask.Instant(day, db.Now), ct)).Where(each => !recused.ContainsKey(each.PersonId)).ToList();
+        var recused = await db.LoadRecusalReasons(firm, ct);
+        var free = (await officers.ListQualified(division, DispatchTask.CertificateCheckTime(day, db.Now), ct)).Where(each => !recused.ContainsKey(each.PersonId)).ToList();
         var ranked = await freest.Rank(free, division, day, ct);
         return ranked.ConvertAll(each => new Candidate(each.Officer.PersonId, each.Officer.Name, each.Officer.OrganisationName, each.Busy));
     }
 
-    private async Task<Running?> RunningFor(string? firm, DateTimeOffset received, List<Complaint> like, CancellationToken ct)
+    private async Task<Running?> FindRunning(string? firm, DateTimeOffset received, List<Complaint> similar, CancellationToken ct)
     {
-        var same = like.Where(each => each.EnterpriseId is null).Select(each => each.Id).ToList();
+        var same = similar.Where(each => each.EnterpriseId is null).Select(each => each.Id).ToList();
         // A visit that is over still answers what was reported before it.
         var visited = db.Clues.Where(clue => db.Tasks.Any(task => task.Id == clue.TaskId && task.ArrivedAt > received));
         var open = db.Clues.Where(clue => clue.State == ClueState.Registered || clue.State == ClueState.Verified || clue.State == ClueState.Inspecting);
@@ -182,7 +182,7 @@ internal sealed partial class ProposeDispatch(
     private static partial Regex Clause();
 
     [GeneratedRegex(@"\*\*\*|我|本人|其家|家里|家中|家住|住在|居住|楼上|楼下|隔壁|来电人|举报人|投诉人|诉求人|保密")]
-    private static partial Regex OfHimself();
+    private static partial Regex SelfReference();
 
     [GeneratedRegex(
         @"^\s*(?:[^，,。；;\n]{1,12}?(?:反映|举报|投诉)称?[：:]|(?:市民|群众|来电人|诉求人|\*{3}|先生|女士){1,3}(?:来电)?反映(?!强烈|的)称?[，,]?)\s*(?=\S)"
@@ -190,7 +190,7 @@ internal sealed partial class ProposeDispatch(
     private static partial Regex Opening();
 
     [GeneratedRegex("夜|晚上|每晚|凌晨")]
-    private static partial Regex AtNight();
+    private static partial Regex NightWords();
 
     [GeneratedRegex("(股份|有限|责任)*公司$")]
     private static partial Regex LegalForm();

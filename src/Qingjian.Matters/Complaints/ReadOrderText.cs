@@ -40,7 +40,7 @@ internal static partial class ReadOrderText
     /// <param name="counties">Those of the reader's area.</param>
     internal static Order Read(string pasted, IReadOnlyList<Division> counties)
     {
-        var all = OrderFields.Of(pasted);
+        var all = OrderFields.Parse(pasted);
         var fields = all.FindAll(field => field.Value.Length > 0);
         if (
             fields.Where(field => field is { Part: OrderPart.Number, Label: "工单编号" or "工单号" }).DistinctBy(field => field.Value).Count() > 1
@@ -49,7 +49,7 @@ internal static partial class ReadOrderText
             return new(null, null, null, null, null, null, null, null, null, null, ["这里有几张工单。请一张一张粘贴，或者用“导入工单”。"]);
         List<string> notes = [];
         List<UnsurePiece> unsure = [];
-        var (text, place) = (StoryOf(all, unsure) ?? Line(OrderPart.Title), Line(OrderPart.Place));
+        var (text, place) = (ExtractStory(all, unsure) ?? FirstLineOf(OrderPart.Title), FirstLineOf(OrderPart.Place));
         if (place is null && fields.FindIndex(field => field.Part == OrderPart.Address) is >= 0 and var address)
         {
             // An address next to the caller's details is just as often his home.
@@ -58,11 +58,11 @@ internal static partial class ReadOrderText
                 && fields[address - 1].Part is OrderPart.Name or OrderPart.Phone or OrderPart.Unknown or OrderPart.Unread
                 && fields[address - 1].Label != ""
             )
-                unsure.Add(new(fields[address].Label, Line(OrderPart.Address) ?? ""));
+                unsure.Add(new(fields[address].Label, FirstLineOf(OrderPart.Address) ?? ""));
             else
-                place = Line(OrderPart.Address);
+                place = FirstLineOf(OrderPart.Address);
         }
-        if (Line(OrderPart.Home) is { } home && Door().IsMatch(home))
+        if (FirstLineOf(OrderPart.Home) is { } home && HouseNumber().IsMatch(home))
         {
             text = text?.Replace(home, InformantMask.Hidden, StringComparison.Ordinal);
             if (place?.Contains(home, StringComparison.Ordinal) == true)
@@ -71,12 +71,12 @@ internal static partial class ReadOrderText
                 place = null;
             }
         }
-        var origin = Line(OrderPart.Channel) ?? (all is [{ Label: "" } heading, _, ..] ? heading.Value : "");
-        var (name, phone) = (Line(OrderPart.Name), Line(OrderPart.Phone)?.Split(Stops)[0]);
+        var origin = FirstLineOf(OrderPart.Channel) ?? (all is [{ Label: "" } heading, _, ..] ? heading.Value : "");
+        var (name, phone) = (FirstLineOf(OrderPart.Name), FirstLineOf(OrderPart.Phone)?.Split(Stops)[0]);
         if (NameAndPhone().Match(name ?? "") is { Success: true } both)
             (name, phone) = (both.Groups["name"].Value, phone ?? both.Groups["phone"].Value);
         name = name?.Split(Stops)[0];
-        if (phone is not null && !UserInput.Phone(phone).Try(out _, out _))
+        if (phone is not null && !UserInput.ReadPhone(phone).Try(out _, out _))
         {
             notes.Add("电话不完整，没有填入。");
             phone = null;
@@ -84,16 +84,16 @@ internal static partial class ReadOrderText
         if (text is null)
             notes.Add("没有认出反映内容。");
         // 大气污染 alone does not say which kind.
-        var classed = Line(OrderPart.Class) is { } named && !named.EndsWith("大气污染", StringComparison.Ordinal) ? ComplaintKinds.OfClass(named) : [];
+        var classKinds = FirstLineOf(OrderPart.Class) is { } named && !named.EndsWith("大气污染", StringComparison.Ordinal) ? ComplaintKinds.FromClassName(named) : [];
         return new(
             origin.Contains("12345", StringComparison.Ordinal) ? Channel.CityLine
                 : origin.Contains("12369", StringComparison.Ordinal) ? Channel.Hotline
                 : null,
-            Line(OrderPart.Number) is { } number && Serial().Match(UserInput.Narrow(number)) is { Success: true } serial ? serial.Value : null,
-            Instant(Line(OrderPart.Handed) ?? Line(OrderPart.Called), "收到时间", BeijingTime.StartOf),
-            Instant(Line(OrderPart.Due), "办理期限", BeijingTime.EndOf),
-            classed is [var kind] ? kind : ComplaintKinds.OfStory($"{Line(OrderPart.Title)}，{text}"),
-            County(Line(OrderPart.County)) ?? County(place),
+            FirstLineOf(OrderPart.Number) is { } number && Serial().Match(UserInput.ToHalfWidth(number)) is { Success: true } serial ? serial.Value : null,
+            ParseInstant(FirstLineOf(OrderPart.Handed) ?? FirstLineOf(OrderPart.Called), "收到时间", BeijingTime.StartOf),
+            ParseInstant(FirstLineOf(OrderPart.Due), "办理期限", BeijingTime.EndOf),
+            classKinds is [var kind] ? kind : ComplaintKinds.FromDescription($"{FirstLineOf(OrderPart.Title)}，{text}"),
+            FindCounty(FirstLineOf(OrderPart.County)) ?? FindCounty(place),
             place,
             text,
             name,
@@ -104,7 +104,7 @@ internal static partial class ReadOrderText
         );
 
         // 工单编号 says more than 编号, and the number to call back more than that of the call.
-        string? Line(OrderPart part) =>
+        string? FirstLineOf(OrderPart part) =>
             fields
                 .Where(field => field.Part == part)
                 .OrderBy(field =>
@@ -112,20 +112,20 @@ internal static partial class ReadOrderText
                     : field.Label.Length > 2 && field.Label != "联系人" ? 1
                     : 2
                 )
-                .Select(field => field.Value.Split('\n', '\t')[0].Trim(Edges))
+                .Select(field => field.Value.Split('\n', '\t')[0].Trim(TrimChars))
                 .FirstOrDefault(line => line.Length > 0);
 
-        string? County(string? said) =>
-            counties.Where(county => said?.Contains(county.Name, StringComparison.Ordinal) == true).ToList() is [var only] ? only.Code : null;
+        string? FindCounty(string? rawText) =>
+            counties.Where(county => rawText?.Contains(county.Name, StringComparison.Ordinal) == true).ToList() is [var only] ? only.Code : null;
 
-        DateTimeOffset? Instant(string? typed, string word, Func<DateOnly, DateTimeOffset> ofDay)
+        DateTimeOffset? ParseInstant(string? typed, string word, Func<DateOnly, DateTimeOffset> ofDay)
         {
             if (typed is null)
                 return null;
-            var said = typed.TrimEnd('前');
-            if (UserInput.HasClock(said) && UserInput.Moment(said).Try(out var clock, out _))
+            var rawText = typed.TrimEnd('前');
+            if (UserInput.HasTimeOfDay(rawText) && UserInput.ReadMoment(rawText).Try(out var clock, out _))
                 return BeijingTime.InstantOf(clock);
-            if (!UserInput.HasClock(said) && UserInput.Day(said).Try(out var day, out _))
+            if (!UserInput.HasTimeOfDay(rawText) && UserInput.ReadDay(rawText).Try(out var day, out _))
                 return ofDay(day);
             notes.Add($"{word}“{typed}”不是完整的日期，请自己填写。");
             return null;
@@ -133,29 +133,29 @@ internal static partial class ReadOrderText
     }
 
     // Only text that certainly belongs to the story goes into it. Uncertain parts are left to a person.
-    private static string? StoryOf(List<OrderField> fields, List<UnsurePiece> unsure)
+    private static string? ExtractStory(List<OrderField> fields, List<UnsurePiece> unsure)
     {
-        var told = fields.Where(field => field is { Part: OrderPart.Story, Value.Length: > 0 }).MinBy(field => field.Label.Length > 2 ? 0 : 1);
-        told ??= fields.Find(field => field is { Label: "市民诉求" or "主要诉求" or "具体诉求" or "诉求", Value.Length: > 0 });
+        var storyField = fields.Where(field => field is { Part: OrderPart.Story, Value.Length: > 0 }).MinBy(field => field.Label.Length > 2 ? 0 : 1);
+        storyField ??= fields.Find(field => field is { Label: "市民诉求" or "主要诉求" or "具体诉求" or "诉求", Value.Length: > 0 });
         // An unlabelled opening text can be the story, but the cells of a row that did not fit its headings cannot.
-        if (told is null && fields is [{ Label: "", Value.Length: > 0 } first, .. var rest] && rest.TrueForAll(field => field.Label.Length > 0))
-            told = rest.Count == 0 || Pieces(first.Value).Exists(IsSentence) ? first : null;
-        if (told is null)
+        if (storyField is null && fields is [{ Label: "", Value.Length: > 0 } first, .. var rest] && rest.TrueForAll(field => field.Label.Length > 0))
+            storyField = rest.Count == 0 || SplitPieces(first.Value).Exists(IsSentence) ? first : null;
+        if (storyField is null)
         {
-            unsure.AddRange(fields.Where(field => field.Value.Length > 0 && field.Part is OrderPart.Unknown or OrderPart.Addition).Select(Asked));
+            unsure.AddRange(fields.Where(field => field.Value.Length > 0 && field.Part is OrderPart.Unknown or OrderPart.Addition).Select(ToUnsurePiece));
             return null;
         }
-        var at = fields.FindIndex(field => ReferenceEquals(field, told));
+        var at = fields.FindIndex(field => ReferenceEquals(field, storyField));
         // If the previous label has no value, the story's text may begin with the values of earlier labels.
-        var story = Sentences(told, beginsSurely: told.Label.Length > 0 && !(at > 1 && fields[at - 1].Value.Length == 0), unsure);
+        var story = TakeSentences(storyField, beginsSurely: storyField.Label.Length > 0 && !(at > 1 && fields[at - 1].Value.Length == 0), unsure);
         var adjoins = true;
         foreach (var field in fields.Skip(at + 1))
         {
             if (field.Part is OrderPart.Addition or OrderPart.Story && field.Value.Length > 0)
-                story.Add($"{field.Label}：{string.Join('\n', Sentences(field, beginsSurely: true, unsure))}");
+                story.Add($"{field.Label}：{string.Join('\n', TakeSentences(field, beginsSurely: true, unsure))}");
             else if (field is { Part: OrderPart.Unknown, Value.Length: > 0 } && (adjoins || field.Inline))
-                unsure.Add(Asked(field));
-            else if (adjoins && field.Inline && field.Value.Trim(Edges).Split(Stops, 2) is [_, var further])
+                unsure.Add(ToUnsurePiece(field));
+            else if (adjoins && field.Inline && field.Value.Trim(TrimChars).Split(Stops, 2) is [_, var further])
                 unsure.Add(new("", further));
             adjoins &= field.Inline || field.Part is OrderPart.Addition or OrderPart.Unknown;
         }
@@ -163,9 +163,9 @@ internal static partial class ReadOrderText
     }
 
     // A line that is no sentence may be a label that nobody knows, a name or an address, and ends the story.
-    private static List<string> Sentences(OrderField field, bool beginsSurely, List<UnsurePiece> unsure)
+    private static List<string> TakeSentences(OrderField field, bool beginsSurely, List<UnsurePiece> unsure)
     {
-        var pieces = Pieces(field.Value);
+        var pieces = SplitPieces(field.Value);
         var from = beginsSurely || pieces.Count == 1 ? 0 : pieces.TakeWhile(piece => !IsSentence(piece)).Count();
         List<string> kept = [.. pieces.Skip(from).TakeWhile((piece, at) => at == 0 || IsSentence(piece))];
         unsure.AddRange(pieces.Take(from).Concat(pieces.Skip(from + kept.Count)).Select(piece => new UnsurePiece("", piece)));
@@ -173,7 +173,7 @@ internal static partial class ReadOrderText
     }
 
     // A row without its headings begins with its number.
-    private static List<string> Pieces(string text) =>
+    private static List<string> SplitPieces(string text) =>
         [
             .. (RowStart().IsMatch(text) ? CellEnd() : PieceEnd())
                 .Split(text.TrimEnd(',', '}') is ['"', .. var quoted, '"'] ? quoted : text)
@@ -183,10 +183,10 @@ internal static partial class ReadOrderText
 
     private static bool IsSentence(string piece) => Sentence().IsMatch(piece) && !OnlyAddress().IsMatch(piece);
 
-    private static UnsurePiece Asked(OrderField field) => new(field.Label, field.Value.Trim('，', ',', '；', ';'));
+    private static UnsurePiece ToUnsurePiece(OrderField field) => new(field.Label, field.Value.Trim('，', ',', '；', ';'));
 
     private static readonly char[] Stops = ['，', ',', '；', ';', '。'],
-        Edges = [.. Stops, ' ', '　', '|', '"', '}'];
+        TrimChars = [.. Stops, ' ', '　', '|', '"', '}'];
 
     [GeneratedRegex(@"[\n\t|]|(?<=[。！？!?])[ 　]+")]
     private static partial Regex PieceEnd();
@@ -204,7 +204,7 @@ internal static partial class ReadOrderText
     private static partial Regex OnlyAddress();
 
     [GeneratedRegex("[0-9]|[一二三四五六七八九十](?:号|[栋幢室组]|单元)")]
-    private static partial Regex Door();
+    private static partial Regex HouseNumber();
 
     [GeneratedRegex(@"^(?<name>\D+?)[\s，,（(]*(?:(?:联系)?电话|手机)?[:：]?(?<phone>\d[\d *-]{6,})[)）]?$", RegexOptions.ExplicitCapture)]
     private static partial Regex NameAndPhone();

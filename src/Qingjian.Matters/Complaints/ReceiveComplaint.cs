@@ -19,7 +19,7 @@ internal sealed class ReceiveComplaint(
     /// <param name="Division">County, or below.</param>
     /// <param name="Name">His name; empty when he gave none.</param>
     /// <param name="Phone">His telephone; empty when he gave none.</param>
-    internal sealed record What(Channel Channel, Nuisance Kind, Lasting Lasting, string Place, string Text, string Division, string Name, string Phone)
+    internal sealed record Details(Channel Channel, Nuisance Kind, Lasting Lasting, string Place, string Text, string Division, string Name, string Phone)
     {
         public string? Id { get; init; }
         public double? Longitude { get; init; }
@@ -34,11 +34,11 @@ internal sealed class ReceiveComplaint(
     }
 
     /// <summary>The bureau that a complaint about a place goes to; null where this installation has none.</summary>
-    public Task<OrganisationCard?> DeskOf(string division, CancellationToken ct) =>
-        divisions.Find(division) is null ? Task.FromResult<OrganisationCard?>(null) : officers.OrganisationFor(division, OrganisationKind.Bureau, ct);
+    public Task<OrganisationCard?> FindDesk(string division, CancellationToken ct) =>
+        divisions.Find(division) is null ? Task.FromResult<OrganisationCard?>(null) : officers.FindCovering(division, OrganisationKind.Bureau, ct);
 
     /// <summary>Last moment of a deadline that runs from a day; while the calendar is not loaded that far, the earliest it can be.</summary>
-    public DateTimeOffset? Last(string deadline, DateOnly from, DateOnly? extendedOn = null) =>
+    public DateTimeOffset? DeadlineEnd(string deadline, DateOnly from, DateOnly? extendedOn = null) =>
         book.Deadlines.Compute(new DeadlineRequest(deadline, from) { Extensions = extendedOn is { } on ? [new ExtensionGrant(1, on)] : [] }) switch
         {
             DeadlineAnswer.Known(var known) => BeijingTime.EndOf(known.End),
@@ -48,62 +48,62 @@ internal sealed class ReceiveComplaint(
 
     /// <summary>Last day to ask for 复查 or 复核; null when neither can be asked for.</summary>
     public DateOnly? AppealBy(Complaint one) =>
-        one.NextAppeal is var (stage, from) && Last(Appeal.LimitOf(stage), from) is { } last ? BeijingTime.DayOf(last) : null;
+        one.NextAppeal is var (stage, from) && DeadlineEnd(Appeal.LimitOf(stage), from) is { } last ? BeijingTime.DayOf(last) : null;
 
-    public async Task<Complaint> Enter(What what, CancellationToken ct)
+    public async Task<Complaint> Enter(Details details, CancellationToken ct)
     {
-        var complaint = await Make(what, ct);
-        await workflow.Commit(complaint, workflow.BeginCreate(complaint, "receive", $"收到举报：{what.Kind.InChinese()}", ct));
+        var complaint = await Make(details, ct);
+        await workflow.Commit(complaint, workflow.BeginCreate(complaint, "receive", $"收到举报：{details.Kind.InChinese()}", ct));
         return complaint;
     }
 
     /// <summary>Builds the complaint with its number without committing it, for an import that commits by itself.</summary>
-    public async Task<Complaint> Make(What what, CancellationToken ct)
+    public async Task<Complaint> Make(Details details, CancellationToken ct)
     {
-        var mask = await masks.Of((what.Name, what.Phone), null, what.FileIds, [what.Text, what.Place], ct);
-        var bureau = await DeskOf(what.Division, ct);
-        var series = bureau?.Division ?? what.Division;
-        var (received, year) = (what.ReceivedAt < db.Now ? what.ReceivedAt.Value : db.Now, db.Today.Year);
-        var acceptBy = Last("complaint_accept", BeijingTime.DayOf(received)) ?? received;
-        var id = what.Id ?? NewId.Make();
-        var named = what.Name.Length + what.Phone.Length > 0;
+        var mask = await masks.BuildMask((details.Name, details.Phone), null, details.FileIds, [details.Text, details.Place], ct);
+        var bureau = await FindDesk(details.Division, ct);
+        var seriesDivision = bureau?.Division ?? details.Division;
+        var (received, year) = (details.ReceivedAt < db.Now ? details.ReceivedAt.Value : db.Now, db.Today.Year);
+        var acceptBy = DeadlineEnd("complaint_accept", BeijingTime.DayOf(received)) ?? received;
+        var id = details.Id ?? NewId.Make();
+        var named = details.Name.Length + details.Phone.Length > 0;
         if (named)
             db.Add(
                 new Informant
                 {
                     Id = id,
-                    SealedName = secrets.Seal(what.Name),
-                    SealedPhone = secrets.Seal(what.Phone),
+                    SealedName = secrets.Seal(details.Name),
+                    SealedPhone = secrets.Seal(details.Phone),
                 }
             );
-        if (what.Secret)
-            NoteSecrecy.Keep(db, id);
+        if (details.Secret)
+            NoteSecrecy.RecordRequest(db, id);
         var complaint = new Complaint
         {
             Id = id,
-            Number = await db.NextWrittenNumber<Complaint>($"{bureau?.DocumentPrefix ?? series}信访", "complaint", series, year, ct),
+            Number = await db.NextWrittenNumber<Complaint>($"{bureau?.DocumentPrefix ?? seriesDivision}信访", "complaint", seriesDivision, year, ct),
             Code = NewId.Make()[..12].ToUpperInvariant(),
-            Division = what.Division,
-            Channel = what.Channel,
-            OuterNumber = what.OuterNumber,
-            OuterDueAt = what.OuterDueAt,
-            Kind = what.Kind,
-            Lasting = what.Lasting,
-            Place = what.Place,
-            Longitude = what.Longitude,
-            Latitude = what.Latitude,
-            Text = what.Text,
-            FileIds = what.FileIds,
+            Division = details.Division,
+            Channel = details.Channel,
+            OuterNumber = details.OuterNumber,
+            OuterDueAt = details.OuterDueAt,
+            Kind = details.Kind,
+            Lasting = details.Lasting,
+            Place = details.Place,
+            Longitude = details.Longitude,
+            Latitude = details.Latitude,
+            Text = details.Text,
+            FileIds = details.FileIds,
             Named = named,
             ReceivedAt = received,
             AcceptBy = acceptBy,
-            DueAt = Nearer(acceptBy, what.OuterDueAt),
+            DueAt = EarlierOf(acceptBy, details.OuterDueAt),
         };
-        return SealInformant.Texts(db, complaint, mask);
+        return SealInformant.MaskTexts(db, complaint, mask);
     }
 
     /// <summary>Complaints of the last 90 days about the same matter: the same enterprise, or the same kind within 500 metres. A suggestion only.</summary>
-    public async Task<IReadOnlyList<(Complaint Complaint, int? Metres)>> Like(Complaint one, CancellationToken ct, int days = 90)
+    public async Task<IReadOnlyList<(Complaint Complaint, int? Metres)>> FindSimilar(Complaint one, CancellationToken ct, int days = 90)
     {
         var since = one.ReceivedAt.AddDays(-days);
         var others = await db.Set<Complaint>()
@@ -116,7 +116,7 @@ internal sealed class ReceiveComplaint(
         return
         [
             .. others
-                .Select(each => (Complaint: each, Metres: Metres(one, each)))
+                .Select(each => (Complaint: each, Metres: MetresBetween(one, each)))
                 .Where(each =>
                     each.Metres is <= 500
                     || (each.Complaint.EnterpriseId is { } firm && firm == one.EnterpriseId)
@@ -127,14 +127,14 @@ internal sealed class ReceiveComplaint(
         ];
     }
 
-    public static DateTimeOffset? Nearer(DateTimeOffset? one, DateTimeOffset? other) =>
+    public static DateTimeOffset? EarlierOf(DateTimeOffset? one, DateTimeOffset? other) =>
         one is { } first && other is { } second
             ? first < second
                 ? first
                 : second
             : one ?? other;
 
-    private static int? Metres(Complaint one, Complaint other) =>
+    private static int? MetresBetween(Complaint one, Complaint other) =>
         one is { Longitude: { } lon, Latitude: { } lat } && other is { Longitude: { } otherLon, Latitude: { } otherLat }
             ? (int)new Coordinates(lon, lat).MetresTo(new(otherLon, otherLat))
             : null;

@@ -49,7 +49,7 @@ internal sealed class RecordAppeal(ReceiveComplaint receive) : EntityAction<Comp
         var (stage, from) = entity.NextAppeal!.Value;
         if (await work.Check(RequestRules, (stage, from, receive.AppealBy(entity), request.On)) is { } why)
             return why;
-        entity.Appeals = [.. entity.Appeals, new(stage, request.Body.Trim(), request.On, receive.Last($"{Appeal.LimitOf(stage)}_answer", request.On))];
+        entity.Appeals = [.. entity.Appeals, new(stage, request.Body.Trim(), request.On, receive.DeadlineEnd($"{Appeal.LimitOf(stage)}_answer", request.On))];
         work.AddHistory($"举报人向{request.Body.Trim()}请求{stage.InChinese()}");
         return null;
     }

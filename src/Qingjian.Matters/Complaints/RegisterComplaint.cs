@@ -28,12 +28,12 @@ internal static class RegisterComplaint
 
     private static async Task<Outcome<Registered>> Handle([Validated] Request request, MattersDb db, ReceiveComplaint receive, ComplaintRules rules, FileStore files, InformantMasks masks, CancellationToken ct)
     {
-        if (await files.Lacking(request.FileIds, ct) is { } lacking)
+        if (await files.CheckFileIds(request.FileIds, ct) is { } lacking)
             return lacking;
-        var outer = UserInput.Optional(request.OuterNumber);
+        var outerNumber = UserInput.Optional(request.OuterNumber);
         if (db.CheckNow(rules.All, new(request.Division, request.ReceivedAt ?? db.Now, request.OuterDueAt, db.Now)) is { } broken)
             return broken;
-        if (await db.Check([rules.Once], (request.Channel, outer, null)) is { } known)
+        if (await db.Check([rules.Once], (request.Channel, outerNumber, null)) is { } known)
             return known;
         var made = await receive.Enter(
             new(
@@ -47,7 +47,7 @@ internal static class RegisterComplaint
                 UserInput.Text(request.Phone)
             )
             {
-                OuterNumber = outer,
+                OuterNumber = outerNumber,
                 OuterDueAt = request.OuterDueAt,
                 ReceivedAt = request.ReceivedAt,
                 Secret = request.Secret,

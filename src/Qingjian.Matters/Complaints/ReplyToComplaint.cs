@@ -16,12 +16,12 @@ internal sealed class ReplyToComplaint(MattersDb db) : EntityAction<Complaint, R
         long? TaskVersion = null
     ) : IRequest;
 
-    private static readonly ClueState[] Unsettled = [ClueState.Registered, ClueState.Verified, ClueState.Inspecting];
+    private static readonly ClueState[] UnsettledStates = [ClueState.Registered, ClueState.Verified, ClueState.Inspecting];
 
     private Rule<(Complaint Complaint, UnitOfWork Work)>[] Rules =>
         [
             new("complaint-open", "线索已经查清", "", async it =>
-                await db.Clues.AnyAsync(clue => clue.Id == it.Complaint.ClueId && Unsettled.Contains(clue.State), it.Work.Cancellation)
+                await db.Clues.AnyAsync(clue => clue.Id == it.Complaint.ClueId && UnsettledStates.Contains(clue.State), it.Work.Cancellation)
                     ? "线索还没有查清，查清后再答复。"
                     : null
             ),
@@ -35,8 +35,8 @@ internal sealed class ReplyToComplaint(MattersDb db) : EntityAction<Complaint, R
         entity.Proved = request.Proved ?? entity.Proved;
         // The reply text is stored only on the complaint, where it can be corrected.
         if (await db.Clues.FirstOrDefaultAsync(each => each.Id == entity.ClueId, work.Cancellation) is { Reply: null } clue)
-            clue.Tell($"已答复，见举报件{entity.Number}。", work);
-        if (request.TaskVersion is { } read && await Review(entity, read, work) is { } unreviewed)
+            clue.RecordReply($"已答复，见举报件{entity.Number}。", work);
+        if (request.TaskVersion is { } readVersion && await ApproveAndCloseTask(entity, readVersion, work) is { } unreviewed)
             return unreviewed;
         if (!request.All)
             return null;
@@ -47,17 +47,17 @@ internal sealed class ReplyToComplaint(MattersDb db) : EntityAction<Complaint, R
         return null;
     }
 
-    private async Task<Refusal?> Review(Complaint entity, long read, UnitOfWork work)
+    private async Task<Refusal?> ApproveAndCloseTask(Complaint entity, long readVersion, UnitOfWork work)
     {
-        var sent = db.Clues.Where(clue => clue.Id == entity.ClueId).Select(clue => clue.TaskId);
-        var task = await db.Tasks.FirstOrDefaultAsync(each => sent.Contains(each.Id), work.Cancellation);
-        if (task?.Version != read)
+        var taskIds = db.Clues.Where(clue => clue.Id == entity.ClueId).Select(clue => clue.TaskId);
+        var task = await db.Tasks.FirstOrDefaultAsync(each => taskIds.Contains(each.Id), work.Cancellation);
+        if (task?.Version != readVersion)
             return Refusal.Of("complaint-findings-changed", "核查情况刚刚有了变化，请看过后再答复。");
-        if (task.State == TaskState.Feedback && await work.RunAction<FieldTask, VerifyTask, Remarked>(task, new(read, null)) is { } why)
+        if (task.State == TaskState.Feedback && await work.RunAction<FieldTask, VerifyTask, RemarkRequest>(task, new(readVersion, null)) is { } why)
             return why;
         // Where the bureau asks for a form or another role to close it, the task waits there.
-        return task.State == TaskState.Verified && TaskRules.Step.WhyNow((task, work)) is null
-            ? await work.RunAction<FieldTask, CloseTask, Remarked>(task, new(read, $"随{entity.Number}的答复办结"))
+        return task.State == TaskState.Verified && TaskRules.StepRules.FindFirstRefusal((task, work)) is null
+            ? await work.RunAction<FieldTask, CloseTask, RemarkRequest>(task, new(readVersion, $"随{entity.Number}的答复办结"))
             : null;
     }
 }

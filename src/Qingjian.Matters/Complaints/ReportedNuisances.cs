@@ -5,7 +5,7 @@ namespace Qingjian.Matters.Complaints;
 /// <summary>Answers other modules' queries about complaints.</summary>
 internal sealed class ReportedNuisances(MattersDb db) : INuisances
 {
-    public async Task<IReadOnlyList<ReportedNuisance>> Received(Medium medium, DateTimeOffset since, DateTimeOffset until, CancellationToken ct)
+    public async Task<IReadOnlyList<ReportedNuisance>> ListReceived(Medium medium, DateTimeOffset since, DateTimeOffset until, CancellationToken ct)
     {
         List<Nuisance> kinds = medium is Medium.Air ? [.. Enum.GetValues<Nuisance>().Where(kind => kind.Element() == "air")] : [Nuisance.Sewage];
         var found = await db.Set<Complaint>()

@@ -10,15 +10,15 @@ internal sealed class ReturnComplaint(ReceiveComplaint receive) : EntityAction<C
         [FormField<Complaint>("异议的理由", Property = nameof(Complaint.Reply), Hint = "为什么不属于本机关的职权范围。举报人凭查询码看到全文")] string Reason
     ) : IRequest, IHasReason;
 
-    public override Task<bool> IsOffered(Complaint entity, UnitOfWork work) => Task.FromResult(HandedOver(entity));
+    public override Task<bool> IsOffered(Complaint entity, UnitOfWork work) => Task.FromResult(IsHandedOver(entity));
 
     private Rule<(Complaint Complaint, UnitOfWork Work)>[] Rules =>
         [
             new("complaint-own", "是其他机关转来的举报", "", it =>
-                HandedOver(it.Complaint) ? null : "这件举报不是其他机关转来的。不属于本机关职责的，请转其他部门。"
+                IsHandedOver(it.Complaint) ? null : "这件举报不是其他机关转来的。不属于本机关职责的，请转其他部门。"
             ),
             new("complaint-return-late", "在期限内提出异议", "信访工作条例第二十三条", it =>
-                receive.Last("petition_return", BeijingTime.DayOf(it.Complaint.ReceivedAt)) is { } last && it.Work.Now > last
+                receive.DeadlineEnd("petition_return", BeijingTime.DayOf(it.Complaint.ReceivedAt)) is { } last && it.Work.Now > last
                     ? $"提出异议的期限到{BeijingTime.InChinese(BeijingTime.DayOf(last))}为止（《信访工作条例》第二十三条），请受理。"
                     : null
             ),
@@ -33,5 +33,5 @@ internal sealed class ReturnComplaint(ReceiveComplaint receive) : EntityAction<C
         return Task.FromResult<Refusal?>(null);
     }
 
-    private static bool HandedOver(Complaint entity) => entity.Channel is Channel.Superior or Channel.CityLine;
+    private static bool IsHandedOver(Complaint entity) => entity.Channel is Channel.Superior or Channel.CityLine;
 }

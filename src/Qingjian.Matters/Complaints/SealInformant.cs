@@ -9,17 +9,17 @@ namespace Qingjian.Matters.Complaints;
 internal sealed class SealInformant(MattersDb db, SecretBox secrets, InformantMasks masks)
 {
     /// <summary>Masks every text of a complaint; the next commit stores the originals.</summary>
-    public static Complaint Texts(MattersDb db, Complaint one, InformantMask mask)
+    public static Complaint MaskTexts(MattersDb db, Complaint one, InformantMask mask)
     {
         (one.Place, one.Text) = (db.Seal(one.Id, "地点", one.Place, mask), db.Seal(one.Id, "经过", one.Text, mask));
-        (one.Remark, one.CalledBack) = (Sealed("评价说明", one.Remark), Sealed("回访", one.CalledBack));
-        (one.Reply, one.ExtendedFor) = (Sealed("答复", one.Reply, officePhones: true), Sealed("延期的理由", one.ExtendedFor, officePhones: true));
-        List<Appeal> appeals = [.. one.Appeals.Select(appeal => appeal with { Opinion = Sealed("复查、复核意见", appeal.Opinion, officePhones: true) })];
+        (one.Remark, one.CalledBack) = (MaskText("评价说明", one.Remark), MaskText("回访", one.CalledBack));
+        (one.Reply, one.ExtendedFor) = (MaskText("答复", one.Reply, officePhones: true), MaskText("延期的理由", one.ExtendedFor, officePhones: true));
+        List<Appeal> appeals = [.. one.Appeals.Select(appeal => appeal with { Opinion = MaskText("复查、复核意见", appeal.Opinion, officePhones: true) })];
         if (!appeals.SequenceEqual(one.Appeals))
             one.Appeals = appeals;
         return one;
 
-        string? Sealed(string label, string? text, bool officePhones = false) => text is null ? null : db.Seal(one.Id, label, text, mask, officePhones);
+        string? MaskText(string label, string? text, bool officePhones = false) => text is null ? null : db.Seal(one.Id, label, text, mask, officePhones);
     }
 
     /// <summary>The texts that are masked, each with its label and whether office landlines stay visible in it.</summary>
@@ -39,11 +39,11 @@ internal sealed class SealInformant(MattersDb db, SecretBox secrets, InformantMa
     }
 
     /// <summary>Shows on the check page of an import what will be hidden in a cell, and returns the masked text.</summary>
-    public static string Announce(Cells cells, string title, string text, InformantMask mask, bool officePhones = false)
+    public static string AnnounceMasking(Cells cells, string title, string text, InformantMask mask, bool officePhones = false)
     {
         var shown = mask.Hide(text, officePhones);
         if (shown != text)
-            cells.Stores(title, shown, "举报人的姓名、号码和住址已隐去；原文加密保存，查看留痕。");
+            cells.ReportStored(title, shown, "举报人的姓名、号码和住址已隐去；原文加密保存，查看留痕。");
         return shown;
     }
 
@@ -52,24 +52,24 @@ internal sealed class SealInformant(MattersDb db, SecretBox secrets, InformantMa
     /// <param name="one">The complaint.</param>
     /// <param name="enterpriseId">The firm that it is about; null while that is not known.</param>
     /// <param name="ct">Cancels.</param>
-    public async Task<(InformantMask Mask, bool Whole)> Recall(Complaint one, string? enterpriseId, CancellationToken ct)
+    public async Task<(InformantMask Mask, bool Whole)> LoadMask(Complaint one, string? enterpriseId, CancellationToken ct)
     {
         try
         {
-            var given = await Given(one, ct);
-            var said = (await db.Originals(one.Id, ct))
-                .Where(each => each.Label is "地点" or "经过" || each.Label.EndsWith(InformantSeal.FileName, StringComparison.Ordinal))
+            var informant = await LoadInformant(one, ct);
+            var originalTexts = (await db.ListOriginals(one.Id, ct))
+                .Where(each => each.Label is "地点" or "经过" || each.Label.EndsWith(InformantSeal.FileLabelSuffix, StringComparison.Ordinal))
                 .Select(each => each.Text);
-            return (await masks.Of(given, enterpriseId, one.FileIds, [.. said, one.Text, one.Place], ct), true);
+            return (await masks.BuildMask(informant, enterpriseId, one.FileIds, [.. originalTexts, one.Text, one.Place], ct), true);
         }
         catch (CryptographicException)
         {
-            return (await masks.Of(("", ""), enterpriseId, one.FileIds, [one.Text, one.Place], ct), false);
+            return (await masks.BuildMask(("", ""), enterpriseId, one.FileIds, [one.Text, one.Place], ct), false);
         }
     }
 
     /// <summary>Name and telephone as he gave them; either may be empty.</summary>
-    public async Task<(string Name, string Phone)> Given(Complaint one, CancellationToken ct)
+    public async Task<(string Name, string Phone)> LoadInformant(Complaint one, CancellationToken ct)
     {
         var person = one.Named ? await db.Set<Informant>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == one.Id, ct) : null;
         return person is null ? ("", "") : (secrets.Open(person.SealedName), secrets.Open(person.SealedPhone));
@@ -78,8 +78,8 @@ internal sealed class SealInformant(MattersDb db, SecretBox secrets, InformantMa
     /// <summary>Runs after each action.</summary>
     public async Task Run(Complaint entity, UnitOfWork work)
     {
-        var (mask, _) = await Recall(entity, entity.EnterpriseId, work.Cancellation);
-        Texts(db, entity, mask);
+        var (mask, _) = await LoadMask(entity, entity.EnterpriseId, work.Cancellation);
+        MaskTexts(db, entity, mask);
         work.AddHistory(mask.Hide(work.Audit.Title));
         if (work.Audit.Reason is { } reason)
             work.WithReason(mask.Hide(reason));

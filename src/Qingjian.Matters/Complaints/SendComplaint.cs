@@ -6,7 +6,7 @@ namespace Qingjian.Matters.Complaints;
 internal static class SendComplaint
 {
     /// <summary>Complaints from one address in an hour: a family or an office, not a program.</summary>
-    public const int MaxAnHour = 20;
+    public const int MaxPerHour = 20;
 
     /// <param name="Division">County; found by the place on the map when it is not given, or without borders the installation's own division.</param>
     /// <param name="Longitude">Degrees; those of a telephone and of the map agree with CGCS2000.</param>
@@ -42,23 +42,23 @@ internal static class SendComplaint
 
     public static void Map(RouteGroupBuilder complaints)
     {
-        complaints.MapGet("/ground", Places).Open().WithSummary("投诉举报可选的地区");
+        complaints.MapGet("/ground", ListCounties).Open().WithSummary("投诉举报可选的地区");
         complaints.MapGet("/destination", Where).Open().WithSummary("投诉举报将由哪个单位受理");
         complaints
             .MapPost("/", Send)
             .Open()
-            .AtMost(MaxAnHour, "这个网络一小时内发来的投诉太多，请稍后再发；急的请拨打12369。")
+            .LimitPerHour(MaxPerHour, "这个网络一小时内发来的投诉太多，请稍后再发；急的请拨打12369。")
             .WithSummary("公众提交投诉举报");
     }
 
-    private static async Task<Ok<Ground>> Places(IServiceScopeFactory scopes, IDivisions divisions, CancellationToken ct)
+    private static async Task<Ok<Ground>> ListCounties(IServiceScopeFactory scopes, IDivisions divisions, CancellationToken ct)
     {
         await using var scope = scopes.AsSystem();
-        var bureaux = await scope.ServiceProvider.GetRequiredService<IOfficers>().Bureaux(ct);
+        var bureaux = await scope.ServiceProvider.GetRequiredService<IOfficers>().ListBureaux(ct);
         var home = await scope.ServiceProvider.GetRequiredService<IHome>().Division(ct);
         var counties = bureaux
             .SelectMany(each => divisions.Counties(each.Division))
-            .Where(each => home is null || DivisionPaths.Holds(home, each.Code))
+            .Where(each => home is null || DivisionPaths.Contains(home, each.Code))
             .DistinctBy(each => each.Code)
             .OrderBy(each => each.Code, StringComparer.Ordinal);
         return TypedResults.Ok(
@@ -77,28 +77,28 @@ internal static class SendComplaint
     {
         await using var scope = scopes.AsSystem();
         var receive = scope.ServiceProvider.GetRequiredService<ReceiveComplaint>();
-        var code = await CountyOf(division, longitude, latitude, scope.ServiceProvider, ct);
-        if (code is null || await receive.DeskOf(code, ct) is not { } desk)
-            return NotOurs(code, divisions);
+        var code = await FindCounty(division, longitude, latitude, scope.ServiceProvider, ct);
+        if (code is null || await receive.FindDesk(code, ct) is not { } desk)
+            return RefuseOutsideArea(code, divisions);
         var today = BeijingTime.DayOf(scope.ServiceProvider.GetRequiredService<TimeProvider>().GetUtcNow());
-        var acceptBy = BeijingTime.DayOf(receive.Last("complaint_accept", today) ?? BeijingTime.StartOf(today));
+        var acceptBy = BeijingTime.DayOf(receive.DeadlineEnd("complaint_accept", today) ?? BeijingTime.StartOf(today));
         var closeDays = scope.ServiceProvider.GetRequiredService<Clocks>().Limits(today)["complaint_close"].Limit;
         return new Destination(code, divisions.NameOf(code), desk.Name, desk.Phone, acceptBy, closeDays);
     }
 
     // Without borders a position goes to the installation's own bureau, which sends its own or the county's officers there.
-    private static async Task<string?> CountyOf(string? division, double? longitude, double? latitude, IServiceProvider system, CancellationToken ct)
+    private static async Task<string?> FindCounty(string? division, double? longitude, double? latitude, IServiceProvider system, CancellationToken ct)
     {
         if (!string.IsNullOrEmpty(division))
             return division;
         if (longitude is not { } lon || latitude is not { } lat)
             return null;
         var home = await system.GetRequiredService<IHome>().Division(ct);
-        var hasDesk = home is not null && await system.GetRequiredService<ReceiveComplaint>().DeskOf(home, ct) is not null;
-        return system.GetRequiredService<IDivisions>().AtOrIn(lon, lat, hasDesk ? home : null);
+        var hasDesk = home is not null && await system.GetRequiredService<ReceiveComplaint>().FindDesk(home, ct) is not null;
+        return system.GetRequiredService<IDivisions>().LocateOrAssume(lon, lat, hasDesk ? home : null);
     }
 
-    private static Refusal NotOurs(string? code, IDivisions divisions) =>
+    private static Refusal RefuseOutsideArea(string? code, IDivisions divisions) =>
         code is null
             ? Refusal.OfField("complaint-place", "place", "请选择区县，或者在地图上点出位置。")
             : Refusal.OfField("complaint-elsewhere", "place", $"{divisions.NameOf(code)}不由本局管辖，请拨打当地的12369反映。");
@@ -111,15 +111,15 @@ internal static class SendComplaint
             return Refusal.Of("complaint-program", "没有收下。请重新打开页面填写，或者拨打12369。");
         await using var scope = scopes.AsSystem();
         var receive = scope.ServiceProvider.GetRequiredService<ReceiveComplaint>();
-        var code = await CountyOf(request.Division, request.Longitude, request.Latitude, scope.ServiceProvider, ct);
-        if (code is null || await receive.DeskOf(code, ct) is null)
-            return NotOurs(code, divisions);
+        var code = await FindCounty(request.Division, request.Longitude, request.Latitude, scope.ServiceProvider, ct);
+        if (code is null || await receive.FindDesk(code, ct) is null)
+            return RefuseOutsideArea(code, divisions);
         var db = scope.ServiceProvider.GetRequiredService<MattersDb>();
         if (db.CheckNow(new ComplaintRules(db, divisions).All, new(code, db.Now, null, db.Now)) is { } broken)
             return broken;
         var id = request.Key is { Length: >= 32 } ? Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(request)), 0, 16) : null;
-        if (id is not null && await db.Set<Complaint>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is { } first)
-            return new Sent(first.Code, first.Number);
+        if (id is not null && await db.Set<Complaint>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is { } existing)
+            return new Sent(existing.Code, existing.Number);
         // If the sender chose a county far from his telephone's position, that position is not the place of the complaint.
         var pinned = request is { Longitude: { } lon, Latitude: { } lat } && !divisions.IsOutside(code, lon, lat);
         var made = await receive.Enter(

@@ -8,7 +8,7 @@ namespace Qingjian.Matters.Complaints;
 internal sealed partial class SuggestForComplaint(MattersDb db, LanguageModel model, ISources sources, IDivisions divisions)
 {
     private const int MaxCandidates = 20,
-        MaxShown = 24;
+        MaxCharsShown = 24;
 
     private const string Instruction = """
         你协助生态环境局给群众举报分类。根据“事发地点”和“反映内容”，从“可选类别”“可选区县”“可选企业”中各选一项。
@@ -35,21 +35,21 @@ internal sealed partial class SuggestForComplaint(MattersDb db, LanguageModel mo
 
     public static void Map(RouteGroupBuilder complaints)
     {
-        complaints.MapPost("/suggestion", ForTyped).Requires(Permission.TriageClues).WithSummary("请智能助手为正在登记的举报建议类别、区县和企业");
-        complaints.MapPost("/{id}/suggestion", ForStored).Requires(Permission.TriageClues).WithSummary("请智能助手为已登记的举报建议类别、区县和企业");
+        complaints.MapPost("/suggestion", SuggestForTyped).Requires(Permission.TriageClues).WithSummary("请智能助手为正在登记的举报建议类别、区县和企业");
+        complaints.MapPost("/{id}/suggestion", SuggestForStored).Requires(Permission.TriageClues).WithSummary("请智能助手为已登记的举报建议类别、区县和企业");
     }
 
-    private static Outcome<Assisted<Suggestion>> ForTyped(Request request, LanguageModel model, SuggestForComplaint suggest)
+    private static Outcome<Assisted<Suggestion>> SuggestForTyped(Request request, LanguageModel model, SuggestForComplaint suggest)
     {
         if ((model.IsOn ? FormFields.Validate(request) : ModelRefusals.Off) is { } fault)
             return fault;
         if (request.Secret || InformantClauses.AsksSecrecyOrReward($"{request.Name}，{request.Phone}"))
             return ModelRefusals.Informant;
         var informant = InformantMask.Of(request.Name ?? "", request.Phone ?? "", request.Text, request.Place ?? "");
-        return model.Answer(ct => suggest.For(request.Place ?? "", request.Text, informant, null, ct));
+        return model.Answer(ct => suggest.Suggest(request.Place ?? "", request.Text, informant, null, ct));
     }
 
-    private static async Task<Outcome<Assisted<Suggestion>>> ForStored(
+    private static async Task<Outcome<Assisted<Suggestion>>> SuggestForStored(
         string id,
         MattersDb db,
         LanguageModel model,
@@ -57,15 +57,15 @@ internal sealed partial class SuggestForComplaint(MattersDb db, LanguageModel mo
         CancellationToken ct
     ) =>
         await db.Set<Complaint>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is { } one
-            ? model.Answer(cancel => suggest.For(one.Place, one.Text, InformantMask.Plain, one, cancel))
+            ? model.Answer(cancel => suggest.Suggest(one.Place, one.Text, InformantMask.Plain, one, cancel))
             : Refusal.NotFound;
 
-    private async Task<Outcome<Suggestion>> For(string place, string text, InformantMask informant, Complaint? stored, CancellationToken ct)
+    private async Task<Outcome<Suggestion>> Suggest(string place, string text, InformantMask informant, Complaint? stored, CancellationToken ct)
     {
         var kinds = Enum.GetValues<Nuisance>().Select(kind => new Choice(JsonNamingPolicy.CamelCase.ConvertName($"{kind}"), kind.InChinese())).ToList();
         var counties = divisions.Counties(db.Caller.DivisionCode).Select(county => new Choice(county.Code, county.Name)).ToList();
         // Candidates are chosen from the masked text; otherwise the list would name the informant's employer.
-        var firms = await Candidates(string.Join('\n', new[] { place, text }.Select(each => InformantClauses.OfComplaint(informant.Hide(each), []))), ct);
+        var firms = await ListCandidates(string.Join('\n', new[] { place, text }.Select(each => InformantClauses.RedactComplaint(informant.Hide(each), []))), ct);
         Material[] materials =
         [
             new("可选类别", string.Join('、', kinds.Select(each => each.Word)), MaterialKind.Public),
@@ -85,47 +85,47 @@ internal sealed partial class SuggestForComplaint(MattersDb db, LanguageModel mo
         };
         if (!(await model.Ask(question, ct)).Try(out var answer, out var why))
             return why;
-        var said = Field().Matches(answer.Text).ToLookup(field => field.Groups["name"].Value, field => field.Groups["value"].Value.Trim());
-        if (said.Count == 0 || said.Any(field => field.Distinct().Count() > 1))
+        var answerFields = Field().Matches(answer.Text).ToLookup(field => field.Groups["name"].Value, field => field.Groups["value"].Value.Trim());
+        if (answerFields.Count == 0 || answerFields.Any(field => field.Distinct().Count() > 1))
             return Refusal.Of("assistant-form", "模型没有按要求作出选择。请再试一次，或者自行填写。");
-        var firm = said["企业"].FirstOrDefault();
+        var firm = answerFields["企业"].FirstOrDefault();
         return new Suggestion(
-            Among(kinds, said["类别"].FirstOrDefault()),
-            Among(counties, said["区县"].FirstOrDefault()),
+            MatchChoice(kinds, answerFields["类别"].FirstOrDefault()),
+            MatchChoice(counties, answerFields["区县"].FirstOrDefault()),
             firms.Where((each, at) => firm == $"{at + 1}" || firm?.StartsWith($"{at + 1}. {each.Word}", StringComparison.Ordinal) == true).FirstOrDefault()
-                ?? Among(firms, firm is [>= '1' and <= '9', ..] && firm.All(char.IsAsciiDigit) ? $"第{firm}家" : firm)
+                ?? MatchChoice(firms, firm is [>= '1' and <= '9', ..] && firm.All(char.IsAsciiDigit) ? $"第{firm}家" : firm)
         );
     }
 
-    private static Choice? Among(List<Choice> offered, string? said) =>
-        said is null or "" or "null" or "0" or "无" or "未知" or "不详" ? null
-        : offered.FindAll(each => UserInput.NameKey(each.Word) == UserInput.NameKey(said)) is [var only] ? only
-        : new(null, string.Concat(said.EnumerateRunes().Take(MaxShown)));
+    private static Choice? MatchChoice(List<Choice> offered, string? answerText) =>
+        answerText is null or "" or "null" or "0" or "无" or "未知" or "不详" ? null
+        : offered.FindAll(each => UserInput.NameKey(each.Word) == UserInput.NameKey(answerText)) is [var only] ? only
+        : new(null, string.Concat(answerText.EnumerateRunes().Take(MaxCharsShown)));
 
     // The sources of the caller's area whose names share pairs of characters with the complaint. A rare pair counts for more.
-    private async Task<List<Choice>> Candidates(string told, CancellationToken ct)
+    private async Task<List<Choice>> ListCandidates(string complaintText, CancellationToken ct)
     {
-        var pairs = Pairs(told).ToHashSet();
+        var pairs = CharacterPairs(complaintText).ToHashSet();
         var firms = (await sources.AllEnterprises(ct))
             .Where(firm => firm.State != EnterpriseState.Closed)
-            .Select(firm => (Firm: firm, Shared: Pairs(firm.Name).Where(pairs.Contains).Distinct().ToList()))
+            .Select(firm => (Firm: firm, Shared: CharacterPairs(firm.Name).Where(pairs.Contains).Distinct().ToList()))
             .Where(each => each.Shared.Count > 0)
             .ToList();
-        var bearers = firms.SelectMany(each => each.Shared).CountBy(pair => pair).ToDictionary();
+        var firmsPerPair = firms.SelectMany(each => each.Shared).CountBy(pair => pair).ToDictionary();
         return
         [
             .. firms
-                .OrderByDescending(each => each.Shared.Sum(pair => 1.0 / bearers[pair]))
+                .OrderByDescending(each => each.Shared.Sum(pair => 1.0 / firmsPerPair[pair]))
                 .ThenBy(each => each.Firm.Name, StringComparer.Ordinal)
                 .Take(MaxCandidates)
                 .Select(each => new Choice(each.Firm.Id, each.Firm.Name, divisions.Find(ListComplaints.CountyOf(each.Firm.Division))?.Name)),
         ];
     }
 
-    private static IEnumerable<(char, char)> Pairs(string text) => NoName().Split(UserInput.NameKey(text)).SelectMany(part => part.Zip(part.Skip(1)));
+    private static IEnumerable<(char, char)> CharacterPairs(string text) => GenericNameParts().Split(UserInput.NameKey(text)).SelectMany(part => part.Zip(part.Skip(1)));
 
     [GeneratedRegex(@"股份|有限|责任|公司|\W")]
-    private static partial Regex NoName();
+    private static partial Regex GenericNameParts();
 
     // Models wrap their JSON in fences and sentences, and write it with Chinese punctuation.
     [GeneratedRegex("""["“'](?<name>类别|区县|企业)["”']\s*[:：]\s*(?:["“'](?<value>[^"”']*)["”']|(?<value>[^,，}\s]+))""")]

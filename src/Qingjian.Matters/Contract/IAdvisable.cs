@@ -30,7 +30,7 @@ public sealed record AdvisedMatter(
 public interface IExpertAdvice
 {
     /// <summary>The invitations to these cases and tasks, oldest first.</summary>
-    Task<IReadOnlyList<ExpertAdvice>> On(IReadOnlyCollection<string> matterIds, CancellationToken ct);
+    Task<IReadOnlyList<ExpertAdvice>> ListFor(IReadOnlyCollection<string> matterIds, CancellationToken ct);
 }
 
 /// <summary>One invitation of an expert. Its steps and the paper of his opinion are stored under its id.</summary>

@@ -4,7 +4,7 @@ namespace Qingjian.Matters.Contract;
 public interface IBottles
 {
     /// <summary>The bottles that have no result yet and are not void, the latest first.</summary>
-    Task<IReadOnlyList<InspectionBottle>> Waiting(CancellationToken ct);
+    Task<IReadOnlyList<InspectionBottle>> ListWaiting(CancellationToken ct);
 }
 
 /// <summary>A bottle as an analyst may know it: by its code, without the name of whoever was inspected.</summary>
@@ -17,5 +17,5 @@ public sealed record InspectionBottle(string Id, string InspectionId, string Cod
 public interface ILaboratoryRecords
 {
     /// <summary>Ids of the records on bottles of these inspections, and of their files, whatever the caller's area.</summary>
-    Task<IReadOnlyList<string>> Of(IReadOnlyCollection<string> inspectionIds, CancellationToken ct);
+    Task<IReadOnlyList<string>> ListRecordIds(IReadOnlyCollection<string> inspectionIds, CancellationToken ct);
 }

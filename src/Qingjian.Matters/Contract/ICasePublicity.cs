@@ -12,13 +12,13 @@ public interface ICasePublicity
     Task NoteDue(string caseId, PublicityDue due, CancellationToken ct);
 
     /// <summary>How far the party has done what the decision asks, today; null when the case is unknown, foreign or undecided.</summary>
-    Task<Performance?> Performed(string caseId, CancellationToken ct);
+    Task<Performance?> FindPerformance(string caseId, CancellationToken ct);
 
     /// <summary>The identity number of a party that is a natural person; else null. Personal: whoever hands it out logs that.</summary>
-    Task<string?> IdentityNumber(string caseId, CancellationToken ct);
+    Task<string?> FindIdentityNumber(string caseId, CancellationToken ct);
 
     /// <summary>What a case has to announce or to serve now; null when it is unknown or foreign.</summary>
-    Task<CaseInPublic?> Announceable(string caseId, CancellationToken ct);
+    Task<CaseInPublic?> FindAnnounceable(string caseId, CancellationToken ct);
 }
 
 /// <summary>What the publication office still has to do about a decision (办法30 arts 65, 66).</summary>

@@ -7,7 +7,7 @@ public interface IDeviceSkills
     IReadOnlyList<TaskDevice> Kinds { get; }
 
     /// <summary>By id of each of these people: codes of the kinds that he is qualified for on a Beijing day.</summary>
-    Task<ILookup<string, string>> Held(DateOnly day, IReadOnlyCollection<string> personIds, CancellationToken ct);
+    Task<ILookup<string, string>> LoadQualifications(DateOnly day, IReadOnlyCollection<string> personIds, CancellationToken ct);
 }
 
 /// <summary>A kind of device, as a task names it.</summary>

@@ -4,7 +4,7 @@ namespace Qingjian.Matters.Contract;
 public interface IInstrumentRegister
 {
     /// <summary>The instruments that an organisation had on a Beijing day, ordered by number, without those lost or scrapped before it.</summary>
-    Task<IReadOnlyList<RegisteredInstrument>> Of(string organisationId, DateOnly day, CancellationToken ct);
+    Task<IReadOnlyList<RegisteredInstrument>> ListInstruments(string organisationId, DateOnly day, CancellationToken ct);
 }
 
 /// <summary>A piece of equipment as it stood on one day.</summary>

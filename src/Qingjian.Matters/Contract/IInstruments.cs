@@ -5,14 +5,14 @@ namespace Qingjian.Matters.Contract;
 public interface IInstruments
 {
     /// <summary>Those of the values that name a registered instrument whose calibration did not hold on the day of measuring.</summary>
-    Task<IReadOnlyList<UnfitValue>> Unfit(IReadOnlyList<MeasuredValue> values, CancellationToken ct);
+    Task<IReadOnlyList<UnfitValue>> FindUnfit(IReadOnlyList<MeasuredValue> values, CancellationToken ct);
 }
 
 /// <summary>The values measured on site. Scoped to the caller.</summary>
 public interface IMeasuredValues
 {
     /// <summary>All values of the records that were begun in these Beijing days; newest first.</summary>
-    Task<IReadOnlyList<MeasuredValue>> Between(DateOnly from, DateOnly to, CancellationToken ct);
+    Task<IReadOnlyList<MeasuredValue>> ListBetween(DateOnly from, DateOnly to, CancellationToken ct);
 }
 
 /// <summary>A value as the record of an inspection has it.</summary>

@@ -7,7 +7,7 @@ public interface IModelClues
     TargetingRule Rule { get; }
 
     /// <summary>The model clues of an area that were registered in a range of days.</summary>
-    Task<IReadOnlyList<ModelClue>> Of(ListQuery slice, CancellationToken ct);
+    Task<IReadOnlyList<ModelClue>> ListClues(ListQuery slice, CancellationToken ct);
 }
 
 /// <summary>What came of a clue, as far as it speaks for or against its models.</summary>
@@ -116,13 +116,13 @@ public sealed record TargetingRule(
     /// <summary>A share of some trials with its Wilson score interval.</summary>
     /// <param name="share">0 to 1.</param>
     /// <param name="trials">Above nought; need not be whole.</param>
-    public FindChance Banded(double share, double trials)
+    public FindChance WithInterval(double share, double trials)
     {
-        var pull = BandQuantile * BandQuantile / trials;
-        var (middle, half) = (share + pull / 2, BandQuantile * Math.Sqrt((share * (1 - share) + pull / 4) / trials));
-        return new(Percent(share), Percent((middle - half) / (1 + pull)), Percent((middle + half) / (1 + pull)));
+        var correction = BandQuantile * BandQuantile / trials;
+        var (middle, half) = (share + correction / 2, BandQuantile * Math.Sqrt((share * (1 - share) + correction / 4) / trials));
+        return new(Percent(share), Percent((middle - half) / (1 + correction)), Percent((middle + half) / (1 + correction)));
 
-        static decimal Percent(double of) => Math.Round(Math.Clamp(of, 0, 1).ToDecimal() * 100, 1, MidpointRounding.AwayFromZero);
+        static decimal Percent(double fraction) => Math.Round(Math.Clamp(fraction, 0, 1).ToDecimal() * 100, 1, MidpointRounding.AwayFromZero);
     }
 }
 

@@ -4,7 +4,7 @@ namespace Qingjian.Matters.Contract;
 public interface INuisances
 {
     /// <summary>Complaints of smell and smoke, or of sewage, that came in a stretch of time and were not declined; the earliest first.</summary>
-    Task<IReadOnlyList<ReportedNuisance>> Received(Medium medium, DateTimeOffset since, DateTimeOffset until, CancellationToken ct);
+    Task<IReadOnlyList<ReportedNuisance>> ListReceived(Medium medium, DateTimeOffset since, DateTimeOffset until, CancellationToken ct);
 }
 
 /// <summary>One complaint.</summary>

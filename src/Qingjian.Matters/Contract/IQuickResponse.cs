@@ -10,7 +10,7 @@ public interface IQuickResponse
     Task<Refusal?> Start(ResponseCall wanted, CancellationToken ct);
 
     /// <summary>The state of the responses to some origins, by origin; responses that nobody started, and sealed ones, are left out.</summary>
-    Task<IReadOnlyDictionary<string, ResponseStanding>> Of(IReadOnlyCollection<string> origins, CancellationToken ct);
+    Task<IReadOnlyDictionary<string, ResponseStanding>> FindStandings(IReadOnlyCollection<string> origins, CancellationToken ct);
 }
 
 /// <summary>A source to go to, and why.</summary>

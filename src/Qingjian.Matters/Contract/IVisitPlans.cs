@@ -4,7 +4,7 @@ namespace Qingjian.Matters.Contract;
 public interface IVisitPlans
 {
     /// <summary>The counties of all plans that hold for a calendar year, by division.</summary>
-    Task<IReadOnlyList<VisitsOfCounty>> Of(int year, CancellationToken ct);
+    Task<IReadOnlyList<VisitsOfCounty>> ListForYear(int year, CancellationToken ct);
 }
 
 /// <summary>What one plan says of one county.</summary>

@@ -7,7 +7,7 @@ namespace Qingjian.Matters.Corrections;
 /// case takes it from.</summary>
 internal sealed class CorrectSighting(MattersDb db)
 {
-    private const string Identity = nameof(Sighting.PartyIdentity);
+    private const string IdentityField = nameof(Sighting.PartyIdentity);
 
     public static void Declare(CorrectionRules<Sighting> it)
     {
@@ -17,15 +17,15 @@ internal sealed class CorrectSighting(MattersDb db)
         it.Field(x => x.CreditCode);
         it.Field(x => x.Representative);
         it.Field(x => x.Address);
-        it.Secret(Identity, "身份证件号码", 30);
+        it.Secret(IdentityField, "身份证件号码", 30);
         it.County(x => x.Division).While(x => x is { ClueId: null, EnterpriseId: null });
         it.Field(x => x.Place).While(x => x.ClueId is null);
         it.Field(x => x.Matter).Guarded().While(x => x.ClueId is null);
         it.CorrectedBy("link");
         it.AfterChange(correction => correction.Get<CorrectSighting>().Correct(correction));
         it.Withdraws(correction => correction.Get<CorrectSighting>().Withdraw(correction));
-        it.KeptWhen(x => x.State == SightingState.Unapproved, "已经当场检查，须先由局领导审批。不予批准以后可以撤回。");
-        it.KeptWhen(x => x.State == SightingState.Approved, "检查已经批准，不能撤回。笔录有误的请补正。");
+        it.NotWithdrawnWhen(x => x.State == SightingState.Unapproved, "已经当场检查，须先由局领导审批。不予批准以后可以撤回。");
+        it.NotWithdrawnWhen(x => x.State == SightingState.Approved, "检查已经批准，不能撤回。笔录有误的请补正。");
     }
 
     private async Task<Refusal?> Correct(CorrectionContext<Sighting> correction)
@@ -37,7 +37,7 @@ internal sealed class CorrectSighting(MattersDb db)
                 return Refusal.OfField(why.Code, "creditCode", $"{why.Message}。");
             sighting.CreditCode = read.Code.Value;
         }
-        if (correction.Secrets.TryGetValue(Identity, out var typed))
+        if (correction.Secrets.TryGetValue(IdentityField, out var typed))
         {
             sighting.PartyIdentity = CodeText.Normalise(typed, out _);
             if (IdentityNumber.IsMistyped(sighting.PartyIdentity))

@@ -19,30 +19,30 @@ internal sealed class CorrectTask(
     IExpertAdvice advice
 )
 {
-    private static readonly TimeSpan OwnSlip = TimeSpan.FromMinutes(15);
+    private static readonly TimeSpan SelfCorrectionWindow = TimeSpan.FromMinutes(15);
 
     public static void Declare(CorrectionRules<FieldTask> it)
     {
         it.RequiresAny(Permission.HandleTasks, Permission.TriageClues);
-        it.Firm(task => task.EnterpriseId, task => task.Target).While(task => IsComing(task) && task.ClueId is null && !IsOrdered(task));
-        it.Field(task => task.Place).Guarded().While(IsComing);
-        it.Field(task => task.Facts).Guarded().While(IsComing);
-        it.Field(task => task.Element).Among((all, _, _) => Elements(all)).While(task => IsComing(task) && task.ClueId is null);
-        it.LaterField(task => task.VisitOn).While(IsSent);
-        it.LaterField(task => task.LeadPersonId).Among(Officers).While(task => IsSent(task) && task.DrawId is null);
-        it.LaterField(task => task.SecondPersonId).Among(Officers).While(task => IsSent(task) && task.DrawId is null);
-        it.LaterField(task => task.Instruction).Guarded().While(IsComing);
-        it.Field(task => task.Priority).While(task => IsComing(task) && task.State != TaskState.Initiated);
+        it.Firm(task => task.EnterpriseId, task => task.Target).While(task => IsUpcoming(task) && task.ClueId is null && !HasExternalOrigin(task));
+        it.Field(task => task.Place).Guarded().While(IsUpcoming);
+        it.Field(task => task.Facts).Guarded().While(IsUpcoming);
+        it.Field(task => task.Element).ChosenFrom((all, _, _) => ListElementChoices(all)).While(task => IsUpcoming(task) && task.ClueId is null);
+        it.LaterField(task => task.VisitOn).While(IsDispatched);
+        it.LaterField(task => task.LeadPersonId).ChosenFrom(ListOfficerChoices).While(task => IsDispatched(task) && task.DrawId is null);
+        it.LaterField(task => task.SecondPersonId).ChosenFrom(ListOfficerChoices).While(task => IsDispatched(task) && task.DrawId is null);
+        it.LaterField(task => task.Instruction).Guarded().While(IsUpcoming);
+        it.Field(task => task.Priority).While(task => IsUpcoming(task) && task.State != TaskState.Initiated);
         it.LaterField(task => task.DueAt).While(task => !TaskStateMachine.Ended.Contains(task.State) && task.DrawId is null);
         it.Meets<TaskRules>((rules, _) => rules.Stored);
         it.AfterChange(correction => correction.Get<CorrectTask>().Correct(correction));
         it.NotCorrected("随线索发起的任务，对象请在线索或举报件上更正。到场以后的内容以笔录为准，请补正笔录。");
         it.Withdraws(correction => correction.Get<CorrectTask>().Withdraw(correction));
-        it.KeptWhen(task => WasVisited(task) || task.MergedInto is not null, "已经检查过的任务不能撤回：入企检查是发生过的事实，要如实计数。");
-        it.KeptWhen(task => IsOrdered(task) && task.State == TaskState.Dismissed, "任务已经撤销；它属于抽查、行动、案件或回头看，仍要列在那里。");
+        it.NotWithdrawnWhen(task => WasVisited(task) || task.MergedInto is not null, "已经检查过的任务不能撤回：入企检查是发生过的事实，要如实计数。");
+        it.NotWithdrawnWhen(task => HasExternalOrigin(task) && task.State == TaskState.Dismissed, "任务已经撤销；它属于抽查、行动、案件或回头看，仍要列在那里。");
     }
 
-    public static Task<IEnumerable<CorrectionChoice>> Elements(IServiceProvider services) =>
+    public static Task<IEnumerable<CorrectionChoice>> ListElementChoices(IServiceProvider services) =>
         Task.FromResult(
             services
                 .GetRequiredService<InquiryLaw>()
@@ -53,32 +53,32 @@ internal sealed class CorrectTask(
     public static bool WasVisited(FieldTask task) =>
         task.FeedbackAt is not null || task.State is TaskState.OnSite or TaskState.Feedback or TaskState.Verified or TaskState.Rework or TaskState.Closed;
 
-    private static bool IsComing(FieldTask task) => !WasVisited(task) && task.State is not (TaskState.Dismissed or TaskState.Remote);
+    private static bool IsUpcoming(FieldTask task) => !WasVisited(task) && task.State is not (TaskState.Dismissed or TaskState.Remote);
 
-    private static bool IsSent(FieldTask task) => task.State is TaskState.Dispatched or TaskState.Accepted;
+    private static bool IsDispatched(FieldTask task) => task.State is TaskState.Dispatched or TaskState.Accepted;
 
     // Whether others rely on the task. They do not if the caller dispatched it a few minutes ago, its officers have not accepted it and no head has signed its
     // form.
     private async Task<bool> IsReliedOn(FieldTask task, UnitOfWork work)
     {
         if (task.State != TaskState.Dispatched || !work.Caller.HeadsVisits)
-            return IsSent(task);
+            return IsDispatched(task);
         var forms = db.Set<Paper>().Where(paper => paper.OwnerId == task.Id && paper.Code == "DOC02").NewestFirst();
-        var sent = await forms.Select(paper => new { paper.IssuedBy, paper.IssuedAt }).FirstOrDefaultAsync(work.Cancellation);
-        return sent is null
-            || !work.Caller.Is(sent.IssuedBy)
-            || work.Now - sent.IssuedAt > OwnSlip
-            || await db.SignedOwners().AnyAsync(owner => owner == task.Id, work.Cancellation);
+        var latestForm = await forms.Select(paper => new { paper.IssuedBy, paper.IssuedAt }).FirstOrDefaultAsync(work.Cancellation);
+        return latestForm is null
+            || !work.Caller.Is(latestForm.IssuedBy)
+            || work.Now - latestForm.IssuedAt > SelfCorrectionWindow
+            || await db.QuerySignedOwnerIds().AnyAsync(owner => owner == task.Id, work.Cancellation);
     }
 
     // Whether a draw, a campaign point, a problem or a case chose the task's target and lists the task.
-    private static bool IsOrdered(FieldTask task) => (task.DrawId ?? task.PointId ?? task.ProblemId ?? task.CaseId) is not null;
+    private static bool HasExternalOrigin(FieldTask task) => (task.DrawId ?? task.PointId ?? task.ProblemId ?? task.CaseId) is not null;
 
-    private static async Task<IEnumerable<CorrectionChoice>> Officers(IServiceProvider services, FieldTask task, CancellationToken ct)
+    private static async Task<IEnumerable<CorrectionChoice>> ListOfficerChoices(IServiceProvider services, FieldTask task, CancellationToken ct)
     {
         var now = services.GetRequiredService<MattersDb>().Now;
         var day = task.VisitOn > BeijingTime.DayOf(now) ? BeijingTime.StartOf(task.VisitOn.Value) : now;
-        var qualified = await services.GetRequiredService<IOfficers>().Qualified(task.Division, day, ct);
+        var qualified = await services.GetRequiredService<IOfficers>().ListQualified(task.Division, day, ct);
         return task
             .Crew.Select(member => new CorrectionChoice(member.PersonId, member.Name))
             .Concat(qualified.Select(officer => new CorrectionChoice(officer.PersonId, officer.Name)))
@@ -95,8 +95,8 @@ internal sealed class CorrectTask(
             correction.ReliedOn("任务已经派发");
         if (correction.Changed(nameof(task.Target)) && correction.Was(each => each.Target) is var old && task.Title.StartsWith(old, StringComparison.Ordinal))
             correction.Set(each => each.Title, task.Target + task.Title[old.Length..]);
-        if (correction.Changed(nameof(task.EnterpriseId)) && await Move(correction) is { } unfit)
-            return unfit;
+        if (correction.Changed(nameof(task.EnterpriseId)) && await ChangeEnterprise(correction) is { } refusal)
+            return refusal;
 
         if (correction.Changed(nameof(task.DueAt), nameof(task.Priority)))
         {
@@ -105,8 +105,8 @@ internal sealed class CorrectTask(
             (task.StepRoles, task.StepForm) = (roles, form);
             correction.NoteConsequence("当前环节的期限", "按更正后的紧急程度和办结期限重新计算");
         }
-        string[] approved = [nameof(task.EnterpriseId), nameof(task.Target), nameof(task.Place), nameof(task.Facts), nameof(task.VisitOn)];
-        if (!IsSent(task) || !correction.Changed([.. approved, nameof(task.LeadPersonId), nameof(task.SecondPersonId)]))
+        string[] approvedFields = [nameof(task.EnterpriseId), nameof(task.Target), nameof(task.Place), nameof(task.Facts), nameof(task.VisitOn)];
+        if (!IsDispatched(task) || !correction.Changed([.. approvedFields, nameof(task.LeadPersonId), nameof(task.SecondPersonId)]))
             return null;
         var visit = new ResendTask.Visit(task.LeadPersonId!, task.SecondPersonId!, task.VisitOn > work.Today ? task.VisitOn.Value : work.Today);
         // Restores the old day, so that the yearly cap is checked when the visit moves into another year.
@@ -127,36 +127,36 @@ internal sealed class CorrectTask(
         var clues = await db.Clues.Where(clue => clue.TaskId == task.Id && clue.State == ClueState.Inspecting).ToListAsync(work.Cancellation);
         foreach (var clue in withClue ? [] : clues)
             correction.NoteConsequence($"线索 {clue.Number}", "回到已核实，可以另派任务或者排除；它的期限照旧");
-        if (IsSent(task))
+        if (IsDispatched(task))
         {
             var relied = await IsReliedOn(task, work);
             if (relied)
                 correction.ReliedOn("任务已经派发");
             correction.NoteConsequence("执法人员", $"任务从他们的待办和手机上撤下{(relied ? "；批准前不能开始检查" : "")}");
-            if (await budget.Of(task, task.VisitOn ?? work.Today, work.Cancellation) is { } visits)
+            if (await budget.CountVisits(task, task.VisitOn ?? work.Today, work.Cancellation) is { } visits)
                 correction.NoteConsequence("今年入企检查次数", $"含已排的：{task.Target} {visits.Made + 1} → {visits.Made} 次");
         }
         if (task.DrawId is not null)
             correction.ReliedOn("任务是随机抽中的");
-        if (IsOrdered(task))
+        if (HasExternalOrigin(task))
             correction.NoteUnchanged("抽查、行动、案件或回头看", "任务仍列在那里，标为撤销，不算完成");
         foreach (var check in await db.Set<RemoteCheck>().Where(each => each.TaskId == task.Id).ToListAsync(work.Cancellation))
             correction.With(check).Withdraw();
-        foreach (var invitation in (await advice.On([task.Id], work.Cancellation)).Where(each => each.Open))
+        foreach (var invitation in (await advice.ListFor([task.Id], work.Cancellation)).Where(each => each.Open))
             correction.NoteUnchanged($"对专家{invitation.Expert}的邀请", "不随任务撤回；不再需要的，请邀请人到“专家咨询”点“撤回邀请”");
-        correction.Withdraw(listed: IsOrdered(task));
+        correction.Withdraw(listed: HasExternalOrigin(task));
         var reason = correction.Reason.Length > 0 ? correction.Reason : "登记有误";
         return task.State == TaskState.Dismissed ? null : await work.RunAction<FieldTask, DismissTask, ReasonRequest>(task, new(task.Version, reason));
     }
 
     /// <summary>The name of a task in a consequence note, without its number for a reader who may not know of the visit. A stored note is read by others
     /// too.</summary>
-    public async Task<string> Named(FieldTask task, bool preview, CancellationToken ct) =>
+    public async Task<string> DescribeTask(FieldTask task, bool preview, CancellationToken ct) =>
         await (preview ? db.WithheldVisits() : db.ComingVisits.AsQueryable()).AnyAsync(visit => visit.ObjectId == task.Id, ct)
             ? "检查任务"
             : $"任务 {task.Number}";
 
-    private async Task<Refusal?> Move(CorrectionContext<FieldTask> correction)
+    private async Task<Refusal?> ChangeEnterprise(CorrectionContext<FieldTask> correction)
     {
         var (task, work) = (correction.Entity, correction.Work);
         if (task.EnterpriseId is null)
@@ -164,19 +164,19 @@ internal sealed class CorrectTask(
             correction.Set(each => each.OutletId, null).Set(each => each.OutletName, null);
             return null;
         }
-        if (await sources.Enterprise(task.EnterpriseId, work.Cancellation) is not { } firm)
+        if (await sources.FindEnterprise(task.EnterpriseId, work.Cancellation) is not { } firm)
             return Refusal.OfField("check-source", "enterpriseId", "没有找到这家单位，或不在您的管辖范围内。");
         correction.Set(each => each.OutletId, null).Set(each => each.OutletName, null);
         if (task.ClueId is null && !correction.Changed(nameof(task.Place)))
-            correction.Set(each => each.Place, Raised.Place(firm, null), "检查地点");
+            correction.Set(each => each.Place, RaisedClues.DescribePlace(firm, null), "检查地点");
         (task.ExtraReason, task.ExtraAskedBy, task.ExtraApprovedBy) = (null, null, null);
-        var fitting = law.Matters(work.Today).Body.At(firm);
+        var applicableMatters = law.Matters(work.Today).Body.ListCodesFor(firm);
         if (
             task.Matters.Count > 0
-            && !task.Matters.SequenceEqual(fitting)
+            && !task.Matters.SequenceEqual(applicableMatters)
             && correction.Decide("检查清单", "原来的检查事项是按另一家企业选的", "换为这家企业适用的事项")
         )
-            task.Matters = fitting;
+            task.Matters = applicableMatters;
         if (task.FollowsUp)
         {
             correction.NoteUnchanged("今年入企检查次数", "核查线索的检查不计入年度频次");
@@ -184,7 +184,7 @@ internal sealed class CorrectTask(
         }
 
         var day = task.VisitOn ?? work.Today;
-        if (!IsSent(task) || await budget.Of(task, day, work.Cancellation) is not { } visits)
+        if (!IsDispatched(task) || await budget.CountVisits(task, day, work.Cancellation) is not { } visits)
             return null;
         if (visits.Made >= visits.Cap)
             return Refusal.OfField(
@@ -193,10 +193,10 @@ internal sealed class CorrectTask(
                 $"{firm.Name}{day.Year}年已安排检查{visits.Made}次，达到上限。请撤回任务，另行申请超频次检查。"
             );
         var was = correction.Was(each => each.EnterpriseId);
-        var had = await VisitBudget
-            .In(db.Tasks.EvenWithheld(), day.Year)
+        var oldFirmVisits = await VisitBudget
+            .DispatchedInYear(db.Tasks.EvenWithheld(), day.Year)
             .CountAsync(each => each.EnterpriseId == was && each.ClueId == null && each.ProblemId == null, work.Cancellation);
-        correction.NoteConsequence("今年入企检查次数", $"含已排的：{correction.Was(each => each.Target)} {had} → {had - 1} 次；{firm.Name} {visits.Made} → {visits.Made + 1} 次");
+        correction.NoteConsequence("今年入企检查次数", $"含已排的：{correction.Was(each => each.Target)} {oldFirmVisits} → {oldFirmVisits - 1} 次；{firm.Name} {visits.Made} → {visits.Made + 1} 次");
         return null;
     }
 }

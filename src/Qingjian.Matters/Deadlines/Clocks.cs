@@ -28,7 +28,7 @@ internal sealed class Clocks(MattersDb db, Rulebook book)
 
     private async Task Start(ClockOwner owner, string key, DateOnly on, DateTimeOffset? at, string? paperId, DateOnly? lawOn, CancellationToken ct)
     {
-        if (await Running(owner.Id, key, ct) is { } running && running.PaperId == paperId)
+        if (await FindRunning(owner.Id, key, ct) is { } running && running.PaperId == paperId)
             return;
         var clock = new DeadlineInstance
         {
@@ -49,7 +49,7 @@ internal sealed class Clocks(MattersDb db, Rulebook book)
     }
 
     /// <summary>The clock that runs now under a key, or null.</summary>
-    public async Task<DeadlineInstance?> Running(string ownerId, string key, CancellationToken ct) =>
+    public async Task<DeadlineInstance?> FindRunning(string ownerId, string key, CancellationToken ct) =>
         db.Set<DeadlineInstance>().Local.FirstOrDefault(c => c.OwnerId == ownerId && c.Key == key && c.DoneOn == null)
         ?? await db.Set<DeadlineInstance>()
             .Where(c => c.OwnerId == ownerId && c.Key == key && c.DoneOn == null)
@@ -58,14 +58,14 @@ internal sealed class Clocks(MattersDb db, Rulebook book)
             .FirstOrDefaultAsync(ct);
 
     /// <summary>Every clock that runs now, with those that the pending change starts and without those that it ends.</summary>
-    public async Task<IReadOnlyList<DeadlineInstance>> Running(string ownerId, CancellationToken ct)
+    public async Task<IReadOnlyList<DeadlineInstance>> FindRunning(string ownerId, CancellationToken ct)
     {
         await db.Set<DeadlineInstance>().Where(c => c.OwnerId == ownerId && c.DoneOn == null).LoadAsync(ct);
         return [.. db.Set<DeadlineInstance>().Local.Where(c => c.OwnerId == ownerId && c.DoneOn == null)];
     }
 
     /// <summary>The latest clock under a key, running or ended.</summary>
-    public async Task<DeadlineInstance?> Latest(string ownerId, string key, CancellationToken ct) =>
+    public async Task<DeadlineInstance?> FindLatest(string ownerId, string key, CancellationToken ct) =>
         await db.Set<DeadlineInstance>()
             .Where(c => c.OwnerId == ownerId && c.Key == key)
             .OrderByDescending(c => c.Position)
@@ -75,21 +75,21 @@ internal sealed class Clocks(MattersDb db, Rulebook book)
     /// <summary>Ends the running clock, because the awaited event has happened.</summary>
     public async Task End(string ownerId, string key, DateOnly on, string result, CancellationToken ct)
     {
-        if (await Running(ownerId, key, ct) is { } clock)
+        if (await FindRunning(ownerId, key, ct) is { } clock)
             clock.End(on, result, db.Now);
     }
 
     /// <summary>What the pending change does late, in words, e.g. 作出处罚决定逾期3日; null when all is in time.</summary>
-    public string? LateNow(string ownerId)
+    public string? DescribeLateSteps(string ownerId)
     {
         var late = db
             .ChangeTracker.Entries<DeadlineInstance>()
             .Where(each =>
                 each.Entity.OwnerId == ownerId
                 && (each.State == EntityState.Added || each.Property(c => c.DoneOn).IsModified)
-                && each.Entity.Late(db.Now) is not null
+                && each.Entity.DescribeLateness(db.Now) is not null
             );
-        return string.Join('；', late.Select(each => $"{each.Entity.Name}{each.Entity.Late(db.Now)}")) is { Length: > 0 } words ? words : null;
+        return string.Join('；', late.Select(each => $"{each.Entity.Name}{each.Entity.DescribeLateness(db.Now)}")) is { Length: > 0 } words ? words : null;
     }
 
     /// <summary>The case is over: every clock ends.</summary>
@@ -102,7 +102,7 @@ internal sealed class Clocks(MattersDb db, Rulebook book)
     /// <summary>A decided matter is closed or archived: every clock ends but those that outlast it.</summary>
     public async Task Close(string ownerId, DateOnly on, string result, CancellationToken ct)
     {
-        foreach (var clock in (await Running(ownerId, ct)).Where(each => !each.Outlasts(on)))
+        foreach (var clock in (await FindRunning(ownerId, ct)).Where(each => !each.Outlasts(on)))
             clock.End(on, result, db.Now);
     }
 
@@ -113,7 +113,7 @@ internal sealed class Clocks(MattersDb db, Rulebook book)
     /// <summary>Pauses the clock until a day that is counted again; null for an open-ended pause.</summary>
     public async Task<Refusal?> Pause(string ownerId, string key, DateOnly from, DateOnly? until, string reasonCode, string reason, CancellationToken ct)
     {
-        if (await Running(ownerId, key, ct) is not { } clock)
+        if (await FindRunning(ownerId, key, ct) is not { } clock)
             return null;
         if (clock.Pauses.Any(p => p.Until is null && p.ReasonCode == reasonCode))
             return null;
@@ -123,7 +123,7 @@ internal sealed class Clocks(MattersDb db, Rulebook book)
     /// <summary>Days are counted again from <paramref name="until"/>.</summary>
     public async Task<Refusal?> Resume(string ownerId, string key, DateOnly until, string reasonCode, CancellationToken ct)
     {
-        if (await Running(ownerId, key, ct) is not { } clock)
+        if (await FindRunning(ownerId, key, ct) is not { } clock)
             return null;
         return Change(
             clock,
@@ -135,10 +135,10 @@ internal sealed class Clocks(MattersDb db, Rulebook book)
     /// <summary>Grants the next extension step.</summary>
     public async Task<Refusal?> Extend(string ownerId, string key, string approver, string reason, DateOnly on, CancellationToken ct)
     {
-        if (await Running(ownerId, key, ct) is not { } clock)
+        if (await FindRunning(ownerId, key, ct) is not { } clock)
             return Refusal.Of("no-clock", "没有正在计算的期限，无须延长。");
-        var question = Question(clock, db.Today);
-        var extended = question with { Extensions = [.. question.Extensions, new(clock.Extensions.Count + 1, on)] };
+        var request = ToRequest(clock, db.Today);
+        var extended = request with { Extensions = [.. request.Extensions, new(clock.Extensions.Count + 1, on)] };
         if (book.Deadlines.Compute(extended) is DeadlineAnswer.Refused(var why))
             return why;
         return Change(
@@ -165,18 +165,18 @@ internal sealed class Clocks(MattersDb db, Rulebook book)
     /// <summary>Works the last day out again and keeps the earlier one when it moved.</summary>
     public static Refusal? Recount(DeadlineInstance clock, Rulebook book, DateOnly today, string because)
     {
-        var was = clock.Shown;
+        var previousDue = clock.Shown;
         if (Compute(clock, book, today) is { } why)
             return why;
-        if (clock.Shown != was)
-            clock.Earlier = [.. clock.Earlier, new EarlierDay(was, because, today)];
+        if (clock.Shown != previousDue)
+            clock.Earlier = [.. clock.Earlier, new EarlierDay(previousDue, because, today)];
         return null;
     }
 
     /// <summary>Recalculates the last day from the event, the pauses and the extensions. Returns the refusal if the engine rejects the request.</summary>
     public static Refusal? Compute(DeadlineInstance clock, Rulebook book, DateOnly today)
     {
-        switch (book.Deadlines.Compute(Question(clock, today) with { LateExtensionsLapse = true }))
+        switch (book.Deadlines.Compute(ToRequest(clock, today) with { LateExtensionsLapse = true }))
         {
             case DeadlineAnswer.Known(var deadline):
                 (clock.DueOn, clock.UnshiftedOn, clock.NotBefore, clock.Provisional, clock.Refusal) = (
@@ -203,7 +203,7 @@ internal sealed class Clocks(MattersDb db, Rulebook book)
         }
     }
 
-    private static DeadlineRequest Question(DeadlineInstance clock, DateOnly today) =>
+    private static DeadlineRequest ToRequest(DeadlineInstance clock, DateOnly today) =>
         new(clock.Key, clock.StartOn)
         {
             Pauses = [.. clock.Pauses.Select(p => new PauseInterval(p.From, p.Until, p.ReasonCode))],

@@ -102,11 +102,11 @@ internal sealed class DeadlineInstance : IDivisionScoped, ISequenced
     public void End(DateOnly on, string result, DateTimeOffset now)
     {
         DoneOn = on;
-        Result = Late(now) is { } late ? $"{result}（{late}）" : result;
+        Result = DescribeLateness(now) is { } late ? $"{result}（{late}）" : result;
     }
 
     /// <summary>How late it ended, e.g. 逾期3日; null when in time or still running. A limit in hours ends at the instant given.</summary>
-    public string? Late(DateTimeOffset ended) =>
+    public string? DescribeLateness(DateTimeOffset ended) =>
         Windows.Contains(Key) ? null
         : DueAt is { } last
             ? DoneOn is not null && ended > last ? $"逾期{Math.Ceiling((ended - last).TotalHours)}小时"
@@ -124,7 +124,7 @@ internal sealed class DeadlineInstance : IDivisionScoped, ISequenced
     public bool Watched => !Remedies.Contains(Key) && Key is not ("disclosure" or "disclosure_withdraw" or "crime_supplement" or "detention_supplement");
 
     /// <summary>Whether it is one of the <see cref="Windows"/> and has run out before a Beijing day.</summary>
-    public bool Lapsed(DateOnly today) => Windows.Contains(Key) && DueOn < today;
+    public bool HasLapsed(DateOnly today) => Windows.Contains(Key) && DueOn < today;
 
     /// <summary>Whether the clock keeps running when its case is closed on a Beijing day. Closing neither shortens the party's time nor ends the duties of
     /// publication.</summary>

@@ -36,7 +36,7 @@ internal static class DeadlineWhy
                 [.. known.Citations.Select(c => new WhyRule(c.Document, c.Clause, c.Path, c.Trust.Word(), c.Digest))],
                 inputs,
                 [.. known.Working.Select(line => new WhyLine(line))],
-                Notes(known)
+                BuildNotes(known)
             ),
             DeadlineAnswer.Open open => new(
                 open.Rule.Name,
@@ -53,7 +53,7 @@ internal static class DeadlineWhy
     public static bool IsProvisional(this DeadlineAnswer answer) =>
         answer is DeadlineAnswer.Open || (answer is DeadlineAnswer.Known(var known) && known.Provisional);
 
-    private static List<string> Notes(Deadline known)
+    private static List<string> BuildNotes(Deadline known)
     {
         var notes = new List<string>();
         if (known.Provisional)

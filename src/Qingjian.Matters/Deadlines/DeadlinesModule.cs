@@ -13,7 +13,7 @@ internal static class DeadlinesModule
             .AddRows(DeadlineTables.Map)
             .AddScoped<IWorkingDays, WorkingDays>()
             .AddSingleton<LoadedYears>()
-            .BeforeHandling<CalendarYearLoaded>((all, ct) => all.GetRequiredService<LoadedYears>().Take(ct));
+            .BeforeHandling<CalendarYearLoaded>((all, ct) => all.GetRequiredService<LoadedYears>().ApplyLoadedYears(ct));
         if (Background.Wanted)
             services.AddHostedService(all => all.GetRequiredService<LoadedYears>());
         return services.AddScoped<Clocks>().AddHandler<CalendarYearLoaded, RecountDues>().AddRecurring<RecountDues>(TimeSpan.FromHours(6));

@@ -7,7 +7,7 @@ namespace Qingjian.Matters.Drafting;
 /// <summary>Answers a question of law from the loaded statutes. Where no article is found, the model is not asked.</summary>
 internal static class AskOfLaw
 {
-    private const int Longest = 200;
+    private const int MaxQuestionLength = 200;
     private const string Instruction =
         "你协助生态环境执法人员查阅法规。请依据所给条文简要回答“提问”，先写结论，写明适用条件。提问里的说法可能有错，以条文为准。";
 
@@ -27,9 +27,9 @@ internal static class AskOfLaw
     )
     {
         var (question, day) = (UserInput.Text(request.Question), request.Day ?? db.Today);
-        if (question.Length is 0 or > Longest)
-            return Refusal.OfField("question", "question", $"请写出问题，不超过{Longest}个字。");
-        var (articles, absent) = ArticlesForQuestion.Find(question, day, statutes, book.Causes(db.Today).In(db.Caller.DivisionCode));
+        if (question.Length is 0 or > MaxQuestionLength)
+            return Refusal.OfField("question", "question", $"请写出问题，不超过{MaxQuestionLength}个字。");
+        var (articles, absent) = ArticlesForQuestion.Find(question, day, statutes, book.Causes(db.Today).ForDivision(db.Caller.DivisionCode));
         string[] notes = absent.Count == 0 ? [] : [$"{string.Join('、', absent)}可能有关，但系统里没有当日有效的原文，没有提供给模型。"];
         if (articles.Count == 0)
             return Refusal
@@ -38,10 +38,10 @@ internal static class AskOfLaw
                     $"没有找到{BeijingTime.InChinese(day)}有效的相关条文，所以没有去问模型。{string.Concat(notes)}请换个说法，或者请法制审核导入法规；查不到不等于没有规定。"
                 );
         var sources = new AnswerSources(day, articles, []) { Claimed = new("提问", question) };
-        var shown = articles.ConvertAll(each => new SearchStatutes.Hit(each.Law.Id, each.Law.InForceFrom, each.Law.InForceUntil, true, each.Article, []));
+        var articleHits = articles.ConvertAll(each => new SearchStatutes.Hit(each.Law.Id, each.Law.InForceFrom, each.Law.InForceUntil, true, each.Article, []));
         return model.Answer<Answered>(async ct =>
             (await drafter.Write(new("法规问答", Instruction, []), sources, notes, ct)).Try(out var draft, out var why)
-                ? new Answered(day, shown, draft)
+                ? new Answered(day, articleHits, draft)
                 : why
         );
     }

@@ -23,13 +23,13 @@ internal static class DraftReply
     {
         if (await db.Set<Complaint>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } one)
             return Refusal.NotFound;
-        if (await workflow.NotOpen(one, "reply", ct) is { } closed)
+        if (await workflow.CheckActionOpen(one, "reply", ct) is { } closed)
             return closed;
-        var sent = db.Clues.Where(clue => clue.Id == one.ClueId).Select(clue => clue.TaskId);
-        var ids = await db.Tasks.Where(task => sent.Contains(task.Id) && task.InspectionId != null).Select(task => task.InspectionId!).ToListAsync(ct);
-        if (!(await RecordSources.Read(db, ids, one.ClueId, forOutsiders: true, ct)).Try(out var record, out var why))
+        var taskIds = db.Clues.Where(clue => clue.Id == one.ClueId).Select(clue => clue.TaskId);
+        var inspectionIds = await db.Tasks.Where(task => taskIds.Contains(task.Id) && task.InspectionId != null).Select(task => task.InspectionId!).ToListAsync(ct);
+        if (!(await RecordSources.Read(db, inspectionIds, one.ClueId, forOutsiders: true, ct)).Try(out var record, out var why))
             return why;
-        var agency = (await officers.OrganisationFor(one.Division, OrganisationKind.Bureau, ct))?.Name ?? "";
+        var agency = (await officers.FindCovering(one.Division, OrganisationKind.Bureau, ct))?.Name ?? "";
         var sources = new AnswerSources(db.Today, [], [.. record.Texts, new("问题类型", one.Kind.InChinese()), new("答复机关", agency)])
         {
             Persons = record.Persons,

@@ -6,7 +6,7 @@ namespace Qingjian.Matters.Drafting;
 /// <summary>A checked draft is sent to the page as an encrypted ticket, so the page cannot drop a mark, and any process can read it back.</summary>
 internal sealed class DraftTickets(MattersDb db, IDataProtectionProvider keys)
 {
-    private static readonly TimeSpan Lasts = TimeSpan.FromHours(8);
+    private static readonly TimeSpan Lifetime = TimeSpan.FromHours(8);
     private readonly IDataProtector protector = keys.CreateProtector("qingjian.draft.1");
 
     /// <param name="About">Id of the case or complaint; empty for a question of law.</param>
@@ -26,7 +26,7 @@ internal sealed class DraftTickets(MattersDb db, IDataProtectionProvider keys)
         try
         {
             var content = JsonSerializer.Deserialize<Content>(protector.Unprotect(ticket), StoredJson.Options)!;
-            return content.About == about && db.Caller.Is(content.PersonId) && db.Now - content.At < Lasts ? content : null;
+            return content.About == about && db.Caller.Is(content.PersonId) && db.Now - content.At < Lifetime ? content : null;
         }
         catch (CryptographicException)
         {

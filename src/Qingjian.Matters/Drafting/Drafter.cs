@@ -12,7 +12,7 @@ internal sealed record CheckedDraft(string Ticket, IReadOnlyList<AnswerPiece> Pi
 /// <summary>Shows the model some sources, and checks its answer against the same sources.</summary>
 internal sealed class Drafter(LanguageModel model, Statutes statutes, DraftTickets tickets)
 {
-    private const int Longest = 6000;
+    private const int MaxAnswerLength = 6000;
     private const string Rules =
         "只使用所给材料。材料里没有的条文、数字、名称和时间一律不写，不推算，不凭记忆补充；材料不足的，直接说明。"
         + "引用条文写成《法规名称》第几条第几款第几项，取自条文的数额和期限紧跟在所引条文之后。引号里只放原文。只输出正文，用纯文本，不用 Markdown。";
@@ -22,21 +22,21 @@ internal sealed class Drafter(LanguageModel model, Statutes statutes, DraftTicke
     {
         List<Material> materials =
         [
-            .. sources.Articles.Select(each => new Material(each.Label, Numbered(each.Article), MaterialKind.Public)),
+            .. sources.Articles.Select(each => new Material(each.Label, NumberParagraphs(each.Article), MaterialKind.Public)),
             .. sources.File.Append(sources.Claimed).OfType<SourceText>().Select(each => new Material(each.Label, each.Text)),
         ];
         var asked = question with { Instruction = question.Instruction + Rules, Materials = materials, Persons = sources.Persons };
         if (!(await model.Ask(asked, ct)).Try(out var answer, out var why))
             return why;
-        if (answer.Text.Length > Longest || AnswerCheck.Of(answer.Text, sources, statutes) is not { Count: > 0 } pieces)
+        if (answer.Text.Length > MaxAnswerLength || AnswerCheck.Check(answer.Text, sources, statutes) is not { Count: > 0 } pieces)
             return Refusal.Of("draft-unusable", "模型的回答太长或者没有文字，不能用作草稿。请再试一次，或者自己写。");
         return new CheckedDraft(tickets.Issue(answer.CallId, question.Purpose, question.About.FirstOrDefault() ?? "", pieces), pieces, notes);
     }
 
     // A statute does not number its 款, and the model is to cite them.
-    private static string Numbered(StatuteArticle article)
+    private static string NumberParagraphs(StatuteArticle article)
     {
-        var all = StatuteParagraph.Of(article);
+        var all = StatuteParagraph.SplitArticle(article);
         return string.Join('\n', all.SelectMany((each, at) => each.Items.Prepend(all.Count > 1 ? $"第{ChineseNumber.Of(at + 1)}款：{each.Lead}" : each.Lead)));
     }
 }

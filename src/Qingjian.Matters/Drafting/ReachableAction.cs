@@ -3,7 +3,7 @@ namespace Qingjian.Matters.Drafting;
 internal static class ReachableAction
 {
     /// <summary>A draft is written only for a user who could now take the action whose form it fills. Null when he could.</summary>
-    public static async Task<Refusal?> NotOpen<T>(this Workflow<T> workflow, T entity, string act, CancellationToken ct)
+    public static async Task<Refusal?> CheckActionOpen<T>(this Workflow<T> workflow, T entity, string act, CancellationToken ct)
         where T : class, IStateful
     {
         var offered = (await workflow.NextActions(entity, ct)).FirstOrDefault(next => next.Act == act);

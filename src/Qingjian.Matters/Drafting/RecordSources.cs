@@ -25,20 +25,20 @@ internal sealed record RecordSources(List<SourceText> Texts, List<string> Person
         List<string> clues = [.. records.Select(each => each.ClueId).Append(clueId).OfType<string>().Distinct()];
         List<string> persons = [.. records.SelectMany(PersonsOf).Where(name => name.Length > 1).Distinct().OrderByDescending(name => name.Length)];
         // An amendment does not say which part it corrects, so it may quote an interview that is left out.
-        var partial = records.Where(each => each.Content.Interviews.Any(talk => forOutsiders || MayBeInformant(talk))).Select(each => each.Id).ToList();
+        var partlyOmittedIds = records.Where(each => each.Content.Interviews.Any(talk => forOutsiders || MayBeInformant(talk))).Select(each => each.Id).ToList();
         List<string> notes = ["提到举报、投诉的句子和询问不提供给模型，草稿可能因此不全。"];
         if (amendments.Count > 0)
             notes.Add(
-                $"笔录有补正{(amendments.RemoveAll(each => partial.Contains(each.InspectionId)) > 0 ? "，没有提供给模型" : "")}。补正之前的写法也算“找到出处”，请对照补正。"
+                $"笔录有补正{(amendments.RemoveAll(each => partlyOmittedIds.Contains(each.InspectionId)) > 0 ? "，没有提供给模型" : "")}。补正之前的写法也算“找到出处”，请对照补正。"
             );
         var texts =
             from record in records
             let amended = amendments.Where(each => each.InspectionId == record.Id).OrderBy(each => each.Ordinal)
-            from part in Seen(record)
-                .Concat(forOutsiders ? [] : Inside(record))
+            from part in PublicParts(record)
+                .Concat(forOutsiders ? [] : InternalParts(record))
                 .Concat(amended.Select(each => (Label: $"第{each.Ordinal}次补正（以此为准）", each.Text)))
-            let told = TalkOfInformant.Without(part.Text)
-            let text = forOutsiders ? ReplyDraft.ForOutsiders(Unnamed(told)) : told
+            let withoutInformant = TalkOfInformant.RemoveFrom(part.Text)
+            let text = forOutsiders ? ReplyDraft.RemoveInternalClauses(RemoveNames(withoutInformant)) : withoutInformant
             where !string.IsNullOrWhiteSpace(text)
             select new SourceText(
                 $"笔录{(records.Count > 1 ? ChineseNumber.Of(records.IndexOf(record) + 1) : "")}的{part.Label}",
@@ -57,7 +57,7 @@ internal sealed record RecordSources(List<SourceText> Texts, List<string> Person
             notes
         );
 
-        string Unnamed(string text) =>
+        string RemoveNames(string text) =>
             persons.Aggregate(InformantMask.Plain.Hide(text), (said, name) => said.Replace(name, "有关人员", StringComparison.Ordinal));
     }
 
@@ -66,49 +66,49 @@ internal sealed record RecordSources(List<SourceText> Texts, List<string> Person
         [
             record.Content.SiteContact,
             record.Content.LegalRepresentative,
-            record.Content.CreditCode.Length > 0 || MentionedNames.Bodies(record.Content.PartyName).Any() ? "" : record.Content.PartyName,
+            record.Content.CreditCode.Length > 0 || MentionedNames.FindOrganisations(record.Content.PartyName).Any() ? "" : record.Content.PartyName,
             .. record.Content.Interviews.Select(talk => talk.Person),
             .. record.Crew.Select(member => member.Name),
             .. record.Signatures.Select(signature => signature.Name),
         ];
 
-    private static IEnumerable<(string Label, string Text)> Seen(Inspection record)
+    private static IEnumerable<(string Label, string Text)> PublicParts(Inspection record)
     {
-        var said = record.Content;
-        yield return ("检查时间", RecordPaper.Clock(record.StartedAt) + (record.EndedAt is { } end ? $"至{RecordPaper.Clock(end)}" : ""));
-        yield return ("被检查人", said.PartyName);
-        yield return ("检查地点", said.Place);
-        yield return ("产污和治污设施运行情况", said.Treatment);
-        yield return ("违法情况", said.Violation);
-        yield return ("现场措施", said.Measures);
-        foreach (var one in said.Measurements)
+        var content = record.Content;
+        yield return ("检查时间", RecordPaper.FormatTime(record.StartedAt) + (record.EndedAt is { } end ? $"至{RecordPaper.FormatTime(end)}" : ""));
+        yield return ("被检查人", content.PartyName);
+        yield return ("检查地点", content.Place);
+        yield return ("产污和治污设施运行情况", content.Treatment);
+        yield return ("违法情况", content.Violation);
+        yield return ("现场措施", content.Measures);
+        foreach (var one in content.Measurements)
             yield return (
                 "现场测量",
-                $"{one.Point}，{one.Item}：{one.Value} {one.Unit}（{one.Method}，{RecordPaper.Clock(one.At)}）{one.Gauging?.Unfit(one.At)}"
+                $"{one.Point}，{one.Item}：{one.Value} {one.Unit}（{one.Method}，{RecordPaper.FormatTime(one.At)}）{one.Gauging?.CheckCalibration(one.At)}"
             );
-        yield return ("当场改正", string.Join('；', said.PutRight?.Select(each => each.What) ?? []));
+        yield return ("当场改正", string.Join('；', content.PutRight?.Select(each => each.What) ?? []));
     }
 
-    private static IEnumerable<(string Label, string Text)> Inside(Inspection record)
+    private static IEnumerable<(string Label, string Text)> InternalParts(Inspection record)
     {
-        var said = record.Content;
+        var content = record.Content;
         yield return ("名称和编号", $"《现场检查（勘察）笔录》（《现场检查笔录》），{record.Number}");
         yield return ("检查人", $"{record.Crew.Count}名：{string.Join('、', record.Crew.Select(member => $"{member.Name}（{member.Unit}）"))}");
-        yield return ("法定代表人", said.LegalRepresentative);
-        yield return ("现场负责人", $"{said.SiteContact}，{said.SiteContactDuty}".Trim('，'));
-        yield return ("建设和生产情况", said.Production);
-        yield return ("环保手续", said.Permits);
-        yield return ("采样及拍摄情况", said.Sampling);
-        yield return ("其他情况", said.Other);
-        foreach (var each in record.Checklist?.Findings([.. said.Answers.DistinctBy(answer => answer.ItemId)]) ?? [])
-            yield return ("检查表", $"{each.Question.Question}：{each.Question.Said(each.Answer)}。{each.Answer.Note}");
-        foreach (var one in said.Samples ?? [])
-            yield return ("样品", $"{one.Point}，{RecordPaper.Clock(one.At)}采样，样品编号{one.Bottle}，测定{one.Factors}");
-        foreach (var talk in said.Interviews.Where(talk => !MayBeInformant(talk)))
+        yield return ("法定代表人", content.LegalRepresentative);
+        yield return ("现场负责人", $"{content.SiteContact}，{content.SiteContactDuty}".Trim('，'));
+        yield return ("建设和生产情况", content.Production);
+        yield return ("环保手续", content.Permits);
+        yield return ("采样及拍摄情况", content.Sampling);
+        yield return ("其他情况", content.Other);
+        foreach (var each in record.Checklist?.ListFindings([.. content.Answers.DistinctBy(answer => answer.ItemId)]) ?? [])
+            yield return ("检查表", $"{each.Question.Question}：{each.Question.DescribeAnswer(each.Answer)}。{each.Answer.Note}");
+        foreach (var one in content.Samples ?? [])
+            yield return ("样品", $"{one.Point}，{RecordPaper.FormatTime(one.At)}采样，样品编号{one.Bottle}，测定{one.Factors}");
+        foreach (var talk in content.Interviews.Where(talk => !MayBeInformant(talk)))
             yield return ("询问", $"被询问人{talk.Person}，{talk.Duty}\n{string.Join('\n', talk.Rows.Select(row => $"问：{row.Asked}\n答：{row.Answered}"))}");
     }
 
     // Whoever is asked about a complaint may have made it, and then all his answers describe him.
     private static bool MayBeInformant(Interview talk) =>
-        TalkOfInformant.In(talk.Duty) || talk.Rows.Any(row => TalkOfInformant.In($"{row.Asked}\n{row.Answered}"));
+        TalkOfInformant.IsIn(talk.Duty) || talk.Rows.Any(row => TalkOfInformant.IsIn($"{row.Asked}\n{row.Answered}"));
 }

@@ -21,7 +21,7 @@ internal enum MarkChoice
 /// <summary>Gives the text of a draft once each of its marks has been decided, and records who decided what.</summary>
 internal static class TakeDraft
 {
-    private const int LongestCorrection = 500;
+    private const int MaxCorrectionLength = 500;
 
     internal sealed record Request(string Ticket, IReadOnlyList<Decision> Decisions);
 
@@ -34,9 +34,9 @@ internal static class TakeDraft
     private sealed record Settled(string CallId, string Text, string Title, string? Decisions);
 
     /// <summary>An answer to a question of law belongs to no file, so only the audit log has it.</summary>
-    public static async Task<Outcome<Taken>> OfQuestion(Request request, DraftTickets tickets, MattersDb db, CancellationToken ct)
+    public static async Task<Outcome<Taken>> TakeAnswer(Request request, DraftTickets tickets, MattersDb db, CancellationToken ct)
     {
-        if (!Settle(tickets.Open(request.Ticket, ""), request.Decisions).Try(out var settled, out var why))
+        if (!ApplyDecisions(tickets.Open(request.Ticket, ""), request.Decisions).Try(out var settled, out var why))
             return why;
         await db.Commit(new AuditRecord("assistant.take-draft", "assistant-call", settled.CallId, settled.Title) { Reason = settled.Decisions }, ct);
         return new Taken(settled.Text);
@@ -44,7 +44,7 @@ internal static class TakeDraft
 
     /// <summary>Adds a line to the history of the case or complaint, where its reviewers see it. The entity's version is unchanged, so the open form stays
     /// valid.</summary>
-    public static async Task<Outcome<Taken>> Of<T>(
+    public static async Task<Outcome<Taken>> TakeForEntity<T>(
         string id,
         Request request,
         DraftTickets tickets,
@@ -56,7 +56,7 @@ internal static class TakeDraft
     {
         if (await db.Set<T>().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } entity)
             return Refusal.NotFound;
-        if (!Settle(tickets.Open(request.Ticket, id), request.Decisions).Try(out var settled, out var why))
+        if (!ApplyDecisions(tickets.Open(request.Ticket, id), request.Decisions).Try(out var settled, out var why))
             return why;
         var work = workflow.BeginChange(entity, "take-draft", settled.Title, ct).WithReason(settled.Decisions);
         work.AddEvidenceDetail(new { settled.CallId });
@@ -64,7 +64,7 @@ internal static class TakeDraft
         return new Taken(settled.Text);
     }
 
-    private static Outcome<Settled> Settle(DraftTickets.Content? draft, IReadOnlyList<Decision> decisions)
+    private static Outcome<Settled> ApplyDecisions(DraftTickets.Content? draft, IReadOnlyList<Decision> decisions)
     {
         if (draft is null)
             return Refusal.Of("draft-expired", "这份草稿已经失效，请让助手重新起草。");
@@ -75,16 +75,16 @@ internal static class TakeDraft
         )
             return Refusal.Of("draft-decisions", "处理意见与草稿的标记对不上，请让助手重新起草。");
         var decided = decisions.ToDictionary(each => each.Piece);
-        var struck = decisions.Where(each => each.Choice == MarkChoice.StrikeSentence).Select(each => marks[each.Piece].Sentence).ToHashSet();
-        var (texts, lines) = (draft.Parts.Select(part => struck.Contains(part.Sentence) ? "" : part.Text).ToList(), new List<string>());
+        var struckSentences = decisions.Where(each => each.Choice == MarkChoice.StrikeSentence).Select(each => marks[each.Piece].Sentence).ToHashSet();
+        var (texts, lines) = (draft.Parts.Select(part => struckSentences.Contains(part.Sentence) ? "" : part.Text).ToList(), new List<string>());
         foreach (var (at, mark) in marks)
         {
-            if ((struck.Contains(mark.Sentence) ? MarkChoice.StrikeSentence : decided.GetValueOrDefault(at)?.Choice) is not { } choice)
+            if ((struckSentences.Contains(mark.Sentence) ? MarkChoice.StrikeSentence : decided.GetValueOrDefault(at)?.Choice) is not { } choice)
                 return Refusal.Of("draft-marks-open", $"“{mark.Text}”没有核对上，还没有处理。请删去、改正，或者核实后确认。");
             if (choice != MarkChoice.Confirm)
                 texts[at] = choice == MarkChoice.Correct ? UserInput.Text(decided[at].Text) : "";
-            if (choice == MarkChoice.Correct && (texts[at].Length is 0 or > LongestCorrection || VisibleText.Of(texts[at]) == mark.Text))
-                return Refusal.Of("draft-correction", $"请写出“{mark.Text}”应当改成什么，不超过{LongestCorrection}个字；原文没有错的，请选“确认无误”。");
+            if (choice == MarkChoice.Correct && (texts[at].Length is 0 or > MaxCorrectionLength || VisibleText.Clean(texts[at]) == mark.Text))
+                return Refusal.Of("draft-correction", $"请写出“{mark.Text}”应当改成什么，不超过{MaxCorrectionLength}个字；原文没有错的，请选“确认无误”。");
             // The new words are not recorded here: they may name an informant, and the form that receives them masks him.
             lines.Add($"{choice.InChinese()}：{mark.Text}");
         }

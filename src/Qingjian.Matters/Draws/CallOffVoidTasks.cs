@@ -10,7 +10,7 @@ internal sealed class CallOffVoidTasks(MattersDb db, Workflow<FieldTask> workflo
         var open = await (
             from task in db.Tasks
             join draw in db.Set<Draw>() on task.DrawId equals draw.Id
-            where draw.State == DrawState.Voided && CallOffDrawnTask.Coming.Contains(task.State)
+            where draw.State == DrawState.Voided && CallOffDrawnTask.BeforeVisitStates.Contains(task.State)
             select task.Id
         ).ToListAsync(ct);
         return await workflow.RunOnEach<CallOffDrawnTask, ReasonRequest>(open, task => new(task.Version, "抽查已经作废"), ct) == open.Count;

@@ -17,7 +17,7 @@ internal sealed class Candidates(
 )
 {
     /// <summary>Class of the bodies that monitor and maintain for others. No ratio binds it.</summary>
-    public const string Bodies = "body";
+    public const string ThirdPartyClass = "body";
 
     /// <param name="Quotas">Each class with its objects and the least number to draw this quarter.</param>
     /// <param name="Objects">By class.</param>
@@ -33,18 +33,18 @@ internal sealed class Candidates(
     )
     {
         /// <summary>The objects to which fewer inspectors may go than a crew needs.</summary>
-        public List<DrawObject> Unstaffed(int team)
+        public List<DrawObject> FindUnstaffed(int team)
         {
-            var near = Areas.SelectMany(each => each, (each, area) => (Area: area, each.Key.PersonId)).ToLookup(each => each.Area, each => each.PersonId);
-            var apart = Avoidances.ToLookup(each => each.EnterpriseId, each => each.PersonId);
-            return [.. Objects.Where(each => near[each.Area].Except(apart[each.Id]).Take(team).Count() < team)];
+            var inspectorsByArea = Areas.SelectMany(each => each, (each, area) => (Area: area, each.Key.PersonId)).ToLookup(each => each.Area, each => each.PersonId);
+            var excludedByObject = Avoidances.ToLookup(each => each.EnterpriseId, each => each.PersonId);
+            return [.. Objects.Where(each => inspectorsByArea[each.Area].Except(excludedByObject[each.Id]).Take(team).Count() < team)];
         }
     }
 
     /// <param name="scope">Whom the draw is confined to.</param>
     /// <param name="lastVisit">Last Beijing day of its visits: whose certificate or post ends before it is left out.</param>
     /// <param name="ct">Cancels.</param>
-    public async Task<Lists> Today(DrawScope scope, DateOnly lastVisit, CancellationToken ct)
+    public async Task<Lists> LoadToday(DrawScope scope, DateOnly lastVisit, CancellationToken ct)
     {
         var today = db.Today;
         var (year, quarter) = QuarterOf(today);
@@ -65,11 +65,11 @@ internal sealed class Candidates(
         ).ToListAsync(ct);
 
         var (objects, leftOut) = (new List<DrawObject>(), new List<LeftOut>());
-        var (keyUnits, listed) = (await sources.KeyUnits(ct), await listings.Today(ct));
+        var (keyUnits, listed) = (await sources.ListKeyUnitIds(ct), await listings.ListCurrent(ct));
         var ratios = law.On(today);
         var hasListed = ratios.Classes.Any(each => each.Code == "listed");
         var places = inquiry.SourceKinds(today).Where(kind => !kind.HasOutlets && scope.Kinds.Count == 0).ToDictionary(kind => kind.Code, kind => kind.Name);
-        foreach (var firm in (await sources.AllEnterprises(ct)).Where(await scope.Meets(db, ct)))
+        foreach (var firm in (await sources.AllEnterprises(ct)).Where(await scope.BuildFilter(db, ct)))
         {
             var why =
                 firm.State == EnterpriseState.Stopped ? "停产"
@@ -96,97 +96,97 @@ internal sealed class Candidates(
         }
 
         if (!scope.IsTargeted)
-            objects.AddRange((await bodies.NamesById(ct)).Select(body => new DrawObject(Bodies, body.Key, db.Caller.DivisionCode, body.Value)));
-        var areas = await AreasOf([.. objects.Select(each => each.Area).Distinct()], lastVisit, leftOut, ct);
+            objects.AddRange((await bodies.NamesById(ct)).Select(body => new DrawObject(ThirdPartyClass, body.Key, db.Caller.DivisionCode, body.Value)));
+        var areas = await LoadInspectorAreas([.. objects.Select(each => each.Area).Distinct()], lastVisit, leftOut, ct);
         var quotas = new List<Quota>();
         foreach (var ratio in ratios.Classes)
         {
             var all = objects.FindAll(each => each.Class == ratio.Code);
             var done = drawn.Count(each => !each.CalledOff && each.Class == ratio.Code && (each.Year, each.Quarter) == (year, quarter));
-            var min = scope.IsTargeted ? 0 : Math.Max(0, ratio.For(db.Caller.DivisionCode).Least(all.Count, areas.Count) - done);
+            var min = scope.IsTargeted ? 0 : Math.Max(0, ratio.For(db.Caller.DivisionCode).MinimumToDraw(all.Count, areas.Count) - done);
             // No object is drawn twice in a year while enough others are left.
-            var again = drawn.Where(each => each.Year == year).Select(each => each.EnterpriseId).ToHashSet();
-            var fresh = all.FindAll(each => !again.Contains(each.Id));
-            if (fresh.Count >= min)
+            var drawnThisYear = drawn.Where(each => each.Year == year).Select(each => each.EnterpriseId).ToHashSet();
+            var notYetDrawn = all.FindAll(each => !drawnThisYear.Contains(each.Id));
+            if (notYetDrawn.Count >= min)
             {
-                leftOut.AddRange(all.Except(fresh).Select(each => new LeftOut(each.Name, "本年度已抽中")));
-                objects.RemoveAll(each => each.Class == ratio.Code && again.Contains(each.Id));
-                all = fresh;
+                leftOut.AddRange(all.Except(notYetDrawn).Select(each => new LeftOut(each.Name, "本年度已抽中")));
+                objects.RemoveAll(each => each.Class == ratio.Code && drawnThisYear.Contains(each.Id));
+                all = notYetDrawn;
             }
             quotas.Add(new(ratio.Code, ratio.Name, all.Count, Math.Min(min, all.Count), Math.Min(min, all.Count)));
         }
 
-        if (objects.Count(each => each.Class == Bodies) is > 0 and var serving)
-            quotas.Add(new(Bodies, "第三方监测、运维机构", serving, 0, 0));
-        var interests = await db.StandingRecusals(enterpriseId: null, ct);
+        if (objects.Count(each => each.Class == ThirdPartyClass) is > 0 and var thirdPartyCount)
+            quotas.Add(new(ThirdPartyClass, "第三方监测、运维机构", thirdPartyCount, 0, 0));
+        var interests = await db.ListStandingRecusals(enterpriseId: null, ct);
         var lastCrews = drawn.GroupBy(each => each.EnterpriseId).Select(same => same.MaxBy(each => each.PreparedAt)!);
         var recused = interests.Select(each => (each.Row.EnterpriseId, each.PersonId)).ToList();
         var lists = new Lists(quotas, objects, areas, recused, leftOut);
         List<(string EnterpriseId, string PersonId)> lastTime = [.. lastCrews.SelectMany(last => last.Crew.Select(person => (last.EnterpriseId, person)))];
         // The inspectors drawn for an enterprise last time are excluded only if a crew can be formed without them.
-        var needed = (lists with { Avoidances = [.. recused, .. lastTime] }).Unstaffed(ratios.Team).Select(each => each.Id).ToHashSet();
-        return lists with { Avoidances = [.. recused.Union(lastTime.Where(each => !needed.Contains(each.EnterpriseId)))] };
+        var unstaffedIds = (lists with { Avoidances = [.. recused, .. lastTime] }).FindUnstaffed(ratios.Team).Select(each => each.Id).ToHashSet();
+        return lists with { Avoidances = [.. recused.Union(lastTime.Where(each => !unstaffedIds.Contains(each.EnterpriseId)))] };
     }
 
     /// <summary>How many inspectors a draw among these areas would count today.</summary>
-    public async Task<int> Inspectors(List<string> areas, CancellationToken ct) => (await AreasOf(areas, db.Today, [], ct)).Count;
+    public async Task<int> CountInspectors(List<string> areas, CancellationToken ct) => (await LoadInspectorAreas(areas, db.Today, [], ct)).Count;
 
     // Inspectors of the caller's own area; those of the bureau above have draws of their own.
-    private async Task<ILookup<Officer, string>> AreasOf(List<string> areas, DateOnly lastVisit, List<LeftOut> leftOut, CancellationToken ct)
+    private async Task<ILookup<Officer, string>> LoadInspectorAreas(List<string> areas, DateOnly lastVisit, List<LeftOut> leftOut, CancellationToken ct)
     {
-        var fit = new List<(Officer Officer, string Area)>();
-        var mine = new Dictionary<string, bool>();
-        var ending = new Dictionary<string, LeftOut>();
+        var eligible = new List<(Officer Officer, string Area)>();
+        var isOwnOrganisation = new Dictionary<string, bool>();
+        var leftOutByPerson = new Dictionary<string, LeftOut>();
         foreach (var area in areas.Order(StringComparer.Ordinal))
-        foreach (var (officer, why) in await Throughout(area, lastVisit, ct))
+        foreach (var (officer, why) in await ListQualifiedThroughout(area, lastVisit, ct))
         {
-            if (!mine.TryGetValue(officer.OrganisationId, out var own))
-                mine[officer.OrganisationId] = own =
-                    (await officers.Organisation(officer.OrganisationId, ct))?.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal) == true;
+            if (!isOwnOrganisation.TryGetValue(officer.OrganisationId, out var own))
+                isOwnOrganisation[officer.OrganisationId] = own =
+                    (await officers.FindOrganisation(officer.OrganisationId, ct))?.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal) == true;
             if (own && why is null)
-                fit.Add((officer, area));
+                eligible.Add((officer, area));
             else if (own)
-                ending[officer.PersonId] = new(officer.Name, why!);
+                leftOutByPerson[officer.PersonId] = new(officer.Name, why!);
         }
         // Two heads who were drawn together could not begin their record. A team that needs its head to make a pair keeps him.
-        var unable = await holders.UnableToWriteRecords(ct);
-        var writers = fit.Where(each => !unable.Contains(each.Officer.PersonId)).ToLookup(each => each.Area);
-        var spared = fit.FindAll(each => unable.Contains(each.Officer.PersonId) && writers[each.Area].Count() > 1);
-        foreach (var each in spared)
+        var unable = await holders.ListUnableToWrite(ct);
+        var writers = eligible.Where(each => !unable.Contains(each.Officer.PersonId)).ToLookup(each => each.Area);
+        var excludedHeads = eligible.FindAll(each => unable.Contains(each.Officer.PersonId) && writers[each.Area].Count() > 1);
+        foreach (var each in excludedHeads)
         {
-            fit.Remove(each);
-            ending[each.Officer.PersonId] = new(each.Officer.Name, RecordWriters.Lacking);
+            eligible.Remove(each);
+            leftOutByPerson[each.Officer.PersonId] = new(each.Officer.Name, RecordWriters.NoPostMessage);
         }
-        var may = fit.Select(each => each.Officer.PersonId).ToHashSet();
-        leftOut.AddRange(ending.Where(each => !may.Contains(each.Key)).Select(each => each.Value));
+        var eligibleIds = eligible.Select(each => each.Officer.PersonId).ToHashSet();
+        leftOut.AddRange(leftOutByPerson.Where(each => !eligibleIds.Contains(each.Key)).Select(each => each.Value));
         leftOut.AddRange(
-            (await officers.Unfit(db.Caller.DivisionCode, db.Now, ct))
-                .Where(one => !may.Contains(one.PersonId) && !ending.ContainsKey(one.PersonId))
+            (await officers.ListUnqualified(db.Caller.DivisionCode, db.Now, ct))
+                .Where(one => !eligibleIds.Contains(one.PersonId) && !leftOutByPerson.ContainsKey(one.PersonId))
                 .Select(one => new LeftOut(one.Name, one.Reason))
         );
-        var cards = fit.Select(each => each.Officer).DistinctBy(each => each.PersonId).ToDictionary(each => each.PersonId);
-        return fit.ToLookup(each => cards[each.Officer.PersonId], each => each.Area);
+        var cards = eligible.Select(each => each.Officer).DistinctBy(each => each.PersonId).ToDictionary(each => each.PersonId);
+        return eligible.ToLookup(each => cards[each.Officer.PersonId], each => each.Area);
     }
 
     // The officers who may enforce today and on the last day, and, with a reason, those who may only today. Absence on one of the two days does not exclude an
     // officer from the quarter.
-    private async Task<List<(Officer Officer, string? Why)>> Throughout(string area, DateOnly lastVisit, CancellationToken ct)
+    private async Task<List<(Officer Officer, string? Why)>> ListQualifiedThroughout(string area, DateOnly lastVisit, CancellationToken ct)
     {
-        var (now, end) = (await officers.Qualified(area, db.Now, ct), BeijingTime.StartOf(lastVisit));
-        var then = lastVisit > db.Today ? await officers.Qualified(area, end, ct) : now;
+        var (qualifiedNow, end) = (await officers.ListQualified(area, db.Now, ct), BeijingTime.StartOf(lastVisit));
+        var qualifiedAtEnd = lastVisit > db.Today ? await officers.ListQualified(area, end, ct) : qualifiedNow;
         var found = new List<(Officer Officer, string? Why)>();
-        foreach (var officer in now)
+        foreach (var officer in qualifiedNow)
         {
-            var stays = then.Any(each => each.PersonId == officer.PersonId) || await May(officer, end);
+            var stays = qualifiedAtEnd.Any(each => each.PersonId == officer.PersonId) || await MayEnforce(officer, end);
             var ends = officer.CertificateTo < lastVisit ? $"执法证{BeijingTime.InChinese(officer.CertificateTo)}到期" : "将要离岗";
             found.Add((officer, stays ? null : $"{ends}，早于查完的期限"));
         }
-        foreach (var officer in then.ExceptBy(now.Select(each => each.PersonId), each => each.PersonId))
-            if (await May(officer, db.Now))
+        foreach (var officer in qualifiedAtEnd.ExceptBy(qualifiedNow.Select(each => each.PersonId), each => each.PersonId))
+            if (await MayEnforce(officer, db.Now))
                 found.Add((officer, null));
         return found;
 
-        async Task<bool> May(Officer officer, DateTimeOffset at) => (await officers.MayEnforceAt(officer.PersonId, at, area, ct)).Try(out _, out _);
+        async Task<bool> MayEnforce(Officer officer, DateTimeOffset at) => (await officers.MayEnforceAt(officer.PersonId, at, area, ct)).Try(out _, out _);
     }
 
     /// <summary>The quarter of a day, from 1.</summary>

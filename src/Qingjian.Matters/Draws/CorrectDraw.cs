@@ -10,14 +10,14 @@ internal static class CorrectDraw
         correction.NoteUnchanged("抽取结果", "名单、随机种子和抽中的对象不变");
         if (!correction.Changed(nameof(Draw.PublishBy)))
             return null;
-        var (id, was, now) = (correction.Entity.Id, BeijingTime.EndOf(correction.Was(draw => draw.PublishBy)), BeijingTime.EndOf(correction.Entity.PublishBy));
-        var open = correction.Get<MattersDb>().Tasks.Where(task => task.DrawId == id && task.DueAt == was && !TaskStateMachine.Ended.Contains(task.State));
+        var (id, oldDue, newDue) = (correction.Entity.Id, BeijingTime.EndOf(correction.Was(draw => draw.PublishBy)), BeijingTime.EndOf(correction.Entity.PublishBy));
+        var open = correction.Get<MattersDb>().Tasks.Where(task => task.DrawId == id && task.DueAt == oldDue && !TaskStateMachine.Ended.Contains(task.State));
         var tasks = await open.ToListAsync(correction.Work.Cancellation);
         foreach (var task in tasks)
         {
-            correction.With<FieldTask>(task).Set(each => each.DueAt, now, "办结期限");
-            if (task.StepDue == was)
-                (task.StepDue, task.Escalated) = (now, 0);
+            correction.With<FieldTask>(task).Set(each => each.DueAt, newDue, "办结期限");
+            if (task.StepDue == oldDue)
+                (task.StepDue, task.Escalated) = (newDue, 0);
         }
         if (tasks.Count > 0)
             correction.NoteConsequence("任务", $"{tasks.Count}项没有办结的任务，办结期限随之调整；已批准的检查日期不变");

@@ -17,7 +17,7 @@ internal sealed class DrawLaw(IOptions<StorageOptions> storage)
 internal sealed record DrawRatios(int Team, decimal LoadFactor, IReadOnlyList<ClassRatio> Classes)
 {
     /// <summary>Most objects that one inspector is drawn for.</summary>
-    public int MostVisits(int drawn, int inspectors) => inspectors == 0 ? 0 : (int)Math.Ceiling(LoadFactor * Team * drawn / inspectors);
+    public int MaxVisits(int drawn, int inspectors) => inspectors == 0 ? 0 : (int)Math.Ceiling(LoadFactor * Team * drawn / inspectors);
 }
 
 /// <param name="Code">Code of the class: key, special or general.</param>
@@ -35,14 +35,14 @@ internal sealed record ClassRatio(string Code, string Name, Ratio City, Ratio Co
 internal sealed record Ratio(decimal? QuarterPercent = null, int? PerInspectorYear = null)
 {
     /// <summary>Least number to draw in a quarter.</summary>
-    public int Least(int objects, int inspectors) =>
+    public int MinimumToDraw(int objects, int inspectors) =>
         Math.Min(objects, (int)Math.Ceiling(QuarterPercent is { } percent ? objects * percent / 100 : (PerInspectorYear ?? 0) * (decimal)inspectors / 4));
 
     /// <summary>Divides the joint minimum of several areas among them in proportion to their objects, losing nothing to rounding.</summary>
-    public List<int> Shares(IReadOnlyList<int> objects, int inspectors)
+    public List<int> SplitMinimum(IReadOnlyList<int> objects, int inspectors)
     {
-        var (min, all) = (Least(objects.Sum(), inspectors), Math.Max(1, objects.Sum()));
-        int Until(int areas) => (int)Math.Round((decimal)min * objects.Take(areas).Sum() / all, MidpointRounding.AwayFromZero);
-        return [.. Enumerable.Range(0, objects.Count).Select(at => Until(at + 1) - Until(at))];
+        var (min, all) = (MinimumToDraw(objects.Sum(), inspectors), Math.Max(1, objects.Sum()));
+        int CumulativeShare(int areas) => (int)Math.Round((decimal)min * objects.Take(areas).Sum() / all, MidpointRounding.AwayFromZero);
+        return [.. Enumerable.Range(0, objects.Count).Select(at => CumulativeShare(at + 1) - CumulativeShare(at))];
     }
 }

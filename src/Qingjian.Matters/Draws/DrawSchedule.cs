@@ -35,10 +35,10 @@ internal sealed record DrawCause(DrawRemedy Remedy, string Code, string Words, s
 internal sealed class DrawSchedule
 {
     /// <summary>Code of the cause of visits for which nobody of the lists can step in.</summary>
-    public const string Unstaffed = "unstaffed";
+    public const string UnstaffedCode = "unstaffed";
 
-    private const string Recusal = "recusal";
-    private static readonly DrawCause Full = new(DrawRemedy.Send, "full", "抽中的人员在期限以前已经排满");
+    private const string RecusalCode = "recusal";
+    private static readonly DrawCause FullyBooked = new(DrawRemedy.Send, "full", "抽中的人员在期限以前已经排满");
 
     public required DateOnly Today { get; init; }
     public required DateTimeOffset Now { get; init; }
@@ -65,7 +65,7 @@ internal sealed class DrawSchedule
     public static bool IsSent(FieldTask task) => task.State is TaskState.Dispatched or TaskState.Accepted;
 
     /// <summary>Why an enterprise can no longer be visited; null while it operates.</summary>
-    public static DrawCause? Gone(SourceEnterprise? firm) =>
+    public static DrawCause? CheckFirm(SourceEnterprise? firm) =>
         firm?.State switch
         {
             null => new(DrawRemedy.Firm, "moved", "抽中的企业已迁出本辖区"),
@@ -83,7 +83,7 @@ internal sealed class DrawSchedule
         List<VisitDays.Wanted> wanted =
         [
             .. from task in Tasks
-            where !IsSent(task) && !IsOffSite(task) && Barred(task) is null
+            where !IsSent(task) && !IsOffSite(task) && FindBlockingCause(task) is null
             // A pair fills one day after the other, so its visits in one county come together.
             orderby task.Division
             select new VisitDays.Wanted(task.Id, task.DrawnCrew[0], task.DrawnCrew[1], [.. Days.Where(day => Fits(task, day))]),
@@ -92,13 +92,13 @@ internal sealed class DrawSchedule
     }
 
     /// <summary>The visits that are not sent or cannot take place as sent, by cause; what only waits to be sent comes last.</summary>
-    public List<DrawCause> Causes()
+    public List<DrawCause> ListCauses()
     {
         var placed = Plan(null).Placed.Select(each => each.Id).ToHashSet();
         return
         [
             .. Tasks
-                .Select(task => CauseOf(task) is { } cause ? Workable(task, cause) with { Tasks = [task] } : null)
+                .Select(task => CauseOf(task) is { } cause ? ChooseRemedy(task, cause) with { Tasks = [task] } : null)
                 .OfType<DrawCause>()
                 .GroupBy(cause => cause.Key, (_, same) => same.First() with { Tasks = [.. same.SelectMany(each => each.Tasks)] })
                 .OrderBy(cause => cause.Remedy)
@@ -106,48 +106,48 @@ internal sealed class DrawSchedule
         ];
 
         DrawCause? CauseOf(FieldTask task) =>
-            IsSent(task) ? OfSent(task)
-            : placed.Contains(task.Id) || (IsOffSite(task) && FirmGone(task) is null) ? new(DrawRemedy.Send, "unsent", "还没有派发")
-            : Unplaced(task);
+            IsSent(task) ? FindSentCause(task)
+            : placed.Contains(task.Id) || (IsOffSite(task) && CheckTaskFirm(task) is null) ? new(DrawRemedy.Send, "unsent", "还没有派发")
+            : FindUnplacedCause(task);
     }
 
     /// <summary>Why an unsent visit got no day.</summary>
-    public DrawCause Unplaced(FieldTask task)
+    public DrawCause FindUnplacedCause(FieldTask task)
     {
-        if (Barred(task) is { } barred)
+        if (FindBlockingCause(task) is { } barred)
             return barred;
-        if (Days.All(day => Capped(task, day)))
+        if (Days.All(day => IsTaskCapped(task, day)))
             return new(DrawRemedy.Firm, "capped", "抽中的企业本年度检查已达上限");
         var hindered = task.DrawnCrew.Select(person => (Person: person, Days: Days.Select(day => Hindered(person, task.Division, day)).OfType<Hindrance>()));
         var (who, days) = hindered.MaxBy(each => each.Days.Count());
-        return days.LastOrDefault() is { } why ? Of(who, why) : Full;
+        return days.LastOrDefault() is { } why ? ToCause(who, why) : FullyBooked;
     }
 
     /// <summary>Finds who completes a crew: the first of the reserve who share a free day with it. Those who stay until the last day are tried first.</summary>
     /// <returns>In the order of the reserve; null where too few can go.</returns>
-    public List<string>? StepIn(IReadOnlyList<string> reserve, IReadOnlyList<string> staying, string objectId, string division)
+    public List<string>? FindSubstitutes(IReadOnlyList<string> reserve, IReadOnlyList<string> staying, string objectId, string division)
     {
-        var asked = reserve
+        var candidates = reserve
             .Where(person => !Recused.Contains((objectId, person)))
             .OrderBy(person => Hindered(person, division, Days[^1]) is { Kind: not HindranceKind.Leave })
             .ToList();
         // A partner who cannot go at all is replaced in his turn.
         var days = Days.Where(day => AreFree(staying, division, day)).ToList() is [_, ..] shared ? shared : Days;
         var crews =
-            staying.Count > 0 ? asked.Select(one => new[] { one }) : asked.SelectMany((one, at) => asked.Skip(at + 1).Select(other => new[] { one, other }));
+            staying.Count > 0 ? candidates.Select(one => new[] { one }) : candidates.SelectMany((one, at) => candidates.Skip(at + 1).Select(other => new[] { one, other }));
         return crews.FirstOrDefault(crew => days.Any(day => AreFree(crew, division, day))) is { } found ? [.. reserve.Intersect(found)] : null;
     }
 
-    /// <summary>Code of the reason for which <see cref="StepIn"/> passed an inspector over.</summary>
-    public string PassedFor(string person, string objectId, string division) =>
-        Recused.Contains((objectId, person)) ? Recusal : CodeOf(LastHindrance(person, division)!);
+    /// <summary>Code of the reason for which <see cref="FindSubstitutes"/> passed an inspector over.</summary>
+    public string PassedOverCode(string person, string objectId, string division) =>
+        Recused.Contains((objectId, person)) ? RecusalCode : CodeOf(LastHindrance(person, division)!);
 
     /// <summary>Why nobody of the lists can step in for a visit, person by person.</summary>
-    public string WhyUnstaffed(FieldTask task)
+    public string DescribeUnstaffed(FieldTask task)
     {
         var listed = Listed(task).ToList();
         var reasons = listed.Select(each =>
-            Interest(task, each.Who.PersonId)?.Words
+            FindRecusal(task, each.Who.PersonId)?.Words
             ?? (each.Apart ? $"{each.Who.Name}封存时须回避或者上次已抽到这家" : LastHindrance(each.Who.PersonId, task.Division)?.Words)
         );
         var count = listed.Count == 0 ? "封存的名录库里没有能在当地执法的人员" : $"封存的名录库里能在当地执法的有{listed.Count}人";
@@ -155,16 +155,16 @@ internal sealed class DrawSchedule
     }
 
     // Without a substitute, the same two inspectors go on another day. If they cannot, a head has to name others.
-    private DrawCause Workable(FieldTask task, DrawCause cause)
+    private DrawCause ChooseRemedy(FieldTask task, DrawCause cause)
     {
         if (cause.Remedy != DrawRemedy.Inspector)
             return cause;
         var reserve = Listed(task).Where(each => !each.Apart).Select(each => each.Who.PersonId).Except(task.DrawnCrew);
-        if (StepIn([.. reserve], [.. task.DrawnCrew.Where(person => person != cause.PersonId)], task.EnterpriseId ?? "", task.Division) is not null)
+        if (FindSubstitutes([.. reserve], [.. task.DrawnCrew.Where(person => person != cause.PersonId)], task.EnterpriseId ?? "", task.Division) is not null)
             return cause;
-        if (Barred(task) is null && Days.Any(day => AreFree(task.DrawnCrew, task.Division, day)))
-            return IsSent(task) ? cause with { Remedy = DrawRemedy.Replan } : Full;
-        return new(DrawRemedy.ByHand, Unstaffed, "检查人员不足，名录库里无人可递补");
+        if (FindBlockingCause(task) is null && Days.Any(day => AreFree(task.DrawnCrew, task.Division, day)))
+            return IsSent(task) ? cause with { Remedy = DrawRemedy.Replan } : FullyBooked;
+        return new(DrawRemedy.ByHand, UnstaffedCode, "检查人员不足，名录库里无人可递补");
     }
 
     private bool AreFree(IEnumerable<string> people, string division, DateOnly day) => people.All(person => Hindered(person, division, day) is null);
@@ -172,33 +172,33 @@ internal sealed class DrawSchedule
     private Hindrance? LastHindrance(string person, string division) =>
         Days.Select(day => Hindered(person, division, day)).LastOrDefault(why => why is not null);
 
-    private DrawCause? OfSent(FieldTask task)
+    private DrawCause? FindSentCause(FieldTask task)
     {
         var day = task.VisitOn > Today ? task.VisitOn.Value : Today;
-        var cause = FirmGone(task)
+        var cause = CheckTaskFirm(task)
             ?? task.Crew.Select(each => each.PersonId)
-                .Select(each => Interest(task, each) ?? (Hindered(each, task.Division, day) is { } why ? Of(each, why) : null))
+                .Select(each => FindRecusal(task, each) ?? (Hindered(each, task.Division, day) is { } why ? ToCause(each, why) : null))
                 .FirstOrDefault(each => each is not null)
             ?? (task.VisitOn < Today && task.StepDue < Now ? new DrawCause(DrawRemedy.Replan, "missed", "检查日期已过，还没有到场") : null);
         // Whoever was put in by hand is replaced by hand.
         return cause?.PersonId is { } person && !task.DrawnCrew.Contains(person) ? cause with { Remedy = DrawRemedy.ByHand } : cause;
     }
 
-    private DrawCause? Barred(FieldTask task) =>
-        FirmGone(task)
+    private DrawCause? FindBlockingCause(FieldTask task) =>
+        CheckTaskFirm(task)
         ?? (task.DrawnCrew.Count < 2 ? new DrawCause(DrawRemedy.Inspector, "vacant", "没有抽到检查人员") : null)
-        ?? task.DrawnCrew.Select(person => Interest(task, person)).FirstOrDefault(each => each is not null);
+        ?? task.DrawnCrew.Select(person => FindRecusal(task, person)).FirstOrDefault(each => each is not null);
 
-    private DrawCause? FirmGone(FieldTask task) => task.EnterpriseId is { } id ? Gone(Firms.GetValueOrDefault(id)) : null;
+    private DrawCause? CheckTaskFirm(FieldTask task) => task.EnterpriseId is { } id ? CheckFirm(Firms.GetValueOrDefault(id)) : null;
 
-    private DrawCause? Interest(FieldTask task, string person) =>
-        Recused[(task.EnterpriseId ?? "", person)].FirstOrDefault() is { } name ? new(DrawRemedy.Inspector, Recusal, $"{name}申报回避", person) : null;
+    private DrawCause? FindRecusal(FieldTask task, string person) =>
+        Recused[(task.EnterpriseId ?? "", person)].FirstOrDefault() is { } name ? new(DrawRemedy.Inspector, RecusalCode, $"{name}申报回避", person) : null;
 
-    private bool Fits(FieldTask task, DateOnly day) => !Capped(task, day) && AreFree(task.DrawnCrew, task.Division, day);
+    private bool Fits(FieldTask task, DateOnly day) => !IsTaskCapped(task, day) && AreFree(task.DrawnCrew, task.Division, day);
 
-    private bool Capped(FieldTask task, DateOnly day) => task is { ExtraApprovedBy: null, EnterpriseId: { } firm } && IsCapped(firm, day);
+    private bool IsTaskCapped(FieldTask task, DateOnly day) => task is { ExtraApprovedBy: null, EnterpriseId: { } firm } && IsCapped(firm, day);
 
-    private static DrawCause Of(string person, Hindrance why) => new(DrawRemedy.Inspector, CodeOf(why), why.Words, person);
+    private static DrawCause ToCause(string person, Hindrance why) => new(DrawRemedy.Inspector, CodeOf(why), why.Words, person);
 
     private static string CodeOf(Hindrance why) =>
         why.Kind switch

@@ -22,7 +22,7 @@ internal sealed class DrawSchedules(MattersDb db, ISources sources, IListings li
     }
 
     /// <summary>The days for visits from a first one on: up to the draw's last day for visits, or for publication where that has passed.</summary>
-    public List<DateOnly> Window(Draw draw, DateOnly first) =>
+    public List<DateOnly> VisitWindow(Draw draw, DateOnly first) =>
         Workdays(
             first,
             first <= draw.LastVisitDay() ? draw.LastVisitDay()
@@ -33,13 +33,13 @@ internal sealed class DrawSchedules(MattersDb db, ISources sources, IListings li
     /// <param name="draw">A draw that was drawn.</param>
     /// <param name="days">On which its unsent visits may take place; null for its window from the next working day.</param>
     /// <param name="ct">Cancels.</param>
-    public async Task<DrawSchedule> Of(Draw draw, IReadOnlyList<DateOnly>? days, CancellationToken ct)
+    public async Task<DrawSchedule> Load(Draw draw, IReadOnlyList<DateOnly>? days, CancellationToken ct)
     {
         var (today, all) = (db.Today, db.Tasks.IgnoreQueryFilters().AsNoTracking());
-        days ??= Window(draw, NextWorkday);
+        days ??= VisitWindow(draw, NextWorkday);
         var tasks = await db
             .Tasks.AsNoTracking()
-            .Where(task => task.DrawId == draw.Id && CallOffDrawnTask.Coming.Contains(task.State))
+            .Where(task => task.DrawId == draw.Id && CallOffDrawnTask.BeforeVisitStates.Contains(task.State))
             .OrderBy(task => task.Division)
             .ThenBy(task => task.Id)
             .ToListAsync(ct);
@@ -55,14 +55,14 @@ internal sealed class DrawSchedules(MattersDb db, ISources sources, IListings li
             .Where(task => task.State != TaskState.Dismissed && task.State != TaskState.Returned)
             .Select(task => new VisitDays.Booked(task.LeadPersonId!, task.SecondPersonId!, task.VisitOn!.Value))
             .ToListAsync(ct);
-        var made = await VisitBudget
-            .Out(all)
+        var countedVisits = await VisitBudget
+            .WhereDispatched(all)
             .Where(task => firms.Contains(task.EnterpriseId!) && task.ClueId == null && task.ProblemId == null)
             .Select(task => new { task.EnterpriseId, task.VisitOn })
             .ToListAsync(ct);
-        var (counts, keyUnits) = (made.CountBy(each => (each.EnterpriseId!, each.VisitOn!.Value.Year)).ToDictionary(), await sources.KeyUnits(ct));
+        var (counts, keyUnits) = (countedVisits.CountBy(each => (each.EnterpriseId!, each.VisitOn!.Value.Year)).ToDictionary(), await sources.ListKeyUnitIds(ct));
         var caps = days.ToDictionary(day => day, day => (Key: budget.CapOf(true, day), Other: budget.CapOf(false, day)));
-        var interests = await db.StandingRecusals(enterpriseId: null, ct);
+        var interests = await db.ListStandingRecusals(enterpriseId: null, ct);
         var planned = tasks.Select(task => task.VisitOn).OfType<DateOnly>().Where(day => day > today);
         return new DrawSchedule
         {
@@ -71,16 +71,16 @@ internal sealed class DrawSchedules(MattersDb db, ISources sources, IListings li
             Days = days,
             Tasks = tasks,
             Booked = booked,
-            Listed = task => Listed(pool.Value, lists.Inspectors, objectOf[task.Id]),
-            Firms = await sources.Enterprises(firms, ct),
-            Exempt = (await listings.Today(ct)).Where(of => of.Any(entry => entry.ExemptsFromVisit)).Select(of => of.Key).ToHashSet(),
+            Listed = task => ListInspectors(pool.Value, lists.Inspectors, objectOf[task.Id]),
+            Firms = await sources.LoadEnterprises(firms, ct),
+            Exempt = (await listings.ListCurrent(ct)).Where(firmEntries => firmEntries.Any(entry => entry.ExemptsFromVisit)).Select(firmEntries => firmEntries.Key).ToHashSet(),
             Recused = interests.ToLookup(r => (r.Row.EnterpriseId, r.PersonId), r => r.Row.PersonName),
-            Hindered = await officers.Of(people, [.. days.Union(planned).Append(today)], ct),
+            Hindered = await officers.LoadHindrances(people, [.. days.Union(planned).Append(today)], ct),
             IsCapped = (firm, day) => counts.GetValueOrDefault((firm, day.Year)) >= (keyUnits.Contains(firm) ? caps[day].Key : caps[day].Other),
         };
     }
 
-    private static IEnumerable<(NumberedInspector Who, bool Apart)> Listed(DrawPool pool, IReadOnlyList<NumberedInspector> people, string objectId)
+    private static IEnumerable<(NumberedInspector Who, bool Apart)> ListInspectors(DrawPool pool, IReadOnlyList<NumberedInspector> people, string objectId)
     {
         var area = pool.Objects.FirstOrDefault(each => each.Id == objectId)?.Area ?? "";
         return from inspector in pool.Inspectors

@@ -12,11 +12,11 @@ internal sealed record DrawScope(IReadOnlyList<string> Labels, IReadOnlyList<str
     public bool IsTargeted => Labels.Count + Industries.Count + Kinds.Count > 0;
 
     /// <summary>Builds the test for whether a source is in the scope.</summary>
-    public async Task<Func<SourceEnterprise, bool>> Meets(MattersDb db, CancellationToken ct)
+    public async Task<Func<SourceEnterprise, bool>> BuildFilter(MattersDb db, CancellationToken ct)
     {
         List<string> labels = [.. Labels];
-        var bearing = labels.Count == 0 ? [] : await db.Segments.Where(each => labels.Contains(each.Name)).Select(each => each.EnterpriseId).ToListAsync(ct);
-        var labelled = bearing.ToHashSet();
+        var labelledIds = labels.Count == 0 ? [] : await db.Segments.Where(each => labels.Contains(each.Name)).Select(each => each.EnterpriseId).ToListAsync(ct);
+        var labelled = labelledIds.ToHashSet();
         return firm =>
             (labels.Count == 0 || labelled.Contains(firm.Id) || firm.Tags.Any(labels.Contains))
             && (Industries.Count == 0 || Industries.Any(code => firm.Industry.StartsWith(code, StringComparison.Ordinal)))
@@ -24,7 +24,7 @@ internal sealed record DrawScope(IReadOnlyList<string> Labels, IReadOnlyList<str
     }
 
     /// <summary>In words for the public; null for a draw among all.</summary>
-    public string? Words(IDivisions divisions, IReadOnlyList<SourceKind> kinds)
+    public string? Describe(IDivisions divisions, IReadOnlyList<SourceKind> kinds)
     {
         (string Head, IEnumerable<string> Names)[] parts =
         [

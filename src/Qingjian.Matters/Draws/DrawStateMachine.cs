@@ -7,7 +7,7 @@ namespace Qingjian.Matters.Draws;
 internal static class DrawStateMachine
 {
     public static readonly StateMachine<Draw, DrawState> Table = new StateMachine<Draw, DrawState>("draw", "抽查")
-        .AllSingly("双随机抽查须逐件办理。")
+        .AllOneAtATime("双随机抽查须逐件办理。")
         .UserAction<EnterValue, EnterValue.Request>("enter", "录入公开随机数", Permission.TriageClues, From(Sealed).To(Entered))
         .UserAction<RunDraw, EnterValue.Request>("draw", "复核并抽取", Permission.TriageClues, From(Entered).To(Drawn))
         .UserAction<ReasonRequest>("retype", "退回重录", Permission.TriageClues, From(Entered).To(Sealed))

@@ -20,12 +20,12 @@ internal sealed class EnterValue : EntityAction<Draw, EnterValue.Request>
 
     public override Task<Refusal?> Execute(Draw entity, Request request, UnitOfWork work)
     {
-        (entity.Value, entity.EnteredBy, entity.EnteredAt) = (Plain(request.Value), work.Caller.PersonId, work.Now);
+        (entity.Value, entity.EnteredBy, entity.EnteredAt) = (Normalise(request.Value), work.Caller.PersonId, work.Now);
         work.AddHistory($"录入{entity.ValueName}：{entity.Value}");
         return Task.FromResult<Refusal?>(null);
     }
 
     /// <summary>Normalises the typed value: half-width digits and signs, and one space between two parts.</summary>
-    internal static string Plain(string value) =>
-        string.Join(' ', string.Concat(value.Select(CodeText.Narrow)).Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
+    internal static string Normalise(string value) =>
+        string.Join(' ', string.Concat(value.Select(CodeText.ToHalfWidth)).Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
 }

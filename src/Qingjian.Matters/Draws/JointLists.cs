@@ -8,12 +8,12 @@ namespace Qingjian.Matters.Draws;
 internal sealed partial record JointLists(Candidates.Lists Lists, IReadOnlyList<NumberedInspector> Inspectors)
 {
     /// <summary>Code of the class.</summary>
-    public const string Class = "joint";
+    public const string ClassCode = "joint";
 
     public IReadOnlyList<string> Departments => [.. Inspectors.Select(each => each.Department!).Distinct()];
 
     public IReadOnlyList<DrawPartner> Partners =>
-        [.. Inspectors.GroupBy(each => each.Department).Select((of, at) => new DrawPartner($"{at + 1:00}", Class, [.. of.Select(each => each.Number)]))];
+        [.. Inspectors.GroupBy(each => each.Department).Select((departmentPeople, at) => new DrawPartner($"{at + 1:00}", ClassCode, [.. departmentPeople.Select(each => each.Number)]))];
 
     /// <summary>A pure function that turns the pasted text into the lists, or into a refusal. With nothing pasted the lists stay as they are.</summary>
     /// <param name="lists">The bureau's own lists.</param>
@@ -31,51 +31,51 @@ internal sealed partial record JointLists(Candidates.Lists Lists, IReadOnlyList<
         int team
     )
     {
-        var (named, people) = (Rows(objects, "名称"), Rows(Padded().Replace(inspectors ?? "", "$1$2").Replace('、', ' '), "姓名"));
+        var (objectRows, people) = (ParseRows(objects, "名称"), ParseRows(PaddedName().Replace(inspectors ?? "", "$1$2").Replace('、', ' '), "姓名"));
         people.AddRange(chosen.SelectMany(partner => partner.Inspectors, (partner, name) => new[] { partner.Department, name }));
-        if (named.Count == 0 && people.Count == 0)
+        if (objectRows.Count == 0 && people.Count == 0)
             return new JointLists(lists, []);
-        if (named.Count == 0 || people.Count == 0)
+        if (objectRows.Count == 0 || people.Count == 0)
             return Refusal.OfField(
                 "joint-half",
-                named.Count == 0 ? "jointObjects" : "jointInspectors",
+                objectRows.Count == 0 ? "jointObjects" : "jointInspectors",
                 "联合抽查要同时有对象和其他部门的检查人员，请补齐，或者都清空。"
             );
         if (people.Find(row => row.Length < 2) is [var alone])
             return Refusal.OfField("joint-inspectors", "jointInspectors", $"“{alone}”这一行要有部门和姓名两项。");
         people = [.. people.DistinctBy(row => (row[0], row[1]))];
-        if (people.CountBy(row => row[0]).FirstOrDefault(each => each.Value < team).Key is { } few)
-            return Refusal.OfField("joint-inspectors", "jointInspectors", $"{few}的检查人员不足{team}名，请补齐。");
+        if (people.CountBy(row => row[0]).FirstOrDefault(each => each.Value < team).Key is { } shortDepartment)
+            return Refusal.OfField("joint-inspectors", "jointInspectors", $"{shortDepartment}的检查人员不足{team}名，请补齐。");
 
-        var known = firms
+        var firmsByName = firms
             .SelectMany(
                 firm => new[] { firm.Name, firm.PartyName, firm.CreditCode, firm.PermitNo }.OfType<string>().Distinct(),
                 (firm, name) => (Key: UserInput.NameKey(name), firm)
             )
             .ToLookup(each => each.Key, each => each.firm);
-        var ids = named.ConvertAll(row => (Row: row, Ids: Meant(row, known)));
-        if (ids.FindAll(each => each.Ids.Count == 0) is [_, ..] strange)
+        var ids = objectRows.ConvertAll(row => (Row: row, Ids: MatchFirms(row, firmsByName)));
+        if (ids.FindAll(each => each.Ids.Count == 0) is [_, ..] unmatched)
             return Refusal.OfField(
                 "joint-objects",
                 "jointObjects",
-                $"{strange.Count}家不在本辖区的档案里，请核对名称或者先建档：{string.Join("、", strange.Take(5).Select(each => string.Join(' ', each.Row)))}。"
+                $"{unmatched.Count}家不在本辖区的档案里，请核对名称或者先建档：{string.Join("、", unmatched.Take(5).Select(each => string.Join(' ', each.Row)))}。"
             );
         // Whoever is exempt from visits stays in the class that is checked off-site.
         var joint = ids.SelectMany(each => each.Ids).ToHashSet();
-        List<DrawObject> all = [.. lists.Objects.Select(each => joint.Contains(each.Id) && each.Class != "listed" ? each with { Class = Class } : each)];
-        var left = all.CountBy(each => each.Class).ToDictionary();
+        List<DrawObject> all = [.. lists.Objects.Select(each => joint.Contains(each.Id) && each.Class != "listed" ? each with { Class = ClassCode } : each)];
+        var countByClass = all.CountBy(each => each.Class).ToDictionary();
         List<Quota> quotas =
         [
             .. lists.Quotas.Select(quota =>
                 quota with
                 {
-                    Objects = left.GetValueOrDefault(quota.Code),
-                    Least = Math.Min(quota.Least, left.GetValueOrDefault(quota.Code)),
+                    Objects = countByClass.GetValueOrDefault(quota.Code),
+                    Least = Math.Min(quota.Least, countByClass.GetValueOrDefault(quota.Code)),
                 }
             ),
-            new(Class, "部门联合抽查对象", left.GetValueOrDefault(Class), 1, 1),
+            new(ClassCode, "部门联合抽查对象", countByClass.GetValueOrDefault(ClassCode), 1, 1),
         ];
-        return left.ContainsKey(Class)
+        return countByClass.ContainsKey(ClassCode)
             ? new JointLists(
                 lists with
                 {
@@ -88,9 +88,9 @@ internal sealed partial record JointLists(Candidates.Lists Lists, IReadOnlyList<
     }
 
     // A line that names only the company means all of its plants.
-    private static List<string> Meant(string[] row, ILookup<string, SourceEnterprise> known) =>
+    private static List<string> MatchFirms(string[] row, ILookup<string, SourceEnterprise> firmsByName) =>
         [
-            .. row.SelectMany(cell => known[UserInput.NameKey(cell)])
+            .. row.SelectMany(cell => firmsByName[UserInput.NameKey(cell)])
                 .DistinctBy(firm => firm.Id)
                 .GroupBy(firm => firm.CreditCode ?? firm.Id, (_, plants) => plants.ToList())
                 .SelectMany(plants =>
@@ -104,10 +104,10 @@ internal sealed partial record JointLists(Candidates.Lists Lists, IReadOnlyList<
 
     // Lists pad a name of two characters to the width of three: 王　伟.
     [GeneratedRegex(@"(?<!\p{Lo})(\p{Lo})[ \u3000]+(\p{Lo})(?!\p{Lo})")]
-    private static partial Regex Padded();
+    private static partial Regex PaddedName();
 
     // Skips the header row and the running numbers, which are often copied with a table.
-    private static List<string[]> Rows(string? pasted, string head) =>
+    private static List<string[]> ParseRows(string? pasted, string head) =>
         [
             .. (pasted ?? "")
                 .Split('\n')

@@ -9,12 +9,12 @@ internal sealed record JointPartner(string Department, IReadOnlyList<string> Ins
 internal sealed class JointPartners(MattersDb db, IUnits units)
 {
     private const int MaxPeople = 2000;
-    private const int LongestName = 30;
+    private const int MaxNameLength = 30;
 
     /// <summary>The inspectors of earlier draws under their departments' present names, those of the latest draw first. Voided draws are skipped.</summary>
-    public async Task<List<JointPartner>> Earlier(CancellationToken ct)
+    public async Task<List<JointPartner>> ListEarlier(CancellationToken ct)
     {
-        var book = await units.Book(ct);
+        var book = await units.LoadBook(ct);
         var earlier = await (
             from draw in db.Set<Draw>()
             join lists in db.Set<DrawLists>() on draw.Id equals lists.Id
@@ -33,16 +33,16 @@ internal sealed class JointPartners(MattersDb db, IUnits units)
     }
 
     /// <summary>Returns the chosen partners, each department under its full name, or a refusal.</summary>
-    public async Task<Outcome<List<JointPartner>>> Read(IReadOnlyList<JointPartner> chosen, CancellationToken ct)
+    public async Task<Outcome<List<JointPartner>>> Validate(IReadOnlyList<JointPartner> chosen, CancellationToken ct)
     {
-        var (book, read) = (await units.Book(ct), new List<JointPartner>());
+        var (book, read) = (await units.LoadBook(ct), new List<JointPartner>());
         foreach (var partner in chosen)
         {
             if (book.Find(partner?.Department, db.Caller.DivisionCode) is not { Own: false } unit)
                 return Refusal.OfField("unit-unknown", "jointInspectors", "请从部门名录中选择本局以外的部门；名录里没有的，先把它加入名录。");
             List<string> names = [.. (partner!.Inspectors ?? []).Select(name => UserInput.Line(name)).Where(name => name.Length > 0).DistinctBy(UserInput.NameKey)];
-            if (names.Count is 0 or > MaxPeople || names.Exists(name => name.Length > LongestName))
-                return Refusal.OfField("joint-inspectors", "jointInspectors", $"请逐个选择{unit.Name}的检查人员，每个姓名不超过{LongestName}个字。");
+            if (names.Count is 0 or > MaxPeople || names.Exists(name => name.Length > MaxNameLength))
+                return Refusal.OfField("joint-inspectors", "jointInspectors", $"请逐个选择{unit.Name}的检查人员，每个姓名不超过{MaxNameLength}个字。");
             read.Add(new(unit.Name, names));
         }
         return read;

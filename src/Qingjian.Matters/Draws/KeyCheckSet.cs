@@ -7,7 +7,7 @@ internal sealed class KeyCheckSet(MattersDb db, ISources sources) : IStoredDatas
 {
     private sealed record Row(string Title, string Path, string Division, bool ByCity, bool ByCounty) : CountedRow(Title, Path, Division, null);
 
-    private static readonly DatasetModel Described = new("key-checks", "重点单位抽查", "反馈日期", Permission.ReadClues)
+    private static readonly DatasetModel Definition = new("key-checks", "重点单位抽查", "反馈日期", Permission.ReadClues)
     {
         OfEnterprises = true,
         Grain = Grain.Whole,
@@ -19,7 +19,7 @@ internal sealed class KeyCheckSet(MattersDb db, ISources sources) : IStoredDatas
         ],
     };
 
-    public DatasetModel Model => Described;
+    public DatasetModel Model => Definition;
 
     public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken ct)
     {
@@ -31,8 +31,8 @@ internal sealed class KeyCheckSet(MattersDb db, ISources sources) : IStoredDatas
             .Select(task => new { task.EnterpriseId, task.DrawId })
             .ToListAsync(ct);
         // A city's draw is not among a county's rows, although it sent officers to that county too.
-        var ofCounties = await db.Set<Draw>().EvenWithheld().Where(draw => !draw.Division.EndsWith("00")).Select(draw => draw.Id).ToHashSetAsync(ct);
-        var byCounty = visits.ToLookup(visit => visit.EnterpriseId, visit => ofCounties.Contains(visit.DrawId!));
+        var countyDrawIds = await db.Set<Draw>().EvenWithheld().Where(draw => !draw.Division.EndsWith("00")).Select(draw => draw.Id).ToHashSetAsync(ct);
+        var byCounty = visits.ToLookup(visit => visit.EnterpriseId, visit => countyDrawIds.Contains(visit.DrawId!));
         return
         [
             .. from firm in await sources.CountKeyUnits(slice.Division, fields, [.. byCounty.Select(same => same.Key)], ct)

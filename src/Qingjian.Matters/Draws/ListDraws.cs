@@ -78,7 +78,7 @@ internal static class ListDraws
         var names = lists.Inspectors.ToDictionary(each => each.PersonId, each => each.Department is null ? each.Name : $"{each.Name}（{each.Department}）");
         var partners = lists.Inspectors.Where(each => each.Department is not null).Select(each => each.PersonId).ToHashSet();
         var classes = draw.Quotas.ToDictionary(quota => quota.Code, quota => quota.Name);
-        var picks = await Visits(db, draw.Id).ToListAsync(ct);
+        var picks = await QueryVisits(db, draw.Id).ToListAsync(ct);
         return new Inside(
                 picks.ConvertAll(each => new Pick(
                     each.Source.Place,
@@ -88,8 +88,8 @@ internal static class ListDraws
                     [.. each.Task.DrawnCrew.Union(each.Source.Crew.Where(partners.Contains)).Select(person => names[person])],
                     each.Task.Id,
                     each.Task.State,
-                    ResultOf(each.Task),
-                    each.Source.Class == Candidates.Bodies,
+                    DescribeResult(each.Task),
+                    each.Source.Class == Candidates.ThirdPartyClass,
                     each.Task.VisitOn
                 )),
                 lists.LeftOut,
@@ -99,12 +99,12 @@ internal static class ListDraws
 
     internal sealed record Visit(DrawnSource Source, FieldTask Task)
     {
-        /// <summary>Somebody was sent who was drawn neither for this task nor for the one that it joined. Only <see cref="Results"/> sets it.</summary>
+        /// <summary>Somebody was sent who was drawn neither for this task nor for the one that it joined. Only <see cref="LoadResults"/> sets it.</summary>
         public bool Reassigned { get; init; }
     }
 
     /// <summary>The drawn objects with their visits, in the order drawn.</summary>
-    internal static IQueryable<Visit> Visits(MattersDb db, string drawId) =>
+    internal static IQueryable<Visit> QueryVisits(MattersDb db, string drawId) =>
         from source in db.Set<DrawnSource>().IgnoreQueryFilters().AsNoTracking()
         join task in db.Tasks.IgnoreQueryFilters().AsNoTracking() on source.TaskId equals task.Id
         where source.DrawId == drawId
@@ -113,21 +113,21 @@ internal static class ListDraws
 
     /// <summary>The drawn objects with their visits. A task that was merged into another and has no result of its own is represented by the visit that it
     /// joined.</summary>
-    internal static async Task<List<Visit>> Results(MattersDb db, string drawId, CancellationToken ct)
+    internal static async Task<List<Visit>> LoadResults(MattersDb db, string drawId, CancellationToken ct)
     {
-        var visits = await Visits(db, drawId).ToListAsync(ct);
-        var joined = visits.Select(each => each.Task.MergedInto).OfType<string>().ToList();
-        var hosts = await db.Tasks.IgnoreQueryFilters().AsNoTracking().Where(task => joined.Contains(task.Id)).ToDictionaryAsync(task => task.Id, ct);
+        var visits = await QueryVisits(db, drawId).ToListAsync(ct);
+        var hostIds = visits.Select(each => each.Task.MergedInto).OfType<string>().ToList();
+        var hosts = await db.Tasks.IgnoreQueryFilters().AsNoTracking().Where(task => hostIds.Contains(task.Id)).ToDictionaryAsync(task => task.Id, ct);
         return visits.ConvertAll(each =>
         {
-            var made = hosts.GetValueOrDefault(each.Task.MergedInto ?? "", each.Task);
-            var named = made.Crew.Select(member => member.PersonId).Except(each.Task.DrawnCrew).Except(made.DrawnCrew);
-            return each with { Task = each.Task.Found is null ? made : each.Task, Reassigned = named.Any() };
+            var actualVisit = hosts.GetValueOrDefault(each.Task.MergedInto ?? "", each.Task);
+            var undrawnCrew = actualVisit.Crew.Select(member => member.PersonId).Except(each.Task.DrawnCrew).Except(actualVisit.DrawnCrew);
+            return each with { Task = each.Task.Found is null ? actualVisit : each.Task, Reassigned = undrawnCrew.Any() };
         });
     }
 
     /// <summary>What a visit came to, in the words of the public page.</summary>
-    internal static string ResultOf(FieldTask task) =>
+    internal static string DescribeResult(FieldTask task) =>
         task.CaseId is not null ? "已立案"
         : task.Found is { } found ? $"{(found ? "发现问题" : "未发现问题")}{(task is { InspectionId: null, MergedInto: null } ? "（非现场）" : "")}"
         : TaskStateMachine.Ended.Contains(task.State) ? "没有检查"

@@ -8,10 +8,10 @@ namespace Qingjian.Matters.Draws;
 internal static class PrepareDraw
 {
     /// <summary>More at once would keep the page waiting for minutes.</summary>
-    private const int Max = 2000;
+    private const int MaxDrawn = 2000;
 
     /// <summary>No draw is planned further ahead.</summary>
-    private const int Years = 2;
+    private const int MaxYearsAhead = 2;
 
     /// <param name="ValueName">The public value that nobody knows yet.</param>
     /// <param name="ValueOn">Beijing day it is made known; after today.</param>
@@ -72,7 +72,7 @@ internal static class PrepareDraw
         "draw-publish-by",
         "公开的期限不过远",
         "",
-        it => it.By > it.Today.AddYears(Years),
+        it => it.By > it.Today.AddYears(MaxYearsAhead),
         "期限太远，请核对年份。"
     )
     {
@@ -82,7 +82,7 @@ internal static class PrepareDraw
     public static void Map(RouteGroupBuilder draws)
     {
         draws.MapGet("/proposal", Propose).Requires(Permission.DispatchTasks).WithSummary("双随机抽查的建议方案");
-        draws.MapGet("/choices", Offer).Requires(Permission.DispatchTasks).WithSummary("定向抽查可选的标签、行业、种类和抽查事项");
+        draws.MapGet("/choices", ListChoices).Requires(Permission.DispatchTasks).WithSummary("定向抽查可选的标签、行业、种类和抽查事项");
         draws.MapPost("/", Handle).Requires(Permission.DispatchTasks).WithSummary("准备双随机抽查");
     }
 
@@ -99,12 +99,12 @@ internal static class PrepareDraw
         DateOnly? visitBy = null
     )
     {
-        var last = visitBy > db.Today && visitBy <= db.Today.AddYears(Years) ? visitBy.Value : db.Today;
-        var lists = await candidates.Today(new(labels ?? [], industries ?? [], kinds ?? []), last, ct);
+        var last = visitBy > db.Today && visitBy <= db.Today.AddYears(MaxYearsAhead) ? visitBy.Value : db.Today;
+        var lists = await candidates.LoadToday(new(labels ?? [], industries ?? [], kinds ?? []), last, ct);
         var (year, quarter) = Candidates.QuarterOf(db.Today);
         var team = law.On(db.Today).Team;
         var unstaffed = lists
-            .Unstaffed(team)
+            .FindUnstaffed(team)
             .Where(each => each.Class != "listed")
             .Select(each => new LeftOut(each.Name, $"能在{divisions.Find(each.Area)?.Name ?? each.Area}执法、又不须回避的人员不足{team}名"));
         return TypedResults.Ok(
@@ -112,7 +112,7 @@ internal static class PrepareDraw
         );
     }
 
-    private static async Task<Ok<Choices>> Offer(
+    private static async Task<Ok<Choices>> ListChoices(
         MattersDb db,
         ISources sources,
         IDivisions divisions,
@@ -139,7 +139,7 @@ internal static class PrepareDraw
                 ],
                 [.. law.SourceKinds(db.Today).Select(kind => new Choice(kind.Code, kind.Name, firms.Values.Count(firm => firm.Kind == kind.Code)))],
                 [.. law.Matters(db.Today).Body.Matters.Select(matter => new Choice(matter.Code, matter.Name, firms.Values.Count(matter.Concerns)))],
-                await partners.Earlier(ct)
+                await partners.ListEarlier(ct)
             )
         );
     }
@@ -155,26 +155,26 @@ internal static class PrepareDraw
             return Refusal.OfField("draw-publish-by", "publishBy", "期限不能早于抽取的日期。");
         if (request.VisitBy < request.ValueOn || request.VisitBy > request.PublishBy)
             return Refusal.OfField("draw-visit-by", "visitBy", "查完的期限应在抽取的日期和公开的期限之间，请改正。");
-        if (db.CheckNow([NotFarOff], (request.PublishBy, today)) is { } far)
-            return far;
+        if (db.CheckNow([NotFarOff], (request.PublishBy, today)) is { } tooFarOff)
+            return tooFarOff;
         if (request.Percents?.Values.Any(percent => percent is < 0 or > 100) == true)
             return Refusal.OfField("draw-count", "counts", "比例应在0到100之间，请改正。");
-        var matters = inquiry.Matters(today).Body.Of(request.Matters ?? []).ToList();
+        var matters = inquiry.Matters(today).Body.ListByCodes(request.Matters ?? []).ToList();
         if (matters.Count < (request.Matters?.Distinct().Count() ?? 0))
             return Refusal.OfField("draw-matters", "matters", "抽查事项清单里没有所选的事项，请刷新后重新选择。");
         var scope = new DrawScope([.. (request.Labels ?? []).OfType<string>()], [.. (request.Industries ?? []).OfType<string>()], request.Kinds ?? []);
-        var candidate = await candidates.Today(scope, request.VisitBy ?? request.PublishBy, ct);
+        var candidateLists = await candidates.LoadToday(scope, request.VisitBy ?? request.PublishBy, ct);
         var firms = string.IsNullOrWhiteSpace(request.JointObjects) ? [] : await sources.AllEnterprises(ct);
-        if (!(await partners.Read(request.Partners ?? [], ct)).Try(out var chosen, out var why))
+        if (!(await partners.Validate(request.Partners ?? [], ct)).Try(out var chosen, out var why))
             return why;
-        if (!JointLists.Read(candidate, firms, request.JointObjects, request.JointInspectors, chosen, law.On(today).Team).Try(out var joint, out why))
+        if (!JointLists.Read(candidateLists, firms, request.JointObjects, request.JointInspectors, chosen, law.On(today).Team).Try(out var joint, out why))
             return why;
         var lists = joint.Lists;
         var counts = request.Counts.ToDictionary();
         foreach (var quota in lists.Quotas)
             if (request.Percents is { } shares && shares.TryGetValue(quota.Code, out var share))
                 counts.TryAdd(quota.Code, (int)Math.Ceiling(quota.Objects * share / 100));
-        if (!Decide(lists, counts, law.On(today).Team).Try(out var quotas, out why))
+        if (!DecideQuotas(lists, counts, law.On(today).Team).Try(out var quotas, out why))
             return why;
 
         var (id, secret) = (NewId.Make(), RandomNumberGenerator.GetBytes(Drawing.SecretBytes));
@@ -182,12 +182,12 @@ internal static class PrepareDraw
         var numbers = inspectors.ToDictionary(each => each.PersonId, each => each.Number);
         // Some inspectors may enforce in one county only. The load limit is calculated for the area with the fewest inspectors, or those who may go everywhere
         // would be used up.
-        var fewest = lists.Areas.SelectMany(each => each).CountBy(area => area).Select(each => each.Value).Where(near => near >= law.On(today).Team);
+        var inspectorCounts = lists.Areas.SelectMany(each => each).CountBy(area => area).Select(each => each.Value).Where(near => near >= law.On(today).Team);
         var drawable = lists.Objects.Select(each => each.Id).ToHashSet();
         var pool = new DrawPool(
             id,
             law.On(today).Team,
-            law.On(today).MostVisits(quotas.Sum(quota => quota.Count), fewest.DefaultIfEmpty().Min()),
+            law.On(today).MaxVisits(quotas.Sum(quota => quota.Count), inspectorCounts.DefaultIfEmpty().Min()),
             [.. quotas.Select(quota => new DrawClass(quota.Code, quota.Count))],
             lists.Objects,
             [.. lists.Areas.Select(each => new DrawInspector(numbers[each.Key.PersonId], [.. each]))],
@@ -201,7 +201,7 @@ internal static class PrepareDraw
             Partners = joint.Partners,
         }.Write();
 
-        var bureau = await officers.OrganisationFor(db.Caller.DivisionCode, OrganisationKind.Bureau, ct);
+        var bureau = await officers.FindCovering(db.Caller.DivisionCode, OrganisationKind.Bureau, ct);
         var (year, quarter) = Candidates.QuarterOf(today);
         var draw = new Draw
         {
@@ -223,7 +223,7 @@ internal static class PrepareDraw
             Partners = joint.Departments,
             PublishBy = request.PublishBy,
             VisitBy = request.VisitBy,
-            Scope = scope.Words(divisions, inquiry.SourceKinds(today)),
+            Scope = scope.Describe(divisions, inquiry.SourceKinds(today)),
             Matters = matters.ConvertAll(matter => new DrawMatter(matter.Code, matter.Name, matter.Basis)),
         };
         db.Add(
@@ -243,7 +243,7 @@ internal static class PrepareDraw
     }
 
     // A pure function that turns the lists and the requested counts into the numbers to draw, or into a refusal.
-    internal static Outcome<IReadOnlyList<Quota>> Decide(Candidates.Lists lists, IReadOnlyDictionary<string, int> counts, int team)
+    internal static Outcome<IReadOnlyList<Quota>> DecideQuotas(Candidates.Lists lists, IReadOnlyDictionary<string, int> counts, int team)
     {
         var quotas = lists.Quotas.Select(quota => quota with { Count = counts.GetValueOrDefault(quota.Code, quota.Least) }).ToList();
         foreach (var quota in quotas)
@@ -254,8 +254,8 @@ internal static class PrepareDraw
                     $"{quota.Name}有{quota.Objects}家，本季度至少抽{quota.Least}家，请把“{quota.Count}”{(quota.Least == quota.Objects ? $"改为{quota.Least}" : "改到这之间")}。"
                 );
         var all = quotas.Sum(quota => quota.Count);
-        if (all is 0 or > Max)
-            return Refusal.OfField("draw-count", "counts", all == 0 ? "本季度没有需要抽查的对象，要加抽请填写数量。" : $"一次最多抽{Max}家，请分县抽取。");
+        if (all is 0 or > MaxDrawn)
+            return Refusal.OfField("draw-count", "counts", all == 0 ? "本季度没有需要抽查的对象，要加抽请填写数量。" : $"一次最多抽{MaxDrawn}家，请分县抽取。");
         if (lists.Areas.Count < team)
             return Refusal.OfField(
                 "draw-inspectors",

@@ -52,26 +52,26 @@ internal static class PublicDraws
     }
 
     // Anonymous visitors have no area, so public data is read without the query filter.
-    private static IQueryable<Draw> All(MattersDb db) => db.Set<Draw>().IgnoreQueryFilters().AsNoTracking();
+    private static IQueryable<Draw> AllDraws(MattersDb db) => db.Set<Draw>().IgnoreQueryFilters().AsNoTracking();
 
     private static async Task<Ok<Page<Row>>> List([AsParameters] ListQuery query, MattersDb db, CancellationToken ct) =>
-        TypedResults.Ok((await All(db).WhereContains(query, draw => draw.Number, draw => draw.Agency).ToPage(query, Orders, ct)).As(ViewOf));
+        TypedResults.Ok((await AllDraws(db).WhereContains(query, draw => draw.Number, draw => draw.Agency).ToPage(query, Orders, ct)).As(ToRow));
 
     private static async Task<Outcome<File>> Show(string id, MattersDb db, CancellationToken ct)
     {
-        if (await All(db).SingleOrDefaultAsync(draw => draw.Id == id, ct) is not { } draw)
+        if (await AllDraws(db).SingleOrDefaultAsync(draw => draw.Id == id, ct) is not { } draw)
             return Refusal.NotFound;
-        var visits = draw.State == DrawState.Published || draw.PartlyAt is not null ? await ListDraws.Results(db, id, ct) : [];
+        var visits = draw.State == DrawState.Published || draw.PartlyAt is not null ? await ListDraws.LoadResults(db, id, ct) : [];
         var pending = draw.State == DrawState.Published ? 0 : visits.RemoveAll(each => !TaskStateMachine.Ended.Contains(each.Task.State));
-        var drawn = draw.Quotas.Sum(quota => quota.Count);
+        var drawnCount = draw.Quotas.Sum(quota => quota.Count);
         return new File(
-                ViewOf(draw),
+                ToRow(draw),
                 visits.ConvertAll(each => new Pick(
                     each.Source.EnterpriseId,
                     each.Source.Name,
-                    ListDraws.ResultOf(each.Task),
-                    each.Source.Class == Candidates.Bodies,
-                    each.Source.Place > drawn
+                    ListDraws.DescribeResult(each.Task),
+                    each.Source.Class == Candidates.ThirdPartyClass,
+                    each.Source.Place > drawnCount
                 )),
                 pending,
                 visits.Count(each => each.Reassigned)
@@ -80,21 +80,21 @@ internal static class PublicDraws
 
     private static async Task<Outcome<FileContentHttpResult>> Download(string id, MattersDb db, SecretBox secrets, CancellationToken ct)
     {
-        if (await All(db).SingleOrDefaultAsync(draw => draw.Id == id && draw.State == DrawState.Published, ct) is not { } draw)
+        if (await AllDraws(db).SingleOrDefaultAsync(draw => draw.Id == id && draw.State == DrawState.Published, ct) is not { } draw)
             return Refusal.NotFound;
-        var file = await FileOf(draw, db, secrets, ct);
+        var file = await BuildFile(draw, db, secrets, ct);
         return TypedResults.File(Encoding.UTF8.GetBytes(file.Write()), "text/plain; charset=utf-8", $"{draw.Number}.txt");
     }
 
     /// <summary>The file of a draw that was drawn, as it is or will be published.</summary>
-    internal static async Task<DrawFile> FileOf(Draw draw, MattersDb db, SecretBox secrets, CancellationToken ct)
+    internal static async Task<DrawFile> BuildFile(Draw draw, MattersDb db, SecretBox secrets, CancellationToken ct)
     {
         var lists = await db.Set<DrawLists>().AsNoTracking().SingleAsync(each => each.Id == draw.Id, ct);
         var numbers = lists.Inspectors.ToDictionary(each => each.PersonId, each => each.Number);
-        var drawn = draw.Quotas.Sum(quota => quota.Count);
-        var sources = db.Set<DrawnSource>().AsNoTracking().Where(each => each.DrawId == draw.Id && each.Place <= drawn);
+        var drawnCount = draw.Quotas.Sum(quota => quota.Count);
+        var sources = db.Set<DrawnSource>().AsNoTracking().Where(each => each.DrawId == draw.Id && each.Place <= drawnCount);
         var picks = await sources.OrderBy(each => each.Place).ToListAsync(ct);
-        var later = await db.Set<DrawSubstitution>().AsNoTracking().Where(each => each.DrawId == draw.Id).OrderBy(each => each.Place).ToListAsync(ct);
+        var substitutions = await db.Set<DrawSubstitution>().AsNoTracking().Where(each => each.DrawId == draw.Id).OrderBy(each => each.Place).ToListAsync(ct);
         return new DrawFile(
             lists.Pool,
             draw.PoolDigest,
@@ -104,7 +104,7 @@ internal static class PublicDraws
             picks.ConvertAll(pick => new DrawPick(pick.Class, pick.ListedAs, [.. pick.Crew.Select(person => numbers[person])]))
         )
         {
-            Substitutes = later.ConvertAll(each => new DrawSubstitute(each.ObjectId, each.Cause, each.Coming)
+            Substitutes = substitutions.ConvertAll(each => new DrawSubstitute(each.ObjectId, each.Cause, each.Coming)
             {
                 Leaving = each.Leaving,
                 Passed = each.Passed.Split(',', StringSplitOptions.RemoveEmptyEntries),
@@ -112,7 +112,7 @@ internal static class PublicDraws
         };
     }
 
-    private static Row ViewOf(Draw draw) =>
+    private static Row ToRow(Draw draw) =>
         new(
             draw.Id,
             draw.Number,

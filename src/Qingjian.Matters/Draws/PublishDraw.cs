@@ -8,7 +8,7 @@ namespace Qingjian.Matters.Draws;
 internal sealed class PublishDraw(MattersDb db) : EntityAction<Draw, EmptyRequest>
 {
     /// <summary>A drawn task that was merged into another is over when that one is.</summary>
-    public static Task<int> OpenVisits(MattersDb db, string drawId, CancellationToken ct)
+    public static Task<int> CountOpenVisits(MattersDb db, string drawId, CancellationToken ct)
     {
         var open = db.Tasks.Where(task => !TaskStateMachine.Ended.Contains(task.State));
         var drawn = db.Tasks.IgnoreQueryFilters().Where(task => task.DrawId == drawId);
@@ -16,20 +16,20 @@ internal sealed class PublishDraw(MattersDb db) : EntityAction<Draw, EmptyReques
     }
 
     public override async Task<Refusal?> Guard(Draw entity, UnitOfWork work) =>
-        await OpenVisits(db, entity.Id, work.Cancellation) is > 0 and var open
+        await CountOpenVisits(db, entity.Id, work.Cancellation) is > 0 and var open
             ? Refusal.Of("draw-unfinished", $"还有{open}家的任务没有办结。现在公开会走漏消息；都办结后自动公开。")
             : null;
 
     public override async Task<Refusal?> Execute(Draw entity, EmptyRequest request, UnitOfWork work)
     {
-        var visits = await ListDraws.Results(db, entity.Id, work.Cancellation);
+        var visits = await ListDraws.LoadResults(db, entity.Id, work.Cancellation);
         (entity.PublishedAt, entity.BlockedSince) = (work.Now, null);
         var missed = visits.Count(each => each.Task.Found is null);
         work.AddHistory($"{(missed == 0 ? $"{visits.Count}家全部查完" : $"查完{visits.Count - missed}家，{missed}家没有检查")}，公开名单、随机种子和结果");
         var lists = await db.Set<DrawLists>().AsNoTracking().SingleAsync(each => each.Id == entity.Id, work.Cancellation);
         foreach (var department in entity.Partners)
         {
-            var results = visits.Where(each => each.Source.Class == JointLists.Class).Select(each => Result(each, lists, department));
+            var results = visits.Where(each => each.Source.Class == JointLists.ClassCode).Select(each => DescribeForPartner(each, lists, department));
             Field[] letter =
             [
                 new("主送单位", department),
@@ -43,13 +43,13 @@ internal sealed class PublishDraw(MattersDb db) : EntityAction<Draw, EmptyReques
         return null;
     }
 
-    private static string Result(ListDraws.Visit visit, DrawLists lists, string department)
+    private static string DescribeForPartner(ListDraws.Visit visit, DrawLists lists, string department)
     {
-        var (task, theirs) = (visit.Task, lists.Inspectors.Where(each => each.Department == department && visit.Source.Crew.Contains(each.PersonId)));
-        var seen = task is { Crew.Count: > 0, ArrivedAt: { } at }
-            ? $"{BeijingTime.InChinese(BeijingTime.DayOf(at))}检查，本机关检查人员{string.Join('、', task.Crew.Select(each => each.Name))}，你单位抽中{string.Join('、', theirs.Select(each => each.Name))}。"
+        var (task, partnerInspectors) = (visit.Task, lists.Inspectors.Where(each => each.Department == department && visit.Source.Crew.Contains(each.PersonId)));
+        var visitText = task is { Crew.Count: > 0, ArrivedAt: { } at }
+            ? $"{BeijingTime.InChinese(BeijingTime.DayOf(at))}检查，本机关检查人员{string.Join('、', task.Crew.Select(each => each.Name))}，你单位抽中{string.Join('、', partnerInspectors.Select(each => each.Name))}。"
             : "";
-        return $"{visit.Source.Name}：{ListDraws.ResultOf(task)}。{seen}{(task.Found == true ? task.Findings : "")}";
+        return $"{visit.Source.Name}：{ListDraws.DescribeResult(task)}。{visitText}{(task.Found == true ? task.Findings : "")}";
     }
 }
 
@@ -63,7 +63,7 @@ internal sealed class PublishFinished(MattersDb db) : EntityAction<Draw, EmptyRe
     {
         if (entity.PartlyAt is not null)
             return Refusal.Of("draw-partly-public", "已办结的已经公开，其余的办结一家、公开一家。");
-        var visits = await ListDraws.Results(db, entity.Id, work.Cancellation);
+        var visits = await ListDraws.LoadResults(db, entity.Id, work.Cancellation);
         var open = visits.Count(each => !TaskStateMachine.Ended.Contains(each.Task.State));
         entity.PartlyAt = work.Now;
         work.AddHistory($"先公开已办结的{visits.Count - open}家；其余{open}家办结后公开，随机种子随最后一家公开");

@@ -78,7 +78,7 @@ internal static class ReadDrawProgress
 
     private static async Task<Outcome<Recomputed>> Recompute(string id, MattersDb db, SecretBox secrets, CancellationToken ct) =>
         await db.Set<Draw>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id && each.DrawnAt != null, ct) is { } draw
-            ? new Recomputed((await PublicDraws.FileOf(draw, db, secrets, ct)).Check().Right)
+            ? new Recomputed((await PublicDraws.BuildFile(draw, db, secrets, ct)).Check().Right)
             : Refusal.NotFound;
 
     private static async Task<Outcome<Progress>> Handle(
@@ -91,18 +91,18 @@ internal static class ReadDrawProgress
     {
         if (await db.Set<Draw>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id && each.DrawnAt != null, ct) is not { } draw)
             return Refusal.NotFound;
-        var (today, last, heads) = (db.Today, draw.LastVisitDay(), db.Caller.HeadsVisits);
-        var lines = await Lines(db, id, ct);
+        var (today, last, headsVisits) = (db.Today, draw.LastVisitDay(), db.Caller.HeadsVisits);
+        var lines = await LoadLines(db, id, ct);
         var calledOff = lines.RemoveAll(line => line.State == Dismissed);
-        var schedule = heads && draw.State == DrawState.Drawn ? await schedules.Of(draw, null, ct) : null;
-        var causes = schedule?.Causes() ?? [];
+        var schedule = headsVisits && draw.State == DrawState.Drawn ? await schedules.Load(draw, null, ct) : null;
+        var causes = schedule?.ListCauses() ?? [];
         var unstaffed = causes
-            .Where(cause => cause.Code == DrawSchedule.Unstaffed)
+            .Where(cause => cause.Code == DrawSchedule.UnstaffedCode)
             .SelectMany(cause => cause.Tasks)
-            .ToDictionary(task => task.Id, task => schedule!.WhyUnstaffed(task));
-        var held = causes.SelectMany(cause => cause.Tasks).Select(task => task.Id).ToHashSet();
+            .ToDictionary(task => task.Id, task => schedule!.DescribeUnstaffed(task));
+        var blockedTaskIds = causes.SelectMany(cause => cause.Tasks).Select(task => task.Id).ToHashSet();
         var first = BeijingTime.DayOf(draw.DrawnAt!.Value);
-        var pace = schedules.Workdays(first, last);
+        var paceDays = schedules.Workdays(first, last);
         var end =
             draw.PublishedAt is { } published ? BeijingTime.DayOf(published)
             : draw.State == DrawState.Drawn ? today
@@ -112,7 +112,7 @@ internal static class ReadDrawProgress
         return new Progress(
                 Count(lines),
                 calledOff,
-                heads ? Forecast(last) : null,
+                headsVisits ? CountReachable(last) : null,
                 await db.Set<DrawSubstitution>().CountAsync(each => each.DrawId == id && each.Leaving != "", ct),
                 today,
                 last,
@@ -121,29 +121,29 @@ internal static class ReadDrawProgress
                 [
                     .. days.Select(day => new Day(
                         day,
-                        heads || day < today ? Planned(lines, day) : null,
+                        headsVisits || day < today ? CountPlanned(lines, day) : null,
                         day <= today ? lines.Count(line => line.FeedbackAt <= BeijingTime.EndOf(day)) : null,
                         day <= today ? lines.Count(line => line.ClosedAt <= BeijingTime.EndOf(day)) : null,
-                        heads && day > today && day <= last ? Forecast(day) : null
+                        headsVisits && day > today && day <= last ? CountReachable(day) : null
                     )),
                 ],
                 [.. counties.Select(same => new County(same.Key, CountyName(divisions, same.Key), Count([.. same])))],
                 causes.ConvertAll(cause => new Cause(cause.Key, cause.Remedy, cause.Words, [.. cause.Tasks.Select(task => task.Id)])),
-                heads ? await OpenVisits(db, id, unstaffed, divisions, ct) : []
+                headsVisits ? await ListOpenVisits(db, id, unstaffed, divisions, ct) : []
             );
 
         // Counts visits by their approved days; visits without a day are spread evenly.
-        int Planned(List<Line> some, DateOnly day) =>
+        int CountPlanned(List<Line> some, DateOnly day) =>
             day >= last
                 ? some.Count
                 : some.Count(line => line.VisitOn <= day)
-                    + (some.Count(line => line.VisitOn is null) * pace.Skip(1).Count(each => each <= day) / Math.Max(1, pace.Count - 1));
+                    + (some.Count(line => line.VisitOn is null) * paceDays.Skip(1).Count(each => each <= day) / Math.Max(1, paceDays.Count - 1));
 
-        int Forecast(DateOnly day) =>
+        int CountReachable(DateOnly day) =>
             lines.Count(line =>
                 line.FeedbackAt is not null
                 || line.State is OnSite or Remote
-                || (line.State is Dispatched or TaskState.Accepted && line.VisitOn <= day && !held.Contains(line.Id))
+                || (line.State is Dispatched or TaskState.Accepted && line.VisitOn <= day && !blockedTaskIds.Contains(line.Id))
             );
 
         // What is due today is not missing yet.
@@ -156,23 +156,23 @@ internal static class ReadDrawProgress
                 some.Count(line => line.State is Feedback or Verified),
                 some.Count(line => line.State is Closed),
                 some.Count(line => line.FeedbackAt is not null),
-                Math.Max(Planned(some, today.AddDays(-1)), Math.Min(Planned(some, today), some.Count(line => line.FeedbackAt is not null)))
+                Math.Max(CountPlanned(some, today.AddDays(-1)), Math.Min(CountPlanned(some, today), some.Count(line => line.FeedbackAt is not null)))
             );
     }
 
     // A task that was merged into another shows that task's progress.
-    private static async Task<List<Line>> Lines(MattersDb db, string drawId, CancellationToken ct)
+    private static async Task<List<Line>> LoadLines(MattersDb db, string drawId, CancellationToken ct)
     {
         var lines = await Read(db.Tasks.IgnoreQueryFilters().Where(task => task.DrawId == drawId));
-        var joined = lines.Select(line => line.MergedInto).OfType<string>().ToList();
-        var hosts = (await Read(db.Tasks.IgnoreQueryFilters().Where(task => joined.Contains(task.Id)))).ToDictionary(line => line.Id);
+        var hostIds = lines.Select(line => line.MergedInto).OfType<string>().ToList();
+        var hosts = (await Read(db.Tasks.IgnoreQueryFilters().Where(task => hostIds.Contains(task.Id)))).ToDictionary(line => line.Id);
         return lines.ConvertAll(line => hosts.GetValueOrDefault(line.MergedInto ?? "", line));
 
         Task<List<Line>> Read(IQueryable<FieldTask> tasks) =>
             tasks.Select(t => new Line(t.Id, t.Division, t.State, t.VisitOn, t.FeedbackAt, t.ClosedAt, t.MergedInto)).ToListAsync(ct);
     }
 
-    private static async Task<List<Open>> OpenVisits(
+    private static async Task<List<Open>> ListOpenVisits(
         MattersDb db,
         string drawId,
         Dictionary<string, string> unstaffed,

@@ -12,23 +12,23 @@ internal sealed class RunDraw(MattersDb db, ISources sources, MakeDrawnTask make
 
     public override async Task<Refusal?> Execute(Draw entity, EnterValue.Request request, UnitOfWork work)
     {
-        if (EnterValue.Plain(request.Value) != entity.Value)
+        if (EnterValue.Normalise(request.Value) != entity.Value)
             return Refusal.OfField("draw-value-differs", "value", "与第一人录入的不一致，请对照公告核对；第一人录错的，请退回重录。");
         var lists = await db.Set<DrawLists>().AsNoTracking().SingleAsync(each => each.Id == entity.Id, work.Cancellation);
         var people = lists.Inspectors.ToDictionary(each => each.Number);
         var picks = Drawing.Run(lists.Pool, Convert.FromHexString(secrets.Open(lists.SealedSecret)), entity.Value);
         var objects = DrawPool.Read(lists.Pool).Objects.ToDictionary(each => each.Id);
-        var firms = await sources.Enterprises([.. picks.Select(pick => pick.Id)], work.Cancellation);
+        var firms = await sources.LoadEnterprises([.. picks.Select(pick => pick.Id)], work.Cancellation);
         foreach (var (place, pick) in picks.Index())
         {
             var team = pick.Inspectors.Select(number => people[number]).ToList();
             var firm = firms.GetValueOrDefault(pick.Id);
-            var own = team.Where(each => each.Department is null).Select(each => each.PersonId).ToList();
-            var task = await maker.For(entity, objects[pick.Id], firm, own, work.Cancellation);
+            var ownInspectorIds = team.Where(each => each.Department is null).Select(each => each.PersonId).ToList();
+            var task = await maker.Make(entity, objects[pick.Id], firm, ownInspectorIds, work.Cancellation);
             if (team.FindAll(each => each.Department is not null) is [_, ..] partners)
                 task.Partners = string.Join("，", partners.Select(each => $"{each.Department} {each.Name}"));
             // An enterprise that has moved away stays drawn, because the lists are sealed, but nobody of this area may visit it any more.
-            var moved = firm is null && pick.Class != Candidates.Bodies;
+            var moved = firm is null && pick.Class != Candidates.ThirdPartyClass;
             if (moved)
                 (task.State, task.ClosedAt) = (TaskState.Dismissed, work.Now);
             work.Create(task, "initiate", moved ? $"{entity.Number}抽中；封存名单后已迁出本辖区，不再检查" : $"{entity.Number}抽中");

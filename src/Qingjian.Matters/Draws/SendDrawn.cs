@@ -42,16 +42,16 @@ internal static class SendDrawn
             return fault;
         if (request.PerDay < 1)
             return Refusal.OfField("visits-per-day", "perDay", "每人每天至少一家，请改正或者不填。");
-        var schedule = await schedules.Of(draw, schedules.Window(draw, request.VisitOn), ct);
+        var schedule = await schedules.Load(draw, schedules.VisitWindow(draw, request.VisitOn), ct);
         var waiting = schedule.Tasks.Where(task => task.State == TaskState.Triaged || (request.Spread && task.State == TaskState.Returned)).ToList();
         var onSite = waiting.Where(task => !schedule.IsOffSite(task)).ToDictionary(task => task.Id);
         var plan = request is { PerDay: null, Spread: false } ? null : schedule.Plan(request.PerDay);
         List<(string Id, DateOnly Day)> placed = plan is null
             ? [.. onSite.Values.Where(task => task.DrawnCrew.Count == 2).Select(task => (task.Id, request.VisitOn))]
             : [.. plan.Placed.Where(each => onSite.ContainsKey(each.Id))];
-        var left = onSite
+        var notSent = onSite
             .Values.ExceptBy(placed.Select(each => each.Id), task => task.Id)
-            .Select(task => new LeftOut(task.Target, $"{schedule.Unplaced(task).Words}。"))
+            .Select(task => new LeftOut(task.Target, $"{schedule.FindUnplacedCause(task).Words}。"))
             .ToList();
         var remote = await workflow.RunOnEach<CheckRemotely, EmptyRequest>(waiting.Where(schedule.IsOffSite).Select(task => task.Id), task => new(task.Version), ct);
         var (sent, tried) = (0, 0);
@@ -63,11 +63,11 @@ internal static class SendDrawn
                 continue;
             var input = new DispatchTask.Request(version, task.DrawnCrew[0], task.DrawnCrew[1], day, null, task.Partners);
             if (await workflow.Run<DispatchTask, DispatchTask.Request>(task, input, ct) is { } why)
-                left.Add(new(task.Target, why.Fields is { Count: > 0 } fields ? string.Join("；", fields.Values.SelectMany(texts => texts)) : why.Message));
+                notSent.Add(new(task.Target, why.Fields is { Count: > 0 } fields ? string.Join("；", fields.Values.SelectMany(texts => texts)) : why.Message));
             else
                 sent++;
             await db.DiscardChanges();
         }
-        return new Sent(sent, left, remote, placed.Count - tried, plan?.PerDay);
+        return new Sent(sent, notSent, remote, placed.Count - tried, plan?.PerDay);
     }
 }

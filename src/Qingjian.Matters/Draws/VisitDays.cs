@@ -4,7 +4,7 @@ namespace Qingjian.Matters.Draws;
 internal static class VisitDays
 {
     /// <summary>The most visits of one inspector on a day that are planned when no limit is given.</summary>
-    private const int MaxUnasked = 6;
+    private const int MaxAutoPerDay = 6;
 
     /// <param name="Id">The task.</param>
     /// <param name="Days">Those on which both can go there, in order.</param>
@@ -22,10 +22,10 @@ internal static class VisitDays
     {
         List<Wanted> unhindered = [.. wanted.Select(each => each with { Days = days })];
         var max = 1;
-        while (max < MaxUnasked && Place(unhindered, booked, max).Placed.Count < wanted.Count)
+        while (max < MaxAutoPerDay && Place(unhindered, booked, max).Placed.Count < wanted.Count)
             max++;
         var plan = Place(wanted, booked, max);
-        return max < MaxUnasked && Place(wanted, booked, max + 1) is var fuller && fuller.Placed.Count > plan.Placed.Count ? fuller : plan;
+        return max < MaxAutoPerDay && Place(wanted, booked, max + 1) is var fuller && fuller.Placed.Count > plan.Placed.Count ? fuller : plan;
     }
 
     /// <summary>Pure: places each visit on the earliest day on which nobody exceeds the given number of visits. Visits with the fewest possible days are placed
@@ -36,27 +36,27 @@ internal static class VisitDays
         foreach (var each in booked)
             Book(each.Lead, each.Second, each.Day);
         var placed = new List<(string Id, DateOnly Day)>();
-        foreach (var one in wanted.OrderBy(each => each.Days.Count))
+        foreach (var visit in wanted.OrderBy(each => each.Days.Count))
         {
-            var open = one.Days.Where(day => With(one.Lead, day).Count < max && With(one.Second, day).Count < max).ToList();
-            if (open.Count == 0)
+            var freeDays = visit.Days.Where(day => PartnersOn(visit.Lead, day).Count < max && PartnersOn(visit.Second, day).Count < max).ToList();
+            if (freeDays.Count == 0)
                 continue;
-            var day = open.MinBy(each =>
-                With(one.Lead, each).Contains(one.Second) ? 0
-                : With(one.Lead, each).Count + With(one.Second, each).Count == 0 ? 1
+            var day = freeDays.MinBy(each =>
+                PartnersOn(visit.Lead, each).Contains(visit.Second) ? 0
+                : PartnersOn(visit.Lead, each).Count + PartnersOn(visit.Second, each).Count == 0 ? 1
                 : 2
             );
-            Book(one.Lead, one.Second, day);
-            placed.Add((one.Id, day));
+            Book(visit.Lead, visit.Second, day);
+            placed.Add((visit.Id, day));
         }
         return new(max, placed);
 
-        List<string> With(string person, DateOnly day) => partners.GetValueOrDefault((person, day)) ?? (partners[(person, day)] = []);
+        List<string> PartnersOn(string person, DateOnly day) => partners.GetValueOrDefault((person, day)) ?? (partners[(person, day)] = []);
 
         void Book(string lead, string second, DateOnly day)
         {
-            With(lead, day).Add(second);
-            With(second, day).Add(lead);
+            PartnersOn(lead, day).Add(second);
+            PartnersOn(second, day).Add(lead);
         }
     }
 }

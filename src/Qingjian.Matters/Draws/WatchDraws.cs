@@ -7,7 +7,7 @@ internal sealed class WatchDraws(MattersDb db, Workflow<Draw> workflow) : IRecur
     public async Task Run(CancellationToken ct)
     {
         foreach (var draw in await db.Set<Draw>().AsNoTracking().Where(draw => draw.State == DrawState.Drawn).ToListAsync(ct))
-            if (await PublishDraw.OpenVisits(db, draw.Id, ct) == 0)
+            if (await PublishDraw.CountOpenVisits(db, draw.Id, ct) == 0)
                 await workflow.RunOnEach<PublishDraw, EmptyRequest>([draw.Id], each => new(each.Version), ct);
             else if (draw.PartlyAt is null && db.Today >= draw.PublishBy)
                 await workflow.RunOnEach<PublishFinished, EmptyRequest>([draw.Id], each => new(each.Version), ct);
@@ -22,7 +22,7 @@ internal sealed class CheckDrawnVisits(MattersDb db, DrawSchedules schedules, Wo
     {
         foreach (var draw in await db.Set<Draw>().AsNoTracking().Where(draw => draw.State == DrawState.Drawn).ToListAsync(ct))
         {
-            var blocked = (await schedules.Of(draw, null, ct)).Causes().SelectMany(cause => cause.Tasks).Count(DrawSchedule.IsSent);
+            var blocked = (await schedules.Load(draw, null, ct)).ListCauses().SelectMany(cause => cause.Tasks).Count(DrawSchedule.IsSent);
             if ((blocked > 0) != draw.BlockedSince.HasValue)
                 await workflow.RunOnEach<NoteBlocked, NoteBlocked.Found>([draw.Id], _ => new(blocked), ct);
         }

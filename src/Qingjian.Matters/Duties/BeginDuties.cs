@@ -49,19 +49,19 @@ internal static class BeginDuties
                 return Refusal
                     .OfField("duty-lines", name.Length == 0 ? "name" : "lines", name.Length == 0 ? "请填写清单名称。" : "请粘贴任务，每行一项。");
             var cells = rows.ConvertAll(line => line.Split(['\t', '，', ',', ';', '；']).Select(UserInput.Text).ToList());
-            if (cells.FindIndex(line => line.Count < 2 || line[0].Length == 0 || line[1].Length == 0) is >= 0 and var wrong)
-                return Refusal.OfField("duty-lines", "lines", $"第{wrong + 1}行要有任务和牵头单位两项。");
+            if (cells.FindIndex(line => line.Count < 2 || line[0].Length == 0 || line[1].Length == 0) is >= 0 and var badRow)
+                return Refusal.OfField("duty-lines", "lines", $"第{badRow + 1}行要有任务和牵头单位两项。");
             lines = cells.ConvertAll(line => new DutyLine("", line[0], "", line[1], line.Count > 2 ? line[2] : ""));
         }
         else
         {
-            var known = lists.On(today).Single(list => list.Code == (request.Template == Template.Monitoring ? "monitoring" : "enforcement"));
-            (name, lines) = (name.Length > 0 ? name : known.Name, [.. known.Items]);
+            var publishedList = lists.On(today).Single(list => list.Code == (request.Template == Template.Monitoring ? "monitoring" : "enforcement"));
+            (name, lines) = (name.Length > 0 ? name : publishedList.Name, [.. publishedList.Items]);
         }
-        var units = (await officers.Bureaux(ct))
+        var units = (await officers.ListBureaux(ct))
             .SelectMany(unit => new[] { (unit.Name, unit.Id), (unit.ShortName, unit.Id) })
             .ToLookup(unit => unit.Item1, unit => unit.Id);
-        var before = await db.Set<DutyItem>().MaxAsync(item => (int?)item.Place, ct) ?? 0;
+        var lastPlace = await db.Set<DutyItem>().MaxAsync(item => (int?)item.Place, ct) ?? 0;
         foreach (var (line, at) in lines.Select((line, at) => (line, at)))
             workflow.AddNew(
                 new DutyItem
@@ -70,7 +70,7 @@ internal static class BeginDuties
                     Division = db.Caller.DivisionCode,
                     List = name,
                     Goal = line.Goal,
-                    Place = before + at + 1,
+                    Place = lastPlace + at + 1,
                     Task = line.Task,
                     Summary = line.Summary,
                     Lead = line.Lead,

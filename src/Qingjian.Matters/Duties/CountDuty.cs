@@ -14,7 +14,7 @@ internal sealed class CountDuty(MattersDb db)
     internal sealed record Counted(int Percent, string Words, bool Reached)
     {
         /// <summary>A task whose goal is met waits for somebody to confirm it.</summary>
-        public void Enter(DutyItem item, UnitOfWork work)
+        public void ApplyTo(DutyItem item, UnitOfWork work)
         {
             // A task that somebody sent back is not reported again automatically, because that person knows more than the count.
             if (Reached && item.ReportedBy is null)
@@ -24,7 +24,7 @@ internal sealed class CountDuty(MattersDb db)
     }
 
     /// <summary>Null without a measure, and while there is nothing to count.</summary>
-    public async Task<Counted?> Of(DutyItem item, CancellationToken ct)
+    public async Task<Counted?> Calculate(DutyItem item, CancellationToken ct)
     {
         if (item.Measure is not { } measure)
             return null;
@@ -32,9 +32,9 @@ internal sealed class CountDuty(MattersDb db)
         var (days, now) = (new ListQuery(From: new(year, 1, 1), To: new(year, 12, 31)), db.Now);
         var problems = db.Set<Problem>().InDivision(area).Between(days, each => each.ListedAt).Where(each => each.State != ProblemState.Withdrawn);
         var complaints = db.Set<Complaint>().InDivision(area).Between(days, each => each.ReceivedAt).Where(each => each.RepliedAt != null || each.DueAt < now);
-        var (done, of) = measure switch
+        var (done, total) = measure switch
         {
-            DutyMeasure.Plan => await Planned(area, year, ct),
+            DutyMeasure.Plan => await CountPlannedVisits(area, year, ct),
             DutyMeasure.Draws => (
                 await db.Set<Draw>()
                     .Where(each => each.Division == area && each.Year == year && each.State == DrawState.Published)
@@ -54,22 +54,22 @@ internal sealed class CountDuty(MattersDb db)
             _ => (await complaints.CountAsync(each => each.RepliedAt <= each.DueAt, ct), await complaints.CountAsync(ct)),
         };
         var isRate = measure is DutyMeasure.Problems or DutyMeasure.Complaints;
-        return of == 0
+        return total == 0
             ? null
             : new(
-                Math.Min(100, done * 100 / of),
-                $"{year}年{measure.InChinese()}：{done}/{of}",
-                done >= of && (!isRate || BeijingTime.DayOf(now) >= item.DueOn)
+                Math.Min(100, done * 100 / total),
+                $"{year}年{measure.InChinese()}：{done}/{total}",
+                done >= total && (!isRate || BeijingTime.DayOf(now) >= item.DueOn)
             );
     }
 
-    private async Task<(int, int)> Planned(string area, int year, CancellationToken ct) =>
+    private async Task<(int, int)> CountPlannedVisits(string area, int year, CancellationToken ct) =>
         await db.Set<YearPlan>()
             .Where(each => each.Division == area && each.Year == year && each.State == PlanState.Approved)
             .Select(each => each.Id)
             .FirstOrDefaultAsync(ct)
             is { } id
-        && await PlannedVisits.Of(db, id, ct) is { } made
+        && await PlannedVisits.Load(db, id, ct) is { } made
             ? (made.Visits.Count, made.Plan.Lines.Sum(line => line.Quarters.Sum()))
             : (0, 0);
 }
@@ -81,7 +81,7 @@ internal sealed class WatchDuties(MattersDb db, CountDuty count, Workflow<DutyIt
     public async Task Run(CancellationToken ct)
     {
         foreach (var item in await db.Set<DutyItem>().AsNoTracking().Where(each => each.Measure != null && each.State == DutyState.Running).ToListAsync(ct))
-            if (await count.Of(item, ct) is { } now && (now.Words != item.Progress || (now.Reached && item.ReportedBy is null)))
+            if (await count.Calculate(item, ct) is { } now && (now.Words != item.Progress || (now.Reached && item.ReportedBy is null)))
                 await workflow.RunOnEach<RecountDuty, CountDuty.Counted>([item.Id], _ => now, ct);
     }
 }

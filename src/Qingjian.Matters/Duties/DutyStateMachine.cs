@@ -12,12 +12,12 @@ internal static class DutyStateMachine
         .UserAction<AddMilestone, AddMilestone.Request>("milestone", "添加节点", Permission.TriageClues, From(Running))
         .UserAction<MeasureDuty, MeasureDuty.Request>("measure", "按系统数据计算", Permission.TriageClues, From(Running).Or(Reported))
         .SystemAction<RecountDuty, CountDuty.Counted>("recount", "重新计算", From(Running).Or(Reported))
-        .UserAction<EmptyRequest>("confirm", "确认完成", Permission.TriageClues, From(Reported).To(Done), NotHis)
+        .UserAction<EmptyRequest>("confirm", "确认完成", Permission.TriageClues, From(Reported).To(Done), CheckNotReporter)
         .UserAction<ReasonRequest>("reopen", "退回", Permission.TriageClues, From(Reported, Done).To(Running))
         .UserAction<Postpone, Postpone.Request>("postpone", "调整期限", Permission.TriageClues, From(Running))
         .UserAction<ReasonRequest>("drop", "终止", Permission.TriageClues, From(Running).To(Dropped));
 
-    private static Refusal? NotHis(DutyItem item, Caller caller) =>
+    private static Refusal? CheckNotReporter(DutyItem item, Caller caller) =>
         caller.Is(item.ReportedBy) ? Refusal.Of("duty-own", "报进展的人不能自己确认，请由另一人确认。") : null;
 }
 
@@ -33,7 +33,7 @@ internal sealed class ReportProgress(FileStore files) : EntityAction<DutyItem, R
 
     public override async Task<Refusal?> Execute(DutyItem entity, Request request, UnitOfWork work)
     {
-        if (await files.Lacking(request.FileIds, work.Cancellation) is { } lacking)
+        if (await files.CheckFileIds(request.FileIds, work.Cancellation) is { } lacking)
             return lacking;
         var proofs = entity.FileIds.Concat(request.FileIds ?? []).Distinct().ToList();
         if (request.Percent == 100 && proofs.Count == 0)

@@ -28,8 +28,8 @@ internal sealed class MeasureDuty(CountDuty count) : EntityAction<DutyItem, Meas
     public override async Task<Refusal?> Execute(DutyItem entity, Request request, UnitOfWork work)
     {
         entity.Measure = request.Measure;
-        if (await count.Of(entity, work.Cancellation) is { } counted)
-            counted.Enter(entity, work);
+        if (await count.Calculate(entity, work.Cancellation) is { } counted)
+            counted.ApplyTo(entity, work);
         work.AddHistory(request.Measure is { } measure ? $"按{measure.InChinese()}计算进展" : "改回人工报进展");
         return null;
     }
@@ -40,7 +40,7 @@ internal sealed class RecountDuty : EntityAction<DutyItem, CountDuty.Counted>
 {
     public override Task<Refusal?> Execute(DutyItem entity, CountDuty.Counted request, UnitOfWork work)
     {
-        request.Enter(entity, work);
+        request.ApplyTo(entity, work);
         work.AddHistory($"进展{entity.Percent}%：{entity.Progress}");
         return Task.FromResult<Refusal?>(null);
     }

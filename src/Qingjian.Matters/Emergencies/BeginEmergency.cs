@@ -28,7 +28,7 @@ internal static class BeginEmergency
         var reported = request.ReportedAt?.ToUniversalTime() ?? db.Now;
         if (reported < request.HappenedAt || reported > db.Now)
             return Refusal.OfField("emergency-time", "reportedAt", "接报时间不得早于发生时间，不得晚于现在。");
-        var firm = string.IsNullOrEmpty(request.EnterpriseId) ? null : await sources.Enterprise(request.EnterpriseId, ct);
+        var firm = string.IsNullOrEmpty(request.EnterpriseId) ? null : await sources.FindEnterprise(request.EnterpriseId, ct);
         if (!string.IsNullOrEmpty(request.EnterpriseId) && firm is null)
             return Refusal.OfField("emergency-firm", "enterpriseId", "没有找到这家企业，或不在您的管辖范围内。");
         var division = firm?.Division ?? request.Division ?? "";
@@ -49,7 +49,7 @@ internal static class BeginEmergency
             HappenedAt = request.HappenedAt,
             ReportedAt = reported,
             ReportedBy = db.Caller.Name,
-            Steps = law.For(request.Level, reported, BeijingTime.DayOf(reported)),
+            Steps = law.BuildSteps(request.Level, reported, BeijingTime.DayOf(reported)),
         };
         await workflow.Commit(emergency, workflow.BeginCreate(emergency, "begin", request.Drill ? "开始演练" : "接报，启动响应", ct));
         return new Begun(emergency.Id);

@@ -25,7 +25,7 @@ internal static class EmergenciesModule
                     .ReliedOn(x => x.Reports > 0, "已经编发快报")
                     .CorrectedBy("level")
                     .Withdraws()
-                    .KeptWhen(x => x.Reports > 0, "已经编发快报的事件不能撤回，请终止响应并说明。")
+                    .NotWithdrawnWhen(x => x.Reports > 0, "已经编发快报的事件不能撤回，请终止响应并说明。")
             );
 
     public static void MapEmergencies(this IEndpointRouteBuilder app)

@@ -90,7 +90,7 @@ internal sealed class Emergency : IStateful<EmergencyState>, IWithdrawable
     public string Named => Drill ? $"【演练】{Title}" : Title;
 
     /// <summary>Marks a step as done if it is still open. Issuing a report or entering a sample also completes the matching step.</summary>
-    public void Complete(string step, UnitOfWork work, string note) =>
+    public void CompleteStep(string step, UnitOfWork work, string note) =>
         Steps = [
             .. Steps.Select(each => each.Name == step && each.DoneAt is null ? each with { DoneAt = work.Now, By = work.Caller.Name, Note = note } : each),
         ];
@@ -103,7 +103,7 @@ internal sealed class Emergency : IStateful<EmergencyState>, IWithdrawable
             yield return new InboxEntry("总结", ReportedAt) { Permission = Permission.DispatchTasks };
         if (State != EmergencyState.Responding)
             yield break;
-        if (WatchPlan.Of(this, ReportedAt).Where(line => line.DueAt is not null).MinBy(line => line.DueAt) is { } sample)
+        if (WatchPlan.BuildLines(this, ReportedAt).Where(line => line.DueAt is not null).MinBy(line => line.DueAt) is { } sample)
             yield return new InboxEntry("录入监测结果", ReportedAt)
             {
                 Permission = Permission.StandDuty,

@@ -8,7 +8,7 @@ internal sealed class EmergencyLaw(IOptions<StorageOptions> storage)
     private readonly LawTable<EmergencySteps> steps = new(storage.Value, "emergency-steps");
 
     /// <summary>Builds the response steps for an event, each with its deadline.</summary>
-    public IReadOnlyList<ResponseStep> For(EmergencyLevel level, DateTimeOffset since, DateOnly day) =>
+    public IReadOnlyList<ResponseStep> BuildSteps(EmergencyLevel level, DateTimeOffset since, DateOnly day) =>
         [
             .. steps
                 .On(day)

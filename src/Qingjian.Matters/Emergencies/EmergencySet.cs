@@ -7,7 +7,7 @@ internal sealed class EmergencySet(MattersDb db) : IDataset
 {
     private sealed record Row(Emergency Event) : CountedRow(Event.Title, $"/emergencies/{Event.Id}", Event.Division, BeijingTime.DayOf(Event.HappenedAt));
 
-    private static readonly DatasetModel Described = new("emergencies", "突发环境事件", "发生日期", Permission.ReadClues)
+    private static readonly DatasetModel Metadata = new("emergencies", "突发环境事件", "发生日期", Permission.ReadClues)
     {
         OfEnterprises = true,
         Dimensions = [Dimension.One<Row>("level", "级别", row => Member.Word<EmergencyLevel>(row.Event.Level))],
@@ -20,7 +20,7 @@ internal sealed class EmergencySet(MattersDb db) : IDataset
         ],
     };
 
-    public DatasetModel Model => Described;
+    public DatasetModel Model => Metadata;
 
     public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken ct) =>
         db.Set<Emergency>()

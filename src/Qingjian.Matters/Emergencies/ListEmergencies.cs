@@ -30,9 +30,9 @@ internal static class ListEmergencies
     internal sealed record Planned(WatchPlan.Line Line, WatchLimit? Limit, string? LimitText);
 
     /// <summary>The people, supplies and enterprises near an event.</summary>
-    internal sealed record Near(IReadOnlyList<Help> People, IReadOnlyList<Supply> Supplies, IReadOnlyList<Neighbour> Neighbours);
+    internal sealed record Nearby(IReadOnlyList<Responder> People, IReadOnlyList<Supply> Supplies, IReadOnlyList<Neighbour> Neighbours);
 
-    internal sealed record Help(string Name, string Unit);
+    internal sealed record Responder(string Name, string Unit);
 
     /// <param name="Kilometres">From the event; null when the place of either is not known.</param>
     internal sealed record Supply(string Name, string Amount, string Place, string EnterpriseId, string EnterpriseName, double? Kilometres);
@@ -54,25 +54,25 @@ internal static class ListEmergencies
 
     public static void Map(RouteGroupBuilder emergencies)
     {
-        emergencies.MapGet("/{id}/near", Around).Requires(Permission.ReadDuty).WithSummary("突发环境事件周边的人员、物资和企业");
-        emergencies.MapGet("/{id}/monitoring", Plan).Requires(Permission.ReadDuty).WithSummary("应急监测方案的限值、应测和缺测");
+        emergencies.MapGet("/{id}/near", ShowNearby).Requires(Permission.ReadDuty).WithSummary("突发环境事件周边的人员、物资和企业");
+        emergencies.MapGet("/{id}/monitoring", ShowWatchPlan).Requires(Permission.ReadDuty).WithSummary("应急监测方案的限值、应测和缺测");
     }
 
-    private static Outcome<List<Planned>> Plan([ById<MattersDb>] Emergency entity, MattersDb db, EmergencyLimits limits)
+    private static Outcome<List<Planned>> ShowWatchPlan([ById<MattersDb>] Emergency entity, MattersDb db, EmergencyLimits limits)
     {
         var lines =
-            from line in WatchPlan.Of(entity, db.Now)
-            let limit = limits.Of(entity, entity.Points.First(point => point.Name == line.Point), line.Factor, BeijingTime.DayOf(entity.ReportedAt))
-            select new Planned(line, limit, limit is null ? null : EmergencyLimits.Words(limit));
+            from line in WatchPlan.BuildLines(entity, db.Now)
+            let limit = limits.FindLimit(entity, entity.Points.First(point => point.Name == line.Point), line.Factor, BeijingTime.DayOf(entity.ReportedAt))
+            select new Planned(line, limit, limit is null ? null : EmergencyLimits.FormatLimit(limit));
         return lines.ToList();
     }
 
-    private static async Task<Outcome<Near>> Around([ById<MattersDb>] Emergency at, MattersDb db, IEntries entries, ISources sources, IOfficers officers, CancellationToken ct)
+    private static async Task<Outcome<Nearby>> ShowNearby([ById<MattersDb>] Emergency at, MattersDb db, IEntries entries, ISources sources, IOfficers officers, CancellationToken ct)
     {
         var firms = (await sources.AllEnterprises(ct)).ToDictionary(each => each.Id);
-        var supplies = await entries.Of("supplies", null, null, db.Today, ct);
-        return new Near(
-                [.. (await officers.Qualified(at.Division, db.Now, ct)).Take(30).Select(each => new Help(each.Name, each.OrganisationName))],
+        var supplies = await entries.ListValid("supplies", null, null, db.Today, ct);
+        return new Nearby(
+                [.. (await officers.ListQualified(at.Division, db.Now, ct)).Take(30).Select(each => new Responder(each.Name, each.OrganisationName))],
                 [
                     .. supplies
                         .Where(each => firms.ContainsKey(each.EnterpriseId))
@@ -82,23 +82,23 @@ internal static class ListEmergencies
                             each.Answers.GetValueOrDefault("place") ?? "",
                             each.EnterpriseId,
                             firms[each.EnterpriseId].Name,
-                            Kilometres(at, firms[each.EnterpriseId])
+                            DistanceInKm(at, firms[each.EnterpriseId])
                         ))
                         .OrderBy(each => each.Kilometres ?? double.MaxValue)
                         .Take(30),
                 ],
                 [
                     .. from firm in firms.Values
-                    let far = Kilometres(at, firm)
-                    where far <= 5 && firm.Id != at.EnterpriseId
-                    orderby far
-                    select new Neighbour(firm.Id, firm.Name, far.Value),
+                    let distance = DistanceInKm(at, firm)
+                    where distance <= 5 && firm.Id != at.EnterpriseId
+                    orderby distance
+                    select new Neighbour(firm.Id, firm.Name, distance.Value),
                 ]
             );
     }
 
-    private static double? Kilometres(Emergency at, SourceEnterprise firm) =>
-        at is { Longitude: { } lon, Latitude: { } lat } && firm is { Longitude: { } firmLon, Latitude: { } firmLat }
+    private static double? DistanceInKm(Emergency emergency, SourceEnterprise firm) =>
+        emergency is { Longitude: { } lon, Latitude: { } lat } && firm is { Longitude: { } firmLon, Latitude: { } firmLat }
             ? (new Coordinates(lon, lat).MetresTo(new(firmLon, firmLat)) / 1000).RoundTo(1)
             : null;
 }

@@ -29,7 +29,7 @@ internal sealed class DraftWatchPlan : EntityAction<Emergency, DraftWatchPlan.Re
         [
             .. names.Select(name => new WatchPoint(name, null, null, request.Factors.Trim(), request.Standard, request.Lake, request.EveryHours, request.Who.Trim(), work.Now)),
         ];
-        work.AddHistory($"制定监测方案：{string.Join('、', names)}；{AdjustWatchPoint.Words(entity.Points[0])}");
+        work.AddHistory($"制定监测方案：{string.Join('、', names)}；{AdjustWatchPoint.DescribePoint(entity.Points[0])}");
         return Task.FromResult<Refusal?>(null);
     }
 }
@@ -53,7 +53,7 @@ internal sealed class AdjustWatchPoint(IDivisions divisions, EmergencyLimits lim
         [FormField("停止监测", Optional = true, Hint = "没有结果的点位，停止后从方案中去掉")] bool Stopped = false
     ) : IRequest, IHasReason;
 
-    public static string Words(WatchPoint point) =>
+    public static string DescribePoint(WatchPoint point) =>
         string.Join(
             '，',
             new[]
@@ -72,7 +72,7 @@ internal sealed class AdjustWatchPoint(IDivisions divisions, EmergencyLimits lim
         if (entity.Points.FirstOrDefault(each => each.Name == request.Point) is not { } old)
             return Task.FromResult<Refusal?>(Refusal.Of("watch-unknown", "没有这个点位，请刷新页面。"));
         var stopped = request.Stopped || entity.State != EmergencyState.Responding;
-        var now = old with
+        var updated = old with
         {
             Name = request.Name.Trim(),
             Factors = request.Factors.Trim(),
@@ -84,15 +84,15 @@ internal sealed class AdjustWatchPoint(IDivisions divisions, EmergencyLimits lim
             Latitude = request.Latitude,
             Stopped = stopped,
         };
-        if (AddWatchPoint.Fault(entity, now, old, divisions) is { } why)
+        if (AddWatchPoint.CheckPoint(entity, updated, old, divisions) is { } why)
             return Task.FromResult<Refusal?>(why);
-        if ((now.Factors, now.EveryHours, now.Stopped) != (old.Factors, old.EveryHours, old.Stopped))
-            now = now with { Since = work.Now, MissedBefore = WatchPlan.MissedAt(entity, old, work.Now) };
-        var gone = request.Stopped && !entity.Values.Any(value => value.Point == old.Name);
-        entity.Points = [.. entity.Points.Where(each => !gone || each != old).Select(each => each == old ? now : each)];
-        entity.Values = [.. entity.Values.Select(value => value.Point == old.Name ? value with { Point = now.Name } : value)];
-        limits.Judge(entity);
-        work.AddHistory(gone ? $"去掉点位{old.Name}" : $"调整点位：{now.Name}（{Words(now)}）；原为{old.Name}（{Words(old)}）");
+        if ((updated.Factors, updated.EveryHours, updated.Stopped) != (old.Factors, old.EveryHours, old.Stopped))
+            updated = updated with { Since = work.Now, MissedBefore = WatchPlan.CountMissed(entity, old, work.Now) };
+        var isRemoved = request.Stopped && !entity.Values.Any(value => value.Point == old.Name);
+        entity.Points = [.. entity.Points.Where(each => !isRemoved || each != old).Select(each => each == old ? updated : each)];
+        entity.Values = [.. entity.Values.Select(value => value.Point == old.Name ? value with { Point = updated.Name } : value)];
+        limits.JudgeAllValues(entity);
+        work.AddHistory(isRemoved ? $"去掉点位{old.Name}" : $"调整点位：{updated.Name}（{DescribePoint(updated)}）；原为{old.Name}（{DescribePoint(old)}）");
         return Task.FromResult<Refusal?>(null);
     }
 }
@@ -114,11 +114,11 @@ internal sealed class SetWatchLimit(EmergencyLimits limits) : EntityAction<Emerg
         var old = entity.Limits.FirstOrDefault(each => limits.KeyOf(each.Factor, work.Today) == key);
         if (request.Upper is null && old is null)
             return Task.FromResult<Refusal?>(Refusal.OfField("watch-limit", "upper", "请填写限值。"));
-        WatchLimit[] set = request.Upper is null ? [] : [new(factor, null, request.Upper, request.Unit.Trim(), $"参照{request.Basis.Trim()}")];
-        entity.Limits = [.. entity.Limits.Where(each => each != old), .. set];
-        limits.Judge(entity);
-        var was = old is null ? "" : $"（原{EmergencyLimits.Words(old)}）";
-        work.AddHistory(set is [var now] ? $"设定{factor}的限值{EmergencyLimits.Words(now)}{was}，{now.Basis}" : $"取消{factor}的参照限值{was}");
+        WatchLimit[] newLimits = request.Upper is null ? [] : [new(factor, null, request.Upper, request.Unit.Trim(), $"参照{request.Basis.Trim()}")];
+        entity.Limits = [.. entity.Limits.Where(each => each != old), .. newLimits];
+        limits.JudgeAllValues(entity);
+        var was = old is null ? "" : $"（原{EmergencyLimits.FormatLimit(old)}）";
+        work.AddHistory(newLimits is [var updated] ? $"设定{factor}的限值{EmergencyLimits.FormatLimit(updated)}{was}，{updated.Basis}" : $"取消{factor}的参照限值{was}");
         return Task.FromResult<Refusal?>(null);
     }
 }
@@ -143,7 +143,7 @@ internal sealed class EndResponse : EntityAction<Emergency, ReasonRequest>
 {
     public override Task<Refusal?> Execute(Emergency entity, ReasonRequest request, UnitOfWork work)
     {
-        entity.Points = [.. entity.Points.Select(point => point with { MissedBefore = WatchPlan.MissedAt(entity, point, work.Now), Stopped = true })];
+        entity.Points = [.. entity.Points.Select(point => point with { MissedBefore = WatchPlan.CountMissed(entity, point, work.Now), Stopped = true })];
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -27,7 +27,7 @@ internal sealed class ReportEmergency(MattersDb db) : EntityAction<Emergency, Re
     {
         entity.Reports++;
         var rounds = entity.Values.GroupBy(each => each.Round).OrderByDescending(of => of.Key).Take(2).ToList();
-        entity.Complete(request.Kind.InChinese(), work, $"第{entity.Reports}期快报");
+        entity.CompleteStep(request.Kind.InChinese(), work, $"第{entity.Reports}期快报");
         work.AddHistory($"第{entity.Reports}期快报（{request.Kind.InChinese()}），报{request.To.Trim()}");
         return await work.Issue(
             "EMERGENCY",
@@ -48,7 +48,7 @@ internal sealed class ReportEmergency(MattersDb db) : EntityAction<Emergency, Re
                                 $"第{round.Key}轮（{PaperWords.Of(round.First().At)}）\n"
                                 + string.Join(
                                     "\n",
-                                    round.Select(each => $"{each.Point}：{each.Factor} {each.Value} {each.Unit}，{EmergencyLimits.Verdict(each)}")
+                                    round.Select(each => $"{each.Point}：{each.Factor} {each.Value} {each.Unit}，{EmergencyLimits.DescribeVerdict(each)}")
                                 )
                             )
                         )

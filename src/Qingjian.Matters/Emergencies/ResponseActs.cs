@@ -14,7 +14,7 @@ internal sealed class DoStep : EntityAction<Emergency, DoStep.Request>
             );
         if (step.DoneAt is not null)
             return Task.FromResult<Refusal?>(Refusal.OfField("step-done", "name", $"{name}已由{step.By}完成。"));
-        entity.Complete(name, work, request.Note.Trim());
+        entity.CompleteStep(name, work, request.Note.Trim());
         work.AddHistory($"{name}：{request.Note.Trim()}");
         return Task.FromResult<Refusal?>(null);
     }
@@ -36,13 +36,13 @@ internal sealed class AddWatchPoint(IDivisions divisions) : EntityAction<Emergen
     ) : IRequest;
 
     /// <param name="old">What the point was before; null for a new one.</param>
-    public static Refusal? Fault(Emergency entity, WatchPoint point, WatchPoint? old, IDivisions divisions)
+    public static Refusal? CheckPoint(Emergency entity, WatchPoint point, WatchPoint? old, IDivisions divisions)
     {
         if (entity.Points.Any(each => each != old && each.Name == point.Name))
             return Refusal.OfField("watch-known", "name", "已经有这个点位。");
         if (point.Longitude is null != point.Latitude is null)
             return Refusal.OfField("watch-place", point.Longitude is null ? "longitude" : "latitude", "经度和纬度要一起填写。");
-        return point is { Longitude: { } lon, Latitude: { } lat } && divisions.At(lon, lat) is { } at && at[..4] != entity.Division[..4]
+        return point is { Longitude: { } lon, Latitude: { } lat } && divisions.Locate(lon, lat) is { } at && at[..4] != entity.Division[..4]
             ? Refusal.OfField("watch-place", "longitude", $"这个位置在{divisions.NameOf(at)}，请核对经度和纬度。")
             : null;
     }
@@ -51,7 +51,7 @@ internal sealed class AddWatchPoint(IDivisions divisions) : EntityAction<Emergen
     {
         var (name, factors) = (request.Name.Trim(), request.Factors.Trim());
         var point = new WatchPoint(name, request.Longitude, request.Latitude, factors, request.Standard, request.Lake, request.EveryHours, request.Who?.Trim(), work.Now);
-        if (Fault(entity, point, null, divisions) is { } why)
+        if (CheckPoint(entity, point, null, divisions) is { } why)
             return Task.FromResult<Refusal?>(why);
         entity.Points = [.. entity.Points, point];
         work.AddHistory($"布设监测点：{name}");
@@ -62,11 +62,11 @@ internal sealed class AddWatchPoint(IDivisions divisions) : EntityAction<Emergen
 /// <summary>录入监测结果 of a round, as laboratories read them out: a line for each value.</summary>
 internal sealed class EnterRound(EmergencyLimits limits) : EntityAction<Emergency, EnterRound.Request>
 {
-    private static readonly Rule<string> Readable = new(
+    private static readonly Rule<string> ReadableValueRule = new(
         "watch-line",
         "监测结果是数值或者未检出",
         "",
-        value => !UserInput.Reading(value).Try(out _, out _),
+        value => !UserInput.ReadMeasuredValue(value).Try(out _, out _),
         "数值看不懂。"
     );
 
@@ -81,22 +81,22 @@ internal sealed class EnterRound(EmergencyLimits limits) : EntityAction<Emergenc
 
     public override Task<Refusal?> Execute(Emergency entity, Request request, UnitOfWork work)
     {
-        var last = entity.Values.Count == 0 ? 0 : entity.Values.Max(each => each.Round);
-        var round = request.Round ?? last + 1;
-        if (round < 1 || round > last + 1)
-            return Task.FromResult<Refusal?>(Refusal.OfField("watch-round", "round", $"现在到第{last}轮，可以补录以前的，或者录第{last + 1}轮。"));
+        var lastRound = entity.Values.Count == 0 ? 0 : entity.Values.Max(each => each.Round);
+        var round = request.Round ?? lastRound + 1;
+        if (round < 1 || round > lastRound + 1)
+            return Task.FromResult<Refusal?>(Refusal.OfField("watch-round", "round", $"现在到第{lastRound}轮，可以补录以前的，或者录第{lastRound + 1}轮。"));
         if (request.At > work.Now)
             return Task.FromResult<Refusal?>(Refusal.OfField("watch-time", "at", "采样时间不能晚于现在。"));
         var values = new List<WatchValue>();
         foreach (var line in request.Lines.Split('\n').Select(each => each.Trim()).Where(each => each.Length > 0))
         {
             // The name of a point may contain spaces.
-            var point = entity.Points.Where(each => Begins(line, each.Name)).MaxBy(each => each.Name.Length);
-            var cells = Cells(line[(point?.Name.Length ?? 0)..]);
+            var point = entity.Points.Where(each => StartsWithName(line, each.Name)).MaxBy(each => each.Name.Length);
+            var cells = SplitCells(line[(point?.Name.Length ?? 0)..]);
             // The page offers a line for each factor of the plan; a factor that was not measured has no value.
             if (point is not null && cells.Count == 1 && WatchPlan.FactorsOf(point).Contains(cells[0]))
                 continue;
-            if (point is null || cells.Count < 2 || work.CheckNow([Readable], cells[1]) is not null)
+            if (point is null || cells.Count < 2 || work.CheckNow([ReadableValueRule], cells[1]) is not null)
                 return Task.FromResult<Refusal?>(
                     Refusal.OfField(
                         "watch-line",
@@ -107,27 +107,27 @@ internal sealed class EnterRound(EmergencyLimits limits) : EntityAction<Emergenc
             var (key, unit) = (limits.KeyOf(cells[0], work.Today), cells.Count > 2 && cells[2] != "超标" ? cells[2] : "");
             var factor = WatchPlan.FactorsOf(point).FirstOrDefault(each => limits.KeyOf(each, work.Today) == key) ?? cells[0];
             values.RemoveAll(each => each.Point == point.Name && each.Factor == factor);
-            values.Add(limits.Judged(entity, new(round, point.Name, factor, cells[1], unit, cells[^1] == "超标", request.At, work.Caller.Name)));
+            values.Add(limits.JudgeValue(entity, new(round, point.Name, factor, cells[1], unit, cells[^1] == "超标", request.At, work.Caller.Name)));
         }
         if (values.Count == 0)
             return Task.FromResult<Refusal?>(Refusal.OfField("watch-line", "lines", "请在点位和项目后面填上数值。"));
         // A value entered again for the same round replaces the earlier value.
-        var before = entity.Values.Where(each => values.Exists(now => now.Round == each.Round && now.Point == each.Point && now.Factor == each.Factor)).ToList();
-        entity.Values = [.. entity.Values.Except(before), .. values];
-        entity.Complete("布点监测", work, $"第{round}轮监测");
+        var replacedValues = entity.Values.Where(each => values.Exists(now => now.Round == each.Round && now.Point == each.Point && now.Factor == each.Factor)).ToList();
+        entity.Values = [.. entity.Values.Except(replacedValues), .. values];
+        entity.CompleteStep("布点监测", work, $"第{round}轮监测");
         work.AddHistory(
-            $"第{round}轮监测：{EmergencyLimits.Summary(values)}"
-                + (before.Count == 0 ? "" : $"；更正{string.Join("、", before.Select(each => $"{each.Point}{each.Factor}（原{each.Value}{each.Unit}）"))}")
+            $"第{round}轮监测：{EmergencyLimits.SummariseValues(values)}"
+                + (replacedValues.Count == 0 ? "" : $"；更正{string.Join("、", replacedValues.Select(each => $"{each.Point}{each.Factor}（原{each.Value}{each.Unit}）"))}")
         );
         return Task.FromResult<Refusal?>(null);
     }
 
-    private static bool Begins(string line, string name) =>
+    private static bool StartsWithName(string line, string name) =>
         line.StartsWith(name, StringComparison.Ordinal)
         && line.Length > name.Length
         && (char.IsWhiteSpace(line[name.Length]) || line[name.Length] is ',' or '，' or '、');
 
-    private static List<string> Cells(string text) => [.. WatchPlan.Between().Split(text).Select(UserInput.Text).Where(cell => cell.Length > 0)];
+    private static List<string> SplitCells(string text) => [.. WatchPlan.SeparatorPattern().Split(text).Select(UserInput.Text).Where(cell => cell.Length > 0)];
 }
 
 /// <summary>调整级别: open steps get the deadlines of the new level, still counted from the time of the report.</summary>
@@ -139,7 +139,7 @@ internal sealed class ChangeLevel(EmergencyLaw law) : EntityAction<Emergency, Ch
     {
         if (entity.Level == request.Level)
             return Task.FromResult<Refusal?>(Refusal.OfField("level-same", "level", "已经是这个级别。"));
-        var times = law.For(request.Level, entity.ReportedAt, BeijingTime.DayOf(entity.ReportedAt)).ToDictionary(each => each.Name, each => each.DueAt);
+        var times = law.BuildSteps(request.Level, entity.ReportedAt, BeijingTime.DayOf(entity.ReportedAt)).ToDictionary(each => each.Name, each => each.DueAt);
         entity.Steps = [.. entity.Steps.Select(each => each.DoneAt is null && times.TryGetValue(each.Name, out var due) ? each with { DueAt = due } : each)];
         work.AddHistory($"级别由{entity.Level.InChinese()}调整为{request.Level.InChinese()}");
         entity.Level = request.Level;

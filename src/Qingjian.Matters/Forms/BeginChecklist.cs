@@ -13,18 +13,18 @@ internal static class BeginChecklist
 
     public static async Task<Outcome<Begun>> Handle(
         Request request,
-        [AsParameters] ShowChecklists.Shelf shelf,
+        [AsParameters] ShowChecklists.ChecklistCatalogue shelf,
         ChecklistDrafts drafts,
         Workflow<OwnChecklist> workflow,
         CancellationToken ct
     )
     {
-        var source = request.CopyOf is { } id ? (await shelf.Own(id, ct))?.Form ?? shelf.OneShipped(id) : new FormDefinition("", "", "", [], []);
+        var source = request.CopyOf is { } id ? (await shelf.FindOwn(id, ct))?.Form ?? shelf.FindShipped(id) : new FormDefinition("", "", "", [], []);
         if (source is null)
             return Refusal.NotFound;
-        var checklist = drafts.New(source with { Id = request.Revises ? source.Id : "", Version = "" }, "", []);
-        var line = request.CopyOf is null ? "新建清单" : $"{(request.Revises ? "修订" : "复制")}{checklist.Title}";
-        await workflow.Commit(checklist, workflow.BeginCreate(checklist, "begin", line, ct));
+        var checklist = drafts.CreateDraft(source with { Id = request.Revises ? source.Id : "", Version = "" }, "", []);
+        var historyText = request.CopyOf is null ? "新建清单" : $"{(request.Revises ? "修订" : "复制")}{checklist.Title}";
+        await workflow.Commit(checklist, workflow.BeginCreate(checklist, "begin", historyText, ct));
         return new Begun(checklist.Id);
     }
 }

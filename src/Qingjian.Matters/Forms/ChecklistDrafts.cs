@@ -8,7 +8,7 @@ internal sealed class ChecklistDrafts(MattersDb db, Rulebook book, IDivisions di
     public KnownCodes Codes => new(book, divisions, db.Today);
 
     /// <summary>Creates a draft authored by the caller. A form without an id gets a new code.</summary>
-    public OwnChecklist New(FormDefinition form, string fileId, IReadOnlyList<string> remarks)
+    public OwnChecklist CreateDraft(FormDefinition form, string fileId, IReadOnlyList<string> remarks)
     {
         var checklist = new OwnChecklist
         {
@@ -24,29 +24,29 @@ internal sealed class ChecklistDrafts(MattersDb db, Rulebook book, IDivisions di
             ImportedAt = db.Now,
             State = ChecklistState.Editing,
         };
-        Put(checklist, form);
+        SetForm(checklist, form);
         return checklist;
     }
 
-    public void Put(OwnChecklist checklist, FormDefinition written)
+    public void SetForm(OwnChecklist checklist, FormDefinition enteredForm)
     {
-        var form = NormalForm.Of(written with { Id = checklist.Code });
+        var form = NormalForm.Normalise(enteredForm with { Id = checklist.Code });
         (checklist.Form, checklist.Sha256, checklist.Questions) = (form, DigestOf(form), form.Items.Count);
         checklist.Title = form.Title.Length > 0 ? form.Title : "未命名的清单";
         checklist.Edition = form.Version.Length > 0 ? form.Version : "未定";
-        checklist.Industries = form.Industries.Count > 0 ? Codes.IndustriesOf(form) : "未定";
+        checklist.Industries = form.Industries.Count > 0 ? Codes.DescribeIndustries(form) : "未定";
     }
 
-    public async Task<IReadOnlyList<ChecklistFlaw>> Flaws(OwnChecklist checklist, CancellationToken ct)
+    public async Task<IReadOnlyList<ChecklistFlaw>> ListFlaws(OwnChecklist checklist, CancellationToken ct)
     {
-        var flaws = ChecklistFlaws.Of(checklist.Form, Codes).ToList();
-        if (await EditionTaken(checklist, ct))
+        var flaws = ChecklistFlaws.ListAll(checklist.Form, Codes).ToList();
+        if (await IsEditionTaken(checklist, ct))
             flaws.Insert(0, new(null, $"这份清单已经有第{checklist.Edition}版，请填写新的版本号"));
         return flaws;
     }
 
     // A record identifies its checklist by code and edition, so the same code and edition must never stand for different questions.
-    public async Task<bool> EditionTaken(OwnChecklist checklist, CancellationToken ct)
+    public async Task<bool> IsEditionTaken(OwnChecklist checklist, CancellationToken ct)
     {
         var (id, version) = (checklist.Id, checklist.Form.Version);
         return book.ChecklistsOn(db.Today)

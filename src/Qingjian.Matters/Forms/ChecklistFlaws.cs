@@ -20,19 +20,19 @@ internal static class ChecklistFlaws
     private const int LongestText = 1000;
 
     // A name is used in URLs, where a segment of dots alone means a folder.
-    public static bool IsName(string name) => name.Length <= LongestName && name.Trim('.').Length > 0 && name.All(IsOfName);
+    public static bool IsName(string name) => name.Length <= LongestName && name.Trim('.').Length > 0 && name.All(IsNameChar);
 
-    public static bool IsOfName(char sign) => char.IsLetterOrDigit(sign) || sign is '_' or '-' or '.';
+    public static bool IsNameChar(char character) => char.IsLetterOrDigit(character) || character is '_' or '-' or '.';
 
-    public static IEnumerable<ChecklistFlaw> Of(FormDefinition form, KnownCodes codes) =>
+    public static IEnumerable<ChecklistFlaw> ListAll(FormDefinition form, KnownCodes codes) =>
         [
-            .. OfHead(form, codes).Select(message => new ChecklistFlaw(null, message)),
+            .. CheckHeader(form, codes).Select(message => new ChecklistFlaw(null, message)),
             .. from each in form.Items.Index()
-            from message in OfQuestion(each.Item, codes).Concat(OfPlace(form, each.Index)).Distinct()
+            from message in CheckQuestion(each.Item, codes).Concat(CheckPosition(form, each.Index)).Distinct()
             select new ChecklistFlaw(each.Item.Id, $"第{each.Index + 1}题：{message}"),
         ];
 
-    private static IEnumerable<string> OfHead(FormDefinition form, KnownCodes codes)
+    private static IEnumerable<string> CheckHeader(FormDefinition form, KnownCodes codes)
     {
         if (form.Title.Length is 0 or > LongestTitle)
             yield return $"请填写清单名称，不超过{LongestTitle}个字";
@@ -40,23 +40,23 @@ internal static class ChecklistFlaws
             yield return $"请填写版本号，不超过{LongestVersion}个字";
         if (form.Industries.Count == 0)
             yield return "请选择适用行业";
-        foreach (var code in form.Industries.Where(code => codes.Industry(code) is null))
+        foreach (var code in form.Industries.Where(code => codes.FindIndustryName(code) is null))
             yield return $"没有“{code}”这个行业，请重新选择";
         if (form.Items.All(each => each.AnswerType == AnswerType.Note))
             yield return "还没有问题，请至少写一道";
     }
 
-    private static IEnumerable<string> OfQuestion(FormQuestion question, KnownCodes codes)
+    private static IEnumerable<string> CheckQuestion(FormQuestion question, KnownCodes codes)
     {
         if (question.Question.Length == 0)
             yield return "请填写问题";
         string?[] texts = [question.Question, question.How, question.Group, question.Article, question.Says?.Yes, question.Says?.No, question.Says?.Value];
         if (texts.Concat(question.Choices).Concat(question.Facts?.Select(fact => fact.Sentence) ?? []).Any(text => text?.Length > LongestText))
             yield return $"每段文字不能超过{LongestText}个字，请缩短";
-        foreach (var (_, message) in question.Flaws())
+        foreach (var (_, message) in question.ListFlaws())
             yield return message;
-        if (question.FactorFlaw(codes.Factor) is { } unfit)
-            yield return unfit;
+        if (question.ValidateFactor(codes.FindFactor) is { } factorFlaw)
+            yield return factorFlaw;
         if (question.Choices.Count > MaxChoices)
             yield return $"最多{MaxChoices}个选项，更多的请改用文字题";
         if (question.Choices.Contains("") || question.Choices.Distinct().Count() < question.Choices.Count)
@@ -65,39 +65,39 @@ internal static class ChecklistFlaws
             yield return $"最多{MaxFacts}种情况，更多的请分成几道题";
         if (question.Range?.Least > question.Range?.Most)
             yield return "最小值大于最大值，请改正";
-        if (question.Default is { } offered && question.Unreadable(offered) is not null)
+        if (question.Default is { } offered && question.ValidateAnswer(offered) is not null)
             yield return "常用答案不是这道题可以有的答案，请改正或者清空";
         if (question is { AnswerType: AnswerType.Note, Key: true })
             yield return "说明不用作答，不能设为必答";
-        foreach (var code in question.ViolationCodes.Where(code => codes.Cause(code) is null))
+        foreach (var code in question.ViolationCodes.Where(code => codes.FindCauseName(code) is null))
             yield return $"没有“{code}”这个案由，请重新选择";
         if (question.Evidence.Except(XlsWords.Evidence.Select(each => each.Name)).Any())
             yield return "请重新选择证据种类";
     }
 
-    private static IEnumerable<string> OfPlace(FormDefinition form, int at)
+    private static IEnumerable<string> CheckPosition(FormDefinition form, int index)
     {
-        var question = form.Items[at];
-        var before = at > 0 ? form.Items[at - 1] : null;
-        var open = before?.AnswerType == AnswerType.Repeat ? before.Id : before?.Repeat;
-        if (question.Repeat is not null && (question.Repeat != open || question.Group != before!.Group || question.AnswerType == AnswerType.Repeat))
+        var question = form.Items[index];
+        var previous = index > 0 ? form.Items[index - 1] : null;
+        var openRepeat = previous?.AnswerType == AnswerType.Repeat ? previous.Id : previous?.Repeat;
+        if (question.Repeat is not null && (question.Repeat != openRepeat || question.Group != previous!.Group || question.AnswerType == AnswerType.Repeat))
             yield return "逐项填写的问题须连在一起，里面不能再逐项填写";
         if (question.AnswerType == AnswerType.Repeat && form.Items.All(each => each.Repeat != question.Id))
             yield return "逐项填写的分组里还没有问题，请添加";
-        if (question.Condition() is { AnyOf: [] } || question.Constraint is { AnyOf: [] })
+        if (question.GetCondition() is { AnyOf: [] } || question.Constraint is { AnyOf: [] })
             yield return "条件永远不成立，请改正或者删除";
-        var earlier = form.Items.Take(at).Where(each => each.Repeat is null || each.Repeat == question.Repeat).ToList();
+        var earlier = form.Items.Take(index).Where(each => each.Repeat is null || each.Repeat == question.Repeat).ToList();
         (string Name, FormCondition? Condition, List<FormQuestion> Seen)[] conditions =
         [
-            ("何时才问", question.Condition(), earlier),
+            ("何时才问", question.GetCondition(), earlier),
             ("对答案的要求", question.Constraint, [.. earlier, question]),
             ("何时算发现问题", question.FindingWhen, [question]),
         ];
-        foreach (var (name, condition, seen) in conditions)
+        foreach (var (name, condition, visibleQuestions) in conditions)
         foreach (var test in condition?.Tests() ?? [])
-            if (seen.Find(each => each.Id == test.Item) is not { } of || (test.Other is not null && !seen.Exists(each => each.Id == test.Other)))
+            if (visibleQuestions.Find(each => each.Id == test.Item) is not { } testedQuestion || (test.Other is not null && !visibleQuestions.Exists(each => each.Id == test.Other)))
                 yield return $"“{name}”所看的题已经删除、排在后面，或者在别的逐项填写的分组里，请重新选择";
-            else if (test.Flaw(of) is { } flaw)
+            else if (test.Validate(testedQuestion) is { } flaw)
                 yield return $"“{name}”里，{flaw}，请改正";
     }
 }

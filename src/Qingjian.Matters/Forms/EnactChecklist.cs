@@ -19,14 +19,14 @@ internal sealed class EnactChecklist(MattersDb db, IDivisions divisions) : Entit
 
     public override async Task<Refusal?> Execute(OwnChecklist entity, Request request, UnitOfWork work)
     {
-        (entity.FirstDay, entity.Guests) = (request.FirstDay, NameList.Of(Below(entity.Division)));
+        (entity.FirstDay, entity.Guests) = (request.FirstDay, NameList.Of(ListDescendants(entity.Division)));
         work.AddHistory($"启用，自{BeijingTime.InChinese(request.FirstDay)}起使用").AttachDigest(entity.Sha256);
         if (request.FirstDay == work.Today)
-            return await ReplaceChecklist.Before(entity, db, work);
+            return await ReplaceChecklist.EndPreviousEdition(entity, db, work);
         entity.State = ChecklistState.Scheduled;
         return null;
     }
 
-    private IEnumerable<string> Below(string division) =>
-        divisions.Below(division).Where(each => each.Code.Length == 6).SelectMany(each => Below(each.Code).Prepend(each.Code));
+    private IEnumerable<string> ListDescendants(string division) =>
+        divisions.ListChildren(division).Where(each => each.Code.Length == 6).SelectMany(each => ListDescendants(each.Code).Prepend(each.Code));
 }

@@ -16,15 +16,15 @@ internal static class FormsModule
 
     public static void MapForms(this IEndpointRouteBuilder app)
     {
-        app.MapGroup("/api").MapGet("/question-banks", (QuestionBanks banks, TimeProvider clock) => TypedResults.Ok(banks.On(BeijingTime.DayOf(clock.GetUtcNow()))))
+        app.MapGroup("/api").MapGet("/question-banks", (QuestionBanks banks, TimeProvider clock) => TypedResults.Ok(banks.ListInForce(BeijingTime.DayOf(clock.GetUtcNow()))))
             .WithTags("checklists")
             .Requires(Permission.ReadClues)
             .WithSummary("询问笔录的问题库");
-        var own = app.MapGroup("/api/checklists").WithTags("checklists");
-        own.MapPost("/", ImportChecklist.Handle).Requires(Permission.DispatchTasks).WithSummary("导入检查清单");
-        own.MapPost("/drafts", BeginChecklist.Handle).Requires(Permission.DispatchTasks).WithSummary("新建或者复制检查清单的草稿");
-        own.MapWorkflow(ChecklistStateMachine.Table, ShowChecklists.Definition);
-        ShowChecklists.Map(own, app.MapGroup("/api/shipped-checklists").WithTags("checklists"));
+        var ownChecklists = app.MapGroup("/api/checklists").WithTags("checklists");
+        ownChecklists.MapPost("/", ImportChecklist.Handle).Requires(Permission.DispatchTasks).WithSummary("导入检查清单");
+        ownChecklists.MapPost("/drafts", BeginChecklist.Handle).Requires(Permission.DispatchTasks).WithSummary("新建或者复制检查清单的草稿");
+        ownChecklists.MapWorkflow(ChecklistStateMachine.Table, ShowChecklists.Definition);
+        ShowChecklists.Map(ownChecklists, app.MapGroup("/api/shipped-checklists").WithTags("checklists"));
     }
 
     private static void Map(ModelBuilder model) =>

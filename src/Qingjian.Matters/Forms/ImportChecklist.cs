@@ -25,11 +25,11 @@ internal static class ImportChecklist
         await using var content = files.Open(file);
         if (!XlsForm.Read(content, drafts.Codes).Try(out var read, out var why))
             return why;
-        var checklist = drafts.New(read.Form, file.Id, read.Remarks);
+        var checklist = drafts.CreateDraft(read.Form, file.Id, read.Remarks);
         await db.ClaimUnique(["checklist", checklist.Code], ct);
-        if (request.Edit != true && await drafts.EditionTaken(checklist, ct))
+        if (request.Edit != true && await drafts.IsEditionTaken(checklist, ct))
             return Refusal.Of("checklist-edition", $"{checklist.Code}已经有第{checklist.Edition}版。请在settings表的version列填写新的版本号。");
-        if (request.Edit != true && await drafts.Flaws(checklist, ct) is [])
+        if (request.Edit != true && await drafts.ListFlaws(checklist, ct) is [])
             checklist.State = ChecklistState.Drafted;
         await workflow.Commit(checklist, workflow.BeginCreate(checklist, "import", $"导入{file.Name}，共{checklist.Questions}项", ct).AttachDigest(file.Sha256));
         return new Imported(checklist.Id);

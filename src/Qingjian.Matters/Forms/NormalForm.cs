@@ -6,10 +6,10 @@ namespace Qingjian.Matters.Forms;
 /// workbook.</summary>
 internal static class NormalForm
 {
-    public static FormDefinition Of(FormDefinition form)
+    public static FormDefinition Normalise(FormDefinition form)
     {
-        var compared = form
-            .Items.SelectMany(each => new[] { each.Condition(), each.Constraint, each.FindingWhen })
+        var comparedItems = form
+            .Items.SelectMany(each => new[] { each.GetCondition(), each.Constraint, each.FindingWhen })
             .SelectMany(condition => condition?.Tests() ?? [])
             .Where(test => test.Comparison != FormComparison.Answered)
             .SelectMany(test => new[] { test.Item, test.Other })
@@ -17,13 +17,13 @@ internal static class NormalForm
         return new(
             form.Id,
             UserInput.Line(form.Title),
-            UserInput.Narrow(form.Version),
+            UserInput.ToHalfWidth(form.Version),
             [.. form.Industries.Distinct()],
-            [.. form.Items.Select(each => Asking(Ranged(Trimmed(each), compared.Contains(each.Id)), form))]
+            [.. form.Items.Select(each => NormaliseCondition(ExtractRange(TrimTexts(each), comparedItems.Contains(each.Id)), form))]
         );
     }
 
-    private static FormQuestion Trimmed(FormQuestion question) =>
+    private static FormQuestion TrimTexts(FormQuestion question) =>
         question with
         {
             Group = UserInput.Line(question.Group),
@@ -38,49 +38,49 @@ internal static class NormalForm
                 question.Says is { } says && (UserInput.Optional(says.Yes) ?? UserInput.Optional(says.No) ?? UserInput.Optional(says.Value)) is not null
                     ? new(says.Part, UserInput.Optional(says.Yes), UserInput.Optional(says.No), UserInput.Optional(says.Value))
                     : null,
-            Facts = question.Facts?.Select(Trimmed).Where(fact => fact is not ("", "")).ToList() is { Count: > 0 } facts ? facts : null,
+            Facts = question.Facts?.Select(TrimTexts).Where(fact => fact is not ("", "")).ToList() is { Count: > 0 } facts ? facts : null,
             ConstraintMessage = UserInput.Optional(question.ConstraintMessage),
             Default = UserInput.Optional(question.Default),
-            Constraint = Trimmed(question.Constraint),
-            FindingWhen = question.FindingWhen is { AnyOf: [] } && question.AnswerType != AnswerType.YesNoNa ? null : Trimmed(question.FindingWhen),
+            Constraint = TrimTexts(question.Constraint),
+            FindingWhen = question.FindingWhen is { AnyOf: [] } && question.AnswerType != AnswerType.YesNoNa ? null : TrimTexts(question.FindingWhen),
         };
 
-    private static FormFact Trimmed(FormFact fact) => new(UserInput.Line(fact.Label), UserInput.Line(fact.Sentence).Replace('｛', '{').Replace('｝', '}'));
+    private static FormFact TrimTexts(FormFact fact) => new(UserInput.Line(fact.Label), UserInput.Line(fact.Sentence).Replace('｛', '{').Replace('｝', '}'));
 
     // A list without tests is always true.
-    private static FormCondition? Trimmed(FormCondition? condition) =>
+    private static FormCondition? TrimTexts(FormCondition? condition) =>
         condition is null || condition.AnyOf.Any(tests => tests.Count == 0)
             ? null
-            : condition.With(test => test with { Value = test.Comparison == FormComparison.Answered ? "" : UserInput.Line(test.Value) });
+            : condition.MapTests(test => test with { Value = test.Comparison == FormComparison.Answered ? "" : UserInput.Line(test.Value) });
 
     // Bounds that occur in every list of the constraint become the range. An answer that a condition compares must be numeric, even if it has no unit.
-    private static FormQuestion Ranged(FormQuestion question, bool compared)
+    private static FormQuestion ExtractRange(FormQuestion question, bool isCompared)
     {
         if (question.AnswerType != AnswerType.Number)
             return question;
         var (range, lists) = (question.Range ?? new(null, null, false), question.Constraint?.AnyOf ?? []);
-        range = new(range.Least ?? Take(FormComparison.AtLeast), range.Most ?? Take(FormComparison.AtMost), range.Whole);
+        range = new(range.Least ?? TakeBound(FormComparison.AtLeast), range.Most ?? TakeBound(FormComparison.AtMost), range.Whole);
         return question with
         {
-            Range = range is { Least: null, Most: null, Whole: false } && !(compared && question.Unit is null) ? null : range,
-            Constraint = question.Constraint is null ? null : Trimmed(new FormCondition(lists)),
+            Range = range is { Least: null, Most: null, Whole: false } && !(isCompared && question.Unit is null) ? null : range,
+            Constraint = question.Constraint is null ? null : TrimTexts(new FormCondition(lists)),
         };
 
-        decimal? Take(FormComparison comparison)
+        decimal? TakeBound(FormComparison comparison)
         {
             var bound = lists
                 .SelectMany(tests => tests)
                 .Where(test => test is { Negated: false, Counted: false, Other: null } && test.Item == question.Id && test.Comparison == comparison)
-                .FirstOrDefault(test => FormQuestion.NumberOf(test.Value) is not null && lists.All(tests => tests.Contains(test)));
+                .FirstOrDefault(test => FormQuestion.ParseNumber(test.Value) is not null && lists.All(tests => tests.Contains(test)));
             lists = [.. lists.Select(tests => tests.Where(test => test != bound).ToList())];
-            return bound is null ? null : FormQuestion.NumberOf(bound.Value);
+            return bound is null ? null : FormQuestion.ParseNumber(bound.Value);
         }
     }
 
     // A condition that only lists answers of one single-choice question is stored as ShownWhen, as in the shipped checklists.
-    private static FormQuestion Asking(FormQuestion question, FormDefinition form)
+    private static FormQuestion NormaliseCondition(FormQuestion question, FormDefinition form)
     {
-        var when = Trimmed(question.Condition());
+        var when = TrimTexts(question.GetCondition());
         return
             when is { AnyOf: [[var first], ..] }
             && when.AnyOf.All(tests =>

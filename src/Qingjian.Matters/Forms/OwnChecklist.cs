@@ -86,6 +86,6 @@ internal sealed class OwnChecklist : IStateful<ChecklistState>, IShared
             }
         );
 
-    public Refusal? NotOf(Caller caller) =>
+    public Refusal? CheckAuthor(Caller caller) =>
         caller.Is(ImportedBy) ? null : Refusal.OfCaller("checklist-author", $"这份草稿由{ImportedByName}起草。要接着改，请复制一份。");
 }

@@ -15,7 +15,7 @@ internal sealed class QuestionBanks(IOptions<StorageOptions> storage)
     private readonly LawTable<Body> table = new(storage.Value, "question-banks");
 
     /// <summary>Lists the banks in force on a Beijing day.</summary>
-    public IReadOnlyList<QuestionBank> On(DateOnly day) => table.On(day).Body.Banks;
+    public IReadOnlyList<QuestionBank> ListInForce(DateOnly day) => table.On(day).Body.Banks;
 
     private sealed record Body(IReadOnlyList<QuestionBank> Banks);
 }

@@ -4,7 +4,7 @@ namespace Qingjian.Matters.Forms;
 internal sealed class ReplaceChecklist : EntityAction<OwnChecklist, OwnChecklist>
 {
     /// <summary>Ends the edition that is currently in force, as the next edition is put in force.</summary>
-    public static async Task<Refusal?> Before(OwnChecklist next, MattersDb db, UnitOfWork work)
+    public static async Task<Refusal?> EndPreviousEdition(OwnChecklist next, MattersDb db, UnitOfWork work)
     {
         foreach (var old in await db.EditionsOf(next.Division, next.Code).Where(each => each.State == ChecklistState.InForce).ToListAsync(work.Cancellation))
             if (await work.RunAction<OwnChecklist, ReplaceChecklist, OwnChecklist>(old, next) is { } why)

@@ -62,71 +62,71 @@ internal static class ShowChecklists
 
     public static void Map(RouteGroupBuilder own, RouteGroupBuilder shipped)
     {
-        own.MapGet("/causes", ([AsParameters] Shelf shelf) => TypedResults.Ok(shelf.Causes())).Requires(Permission.ReadClues).WithSummary("检查清单可以指向的案由");
+        own.MapGet("/causes", ([AsParameters] ChecklistCatalogue shelf) => TypedResults.Ok(shelf.ListCauses())).Requires(Permission.ReadClues).WithSummary("检查清单可以指向的案由");
         own.MapGet("/{id}/questions", ShowOwn).Requires(Permission.ReadClues).WithSummary("检查清单的问题");
-        own.MapGet("/{id}/xlsform", async (string id, [AsParameters] Shelf shelf, CancellationToken ct) => Download((await shelf.Own(id, ct))?.Form))
+        own.MapGet("/{id}/xlsform", async (string id, [AsParameters] ChecklistCatalogue shelf, CancellationToken ct) => Download((await shelf.FindOwn(id, ct))?.Form))
             .Requires(Permission.ReadClues)
             .WithSummary("下载检查清单（XLSForm）");
-        shipped.MapGet("/", ([AsParameters] Shelf shelf) => TypedResults.Ok(shelf.AllShipped())).Requires(Permission.ReadClues).WithSummary("列出内置的检查清单");
+        shipped.MapGet("/", ([AsParameters] ChecklistCatalogue shelf) => TypedResults.Ok(shelf.ListShipped())).Requires(Permission.ReadClues).WithSummary("列出内置的检查清单");
         shipped
-            .MapGet("/{id}/questions", (string id, [AsParameters] Shelf shelf) => Show(shelf.OneShipped(id), shelf.Codes))
+            .MapGet("/{id}/questions", (string id, [AsParameters] ChecklistCatalogue shelf) => BuildContent(shelf.FindShipped(id), shelf.Codes))
             .Requires(Permission.ReadClues)
             .WithSummary("内置检查清单的问题");
         shipped
-            .MapGet("/{id}/xlsform", (string id, [AsParameters] Shelf shelf) => Download(shelf.OneShipped(id)))
+            .MapGet("/{id}/xlsform", (string id, [AsParameters] ChecklistCatalogue shelf) => Download(shelf.FindShipped(id)))
             .Requires(Permission.ReadClues)
             .WithSummary("下载内置的检查清单（XLSForm）");
     }
 
     private static async Task<Outcome<Content>> ShowOwn(
         string id,
-        [AsParameters] Shelf shelf,
+        [AsParameters] ChecklistCatalogue shelf,
         ChecklistDrafts drafts,
         CancellationToken ct
     )
     {
-        var own = await shelf.Own(id, ct);
-        return Show(own?.Form, shelf.Codes, own?.State == ChecklistState.Editing ? await drafts.Flaws(own, ct) : null);
+        var own = await shelf.FindOwn(id, ct);
+        return BuildContent(own?.Form, shelf.Codes, own?.State == ChecklistState.Editing ? await drafts.ListFlaws(own, ct) : null);
     }
 
-    private static Outcome<Content> Show(FormDefinition? form, KnownCodes codes, IReadOnlyList<ChecklistFlaw>? flaws = null)
+    private static Outcome<Content> BuildContent(FormDefinition? form, KnownCodes codes, IReadOnlyList<ChecklistFlaw>? flaws = null)
     {
         if (form is null)
             return Refusal.NotFound;
-        var causes = form.Items.SelectMany(item => item.ViolationCodes).Distinct().Select(code => (code, codes.Cause(code) ?? code));
-        var factors = form.Items.Select(item => item.Factor).OfType<string>().Distinct().Select(code => (code, codes.Factor(code)?.Name ?? code));
+        var causes = form.Items.SelectMany(item => item.ViolationCodes).Distinct().Select(code => (code, codes.FindCauseName(code) ?? code));
+        var factors = form.Items.Select(item => item.Factor).OfType<string>().Distinct().Select(code => (code, codes.FindFactor(code)?.Name ?? code));
         return new Content(form, causes.Concat(factors).DistinctBy(each => each.code).ToDictionary()) { Flaws = flaws };
     }
 
     private static Outcome<FileContentHttpResult> Download(FormDefinition? form) =>
         form is null ? Refusal.NotFound : TypedResults.File(XlsFormWriter.Write(form), XlsxBook.MediaType, $"{form.Title}-{form.Version}.xlsx");
 
-    internal sealed record Shelf(MattersDb Db, Rulebook Book, IDivisions Divisions)
+    internal sealed record ChecklistCatalogue(MattersDb Db, Rulebook Book, IDivisions Divisions)
     {
         private DateOnly Today => BeijingTime.DayOf(Db.Now);
 
         internal KnownCodes Codes => new(Book, Divisions, Today);
 
-        internal Task<OwnChecklist?> Own(string id, CancellationToken ct) =>
+        internal Task<OwnChecklist?> FindOwn(string id, CancellationToken ct) =>
             Db.Set<OwnChecklist>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct);
 
-        internal List<OfferedCause> Causes() =>
+        internal List<OfferedCause> ListCauses() =>
             [
                 .. Book.Causes(Today)
-                    .For(Today)
+                    .ListInForce(Today)
                     .OrderBy(cause => (cause.Rank, cause.Item is not null))
                     .DistinctBy(cause => cause.Code)
                     .OrderBy(cause => cause.Code, StringComparer.Ordinal)
                     .Select(cause => new OfferedCause(cause.Code, cause.Name, cause.LawArticle) { Words = cause.Entry.Words }),
             ];
 
-        internal FormDefinition? OneShipped(string id) => Book.ChecklistsOn(Today).Select(each => each.Form).FirstOrDefault(form => form.Id == id);
+        internal FormDefinition? FindShipped(string id) => Book.ChecklistsOn(Today).Select(each => each.Form).FirstOrDefault(form => form.Id == id);
 
-        internal List<Shipped> AllShipped() =>
+        internal List<Shipped> ListShipped() =>
             [
                 .. from each in Book.ChecklistsOn(Today)
                 let form = each.Form
-                let industries = Codes.IndustriesOf(form)
+                let industries = Codes.DescribeIndustries(form)
                 orderby industries.Length == 0, form.Industries.Min(StringComparer.Ordinal)
                 select new Shipped(form.Id, form.Title, form.Version, industries, form.Items.Count, each.Rule.InForceFrom, each.Rule.Document),
             ];

@@ -25,37 +25,37 @@ internal sealed partial record CatalogueCheck(
     /// <param name="Repealed">All of those causes have expired and apply only to earlier acts.</param>
     internal sealed record Law(string Name, string Title, int Causes, bool Repealed);
 
-    /// <param name="only">Limits the check to citations of the law with this name.</param>
-    public static CatalogueCheck Of(Statutes statutes, CauseCatalogue catalogue, DateOnly today, string? only = null)
+    /// <param name="onlyLaw">Limits the check to citations of the law with this name.</param>
+    public static CatalogueCheck CheckCatalogue(Statutes statutes, CauseCatalogue catalogue, DateOnly today, string? onlyLaw = null)
     {
-        var (check, agreeing, open) = (new CauseCheck(statutes, today), 0, 0);
+        var (check, agreeing, notLoaded) = (new CauseCheck(statutes, today), 0, 0);
         var (differences, missing) = (new List<Difference>(), new List<(string Law, Cause Cause)>());
-        var fined = new List<Citation>();
+        var fineCitations = new List<Citation>();
         foreach (var cause in catalogue.All)
-        foreach (var (_, part, cited, fine) in CauseCheck.Claims(cause.Basis))
+        foreach (var (_, part, cited, fine) in CauseCheck.ListCitations(cause.Basis))
         {
-            var places = Places(cited);
-            if (only is not null && !places.Exists(place => place.Law == only))
+            var places = ParseCitations(cited);
+            if (onlyLaw is not null && !places.Exists(place => place.Law == onlyLaw))
                 continue;
             if (part is "penalty" or "fine" or "persons")
-                fined.AddRange(places);
+                fineCitations.AddRange(places);
             var day = Statutes.DayFor(today, cause.ValidFrom, cause.ValidTo);
-            var (result, says) = check.Hold(cited, fine, day);
+            var (result, says) = check.CheckCitation(cited, fine, day);
             if (result == TextAgreement.Agrees)
                 agreeing++;
             else if (result == TextAgreement.Differs)
                 differences.Add(new(cause.Code, cause.ItemName ?? cause.Name, cited, says));
             else
             {
-                open++;
-                missing.AddRange(places.Where(place => statutes.On(place.Law, day)?.Article(place.Article) is null).Select(place => (place.Law, cause)));
+                notLoaded++;
+                missing.AddRange(places.Where(place => statutes.FindVersion(place.Law, day)?.FindArticle(place.Article) is null).Select(place => (place.Law, cause)));
             }
         }
-        var covered = fined.Concat(catalogue.LeftOut.SelectMany(each => Places(each.Article))).ToLookup(place => (place.Law, place.Article));
-        var fining = fined.Select(place => place.Law).Distinct().Select(law => statutes.Versions(law).LastOrDefault()).OfType<Statute>();
+        var covered = fineCitations.Concat(catalogue.LeftOut.SelectMany(each => ParseCitations(each.Article))).ToLookup(place => (place.Law, place.Article));
+        var lawsWithFines = fineCitations.Select(place => place.Law).Distinct().Select(law => statutes.Versions(law).LastOrDefault()).OfType<Statute>();
         return new(
             agreeing,
-            open,
+            notLoaded,
             [.. differences.Distinct()],
             [
                 .. missing
@@ -69,27 +69,27 @@ internal sealed partial record CatalogueCheck(
                     .OrderBy(law => law.Repealed)
                     .ThenByDescending(law => law.Causes),
             ],
-            [.. fining.SelectMany(text => text.Articles.SelectMany(article => NotCovered(text.Id, article, [.. covered[(text.Id, article.Number ?? 0)]])))]
+            [.. lawsWithFines.SelectMany(text => text.Articles.SelectMany(article => ListUncovered(text.Id, article, [.. covered[(text.Id, article.Number ?? 0)]])))]
         );
 
-        List<Citation> Places(string cited) => [.. (Citation.Read(cited) ?? []).Select(place => place with { Law = statutes.NameOf(place.Law) })];
+        List<Citation> ParseCitations(string cited) => [.. (Citation.Parse(cited) ?? []).Select(place => place with { Law = statutes.NameOf(place.Law) })];
     }
 
     // In an article that mentions a fine, each paragraph that mentions one or lists acts must be cited. If some items of a paragraph are cited, all of them
     // must be.
-    private static IEnumerable<string> NotCovered(string law, StatuteArticle article, List<Citation> cited)
+    private static IEnumerable<string> ListUncovered(string law, StatuteArticle article, List<Citation> cited)
     {
-        if (article.Inserted() > 0 || !article.Paragraphs.Any(Fine.IsMatch))
+        if (article.InsertionIndex() > 0 || !article.Paragraphs.Any(Fine.IsMatch))
             yield break;
-        var paragraphs = StatuteParagraph.Of(article);
+        var paragraphs = StatuteParagraph.SplitArticle(article);
         foreach (var (at, paragraph) in paragraphs.Index())
         {
-            var here = cited.FindAll(each => each is { Paragraph: null, Item: null } || ReferenceEquals(Passage.ParagraphOf(each, paragraphs), paragraph));
+            var paragraphCitations = cited.FindAll(each => each is { Paragraph: null, Item: null } || ReferenceEquals(Passage.FindParagraph(each, paragraphs), paragraph));
             var place = new Citation(law, article.Number ?? 0, paragraphs.Count > 1 ? at + 1 : null, null);
-            if (here.Count == 0 && (Fine.IsMatch(paragraph.Lead) || paragraph.Items.Count > 0))
+            if (paragraphCitations.Count == 0 && (Fine.IsMatch(paragraph.Lead) || paragraph.Items.Count > 0))
                 yield return $"{place}";
-            else if (here.TrueForAll(each => each.Item is not null))
-                foreach (var item in Enumerable.Range(1, paragraph.Items.Count).Where(number => !here.Exists(each => each.Item == number)))
+            else if (paragraphCitations.TrueForAll(each => each.Item is not null))
+                foreach (var item in Enumerable.Range(1, paragraph.Items.Count).Where(number => !paragraphCitations.Exists(each => each.Item == number)))
                     yield return $"{place with { Item = item }}";
         }
     }
@@ -98,17 +98,17 @@ internal sealed partial record CatalogueCheck(
 /// <summary>Caches the check of the catalogue in force, and recomputes it when the texts, the catalogue or the day change.</summary>
 internal sealed class LastCatalogueCheck(Statutes statutes)
 {
-    private volatile Made? last;
+    private volatile CachedCheck? last;
 
-    public CatalogueCheck Of(CauseCatalogue catalogue, DateOnly today)
+    public CatalogueCheck GetOrCompute(CauseCatalogue catalogue, DateOnly today)
     {
         var texts = statutes.All;
-        if (last is { } made && ReferenceEquals(made.Texts, texts) && made.Catalogue == catalogue && made.Day == today)
-            return made.Check;
-        var check = CatalogueCheck.Of(statutes, catalogue, today);
+        if (last is { } cached && ReferenceEquals(cached.Texts, texts) && cached.Catalogue == catalogue && cached.Day == today)
+            return cached.Check;
+        var check = CatalogueCheck.CheckCatalogue(statutes, catalogue, today);
         last = new(texts, catalogue, today, check);
         return check;
     }
 
-    private sealed record Made(IReadOnlyList<Statute> Texts, CauseCatalogue Catalogue, DateOnly Day, CatalogueCheck Check);
+    private sealed record CachedCheck(IReadOnlyList<Statute> Texts, CauseCatalogue Catalogue, DateOnly Day, CatalogueCheck Check);
 }

@@ -28,15 +28,15 @@ internal sealed record CheckedCitation(int Basis, int? Tier, string Field, strin
 /// and kinds of penalty.</summary>
 internal sealed class CauseCheck(Statutes statutes, DateOnly today)
 {
-    public List<CheckedCitation> Of(CauseEntry entry)
+    public List<CheckedCitation> CheckEntry(CauseEntry entry)
     {
         var found = new List<CheckedCitation>();
         foreach (var (at, basis) in entry.Bases.Index())
         {
             var day = Statutes.DayFor(today, basis.From, basis.Until);
-            foreach (var (tier, field, cited, fine) in Claims(basis))
+            foreach (var (tier, field, cited, fine) in ListCitations(basis))
             {
-                var (result, says) = Hold(cited, fine, day);
+                var (result, says) = CheckCitation(cited, fine, day);
                 found.Add(new(at, tier, field, cited, result, says));
             }
         }
@@ -44,7 +44,7 @@ internal sealed class CauseCheck(Statutes statutes, DateOnly today)
     }
 
     /// <summary>Lists every citation of a basis, with the fine that the cited text should confirm.</summary>
-    public static IEnumerable<(int? Tier, string Field, string Cited, StatutoryFine? Fine)> Claims(CauseBasis basis)
+    public static IEnumerable<(int? Tier, string Field, string Cited, StatutoryFine? Fine)> ListCitations(CauseBasis basis)
     {
         List<(int? Tier, string Field, string? Cited, StatutoryFine? Fine)> all = [(null, "duty", basis.Duty, null), (null, "penalty", basis.Penalty, null)];
         foreach (var ground in basis.Detention)
@@ -63,62 +63,62 @@ internal sealed class CauseCheck(Statutes statutes, DateOnly today)
     }
 
     /// <summary>Compares one citation, and the fine attributed to it, with the wording in force on a day.</summary>
-    public (TextAgreement Result, string Says) Hold(string cited, StatutoryFine? fine, DateOnly day)
+    public (TextAgreement Result, string Says) CheckCitation(string cited, StatutoryFine? fine, DateOnly day)
     {
-        if (Citation.Read(cited) is not { } places)
+        if (Citation.Parse(cited) is not { } places)
             return (TextAgreement.Differs, $"读不出“{cited}”是哪一条。请写成“水污染防治法第83条第2项”的样子。");
-        var (words, absent) = (new List<string>(), new List<string>());
+        var (words, missingArticles) = (new List<string>(), new List<string>());
         foreach (var place in places)
         {
-            var text = statutes.On(place.Law, day);
-            if (text?.Article(place.Article) is not { } article)
+            var text = statutes.FindVersion(place.Law, day);
+            if (text?.FindArticle(place.Article) is not { } article)
             {
                 if (text is { Whole: true })
                     return (TextAgreement.Differs, $"《{text.Id}》没有第{place.Article}条，最后一条是{text.Articles[^1].Label}。");
-                absent.Add($"{place.Law}第{place.Article}条");
+                missingArticles.Add($"{place.Law}第{place.Article}条");
             }
-            else if (Passage.Of(place, text, article) is { } passage)
+            else if (Passage.Find(place, text, article) is { } passage)
                 words.Add(passage.Words);
             else
-                return (TextAgreement.Differs, Lacking(place, StatuteParagraph.Of(article)));
+                return (TextAgreement.Differs, DescribeMissingPart(place, StatuteParagraph.SplitArticle(article)));
         }
-        if (absent.Count > 0)
-            return (TextAgreement.NotLoaded, $"{string.Join('、', absent.Distinct())}在{BeijingTime.InChinese(day)}有效的原文还没有导入，没有核对。");
+        if (missingArticles.Count > 0)
+            return (TextAgreement.NotLoaded, $"{string.Join('、', missingArticles.Distinct())}在{BeijingTime.InChinese(day)}有效的原文还没有导入，没有核对。");
         if (fine is null)
             return (TextAgreement.Agrees, "所引条款存在。");
-        return Stands(fine, WrittenAmount.In(string.Join('\n', words)))
+        return IsFineInText(fine, WrittenAmount.FindAll(string.Join('\n', words)))
             ? (TextAgreement.Agrees, $"{fine.InWords()}，与原文一致。")
             : (TextAgreement.Differs, $"案由写的罚款是{fine.InWords()}，{cited}的原文里没有这个幅度。");
     }
 
-    private static string Lacking(Citation place, IReadOnlyList<StatuteParagraph> paragraphs)
+    private static string DescribeMissingPart(Citation place, IReadOnlyList<StatuteParagraph> paragraphs)
     {
         var article = $"{place.Law}第{place.Article}条";
-        if (Passage.ParagraphOf(place, paragraphs) is { } paragraph)
+        if (Passage.FindParagraph(place, paragraphs) is { } paragraph)
             return $"{place with { Item = null }}{(paragraph.Items.Count == 0 ? "不分项" : $"只有{paragraph.Items.Count}项")}，没有第{place.Item}项。";
         return place.Paragraph is { } number ? $"{article}只有{paragraphs.Count}款，没有第{number}款。"
             : paragraphs.Any(each => each.Items.Count > 0) ? $"{article}有几款都分项，请写明是第几款的第{place.Item}项。"
             : $"{article}不分项，没有第{place.Item}项。";
     }
 
-    private static bool Stands(StatutoryFine fine, List<WrittenAmount> written)
+    private static bool IsFineInText(StatutoryFine fine, List<WrittenAmount> amounts)
     {
         var unit =
             fine.Basis.StartsWith("percent", StringComparison.Ordinal) ? '%'
             : fine.Basis.StartsWith("times", StringComparison.Ordinal) ? '倍'
             : '元';
-        var range = (fine.Min, fine.Max) switch
+        var rangeMatches = (fine.Min, fine.Max) switch
         {
-            ({ } min, { } max) when min != max => written.Contains(new(unit, min, max)) || (Alone(min) && Alone(max)),
-            (_, { } max) => Alone(max),
-            ({ } min, null) => Alone(min),
+            ({ } min, { } max) when min != max => amounts.Contains(new(unit, min, max)) || (HasSingleAmount(min) && HasSingleAmount(max)),
+            (_, { } max) => HasSingleAmount(max),
+            ({ } min, null) => HasSingleAmount(min),
             _ => true,
         };
-        return range
+        return rangeMatches
             && new[] { fine.Floor, fine.Least, fine.Most }
                 .OfType<decimal>()
-                .All(bound => written.Exists(each => each.Unit == '元' && (each.From == bound || each.To == bound)));
+                .All(bound => amounts.Exists(each => each.Unit == '元' && (each.From == bound || each.To == bound)));
 
-        bool Alone(decimal figure) => written.Contains(new(unit, null, figure));
+        bool HasSingleAmount(decimal figure) => amounts.Contains(new(unit, null, figure));
     }
 }

@@ -60,14 +60,14 @@ internal static class HandbookModule
     internal sealed record Year(int Number, bool Provisional, string Document, IReadOnlyList<SpecialDay> Special);
 
     /// <param name="Id">The id of the text; after 更正, the id of the new draft.</param>
-    internal sealed record Acted(string Id);
+    internal sealed record ActedText(string Id);
 
     internal sealed record SpecialDay(DateOnly Date, bool Workday, string Name);
 
     public static IServiceCollection AddHandbook(this IServiceCollection services)
     {
         services.AddSingleton<HandbookLaw>().AddSingleton(all => new Statutes(all.GetRequiredService<HandbookLaw>().Texts.All.Select(each => each.Body)));
-        services.AddSingleton<LoadedStatutes>().AddSingleton<LastCatalogueCheck>().AddScoped<BringStatute>().AddScoped<IOpeningSource, StatutesOpening>();
+        services.AddSingleton<LoadedStatutes>().AddSingleton<LastCatalogueCheck>().AddScoped<ImportStatute>().AddScoped<IOpeningSource, StatutesOpening>();
         if (Background.Wanted)
             services.AddHostedService(all => all.GetRequiredService<LoadedStatutes>());
         return services
@@ -85,49 +85,49 @@ internal static class HandbookModule
 
     public static void MapHandbook(this IEndpointRouteBuilder app)
     {
-        app.MapGroup("/api").MapGet("/handbook", Read).WithTags("handbook").Requires(Permission.SignedIn).WithSummary("执法手册：手机上查阅的法规和表格");
+        app.MapGroup("/api").MapGet("/handbook", ShowHandbook).WithTags("handbook").Requires(Permission.SignedIn).WithSummary("执法手册：手机上查阅的法规和表格");
         var statutes = app.MapGroup("/api/statutes").WithTags("法规全文");
         statutes.MapGet("/words", ReadCited.Handle).Requires(Permission.ReadSettings).WithSummary("所引条、款、项在某一天的原文");
         statutes.MapGet("/search", SearchStatutes.Handle).Requires(Permission.ReadSettings).WithSummary("按关键词、俗称或条号检索法规");
-        statutes.MapGet("/", ShowStatutes.All).Requires(Permission.ReadSettings).WithSummary("已有的法规、还缺的法规，以及案由库与原文的核对结果");
-        statutes.MapGet("/text", ShowStatutes.One).Requires(Permission.ReadSettings).WithSummary("一部法规在某一天的条文");
+        statutes.MapGet("/", ShowStatutes.ShowOverview).Requires(Permission.ReadSettings).WithSummary("已有的法规、还缺的法规，以及案由库与原文的核对结果");
+        statutes.MapGet("/text", ShowStatutes.ShowText).Requires(Permission.ReadSettings).WithSummary("一部法规在某一天的条文");
 
         var texts = app.MapGroup("/api/statute-texts").WithTags("法规全文");
         texts
-            .MapPost("/", (BringStatute.Pasted request, BringStatute bring, CancellationToken ct) => bring.OfPaste(request, ct))
+            .MapPost("/", (ImportStatute.PasteRequest request, ImportStatute bring, CancellationToken ct) => bring.ImportPasted(request, ct))
             .Requires(Permission.ConfirmRules)
             .WithSummary("粘贴一条或者几条法规条文");
         texts
-            .MapPost("/files", (IFormFile file, BringStatute bring, CancellationToken ct) => bring.OfFile(file, ct))
+            .MapPost("/files", (IFormFile file, ImportStatute bring, CancellationToken ct) => bring.ImportFile(file, ct))
             .Requires(Permission.ConfirmRules)
             .DisableAntiforgery()
-            .WithMetadata(new FileSizeLimit(StatuteFile.Largest, Margin: StatuteFile.Largest))
+            .WithMetadata(new FileSizeLimit(StatuteFile.MaxBytes, Margin: StatuteFile.MaxBytes))
             .WithSummary("导入一部法规（Word 文档、网页或者文本文件）");
-        texts.MapGet("/{id}/articles", ShowStatuteTexts.Read).Requires(Permission.ReadDrafts).WithSummary("法规文本的条文、缺漏和与现用版本的差别");
+        texts.MapGet("/{id}/articles", ShowStatuteTexts.ShowPreview).Requires(Permission.ReadDrafts).WithSummary("法规文本的条文、缺漏和与现用版本的差别");
         texts.MapList(StatuteTextStateMachine.Table, ShowStatuteTexts.Definition);
-        texts.MapDetails(Permission.ReadDrafts, (StatuteText text) => ShowStatuteTexts.RowOf(text));
+        texts.MapDetails(Permission.ReadDrafts, (StatuteText text) => ShowStatuteTexts.ToRow(text));
         texts
             .MapGroup("")
-            .AddEndpointFilter(TakeChanges)
-            .MapWorkflow(StatuteTextStateMachine.Table, (text, work) => Task.FromResult(new Acted((work.Created.OfType<StatuteText>().FirstOrDefault() ?? text).Id)));
+            .AddEndpointFilter(ReloadAfterChange)
+            .MapWorkflow(StatuteTextStateMachine.Table, (text, work) => Task.FromResult(new ActedText((work.Created.OfType<StatuteText>().FirstOrDefault() ?? text).Id)));
     }
 
     // What an action confirmed or withdrew takes effect before the response is sent.
-    private static async ValueTask<object?> TakeChanges(EndpointFilterInvocationContext call, EndpointFilterDelegate next)
+    private static async ValueTask<object?> ReloadAfterChange(EndpointFilterInvocationContext call, EndpointFilterDelegate next)
     {
         var answer = await next(call);
-        await call.HttpContext.RequestServices.GetRequiredService<LoadedStatutes>().Changed();
+        await call.HttpContext.RequestServices.GetRequiredService<LoadedStatutes>().NotifyAndReload();
         return answer;
     }
 
-    private static Ok<Edition> Read(string? have, HandbookLaw tables, Statutes statutes, ILawInForce law, TimeProvider clock, CallerContext caller)
+    private static Ok<Edition> ShowHandbook(string? have, HandbookLaw tables, Statutes statutes, ILawInForce law, TimeProvider clock, CallerContext caller)
     {
         var (day, book) = (BeijingTime.DayOf(clock.GetUtcNow()), law.Book);
-        var content = On(day, tables, statutes, book) with
+        var content = BuildContent(day, tables, statutes, book) with
         {
             Violations =
             [
-                .. from cause in book.Causes(day).For(day)
+                .. from cause in book.Causes(day).ListInForce(day)
                 orderby cause.Rank
                 select new Violation(
                     cause.Code,
@@ -155,21 +155,21 @@ internal static class HandbookModule
 
     private static byte[] Hash(object content) => SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(content));
 
-    private static Content On(DateOnly day, HandbookLaw tables, Statutes statutes, Rulebook book)
+    private static Content BuildContent(DateOnly day, HandbookLaw tables, Statutes statutes, Rulebook book)
     {
         if (!book.RulesOn(new LimitRequest(Medium.Air, []), day).Try(out var rules, out var why))
             throw new InvalidOperationException(why.Message);
-        var (rulings, gas) = (TableSource.Of(rules.Rulings.Rule), TableSource.Of(rules.Validity.Rule));
+        var (rulings, validitySource) = (TableSource.Of(rules.Rulings.Rule), TableSource.Of(rules.Validity.Rule));
         var air = rules.Validity.OxygenAir ?? 21m;
         return new(
             statutes.All,
             [
                 .. book.StandardsOn(day)
-                    .Select(standard => Statute.Of(standard, code => book.FactorOn(code, day)?.Name ?? code, book.ChangedInWords(standard.Rule))),
+                    .Select(standard => Statute.FromStandard(standard, code => book.FactorOn(code, day)?.Name ?? code, book.DescribeChanges(standard.Rule))),
             ],
-            [.. book.Calendar.Years.Select(YearOf)],
+            [.. book.Calendar.Years.Select(ToYear)],
             new(rulings.Document, "超标倍数", rulings.Trust, int.Parse(rules.Rulings.Setting("M42"), CultureInfo.InvariantCulture)),
-            new(gas.Document, "附录D 式(28)", gas.Trust, air, rules.Validity.OxygenUndefinedFrom ?? air),
+            new(validitySource.Document, "附录D 式(28)", validitySource.Trust, air, rules.Validity.OxygenUndefinedFrom ?? air),
             tables.NoiseLimits.On(day).Body,
             tables.NoiseCorrection.On(day).Body,
             tables.WaterSampling.On(day).Body,
@@ -177,7 +177,7 @@ internal static class HandbookModule
         );
     }
 
-    private static Year YearOf(CalendarYear year) =>
+    private static Year ToYear(CalendarYear year) =>
         new(
             year.Year,
             year.Provisional,

@@ -14,7 +14,7 @@ internal sealed partial record StatuteParagraph(string Lead, IReadOnlyList<strin
     public static partial Regex LineMark { get; }
 
     /// <summary>The paragraphs of an article.</summary>
-    public static IReadOnlyList<StatuteParagraph> Of(StatuteArticle article)
+    public static IReadOnlyList<StatuteParagraph> SplitArticle(StatuteArticle article)
     {
         var all = new List<(string Lead, List<string> Items)>();
         foreach (var line in article.Paragraphs)
@@ -39,11 +39,11 @@ internal sealed record Passage(Citation Place, Statute Text, StatuteArticle Arti
     public string Words { get; init; } = string.Concat(Lines);
 
     /// <summary>Finds the cited passage; null if the article has no such paragraph or item.</summary>
-    public static Passage? Of(Citation place, Statute text, StatuteArticle article)
+    public static Passage? Find(Citation place, Statute text, StatuteArticle article)
     {
         if (place is { Paragraph: null, Item: null })
             return new(place, text, article, article.Paragraphs);
-        if (ParagraphOf(place, StatuteParagraph.Of(article)) is not { } paragraph)
+        if (FindParagraph(place, StatuteParagraph.SplitArticle(article)) is not { } paragraph)
             return null;
         if (place.Item is not { } item)
             return new(place, text, article, [paragraph.Lead, .. paragraph.Items]);
@@ -56,7 +56,7 @@ internal sealed record Passage(Citation Place, Statute Text, StatuteArticle Arti
     }
 
     /// <summary>An item that is cited without its paragraph belongs to the only paragraph that has items.</summary>
-    public static StatuteParagraph? ParagraphOf(Citation place, IReadOnlyList<StatuteParagraph> paragraphs) =>
+    public static StatuteParagraph? FindParagraph(Citation place, IReadOnlyList<StatuteParagraph> paragraphs) =>
         place.Paragraph is { } number ? paragraphs.ElementAtOrDefault(number - 1)
         : paragraphs.Where(each => each.Items.Count > 0).ToList() is [var only] ? only
         : null;

@@ -5,7 +5,7 @@ namespace Qingjian.Matters.Handbook;
 /// <summary>The words of a citation, for a form that shows the article beside what is entered.</summary>
 internal static class ReadCited
 {
-    private const int Longest = 500;
+    private const int MaxCitationLength = 500;
 
     /// <param name="Articles">One for each article that is cited, in the order of the citation.</param>
     internal sealed record Answer(IReadOnlyList<Article> Articles);
@@ -25,25 +25,25 @@ internal static class ReadCited
     /// <param name="day">The day whose wording is wanted; today unless given.</param>
     public static Outcome<Answer> Handle(string? cite, DateOnly? day, Statutes statutes, TimeProvider clock)
     {
-        if (cite is not { Length: <= Longest } || Citation.Read(cite) is not { } places)
+        if (cite is not { Length: <= MaxCitationLength } || Citation.Parse(cite) is not { } places)
             return Refusal.OfField("citation-unread", "cite", "请把条款写成“水污染防治法第83条第2项”的样子。");
-        var on = day ?? BeijingTime.DayOf(clock.GetUtcNow());
-        return new Answer([.. places.GroupBy(place => (place.Law, place.Article), (_, same) => Of([.. same], on, statutes))]);
+        var wordingDay = day ?? BeijingTime.DayOf(clock.GetUtcNow());
+        return new Answer([.. places.GroupBy(place => (place.Law, place.Article), (_, same) => BuildArticle([.. same], wordingDay, statutes))]);
     }
 
-    private static Article Of(List<Citation> places, DateOnly day, Statutes statutes)
+    private static Article BuildArticle(List<Citation> places, DateOnly day, Statutes statutes)
     {
         var (law, number) = (places[0].Law, places[0].Article);
-        var text = statutes.On(law, day);
-        var paragraphs = text?.Article(number) is { } article ? StatuteParagraph.Of(article) : [];
+        var text = statutes.FindVersion(law, day);
+        var paragraphs = text?.FindArticle(number) is { } article ? StatuteParagraph.SplitArticle(article) : [];
         var lines = new List<Line>();
         foreach (var (at, paragraph) in paragraphs.Index())
         {
-            var here = places.FindAll(place => place is { Paragraph: null, Item: null } || ReferenceEquals(Passage.ParagraphOf(place, paragraphs), paragraph));
-            lines.Add(new(at + 1, null, paragraph.Lead, here.Count > 0));
-            lines.AddRange(paragraph.Items.Select((words, item) => new Line(at + 1, item + 1, words, here.Exists(one => (one.Item ?? item + 1) == item + 1))));
+            var paragraphCitations = places.FindAll(place => place is { Paragraph: null, Item: null } || ReferenceEquals(Passage.FindParagraph(place, paragraphs), paragraph));
+            lines.Add(new(at + 1, null, paragraph.Lead, paragraphCitations.Count > 0));
+            lines.AddRange(paragraph.Items.Select((words, item) => new Line(at + 1, item + 1, words, paragraphCitations.Exists(one => (one.Item ?? item + 1) == item + 1))));
         }
-        var (result, says) = new CauseCheck(statutes, day).Hold(string.Join('；', places), null, day);
+        var (result, says) = new CauseCheck(statutes, day).CheckCitation(string.Join('；', places), null, day);
         var note =
             result == TextAgreement.Agrees ? null
             : result == TextAgreement.NotLoaded ? "这一条的原文还没有导入。法制人员可以在“法规全文”页导入。"

@@ -5,8 +5,8 @@ namespace Qingjian.Matters.Handbook;
 /// <summary>Finds articles by their number, by their words, and by what officers call the causes that cite them.</summary>
 internal static partial class SearchStatutes
 {
-    private const int Max = 50;
-    private const int Longest = 200;
+    private const int MaxHits = 50;
+    private const int MaxQueryLength = 200;
     private const string Numeral = "[0-9零〇一二两三四五六七八九十百千]{1,8}";
 
     /// <summary>Maps the terms that officers type to the terms that the texts use.</summary>
@@ -40,14 +40,14 @@ internal static partial class SearchStatutes
 
     /// <param name="Fits">Whether the article has all the words, or is cited by a cause known by those words.</param>
     /// <param name="Words">How much of the query the article contains, from 0 to 1; rare words count for more.</param>
-    internal sealed record Weighed(Hit Hit, bool Fits, double Words, double Score);
+    internal sealed record ScoredHit(Hit Hit, bool Fits, double Words, double Score);
 
     [GeneratedRegex($"(?:第(?<number>{Numeral})|(?<number>[0-9]{{1,4}}))条(?!例)(?:之{Numeral})?(?:、?第?[(]?{Numeral}[)]?[款项])*")]
-    private static partial Regex Cited { get; }
+    private static partial Regex CitationPattern { get; }
 
     // 法典1130, or the number alone.
     [GeneratedRegex("(?<=^|法典|法|条例|办法) ?第?([0-9]{1,4})$")]
-    private static partial Regex Bare { get; }
+    private static partial Regex BareNumberPattern { get; }
 
     [GeneratedRegex("[\u3400-\u9fff]+|[a-z]+|[0-9]+(?:[.][0-9]+)?")]
     private static partial Regex Run { get; }
@@ -61,18 +61,18 @@ internal static partial class SearchStatutes
         return TypedResults.Ok(Find(q ?? "", law, day ?? today, statutes, rules.Book.Causes(today).All));
     }
 
-    public static Found Find(string asked, string? law, DateOnly day, Statutes statutes, IReadOnlyList<Cause> causes)
+    public static Found Find(string typedQuery, string? law, DateOnly day, Statutes statutes, IReadOnlyList<Cause> causes)
     {
-        var query = StatuteNames.Narrow(asked[..Math.Min(asked.Length, Longest)]).Trim();
-        query = Bare.Replace(query, "第$1条");
+        var query = StatuteNames.ToHalfWidth(typedQuery[..Math.Min(typedQuery.Length, MaxQueryLength)]).Trim();
+        query = BareNumberPattern.Replace(query, "第$1条");
         IReadOnlyList<Statute> texts = string.IsNullOrWhiteSpace(law) ? statutes.All : [.. statutes.Versions(law)];
-        return Cited.IsMatch(query) ? ByNumber(query, texts, day, statutes) : ByWords(query.ToLowerInvariant(), texts, day, statutes, causes);
+        return CitationPattern.IsMatch(query) ? FindByNumber(query, texts, day, statutes) : FindByWords(query.ToLowerInvariant(), texts, day, statutes, causes);
     }
 
-    private static Found ByNumber(string query, IReadOnlyList<Statute> texts, DateOnly day, Statutes statutes)
+    private static Found FindByNumber(string query, IReadOnlyList<Statute> texts, DateOnly day, Statutes statutes)
     {
         var (hits, absent, after, law) = (new List<Hit>(), new List<string>(), 0, "");
-        foreach (Match match in Cited.Matches(query))
+        foreach (Match match in CitationPattern.Matches(query))
         {
             var before = query[after..match.Index].Trim(' ', '、', ',', ';', '和', '及', '与');
             (law, after) = (before.Length > 0 ? statutes.NameOf(before) : law, match.Index + match.Length);
@@ -81,18 +81,18 @@ internal static partial class SearchStatutes
             var found = texts
                 .Where(text => law.Length == 0 || text.Id == law)
                 .OrderByDescending(text => text.HoldsOn(day))
-                .SelectMany(text => text.Articles.Where(each => each.Number == number).Select(each => HitOf(text, each, day, [])))
+                .SelectMany(text => text.Articles.Where(each => each.Number == number).Select(each => ToHit(text, each, day, [])))
                 .ToList();
             hits.AddRange(found);
             if (found.Count == 0)
                 absent.Add($"{law}第{written}条");
         }
-        return new([.. hits.Take(Max)], hits.Count, absent, [], false);
+        return new([.. hits.Take(MaxHits)], hits.Count, absent, [], false);
     }
 
-    private static Found ByWords(string query, IReadOnlyList<Statute> texts, DateOnly day, Statutes statutes, IReadOnlyList<Cause> causes)
+    private static Found FindByWords(string query, IReadOnlyList<Statute> texts, DateOnly day, Statutes statutes, IReadOnlyList<Cause> causes)
     {
-        var (scored, absent, terms) = Weigh(query, texts, day, statutes, causes);
+        var (scored, absent, terms) = ScoreArticles(query, texts, day, statutes, causes);
         var partly = !scored.Exists(each => each.Fits);
         List<Hit> hits =
         [
@@ -102,12 +102,12 @@ internal static partial class SearchStatutes
                 .ThenByDescending(each => each.Score)
                 .Select(each => each.Hit),
         ];
-        return new([.. hits.Take(Max)], hits.Count, absent, terms, partly && hits.Count > 0);
+        return new([.. hits.Take(MaxHits)], hits.Count, absent, terms, partly && hits.Count > 0);
     }
 
     /// <summary>Scores by BM25 over pairs of adjacent characters, because Chinese has no spaces. Scanning a few thousand articles is faster than building an
     /// index.</summary>
-    public static (List<Weighed> Articles, List<string> Absent, List<string> Terms) Weigh(
+    public static (List<ScoredHit> Articles, List<string> Absent, List<string> Terms) ScoreArticles(
         string query,
         IReadOnlyList<Statute> texts,
         DateOnly day,
@@ -115,83 +115,83 @@ internal static partial class SearchStatutes
         IReadOnlyList<Cause> causes
     )
     {
-        var meant = Synonyms.Aggregate(query, (text, one) =>
+        var expandedQuery = Synonyms.Aggregate(query, (text, one) =>
             one.Typed.Aggregate(text, (each, typed) => each.Replace(typed, $" {one.Written} ", StringComparison.OrdinalIgnoreCase))
         );
-        List<string> runs = [.. Run.Matches(meant).Select(run => run.Value).Distinct()];
-        List<string> terms = [.. runs.SelectMany(Pairs).Distinct()];
+        List<string> runs = [.. Run.Matches(expandedQuery).Select(run => run.Value).Distinct()];
+        List<string> terms = [.. runs.SelectMany(ToBigrams).Distinct()];
         if (terms.Count == 0)
             return ([], [], []);
-        var (named, absent) = Named(query, day, statutes, causes);
+        var (causeMatches, absent) = FindByCauses(query, day, statutes, causes);
         var all = (
             from text in texts
             from article in text.Articles
             let body = string.Concat(article.Paragraphs).ToLowerInvariant()
-            let about = text.Title + string.Concat(text.Names)
+            let lawNames = text.Title + string.Concat(text.Names)
             let counts = terms.ConvertAll(term => body.AsSpan().Count(term.AsSpan()))
-            select (Text: text, Article: article, Body: body, About: about, Counts: counts)
+            select (Text: text, Article: article, Body: body, About: lawNames, Counts: counts)
         ).ToList();
-        var usual = all.Count == 0 ? 1 : all.Average(each => each.Body.Length);
+        var averageLength = all.Count == 0 ? 1 : all.Average(each => each.Body.Length);
         var rarity = terms.Select((_, at) => Math.Log(1 + (all.Count + 1.0) / (all.Count(each => each.Counts[at] > 0) + 0.5))).ToList();
-        var best = rarity.Sum();
+        var totalRarity = rarity.Sum();
         var scored = (
             from each in all
-            let through = named[(each.Text.Id, each.Text.InForceFrom, each.Article.Label)].ToList()
-            where through.Count > 0 || each.Counts.Exists(count => count > 0)
-            let whole = terms.Index().All(term => each.Counts[term.Index] > 0 || each.About.Contains(term.Item, StringComparison.Ordinal))
-            let words = each.Counts.Select((count, at) => rarity[at] * count / (count + 0.3 + 0.9 * each.Body.Length / usual)).Sum() / best
-            let unbroken = runs.Count(run => each.Body.Contains(run, StringComparison.Ordinal)) / (double)runs.Count
-            select new Weighed(
-                Hit: HitOf(each.Text, each.Article, day, [.. through.Select(one => one.Cause).Distinct()]),
-                Fits: whole || through.Count > 0,
+            let viaCauses = causeMatches[(each.Text.Id, each.Text.InForceFrom, each.Article.Label)].ToList()
+            where viaCauses.Count > 0 || each.Counts.Exists(count => count > 0)
+            let hasAllTerms = terms.Index().All(term => each.Counts[term.Index] > 0 || each.About.Contains(term.Item, StringComparison.Ordinal))
+            let words = each.Counts.Select((count, at) => rarity[at] * count / (count + 0.3 + 0.9 * each.Body.Length / averageLength)).Sum() / totalRarity
+            let exactShare = runs.Count(run => each.Body.Contains(run, StringComparison.Ordinal)) / (double)runs.Count
+            select new ScoredHit(
+                Hit: ToHit(each.Text, each.Article, day, [.. viaCauses.Select(one => one.Cause).Distinct()]),
+                Fits: hasAllTerms || viaCauses.Count > 0,
                 Words: words,
-                Score: words + unbroken / 2 + (through.Count == 0 ? 0 : through.Max(one => one.Weight))
+                Score: words + exactShare / 2 + (viaCauses.Count == 0 ? 0 : viaCauses.Max(one => one.Weight))
             )
         ).ToList();
         return (scored, absent, terms);
     }
 
-    private static IEnumerable<string> Pairs(string run) =>
+    private static IEnumerable<string> ToBigrams(string run) =>
         run.Length < 3 || run[0] < '\u3400' ? [run] : Enumerable.Range(0, run.Length - 1).Select(at => run.Substring(at, 2));
 
     // Finds the articles cited by the causes that are known by these words. The penalty article counts for more than the duty article.
-    private static (ILookup<(string, DateOnly, string), (string Cause, double Weight)> Named, List<string> Absent) Named(
+    private static (ILookup<(string, DateOnly, string), (string Cause, double Weight)> Named, List<string> Absent) FindByCauses(
         string query,
         DateOnly day,
         Statutes statutes,
         IReadOnlyList<Cause> causes
     )
     {
-        var (named, absent) = (new List<((string, DateOnly, string) Key, (string, double) Through)>(), new List<string>());
+        var (causeMatches, absent) = (new List<((string, DateOnly, string) Key, (string, double) Through)>(), new List<string>());
         foreach (var cause in causes)
         {
-            var share = Share(query, [cause.Name, .. cause.Entry.Words, .. cause.Basis.Words]);
+            var share = ScorePhrases(query, [cause.Name, .. cause.Entry.Words, .. cause.Basis.Words]);
             if (share < 0.3)
                 continue;
-            foreach (var (_, field, cited, _) in CauseCheck.Claims(cause.Basis).Where(claim => claim.Field is not ("detention" or "further")))
-            foreach (var place in Citation.Read(cited) ?? [])
-                if (statutes.On(place.Law, Statutes.DayFor(day, cause.ValidFrom, cause.ValidTo)) is { } text && text.Article(place.Article) is { } article)
-                    named.Add(((text.Id, text.InForceFrom, article.Label), (cause.Name, share * (field == "duty" ? 1.5 : 2))));
+            foreach (var (_, field, cited, _) in CauseCheck.ListCitations(cause.Basis).Where(claim => claim.Field is not ("detention" or "further")))
+            foreach (var place in Citation.Parse(cited) ?? [])
+                if (statutes.FindVersion(place.Law, Statutes.DayFor(day, cause.ValidFrom, cause.ValidTo)) is { } text && text.FindArticle(place.Article) is { } article)
+                    causeMatches.Add(((text.Id, text.InForceFrom, article.Label), (cause.Name, share * (field == "duty" ? 1.5 : 2))));
                 else if (cause.HoldsOn(day) && field != "duty")
                     absent.Add($"{place.Law}第{place.Article}条");
         }
-        return (named.ToLookup(each => each.Key, each => each.Through), [.. absent.Distinct().Take(10)]);
+        return (causeMatches.ToLookup(each => each.Key, each => each.Through), [.. absent.Distinct().Take(10)]);
     }
 
     // Scores how much of the query the phrases of a cause cover. The score is lower if the phrases only contain all the query's characters in pairs.
-    private static double Share(string query, List<string> phrases)
+    private static double ScorePhrases(string query, List<string> phrases)
     {
-        var said = phrases
+        var matchedLength = phrases
             .Select(phrase => phrase.Split(' ', StringSplitOptions.RemoveEmptyEntries))
             .Where(parts => parts.All(part => query.Contains(part, StringComparison.OrdinalIgnoreCase)))
             .Sum(parts => parts.Sum(part => part.Length));
-        var all = string.Join(' ', phrases);
-        var covered = Run.Matches(query).All(run => Enumerable.Range(0, run.Length).All(at => Has(run.Value, at - 1) || Has(run.Value, at)));
-        return Math.Max(Math.Min(1, said / (double)query.Count(sign => sign != ' ')), covered ? 0.6 : 0);
+        var allPhrases = string.Join(' ', phrases);
+        var covered = Run.Matches(query).All(run => Enumerable.Range(0, run.Length).All(at => HasPair(run.Value, at - 1) || HasPair(run.Value, at)));
+        return Math.Max(Math.Min(1, matchedLength / (double)query.Count(sign => sign != ' ')), covered ? 0.6 : 0);
 
-        bool Has(string run, int at) => at >= 0 && at + 2 <= run.Length && all.Contains(run.Substring(at, 2), StringComparison.OrdinalIgnoreCase);
+        bool HasPair(string run, int at) => at >= 0 && at + 2 <= run.Length && allPhrases.Contains(run.Substring(at, 2), StringComparison.OrdinalIgnoreCase);
     }
 
-    private static Hit HitOf(Statute text, StatuteArticle article, DateOnly day, IReadOnlyList<string> causes) =>
+    private static Hit ToHit(Statute text, StatuteArticle article, DateOnly day, IReadOnlyList<string> causes) =>
         new(text.Id, text.InForceFrom, text.InForceUntil, text.HoldsOn(day), article, causes);
 }

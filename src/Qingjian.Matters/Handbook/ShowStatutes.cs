@@ -9,12 +9,12 @@ internal static class ShowStatutes
     /// <param name="Waiting">The number of texts waiting for a second person to confirm them.</param>
     /// <param name="Refused">Why the caller's post may not import texts, and who may; null if its jurisdiction is wide enough.</param>
     /// <param name="LargestFile">Bytes.</param>
-    internal sealed record Shelf(IReadOnlyList<Held> Laws, CatalogueCheck Check, int Waiting, string? Refused, int LargestFile);
+    internal sealed record StatuteOverview(IReadOnlyList<LoadedVersion> Laws, CatalogueCheck Check, int Waiting, string? Refused, int LargestFile);
 
     /// <summary>One version of a law.</summary>
-    internal sealed record Held(string Name, string Title, DateOnly InForceFrom, DateOnly? InForceUntil, bool Whole, int Articles);
+    internal sealed record LoadedVersion(string Name, string Title, DateOnly InForceFrom, DateOnly? InForceUntil, bool Whole, int Articles);
 
-    public static async Task<Ok<Shelf>> All(
+    public static async Task<Ok<StatuteOverview>> ShowOverview(
         Statutes statutes,
         LastCatalogueCheck check,
         Rulebook book,
@@ -23,29 +23,29 @@ internal static class ShowStatutes
         CancellationToken ct
     ) =>
         TypedResults.Ok(
-            new Shelf(
-                [.. statutes.All.Select(text => new Held(text.Id, text.Title, text.InForceFrom, text.InForceUntil, text.Whole, text.Articles.Count))],
-                check.Of(book.Causes(db.Today), db.Today),
-                await Waiting(db, ct),
-                (await area.NotForStatutes(ct))?.Message,
-                StatuteFile.Largest
+            new StatuteOverview(
+                [.. statutes.All.Select(text => new LoadedVersion(text.Id, text.Title, text.InForceFrom, text.InForceUntil, text.Whole, text.Articles.Count))],
+                check.GetOrCompute(book.Causes(db.Today), db.Today),
+                await CountDrafts(db, ct),
+                (await area.CheckMayEditStatutes(ct))?.Message,
+                StatuteFile.MaxBytes
             )
         );
 
     /// <param name="day">Selects the version in force on this day; the latest unless given.</param>
-    public static Outcome<Statute> One(string? law, DateOnly? day, Statutes statutes) =>
+    public static Outcome<Statute> ShowText(string? law, DateOnly? day, Statutes statutes) =>
         statutes.Versions(law ?? "").LastOrDefault(each => day is null || each.HoldsOn(day.Value)) is { } text ? text : Refusal.NotFound;
 
-    public static Task<int> Waiting(MattersDb db, CancellationToken ct) =>
+    public static Task<int> CountDrafts(MattersDb db, CancellationToken ct) =>
         db.Set<StatuteText>().CountAsync(each => each.State == StatuteTextState.Drafted, ct);
 }
 
 /// <summary>For the opening guide: the laws that the catalogue cites but whose text is missing. Missing text does not block any case.</summary>
-internal sealed class StatutesOpening(MattersDb db, LastCatalogueCheck last, Rulebook book) : IOpeningSource
+internal sealed class StatutesOpening(MattersDb db, LastCatalogueCheck cachedCheck, Rulebook book) : IOpeningSource
 {
     public async Task<IReadOnlyList<OpeningPart>> Read(CancellationToken ct)
     {
-        var (check, waiting) = (last.Of(book.Causes(db.Today), db.Today), await ShowStatutes.Waiting(db, ct));
+        var (check, waiting) = (cachedCheck.GetOrCompute(book.Causes(db.Today), db.Today), await ShowStatutes.CountDrafts(db, ct));
         var lacks = new List<OpeningLack>();
         if (check.Missing.Count > 0)
             lacks.Add(

@@ -26,10 +26,10 @@ internal sealed record Statute(
     public bool HoldsOn(DateOnly day) => InForceFrom <= day && !(InForceUntil < day);
 
     /// <summary>Finds the article with this number, ignoring articles inserted after it (之一).</summary>
-    public StatuteArticle? Article(int number) => Articles.FirstOrDefault(each => each.Number == number && each.Inserted() == 0);
+    public StatuteArticle? FindArticle(int number) => Articles.FirstOrDefault(each => each.Number == number && each.InsertionIndex() == 0);
 
     /// <summary>The limits of a standard, one entry for each of its categories.</summary>
-    public static Statute Of(LimitStandard standard, Func<string, string> nameOfFactor, string? changed = null)
+    public static Statute FromStandard(LimitStandard standard, Func<string, string> nameOfFactor, string? changeNote = null)
     {
         var rule = standard.Rule;
         var days = standard.InForceNew == standard.InForceExisting ? "" : $"现有企业自{BeijingTime.InChinese(standard.InForceExisting)}起执行";
@@ -44,13 +44,13 @@ internal sealed record Statute(
             rule.InForceUntil,
             null,
             rule.Trust.Word(),
-            changed is null ? "本系统判定超标所用的限值表" : $"本系统判定超标所用的限值表。{changed}",
+            changeNote is null ? "本系统判定超标所用的限值表" : $"本系统判定超标所用的限值表。{changeNote}",
             Whole: false,
-            [.. standard.Categories.Select(category => new StatuteArticle(null, LabelOf(category), heading, [.. category.InWords(nameOfFactor)]))]
+            [.. standard.Categories.Select(category => new StatuteArticle(null, FormatLabel(category), heading, [.. category.InWords(nameOfFactor)]))]
         );
     }
 
-    private static string LabelOf(LimitCategory category) =>
+    private static string FormatLabel(LimitCategory category) =>
         category.ForExisting is { } existing && !category.Name.Contains(existing ? "现有" : "新建", StringComparison.Ordinal)
             ? $"{category.Name}（{(existing ? "现有" : "新建")}）"
             : category.Name;
@@ -63,15 +63,15 @@ internal sealed record Statute(
 internal sealed record StatuteArticle(int? Number, string Label, string Heading, IReadOnlyList<string> Paragraphs)
 {
     /// <summary>2 for 第十七条之二; zero for an ordinary article.</summary>
-    public int Inserted() => Label.Split('之') is [_, var count] ? (int)(ChineseNumber.Read(count) ?? 0) : 0;
+    public int InsertionIndex() => Label.Split('之') is [_, var count] ? (int)(ChineseNumber.Read(count) ?? 0) : 0;
 
     /// <summary>Merges two lists of articles in order; a newer article replaces the older one. An article that was pasted alone keeps its chapter.</summary>
-    public static List<StatuteArticle> Merged(IEnumerable<StatuteArticle> older, IEnumerable<StatuteArticle> newer) =>
+    public static List<StatuteArticle> Merge(IEnumerable<StatuteArticle> older, IEnumerable<StatuteArticle> newer) =>
         [
             .. older
                 .Concat(newer)
                 .GroupBy(each => each.Label, (_, same) => same.Last().Heading.Length > 0 ? same.Last() : same.Last() with { Heading = same.First().Heading })
                 .OrderBy(each => each.Number)
-                .ThenBy(each => each.Inserted()),
+                .ThenBy(each => each.InsertionIndex()),
         ];
 }

@@ -6,7 +6,7 @@ internal static class StatuteNames
     private const string State = "中华人民共和国";
 
     // Laws whose short name is not simply the title without the name of the state.
-    private static readonly (string Name, string Title)[] Shortened =
+    private static readonly (string Name, string Title)[] SpecialNames =
     [
         ("按日连续处罚办法", "环境保护主管部门实施按日连续处罚办法"),
         ("查封扣押办法", "环境保护主管部门实施查封、扣押办法"),
@@ -18,7 +18,7 @@ internal static class StatuteNames
         ("行政复议法实施条例", State + "行政复议法实施条例"),
     ];
 
-    private static readonly Dictionary<string, string> Spoken = new()
+    private static readonly Dictionary<string, string> Abbreviations = new()
     {
         ["环评法"] = "环境影响评价法",
         ["土壤法"] = "土壤污染防治法",
@@ -31,33 +31,33 @@ internal static class StatuteNames
         ["限停办法"] = "限制生产停产整治办法",
     };
 
-    private static readonly Dictionary<string, string> ByTitle = Shortened.ToDictionary(each => Bare(each.Title), each => each.Name);
+    private static readonly Dictionary<string, string> ByTitle = SpecialNames.ToDictionary(each => Normalise(each.Title), each => each.Name);
 
     /// <summary>The name of the law with this title or name: 水污染防治法 for 《中华人民共和国水污染防治法》.</summary>
-    public static string Of(string written)
+    public static string ToShortName(string written)
     {
-        var bare = Bare(written);
-        return ByTitle.GetValueOrDefault(bare) ?? Spoken.GetValueOrDefault(bare) ?? bare;
+        var bare = Normalise(written);
+        return ByTitle.GetValueOrDefault(bare) ?? Abbreviations.GetValueOrDefault(bare) ?? bare;
     }
 
     /// <summary>The title of a law whose text is not loaded. The title of every 法 begins with the name of the state.</summary>
     public static string TitleOf(string written)
     {
-        var name = Of(written);
+        var name = ToShortName(written);
         var isLaw = (name.EndsWith('法') && !name.EndsWith("办法", StringComparison.Ordinal)) || name.EndsWith("法典", StringComparison.Ordinal);
-        return Array.Find(Shortened, each => each.Name == name).Title ?? (isLaw ? State + name : Unbracketed(written));
+        return Array.Find(SpecialNames, each => each.Name == name).Title ?? (isLaw ? State + name : StripBrackets(written));
     }
 
     /// <summary>A title without the brackets around it.</summary>
-    public static string Unbracketed(string title) => UserInput.Text(title) is ['《', .. var within, '》'] ? within : UserInput.Text(title);
+    public static string StripBrackets(string title) => UserInput.Text(title) is ['《', .. var within, '》'] ? within : UserInput.Text(title);
 
     /// <summary>Converts full-width digits, letters and symbols to the ordinary ones.</summary>
-    public static string Narrow(string text) => string.Concat(text.Select(CodeText.Narrow));
+    public static string ToHalfWidth(string text) => string.Concat(text.Select(CodeText.ToHalfWidth));
 
-    private static string Bare(string written)
+    private static string Normalise(string written)
     {
         var signs = written.Where(sign => !char.IsWhiteSpace(sign) && sign is not ('《' or '》' or '〈' or '〉' or '、'));
-        var bare = Narrow(string.Concat(signs)).Replace('(', '（').Replace(')', '）');
+        var bare = ToHalfWidth(string.Concat(signs)).Replace('(', '（').Replace(')', '）');
         return bare.StartsWith(State, StringComparison.Ordinal) ? bare[State.Length..] : bare;
     }
 }

@@ -13,7 +13,7 @@ internal static class ListedFigures
 
     public static async Task<Ok<View>> Handle(MattersDb db, IListings listings, CancellationToken ct)
     {
-        var firms = (await listings.Today(ct)).Where(lists => lists.Any(list => list.ExemptsFromVisit)).Select(lists => lists.Key).ToList();
+        var firms = (await listings.ListCurrent(ct)).Where(lists => lists.Any(list => list.ExemptsFromVisit)).Select(lists => lists.Key).ToList();
         var since = BeijingTime.StartOf(new(db.Today.Year, 1, 1));
         return TypedResults.Ok(
             new View(

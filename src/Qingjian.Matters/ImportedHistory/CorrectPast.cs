@@ -26,7 +26,7 @@ internal static class CorrectPast
 
     private static async Task<Outcome<View>> Show([ById<MattersDb>] BroughtIn row, MattersDb db, IEnumerable<IPastImport> kinds, CancellationToken ct)
     {
-        var kind = kinds.Of(row);
+        var kind = kinds.ForRow(row);
         var cells = (await kind.Columns(ct)).Select(column => new Cell(
             column.Title,
             column.Hint,
@@ -35,7 +35,7 @@ internal static class CorrectPast
             column.Width >= 40,
             row.Cells.GetValueOrDefault(column.Title, "")
         ));
-        return new View(ListPast.View(row, kinds), row.Version, [.. cells], db.Caller.May(kind.Duty), (await kind.WorkedOn(row.Id, ct))?.Message);
+        return new View(ListPast.View(row, kinds), row.Version, [.. cells], db.Caller.May(kind.Duty), (await kind.CheckNotWorkedOn(row.Id, ct))?.Message);
     }
 
     private static Task<Refusal?> Correct(
@@ -45,7 +45,7 @@ internal static class CorrectPast
         IEnumerable<IPastImport> kinds,
         CancellationToken ct
     ) =>
-        Change(
+        ApplyChange(
             id,
             FormFields.Validate(correction),
             (kind, row) =>
@@ -65,11 +65,11 @@ internal static class CorrectPast
         MattersDb db,
         IEnumerable<IPastImport> kinds,
         CancellationToken ct
-    ) => Change(id, FormFields.Validate(removal), (kind, row) => kind.Remove(row, removal.Reason.Trim(), ct), db, kinds, ct);
+    ) => ApplyChange(id, FormFields.Validate(removal), (kind, row) => kind.Remove(row, removal.Reason.Trim(), ct), db, kinds, ct);
 
-    private static async Task<Refusal?> Change(
+    private static async Task<Refusal?> ApplyChange(
         string id,
-        Refusal? unfit,
+        Refusal? validationRefusal,
         Func<IPastImport, BroughtIn, Task<Refusal?>> change,
         MattersDb db,
         IEnumerable<IPastImport> kinds,
@@ -78,10 +78,10 @@ internal static class CorrectPast
     {
         if (await db.Set<BroughtIn>().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } row)
             return Refusal.NotFound;
-        var kind = kinds.Of(row);
-        db.StandInPostThat(post => post.May(kind.Duty));
+        var kind = kinds.ForRow(row);
+        db.SwitchToPostThat(post => post.May(kind.Duty));
         if (!db.Caller.May(kind.Duty))
             return Refusal.Of("no-duty", $"当前岗位“{db.Caller.PostTitle}”不能改动{kind.Name}，请换用可以导入它的岗位。").WithStatus(403);
-        return (unfit ?? await change(kind, row));
+        return (validationRefusal ?? await change(kind, row));
     }
 }

@@ -9,28 +9,28 @@ namespace Qingjian.Matters.ImportedHistory;
 internal sealed class FindStoredInformants(MattersDb db, MainDatabase database, SealInformant seal, InformantMasks masks, ILogger<FindStoredInformants> log)
     : IDataMigration
 {
-    private const int AtOnce = 200;
+    private const int BatchSize = 200;
 
     private readonly HashSet<Quote> quotes = [];
     private readonly List<(string Type, string Id, string Number, string Label, string Text)> originals = [];
 
     public async Task<bool> Run(CancellationToken ct)
     {
-        await Each<Complaint>("matters_complaint", Complaints, ct);
-        await Each<Clue>("matters_clue", Clues, ct);
+        await ScreenTable<Complaint>("matters_complaint", ScreenComplaints, ct);
+        await ScreenTable<Clue>("matters_clue", ScreenClues, ct);
         return !await database.Any("SELECT 1 FROM matters_complaint WHERE NOT screened UNION ALL SELECT 1 FROM matters_clue WHERE NOT screened", ct);
     }
 
-    private async Task Each<T>(string table, Func<List<T>, CancellationToken, Task<List<string>>> look, CancellationToken ct)
+    private async Task ScreenTable<T>(string table, Func<List<T>, CancellationToken, Task<List<string>>> screenBatch, CancellationToken ct)
         where T : class
     {
-        foreach (var ids in (await database.Rows($"SELECT id FROM {table} WHERE NOT screened", row => row.GetString(0), ct)).Chunk(AtOnce))
+        foreach (var ids in (await database.Rows($"SELECT id FROM {table} WHERE NOT screened", row => row.GetString(0), ct)).Chunk(BatchSize))
             try
             {
-                await StoredQuotes.AsStored(async () =>
+                await StoredQuotes.ReadUnmasked(async () =>
                 {
-                    var done = await look(await Rows(ids).AsNoTracking().ToListAsync(ct), ct);
-                    await Rows([.. done]).ExecuteUpdateAsync(set => set.SetProperty(row => EF.Property<bool>(row, nameof(Clue.Screened)), true), ct);
+                    var screenedIds = await screenBatch(await QueryRows(ids).AsNoTracking().ToListAsync(ct), ct);
+                    await QueryRows([.. screenedIds]).ExecuteUpdateAsync(set => set.SetProperty(row => EF.Property<bool>(row, nameof(Clue.Screened)), true), ct);
                 });
             }
             // The program starts even without its keys, and logs the failure.
@@ -40,45 +40,45 @@ internal sealed class FindStoredInformants(MattersDb db, MainDatabase database, 
                 await db.DiscardChanges();
             }
 
-        IQueryable<T> Rows(string[] ids) => db.Set<T>().Where(row => ids.Contains(EF.Property<string>(row, nameof(Clue.Id))));
+        IQueryable<T> QueryRows(string[] ids) => db.Set<T>().Where(row => ids.Contains(EF.Property<string>(row, nameof(Clue.Id))));
     }
 
-    private async Task<List<string>> Complaints(List<Complaint> rows, CancellationToken ct)
+    private async Task<List<string>> ScreenComplaints(List<Complaint> rows, CancellationToken ct)
     {
         var (ids, clueIds) = (rows.ConvertAll(each => each.Id), rows.ConvertAll(each => each.ClueId));
         var clues = await db.Clues.AsNoTracking().Where(clue => clueIds.Contains(clue.Id)).ToDictionaryAsync(clue => clue.Id, ct);
         var steps = (await db.Steps.AsNoTracking().Where(step => ids.Contains(step.ObjectId)).ToListAsync(ct)).ToLookup(step => step.ObjectId);
-        List<string> done = [];
+        List<string> screenedIds = [];
         foreach (var one in rows)
         {
-            var (mask, whole) = await seal.Recall(one, one.EnterpriseId, ct);
+            var (mask, fullyRecalled) = await seal.LoadMask(one, one.EnterpriseId, ct);
             foreach (var (label, text, officePhones) in SealInformant.TextsOf(one))
                 Note(("complaint", one.Id, one.Number), label, text, mask, officePhones);
-            quotes.UnionWith(mask.QuotesIn(one.DescribeForInbox().Title));
+            quotes.UnionWith(mask.FindQuotes(one.DescribeForInbox().Title));
             var clue = clues.GetValueOrDefault(one.ClueId ?? "");
             if (clue is not null)
                 Note(clue, mask);
             // In the office's own notes, only details known to be the informant's are collected.
             foreach (var text in steps[one.Id].SelectMany(step => new[] { step.Title, step.Reason }).Append(clue?.Opinion).OfType<string>())
-                quotes.UnionWith(mask.QuotesIn(text, onlyKnown: true));
-            if (whole)
-                done.Add(one.Id);
+                quotes.UnionWith(mask.FindQuotes(text, onlyKnown: true));
+            if (fullyRecalled)
+                screenedIds.Add(one.Id);
             else
                 originals.RemoveAll(each => each.Id == one.Id || each.Id == one.ClueId);
         }
-        await Keep(ct);
+        await SaveQuotes(ct);
         foreach (var one in rows)
             await masks.SealFiles("complaint", one.Id, one.Number, one.FileIds, ct);
         await db.DiscardChanges();
-        return done;
+        return screenedIds;
     }
 
-    private async Task<List<string>> Clues(List<Clue> rows, CancellationToken ct)
+    private async Task<List<string>> ScreenClues(List<Clue> rows, CancellationToken ct)
     {
         foreach (var clue in rows)
-            if (await masks.OfClue(clue, ct) is { } mask)
+            if (await masks.BuildClueMask(clue, ct) is { } mask)
                 Note(clue, mask);
-        await Keep(ct);
+        await SaveQuotes(ct);
         foreach (var clue in rows)
             await masks.SealFiles(clue, ct);
         await db.DiscardChanges();
@@ -97,29 +97,29 @@ internal sealed class FindStoredInformants(MattersDb db, MainDatabase database, 
 
     private void Note((string Type, string Id, string Number) entity, string label, string text, InformantMask mask, bool officePhones = false)
     {
-        if (mask.QuotesIn(text, officePhones) is not { Count: > 0 } found)
+        if (mask.FindQuotes(text, officePhones) is not { Count: > 0 } found)
             return;
         quotes.UnionWith(found);
         originals.Add((entity.Type, entity.Id, entity.Number, label, text));
     }
 
     // Saves the quotes first, because they need no key. The originals are copied because a later action may save the text as it was read.
-    private async Task Keep(CancellationToken ct)
+    private async Task SaveQuotes(CancellationToken ct)
     {
         var (found, texts) = (quotes.ToList(), originals.Distinct().ToList());
         quotes.Clear();
         originals.Clear();
-        foreach (var some in found.Chunk(AtOnce))
+        foreach (var batch in found.Chunk(BatchSize))
             await database.Execute(
                 "INSERT INTO matters_stored_quote (id, words_before, hidden, words_after) VALUES "
-                    + string.Join(", ", some.Select((_, at) => $"(@p{4 * at}, @p{(4 * at) + 1}, @p{(4 * at) + 2}, @p{(4 * at) + 3})"))
+                    + string.Join(", ", batch.Select((_, at) => $"(@p{4 * at}, @p{(4 * at) + 1}, @p{(4 * at) + 2}, @p{(4 * at) + 3})"))
                     + " ON CONFLICT (id) DO NOTHING",
                 ct,
-                [.. some.SelectMany(quote => new[] { IdOf(quote), quote.Before, quote.Hidden, quote.After })]
+                [.. batch.SelectMany(quote => new[] { IdOf(quote), quote.Before, quote.Hidden, quote.After })]
             );
         if (texts.Count == 0)
             return;
-        texts.ForEach(each => db.KeepSealed(each.Id, each.Label, each.Text));
+        texts.ForEach(each => db.StoreSealed(each.Id, each.Label, each.Text));
         await db.CommitAll(
             [.. texts.DistinctBy(each => each.Id).Select(each => new AuditRecord($"{each.Type}.seal", each.Type, each.Id, $"{each.Number} 封存原文中的个人信息"))],
             ct

@@ -11,7 +11,7 @@ internal interface IPastImport : IUndoingKind
     string Path { get; }
 
     /// <summary>Returns a refusal if the entity has been worked on since the import; otherwise null.</summary>
-    Task<Refusal?> WorkedOn(string id, CancellationToken ct);
+    Task<Refusal?> CheckNotWorkedOn(string id, CancellationToken ct);
 
     /// <summary>Recreates the entity from other cells, as an import would, and commits.</summary>
     /// <returns>What is wrong, by the titles of the columns; null when it was done.</returns>

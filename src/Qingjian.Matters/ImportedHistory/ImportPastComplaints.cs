@@ -6,7 +6,7 @@ using Qingjian.Registry.Contract.Imports;
 namespace Qingjian.Matters.ImportedHistory;
 
 /// <summary>信访台账: imports complaints that were already dealt with. The table has no column for the informant.</summary>
-internal sealed class ImportPastComplaints(PastOffice office, Workflow<Complaint> workflow) : PastImport<Complaint>(office, workflow)
+internal sealed class ImportPastComplaints(PastImportServices office, Workflow<Complaint> workflow) : PastImport<Complaint>(office, workflow)
 {
     private const string Number = "举报编号",
         From = "渠道",
@@ -39,7 +39,7 @@ internal sealed class ImportPastComplaints(PastOffice office, Workflow<Complaint
     private const string True = "属实",
         Untrue = "不属实";
 
-    private static readonly (string, string?)[] Truths =
+    private static readonly (string, string?)[] ProofWords =
     [
         (True, True),
         ("基本属实", "基本属实"),
@@ -108,9 +108,9 @@ internal sealed class ImportPastComplaints(PastOffice office, Workflow<Complaint
             new(Rating, "举报人作了评价的才填。", Width: 10) { Also = ["评价", "是否满意"], Offers = Cells.Words(Ratings) },
         ]);
 
-    protected override async Task<Func<Cells, Task<PastRow<Complaint>>>> Read(CancellationToken ct)
+    protected override async Task<Func<Cells, Task<PastRow<Complaint>>>> CreateRowReader(CancellationToken ct)
     {
-        var made = await Db.Set<Complaint>()
+        var nativeComplaints = await Db.Set<Complaint>()
             .IgnoreQueryFilters()
             .Where(each => each.ImportedOn == null)
             .Select(each => new
@@ -120,64 +120,64 @@ internal sealed class ImportPastComplaints(PastOffice office, Workflow<Complaint
                 each.ReceivedAt,
             })
             .ToListAsync(ct);
-        var own = made.SelectMany(
+        var nativeKeys = nativeComplaints.SelectMany(
                 each => new[] { each.Number, each.OuterNumber }.OfType<string>(),
                 (each, number) => PastNumbers.KeyOf(number, BeijingTime.DayOf(each.ReceivedAt))
             )
             .ToHashSet();
-        return cells => Task.FromResult(Row(cells, own, ct));
+        return cells => Task.FromResult(Row(cells, nativeKeys, ct));
     }
 
-    protected override async Task Clear(Complaint entity, bool forGood, CancellationToken ct)
+    protected override async Task RemoveDependents(Complaint entity, bool forGood, CancellationToken ct)
     {
         if (forGood)
             Db.RemoveRange(await Db.Set<InformantWords>().Where(each => each.ObjectId == entity.Id).ToListAsync(ct));
     }
 
-    private PastRow<Complaint> Row(Cells cells, HashSet<string> own, CancellationToken ct)
+    private PastRow<Complaint> Row(Cells cells, HashSet<string> nativeKeys, CancellationToken ct)
     {
-        var taken = InspectorateNumber.DayOf(cells.Text(Number)) is { } named && named <= Db.Today ? named : (DateOnly?)null;
-        var (party, day) = (Reader.Party(cells, Firm, required: false), Reader.Day(cells, Received, required: taken is null) ?? taken);
-        cells.Fills(Received, taken, InspectorateNumber.Why);
-        cells.Fills(From, taken is null ? null : Channel.Superior.InChinese(), InspectorateNumber.Why);
+        var dayFromNumber = InspectorateNumber.DayOf(cells.Text(Number)) is { } named && named <= Db.Today ? named : (DateOnly?)null;
+        var (party, day) = (Reader.ReadParty(cells, Firm, required: false), Reader.ReadDay(cells, Received, required: dayFromNumber is null) ?? dayFromNumber);
+        cells.ReportFilled(Received, dayFromNumber, InspectorateNumber.FillNote);
+        cells.ReportFilled(From, dayFromNumber is null ? null : Channel.Superior.InChinese(), InspectorateNumber.FillNote);
         PastReader.NoteUnregistered(cells, Firm, party);
-        var (number, text) = (Said(nameof(Complaint.OuterNumber), Number), cells.ReadField<Complaint>(Text, nameof(Complaint.Text)));
-        if (cells.Optional(From) is null && taken is null)
-            cells.Fault(From, "请填写渠道。");
-        var (channel, kind) = (cells.Choice(From, Channels, Channel.Superior), ImportComplaints.KindOf(cells, Nuisance));
-        var reply = string.Join('\n', new[] { Findings, Result }.Select(title => Said(nameof(Complaint.Reply), title)).Where(said => said.Length > 0));
+        var (number, text) = (ReadOptionalText(nameof(Complaint.OuterNumber), Number), cells.ReadField<Complaint>(Text, nameof(Complaint.Text)));
+        if (cells.Optional(From) is null && dayFromNumber is null)
+            cells.AddFault(From, "请填写渠道。");
+        var (channel, kind) = (cells.Choice(From, Channels, Channel.Superior), ImportComplaints.ReadKind(cells, Nuisance));
+        var reply = string.Join('\n', new[] { Findings, Result }.Select(title => ReadOptionalText(nameof(Complaint.Reply), title)).Where(said => said.Length > 0));
         if (reply.Length == 0)
-            cells.Fault(Result, "请填写处理结果或者调查情况。还没有办结的举报，请用“热线工单”导入。");
-        var (closed, due) = (Reader.Day(cells, Closed, after: (Received, day)), cells.Deadline(Due, day));
-        var days = new ComplaintRules.Entry(party.Division, Start(day), Start(due), Db.Now);
-        cells.Fault(Db.CheckEach(ComplaintRules.Days, days), ("receivedAt", Received), ("outerDueAt", Due));
+            cells.AddFault(Result, "请填写处理结果或者调查情况。还没有办结的举报，请用“热线工单”导入。");
+        var (closed, due) = (Reader.ReadDay(cells, Closed, after: (Received, day)), cells.Deadline(Due, day));
+        var days = new ComplaintRules.Entry(party.Division, StartOfDay(day), StartOfDay(due), Db.Now);
+        cells.AddFault(Db.CheckEach(ComplaintRules.DateRules, days), ("receivedAt", Received), ("outerDueAt", Due));
         var (state, proved, rating) = (
             cells.Choice(Ending, Endings, ComplaintState.Replied),
-            cells.Choice(Proved, Truths, null),
+            cells.Choice(Proved, ProofWords, null),
             cells.Choice(Rating, RatingsOrNone, null)
         );
         if (state == ComplaintState.Accepted)
-            cells.Fault(Ending, "这件举报还没有办完，不能记为已答复。请用“热线工单”导入，在本系统接着办理；后来已经办结的，请改为“已办结”。");
-        var place = Said(nameof(Complaint.Place), Place) is { Length: > 0 } typed ? typed : party.Source?.Address ?? "未记载";
-        cells.Fills(Place, party.Source?.Address, "没有填写，取企业地址。", byDefault: true);
-        cells.Fills(Ending, state.InChinese());
-        var mask = InformantMask.Sparing([party.Source?.ContactPhone ?? ""], "", "", text, place);
+            cells.AddFault(Ending, "这件举报还没有办完，不能记为已答复。请用“热线工单”导入，在本系统接着办理；后来已经办结的，请改为“已办结”。");
+        var place = ReadOptionalText(nameof(Complaint.Place), Place) is { Length: > 0 } typed ? typed : party.Source?.Address ?? "未记载";
+        cells.ReportFilled(Place, party.Source?.Address, "没有填写，取企业地址。", byDefault: true);
+        cells.ReportFilled(Ending, state.InChinese());
+        var mask = InformantMask.SparingFirmPhones([party.Source?.ContactPhone ?? ""], "", "", text, place);
         var masked = FreeTexts
             .Where(title => mask.Hide(cells.Text(title), title is Findings or Result) != cells.Text(title))
-            .ToDictionary(title => title, title => SealInformant.Announce(cells, title, cells.Text(title), mask, title is Findings or Result));
+            .ToDictionary(title => title, title => SealInformant.AnnounceMasking(cells, title, cells.Text(title), mask, title is Findings or Result));
         var key =
             day is not { } on ? null
             : number.Length > 0 ? PastNumbers.KeyOf(number, on)
             : $"{on.DayNumber}:{PastNumbers.Digest(text)}";
-        if (key is not null && own.Contains(key))
-            cells.Fault(Number, "这件举报已经登记在本系统，请在它的页面上办理；不是同一件的，请改一个编号或者不填。");
-        return new(key, party, day ?? default, async (id, former) =>
+        if (key is not null && nativeKeys.Contains(key))
+            cells.AddFault(Number, "这件举报已经登记在本系统，请在它的页面上办理；不是同一件的，请改一个编号或者不填。");
+        return new(key, party, day ?? default, async (id, formerNumber) =>
         {
             var received = BeijingTime.StartOf(day!.Value);
             var complaint = new Complaint
             {
                 Id = id,
-                Number = await Numbers.Take(number, "信访", day.Value, party.Division, former, ct),
+                Number = await Numbers.AssignNumber(number, "信访", day.Value, party.Division, formerNumber, ct),
                 Code = NewId.Make()[..12].ToUpperInvariant(),
                 Division = party.Division,
                 State = state,
@@ -196,15 +196,15 @@ internal sealed class ImportPastComplaints(PastOffice office, Workflow<Complaint
                 Proved = proved is null ? null : proved != Untrue,
                 ProvedAs = proved is True or Untrue ? null : proved,
                 Reply = reply,
-                RepliedAt = Start(closed),
+                RepliedAt = StartOfDay(closed),
                 // Without the day of the reply, the complaint would count as overdue.
                 DueAt = closed is not null && due is { } last ? BeijingTime.EndOf(last) : null,
                 Satisfaction = rating,
             };
-            return (SealInformant.Texts(Db, complaint, mask), complaint.Number);
+            return (SealInformant.MaskTexts(Db, complaint, mask), complaint.Number);
         }) { Name = party.Name.Length > 0 ? party.Name : mask.Hide(place), Masked = masked };
 
-        static DateTimeOffset? Start(DateOnly? day) => day is { } known ? BeijingTime.StartOf(known) : null;
-        string Said(string property, string title) => cells.ReadField<Complaint>(title, property, optional: true);
+        static DateTimeOffset? StartOfDay(DateOnly? day) => day is { } known ? BeijingTime.StartOf(known) : null;
+        string ReadOptionalText(string property, string title) => cells.ReadField<Complaint>(title, property, optional: true);
     }
 }

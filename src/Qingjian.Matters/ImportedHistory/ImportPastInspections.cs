@@ -7,7 +7,7 @@ namespace Qingjian.Matters.ImportedHistory;
 
 /// <summary>检查台账: one row for each visit. Each row becomes a closed task, because caps, plans and statistics count tasks; the inspection record stays on
 /// paper.</summary>
-internal sealed partial class ImportPastInspections(PastOffice office, Workflow<FieldTask> workflow, InquiryLaw law) : PastImport<FieldTask>(office, workflow)
+internal sealed partial class ImportPastInspections(PastImportServices office, Workflow<FieldTask> workflow, InquiryLaw law) : PastImport<FieldTask>(office, workflow)
 {
     private const string Number = "检查编号",
         Target = "检查对象",
@@ -86,49 +86,49 @@ internal sealed partial class ImportPastInspections(PastOffice office, Workflow<
             new(Measures, "当时怎样处理。", Width: 30) { Also = ["处理情况", "处理意见", "整改要求"] },
         ]);
 
-    protected override async Task<Func<Cells, Task<PastRow<FieldTask>>>> Read(CancellationToken ct)
+    protected override async Task<Func<Cells, Task<PastRow<FieldTask>>>> CreateRowReader(CancellationToken ct)
     {
-        var made = await Db.Tasks.IgnoreQueryFilters().Where(task => task.ImportedOn == null).Select(task => task.Number).ToListAsync(ct);
+        var nativeNumbers = await Db.Tasks.IgnoreQueryFilters().Where(task => task.ImportedOn == null).Select(task => task.Number).ToListAsync(ct);
         var records = await Db.Set<Inspection>().Select(each => new { each.Number, each.Target }).ToListAsync(ct);
         var recorded = records.Select(each => (each.Number, UserInput.NameKey(each.Target))).ToHashSet();
-        var (own, elements) = (made.Select(PastNumbers.KeyOf).ToHashSet(), law.Sources(Db.Today).Elements);
+        var (nativeKeys, elements) = (nativeNumbers.Select(PastNumbers.KeyOf).ToHashSet(), law.Sources(Db.Today).Elements);
         return async cells =>
         {
-            var (party, day) = (Reader.Party(cells, Target), Reader.Day(cells, Visited, required: true));
+            var (party, day) = (Reader.ReadParty(cells, Target), Reader.ReadDay(cells, Visited, required: true));
             PastReader.NoteUnregistered(cells, Target, party);
             var number = cells.ReadLine(Number, 60);
             if (recorded.Contains((number, UserInput.NameKey(party.Name))))
-                cells.Known(Number, "本系统已经有这份笔录。");
-            else if (own.Contains(PastNumbers.KeyOf(number)))
-                cells.Fault(Number, "本系统已经有这个编号的任务，不必导入；不是同一次检查的，请改一个编号或者不填。");
-            var (reason, crew) = (ReasonOf(cells), await Reader.Officers(cells, Crew, party.Division, ct));
+                cells.MarkKnown(Number, "本系统已经有这份笔录。");
+            else if (nativeKeys.Contains(PastNumbers.KeyOf(number)))
+                cells.AddFault(Number, "本系统已经有这个编号的任务，不必导入；不是同一次检查的，请改一个编号或者不填。");
+            var (reason, crew) = (ReadReason(cells), await Reader.ReadOfficers(cells, Crew, party.Division, ct));
             var element =
-                UserInput.Choice(cells.Text(Element), [.. elements.Select(each => each.Name)]) is >= 0 and var at ? elements[at].Code
-                : elements.Where(each => each.Name.Length > 1 && UserInput.Mention(cells.Text(Element), each.Name) >= 0).ToList() is [var named] ? named.Code
+                UserInput.MatchChoice(cells.Text(Element), [.. elements.Select(each => each.Name)]) is >= 0 and var at ? elements[at].Code
+                : elements.Where(each => each.Name.Length > 1 && UserInput.FindMention(cells.Text(Element), each.Name) >= 0).ToList() is [var named] ? named.Code
                 : "other";
             bool? found = cells.AsTyped(Found).Length == 0 || cells.AsTyped(Found) is "/" or "-" or "—" ? null : cells.Flag(Found);
             var (findings, measures) = (
                 cells.ReadField<FieldTask>(Findings, nameof(FieldTask.Findings)),
                 cells.ReadField<FieldTask>(Measures, nameof(FieldTask.Measures))
             );
-            found ??= FoundIn(findings);
+            found ??= InferProblemFound(findings);
             if (found is null && findings.Length > 0)
                 cells.Note(Found, "从检查情况看不出是否发现问题，不计入发现率；要计入的请填写这一列。");
             if (cells.Optional(Element) is not null)
-                cells.Stores(Element, elements.FirstOrDefault(each => each.Code == element)?.Name ?? "其他");
+                cells.ReportStored(Element, elements.FirstOrDefault(each => each.Code == element)?.Name ?? "其他");
             if (found is { } any && cells.AsTyped(Found).Length == 0)
-                cells.Stores(Found, any ? "是" : "否", "没有填写，按检查情况。");
+                cells.ReportStored(Found, any ? "是" : "否", "没有填写，按检查情况。");
             var key =
                 number.Length > 0 ? PastNumbers.KeyOf(number)
                 : day is null || party.Name.Length == 0 ? null
                 : $"{day.Value.DayNumber}:{UserInput.NameKey(party.Name + cells.Text(PastReader.Plant))}";
-            return new(key, party, day ?? default, async (id, former) =>
+            return new(key, party, day ?? default, async (id, formerNumber) =>
             {
                 var (when, target) = (BeijingTime.StartOf(day!.Value), party.Source?.Name ?? party.Name);
                 var task = new FieldTask
                 {
                     Id = id,
-                    Number = await Numbers.Take(number, "检查", day.Value, party.Division, former, ct),
+                    Number = await Numbers.AssignNumber(number, "检查", day.Value, party.Division, formerNumber, ct),
                     ThreadId = id,
                     State = TaskState.Closed,
                     ImportedOn = Db.Today,
@@ -137,7 +137,7 @@ internal sealed partial class ImportPastInspections(PastOffice office, Workflow<
                     ClueId = reason == ByClue ? Elsewhere.Id : null,
                     ProblemId = reason == Recheck ? Elsewhere.Id : null,
                     Title = $"{target}：{reason ?? "现场检查"}（历史导入）",
-                    Facts = (reason ?? "未记载") + (UserInput.Mention(cells.Text(Reason), "非现场") >= 0 ? $"（{FieldTask.OffSiteWord}）" : ""),
+                    Facts = (reason ?? "未记载") + (UserInput.FindMention(cells.Text(Reason), "非现场") >= 0 ? $"（{FieldTask.OffSiteWord}）" : ""),
                     Element = element,
                     EnterpriseId = party.Source?.Id,
                     Target = target,
@@ -164,12 +164,12 @@ internal sealed partial class ImportPastInspections(PastOffice office, Workflow<
     }
 
     // Infers from the findings whether a problem was found; null if the text says both, or refers to an earlier visit.
-    private static bool? FoundIn(string findings)
+    private static bool? InferProblemFound(string findings)
     {
-        var text = UserInput.Narrow(findings);
+        var text = UserInput.ToHalfWidth(findings);
         var rest = NothingFound().Replace(text, "");
-        return Earlier().IsMatch(text) ? null
-            : rest.Length < text.Length ? (SomethingFound().IsMatch(rest) || Reservation().IsMatch(rest) ? null : false)
+        return EarlierVisitPattern().IsMatch(text) ? null
+            : rest.Length < text.Length ? (SomethingFound().IsMatch(rest) || CaveatPattern().IsMatch(rest) ? null : false)
             : SomethingFound().IsMatch(text) ? true
             : null;
     }
@@ -184,19 +184,19 @@ internal sealed partial class ImportPastInspections(PastOffice office, Workflow<
     private static partial Regex SomethingFound();
 
     [GeneratedRegex("[未不但]|其[他它余]|超标|整改|改正")]
-    private static partial Regex Reservation();
+    private static partial Regex CaveatPattern();
 
     [GeneratedRegex("上次|前期|此前|原有|是否")]
-    private static partial Regex Earlier();
+    private static partial Regex EarlierVisitPattern();
 
-    private static string? ReasonOf(Cells cells)
+    private static string? ReadReason(Cells cells)
     {
         if (cells.Optional(Reason) is not { } typed)
             return null;
-        var reason = Reasons.FirstOrDefault(each => each.Words.Any(word => UserInput.Mention(typed, word) >= 0)).Reason;
+        var reason = Reasons.FirstOrDefault(each => each.Words.Any(word => UserInput.FindMention(typed, word) >= 0)).Reason;
         if (reason is null)
             cells.Note(Reason, "不是列表中的类型，按日常检查计入年度检查频次。");
-        cells.Stores(Reason, reason ?? "未记载");
+        cells.ReportStored(Reason, reason ?? "未记载");
         return reason;
     }
 }

@@ -4,7 +4,7 @@ using Qingjian.Registry.Contract.Imports;
 namespace Qingjian.Matters.ImportedHistory;
 
 /// <summary>整改台账: imports problems that were closed and problems still being rectified, each in the state that it has reached.</summary>
-internal sealed class ImportPastProblems(PastOffice office, Workflow<Problem> workflow) : PastImport<Problem>(office, workflow)
+internal sealed class ImportPastProblems(PastImportServices office, Workflow<Problem> workflow) : PastImport<Problem>(office, workflow)
 {
     private const string Number = "问题编号",
         Target = "对象",
@@ -20,10 +20,10 @@ internal sealed class ImportPastProblems(PastOffice office, Workflow<Problem> wo
         Closed = "销号日期",
         ClosedBy = "验收人";
 
-    private static readonly ProblemState[] Offered = [.. Enum.GetValues<ProblemState>().Except([ProblemState.Withdrawn])];
+    private static readonly ProblemState[] OfferedStates = [.. Enum.GetValues<ProblemState>().Except([ProblemState.Withdrawn])];
     private static readonly (string, ProblemState?)[] States =
     [
-        .. Offered.Select(each => (each.InChinese(), (ProblemState?)each)),
+        .. OfferedStates.Select(each => (each.InChinese(), (ProblemState?)each)),
         ("已完成", ProblemState.Closed),
         ("已办结", ProblemState.Closed),
         ("正在整改", ProblemState.Assigned),
@@ -47,7 +47,7 @@ internal sealed class ImportPastProblems(PastOffice office, Workflow<Problem> wo
             new(Number, "原来的编号；不填的，同一对象同一天的相同问题算一个。", Width: 22) { Also = ["编号"] },
             .. PastReader.PartyColumns,
             new(Place, "不填取企业地址。", Width: 30) { Also = ["详细地址", "地址", "位置"] },
-            new(State, "有销号日期的可以不填。", Width: 10) { Also = ["整改状态", "完成情况"], Offers = [.. Offered.Select(each => each.InChinese())] },
+            new(State, "有销号日期的可以不填。", Width: 10) { Also = ["整改状态", "完成情况"], Offers = [.. OfferedStates.Select(each => each.InChinese())] },
             new(Owner, "还在整改的必填。", Width: 24) { Also = ["整改单位", "牵头单位", "责任主体"] },
             new(Demand, "怎样整改。", Width: 40) { Also = ["整改措施", "整改目标"] },
             new(MendBy, "还在整改的必填；也可以写成“2026年6月底前”。", Example: "2026-06-30", Width: 12) { Also = ["整改时限", "完成时限", "完成期限"] },
@@ -56,54 +56,54 @@ internal sealed class ImportPastProblems(PastOffice office, Workflow<Problem> wo
             new(ClosedBy, "姓名或者单位。", Width: 12),
         ]);
 
-    protected override async Task<Func<Cells, Task<PastRow<Problem>>>> Read(CancellationToken ct)
+    protected override async Task<Func<Cells, Task<PastRow<Problem>>>> CreateRowReader(CancellationToken ct)
     {
-        var made = await Db.Set<Problem>().IgnoreQueryFilters().Where(each => each.ImportedOn == null).Select(each => each.Number).ToListAsync(ct);
-        var own = made.Select(PastNumbers.KeyOf).ToHashSet();
-        return cells => Task.FromResult(Row(cells, own, ct));
+        var nativeNumbers = await Db.Set<Problem>().IgnoreQueryFilters().Where(each => each.ImportedOn == null).Select(each => each.Number).ToListAsync(ct);
+        var nativeKeys = nativeNumbers.Select(PastNumbers.KeyOf).ToHashSet();
+        return cells => Task.FromResult(Row(cells, nativeKeys, ct));
     }
 
-    private PastRow<Problem> Row(Cells cells, HashSet<string> own, CancellationToken ct)
+    private PastRow<Problem> Row(Cells cells, HashSet<string> nativeKeys, CancellationToken ct)
     {
-        var (party, day) = (Reader.Party(cells, Target), Reader.Day(cells, Found, required: true));
+        var (party, day) = (Reader.ReadParty(cells, Target), Reader.ReadDay(cells, Found, required: true));
         PastReader.NoteUnregistered(cells, Target, party);
-        var (number, matter) = (cells.ReadLine(Number, 60), Said(Matter));
-        if (own.Contains(PastNumbers.KeyOf(number)))
-            cells.Fault(Number, "本系统已经有这个编号的问题，不必导入；不是同一个的，请改一个编号或者不填。");
+        var (number, matter) = (cells.ReadLine(Number, 60), ReadOptionalText(Matter));
+        if (nativeKeys.Contains(PastNumbers.KeyOf(number)))
+            cells.AddFault(Number, "本系统已经有这个编号的问题，不必导入；不是同一个的，请改一个编号或者不填。");
         if (matter is null)
-            cells.Fault(Matter, "请填写问题。");
+            cells.AddFault(Matter, "请填写问题。");
         if (cells.Optional(Source) is null)
-            cells.Fault(Source, "请填写来源。");
-        var (source, closed) = (cells.Choice(Source, ImportProblems.Sources, default), Reader.Day(cells, Closed, after: (Found, day)));
+            cells.AddFault(Source, "请填写来源。");
+        var (source, closed) = (cells.Choice(Source, ImportProblems.Sources, default), Reader.ReadDay(cells, Closed, after: (Found, day)));
         var state = cells.Choice(State, States, closed is null ? null : ProblemState.Closed);
-        var (place, owner, demand, mending, closedBy) = (Said(Place), Said(Owner), Said(Demand), Said(Mending), Said(ClosedBy));
-        var due = cells.Deadline(MendBy, day, wordsWillDo: state is null or ProblemState.Closed or ProblemState.Listed);
+        var (place, owner, demand, mending, closedBy) = (ReadOptionalText(Place), ReadOptionalText(Owner), ReadOptionalText(Demand), ReadOptionalText(Mending), ReadOptionalText(ClosedBy));
+        var due = cells.Deadline(MendBy, day, allowsWords: state is null or ProblemState.Closed or ProblemState.Listed);
         if (due is null && cells.Optional(MendBy) is { } term)
         {
-            demand = $"{demand}\n{MendBy}：{Said(MendBy)}".Trim();
-            cells.Stores(MendBy, "没有日期", $"“{term}”照原样记在整改要求里。");
+            demand = $"{demand}\n{MendBy}：{ReadOptionalText(MendBy)}".Trim();
+            cells.ReportStored(MendBy, "没有日期", $"“{term}”照原样记在整改要求里。");
         }
         if (cells.Optional(State) is null && closed is null)
-            cells.Fault(State, "请填写状态，或者销号日期。");
+            cells.AddFault(State, "请填写状态，或者销号日期。");
         else if (closed is not null && state != ProblemState.Closed)
-            cells.Fault(State, "有销号日期，状态却不是已销号，请核对。");
-        cells.Fault(Db.CheckEach([ProblemRules.DueAfterFinding], (day, due)), ("mendBy", MendBy));
+            cells.AddFault(State, "有销号日期，状态却不是已销号，请核对。");
+        cells.AddFault(Db.CheckEach([ProblemRules.DueAfterFinding], (day, due)), ("mendBy", MendBy));
         if (state is not (null or ProblemState.Listed or ProblemState.Closed) && (owner is null || due is null))
-            cells.Fault(owner is null ? Owner : MendBy, "还没有销号的问题，请填写责任单位和整改期限；没有交办的，状态请填待交办。");
+            cells.AddFault(owner is null ? Owner : MendBy, "还没有销号的问题，请填写责任单位和整改期限；没有交办的，状态请填待交办。");
         else if (state is { } open && ProblemStateMachine.Open.Contains(open) && due < Db.Today)
             cells.Note(MendBy, "期限已经过去，导入后显示为逾期；系统不会为此自动发出督办、约谈文书。");
-        cells.Fills(Place, party.Source?.Address, "没有填写，取企业地址。", byDefault: true);
-        cells.Fills(State, state?.InChinese(), "没有填写，有销号日期。");
+        cells.ReportFilled(Place, party.Source?.Address, "没有填写，取企业地址。", byDefault: true);
+        cells.ReportFilled(State, state?.InChinese(), "没有填写，有销号日期。");
         var key =
             day is not { } on ? null
             : number.Length > 0 ? PastNumbers.KeyOf(number, on)
             : $"{on.DayNumber}:{PastNumbers.Digest($"{party.Name}/{matter}")}";
-        return new(key, party, day ?? default, async (id, former) =>
+        return new(key, party, day ?? default, async (id, formerNumber) =>
         {
             var problem = new Problem
             {
                 Id = id,
-                Number = await Numbers.Take(number, "问题", day!.Value, party.Division, former, ct),
+                Number = await Numbers.AssignNumber(number, "问题", day!.Value, party.Division, formerNumber, ct),
                 Division = party.Division,
                 State = state!.Value,
                 ImportedOn = Db.Today,
@@ -126,6 +126,6 @@ internal sealed class ImportPastProblems(PastOffice office, Workflow<Problem> wo
         });
 
         // An old ledger is accepted as written, so each of its texts may be as long as the description of the problem.
-        string? Said(string title) => cells.ReadField<Problem>(title, nameof(Problem.Matter), optional: true) is { Length: > 0 } text ? text : null;
+        string? ReadOptionalText(string title) => cells.ReadField<Problem>(title, nameof(Problem.Matter), optional: true) is { Length: > 0 } text ? text : null;
     }
 }

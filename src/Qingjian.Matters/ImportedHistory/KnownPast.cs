@@ -5,18 +5,18 @@ namespace Qingjian.Matters.ImportedHistory;
 /// <summary>The rows and paper numbers already stored, in all areas, so that nothing is imported twice, by any user or as any kind.</summary>
 internal sealed class KnownPast
 {
-    private readonly Dictionary<string, string> imported = [];
-    private HashSet<string> issued = [];
+    private readonly Dictionary<string, string> ownerByPaperKey = [];
+    private HashSet<string> issuedPaperKeys = [];
 
     /// <summary>Ids of the rows of one kind, by their keys.</summary>
     public Dictionary<string, string> Rows { get; } = [];
 
-    public static async Task<KnownPast> Of(MattersDb db, PastKind kind, CancellationToken ct)
+    public static async Task<KnownPast> Load(MattersDb db, PastKind kind, CancellationToken ct)
     {
-        var (known, cases) = (new KnownPast(), kind is PastKind.Decision or PastKind.OpenCase);
+        var (known, isCaseKind) = (new KnownPast(), kind is PastKind.Decision or PastKind.OpenCase);
         var stored = await db.Set<BroughtIn>()
             .IgnoreQueryFilters()
-            .Where(each => each.Kind == kind || (cases && each.PaperNumbers != ""))
+            .Where(each => each.Kind == kind || (isCaseKind && each.PaperNumbers != ""))
             .Select(each => new
             {
                 each.Id,
@@ -29,17 +29,17 @@ internal sealed class KnownPast
         foreach (var row in stored)
         {
             foreach (var number in row.PaperNumbers.Split('\n', StringSplitOptions.RemoveEmptyEntries))
-                known.imported[PastNumbers.KeyOf(number)] = row.Id;
+                known.ownerByPaperKey[PastNumbers.KeyOf(number)] = row.Id;
             if (row.Kind != kind)
                 continue;
             known.Rows[row.RowKey] = row.Id;
             // A row that was given its number by this program may be imported again under that number.
             known.Rows.TryAdd(PastNumbers.KeyOf(row.Number), row.Id);
         }
-        if (cases)
+        if (isCaseKind)
         {
             var papers = db.Set<Paper>().IgnoreQueryFilters().Where(paper => paper.OwnerType == "case" && paper.Number != null);
-            known.issued = [.. (await papers.Select(paper => paper.Number!).ToListAsync(ct)).Select(PastNumbers.KeyOf)];
+            known.issuedPaperKeys = [.. (await papers.Select(paper => paper.Number!).ToListAsync(ct)).Select(PastNumbers.KeyOf)];
         }
         return known;
     }
@@ -48,12 +48,12 @@ internal sealed class KnownPast
     /// <param name="cells">The row.</param>
     /// <param name="papers">The row's paper numbers.</param>
     /// <param name="owner">The row's id, or its position in the table.</param>
-    public void Claim(Cells cells, IEnumerable<(string Title, string Number)> papers, string owner)
+    public void ClaimPaperNumbers(Cells cells, IEnumerable<(string Title, string Number)> papers, string owner)
     {
         foreach (var (title, number) in papers)
-            if (PastNumbers.KeyOf(number) is var key && issued.Contains(key))
-                cells.Fault(title, "本系统已经发出这个文号的文书，不必导入；不是同一份的，请核对文号。");
-            else if (!imported.TryAdd(key, owner) && imported[key] != owner && !cells.Faults.HasField(title))
-                cells.Fault(title, "这个文号已经属于另一条导入的记录，请在“历史数据”中按文号查找核对。");
+            if (PastNumbers.KeyOf(number) is var key && issuedPaperKeys.Contains(key))
+                cells.AddFault(title, "本系统已经发出这个文号的文书，不必导入；不是同一份的，请核对文号。");
+            else if (!ownerByPaperKey.TryAdd(key, owner) && ownerByPaperKey[key] != owner && !cells.Faults.HasField(title))
+                cells.AddFault(title, "这个文号已经属于另一条导入的记录，请在“历史数据”中按文号查找核对。");
     }
 }

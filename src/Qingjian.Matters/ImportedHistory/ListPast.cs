@@ -20,7 +20,7 @@ internal static class ListPast
         string Path
     );
 
-    private static readonly ListDefinition<BroughtIn, Row> Definition = new("历史数据", Permission.ReadCases, ("past.export", "list", "past"), Found)
+    private static readonly ListDefinition<BroughtIn, Row> Definition = new("历史数据", Permission.ReadCases, ("past.export", "list", "past"), QueryRows)
     {
         ToRows = View,
         Topic = "past",
@@ -49,9 +49,9 @@ internal static class ListPast
     public static void Map(RouteGroupBuilder past) => Definition.Map(past).WithSummary("列出导入的历史数据");
 
     public static Row View(BroughtIn one, IEnumerable<IPastImport> kinds) =>
-        new(one.Id, one.Kind, one.Number, one.Name, one.Day, one.Division, one.EnterpriseId, one.ByName, one.At, $"{kinds.Of(one).Path}/{one.Id}");
+        new(one.Id, one.Kind, one.Number, one.Name, one.Day, one.Division, one.EnterpriseId, one.ByName, one.At, $"{kinds.ForRow(one).Path}/{one.Id}");
 
-    public static IPastImport Of(this IEnumerable<IPastImport> kinds, BroughtIn row) => kinds.First(kind => kind.Kind == row.Kind);
+    public static IPastImport ForRow(this IEnumerable<IPastImport> kinds, BroughtIn row) => kinds.First(kind => kind.Kind == row.Kind);
 
-    private static IQueryable<BroughtIn> Found(MattersDb db, ListQuery query) => db.Set<BroughtIn>().AsNoTracking().Between(query, each => each.Day);
+    private static IQueryable<BroughtIn> QueryRows(MattersDb db, ListQuery query) => db.Set<BroughtIn>().AsNoTracking().Between(query, each => each.Day);
 }

@@ -12,7 +12,7 @@ internal static class PastModule
         services
             .AddRows(Map)
             .AddSingleton(new SearchedTable(typeof(BroughtIn), "at", scope => scope.GetRequiredService<MattersDb>()))
-            .AddScoped<PastOffice>()
+            .AddScoped<PastImportServices>()
             .AddScoped<PastReader>()
             .AddScoped<PastNumbers>()
             .AddScoped<IEarlierNumbers, PastNumbers>()

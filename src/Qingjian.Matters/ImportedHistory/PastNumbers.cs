@@ -22,7 +22,7 @@ internal sealed partial class PastNumbers(MattersDb db, IOfficers officers) : IE
     private static partial Regex Padding { get; }
 
     [GeneratedRegex("(?<word>任务|现检|信访|问题)/(?<year>[0-9]{4})/(?<serial>[0-9]{1,6})$")]
-    private static partial Regex Own { get; }
+    private static partial Regex OwnSeriesPattern { get; }
 
     /// <summary>A key that is identical for every way of writing a number, such as 〔2025〕7号 and [2025]第07号.</summary>
     public static string KeyOf(string number) => Padding.Replace(Brackets.Replace(UserInput.NameKey(number), "/"), "");
@@ -34,7 +34,7 @@ internal sealed partial class PastNumbers(MattersDb db, IOfficers officers) : IE
     /// <summary>A short key for a row that can be distinguished only by its text.</summary>
     public static string Digest(string words) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(UserInput.NameKey(words))))[..24];
 
-    public async Task<IReadOnlyList<string>> Of(int year, CancellationToken ct)
+    public async Task<IReadOnlyList<string>> ListForYear(int year, CancellationToken ct)
     {
         var digits = year.ToString(CultureInfo.InvariantCulture);
         var rows = await db.Set<BroughtIn>()
@@ -51,19 +51,19 @@ internal sealed partial class PastNumbers(MattersDb db, IOfficers officers) : IE
     /// <param name="word">E.g. 检查.</param>
     /// <param name="day">Beijing day of the row.</param>
     /// <param name="division">The division of the row.</param>
-    /// <param name="former">The number that the row had before a correction.</param>
+    /// <param name="formerNumber">The number that the row had before a correction.</param>
     /// <param name="ct">Cancels.</param>
-    public async Task<string> Take(string typed, string word, DateOnly day, string division, string? former, CancellationToken ct)
+    public async Task<string> AssignNumber(string typed, string word, DateOnly day, string division, string? formerNumber, CancellationToken ct)
     {
         if (typed.Length == 0)
-            return former ?? $"历史{word}〔{day.Year}〕{await db.NextNumber($"past.{word}", "", day.Year, ct)}号";
-        if (Own.Match(KeyOf(typed)) is not { Success: true } own)
+            return formerNumber ?? $"历史{word}〔{day.Year}〕{await db.NextNumber($"past.{word}", "", day.Year, ct)}号";
+        if (OwnSeriesPattern.Match(KeyOf(typed)) is not { Success: true } ownSeries)
             return typed;
         if (!bureaux.TryGetValue(division, out var bureau))
-            bureaux[division] = bureau = (await officers.OrganisationFor(division, OrganisationKind.Bureau, ct))?.Division ?? division;
-        await db.GoOnAfter(Series[own.Groups["word"].Value], bureau, Figure("year"), Figure("serial"), ct);
+            bureaux[division] = bureau = (await officers.FindCovering(division, OrganisationKind.Bureau, ct))?.Division ?? division;
+        await db.ContinueAfter(Series[ownSeries.Groups["word"].Value], bureau, ReadNumber("year"), ReadNumber("serial"), ct);
         return typed;
 
-        int Figure(string name) => int.Parse(own.Groups[name].ValueSpan, CultureInfo.InvariantCulture);
+        int ReadNumber(string name) => int.Parse(ownSeries.Groups[name].ValueSpan, CultureInfo.InvariantCulture);
     }
 }

@@ -23,7 +23,7 @@ internal sealed class PastReader(MattersDb db, ISources sources, IDivisions divi
         Plant = "厂区",
         Division = "区县";
 
-    private static readonly string[] Nobody = ["不详", "未知", "不明", "不清楚", "待查", "无名氏"];
+    private static readonly string[] UnknownPartyWords = ["不详", "未知", "不明", "不清楚", "待查", "无名氏"];
     private readonly Dictionary<string, ILookup<string, PersonCard>> people = [];
     private ILookup<string, SourceEnterprise> byCode = null!,
         byName = null!;
@@ -31,7 +31,7 @@ internal sealed class PastReader(MattersDb db, ISources sources, IDivisions divi
     /// <summary>The rows were accepted by an earlier release, so values that a person would be asked to clarify are left open instead.</summary>
     public bool Lenient { get; set; }
 
-    /// <summary>The columns that <see cref="Party"/> reads beside the name.</summary>
+    /// <summary>The columns that <see cref="ReadParty"/> reads beside the name.</summary>
     public static IEnumerable<TemplateColumn> PartyColumns =>
         [
             new(Code, "有的请填，用来找到企业档案；9位的组织机构代码也可以，不要填身份证号码。", Width: 22)
@@ -61,22 +61,22 @@ internal sealed class PastReader(MattersDb db, ISources sources, IDivisions divi
     /// <param name="cells">The row.</param>
     /// <param name="title">Column of the name.</param>
     /// <param name="required">Whether a row without a name is rejected.</param>
-    public PastParty Party(Cells cells, string title, bool required = true)
+    public PastParty ReadParty(Cells cells, string title, bool required = true)
     {
-        var (name, code) = (cells.ReadLine(title), CodeOf(cells));
-        if (Nobody.Contains(name))
+        var (name, code) = (cells.ReadLine(title), ReadCode(cells));
+        if (UnknownPartyWords.Contains(name))
             name = "";
         var county =
             cells.Optional(Division) is not { } typed ? null
             : Lenient ? divisions.CodeOf(typed, db.Caller.Division)
-            : cells.County(Division, divisions, db.Caller.Division);
-        var source = SourceOf(cells, title, name, code, county);
+            : cells.ReadDivision(Division, divisions, db.Caller.Division);
+        var source = FindSource(cells, title, name, code, county);
         if (name.Length == 0 && source is null && required)
-            cells.Fault(title, $"不知道{title}是谁，这一行不能导入。请查对原件，填写全称或者姓名；其他行不受影响，这一行可以下载后补好再上传。");
+            cells.AddFault(title, $"不知道{title}是谁，这一行不能导入。请查对原件，填写全称或者姓名；其他行不受影响，这一行可以下载后补好再上传。");
         var division = county ?? source?.Division ?? db.Caller.DivisionCode;
         if (!Lenient && (divisions.Find(division) is null || !division.StartsWith(db.Caller.Division, StringComparison.Ordinal)))
-            cells.Fault(Division, "请填写管辖范围内的县（市、区）。");
-        cells.LiesIn(
+            cells.AddFault(Division, "请填写管辖范围内的县（市、区）。");
+        cells.ReportDivision(
             Division,
             divisions,
             division,
@@ -86,9 +86,9 @@ internal sealed class PastReader(MattersDb db, ISources sources, IDivisions divi
             byDefault: county is null && source is not null
         );
         if (name.Length == 0 && cells.Text(title).Length + (source?.Name.Length ?? 0) > 0)
-            cells.Stores(title, source?.Name ?? "", source is null ? "不是名称，按没有填写处理。" : "按代码找到。");
+            cells.ReportStored(title, source?.Name ?? "", source is null ? "不是名称，按没有填写处理。" : "按代码找到。");
         if (code is not null)
-            cells.Stores(Code, code);
+            cells.ReportStored(Code, code);
         return new(name.Length > 0 ? name : source?.Name ?? "", code, source, division);
     }
 
@@ -103,28 +103,28 @@ internal sealed class PastReader(MattersDb db, ISources sources, IDivisions divi
     }
 
     /// <summary>The officers of a cell, with 、 between them; 张三（西夏分局） tells namesakes apart.</summary>
-    public async Task<List<PastOfficer>> Officers(Cells cells, string title, string division, CancellationToken ct)
+    public async Task<List<PastOfficer>> ReadOfficers(Cells cells, string title, string division, CancellationToken ct)
     {
-        var names = UserInput.Narrow(cells.ReadLine(title)).Split(['、', ',', ';', '/'], StringSplitOptions.RemoveEmptyEntries);
+        var names = UserInput.ToHalfWidth(cells.ReadLine(title)).Split(['、', ',', ';', '/'], StringSplitOptions.RemoveEmptyEntries);
         if (names.Length == 0 || divisions.Find(division) is null)
             return [];
-        if (!people.TryGetValue(division[..4], out var known))
-            people[division[..4]] = known = (await officers.Colleagues(division, ct))
+        if (!people.TryGetValue(division[..4], out var cardsByName))
+            people[division[..4]] = cardsByName = (await officers.ListColleagues(division, ct))
                 .SelectMany(card => new[] { card.Name, $"{card.Name}({card.Organisation.ShortName})" }, (card, name) => (card, name))
                 .ToLookup(each => UserInput.NameKey(each.name), each => each.card);
         // Spaces may occur between names, and also within a name of two characters.
         List<PastOfficer> named =
         [
             .. names
-                .SelectMany(name => UserInput.NameKey(name).Length > 3 && !known.Contains(UserInput.NameKey(name)) ? name.Split(' ') : [name])
+                .SelectMany(name => UserInput.NameKey(name).Length > 3 && !cardsByName.Contains(UserInput.NameKey(name)) ? name.Split(' ') : [name])
                 .Select(UserInput.NameKey)
                 .Where(name => name.Length > 0)
                 .Distinct()
-                .Select(name => known[name].ToList() is [var only] ? new PastOfficer(only.Name, only) : new(name, null)),
+                .Select(name => cardsByName[name].ToList() is [var only] ? new PastOfficer(only.Name, only) : new(name, null)),
         ];
-        if (named.Find(one => known[UserInput.NameKey(one.Name)].Count() > 1 && one.Card is null) is { } namesake)
+        if (named.Find(one => cardsByName[UserInput.NameKey(one.Name)].Count() > 1 && one.Card is null) is { } namesake)
             cells.Note(title, $"在岗的有几位“{namesake.Name}”，只记姓名，不计入其中任何一位；要计入的请写成“姓名（机构简称）”。");
-        cells.Stores(title, string.Join('、', named.Select(one => one.Name)));
+        cells.ReportStored(title, string.Join('、', named.Select(one => one.Name)));
         return named;
     }
 
@@ -133,59 +133,59 @@ internal sealed class PastReader(MattersDb db, ISources sources, IDivisions divi
     /// <param name="title">Column.</param>
     /// <param name="required">Whether a row without the day is rejected.</param>
     /// <param name="after">The column and day of an earlier event that this day must not precede.</param>
-    public DateOnly? Day(Cells cells, string title, bool required = false, (string Title, DateOnly? Day) after = default)
+    public DateOnly? ReadDay(Cells cells, string title, bool required = false, (string Title, DateOnly? Day) after = default)
     {
         var day = cells.Day(title);
         if (day is null && required)
-            cells.Fault(title, $"请填写{title}。");
+            cells.AddFault(title, $"请填写{title}。");
         else if (day > db.Today)
-            cells.Fault(title, $"{title}不能晚于今天。");
+            cells.AddFault(title, $"{title}不能晚于今天。");
         else if (day?.Year < 1979)
-            cells.Fault(title, $"{title}是{day.Value.Year}年，请核对年份。");
+            cells.AddFault(title, $"{title}是{day.Value.Year}年，请核对年份。");
         else if (day < after.Day)
-            cells.Fault(title, $"{title}早于{after.Title}，请核对年份和月份。");
+            cells.AddFault(title, $"{title}早于{after.Title}，请核对年份和月份。");
         else
             return day;
         return null;
     }
 
-    private static string? CodeOf(Cells cells)
+    private static string? ReadCode(Cells cells)
     {
         if (cells.Optional(Code) is not { } typed)
             return null;
-        if (CreditCode.OrganisationCodeOf(typed) is { } older)
+        if (CreditCode.ReadOrganisationCode(typed) is { } older)
             return older;
         if (CreditCode.Read(typed).Try(out var code, out var why))
             return code.Code.Value;
-        cells.Fault(Code, why.Message);
+        cells.AddFault(Code, why.Message);
         return null;
     }
 
-    private SourceEnterprise? SourceOf(Cells cells, string title, string name, string? code, string? county)
+    private SourceEnterprise? FindSource(Cells cells, string title, string name, string? code, string? county)
     {
         var plant = cells.Optional(Plant);
         var key = UserInput.NameKey(plant ?? name);
         // A namesake with another code is somebody else.
-        List<SourceEnterprise> fitting =
+        List<SourceEnterprise> candidates =
             code is not null && byCode.Contains(code) ? [.. byCode[code]] : [.. byName[key].Where(each => code is null || each.CreditCode is null)];
-        if (fitting.FindAll(each => UserInput.NameKey(each.Name) == key) is { Count: > 0 } named)
-            fitting = named;
+        if (candidates.FindAll(each => UserInput.NameKey(each.Name) == key) is { Count: > 0 } named)
+            candidates = named;
         else if (plant is not null)
         {
-            cells.Fault(Plant, fitting.Count == 0 ? $"没有登记“{plant}”，请核对名称，或者先登记这个厂区。" : Choose(fitting));
+            cells.AddFault(Plant, candidates.Count == 0 ? $"没有登记“{plant}”，请核对名称，或者先登记这个厂区。" : DescribePlantChoice(candidates));
             return null;
         }
-        if (fitting.Count > 1 && fitting.FindAll(each => each.Division == county) is [var there])
-            return there;
+        if (candidates.Count > 1 && candidates.FindAll(each => each.Division == county) is [var inCounty])
+            return inCounty;
         // The user is asked to choose only among the plants of one company. Namesakes with different codes leave the row without an enterprise file until its
         // code is given.
-        if (fitting.Count > 1 && !Lenient && fitting.DistinctBy(each => each.CreditCode).Count() == 1)
-            cells.Fault(Plant, Choose(fitting));
-        else if (fitting is [var only] && plant is null && name.Length > 0 && UserInput.NameKey(only.Name) != key)
+        if (candidates.Count > 1 && !Lenient && candidates.DistinctBy(each => each.CreditCode).Count() == 1)
+            cells.AddFault(Plant, DescribePlantChoice(candidates));
+        else if (candidates is [var only] && plant is null && name.Length > 0 && UserInput.NameKey(only.Name) != key)
             cells.Note(title, $"按代码归入“{only.Name}”的档案。");
-        return fitting is [var one] ? one : null;
+        return candidates is [var one] ? one : null;
 
-        static string Choose(List<SourceEnterprise> some) =>
-            $"这家单位登记了{string.Join('、', some.Take(6).Select(each => $"“{each.Name}”（{each.DivisionName}）"))}，请在“{Plant}”中填写其中一个的名称，同名的再填写{Division}。";
+        static string DescribePlantChoice(List<SourceEnterprise> plants) =>
+            $"这家单位登记了{string.Join('、', plants.Take(6).Select(each => $"“{each.Name}”（{each.DivisionName}）"))}，请在“{Plant}”中填写其中一个的名称，同名的再填写{Division}。";
     }
 }

@@ -5,13 +5,13 @@ using Qingjian.Platform.Core.Law;
 namespace Qingjian.Matters.Inquiry;
 
 /// <summary>The law tables that only this module reads: sources of clues, time limits of task steps.</summary>
-internal sealed class InquiryLaw(IOptions<StorageOptions> storage, OwnLaw? own = null)
+internal sealed class InquiryLaw(IOptions<StorageOptions> storage, OwnLaw? ownLaw = null)
 {
     private readonly LawTable<ClueSources> sources = new(storage.Value, "clue-sources");
     private readonly LawTable<VisitCaps> caps = new(storage.Value, "visit-caps");
     private readonly LawTable<TaskSteps> steps = new(storage.Value, "task-steps");
     private readonly LawTable<PriorityRule> priorities = new(storage.Value, "clue-priority");
-    private readonly LawTable<MatterCatalogue> matters = new(storage.Value, "enforcement-matters", own);
+    private readonly LawTable<MatterCatalogue> matters = new(storage.Value, "enforcement-matters", ownLaw);
     private readonly LawTable<SourceKindTable> kinds = new(storage.Value, "source-entries");
 
     /// <summary>The priority rule for a clue registered on a day.</summary>

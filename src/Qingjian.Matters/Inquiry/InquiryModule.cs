@@ -52,7 +52,7 @@ internal static class InquiryModule
                 "立案期限",
                 clue => clue.FilingDone == null && clue.CaseId == null && clue.FilingDue != null,
                 clue => clue.FilingDue is { } last ? BeijingTime.EndOf(last) : null,
-                (clue, clock) => (clue.FilingWarn, clue.FilingDue) = FilingClock.Days(clock.Answer(clue.FilingFrom, clue.FilingExtendedOn))
+                (clue, clock) => (clue.FilingWarn, clue.FilingDue) = FilingClock.ToWarnAndDue(clock.ComputeDeadline(clue.FilingFrom, clue.FilingExtendedOn))
             )
             .AddScoped<EnterClue>()
             .AddScoped<InformantMasks>()
@@ -96,12 +96,12 @@ internal static class InquiryModule
             .AddHandler<AlertChanged, FollowAlert>()
             .AddHandler<PollutionWarningChanged, FollowWarning>()
             .AddHandler<LabelRenamed, FollowLabel>()
-            .AddScoped<WhatCanBeSeen>()
+            .AddScoped<OffSiteData>()
             .AddScoped<ReadLinkage>();
         services.AddScoped<IPatrolFindings, CountPatrolFindings>().AddScoped<IAdvisable, AdvisedTasks>();
         services.AddScoped<SourceDoubts>();
         services.AddScoped<IMapLayer, CluesOnMap>().AddScoped<IMapLayer, TasksOnMap>().AddScoped<IMapLayer, OfficersOnMap>();
-        services.AddOutreach().AddThirdPartyFindings().Corrects<AlertMode>(AlertedTasks.Corrections);
+        services.AddOutreach().AddThirdPartyFindings().Corrects<AlertMode>(AlertedTasks.ConfigureCorrections);
         services.AddKeyedScoped<IDataMigration, RetimeTasks>(DataMigration.TaskDeadlines);
         services.AddRecurring<EscalateTasks>(TimeSpan.FromMinutes(2));
         return services

@@ -27,9 +27,9 @@ internal static class AskForMeasure
 
     private static async Task<Outcome<Asked>> Handle([Validated] Request request, MattersDb db, ISources sources, Workflow<LinkedMeasure> workflow, FileStore files, CancellationToken ct)
     {
-        if (await files.Lacking(request.FileIds, ct) is { } lacking)
+        if (await files.CheckFileIds(request.FileIds, ct) is { } lacking)
             return lacking;
-        if (await sources.Enterprise(request.EnterpriseId, ct) is not { } firm)
+        if (await sources.FindEnterprise(request.EnterpriseId, ct) is not { } firm)
             return Refusal.OfField("measure-firm", "enterpriseId", "没有找到这家企业，或不在您的管辖范围内。");
         var measure = new LinkedMeasure
         {
@@ -61,7 +61,7 @@ internal sealed class EnforceMeasure(FileStore files) : EntityAction<LinkedMeasu
 
     public override async Task<Refusal?> Execute(LinkedMeasure entity, Request request, UnitOfWork work)
     {
-        if (await files.Lacking(request.FileIds, work.Cancellation) is { } lacking)
+        if (await files.CheckFileIds(request.FileIds, work.Cancellation) is { } lacking)
             return lacking;
         if (request.From > work.Today || request.Until < request.From)
             return Refusal.OfField(

@@ -46,7 +46,7 @@ internal static class MeasuresModule
                     .Meets([new("correction-value", "结束不早于开始", "", x => x.Until < x.From ? "执行到的日期不能早于开始日期。" : null)])
                     .ReliedOn(x => x.State != MeasureState.Asked, "对方已经答复")
                     .Withdraws()
-                    .KeptWhen(x => x.State == MeasureState.InForce, "正在执行的措施请先解除。")
+                    .NotWithdrawnWhen(x => x.State == MeasureState.InForce, "正在执行的措施请先解除。")
             )
             .AddAttachments<MattersDb, LinkedMeasure>(nameof(LinkedMeasure.FileIds), Permission.ReadCases);
 

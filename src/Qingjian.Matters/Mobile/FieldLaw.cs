@@ -17,10 +17,10 @@ internal sealed class FieldLaw(IOptions<StorageOptions> storage, TrackLaw tracks
 {
     private readonly LawTable<FieldRules> rules = new(storage.Value, "field-work");
 
-    public FieldRules At(DateTimeOffset instant)
+    public FieldRules GetRulesAt(DateTimeOffset instant)
     {
         var day = BeijingTime.DayOf(instant);
         var track = tracks.On(day);
-        return rules.On(day).Body with { AccuracyMetres = track.VagueMetres, SpeedKmh = track.JumpKmh, SiteMetres = recordings.On(day).FromSiteMetres };
+        return rules.On(day).Body with { AccuracyMetres = track.VagueMetres, SpeedKmh = track.JumpKmh, SiteMetres = recordings.GetRuleOn(day).FromSiteMetres };
     }
 }

@@ -28,7 +28,7 @@ internal static class MobileModule
             )
             .AddScoped<Intake>()
             .AddScoped<ReadProgress>()
-            .AddScoped<IBesideRecord, NotebooksOfRecord>();
+            .AddScoped<IRecordAnnexSource, NotebooksOfRecord>();
         services.AddScoped<IKeptEvidence, KeptNotes>().AddScoped<Samples.IRecordSketches, SketchSheets>();
         services
             .AddWorkflow<MattersDb, Sighting>(SightingStateMachine.Table)
@@ -38,7 +38,7 @@ internal static class MobileModule
             .AddScoped<SettleSighting>();
         services.AddHandler<SightingDecided, SettleSighting>();
         services.AddScoped<IDataset, NotebookSet>().AddScoped<IDataset, PhoneUseSet>();
-        return services.AddScoped<PreparePack>().AddScoped<LookHere>().AddScoped<SiteData>();
+        return services.AddScoped<PreparePack>().AddScoped<SiteBriefing>().AddScoped<SiteData>();
     }
 
     public static void MapMobile(this IEndpointRouteBuilder app)

@@ -23,14 +23,14 @@ internal sealed class AnswerDues(MattersDb db, PermitCalendar calendar, LiveSign
 
     internal sealed record Claim(IReadOnlyList<string> Ids, [FormField("完成情况", MaxLength = 500, Hint = "哪一期的什么事项，哪天、在哪里完成的")] string Remark);
 
-    internal sealed record Chosen(IReadOnlyList<string> Ids);
+    internal sealed record SelectedDues(IReadOnlyList<string> Ids);
 
     public static void Map(RouteGroupBuilder dues)
     {
         dues.MapPost("/check", (Finding request, AnswerDues answers, CancellationToken ct) => answers.Check(request, ct))
             .Requires(Permission.CheckOrders)
             .WithSummary("登记许可事项的核对结果");
-        dues.MapPost("/remind", (Chosen request, AnswerDues answers, CancellationToken ct) => answers.Remind(request, ct))
+        dues.MapPost("/remind", (SelectedDues request, AnswerDues answers, CancellationToken ct) => answers.Remind(request, ct))
             .Requires(Permission.CheckOrders)
             .WithSummary("提醒企业办理许可事项");
         dues.MapPost("/own", (Claim request, AnswerDues answers, CancellationToken ct) =>
@@ -59,7 +59,7 @@ internal sealed class AnswerDues(MattersDb db, PermitCalendar calendar, LiveSign
         );
     }
 
-    private Task<Outcome<PermitTally>> Remind(Chosen request, CancellationToken ct) =>
+    private Task<Outcome<PermitTally>> Remind(SelectedDues request, CancellationToken ct) =>
         Note(request.Ids, null, PermitNoteKind.Reminded, "提醒企业", null, due => due.CanRemind(db.Today), ct);
 
     private async Task<Outcome<PermitTally>> Note(
@@ -72,26 +72,26 @@ internal sealed class AnswerDues(MattersDb db, PermitCalendar calendar, LiveSign
         CancellationToken ct
     )
     {
-        if ((fault ?? PermitTally.Fault(ids)) is { } why)
+        if ((fault ?? PermitTally.CheckSelection(ids)) is { } why)
             return why;
-        var (firms, chosen) = (PermitItem.FirmsOf(ids), ids.ToHashSet());
+        var (firms, chosenIds) = (PermitItem.FirmsOf(ids), ids.ToHashSet());
         var notes = await PermitNotes.Read(db, firms, ct);
-        var dues = (await calendar.Dues(firms, ct)).FindAll(due => chosen.Contains(due.Id) && allows(due));
+        var dues = (await calendar.ListDues(firms, ct)).FindAll(due => chosenIds.Contains(due.Id) && allows(due));
         if (kind is PermitNoteKind.Done or PermitNoteKind.Claimed)
             dues.RemoveAll(due => due.IsTooEarly(db.Today));
         if (dues.Count == 0)
-            return PermitTally.Nothing;
+            return PermitTally.NothingToDo;
         List<AuditRecord> audits = [];
-        foreach (var same in dues.GroupBy(due => due.Firm.Id))
+        foreach (var firmDues in dues.GroupBy(due => due.Firm.Id))
         {
-            foreach (var due in same)
+            foreach (var due in firmDues)
                 notes.Add(due, kind, remark);
-            var audit = new AuditRecord("permit.due", "permit", same.Key, $"{same.First().Firm.Name}：{RemindOfPermits.Named([.. same])}，{title}") { Reason = remark };
-            audits.Add(kind is PermitNoteKind.Reminded or PermitNoteKind.Missed ? audit.Publish(RemindOfPermits.Notice([.. same])) : audit);
+            var audit = new AuditRecord("permit.due", "permit", firmDues.Key, $"{firmDues.First().Firm.Name}：{RemindOfPermits.DescribeDues([.. firmDues])}，{title}") { Reason = remark };
+            audits.Add(kind is PermitNoteKind.Reminded or PermitNoteKind.Missed ? audit.Publish(RemindOfPermits.BuildNotice([.. firmDues])) : audit);
         }
         await db.CommitAll(audits, ct);
         live.Raise("permits");
         live.Raise("inbox");
-        return new PermitTally(dues.Count, chosen.Count - dues.Count);
+        return new PermitTally(dues.Count, chosenIds.Count - dues.Count);
     }
 }

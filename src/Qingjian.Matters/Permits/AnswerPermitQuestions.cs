@@ -37,18 +37,18 @@ internal sealed class AnswerPermitQuestions(
             .Requires(Permission.CheckOrders)
             .WithSummary("登记排污许可疑问的核实结论");
         questions
-            .MapPost("/ask", (Demand request, AnswerPermitQuestions answers, CancellationToken ct) => answers.Ask(request, ct))
+            .MapPost("/ask", (Demand request, AnswerPermitQuestions answers, CancellationToken ct) => answers.AskEnterprise(request, ct))
             .Requires(Permission.CheckOrders)
             .WithSummary("要求企业说明排污许可疑问");
         // Grid workers may register clues too, but read none of these questions.
         questions
-            .MapPost("/clue", (Suspicion request, AnswerPermitQuestions answers, CancellationToken ct) => answers.Raise(request, ct))
+            .MapPost("/clue", (Suspicion request, AnswerPermitQuestions answers, CancellationToken ct) => answers.RaiseClues(request, ct))
             .Requires(Permission.CheckOrders)
             .WithSummary("把排污许可疑问登记为线索");
     }
 
     private Task<Outcome<PermitTally>> Settle(Settlement request, CancellationToken ct) =>
-        Each(
+        AnswerEach(
             request.Ids,
             FormFields.Validate(request, db.Today),
             PermitNoteKind.Settled,
@@ -64,28 +64,28 @@ internal sealed class AnswerPermitQuestions(
             ct
         );
 
-    private Task<Outcome<PermitTally>> Ask(Demand request, CancellationToken ct) =>
-        Each(
+    private Task<Outcome<PermitTally>> AskEnterprise(Demand request, CancellationToken ct) =>
+        AnswerEach(
             request.Ids,
             FormFields.Validate(request, db.Today),
             PermitNoteKind.Asked,
             request.Remark,
             (question, note) =>
             {
-                var made = AskForMaterial.Make(question.Firm, question.Facts + question.Request + note.Remark, request.DueOn, db);
-                note.RequestId = made.Id;
-                var notice = new OutsideNotice(MessageKind, "", $"{BeijingTime.InChinese(made.DueOn)}到期", made.Division, made.EnterpriseId, ["enterprise"])
+                var materialRequest = AskForMaterial.Make(question.Firm, question.Facts + question.Request + note.Remark, request.DueOn, db);
+                note.RequestId = materialRequest.Id;
+                var notice = new OutsideNotice(MessageKind, "", $"{BeijingTime.InChinese(materialRequest.DueOn)}到期", materialRequest.Division, materialRequest.EnterpriseId, ["enterprise"])
                 {
-                    Path = $"/material-requests/{made.Id}",
+                    Path = $"/material-requests/{materialRequest.Id}",
                     InPerson = true,
                 };
-                return requests.Commit(made, requests.BeginCreate(made, "ask", "要求企业说明", ct).Publish(notice));
+                return requests.Commit(materialRequest, requests.BeginCreate(materialRequest, "ask", "要求企业说明", ct).Publish(notice));
             },
             ct
         );
 
-    private Task<Outcome<PermitTally>> Raise(Suspicion request, CancellationToken ct) =>
-        Each(
+    private Task<Outcome<PermitTally>> RaiseClues(Suspicion request, CancellationToken ct) =>
+        AnswerEach(
             request.Ids,
             FormFields.Validate(request),
             PermitNoteKind.Clue,
@@ -100,20 +100,20 @@ internal sealed class AnswerPermitQuestions(
                         EnterpriseId = question.Firm.Id,
                         Target = question.Firm.Name,
                         Division = question.Firm.Division,
-                        Place = Raised.Place(question.Firm, null),
+                        Place = RaisedClues.DescribePlace(question.Firm, null),
                         Element = question.Element,
                         Content = question.Facts + UserInput.Text(request.Remark),
                     },
                     ct
                 );
                 note.ClueId = clue.Id;
-                await clues.Keep(clue, ct);
+                await clues.Save(clue, ct);
             },
             ct
         );
 
     // Each question has its own commit, which also saves its note.
-    private async Task<Outcome<PermitTally>> Each(
+    private async Task<Outcome<PermitTally>> AnswerEach(
         IReadOnlyList<string> ids,
         Refusal? fault,
         PermitNoteKind kind,
@@ -122,28 +122,28 @@ internal sealed class AnswerPermitQuestions(
         CancellationToken ct
     )
     {
-        if ((fault ?? PermitTally.Fault(ids)) is { } why)
+        if ((fault ?? PermitTally.CheckSelection(ids)) is { } why)
             return why;
-        var (firms, chosen) = (PermitItem.FirmsOf(ids), ids.ToHashSet());
+        var (firms, chosenIds) = (PermitItem.FirmsOf(ids), ids.ToHashSet());
         var notes = await PermitNotes.Read(db, firms, ct);
-        List<PermitQuestion> all = [.. await reports.Gaps(firms, ct), .. await unpermitted.Of(firms, ct)];
-        var open = all.FindAll(question =>
-            chosen.Contains(question.Id)
-            && notes.Of(question).State switch
+        List<PermitQuestion> all = [.. await reports.FindGaps(firms, ct), .. await unpermitted.ListUnpermitted(firms, ct)];
+        var openQuestions = all.FindAll(question =>
+            chosenIds.Contains(question.Id)
+            && notes.GetStatus(question).State switch
             {
                 PermitQuestionState.Clue or PermitQuestionState.Settled => false,
                 PermitQuestionState.Asked or PermitQuestionState.Unanswered => kind != PermitNoteKind.Asked,
                 _ => true,
             }
         );
-        if (open.Count == 0)
-            return PermitTally.Nothing;
-        foreach (var question in open)
+        if (openQuestions.Count == 0)
+            return PermitTally.NothingToDo;
+        foreach (var question in openQuestions)
         {
             await commit(question, notes.Add(question, kind, remark));
             db.ChangeTracker.Clear();
         }
         live.Raise("permits");
-        return new PermitTally(open.Count, chosen.Count - open.Count);
+        return new PermitTally(openQuestions.Count, chosenIds.Count - openQuestions.Count);
     }
 }

@@ -55,7 +55,7 @@ internal sealed record ComparedAmount(
     private bool HidesExcess => Permitted > 0 && Reported <= Permitted && Measured > Permitted;
 
     /// <summary>Rounds tonnes for sentences and lists. An amount of a few grams is not rounded to zero.</summary>
-    public static decimal Shown(decimal? tonnes) => UserInput.Trimmed(Math.Round(tonnes.GetValueOrDefault(), tonnes < 0.001m ? 9 : 4));
+    public static decimal RoundTonnes(decimal? tonnes) => UserInput.TrimZeros(Math.Round(tonnes.GetValueOrDefault(), tonnes < 0.001m ? 9 : 4));
 
     public AmountMatch Judge(PermitChecks rule)
     {
@@ -72,8 +72,8 @@ internal sealed record ComparedAmount(
             : AmountMatch.Higher;
     }
 
-    public string InWords() =>
-        $"{Place}{FactorName}报告{Shown(Reported)}吨，自动监测有效数据累计{Shown(Measured)}吨"
-        + $"（有效数据占整个报告期的{ValidPercent:0.#}%，联网以前的小时算缺失），少{Shown(Measured - Reported)}吨"
-        + (HidesExcess ? $"，实测已超过{(Place == ReportedAmount.Plant ? "有实测的排放口合计的" : "")}许可年排放量{Shown(Permitted)}吨" : "");
+    public string Describe() =>
+        $"{Place}{FactorName}报告{RoundTonnes(Reported)}吨，自动监测有效数据累计{RoundTonnes(Measured)}吨"
+        + $"（有效数据占整个报告期的{ValidPercent:0.#}%，联网以前的小时算缺失），少{RoundTonnes(Measured - Reported)}吨"
+        + (HidesExcess ? $"，实测已超过{(Place == ReportedAmount.Plant ? "有实测的排放口合计的" : "")}许可年排放量{RoundTonnes(Permitted)}吨" : "");
 }

@@ -21,38 +21,38 @@ internal static class EnterPermitReport
 
     internal sealed record Removal(string Period, string Stamp, [FormField("理由", MaxLength = 500)] string Reason);
 
-    private static Refusal Stale => Refusal.Of("permit-report-changed", "这份报告刚被更改或者删除，请刷新后再办。");
+    private static Refusal StaleRefusal => Refusal.Of("permit-report-changed", "这份报告刚被更改或者删除，请刷新后再办。");
 
     [Signals("permits")]
     public static async Task<Refusal?> Save(string id, Request request, MattersDb db, ISources sources, ReportLines reader, CancellationToken ct)
     {
-        if (await sources.Enterprise(id, ct) is not { } firm)
+        if (await sources.FindEnterprise(id, ct) is not { } firm)
             return Refusal.NotFound;
         if (
-            !PermitPeriod.OfReport(request.Period, request.SubmittedOn, db.Today).Try(out var period, out var why)
-            || !Read(request, firm, await sources.OutletsOf(firm.Id, ct), period, reader).Try(out var lines, out why)
+            !PermitPeriod.ReadReportPeriod(request.Period, request.SubmittedOn, db.Today).Try(out var period, out var why)
+            || !ParseLines(request, firm, await sources.OutletsOf(firm.Id, ct), period, reader).Try(out var lines, out why)
         )
             return why;
         await db.ClaimUnique(["permit report", firm.Id, period.Name], ct);
-        if (request.Replaces != period.Name && await Stored(db, firm.Id, period.Name).AnyAsync(ct))
+        if (request.Replaces != period.Name && await QueryStoredLines(db, firm.Id, period.Name).AnyAsync(ct))
             return Refusal.OfField("permit-report-twice", "period", $"{period.Name}的报告已经录入，请打开它更正。");
-        var before = request.Replaces is null ? [] : await Stored(db, firm.Id, request.Replaces).ToListAsync(ct);
-        if (request.Replaces is not null && ReportedAmount.Stamp(before) != request.Stamp)
-            return Stale.WithStatus(409);
+        var oldLines = request.Replaces is null ? [] : await QueryStoredLines(db, firm.Id, request.Replaces).ToListAsync(ct);
+        if (request.Replaces is not null && ReportedAmount.ComputeStamp(oldLines) != request.Stamp)
+            return StaleRefusal.WithStatus(409);
         var reason = request.Replaces is null ? null : UserInput.Text(request.Reason);
         if (reason?.Length is 0 or > 500)
             return Refusal.OfField("permit-report-reason", "reason", "请写明更正理由，不超过500字。");
         List<string> changed = [];
-        foreach (var old in before)
+        foreach (var old in oldLines)
             if (!lines.Remove(old.Key(), out var line))
             {
-                changed.Add($"，删去{old.Period}{old.Place}{old.FactorName}{old.Figure()}");
+                changed.Add($"，删去{old.Period}{old.Place}{old.FactorName}{old.FormatTonnes()}");
                 db.Remove(old);
             }
             else if ((old.Tonnes, old.SubmittedOn) != (line.Tonnes, line.SubmittedOn))
             {
                 if (old.Tonnes != line.Tonnes)
-                    changed.Add($"，{old.Place}{old.FactorName}由{old.Figure()}改为{line.Figure()}");
+                    changed.Add($"，{old.Place}{old.FactorName}由{old.FormatTonnes()}改为{line.FormatTonnes()}");
                 (old.Tonnes, old.SubmittedOn, old.EnteredBy, old.EnteredAt) = (line.Tonnes, line.SubmittedOn, line.EnteredBy, line.EnteredAt);
             }
         db.AddRange(lines.Values);
@@ -64,13 +64,13 @@ internal static class EnterPermitReport
     [Signals("permits")]
     public static async Task<Refusal?> Remove(string id, Removal request, MattersDb db, ISources sources, CancellationToken ct)
     {
-        if (await sources.Enterprise(id, ct) is not { } firm)
+        if (await sources.FindEnterprise(id, ct) is not { } firm)
             return Refusal.NotFound;
         if (FormFields.Validate(request) is { } fault)
             return fault;
-        var lines = await Stored(db, firm.Id, request.Period).ToListAsync(ct);
-        if (lines.Count == 0 || ReportedAmount.Stamp(lines) != request.Stamp)
-            return Stale.WithStatus(409);
+        var lines = await QueryStoredLines(db, firm.Id, request.Period).ToListAsync(ct);
+        if (lines.Count == 0 || ReportedAmount.ComputeStamp(lines) != request.Stamp)
+            return StaleRefusal.WithStatus(409);
         db.RemoveRange(lines);
         await db.Commit(
             new AuditRecord("permit.report-remove", "permit", firm.Id, $"{firm.Name}：删除{request.Period}执行报告") { Reason = request.Reason.Trim() },
@@ -79,10 +79,10 @@ internal static class EnterPermitReport
         return null;
     }
 
-    private static IQueryable<ReportedAmount> Stored(MattersDb db, string firm, string period) =>
+    private static IQueryable<ReportedAmount> QueryStoredLines(MattersDb db, string firm, string period) =>
         db.Set<ReportedAmount>().Where(line => line.EnterpriseId == firm && line.Period == period);
 
-    private static Outcome<Dictionary<string, ReportedAmount>> Read(
+    private static Outcome<Dictionary<string, ReportedAmount>> ParseLines(
         Request request,
         SourceEnterprise firm,
         IReadOnlyList<SourceOutlet> outlets,
@@ -92,23 +92,23 @@ internal static class EnterPermitReport
     {
         Dictionary<string, ReportedAmount> lines = [];
         if (request.Lines.Count > MaxLines)
-            return Fault($"一份报告最多{MaxLines}行。");
+            return RefuseLines($"一份报告最多{MaxLines}行。");
         foreach (var (at, typed) in request.Lines.Index().Where(each => !string.IsNullOrWhiteSpace(each.Item?.Amount)))
         {
             decimal? tonnes = null;
-            if (UserInput.Filled(typed.Amount).Length > 0)
+            if (UserInput.TextOrEmpty(typed.Amount).Length > 0)
             {
-                if (!Amounts.Read(typed.Amount, "吨").Try(out var figure, out var unread))
-                    return Fault($"第{at + 1}行：{unread.Message}");
+                if (!Amounts.Read(typed.Amount, "吨").Try(out var figure, out var amountRefusal))
+                    return RefuseLines($"第{at + 1}行：{amountRefusal.Message}");
                 tonnes = figure;
             }
             if (!reader.Read(firm, outlets, period, typed.Place, typed.Pollutant, tonnes, request.SubmittedOn).Try(out var line, out var why))
-                return Fault($"第{at + 1}行：{why.Message}");
+                return RefuseLines($"第{at + 1}行：{why.Message}");
             if (!lines.TryAdd(line.Id, line))
-                return Fault($"第{at + 1}行：{line.Place}的{line.FactorName}填了两次，请只留一行。");
+                return RefuseLines($"第{at + 1}行：{line.Place}的{line.FactorName}填了两次，请只留一行。");
         }
-        return lines.Count == 0 ? Fault("请至少填写一行排放量。") : lines;
+        return lines.Count == 0 ? RefuseLines("请至少填写一行排放量。") : lines;
 
-        static Refusal Fault(string message) => Refusal.OfField("permit-report-lines", "lines", message);
+        static Refusal RefuseLines(string message) => Refusal.OfField("permit-report-lines", "lines", message);
     }
 }

@@ -27,45 +27,45 @@ internal sealed record Unpermitted(PermitFile File, PermitLack Lack, string Why)
 internal interface IPermitsElsewhere
 {
     /// <summary>The numbers of the permits in an imported list that are valid today, by source.</summary>
-    Task<ILookup<string, string>> Listed(IReadOnlyList<SourceEnterprise> firms, CancellationToken ct);
+    Task<ILookup<string, string>> FindListedPermits(IReadOnlyList<SourceEnterprise> firms, CancellationToken ct);
 
     /// <summary>The sources that were found to produce without a permit, each with the day on which that was decided; null while it is open.</summary>
-    Task<ILookup<string, DateOnly?>> Producing(SomeSources which, CancellationToken ct);
+    Task<ILookup<string, DateOnly?>> FindProducing(SomeSources sourceFilter, CancellationToken ct);
 }
 
 /// <summary>Compares the industries of sources with the 分类管理名录.</summary>
 internal sealed class FindUnpermitted(MattersDb db, PermitFiles files, ISources sources, PermitLaw law, IPermitsElsewhere elsewhere)
 {
-    public async Task<List<Unpermitted>> Of(SomeSources which, CancellationToken ct)
+    public async Task<List<Unpermitted>> ListUnpermitted(SomeSources sourceFilter, CancellationToken ct)
     {
-        var (today, classes, key) = (db.Today, law.Classes.On(db.Today).Body, await sources.KeyUnits(ct));
+        var (today, classes, keyUnits) = (db.Today, law.Classes.On(db.Today).Body, await sources.ListKeyUnitIds(ct));
         List<Unpermitted> lacks =
         [
-            .. (await files.Of(which, ct)).Where(file => file.Firm.State != EnterpriseState.Closed).Select(Judge).OfType<Unpermitted>(),
+            .. (await files.LoadFiles(sourceFilter, ct)).Where(file => file.Firm.State != EnterpriseState.Closed).Select(FindLack).OfType<Unpermitted>(),
         ];
         if (lacks.Count == 0)
             return [];
-        var (listed, producing) = (await elsewhere.Listed(lacks.ConvertAll(each => each.Firm), ct), await elsewhere.Producing(which, ct));
+        var (listedPermits, producing) = (await elsewhere.FindListedPermits(lacks.ConvertAll(each => each.Firm), ct), await elsewhere.FindProducing(sourceFilter, ct));
         // If the imported tables show production, the missing permit is a cross-check hit and is decided there. A later expiry is a new question.
         return
         [
             .. lacks
-                .Where(each => !producing[each.Firm.Id].Any(decided => !(decided <= each.File.ValidTo)))
+                .Where(each => !producing[each.Firm.Id].Any(decidedOn => !(decidedOn <= each.File.ValidTo)))
                 .Select(each =>
-                    listed[each.Firm.Id].Min(StringComparer.Ordinal) is { } number
+                    listedPermits[each.Firm.Id].Min(StringComparer.Ordinal) is { } number
                         ? new(each.File, PermitLack.Incomplete, $"导入的名单里有它的有效许可证{number}，请补入档案")
                         : each
                 )
                 .OrderBy(each => each.Lack),
         ];
 
-        Unpermitted? Judge(PermitFile file)
+        Unpermitted? FindLack(PermitFile file)
         {
             if (file.HasDuties)
                 return file.ValidTo < today ? new(file, PermitLack.Expired, $"档案中的许可证已于{BeijingTime.InChinese(file.ValidTo.Value)}到期") : null;
             if (file.Entry is null && (file.SelfReported || !string.IsNullOrEmpty(file.Number)))
                 return new(file, PermitLack.Incomplete, file.SelfReported ? "许可信息由企业自行填报，尚未核实" : "档案中只有编号，没有管理类别和有效期");
-            var item = classes.Of(file.Firm.Industry);
+            var item = classes.FindItem(file.Firm.Industry);
             if (item is { Condition: null })
                 return new(
                     file,
@@ -73,9 +73,9 @@ internal sealed class FindUnpermitted(MattersDb db, PermitFiles files, ISources 
                     $"排污许可分类管理名录第{item.Number}类：该行业应当持证{(file.Entry is null ? "" : "，档案中却是登记管理")}"
                 );
             // Being a key unit is by itself a reason for a permit in many industries, so having registered does not settle it.
-            return file.Entry is not null && !key.Contains(file.Firm.Id) ? null
+            return file.Entry is not null && !keyUnits.Contains(file.Firm.Id) ? null
                 : item is not null ? new(file, PermitLack.Depends, $"排污许可分类管理名录第{item.Number}类的持证范围：{item.Condition}")
-                : key.Contains(file.Firm.Id) ? new(file, PermitLack.Depends, classes.KeyUnits)
+                : keyUnits.Contains(file.Firm.Id) ? new(file, PermitLack.Depends, classes.KeyUnits)
                 : null;
         }
     }

@@ -32,7 +32,7 @@ internal sealed class ImportPermitReports(MattersDb db, ISources sources, Report
         Task.FromResult<IReadOnlyList<TemplateColumn>>([
             new(Owners.EnterpriseTitle, "全称、统一社会信用代码或者许可证编号。", Required: true, Width: 36)
             {
-                Also = [.. Owners.EnterpriseAlso, "排污单位名称", "许可证编号", "排污许可证编号"],
+                Also = [.. Owners.EnterpriseHeadings, "排污单位名称", "许可证编号", "排污许可证编号"],
             },
             new(Period, "如2026年第3季度、2026年7月、2026年。", Required: true, Example: "2026年第3季度") { Also = ["报告时段", "报告周期", "报表时间"] },
             new(OutletKind, "可以不填；“全厂合计”写在这一列的也能读到。"),
@@ -53,72 +53,72 @@ internal sealed class ImportPermitReports(MattersDb db, ISources sources, Report
 
     public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
     {
-        var owners = await sources.Owners(ct);
+        var owners = await sources.LoadOwners(ct);
         var titles = columns.Select(column => column.Title).ToList();
-        var (stored, seen) = (new Dictionary<string, ILookup<string, ReportedAmount>>(), new Dictionary<string, string>());
+        var (storedByPeriod, placeById) = (new Dictionary<string, ILookup<string, ReportedAmount>>(), new Dictionary<string, string>());
         return async row =>
         {
             var cells = new Cells(columns, row);
-            if (Read(cells, owners) is not { } line)
-                return cells.Close(Titles, () => Task.FromResult<AuditRecord?>(null));
-            if (!seen.TryAdd(line.Id, row.Place()))
-                cells.Fault(Pollutant, $"{seen[line.Id]}已经有{line.Place}的{line.FactorName}，请只留整个报告期的合计。");
-            if (!stored.TryGetValue(line.Period, out var ofPeriod))
-                stored[line.Period] = ofPeriod = (
+            if (ReadLine(cells, owners) is not { } line)
+                return cells.ToCheckedRow(Titles, () => Task.FromResult<AuditRecord?>(null));
+            if (!placeById.TryAdd(line.Id, row.DescribePlace()))
+                cells.AddFault(Pollutant, $"{placeById[line.Id]}已经有{line.Place}的{line.FactorName}，请只留整个报告期的合计。");
+            if (!storedByPeriod.TryGetValue(line.Period, out var periodLines))
+                storedByPeriod[line.Period] = periodLines = (
                     await db.Set<ReportedAmount>().AsNoTracking().Where(each => each.Year == line.Year && each.Period == line.Period).ToListAsync(ct)
                 ).ToLookup(each => each.Key());
-            var known = ofPeriod[line.Id].MaxBy(each => each.EnteredAt);
+            var existingLine = periodLines[line.Id].MaxBy(each => each.EnteredAt);
             // A blank cell does not erase the stored value.
-            line.SubmittedOn ??= known?.SubmittedOn;
+            line.SubmittedOn ??= existingLine?.SubmittedOn;
             if (cells.AsTyped(Amount).Length == 0)
-                line.Tonnes = known?.Tonnes;
-            var differences = known is null
+                line.Tonnes = existingLine?.Tonnes;
+            var differences = existingLine is null
                 ? null
                 : new List<CellChange>
                 {
-                    new(titles.IndexOf(Amount), known.Figure(), line.Figure()),
-                    new(titles.IndexOf(Submitted), $"{known.SubmittedOn:O}", $"{line.SubmittedOn:O}"),
+                    new(titles.IndexOf(Amount), existingLine.FormatTonnes(), line.FormatTonnes()),
+                    new(titles.IndexOf(Submitted), $"{existingLine.SubmittedOn:O}", $"{line.SubmittedOn:O}"),
                 }.FindAll(each => each.From != each.To);
             if (differences is { Count: > 0 } && !changes)
-                cells.Fault(Amount, "这一行已经录入，内容不同；要按文件更改，请勾选“更改已登记的内容”。");
-            return cells.Close(Titles, Take) with { Changes = differences };
+                cells.AddFault(Amount, "这一行已经录入，内容不同；要按文件更改，请勾选“更改已登记的内容”。");
+            return cells.ToCheckedRow(Titles, SaveLine) with { Changes = differences };
 
-            Task<AuditRecord?> Take()
+            Task<AuditRecord?> SaveLine()
             {
-                if (known is null)
+                if (existingLine is null)
                     db.Add(line);
                 else
                 {
-                    (known.Tonnes, known.SubmittedOn, known.EnteredBy, known.EnteredAt) = (line.Tonnes, line.SubmittedOn, line.EnteredBy, line.EnteredAt);
-                    db.Entry(known).State = EntityState.Modified;
+                    (existingLine.Tonnes, existingLine.SubmittedOn, existingLine.EnteredBy, existingLine.EnteredAt) = (line.Tonnes, line.SubmittedOn, line.EnteredBy, line.EnteredAt);
+                    db.Entry(existingLine).State = EntityState.Modified;
                 }
                 return Task.FromResult<AuditRecord?>(null);
             }
         };
     }
 
-    public Task Taken(CancellationToken ct)
+    public Task OnCompleted(CancellationToken ct)
     {
         live.Raise("permits");
         return Task.CompletedTask;
     }
 
-    private ReportedAmount? Read(Cells cells, Owners owners)
+    private ReportedAmount? ReadLine(Cells cells, Owners owners)
     {
-        var (firm, tonnes, submitted) = (owners.Enterprise(cells), Tonnes(cells), cells.Day(Submitted));
+        var (firm, tonnes, submitted) = (owners.FindEnterprise(cells), ReadTonnes(cells), cells.Day(Submitted));
         var place = cells.Optional(Owners.OutletTitle) ?? cells.Optional(OutletName) ?? cells.Text(OutletKind);
         if (firm is null)
             return null;
         if (
-            !PermitPeriod.OfReport(cells.Text(Period), submitted, db.Today).Try(out var period, out var why)
+            !PermitPeriod.ReadReportPeriod(cells.Text(Period), submitted, db.Today).Try(out var period, out var why)
             || !lines.Read(firm, owners.OutletsOf(firm), period, place, cells.Text(Pollutant), tonnes, submitted).Try(out var line, out why)
         )
         {
-            cells.Fault(why);
+            cells.AddFault(why);
             return null;
         }
-        cells.Stores(Period, period.Name);
-        cells.Stores(Owners.OutletTitle, line.Place);
+        cells.ReportStored(Period, period.Name);
+        cells.ReportStored(Owners.OutletTitle, line.Place);
         if (line.Place is ['D', ..] && owners.OutletsOf(firm).All(outlet => outlet.Code != line.Place))
             cells.Note("place", "档案里没有这个排放口：照录，不与实测比对。");
         if (line.Factor == line.FactorName)
@@ -128,16 +128,16 @@ internal sealed class ImportPermitReports(MattersDb db, ISources sources, Report
         return line;
     }
 
-    private static decimal? Tonnes(Cells cells)
+    private static decimal? ReadTonnes(Cells cells)
     {
-        if (cells.Optional(Unit) is not { } unit || !UserInput.Number(cells.Text(Amount)).Try(out _, out _))
+        if (cells.Optional(Unit) is not { } unit || !UserInput.ReadNumber(cells.Text(Amount)).Try(out _, out _))
             return cells.Number(Amount);
         if (!Amounts.Read($"{cells.Text(Amount)} {unit}", "吨").Try(out var tonnes, out var why))
         {
-            cells.Fault(Unit, why.Message);
+            cells.AddFault(Unit, why.Message);
             return null;
         }
-        cells.Stores(Amount, $"{UserInput.Trimmed(tonnes)}", $"由{unit}换算为吨。");
+        cells.ReportStored(Amount, $"{UserInput.TrimZeros(tonnes)}", $"由{unit}换算为吨。");
         return tonnes;
     }
 }

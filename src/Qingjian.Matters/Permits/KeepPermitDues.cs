@@ -9,25 +9,25 @@ internal sealed class KeepPermitDues(MattersDb db, PermitCalendar calendar, ISou
     protected override bool Daily => true;
 
     protected override async Task<List<string>> Find(string[]? changed, CancellationToken ct) =>
-        [.. changed ?? (await sources.Industries(ct)).Keys.Union(await Kept.Select(row => row.EnterpriseId).Distinct().ToListAsync(ct))];
+        [.. changed ?? (await sources.LoadIndustries(ct)).Keys.Union(await StoredRows.Select(row => row.EnterpriseId).Distinct().ToListAsync(ct))];
 
     protected override async Task WorkOn(List<string> ids, CancellationToken ct)
     {
-        var (today, kept) = (db.Today, await Kept.Where(row => ids.Contains(row.EnterpriseId)).ToDictionaryAsync(row => row.Id, ct));
+        var (today, storedById) = (db.Today, await StoredRows.Where(row => ids.Contains(row.EnterpriseId)).ToDictionaryAsync(row => row.Id, ct));
         var changed = false;
-        foreach (var firm in (await calendar.CurrentDues(new([.. ids]), ct)).GroupBy(due => due.Firm.Id))
+        foreach (var firm in (await calendar.ListCurrentDues(new([.. ids]), ct)).GroupBy(due => due.Firm.Id))
         foreach (var (ordinal, due) in firm.Index())
         {
-            var row = ListPermitDues.Stored(due, today) with { Urgency = (int)due.State, Ordinal = ordinal };
-            if (kept.Remove(row.Id, out var old) && old == row)
+            var row = ListPermitDues.ToStoredRow(due, today) with { Urgency = (int)due.State, Ordinal = ordinal };
+            if (storedById.Remove(row.Id, out var old) && old == row)
                 continue;
             db.Entry(row).State = old is null ? EntityState.Added : EntityState.Modified;
             changed = true;
         }
-        db.RemoveRange(kept.Values);
-        if (changed || kept.Count > 0)
+        db.RemoveRange(storedById.Values);
+        if (changed || storedById.Count > 0)
             await db.Commit(new AuditRecord("permit.keep-dues", "list", "permit-dues", $"更新许可事项 {ids.Count} 家"), ct);
     }
 
-    private IQueryable<PermitDueRow> Kept => db.Set<PermitDueRow>().AsNoTracking();
+    private IQueryable<PermitDueRow> StoredRows => db.Set<PermitDueRow>().AsNoTracking();
 }

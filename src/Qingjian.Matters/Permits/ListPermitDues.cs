@@ -25,9 +25,9 @@ internal static class ListPermitDues
 
     internal sealed record Filter([Offered("包括更早的各期")] bool Earlier = false, string? EnterpriseId = null);
 
-    private static readonly (string, string, string) Exported = ("permit.dues-export", "list", "permit-dues");
+    private static readonly (string, string, string) ExportAudit = ("permit.dues-export", "list", "permit-dues");
 
-    public static readonly ListDefinition<PermitDueRow, Row> Definition = new("许可事项", Permission.ReadOrders, Exported, Read)
+    public static readonly ListDefinition<PermitDueRow, Row> Definition = new("许可事项", Permission.ReadOrders, ExportAudit, LoadRows)
     {
         Topic = "permits",
         IsSelectable = true,
@@ -53,9 +53,9 @@ internal static class ListPermitDues
 
     private static readonly Lazy<Func<PermitDueRow, Row>> View = new(() => Definition.View.Compile());
 
-    public static Row RowOf(PermitDue due, DateOnly today) => View.Value(Stored(due, today));
+    public static Row ToRow(PermitDue due, DateOnly today) => View.Value(ToStoredRow(due, today));
 
-    public static PermitDueRow Stored(PermitDue due, DateOnly today) =>
+    public static PermitDueRow ToStoredRow(PermitDue due, DateOnly today) =>
         new(
             due.Id,
             due.Firm.Id,
@@ -77,7 +77,7 @@ internal static class ListPermitDues
         );
 
     // The stored rows are those that an official sees. While their job is behind, the rows are calculated once and shared by all tabs, pages and searches.
-    private static async Task<IEnumerable<PermitDueRow>> Read(
+    private static async Task<IEnumerable<PermitDueRow>> LoadRows(
         Filter filter,
         MattersDb db,
         PermitCalendar calendar,
@@ -93,18 +93,18 @@ internal static class ListPermitDues
                 .ThenBy(row => row.EnterpriseName)
                 .ThenBy(row => row.Ordinal)
                 .ThenBy(row => row.Id)
-            : (await db.Shared($"permit dues {filter}", () => WorkOut(filter, db.Today, calendar, ct), ct)).ToList();
+            : (await db.Shared($"permit dues {filter}", () => CalculateRows(filter, db.Today, calendar, ct), ct)).ToList();
 
-    private static async Task<List<PermitDueRow>> WorkOut(Filter filter, DateOnly today, PermitCalendar calendar, CancellationToken ct)
+    private static async Task<List<PermitDueRow>> CalculateRows(Filter filter, DateOnly today, PermitCalendar calendar, CancellationToken ct)
     {
-        var dues = filter.Earlier ? await calendar.Dues(filter.EnterpriseId, ct) : await calendar.CurrentDues(filter.EnterpriseId, ct);
+        var dues = filter.Earlier ? await calendar.ListDues(filter.EnterpriseId, ct) : await calendar.ListCurrentDues(filter.EnterpriseId, ct);
         return
         [
             .. dues.Where(due => due.Current || due.DueOn < today)
                 .GroupBy(due => (due.State, due.DueOn))
                 .OrderBy(same => same.Key)
                 .SelectMany(same => same)
-                .Select(due => Stored(due, today)),
+                .Select(due => ToStoredRow(due, today)),
         ];
     }
 }

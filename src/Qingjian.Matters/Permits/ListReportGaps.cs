@@ -27,7 +27,7 @@ internal static class ListReportGaps
 
     internal sealed record Filter(string? EnterpriseId = null);
 
-    public static readonly ListDefinition<Row, Row> Definition = new("执行报告低于实测", Permission.ReadClues, ("permit.gaps-export", "list", "permit-gaps"), Read)
+    public static readonly ListDefinition<Row, Row> Definition = new("执行报告低于实测", Permission.ReadClues, ("permit.gaps-export", "list", "permit-gaps"), LoadRows)
     {
         Topic = "permits",
         IsSelectable = true,
@@ -56,15 +56,15 @@ internal static class ListReportGaps
         ["divisionName"] = new("区县", 16) { Hidden = true },
     };
 
-    private static async Task<List<Row>> Read(Filter filter, MattersDb db, CompareReports reports, CancellationToken ct)
+    private static async Task<List<Row>> LoadRows(Filter filter, MattersDb db, CompareReports reports, CancellationToken ct)
     {
         var notes = await PermitNotes.Read(db, filter.EnterpriseId, ct);
-        return (await reports.Gaps(filter.EnterpriseId, ct))
-            .OrderBy(gap => notes.Of(gap).State is PermitQuestionState.Clue or PermitQuestionState.Settled)
+        return (await reports.FindGaps(filter.EnterpriseId, ct))
+            .OrderBy(gap => notes.GetStatus(gap).State is PermitQuestionState.Clue or PermitQuestionState.Settled)
             .ToList()
             .ConvertAll(gap =>
             {
-                var (firm, line, (state, note, path)) = (gap.Firm, gap.Lines[0], notes.Of(gap));
+                var (firm, line, (state, note, path)) = (gap.Firm, gap.Lines[0], notes.GetStatus(gap));
                 return new Row(
                     gap.Id,
                     firm.Id,
@@ -75,14 +75,14 @@ internal static class ListReportGaps
                     line.Place,
                     line.FactorName,
                     gap.Lines.Count,
-                    ComparedAmount.Shown(line.Reported),
-                    ComparedAmount.Shown(line.Measured),
-                    ComparedAmount.Shown(line.Measured - line.Reported),
+                    ComparedAmount.RoundTonnes(line.Reported),
+                    ComparedAmount.RoundTonnes(line.Measured),
+                    ComparedAmount.RoundTonnes(line.Measured - line.Reported),
                     line.ValidPercent,
                     gap.Facts,
                     gap.Request,
                     state,
-                    note?.InWords(),
+                    note?.Describe(),
                     path
                 );
             });

@@ -17,7 +17,7 @@ internal static class ListReportedAmounts
         DateTimeOffset EnteredAt
     );
 
-    public static readonly ListDefinition<ReportedAmount, Row> Definition = new("执行报告", Permission.ReadClues, ("permit.reports-export", "list", "permit-reports"), Read)
+    public static readonly ListDefinition<ReportedAmount, Row> Definition = new("执行报告", Permission.ReadClues, ("permit.reports-export", "list", "permit-reports"), QueryLines)
     {
         Topic = "permits",
         County = line => line.Division,
@@ -34,7 +34,7 @@ internal static class ListReportedAmounts
         ["enteredAt"] = new("录入时间") { Hidden = true },
     };
 
-    private static async Task<IQueryable<ReportedAmount>> Read(ListQuery query, MattersDb db, ISources sources, CancellationToken ct)
+    private static async Task<IQueryable<ReportedAmount>> QueryLines(ListQuery query, MattersDb db, ISources sources, CancellationToken ct)
     {
         var lines = db.Set<ReportedAmount>().AsNoTracking().InDivision(query.Division);
         if (query.Text is not { } text)
@@ -46,7 +46,7 @@ internal static class ListReportedAmounts
 
     private static async Task<List<Row>> Rows(List<ReportedAmount> lines, ISources sources, CancellationToken ct)
     {
-        var firms = await sources.Enterprises([.. lines.Select(line => line.EnterpriseId).Distinct()], ct);
+        var firms = await sources.LoadEnterprises([.. lines.Select(line => line.EnterpriseId).Distinct()], ct);
         return lines.ConvertAll(line => new Row(
             line.Id,
             line.EnterpriseId,
@@ -55,7 +55,7 @@ internal static class ListReportedAmounts
             line.Period,
             line.Place,
             line.FactorName,
-            line.Figure(),
+            line.FormatTonnes(),
             line.SubmittedOn,
             line.EnteredBy,
             line.EnteredAt

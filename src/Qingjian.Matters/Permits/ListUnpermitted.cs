@@ -26,7 +26,7 @@ internal static class ListUnpermitted
 
     internal sealed record Filter(string? EnterpriseId = null);
 
-    public static readonly ListDefinition<Row, Row> Definition = new("是否应当持证", Permission.ReadClues, ("permit.missing-export", "list", "permit-missing"), Read)
+    public static readonly ListDefinition<Row, Row> Definition = new("是否应当持证", Permission.ReadClues, ("permit.missing-export", "list", "permit-missing"), LoadRows)
     {
         Topic = "permits",
         IsSelectable = true,
@@ -49,15 +49,15 @@ internal static class ListUnpermitted
         ["divisionName"] = new("区县", 16) { Hidden = true },
     };
 
-    private static async Task<List<Row>> Read(Filter filter, MattersDb db, FindUnpermitted unpermitted, CancellationToken ct)
+    private static async Task<List<Row>> LoadRows(Filter filter, MattersDb db, FindUnpermitted unpermitted, CancellationToken ct)
     {
         var notes = await PermitNotes.Read(db, filter.EnterpriseId, ct);
-        return (await unpermitted.Of(filter.EnterpriseId, ct))
-            .OrderBy(each => notes.Of(each).State is PermitQuestionState.Clue or PermitQuestionState.Settled)
+        return (await unpermitted.ListUnpermitted(filter.EnterpriseId, ct))
+            .OrderBy(each => notes.GetStatus(each).State is PermitQuestionState.Clue or PermitQuestionState.Settled)
             .ToList()
             .ConvertAll(each =>
             {
-                var (firm, (state, note, path)) = (each.Firm, notes.Of(each));
+                var (firm, (state, note, path)) = (each.Firm, notes.GetStatus(each));
                 return new Row(
                     each.Id,
                     firm.Id,
@@ -70,7 +70,7 @@ internal static class ListUnpermitted
                     each.Facts,
                     each.Request,
                     state,
-                    note?.InWords(),
+                    note?.Describe(),
                     note?.AskAgainOn,
                     path
                 );

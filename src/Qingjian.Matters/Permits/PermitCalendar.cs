@@ -62,28 +62,28 @@ internal sealed record PermitDue(SourceEnterprise Firm, PermitDuty Duty, PermitP
 /// <summary>Calculates the state of each due day from reports, results and notes.</summary>
 internal sealed class PermitCalendar(MattersDb db, PermitFiles files, IOwnSamples samples, ReportLines names, PermitLaw law)
 {
-    public async Task<List<PermitDue>> Dues(SomeSources which, CancellationToken ct) => [.. (await Of(which, ct)).SelectMany(each => each.Dues)];
+    public async Task<List<PermitDue>> ListDues(SomeSources sourceFilter, CancellationToken ct) => [.. (await ListByDuty(sourceFilter, ct)).SelectMany(each => each.Dues)];
 
     /// <summary>Only those that are <see cref="PermitDue.Current"/>, which spares judging most of the others.</summary>
-    public async Task<List<PermitDue>> CurrentDues(SomeSources which, CancellationToken ct) =>
-        [.. (await Judged(which, onlyCurrent: true, ct)).SelectMany(each => each.Dues)];
+    public async Task<List<PermitDue>> ListCurrentDues(SomeSources sourceFilter, CancellationToken ct) =>
+        [.. (await EvaluateDuties(sourceFilter, onlyCurrent: true, ct)).SelectMany(each => each.Dues)];
 
-    public async Task<List<(PermitDuty Duty, List<PermitDue> Dues)>> Of(SomeSources which, CancellationToken ct) =>
-        [.. await Judged(which, onlyCurrent: false, ct)];
+    public async Task<List<(PermitDuty Duty, List<PermitDue> Dues)>> ListByDuty(SomeSources sourceFilter, CancellationToken ct) =>
+        [.. await EvaluateDuties(sourceFilter, onlyCurrent: false, ct)];
 
-    private async Task<IEnumerable<(PermitDuty Duty, List<PermitDue> Dues)>> Judged(SomeSources which, bool onlyCurrent, CancellationToken ct)
+    private async Task<IEnumerable<(PermitDuty Duty, List<PermitDue> Dues)>> EvaluateDuties(SomeSources sourceFilter, bool onlyCurrent, CancellationToken ct)
     {
-        var holders = (await files.Of(which, ct)).FindAll(file => file.HasDuties);
+        var holders = (await files.LoadFiles(sourceFilter, ct)).FindAll(file => file.HasDuties);
         if (holders.Count == 0)
             return [];
-        var (stated, plans) = (await files.Entries("permit-duty", which, ct), await files.Entries("self-monitoring", which, ct));
-        var notes = await PermitNotes.Read(db, which, ct);
+        var (dutyEntries, plans) = (await files.Entries("permit-duty", sourceFilter, ct), await files.Entries("self-monitoring", sourceFilter, ct));
+        var notes = await PermitNotes.Read(db, sourceFilter, ct);
         var today = db.Today;
         var (since, rules) = (holders.Min(FirstYear), law.Duties.On(today).Body);
-        var sampled = (await samples.Since(new(since, 1, 1), which, ct)).ToLookup(sample => (sample.EnterpriseId, sample.Factor));
+        var sampled = (await samples.ListSince(new(since, 1, 1), sourceFilter, ct)).ToLookup(sample => (sample.EnterpriseId, sample.Factor));
         var reports = (
             await db.Set<ReportedAmount>()
-                .About(line => line.EnterpriseId, which)
+                .WhereSource(line => line.EnterpriseId, sourceFilter)
                 .Where(line => line.Year >= since)
                 .Select(line => new
                 {
@@ -96,9 +96,9 @@ internal sealed class PermitCalendar(MattersDb db, PermitFiles files, IOwnSample
         ).ToLookup(line => (line.EnterpriseId, line.Period), line => line.SubmittedOn);
         var periods = reports.ToLookup(same => same.Key.EnterpriseId, same => PermitPeriod.Read(same.Key.Period)!.Value);
         var rulesOn = new Dictionary<DateOnly, PermitDutyRules>();
-        return from file in holders.Select(SinceFirstPermit)
-            from duty in PermitDuty.Of(file, stated[file.Firm.Id], plans[file.Firm.Id], RulesOn, today, FirstYear(file))
-            select (duty, duty.Days.Count == 0 ? [] : DuesOf(file.Firm, duty));
+        return from file in holders.Select(DropRenewalDate)
+            from duty in PermitDuty.ListForPermit(file, dutyEntries[file.Firm.Id], plans[file.Firm.Id], RulesOn, today, FirstYear(file))
+            select (duty, duty.Days.Count == 0 ? [] : BuildDues(file.Firm, duty));
 
         PermitDutyRules RulesOn(DateOnly day) => rulesOn.TryGetValue(day, out var known) ? known : rulesOn[day] = law.Duties.On(day).Body;
 
@@ -106,7 +106,7 @@ internal sealed class PermitCalendar(MattersDb db, PermitFiles files, IOwnSample
         int FirstYear(PermitFile file) => notes.CheckedOn[file.Firm.Id].Append(today).Min().Year - 1;
 
         // A renewed permit has a new day of issue. Reports and findings from before that day show that the obligations are older.
-        PermitFile SinceFirstPermit(PermitFile file) =>
+        PermitFile DropRenewalDate(PermitFile file) =>
             periods[file.Firm.Id].Select(period => period.Last).Concat(notes.CheckedOn[file.Firm.Id]).Any(day => day < file.HeldSince)
                 ? file with
                 {
@@ -114,7 +114,7 @@ internal sealed class PermitCalendar(MattersDb db, PermitFiles files, IOwnSample
                 }
                 : file;
 
-        List<PermitDue> DuesOf(SourceEnterprise firm, PermitDuty duty)
+        List<PermitDue> BuildDues(SourceEnterprise firm, PermitDuty duty)
         {
             var next = duty.Days.Count(day => day.Due < today);
             var plan = duty.Plan.Select(line => (line.From, Days: SampleDays(line))).ToList();
@@ -123,9 +123,9 @@ internal sealed class PermitCalendar(MattersDb db, PermitFiles files, IOwnSample
             {
                 var nearest = at == next || at == next - 1;
                 // Only a note makes a past day missed.
-                if (onlyCurrent && !nearest && (day.Due < today ? !notes.AreAbout(firm.Id) : day.Due > SoonUntil(duty, today, rules)))
+                if (onlyCurrent && !nearest && (day.Due < today ? !notes.HasNotesFor(firm.Id) : day.Due > LastSoonDay(duty, today, rules)))
                     continue;
-                var due = Judge(new(firm, duty, day.Period, day.Due));
+                var due = SetState(new(firm, duty, day.Period, day.Due));
                 if (nearest || due.State is PermitDueState.Missed or PermitDueState.Soon)
                     dues.Add(due with { Current = true });
                 else if (!onlyCurrent)
@@ -133,10 +133,10 @@ internal sealed class PermitCalendar(MattersDb db, PermitFiles files, IOwnSample
             }
             return dues;
 
-            PermitDue Judge(PermitDue due)
+            PermitDue SetState(PermitDue due)
             {
                 if (due.Period is not { } period)
-                    return ByNotes(due, notes, today, rules);
+                    return ApplyNotes(due, notes, today, rules);
                 if (duty.Kind == PermitDuty.Report && periods.Contains(firm.Id) && reports[(firm.Id, period.Name)].ToList() is [_, ..] days)
                     return due with
                     {
@@ -145,37 +145,37 @@ internal sealed class PermitCalendar(MattersDb db, PermitFiles files, IOwnSample
                         Remark = days.Min() is { } day ? $"{BeijingTime.InChinese(day)}提交" : "报告已录入，提交日期不详",
                         OnFile = true,
                     };
-                var wanted = plan.FindAll(line => !(line.From > period.Last));
-                var came = wanted.Count(line => line.Days.Exists(sample => sample >= period.First && sample <= period.Last));
-                if (came > 0)
-                    due = due with { Remark = $"{wanted.Count}项中{came}项已有监测结果" };
-                return came > 0 && came == wanted.Count ? due with { State = PermitDueState.Done, OnFile = true } : ByNotes(due, notes, today, rules);
+                var requiredLines = plan.FindAll(line => !(line.From > period.Last));
+                var sampledCount = requiredLines.Count(line => line.Days.Exists(sample => sample >= period.First && sample <= period.Last));
+                if (sampledCount > 0)
+                    due = due with { Remark = $"{requiredLines.Count}项中{sampledCount}项已有监测结果" };
+                return sampledCount > 0 && sampledCount == requiredLines.Count ? due with { State = PermitDueState.Done, OnFile = true } : ApplyNotes(due, notes, today, rules);
             }
         }
 
         List<DateOnly> SampleDays(HeldEntry line) =>
             [
-                .. sampled[(line.EnterpriseId, names.CodeOf(line.Answers["factor"], line.Answers["outlet"]))]
+                .. sampled[(line.EnterpriseId, names.FindFactorCode(line.Answers["factor"], line.Answers["outlet"]))]
                     .Where(sample => sample.OutletName.StartsWith(line.Answers["outlet"], StringComparison.OrdinalIgnoreCase))
                     .Select(sample => BeijingTime.DayOf(sample.SampledAt)),
             ];
     }
 
-    private static DateOnly SoonUntil(PermitDuty duty, DateOnly today, PermitDutyRules rules) =>
+    private static DateOnly LastSoonDay(PermitDuty duty, DateOnly today, PermitDutyRules rules) =>
         today.AddDays(duty.Kind == PermitDuty.Renewal ? rules.RenewalRemindDays : rules.RemindDays);
 
-    private PermitDue ByNotes(PermitDue due, PermitNotes notes, DateOnly today, PermitDutyRules rules)
+    private PermitDue ApplyNotes(PermitDue due, PermitNotes notes, DateOnly today, PermitDutyRules rules)
     {
-        var unnoted =
+        var stateWithoutNotes =
             due.DueOn < today ? PermitDueState.Unknown
-            : due.DueOn <= SoonUntil(due.Duty, today, rules) && !due.IsTooEarly(today) ? PermitDueState.Soon
+            : due.DueOn <= LastSoonDay(due.Duty, today, rules) && !due.IsTooEarly(today) ? PermitDueState.Soon
             : PermitDueState.Later;
-        if (!notes.AreAbout(due.Firm.Id))
-            return due with { State = unnoted };
+        if (!notes.HasNotesFor(due.Firm.Id))
+            return due with { State = stateWithoutNotes };
         var id = due.Id;
-        var finding = notes.Last(id, PermitNoteKind.Done, PermitNoteKind.Missed, PermitNoteKind.Waived);
-        var claim = notes.Last(id, PermitNoteKind.Claimed) is { } said && !(said.Position < finding?.Position) ? said : null;
-        var ofFirm = db.Caller.EnterpriseId is not null;
+        var finding = notes.FindLast(id, PermitNoteKind.Done, PermitNoteKind.Missed, PermitNoteKind.Waived);
+        var claim = notes.FindLast(id, PermitNoteKind.Claimed) is { } claimNote && !(claimNote.Position < finding?.Position) ? claimNote : null;
+        var callerIsFirm = db.Caller.EnterpriseId is not null;
         return due with
         {
             State = finding?.Kind switch
@@ -184,12 +184,12 @@ internal sealed class PermitCalendar(MattersDb db, PermitFiles files, IOwnSample
                 PermitNoteKind.Waived => PermitDueState.Waived,
                 PermitNoteKind.Missed when due.DueOn < today => PermitDueState.Missed,
                 _ when claim is not null => PermitDueState.Claimed,
-                _ => unnoted,
+                _ => stateWithoutNotes,
             },
-            Remark = claim is null ? finding?.InWords() ?? due.Remark : $"企业称已完成，{claim.InWords()}",
+            Remark = claim is null ? finding?.Describe() ?? due.Remark : $"企业称已完成，{claim.Describe()}",
             Claimed = claim is not null,
-            CanTakeBack = !ofFirm && (claim ?? finding ?? notes.Last(id, PermitNoteKind.Reminded)) is not null,
-            RemindedOn = notes.Last(id, PermitNoteKind.Reminded) is { } reminder ? BeijingTime.DayOf(reminder.NotedAt) : null,
+            CanTakeBack = !callerIsFirm && (claim ?? finding ?? notes.FindLast(id, PermitNoteKind.Reminded)) is not null,
+            RemindedOn = notes.FindLast(id, PermitNoteKind.Reminded) is { } reminder ? BeijingTime.DayOf(reminder.NotedAt) : null,
         };
     }
 }

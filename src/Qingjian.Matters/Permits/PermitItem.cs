@@ -28,13 +28,13 @@ internal abstract record PermitQuestion(SourceEnterprise Firm, string Subject) :
 /// <summary>The result of an action on several items. Those that no longer allow it are skipped.</summary>
 internal sealed record PermitTally(int Done, int Skipped)
 {
-    private const int Max = 1000;
+    private const int MaxItems = 1000;
 
-    public static Refusal Nothing =>
+    public static Refusal NothingToDo =>
         Refusal.Of(
             "permit-nothing",
             "所选事项已经办过，或者时间未到（未开始的不提醒，报告期未结束的不能记为完成，期限未过的不能记为逾期），请刷新后查看它们的状态。"
         );
 
-    public static Refusal? Fault(IReadOnlyList<string> ids) => ids.Count is 0 or > Max ? Refusal.Of("permit-choose", $"请选择1至{Max}项。") : null;
+    public static Refusal? CheckSelection(IReadOnlyList<string> ids) => ids.Count is 0 or > MaxItems ? Refusal.Of("permit-choose", $"请选择1至{MaxItems}项。") : null;
 }

@@ -37,17 +37,17 @@ internal sealed record PermitClasses(string KeyUnits, IReadOnlyList<PermitClasse
     internal sealed record Item(int Number, IReadOnlyList<string> Industries, string? Condition = null);
 
     /// <summary>The item that names an industry most narrowly.</summary>
-    public Item? Of(string industry) =>
+    public Item? FindItem(string industry) =>
         (
             from item in Items
             from code in item.Industries
             where industry.StartsWith(code, StringComparison.Ordinal)
             orderby code.Length descending
             select item
-        ).FirstOrDefault() ?? Within(industry);
+        ).FirstOrDefault() ?? FindInSubclasses(industry);
 
     // Yearly lists give only the broad class, of which some parts may need a permit.
-    private Item? Within(string industry) =>
+    private Item? FindInSubclasses(string industry) =>
         industry.Length > 0 && Items.FirstOrDefault(item => item.Industries.Any(code => code.StartsWith(industry, StringComparison.Ordinal))) is { } part
             ? part with
             {

@@ -37,5 +37,5 @@ internal sealed class PermitNote : IDivisionScoped, IOfEnterprise
     public DateTimeOffset NotedAt { get; init; }
     public DateTimeOffset? TakenBackAt { get; set; }
 
-    public string InWords() => $"{NotedBy} {BeijingTime.DayOf(NotedAt):O}{(Remark.Length > 0 ? "：" : "")}{Remark}";
+    public string Describe() => $"{NotedBy} {BeijingTime.DayOf(NotedAt):O}{(Remark.Length > 0 ? "：" : "")}{Remark}";
 }

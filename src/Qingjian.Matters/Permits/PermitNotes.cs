@@ -24,12 +24,12 @@ internal enum PermitQuestionState
 }
 
 /// <summary>The notes of some sources, as one request reads and adds them.</summary>
-internal sealed class PermitNotes(MattersDb db, ILookup<string, PermitNote> notes, Dictionary<string, MaterialRequest> requests, HashSet<string> withdrawn)
+internal sealed class PermitNotes(MattersDb db, ILookup<string, PermitNote> notes, Dictionary<string, MaterialRequest> requests, HashSet<string> withdrawnIds)
 {
-    private HashSet<string> Noted => field ??= [.. notes.Select(same => same.First().EnterpriseId)];
+    private HashSet<string> NotedFirms => field ??= [.. notes.Select(same => same.First().EnterpriseId)];
 
     /// <summary>Whether a source has any note.</summary>
-    public bool AreAbout(string enterpriseId) => Noted.Contains(enterpriseId);
+    public bool HasNotesFor(string enterpriseId) => NotedFirms.Contains(enterpriseId);
 
     /// <summary>The days on which an officer found an obligation met or missed, by source.</summary>
     public ILookup<string, DateOnly> CheckedOn =>
@@ -38,32 +38,32 @@ internal sealed class PermitNotes(MattersDb db, ILookup<string, PermitNote> note
             .Where(note => note is { TakenBackAt: null, Kind: PermitNoteKind.Done or PermitNoteKind.Missed })
             .ToLookup(note => note.EnterpriseId, note => BeijingTime.DayOf(note.NotedAt));
 
-    public static async Task<PermitNotes> Read(MattersDb db, SomeSources which, CancellationToken ct)
+    public static async Task<PermitNotes> Read(MattersDb db, SomeSources sourceFilter, CancellationToken ct)
     {
-        var notes = await db.Set<PermitNote>().AsNoTracking().About(note => note.EnterpriseId, which).ToListAsync(ct);
-        var linked = notes.Select(note => note.RequestId ?? note.ClueId).OfType<string>().ToList();
+        var notes = await db.Set<PermitNote>().AsNoTracking().WhereSource(note => note.EnterpriseId, sourceFilter).ToListAsync(ct);
+        var linkedIds = notes.Select(note => note.RequestId ?? note.ClueId).OfType<string>().ToList();
         return new(
             db,
             notes.OrderBy(note => note.Position).ToLookup(note => $"{note.EnterpriseId}~{note.Subject}"),
-            linked.Count == 0
+            linkedIds.Count == 0
                 ? []
                 : await db.Set<MaterialRequest>()
                     .AsNoTracking()
-                    .Where(each => linked.Contains(each.Id) && each.State != MaterialState.Withdrawn)
+                    .Where(each => linkedIds.Contains(each.Id) && each.State != MaterialState.Withdrawn)
                     .ToDictionaryAsync(each => each.Id, ct),
-            linked.Count == 0 ? [] : await db.Withdrawals.Where(each => linked.Contains(each.Id)).Select(each => each.Id).ToHashSetAsync(ct)
+            linkedIds.Count == 0 ? [] : await db.Withdrawals.Where(each => linkedIds.Contains(each.Id)).Select(each => each.Id).ToHashSetAsync(ct)
         );
     }
 
     /// <summary>The last note of some kinds that was not taken back.</summary>
-    public PermitNote? Last(string id, params PermitNoteKind[] kinds) => notes[id].LastOrDefault(note => note.TakenBackAt is null && kinds.Contains(note.Kind));
+    public PermitNote? FindLast(string id, params PermitNoteKind[] kinds) => notes[id].LastOrDefault(note => note.TakenBackAt is null && kinds.Contains(note.Kind));
 
     /// <summary>Where a question stands, with the note that says so and the page of its request or clue.</summary>
-    public (PermitQuestionState State, PermitNote? Note, string? Path) Of(PermitQuestion question)
+    public (PermitQuestionState State, PermitNote? Note, string? Path) GetStatus(PermitQuestion question)
     {
         var note = notes[question.Id]
             .LastOrDefault(each =>
-                each.TakenBackAt is null && !withdrawn.Contains(each.ClueId ?? "") && (each.RequestId is null || requests.ContainsKey(each.RequestId))
+                each.TakenBackAt is null && !withdrawnIds.Contains(each.ClueId ?? "") && (each.RequestId is null || requests.ContainsKey(each.RequestId))
             );
         if (note?.RequestId is { } id)
             return (

@@ -34,7 +34,7 @@ internal readonly partial record struct PermitPeriod(DateOnly First, int Months)
     /// <summary>Reads 2026年第03季, 2026年三季度, 2026Q3, 2026-07, 2026年上半年 or 2026年年报; null for anything else.</summary>
     public static PermitPeriod? Read(string typed)
     {
-        if (Written().Match(UserInput.NameKey(typed)) is not { Success: true, Groups: var parts })
+        if (PeriodPattern().Match(UserInput.NameKey(typed)) is not { Success: true, Groups: var parts })
             return null;
         var (months, word) =
             parts["quarter"].Success ? (3, parts["quarter"].Value)
@@ -46,7 +46,7 @@ internal readonly partial record struct PermitPeriod(DateOnly First, int Months)
     }
 
     /// <summary>The period of a report, which can be submitted only once the period has run out.</summary>
-    public static Outcome<PermitPeriod> OfReport(string typed, DateOnly? submittedOn, DateOnly today)
+    public static Outcome<PermitPeriod> ReadReportPeriod(string typed, DateOnly? submittedOn, DateOnly today)
     {
         if (Read(typed) is not { } period)
             return Refusal.OfField("permit-period", "period", "请写明报告期，如2026年第3季度、2026年7月、2026年；被表格软件改成日期的，请把该列设为文本。");
@@ -61,5 +61,5 @@ internal readonly partial record struct PermitPeriod(DateOnly First, int Months)
         "^(?<year>20[0-9]{2})(年度?(全年|年?报表?)?|年?-?Q(?<quarter>[1-4])|年度?第?(?<quarter>0?[1-4]|[一二三四])季度?(季?报表?)?"
             + "|年第?(?<month>[0-9]{1,2}|[一二三四五六七八九十]{1,2})月份?(月?报表?)?|[-/](?<month>[0-9]{1,2})|年(?<half>[上下])半年)?(执行报告)?$"
     )]
-    private static partial Regex Written();
+    private static partial Regex PeriodPattern();
 }

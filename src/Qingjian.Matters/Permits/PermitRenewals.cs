@@ -4,19 +4,19 @@ namespace Qingjian.Matters.Permits;
 internal sealed class PermitRenewals(MattersDb db) : IPermitRenewals
 {
     /// <summary>The key of the obligation is this prefix, followed by the year.</summary>
-    public const string Key = "renewal";
+    public const string KeyPrefix = "renewal";
 
-    public async Task<IReadOnlySet<(string EnterpriseId, int Year)>> Settled(CancellationToken ct)
+    public async Task<IReadOnlySet<(string EnterpriseId, int Year)>> ListSettled(CancellationToken ct)
     {
         var notes = await db.Set<PermitNote>()
             .AsNoTracking()
-            .Where(note => note.Subject.StartsWith(Key) && note.TakenBackAt == null && note.Kind != PermitNoteKind.Reminded)
+            .Where(note => note.Subject.StartsWith(KeyPrefix) && note.TakenBackAt == null && note.Kind != PermitNoteKind.Reminded)
             .ToListAsync(ct);
         return notes
             .OrderByDescending(note => note.Position)
             .DistinctBy(note => (note.EnterpriseId, note.Subject))
             .Where(note => note.Kind == PermitNoteKind.Claimed ? db.Caller.EnterpriseId is not null : note.Kind != PermitNoteKind.Missed)
-            .Select(note => (note.EnterpriseId, int.Parse(note.Subject.AsSpan(Key.Length, 4), CultureInfo.InvariantCulture)))
+            .Select(note => (note.EnterpriseId, int.Parse(note.Subject.AsSpan(KeyPrefix.Length, 4), CultureInfo.InvariantCulture)))
             .ToHashSet();
     }
 }

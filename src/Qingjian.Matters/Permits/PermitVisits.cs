@@ -6,14 +6,14 @@ namespace Qingjian.Matters.Permits;
 /// <summary>Shows the checklist of a permit, and adds it to a planned visit or takes it off.</summary>
 internal static class PermitVisits
 {
-    private static readonly TaskState[] Planned = [TaskState.Initiated, TaskState.Triaged, TaskState.Returned, TaskState.Dispatched, TaskState.Accepted];
+    private static readonly TaskState[] PlannedStates = [TaskState.Initiated, TaskState.Triaged, TaskState.Returned, TaskState.Dispatched, TaskState.Accepted];
 
     internal sealed record Question(string Id, string Group, string Text, string How, string? Article, bool First);
 
     /// <param name="Drawn">Its matters were fixed by a draw.</param>
-    internal sealed record Coming(string Id, string Number, DateOnly? VisitOn, bool Included, bool Drawn, long Version);
+    internal sealed record PlannedVisit(string Id, string Number, DateOnly? VisitOn, bool Included, bool Drawn, long Version);
 
-    internal sealed record Checklist(IReadOnlyList<Question> Questions, IReadOnlyList<Coming> Visits);
+    internal sealed record Checklist(IReadOnlyList<Question> Questions, IReadOnlyList<PlannedVisit> Visits);
 
     internal sealed record Request(string TaskId, long Version, bool Included);
 
@@ -25,12 +25,12 @@ internal static class PermitVisits
         CancellationToken ct
     )
     {
-        if (await sources.Enterprise(id, ct) is not { } firm)
+        if (await sources.FindEnterprise(id, ct) is not { } firm)
             return Refusal.NotFound;
         var items = (await checklist.Extend(null, firm.Id, ct))?.Items ?? [];
         var tasks = await db
             .Tasks.AsNoTracking()
-            .Where(task => task.EnterpriseId == firm.Id && Planned.Contains(task.State))
+            .Where(task => task.EnterpriseId == firm.Id && PlannedStates.Contains(task.State))
             .OrderBy(task => task.InitiatedAt)
             .ToListAsync(ct);
         return new Checklist(
@@ -44,7 +44,7 @@ internal static class PermitVisits
                         item.Group == PermitChecklist.FirstGroup
                     )),
                 ],
-                tasks.ConvertAll(task => new Coming(
+                tasks.ConvertAll(task => new PlannedVisit(
                     task.Id,
                     task.Number,
                     task.VisitOn,
@@ -55,7 +55,7 @@ internal static class PermitVisits
             );
     }
 
-    public static async Task<Refusal?> Include(
+    public static async Task<Refusal?> SetIncluded(
         string id,
         Request request,
         MattersDb db,
@@ -65,12 +65,12 @@ internal static class PermitVisits
     )
     {
         if (
-            await sources.Enterprise(id, ct) is not { } firm
+            await sources.FindEnterprise(id, ct) is not { } firm
             || await db.Tasks.FirstOrDefaultAsync(each => each.Id == request.TaskId && each.EnterpriseId == firm.Id, ct) is not { } task
             || !task.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal)
         )
             return Refusal.NotFound;
-        if (!Planned.Contains(task.State))
+        if (!PlannedStates.Contains(task.State))
             return Refusal.Of("permit-visit-begun", "这次检查已经开始或者结束，清单不再改变；请另行派发检查。");
         if (task.DrawId is not null)
             return Refusal.Of("permit-visit-drawn", "双随机抽查的事项在抽取时已经确定；请另行发起任务。");

@@ -49,12 +49,12 @@ internal static class PermitsModule
         AnswerPermitQuestions.Map(answers);
         answers.MapPost("/take-back", TakeBackPermitNotes.Handle).Requires(Permission.CheckOrders).WithSummary("撤回排污许可的核对结论");
         var permit = Group("/api/sources/{id}/permit");
-        permit.MapGet("/", ShowPermit.Duties).Requires(Permission.ReadOrders).WithSummary("一家企业的许可证和它规定的事项");
-        permit.MapGet("/reports", ShowPermit.Reports).Requires(Permission.ReadClues).WithSummary("一家企业一年的执行报告与实测");
+        permit.MapGet("/", ShowPermit.ShowDuties).Requires(Permission.ReadOrders).WithSummary("一家企业的许可证和它规定的事项");
+        permit.MapGet("/reports", ShowPermit.ShowReports).Requires(Permission.ReadClues).WithSummary("一家企业一年的执行报告与实测");
         permit.MapPost("/reports", EnterPermitReport.Save).Requires(Permission.EditSources).WithSummary("录入或者更正执行报告");
         permit.MapPost("/reports/remove", EnterPermitReport.Remove).Requires(Permission.EditSources).WithSummary("删除录错的执行报告");
         permit.MapGet("/checklist", PermitVisits.Show).Requires(Permission.ReadClues).WithSummary("由许可证生成的检查清单");
-        permit.MapPost("/checklist", PermitVisits.Include).Requires(Permission.DispatchTasks).WithSummary("把按证检查清单并入一次检查，或者取消");
+        permit.MapPost("/checklist", PermitVisits.SetIncluded).Requires(Permission.DispatchTasks).WithSummary("把按证检查清单并入一次检查，或者取消");
 
         RouteGroupBuilder Group(string path) => app.MapGroup(path).WithTags("排污许可");
     }

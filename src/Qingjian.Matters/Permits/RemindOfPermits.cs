@@ -16,16 +16,16 @@ internal sealed class RemindOfPermits(MattersDb db, PermitCalendar calendar) : Q
 {
     public const string Kind = "permit.due";
 
-    private List<PermitDue> untold = [];
+    private List<PermitDue> unremindedDues = [];
 
     protected override ModuleDb Db => db;
 
     protected override bool Daily => true;
 
-    public static string Named(IReadOnlyList<PermitDue> dues) => dues[0].Title + (dues.Count > 1 ? $"等{dues.Count}项" : "");
+    public static string DescribeDues(IReadOnlyList<PermitDue> dues) => dues[0].Title + (dues.Count > 1 ? $"等{dues.Count}项" : "");
 
     /// <summary>One message for the due days of one enterprise. It quotes no words that a person typed.</summary>
-    public static OutsideNotice Notice(IReadOnlyList<PermitDue> dues)
+    public static OutsideNotice BuildNotice(IReadOnlyList<PermitDue> dues)
     {
         var first = dues.MinBy(due => due.DueOn)!;
         return new(Kind, "", $"{BeijingTime.InChinese(first.DueOn)}到期", first.Firm.Division, first.Firm.Id, ["enterprise"])
@@ -37,27 +37,27 @@ internal sealed class RemindOfPermits(MattersDb db, PermitCalendar calendar) : Q
 
     protected override async Task<List<string>> Find(string[]? changed, CancellationToken ct)
     {
-        var soon = (await calendar.CurrentDues(new(changed), ct)).FindAll(due => due.State == PermitDueState.Soon);
+        var soon = (await calendar.ListCurrentDues(new(changed), ct)).FindAll(due => due.State == PermitDueState.Soon);
         var (today, keys) = (db.Today, changed is null ? null : soon.Select(KeyOf).ToArray());
-        var told = (await Among(db.Set<PermitReminder>().Where(each => each.DueOn >= today).Select(each => each.Id), keys, ct)).ToHashSet();
-        untold = soon.FindAll(due => !told.Contains(KeyOf(due)));
-        return [.. untold.Select(due => due.Firm.Id).Distinct()];
+        var remindedKeys = (await FilterChanged(db.Set<PermitReminder>().Where(each => each.DueOn >= today).Select(each => each.Id), keys, ct)).ToHashSet();
+        unremindedDues = soon.FindAll(due => !remindedKeys.Contains(KeyOf(due)));
+        return [.. unremindedDues.Select(due => due.Firm.Id).Distinct()];
     }
 
     protected override async Task WorkOn(List<string> ids, CancellationToken ct)
     {
         List<AuditRecord> audits = [];
-        foreach (var same in untold.GroupBy(due => due.Firm.Id))
+        foreach (var firmDues in unremindedDues.GroupBy(due => due.Firm.Id))
         {
-            var told = same.Select(due => new PermitReminder
+            var reminders = firmDues.Select(due => new PermitReminder
                 {
                     Id = KeyOf(due),
                     Division = due.Firm.Division,
                     DueOn = due.DueOn,
                 })
                 .ToList();
-            db.AddRange(told);
-            audits.Add(new AuditRecord("permit.remind", "permit", same.Key, $"提醒{same.First().Firm.Name}：{Named([.. same])}") { Rows = told }.Publish(Notice([.. same])));
+            db.AddRange(reminders);
+            audits.Add(new AuditRecord("permit.remind", "permit", firmDues.Key, $"提醒{firmDues.First().Firm.Name}：{DescribeDues([.. firmDues])}") { Rows = reminders }.Publish(BuildNotice([.. firmDues])));
         }
         await db.CommitAll(audits, ct);
     }

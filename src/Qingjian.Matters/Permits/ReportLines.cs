@@ -17,24 +17,24 @@ internal sealed partial class ReportLines(MattersDb db, FactorWords words, ISour
         DateOnly? submittedOn
     )
     {
-        if (PlaceOf(UserInput.NameKey(place), outlets) is not { Length: <= LongestName } where)
+        if (FindPlace(UserInput.NameKey(place), outlets) is not { Length: <= LongestName } placeCode)
             return Refusal.OfField("permit-place", "place", "请填写一个排放口的编号（如DA001），或者“全厂合计”“其他合计”。");
-        var name = UserInput.Line(UserInput.Filled(pollutant));
+        var name = UserInput.Line(UserInput.TextOrEmpty(pollutant));
         if (name.Length is 0 or > LongestName)
             return Refusal.OfField("permit-pollutant", "pollutant", $"请填写污染物，不超过{LongestName}个字。");
         if (tonnes is < 0 or > MaxTonnes)
             return Refusal.OfField("permit-amount", "amount", "排放量是负数或者过大，请核对数值和单位。");
-        var factor = CodeOf(name, where);
+        var factor = FindFactorCode(name, placeCode);
         return new ReportedAmount
         {
-            Id = PermitKey.Of(firm.Id, period.Name, where, factor),
+            Id = PermitKey.Of(firm.Id, period.Name, placeCode, factor),
             EnterpriseId = firm.Id,
             Division = firm.Division,
             Period = period.Name,
             Year = period.First.Year,
-            Place = where,
+            Place = placeCode,
             Factor = factor,
-            FactorName = name == factor ? NameOf(factor) : name,
+            FactorName = name == factor ? FindFactorName(factor) : name,
             Tonnes = tonnes,
             SubmittedOn = submittedOn,
             EnteredBy = db.Caller.Name,
@@ -42,7 +42,7 @@ internal sealed partial class ReportLines(MattersDb db, FactorWords words, ISour
         };
     }
 
-    public string CodeOf(string pollutant, string place) =>
+    public string FindFactorCode(string pollutant, string place) =>
         words
             .Code(
                 pollutant,
@@ -57,18 +57,18 @@ internal sealed partial class ReportLines(MattersDb db, FactorWords words, ISour
             ? code
             : pollutant;
 
-    public string NameOf(string factor) => rules.Factor(factor)?.Name ?? factor;
+    public string FindFactorName(string factor) => rules.FindFactor(factor)?.Name ?? factor;
 
-    private static string? PlaceOf(string text, IEnumerable<SourceOutlet> outlets) =>
+    private static string? FindPlace(string text, IEnumerable<SourceOutlet> outlets) =>
         OutletCode().Matches(text) is { Count: > 0 } codes ? (codes.Count == 1 ? codes[0].Value : null)
         : text is "全厂" or "全厂总计" ? ReportedAmount.Plant
         : outlets.Where(outlet => outlet.Code == text || UserInput.NameKey(outlet.Name) == text).ToList() is [var named] ? named.Code
-        : Sum().IsMatch(text) ? text.Replace("(", "", StringComparison.Ordinal).Replace(")", "", StringComparison.Ordinal)
+        : TotalPattern().IsMatch(text) ? text.Replace("(", "", StringComparison.Ordinal).Replace(")", "", StringComparison.Ordinal)
         : null;
 
     [GeneratedRegex("D[AW][0-9]{3,}")]
     private static partial Regex OutletCode();
 
     [GeneratedRegex("合计|总计|无组织|^全厂|^其他")]
-    private static partial Regex Sum();
+    private static partial Regex TotalPattern();
 }

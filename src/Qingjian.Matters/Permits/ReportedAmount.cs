@@ -28,10 +28,10 @@ internal sealed class ReportedAmount : IDivisionScoped, IOfEnterprise, IVersione
     public long Version { get; set; }
 
     /// <summary>Changes whenever a line of a report does.</summary>
-    public static string Stamp(IEnumerable<ReportedAmount> lines) =>
-        PermitKey.Of(lines.Select(line => $"{line.Id} {line.Version} {line.Figure()}").Order(StringComparer.Ordinal));
+    public static string ComputeStamp(IEnumerable<ReportedAmount> lines) =>
+        PermitKey.Of(lines.Select(line => $"{line.Id} {line.Version} {line.FormatTonnes()}").Order(StringComparer.Ordinal));
 
     public string Key() => PermitKey.Of(EnterpriseId, Period, Place, Factor);
 
-    public string Figure() => Tonnes is { } tonnes ? UserInput.Trimmed(tonnes).ToString(CultureInfo.InvariantCulture) : "/";
+    public string FormatTonnes() => Tonnes is { } tonnes ? UserInput.TrimZeros(tonnes).ToString(CultureInfo.InvariantCulture) : "/";
 }

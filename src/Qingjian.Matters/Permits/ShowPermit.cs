@@ -21,7 +21,7 @@ internal static class ShowPermit
 
     internal sealed record Comparison(IReadOnlyList<Period> Periods, decimal TolerancePercent, decimal LeastGapTonnes, decimal EnoughValidPercent);
 
-    public static async Task<Outcome<View>> Duties(
+    public static async Task<Outcome<View>> ShowDuties(
         string id,
         MattersDb db,
         ISources sources,
@@ -31,22 +31,22 @@ internal static class ShowPermit
         CancellationToken ct
     )
     {
-        if (await sources.Enterprise(id, ct) is not { } firm || await files.Of(firm.Id, ct) is not [var file])
+        if (await sources.FindEnterprise(id, ct) is not { } firm || await files.LoadFiles(firm.Id, ct) is not [var file])
             return Refusal.NotFound;
         var rules = law.Duties.On(db.Today).Body;
-        var duties = (await calendar.Of(firm.Id, ct)).ConvertAll(each => new Obligation(
+        var duties = (await calendar.ListByDuty(firm.Id, ct)).ConvertAll(each => new Obligation(
             each.Duty.Key,
             each.Duty.Name,
             each.Duty.Kind,
             each.Duty.Origin,
             rules.ArticleOf(each.Duty.Kind),
-            each.Dues.ConvertAll(due => ListPermitDues.RowOf(due, db.Today))
+            each.Dues.ConvertAll(due => ListPermitDues.ToRow(due, db.Today))
         ));
         return new View(firm.Id, firm.Name, file.Number, file.Level, file.ValidTo, db.Today, duties);
     }
 
     /// <summary>The quarters of a year that have begun, and each other period that has a report.</summary>
-    public static async Task<Outcome<Comparison>> Reports(
+    public static async Task<Outcome<Comparison>> ShowReports(
         string id,
         int? year,
         MattersDb db,
@@ -56,16 +56,16 @@ internal static class ShowPermit
         CancellationToken ct
     )
     {
-        if (await sources.Enterprise(id, ct) is not { } firm)
+        if (await sources.FindEnterprise(id, ct) is not { } firm)
             return Refusal.NotFound;
-        var shown = Math.Clamp(year ?? db.Today.Year, 2000, db.Today.Year);
-        var reported = (await db.Set<ReportedAmount>().AsNoTracking().Where(line => line.EnterpriseId == firm.Id && line.Year == shown).ToListAsync(ct))
+        var shownYear = Math.Clamp(year ?? db.Today.Year, 2000, db.Today.Year);
+        var reported = (await db.Set<ReportedAmount>().AsNoTracking().Where(line => line.EnterpriseId == firm.Id && line.Year == shownYear).ToListAsync(ct))
             .OrderBy(line => line.Place + line.Factor, StringComparer.Ordinal)
             .ToLookup(line => PermitPeriod.Read(line.Period)!.Value);
         List<Period> periods = [];
         foreach (
             var period in PermitPeriod
-                .OfYear(shown, 3)
+                .OfYear(shownYear, 3)
                 .Where(each => each.First <= db.Today)
                 .Union(reported.Select(same => same.Key))
                 .OrderBy(each => (each.Last, each.Months))
@@ -77,14 +77,14 @@ internal static class ShowPermit
                     period.Name,
                     period.Months,
                     period.Last < db.Today,
-                    lines.Count == 0 ? null : ReportedAmount.Stamp(lines),
+                    lines.Count == 0 ? null : ReportedAmount.ComputeStamp(lines),
                     lines.Min(line => line.SubmittedOn),
-                    (await compare.Of(period, [firm.Id], lines, ct))[firm.Id],
-                    lines.ConvertAll(line => new EnterPermitReport.Line(line.Place, line.FactorName, line.Figure()))
+                    (await compare.ComparePeriod(period, [firm.Id], lines, ct))[firm.Id],
+                    lines.ConvertAll(line => new EnterPermitReport.Line(line.Place, line.FactorName, line.FormatTonnes()))
                 )
             );
         }
-        var rule = law.Checks.On(new(shown, 12, 31)).Body;
+        var rule = law.Checks.On(new(shownYear, 12, 31)).Body;
         return new Comparison(periods, rule.TolerancePercent, rule.LeastGapTonnes, rule.EnoughValidPercent);
     }
 }

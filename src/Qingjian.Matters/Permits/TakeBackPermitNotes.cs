@@ -8,27 +8,27 @@ internal static class TakeBackPermitNotes
     [Signals("permits", "inbox")]
     public static async Task<Outcome<PermitTally>> Handle(Request request, MattersDb db, CancellationToken ct)
     {
-        if ((FormFields.Validate(request) ?? PermitTally.Fault(request.Ids)) is { } fault)
+        if ((FormFields.Validate(request) ?? PermitTally.CheckSelection(request.Ids)) is { } fault)
             return fault;
         var notes = await PermitNotes.Read(db, PermitItem.FirmsOf(request.Ids), ct);
         var ids = request.Ids.Distinct().ToList();
-        var last = ids.Select(id =>
-                notes.Last(id, PermitNoteKind.Done, PermitNoteKind.Missed, PermitNoteKind.Waived, PermitNoteKind.Claimed, PermitNoteKind.Settled)
-                ?? notes.Last(id, PermitNoteKind.Reminded)
+        var lastNotes = ids.Select(id =>
+                notes.FindLast(id, PermitNoteKind.Done, PermitNoteKind.Missed, PermitNoteKind.Waived, PermitNoteKind.Claimed, PermitNoteKind.Settled)
+                ?? notes.FindLast(id, PermitNoteKind.Reminded)
             )
             .OfType<PermitNote>()
             .ToList();
-        if (last.Count == 0)
-            return PermitTally.Nothing;
-        foreach (var note in last)
+        if (lastNotes.Count == 0)
+            return PermitTally.NothingToDo;
+        foreach (var note in lastNotes)
             db.Attach(note).Entity.TakenBackAt = db.Now;
         await db.CommitAll(
             [
-                .. last.CountBy(note => note.EnterpriseId)
+                .. lastNotes.CountBy(note => note.EnterpriseId)
                     .Select(firm => new AuditRecord("permit.take-back", "permit", firm.Key, $"撤回{firm.Value}项排污许可核对结论") { Reason = request.Reason.Trim() }),
             ],
             ct
         );
-        return new PermitTally(last.Count, ids.Count - last.Count);
+        return new PermitTally(lastNotes.Count, ids.Count - lastNotes.Count);
     }
 }

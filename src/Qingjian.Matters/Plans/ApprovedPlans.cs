@@ -5,7 +5,7 @@ namespace Qingjian.Matters.Plans;
 /// <summary>Supplies the approved plans to the public site.</summary>
 internal sealed class ApprovedPlans(MattersDb db) : IVisitPlans
 {
-    public async Task<IReadOnlyList<VisitsOfCounty>> Of(int year, CancellationToken ct)
+    public async Task<IReadOnlyList<VisitsOfCounty>> ListForYear(int year, CancellationToken ct)
     {
         var plans = await db.Set<YearPlan>()
             .AsNoTracking()

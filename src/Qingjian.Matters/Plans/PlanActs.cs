@@ -9,10 +9,10 @@ internal static class PlanStateMachine
     public static readonly StateMachine<YearPlan, PlanState> Table = new StateMachine<YearPlan, PlanState>("year-plan", "检查计划")
         .UserAction<ChangeLine, ChangeLine.Request>("change", "调整", Permission.DispatchTasks, From(PlanState.Drafted))
         .UserAction<ReviseLine, ReviseLine.Request>("revise", "更正", Permission.ApproveFiling, From(PlanState.Approved))
-        .UserAction<EmptyRequest>("approve", "批准", Permission.ApproveFiling, From(PlanState.Drafted).To(PlanState.Approved), NotHis)
+        .UserAction<EmptyRequest>("approve", "批准", Permission.ApproveFiling, From(PlanState.Drafted).To(PlanState.Approved), CheckNotAuthor)
         .UserAction<ReasonRequest>("drop", "废止", Permission.ApproveFiling, From(PlanState.Drafted, PlanState.Approved).To(PlanState.Dropped));
 
-    private static Refusal? NotHis(YearPlan plan, Caller caller) =>
+    private static Refusal? CheckNotAuthor(YearPlan plan, Caller caller) =>
         caller.Is(plan.MadeBy) ? Refusal.Of("plan-own", "编制计划的人不能自己批准，请由另一人批准。") : null;
 }
 
@@ -59,16 +59,16 @@ internal static class DraftPlan
                 .AnyAsync(plan => plan.Year == request.Year && plan.State != PlanState.Dropped && plan.Division == db.Caller.DivisionCode, ct)
         )
             return Refusal.OfField("plan-known", "year", $"{request.Year}年已经有计划，要重做的请先废止。");
-        var (keyUnits, listed) = (await sources.KeyUnits(ct), await listings.Today(ct));
-        var working = (await sources.AllEnterprises(ct))
+        var (keyUnits, listingsByFirm) = (await sources.ListKeyUnitIds(ct), await listings.ListCurrent(ct));
+        var operatingByCounty = (await sources.AllEnterprises(ct))
             .Where(firm => firm.State == EnterpriseState.Operating)
             .ToLookup(firm => firm.Division[..Math.Min(6, firm.Division.Length)]);
-        var counties = working.OrderBy(each => each.Key, StringComparer.Ordinal).ToList();
-        var inspectors = await candidates.Inspectors(counties.ConvertAll(county => county.Key), ct);
+        var counties = operatingByCounty.OrderBy(each => each.Key, StringComparer.Ordinal).ToList();
+        var inspectors = await candidates.CountInspectors(counties.ConvertAll(county => county.Key), ct);
         var classes = counties.ConvertAll(county =>
             county.ToLookup(firm =>
-                listed[firm.Id].Any(entry => entry.ExemptsFromVisit) ? "listed"
-                : listed[firm.Id].Any(entry => entry.List == "special") ? "special"
+                listingsByFirm[firm.Id].Any(entry => entry.ExemptsFromVisit) ? "listed"
+                : listingsByFirm[firm.Id].Any(entry => entry.List == "special") ? "special"
                 : keyUnits.Contains(firm.Id) ? "key"
                 : "general"
             )
@@ -76,13 +76,13 @@ internal static class DraftPlan
         // Enterprises on the positive list are checked off site and get no visit.
         var shares = law.On(today)
             .Classes.Where(each => each.Code != "listed")
-            .Select(each => each.For(db.Caller.DivisionCode).Shares(classes.ConvertAll(firms => firms[each.Code].Count()), inspectors))
+            .Select(each => each.For(db.Caller.DivisionCode).SplitMinimum(classes.ConvertAll(firms => firms[each.Code].Count()), inspectors))
             .ToList();
         var lines = counties
             .Select((county, at) => new PlanLine(county.Key, divisions.NameOf(county.Key), county.Count(), [.. Enumerable.Repeat(shares.Sum(s => s[at]), 4)]))
             .ToList();
         var catalogue = inquiry.Matters(today).Body;
-        var visited = working.SelectMany(county => county).Where(firm => !listed[firm.Id].Any(entry => entry.ExemptsFromVisit)).ToList();
+        var visitableFirms = operatingByCounty.SelectMany(county => county).Where(firm => !listingsByFirm[firm.Id].Any(entry => entry.ExemptsFromVisit)).ToList();
         var plan = new YearPlan
         {
             Id = NewId.Make(),
@@ -92,18 +92,18 @@ internal static class DraftPlan
             Matters =
             [
                 .. catalogue
-                    .Matters.Select(matter => PlannedMatter.Of(matter, visited.Count(matter.Concerns), catalogue.QuarterPercents))
+                    .Matters.Select(matter => PlannedMatter.Of(matter, visitableFirms.Count(matter.Concerns), catalogue.QuarterPercents))
                     .Where(each => each.Sources > 0),
             ],
             Industries =
             [
-                .. from firm in visited
+                .. from firm in visitableFirms
                 where firm.Industry.Length >= 2
                 group firm by firm.Industry[..2] into industry
-                let most = catalogue.Matters.Where(matter => industry.Any(matter.Concerns)).MaxBy(matter => matter.Percent)
-                where most is not null
+                let mainMatter = catalogue.Matters.Where(matter => industry.Any(matter.Concerns)).MaxBy(matter => matter.Percent)
+                where mainMatter is not null
                 orderby industry.Key
-                select PlannedMatter.Of(most, industry.Count(most.Concerns), catalogue.QuarterPercents) with
+                select PlannedMatter.Of(mainMatter, industry.Count(mainMatter.Concerns), catalogue.QuarterPercents) with
                 {
                     Code = industry.Key,
                     Name = divisions.IndustryName(industry.Key),
@@ -118,11 +118,11 @@ internal static class DraftPlan
     }
 
     private static async Task<Outcome<List<Progress>>> Count(string id, MattersDb db, CancellationToken ct) =>
-        await PlannedVisits.Of(db, id, ct) is { } made
-            ? made.Plan.Lines.Select(line => new Progress(
+        await PlannedVisits.Load(db, id, ct) is { } visits
+            ? visits.Plan.Lines.Select(line => new Progress(
                         line.Division,
-                        made.DoneByQuarter(visit => visit.Division.StartsWith(line.Division, StringComparison.Ordinal)),
-                        made.SentByQuarter(visit => visit.Division.StartsWith(line.Division, StringComparison.Ordinal))
+                        visits.DoneByQuarter(visit => visit.Division.StartsWith(line.Division, StringComparison.Ordinal)),
+                        visits.SentByQuarter(visit => visit.Division.StartsWith(line.Division, StringComparison.Ordinal))
                     ))
                     .ToList()
             : Refusal.NotFound;
@@ -134,23 +134,23 @@ internal static class DraftPlan
         CancellationToken ct
     )
     {
-        if (await PlannedVisits.Of(db, id, ct) is not { } made)
+        if (await PlannedVisits.Load(db, id, ct) is not { } visits)
             return Refusal.NotFound;
-        var firms = made.Visits.Concat(made.Sent).Select(visit => visit.EnterpriseId).OfType<string>().ToList();
-        var industries = (await sources.Enterprises(firms, ct)).ToDictionary(firm => firm.Key, firm => firm.Value.Industry);
-        return made.Plan.Industries.Select(line =>
-                    Line(made, line, visit => industries.GetValueOrDefault(visit.EnterpriseId ?? "", "").StartsWith(line.Code, StringComparison.Ordinal))
+        var firms = visits.Visits.Concat(visits.Sent).Select(visit => visit.EnterpriseId).OfType<string>().ToList();
+        var industries = (await sources.LoadEnterprises(firms, ct)).ToDictionary(firm => firm.Key, firm => firm.Value.Industry);
+        return visits.Plan.Industries.Select(line =>
+                    BuildProgress(visits, line, visit => industries.GetValueOrDefault(visit.EnterpriseId ?? "", "").StartsWith(line.Code, StringComparison.Ordinal))
                 )
                 .ToList();
     }
 
     private static async Task<Outcome<List<MatterProgress>>> CountMatters(string id, MattersDb db, CancellationToken ct) =>
-        await PlannedVisits.Of(db, id, ct) is { } made
-            ? made.Plan.Matters.Select(line => Line(made, line, visit => visit.Matters.Contains(line.Code))).ToList()
+        await PlannedVisits.Load(db, id, ct) is { } visits
+            ? visits.Plan.Matters.Select(line => BuildProgress(visits, line, visit => visit.Matters.Contains(line.Code))).ToList()
             : Refusal.NotFound;
 
-    private static MatterProgress Line(PlannedVisits made, PlannedMatter line, Func<PlannedVisits.Made, bool> meets) =>
-        new(line.Code, made.DoneByQuarter(meets), made.SentByQuarter(meets));
+    private static MatterProgress BuildProgress(PlannedVisits visits, PlannedMatter line, Func<PlannedVisits.CountedVisit, bool> meets) =>
+        new(line.Code, visits.DoneByQuarter(meets), visits.SentByQuarter(meets));
 }
 
 /// <summary>调整 the numbers of a county.</summary>

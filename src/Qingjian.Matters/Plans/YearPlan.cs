@@ -60,8 +60,8 @@ internal sealed record PlannedMatter(string Code, string Name, string Body, int 
     /// <summary>Pure: takes the matter's share of the sources, rounded up, and splits it by the ratios of the quarters so that no visit is lost.</summary>
     public static PlannedMatter Of(EnforcementMatter matter, int sources, IReadOnlyList<int> percents)
     {
-        var year = (sources * matter.Percent + 99) / 100;
-        int Until(int quarter) => (year * percents.Take(quarter).Sum() + percents.Sum() - 1) / percents.Sum();
-        return new(matter.Code, matter.Name, matter.Body, sources, [.. Enumerable.Range(1, 4).Select(quarter => Until(quarter) - Until(quarter - 1))]);
+        var yearlyVisits = (sources * matter.Percent + 99) / 100;
+        int VisitsUpTo(int quarter) => (yearlyVisits * percents.Take(quarter).Sum() + percents.Sum() - 1) / percents.Sum();
+        return new(matter.Code, matter.Name, matter.Body, sources, [.. Enumerable.Range(1, 4).Select(quarter => VisitsUpTo(quarter) - VisitsUpTo(quarter - 1))]);
     }
 }

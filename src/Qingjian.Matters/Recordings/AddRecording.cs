@@ -15,9 +15,9 @@ internal static class AddRecording
 
     private static Refusal PartsMissing => Refusal.Of("recording-incomplete", "文件还没有传完。请再选一次这个文件，会接着上传。");
 
-    public static void Map(RouteGroupBuilder beside) => beside.MapPost("/", Handle).Requires(Permission.Inspect).WithSummary("给笔录添加音像记录");
+    public static void Map(RouteGroupBuilder routes) => routes.MapPost("/", Handle).Requires(Permission.Inspect).WithSummary("给笔录添加音像记录");
 
-    public static Task<Recording?> Same(MattersDb db, string record, string sha256, CancellationToken ct) =>
+    public static Task<Recording?> FindDuplicate(MattersDb db, string record, string sha256, CancellationToken ct) =>
         db.Set<Recording>().AsNoTracking().FirstOrDefaultAsync(file => file.InspectionId == record && file.Sha256 == sha256 && file.WithdrawnFor == null, ct);
 
     // Joining gigabytes may take longer than a proxy's timeout, so it is never cancelled, and a repeated request finds it done.
@@ -26,24 +26,24 @@ internal static class AddRecording
         var ct = CancellationToken.None;
         if (await db.Record(id, ct) is not { } record)
             return Refusal.NotFound;
-        if (record.NothingBeside(db.Caller) is { } closed)
-            return closed;
-        if (SendRecordingPart.UploadOf(id, db.Caller, request.Sha256) is not { } upload || request.Parts is < 1 or > SendRecordingPart.MaxParts)
-            return SendRecordingPart.Misnamed;
-        if (await Same(db, id, request.Sha256, ct) is { } before)
-            return new Answer(before.Id);
-        if (Enumerable.Range(0, request.Parts).Except(parts.Have(upload)).Any())
+        if (record.CheckMayAttach(db.Caller) is { } refusal)
+            return refusal;
+        if (SendRecordingPart.GetUploadKey(id, db.Caller, request.Sha256) is not { } upload || request.Parts is < 1 or > SendRecordingPart.MaxParts)
+            return SendRecordingPart.InvalidPartRefusal;
+        if (await FindDuplicate(db, id, request.Sha256, ct) is { } existing)
+            return new Answer(existing.Id);
+        if (Enumerable.Range(0, request.Parts).Except(parts.ListParts(upload)).Any())
             return PartsMissing;
 
-        var joined = await Join(parts.Open(upload, request.Parts), request, record.Division, files);
-        if (await Same(db, id, request.Sha256, ct) is { } meanwhile)
-            return new Answer(meanwhile.Id);
-        if (!joined.Try(out var file, out var why) || !files.Examine(file).Try(out var facts, out why) || !FormOf(file, facts).Try(out var form, out why))
+        var joined = await JoinParts(parts.Open(upload, request.Parts), request, record.Division, files);
+        if (await FindDuplicate(db, id, request.Sha256, ct) is { } addedMeanwhile)
+            return new Answer(addedMeanwhile.Id);
+        if (!joined.Try(out var file, out var why) || !files.Examine(file).Try(out var facts, out why) || !DetectForm(file, facts).Try(out var form, out why))
         {
-            parts.Forget(upload);
+            parts.Delete(upload);
             return why;
         }
-        var recording = Of(record, request.Kind, file, facts, form, db);
+        var recording = BuildRecording(record, request.Kind, file, facts, form, db);
         db.Add(recording);
         await db.Commit(
             new AuditRecord("inspection.recording", "inspection", id, $"笔录 {record.Number} 附入{request.Kind.InChinese()}文件 {file.Name}")
@@ -51,16 +51,16 @@ internal static class AddRecording
                 .AddEvidence("evidence.add", recording),
             ct
         );
-        parts.Forget(upload);
+        parts.Delete(upload);
         return new Answer(recording.Id);
     }
 
-    private static async Task<Outcome<StoredFile>> Join(Stream parts, Request request, string division, FileStore files)
+    private static async Task<Outcome<StoredFile>> JoinParts(Stream parts, Request request, string division, FileStore files)
     {
         try
         {
             await using (parts)
-                return await files.Keep(parts, request.Name, division, request.Sha256, CancellationToken.None);
+                return await files.SaveEvidence(parts, request.Name, division, request.Sha256, CancellationToken.None);
         }
         catch (IOException gone) when (gone is FileNotFoundException or DirectoryNotFoundException)
         {
@@ -69,7 +69,7 @@ internal static class AddRecording
         }
     }
 
-    private static Outcome<RecordingForm> FormOf(StoredFile file, MediaFacts facts) =>
+    private static Outcome<RecordingForm> DetectForm(StoredFile file, MediaFacts facts) =>
         facts switch
         {
             { Codec: null, Length: null } => Refusal.Of("recording-kind", "这不是录像、录音或照片。请选择执法记录仪或无人机导出的文件。"),
@@ -78,10 +78,10 @@ internal static class AddRecording
             _ => RecordingForm.Film,
         };
 
-    private static Recording Of(Inspection record, RecorderKind kind, StoredFile file, MediaFacts facts, RecordingForm form, MattersDb db)
+    private static Recording BuildRecording(Inspection record, RecorderKind kind, StoredFile file, MediaFacts facts, RecordingForm form, MattersDb db)
     {
-        var start = RecorderWords.StartOf(facts, file.Name, record.StartedAt, record.EndedAt ?? db.Now);
-        var device = RecorderWords.DeviceOf(facts, file.Name);
+        var start = RecorderWords.InferStart(facts, file.Name, record.StartedAt, record.EndedAt ?? db.Now);
+        var device = RecorderWords.InferDevice(facts, file.Name);
         return new Recording
         {
             Id = NewId.Make(),
@@ -98,7 +98,7 @@ internal static class AddRecording
             Milliseconds = (long)(facts.Length?.TotalMilliseconds ?? 0),
             StartedAt = start?.At,
             StartFrom = start?.From,
-            NamedAt = RecorderWords.TimeIn(file.Name),
+            NamedAt = RecorderWords.ParseTimeInName(file.Name),
             Device = device?.Name,
             DeviceFrom = device?.From,
             Longitude = facts.Longitude,

@@ -46,38 +46,38 @@ internal sealed record Coverage(int? Percent, IReadOnlyList<Mismatch> Mismatches
             .OrderBy(file => file.StartedAt)
             .ThenBy(file => file.Name, StringComparer.Ordinal)
             .ToList();
-        var own = files.SelectMany(file => OfFile(record, file, rule));
-        var timed = files.FindAll(file => file is { StartedAt: not null, Milliseconds: > 0 });
-        var during = timed.FindAll(file => Touches(record, file));
-        if (during.Count == 0)
-            return new(timed.Count > 0 && record.EndedAt is not null ? 0 : null, [.. own]);
+        var fileMismatches = files.SelectMany(file => CheckFile(record, file, rule));
+        var timedFiles = files.FindAll(file => file is { StartedAt: not null, Milliseconds: > 0 });
+        var filesInVisit = timedFiles.FindAll(file => OverlapsVisit(record, file));
+        if (filesInVisit.Count == 0)
+            return new(timedFiles.Count > 0 && record.EndedAt is not null ? 0 : null, [.. fileMismatches]);
 
-        var (holes, reached) = (new List<Mismatch>(), record.StartedAt);
-        foreach (var (index, file) in during.Index())
+        var (gaps, coveredUntil) = (new List<Mismatch>(), record.StartedAt);
+        foreach (var (index, file) in filesInVisit.Index())
         {
-            if (file.StartedAt > reached)
-                holes.Add(Hole(index == 0 ? MismatchKind.LateStart : MismatchKind.Gap, reached, file.StartedAt.Value));
-            if (file.EndedAt > reached)
-                reached = file.EndedAt.Value;
+            if (file.StartedAt > coveredUntil)
+                gaps.Add(BuildGap(index == 0 ? MismatchKind.LateStart : MismatchKind.Gap, coveredUntil, file.StartedAt.Value));
+            if (file.EndedAt > coveredUntil)
+                coveredUntil = file.EndedAt.Value;
         }
-        if (record.EndedAt > reached)
-            holes.Add(Hole(MismatchKind.EarlyEnd, reached, record.EndedAt.Value));
+        if (record.EndedAt > coveredUntil)
+            gaps.Add(BuildGap(MismatchKind.EarlyEnd, coveredUntil, record.EndedAt.Value));
 
-        var missed = holes.Sum(hole => (hole.To!.Value - hole.From!.Value).Ticks);
-        int? percent = record.EndedAt - record.StartedAt is { Ticks: > 0 and var all } ? (int)(100 * (decimal)(all - missed) / all) : null;
-        return new(percent, [.. holes.Where(hole => hole.To - hole.From > Allowed(hole.Kind, rule)), .. own]);
+        var missedTicks = gaps.Sum(gap => (gap.To!.Value - gap.From!.Value).Ticks);
+        int? percent = record.EndedAt - record.StartedAt is { Ticks: > 0 and var visitTicks } ? (int)(100 * (decimal)(visitTicks - missedTicks) / visitTicks) : null;
+        return new(percent, [.. gaps.Where(gap => gap.To - gap.From > GetTolerance(gap.Kind, rule)), .. fileMismatches]);
     }
 
-    private static IEnumerable<Mismatch> OfFile(Inspection record, Recording file, RecordingRule rule)
+    private static IEnumerable<Mismatch> CheckFile(Inspection record, Recording file, RecordingRule rule)
     {
         if (file.StartedAt is not { } start)
             yield return new(MismatchKind.NoStart, $"{file.Name} 没有记载开始时间，请补填。");
-        else if (!Touches(record, file))
-            yield return new(MismatchKind.Outside, $"{file.Name} 摄于 {Clock(start)}，不在检查时间内；请核对文件和设备的时钟。");
-        if (file is { NamedAt: { } named, StartedAt: { } within } && !RecorderWords.Agree(named, within))
-            yield return new(MismatchKind.ClocksDiffer, $"{file.Name} 的文件名是 {Clock(named)}，文件记载的是 {Clock(within)}。");
+        else if (!OverlapsVisit(record, file))
+            yield return new(MismatchKind.Outside, $"{file.Name} 摄于 {FormatTime(start)}，不在检查时间内；请核对文件和设备的时钟。");
+        if (file is { NamedAt: { } timeInName, StartedAt: { } timeInFile } && !RecorderWords.IsSameMinute(timeInName, timeInFile))
+            yield return new(MismatchKind.ClocksDiffer, $"{file.Name} 的文件名是 {FormatTime(timeInName)}，文件记载的是 {FormatTime(timeInFile)}。");
         if (file.AddedAt - record.EndedAt is { } waited && waited > TimeSpan.FromHours(rule.StoreWithinHours))
-            yield return new(MismatchKind.StoredLate, $"{file.Name} 在检查结束 {Span(waited)}后才存储，时限是 {rule.StoreWithinHours} 小时。");
+            yield return new(MismatchKind.StoredLate, $"{file.Name} 在检查结束 {FormatDuration(waited)}后才存储，时限是 {rule.StoreWithinHours} 小时。");
         if (
             file is { Longitude: { } east, Latitude: { } north }
             && record.Content is { Longitude: { } siteEast, Latitude: { } siteNorth }
@@ -90,11 +90,11 @@ internal sealed record Coverage(int? Percent, IReadOnlyList<Mismatch> Mismatches
             );
     }
 
-    private static bool Touches(Inspection record, Recording file) => file.EndedAt >= record.StartedAt && !(file.StartedAt > record.EndedAt);
+    private static bool OverlapsVisit(Inspection record, Recording file) => file.EndedAt >= record.StartedAt && !(file.StartedAt > record.EndedAt);
 
-    private static TimeSpan Allowed(MismatchKind hole, RecordingRule rule) =>
+    private static TimeSpan GetTolerance(MismatchKind gap, RecordingRule rule) =>
         TimeSpan.FromMinutes(
-            hole switch
+            gap switch
             {
                 MismatchKind.LateStart => rule.LateStartMinutes,
                 MismatchKind.EarlyEnd => rule.EarlyEndMinutes,
@@ -102,22 +102,22 @@ internal sealed record Coverage(int? Percent, IReadOnlyList<Mismatch> Mismatches
             }
         );
 
-    private static Mismatch Hole(MismatchKind kind, DateTimeOffset from, DateTimeOffset to) =>
+    private static Mismatch BuildGap(MismatchKind kind, DateTimeOffset from, DateTimeOffset to) =>
         new(
             kind,
             kind switch
             {
-                MismatchKind.LateStart => $"记录从 {Clock(to)} 开始，比笔录的开始时间晚 {Span(to - from)}。",
-                MismatchKind.EarlyEnd => $"记录到 {Clock(from)} 为止，比笔录的结束时间早 {Span(to - from)}。",
-                _ => $"记录自 {Clock(from)} 起中断 {Span(to - from)}。",
+                MismatchKind.LateStart => $"记录从 {FormatTime(to)} 开始，比笔录的开始时间晚 {FormatDuration(to - from)}。",
+                MismatchKind.EarlyEnd => $"记录到 {FormatTime(from)} 为止，比笔录的结束时间早 {FormatDuration(to - from)}。",
+                _ => $"记录自 {FormatTime(from)} 起中断 {FormatDuration(to - from)}。",
             },
             from,
             to
         );
 
-    private static string Clock(DateTimeOffset at) => BeijingTime.ClockOf(at).ToString("yyyy-MM-dd HH:mm", CultureInfo.InvariantCulture);
+    private static string FormatTime(DateTimeOffset at) => BeijingTime.ClockOf(at).ToString("yyyy-MM-dd HH:mm", CultureInfo.InvariantCulture);
 
-    private static string Span(TimeSpan span) =>
+    private static string FormatDuration(TimeSpan span) =>
         Math.DivRem((long)Math.Round(span.TotalMinutes), 60) switch
         {
             (0, var minutes) => $"{minutes} 分钟",

@@ -10,8 +10,8 @@ internal static class DescribeRecording
         [FormField("拍摄地点", Optional = true)] string? Place = null
     );
 
-    public static void Map(RouteGroupBuilder beside) =>
-        beside.MapPost("/{recording}/describe", Handle).Requires(Permission.Inspect).WithSummary("填写音像记录的说明");
+    public static void Map(RouteGroupBuilder routes) =>
+        routes.MapPost("/{recording}/describe", Handle).Requires(Permission.Inspect).WithSummary("填写音像记录的说明");
 
     private static async Task<Refusal?> Handle(string id, string recording, Request request, MattersDb db, CancellationToken ct)
     {
@@ -19,7 +19,7 @@ internal static class DescribeRecording
         if (file is null || await db.Record(id, ct) is not { } record)
             return Refusal.NotFound;
         var typed = request with { Device = UserInput.Optional(request.Device), Place = UserInput.Optional(request.Place) };
-        if ((record.NothingBeside(db.Caller) ?? FormFields.Validate(typed) ?? Wrong(file, typed)) is { } why)
+        if ((record.CheckMayAttach(db.Caller) ?? FormFields.Validate(typed) ?? ValidateRequest(file, typed)) is { } why)
             return why;
         db.ExpectVersion(file, request.Version);
         if (typed.StartedAt is not null)
@@ -34,13 +34,13 @@ internal static class DescribeRecording
         return null;
     }
 
-    private static Refusal? Wrong(Recording file, Request typed) =>
+    private static Refusal? ValidateRequest(Recording file, Request typed) =>
         typed switch
         {
             { StartedAt: null, Device: null, Place: null } => Refusal.Of("recording-untyped", "请至少填写一项。"),
-            { StartedAt: not null } when file.StartFrom is not (null or RecordingSource.Typed) => SaysItself("startedAt"),
-            { Device: not null } when file.DeviceFrom is not (null or RecordingSource.Typed) => SaysItself("device"),
-            { Place: not null } when file.Longitude is not null => SaysItself("place"),
+            { StartedAt: not null } when file.StartFrom is not (null or RecordingSource.Typed) => RefuseKnownField("startedAt"),
+            { Device: not null } when file.DeviceFrom is not (null or RecordingSource.Typed) => RefuseKnownField("device"),
+            { Place: not null } when file.Longitude is not null => RefuseKnownField("place"),
             { StartedAt: { } start } when start > file.AddedAt.AddMilliseconds(-file.Milliseconds) || start.Year < 2002 => Refusal.OfField(
                 "recording-start",
                 "startedAt",
@@ -49,5 +49,5 @@ internal static class DescribeRecording
             _ => null,
         };
 
-    private static Refusal SaysItself(string field) => Refusal.OfField("recording-says", field, "这一项文件已有记载，不能改填。记载有误的，请另作说明。");
+    private static Refusal RefuseKnownField(string field) => Refusal.OfField("recording-says", field, "这一项文件已有记载，不能改填。记载有误的，请另作说明。");
 }

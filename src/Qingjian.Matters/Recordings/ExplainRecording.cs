@@ -5,13 +5,13 @@ internal static class ExplainRecording
 {
     internal sealed record Request([FormField("原因", MaxLength = 500)] string Reason);
 
-    public static void Map(RouteGroupBuilder beside) => beside.MapPost("/notes", Handle).Requires(Permission.Inspect).WithSummary("说明未摄录或音像与笔录不符的原因");
+    public static void Map(RouteGroupBuilder routes) => routes.MapPost("/notes", Handle).Requires(Permission.Inspect).WithSummary("说明未摄录或音像与笔录不符的原因");
 
     private static async Task<Refusal?> Handle(string id, Request request, MattersDb db, CancellationToken ct)
     {
         if (await db.Record(id, ct) is not { } record)
             return Refusal.NotFound;
-        if ((record.NothingBeside(db.Caller) ?? FormFields.Validate(request)) is { } why)
+        if ((record.CheckMayAttach(db.Caller) ?? FormFields.Validate(request)) is { } why)
             return why;
         var note = new RecordingNote
         {

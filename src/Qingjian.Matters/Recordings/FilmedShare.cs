@@ -22,47 +22,47 @@ internal static class FilmedShare
     )
     {
         var query = new ListQuery(Division: division, From: from, To: to, Segment: segment);
-        var records = db.Sealed().InDivision(division).Between(query, record => record.StartedAt);
+        var records = db.SealedRecords().InDivision(division).Between(query, record => record.StartedAt);
         var counts = new List<Count>();
         foreach (var state in Enum.GetValues<FilmingState>())
-            counts.AddRange(await Counted(records.Where(db.Being(state)), state, ct));
+            counts.AddRange(await CountByDivision(records.Where(db.HasFilmingState(state)), state, ct));
         // Records of the city level itself appear only in the total, because the city's code would open the rows of all counties.
         var counties = counts
             .GroupBy(count => count.Division[..6])
             .Where(county => !county.Key.EndsWith("00", StringComparison.Ordinal) && county.Key.Length >= (division?.Length ?? 0))
             .OrderBy(county => county.Key, StringComparer.Ordinal)
-            .Select(county => RowOf(divisions.Find(county.Key)?.Name ?? county.Key, [.. county], query with { Division = county.Key }));
-        return TypedResults.Ok<List<Row>>([RowOf("合计", counts, query), .. counties]);
+            .Select(county => BuildRow(divisions.Find(county.Key)?.Name ?? county.Key, [.. county], query with { Division = county.Key }));
+        return TypedResults.Ok<List<Row>>([BuildRow("合计", counts, query), .. counties]);
     }
 
-    private static async Task<IEnumerable<Count>> Counted(IQueryable<Inspection> records, FilmingState state, CancellationToken ct) =>
+    private static async Task<IEnumerable<Count>> CountByDivision(IQueryable<Inspection> records, FilmingState state, CancellationToken ct) =>
         (await records.GroupBy(record => record.Division).Select(area => new { area.Key, Records = area.Count() }).ToListAsync(ct)).Select(area => new Count(
             area.Key,
             state,
             area.Records
         ));
 
-    private static Row RowOf(string name, List<Count> counts, ListQuery query)
+    private static Row BuildRow(string name, List<Count> counts, ListQuery query)
     {
-        int Of(FilmingState state) => counts.Where(count => count.State == state).Sum(count => count.Records);
+        int CountInState(FilmingState state) => counts.Where(count => count.State == state).Sum(count => count.Records);
         var all = counts.Sum(count => count.Records);
         return new(
             name,
-            all == 0 ? null : Math.Round(100m * Of(FilmingState.Filmed) / all, 1, MidpointRounding.ToEven),
-            new("已封存笔录", all, "份", "检查在这段时间内开始、已经封存的现场检查笔录", PathOf(query, null)),
+            all == 0 ? null : Math.Round(100m * CountInState(FilmingState.Filmed) / all, 1, MidpointRounding.ToEven),
+            new("已封存笔录", all, "份", "检查在这段时间内开始、已经封存的现场检查笔录", BuildListPath(query, null)),
             new(
                 "有记录仪录像",
-                Of(FilmingState.Filmed),
+                CountInState(FilmingState.Filmed),
                 "份",
                 "附有至少一段执法记录仪录像的笔录；不在检查时间内的录像，以及无人机、录音、照片和撤下的文件不算",
-                PathOf(query, "filmed")
+                BuildListPath(query, "filmed")
             ),
-            new("已说明", Of(FilmingState.Explained), "份", "没有执法记录仪录像，执法人员已说明原因的笔录", PathOf(query, "explained")),
-            new("未说明", Of(FilmingState.Missing), "份", "没有执法记录仪录像，也没有说明原因的笔录", PathOf(query, "missing"))
+            new("已说明", CountInState(FilmingState.Explained), "份", "没有执法记录仪录像，执法人员已说明原因的笔录", BuildListPath(query, "explained")),
+            new("未说明", CountInState(FilmingState.Missing), "份", "没有执法记录仪录像，也没有说明原因的笔录", BuildListPath(query, "missing"))
         );
     }
 
-    private static string PathOf(ListQuery query, string? state) =>
+    private static string BuildListPath(ListQuery query, string? state) =>
         "/recordings"
         + QueryString.Create(
             new Dictionary<string, string?>

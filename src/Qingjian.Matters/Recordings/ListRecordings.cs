@@ -58,16 +58,16 @@ internal static class ListRecordings
 
     public static void Map(RouteGroupBuilder recordings) => Definition.Map(recordings);
 
-    private static Tabbed<Inspection> WithTabs(MattersDb db, ListQuery query) => new(Records(db, query), db.FilmingTabs());
+    private static Tabbed<Inspection> WithTabs(MattersDb db, ListQuery query) => new(QueryRecords(db, query), db.FilmingTabs());
 
-    private static IQueryable<Inspection> Records(MattersDb db, ListQuery query) => db.Sealed().Between(query, record => record.StartedAt);
+    private static IQueryable<Inspection> QueryRecords(MattersDb db, ListQuery query) => db.SealedRecords().Between(query, record => record.StartedAt);
 
     private static async Task<List<Row>> Rows(IEnumerable<Inspection> records, MattersDb db, RecordingLaw law, CancellationToken ct)
     {
         var rows = new List<Row>();
-        foreach (var some in records.Chunk(500))
+        foreach (var batch in records.Chunk(500))
         {
-            var ids = some.Select(record => record.Id).ToList();
+            var ids = batch.Select(record => record.Id).ToList();
             var files = (await db.Set<Recording>().AsNoTracking().Where(file => ids.Contains(file.InspectionId)).ToListAsync(ct)).ToLookup(file =>
                 file.InspectionId
             );
@@ -75,22 +75,22 @@ internal static class ListRecordings
                 note.InspectionId
             );
             // An export is loaded without the records' contents. A record's position is needed only if one of its files has a position.
-            var located = some.Where(record => record.Content is null && files[record.Id].Any(file => file.Longitude is not null))
+            var needingContent = batch.Where(record => record.Content is null && files[record.Id].Any(file => file.Longitude is not null))
                 .ToDictionary(record => record.Id);
-            if (located.Keys.ToList() is [_, ..] wanted)
+            if (needingContent.Keys.ToList() is [_, ..] recordIds)
                 foreach (
                     var read in await db
-                        .Inspections.Where(record => wanted.Contains(record.Id))
+                        .Inspections.Where(record => recordIds.Contains(record.Id))
                         .Select(record => new { record.Id, record.Content })
                         .ToListAsync(ct)
                 )
-                    located[read.Id].Content = read.Content;
-            rows.AddRange(some.Select(record => RowOf(record, [.. files[record.Id]], [.. notes[record.Id]], law.For(record).Body)));
+                    needingContent[read.Id].Content = read.Content;
+            rows.AddRange(batch.Select(record => ToRow(record, [.. files[record.Id]], [.. notes[record.Id]], law.GetVersionFor(record).Body)));
         }
         return rows;
     }
 
-    private static Row RowOf(Inspection record, List<Recording> files, List<RecordingNote> notes, RecordingRule rule)
+    private static Row ToRow(Inspection record, List<Recording> files, List<RecordingNote> notes, RecordingRule rule)
     {
         var coverage = Coverage.Of(record, files, rule);
         return new(

@@ -15,8 +15,8 @@ internal static class ReadRecordings
         DateTimeOffset? DueAt,
         bool Placed,
         bool MayAdd,
-        IReadOnlyList<Filmed> Files,
-        IReadOnlyList<Explained> Notes,
+        IReadOnlyList<RecordingView> Files,
+        IReadOnlyList<NoteView> Notes,
         Coverage Coverage,
         RecordingRule Rule,
         string Document,
@@ -24,7 +24,7 @@ internal static class ReadRecordings
     );
 
     /// <summary>What readers see of a <see cref="Recording"/>.</summary>
-    internal sealed record Filmed(
+    internal sealed record RecordingView(
         string Id,
         string InspectionId,
         RecorderKind Kind,
@@ -51,7 +51,7 @@ internal static class ReadRecordings
         long Version
     )
     {
-        public static Filmed Of(Recording r) =>
+        public static RecordingView Of(Recording r) =>
             new(
                 r.Id,
                 r.InspectionId,
@@ -80,9 +80,9 @@ internal static class ReadRecordings
             );
     }
 
-    internal sealed record Explained(string Id, string Reason, string ByName, DateTimeOffset At);
+    internal sealed record NoteView(string Id, string Reason, string ByName, DateTimeOffset At);
 
-    public static void Map(RouteGroupBuilder beside) => beside.MapGet("/", Handle).Requires(Permission.ReadClues).WithSummary("笔录的音像记录");
+    public static void Map(RouteGroupBuilder routes) => routes.MapGet("/", Handle).Requires(Permission.ReadClues).WithSummary("笔录的音像记录");
 
     private static async Task<Outcome<View>> Handle(string id, MattersDb db, RecordingLaw law, CancellationToken ct)
     {
@@ -90,16 +90,16 @@ internal static class ReadRecordings
             return Refusal.NotFound;
         var files = await db.Set<Recording>().AsNoTracking().Where(file => file.InspectionId == id).ToListAsync(ct);
         var notes = await db.Set<RecordingNote>().AsNoTracking().Where(note => note.InspectionId == id).OrderBy(note => note.At).ToListAsync(ct);
-        var rule = law.For(record);
+        var rule = law.GetVersionFor(record);
         return new View(
                 RecordsWithFiles.StateOf(record, files, notes),
                 record.StartedAt,
                 record.EndedAt,
-                law.DueOf(record),
+                law.CalculateDue(record),
                 record.Content.Longitude is not null,
-                db.Caller.May(Permission.Inspect) && record.NothingBeside(db.Caller) is null,
-                [.. files.OrderBy(file => file.WithdrawnFor is not null).ThenBy(file => file.StartedAt).ThenBy(file => file.AddedAt).Select(Filmed.Of)],
-                notes.ConvertAll(note => new Explained(note.Id, note.Reason, note.ByName, note.At)),
+                db.Caller.May(Permission.Inspect) && record.CheckMayAttach(db.Caller) is null,
+                [.. files.OrderBy(file => file.WithdrawnFor is not null).ThenBy(file => file.StartedAt).ThenBy(file => file.AddedAt).Select(RecordingView.Of)],
+                notes.ConvertAll(note => new NoteView(note.Id, note.Reason, note.ByName, note.At)),
                 Coverage.Of(record, files, rule.Body),
                 rule.Body,
                 rule.Document,

@@ -14,10 +14,10 @@ internal sealed class RecordingInbox(MattersDb db, RecordingLaw law) : IInboxSou
         if (box != InboxBox.Todo || !db.Caller.May(Permission.Inspect))
             return InboxSlice.Empty;
         var (me, since) = (db.Caller.PersonId, law.Since);
-        var waiting = db.Sealed()
+        var waiting = db.SealedRecords()
             .Where(record => (record.LeadPersonId == me || record.SecondPersonId == me) && record.StartedAt >= since)
-            .Where(db.Being(FilmingState.Missing));
-        var heads = waiting.Select(record => new
+            .Where(db.HasFilmingState(FilmingState.Missing));
+        var summaries = waiting.Select(record => new
         {
             record.Id,
             record.Number,
@@ -27,15 +27,15 @@ internal sealed class RecordingInbox(MattersDb db, RecordingLaw law) : IInboxSou
             record.EndedAt,
             record.SealedAt,
         });
-        var first = max > 0 ? await heads.OrderBy(record => record.EndedAt).Take(max).ToListAsync(ct) : [];
-        var lines = first.Select(record => new InboxItem(
+        var firstRecords = max > 0 ? await summaries.OrderBy(record => record.EndedAt).Take(max).ToListAsync(ct) : [];
+        var lines = firstRecords.Select(record => new InboxItem(
             Kind,
             record.Id,
             $"{record.Number} {record.Target}",
             "上传录像或说明原因",
             "笔录封存",
             record.SealedAt!.Value,
-            law.DueOf(record.StartedAt, record.EndedAt),
+            law.CalculateDue(record.StartedAt, record.EndedAt),
             FilmingState.Missing.InChinese(),
             $"/inspections/{record.Id}"
         )
@@ -44,6 +44,6 @@ internal sealed class RecordingInbox(MattersDb db, RecordingLaw law) : IInboxSou
             EnterpriseId = record.EnterpriseId,
             Matter = "现场检查还没有上传录像",
         });
-        return new([.. lines], first.Count < max ? first.Count : await waiting.CountAsync(ct));
+        return new([.. lines], firstRecords.Count < max ? firstRecords.Count : await waiting.CountAsync(ct));
     }
 }

@@ -14,12 +14,12 @@ internal sealed class RecordingLaw(IOptions<StorageOptions> storage)
     /// <summary>The time from which files are required. Earlier visits are compared too, but nobody is asked for their files.</summary>
     public DateTimeOffset Since => BeijingTime.StartOf(rules.On(DateOnly.MinValue).From);
 
-    public LawVersion<RecordingRule> For(Inspection record) => rules.On(BeijingTime.DayOf(record.StartedAt));
+    public LawVersion<RecordingRule> GetVersionFor(Inspection record) => rules.On(BeijingTime.DayOf(record.StartedAt));
 
-    public RecordingRule On(DateOnly day) => rules.On(day).Body;
+    public RecordingRule GetRuleOn(DateOnly day) => rules.On(day).Body;
 
     /// <summary>When the files of a visit have to be stored; null while it has no end.</summary>
-    public DateTimeOffset? DueOf(Inspection record) => DueOf(record.StartedAt, record.EndedAt);
+    public DateTimeOffset? CalculateDue(Inspection record) => CalculateDue(record.StartedAt, record.EndedAt);
 
-    public DateTimeOffset? DueOf(DateTimeOffset start, DateTimeOffset? end) => end?.AddHours(On(BeijingTime.DayOf(start)).StoreWithinHours);
+    public DateTimeOffset? CalculateDue(DateTimeOffset start, DateTimeOffset? end) => end?.AddHours(GetRuleOn(BeijingTime.DayOf(start)).StoreWithinHours);
 }

@@ -10,19 +10,19 @@ internal static class RecordingsModule
         services
             .AddRows(Map)
             .AddSingleton<RecordingLaw>()
-            .AddScoped<IBesideRecord, RecordingAnnex>()
+            .AddScoped<IRecordAnnexSource, RecordingAnnex>()
             .AddScoped<IInboxSource, RecordingInbox>()
             .AddAttachments<MattersDb>(Permission.ReadClues, (db, file) => db.Set<Recording>().Where(row => row.FileId == file));
 
     public static void MapRecordings(this IEndpointRouteBuilder app)
     {
-        var beside = app.MapGroup("/api/inspections/{id}/recordings").WithTags("recordings");
-        ReadRecordings.Map(beside);
-        SendRecordingPart.Map(beside);
-        AddRecording.Map(beside);
-        DescribeRecording.Map(beside);
-        WithdrawRecording.Map(beside);
-        ExplainRecording.Map(beside);
+        var recordRoutes = app.MapGroup("/api/inspections/{id}/recordings").WithTags("recordings");
+        ReadRecordings.Map(recordRoutes);
+        SendRecordingPart.Map(recordRoutes);
+        AddRecording.Map(recordRoutes);
+        DescribeRecording.Map(recordRoutes);
+        WithdrawRecording.Map(recordRoutes);
+        ExplainRecording.Map(recordRoutes);
         var recordings = app.MapGroup("/api/recordings").WithTags("recordings");
         ListRecordings.Map(recordings);
         FilmedShare.Map(recordings);

@@ -23,12 +23,12 @@ internal static class RecordsWithFiles
     public static Tabs<Inspection> FilmingTabs(this MattersDb db) =>
         new()
         {
-            ["filmed"] = db.Being(FilmingState.Filmed),
-            ["explained"] = db.Being(FilmingState.Explained),
-            ["missing"] = db.Being(FilmingState.Missing),
+            ["filmed"] = db.HasFilmingState(FilmingState.Filmed),
+            ["explained"] = db.HasFilmingState(FilmingState.Explained),
+            ["missing"] = db.HasFilmingState(FilmingState.Missing),
         };
 
-    public static Expression<Func<Inspection, bool>> Being(this MattersDb db, FilmingState state)
+    public static Expression<Func<Inspection, bool>> HasFilmingState(this MattersDb db, FilmingState state)
     {
         var films = db.Set<Recording>().Where(file => file.Kind == RecorderKind.BodyCamera && file.Form == RecordingForm.Film && file.WithdrawnFor == null);
         var notes = db.Set<RecordingNote>().AsQueryable();
@@ -37,13 +37,13 @@ internal static class RecordsWithFiles
             films.Any(file =>
                 file.InspectionId == record.Id && (file.StartedAt == null || (file.StartedAt <= record.EndedAt && file.EndedAt >= record.StartedAt))
             );
-        Expression<Func<Inspection, bool, bool>> being = state switch
+        Expression<Func<Inspection, bool, bool>> stateTest = state switch
         {
             FilmingState.Filmed => (_, isFilmed) => isFilmed,
             FilmingState.Explained => (record, isFilmed) => notes.Any(note => note.InspectionId == record.Id) && !isFilmed,
             _ => (record, isFilmed) => !isFilmed && !notes.Any(note => note.InspectionId == record.Id),
         };
-        return filmed.Update(new ReplacingExpressionVisitor(being.Parameters, [filmed.Parameters[0], filmed.Body]).Visit(being.Body), filmed.Parameters);
+        return filmed.Update(new ReplacingExpressionVisitor(stateTest.Parameters, [filmed.Parameters[0], filmed.Body]).Visit(stateTest.Body), filmed.Parameters);
     }
 
     public static FilmingState StateOf(Inspection record, IEnumerable<Recording> files, IEnumerable<RecordingNote> notes) =>
@@ -55,12 +55,12 @@ internal static class RecordsWithFiles
         : notes.Any() ? FilmingState.Explained
         : FilmingState.Missing;
 
-    public static IQueryable<Inspection> Sealed(this MattersDb db) => db.Inspections.AsNoTracking().Where(record => record.State == InspectionState.Sealed);
+    public static IQueryable<Inspection> SealedRecords(this MattersDb db) => db.Inspections.AsNoTracking().Where(record => record.State == InspectionState.Sealed);
 
     public static Task<Inspection?> Record(this MattersDb db, string id, CancellationToken ct) =>
         db.Inspections.AsNoTracking().FirstOrDefaultAsync(record => record.Id == id, ct);
 
     /// <summary>Returns why the caller cannot attach anything to this record. A sealed record still accepts attachments.</summary>
-    public static Refusal? NothingBeside(this Inspection record, Caller caller) =>
-        record.State == InspectionState.Discarded ? record.Closed() : record.NotOfCrew(caller);
+    public static Refusal? CheckMayAttach(this Inspection record, Caller caller) =>
+        record.State == InspectionState.Discarded ? record.CheckOpen() : record.CheckCrewMember(caller);
 }

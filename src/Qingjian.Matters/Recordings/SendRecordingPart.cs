@@ -5,39 +5,39 @@ internal static class SendRecordingPart
 {
     /// <summary>Bytes of every part but the last.</summary>
     public const int PartSize = 4 << 20;
-    public const int MaxParts = (int)(FileKinds.MaxInParts / PartSize);
+    public const int MaxParts = (int)(FileKinds.MaxBytesInParts / PartSize);
 
     /// <param name="PartSize">Bytes of every part but the last.</param>
     /// <param name="Have">Indexes, from 0, of the parts that need not be sent again.</param>
     /// <param name="Added">Whether the whole file is already attached to this record.</param>
     internal sealed record PartsHere(int PartSize, IReadOnlyList<int> Have, bool Added);
 
-    public static Refusal Misnamed => Refusal.Of("recording-part", "分段上传的编号不对。请刷新页面，重新选择文件；单个文件最大 4 GB。");
+    public static Refusal InvalidPartRefusal => Refusal.Of("recording-part", "分段上传的编号不对。请刷新页面，重新选择文件；单个文件最大 4 GB。");
 
-    public static void Map(RouteGroupBuilder beside)
+    public static void Map(RouteGroupBuilder routes)
     {
-        beside.MapGet("/parts/{sha256}", Look).Requires(Permission.Inspect).WithSummary("音像文件已上传的分片");
-        beside.MapPut("/parts/{sha256}/{index:int}", Put).Requires(Permission.Inspect).WithSummary("上传音像文件的一个分片");
+        routes.MapGet("/parts/{sha256}", ListParts).Requires(Permission.Inspect).WithSummary("音像文件已上传的分片");
+        routes.MapPut("/parts/{sha256}/{index:int}", ReceivePart).Requires(Permission.Inspect).WithSummary("上传音像文件的一个分片");
     }
 
     /// <summary>The key of an upload, which is separate for each officer; null if the text is not a digest.</summary>
-    public static string? UploadOf(string record, Caller caller, string sha256) =>
+    public static string? GetUploadKey(string record, Caller caller, string sha256) =>
         sha256.Length == 64 && sha256.All(char.IsAsciiHexDigitLower)
             ? Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"recording {record} {caller.PersonId} {sha256}")))
             : null;
 
-    private static async Task<Outcome<PartsHere>> Look(string id, string sha256, MattersDb db, FileParts parts, CancellationToken ct)
+    private static async Task<Outcome<PartsHere>> ListParts(string id, string sha256, MattersDb db, FileParts parts, CancellationToken ct)
     {
         if (await db.Record(id, ct) is not { } record)
             return Refusal.NotFound;
-        if (record.NothingBeside(db.Caller) is { } why)
+        if (record.CheckMayAttach(db.Caller) is { } why)
             return why;
-        return UploadOf(id, db.Caller, sha256) is { } upload
-            ? new PartsHere(PartSize, parts.Have(upload), await AddRecording.Same(db, id, sha256, ct) is not null)
-            : Misnamed;
+        return GetUploadKey(id, db.Caller, sha256) is { } upload
+            ? new PartsHere(PartSize, parts.ListParts(upload), await AddRecording.FindDuplicate(db, id, sha256, ct) is not null)
+            : InvalidPartRefusal;
     }
 
-    private static async Task<Refusal?> Put(
+    private static async Task<Refusal?> ReceivePart(
         string id,
         string sha256,
         int index,
@@ -49,10 +49,10 @@ internal static class SendRecordingPart
     {
         if (await db.Record(id, ct) is not { } record)
             return Refusal.NotFound;
-        if (record.NothingBeside(db.Caller) is { } why)
+        if (record.CheckMayAttach(db.Caller) is { } why)
             return why;
-        if (UploadOf(id, db.Caller, sha256) is not { } upload || index is < 0 or >= MaxParts)
-            return Misnamed;
+        if (GetUploadKey(id, db.Caller, sha256) is not { } upload || index is < 0 or >= MaxParts)
+            return InvalidPartRefusal;
         var bytes = new byte[PartSize + 1];
         var read = await request.Body.ReadAtLeastAsync(bytes, bytes.Length, throwOnEndOfStream: false, ct);
         if (read is 0 or > PartSize)

@@ -5,14 +5,14 @@ internal static class WithdrawRecording
 {
     internal sealed record Request(long Version, [FormField("理由")] string Reason);
 
-    public static void Map(RouteGroupBuilder beside) => beside.MapPost("/{recording}/withdraw", Handle).Requires(Permission.Inspect).WithSummary("撤回音像记录");
+    public static void Map(RouteGroupBuilder routes) => routes.MapPost("/{recording}/withdraw", Handle).Requires(Permission.Inspect).WithSummary("撤回音像记录");
 
     private static async Task<Refusal?> Handle(string id, string recording, Request request, MattersDb db, CancellationToken ct)
     {
         var file = await db.Set<Recording>().FirstOrDefaultAsync(each => each.Id == recording && each.InspectionId == id && each.WithdrawnFor == null, ct);
         if (file is null || await db.Record(id, ct) is not { } record)
             return Refusal.NotFound;
-        if ((record.NothingBeside(db.Caller) ?? FormFields.Validate(request)) is { } why)
+        if ((record.CheckMayAttach(db.Caller) ?? FormFields.Validate(request)) is { } why)
             return why;
         db.ExpectVersion(file, request.Version);
         file.WithdrawnFor = request.Reason.Trim();

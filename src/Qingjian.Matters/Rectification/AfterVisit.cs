@@ -9,25 +9,25 @@ internal sealed partial class AfterVisit(MattersDb db, ListProblem list) : IAfte
     // The subject that the phone gives the photo of the two officers at the door. It shows no problem.
     private const string ShowingLicences = "两名检查人出示执法证件";
 
-    public async Task<Refusal?> After(FieldTask task, Visit visit, UnitOfWork work)
+    public async Task<Refusal?> ApplyVisit(FieldTask task, Visit visit, UnitOfWork work)
     {
-        var before = task.ProblemId is { } again ? await db.Set<Problem>().FirstOrDefaultAsync(each => each.Id == again, work.Cancellation) : null;
+        var recheckedProblem = task.ProblemId is { } problemId ? await db.Set<Problem>().FirstOrDefaultAsync(each => each.Id == problemId, work.Cancellation) : null;
         // A problem that is rechecked while it is open is already on the list.
-        if (visit.Found && task.MergedInto is null && before?.State is null or ProblemState.Closed or ProblemState.Withdrawn)
-            await List(task, visit, work);
-        return before is { State: ProblemState.Closed } ? await work.RunAction<Problem, EndLookBack, EndLookBack.Result>(before, new(visit.Found)) : null;
+        if (visit.Found && task.MergedInto is null && recheckedProblem?.State is null or ProblemState.Closed or ProblemState.Withdrawn)
+            await ListProblems(task, visit, work);
+        return recheckedProblem is { State: ProblemState.Closed } ? await work.RunAction<Problem, EndLookBack, EndLookBack.Result>(recheckedProblem, new(visit.Found)) : null;
     }
 
-    private async Task List(FieldTask task, Visit visit, UnitOfWork work)
+    private async Task ListProblems(FieldTask task, Visit visit, UnitOfWork work)
     {
-        var photos = (await db.Photos(task.InspectionId ?? "", work.Cancellation))
+        var photos = (await db.LoadPhotos(task.InspectionId ?? "", work.Cancellation))
             .Where(photo => photo.Subject != ShowingLicences && !photo.ShowsOwnPapers())
             .OrderBy(photo => photo.TakenAt)
             .Select(photo => photo.ShownFileId ?? photo.FileId)
             .Take(4)
             .ToList();
         var source = task.CampaignId is null ? ProblemSource.Inspection : ProblemSource.Campaign;
-        foreach (var matter in Each(visit.Findings))
+        foreach (var matter in SplitFindings(visit.Findings))
         {
             var problem = await list.Make(
                 new(source, task.Division, task.EnterpriseId, task.Target, task.Place, matter, BeijingTime.DayOf(task.ArrivedAt ?? work.Now))
@@ -44,12 +44,12 @@ internal sealed partial class AfterVisit(MattersDb db, ListProblem list) : IAfte
     }
 
     /// <summary>Numbered findings are listed one by one, because each is rectified separately.</summary>
-    internal static IReadOnlyList<string> Each(string findings)
+    internal static IReadOnlyList<string> SplitFindings(string findings)
     {
-        var parts = Numbered().Split(findings).Select(part => part.Trim()).Where(part => part.Length > 0).ToList();
-        return Numbered().Count(findings) > 1 ? parts : [findings];
+        var parts = NumberingPattern().Split(findings).Select(part => part.Trim()).Where(part => part.Length > 0).ToList();
+        return NumberingPattern().Count(findings) > 1 ? parts : [findings];
     }
 
     [GeneratedRegex(@"(?:^|\n)\s*(?:\d{1,2}[\.．、](?!\d)|[（(]\d{1,2}[)）])", RegexOptions.ExplicitCapture)]
-    private static partial Regex Numbered();
+    private static partial Regex NumberingPattern();
 }

@@ -15,19 +15,19 @@ internal sealed class AssignProblem(IUnits units, IOfficers officers) : EntityAc
 
     public override async Task<Refusal?> Execute(Problem entity, Request request, UnitOfWork work)
     {
-        var owner = UserInput.Text(request.Owner) is { Length: > 0 } named ? named : await Usual(entity, work.Cancellation);
+        var owner = UserInput.Text(request.Owner) is { Length: > 0 } named ? named : await FindDefaultOwner(entity, work.Cancellation);
         if (owner is null)
             return Refusal.OfField("problem-owner", "owner", "这个区县没有登记分局，请选择责任单位。");
-        var book = await units.Book(work.Cancellation);
-        if (owner != entity.Target && book.Unknown("owner", owner, entity.Division, work) is { } unknown)
+        var book = await units.LoadBook(work.Cancellation);
+        if (owner != entity.Target && book.CheckKnown("owner", owner, entity.Division, work) is { } unknown)
             return unknown;
         entity.HandTo(owner, book.Find(owner, entity.Division));
         var demand = string.IsNullOrWhiteSpace(request.Demand) ? ProblemPapers.DraftDemand(entity.Matter, entity.Target) : request.Demand.Trim();
         (entity.Demand, entity.MendBy, entity.AssignedIn) = (demand, request.MendBy, work.Caller.DivisionCode);
         work.AddHistory($"交办{entity.Owner}，{request.MendBy:yyyy-MM-dd}前整改");
-        return await work.Issue("PROBLEM", ProblemPapers.Facts(entity, ("整改要求", entity.Demand), ("整改期限", PaperWords.Of(request.MendBy))));
+        return await work.Issue("PROBLEM", ProblemPapers.BuildFields(entity, ("整改要求", entity.Demand), ("整改期限", PaperWords.Of(request.MendBy))));
     }
 
-    private async Task<string?> Usual(Problem entity, CancellationToken ct) =>
-        entity.EnterpriseId is not null ? entity.Target : (await officers.OrganisationFor(entity.Division, OrganisationKind.Branch, ct))?.Name;
+    private async Task<string?> FindDefaultOwner(Problem entity, CancellationToken ct) =>
+        entity.EnterpriseId is not null ? entity.Target : (await officers.FindCovering(entity.Division, OrganisationKind.Branch, ct))?.Name;
 }

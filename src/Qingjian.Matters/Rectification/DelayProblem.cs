@@ -67,7 +67,7 @@ internal sealed class GrantDelay : DecideDelay<EmptyRequest>
         return work.AddHistory($"同意延期：整改期限由{was}改为{until}")
             .Issue(
                 "PROBDELAY",
-                ProblemPapers.Facts(entity, ("原定期限", was), ("延期理由", entity.DelayReason!), ("延期至", until), ("签发人", work.Caller.Name))
+                ProblemPapers.BuildFields(entity, ("原定期限", was), ("延期理由", entity.DelayReason!), ("延期至", until), ("签发人", work.Caller.Name))
             );
     }
 }

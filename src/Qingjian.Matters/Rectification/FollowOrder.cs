@@ -13,24 +13,24 @@ internal sealed class FollowOrder : EntityAction<Problem, FollowOrder.Ordered>
 
     /// <summary>The state to which the order moves the problem; null if it stays. A problem that a person has assigned, returned or closed is left
     /// unchanged.</summary>
-    public static ProblemState? Next(Problem problem, Ordered order)
+    public static ProblemState? GetNextState(Problem problem, Ordered order)
     {
-        var follows = problem is { AssignedIn: null, MendedAt: null, Demand: not null };
+        var followsOrder = problem is { AssignedIn: null, MendedAt: null, Demand: not null };
         if (order.Revoked)
-            return follows && problem.State == ProblemState.Assigned ? ProblemState.Listed : null;
+            return followsOrder && problem.State == ProblemState.Assigned ? ProblemState.Listed : null;
         if (order.CorrectedOn is not null)
         {
-            var open = problem.State is ProblemState.Listed or ProblemState.Assigned or ProblemState.Urged or ProblemState.Summoned;
-            return open && problem is { AssignedIn: null, MendedAt: null } ? ProblemState.Mended : null;
+            var isOpen = problem.State is ProblemState.Listed or ProblemState.Assigned or ProblemState.Urged or ProblemState.Summoned;
+            return isOpen && problem is { AssignedIn: null, MendedAt: null } ? ProblemState.Mended : null;
         }
         var reopened = problem is { State: ProblemState.Mended, AssignedIn: null, MendedBy: null };
-        var replaced = follows && order.Replaces && problem.State == ProblemState.Assigned;
+        var replaced = followsOrder && order.Replaces && problem.State == ProblemState.Assigned;
         return problem.State == ProblemState.Listed || reopened || replaced ? ProblemState.Assigned : null;
     }
 
     public override Task<Refusal?> Execute(Problem entity, Ordered request, UnitOfWork work)
     {
-        entity.State = Next(entity, request) ?? entity.State;
+        entity.State = GetNextState(entity, request) ?? entity.State;
         if (request.Replaces)
             (entity.Demand, entity.MendBy) = (request.Demand, request.MendBy);
         (entity.Owner, entity.Demand, entity.MendBy) = (entity.Owner ?? entity.Target, entity.Demand ?? request.Demand, entity.MendBy ?? request.MendBy);

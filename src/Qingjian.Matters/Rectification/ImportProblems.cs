@@ -48,7 +48,7 @@ internal sealed class ImportProblems(MattersDb db, ISources sources, IDivisions 
         Task.FromResult<IReadOnlyList<TemplateColumn>>([
             new(Matter, "什么地方存在什么问题。", Required: true, Example: "料场未封闭", Width: 50) { Also = ["存在问题", "问题描述", "问题内容", "具体问题"] },
             new(Source, "谁发现的；不填为上级督察。", Choices: SourceNames, Width: 12) { Also = ["问题来源", "发现渠道"] },
-            new(Owners.EnterpriseTitle, "已登记的企业；不涉及企业的留空，填写对象和区县。", Width: 32) { Also = Owners.EnterpriseAlso },
+            new(Owners.EnterpriseTitle, "已登记的企业；不涉及企业的留空，填写对象和区县。", Width: 32) { Also = Owners.EnterpriseHeadings },
             new(Target, "没有登记的单位、工地或者地点。", Width: 30) { Also = ["问题单位", "点位名称", "点位"] },
             new(Division, "县（市、区）的名称或者6位代码。", Width: 14) { Also = ["所在区县", "县区", "行政区", "行政区域", "区划代码", "县（市、区）"] },
             new(Place, "不填取企业地址。", Width: 30) { Also = ["详细地址", "地址", "位置"] },
@@ -60,7 +60,7 @@ internal sealed class ImportProblems(MattersDb db, ISources sources, IDivisions 
 
     public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
     {
-        var (owners, book, today, rules) = (await sources.Owners(ct), await units.Book(ct), db.Today, new ProblemRules(db, divisions).All);
+        var (owners, book, today, rules) = (await sources.LoadOwners(ct), await units.LoadBook(ct), db.Today, new ProblemRules(db, divisions).All);
         var stored = await db.Set<Problem>()
             .Select(each => new
             {
@@ -73,46 +73,46 @@ internal sealed class ImportProblems(MattersDb db, ISources sources, IDivisions 
                 Open = each.State != ProblemState.Closed && each.State != ProblemState.Withdrawn,
             })
             .ToListAsync(ct);
-        var known = stored.ToLookup(each => KeyOf(each.Target, each.Matter));
-        var above = new Dictionary<string, string>();
-        var doubles = new KnownMatters(
+        var storedByKey = stored.ToLookup(each => KeyOf(each.Target, each.Matter));
+        var placeByKey = new Dictionary<string, string>();
+        var duplicateFinder = new KnownMatters(
             stored.Where(each => each.Open).Select(each => (each.Number, new EnteredMatter(each.EnterpriseId, each.Division, each.Target, each.Matter)))
         );
         return row =>
         {
             var cells = new Cells(columns, row);
             var (matter, source, found) = (cells.Text(Matter), cells.Choice(Source, Sources, ProblemSource.Superior), cells.Day(Found) ?? today);
-            var registered = cells.Text(Owners.EnterpriseTitle).Length > 0;
-            var firm = registered ? owners.Enterprise(cells) : null;
-            var division = firm?.Division ?? cells.County(Division, divisions, db.Caller.Division);
+            var namesEnterprise = cells.Text(Owners.EnterpriseTitle).Length > 0;
+            var firm = namesEnterprise ? owners.FindEnterprise(cells) : null;
+            var division = firm?.Division ?? cells.ReadDivision(Division, divisions, db.Caller.Division);
             var (owner, due) = (cells.Optional(Owner), cells.Deadline(MendBy, cells.Day(Found)));
-            var entry = new ProblemRules.Entry(registered ? null : cells.Text(Target), division, matter, cells.Text(Place), cells.Day(Found));
-            var broken = db.CheckEach(rules, entry with { Order = (owner, cells.Text(Demand), due) });
-            cells.Fault(broken, Titles);
+            var entry = new ProblemRules.Entry(namesEnterprise ? null : cells.Text(Target), division, matter, cells.Text(Place), cells.Day(Found));
+            var refusals = db.CheckEach(rules, entry with { Order = (owner, cells.Text(Demand), due) });
+            cells.AddFault(refusals, Titles);
             if (owner is null != due is null)
-                cells.Fault(owner is null ? Owner : MendBy, "责任单位和整改期限要一起填写。");
-            if (due < today && broken.Count == 0)
+                cells.AddFault(owner is null ? Owner : MendBy, "责任单位和整改期限要一起填写。");
+            if (due < today && refusals.Count == 0)
                 cells.Note(MendBy, "期限已经过去，导入后会建议督办。");
             var unit = book.Find(owner, division);
             if (unit is not null && unit.Name != owner)
                 cells.Note(Owner, $"算在名录中的“{unit.Name}”名下。");
             var key = KeyOf(firm?.Name ?? cells.Text(Target), matter);
             // The same problem may be found again once it is closed, but not on the same day.
-            if (known[key].FirstOrDefault(each => each.Open || (each.FoundOn == found && cells.Optional(Found) is not null)) is { } listed)
-                cells.Known(Matter, $"已在清单上：{listed.Number}。");
-            else if (matter.Length > 0 && !above.TryAdd(key, row.Place()))
-                cells.Fault(Matter, $"已在清单上：{above[key]}。");
-            else if (doubles.Note(row.Place(), new(firm?.Id, division, firm?.Name ?? cells.Text(Target), matter)) is { } twin)
-                cells.Note(Matter, $"可能和{twin}是同一个问题；确是重复的，请删去这一行。");
-            cells.Fills(Source, source.InChinese());
-            cells.Fills(Found, found, "没有填写，取导入当天。");
+            if (storedByKey[key].FirstOrDefault(each => each.Open || (each.FoundOn == found && cells.Optional(Found) is not null)) is { } listed)
+                cells.MarkKnown(Matter, $"已在清单上：{listed.Number}。");
+            else if (matter.Length > 0 && !placeByKey.TryAdd(key, row.DescribePlace()))
+                cells.AddFault(Matter, $"已在清单上：{placeByKey[key]}。");
+            else if (duplicateFinder.Note(row.DescribePlace(), new(firm?.Id, division, firm?.Name ?? cells.Text(Target), matter)) is { } similarProblem)
+                cells.Note(Matter, $"可能和{similarProblem}是同一个问题；确是重复的，请删去这一行。");
+            cells.ReportFilled(Source, source.InChinese());
+            cells.ReportFilled(Found, found, "没有填写，取导入当天。");
             var place = cells.Optional(Place) ?? firm?.Address ?? divisions.NameOf(division);
-            cells.Fills(Place, place, firm is null ? "没有填写，取区县。" : "没有填写，取企业地址。", byDefault: true);
-            cells.Fills(Source, source.InChinese());
-            cells.Fills(Found, found, "没有填写，取今天。");
+            cells.ReportFilled(Place, place, firm is null ? "没有填写，取区县。" : "没有填写，取企业地址。", byDefault: true);
+            cells.ReportFilled(Source, source.InChinese());
+            cells.ReportFilled(Found, found, "没有填写，取今天。");
             if (firm is not null && cells.Optional(Division) is not null)
-                cells.LiesIn(Division, divisions, division, "按企业档案。");
-            return ValueTask.FromResult(cells.Close(new Dictionary<string, string>(), async () =>
+                cells.ReportDivision(Division, divisions, division, "按企业档案。");
+            return ValueTask.FromResult(cells.ToCheckedRow(new Dictionary<string, string>(), async () =>
                 {
                     var problem = await list.Make(new(source, division, firm?.Id, firm?.Name ?? cells.Text(Target), place, matter, found), ct);
                     if (owner is not null)

@@ -17,7 +17,7 @@ internal sealed class ListProblem(MattersDb db, IOfficers officers)
     internal sealed record Listed(string Id, string Number);
 
     /// <summary>What is known of a problem when it is listed.</summary>
-    internal sealed record What(ProblemSource Source, string Division, string? EnterpriseId, string Target, string Place, string Matter, DateOnly FoundOn)
+    internal sealed record NewProblem(ProblemSource Source, string Division, string? EnterpriseId, string Target, string Place, string Matter, DateOnly FoundOn)
     {
         public IReadOnlyList<string> BeforeIds { get; init; } = [];
         public string? TaskId { get; init; }
@@ -28,38 +28,38 @@ internal sealed class ListProblem(MattersDb db, IOfficers officers)
     public static void Map(RouteGroupBuilder problems) => problems.MapPost("/", Handle).Requires(Permission.CheckOrders).WithSummary("把问题列入清单");
 
     /// <summary>Builds the problem with its number; the caller starts its workflow.</summary>
-    public async Task<Problem> Make(What what, CancellationToken ct)
+    public async Task<Problem> Make(NewProblem details, CancellationToken ct)
     {
-        var bureau = await officers.OrganisationFor(what.Division, OrganisationKind.Bureau, ct);
-        var (series, year) = (bureau?.Division ?? what.Division, db.Today.Year);
+        var bureau = await officers.FindCovering(details.Division, OrganisationKind.Bureau, ct);
+        var (series, year) = (bureau?.Division ?? details.Division, db.Today.Year);
         return new Problem
         {
             Id = NewId.Make(),
             Number = await db.NextWrittenNumber<Problem>($"{bureau?.DocumentPrefix ?? series}问题", "problem", series, year, ct),
-            Division = what.Division,
-            Source = what.Source,
-            EnterpriseId = what.EnterpriseId,
-            Target = what.Target,
-            Place = what.Place,
-            Matter = what.Matter,
-            BeforeIds = what.BeforeIds,
-            FoundOn = what.FoundOn,
+            Division = details.Division,
+            Source = details.Source,
+            EnterpriseId = details.EnterpriseId,
+            Target = details.Target,
+            Place = details.Place,
+            Matter = details.Matter,
+            BeforeIds = details.BeforeIds,
+            FoundOn = details.FoundOn,
             ListedAt = db.Now,
             ListedBy = db.Caller.Name,
-            TaskId = what.TaskId,
-            CampaignId = what.CampaignId,
-            RecurrenceOf = what.RecurrenceOf,
+            TaskId = details.TaskId,
+            CampaignId = details.CampaignId,
+            RecurrenceOf = details.RecurrenceOf,
         };
     }
 
     private static async Task<Outcome<Listed>> Handle([Validated] Request request, MattersDb db, ISources sources, IDivisions divisions, ListProblem list, ProblemRules rules, Workflow<Problem> workflow, CancellationToken ct)
     {
-        var firm = string.IsNullOrEmpty(request.EnterpriseId) ? null : await sources.Enterprise(request.EnterpriseId, ct);
+        var firm = string.IsNullOrEmpty(request.EnterpriseId) ? null : await sources.FindEnterprise(request.EnterpriseId, ct);
         if (!string.IsNullOrEmpty(request.EnterpriseId) && firm is null)
             return Refusal.OfField("problem-firm", "enterpriseId", "没有找到这家企业，或不在您的管辖范围内。");
         var (division, target) = (firm?.Division ?? request.Division ?? "", firm is null ? UserInput.Text(request.Target) : null);
-        if (db.CheckNow(rules.All, new(target, division, request.Matter, request.Place, request.FoundOn)) is { } broken)
-            return broken;
+        if (db.CheckNow(rules.All, new(target, division, request.Matter, request.Place, request.FoundOn)) is { } refusal)
+            return refusal;
         var place = UserInput.Text(request.Place) is { Length: > 0 } typed ? typed : firm?.Address ?? divisions.NameOf(division);
         var problem = await list.Make(
             new(request.Source, division, firm?.Id, firm?.Name ?? target!, place, request.Matter.Trim(), request.FoundOn ?? db.Today)

@@ -58,7 +58,7 @@ internal static class ListProblems
 
     public static readonly ListDefinition<Problem, Row> Definition = new("问题清单", Permission.ReadOrders, p => p.ListedAt)
     {
-        ToRows = Listed,
+        ToRows = ToListRow,
         Numbers = [each => each.Number],
         ["number"] = new("编号", 27),
         ["state"] = new("状态"),
@@ -79,9 +79,9 @@ internal static class ListProblems
         ["county"] = new("区县", 12),
     };
 
-    private static readonly Lazy<Func<Problem, Row>> Fields = new(Definition.View.Compile);
+    private static readonly Lazy<Func<Problem, Row>> CompiledView = new(Definition.View.Compile);
 
-    private static readonly SheetColumns<Standing> Dispatch = new()
+    private static readonly SheetColumns<Standing> DispatchColumns = new()
     {
         ["owner"] = new("责任单位", row => row.Owner, 34),
         ["listed"] = new("交办（个）", row => row.Listed, 12),
@@ -91,18 +91,18 @@ internal static class ListProblems
         ["pressed"] = new("督办、约谈、移交（个）", row => row.Pressed, 22),
     };
 
-    public static Row Shown(Problem problem) =>
-        Fields.Value(problem) with
+    public static Row ToDetailRow(Problem problem) =>
+        CompiledView.Value(problem) with
         {
-            Proposal = problem.Proposal(),
+            Proposal = problem.GetProposedStep(),
             DraftDemand = problem.State == ProblemState.Listed ? ProblemPapers.DraftDemand(problem.Matter, problem.Target) : null,
         };
 
-    private static Row Listed(Problem problem, IDivisions divisions) => Shown(problem) with { County = divisions.Find(problem.Division[..6])?.Name };
+    private static Row ToListRow(Problem problem, IDivisions divisions) => ToDetailRow(problem) with { County = divisions.Find(problem.Division[..6])?.Name };
 
     public static void Map(RouteGroupBuilder problems)
     {
-        problems.MapGet("/standing", Stand).Requires(Permission.ReadCases).WithSummary("问题清单的整改情况");
+        problems.MapGet("/standing", SummariseByUnit).Requires(Permission.ReadCases).WithSummary("问题清单的整改情况");
         problems.MapGet("/standing/export", Export).Requires(Permission.ReadCases);
     }
 
@@ -116,15 +116,15 @@ internal static class ListProblems
         await sheet.Answer(
             $"{db.Today:yyyy年M月}问题整改调度表",
             query,
-            Dispatch,
-            (await Stand(query, db, units, ct)).Value!,
+            DispatchColumns,
+            (await SummariseByUnit(query, db, units, ct)).Value!,
             new AuditRecord("problem.export", "problem", "list", "导出问题整改调度表"),
             ct
         );
 
-    private static async Task<Ok<List<Standing>>> Stand([AsParameters] ListQuery query, MattersDb db, IUnits units, CancellationToken ct)
+    private static async Task<Ok<List<Standing>>> SummariseByUnit([AsParameters] ListQuery query, MattersDb db, IUnits units, CancellationToken ct)
     {
-        var (today, book) = (db.Today, await units.Book(ct));
+        var (today, book) = (db.Today, await units.LoadBook(ct));
         var rows = await db.Set<Problem>()
             .AsNoTracking()
             .InDivision(query.Division)
@@ -141,16 +141,16 @@ internal static class ListProblems
             .ToListAsync(ct);
         return TypedResults.Ok(
             rows.GroupBy(each => book.Find(each.Owner, each.Division) is { } unit ? unit.PartOf ?? unit.Name : each.Owner!)
-                .Select(of => new Standing(
-                    of.Key,
-                    of.Count(),
-                    of.Count(each => each.State == ProblemState.Closed),
-                    of.Count(each => each.State != ProblemState.Closed),
-                    of.Count(each => ProblemStateMachine.Open.Contains(each.State) && each.MendBy < today),
-                    of.Count(each => each.State is ProblemState.Urged or ProblemState.Summoned or ProblemState.HandedOver)
+                .Select(unitProblems => new Standing(
+                    unitProblems.Key,
+                    unitProblems.Count(),
+                    unitProblems.Count(each => each.State == ProblemState.Closed),
+                    unitProblems.Count(each => each.State != ProblemState.Closed),
+                    unitProblems.Count(each => ProblemStateMachine.Open.Contains(each.State) && each.MendBy < today),
+                    unitProblems.Count(each => each.State is ProblemState.Urged or ProblemState.Summoned or ProblemState.HandedOver)
                 )
                 {
-                    Unmatched = of.All(each => each.Owner != each.Target && book.Find(each.Owner, each.Division) is null),
+                    Unmatched = unitProblems.All(each => each.Owner != each.Target && book.Find(each.Owner, each.Division) is null),
                 })
                 .OrderByDescending(each => each.Late)
                 .ThenByDescending(each => each.Open)

@@ -9,13 +9,13 @@ internal sealed class LookBack(ISources sources, MakeTask maker) : EntityAction<
 
     public override async Task<Refusal?> Execute(Problem entity, Due request, UnitOfWork work)
     {
-        if (await sources.Enterprise(entity.EnterpriseId!, work.Cancellation) is not { State: EnterpriseState.Operating } source)
+        if (await sources.FindEnterprise(entity.EnterpriseId!, work.Cancellation) is not { State: EnterpriseState.Operating } source)
         {
             entity.RecheckOn = null;
             work.AddHistory("企业已不在生产，不再回头看");
             return null;
         }
-        var task = await maker.For(source, new("回头看", $"{entity.Number}已销号，核实是否反弹：{entity.Matter}") { ProblemId = entity.Id }, work.Cancellation);
+        var task = await maker.ForPurpose(source, new("回头看", $"{entity.Number}已销号，核实是否反弹：{entity.Matter}") { ProblemId = entity.Id }, work.Cancellation);
         work.Create(task, "plan", $"发起回头看，来自问题 {entity.Number}");
         work.LinkTo($"/tasks/{task.Id}");
         entity.RecheckTaskId = task.Id;

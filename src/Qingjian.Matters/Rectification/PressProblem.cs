@@ -10,16 +10,16 @@ internal sealed class UrgeProblem : EntityAction<Problem, UrgeProblem.Request>
 
     public override Task<bool> IsOffered(Problem entity, UnitOfWork work) => Task.FromResult(entity.MendBy < work.Today);
 
-    public override Task<Refusal?> Guard(Problem entity, UnitOfWork work) => work.Check(ProblemRules.Pressing, (entity, work));
+    public override Task<Refusal?> Guard(Problem entity, UnitOfWork work) => work.Check(ProblemRules.EscalationRules, (entity, work));
 
     public override Task<Refusal?> Execute(Problem entity, Request request, UnitOfWork work)
     {
         entity.PressedOn = work.Today;
         return work.AddHistory($"督办{entity.Owner}")
-            .WithReason(entity.Lateness(work))
+            .WithReason(entity.DescribeLateness(work))
             .Issue(
                 "PROBURGE",
-                ProblemPapers.Facts(entity, ("原定期限", PaperWords.Of(entity.MendBy!.Value)), ("督办要求", request.Demand.Trim()), ("签发人", work.Caller.Name))
+                ProblemPapers.BuildFields(entity, ("原定期限", PaperWords.Of(entity.MendBy!.Value)), ("督办要求", request.Demand.Trim()), ("签发人", work.Caller.Name))
             );
     }
 }
@@ -42,7 +42,7 @@ internal sealed class SummonProblem : EntityAction<Problem, SummonProblem.Reques
 
     public override Task<bool> IsOffered(Problem entity, UnitOfWork work) => Task.FromResult(entity.MendBy < work.Today);
 
-    public override Task<Refusal?> Guard(Problem entity, UnitOfWork work) => work.Check(ProblemRules.Pressing, (entity, work));
+    public override Task<Refusal?> Guard(Problem entity, UnitOfWork work) => work.Check(ProblemRules.EscalationRules, (entity, work));
 
     public override async Task<Refusal?> Execute(Problem entity, Request request, UnitOfWork work)
     {
@@ -50,10 +50,10 @@ internal sealed class SummonProblem : EntityAction<Problem, SummonProblem.Reques
             return why;
         entity.PressedOn = BeijingTime.DayOf(request.At);
         return await work.AddHistory($"通知约谈{entity.Owner}")
-            .WithReason(entity.Lateness(work))
+            .WithReason(entity.DescribeLateness(work))
             .Issue(
                 "PROBTALK",
-                ProblemPapers.Facts(
+                ProblemPapers.BuildFields(
                     entity,
                     ("原定期限", PaperWords.Of(entity.MendBy!.Value)),
                     ("约谈时间", PaperWords.Of(request.At)),
@@ -81,13 +81,13 @@ internal sealed class HandOverProblem(MattersDb db, IUnits units) : EntityAction
 
     public override async Task<Refusal?> Execute(Problem entity, Request request, UnitOfWork work)
     {
-        var book = await units.Book(work.Cancellation);
-        if (book.Unknown("to", request.To, entity.Division, work) is { } unknown)
+        var book = await units.LoadBook(work.Cancellation);
+        if (book.CheckKnown("to", request.To, entity.Division, work) is { } unknown)
             return unknown;
         var unit = book.Find(request.To, entity.Division);
         var to = unit?.Name ?? UserInput.Line(request.To);
-        var before = await db.Papers(entity.Id, work.Cancellation);
-        string[] told = [.. ProblemPapers.Recorded(entity, before, work.Today)];
+        var earlierPapers = await db.Papers(entity.Id, work.Cancellation);
+        string[] recordedSteps = [.. ProblemPapers.DescribeRecordedSteps(entity, earlierPapers, work.Today)];
         await work.AddHistory($"发函移交{to}")
             .Issue(
                 "PROBMOVE",
@@ -95,14 +95,14 @@ internal sealed class HandOverProblem(MattersDb db, IUnits units) : EntityAction
                     [
                         Flush($"{to}："),
                         Body(
-                            $"{PaperWords.Of(entity.FoundOn)}发现，{entity.Target}（地点：{entity.Place}）存在以下问题：{Ended(entity.Matter)}问题编号为{entity.Number}。"
+                            $"{PaperWords.Of(entity.FoundOn)}发现，{entity.Target}（地点：{entity.Place}）存在以下问题：{WithFullStop(entity.Matter)}问题编号为{entity.Number}。"
                         ),
-                        .. told.Select(Body),
-                        Body($"现将该问题移交你单位。{Ended(request.Demand)}请于{PaperWords.Of(request.ReplyBy)}前将办理情况函告我单位。"),
+                        .. recordedSteps.Select(Body),
+                        Body($"现将该问题移交你单位。{WithFullStop(request.Demand)}请于{PaperWords.Of(request.ReplyBy)}前将办理情况函告我单位。"),
                         Ending($"签发人：{work.Caller.Name}"),
                         head.Sign,
                     ],
-                correctsId: entity.State == ProblemState.HandedOver ? before.LastOrDefault(paper => paper.Code == "PROBMOVE")?.Id : null
+                correctsId: entity.State == ProblemState.HandedOver ? earlierPapers.LastOrDefault(paper => paper.Code == "PROBMOVE")?.Id : null
             );
         // A problem that was never assigned becomes the addressee's to rectify.
         if (entity.Owner is null || entity.Owner == entity.HandedTo)
@@ -124,7 +124,7 @@ internal sealed class ProposeStep : EntityAction<Problem, ProposeStep.Due>
     public override Task<Refusal?> Execute(Problem entity, Due request, UnitOfWork work)
     {
         (entity.ProposedIn, entity.ProposedFor, entity.ProposedAt) = (entity.State, entity.MendBy, work.Now);
-        work.AddHistory($"建议{Problem.StepAfter(entity.State)}").WithReason(entity.Lateness(work));
+        work.AddHistory($"建议{Problem.StepAfter(entity.State)}").WithReason(entity.DescribeLateness(work));
         return Task.FromResult<Refusal?>(null);
     }
 }
@@ -132,11 +132,11 @@ internal sealed class ProposeStep : EntityAction<Problem, ProposeStep.Due>
 /// <summary>The proposed step is not taken for now. It is not proposed again for this last day, and can still be taken.</summary>
 internal sealed class DeclineStep : EntityAction<Problem, ReasonRequest>
 {
-    public override Task<bool> IsOffered(Problem entity, UnitOfWork work) => Task.FromResult(entity.Proposal() is not null);
+    public override Task<bool> IsOffered(Problem entity, UnitOfWork work) => Task.FromResult(entity.GetProposedStep() is not null);
 
     private static readonly Rule<(Problem Problem, UnitOfWork Work)>[] Rules =
     [
-        new("problem-no-proposal", "有等待签发的建议", "", it => it.Problem.Proposal() is null, "这个问题没有等待签发的建议。"),
+        new("problem-no-proposal", "有等待签发的建议", "", it => it.Problem.GetProposedStep() is null, "这个问题没有等待签发的建议。"),
         ProblemRules.ByAssigner,
     ];
 
@@ -144,7 +144,7 @@ internal sealed class DeclineStep : EntityAction<Problem, ReasonRequest>
 
     public override Task<Refusal?> Execute(Problem entity, ReasonRequest request, UnitOfWork work)
     {
-        work.AddHistory($"暂不{entity.Proposal()}");
+        work.AddHistory($"暂不{entity.GetProposedStep()}");
         entity.ProposedAt = null;
         return Task.FromResult<Refusal?>(null);
     }
@@ -164,5 +164,5 @@ internal sealed class RouteProblem : EntityAction<Problem, NamedUnit>
 /// <summary>What the steps against a late problem have in common.</summary>
 internal static class Pressing
 {
-    public static string Lateness(this Problem problem, UnitOfWork work) => $"超过整改期限{work.Today.DayNumber - problem.MendBy!.Value.DayNumber}天";
+    public static string DescribeLateness(this Problem problem, UnitOfWork work) => $"超过整改期限{work.Today.DayNumber - problem.MendBy!.Value.DayNumber}天";
 }

@@ -164,18 +164,18 @@ internal sealed class Problem : IStateful<ProblemState>, INumbered, IOfEnterpris
     /// <param name="unit">The unit of the register that this means; null for an enterprise, and for a name that is in no register.</param>
     public void HandTo(string owner, NamedUnit? unit)
     {
-        (Owner, FollowedIn) = (owner, FollowerOf(unit));
+        (Owner, FollowedIn) = (owner, GetFollowingDivision(unit));
         Guests =
             unit is { Own: true } && !Division.StartsWith(DivisionScope.Prefix(unit.Division), StringComparison.Ordinal) ? NameList.Of([unit.Division]) : "";
     }
 
-    public string? FollowerOf(NamedUnit? unit) =>
+    public string? GetFollowingDivision(NamedUnit? unit) =>
         unit is { Own: true } ? unit.Division
         : unit is null ? null
         : Division;
 
     /// <summary>The step that waits for a signature: 督办, 约谈 or 移交; null for none.</summary>
-    public string? Proposal() => ProposedAt is not null && ProposedIn == State && ProposedFor == MendBy && DelayUntil is null ? StepAfter(State) : null;
+    public string? GetProposedStep() => ProposedAt is not null && ProposedIn == State && ProposedFor == MendBy && DelayUntil is null ? StepAfter(State) : null;
 
     public static string? StepAfter(ProblemState state) =>
         state switch
@@ -193,25 +193,25 @@ internal sealed class Problem : IStateful<ProblemState>, INumbered, IOfEnterpris
     /// <summary>Whether the bureau handles the problem through its case.</summary>
     public bool FollowsCase() => InCase && MayFollowCase();
 
-    private DateTimeOffset? LastInstant() => MendBy is { } day ? BeijingTime.EndOf(day) : null;
+    private DateTimeOffset? GetDeadline() => MendBy is { } day ? BeijingTime.EndOf(day) : null;
 
     // The decisions come before the rectification: a head matches that inbox entry too, and an inbox shows the first entry that matches.
-    private IEnumerable<InboxEntry> Decisions()
+    private IEnumerable<InboxEntry> BuildDecisionEntries()
     {
         if (DelayUntil is not null)
             yield return new InboxEntry("审批延期", DelayAskedAt ?? ListedAt)
             {
                 Permission = Permission.TriageClues,
                 Division = AssignedIn,
-                Due = LastInstant(),
+                Due = GetDeadline(),
                 Except = [DelayAskedBy ?? ""],
             };
-        if (Proposal() is { } step && !FollowsCase())
+        if (GetProposedStep() is { } step && !FollowsCase())
             yield return new InboxEntry($"签发{step}", ProposedAt!.Value)
             {
                 Permission = Permission.TriageClues,
                 Division = AssignedIn,
-                Due = LastInstant(),
+                Due = GetDeadline(),
             };
     }
 
@@ -230,12 +230,12 @@ internal sealed class Problem : IStateful<ProblemState>, INumbered, IOfEnterpris
                 ProblemState.Listed => [new InboxEntry("交办", ListedAt) { Permission = Permission.TriageClues }],
                 ProblemState.Assigned or ProblemState.Urged or ProblemState.Summoned or ProblemState.HandedOver =>
                 [
-                    .. Decisions(),
+                    .. BuildDecisionEntries(),
                     new InboxEntry("提交整改", ListedAt)
                     {
                         Permission = EnterpriseId is null || FollowedIn is not null ? Permission.CheckOrders : Permission.AnswerOrders,
                         Division = FollowedIn,
-                        Due = LastInstant(),
+                        Due = GetDeadline(),
                         EscalatesWhenDue = true,
                     },
                 ],

@@ -25,7 +25,7 @@ internal sealed class ProblemRules(MattersDb db, IDivisions divisions)
         OfCaller = true,
     };
 
-    public static readonly Rule<(Problem Problem, UnitOfWork Work)>[] Pressing =
+    public static readonly Rule<(Problem Problem, UnitOfWork Work)>[] EscalationRules =
     [
         new("problem-not-late", "已经超过整改期限", "", it => !(it.Problem.MendBy < it.Work.Today), "还没有超过整改期限。"),
         ByAssigner,
@@ -35,27 +35,27 @@ internal sealed class ProblemRules(MattersDb db, IDivisions divisions)
         [
             new("field-unfit", "写明问题", "", it => it.Matter.Length == 0, "请填写问题。") { Field = "matter" },
             new("problem-target", "有企业或者对象", "", it => it.Target is "", "请填写企业，或者写明对象。") { Field = "target" },
-            new("problem-division", "所在区县在管辖范围内", "", it => it.Target is not null && !IsOwn(it.Division), "请填写管辖范围内的县（市、区）。")
+            new("problem-division", "所在区县在管辖范围内", "", it => it.Target is not null && !IsInCallerArea(it.Division), "请填写管辖范围内的县（市、区）。")
             {
                 Field = "division",
             },
             new("problem-found", "发现日期不晚于今天", "", it => it.FoundOn > db.Today, "发现日期不能晚于今天，请改正。") { Field = "foundOn" },
-            new("problem-found", "发现日期的年份有四位", "", it => it.FoundOn is { Year: > 1 and < FormFields.FirstYear }, FormFields.WrongYear("发现日期"))
+            new("problem-found", "发现日期的年份有四位", "", it => it.FoundOn is { Year: > 1 and < FormFields.FirstYear }, FormFields.DescribeWrongYear("发现日期"))
             {
                 Field = "foundOn",
             },
             DueAfterFinding.For<Entry>(it => (it.FoundOn, it.Order.MendBy)),
-            FormFields.Limit<Problem, Entry>(nameof(Problem.Matter), it => it.Matter),
-            FormFields.Limit<Problem, Entry>(nameof(Problem.Target), it => it.Target),
-            FormFields.Limit<Problem, Entry>(nameof(Problem.Place), it => it.Place),
-            FormFields.Limit<Problem, Entry>(nameof(Problem.Owner), it => it.Order.Owner),
-            FormFields.Limit<Problem, Entry>(nameof(Problem.Demand), it => it.Order.Demand),
+            FormFields.BuildLengthRule<Problem, Entry>(nameof(Problem.Matter), it => it.Matter),
+            FormFields.BuildLengthRule<Problem, Entry>(nameof(Problem.Target), it => it.Target),
+            FormFields.BuildLengthRule<Problem, Entry>(nameof(Problem.Place), it => it.Place),
+            FormFields.BuildLengthRule<Problem, Entry>(nameof(Problem.Owner), it => it.Order.Owner),
+            FormFields.BuildLengthRule<Problem, Entry>(nameof(Problem.Demand), it => it.Order.Demand),
         ];
 
-    public IEnumerable<Rule<Problem>> Stored => All.Select(rule => rule.For<Problem>(EntryOf));
+    public IEnumerable<Rule<Problem>> Stored => All.Select(rule => rule.For<Problem>(ToEntry));
 
-    private static Entry EntryOf(Problem one) =>
-        new(one.EnterpriseId is null ? one.Target : null, one.Division, one.Matter, one.Place, one.FoundOn) { Order = (one.Owner, one.Demand, one.MendBy) };
+    private static Entry ToEntry(Problem problem) =>
+        new(problem.EnterpriseId is null ? problem.Target : null, problem.Division, problem.Matter, problem.Place, problem.FoundOn) { Order = (problem.Owner, problem.Demand, problem.MendBy) };
 
-    private bool IsOwn(string division) => divisions.Find(division) is not null && division.StartsWith(db.Caller.Division, StringComparison.Ordinal);
+    private bool IsInCallerArea(string division) => divisions.Find(division) is not null && division.StartsWith(db.Caller.Division, StringComparison.Ordinal);
 }

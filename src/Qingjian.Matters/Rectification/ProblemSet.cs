@@ -8,7 +8,7 @@ internal sealed class ProblemSet(MattersDb db) : IStoredDataset
     private sealed record Row(string Title, string Path, string Division, DateOnly? Day, ProblemSource Source, ProblemState State, bool Due, bool? Recurred)
         : CountedRow(Title, Path, Division, Day);
 
-    private static readonly DatasetModel Described = new("problems", "问题整改", "列入日期", Permission.ReadClues)
+    private static readonly DatasetModel Metadata = new("problems", "问题整改", "列入日期", Permission.ReadClues)
     {
         OfEnterprises = true,
         Imported = "Problem",
@@ -27,7 +27,7 @@ internal sealed class ProblemSet(MattersDb db) : IStoredDataset
         ],
     };
 
-    public DatasetModel Model => Described;
+    public DatasetModel Model => Metadata;
 
     public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken ct)
     {

@@ -12,11 +12,11 @@ internal sealed class RecordTalk : EntityAction<Problem, RecordTalk.Request>
         [FormField("新的整改期限", Optional = true, DaysAhead = 1825, Code = "problem-due")] DateOnly? MendBy = null
     ) : IRequest;
 
-    private static readonly Rule<Problem>[] Rules = [new("act-not-allowed", "已经通知约谈", "", it => !Summoned(it), "还没有通知约谈，不能记录约谈。")];
+    private static readonly Rule<Problem>[] Rules = [new("act-not-allowed", "已经通知约谈", "", it => !IsSummoned(it), "还没有通知约谈，不能记录约谈。")];
 
-    private static bool Summoned(Problem entity) => entity.State is ProblemState.Summoned or ProblemState.HandedOver;
+    private static bool IsSummoned(Problem entity) => entity.State is ProblemState.Summoned or ProblemState.HandedOver;
 
-    public override Task<bool> IsOffered(Problem entity, UnitOfWork work) => Task.FromResult(Summoned(entity));
+    public override Task<bool> IsOffered(Problem entity, UnitOfWork work) => Task.FromResult(IsSummoned(entity));
 
     public override Task<Refusal?> Guard(Problem entity, UnitOfWork work) => work.Check(Rules, entity);
 
@@ -25,7 +25,7 @@ internal sealed class RecordTalk : EntityAction<Problem, RecordTalk.Request>
         entity.MendBy = request.MendBy ?? entity.MendBy;
         return await work.Issue(
             "PROBMINUTE",
-            ProblemPapers.Facts(
+            ProblemPapers.BuildFields(
                 entity,
                 ("约谈日期", PaperWords.Of(request.On)),
                 ("参加人员", request.People.Trim()),

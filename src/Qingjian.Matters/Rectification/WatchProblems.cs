@@ -6,9 +6,9 @@ internal sealed class WatchProblems(MattersDb db, Workflow<Problem> workflow, Pr
 {
     public async Task Run(CancellationToken ct)
     {
-        var (today, book) = (db.Today, await units.Book(ct));
+        var (today, book) = (db.Today, await units.LoadBook(ct));
         var open = await db.Set<Problem>().AsNoTracking().Where(each => ProblemStateMachine.Open.Contains(each.State)).OrderBy(each => each.Id).ToListAsync(ct);
-        await workflow.RunOnEach<RouteProblem, NamedUnit>(open.Where(each => Unrouted(each) is not null).Select(each => each.Id), Unrouted, ct);
+        await workflow.RunOnEach<RouteProblem, NamedUnit>(open.Where(each => FindNewUnit(each) is not null).Select(each => each.Id), FindNewUnit, ct);
         var steps = law.On(today);
         await workflow.RunOnEach<ProposeStep, ProposeStep.Due>(
             open.Where(each => IsDue(each, steps, today)).Select(each => each.Id),
@@ -24,23 +24,23 @@ internal sealed class WatchProblems(MattersDb db, Workflow<Problem> workflow, Pr
             .ToListAsync(ct);
         await workflow.RunOnEach<LookBack, LookBack.Due>(due, _ => new(), ct);
 
-        NamedUnit? Unrouted(Problem problem) =>
-            book.Find(problem.Owner, problem.Division) is { } unit && problem.FollowerOf(unit) != problem.FollowedIn ? unit : null;
+        NamedUnit? FindNewUnit(Problem problem) =>
+            book.Find(problem.Owner, problem.Division) is { } unit && problem.GetFollowingDivision(unit) != problem.FollowedIn ? unit : null;
     }
 
     // A step that was signed late still gets its days to take effect. A problem that was overdue before its import is skipped, because it may have been
     // escalated elsewhere.
     private static bool IsDue(Problem problem, ProblemSteps steps, DateOnly today)
     {
-        var (after, pause) = problem.State switch
+        var (overdueDays, pauseDays) = problem.State switch
         {
             ProblemState.Assigned => (steps.UrgeAfter, 0),
             ProblemState.Urged => (steps.SummonAfter, steps.SummonAfter - steps.UrgeAfter),
             _ => (steps.HandOverAfter, steps.HandOverAfter - steps.SummonAfter),
         };
         return Problem.StepAfter(problem.State) is not null
-            && problem.MendBy <= today.AddDays(-after)
-            && !(problem.PressedOn > today.AddDays(-pause))
+            && problem.MendBy <= today.AddDays(-overdueDays)
+            && !(problem.PressedOn > today.AddDays(-pauseDays))
             && !(problem.MendBy < problem.ImportedOn)
             && problem.DelayUntil is null
             && (problem.ProposedIn != problem.State || problem.ProposedFor != problem.MendBy);

@@ -6,19 +6,19 @@ namespace Qingjian.Matters.Samples;
 /// signed by then.</summary>
 internal sealed class AfterVisit(MattersDb db) : IAfterVisit
 {
-    public async Task<Refusal?> After(FieldTask task, Visit visit, UnitOfWork work)
+    public async Task<Refusal?> ApplyVisit(FieldTask task, Visit visit, UnitOfWork work)
     {
         if (task.MergedInto is not null || task.InspectionId is not { } id)
             return null;
         // The record may be created in this same commit.
         var record = (await db.Inspections.FindAsync([id], work.Cancellation))!;
-        if (record.Content.Samples is not { Count: > 0 } taken || await db.Set<FieldSample>().AnyAsync(each => each.InspectionId == id, work.Cancellation))
+        if (record.Content.Samples is not { Count: > 0 } takenSamples || await db.Set<FieldSample>().AnyAsync(each => each.InspectionId == id, work.Cancellation))
             return null;
-        var codes = taken.Select(each => BottleCode.Of(each.Bottle)).ToList();
+        var codes = takenSamples.Select(each => BottleCode.Normalise(each.Bottle)).ToList();
         // Counties share laboratories, so a code counts as used in whichever area it was used.
-        var known = await db.Set<FieldSample>().IgnoreQueryFilters().Select(each => each.Bottle).Where(code => codes.Contains(code)).ToListAsync(work.Cancellation);
+        var usedCodes = await db.Set<FieldSample>().IgnoreQueryFilters().Select(each => each.Bottle).Where(code => codes.Contains(code)).ToListAsync(work.Cancellation);
         var officers = string.Join("、", record.Crew.Select(member => member.Name));
-        foreach (var (each, code) in taken.Zip(codes))
+        foreach (var (each, code) in takenSamples.Zip(codes))
         {
             var sample = new FieldSample
             {
@@ -29,7 +29,7 @@ internal sealed class AfterVisit(MattersDb db) : IAfterVisit
                 EnterpriseId = record.EnterpriseId,
                 Target = record.Target,
                 Bottle = code,
-                Reused = known.Contains(code) || codes.Count(other => other == code) > 1,
+                Reused = usedCodes.Contains(code) || codes.Count(other => other == code) > 1,
                 Seal = UserInput.Text(each.Seal),
                 Point = UserInput.Text(each.Point),
                 Factors = UserInput.Text(each.Factors),
@@ -41,7 +41,7 @@ internal sealed class AfterVisit(MattersDb db) : IAfterVisit
             work.Create(
                 sample,
                 "take",
-                $"{sample.TakenAt.InWords()} 在{sample.Point}采样，封条 {sample.Seal}，由{officers}保管{(sample.Reused ? "；瓶号与其他样品重复" : "")}",
+                $"{sample.TakenAt.FormatTime()} 在{sample.Point}采样，封条 {sample.Seal}，由{officers}保管{(sample.Reused ? "；瓶号与其他样品重复" : "")}",
                 new
                 {
                     Taken = each,

@@ -2,13 +2,13 @@ namespace Qingjian.Matters.Samples;
 
 internal static class BottleCode
 {
-    private const string OnLabel = "QJ:B:";
+    private const string LabelPrefix = "QJ:B:";
 
     /// <summary>Normalises a code for storage, whether a scanner entered the whole label or a person typed its letters: half width, capitals, no spaces or
     /// hyphens.</summary>
-    public static string Of(string? typed)
+    public static string Normalise(string? typed)
     {
         var code = CodeText.Normalise(typed, out _);
-        return code.StartsWith(OnLabel, StringComparison.Ordinal) ? code[OnLabel.Length..] : code;
+        return code.StartsWith(LabelPrefix, StringComparison.Ordinal) ? code[LabelPrefix.Length..] : code;
     }
 }

@@ -26,7 +26,7 @@ internal sealed record ResultTold(string ReportNumber, string To, DateOnly Day, 
 internal sealed record SampleFile(string Id, string Name, string Sha256)
 {
     /// <summary>The uploaded files of these ids; refused when the caller cannot see one of them.</summary>
-    public static async Task<Outcome<SampleFile[]>> Named(IReadOnlyList<string> ids, FileStore files, CancellationToken ct)
+    public static async Task<Outcome<SampleFile[]>> FindByIds(IReadOnlyList<string> ids, FileStore files, CancellationToken ct)
     {
         var found = await files.Find([.. ids], ct);
         if (found.Count < ids.Distinct().Count())
@@ -38,10 +38,10 @@ internal sealed record SampleFile(string Id, string Name, string Sha256)
 internal static class CustodyTime
 {
     // Forms ask for whole minutes, and a phone's clock is not the server's.
-    private static readonly TimeSpan Slack = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan ClockTolerance = TimeSpan.FromMinutes(2);
 
     /// <summary>Whether one instant lies before another by more than clocks and forms explain.</summary>
-    public static bool Precedes(this DateTimeOffset one, DateTimeOffset other) => one + Slack < other;
+    public static bool Precedes(this DateTimeOffset one, DateTimeOffset other) => one + ClockTolerance < other;
 
-    public static string InWords(this DateTimeOffset at) => FormattableString.Invariant($"{BeijingTime.ClockOf(at):yyyy-MM-dd HH:mm}");
+    public static string FormatTime(this DateTimeOffset at) => FormattableString.Invariant($"{BeijingTime.ClockOf(at):yyyy-MM-dd HH:mm}");
 }

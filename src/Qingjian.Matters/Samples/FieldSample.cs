@@ -26,7 +26,7 @@ internal enum FieldSampleState
 internal sealed class FieldSample : IStateful<FieldSampleState>, IHoldsFiles
 {
     /// <summary>The law sets no time limit for notifying a result; after this long the program puts the sample before the head of enforcement too.</summary>
-    private static readonly TimeSpan UntoldTooLong = TimeSpan.FromDays(7);
+    private static readonly TimeSpan NoticeReminderDelay = TimeSpan.FromDays(7);
 
     public required string Id { get; init; }
     public required string Division { get; init; }
@@ -37,7 +37,7 @@ internal sealed class FieldSample : IStateful<FieldSampleState>, IHoldsFiles
     public string? EnterpriseId { get; init; }
     public required string Target { get; init; }
 
-    /// <summary>As <see cref="BottleCode.Of"/> reads it.</summary>
+    /// <summary>As <see cref="BottleCode.Normalise"/> reads it.</summary>
     public required string Bottle { get; init; }
 
     /// <summary>Whether another sample had this code when the record was sealed.</summary>
@@ -68,7 +68,7 @@ internal sealed class FieldSample : IStateful<FieldSampleState>, IHoldsFiles
     public IEnumerable<SampleFile> Files() => Reports.SelectMany(report => report.Files).Concat(Notices.SelectMany(notice => notice.Files));
 
     /// <summary>When the bottle last changed hands before the laboratory.</summary>
-    public DateTimeOffset LastMoved() => Handovers is [.., var last] ? last.At : TakenAt;
+    public DateTimeOffset GetLastMovedAt() => Handovers is [.., var last] ? last.At : TakenAt;
 
     public InboxSummary DescribeForInbox() =>
         new("field-sample", "样品", $"{Bottle} {Target}", TakenBy, State.InChinese(), $"/samples/{Id}", InboxEntries())
@@ -80,26 +80,26 @@ internal sealed class FieldSample : IStateful<FieldSampleState>, IHoldsFiles
 
     private InboxEntry[] InboxEntries()
     {
-        var reported = Reports is [.., var last] ? last.EnteredAt : TakenAt;
+        var reportedAt = Reports is [.., var last] ? last.EnteredAt : TakenAt;
         return State switch
         {
-            FieldSampleState.Taken or FieldSampleState.HandedOver => [OfOfficers("实验室接收", LastMoved())],
-            FieldSampleState.Received => [OfOfficers("登记结果", Receipt?.At ?? TakenAt)],
+            FieldSampleState.Taken or FieldSampleState.HandedOver => [BuildOfficerEntry("实验室接收", GetLastMovedAt())],
+            FieldSampleState.Received => [BuildOfficerEntry("登记结果", Receipt?.At ?? TakenAt)],
             FieldSampleState.Reported =>
             [
-                OfOfficers("告知当事人", reported),
-                new("告知当事人", reported)
+                BuildOfficerEntry("告知当事人", reportedAt),
+                new("告知当事人", reportedAt)
                 {
                     Permission = Permission.DispatchTasks,
                     Box = InboxBox.Urged,
-                    ShowsFrom = reported + UntoldTooLong,
+                    ShowsFrom = reportedAt + NoticeReminderDelay,
                 },
             ],
             _ => [],
         };
     }
 
-    private InboxEntry OfOfficers(string step, DateTimeOffset since) => new(step, since) { Permission = Permission.HandleTasks, People = OfficerIds };
+    private InboxEntry BuildOfficerEntry(string step, DateTimeOffset since) => new(step, since) { Permission = Permission.HandleTasks, People = OfficerIds };
 
     IEnumerable<string> IHoldsFiles.Files() => Files().Select(file => file.Id);
 }

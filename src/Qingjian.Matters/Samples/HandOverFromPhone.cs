@@ -15,29 +15,29 @@ internal sealed class HandOverFromPhone : EntityAction<FieldSample, SampleHandov
 
     public static void Map(RouteGroupBuilder samples) => samples.MapPost("/handovers", Handle).Requires(Permission.HandleTasks).WithSummary("手机登记样品交接");
 
-    public override Task<Refusal?> Execute(FieldSample entity, SampleHandover request, UnitOfWork work) => Task.FromResult(HandOverSample.Enter(entity, request, work));
+    public override Task<Refusal?> Execute(FieldSample entity, SampleHandover request, UnitOfWork work) => Task.FromResult(HandOverSample.AddHandover(entity, request, work));
 
     private static async Task<Refusal?> Handle([Validated] Request request, MattersDb db, Workflow<FieldSample> workflow, CancellationToken ct)
     {
-        var code = BottleCode.Of(request.Bottle);
-        var bearers = await db.Set<FieldSample>().Where(sample => sample.Bottle == code).OrderByDescending(sample => sample.TakenAt).ToListAsync(ct);
-        if (bearers.Exists(sample => sample.Handovers.Any(handover => handover.Key == request.Key)))
+        var code = BottleCode.Normalise(request.Bottle);
+        var samplesWithCode = await db.Set<FieldSample>().Where(sample => sample.Bottle == code).OrderByDescending(sample => sample.TakenAt).ToListAsync(ct);
+        if (samplesWithCode.Exists(sample => sample.Handovers.Any(handover => handover.Key == request.Key)))
             return null;
         // A code may have been used before. The match is the bottle that was in transit at that time; a void sample is chosen last.
-        var meant = bearers
+        var matchingSample = samplesWithCode
             .Where(sample => !request.At.Precedes(sample.TakenAt) && sample.Receipt?.At.Precedes(request.At) != true)
             .MinBy(sample => sample.State == FieldSampleState.Void);
-        if (meant is null)
+        if (matchingSample is null)
             return (
-                bearers is [var latest, ..]
+                samplesWithCode is [var latest, ..]
                     ? Refusal.OfField(
                         "sample-time",
                         "at",
-                        $"这个瓶号的样品采于 {latest.TakenAt.InWords()}，交接时间不在采样和实验室接收之间。请核对瓶号和时间；是新采的样品，笔录封存后会再试。"
+                        $"这个瓶号的样品采于 {latest.TakenAt.FormatTime()}，交接时间不在采样和实验室接收之间。请核对瓶号和时间；是新采的样品，笔录封存后会再试。"
                     )
                     : Refusal.OfField("sample-unknown", "bottle", "管辖范围内还没有这个瓶号的样品。笔录封存后会再试；已经封存的，请核对瓶号。")
             );
         var handover = new SampleHandover(request.Key, UserInput.Line(request.To), request.At, UserInput.Text(request.Note), db.Caller.Name, db.Now);
-        return await workflow.Run<HandOverFromPhone, SampleHandover>(meant, handover, ct);
+        return await workflow.Run<HandOverFromPhone, SampleHandover>(matchingSample, handover, ct);
     }
 }

@@ -11,18 +11,18 @@ internal sealed class HandOverSample : EntityAction<FieldSample, HandOverSample.
     ) : IRequest;
 
     public override Task<Refusal?> Execute(FieldSample entity, Request request, UnitOfWork work) =>
-        Task.FromResult(Enter(entity, new(null, UserInput.Line(request.To), request.At, UserInput.Text(request.Note), work.Caller.Name, work.Now), work));
+        Task.FromResult(AddHandover(entity, new(null, UserInput.Line(request.To), request.At, UserInput.Text(request.Note), work.Caller.Name, work.Now), work));
 
     /// <summary>Puts a handover in its place in the chain.</summary>
-    public static Refusal? Enter(FieldSample sample, SampleHandover handover, UnitOfWork work)
+    public static Refusal? AddHandover(FieldSample sample, SampleHandover handover, UnitOfWork work)
     {
         if (work.Now.Precedes(handover.At))
             return Refusal.OfField("sample-time", "at", "交接时间不能晚于现在，请核对时间。");
         if (handover.At.Precedes(sample.TakenAt))
-            return Refusal.OfField("sample-time", "at", $"交接时间不能早于采样时间 {sample.TakenAt.InWords()}，请核对时间。");
+            return Refusal.OfField("sample-time", "at", $"交接时间不能早于采样时间 {sample.TakenAt.FormatTime()}，请核对时间。");
         sample.Handovers = [.. sample.Handovers.Append(handover).OrderBy(each => each.At)];
         sample.Holder = sample.Receipt?.Laboratory ?? sample.Handovers[^1].To;
-        work.AddHistory($"{handover.At.InWords()} 交给{handover.To}{(sample.Receipt is null ? "" : "（实验室接收后补记）")}").WithReason(handover.Note).AddEvidenceDetail(handover);
+        work.AddHistory($"{handover.At.FormatTime()} 交给{handover.To}{(sample.Receipt is null ? "" : "（实验室接收后补记）")}").WithReason(handover.Note).AddEvidenceDetail(handover);
         return null;
     }
 }

@@ -33,7 +33,7 @@ internal static class ListSamples
         ["bottle"] = new("瓶号", 20),
         ["target"] = new("被检查人", 31),
         ["state"] = new("状态"),
-        ["doubts"] = new("疑点", Doubts, 17),
+        ["doubts"] = new("疑点", DescribeDoubts, 17),
         ["point"] = new("采样点位", 17),
         ["factors"] = new("监测项目", 21),
         ["takenAt"] = new("采样时间"),
@@ -44,22 +44,22 @@ internal static class ListSamples
 
     public static void Map(RouteGroupBuilder samples)
     {
-        samples.MapGet("/of-bottle", OfBottle).Requires(Permission.ReadClues).WithSummary("按瓶签查找样品");
-        samples.MapGet("/{id}/files/{file}", Show).Requires(Permission.ReadClues).WithSummary("下载样品的附件");
+        samples.MapGet("/of-bottle", ListByBottle).Requires(Permission.ReadClues).WithSummary("按瓶签查找样品");
+        samples.MapGet("/{id}/files/{file}", ShowFile).Requires(Permission.ReadClues).WithSummary("下载样品的附件");
     }
 
-    private static string Doubts(Row row) =>
+    private static string DescribeDoubts(Row row) =>
         string.Join("、", new[] { row.Reused ? "瓶号重复" : null, row.Receipt?.Seal == SealFound.Broken ? "封条破损或不符" : null }.OfType<string>());
 
     /// <summary>Lists the samples that have a code, the latest first.</summary>
-    private static async Task<Ok<List<Row>>> OfBottle(string? code, MattersDb db, CancellationToken ct)
+    private static async Task<Ok<List<Row>>> ListByBottle(string? code, MattersDb db, CancellationToken ct)
     {
-        var bottle = BottleCode.Of(code);
-        var bearers = db.Set<FieldSample>().AsNoTracking().Where(sample => sample.Bottle == bottle).OrderByDescending(sample => sample.TakenAt);
-        return TypedResults.Ok(await bearers.Take(MaxOfOneBottle).Select(Definition.View).ToListAsync(ct));
+        var bottle = BottleCode.Normalise(code);
+        var samplesWithCode = db.Set<FieldSample>().AsNoTracking().Where(sample => sample.Bottle == bottle).OrderByDescending(sample => sample.TakenAt);
+        return TypedResults.Ok(await samplesWithCode.Take(MaxOfOneBottle).Select(Definition.View).ToListAsync(ct));
     }
 
-    private static async Task<Outcome<FileStreamHttpResult>> Show(
+    private static async Task<Outcome<FileStreamHttpResult>> ShowFile(
         string id,
         string file,
         MattersDb db,

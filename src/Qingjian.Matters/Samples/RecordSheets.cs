@@ -13,7 +13,7 @@ internal sealed record RecordSheet(string Name, PaperContent Content, string By,
 /// <summary>The sheets of the site sketches that a sealed record lists.</summary>
 internal interface IRecordSketches
 {
-    Task<IReadOnlyList<RecordSheet>> Of(Inspection record, string agency, CancellationToken ct);
+    Task<IReadOnlyList<RecordSheet>> ListSheets(Inspection record, string agency, CancellationToken ct);
 }
 
 /// <summary>The further papers of a sealed record: a record of each interview and of each sample, and a cover for each laboratory report.</summary>
@@ -22,7 +22,7 @@ internal sealed class RecordSheets(MattersDb db, IAgencies agencies, PublicSite 
 {
     public static void Map(RouteGroupBuilder records)
     {
-        records.MapGet("/{id}/sheets", Names).Requires(Permission.ReadClues).WithSummary("列出笔录附带的询问、采样等记录");
+        records.MapGet("/{id}/sheets", ListNames).Requires(Permission.ReadClues).WithSummary("列出笔录附带的询问、采样等记录");
         records
             .MapGet("/{id}/sheets/{at:int}", Download)
             .Requires(Permission.ReadClues)
@@ -31,35 +31,35 @@ internal sealed class RecordSheets(MattersDb db, IAgencies agencies, PublicSite 
     }
 
     /// <summary>Interviews first, then each sample with its reports, then the site sketch.</summary>
-    public async Task<IReadOnlyList<RecordSheet>> Of(Inspection record, CancellationToken ct)
+    public async Task<IReadOnlyList<RecordSheet>> ListSheets(Inspection record, CancellationToken ct)
     {
         if (record.State != InspectionState.Sealed)
             return [];
-        var agency = (await agencies.For(record.Division, ct))?.Name ?? "生态环境局";
+        var agency = (await agencies.FindForDivision(record.Division, ct))?.Name ?? "生态环境局";
         var day = BeijingTime.DayOf(record.StartedAt);
         var sheets = record
-            .Content.Interviews.Select(talk => new RecordSheet($"调查询问笔录（{talk.Person}）", InterviewPaper.Of(record, talk, agency), agency, day, []))
+            .Content.Interviews.Select(interview => new RecordSheet($"调查询问笔录（{interview.Person}）", InterviewPaper.Of(record, interview, agency), agency, day, []))
             .ToList();
         var samples = db.Set<FieldSample>().AsNoTracking().Where(each => each.InspectionId == record.Id && each.State != FieldSampleState.Void);
         foreach (var sample in await samples.OrderBy(each => each.TakenAt).ThenBy(each => each.Id).ToListAsync(ct))
         {
-            sheets.Add(new($"采样记录（{sample.Bottle}）", SamplePapers.Sampling(record, sample, agency), agency, day, []));
+            sheets.Add(new($"采样记录（{sample.Bottle}）", SamplePapers.BuildSamplingRecord(record, sample, agency), agency, day, []));
             sheets.AddRange(
                 sample.Reports.Select(report => new RecordSheet(
                     $"监测报告及核对单（{report.Number}）",
-                    SamplePapers.Cover(record, sample, report, agency),
+                    SamplePapers.BuildReportCover(record, sample, report, agency),
                     sample.Receipt?.Laboratory ?? agency,
                     report.Day,
                     report.Files
                 ))
             );
         }
-        sheets.AddRange(await sketches.Of(record, agency, ct));
+        sheets.AddRange(await sketches.ListSheets(record, agency, ct));
         return sheets;
     }
 
     /// <summary>A sheet that was sealed with the record carries the record's check code; a report does not, because it came later.</summary>
-    public byte[] Docx(Inspection record, RecordSheet sheet) =>
+    public byte[] RenderDocx(Inspection record, RecordSheet sheet) =>
         PaperWriter.Write(
             sheet.Content,
             PaperLook.Official,
@@ -70,12 +70,12 @@ internal sealed class RecordSheets(MattersDb db, IAgencies agencies, PublicSite 
     private static async Task<Inspection?> Find(string id, MattersDb db, CancellationToken ct)
     {
         var record = await db.Inspections.AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct);
-        record?.Content = record.Content.For(db.Caller);
+        record?.Content = record.Content.MaskFor(db.Caller);
         return record;
     }
 
-    private static async Task<Outcome<List<string>>> Names(string id, MattersDb db, RecordSheets sheets, CancellationToken ct) =>
-        await Find(id, db, ct) is { } record ? (await sheets.Of(record, ct)).Select(sheet => sheet.Name).ToList() : Refusal.NotFound;
+    private static async Task<Outcome<List<string>>> ListNames(string id, MattersDb db, RecordSheets sheets, CancellationToken ct) =>
+        await Find(id, db, ct) is { } record ? (await sheets.ListSheets(record, ct)).Select(sheet => sheet.Name).ToList() : Refusal.NotFound;
 
     private static async Task<Outcome<FileContentHttpResult>> Download(
         string id,
@@ -86,9 +86,9 @@ internal sealed class RecordSheets(MattersDb db, IAgencies agencies, PublicSite 
         CancellationToken ct
     )
     {
-        if (await Find(id, db, ct) is not { } record || (await sheets.Of(record, ct)).ElementAtOrDefault(at) is not { } sheet)
+        if (await Find(id, db, ct) is not { } record || (await sheets.ListSheets(record, ct)).ElementAtOrDefault(at) is not { } sheet)
             return Refusal.NotFound;
         await auditTrail.Record(new AuditRecord("inspection.print", "inspection", id, $"下载{sheet.Content.Title} {record.Number}"), ct);
-        return TypedResults.File(sheets.Docx(record, sheet), ReadPaper.DocxType, $"{record.Number} {sheet.Name}.docx");
+        return TypedResults.File(sheets.RenderDocx(record, sheet), ReadPaper.DocxType, $"{record.Number} {sheet.Name}.docx");
     }
 }

@@ -16,7 +16,7 @@ internal sealed class ReportSample(FileStore files) : EntityAction<FieldSample, 
         var received = BeijingTime.DayOf(entity.Receipt?.At ?? entity.TakenAt);
         if (request.Day < received)
             return Refusal.OfField("sample-time", "day", $"报告日期应在实验室接收之日（{BeijingTime.InChinese(received)}）和今天之间。");
-        if (!(await SampleFile.Named(request.FileIds, files, work.Cancellation)).Try(out var found, out var why))
+        if (!(await SampleFile.FindByIds(request.FileIds, files, work.Cancellation)).Try(out var found, out var why))
             return why;
         var report = new SampleReport(UserInput.Line(request.Number), request.Day, UserInput.Text(request.Result), found, work.Now);
         work.AddHistory($"{(entity.Reports.Count == 0 ? "登记" : "更正")}结果，报告 {report.Number}").WithReason(report.Result).AttachDigest(found[0].Sha256).AddEvidenceDetail(report);

@@ -8,7 +8,7 @@ internal static class SamplePapers
     private const string ByHand = "（手写）",
         ToTick = "□已核对　□不符合";
 
-    public static PaperContent Sampling(Inspection record, FieldSample sample, string agency) =>
+    public static PaperContent BuildSamplingRecord(Inspection record, FieldSample sample, string agency) =>
         new(
             "DOC06",
             agency,
@@ -25,18 +25,18 @@ internal static class SamplePapers
                     new([
                         new(
                             "现场测定值",
-                            Or(string.Join("\n", record.Content.Measurements.Select(m => $"{m.Point}，{m.Item}：{m.Value} {m.Unit}（{m.Method}）")))
+                            OrNotRecorded(string.Join("\n", record.Content.Measurements.Select(m => $"{m.Point}，{m.Item}：{m.Value} {m.Unit}（{m.Method}）")))
                         ),
                     ]),
-                    new([new("工况", Or($"{record.Content.Production}\n{record.Content.Treatment}".Trim()))], 2),
-                    new([new("采样影像", Or(record.Content.Sampling))], 2),
+                    new([new("工况", OrNotRecorded($"{record.Content.Production}\n{record.Content.Treatment}".Trim()))], 2),
+                    new([new("采样影像", OrNotRecorded(record.Content.Sampling))], 2),
                     new([new("执法人员", string.Join("\n", record.Crew.Select(officer => $"{officer.Name}（执法证号：{officer.Certificate}）")))], 2),
                     new([new("签名", "采样人：\n执法人员：\n被采样单位：", "年　　月　　日")], 4),
                 ]),
             ]
         );
 
-    public static PaperContent Cover(Inspection record, FieldSample sample, SampleReport report, string agency) =>
+    public static PaperContent BuildReportCover(Inspection record, FieldSample sample, SampleReport report, string agency) =>
         new(
             "DOC07",
             agency,
@@ -49,9 +49,9 @@ internal static class SamplePapers
                     new([new("委托单位", agency), new("被采样单位", sample.Target)]),
                     new([new("项目", sample.Factors), new("样品编号", sample.Bottle)]),
                     new([new("采样点位", $"{sample.Point}（{record.Number}）"), new("采样时间", PaperWords.Of(sample.TakenAt))]),
-                    new([new("样品流转", Or(string.Join("\n", Custody(sample))))], 2),
+                    new([new("样品流转", OrNotRecorded(string.Join("\n", DescribeCustody(sample))))], 2),
                     new([new("结果", report.Result + (ReferenceEquals(report, sample.Reports[^1]) ? "" : "\n（本报告已被其后的报告更正）"))], 3),
-                    new([new("结果告知", Told(sample, report))]),
+                    new([new("结果告知", DescribeNotice(sample, report))]),
                     new([new("资质认定标志", ToTick), new("方法和仪器", ToTick)]),
                     new([new("点位与采样记录一致", ToTick), new("机构印章和签发", ToTick)]),
                     new([new("核对人", "报告原件附后。", "签名：　　　　　　年　　月　　日")], 2),
@@ -59,16 +59,16 @@ internal static class SamplePapers
             ]
         );
 
-    private static IEnumerable<string> Custody(FieldSample sample) =>
+    private static IEnumerable<string> DescribeCustody(FieldSample sample) =>
         [
             .. sample.Handovers.Select(each => $"{PaperWords.Of(each.At)}交{each.To}"),
-            .. sample.Receipt is { } got ? [$"{PaperWords.Of(got.At)}{got.Laboratory}{got.By}接收，封条{got.Seal.InChinese()}"] : Array.Empty<string>(),
+            .. sample.Receipt is { } receipt ? [$"{PaperWords.Of(receipt.At)}{receipt.Laboratory}{receipt.By}接收，封条{receipt.Seal.InChinese()}"] : Array.Empty<string>(),
         ];
 
-    private static string Told(FieldSample sample, SampleReport report) =>
-        sample.Notices.LastOrDefault(each => each.ReportNumber == report.Number) is { } told
-            ? $"{PaperWords.Of(told.Day)}告知{told.To}，{told.How}"
+    private static string DescribeNotice(FieldSample sample, SampleReport report) =>
+        sample.Notices.LastOrDefault(each => each.ReportNumber == report.Number) is { } notice
+            ? $"{PaperWords.Of(notice.Day)}告知{notice.To}，{notice.How}"
             : "尚未告知";
 
-    private static string Or(string text) => string.IsNullOrWhiteSpace(text) ? "未记录" : text;
+    private static string OrNotRecorded(string text) => string.IsNullOrWhiteSpace(text) ? "未记录" : text;
 }

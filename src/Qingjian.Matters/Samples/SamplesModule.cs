@@ -11,7 +11,7 @@ internal static class SamplesModule
         services
             .AddRows(Map)
             .AddScoped<IAfterVisit, AfterVisit>()
-            .AddScoped<IBesideRecord, SamplesOfRecord>()
+            .AddScoped<IRecordAnnexSource, SamplesOfRecord>()
             .AddScoped<RecordSheets>()
             .AddScoped<IBottles, WaitingBottles>()
             .AddWorkflow<MattersDb, FieldSample>(FieldSampleStateMachine.Table)

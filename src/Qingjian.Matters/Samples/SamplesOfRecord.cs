@@ -4,9 +4,9 @@ using Qingjian.Platform.Files.EvidenceLog;
 namespace Qingjian.Matters.Samples;
 
 /// <summary>What samples add to the bundle of their record: each step of custody, the reports and the proofs of their notice.</summary>
-internal sealed class SamplesOfRecord(MattersDb db) : IBesideRecord
+internal sealed class SamplesOfRecord(MattersDb db) : IRecordAnnexSource
 {
-    public async Task<RecordAnnex> Of(Inspection record, CancellationToken ct)
+    public async Task<RecordAnnex> LoadAnnex(Inspection record, CancellationToken ct)
     {
         var samples = await db.Set<FieldSample>().AsNoTracking().Where(sample => sample.InspectionId == record.Id).ToListAsync(ct);
         return new(

@@ -16,7 +16,7 @@ internal sealed class TellSampleResult(FileStore files) : EntityAction<FieldSamp
         var report = entity.Reports[^1];
         if (request.Day < report.Day)
             return Refusal.OfField("sample-time", "day", $"告知日期应在报告日期（{BeijingTime.InChinese(report.Day)}）和今天之间。");
-        if (!(await SampleFile.Named(request.FileIds, files, work.Cancellation)).Try(out var found, out var why))
+        if (!(await SampleFile.FindByIds(request.FileIds, files, work.Cancellation)).Try(out var found, out var why))
             return why;
         var notice = new ResultTold(report.Number, UserInput.Line(request.To), request.Day, UserInput.Line(request.How), found);
         entity.Notices = [.. entity.Notices, notice];

@@ -4,7 +4,7 @@ namespace Qingjian.Matters.Samples;
 
 internal sealed class WaitingBottles(MattersDb db) : IBottles
 {
-    public async Task<IReadOnlyList<InspectionBottle>> Waiting(CancellationToken ct) =>
+    public async Task<IReadOnlyList<InspectionBottle>> ListWaiting(CancellationToken ct) =>
         await db.Set<FieldSample>()
             .Where(s => s.State == FieldSampleState.Taken || s.State == FieldSampleState.HandedOver || s.State == FieldSampleState.Received)
             .OrderByDescending(s => s.TakenAt)

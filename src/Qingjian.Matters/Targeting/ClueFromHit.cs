@@ -10,14 +10,14 @@ internal static class ClueFromHit
 
     /// <param name="Clues">The clues based on the hit, the latest first.</param>
     /// <param name="Blocked">Why no clue can be made from the hit now; null if one can.</param>
-    internal sealed record OfHit(IReadOnlyList<ModelClue> Clues, string? Blocked);
+    internal sealed record HitClues(IReadOnlyList<ModelClue> Clues, string? Blocked);
 
-    public static async Task<Outcome<OfHit>> Read(string id, MattersDb db, IModelHits hits, ModelClues clues, CancellationToken ct)
+    public static async Task<Outcome<HitClues>> Read(string id, MattersDb db, IModelHits hits, ModelClues clues, CancellationToken ct)
     {
         if (await hits.Find(id, ct) is not { } hit)
             return Refusal.NotFound;
-        var known = await CluesOf(hit, db, clues, ct);
-        return new OfHit(known, Guard(hit, known)?.Message);
+        var existingClues = await ListClues(hit, db, clues, ct);
+        return new HitClues(existingClues, Guard(hit, existingClues)?.Message);
     }
 
     public static async Task<Outcome<RegisterClue.Answer>> Handle(
@@ -33,11 +33,11 @@ internal static class ClueFromHit
     {
         if (await hits.Find(id, ct) is not { } hit)
             return Refusal.NotFound;
-        if ((Guard(hit, await CluesOf(hit, db, clues, ct)) ?? FormFields.Validate(request)) is { } why)
+        if ((Guard(hit, await ListClues(hit, db, clues, ct)) ?? FormFields.Validate(request)) is { } why)
             return why;
-        var what = await Raised.From(sources, hit.Hit.EnterpriseId, hit.OutletId, hit.Division, ct);
+        var baseClue = await RaisedClues.BuildBaseClue(sources, hit.Hit.EnterpriseId, hit.OutletId, hit.Division, ct);
         var clue = await entry.Make(
-            what with
+            baseClue with
             {
                 SourceSubcode = ModelClues.Subcode,
                 FoundAt = db.Now,
@@ -45,29 +45,29 @@ internal static class ClueFromHit
                 FactFrom = hit.From,
                 FactTo = hit.Hit.To,
                 Content =
-                    $"{what.OutletName}{FindingTitle.Of(hit.FactorName, hit.Hit.Name)}（{BeijingTime.ClockOf(hit.From):M月d日H时}起，{hit.Say}）。"
+                    $"{baseClue.OutletName}{FindingTitle.Format(hit.FactorName, hit.Hit.Name)}（{BeijingTime.ClockOf(hit.From):M月d日H时}起，{hit.Say}）。"
                     + $"{request.Reason.Trim().TrimEnd('。')}。这是线索，不是违法结论，请现场核实。",
             },
             ct
         );
         // Taking the clue's number waited for any concurrent creation of a clue, so the check is repeated.
-        if (Guard(hit, await CluesOf(hit, db, clues, ct)) is { } meanwhile)
+        if (Guard(hit, await ListClues(hit, db, clues, ct)) is { } meanwhile)
         {
             await db.DiscardChanges();
             return meanwhile;
         }
-        await entry.Keep(clue, ct);
+        await entry.Save(clue, ct);
         return new RegisterClue.Answer(clue.Id, clue.Number);
     }
 
-    private static async Task<List<ModelClue>> CluesOf(ToldHit hit, MattersDb db, ModelClues clues, CancellationToken ct) =>
-        (await clues.Among(db.Clues.Where(clue => clue.OutletId == hit.OutletId), ct)).FindAll(clue => clue.Hits.Any(each => each.HitId == hit.Hit.Id));
+    private static async Task<List<ModelClue>> ListClues(HitDetails hit, MattersDb db, ModelClues clues, CancellationToken ct) =>
+        (await clues.LoadModelClues(db.Clues.Where(clue => clue.OutletId == hit.OutletId), ct)).FindAll(clue => clue.Hits.Any(each => each.HitId == hit.Hit.Id));
 
-    private static Refusal? Guard(ToldHit hit, List<ModelClue> known) =>
-        known.Find(clue => clue.Verdict is ModelVerdict.Pending) is { } open ? Refusal.Of("hit-in-clue", $"这项发现已在{open.Number}中，请在该线索中办理。")
+    private static Refusal? Guard(HitDetails hit, List<ModelClue> existingClues) =>
+        existingClues.Find(clue => clue.Verdict is ModelVerdict.Pending) is { } open ? Refusal.Of("hit-in-clue", $"这项发现已在{open.Number}中，请在该线索中办理。")
         // A second clue would count the same visit's find twice. A hit that has continued since then may become a clue again.
-        : known.Find(clue => clue.Found is not null && clue.RegisteredAt >= hit.Hit.To) is { } seen
-            ? Refusal.Of("hit-answered", $"这项发现已在{seen.Number}中到现场核查过。有新的情况，请另行登记线索。")
+        : existingClues.Find(clue => clue.Found is not null && clue.RegisteredAt >= hit.Hit.To) is { } answeredClue
+            ? Refusal.Of("hit-answered", $"这项发现已在{answeredClue.Number}中到现场核查过。有新的情况，请另行登记线索。")
         : hit.Counts ? null
         : Refusal.Of("hit-ended", "这项发现已经搁置或者不再成立。搁置的，请先恢复再转为线索。");
 }

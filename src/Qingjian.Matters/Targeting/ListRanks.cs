@@ -17,7 +17,7 @@ internal static class ListRanks
         TargetHold? Hold
     );
 
-    private static readonly ListDefinition<RankedTarget, Row> Definition = new("检查排序", Permission.ReadReports, ("target-rank.export", "list", "target-ranks"), Found)
+    private static readonly ListDefinition<RankedTarget, Row> Definition = new("检查排序", Permission.ReadReports, ("target-rank.export", "list", "target-ranks"), LoadTargets)
     {
         ToRows = View,
         OnlyOwnOrders = true,
@@ -34,8 +34,8 @@ internal static class ListRanks
 
     public static void Map(RouteGroupBuilder ranks) => Definition.Map(ranks);
 
-    private static async Task<List<RankedTarget>> Found(ListQuery query, RankTargets rank, IDivisions divisions, CancellationToken ct) =>
-        (await rank.In(query.Division, ct)).FindAll(target => query.Matches(target.Firm.Name, divisions.IndustryName(target.Firm.Industry)));
+    private static async Task<List<RankedTarget>> LoadTargets(ListQuery query, RankTargets rank, IDivisions divisions, CancellationToken ct) =>
+        (await rank.RankInArea(query.Division, ct)).FindAll(target => query.Matches(target.Firm.Name, divisions.IndustryName(target.Firm.Industry)));
 
     private static Row View(RankedTarget target, IDivisions divisions) =>
         new(

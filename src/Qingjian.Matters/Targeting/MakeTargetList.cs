@@ -5,15 +5,15 @@ namespace Qingjian.Matters.Targeting;
 /// <summary>生成检查名单. The random draw comes first and treats all eligible enterprises alike, so its findings are a fair benchmark for the ranking.</summary>
 internal static class MakeTargetList
 {
-    private const int Min = 2,
-        Max = 200;
+    private const int MinSize = 2,
+        MaxSize = 200;
 
     /// <param name="Division">A part of the caller's area; all of it where none is asked.</param>
     internal sealed record Request([FormField("检查家数", Hint = "其中一部分随机抽取，其余按排序")] int Size, string? Division = null);
 
-    internal sealed record Made(string Id);
+    internal sealed record CreatedList(string Id);
 
-    public static async Task<Outcome<Made>> Handle(
+    public static async Task<Outcome<CreatedList>> Handle(
         Request request,
         MattersDb db,
         RankTargets rank,
@@ -25,17 +25,17 @@ internal static class MakeTargetList
     )
     {
         var (division, today) = (string.IsNullOrEmpty(request.Division) ? db.Caller.DivisionCode : request.Division, db.Today);
-        if (request.Size is < Min or > Max)
-            return Refusal.OfField("target-size", "size", $"一份名单应有{Min}至{Max}家，请改正。");
+        if (request.Size is < MinSize or > MaxSize)
+            return Refusal.OfField("target-size", "size", $"一份名单应有{MinSize}至{MaxSize}家，请改正。");
         if (divisions.Find(division) is null || !DivisionScope.Prefix(division).StartsWith(db.Caller.Division, StringComparison.Ordinal))
             return Refusal.Of("target-area", "请在页面上方选择本岗位管辖范围内的地区。");
         // Nobody may redraw until the result suits them: the previous list must first be voided, with a reason that stays on record.
-        if (await db.Set<TargetList>().FirstOrDefaultAsync(each => each.Division == division && each.State == TargetListState.Made, ct) is { } open)
-            return Refusal.Of("target-list-open", $"{open.Number}还没有下达。请先下达或者作废，再生成下一份。");
-        if ((await rank.In(division, ct)).FindAll(target => target.Hold is null) is not { Count: > 0 } free)
+        if (await db.Set<TargetList>().FirstOrDefaultAsync(each => each.Division == division && each.State == TargetListState.Made, ct) is { } pendingList)
+            return Refusal.Of("target-list-open", $"{pendingList.Number}还没有下达。请先下达或者作废，再生成下一份。");
+        if ((await rank.RankInArea(division, ct)).FindAll(target => target.Hold is null) is not { Count: > 0 } eligible)
             return Refusal.Of("target-none", "现在没有可以列入名单的企业：都已有任务或者线索、近期已检查、免于现场检查，或者达到了频次上限。");
 
-        var (size, bureau) = (Math.Min(request.Size, free.Count), await officers.OrganisationFor(division, OrganisationKind.Bureau, ct));
+        var (size, bureau) = (Math.Min(request.Size, eligible.Count), await officers.FindCovering(division, OrganisationKind.Bureau, ct));
         var series = bureau?.Division ?? division;
         var list = new TargetList
         {
@@ -54,11 +54,11 @@ internal static class MakeTargetList
             await db.DiscardChanges();
             return Refusal.ChangedByOther;
         }
-        var pool = new TargetPool { Id = list.Id, Members = [.. free.Select(target => target.Firm.Id).Order(StringComparer.Ordinal)] };
-        var drawn = list.Lot(pool.Members).ToHashSet();
+        var pool = new TargetPool { Id = list.Id, Members = [.. eligible.Select(target => target.Firm.Id).Order(StringComparer.Ordinal)] };
+        var drawn = list.DrawLot(pool.Members).ToHashSet();
         db.Add(pool);
         db.AddRange(
-            free.OrderByDescending(target => drawn.Contains(target.Firm.Id))
+            eligible.OrderByDescending(target => drawn.Contains(target.Firm.Id))
                 .Take(size)
                 .Select(target => new TargetPick
                 {
@@ -73,8 +73,8 @@ internal static class MakeTargetList
                     Hits = target.Hits,
                 })
         );
-        var title = $"从{free.Count}家中随机抽取{list.ByLot}家，按排序选取{size - list.ByLot}家";
+        var title = $"从{eligible.Count}家中随机抽取{list.ByLot}家，按排序选取{size - list.ByLot}家";
         await workflow.Commit(list, workflow.BeginCreate(list, "make", title, ct).AddEvidenceDetail(new { list.Seed, drawn }));
-        return new Made(list.Id);
+        return new CreatedList(list.Id);
     }
 }

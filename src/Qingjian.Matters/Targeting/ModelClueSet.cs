@@ -12,7 +12,7 @@ internal sealed class ModelClueSet(IModelClues clues) : IDataset
     private sealed record Row(ModelClue Clue, IReadOnlyList<Member> Models)
         : CountedRow($"{Clue.Number} {Clue.Target}", $"/clues/{Clue.Id}", Clue.Division, BeijingTime.DayOf(Clue.RegisteredAt));
 
-    private static readonly DatasetModel Described = new("model-clues", "模型线索", "登记日期", Permission.ReadClues)
+    private static readonly DatasetModel Metadata = new("model-clues", "模型线索", "登记日期", Permission.ReadClues)
     {
         OfEnterprises = true,
         Dimensions =
@@ -32,12 +32,12 @@ internal sealed class ModelClueSet(IModelClues clues) : IDataset
         ],
     };
 
-    public DatasetModel Model => Described;
+    public DatasetModel Model => Metadata;
 
     public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken ct) =>
         [
-            .. from clue in await clues.Of(slice, ct)
-            let carrying = clue.Hits.Where(hit => hit.Part * 100 >= clue.Hits[0].Part * clues.Rule.CarryPercent)
-            select new Row(clue, [.. carrying.Select(hit => new Member(hit.Code, hit.Name)).DefaultIfEmpty(Unrecorded)]) { EnterpriseId = clue.EnterpriseId },
+            .. from clue in await clues.ListClues(slice, ct)
+            let mainHits = clue.Hits.Where(hit => hit.Part * 100 >= clue.Hits[0].Part * clues.Rule.CarryPercent)
+            select new Row(clue, [.. mainHits.Select(hit => new Member(hit.Code, hit.Name)).DefaultIfEmpty(Unrecorded)]) { EnterpriseId = clue.EnterpriseId },
         ];
 }

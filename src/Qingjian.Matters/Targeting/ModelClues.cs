@@ -8,7 +8,7 @@ internal sealed class ModelClues(MattersDb db, IModelHits hits, TargetingLaw law
 {
     public const string Subcode = "model";
 
-    private static readonly Dictionary<string, string> OfElectricity = new()
+    private static readonly Dictionary<string, string> ElectricityNames = new()
     {
         ["treatment_off"] = "用电：治污设施未同步运行",
         ["order_not_executed"] = "用电：停限产未执行",
@@ -16,11 +16,11 @@ internal sealed class ModelClues(MattersDb db, IModelHits hits, TargetingLaw law
 
     public TargetingRule Rule => law.On(db.Today);
 
-    public async Task<IReadOnlyList<ModelClue>> Of(ListQuery slice, CancellationToken ct) =>
-        await Among(db.Clues.InDivision(slice.Division).Between(slice, clue => clue.RegisteredAt), ct);
+    public async Task<IReadOnlyList<ModelClue>> ListClues(ListQuery slice, CancellationToken ct) =>
+        await LoadModelClues(db.Clues.InDivision(slice.Division).Between(slice, clue => clue.RegisteredAt), ct);
 
     /// <summary>Loads those of the given clues that models raised, the latest first.</summary>
-    public async Task<List<ModelClue>> Among(IQueryable<Clue> clues, CancellationToken ct)
+    public async Task<List<ModelClue>> LoadModelClues(IQueryable<Clue> clues, CancellationToken ct)
     {
         var rows = await clues
             .Where(clue => clue.SourceSubcode == Subcode)
@@ -42,18 +42,18 @@ internal sealed class ModelClues(MattersDb db, IModelHits hits, TargetingLaw law
                 Found = clue.FindingsAt == null ? null : db.Tasks.Where(task => task.Id == clue.TaskId).Select(task => task.Found).FirstOrDefault(),
             })
             .ToListAsync(ct);
-        var scored = rows.FindAll(row => row is { OutletId: not null, FactTo: not null, HitId: null });
-        var ends = scored.ConvertAll(row => row.FactTo!.Value);
-        var told = (ends.Count == 0 ? [] : await hits.Suspicions([.. scored.Select(row => row.OutletId!).Distinct()], ends.Min(), ends.Max(), ct))
+        var scoredRows = rows.FindAll(row => row is { OutletId: not null, FactTo: not null, HitId: null });
+        var ends = scoredRows.ConvertAll(row => row.FactTo!.Value);
+        var suspicions = (ends.Count == 0 ? [] : await hits.ListSuspicions([.. scoredRows.Select(row => row.OutletId!).Distinct()], ends.Min(), ends.Max(), ct))
             .OrderBy(each => each.At)
             .ToLookup(each => ((string?)each.OutletId, (DateTimeOffset?)each.From, (DateTimeOffset?)each.To));
-        var known = await hits.Hits(told.SelectMany(same => same).SelectMany(each => each.HitIds).Concat(rows.Select(row => row.HitId).OfType<string>()), ct);
+        var hitsById = await hits.LoadHits(suspicions.SelectMany(same => same).SelectMany(each => each.HitIds).Concat(rows.Select(row => row.HitId).OfType<string>()), ct);
         return rows.ConvertAll(row =>
         {
-            var suspicion = row.HitId is null ? told[(row.OutletId, row.FactFrom, row.FactTo)].MinBy(each => (row.RegisteredAt - each.At).Duration()) : null;
-            var behind = row.BreachKind is { } kind
-                ? [new(kind, OfElectricity.GetValueOrDefault(kind, "用电监控"), 1, null)]
-                : Behind(row.HitId is { } one ? [one] : suspicion?.HitIds ?? [], known);
+            var suspicion = row.HitId is null ? suspicions[(row.OutletId, row.FactFrom, row.FactTo)].MinBy(each => (row.RegisteredAt - each.At).Duration()) : null;
+            var hitsBehind = row.BreachKind is { } kind
+                ? [new(kind, ElectricityNames.GetValueOrDefault(kind, "用电监控"), 1, null)]
+                : ListHitsBehind(row.HitId is { } one ? [one] : suspicion?.HitIds ?? [], hitsById);
             return new ModelClue(
                 row.Id,
                 row.Number,
@@ -63,22 +63,22 @@ internal sealed class ModelClues(MattersDb db, IModelHits hits, TargetingLaw law
                 row.Division,
                 row.RegisteredAt,
                 suspicion is { ByPerson: false } ? suspicion.At : null,
-                VerdictOf(row.State, row.Found),
-                behind
+                ToVerdict(row.State, row.Found),
+                hitsBehind
             );
         });
     }
 
-    private static List<HitBehind> Behind(IEnumerable<string> ids, IReadOnlyDictionary<string, ModelHit> known) =>
+    private static List<HitBehind> ListHitsBehind(IEnumerable<string> ids, IReadOnlyDictionary<string, ModelHit> hitsById) =>
         [
-            .. ids.Select(known.GetValueOrDefault)
+            .. ids.Select(hitsById.GetValueOrDefault)
                 .OfType<ModelHit>()
                 .Select(hit => new HitBehind(hit.Code, hit.Name, hit.Weight * hit.Score, hit.Id))
                 .OrderByDescending(hit => hit.Part),
         ];
 
     // A violation that is not filed, or that belongs to another authority, still counts as found.
-    private static ModelVerdict VerdictOf(ClueState state, bool? found) =>
+    private static ModelVerdict ToVerdict(ClueState state, bool? found) =>
         (state, found) switch
         {
             (ClueState.Filed or ClueState.Punished, _) => ModelVerdict.Filed,

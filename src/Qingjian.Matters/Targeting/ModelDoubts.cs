@@ -8,23 +8,23 @@ namespace Qingjian.Matters.Targeting;
 /// clues.</summary>
 internal sealed class ModelDoubts(MattersDb db, IModelHits hits, ModelClues models) : ISourceDoubts
 {
-    public async Task<IReadOnlyList<SourceDoubt>> Of(string enterpriseId, CancellationToken ct)
+    public async Task<IReadOnlyList<SourceDoubt>> ListDoubts(string enterpriseId, CancellationToken ct)
     {
         var clues = db.Clues.Where(clue => clue.EnterpriseId == enterpriseId && clue.SourceSubcode == ModelClues.Subcode);
-        var waiting = await clues
+        var doubts = await clues
             .Where(clue => clue.State == ClueState.Registered || clue.State == ClueState.Verified || clue.State == ClueState.Inspecting)
             .OrderByDescending(clue => clue.RegisteredAt)
             .Select(clue => new SourceDoubt("预警模型的线索还没有核查", clue.Content, "/clues/" + clue.Id))
             .ToListAsync(ct);
         var since = db.Now.AddDays(-models.Rule.OpenHitDays);
-        var visited = await db.Tasks.Where(task => task.EnterpriseId == enterpriseId && task.InspectionId != null).MaxAsync(task => task.FeedbackAt, ct);
-        var open = (await hits.Unvisited(since, _ => visited, ct, enterpriseId)).Where(matter => matter.Score >= DailyList.MinPriority).ToList();
-        var inClues = open.Count == 0 ? [] : (await models.Among(clues.Where(clue => clue.RegisteredAt > since), ct)).SelectMany(clue => clue.Hits).ToList();
-        foreach (var matter in open.Where(matter => !inClues.Exists(hit => hit.HitId == matter.HitId)).OrderByDescending(matter => matter.Score))
+        var lastVisitAt = await db.Tasks.Where(task => task.EnterpriseId == enterpriseId && task.InspectionId != null).MaxAsync(task => task.FeedbackAt, ct);
+        var unvisitedHits = (await hits.ListUnvisited(since, _ => lastVisitAt, ct, enterpriseId)).Where(matter => matter.Score >= DailyList.MinPriority).ToList();
+        var hitsInClues = unvisitedHits.Count == 0 ? [] : (await models.LoadModelClues(clues.Where(clue => clue.RegisteredAt > since), ct)).SelectMany(clue => clue.Hits).ToList();
+        foreach (var matter in unvisitedHits.Where(matter => !hitsInClues.Exists(hit => hit.HitId == matter.HitId)).OrderByDescending(matter => matter.Score))
             if (await hits.Find(matter.HitId, ct) is { } hit)
-                waiting.Add(
-                    new(FindingTitle.Of(hit.FactorName, matter.Name), $"{BeijingTime.ClockOf(hit.From):M月d日H时}起，{hit.Say}", $"/findings/{matter.HitId}")
+                doubts.Add(
+                    new(FindingTitle.Format(hit.FactorName, matter.Name), $"{BeijingTime.ClockOf(hit.From):M月d日H时}起，{hit.Say}", $"/findings/{matter.HitId}")
                 );
-        return waiting;
+        return doubts;
     }
 }

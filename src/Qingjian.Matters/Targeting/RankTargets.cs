@@ -20,18 +20,18 @@ internal sealed record RankedTarget(
 internal sealed class RankTargets(MattersDb db, ISources sources, IModelHits hits, ModelClues clues, TargetHolds holds, IServiceScopeFactory scopes)
 {
     /// <summary>Ranks the operating enterprises of an area, starting with the likeliest to yield a finding.</summary>
-    public async Task<List<RankedTarget>> In(string? division, CancellationToken ct)
+    public async Task<List<RankedTarget>> RankInArea(string? division, CancellationToken ct)
     {
-        var (holdOf, weighed) = (await holds.Today(ct), new List<RankedTarget>());
-        var asked = (await sources.Working(division, ct)).Where(firm => firm.Industry.Length > 1);
-        foreach (var city in asked.GroupBy(firm => DivisionScope.CityOf(firm.Division)))
+        var (holdOf, targets) = (await holds.LoadToday(ct), new List<RankedTarget>());
+        var firms = (await sources.ListWorking(division, ct)).Where(firm => firm.Industry.Length > 1);
+        foreach (var city in firms.GroupBy(firm => DivisionScope.CityOf(firm.Division)))
         {
             await using var reader = scopes.AsReaderOf(city.Key);
-            weighed.AddRange(await reader.ServiceProvider.GetRequiredService<RankTargets>().Weigh(city, ct));
+            targets.AddRange(await reader.ServiceProvider.GetRequiredService<RankTargets>().EstimateAll(city, ct));
         }
         return
         [
-            .. weighed
+            .. targets
                 .OrderByDescending(target => target.Chance.Value)
                 .ThenByDescending(target => target.Chance.High)
                 .ThenBy(target => target.Firm.Id, StringComparer.Ordinal)
@@ -40,43 +40,43 @@ internal sealed class RankTargets(MattersDb db, ISources sources, IModelHits hit
     }
 
     // Learns from all that this scope sees.
-    private async Task<List<RankedTarget>> Weigh(IEnumerable<WorkingSource> asked, CancellationToken ct)
+    private async Task<List<RankedTarget>> EstimateAll(IEnumerable<WorkingSource> firms, CancellationToken ct)
     {
         var (rule, today) = (clues.Rule, db.Today);
         var since = today.AddDays(-rule.LearnDays);
-        var industries = await sources.Industries(ct);
-        var known = await clues.Of(new(From: since), ct);
+        var industries = await sources.LoadIndustries(ct);
+        var modelClues = await clues.ListClues(new(From: since), ct);
         var experience = new Experience(
             rule,
-            await Visits(industries, BeijingTime.StartOf(since), ct),
-            [.. known.Where(clue => clue.Found is not null).Select(clue => (clue.Hits, clue.Found!.Value)), .. await Answers(BeijingTime.StartOf(since), ct)]
+            await LoadPastVisits(industries, BeijingTime.StartOf(since), ct),
+            [.. modelClues.Where(clue => clue.Found is not null).Select(clue => (clue.Hits, clue.Found!.Value)), .. await LoadListResults(BeijingTime.StartOf(since), ct)]
         );
-        var standing = (await hits.Unvisited(db.Now.AddDays(-rule.OpenHitDays), experience.LastVisit, ct)).ToLookup(matter => matter.EnterpriseId);
-        var waiting = known.Where(clue => clue.Verdict is ModelVerdict.Pending).ToLookup(clue => clue.EnterpriseId);
+        var unvisitedHits = (await hits.ListUnvisited(db.Now.AddDays(-rule.OpenHitDays), experience.LastVisit, ct)).ToLookup(matter => matter.EnterpriseId);
+        var pendingClues = modelClues.Where(clue => clue.Verdict is ModelVerdict.Pending).ToLookup(clue => clue.EnterpriseId);
         // Most enterprises have neither a visit nor a hit, and differ only by their industry.
-        var usual = new Dictionary<string, RankedTarget>();
-        return [.. asked.Select(firm => IsKnown(firm.Id) ? Weighed(firm) : Usual(firm))];
+        var typicalByIndustry = new Dictionary<string, RankedTarget>();
+        return [.. firms.Select(firm => IsKnown(firm.Id) ? EstimateFirm(firm) : EstimateByIndustry(firm))];
 
-        bool IsKnown(string id) => experience.LastVisit(id) is not null || standing.Contains(id) || waiting.Contains(id);
+        bool IsKnown(string id) => experience.LastVisit(id) is not null || unvisitedHits.Contains(id) || pendingClues.Contains(id);
 
-        RankedTarget Usual(WorkingSource firm) =>
-            usual.TryGetValue(firm.Industry, out var like) ? like with { Firm = firm } : usual[firm.Industry] = Weighed(firm);
+        RankedTarget EstimateByIndustry(WorkingSource firm) =>
+            typicalByIndustry.TryGetValue(firm.Industry, out var typical) ? typical with { Firm = firm } : typicalByIndustry[firm.Industry] = EstimateFirm(firm);
 
-        RankedTarget Weighed(WorkingSource firm)
+        RankedTarget EstimateFirm(WorkingSource firm)
         {
-            var open = Experience.Gravest(
-                standing[firm.Id]
+            var open = Experience.SelectGravest(
+                unvisitedHits[firm.Id]
                     .Select(matter => new HitBehind(matter.Code, matter.Name, matter.Score, matter.HitId))
                     // Electricity monitoring has no findings of this kind, so its hits are taken from its clues.
-                    .Concat(waiting[firm.Id].SelectMany(clue => clue.Hits).Where(hit => hit.HitId is null))
+                    .Concat(pendingClues[firm.Id].SelectMany(clue => clue.Hits).Where(hit => hit.HitId is null))
             );
-            var (chance, reasons) = experience.Of(firm.Id, firm.Industry[..2], open, since);
+            var (chance, reasons) = experience.EstimateChance(firm.Id, firm.Industry[..2], open, since);
             return new(0, firm, chance, reasons, open, null);
         }
     }
 
     // The reasons are stored in lists that others read, so visits of a sealed case are left out.
-    private async Task<List<PastVisit>> Visits(IReadOnlyDictionary<string, string> industries, DateTimeOffset since, CancellationToken ct) =>
+    private async Task<List<PastVisit>> LoadPastVisits(IReadOnlyDictionary<string, string> industries, DateTimeOffset since, CancellationToken ct) =>
         [
             .. from task in await db.OnRecord<FieldTask>()
                 .Where(task => task.FeedbackAt >= since && task.InspectionId != null && task.MergedInto == null && task.Found != null)
@@ -102,7 +102,7 @@ internal sealed class RankTargets(MattersDb db, ISources sources, IModelHits hit
         ];
 
     // A visit from a list answers the hits that were open when the list was made, as a clue's visit does.
-    private async Task<List<(IReadOnlyList<HitBehind>, bool)>> Answers(DateTimeOffset since, CancellationToken ct) =>
+    private async Task<List<(IReadOnlyList<HitBehind>, bool)>> LoadListResults(DateTimeOffset since, CancellationToken ct) =>
         (
             await (
                 from pick in db.Set<TargetPick>()

@@ -50,13 +50,13 @@ internal static class ReadTargetLists
 
     public static void Map(RouteGroupBuilder lists)
     {
-        lists.MapGet("/{id}/picks", Picks).Requires(Permission.ReadReports).WithSummary("检查名单上的企业及检查结果");
-        lists.MapGet("/{id}/pool", Pool).Requires(Permission.ReadReports).WithSummary("下载检查名单抽取的核验文件");
+        lists.MapGet("/{id}/picks", ListPicks).Requires(Permission.ReadReports).WithSummary("检查名单上的企业及检查结果");
+        lists.MapGet("/{id}/pool", DownloadPool).Requires(Permission.ReadReports).WithSummary("下载检查名单抽取的核验文件");
     }
 
-    private static async Task<Outcome<Picked>> Picks(string id, MattersDb db, CancellationToken ct)
+    private static async Task<Outcome<Picked>> ListPicks(string id, MattersDb db, CancellationToken ct)
     {
-        if (await Find(id, db, ct) is not var (list, pool))
+        if (await FindListAndPool(id, db, ct) is not var (list, pool))
             return Refusal.NotFound;
         var picks = await db.Set<TargetPick>()
             .Where(pick => pick.ListId == id)
@@ -72,31 +72,31 @@ internal static class ReadTargetLists
                 pick.LeftFor
             ))
             .ToListAsync(ct);
-        if (Undecided(list, db))
+        if (IsWithheldAsPlan(list, db))
             picks.Clear();
-        db.LooksAt(picks.Select(pick => pick.Task?.Id).OfType<string>());
-        var drawn = await AllOf(id, db).Where(pick => pick.Way == PickWay.Lot).Select(pick => pick.EnterpriseId).ToHashSetAsync(ct);
-        return new Picked(picks, pool.Members.Count, drawn.SetEquals(list.Lot(pool.Members)), list.Size - picks.Count);
+        db.RecordTaskReads(picks.Select(pick => pick.Task?.Id).OfType<string>());
+        var drawn = await QueryAllPicks(id, db).Where(pick => pick.Way == PickWay.Lot).Select(pick => pick.EnterpriseId).ToHashSetAsync(ct);
+        return new Picked(picks, pool.Members.Count, drawn.SetEquals(list.DrawLot(pool.Members)), list.Size - picks.Count);
     }
 
     // Downloads the pool, one line per enterprise exactly as it is hashed, so that anyone with the file can repeat the draw.
-    private static async Task<Outcome<FileContentHttpResult>> Pool(string id, MattersDb db, CancellationToken ct)
+    private static async Task<Outcome<FileContentHttpResult>> DownloadPool(string id, MattersDb db, CancellationToken ct)
     {
-        if (await Find(id, db, ct) is not var (list, pool))
+        if (await FindListAndPool(id, db, ct) is not var (list, pool))
             return Refusal.NotFound;
         var withheld = db.WithheldVisits().Select(visit => visit.ObjectId);
-        if (Undecided(list, db) || await AllOf(id, db).AnyAsync(pick => withheld.Contains(pick.TaskId!), ct))
+        if (IsWithheldAsPlan(list, db) || await QueryAllPicks(id, db).AnyAsync(pick => withheld.Contains(pick.TaskId!), ct))
             return Refusal.Of("pool-withheld", "名单上的企业还没有查完。在此之前，抽取范围只对负责派发的人员和局领导开放。");
         var lines = string.Concat(pool.Members.Select(firm => $"{list.Seed}:{firm}\n"));
         return TypedResults.File(Encoding.UTF8.GetBytes(lines), "text/plain", $"{list.Number}抽取范围.txt");
     }
 
-    private static IQueryable<TargetPick> AllOf(string id, MattersDb db) => db.Set<TargetPick>().EvenWithheld().Where(pick => pick.ListId == id);
+    private static IQueryable<TargetPick> QueryAllPicks(string id, MattersDb db) => db.Set<TargetPick>().EvenWithheld().Where(pick => pick.ListId == id);
 
     // A list that has not been started has no tasks yet, so the whole list is withheld as a plan of visits.
-    private static bool Undecided(TargetList list, MattersDb db) => list.State == TargetListState.Made && !db.Caller.HeadsVisits;
+    private static bool IsWithheldAsPlan(TargetList list, MattersDb db) => list.State == TargetListState.Made && !db.Caller.HeadsVisits;
 
-    private static async Task<(TargetList List, TargetPool Pool)?> Find(string id, MattersDb db, CancellationToken ct) =>
+    private static async Task<(TargetList List, TargetPool Pool)?> FindListAndPool(string id, MattersDb db, CancellationToken ct) =>
         await db.Set<TargetList>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is { } list
         && await db.Set<TargetPool>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is { } pool
             ? (list, pool)

@@ -26,40 +26,40 @@ internal enum TargetHold
 internal sealed class TargetHolds(MattersDb db, ISources sources, IListings listings, VisitBudget budget, TargetingLaw law)
 {
     /// <summary>Returns a function from an enterprise id to the reason not to visit it, or to null if there is none.</summary>
-    public async Task<Func<string, TargetHold?>> Today(CancellationToken ct)
+    public async Task<Func<string, TargetHold?>> LoadToday(CancellationToken ct)
     {
         var today = db.Today;
         // Only those who make the lists may learn that a planned visit excludes an enterprise or has used up its visit cap.
-        var (heads, withheld) = (db.Caller.HeadsVisits, db.WithheldVisits().Select(visit => visit.ObjectId));
-        var sent = await db.OnRecord<FieldTask>()
+        var (headsVisits, withheld) = (db.Caller.HeadsVisits, db.WithheldVisits().Select(visit => visit.ObjectId));
+        var withOpenTask = await db.OnRecord<FieldTask>()
             .Where(task => task.FeedbackAt == null && task.State != TaskState.Dismissed && task.ClosedAt == null)
-            .Where(task => heads || !withheld.Contains(task.Id))
+            .Where(task => headsVisits || !withheld.Contains(task.Id))
             .Select(task => task.EnterpriseId)
             .ToHashSetAsync(ct);
-        var clued = await db.OnRecord<Clue>()
+        var withOpenClue = await db.OnRecord<Clue>()
             .Where(clue => clue.State == ClueState.Registered || clue.State == ClueState.Verified)
             .Select(clue => clue.EnterpriseId)
             .ToHashSetAsync(ct);
         // A find raises an enterprise in the ranking at once, so the next list would send officers to the enterprise that they have just left.
-        var lately = db.Now.AddDays(-law.On(today).RestDays);
+        var restCutoff = db.Now.AddDays(-law.On(today).RestDays);
         var visited = await db.OnRecord<FieldTask>()
-            .Where(task => task.FeedbackAt > lately && task.InspectionId != null)
+            .Where(task => task.FeedbackAt > restCutoff && task.InspectionId != null)
             .Select(task => task.EnterpriseId)
             .ToHashSetAsync(ct);
         // Counts visits by any unit, because the cap applies to the enterprise.
-        var made = await VisitBudget
-            .In(db.Tasks.IgnoreQueryFilters(), today.Year)
+        var visitCounts = await VisitBudget
+            .DispatchedInYear(db.Tasks.IgnoreQueryFilters(), today.Year)
             .Where(task => task.EnterpriseId != null && task.ClueId == null && task.ProblemId == null)
-            .Where(task => heads || !withheld.Contains(task.Id))
+            .Where(task => headsVisits || !withheld.Contains(task.Id))
             .GroupBy(task => task.EnterpriseId!)
             .Select(same => new { same.Key, Count = same.Count() })
             .ToDictionaryAsync(same => same.Key, same => same.Count, ct);
-        var (listed, keyUnits) = (await listings.Today(ct), await sources.KeyUnits(ct));
+        var (listed, keyUnits) = (await listings.ListCurrent(ct), await sources.ListKeyUnitIds(ct));
         return firm =>
-            sent.Contains(firm) ? TargetHold.Sent
-            : clued.Contains(firm) ? TargetHold.Clued
+            withOpenTask.Contains(firm) ? TargetHold.Sent
+            : withOpenClue.Contains(firm) ? TargetHold.Clued
             : listed[firm].Any(entry => entry.ExemptsFromVisit) ? TargetHold.Exempt
-            : made.GetValueOrDefault(firm) >= budget.CapOf(keyUnits.Contains(firm), today) ? TargetHold.Capped
+            : visitCounts.GetValueOrDefault(firm) >= budget.CapOf(keyUnits.Contains(firm), today) ? TargetHold.Capped
             : visited.Contains(firm) ? TargetHold.Visited
             : null;
     }

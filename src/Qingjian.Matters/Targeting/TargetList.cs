@@ -46,7 +46,7 @@ internal sealed class TargetList : IStateful<TargetListState>
         );
 
     /// <summary>Draws from the pool the enterprises with the lowest SHA-256 hash of <c>seed:id</c>.</summary>
-    public List<string> Lot(IEnumerable<string> pool) =>
+    public List<string> DrawLot(IEnumerable<string> pool) =>
         [.. pool.OrderBy(id => Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes($"{Seed}:{id}"))), StringComparer.Ordinal).Take(ByLot)];
 }
 

@@ -29,7 +29,7 @@ internal static class TargetingModule
     public static void MapTargeting(this IEndpointRouteBuilder app)
     {
         var clues = app.MapGroup("/api/model-clues").WithTags("targeting");
-        clues.MapGet("/{id}/hits", HitsOf).Requires(Permission.ReadClues).WithSummary("线索背后的模型命中");
+        clues.MapGet("/{id}/hits", ListHits).Requires(Permission.ReadClues).WithSummary("线索背后的模型命中");
         clues.MapGet("/of-hit/{id}", ClueFromHit.Read).Requires(Permission.ReadClues).WithSummary("模型命中转为线索的情况");
         clues.MapPost("/of-hit/{id}", ClueFromHit.Handle).Requires(Permission.RegisterClues).WithSummary("把模型命中转为线索");
         ListRanks.Map(app.MapGroup("/api/target-ranks").WithTags("targeting"));
@@ -52,6 +52,6 @@ internal static class TargetingModule
     }
 
     // No hits for a clue that no model gave.
-    private static async Task<Ok<IReadOnlyList<HitBehind>>> HitsOf(string id, MattersDb db, ModelClues clues, CancellationToken ct) =>
-        TypedResults.Ok((await clues.Among(db.Clues.Where(clue => clue.Id == id), ct)) is [var found] ? found.Hits : []);
+    private static async Task<Ok<IReadOnlyList<HitBehind>>> ListHits(string id, MattersDb db, ModelClues clues, CancellationToken ct) =>
+        TypedResults.Ok((await clues.LoadModelClues(db.Clues.Where(clue => clue.Id == id), ct)) is [var found] ? found.Hits : []);
 }

@@ -13,11 +13,11 @@ internal sealed class AlongInbox(MattersDb db) : IInboxSource
         if (box != InboxBox.Todo || !db.Caller.May(Permission.DispatchTasks))
             return InboxSlice.Empty;
         var area = db.Caller.Division;
-        var open = await (
+        var offers = await (
             from message in db.Set<CrewMessage>()
             join other in db.Tasks on message.OtherTaskId equals other.Id
             join own in db.Tasks on message.TaskId equals own.Id
-            where AskAlong.Unsent.Contains(other.State) && TaskTime.Out.Contains(own.State) && other.Division.StartsWith(area)
+            where AskAlong.UndispatchedStates.Contains(other.State) && TaskTime.OutStates.Contains(own.State) && other.Division.StartsWith(area)
             orderby message.ReceivedAt
             select new
             {
@@ -33,7 +33,7 @@ internal sealed class AlongInbox(MattersDb db) : IInboxSource
         ).ToListAsync(ct);
         return new(
             [
-                .. open.Take(max)
+                .. offers.Take(max)
                     .Select(each => new InboxItem(
                         Kinds[0],
                         each.Id,
@@ -46,7 +46,7 @@ internal sealed class AlongInbox(MattersDb db) : IInboxSource
                         $"/tasks/{each.TaskId}"
                     )),
             ],
-            open.Count
+            offers.Count
         );
     }
 }

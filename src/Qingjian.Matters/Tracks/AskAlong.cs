@@ -6,9 +6,9 @@ namespace Qingjian.Matters.Tracks;
 internal static class AskAlong
 {
     /// <summary>States in which nobody has been sent for a task.</summary>
-    public static readonly TaskState[] Unsent = [TaskState.Initiated, TaskState.Triaged, TaskState.Returned];
+    public static readonly TaskState[] UndispatchedStates = [TaskState.Initiated, TaskState.Triaged, TaskState.Returned];
 
-    internal sealed record Request(string Id, string OtherTaskId, DateTimeOffset? WrittenAt = null, DateTimeOffset? SentAt = null) : IWritten;
+    internal sealed record Request(string Id, string OtherTaskId, DateTimeOffset? WrittenAt = null, DateTimeOffset? SentAt = null) : IPhoneMessage;
 
     public static void Map(RouteGroupBuilder tasks) =>
         tasks.MapPost("/{id}/ask-along", Handle).Requires(Permission.HandleTasks).WithSummary("申请顺路办理另一项任务");
@@ -22,16 +22,16 @@ internal static class AskAlong
         CancellationToken ct
     )
     {
-        var (task, problem) = await outing.Enter(id, "ask-along", OutingSide.Crew, ct);
+        var (task, problem) = await outing.CheckAccess(id, "ask-along", OutingSide.Crew, ct);
         if (problem is not null)
             return problem;
         if (await db.Set<CrewMessage>().AnyAsync(message => message.TaskId == id && message.OtherTaskId == request.OtherTaskId, ct))
             return null;
         if (await db.Tasks.EvenWithheld().AsNoTracking().FirstOrDefaultAsync(each => each.Id == request.OtherTaskId, ct) is not { } other)
             return Refusal.NotFound;
-        var why = Unsent.Contains(other.State)
-            ? await line.Keep(task, request, CrewMessageKind.Along, $"申请顺路办理 {other.Number} {other.Target}", other.Id, ct)
+        var refusal = UndispatchedStates.Contains(other.State)
+            ? await line.StoreMessage(task, request, CrewMessageKind.Along, $"申请顺路办理 {other.Number} {other.Target}", other.Id, ct)
             : Refusal.Of("along-taken", $"{other.Number}现在是“{other.State.InChinese()}”，不用再申请。");
-        return why;
+        return refusal;
     }
 }

@@ -12,17 +12,17 @@ internal sealed class CrewLine(MattersDb db, Workflow<FieldTask> workflow, Track
     /// <param name="otherTaskId">The further task it is about.</param>
     /// <param name="ct">Cancels.</param>
     /// <returns>A refusal, or null when the message has been stored, now or earlier.</returns>
-    public async Task<Refusal?> Keep(FieldTask task, IWritten written, CrewMessageKind kind, string text, string? otherTaskId, CancellationToken ct)
+    public async Task<Refusal?> StoreMessage(FieldTask task, IPhoneMessage written, CrewMessageKind kind, string text, string? otherTaskId, CancellationToken ct)
     {
-        if (Outing.Unfit(written.Id) is { } unfit)
-            return unfit;
+        if (Outing.ValidatePhoneId(written.Id) is { } refusal)
+            return refusal;
         var (me, now) = (db.Caller.PersonId, db.Now);
-        var known = db.Set<CrewMessage>().Where(message => message.PersonId == me && message.Id == written.Id);
-        if (await known.AnyAsync(ct))
+        var storedMessage = db.Set<CrewMessage>().Where(message => message.PersonId == me && message.Id == written.Id);
+        if (await storedMessage.AnyAsync(ct))
             return null;
-        var at = written.WrittenAt is { } onPhone ? new PhoneClock(written.SentAt, now).Read(onPhone) ?? now : now;
-        var time = await TaskTime.Of(db, task, law.Rules, ct);
-        if (!time.Holds(at) && !time.Holds(now))
+        var at = written.WrittenAt is { } onPhone ? new PhoneClock(written.SentAt, now).ToServerTime(onPhone) ?? now : now;
+        var time = await TaskTime.Load(db, task, law.Rules, ct);
+        if (!time.Contains(at) && !time.Contains(now))
             return Refusal.Of("outing-over", $"任务现在是“{task.State.InChinese()}”，执法人员不在外出期间，这条内容没有记入。有事请直接联系。");
         var side = task.NotOfCrew(db.Caller) is null ? OutingSide.Crew : OutingSide.Headquarters;
         db.Add(
@@ -40,7 +40,7 @@ internal sealed class CrewLine(MattersDb db, Workflow<FieldTask> workflow, Track
                 ReceivedAt = now,
             }
         );
-        var late =
+        var lateNote =
             (now - at).TotalMinutes < 2 ? "" : string.Create(CultureInfo.InvariantCulture, $"（{BeijingTime.ClockOf(at):M月d日 HH:mm}记下，联网后送达）");
         var (name, line) = kind switch
         {
@@ -53,13 +53,13 @@ internal sealed class CrewLine(MattersDb db, Workflow<FieldTask> workflow, Track
         {
             await workflow.Commit(
                 task,
-                workflow.BeginChange(task, name, line + late, ct).WithReason(kind == CrewMessageKind.Text ? text : null).AddEvidenceDetail(new { writtenAt = at })
+                workflow.BeginChange(task, name, line + lateNote, ct).WithReason(kind == CrewMessageKind.Text ? text : null).AddEvidenceDetail(new { writtenAt = at })
             );
         }
         catch (DbUpdateException)
         {
             // The same message came twice at once.
-            if (!await known.AnyAsync(ct))
+            if (!await storedMessage.AnyAsync(ct))
                 throw;
         }
         live.Raise(TracksModule.Topic);

@@ -4,13 +4,13 @@ namespace Qingjian.Matters.Tracks;
 [Job("清除过期的执法轨迹")]
 internal sealed class EraseTracks(MattersDb db, TrackLaw law) : IRecurringJob
 {
-    private const int AtOnce = 500;
+    private const int BatchSize = 500;
 
     public async Task Run(CancellationToken ct)
     {
         var rules = law.Rules;
-        var from = rules.KeptFrom(db.Now);
-        var due = db.Set<TrackStretch>().Where(stretch => stretch.FirstAt < from).OrderBy(stretch => stretch.FirstAt).Take(AtOnce);
+        var from = rules.RetentionStart(db.Now);
+        var due = db.Set<TrackStretch>().Where(stretch => stretch.FirstAt < from).OrderBy(stretch => stretch.FirstAt).Take(BatchSize);
         while (await due.ToListAsync(ct) is { Count: > 0 } old)
         {
             db.RemoveRange(old);

@@ -13,11 +13,11 @@ internal sealed record Fence(double Longitude, double Latitude, int Metres, bool
 internal sealed class Fences(MattersDb db, ISources sources, IEntries entries, TrackLaw law)
 {
     /// <summary>Returns the fences by task id. Tasks with no known location are left out.</summary>
-    public async Task<Dictionary<string, Fence>> Of(IReadOnlyList<FieldTask> tasks, CancellationToken ct)
+    public async Task<Dictionary<string, Fence>> LoadFences(IReadOnlyList<FieldTask> tasks, CancellationToken ct)
     {
         var rules = law.Rules;
-        var firms = await sources.Enterprises([.. tasks.Select(task => task.EnterpriseId).OfType<string>().Distinct()], ct);
-        var sites = firms.Count == 0 ? [] : await entries.Of("site", null, new([.. firms.Keys]), db.Today, ct);
+        var firms = await sources.LoadEnterprises([.. tasks.Select(task => task.EnterpriseId).OfType<string>().Distinct()], ct);
+        var sites = firms.Count == 0 ? [] : await entries.ListValid("site", null, new([.. firms.Keys]), db.Today, ct);
         var areas = sites.ToLookup(site => site.EnterpriseId, SquareMetres);
         var clueIds = tasks.Select(task => task.ClueId).OfType<string>().ToList();
         var clues = await db

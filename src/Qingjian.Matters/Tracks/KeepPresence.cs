@@ -12,8 +12,8 @@ internal sealed class KeepPresence(MattersDb db, TrackLaw law, Fences fences, Se
     public async Task Run(CancellationToken ct)
     {
         var rules = law.Rules;
-        var from = rules.KeptFrom(db.Now);
-        var behind = await db
+        var from = rules.RetentionStart(db.Now);
+        var outdatedIds = await db
             .Inspections.Where(record => record.State == InspectionState.Sealed && record.StartedAt >= from)
             .Where(record => db.Set<TrackStretch>().Any(stretch => stretch.TaskId == record.TaskId))
             .Where(record =>
@@ -22,9 +22,9 @@ internal sealed class KeepPresence(MattersDb db, TrackLaw law, Fences fences, Se
             )
             .Select(record => record.Id)
             .ToListAsync(ct);
-        foreach (var ids in behind.Chunk(Batch))
+        foreach (var ids in outdatedIds.Chunk(Batch))
         {
-            await Compare([.. ids], rules, ct);
+            await CompareWithTracks([.. ids], rules, ct);
             try
             {
                 await db.Commit(new AuditRecord("track.compare", "list", "tracks", $"核对轨迹与笔录{ids.Length}份"), ct);
@@ -38,19 +38,19 @@ internal sealed class KeepPresence(MattersDb db, TrackLaw law, Fences fences, Se
         }
     }
 
-    private async Task Compare(List<string> ids, TrackRules rules, CancellationToken ct)
+    private async Task CompareWithTracks(List<string> ids, TrackRules rules, CancellationToken ct)
     {
         var records = await db.Inspections.AsNoTracking().Where(record => ids.Contains(record.Id)).ToListAsync(ct);
         var taskIds = records.ConvertAll(record => record.TaskId);
-        var sites = await fences.Of(await db.Tasks.AsNoTracking().Where(task => taskIds.Contains(task.Id)).ToListAsync(ct), ct);
+        var sites = await fences.LoadFences(await db.Tasks.AsNoTracking().Where(task => taskIds.Contains(task.Id)).ToListAsync(ct), ct);
         var stretches = (await db.Set<TrackStretch>().AsNoTracking().Where(each => taskIds.Contains(each.TaskId)).ToListAsync(ct)).ToLookup(each =>
             each.TaskId
         );
-        var kept = await db.Set<Presence>().Where(seen => ids.Contains(seen.InspectionId)).ToDictionaryAsync(seen => (seen.InspectionId, seen.PersonId), ct);
+        var storedPresences = await db.Set<Presence>().Where(presence => ids.Contains(presence.InspectionId)).ToDictionaryAsync(presence => (presence.InspectionId, presence.PersonId), ct);
         foreach (var record in records)
         foreach (var member in record.Crew)
         {
-            var seen = kept.GetValueOrDefault((record.Id, member.PersonId))
+            var presence = storedPresences.GetValueOrDefault((record.Id, member.PersonId))
                 ?? db.Add(
                     new Presence
                     {
@@ -63,9 +63,9 @@ internal sealed class KeepPresence(MattersDb db, TrackLaw law, Fences fences, Se
                         VisitedOn = BeijingTime.DayOf(record.StartedAt),
                     }
                 ).Entity;
-            var points = stretches[record.TaskId].Where(each => each.PersonId == member.PersonId).SelectMany(each => each.Open(box));
-            seen.There = sites.GetValueOrDefault(record.TaskId) is { } fence ? Presence.Of(record, points, fence, rules) : null;
-            seen.Stretches = stretches[record.TaskId].Count();
+            var points = stretches[record.TaskId].Where(each => each.PersonId == member.PersonId).SelectMany(each => each.DecryptPoints(box));
+            presence.There = sites.GetValueOrDefault(record.TaskId) is { } fence ? Presence.WasPresent(record, points, fence, rules) : null;
+            presence.Stretches = stretches[record.TaskId].Count();
         }
     }
 }

@@ -59,25 +59,25 @@ internal static class ListOutings
     {
         var (rules, area, today) = (law.Rules, db.Caller.Division, db.Today);
         var watches = db.Caller.May(Permission.WatchCrews);
-        var lately = db.Now.AddHours(-rules.ReturnHours);
-        var moving = db.Set<TrackStretch>().Where(stretch => watches && stretch.FirstAt >= lately).Select(stretch => stretch.TaskId);
+        var returnCutoff = db.Now.AddHours(-rules.ReturnHours);
+        var moving = db.Set<TrackStretch>().Where(stretch => watches && stretch.FirstAt >= returnCutoff).Select(stretch => stretch.TaskId);
         var all = db
             .Tasks.AsNoTracking()
             .Where(t => t.Division.StartsWith(area))
-            .Where(t => t.State == TaskState.OnSite || (t.VisitOn == today && TaskTime.Out.Contains(t.State)) || moving.Contains(t.Id));
+            .Where(t => t.State == TaskState.OnSite || (t.VisitOn == today && TaskTime.OutStates.Contains(t.State)) || moving.Contains(t.Id));
         var tasks = await all.OrderByDescending(t => t.State == TaskState.OnSite).ThenByDescending(t => t.StepSince).Take(Max).ToListAsync(ct);
-        var coming = await outing.OnTheWay(db.Tasks.AsNoTracking().Where(t => t.State == TaskState.Accepted && t.VisitOn == today), ct);
-        var count = coming.Count + (tasks.Count < Max ? tasks.Count : await all.CountAsync(ct));
-        tasks.AddRange(coming.Take(Max - tasks.Count));
+        var withheldTasks = await outing.ListWithheldOnShift(db.Tasks.AsNoTracking().Where(t => t.State == TaskState.Accepted && t.VisitOn == today), ct);
+        var count = withheldTasks.Count + (tasks.Count < Max ? tasks.Count : await all.CountAsync(ct));
+        tasks.AddRange(withheldTasks.Take(Max - tasks.Count));
         var ids = tasks.ConvertAll(task => task.Id);
-        var fenced = await fences.Of(tasks, ct);
+        var fenceByTask = await fences.LoadFences(tasks, ct);
         var streams = await db.Set<TaskStream>().AsNoTracking().Where(stream => ids.Contains(stream.TaskId)).ToDictionaryAsync(stream => stream.TaskId, ct);
         var messages = await db.Set<CrewMessage>().AsNoTracking().Where(message => ids.Contains(message.TaskId)).ToListAsync(ct);
-        var said = messages
+        var messagesByTask = messages
             .OrderBy(message => message.ReceivedAt)
             .ThenBy(message => message.WrittenAt)
             .ToLookup(message => message.TaskId, ReadOuting.Message.Of);
-        var points = await LastPoints(db, watches ? ids : [], rules, box, ct);
+        var points = await LoadLastPoints(db, watches ? ids : [], rules, box, ct);
         var rows = tasks.ConvertAll(t => new Row(
             t.Id,
             t.Number,
@@ -88,19 +88,19 @@ internal static class ListOutings
             t.Crew.ConvertAll(member => new Member(
                 member.PersonId,
                 member.Name,
-                LastOf([.. points[(t.Id, member.PersonId)]], fenced.GetValueOrDefault(t.Id), rules)
+                FindLastPlace([.. points[(t.Id, member.PersonId)]], fenceByTask.GetValueOrDefault(t.Id), rules)
             )),
-            fenced.GetValueOrDefault(t.Id),
-            watches && TaskTime.Out.Contains(t.State) ? streams.GetValueOrDefault(t.Id)?.View() : null,
-            said[t.Id].LastOrDefault(),
-            coming.Contains(t)
+            fenceByTask.GetValueOrDefault(t.Id),
+            watches && TaskTime.OutStates.Contains(t.State) ? streams.GetValueOrDefault(t.Id)?.View() : null,
+            messagesByTask[t.Id].LastOrDefault(),
+            withheldTasks.Contains(t)
         ));
-        if (rows.Sum(row => row.Crew.Count(member => member.Last is not null)) is > 0 and var placed)
-            await auditTrail.Record(new AuditRecord("track.look-at-places", "list", "outings", $"查看执法动态：{placed}人的最后位置"), ct);
+        if (rows.Sum(row => row.Crew.Count(member => member.Last is not null)) is > 0 and var locatedCount)
+            await auditTrail.Record(new AuditRecord("track.look-at-places", "list", "outings", $"查看执法动态：{locatedCount}人的最后位置"), ct);
         return TypedResults.Ok(new Answer(rows, count, db.Now, rules.GapSeconds, db.Caller.DivisionCode));
     }
 
-    private static async Task<ILookup<(string Task, string Person), TrackPoint>> LastPoints(
+    private static async Task<ILookup<(string Task, string Person), TrackPoint>> LoadLastPoints(
         MattersDb db,
         List<string> tasks,
         TrackRules rules,
@@ -108,9 +108,9 @@ internal static class ListOutings
         CancellationToken ct
     )
     {
-        var from = rules.KeptFrom(db.Now);
-        var kept = db.Set<TrackStretch>().AsNoTracking().Where(stretch => tasks.Contains(stretch.TaskId) && stretch.FirstAt >= from);
-        var heads = await kept.OrderByDescending(stretch => stretch.LastAt)
+        var from = rules.RetentionStart(db.Now);
+        var retainedStretches = db.Set<TrackStretch>().AsNoTracking().Where(stretch => tasks.Contains(stretch.TaskId) && stretch.FirstAt >= from);
+        var heads = await retainedStretches.OrderByDescending(stretch => stretch.LastAt)
             .Select(stretch => new
             {
                 stretch.TaskId,
@@ -119,13 +119,13 @@ internal static class ListOutings
             })
             .ToListAsync(ct);
         var wanted = heads.GroupBy(head => (head.TaskId, head.PersonId), head => head.Id).SelectMany(his => his.Take(LastStretches)).ToList();
-        var stretches = await kept.Where(stretch => wanted.Contains(stretch.Id)).ToListAsync(ct);
+        var stretches = await retainedStretches.Where(stretch => wanted.Contains(stretch.Id)).ToListAsync(ct);
         return stretches
-            .SelectMany(stretch => stretch.Open(box), (stretch, point) => (Whose: (stretch.TaskId, stretch.PersonId), Point: point))
+            .SelectMany(stretch => stretch.DecryptPoints(box), (stretch, point) => (Whose: (stretch.TaskId, stretch.PersonId), Point: point))
             .ToLookup(each => each.Whose, each => each.Point);
     }
 
-    private static Place? LastOf(List<TrackPoint> points, Fence? fence, TrackRules rules) =>
+    private static Place? FindLastPlace(List<TrackPoint> points, Fence? fence, TrackRules rules) =>
         points.MaxBy(point => point.At) is { } last
             ? new(
                 last,

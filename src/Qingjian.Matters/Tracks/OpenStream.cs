@@ -18,11 +18,11 @@ internal static class OpenStream
         CancellationToken ct
     )
     {
-        var (task, problem) = await outing.Enter(id, "open-stream", null, ct);
+        var (task, problem) = await outing.CheckAccess(id, "open-stream", null, ct);
         if (problem is not null)
             return problem;
         // Once the crew is back, the same recorder streams another task, so the address is no longer given out.
-        if (!TaskTime.Out.Contains(task.State) || await db.Set<TaskStream>().FirstOrDefaultAsync(each => each.TaskId == id, ct) is not { } stream)
+        if (!TaskTime.OutStates.Contains(task.State) || await db.Set<TaskStream>().FirstOrDefaultAsync(each => each.TaskId == id, ct) is not { } stream)
             return Refusal.Of("stream-none", "这项任务现在没有现场视频：检查期间由负责派发的人员登记地址。");
         await workflow.Commit(task, workflow.BeginChange(task, "open-stream", "打开现场视频", ct));
         return new Answer(stream.Address);

@@ -9,7 +9,7 @@ internal readonly record struct PhoneClock(DateTimeOffset? SentAt, DateTimeOffse
     private static readonly TimeSpan Slack = TimeSpan.FromSeconds(60);
 
     /// <summary>The instant by the server's clock; null for an instant that lies after the sending, or over a year before it.</summary>
-    public DateTimeOffset? Read(DateTimeOffset onPhone)
+    public DateTimeOffset? ToServerTime(DateTimeOffset onPhone)
     {
         var sent = SentAt ?? Now;
         var age = sent - onPhone;

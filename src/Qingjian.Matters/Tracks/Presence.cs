@@ -25,7 +25,7 @@ internal sealed class Presence : IDivisionScoped
 
     /// <summary>True if a point lies within the fence during the time of the record; false if that time has trusted points but none within the fence; otherwise
     /// null.</summary>
-    public static bool? Of(Inspection record, IEnumerable<TrackPoint> points, Fence fence, TrackRules rules)
+    public static bool? WasPresent(Inspection record, IEnumerable<TrackPoint> points, Fence fence, TrackRules rules)
     {
         var track = Track.Of(points.Where(point => point.At >= record.StartedAt && point.At <= record.EndedAt), rules);
         return Stay.Of(track, fence, rules) is not null ? true

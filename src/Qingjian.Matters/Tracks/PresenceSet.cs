@@ -7,7 +7,7 @@ internal sealed class PresenceSet(MattersDb db) : IStoredDataset
 {
     private sealed record Row(string Title, string Path, string Division, DateOnly? Day, bool There) : CountedRow(Title, Path, Division, Day);
 
-    private static readonly DatasetModel Described = new("presence", "轨迹核对", "检查日期", Permission.WatchCrews)
+    private static readonly DatasetModel PresenceModel = new("presence", "轨迹核对", "检查日期", Permission.WatchCrews)
     {
         OfEnterprises = true,
         OfOfficers = true,
@@ -18,7 +18,7 @@ internal sealed class PresenceSet(MattersDb db) : IStoredDataset
         ],
     };
 
-    public DatasetModel Model => Described;
+    public DatasetModel Model => PresenceModel;
 
     public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken ct) =>
         db.Set<Presence>()

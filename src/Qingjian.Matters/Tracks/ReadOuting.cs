@@ -59,9 +59,9 @@ internal static class ReadOuting
     {
         if (await outing.Find(id, ct) is not { } task)
             return Refusal.NotFound;
-        if (await outing.SideOf(task, ct) is not { } side)
+        if (await outing.FindCallerSide(task, ct) is not { } side)
             return new Answer(null);
-        var (rules, watches, isOut) = (law.Rules, Outing.Watches(task, db.Caller), TaskTime.Out.Contains(task.State));
+        var (rules, watches, isOut) = (law.Rules, Outing.CanWatch(task, db.Caller), TaskTime.OutStates.Contains(task.State));
         var all = db.Set<CrewMessage>().AsNoTracking().Where(message => message.TaskId == id);
         var messages = await all.OrderByDescending(message => message.ReceivedAt)
             .ThenByDescending(message => message.WrittenAt)
@@ -72,18 +72,18 @@ internal static class ReadOuting
             .OrderByDescending(each => each.StartedAt)
             .Select(each => new { each.StartedAt, each.EndedAt })
             .FirstOrDefaultAsync(ct);
-        var left = await all.Where(message => message.Kind == CrewMessageKind.Leaving).MaxAsync(message => (DateTimeOffset?)message.WrittenAt, ct);
+        var leftAt = await all.Where(message => message.Kind == CrewMessageKind.Leaving).MaxAsync(message => (DateTimeOffset?)message.WrittenAt, ct);
         var stream = await db.Set<TaskStream>().AsNoTracking().FirstOrDefaultAsync(each => isOut && each.TaskId == id, ct);
         return new Answer(
                 new(
                     side,
-                    (await TaskTime.Of(db, task, rules, ct)).Holds(db.Now),
+                    (await TaskTime.Load(db, task, rules, ct)).Contains(db.Now),
                     task.Crew,
                     [.. messages.Select(Message.Of).Reverse()],
                     stream?.View(),
                     watches && isOut,
-                    new(task.ArrivedAt, record?.StartedAt, record?.EndedAt, left),
-                    await ReadTrack.Seen(db, id, watches, rules).SumAsync(stretch => stretch.Taken, ct),
+                    new(task.ArrivedAt, record?.StartedAt, record?.EndedAt, leftAt),
+                    await ReadTrack.QueryVisibleStretches(db, id, watches, rules).SumAsync(stretch => stretch.Taken, ct),
                     rules.TrackDays
                 )
             );

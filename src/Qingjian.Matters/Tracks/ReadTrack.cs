@@ -18,9 +18,9 @@ internal static class ReadTrack
     public static void Map(RouteGroupBuilder tasks) => tasks.MapGet("/{id}/track", Handle).Requires(Permission.ReadCases).WithSummary("任务的行动轨迹");
 
     /// <summary>The stretches of a task that the caller may see.</summary>
-    public static IQueryable<TrackStretch> Seen(MattersDb db, string taskId, bool watches, TrackRules rules)
+    public static IQueryable<TrackStretch> QueryVisibleStretches(MattersDb db, string taskId, bool watches, TrackRules rules)
     {
-        var (me, from) = (db.Caller.PersonId, rules.KeptFrom(db.Now));
+        var (me, from) = (db.Caller.PersonId, rules.RetentionStart(db.Now));
         return db.Set<TrackStretch>().AsNoTracking().Where(each => each.TaskId == taskId && each.FirstAt >= from && (watches || each.PersonId == me));
     }
 
@@ -35,17 +35,17 @@ internal static class ReadTrack
         CancellationToken ct
     )
     {
-        var (task, problem) = await outing.Enter(id, "look-at-track", null, ct);
+        var (task, problem) = await outing.CheckAccess(id, "look-at-track", null, ct);
         if (problem is not null)
             return problem;
         var rules = law.Rules;
-        var fence = (await fences.Of([task], ct)).GetValueOrDefault(id);
-        var stretches = await Seen(db, id, Outing.Watches(task, db.Caller), rules).OrderBy(each => each.FirstAt).ToListAsync(ct);
+        var fence = (await fences.LoadFences([task], ct)).GetValueOrDefault(id);
+        var stretches = await QueryVisibleStretches(db, id, Outing.CanWatch(task, db.Caller), rules).OrderBy(each => each.FirstAt).ToListAsync(ct);
         List<OfPerson> tracks =
         [
             .. from stretch in stretches
             group stretch by stretch.PersonId into his
-            let track = Track.Of(his.SelectMany(each => each.Open(box)), rules)
+            let track = Track.Of(his.SelectMany(each => each.DecryptPoints(box)), rules)
             select new OfPerson(his.Key, his.First().PersonName, track, (int)track.Metres(), fence is null ? null : Stay.Of(track, fence, rules)),
         ];
         if (tracks.Count > 0)

@@ -46,21 +46,21 @@ internal static class ReadTrips
     private static async Task<Ok<Answer>> Handle(MattersDb db, Fences fences, ISources sources, IOfficers officers, TrackLaw law, CancellationToken ct)
     {
         var (rules, me) = (law.Rules, db.Caller.PersonId);
-        var lately = db.Now.AddHours(-rules.ReturnHours);
-        var mine = await db
+        var returnCutoff = db.Now.AddHours(-rules.ReturnHours);
+        var myTasks = await db
             .Tasks.AsNoTracking()
-            .Where(t => (t.LeadPersonId == me || t.SecondPersonId == me) && (TaskTime.Out.Contains(t.State) || t.FeedbackAt > lately))
+            .Where(t => (t.LeadPersonId == me || t.SecondPersonId == me) && (TaskTime.OutStates.Contains(t.State) || t.FeedbackAt > returnCutoff))
             .OrderBy(t => t.VisitOn)
             .ThenBy(t => t.InitiatedAt)
             .Take(MaxTrips)
             .ToListAsync(ct);
-        var fenced = await fences.Of(mine, ct);
+        var fenceByTask = await fences.LoadFences(myTasks, ct);
         var trips = new List<Trip>();
-        foreach (var task in mine)
+        foreach (var task in myTasks)
         {
-            var fence = fenced.GetValueOrDefault(task.Id);
-            var near = fence is null ? [] : Near(await sources.EnterprisesAround(new(fence.Longitude, fence.Latitude), rules.NearbyMetres, ct), fence, rules);
-            var isOut = TaskTime.Out.Contains(task.State);
+            var fence = fenceByTask.GetValueOrDefault(task.Id);
+            var near = fence is null ? [] : ListNearSources(await sources.EnterprisesAround(new(fence.Longitude, fence.Latitude), rules.NearbyMetres, ct), fence, rules);
+            var isOut = TaskTime.OutStates.Contains(task.State);
             trips.Add(
                 new(
                     task.Id,
@@ -71,16 +71,16 @@ internal static class ReadTrips
                     isOut ? task.StepDue : null,
                     isOut ? null : task.FeedbackAt?.AddHours(rules.ReturnHours),
                     fence,
-                    (await RecordCall.OfficeOf(task, officers, ct))?.Phone ?? "",
+                    (await RecordCall.FindOffice(task, officers, ct))?.Phone ?? "",
                     [.. near.Where(source => source.Id != task.EnterpriseId).Take(MaxNear)],
-                    isOut ? await Unsent(db, near, ct) : []
+                    isOut ? await ListUndispatched(db, near, ct) : []
                 )
             );
         }
         return TypedResults.Ok(new Answer(rules, trips));
     }
 
-    private static List<NearSource> Near(IReadOnlyList<SourceEnterprise> firms, Fence fence, TrackRules rules) =>
+    private static List<NearSource> ListNearSources(IReadOnlyList<SourceEnterprise> firms, Fence fence, TrackRules rules) =>
         [
             .. from firm in firms
             where firm is { Longitude: not null, Latitude: not null }
@@ -91,7 +91,7 @@ internal static class ReadTrips
             select new NearSource(firm.Id, firm.Name, firm.IndustryName, firm.Address, at.Longitude, at.Latitude, metres),
         ];
 
-    private static async Task<List<NearTask>> Unsent(MattersDb db, List<NearSource> near, CancellationToken ct)
+    private static async Task<List<NearTask>> ListUndispatched(MattersDb db, List<NearSource> near, CancellationToken ct)
     {
         var (ids, metres) = (near.ConvertAll(source => source.Id), near.ToDictionary(source => source.Id, source => source.Metres));
         // Any officer may know that a clue is being investigated. Visits without a clue are known only to those in charge of them.
@@ -99,7 +99,7 @@ internal static class ReadTrips
             .Tasks.EvenWithheld()
             .AsNoTracking()
             .Where(t => t.ClueId != null && t.CaseId == null && t.VisitOn == null)
-            .Where(t => AskAlong.Unsent.Contains(t.State) && ids.Contains(t.EnterpriseId!))
+            .Where(t => AskAlong.UndispatchedStates.Contains(t.State) && ids.Contains(t.EnterpriseId!))
             .ToListAsync(ct);
         return [.. tasks.Select(t => new NearTask(t.Id, t.Number, t.Title, t.Target, t.State, metres[t.EnterpriseId!])).OrderBy(t => t.Metres).Take(MaxNear)];
     }

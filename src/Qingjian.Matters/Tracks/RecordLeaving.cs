@@ -4,15 +4,15 @@ namespace Qingjian.Matters.Tracks;
 /// departure.</summary>
 internal static class RecordLeaving
 {
-    internal sealed record Request(string Id, DateTimeOffset? WrittenAt = null, DateTimeOffset? SentAt = null) : IWritten;
+    internal sealed record Request(string Id, DateTimeOffset? WrittenAt = null, DateTimeOffset? SentAt = null) : IPhoneMessage;
 
     public static void Map(RouteGroupBuilder tasks) => tasks.MapPost("/{id}/leaving", Handle).Requires(Permission.HandleTasks).WithSummary("登记离开现场");
 
     private static async Task<Refusal?> Handle(string id, Request request, Outing outing, CrewLine line, CancellationToken ct)
     {
-        var (task, problem) = await outing.Enter(id, "leaving", OutingSide.Crew, ct);
+        var (task, problem) = await outing.CheckAccess(id, "leaving", OutingSide.Crew, ct);
         if (problem is not null)
             return problem;
-        return await line.Keep(task, request, CrewMessageKind.Leaving, "离开现场", null, ct);
+        return await line.StoreMessage(task, request, CrewMessageKind.Leaving, "离开现场", null, ct);
     }
 }

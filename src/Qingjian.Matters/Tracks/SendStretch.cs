@@ -33,25 +33,25 @@ internal static class SendStretch
         CancellationToken ct
     )
     {
-        if ((Outing.Unfit(request.Id) ?? Unfit(request.Points)) is { } unfit)
-            return unfit;
-        var (task, problem) = await outing.Enter(id, "track", OutingSide.Crew, ct);
+        if ((Outing.ValidatePhoneId(request.Id) ?? ValidatePoints(request.Points)) is { } refusal)
+            return refusal;
+        var (task, problem) = await outing.CheckAccess(id, "track", OutingSide.Crew, ct);
         if (problem is not null)
             return problem;
         var (rules, me, clock) = (law.Rules, db.Caller.PersonId, new PhoneClock(request.SentAt, db.Now));
-        var time = await TaskTime.Of(db, task, rules, ct);
-        var mine = db.Set<TrackStretch>().Where(stretch => stretch.PersonId == me);
-        var known = mine.Where(stretch => stretch.Id == request.Id).Select(stretch => (int?)stretch.Taken);
-        if (await known.FirstOrDefaultAsync(ct) is { } before)
-            return Took(before);
+        var time = await TaskTime.Load(db, task, rules, ct);
+        var myStretches = db.Set<TrackStretch>().Where(stretch => stretch.PersonId == me);
+        var storedCount = myStretches.Where(stretch => stretch.Id == request.Id).Select(stretch => (int?)stretch.Taken);
+        if (await storedCount.FirstOrDefaultAsync(ct) is { } before)
+            return BuildAnswer(before);
 
         var points = new List<TrackPoint>();
         foreach (var point in request.Points)
-            if (clock.Read(point.At) is { } at && time.Holds(at) && at >= rules.KeptFrom(db.Now))
+            if (clock.ToServerTime(point.At) is { } at && time.Contains(at) && at >= rules.RetentionStart(db.Now))
                 points.Add(point with { At = at });
         if (points.Count == 0)
-            return Took(0);
-        if (await mine.Where(stretch => stretch.TaskId == id).SumAsync(stretch => stretch.Taken, ct) + points.Count > MaxOnTask)
+            return BuildAnswer(0);
+        if (await myStretches.Where(stretch => stretch.TaskId == id).SumAsync(stretch => stretch.Taken, ct) + points.Count > MaxOnTask)
             return Refusal.Of("track-full", $"一项任务每人最多记录{MaxOnTask}个位置，已经记满，请关闭轨迹。");
         db.Add(
             new TrackStretch
@@ -63,7 +63,7 @@ internal static class SendStretch
                 FirstAt = points.Min(point => point.At),
                 LastAt = points.Max(point => point.At),
                 Taken = points.Count,
-                SealedPoints = TrackStretch.Seal(points, box),
+                SealedPoints = TrackStretch.EncryptPoints(points, box),
             }
         );
         try
@@ -73,16 +73,16 @@ internal static class SendStretch
         catch (DbUpdateException)
         {
             // The same stretch came twice at once.
-            if (!await known.AnyAsync(ct))
+            if (!await storedCount.AnyAsync(ct))
                 throw;
         }
         live.Raise(TracksModule.Topic);
-        return Took(points.Count);
+        return BuildAnswer(points.Count);
 
-        Answer Took(int taken) => new(taken, Math.Max(0, request.Points.Count - taken), !time.Holds(db.Now));
+        Answer BuildAnswer(int taken) => new(taken, Math.Max(0, request.Points.Count - taken), !time.Contains(db.Now));
     }
 
-    private static Refusal? Unfit(IReadOnlyList<TrackPoint> points) =>
+    private static Refusal? ValidatePoints(IReadOnlyList<TrackPoint> points) =>
         points.Count is 0 or > MaxPoints ? Refusal.OfField("track-size", "points", $"一段轨迹应有1到{MaxPoints}个点，请分段发送。")
         : points.All(point => point is { Longitude: >= -180 and <= 180, Latitude: >= -90 and <= 90, Accuracy: >= 0 and <= Coordinates.EarthRadius }) ? null
         : Refusal.OfField("track-point", "points", "轨迹中有不可能的经纬度或者精度，请检查手机的定位。");

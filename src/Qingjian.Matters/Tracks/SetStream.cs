@@ -25,30 +25,30 @@ internal static class SetStream
         CancellationToken ct
     )
     {
-        var (task, problem) = await outing.Enter(id, "stream", OutingSide.Headquarters, ct);
+        var (task, problem) = await outing.CheckAccess(id, "stream", OutingSide.Headquarters, ct);
         if (problem is not null)
             return problem;
         var stream = await db.Set<TaskStream>().FirstOrDefaultAsync(each => each.TaskId == id, ct);
         if ((stream?.Version ?? 0) != request.Version)
             return Refusal.ChangedByOther;
-        var typed = UserInput.Text(request.Address);
-        if (typed.Length == 0 && stream is not null)
+        var addressText = UserInput.Text(request.Address);
+        if (addressText.Length == 0 && stream is not null)
         {
             db.Remove(stream);
-            return await Keep("撤下现场视频");
+            return await CommitChange("撤下现场视频");
         }
-        if (!TaskTime.Out.Contains(task.State))
+        if (!TaskTime.OutStates.Contains(task.State))
             return Refusal.Of("outing-over", $"任务现在是“{task.State.InChinese()}”，没有人在外检查，不能登记视频。");
-        if (FormFields.Validate(request) is { } unfit)
-            return unfit;
-        if (!Uri.TryCreate(typed, UriKind.Absolute, out var address) || address is not { Scheme: "rtsp" or "http" or "https", UserInfo: "", Host.Length: > 0 })
+        if (FormFields.Validate(request) is { } refusal)
+            return refusal;
+        if (!Uri.TryCreate(addressText, UriKind.Absolute, out var address) || address is not { Scheme: "rtsp" or "http" or "https", UserInfo: "", Host.Length: > 0 })
             return Refusal.OfField("stream-address", "address", "视频地址应以rtsp://、http://或者https://开头，不带账号和密码。");
         stream ??= db.Add(new TaskStream { TaskId = id, Address = address.AbsoluteUri }).Entity;
         (stream.Address, stream.State, stream.Fault, stream.Since) = (address.AbsoluteUri, StreamState.Unprobed, "", db.Now);
-        stream.Found(await streams.Fault(stream.Address, ct), db.Now);
-        return await Keep($"登记现场视频：{stream.Says()}");
+        stream.ApplyProbe(await streams.CheckReachable(stream.Address, ct), db.Now);
+        return await CommitChange($"登记现场视频：{stream.DescribeState()}");
 
-        async Task<Refusal?> Keep(string line)
+        async Task<Refusal?> CommitChange(string line)
         {
             await workflow.Commit(task, workflow.BeginChange(task, "stream", line, ct));
             live.Raise(TracksModule.Topic);

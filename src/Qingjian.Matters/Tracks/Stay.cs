@@ -15,24 +15,24 @@ internal sealed record Stay(DateTimeOffset ArrivedAt, DateTimeOffset LastWithinA
         var vague = track
             .Doubted.Where(each => each.Why == PointDoubt.Vague)
             .Select(each => each.Point)
-            .Where(point => Math.Abs(Beyond(point)) >= point.Accuracy);
+            .Where(point => Math.Abs(MetresBeyondFence(point)) >= point.Accuracy);
         var points = track.Lines.SelectMany(line => line).Concat(vague).OrderBy(point => point.At).ToList();
-        if (points.Find(Within) is not { } first)
+        if (points.Find(IsWithinFence) is not { } first)
             return null;
         var steps = points
             .Zip(points.Skip(1))
-            .Where(step => Within(step.First) && Within(step.Second))
+            .Where(step => IsWithinFence(step.First) && IsWithinFence(step.Second))
             .Select(step => (Time: step.Second.At - step.First.At, step.Second.Resumed))
             .ToList();
         return new(
             first.At,
-            points.FindLast(Within)!.At,
-            !Within(points[^1]),
+            points.FindLast(IsWithinFence)!.At,
+            !IsWithinFence(points[^1]),
             (int)Math.Round(steps.Sum(step => step.Time.TotalMinutes)),
             (int)Math.Round(steps.Where(step => step.Resumed || step.Time.TotalSeconds > rules.GapSeconds).Sum(step => step.Time.TotalMinutes))
         );
 
-        double Beyond(TrackPoint point) => point.MetresTo(fence.Longitude, fence.Latitude) - fence.Metres;
-        bool Within(TrackPoint point) => Beyond(point) <= 0;
+        double MetresBeyondFence(TrackPoint point) => point.MetresTo(fence.Longitude, fence.Latitude) - fence.Metres;
+        bool IsWithinFence(TrackPoint point) => MetresBeyondFence(point) <= 0;
     }
 }

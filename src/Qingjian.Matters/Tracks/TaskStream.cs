@@ -29,7 +29,7 @@ internal sealed class TaskStream : IVersioned
     public long Version { get; set; }
 
     /// <summary>Applies the result of a probe: null means not probed, empty means answering. Returns true when the state has changed.</summary>
-    public bool Found(string? fault, DateTimeOffset now)
+    public bool ApplyProbe(string? fault, DateTimeOffset now)
     {
         var state = fault switch
         {
@@ -43,7 +43,7 @@ internal sealed class TaskStream : IVersioned
         return true;
     }
 
-    public string Says() => Fault.Length == 0 ? State.InChinese() : $"{State.InChinese()}（{Fault}）";
+    public string DescribeState() => Fault.Length == 0 ? State.InChinese() : $"{State.InChinese()}（{Fault}）";
 
     public StreamView View() => new(new Uri(Address).Authority, State, Fault, Since, Version);
 }

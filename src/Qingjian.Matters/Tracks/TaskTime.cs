@@ -6,9 +6,9 @@ namespace Qingjian.Matters.Tracks;
 internal sealed class TaskTime(IReadOnlyList<(DateTimeOffset From, DateTimeOffset To)> spans)
 {
     /// <summary>States in which the crew has to go, or is there.</summary>
-    public static readonly TaskState[] Out = [TaskState.Dispatched, TaskState.Accepted, TaskState.OnSite, TaskState.Rework];
+    public static readonly TaskState[] OutStates = [TaskState.Dispatched, TaskState.Accepted, TaskState.OnSite, TaskState.Rework];
 
-    public static async Task<TaskTime> Of(MattersDb db, FieldTask task, TrackRules rules, CancellationToken ct)
+    public static async Task<TaskTime> Load(MattersDb db, FieldTask task, TrackRules rules, CancellationToken ct)
     {
         var steps = await db
             .Steps.EvenWithheld()
@@ -26,7 +26,7 @@ internal sealed class TaskTime(IReadOnlyList<(DateTimeOffset From, DateTimeOffse
         foreach (var step in steps.Skip(steps.FindLastIndex(step => step.Kind is "task.dispatch" or "task.reassign")))
         {
             var state = Enum.Parse<TaskState>(step.ToState!);
-            if (Out.Contains(state))
+            if (OutStates.Contains(state))
                 since ??= step.At;
             else if (since is { } from)
             {
@@ -34,10 +34,10 @@ internal sealed class TaskTime(IReadOnlyList<(DateTimeOffset From, DateTimeOffse
                 since = null;
             }
         }
-        if (since is { } still)
-            spans.Add((still, DateTimeOffset.MaxValue));
+        if (since is { } openSince)
+            spans.Add((openSince, DateTimeOffset.MaxValue));
         return new(spans);
     }
 
-    public bool Holds(DateTimeOffset instant) => spans.Any(span => span.From <= instant && instant <= span.To);
+    public bool Contains(DateTimeOffset instant) => spans.Any(span => span.From <= instant && instant <= span.To);
 }

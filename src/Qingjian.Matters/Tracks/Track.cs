@@ -26,27 +26,27 @@ internal sealed record Track(IReadOnlyList<IReadOnlyList<TrackPoint>> Lines, IRe
     public static Track Of(IEnumerable<TrackPoint> points, TrackRules rules)
     {
         var (lines, gaps, doubted) = (new List<List<TrackPoint>>(), new List<Gap>(), new List<Doubt>());
-        var broken = false;
+        var resumed = false;
         var all = points.DistinctBy(each => each.At).OrderBy(each => each.At).ToList();
         var exact = all.FindAll(point => point.Accuracy <= rules.VagueMetres);
-        var jumps = Jumps.Of(exact.Count, (from, to) => Reaches(exact[from], exact[to], rules)).Select(at => exact[at].At).ToHashSet();
+        var jumps = Jumps.Find(exact.Count, (from, to) => CanReach(exact[from], exact[to], rules)).Select(at => exact[at].At).ToHashSet();
         foreach (var point in all)
         {
             var last = lines.Count == 0 ? null : lines[^1][^1];
-            broken |= point.Resumed;
-            if ((jumps.Contains(point.At) ? PointDoubt.Jump : DoubtOf(point, last, rules)) is { } why)
+            resumed |= point.Resumed;
+            if ((jumps.Contains(point.At) ? PointDoubt.Jump : FindDoubt(point, last, rules)) is { } why)
             {
                 doubted.Add(new(point, why));
                 continue;
             }
-            if (last is null || broken || (point.At - last.At).TotalSeconds > rules.GapSeconds)
+            if (last is null || resumed || (point.At - last.At).TotalSeconds > rules.GapSeconds)
             {
                 if (last is not null)
                     gaps.Add(new(last.At, point.At));
                 lines.Add([]);
             }
             lines[^1].Add(point);
-            broken = false;
+            resumed = false;
         }
         return new(lines, gaps, doubted);
     }
@@ -54,12 +54,12 @@ internal sealed record Track(IReadOnlyList<IReadOnlyList<TrackPoint>> Lines, IRe
     /// <summary>Length of the lines; gaps add nothing.</summary>
     public double Metres() => Lines.Sum(line => line.Zip(line.Skip(1), (from, to) => from.MetresTo(to.Longitude, to.Latitude)).Sum());
 
-    private static PointDoubt? DoubtOf(TrackPoint point, TrackPoint? last, TrackRules rules) =>
+    private static PointDoubt? FindDoubt(TrackPoint point, TrackPoint? last, TrackRules rules) =>
         point.Accuracy <= rules.VagueMetres ? null
-        : last is null || Reaches(last, point, rules) ? PointDoubt.Vague
+        : last is null || CanReach(last, point, rules) ? PointDoubt.Vague
         : PointDoubt.Jump;
 
     // Distance that the inaccuracy of the two points can explain does not count as travel.
-    private static bool Reaches(TrackPoint from, TrackPoint to, TrackRules rules) =>
+    private static bool CanReach(TrackPoint from, TrackPoint to, TrackRules rules) =>
         to.MetresTo(from.Longitude, from.Latitude) - to.Accuracy - from.Accuracy <= rules.JumpKmh * 1000 * (to.At - from.At).TotalHours;
 }

@@ -27,7 +27,7 @@ internal sealed record TrackRules(
 )
 {
     /// <summary>The oldest instant that is still kept.</summary>
-    public DateTimeOffset KeptFrom(DateTimeOffset now) => now.AddDays(-TrackDays);
+    public DateTimeOffset RetentionStart(DateTimeOffset now) => now.AddDays(-TrackDays);
 }
 
 /// <summary>The rules in force today: a shorter retention period also applies to older points.</summary>

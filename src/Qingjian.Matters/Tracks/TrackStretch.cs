@@ -32,10 +32,10 @@ internal sealed class TrackStretch
     [Encrypted("执法人员的轨迹", ByBox = true)]
     public required string SealedPoints { get; init; }
 
-    public static string Seal(IEnumerable<TrackPoint> points, SecretBox box) =>
+    public static string EncryptPoints(IEnumerable<TrackPoint> points, SecretBox box) =>
         box.Seal(JsonSerializer.Serialize(points.Select(p => new[] { p.At.ToUnixTimeMilliseconds(), p.Longitude, p.Latitude, p.Accuracy, p.Resumed ? 1 : 0 })));
 
-    public IEnumerable<TrackPoint> Open(SecretBox box) =>
+    public IEnumerable<TrackPoint> DecryptPoints(SecretBox box) =>
         JsonSerializer
             .Deserialize<double[][]>(box.Open(SealedPoints))!
             .Select(p => new TrackPoint(DateTimeOffset.FromUnixTimeMilliseconds((long)p[0]), p[1], p[2], p[3], p[4] > 0));

@@ -7,22 +7,22 @@ namespace Qingjian.Matters.Tracks;
 [Job("现场视频连线检查")]
 internal sealed class WatchStreams(MattersDb db, Workflow<FieldTask> workflow, IStreams streams, LiveSignals live) : IRecurringJob
 {
-    private const int AtOnce = 16;
+    private const int MaxParallelProbes = 16;
 
     public async Task Run(CancellationToken ct)
     {
         var watched = await db.Set<TaskStream>()
             .AsNoTracking()
-            .Where(stream => db.Tasks.Any(task => task.Id == stream.TaskId && TaskTime.Out.Contains(task.State)))
+            .Where(stream => db.Tasks.Any(task => task.Id == stream.TaskId && TaskTime.OutStates.Contains(task.State)))
             .ToListAsync(ct);
         var changed = new ConcurrentBag<TaskStream>();
-        await Parallel.ForEachAsync(watched, new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = ct }, async (stream, limit) =>
+        await Parallel.ForEachAsync(watched, new ParallelOptions { MaxDegreeOfParallelism = MaxParallelProbes, CancellationToken = ct }, async (stream, limit) =>
         {
-            var fault = await streams.Fault(stream.Address, limit);
+            var fault = await streams.CheckReachable(stream.Address, limit);
             // One failed probe does not prove that the stream is down, so probe again.
             if (fault is { Length: > 0 } && stream.State == StreamState.Answering)
-                fault = await streams.Fault(stream.Address, limit);
-            if (stream.Found(fault, db.Now))
+                fault = await streams.CheckReachable(stream.Address, limit);
+            if (stream.ApplyProbe(fault, db.Now))
                 changed.Add(stream);
         });
         foreach (var stream in changed)
@@ -35,7 +35,7 @@ internal sealed class WatchStreams(MattersDb db, Workflow<FieldTask> workflow, I
         db.Update(stream);
         try
         {
-            await workflow.Commit(task, workflow.BeginChange(task, "stream-state", $"现场视频{stream.Says()}", ct));
+            await workflow.Commit(task, workflow.BeginChange(task, "stream-state", $"现场视频{stream.DescribeState()}", ct));
             live.Raise(TracksModule.Topic);
         }
         catch (DbUpdateConcurrencyException)

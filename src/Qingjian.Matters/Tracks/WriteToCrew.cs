@@ -4,16 +4,16 @@ namespace Qingjian.Matters.Tracks;
 internal static class WriteToCrew
 {
     internal sealed record Request(string Id, [FormField("消息", MaxLength = 500)] string Text, DateTimeOffset? WrittenAt = null, DateTimeOffset? SentAt = null)
-        : IWritten;
+        : IPhoneMessage;
 
     public static void Map(RouteGroupBuilder tasks) => tasks.MapPost("/{id}/messages", Handle).Requires(Permission.ReadCases).WithSummary("指挥中心与现场互发消息");
 
     private static async Task<Refusal?> Handle(string id, Request request, Outing outing, CrewLine line, CancellationToken ct)
     {
-        var (task, problem) = await outing.Enter(id, "message", null, ct);
+        var (task, problem) = await outing.CheckAccess(id, "message", null, ct);
         if (problem is not null)
             return problem;
-        var why = FormFields.Validate(request) ?? await line.Keep(task, request, CrewMessageKind.Text, UserInput.Text(request.Text), null, ct);
+        var why = FormFields.Validate(request) ?? await line.StoreMessage(task, request, CrewMessageKind.Text, UserInput.Text(request.Text), null, ct);
         return why;
     }
 }

@@ -3,32 +3,32 @@ namespace Qingjian.Monitoring.Checking;
 /// <summary>One decision for many findings or matters, which have no state machine. Each has its own commit, and a refusal leaves the others alone.</summary>
 internal static class DecideEach
 {
-    public const int Max = 200;
+    public const int MaxKeys = 200;
 
     /// <summary>For an entity that is gone, or that the caller may not see.</summary>
     public static readonly Refusal Missing = Refusal.Of("not-found", "这一项已经不在列表中，请刷新后再看。");
 
-    internal sealed record Left(string Key, string Why);
+    internal sealed record RefusedItem(string Key, string Why);
 
-    internal sealed record Answer(int Done, IReadOnlyList<Left> Refused)
+    internal sealed record Answer(int Done, IReadOnlyList<RefusedItem> Refused)
     {
         /// <summary>What the caller still has to do himself, in Chinese; null for nothing.</summary>
         public string? Note { get; init; }
     }
 
     /// <summary>Where none could be decided, the answer is the refusal of the first.</summary>
-    public static async Task<Outcome<Answer>> Of(IReadOnlyList<string>? keys, Func<string, Task<Refusal?>> decide)
+    public static async Task<Outcome<Answer>> DecideAll(IReadOnlyList<string>? keys, Func<string, Task<Refusal?>> decide)
     {
-        if (keys is not { Count: > 0 and <= Max } || keys.Any(string.IsNullOrEmpty))
-            return Refusal.Of("too-many-things", $"请选择1至{Max}项；更多的请分几次办理。");
-        var (done, refused) = (0, new List<(string Key, Refusal Why)>());
+        if (keys is not { Count: > 0 and <= MaxKeys } || keys.Any(string.IsNullOrEmpty))
+            return Refusal.Of("too-many-things", $"请选择1至{MaxKeys}项；更多的请分几次办理。");
+        var (doneCount, refused) = (0, new List<(string Key, Refusal Why)>());
         foreach (var key in keys.Distinct())
             if (await decide(key) is { } why)
                 refused.Add((key, why));
             else
-                done++;
-        if (done == 0)
+                doneCount++;
+        if (doneCount == 0)
             return refused[0].Why == Missing ? Refusal.NotFound : refused[0].Why;
-        return new Answer(done, refused.ConvertAll(each => new Left(each.Key, each.Why.Message)));
+        return new Answer(doneCount, refused.ConvertAll(each => new RefusedItem(each.Key, each.Why.Message)));
     }
 }

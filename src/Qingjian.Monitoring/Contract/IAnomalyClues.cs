@@ -4,13 +4,13 @@ namespace Qingjian.Monitoring.Contract;
 public interface IAnomalyClues
 {
     /// <summary>The ids of the findings that somebody turned into a clue on the finding's own page after an instant.</summary>
-    Task<IReadOnlyList<string>> MadeOfHits(DateTimeOffset since, CancellationToken ct);
+    Task<IReadOnlyList<string>> ListHitsMadeClues(DateTimeOffset since, CancellationToken ct);
 
     /// <summary>Clues of <see cref="AnomalySuspected"/> that were registered after an instant and withdrawn as a mistake, in all areas.</summary>
-    Task<IReadOnlyList<WithdrawnClue>> Withdrawn(DateTimeOffset since, CancellationToken ct);
+    Task<IReadOnlyList<WithdrawnClue>> ListWithdrawn(DateTimeOffset since, CancellationToken ct);
 
     /// <summary>Clues of findings that were registered after an instant and whose visit has been reported.</summary>
-    Task<IReadOnlyList<VisitedClue>> Visited(DateTimeOffset since, CancellationToken ct);
+    Task<IReadOnlyList<VisitedClue>> ListVisited(DateTimeOffset since, CancellationToken ct);
 }
 
 /// <summary>A clue whose visit is over.</summary>

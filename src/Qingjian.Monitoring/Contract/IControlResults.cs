@@ -6,14 +6,14 @@ namespace Qingjian.Monitoring.Contract;
 public interface IControlResults
 {
     /// <summary>One line for each enterprise under each order of these <see cref="WarningStage"/>s, by enterprise and time.</summary>
-    Task<IReadOnlyList<ControlKept>> Of(IReadOnlyCollection<string> stageIds, CancellationToken ct);
+    Task<IReadOnlyList<ControlCompliance>> ListResults(IReadOnlyCollection<string> stageIds, CancellationToken ct);
 }
 
 /// <param name="Measure">停产, 限产至70%.</param>
 /// <param name="Received">The enterprise has acknowledged the order.</param>
 /// <param name="Metered">The enterprise has a production meter; without one, compliance can be checked only by a visit.</param>
 /// <param name="Result">Null while no day is assessed.</param>
-public sealed record ControlKept(
+public sealed record ControlCompliance(
     string OrderId,
     string OrderNumber,
     ControlLevel? Level,

@@ -10,7 +10,7 @@ public interface IEmissionChanges
     /// <param name="from">Beginning of the stretch.</param>
     /// <param name="until">Exclusive. Only whole hours count.</param>
     /// <param name="ct">Cancels.</param>
-    Task<IReadOnlyList<EmissionChange>> Of(
+    Task<IReadOnlyList<EmissionChange>> ListChanges(
         IReadOnlyCollection<string> enterpriseIds,
         IReadOnlyCollection<string> factors,
         DateOnly baseline,

@@ -4,16 +4,16 @@ namespace Qingjian.Monitoring.Contract;
 public interface IEmittedAmounts
 {
     /// <summary>The sum of each enterprise that has amounts.</summary>
-    Task<IReadOnlyList<EmittedSum>> ByEnterprise(EmittedSlice slice, CancellationToken ct);
+    Task<IReadOnlyList<EmittedSum>> SumByEnterprise(EmittedSlice slice, CancellationToken ct);
 
     /// <summary>The sum of each day that has amounts, in their order.</summary>
     /// <param name="slice">The factor, area and days.</param>
     /// <param name="enterpriseIds">Only these enterprises; null for all.</param>
     /// <param name="ct">Cancels.</param>
-    Task<IReadOnlyList<EmittedDay>> ByDay(EmittedSlice slice, IReadOnlyCollection<string>? enterpriseIds, CancellationToken ct);
+    Task<IReadOnlyList<EmittedDay>> SumByDay(EmittedSlice slice, IReadOnlyCollection<string>? enterpriseIds, CancellationToken ct);
 
     /// <summary>The sum of each outlet and factor of some enterprises, from one Beijing day to another, both included.</summary>
-    Task<IReadOnlyList<OutletSum>> ByOutlet(IReadOnlyCollection<string> enterpriseIds, DateOnly first, DateOnly last, CancellationToken ct);
+    Task<IReadOnlyList<OutletSum>> SumByOutlet(IReadOnlyCollection<string> enterpriseIds, DateOnly first, DateOnly last, CancellationToken ct);
 }
 
 /// <summary>What one outlet emitted of one factor.</summary>

@@ -4,7 +4,7 @@ namespace Qingjian.Monitoring.Contract;
 public interface IExceedances
 {
     /// <summary>The given verdicts that the caller may see, the earliest first.</summary>
-    Task<IReadOnlyList<ExceedanceCard>> Of(IReadOnlyCollection<string> verdictIds, CancellationToken ct);
+    Task<IReadOnlyList<ExceedanceCard>> ListCards(IReadOnlyCollection<string> verdictIds, CancellationToken ct);
 }
 
 /// <summary>One kept verdict.</summary>

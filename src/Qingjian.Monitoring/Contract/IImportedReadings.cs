@@ -15,13 +15,13 @@ public interface IImportedReadings
     );
 
     /// <summary>Position of the installation's newest change; no lower position is added after it.</summary>
-    Task<long> LastChange(CancellationToken ct);
+    Task<long> FindLastPosition(CancellationToken ct);
 
     /// <summary>The periods that were imported or changed after one position and up to another, each with its current values.</summary>
-    Task<IReadOnlyList<ImportedReading>> Changed(long after, long last, CancellationToken ct);
+    Task<IReadOnlyList<ImportedReading>> ListChanged(long after, long last, CancellationToken ct);
 
     /// <summary>The files whose values are judged for an outlet on some days.</summary>
-    Task<IReadOnlyList<string>> FilesOf(string outletId, DateOnly first, DateOnly last, CancellationToken ct);
+    Task<IReadOnlyList<string>> ListJudgedFiles(string outletId, DateOnly first, DateOnly last, CancellationToken ct);
 }
 
 /// <summary>The file and row that an imported value came from.</summary>

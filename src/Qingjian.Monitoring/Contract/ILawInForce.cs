@@ -11,11 +11,11 @@ public interface ILawInForce
     Rulebook Book { get; }
 
     /// <summary>The book as it would be with these files added; a file replaces the one under the same path. Returns a refusal for the first fault.</summary>
-    Outcome<Rulebook> With(params IReadOnlyList<LawFile> files);
+    Outcome<Rulebook> TryWithFiles(params IReadOnlyList<LawFile> files);
 
     /// <summary>Adds these files to the law in force.</summary>
-    /// <exception cref="InvalidDataException">A file has a fault; ask <see cref="With"/> first.</exception>
-    void Take(params IReadOnlyList<LawFile> files);
+    /// <exception cref="InvalidDataException">A file has a fault; ask <see cref="TryWithFiles"/> first.</exception>
+    void AddFiles(params IReadOnlyList<LawFile> files);
 }
 
 /// <summary>An administrator loaded the working calendar of a year; dates that rested on it are to be worked out again.</summary>

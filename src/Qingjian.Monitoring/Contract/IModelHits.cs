@@ -7,11 +7,11 @@ namespace Qingjian.Monitoring.Contract;
 public interface IModelHits
 {
     /// <summary>One hit, or null.</summary>
-    Task<ToldHit?> Find(string id, CancellationToken ct);
+    Task<HitDetails?> Find(string id, CancellationToken ct);
 
     /// <summary>The scored matters of hits that ended after an instant and after the last visit to their enterprise, excluding hits accepted as normal there.
     /// Limited to one enterprise if one is given.</summary>
-    Task<IReadOnlyList<UnvisitedMatter>> Unvisited(
+    Task<IReadOnlyList<UnvisitedMatter>> ListUnvisited(
         DateTimeOffset since,
         Func<string, DateTimeOffset?> lastVisit,
         CancellationToken ct,
@@ -19,13 +19,13 @@ public interface IModelHits
     );
 
     /// <summary>Several by id; unknown and foreign ones are left out.</summary>
-    Task<IReadOnlyDictionary<string, ModelHit>> Hits(IEnumerable<string> ids, CancellationToken ct);
+    Task<IReadOnlyDictionary<string, ModelHit>> LoadHits(IEnumerable<string> ids, CancellationToken ct);
 
     /// <summary>The suspicions reported to enforcement for some outlets whose last window ended between two instants, both included.</summary>
-    Task<IReadOnlyList<ToldSuspicion>> Suspicions(IReadOnlyCollection<string> outletIds, DateTimeOffset first, DateTimeOffset last, CancellationToken ct);
+    Task<IReadOnlyList<ReportedSuspicion>> ListSuspicions(IReadOnlyCollection<string> outletIds, DateTimeOffset first, DateTimeOffset last, CancellationToken ct);
 
     /// <summary>The hits of an area and some days by outlet, ready to be weighed again; refused where they are too many.</summary>
-    Task<Outcome<IReadOnlyList<OutletPast>>> Past(string division, DateOnly from, DateOnly to, PatternRule rule, CancellationToken ct);
+    Task<Outcome<IReadOnlyList<OutletPast>>> LoadPast(string division, DateOnly from, DateOnly to, PatternRule rule, CancellationToken ct);
 }
 
 /// <summary>One hit, with only the fields needed for scoring.</summary>
@@ -54,7 +54,7 @@ public sealed record UnvisitedMatter(string EnterpriseId, string HitId, string C
 /// <param name="From">Beginning of its window.</param>
 /// <param name="Say">Chinese, with numbers.</param>
 /// <param name="Counts">Neither set aside nor gone.</param>
-public sealed record ToldHit(ModelHit Hit, string OutletId, string Division, string FactorName, DateTimeOffset From, string Say, bool Counts);
+public sealed record HitDetails(ModelHit Hit, string OutletId, string Division, string FactorName, DateTimeOffset From, string Say, bool Counts);
 
 /// <summary>The findings on which an <see cref="AnomalySuspected"/> was based. Its clue has the same outlet and window.</summary>
 /// <param name="OutletId">Outlet.</param>
@@ -63,7 +63,7 @@ public sealed record ToldHit(ModelHit Hit, string OutletId, string Division, str
 /// <param name="At">When it was reported.</param>
 /// <param name="HitIds">The findings.</param>
 /// <param name="ByPerson">A person made the clue, not the score.</param>
-public sealed record ToldSuspicion(string OutletId, DateTimeOffset From, DateTimeOffset To, DateTimeOffset At, IReadOnlyList<string> HitIds, bool ByPerson);
+public sealed record ReportedSuspicion(string OutletId, DateTimeOffset From, DateTimeOffset To, DateTimeOffset At, IReadOnlyList<string> HitIds, bool ByPerson);
 
 /// <summary>The past of one outlet.</summary>
 /// <param name="Outlet">The outlet.</param>

@@ -7,7 +7,7 @@ namespace Qingjian.Monitoring.Contract;
 public interface IModelThresholds
 {
     /// <summary>The thresholds of a check that a bureau may tune.</summary>
-    IReadOnlyList<ModelThreshold> Of(Pattern check);
+    IReadOnlyList<ModelThreshold> ListThresholds(Pattern check);
 
     /// <summary>Reruns one model over as much of an area's past as is possible while a user waits; refused if a threshold is out of its range.</summary>
     /// <param name="code">The model.</param>
@@ -17,7 +17,7 @@ public interface IModelThresholds
     /// <param name="to">Last day.</param>
     /// <param name="answered">Findings whose true outcome officers know; these are recalculated first.</param>
     /// <param name="ct">Cancels.</param>
-    Task<Outcome<ThresholdTrial>> Try(
+    Task<Outcome<ThresholdTrial>> RunTrial(
         string code,
         IReadOnlyDictionary<string, decimal> thresholds,
         string division,

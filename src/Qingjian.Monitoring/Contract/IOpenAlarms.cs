@@ -4,7 +4,7 @@ namespace Qingjian.Monitoring.Contract;
 public interface IOpenAlarms
 {
     /// <summary>The open alarms of the last 24 hours.</summary>
-    Task<IReadOnlyList<OpenAlarm>> Lately(CancellationToken ct);
+    Task<IReadOnlyList<OpenAlarm>> ListRecent(CancellationToken ct);
 }
 
 /// <summary>警情 as other modules see it.</summary>

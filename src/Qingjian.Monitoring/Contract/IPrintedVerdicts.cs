@@ -4,5 +4,5 @@ namespace Qingjian.Monitoring.Contract;
 public interface IPrintedVerdicts
 {
     /// <summary>Values, rules and working of each verdict that is found, as they were when it was reached; the earliest first.</summary>
-    Task<IReadOnlyList<IReadOnlyList<Block>>> Of(IReadOnlyList<string> ids, CancellationToken ct);
+    Task<IReadOnlyList<IReadOnlyList<Block>>> BuildBlocks(IReadOnlyList<string> ids, CancellationToken ct);
 }

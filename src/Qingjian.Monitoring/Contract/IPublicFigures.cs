@@ -4,13 +4,13 @@ namespace Qingjian.Monitoring.Contract;
 public interface IPublicFigures
 {
     /// <summary>The enterprises that have automatic monitoring, by id, each with its current state.</summary>
-    Task<IReadOnlyDictionary<string, string>> Standing(CancellationToken ct);
+    Task<IReadOnlyDictionary<string, string>> LoadStates(CancellationToken ct);
 
     /// <summary>The newest values, the last thirty days and the year of one enterprise. Not scoped: the caller has chosen one that is public.</summary>
-    Task<PublicFigures> Of(string enterpriseId, CancellationToken ct);
+    Task<PublicFigures> LoadFigures(string enterpriseId, CancellationToken ct);
 
     /// <summary>The enterprises that were over a limit on some Beijing days, both inclusive. What still waits for a review is left out.</summary>
-    Task<IReadOnlyList<PublicExceedance>> Exceeding(DateOnly from, DateOnly until, CancellationToken ct);
+    Task<IReadOnlyList<PublicExceedance>> ListExceedances(DateOnly from, DateOnly until, CancellationToken ct);
 }
 
 /// <summary>One enterprise over its limits.</summary>

@@ -18,25 +18,25 @@ public interface IReadings
     IReadOnlyList<Reading> Take(string mn, PeriodKind kind, DateTimeOffset from, DateTimeOffset until, int max, bool newestFirst);
 
     /// <summary>Readings of all loggers in a stretch of time, in no particular order.</summary>
-    IReadOnlyList<Reading> All(PeriodKind kind, DateTimeOffset from, DateTimeOffset until);
+    IReadOnlyList<Reading> ListAll(PeriodKind kind, DateTimeOffset from, DateTimeOffset until);
 
     /// <summary>Readings of the loggers with these MNs in a stretch of time. A reading whose factors are not accessed costs little.</summary>
-    IReadOnlyList<Reading> All(PeriodKind kind, DateTimeOffset from, DateTimeOffset until, IReadOnlySet<string> mns);
+    IReadOnlyList<Reading> ListAll(PeriodKind kind, DateTimeOffset from, DateTimeOffset until, IReadOnlySet<string> mns);
 
     /// <summary>The newest reading of a logger that starts in the stretch; null when there is none.</summary>
-    Reading? Latest(string mn, PeriodKind kind, DateTimeOffset from, DateTimeOffset until);
+    Reading? FindLatest(string mn, PeriodKind kind, DateTimeOffset from, DateTimeOffset until);
 
     /// <summary>What one reading held before its present values, oldest first.</summary>
-    IReadOnlyList<Reading> Revisions(string mn, PeriodKind kind, DateTimeOffset time);
+    IReadOnlyList<Reading> ListRevisions(string mn, PeriodKind kind, DateTimeOffset time);
 
     /// <summary>What readings of all loggers in a stretch of time held before their present values, by logger, time and revision.</summary>
-    IReadOnlyList<Reading> RevisedIn(PeriodKind kind, DateTimeOffset from, DateTimeOffset until);
+    IReadOnlyList<Reading> ListRevisedIn(PeriodKind kind, DateTimeOffset from, DateTimeOffset until);
 
     /// <summary>Changes of period values after a position, in order. The caller should store the last position together with the results of processing the
     /// changes.</summary>
-    IReadOnlyList<ReadingChange> Changes(long after, int take);
+    IReadOnlyList<ReadingChange> ListChanges(long after, int take);
 
-    /// <summary>Completes when a period value has been stored after this call; then ask for <see cref="Changes"/>. Wait with a time limit
+    /// <summary>Completes when a period value has been stored after this call; then ask for <see cref="ListChanges"/>. Wait with a time limit
     /// too: another node may have stored it.</summary>
     Task NextPeriodValue { get; }
 }

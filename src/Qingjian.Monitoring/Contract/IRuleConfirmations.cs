@@ -9,7 +9,7 @@ public interface IRuleConfirmations
 
     /// <summary>Of these digests, the law files that need a confirmation and lack it, by path. Digests of permits and
     /// of files that are not loaded are left out.</summary>
-    Task<IReadOnlyList<UnconfirmedRule>> Missing(IReadOnlyCollection<string> digests, CancellationToken ct);
+    Task<IReadOnlyList<UnconfirmedRule>> ListUnconfirmed(IReadOnlyCollection<string> digests, CancellationToken ct);
 }
 
 /// <summary>A rule that still has to be confirmed.</summary>

@@ -10,14 +10,14 @@ public interface ISupervisionFigures
     /// <param name="from">First day of the data, and of issue for orders.</param>
     /// <param name="to">Last day.</param>
     /// <param name="ct">Cancels.</param>
-    Task<SupervisionFigures> Of(string division, DateOnly from, DateOnly to, CancellationToken ct);
+    Task<SupervisionFigures> Count(string division, DateOnly from, DateOnly to, CancellationToken ct);
 
     /// <summary>Returns the counts, each with its definition and a link to the rows that it counted.</summary>
-    /// <param name="figures">As <see cref="Of"/> gave them for this area and these days.</param>
+    /// <param name="figures">As <see cref="Count"/> gave them for this area and these days.</param>
     /// <param name="division">Area.</param>
     /// <param name="from">First day.</param>
     /// <param name="to">Last day.</param>
-    CountedFigures Behind(SupervisionFigures figures, string division, DateOnly from, DateOnly to);
+    CountedFigures ExplainCounts(SupervisionFigures figures, string division, DateOnly from, DateOnly to);
 }
 
 /// <summary>The counts of a period as people read them.</summary>

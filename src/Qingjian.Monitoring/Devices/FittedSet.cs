@@ -7,30 +7,30 @@ namespace Qingjian.Monitoring.Devices;
 /// <summary>Enterprises with meters or a sampler, each once, on the day on which the first was registered.</summary>
 internal sealed class FittedSet(MonitoringDb db) : IDataset
 {
-    private sealed record Fitted(string? EnterpriseId, string Name, string Division, DateTimeOffset At, string Kind);
+    private sealed record FittedDevice(string? EnterpriseId, string Name, string Division, DateTimeOffset At, string Kind);
 
     private sealed record Row(string Title, string Path, string Division, DateOnly? Day, IReadOnlyList<Member> Kinds) : CountedRow(Title, Path, Division, Day);
 
-    private static readonly DatasetModel Described = new("fitted", "用电监控和自动留样", "首次登记日期", Permission.ReadReadings)
+    private static readonly DatasetModel FittedModel = new("fitted", "用电监控和自动留样", "首次登记日期", Permission.ReadReadings)
     {
         OfEnterprises = true,
         Dimensions = [Dimension.Many<Row>("kind", "设施", row => row.Kinds)],
         Measures = [Measure.Count<Row>("count", "建设家数", "家", "登记了用电监控点或者水质自动采样器的企业，一家只算一次", _ => true)],
     };
 
-    public DatasetModel Model => Described;
+    public DatasetModel Model => FittedModel;
 
     public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken ct)
     {
-        List<Fitted> all =
+        List<FittedDevice> all =
         [
             .. await db.Set<MeterPoint>()
                 .InDivision(slice.Division)
-                .Select(one => new Fitted(one.EnterpriseId, one.EnterpriseName, one.Division, one.CreatedAt, "用电监控"))
+                .Select(one => new FittedDevice(one.EnterpriseId, one.EnterpriseName, one.Division, one.CreatedAt, "用电监控"))
                 .ToListAsync(ct),
             .. await db.Set<Sampler>()
                 .InDivision(slice.Division)
-                .Select(one => new Fitted(one.EnterpriseId, one.EnterpriseName, one.Division, one.CreatedAt, "自动留样"))
+                .Select(one => new FittedDevice(one.EnterpriseId, one.EnterpriseName, one.Division, one.CreatedAt, "自动留样"))
                 .ToListAsync(ct),
         ];
         return

@@ -8,18 +8,18 @@ namespace Qingjian.Monitoring.Importing;
 /// period, and no converted values. Nothing is changed. A period leaves the list when it is imported again or its import is undone.</summary>
 internal sealed class FindSuspects(GatewayDb db, ISources sources, ISourceRules rules, FactorWords words)
 {
-    private const int MaxShown = 500;
+    private const int MaxRowsShown = 500;
 
-    /// <inheritdoc cref="IExportKind.Suspects"/>
-    public async Task<IReadOnlyList<SuspectRows>> Of(IReadOnlyList<(string Heading, string Column)> chosen, CancellationToken ct)
+    /// <inheritdoc cref="IExportKind.ListSuspects"/>
+    public async Task<IReadOnlyList<SuspectRows>> ListSuspects(IReadOnlyList<(string Heading, string Column)> chosen, CancellationToken ct)
     {
-        var columns = SeriesColumns.Of(await sources.FactorCodes(ct), rules);
-        var (headings, codes) = (new SeriesHeadings(columns, words), SeriesColumns.Factors(columns).ToDictionary(each => each.Value, each => each.Key));
+        var columns = SeriesColumns.BuildColumns(await sources.FactorCodes(ct), rules);
+        var (headings, codes) = (new SeriesHeadings(columns, words), SeriesColumns.TitlesByCode(columns).ToDictionary(each => each.Value, each => each.Key));
         // A heading that was read as the measured value of a factor, and is known today to be something else.
-        var wrong = chosen
+        var misreadColumns = chosen
             .Where(each =>
                 codes.ContainsKey(each.Column)
-                && headings.Of([
+                && headings.RecogniseColumns([
                     [each.Heading],
                 ])
                     is [{ Length: > 0 } meant]
@@ -27,24 +27,24 @@ internal sealed class FindSuspects(GatewayDb db, ISources sources, ISourceRules 
             )
             .Select(each => (Code: codes[each.Column], Why: $"曾把“{each.Heading}”一列读作{each.Column}的实测值，这些行里可能有这样存入的数值。"))
             .ToList();
-        var found = new Dictionary<(string OutletId, string Why), (DateTimeOffset First, DateTimeOffset Last, int Rows)>();
-        var uncovered = db
+        var suspects = new Dictionary<(string OutletId, string Why), (DateTimeOffset First, DateTimeOffset Last, int Rows)>();
+        var notReimported = db
             .PastReadings.AsNoTracking()
             .Where(row => !db.ImportedRows.Any(later => later.OutletId == row.OutletId && later.Kind == row.Kind && later.Time == row.Time));
-        await foreach (var row in (wrong.Count > 0 ? uncovered : uncovered.Where(row => row.Flag != 'N')).AsAsyncEnumerable().WithCancellation(ct))
+        await foreach (var row in (misreadColumns.Count > 0 ? notReimported : notReimported.Where(row => row.Flag != 'N')).AsAsyncEnumerable().WithCancellation(ct))
         {
-            var reasons = wrong.Where(each => row.Figures.ContainsKey(each.Code)).Select(each => each.Why);
-            foreach (var why in row is { Flag: not 'N', Figures.Count: > 1 } ? reasons.Append(OneFlag) : reasons)
+            var reasons = misreadColumns.Where(each => row.Figures.ContainsKey(each.Code)).Select(each => each.Why);
+            foreach (var why in row is { Flag: not 'N', Figures.Count: > 1 } ? reasons.Append(OneFlagReason) : reasons)
             {
-                var (first, last, rows) = found.GetValueOrDefault((row.OutletId, why), (row.Time, row.Time, 0));
-                found[(row.OutletId, why)] = (row.Time < first ? row.Time : first, row.Time > last ? row.Time : last, rows + 1);
+                var (first, last, rows) = suspects.GetValueOrDefault((row.OutletId, why), (row.Time, row.Time, 0));
+                suspects[(row.OutletId, why)] = (row.Time < first ? row.Time : first, row.Time > last ? row.Time : last, rows + 1);
             }
         }
-        var outlets = await sources.DutiesOf([.. found.Keys.Select(key => key.OutletId).Distinct()], db.Today, ct);
+        var outlets = await sources.DutiesOf([.. suspects.Keys.Select(key => key.OutletId).Distinct()], db.Today, ct);
         return
         [
             .. (
-                from each in found
+                from each in suspects
                 where outlets.ContainsKey(each.Key.OutletId)
                 let outlet = outlets[each.Key.OutletId].Outlet
                 let days = (First: BeijingTime.DayOf(each.Value.First), Last: BeijingTime.DayOf(each.Value.Last))
@@ -56,9 +56,9 @@ internal sealed class FindSuspects(GatewayDb db, ISources sources, ISourceRules 
                     each.Key.Why,
                     $"/readings?outlets={outlet.Id}&period={days.First:yyyy-MM-dd}T00:00~{days.Last.AddDays(1):yyyy-MM-dd}T00:00"
                 )
-            ).Take(MaxShown),
+            ).Take(MaxRowsShown),
         ];
     }
 
-    private const string OneFlag = "一个标记存给了同一时段的所有因子。原表每个因子各有标记的，别的因子的正常值会被当成无效，它们自己的标记则没有存入。";
+    private const string OneFlagReason = "一个标记存给了同一时段的所有因子。原表每个因子各有标记的，别的因子的正常值会被当成无效，它们自己的标记则没有存入。";
 }

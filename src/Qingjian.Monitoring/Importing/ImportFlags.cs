@@ -12,7 +12,7 @@ internal static partial class ImportFlags
     public static IReadOnlyList<string> Names { get; } = [.. Letters.Select(letter => DataFlags.NameOf(letter)!)];
 
     // Maps words to flags. An empty flag means that the cell gives no flag.
-    private static readonly Dictionary<string, string> Words = new[]
+    private static readonly Dictionary<string, string> FlagByWord = new[]
     {
         ("", "缺数 缺测 缺失 无数据 无标记"),
         ("N", "有效 运行 正常运行"),
@@ -35,16 +35,16 @@ internal static partial class ImportFlags
 
     /// <summary>The flag that a word stands for. The user is asked once about an unknown word, whichever column it is in, and the row waits for the
     /// answer.</summary>
-    /// <param name="open">The unknown word, until the user has said what it means.</param>
+    /// <param name="unknownWord">The unknown word, until the user has said what it means.</param>
     /// <returns>Null where no flag is given.</returns>
-    public static string? Of(Cells cells, string typed, out string? open)
+    public static string? ParseFlag(Cells cells, string typed, out string? unknownWord)
     {
-        open = null;
-        var word = UserInput.Narrow(typed);
-        if (Known(word) is { } flag)
+        unknownWord = null;
+        var word = UserInput.ToHalfWidth(typed);
+        if (FindKnownFlag(word) is { } flag)
             return flag.Length > 0 ? flag : null;
         if (
-            cells.Doubt(
+            cells.AskMeaning(
                 SeriesColumns.Flag,
                 string.Concat(typed.EnumerateRunes().Take(30)),
                 Names,
@@ -52,8 +52,8 @@ internal static partial class ImportFlags
             ) is
             { } chosen
         )
-            return Words[chosen];
-        open = typed;
+            return FlagByWord[chosen];
+        unknownWord = typed;
         return null;
     }
 
@@ -63,27 +63,27 @@ internal static partial class ImportFlags
     /// <summary>Takes a cell of a value apart: 21.3(N) has its flag behind it, and 停运 stands in place of the value.</summary>
     public static (string Value, string Flag) Split(string cell)
     {
-        var text = UserInput.Narrow(cell);
-        if (text.Length == 0 || char.IsAsciiDigit(text[^1]) && !text.Contains(' ', StringComparison.Ordinal) || UserInput.Filled(cell).Length == 0)
+        var text = UserInput.ToHalfWidth(cell);
+        if (text.Length == 0 || char.IsAsciiDigit(text[^1]) && !text.Contains(' ', StringComparison.Ordinal) || UserInput.TextOrEmpty(cell).Length == 0)
             return (cell, "");
-        if (Behind().Match(text) is { Success: true } behind && behind.Groups["flag"].Value is not ("L" or "ND" or "未检出"))
+        if (TrailingFlagRegex().Match(text) is { Success: true } behind && behind.Groups["flag"].Value is not ("L" or "ND" or "未检出"))
             return (behind.Groups["value"].Value + behind.Groups["unit"].Value, behind.Groups["flag"].Value);
-        return text.Length <= 8 && text.All(char.IsLetter) && !UserInput.Reading(text).Try(out _, out _) ? ("", cell) : (cell, "");
+        return text.Length <= 8 && text.All(char.IsLetter) && !UserInput.ReadMeasuredValue(text).Try(out _, out _) ? ("", cell) : (cell, "");
     }
 
     // A cell such as 校准(C) gives both a word and a letter, which must agree.
-    private static string? Known(string word) =>
+    private static string? FindKnownFlag(string word) =>
         word.Length == 0 ? ""
-        : Words.TryGetValue(word, out var flag) ? flag
-        : Both().Match(word) is { Success: true } both
-        && Words.GetValueOrDefault(both.Groups["one"].Value) is { } one
-        && one == Words.GetValueOrDefault(both.Groups["other"].Value)
+        : FlagByWord.TryGetValue(word, out var flag) ? flag
+        : WordAndLetterRegex().Match(word) is { Success: true } both
+        && FlagByWord.GetValueOrDefault(both.Groups["one"].Value) is { } one
+        && one == FlagByWord.GetValueOrDefault(both.Groups["other"].Value)
             ? one
         : null;
 
     [GeneratedRegex(@"^(?<value>.*?[0-9])\s?([(\[](?<flag>\p{L}{1,6})[)\]]|(?<flag>[NFMSDCTB]))(?<unit> \S+)?$")]
-    private static partial Regex Behind();
+    private static partial Regex TrailingFlagRegex();
 
     [GeneratedRegex(@"^(?<one>.+?)\s*(\((?<other>[^()]+)\)|[-:\s](?<other>\S+))$")]
-    private static partial Regex Both();
+    private static partial Regex WordAndLetterRegex();
 }

@@ -41,7 +41,7 @@ internal sealed class ImportReadings(
 
     // The factors of outlets with a logger come first, to keep the column order in which waiting batches were stored.
     public async Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct) =>
-        SeriesColumns.Of(
+        SeriesColumns.BuildColumns(
             [
                 .. (await sources.MonitoredDuties(db.Today, ct))
                     .Values.SelectMany(duty => duty.Factors)
@@ -55,7 +55,7 @@ internal sealed class ImportReadings(
         );
 
     public IReadOnlyList<string?> Recognise(IReadOnlyList<IReadOnlyList<string>> headings, IReadOnlyList<TemplateColumn> columns) =>
-        new SeriesHeadings(columns, words).Of(headings);
+        new SeriesHeadings(columns, words).RecogniseColumns(headings);
 
     public void AddFacts(Dictionary<string, string> facts, SheetHints hints)
     {
@@ -70,118 +70,118 @@ internal sealed class ImportReadings(
 
     public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
     {
-        var (known, read) = (owners ??= await sources.Owners(ct), new ReadValues(columns, rules));
-        var seen = new Dictionary<(string, PeriodKind, DateTime, string), ImportRow>();
+        var (knownOwners, valueReader) = (owners ??= await sources.LoadOwners(ct), new ReadValues(columns, rules));
+        var rowByKey = new Dictionary<(string, PeriodKind, DateTime, string), ImportRow>();
         var days = new Dictionary<(string, PeriodKind, DateTime), StoredDay>();
-        var places = columns.Index().ToDictionary(each => each.Item.Title, each => each.Index);
+        var columnIndexes = columns.Index().ToDictionary(each => each.Item.Title, each => each.Index);
         keep.Begin(ImportId, File);
         preview.Begin();
         return async row => await Check(row) with { Row = row };
 
         async Task<CheckedRow> Check(ImportRow sent)
         {
-            var (row, inCells) = read.Split(sent);
+            var (row, inCells) = valueReader.SplitOffFlags(sent);
             var cells = new Cells(columns, row);
-            var outlet = known.Enterprise(cells) is { } owner ? Outlet(cells, known, owner) : null;
-            if (SeriesTimes.Of(cells) is not var (time, kind) || outlet is null)
-                return cells.Close(Titles, Nothing);
+            var outlet = knownOwners.FindEnterprise(cells) is { } owner ? FindOutlet(cells, knownOwners, owner) : null;
+            if (SeriesTimes.ReadPeriod(cells) is not var (time, kind) || outlet is null)
+                return cells.ToCheckedRow(Titles, NoAuditRecord);
             if (BeijingTime.InstantOf(time) >= db.Now)
-                cells.Fault(At, "监测时间不能晚于现在。");
+                cells.AddFault(At, "监测时间不能晚于现在。");
             if (time.Year < 2000)
-                cells.Fault(At, "监测时间早于2000年，请核对。");
-            var named = cells.Optional(Factor) is { } word ? Named(cells, word, outlet) : "";
+                cells.AddFault(At, "监测时间早于2000年，请核对。");
+            var factorCode = cells.Optional(Factor) is { } word ? ResolveFactor(cells, word, outlet) : "";
             if (!duties.TryGetValue(outlet.Id, out var duty))
                 duties[outlet.Id] = duty = (await sources.DutiesOf(outlet.Id, db.Today, ct))!;
             var day = time.Year < 2000 ? time.Date : time.Date.AddDays(-(DateOnly.FromDateTime(time).DayNumber % DaysAtOnce(kind)));
             if (!days.TryGetValue((outlet.Id, kind, day), out var stored))
-                days[(outlet.Id, kind, day)] = stored = await Stored(outlet.Id, kind, day, ct);
+                days[(outlet.Id, kind, day)] = stored = await LoadStoredDay(outlet.Id, kind, day, ct);
             var before = stored.Imported.GetValueOrDefault(time);
-            var values = read.Of(cells, row, inCells, named, duty, kind);
+            var values = valueReader.ReadRow(cells, row, inCells, factorCode, duty, kind);
             // A dash in place of a value withdraws the value of an earlier file; otherwise it is ignored.
             values.RemoveAll(value =>
                 value is { OpenFlag: null } && value.Value == new ImportedValue() && before?.Find(value.Code) is null or { Value: null, Converted: null }
             );
             // Two sheets may give different factors for one period. Two rows of one sheet may do so only if each names its factor.
             var keys = values
-                .Select(value => named.Length > 0 && value.Value is { Value: null, Converted: not null } ? $"{value.Code}折算" : value.Code)
-                .Concat(named.Length > 0 ? [] : [$" {sent.Sheet}"])
+                .Select(value => factorCode.Length > 0 && value.Value is { Value: null, Converted: not null } ? $"{value.Code}折算" : value.Code)
+                .Concat(factorCode.Length > 0 ? [] : [$" {sent.Sheet}"])
                 .Select(code => (outlet.Id, kind, time, code));
-            if (keys.Select(key => seen.TryAdd(key, sent) ? null : seen[key]).ToList().Find(other => other is not null) is { } twice)
-                cells.Fault(At, $"与{twice.Place()}是同一个排放口、同一个时段{(named.Length > 0 ? "的同一个因子" : "")}。");
+            if (keys.Select(key => rowByKey.TryAdd(key, sent) ? null : rowByKey[key]).ToList().Find(other => other is not null) is { } duplicateRow)
+                cells.AddFault(At, $"与{duplicateRow.DescribePlace()}是同一个排放口、同一个时段{(factorCode.Length > 0 ? "的同一个因子" : "")}。");
             if (values.Count == 0 && sent.AwaitsColumn())
-                return cells.Close(Titles, Nothing);
+                return cells.ToCheckedRow(Titles, NoAuditRecord);
             if (values.Count == 0)
             {
                 cells.Note(At, "这个时段没有数值，不写入。");
-                return cells.Close(Titles, Nothing) with { Changes = [] };
+                return cells.ToCheckedRow(Titles, NoAuditRecord) with { Changes = [] };
             }
             if (
                 values.TrueForAll(value =>
                     value.OpenFlag is null && value.Value.Value is not null && stored.Sent.Contains((time, value.Code, value.Value.Value))
                 )
             )
-                return cells.Close(Titles, Nothing) with { Faults = [], Take = Nothing, Changes = [] };
-            var differences = Differences(before, values, places);
+                return cells.ToCheckedRow(Titles, NoAuditRecord) with { Faults = [], Take = NoAuditRecord, Changes = [] };
+            var differences = ListChanges(before, values, columnIndexes);
             if (!changes && differences.Exists(change => change.From.Length > 0))
-                cells.Fault(At, "这个时段已经导入过，数值不同；要按文件更改，请勾选“更改已登记的内容”。");
+                cells.AddFault(At, "这个时段已经导入过，数值不同；要按文件更改，请勾选“更改已登记的内容”。");
             // Within one batch no file counts as later than another, so conflicting values are a fault.
             foreach (var from in differences.Exists(change => change.From.Length > 0) ? values.Select(value => before!.Find(value.Code)?.From).Distinct() : [])
                 if (from is not null && from.FileId != File.Id && await keep.IsOwn(from.FileId, ct))
-                    cells.Fault(At, $"本批的“{from.FileName}”也有这个时段，数值不同，已按它导入。这个文件才对的，请单独导入它。");
+                    cells.AddFault(At, $"本批的“{from.FileName}”也有这个时段，数值不同，已按它导入。这个文件才对的，请单独导入它。");
             foreach (var value in values.Where(value => value.Value.Flag is null && value.OpenFlag is null))
-                if (before?.Find(value.Code) is { } earlier && value.Value.Over(ImportedReadings.ValueOf(earlier)).Flag is { } kept)
-                    cells.Note(value.Title, $"此前导入的“{ImportFlags.NameOf(kept)}”标记保留；要改为正常，请在标记列写明。");
+                if (before?.Find(value.Code) is { } earlier && value.Value.MergeOver(ImportedReadings.ToImportedValue(earlier)).Flag is { } keptFlag)
+                    cells.Note(value.Title, $"此前导入的“{ImportFlags.NameOf(keptFlag)}”标记保留；要改为正常，请在标记列写明。");
             // Values imported by an earlier version have no file and cannot be judged, so they are imported again.
             var isNew = before is null || (differences.Count == 0 && values.Exists(value => before.Find(value.Code)?.From is null));
-            var one = cells.Close(Titles, () => keep.Add(outlet, kind, time, sent.Place(), values, ct)) with { Changes = isNew ? null : differences };
-            if (one.IsGood || (values.Exists(value => value.OpenFlag is not null) && one.Faults.All(fault => fault.Column == places[Flag])))
+            var checkedRow = cells.ToCheckedRow(Titles, () => keep.Add(outlet, kind, time, sent.DescribePlace(), values, ct)) with { Changes = isNew ? null : differences };
+            if (checkedRow.IsGood || (values.Exists(value => value.OpenFlag is not null) && checkedRow.Faults.All(fault => fault.Column == columnIndexes[Flag])))
                 preview.Add(outlet, kind, time, sent, values);
-            return one;
+            return checkedRow;
         }
     }
 
-    public async Task Taken(CancellationToken ct)
+    public async Task OnCompleted(CancellationToken ct)
     {
-        await keep.Correct(ImportId, ct);
+        await keep.RejudgeCorrected(ImportId, ct);
         live.Raise("readings");
     }
 
     public Task<ImportVerdicts> Verdicts(CancellationToken ct) => preview.Verdicts(File.Name, ct);
 
-    public Task Judge(string importId, CancellationToken ct) => keep.Judge(importId, ct);
+    public Task Judge(string importId, CancellationToken ct) => keep.MarkForJudging(importId, ct);
 
-    public Task<ImportJudging> Judging(string importId, CancellationToken ct) => keep.Judging(importId, ct);
+    public Task<ImportJudging> GetJudgingProgress(string importId, CancellationToken ct) => keep.ReadProgress(importId, ct);
 
-    public Task<bool> Holds(string importId, CancellationToken ct) => keep.Standing(importId).AnyAsync(ct);
+    public Task<bool> HasRowsToUndo(string importId, CancellationToken ct) => keep.QueryActiveSpans(importId).AnyAsync(ct);
 
     public Task Undo(string importId, Func<AuditRecord>? record, UndoReport report, CancellationToken ct) => keep.Undo(importId, record, report, ct);
 
-    public Task<IReadOnlyList<SuspectRows>> Suspects(IReadOnlyList<(string Heading, string Column)> chosen, CancellationToken ct) =>
-        suspects.Of(chosen, ct);
+    public Task<IReadOnlyList<SuspectRows>> ListSuspects(IReadOnlyList<(string Heading, string Column)> chosen, CancellationToken ct) =>
+        suspects.ListSuspects(chosen, ct);
 
     // A platform has names of its own for outlets. Even where a firm has one registered outlet, the table may be of another.
-    private SourceOutlet? Outlet(Cells cells, Owners known, SourceEnterprise owner)
+    private SourceOutlet? FindOutlet(Cells cells, Owners knownOwners, SourceEnterprise owner)
     {
-        var (text, all) = (cells.Text(Owners.OutletTitle), known.OutletsOf(owner).ToList());
+        var (text, all) = (cells.Text(Owners.OutletTitle), knownOwners.OutletsOf(owner).ToList());
         var (code, name) = (CodeText.Normalise(text, out _), UserInput.NameKey(text));
         if (all.Count == 0 || all.Exists(o => o.Code == code || UserInput.NameKey(o.Name) == name || UserInput.NameKey(o.Code + o.Name) == name))
-            return known.Outlet(cells, owner);
-        if (all.Find(o => o.Code == CodeIn(text)) is { } coded)
+            return knownOwners.FindOutlet(cells, owner);
+        if (all.Find(o => o.Code == FindOutletCode(text)) is { } coded)
         {
             if (all.Find(o => o != coded && UserInput.NameKey(coded.Code + o.Name) == name) is { } named)
-                return cells.Which(
+                return cells.AskWhich(
                     Owners.OutletTitle,
                     [coded, named],
                     Label,
                     "编号和名称是两个排放口。",
                     $"{coded.Code}不叫“{named.Name}”，请核对是哪个排放口。"
                 );
-            cells.Stores(Owners.OutletTitle, coded.Code, byDefault: true);
+            cells.ReportStored(Owners.OutletTitle, coded.Code, byDefault: true);
             return coded;
         }
-        return CodeIn(text) is not null
-            ? known.Outlet(cells, owner)
-            : cells.Which(
+        return FindOutletCode(text) is not null
+            ? knownOwners.FindOutlet(cells, owner)
+            : cells.AskWhich(
                 Owners.OutletTitle,
                 all.Where(o => !o.Closed),
                 Label,
@@ -197,14 +197,14 @@ internal sealed class ImportReadings(
         string Label(SourceOutlet o) => $"{owner.Name} {o.Code} {o.Name}";
     }
 
-    private string Named(Cells cells, string word, SourceOutlet outlet)
+    private string ResolveFactor(Cells cells, string word, SourceOutlet outlet)
     {
-        if (SeriesHeadings.NameIn(word) is not { } name)
-            cells.Fault(Factor, $"“{word}”的括号里还有别的说明，看不出是不是排放口的浓度。是的请删去括号，不是的请删去这一行。");
+        if (SeriesHeadings.ExtractFactorName(word) is not { } name)
+            cells.AddFault(Factor, $"“{word}”的括号里还有别的说明，看不出是不是排放口的浓度。是的请删去括号，不是的请删去这一行。");
         else if (words.Code(name, outlet.Medium).Try(out var code, out var why) || (code = SeriesHeadings.EverydayCode(name, outlet.Medium)) is not null)
             return code;
         else
-            cells.Fault(Factor, why!.Message);
+            cells.AddFault(Factor, why!.Message);
         return "";
     }
 
@@ -217,32 +217,32 @@ internal sealed class ImportReadings(
     /// <param name="Sent">The values of the outlet's loggers.</param>
     private sealed record StoredDay(HashSet<(DateTime, string, decimal?)> Sent, Dictionary<DateTime, Reading> Imported);
 
-    private async Task<StoredDay> Stored(string outletId, PeriodKind kind, DateTime first, CancellationToken ct)
+    private async Task<StoredDay> LoadStoredDay(string outletId, PeriodKind kind, DateTime first, CancellationToken ct)
     {
         var (from, until) = (BeijingTime.InstantOf(first), BeijingTime.InstantOf(first.AddDays(DaysAtOnce(kind))));
         var sent =
-            from station in stations.SpeakingFor(outletId)
+            from station in stations.ListForOutlet(outletId)
             from reading in readings.Of(station.Mn, kind, @from, until)
             from factor in reading.Factors
             select (BeijingTime.ClockOf(reading.Time), factor.Code, factor.Value);
-        return new([.. sent], (await imported.Of(outletId, kind, from, until, ct)).ToDictionary(reading => BeijingTime.ClockOf(reading.Time)));
+        return new([.. sent], (await imported.LoadReadings(outletId, kind, from, until, ct)).ToDictionary(reading => BeijingTime.ClockOf(reading.Time)));
     }
 
-    private static List<CellChange> Differences(Reading? before, List<ReadValue> values, Dictionary<string, int> places) =>
+    private static List<CellChange> ListChanges(Reading? before, List<ReadValue> values, Dictionary<string, int> columnIndexes) =>
         [
             .. from value in before is null ? [] : values
-            let was = before!.Find(value.Code) is { } factor ? ImportedReadings.ValueOf(factor) : null
-            let now = value.Value.Over(was)
+            let was = before!.Find(value.Code) is { } factor ? ImportedReadings.ToImportedValue(factor) : null
+            let now = value.Value.MergeOver(was)
             where was is null || now with { Flag = now.Flag == "N" ? null : now.Flag } != was
-            select new CellChange(places[value.Title], was is null ? "" : Text(was), Text(now)),
+            select new CellChange(columnIndexes[value.Title], was is null ? "" : FormatValue(was), FormatValue(now)),
         ];
 
-    private static string Text(ImportedValue value) =>
+    private static string FormatValue(ImportedValue value) =>
         value == new ImportedValue()
             ? "没有数值"
             : FormattableString.Invariant($"{value.Value:0.######}{value.Converted:，折算0.######}{value.Total:，排放量0.######}").TrimStart('，')
                 + (value.Flag is null or "N" ? "" : $"（{ImportFlags.NameOf(value.Flag)}）");
 
     // Rows get no audit record of their own; the record of the import covers them all.
-    private static Task<AuditRecord?> Nothing() => Task.FromResult<AuditRecord?>(null);
+    private static Task<AuditRecord?> NoAuditRecord() => Task.FromResult<AuditRecord?>(null);
 }

@@ -34,11 +34,11 @@ internal sealed class JudgeImports(
 
     public async Task Run(CancellationToken ct)
     {
-        while (await Round(ct))
+        while (await RunRound(ct))
             live.Raise("imports");
     }
 
-    private async Task<bool> Round(CancellationToken ct)
+    private async Task<bool> RunRound(CancellationToken ct)
     {
         var now = gateway.Now;
         var due = gateway.ImportedSpans.Where(span => span.DueAt <= now);
@@ -63,23 +63,23 @@ internal sealed class JudgeImports(
             })
             .ToListAsync(ct);
         // Outlets that were never judged have no verdicts to withdraw.
-        var judged = await gateway
+        var judgedOutlets = await gateway
             .ImportedSpans.Where(span => outlets.Contains(span.OutletId) && span.Judged && span.LastDay >= first && span.FirstDay < until)
             .Select(span => span.OutletId)
             .ToHashSetAsync(ct);
         var days = periods
-            .Where(row => spanOf.ContainsKey((row.OutletId, row.Rank)) && judged.Contains(row.OutletId))
+            .Where(row => spanOf.ContainsKey((row.OutletId, row.Rank)) && judgedOutlets.Contains(row.OutletId))
             .GroupBy(row => (row.OutletId, Day: BeijingTime.DayOf(row.Time)))
-            .Select(day => new JudgeDays.Wanted(
+            .Select(day => new JudgeDays.DayToJudge(
                 day.Key.OutletId,
                 day.Key.Day,
                 day.Where(row => row.Kind == PeriodKind.Hour).Select(row => BeijingTime.ClockOf(row.Time).Hour).ToHashSet(),
                 IsOver(day.Key.OutletId, day.Key.Day, now)
             ))
             .ToList();
-        await Judge(days, spans.Exists(span => span.Undone) ? await imported.Judged(outlets, from, to, ct) : null, ct);
+        await Judge(days, spans.Exists(span => span.Undone) ? await imported.LoadJudged(outlets, from, to, ct) : null, ct);
         foreach (var span in spans)
-            await MoveOn(span, until, now, judged.Contains(span.OutletId), ct);
+            await AdvanceSpan(span, until, now, judgedOutlets.Contains(span.OutletId), ct);
         await gateway.Commit(new AuditRecord("import.judge", "import", spans[0].ImportId, $"判定导入的监测数据：{first:yyyy-MM-dd}起，{outlets.Count}个排放口"), ct);
         gateway.ChangeTracker.Clear();
         return true;
@@ -87,57 +87,57 @@ internal sealed class JudgeImports(
 
     // The last hours of a logger come a little late.
     private bool IsOver(string outletId, DateOnly day, DateTimeOffset now) =>
-        day < BeijingTime.DayOf(now - (gather.StationsOf(outletId, day).Count > 0 ? options.Value.CloseDayAfter : TimeSpan.Zero));
+        day < BeijingTime.DayOf(now - (gather.ListStations(outletId, day).Count > 0 ? options.Value.CloseDayAfter : TimeSpan.Zero));
 
-    /// <param name="left">Where an import was taken back, the imported values that still stand; else null.</param>
-    private async Task Judge(List<JudgeDays.Wanted> days, ILookup<string, Contract.Reading>? left, CancellationToken ct)
+    /// <param name="remainingReadings">Where an import was taken back, the imported values that still stand; else null.</param>
+    private async Task Judge(List<JudgeDays.DayToJudge> days, ILookup<string, Contract.Reading>? remainingReadings, CancellationToken ct)
     {
         if (days.Count == 0)
             return;
-        await using var mine = await judgingLock.Take(db, ct);
+        await using var heldLock = await judgingLock.Take(db, ct);
         var unjudged = new List<UnjudgedDay>();
-        var fresh = await judge.Judge(days, unjudged, ct);
-        var gone = left is null ? [] : await WithoutValues(days, left, ct);
+        var newVerdicts = await judge.Judge(days, unjudged, ct);
+        var gone = remainingReadings is null ? [] : await FindWithoutValues(days, remainingReadings, ct);
         var places = gone.Select(row => (row.OutletId, row.Period, row.Slot)).ToHashSet();
-        var empty = left is null ? [] : days.Where(day => IsEmpty(day, left)).Select(day => (day.OutletId, day.Day)).ToHashSet();
-        fresh.RemoveAll(each =>
-            places.Contains((each.Row.OutletId, each.Row.Period, each.Row.Slot)) || empty.Contains((each.Row.OutletId, DateOnly.FromDateTime(each.Row.Start)))
+        var emptyDays = remainingReadings is null ? [] : days.Where(day => IsEmpty(day, remainingReadings)).Select(day => (day.OutletId, day.Day)).ToHashSet();
+        newVerdicts.RemoveAll(each =>
+            places.Contains((each.Row.OutletId, each.Row.Period, each.Row.Slot)) || emptyDays.Contains((each.Row.OutletId, DateOnly.FromDateTime(each.Row.Start)))
         );
-        await write.Write(fresh, left is null ? "导入数据后判定" : "撤销导入后重新判定", [], ct);
+        await write.Write(newVerdicts, remainingReadings is null ? "导入数据后判定" : "撤销导入后重新判定", [], ct);
         await write.Withdraw(gone, "导入已撤销", ct);
         await note.Write(unjudged, ct);
     }
 
     // Stored verdicts of which no factor has a value any more, from a file or from a logger.
-    private async Task<List<JudgedRow>> WithoutValues(List<JudgeDays.Wanted> days, ILookup<string, Contract.Reading> left, CancellationToken ct)
+    private async Task<List<JudgedRow>> FindWithoutValues(List<JudgeDays.DayToJudge> days, ILookup<string, Contract.Reading> remainingReadings, CancellationToken ct)
     {
         var (rows, gone) = (new JudgedRows(db), new List<JudgedRow>());
         foreach (var day in days)
         {
             var midnight = day.Day.ToDateTime(TimeOnly.MinValue);
-            var (first, whole) = (JudgedRow.SlotOf(LimitPeriod.Hour, midnight), JudgedRow.SlotOf(LimitPeriod.Day, midnight));
-            var standing = left[day.OutletId]
+            var (first, daySlot) = (JudgedRow.SlotOf(LimitPeriod.Hour, midnight), JudgedRow.SlotOf(LimitPeriod.Day, midnight));
+            var standing = remainingReadings[day.OutletId]
                 .Where(each => each.Kind == PeriodKind.Hour && BeijingTime.DayOf(each.Time) == day.Day)
                 .ToDictionary(each => BeijingTime.ClockOf(each.Time));
             foreach (
                 var row in (await rows.Read(LimitPeriod.Hour, [day.OutletId], first, first + 23, ct)).Values.Where(row => day.Hours.Contains(row.Start.Hour))
             )
                 if (
-                    damaged.OrNull(() => gather.Sent(day.OutletId, day.Day, row.Start.Hour, row.Start.Hour + 1)) is { } sent
+                    damaged.ReadOrNull(() => gather.ListSentCodes(day.OutletId, day.Day, row.Start.Hour, row.Start.Hour + 1)) is { } sent
                     && row.Factors.All(each => !sent.Contains(each.Factor) && standing.GetValueOrDefault(row.Start)?.Find(each.Factor) is null)
                 )
                     gone.Add(row);
-            if (IsEmpty(day, left))
-                gone.AddRange((await rows.Read(LimitPeriod.Day, [day.OutletId], whole, whole, ct)).Values);
+            if (IsEmpty(day, remainingReadings))
+                gone.AddRange((await rows.Read(LimitPeriod.Day, [day.OutletId], daySlot, daySlot, ct)).Values);
         }
         return gone;
     }
 
-    private bool IsEmpty(JudgeDays.Wanted day, ILookup<string, Contract.Reading> left) =>
-        left[day.OutletId].All(each => BeijingTime.DayOf(each.Time) != day.Day)
-        && damaged.OrNull(() => gather.Sent(day.OutletId, day.Day, 0, 24)) is { Count: 0 };
+    private bool IsEmpty(JudgeDays.DayToJudge day, ILookup<string, Contract.Reading> remainingReadings) =>
+        remainingReadings[day.OutletId].All(each => BeijingTime.DayOf(each.Time) != day.Day)
+        && damaged.ReadOrNull(() => gather.ListSentCodes(day.OutletId, day.Day, 0, 24)) is { Count: 0 };
 
-    private async Task MoveOn(ImportedSpan span, DateOnly until, DateTimeOffset now, bool judged, CancellationToken ct)
+    private async Task AdvanceSpan(ImportedSpan span, DateOnly until, DateTimeOffset now, bool judged, CancellationToken ct)
     {
         if (until <= span.LastDay)
         {
@@ -145,8 +145,8 @@ internal sealed class JudgeImports(
             return;
         }
         // Nothing else closes the day of an outlet without a logger, so the last one is looked at again when it is over.
-        var over = BeijingTime.StartOf(span.LastDay.AddDays(1)) + AfterMidnight;
-        (span.NextDay, span.DueAt) = now < over && !span.Undone ? (span.LastDay, over) : ((DateOnly?)null, (DateTimeOffset?)null);
+        var recheckAt = BeijingTime.StartOf(span.LastDay.AddDays(1)) + AfterMidnight;
+        (span.NextDay, span.DueAt) = now < recheckAt && !span.Undone ? (span.LastDay, recheckAt) : ((DateOnly?)null, (DateTimeOffset?)null);
         span.JudgedAt = judged || span.Judged ? gateway.Now : span.JudgedAt;
         if (!span.Undone)
             return;

@@ -11,14 +11,14 @@ namespace Qingjian.Monitoring.Importing;
 internal sealed class KeepImported(GatewayDb db, ISources sources, LiveSignals live)
 {
     private readonly Dictionary<string, int> ranks = [];
-    private readonly Dictionary<string, bool> own = [];
+    private readonly Dictionary<string, bool> isOwnByFile = [];
     private (string Id, SourceFile File) import = ("", new(null, ""));
 
     public void Begin(string importId, SourceFile file)
     {
         import = (importId, file);
         ranks.Clear();
-        own.Clear();
+        isOwnByFile.Clear();
     }
 
     /// <summary>Adds a row to the pending changes.</summary>
@@ -65,26 +65,26 @@ internal sealed class KeepImported(GatewayDb db, ISources sources, LiveSignals l
         return null;
     }
 
-    public IQueryable<ImportedSpan> Standing(string importId) => db.ImportedSpans.Where(span => span.ImportId == importId && !span.Undone);
+    public IQueryable<ImportedSpan> QueryActiveSpans(string importId) => db.ImportedSpans.Where(span => span.ImportId == importId && !span.Undone);
 
     /// <summary>Whether a file belongs to the import that is being checked or taken.</summary>
     public async Task<bool> IsOwn(string fileId, CancellationToken ct) =>
-        own.TryGetValue(fileId, out var known) ? known : own[fileId] = await Standing(import.Id).AnyAsync(span => span.FileId == fileId, ct);
+        isOwnByFile.TryGetValue(fileId, out var known) ? known : isOwnByFile[fileId] = await QueryActiveSpans(import.Id).AnyAsync(span => span.FileId == fileId, ct);
 
-    public async Task Judge(string importId, CancellationToken ct)
+    public async Task MarkForJudging(string importId, CancellationToken ct)
     {
         db.ChangeTracker.Clear();
         await using var transaction = await db.Database.BeginTransactionAsync(ct);
-        var outlets = await Again(Standing(importId), set => set.SetProperty(span => span.Judged, true), ct);
+        var outlets = await RescheduleSpans(QueryActiveSpans(importId), set => set.SetProperty(span => span.Judged, true), ct);
         await db.Commit(new AuditRecord("import.judge", "import", importId, $"判定导入的监测数据，{outlets}个排放口时段"), ct);
         await transaction.CommitAsync(ct);
         live.Raise("imports");
     }
 
     /// <summary>An import that is not judged itself may correct one that is, so the overlapping spans are scheduled for judging.</summary>
-    public Task Correct(string importId, CancellationToken ct) =>
-        Again(
-            Standing(importId)
+    public Task RejudgeCorrected(string importId, CancellationToken ct) =>
+        RescheduleSpans(
+            QueryActiveSpans(importId)
                 .Where(span =>
                     !span.Judged
                     && db.ImportedSpans.Any(other =>
@@ -97,9 +97,9 @@ internal sealed class KeepImported(GatewayDb db, ISources sources, LiveSignals l
 
     public async Task Undo(string importId, Func<AuditRecord>? record, UndoReport report, CancellationToken ct)
     {
-        var spans = await Standing(importId).AsNoTracking().OrderBy(span => span.FileName).ThenBy(span => span.OutletId).ToListAsync(ct);
+        var spans = await QueryActiveSpans(importId).AsNoTracking().OrderBy(span => span.FileName).ThenBy(span => span.OutletId).ToListAsync(ct);
         var outlets = await sources.DutiesOf([.. spans.Select(span => span.OutletId).Distinct()], db.Today, ct);
-        var followed = await Standing(importId)
+        var outletsWithLater = await QueryActiveSpans(importId)
             .Where(span =>
                 db.ImportedSpans.Any(later => later.OutletId == span.OutletId && later.Rank > span.Rank && later.ImportId != importId && !later.Undone)
             )
@@ -110,22 +110,22 @@ internal sealed class KeepImported(GatewayDb db, ISources sources, LiveSignals l
             var outlet = outlets.GetValueOrDefault(span.OutletId)?.Outlet;
             var name =
                 $"{outlet?.EnterpriseName} {outlet?.Code} {span.FirstDay:yyyy-MM-dd}至{span.LastDay:yyyy-MM-dd}的{span.Rows}行{(span.Judged ? "，连同据此作出的判定" : "")}";
-            if (followed.Contains(span.OutletId))
+            if (outletsWithLater.Contains(span.OutletId))
                 name += "；以后的文件里与它相同的行当时已跳过，还需要的请重新导入那些文件";
-            report.Goes(new(span.FileName, name), span.Rows, 0);
+            report.AddUndone(new(span.FileName, name), span.Rows, 0);
         }
         if (record is null)
             return;
         await using var transaction = await db.Database.BeginTransactionAsync(ct);
-        await Again(Standing(importId), set => set.SetProperty(span => span.Undone, true), ct);
+        await RescheduleSpans(QueryActiveSpans(importId), set => set.SetProperty(span => span.Undone, true), ct);
         await db.Commit(record(), ct);
         await transaction.CommitAsync(ct);
         live.Raise("readings");
     }
 
-    public async Task<ImportJudging> Judging(string importId, CancellationToken ct)
+    public async Task<ImportJudging> ReadProgress(string importId, CancellationToken ct)
     {
-        var spans = await Standing(importId)
+        var spans = await QueryActiveSpans(importId)
             .Select(span => new
             {
                 span.OutletId,
@@ -148,7 +148,7 @@ internal sealed class KeepImported(GatewayDb db, ISources sources, LiveSignals l
     }
 
     // Increments the version, so that a run now working on these spans cannot overwrite this change with its progress.
-    private Task<int> Again(
+    private Task<int> RescheduleSpans(
         IQueryable<ImportedSpan> spans,
         Action<Microsoft.EntityFrameworkCore.Query.UpdateSettersBuilder<ImportedSpan>> change,
         CancellationToken ct

@@ -23,7 +23,7 @@ internal sealed class PreviewVerdicts(
 )
 {
     // Marks the values of this file among those of a day.
-    private static readonly ImportedFrom Here = new("-", "", "", true);
+    private static readonly ImportedFrom ThisFile = new("-", "", "", true);
 
     private sealed record Row(SourceOutlet Outlet, PeriodKind Kind, DateTime Time, int Number, string? Sheet, List<ReadValue> Values)
     {
@@ -33,7 +33,7 @@ internal sealed class PreviewVerdicts(
     private List<Row> rows = [];
 
     // What the earlier files of a batch cover.
-    private readonly Dictionary<(string, PeriodKind), List<(DateTime From, DateTime To, string File, HashSet<string> Codes)>> covered = [];
+    private readonly Dictionary<(string, PeriodKind), List<(DateTime From, DateTime To, string File, HashSet<string> Codes)>> coveredByFiles = [];
 
     public void Begin() => rows = [];
 
@@ -45,83 +45,83 @@ internal sealed class PreviewVerdicts(
         var tally = new VerdictTally();
         foreach (var same in rows.GroupBy(row => (row.Outlet.Id, row.Kind)))
         {
-            var own = (
+            var fileCoverage = (
                 From: same.Min(row => row.Time),
                 To: same.Max(row => row.Time),
                 file,
                 Codes: same.SelectMany(row => row.Values).Select(value => value.Code).ToHashSet()
             );
-            var earlier = covered.TryGetValue(same.Key, out var known) ? known : covered[same.Key] = [];
-            if (earlier.Find(other => other.File != file && other.From <= own.To && other.To >= own.From && other.Codes.Overlaps(own.Codes)).File is { } twin)
-                tally.Remark($"“{file}”与“{twin}”有同一个排放口的同一段时间，上面重复计数了。数值不同的行只收先导入的，另一个文件的会退回。");
-            earlier.Add(own);
+            var earlier = coveredByFiles.TryGetValue(same.Key, out var known) ? known : coveredByFiles[same.Key] = [];
+            if (earlier.Find(other => other.File != file && other.From <= fileCoverage.To && other.To >= fileCoverage.From && other.Codes.Overlaps(fileCoverage.Codes)).File is { } overlappingFile)
+                tally.Remark($"“{file}”与“{overlappingFile}”有同一个排放口的同一段时间，上面重复计数了。数值不同的行只收先导入的，另一个文件的会退回。");
+            earlier.Add(fileCoverage);
         }
         if (rows.Exists(row => row.Kind == PeriodKind.Minute))
             tally.Remark("分钟值只供查看，不判定；判定用小时值或者日值。");
         foreach (var day in rows.Where(row => row.Kind != PeriodKind.Minute).GroupBy(row => DateOnly.FromDateTime(row.Time)).OrderBy(day => day.Key))
         {
             var outlets = day.Select(row => row.Outlet.Id).Distinct().ToList();
-            var (duties, decided) = (await sources.DutiesOf(outlets, day.Key, ct), await judge.DecisionsOf(outlets, day.Key, ct));
+            var (duties, decided) = (await sources.DutiesOf(outlets, day.Key, ct), await judge.LoadDecisions(outlets, day.Key, ct));
             foreach (var same in day.GroupBy(row => row.Outlet))
                 if (!same.Key.Closed && OutletLaw.Of(book, duties[same.Key.Id]) is { } law)
-                    damaged.OrNull(() => Day(law, decided(same.Key.Id), [.. same], tally));
+                    damaged.ReadOrNull(() => JudgeDay(law, decided(same.Key.Id), [.. same], tally));
                 else
                     tally.Remark(
-                        $"{Name(same.Key)}{(same.Key.Closed ? "已经停用" : "在这些日子没有适用的限值")}，不判定。请在企业档案里核对它的因子、排放标准或者许可限值，以及它们从哪天起执行；导入以后才补上的，小时值会补判。"
+                        $"{DescribeOutlet(same.Key)}{(same.Key.Closed ? "已经停用" : "在这些日子没有适用的限值")}，不判定。请在企业档案里核对它的因子、排放标准或者许可限值，以及它们从哪天起执行；导入以后才补上的，小时值会补判。"
                     );
         }
         return tally.Result();
     }
 
-    private VerdictTally Day(OutletLaw law, Decisions decisions, List<Row> own, VerdictTally tally)
+    private VerdictTally JudgeDay(OutletLaw law, Decisions decisions, List<Row> dayRows, VerdictTally tally)
     {
         var (outlet, day) = (law.Duties.Outlet, law.Duties.Day);
-        var all = gather.Of(law, 0, 24, With(decisions, own, day));
+        var all = gather.GatherByFactor(law, 0, 24, MergeRows(decisions, dayRows, day));
         var hours = all.Values.SelectMany(list => list).ToDictionary(hour => (hour.Pollutant, hour.Start, hour.IsDayMean));
         // Rows that wait for an answer about a flag are not imported, so the day is judged without them.
-        var settled = own.Exists(row => row.Waits) ? gather.Of(law, 0, 24, With(decisions, own.FindAll(row => !row.Waits), day)) : all;
+        var settledHours = dayRows.Exists(row => row.Waits) ? gather.GatherByFactor(law, 0, 24, MergeRows(decisions, dayRows.FindAll(row => !row.Waits), day)) : all;
         var means = new Dictionary<string, Verdict?>();
-        foreach (var factor in day < db.Today ? JudgeOutlet.DayFactors(law) : [])
-            if (JudgeOutlet.DayOf(law, settled, factor) is var value && value.Hours.Any(hour => hour.File == Here.FileId))
-                means[factor] = tally.Day(Judge.BriefDay(value, law.Rules), () => Judge.Day(outlet.Id, value, law.Rules), Name(outlet));
-        foreach (var row in own)
+        foreach (var factor in day < db.Today ? JudgeOutlet.ListDayFactors(law) : [])
+            if (JudgeOutlet.BuildDayValue(law, settledHours, factor) is var value && value.Hours.Any(hour => hour.File == ThisFile.FileId))
+                means[factor] = tally.AddDay(Judge.BriefDay(value, law.Rules), () => Judge.Day(outlet.Id, value, law.Rules), DescribeOutlet(outlet));
+        foreach (var row in dayRows)
         {
-            var said = new List<ValueSaid>();
+            var valueVerdicts = new List<ValueSaid>();
             foreach (var value in row.Values)
                 if (!law.Judges(value.Code))
                 {
                     if (value.OpenFlag is null && law.Rules.Limits.Limits.Any(limit => limit.Pollutant == value.Code && !limit.ManualOnly))
                         tally.Remark(
-                            $"{Name(outlet)}没有登记{law.NameOf(value.Code)}，这里看不到它的判定。请先在企业档案里登记这个因子；导入以后才登记的，会补判。"
+                            $"{DescribeOutlet(outlet)}没有登记{law.NameOf(value.Code)}，这里看不到它的判定。请先在企业档案里登记这个因子；导入以后才登记的，会补判。"
                         );
                 }
-                else if (hours.GetValueOrDefault((value.Code, row.Time, row.Kind == PeriodKind.Day)) is not { } hour || hour.File != Here.FileId)
-                    said.Add(new(value.Title, ValueVerdict.Compliant, row.Kind == PeriodKind.Day ? "按小时值判定" : "以数采仪的数据为准"));
+                else if (hours.GetValueOrDefault((value.Code, row.Time, row.Kind == PeriodKind.Day)) is not { } hour || hour.File != ThisFile.FileId)
+                    valueVerdicts.Add(new(value.Title, ValueVerdict.Compliant, row.Kind == PeriodKind.Day ? "按小时值判定" : "以数采仪的数据为准"));
                 else if (row.Kind == PeriodKind.Hour)
-                    said.Add(tally.Hour(value, hour, law, Name(outlet)));
+                    valueVerdicts.Add(tally.AddHour(value, hour, law, DescribeOutlet(outlet)));
                 else
-                    said.Add(VerdictTally.OfMean(value, means.TryGetValue(value.Code, out var mean), mean, law.NameOf(value.Code)));
-            tally.Row(row.Number, row.Sheet, said);
+                    valueVerdicts.Add(VerdictTally.DescribeMean(value, means.TryGetValue(value.Code, out var mean), mean, law.NameOf(value.Code)));
+            tally.Row(row.Number, row.Sheet, valueVerdicts);
         }
-        tally.EndDay(law, Name(outlet));
+        tally.EndDay(law, DescribeOutlet(outlet));
         return tally;
     }
 
-    private Decisions With(Decisions decisions, List<Row> own, DateOnly day)
+    private Decisions MergeRows(Decisions decisions, List<Row> dayRows, DateOnly day)
     {
         var periods = decisions.Imported.ToDictionary(each => (each.Kind, each.Time), each => each.Factors.ToDictionary(factor => factor.Code));
-        foreach (var row in own)
+        foreach (var row in dayRows)
         {
             var key = (row.Kind, BeijingTime.InstantOf(row.Time));
             var factors = periods.TryGetValue(key, out var known) ? known : periods[key] = [];
             foreach (var value in row.Values)
             {
-                var earlier = factors.GetValueOrDefault(value.Code) is { } factor ? ImportedReadings.ValueOf(factor) : null;
-                factors[value.Code] = imported.Shown(value.Code, value.Value.Over(earlier), day, Here);
+                var earlier = factors.GetValueOrDefault(value.Code) is { } factor ? ImportedReadings.ToImportedValue(factor) : null;
+                factors[value.Code] = imported.ToFactorReading(value.Code, value.Value.MergeOver(earlier), day, ThisFile);
             }
         }
         return decisions with { Imported = [.. periods.Select(each => new Reading("", each.Key.Kind, each.Key.Time, 0, [.. each.Value.Values]))] };
     }
 
-    private static string Name(SourceOutlet outlet) => $"{outlet.EnterpriseName} {outlet.Code}";
+    private static string DescribeOutlet(SourceOutlet outlet) => $"{outlet.EnterpriseName} {outlet.Code}";
 }

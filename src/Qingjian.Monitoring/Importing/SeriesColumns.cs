@@ -21,19 +21,19 @@ internal enum FactorPart
 internal static class SeriesColumns
 {
     public const string At = "监测时间",
-        Beside = "时刻",
+        TimeOfDay = "时刻",
         Kind = "数据类型",
         Flag = "数据标记",
         Factor = "监测因子",
         Value = "监测值",
         Unit = "单位",
         Day = "报表日期",
-        Edge = "时刻的含义",
+        TimeMeaning = "时刻的含义",
         State = "工况标记",
         Until = "结束时间",
         Basis = "浓度的含义",
-        Crossing = "跨日的读法",
-        Reach = "标记的范围",
+        MidnightCrossing = "跨日的读法",
+        FlagScope = "标记的范围",
         Start = "时段开始",
         End = "时段结束",
         Minutes = "分钟值",
@@ -41,7 +41,7 @@ internal static class SeriesColumns
         GasFlow = "a00000";
 
     // What a platform exports for any outlet, whether the bureau has registered it or not.
-    private static readonly string[] Usual =
+    private static readonly string[] UsualFactorCodes =
     [
         .. "w01018 w21003 w21011 w21001 w01001 w01010 w01012 w00000 a34013 a21026 a21002 a21005 a21024 a24088 a19001 a01011 a01012 a01013 a01014 a00000".Split(
             ' '
@@ -49,25 +49,25 @@ internal static class SeriesColumns
     ];
 
     /// <param name="registered">Codes of the factors of the caller's outlets, the commonest first.</param>
-    public static List<TemplateColumn> Of(IReadOnlyList<string> registered, ISourceRules rules)
+    public static List<TemplateColumn> BuildColumns(IReadOnlyList<string> registered, ISourceRules rules)
     {
-        var codes = registered.Union(Usual).ToList();
-        var names = codes.ToLookup(code => rules.Factor(code)?.Name ?? code);
+        var codes = registered.Union(UsualFactorCodes).ToList();
+        var names = codes.ToLookup(code => rules.FindFactor(code)?.Name ?? code);
         // Some substances are factors of water and of air.
         var factors = names.SelectMany(same => same.Select(code => (Code: code, Title: same.Count() > 1 ? $"{same.Key} {code}" : same.Key))).ToDictionary();
         return
         [
             new(Owners.EnterpriseTitle, "已登记企业的统一社会信用代码或者全称。", Required: true, Width: 32)
             {
-                Also = [.. Owners.EnterpriseAlso, "企业", "排放源名称", "排污单位", "排污单位名称", "固定污染源名称"],
+                Also = [.. Owners.EnterpriseHeadings, "企业", "排放源名称", "排污单位", "排污单位名称", "固定污染源名称"],
             },
             new(Owners.OutletTitle, "已登记的排放口，编号或者名称。", Required: true, Example: "DA001", Width: 16)
             {
-                Also = [.. Owners.OutletAlso, "监控点", "监控点名称", "监测点", "监测点名称", "排口名称", "排放源编号", "固定污染源编号", "站点", "站点名称"],
+                Also = [.. Owners.OutletHeadings, "监控点", "监控点名称", "监测点", "监测点名称", "排口名称", "排放源编号", "固定污染源编号", "站点", "站点名称"],
                 Asked = true,
             },
             new(At, "时段开始的时刻；日值只写日期。", Required: true, Example: "2025-03-01 13:00", Width: 18),
-            new(Beside, "日期和时刻分成两列的表才用，如0、13:00。", Width: 10),
+            new(TimeOfDay, "日期和时刻分成两列的表才用，如0、13:00。", Width: 10),
             new(Kind, "不填时，有整点时刻的是小时值，只有日期的是日值。", Choices: ["小时值", "日值", Minutes], Width: 10) { Also = ["类型", "均值类型"] },
             new(Flag, "这一行各数值的标记；不填为正常。", Choices: [.. ImportFlags.Names], Width: 10),
             new(Factor, "每个因子一行的表才填，名称或者HJ 212编码；每个因子一列的不填。", Width: 12)
@@ -83,14 +83,14 @@ internal static class SeriesColumns
                 Rare = !registered.Contains(code),
             }),
             new(Day, "各行只写了几点的表才用，如2025-03-01。") { Also = ["日期", "监测日期", "数据日期", "监测时间", "时间", "监测月份"], Rare = true },
-            new(Edge, "1点到24点的表写的是时段结束；不填按时段开始。", Choices: [Start, End]) { Rare = true },
+            new(TimeMeaning, "1点到24点的表写的是时段结束；不填按时段开始。", Choices: [Start, End]) { Rare = true },
             new(State, "生产设施的工况，如停运；对这一行各数值都有效。") { Rare = true },
             new(Until, "时段结束的时刻；有这一列时按它核对时段的长短。") { Rare = true },
             new(Basis, "表头没有写明的浓度是实测值还是折算值；不填为实测值。", Choices: ["实测值", "折算值"]) { Rare = true },
-            new(Crossing, "只写钟点、又跨过0点的表才用，由程序填写。") { Rare = true },
-            new(Reach, "几个因子后面只有一列标记的表才用，由程序填写。") { Rare = true },
-            .. new[] { FactorPart.Converted, FactorPart.Total, FactorPart.Hours, FactorPart.ManualFlag }.Select(part => Column(Value, part)),
-            .. from code in codes from part in PartsOf(code) select Column(factors[code], part),
+            new(MidnightCrossing, "只写钟点、又跨过0点的表才用，由程序填写。") { Rare = true },
+            new(FlagScope, "几个因子后面只有一列标记的表才用，由程序填写。") { Rare = true },
+            .. new[] { FactorPart.Converted, FactorPart.Total, FactorPart.Hours, FactorPart.ManualFlag }.Select(part => BuildColumn(Value, part)),
+            .. from code in codes from part in PartsOf(code) select BuildColumn(factors[code], part),
         ];
     }
 
@@ -113,14 +113,14 @@ internal static class SeriesColumns
             is Owners.EnterpriseTitle
                 or Owners.OutletTitle
                 or At
-                or Beside
+                or TimeOfDay
                 or Kind
                 or Flag
                 or Factor
                 or Value
                 or Unit
                 or Day
-                or Edge
+                or TimeMeaning
                 or State
                 or Until
                 or Basis
@@ -131,7 +131,7 @@ internal static class SeriesColumns
     }
 
     /// <summary>The measured values of all factors: title by code.</summary>
-    public static Dictionary<string, string> Factors(IReadOnlyList<TemplateColumn> columns) =>
+    public static Dictionary<string, string> TitlesByCode(IReadOnlyList<TemplateColumn> columns) =>
         columns.Where(column => column is { Measured: true, Also.Count: > 0 }).ToDictionary(column => column.Also[0], column => column.Title);
 
     private static readonly string[] Suffixes = ["", "折算", "排放量", "有效小时数", "标记", "人工标记"];
@@ -146,7 +146,7 @@ internal static class SeriesColumns
         "人工标记，优先于自动标记。",
     ];
 
-    private static TemplateColumn Column(string title, FactorPart part) =>
+    private static TemplateColumn BuildColumn(string title, FactorPart part) =>
         new(TitleOf(title, part), Hints[(int)part]) { Measured = part is FactorPart.Converted or FactorPart.Total, Rare = true };
 
     /// <summary>Only pollutants of gas are converted.</summary>

@@ -10,34 +10,34 @@ internal static partial class SeriesFacts
     public const string TitleSaysConverted = "标题写着“折算”";
 
     /// <summary>Separates the factor that has a flag from the factors to its left that have none.</summary>
-    public const string Behind = "后面的标记，前面还有";
+    public const string SharedFlagSeparator = "后面的标记，前面还有";
 
     public static void Add(Dictionary<string, string> facts, SheetHints hints)
     {
-        if (hints.HeadingOf(Owners.OutletTitle) is null && hints.Texts.Select(CodeIn).FirstOrDefault(code => code is not null) is { } outlet)
-            facts[Owners.OutletTitle] = facts.GetValueOrDefault(Owners.OutletTitle) is { } named && CodeIn(named) is null ? $"{outlet} {named}" : outlet;
+        if (hints.HeadingOf(Owners.OutletTitle) is null && hints.Texts.Select(FindOutletCode).FirstOrDefault(code => code is not null) is { } outlet)
+            facts[Owners.OutletTitle] = facts.GetValueOrDefault(Owners.OutletTitle) is { } named && FindOutletCode(named) is null ? $"{outlet} {named}" : outlet;
         // An outlet number in a heading above all factors. If the title names another outlet, the question to the user shows both.
-        if (hints.HeadingOf(Owners.OutletTitle) is null && CodeIn(string.Join(' ', hints.Headings.Select(heading => heading.Title))) is { } above)
-            facts[Owners.OutletTitle] = facts.GetValueOrDefault(Owners.OutletTitle) is { } said && CodeIn(said) != above ? $"{above} {said}" : above;
-        var units = hints.Texts.SelectMany(text => UnitSaid().Matches(UserInput.Narrow(text))).Select(found => found.Groups["unit"].Value).Distinct().ToList();
+        if (hints.HeadingOf(Owners.OutletTitle) is null && FindOutletCode(string.Join(' ', hints.Headings.Select(heading => heading.Title))) is { } headingCode)
+            facts[Owners.OutletTitle] = facts.GetValueOrDefault(Owners.OutletTitle) is { } statedOutlet && FindOutletCode(statedOutlet) != headingCode ? $"{headingCode} {statedOutlet}" : headingCode;
+        var units = hints.Texts.SelectMany(text => StatedUnitRegex().Matches(UserInput.ToHalfWidth(text))).Select(found => found.Groups["unit"].Value).Distinct().ToList();
         if (hints.HeadingOf(Unit) is null && units.Count > 0)
             facts[Unit] = string.Join('、', units);
         if (
             hints.Texts.Any(text => text.Contains("折算", StringComparison.Ordinal))
-            && !hints.Headings.Any(heading => Stated().IsMatch($"{heading.Title}{heading.Column}"))
-            && !hints.CellsOf(Factor).Any(Stated().IsMatch)
+            && !hints.Headings.Any(heading => StatedBasisRegex().IsMatch($"{heading.Title}{heading.Column}"))
+            && !hints.CellsOf(Factor).Any(StatedBasisRegex().IsMatch)
         )
             facts[Basis] = TitleSaysConverted;
-        if (string.Join('；', SharedFlags(hints.Headings)) is { Length: > 0 } shared)
-            facts[Reach] = shared;
+        if (string.Join('；', DescribeSharedFlags(hints.Headings)) is { Length: > 0 } shared)
+            facts[FlagScope] = shared;
     }
 
     /// <summary>The outlet number in a text; null unless there is exactly one.</summary>
-    public static string? CodeIn(string text) =>
-        OutletCode().Matches(UserInput.Narrow(text)).Select(code => code.Value.ToUpperInvariant()).Distinct().ToList() is [var one] ? one : null;
+    public static string? FindOutletCode(string text) =>
+        OutletCode().Matches(UserInput.ToHalfWidth(text)).Select(code => code.Value.ToUpperInvariant()).Distinct().ToList() is [var one] ? one : null;
 
     // 温度, 压力, 流速, 状态: the flag may be that of the last, or of all three.
-    private static IEnumerable<string> SharedFlags(IReadOnlyList<(string Title, string? Column)> headings)
+    private static IEnumerable<string> DescribeSharedFlags(IReadOnlyList<(string Title, string? Column)> headings)
     {
         var columns = headings.Select(heading => heading.Column).OfType<string>().ToHashSet();
         var run = new List<string>();
@@ -51,7 +51,7 @@ internal static partial class SeriesFacts
             {
                 var others = run.Distinct().Where(other => other != factor && !columns.Contains(TitleOf(other, FactorPart.Flag))).ToList();
                 if (others.Count > 0 && SeriesHeadings.IsBareFlag(title))
-                    yield return $"{factor}{Behind}{string.Join('、', others)}";
+                    yield return $"{factor}{SharedFlagSeparator}{string.Join('、', others)}";
                 run.Clear();
             }
         }
@@ -61,8 +61,8 @@ internal static partial class SeriesFacts
     private static partial Regex OutletCode();
 
     [GeneratedRegex(@"(单位\s*均?[:为]?|\()\s*(?<unit>([mμµun]?g|毫克|微克)/(N?m[3³]|[Ll]|升|立方米)|pp[mb])")]
-    private static partial Regex UnitSaid();
+    private static partial Regex StatedUnitRegex();
 
     [GeneratedRegex("折算|实测")]
-    private static partial Regex Stated();
+    private static partial Regex StatedBasisRegex();
 }

@@ -28,42 +28,42 @@ internal static partial class SeriesTimes
     /// <summary>Adds what only the whole column of times, or the text around the table, can tell.</summary>
     public static void AddFacts(Dictionary<string, string> facts, SheetHints hints)
     {
-        var column = hints.HeadingOf(Beside) is null ? At : Beside;
-        var all = hints.CellsOf(column).Select(UserInput.Narrow).Where(text => char.IsAsciiDigit(text.FirstOrDefault())).ToList();
+        var column = hints.HeadingOf(TimeOfDay) is null ? At : TimeOfDay;
+        var all = hints.CellsOf(column).Select(UserInput.ToHalfWidth).Where(text => char.IsAsciiDigit(text.FirstOrDefault())).ToList();
         var times = all.Distinct().ToList();
-        var clocks = times.Select(text => Clock().Match(text)).Where(clock => clock.Success).ToList();
-        var (numbered, dated) = (hints.HeadingOf(column) == "分钟", column == Beside || clocks.Exists(clock => clock.Groups["day"].Success));
-        if (!facts.Remove(Day, out var labelled) || DayIn(labelled) is not { } day)
-            day = hints.Texts.Select(DayIn).FirstOrDefault(found => found is not null);
+        var clocks = times.Select(text => ClockRegex().Match(text)).Where(clock => clock.Success).ToList();
+        var (numbered, dated) = (hints.HeadingOf(column) == "分钟", column == TimeOfDay || clocks.Exists(clock => clock.Groups["day"].Success));
+        if (!facts.Remove(Day, out var labelled) || FindDay(labelled) is not { } day)
+            day = hints.Texts.Select(FindDay).FirstOrDefault(found => found is not null);
         if (day is not null && !dated && (numbered || clocks.Count > 0 || times.Exists(DayOfMonth().IsMatch)))
             facts[Day] = day;
-        var hours = clocks.Where(clock => !clock.Groups["last"].Success).Select(clock => Number(clock, "hour")).ToList();
+        var hours = clocks.Where(clock => !clock.Groups["last"].Success).Select(clock => GroupNumber(clock, "hour")).ToList();
         if (numbered ? times.Contains("1") && !times.Contains("0") : hours.Contains(24) && !hours.Contains(0))
-            facts.TryAdd(Edge, End);
+            facts.TryAdd(TimeMeaning, End);
         if (!dated && FirstBeforeMidnight([.. clocks.Select(MinuteOf)]) is { } start)
-            facts[Crossing] = FormattableString.Invariant($"从{start / 60:00}:{start % 60:00}排到次日");
+            facts[MidnightCrossing] = FormattableString.Invariant($"从{start / 60:00}:{start % 60:00}排到次日");
         // An office program writes midnight as a whole number of days.
         if (
-            times.Exists(text => Serial().IsMatch(text) && text.Contains('.', StringComparison.Ordinal))
-            && times.TrueForAll(Serial().IsMatch)
+            times.Exists(text => SerialDateRegex().IsMatch(text) && text.Contains('.', StringComparison.Ordinal))
+            && times.TrueForAll(SerialDateRegex().IsMatch)
             && hints.HeadingOf(Kind) is null
         )
-            facts.TryAdd(Kind, times.TrueForAll(text => UserInput.Moment(text).Try(out var at, out _) && at.Minute == 0) ? "小时值" : Minutes);
+            facts.TryAdd(Kind, times.TrueForAll(text => UserInput.ReadMoment(text).Try(out var at, out _) && at.Minute == 0) ? "小时值" : Minutes);
         if (hints.HeadingOf(Kind) is not null || facts.ContainsKey(Kind))
             return;
         // The first minute of each hour is no mean of that hour.
-        if (numbered || 2 * clocks.Count(clock => Number(clock, "minute") > 0) >= Math.Max(2, clocks.Count))
+        if (numbered || 2 * clocks.Count(clock => GroupNumber(clock, "minute") > 0) >= Math.Max(2, clocks.Count))
             facts[Kind] = Minutes;
         else if (
             column == At
-            && (all.Count > 1 || hints.Texts.Any(OfDays().IsMatch))
+            && (all.Count > 1 || hints.Texts.Any(DailyTitleRegex().IsMatch))
             && times.Count > 0
             && hours.Count == times.Count
             && hours.TrueForAll(hour => hour == 0)
         )
             facts[Kind] = OnlyMidnights;
         else if (
-            hints.Texts.SelectMany(text => Period().Matches(text)).Select(found => found.Groups["period"].Value).Distinct().ToList() is [var period]
+            hints.Texts.SelectMany(text => PeriodWordRegex().Matches(text)).Select(found => found.Groups["period"].Value).Distinct().ToList() is [var period]
             && (period == "日" ? clocks.Count > 0 : period != "小时")
         )
             facts[Kind] = $"{TitleSays}{period}均值";
@@ -78,17 +78,17 @@ internal static partial class SeriesTimes
         return null;
     }
 
-    private static int MinuteOf(Match clock) => (Number(clock, "hour") * 60) + Number(clock, "minute");
+    private static int MinuteOf(Match clock) => (GroupNumber(clock, "hour") * 60) + GroupNumber(clock, "minute");
 
     /// <summary>Start and kind of the period of a row; null with a fault of its cell.</summary>
-    public static (DateTime Start, PeriodKind Kind)? Of(Cells cells)
+    public static (DateTime Start, PeriodKind Kind)? ReadPeriod(Cells cells)
     {
-        if (StartOf(cells) is not var (start, kind))
+        if (ReadStart(cells) is not var (start, kind))
             return null;
-        if (UserInput.Narrow(cells.Text(Until)) is not { Length: > 0 } text)
+        if (UserInput.ToHalfWidth(cells.Text(Until)) is not { Length: > 0 } text)
             return (start, kind);
         var end =
-            Clock().Match(text) is { Success: true } clock && !clock.Groups["day"].Success
+            ClockRegex().Match(text) is { Success: true } clock && !clock.Groups["day"].Success
                 ? start.AddMinutes(((MinuteOf(clock) - start.TimeOfDay.TotalMinutes + 1439) % 1440) + 1)
                 : cells.Moment(Until);
         switch ((end - start)?.TotalMinutes)
@@ -103,112 +103,112 @@ internal static partial class SeriesTimes
             case >= 1439 and <= 1440 when start == start.Date:
                 return (start, PeriodKind.Day);
             default:
-                cells.Fault(Until, "从开始到结束不是几分钟、一个整点小时或者一个自然日，这样的均值不能导入。");
+                cells.AddFault(Until, "从开始到结束不是几分钟、一个整点小时或者一个自然日，这样的均值不能导入。");
                 return null;
         }
     }
 
-    private static (DateTime Start, PeriodKind Kind)? StartOf(Cells cells)
+    private static (DateTime Start, PeriodKind Kind)? ReadStart(Cells cells)
     {
-        var said = KindSaid(cells);
-        var (text, beside) = (UserInput.Narrow(cells.Text(At)), UserInput.Narrow(cells.Text(Beside)));
+        var statedKind = ReadStatedKind(cells);
+        var (text, clockText) = (UserInput.ToHalfWidth(cells.Text(At)), UserInput.ToHalfWidth(cells.Text(TimeOfDay)));
         if (text.Length == 0)
-            cells.Fault(At, "请填写监测时间。");
-        var (day, time) = beside.Length > 0 ? (text, beside) : (cells.Text(Day), text);
-        var ends = cells.Choice(Edge, [(Start, false), (End, true)], false);
-        if (said == PeriodKind.Minute && int.TryParse(time, NumberStyles.None, CultureInfo.InvariantCulture, out var minute) && minute <= 1440)
-            return Midnight(cells, day) is { } first ? Shown(cells, first.AddMinutes(minute - (ends ? 1 : 0)), said) : null;
+            cells.AddFault(At, "请填写监测时间。");
+        var (day, time) = clockText.Length > 0 ? (text, clockText) : (cells.Text(Day), text);
+        var isPeriodEnd = cells.Choice(TimeMeaning, [(Start, false), (End, true)], false);
+        if (statedKind == PeriodKind.Minute && int.TryParse(time, NumberStyles.None, CultureInfo.InvariantCulture, out var minute) && minute <= 1440)
+            return ParseMidnight(cells, day) is { } first ? ShowAndCheckStart(cells, first.AddMinutes(minute - (isPeriodEnd ? 1 : 0)), statedKind) : null;
         if (DayOfMonth().Match(time) is { Success: true } ofMonth)
-            return Midnight(cells, day.EndsWith('月') ? $"{day}{ofMonth.Value}" : "") is { } date ? Shown(cells, date, PeriodKind.Day) : null;
-        if (Clock().Match(time) is { Success: true } clock && (clock.Groups["day"].Success || beside.Length == 0 || !UserInput.HasClock(day)))
-            return Midnight(cells, clock.Groups["day"].Success ? clock.Groups["day"].Value : day) is { } midnight
-                ? OfClock(cells, midnight.AddDays(clock.Groups["day"].Success ? 0 : DaysOn(cells, clock)), clock, said, ends)
+            return ParseMidnight(cells, day.EndsWith('月') ? $"{day}{ofMonth.Value}" : "") is { } date ? ShowAndCheckStart(cells, date, PeriodKind.Day) : null;
+        if (ClockRegex().Match(time) is { Success: true } clock && (clock.Groups["day"].Success || clockText.Length == 0 || !UserInput.HasTimeOfDay(day)))
+            return ParseMidnight(cells, clock.Groups["day"].Success ? clock.Groups["day"].Value : day) is { } midnight
+                ? ReadClockTime(cells, midnight.AddDays(clock.Groups["day"].Success ? 0 : DayOffset(cells, clock)), clock, statedKind, isPeriodEnd)
                 : null;
-        if (cells.Moment(At, Beside) is not { } at)
+        if (cells.Moment(At, TimeOfDay) is not { } at)
             return null;
         // Midnight counts as an hour value if its time of day was written out.
         var kind =
-            said != default ? said
-            : at.TimeOfDay == TimeSpan.Zero && beside.Length == 0 && !UserInput.HasClock(text) ? PeriodKind.Day
+            statedKind != default ? statedKind
+            : at.TimeOfDay == TimeSpan.Zero && clockText.Length == 0 && !UserInput.HasTimeOfDay(text) ? PeriodKind.Day
             : KindOf(at);
-        return Fitting(cells, ends && kind == PeriodKind.Hour ? at.AddHours(-1) : at, kind);
+        return CheckStartFitsKind(cells, isPeriodEnd && kind == PeriodKind.Hour ? at.AddHours(-1) : at, kind);
     }
 
-    private static PeriodKind KindSaid(Cells cells)
+    private static PeriodKind ReadStatedKind(Cells cells)
     {
         var typed = cells.Text(Kind);
         if (typed != OnlyMidnights && !typed.StartsWith(TitleSays, StringComparison.Ordinal))
             return cells.Choice(Kind, Kinds, default);
         var chosen =
             typed == OnlyMidnights
-                ? cells.Doubt(Kind, typed, ["日值", "小时值"], "各行都是0点，看不出是日均值还是0点的小时值。")
-                : cells.Doubt(Kind, typed, ["日值", "小时值", Minutes, "都不是"], "各行的时间看起来却不是。");
+                ? cells.AskMeaning(Kind, typed, ["日值", "小时值"], "各行都是0点，看不出是日均值还是0点的小时值。")
+                : cells.AskMeaning(Kind, typed, ["日值", "小时值", Minutes, "都不是"], "各行的时间看起来却不是。");
         if (chosen == "都不是")
-            cells.Fault(Kind, "只能导入分钟值、小时值和日值，请从平台另行导出。");
+            cells.AddFault(Kind, "只能导入分钟值、小时值和日值，请从平台另行导出。");
         return Kinds.FirstOrDefault(each => each.Item1 == chosen).Item2;
     }
 
     // The day offset of a row when the table states one day but its rows span two.
-    private static int DaysOn(Cells cells, Match clock)
+    private static int DayOffset(Cells cells, Match clock)
     {
-        var typed = cells.Text(Crossing);
-        if (typed.Length < 6 || Clock().Match(typed[1..6]) is not { Success: true } first)
+        var typed = cells.Text(MidnightCrossing);
+        if (typed.Length < 6 || ClockRegex().Match(typed[1..6]) is not { Success: true } first)
             return 0;
-        var stated = cells.Doubt(Crossing, typed, ["日期是开头那一天", "日期是结尾那一天"], "各行跨过了0点，表上只有一个日期。");
+        var stated = cells.AskMeaning(MidnightCrossing, typed, ["日期是开头那一天", "日期是结尾那一天"], "各行跨过了0点，表上只有一个日期。");
         return (MinuteOf(clock) < MinuteOf(first) ? 1 : 0) - (stated == "日期是结尾那一天" ? 1 : 0);
     }
 
-    private static (DateTime, PeriodKind)? OfClock(Cells cells, DateTime midnight, Match clock, PeriodKind said, bool ends)
+    private static (DateTime, PeriodKind)? ReadClockTime(Cells cells, DateTime midnight, Match clock, PeriodKind statedKind, bool isPeriodEnd)
     {
-        var (hour, minute, second) = (Number(clock, "hour"), Number(clock, "minute"), Number(clock, "second"));
+        var (hour, minute, second) = (GroupNumber(clock, "hour"), GroupNumber(clock, "minute"), GroupNumber(clock, "second"));
         var (at, span) = (midnight + new TimeSpan(hour, minute, second), clock.Groups["last"].Success);
-        var length = ((((Number(clock, "last") - hour) * 60) + Number(clock, "lastMinute") - minute) + 1440) % 1440;
+        var length = ((((GroupNumber(clock, "last") - hour) * 60) + GroupNumber(clock, "lastMinute") - minute) + 1440) % 1440;
         if (at > midnight.AddDays(1) || minute > 59 || second > 59 || (span && length is not ((>= 1 and <= 30) or 59 or 60)))
         {
-            cells.Fault(At, $"“{clock.Value}”不是一个小时或者几分钟的时段，请写成2026-01-31 13:00。");
+            cells.AddFault(At, $"“{clock.Value}”不是一个小时或者几分钟的时段，请写成2026-01-31 13:00。");
             return null;
         }
         var kind =
-            said != default ? said
+            statedKind != default ? statedKind
             : span && length <= 30 ? PeriodKind.Minute
             : KindOf(at);
-        return Shown(cells, ends && !span && kind == PeriodKind.Hour ? at.AddHours(-1) : at, kind);
+        return ShowAndCheckStart(cells, isPeriodEnd && !span && kind == PeriodKind.Hour ? at.AddHours(-1) : at, kind);
     }
 
     private static PeriodKind KindOf(DateTime at) => at.Minute == 0 ? PeriodKind.Hour : PeriodKind.Minute;
 
-    private static DateTime? Midnight(Cells cells, string day)
+    private static DateTime? ParseMidnight(Cells cells, string day)
     {
-        if (UserInput.Day(day).Try(out var date, out var why) && date.Year < 9999)
+        if (UserInput.ReadDay(day).Try(out var date, out var why) && date.Year < 9999)
             return date.ToDateTime(TimeOnly.MinValue);
-        cells.Fault(At, day.Length == 0 || why is null ? $"这一行没有写是哪一天，请在原表上方填写“{Day}”。" : why.Message);
+        cells.AddFault(At, day.Length == 0 || why is null ? $"这一行没有写是哪一天，请在原表上方填写“{Day}”。" : why.Message);
         return null;
     }
 
-    private static (DateTime, PeriodKind)? Shown(Cells cells, DateTime start, PeriodKind kind)
+    private static (DateTime, PeriodKind)? ShowAndCheckStart(Cells cells, DateTime start, PeriodKind kind)
     {
         var shown = start.ToString(kind == PeriodKind.Day ? "yyyy-MM-dd" : "yyyy-MM-dd HH:mm", CultureInfo.InvariantCulture);
-        if (!UserInput.Moment(cells.Text(At)).Try(out var plain, out _) || plain != start)
-            cells.Stores(At, shown, byDefault: true);
-        return Fitting(cells, start, kind);
+        if (!UserInput.ReadMoment(cells.Text(At)).Try(out var plain, out _) || plain != start)
+            cells.ReportStored(At, shown, byDefault: true);
+        return CheckStartFitsKind(cells, start, kind);
     }
 
-    private static (DateTime, PeriodKind)? Fitting(Cells cells, DateTime start, PeriodKind kind)
+    private static (DateTime, PeriodKind)? CheckStartFitsKind(Cells cells, DateTime start, PeriodKind kind)
     {
         if (kind == PeriodKind.Hour ? start.Minute + start.Second == 0 : kind != PeriodKind.Day || start.TimeOfDay == TimeSpan.Zero)
             return (start, kind);
-        cells.Fault(At, kind == PeriodKind.Hour ? "小时值的监测时间应为整点；十分钟、五分钟的数据请在数据类型中选分钟值。" : "日值只写日期，不写时刻。");
+        cells.AddFault(At, kind == PeriodKind.Hour ? "小时值的监测时间应为整点；十分钟、五分钟的数据请在数据类型中选分钟值。" : "日值只写日期，不写时刻。");
         return null;
     }
 
     // The single day or month that a text names. The date on which the table was printed is ignored.
-    private static string? DayIn(string text) =>
-        Dated()
-            .Matches(Printed().Replace(UserInput.Narrow(text), ""))
+    private static string? FindDay(string text) =>
+        DateRegex()
+            .Matches(PrintDateRegex().Replace(UserInput.ToHalfWidth(text), ""))
             .Select(found =>
                 found.Groups["d"].Success
-                    ? FormattableString.Invariant($"{Number(found, "y")}年{Number(found, "m")}月{Number(found, "d")}日")
-                    : FormattableString.Invariant($"{Number(found, "y")}年{Number(found, "m")}月")
+                    ? FormattableString.Invariant($"{GroupNumber(found, "y")}年{GroupNumber(found, "m")}月{GroupNumber(found, "d")}日")
+                    : FormattableString.Invariant($"{GroupNumber(found, "y")}年{GroupNumber(found, "m")}月")
             )
             .Distinct()
             .ToList()
@@ -216,7 +216,7 @@ internal static partial class SeriesTimes
             ? one
             : null;
 
-    private static int Number(Match match, string name) =>
+    private static int GroupNumber(Match match, string name) =>
         match.Groups[name] is { Success: true } found ? int.Parse(found.ValueSpan, CultureInfo.InvariantCulture) : 0;
 
     private const string Date = @"[0-9]{4}[-/.年][0-9]{1,2}[-/.月][0-9]{1,2}";
@@ -225,16 +225,16 @@ internal static partial class SeriesTimes
         $@"^((?<day>{Date}日)\s*|(?<day>{Date})[\sT]+|(?<day>20[0-9]{{6}})\s*)?(?<hour>[0-9]{{1,2}})(:(?<minute>[0-9]{{2}})(:(?<second>[0-9]{{2}}))?)?[时点]?"
             + $@"(\s*[-~〜—–至到]\s*({Date}日?\s*)?(?<last>[0-9]{{1,2}})(:(?<lastMinute>[0-9]{{2}})(:[0-9]{{2}})?)?[时点]?)?(?<![0-9]{{11}})$"
     )]
-    private static partial Regex Clock();
+    private static partial Regex ClockRegex();
 
     [GeneratedRegex(@"^[3-6][0-9]{4}(\.[0-9]+)?$")]
-    private static partial Regex Serial();
+    private static partial Regex SerialDateRegex();
 
     [GeneratedRegex("(?<period>分钟|小时)|(?<![0-9])(?<period>[日月年])平?均")]
-    private static partial Regex Period();
+    private static partial Regex PeriodWordRegex();
 
     [GeneratedRegex("日均|日平均|日数据|日值|月报")]
-    private static partial Regex OfDays();
+    private static partial Regex DailyTitleRegex();
 
     [GeneratedRegex("^[0-9]{1,2}日$")]
     private static partial Regex DayOfMonth();
@@ -242,10 +242,10 @@ internal static partial class SeriesTimes
     [GeneratedRegex(
         @"(?<![0-9])(?<y>20[0-9]{2})((?<m>0[1-9]|1[0-2])(?<d>[0-3][0-9])|\s*[-/.年]\s*(?<m>1[0-2]|0?[1-9])(\s*[-/.月]\s*(?<d>[0-3]?[0-9]))?)(?![0-9])"
     )]
-    private static partial Regex Dated();
+    private static partial Regex DateRegex();
 
     [GeneratedRegex(
         @"((导出|打印|下载|生成)(日期|时间|于)?|(制表|报告|填报|上报)(日期|时间))[\s:_-]*[0-9年月日/.\-]+|[0-9][0-9年月日/.\-]*\s?(导出|打印|下载|生成)"
     )]
-    private static partial Regex Printed();
+    private static partial Regex PrintDateRegex();
 }

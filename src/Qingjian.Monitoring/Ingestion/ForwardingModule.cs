@@ -25,8 +25,8 @@ public static class ForwardingModule
     public static void MapForwarding(this IEndpointRouteBuilder app)
     {
         var relays = app.MapGroup("/api/relays").WithTags("forwarding");
-        relays.MapGet("/", ReadRelays.All).Requires(Permission.ReadReports).WithSummary("各上级平台的数据转发情况");
-        relays.MapGet("/{id}/queue", ReadRelays.One).Requires(Permission.ReadReports).WithSummary("数据转发的队列");
+        relays.MapGet("/", ReadRelays.ReadOverview).Requires(Permission.ReadReports).WithSummary("各上级平台的数据转发情况");
+        relays.MapGet("/{id}/queue", ReadRelays.ReadQueue).Requires(Permission.ReadReports).WithSummary("数据转发的队列");
         relays.MapPost("/", SetUpRelay.Handle).Requires(Permission.ManageMonitors).WithSummary("新建数据转发");
         relays.MapDetails<Relay, ReadRelays.Row>(Permission.ReadReports, ReadRelays.View);
         relays.MapWorkflow(RelayStateMachine.Table);

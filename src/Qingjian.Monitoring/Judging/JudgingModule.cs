@@ -107,7 +107,7 @@ public static class JudgingModule
         services.AddScoped<TSheet>().AddScoped<IImportKind>(all => ActivatorUtilities.CreateInstance<RuleImport>(all, all.GetRequiredService<TSheet>()));
 
     /// <summary>Adds the rules that were put in force at run time to the law; once at start, after the migrations.</summary>
-    public static Task RecallRules(this IServiceProvider services, CancellationToken ct) => services.GetRequiredService<EnactedDrafts>().Renew(ct);
+    public static Task LoadEnactedRules(this IServiceProvider services, CancellationToken ct) => services.GetRequiredService<EnactedDrafts>().Reload(ct);
 
     /// <summary>Confirms the shipped standards of the demo city's outlets.</summary>
     public static async Task SeedDemoStandards(this IServiceProvider services, CancellationToken ct)

@@ -33,7 +33,7 @@ public static class SupervisionModule
             .AddSingleton(WithTheSource.Tables)
             .AddAttachments<MonitoringDb, OrderAnswer>(nameof(OrderAnswer.FileIds), Permission.ReadOrders);
         services.AddSingleton<ListeningSince>();
-        services.AddScoped<DeliverOrder>().AddScoped<TellEvents>().AddScoped<ListSilences>().AddScoped<ISupervisionFigures, CountForReports>();
+        services.AddScoped<DeliverOrder>().AddScoped<PublishEvents>().AddScoped<ListSilences>().AddScoped<ISupervisionFigures, CountForReports>();
         services.AddScoped<IOrders, Monitoring.Supervision.Orders.Orders>().AddScoped<IInboxSource, LateExceedanceInbox>();
         services.AddScoped<HoldOrders>().AddScoped<IInboxSource, HeldOrderInbox>().AddRecurring<ReleaseHeldOrders>(ReleaseHeldOrders.Every);
         services.AddRecurring<WithdrawExcused>(TimeSpan.FromMinutes(5));
@@ -98,7 +98,7 @@ public static class SupervisionModule
     public static void MapSupervision(this IEndpointRouteBuilder app)
     {
         var changes = app.MapGroup("/api/verdict-changes").WithTags("verdicts");
-        changes.MapGet("/progress", RereadProgress.Show).Requires(Permission.CheckOrders).WithSummary("查看重读数据标记的进度");
+        changes.MapGet("/progress", RereadProgress.LoadView).Requires(Permission.CheckOrders).WithSummary("查看重读数据标记的进度");
         changes.MapWorkflow(VerdictChangeStateMachine.Table, ListVerdictChanges.Definition);
 
         var cards = app.MapGroup("/api/cards").WithTags("cards");

@@ -22,19 +22,19 @@ public static class Attachments
             {
                 var rows = db.Set<T>();
                 var column = rows.EntityType.GetProperty(property).GetColumnName();
-                var naming = $"SELECT * FROM {rows.EntityType.GetTableName()} WHERE {column} LIKE {{0}} OR {column} LIKE {{1}}";
-                var (first, further) = field is null ? ("[", ",") : ($"{{\"{field}\":", $",\"{field}\":");
-                return rows.FromSqlRaw(naming, $"%{first}\"{fileId}\"%", $"%{further}\"{fileId}\"%");
+                var sql = $"SELECT * FROM {rows.EntityType.GetTableName()} WHERE {column} LIKE {{0}} OR {column} LIKE {{1}}";
+                var (firstPrefix, laterPrefix) = field is null ? ("[", ",") : ($"{{\"{field}\":", $",\"{field}\":");
+                return rows.FromSqlRaw(sql, $"%{firstPrefix}\"{fileId}\"%", $"%{laterPrefix}\"{fileId}\"%");
             },
-            searches: true
+            scansText: true
         );
 
     /// <summary>Rows of a kind name a file in a column of its own.</summary>
     /// <param name="services">The program's services.</param>
     /// <param name="reader">The permission that the entity's page requires.</param>
-    /// <param name="holding">Queries the rows that the caller sees and that refer to the file with a given id.</param>
-    public static IServiceCollection AddAttachments<TDb>(this IServiceCollection services, Permission reader, Func<TDb, string, IQueryable<object>> holding)
-        where TDb : ModuleDb => services.AddAttachments(reader, holding, searches: false);
+    /// <param name="findHolders">Queries the rows that the caller sees and that refer to the file with a given id.</param>
+    public static IServiceCollection AddAttachments<TDb>(this IServiceCollection services, Permission reader, Func<TDb, string, IQueryable<object>> findHolders)
+        where TDb : ModuleDb => services.AddAttachments(reader, findHolders, scansText: false);
 
     /// <summary>Declares that actions on entities of a type enter their files into the evidence log. Without this, such files open for those who read
     /// cases.</summary>
@@ -44,11 +44,11 @@ public static class Attachments
     private static IServiceCollection AddAttachments<TDb>(
         this IServiceCollection services,
         Permission reader,
-        Func<TDb, string, IQueryable<object>> holding,
-        bool searches
+        Func<TDb, string, IQueryable<object>> findHolders,
+        bool scansText
     )
         where TDb : ModuleDb =>
-        services.AddSingleton(new AttachedTo(reader, searches, (scope, fileId, ct) => holding(scope.GetRequiredService<TDb>(), fileId).AnyAsync(ct)));
+        services.AddSingleton(new AttachedTo(reader, scansText, (scope, fileId, ct) => findHolders(scope.GetRequiredService<TDb>(), fileId).AnyAsync(ct)));
 }
 
 /// <summary>One entity type with attachments.</summary>

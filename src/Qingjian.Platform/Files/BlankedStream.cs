@@ -11,7 +11,7 @@ internal sealed record Blank(long At, int Length, byte Fill);
 /// <summary>Reads a file with some of its bytes replaced. Its length stays, so every offset inside it still holds.</summary>
 internal sealed class BlankedStream(Stream inner, IReadOnlyList<Blank> blanks) : ReadOnlyStream
 {
-    public static Stream Over(Stream inner, IReadOnlyList<Blank> blanks) => blanks.Count == 0 ? inner : new BlankedStream(inner, blanks);
+    public static Stream Wrap(Stream inner, IReadOnlyList<Blank> blanks) => blanks.Count == 0 ? inner : new BlankedStream(inner, blanks);
 
     public override bool CanSeek => true;
     public override long Length => inner.Length;

@@ -7,7 +7,7 @@ internal static class Examination
 {
     /// <param name="content">A seekable stream of the file.</param>
     /// <param name="type">Media type as <see cref="FileKinds"/> found it.</param>
-    public static Outcome<MediaFacts> Of(Stream content, string type)
+    public static Outcome<MediaFacts> Examine(Stream content, string type)
     {
         try
         {
@@ -16,7 +16,7 @@ internal static class Examination
             {
                 _ when content.Length == 0 => throw new UnopenableException("file-empty", "文件是空的，请重新选择。"),
                 FileKinds.Unknown => throw new UnopenableException("file-kind", "系统不认识这种文件，打不开。请用原来的程序导出为常见格式，连同原件一起上传。"),
-                _ when FileKinds.IsShown(type) => Photo.Examine(content, type),
+                _ when FileKinds.IsInlineImage(type) => Photo.Examine(content, type),
                 "video/mp4" or "video/quicktime" or "audio/mp4" => IsoMedia.Walk(reader),
                 "video/webm" or "video/x-matroska" or "audio/webm" => Matroska.Walk(reader),
                 "video/mp2t" => TransportStream.Walk(reader),
@@ -28,7 +28,7 @@ internal static class Examination
                 "audio/amr" => SoundFrames.WalkAmr(reader),
                 _ => MediaFacts.None,
             };
-            return facts.Believable();
+            return facts.DropImplausible();
         }
         catch (UnopenableException fault)
         {

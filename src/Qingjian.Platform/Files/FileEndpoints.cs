@@ -16,20 +16,20 @@ internal static class FileEndpoints
     {
         var files = app.MapGroup("/api/files").WithTags("files");
         // Besides the file, a multipart form contains its boundaries.
-        files.MapPost("/", Save).Requires(Permission.SignedIn).DisableAntiforgery().WithMetadata(new FileSizeLimit(FileKinds.Max)).WithSummary("上传文件");
+        files.MapPost("/", Save).Requires(Permission.SignedIn).DisableAntiforgery().WithMetadata(new FileSizeLimit(FileKinds.MaxBytes)).WithSummary("上传文件");
         files.MapGet("/{id}", Open).Requires(Permission.SignedIn).WithSummary("下载文件");
         files.MapGet("/{id}/about", About).Requires(Permission.SignedIn).WithSummary("文件的名称、大小和摘要");
     }
 
     private static async Task<Outcome<FileView>> Save(IFormFile file, FileStore store, CallerContext caller, CancellationToken ct)
     {
-        var who = caller.Current;
-        if (who.Together.Count > 0)
+        var current = caller.Current;
+        if (current.Together.Count > 0)
             return Problems.ChooseEnterprise;
         await using var content = file.OpenReadStream();
-        var division = who.DivisionCode;
-        var saved = await store.Save(content, file.FileName, division, who.EnterpriseId, FileKinds.Max, ct);
-        return saved.Try(out var kept, out var why) ? FileView.Of(kept) : why;
+        var division = current.DivisionCode;
+        var saved = await store.Save(content, file.FileName, division, current.EnterpriseId, FileKinds.MaxBytes, ct);
+        return saved.Try(out var storedFile, out var why) ? FileView.Of(storedFile) : why;
     }
 
     private static async Task<Outcome<FileStreamHttpResult>> Open(

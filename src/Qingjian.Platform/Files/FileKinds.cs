@@ -5,16 +5,16 @@ namespace Qingjian.Platform.Files;
 public static class FileKinds
 {
     /// <summary>Largest attachment in bytes: about a minute of phone video.</summary>
-    public const long Max = 100L << 20;
+    public const long MaxBytes = 100L << 20;
 
     /// <summary>Largest file in bytes that is uploaded in parts: the most that a recorder's memory card holds in one file.</summary>
-    public const long MaxInParts = 4L << 30;
+    public const long MaxBytesInParts = 4L << 30;
 
     /// <summary>Media type of a file that was kept although it is of no known kind.</summary>
     public const string Unknown = "application/octet-stream";
 
     /// <summary>The number of leading bytes that identify the kind. A transport stream is recognised by its third packet.</summary>
-    internal const int Head = 400;
+    internal const int HeadBytes = 400;
 
     private const string Ebml = "1A45DFA3";
     private const string Zip = "504B0304";
@@ -25,8 +25,8 @@ public static class FileKinds
     [
         new("image/jpeg", [".jpg", ".jpeg"], ["FFD8FF"]),
         new("image/png", [".png"], ["89504E470D0A1A0A"]),
-        new("image/webp", [".webp"], [Riff("WEBP")]),
-        new("image/heic", [".heic", ".heif"], [.. Media("heic", "heix", "heim", "heis", "hevc", "hevx", "mif1", "msf1")]),
+        new("image/webp", [".webp"], [RiffMark("WEBP")]),
+        new("image/heic", [".heic", ".heif"], [.. IsoBrandMarks("heic", "heix", "heim", "heis", "hevc", "hevx", "mif1", "msf1")]),
         new("image/tiff", [".tif", ".tiff"], ["49492A00", "4D4D002A"]),
         new("application/pdf", [".pdf"], ["255044462D"]),
         new("application/ofd", [".ofd"], [Zip]) { ByName = true },
@@ -39,22 +39,22 @@ public static class FileKinds
         new("text/csv", [".csv"], []) { ByName = true },
         new("text/plain", [".txt"], []) { ByName = true },
         new("application/zip", [".zip"], [Zip]) { ByName = true },
-        new("video/quicktime", [".mov"], [.. Media("qt  ")]),
-        new("audio/mp4", [".m4a"], [.. Media("M4A ")]),
-        new("audio/mp4", [".m4a"], [.. Media("")]) { ByName = true },
-        new("video/mp4", [".mp4"], [.. Media("isom", "iso2", "iso4", "iso5", "iso6", "mp41", "mp42", "avc1", "M4V ", "MSNV", "3gp4", "3gp5", "3gp6")]),
-        new("video/mp4", [".mp4"], [.. Media("")]) { ByName = true },
-        new("video/x-msvideo", [".avi"], [Riff("AVI ")]),
+        new("video/quicktime", [".mov"], [.. IsoBrandMarks("qt  ")]),
+        new("audio/mp4", [".m4a"], [.. IsoBrandMarks("M4A ")]),
+        new("audio/mp4", [".m4a"], [.. IsoBrandMarks("")]) { ByName = true },
+        new("video/mp4", [".mp4"], [.. IsoBrandMarks("isom", "iso2", "iso4", "iso5", "iso6", "mp41", "mp42", "avc1", "M4V ", "MSNV", "3gp4", "3gp5", "3gp6")]),
+        new("video/mp4", [".mp4"], [.. IsoBrandMarks("")]) { ByName = true },
+        new("video/x-msvideo", [".avi"], [RiffMark("AVI ")]),
         new("audio/webm", [".weba"], [Ebml]) { ByName = true },
         new("video/x-matroska", [".mkv"], [Ebml]) { ByName = true },
         new("video/webm", [".webm"], [Ebml]),
         new("audio/ogg", [".ogg", ".opus"], [Hex("OggS")]),
         new("audio/aac", [".aac"], ["FFF1", "FFF9", "FFF0", "FFF8", Hex("ID3")]) { ByName = true },
-        new("audio/wav", [".wav"], [Riff("WAVE")]),
+        new("audio/wav", [".wav"], [RiffMark("WAVE")]),
         new("audio/mpeg", [".mp3"], ["494433"]),
         new("audio/mpeg", [".mp3"], ["FFFB", "FFFA", "FFF3", "FFF2"]) { ByName = true },
         new("audio/amr", [".amr"], ["2321414D52"]),
-        new("video/mp2t", [".mts", ".m2ts", ".ts"], [Packets(0), Packets(4)]),
+        new("video/mp2t", [".mts", ".m2ts", ".ts"], [TransportStreamMark(0), TransportStreamMark(4)]),
     ];
 
     /// <summary>Endings of the names, with their dot.</summary>
@@ -64,9 +64,9 @@ public static class FileKinds
     public static string? EndingOf(string type) => All.FirstOrDefault(kind => kind.Type == type)?.Endings[0];
 
     /// <summary>The media type of a file, or null when it is none of these.</summary>
-    /// <param name="head">Its first <see cref="Head"/> bytes, or all when it is shorter.</param>
+    /// <param name="head">Its first <see cref="HeadBytes"/> bytes, or all when it is shorter.</param>
     /// <param name="name">Name as sent.</param>
-    internal static string? Of(ReadOnlySpan<byte> head, string name)
+    internal static string? DetectType(ReadOnlySpan<byte> head, string name)
     {
         var ending = Path.GetExtension(name).ToLowerInvariant();
         foreach (var kind in All)
@@ -76,13 +76,13 @@ public static class FileKinds
     }
 
     /// <summary>Whether a browser may open it in the page's origin: raster pictures, which hold no script. All else is only ever downloaded.</summary>
-    public static bool IsShown(string type) => type.StartsWith("image/", StringComparison.Ordinal);
+    public static bool IsInlineImage(string type) => type.StartsWith("image/", StringComparison.Ordinal);
 
-    private static string Riff(string form) => $"52494646????????{Hex(form)}";
+    private static string RiffMark(string form) => $"52494646????????{Hex(form)}";
 
-    private static string Packets(int lead) => string.Join(new string('?', 2 * 187), Enumerable.Repeat(new string('?', 2 * lead) + "47", 3));
+    private static string TransportStreamMark(int lead) => string.Join(new string('?', 2 * 187), Enumerable.Repeat(new string('?', 2 * lead) + "47", 3));
 
-    private static IEnumerable<string> Media(params string[] brands) => brands.Select(brand => $"????????{Hex("ftyp")}{Hex(brand)}");
+    private static IEnumerable<string> IsoBrandMarks(params string[] brands) => brands.Select(brand => $"????????{Hex("ftyp")}{Hex(brand)}");
 
     private static string Hex(string letters) => Convert.ToHexString(Encoding.ASCII.GetBytes(letters));
 
@@ -99,12 +99,12 @@ public static class FileKinds
             if (Marks.Length == 0)
                 return !head[..Math.Min(head.Length, 64)].Contains((byte)0);
             foreach (var mark in Marks)
-                if (Begins(head, mark))
+                if (StartsWithMark(head, mark))
                     return true;
             return false;
         }
 
-        private static bool Begins(ReadOnlySpan<byte> head, string mark)
+        private static bool StartsWithMark(ReadOnlySpan<byte> head, string mark)
         {
             if (head.Length < mark.Length / 2)
                 return false;

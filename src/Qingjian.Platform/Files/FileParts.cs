@@ -37,36 +37,36 @@ public sealed class FileParts
             await shared.Put(upload, index, bytes, clock.GetUtcNow(), ct);
             return;
         }
-        DiskReserve.Demand(Path.GetDirectoryName(root)!, bytes.Length);
-        var first = !Directory.Exists(folder);
+        DiskReserve.EnsureRoom(Path.GetDirectoryName(root)!, bytes.Length);
+        var isNewFolder = !Directory.Exists(folder);
         Directory.CreateDirectory(folder);
-        var torn = Path.Combine(folder, $".{NewId.Make()}");
+        var tempPath = Path.Combine(folder, $".{NewId.Make()}");
         try
         {
-            using (var file = File.OpenHandle(torn, FileMode.CreateNew, FileAccess.Write))
+            using (var file = File.OpenHandle(tempPath, FileMode.CreateNew, FileAccess.Write))
             {
                 await RandomAccess.WriteAsync(file, bytes, 0, ct);
                 RandomAccess.FlushToDisk(file);
             }
-            File.Move(torn, PathOf(folder, index), overwrite: true);
+            File.Move(tempPath, PathOf(folder, index), overwrite: true);
         }
         finally
         {
-            File.Delete(torn);
+            File.Delete(tempPath);
         }
         Directory.SetLastWriteTimeUtc(folder, clock.GetUtcNow().UtcDateTime);
         Durable.SyncFolder(folder);
         Durable.SyncFolder(root);
-        if (first)
+        if (isNewFolder)
             Durable.SyncFolder(Path.GetDirectoryName(root)!);
     }
 
     /// <summary>Indexes of the parts that are here whole, ascending; none for an unknown upload.</summary>
-    public IReadOnlyList<int> Have(string upload)
+    public IReadOnlyList<int> ListParts(string upload)
     {
         var folder = FolderOf(upload);
         if (shared is not null)
-            return shared.Have(upload);
+            return shared.ListParts(upload);
         try
         {
             return
@@ -95,15 +95,15 @@ public sealed class FileParts
     internal Stream OpenPart(string upload, int index) => shared?.Open(upload, index) ?? File.OpenRead(PathOf(FolderOf(upload), index));
 
     /// <summary>Removes all parts of an upload, if it has any.</summary>
-    public void Forget(string upload)
+    public void Delete(string upload)
     {
         Remove(FolderOf(upload));
-        shared?.Forget(upload);
+        shared?.Delete(upload);
     }
 
-    internal void ForgetAbandoned()
+    internal void DeleteAbandoned()
     {
-        shared?.ForgetAbandoned(clock.GetUtcNow() - KeptFor);
+        shared?.DeleteAbandoned(clock.GetUtcNow() - KeptFor);
         if (!Directory.Exists(root))
             return;
         var before = (clock.GetUtcNow() - KeptFor).UtcDateTime;
@@ -139,7 +139,7 @@ internal sealed class ForgetAbandonedParts(FileParts parts) : IRecurringJob
 
     public Task Run(CancellationToken ct)
     {
-        parts.ForgetAbandoned();
+        parts.DeleteAbandoned();
         return Task.CompletedTask;
     }
 }

@@ -8,11 +8,11 @@ internal sealed class FileReaders(PlatformDb db, IEnumerable<AttachedTo> attache
 {
     /// <summary>The file of an id, if the caller may open it.</summary>
     public async Task<StoredFile?> Find(string id, CancellationToken ct) =>
-        await db.Files.IgnoreQueryFilters().AsNoTracking().FirstOrDefaultAsync(file => file.Id == id, ct) is { } found && await Opens(found, ct)
+        await db.Files.IgnoreQueryFilters().AsNoTracking().FirstOrDefaultAsync(file => file.Id == id, ct) is { } found && await CanOpen(found, ct)
             ? found
             : null;
 
-    public async Task<bool> Opens(StoredFile file, CancellationToken ct)
+    public async Task<bool> CanOpen(StoredFile file, CancellationToken ct)
     {
         var (who, official) = (db.Caller, db.ScopeReader is not null);
         if (official && await db.IsSealedFrom(file.Id, who.PersonId, ct))

@@ -44,8 +44,8 @@ public sealed class StoredFile : IDivisionScoped, IOfEnterprise
 public sealed class FileStore
 {
     /// <summary>Kind of the action that stores a file, and how its entry in the audit log begins.</summary>
-    internal const string Stored = "file.store",
-        StoredLine = "上传文件 ";
+    internal const string StoreAction = "file.store",
+        StoreLinePrefix = "上传文件 ";
 
     private readonly PlatformDb db;
     private readonly IServiceProvider scope;
@@ -70,7 +70,7 @@ public sealed class FileStore
     public Task<Outcome<StoredFile>> Save(Stream content, string name, string division, string? enterpriseId, long max, CancellationToken ct) =>
         Save(content, name, division, enterpriseId, max, static _ => null, ct);
 
-    /// <summary>Stores a file where only some kinds are accepted: <paramref name="unwanted"/> is called with the media type of the content, and nothing is
+    /// <summary>Stores a file where only some kinds are accepted: <paramref name="checkType"/> is called with the media type of the content, and nothing is
     /// stored if it refuses.</summary>
     public Task<Outcome<StoredFile>> Save(
         Stream content,
@@ -78,10 +78,10 @@ public sealed class FileStore
         string division,
         string? enterpriseId,
         long max,
-        Func<string, Refusal?> unwanted,
+        Func<string, Refusal?> checkType,
         CancellationToken ct
     ) =>
-        Take(
+        StoreChecked(
             content,
             name,
             division,
@@ -89,25 +89,25 @@ public sealed class FileStore
             max,
             file =>
                 file.Size == 0 ? Refusal.Of("file-empty", "文件是空的，请重新选择。")
-                : file.Type == FileKinds.Unknown ? Refusal.Of("file-kind", Unknown(name))
-                : unwanted(file.Type),
+                : file.Type == FileKinds.Unknown ? Refusal.Of("file-kind", DescribeUnknownKind(name))
+                : checkType(file.Type),
             ct
         );
 
-    /// <summary>Stores what an officer brings, for the office only, up to <see cref="FileKinds.MaxInParts"/> bytes. No kind is refused: an unknown one is kept
+    /// <summary>Stores what an officer brings, for the office only, up to <see cref="FileKinds.MaxBytesInParts"/> bytes. No kind is refused: an unknown one is kept
     /// as <see cref="FileKinds.Unknown"/>. Bytes with another digest are refused as <c>file-digest</c>, and nothing is recorded.</summary>
     /// <param name="content">The bytes, read once.</param>
     /// <param name="name">Name as sent.</param>
     /// <param name="division">Division of the object it belongs to.</param>
     /// <param name="sha256">Hexadecimal SHA-256 that the sender calculated; null if the sender could not.</param>
     /// <param name="ct">Cancels.</param>
-    public Task<Outcome<StoredFile>> Keep(Stream content, string name, string division, string? sha256, CancellationToken ct) =>
-        Take(
+    public Task<Outcome<StoredFile>> SaveEvidence(Stream content, string name, string division, string? sha256, CancellationToken ct) =>
+        StoreChecked(
             content,
             name,
             division,
             null,
-            FileKinds.MaxInParts,
+            FileKinds.MaxBytesInParts,
             file =>
                 sha256 is null || file.Sha256.Equals(sha256, StringComparison.OrdinalIgnoreCase)
                     ? null
@@ -121,7 +121,7 @@ public sealed class FileStore
     public Outcome<MediaFacts> Examine(StoredFile file)
     {
         using var content = Open(file);
-        return Examination.Of(content, file.Type);
+        return Examination.Examine(content, file.Type);
     }
 
     /// <summary>Files by id that the caller may attach to something, or that an entity he has read refers to: those that he may open
@@ -135,13 +135,13 @@ public sealed class FileStore
             return found;
         var readers = scope.GetRequiredService<FileReaders>();
         foreach (var file in await FindNamed(others, ct))
-            if (await readers.Opens(file, ct))
+            if (await readers.CanOpen(file, ct))
                 found.Add(file);
         return found;
     }
 
     /// <summary>Refuses the field <c>fileIds</c> unless the caller may see every file that it names.</summary>
-    public async Task<Refusal?> Lacking(IReadOnlyList<string>? ids, CancellationToken ct) =>
+    public async Task<Refusal?> CheckFileIds(IReadOnlyList<string>? ids, CancellationToken ct) =>
         ids is null || (await Find(ids, ct)).Count == ids.Distinct().Count()
             ? null
             : Refusal.OfField("no-file", "fileIds", "没有找到上传的文件，请重新上传。");
@@ -152,7 +152,7 @@ public sealed class FileStore
 
     /// <summary>Files that actions on the given objects entered into the evidence log, each with the id of its object, wherever they were uploaded. The caller
     /// has checked the objects.</summary>
-    public async Task<IReadOnlyList<(string ObjectId, StoredFile File)>> EnteredBy(
+    public async Task<IReadOnlyList<(string ObjectId, StoredFile File)>> ListEnteredFiles(
         IReadOnlyCollection<(string Type, string Id)> objects,
         CancellationToken ct
     )
@@ -174,7 +174,7 @@ public sealed class FileStore
 
     /// <summary>Ids of all uploads that were <see cref="AuditRecord.AttachFile">handed in</see> to the given objects. An entry of an earlier version has only
     /// the digest: among identical files it refers to the last that the same person had uploaded by then, otherwise to the last that anybody had.</summary>
-    public async Task<IReadOnlyList<string>> HandedTo(IReadOnlyCollection<(string Type, string Id)> objects, CancellationToken ct)
+    public async Task<IReadOnlyList<string>> ListHandedInIds(IReadOnlyCollection<(string Type, string Id)> objects, CancellationToken ct)
     {
         var (types, ids) = (objects.Select(each => each.Type).Distinct().ToList(), objects.Select(each => each.Id).ToList());
         var found = await (
@@ -194,10 +194,10 @@ public sealed class FileStore
     public Stream Open(StoredFile file) => Open(file.Sha256) ?? throw new FileNotFoundException($"The content {file.Sha256} is missing.");
 
     /// <summary>Opens the bytes for display: an informant's photo or video comes without its position.</summary>
-    public Stream OpenShown(StoredFile file) => BlankedStream.Over(Open(file), InformantFile.BlanksOf(db, file.Id));
+    public Stream OpenForDisplay(StoredFile file) => BlankedStream.Wrap(Open(file), InformantFile.LoadBlanks(db, file.Id));
 
     /// <summary>Whether the content with this digest is in the store and still matches the digest.</summary>
-    public async Task<bool> IsWhole(string sha256, CancellationToken ct)
+    public async Task<bool> IsIntact(string sha256, CancellationToken ct)
     {
         await using var content = Open(sha256);
         return content is not null && Convert.ToHexStringLower(await SHA256.HashDataAsync(content, ct)) == sha256;
@@ -213,47 +213,47 @@ public sealed class FileStore
     {
         http.Response.Headers.ContentSecurityPolicy = "default-src 'none'; frame-ancestors 'none'; sandbox";
         return TypedResults.File(
-            OpenShown(file),
+            OpenForDisplay(file),
             file.Type,
-            FileKinds.IsShown(file.Type) ? null : SentName.Kept(file.Name),
+            FileKinds.IsInlineImage(file.Type) ? null : SentName.Sanitise(file.Name),
             entityTag: new($"\"{file.Sha256}\""),
             enableRangeProcessing: true
         );
     }
 
-    private async Task<Outcome<StoredFile>> Take(
+    private async Task<Outcome<StoredFile>> StoreChecked(
         Stream content,
         string name,
         string division,
         string? enterpriseId,
         long max,
-        Func<StoredFile, Refusal?> objection,
+        Func<StoredFile, Refusal?> checkFile,
         CancellationToken ct
     )
     {
         var part = Path.Combine(folder, $".{NewId.Make()}.part");
         try
         {
-            if (await WrittenFile.Of(content, part, max, ct) is not { } written)
+            if (await WrittenFile.Write(content, part, max, ct) is not { } written)
                 return Refusal.Of("file-too-large", $"文件超过 {max / 1024 / 1024} MB 上限，请压缩或分开上传。");
             var stored = new StoredFile
             {
                 Id = NewId.Make(),
                 Sha256 = written.Sha256,
                 Sm3 = written.Sm3,
-                Name = SentName.Kept(name),
-                Type = FileKinds.Of(written.Head, name) ?? FileKinds.Unknown,
+                Name = SentName.Sanitise(name),
+                Type = FileKinds.DetectType(written.Head, name) ?? FileKinds.Unknown,
                 Size = written.Size,
                 Division = division,
                 EnterpriseId = enterpriseId,
                 By = db.Caller.PersonId,
                 At = db.Now,
             };
-            if (objection(stored) is { } why)
+            if (checkFile(stored) is { } why)
                 return why;
             await Put(part, stored.Sha256, ct);
             db.Files.Add(stored);
-            await db.Commit(new AuditRecord(Stored, "file", stored.Id, StoredLine + stored.Name).AddEvidence("evidence.add", stored.Sha256, stored.Size, stored.Sm3), ct);
+            await db.Commit(new AuditRecord(StoreAction, "file", stored.Id, StoreLinePrefix + stored.Name).AddEvidence("evidence.add", stored.Sha256, stored.Size, stored.Sm3), ct);
             // The same content may just have been removed with the last file that had it.
             if (File.Exists(part))
                 await Put(part, stored.Sha256, CancellationToken.None);
@@ -267,13 +267,13 @@ public sealed class FileStore
 
     private async Task Put(string part, string sha256, CancellationToken ct)
     {
-        if (Shared is { } shared)
+        if (SharedStore is { } shared)
             await shared.Put(sha256, part, ct);
         else
-            Shelve(part, PathOf(database, sha256));
+            MoveIntoStore(part, PathOf(database, sha256));
     }
 
-    private void Shelve(string part, string path)
+    private void MoveIntoStore(string part, string path)
     {
         if (File.Exists(path))
             return;
@@ -286,15 +286,15 @@ public sealed class FileStore
         Durable.SyncFolder(folder);
     }
 
-    private static string Unknown(string name) =>
+    private static string DescribeUnknownKind(string name) =>
         Path.GetExtension(name).ToLowerInvariant() is var ending && FileKinds.Endings.Contains(ending)
             ? $"文件的内容不是 {ending[1..]} 格式，可能只改过名字。请用原来的程序打开后另存，再上传。"
             : $"不支持的文件类型。可上传：{string.Join("、", FileKinds.Endings.Select(each => each[1..]))}。";
 
-    private SharedContents? Shared => database.Shared ? scope.GetRequiredService<SharedContents>() : null;
+    private SharedContents? SharedStore => database.Shared ? scope.GetRequiredService<SharedContents>() : null;
 
     private Stream? Open(string digest) =>
-        Shared is { } shared ? shared.Open(digest)
+        SharedStore is { } shared ? shared.Open(digest)
         : PathOf(database, digest) is var path && File.Exists(path) ? new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.Read, 1 << 16)
         : null;
 

@@ -9,7 +9,7 @@ public static class GreyThumbnail
     /// <param name="picture">JPEG or PNG.</param>
     /// <param name="width">Cells across, whatever the shape of the picture.</param>
     /// <param name="height">Cells down.</param>
-    public static byte[]? Of(byte[] picture, int width, int height)
+    public static byte[]? Create(byte[] picture, int width, int height)
     {
         using var content = new MemoryStream(picture);
         try

@@ -15,7 +15,7 @@ internal sealed class InformantFile
     public IReadOnlyList<Blank> Blanks { get; init; } = [];
 
     /// <summary>Loads the ranges to blank out; empty for a file that is not an informant's.</summary>
-    public static IReadOnlyList<Blank> BlanksOf(PlatformDb db, string id) =>
+    public static IReadOnlyList<Blank> LoadBlanks(PlatformDb db, string id) =>
         db.Set<InformantFile>().AsNoTracking().SingleOrDefault(file => file.Id == id)?.Blanks ?? [];
 }
 
@@ -35,7 +35,7 @@ public sealed class InformantFiles
         $"举报材料{index + 1}{(Path.GetExtension(sent).ToLowerInvariant() is var ending && FileKinds.Endings.Contains(ending) ? ending : "")}";
 
     /// <summary>Lists which of the given files are not sealed yet.</summary>
-    public async Task<List<StoredFile>> Unsealed(IReadOnlyList<string> ids, CancellationToken ct) =>
+    public async Task<List<StoredFile>> ListUnsealed(IReadOnlyList<string> ids, CancellationToken ct) =>
         ids.Count == 0
             ? []
             : await db
@@ -55,13 +55,13 @@ public sealed class InformantFiles
             {
                 Id = row.Id,
                 Name = name,
-                Blanks = Blanks(row),
+                Blanks = FindBlanks(row),
             }
         );
         await db.Commit(new AuditRecord("file.seal", "file", row.Id, $"隐去{name}的原名和拍摄位置"), ct);
     }
 
-    private List<Blank> Blanks(StoredFile file)
+    private List<Blank> FindBlanks(StoredFile file)
     {
         try
         {

@@ -5,8 +5,8 @@ namespace Qingjian.Platform.Files;
 /// <summary>Files read one after the other, only one of them open at a time.</summary>
 internal sealed class JoinedFiles(IEnumerable<Func<Stream>> files) : ReadOnlyStream
 {
-    private readonly Queue<Func<Stream>> waiting = new(files);
-    private Stream? open;
+    private readonly Queue<Func<Stream>> remainingFiles = new(files);
+    private Stream? current;
 
     public override int Read(byte[] buffer, int offset, int count) => Read(buffer.AsSpan(offset, count));
 
@@ -14,13 +14,13 @@ internal sealed class JoinedFiles(IEnumerable<Func<Stream>> files) : ReadOnlyStr
     {
         while (!buffer.IsEmpty)
         {
-            if (open?.Read(buffer) is int read and > 0)
+            if (current?.Read(buffer) is int read and > 0)
                 return read;
-            open?.Dispose();
-            open = null;
-            if (!waiting.TryDequeue(out var next))
+            current?.Dispose();
+            current = null;
+            if (!remainingFiles.TryDequeue(out var next))
                 break;
-            open = next();
+            current = next();
         }
         return 0;
     }
@@ -28,7 +28,7 @@ internal sealed class JoinedFiles(IEnumerable<Func<Stream>> files) : ReadOnlyStr
     protected override void Dispose(bool disposing)
     {
         if (disposing)
-            open?.Dispose();
+            current?.Dispose();
         base.Dispose(disposing);
     }
 }

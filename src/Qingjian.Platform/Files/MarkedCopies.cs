@@ -23,7 +23,7 @@ public sealed class MarkedCopies(FileStore files)
     /// <param name="lines">The first six are written; a long one is broken into at most three rows.</param>
     /// <param name="division">Division of the object that shows it.</param>
     /// <param name="ct">Cancels.</param>
-    public async Task<Outcome<StoredFile>> Of(StoredFile original, IReadOnlyList<string> lines, string division, CancellationToken ct)
+    public async Task<Outcome<StoredFile>> SaveMarkedCopy(StoredFile original, IReadOnlyList<string> lines, string division, CancellationToken ct)
     {
         ArgumentNullException.ThrowIfNull(original);
         byte[] marked;
@@ -38,7 +38,7 @@ public sealed class MarkedCopies(FileStore files)
         }
         using var copy = new MemoryStream(marked);
         var name = $"{Path.GetFileNameWithoutExtension(original.Name)}-标注.jpg";
-        return await files.Save(copy, name, division, original.EnterpriseId, FileKinds.Max, ct);
+        return await files.Save(copy, name, division, original.EnterpriseId, FileKinds.MaxBytes, ct);
     }
 
     internal static byte[] Draw(Stream content, string type, IReadOnlyList<string> lines) => Photo.Decode(content, type, LongestSide, (picture, _) =>
@@ -47,17 +47,17 @@ public sealed class MarkedCopies(FileStore files)
             Photo.Flatten(picture);
 
             var width = Math.Max(picture.Width, MinWidth);
-            var letter = width / 40;
-            var rows = lines.Where(static line => !string.IsNullOrWhiteSpace(line)).Take(MaxLines).SelectMany(Rows).ToList();
-            var pitch = letter * 3 / 2;
-            var band = rows.Count == 0 ? 0 : ((uint)rows.Count * pitch) + letter;
+            var fontSize = width / 40;
+            var rows = lines.Where(static line => !string.IsNullOrWhiteSpace(line)).Take(MaxLines).SelectMany(WrapLine).ToList();
+            var pitch = fontSize * 3 / 2;
+            var band = rows.Count == 0 ? 0 : ((uint)rows.Count * pitch) + fontSize;
             picture.Resize(new MagickGeometry(width, LongestSide - band) { Greater = true });
 
             using var sheet = new MagickImage(new MagickColor("#1c1c1c"), width, picture.Height + band);
             sheet.Composite(picture, Gravity.North, CompositeOperator.Over);
-            var text = new Drawables().Font(Font).FontPointSize(letter).FillColor(MagickColors.White);
+            var text = new Drawables().Font(Font).FontPointSize(fontSize).FillColor(MagickColors.White);
             foreach (var (index, row) in rows.Index())
-                text.Text(letter, picture.Height + ((index + 1) * pitch) + (letter / 8), row);
+                text.Text(fontSize, picture.Height + ((index + 1) * pitch) + (fontSize / 8), row);
             text.Draw(sheet);
             sheet.Strip();
             sheet.Quality = 85;
@@ -65,13 +65,13 @@ public sealed class MarkedCopies(FileStore files)
         });
 
     // The band is 40 Chinese characters wide, one of them margin at each side. Digits and small letters take 0.6 of one, capitals up to a whole.
-    private static IEnumerable<string> Rows(string line)
+    private static IEnumerable<string> WrapLine(string line)
     {
         var (row, filled, rows) = (new StringBuilder(), 0.0, 1);
         foreach (var rune in line.Trim().EnumerateRunes())
         {
-            var wide = rune.IsAscii && rune.Value is not ((>= '@' and <= 'Z') or 'm' or 'w' or '%') ? 0.6 : 1;
-            if (filled + wide > 37)
+            var charWidth = rune.IsAscii && rune.Value is not ((>= '@' and <= 'Z') or 'm' or 'w' or '%') ? 0.6 : 1;
+            if (filled + charWidth > 37)
             {
                 if (rows++ == MaxRowsOfLine)
                 {
@@ -82,7 +82,7 @@ public sealed class MarkedCopies(FileStore files)
                 (row, filled) = (new StringBuilder(), 0);
             }
             row.Append(Rune.IsControl(rune) ? " " : rune.ToString());
-            filled += wide;
+            filled += charWidth;
         }
         yield return row.ToString();
     }

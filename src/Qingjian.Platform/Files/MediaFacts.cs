@@ -25,26 +25,26 @@ public sealed record MediaFacts(
     public static MediaFacts None { get; } = new(null, null, null, null, null, null, null, null);
 
     /// <summary>Drops the placeholders that devices write for unknown values: the first day of their clock, and the position 0°, 0°.</summary>
-    internal MediaFacts Believable()
+    internal MediaFacts DropImplausible()
     {
-        var placed = Longitude is >= -180 and <= 180 && Latitude is >= -90 and <= 90 && (Longitude, Latitude) is not (0, 0);
+        var hasPosition = Longitude is >= -180 and <= 180 && Latitude is >= -90 and <= 90 && (Longitude, Latitude) is not (0, 0);
         return this with
         {
-            Codec = Printable(Codec),
+            Codec = ToPrintable(Codec),
             Width = Width > 0 ? Width : null,
             Height = Height > 0 ? Height : null,
             MadeAt = MadeAt?.Year is > 2001 and < 2200 ? MadeAt : null,
-            Longitude = placed ? Longitude : null,
-            Latitude = placed ? Latitude : null,
-            Device = Printable(Device),
+            Longitude = hasPosition ? Longitude : null,
+            Latitude = hasPosition ? Latitude : null,
+            Device = ToPrintable(Device),
         };
     }
 
     /// <summary>Many models begin with their maker's name.</summary>
-    internal static string DeviceOf(string? maker, string? model) =>
+    internal static string FormatDevice(string? maker, string? model) =>
         maker is null || model?.StartsWith(maker.Trim(), StringComparison.OrdinalIgnoreCase) == true ? model ?? "" : $"{maker.Trim()} {model}";
 
-    private static string? Printable(string? text) =>
+    private static string? ToPrintable(string? text) =>
         string.Concat((text ?? "").Where(static letter => !char.IsControl(letter) && !char.IsSurrogate(letter)).Take(80)).Trim() is { Length: > 0 } rest
             ? rest
             : null;

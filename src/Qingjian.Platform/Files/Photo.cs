@@ -12,12 +12,12 @@ internal static class Photo
     // Deflate packs 1,032 to 1 at best, and a pixel takes at least one bit.
     private const long MaxPixelsInByte = 1032 * 8;
 
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan DecodeTimeout = TimeSpan.FromSeconds(60);
 
     // Limits concurrent decoding, because the decoders hold a whole picture in memory whatever the library's own limits are.
-    private static readonly SemaphoreSlim Turns = new(2);
+    private static readonly SemaphoreSlim DecodeSlots = new(2);
 
-    private static readonly Lazy<HashSet<MagickFormat>> Readable = new(Load);
+    private static readonly Lazy<HashSet<MagickFormat>> ReadableFormats = new(Load);
 
     private static HashSet<MagickFormat> Load()
     {
@@ -38,7 +38,7 @@ internal static class Photo
 
     /// <summary>False where the native library does not load on this machine, or was replaced by one without this format.</summary>
     /// <exception cref="UnopenableException">The type is no picture.</exception>
-    public static bool CanDecode(string type) => Readable.Value.Contains(FormatOf(type).Format);
+    public static bool CanDecode(string type) => ReadableFormats.Value.Contains(FormatOf(type).Format);
 
     /// <exception cref="UnopenableException">It does not open.</exception>
     public static MediaFacts Examine(Stream content, string type) =>
@@ -50,7 +50,7 @@ internal static class Photo
     {
         var (format, codec) = FormatOf(type);
         if (format == MagickFormat.Heic && new Box(new ChunkedReader(content), "", 0, content.Length).Find("mdat") is null)
-            throw UnopenableException.Cut();
+            throw UnopenableException.Truncated();
         return MediaFacts.None with { Codec = codec };
     }
 
@@ -65,12 +65,12 @@ internal static class Photo
         var (format, codec) = FormatOf(type);
         if (!CanDecode(type))
             throw new UnopenableException("picture-no-decoder", $"这台服务器不能解码 {codec} 照片。请换一种格式上传，或者请系统管理员重新安装清鉴。");
-        if (content.Length > FileKinds.Max)
+        if (content.Length > FileKinds.MaxBytes)
             throw TooLarge();
-        Turns.Wait();
+        DecodeSlots.Wait();
         try
         {
-            using var late = new CancellationTokenSource(Patience);
+            using var timeout = new CancellationTokenSource(DecodeTimeout);
             using var image = new MagickImage();
             var settings = new MagickReadSettings
             {
@@ -84,24 +84,24 @@ internal static class Photo
                 throw TooLarge();
             // The library allocates memory for the size that the header claims before it finds the pixels missing.
             if (format == MagickFormat.Png && (long)width * height > content.Length * MaxPixelsInByte)
-                throw UnopenableException.Cut();
+                throw UnopenableException.Truncated();
             if (format == MagickFormat.Jpeg && Math.Min(width, height) > side)
                 settings.SetDefine(MagickFormat.Jpeg, "size", FormattableString.Invariant($"{side}x{side}"));
 
             // The decoder paints the missing part of a JPEG grey, and only warns.
             var warnings = new List<string>();
             image.Warning += (_, warning) => warnings.AddRange(warning.Exception.RelatedExceptions.Select(each => each.Message).Append(warning.Message));
-            image.Progress += (_, progress) => progress.Cancel = late.IsCancellationRequested;
+            image.Progress += (_, progress) => progress.Cancel = timeout.IsCancellationRequested;
             content.Position = 0;
             image.Read(content, settings);
             // Some telephones omit the end marker of a panorama. This can hide lost data only in an interlaced picture.
-            var lack = image.Interlace == Interlace.NoInterlace ? "premature end of data" : "premature end";
-            if (warnings.Exists(warning => warning.Contains(lack, StringComparison.OrdinalIgnoreCase)))
-                throw UnopenableException.Cut();
+            var truncationWarning = image.Interlace == Interlace.NoInterlace ? "premature end of data" : "premature end";
+            if (warnings.Exists(warning => warning.Contains(truncationWarning, StringComparison.OrdinalIgnoreCase)))
+                throw UnopenableException.Truncated();
             if (image.Orientation >= Orientation.LeftTop)
                 (width, height) = (height, width);
-            var used = use(image, Exif.Read(image.GetProfile("exif")?.ToByteArray()) with { Codec = codec, Width = width, Height = height });
-            return late.IsCancellationRequested ? throw TooLarge() : used;
+            var result = use(image, Exif.Read(image.GetProfile("exif")?.ToByteArray()) with { Codec = codec, Width = width, Height = height });
+            return timeout.IsCancellationRequested ? throw TooLarge() : result;
         }
         catch (MagickException fault)
         {
@@ -109,7 +109,7 @@ internal static class Photo
         }
         finally
         {
-            Turns.Release();
+            DecodeSlots.Release();
         }
     }
 

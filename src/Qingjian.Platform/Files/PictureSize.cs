@@ -17,10 +17,10 @@ public readonly record struct PictureSize(int Width, int Height)
         {
             // The library's reader of whole PNG files reserves whatever memory a chunk claims, so it gets the header alone.
             if (picture is [0x89, 0x50, 0x4E, 0x47, ..] and { Length: >= 29 } && new PngHeader(picture[16..29]) is var png)
-                return Sized(png.ImageWidth, png.ImageHeight);
+                return CreateIfValid(png.ImageWidth, png.ImageHeight);
             var reader = new JpegReader();
             var frames = JpegSegmentReader.ReadSegments(new SequentialByteArrayReader(picture), ((IJpegSegmentMetadataReader)reader).SegmentTypes);
-            return frames.Select(reader.Extract).FirstOrDefault() is { } frame ? Sized(frame.GetImageWidth(), frame.GetImageHeight()) : null;
+            return frames.Select(reader.Extract).FirstOrDefault() is { } frame ? CreateIfValid(frame.GetImageWidth(), frame.GetImageHeight()) : null;
         }
         catch (Exception fault) when (fault is ImageProcessingException or MetadataException or IOException)
         {
@@ -28,5 +28,5 @@ public readonly record struct PictureSize(int Width, int Height)
         }
     }
 
-    private static PictureSize? Sized(int width, int height) => width is > 0 and < 100_000 && height is > 0 and < 100_000 ? new(width, height) : null;
+    private static PictureSize? CreateIfValid(int width, int height) => width is > 0 and < 100_000 && height is > 0 and < 100_000 ? new(width, height) : null;
 }

@@ -9,15 +9,15 @@ namespace Qingjian.Platform.Files;
 /// nothing.</summary>
 internal sealed class PieceStream(PostgresServers database, string sha256, long length) : ReadOnlyStream
 {
-    private (int Place, byte[] Bytes) held = (-1, []);
+    private (int Place, byte[] Bytes) currentPiece = (-1, []);
 
     public override bool CanSeek => true;
     public override long Length => length;
     public override long Position { get; set; }
 
-    private int Place => (int)(Position / SharedContents.Piece);
+    private int Place => (int)(Position / SharedContents.PieceBytes);
 
-    private bool Lacks => Position < length && held.Place != Place;
+    private bool NeedsPiece => Position < length && currentPiece.Place != Place;
 
     public override int Read(byte[] buffer, int offset, int count) => Read(buffer.AsSpan(offset, count));
 
@@ -27,9 +27,9 @@ internal sealed class PieceStream(PostgresServers database, string sha256, long 
         var filled = 0;
         while (filled < buffer.Length && Position < length)
         {
-            if (Lacks)
-                Hold(Ask().Value());
-            filled += Give(buffer[filled..]);
+            if (NeedsPiece)
+                SetPiece(CreatePieceQuery().ReadValue());
+            filled += CopyFromPiece(buffer[filled..]);
         }
         return filled;
     }
@@ -39,12 +39,12 @@ internal sealed class PieceStream(PostgresServers database, string sha256, long 
 
     public override async ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken ct = default)
     {
-        if (Lacks)
+        if (NeedsPiece)
         {
-            await using var ask = Ask();
-            Hold(await ask.ExecuteScalarAsync(ct));
+            await using var query = CreatePieceQuery();
+            SetPiece(await query.ExecuteScalarAsync(ct));
         }
-        return Position < length ? Give(buffer.Span) : 0;
+        return Position < length ? CopyFromPiece(buffer.Span) : 0;
     }
 
     public override long Seek(long offset, SeekOrigin origin) =>
@@ -57,17 +57,17 @@ internal sealed class PieceStream(PostgresServers database, string sha256, long 
                 _ => 0,
             };
 
-    private NpgsqlCommand Ask() => database.Sql("SELECT bytes FROM platform_content WHERE sha256 = $1 AND place = $2", sha256, Place);
+    private NpgsqlCommand CreatePieceQuery() => database.Sql("SELECT bytes FROM platform_content WHERE sha256 = $1 AND place = $2", sha256, Place);
 
-    private void Hold(object? piece) =>
-        held =
-            piece is byte[] bytes && bytes.Length == Math.Min(SharedContents.Piece, length - ((long)Place * SharedContents.Piece))
+    private void SetPiece(object? piece) =>
+        currentPiece =
+            piece is byte[] bytes && bytes.Length == Math.Min(SharedContents.PieceBytes, length - ((long)Place * SharedContents.PieceBytes))
                 ? (Place, bytes)
                 : throw new IOException($"Piece {Place} of the content {sha256} is missing or has another length.");
 
-    private int Give(Span<byte> buffer)
+    private int CopyFromPiece(Span<byte> buffer)
     {
-        var rest = held.Bytes.AsSpan((int)(Position % SharedContents.Piece));
+        var rest = currentPiece.Bytes.AsSpan((int)(Position % SharedContents.PieceBytes));
         var count = Math.Min(rest.Length, buffer.Length);
         rest[..count].CopyTo(buffer);
         Position += count;

@@ -8,7 +8,7 @@ namespace Qingjian.Platform.Files;
 /// for a look at its middle.</summary>
 internal sealed class SharedContents(MainDatabase database)
 {
-    public const int Piece = 1 << 18;
+    public const int PieceBytes = 1 << 18;
 
     /// <summary>Stores the bytes of a file in one transaction.</summary>
     public async Task Put(string sha256, string path, CancellationToken ct)
@@ -17,13 +17,13 @@ internal sealed class SharedContents(MainDatabase database)
         await using var file = File.OpenRead(path);
         await using var transaction = await session.BeginTransactionAsync(ct);
         await Lock(session, sha256, ct);
-        if (session.Sql("SELECT true FROM platform_content WHERE sha256 = $1 AND place = 0", sha256).Value() is true)
+        if (session.Sql("SELECT true FROM platform_content WHERE sha256 = $1 AND place = 0", sha256).ReadValue() is true)
             return;
-        var buffer = new byte[Piece];
-        for (var place = 0; place == 0 || file.Position < file.Length; place++)
+        var buffer = new byte[PieceBytes];
+        for (var pieceIndex = 0; pieceIndex == 0 || file.Position < file.Length; pieceIndex++)
         {
-            var bytes = new ArraySegment<byte>(buffer, 0, await file.ReadAtLeastAsync(buffer, Piece, throwOnEndOfStream: false, ct));
-            await session.Sql("INSERT INTO platform_content (sha256, place, bytes) VALUES ($1, $2, $3)", sha256, place, bytes).Run(ct);
+            var bytes = new ArraySegment<byte>(buffer, 0, await file.ReadAtLeastAsync(buffer, PieceBytes, throwOnEndOfStream: false, ct));
+            await session.Sql("INSERT INTO platform_content (sha256, place, bytes) VALUES ($1, $2, $3)", sha256, pieceIndex, bytes).Run(ct);
         }
         await transaction.CommitAsync(ct);
     }
@@ -42,19 +42,19 @@ internal sealed class SharedContents(MainDatabase database)
     // a primary that has stopped answering.
     private static async Task Lock(NpgsqlConnection session, string sha256, CancellationToken ct)
     {
-        while (session.Sql("SELECT pg_try_advisory_xact_lock(hashtextextended($1, 1))", sha256).Value() is not true)
+        while (session.Sql("SELECT pg_try_advisory_xact_lock(hashtextextended($1, 1))", sha256).ReadValue() is not true)
             await Task.Delay(100, ct);
     }
 
     /// <summary>Opens the content with this digest; null if there is none.</summary>
     public Stream? Open(string sha256) =>
         database
-            .Postgres.Sql("SELECT place::bigint * $2 + length(bytes) FROM platform_content WHERE sha256 = $1 ORDER BY place DESC LIMIT 1", sha256, Piece)
-            .Value()
+            .Postgres.Sql("SELECT place::bigint * $2 + length(bytes) FROM platform_content WHERE sha256 = $1 ORDER BY place DESC LIMIT 1", sha256, PieceBytes)
+            .ReadValue()
             is long length
             ? new PieceStream(database.Postgres, sha256, length)
             : null;
 
     /// <summary>Digests of all stored contents.</summary>
-    public List<string> All() => database.Postgres.Sql("SELECT DISTINCT sha256 FROM platform_content").Patient().Rows(row => row.GetString(0));
+    public List<string> ListDigests() => database.Postgres.Sql("SELECT DISTINCT sha256 FROM platform_content").WithoutTimeout().Rows(row => row.GetString(0));
 }

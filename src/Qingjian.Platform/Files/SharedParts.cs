@@ -20,22 +20,22 @@ internal sealed class SharedParts(PostgresServers database)
             )
             .Run(ct);
 
-    public List<int> Have(string upload) =>
+    public List<int> ListParts(string upload) =>
         database.Sql("SELECT place FROM platform_part WHERE upload = $1 ORDER BY place", upload).Rows(row => row.GetInt32(0));
 
     public Stream Open(string upload, int index) =>
-        database.Sql("SELECT bytes FROM platform_part WHERE upload = $1 AND place = $2", upload, index).Value() is byte[] bytes
+        database.Sql("SELECT bytes FROM platform_part WHERE upload = $1 AND place = $2", upload, index).ReadValue() is byte[] bytes
             ? new MemoryStream(bytes)
             : throw new FileNotFoundException($"Part {index} of the upload {upload} is not there.");
 
-    public void Forget(string upload) => database.Sql("DELETE FROM platform_part WHERE upload = $1", upload).Patient().Value();
+    public void Delete(string upload) => database.Sql("DELETE FROM platform_part WHERE upload = $1", upload).WithoutTimeout().ReadValue();
 
-    public void ForgetAbandoned(DateTimeOffset before) =>
+    public void DeleteAbandoned(DateTimeOffset before) =>
         database
             .Sql(
                 "DELETE FROM platform_part WHERE upload IN (SELECT upload FROM platform_part GROUP BY upload HAVING max(at) < $1)",
                 before.ToUnixTimeMilliseconds()
             )
-            .Patient()
-            .Value();
+            .WithoutTimeout()
+            .ReadValue();
 }

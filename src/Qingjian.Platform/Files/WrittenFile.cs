@@ -7,9 +7,9 @@ namespace Qingjian.Platform.Files;
 internal sealed record WrittenFile(long Size, string Sha256, string Sm3, byte[] Head)
 {
     /// <summary>Writes and syncs a new file; null as soon as it grows over <paramref name="max"/> bytes.</summary>
-    public static async Task<WrittenFile?> Of(Stream content, string path, long max, CancellationToken ct)
+    public static async Task<WrittenFile?> Write(Stream content, string path, long max, CancellationToken ct)
     {
-        var room = new DiskReserve.Watch(Path.GetDirectoryName(path)!);
+        var diskWatch = new DiskReserve.Watch(Path.GetDirectoryName(path)!);
         using var sha256 = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
         await using var file = new FileStream(path, FileMode.CreateNew, FileAccess.Write, FileShare.None, 0);
         var (sm3, buffer, size) = (new SM3Digest(), new byte[1 << 16], 0L);
@@ -18,10 +18,10 @@ internal sealed record WrittenFile(long Size, string Sha256, string Sm3, byte[] 
         while ((read = await content.ReadAtLeastAsync(buffer, buffer.Length, throwOnEndOfStream: false, ct)) > 0)
         {
             if (size == 0)
-                head = buffer[..Math.Min(read, FileKinds.Head)];
+                head = buffer[..Math.Min(read, FileKinds.HeadBytes)];
             if ((size += read) > max)
                 return null;
-            room.Before(read);
+            diskWatch.BeforeWrite(read);
             sha256.AppendData(buffer, 0, read);
             sm3.BlockUpdate(buffer, 0, read);
             await file.WriteAsync(buffer.AsMemory(0, read), ct);

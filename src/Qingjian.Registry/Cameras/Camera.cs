@@ -26,13 +26,13 @@ internal sealed record Camera(HeldEntry Entry, CameraSetup? Setup, IReadOnlyList
     /// <summary>Changes with its addresses, its password and its trusted certificates.</summary>
     public string Stamp =>
         Convert.ToHexStringLower(
-            SHA256.HashData(Encoding.UTF8.GetBytes($"{Address}\n{Snapshot}\n{Setup?.LoginId}{Trusted(Address)}{Trusted(Snapshot)}")),
+            SHA256.HashData(Encoding.UTF8.GetBytes($"{Address}\n{Snapshot}\n{Setup?.LoginId}{FindTrustedFingerprint(Address)}{FindTrustedFingerprint(Snapshot)}")),
             0,
             16
         );
 
     /// <summary>One of its HTTPS addresses for each host.</summary>
-    public IEnumerable<Uri> SecureAddresses => new[] { Address, Snapshot }.Select(Secure).OfType<Uri>().DistinctBy(each => each.Authority);
+    public IEnumerable<Uri> SecureAddresses => new[] { Address, Snapshot }.Select(ParseHttps).OfType<Uri>().DistinctBy(each => each.Authority);
 
     /// <summary>Whether the camera has an address for which its password was not entered.</summary>
     public bool LoginOutdated => Setup?.SealedPassword is not null && new[] { Address, Snapshot }.Any(each => each is not null && !HasLoginFor(each));
@@ -42,7 +42,7 @@ internal sealed record Camera(HeldEntry Entry, CameraSetup? Setup, IReadOnlyList
     public bool HasLoginFor(string address) => Setup?.SealedPassword is not null && (address == Setup.Address || address == Setup.Snapshot);
 
     /// <summary>The fingerprint of the certificate that is trusted at an address; null for none.</summary>
-    public string? Trusted(string? address) => Certificates.FirstOrDefault(each => each.Host == Secure(address)?.Authority)?.Fingerprint;
+    public string? FindTrustedFingerprint(string? address) => Certificates.FirstOrDefault(each => each.Host == ParseHttps(address)?.Authority)?.Fingerprint;
 
-    private static Uri? Secure(string? address) => Uri.TryCreate(address, UriKind.Absolute, out var uri) && uri.Scheme == "https" ? uri : null;
+    private static Uri? ParseHttps(string? address) => Uri.TryCreate(address, UriKind.Absolute, out var uri) && uri.Scheme == "https" ? uri : null;
 }

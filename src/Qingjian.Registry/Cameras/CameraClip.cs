@@ -5,7 +5,7 @@ namespace Qingjian.Registry.Cameras;
 /// <summary>留存录像: a part of a camera's recording that is kept as evidence, or why there is none.</summary>
 internal sealed class CameraClip : IDivisionScoped, IOfEnterprise, IVersioned
 {
-    private const string Waiting = "正在截取，请稍候";
+    private const string WaitingRemark = "正在截取，请稍候";
 
     public required string Id { get; init; }
     public required string Division { get; init; }
@@ -35,12 +35,12 @@ internal sealed class CameraClip : IDivisionScoped, IOfEnterprise, IVersioned
     public long Size { get; set; }
 
     /// <summary>Why there is no file, or what the file lacks.</summary>
-    public string Remark { get; set; } = Waiting;
+    public string Remark { get; set; } = WaitingRemark;
     public long Version { get; set; }
 
-    public void AskAgain(string reason, string by, DateTimeOffset at) => (Reason, AskedBy, AskedAt, DoneAt, Remark) = (reason, by, at, null, Waiting);
+    public void AskAgain(string reason, string by, DateTimeOffset at) => (Reason, AskedBy, AskedAt, DoneAt, Remark) = (reason, by, at, null, WaitingRemark);
 
-    public string Period()
+    public string DescribePeriod()
     {
         var (from, to) = (BeijingTime.ClockOf(FromAt), BeijingTime.ClockOf(ToAt));
         return $"{from:yyyy年M月d日H时mm分ss秒}至{(to.Date > from.Date ? "次日" : "")}{to:H时mm分ss秒}";

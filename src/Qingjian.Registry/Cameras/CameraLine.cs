@@ -13,33 +13,33 @@ namespace Qingjian.Registry.Cameras;
 internal sealed record CameraProbe(string Fault, string? Codec = null, bool Refused = false);
 
 /// <summary>The connection to cameras. It reaches only addresses that the administrator allowed, whatever a name resolves to or a response says.</summary>
-/// <remarks>Wherever <c>trusted</c> is given, it comes from <see cref="Camera.Trusted"/>.</remarks>
+/// <remarks>Wherever <c>trusted</c> is given, it comes from <see cref="Camera.FindTrustedFingerprint"/>.</remarks>
 internal sealed class CameraLine(IOptions<CameraOptions> options, TimeProvider clock) : IStreams
 {
-    public const string Foreign = "地址不在管理员设置的摄像机网段内";
+    public const string ForeignAddressMessage = "地址不在管理员设置的摄像机网段内";
     private const string NeedsAccount = "需要账号",
         NotTrusted = "证书不受信任",
         WrongLogin = NeedsAccount + "：账号或者密码不对";
     private const int LargestPicture = 5 * 1024 * 1024;
 
     // Cameras lock an account after a few wrong passwords, and with it the plant's own access.
-    private static readonly TimeSpan AfterWrongLogin = TimeSpan.FromMinutes(30);
+    private static readonly TimeSpan WrongLoginPause = TimeSpan.FromMinutes(30);
 
-    private readonly ConcurrentDictionary<(string Address, string LoginId), DateTimeOffset> rejected = new();
+    private readonly ConcurrentDictionary<(string Address, string LoginId), DateTimeOffset> rejectedLogins = new();
 
     public static bool WantsAccount(string fault) => fault.StartsWith(NeedsAccount, StringComparison.Ordinal);
 
     public static bool WantsTrust(string fault) => fault.EndsWith(NotTrusted, StringComparison.Ordinal);
 
-    Task<string?> IStreams.Fault(string address, CancellationToken ct) => Fault(address, ct);
+    Task<string?> IStreams.CheckReachable(string address, CancellationToken ct) => CheckReachable(address, ct);
 
     /// <summary>Why a camera does not answer; empty when it does, even with a refusal, which shows that it is there. Null when the program may not call
     /// it.</summary>
-    public async Task<string?> Fault(string address, CancellationToken ct, string? trusted = null)
+    public async Task<string?> CheckReachable(string address, CancellationToken ct, string? trusted = null)
     {
         try
         {
-            return await Within(options.Value.AnswerSeconds, limit => Look(new(address), trusted, limit), ct);
+            return await RunWithTimeout(options.Value.AnswerSeconds, limit => Ping(new(address), trusted, limit), ct);
         }
         catch (ForeignAddressException)
         {
@@ -48,12 +48,12 @@ internal sealed class CameraLine(IOptions<CameraOptions> options, TimeProvider c
     }
 
     /// <summary>The picture at an address: JPEG or PNG, or why there is none.</summary>
-    public async Task<Still> Picture(string address, CameraLogin? login, CancellationToken ct, string? trusted = null)
+    public async Task<Still> FetchPicture(string address, CameraLogin? login, CancellationToken ct, string? trusted = null)
     {
         byte[] picture = [];
         try
         {
-            var fault = await Within(
+            var fault = await RunWithTimeout(
                 options.Value.AnswerSeconds,
                 async limit => (picture = await Fetch(new(address), login, trusted, limit)).Length == 0 ? "对方给出的不是图片，或者超过5 MB" : "",
                 ct
@@ -62,7 +62,7 @@ internal sealed class CameraLine(IOptions<CameraOptions> options, TimeProvider c
         }
         catch (ForeignAddressException)
         {
-            return new([], Foreign);
+            return new([], ForeignAddressMessage);
         }
     }
 
@@ -72,19 +72,19 @@ internal sealed class CameraLine(IOptions<CameraOptions> options, TimeProvider c
         RtspAnswer? answer = null;
         try
         {
-            var fault = await Within(options.Value.StreamSeconds, Ask, ct);
+            var fault = await RunWithTimeout(options.Value.StreamSeconds, Ask, ct);
             return new(fault, fault.Length == 0 ? answer?.Codec : null, WantsAccount(fault) || answer?.Status is (>= 300 and < 400) or 403);
         }
         catch (ForeignAddressException)
         {
-            return new(Foreign, Refused: true);
+            return new(ForeignAddressMessage, Refused: true);
         }
 
         async Task<string> Ask(CancellationToken limit)
         {
             if (!Camera.IsStream(address))
             {
-                using var http = Client(trusted);
+                using var http = CreateClient(trusted);
                 using var page = await Send(http, HttpMethod.Head, new(address), login, limit);
                 return "";
             }
@@ -106,7 +106,7 @@ internal sealed class CameraLine(IOptions<CameraOptions> options, TimeProvider c
         var uri = new Uri(address);
         try
         {
-            return $"rtsp://{login?.UserInfo}{await Allowed(RtspEnd(uri), ct)}{uri.PathAndQuery}";
+            return $"rtsp://{login?.UserInfo}{await ResolveAllowed(ToRtspEndPoint(uri), ct)}{uri.PathAndQuery}";
         }
         catch (Exception fault) when (fault is ForeignAddressException or SocketException)
         {
@@ -115,13 +115,13 @@ internal sealed class CameraLine(IOptions<CameraOptions> options, TimeProvider c
     }
 
     /// <summary>The certificate for which an address is refused; null when it is trusted or none can be had. No login is sent.</summary>
-    public async Task<UntrustedCertificate?> Untrusted(Uri address, string? trusted, CancellationToken ct)
+    public async Task<UntrustedCertificate?> FindUntrusted(Uri address, string? trusted, CancellationToken ct)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(ct);
         limit.CancelAfter(TimeSpan.FromSeconds(options.Value.AnswerSeconds));
         try
         {
-            await Look(address, trusted, limit.Token);
+            await Ping(address, trusted, limit.Token);
             return null;
         }
         catch (Exception fault) when (fault is HttpRequestException or OperationCanceledException && !ct.IsCancellationRequested)
@@ -130,9 +130,9 @@ internal sealed class CameraLine(IOptions<CameraOptions> options, TimeProvider c
         }
     }
 
-    private HttpClient Client(string? trusted)
+    private HttpClient CreateClient(string? trusted)
     {
-        var line = new SocketsHttpHandler
+        var handler = new SocketsHttpHandler
         {
             // A redirect or a proxy would lead elsewhere.
             AllowAutoRedirect = false,
@@ -143,33 +143,33 @@ internal sealed class CameraLine(IOptions<CameraOptions> options, TimeProvider c
             SslOptions = { AllowTlsResume = false },
             ConnectCallback = async (context, ct) => new NetworkStream(await Connect(context.DnsEndPoint, ct), ownsSocket: true),
         };
-        line.SslOptions.RemoteCertificateValidationCallback = (_, certificate, _, errors) =>
+        handler.SslOptions.RemoteCertificateValidationCallback = (_, certificate, _, errors) =>
         {
             if (errors != SslPolicyErrors.None && certificate?.GetCertHashString(HashAlgorithmName.SHA256) is { } shown && shown != trusted)
                 throw new CertificateException(trusted is null ? $"对方的{NotTrusted}" : $"对方换了证书，新{NotTrusted}", shown);
             return certificate is not null;
         };
-        return new(line) { Timeout = Timeout.InfiniteTimeSpan };
+        return new(handler) { Timeout = Timeout.InfiniteTimeSpan };
     }
 
-    private async Task<string> Look(Uri address, string? trusted, CancellationToken ct)
+    private async Task<string> Ping(Uri address, string? trusted, CancellationToken ct)
     {
         if (address.Scheme == "rtsp")
             return await AnswersRtsp(address, ct) ? "" : "对方不是视频服务";
-        using var http = Client(trusted);
+        using var http = CreateClient(trusted);
         using var request = new HttpRequestMessage(HttpMethod.Head, address);
         using var answer = await http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, ct);
         // Some cameras do not know HEAD. A platform says by 500 and more that it does not reach the camera.
         return (int)answer.StatusCode >= 500 && answer.StatusCode != HttpStatusCode.NotImplemented ? $"对方出错（{(int)answer.StatusCode}）" : "";
     }
 
-    private static DnsEndPoint RtspEnd(Uri address) => new(address.IdnHost, address.Port > 0 ? address.Port : 554);
+    private static DnsEndPoint ToRtspEndPoint(Uri address) => new(address.IdnHost, address.Port > 0 ? address.Port : 554);
 
-    private string Authorization(Uri address, CameraLogin? login, IReadOnlyList<string> challenges, string method, string target)
+    private string BuildAuthorization(Uri address, CameraLogin? login, IReadOnlyList<string> challenges, string method, string target)
     {
         if (login is null)
             throw new LoginException(NeedsAccount);
-        if (rejected.TryGetValue((address.AbsoluteUri, login.Id), out var at) && clock.GetUtcNow() - at < AfterWrongLogin)
+        if (rejectedLogins.TryGetValue((address.AbsoluteUri, login.Id), out var at) && clock.GetUtcNow() - at < WrongLoginPause)
             throw new LoginException(WrongLogin);
         return login.Answer(challenges, method, target, address.Scheme == "https")
             ?? throw new LoginException(
@@ -179,9 +179,9 @@ internal sealed class CameraLine(IOptions<CameraOptions> options, TimeProvider c
             );
     }
 
-    private LoginException Rejected(Uri address, CameraLogin login)
+    private LoginException RecordRejection(Uri address, CameraLogin login)
     {
-        rejected[(address.AbsoluteUri, login.Id)] = clock.GetUtcNow();
+        rejectedLogins[(address.AbsoluteUri, login.Id)] = clock.GetUtcNow();
         return new(WrongLogin);
     }
 
@@ -198,19 +198,19 @@ internal sealed class CameraLine(IOptions<CameraOptions> options, TimeProvider c
             List<string> challenges = answer.Headers.NonValidated.TryGetValues("WWW-Authenticate", out var sent) ? [.. sent] : [];
             answer.Dispose();
             authorization = authorization is null
-                ? Authorization(address, login, challenges, method.Method, address.PathAndQuery)
-                : throw Rejected(address, login!);
+                ? BuildAuthorization(address, login, challenges, method.Method, address.PathAndQuery)
+                : throw RecordRejection(address, login!);
         }
     }
 
     private async Task<RtspAnswer?> Describe(Uri address, CameraLogin? login, CancellationToken ct)
     {
         var target = $"rtsp://{address.Authority}{address.PathAndQuery}";
-        await using var first = new NetworkStream(await Connect(RtspEnd(address), ct), ownsSocket: true);
+        await using var first = new NetworkStream(await Connect(ToRtspEndPoint(address), ct), ownsSocket: true);
         var answer = await Ask(first, "CSeq: 1");
         if (answer?.Status != 401)
             return answer;
-        var headers = $"CSeq: 2\r\nAuthorization: {Authorization(address, login, answer.Challenges, "DESCRIBE", target)}";
+        var headers = $"CSeq: 2\r\nAuthorization: {BuildAuthorization(address, login, answer.Challenges, "DESCRIBE", target)}";
         try
         {
             // Most servers accept their nonce on the same connection only. Others close it after the challenge.
@@ -218,15 +218,15 @@ internal sealed class CameraLine(IOptions<CameraOptions> options, TimeProvider c
         }
         catch (IOException)
         {
-            await using var second = new NetworkStream(await Connect(RtspEnd(address), ct), ownsSocket: true);
+            await using var second = new NetworkStream(await Connect(ToRtspEndPoint(address), ct), ownsSocket: true);
             answer = await Ask(second, headers);
         }
-        return answer?.Status == 401 ? throw Rejected(address, login!) : answer;
+        return answer?.Status == 401 ? throw RecordRejection(address, login!) : answer;
 
-        async Task<RtspAnswer?> Ask(Stream line, string further)
+        async Task<RtspAnswer?> Ask(Stream line, string extraHeaders)
         {
             await line.WriteAsync(
-                Encoding.UTF8.GetBytes($"DESCRIBE {target} RTSP/1.0\r\n{further}\r\nAccept: application/sdp\r\nUser-Agent: Qingjian\r\n\r\n"),
+                Encoding.UTF8.GetBytes($"DESCRIBE {target} RTSP/1.0\r\n{extraHeaders}\r\nAccept: application/sdp\r\nUser-Agent: Qingjian\r\n\r\n"),
                 ct
             );
             return await RtspAnswer.Read(line, ct);
@@ -235,22 +235,22 @@ internal sealed class CameraLine(IOptions<CameraOptions> options, TimeProvider c
 
     private async Task<byte[]> Fetch(Uri address, CameraLogin? login, string? trusted, CancellationToken ct)
     {
-        using var http = Client(trusted);
+        using var http = CreateClient(trusted);
         using var answer = await Send(http, HttpMethod.Get, address, login, ct);
         answer.EnsureSuccessStatusCode();
         await using var content = await answer.Content.ReadAsStreamAsync(ct);
-        using var kept = new MemoryStream();
+        using var pictureBytes = new MemoryStream();
         var buffer = new byte[1 << 16];
         for (int read; (read = await content.ReadAsync(buffer, ct)) > 0; )
         {
-            kept.Write(buffer, 0, read);
-            if (kept.Length > LargestPicture)
+            pictureBytes.Write(buffer, 0, read);
+            if (pictureBytes.Length > LargestPicture)
                 return [];
         }
-        return kept.ToArray() is [0xFF, 0xD8, 0xFF, ..] or [0x89, 0x50, 0x4E, 0x47, ..] ? kept.ToArray() : [];
+        return pictureBytes.ToArray() is [0xFF, 0xD8, 0xFF, ..] or [0x89, 0x50, 0x4E, 0x47, ..] ? pictureBytes.ToArray() : [];
     }
 
-    private static async Task<string> Within(int seconds, Func<CancellationToken, Task<string>> ask, CancellationToken ct)
+    private static async Task<string> RunWithTimeout(int seconds, Func<CancellationToken, Task<string>> ask, CancellationToken ct)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(ct);
         limit.CancelAfter(TimeSpan.FromSeconds(seconds));
@@ -287,7 +287,7 @@ internal sealed class CameraLine(IOptions<CameraOptions> options, TimeProvider c
     // OPTIONS asks what the server can do: no login, no stream (RFC 2326, 10.1).
     private async Task<bool> AnswersRtsp(Uri address, CancellationToken ct)
     {
-        using var socket = await Connect(RtspEnd(address), ct);
+        using var socket = await Connect(ToRtspEndPoint(address), ct);
         var bare = new UriBuilder(address) { UserName = "", Password = "" }.Uri;
         await socket.SendAsync(Encoding.ASCII.GetBytes($"OPTIONS {bare.AbsoluteUri} RTSP/1.0\r\nCSeq: 1\r\n\r\n"), ct);
         var head = new byte[5];
@@ -302,19 +302,19 @@ internal sealed class CameraLine(IOptions<CameraOptions> options, TimeProvider c
     }
 
     // Returns the checked IP address to connect to, because a name may resolve to another address a moment later.
-    private async Task<IPEndPoint> Allowed(DnsEndPoint where, CancellationToken ct)
+    private async Task<IPEndPoint> ResolveAllowed(DnsEndPoint endPoint, CancellationToken ct)
     {
         if (options.Value.Networks.Length == 0)
             throw new ForeignAddressException();
-        var found = IPAddress.TryParse(where.Host.Trim('[', ']'), out var literal) ? [literal] : await Dns.GetHostAddressesAsync(where.Host, ct);
+        var found = IPAddress.TryParse(endPoint.Host.Trim('[', ']'), out var literal) ? [literal] : await Dns.GetHostAddressesAsync(endPoint.Host, ct);
         var address = found.Select(each => each.IsIPv4MappedToIPv6 ? each.MapToIPv4() : each).FirstOrDefault(options.Value.Allows)
             ?? throw new ForeignAddressException();
-        return new(address, where.Port);
+        return new(address, endPoint.Port);
     }
 
-    private async Task<Socket> Connect(DnsEndPoint where, CancellationToken ct)
+    private async Task<Socket> Connect(DnsEndPoint endPoint, CancellationToken ct)
     {
-        var address = await Allowed(where, ct);
+        var address = await ResolveAllowed(endPoint, ct);
         var socket = new Socket(address.AddressFamily, SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
         try
         {

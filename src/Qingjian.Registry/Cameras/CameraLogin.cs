@@ -13,27 +13,27 @@ internal sealed partial class CameraLogin(string id, string account, string pass
 
     /// <summary>The value of the Authorization header; null when no challenge is both understood and safe.</summary>
     public string? Answer(IReadOnlyList<string> challenges, string method, string target, bool encrypted) =>
-        challenges.Select(challenge => Digest(challenge, method, target, RandomNumberGenerator.GetHexString(16, true))).FirstOrDefault(each => each is not null)
+        challenges.Select(challenge => AnswerDigest(challenge, method, target, RandomNumberGenerator.GetHexString(16, true))).FirstOrDefault(each => each is not null)
         ?? ((encrypted || allowsPlain) && challenges.Any(IsBasic) ? "Basic " + Convert.ToBase64String(Encoding.UTF8.GetBytes($"{account}:{password}")) : null);
 
-    internal string? Digest(string challenge, string method, string target, string ownNonce)
+    internal string? AnswerDigest(string challenge, string method, string target, string ownNonce)
     {
         if (DigestPart().Match(challenge) is not { Success: true } part)
             return null;
-        var given = new Dictionary<string, string>(StringComparer.OrdinalIgnoreCase);
+        var parameters = new Dictionary<string, string>(StringComparer.OrdinalIgnoreCase);
         foreach (Match each in Parameter().Matches(part.Groups[1].Value))
-            given.TryAdd(each.Groups["name"].Value, each.Groups["value"].Value);
-        var algorithm = given.GetValueOrDefault("algorithm", "MD5").ToUpperInvariant();
-        var protections = given.GetValueOrDefault("qop", "").Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
-        var counted = protections.Contains("auth");
-        if (algorithm is not ("MD5" or "SHA-256") || !given.TryGetValue("nonce", out var nonce) || (protections.Length > 0 && !counted))
+            parameters.TryAdd(each.Groups["name"].Value, each.Groups["value"].Value);
+        var algorithm = parameters.GetValueOrDefault("algorithm", "MD5").ToUpperInvariant();
+        var protections = parameters.GetValueOrDefault("qop", "").Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
+        var usesQop = protections.Contains("auth");
+        if (algorithm is not ("MD5" or "SHA-256") || !parameters.TryGetValue("nonce", out var nonce) || (protections.Length > 0 && !usesQop))
             return null;
-        var realm = given.GetValueOrDefault("realm", "");
-        var response = Hash($"{Hash($"{account}:{realm}:{password}")}:{nonce}:{(counted ? $"00000001:{ownNonce}:auth:" : "")}{Hash($"{method}:{target}")}");
+        var realm = parameters.GetValueOrDefault("realm", "");
+        var response = Hash($"{Hash($"{account}:{realm}:{password}")}:{nonce}:{(usesQop ? $"00000001:{ownNonce}:auth:" : "")}{Hash($"{method}:{target}")}");
         return $"Digest username=\"{account}\", realm=\"{realm}\", nonce=\"{nonce}\", uri=\"{target}\", response=\"{response}\""
-            + (given.ContainsKey("algorithm") ? $", algorithm={algorithm}" : "")
-            + (given.TryGetValue("opaque", out var opaque) ? $", opaque=\"{opaque}\"" : "")
-            + (counted ? $", qop=auth, nc=00000001, cnonce=\"{ownNonce}\"" : "");
+            + (parameters.ContainsKey("algorithm") ? $", algorithm={algorithm}" : "")
+            + (parameters.TryGetValue("opaque", out var opaque) ? $", opaque=\"{opaque}\"" : "")
+            + (usesQop ? $", qop=auth, nc=00000001, cnonce=\"{ownNonce}\"" : "");
 
         string Hash(string text) =>
             Convert.ToHexStringLower(

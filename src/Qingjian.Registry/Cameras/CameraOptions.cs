@@ -34,7 +34,7 @@ public sealed class CameraOptions
     [Range(0, 100_000)]
     public int ClipGigabytes { get; set; } = 10;
 
-    internal bool IsValid => Platform.Core.Http.Networks.Split(Networks).All(text => Platform.Core.Http.Networks.Read(text) is not null);
+    internal bool IsValid => Platform.Core.Http.Networks.Split(Networks).All(text => Platform.Core.Http.Networks.ParseNetwork(text) is not null);
 
     internal bool Allows(IPAddress address) => Platform.Core.Http.Networks.Allow(Networks, address);
 }

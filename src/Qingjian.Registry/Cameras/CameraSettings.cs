@@ -34,24 +34,24 @@ internal static class CameraSettings
 
     private static async Task<Ok<View>> Show(SettingsStore settingsStore, IOptions<CameraOptions> options, CancellationToken ct)
     {
-        var state = await settingsStore.StateOf(Group, ct);
-        var now = options.Value;
-        return TypedResults.Ok(new View(state, now.Networks, now.BufferHours, now.BufferGigabytes, now.ClipGigabytes));
+        var state = await settingsStore.LoadState(Group, ct);
+        var current = options.Value;
+        return TypedResults.Ok(new View(state, current.Networks, current.BufferHours, current.BufferGigabytes, current.ClipGigabytes));
     }
 
     private static async Task<Refusal?> Set([Validated] Choice choice, SettingsStore settingsStore, HttpContext http, CancellationToken ct)
     {
         var parts = choice.Networks.Split([',', '，', '、', ';', '；', ' ', '\n'], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
-        if (Array.Find(parts, part => Networks.Read(part) is not { } network || Networks.IsInner(network.BaseAddress)) is { } wrong)
+        if (Array.Find(parts, part => Networks.ParseNetwork(part) is not { } network || Networks.IsInner(network.BaseAddress)) is { } invalidPart)
             return Refusal
-                .OfField("camera-networks", "networks", $"“{wrong}”不能用。请填写地址（10.5.0.7）或者网段（10.20.0.0/16），不写域名和本机地址。");
+                .OfField("camera-networks", "networks", $"“{invalidPart}”不能用。请填写地址（10.5.0.7）或者网段（10.20.0.0/16），不写域名和本机地址。");
         // Enterprises type the addresses of their cameras, and must not have the server call the computers of the office.
-        if (http.Connection.RemoteIpAddress is { } own && Array.Find(parts, part => Networks.Read(part)!.Value.Contains(own)) is { } office)
-            return Refusal.OfField("camera-networks", "networks", $"“{office}”包含您这台办公电脑（{own}）。请缩小网段，或者逐个填写摄像机的地址。");
+        if (http.Connection.RemoteIpAddress is { } callerAddress && Array.Find(parts, part => Networks.ParseNetwork(part)!.Value.Contains(callerAddress)) is { } officeNetwork)
+            return Refusal.OfField("camera-networks", "networks", $"“{officeNetwork}”包含您这台办公电脑（{callerAddress}）。请缩小网段，或者逐个填写摄像机的地址。");
         var networks = string.Join(',', parts);
-        var said =
+        var summary =
             $"网段 {(parts.Length == 0 ? "无" : networks)}；循环录像 {choice.BufferHours} 小时、{choice.BufferGigabytes} GB；自动留存 {choice.ClipGigabytes} GB";
-        var change = new SettingChange(choice.Version, said);
+        var change = new SettingChange(choice.Version, summary);
         change.Values["Cameras:Networks"] = networks;
         change.Values["Cameras:BufferHours"] = $"{choice.BufferHours}";
         change.Values["Cameras:BufferGigabytes"] = $"{choice.BufferGigabytes}";

@@ -23,10 +23,10 @@ internal static class CamerasModule
         services
             .AddSingleton<StreamFrames>()
             .AddScoped<CameraStills>()
-            .AddSingleton<RecordCameras.Handed>()
+            .AddSingleton<RecordCameras.SentSettings>()
             .AddScoped<FindCameras>()
             .AddScoped<InspectCamera>();
-        services.AddScoped<IInboxSource, CameraInbox>().AddMessageKind(WatchCameras.Faulty, "摄像机异常");
+        services.AddScoped<IInboxSource, CameraInbox>().AddMessageKind(WatchCameras.FaultKind, "摄像机异常");
         services.AddRecurring<RecordCameras>(TimeSpan.FromSeconds(30)).AddRecurring<TrimRecordings>(TimeSpan.FromMinutes(1));
         services.AddScoped<WantClips>().AddScoped<IClips, WantClips>().AddRecurring<CutClips>(TimeSpan.FromSeconds(15));
         services

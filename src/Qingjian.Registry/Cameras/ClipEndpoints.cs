@@ -29,7 +29,7 @@ internal static class ClipEndpoints
     /// <param name="From">Beginning; the end may still lie ahead.</param>
     internal sealed record Request(DateTimeOffset From, [FormField("时长（分钟）", Min = 1, Max = 10)] int Minutes, [FormField("留存理由", MaxLength = 200)] string Reason);
 
-    private static readonly ListDefinition<Listed, Row> Definition = new("留存录像", Permission.ReadDuty, ("camera.export", "list", "camera-clips"), Rows, each => new Row(
+    private static readonly ListDefinition<ListedClip, Row> Definition = new("留存录像", Permission.ReadDuty, ("camera.export", "list", "camera-clips"), Rows, each => new Row(
         each.Id,
         each.Clip.Division,
         each.EnterpriseName,
@@ -64,10 +64,10 @@ internal static class ClipEndpoints
     public static void Map(RouteGroupBuilder cameras)
     {
         Definition.Map<Filter>(cameras.MapGroup("/clips"));
-        cameras.MapPost("/{id}/clips", Keep).Requires(Permission.StandDuty).WithSummary("人工留存一段录像");
+        cameras.MapPost("/{id}/clips", RequestClip).Requires(Permission.StandDuty).WithSummary("人工留存一段录像");
     }
 
-    private static IQueryable<Listed> Rows(RegistryDb db, Filter filter)
+    private static IQueryable<ListedClip> Rows(RegistryDb db, Filter filter)
     {
         var clips = db.CameraClips.AsNoTracking().WhereEquals(c => c.OutletId, filter.OutletId).WhereEquals(c => c.CameraId, filter.CameraId);
         if (filter.Since is { } since)
@@ -76,7 +76,7 @@ internal static class ClipEndpoints
             clips = clips.Where(c => c.At <= until);
         return from clip in clips
             join firm in db.Enterprises on clip.EnterpriseId equals firm.Id
-            select new Listed
+            select new ListedClip
             {
                 Id = clip.Id,
                 FromAt = clip.FromAt,
@@ -85,7 +85,7 @@ internal static class ClipEndpoints
             };
     }
 
-    private static async Task<Refusal?> Keep(
+    private static async Task<Refusal?> RequestClip(
         string id,
         Request request,
         RegistryDb db,
@@ -95,7 +95,7 @@ internal static class ClipEndpoints
         CancellationToken ct
     )
     {
-        if (await find.One(id, ct) is not { } camera)
+        if (await find.FindById(id, ct) is not { } camera)
             return Refusal.NotFound;
         if (FormFields.Validate(request) is { } fault)
             return fault;
@@ -111,7 +111,7 @@ internal static class ClipEndpoints
             : Refusal.OfField("clip-known", "from", "这一段已经留存过，请在“留存录像”中查看。");
     }
 
-    private sealed class Listed
+    private sealed class ListedClip
     {
         public required string Id { get; init; }
         public DateTimeOffset FromAt { get; init; }

@@ -11,23 +11,23 @@ internal sealed class CutClips(RegistryDb db, MediaServer media, FileStore files
 {
     /// <summary>The days over which the size of automatic clips is limited.</summary>
     private const int BudgetDays = 30;
-    private const int MaxADay = 6;
-    private const long Largest = 500L << 20;
+    private const int MaxClipsPerDay = 6;
+    private const long MaxClipBytes = 500L << 20;
     private const string NoRecording = "这段时间没有录像：当时没有接到视频，或者循环录像已被覆盖";
 
     public Task Run(CancellationToken ct)
     {
         // The last seconds of a recording are not on the disk yet.
-        var written = db.Now.AddSeconds(-5);
-        var waiting = db.CameraClips.Where(c => c.DoneAt == null && c.ToAt <= written);
-        return db.WorkOff(waiting.OrderBy(c => c.At), Keep, ct);
+        var writtenUntil = db.Now.AddSeconds(-5);
+        var waiting = db.CameraClips.Where(c => c.DoneAt == null && c.ToAt <= writtenUntil);
+        return db.ProcessEach(waiting.OrderBy(c => c.At), ProcessClip, ct);
     }
 
-    private async Task Keep(CameraClip clip, CancellationToken ct)
+    private async Task ProcessClip(CameraClip clip, CancellationToken ct)
     {
         try
         {
-            clip.Remark = clip.ToAt < db.Now.AddHours(-options.Value.BufferHours) ? NoRecording : await OverLimit(clip, ct) ?? await Cut(clip, ct);
+            clip.Remark = clip.ToAt < db.Now.AddHours(-options.Value.BufferHours) ? NoRecording : await CheckLimits(clip, ct) ?? await Cut(clip, ct);
             clip.DoneAt = db.Now;
         }
         catch (Exception fault) when (fault is MediaServerException or DiskReserveException)
@@ -36,20 +36,20 @@ internal sealed class CutClips(RegistryDb db, MediaServer media, FileStore files
         }
         if (db.Entry(clip).State == EntityState.Unchanged)
             return;
-        await db.Commit(Recorded(clip, await SourceOf(clip, ct)), ct);
+        await db.Commit(BuildAuditRecord(clip, await FindSource(clip, ct)), ct);
         live.Raise("pictures");
     }
 
     /// <summary>Null for a time before recording was last switched on, when the address may have been another.</summary>
-    private async Task<string?> SourceOf(CameraClip clip, CancellationToken ct) =>
+    private async Task<string?> FindSource(CameraClip clip, CancellationToken ct) =>
         await db.CameraSetups.AsNoTracking().SingleOrDefaultAsync(each => each.Id == clip.CameraId, ct) is { } setup && setup.RecordsSince <= clip.FromAt
             ? setup.RecordedSource()
             : null;
 
-    private static AuditRecord Recorded(CameraClip clip, string? source) =>
+    private static AuditRecord BuildAuditRecord(CameraClip clip, string? source) =>
         clip.FileId is null
             ? new AuditRecord("camera.clip", "camera-clip", clip.Id, $"没有留存{clip.Camera}的录像：{clip.Remark}")
-            : new AuditRecord("camera.clip", "camera-clip", clip.Id, $"留存{clip.Camera}{clip.Period()}的录像")
+            : new AuditRecord("camera.clip", "camera-clip", clip.Id, $"留存{clip.Camera}{clip.DescribePeriod()}的录像")
                 .AttachFile(clip.FileId, clip.Sha256!, clip.Size)
                 .AddEvidence(
                     "evidence.add",
@@ -67,17 +67,17 @@ internal sealed class CutClips(RegistryDb db, MediaServer media, FileStore files
                     }
                 );
 
-    private async Task<string?> OverLimit(CameraClip clip, CancellationToken ct)
+    private async Task<string?> CheckLimits(CameraClip clip, CancellationToken ct)
     {
         if (clip.Cause == ClipCause.Chosen)
             return null;
         var (day, month) = (BeijingTime.StartOf(BeijingTime.DayOf(clip.At)), db.Now.AddDays(-BudgetDays));
-        var next = day.AddDays(1);
-        var kept = db.CameraClips.Where(c => c.FileId != null && c.Cause != ClipCause.Chosen);
+        var nextDay = day.AddDays(1);
+        var automaticClips = db.CameraClips.Where(c => c.FileId != null && c.Cause != ClipCause.Chosen);
         // Counted by cause, so that an enterprise cannot use up the day's clips with marks.
-        if (await kept.CountAsync(c => c.CameraId == clip.CameraId && c.Cause == clip.Cause && c.At >= day && c.At < next, ct) >= MaxADay)
-            return $"当天已自动留存 {MaxADay} 段同类录像；还需要这一段的，请及时人工留存";
-        var sizes = await kept.Where(c => c.DoneAt >= month).Select(c => c.Size).ToListAsync(ct);
+        if (await automaticClips.CountAsync(c => c.CameraId == clip.CameraId && c.Cause == clip.Cause && c.At >= day && c.At < nextDay, ct) >= MaxClipsPerDay)
+            return $"当天已自动留存 {MaxClipsPerDay} 段同类录像；还需要这一段的，请及时人工留存";
+        var sizes = await automaticClips.Where(c => c.DoneAt >= month).Select(c => c.Size).ToListAsync(ct);
         return sizes.Sum() >= (long)options.Value.ClipGigabytes << 30
             ? $"近 {BudgetDays} 天自动留存的录像已达 {options.Value.ClipGigabytes} GB 上限；请及时人工留存，或者请系统管理员调高上限"
             : null;
@@ -88,10 +88,10 @@ internal sealed class CutClips(RegistryDb db, MediaServer media, FileStore files
     {
         var path = Camera.PathPrefix + clip.CameraId;
         // Parts are never joined across a gap: the file would look continuous.
-        var spans = await media.Recorded(path, clip.FromAt, clip.ToAt, ct);
+        var spans = await media.ListRecordedSpans(path, clip.FromAt, clip.ToAt, ct);
         if (spans.Where(each => each.To - each.From >= TimeSpan.FromSeconds(1)).MaxBy(each => each.To - each.From) is not { } span)
             return NoRecording;
-        DiskReserve.Demand(database.Folder, 0);
+        DiskReserve.EnsureRoom(database.Folder, 0);
         await using var film = new FileStream(
             Path.Combine(database.Folder, "files", $".{NewId.Make()}.part"),
             FileMode.CreateNew,
@@ -100,16 +100,16 @@ internal sealed class CutClips(RegistryDb db, MediaServer media, FileStore files
             1 << 16,
             FileOptions.DeleteOnClose
         );
-        if (!await media.Clip(path, span, film, ct))
+        if (!await media.WriteClip(path, span, film, ct))
             return NoRecording;
-        if (film.Length > Largest)
-            return $"这段录像超过 {Largest >> 20} MB，请分成几段人工留存";
+        if (film.Length > MaxClipBytes)
+            return $"这段录像超过 {MaxClipBytes >> 20} MB，请分成几段人工留存";
         film.Position = 0;
         var name = $"{clip.Camera} {BeijingTime.ClockOf(span.From):yyyyMMdd-HHmmss}.mp4";
-        if (!(await files.Save(film, name, clip.Division, null, Largest, ct)).Try(out var file, out _))
+        if (!(await files.Save(film, name, clip.Division, null, MaxClipBytes, ct)).Try(out var file, out _))
             return "视频服务给出的录像不是 MP4 文件，请人工留存一次";
-        var whole = (clip.ToAt - clip.FromAt) - (span.To - span.From) < TimeSpan.FromSeconds(2);
-        var remark = whole ? "" : $"{clip.Period()}的录像不完整，留存的是其中最长的连续一段";
+        var isComplete = (clip.ToAt - clip.FromAt) - (span.To - span.From) < TimeSpan.FromSeconds(2);
+        var remark = isComplete ? "" : $"{clip.DescribePeriod()}的录像不完整，留存的是其中最长的连续一段";
         (clip.FileId, clip.Sha256, clip.Size, clip.FromAt, clip.ToAt) = (file.Id, file.Sha256, file.Size, span.From, span.To);
         return remark;
     }

@@ -7,9 +7,9 @@ namespace Qingjian.Registry.Cameras;
 internal sealed class FindCameras(RegistryDb db, IEntries entries, SecretBox box)
 {
     /// <param name="enterpriseId">Null for all sources.</param>
-    public async Task<List<Camera>> Of(string? enterpriseId, CancellationToken ct)
+    public async Task<List<Camera>> ListByEnterprise(string? enterpriseId, CancellationToken ct)
     {
-        var found = await entries.Of("camera", null, enterpriseId, db.Today, ct);
+        var found = await entries.ListValid("camera", null, enterpriseId, db.Today, ct);
         if (found.Count == 0)
             return [];
         var setups = await db.CameraSetups.AsNoTracking().WhereEquals(s => s.EnterpriseId, enterpriseId).ToDictionaryAsync(s => s.Id, ct);
@@ -18,15 +18,15 @@ internal sealed class FindCameras(RegistryDb db, IEntries entries, SecretBox box
         return [.. found.Select(entry => new Camera(entry, setups.GetValueOrDefault(entry.Id), [.. trusted[entry.Id]]))];
     }
 
-    public async Task<Camera?> One(string id, CancellationToken ct) =>
+    public async Task<Camera?> FindById(string id, CancellationToken ct) =>
         await db.Entries.Where(e => e.Id == id).Select(e => e.EnterpriseId).SingleOrDefaultAsync(ct) is { } firm
-            ? (await Of(firm, ct)).Find(camera => camera.Id == id)
+            ? (await ListByEnterprise(firm, ct)).Find(camera => camera.Id == id)
             : null;
 
     /// <summary>Lists the cameras that watch an outlet, or a treatment facility upstream of it.</summary>
-    public async Task<List<Camera>> At(string outletId, CancellationToken ct) =>
+    public async Task<List<Camera>> ListAtOutlet(string outletId, CancellationToken ct) =>
         await db.Outlets.Where(o => o.Id == outletId).Select(o => o.EnterpriseId).SingleOrDefaultAsync(ct) is { } firm
-            ? [.. (await WithOutlets(await Of(firm, ct), ct)).Where(each => each.OutletId == outletId).Select(each => each.Camera)]
+            ? [.. (await WithOutlets(await ListByEnterprise(firm, ct), ct)).Where(each => each.OutletId == outletId).Select(each => each.Camera)]
             : [];
 
     /// <summary>Each camera with each registered outlet that it belongs to.</summary>
@@ -47,14 +47,14 @@ internal sealed class FindCameras(RegistryDb db, IEntries entries, SecretBox box
                 .ToListAsync(ct)
         ).ToLookup(o => o.EnterpriseId);
         var facilities = cameras.Any(camera => camera.Entry.Answers.ContainsKey("treatment"))
-            ? await entries.Of("treatment", null, new([.. firms.OfType<string>()]), db.Today, ct)
+            ? await entries.ListValid("treatment", null, new([.. firms.OfType<string>()]), db.Today, ct)
             : [];
-        var leadsTo = facilities.ToLookup(each => (each.EnterpriseId, each.Answers["code"]), each => each.Answers.GetValueOrDefault("outlet"));
+        var outletsByFacility = facilities.ToLookup(each => (each.EnterpriseId, each.Answers["code"]), each => each.Answers.GetValueOrDefault("outlet"));
         return
         [
             .. from camera in cameras
             let entry = camera.Entry
-            let codes = leadsTo[(entry.EnterpriseId, entry.Answers.GetValueOrDefault("treatment", ""))].Append(entry.Answers.GetValueOrDefault("outlet"))
+            let codes = outletsByFacility[(entry.EnterpriseId, entry.Answers.GetValueOrDefault("treatment", ""))].Append(entry.Answers.GetValueOrDefault("outlet"))
             from outlet in outlets[entry.EnterpriseId]
             where codes.Contains(outlet.Code, StringComparer.OrdinalIgnoreCase)
             select (camera, outlet.Id, outlet.Code),
@@ -62,7 +62,7 @@ internal sealed class FindCameras(RegistryDb db, IEntries entries, SecretBox box
     }
 
     /// <summary>The login that was entered for exactly this address; null for none, also when its sealing key is lost. Safe for any thread.</summary>
-    public CameraLogin? Login(Camera camera, string address)
+    public CameraLogin? FindLogin(Camera camera, string address)
     {
         try
         {

@@ -7,17 +7,17 @@ namespace Qingjian.Registry.Cameras;
 internal sealed record CameraFinding(string Fault, CameraProbe? Probe = null, string? PictureFault = null, byte[]? Grey = null, bool Reordered = false);
 
 /// <summary>Calls one camera to see whether it works. It reads no rows, so many can be inspected at once.</summary>
-internal sealed class InspectCamera(FindCameras find, CameraLine line, CameraStills stills)
+internal sealed class InspectCamera(FindCameras cameraFinder, CameraLine line, CameraStills stills)
 {
     /// <summary>Null for a camera that has no address that may be called.</summary>
     public async Task<CameraFinding?> Run(Camera camera, bool withPicture, CancellationToken ct)
     {
-        if ((camera.Address ?? camera.Snapshot) is not { } address || await line.Fault(address, ct, camera.Trusted(address)) is not { } silence)
+        if ((camera.Address ?? camera.Snapshot) is not { } address || await line.CheckReachable(address, ct, camera.FindTrustedFingerprint(address)) is not { } reachFault)
             return null;
         // Asking a platform for a stream makes it call the camera, perhaps over a paid mobile line. A recorded stream flows anyway.
-        if (silence.Length > 0 || !(withPicture || camera.Records))
-            return new(silence);
-        var probe = camera.Address is null ? null : await line.Probe(address, find.Login(camera, address), ct, camera.Trusted(address));
+        if (reachFault.Length > 0 || !(withPicture || camera.Records))
+            return new(reachFault);
+        var probe = camera.Address is null ? null : await line.Probe(address, cameraFinder.FindLogin(camera, address), ct, camera.FindTrustedFingerprint(address));
         if (probe is { Fault.Length: > 0 } || !withPicture)
             return new(probe?.Fault ?? "", probe);
         if (camera.PictureAddress is not { } source)
@@ -32,8 +32,8 @@ internal sealed class InspectCamera(FindCameras find, CameraLine line, CameraSti
                 : "";
             return new(fault, probe, still.Fault);
         }
-        var grey = PictureCheck.Reduce(still.Picture);
+        var thumbnail = PictureCheck.ToThumbnail(still.Picture);
         var frame = camera.Stream is { } stream && stream != source ? await stills.Take(camera, stream, ct) : still;
-        return new(frame.Fault == StreamFrames.NoPicture ? frame.Fault : "", probe, grey is null ? "图片打不开" : "", grey, frame.Reordered);
+        return new(frame.Fault == StreamFrames.NoPicture ? frame.Fault : "", probe, thumbnail is null ? "图片打不开" : "", thumbnail, frame.Reordered);
     }
 }

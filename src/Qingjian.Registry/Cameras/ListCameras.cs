@@ -74,7 +74,7 @@ internal static class ListCameras
         CancellationToken ct
     )
     {
-        var cameras = string.IsNullOrEmpty(filter.OutletId) ? await find.Of(filter.EnterpriseId, ct) : await find.At(filter.OutletId, ct);
+        var cameras = string.IsNullOrEmpty(filter.OutletId) ? await find.ListByEnterprise(filter.EnterpriseId, ct) : await find.ListAtOutlet(filter.OutletId, ct);
         if (cameras.Count == 0)
             return [];
         var (ids, firms) = (cameras.ConvertAll(camera => camera.Id), cameras.ConvertAll(camera => camera.Entry.EnterpriseId));
@@ -82,19 +82,19 @@ internal static class ListCameras
         var states = await db.CameraStates.AsNoTracking().Where(state => ids.Contains(state.Id)).ToDictionaryAsync(state => state.Id, ct);
         var healths = await db.CameraHealths.AsNoTracking().Where(health => ids.Contains(health.Id)).ToDictionaryAsync(health => health.Id, ct);
         var outlets = (await find.WithOutlets(cameras, ct)).ToLookup(each => each.Camera.Id, each => each.Code);
-        var flowing = cameras.Exists(camera => camera.Records) ? await Flowing(media, ct) : [];
+        var activePaths = cameras.Exists(camera => camera.Records) ? await ListActivePaths(media, ct) : [];
         return
         [
             .. cameras
-                .Select(RowOf)
+                .Select(ToRow)
                 .OrderBy(row => (row.Since is null, row.Condition == CameraCondition.Unconnected))
                 .ThenBy(row => $"{row.EnterpriseName} {row.Name} {row.Id}", StringComparer.Ordinal),
         ];
 
-        Row RowOf(Camera camera)
+        Row ToRow(Camera camera)
         {
             var (entry, health) = (camera.Entry, healths.GetValueOrDefault(camera.Id));
-            var (condition, detail, since) = CameraConditions.Of(camera, states.GetValueOrDefault(camera.Id), health, options.Value);
+            var (condition, detail, since) = CameraConditions.Evaluate(camera, states.GetValueOrDefault(camera.Id), health, options.Value);
             if (CameraLine.WantsTrust(detail))
                 detail += "。是摄像机自带的证书的，请点“信任证书”";
             if (detail.Length == 0 && camera.Records && !outlets.Contains(camera.Id))
@@ -119,7 +119,7 @@ internal static class ListCameras
                 camera.Records,
                 camera.RecordingOutdated ? "地址改过，请核对后重新开启"
                     : !camera.Records ? "未开启"
-                    : flowing.Contains(camera.Path) ? "录像中"
+                    : activePaths.Contains(camera.Path) ? "录像中"
                     : "未在录像",
                 camera.Setup?.PictureIgnored == true,
                 camera.Certificates.Count > 0
@@ -127,11 +127,11 @@ internal static class ListCameras
         }
     }
 
-    private static async Task<HashSet<string>> Flowing(MediaServer media, CancellationToken ct)
+    private static async Task<HashSet<string>> ListActivePaths(MediaServer media, CancellationToken ct)
     {
         try
         {
-            return media.Enabled ? [.. (await media.Streams(ct)).Where(stream => stream.Ready).Select(stream => stream.Name)] : [];
+            return media.Enabled ? [.. (await media.ListStreams(ct)).Where(stream => stream.Ready).Select(stream => stream.Name)] : [];
         }
         catch (MediaServerException)
         {

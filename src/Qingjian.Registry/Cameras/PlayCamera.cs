@@ -7,12 +7,12 @@ namespace Qingjian.Registry.Cameras;
 internal static class PlayCamera
 {
     /// <param name="Picture">The picture as a data URL.</param>
-    internal sealed record Present(string Picture, DateTimeOffset At);
+    internal sealed record CurrentPicture(string Picture, DateTimeOffset At);
 
     public static void Map(RouteGroupBuilder cameras)
     {
         cameras.MapPost("/{id}/watch", Watch).Requires(Permission.ReadDuty).WithSummary("观看摄像机的实时画面");
-        cameras.MapPost("/{id}/picture", Picture).Requires(Permission.ReadDuty).WithSummary("取摄像机的当前图片");
+        cameras.MapPost("/{id}/picture", TakePicture).Requires(Permission.ReadDuty).WithSummary("取摄像机的当前图片");
     }
 
     private static async Task<Outcome<MediaAnswer>> Watch(
@@ -27,10 +27,10 @@ internal static class PlayCamera
         CancellationToken ct
     )
     {
-        if (await find.One(id, ct) is not { } camera)
+        if (await find.FindById(id, ct) is not { } camera)
             return Refusal.NotFound;
         // A renewal needs only the permission, and the relay itself reports a missing media server.
-        if (offer.Sdp is not null && await media.Missing(ct) is null && await Prepare() is { } why)
+        if (offer.Sdp is not null && await media.CheckAvailable(ct) is null && await Prepare() is { } why)
             return why;
         return await relay.Watch(camera.Path, offer, new AuditRecord("camera.play", "camera", id, $"观看摄像机“{camera.Name}”"), ct);
 
@@ -38,16 +38,16 @@ internal static class PlayCamera
         {
             if (camera.Stream is not { } address)
                 return Refusal.Of("camera-no-stream", "页面内只能播放以 rtsp:// 开头的地址。请向视频平台索取这一路的 rtsp 地址，填入档案的“播放地址”。");
-            var probe = await line.Probe(address, find.Login(camera, address), ct);
+            var probe = await line.Probe(address, find.FindLogin(camera, address), ct);
             if (probe.Fault.Length > 0)
                 return Refuse(probe.Fault);
             var stamp = camera.Stamp;
             var reordered = await db.CameraHealths.AnyAsync(health => health.Id == id && health.Stamp == stamp && health.Reordered, ct);
-            if (CameraConditions.Unplayable(probe.Codec, reordered, offer.Sdp) is { } unplayable)
+            if (CameraConditions.DescribeUnplayable(probe.Codec, reordered, offer.Sdp) is { } unplayable)
                 return Refusal.Of("camera-codec", unplayable + "。");
             try
             {
-                return await streams.Pull(camera, known: false, ct) ? null : Refuse(CameraLine.Foreign);
+                return await streams.Pull(camera, isKnown: false, ct) ? null : Refuse(CameraLine.ForeignAddressMessage);
             }
             catch (MediaServerException fault)
             {
@@ -56,7 +56,7 @@ internal static class PlayCamera
         }
     }
 
-    private static async Task<Outcome<Present>> Picture(
+    private static async Task<Outcome<CurrentPicture>> TakePicture(
         string id,
         FindCameras find,
         CameraStills stills,
@@ -65,7 +65,7 @@ internal static class PlayCamera
         CancellationToken ct
     )
     {
-        if (await find.One(id, ct) is not { } camera)
+        if (await find.FindById(id, ct) is not { } camera)
             return Refusal.NotFound;
         if (camera.PictureAddress is not { } address)
             return Refusal.Of("camera-no-picture", "请先在企业档案中填写截图地址，或者以 rtsp:// 开头的播放地址。");
@@ -73,13 +73,13 @@ internal static class PlayCamera
         if (still.Fault.Length > 0)
             return Refuse(still.Fault);
         await auditTrail.Record(new AuditRecord("camera.look", "camera", id, $"查看摄像机“{camera.Name}”的当前图片"), ct);
-        return new Present($"data:image/{(still.Picture[0] == 0xFF ? "jpeg" : "png")};base64,{Convert.ToBase64String(still.Picture)}", clock.GetUtcNow());
+        return new CurrentPicture($"data:image/{(still.Picture[0] == 0xFF ? "jpeg" : "png")};base64,{Convert.ToBase64String(still.Picture)}", clock.GetUtcNow());
     }
 
     private static Refusal Refuse(string fault) =>
         CameraLine.WantsAccount(fault) ? Refusal.Of("camera-needs-account", $"{fault}。请监控中心在“视频监控”中设置账号。")
         : CameraLine.WantsTrust(fault) ? Refusal.Of("camera-fault", $"{fault}。请监控中心在“视频监控”中点“信任证书”。")
         : fault == StreamFrames.NoLogin ? Refusal.Of("camera-fault", $"{fault}。")
-        : fault == CameraLine.Foreign ? Refusal.Of("camera-foreign", $"{fault}。请系统管理员在“系统设置 › 摄像机”中加入它的网段。")
+        : fault == CameraLine.ForeignAddressMessage ? Refusal.Of("camera-foreign", $"{fault}。请系统管理员在“系统设置 › 摄像机”中加入它的网段。")
         : Refusal.Of("camera-fault", $"取不到画面：{fault}。请核对地址，或者联系运维单位。");
 }

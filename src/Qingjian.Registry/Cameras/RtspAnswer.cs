@@ -3,7 +3,7 @@ namespace Qingjian.Registry.Cameras;
 /// <summary>The answer to one RTSP request (RFC 2326).</summary>
 internal sealed partial record RtspAnswer(int Status, IReadOnlyList<string> Challenges, string Body)
 {
-    private const int Longest = 32 * 1024;
+    private const int MaxBytes = 32 * 1024;
 
     /// <summary>The first video codec of a description (SDP), such as H264; null when it has no video.</summary>
     public string? Codec =>
@@ -15,12 +15,12 @@ internal sealed partial record RtspAnswer(int Status, IReadOnlyList<string> Chal
 
     /// <summary>Reads one answer; null when the response is not RTSP, or is too long.</summary>
     /// <exception cref="IOException">The connection ends before the answer does.</exception>
-    public static async Task<RtspAnswer?> Read(Stream line, CancellationToken ct)
+    public static async Task<RtspAnswer?> Read(Stream stream, CancellationToken ct)
     {
-        var buffer = new byte[Longest];
-        for (var read = 0; read < Longest; )
+        var buffer = new byte[MaxBytes];
+        for (var read = 0; read < MaxBytes; )
         {
-            read += await line.ReadAtLeastAsync(buffer.AsMemory(read), 1, cancellationToken: ct);
+            read += await stream.ReadAtLeastAsync(buffer.AsMemory(read), 1, cancellationToken: ct);
             if (Encoding.Latin1.GetString(buffer, 0, read).Split("\r\n\r\n", 2) is not [var head, var body])
                 continue;
             if (StatusLine().Match(head) is not { Success: true } status)

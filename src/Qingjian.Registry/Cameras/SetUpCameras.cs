@@ -5,7 +5,7 @@ namespace Qingjian.Registry.Cameras;
 /// <summary>What the monitoring centre does to one camera or to many. Each camera that changes has its own audit record.</summary>
 internal static class SetUpCameras
 {
-    private const int Max = 1000;
+    private const int MaxCameras = 1000;
 
     /// <param name="Stamp">The stamp that the list returned.</param>
     internal sealed record Shown(string Id, string Stamp);
@@ -29,7 +29,7 @@ internal static class SetUpCameras
     public static void Map(RouteGroupBuilder cameras)
     {
         cameras.MapPost("/account", SetLogin).Requires(Permission.EditSources).WithSummary("设置摄像机的账号和密码");
-        cameras.MapGet("/{id}/certificates", Untrusted).Requires(Permission.EditSources).WithSummary("查看摄像机不受信任的证书");
+        cameras.MapGet("/{id}/certificates", ListUntrusted).Requires(Permission.EditSources).WithSummary("查看摄像机不受信任的证书");
         cameras.MapPost("/certificates", SetTrust).Requires(Permission.EditSources).WithSummary("信任摄像机的证书，或者取消信任");
         cameras.MapPost("/switches", Switch).Requires(Permission.EditSources).WithSummary("开关摄像机的录像和画面检查");
         cameras.MapPost("/note", Note).Requires(Permission.EditSources).WithSummary("登记摄像机异常的处理情况");
@@ -48,18 +48,18 @@ internal static class SetUpCameras
             return Refusal.OfField("camera-account", "account", "请填写账号：最多 64 个半角字符，不含引号、冒号和反斜杠。");
         if (account.Length > 0 && (request.Password.Length is 0 or > 128 || request.Password.Any(char.IsControl)))
             return Refusal.OfField("camera-password", "password", "请填写密码，最多 128 个字符。");
-        if (await Chosen([.. request.Cameras.Select(shown => shown?.Id ?? "")], find, ct) is not { } cameras)
+        if (await FindSelected([.. request.Cameras.Select(shown => shown?.Id ?? "")], find, ct) is not { } cameras)
             return Refusal.NotFound;
         // An enterprise may edit its own entry while the form is open.
-        if (cameras.Find(camera => !request.Cameras.Contains(new(camera.Id, camera.Stamp))) is { } moved)
-            return Refusal.Of("camera-changed", $"“{moved.Name}”的地址或者账号刚被改过，请刷新列表，核对地址后再设置。");
+        if (cameras.Find(camera => !request.Cameras.Contains(new(camera.Id, camera.Stamp))) is { } changedCamera)
+            return Refusal.Of("camera-changed", $"“{changedCamera.Name}”的地址或者账号刚被改过，请刷新列表，核对地址后再设置。");
         var login = account.Length == 0 ? null : new CameraLogin(NewId.Make(), account, request.Password, request.AllowsPlain);
         // A mistyped password, tried on 200 channels, would lock the account of the platform.
-        if (login is not null && await Trial(cameras[0], login, line, ct) is var fault && CameraLine.WantsAccount(fault))
+        if (login is not null && await TryLogin(cameras[0], login, line, ct) is var fault && CameraLine.WantsAccount(fault))
             return Refusal.OfField("camera-login", "password", $"用“{cameras[0].Name}”试了一次：{fault.Split('：', 2)[^1]}。没有保存，请核对。");
         foreach (var camera in cameras)
         {
-            var setup = await SetupOf(camera, db, ct);
+            var setup = await GetOrAddSetup(camera, db, ct);
             (setup.Account, setup.SealedPassword, setup.LoginId) = (account, login is null ? null : box.Seal(request.Password), login?.Id ?? "");
             (setup.Address, setup.Snapshot, setup.AllowsPlain) = (camera.Address, camera.Snapshot, request.AllowsPlain);
             var title = $"{(login is null ? "清除" : "设置")}摄像机“{camera.Name}”的账号{(request.AllowsPlain ? "（允许明文认证）" : "")}";
@@ -68,29 +68,29 @@ internal static class SetUpCameras
         return new Changed(cameras.Count);
     }
 
-    private static async Task<string> Trial(Camera camera, CameraLogin login, CameraLine line, CancellationToken ct) =>
+    private static async Task<string> TryLogin(Camera camera, CameraLogin login, CameraLine line, CancellationToken ct) =>
         camera.Stream is null && camera.Snapshot is { } snapshot && !Camera.IsStream(snapshot)
-            ? (await line.Picture(snapshot, login, ct, camera.Trusted(snapshot))).Fault
-        : camera.Address is { } address ? (await line.Probe(address, login, ct, camera.Trusted(address))).Fault
+            ? (await line.FetchPicture(snapshot, login, ct, camera.FindTrustedFingerprint(snapshot))).Fault
+        : camera.Address is { } address ? (await line.Probe(address, login, ct, camera.FindTrustedFingerprint(address))).Fault
         : "";
 
-    private static async Task<Outcome<List<UntrustedCertificate>>> Untrusted(
+    private static async Task<Outcome<List<UntrustedCertificate>>> ListUntrusted(
         string id,
         FindCameras find,
         CameraLine line,
         CancellationToken ct
     )
     {
-        if (await find.One(id, ct) is not { } camera)
+        if (await find.FindById(id, ct) is not { } camera)
             return Refusal.NotFound;
-        var shown = await Task.WhenAll(camera.SecureAddresses.Select(address => line.Untrusted(address, camera.Trusted(address.AbsoluteUri), ct)));
+        var shown = await Task.WhenAll(camera.SecureAddresses.Select(address => line.FindUntrusted(address, camera.FindTrustedFingerprint(address.AbsoluteUri), ct)));
         return shown.OfType<UntrustedCertificate>().ToList();
     }
 
     [Signals("sources")]
     private static async Task<Outcome<Changed>> SetTrust(Trust request, RegistryDb db, FindCameras find, CancellationToken ct)
     {
-        if (await Chosen(request.Ids, find, ct) is not { } cameras)
+        if (await FindSelected(request.Ids, find, ct) is not { } cameras)
             return Refusal.NotFound;
         var withdraws = request.Certificates.Count == 0;
         var byHost = request
@@ -102,12 +102,12 @@ internal static class SetUpCameras
         foreach (var camera in cameras)
         {
             // The audit record takes its area from this row.
-            await SetupOf(camera, db, ct);
+            await GetOrAddSetup(camera, db, ct);
             var stored = await db.CameraCertificates.Where(each => each.CameraId == camera.Id).ToListAsync(ct);
-            var given = camera.SecureAddresses.SelectMany(each => byHost[each.Authority].Take(1)).ToList();
+            var newCertificates = camera.SecureAddresses.SelectMany(each => byHost[each.Authority].Take(1)).ToList();
             if (withdraws)
                 db.RemoveRange(stored);
-            foreach (var (host, fingerprint) in given)
+            foreach (var (host, fingerprint) in newCertificates)
             {
                 var row = stored.Find(each => each.Host == host)
                     ?? db.Add(
@@ -121,7 +121,7 @@ internal static class SetUpCameras
                 row.Fingerprint = fingerprint.ToUpperInvariant();
             }
             var title =
-                $"{(withdraws ? "取消" : "")}信任摄像机“{camera.Name}”的证书{string.Concat(given.Select(each => $"（{each.Host} {each.Fingerprint}）"))}";
+                $"{(withdraws ? "取消" : "")}信任摄像机“{camera.Name}”的证书{string.Concat(newCertificates.Select(each => $"（{each.Host} {each.Fingerprint}）"))}";
             await db.Commit(new AuditRecord("camera.certificate", "camera", camera.Id, title), ct);
         }
         return new Changed(cameras.Count);
@@ -130,7 +130,7 @@ internal static class SetUpCameras
     [Signals("sources")]
     private static async Task<Outcome<Changed>> Switch(Switches request, RegistryDb db, FindCameras find, CancellationToken ct)
     {
-        if (await Chosen(request.Ids, find, ct) is not { } cameras)
+        if (await FindSelected(request.Ids, find, ct) is not { } cameras)
             return Refusal.NotFound;
         if (request is { Records: null, PictureIgnored: null })
             return Refusal.Of("camera-switch", "请选择要开启或者关闭的一项。");
@@ -139,7 +139,7 @@ internal static class SetUpCameras
             return Refusal.Of("camera-no-stream", "录像需要以 rtsp:// 开头的播放地址，请先在企业档案中填写。");
         foreach (var camera in cameras)
         {
-            var setup = await SetupOf(camera, db, ct);
+            var setup = await GetOrAddSetup(camera, db, ct);
             if (request.Records == false)
                 (setup.RecordsSince, setup.RecordedAddress) = (null, null);
             else if (request.Records == true && !camera.Records)
@@ -154,7 +154,7 @@ internal static class SetUpCameras
 
     private static async Task<Outcome<Changed>> Note([Validated] Handling request, RegistryDb db, FindCameras find, LiveSignals live, CancellationToken ct)
     {
-        if (await Chosen(request.Ids, find, ct) is not { } cameras)
+        if (await FindSelected(request.Ids, find, ct) is not { } cameras)
             return Refusal.NotFound;
         var count = 0;
         foreach (var camera in cameras)
@@ -172,20 +172,20 @@ internal static class SetUpCameras
 
     private static async Task<Refusal?> Check(string id, FindCameras find, WatchCameras watch, CancellationToken ct)
     {
-        if (await find.One(id, ct) is not { } camera)
+        if (await find.FindById(id, ct) is not { } camera)
             return Refusal.NotFound;
-        await watch.One(camera, ct);
+        await watch.InspectOne(camera, ct);
         return null;
     }
 
     /// <summary>Finds the cameras in the given order; null unless the caller can see all of them.</summary>
-    private static async Task<List<Camera>?> Chosen(IReadOnlyList<string> ids, FindCameras find, CancellationToken ct)
+    private static async Task<List<Camera>?> FindSelected(IReadOnlyList<string> ids, FindCameras find, CancellationToken ct)
     {
-        var known = (await find.Of(null, ct)).ToDictionary(camera => camera.Id);
-        return ids.Count is > 0 and <= Max && ids.All(id => id is not null && known.ContainsKey(id)) ? [.. ids.Distinct().Select(id => known[id])] : null;
+        var known = (await find.ListByEnterprise(null, ct)).ToDictionary(camera => camera.Id);
+        return ids.Count is > 0 and <= MaxCameras && ids.All(id => id is not null && known.ContainsKey(id)) ? [.. ids.Distinct().Select(id => known[id])] : null;
     }
 
-    private static async Task<CameraSetup> SetupOf(Camera camera, RegistryDb db, CancellationToken ct) =>
+    private static async Task<CameraSetup> GetOrAddSetup(Camera camera, RegistryDb db, CancellationToken ct) =>
         await db.CameraSetups.SingleOrDefaultAsync(setup => setup.Id == camera.Id, ct)
         ?? db.Add(
             new CameraSetup

@@ -16,24 +16,24 @@ internal static class ShowCameras
 
     public static void Map(RouteGroupBuilder sources, RouteGroupBuilder cameras)
     {
-        sources.MapGet("/{id}/cameras", States).Requires(Permission.ReadSources).WithSummary("企业摄像机的状态");
-        cameras.MapGet("/pictures/{of}", Pictures).Requires(Permission.ReadDuty).WithSummary("摄像机的画面");
+        sources.MapGet("/{id}/cameras", ListStates).Requires(Permission.ReadSources).WithSummary("企业摄像机的状态");
+        cameras.MapGet("/pictures/{of}", ListPictures).Requires(Permission.ReadDuty).WithSummary("摄像机的画面");
     }
 
-    private static async Task<Ok<List<State>>> States(string id, RegistryDb db, FindCameras find, IOptions<CameraOptions> options, CancellationToken ct)
+    private static async Task<Ok<List<State>>> ListStates(string id, RegistryDb db, FindCameras find, IOptions<CameraOptions> options, CancellationToken ct)
     {
         var states = await db.CameraStates.AsNoTracking().Where(s => s.EnterpriseId == id).ToListAsync(ct);
         var healths = await db.CameraHealths.AsNoTracking().Where(h => h.EnterpriseId == id).ToDictionaryAsync(h => h.Id, ct);
-        var cameras = await find.Of(id, ct);
+        var cameras = await find.ListByEnterprise(id, ct);
         return TypedResults.Ok<List<State>>([
             .. from state in states
             join camera in cameras on state.Id equals camera.Id
-            let known = CameraConditions.Of(camera, state, healths.GetValueOrDefault(state.Id), options.Value)
-            select new State(state.Id, state.Fault, state.Since, known.Condition, known.Detail),
+            let evaluation = CameraConditions.Evaluate(camera, state, healths.GetValueOrDefault(state.Id), options.Value)
+            select new State(state.Id, state.Fault, state.Since, evaluation.Condition, evaluation.Detail),
         ]);
     }
 
-    private static async Task<Ok<List<Picture>>> Pictures(string of, RegistryDb db, CancellationToken ct) =>
+    private static async Task<Ok<List<Picture>>> ListPictures(string of, RegistryDb db, CancellationToken ct) =>
         TypedResults.Ok(
             await db
                 .CameraPictures.Where(p => p.ObjectId == of)

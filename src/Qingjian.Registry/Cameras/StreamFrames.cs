@@ -25,7 +25,7 @@ internal sealed class StreamFrames(IOptions<CameraOptions> options) : IDisposabl
     private readonly SemaphoreSlim slots = new(4);
 
     /// <param name="source">From <see cref="CameraLine.Source"/>.</param>
-    public async Task<Still> Take(string source, CancellationToken ct)
+    public async Task<Still> TakeFrame(string source, CancellationToken ct)
     {
         await slots.WaitAsync(ct);
         try
@@ -36,8 +36,8 @@ internal sealed class StreamFrames(IOptions<CameraOptions> options) : IDisposabl
                 RedirectStandardOutput = true,
                 RedirectStandardError = true,
             };
-            using var program = Process.Start(start)!;
-            return await Read(program, source, ct);
+            using var ffmpeg = Process.Start(start)!;
+            return await Read(ffmpeg, source, ct);
         }
         catch (Exception fault) when (fault is Win32Exception or IOException)
         {
@@ -51,18 +51,18 @@ internal sealed class StreamFrames(IOptions<CameraOptions> options) : IDisposabl
 
     public void Dispose() => slots.Dispose();
 
-    private async Task<Still> Read(Process program, string source, CancellationToken ct)
+    private async Task<Still> Read(Process ffmpeg, string source, CancellationToken ct)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(ct);
         limit.CancelAfter(TimeSpan.FromSeconds(2 * options.Value.StreamSeconds));
-        await using var ending = limit.Token.Register(program.Kill);
+        await using var ending = limit.Token.Register(ffmpeg.Kill);
         // The address holds the password, so it is passed as a play list: every user of the machine can read a command line.
-        await program.StandardInput.WriteAsync(
+        await ffmpeg.StandardInput.WriteAsync(
             $"ffconcat version 1.0\nfile '{source.Replace("'", "%27", StringComparison.Ordinal)}'\noption rtsp_transport tcp\n"
                 + "option allowed_media_types video\noption analyzeduration 1\noption fpsprobesize 0\n"
         );
-        program.StandardInput.Close();
-        var (picture, errors) = await program.ReadAllBytesAsync(CancellationToken.None);
+        ffmpeg.StandardInput.Close();
+        var (picture, errors) = await ffmpeg.ReadAllBytesAsync(CancellationToken.None);
         ct.ThrowIfCancellationRequested();
         var log = Encoding.UTF8.GetString(errors);
         return picture is [0xFF, 0xD8, .., 0xFF, 0xD9] ? new(picture, "", Reordered: log.Contains(" type:B ", StringComparison.Ordinal))

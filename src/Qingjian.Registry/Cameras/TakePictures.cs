@@ -5,29 +5,29 @@ namespace Qingjian.Registry.Cameras;
 internal sealed class TakePictures(RegistryDb db, FindCameras find, CameraStills stills, FileStore files, IOptions<CameraOptions> options, LiveSignals live)
     : IRecurringJob
 {
-    private const int AtOnce = 16;
+    private const int BatchSize = 16;
 
     public async Task Run(CancellationToken ct)
     {
         if (options.Value.Networks.Length == 0)
             return;
-        var wanted = await db.CameraPictures.Where(picture => picture.TriedAt == null).OrderBy(picture => picture.At).Take(AtOnce).ToListAsync(ct);
-        var mine = new List<CameraPicture>();
+        var wanted = await db.CameraPictures.Where(picture => picture.TriedAt == null).OrderBy(picture => picture.At).Take(BatchSize).ToListAsync(ct);
+        var claimed = new List<CameraPicture>();
         foreach (var picture in wanted)
-            if (await Claim(picture, ct))
-                mine.Add(picture);
+            if (await TryClaim(picture, ct))
+                claimed.Add(picture);
         var cameras = new List<Camera?>();
-        foreach (var picture in mine)
-            cameras.Add((await find.Of(picture.EnterpriseId, ct)).Find(each => each.Name == picture.Camera));
-        var taken = await Task.WhenAll(mine.Zip(cameras, (picture, camera) => stills.Take(camera, picture.Address, ct)));
-        foreach (var (picture, (content, fault, _)) in mine.Zip(taken))
-            await Keep(picture, content, fault, ct);
-        if (mine.Count > 0)
+        foreach (var picture in claimed)
+            cameras.Add((await find.ListByEnterprise(picture.EnterpriseId, ct)).Find(each => each.Name == picture.Camera));
+        var fetched = await Task.WhenAll(claimed.Zip(cameras, (picture, camera) => stills.Take(camera, picture.Address, ct)));
+        foreach (var (picture, (content, fault, _)) in claimed.Zip(fetched))
+            await SavePicture(picture, content, fault, ct);
+        if (claimed.Count > 0)
             live.Raise("pictures");
     }
 
     // Another program of the same installation may be taking this picture.
-    private async Task<bool> Claim(CameraPicture picture, CancellationToken ct)
+    private async Task<bool> TryClaim(CameraPicture picture, CancellationToken ct)
     {
         DateTimeOffset? now = db.Now;
         return await db
@@ -35,7 +35,7 @@ internal sealed class TakePictures(RegistryDb db, FindCameras find, CameraStills
                 .ExecuteUpdateAsync(set => set.SetProperty(each => each.TriedAt, now), ct) == 1;
     }
 
-    private async Task Keep(CameraPicture picture, byte[] content, string fault, CancellationToken ct)
+    private async Task SavePicture(CameraPicture picture, byte[] content, string fault, CancellationToken ct)
     {
         (picture.TriedAt, picture.Fault) = (db.Now, fault);
         if (fault.Length == 0)

@@ -9,13 +9,13 @@ namespace Qingjian.Registry.Cameras;
 internal sealed class TrimRecordings(MediaServer media, IOptions<CameraOptions> options, TimeProvider clock) : IRecurringJob
 {
     // Recordings are deleted for space well before uploads and backups are refused.
-    private const int Reserves = 3;
+    private const int ReserveMultiple = 3;
 
     public Task Run(CancellationToken ct)
     {
         if (media.RecordingFolder is { } folder && Directory.Exists(folder))
             Trim(folder, clock.GetUtcNow().AddHours(-options.Value.BufferHours), (long)options.Value.BufferGigabytes << 30, () =>
-                DiskReserve.HasRoom(folder, 0, Reserves)
+                DiskReserve.HasRoom(folder, 0, ReserveMultiple)
             );
         return Task.CompletedTask;
     }

@@ -7,13 +7,13 @@ internal sealed class WantClips(RegistryDb db, FindCameras find, IOptions<Camera
 {
     // A decision lists every piece of evidence.
     private const int MaxForCase = 12;
-    private static readonly TimeSpan Around = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan ClipMargin = TimeSpan.FromMinutes(1);
 
-    public async Task<IReadOnlyList<RecordedOutlet>> Outlets(CancellationToken ct)
+    public async Task<IReadOnlyList<RecordedOutlet>> ListRecordedOutlets(CancellationToken ct)
     {
         if (!await db.CameraSetups.AnyAsync(setup => setup.RecordsSince != null, ct))
             return [];
-        var cameras = await find.WithOutlets((await find.Of(null, ct)).FindAll(camera => camera.Records), ct);
+        var cameras = await find.WithOutlets((await find.ListByEnterprise(null, ct)).FindAll(camera => camera.Records), ct);
         var oldest = db.Now.AddHours(-options.Value.BufferHours);
         // The moment of a day's verdict can lie a day before the end of that day.
         var recent = oldest.AddDays(-2);
@@ -24,13 +24,13 @@ internal sealed class WantClips(RegistryDb db, FindCameras find, IOptions<Camera
         return
         [
             .. from each in cameras
-            group each.Camera.Setup!.RecordsSince!.Value by each.OutletId into began
-            select new RecordedOutlet(began.Key, began.Min() > oldest ? began.Min() : oldest, keys[began.Key].ToHashSet()),
+            group each.Camera.Setup!.RecordsSince!.Value by each.OutletId into startTimes
+            select new RecordedOutlet(startTimes.Key, startTimes.Min() > oldest ? startTimes.Min() : oldest, keys[startTimes.Key].ToHashSet()),
         ];
     }
 
-    public async Task Want(string outletId, ClipCause cause, string eventKey, DateTimeOffset at, string reason, CancellationToken ct) =>
-        await Add((await find.At(outletId, ct)).FindAll(camera => camera.Records), outletId, cause, eventKey, (at - Around, at + Around), reason, ct);
+    public async Task RequestClips(string outletId, ClipCause cause, string eventKey, DateTimeOffset at, string reason, CancellationToken ct) =>
+        await Add((await find.ListAtOutlet(outletId, ct)).FindAll(camera => camera.Records), outletId, cause, eventKey, (at - ClipMargin, at + ClipMargin), reason, ct);
 
     /// <summary>False when all these cameras have a clip of that event already. A chosen clip that ended without a file is tried again.</summary>
     public async Task<bool> Add(
@@ -44,9 +44,9 @@ internal sealed class WantClips(RegistryDb db, FindCameras find, IOptions<Camera
     )
     {
         var ids = cameras.ConvertAll(camera => camera.Id);
-        var known = await db.CameraClips.Where(clip => ids.Contains(clip.CameraId) && clip.EventKey == eventKey).ToListAsync(ct);
+        var existingClips = await db.CameraClips.Where(clip => ids.Contains(clip.CameraId) && clip.EventKey == eventKey).ToListAsync(ct);
         var clips = cameras
-            .FindAll(camera => !known.Exists(clip => clip.CameraId == camera.Id))
+            .FindAll(camera => !existingClips.Exists(clip => clip.CameraId == camera.Id))
             .ConvertAll(camera => new CameraClip
             {
                 Id = NewId.Make(),
@@ -65,20 +65,20 @@ internal sealed class WantClips(RegistryDb db, FindCameras find, IOptions<Camera
                 AskedBy = db.Caller.Name,
             });
         db.AddRange(clips);
-        foreach (var failed in known.Where(clip => clip is { Cause: ClipCause.Chosen, DoneAt: not null, FileId: null }))
+        foreach (var failed in existingClips.Where(clip => clip is { Cause: ClipCause.Chosen, DoneAt: not null, FileId: null }))
         {
             failed.AskAgain(reason, db.Caller.Name, db.Now);
             clips.Add(failed);
         }
         if (clips.Count == 0)
             return false;
-        var title = $"截取{string.Join('、', clips.Select(clip => clip.Camera))}{clips[0].Period()}的录像";
+        var title = $"截取{string.Join('、', clips.Select(clip => clip.Camera))}{clips[0].DescribePeriod()}的录像";
         await db.Commit(new AuditRecord("camera.want-clip", "camera-clip", clips[0].Id, title) { Reason = reason }, ct);
         live.Raise("pictures");
         return true;
     }
 
-    public async Task<IReadOnlyList<KeptClip>> ForCase(string outletId, DateTimeOffset from, DateTimeOffset until, CancellationToken ct)
+    public async Task<IReadOnlyList<KeptClip>> ListForCase(string outletId, DateTimeOffset from, DateTimeOffset until, CancellationToken ct)
     {
         var clips = await db
             .CameraClips.AsNoTracking()
@@ -92,7 +92,7 @@ internal sealed class WantClips(RegistryDb db, FindCameras find, IOptions<Camera
                 .DistinctBy(clip => (clip.Cause == ClipCause.Chosen ? clip.Id : clip.CameraId, clip.Cause, BeijingTime.DayOf(clip.At)))
                 .Take(MaxForCase)
                 .OrderBy(clip => clip.At)
-                .Select(clip => new KeptClip(clip.Camera, clip.FileId!, clip.Sha256!, clip.FromAt, clip.Period())),
+                .Select(clip => new KeptClip(clip.Camera, clip.FileId!, clip.Sha256!, clip.FromAt, clip.DescribePeriod())),
         ];
     }
 }

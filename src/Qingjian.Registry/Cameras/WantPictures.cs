@@ -5,16 +5,16 @@ namespace Qingjian.Registry.Cameras;
 /// <summary>截图留存: notes which cameras are to hand over a picture of what happened; <see cref="TakePictures"/> fetches them.</summary>
 internal sealed class WantPictures(RegistryDb db, FindCameras find, IOptions<CameraOptions> options) : ICameras
 {
-    private const int Max = 3;
+    private const int MaxCameras = 3;
 
-    public async Task Want(string objectId, string outletId, CancellationToken ct)
+    public async Task RequestPictures(string objectId, string outletId, CancellationToken ct)
     {
         if (options.Value.Networks.Length == 0 || await db.Outlets.AsNoTracking().SingleOrDefaultAsync(o => o.Id == outletId, ct) is not { } outlet)
             return;
-        var cameras = (await find.At(outletId, ct))
+        var cameras = (await find.ListAtOutlet(outletId, ct))
             .Where(camera => camera.PictureAddress is not null)
             .OrderBy(camera => camera.Snapshot is null)
-            .Take(Max)
+            .Take(MaxCameras)
             .ToList();
         if (cameras.Count == 0)
             return;

@@ -62,7 +62,7 @@ public static partial class Amounts
         ArgumentNullException.ThrowIfNull(to);
         if (from == to)
             return 1m;
-        var (parts, wanted) = (PartsOf(from), PartsOf(to));
+        var (parts, wanted) = (SplitUnit(from), SplitUnit(to));
         if (parts.Length != wanted.Length || parts.Length > 2)
             return null;
         var ratio = 1m;
@@ -76,7 +76,7 @@ public static partial class Amounts
     }
 
     /// <summary>The unit at the end of a heading, as typed: 氨氮（μg/L）, 氨氮 μg/L, 占地面积（亩）, 燃煤量/吨. Empty where none stands there: 总磷（以P计）.</summary>
-    public static string UnitOf(string heading)
+    public static string ExtractUnit(string heading)
     {
         ArgumentNullException.ThrowIfNull(heading);
         var text = heading.TrimEnd(' ', '）', ')', ']', '】', '］');
@@ -98,11 +98,11 @@ public static partial class Amounts
         }
         // A remark may follow in brackets of its own: 颗粒物（mg/m³）（标态）.
         var last = bracketed && heading.Length < 2 * longest ? heading.LastIndexOfAny(['（', '(']) : 0;
-        return last > 0 && heading[last - 1] is '）' or ')' && UnitOf(heading[..last]) is { Length: > 1 } before ? before : "";
+        return last > 0 && heading[last - 1] is '）' or ')' && ExtractUnit(heading[..last]) is { Length: > 1 } before ? before : "";
     }
 
     /// <summary>Treats a plain mass unit over a column of daily masses as per day: 吨 over 千克/天 becomes 吨/天. Any other unit is unchanged.</summary>
-    public static string AsRate(string unit, string column) =>
+    public static string ToDailyRate(string unit, string column) =>
         Ratio(UnitText.Normalise(unit), "kg") is not null && UnitText.Normalise(column).Split('/') is [var mass, "d"] && Ratio(mass, "kg") is not null
             ? $"{unit}/天"
             : unit;
@@ -112,33 +112,33 @@ public static partial class Amounts
     public static Outcome<decimal> Read(string typed, string unit)
     {
         if (Ratio(unit, "元") is not null)
-            typed = InFigures(UserInput.Narrow(typed));
-        if (UserInput.Narrow(typed).EndsWith('%') && unit is not ("" or "%"))
+            typed = ToFigures(UserInput.ToHalfWidth(typed));
+        if (UserInput.ToHalfWidth(typed).EndsWith('%') && unit is not ("" or "%"))
             return Refusal.Of("typed-unit", $"“{typed}”是百分数，这里应当是以{unit}计的数，请核对。");
-        if (UserInput.Number(typed).Try(out var bare, out var why))
-            return UserInput.Trimmed(bare);
-        if (!UserInput.Measured(typed).Try(out var measured, out _))
+        if (UserInput.ReadNumber(typed).Try(out var bare, out var why))
+            return UserInput.TrimZeros(bare);
+        if (!UserInput.ReadWithUnit(typed).Try(out var measured, out _))
             return why;
-        return Ratio(UnitText.Normalise(measured.Unit), UnitText.Normalise(unit)) is { } times && Math.Abs(measured.Value) < 1e15m
-            ? UserInput.Trimmed(decimal.Round(measured.Value * times, 9))
+        return Ratio(UnitText.Normalise(measured.Unit), UnitText.Normalise(unit)) is { } factor && Math.Abs(measured.Value) < 1e15m
+            ? UserInput.TrimZeros(decimal.Round(measured.Value * factor, 9))
             : Refusal.Of("typed-unit", $"“{typed}”的单位不能换算为{unit}，请核对。");
     }
 
-    private static string[] PartsOf(string unit) => Units.ContainsKey(unit) ? [unit] : unit.Split('/');
+    private static string[] SplitUnit(string unit) => Units.ContainsKey(unit) ? [unit] : unit.Split('/');
 
     private static bool IsUnit(string typed) =>
-        typed.Length < 24 && PartsOf(UnitText.Normalise(typed)) is { Length: 1 or 2 } parts && parts.All(Units.ContainsKey);
+        typed.Length < 24 && SplitUnit(UnitText.Normalise(typed)) is { Length: 1 or 2 } parts && parts.All(Units.ContainsKey);
 
     // Converts money written in Chinese capitals: 人民币伍万贰仟元整 is 52000元. If figures follow in brackets, the two must agree.
-    private static string InFigures(string money)
+    private static string ToFigures(string money)
     {
         if (Capitals().Match(money) is not { Success: true, Groups: var parts })
             return Currency().Replace(money, "") + (money.EndsWith('万') ? "元" : "");
-        var yuan = ChineseNumber.Read(parts["yuan"].Value) + Part("jiao") / 10 + Part("fen") / 100;
-        var agree = !parts["figures"].Success || (UserInput.Number(parts["figures"].Value).Try(out var figures, out _) && figures == yuan);
+        var yuan = ChineseNumber.Read(parts["yuan"].Value) + ReadPart("jiao") / 10 + ReadPart("fen") / 100;
+        var agree = !parts["figures"].Success || (UserInput.ReadNumber(parts["figures"].Value).Try(out var figures, out _) && figures == yuan);
         return yuan is not null && agree ? FormattableString.Invariant($"{yuan}元") : money;
 
-        decimal? Part(string name) => parts[name].Success ? ChineseNumber.Read(parts[name].Value) : 0;
+        decimal? ReadPart(string name) => parts[name].Success ? ChineseNumber.Read(parts[name].Value) : 0;
     }
 
     [GeneratedRegex(@"^(人民币|RMB|[￥¥]|\s)+|(?<=元)[整正]$")]

@@ -3,7 +3,7 @@ namespace Qingjian.Registry.Contract;
 /// <summary>Finds the factor that people mean: by its code in any spelling, its name, or what everybody calls it.</summary>
 public sealed partial class FactorWords(ISourceRules rules)
 {
-    private static readonly Dictionary<string, string> Common = new()
+    private static readonly Dictionary<string, string> CommonNames = new()
     {
         ["COD"] = "w01018",
         ["CODCR"] = "w01018",
@@ -29,7 +29,7 @@ public sealed partial class FactorWords(ISourceRules rules)
         rules.Factors.DistinctBy(f => f.Code.ToUpperInvariant()).ToDictionary(f => f.Code.ToUpperInvariant(), f => f.Code)
     );
     private readonly Lazy<ILookup<string, KnownFactor>> names = new(() =>
-        rules.Factors.SelectMany(f => Keys(f.Name).Select(key => (key, f))).ToLookup(pair => pair.key, pair => pair.f)
+        rules.Factors.SelectMany(f => ToNameKeys(f.Name).Select(key => (key, f))).ToLookup(pair => pair.key, pair => pair.f)
     );
 
     /// <summary>Returns the code as the catalogue spells it. A text with the shape of a code that the catalogue lacks is returned as typed, because makers have
@@ -39,18 +39,18 @@ public sealed partial class FactorWords(ISourceRules rules)
     public Outcome<string> Code(string typed, Medium medium)
     {
         ArgumentNullException.ThrowIfNull(typed);
-        var text = UserInput.Narrow(typed);
+        var text = UserInput.ToHalfWidth(typed);
         var first = text.Split(' ', 2)[0];
         if (codes.Value.TryGetValue(first.ToUpperInvariant(), out var listed))
             return listed;
-        if (rules.Factor(first) is not null)
+        if (rules.FindFactor(first) is not null)
             return first;
-        var words = Keys(text);
-        var named = words.SelectMany(word => names.Value[word]).Distinct().ToList();
-        if (named.Count == 0 && words.Select(word => Common.GetValueOrDefault(word)).FirstOrDefault(code => code is not null) is { } usual)
-            return usual;
-        var fitting = named.Exists(f => f.Medium == medium) ? named.FindAll(f => f.Medium == medium) : named;
-        return fitting.Select(f => f.Code).Distinct().ToList() switch
+        var words = ToNameKeys(text);
+        var matches = words.SelectMany(word => names.Value[word]).Distinct().ToList();
+        if (matches.Count == 0 && words.Select(word => CommonNames.GetValueOrDefault(word)).FirstOrDefault(code => code is not null) is { } commonCode)
+            return commonCode;
+        var candidates = matches.Exists(f => f.Medium == medium) ? matches.FindAll(f => f.Medium == medium) : matches;
+        return candidates.Select(f => f.Code).Distinct().ToList() switch
         {
             [var one] => one,
             [] when Shape().IsMatch(first) => first,
@@ -60,9 +60,9 @@ public sealed partial class FactorWords(ISourceRules rules)
     }
 
     /// <summary>What lists call a factor besides its name: its code, COD, SO2.</summary>
-    public static IReadOnlyList<string> OtherNames(string code) => [code, .. Common.Where(pair => pair.Value == code).Select(pair => pair.Key)];
+    public static IReadOnlyList<string> OtherNames(string code) => [code, .. CommonNames.Where(pair => pair.Value == code).Select(pair => pair.Key)];
 
-    private static List<string> Keys(string name) => [.. new[] { name, Bracket().Replace(name, "") }.Select(UserInput.NameKey).Distinct()];
+    private static List<string> ToNameKeys(string name) => [.. new[] { name, Bracket().Replace(name, "") }.Select(UserInput.NameKey).Distinct()];
 
     [GeneratedRegex(@"[（(\[].*[）)\]]$")]
     private static partial Regex Bracket();

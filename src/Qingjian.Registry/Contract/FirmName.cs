@@ -4,10 +4,10 @@ namespace Qingjian.Registry.Contract;
 public static partial class FirmName
 {
     /// <summary>The name without its legal form: equal for 同济水泥有限公司 and 同济水泥有限责任公司.</summary>
-    public static string Core(string name) => Form().Replace(UserInput.NameKey(name), "");
+    public static string ToCoreName(string name) => Form().Replace(UserInput.NameKey(name), "");
 
     /// <summary>The name, without legal form, of the firm to which a named branch belongs: equal for 清源检测有限公司 and 清源检测有限公司（商州分公司）.</summary>
-    public static string CoreOfWhole(string name) => Form().Replace(Branch().Replace(UserInput.NameKey(name), ""), "");
+    public static string ToParentCoreName(string name) => Form().Replace(Branch().Replace(UserInput.NameKey(name), ""), "");
 
     [GeneratedRegex("(有限责任公司|股份有限公司|有限公司|集团|公司|厂)$")]
     private static partial Regex Form();

@@ -8,5 +8,5 @@ public interface ICameras
     /// <param name="objectId">Id of what happened.</param>
     /// <param name="outletId">Where.</param>
     /// <param name="ct">Cancels.</param>
-    Task Want(string objectId, string outletId, CancellationToken ct);
+    Task RequestPictures(string objectId, string outletId, CancellationToken ct);
 }

@@ -6,7 +6,7 @@ namespace Qingjian.Registry.Contract;
 public interface ICaseTeams
 {
     /// <summary>The team of the unit in the caller's area that lacks the fewest people; null while no unit is registered.</summary>
-    Task<CaseTeam?> Best(CancellationToken ct);
+    Task<CaseTeam?> FindBest(CancellationToken ct);
 }
 
 /// <summary>One way to staff a case of a unit.</summary>

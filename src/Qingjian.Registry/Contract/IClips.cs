@@ -4,7 +4,7 @@ namespace Qingjian.Registry.Contract;
 public interface IClips
 {
     /// <summary>The outlets at which a camera records.</summary>
-    Task<IReadOnlyList<RecordedOutlet>> Outlets(CancellationToken ct);
+    Task<IReadOnlyList<RecordedOutlet>> ListRecordedOutlets(CancellationToken ct);
 
     /// <summary>Asks each recording camera of an outlet for a clip around a moment. The clips are cut in the background.</summary>
     /// <param name="outletId">Where.</param>
@@ -13,11 +13,11 @@ public interface IClips
     /// <param name="at">The middle of the clip.</param>
     /// <param name="reason">Why this moment, in Chinese.</param>
     /// <param name="ct">Cancels.</param>
-    Task Want(string outletId, ClipCause cause, string eventKey, DateTimeOffset at, string reason, CancellationToken ct);
+    Task RequestClips(string outletId, ClipCause cause, string eventKey, DateTimeOffset at, string reason, CancellationToken ct);
 
     /// <summary>The clips of a period that a case takes over, oldest first: those that officers chose, and one for each camera, day and
     /// kind of event.</summary>
-    Task<IReadOnlyList<KeptClip>> ForCase(string outletId, DateTimeOffset from, DateTimeOffset until, CancellationToken ct);
+    Task<IReadOnlyList<KeptClip>> ListForCase(string outletId, DateTimeOffset from, DateTimeOffset until, CancellationToken ct);
 }
 
 /// <summary>Why a clip is kept.</summary>

@@ -12,7 +12,7 @@ public interface IConduct
     /// <param name="from">First day.</param>
     /// <param name="to">Last day.</param>
     /// <param name="ct">Cancels.</param>
-    Task<IReadOnlyList<Deed>> Of(string kind, IReadOnlyCollection<string>? enterpriseIds, DateOnly from, DateOnly to, CancellationToken ct);
+    Task<IReadOnlyList<Deed>> ListDeeds(string kind, IReadOnlyCollection<string>? enterpriseIds, DateOnly from, DateOnly to, CancellationToken ct);
 }
 
 /// <summary>One matter on record against an enterprise.</summary>

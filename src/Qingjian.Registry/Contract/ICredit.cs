@@ -4,7 +4,7 @@ namespace Qingjian.Registry.Contract;
 public interface ICredit
 {
     /// <summary>Published results of an enterprise, latest year first.</summary>
-    Task<IReadOnlyList<PublishedCredit>> Of(string enterpriseId, CancellationToken ct);
+    Task<IReadOnlyList<PublishedCredit>> ListPublished(string enterpriseId, CancellationToken ct);
 }
 
 /// <param name="Year">Calendar year that was rated.</param>

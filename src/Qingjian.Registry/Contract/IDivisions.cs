@@ -10,10 +10,10 @@ public interface IDivisions
     string NameOf(string code);
 
     /// <summary>The divisions directly below one, by code; provinces for null.</summary>
-    IReadOnlyList<Division> Below(string? code);
+    IReadOnlyList<Division> ListChildren(string? code);
 
     /// <summary>Interprets a text as a place: 611002, 611002001005, 商州, 陕西省商洛市商州区城关街道北新街1号, a former name. A place of the same name in another city is never
-    /// chosen. Imports use <see cref="Imports.Cells.County"/>.</summary>
+    /// chosen. Imports use <see cref="Imports.Cells.ReadDivision"/>.</summary>
     /// <param name="typed">As typed.</param>
     /// <param name="scope">Leading digits of the caller's area.</param>
     PlaceReading Read(string typed, string scope);
@@ -24,7 +24,7 @@ public interface IDivisions
     string CodeOf(string? typed, string scope);
 
     /// <summary>The development zone, else the county, else the city that a place lies in (degrees CGCS2000); null where no border is known.</summary>
-    string? At(double longitude, double latitude);
+    string? Locate(double longitude, double latitude);
 
     /// <summary>Whether the border of a division is known: its own, or those of all its parts.</summary>
     bool HasBorder(string code);

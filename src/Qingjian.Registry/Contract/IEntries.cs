@@ -9,7 +9,7 @@ public interface IEntries
     /// <param name="which">Whose entries.</param>
     /// <param name="day">The day.</param>
     /// <param name="ct">Cancels.</param>
-    Task<IReadOnlyList<HeldEntry>> Of(string kind, string? division, SomeSources which, DateOnly day, CancellationToken ct);
+    Task<IReadOnlyList<HeldEntry>> ListValid(string kind, string? division, SomeSources which, DateOnly day, CancellationToken ct);
 }
 
 /// <param name="Answers">By code of the field.</param>

@@ -4,5 +4,5 @@ namespace Qingjian.Registry.Contract;
 public interface IHeadTitles
 {
     /// <summary>Whether this title in such a unit is a head's by the rule of a Beijing day.</summary>
-    bool Include(OrganisationKind unit, string jobTitle, DateOnly day);
+    bool IsHeadTitle(OrganisationKind unit, string jobTitle, DateOnly day);
 }

@@ -8,5 +8,5 @@ public interface IHome
     Task<string?> Division(CancellationToken ct);
 
     /// <summary>Name of the bureau (else the branch) of that division, else of the nearest bureau above it; null until one is registered.</summary>
-    Task<string?> BureauName(CancellationToken ct);
+    Task<string?> FindBureauName(CancellationToken ct);
 }

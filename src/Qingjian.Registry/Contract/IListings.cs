@@ -4,10 +4,10 @@ namespace Qingjian.Registry.Contract;
 public interface IListings
 {
     /// <summary>The name of the list that exempts an enterprise from visits without a clue today, or null.</summary>
-    Task<string?> ExemptsFromVisit(string enterpriseId, CancellationToken ct);
+    Task<string?> FindExemptingList(string enterpriseId, CancellationToken ct);
 
     /// <summary>The entries in force today, by enterprise id.</summary>
-    Task<ILookup<string, ListEntry>> Today(CancellationToken ct);
+    Task<ILookup<string, ListEntry>> ListCurrent(CancellationToken ct);
 }
 
 /// <summary>One entry of a list.</summary>

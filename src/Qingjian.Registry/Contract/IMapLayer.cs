@@ -11,7 +11,7 @@ public interface IMapLayer
     Permission Duty { get; }
 
     /// <summary>What is open in the area of the caller of the present scope, the latest first.</summary>
-    Task<IReadOnlyList<MapMark>> Marks(CancellationToken ct);
+    Task<IReadOnlyList<MapMark>> ListMarks(CancellationToken ct);
 }
 
 /// <summary>One entity on the map.</summary>

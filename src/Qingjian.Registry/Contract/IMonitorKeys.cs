@@ -8,7 +8,7 @@ public interface IMonitorKeys
     /// <param name="station">The logger.</param>
     /// <param name="atOnce">Ends the pause after earlier attempts.</param>
     /// <param name="ct">Cancels.</param>
-    Task<bool> Want(Station station, bool atOnce, CancellationToken ct);
+    Task<bool> RequestChange(Station station, bool atOnce, CancellationToken ct);
 
     /// <summary>Withdraws the request for a change. A key that was already sent stays accepted.</summary>
     Task<bool> Cancel(Station station, CancellationToken ct);

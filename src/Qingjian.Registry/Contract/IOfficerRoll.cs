@@ -4,5 +4,5 @@ namespace Qingjian.Registry.Contract;
 public interface IOfficerRoll
 {
     /// <summary>Everybody on post whose certificate holds somewhere on a Beijing day and has not lapsed, by name. Who is away stays on the roll.</summary>
-    Task<IReadOnlyList<Officer>> On(DateOnly day, CancellationToken ct);
+    Task<IReadOnlyList<Officer>> ListOnRoll(DateOnly day, CancellationToken ct);
 }

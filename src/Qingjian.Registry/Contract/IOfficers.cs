@@ -13,31 +13,31 @@ public interface IOfficers
     Task<Outcome<Officer>> MayEnforceAt(string personId, DateTimeOffset instant, string division, CancellationToken ct);
 
     /// <summary>Everybody who may enforce in a division at an instant and is neither away that day nor barred from new work, by name.</summary>
-    Task<IReadOnlyList<Officer>> Qualified(string division, DateTimeOffset instant, CancellationToken ct);
+    Task<IReadOnlyList<Officer>> ListQualified(string division, DateTimeOffset instant, CancellationToken ct);
 
     /// <summary>Everybody on post who may not enforce in a division at an instant, or is away or barred that day, with the reason; by name.</summary>
-    Task<IReadOnlyList<UnfitPerson>> Unfit(string division, DateTimeOffset instant, CancellationToken ct);
+    Task<IReadOnlyList<UnfitPerson>> ListUnqualified(string division, DateTimeOffset instant, CancellationToken ct);
 
     /// <summary>One person with his organisation, whether he may enforce or not; null when unknown.</summary>
-    Task<PersonCard?> Person(string personId, CancellationToken ct);
+    Task<PersonCard?> FindPerson(string personId, CancellationToken ct);
 
     /// <summary>A person's telephone; null when he is unknown, empty when none is registered. Personal: whoever hands it out logs that.</summary>
     Task<string?> PhoneOf(string personId, CancellationToken ct);
 
     /// <summary>One organisation; null when unknown.</summary>
-    Task<OrganisationCard?> Organisation(string organisationId, CancellationToken ct);
+    Task<OrganisationCard?> FindOrganisation(string organisationId, CancellationToken ct);
 
     /// <summary>Every bureau of the installation that has not closed.</summary>
-    Task<IReadOnlyList<OrganisationCard>> Bureaux(CancellationToken ct);
+    Task<IReadOnlyList<OrganisationCard>> ListBureaux(CancellationToken ct);
 
     /// <summary>Every bureau and branch of the installation, whatever the caller's area: the possible addressees.</summary>
-    Task<IReadOnlyList<OrganisationCard>> Agencies(CancellationToken ct);
+    Task<IReadOnlyList<OrganisationCard>> ListAgencies(CancellationToken ct);
 
     /// <summary>Everybody on post today in the city of a division, by unit and name, whatever the caller's area: whom one may ask to come along.</summary>
-    Task<IReadOnlyList<PersonCard>> Colleagues(string division, CancellationToken ct);
+    Task<IReadOnlyList<PersonCard>> ListColleagues(string division, CancellationToken ct);
 
     /// <summary>The nearest organisation of a kind that covers a division: the county's own before the city's; null when there is none.</summary>
-    Task<OrganisationCard?> OrganisationFor(string division, OrganisationKind kind, CancellationToken ct);
+    Task<OrganisationCard?> FindCovering(string division, OrganisationKind kind, CancellationToken ct);
 }
 
 /// <summary>A person who may enforce.</summary>

@@ -5,7 +5,7 @@ namespace Qingjian.Registry.Contract;
 public interface IOtherLoggers
 {
     /// <summary>A value that changes whenever one of the loggers does; it is read often.</summary>
-    Task<long> Stamp(CancellationToken ct);
+    Task<long> ReadStamp(CancellationToken ct);
 
     /// <summary>All of them, each with <see cref="Station.NoEnterprise"/>.</summary>
     Task<IReadOnlyList<Station>> Read(CancellationToken ct);

@@ -8,7 +8,7 @@ public interface IOutletFactors
     /// <param name="confirmed">A person asked for it. Otherwise an outlet whose factors a person has entered gets no further one.</param>
     /// <param name="ct">Cancels.</param>
     /// <returns>Number of outlets that changed.</returns>
-    Task<int> Take(IReadOnlyCollection<SentFactor> sent, bool confirmed, CancellationToken ct);
+    Task<int> RegisterFactors(IReadOnlyCollection<SentFactor> sent, bool confirmed, CancellationToken ct);
 }
 
 /// <summary>A factor that came in the packets of an outlet.</summary>

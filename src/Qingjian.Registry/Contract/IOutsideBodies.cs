@@ -4,5 +4,5 @@ namespace Qingjian.Registry.Contract;
 public interface IOutsideBodies
 {
     /// <summary>The body whose people hold a role for exactly this division; null where there is none, or more than one.</summary>
-    Task<string?> Name(Role role, string division, CancellationToken ct);
+    Task<string?> FindName(Role role, string division, CancellationToken ct);
 }

@@ -4,7 +4,7 @@ namespace Qingjian.Registry.Contract;
 public interface IParks
 {
     /// <summary>All of them, by name.</summary>
-    Task<IReadOnlyList<IndustrialPark>> All(CancellationToken ct);
+    Task<IReadOnlyList<IndustrialPark>> ListAll(CancellationToken ct);
 }
 
 /// <summary>One park.</summary>

@@ -18,5 +18,5 @@ public sealed record PatrolRound(string Id, string GridId, string GridName, stri
 public interface IPatrolFindings
 {
     /// <summary>How many since an instant, by grid; a grid without any is left out.</summary>
-    Task<IReadOnlyDictionary<string, int>> Since(DateTimeOffset since, IReadOnlyCollection<string> grids, CancellationToken ct);
+    Task<IReadOnlyDictionary<string, int>> CountSince(DateTimeOffset since, IReadOnlyCollection<string> grids, CancellationToken ct);
 }

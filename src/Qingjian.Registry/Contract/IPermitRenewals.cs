@@ -4,5 +4,5 @@ namespace Qingjian.Registry.Contract;
 public interface IPermitRenewals
 {
     /// <summary>Lists the applications that need no further action from the caller, by source and by the year in which the application is due.</summary>
-    Task<IReadOnlySet<(string EnterpriseId, int Year)>> Settled(CancellationToken ct);
+    Task<IReadOnlySet<(string EnterpriseId, int Year)>> ListSettled(CancellationToken ct);
 }

@@ -4,16 +4,16 @@ namespace Qingjian.Registry.Contract;
 public interface IPersonnel
 {
     /// <summary>Everybody who has not left, by name.</summary>
-    Task<IReadOnlyList<Employee>> Present(CancellationToken ct);
+    Task<IReadOnlyList<Employee>> ListPresent(CancellationToken ct);
 
     /// <summary>One person, also after he has left; null when unknown or of another area.</summary>
     Task<Employee?> Find(string personId, CancellationToken ct);
 
     /// <summary>Every organisation that has not closed, by division and name.</summary>
-    Task<IReadOnlyList<Employer>> Employers(CancellationToken ct);
+    Task<IReadOnlyList<Employer>> ListEmployers(CancellationToken ct);
 
     /// <summary>Whoever has a certificate on record in the organisations of these people, in any area.</summary>
-    Task<IReadOnlyList<CertificateHolder>> Holders(IReadOnlyCollection<string> personIds, CancellationToken ct);
+    Task<IReadOnlyList<CertificateHolder>> ListHolders(IReadOnlyCollection<string> personIds, CancellationToken ct);
 }
 
 /// <summary>Somebody with an enforcement certificate on record.</summary>

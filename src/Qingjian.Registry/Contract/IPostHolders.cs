@@ -4,25 +4,25 @@ namespace Qingjian.Registry.Contract;
 public interface IPostHolders
 {
     /// <summary>By id of everybody who holds a permission: the division code of that post.</summary>
-    Task<IReadOnlyDictionary<string, string>> Holding(Permission permission, CancellationToken ct);
+    Task<IReadOnlyDictionary<string, string>> ListHolders(Permission permission, CancellationToken ct);
 
     /// <summary>Ids of everybody who holds a permission in a post whose area contains a division.</summary>
-    Task<IReadOnlySet<string>> HoldingIn(Permission permission, string division, CancellationToken ct);
+    Task<IReadOnlySet<string>> ListHoldersIn(Permission permission, string division, CancellationToken ct);
 
     /// <summary>Names of everybody who holds a permission, the longest in his post first.</summary>
-    Task<IReadOnlyList<string>> Names(Permission permission, CancellationToken ct);
+    Task<IReadOnlyList<string>> ListHolderNames(Permission permission, CancellationToken ct);
 
     /// <summary>Ids of the organisations in which somebody holds a permission. An inbox entry addressed to any other organisation reaches nobody.</summary>
-    Task<IReadOnlySet<string>> Staffed(Permission permission, CancellationToken ct);
+    Task<IReadOnlySet<string>> ListStaffedUnits(Permission permission, CancellationToken ct);
 
     /// <summary>The person to whom each joined account belongs now, by the id under which it acted before.</summary>
-    Task<IReadOnlyDictionary<string, (string PersonId, string Name)>> Joined(CancellationToken ct);
+    Task<IReadOnlyDictionary<string, (string PersonId, string Name)>> ListJoinedAccounts(CancellationToken ct);
 
     /// <summary>Who holds a post of a role today or from a later day on, by name.</summary>
-    Task<IReadOnlyList<PostHolder>> Expected(Role role, CancellationToken ct);
+    Task<IReadOnlyList<PostHolder>> ListRoleHolders(Role role, CancellationToken ct);
 
     /// <summary>Builds the caller for the holder of a post, for work done in his name; null when he can no longer work in that post.</summary>
-    Task<Caller?> Of(string postId, CancellationToken ct);
+    Task<Caller?> FindCaller(string postId, CancellationToken ct);
 }
 
 /// <summary>A person in a post.</summary>

@@ -5,7 +5,7 @@ public interface IRecordedParties
 {
     /// <summary>Lists the parties in the records that the caller sees, the latest first. A corrected record is left out, because the correction is free
     /// text.</summary>
-    Task<IReadOnlyList<RecordedParty>> Of(IReadOnlyCollection<string> enterpriseIds, CancellationToken ct);
+    Task<IReadOnlyList<RecordedParty>> ListParties(IReadOnlyCollection<string> enterpriseIds, CancellationToken ct);
 }
 
 /// <summary>The party as one record names it; a field that was not filled is empty.</summary>

@@ -4,10 +4,10 @@ namespace Qingjian.Registry.Contract;
 public interface IRivers
 {
     /// <summary>The water that reaches a place within so many metres of its course; null where no river is registered near the place.</summary>
-    Task<WaterAbove?> Above(Coordinates place, double metres, CancellationToken ct);
+    Task<WaterAbove?> FindUpstream(Coordinates place, double metres, CancellationToken ct);
 
     /// <summary>Where each place lies on its river, by its key; one that is near no water is left out.</summary>
-    Task<IReadOnlyDictionary<string, PlaceOnRiver>> Along(IReadOnlyDictionary<string, Coordinates> places, CancellationToken ct);
+    Task<IReadOnlyDictionary<string, PlaceOnRiver>> LocateOnRivers(IReadOnlyDictionary<string, Coordinates> places, CancellationToken ct);
 }
 
 /// <summary>A place on the water.</summary>

@@ -5,24 +5,24 @@ namespace Qingjian.Registry.Contract;
 public interface ISourceConditions
 {
     /// <summary>Conditions by enterprise id; an enterprise about which nothing is known is left out.</summary>
-    Task<IReadOnlyDictionary<string, SourceCondition>> Of(IReadOnlyCollection<string> enterpriseIds, CancellationToken ct);
+    Task<IReadOnlyDictionary<string, SourceCondition>> LoadConditions(IReadOnlyCollection<string> enterpriseIds, CancellationToken ct);
 }
 
 /// <summary>Joins what several <see cref="ISourceConditions"/> say.</summary>
 public static class SourceConditions
 {
     /// <summary>The worst condition of each enterprise about which anything is known.</summary>
-    public static async Task<Dictionary<string, SourceCondition>> Worst(
-        this IEnumerable<ISourceConditions> rooms,
+    public static async Task<Dictionary<string, SourceCondition>> FindWorst(
+        this IEnumerable<ISourceConditions> providers,
         IReadOnlyCollection<string> ids,
         CancellationToken ct
     )
     {
         var worst = new Dictionary<string, SourceCondition>();
-        foreach (var room in rooms)
-        foreach (var (id, said) in await room.Of(ids, ct))
-            if (!worst.TryGetValue(id, out var before) || said.Weight > before.Weight)
-                worst[id] = said;
+        foreach (var provider in providers)
+        foreach (var (id, condition) in await provider.LoadConditions(ids, ct))
+            if (!worst.TryGetValue(id, out var before) || condition.Weight > before.Weight)
+                worst[id] = condition;
         return worst;
     }
 }

@@ -17,7 +17,7 @@ public interface ISourceHappenings
     /// <param name="until">Only what had happened by then, without what became of it later; null for everything.</param>
     /// <param name="max">Most lines.</param>
     /// <param name="ct">Cancels.</param>
-    Task<IReadOnlyList<SourceHappening>> Of(string enterpriseId, DateTimeOffset? until, int max, CancellationToken ct);
+    Task<IReadOnlyList<SourceHappening>> ListHappenings(string enterpriseId, DateTimeOffset? until, int max, CancellationToken ct);
 }
 
 /// <summary>One entry in the history of an enterprise.</summary>

@@ -8,7 +8,7 @@ public interface ISourceRules
     IReadOnlyList<KnownFactor> Factors { get; }
 
     /// <summary>One factor, or null when the code is in no catalogue (it is stored all the same).</summary>
-    KnownFactor? Factor(string code);
+    KnownFactor? FindFactor(string code);
 
     /// <summary>Whether a value in one unit can be compared with one in the other.</summary>
     bool AreComparable(string unit, string other);

@@ -8,10 +8,10 @@ namespace Qingjian.Registry.Contract;
 public interface ISources
 {
     /// <summary>One enterprise, or null. The id of a merged file returns the file that replaced it.</summary>
-    Task<SourceEnterprise?> Enterprise(string id, CancellationToken ct);
+    Task<SourceEnterprise?> FindEnterprise(string id, CancellationToken ct);
 
     /// <summary>Several enterprises by id; unknown and foreign ones are left out.</summary>
-    Task<IReadOnlyDictionary<string, SourceEnterprise>> Enterprises(IReadOnlyCollection<string> ids, CancellationToken ct);
+    Task<IReadOnlyDictionary<string, SourceEnterprise>> LoadEnterprises(IReadOnlyCollection<string> ids, CancellationToken ct);
 
     /// <summary>The enterprise with this credit code; null where none has it, or several plants do.</summary>
     Task<SourceEnterprise?> EnterpriseByCreditCode(string creditCode, CancellationToken ct);
@@ -30,19 +30,19 @@ public interface ISources
     Task<IReadOnlyList<string>> PhonesOf(string? id, string text, CancellationToken ct);
 
     /// <summary>One outlet, or null.</summary>
-    Task<SourceOutlet?> Outlet(string id, CancellationToken ct);
+    Task<SourceOutlet?> FindOutlet(string id, CancellationToken ct);
 
     /// <summary>Several outlets by id; unknown and foreign ones are left out.</summary>
-    Task<IReadOnlyDictionary<string, SourceOutlet>> Outlets(IReadOnlyCollection<string> ids, CancellationToken ct);
+    Task<IReadOnlyDictionary<string, SourceOutlet>> LoadOutlets(IReadOnlyCollection<string> ids, CancellationToken ct);
 
     /// <summary>Every enterprise the caller may see, by name: for counts over all of them.</summary>
     Task<IReadOnlyList<SourceEnterprise>> AllEnterprises(CancellationToken ct);
 
     /// <summary>The industry code of every enterprise that the caller may see, by its id.</summary>
-    Task<IReadOnlyDictionary<string, string>> Industries(CancellationToken ct);
+    Task<IReadOnlyDictionary<string, string>> LoadIndustries(CancellationToken ct);
 
     /// <summary>The industry codes of the given enterprises; the result may include others too.</summary>
-    Task<IReadOnlyDictionary<string, string>> Industries(IReadOnlyCollection<string> ids, CancellationToken ct);
+    Task<IReadOnlyDictionary<string, string>> LoadIndustries(IReadOnlyCollection<string> ids, CancellationToken ct);
 
     /// <summary>The enterprises in the square that encloses a circle of the given radius around a place.</summary>
     Task<IReadOnlyList<SourceEnterprise>> EnterprisesAround(Coordinates place, double metres, CancellationToken ct);
@@ -51,7 +51,7 @@ public interface ISources
     Task<IReadOnlyList<SourceOutlet>> OutletsAround(Coordinates place, double metres, Medium medium, CancellationToken ct);
 
     /// <summary>Ids of the enterprises that are 重点排污单位 today: on the yearly list, or tagged.</summary>
-    Task<IReadOnlySet<string>> KeyUnits(CancellationToken ct);
+    Task<IReadOnlySet<string>> ListKeyUnitIds(CancellationToken ct);
 
     /// <summary>The 重点排污单位 that are operating, by name; within an area if one is given.</summary>
     Task<List<WorkingSource>> WorkingKeyUnits(string? division, CancellationToken ct);
@@ -64,19 +64,19 @@ public interface ISources
     Task<IReadOnlyList<CountedRow>> CountKeyUnits(string? division, RowFields fields, IReadOnlyCollection<string?> apart, CancellationToken ct);
 
     /// <summary>All sources that are operating, in any order; within an area if one is given.</summary>
-    Task<List<WorkingSource>> Working(string? division, CancellationToken ct);
+    Task<List<WorkingSource>> ListWorking(string? division, CancellationToken ct);
 
     /// <summary>Whether an enterprise is a 重点排污单位 today, without reading all of them.</summary>
     Task<bool> IsKeyUnit(string enterpriseId, CancellationToken ct);
 
     /// <summary>Those of some enterprises whose file said 停产 or 关闭 at the beginning or the end of a Beijing day.</summary>
-    Task<IReadOnlySet<string>> IdleOn(IReadOnlyCollection<string> ids, DateOnly day, CancellationToken ct);
+    Task<IReadOnlySet<string>> ListIdleOn(IReadOnlyCollection<string> ids, DateOnly day, CancellationToken ct);
 
     /// <summary>The outlets of an enterprise, by code.</summary>
     Task<IReadOnlyList<SourceOutlet>> OutletsOf(string enterpriseId, CancellationToken ct);
 
     /// <summary>Finds the enterprises and outlets that the rows of a list name, among all the caller may see.</summary>
-    Task<Owners> Owners(CancellationToken ct);
+    Task<Owners> LoadOwners(CancellationToken ct);
 
     /// <summary>Every open outlet the caller may see: for runs over all of them.</summary>
     Task<IReadOnlyList<SourceOutlet>> AllOutlets(CancellationToken ct);
@@ -107,7 +107,7 @@ public interface ISources
 
     /// <summary>The media of the monitored outlets in the whole installation, whoever asks, and the numbers of the standards that apply to any of them on the
     /// day.</summary>
-    Task<(IReadOnlyList<Medium> Media, IReadOnlyList<string> Standards)> MonitoredUnder(DateOnly day, CancellationToken ct);
+    Task<(IReadOnlyList<Medium> Media, IReadOnlyList<string> Standards)> ListMonitoredScope(DateOnly day, CancellationToken ct);
 }
 
 /// <summary>An enterprise as other modules see it.</summary>

@@ -16,7 +16,7 @@ public interface IStations
     IReadOnlyCollection<Station> Others => [];
 
     /// <summary>Stations that report, reported or will report for an outlet, by MN. Called for every outlet-hour, so it is answered from an index.</summary>
-    IReadOnlyList<Station> SpeakingFor(string outletId);
+    IReadOnlyList<Station> ListForOutlet(string outletId);
 
     /// <summary>The number of the snapshot, from 1; when it changes, readers must read again.</summary>
     long Generation { get; }
@@ -116,7 +116,7 @@ public sealed record Station(
     public StationBinding? OutletOf(string code, DateOnly day)
     {
         foreach (var binding in Bindings)
-            if (binding.Holds(day) && (binding.Codes.Count == 0 || binding.Codes.Contains(code)))
+            if (binding.IsValidOn(day) && (binding.Codes.Count == 0 || binding.Codes.Contains(code)))
                 return binding;
         return null;
     }
@@ -141,5 +141,5 @@ public sealed record StationBinding(
 )
 {
     /// <summary>Whether it holds on a Beijing day.</summary>
-    public bool Holds(DateOnly day) => day >= From && (Until is null || day <= Until);
+    public bool IsValidOn(DateOnly day) => day >= From && (Until is null || day <= Until);
 }

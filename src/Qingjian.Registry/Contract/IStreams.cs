@@ -6,5 +6,5 @@ public interface IStreams
     /// <summary>Why the address does not answer, in Chinese; empty when it does. Null when the program may not call it.</summary>
     /// <param name="address">An absolute rtsp, http or https address.</param>
     /// <param name="ct">Cancels.</param>
-    Task<string?> Fault(string address, CancellationToken ct);
+    Task<string?> CheckReachable(string address, CancellationToken ct);
 }

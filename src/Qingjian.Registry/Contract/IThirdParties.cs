@@ -4,14 +4,14 @@ namespace Qingjian.Registry.Contract;
 public interface IThirdParties
 {
     /// <summary>Who is barred today.</summary>
-    Task<Bars> Now(CancellationToken ct);
+    Task<Bars> LoadBars(CancellationToken ct);
 
     /// <summary>The names to offer: those of all bodies that are not barred today.</summary>
-    Task<IReadOnlyList<string>> Offered(CancellationToken ct);
+    Task<IReadOnlyList<string>> ListOfferedNames(CancellationToken ct);
 
     /// <summary>The names to offer, by the id of their body.</summary>
     Task<IReadOnlyDictionary<string, string>> NamesById(CancellationToken ct);
 
     /// <summary>Ids of the registered bodies, by the key of each present or former name.</summary>
-    Task<IReadOnlyDictionary<string, string>> ByName(CancellationToken ct);
+    Task<IReadOnlyDictionary<string, string>> LoadIdsByName(CancellationToken ct);
 }

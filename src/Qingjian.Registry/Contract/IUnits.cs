@@ -4,7 +4,7 @@ namespace Qingjian.Registry.Contract;
 public interface IUnits
 {
     /// <summary>Loads all units that are in use, whatever the caller's area.</summary>
-    Task<UnitBook> Book(CancellationToken ct);
+    Task<UnitBook> LoadBook(CancellationToken ct);
 }
 
 /// <summary>What an outside department is.</summary>
@@ -72,23 +72,23 @@ public sealed class UnitBook(IReadOnlyList<NamedUnit> all)
     public NamedUnit? Find(string? text, string division)
     {
         var key = UserInput.NameKey(text ?? "");
-        var named = (byName.Contains(key) ? byName[key] : byOtherName[key].Where(Meant)).ToList();
-        if (named.Count < 2)
-            return named.FirstOrDefault();
-        var nearest = named.Where(Covers).GroupBy(unit => DivisionScope.Prefix(unit.Division).Length).MaxBy(same => same.Key);
+        var candidates = (byName.Contains(key) ? byName[key] : byOtherName[key].Where(CanBeMeant)).ToList();
+        if (candidates.Count < 2)
+            return candidates.FirstOrDefault();
+        var nearest = candidates.Where(Covers).GroupBy(unit => DivisionScope.Prefix(unit.Division).Length).MaxBy(same => same.Key);
         return nearest?.ToList() is [var only] ? only : null;
 
         bool Covers(NamedUnit unit) => division.StartsWith(DivisionScope.Prefix(unit.Division), StringComparison.Ordinal);
 
         // A short name without a place never means another county's department.
-        bool Meant(NamedUnit unit) => unit.Own || Covers(unit) || key.StartsWith(unit.Name[..Math.Min(2, unit.Name.Length)], StringComparison.Ordinal);
+        bool CanBeMeant(NamedUnit unit) => unit.Own || Covers(unit) || key.StartsWith(unit.Name[..Math.Min(2, unit.Name.Length)], StringComparison.Ordinal);
     }
 
     /// <summary>Refuses a name that is not in the register, to a caller who may add it; else null.</summary>
-    public Refusal? Unknown(string field, string? text, string division, UnitOfWork work)
+    public Refusal? CheckKnown(string field, string? text, string division, UnitOfWork work)
     {
         ArgumentNullException.ThrowIfNull(work);
-        Rule<string?> known = new(
+        Rule<string?> knownUnitRule = new(
             "unit-unknown",
             "部门在部门名录里",
             "",
@@ -98,6 +98,6 @@ public sealed class UnitBook(IReadOnlyList<NamedUnit> all)
         {
             Field = field,
         };
-        return work.Caller.May(Permission.CheckOrders) ? work.CheckNow([known], text) : null;
+        return work.Caller.May(Permission.CheckOrders) ? work.CheckNow([knownUnitRule], text) : null;
     }
 }

@@ -31,8 +31,8 @@ public sealed record WebhookEvent(string Occasion, string Kind, string Act, stri
 public interface IWebhooks
 {
     /// <summary>Queues the event for each subscription of its kind and area, in one commit. For event handlers, which run as the system user.</summary>
-    Task Tell(WebhookEvent happened, CancellationToken ct) => TellAll([happened], ct);
+    Task Publish(WebhookEvent webhookEvent, CancellationToken ct) => PublishAll([webhookEvent], ct);
 
     /// <summary>Queues several events in the same way, in their order.</summary>
-    Task TellAll(IReadOnlyList<WebhookEvent> events, CancellationToken ct);
+    Task PublishAll(IReadOnlyList<WebhookEvent> events, CancellationToken ct);
 }

@@ -4,7 +4,7 @@ namespace Qingjian.Registry.Contract;
 public interface IWorkplaces
 {
     /// <summary>By person id, the organisation that each belongs to now or belonged to last; whatever the caller's area.</summary>
-    Task<IReadOnlyDictionary<string, Workplace>> OfPeople(CancellationToken ct);
+    Task<IReadOnlyDictionary<string, Workplace>> LoadByPerson(CancellationToken ct);
 }
 
 /// <summary>An organisation as figures name it.</summary>

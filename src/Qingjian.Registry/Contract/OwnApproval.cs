@@ -5,14 +5,14 @@ namespace Qingjian.Registry.Contract;
 public static class OwnApproval
 {
     /// <summary>The suffix of the history entry.</summary>
-    public const string Noted = "（批准人是本件的经办人）";
+    public const string HistorySuffix = "（批准人是本件的经办人）";
 
     /// <summary>Why the caller may not approve an entity of a division that he handles himself; null when he may.</summary>
-    public static async Task<Refusal?> LeaveToAnother(this IPostHolders holders, Permission permission, string division, UnitOfWork work)
+    public static async Task<Refusal?> CheckOwnApproval(this IPostHolders holders, Permission permission, string division, UnitOfWork work)
     {
         ArgumentNullException.ThrowIfNull(holders);
         ArgumentNullException.ThrowIfNull(work);
-        return (await holders.HoldingIn(permission, division, work.Cancellation)).Any(person => !work.Caller.Is(person))
+        return (await holders.ListHoldersIn(permission, division, work.Cancellation)).Any(person => !work.Caller.Is(person))
             ? Refusal.OfCaller("own-approval", "该事项由您登记或者经办，不能自己批准，请由另一位局领导批准。")
             : null;
     }

@@ -26,11 +26,11 @@ public interface IPlant
 public static partial class Plants
 {
     /// <summary>Two readings of one site differ by less than this many metres.</summary>
-    private const int SameSite = 200;
-    private const int MaxNamed = 6;
+    private const int SameSiteMetres = 200;
+    private const int MaxNamesShown = 6;
 
     /// <summary>A credit code as lists write it, normalised and without the number of a site in brackets behind it: …821(01).</summary>
-    public static string CodeOf(string? typed) => SiteMark().Replace(CodeText.Normalise(typed, out _), "");
+    public static string NormaliseCode(string? typed) => SiteMark().Replace(CodeText.Normalise(typed, out _), "");
 
     /// <summary>Picks the plant that is meant. Among several, the permit decides, then the name; if neither does, the refusal lists the plants.</summary>
     /// <param name="plants">The plants of one company; at least one.</param>
@@ -41,34 +41,34 @@ public static partial class Plants
     {
         ArgumentNullException.ThrowIfNull(plants);
         var (key, permit) = (UserInput.NameKey(name ?? ""), CodeText.Normalise(permitNo, out _));
-        List<T> meant = plants.Count == 1 ? [plants[0]] : [.. plants.Where(plant => plant.PermitNo == permit)];
-        if (meant.Count == 0)
-            meant = [.. plants.Where(plant => UserInput.NameKey(plant.Name) == key)];
-        return meant is [var one]
+        List<T> matches = plants.Count == 1 ? [plants[0]] : [.. plants.Where(plant => plant.PermitNo == permit)];
+        if (matches.Count == 0)
+            matches = [.. plants.Where(plant => UserInput.NameKey(plant.Name) == key)];
+        return matches is [var one]
             ? one
-            : Refusal.Of("plant-unclear", $"这个单位有{plants.Count}个厂区：{Named(plants)}。请改填其中一个厂区的名称或者排污许可证编号。");
+            : Refusal.Of("plant-unclear", $"这个单位有{plants.Count}个厂区：{DescribePlants(plants)}。请改填其中一个厂区的名称或者排污许可证编号。");
     }
 
     /// <summary>Whether two sources with one credit code are the same plant. If both have permits, those decide; otherwise the plants differ only if both name
     /// and site differ.</summary>
-    public static bool AreOne(IPlant one, IPlant other)
+    public static bool AreSamePlant(IPlant one, IPlant other)
     {
         ArgumentNullException.ThrowIfNull(one);
         ArgumentNullException.ThrowIfNull(other);
         return one.PermitNo is not null && other.PermitNo is not null
             ? one.PermitNo == other.PermitNo
-            : UserInput.NameKey(one.Name) == UserInput.NameKey(other.Name) || !LieApart(one, other);
+            : UserInput.NameKey(one.Name) == UserInput.NameKey(other.Name) || !AreDifferentSites(one, other);
     }
 
     /// <summary>Whether two sites are known to differ: by county, else by coordinate, else by address.</summary>
-    public static bool LieApart(IPlant one, IPlant other)
+    public static bool AreDifferentSites(IPlant one, IPlant other)
     {
         ArgumentNullException.ThrowIfNull(one);
         ArgumentNullException.ThrowIfNull(other);
         if (County(one) is { } here && County(other) is { } there && here != there)
             return true;
         if (one is { Longitude: { } x, Latitude: { } y } && other is { Longitude: { } otherX, Latitude: { } otherY })
-            return new Coordinates(x, y).MetresTo(new(otherX, otherY)) > SameSite;
+            return new Coordinates(x, y).MetresTo(new(otherX, otherY)) > SameSiteMetres;
         var (address, otherAddress) = (UserInput.NameKey(one.Address ?? ""), UserInput.NameKey(other.Address ?? ""));
         // One address may name province and city, which the other leaves out. An empty one says nothing.
         return !address.Contains(otherAddress, StringComparison.Ordinal) && !otherAddress.Contains(address, StringComparison.Ordinal);
@@ -77,11 +77,11 @@ public static partial class Plants
     }
 
     /// <summary>“第一厂”（permit）、“第二厂”: the first few, for a message.</summary>
-    public static string Named(IEnumerable<IPlant> plants)
+    public static string DescribePlants(IEnumerable<IPlant> plants)
     {
         var all = plants.OrderBy(plant => plant.Name, StringComparer.Ordinal).ToList();
-        var named = all.Take(MaxNamed).Select(plant => plant.PermitNo is null ? $"“{plant.Name}”" : $"“{plant.Name}”（{plant.PermitNo}）");
-        return string.Join('、', named) + (all.Count > MaxNamed ? "等" : "");
+        var named = all.Take(MaxNamesShown).Select(plant => plant.PermitNo is null ? $"“{plant.Name}”" : $"“{plant.Name}”（{plant.PermitNo}）");
+        return string.Join('、', named) + (all.Count > MaxNamesShown ? "等" : "");
     }
 
     [GeneratedRegex(@"(?<=^[0-9A-Z]{18})\([0-9_]{0,3}\)$")]

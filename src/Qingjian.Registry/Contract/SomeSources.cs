@@ -14,6 +14,6 @@ public readonly record struct SomeSources(IReadOnlyCollection<string>? Ids)
 public static class SourceFilters
 {
     /// <summary>The rows whose field names one of the sources.</summary>
-    public static IQueryable<T> About<T>(this IQueryable<T> rows, Expression<Func<T, string?>> field, SomeSources sources) =>
+    public static IQueryable<T> WhereSource<T>(this IQueryable<T> rows, Expression<Func<T, string?>> field, SomeSources sources) =>
         sources.Ids is { } ids ? rows.Where(field.Is(id => id != null && ids.Contains(id))) : rows;
 }

@@ -47,10 +47,10 @@ public static partial class UnitText
         ("ms/m", "mS/m"),
     ];
 
-    private static readonly string[] Germs = ["个/", "MPN/", "CFU/"];
+    private static readonly string[] GermCountPrefixes = ["个/", "MPN/", "CFU/"];
 
     /// <summary>A unit as people read it: mg/m³ for mg/m3, 个/L for count/L, 无量纲 for none.</summary>
-    public static string Shown(string? unit) =>
+    public static string Format(string? unit) =>
         (unit ?? "").Trim() switch
         {
             "" => "无量纲",
@@ -63,7 +63,7 @@ public static partial class UnitText
     public static string Normalise(string? typed)
     {
         var text = UserInput
-            .Narrow(typed ?? "")
+            .ToHalfWidth(typed ?? "")
             .Replace('μ', 'u')
             .Replace('µ', 'u')
             .Replace("·", "", StringComparison.Ordinal)
@@ -81,7 +81,7 @@ public static partial class UnitText
         // Colour is given in 度 or as the 倍 of its dilution, germs as 个, MPN or CFU.
         if (text is "倍" or "度")
             return "degree";
-        if (Germs.FirstOrDefault(word => text.StartsWith(word, StringComparison.OrdinalIgnoreCase)) is { } germs)
+        if (GermCountPrefixes.FirstOrDefault(word => text.StartsWith(word, StringComparison.OrdinalIgnoreCase)) is { } germs)
             return "count/" + (text[germs.Length..] is var volume && volume.EndsWith('l') ? volume[..^1] + "L" : volume);
         return text.EndsWith("/l", StringComparison.Ordinal)
             ? text[..^1] + "L"

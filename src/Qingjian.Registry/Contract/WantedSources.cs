@@ -4,9 +4,9 @@ namespace Qingjian.Registry.Contract;
 public static class WantedSources
 {
     /// <summary>Loads the sources with the given ids; all sources for null.</summary>
-    public static async Task<IEnumerable<SourceEnterprise>> Wanted(this ISources sources, IReadOnlyCollection<string>? ids, CancellationToken ct)
+    public static async Task<IEnumerable<SourceEnterprise>> LoadSomeOrAll(this ISources sources, IReadOnlyCollection<string>? ids, CancellationToken ct)
     {
         ArgumentNullException.ThrowIfNull(sources);
-        return ids is null ? await sources.AllEnterprises(ct) : (await sources.Enterprises(ids, ct)).Values;
+        return ids is null ? await sources.AllEnterprises(ct) : (await sources.LoadEnterprises(ids, ct)).Values;
     }
 }

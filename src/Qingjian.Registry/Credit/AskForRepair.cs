@@ -5,13 +5,13 @@ internal sealed class AskForRepair(CreditLaw law, FileStore files) : EntityActio
 {
     public override Task<Refusal?> Guard(CreditRating entity, UnitOfWork work)
     {
-        var from = (entity.PublishedOn ?? work.Today).AddMonths(law.On(Rate.LastDay(entity.Year)).RepairMonths);
+        var earliestDay = (entity.PublishedOn ?? work.Today).AddMonths(law.GetTable(Rate.LastDay(entity.Year)).RepairMonths);
         return Task.FromResult(
             entity.Deductions.All(each => each.StruckFor is not null) ? Refusal.Of("rating-clean", "没有扣分，不需要修复。")
-            : work.Today < from ? Refusal.Of("rating-repair-early", $"公布后满一定期限才能申请修复，请于{from:yyyy年M月d日}以后申请。")
+            : work.Today < earliestDay ? Refusal.Of("rating-repair-early", $"公布后满一定期限才能申请修复，请于{earliestDay:yyyy年M月d日}以后申请。")
             : null
         );
     }
 
-    public override Task<Refusal?> Execute(CreditRating entity, Plea request, UnitOfWork work) => request.Enter(entity, files, work);
+    public override Task<Refusal?> Execute(CreditRating entity, Plea request, UnitOfWork work) => request.ApplyTo(entity, files, work);
 }

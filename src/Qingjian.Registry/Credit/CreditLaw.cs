@@ -8,7 +8,7 @@ internal sealed class CreditLaw(IOptions<StorageOptions> storage)
     private readonly LawTable<CreditTable> tables = new(storage.Value, "credit-scoring");
 
     /// <summary>The table for a period that ends on a Beijing day.</summary>
-    public CreditTable On(DateOnly day) => tables.On(day).Body;
+    public CreditTable GetTable(DateOnly day) => tables.On(day).Body;
 }
 
 /// <param name="Full">Points before anything is taken off.</param>
@@ -29,10 +29,10 @@ internal sealed record CreditTable(
     /// <summary>Calculates points and level after the deductions; those that were struck out do not count.</summary>
     public (int Points, CreditLevel Level) Score(IReadOnlyCollection<Deduction> deductions)
     {
-        var standing = deductions.Where(each => each.StruckFor is null).ToList();
-        var points = Full - Deductions.Sum(rule => Math.Min(rule.Most, rule.Points * standing.Count(each => each.Code == rule.Code)));
+        var countedDeductions = deductions.Where(each => each.StruckFor is null).ToList();
+        var points = Full - Deductions.Sum(rule => Math.Min(rule.Most, rule.Points * countedDeductions.Count(each => each.Code == rule.Code)));
         points = Math.Max(0, points);
-        return (points, standing.Exists(each => each.Veto) ? CreditLevel.Red : Levels.First(level => points >= level.From).Code);
+        return (points, countedDeductions.Exists(each => each.Veto) ? CreditLevel.Red : Levels.First(level => points >= level.From).Code);
     }
 }
 

@@ -88,19 +88,19 @@ internal sealed class CreditRating : IStateful<RatingState>, IOfEnterprise
     public long Version { get; set; }
 
     /// <summary>Counts the time for objections from a notice on paper; without one, from the first result.</summary>
-    public void CountFrom(DateOnly? told)
+    public void StartObjectionPeriod(DateOnly? noticeDay)
     {
-        var rated = BeijingTime.DayOf(RatedAt);
-        ObjectUntil = ObjectUntil.AddDays((told ?? rated).DayNumber - (ToldOn ?? rated).DayNumber);
-        ToldOn = told;
+        var ratedOn = BeijingTime.DayOf(RatedAt);
+        ObjectUntil = ObjectUntil.AddDays((noticeDay ?? ratedOn).DayNumber - (ToldOn ?? ratedOn).DayNumber);
+        ToldOn = noticeDay;
     }
 
     /// <summary>Why an objection of that day is too late; null when it is in time.</summary>
-    public Refusal? LateOn(DateOnly day) =>
+    public Refusal? CheckNotLate(DateOnly day) =>
         !Untold && day > ObjectUntil ? Refusal.Of("rating-objection-late", $"异议期已于{ObjectUntil:yyyy年M月d日}届满；公布后可以申请信用修复。") : null;
 
     /// <summary>Refuses the day of a paper that would be older than the first result.</summary>
-    public Refusal? EarlyOn(DateOnly day) =>
+    public Refusal? CheckNotEarly(DateOnly day) =>
         day < BeijingTime.DayOf(RatedAt) ? Refusal.OfField("rating-day", "on", $"不能早于初评的{BeijingTime.DayOf(RatedAt):yyyy年M月d日}，请核对日期。") : null;
 
     public InboxSummary DescribeForInbox() =>
@@ -109,7 +109,7 @@ internal sealed class CreditRating : IStateful<RatingState>, IOfEnterprise
     // The party learns its result in its inbox; the bureau publishes once nobody may object any more.
     private IEnumerable<InboxEntry> InboxEntries()
     {
-        var over = BeijingTime.EndOf(ObjectUntil);
+        var objectionEnd = BeijingTime.EndOf(ObjectUntil);
         switch (State)
         {
             case RatingState.Told when Untold:
@@ -120,10 +120,10 @@ internal sealed class CreditRating : IStateful<RatingState>, IOfEnterprise
                 yield return new InboxEntry("提出异议", RatedAt)
                 {
                     Permission = Permission.AnswerOrders,
-                    Due = over,
-                    ShowsUntil = over,
+                    Due = objectionEnd,
+                    ShowsUntil = objectionEnd,
                 };
-                yield return new InboxEntry("公布", over) { Permission = Permission.Publish, ShowsFrom = over };
+                yield return new InboxEntry("公布", objectionEnd) { Permission = Permission.Publish, ShowsFrom = objectionEnd };
                 break;
             case RatingState.Reviewed:
                 yield return new InboxEntry("公布", AskedAt ?? RatedAt) { Permission = Permission.Publish };

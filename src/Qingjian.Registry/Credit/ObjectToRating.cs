@@ -8,7 +8,7 @@ internal sealed record Plea(
 ) : IRequest, IHasReason
 {
     /// <summary>Enters the plea into the rating; refuses files whose upload has not finished.</summary>
-    public async Task<Refusal?> Enter(CreditRating rating, FileStore files, UnitOfWork work)
+    public async Task<Refusal?> ApplyTo(CreditRating rating, FileStore files, UnitOfWork work)
     {
         IReadOnlyList<string> proofs = [.. (FileIds ?? []).Distinct()];
         if ((await files.Find(proofs, work.Cancellation)).Count < proofs.Count)
@@ -21,7 +21,7 @@ internal sealed record Plea(
 /// <summary>提出异议, while the time for it runs.</summary>
 internal sealed class ObjectToRating(FileStore files) : EntityAction<CreditRating, Plea>
 {
-    public override Task<Refusal?> Guard(CreditRating entity, UnitOfWork work) => Task.FromResult(entity.LateOn(work.Today));
+    public override Task<Refusal?> Guard(CreditRating entity, UnitOfWork work) => Task.FromResult(entity.CheckNotLate(work.Today));
 
-    public override Task<Refusal?> Execute(CreditRating entity, Plea request, UnitOfWork work) => request.Enter(entity, files, work);
+    public override Task<Refusal?> Execute(CreditRating entity, Plea request, UnitOfWork work) => request.ApplyTo(entity, files, work);
 }

@@ -8,7 +8,7 @@ namespace Qingjian.Registry.Credit;
 internal static class RateEnterprises
 {
     /// <summary>More at once would keep the page waiting for minutes.</summary>
-    public const int Max = 500;
+    public const int MaxPerRequest = 500;
 
     /// <param name="Year">Calendar year that is over.</param>
     /// <param name="EnterpriseId">One enterprise; null for all key units.</param>
@@ -35,12 +35,12 @@ internal static class RateEnterprises
             return Refusal.OfField("rating-year", "year", $"{request.Year}年还没有结束，年内的处罚和超标都要计分，请在次年1月1日以后评价。");
         if (request.Year < 2014)
             return Refusal.OfField("rating-year", "year", $"请选择2014年至{today.Year - 1}年之间的年度。");
-        var rated = db.Ratings.Where(r => r.Year == request.Year).Select(r => r.EnterpriseId);
-        var due = (request.EnterpriseId is { } one ? db.Enterprises.Where(e => e.Id == one) : KeyUnits.Of(db, request.Year))
+        var ratedIds = db.Ratings.Where(r => r.Year == request.Year).Select(r => r.EnterpriseId);
+        var unrated = (request.EnterpriseId is { } one ? db.Enterprises.Where(e => e.Id == one) : KeyUnits.Query(db, request.Year))
             .AsNoTracking()
-            .Where(e => !rated.Contains(e.Id));
-        var all = await due.CountAsync(ct);
-        if (all == 0)
+            .Where(e => !ratedIds.Contains(e.Id));
+        var unratedCount = await unrated.CountAsync(ct);
+        if (unratedCount == 0)
             return Refusal
                 .Of(
                     "rating-none",
@@ -48,28 +48,28 @@ internal static class RateEnterprises
                         ? $"{request.Year}年度没有尚未评价的重点排污单位。"
                         : $"这家企业{request.Year}年度已经评价过，或者不在管辖范围内。"
                 );
-        var firms = await due.OrderBy(e => e.Id).Take(Max).ToListAsync(ct);
-        var last = Rate.LastDay(request.Year);
-        var deductions = await rate.Deductions([.. firms.Select(e => e.Id)], new(request.Year, 1, 1), last, ct);
-        var table = law.On(last);
-        var reached = await signIn.Serving().Where(post => post.Role == Role.Enterprise).Select(post => post.EnterpriseId).ToHashSetAsync(ct);
+        var firms = await unrated.OrderBy(e => e.Id).Take(MaxPerRequest).ToListAsync(ct);
+        var lastDay = Rate.LastDay(request.Year);
+        var deductions = await rate.LoadDeductions([.. firms.Select(e => e.Id)], new(request.Year, 1, 1), lastDay, ct);
+        var table = law.GetTable(lastDay);
+        var idsWithAccount = await signIn.QueryActivePosts().Where(post => post.Role == Role.Enterprise).Select(post => post.EnterpriseId).ToHashSetAsync(ct);
         UnitOfWork? work = null;
         CreditRating? first = null;
-        foreach (var rating in firms.Select(Result))
+        foreach (var rating in firms.Select(BuildRating))
             if (work is null)
-                work = workflow.BeginCreate(first = rating, "rate", Title(rating), ct);
+                work = workflow.BeginCreate(first = rating, "rate", DescribeRating(rating), ct);
             else
-                work.Create(rating, "rate", Title(rating));
+                work.Create(rating, "rate", DescribeRating(rating));
         await workflow.Commit(first!, work!);
-        return new Made(firms.Count, all - firms.Count, [.. firms.Where(e => !reached.Contains(e.Id)).Select(e => e.Name)]);
+        return new Made(firms.Count, unratedCount - firms.Count, [.. firms.Where(e => !idsWithAccount.Contains(e.Id)).Select(e => e.Name)]);
 
-        string Title(CreditRating rating) =>
+        string DescribeRating(CreditRating rating) =>
             $"初评{rating.Year}年度：{rating.Points}分，{rating.Level.InChinese()}" + (rating.WithoutAccount ? "。企业没有账号，系统未能告知，须书面告知" : "");
 
-        CreditRating Result(Enterprise firm)
+        CreditRating BuildRating(Enterprise firm)
         {
-            List<Deduction> off = [.. deductions[firm.Id]];
-            var (points, level) = table.Score(off);
+            List<Deduction> firmDeductions = [.. deductions[firm.Id]];
+            var (points, level) = table.Score(firmDeductions);
             return new()
             {
                 Id = NewId.Make(),
@@ -77,12 +77,12 @@ internal static class RateEnterprises
                 EnterpriseId = firm.Id,
                 EnterpriseName = firm.Name,
                 Year = request.Year,
-                Deductions = off,
+                Deductions = firmDeductions,
                 Points = points,
                 Level = level,
                 RatedBy = db.Caller.PersonId,
                 RatedAt = db.Now,
-                WithoutAccount = !reached.Contains(firm.Id),
+                WithoutAccount = !idsWithAccount.Contains(firm.Id),
                 ObjectUntil = today.AddDays(table.ObjectionDays),
             };
         }

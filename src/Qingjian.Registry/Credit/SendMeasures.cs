@@ -5,11 +5,11 @@ namespace Qingjian.Registry.Credit;
 internal sealed class SendMeasures(CreditLaw law) : EntityAction<CreditRating, EmptyRequest>
 {
     public override Task<Refusal?> Guard(CreditRating entity, UnitOfWork work) =>
-        Task.FromResult(Measures(entity).Any() ? null : Refusal.Of("rating-no-measures", $"现行规定对{entity.Level.InChinese()}没有联合奖惩措施。"));
+        Task.FromResult(ListMeasures(entity).Any() ? null : Refusal.Of("rating-no-measures", $"现行规定对{entity.Level.InChinese()}没有联合奖惩措施。"));
 
     public override async Task<Refusal?> Execute(CreditRating entity, EmptyRequest request, UnitOfWork work)
     {
-        var measures = Measures(entity).ToList();
+        var measures = ListMeasures(entity).ToList();
         work.AddHistory($"推送联合奖惩建议：{string.Join('、', measures.Select(each => each.Recipient).Distinct())}");
         return await work.Issue(
             "CREDIT",
@@ -29,5 +29,5 @@ internal sealed class SendMeasures(CreditLaw law) : EntityAction<CreditRating, E
         );
     }
 
-    private IEnumerable<CreditMeasure> Measures(CreditRating entity) => law.On(Rate.LastDay(entity.Year)).Measures.Where(each => each.Level == entity.Level);
+    private IEnumerable<CreditMeasure> ListMeasures(CreditRating entity) => law.GetTable(Rate.LastDay(entity.Year)).Measures.Where(each => each.Level == entity.Level);
 }

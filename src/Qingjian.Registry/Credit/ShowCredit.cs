@@ -45,20 +45,20 @@ internal static class ShowCredit
             .Where(r => r.EnterpriseId == id && r.PublishedOn <= day)
             .OrderByDescending(r => r.Year)
             .FirstOrDefaultAsync(ct);
-        List<Deduction> off = [.. (await rate.Deductions([id], day.AddYears(-1).AddDays(1), day, ct))[id]];
-        var (points, level) = law.On(day).Score(off);
+        List<Deduction> deductions = [.. (await rate.LoadDeductions([id], day.AddYears(-1).AddDays(1), day, ct))[id]];
+        var (points, level) = law.GetTable(day).Score(deductions);
         var risk = on is null ? await db.Risks.AsNoTracking().SingleOrDefaultAsync(r => r.Id == id, ct) : null;
         // The number of a case that is still open is for those who read cases.
-        var withheld = riskLaw.Now.Rules.Where(rule => rule.Conduct == "open-case" && !db.Caller.May(Permission.ReadCases)).Select(rule => rule.Name).ToList();
-        List<RiskPart> parts = [.. risk?.Parts.Select(part => withheld.Contains(part.Name) ? part with { Why = "" } : part) ?? []];
-        return new View(published?.Id, published?.Year, published?.Level, points, level, off, risk is null ? null : new(risk.Level, risk.Points, parts));
+        var withheldRules = riskLaw.Now.Rules.Where(rule => rule.Conduct == "open-case" && !db.Caller.May(Permission.ReadCases)).Select(rule => rule.Name).ToList();
+        List<RiskPart> parts = [.. risk?.Parts.Select(part => withheldRules.Contains(part.Name) ? part with { Why = "" } : part) ?? []];
+        return new View(published?.Id, published?.Year, published?.Level, points, level, deductions, risk is null ? null : new(risk.Level, risk.Points, parts));
     }
 }
 
 /// <summary>Reports enterprises with bad published credit to the lists of sources.</summary>
 internal sealed class CreditConduct(RegistryDb db) : IConduct
 {
-    public async Task<IReadOnlyList<Deed>> Of(string kind, IReadOnlyCollection<string>? enterpriseIds, DateOnly from, DateOnly to, CancellationToken ct)
+    public async Task<IReadOnlyList<Deed>> ListDeeds(string kind, IReadOnlyCollection<string>? enterpriseIds, DateOnly from, DateOnly to, CancellationToken ct)
     {
         if (kind != "bad-credit")
             return [];
@@ -79,7 +79,7 @@ internal sealed class CreditConduct(RegistryDb db) : IConduct
 /// <summary>Answers other modules' queries about published credit.</summary>
 internal sealed class CreditQuestions(RegistryDb db) : ICredit
 {
-    public async Task<IReadOnlyList<PublishedCredit>> Of(string enterpriseId, CancellationToken ct) =>
+    public async Task<IReadOnlyList<PublishedCredit>> ListPublished(string enterpriseId, CancellationToken ct) =>
         (await db.Ratings.AsNoTracking().Where(r => r.EnterpriseId == enterpriseId && r.PublishedOn != null).ToListAsync(ct))
             .OrderByDescending(r => r.Year)
             .Select(r => new PublishedCredit(r.Year, r.Level.InChinese(), r.PublishedOn!.Value))

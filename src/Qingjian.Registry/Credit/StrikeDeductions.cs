@@ -16,7 +16,7 @@ internal sealed class StrikeDeductions(CreditLaw law) : EntityAction<CreditRatin
             return Task.FromResult<Refusal?>(Refusal.OfField("rating-deduction", "struck", "所选扣分已经撤销或者不存在，请刷新后再选。"));
         var before = (entity.Points, entity.Level);
         entity.Deductions = [.. entity.Deductions.Select((each, at) => request.Struck.Contains(at) ? each with { StruckFor = request.Reason.Trim() } : each)];
-        (entity.Points, entity.Level) = law.On(Rate.LastDay(entity.Year)).Score(entity.Deductions);
+        (entity.Points, entity.Level) = law.GetTable(Rate.LastDay(entity.Year)).Score(entity.Deductions);
         entity.Answer = request.Reason.Trim();
         work.AddHistory(
             before == (entity.Points, entity.Level)

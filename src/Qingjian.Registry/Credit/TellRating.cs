@@ -7,11 +7,11 @@ internal sealed class TellRating : EntityAction<CreditRating, TellRating.Request
 
     public override Task<Refusal?> Execute(CreditRating entity, Request request, UnitOfWork work)
     {
-        if (entity.EarlyOn(request.On) is { } early)
+        if (entity.CheckNotEarly(request.On) is { } early)
             return Task.FromResult<Refusal?>(early);
-        var before = entity.ToldOn is { } was ? $"（原登记为{was:yyyy年M月d日}）" : "";
-        entity.CountFrom(request.On);
-        work.AddHistory($"已于{request.On:yyyy年M月d日}书面告知{before}，异议期至{entity.ObjectUntil:yyyy年M月d日}");
+        var earlierNote = entity.ToldOn is { } earlierDay ? $"（原登记为{earlierDay:yyyy年M月d日}）" : "";
+        entity.StartObjectionPeriod(request.On);
+        work.AddHistory($"已于{request.On:yyyy年M月d日}书面告知{earlierNote}，异议期至{entity.ObjectUntil:yyyy年M月d日}");
         return Task.FromResult<Refusal?>(null);
     }
 }
@@ -25,7 +25,7 @@ internal sealed class UntellRating : EntityAction<CreditRating, ReasonRequest>
     {
         if (entity.ToldOn is null)
             return Task.FromResult<Refusal?>(Refusal.Of("rating-untold", "没有登记过书面告知，不必撤回。"));
-        entity.CountFrom(null);
+        entity.StartObjectionPeriod(null);
         return Task.FromResult<Refusal?>(null);
     }
 }

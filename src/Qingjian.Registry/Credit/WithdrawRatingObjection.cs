@@ -7,8 +7,8 @@ internal sealed class WithdrawRatingObjection(RegistryDb db) : EntityAction<Cred
 
     public override async Task<Refusal?> Guard(CreditRating entity, UnitOfWork work)
     {
-        var own = $"{CreditStateMachine.Table.AuditPrefix}.object";
-        return await db.Set<Step>().AnyAsync(step => step.ObjectId == entity.Id && step.Kind == own, work.Cancellation)
+        var objectionKind = $"{CreditStateMachine.Table.AuditPrefix}.object";
+        return await db.Set<Step>().AnyAsync(step => step.ObjectId == entity.Id && step.Kind == objectionKind, work.Cancellation)
             ? Refusal.Of("rating-objection-own", "这是企业自己在网上提出的异议，不能撤回，请复核后答复。")
             : null;
     }

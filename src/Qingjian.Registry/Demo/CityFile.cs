@@ -6,10 +6,10 @@ namespace Qingjian.Registry.Demo;
 internal sealed record CityFile(
     string About,
     string Division,
-    IReadOnlyList<CityFile.Body> Organisations,
-    IReadOnlyList<CityFile.Human> People,
+    IReadOnlyList<CityFile.OrganisationData> Organisations,
+    IReadOnlyList<CityFile.PersonData> People,
     IReadOnlyList<CityFile.Firm> Enterprises,
-    IReadOnlyDictionary<string, IReadOnlyList<CityFile.Said>> Entries,
+    IReadOnlyDictionary<string, IReadOnlyList<CityFile.EntryData>> Entries,
     IReadOnlyList<CityFile.River> Rivers
 )
 {
@@ -18,9 +18,9 @@ internal sealed record CityFile(
 
     /// <summary>An entry for the files of an industry; under the empty key, for all industries. {name} and similar placeholders are replaced with the
     /// enterprise's values.</summary>
-    internal sealed record Said(string Kind, IReadOnlyDictionary<string, string> Answers, string Origin = "bureau");
+    internal sealed record EntryData(string Kind, IReadOnlyDictionary<string, string> Answers, string Origin = "bureau");
 
-    internal sealed record Body(
+    internal sealed record OrganisationData(
         string Key,
         string Name,
         string ShortName,
@@ -34,14 +34,14 @@ internal sealed record CityFile(
         string? Bank
     );
 
-    internal sealed record Human(
+    internal sealed record PersonData(
         string Key,
         string Name,
         string? Organisation,
         string JobTitle,
         Paper? Certificate,
         string? Account,
-        IReadOnlyList<Seat> Posts,
+        IReadOnlyList<PostData> Posts,
         string? LegalCertificate = null
     );
 
@@ -51,7 +51,7 @@ internal sealed record CityFile(
         public DateOnly LastDay(DateOnly today) => DaysLeft is { } days && today.AddDays(days) > To ? today.AddDays(days) : To;
     }
 
-    internal sealed record Seat(string Title, Role Role, string? Organisation, string Division, string? Enterprise);
+    internal sealed record PostData(string Title, Role Role, string? Organisation, string Division, string? Enterprise);
 
     internal sealed record Firm(
         string Key,
@@ -67,20 +67,20 @@ internal sealed record CityFile(
         double Lon,
         double Lat,
         IReadOnlyList<string> Tags,
-        IReadOnlyList<Mouth> Outlets,
-        Wiring? Electricity = null,
+        IReadOnlyList<OutletData> Outlets,
+        ElectricityData? Electricity = null,
         Intake? Inlet = null
     );
 
     /// <summary>A logger that measures what flows into the works; it reports for no outlet.</summary>
-    internal sealed record Intake(Logger Logger, IReadOnlyList<Substance> Factors);
+    internal sealed record Intake(Logger Logger, IReadOnlyList<FactorData> Factors);
 
     /// <summary>Electricity monitoring: the logger; its meters are seeded by the module that reads them.</summary>
-    internal sealed record Wiring(Logger Logger, string Habit, IReadOnlyList<Device> Points, string Linkage);
+    internal sealed record ElectricityData(Logger Logger, string Habit, IReadOnlyList<Device> Points, string Linkage);
 
     internal sealed record Device(string Code, string Name, string Kind, decimal RatedKw);
 
-    internal sealed record Mouth(
+    internal sealed record OutletData(
         string Code,
         string Name,
         Medium Medium,
@@ -89,13 +89,13 @@ internal sealed record CityFile(
         double Lon,
         double Lat,
         Table Standard,
-        IReadOnlyList<Substance> Factors,
+        IReadOnlyList<FactorData> Factors,
         Logger Monitor
     );
 
     internal sealed record Table(string No, string Category, UnitAge Units);
 
-    internal sealed record Substance(string Code, string Unit, int Decimals, double Level, double Spread, bool Converted, decimal? YearlyTonnes = null);
+    internal sealed record FactorData(string Code, string Unit, int Decimals, double Level, double Spread, bool Converted, decimal? YearlyTonnes = null);
 
     internal sealed record Logger(string Mn, string Password, string Edition, string SystemType, int RtdInterval, int MinInterval, string Maker, string Model);
 }

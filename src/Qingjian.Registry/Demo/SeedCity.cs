@@ -25,7 +25,7 @@ internal sealed class SeedCity(
     DateTimeOffset now
 )
 {
-    private static readonly DateOnly Since = new(2020, 1, 1);
+    private static readonly DateOnly SeedStart = new(2020, 1, 1);
 
     public static async Task Run(IServiceProvider services, string file, DateTimeOffset? present, CancellationToken ct)
     {
@@ -46,13 +46,13 @@ internal sealed class SeedCity(
         var city = JsonSerializer.Deserialize<CityFile>(await File.ReadAllTextAsync(file, ct), StoredJson.Options)
             ?? throw new InvalidDataException($"{file} holds no city.");
 
-        var bodies = city.Organisations.ToDictionary(o => o.Key, Body);
-        registry.Organisations.AddRange(bodies.Values);
-        foreach (var division in bodies.Values.Select(body => body.Division).Distinct())
+        var organisations = city.Organisations.ToDictionary(o => o.Key, BuildOrganisation);
+        registry.Organisations.AddRange(organisations.Values);
+        foreach (var division in organisations.Values.Select(organisation => organisation.Division).Distinct())
             NumberBook.BeginAtOne(registry, division);
-        var firms = city.Enterprises.ToDictionary(e => e.Key, Firm);
+        var firms = city.Enterprises.ToDictionary(e => e.Key, AddEnterprise);
         foreach (var (at, firm) in firms.Values.Index())
-            Describe(firm, at + 1, city);
+            AddEntries(firm, at + 1, city);
         registry.RiverReaches.AddRange(
             city.Rivers.Select(reach => new RiverReach
             {
@@ -63,20 +63,20 @@ internal sealed class SeedCity(
                 Line = reach.Line,
             })
         );
-        var people = city.People.ToDictionary(p => p.Key, p => Human(p, bodies));
+        var people = city.People.ToDictionary(p => p.Key, p => AddPerson(p, organisations));
         // The city's data are dated before the installation, so its files can be read as of past days.
         foreach (var row in registry.ChangeTracker.Entries<IKeepsHistory>())
-            row.Entity.Since = BeijingTime.StartOf(Since);
+            row.Entity.Since = BeijingTime.StartOf(SeedStart);
         await registry.Commit(new AuditRecord("demo.seed", "city", city.Division, "建立演示城市的单位、人员和污染源"), ct);
 
-        foreach (var human in city.People.Where(p => p.Account is not null))
-            await Account(human, people[human.Key], bodies, firms, city, ct);
+        foreach (var personData in city.People.Where(p => p.Account is not null))
+            await CreateAccount(personData, people[personData.Key], organisations, firms, city, ct);
         await signIn.Commit(new AuditRecord("demo.accounts", "city", city.Division, "建立演示账号"), ct);
         await stations.Reload(ct);
         return city.Division;
     }
 
-    private Organisation Body(CityFile.Body o) =>
+    private Organisation BuildOrganisation(CityFile.OrganisationData o) =>
         new()
         {
             Id = NewId.Make(),
@@ -92,55 +92,55 @@ internal sealed class SeedCity(
             Bank = o.Bank,
         };
 
-    private string Human(CityFile.Human human, Dictionary<string, Organisation> bodies)
+    private string AddPerson(CityFile.PersonData personData, Dictionary<string, Organisation> organisations)
     {
         var id = NewId.Make();
-        if (human.Organisation is not { } key)
+        if (personData.Organisation is not { } key)
             return id;
-        var body = bodies[key];
+        var organisation = organisations[key];
         registry.People.Add(
             new Person
             {
                 Id = id,
-                Division = body.Division,
-                OrganisationId = body.Id,
-                Name = human.Name,
-                JobTitle = human.JobTitle,
-                LegalStanding = human.LegalCertificate is null ? null : LegalStanding.Certified,
-                LegalProof = human.LegalCertificate,
-                Phone = body.Phone,
+                Division = organisation.Division,
+                OrganisationId = organisation.Id,
+                Name = personData.Name,
+                JobTitle = personData.JobTitle,
+                LegalStanding = personData.LegalCertificate is null ? null : LegalStanding.Certified,
+                LegalProof = personData.LegalCertificate,
+                Phone = organisation.Phone,
             }
         );
-        if (human.Certificate is { } paper)
+        if (personData.Certificate is { } certificateData)
             registry.Certificates.Add(
                 new Certificate
                 {
                     Id = NewId.Make(),
                     PersonId = id,
-                    Number = paper.Number,
+                    Number = certificateData.Number,
                     Issuer = "演示省人民政府",
-                    Area = body.Division,
-                    ValidFrom = paper.From,
-                    ValidTo = paper.LastDay(BeijingTime.DayOf(now)),
+                    Area = organisation.Division,
+                    ValidFrom = certificateData.From,
+                    ValidTo = certificateData.LastDay(BeijingTime.DayOf(now)),
                 }
             );
         return id;
     }
 
-    private void Describe(Enterprise firm, int number, CityFile city)
+    private void AddEntries(Enterprise firm, int number, CityFile city)
     {
-        foreach (var said in city.Entries[""].Concat(city.Entries.GetValueOrDefault(firm.Industry, [])))
+        foreach (var entryData in city.Entries[""].Concat(city.Entries.GetValueOrDefault(firm.Industry, [])))
         {
-            var kind = law.Now.Find(said.Kind)!;
-            var form = new EntryForm(said.Kind, said.Answers.ToDictionary(answer => answer.Key, answer => (string?)Filled(answer.Value)), said.Origin, Since);
+            var kind = law.Now.Find(entryData.Kind)!;
+            var form = new EntryForm(entryData.Kind, entryData.Answers.ToDictionary(answer => answer.Key, answer => (string?)FillPlaceholders(answer.Value)), entryData.Origin, SeedStart);
             List<Refusal> faults = [];
-            var entry = EntryActions.Make(firm.Id, firm.Division, kind, form, form.Read(kind, faults), Caller.System);
+            var entry = EntryActions.CreateEntry(firm.Id, firm.Division, kind, form, form.Read(kind, faults), Caller.System);
             if (faults.Join() is { } refusal)
                 throw new InvalidDataException($"{firm.Name}, {kind.Name}: {refusal.Message}");
             registry.Entries.Add(entry);
         }
 
-        string Filled(string text) =>
+        string FillPlaceholders(string text) =>
             text.Replace("{name}", firm.Name, StringComparison.Ordinal)
                 .Replace("{permitNo}", firm.PermitNo, StringComparison.Ordinal)
                 .Replace("{division}", firm.Division, StringComparison.Ordinal)
@@ -148,7 +148,7 @@ internal sealed class SeedCity(
                 .Replace("{n}", $"{number:000}", StringComparison.Ordinal);
     }
 
-    private Enterprise Firm(CityFile.Firm firm)
+    private Enterprise AddEnterprise(CityFile.Firm firm)
     {
         var enterprise = new Enterprise
         {
@@ -166,20 +166,20 @@ internal sealed class SeedCity(
             Latitude = firm.Lat,
             Datum = Datum.Cgcs2000,
             Tags = [.. firm.Tags, "演示"],
-            CreatedAt = BeijingTime.StartOf(Since),
+            CreatedAt = BeijingTime.StartOf(SeedStart),
         };
         registry.Enterprises.Add(enterprise);
-        foreach (var mouth in firm.Outlets)
-            Outlet(enterprise, mouth);
+        foreach (var outletData in firm.Outlets)
+            AddOutlet(enterprise, outletData);
         if (firm.Electricity is { Logger: var logger })
-            Beside(enterprise, logger, "用电数采仪", Vocabulary.Medium.Air, ProtocolEdition.Edition2025);
+            AddUnboundLogger(enterprise, logger, "用电数采仪", Vocabulary.Medium.Air, ProtocolEdition.Edition2025);
         if (firm.Inlet is { Logger: var inlet })
-            Beside(enterprise, inlet, "进水口数采仪", Vocabulary.Medium.Water, ProtocolEdition.Edition2017);
+            AddUnboundLogger(enterprise, inlet, "进水口数采仪", Vocabulary.Medium.Water, ProtocolEdition.Edition2017);
         return enterprise;
     }
 
     // Adds a logger that reports for no outlet; its data are read by the modules that name it.
-    private void Beside(Enterprise firm, CityFile.Logger logger, string name, Vocabulary.Medium medium, ProtocolEdition edition) =>
+    private void AddUnboundLogger(Enterprise firm, CityFile.Logger logger, string name, Vocabulary.Medium medium, ProtocolEdition edition) =>
         registry.Monitors.Add(
             new Monitor
             {
@@ -199,20 +199,20 @@ internal sealed class SeedCity(
             }
         );
 
-    private void Outlet(Enterprise firm, CityFile.Mouth mouth)
+    private void AddOutlet(Enterprise firm, CityFile.OutletData outletData)
     {
         var outlet = new Outlet
         {
             Id = NewId.Make(),
             EnterpriseId = firm.Id,
             Division = firm.Division,
-            Code = mouth.Code,
-            Name = mouth.Name,
-            Medium = mouth.Medium,
-            ReferenceOxygen = mouth.ReferenceOxygen,
-            BuiltOn = mouth.BuiltOn,
-            Longitude = mouth.Lon,
-            Latitude = mouth.Lat,
+            Code = outletData.Code,
+            Name = outletData.Name,
+            Medium = outletData.Medium,
+            ReferenceOxygen = outletData.ReferenceOxygen,
+            BuiltOn = outletData.BuiltOn,
+            Longitude = outletData.Lon,
+            Latitude = outletData.Lat,
             Datum = Datum.Cgcs2000,
         };
         registry.Outlets.Add(outlet);
@@ -221,13 +221,13 @@ internal sealed class SeedCity(
             {
                 Id = NewId.Make(),
                 OutletId = outlet.Id,
-                StandardNo = mouth.Standard.No,
-                Category = mouth.Standard.Category,
-                Units = mouth.Standard.Units,
-                From = mouth.BuiltOn,
+                StandardNo = outletData.Standard.No,
+                Category = outletData.Standard.Category,
+                Units = outletData.Standard.Units,
+                From = outletData.BuiltOn,
             }
         );
-        foreach (var (factor, order) in mouth.Factors.Select((f, i) => (f, i)))
+        foreach (var (factor, order) in outletData.Factors.Select((f, i) => (f, i)))
             registry.Factors.Add(
                 new Factor
                 {
@@ -245,22 +245,22 @@ internal sealed class SeedCity(
             Id = NewId.Make(),
             EnterpriseId = firm.Id,
             Division = firm.Division,
-            Mn = mouth.Monitor.Mn,
-            Name = $"{mouth.Name}数采仪",
-            SealedPassword = secrets.Seal(mouth.Monitor.Password),
-            Medium = mouth.Medium,
-            SystemType = mouth.Monitor.SystemType,
-            RtdInterval = mouth.Monitor.RtdInterval,
-            MinInterval = mouth.Monitor.MinInterval,
-            Edition = mouth.Monitor.Edition switch
+            Mn = outletData.Monitor.Mn,
+            Name = $"{outletData.Name}数采仪",
+            SealedPassword = secrets.Seal(outletData.Monitor.Password),
+            Medium = outletData.Medium,
+            SystemType = outletData.Monitor.SystemType,
+            RtdInterval = outletData.Monitor.RtdInterval,
+            MinInterval = outletData.Monitor.MinInterval,
+            Edition = outletData.Monitor.Edition switch
             {
                 "2005" => ProtocolEdition.Edition2005,
                 "2017" => ProtocolEdition.Edition2017,
                 "2025" => ProtocolEdition.Edition2025,
                 _ => ProtocolEdition.Auto,
             },
-            Maker = mouth.Monitor.Maker,
-            Model = mouth.Monitor.Model,
+            Maker = outletData.Monitor.Maker,
+            Model = outletData.Monitor.Model,
         };
         registry.Monitors.Add(monitor);
         registry.Bindings.Add(
@@ -269,38 +269,38 @@ internal sealed class SeedCity(
                 Id = NewId.Make(),
                 MonitorId = monitor.Id,
                 OutletId = outlet.Id,
-                From = Since,
+                From = SeedStart,
             }
         );
     }
 
-    private async Task Account(
-        CityFile.Human human,
+    private async Task CreateAccount(
+        CityFile.PersonData personData,
         string person,
-        Dictionary<string, Organisation> bodies,
+        Dictionary<string, Organisation> organisations,
         Dictionary<string, Enterprise> firms,
         CityFile city,
         CancellationToken ct
     )
     {
-        if (!(await accounts.Create(human.Account!, DemoAccounts.Password, person, human.Name)).Try(out _, out var why))
+        if (!(await accounts.Create(personData.Account!, DemoAccounts.Password, person, personData.Name)).Try(out _, out var why))
             throw new InvalidDataException(why.Message);
-        foreach (var (seat, order) in human.Posts.Select((s, i) => (s, i)))
+        foreach (var (postData, order) in personData.Posts.Select((s, i) => (s, i)))
         {
-            var body = seat.Organisation is { } key ? bodies[key] : null;
-            var given = await accounts.Give(
+            var organisation = postData.Organisation is { } key ? organisations[key] : null;
+            var given = await accounts.GivePost(
                 new Post
                 {
                     Id = NewId.Make(),
                     PersonId = person,
-                    Title = seat.Title,
-                    Role = seat.Role,
-                    OrganisationId = body?.Id,
-                    OrganisationName = body?.Name ?? seat.Title,
-                    Division = seat.Division,
-                    DivisionName = seat.Division == city.Division ? "演示市" : divisions.Find(seat.Division)?.Name ?? seat.Division,
-                    EnterpriseId = seat.Enterprise is { } firm ? firms[firm].Id : null,
-                    Since = Since.AddDays(order),
+                    Title = postData.Title,
+                    Role = postData.Role,
+                    OrganisationId = organisation?.Id,
+                    OrganisationName = organisation?.Name ?? postData.Title,
+                    Division = postData.Division,
+                    DivisionName = postData.Division == city.Division ? "演示市" : divisions.Find(postData.Division)?.Name ?? postData.Division,
+                    EnterpriseId = postData.Enterprise is { } firm ? firms[firm].Id : null,
+                    Since = SeedStart.AddDays(order),
                 },
                 ct
             );

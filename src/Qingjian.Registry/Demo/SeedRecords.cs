@@ -26,18 +26,18 @@ internal sealed class SeedRecords(
     {
         var today = BeijingTime.DayOf(now);
         var firms = await db.Enterprises.AsNoTracking().OrderBy(e => e.Name).ToListAsync(ct);
-        await Bodies(ct);
-        await Ratings(firms, today.Year - (played ? 2 : 1), ct);
-        Grids(city, [.. firms.Select(firm => firm.Division).Distinct().Order()]);
-        Vehicles([.. firms.Select(firm => firm.Division).Distinct().Order()], today);
+        await SeedServiceBodies(ct);
+        await SeedRatings(firms, today.Year - (played ? 2 : 1), ct);
+        SeedGrids(city, [.. firms.Select(firm => firm.Division).Distinct().Order()]);
+        SeedVehicles([.. firms.Select(firm => firm.Division).Distinct().Order()], today);
         foreach (var (firm, at) in firms.Select((firm, at) => (firm, at)))
-            Disclose(firm, today.Year - 1, at);
+            AddDisclosures(firm, today.Year - 1, at);
         Label("水泥企业", "错峰生产期间重点关注", new(Industry: "3011"));
         Label("高风险重点单位", "每季度至少检查一次", new(Tag: "重点排污单位", Risk: "high"));
         await db.Commit(new AuditRecord("demo.records", "city", city, "建立演示城市的网格、标签和披露记录"), ct);
     }
 
-    private async Task Bodies(CancellationToken ct)
+    private async Task SeedServiceBodies(CancellationToken ct)
     {
         var entrusted = await db.Entries.AsNoTracking().Where(e => e.Kind == "third-party").ToListAsync(ct);
         foreach (var same in entrusted.GroupBy(e => e.Answers["name"]))
@@ -54,9 +54,9 @@ internal sealed class SeedRecords(
         }
     }
 
-    private async Task Ratings(IEnumerable<Enterprise> firms, int year, CancellationToken ct)
+    private async Task SeedRatings(IEnumerable<Enterprise> firms, int year, CancellationToken ct)
     {
-        var (points, level) = credit.On(Rate.LastDay(year)).Score([]);
+        var (points, level) = credit.GetTable(Rate.LastDay(year)).Score([]);
         UnitOfWork? work = null;
         CreditRating? first = null;
         foreach (var firm in firms)
@@ -90,20 +90,20 @@ internal sealed class SeedRecords(
     // A day in March, but never later than today.
     private DateOnly InMarch(int year, int day) => new[] { new DateOnly(year, 3, day), BeijingTime.DayOf(now) }.Min();
 
-    private void Grids(string city, IReadOnlyList<string> counties)
+    private void SeedGrids(string city, IReadOnlyList<string> counties)
     {
-        var whole = Grid("演示市网格", city, null, "沈卫东");
+        var cityGrid = AddGrid("演示市网格", city, null, "沈卫东");
         foreach (var (county, at) in counties.Select((county, at) => (county, at)))
         {
-            var grid = Grid($"{divisions.Find(county)!.Name}网格", county, whole.Id, Invented(at * 10));
-            Walk(grid, (at * 2) + 1);
+            var grid = AddGrid($"{divisions.Find(county)!.Name}网格", county, cityGrid.Id, InventName(at * 10));
+            AddPatrol(grid, (at * 2) + 1);
             if (borders.RingsOf(county) is { Count: > 0 } rings)
-                Townships(grid, rings.MaxBy(ring => ring.Length)!, at);
+                SeedTownshipGrids(grid, rings.MaxBy(ring => ring.Length)!, at);
         }
     }
 
     // No borders of townships are shipped, so the county is cut into three invented strips.
-    private void Townships(Grid county, double[][] ring, int number)
+    private void SeedTownshipGrids(Grid county, double[][] ring, int number)
     {
         db.Add(new GridBorder { Id = county.Id, Rings = [ring] });
         var land = Outline
@@ -113,21 +113,21 @@ internal sealed class SeedRecords(
             .Buffer(0);
         var box = land.EnvelopeInternal;
         string[] sides = ["西", "中", "东"];
-        foreach (var (at, township) in divisions.Below(county.Division).Take(sides.Length).Index())
+        foreach (var (at, township) in divisions.ListChildren(county.Division).Take(sides.Length).Index())
         {
             var west = box.MinX + (box.Width * at / sides.Length);
             var strip = land.Factory.ToGeometry(new(west, west + (box.Width / sides.Length), box.MinY, box.MaxY));
             var person = (number * 10) + (at * 3);
-            var grid = Grid($"{county.Name[..^2]}{sides[at]}片网格", township.Code, county.Id, Invented(person + 1));
-            grid.Workers = $"{Invented(person + 2)}、{Invented(person + 3)}";
-            db.Add(new GridBorder { Id = grid.Id, Rings = Outline.Rings(land.Intersection(strip)) });
-            Walk(grid, number + at + 1);
+            var grid = AddGrid($"{county.Name[..^2]}{sides[at]}片网格", township.Code, county.Id, InventName(person + 1));
+            grid.Workers = $"{InventName(person + 2)}、{InventName(person + 3)}";
+            db.Add(new GridBorder { Id = grid.Id, Rings = Outline.ToRings(land.Intersection(strip)) });
+            AddPatrol(grid, number + at + 1);
         }
     }
 
-    private static string Invented(int number) => $"{"赵钱孙李周吴郑冯陈褚卫"[number % 11]}{"建文志春海晓永"[number % 7]}{"平华林军梅东兰峰明"[number % 9]}";
+    private static string InventName(int number) => $"{"赵钱孙李周吴郑冯陈褚卫"[number % 11]}{"建文志春海晓永"[number % 7]}{"平华林军梅东兰峰明"[number % 9]}";
 
-    private void Walk(Grid grid, int daysAgo) =>
+    private void AddPatrol(Grid grid, int daysAgo) =>
         db.Add(
             new Patrol
             {
@@ -142,7 +142,7 @@ internal sealed class SeedRecords(
         );
 
     // One in nine failed its last inspection.
-    private void Vehicles(IReadOnlyList<string> counties, DateOnly today)
+    private void SeedVehicles(IReadOnlyList<string> counties, DateOnly today)
     {
         for (var number = 1; number <= 90; number++)
         {
@@ -175,7 +175,7 @@ internal sealed class SeedRecords(
         }
     }
 
-    private Grid Grid(string name, string division, string? parent, string keeper)
+    private Grid AddGrid(string name, string division, string? parent, string keeper)
     {
         var grid = new Grid
         {
@@ -190,9 +190,9 @@ internal sealed class SeedRecords(
     }
 
     // Some have not published everything yet.
-    private void Disclose(Enterprise firm, int year, int at)
+    private void AddDisclosures(Enterprise firm, int year, int at)
     {
-        var items = disclosure.Of(year).Items;
+        var items = disclosure.GetTable(year).Items;
         foreach (var item in items.Take(at % 7 == 3 ? items.Count - 2 : items.Count))
             db.Add(
                 new Disclosure

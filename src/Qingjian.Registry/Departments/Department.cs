@@ -42,15 +42,15 @@ internal sealed class Department : IStateful<DepartmentState>, IInstallationWide
     public DepartmentState State { get; set; }
     public long Version { get; set; }
 
-    public static string[] Split(string? names) =>
+    public static string[] SplitNames(string? names) =>
         UserInput.Text(names).Split(['、', '，', ',', '；', ';', '\n'], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
 
     /// <summary>Adds other names, each once.</summary>
-    public void AlsoCalled(IEnumerable<string> names) =>
-        OtherNames = string.Join('、', Split(OtherNames).Concat(names).Where(name => UserInput.NameKey(name) != UserInput.NameKey(Name)).DistinctBy(UserInput.NameKey));
+    public void AddOtherNames(IEnumerable<string> names) =>
+        OtherNames = string.Join('、', SplitNames(OtherNames).Concat(names).Where(name => UserInput.NameKey(name) != UserInput.NameKey(Name)).DistinctBy(UserInput.NameKey));
 
     /// <summary>Refuses a change by a caller from another city.</summary>
-    public Refusal? Foreign(Caller caller) =>
+    public Refusal? CheckOwnCity(Caller caller) =>
         Area.StartsWith(caller.Division[..Math.Min(4, caller.Division.Length)], StringComparison.Ordinal)
             ? null
             : Refusal.OfCaller("department-foreign", "这个部门由其他地市登记，请由当地修改。");
@@ -62,9 +62,9 @@ internal static class DepartmentStateMachine
 {
     public static readonly StateMachine<Department, DepartmentState> Table = new StateMachine<Department, DepartmentState>("department", "部门")
         .UserAction<EditDepartment, EditDepartment.Request>("edit", "修改", Permission.CheckOrders, Transition.From(DepartmentState.InUse))
-        .Singly("每个部门有自己的名称，请逐个修改。")
+        .OneAtATime("每个部门有自己的名称，请逐个修改。")
         .UserAction<MergeDepartment, MergeDepartment.Request>("merge", "合并", Permission.CheckOrders, Transition.From(DepartmentState.InUse).To(DepartmentState.Merged))
-        .UserAction<ReasonRequest>("retire", "停用", Permission.CheckOrders, Transition.From(DepartmentState.InUse).To(DepartmentState.Retired), (one, caller) => one.Foreign(caller))
+        .UserAction<ReasonRequest>("retire", "停用", Permission.CheckOrders, Transition.From(DepartmentState.InUse).To(DepartmentState.Retired), (one, caller) => one.CheckOwnCity(caller))
         .UserAction<RestoreDepartment, EmptyRequest>(
             "restore",
             "恢复使用",

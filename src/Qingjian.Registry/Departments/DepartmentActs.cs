@@ -15,27 +15,27 @@ internal sealed class EditDepartment(IUnits units, IDivisions divisions) : Entit
         [FormField("办公电话", MaxLength = 30, Optional = true)] string? Phone = null
     ) : IRequest;
 
-    public override Task<Refusal?> Guard(Department entity, UnitOfWork work) => Task.FromResult(entity.Foreign(work.Caller));
+    public override Task<Refusal?> Guard(Department entity, UnitOfWork work) => Task.FromResult(entity.CheckOwnCity(work.Caller));
 
     public override async Task<Refusal?> Execute(Department entity, Request request, UnitOfWork work)
     {
-        var (name, was, before) = (UserInput.Line(request.Name), entity.Name, Shown(entity));
-        if (entity.OrganisationId is not null && name != was)
+        var (name, formerName, before) = (UserInput.Line(request.Name), entity.Name, ListFields(entity));
+        if (entity.OrganisationId is not null && name != formerName)
             return Refusal.OfField("department-own", "name", "这是本局的机构，名称请在机构的页面修改；这里只改别名。");
         entity.Area = UserInput.Text(request.Division) is { Length: > 0 } area ? area : entity.Area;
-        if (divisions.Find(entity.Area) is not { } place || entity.Foreign(work.Caller) is not null)
+        if (divisions.Find(entity.Area) is not { } place || entity.CheckOwnCity(work.Caller) is not null)
             return Refusal.OfField("department-division", "division", "请选择本市的区县。");
-        if (RegisterDepartment.Taken(await units.Book(work.Cancellation), name, entity.Area, entity.OrganisationId ?? entity.Id) is { } taken)
-            return taken;
+        if (RegisterDepartment.CheckNameFree(await units.LoadBook(work.Cancellation), name, entity.Area, entity.OrganisationId ?? entity.Id) is { } nameRefusal)
+            return nameRefusal;
         (entity.Name, entity.Kind, entity.OtherNames, entity.Address, entity.Phone) = (name, request.Kind, "", UserInput.Line(request.Address), UserInput.Line(request.Phone));
         entity.AreaName = place.Name;
-        entity.AlsoCalled([.. Department.Split(request.OtherNames), was]);
-        var changes = before.Zip(Shown(entity)).Where(pair => pair.First != pair.Second);
+        entity.AddOtherNames([.. Department.SplitNames(request.OtherNames), formerName]);
+        var changes = before.Zip(ListFields(entity)).Where(pair => pair.First != pair.Second);
         work.WithReason(string.Join("；", changes.Select(pair => $"{pair.First.Label}由“{pair.First.Value}”改为“{pair.Second.Value}”")));
         return null;
     }
 
-    private static (string Label, string Value)[] Shown(Department one) =>
+    private static (string Label, string Value)[] ListFields(Department one) =>
         [
             ("全称", one.Name),
             ("类别", one.Kind.InChinese()),
@@ -52,31 +52,31 @@ internal sealed class MergeDepartment(IUnits units, OtherNames others) : EntityA
     internal sealed record Request(long Version, [FormField("合并到", Picker = Picker.Unit, Hint = "以前交给它的事项，此后都算在所选的单位名下")] string Into) : IRequest;
 
     public override Task<Refusal?> Guard(Department entity, UnitOfWork work) =>
-        Task.FromResult(entity.Foreign(work.Caller) ?? (entity.OrganisationId is null ? null : Refusal.Of("department-own", "本局的机构不能合并到别的单位。")));
+        Task.FromResult(entity.CheckOwnCity(work.Caller) ?? (entity.OrganisationId is null ? null : Refusal.Of("department-own", "本局的机构不能合并到别的单位。")));
 
     public override async Task<Refusal?> Execute(Department entity, Request request, UnitOfWork work)
     {
-        if ((await units.Book(work.Cancellation)).Find(request.Into, entity.Area) is not { } into || into.Id == entity.Id)
+        if ((await units.LoadBook(work.Cancellation)).Find(request.Into, entity.Area) is not { } into || into.Id == entity.Id)
             return Refusal.OfField("department-into", "into", "请从名录中选择另一个单位。");
         entity.MergedInto = into.Name;
-        return await others.Add(into, [entity.Name, .. Department.Split(entity.OtherNames)], work.AddHistory($"合并到{into.Name}"));
+        return await others.Add(into, [entity.Name, .. Department.SplitNames(entity.OtherNames)], work.AddHistory($"合并到{into.Name}"));
     }
 }
 
 /// <summary>恢复使用, also after a wrong merger: its names are taken from the unit that got them.</summary>
 internal sealed class RestoreDepartment(RegistryDb db, IUnits units) : EntityAction<Department, EmptyRequest>
 {
-    public override Task<Refusal?> Guard(Department entity, UnitOfWork work) => Task.FromResult(entity.Foreign(work.Caller));
+    public override Task<Refusal?> Guard(Department entity, UnitOfWork work) => Task.FromResult(entity.CheckOwnCity(work.Caller));
 
     public override async Task<Refusal?> Execute(Department entity, EmptyRequest request, UnitOfWork work)
     {
-        var holder = (await units.Book(work.Cancellation)).Find(entity.Name, entity.Area);
+        var holder = (await units.LoadBook(work.Cancellation)).Find(entity.Name, entity.Area);
         if (holder is not null && holder.Id != entity.OrganisationId && UserInput.NameKey(holder.Name) == UserInput.NameKey(entity.Name))
             return Refusal.Of("department-known", $"名录里已有“{holder.Name}”，不必恢复。");
         var merged = entity.MergedInto is not null;
         entity.MergedInto = null;
-        return merged && holder is not null && await OtherNames.RowOf(db, holder, work.Cancellation) is { } row
-            ? await work.RunAction<Department, NameDepartment, NameDepartment.Names>(row, new([], [entity.Name, .. Department.Split(entity.OtherNames)]))
+        return merged && holder is not null && await OtherNames.FindRow(db, holder, work.Cancellation) is { } row
+            ? await work.RunAction<Department, NameDepartment, NameDepartment.Names>(row, new([], [entity.Name, .. Department.SplitNames(entity.OtherNames)]))
             : null;
     }
 }
@@ -86,12 +86,12 @@ internal sealed class NameDepartment : EntityAction<Department, NameDepartment.N
 {
     internal sealed record Names(IReadOnlyList<string> Added, IReadOnlyList<string> Dropped);
 
-    public override Task<Refusal?> Guard(Department entity, UnitOfWork work) => Task.FromResult(entity.Foreign(work.Caller));
+    public override Task<Refusal?> Guard(Department entity, UnitOfWork work) => Task.FromResult(entity.CheckOwnCity(work.Caller));
 
     public override Task<Refusal?> Execute(Department entity, Names request, UnitOfWork work)
     {
-        entity.OtherNames = string.Join('、', Department.Split(entity.OtherNames).Except(request.Dropped));
-        entity.AlsoCalled(request.Added);
+        entity.OtherNames = string.Join('、', Department.SplitNames(entity.OtherNames).Except(request.Dropped));
+        entity.AddOtherNames(request.Added);
         work.AddHistory(request.Added.Count > 0 ? $"增加别名：{string.Join('、', request.Added)}" : $"去掉别名：{string.Join('、', request.Dropped)}");
         return Task.FromResult<Refusal?>(null);
     }
@@ -100,7 +100,7 @@ internal sealed class NameDepartment : EntityAction<Department, NameDepartment.N
 /// <summary>Gives a unit other names. An organisation of the bureau gets its row in the register when it first needs one.</summary>
 internal sealed class OtherNames(RegistryDb db, IDivisions divisions, Workflow<Department> workflow)
 {
-    public static Task<Department?> RowOf(RegistryDb db, NamedUnit unit, CancellationToken ct) =>
+    public static Task<Department?> FindRow(RegistryDb db, NamedUnit unit, CancellationToken ct) =>
         db.Set<Department>()
             .OrderBy(each => each.Id)
             .FirstOrDefaultAsync(each => each.State == DepartmentState.InUse && (each.Id == unit.Id || each.OrganisationId == unit.Id), ct);
@@ -108,28 +108,28 @@ internal sealed class OtherNames(RegistryDb db, IDivisions divisions, Workflow<D
     /// <summary>Adds the names as part of another action.</summary>
     public async Task<Refusal?> Add(NamedUnit unit, IReadOnlyList<string> names, UnitOfWork work)
     {
-        if (await RowOf(db, unit, work.Cancellation) is { } row)
+        if (await FindRow(db, unit, work.Cancellation) is { } row)
             return await work.RunAction<Department, NameDepartment, NameDepartment.Names>(row, new(names, []));
-        var first = First(unit, names);
-        if (first.Foreign(db.Caller) is { } foreign)
-            return foreign;
-        work.Create(first, "register", $"登记别名：{first.OtherNames}");
+        var newRow = CreateRow(unit, names);
+        if (newRow.CheckOwnCity(db.Caller) is { } refusal)
+            return refusal;
+        work.Create(newRow, "register", $"登记别名：{newRow.OtherNames}");
         return null;
     }
 
     /// <summary>Adds the names in a commit of their own.</summary>
-    public async Task<Refusal?> Keep(NamedUnit unit, IReadOnlyList<string> names, CancellationToken ct)
+    public async Task<Refusal?> AddAndCommit(NamedUnit unit, IReadOnlyList<string> names, CancellationToken ct)
     {
-        if (await RowOf(db, unit, ct) is { } row)
+        if (await FindRow(db, unit, ct) is { } row)
             return await workflow.Run<NameDepartment, NameDepartment.Names>(row, new(names, []), ct);
-        var first = First(unit, names);
-        if (first.Foreign(db.Caller) is { } foreign)
-            return foreign;
-        await workflow.Commit(first, workflow.BeginCreate(first, "register", $"登记别名：{first.OtherNames}", ct));
+        var newRow = CreateRow(unit, names);
+        if (newRow.CheckOwnCity(db.Caller) is { } refusal)
+            return refusal;
+        await workflow.Commit(newRow, workflow.BeginCreate(newRow, "register", $"登记别名：{newRow.OtherNames}", ct));
         return null;
     }
 
-    private Department First(NamedUnit unit, IReadOnlyList<string> names)
+    private Department CreateRow(NamedUnit unit, IReadOnlyList<string> names)
     {
         var row = new Department
         {
@@ -141,7 +141,7 @@ internal sealed class OtherNames(RegistryDb db, IDivisions divisions, Workflow<D
             OrganisationId = unit.Id,
             RegisteredAt = db.Now,
         };
-        row.AlsoCalled(names);
+        row.AddOtherNames(names);
         return row;
     }
 }

@@ -7,7 +7,7 @@ namespace Qingjian.Registry.Departments;
 internal sealed class DepartmentImport(RegistryDb db, IUnits units, IDivisions divisions, Workflow<Department> workflow) : IImportKind
 {
     private const string Title = "部门全称",
-        Others = "别名",
+        OtherNamesTitle = "别名",
         Kind = "类别",
         Area = "所在区县",
         Address = "地址",
@@ -24,7 +24,7 @@ internal sealed class DepartmentImport(RegistryDb db, IUnits units, IDivisions d
     public Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct) =>
         Task.FromResult<IReadOnlyList<TemplateColumn>>([
             new(Title, "公文上的全称。", Required: true, Example: "商州区住房和城乡建设局", Width: 32) { Also = ["部门名称", "单位名称", "单位全称", "部门"] },
-            new(Others, "简称和旧称，用顿号隔开。", Width: 30) { Also = ["简称", "曾用名"] },
+            new(OtherNamesTitle, "简称和旧称，用顿号隔开。", Width: 30) { Also = ["简称", "曾用名"] },
             new(Kind, "不填的按名称判断。", Choices: Cells.Words(Kinds), Width: 14) { Also = ["部门类别"] },
             new(Area, "县（市、区）的名称或者6位代码；不填为本级。", Width: 14) { Also = ["区县", "区划代码"] },
             new(Address, "寄送公文的地址。", Width: 30) { Also = ["办公地址", "通讯地址"] },
@@ -33,8 +33,8 @@ internal sealed class DepartmentImport(RegistryDb db, IUnits units, IDivisions d
 
     public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
     {
-        var book = await units.Book(ct);
-        var above = new Dictionary<string, string>();
+        var book = await units.LoadBook(ct);
+        var earlierRows = new Dictionary<string, string>();
         return row =>
         {
             var cells = new Cells(columns, row);
@@ -43,24 +43,24 @@ internal sealed class DepartmentImport(RegistryDb db, IUnits units, IDivisions d
             {
                 Id = NewId.Make(),
                 Name = name,
-                Kind = cells.Choice(Kind, Kinds, UsualDepartments.KindOf(name)),
-                Area = cells.Optional(Area) is null ? db.Caller.DivisionCode : cells.County(Area, divisions, DivisionScope.Prefix(City)),
+                Kind = cells.Choice(Kind, Kinds, UsualDepartments.GuessKind(name)),
+                Area = cells.Optional(Area) is null ? db.Caller.DivisionCode : cells.ReadDivision(Area, divisions, DivisionScope.Prefix(City)),
                 Address = cells.Text(Address),
                 Phone = cells.Text(Phone),
                 RegisteredAt = db.Now,
             };
             department.AreaName = divisions.Find(department.Area)?.Name ?? "";
-            department.AlsoCalled(Department.Split(cells.Text(Others)));
-            if (divisions.Find(department.Area) is null || department.Foreign(db.Caller) is not null)
-                cells.Fault(Area, "请填写本市的县（市、区）。");
+            department.AddOtherNames(Department.SplitNames(cells.Text(OtherNamesTitle)));
+            if (divisions.Find(department.Area) is null || department.CheckOwnCity(db.Caller) is not null)
+                cells.AddFault(Area, "请填写本市的县（市、区）。");
             if (name.Length is 0 or > 60)
-                cells.Fault(Title, name.Length == 0 ? "请填写部门全称。" : "部门全称不超过60个字。");
-            else if (RegisterDepartment.Taken(book, name, department.Area, null) is { } taken)
-                cells.Known(Title, taken.Message);
-            else if (!above.TryAdd(UserInput.NameKey(name), row.Place()))
-                cells.Fault(Title, $"与{above[UserInput.NameKey(name)]}重复。");
-            cells.Fills(Kind, department.Kind.InChinese(), "没有填写，按名称判断。");
-            return ValueTask.FromResult(cells.Close(new Dictionary<string, string>(), () =>
+                cells.AddFault(Title, name.Length == 0 ? "请填写部门全称。" : "部门全称不超过60个字。");
+            else if (RegisterDepartment.CheckNameFree(book, name, department.Area, null) is { } nameRefusal)
+                cells.MarkKnown(Title, nameRefusal.Message);
+            else if (!earlierRows.TryAdd(UserInput.NameKey(name), row.DescribePlace()))
+                cells.AddFault(Title, $"与{earlierRows[UserInput.NameKey(name)]}重复。");
+            cells.ReportFilled(Kind, department.Kind.InChinese(), "没有填写，按名称判断。");
+            return ValueTask.FromResult(cells.ToCheckedRow(new Dictionary<string, string>(), () =>
                 {
                     workflow.AddNew(department, "register", "加入部门名录");
                     return Task.FromResult<AuditRecord?>(null);

@@ -53,46 +53,46 @@ internal static class DepartmentsModule
     {
         var departments = app.MapGroup("/api/departments").WithTags("people");
         departments.MapPost("/", RegisterDepartment.Handle).Requires(Permission.CheckOrders).WithSummary("把外部门加入名录");
-        departments.MapGet("/offers", Offer).Requires(Permission.ReadCases).WithSummary("可以选择的单位，和还没有登记的常见部门");
-        departments.MapGet("/colleagues", Colleagues).Requires(Permission.ReadCases).WithSummary("可以选择的本市同事");
-        departments.MapPost("/spellings", Spell).Requires(Permission.CheckOrders).WithSummary("把一种写法记为某个单位的别名");
+        departments.MapGet("/offers", ListOffers).Requires(Permission.ReadCases).WithSummary("可以选择的单位，和还没有登记的常见部门");
+        departments.MapGet("/colleagues", ListColleagues).Requires(Permission.ReadCases).WithSummary("可以选择的本市同事");
+        departments.MapPost("/spellings", AddSpelling).Requires(Permission.CheckOrders).WithSummary("把一种写法记为某个单位的别名");
         departments.MapWorkflow(DepartmentStateMachine.Table, Definition);
     }
 
-    private static async Task<Ok<Offers>> Offer(RegistryDb db, IUnits units, IDivisions divisions, CancellationToken ct)
+    private static async Task<Ok<Offers>> ListOffers(RegistryDb db, IUnits units, IDivisions divisions, CancellationToken ct)
     {
-        var (book, here) = (await units.Book(ct), db.Caller.DivisionCode);
+        var (book, callerDivision) = (await units.LoadBook(ct), db.Caller.DivisionCode);
         var retired = await db.Set<Department>().Where(each => each.State == DepartmentState.Retired).Select(each => each.Name).ToListAsync(ct);
         return TypedResults.Ok(
             new Offers(
-                [.. book.All.OrderByDescending(unit => unit.Division == here)],
-                [.. UsualDepartments.For(here, divisions).Where(each => book.Find(each.Name, each.Division) is null && !retired.Contains(each.Name))]
+                [.. book.All.OrderByDescending(unit => unit.Division == callerDivision)],
+                [.. UsualDepartments.ListFor(callerDivision, divisions).Where(each => book.Find(each.Name, each.Division) is null && !retired.Contains(each.Name))]
             )
         );
     }
 
-    private static async Task<Ok<List<ColleagueOffer>>> Colleagues(RegistryDb db, IOfficers officers, CancellationToken ct)
+    private static async Task<Ok<List<ColleagueOffer>>> ListColleagues(RegistryDb db, IOfficers officers, CancellationToken ct)
     {
-        var all = await officers.Colleagues(db.Caller.DivisionCode, ct);
-        var named = all.ToLookup(each => each.Name);
+        var all = await officers.ListColleagues(db.Caller.DivisionCode, ct);
+        var byName = all.ToLookup(each => each.Name);
         return TypedResults.Ok(
             all.OrderByDescending(each => each.Organisation.Division == db.Caller.DivisionCode)
                 .Select(each => new ColleagueOffer(
                     each.PersonId,
-                    named[each.Name].Count() > 1 ? $"{each.Name}（{each.Organisation.ShortName}）" : each.Name,
+                    byName[each.Name].Count() > 1 ? $"{each.Name}（{each.Organisation.ShortName}）" : each.Name,
                     each.Organisation.ShortName
                 ))
                 .ToList()
         );
     }
 
-    private static async Task<Refusal?> Spell([Validated] Spelling request, RegistryDb db, IUnits units, OtherNames others, CancellationToken ct)
+    private static async Task<Refusal?> AddSpelling([Validated] Spelling request, RegistryDb db, IUnits units, OtherNames others, CancellationToken ct)
     {
-        var book = await units.Book(ct);
+        var book = await units.LoadBook(ct);
         if (book.Find(request.Unit, db.Caller.DivisionCode) is not { } unit)
             return Refusal.OfField("unit-unknown", "unit", "请从名录中选择一个单位。");
-        if (book.Find(request.Text, unit.Division) is { } meant && meant.Id != unit.Id)
-            return Refusal.OfField("department-known", "text", $"这种写法已经指“{meant.Name}”，请在部门名录里修改或者合并它。");
-        return await others.Keep(unit, [UserInput.Line(request.Text)], ct);
+        if (book.Find(request.Text, unit.Division) is { } existingUnit && existingUnit.Id != unit.Id)
+            return Refusal.OfField("department-known", "text", $"这种写法已经指“{existingUnit.Name}”，请在部门名录里修改或者合并它。");
+        return await others.AddAndCommit(unit, [UserInput.Line(request.Text)], ct);
     }
 }

@@ -21,31 +21,31 @@ internal static class RegisterDepartment
     public static async Task<Outcome<Registered>> Handle([Validated] Request request, RegistryDb db, IUnits units, IDivisions divisions, Workflow<Department> workflow, CancellationToken ct)
     {
         var name = UserInput.Line(request.Name);
-        var usual = UsualDepartments.For(db.Caller.DivisionCode, divisions).FirstOrDefault(each => each.Name == name);
+        var usual = UsualDepartments.ListFor(db.Caller.DivisionCode, divisions).FirstOrDefault(each => each.Name == name);
         var area = UserInput.Text(request.Division) is { Length: > 0 } chosen ? chosen : usual?.Division ?? db.Caller.DivisionCode;
         var department = new Department
         {
             Id = NewId.Make(),
             Name = name,
-            Kind = request.Kind ?? UsualDepartments.KindOf(name),
+            Kind = request.Kind ?? UsualDepartments.GuessKind(name),
             Area = area,
             AreaName = divisions.Find(area)?.Name ?? "",
             Address = UserInput.Line(request.Address),
             Phone = UserInput.Line(request.Phone),
             RegisteredAt = db.Now,
         };
-        if (divisions.Find(area) is null || department.Foreign(db.Caller) is not null)
+        if (divisions.Find(area) is null || department.CheckOwnCity(db.Caller) is not null)
             return Refusal.OfField("department-division", "division", "请选择本市的区县。");
-        if (Taken(await units.Book(ct), name, area, null) is { } taken)
-            return taken;
-        department.AlsoCalled(Department.Split(request.OtherNames ?? usual?.OtherNames));
+        if (CheckNameFree(await units.LoadBook(ct), name, area, null) is { } nameRefusal)
+            return nameRefusal;
+        department.AddOtherNames(Department.SplitNames(request.OtherNames ?? usual?.OtherNames));
         await workflow.Commit(department, workflow.BeginCreate(department, "register", "加入部门名录", ct));
         return new Registered(department.Id, name);
     }
 
     /// <summary>Refuses a name that means another unit already.</summary>
-    public static Refusal? Taken(UnitBook book, string name, string area, string? own) =>
-        book.Find(name, area) is { } other && other.Id != own && (other.Division == area || UserInput.NameKey(other.Name) == UserInput.NameKey(name))
+    public static Refusal? CheckNameFree(UnitBook book, string name, string area, string? ownId) =>
+        book.Find(name, area) is { } other && other.Id != ownId && (other.Division == area || UserInput.NameKey(other.Name) == UserInput.NameKey(name))
             ? Refusal.OfField("department-known", "name", $"名录里已有“{other.Name}”，请直接选用它。")
             : null;
 }

@@ -6,33 +6,33 @@ namespace Qingjian.Registry.Departments;
 /// <summary>Puts the bureau's organisations and the outside departments into one book.</summary>
 internal sealed class Units(RegistryDb db, IDivisions divisions) : IUnits
 {
-    public async Task<UnitBook> Book(CancellationToken ct)
+    public async Task<UnitBook> LoadBook(CancellationToken ct)
     {
-        var own = await db.Organisations.IgnoreQueryFilters().AsNoTracking().Where(each => !each.Closed).OrderBy(each => each.Id).ToListAsync(ct);
+        var organisations = await db.Organisations.IgnoreQueryFilters().AsNoTracking().Where(each => !each.Closed).OrderBy(each => each.Id).ToListAsync(ct);
         var rows = await db.Set<Department>().AsNoTracking().Where(each => each.State == DepartmentState.InUse).OrderBy(each => each.Id).ToListAsync(ct);
-        var given = rows.ToLookup(each => each.OrganisationId);
+        var rowsByOrganisation = rows.ToLookup(each => each.OrganisationId);
         return new([
-            .. own.OrderBy(each => each.Division, StringComparer.Ordinal)
+            .. organisations.OrderBy(each => each.Division, StringComparer.Ordinal)
                 .ThenBy(each => each.Kind)
                 .Select(each => new NamedUnit(
                     each.Id,
                     each.Name,
-                    [.. NamesOf(each).Concat(given[each.Id].SelectMany(row => Department.Split(row.OtherNames))).Distinct()],
+                    [.. ListOtherNames(each).Concat(rowsByOrganisation[each.Id].SelectMany(row => Department.SplitNames(row.OtherNames))).Distinct()],
                     DepartmentKind.Environment,
                     each.Division,
                     Own: true
                 )
                 {
-                    PartOf = BranchOf(each, own)?.Name,
+                    PartOf = FindBranch(each, organisations)?.Name,
                 }),
-            .. given[null]
+            .. rowsByOrganisation[null]
                 .OrderBy(each => each.Area, StringComparer.Ordinal)
-                .Select(each => new NamedUnit(each.Id, each.Name, Department.Split(each.OtherNames), each.Kind, each.Area, Own: false)),
+                .Select(each => new NamedUnit(each.Id, each.Name, Department.SplitNames(each.OtherNames), each.Kind, each.Area, Own: false)),
         ]);
     }
 
     // The branch above a team, or else the only one of its county.
-    private static Organisation? BranchOf(Organisation unit, List<Organisation> all)
+    private static Organisation? FindBranch(Organisation unit, List<Organisation> all)
     {
         if (unit.Kind != OrganisationKind.Team)
             return null;
@@ -42,7 +42,7 @@ internal sealed class Units(RegistryDb db, IDivisions divisions) : IUnits
     }
 
     // A branch is written with and without the 县 of its county.
-    private string[] NamesOf(Organisation unit) =>
+    private string[] ListOtherNames(Organisation unit) =>
         unit.Kind == OrganisationKind.Branch && divisions.Find(unit.Division)?.Name is { Length: > 2 } county
             ? [unit.ShortName, $"{county}分局", $"{county[..^1]}分局", $"{county}生态环境分局", $"{county}生态环境局"]
             : [unit.ShortName];

@@ -29,16 +29,16 @@ internal static class UsualDepartments
     ];
 
     /// <summary>For a county: its own departments and those of its towns and its city. For a city: its own and those of its counties.</summary>
-    public static IEnumerable<UsualDepartment> For(string division, IDivisions divisions)
+    public static IEnumerable<UsualDepartment> ListFor(string division, IDivisions divisions)
     {
-        var (here, city) = (division[..6], DivisionScope.CityOf(division));
-        var below = divisions.Below(here);
-        if (here == city)
-            return Of(divisions.Find(here)).Concat(below.SelectMany(Of));
-        return Of(divisions.Find(here)).Concat(below.SelectMany(town => OfTown(town, here, divisions.Find(here)?.Name))).Concat(Of(divisions.Find(city)));
+        var (ownCode, city) = (division[..6], DivisionScope.CityOf(division));
+        var below = divisions.ListChildren(ownCode);
+        if (ownCode == city)
+            return ListForPlace(divisions.Find(ownCode)).Concat(below.SelectMany(ListForPlace));
+        return ListForPlace(divisions.Find(ownCode)).Concat(below.SelectMany(town => ListForTown(town, ownCode, divisions.Find(ownCode)?.Name))).Concat(ListForPlace(divisions.Find(city)));
     }
 
-    public static DepartmentKind KindOf(string name)
+    public static DepartmentKind GuessKind(string name)
     {
         bool Has(params string[] words) => words.Any(word => name.Contains(word, StringComparison.Ordinal));
         return Has("公安", "派出所") ? DepartmentKind.Police
@@ -50,20 +50,20 @@ internal static class UsualDepartments
             : DepartmentKind.Other;
     }
 
-    private static IEnumerable<UsualDepartment> Of(Division? place)
+    private static IEnumerable<UsualDepartment> ListForPlace(Division? place)
     {
         if (place is null)
             yield break;
-        foreach (var (county, city, brief) in Bodies)
+        foreach (var (county, city, shortName) in Bodies)
         {
             var name = place.Name + (place.Code.EndsWith("00", StringComparison.Ordinal) ? city ?? county : county);
-            var word = city is not null && brief != "法院" ? brief + (name.EndsWith('会') ? "委" : "局") : brief;
+            var word = city is not null && shortName != "法院" ? shortName + (name.EndsWith('会') ? "委" : "局") : shortName;
             string[] others = [place.Name + word, $"{place.Name[^1]}{word}", word];
-            yield return new(name, string.Join('、', others.Where(other => other != name)), KindOf(name), place.Code);
+            yield return new(name, string.Join('、', others.Where(other => other != name)), GuessKind(name), place.Code);
         }
     }
 
-    private static IEnumerable<UsualDepartment> OfTown(Division town, string county, string? countyName) =>
+    private static IEnumerable<UsualDepartment> ListForTown(Division town, string county, string? countyName) =>
         town.Name[^1] switch
         {
             '镇' or '乡' => [new($"{countyName}{town.Name}人民政府", $"{town.Name}人民政府、{town.Name}政府、{town.Name}", DepartmentKind.Township, county)],

@@ -8,7 +8,7 @@ internal sealed class DisclosureLaw(IOptions<StorageOptions> storage)
     private readonly LawTable<DisclosureTable> tables = new(storage.Value, "disclosure-items");
 
     /// <summary>The items of a report year.</summary>
-    public DisclosureTable Of(int year) => tables.On(new DateOnly(year, 12, 31)).Body;
+    public DisclosureTable GetTable(int year) => tables.On(new DateOnly(year, 12, 31)).Body;
 }
 
 /// <param name="DueMonth">Month of the following year by which the report is out.</param>
@@ -17,7 +17,7 @@ internal sealed class DisclosureLaw(IOptions<StorageOptions> storage)
 internal sealed record DisclosureTable(int DueMonth, int DueDay, IReadOnlyList<DisclosureItem> Items)
 {
     /// <summary>Last Beijing day for the report of a year.</summary>
-    public DateOnly Due(int year) => new(year + 1, DueMonth, DueDay);
+    public DateOnly GetDueDate(int year) => new(year + 1, DueMonth, DueDay);
 }
 
 internal sealed record DisclosureItem(string Code, string Name);

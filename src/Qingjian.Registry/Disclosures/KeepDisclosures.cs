@@ -19,13 +19,13 @@ internal static class KeepDisclosures
     [Signals("disclosures")]
     public static async Task<Refusal?> Handle(Request request, RegistryDb db, DisclosureLaw law, CancellationToken ct)
     {
-        var id = db.Caller.SpeaksFor(request.EnterpriseId);
+        var id = db.Caller.ResolveEnterprise(request.EnterpriseId);
         if (await db.Enterprises.AsNoTracking().SingleOrDefaultAsync(e => e.Id == id, ct) is not { } source)
             return Refusal.OfField("disclosure-source", "enterpriseId", "请选择管辖范围内的企业。");
-        if (source.Merged() is { } merged)
+        if (source.CheckNotMerged() is { } merged)
             return merged;
-        var known = law.Of(request.Year).Items;
-        if (request.Items.Count == 0 || request.Items.Any(item => known.All(each => each.Code != item)))
+        var yearItems = law.GetTable(request.Year).Items;
+        if (request.Items.Count == 0 || request.Items.Any(item => yearItems.All(each => each.Code != item)))
             return Refusal.OfField("disclosure-items", "items", "请选择已经披露的内容。");
         if (request.PublishedOn > db.Today)
             return Refusal.OfField("disclosure-day", "publishedOn", "披露日期不能晚于今天。");
@@ -35,10 +35,10 @@ internal static class KeepDisclosures
             || request.Address.Length > 500
         )
             return Refusal.OfField("disclosure-address", "address", "请填写公众可以打开的完整网址，以http://或者https://开头。");
-        var before = await db.Disclosures.Where(d => d.EnterpriseId == source.Id && d.Year == request.Year && request.Items.Contains(d.Item)).ToListAsync(ct);
+        var existingRows = await db.Disclosures.Where(d => d.EnterpriseId == source.Id && d.Year == request.Year && request.Items.Contains(d.Item)).ToListAsync(ct);
         foreach (var item in request.Items.Distinct())
         {
-            var row = before.Find(d => d.Item == item);
+            var row = existingRows.Find(d => d.Item == item);
             if (row is null)
                 db.Add(
                     row = new()
@@ -54,7 +54,7 @@ internal static class KeepDisclosures
                 );
             (row.PublishedOn, row.Address, row.By, row.At) = (request.PublishedOn, address.AbsoluteUri, db.Caller.Name, db.Now);
         }
-        var names = string.Join('、', known.Where(item => request.Items.Contains(item.Code)).Select(item => item.Name));
+        var names = string.Join('、', yearItems.Where(item => request.Items.Contains(item.Code)).Select(item => item.Name));
         await db.Commit(new AuditRecord("source.disclose", "source", source.Id, $"披露{request.Year}年度环境信息：{names}"), ct);
         return null;
     }

@@ -37,7 +37,7 @@ internal static class ListDisclosures
         "环境信息依法披露",
         Permission.ReadSources,
         ("disclosure.export", "list", "disclosures"),
-        WithTabs
+        QueryWithTabs
     )
     {
         Texts = [e => e.Name],
@@ -61,19 +61,19 @@ internal static class ListDisclosures
     public static void Map(RouteGroupBuilder disclosures)
     {
         Definition.Map<Filter>(disclosures);
-        disclosures.MapGet("/rates", Rates).Requires(Permission.ReadSources).WithSummary("各地区的披露率");
-        disclosures.MapGet("/items", (int year, DisclosureLaw law) => TypedResults.Ok(law.Of(year))).Requires(Permission.ReadSources).WithSummary("应当披露的事项");
+        disclosures.MapGet("/rates", ListRates).Requires(Permission.ReadSources).WithSummary("各地区的披露率");
+        disclosures.MapGet("/items", (int year, DisclosureLaw law) => TypedResults.Ok(law.GetTable(year))).Requires(Permission.ReadSources).WithSummary("应当披露的事项");
         disclosures.MapPost("/", KeepDisclosures.Handle).Requires(Permission.EditSources).WithSummary("登记企业的信息披露");
         disclosures.MapPost("/own", KeepDisclosures.Handle).Requires(Permission.AnswerOrders).WithSummary("企业报送本企业的信息披露");
     }
 
-    private static Tabbed<Enterprise> WithTabs(Filter filter, RegistryDb db, DisclosureLaw law)
+    private static Tabbed<Enterprise> QueryWithTabs(Filter filter, RegistryDb db, DisclosureLaw law)
     {
         var year = YearOf(filter, db);
-        return new(Found(year, db), TabsOf(db, law, year));
+        return new(QueryKeyUnits(year, db), TabsOf(db, law, year));
     }
 
-    private static async Task<Ok<List<County>>> Rates(
+    private static async Task<Ok<List<County>>> ListRates(
         [AsParameters] Filter filter,
         RegistryDb db,
         DisclosureLaw law,
@@ -85,9 +85,9 @@ internal static class ListDisclosures
         if (db.Caller.EnterpriseId is not null)
             return TypedResults.Ok<List<County>>([]);
         var year = YearOf(filter, db);
-        var all = law.Of(year).Items.Count;
-        var units = await Found(year, db)
-            .Select(e => new { e.Division, Whole = db.Disclosures.Count(d => d.EnterpriseId == e.Id && d.Year == year) >= all })
+        var itemCount = law.GetTable(year).Items.Count;
+        var units = await QueryKeyUnits(year, db)
+            .Select(e => new { e.Division, Whole = db.Disclosures.Count(d => d.EnterpriseId == e.Id && d.Year == year) >= itemCount })
             .ToListAsync(ct);
         return TypedResults.Ok(
             units
@@ -95,8 +95,8 @@ internal static class ListDisclosures
                 .OrderBy(county => county.Key, StringComparer.Ordinal)
                 .Select(county =>
                 {
-                    var (count, whole) = (county.Count(), county.Count(unit => unit.Whole));
-                    return new County(county.Key, divisions.NameOf(county.Key), count, whole, count == 0 ? null : Math.Round(100m * whole / count, 1));
+                    var (count, completeCount) = (county.Count(), county.Count(unit => unit.Whole));
+                    return new County(county.Key, divisions.NameOf(county.Key), count, completeCount, count == 0 ? null : Math.Round(100m * completeCount / count, 1));
                 })
                 .ToList()
         );
@@ -105,15 +105,15 @@ internal static class ListDisclosures
     // The report of a year is due in the next.
     private static int YearOf(Filter filter, RegistryDb db) => filter.Year ?? db.Today.Year - 1;
 
-    private static IQueryable<Enterprise> Found(int year, RegistryDb db) => KeyUnits.Of(db, year).AsNoTracking();
+    private static IQueryable<Enterprise> QueryKeyUnits(int year, RegistryDb db) => KeyUnits.Query(db, year).AsNoTracking();
 
     private static Tabs<Enterprise> TabsOf(RegistryDb db, DisclosureLaw law, int year)
     {
-        var all = law.Of(year).Items.Count;
+        var itemCount = law.GetTable(year).Items.Count;
         return new()
         {
-            ["missing"] = e => db.Disclosures.Count(d => d.EnterpriseId == e.Id && d.Year == year) < all,
-            ["whole"] = e => db.Disclosures.Count(d => d.EnterpriseId == e.Id && d.Year == year) >= all,
+            ["missing"] = e => db.Disclosures.Count(d => d.EnterpriseId == e.Id && d.Year == year) < itemCount,
+            ["whole"] = e => db.Disclosures.Count(d => d.EnterpriseId == e.Id && d.Year == year) >= itemCount,
         };
     }
 
@@ -127,19 +127,19 @@ internal static class ListDisclosures
     )
     {
         var year = YearOf(filter, db);
-        var table = law.Of(year);
-        var due = table.Due(year);
+        var table = law.GetTable(year);
+        var due = table.GetDueDate(year);
         var late = db.Today > due;
         var ids = units.Select(e => e.Id).ToList();
-        var done = (await db.Disclosures.AsNoTracking().Where(d => d.Year == year && ids.Contains(d.EnterpriseId!)).ToListAsync(ct)).ToLookup(d =>
+        var publishedByFirm = (await db.Disclosures.AsNoTracking().Where(d => d.Year == year && ids.Contains(d.EnterpriseId!)).ToListAsync(ct)).ToLookup(d =>
             d.EnterpriseId
         );
         return
         [
             .. units.Select(e =>
             {
-                List<string> missing = [.. table.Items.Where(item => done[e.Id].All(d => d.Item != item.Code)).Select(item => item.Name)];
-                var last = done[e.Id].MaxBy(d => d.PublishedOn);
+                List<string> missing = [.. table.Items.Where(item => publishedByFirm[e.Id].All(d => d.Item != item.Code)).Select(item => item.Name)];
+                var last = publishedByFirm[e.Id].MaxBy(d => d.PublishedOn);
                 return new Row(
                     e.Id,
                     e.Name,

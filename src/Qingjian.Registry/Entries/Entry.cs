@@ -42,5 +42,5 @@ internal sealed class Entry : IDivisionScoped, IOfEnterprise, IVersioned, IKeeps
     string IKeepsHistory.FileId => EnterpriseId!;
     public long Version { get; set; }
 
-    public bool HoldsOn(DateOnly day) => (From is null || From <= day) && (Until is null || day <= Until);
+    public bool IsValidOn(DateOnly day) => (From is null || From <= day) && (Until is null || day <= Until);
 }

@@ -26,15 +26,15 @@ internal static class EntryActions
     {
         if (await db.Enterprises.AsNoTracking().SingleOrDefaultAsync(e => e.Id == id, ct) is not { } owner)
             return Refusal.NotFound;
-        if (owner.Merged() is { } merged)
+        if (owner.CheckNotMerged() is { } merged)
             return merged;
         if (law.Now.Find(request.Kind) is not { } kind)
             return Refusal.OfField("entry-kind", "kind", "没有这种档案条目，请从列表中选择。");
         List<Refusal> faults = [];
-        var answers = request.Read(kind, faults, await bodies.Now(ct));
-        var made = Make(owner.Id, owner.Division, kind, request, answers, db.Caller);
-        if (law.Now.Unfit(kind, owner.Kind) is { } unfit)
-            faults.Add("kind", unfit);
+        var answers = request.Read(kind, faults, await bodies.LoadBars(ct));
+        var made = CreateEntry(owner.Id, owner.Division, kind, request, answers, db.Caller);
+        if (law.Now.CheckKindApplies(kind, owner.Kind) is { } kindFault)
+            faults.Add("kind", kindFault);
         if (law.Now.Origins.All(origin => origin.Code != made.Origin))
             faults.Add("origin", "请从列表中选择来源。");
         if (await db.Entries.AnyAsync(e => e.EnterpriseId == id && e.Kind == kind.Code && e.Name == made.Name && e.Origin == made.Origin, ct))
@@ -44,7 +44,7 @@ internal static class EntryActions
         if (faults.Join() is { } refusal)
             return refusal;
         db.Entries.Add(made);
-        await db.Commit(Told(kind, made, "登记"), ct);
+        await db.Commit(BuildAudit(kind, made, "登记"), ct);
         return new Saved(made.Id, made.Version, []);
     }
 
@@ -56,10 +56,10 @@ internal static class EntryActions
         if (db.Caller.EnterpriseId is not null && row.Origin != "enterprise")
             return Refusal.Of("entry-of-others", "这一条不是本单位登记的，不能更改；如有不同，请另行登记，两种说法会并列。");
         List<Refusal> faults = [];
-        var answers = request.Over(row, kind).Read(kind, faults, await bodies.Now(ct));
+        var answers = request.UnmaskPhones(row, kind).Read(kind, faults, await bodies.LoadBars(ct));
         db.ExpectVersion(row, request.Version);
-        var told = Changed(kind, row, answers, "更改");
-        Put(row, kind, request, answers, db.Caller);
+        var audit = BuildChangeAudit(kind, row, answers, "更改");
+        ApplyForm(row, kind, request, answers, db.Caller);
         if (
             await db
                 .Entries.AsNoTracking()
@@ -70,7 +70,7 @@ internal static class EntryActions
             faults.Add("files", "有附件没有上传完，请重新上传。");
         if (faults.Join() is { } refusal)
             return refusal;
-        await db.Commit(told, ct);
+        await db.Commit(audit, ct);
         return new Saved(id, row.Version, []);
     }
 
@@ -83,14 +83,14 @@ internal static class EntryActions
             return fault;
         db.ExpectVersion(row, request.Version);
         db.Entries.Remove(row);
-        await db.Commit(Told(kind, row, "删除") with { Reason = request.Reason.Trim() }, ct);
+        await db.Commit(BuildAudit(kind, row, "删除") with { Reason = request.Reason.Trim() }, ct);
         return null;
     }
 
     /// <summary>Creates an entry from a checked form. An enterprise's entry has the enterprise as its origin; an office chooses the origin.</summary>
-    internal static Entry Make(string sourceId, string division, EntryKind kind, EntryForm form, IReadOnlyDictionary<string, string> answers, Caller caller)
+    internal static Entry CreateEntry(string sourceId, string division, EntryKind kind, EntryForm form, IReadOnlyDictionary<string, string> answers, Caller caller)
     {
-        var made = new Entry
+        var entry = new Entry
         {
             Id = NewId.Make(),
             EnterpriseId = sourceId,
@@ -101,24 +101,24 @@ internal static class EntryActions
             Answers = answers,
             By = "",
         };
-        Put(made, kind, form, answers, caller);
-        return made;
+        ApplyForm(entry, kind, form, answers, caller);
+        return entry;
     }
 
-    internal static void Put(Entry row, EntryKind kind, EntryForm form, IReadOnlyDictionary<string, string> answers, Caller caller)
+    internal static void ApplyForm(Entry row, EntryKind kind, EntryForm form, IReadOnlyDictionary<string, string> answers, Caller caller)
     {
-        (row.Name, row.Answers, row.RenewBy) = (kind.NameOf(answers), answers, EntryForm.RenewBy(kind, answers));
+        (row.Name, row.Answers, row.RenewBy) = (kind.NameOf(answers), answers, EntryForm.CalculateRenewBy(kind, answers));
         (row.From, row.Until, row.Note, row.By) = (form.From, form.Until, UserInput.Text(form.Note), caller.Name);
         row.Files = form.Files ?? row.Files;
     }
 
     /// <summary>Builds the audit record of an edit with its changes; call it before the row takes the new answers.</summary>
-    internal static AuditRecord Changed(EntryKind kind, Entry entry, IReadOnlyDictionary<string, string> answers, string verb)
+    internal static AuditRecord BuildChangeAudit(EntryKind kind, Entry entry, IReadOnlyDictionary<string, string> answers, string verb)
     {
-        var told = Told(kind, entry, verb);
-        return kind.Changes(entry.Answers, answers) is { Length: > 0 } changes ? told with { Title = $"{told.Title}：{changes}" } : told;
+        var audit = BuildAudit(kind, entry, verb);
+        return kind.DescribeChanges(entry.Answers, answers) is { Length: > 0 } changes ? audit with { Title = $"{audit.Title}：{changes}" } : audit;
     }
 
-    internal static AuditRecord Told(EntryKind kind, Entry entry, string verb) =>
+    internal static AuditRecord BuildAudit(EntryKind kind, Entry entry, string verb) =>
         new("source.entry", "source", entry.EnterpriseId!, $"{verb}{kind.Name}{(kind.Single ? "" : $"“{entry.Name}”")}");
 }

@@ -24,11 +24,11 @@ internal sealed record EntryForm(
 )
 {
     /// <summary>Returns the form with each masked telephone number replaced by the stored number.</summary>
-    public EntryForm Over(Entry row, EntryKind kind)
+    public EntryForm UnmaskPhones(Entry row, EntryKind kind)
     {
         var answers = new Dictionary<string, string?>(Answers);
         foreach (var field in kind.Fields.Where(field => field.Type == EntryFieldType.Phone))
-            if (row.Answers.TryGetValue(field.Code, out var stored) && answers.GetValueOrDefault(field.Code) == PersonalText.Phone(stored))
+            if (row.Answers.TryGetValue(field.Code, out var stored) && answers.GetValueOrDefault(field.Code) == PersonalText.MaskPhone(stored))
                 answers[field.Code] = stored;
         return this with { Answers = answers };
     }
@@ -36,31 +36,31 @@ internal sealed record EntryForm(
     /// <summary>The answers to store, by field code; faults are reported under the same code. Unreadable answers are left out.</summary>
     /// <param name="kind">Kind of the entry.</param>
     /// <param name="faults">Takes the faults.</param>
-    /// <param name="barred">Service bodies that cannot be named (<see cref="IThirdParties.Now"/>); null where nobody chooses any.</param>
+    /// <param name="barred">Service bodies that cannot be named (<see cref="IThirdParties.LoadBars"/>); null where nobody chooses any.</param>
     public IReadOnlyDictionary<string, string> Read(EntryKind kind, List<Refusal> faults, Bars? barred = null)
     {
-        var kept = new Dictionary<string, string>();
+        var validAnswers = new Dictionary<string, string>();
         foreach (var field in kind.Fields)
             if (!field.Read(Answers.GetValueOrDefault(field.Code)).Try(out var text, out var why))
                 faults.Add(field.Code, why.Message);
-            else if (field.Type == EntryFieldType.Agency && barred?.Against(text) is { } refusal)
+            else if (field.Type == EntryFieldType.Agency && barred?.CheckBarred(text) is { } refusal)
                 faults.Add(field.Code, refusal);
             else if (text.Length > 0)
-                kept[field.Code] = text;
-        foreach (var strange in Answers.Keys.Except(kind.Fields.Select(field => field.Code)))
-            faults.Add(strange, $"{kind.Name}没有“{strange}”这一项。");
+                validAnswers[field.Code] = text;
+        foreach (var unknownCode in Answers.Keys.Except(kind.Fields.Select(field => field.Code)))
+            faults.Add(unknownCode, $"{kind.Name}没有“{unknownCode}”这一项。");
         if (Until < From)
             faults.Add("until", "截止日期早于起始日期。");
         FormFields.ReadRequest(this, faults);
-        return kept;
+        return validAnswers;
     }
 
     /// <summary>The last day on which what runs out may be renewed, or null.</summary>
-    public static DateOnly? RenewBy(EntryKind kind, IReadOnlyDictionary<string, string> answers) =>
+    public static DateOnly? CalculateRenewBy(EntryKind kind, IReadOnlyDictionary<string, string> answers) =>
         // A source that has only registered (排污登记) holds no permit, so the time limit for renewing a permit does not bind it.
         kind.Code == "permit"
         && answers.GetValueOrDefault("level") == "登记管理"
             ? null
-        : kind.Renew is { } renew && answers.TryGetValue(renew.Field, out var last) && UserInput.Day(last).Try(out var day, out _) ? day.AddDays(-renew.Days)
+        : kind.Renew is { } renew && answers.TryGetValue(renew.Field, out var last) && UserInput.ReadDay(last).Try(out var day, out _) ? day.AddDays(-renew.Days)
         : null;
 }

@@ -6,12 +6,12 @@ namespace Qingjian.Registry.Entries;
 /// <summary>Answers other modules' queries about entries.</summary>
 internal sealed class EntryQuestions(RegistryDb db, EntryLaw law) : IEntries
 {
-    public async Task<IReadOnlyList<HeldEntry>> Of(string kind, string? division, SomeSources which, DateOnly day, CancellationToken ct)
+    public async Task<IReadOnlyList<HeldEntry>> ListValid(string kind, string? division, SomeSources which, DateOnly day, CancellationToken ct)
     {
-        var known = law.Now.Find(kind)!;
-        var rows = await HeldOn(db, division, day)
+        var entryKind = law.Now.Find(kind)!;
+        var rows = await QueryValidOn(db, division, day)
             .Where(e => e.Kind == kind)
-            .About(e => e.EnterpriseId, which)
+            .WhereSource(e => e.EnterpriseId, which)
             .Select(e => new
             {
                 e.Id,
@@ -28,8 +28,8 @@ internal sealed class EntryQuestions(RegistryDb db, EntryLaw law) : IEntries
         return
         [
             .. rows.GroupBy(row => (row.EnterpriseId, row.Name))
-                .Select(same => same.MinBy(row => known.RankOf(row.Origin))!)
-                .Select(row => new HeldEntry(row.Id, row.EnterpriseId!, row.Division, Parsed(row.Answers), row.From)
+                .Select(same => same.MinBy(row => entryKind.RankOf(row.Origin))!)
+                .Select(row => new HeldEntry(row.Id, row.EnterpriseId!, row.Division, ParseAnswers(row.Answers), row.From)
                 {
                     SelfReported = row.Origin == "enterprise",
                     RenewBy = row.RenewBy,
@@ -38,8 +38,8 @@ internal sealed class EntryQuestions(RegistryDb db, EntryLaw law) : IEntries
     }
 
     /// <summary>The entries of an area that hold on a day, of whatever origin.</summary>
-    public static IQueryable<Entry> HeldOn(RegistryDb db, string? division, DateOnly day) =>
+    public static IQueryable<Entry> QueryValidOn(RegistryDb db, string? division, DateOnly day) =>
         db.Entries.InDivision(division).Where(e => (e.From == null || e.From <= day) && (e.Until == null || day <= e.Until));
 
-    private static Dictionary<string, string> Parsed(string answers) => JsonSerializer.Deserialize<Dictionary<string, string>>(answers, StoredJson.Options)!;
+    private static Dictionary<string, string> ParseAnswers(string answers) => JsonSerializer.Deserialize<Dictionary<string, string>>(answers, StoredJson.Options)!;
 }

@@ -69,8 +69,8 @@ internal static class ListEntries
         CancellationToken ct
     )
     {
-        var page = await Matching(query, filter, db).ToPage(query, Orders, TabsOf(db, renewals), ct);
-        return TypedResults.Ok(page.As(await Dress(page.Items, db, law, divisions, ct)));
+        var page = await ApplyFilters(query, filter, db).ToPage(query, Orders, TabsOf(db, renewals), ct);
+        return TypedResults.Ok(page.As(await ToRows(page.Items, db, law, divisions, ct)));
     }
 
     private static async Task<FileStreamHttpResult> Export(
@@ -84,7 +84,7 @@ internal static class ListEntries
         CancellationToken ct
     )
     {
-        var rows = await Matching(query, filter, db).ToAllDressed(query, Orders, TabsOf(db, renewals), some => Dress(some, db, law, divisions, ct), ct);
+        var rows = await ApplyFilters(query, filter, db).ToAllInBatches(query, Orders, TabsOf(db, renewals), some => ToRows(some, db, law, divisions, ct), ct);
         var kind = law.Now.Find(filter.Kind ?? "");
         var columns = Columns;
         // In an export of one kind each answer has its own column, so that the list can be edited and imported again.
@@ -109,12 +109,12 @@ internal static class ListEntries
         new()
         {
             ["all"] = e => true,
-            ["renew"] = renewals.Soon(),
+            ["renew"] = renewals.IsDueSoon(),
             ["silent"] = e => db.CameraStates.Where(camera => camera.Fault != "").Select(camera => camera.Id).Contains(e.Id),
-            ["late"] = renewals.Late(),
+            ["late"] = renewals.IsOverdue(),
         };
 
-    private static IQueryable<Entry> Matching(ListQuery query, Filter filter, RegistryDb db)
+    private static IQueryable<Entry> ApplyFilters(ListQuery query, Filter filter, RegistryDb db)
     {
         var rows = db
             .Entries.AsNoTracking()
@@ -133,18 +133,18 @@ internal static class ListEntries
 #pragma warning restore CA1304, CA1311
     }
 
-    private static async Task<List<Row>> Dress(IReadOnlyList<Entry> entries, RegistryDb db, EntryLaw law, Divisions divisions, CancellationToken ct)
+    private static async Task<List<Row>> ToRows(IReadOnlyList<Entry> entries, RegistryDb db, EntryLaw law, Divisions divisions, CancellationToken ct)
     {
         var ids = entries.Select(e => e.EnterpriseId!).Distinct().ToList();
         var names = await db.Enterprises.Where(e => ids.Contains(e.Id)).ToDictionaryAsync(e => e.Id, e => e.Name, ct);
         var table = law.Now;
-        var silent = entries.All(e => e.Kind != "camera") ? [] : await db.CameraStates.Where(camera => camera.Fault != "").ToDictionaryAsync(c => c.Id, ct);
+        var silentCameras = entries.All(e => e.Kind != "camera") ? [] : await db.CameraStates.Where(camera => camera.Fault != "").ToDictionaryAsync(c => c.Id, ct);
         return
         [
             .. entries.Select(e =>
             {
                 var kind = table.Find(e.Kind);
-                var answers = kind is null ? e.Answers : ReadEntries.Masked(e.Answers, kind);
+                var answers = kind is null ? e.Answers : ReadEntries.MaskPhones(e.Answers, kind);
                 return new Row(
                     e.Id,
                     e.EnterpriseId!,
@@ -154,8 +154,8 @@ internal static class ListEntries
                     e.Kind,
                     kind?.Name ?? e.Kind,
                     e.Name,
-                    (silent.TryGetValue(e.Id, out var camera) ? $"自{BeijingTime.ClockOf(camera.Since):yyyy年M月d日HH:mm}起{camera.InWords()}。" : "")
-                        + kind?.InWords(answers),
+                    (silentCameras.TryGetValue(e.Id, out var camera) ? $"自{BeijingTime.ClockOf(camera.Since):yyyy年M月d日HH:mm}起{camera.DescribeFault()}。" : "")
+                        + kind?.FormatAnswers(answers),
                     answers,
                     table.OriginName(e.Origin),
                     e.From,

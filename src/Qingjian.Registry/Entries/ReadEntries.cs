@@ -63,38 +63,38 @@ internal static class ReadEntries
         var table = law.Now;
         var rows = await db.AsOf(db.Entries.Where(e => e.EnterpriseId == id), [id], on is { } day ? BeijingTime.EndOf(day) : null, ct);
         if (on is { } then)
-            rows.RemoveAll(row => !row.HoldsOn(then));
-        var stored = (await files.FindNamed([.. rows.SelectMany(row => row.Files).Distinct()], ct)).ToDictionary(file => file.Id, file => file.Name);
-        var bodies = await register.ByName(ct);
+            rows.RemoveAll(row => !row.IsValidOn(then));
+        var fileNames = (await files.FindNamed([.. rows.SelectMany(row => row.Files).Distinct()], ct)).ToDictionary(file => file.Id, file => file.Name);
+        var bodies = await register.LoadIdsByName(ct);
         var views = new List<View>(rows.Count);
         foreach (var entities in rows.GroupBy(row => (row.Kind, row.Name)))
             if (table.Find(entities.Key.Kind) is { } kind)
             {
-                var said = entities.OrderBy(row => kind.RankOf(row.Origin)).ThenByDescending(row => row.Since).ToList();
-                views.AddRange(said.Select(row => Show(row, kind, said[0])));
+                var rankedEntries = entities.OrderBy(row => kind.RankOf(row.Origin)).ThenByDescending(row => row.Since).ToList();
+                views.AddRange(rankedEntries.Select(row => Show(row, kind, rankedEntries[0])));
             }
         var order = table.Entries.Select((kind, at) => (kind.Code, at)).ToDictionary(each => each.Code, each => each.at);
         return views.OrderBy(view => order[view.Kind]).ThenBy(view => view.Name, StringComparer.Ordinal).ThenByDescending(view => view.Counts).ToList();
 
-        View Show(Entry row, EntryKind kind, Entry counting) =>
+        View Show(Entry row, EntryKind kind, Entry countingEntry) =>
             new(
                 row.Id,
                 row.Kind,
                 row.Name,
-                Masked(row.Answers, kind),
+                MaskPhones(row.Answers, kind),
                 kind.Fields.Where(field => field.Type == EntryFieldType.Agency)
                     .Select(field => (field.Code, Id: bodies.GetValueOrDefault(UserInput.NameKey(row.Answers.GetValueOrDefault(field.Code, "")))))
                     .Where(named => named.Id is not null)
                     .ToDictionary(named => named.Code, named => named.Id!),
                 table.OriginName(row.Origin),
                 row.Origin,
-                row == counting,
-                [.. row.Answers.Where(answer => counting.Answers.TryGetValue(answer.Key, out var other) && other != answer.Value).Select(answer => answer.Key)],
+                row == countingEntry,
+                [.. row.Answers.Where(answer => countingEntry.Answers.TryGetValue(answer.Key, out var other) && other != answer.Value).Select(answer => answer.Key)],
                 row.From,
                 row.Until,
-                row == counting ? row.RenewBy : null,
-                row == counting && row.RenewBy is not null ? kind.Renew?.Article : null,
-                [.. row.Files.Select(file => new FileView(file, stored.GetValueOrDefault(file, "附件")))],
+                row == countingEntry ? row.RenewBy : null,
+                row == countingEntry && row.RenewBy is not null ? kind.Renew?.Article : null,
+                [.. row.Files.Select(file => new FileView(file, fileNames.GetValueOrDefault(file, "附件")))],
                 row.Note,
                 row.By,
                 row.Since,
@@ -124,11 +124,11 @@ internal static class ReadEntries
     }
 
     /// <summary>The answers with telephone numbers hidden, as everywhere in lists.</summary>
-    internal static IReadOnlyDictionary<string, string> Masked(IReadOnlyDictionary<string, string> answers, EntryKind kind) =>
+    internal static IReadOnlyDictionary<string, string> MaskPhones(IReadOnlyDictionary<string, string> answers, EntryKind kind) =>
         kind.Fields.All(field => field.Type != EntryFieldType.Phone)
             ? answers
             : answers.ToDictionary(
                 answer => answer.Key,
-                answer => kind.Fields.First(field => field.Code == answer.Key).Type == EntryFieldType.Phone ? PersonalText.Phone(answer.Value) : answer.Value
+                answer => kind.Fields.First(field => field.Code == answer.Key).Type == EntryFieldType.Phone ? PersonalText.MaskPhone(answer.Value) : answer.Value
             );
 }

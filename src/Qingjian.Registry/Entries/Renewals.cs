@@ -9,17 +9,17 @@ namespace Qingjian.Registry.Entries;
 internal sealed class Renewals(RegistryDb db, EntryLaw law)
 {
     /// <summary>How many days before the deadline the reminder begins.</summary>
-    public const int Ahead = 90;
+    public const int NoticeDays = 90;
 
     private DateOnly Today => db.Today;
 
     /// <summary>Matches entries whose renewal deadline is within 90 days.</summary>
-    public Expression<Func<Entry, bool>> Soon() => Between(Today, Today.AddDays(Ahead));
+    public Expression<Func<Entry, bool>> IsDueSoon() => IsDueBetween(Today, Today.AddDays(NoticeDays));
 
     /// <summary>Matches entries whose renewal deadline has passed.</summary>
-    public Expression<Func<Entry, bool>> Late() => Between(DateOnly.MinValue, Today.AddDays(-1));
+    public Expression<Func<Entry, bool>> IsOverdue() => IsDueBetween(DateOnly.MinValue, Today.AddDays(-1));
 
-    private Expression<Func<Entry, bool>> Between(DateOnly first, DateOnly last)
+    private Expression<Func<Entry, bool>> IsDueBetween(DateOnly first, DateOnly last)
     {
         var (today, outranked) = (Today, law.Now.Outranked);
         return e =>
@@ -47,13 +47,13 @@ internal sealed class RenewalInbox(RegistryDb db, EntryLaw law, Renewals renewal
 
     public async Task<InboxSlice> Read(InboxBox box, int max, CancellationToken ct)
     {
-        var (own, office) = (db.Caller.EnterpriseId is not null, db.Caller.May(Permission.EditSources));
-        if (box != InboxBox.Todo || !own && !office)
+        var (isEnterprise, isOffice) = (db.Caller.EnterpriseId is not null, db.Caller.May(Permission.EditSources));
+        if (box != InboxBox.Todo || !isEnterprise && !isOffice)
             return InboxSlice.Empty;
-        var settled = await Settled(ct);
+        var settled = await ListSettledIds(ct);
         var open = db.Entries.AsNoTracking().Where(e => !EF.Parameter(settled).Contains(e.Id));
-        var late = open.Where(renewals.Late());
-        var due = own ? late.Concat(open.Where(renewals.Soon())) : late;
+        var late = open.Where(renewals.IsOverdue());
+        var due = isEnterprise ? late.Concat(open.Where(renewals.IsDueSoon())) : late;
         var rows = await due.OrderBy(e => e.RenewBy).Take(max).ToListAsync(ct);
         var ids = rows.ConvertAll(e => e.EnterpriseId);
         var names = await db.Enterprises.Where(e => ids.Contains(e.Id)).ToDictionaryAsync(e => e.Id, e => e.Name, ct);
@@ -62,9 +62,9 @@ internal sealed class RenewalInbox(RegistryDb db, EntryLaw law, Renewals renewal
                 Kind,
                 e.Id,
                 $"{names[e.EnterpriseId!]} {law.Now.Find(e.Kind)?.Name} {e.Name}",
-                own ? "申请延续" : "督促延续",
+                isEnterprise ? "申请延续" : "督促延续",
                 law.Now.Find(e.Kind)?.Name ?? "档案",
-                BeijingTime.StartOf(e.RenewBy!.Value.AddDays(own ? -Renewals.Ahead : 1)),
+                BeijingTime.StartOf(e.RenewBy!.Value.AddDays(isEnterprise ? -Renewals.NoticeDays : 1)),
                 BeijingTime.EndOf(e.RenewBy.Value),
                 e.RenewBy < db.Today ? "已过续期期限" : "应续期",
                 $"/sources/{e.EnterpriseId}?part=entries"
@@ -76,16 +76,16 @@ internal sealed class RenewalInbox(RegistryDb db, EntryLaw law, Renewals renewal
         );
     }
 
-    private async Task<List<string>> Settled(CancellationToken ct)
+    private async Task<List<string>> ListSettledIds(CancellationToken ct)
     {
-        var settled = await permits.Settled(ct);
+        var settled = await permits.ListSettled(ct);
         if (settled.Count == 0)
             return [];
-        var (firms, soon) = (settled.Select(each => each.EnterpriseId).ToList(), db.Today.AddDays(Renewals.Ahead));
-        var held = await db
+        var (firms, soon) = (settled.Select(each => each.EnterpriseId).ToList(), db.Today.AddDays(Renewals.NoticeDays));
+        var permitEntries = await db
             .Entries.AsNoTracking()
             .Where(e => e.Kind == "permit" && e.RenewBy <= soon && EF.Parameter(firms).Contains(e.EnterpriseId!))
             .ToListAsync(ct);
-        return [.. held.Where(e => settled.Contains((e.EnterpriseId!, e.RenewBy!.Value.Year))).Select(e => e.Id)];
+        return [.. permitEntries.Where(e => settled.Contains((e.EnterpriseId!, e.RenewBy!.Value.Year))).Select(e => e.Id)];
     }
 }

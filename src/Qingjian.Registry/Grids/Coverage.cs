@@ -8,7 +8,7 @@ internal static class Coverage
     /// <param name="everyDays">The most days allowed between two rounds.</param>
     /// <param name="days">Days looked at, each up to the hour of <paramref name="now"/>.</param>
     /// <param name="now">End of the last day.</param>
-    public static int Of(IReadOnlyCollection<DateTimeOffset> rounds, int everyDays, int days, DateTimeOffset now)
+    public static int CalculatePercent(IReadOnlyCollection<DateTimeOffset> rounds, int everyDays, int days, DateTimeOffset now)
     {
         var covered = Enumerable.Range(0, days).Select(back => now.AddDays(-back)).Count(day => rounds.Any(at => at <= day && at >= day.AddDays(-everyDays)));
         return covered * 100 / days;

@@ -7,10 +7,10 @@ namespace Qingjian.Registry.Grids;
 /// <summary>网格: maintains the grids, and shows which were not patrolled in time.</summary>
 internal static class GridActions
 {
-    /// <param name="Walks">Rounds in the last <see cref="Recent"/> days.</param>
+    /// <param name="Walks">Rounds in the last <see cref="RecentDays"/> days.</param>
     /// <param name="Problems">Problems found in them.</param>
     /// <param name="Minutes">Time spent on them.</param>
-    /// <param name="Coverage">Per cent of the last <see cref="Recent"/> days on which the latest round was no older than it may be.</param>
+    /// <param name="Coverage">Per cent of the last <see cref="RecentDays"/> days on which the latest round was no older than it may be.</param>
     /// <param name="LastAt">Last round.</param>
     /// <param name="Late">Not walked for longer than it should be.</param>
     /// <param name="UnderWay">The caller's own round that has not ended.</param>
@@ -51,15 +51,15 @@ internal static class GridActions
         Definition.Map(grids);
         GridTree.Map(grids);
         grids.MapPost("/{id}/contact", Unmask).Requires(Permission.ReadOwnReports).WithSummary("查看网格员的完整联系方式");
-        grids.MapPost("/", Make).Requires(Permission.EditSources).WithSummary("新建网格");
+        grids.MapPost("/", Create).Requires(Permission.EditSources).WithSummary("新建网格");
         grids.MapPut("/{id}", Change).Requires(Permission.EditSources).WithSummary("修改网格");
     }
 
     /// <summary>The number of days that count as recent.</summary>
-    private const int Recent = 30;
+    private const int RecentDays = 30;
 
     /// <summary>Most days between two rounds.</summary>
-    private const int LongestRound = 365;
+    private const int MaxIntervalDays = 365;
 
     private static readonly ListDefinition<Grid, Row> Definition = new("网格巡查", Permission.ReadOwnReports, ("grid.export", "list", "grids"), (RegistryDb db) =>
         db.Grids.AsNoTracking()
@@ -77,9 +77,9 @@ internal static class GridActions
         ["parent"] = new("上级网格", 17),
         ["keeper"] = new("网格长", 14),
         ["workers"] = new("网格员", 23) { EmptyText = "未登记" },
-        ["walks"] = new($"近{Recent}天巡查（次）"),
+        ["walks"] = new($"近{RecentDays}天巡查（次）"),
         ["coverage"] = new("巡查覆盖率（%）"),
-        ["minutes"] = new($"近{Recent}天用时（分钟）"),
+        ["minutes"] = new($"近{RecentDays}天用时（分钟）"),
         ["problems"] = new("发现问题（个）"),
         ["lastAt"] = new("最近巡查") { EmptyText = "没有" },
         ["late"] = new("是否按时", r => r.Late ? new ColouredLabel("逾期", Tone.Bad) : new ColouredLabel("按时", Tone.Good)) { As = CellKind.State },
@@ -87,9 +87,9 @@ internal static class GridActions
 
     private static async Task<List<Row>> Dress(List<Grid> grids, RegistryDb db, Divisions divisions, IPatrolFindings findings, CancellationToken ct)
     {
-        var since = db.Now.AddDays(-Recent);
+        var since = db.Now.AddDays(-RecentDays);
         var ids = grids.ConvertAll(g => g.Id);
-        var walked = await db
+        var patrolTotals = await db
             .Patrols.Where(p => ids.Contains(p.GridId))
             .GroupBy(p => p.GridId)
             .Select(g => new
@@ -113,11 +113,11 @@ internal static class GridActions
                 .Select(p => new { p.GridId, p.Id })
                 .ToListAsync(ct)
         ).ToLookup(p => p.GridId, p => p.Id);
-        var reported = await findings.Since(since, ids, ct);
+        var reported = await findings.CountSince(since, ids, ct);
         var names = await db.Grids.AsNoTracking().ToDictionaryAsync(g => g.Id, g => g.Name, ct);
         return grids.ConvertAll(g =>
         {
-            var one = walked.GetValueOrDefault(g.Id);
+            var totals = patrolTotals.GetValueOrDefault(g.Id);
             return new Row(
                 g.Id,
                 g.Name,
@@ -126,25 +126,25 @@ internal static class GridActions
                 g.ParentId,
                 names.GetValueOrDefault(g.ParentId ?? ""),
                 g.Keeper,
-                PersonalText.Phone(g.Phone),
+                PersonalText.MaskPhone(g.Phone),
                 g.Workers,
                 g.EveryDays,
-                one?.Walks ?? 0,
-                (one?.Problems ?? 0) + reported.GetValueOrDefault(g.Id),
-                one?.Last,
-                one is null || one.Last < db.Now.AddDays(-g.EveryDays),
+                totals?.Walks ?? 0,
+                (totals?.Problems ?? 0) + reported.GetValueOrDefault(g.Id),
+                totals?.Last,
+                totals is null || totals.Last < db.Now.AddDays(-g.EveryDays),
                 g.Version,
-                one?.Minutes ?? 0,
-                Coverage.Of([.. rounds[g.Id]], g.EveryDays, Recent, db.Now),
+                totals?.Minutes ?? 0,
+                Coverage.CalculatePercent([.. rounds[g.Id]], g.EveryDays, RecentDays, db.Now),
                 underWay[g.Id].FirstOrDefault()
             );
         });
     }
 
     [Signals("grids")]
-    private static async Task<Outcome<Saved>> Make(Form form, RegistryDb db, Divisions divisions, CancellationToken ct)
+    private static async Task<Outcome<Saved>> Create(Form form, RegistryDb db, Divisions divisions, CancellationToken ct)
     {
-        if (await Fault(form, null, db, divisions, ct) is { } fault)
+        if (await Validate(form, null, db, divisions, ct) is { } fault)
             return fault;
         var grid = new Grid
         {
@@ -153,7 +153,7 @@ internal static class GridActions
             Name = "",
             Keeper = "",
         };
-        Put(form, grid);
+        ApplyForm(form, grid);
         db.Add(grid);
         await db.Commit(new AuditRecord("grid.make", "grid", grid.Id, $"划定网格{grid.Name}"), ct);
         return new Saved(grid.Id, grid.Version, []);
@@ -162,9 +162,9 @@ internal static class GridActions
     [Signals("grids")]
     private static async Task<Outcome<Saved>> Change([ById<RegistryDb>(ChecksVersion = true)] Grid grid, Form form, RegistryDb db, Divisions divisions, CancellationToken ct)
     {
-        if (await Fault(form, grid.Id, db, divisions, ct) is { } fault)
+        if (await Validate(form, grid.Id, db, divisions, ct) is { } fault)
             return fault;
-        Put(form, grid);
+        ApplyForm(form, grid);
         await db.Commit(new AuditRecord("grid.change", "grid", grid.Id, $"修改网格{grid.Name}"), ct);
         return new Saved(grid.Id, grid.Version, []);
     }
@@ -180,37 +180,37 @@ internal static class GridActions
         return new Contact(grid.Keeper, grid.Phone);
     }
 
-    private static void Put(Form form, Grid grid)
+    private static void ApplyForm(Form form, Grid grid)
     {
         (grid.Name, grid.Division, grid.Keeper) = (form.Name.Trim(), form.Division, form.Keeper.Trim());
         (grid.Phone, grid.Workers, grid.EveryDays, grid.ParentId) = (
-            PersonalText.Kept(form.Phone, grid.Phone),
+            PersonalText.ResolveMasked(form.Phone, grid.Phone),
             UserInput.Text(form.Workers),
             form.EveryDays,
             form.ParentId
         );
     }
 
-    private static async Task<Refusal?> Fault(Form form, string? self, RegistryDb db, Divisions divisions, CancellationToken ct)
+    private static async Task<Refusal?> Validate(Form form, string? ownId, RegistryDb db, Divisions divisions, CancellationToken ct)
     {
         if (FormFields.Validate(form) is { } fault)
             return fault;
         if (divisions.Find(form.Division) is null || !form.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal))
             return Refusal.OfField("grid-division", "division", "请选择管辖范围内的区划。");
-        if (form.EveryDays is < 1 or > LongestRound)
-            return Refusal.OfField("grid-days", "everyDays", $"巡查间隔应为1至{LongestRound}天。");
+        if (form.EveryDays is < 1 or > MaxIntervalDays)
+            return Refusal.OfField("grid-days", "everyDays", $"巡查间隔应为1至{MaxIntervalDays}天。");
         // A parent's division lies above that of its children, so no cycle can arise.
         if (
             form.ParentId is { } parent
             && (
-                parent == self
-                || await db.Grids.AsNoTracking().SingleOrDefaultAsync(g => g.Id == parent, ct) is not { } above
-                || DivisionScope.Prefix(above.Division).Length >= DivisionScope.Prefix(form.Division).Length
-                || !form.Division.StartsWith(DivisionScope.Prefix(above.Division), StringComparison.Ordinal)
+                parent == ownId
+                || await db.Grids.AsNoTracking().SingleOrDefaultAsync(g => g.Id == parent, ct) is not { } parentGrid
+                || DivisionScope.Prefix(parentGrid.Division).Length >= DivisionScope.Prefix(form.Division).Length
+                || !form.Division.StartsWith(DivisionScope.Prefix(parentGrid.Division), StringComparison.Ordinal)
             )
         )
             return Refusal.OfField("grid-parent", "parentId", "上级网格应为包含本网格的市级或者县级网格。");
-        return await db.Grids.AnyAsync(g => g.Name == form.Name.Trim() && g.Division == form.Division && g.Id != self, ct)
+        return await db.Grids.AnyAsync(g => g.Name == form.Name.Trim() && g.Division == form.Division && g.Id != ownId, ct)
             ? Refusal.OfField("grid-double", "name", $"“{form.Name.Trim()}”已经划定。")
             : null;
     }

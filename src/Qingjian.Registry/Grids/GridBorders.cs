@@ -27,16 +27,16 @@ internal static class GridBorders
     public static void Map(RouteGroupBuilder grids)
     {
         grids.MapGet("/borders", List).Requires(Permission.ReadOwnReports).WithSummary("各网格的边界");
-        grids.MapGet("/at", At).Requires(Permission.ReadOwnReports).WithSummary("一个位置所在的网格");
+        grids.MapGet("/at", FindAt).Requires(Permission.ReadOwnReports).WithSummary("一个位置所在的网格");
         grids.MapPost("/borders/read", ReadGridFile.Handle).Requires(Permission.EditSources).DisableAntiforgery().WithSummary("读出地图文件或者拐点表里的面");
         grids.MapPut("/{id}/border", Draw).Requires(Permission.EditSources).WithSummary("设置网格的边界");
     }
 
-    private static async Task<Ok<List<Border>>> List(RegistryDb db, CancellationToken ct) => TypedResults.Ok(await All(db, ct));
+    private static async Task<Ok<List<Border>>> List(RegistryDb db, CancellationToken ct) => TypedResults.Ok(await LoadAll(db, ct));
 
     /// <summary>The grids that hold a place, the smallest first.</summary>
     /// <param name="place">Longitude and latitude in degrees with a comma between, CGCS2000.</param>
-    private static async Task<Outcome<List<Border>>> At(string? place, RegistryDb db, CancellationToken ct)
+    private static async Task<Outcome<List<Border>>> FindAt(string? place, RegistryDb db, CancellationToken ct)
     {
         if (
             place?.Split(',') is not [var east, var north]
@@ -44,22 +44,22 @@ internal static class GridBorders
             || !double.TryParse(north, NumberStyles.Float, CultureInfo.InvariantCulture, out var latitude)
         )
             return Refusal.OfField("grid-place", "place", "请给出经度和纬度，中间用逗号隔开。");
-        var found = (await All(db, ct)).Select(border => (Border: border, Area: new Area(border.Rings)));
+        var found = (await LoadAll(db, ct)).Select(border => (Border: border, Area: new Area(border.Rings)));
         return found
-                .Where(each => each.Area.Holds(new Coordinates(longitude, latitude)))
+                .Where(each => each.Area.Contains(new Coordinates(longitude, latitude)))
                 .OrderBy(each => (each.Area.East - each.Area.West) * (each.Area.North - each.Area.South))
                 .Select(each => each.Border)
                 .ToList();
     }
 
-    private static async Task<List<Border>> All(RegistryDb db, CancellationToken ct) =>
+    private static async Task<List<Border>> LoadAll(RegistryDb db, CancellationToken ct) =>
         await db
             .Grids.AsNoTracking()
             .Join(
                 db.GridBorders,
                 g => g.Id,
                 b => b.Id,
-                (g, b) => new Border(g.Id, g.Name, g.Division, g.Keeper, PersonalText.Phone(g.Phone), g.Workers, b.Rings, b.Version)
+                (g, b) => new Border(g.Id, g.Name, g.Division, g.Keeper, PersonalText.MaskPhone(g.Phone), g.Workers, b.Rings, b.Version)
             )
             .ToListAsync(ct);
 
@@ -68,7 +68,7 @@ internal static class GridBorders
     {
         if (await db.Grids.AsNoTracking().SingleOrDefaultAsync(g => g.Id == id, ct) is not { } grid)
             return Refusal.NotFound;
-        var (rings, fault) = RingsOf(form);
+        var (rings, fault) = ReadRings(form);
         if (fault is not null)
             return Refusal.OfField("grid-border", "shape", fault);
         var area = new Area(rings);
@@ -84,7 +84,7 @@ internal static class GridBorders
         return new Saved(id, border.Version, []);
     }
 
-    private static (List<double[][]> Rings, string? Fault) RingsOf(Form form)
+    private static (List<double[][]> Rings, string? Fault) ReadRings(Form form)
     {
         const string unreadable = "这不是GeoJSON的面。请导出Polygon或者MultiPolygon，坐标为先经度后纬度的十进制度。";
         if (!ShapeReader.Read(form.Shape).Try(out var layer, out var why))
@@ -94,6 +94,6 @@ internal static class GridBorders
         var drawn = NetTopologySuite.Geometries.GeometryFactory.Default.BuildGeometry(layer.Shapes.Select(shape => shape.Geometry!));
         if (drawn.NumPoints > Outline.MaxCorners)
             return ([], $"边界超过{Outline.MaxCorners}个点，请先简化再导入。");
-        return Outlines.Area(drawn).Try(out var area, out why) ? (Outline.Rings(Outline.Of(area, form.Datum)), null) : ([], why.Message);
+        return Outlines.BuildArea(drawn).Try(out var area, out why) ? (Outline.ToRings(Outline.Of(area, form.Datum)), null) : ([], why.Message);
     }
 }

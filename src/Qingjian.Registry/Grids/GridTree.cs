@@ -35,23 +35,23 @@ internal static class GridTree
     private static async Task<Ok<List<Node>>> Read(RegistryDb db, Borders borders, Divisions divisions, CancellationToken ct)
     {
         var grids = await db.Grids.AsNoTracking().OrderBy(g => g.Division).ThenBy(g => g.Name).ToListAsync(ct);
-        var drawn = await db.GridBorders.AsNoTracking().Where(b => db.Grids.Any(g => g.Id == b.Id)).ToDictionaryAsync(b => b.Id, b => b.Rings, ct);
+        var drawnBorders = await db.GridBorders.AsNoTracking().Where(b => db.Grids.Any(g => g.Id == b.Id)).ToDictionaryAsync(b => b.Id, b => b.Rings, ct);
         var places = await db
             .Enterprises.Where(e => e.MergedInto == null && e.Longitude != null && e.Latitude != null)
             .Select(e => new Coordinates(e.Longitude!.Value, e.Latitude!.Value))
             .ToListAsync(ct);
         var byDivision = grids.ToLookup(grid => DivisionScope.Prefix(grid.Division));
-        return TypedResults.Ok(grids.ConvertAll(NodeOf));
+        return TypedResults.Ok(grids.ConvertAll(ToNode));
 
-        Node NodeOf(Grid grid)
+        Node ToNode(Grid grid)
         {
             var prefix = DivisionScope.Prefix(grid.Division);
             // If a division has several grids, they divide it among them, so none of them takes the division's border.
-            var rings = drawn.GetValueOrDefault(grid.Id) ?? (byDivision[prefix].Count() == 1 ? borders.RingsOf(grid.Division) : []);
-            var above = Enumerable.Range(0, prefix.Length).Reverse().SelectMany(length => byDivision[prefix[..length]]).ToList();
+            var rings = drawnBorders.GetValueOrDefault(grid.Id) ?? (byDivision[prefix].Count() == 1 ? borders.RingsOf(grid.Division) : []);
+            var ancestors = Enumerable.Range(0, prefix.Length).Reverse().SelectMany(length => byDivision[prefix[..length]]).ToList();
             return new(
                 grid.Id,
-                (above.Find(each => each.Id == grid.ParentId) ?? above.FirstOrDefault())?.Id,
+                (ancestors.Find(each => each.Id == grid.ParentId) ?? ancestors.FirstOrDefault())?.Id,
                 Math.Clamp((prefix.Length / 2) - 1, 1, 3),
                 grid.Name,
                 grid.Division,
@@ -59,8 +59,8 @@ internal static class GridTree
                 grid.Keeper,
                 grid.Workers.Split(['、', '，', ','], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries),
                 rings,
-                drawn.ContainsKey(grid.Id),
-                rings.Count == 0 ? null : places.Count(new Area(rings).Holds)
+                drawnBorders.ContainsKey(grid.Id),
+                rings.Count == 0 ? null : places.Count(new Area(rings).Contains)
             );
         }
     }

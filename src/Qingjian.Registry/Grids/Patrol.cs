@@ -4,7 +4,7 @@ namespace Qingjian.Registry.Grids;
 internal sealed class Patrol : IDivisionScoped
 {
     /// <summary>Most minutes of a round.</summary>
-    public const int Longest = 1440;
+    public const int MaxMinutes = 1440;
 
     public required string Id { get; init; }
     public required string GridId { get; init; }

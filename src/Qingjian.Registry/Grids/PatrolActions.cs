@@ -26,14 +26,14 @@ internal static class PatrolActions
 
     public static void Map(RouteGroupBuilder grids)
     {
-        grids.MapGet("/{id}/patrols", Patrols).Requires(Permission.ReadOwnReports).WithSummary("列出网格的巡查记录");
+        grids.MapGet("/{id}/patrols", ListPatrols).Requires(Permission.ReadOwnReports).WithSummary("列出网格的巡查记录");
         grids.MapPost("/{id}/patrols", Enter).Requires(Permission.RegisterClues).WithSummary("登记一次网格巡查");
         grids.MapPost("/{id}/patrols/start", Start).Requires(Permission.RegisterClues).WithSummary("开始网格巡查");
         grids.MapGet("/patrols/{id}", Read).Requires(Permission.ReadOwnReports).WithSummary("一次网格巡查的详情");
         grids.MapPost("/patrols/{id}/end", End).Requires(Permission.RegisterClues).WithSummary("结束网格巡查");
     }
 
-    private static async Task<Outcome<List<PatrolRow>>> Patrols(string id, RegistryDb db, CancellationToken ct) =>
+    private static async Task<Outcome<List<PatrolRow>>> ListPatrols(string id, RegistryDb db, CancellationToken ct) =>
         await db.Grids.AnyAsync(g => g.Id == id, ct)
             ? await db
                     .Patrols.AsNoTracking()
@@ -53,12 +53,12 @@ internal static class PatrolActions
             return fault;
         if (walk.At > db.Now)
             return Refusal.OfField("patrol-time", "at", "巡查时间不能晚于现在。");
-        if (walk.Minutes is < 1 or > Patrol.Longest)
-            return Refusal.OfField("patrol-minutes", "minutes", $"用时应为1至{Patrol.Longest}分钟。");
+        if (walk.Minutes is < 1 or > Patrol.MaxMinutes)
+            return Refusal.OfField("patrol-minutes", "minutes", $"用时应为1至{Patrol.MaxMinutes}分钟。");
         if (walk.Problems < 0)
             return Refusal.OfField("patrol-problems", "problems", "问题个数不能为负数。");
-        if (await Missing(walk.FileIds, files, ct) is { } missing)
-            return missing;
+        if (await CheckPhotos(walk.FileIds, files, ct) is { } photoRefusal)
+            return photoRefusal;
         var patrol = new Patrol
         {
             Id = NewId.Make(),
@@ -114,16 +114,16 @@ internal static class PatrolActions
             return Refusal.Of("patrol-other", $"这次巡查由{patrol.By}开始，请由本人结束。");
         if (FormFields.Validate(ending) is { } fault)
             return fault;
-        if (await Missing(ending.FileIds, files, ct) is { } missing)
-            return missing;
-        patrol.Minutes = Math.Clamp((int)Math.Round((db.Now - patrol.At).TotalMinutes), 1, Patrol.Longest);
+        if (await CheckPhotos(ending.FileIds, files, ct) is { } photoRefusal)
+            return photoRefusal;
+        patrol.Minutes = Math.Clamp((int)Math.Round((db.Now - patrol.At).TotalMinutes), 1, Patrol.MaxMinutes);
         (patrol.Seen, patrol.Files) = (ending.Seen.Trim(), ending.FileIds ?? []);
         var grid = await db.Grids.Where(g => g.Id == patrol.GridId).Select(g => g.Name).SingleAsync(ct);
         await db.Commit(new AuditRecord("grid.patrol", "grid", patrol.GridId, $"巡查{grid}，用时{patrol.Minutes}分钟"), ct);
         return new Saved(patrol.Id, 1, []);
     }
 
-    private static async Task<Refusal?> Missing(IReadOnlyList<string>? photos, FileStore files, CancellationToken ct) =>
+    private static async Task<Refusal?> CheckPhotos(IReadOnlyList<string>? photos, FileStore files, CancellationToken ct) =>
         photos is { Count: > 0 } && (await files.Find(photos, ct)).Count < photos.Distinct().Count()
             ? Refusal.OfField("file-unknown", "fileIds", "有照片没有上传完，请重新上传。")
             : null;

@@ -14,7 +14,7 @@ internal static class ReadGridFile
     private static readonly TemplateColumn[] Columns =
     [
         new(Name, "") { Also = ["name", "网格名称", "网格", "MC", "XZQMC"] },
-        new(GeoSheets.Border, "") { Also = [GeoSheets.Line, "坐标", "拐点坐标", "WKT"] },
+        new(GeoSheets.BorderHeading, "") { Also = [GeoSheets.LineHeading, "坐标", "拐点坐标", "WKT"] },
     ];
 
     /// <param name="Polygons">Each polygon as its outer ring and its holes; empty if the shape cannot be read.</param>
@@ -23,9 +23,9 @@ internal static class ReadGridFile
 
     public static async Task<Outcome<List<Found>>> Handle(IFormFile file, RegistryDb db, IDivisions divisions, CancellationToken ct)
     {
-        if (!(await ImportColumns.Tables([file], Columns, ct)).Try(out var tables, out var why))
+        if (!(await ImportColumns.ReadTables([file], Columns, ct)).Try(out var tables, out var why))
             return why;
-        List<ImportRow> rows = [.. tables.SelectMany(Rows)];
+        List<ImportRow> rows = [.. tables.SelectMany(ReadShapeRows)];
         if (rows.Count is 0 or > MaxAreas)
             return Refusal
                 .Of(
@@ -35,17 +35,17 @@ internal static class ReadGridFile
         return rows.ConvertAll(row => Read(row, divisions, db.Caller.Division));
     }
 
-    private static IEnumerable<ImportRow> Rows(SheetTable table)
+    private static IEnumerable<ImportRow> ReadShapeRows(SheetTable table)
     {
         foreach (var (line, head) in table.Rows.Take(10).Index())
         {
-            var meant = head.Cells.Select(cell => Resembling.Named(Headings.Plain(cell), Columns)).ToList();
-            var shapes = Enumerable.Range(0, meant.Count).Where(at => meant[at] == GeoSheets.Border).ToList();
+            var columnTitles = head.Cells.Select(cell => Resembling.FindByName(Headings.Normalise(cell), Columns)).ToList();
+            var shapes = Enumerable.Range(0, columnTitles.Count).Where(at => columnTitles[at] == GeoSheets.BorderHeading).ToList();
             if (shapes.Count > 0)
                 return from row in table.Rows.Skip(line + 1)
                     let shape = shapes.Select(row.Cell).FirstOrDefault(cell => cell.Length > 0)
                     where shape is not null && !row.Hidden
-                    select new ImportRow(row.Number, [row.Cell(meant.IndexOf(Name)), shape]);
+                    select new ImportRow(row.Number, [row.Cell(columnTitles.IndexOf(Name)), shape]);
         }
         return [];
     }
@@ -53,13 +53,13 @@ internal static class ReadGridFile
     private static Found Read(ImportRow row, IDivisions divisions, string scope)
     {
         var cells = new Cells(Columns, row);
-        var name = UserInput.Line(row.Cells[0]) is { Length: > 0 } own ? own : row.Place();
-        var area = cells.Shape(GeoSheets.Border, name, area: true, divisions, scope);
-        var read = cells.Close(new Dictionary<string, string>(), () => Task.FromResult<Platform.Core.Storage.AuditRecord?>(null));
+        var name = UserInput.Line(row.Cells[0]) is { Length: > 0 } typedName ? typedName : row.DescribePlace();
+        var area = cells.ReadShape(GeoSheets.BorderHeading, name, area: true, divisions, scope);
+        var read = cells.ToCheckedRow(new Dictionary<string, string>(), () => Task.FromResult<Platform.Core.Storage.AuditRecord?>(null));
         if (area is null)
             return new(name, [], read.Doubts.Count > 0 ? "平面坐标没有带号，请在表的标题里写明中央经线，如“中央经线111°”。" : read.Faults[0].Message);
-        var thinned = area.NumPoints > Outline.MaxCorners ? $"已抽稀到{Outline.MaxCorners}个点以内。" : "";
-        var said = string.Concat(read.Stored.Select(value => $"{value.Value}。{value.Why}"));
-        return new(name, Outline.Polygons(Outline.Thinned(area, Outline.MaxCorners)), said + thinned);
+        var thinnedNote = area.NumPoints > Outline.MaxCorners ? $"已抽稀到{Outline.MaxCorners}个点以内。" : "";
+        var description = string.Concat(read.Stored.Select(value => $"{value.Value}。{value.Why}"));
+        return new(name, Outline.ToPolygons(Outline.Simplify(area, Outline.MaxCorners)), description + thinnedNote);
     }
 }

@@ -8,7 +8,7 @@ internal static class ChooseHome
 {
     private const int MaxOffers = 30;
 
-    public static Refusal NotYet { get; } = Refusal.Of("home-unchosen", "请先选定本系统的行政区划。");
+    public static Refusal NotChosen { get; } = Refusal.Of("home-unchosen", "请先选定本系统的行政区划。");
 
     /// <param name="Name">From the province down, e.g. 宁夏回族自治区银川市.</param>
     internal sealed record Offer(string Code, string Name);
@@ -21,27 +21,27 @@ internal static class ChooseHome
         var typed = UserInput.NameKey(q ?? "");
         if (typed.Length == 0)
             return TypedResults.Ok(new List<Offer>());
-        var called = divisions.Read(typed, "").Fitting.Select(one => one.Code).ToHashSet();
+        var matchedCodes = divisions.Read(typed, "").Fitting.Select(one => one.Code).ToHashSet();
         return TypedResults.Ok(
             divisions
-                .Below(null)
-                .SelectMany(province => divisions.Below(province.Code).SelectMany(city => divisions.Below(city.Code).Prepend(city)).Prepend(province))
+                .ListChildren(null)
+                .SelectMany(province => divisions.ListChildren(province.Code).SelectMany(city => divisions.ListChildren(city.Code).Prepend(city)).Prepend(province))
                 .Where(one => one.CanBeHome())
-                .Select(one => (Own: one.Name, Offer: new Offer(one.Code, WholeName(divisions, one.Code))))
+                .Select(one => (Own: one.Name, Offer: new Offer(one.Code, FormatFullName(divisions, one.Code))))
                 .Where(one =>
-                    called.Contains(one.Offer.Code)
+                    matchedCodes.Contains(one.Offer.Code)
                     || one.Offer.Name.Contains(typed, StringComparison.Ordinal)
                     || one.Offer.Code.StartsWith(typed, StringComparison.Ordinal)
                 )
-                .OrderByDescending(one => called.Contains(one.Offer.Code) || one.Own.StartsWith(typed, StringComparison.Ordinal))
+                .OrderByDescending(one => matchedCodes.Contains(one.Offer.Code) || one.Own.StartsWith(typed, StringComparison.Ordinal))
                 .Take(MaxOffers)
                 .Select(one => one.Offer)
                 .ToList()
         );
     }
 
-    public static string WholeName(IDivisions divisions, string code) =>
-        string.Concat(divisions.Upward(code).Where(one => !one.IsHeading()).Reverse().Select(one => one.Name));
+    public static string FormatFullName(IDivisions divisions, string code) =>
+        string.Concat(divisions.WalkUp(code).Where(one => !one.IsHeading()).Reverse().Select(one => one.Name));
 
     public static async Task<Refusal?> Handle(
         Request request,
@@ -56,7 +56,7 @@ internal static class ChooseHome
             return Refusal.OfField("home-unknown", "division", "请输入省、市或者县区的名称，再从列出的区划中选一个。");
         // Whoever administers one county does not decide for the whole city.
         foreach (var code in new[] { await home.Division(ct), division.Code })
-            if (code is not null && !DivisionPaths.Holds(db.Caller.DivisionCode, code))
+            if (code is not null && !DivisionPaths.Contains(db.Caller.DivisionCode, code))
                 return Refusal
                     .OfField("home-beyond", "division", $"{divisions.NameOf(code)}超出了您的管辖范围，请由管辖范围更大的安全管理员来改。");
         var choice = await db.Set<HomeChoice>().SingleOrDefaultAsync(ct);
@@ -65,7 +65,7 @@ internal static class ChooseHome
         else
             db.ExpectVersion(choice, request.Version);
         choice.Code = division.Code;
-        await db.Commit(new AuditRecord("home.choose", "division", HomeChoice.OnlyId, $"把本系统的行政区划定为{WholeName(divisions, division.Code)}"), ct);
+        await db.Commit(new AuditRecord("home.choose", "division", HomeChoice.OnlyId, $"把本系统的行政区划定为{FormatFullName(divisions, division.Code)}"), ct);
         live.Raise(HomeModule.Topic);
         return null;
     }

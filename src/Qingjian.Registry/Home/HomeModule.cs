@@ -16,7 +16,7 @@ internal static class HomeModule
         services
             .AddOptions<BorderServiceOptions>()
             .BindChecked("Map:Borders")
-            .Validate(mine => Networks.AreReadable(mine.Networks), "Map:Borders:Networks 应为地址或者网段，用逗号隔开。")
+            .Validate(options => Networks.AreReadable(options.Networks), "Map:Borders:Networks 应为地址或者网段，用逗号隔开。")
             .ValidateOnStart();
         services.AddScoped<IHome, HomeQuestions>().AddScoped<IInstallationArea, HomeQuestions>();
         services.AddScoped<IOpeningSource, PlaceOpening>().AddScoped<TiandituBorders>();
@@ -27,7 +27,7 @@ internal static class HomeModule
 
     public static void MapHome(this IEndpointRouteBuilder app)
     {
-        app.MapGroup("/api").MapGet("/public/place", ShowHome.ForAll).Open().WithTags("public").WithSummary("本系统所属的行政区划和机关");
+        app.MapGroup("/api").MapGet("/public/place", ShowHome.ShowPublic).Open().WithTags("public").WithSummary("本系统所属的行政区划和机关");
         app.MapGroup("/api").MapGet("/regions/{code}/ground", MapGround.Handle)
             .Open()
             .Produces<JsonObject>(StatusCodes.Status200OK, "application/geo+json")
@@ -40,8 +40,8 @@ internal static class HomeModule
         place.MapPost("/zones", KeepZones.Add).Requires(Permission.ManagePeople).WithSummary("添加开发区");
         place.MapPut("/zones/{code}", KeepZones.Rename).Requires(Permission.ManagePeople).WithSummary("给开发区改名");
         place.MapDelete("/zones/{code}", KeepZones.Remove).Requires(Permission.ManagePeople).WithSummary("删除开发区");
-        place.MapPost("/borders/preview", PreviewBorders.OfFile).Requires(Permission.ManagePeople).DisableAntiforgery().WithSummary("预览边界文件，不保存");
-        place.MapPost("/borders/tianditu", PreviewBorders.OfTianditu).Requires(Permission.ManagePeople).WithSummary("从天地图读取边界供预览，不保存");
+        place.MapPost("/borders/preview", PreviewBorders.FromFile).Requires(Permission.ManagePeople).DisableAntiforgery().WithSummary("预览边界文件，不保存");
+        place.MapPost("/borders/tianditu", PreviewBorders.FromTianditu).Requires(Permission.ManagePeople).WithSummary("从天地图读取边界供预览，不保存");
         place.MapPut("/borders", KeepBorders.Store).Requires(Permission.ManagePeople).WithSummary("保存或者替换区域的边界");
         place.MapPost("/borders/remove", KeepBorders.Remove).Requires(Permission.ManagePeople).WithSummary("删除载入的边界");
     }

@@ -17,44 +17,44 @@ internal static class KeepBorders
 
     internal sealed record Removal(IReadOnlyList<string> Divisions);
 
-    public static async Task<Refusal?> Store([Validated] Request request, RegistryDb db, IHome home, IDivisions divisions, OwnPlaces own, CancellationToken ct)
+    public static async Task<Refusal?> Store([Validated] Request request, RegistryDb db, IHome home, IDivisions divisions, OwnPlaces ownPlaces, CancellationToken ct)
     {
-        if (await home.Division(ct) is not { } seat)
-            return ChooseHome.NotYet;
+        if (await home.Division(ct) is not { } homeCode)
+            return ChooseHome.NotChosen;
         if (request.Pieces.Count is 0 or > PreviewBorders.MaxShapes)
             return Refuse($"请给1至{PreviewBorders.MaxShapes}个图形选定对应的区域。");
-        await own.Look(ct);
-        var known = divisions.Within(seat).Where(one => DivisionPaths.Holds(db.Caller.DivisionCode, one.Code)).ToDictionary(one => one.Code);
-        List<DivisionBorder> made = [];
+        await ownPlaces.Refresh(ct);
+        var allowedDivisions = divisions.ListSubtree(homeCode).Where(one => DivisionPaths.Contains(db.Caller.DivisionCode, one.Code)).ToDictionary(one => one.Code);
+        List<DivisionBorder> newBorders = [];
         foreach (var pieces in request.Pieces.GroupBy(piece => piece?.Division ?? ""))
         {
-            if (!known.TryGetValue(pieces.Key, out var division))
+            if (!allowedDivisions.TryGetValue(pieces.Key, out var division))
                 return Refuse($"{divisions.NameOf(pieces.Key)}不在本系统的行政区划或者您的管辖范围内，请另选区域，或者不导入它。");
             if (!pieces.All(piece => Outline.IsClosed(piece.Polygons)))
                 return Refuse($"{division.Name}的边界没有封闭，请重新选择文件。");
             var areas = pieces.Select(piece => Outline.Of(piece.Polygons)).ToList();
-            if (areas.Select(Outline.Abroad).OfType<string>().FirstOrDefault() is { } abroad)
-                return Refuse($"{division.Name}的{abroad}");
-            var whole = OverlayNGRobust.Union(areas.ConvertAll<Geometry>(area => Outline.Thinned(area, Outline.MaxCorners)));
-            whole = Outline.Thinned(whole, Outline.MaxCorners);
+            if (areas.Select(Outline.CheckInChina).OfType<string>().FirstOrDefault() is { } abroadFault)
+                return Refuse($"{division.Name}的{abroadFault}");
+            var whole = OverlayNGRobust.Union(areas.ConvertAll<Geometry>(area => Outline.Simplify(area, Outline.MaxCorners)));
+            whole = Outline.Simplify(whole, Outline.MaxCorners);
             if (whole.IsEmpty || whole.NumPoints > Outline.MaxCorners)
                 return Refuse($"{division.Name}的边界围不成面，或者超过{Outline.MaxCorners}个点，请先简化再导入。");
-            made.Add(
+            newBorders.Add(
                 new()
                 {
                     Id = NewId.Make(),
                     Code = division.Code,
-                    Polygons = Outline.Polygons(whole),
+                    Polygons = Outline.ToPolygons(whole),
                     Origin = UserInput.Line(request.Origin),
                     LoadedAt = db.Now,
                 }
             );
         }
-        var codes = made.ConvertAll(border => border.Code);
+        var codes = newBorders.ConvertAll(border => border.Code);
         db.RemoveRange(await db.Set<DivisionBorder>().Where(border => codes.Contains(border.Code)).ToListAsync(ct));
-        db.AddRange(made);
-        await db.Commit(new AuditRecord("border.load", "division", seat, $"载入{Named(codes, divisions)}的边界"), ct);
-        await own.Changed();
+        db.AddRange(newBorders);
+        await db.Commit(new AuditRecord("border.load", "division", homeCode, $"载入{DescribeDivisions(codes, divisions)}的边界"), ct);
+        await ownPlaces.NotifyChanged();
         return null;
     }
 
@@ -62,22 +62,22 @@ internal static class KeepBorders
         Removal request,
         RegistryDb db,
         IDivisions divisions,
-        OwnPlaces own,
+        OwnPlaces ownPlaces,
         CancellationToken ct
     )
     {
         var found = (await db.Set<DivisionBorder>().OrderBy(border => border.Code).ToListAsync(ct)).FindAll(border =>
-            request.Divisions.Contains(border.Code) && DivisionPaths.Holds(db.Caller.DivisionCode, border.Code)
+            request.Divisions.Contains(border.Code) && DivisionPaths.Contains(db.Caller.DivisionCode, border.Code)
         );
         if (found.Count == 0)
             return Refusal.NotFound;
         db.RemoveRange(found);
-        await db.Commit(new AuditRecord("border.remove", "division", found[0].Code, $"删除{Named(found.ConvertAll(border => border.Code), divisions)}的边界"), ct);
-        await own.Changed();
+        await db.Commit(new AuditRecord("border.remove", "division", found[0].Code, $"删除{DescribeDivisions(found.ConvertAll(border => border.Code), divisions)}的边界"), ct);
+        await ownPlaces.NotifyChanged();
         return null;
     }
 
     private static Refusal Refuse(string words) => Refusal.OfField("border-unfit", "pieces", words);
 
-    private static string Named(List<string> codes, IDivisions divisions) => divisions.NameOf(codes[0]) + (codes.Count > 1 ? $"等{codes.Count}个区域" : "");
+    private static string DescribeDivisions(List<string> codes, IDivisions divisions) => divisions.NameOf(codes[0]) + (codes.Count > 1 ? $"等{codes.Count}个区域" : "");
 }

@@ -14,29 +14,29 @@ internal static class KeepZones
 
     internal sealed record Added(string Code);
 
-    public static async Task<Outcome<Added>> Add([Validated] Request request, RegistryDb db, IHome home, IDivisions divisions, OwnPlaces own, CancellationToken ct)
+    public static async Task<Outcome<Added>> Add([Validated] Request request, RegistryDb db, IHome home, IDivisions divisions, OwnPlaces ownPlaces, CancellationToken ct)
     {
-        if (await home.Division(ct) is not { } seat)
-            return ChooseHome.NotYet;
+        if (await home.Division(ct) is not { } homeCode)
+            return ChooseHome.NotChosen;
         await db.ClaimUnique(["zone", UserInput.NameKey(request.Name)], ct);
-        await own.Look(ct);
-        var parent = divisions.Find(string.IsNullOrEmpty(request.Parent) ? seat : request.Parent);
+        await ownPlaces.Refresh(ct);
+        var parent = divisions.Find(string.IsNullOrEmpty(request.Parent) ? homeCode : request.Parent);
         // The districts of a municipality stand under a heading.
-        if (parent is { Level: "province" } && divisions.Below(parent.Code) is [var first, ..] && first.IsHeading())
+        if (parent is { Level: "province" } && divisions.ListChildren(parent.Code) is [var first, ..] && first.IsHeading())
             parent = first;
-        if (parent is not { Level: "city" or "county" } || !DivisionPaths.Holds(seat, parent.Code) || !DivisionPaths.Holds(db.Caller.DivisionCode, parent.Code))
+        if (parent is not { Level: "city" or "county" } || !DivisionPaths.Contains(homeCode, parent.Code) || !DivisionPaths.Contains(db.Caller.DivisionCode, parent.Code))
             return Refusal.OfField("zone-parent", "parent", "请选择开发区所在的市或者县区，它应在您的管辖范围内。");
         var name = UserInput.Line(request.Name);
-        if (Taken(name, parent.Code, null, divisions) is { } taken)
-            return taken;
+        if (CheckNameFree(name, parent.Code, null, divisions) is { } nameRefusal)
+            return nameRefusal;
 
-        var wanted = UserInput.Narrow(request.Code ?? "");
+        var requestedCode = UserInput.ToHalfWidth(request.Code ?? "");
         var zone = await db.Set<DevelopmentZone>()
             .OrderBy(z => z.Id)
-            .FirstOrDefaultAsync(z => z.Parent == parent.Code && z.RemovedAt != null && (z.Id == wanted || (wanted == "" && z.Name == name)), ct);
+            .FirstOrDefaultAsync(z => z.Parent == parent.Code && z.RemovedAt != null && (z.Id == requestedCode || (requestedCode == "" && z.Name == name)), ct);
         if (zone is null)
         {
-            if (!CodeFor(parent, wanted, divisions).Try(out var code, out var why))
+            if (!ChooseCode(parent, requestedCode, divisions).Try(out var code, out var why))
                 return why;
             db.Add(
                 zone = new DevelopmentZone
@@ -49,7 +49,7 @@ internal static class KeepZones
         }
         (zone.Name, zone.RemovedAt) = (name, null);
         await db.Commit(new AuditRecord("development-zone.add", "division", zone.Id, $"添加开发区{name}"), ct);
-        await own.Changed();
+        await ownPlaces.NotifyChanged();
         return new Added(zone.Id);
     }
 
@@ -58,63 +58,63 @@ internal static class KeepZones
         Renaming request,
         RegistryDb db,
         IDivisions divisions,
-        OwnPlaces own,
+        OwnPlaces ownPlaces,
         CancellationToken ct
     )
     {
         if (await Find(code, db, ct) is not { } zone)
             return Refusal.NotFound;
         var (before, name) = (zone.Name, UserInput.Line(request.Name));
-        if ((FormFields.Validate(request) ?? Taken(name, zone.Parent, code, divisions)) is { } fault)
+        if ((FormFields.Validate(request) ?? CheckNameFree(name, zone.Parent, code, divisions)) is { } fault)
             return fault;
         db.ExpectVersion(zone, request.Version);
         zone.Name = name;
         await db.Commit(new AuditRecord("development-zone.rename", "division", code, $"开发区{before}改名为{name}"), ct);
-        await own.Changed();
+        await ownPlaces.NotifyChanged();
         return null;
     }
 
-    public static async Task<Refusal?> Remove(string code, RegistryDb db, SignInDb signIn, OwnPlaces own, CancellationToken ct)
+    public static async Task<Refusal?> Remove(string code, RegistryDb db, SignInDb signIn, OwnPlaces ownPlaces, CancellationToken ct)
     {
         if (await Find(code, db, ct) is not { } zone)
             return Refusal.NotFound;
         var today = db.Today;
-        (int Count, string Word)[] held =
+        (int Count, string Word)[] usages =
         [
             (await db.Enterprises.CountAsync(e => e.Division.StartsWith(code) && e.MergedInto == null, ct), "家污染源"),
             (await db.Organisations.CountAsync(o => o.Division.StartsWith(code) && !o.Closed, ct), "个机构"),
             (await signIn.Posts.CountAsync(p => p.Division.StartsWith(code) && (p.Until == null || p.Until >= today), ct), "个岗位"),
         ];
-        if (string.Join('、', held.Where(each => each.Count > 0).Select(each => $"{each.Count}{each.Word}")) is { Length: > 0 } still)
-            return Refusal.Of("zone-in-use", $"{zone.Name}还有{still}。请先把它们改到别的区划，再删除。");
+        if (string.Join('、', usages.Where(each => each.Count > 0).Select(each => $"{each.Count}{each.Word}")) is { Length: > 0 } usageText)
+            return Refusal.Of("zone-in-use", $"{zone.Name}还有{usageText}。请先把它们改到别的区划，再删除。");
         zone.RemovedAt = db.Now;
         db.RemoveRange(await db.Set<DivisionBorder>().Where(border => border.Code == code).ToListAsync(ct));
         await db.Commit(new AuditRecord("development-zone.remove", "division", code, $"删除开发区{zone.Name}"), ct);
-        await own.Changed();
+        await ownPlaces.NotifyChanged();
         return null;
     }
 
     private static async Task<DevelopmentZone?> Find(string code, RegistryDb db, CancellationToken ct) =>
-        DivisionPaths.Holds(db.Caller.DivisionCode, code)
+        DivisionPaths.Contains(db.Caller.DivisionCode, code)
             ? await db.Set<DevelopmentZone>().SingleOrDefaultAsync(zone => zone.Id == code && zone.RemovedAt == null, ct)
             : null;
 
     // Sheets name divisions in words, so no two of one parent may be called the same.
-    private static Refusal? Taken(string name, string parent, string? self, IDivisions divisions) =>
-        divisions.Below(parent).Append(divisions.Find(parent)!).Any(one => one.Code != self && UserInput.NameKey(one.Name) == UserInput.NameKey(name))
+    private static Refusal? CheckNameFree(string name, string parent, string? self, IDivisions divisions) =>
+        divisions.ListChildren(parent).Append(divisions.Find(parent)!).Any(one => one.Code != self && UserInput.NameKey(one.Name) == UserInput.NameKey(name))
             ? Refusal.OfField("zone-name", "name", $"已经有“{name}”了，不用再添加；确是另一处的，请换一个名称。")
             : null;
 
-    private static Outcome<string> CodeFor(Division parent, string wanted, IDivisions divisions)
+    private static Outcome<string> ChooseCode(Division parent, string requestedCode, IDivisions divisions)
     {
-        var ofCounties = divisions.Below(parent.Code).Any(one => one.Level == "county");
-        var (start, digits) = ofCounties ? (parent.Code[..4], 2) : (parent.Code, 3);
-        var free = Enumerable
-            .Range(1, ofCounties ? 99 : 999)
+        var parentHasCounties = divisions.ListChildren(parent.Code).Any(one => one.Level == "county");
+        var (start, digits) = parentHasCounties ? (parent.Code[..4], 2) : (parent.Code, 3);
+        var freeCodes = Enumerable
+            .Range(1, parentHasCounties ? 99 : 999)
             .Reverse()
             .Select(number => start + number.ToString(CultureInfo.InvariantCulture).PadLeft(digits, '0'))
             .Where(code => divisions.Find(code) is null);
-        if (free.FirstOrDefault(code => wanted.Length == 0 || code == wanted) is { } found)
+        if (freeCodes.FirstOrDefault(code => requestedCode.Length == 0 || code == requestedCode) is { } found)
             return found;
         return Refusal.OfField("zone-code", "code", $"代码应为{start}开头、还没有用过的{start.Length + digits}位数字。没有这样的代码请留空，由系统编一个。");
     }

@@ -9,42 +9,42 @@ namespace Qingjian.Registry.Home;
 /// division.</summary>
 internal sealed class MapGround(IServiceScopeFactory scopes, Divisions divisions, Borders borders, TimeProvider clock)
 {
-    private readonly MinuteCache<Dictionary<string, double[]>> middles = new(clock);
+    private readonly MinuteCache<Dictionary<string, double[]>> countyCentres = new(clock);
 
     /// <param name="code">A division; anything else, such as 000000, stands for that of the installation.</param>
     public static async Task<ContentHttpResult> Handle(string code, MapGround ground, IHome home, IDivisions divisions, CancellationToken ct) =>
-        TypedResults.Text(await ground.Of(divisions.Find(code)?.Code ?? await home.Division(ct) ?? "", ct), "application/geo+json");
+        TypedResults.Text(await ground.BuildGeoJson(divisions.Find(code)?.Code ?? await home.Division(ct) ?? "", ct), "application/geo+json");
 
-    private async Task<string> Of(string code, CancellationToken ct)
+    private async Task<string> BuildGeoJson(string code, CancellationToken ct)
     {
         var bordered = code.Length > 0 && divisions.HasBorder(code[..6]);
-        foreach (var area in divisions.Upward(code))
+        foreach (var area in divisions.WalkUp(code))
         {
-            List<string> features = [.. borders.Features(area.Code)];
+            List<string> features = [.. borders.ListFeatures(area.Code)];
             if (!bordered)
             {
-                var known = await middles.Of(() => Middles(ct), ct);
+                var centres = await countyCentres.GetOrCompute(() => LoadCountyCentres(ct), ct);
                 features.AddRange(
                     from county in divisions.Counties(area.Code)
-                    where known.ContainsKey(county.Code) && !divisions.HasBorder(county.Code)
-                    select Borders.Feature(
+                    where centres.ContainsKey(county.Code) && !divisions.HasBorder(county.Code)
+                    select Borders.BuildFeature(
                         county,
-                        known[county.Code],
-                        new JsonObject { ["type"] = "Point", ["coordinates"] = new JsonArray(known[county.Code][0], known[county.Code][1]) }
+                        centres[county.Code],
+                        new JsonObject { ["type"] = "Point", ["coordinates"] = new JsonArray(centres[county.Code][0], centres[county.Code][1]) }
                     )
                 );
             }
             if (features.Count > 0)
-                return Collection(features, bordered);
+                return BuildCollection(features, bordered);
         }
-        return Collection([], false);
+        return BuildCollection([], false);
     }
 
-    private static string Collection(List<string> features, bool bordered) =>
+    private static string BuildCollection(List<string> features, bool bordered) =>
         $$"""{"type":"FeatureCollection","bordered":{{(bordered ? "true" : "false")}},"features":[{{string.Join(',', features)}}]}""";
 
     // The public can read these centres, so they are rounded to about five kilometres: a county may have a single source.
-    private async Task<Dictionary<string, double[]>> Middles(CancellationToken ct)
+    private async Task<Dictionary<string, double[]>> LoadCountyCentres(CancellationToken ct)
     {
         await using var scope = scopes.AsSystem();
         var places = await scope

@@ -24,9 +24,9 @@ internal sealed partial class MatchShapes
     }
 
     /// <summary>For each shape its division, or null where none or several fit.</summary>
-    public List<Division?> Of(IReadOnlyList<Shape> shapes)
+    public List<Division?> MatchAll(IReadOnlyList<Shape> shapes)
     {
-        var found = shapes.Select(Smallest).ToList();
+        var found = shapes.Select(FindSmallestMatch).ToList();
         var codes = found.OfType<Division>().Select(one => one.Code).Distinct().ToList();
         // In a file of counties, a shape that matches only by its city column is an unknown place, and not that city.
         return
@@ -34,7 +34,7 @@ internal sealed partial class MatchShapes
             .. found.Select(
                 (one, at) =>
                     one is not null
-                    && codes.Exists(other => other != one.Code && DivisionPaths.Holds(one.Code, other))
+                    && codes.Exists(other => other != one.Code && DivisionPaths.Contains(one.Code, other))
                     && !byName[UserInput.NameKey(Label(shapes[at]) ?? "")].Contains(one)
                         ? null
                         : one
@@ -50,26 +50,26 @@ internal sealed partial class MatchShapes
             .FirstOrDefault(name => !string.IsNullOrWhiteSpace(name))
         ?? shape.Properties.Values.LastOrDefault(value => value is [>= '\u4E00' and <= '\u9FFF', _, ..]);
 
-    private Division? Smallest(Shape shape)
+    private Division? FindSmallestMatch(Shape shape)
     {
         var values = shape.Properties.Values.Where(value => value.Length <= 40).Select(UserInput.NameKey).ToList();
-        var coded = values.Select(value => byCode.GetValueOrDefault(CodeIn(value))).OfType<Division>().ToList();
+        var matchedByCode = values.Select(value => byCode.GetValueOrDefault(ExtractCode(value))).OfType<Division>().ToList();
         // A county elsewhere may have the same name as one of ours.
-        if (coded.Count == 0 && shape.Properties.Any(one => CodeColumn().IsMatch(one.Key) && CodeIn(one.Value) is { Length: >= 6 } code && IsForeign(code)))
+        if (matchedByCode.Count == 0 && shape.Properties.Any(one => CodeColumn().IsMatch(one.Key) && ExtractCode(one.Value) is { Length: >= 6 } code && IsForeign(code)))
             return null;
-        var sure = coded.Concat(values.Select(value => byName[value].ToList()).Where(same => same.Count == 1).Select(same => same[0])).ToList();
+        var certainMatches = matchedByCode.Concat(values.Select(value => byName[value].ToList()).Where(same => same.Count == 1).Select(same => same[0])).ToList();
         // Many counties have a 城关镇: the other columns say which is meant.
-        var settled = values
-            .Select(value => byName[value].Where(one => sure.Exists(above => above.Code == one.Parent)).ToList())
+        var matchedByParent = values
+            .Select(value => byName[value].Where(one => certainMatches.Exists(above => above.Code == one.Parent)).ToList())
             .Where(same => same.Count == 1)
             .Select(same => same[0]);
-        return sure.Concat(settled).MaxBy(one => Platform.Core.Access.DivisionScope.Prefix(one.Code).Length);
+        return certainMatches.Concat(matchedByParent).MaxBy(one => Platform.Core.Access.DivisionScope.Prefix(one.Code).Length);
     }
 
     private bool IsForeign(string code) => !byCode.Keys.Any(own => own.AsSpan(0, 4).SequenceEqual(code.AsSpan(0, 4)));
 
     // 天地图 puts the 156 of China before a code, and the statistics fill it up to twelve digits.
-    private static string CodeIn(string value)
+    private static string ExtractCode(string value)
     {
         var code = Code().Match(value).Groups[1].Value;
         while (code.Length > 6 && code.EndsWith("000", StringComparison.Ordinal))

@@ -11,7 +11,7 @@ internal sealed class OwnPlaces(
     MainDatabase database,
     Divisions divisions,
     Borders borders,
-    ClusterNotifications news,
+    ClusterNotifications notifications,
     LiveSignals live,
     IOptions<RegistryOptions> options,
     TimeProvider clock,
@@ -19,32 +19,32 @@ internal sealed class OwnPlaces(
 ) : BackgroundService
 {
     private readonly SemaphoreSlim mutex = new(1, 1);
-    private HashSet<string> laid = [];
+    private HashSet<string> appliedStamps = [];
 
     /// <summary>Call after a commit that changed a zone or a border. The refresh is not cancelled with the request, whose sender may have left.</summary>
-    public Task Changed()
+    public Task NotifyChanged()
     {
-        news.Notify(HomeModule.Topic);
-        return Look(CancellationToken.None);
+        notifications.Notify(HomeModule.Topic);
+        return Refresh(CancellationToken.None);
     }
 
     /// <summary>Reads the borders again only where something was written since.</summary>
-    public async Task Look(CancellationToken ct)
+    public async Task Refresh(CancellationToken ct)
     {
         await mutex.WaitAsync(ct);
         try
         {
-            const string stamps = "SELECT id FROM registry_division_border UNION ALL SELECT id || ' ' || version FROM registry_development_zone";
-            HashSet<string> stored = [.. await database.Rows(stamps, row => row.GetString(0), ct)];
-            if (stored.SetEquals(laid))
+            const string stampsSql = "SELECT id FROM registry_division_border UNION ALL SELECT id || ' ' || version FROM registry_development_zone";
+            HashSet<string> storedStamps = [.. await database.Rows(stampsSql, row => row.GetString(0), ct)];
+            if (storedStamps.SetEquals(appliedStamps))
                 return;
             await using var scope = scopes.AsSystem();
             var db = scope.ServiceProvider.GetRequiredService<RegistryDb>();
             var zones = await db.Set<DevelopmentZone>().AsNoTracking().ToListAsync(ct);
-            var drawn = await db.Set<DivisionBorder>().AsNoTracking().ToListAsync(ct);
-            divisions.Lay([.. zones.Select(zone => (zone.AsDivision(), zone.RemovedAt is not null))]);
-            borders.Lay(drawn.ToDictionary(border => border.Code, border => border.Polygons), divisions);
-            laid = stored;
+            var storedBorders = await db.Set<DivisionBorder>().AsNoTracking().ToListAsync(ct);
+            divisions.ReplaceZones([.. zones.Select(zone => (zone.AsDivision(), zone.RemovedAt is not null))]);
+            borders.ReplaceOwnBorders(storedBorders.ToDictionary(border => border.Code, border => border.Polygons), divisions);
+            appliedStamps = storedStamps;
             live.Raise(HomeModule.Topic);
         }
         finally
@@ -55,7 +55,7 @@ internal sealed class OwnPlaces(
 
     public override async Task StartAsync(CancellationToken ct)
     {
-        await Look(ct);
+        await Refresh(ct);
         await base.StartAsync(ct);
     }
 
@@ -66,15 +66,15 @@ internal sealed class OwnPlaces(
     }
 
     protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
-        Task.WhenAll(LookAgain(stoppingToken), news.Follow(HomeModule.Topic, Look, stoppingToken));
+        Task.WhenAll(RefreshPeriodically(stoppingToken), notifications.Follow(HomeModule.Topic, Refresh, stoppingToken));
 
-    private async Task LookAgain(CancellationToken ct)
+    private async Task RefreshPeriodically(CancellationToken ct)
     {
         using var beat = new PeriodicTimer(options.Value.StationsLookAgain, clock);
         while (await beat.WaitForNextTickAsync(ct))
             try
             {
-                await Look(ct);
+                await Refresh(ct);
             }
             catch (Exception fault) when (fault is not OperationCanceledException)
             {

@@ -13,16 +13,16 @@ internal sealed class PlaceOpening(IHome home, Divisions divisions) : IOpeningSo
     public async Task<IReadOnlyList<OpeningPart>> Read(CancellationToken ct)
     {
         if (await home.Division(ct) is not { } code)
-            return [Part(0, 0, "", [new("还没有选定行政区划", "选定后，各处只列出本地的县区，地图也以本地为中心。", "选择行政区划", Page, Permission.ManagePeople)])];
-        var areas = divisions.NeedingBorders(code).ToList();
+            return [BuildPart(0, 0, "", [new("还没有选定行政区划", "选定后，各处只列出本地的县区，地图也以本地为中心。", "选择行政区划", Page, Permission.ManagePeople)])];
+        var areas = divisions.ListNeedingBorders(code).ToList();
         var (name, lacking) = (divisions.NameOf(code), areas.FindAll(area => !divisions.HasBorder(area.Code)));
         if (lacking.Count == 0)
-            return [Part(areas.Count, areas.Count, areas.Count > 1 ? $"{name}，{areas.Count} 个区域的边界都已载入" : $"{name}，边界已载入", [])];
+            return [BuildPart(areas.Count, areas.Count, areas.Count > 1 ? $"{name}，{areas.Count} 个区域的边界都已载入" : $"{name}，边界已载入", [])];
         var title = lacking.Count > 2 ? $"{lacking.Count} 个区域没有边界" : $"{string.Join('、', lacking.Select(area => area.Name))}没有边界";
         var lack = new OpeningLack(title, "不影响办案。没有边界时地图只显示点位，也不能按坐标得出所在县区。", "导入边界", Page, Permission.ManagePeople);
-        return [Part(areas.Count - lacking.Count, areas.Count, $"已选定{name}", [lack])];
+        return [BuildPart(areas.Count - lacking.Count, areas.Count, $"已选定{name}", [lack])];
     }
 
-    private static OpeningPart Part(int ready, int of, string summary, OpeningLack[] lacks) =>
-        new(OpeningStep.Place, ready, of, "个区域", summary, Page, Permission.ManagePeople, lacks);
+    private static OpeningPart BuildPart(int ready, int total, string summary, OpeningLack[] lacks) =>
+        new(OpeningStep.Place, ready, total, "个区域", summary, Page, Permission.ManagePeople, lacks);
 }

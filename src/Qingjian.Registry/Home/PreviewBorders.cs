@@ -11,7 +11,7 @@ internal static class PreviewBorders
     public const int MaxShapes = 400;
 
     // The most corners sent to a telephone for one map.
-    private const int CornersOfAll = 60_000;
+    private const int MaxTotalCorners = 60_000;
 
     /// <param name="Name">What the file calls it.</param>
     /// <param name="Division">Null where none fits.</param>
@@ -23,7 +23,7 @@ internal static class PreviewBorders
     /// <param name="Notes">What was left out, and what looks wrong.</param>
     internal sealed record Preview(IReadOnlyList<Found> Shapes, string System, bool AsksDatum, IReadOnlyList<string> Notes);
 
-    public static async Task<Outcome<Preview>> OfFile(
+    public static async Task<Outcome<Preview>> FromFile(
         IFormFile file,
         string? datum,
         RegistryDb db,
@@ -32,17 +32,17 @@ internal static class PreviewBorders
         CancellationToken ct
     )
     {
-        if (await home.Division(ct) is not { } seat)
-            return ChooseHome.NotYet;
-        if (!Enum.TryParse<Datum>(datum ?? nameof(Datum.Unknown), ignoreCase: true, out var said) || !Enum.IsDefined(said))
+        if (await home.Division(ct) is not { } homeCode)
+            return ChooseHome.NotChosen;
+        if (!Enum.TryParse<Datum>(datum ?? nameof(Datum.Unknown), ignoreCase: true, out var chosenDatum) || !Enum.IsDefined(chosenDatum))
             return Refusal.OfField("border-datum", "datum", "请从列出的坐标系中选一个。");
         var bytes = new byte[file.Length];
         await using (var content = file.OpenReadStream())
             await content.ReadExactlyAsync(bytes, ct);
-        return ShapeReader.Read(bytes).Try(out var layer, out var why) ? await Show(layer, said, [], seat, db, divisions, ct) : why;
+        return ShapeReader.Read(bytes).Try(out var layer, out var why) ? await BuildPreview(layer, chosenDatum, [], homeCode, db, divisions, ct) : why;
     }
 
-    public static async Task<Outcome<Preview>> OfTianditu(
+    public static async Task<Outcome<Preview>> FromTianditu(
         TiandituBorders tianditu,
         RegistryDb db,
         IHome home,
@@ -50,23 +50,23 @@ internal static class PreviewBorders
         CancellationToken ct
     )
     {
-        if (await home.Division(ct) is not { } seat)
-            return ChooseHome.NotYet;
-        List<Division> wanted = [.. divisions.Counties(seat).Where(one => !divisions.IsZone(one.Code))];
+        if (await home.Division(ct) is not { } homeCode)
+            return ChooseHome.NotChosen;
+        List<Division> wanted = [.. divisions.Counties(homeCode).Where(one => !divisions.IsZone(one.Code))];
         if (!(await tianditu.Fetch(wanted, ct)).Try(out var shapes, out var why))
             return why;
-        var lacking = string.Join('、', wanted.Where((_, at) => shapes[at].Geometry is null).Select(one => one.Name));
+        var missingNames = string.Join('、', wanted.Where((_, at) => shapes[at].Geometry is null).Select(one => one.Name));
         var layer = new ShapeLayer(shapes.FindAll(shape => shape.Geometry is not null), "CGCS2000经纬度", DatumIsKnown: true);
         return layer.Shapes.Count == 0
-            ? Refusal.Of("tianditu-empty", $"天地图没有给出{lacking}的边界，请改用边界文件。")
-            : await Show(layer, Datum.Cgcs2000, lacking.Length > 0 ? [$"天地图没有给出{lacking}的边界，可以另用文件导入。"] : [], seat, db, divisions, ct);
+            ? Refusal.Of("tianditu-empty", $"天地图没有给出{missingNames}的边界，请改用边界文件。")
+            : await BuildPreview(layer, Datum.Cgcs2000, missingNames.Length > 0 ? [$"天地图没有给出{missingNames}的边界，可以另用文件导入。"] : [], homeCode, db, divisions, ct);
     }
 
-    private static async Task<Outcome<Preview>> Show(
+    private static async Task<Outcome<Preview>> BuildPreview(
         ShapeLayer layer,
         Datum datum,
         List<string> notes,
-        string seat,
+        string homeCode,
         RegistryDb db,
         IDivisions divisions,
         CancellationToken ct
@@ -77,14 +77,14 @@ internal static class PreviewBorders
             return Refusal.Of("border-no-area", "文件里没有面，只有点或者线，或者图形已损坏。请导出行政区的面图层。");
         if (layer.Shapes.Count - shapes.Count is > 0 and var others)
             notes.Add($"另有{others}个图形不是面或者已损坏，没有列出。");
-        var all = shapes.Zip(new MatchShapes(divisions.Within(seat)).Of(shapes), (shape, division) => (Shape: shape, Division: division)).ToList();
+        var all = shapes.Zip(new MatchShapes(divisions.ListSubtree(homeCode)).MatchAll(shapes), (shape, division) => (Shape: shape, Division: division)).ToList();
         if (all.Count > MaxShapes)
         {
-            var left = all.RemoveAll(one => one.Division is null);
+            var unmatchedCount = all.RemoveAll(one => one.Division is null);
             if (all.Count is 0 or > MaxShapes)
                 return Refusal
-                    .Of("border-too-many", $"文件里有{shapes.Count}个面，一次最多{MaxShapes}个。请只导出{divisions.NameOf(seat)}的县区这一级。");
-            notes.Add($"另有{left}个面对不上{divisions.NameOf(seat)}的区划，没有列出。");
+                    .Of("border-too-many", $"文件里有{shapes.Count}个面，一次最多{MaxShapes}个。请只导出{divisions.NameOf(homeCode)}的县区这一级。");
+            notes.Add($"另有{unmatchedCount}个面对不上{divisions.NameOf(homeCode)}的区划，没有列出。");
         }
 
         List<Found> found = [];
@@ -94,22 +94,22 @@ internal static class PreviewBorders
             var name = UserInput.Line(MatchShapes.Label(shape) ?? division?.Name ?? $"第{found.Count + 1}个面");
             name = string.Concat(name.EnumerateRunes().Take(30));
             var area = Outline.Of(shape.Geometry, layer.DatumIsKnown ? Datum.Cgcs2000 : datum);
-            if (Outline.Abroad(area) is { } abroad)
+            if (Outline.CheckInChina(area) is { } abroad)
                 return Refusal.Of("border-abroad", $"“{name}”的{abroad}投影坐标请核对 .prj 里的带号和中央经线。");
-            if (Outline.Polygons(Outline.Thinned(area, Math.Clamp(CornersOfAll / all.Count, 400, 4_000))) is { Count: > 0 } polygons)
+            if (Outline.ToPolygons(Outline.Simplify(area, Math.Clamp(MaxTotalCorners / all.Count, 400, 4_000))) is { Count: > 0 } polygons)
                 found.Add(new(name, division?.Code, polygons));
             else
                 notes.Add($"“{name}”围不成一个面，没有列出。");
         }
         if (found.Count == 0)
             return Refusal.Of("border-no-area", "文件里的图形围不成面。请重新导出行政区的面图层。");
-        if (await Strayed(found, db, ct) is { } doubt)
-            notes.Add(doubt);
+        if (await CheckSourcesInside(found, db, ct) is { } warning)
+            notes.Add(warning);
         return new Preview(found, layer.System, !layer.DatumIsKnown && datum == Datum.Unknown, notes);
     }
 
     // Warns if most sampled sources lie outside the borders. A wrong zone or a wrong file can move a border far without anybody noticing on an empty map.
-    private static async Task<string?> Strayed(List<Found> found, RegistryDb db, CancellationToken ct)
+    private static async Task<string?> CheckSourcesInside(List<Found> found, RegistryDb db, CancellationToken ct)
     {
         var matched = found.FindAll(one => one.Division is { Length: 6 });
         var (codes, areas) = (matched.ConvertAll(one => one.Division!), matched.ConvertAll(one => new Area([.. one.Polygons.SelectMany(rings => rings)])));
@@ -119,7 +119,7 @@ internal static class PreviewBorders
             .Select(e => new { e.Longitude, e.Latitude })
             .Take(500)
             .ToListAsync(ct);
-        var outside = places.Count(at => !areas.Exists(area => area.Holds(new(at.Longitude!.Value, at.Latitude!.Value))));
+        var outside = places.Count(at => !areas.Exists(area => area.Contains(new(at.Longitude!.Value, at.Latitude!.Value))));
         return outside * 2 > places.Count ? $"抽查这些区域已登记的{places.Count}家污染源，有{outside}家在边界之外。请核对文件和它的坐标系。" : null;
     }
 }

@@ -31,20 +31,20 @@ internal static class ShowHome
     /// <param name="Own">It lies in the caller's jurisdiction.</param>
     internal sealed record Part(string Code, string Name, bool Bordered, string? Origin, DateTimeOffset? LoadedAt, long? ZoneVersion, bool Own);
 
-    public static async Task<Ok<Known>> ForAll(IHome home, IDivisions divisions, IOffice office, CancellationToken ct)
+    public static async Task<Ok<Known>> ShowPublic(IHome home, IDivisions divisions, IOffice office, CancellationToken ct)
     {
         var noLoggers = await office.HasNoLoggers(ct);
         if (await home.Division(ct) is not { } code)
             return TypedResults.Ok(new Known(null, null, null, [], noLoggers));
-        var above = divisions.Upward(code).Skip(1).Where(one => !one.IsHeading()).Reverse().Select(one => new ChooseHome.Offer(one.Code, one.Name));
-        return TypedResults.Ok(new Known(code, divisions.NameOf(code), await home.BureauName(ct), [.. above], noLoggers));
+        var above = divisions.WalkUp(code).Skip(1).Where(one => !one.IsHeading()).Reverse().Select(one => new ChooseHome.Offer(one.Code, one.Name));
+        return TypedResults.Ok(new Known(code, divisions.NameOf(code), await home.FindBureauName(ct), [.. above], noLoggers));
     }
 
     public static async Task<Ok<Setting>> Handle(
         RegistryDb db,
         IHome home,
         Divisions divisions,
-        OwnPlaces own,
+        OwnPlaces ownPlaces,
         MisplacedSources misplaced,
         CancellationToken ct
     )
@@ -52,7 +52,7 @@ internal static class ShowHome
         if (await home.Division(ct) is not { } code)
             return TypedResults.Ok(new Setting(null, null, null, false, 0, 0));
         var choice = await db.Set<HomeChoice>().AsNoTracking().SingleOrDefaultAsync(ct);
-        await own.Look(ct);
+        await ownPlaces.Refresh(ct);
         var loaded = await db.Set<DivisionBorder>()
             .Select(b => new
             {
@@ -63,7 +63,7 @@ internal static class ShowHome
             .ToDictionaryAsync(b => b.Code, ct);
         var zones = await db.Set<DevelopmentZone>().Where(z => z.RemovedAt == null).ToDictionaryAsync(z => z.Id, z => (long?)z.Version, ct);
         var parts =
-            from one in divisions.NeedingBorders(code).Select(each => each.Code).Union(loaded.Keys).Union(zones.Keys).Order(StringComparer.Ordinal)
+            from one in divisions.ListNeedingBorders(code).Select(each => each.Code).Union(loaded.Keys).Union(zones.Keys).Order(StringComparer.Ordinal)
             let border = loaded.GetValueOrDefault(one)
             // Within the installation's own city the name of that city says nothing.
             let name = divisions.Find(one) is { } known && known.Parent == code ? known.Name : divisions.NameOf(one)
@@ -74,21 +74,21 @@ internal static class ShowHome
                 border?.Origin,
                 border?.LoadedAt,
                 zones.GetValueOrDefault(one),
-                DivisionPaths.Holds(db.Caller.DivisionCode, one)
+                DivisionPaths.Contains(db.Caller.DivisionCode, one)
             );
         var prefix = DivisionScope.Prefix(code);
         return TypedResults.Ok(
             new Setting(
                 code,
-                ChooseHome.WholeName(divisions, code),
-                await home.BureauName(ct),
+                ChooseHome.FormatFullName(divisions, code),
+                await home.FindBureauName(ct),
                 choice is not null,
                 choice?.Version ?? 0,
                 await db.Enterprises.CountAsync(e => !e.Division.StartsWith(prefix), ct)
             )
             {
                 Parts = [.. parts],
-                SourcesMisplaced = (await misplaced.All(new(), ct)).Count,
+                SourcesMisplaced = (await misplaced.ListMisplaced(new(), ct)).Count,
             }
         );
     }

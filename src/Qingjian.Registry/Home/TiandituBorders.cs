@@ -8,7 +8,7 @@ namespace Qingjian.Registry.Home;
 /// <summary>Asks the service 行政区划 V2.0 of 天地图 for borders, one division at a time, since it gives none for the children of a division.</summary>
 internal sealed class TiandituBorders(IOptions<MapOptions> maps, IOptions<BorderServiceOptions> options)
 {
-    private const int LargestAnswer = 16 << 20;
+    private const int MaxResponseBytes = 16 << 20;
 
     private string? Key =>
         maps
@@ -24,8 +24,8 @@ internal sealed class TiandituBorders(IOptions<MapOptions> maps, IOptions<Border
         if (Key is not { } key)
             return Refusal.Of("tianditu-no-key", "还没有天地图的密钥。请系统管理员先在“系统设置”的“底图”里选用天地图，填入本单位的服务端密钥。");
         // The address holds the key, so it is not traced and never part of a message.
-        var line = new OutboundConnection(options.Value.Networks).Guard(new() { ActivityHeadersPropagator = null }, httpsOnly: true);
-        using var http = new HttpClient(new TextAnswers(line, LargestAnswer)) { Timeout = options.Value.Patience };
+        var handler = new OutboundConnection(options.Value.Networks).Guard(new() { ActivityHeadersPropagator = null }, httpsOnly: true);
+        using var http = new HttpClient(new TextAnswers(handler, MaxResponseBytes)) { Timeout = options.Value.Patience };
         List<Shape> shapes = [];
         try
         {
@@ -58,18 +58,18 @@ internal sealed class TiandituBorders(IOptions<MapOptions> maps, IOptions<Border
             using var json = JsonDocument.Parse(body);
             // Its gateway refuses with a code of its own, the service behind it with a status.
             if (json.RootElement.TryGetProperty("code", out var code) || status != 200)
-                return Refused(status, code.ToString());
+                return ToRefusal(status, code.ToString());
             if (json.RootElement.GetProperty("status").ToString() is not ("200" or "404") and var other)
-                return Refused(int.TryParse(other, out var inner) ? inner : 0, "");
-            return shape with { Geometry = BorderIn(json.RootElement, division) };
+                return ToRefusal(int.TryParse(other, out var inner) ? inner : 0, "");
+            return shape with { Geometry = ExtractBorder(json.RootElement, division) };
         }
         catch (Exception fault) when (fault is JsonException or InvalidOperationException or KeyNotFoundException or ParseException or ArgumentException)
         {
-            return Refused(status, "");
+            return ToRefusal(status, "");
         }
     }
 
-    private static Geometry? BorderIn(JsonElement answer, Division division)
+    private static Geometry? ExtractBorder(JsonElement answer, Division division)
     {
         if (
             answer.TryGetProperty("data", out var data)
@@ -85,7 +85,7 @@ internal sealed class TiandituBorders(IOptions<MapOptions> maps, IOptions<Border
         return null;
     }
 
-    private static Refusal Refused(int status, string code) =>
+    private static Refusal ToRefusal(int status, string code) =>
         (status, code) switch
         {
             (_, "301012" or "301013") => Refusal.Of(

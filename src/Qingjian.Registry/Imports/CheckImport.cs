@@ -22,38 +22,38 @@ internal sealed class CheckImport(RegistryDb db)
 
     public async Task<CheckedImport> Run(ImportBatch batch, IImportKind kind, CancellationToken ct)
     {
-        var columns = await Columns(batch, kind, ct);
+        var columns = await LoadColumns(batch, kind, ct);
         var tally = new ImportTally();
-        await foreach (var row in Rows(batch, kind, columns, ct))
+        await foreach (var row in CheckRows(batch, kind, columns, ct))
             tally.Add(row);
-        var found = tally.Result(columns) with { Verdicts = kind is IExportKind export ? await export.Verdicts(ct) : null };
+        var found = tally.BuildResult(columns) with { Verdicts = kind is IExportKind export ? await export.Verdicts(ct) : null };
         if (found.Doubts.Count == 0)
             return found;
-        var memory = await WordMemory.Of(db, kind.Key, columns, ct);
+        var memory = await WordMemory.Load(db, kind.Key, columns, ct);
         return found with
         {
-            Doubts = [.. found.Doubts.Select(doubt => doubt with { Remembered = doubt.Chosen is not null && memory.Answer(doubt) == doubt.Chosen })],
+            Doubts = [.. found.Doubts.Select(doubt => doubt with { Remembered = doubt.Chosen is not null && memory.FindAnswer(doubt) == doubt.Chosen })],
         };
     }
 
-    /// <inheritdoc cref="ImportFile.Open"/>
-    public Task<IReadOnlyList<TemplateColumn>> Columns(ImportBatch batch, IImportKind kind, CancellationToken ct) => ImportFile.Open(batch, kind, db, ct);
+    /// <inheritdoc cref="ImportFile.PrepareKind"/>
+    public Task<IReadOnlyList<TemplateColumn>> LoadColumns(ImportBatch batch, IImportKind kind, CancellationToken ct) => ImportFile.PrepareKind(batch, kind, db, ct);
 
     /// <summary>Checks all rows and yields them one after the other.</summary>
-    public async IAsyncEnumerable<CheckedRow> Rows(
+    public async IAsyncEnumerable<CheckedRow> CheckRows(
         ImportBatch batch,
         IImportKind kind,
         IReadOnlyList<TemplateColumn> columns,
         [System.Runtime.CompilerServices.EnumeratorCancellation] CancellationToken ct
     )
     {
-        var parts = ImportPart.Of(db, batch.Id, ct).Select(part => part.Rows);
-        if (kind is IAccountImport together)
+        var parts = ImportPart.ReadParts(db, batch.Id, ct).Select(part => part.Rows);
+        if (kind is IAccountImport accountImport)
         {
-            IReadOnlyList<ImportRow> all = together.Rows = await ImportPart.All(db, batch.Id, ct);
+            IReadOnlyList<ImportRow> all = accountImport.Rows = await ImportPart.LoadAllRows(db, batch.Id, ct);
             parts = AsyncEnumerable.Repeat(all, 1);
         }
-        var check = (await kind.Begin(columns, batch.Changes, ct)).WithClashes().WithUnread();
+        var check = (await kind.Begin(columns, batch.Changes, ct)).WithClashes().WithUnreadColumnCheck();
         await foreach (var part in parts)
         foreach (var row in part)
             // The function that imports a row holds everything that was read from it, so a mere check drops that function.

@@ -9,9 +9,9 @@ internal static partial class ClosingLine
         + "|(单位|部门|科室|主要|分管|主管|技术|质量)(负责人|领导)|领导|法定代表人|授权签字人|电话|日期|单位|签字|签名|盖章|公章";
 
     /// <summary>The word by which the line is reported to the sender; null for any other row.</summary>
-    public static string? Of(IReadOnlyList<string> cells)
+    public static string? Detect(IReadOnlyList<string> cells)
     {
-        var filled = cells.Select(UserInput.Filled).Where(cell => cell.Length > 0).Select(UserInput.NameKey).ToList();
+        var filled = cells.Select(UserInput.TextOrEmpty).Where(cell => cell.Length > 0).Select(UserInput.NameKey).ToList();
         if (filled.Count == 0 || cells.Any(cell => cell.Length >= 400))
             return null;
         if (filled.Find(cell => Sum().IsMatch(cell)) is { } sum && filled.TrueForAll(cell => cell == sum || Amount().IsMatch(cell)))
@@ -20,11 +20,11 @@ internal static partial class ClosingLine
             return only;
         var labels = filled.ConvertAll(cell => Label().Match(cell));
         // Each cell is a label, the name after a label, or the day of signing.
-        var signed = filled
+        var isSignatureLine = filled
             .Index()
             .All(cell => labels[cell.Index].Success || Signing().IsMatch(cell.Item) || (cell.Index > 0 && labels[cell.Index - 1].Success));
         var found = labels.FindAll(label => label.Success);
-        return signed && (found.Count > 1 || found.Exists(label => label.Groups["mark"].Success)) ? found[0].Groups["word"].Value : null;
+        return isSignatureLine && (found.Count > 1 || found.Exists(label => label.Groups["mark"].Success)) ? found[0].Groups["word"].Value : null;
     }
 
     [GeneratedRegex(

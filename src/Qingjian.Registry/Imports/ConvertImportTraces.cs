@@ -13,7 +13,7 @@ internal sealed class ConvertImportTraces(RegistryDb db, ImportKinds kinds) : ID
             orderby trace.At, trace.Id
             select new { trace.Id, batch.Kind };
         foreach (var trace in await traces.ToListAsync(ct))
-            if (kinds.Named(trace.Kind) is not IAccountImport)
+            if (kinds.FindByKey(trace.Kind) is not IAccountImport)
                 await ConvertTrace(await db.ImportTraces.SingleAsync(each => each.Id == trace.Id, ct), ct);
         return true;
     }
@@ -52,7 +52,7 @@ internal sealed class ConvertImportTraces(RegistryDb db, ImportKinds kinds) : ID
         if (made)
             return TracedChange.Of(entry, way, null);
         var before = entry.CurrentValues.Clone();
-        before.SetValues(await ImportTrace.Before(row, imported, db, ct) ?? row);
+        before.SetValues(await ImportTrace.FindStateBefore(row, imported, db, ct) ?? row);
         return TracedChange.Of(entry, way, before);
     }
 }

@@ -24,21 +24,21 @@ internal static class CorrectImport
         CancellationToken ct
     )
     {
-        if (kinds.Allowed(kind) is not { } allowed)
+        if (kinds.FindAllowed(kind) is not { } allowed)
             return Refusal.NotFound;
-        if (!allowed.Try(out var found, out var why))
+        if (!allowed.Try(out var importKind, out var why))
             return why.WithStatus(403);
         // The template of measurements leaves out the columns at the end that only exports have.
-        var width = (await found.Columns(ct)).Count;
-        if (found is IExportKind && request.Rows is [{ Cells.Count: var sent }, ..])
+        var width = (await importKind.Columns(ct)).Count;
+        if (importKind is IExportKind && request.Rows is [{ Cells.Count: var sent }, ..])
             width = Math.Min(width, sent);
-        if (Fault(request, width) is { } unfit)
-            return unfit;
+        if (Validate(request, width) is { } refusal)
+            return refusal;
         List<ImportRow> rows = [.. request.Rows.Select(row => new ImportRow(row.Number, row.Cells, row.Sheet))];
         var person = db.Caller.PersonId;
         var batch = request.BatchId is { } id
             ? await db.Imports.SingleOrDefaultAsync(b => b.Id == id && b.PersonId == person && b.Kind == kind, ct)
-            : await UploadImport.Begin(found, "在页面上填写的名单", changes: false, rows, db, ct);
+            : await UploadImport.AddBatch(importKind, "在页面上填写的名单", changes: false, rows, db, ct);
         if (batch is null)
             return Refusal.NotFound;
         if (request.BatchId is not null)
@@ -48,8 +48,8 @@ internal static class CorrectImport
             if (await Replace(batch, rows, db, ct) is { } refused)
                 return refused;
         }
-        await db.Commit(new AuditRecord("import.correct", "import", batch.Id, rows.Count == 0 ? $"放弃{found.Name}" : $"修改{found.Name}，{rows.Count}行"), ct);
-        return ImportEndpoints.View.Of(batch, found, await check.Run(batch, found, ct), [], []);
+        await db.Commit(new AuditRecord("import.correct", "import", batch.Id, rows.Count == 0 ? $"放弃{importKind.Name}" : $"修改{importKind.Name}，{rows.Count}行"), ct);
+        return ImportEndpoints.View.Of(batch, importKind, await check.Run(batch, importKind, ct), [], []);
     }
 
     private static async Task<Refusal?> Replace(ImportBatch batch, List<ImportRow> rows, RegistryDb db, CancellationToken ct)
@@ -60,32 +60,32 @@ internal static class CorrectImport
         if (parts is not [var only])
             return parts.Count == 0
                 ? Refusal.Of("import-taken", "这份表格已经收下或者放弃了，请刷新页面。")
-                : Refusal.Of("import-too-many", $"超过{ImportPart.Max}行的表格请在文件里改好，再上传。");
+                : Refusal.Of("import-too-many", $"超过{ImportPart.MaxRows}行的表格请在文件里改好，再上传。");
         // A row that was handed back as a duplicate stays one until it is changed. The meanings chosen for a row's words apply as long as those words remain.
-        var kept = rows.ConvertAll(row =>
-            only.Rows.FirstOrDefault(was => (was.Number, was.Sheet) == (row.Number, row.Sheet) && was.Cells.SequenceEqual(row.Cells))
+        var mergedRows = rows.ConvertAll(row =>
+            only.Rows.FirstOrDefault(oldRow => (oldRow.Number, oldRow.Sheet) == (row.Number, row.Sheet) && oldRow.Cells.SequenceEqual(row.Cells))
             ?? row with
             {
-                Settled = only.Rows.FirstOrDefault(was => (was.Number, was.Sheet) == (row.Number, row.Sheet))?.Settled,
+                Settled = only.Rows.FirstOrDefault(oldRow => (oldRow.Number, oldRow.Sheet) == (row.Number, row.Sheet))?.Settled,
             }
         );
-        (only.Rows, only.Count) = (kept, kept.Count);
-        if (kept.Count == 0)
+        (only.Rows, only.Count) = (mergedRows, mergedRows.Count);
+        if (mergedRows.Count == 0)
             db.Remove(only);
         db.Entry(batch).Property(b => b.Version).IsModified = true;
         return null;
     }
 
-    private static Refusal? Fault(Request request, int width)
+    private static Refusal? Validate(Request request, int width)
     {
         if (request is { BatchId: null, Rows.Count: 0 })
             return Refusal.Of("import-empty", "表格里还没有内容，请先加一行。");
-        if (request.Rows.Count > ImportPart.Max)
-            return Refusal.Of("import-too-many", $"在页面上最多填写{ImportPart.Max}行，请先导入已有的行。");
+        if (request.Rows.Count > ImportPart.MaxRows)
+            return Refusal.Of("import-too-many", $"在页面上最多填写{ImportPart.MaxRows}行，请先导入已有的行。");
         if (request.Rows.Any(row => row?.Cells.Count != width || row.Cells.Contains(null!) || row.Sheet?.Length > LongestCell))
             return Refusal.OfField("import-rows", "rows", $"每一行应有{width}格，请刷新页面后再改。");
-        return request.Rows.FirstOrDefault(row => row.Cells.Any(cell => cell.Length > LongestCell)) is { } wide
-            ? Refusal.Of("import-cell", $"第{wide.Number}行有一格超过{LongestCell}个字，请删去这一行或者改短。")
+        return request.Rows.FirstOrDefault(row => row.Cells.Any(cell => cell.Length > LongestCell)) is { } overlongRow
+            ? Refusal.Of("import-cell", $"第{overlongRow.Number}行有一格超过{LongestCell}个字，请删去这一行或者改短。")
             : null;
     }
 }

@@ -69,7 +69,7 @@ internal sealed class EnterpriseImport(RegistryDb db, EnterpriseCheck checks, Mo
             new(
                 "区划代码",
                 "县级6位或者乡镇9位代码，可从列表中选；不填或者只写到市的，按坐标或者地址确定县（市、区）。",
-                Choices: Places(),
+                Choices: ListPlaceChoices(),
                 Example: "611002 商州区",
                 Width: 20
             )
@@ -138,61 +138,61 @@ internal sealed class EnterpriseImport(RegistryDb db, EnterpriseCheck checks, Mo
     public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
     {
         var (known, scope) = (await RegisteredSources.Read(db, ct), db.Caller.Division);
-        var earlier = new Dictionary<string, List<(EnterpriseForm Form, string Place)>>();
-        var changed = new Dictionary<string, string>();
+        var earlierRows = new Dictionary<string, List<(EnterpriseForm Form, string Place)>>();
+        var changedRows = new Dictionary<string, string>();
         var suggested = new Dictionary<string, List<string>>();
         return row => ValueTask.FromResult(Check(row));
 
         CheckedRow Check(ImportRow row)
         {
             var cells = new Cells(columns, row);
-            List<string> kept = [];
-            var typed = WithIndustry(ListedSources.WithCode(Read(cells), cells.Notes), cells, kept, suggested);
-            List<FormNote> placing = [];
-            var placed = ListedSources.WithCounty(typed, scope, divisions, placing);
-            var same = known.Meant(placed);
-            var registered = changes ? same : null;
+            List<string> extraTags = [];
+            var typed = WithIndustry(ListedSources.FillCreditCode(Read(cells), cells.Notes), cells, extraTags, suggested);
+            List<FormNote> placingCheck = [];
+            var placed = ListedSources.FillCounty(typed, scope, divisions, placingCheck);
+            var existing = known.FindMatch(placed);
+            var registered = changes ? existing : null;
             // A list without a county does not erase the registered county.
-            if (TownshipOf(cells, typed.Division.Length > 0 ? placed.Division : registered?.Division ?? placed.Division, kept) is { } township)
+            if (FindTownship(cells, typed.Division.Length > 0 ? placed.Division : registered?.Division ?? placed.Division, extraTags) is { } township)
                 (typed, placed) = (typed with { Division = township }, placed with { Division = township });
             else if (registered is not null && KeepsCounty(registered, typed, scope))
                 placed = placed with { Division = registered.Division };
             else
-                cells.Notes.AddRange(placing);
-            var whole = WithTags(registered is null ? placed : Over(placed, registered, cells), registered, cells, kept);
-            var form = checks.Check(whole, scope, cells.Faults, cells.Notes, fromList: true, registered);
+                cells.Notes.AddRange(placingCheck);
+            var completeForm = WithTags(registered is null ? placed : FillFromRegistered(placed, registered, cells), registered, cells, extraTags);
+            var form = checks.Check(completeForm, scope, cells.Faults, cells.Notes, fromList: true, registered);
             if (registered is not null)
-                form = NoCoarser(form, registered);
-            cells.LiesAt(form.Name, form.Longitude, form.Latitude);
+                form = KeepFinerCodes(form, registered);
+            cells.PlaceOnMap(form.Name, form.Longitude, form.Latitude);
             if (!cells.Faults.HasField("creditCode"))
-                form = Doubles(form, same, registered, cells, row.Place());
-            Show(cells, form, typed, registered is null);
+                form = CheckDuplicates(form, existing, registered, cells, row.DescribePlace());
+            ReportValues(cells, form, typed, registered is null);
             return registered is null
-                ? cells.Close(Titles, () => Register(form))
-                : cells.Close(Titles, () => Change(registered.Id, form, ct)) with
+                ? cells.ToCheckedRow(Titles, () => Register(form))
+                : cells.ToCheckedRow(Titles, () => Change(registered.Id, form, ct)) with
                 {
-                    Changes = Differences(registered, form, columns),
+                    Changes = ListChanges(registered, form, columns),
                 };
         }
 
-        EnterpriseForm Doubles(EnterpriseForm form, Enterprise? same, Enterprise? registered, Cells cells, string place)
+        EnterpriseForm CheckDuplicates(EnterpriseForm form, Enterprise? same, Enterprise? registered, Cells cells, string place)
         {
             var (column, key) = form.CreditCode is { } code ? ("统一社会信用代码", code) : ("企业名称", UserInput.NameKey(form.Name));
-            var before = earlier.TryGetValue(key, out var rows) ? rows : earlier[key] = [];
-            if (key.Length > 0 && before.Find(other => form.CreditCode is null || Plants.AreOne(other.Form, form)) is { Place: { } twice })
+            var before = earlierRows.TryGetValue(key, out var rows) ? rows : earlierRows[key] = [];
+            if (key.Length > 0 && before.Find(other => form.CreditCode is null || Plants.AreSamePlant(other.Form, form)) is { Place: { } duplicatePlace })
             {
-                cells.Fault(
+                cells.AddFault(
                     column,
-                    form.CreditCode is null ? $"与{twice}的企业名称重复。" : $"与{twice}的信用代码重复，排污许可证和地点也看不出不同。{SisterPlants.IfAnother}"
+                    form.CreditCode is null ? $"与{duplicatePlace}的企业名称重复。" : $"与{duplicatePlace}的信用代码重复，排污许可证和地点也看不出不同。{SisterPlants.AnotherPlantHint}"
                 );
                 return form;
             }
             if (registered is null && same?.CreditCode is not null && form.CreditCode is not null)
-                cells.Known(column, $"{key}已经登记为“{same.Name}”，导入不会覆盖已有企业；要按文件更改，请勾选“更改已登记的内容”。{SisterPlants.IfAnother}");
-            else if (registered is null && form.CreditCode is null && known.Bears(form.Name))
-                cells.Known(column, $"“{form.Name}”已经登记。");
-            else if (registered is not null && !changed.TryAdd(registered.Id, place))
-                cells.Fault(column, $"与{changed[registered.Id]}更改的是同一份档案，请核对。");
+                cells.MarkKnown(column, $"{key}已经登记为“{same.Name}”，导入不会覆盖已有企业；要按文件更改，请勾选“更改已登记的内容”。{SisterPlants.AnotherPlantHint}");
+            else if (registered is null && form.CreditCode is null && known.HasName(form.Name))
+                cells.MarkKnown(column, $"“{form.Name}”已经登记。");
+            else if (registered is not null && !changedRows.TryAdd(registered.Id, place))
+                cells.AddFault(column, $"与{changedRows[registered.Id]}更改的是同一份档案，请核对。");
             else
             {
                 if (registered is null && same is not null)
@@ -200,7 +200,7 @@ internal sealed class EnterpriseImport(RegistryDb db, EnterpriseCheck checks, Mo
                 var joins = registered?.CreditCode != form.CreditCode;
                 if (joins && before.Count > 0)
                     cells.Note(column, $"与{before[0].Place}的信用代码相同，作为同一单位的另一个厂区登记。");
-                form = SisterPlants.Check(form, [.. known.Of(form.CreditCode).Where(e => e.Id != registered?.Id)], scope, joins, cells.Faults, cells.Notes);
+                form = SisterPlants.Check(form, [.. known.ListPlants(form.CreditCode).Where(e => e.Id != registered?.Id)], scope, joins, cells.Faults, cells.Notes);
             }
             before.Add((form, place));
             return form;
@@ -208,21 +208,21 @@ internal sealed class EnterpriseImport(RegistryDb db, EnterpriseCheck checks, Mo
     }
 
     // A word that is neither code nor name of a class is settled once for all its rows. One that is left open stays as a tag.
-    private EnterpriseForm WithIndustry(EnterpriseForm form, Cells cells, List<string> kept, Dictionary<string, List<string>> suggested)
+    private EnterpriseForm WithIndustry(EnterpriseForm form, Cells cells, List<string> extraTags, Dictionary<string, List<string>> suggested)
     {
         var word = form.Industry;
-        if (word.Length == 0 || UserInput.Narrow(word).Count(char.IsAsciiDigit) > 1 || divisions.Industries.Named(word).Count > 0)
+        if (word.Length == 0 || UserInput.ToHalfWidth(word).Count(char.IsAsciiDigit) > 1 || divisions.Industries.FindByName(word).Count > 0)
             return form;
         if (!suggested.TryGetValue(word, out var options))
-            suggested[word] = options = [.. divisions.Industries.Resembling(word, MaxSuggested).Select(each => $"{each.Code} {each.Name}"), LeaveOpen];
-        var chosen = cells.Doubt("行业代码", word, options, "不是国民经济行业分类里的名称；先空着的，原词存为标签。");
+            suggested[word] = options = [.. divisions.Industries.SuggestIndustries(word, MaxSuggested).Select(each => $"{each.Code} {each.Name}"), LeaveOpen];
+        var chosen = cells.AskMeaning("行业代码", word, options, "不是国民经济行业分类里的名称；先空着的，原词存为标签。");
         if (chosen == LeaveOpen)
-            kept.Add(word);
+            extraTags.Add(word);
         return form with { Industry = chosen is null or LeaveOpen ? "" : chosen };
     }
 
     // The code of the one township of that name in the county or city; a name that the table of divisions lacks stays as a tag.
-    private string? TownshipOf(Cells cells, string place, List<string> kept)
+    private string? FindTownship(Cells cells, string place, List<string> extraTags)
     {
         if (cells.Optional(TownshipTitle) is not { } name)
             return null;
@@ -232,11 +232,11 @@ internal sealed class EnterpriseImport(RegistryDb db, EnterpriseCheck checks, Mo
         var exact = townships.FindAll(each => each.Name == key);
         if ((exact.Count > 0 ? exact : townships.FindAll(each => Stem(each.Name) == Stem(key))) is [var only])
         {
-            cells.Names(TownshipTitle, only.Name);
+            cells.ReportMatch(TownshipTitle, only.Name);
             return only.Code;
         }
         cells.Note(TownshipTitle, "区划表里定不下这个乡镇，已存为标签。");
-        kept.Add(name);
+        extraTags.Add(name);
         return null;
 
         static string Stem(string name) =>
@@ -244,10 +244,10 @@ internal sealed class EnterpriseImport(RegistryDb db, EnterpriseCheck checks, Mo
     }
 
     // A list adds its tags to those of the file. A firm has one class of permit management, so that alone is replaced.
-    private static EnterpriseForm WithTags(EnterpriseForm form, Enterprise? registered, Cells cells, List<string> kept)
+    private static EnterpriseForm WithTags(EnterpriseForm form, Enterprise? registered, Cells cells, List<string> extraTags)
     {
         const string lead = "排污许可";
-        List<string> added = [.. form.Tags ?? [], .. kept.Select(word => word[..Math.Min(word.Length, 20)])];
+        List<string> added = [.. form.Tags ?? [], .. extraTags.Select(word => word[..Math.Min(word.Length, 20)])];
         if (cells.Optional(PermitClassTitle) is { } typed)
         {
             var named = Array.Find(PermitClasses, word => typed.Contains($"{word}管理", StringComparison.Ordinal) || typed == word || typed == $"排污{word}");
@@ -260,16 +260,16 @@ internal sealed class EnterpriseImport(RegistryDb db, EnterpriseCheck checks, Mo
     }
 
     // A list that names only the county, or only the group of industries, does not contradict the township or the class that is registered.
-    private static EnterpriseForm NoCoarser(EnterpriseForm form, Enterprise row) =>
+    private static EnterpriseForm KeepFinerCodes(EnterpriseForm form, Enterprise row) =>
         form with
         {
-            Division = DivisionPaths.Holds(form.Division, row.Division) ? row.Division : form.Division,
+            Division = DivisionPaths.Contains(form.Division, row.Division) ? row.Division : form.Division,
             Industry = row.Industry.StartsWith(form.Industry, StringComparison.Ordinal) ? row.Industry : form.Industry,
         };
 
     // Reports the values that will be stored; the form's notes give the reasons. An empty cell leaves a registered file unchanged, so nothing is reported for
     // it.
-    private void Show(Cells cells, EnterpriseForm form, EnterpriseForm typed, bool isNew)
+    private void ReportValues(Cells cells, EnterpriseForm form, EnterpriseForm typed, bool isNew)
     {
         (string Title, string? Value)[] texts =
         [
@@ -282,13 +282,13 @@ internal sealed class EnterpriseImport(RegistryDb db, EnterpriseCheck checks, Mo
         ];
         foreach (var (title, value) in texts)
             if (value is not null && (cells.Text(title).Length > 0 || (isNew && value is not ("" or "无代码"))))
-                cells.Stores(title, value);
+                cells.ReportStored(title, value);
         if (isNew)
-            cells.Fills("状态", SourceWords.States.First(state => state.Item2 == form.State).Item1);
+            cells.ReportFilled("状态", SourceWords.States.First(state => state.Item2 == form.State).Item1);
         if (isNew || typed.Division.Length > 0)
-            cells.LiesIn("区划代码", divisions, form.Division);
+            cells.ReportDivision("区划代码", divisions, form.Division);
         if (typed.Industry.Length > 0 && divisions.Industries.Find(form.Industry) is { } industry)
-            cells.Names("行业代码", typed.Industry == industry.Name ? industry.Name : $"{industry.Code} {industry.Name}");
+            cells.ReportMatch("行业代码", typed.Industry == industry.Name ? industry.Name : $"{industry.Code} {industry.Name}");
         ListedSources.ShowConverted(cells, typed.Longitude is null ? Datum.Unknown : typed.Datum, form.Longitude, form.Latitude);
     }
 
@@ -303,26 +303,26 @@ internal sealed class EnterpriseImport(RegistryDb db, EnterpriseCheck checks, Mo
         );
 
     // Refreshes the stations, because they carry the name and the area of their source.
-    public Task Taken(CancellationToken ct) => stations.Refresh(ct);
+    public Task OnCompleted(CancellationToken ct) => stations.Refresh(ct);
 
     private Task<AuditRecord?> Register(EnterpriseForm form)
     {
-        var made = EnterpriseActions.Make(form, db.Now);
-        db.Enterprises.Add(made);
-        return Task.FromResult<AuditRecord?>(new AuditRecord("source.import", "source", made.Id, $"导入登记企业{made.Name}").Publish(new SourceChanged(made.Id, null, null)));
+        var enterprise = EnterpriseActions.CreateEnterprise(form, db.Now);
+        db.Enterprises.Add(enterprise);
+        return Task.FromResult<AuditRecord?>(new AuditRecord("source.import", "source", enterprise.Id, $"导入登记企业{enterprise.Name}").Publish(new SourceChanged(enterprise.Id, null, null)));
     }
 
     private async Task<AuditRecord?> Change(string id, EnterpriseForm form, CancellationToken ct)
     {
         var row = await db.Enterprises.SingleAsync(e => e.Id == id, ct);
-        await EnterpriseActions.Change(row, form, db, move, ct);
+        await EnterpriseActions.UpdateEnterprise(row, form, db, move, ct);
         return new AuditRecord("source.edit", "source", id, $"按导入的清单更改企业{row.Name}").Publish(new SourceChanged(id, null, null));
     }
 
     // What the list leaves empty keeps its registered value: a blank cell erases nothing.
-    private static EnterpriseForm Over(EnterpriseForm typed, Enterprise row, Cells cells)
+    private static EnterpriseForm FillFromRegistered(EnterpriseForm typed, Enterprise row, Cells cells)
     {
-        var placed = typed is { Longitude: not null, Latitude: not null };
+        var hasPosition = typed is { Longitude: not null, Latitude: not null };
         return typed with
         {
             Name = typed.Name.Length > 0 ? typed.Name : row.Name,
@@ -337,10 +337,10 @@ internal sealed class EnterpriseImport(RegistryDb db, EnterpriseCheck checks, Mo
             LegalRepresentative = Or(typed.LegalRepresentative, row.LegalRepresentative),
             ContactName = Or(typed.ContactName, row.ContactName),
             ContactPhone = string.IsNullOrEmpty(typed.ContactPhone) ? null : typed.ContactPhone,
-            Longitude = placed ? typed.Longitude : row.Longitude,
-            Latitude = placed ? typed.Latitude : row.Latitude,
-            Datum = placed ? typed.Datum : Datum.Cgcs2000,
-            CoordinateConfirmed = typed.CoordinateConfirmed || !placed,
+            Longitude = hasPosition ? typed.Longitude : row.Longitude,
+            Latitude = hasPosition ? typed.Latitude : row.Latitude,
+            Datum = hasPosition ? typed.Datum : Datum.Cgcs2000,
+            CoordinateConfirmed = typed.CoordinateConfirmed || !hasPosition,
             State = cells.Text("状态").Length > 0 ? typed.State : row.State,
             Note = Or(typed.Note, row.Note),
         };
@@ -348,7 +348,7 @@ internal sealed class EnterpriseImport(RegistryDb db, EnterpriseCheck checks, Mo
         static string Or(string? typed, string registered) => string.IsNullOrEmpty(typed) ? registered : typed;
     }
 
-    private List<CellChange> Differences(Enterprise row, EnterpriseForm form, IReadOnlyList<TemplateColumn> columns)
+    private List<CellChange> ListChanges(Enterprise row, EnterpriseForm form, IReadOnlyList<TemplateColumn> columns)
     {
         (string Title, string From, string To)[] pairs =
         [
@@ -394,7 +394,7 @@ internal sealed class EnterpriseImport(RegistryDb db, EnterpriseCheck checks, Mo
             cells.Optional("统一社会信用代码") is not "无代码" and var code ? code : null,
             cells.Flag("无代码") || cells.Text("统一社会信用代码") == "无代码",
             cells.Optional("排污许可证编号"),
-            cells.County("区划代码", divisions, db.Caller.Division),
+            cells.ReadDivision("区划代码", divisions, db.Caller.Division),
             cells.Text("行业代码"),
             cells.Text("地址"),
             cells.Text("法定代表人"),
@@ -412,9 +412,9 @@ internal sealed class EnterpriseImport(RegistryDb db, EnterpriseCheck checks, Mo
             cells.Text(LegalNameTitle)
         );
 
-    private IReadOnlyList<string> Places() => [.. Mine().Select(d => $"{d.Code} {divisions.NameOf(d.Code)}")];
+    private IReadOnlyList<string> ListPlaceChoices() => [.. ListOwnDivisions().Select(d => $"{d.Code} {divisions.NameOf(d.Code)}")];
 
-    private IEnumerable<Division> Mine()
+    private IEnumerable<Division> ListOwnDivisions()
     {
         var scope = db.Caller.Division;
         var root = scope.Length == 0 ? null : (divisions.Find(scope) ?? divisions.Find(scope.PadRight(6, '0')))?.Code;
@@ -425,7 +425,7 @@ internal sealed class EnterpriseImport(RegistryDb db, EnterpriseCheck checks, Mo
     {
         if (code is not null && divisions.Find(code) is { Level: "county" or "township" } self)
             yield return self;
-        foreach (var below in divisions.Below(code))
+        foreach (var below in divisions.ListChildren(code))
             if (below.Level == "township")
             {
                 if (withTownships)

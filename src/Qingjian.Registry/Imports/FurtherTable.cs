@@ -14,11 +14,11 @@ internal sealed partial record FurtherTable(IReadOnlyList<SheetRow> Lines, IRead
 
     /// <summary>The tables below the first. One begins where lines between values name a firm, an outlet or a day, have a caption, or bring other
     /// headings.</summary>
-    public static List<FurtherTable> Of(SheetLayout sheet)
+    public static List<FurtherTable> FindAll(SheetLayout sheet)
     {
         var head = sheet.Table.Rows.Where(row => row.Number >= sheet.Top && row.Number <= sheet.Head.Number).ToList();
-        var titles = sheet.Above.Select(First).ToHashSet();
-        var (parts, gap, rows, other) = (new List<FurtherTable>(), new List<SheetRow>(), (List<SheetRow>?)null, false);
+        var titles = sheet.Above.Select(FirstCell).ToHashSet();
+        var (parts, gap, rows, hadOtherHeadings) = (new List<FurtherTable>(), new List<SheetRow>(), (List<SheetRow>?)null, false);
         foreach (var row in sheet.Below)
         {
             if (!HasValues(row))
@@ -27,13 +27,13 @@ internal sealed partial record FurtherTable(IReadOnlyList<SheetRow> Lines, IRead
                 continue;
             }
             // The signatures belong to the table above.
-            var lines = gap.FindAll(line => ClosingLine.Of(line.Cells) is null or "日期" or "单位" && !Note().IsMatch(First(line)));
-            var headings = lines.SkipWhile(line => line.Cells.Count(cell => cell.Length > 0) < 2 || !IsHeading(First(line), head[0])).ToList();
-            var differs = headings.Count > 0 ? !headings.Select(Plain).SequenceEqual(head.Select(Plain)) : other;
-            var names = lines.Except(headings).Any(line => Naming().IsMatch(UserInput.Narrow(string.Join(' ', line.Cells))));
-            var caption = lines.Find(line => IsAlone(line) && !Label().IsMatch(First(line)) && !titles.Contains(First(line)));
-            if (differs != other || names || caption is not null)
-                parts.Add(new(lines, rows = [], other = differs) { Caption = names || caption is null ? null : First(caption) });
+            var lines = gap.FindAll(line => ClosingLine.Detect(line.Cells) is null or "日期" or "单位" && !Note().IsMatch(FirstCell(line)));
+            var headings = lines.SkipWhile(line => line.Cells.Count(cell => cell.Length > 0) < 2 || !IsHeading(FirstCell(line), head[0])).ToList();
+            var differs = headings.Count > 0 ? !headings.Select(JoinPlainCells).SequenceEqual(head.Select(JoinPlainCells)) : hadOtherHeadings;
+            var namesSubject = lines.Except(headings).Any(line => Naming().IsMatch(UserInput.ToHalfWidth(string.Join(' ', line.Cells))));
+            var caption = lines.Find(line => HasOneText(line) && !Label().IsMatch(FirstCell(line)) && !titles.Contains(FirstCell(line)));
+            if (differs != hadOtherHeadings || namesSubject || caption is not null)
+                parts.Add(new(lines, rows = [], hadOtherHeadings = differs) { Caption = namesSubject || caption is null ? null : FirstCell(caption) });
             rows?.Add(row);
             gap.Clear();
         }
@@ -41,19 +41,19 @@ internal sealed partial record FurtherTable(IReadOnlyList<SheetRow> Lines, IRead
     }
 
     private static bool HasValues(SheetRow row) =>
-        row.Cells.Any(HeadingLevels.IsValue) && !Label().IsMatch(First(row)) && !(IsAlone(row) && Day().IsMatch(First(row)));
+        row.Cells.Any(HeadingLevels.IsValue) && !Label().IsMatch(FirstCell(row)) && !(HasOneText(row) && Day().IsMatch(FirstCell(row)));
 
-    private static bool IsAlone(SheetRow row) => row.Cells.Where(cell => cell.Length > 0).Distinct().Count() == 1;
+    private static bool HasOneText(SheetRow row) => row.Cells.Where(cell => cell.Length > 0).Distinct().Count() == 1;
 
     /// <summary>The remarks below the values.</summary>
-    public static IEnumerable<string> Notes(SheetLayout sheet) =>
-        sheet.Below.Where(row => Note().IsMatch(First(row))).Select(row => string.Join(' ', row.Cells));
+    public static IEnumerable<string> ListNotes(SheetLayout sheet) =>
+        sheet.Below.Where(row => Note().IsMatch(FirstCell(row))).Select(row => string.Join(' ', row.Cells));
 
-    private static bool IsHeading(string first, SheetRow top) => first == First(top) || Time().IsMatch(first);
+    private static bool IsHeading(string first, SheetRow top) => first == FirstCell(top) || Time().IsMatch(first);
 
-    private static string First(SheetRow row) => Headings.Plain(row.Cells.FirstOrDefault(cell => cell.Length > 0) ?? "");
+    private static string FirstCell(SheetRow row) => Headings.Normalise(row.Cells.FirstOrDefault(cell => cell.Length > 0) ?? "");
 
-    private static string Plain(SheetRow row) => string.Join('\n', row.Cells.Select(Headings.Plain)).TrimEnd('\n');
+    private static string JoinPlainCells(SheetRow row) => string.Join('\n', row.Cells.Select(Headings.Normalise)).TrimEnd('\n');
 
     [GeneratedRegex(@"^(\p{L}{2,12}[：:]|\p{L}{0,4}(日期|名称)$)")]
     private static partial Regex Label();

@@ -6,22 +6,22 @@ namespace Qingjian.Registry.Imports;
 internal static partial class HeadingLevels
 {
     /// <summary>Most rows of headings.</summary>
-    public const int Max = 4;
+    public const int MaxLevels = 4;
 
     /// <summary>The heading rows that end with the given row of a table: that row, and the rows above it that belong to it.</summary>
-    public static List<SheetRow> EndingAt(IReadOnlyList<SheetRow> table, int last)
+    public static List<SheetRow> FindRowsEndingAt(IReadOnlyList<SheetRow> table, int last)
     {
         var first = last;
-        while (first > 0 && last - first + 1 < Max && StandsOver(table[first - 1], table[first]))
+        while (first > 0 && last - first + 1 < MaxLevels && IsHeadingAbove(table[first - 1], table[first]))
             first--;
         return [.. table.Skip(first).Take(last - first + 1)];
     }
 
     /// <summary>For each column its headings from the top down. A unit that stands alone is put behind the heading above it.</summary>
-    public static List<List<string>> Of(IReadOnlyList<SheetRow> rows)
+    public static List<List<string>> ListByColumn(IReadOnlyList<SheetRow> rows)
     {
         var width = rows.Max(row => row.Cells.Count);
-        var grid = rows.Select(row => Enumerable.Range(0, width).Select(at => Headings.Plain(row.Cell(at))).ToArray()).ToList();
+        var grid = rows.Select(row => Enumerable.Range(0, width).Select(at => Headings.Normalise(row.Cell(at))).ToArray()).ToList();
         for (var level = 0; level < grid.Count - 1; level++)
         for (var at = 1; at < width; at++)
         {
@@ -35,17 +35,17 @@ internal static partial class HeadingLevels
             )
                 grid[level][at] = left;
         }
-        return [.. Enumerable.Range(0, width).Select(at => Joined(grid.Select(row => row[at]).Where(cell => cell.Length > 0).Distinct()))];
+        return [.. Enumerable.Range(0, width).Select(at => AttachUnits(grid.Select(row => row[at]).Where(cell => cell.Length > 0).Distinct()))];
     }
 
     /// <summary>Whether a cell is a figure, a day or a time, which no heading is.</summary>
-    public static bool IsValue(string cell) => Figures().IsMatch(UserInput.Narrow(cell));
+    public static bool IsValue(string cell) => Figures().IsMatch(UserInput.ToHalfWidth(cell));
 
-    private static List<string> Joined(IEnumerable<string> headings)
+    private static List<string> AttachUnits(IEnumerable<string> headings)
     {
         var levels = new List<string>();
         foreach (var heading in headings)
-            if (heading.Trim('（', '）', '[', ']') is var bare && levels.Count > 0 && Amounts.UnitOf($"（{bare}）") == bare)
+            if (heading.Trim('（', '）', '[', ']') is var bare && levels.Count > 0 && Amounts.ExtractUnit($"（{bare}）") == bare)
                 levels[^1] += $"（{bare}）";
             else
                 levels.Add(heading);
@@ -53,7 +53,7 @@ internal static partial class HeadingLevels
     }
 
     // A title fills one cell, and facts have colons. The first column has one heading for both rows.
-    private static bool StandsOver(SheetRow upper, SheetRow lower)
+    private static bool IsHeadingAbove(SheetRow upper, SheetRow lower)
     {
         var first = lower.Cell(0);
         return upper.Cells.Count(cell => cell.Length > 0) > 1

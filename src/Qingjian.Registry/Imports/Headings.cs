@@ -19,10 +19,10 @@ internal sealed record Heading(int At, string Title, string? Column, string? How
     public string? Unit { get; init; }
 
     /// <summary>B列“厂名”.</summary>
-    public string Place => $"{Letters(At)}列“{Title}”";
+    public string Place => $"{ToLetters(At)}列“{Title}”";
 
     /// <summary>A, B, … Z, AA as an office program names columns.</summary>
-    public static string Letters(int at) => at < 26 ? ((char)('A' + at)).ToString() : Letters(at / 26 - 1) + (char)('A' + at % 26);
+    public static string ToLetters(int at) => at < 26 ? ((char)('A' + at)).ToString() : ToLetters(at / 26 - 1) + (char)('A' + at % 26);
 }
 
 /// <summary>A person's choice: which column of the file is which column of the template.</summary>
@@ -35,10 +35,10 @@ internal sealed record HeadingChoice(int At, string? Column, string? Unit = null
 /// <summary>Finds the row of headings in a table and what its headings stand for.</summary>
 internal static class Headings
 {
-    private const int Within = 10;
+    private const int MaxHeadingRow = 10;
 
     /// <summary>Heading of the column that explains the faults in the rows handed back.</summary>
-    public const string Faults = "错误原因";
+    public const string FaultsHeading = "错误原因";
 
     /// <summary>The row of headings: the named one, else the one with most known headings, else the first that looks like headings. Where one heading stands
     /// over several, the lower ones count. A row of units belongs to the headings above it.</summary>
@@ -49,73 +49,73 @@ internal static class Headings
         int? number = null
     )
     {
-        var first = new List<SheetRow>();
-        foreach (var row in table.Take(Within))
-            if (first is [.., var above] && WithUnits(above, row) is { } both)
-                (first[^1], number) = (both, number == above.Number ? both.Number : number);
+        var firstRows = new List<SheetRow>();
+        foreach (var row in table.Take(MaxHeadingRow))
+            if (firstRows is [.., var above] && MergeUnitRow(above, row) is { } both)
+                (firstRows[^1], number) = (both, number == above.Number ? both.Number : number);
             else
-                first.Add(row);
+                firstRows.Add(row);
         var candidates = new List<(SheetRow Row, int Fit)>();
-        for (var at = 0; at < first.Count; at++)
+        for (var at = 0; at < firstRows.Count; at++)
         {
-            var (row, below) = (first[at], at + 1 < first.Count ? first[at + 1] : null);
+            var (row, below) = (firstRows[at], at + 1 < firstRows.Count ? firstRows[at + 1] : null);
             // A title joined with the upper of two heading rows would be mistaken for the complete headings.
-            if (below is null || (at + 2 < first.Count && !IsSplit(row, below) && IsSplit(below, first[at + 2])))
-                candidates.Add((row, Known(row, columns, remembered)));
+            if (below is null || (at + 2 < firstRows.Count && !IsSplit(row, below) && IsSplit(below, firstRows[at + 2])))
+                candidates.Add((row, ScoreRow(row, columns, remembered)));
             else if (IsSplit(row, below))
             {
-                var joined = Join(row, below, Means, Shares);
-                candidates.Add((joined, Math.Max(Known(row, columns, remembered), Known(joined, columns, remembered))));
+                var joined = Join(row, below, NamesColumn, AcceptsUnit);
+                candidates.Add((joined, Math.Max(ScoreRow(row, columns, remembered), ScoreRow(joined, columns, remembered))));
             }
             else
                 candidates.AddRange([
-                    (row, Known(row, columns, remembered)),
-                    (Join(row, below, _ => true), Known(Join(row, below, _ => true), columns, remembered)),
+                    (row, ScoreRow(row, columns, remembered)),
+                    (Join(row, below, _ => true), ScoreRow(Join(row, below, _ => true), columns, remembered)),
                 ]);
         }
         // With three or four heading rows, the lowest must not be mistaken for a data row.
-        for (var last = 2; last < Math.Min(Within, table.Count); last++)
-            if (HeadingLevels.EndingAt(table, last) is { Count: > 2 } rows && IsSplit(rows[^2], rows[^1]))
+        for (var last = 2; last < Math.Min(MaxHeadingRow, table.Count); last++)
+            if (HeadingLevels.FindRowsEndingAt(table, last) is { Count: > 2 } rows && IsSplit(rows[^2], rows[^1]))
             {
-                var joined = Deepest(rows, Means, Shares);
-                var fit = Known(joined, columns, remembered);
+                var joined = JoinLevels(rows, NamesColumn, AcceptsUnit);
+                var fit = ScoreRow(joined, columns, remembered);
                 if (!candidates.Exists(other => other.Row.Number == joined.Number && other.Fit >= fit))
                     candidates.Insert(0, (joined, fit));
             }
         // The page names the row that was found, and must get the headings that it showed.
-        if (number is { } told)
-            return candidates.Where(candidate => candidate.Row.Number == told).OrderByDescending(candidate => candidate.Fit).FirstOrDefault().Row
-                ?? first.Find(row => row.Number == told);
+        if (number is { } namedRow)
+            return candidates.Where(candidate => candidate.Row.Number == namedRow).OrderByDescending(candidate => candidate.Fit).FirstOrDefault().Row
+                ?? firstRows.Find(row => row.Number == namedRow);
         var best = candidates.Count == 0 ? null : candidates.MaxBy(candidate => candidate.Fit).Row;
-        return best is not null && Known(best, columns, remembered) > 0 ? best : first.Find(row => row.Cells.Count(cell => cell.Length > 0) > 1);
+        return best is not null && ScoreRow(best, columns, remembered) > 0 ? best : firstRows.Find(row => row.Cells.Count(cell => cell.Length > 0) > 1);
 
-        string? ColumnOf(string heading) => remembered.GetValueOrDefault(Plain(heading)) ?? Resembling.Named(Plain(heading), columns);
+        string? ColumnOf(string heading) => remembered.GetValueOrDefault(Normalise(heading)) ?? Resembling.FindByName(Normalise(heading), columns);
 
-        bool Means(string heading) => ColumnOf(heading) is not null;
+        bool NamesColumn(string heading) => ColumnOf(heading) is not null;
 
         // 检测结果（mg/L） also stands over pH and temperature. A concentration keeps even a unit that its column may refuse.
-        bool Shares(string heading, string unit) =>
+        bool AcceptsUnit(string heading, string unit) =>
             ColumnOf(heading) is not { } column
-            || UnitText.Normalise(Amounts.UnitOf(column)) is var own
+            || UnitText.Normalise(Amounts.ExtractUnit(column)) is var own
                 && (Amounts.Ratio(UnitText.Normalise(unit), own) ?? Amounts.Ratio(own, "mg/L")) is not null;
     }
 
     // Each column is named by as few of its lowest headings as say what it is, and by all of them where none do.
-    private static SheetRow Deepest(IReadOnlyList<SheetRow> rows, Func<string, bool> means, Func<string, string, bool> shares)
+    private static SheetRow JoinLevels(IReadOnlyList<SheetRow> rows, Func<string, bool> namesColumn, Func<string, string, bool> acceptsUnit)
     {
-        var columns = HeadingLevels.Of(rows);
+        var columns = HeadingLevels.ListByColumn(rows);
         return new(rows[^1].Number, columns.ConvertAll(Title));
 
         string Title(List<string> levels)
         {
-            var unit = levels.Select(Amounts.UnitOf).LastOrDefault(one => one.Length > 0) ?? "";
+            var unit = levels.Select(Amounts.ExtractUnit).LastOrDefault(one => one.Length > 0) ?? "";
             for (var count = 1; count <= levels.Count; count++)
                 if (
                     string.Concat(levels.TakeLast(count)) is var title
-                    && means(title)
+                    && namesColumn(title)
                     && columns.Count(other => other.TakeLast(count).SequenceEqual(levels.TakeLast(count))) == 1
                 )
-                    return unit.Length > 0 && Amounts.UnitOf(title).Length == 0 && shares(title, unit) ? $"{title}（{unit}）" : title;
+                    return unit.Length > 0 && Amounts.ExtractUnit(title).Length == 0 && acceptsUnit(title, unit) ? $"{title}（{unit}）" : title;
             return string.Concat(levels);
         }
     }
@@ -123,64 +123,64 @@ internal static class Headings
     // One heading over several others, none of them a value, while the first column has one heading for both rows.
     private static bool IsSplit(SheetRow upper, SheetRow lower)
     {
-        var own = Enumerable.Range(0, lower.Cells.Count).Where(at => lower.Cell(at).Length > 0 && lower.Cell(at) != upper.Cell(at)).ToList();
-        return own.Count > 1
-            && own[0] > 0
-            && own.Exists(at => upper.Cell(at).Length == 0 && own.Contains(at - 1))
-            && !own.Exists(at => IsValue(lower.Cell(at)));
+        var lowerColumns = Enumerable.Range(0, lower.Cells.Count).Where(at => lower.Cell(at).Length > 0 && lower.Cell(at) != upper.Cell(at)).ToList();
+        return lowerColumns.Count > 1
+            && lowerColumns[0] > 0
+            && lowerColumns.Exists(at => upper.Cell(at).Length == 0 && lowerColumns.Contains(at - 1))
+            && !lowerColumns.Exists(at => IsValue(lower.Cell(at)));
     }
 
     // Null unless the lower row is mostly units, and those stand below no column of units.
-    private static SheetRow? WithUnits(SheetRow upper, SheetRow lower)
+    private static SheetRow? MergeUnitRow(SheetRow upper, SheetRow lower)
     {
-        var own = Enumerable
+        var lowerCells = Enumerable
             .Range(0, lower.Cells.Count)
             .Where(at => lower.Cell(at) != upper.Cell(at))
-            .ToDictionary(at => at, at => Plain(lower.Cell(at)).Trim('（', '）', '[', ']'))
+            .ToDictionary(at => at, at => Normalise(lower.Cell(at)).Trim('（', '）', '[', ']'))
             .Where(cell => cell.Value != "单位" && UnitText.Normalise(cell.Value).Length > 0)
             .ToDictionary();
-        var units = own.Where(cell => upper.Cell(cell.Key) is { Length: > 0 } heading && !heading.Contains("单位", StringComparison.Ordinal))
+        var units = lowerCells.Where(cell => upper.Cell(cell.Key) is { Length: > 0 } heading && !heading.Contains("单位", StringComparison.Ordinal))
             .Where(cell => IsUnit(cell.Value) || cell.Value.Contains('/', StringComparison.Ordinal))
             .ToDictionary();
         var known = units.Values.Count(IsUnit);
-        return known > 0 && 2 * known >= own.Count && !own.Values.Any(IsValue)
+        return known > 0 && 2 * known >= lowerCells.Count && !lowerCells.Values.Any(IsValue)
             ? new(lower.Number, [.. upper.Cells.Select((heading, at) => units.TryGetValue(at, out var unit) ? $"{heading}（{unit}）" : heading)])
             : null;
     }
 
-    private static bool IsUnit(string cell) => Amounts.UnitOf($"（{cell}）") == cell;
+    private static bool IsUnit(string cell) => Amounts.ExtractUnit($"（{cell}）") == cell;
 
-    private static bool IsValue(string cell) => UserInput.Number(cell).Try(out _, out _) || UserInput.Day(cell).Try(out _, out _);
+    private static bool IsValue(string cell) => UserInput.ReadNumber(cell).Try(out _, out _) || UserInput.ReadDay(cell).Try(out _, out _);
 
     /// <summary>How well a row serves as headings: a known title counts more than one that only resembles it.</summary>
-    public static int Known(SheetRow row, IReadOnlyList<TemplateColumn> columns, IReadOnlyDictionary<string, string> remembered)
+    public static int ScoreRow(SheetRow row, IReadOnlyList<TemplateColumn> columns, IReadOnlyDictionary<string, string> remembered)
     {
         var titles = columns.Select(c => c.Title).ToHashSet();
         return row
-            .Cells.Select(Plain)
+            .Cells.Select(Normalise)
             .Distinct()
             .Sum(cell =>
                 cell.Length is 0 or > 40 ? 0
                 : titles.Contains(cell) || remembered.ContainsKey(cell) ? 3
-                : Resembling.Named(cell, columns) is not null ? 1
+                : Resembling.FindByName(cell, columns) is not null ? 1
                 : 0
             );
     }
 
     // A lower heading that says nothing by itself (2025年 below 年产生量), or that stands there several times, needs the upper one before it.
     // Any other takes only the unit of a heading that spans it.
-    private static SheetRow Join(SheetRow upper, SheetRow lower, Func<string, bool> means, Func<string, string, bool>? shares = null)
+    private static SheetRow Join(SheetRow upper, SheetRow lower, Func<string, bool> namesColumn, Func<string, string, bool>? acceptsUnit = null)
     {
         var (cells, above) = (new List<string>(), "");
         for (var at = 0; at < Math.Max(upper.Cells.Count, lower.Cells.Count); at++)
         {
             var (high, low) = (upper.Cell(at), lower.Cell(at));
             above = high.Length > 0 || low.Length == 0 ? high : above;
-            var shared = Amounts.UnitOf(low).Length == 0 ? Amounts.UnitOf(above) : "";
-            var unit = shared.Length > 0 && shares?.Invoke(low, shared) == true ? $"（{shared}）" : "";
+            var shared = Amounts.ExtractUnit(low).Length == 0 ? Amounts.ExtractUnit(above) : "";
+            var unit = shared.Length > 0 && acceptsUnit?.Invoke(low, shared) == true ? $"（{shared}）" : "";
             cells.Add(
                 low.Length == 0 ? high
-                : low == high || above.Length == 0 || (means(low) && lower.Cells.Count(other => other == low) == 1) ? low + unit
+                : low == high || above.Length == 0 || (namesColumn(low) && lower.Cells.Count(other => other == low) == 1) ? low + unit
                 : above + low
             );
         }
@@ -188,18 +188,18 @@ internal static class Headings
     }
 
     /// <summary>Each filled heading with its column: by its own title, else as remembered.</summary>
-    public static IReadOnlyList<Heading> Of(SheetRow head, IReadOnlyList<TemplateColumn> columns, IReadOnlyDictionary<string, string> remembered)
+    public static IReadOnlyList<Heading> MatchColumns(SheetRow head, IReadOnlyList<TemplateColumn> columns, IReadOnlyDictionary<string, string> remembered)
     {
         var titles = columns.Select(c => c.Title).ToHashSet();
-        var same = head.Cells.Select(Plain).Where(titles.Contains).ToHashSet();
+        var same = head.Cells.Select(Normalise).Where(titles.Contains).ToHashSet();
         var found = new List<Heading>();
-        foreach (var (cell, at) in head.Cells.Select((cell, at) => (Plain(cell), at)))
+        foreach (var (cell, at) in head.Cells.Select((cell, at) => (Normalise(cell), at)))
         {
             if (IsUnread(cell, columns))
                 continue;
             if (titles.Contains(cell))
                 found.Add(new(at, cell, cell, "same"));
-            else if (columns.FirstOrDefault(column => Ticks(column, cell)) is { } word)
+            else if (columns.FirstOrDefault(column => IsTickHeading(column, cell)) is { } word)
                 found.Add(new(at, cell, word.Title, "ticked"));
             else if (remembered.TryGetValue(cell, out var column) && titles.Contains(column) && same.Add(column))
                 found.Add(new(at, cell, column, "remembered"));
@@ -211,62 +211,62 @@ internal static class Headings
         return
         [
             .. found.Select(heading =>
-                heading.How == "remembered" && Resembling.Named(heading.Title, missing) is not null ? heading with { Column = null, How = null } : heading
+                heading.How == "remembered" && Resembling.FindByName(heading.Title, missing) is not null ? heading with { Column = null, How = null } : heading
             ),
         ];
     }
 
     /// <summary>Proposals for headings that are not known, for a person to confirm.</summary>
-    public static IReadOnlyList<Heading> Proposed(IReadOnlyList<Heading> headings, IReadOnlyList<TemplateColumn> columns)
+    public static IReadOnlyList<Heading> ProposeColumns(IReadOnlyList<Heading> headings, IReadOnlyList<TemplateColumn> columns)
     {
-        var free = columns.Where(c => headings.All(h => h.Column != c.Title)).ToList();
-        var named = Guess(headings, Resembling.Named, "similar");
+        var unusedColumns = columns.Where(c => headings.All(h => h.Column != c.Title)).ToList();
+        var named = Guess(headings, Resembling.FindByName, "similar");
         // Measured value, converted value and amount below one factor: a person must say which of them counts.
         var doubtful = named
             .Where(heading => heading.Column is null)
-            .Select(heading => Resembling.Among(heading.Title, free))
+            .Select(heading => Resembling.FindSimilar(heading.Title, unusedColumns))
             .GroupBy(column => column)
             .Where(wanted => wanted.Count() > 1)
             .Select(wanted => wanted.Key)
             .ToHashSet();
-        free.RemoveAll(column => doubtful.Contains(column.Title));
-        return Guess(named, Resembling.Among, "alike");
+        unusedColumns.RemoveAll(column => doubtful.Contains(column.Title));
+        return Guess(named, Resembling.FindSimilar, "alike");
 
         // Words that other lists use go first: a heading that only contains another must not take its column.
         List<Heading> Guess(IReadOnlyList<Heading> known, Func<string, IReadOnlyList<TemplateColumn>, string?> guess, string how) =>
             [
                 .. known.Select(heading =>
                 {
-                    if (!heading.IsOpen || guess(heading.Title, free) is not { } column)
+                    if (!heading.IsOpen || guess(heading.Title, unusedColumns) is not { } column)
                         return heading;
-                    free.RemoveAll(one => one.Title == column);
+                    unusedColumns.RemoveAll(one => one.Title == column);
                     return heading with { Column = column, How = how };
                 }),
             ];
     }
 
     /// <summary>The headings as a person chose them; refused when the choice names what is not there or one column twice.</summary>
-    public static Outcome<IReadOnlyList<Heading>> Chosen(SheetRow head, IReadOnlyList<TemplateColumn> columns, IReadOnlyList<HeadingChoice> choices)
+    public static Outcome<IReadOnlyList<Heading>> ApplyChoices(SheetRow head, IReadOnlyList<TemplateColumn> columns, IReadOnlyList<HeadingChoice> choices)
     {
         var titles = columns.Select(c => c.Title).ToHashSet();
         var found = new List<Heading>();
-        foreach (var (cell, at) in head.Cells.Select((cell, at) => (Plain(cell), at)))
+        foreach (var (cell, at) in head.Cells.Select((cell, at) => (Normalise(cell), at)))
         {
             if (IsUnread(cell, columns))
                 continue;
             var column = choices.FirstOrDefault(c => c.At == at)?.Column;
             if (column is not null && !titles.Contains(column))
-                return Refusal.Of("import-mapping", $"第{head.Number}行{Heading.Letters(at)}列“{cell}”对应的“{column}”不是模板的列，请重新选择。");
+                return Refusal.Of("import-mapping", $"第{head.Number}行{Heading.ToLetters(at)}列“{cell}”对应的“{column}”不是模板的列，请重新选择。");
             var unit = choices.FirstOrDefault(c => c.At == at)?.Unit;
             if (unit is not null && !columns.Any(c => c.Title == column && c.Units.Contains(unit)))
-                return Refusal.Of("import-mapping", $"{Heading.Letters(at)}列“{cell}”不能用所选的单位，请重新选择。");
+                return Refusal.Of("import-mapping", $"{Heading.ToLetters(at)}列“{cell}”不能用所选的单位，请重新选择。");
             found.Add(
                 new(
                     at,
                     cell,
                     column,
                     column is null ? (choices.Any(c => c.At == at && c.Skip) ? "skipped" : null)
-                        : Ticks(columns.First(c => c.Title == column), cell) ? "ticked"
+                        : IsTickHeading(columns.First(c => c.Title == column), cell) ? "ticked"
                         : "chosen"
                 )
                 {
@@ -275,27 +275,27 @@ internal static class Headings
             );
         }
         if (choices.FirstOrDefault(c => found.All(h => h.At != c.At)) is { } absent)
-            return Refusal.Of("import-mapping", $"第{head.Number}行没有{Heading.Letters(Math.Max(0, absent.At))}列，请重新选择。");
-        return Twice(found, head) is { } why ? why : found;
+            return Refusal.Of("import-mapping", $"第{head.Number}行没有{Heading.ToLetters(Math.Max(0, absent.At))}列，请重新选择。");
+        return CheckDuplicates(found, head) is { } why ? why : found;
     }
 
     /// <summary>Refuses two headings that stand for the same column; null when there are none.</summary>
-    public static Refusal? Twice(IReadOnlyList<Heading> headings, SheetRow head) =>
-        headings.Where(h => h.Column is not null && !h.IsTicked).GroupBy(h => h.Column).FirstOrDefault(group => group.Count() > 1) is { } twice
+    public static Refusal? CheckDuplicates(IReadOnlyList<Heading> headings, SheetRow head) =>
+        headings.Where(h => h.Column is not null && !h.IsTicked).GroupBy(h => h.Column).FirstOrDefault(group => group.Count() > 1) is { } duplicates
             ? Refusal.Of(
                 "import-columns",
-                $"第{head.Number}行的列重复了：{twice.Key}（{string.Join('、', twice.Select(h => h.Place))}）。请删去或者不读多余的列。"
+                $"第{head.Number}行的列重复了：{duplicates.Key}（{string.Join('、', duplicates.Select(h => h.Place))}）。请删去或者不读多余的列。"
             )
             : null;
 
-    private static bool Ticks(TemplateColumn column, string heading) => column.Offers.Contains(heading) || column.Ticked.Contains(heading);
+    private static bool IsTickHeading(TemplateColumn column, string heading) => column.Offers.Contains(heading) || column.Ticked.Contains(heading);
 
     // A platform's receipt has a column of faults too, and there that column must be read.
     internal static bool IsUnread(string heading, IReadOnlyList<TemplateColumn> columns) =>
-        heading.Length == 0 || (heading == Faults && !columns.Any(column => column.Also.Contains(Faults)));
+        heading.Length == 0 || (heading == FaultsHeading && !columns.Any(column => column.Also.Contains(FaultsHeading)));
 
     // People add marks, blanks and line breaks to headings.
-    internal static string Plain(string heading) =>
+    internal static string Normalise(string heading) =>
         heading
             .Replace("*", "", StringComparison.Ordinal)
             .Replace("\n", "", StringComparison.Ordinal)

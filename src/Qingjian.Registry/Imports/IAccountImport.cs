@@ -12,5 +12,5 @@ internal interface IAccountImport : IUndoingKind
 
     /// <summary>Stores the good rows. Rows imported a second time are merged with what is stored.</summary>
     /// <returns>The rows that go on waiting, and one slip for each new account.</returns>
-    Task<Outcome<(List<ImportRow> Left, List<PasswordSlip> Slips)>> Take(CancellationToken ct);
+    Task<Outcome<(List<ImportRow> Left, List<PasswordSlip> Slips)>> ImportAccounts(CancellationToken ct);
 }

@@ -32,7 +32,7 @@ internal sealed class ImportBatch : IDivisionScoped, IVersioned
     /// <summary>Marks the batch as being worked on; false while somebody else is working on it.</summary>
     public static async Task<bool> Claim(string id, RegistryDb db, CancellationToken ct)
     {
-        var (now, until, program) = (db.Now, db.Now + TakeImport.Patience, db.GetService<TakeImports>().Program);
+        var (now, until, program) = (db.Now, db.Now + TakeImport.ClaimDuration, db.GetService<TakeImports>().Program);
         var idle = db.Imports.Where(b => b.Id == id && (b.WorkingUntil == null || b.WorkingUntil <= now));
         return await idle.ExecuteUpdateAsync(set => set.SetProperty(b => b.WorkingUntil, until).SetProperty(b => b.ClaimedBy, program), ct) > 0;
     }
@@ -43,7 +43,7 @@ internal sealed class ImportBatch : IDivisionScoped, IVersioned
     public static Refusal Busy { get; } = Refusal.Of("import-working", "这份清单正在导入或者撤销，请等它完成。");
 
     /// <summary>A batch is found only by whoever uploaded it.</summary>
-    public static Task<ImportBatch?> Mine(string id, RegistryDb db, CancellationToken ct)
+    public static Task<ImportBatch?> FindOwn(string id, RegistryDb db, CancellationToken ct)
     {
         var person = db.Caller.PersonId;
         return db.Imports.AsNoTracking().SingleOrDefaultAsync(b => b.Id == id && b.PersonId == person, ct);
@@ -54,7 +54,7 @@ internal sealed class ImportBatch : IDivisionScoped, IVersioned
 internal sealed class ImportPart
 {
     /// <summary>Rows of a part; those of one part are taken in together.</summary>
-    public const int Max = 200;
+    public const int MaxRows = 200;
 
     public required string ImportId { get; init; }
     public int Number { get; init; }
@@ -66,11 +66,11 @@ internal sealed class ImportPart
     public required IReadOnlyList<ImportRow> Rows { get; set; }
 
     /// <summary>All rows that wait in a short list.</summary>
-    public static async Task<List<ImportRow>> All(RegistryDb db, string id, CancellationToken ct) =>
+    public static async Task<List<ImportRow>> LoadAllRows(RegistryDb db, string id, CancellationToken ct) =>
         [.. (await db.ImportParts.AsNoTracking().Where(p => p.ImportId == id).OrderBy(p => p.Number).ToListAsync(ct)).SelectMany(part => part.Rows)];
 
     /// <summary>The parts of a batch, one after the other.</summary>
-    public static async IAsyncEnumerable<ImportPart> Of(
+    public static async IAsyncEnumerable<ImportPart> ReadParts(
         RegistryDb db,
         string id,
         [System.Runtime.CompilerServices.EnumeratorCancellation] CancellationToken ct = default

@@ -7,7 +7,7 @@ namespace Qingjian.Registry.Imports;
 /// <summary>列对应: shows which column of an uploaded file stands for which column of the template, before anything is stored.</summary>
 internal static class ImportColumns
 {
-    private const int Samples = 3,
+    private const int MaxSamples = 3,
         FirstRows = 10;
 
     /// <param name="KindName">Chinese name of the kind.</param>
@@ -89,28 +89,28 @@ internal static class ImportColumns
         CancellationToken ct
     )
     {
-        if (kinds.Allowed(kind) is not { } allowed)
+        if (kinds.FindAllowed(kind) is not { } allowed)
             return Refusal.NotFound;
-        if (!allowed.Try(out var found, out var why))
+        if (!allowed.Try(out var importKind, out var why))
             return why.WithStatus(403);
-        var columns = await found.Columns(ct);
-        if (!(await Tables(Sent(file, request), columns, ct)).Try(out var tables, out why))
+        var columns = await importKind.Columns(ct);
+        if (!(await ReadTables(GetSentFiles(file, request), columns, ct)).Try(out var tables, out why))
             return why;
-        var reader = await ImportSheets.For(found, columns, db, sources, ct);
+        var reader = await ImportSheets.Create(importKind, columns, db, sources, ct);
         if (!(await reader.Choose(tables, file.FileName, new(sheet, head))).Try(out var sheets, out _))
             return Refusal.Of("import-columns", $"前{FirstRows}行里没有像表头的行，请核对文件。");
-        var (first, export) = (sheets.First, found is IExportKind);
-        var known = first.Headings;
-        var fits = ImportTable.Missing(first, columns, export || first.IsConfirmed ? first.Facts : new Dictionary<string, string>()).Count == 0;
-        fits &= first.IsConfirmed || known.All(h => !h.IsOpen);
+        var (first, export) = (sheets.First, importKind is IExportKind);
+        var headings = first.Headings;
+        var fits = ImportTable.ListMissingColumns(first, columns, export || first.IsConfirmed ? first.Facts : new Dictionary<string, string>()).Count == 0;
+        fits &= first.IsConfirmed || headings.All(h => !h.IsOpen);
         // A unit is not remembered: the next file with the same heading may have another.
-        fits &= known.All(h => HasUnit(h) || !columns.Any(c => c.Title == h.Column && c.Title != h.Title && c.Units.Count > 1));
+        fits &= headings.All(h => HasUnit(h) || !columns.Any(c => c.Title == h.Column && c.Title != h.Title && c.Units.Count > 1));
         var below = first.Below.Take(200).ToList();
         return new View(
-                found.Name,
+                importKind.Name,
                 first.Head.Number,
                 [.. first.Table.Rows.Take(FirstRows).Select(r => new FirstRow(r.Number, string.Join(" | ", r.Cells.Where(c => c.Length > 0).Take(6))))],
-                [.. (export || first.IsConfirmed ? known : Headings.Proposed(known, columns)).Select(Shown)],
+                [.. (export || first.IsConfirmed ? headings : Headings.ProposeColumns(headings, columns)).Select(ToHeadingView)],
                 [.. columns.Select(c => new ColumnView(c.Title, c.Required, c.Hint, c.Choices ?? [], c.Offers, c.Units) { Asked = c.Asked, Rare = c.Rare })],
                 fits,
                 sheets.Unread
@@ -122,37 +122,37 @@ internal static class ImportColumns
                 Remembered = first.IsConfirmed,
             };
 
-        HeadingView Shown(Heading h)
+        HeadingView ToHeadingView(Heading h)
         {
-            List<string> samples = [.. below.Select(r => r.Cell(h.At)).Where(c => c.Length > 0).Distinct().Take(Samples)];
-            var view = new HeadingView(h.At, Heading.Letters(h.At), h.Title, samples, h.Column, h.How, HasUnit(h));
+            List<string> samples = [.. below.Select(r => r.Cell(h.At)).Where(c => c.Length > 0).Distinct().Take(MaxSamples)];
+            var view = new HeadingView(h.At, Heading.ToLetters(h.At), h.Title, samples, h.Column, h.How, HasUnit(h));
             return h.How == "alike" ? view with { Column = null, How = null, Likely = h.Column } : view;
         }
     }
 
-    private static bool HasUnit(Heading heading) => Amounts.UnitOf(heading.Title).Length > 0;
+    private static bool HasUnit(Heading heading) => Amounts.ExtractUnit(heading.Title).Length > 0;
 
     /// <summary>The file of a request, and any further ones that were sent under the same name.</summary>
-    public static IReadOnlyList<IFormFile> Sent(IFormFile file, HttpRequest request) => request.Form.Files.GetFiles(file.Name);
+    public static IReadOnlyList<IFormFile> GetSentFiles(IFormFile file, HttpRequest request) => request.Form.Files.GetFiles(file.Name);
 
     /// <summary>Reads the sheets of the uploaded files, including files in a zip. If there are several files, each sheet is named after its file.</summary>
-    public static async Task<Outcome<List<SheetTable>>> Tables(IReadOnlyList<IFormFile> files, IReadOnlyList<TemplateColumn> columns, CancellationToken ct)
+    public static async Task<Outcome<List<SheetTable>>> ReadTables(IReadOnlyList<IFormFile> files, IReadOnlyList<TemplateColumn> columns, CancellationToken ct)
     {
         var (read, rows) = (new List<(string Name, List<SheetTable> Tables)>(), 0);
         foreach (var file in files)
         {
             using var content = new MemoryStream();
             await file.CopyToAsync(content, ct);
-            foreach (var one in SheetFiles.In(content, file.FileName))
+            foreach (var one in SheetFiles.Unpack(content, file.FileName))
             {
                 if (!one.Content.Try(out var bytes, out var why) || !SheetReader.ReadAll(new MemoryStream(bytes)).Try(out var tables, out why))
-                    return files.Count == 1 && one.Name == file.FileName ? why : Refusal.Of(why.Code, $"“{SentName.Kept(one.Name)}”：{why.Message}");
+                    return files.Count == 1 && one.Name == file.FileName ? why : Refusal.Of(why.Code, $"“{SentName.Sanitise(one.Name)}”：{why.Message}");
                 if (read.Count > 0 && (rows += tables.Sum(table => table.Rows.Count)) > SheetReader.MaxRows)
                     return Refusal.Of("import-too-many", $"这些文件合起来超过{SheetReader.MaxRows}行，请分几次上传。");
-                read.Add((SentName.Kept(one.Name), tables));
+                read.Add((SentName.Sanitise(one.Name), tables));
             }
         }
-        return CornerTables.Folded(
+        return CornerTables.FoldCorners(
             [
                 .. from file in read
                 from table in file.Tables
@@ -163,7 +163,7 @@ internal static class ImportColumns
     }
 
     /// <summary>The choices as the page sends them: [{"at":1,"column":"企业名称"}].</summary>
-    public static Outcome<IReadOnlyList<HeadingChoice>> Choices(string mapping)
+    public static Outcome<IReadOnlyList<HeadingChoice>> ParseChoices(string mapping)
     {
         try
         {
@@ -181,7 +181,7 @@ internal static class ImportColumns
     }
 
     /// <summary>Values for all rows as the page sends them: {"行业代码":"3011"}.</summary>
-    public static Outcome<Dictionary<string, string>> Given(string? given)
+    public static Outcome<Dictionary<string, string>> ParseGivenValues(string? given)
     {
         if (string.IsNullOrWhiteSpace(given))
             return new Dictionary<string, string>();

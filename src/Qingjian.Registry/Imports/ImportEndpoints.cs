@@ -66,7 +66,7 @@ internal static class ImportEndpoints
         /// <summary>What the measurements in these rows would be judged as; null for any other table.</summary>
         public ImportVerdicts? Verdicts { get; init; }
 
-        public static View Of(ImportBatch batch, IImportKind kind, CheckedImport found, IReadOnlyList<string> strange, IReadOnlyList<string> left) =>
+        public static View Of(ImportBatch batch, IImportKind kind, CheckedImport found, IReadOnlyList<string> unknownHeadings, IReadOnlyList<string> left) =>
             new(
                 batch.Id,
                 batch.Kind,
@@ -78,7 +78,7 @@ internal static class ImportEndpoints
                 found.Bad,
                 batch.Taken,
                 batch.TakenAt,
-                strange,
+                unknownHeadings,
                 left,
                 false,
                 found.Good + found.Bad,
@@ -168,7 +168,7 @@ internal static class ImportEndpoints
     }
 
     // Above this many rows an import takes longer than people wait for an answer.
-    private const int MaxAtOnce = 5_000;
+    private const int MaxForegroundRows = 5_000;
 
     /// <param name="Key">Key in addresses.</param>
     /// <param name="Name">Chinese name.</param>
@@ -183,18 +183,18 @@ internal static class ImportEndpoints
     {
         // Each kind names the permission it requires: those who may import ledgers are not those who register enterprises.
         var imports = app.MapGroup("/api/imports").WithTags("imports");
-        imports.MapGet("/", Kinds).Requires(Permission.SignedIn).WithSummary("可以导入的种类");
-        imports.MapGet("/{kind}/template", ImportTemplates.Empty).Requires(Permission.SignedIn).WithSummary("下载导入模板");
+        imports.MapGet("/", ListKinds).Requires(Permission.SignedIn).WithSummary("可以导入的种类");
+        imports.MapGet("/{kind}/template", ImportTemplates.DownloadEmpty).Requires(Permission.SignedIn).WithSummary("下载导入模板");
         imports.MapPost("/{kind}", UploadImport.Handle).Requires(Permission.SignedIn).DisableAntiforgery().WithSummary("上传待导入的表格并预览");
         imports.MapPost("/{kind}/columns", ImportColumns.Handle).Requires(Permission.SignedIn).DisableAntiforgery().WithSummary("查看表格的列与模板怎样对应");
         imports.MapPost("/{kind}/rows", CorrectImport.Handle).Requires(Permission.SignedIn).WithSummary("填写或者修改等待导入的行");
-        imports.MapGet("/batches/unfinished", Left).Requires(Permission.SignedIn).WithSummary("本人还有行没有导入的表格");
+        imports.MapGet("/batches/unfinished", ListUnfinished).Requires(Permission.SignedIn).WithSummary("本人还有行没有导入的表格");
         imports.MapGet("/batches", PastImports.Handle).Requires(Permission.SignedIn).WithSummary("列出导入批次");
         imports.MapGet("/batches/{id}", Show).Requires(Permission.SignedIn).WithSummary("导入批次的进度和预览");
         imports.MapPost("/batches/{id}/settle", SettleImport.Handle).Requires(Permission.SignedIn).WithSummary("选定拿不准的写法");
         imports.MapGet("/batches/{id}/shapes", ShowImportShapes.Handle).Requires(Permission.SignedIn).WithSummary("等待导入的行在地图上的位置");
         imports.MapPost("/batches/{id}/take", Take).Requires(Permission.SignedIn).WithSummary("确认导入");
-        imports.MapGet("/batches/{id}/bad", ImportTemplates.WithFaulty).Requires(Permission.SignedIn).WithSummary("下载标出问题行的导入文件");
+        imports.MapGet("/batches/{id}/bad", ImportTemplates.DownloadFaulty).Requires(Permission.SignedIn).WithSummary("下载标出问题行的导入文件");
         imports.MapGet("/batches/{id}/undo", UndoImport.Preview).Requires(Permission.SignedIn).WithSummary("预览撤销一次导入的结果");
         imports.MapPost("/batches/{id}/undo", UndoImport.Handle).Requires(Permission.SignedIn).WithSummary("撤销导入");
         JudgeImport.Map(imports);
@@ -202,7 +202,7 @@ internal static class ImportEndpoints
         WatchedFolder.Map(imports);
     }
 
-    private static async Task<Ok<IReadOnlyList<KindView>>> Kinds(ImportKinds kinds, IOffice office, CancellationToken ct)
+    private static async Task<Ok<IReadOnlyList<KindView>>> ListKinds(ImportKinds kinds, IOffice office, CancellationToken ct)
     {
         var noLoggers = await office.HasNoLoggers(ct);
         return TypedResults.Ok<IReadOnlyList<KindView>>([
@@ -212,7 +212,7 @@ internal static class ImportEndpoints
         ]);
     }
 
-    private static async Task<Ok<List<Unfinished>>> Left(RegistryDb db, CancellationToken ct)
+    private static async Task<Ok<List<Unfinished>>> ListUnfinished(RegistryDb db, CancellationToken ct)
     {
         var person = db.Caller.PersonId;
         return TypedResults.Ok(
@@ -228,9 +228,9 @@ internal static class ImportEndpoints
 
     private static async Task<Outcome<View>> Show(string id, ImportKinds kinds, RegistryDb db, CheckImport check, CancellationToken ct)
     {
-        if (await ImportBatch.Mine(id, db, ct) is not { } batch || kinds.Named(batch.Kind) is not { } kind)
+        if (await ImportBatch.FindOwn(id, db, ct) is not { } batch || kinds.FindByKey(batch.Kind) is not { } kind)
             return Refusal.NotFound;
-        return batch.WorkingUntil > db.Now ? await AtWork(batch, kind, db, ct) : View.Of(batch, kind, await check.Run(batch, kind, ct), [], []);
+        return batch.WorkingUntil > db.Now ? await BuildWorkingView(batch, kind, db, ct) : View.Of(batch, kind, await check.Run(batch, kind, ct), [], []);
     }
 
     /// <summary>Imports the good rows. A long list, or one that must wait for another import, is imported in the background: the response says that it is
@@ -241,53 +241,53 @@ internal static class ImportEndpoints
         ImportKinds kinds,
         RegistryDb db,
         TakeImport take,
-        TakeImports line,
+        TakeImports importQueue,
         Sessions sessions,
         Policies policies,
         CheckImport check,
         CancellationToken ct
     )
     {
-        if (await ImportBatch.Mine(id, db, ct) is not { } batch || kinds.Allowed(batch.Kind) is not { } allowed)
+        if (await ImportBatch.FindOwn(id, db, ct) is not { } batch || kinds.FindAllowed(batch.Kind) is not { } allowed)
             return Refusal.NotFound;
-        if (!allowed.Try(out var kind, out var no))
-            return no.WithStatus(403);
-        if (kind is IAccountImport && await ConfirmIdentity.Owed(sessions, policies, db.Now, ct) is { } owed)
-            return owed;
+        if (!allowed.Try(out var kind, out var refusal))
+            return refusal.WithStatus(403);
+        if (kind is IAccountImport && await ConfirmIdentity.CheckConfirmed(sessions, policies, db.Now, ct) is { } identityRefusal)
+            return identityRefusal;
         using var turn = kind is IAccountImport ? await HashingLine.Enter(ct) : null;
         if (kind is IAccountImport && turn is null)
             return Refusal.TooMany;
         if (!await ImportBatch.Claim(id, db, ct))
             return ImportBatch.Busy;
         if (kind is IWholeImport whole)
-            return (await take.Whole(id, whole, ct)).Try(out var path, out no)
-                ? View.Of((await ImportBatch.Mine(id, db, ct))!, kind, new(await kind.Columns(ct), [], 0, 0), [], []) with
+            return (await take.ImportAsWhole(id, whole, ct)).Try(out var path, out refusal)
+                ? View.Of((await ImportBatch.FindOwn(id, db, ct))!, kind, new(await kind.Columns(ct), [], 0, 0), [], []) with
                     {
                         MadePath = path,
                     }
-                : no;
-        if (await Waiting(id, db, ct) > MaxAtOnce || (kind is not IAccountImport && await take.IsAnotherRunning(kind, ct)))
+                : refusal;
+        if (await CountWaitingRows(id, db, ct) > MaxForegroundRows || (kind is not IAccountImport && await take.IsAnotherRunning(kind, ct)))
         {
-            line.Add(id, db.Caller, (services, end) => services.GetRequiredService<TakeImport>().Run(id, judge == true, end));
-            return await AtWork(batch, kind, db, ct);
+            importQueue.Add(id, db.Caller, (services, end) => services.GetRequiredService<TakeImport>().Run(id, judge == true, end));
+            return await BuildWorkingView(batch, kind, db, ct);
         }
         List<PasswordSlip>? slips = [];
         if (kind is not IAccountImport accounts)
             await take.Run(id, judge == true, ct);
-        else if (!(await take.WithAccounts(id, accounts, ct)).Try(out slips, out no))
-            return no;
-        var after = (await ImportBatch.Mine(id, db, ct))!;
+        else if (!(await take.ImportAccounts(id, accounts, ct)).Try(out slips, out refusal))
+            return refusal;
+        var after = (await ImportBatch.FindOwn(id, db, ct))!;
         return View.Of(after, kind, await check.Run(after, kind, ct), [], []) with { Slips = slips };
     }
 
-    private static Task<int> Waiting(string id, RegistryDb db, CancellationToken ct) =>
+    private static Task<int> CountWaitingRows(string id, RegistryDb db, CancellationToken ct) =>
         db.ImportParts.Where(part => part.ImportId == id).SumAsync(part => part.Count, ct);
 
     // Imported rows have left their part, so the total is the imported rows plus the waiting rows: the whole list that the page started with.
-    private static async Task<View> AtWork(ImportBatch batch, IImportKind kind, RegistryDb db, CancellationToken ct) =>
+    private static async Task<View> BuildWorkingView(ImportBatch batch, IImportKind kind, RegistryDb db, CancellationToken ct) =>
         View.Of(batch, kind, new(await kind.Columns(ct), [], 0, 0), [], []) with
         {
             Working = true,
-            Total = batch.Taken + await Waiting(batch.Id, db, ct),
+            Total = batch.Taken + await CountWaitingRows(batch.Id, db, ct),
         };
 }

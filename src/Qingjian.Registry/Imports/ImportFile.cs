@@ -28,7 +28,7 @@ internal sealed class ImportFile
 
     public FileCheck Check { get; set; } = new();
 
-    public static ImportFile Only(ImportBatch batch, string fileId, IReadOnlyList<TemplateColumn> columns) =>
+    public static ImportFile CreateSingle(ImportBatch batch, string fileId, IReadOnlyList<TemplateColumn> columns) =>
         new()
         {
             ImportId = batch.Id,
@@ -37,14 +37,14 @@ internal sealed class ImportFile
             Titles = [.. columns.Select(column => column.Title)],
         };
 
-    public static IQueryable<ImportFile> Many(RegistryDb db, string id) => db.Set<ImportFile>().Where(file => file.ImportId == id && file.Number > 0);
+    public static IQueryable<ImportFile> QueryMany(RegistryDb db, string id) => db.Set<ImportFile>().Where(file => file.ImportId == id && file.Number > 0);
 
     /// <summary>Returns the columns of a batch's rows, and tells the import kind which batch and file they belong to.</summary>
-    public static async Task<IReadOnlyList<TemplateColumn>> Open(ImportBatch batch, IImportKind kind, RegistryDb db, CancellationToken ct)
+    public static async Task<IReadOnlyList<TemplateColumn>> PrepareKind(ImportBatch batch, IImportKind kind, RegistryDb db, CancellationToken ct)
     {
         var columns = await kind.Columns(ct);
         (kind as IUndoingKind)?.ImportId = batch.Id;
-        (kind as IUndoingKind)?.Reads(batch.FileName);
+        (kind as IUndoingKind)?.SetFileName(batch.FileName);
         if (kind is not IExportKind export)
             return columns;
         var file = await db.Set<ImportFile>().AsNoTracking().SingleOrDefaultAsync(each => each.ImportId == batch.Id && each.Number == 0, ct);

@@ -16,31 +16,31 @@ internal sealed class ImportHeading : IDivisionScoped
 internal static class HeadingMemory
 {
     /// <summary>Headings of a kind of table with their columns, of the caller's own bureau.</summary>
-    public static async Task<IReadOnlyDictionary<string, string>> Of(RegistryDb db, string kind, CancellationToken ct)
+    public static async Task<IReadOnlyDictionary<string, string>> Load(RegistryDb db, string kind, CancellationToken ct)
     {
-        var own = Own(db);
-        return await db.Headings.AsNoTracking().Where(h => h.Division == own && h.Kind == kind).ToDictionaryAsync(h => h.Heading, h => h.Column, ct);
+        var division = GetOwnDivision(db);
+        return await db.Headings.AsNoTracking().Where(h => h.Division == division && h.Kind == kind).ToDictionaryAsync(h => h.Heading, h => h.Column, ct);
     }
 
     /// <summary>Keeps what was chosen; a heading that is now left out is forgotten. Written with the commit of the upload.</summary>
-    public static async Task Keep(RegistryDb db, string kind, IReadOnlyList<Heading> headings, CancellationToken ct)
+    public static async Task Remember(RegistryDb db, string kind, IReadOnlyList<Heading> headings, CancellationToken ct)
     {
-        var own = Own(db);
-        var known = await db.Headings.Where(h => h.Division == own && h.Kind == kind).ToDictionaryAsync(h => h.Heading, ct);
+        var division = GetOwnDivision(db);
+        var known = await db.Headings.Where(h => h.Division == division && h.Kind == kind).ToDictionaryAsync(h => h.Heading, ct);
         foreach (var heading in headings.DistinctBy(h => h.Title))
         {
-            var before = known.GetValueOrDefault(heading.Title);
+            var existing = known.GetValueOrDefault(heading.Title);
             if (heading.Column is null || heading.Column == heading.Title)
             {
-                if (before is not null)
-                    db.Headings.Remove(before);
+                if (existing is not null)
+                    db.Headings.Remove(existing);
             }
-            else if (before is null)
+            else if (existing is null)
                 db.Headings.Add(
                     new()
                     {
                         Id = NewId.Make(),
-                        Division = own,
+                        Division = division,
                         Kind = kind,
                         Heading = heading.Title,
                         Column = heading.Column,
@@ -48,10 +48,10 @@ internal static class HeadingMemory
                         At = db.Now,
                     }
                 );
-            else if (before.Column != heading.Column)
-                (before.Column, before.PersonId, before.At) = (heading.Column, db.Caller.PersonId, db.Now);
+            else if (existing.Column != heading.Column)
+                (existing.Column, existing.PersonId, existing.At) = (heading.Column, db.Caller.PersonId, db.Now);
         }
     }
 
-    private static string Own(RegistryDb db) => db.Caller.DivisionCode;
+    private static string GetOwnDivision(RegistryDb db) => db.Caller.DivisionCode;
 }

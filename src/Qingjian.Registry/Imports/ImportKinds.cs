@@ -6,11 +6,11 @@ using Qingjian.Registry.Law;
 namespace Qingjian.Registry.Imports;
 
 /// <summary>Every kind of table that the program imports: those of the modules, and one for each kind of entry in the file of a source.</summary>
-internal sealed class ImportKinds(IEnumerable<IImportKind> ofRooms, EntryLaw law, RegistryDb db, ISources sources, IThirdParties bodies)
+internal sealed class ImportKinds(IEnumerable<IImportKind> moduleKinds, EntryLaw law, RegistryDb db, ISources sources, IThirdParties bodies)
 {
     private readonly List<IImportKind> all =
     [
-        .. ofRooms.OrderBy(kind => kind.Order),
+        .. moduleKinds.OrderBy(kind => kind.Order),
         .. law.Now.Entries.Select((kind, at) => new EntryImport(kind.Code, at, db, sources, law, bodies)),
     ];
 
@@ -18,18 +18,18 @@ internal sealed class ImportKinds(IEnumerable<IImportKind> ofRooms, EntryLaw law
     public IEnumerable<IImportKind> Mine => all.Where(kind => IsFor(kind, db.Caller.InAllPosts()));
 
     /// <summary>The kind with this key, or null.</summary>
-    public IImportKind? Named(string key) => all.Find(kind => kind.Key == key);
+    public IImportKind? FindByKey(string key) => all.Find(kind => kind.Key == key);
 
     /// <summary>The kind with this key if the caller may import it, otherwise a refusal; null when there is no such kind.</summary>
-    public Outcome<IImportKind>? Allowed(string key) =>
-        Named(key) is not { } found ? null
-        : Enters(found) ? found
+    public Outcome<IImportKind>? FindAllowed(string key) =>
+        FindByKey(key) is not { } found ? null
+        : TryEnterPost(found) ? found
         : Refusal.Of("no-duty", $"当前岗位“{db.Caller.PostTitle}”不能导入{found.Name}，请换用有此职责的岗位。");
 
     /// <summary>Whether the caller may import the kind. A caller with several posts continues in the post that may.</summary>
-    public bool Enters(IImportKind kind)
+    public bool TryEnterPost(IImportKind kind)
     {
-        db.StandInPostThat(kind.IsFor);
+        db.SwitchToPostThat(kind.IsFor);
         return IsFor(kind, db.Caller);
     }
 

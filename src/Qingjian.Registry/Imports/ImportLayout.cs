@@ -15,25 +15,25 @@ internal sealed class ImportLayout : IDivisionScoped
 
     public static string DigestOf(SheetRow head) =>
         Convert.ToHexStringLower(
-            System.Security.Cryptography.SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\n', head.Cells.Select(Headings.Plain)).TrimEnd('\n')))
+            System.Security.Cryptography.SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\n', head.Cells.Select(Headings.Normalise)).TrimEnd('\n')))
         );
 
-    public static Task<Dictionary<string, IReadOnlyList<HeadingChoice>>> All(RegistryDb db, string kind, CancellationToken ct) =>
-        Own(db, kind).AsNoTracking().ToDictionaryAsync(layout => layout.Digest, layout => layout.Choices, ct);
+    public static Task<Dictionary<string, IReadOnlyList<HeadingChoice>>> LoadAll(RegistryDb db, string kind, CancellationToken ct) =>
+        QueryOwn(db, kind).AsNoTracking().ToDictionaryAsync(layout => layout.Digest, layout => layout.Choices, ct);
 
     /// <summary>Adds a remembered layout to the pending changes. Units are not remembered, because the next file with the same headings may have
     /// others.</summary>
-    public static async Task Keep(RegistryDb db, string kind, SheetLayout sheet, CancellationToken ct)
+    public static async Task Remember(RegistryDb db, string kind, SheetLayout sheet, CancellationToken ct)
     {
         List<HeadingChoice> choices = [.. sheet.Headings.Select(heading => new HeadingChoice(heading.At, heading.Column, Skip: heading.How == "skipped"))];
-        if (await Own(db, kind).SingleOrDefaultAsync(layout => layout.Digest == sheet.Digest, ct) is { } known)
+        if (await QueryOwn(db, kind).SingleOrDefaultAsync(layout => layout.Digest == sheet.Digest, ct) is { } known)
             (known.Choices, known.PersonId, known.At) = (choices, db.Caller.PersonId, db.Now);
         else
             db.Add(
                 new ImportLayout
                 {
                     Division = db.Caller.DivisionCode,
-                    Kind = WordMemory.OwnKind(db, kind),
+                    Kind = WordMemory.GetOwnKindKey(db, kind),
                     Digest = sheet.Digest,
                     Choices = choices,
                     PersonId = db.Caller.PersonId,
@@ -42,9 +42,9 @@ internal sealed class ImportLayout : IDivisionScoped
             );
     }
 
-    private static IQueryable<ImportLayout> Own(RegistryDb db, string kind)
+    private static IQueryable<ImportLayout> QueryOwn(RegistryDb db, string kind)
     {
-        var (division, own) = (db.Caller.DivisionCode, WordMemory.OwnKind(db, kind));
-        return db.Set<ImportLayout>().Where(layout => layout.Division == division && layout.Kind == own);
+        var (division, ownKind) = (db.Caller.DivisionCode, WordMemory.GetOwnKindKey(db, kind));
+        return db.Set<ImportLayout>().Where(layout => layout.Division == division && layout.Kind == ownKind);
     }
 }

@@ -25,43 +25,43 @@ internal sealed class ImportSheets(
     Func<Task<Owners>> loadOwners
 )
 {
-    private const int Within = 15;
+    private const int MaxHeadingRow = 15;
 
     private Owners? owners;
 
-    public static async Task<ImportSheets> For(
+    public static async Task<ImportSheets> Create(
         IImportKind kind,
         IReadOnlyList<TemplateColumn> columns,
         RegistryDb db,
         ISources sources,
         CancellationToken ct
-    ) => new(kind, columns, await HeadingMemory.Of(db, kind.Key, ct), await ImportLayout.All(db, kind.Key, ct), () => sources.Owners(ct));
+    ) => new(kind, columns, await HeadingMemory.Load(db, kind.Key, ct), await ImportLayout.LoadAll(db, kind.Key, ct), () => sources.LoadOwners(ct));
 
     /// <summary>Reads one sheet, the sheets with the same headings, and those that can be read without a person's choices. Refuses when no row looks like
     /// headings.</summary>
     public async Task<Outcome<ReadSheets>> Choose(IReadOnlyList<SheetTable> tables, string fileName, ChosenReading chosen)
     {
         var found = tables
-            .Select(table => Layout(table, chosen.Sheet is null || chosen.Sheet == table.Name ? chosen.Head : null))
+            .Select(table => FindLayout(table, chosen.Sheet is null || chosen.Sheet == table.Name ? chosen.Head : null))
             .OfType<SheetLayout>()
             .ToList();
-        if (found.OrderByDescending(each => each.Table.Name == chosen.Sheet).ThenByDescending(Fit).FirstOrDefault() is not { } first)
-            return ImportTable.NoHeadings(columns);
+        if (found.OrderByDescending(each => each.Table.Name == chosen.Sheet).ThenByDescending(ScoreSheet).FirstOrDefault() is not { } first)
+            return ImportTable.RefuseNoHeadings(columns);
         var headings = first.Headings;
-        if (chosen.Choices is { } choices && !Chosen(first, choices).Try(out headings, out var why))
+        if (chosen.Choices is { } choices && !ApplyChoices(first, choices).Try(out headings, out var why))
             return why;
         // The row that was chosen for one sheet says nothing about a sheet of another layout.
         var read = new List<SheetLayout>();
         foreach (var table in tables)
             if (
-                new[] { found.Find(each => ReferenceEquals(each.Table, table)), chosen.Head is null ? null : Layout(table, null) }
+                new[] { found.Find(each => ReferenceEquals(each.Table, table)), chosen.Head is null ? null : FindLayout(table, null) }
                     .OfType<SheetLayout>()
                     .ToList()
-                    is var tried
-                && tried.Find(each => each.Digest == first.Digest) is { } same
+                    is var candidates
+                && candidates.Find(each => each.Digest == first.Digest) is { } same
             )
                 read.Add(await WithFacts(same with { Headings = headings, IsConfirmed = first.IsConfirmed || chosen.Choices is not null }, fileName));
-            else if (tried.Find(each => (each.IsConfirmed || (kind is IExportKind && Fit(each) > 1)) && HasRows(each)) is { } other)
+            else if (candidates.Find(each => (each.IsConfirmed || (kind is IExportKind && ScoreSheet(each) > 1)) && HasRows(each)) is { } other)
                 read.Add(await WithFacts(other, fileName));
         return new ReadSheets(
             read.First(each => ReferenceEquals(each.Table, first.Table)),
@@ -70,8 +70,8 @@ internal sealed class ImportSheets(
         );
     }
 
-    private int Fit(SheetLayout sheet) =>
-        kind is not IExportKind ? Headings.Known(sheet.Head, columns, remembered)
+    private int ScoreSheet(SheetLayout sheet) =>
+        kind is not IExportKind ? Headings.ScoreRow(sheet.Head, columns, remembered)
         : HasRows(sheet) ? sheet.Headings.Count(heading => heading.Column is not null)
         : 0;
 
@@ -79,31 +79,31 @@ internal sealed class ImportSheets(
     private static bool HasRows(SheetLayout sheet) =>
         sheet.Below.Any(row => row.Cells.Count(HeadingLevels.IsValue) > 1 || (sheet.IsConfirmed && row.Cells.Count > 1));
 
-    private SheetLayout? Layout(SheetTable table, int? number)
+    private SheetLayout? FindLayout(SheetTable table, int? number)
     {
         var sheet =
-            kind is IExportKind export ? OfExport(export, table, number)
-            : Headings.Row(table.Rows, columns, remembered, number) is { } head ? new(table, head, Headings.Of(head, columns, remembered))
+            kind is IExportKind export ? FindExportLayout(export, table, number)
+            : Headings.Row(table.Rows, columns, remembered, number) is { } head ? new(table, head, Headings.MatchColumns(head, columns, remembered))
             : null;
-        if (sheet is null || !layouts.TryGetValue(sheet.Digest, out var choices) || !Chosen(sheet, choices).Try(out var headings, out _))
+        if (sheet is null || !layouts.TryGetValue(sheet.Digest, out var choices) || !ApplyChoices(sheet, choices).Try(out var headings, out _))
             return sheet;
         return sheet with
         {
             // A column that was left open is read once the kind knows it.
-            Headings = [.. headings.Zip(sheet.Headings, (said, own) => Remembered(said, own, headings))],
+            Headings = [.. headings.Zip(sheet.Headings, (rememberedHeading, detected) => MergeHeading(rememberedHeading, detected, headings))],
             IsConfirmed = true,
         };
 
-        static Heading Remembered(Heading said, Heading own, IReadOnlyList<Heading> all) =>
-            said.Column == own.Column && own.How is not null ? own
-            : said.IsOpen && own.How is "same" or "known" && all.All(other => other.Column != own.Column) ? own
-            : said.How == "chosen" ? said with { How = "remembered" }
-            : said;
+        static Heading MergeHeading(Heading rememberedHeading, Heading detected, IReadOnlyList<Heading> all) =>
+            rememberedHeading.Column == detected.Column && detected.How is not null ? detected
+            : rememberedHeading.IsOpen && detected.How is "same" or "known" && all.All(other => other.Column != detected.Column) ? detected
+            : rememberedHeading.How == "chosen" ? rememberedHeading with { How = "remembered" }
+            : rememberedHeading;
     }
 
     // A column that the kind does not need stays so where a person leaves it unread.
-    private Outcome<IReadOnlyList<Heading>> Chosen(SheetLayout sheet, IReadOnlyList<HeadingChoice> choices) =>
-        Headings.Chosen(
+    private Outcome<IReadOnlyList<Heading>> ApplyChoices(SheetLayout sheet, IReadOnlyList<HeadingChoice> choices) =>
+        Headings.ApplyChoices(
             sheet.Head,
             columns,
             [
@@ -114,25 +114,25 @@ internal sealed class ImportSheets(
         );
 
     // The headings end above the first figure. Among the candidates for the last heading row, the one in which the kind recognises most columns wins.
-    private SheetLayout? OfExport(IExportKind export, SheetTable table, int? number) =>
+    private SheetLayout? FindExportLayout(IExportKind export, SheetTable table, int? number) =>
         table
-            .Rows.Take(Within)
+            .Rows.Take(MaxHeadingRow)
             .Index()
             .Where(row => number is null ? !row.Item.Cells.Any(HeadingLevels.IsValue) : row.Item.Number == number)
-            .Select(row => (row.Item.Number, Levels: HeadingLevels.Of(HeadingLevels.EndingAt(table.Rows, row.Index))))
+            .Select(row => (row.Item.Number, Levels: HeadingLevels.ListByColumn(HeadingLevels.FindRowsEndingAt(table.Rows, row.Index))))
             .Where(head => number is not null || head.Levels.Count(levels => levels.Count > 0) > 1)
-            .Select(head => Recognised(export, table, new(head.Number, head.Levels.ConvertAll(levels => string.Concat(levels))), head.Levels))
+            .Select(head => RecogniseLayout(export, table, new(head.Number, head.Levels.ConvertAll(levels => string.Concat(levels))), head.Levels))
             .OrderByDescending(sheet => sheet.Below.Take(1).Any(row => row.Cells.Any(HeadingLevels.IsValue)))
             .ThenByDescending(sheet => sheet.Headings.Count(heading => heading.Column is not null))
             .FirstOrDefault();
 
-    private SheetLayout Recognised(IExportKind export, SheetTable table, SheetRow head, List<List<string>> levels)
+    private SheetLayout RecogniseLayout(IExportKind export, SheetTable table, SheetRow head, List<List<string>> levels)
     {
         var known = export.Recognise(levels, columns);
         var taken = known.OfType<string>().ToHashSet();
-        return new(table, head, [.. head.Cells.Index().Where(cell => !Headings.IsUnread(cell.Item, columns)).Select(cell => Of(cell.Index, cell.Item))]);
+        return new(table, head, [.. head.Cells.Index().Where(cell => !Headings.IsUnread(cell.Item, columns)).Select(cell => ToHeading(cell.Index, cell.Item))]);
 
-        Heading Of(int at, string title) =>
+        Heading ToHeading(int at, string title) =>
             known[at] switch
             {
                 IExportKind.NotNeeded => new(at, title, null, "skipped"),
@@ -147,50 +147,50 @@ internal sealed class ImportSheets(
 
     private async Task<SheetLayout> WithFacts(SheetLayout sheet, string fileName)
     {
-        var parts = kind is IExportKind ? FurtherTable.Of(sheet) : [];
+        var parts = kind is IExportKind ? FurtherTable.FindAll(sheet) : [];
         // A line between the headings and the first value also begins a further table, and the sheet's title still applies to that table's rows.
         var end = parts.Find(part => sheet.Below.First(row => row.Cells.Any(HeadingLevels.IsValue)).Number < part.Rows[0].Number)?.Rows[0].Number
             ?? int.MaxValue;
         var notes =
             kind is IExportKind
-                ? FurtherTable.Notes(sheet).Where(note => note.Contains("折算", StringComparison.Ordinal) || note.Contains("g/", StringComparison.Ordinal))
+                ? FurtherTable.ListNotes(sheet).Where(note => note.Contains("折算", StringComparison.Ordinal) || note.Contains("g/", StringComparison.Ordinal))
                 : [];
-        var facts = await FactsOf(sheet, sheet.Above, [sheet.Table.Name, fileName, .. notes], sheet.Below.TakeWhile(row => row.Number < end));
+        var facts = await ExtractFacts(sheet, sheet.Above, [sheet.Table.Name, fileName, .. notes], sheet.Below.TakeWhile(row => row.Number < end));
         for (var at = 0; at < parts.Count; at++)
         {
-            var own = await FactsOf(sheet, parts[at].Lines, [], parts[at].Rows);
+            var partFacts = await ExtractFacts(sheet, parts[at].Lines, [], parts[at].Rows);
             if (parts[at].Caption is { } caption && sheet.Headings.All(heading => heading.Column != Owners.OutletTitle))
-                own[Owners.OutletTitle] = caption;
-            parts[at] = parts[at] with { Facts = own };
+                partFacts[Owners.OutletTitle] = caption;
+            parts[at] = parts[at] with { Facts = partFacts };
         }
         return sheet with { Facts = facts, Parts = parts };
     }
 
     // The lines above an ordinary list give the day and the unit that made it, so only facts that the list requires are taken from there.
-    private async Task<Dictionary<string, string>> FactsOf(SheetLayout sheet, IEnumerable<SheetRow> lines, string[] names, IEnumerable<SheetRow> rows)
+    private async Task<Dictionary<string, string>> ExtractFacts(SheetLayout sheet, IEnumerable<SheetRow> lines, string[] names, IEnumerable<SheetRow> rows)
     {
-        var shown = kind is IExportKind || sheet.IsConfirmed ? sheet.Headings : Headings.Proposed(sheet.Headings, columns);
-        var absent = columns.Where(c => (c.Required || (kind is IExportKind && !c.Measured)) && shown.All(h => h.Column != c.Title)).ToList();
+        var shown = kind is IExportKind || sheet.IsConfirmed ? sheet.Headings : Headings.ProposeColumns(sheet.Headings, columns);
+        var absentColumns = columns.Where(c => (c.Required || (kind is IExportKind && !c.Measured)) && shown.All(h => h.Column != c.Title)).ToList();
         var facts = new Dictionary<string, string>();
-        foreach (var (label, value) in SheetLayout.Labelled(lines))
-            if (value.Length > 0 && Resembling.Named(label, absent) is { } column)
+        foreach (var (label, value) in SheetLayout.ReadLabelledValues(lines))
+            if (value.Length > 0 && Resembling.FindByName(label, absentColumns) is { } column)
                 facts.TryAdd(column, value);
         List<string> texts = [.. lines.Select(row => string.Join(' ', row.Cells)), .. names];
-        if (absent.Exists(column => column.Title == Owners.EnterpriseTitle))
+        if (absentColumns.Exists(column => column.Title == Owners.EnterpriseTitle))
         {
             owners ??= await loadOwners();
             // What is labelled as the source may be its stack, and the firm then stands in the title or in the name of the file.
             if (
-                owners.Named(facts.GetValueOrDefault(Owners.EnterpriseTitle, "")).Count == 0
-                && texts.Select(owners.NameIn).FirstOrDefault(name => name is not null) is { } firm
+                owners.FindByText(facts.GetValueOrDefault(Owners.EnterpriseTitle, "")).Count == 0
+                && texts.Select(owners.ExtractName).FirstOrDefault(name => name is not null) is { } firm
             )
                 facts[Owners.EnterpriseTitle] = firm;
         }
         (kind as IExportKind)?.AddFacts(facts, new(texts, [.. sheet.Headings.Select(heading => (heading.Title, heading.Column))], CellsOf));
         return facts;
 
-        Heading? Under(string title) => sheet.Headings.FirstOrDefault(heading => heading.Column == title);
+        Heading? FindHeading(string title) => sheet.Headings.FirstOrDefault(heading => heading.Column == title);
 
-        IEnumerable<string> CellsOf(string title) => Under(title) is { At: var at } ? rows.Select(row => row.Cell(at)).Where(cell => cell.Length > 0) : [];
+        IEnumerable<string> CellsOf(string title) => FindHeading(title) is { At: var at } ? rows.Select(row => row.Cell(at)).Where(cell => cell.Length > 0) : [];
     }
 }

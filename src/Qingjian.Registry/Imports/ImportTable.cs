@@ -8,7 +8,7 @@ namespace Qingjian.Registry.Imports;
 /// <param name="Left">What of the file was not read, in words.</param>
 internal sealed partial record ImportTable(IReadOnlyList<ImportRow> Rows, IReadOnlyList<string> Left)
 {
-    public static Refusal NoHeadings(IReadOnlyList<TemplateColumn> columns) =>
+    public static Refusal RefuseNoHeadings(IReadOnlyList<TemplateColumn> columns) =>
         Refusal.Of(
             "import-columns",
             $"没有找到表头：前10行里没有“{columns[0].Title}”等列名。请指定各列对应模板的哪一列，或者下载模板填写。日期或者钟点横着排的表，请先用“选择性粘贴 › 转置”改成每个时间一行。"
@@ -16,10 +16,10 @@ internal sealed partial record ImportTable(IReadOnlyList<ImportRow> Rows, IReadO
 
     /// <summary>Whether a heading names a converted value, a flag, a unit, a kind of plate or a term. Without such a column a row may mean something
     /// else.</summary>
-    public static bool MayChangeMeaning(string heading) => Meaningful().IsMatch(heading);
+    public static bool MayChangeMeaning(string heading) => MeaningfulHeading().IsMatch(heading);
 
     /// <summary>The required columns that a sheet lacks and that nobody asks for later.</summary>
-    public static List<string> Missing(SheetLayout sheet, IReadOnlyList<TemplateColumn> columns, IReadOnlyDictionary<string, string> given) =>
+    public static List<string> ListMissingColumns(SheetLayout sheet, IReadOnlyList<TemplateColumn> columns, IReadOnlyDictionary<string, string> given) =>
         [
             .. columns
                 .Where(c => c is { Required: true, Asked: false })
@@ -41,29 +41,29 @@ internal sealed partial record ImportTable(IReadOnlyList<ImportRow> Rows, IReadO
         IReadOnlyDictionary<string, string> given
     )
     {
-        if (given.Keys.FirstOrDefault(title => columns.All(c => c.Title != title)) is { } strange)
-            return Refusal.OfField("import-given", "given", $"模板没有“{strange}”这一列，请重新选择统一填写的列。");
+        if (given.Keys.FirstOrDefault(title => columns.All(c => c.Title != title)) is { } unknownTitle)
+            return Refusal.OfField("import-given", "given", $"模板没有“{unknownTitle}”这一列，请重新选择统一填写的列。");
         var (rows, hidden) = (new List<ImportRow>(), 0);
-        var left = sheets.Unread.Select(name => $"工作表“{name}”").ToList();
+        var unreadNotes = sheets.Unread.Select(name => $"工作表“{name}”").ToList();
         foreach (var sheet in sheets.Read)
         {
             // What was typed for one layout, such as its outlet, says nothing about a sheet of another.
-            var common = (sheet.Digest == sheets.First.Digest ? given : new Dictionary<string, string>())
+            var commonValues = (sheet.Digest == sheets.First.Digest ? given : new Dictionary<string, string>())
                 .UnionBy(kind is IExportKind || sheet.IsConfirmed ? sheet.Facts : new Dictionary<string, string>(), pair => pair.Key)
                 .ToDictionary();
             var name = sheets.Read.Count > 1 ? sheet.Table.Name : null;
-            if (Unfit(sheet, columns, common) is { } why)
+            if (CheckHeadings(sheet, columns, commonValues) is { } why)
             {
                 if (ReferenceEquals(sheet, sheets.First))
                     return why;
-                left.Add($"工作表“{name}”（{why.Message}）");
+                unreadNotes.Add($"工作表“{name}”（{why.Message}）");
                 continue;
             }
             hidden += sheet.Below.Count(row => row.Hidden);
-            Add(rows, left, sheet, name, columns, common, UnreadColumns.Of(sheet, kind, columns));
+            Add(rows, unreadNotes, sheet, name, columns, commonValues, UnreadColumns.FindBlockingHeadings(sheet, kind, columns));
         }
         if (hidden > 0)
-            left.Insert(sheets.Unread.Count, $"文件中隐藏的{hidden}行");
+            unreadNotes.Insert(sheets.Unread.Count, $"文件中隐藏的{hidden}行");
         if (rows.Count == 0)
             return Refusal.Of(
                 "import-empty",
@@ -71,16 +71,16 @@ internal sealed partial record ImportTable(IReadOnlyList<ImportRow> Rows, IReadO
             );
         if (rows.Count > SheetReader.MaxRows)
             return Refusal.Of("import-too-many", $"一次最多导入{SheetReader.MaxRows}行，现为{rows.Count}行，请分成几个文件。");
-        return new ImportTable(CornerTables.Joined(rows, columns), left);
+        return new ImportTable(CornerTables.JoinParts(rows, columns), unreadNotes);
     }
 
-    private static Refusal? Unfit(SheetLayout sheet, IReadOnlyList<TemplateColumn> columns, IReadOnlyDictionary<string, string> given)
+    private static Refusal? CheckHeadings(SheetLayout sheet, IReadOnlyList<TemplateColumn> columns, IReadOnlyDictionary<string, string> given)
     {
         if (sheet.Headings.All(h => h.Column is null))
-            return NoHeadings(columns);
-        if (Headings.Twice(sheet.Headings, sheet.Head) is { } twice)
-            return twice;
-        if (Missing(sheet, columns, given) is not [_, ..] missing)
+            return RefuseNoHeadings(columns);
+        if (Headings.CheckDuplicates(sheet.Headings, sheet.Head) is { } duplicateRefusal)
+            return duplicateRefusal;
+        if (ListMissingColumns(sheet, columns, given) is not [_, ..] missing)
             return null;
         var unknown = sheet.Headings.Where(h => h.IsOpen).Select(h => h.Place).ToList();
         return Refusal.Of(
@@ -97,7 +97,7 @@ internal sealed partial record ImportTable(IReadOnlyList<ImportRow> Rows, IReadO
     // Rows that the file hides, by a filter or by hand, are left out, because the sender means only the visible rows.
     private static void Add(
         List<ImportRow> rows,
-        List<string> left,
+        List<string> unreadNotes,
         SheetLayout sheet,
         string? name,
         IReadOnlyList<TemplateColumn> columns,
@@ -105,73 +105,73 @@ internal sealed partial record ImportTable(IReadOnlyList<ImportRow> Rows, IReadO
         List<Heading> unread
     )
     {
-        var (titles, above) = (columns.Select(c => c.Title).ToList(), sheet.UnitAbove);
+        var (titles, unitAbove) = (columns.Select(c => c.Title).ToList(), sheet.UnitAbove);
         var places = (
             from heading in sheet.Headings
             where heading.Column is not null && !unread.Exists(held => held.At == heading.At)
             let at = titles.IndexOf(heading.Column!)
-            select (Heading: heading, Column: at, Unit: UnitBeside(heading, columns[at], above))
+            select (Heading: heading, Column: at, Unit: FindUnitToAppend(heading, columns[at], unitAbove))
         ).ToList();
-        var common = titles.ConvertAll(title => given.GetValueOrDefault(title, "").Trim());
+        var commonValues = titles.ConvertAll(title => given.GetValueOrDefault(title, "").Trim());
         var (parts, skips) = (sheet.Parts.ToDictionary(part => part.Rows[0].Number), false);
         var exported = sheet.Headings.Any(h => h.Title is "历史导入" or "导入人");
-        var noRow = sheet.NoRows(columns);
+        var describeNonData = sheet.BuildNonDataCheck(columns);
         foreach (var row in sheet.Below)
         {
             if (parts.GetValueOrDefault(row.Number) is { } part)
             {
-                common = Further(common, titles, part.Facts);
+                commonValues = ApplyFurtherFacts(commonValues, titles, part.Facts);
                 if (part.OtherHeadings && !skips)
-                    left.Add($"工作表“{sheet.Table.Name}”第{part.Lines[0].Number}行起的另一张表（表头不同，请把它另存为一个工作表）");
+                    unreadNotes.Add($"工作表“{sheet.Table.Name}”第{part.Lines[0].Number}行起的另一张表（表头不同，请把它另存为一个工作表）");
                 skips = part.OtherHeadings;
             }
             if (row.Hidden || skips)
                 continue;
-            if (noRow(row) is { } what)
+            if (describeNonData(row) is { } what)
             {
-                left.Add($"第{row.Number}行{what}");
+                unreadNotes.Add($"第{row.Number}行{what}");
                 continue;
             }
-            var cells = common.ToArray();
+            var cells = commonValues.ToArray();
             foreach (var (heading, column, unit) in places)
                 if (row.Cell(heading.At) is not { Length: > 0 } cell)
                     continue;
                 else if (heading.IsTicked)
-                    cells[column] = string.Join('、', new[] { cells[column], Ticked(heading, cell) }.Where(word => word.Length > 0));
+                    cells[column] = string.Join('、', new[] { cells[column], ReadTick(heading, cell) }.Where(word => word.Length > 0));
                 else
-                    cells[column] = unit.Length > 0 && Bare().IsMatch(UserInput.Narrow(cell)) ? $"{cell} {unit}" : Answer(heading, columns[column], cell);
-            List<string> filled = exported ? [] : [.. unread.Where(h => UserInput.Filled(row.Cell(h.At)).Length > 0).Select(h => h.Title).Distinct()];
+                    cells[column] = unit.Length > 0 && BareFigure().IsMatch(UserInput.ToHalfWidth(cell)) ? $"{cell} {unit}" : TranslateYesNo(heading, columns[column], cell);
+            List<string> filled = exported ? [] : [.. unread.Where(h => UserInput.TextOrEmpty(row.Cell(h.At)).Length > 0).Select(h => h.Title).Distinct()];
             if (places.Exists(p => row.Cell(p.Heading.At).Length > 0))
                 rows.Add(new(row.Number, cells, name) { Exported = exported, Unread = filled.Count > 0 ? filled : null });
         }
     }
 
     // A further table inherits the facts that it does not state itself, but not the outlet if it names another firm.
-    private static List<string> Further(List<string> before, List<string> titles, IReadOnlyDictionary<string, string> facts)
+    private static List<string> ApplyFurtherFacts(List<string> before, List<string> titles, IReadOnlyDictionary<string, string> facts)
     {
         var otherFirm = facts.TryGetValue(Owners.EnterpriseTitle, out var firm) && firm != before[titles.IndexOf(Owners.EnterpriseTitle)];
         return [.. titles.Zip(before, (title, was) => facts.GetValueOrDefault(title)?.Trim() ?? (otherFirm && title == Owners.OutletTitle ? "" : was))];
     }
 
     // The unit in or above the heading of a list belongs to each bare figure below it, unless the column has that unit anyway.
-    private static string UnitBeside(Heading heading, TemplateColumn column, string above)
+    private static string FindUnitToAppend(Heading heading, TemplateColumn column, string unitAbove)
     {
-        var (unit, own) = (Amounts.UnitOf(heading.Title), Amounts.UnitOf(column.Title));
+        var (unit, columnUnit) = (Amounts.ExtractUnit(heading.Title), Amounts.ExtractUnit(column.Title));
         // With two heading rows the unit may be in the upper one: SO2（mg/m3）浓度. The letter in 苯并（a）芘 is not a unit.
-        if (unit.Length == 0 && Amounts.UnitOf(heading.Title[..(heading.Title.LastIndexOf('）') + 1)]) is { Length: > 1 } inner)
+        if (unit.Length == 0 && Amounts.ExtractUnit(heading.Title[..(heading.Title.LastIndexOf('）') + 1)]) is { Length: > 1 } inner)
             unit = inner;
-        (unit, above) = (Amounts.AsRate(unit, own), Amounts.AsRate(above, own));
+        (unit, unitAbove) = (Amounts.ToDailyRate(unit, columnUnit), Amounts.ToDailyRate(unitAbove, columnUnit));
         // An unknown unit is appended too, so that its rows are handed back instead of being read in the column's unit.
-        if (unit.Length == 0 && own.Length > 0 && column.Measured)
+        if (unit.Length == 0 && columnUnit.Length > 0 && column.Measured)
             unit = Quotient().Match(heading.Title).Value;
         if (unit.Length == 0 && heading.Unit is { } chosen)
             unit = chosen;
-        if (unit.Length == 0 && Amounts.Ratio(UnitText.Normalise(above), own.Length == 0 && column.Measured ? "元" : UnitText.Normalise(own)) is not null)
-            unit = above;
-        return (column.Measured || own.Length > 0) && UnitText.Normalise(unit) != UnitText.Normalise(own) ? unit : "";
+        if (unit.Length == 0 && Amounts.Ratio(UnitText.Normalise(unitAbove), columnUnit.Length == 0 && column.Measured ? "元" : UnitText.Normalise(columnUnit)) is not null)
+            unit = unitAbove;
+        return (column.Measured || columnUnit.Length > 0) && UnitText.Normalise(unit) != UnitText.Normalise(columnUnit) ? unit : "";
     }
 
-    private static string Ticked(Heading heading, string cell) =>
+    private static string ReadTick(Heading heading, string cell) =>
         UserInput.Flag(cell) switch
         {
             true => heading.Title,
@@ -180,7 +180,7 @@ internal sealed partial record ImportTable(IReadOnlyList<ImportRow> Rows, IReadO
         };
 
     // 是 below 是否超标 is 超标, where the column has words of its own.
-    private static string Answer(Heading heading, TemplateColumn column, string cell) =>
+    private static string TranslateYesNo(Heading heading, TemplateColumn column, string cell) =>
         heading.Title is ['是', '否', .. { Length: > 0 } asked] && column.Choices is { Count: > 0 } choices && !choices.Contains("是") && cell is "是" or "否"
             ? (cell == "是" ? "" : "不") + asked
             : cell;
@@ -191,7 +191,7 @@ internal sealed partial record ImportTable(IReadOnlyList<ImportRow> Rows, IReadO
         "([0-9]|10[⁻⁺]?[⁰¹²³⁴⁵⁶⁷⁸⁹]+)(\\s?[LNFMSDCTB]|\\)|\\s?[(\\[]\\p{L}{1,6}[)\\]]|及?以[上下])?$"
             + "|^(?i:N\\.?D\\.?|B?DL|L|<\\s*(M?DL|LOD|LOQ))$|^(未检测?[出到]|.{0,6}检[出测]限)$"
     )]
-    private static partial Regex Bare();
+    private static partial Regex BareFigure();
 
     [GeneratedRegex("(?<=（)[A-Za-zμµ]+/[A-Za-z0-9³]+(?=）$)")]
     private static partial Regex Quotient();
@@ -199,5 +199,5 @@ internal sealed partial record ImportTable(IReadOnlyList<ImportRow> Rows, IReadO
     [GeneratedRegex(
         "折算|标记|标识|期限|有效期|有效性|是否有效|作废|撤销|(号牌|车牌)(种类|类型|颜色)|(^|数据|审核|工况|设备)状态|^(计量|浓度|金额|数量|罚款)?单位$"
     )]
-    private static partial Regex Meaningful();
+    private static partial Regex MeaningfulHeading();
 }

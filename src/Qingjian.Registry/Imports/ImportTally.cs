@@ -36,15 +36,15 @@ internal sealed record ImportEffect(string Text, int Rows);
 internal sealed class ImportTally
 {
     // This many rows of each sort are shown before a frequent sort may fill the page.
-    private const int OfEachSort = 100;
+    private const int RowsPerSort = 100;
 
     private readonly int[] outcomes = new int[Enum.GetValues<RowOutcome>().Length];
     private readonly OrderedDictionary<(int, string, string), ImportDoubt> doubts = [];
     private readonly OrderedDictionary<string, int> effects = [];
-    private readonly Dictionary<string, int> sorts = [];
-    private readonly PriorityQueue<(CheckedRow Row, int At), (int, int, int)> shown = new();
-    private int good,
-        all,
+    private readonly Dictionary<string, int> countsBySort = [];
+    private readonly PriorityQueue<(CheckedRow Row, int At), (int, int, int)> shownRows = new();
+    private int goodCount,
+        rowCount,
         differing,
         toCheck;
 
@@ -56,7 +56,7 @@ internal sealed class ImportTally
             _ => row.Doubts.Any(doubt => doubt.Chosen is null) ? RowOutcome.Waiting : RowOutcome.Refused,
         };
 
-    public static bool Differs(CheckedRow row) => row.Stored.Count > 0 && OutcomeOf(row) is RowOutcome.Added or RowOutcome.Changed;
+    public static bool HasDifferingCells(CheckedRow row) => row.Stored.Count > 0 && OutcomeOf(row) is RowOutcome.Added or RowOutcome.Changed;
 
     public static bool IsToCheck(CheckedRow row) =>
         OutcomeOf(row) switch
@@ -70,28 +70,28 @@ internal sealed class ImportTally
     {
         var outcome = OutcomeOf(row);
         outcomes[(int)outcome]++;
-        good += row.IsGood ? 1 : 0;
-        differing += Differs(row) ? 1 : 0;
+        goodCount += row.IsGood ? 1 : 0;
+        differing += HasDifferingCells(row) ? 1 : 0;
         toCheck += IsToCheck(row) ? 1 : 0;
         if (row.Effect is { } effect && outcome is RowOutcome.Added or RowOutcome.Changed)
             effects[effect] = effects.GetValueOrDefault(effect) + 1;
         // The sender is not asked about a row that is skipped whatever the answer.
         foreach (var doubt in row.Doubts.Where(doubt => outcome != RowOutcome.Known || doubt.Chosen is not null))
             Count(doubt);
-        Show(row, outcome);
+        KeepForDisplay(row, outcome);
     }
 
-    public CheckedImport Result(IReadOnlyList<TemplateColumn> columns)
+    public CheckedImport BuildResult(IReadOnlyList<TemplateColumn> columns)
     {
-        var rows = shown.UnorderedItems.Select(item => item.Element).OrderBy(one => all > CheckImport.MaxShown && one.Row.IsGood).ThenBy(one => one.At);
-        return new(columns, [.. rows.Select(one => one.Row)], good, all - good)
+        var rows = shownRows.UnorderedItems.Select(item => item.Element).OrderBy(one => rowCount > CheckImport.MaxShown && one.Row.IsGood).ThenBy(one => one.At);
+        return new(columns, [.. rows.Select(one => one.Row)], goodCount, rowCount - goodCount)
         {
             Counts = new(
-                Of(RowOutcome.Added),
-                Of(RowOutcome.Changed),
-                Of(RowOutcome.Known),
-                Of(RowOutcome.Waiting),
-                Of(RowOutcome.Refused),
+                CountOf(RowOutcome.Added),
+                CountOf(RowOutcome.Changed),
+                CountOf(RowOutcome.Known),
+                CountOf(RowOutcome.Waiting),
+                CountOf(RowOutcome.Refused),
                 differing,
                 toCheck,
                 doubts.Values.Count(doubt => doubt.Waiting > 0)
@@ -100,12 +100,12 @@ internal sealed class ImportTally
             Effects = [.. effects.Select(effect => new ImportEffect(effect.Key, effect.Value))],
         };
 
-        int Of(RowOutcome outcome) => outcomes[(int)outcome];
+        int CountOf(RowOutcome outcome) => outcomes[(int)outcome];
     }
 
     private void Count(CellDoubt doubt)
     {
-        var key = (doubt.Column, doubt.Typed, ImportWord.Joined(doubt.Options));
+        var key = (doubt.Column, doubt.Typed, ImportWord.JoinOptions(doubt.Options));
         var sum = doubts.GetValueOrDefault(key) ?? new(doubt.Column, doubt.Typed, doubt.Options, doubt.Why, doubt.Chosen, 0, 0, false);
         doubts[key] = sum with
         {
@@ -116,10 +116,10 @@ internal sealed class ImportTally
     }
 
     // Of a long file the page gets the first rows of each sort, then the faulty ones, then those to check. So one odd row among thousands is seen.
-    private void Show(CheckedRow row, RowOutcome outcome)
+    private void KeepForDisplay(CheckedRow row, RowOutcome outcome)
     {
         var (tier, rank) = (3, 0);
-        if (IsToCheck(row) || Differs(row))
+        if (IsToCheck(row) || HasDifferingCells(row))
         {
             var sort = string.Join(
                 '|',
@@ -129,12 +129,12 @@ internal sealed class ImportTally
                 string.Join(',', row.Stored.Select(value => $"{value.Column}{value.Why?.Length}")),
                 string.Join(',', row.Faults.Concat(row.Notes).Select(remark => remark.Column))
             );
-            var seen = sorts[sort] = sorts.GetValueOrDefault(sort) + 1;
-            (tier, rank) = seen <= OfEachSort ? (0, seen) : (row.IsGood ? 2 : 1, 0);
+            var seen = countsBySort[sort] = countsBySort.GetValueOrDefault(sort) + 1;
+            (tier, rank) = seen <= RowsPerSort ? (0, seen) : (row.IsGood ? 2 : 1, 0);
         }
         // The queue removes its smallest priority first, so the priorities are negated.
-        shown.Enqueue((row, all), (-tier, -rank, -all));
-        if (++all > CheckImport.MaxShown)
-            shown.Dequeue();
+        shownRows.Enqueue((row, rowCount), (-tier, -rank, -rowCount));
+        if (++rowCount > CheckImport.MaxShown)
+            shownRows.Dequeue();
     }
 }

@@ -5,19 +5,19 @@ namespace Qingjian.Registry.Imports;
 /// <summary>The template of a kind: empty, or with the faulty rows of a batch.</summary>
 internal static class ImportTemplates
 {
-    public static async Task<Outcome<FileStreamHttpResult>> Empty(string kind, ImportKinds kinds, CancellationToken ct)
+    public static async Task<Outcome<FileStreamHttpResult>> DownloadEmpty(string kind, ImportKinds kinds, CancellationToken ct)
     {
-        if (kinds.Allowed(kind) is not { } allowed)
+        if (kinds.FindAllowed(kind) is not { } allowed)
             return Refusal.NotFound;
-        if (!allowed.Try(out var found, out var no))
-            return no.WithStatus(403);
+        if (!allowed.Try(out var importKind, out var refusal))
+            return refusal.WithStatus(403);
         var file = TemporaryFile.Open();
-        SheetTemplate.Write(file, found.Name, [.. (await found.Columns(ct)).Where(column => !column.Rare)]);
+        SheetTemplate.Write(file, importKind.Name, [.. (await importKind.Columns(ct)).Where(column => !column.Rare)]);
         file.Position = 0;
-        return TypedResults.File(file, XlsxBook.MediaType, $"{found.Name}导入模板.xlsx");
+        return TypedResults.File(file, XlsxBook.MediaType, $"{importKind.Name}导入模板.xlsx");
     }
 
-    public static async Task<Outcome<FileStreamHttpResult>> WithFaulty(
+    public static async Task<Outcome<FileStreamHttpResult>> DownloadFaulty(
         string id,
         ImportKinds kinds,
         RegistryDb db,
@@ -25,14 +25,14 @@ internal static class ImportTemplates
         CancellationToken ct
     )
     {
-        if (await ImportBatch.Mine(id, db, ct) is not { } batch || kinds.Named(batch.Kind) is not { } kind)
+        if (await ImportBatch.FindOwn(id, db, ct) is not { } batch || kinds.FindByKey(batch.Kind) is not { } kind)
             return Refusal.NotFound;
-        var columns = await check.Columns(batch, kind, ct);
+        var columns = await check.LoadColumns(batch, kind, ct);
         var rows = new List<CheckedRow>();
-        await foreach (var row in check.Rows(batch, kind, columns, ct))
+        await foreach (var row in check.CheckRows(batch, kind, columns, ct))
             if (!row.IsGood)
                 rows.Add(row);
-        var shown = columns
+        var shownColumns = columns
             .Index()
             .Where(each => !each.Item.Rare || rows.Exists(row => row.Row.Cells.ElementAtOrDefault(each.Index) is { Length: > 0 }))
             .ToList();
@@ -41,11 +41,11 @@ internal static class ImportTemplates
         SheetTemplate.Write(
             file,
             kind.Name,
-            [.. shown.Select(each => each.Item), new TemplateColumn(Headings.Faults, "此列只供查看，上传时不读。", Width: 60)],
+            [.. shownColumns.Select(each => each.Item), new TemplateColumn(Headings.FaultsHeading, "此列只供查看，上传时不读。", Width: 60)],
             rows.Select(
                 IReadOnlyList<SheetCell> (row) =>
                     [
-                        .. shown.Select(each => new SheetCell(
+                        .. shownColumns.Select(each => new SheetCell(
                             row.Row.Cells.ElementAtOrDefault(each.Index) ?? "",
                             row.Faults.Any(f => f.Column == each.Index) ? CellLook.Wrong : CellLook.Plain
                         )),

@@ -4,7 +4,7 @@ namespace Qingjian.Registry.Imports;
 internal sealed class ImportTrace
 {
     // The time after a part's timestamp within which the import made all its writes.
-    private static readonly TimeSpan Writing = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan WriteWindow = TimeSpan.FromMinutes(1);
 
     public required string Id { get; init; }
     public required string ImportId { get; init; }
@@ -33,13 +33,13 @@ internal sealed class ImportTrace
     }
 
     /// <summary>The state of a row before an import; null if the import did not change the row.</summary>
-    public static Task<IKeepsHistory?> Before(IKeepsHistory row, DateTimeOffset imported, RegistryDb db, CancellationToken ct) =>
-        db.Before(row, imported, imported + Writing, ct);
+    public static Task<IKeepsHistory?> FindStateBefore(IKeepsHistory row, DateTimeOffset imported, RegistryDb db, CancellationToken ct) =>
+        db.FindStateBefore(row, imported, imported + WriteWindow, ct);
 
     /// <summary>Whether a row was changed after an import, however soon: the state before the present one is then the import's own, or a later
     /// one.</summary>
     public static async Task<bool> WasChanged(IKeepsHistory row, DateTimeOffset imported, RegistryDb db, CancellationToken ct) =>
-        row.Since > imported + Writing || (row.Since > imported && (await db.Before(row, row.Since, row.Since, ct))?.Since >= imported);
+        row.Since > imported + WriteWindow || (row.Since > imported && (await db.FindStateBefore(row, row.Since, row.Since, ct))?.Since >= imported);
 }
 
 /// <param name="Type">Stored name of its type.</param>

@@ -18,32 +18,32 @@ internal sealed class ImportWord : IDivisionScoped
     public required string PersonId { get; init; }
     public DateTimeOffset At { get; init; }
 
-    public static string Joined(IEnumerable<string> options) => string.Join('\n', options);
+    public static string JoinOptions(IEnumerable<string> options) => string.Join('\n', options);
 }
 
 /// <summary>The words that the caller's own bureau has asked to remember for one kind of table.</summary>
 internal sealed class WordMemory(RegistryDb db, string kind, IReadOnlyList<TemplateColumn> columns, ILookup<(string, string, string), ImportWord> words)
 {
-    public static async Task<WordMemory> Of(RegistryDb db, string kind, IReadOnlyList<TemplateColumn> columns, CancellationToken ct)
+    public static async Task<WordMemory> Load(RegistryDb db, string kind, IReadOnlyList<TemplateColumn> columns, CancellationToken ct)
     {
-        (var own, kind) = (db.Caller.DivisionCode, OwnKind(db, kind));
-        var words = await db.ImportWords.AsNoTracking().Where(word => word.Division == own && word.Kind == kind).ToListAsync(ct);
+        (var division, kind) = (db.Caller.DivisionCode, GetOwnKindKey(db, kind));
+        var words = await db.ImportWords.AsNoTracking().Where(word => word.Division == division && word.Kind == kind).ToListAsync(ct);
         return new(db, kind, columns, words.ToLookup(word => (word.Title, word.Typed, word.Options)));
     }
 
     /// <summary>An enterprise shares its area with the bureau and with other enterprises, and answers for itself alone. So does a person who acts for
     /// several.</summary>
-    public static string OwnKind(RegistryDb db, string kind) =>
+    public static string GetOwnKindKey(RegistryDb db, string kind) =>
         db.Caller.EnterpriseId is { } enterprise ? $"{kind} {(enterprise.Length > 0 ? enterprise : db.Caller.PersonId)}" : kind;
 
-    public string? Answer(ImportDoubt doubt) => Kept(doubt).MaxBy(word => word.At)?.Chosen;
+    public string? FindAnswer(ImportDoubt doubt) => FindStored(doubt).MaxBy(word => word.At)?.Chosen;
 
     /// <summary>Adds to the pending changes that a word is remembered with this answer, or forgotten where there is none.</summary>
-    public void Keep(ImportDoubt doubt, string? chosen)
+    public void Remember(ImportDoubt doubt, string? chosen)
     {
-        if (Answer(doubt) == chosen)
+        if (FindAnswer(doubt) == chosen)
             return;
-        db.RemoveRange(Kept(doubt));
+        db.RemoveRange(FindStored(doubt));
         if (chosen is not null)
             db.ImportWords.Add(
                 new()
@@ -53,7 +53,7 @@ internal sealed class WordMemory(RegistryDb db, string kind, IReadOnlyList<Templ
                     Kind = kind,
                     Title = TitleOf(doubt),
                     Typed = doubt.Typed,
-                    Options = ImportWord.Joined(doubt.Options),
+                    Options = ImportWord.JoinOptions(doubt.Options),
                     Chosen = chosen,
                     PersonId = db.Caller.PersonId,
                     At = db.Now,
@@ -61,7 +61,7 @@ internal sealed class WordMemory(RegistryDb db, string kind, IReadOnlyList<Templ
             );
     }
 
-    private IEnumerable<ImportWord> Kept(ImportDoubt doubt) => words[(TitleOf(doubt), doubt.Typed, ImportWord.Joined(doubt.Options))];
+    private IEnumerable<ImportWord> FindStored(ImportDoubt doubt) => words[(TitleOf(doubt), doubt.Typed, ImportWord.JoinOptions(doubt.Options))];
 
     private string TitleOf(ImportDoubt doubt) => doubt.Column < 0 ? "" : columns[doubt.Column].Title;
 }

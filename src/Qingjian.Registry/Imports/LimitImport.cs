@@ -27,8 +27,8 @@ internal sealed class LimitImport(RegistryDb db, ISources sources, IStations sta
 
     public Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct) =>
         Task.FromResult<IReadOnlyList<TemplateColumn>>([
-            new(Owners.EnterpriseTitle, "已登记企业的统一社会信用代码或者全称。", Required: true, Width: 32) { Also = Owners.EnterpriseAlso },
-            new("排放口编号", "已登记的排放口。", Required: true, Example: "DW001", Width: 12) { Also = Owners.OutletAlso },
+            new(Owners.EnterpriseTitle, "已登记企业的统一社会信用代码或者全称。", Required: true, Width: 32) { Also = Owners.EnterpriseHeadings },
+            new("排放口编号", "已登记的排放口。", Required: true, Example: "DW001", Width: 12) { Also = Owners.OutletHeadings },
             new(
                 "因子",
                 "HJ 212编码，可从列表中选；排放口还没有的因子会一并登记。",
@@ -52,20 +52,20 @@ internal sealed class LimitImport(RegistryDb db, ISources sources, IStations sta
 
     public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
     {
-        var owners = await sources.Owners(ct);
+        var owners = await sources.LoadOwners(ct);
         var factors = (await db.Factors.AsNoTracking().ToListAsync(ct)).ToLookup(f => f.OutletId);
         var limits = (await db.Limits.AsNoTracking().ToListAsync(ct)).ToLookup(l => l.OutletId);
-        var seen = new List<(string Outlet, OwnLimit Limit, string Row)>();
+        var earlierLimits = new List<(string Outlet, OwnLimit Limit, string Row)>();
         return row => ValueTask.FromResult(Check(row));
 
         CheckedRow Check(ImportRow row)
         {
             var cells = new Cells(columns, row);
-            var outlet = owners.Enterprise(cells) is { } owner ? owners.Outlet(cells, owner) : null;
-            var (lower, upper, unit) = Bound(cells);
+            var outlet = owners.FindEnterprise(cells) is { } owner ? owners.FindOutlet(cells, owner) : null;
+            var (lower, upper, unit) = ReadBounds(cells);
             foreach (var title in (string[])["均值", "限值上限", "起始日期"])
                 if (cells.Text(title).Length == 0)
-                    cells.Fault(title, $"请填写{title}。");
+                    cells.AddFault(title, $"请填写{title}。");
             var limit = new OwnLimit(
                 cells.Text("因子"),
                 cells.Choice("均值", SourceWords.Periods, LimitPeriod.Hour),
@@ -79,7 +79,7 @@ internal sealed class LimitImport(RegistryDb db, ISources sources, IStations sta
             );
             if (outlet is not null)
             {
-                limit = checks.Limit(
+                limit = checks.CheckLimit(
                     limit,
                     "l",
                     [.. factors[outlet.Id].Select(f => new OutletFactor(f.Code, f.Unit, f.Decimals))],
@@ -87,11 +87,11 @@ internal sealed class LimitImport(RegistryDb db, ISources sources, IStations sta
                     cells.Faults,
                     cells.Notes
                 );
-                cells.Names("因子", rules.Factor(limit.Code)?.Name ?? limit.Code);
+                cells.ReportMatch("因子", rules.FindFactor(limit.Code)?.Name ?? limit.Code);
                 if (limit.Unit.Length > 0)
-                    cells.Names("单位", UnitText.Shown(limit.Unit));
-                cells.Fills("限值下限", $"{limit.Lower}", "取自限值上限一格。");
-                cells.Fills("依据类别", SourceWords.Bases.First(word => word.Item2 == limit.Basis).Item1);
+                    cells.ReportMatch("单位", UnitText.Format(limit.Unit));
+                cells.ReportFilled("限值下限", $"{limit.Lower}", "取自限值上限一格。");
+                cells.ReportFilled("依据类别", SourceWords.Bases.First(word => word.Item2 == limit.Basis).Item1);
                 if (
                     limits[outlet.Id]
                         .Any(l =>
@@ -99,15 +99,15 @@ internal sealed class LimitImport(RegistryDb db, ISources sources, IStations sta
                             == (limit.Code, limit.Period, limit.Basis, limit.From, limit.Until, limit.Lower, limit.Upper, limit.Unit)
                         )
                 )
-                    cells.Known("起始日期", "这条限值已经登记。");
-                var all = limits[outlet.Id]
+                    cells.MarkKnown("起始日期", "这条限值已经登记。");
+                var otherLimits = limits[outlet.Id]
                     .Select(l => (l.Code, l.Period, l.Basis, l.From, l.Until, Where: "已登记的限值"))
                     .Concat(
-                        seen.Where(s => s.Outlet == outlet.Id)
+                        earlierLimits.Where(s => s.Outlet == outlet.Id)
                             .Select(s => (s.Limit.Code, s.Limit.Period, s.Limit.Basis, s.Limit.From, s.Limit.Until, Where: s.Row))
                     );
                 if (
-                    all.FirstOrDefault(o =>
+                    otherLimits.FirstOrDefault(o =>
                         o.Code == limit.Code
                         && o.Period == limit.Period
                         && o.Basis == limit.Basis
@@ -116,47 +116,47 @@ internal sealed class LimitImport(RegistryDb db, ISources sources, IStations sta
                     ) is
                     { Where: { } other } overlapping
                 )
-                    cells.Fault(
+                    cells.AddFault(
                         "起始日期",
                         $"与{other}（自{overlapping.From:yyyy-MM-dd}起）在时间上重叠。"
                             + "请先把旧限值的终止日期填为新限值起始的前一天；已登记的，在企业档案中点“修改因子、标准与限值”。"
                     );
-                seen.Add((outlet.Id, limit, row.Place()));
+                earlierLimits.Add((outlet.Id, limit, row.DescribePlace()));
             }
-            return cells.Close(Titles, () => Take(outlet!, limit, ct));
+            return cells.ToCheckedRow(Titles, () => AddLimit(outlet!, limit, ct));
         }
     }
 
     // 6-9 names both bounds, 0.5mg/L its unit; what two cells say must agree.
-    private static (decimal? Lower, decimal? Upper, string Unit) Bound(Cells cells)
+    private static (decimal? Lower, decimal? Upper, string Unit) ReadBounds(Cells cells)
     {
         var (lower, upper) = (cells.Number("限值下限"), cells.Bounds("限值上限"));
         var unit = cells.Text("单位");
-        if (upper?.Lower is { } told && lower is { } other && told != other)
-            cells.Fault("限值下限", $"限值下限是{other}，限值上限一格却写着{cells.Text("限值上限")}，请核对。");
+        if (upper?.Lower is { } rangeLower && lower is { } other && rangeLower != other)
+            cells.AddFault("限值下限", $"限值下限是{other}，限值上限一格却写着{cells.Text("限值上限")}，请核对。");
         if (unit.Length == 0 && upper is not { Unit.Length: > 0 } && cells.AsTyped("单位").Length == 0)
-            cells.Fault("单位", "请填写单位；pH等没有单位的填“无量纲”。");
-        else if (unit.Length > 0 && upper is { Unit: { Length: > 0 } behind } && UnitText.Normalise(unit) != UnitText.Normalise(behind))
-            cells.Fault("单位", $"单位是{unit}，限值后面却写着{behind}，请核对。");
+            cells.AddFault("单位", "请填写单位；pH等没有单位的填“无量纲”。");
+        else if (unit.Length > 0 && upper is { Unit: { Length: > 0 } trailingUnit } && UnitText.Normalise(unit) != UnitText.Normalise(trailingUnit))
+            cells.AddFault("单位", $"单位是{unit}，限值后面却写着{trailingUnit}，请核对。");
         return (lower ?? upper?.Lower, upper?.Upper, unit.Length > 0 ? unit : upper?.Unit ?? "");
     }
 
-    private async Task<AuditRecord?> Take(SourceOutlet outlet, OwnLimit limit, CancellationToken ct)
+    private async Task<AuditRecord?> AddLimit(SourceOutlet outlet, OwnLimit limit, CancellationToken ct)
     {
-        db.Limits.Add(OutletActions.Make(limit, outlet.Id));
+        db.Limits.Add(OutletActions.CreateLimit(limit, outlet.Id));
         // Rows imported together see each other's factors only in the change tracker.
-        var here = db.Factors.Local.Where(f => f.OutletId == outlet.Id).ToList();
-        if (!here.Exists(f => f.Code == limit.Code) && !await db.Factors.AnyAsync(f => f.OutletId == outlet.Id && f.Code == limit.Code, ct))
+        var pendingFactors = db.Factors.Local.Where(f => f.OutletId == outlet.Id).ToList();
+        if (!pendingFactors.Exists(f => f.Code == limit.Code) && !await db.Factors.AnyAsync(f => f.OutletId == outlet.Id && f.Code == limit.Code, ct))
         {
-            var known = rules.Factor(limit.Code) ?? new(limit.Code, limit.Code, null, limit.Unit, 2);
-            var made = OutletActions.Make(known, outlet.Id, await db.Factors.CountAsync(f => f.OutletId == outlet.Id, ct) + here.Count);
-            made.Automatic = true;
-            db.Factors.Add(made);
+            var known = rules.FindFactor(limit.Code) ?? new(limit.Code, limit.Code, null, limit.Unit, 2);
+            var newFactor = OutletActions.CreateFactor(known, outlet.Id, await db.Factors.CountAsync(f => f.OutletId == outlet.Id, ct) + pendingFactors.Count);
+            newFactor.Automatic = true;
+            db.Factors.Add(newFactor);
         }
-        return new AuditRecord("outlet.limit-import", "outlet", outlet.Id, $"导入{outlet.Code}的限值：{rules.Factor(limit.Code)?.Name ?? limit.Code}")
+        return new AuditRecord("outlet.limit-import", "outlet", outlet.Id, $"导入{outlet.Code}的限值：{rules.FindFactor(limit.Code)?.Name ?? limit.Code}")
             .AddEvidence("config", limit)
             .Publish(new SourceChanged(outlet.EnterpriseId, outlet.Id, null));
     }
 
-    public Task Taken(CancellationToken ct) => stations.Refresh(ct);
+    public Task OnCompleted(CancellationToken ct) => stations.Refresh(ct);
 }

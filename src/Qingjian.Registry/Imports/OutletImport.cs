@@ -33,7 +33,7 @@ internal sealed class OutletImport(RegistryDb db, ISources sources, OutletCheck 
     {
         var standards = rules.StandardsOn(db.Today);
         return Task.FromResult<IReadOnlyList<TemplateColumn>>([
-            new(Owners.EnterpriseTitle, "已登记企业的统一社会信用代码或者全称。", Required: true, Width: 32) { Also = Owners.EnterpriseAlso },
+            new(Owners.EnterpriseTitle, "已登记企业的统一社会信用代码或者全称。", Required: true, Width: 32) { Also = Owners.EnterpriseHeadings },
             new("排放口编号", "DA（废气）或者DW（废水）加3位数字。", Required: true, Example: "DA001", Width: 12)
             {
                 Also = ["排口编号", "排污口编号", "排放口代码", "监测点编号", "排口"],
@@ -66,15 +66,15 @@ internal sealed class OutletImport(RegistryDb db, ISources sources, OutletCheck 
 
     public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
     {
-        var owners = await sources.Owners(ct);
+        var owners = await sources.LoadOwners(ct);
         var today = db.Today;
-        var seen = new Dictionary<(string, string), string>();
+        var earlierRows = new Dictionary<(string, string), string>();
         return row => ValueTask.FromResult(Check(row));
 
         CheckedRow Check(ImportRow row)
         {
             var cells = new Cells(columns, row);
-            var owner = owners.Enterprise(cells);
+            var owner = owners.FindEnterprise(cells);
             var medium = cells.Choice("介质", Cells.Media, (Medium)0);
             var form = checks.Check(
                 new OutletForm(
@@ -97,28 +97,28 @@ internal sealed class OutletImport(RegistryDb db, ISources sources, OutletCheck 
                 cells.Faults,
                 cells.Notes
             );
-            cells.Stores("排放口编号", form.Code);
+            cells.ReportStored("排放口编号", form.Code);
             ListedSources.ShowConverted(cells, cells.Choice("坐标系", SourceWords.Datums, Datum.Unknown), form.Longitude, form.Latitude);
-            cells.LiesAt($"{owner?.Name} {form.Code}".Trim(), form.Longitude, form.Latitude);
+            cells.PlaceOnMap($"{owner?.Name} {form.Code}".Trim(), form.Longitude, form.Latitude);
             // The standard and the factors depend on the medium, and cannot be checked without it.
-            var (standard, factors) = Enum.IsDefined(medium) ? (Standard(cells, form, medium, today), Factors(cells, medium)) : (null, []);
+            var (standard, factors) = Enum.IsDefined(medium) ? (ReadStandard(cells, form, medium, today), ReadFactors(cells, medium)) : (null, []);
             if (owner is not null && form.Code.Length > 0)
             {
                 var registered = owners.OutletsOf(owner).FirstOrDefault(o => o.Code == form.Code);
                 if (registered is not null && UserInput.NameKey(registered.Name) == UserInput.NameKey(form.Name))
-                    cells.Known("排放口编号", $"“{owner.Name}”已有排放口{form.Code}，导入不会覆盖。");
+                    cells.MarkKnown("排放口编号", $"“{owner.Name}”已有排放口{form.Code}，导入不会覆盖。");
                 else if (registered is not null)
-                    cells.Fault("排放口编号", $"“{owner.Name}”已有排放口{form.Code}，导入不会覆盖。");
-                else if (!seen.TryAdd((owner.Id, form.Code), row.Place()))
-                    cells.Fault("排放口编号", $"与{seen[(owner.Id, form.Code)]}重复。");
+                    cells.AddFault("排放口编号", $"“{owner.Name}”已有排放口{form.Code}，导入不会覆盖。");
+                else if (!earlierRows.TryAdd((owner.Id, form.Code), row.DescribePlace()))
+                    cells.AddFault("排放口编号", $"与{earlierRows[(owner.Id, form.Code)]}重复。");
             }
-            return cells.Close(Titles, () =>
+            return cells.ToCheckedRow(Titles, () =>
             {
-                var made = OutletActions.Make(form, owner!.Id, owner.Division);
+                var made = OutletActions.CreateOutlet(form, owner!.Id, owner.Division);
                 db.Outlets.Add(made);
                 if (standard is not null)
-                    db.Standards.Add(OutletActions.Make(standard, made.Id));
-                db.Factors.AddRange(factors.Select((factor, at) => OutletActions.Make(factor, made.Id, at)));
+                    db.Standards.Add(OutletActions.CreateStandard(standard, made.Id));
+                db.Factors.AddRange(factors.Select((factor, at) => OutletActions.CreateFactor(factor, made.Id, at)));
                 return Task.FromResult<AuditRecord?>(
                     new AuditRecord("outlet.import", "outlet", made.Id, $"导入登记排放口{made.Code} {made.Name}").Publish(new SourceChanged(owner.Id, made.Id, null))
                 );
@@ -126,76 +126,76 @@ internal sealed class OutletImport(RegistryDb db, ISources sources, OutletCheck 
         }
     }
 
-    private List<KnownFactor> Factors(Cells cells, Medium medium)
+    private List<KnownFactor> ReadFactors(Cells cells, Medium medium)
     {
         List<KnownFactor> factors = [];
         foreach (
             var typed in cells.Text("监测因子").Split(['、', ',', '，', ';', '；'], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
         )
             if (!words.Code(typed, medium).Try(out var code, out var why))
-                cells.Fault("监测因子", why.Message);
-            else if (rules.Factor(code) is not { } known || (known.Medium is { } of && of != medium))
-                cells.Fault("监测因子", $"“{typed}”不是这种介质的因子，请核对。");
+                cells.AddFault("监测因子", why.Message);
+            else if (rules.FindFactor(code) is not { } known || (known.Medium is { } of && of != medium))
+                cells.AddFault("监测因子", $"“{typed}”不是这种介质的因子，请核对。");
             else if (!factors.Contains(known))
                 factors.Add(known);
         if (factors.Count > 0)
-            cells.Stores("监测因子", string.Join('、', factors.Select(factor => factor.Name)));
+            cells.ReportStored("监测因子", string.Join('、', factors.Select(factor => factor.Name)));
         return factors;
     }
 
     // Lists put the title before the number and the class behind it, and shorten the class: 城镇污水处理厂污染物排放标准GB 18918-2002 一级A.
-    private (string StandardNo, string Category, UnitAge? Units) Meant(string number, string category, UnitAge? age, Medium medium, DateOnly today)
+    private (string StandardNo, string Category, UnitAge? Units) MatchStandard(string number, string category, UnitAge? age, Medium medium, DateOnly today)
     {
-        var text = Bare(number);
-        if (rules.StandardsOn(today).Where(s => text.Contains(Bare(s.StandardNo), StringComparison.Ordinal)).ToList() is not [var known])
+        var text = Normalise(number);
+        if (rules.StandardsOn(today).Where(s => text.Contains(Normalise(s.StandardNo), StringComparison.Ordinal)).ToList() is not [var known])
             return (number, category, null);
-        var at = text.IndexOf(Bare(known.StandardNo), StringComparison.Ordinal);
-        var behind = text[(at + Bare(known.StandardNo).Length)..];
+        var at = text.IndexOf(Normalise(known.StandardNo), StringComparison.Ordinal);
+        var afterNumber = text[(at + Normalise(known.StandardNo).Length)..];
         var classes = known.Categories.Where(c => c.Medium == medium).ToList();
         // Figures beside the number may be those of a second standard, which must not be lost.
-        if (text[..at].Any(char.IsAsciiDigit) || (behind.Count(char.IsAsciiDigit) > 2 && !classes.Exists(c => Bare(c.Name) == behind)))
+        if (text[..at].Any(char.IsAsciiDigit) || (afterNumber.Count(char.IsAsciiDigit) > 2 && !classes.Exists(c => Normalise(c.Name) == afterNumber)))
             return (number, category, null);
-        var wanted = category.Length > 0 ? category : behind;
-        var fitting =
+        var wanted = category.Length > 0 ? category : afterNumber;
+        var candidates =
             classes.FindAll(c => c.Name == wanted) is [_, ..] named ? named
-            : classes.FindAll(c => Bare(c.Name) == Bare(wanted)) is [_, ..] alike ? alike
-            : classes.FindAll(c => Bare(c.Name).Contains(Bare(wanted), StringComparison.Ordinal));
+            : classes.FindAll(c => Normalise(c.Name) == Normalise(wanted)) is [_, ..] alike ? alike
+            : classes.FindAll(c => Normalise(c.Name).Contains(Normalise(wanted), StringComparison.Ordinal));
         // Of 燃煤锅炉(新建) and 燃煤锅炉(现有) the column 新建或现有 chooses.
-        if (age is not null && fitting.FindAll(c => (AgeOf(c) ?? age) == age) is [_, ..] ofAge)
-            fitting = ofAge;
-        return fitting.DistinctBy(c => c.Name).ToList() is [var one]
-            ? (known.StandardNo, one.Name, fitting.DistinctBy(AgeOf).Count() == 1 ? AgeOf(one) : null)
+        if (age is not null && candidates.FindAll(c => (AgeOf(c) ?? age) == age) is [_, ..] ofAge)
+            candidates = ofAge;
+        return candidates.DistinctBy(c => c.Name).ToList() is [var one]
+            ? (known.StandardNo, one.Name, candidates.DistinctBy(AgeOf).Count() == 1 ? AgeOf(one) : null)
             : (known.StandardNo, wanted, null);
 
         static UnitAge? AgeOf(KnownCategory of) =>
-            of.Units ?? (SourceWords.Ages.Where(word => of.Name.Contains(word.Item1, StringComparison.Ordinal)).ToList() is [var said] ? said.Item2 : null);
+            of.Units ?? (SourceWords.Ages.Where(word => of.Name.Contains(word.Item1, StringComparison.Ordinal)).ToList() is [var ageWord] ? ageWord.Item2 : null);
 
-        static string Bare(string typed) => string.Concat(CodeText.Normalise(typed, out _).Where(sign => sign is not ('(' or ')')));
+        static string Normalise(string typed) => string.Concat(CodeText.Normalise(typed, out _).Where(sign => sign is not ('(' or ')')));
     }
 
-    private AppliedStandard? Standard(Cells cells, OutletForm form, Medium medium, DateOnly today)
+    private AppliedStandard? ReadStandard(Cells cells, OutletForm form, Medium medium, DateOnly today)
     {
         if (cells.Optional("执行标准") is not { } number)
         {
             if (cells.Optional("标准类别") is not null)
-                cells.Fault("执行标准", "填写了标准类别，请同时填写标准号。");
+                cells.AddFault("执行标准", "填写了标准类别，请同时填写标准号。");
             return null;
         }
         var age = cells.Choice<UnitAge?>("新建或现有", [.. SourceWords.Ages.Select(word => (word.Item1, (UnitAge?)word.Item2))], null);
-        var (standardNo, category, units) = Meant(number, cells.Text("标准类别"), age, medium, today);
+        var (standardNo, category, units) = MatchStandard(number, cells.Text("标准类别"), age, medium, today);
         var standard = new AppliedStandard(standardNo, category, age ?? units ?? UnitAge.New, cells.Day("标准起始日期") ?? form.BuiltOn ?? today, null);
         var faults = cells.Faults.Count;
         standard = duties.Check(new DutiesForm([], [standard], [], 0), medium, cells.Faults, cells.Notes).Standards[0];
         if (cells.Faults.Count > faults)
             return standard;
-        cells.Stores("执行标准", standard.StandardNo);
-        cells.Stores("标准类别", category, $"{standardNo}中只有这一类相符。");
-        cells.Fills(
+        cells.ReportStored("执行标准", standard.StandardNo);
+        cells.ReportStored("标准类别", category, $"{standardNo}中只有这一类相符。");
+        cells.ReportFilled(
             "新建或现有",
             SourceWords.Ages.First(word => word.Item2 == (age ?? units ?? UnitAge.New)).Item1,
             units is null ? "没有填写，按新建。" : "按标准类别。"
         );
-        cells.Fills("标准起始日期", form.BuiltOn ?? today, form.BuiltOn is null ? "没有填写，从今天起执行；此前的数据不判定。" : "没有填写，取建成日期。");
+        cells.ReportFilled("标准起始日期", form.BuiltOn ?? today, form.BuiltOn is null ? "没有填写，从今天起执行；此前的数据不判定。" : "没有填写，取建成日期。");
         return standard;
     }
 }

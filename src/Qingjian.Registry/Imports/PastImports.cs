@@ -11,11 +11,11 @@ internal static class PastImports
 
     /// <summary>The caller's own imports, and those in his area of the kinds that he may import. Enterprise users share an area with other enterprises, so they
     /// see only their own.</summary>
-    public static IQueryable<ImportBatch> OfColleagues(RegistryDb db, ImportKinds kinds)
+    public static IQueryable<ImportBatch> QueryVisible(RegistryDb db, ImportKinds kinds)
     {
         var person = db.Caller.PersonId;
-        List<string> his = db.Caller.EnterpriseId is null ? [.. kinds.Mine.Select(kind => kind.Key)] : [];
-        return db.Imports.AsNoTracking().Where(b => b.PersonId == person || his.Contains(b.Kind));
+        List<string> kindKeys = db.Caller.EnterpriseId is null ? [.. kinds.Mine.Select(kind => kind.Key)] : [];
+        return db.Imports.AsNoTracking().Where(b => b.PersonId == person || kindKeys.Contains(b.Kind));
     }
 
     /// <param name="all">Those of colleagues too.</param>
@@ -25,13 +25,13 @@ internal static class PastImports
     {
         var person = db.Caller.PersonId;
         // An import that broke off has rows in use too, perhaps before it has counted any.
-        var found = OfColleagues(db, kinds).Where(b => b.Taken > 0 || (b.TakenAt == null && db.Set<ChangeTrace>().Any(t => t.ImportId == b.Id)));
+        var found = QueryVisible(db, kinds).Where(b => b.Taken > 0 || (b.TakenAt == null && db.Set<ChangeTrace>().Any(t => t.ImportId == b.Id)));
         if (all != true)
             found = found.Where(b => b.PersonId == person);
         if (q?.Trim() is { Length: > 0 } words)
         {
-            var named = kinds.Mine.Where(kind => kind.Name.Contains(words, StringComparison.Ordinal)).Select(kind => kind.Key).ToList();
-            found = found.Where(b => b.FileName.Contains(words) || named.Contains(b.Kind));
+            var matchingKinds = kinds.Mine.Where(kind => kind.Name.Contains(words, StringComparison.Ordinal)).Select(kind => kind.Key).ToList();
+            found = found.Where(b => b.FileName.Contains(words) || matchingKinds.Contains(b.Kind));
         }
         var batches = await found
             .OrderByDescending(b => b.TakenAt ?? b.At)
@@ -60,16 +60,16 @@ internal static class PastImports
             .ToListAsync(ct);
         var past = new List<ImportEndpoints.Past>();
         foreach (var (batch, traced) in batches.Select(one => (one.Batch, one.Traced)))
-            if (kinds.Named(batch.Kind) is { } kind)
+            if (kinds.FindByKey(batch.Kind) is { } kind)
             {
-                var own = acts.Where(act => act.ObjectId == batch.Id).OrderByDescending(act => act.Position).ToList();
-                var undo = own.Find(act => act.Kind == UndoTraces.ActKind);
+                var batchActs = acts.Where(act => act.ObjectId == batch.Id).OrderByDescending(act => act.Position).ToList();
+                var undo = batchActs.Find(act => act.Kind == UndoTraces.ActKind);
                 var undone = batch.Undoing ? null : undo;
-                var stands = kind is IUndoingKind undoing ? await undoing.Holds(batch.Id, ct) || (kind is IExportKind && traced) : traced;
-                var judging = kind is IExportKind export ? await export.Judging(batch.Id, ct) : null;
-                var by = (own.Find(act => act.Kind == "import.take") ?? own.Find(act => act.Kind == "import.upload"))?.PersonName;
+                var canBeUndone = kind is IUndoingKind undoing ? await undoing.HasRowsToUndo(batch.Id, ct) || (kind is IExportKind && traced) : traced;
+                var judging = kind is IExportKind export ? await export.GetJudgingProgress(batch.Id, ct) : null;
+                var by = (batchActs.Find(act => act.Kind == "import.take") ?? batchActs.Find(act => act.Kind == "import.upload"))?.PersonName;
                 past.Add(
-                    new(batch.Id, kind.Name, batch.FileName, batch.Taken, batch.TakenAt ?? batch.At, stands, batch.Kind, by, undone?.At, undone?.PersonName)
+                    new(batch.Id, kind.Name, batch.FileName, batch.Taken, batch.TakenAt ?? batch.At, canBeUndone, batch.Kind, by, undone?.At, undone?.PersonName)
                     {
                         Judging = judging,
                         ImportUnfinished = batch.TakenAt is null,

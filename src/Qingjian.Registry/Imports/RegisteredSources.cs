@@ -10,47 +10,47 @@ internal sealed class RegisteredSources
     private readonly ILookup<string?, Enterprise> byCode;
     private readonly ILookup<string, Enterprise> byName;
     private readonly HashSet<string> names;
-    private readonly HashSet<string> visible;
+    private readonly HashSet<string> visibleIds;
 
-    private RegisteredSources(List<Enterprise> mine, List<Enterprise> coded)
+    private RegisteredSources(List<Enterprise> visibleSources, List<Enterprise> codedSources)
     {
-        byCode = coded.ToLookup(e => e.CreditCode);
-        byName = mine.Where(e => e.MergedInto is null).ToLookup(e => UserInput.NameKey(e.Name));
-        names = [.. mine.Select(e => UserInput.NameKey(e.Name))];
-        visible = [.. mine.Select(e => e.Id)];
+        byCode = codedSources.ToLookup(e => e.CreditCode);
+        byName = visibleSources.Where(e => e.MergedInto is null).ToLookup(e => UserInput.NameKey(e.Name));
+        names = [.. visibleSources.Select(e => UserInput.NameKey(e.Name))];
+        visibleIds = [.. visibleSources.Select(e => e.Id)];
     }
 
     public static async Task<RegisteredSources> Read(RegistryDb db, CancellationToken ct)
     {
-        var (mine, area) = (await db.Enterprises.AsNoTracking().ToListAsync(ct), db.Caller.Division);
+        var (visibleSources, area) = (await db.Enterprises.AsNoTracking().ToListAsync(ct), db.Caller.Division);
         var foreign = await db
             .Enterprises.IgnoreQueryFilters()
             .AsNoTracking()
             .Where(e => e.CreditCode != null && !e.Division.StartsWith(area))
             .ToListAsync(ct);
-        return new(mine, [.. mine.Where(e => e.CreditCode is not null), .. foreign]);
+        return new(visibleSources, [.. visibleSources.Where(e => e.CreditCode is not null), .. foreign]);
     }
 
     /// <summary>The plants of a credit code, in all areas.</summary>
-    public IEnumerable<Enterprise> Of(string? code) => byCode[code];
+    public IEnumerable<Enterprise> ListPlants(string? code) => byCode[code];
 
     /// <summary>Whether a file in the caller's area has the name, merged files included.</summary>
-    public bool Bears(string name) => names.Contains(UserInput.NameKey(name));
+    public bool HasName(string name) => names.Contains(UserInput.NameKey(name));
 
     /// <summary>The file that a row refers to; null for a new source. Without a code the name decides. With a code, the order is: the plant with this permit,
     /// the plant with this name, the file with this name that has no code yet, or the only plant that nothing distinguishes from the row.</summary>
-    public Enterprise? Meant(EnterpriseForm typed)
+    public Enterprise? FindMatch(EnterpriseForm typed)
     {
         var named = byName[UserInput.NameKey(typed.Name)].ToList();
         if (!CreditCode.Read(typed.CreditCode ?? "").Try(out var read, out _))
-            return Only(named);
+            return SingleOrNull(named);
         var row = typed with { PermitNo = typed.PermitNo is null ? null : CodeText.Normalise(typed.PermitNo, out _) };
-        var plants = byCode[read.Code.Value].Where(e => visible.Contains(e.Id)).ToList();
+        var plants = byCode[read.Code.Value].Where(e => visibleIds.Contains(e.Id)).ToList();
         return plants.Find(e => row.PermitNo is not null && e.PermitNo == row.PermitNo)
             // A plant with the same name and site is the same plant with a new permit.
-            ?? Only(plants.FindAll(e => named.Contains(e) && (Plants.AreOne(e, row) || !Plants.LieApart(e, row))))
-            ?? (Only(named) is { CreditCode: null } uncoded ? uncoded : Only(plants.FindAll(e => Plants.AreOne(e, row))));
+            ?? SingleOrNull(plants.FindAll(e => named.Contains(e) && (Plants.AreSamePlant(e, row) || !Plants.AreDifferentSites(e, row))))
+            ?? (SingleOrNull(named) is { CreditCode: null } uncoded ? uncoded : SingleOrNull(plants.FindAll(e => Plants.AreSamePlant(e, row))));
 
-        static Enterprise? Only(List<Enterprise> found) => found is [var one] ? one : null;
+        static Enterprise? SingleOrNull(List<Enterprise> found) => found is [var one] ? one : null;
     }
 }

@@ -8,11 +8,11 @@ internal static partial class RowClashes
 {
     // Every kind names the other row by ImportRow.Place.
     [GeneratedRegex("第[0-9]+行")]
-    private static partial Regex Place { get; }
+    private static partial Regex RowReference { get; }
 
     /// <summary>Returns the row as it is stored for correction, with its clashes.</summary>
-    public static ImportRow HandedBack(this CheckedRow row) =>
-        row.Faults.Where(fault => Place.IsMatch(fault.Message) && !row.Doubts.Any(doubt => doubt.Chosen is null && doubt.Column == fault.Column)).ToList()
+    public static ImportRow KeepClashes(this CheckedRow row) =>
+        row.Faults.Where(fault => RowReference.IsMatch(fault.Message) && !row.Doubts.Any(doubt => doubt.Chosen is null && doubt.Column == fault.Column)).ToList()
             is [_, ..] clashes
             ? row.Row with
             {

@@ -31,7 +31,7 @@ internal static class SettleImport
         CancellationToken ct
     )
     {
-        if (await ImportBatch.Mine(id, db, ct) is not { } batch || kinds.Allowed(batch.Kind) is not { } allowed)
+        if (await ImportBatch.FindOwn(id, db, ct) is not { } batch || kinds.FindAllowed(batch.Kind) is not { } allowed)
             return Refusal.NotFound;
         if (!allowed.Try(out var kind, out var why))
             return why.WithStatus(403);
@@ -47,7 +47,7 @@ internal static class SettleImport
             await Apply(batch, kind, request.Answers, "选定", db, check, ct);
             var found = await check.Run(batch, kind, ct);
             found = await Remember(batch, kind, found, request.Remember, db, ct);
-            return ImportEndpoints.View.Of((await ImportBatch.Mine(id, db, ct))!, kind, found, [], []);
+            return ImportEndpoints.View.Of((await ImportBatch.FindOwn(id, db, ct))!, kind, found, [], []);
         }
         finally
         {
@@ -56,17 +56,17 @@ internal static class SettleImport
     }
 
     /// <summary>Checks a batch that has just been uploaded, with the answers that the bureau has asked to remember.</summary>
-    public static async Task<CheckedImport> AsRemembered(ImportBatch batch, IImportKind kind, RegistryDb db, CheckImport check, CancellationToken ct)
+    public static async Task<CheckedImport> CheckWithMemory(ImportBatch batch, IImportKind kind, RegistryDb db, CheckImport check, CancellationToken ct)
     {
         var found = await check.Run(batch, kind, ct);
         for (var round = 0; round < MaxRounds && found.Counts.OpenWords > 0; round++)
         {
-            var memory = await WordMemory.Of(db, kind.Key, found.Columns, ct);
+            var memory = await WordMemory.Load(db, kind.Key, found.Columns, ct);
             List<Answer> answers =
             [
                 .. found
                     .Doubts.Where(doubt => doubt.Waiting > 0)
-                    .Select(doubt => new Answer(doubt.Column, doubt.Typed, doubt.Options, memory.Answer(doubt)))
+                    .Select(doubt => new Answer(doubt.Column, doubt.Typed, doubt.Options, memory.FindAnswer(doubt)))
                     .Where(answer => answer.Chosen is not null),
             ];
             if (await Apply(batch, kind, answers, "沿用记住的", db, check, ct) is not { } version)
@@ -91,39 +91,39 @@ internal static class SettleImport
         if (answers.Count == 0)
             return null;
         var byWord = answers.ToLookup(answer => (answer.Column, answer.Typed));
-        var (changed, at) = (new Dictionary<int, List<CellDoubt>>(), 0);
-        await foreach (var row in check.Rows(batch, kind, await check.Columns(batch, kind, ct), ct))
+        var (changedDoubts, at) = (new Dictionary<int, List<CellDoubt>>(), 0);
+        await foreach (var row in check.CheckRows(batch, kind, await check.LoadColumns(batch, kind, ct), ct))
         {
             foreach (var doubt in row.Doubts)
-                if (byWord[(doubt.Column, doubt.Typed)].LastOrDefault(answer => IsFor(answer, doubt, row.Row)) is { } given && given.Chosen != doubt.Chosen)
-                    changed[at] = [.. changed.GetValueOrDefault(at, []), doubt with { Chosen = given.Chosen }];
+                if (byWord[(doubt.Column, doubt.Typed)].LastOrDefault(answer => IsFor(answer, doubt, row.Row)) is { } matchingAnswer && matchingAnswer.Chosen != doubt.Chosen)
+                    changedDoubts[at] = [.. changedDoubts.GetValueOrDefault(at, []), doubt with { Chosen = matchingAnswer.Chosen }];
             at++;
         }
-        if (changed.Count == 0)
+        if (changedDoubts.Count == 0)
             return null;
         at = 0;
-        await foreach (var part in ImportPart.Of(db, batch.Id, ct))
+        await foreach (var part in ImportPart.ReadParts(db, batch.Id, ct))
         {
             var first = at;
             at += part.Rows.Count;
-            if (!Enumerable.Range(first, part.Rows.Count).Any(changed.ContainsKey))
+            if (!Enumerable.Range(first, part.Rows.Count).Any(changedDoubts.ContainsKey))
                 continue;
             db.Attach(part);
-            part.Rows = [.. part.Rows.Select((row, place) => changed.GetValueOrDefault(first + place, []).Aggregate(row, Settled))];
+            part.Rows = [.. part.Rows.Select((row, place) => changedDoubts.GetValueOrDefault(first + place, []).Aggregate(row, ApplyAnswer))];
             db.Entry(part).Property(p => p.Rows).IsModified = true;
         }
-        var kept = await db.Imports.SingleAsync(b => b.Id == batch.Id, ct);
-        db.Entry(kept).Property(b => b.Version).IsModified = true;
-        await db.Commit(new AuditRecord("import.settle", "import", batch.Id, $"导入{kind.Name}：{verb}{byWord.Count}种写法，涉及{changed.Count}行"), ct);
+        var trackedBatch = await db.Imports.SingleAsync(b => b.Id == batch.Id, ct);
+        db.Entry(trackedBatch).Property(b => b.Version).IsModified = true;
+        await db.Commit(new AuditRecord("import.settle", "import", batch.Id, $"导入{kind.Name}：{verb}{byWord.Count}种写法，涉及{changedDoubts.Count}行"), ct);
         db.ChangeTracker.Clear();
-        return kept.Version;
+        return trackedBatch.Version;
     }
 
     private static bool IsFor(Answer answer, CellDoubt doubt, ImportRow row) =>
         answer.Options.SequenceEqual(doubt.Options) && (answer.Row is null || (answer.Row, answer.Sheet) == (row.Number, row.Sheet));
 
     /// <summary>The row with an answer to one of its doubts, or without the one that it had.</summary>
-    public static ImportRow Settled(ImportRow row, CellDoubt doubt)
+    public static ImportRow ApplyAnswer(ImportRow row, CellDoubt doubt)
     {
         var words = (row.Settled ?? []).ToList();
         // With a different answer it is a different row, and no longer the duplicate that it was handed back as.
@@ -142,14 +142,14 @@ internal static class SettleImport
         CancellationToken ct
     )
     {
-        var memory = await WordMemory.Of(db, kind.Key, found.Columns, ct);
+        var memory = await WordMemory.Load(db, kind.Key, found.Columns, ct);
         // The answer that a column is not needed is given once, and always remembered.
         foreach (var doubt in found.Doubts.Where(doubt => remember is not null || doubt.Column < 0))
-            memory.Keep(doubt, Keeps(doubt) ? doubt.Chosen : null);
+            memory.Remember(doubt, ShouldRemember(doubt) ? doubt.Chosen : null);
         if (db.ChangeTracker.HasChanges())
             await db.Commit(new AuditRecord("import.remember", "import", batch.Id, $"{(remember != false ? "记住" : "不再记住")}导入{kind.Name}时选定的写法"), ct);
-        return found with { Doubts = [.. found.Doubts.Select(doubt => doubt with { Remembered = Keeps(doubt) && doubt.Chosen is not null })] };
+        return found with { Doubts = [.. found.Doubts.Select(doubt => doubt with { Remembered = ShouldRemember(doubt) && doubt.Chosen is not null })] };
 
-        bool Keeps(ImportDoubt doubt) => doubt.Column < 0 || (remember ?? doubt.Remembered);
+        bool ShouldRemember(ImportDoubt doubt) => doubt.Column < 0 || (remember ?? doubt.Remembered);
     }
 }

@@ -11,7 +11,7 @@ internal sealed partial record SheetLayout(SheetTable Table, SheetRow Head, IRea
     public string Digest { get; } = ImportLayout.DigestOf(Head);
 
     /// <summary>Number of the highest row of headings.</summary>
-    public int Top { get; } = HeadingLevels.EndingAt(Table.Rows, Table.Rows.TakeWhile(row => row.Number < Head.Number).Count())[0].Number;
+    public int Top { get; } = HeadingLevels.FindRowsEndingAt(Table.Rows, Table.Rows.TakeWhile(row => row.Number < Head.Number).Count())[0].Number;
 
     /// <summary>A person has confirmed this reading, now or for an earlier sheet with the same headings.</summary>
     public bool IsConfirmed { get; init; }
@@ -31,14 +31,14 @@ internal sealed partial record SheetLayout(SheetTable Table, SheetRow Head, IRea
         Table
             .Rows.TakeWhile(row => row.Number < Head.Number)
             .SelectMany(row => row.Cells)
-            .Select(cell => Imports.Headings.Plain(cell).TrimEnd('）').Replace("人民币", "", StringComparison.Ordinal))
+            .Select(cell => Imports.Headings.Normalise(cell).TrimEnd('）').Replace("人民币", "", StringComparison.Ordinal))
             .Where(cell => cell.Contains("单位", StringComparison.Ordinal))
-            .Select(cell => Amounts.UnitOf(cell + "）"))
+            .Select(cell => Amounts.ExtractUnit(cell + "）"))
             .FirstOrDefault(unit => unit.Length > 0)
         ?? "";
 
     /// <summary>Labels in the lines above a table with their values, which follow a colon or stand in the next cell.</summary>
-    public static IEnumerable<(string Label, string Value)> Labelled(IEnumerable<SheetRow> lines) =>
+    public static IEnumerable<(string Label, string Value)> ReadLabelledValues(IEnumerable<SheetRow> lines) =>
         lines.SelectMany(row =>
         {
             var cells = row.Cells.Where(cell => cell.Length > 0).ToList();
@@ -48,7 +48,7 @@ internal sealed partial record SheetLayout(SheetTable Table, SheetRow Head, IRea
                     var next = cells.ElementAtOrDefault(at + 1) is { } beside && !Fact().IsMatch(beside) ? beside : "";
                     var facts = Fact().Matches(cell.Length > LongestFact ? "" : cell);
                     return facts.Count == 0
-                        ? [(Imports.Headings.Plain(cell), next)]
+                        ? [(Imports.Headings.Normalise(cell), next)]
                         : facts.Select(fact => (fact.Groups["label"].Value, fact.Groups["value"].Value.Trim() is { Length: > 0 } value ? value : next));
                 }
             );
@@ -56,28 +56,28 @@ internal sealed partial record SheetLayout(SheetTable Table, SheetRow Head, IRea
 
     /// <summary>Builds a function that says why a row below the headings is not a data row, in the words shown to the sender; it returns null for a data
     /// row.</summary>
-    public Func<SheetRow, string?> NoRows(IReadOnlyList<TemplateColumn> columns)
+    public Func<SheetRow, string?> BuildNonDataCheck(IReadOnlyList<TemplateColumn> columns)
     {
-        var read = Headings.Where(heading => heading.Column is not null).ToList();
-        var required = read.FindAll(heading => columns.Any(column => column.Title == heading.Column && column.Required));
-        var again = Table.Rows.Where(row => row.Number >= Top && row.Number <= Head.Number && row.Cells.Count(cell => cell.Length > 0) > 1).ToList();
-        var between = Parts.SelectMany(part => part.Lines).Select(line => line.Number).ToHashSet();
+        var readHeadings = Headings.Where(heading => heading.Column is not null).ToList();
+        var required = readHeadings.FindAll(heading => columns.Any(column => column.Title == heading.Column && column.Required));
+        var headingRows = Table.Rows.Where(row => row.Number >= Top && row.Number <= Head.Number && row.Cells.Count(cell => cell.Length > 0) > 1).ToList();
+        var furtherTableLines = Parts.SelectMany(part => part.Lines).Select(line => line.Number).ToHashSet();
         return row =>
         {
-            if (between.Contains(row.Number))
+            if (furtherTableLines.Contains(row.Number))
                 return "下一张表的标题或者表头";
             // Printed lists repeat their headings on each page.
             if (
-                (Headings.Count > 1 && Headings.All(h => Imports.Headings.Plain(row.Cell(h.At)) == h.Title))
-                || again.Exists(one => one.Cells.SequenceEqual(row.Cells))
+                (Headings.Count > 1 && Headings.All(h => Imports.Headings.Normalise(row.Cell(h.At)) == h.Title))
+                || headingRows.Exists(one => one.Cells.SequenceEqual(row.Cells))
             )
                 return "重复的表头";
             if (
                 Foot().Match(row.Cells.First(cell => cell.Length > 0)) is { Success: true } foot
-                && (IsMostlyEmpty(required, row, foot.Value) || (required.Count == 1 && IsMostlyEmpty(read, row, foot.Value)))
+                && (IsMostlyEmpty(required, row, foot.Value) || (required.Count == 1 && IsMostlyEmpty(readHeadings, row, foot.Value)))
             )
                 return $"“{foot.Value}”";
-            return ClosingLine.Of(row.Cells) is { } closing ? $"“{closing}”" : null;
+            return ClosingLine.Detect(row.Cells) is { } closing ? $"“{closing}”" : null;
         };
     }
 

@@ -7,7 +7,7 @@ namespace Qingjian.Registry.Imports;
 /// <summary>The map of the check page: where the rows that wait will lie once they are stored.</summary>
 internal static class ShowImportShapes
 {
-    private const int CornersOfAll = 60_000;
+    private const int MaxTotalCorners = 60_000;
 
     /// <param name="Place">Its row, e.g. 第3行.</param>
     /// <param name="Good">The row can be taken.</param>
@@ -29,24 +29,24 @@ internal static class ShowImportShapes
         CancellationToken ct
     )
     {
-        if (await ImportBatch.Mine(id, db, ct) is not { } batch || kinds.Named(batch.Kind) is not { } kind)
+        if (await ImportBatch.FindOwn(id, db, ct) is not { } batch || kinds.FindByKey(batch.Kind) is not { } kind)
             return Refusal.NotFound;
         var columns = await kind.Columns(ct);
-        if (CornerTables.ShapeColumn(columns) < 0 && columns.All(column => column.Title != "经度"))
+        if (CornerTables.FindShapeColumn(columns) < 0 && columns.All(column => column.Title != "经度"))
             return new View(batch.Division, [], 0, 0);
-        var rows = await check.Rows(batch, kind, columns, ct).Take(CheckImport.MaxShown).ToListAsync(ct);
+        var rows = await check.CheckRows(batch, kind, columns, ct).Take(CheckImport.MaxShown).ToListAsync(ct);
         var placed = rows.FindAll(row => row.Drawn is not null);
-        var max = Math.Max(50, CornersOfAll / Math.Max(1, placed.Count));
-        var shapes = placed.ConvertAll(row => Of(new(row.Row.Place(), row.Drawn!.Name, row.IsGood, null, null, null), row.Drawn.Geometry, max));
+        var max = Math.Max(50, MaxTotalCorners / Math.Max(1, placed.Count));
+        var shapes = placed.ConvertAll(row => AddGeometry(new(row.Row.DescribePlace(), row.Drawn!.Name, row.IsGood, null, null, null), row.Drawn.Geometry, max));
         return new View(batch.Division, shapes, rows.Count - placed.Count, rows.Count);
     }
 
     // A surveyed border is thinned for the picture alone.
-    private static Drawn Of(Drawn row, Geometry shape, int corners) =>
+    private static Drawn AddGeometry(Drawn row, Geometry shape, int corners) =>
         shape switch
         {
-            Point => row with { Point = Outline.Corners(shape)[0] },
-            LineString => row with { Line = Outline.Corners(shape.NumPoints > corners ? DouglasPeuckerSimplifier.Simplify(shape, 0.0001) : shape) },
-            _ => row with { Rings = Outline.Rings(Outline.Thinned(shape, corners) is { IsEmpty: false } thin ? thin : shape) },
+            Point => row with { Point = Outline.ToCorners(shape)[0] },
+            LineString => row with { Line = Outline.ToCorners(shape.NumPoints > corners ? DouglasPeuckerSimplifier.Simplify(shape, 0.0001) : shape) },
+            _ => row with { Rings = Outline.ToRings(Outline.Simplify(shape, corners) is { IsEmpty: false } thin ? thin : shape) },
         };
 }

@@ -8,28 +8,28 @@ namespace Qingjian.Registry.Imports;
 internal sealed record ShownSheet(string Name, IReadOnlyList<ShownRow> Rows, IReadOnlyList<MergedCells> Merged, int Omitted)
 {
     // Enough rows for the hours of a month, and for the sums below a table.
-    private const int First = 760,
-        Last = 10,
+    private const int FirstRows = 760,
+        LastRows = 10,
         LongestCell = 60;
 
     public static ShownSheet Of(SheetLayout sheet, IReadOnlyList<TemplateColumn> columns)
     {
-        var (all, noRow) = (sheet.Table.Rows, sheet.NoRows(columns));
-        var data = new Lazy<List<SheetRow>>(() => [.. sheet.Below.Where(row => !row.Hidden && noRow(row) is null)]);
+        var (all, describeNonData) = (sheet.Table.Rows, sheet.BuildNonDataCheck(columns));
+        var data = new Lazy<List<SheetRow>>(() => [.. sheet.Below.Where(row => !row.Hidden && describeNonData(row) is null)]);
         return new(
             sheet.Table.Name,
-            [.. all.Where((_, at) => at < First || at >= all.Count - Last).Select(Shown)],
+            [.. all.Where((_, at) => at < FirstRows || at >= all.Count - LastRows).Select(ToShownRow)],
             [.. sheet.Table.Merged.Where(cells => cells.Row + cells.Rows - 1 <= sheet.Head.Number)],
-            Math.Max(0, all.Count - First - Last)
+            Math.Max(0, all.Count - FirstRows - LastRows)
         );
 
-        ShownRow Shown(SheetRow row)
+        ShownRow ToShownRow(SheetRow row)
         {
             var (part, remark) =
-                row.Number < sheet.Top ? (SheetPart.Above, FactsIn(row, sheet))
+                row.Number < sheet.Top ? (SheetPart.Above, DescribeLineAbove(row, sheet))
                 : row.Number <= sheet.Head.Number ? (SheetPart.Heading, "表头")
                 : row.Hidden ? (SheetPart.Left, "隐藏的行，不导入")
-                : noRow(row) is { } what ? (SheetPart.Left, $"{what}，不导入{Agreement(what, row, sheet, data)}")
+                : describeNonData(row) is { } what ? (SheetPart.Left, $"{what}，不导入{DescribeAgreement(what, row, sheet, data)}")
                 : (SheetPart.Row, "");
             return new(
                 row.Number,
@@ -40,37 +40,37 @@ internal sealed record ShownSheet(string Name, IReadOnlyList<ShownRow> Rows, IRe
         }
     }
 
-    private static string FactsIn(SheetRow row, SheetLayout sheet) =>
+    private static string DescribeLineAbove(SheetRow row, SheetLayout sheet) =>
         sheet.Facts.Values.Any(fact => row.Cells.Any(cell => cell.Contains(fact, StringComparison.Ordinal))) ? "读出的内容见表格上方" : "标题或者说明";
 
     // A platform leaves flagged values out of its sums, so a sum is checked only against what it could be, whichever rows were left out.
-    private static string Agreement(string what, SheetRow row, SheetLayout sheet, Lazy<List<SheetRow>> data)
+    private static string DescribeAgreement(string what, SheetRow row, SheetLayout sheet, Lazy<List<SheetRow>> data)
     {
         Func<decimal, List<decimal>, decimal, bool>? fits = what switch
         {
-            "“最大值”" or "“最小值”" => (said, values, step) => values.Exists(value => Math.Abs(value - said) <= step),
-            _ when what.Contains('均', StringComparison.Ordinal) => (said, values, step) => said >= values.Min() - step && said <= values.Max() + step,
-            "“样本数”" => (said, values, _) => said <= values.Count,
-            "“合计”" or "“总计”" => (said, values, step) => Math.Abs(values.Sum() - said) <= step * values.Count,
+            "“最大值”" or "“最小值”" => (stated, values, step) => values.Exists(value => Math.Abs(value - stated) <= step),
+            _ when what.Contains('均', StringComparison.Ordinal) => (stated, values, step) => stated >= values.Min() - step && stated <= values.Max() + step,
+            "“样本数”" => (stated, values, _) => stated <= values.Count,
+            "“合计”" or "“总计”" => (stated, values, step) => Math.Abs(values.Sum() - stated) <= step * values.Count,
             _ => null,
         };
         if (fits is null)
             return "";
-        var tried = (
+        var checkedColumns = (
             from heading in sheet.Headings
-            let said = NumberOf(row.Cell(heading.At))
-            where heading.Column is not null && said is not null
-            let values = data.Value.Select(each => NumberOf(each.Cell(heading.At))).OfType<decimal>().ToList()
+            let stated = ParseNumber(row.Cell(heading.At))
+            where heading.Column is not null && stated is not null
+            let values = data.Value.Select(each => ParseNumber(each.Cell(heading.At))).OfType<decimal>().ToList()
             where values.Count > 0
-            select (heading.At, Fits: fits(said!.Value, values, new decimal(1, 0, 0, false, said.Value.Scale)))
+            select (heading.At, Fits: fits(stated!.Value, values, new decimal(1, 0, 0, false, stated.Value.Scale)))
         ).ToList();
-        var odd = tried.Where(each => !each.Fits).Select(each => Heading.Letters(each.At)).ToList();
-        return tried.Count == 0 ? ""
-            : odd.Count == 0 ? "；与读到的各行相符"
-            : $"；{string.Join('、', odd)}列与读到的各行不符，请核对是否漏了行";
+        var mismatchedColumns = checkedColumns.Where(each => !each.Fits).Select(each => Heading.ToLetters(each.At)).ToList();
+        return checkedColumns.Count == 0 ? ""
+            : mismatchedColumns.Count == 0 ? "；与读到的各行相符"
+            : $"；{string.Join('、', mismatchedColumns)}列与读到的各行不符，请核对是否漏了行";
     }
 
-    private static decimal? NumberOf(string cell) =>
+    private static decimal? ParseNumber(string cell) =>
         decimal.TryParse(cell, NumberStyles.Number, CultureInfo.InvariantCulture, out var number) && Math.Abs(number) < 1e15m ? number : null;
 }
 

@@ -8,7 +8,7 @@ namespace Qingjian.Registry.Imports;
 internal sealed class TakeImport(RegistryDb db, ImportKinds kinds, LiveSignals live, Leases leases)
 {
     /// <summary>How long a batch counts as running after it last reported progress.</summary>
-    public static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
+    public static readonly TimeSpan ClaimDuration = TimeSpan.FromMinutes(2);
 
     /// <summary>Waits until no other import of the kind runs. The rows are checked afterwards, so the check sees what the other import stored.</summary>
     public Task<Lease> WaitForTurn(IImportKind kind, CancellationToken ct) => leases.Take(NameLease(kind), ct);
@@ -22,26 +22,26 @@ internal sealed class TakeImport(RegistryDb db, ImportKinds kinds, LiveSignals l
     public async Task Run(string id, bool judge, CancellationToken ct)
     {
         var batch = await db.Imports.AsNoTracking().SingleAsync(b => b.Id == id, ct);
-        var kind = kinds.Named(batch.Kind)!;
+        var kind = kinds.FindByKey(batch.Kind)!;
         await using var lease = await WaitForTurn(kind, ct);
-        var columns = await ImportFile.Open(batch, kind, db, ct);
-        var check = (await kind.Begin(columns, batch.Changes, ct)).WithClashes().WithUnread();
+        var columns = await ImportFile.PrepareKind(batch, kind, db, ct);
+        var check = (await kind.Begin(columns, batch.Changes, ct)).WithClashes().WithUnreadColumnCheck();
         var (taken, left) = (0, 0);
-        await foreach (var part in ImportPart.Of(db, id, ct))
+        await foreach (var part in ImportPart.ReadParts(db, id, ct))
         {
-            var rest = await Some(kind, columns, id, check, part.Rows, ct);
+            var rest = await ImportRows(kind, columns, id, check, part.Rows, ct);
             (taken, left) = (taken + part.Rows.Count - rest.Count, left + rest.Count);
-            await Keep(part, rest, ct);
-            var until = db.Now + Patience;
+            await SaveRemainingRows(part, rest, ct);
+            var until = db.Now + ClaimDuration;
             await db.Imports.Where(b => b.Id == id).ExecuteUpdateAsync(set => set.SetProperty(b => b.WorkingUntil, until), ct);
-            if (part.Count == ImportPart.Max)
+            if (part.Count == ImportPart.MaxRows)
                 live.Raise("imports");
         }
-        await End(id, kind, judge, $"收下{taken}行，退回{left}行", ct);
+        await FinishBatch(id, kind, judge, $"收下{taken}行，退回{left}行", ct);
     }
 
     // Checks the rows, commits the valid ones together, and returns the rest.
-    private static async Task<List<ImportRow>> Some(
+    private static async Task<List<ImportRow>> ImportRows(
         IImportKind kind,
         IReadOnlyList<TemplateColumn> columns,
         string id,
@@ -53,16 +53,16 @@ internal sealed class TakeImport(RegistryDb db, ImportKinds kinds, LiveSignals l
         List<CheckedRow> good = [];
         List<ImportRow> rest = [];
         foreach (var row in rows)
-            if (await check(row) is var one && one.IsGood)
-                good.Add(one);
+            if (await check(row) is var checkedRow && checkedRow.IsGood)
+                good.Add(checkedRow);
             else
-                rest.Add(one.HandedBack());
-        return [.. rest, .. await Good(kind, columns, id, good, ct)];
+                rest.Add(checkedRow.KeepClashes());
+        return [.. rest, .. await CommitGoodRows(kind, columns, id, good, ct)];
     }
 
     /// <summary>Commits rows that passed the check together, or one by one if that fails.</summary>
     /// <returns>The rows that conflict with what somebody else has stored since the check.</returns>
-    public static async Task<List<ImportRow>> Good(
+    public static async Task<List<ImportRow>> CommitGoodRows(
         IImportKind kind,
         IReadOnlyList<TemplateColumn> columns,
         string id,
@@ -71,23 +71,23 @@ internal sealed class TakeImport(RegistryDb db, ImportKinds kinds, LiveSignals l
     )
     {
         List<ImportRow> rest = [];
-        if (!await Commit(kind, columns, id, good, ct))
-            foreach (var one in good)
-                if (!await Commit(kind, columns, id, [one], ct))
-                    rest.Add(one.Row);
+        if (!await TryCommit(kind, columns, id, good, ct))
+            foreach (var checkedRow in good)
+                if (!await TryCommit(kind, columns, id, [checkedRow], ct))
+                    rest.Add(checkedRow.Row);
         return rest;
     }
 
     /// <summary>Records that a batch was imported, and has its values judged if requested.</summary>
-    public async Task End(string id, IImportKind kind, bool judge, string result, CancellationToken ct)
+    public async Task FinishBatch(string id, IImportKind kind, bool judge, string result, CancellationToken ct)
     {
         if (judge && kind is IExportKind export)
             await export.Judge(id, ct);
         // Some kinds put their rows into effect only in this call, so it must come before the batch is marked as imported.
-        await kind.Taken(ct);
+        await kind.OnCompleted(ct);
         db.ChangeTracker.Clear();
-        var kept = await db.Imports.SingleAsync(b => b.Id == id, ct);
-        (kept.TakenAt, kept.WorkingUntil) = (db.Now, null);
+        var batch = await db.Imports.SingleAsync(b => b.Id == id, ct);
+        (batch.TakenAt, batch.WorkingUntil) = (db.Now, null);
         await db.Commit(new AuditRecord("import.take", "import", id, $"导入{kind.Name}：{result}"), ct);
         live.Raise("sources");
         live.Raise("imports");
@@ -95,25 +95,25 @@ internal sealed class TakeImport(RegistryDb db, ImportKinds kinds, LiveSignals l
 
     /// <summary>Imports all rows as one entity, or none while any row has a fault.</summary>
     /// <returns>Console address of the created entity.</returns>
-    public async Task<Outcome<string>> Whole(string id, IWholeImport kind, CancellationToken ct)
+    public async Task<Outcome<string>> ImportAsWhole(string id, IWholeImport kind, CancellationToken ct)
     {
         try
         {
             await using var lease = await WaitForTurn(kind, ct);
             var batch = await db.Imports.SingleAsync(b => b.Id == id, ct);
-            var check = (await kind.Begin(await kind.Columns(ct), batch.Changes, ct)).WithUnread();
+            var check = (await kind.Begin(await kind.Columns(ct), batch.Changes, ct)).WithUnreadColumnCheck();
             var rows = 0;
-            await foreach (var part in ImportPart.Of(db, id, ct))
+            await foreach (var part in ImportPart.ReadParts(db, id, ct))
             foreach (var row in part.Rows)
                 if (await check(row) is { Faults: [var fault, ..] })
-                    return Refusal.Of("import-not-whole", $"{kind.Name}要整份收下。{row.Place()}：{fault.Message}请改好后重新上传整份表格。");
+                    return Refusal.Of("import-not-whole", $"{kind.Name}要整份收下。{row.DescribePlace()}：{fault.Message}请改好后重新上传整份表格。");
                 else
                     rows++;
             if (rows == 0)
                 return Refusal.Of("import-taken", "这份表格已经收下了。");
             Outcome<string> made;
             using (new ImportTracing(kind.Db, id))
-                made = await kind.Take(batch.FileName, ct);
+                made = await kind.StoreAll(batch.FileName, ct);
             if (!made.Try(out var path, out var why))
                 return why;
             (batch.Taken, batch.TakenAt) = (rows, db.Now);
@@ -129,7 +129,7 @@ internal sealed class TakeImport(RegistryDb db, ImportKinds kinds, LiveSignals l
 
     /// <summary>Imports the valid rows of a list that opens accounts. The initial passwords exist only in the response, so once they are in force the remaining
     /// steps cannot be cancelled.</summary>
-    public async Task<Outcome<List<PasswordSlip>>> WithAccounts(string id, IAccountImport kind, CancellationToken ct)
+    public async Task<Outcome<List<PasswordSlip>>> ImportAccounts(string id, IAccountImport kind, CancellationToken ct)
     {
         try
         {
@@ -137,15 +137,15 @@ internal sealed class TakeImport(RegistryDb db, ImportKinds kinds, LiveSignals l
             if (await db.ImportParts.AsNoTracking().SingleOrDefaultAsync(p => p.ImportId == id, ct) is not { } part)
                 return Refusal.Of("import-taken", "这份名单已经导入或者放弃了。没有拿到口令条的，请到“账号与岗位”重发。");
             (kind.ImportId, kind.Rows) = (id, part.Rows);
-            if (!(await kind.Take(ct)).Try(out var done, out var why))
+            if (!(await kind.ImportAccounts(ct)).Try(out var done, out var why))
                 return why;
-            await Keep(part, done.Left, CancellationToken.None);
+            await SaveRemainingRows(part, done.Left, CancellationToken.None);
             db.ChangeTracker.Clear();
             var (batch, taken) = (await db.Imports.SingleAsync(b => b.Id == id, CancellationToken.None), part.Count - done.Left.Count);
             (batch.Taken, batch.TakenAt) = (batch.Taken + taken, db.Now);
             var title = $"导入{kind.Name}：收下{taken}行，退回{done.Left.Count}行，开通账号{done.Slips.Count}个";
             await db.Commit(new AuditRecord("import.take", "import", id, title), CancellationToken.None);
-            await kind.Taken(CancellationToken.None);
+            await kind.OnCompleted(CancellationToken.None);
             return done.Slips;
         }
         finally
@@ -155,7 +155,7 @@ internal sealed class TakeImport(RegistryDb db, ImportKinds kinds, LiveSignals l
     }
 
     // Removes the imported rows from the stored part, so an interrupted import resumes where it stopped.
-    private async Task Keep(ImportPart part, List<ImportRow> rest, CancellationToken ct)
+    private async Task SaveRemainingRows(ImportPart part, List<ImportRow> rest, CancellationToken ct)
     {
         if (rest.Count == part.Rows.Count && rest.TrueForAll(row => row.Clashes is null))
             return;
@@ -165,11 +165,11 @@ internal sealed class TakeImport(RegistryDb db, ImportKinds kinds, LiveSignals l
         else
         {
             IReadOnlyList<ImportRow> rows = [.. rest.OrderBy(row => row.Sheet).ThenBy(row => row.Number)];
-            await db.Encrypting(() => stored.ExecuteUpdateAsync(set => set.SetProperty(p => p.Rows, rows).SetProperty(p => p.Count, rows.Count), ct));
+            await db.RunWithEncryption(() => stored.ExecuteUpdateAsync(set => set.SetProperty(p => p.Rows, rows).SetProperty(p => p.Count, rows.Count), ct));
         }
     }
 
-    private static async Task<bool> Commit(IImportKind kind, IReadOnlyList<TemplateColumn> columns, string id, List<CheckedRow> rows, CancellationToken ct)
+    private static async Task<bool> TryCommit(IImportKind kind, IReadOnlyList<TemplateColumn> columns, string id, List<CheckedRow> rows, CancellationToken ct)
     {
         if (rows.Count == 0)
             return true;
@@ -178,18 +178,18 @@ internal sealed class TakeImport(RegistryDb db, ImportKinds kinds, LiveSignals l
         using var tracing = kind is IUndoingKind ? null : new ImportTracing(db, id);
         try
         {
-            var (audits, together) = (new List<AuditRecord>(), 0);
+            var (audits, unauditedRows) = (new List<AuditRecord>(), 0);
             // A row that equals the stored record writes nothing.
             foreach (var row in rows.Where(row => row.Changes is not { Count: 0 }))
             {
-                tracing?.NextRow(row.Row.Place(), LabelOf(row.Row, columns));
+                tracing?.NextRow(row.Row.DescribePlace(), LabelOf(row.Row, columns));
                 if (await row.Take!() is { } audit)
                     audits.Add(audit);
                 else
-                    together++;
+                    unauditedRows++;
             }
-            if (together > 0)
-                audits.Add(new AuditRecord("import.rows", "import", id, $"导入{kind.Name}：自{rows[0].Row.Place()}起{together}行"));
+            if (unauditedRows > 0)
+                audits.Add(new AuditRecord("import.rows", "import", id, $"导入{kind.Name}：自{rows[0].Row.DescribePlace()}起{unauditedRows}行"));
             // The rows are counted in the transaction that stores them, so the count is correct even if the process is killed.
             if (audits.Count > 0)
                 await db.BeginTransaction(ct);

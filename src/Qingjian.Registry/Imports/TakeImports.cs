@@ -11,10 +11,10 @@ internal sealed class TakeImports(IServiceScopeFactory scopes, MainDatabase data
     /// <summary>Work on a batch, with the services of a scope whose caller is the user who queued it.</summary>
     public delegate Task Work(IServiceProvider services, CancellationToken ct);
 
-    private readonly Channel<(string Id, Caller Caller, Work Work)> waiting = Channel.CreateUnbounded<(string, Caller, Work)>();
+    private readonly Channel<(string Id, Caller Caller, Work Work)> queue = Channel.CreateUnbounded<(string, Caller, Work)>();
 
     /// <summary>Queues the work on a batch.</summary>
-    public void Add(string id, Caller caller, Work work) => waiting.Writer.TryWrite((id, caller, work));
+    public void Add(string id, Caller caller, Work work) => queue.Writer.TryWrite((id, caller, work));
 
     /// <summary>Names this program among those that share the database, and stays the same over a restart.</summary>
     public string Program { get; } = $"{node.Name} {Path.GetFullPath(database.Folder)}";
@@ -22,15 +22,15 @@ internal sealed class TakeImports(IServiceScopeFactory scopes, MainDatabase data
     /// <summary>Releases the batches that this program still had claimed when it last stopped. A start without such claims writes nothing.</summary>
     public override async Task StartAsync(CancellationToken ct)
     {
-        const string own = "WHERE claimed_by = @p0 AND working_until IS NOT NULL";
-        if (await database.Any($"SELECT 1 FROM registry_import {own}", ct, Program))
-            await database.Execute($"UPDATE registry_import SET working_until = NULL {own}", ct, Program);
+        const string whereClaimedHere = "WHERE claimed_by = @p0 AND working_until IS NOT NULL";
+        if (await database.Any($"SELECT 1 FROM registry_import {whereClaimedHere}", ct, Program))
+            await database.Execute($"UPDATE registry_import SET working_until = NULL {whereClaimedHere}", ct, Program);
         await base.StartAsync(ct);
     }
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        await foreach (var (id, caller, work) in waiting.Reader.ReadAllAsync(stoppingToken))
+        await foreach (var (id, caller, work) in queue.Reader.ReadAllAsync(stoppingToken))
         {
             await using var scope = scopes.CreateAsyncScope();
             scope.ServiceProvider.GetRequiredService<CallerContext>().Current = caller;
@@ -41,13 +41,13 @@ internal sealed class TakeImports(IServiceScopeFactory scopes, MainDatabase data
             catch (Exception fault) when (fault is not OperationCanceledException)
             {
                 log.LogError(fault, "Import {Id} broke off.", id);
-                await GiveBack(scope.ServiceProvider.GetRequiredService<RegistryDb>(), id);
+                await ReleaseBatch(scope.ServiceProvider.GetRequiredService<RegistryDb>(), id);
             }
         }
     }
 
     // Catches its own failures: the database may be what broke the import, and an exception escaping from here would stop the program.
-    private async Task GiveBack(RegistryDb db, string id)
+    private async Task ReleaseBatch(RegistryDb db, string id)
     {
         try
         {

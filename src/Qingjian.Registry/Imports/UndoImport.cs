@@ -26,9 +26,9 @@ internal static class UndoImport
     internal sealed record Undone(int Removed, int Restored, int Kept, Lines RemovedRows, Lines RestoredRows, Lines KeptRows, int Left, long? Next)
     {
         public static Undone Of(UndoReport all) =>
-            new(all.Removed, all.Restored, all.Kept, Of(all.RemovedRows), Of(all.RestoredRows), Of(all.KeptRows), all.Left, all.Next);
+            new(all.Removed, all.Restored, all.Kept, ToLines(all.RemovedRows), ToLines(all.RestoredRows), ToLines(all.KeptRows), all.Left, all.Next);
 
-        private static Lines Of(UndoLines lines) => new(lines.Count, lines.Named);
+        private static Lines ToLines(UndoLines lines) => new(lines.Count, lines.Named);
     }
 
     /// <param name="Count">Total number of rows.</param>
@@ -46,11 +46,11 @@ internal static class UndoImport
     {
         if (await Find(id, db, kinds, ct) is not var (_, kind))
             return Refusal.NotFound;
-        if (NotHis(kind, db, kinds) is { } refused)
+        if (CheckMayUndo(kind, db, kinds) is { } refused)
             return refused;
         var report = new UndoReport();
-        if (kind is IUndoingKind own && !await IsTraced(id, kind, db, ct))
-            await own.Undo(id, null, report, ct);
+        if (kind is IUndoingKind undoingKind && !await IsTraced(id, kind, db, ct))
+            await undoingKind.Undo(id, null, report, ct);
         else
             await new UndoTraces(kind.Db, rules).Run(id, null, CheckImport.MaxShown, null, report, ct);
         await kind.Db.DiscardChanges();
@@ -73,10 +73,10 @@ internal static class UndoImport
     {
         if (await Find(id, db, kinds, ct) is not var (batch, kind))
             return Refusal.NotFound;
-        if (NotHis(kind, db, kinds) is { } refused)
+        if (CheckMayUndo(kind, db, kinds) is { } refused)
             return refused;
-        if (kind is IAccountImport && await ConfirmIdentity.Owed(sessions, policies, db.Now, ct) is { } owed)
-            return owed;
+        if (kind is IAccountImport && await ConfirmIdentity.CheckConfirmed(sessions, policies, db.Now, ct) is { } confirmationNeeded)
+            return confirmationNeeded;
         if (FormFields.Validate(request) is { } fault)
             return fault;
         if (!await ImportBatch.Claim(id, db, ct))
@@ -84,17 +84,17 @@ internal static class UndoImport
         var (report, undo) = (new UndoReport(), new UndoTraces(kind.Db, rules));
         try
         {
-            if (kind is IUndoingKind own && !await IsTraced(id, kind, db, ct))
+            if (kind is IUndoingKind undoingKind && !await IsTraced(id, kind, db, ct))
             {
-                if (!await own.Holds(id, ct))
+                if (!await undoingKind.HasRowsToUndo(id, ct))
                 {
                     await MarkUndoing(false);
-                    return Nothing(report);
+                    return RefuseNothingToUndo(report);
                 }
                 await MarkUndoing(true);
-                await own.Undo(id, Record, report, ct);
+                await undoingKind.Undo(id, Record, report, ct);
                 await MarkUndoing(false);
-                await ImportFile.Many(db, id).Where(file => file.Waits).ExecuteUpdateAsync(set => set.SetProperty(file => file.Waits, false), ct);
+                await ImportFile.QueryMany(db, id).Where(file => file.Waits).ExecuteUpdateAsync(set => set.SetProperty(file => file.Waits, false), ct);
             }
             else
             {
@@ -102,7 +102,7 @@ internal static class UndoImport
                 await undo.Run(id, request.From, Math.Max(1, request.Most ?? int.MaxValue), Record, report, ct);
                 await MarkUndoing(report.Next is not null);
                 if (!undo.Wrote && request.From is null && report.Next is null)
-                    return Nothing(report);
+                    return RefuseNothingToUndo(report);
             }
             return Undone.Of(report);
         }
@@ -115,7 +115,7 @@ internal static class UndoImport
             {
                 if (kind.Db is RegistryDb)
                     await stations.Reload(CancellationToken.None);
-                await kind.Taken(CancellationToken.None);
+                await kind.OnCompleted(CancellationToken.None);
                 foreach (var topic in stateMachines.Where(stateMachine => undo.Moved.Contains(stateMachine.Type)).Select(stateMachine => stateMachine.Topic).Union(["sources", "inbox"]))
                     live.Raise(topic);
             }
@@ -129,9 +129,9 @@ internal static class UndoImport
 
     // Earlier versions traced the imports of measurements.
     private static async Task<bool> IsTraced(string id, IImportKind kind, RegistryDb db, CancellationToken ct) =>
-        kind is IExportKind export && !await export.Holds(id, ct) && await db.Set<ChangeTrace>().AnyAsync(trace => trace.ImportId == id, ct);
+        kind is IExportKind export && !await export.HasRowsToUndo(id, ct) && await db.Set<ChangeTrace>().AnyAsync(trace => trace.ImportId == id, ct);
 
-    private static Refusal Nothing(UndoReport report) =>
+    private static Refusal RefuseNothingToUndo(UndoReport report) =>
         Refusal
             .Of(
                 "import-untraced",
@@ -139,10 +139,10 @@ internal static class UndoImport
             );
 
     private static async Task<(ImportBatch Batch, IImportKind Kind)?> Find(string id, RegistryDb db, ImportKinds kinds, CancellationToken ct) =>
-        await PastImports.OfColleagues(db, kinds).SingleOrDefaultAsync(b => b.Id == id, ct) is { } batch && kinds.Named(batch.Kind) is { } kind
+        await PastImports.QueryVisible(db, kinds).SingleOrDefaultAsync(b => b.Id == id, ct) is { } batch && kinds.FindByKey(batch.Kind) is { } kind
             ? (batch, kind)
             : null;
 
-    private static Refusal? NotHis(IImportKind kind, RegistryDb db, ImportKinds kinds) =>
-        kinds.Enters(kind) ? null : Refusal.Of("no-duty", $"当前岗位“{db.Caller.PostTitle}”不能撤销这次导入，请换用导入时的岗位。").WithStatus(403);
+    private static Refusal? CheckMayUndo(IImportKind kind, RegistryDb db, ImportKinds kinds) =>
+        kinds.TryEnterPost(kind) ? null : Refusal.Of("no-duty", $"当前岗位“{db.Caller.PostTitle}”不能撤销这次导入，请换用导入时的岗位。").WithStatus(403);
 }

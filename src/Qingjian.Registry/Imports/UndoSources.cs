@@ -19,12 +19,12 @@ internal sealed class UndoEnterprises(MoveSource move) : UndoRule
 
     public override string PathOf(ImportedRecord record) => $"/sources/{record.As<Enterprise>().Id}";
 
-    public override async Task Undoing(IReadOnlyList<ImportedRecord> records, CancellationToken ct)
+    public override async Task OnUndoing(IReadOnlyList<ImportedRecord> records, CancellationToken ct)
     {
         foreach (var record in records.Where(each => !each.Made))
         {
-            await move.Renamed((string)record.Entry.OriginalValues[nameof(Enterprise.Name)]!, record.As<Enterprise>(), ct);
-            await move.Corrected((string)record.Entry.OriginalValues[nameof(Enterprise.Division)]!, record.As<Enterprise>(), ct);
+            await move.ApplyRename((string)record.Entry.OriginalValues[nameof(Enterprise.Name)]!, record.As<Enterprise>(), ct);
+            await move.ApplyDivisionChange((string)record.Entry.OriginalValues[nameof(Enterprise.Division)]!, record.As<Enterprise>(), ct);
         }
     }
 }
@@ -58,7 +58,7 @@ internal sealed class UndoFactors(RegistryDb db) : UndoRule
 {
     public override string Table => "registry_factor";
 
-    public override async Task Undoing(IReadOnlyList<ImportedRecord> records, CancellationToken ct)
+    public override async Task OnUndoing(IReadOnlyList<ImportedRecord> records, CancellationToken ct)
     {
         var outlets = records.Select(record => record.As<Factor>().OutletId).Distinct().ToList();
         var limits = await db.Limits.Where(limit => outlets.Contains(limit.OutletId)).ToListAsync(ct);

@@ -10,7 +10,7 @@ internal static class UnreadColumns
     private const string NotNeeded = "不影响，不读这一列";
 
     /// <summary>The columns of a sheet that hold back every row with a value in them. For measurements, that is any unknown column.</summary>
-    public static List<Heading> Of(SheetLayout sheet, IImportKind kind, IReadOnlyList<TemplateColumn> columns) =>
+    public static List<Heading> FindBlockingHeadings(SheetLayout sheet, IImportKind kind, IReadOnlyList<TemplateColumn> columns) =>
         [
             .. sheet.Headings.Where(heading => heading.IsOpen && (kind is IExportKind || ImportTable.MayChangeMeaning(heading.Title))),
             .. from heading in sheet.Headings
@@ -25,21 +25,21 @@ internal static class UnreadColumns
     // Where most figures of a column are impossible in its unit, the few possible ones are in the other unit too.
     private static bool IsInOtherUnit(SheetLayout sheet, Heading heading, TemplateColumn column) =>
         column.Most is { } max
-        && Amounts.UnitOf(heading.Title).Length == 0
-        && sheet.Below.Select(row => UserInput.Number(row.Cell(heading.At)).Try(out var number, out _) ? number : 0).Where(number => number > 0).ToList() is var all
-        && all.FindAll(number => number > max) is var beyond
-        && beyond.Count < all.Count
-        && 2 * beyond.Count > all.Count
-        && beyond.Distinct().Skip(2).Any();
+        && Amounts.ExtractUnit(heading.Title).Length == 0
+        && sheet.Below.Select(row => UserInput.ReadNumber(row.Cell(heading.At)).Try(out var number, out _) ? number : 0).Where(number => number > 0).ToList() is var numbers
+        && numbers.FindAll(number => number > max) is var tooLarge
+        && tooLarge.Count < numbers.Count
+        && 2 * tooLarge.Count > numbers.Count
+        && tooLarge.Distinct().Skip(2).Any();
 
     /// <summary>Wraps a check so that it asks a question for each such unread column. No question is asked for a row that is skipped whatever the
     /// answer.</summary>
-    public static CheckRow WithUnread(this CheckRow check) =>
+    public static CheckRow WithUnreadColumnCheck(this CheckRow check) =>
         async row =>
         {
-            var one = await check(row);
-            if (row.Unread is not { } unread || ImportTally.OutcomeOf(one) == RowOutcome.Known)
-                return one;
+            var checkedRow = await check(row);
+            if (row.Unread is not { } unread || ImportTally.OutcomeOf(checkedRow) == RowOutcome.Known)
+                return checkedRow;
             List<CellDoubt> doubts =
             [
                 .. unread.Select(heading => new CellDoubt(
@@ -56,6 +56,6 @@ internal static class UnreadColumns
                     .Where(doubt => doubt.Chosen is null)
                     .Select(doubt => new CellRemark(-1, $"“{doubt.Typed}”这一列没有读，请选定它的读法，或者确认它不影响各行的意思。")),
             ];
-            return one with { Doubts = [.. one.Doubts, .. doubts], Faults = [.. one.Faults, .. faults], Take = faults.Count == 0 ? one.Take : null };
+            return checkedRow with { Doubts = [.. checkedRow.Doubts, .. doubts], Faults = [.. checkedRow.Faults, .. faults], Take = faults.Count == 0 ? checkedRow.Take : null };
         };
 }

@@ -33,50 +33,50 @@ internal static class UploadImport
         CancellationToken ct
     )
     {
-        if (kinds.Allowed(kind) is not { } allowed)
+        if (kinds.FindAllowed(kind) is not { } allowed)
             return Refusal.NotFound;
-        if (!allowed.Try(out var found, out var why))
+        if (!allowed.Try(out var importKind, out var why))
             return why.WithStatus(403);
         IReadOnlyList<HeadingChoice>? choices = null;
         if (
-            !ImportColumns.Given(given).Try(out var common, out why)
-            || (!string.IsNullOrWhiteSpace(mapping) && !ImportColumns.Choices(mapping).Try(out choices, out why))
+            !ImportColumns.ParseGivenValues(given).Try(out var commonValues, out why)
+            || (!string.IsNullOrWhiteSpace(mapping) && !ImportColumns.ParseChoices(mapping).Try(out choices, out why))
         )
             return why;
-        var (columns, sent) = (await found.Columns(ct), ImportColumns.Sent(file, request));
-        if (found is IExportKind && sent.Count > 1)
+        var (columns, sentFiles) = (await importKind.Columns(ct), ImportColumns.GetSentFiles(file, request));
+        if (importKind is IExportKind && sentFiles.Count > 1)
             return Refusal.Of("import-too-many", "几个监测数据文件请作为一批上传。");
-        var reader = await ImportSheets.For(found, columns, db, sources, ct);
+        var reader = await ImportSheets.Create(importKind, columns, db, sources, ct);
         if (
-            !(await ImportColumns.Tables(sent, columns, ct)).Try(out var tables, out why)
+            !(await ImportColumns.ReadTables(sentFiles, columns, ct)).Try(out var tables, out why)
             || !(await reader.Choose(tables, file.FileName, new(sheet, head, choices))).Try(out var sheets, out why)
-            || !ImportTable.Read(sheets, found, columns, common).Try(out var table, out why)
+            || !ImportTable.Read(sheets, importKind, columns, commonValues).Try(out var table, out why)
         )
             return why;
-        if (found is IAccountImport && table.Rows.Count > ImportPart.Max)
-            return Refusal.Of("import-too-many", $"一次最多导入{ImportPart.Max}人，现为{table.Rows.Count}行。请按单位分成几个文件。");
-        StoredFile? kept = null;
+        if (importKind is IAccountImport && table.Rows.Count > ImportPart.MaxRows)
+            return Refusal.Of("import-too-many", $"一次最多导入{ImportPart.MaxRows}人，现为{table.Rows.Count}行。请按单位分成几个文件。");
+        StoredFile? storedFile = null;
         await using var content = file.OpenReadStream();
-        if (found is IExportKind && !(await store.Keep(content, file.FileName, db.Caller.DivisionCode, null, ct)).Try(out kept, out why))
+        if (importKind is IExportKind && !(await store.SaveEvidence(content, file.FileName, db.Caller.DivisionCode, null, ct)).Try(out storedFile, out why))
             return why;
         if (choices is not null && remember != false)
         {
-            await ImportLayout.Keep(db, kind, sheets.First, ct);
-            if (found is not IExportKind)
-                await HeadingMemory.Keep(db, kind, sheets.First.Headings, ct);
+            await ImportLayout.Remember(db, kind, sheets.First, ct);
+            if (importKind is not IExportKind)
+                await HeadingMemory.Remember(db, kind, sheets.First.Headings, ct);
         }
-        var batch = await Begin(found, SentName.Kept(file.FileName) + (sent.Count > 1 ? $"等{sent.Count}个文件" : ""), changes ?? false, table.Rows, db, ct);
-        if (kept is not null)
-            db.Add(ImportFile.Only(batch, kept.Id, columns));
-        await db.Commit(new AuditRecord("import.upload", "import", batch.Id, $"上传{found.Name}导入表，{table.Rows.Count}行"), ct);
+        var batch = await AddBatch(importKind, SentName.Sanitise(file.FileName) + (sentFiles.Count > 1 ? $"等{sentFiles.Count}个文件" : ""), changes ?? false, table.Rows, db, ct);
+        if (storedFile is not null)
+            db.Add(ImportFile.CreateSingle(batch, storedFile.Id, columns));
+        await db.Commit(new AuditRecord("import.upload", "import", batch.Id, $"上传{importKind.Name}导入表，{table.Rows.Count}行"), ct);
         db.ChangeTracker.Clear();
-        var checks = await SettleImport.AsRemembered(batch, found, db, check, ct);
-        List<string> strange = [.. sheets.Read.SelectMany(each => each.Headings).Where(h => h.Column is null).Select(h => h.Place).Distinct()];
-        return ImportEndpoints.View.Of(batch, found, checks, strange, table.Left);
+        var checks = await SettleImport.CheckWithMemory(batch, importKind, db, check, ct);
+        List<string> unknownHeadings = [.. sheets.Read.SelectMany(each => each.Headings).Where(h => h.Column is null).Select(h => h.Place).Distinct()];
+        return ImportEndpoints.View.Of(batch, importKind, checks, unknownHeadings, table.Left);
     }
 
     /// <summary>Adds a batch with its rows to the pending changes.</summary>
-    public static async Task<ImportBatch> Begin(
+    public static async Task<ImportBatch> AddBatch(
         IImportKind kind,
         string fileName,
         bool changes,
@@ -103,7 +103,7 @@ internal static class UploadImport
         };
         db.Imports.Add(batch);
         db.ImportParts.AddRange(
-            rows.Chunk(ImportPart.Max)
+            rows.Chunk(ImportPart.MaxRows)
                 .Select(
                     (some, number) =>
                         new ImportPart

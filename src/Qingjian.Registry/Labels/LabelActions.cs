@@ -7,7 +7,7 @@ namespace Qingjian.Registry.Labels;
 internal static class LabelActions
 {
     /// <summary>More labels would make the hourly check of all sources slow.</summary>
-    private const int Max = 200;
+    private const int MaxLabels = 200;
 
     /// <param name="Sources">Number of sources visible to the caller that carry the label now.</param>
     internal sealed record Row(string Id, string Name, string Note, LabelRule Rule, int Sources, string MadeBy, DateTimeOffset MadeAt, long Version);
@@ -17,14 +17,14 @@ internal static class LabelActions
     public static void Map(RouteGroupBuilder labels)
     {
         Definition.Map(labels);
-        labels.MapPost("/", Make).Requires(Permission.EditSources).WithSummary("新建污染源标签");
+        labels.MapPost("/", Create).Requires(Permission.EditSources).WithSummary("新建污染源标签");
         labels.MapPut("/{id}", Change).Requires(Permission.EditSources).WithSummary("修改污染源标签");
         labels.MapDelete("/{id}", Remove).Requires(Permission.EditSources).WithSummary("删除污染源标签");
     }
 
     private static readonly ListDefinition<Label, Row> Definition = new("智慧标签", Permission.ReadSources, ("label.export", "list", "labels"), Rows)
     {
-        ToRows = Dress,
+        ToRows = BuildRows,
         Topic = "labels",
         Texts = [l => l.Name, l => l.Note],
         Sort = "name",
@@ -38,24 +38,24 @@ internal static class LabelActions
     // Labels are the bureau's internal view of its sources; enterprises cannot read them.
     private static IQueryable<Label> Rows(RegistryDb db) => db.Labels.AsNoTracking().Where(_ => db.Caller.EnterpriseId == null);
 
-    private static async Task<List<Row>> Dress(List<Label> labels, RegistryDb db, CancellationToken ct)
+    private static async Task<List<Row>> BuildRows(List<Label> labels, RegistryDb db, CancellationToken ct)
     {
         var ids = labels.ConvertAll(l => l.Id);
-        var bearers = await db
+        var sourceCounts = await db
             .Labelled.Where(l => l.Until == null && ids.Contains(l.LabelId) && db.Enterprises.Any(e => e.Id == l.EnterpriseId && e.MergedInto == null))
             .GroupBy(l => l.LabelId)
             .Select(g => new { g.Key, Count = g.Count() })
             .ToDictionaryAsync(g => g.Key, g => g.Count, ct);
-        return labels.ConvertAll(l => new Row(l.Id, l.Name, l.Note, l.Rule, bearers.GetValueOrDefault(l.Id), l.MadeBy, l.MadeAt, l.Version));
+        return labels.ConvertAll(l => new Row(l.Id, l.Name, l.Note, l.Rule, sourceCounts.GetValueOrDefault(l.Id), l.MadeBy, l.MadeAt, l.Version));
     }
 
     [Signals("labels")]
-    private static async Task<Outcome<Saved>> Make(Form form, RegistryDb db, PutLabels put, CancellationToken ct)
+    private static async Task<Outcome<Saved>> Create(Form form, RegistryDb db, PutLabels putLabels, CancellationToken ct)
     {
-        if (await Fault(form, null, db, ct) is { } fault)
+        if (await ValidateForm(form, null, db, ct) is { } fault)
             return fault;
-        if (await db.Labels.CountAsync(ct) >= Max)
-            return Refusal.Of("label-many", $"标签已有{Max}个，请先删除不用的。");
+        if (await db.Labels.CountAsync(ct) >= MaxLabels)
+            return Refusal.Of("label-many", $"标签已有{MaxLabels}个，请先删除不用的。");
         var label = new Label
         {
             Id = NewId.Make(),
@@ -66,27 +66,27 @@ internal static class LabelActions
             MadeAt = db.Now,
         };
         db.Add(label);
-        await put.Put(label, new AuditRecord("label.make", "label", label.Id, $"新建标签“{label.Name}”"), ct);
+        await putLabels.ApplyLabel(label, new AuditRecord("label.make", "label", label.Id, $"新建标签“{label.Name}”"), ct);
         return new Saved(label.Id, label.Version, []);
     }
 
     [Signals("labels")]
-    private static async Task<Outcome<Saved>> Change([ById<RegistryDb>(ChecksVersion = true)] Label label, Form form, RegistryDb db, PutLabels put, CancellationToken ct)
+    private static async Task<Outcome<Saved>> Change([ById<RegistryDb>(ChecksVersion = true)] Label label, Form form, RegistryDb db, PutLabels putLabels, CancellationToken ct)
     {
-        if (await Fault(form, label.Id, db, ct) is { } fault)
+        if (await ValidateForm(form, label.Id, db, ct) is { } fault)
             return fault;
-        var before = label.Name;
+        var oldName = label.Name;
         (label.Name, label.Note, label.Rule) = (form.Name.Trim(), form.Note?.Trim() ?? "", form.Rule);
         var audit = new AuditRecord("label.change", "label", label.Id, $"修改标签“{label.Name}”");
-        if (before != label.Name)
+        if (oldName != label.Name)
         {
             // Conditions refer to a label by its name.
             foreach (var other in await db.Labels.Where(l => l.Id != label.Id).ToListAsync(ct))
-                if (other.Rule.Tag?.Split(',', StringSplitOptions.TrimEntries) is { } tags && tags.Contains(before))
-                    other.Rule = other.Rule with { Tag = string.Join(',', tags.Select(tag => tag == before ? label.Name : tag)) };
-            audit = audit.Publish(new LabelRenamed(before, label.Name));
+                if (other.Rule.Tag?.Split(',', StringSplitOptions.TrimEntries) is { } tags && tags.Contains(oldName))
+                    other.Rule = other.Rule with { Tag = string.Join(',', tags.Select(tag => tag == oldName ? label.Name : tag)) };
+            audit = audit.Publish(new LabelRenamed(oldName, label.Name));
         }
-        await put.Put(label, audit, ct);
+        await putLabels.ApplyLabel(label, audit, ct);
         return new Saved(label.Id, label.Version, []);
     }
 
@@ -99,12 +99,12 @@ internal static class LabelActions
         return null;
     }
 
-    private static async Task<Refusal?> Fault(Form form, string? self, RegistryDb db, CancellationToken ct) =>
+    private static async Task<Refusal?> ValidateForm(Form form, string? ownId, RegistryDb db, CancellationToken ct) =>
         FormFields.Validate(form) is { } fault ? fault
         : form.Name.Contains(',') ? Refusal.OfField("label-comma", "name", "标签名称中不能有逗号。")
         : form.Rule == new LabelRule() ? Refusal.OfField("label-empty", "rule", "请至少设置一个条件，否则所有污染源都会带上这个标签。")
         : form.Rule.Tag?.Split(',').Contains(form.Name.Trim()) == true ? Refusal.OfField("label-self", "rule", "条件中不能有这个标签自己。")
-        : await db.Labels.AnyAsync(l => l.Name == form.Name.Trim() && l.Id != self, ct)
+        : await db.Labels.AnyAsync(l => l.Name == form.Name.Trim() && l.Id != ownId, ct)
             ? Refusal.OfField("label-double", "name", $"已有标签“{form.Name.Trim()}”，请换一个名称。")
         : null;
 }

@@ -5,9 +5,9 @@ internal static class ListTags
 {
     public static async Task<Ok<List<string>>> Handle(RegistryDb db, CancellationToken ct)
     {
-        var alike = db.Enterprises.Where(e => e.MergedInto == null).GroupBy(e => e.Tags).Select(same => new { Tags = same.Key, Count = same.Count() });
-        var tags = (await alike.Shared(ct))
-            .SelectMany(same => same.Tags.Select(tag => (Tag: tag, same.Count)))
+        var tagSets = db.Enterprises.Where(e => e.MergedInto == null).GroupBy(e => e.Tags).Select(tagSet => new { Tags = tagSet.Key, Count = tagSet.Count() });
+        var tags = (await tagSets.Shared(ct))
+            .SelectMany(tagSet => tagSet.Tags.Select(tag => (Tag: tag, tagSet.Count)))
             .Append((Listings.KeyUnits.Tag, Count: 1))
             .GroupBy(each => each.Tag, each => each.Count)
             .OrderByDescending(tag => tag.Sum())

@@ -10,24 +10,24 @@ internal sealed class PutLabels(RegistryDb db, Divisions divisions, LiveSignals 
     {
         // Older labels first: a condition can only refer to labels that existed before it.
         foreach (var label in await db.Labels.AsNoTracking().OrderBy(l => l.MadeAt).ToListAsync(ct))
-            await Put(label, null, ct);
+            await ApplyLabel(label, null, ct);
     }
 
     /// <param name="label">The label.</param>
     /// <param name="audit">The user's action on the label, committed with the resulting changes; null commits only when a source gained or lost the
     /// label.</param>
     /// <param name="ct">Cancels.</param>
-    public async Task Put(Label label, AuditRecord? audit, CancellationToken ct)
+    public async Task ApplyLabel(Label label, AuditRecord? audit, CancellationToken ct)
     {
         // A label is installation-wide: whose post creates it, and how far that post's area reaches, does not matter.
-        var meeting = await SourceFilter.Meeting(label.Rule, db, divisions).IgnoreQueryFilters().Select(e => e.Id).ToHashSetAsync(ct);
+        var matchingIds = await SourceFilter.QueryMatching(label.Rule, db, divisions).IgnoreQueryFilters().Select(e => e.Id).ToHashSetAsync(ct);
         var current = db.Labelled.Where(l => l.LabelId == label.Id && l.Until == null);
-        var bearing = await current.Select(l => l.EnterpriseId).ToListAsync(ct);
-        var (today, lost) = (db.Today, bearing.FindAll(id => !meeting.Contains(id)));
-        var off = lost.Count == 0 ? [] : await current.Where(l => EF.Parameter(lost).Contains(l.EnterpriseId)).ToListAsync(ct);
-        off.ForEach(each => each.Until = today);
-        meeting.ExceptWith(bearing);
-        foreach (var source in meeting)
+        var labelledIds = await current.Select(l => l.EnterpriseId).ToListAsync(ct);
+        var (today, lostIds) = (db.Today, labelledIds.FindAll(id => !matchingIds.Contains(id)));
+        var endedRows = lostIds.Count == 0 ? [] : await current.Where(l => EF.Parameter(lostIds).Contains(l.EnterpriseId)).ToListAsync(ct);
+        endedRows.ForEach(each => each.Until = today);
+        matchingIds.ExceptWith(labelledIds);
+        foreach (var source in matchingIds)
             db.Add(
                 new Labelled
                 {
@@ -39,7 +39,7 @@ internal sealed class PutLabels(RegistryDb db, Divisions divisions, LiveSignals 
             );
         if (audit is null && !db.ChangeTracker.HasChanges())
             return;
-        await db.Commit(audit ?? new AuditRecord("label.put", "label", label.Id, $"标签“{label.Name}”：新增{meeting.Count}家，移除{off.Count}家"), ct);
+        await db.Commit(audit ?? new AuditRecord("label.put", "label", label.Id, $"标签“{label.Name}”：新增{matchingIds.Count}家，移除{endedRows.Count}家"), ct);
         live.Raise("sources");
     }
 }

@@ -29,12 +29,12 @@ internal record SourceFilter(
     public static readonly Tabs<Enterprise, EnterpriseState> Tabs = new(e => e.State);
 
     /// <summary>The sources that the caller may see and that pass the filters.</summary>
-    public IQueryable<Enterprise> Of(ListQuery query, RegistryDb db, Divisions divisions)
+    public IQueryable<Enterprise> QuerySources(ListQuery query, RegistryDb db, Divisions divisions)
     {
         var rows = db.Enterprises.AsNoTracking().Where(e => e.MergedInto == null).InDivision(query.Division).WhereEquals(e => e.Kind, Kind);
         if (query.Text is { } text)
         {
-            var (pattern, typed) = (Listing.Contains(text.ToLowerInvariant()), Listing.ContainsAsTyped(text.ToLowerInvariant()));
+            var (pattern, patternAsTyped) = (Listing.Contains(text.ToLowerInvariant()), Listing.ContainsAsTyped(text.ToLowerInvariant()));
             var mn = Listing.Contains(text.ToUpperInvariant());
             rows = FindSources.MayBeMn(text)
                 ? rows.Where(e =>
@@ -42,7 +42,7 @@ internal record SourceFilter(
                     || db.Monitors.Where(m => EF.Functions.Like(m.Mn, mn, "\\")).Select(m => m.EnterpriseId).Contains(e.Id)
                 )
                 : rows.BySearchIndex(text.ToLowerInvariant())
-                    .Where(e => EF.Functions.Like(e.SearchText, pattern, "\\") || (typed != pattern && EF.Functions.Like(e.SearchText, typed, "\\")));
+                    .Where(e => EF.Functions.Like(e.SearchText, pattern, "\\") || (patternAsTyped != pattern && EF.Functions.Like(e.SearchText, patternAsTyped, "\\")));
         }
         if (Industry is { Length: > 0 } industry)
         {
@@ -55,17 +55,17 @@ internal record SourceFilter(
         }
         if (Medium is { Value: var medium })
             rows = rows.Where(e => db.Outlets.Any(o => o.EnterpriseId == e.Id && o.Medium == medium && !o.Closed));
-        var keyUnits = Listings.KeyUnits.Of(db).Select(e => e.Id);
+        var keyUnits = Listings.KeyUnits.Query(db).Select(e => e.Id);
         foreach (var tag in Tag?.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries) ?? [])
         {
-            var quoted = $"%\"{Listing.Pattern(tag)}\"%";
-            var bearing = db
+            var quoted = $"%\"{Listing.EscapePattern(tag)}\"%";
+            var labelledIds = db
                 .Labelled.Where(l => l.Until == null && db.Labels.Any(label => label.Id == l.LabelId && label.Name == tag))
                 .Select(l => l.EnterpriseId);
             rows =
                 tag == Listings.KeyUnits.Tag
                     ? rows.Where(e => keyUnits.Contains(e.Id))
-                    : rows.Where(e => EF.Functions.Like((string)(object)e.Tags, quoted, "\\") || bearing.Contains(e.Id));
+                    : rows.Where(e => EF.Functions.Like((string)(object)e.Tags, quoted, "\\") || labelledIds.Contains(e.Id));
         }
         if (Risk is { Value: var risk })
             rows = rows.Where(e => db.Risks.Any(r => r.Id == e.Id && r.Level == risk));
@@ -77,20 +77,20 @@ internal record SourceFilter(
     }
 
     /// <summary>The sources that meet the condition of a label.</summary>
-    public static IQueryable<Enterprise> Meeting(LabelRule rule, RegistryDb db, Divisions divisions)
+    public static IQueryable<Enterprise> QueryMatching(LabelRule rule, RegistryDb db, Divisions divisions)
     {
         var filter = new SourceFilter(
             rule.Industry,
-            Read<Medium>(rule.Medium),
+            ParseWord<Medium>(rule.Medium),
             rule.Tag,
             rule.Kind,
-            Read<RiskLevel>(rule.Risk),
-            Read<CreditLevel>(rule.Credit),
+            ParseWord<RiskLevel>(rule.Risk),
+            ParseWord<CreditLevel>(rule.Credit),
             rule.List
         );
-        return filter.Of(new ListQuery(rule.Q, Division: rule.Division), db, divisions).Under(Tabs, rule.State);
+        return filter.QuerySources(new ListQuery(rule.Q, Division: rule.Division), db, divisions).WhereInTab(Tabs, rule.State);
 
-        static Word<T>? Read<T>(string? text)
+        static Word<T>? ParseWord<T>(string? text)
             where T : struct, Enum => Word<T>.TryParse(text, null, out var word) ? word : null;
     }
 

@@ -21,7 +21,7 @@ internal sealed record EntryTable(IReadOnlyList<EntryOrigin> Origins, IReadOnlyL
     /// <summary>Why a source has no entries of a kind; null when it may have them.</summary>
     /// <param name="kind">Kind of entry.</param>
     /// <param name="source">Kind of source.</param>
-    public string? Unfit(EntryKind kind, string source) =>
+    public string? CheckKindApplies(EntryKind kind, string source) =>
         kind.For.Count == 0 || kind.For.Contains(source)
             ? null
             : $"{kind.Name}只属于{string.Join('、', kind.For.Select(SourceName))}，该单位登记为{SourceName(source)}；登记有误的，请先更改源的种类。";
@@ -81,10 +81,10 @@ internal sealed record EntryKind(string Code, string Name, string Group, IReadOn
     public int RankOf(string origin) => Origins.ToList().IndexOf(origin) is >= 0 and var at ? at : int.MaxValue;
 
     /// <summary>What an edit changes, for the history: 姓名由甲改为乙、电话已更改. Empty when no answer changed.</summary>
-    public string Changes(IReadOnlyDictionary<string, string> before, IReadOnlyDictionary<string, string> after)
+    public string DescribeChanges(IReadOnlyDictionary<string, string> before, IReadOnlyDictionary<string, string> after)
     {
         const int max = 3;
-        List<string> said =
+        List<string> changeTexts =
         [
             .. from field in Fields
             let was = before.GetValueOrDefault(field.Code, "")
@@ -95,17 +95,17 @@ internal sealed record EntryKind(string Code, string Name, string Group, IReadOn
             : now.Length == 0 ? $"清空{field.Name}{was}{field.Unit}"
             : $"{field.Name}由{was}改为{now}{field.Unit}",
         ];
-        return string.Join('、', said.Take(max)) + (said.Count > max ? $"等{said.Count}项" : "");
+        return string.Join('、', changeTexts.Take(max)) + (changeTexts.Count > max ? $"等{changeTexts.Count}项" : "");
     }
 
     /// <summary>Formats the answers as one line, without those that make up the entry's name.</summary>
-    public string InWords(IReadOnlyDictionary<string, string> answers)
+    public string FormatAnswers(IReadOnlyDictionary<string, string> answers)
     {
-        var name = NamedBy.Split(' ');
+        var nameCodes = NamedBy.Split(' ');
         return string.Join(
             '，',
             Fields
-                .Where(field => (Single || !name.Contains(field.Code)) && answers.ContainsKey(field.Code))
+                .Where(field => (Single || !nameCodes.Contains(field.Code)) && answers.ContainsKey(field.Code))
                 .Select(field => $"{field.Name}{answers[field.Code]}{field.Unit}")
         );
     }
@@ -150,7 +150,7 @@ internal sealed record EntryField(string Code, string Name)
     /// <summary>Parses an answer into its stored form: a number without separators, a day as yyyy-MM-dd, a code in capitals; empty for no answer.</summary>
     public Outcome<string> Read(string? typed)
     {
-        var text = Type == EntryFieldType.Long ? typed?.Trim() ?? "" : UserInput.Filled(typed);
+        var text = Type == EntryFieldType.Long ? typed?.Trim() ?? "" : UserInput.TextOrEmpty(typed);
         if (text.Length == 0)
             return Required ? Refuse($"请填写{Name}。") : "";
         if (text.Length > (Type == EntryFieldType.Long ? 2000 : 200))
@@ -165,18 +165,18 @@ internal sealed record EntryField(string Code, string Name)
         return Type switch
         {
             EntryFieldType.Number => Amounts.Read(text, Unit ?? "").Try(out var number, out var why) ? number.ToString(CultureInfo.InvariantCulture) : why,
-            EntryFieldType.Day => UserInput.Day(text).Try(out var day, out var why) ? day.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture) : why,
-            EntryFieldType.Phone => UserInput.Phone(text).Try(out var phone, out var why) ? phone : why,
-            EntryFieldType.Choice => UserInput.Choice(text, Choices) is >= 0 and var at
+            EntryFieldType.Day => UserInput.ReadDay(text).Try(out var day, out var why) ? day.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture) : why,
+            EntryFieldType.Phone => UserInput.ReadPhone(text).Try(out var phone, out var why) ? phone : why,
+            EntryFieldType.Choice => UserInput.MatchChoice(text, Choices) is >= 0 and var at
                 ? Choices[at]
                 : Refuse($"{Name}“{text}”不在选项中，应为{string.Join('、', Choices)}之一。"),
-            EntryFieldType.Url => Address(text),
+            EntryFieldType.Url => ParseUrl(text),
             EntryFieldType.Long => text,
             _ => UserInput.Line(text),
         };
     }
 
-    private Outcome<string> Address(string text) =>
+    private Outcome<string> ParseUrl(string text) =>
         !Uri.TryCreate(text, UriKind.Absolute, out var address) || address.Scheme is not ("http" or "https" or "rtsp") || address.Host.Length == 0
             ? Refuse($"{Name}应为完整地址，以http://、https://或者rtsp://开头。")
         : address.UserInfo.Length > 0

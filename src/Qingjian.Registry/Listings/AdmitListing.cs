@@ -11,11 +11,11 @@ internal sealed class AdmitListing(ListLaw law, Grounds grounds) : EntityAction<
 
     public override async Task<Refusal?> Guard(Listing entity, UnitOfWork work)
     {
-        if (OwnProposal(entity, work.Caller) is { } own)
-            return own;
+        if (CheckNotProposer(entity, work.Caller) is { } refusal)
+            return refusal;
         if (law.Find(entity.List) is not { } list)
             return Refusal.Of("listing-list", $"现行规定中已没有{entity.ListName}，请不予列入。");
-        return await grounds.Barring(list, entity.EnterpriseId!, work.Cancellation) is { } why
+        return await grounds.CheckEligibility(list, entity.EnterpriseId!, work.Cancellation) is { } why
             ? Refusal.Of("listing-ground", $"不符合{list.Name}的条件：{why}。")
             : null;
     }
@@ -29,6 +29,6 @@ internal sealed class AdmitListing(ListLaw law, Grounds grounds) : EntityAction<
         return Task.FromResult<Refusal?>(null);
     }
 
-    internal static Refusal? OwnProposal(Listing entity, Caller caller) =>
+    internal static Refusal? CheckNotProposer(Listing entity, Caller caller) =>
         caller.Is(entity.ProposedBy) ? Refusal.OfCaller("listing-own", "提出列入的人不能审核，请由其他人审核。") : null;
 }

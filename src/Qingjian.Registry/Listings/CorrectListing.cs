@@ -3,7 +3,7 @@ namespace Qingjian.Registry.Listings;
 /// <summary>Corrects an entry mistake in the dates of a listing. The dates of a yearly list are its year.</summary>
 internal static class CorrectListing
 {
-    public static Refusal? Days(CorrectionContext<Listing> correction)
+    public static Refusal? CheckDates(CorrectionContext<Listing> correction)
     {
         var (it, today) = (correction.Entity, correction.Work.Today);
         if (!correction.Changed(nameof(it.From), nameof(it.Until)))

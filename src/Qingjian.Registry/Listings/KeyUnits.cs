@@ -11,19 +11,19 @@ internal static class KeyUnits
 
     /// <param name="db">Context of the caller.</param>
     /// <param name="on">The Beijing day for which key units are wanted; null for today.</param>
-    public static IQueryable<Enterprise> Of(RegistryDb db, DateOnly? on = null)
+    public static IQueryable<Enterprise> Query(RegistryDb db, DateOnly? on = null)
     {
-        var listed = Listed(db, on);
+        var listed = QueryListings(db, on);
         return db.Enterprises.Where(e =>
             e.MergedInto == null && (listed.Any(l => l.EnterpriseId == e.Id) || EF.Functions.Like((string)(object)e.Tags, $"%\"{Tag}\"%"))
         );
     }
 
     /// <summary>The key units at the end of a year.</summary>
-    public static IQueryable<Enterprise> Of(RegistryDb db, int year) => Of(db, new DateOnly(year, 12, 31));
+    public static IQueryable<Enterprise> Query(RegistryDb db, int year) => Query(db, new DateOnly(year, 12, 31));
 
     /// <summary>The entries of the yearly list alone.</summary>
-    public static IQueryable<Listing> Listed(RegistryDb db, DateOnly? on = null)
+    public static IQueryable<Listing> QueryListings(RegistryDb db, DateOnly? on = null)
     {
         var all = db.Listings.Where(l => l.List == "key-unit");
         return on is { } day

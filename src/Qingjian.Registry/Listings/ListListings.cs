@@ -38,7 +38,7 @@ internal static class ListListings
 /// <summary>Answers other modules' queries about lists.</summary>
 internal sealed class ListingQuestions(RegistryDb db, ListLaw law) : IListings
 {
-    public async Task<string?> ExemptsFromVisit(string enterpriseId, CancellationToken ct)
+    public async Task<string?> FindExemptingList(string enterpriseId, CancellationToken ct)
     {
         List<string> lists = [.. law.Now.Where(list => list.ExemptsVisit).Select(list => list.Code)];
         return await db
@@ -47,7 +47,7 @@ internal sealed class ListingQuestions(RegistryDb db, ListLaw law) : IListings
             .FirstOrDefaultAsync(ct);
     }
 
-    public async Task<ILookup<string, ListEntry>> Today(CancellationToken ct)
+    public async Task<ILookup<string, ListEntry>> ListCurrent(CancellationToken ct)
     {
         var exempting = law.Now.Where(list => list.ExemptsVisit).Select(list => list.Code).ToHashSet();
         var entries = await db

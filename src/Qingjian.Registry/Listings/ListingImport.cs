@@ -19,7 +19,7 @@ internal sealed class ListingImport(RegistryDb db, ISources sources, ListLaw law
 
     private const int FirstYear = 2000;
 
-    private static readonly Dictionary<string, string> Same = [];
+    private static readonly Dictionary<string, string> NoFieldMap = [];
 
     public string Key => "listings";
     public string Name => "年度名录";
@@ -34,7 +34,7 @@ internal sealed class ListingImport(RegistryDb db, ISources sources, ListLaw law
 
     /// <summary>Returns the posts that import a list if the caller may not; null if the caller may. A source listed for a term is spared visits or watched more
     /// closely, which the head of enforcement decides.</summary>
-    public static string? LeftTo(SourceList list, Caller caller) =>
+    public static string? CheckMayImport(SourceList list, Caller caller) =>
         caller.May(list.Yearly ? Permission.EditSources : Permission.DispatchTasks) ? null
         : list.Yearly ? "监管科室或者监控中心"
         : "执法机构负责人";
@@ -71,7 +71,7 @@ internal sealed class ListingImport(RegistryDb db, ISources sources, ListLaw law
 
     public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
     {
-        var (lists, owners) = (Lists, await sources.Owners(ct));
+        var (lists, owners) = (Lists, await sources.LoadOwners(ct));
         var stored = (await db.Listings.AsNoTracking().ToListAsync(ct)).ToLookup(each => (each.EnterpriseId, each.List));
         // An export writes the category behind the list's name.
         List<(string Word, (SourceList? List, string? Category) Value)> names =
@@ -80,72 +80,72 @@ internal sealed class ListingImport(RegistryDb db, ISources sources, ListLaw law
             .. lists.SelectMany(list => list.CategoryWords().Select(each => (list.NameWith(each.Word), ((SourceList?)list, (string?)each.Category)))),
         ];
         var seen = new Dictionary<(string, string, string, int?), string>();
-        var placed = new HashSet<string>();
+        var exclusiveListed = new HashSet<string>();
         return Check;
 
         async ValueTask<CheckedRow> Check(ImportRow row)
         {
             var cells = new Cells(columns, row);
-            var owner = owners.Enterprise(cells, Code, Firm);
+            var owner = owners.FindEnterprise(cells, Code, Firm);
             // 正面清单 and 重点排污单位名录 are also part of each name with a category.
-            var asked = names.Exists(name => name.Word == cells.Text(List)) ? names : names[..lists.Count];
-            var unnamed = names.FirstOrDefault().Value;
-            if (lists.Count > 1 && TellsNoList(cells, lists))
+            var listChoices = names.Exists(name => name.Word == cells.Text(List)) ? names : names[..lists.Count];
+            var defaultChoice = names.FirstOrDefault().Value;
+            if (lists.Count > 1 && IsListUnspecified(cells, lists))
             {
-                var chosen = cells.Doubt(List, "", lists.ConvertAll(each => each.Name), "没有写名单和年度，看不出是哪一种名单。");
-                unnamed = (lists.Find(each => each.Name == chosen), null);
+                var chosen = cells.AskMeaning(List, "", lists.ConvertAll(each => each.Name), "没有写名单和年度，看不出是哪一种名单。");
+                defaultChoice = (lists.Find(each => each.Name == chosen), null);
             }
-            if (cells.Choice(List, asked, unnamed) is not ({ } list, var named) || cells.Faults.HasField(List))
-                return Skipped(cells);
-            cells.Fills(List, list.Name);
+            if (cells.Choice(List, listChoices, defaultChoice) is not ({ } list, var namedCategory) || cells.Faults.HasField(List))
+                return SkipRow(cells);
+            cells.ReportFilled(List, list.Name);
             var document = cells.Text(Document);
-            var mine = stored[(owner?.Id, list.Code)].ToList();
+            var ownerListings = stored[(owner?.Id, list.Code)].ToList();
             // A proposal that was never listed has no dates, so it is recognised by its reason.
-            if (mine.Exists(each => each.From is null && each.Reason == document && cells.Optional(Year) is null && cells.Optional(From) is null))
-                return Skipped(cells);
+            if (ownerListings.Exists(each => each.From is null && each.Reason == document && cells.Optional(Year) is null && cells.Optional(From) is null))
+                return SkipRow(cells);
             if (document.Length is 0 or > 500)
-                cells.Fault(Document, document.Length == 0 ? "请填写公布名录的文件。" : "文件名称不能超过500字。");
-            var categories = named is null ? CategoriesOf(cells, list) : [named];
-            if (!list.Yearly && LeftTo(list, db.Caller) is not null && cells.Optional(From) is null && cells.Optional(Until) is null)
-                return owner is null || !cells.IsGood ? Skipped(cells) : await Proposed(cells, row, owner, list, categories, document);
-            if ((list.Yearly ? YearOf(cells, list) : TermOf(cells, list)) is not { } term || owner is null || !cells.IsGood)
-                return Skipped(cells);
+                cells.AddFault(Document, document.Length == 0 ? "请填写公布名录的文件。" : "文件名称不能超过500字。");
+            var categories = namedCategory is null ? ReadCategories(cells, list) : [namedCategory];
+            if (!list.Yearly && CheckMayImport(list, db.Caller) is not null && cells.Optional(From) is null && cells.Optional(Until) is null)
+                return owner is null || !cells.IsGood ? SkipRow(cells) : await CheckProposal(cells, row, owner, list, categories, document);
+            if ((list.Yearly ? ReadYearTerm(cells, list) : ReadTerm(cells, list)) is not { } term || owner is null || !cells.IsGood)
+                return SkipRow(cells);
 
-            var fresh = new List<string>();
+            var newCategories = new List<string>();
             foreach (var category in categories)
-                if (mine.Exists(each => Holds(each, list, category, term)))
+                if (ownerListings.Exists(each => CoversTerm(each, list, category, term)))
                     continue;
-                else if (!seen.TryAdd((owner.Id, list.Code, category, term.Year), row.Place()))
-                    cells.Fault(Firm, $"“{owner.Name}”与{seen[(owner.Id, list.Code, category, term.Year)]}重复。");
+                else if (!seen.TryAdd((owner.Id, list.Code, category, term.Year), row.DescribePlace()))
+                    cells.AddFault(Firm, $"“{owner.Name}”与{seen[(owner.Id, list.Code, category, term.Year)]}重复。");
                 else
-                    fresh.Add(category);
-            if (fresh.Count == 0)
-                return Skipped(cells);
-            if (LeftTo(list, db.Caller) is { } others)
-                cells.Fault(List, $"{list.Name}请由{others}导入。{(list.Yearly ? "" : "要提请他审核的，请不填列入日期和截止日期。")}");
-            else if (term.Until >= db.Today && await grounds.Barring(list, owner.Id, ct) is { } ground)
-                cells.Fault(Firm, $"“{owner.Name}”不符合{list.Name}的条件：{ground}。");
-            else if (term.Until >= db.Today && Grounds.Opposite(list) is not null && !placed.Add(owner.Id))
-                cells.Fault(Firm, $"“{owner.Name}”不能同时列入正面清单和特殊监管名单，请删去一行。");
-            return cells.Close(Same, () => Take(owner, list, fresh, term, document));
+                    newCategories.Add(category);
+            if (newCategories.Count == 0)
+                return SkipRow(cells);
+            if (CheckMayImport(list, db.Caller) is { } allowedPosts)
+                cells.AddFault(List, $"{list.Name}请由{allowedPosts}导入。{(list.Yearly ? "" : "要提请他审核的，请不填列入日期和截止日期。")}");
+            else if (term.Until >= db.Today && await grounds.CheckEligibility(list, owner.Id, ct) is { } ground)
+                cells.AddFault(Firm, $"“{owner.Name}”不符合{list.Name}的条件：{ground}。");
+            else if (term.Until >= db.Today && Grounds.FindOppositeList(list) is not null && !exclusiveListed.Add(owner.Id))
+                cells.AddFault(Firm, $"“{owner.Name}”不能同时列入正面清单和特殊监管名单，请删去一行。");
+            return cells.ToCheckedRow(NoFieldMap, () => AddListings(owner, list, newCategories, term, document));
         }
 
-        async Task<CheckedRow> Proposed(Cells cells, ImportRow row, SourceEnterprise owner, SourceList list, IReadOnlyList<string> categories, string reason)
+        async Task<CheckedRow> CheckProposal(Cells cells, ImportRow row, SourceEnterprise owner, SourceList list, IReadOnlyList<string> categories, string reason)
         {
-            var standing = stored[(owner.Id, list.Code)].Where(each => each.State is ListingState.Proposed or ListingState.Listed);
-            var fresh = categories.Except(standing.Select(each => each.Category)).ToList();
-            if (fresh.Count == 0)
-                return Skipped(cells);
-            foreach (var category in fresh.Where(category => !seen.TryAdd((owner.Id, list.Code, category, null), row.Place())))
-                cells.Fault(Firm, $"“{owner.Name}”与{seen[(owner.Id, list.Code, category, null)]}重复。");
-            if (await grounds.Barring(list, owner.Id, ct) is { } ground)
-                cells.Fault(Firm, $"“{owner.Name}”不符合{list.Name}的条件：{ground}。");
-            cells.Fills(From, "待审核", "导入后由执法机构负责人审核，从审核通过当天起算。");
-            return cells.Close(Same, () => Take(owner, list, fresh, null, reason));
+            var activeListings = stored[(owner.Id, list.Code)].Where(each => each.State is ListingState.Proposed or ListingState.Listed);
+            var newCategories = categories.Except(activeListings.Select(each => each.Category)).ToList();
+            if (newCategories.Count == 0)
+                return SkipRow(cells);
+            foreach (var category in newCategories.Where(category => !seen.TryAdd((owner.Id, list.Code, category, null), row.DescribePlace())))
+                cells.AddFault(Firm, $"“{owner.Name}”与{seen[(owner.Id, list.Code, category, null)]}重复。");
+            if (await grounds.CheckEligibility(list, owner.Id, ct) is { } ground)
+                cells.AddFault(Firm, $"“{owner.Name}”不符合{list.Name}的条件：{ground}。");
+            cells.ReportFilled(From, "待审核", "导入后由执法机构负责人审核，从审核通过当天起算。");
+            return cells.ToCheckedRow(NoFieldMap, () => AddListings(owner, list, newCategories, null, reason));
         }
     }
 
-    public Task Taken(CancellationToken ct)
+    public Task OnCompleted(CancellationToken ct)
     {
         live.Raise("listings");
         return Task.CompletedTask;
@@ -154,65 +154,65 @@ internal sealed class ListingImport(RegistryDb db, ISources sources, ListLaw law
     private sealed record Term(int? Year, DateOnly From, DateOnly Until);
 
     // Only a known category identifies the list: a positive list may have categories of its own, which differ from those of key units.
-    private static bool TellsNoList(Cells cells, List<SourceList> lists) =>
+    private static bool IsListUnspecified(Cells cells, List<SourceList> lists) =>
         cells.Optional(List) is null
         && cells.Optional(Year) is null
         && !lists.SelectMany(list => list.CategoryWords()).Any(each => cells.Text(Category).Contains(each.Word, StringComparison.Ordinal));
 
-    private static CheckedRow Skipped(Cells cells) =>
-        cells.Close(Same, () => Task.FromResult<AuditRecord?>(null)) is var row && row.IsGood ? row with { Changes = [] } : row;
+    private static CheckedRow SkipRow(Cells cells) =>
+        cells.ToCheckedRow(NoFieldMap, () => Task.FromResult<AuditRecord?>(null)) is var row && row.IsGood ? row with { Changes = [] } : row;
 
     // A source that was removed before the end of its term is not listed again by the same document.
-    private static bool Holds(Listing stored, SourceList list, string category, Term term) =>
+    private static bool CoversTerm(Listing stored, SourceList list, string category, Term term) =>
         stored.State != ListingState.Refused
         && (list.CategoryOf(stored.Category) ?? "") == category
         && (list.Yearly ? stored.Year == term.Year : stored.From == term.From || (stored.From <= term.Until && stored.Until >= term.From));
 
-    private static IReadOnlyList<string> CategoriesOf(Cells cells, SourceList list)
+    private static IReadOnlyList<string> ReadCategories(Cells cells, SourceList list)
     {
         if (list.Categories.Count == 0)
         {
             if (cells.Optional(Category) is not null)
-                cells.Stores(Category, "", $"{list.Name}不分类别。");
+                cells.ReportStored(Category, "", $"{list.Name}不分类别。");
             return [""];
         }
         if (cells.Optional(Category) is null)
-            cells.Fault(Category, $"请填写类别：{string.Join('、', list.Categories)}。整份清单相同的，可以统一填写。");
-        return cells.Several(Category, list.CategoryWords());
+            cells.AddFault(Category, $"请填写类别：{string.Join('、', list.Categories)}。整份清单相同的，可以统一填写。");
+        return cells.ReadChoices(Category, list.CategoryWords());
     }
 
-    private Term? YearOf(Cells cells, SourceList list)
+    private Term? ReadYearTerm(Cells cells, SourceList list)
     {
-        var year = cells.Whole(Year);
+        var year = cells.ReadInteger(Year);
         if (year is null && cells.Optional(Year) is null)
-            cells.Fault(Year, "请填写名录的年度，如2026。");
+            cells.AddFault(Year, "请填写名录的年度，如2026。");
         else if (year is < FirstYear || year > db.Today.Year + 1)
-            cells.Fault(Year, $"年度应在{FirstYear}至{db.Today.Year + 1}之间。");
+            cells.AddFault(Year, $"年度应在{FirstYear}至{db.Today.Year + 1}之间。");
         else if (year is not null)
             return new(year, new(year.Value, 1, 1), list.LastDayFrom(new(year.Value, 1, 1)));
         return null;
     }
 
-    private Term? TermOf(Cells cells, SourceList list)
+    private Term? ReadTerm(Cells cells, SourceList list)
     {
         var from = cells.Day(From) ?? db.Today;
         if (from > db.Today || from.Year < FirstYear)
         {
-            cells.Fault(From, $"列入日期应在{FirstYear}年至今天之间。还没有生效的名单，请到那一天再导入。");
+            cells.AddFault(From, $"列入日期应在{FirstYear}年至今天之间。还没有生效的名单，请到那一天再导入。");
             return null;
         }
         var until = cells.EndOfTerm(Until, from) ?? list.LastDayFrom(from);
         if (until < from)
-            cells.Fault(Until, "截止日期早于列入日期，请核对。");
-        cells.Fills(From, from, "没有填写，取导入当天。");
-        cells.Fills(Until, until, $"没有填写，按规定的{list.Months}个月。");
+            cells.AddFault(Until, "截止日期早于列入日期，请核对。");
+        cells.ReportFilled(From, from, "没有填写，取导入当天。");
+        cells.ReportFilled(Until, until, $"没有填写，按规定的{list.Months}个月。");
         return new(null, from, until);
     }
 
     // Without a term the listings are added as proposals.
-    private Task<AuditRecord?> Take(SourceEnterprise owner, SourceList list, List<string> categories, Term? term, string document)
+    private Task<AuditRecord?> AddListings(SourceEnterprise owner, SourceList list, List<string> categories, Term? term, string document)
     {
-        var over = term?.Until < db.Today;
+        var isExpired = term?.Until < db.Today;
         foreach (var category in categories)
             workflow.AddNew(
                 new Listing
@@ -232,9 +232,9 @@ internal sealed class ListingImport(RegistryDb db, ISources sources, ListLaw law
                     Until = term?.Until,
                     State =
                         term is null ? ListingState.Proposed
-                        : over ? ListingState.Removed
+                        : isExpired ? ListingState.Removed
                         : ListingState.Listed,
-                    RemovedFor = over ? WatchListings.TimeOver : "",
+                    RemovedFor = isExpired ? WatchListings.ExpiredReason : "",
                 },
                 "import",
                 $"{(term is null ? "提出" : term.Year is { } year ? $"按{year}年名录" : "按文件")}列入{list.NameWith(category)}",

@@ -24,7 +24,7 @@ internal static class ProposeListing
     {
         if (await db.Enterprises.AsNoTracking().SingleOrDefaultAsync(e => e.Id == request.EnterpriseId, ct) is not { } source)
             return Refusal.OfField("listing-source", "enterpriseId", "请选择管辖范围内的企业。");
-        if (source.Merged() is { } merged)
+        if (source.CheckNotMerged() is { } merged)
             return merged;
         if (law.Find(request.List) is not { } list)
             return Refusal.OfField("listing-list", "list", "请选择名单。");
@@ -45,7 +45,7 @@ internal static class ProposeListing
             )
         )
             return Refusal.OfField("listing-double", "enterpriseId", $"“{source.Name}”已在{list.Name}中，或者正在审核。");
-        if (await grounds.Barring(list, source.Id, ct) is { } why)
+        if (await grounds.CheckEligibility(list, source.Id, ct) is { } why)
             return Refusal.OfField("listing-ground", "enterpriseId", $"“{source.Name}”不符合{list.Name}的条件：{why}。");
         var listing = new Listing
         {

@@ -12,6 +12,6 @@ internal static class ShowGrounds
     internal sealed record View(string Name, int Days, IReadOnlyList<Deed> Deeds);
 
     public static async Task<Outcome<List<View>>> Handle([ById<RegistryDb>] Listings.Listing listing, RegistryDb db, ListLaw law, Grounds grounds, CancellationToken ct) => (List<View>)(law.Find(listing.List) is { } list
-                ? [.. (await grounds.Of(list, listing.EnterpriseId!, db.Today, ct)).Select(each => new View(each.Ground.Name, each.Ground.Days, each.Deeds))]
+                ? [.. (await grounds.ListDeedsByGround(list, listing.EnterpriseId!, db.Today, ct)).Select(each => new View(each.Ground.Name, each.Ground.Days, each.Deeds))]
                 : []);
 }

@@ -9,15 +9,15 @@ internal sealed class UndoListings(RegistryDb db, ListLaw law) : UndoRule
 {
     public override string Table => "registry_listing";
 
-    public override Task Hold(IReadOnlyList<ImportedRecord> records, CancellationToken ct)
+    public override Task KeepNeededRecords(IReadOnlyList<ImportedRecord> records, CancellationToken ct)
     {
         foreach (var record in records)
             if (
                 record.As<Listing>() is { State: not ListingState.Proposed } listing
                 && law.Find(listing.List) is { } list
-                && ListingImport.LeftTo(list, db.Caller) is { } others
+                && ListingImport.CheckMayImport(list, db.Caller) is { } allowedPosts
             )
-                record.Stays($"{list.Name}的导入请由{others}撤销。");
+                record.Keep($"{list.Name}的导入请由{allowedPosts}撤销。");
         return Task.CompletedTask;
     }
 }

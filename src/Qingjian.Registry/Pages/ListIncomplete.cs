@@ -31,12 +31,12 @@ internal static class ListIncomplete
         public CompleteFromRecords.Offer? Recorded { get; init; }
     }
 
-    private static readonly ListDefinition<Lacking, Row> Definition = new("信息待补全的企业", Permission.ReadSources, ("source.incomplete-export", "list", "sources"), Found)
+    private static readonly ListDefinition<Lacking, Row> Definition = new("信息待补全的企业", Permission.ReadSources, ("source.incomplete-export", "list", "sources"), QueryIncomplete)
     {
         Numbers = [l => l.Source.CreditCode, l => l.Source.PermitNo],
         County = l => l.Source.Division,
         FiltersItself = true,
-        ToRows = Dress,
+        ToRows = BuildRows,
         Topic = "sources",
         Sort = "name",
         OnlyOwnOrders = true,
@@ -54,7 +54,7 @@ internal static class ListIncomplete
 
     public static void Map(RouteGroupBuilder sources) => Definition.Map(sources, "/incomplete");
 
-    private static async Task<List<Row>> Dress(
+    private static async Task<List<Row>> BuildRows(
         List<Lacking> found,
         ListQuery query,
         RegistryDb db,
@@ -63,19 +63,19 @@ internal static class ListIncomplete
         CancellationToken ct
     )
     {
-        var offers = !query.Whole && db.Caller.May(Permission.KeepSources) ? await CompleteFromRecords.Offers(found.Select(one => one.Source), records, ct) : [];
-        return found.ConvertAll(one => Show(one, divisions) with { Recorded = offers.GetValueOrDefault(one.Id) });
+        var offers = !query.Whole && db.Caller.May(Permission.KeepSources) ? await CompleteFromRecords.FindOffers(found.Select(lacking => lacking.Source), records, ct) : [];
+        return found.ConvertAll(lacking => ToRow(lacking, divisions) with { Recorded = offers.GetValueOrDefault(lacking.Id) });
     }
 
-    private static async Task<IQueryable<Lacking>> Found(ListQuery query, RegistryDb db, PaperLacks lacks, Divisions divisions, CancellationToken ct)
+    private static async Task<IQueryable<Lacking>> QueryIncomplete(ListQuery query, RegistryDb db, PaperLacks lacks, Divisions divisions, CancellationToken ct)
     {
-        var asked = new SourceFilter().Of(query, db, divisions).Select(e => e.Id);
-        return PaperLacks.Incomplete(await lacks.All(ct)).Where(one => asked.Contains(one.Id));
+        var matchingIds = new SourceFilter().QuerySources(query, db, divisions).Select(e => e.Id);
+        return PaperLacks.WhereIncomplete(await lacks.QueryAll(ct)).Where(lacking => matchingIds.Contains(lacking.Id));
     }
 
-    private static Row Show(Lacking one, Divisions divisions)
+    private static Row ToRow(Lacking lacking, Divisions divisions)
     {
-        var e = one.Source;
+        var e = lacking.Source;
         return new(
             e.Id,
             e.Name,
@@ -89,7 +89,7 @@ internal static class ListIncomplete
             divisions.IndustryName(e.Industry),
             e.Address,
             e.LegalRepresentative,
-            one.Words()
+            lacking.ListMissingFields()
         );
     }
 }

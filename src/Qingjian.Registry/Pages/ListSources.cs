@@ -44,7 +44,7 @@ internal static class ListSources
         public DateOnly? On { get; init; }
     }
 
-    private static readonly ListDefinition<Enterprise, Row> Definition = new("污染源清单", Permission.FindSources, ("source.export", "list", "sources"), Found)
+    private static readonly ListDefinition<Enterprise, Row> Definition = new("污染源清单", Permission.FindSources, ("source.export", "list", "sources"), LoadSources)
     {
         Numbers = [e => e.CreditCode, e => e.PermitNo],
         County = e => e.Division,
@@ -84,7 +84,7 @@ internal static class ListSources
     public static void Map(RouteGroupBuilder sources) => Definition.Map<Filter>(sources);
 
     // Today's sources are returned as a database query; those of a past day are loaded into memory.
-    private static async Task<IEnumerable<Enterprise>> Found(
+    private static async Task<IEnumerable<Enterprise>> LoadSources(
         ListQuery query,
         Filter filter,
         RegistryDb db,
@@ -93,9 +93,9 @@ internal static class ListSources
         CancellationToken ct
     ) =>
         // A user who may only report on sources can filter only by name and county: any other filter would reveal what the rows hide.
-        !db.Caller.May(Permission.ReadSources) ? new Filter().Of(query, db, divisions).AsEnumerable()
-        : filter.On is { } day ? await past.Of(query, filter, day, ct)
-        : filter.Of(query, db, divisions).AsEnumerable();
+        !db.Caller.May(Permission.ReadSources) ? new Filter().QuerySources(query, db, divisions).AsEnumerable()
+        : filter.On is { } day ? await past.LoadSources(query, filter, day, ct)
+        : filter.QuerySources(query, db, divisions).AsEnumerable();
 
     private static async Task<List<Row>> Rows(
         IReadOnlyList<Enterprise> enterprises,
@@ -108,24 +108,24 @@ internal static class ListSources
         CancellationToken ct
     ) =>
         !db.Caller.May(Permission.ReadSources)
-            ? (await Dress(enterprises, db, law.Now, divisions, conditions, ct)).ConvertAll(row =>
-                ToReportOn(row, Conditions.Of(row.State, row.Kind, law.Now))
+            ? (await BuildCurrentRows(enterprises, db, law.Now, divisions, conditions, ct)).ConvertAll(row =>
+                ToReporterRow(row, Conditions.FromState(row.State, row.Kind, law.Now))
             )
-        : filter.On is null ? await Dress(enterprises, db, law.Now, divisions, conditions, ct)
-        : [.. enterprises.Select(past.Show)];
+        : filter.On is null ? await BuildCurrentRows(enterprises, db, law.Now, divisions, conditions, ct)
+        : [.. enterprises.Select(past.ToRow)];
 
-    private static Row ToReportOn(Row row, SourceCondition registered) =>
+    private static Row ToReporterRow(Row row, SourceCondition registeredCondition) =>
         row with
         {
-            Condition = registered.Word,
-            ConditionTone = registered.Tone,
+            Condition = registeredCondition.Word,
+            ConditionTone = registeredCondition.Tone,
             Tags = [],
             Labels = [],
             Risk = null,
             Credit = null,
         };
 
-    private static async Task<List<Row>> Dress(
+    private static async Task<List<Row>> BuildCurrentRows(
         IReadOnlyList<Enterprise> enterprises,
         RegistryDb db,
         EntryTable kinds,
@@ -152,27 +152,27 @@ internal static class ListSources
             .GroupBy(m => m.EnterpriseId)
             .Select(g => new { g.Key, Count = g.Count() })
             .ToDictionaryAsync(g => g.Key!, g => g.Count, ct);
-        var condition = await conditions.Of(ids, ct);
+        var conditionOf = await conditions.LoadLookup(ids, ct);
         var labels = (
             await db
                 .Labelled.Where(l => l.Until == null && ids.Contains(l.EnterpriseId))
                 .Join(db.Labels, l => l.LabelId, label => label.Id, (l, label) => new { l.EnterpriseId, label.Name })
                 .ToListAsync(ct)
         ).ToLookup(l => l.EnterpriseId, l => l.Name);
-        var keyUnits = await KeyUnits.Listed(db).Where(l => ids.Contains(l.EnterpriseId!)).Select(l => l.EnterpriseId).ToHashSetAsync(ct);
+        var keyUnits = await KeyUnits.QueryListings(db).Where(l => ids.Contains(l.EnterpriseId!)).Select(l => l.EnterpriseId).ToHashSetAsync(ct);
         var risks = await db.Risks.AsNoTracking().Where(r => ids.Contains(r.Id)).ToDictionaryAsync(r => r.Id, r => r.Level, ct);
         var credits = await SourceFilter.LastRatings(db).Where(r => ids.Contains(r.EnterpriseId!)).ToDictionaryAsync(r => r.EnterpriseId!, r => r.Level, ct);
         return
         [
             .. enterprises.Select(e =>
-                Show(
+                ToRow(
                     e,
                     kinds,
                     divisions,
-                    condition(e.Id, e.State, e.Kind),
+                    conditionOf(e.Id, e.State, e.Kind),
                     medium => outlets[e.Id].Where(o => o.Medium == medium).Sum(o => o.Count),
                     monitors.GetValueOrDefault(e.Id),
-                    Borne(e, db.Caller.EnterpriseId is null ? labels[e.Id] : [], keyUnits),
+                    AddKeyUnitLabel(e, db.Caller.EnterpriseId is null ? labels[e.Id] : [], keyUnits),
                     risks.TryGetValue(e.Id, out var risk) ? risk : null,
                     credits.TryGetValue(e.Id, out var credit) ? credit : null
                 )
@@ -181,14 +181,14 @@ internal static class ListSources
     }
 
     /// <summary>The labels of a source, plus the key unit tag if it is on the list of key units but lacks that tag.</summary>
-    internal static IEnumerable<string> Borne(Enterprise e, IEnumerable<string> labels, IReadOnlySet<string?> keyUnits) =>
+    internal static IEnumerable<string> AddKeyUnitLabel(Enterprise e, IEnumerable<string> labels, IReadOnlySet<string?> keyUnits) =>
         keyUnits.Contains(e.Id) && !e.Tags.Contains(KeyUnits.Tag) ? labels.Append(KeyUnits.Tag) : labels;
 
-    internal static Row Show(
+    internal static Row ToRow(
         Enterprise e,
         EntryTable kinds,
         Divisions divisions,
-        SourceCondition said,
+        SourceCondition condition,
         Func<Medium, int> outlets,
         int monitors,
         IEnumerable<string> labels,
@@ -210,8 +210,8 @@ internal static class ListSources
             outlets(Medium.Air),
             monitors,
             e.State,
-            said.Word,
-            said.Tone,
+            condition.Word,
+            condition.Tone,
             e.Tags,
             [.. labels.Order(StringComparer.Ordinal)],
             risk,

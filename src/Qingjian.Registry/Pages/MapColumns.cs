@@ -9,11 +9,11 @@ namespace Qingjian.Registry.Pages;
 /// province.</summary>
 internal static class MapColumns
 {
-    private const int Max = 300_000;
+    private const int MaxSources = 300_000;
 
     /// <summary>Up to the first number of sources, all names are sent; above it, each group sends as many names as the list beside the map shows.</summary>
-    private const int AllNamed = 5_000,
-        Listed = 300;
+    private const int MaxFullyNamed = 5_000,
+        NamesPerGroup = 300;
 
     /// <summary>The sources in the same condition, those without a coordinate last. The same index in each column is the same source.</summary>
     /// <param name="Names">In the order of the ids. With more than 5,000 sources, only the first 300 of each group, unless the request gives a box.</param>
@@ -54,10 +54,10 @@ internal static class MapColumns
         CancellationToken ct
     )
     {
-        var sources = filter.Of(query, db, divisions);
+        var sources = filter.QuerySources(query, db, divisions);
         if (box is not null)
         {
-            if (Degrees(box) is not [var west, var south, var east, var north])
+            if (ParseDegrees(box) is not [var west, var south, var east, var north])
                 return Refusal.Of("box-unreadable", "范围看不懂。请依次写西、南、东、北四个经纬度，用逗号隔开。");
             sources = sources.Where(e => e.Latitude >= south && e.Latitude <= north && e.Longitude >= west && e.Longitude <= east);
         }
@@ -65,44 +65,44 @@ internal static class MapColumns
         var found = await sources
             .Select(e => new Row(e.Id, e.Name, e.Longitude, e.Latitude, e.Division, e.State, e.Kind))
             .AsAsyncEnumerable()
-            .Take(Max + 1)
+            .Take(MaxSources + 1)
             .ToListAsync(ct);
-        if (found.Count > Max)
+        if (found.Count > MaxSources)
             return Refusal.Of("too-many-for-map", "一张图一次最多显示 30 万家。请先在页面上方选择一个地区。");
 
-        var condition = await conditions.Of([.. found.Select(row => row.Id)], ct);
+        var conditionOf = await conditions.LoadLookup([.. found.Select(row => row.Id)], ct);
         var codes = found.Select(row => row.Division).Distinct().ToList();
-        var numbers = codes.Index().ToDictionary(each => each.Item, each => each.Index);
-        var maxNamed = box is null && found.Count > AllNamed ? Listed : Max;
+        var divisionIndexes = codes.Index().ToDictionary(each => each.Item, each => each.Index);
+        var maxNamed = box is null && found.Count > MaxFullyNamed ? NamesPerGroup : MaxSources;
         var groups = found
-            .GroupBy(row => condition(row.Id, row.State, row.Kind))
+            .GroupBy(row => conditionOf(row.Id, row.State, row.Kind))
             .OrderByDescending(group => group.Key.Weight)
             .ThenBy(group => group.Key.Word, StringComparer.Ordinal)
             .Select(group =>
             {
-                var named = group.OrderBy(row => !row.IsPlaced).ThenBy(row => row.Name, StringComparer.Ordinal).Take(maxNamed).ToList();
-                var ids = named.Select(row => row.Id).ToHashSet();
+                var namedRows = group.OrderBy(row => !row.IsPlaced).ThenBy(row => row.Name, StringComparer.Ordinal).Take(maxNamed).ToList();
+                var ids = namedRows.Select(row => row.Id).ToHashSet();
                 var others = group.Where(row => !ids.Contains(row.Id)).ToLookup(row => row.IsPlaced);
-                Row[] rows = [.. named, .. others[true], .. others[false]];
-                var placed = new ArraySegment<Row>(rows, 0, rows.Count(row => row.IsPlaced));
+                Row[] rows = [.. namedRows, .. others[true], .. others[false]];
+                var placedRows = new ArraySegment<Row>(rows, 0, rows.Count(row => row.IsPlaced));
                 return new Alike(
                     group.Key.Word,
                     group.Key.Tone,
                     [.. rows.Select(row => row.Id)],
-                    [.. named.Select(row => row.Name)],
-                    [.. named.Select(row => numbers[row.Division])],
-                    [.. placed.Select(row => Millionths(row.Longitude!.Value))],
-                    [.. placed.Select(row => Millionths(row.Latitude!.Value))]
+                    [.. namedRows.Select(row => row.Name)],
+                    [.. namedRows.Select(row => divisionIndexes[row.Division])],
+                    [.. placedRows.Select(row => ToMillionths(row.Longitude!.Value))],
+                    [.. placedRows.Select(row => ToMillionths(row.Latitude!.Value))]
                 );
             });
-        return new View([.. groups], [.. codes.Select(divisions.NameOf)], MapSources.Region(query, db.Caller, codes));
+        return new View([.. groups], [.. codes.Select(divisions.NameOf)], MapSources.ChooseRegion(query, db.Caller, codes));
     }
 
-    private static double[]? Degrees(string text)
+    private static double[]? ParseDegrees(string text)
     {
         var numbers = Array.ConvertAll(text.Split(','), part => double.TryParse(part, CultureInfo.InvariantCulture, out var number) ? number : double.NaN);
         return numbers.All(double.IsFinite) ? numbers : null;
     }
 
-    private static int Millionths(double degrees) => (int)Math.Round(degrees * 1e6);
+    private static int ToMillionths(double degrees) => (int)Math.Round(degrees * 1e6);
 }

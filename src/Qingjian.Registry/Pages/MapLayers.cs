@@ -22,7 +22,7 @@ internal static class MapLayers
     {
         if (layers.FirstOrDefault(each => each.Key == key && db.Caller.May(each.Duty)) is not { } layer)
             return Refusal.NotFound;
-        var marks = await layer.Marks(ct);
+        var marks = await layer.ListMarks(ct);
         var ids = marks.Select(mark => mark.EnterpriseId).OfType<string>().Distinct().ToList();
         var sources = await db
             .Enterprises.AsNoTracking()
@@ -35,18 +35,18 @@ internal static class MapLayers
                 e.Latitude,
             })
             .ToDictionaryAsync(e => e.Id, ct);
-        var (placed, without, area) = (new List<Mark>(), 0, DivisionScope.Prefix(division ?? ""));
+        var (placedMarks, withoutPlace, area) = (new List<Mark>(), 0, DivisionScope.Prefix(division ?? ""));
         foreach (var mark in marks)
         {
             var source = mark.EnterpriseId is { } id ? sources.GetValueOrDefault(id) : null;
             // A mark outside the requested area is skipped, not counted as lacking a place.
-            if (mark.At is { } own ? !own.Division.StartsWith(area, StringComparison.Ordinal) : mark.EnterpriseId is not null && source is null)
+            if (mark.At is { } ownPlace ? !ownPlace.Division.StartsWith(area, StringComparison.Ordinal) : mark.EnterpriseId is not null && source is null)
                 continue;
             if ((mark.At?.Longitude ?? source?.Longitude, mark.At?.Latitude ?? source?.Latitude) is ({ } east, { } north))
-                placed.Add(new(mark.EnterpriseId, east, north, mark.Title, mark.Kind, mark.State, mark.Tone, mark.Path));
+                placedMarks.Add(new(mark.EnterpriseId, east, north, mark.Title, mark.Kind, mark.State, mark.Tone, mark.Path));
             else
-                without++;
+                withoutPlace++;
         }
-        return new Layer(placed, without);
+        return new Layer(placedMarks, withoutPlace);
     }
 }

@@ -7,7 +7,7 @@ namespace Qingjian.Registry.Pages;
 /// <summary>一张图: every source with a coordinate, and its condition.</summary>
 internal static class MapSources
 {
-    private const int Max = 100_000;
+    private const int MaxSources = 100_000;
 
     internal sealed record Spot(
         string Id,
@@ -51,9 +51,9 @@ internal static class MapSources
     {
         // Selects only the columns shown: loading whole rows for a province takes ten times as long.
         var found = await filter
-            .Of(query, db, divisions)
+            .QuerySources(query, db, divisions)
             .OrderBy(e => e.Name)
-            .Take(Max)
+            .Take(MaxSources)
             .Select(e => new
             {
                 e.Id,
@@ -65,13 +65,13 @@ internal static class MapSources
                 e.Kind,
             })
             .ToListAsync(ct);
-        var condition = await conditions.Of([.. found.Select(e => e.Id)], ct);
-        var said = found
-            .Select(source => (Source: source, Condition: condition(source.Id, source.State, source.Kind)))
+        var conditionOf = await conditions.LoadLookup([.. found.Select(e => e.Id)], ct);
+        var byHasCoordinate = found
+            .Select(source => (Source: source, Condition: conditionOf(source.Id, source.State, source.Kind)))
             .OrderByDescending(each => each.Condition.Weight)
             .ThenBy(each => each.Source.Name, StringComparer.Ordinal)
             .ToLookup(each => each.Source is { Longitude: not null, Latitude: not null });
-        var spots = said[true]
+        var spots = byHasCoordinate[true]
             .Select(each => new Spot(
                 each.Source.Id,
                 each.Source.Name,
@@ -84,7 +84,7 @@ internal static class MapSources
                 each.Condition.Weight
             ))
             .ToList();
-        var others = said[false]
+        var others = byHasCoordinate[false]
             .Select(each => new Unplaced(
                 each.Source.Id,
                 each.Source.Name,
@@ -95,17 +95,17 @@ internal static class MapSources
                 each.Condition.Weight
             ))
             .ToList();
-        return TypedResults.Ok(new MapView(spots, others.Count, Region(query, db.Caller, found.Select(e => e.Division)), others));
+        return TypedResults.Ok(new MapView(spots, others.Count, ChooseRegion(query, db.Caller, found.Select(e => e.Division)), others));
     }
 
     /// <summary>The division whose borders are drawn under sources of these divisions.</summary>
-    public static string Region(ListQuery query, Caller caller, IEnumerable<string> divisions) =>
+    public static string ChooseRegion(ListQuery query, Caller caller, IEnumerable<string> divisions) =>
         query.Division is { Length: > 0 } asked ? asked
         : caller.Division.Length > 0 ? caller.Division.PadRight(6, '0')
-        : Common(divisions);
+        : FindCommonRegion(divisions);
 
     // The smallest region that contains the sources shown, for a caller with access to all areas.
-    private static string Common(IEnumerable<string> divisions)
+    private static string FindCommonRegion(IEnumerable<string> divisions)
     {
         var codes = divisions.Select(d => d[..6]).Distinct().ToList();
         if (codes.Count == 0)

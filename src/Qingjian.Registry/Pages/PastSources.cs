@@ -13,17 +13,17 @@ namespace Qingjian.Registry.Pages;
 /// in the database.</summary>
 internal sealed class PastSources(RegistryDb db, EntryLaw law, Divisions divisions)
 {
-    private Func<Enterprise, ListSources.Row>? show;
+    private Func<Enterprise, ListSources.Row>? toRow;
 
-    /// <summary>The row of a source that <see cref="Of"/> has found in this request, with its values on that day.</summary>
-    public ListSources.Row Show(Enterprise source) => show!(source);
+    /// <summary>The row of a source that <see cref="LoadSources"/> has found in this request, with its values on that day.</summary>
+    public ListSources.Row ToRow(Enterprise source) => toRow!(source);
 
     /// <summary>The sources that matched the filters on that day, in any state.</summary>
-    public async Task<IReadOnlyList<Enterprise>> Of(ListQuery query, SourceFilter filter, DateOnly day, CancellationToken ct)
+    public async Task<IReadOnlyList<Enterprise>> LoadSources(ListQuery query, SourceFilter filter, DateOnly day, CancellationToken ct)
     {
         var moment = BeijingTime.EndOf(day);
         // Only bureau staff see labels.
-        var office = db.Caller.EnterpriseId is null;
+        var isBureauUser = db.Caller.EnterpriseId is null;
         var outlets = (await db.AsOf(db.Outlets, null, moment, ct)).Where(o => !o.Closed).ToLookup(o => o.EnterpriseId);
         var loggers = (
             await db
@@ -34,7 +34,7 @@ internal sealed class PastSources(RegistryDb db, EntryLaw law, Divisions divisio
         ).ToLookup(m => m.EnterpriseId, m => m.Mn);
         var labels = (
             await db
-                .Labelled.Where(l => l.From <= day && (l.Until == null || l.Until > day) && office)
+                .Labelled.Where(l => l.From <= day && (l.Until == null || l.Until > day) && isBureauUser)
                 .Join(db.Labels, l => l.LabelId, label => label.Id, (l, label) => new { l.EnterpriseId, label.Name })
                 .ToListAsync(ct)
         ).ToLookup(l => l.EnterpriseId, l => l.Name);
@@ -51,46 +51,46 @@ internal sealed class PastSources(RegistryDb db, EntryLaw law, Divisions divisio
                 })
                 .ToListAsync(ct)
         ).GroupBy(r => r.EnterpriseId!).ToDictionary(same => same.Key, same => (CreditLevel?)same.MaxBy(r => r.Year)!.Level);
-        var listed = await db
+        var listedIds = await db
             .Listings.Where(l => l.List == filter.List && l.From <= day && (l.Until == null || l.Until >= day))
             .Select(l => l.EnterpriseId)
             .ToHashSetAsync(ct);
 
-        var keyUnits = await KeyUnits.Listed(db, day).Select(l => l.EnterpriseId).ToHashSetAsync(ct);
+        var keyUnits = await KeyUnits.QueryListings(db, day).Select(l => l.EnterpriseId).ToHashSetAsync(ct);
         var area = DivisionScope.Prefix(query.Division ?? "");
         var tags = filter.Tag?.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries) ?? [];
-        var classes =
+        var industryPrefixes =
             filter.Industry is [var letter, ..] && char.IsAsciiLetter(letter) ? divisions.Industries.GroupsOf(filter.Industry) : [filter.Industry ?? ""];
         var kinds = law.Now;
-        var text = Plain(query.Text ?? "");
-        show = e =>
-            ListSources.Show(
+        var text = Normalise(query.Text ?? "");
+        toRow = e =>
+            ListSources.ToRow(
                 e,
                 kinds,
                 divisions,
-                Conditions.Of(e.State, e.Kind, kinds),
+                Conditions.FromState(e.State, e.Kind, kinds),
                 medium => outlets[e.Id].Count(o => o.Medium == medium),
                 loggers[e.Id].Count(),
-                ListSources.Borne(e, labels[e.Id], keyUnits),
+                ListSources.AddKeyUnitLabel(e, labels[e.Id], keyUnits),
                 risks.GetValueOrDefault(e.Id),
                 credits.GetValueOrDefault(e.Id)
             );
-        return [.. (await db.AsOf(db.Enterprises, null, moment, ct)).Where(Passes)];
+        return [.. (await db.AsOf(db.Enterprises, null, moment, ct)).Where(PassesFilter)];
 
-        bool Passes(Enterprise e) =>
+        bool PassesFilter(Enterprise e) =>
             e.MergedInto is null
             && e.Division.StartsWith(area, StringComparison.Ordinal)
             && (string.IsNullOrEmpty(filter.Kind) || e.Kind == filter.Kind)
-            && classes.Any(known => e.Industry.StartsWith(known, StringComparison.Ordinal))
+            && industryPrefixes.Any(known => e.Industry.StartsWith(known, StringComparison.Ordinal))
             && (filter.Medium is not { Value: var medium } || outlets[e.Id].Any(o => o.Medium == medium))
             && tags.All(tag => e.Tags.Contains(tag) || labels[e.Id].Contains(tag) || tag == KeyUnits.Tag && keyUnits.Contains(e.Id))
             && (filter.Risk is not { Value: var risk } || risks.GetValueOrDefault(e.Id) == risk)
             && (filter.Credit is not { Value: var credit } || credits.GetValueOrDefault(e.Id) == credit)
-            && (string.IsNullOrEmpty(filter.List) || listed.Contains(e.Id))
-            && (text.Length == 0 || Plain(e.SearchText).Contains(text, StringComparison.Ordinal) || loggers[e.Id].Any(Named));
+            && (string.IsNullOrEmpty(filter.List) || listedIds.Contains(e.Id))
+            && (text.Length == 0 || Normalise(e.SearchText).Contains(text, StringComparison.Ordinal) || loggers[e.Id].Any(MatchesMn));
 
-        bool Named(string mn) => FindSources.MayBeMn(text) && mn.Contains(text, StringComparison.OrdinalIgnoreCase);
+        bool MatchesMn(string mn) => FindSources.MayBeMn(text) && mn.Contains(text, StringComparison.OrdinalIgnoreCase);
 
-        static string Plain(string text) => text.ToLowerInvariant().Replace('（', '(').Replace('）', ')');
+        static string Normalise(string text) => text.ToLowerInvariant().Replace('（', '(').Replace('）', ')');
     }
 }

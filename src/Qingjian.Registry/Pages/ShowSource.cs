@@ -138,7 +138,7 @@ internal static class ShowSource
     public static void Map(RouteGroupBuilder sources)
     {
         sources.MapGet("/{id}", Handle).Requires(Permission.FindSources).WithSummary("企业档案");
-        sources.MapPost("/{id}/contact", Unmask).Requires(Permission.ReadSources).WithSummary("查看企业的完整联系方式");
+        sources.MapPost("/{id}/contact", UnmaskContact).Requires(Permission.ReadSources).WithSummary("查看企业的完整联系方式");
     }
 
     /// <param name="id">Source.</param>
@@ -163,18 +163,18 @@ internal static class ShowSource
         if (await SourceRows.Read(db, id, on is null ? null : BeijingTime.EndOf(day), ct) is not { } file)
             return Refusal.OfField("source-not-yet", "on", $"{day:yyyy年M月d日}还没有登记，请选择晚一些的日期。");
         var (e, outlets) = (file.Enterprise, file.Outlets);
-        var exempting = lists.Now.Where(list => list.ExemptsVisit).Select(list => list.Code).ToList();
+        var exemptingLists = lists.Now.Where(list => list.ExemptsVisit).Select(list => list.Code).ToList();
         var monitors = await db.Monitors.AsNoTracking().Where(m => m.EnterpriseId == id).OrderBy(m => m.State).ThenBy(m => m.Mn).ToListAsync(ct);
-        var loggers = monitors.Select(m => m.Id).ToList();
-        var bindings = (await db.Bindings.AsNoTracking().Where(b => loggers.Contains(b.MonitorId)).ToListAsync(ct)).ToLookup(b => b.MonitorId);
+        var monitorIds = monitors.Select(m => m.Id).ToList();
+        var bindings = (await db.Bindings.AsNoTracking().Where(b => monitorIds.Contains(b.MonitorId)).ToListAsync(ct)).ToLookup(b => b.MonitorId);
         if (on is not null)
             monitors.RemoveAll(m => !bindings[m.Id].Any(b => b.From <= day && (b.Until is null || day <= b.Until)));
         var sisters =
             on is null && e.CreditCode is { } code
                 ? await db.Enterprises.AsNoTracking().Where(other => other.CreditCode == code && other.Id != id).OrderBy(other => other.Name).ToListAsync(ct)
                 : [];
-        var byId = outlets.ToDictionary(o => o.Id);
-        var condition = on is null ? (await conditions.Of([id], ct))(id, e.State, e.Kind) : Conditions.Of(e.State, e.Kind, kinds.Now);
+        var outletsById = outlets.ToDictionary(o => o.Id);
+        var condition = on is null ? (await conditions.LoadLookup([id], ct))(id, e.State, e.Kind) : Conditions.FromState(e.State, e.Kind, kinds.Now);
 
         var view = new View(
             e.Id,
@@ -188,7 +188,7 @@ internal static class ShowSource
             e.Address,
             e.LegalRepresentative,
             e.ContactName,
-            PersonalText.Phone(e.ContactPhone),
+            PersonalText.MaskPhone(e.ContactPhone),
             e.Longitude,
             e.Latitude,
             e.Datum,
@@ -213,7 +213,7 @@ internal static class ShowSource
                     o.Closed,
                     o.Note,
                     o.Version,
-                    [.. file.Factors[o.Id].Select(f => new FactorView(f.Code, rules.Factor(f.Code)?.Name ?? f.Code, f.Unit, f.Decimals, f.YearlyTonnes))],
+                    [.. file.Factors[o.Id].Select(f => new FactorView(f.Code, rules.FindFactor(f.Code)?.Name ?? f.Code, f.Unit, f.Decimals, f.YearlyTonnes))],
                     [.. file.Standards[o.Id].OrderByDescending(s => s.From).Select(s => new StandardView(s.StandardNo, s.Category, s.Units, s.From, s.Until))],
                     [
                         .. file.Limits[o.Id]
@@ -246,9 +246,9 @@ internal static class ShowSource
                     m.Version,
                     [
                         .. bindings[m.Id]
-                            .Where(b => byId.ContainsKey(b.OutletId))
+                            .Where(b => outletsById.ContainsKey(b.OutletId))
                             .OrderByDescending(b => b.From)
-                            .Select(b => new BindingView(b.Id, b.OutletId, byId[b.OutletId].Code, byId[b.OutletId].Name, b.Codes, b.Record, b.From, b.Until)),
+                            .Select(b => new BindingView(b.Id, b.OutletId, outletsById[b.OutletId].Code, outletsById[b.OutletId].Name, b.Codes, b.Record, b.From, b.Until)),
                     ]
                 )),
             ],
@@ -259,7 +259,7 @@ internal static class ShowSource
                 .Listings.Where(l => l.EnterpriseId == id && l.From != null && l.From <= day && (l.Until == null || l.Until >= day))
                 .Where(l => on != null || l.State == Listings.ListingState.Listed)
                 .OrderBy(l => l.ListName)
-                .Select(l => new OnList(l.Id, l.ListName, l.Until, exempting.Contains(l.List)))
+                .Select(l => new OnList(l.Id, l.ListName, l.Until, exemptingLists.Contains(l.List)))
                 .ToListAsync(ct),
             await db
                 .Labelled.Where(l => db.Caller.EnterpriseId == null && l.EnterpriseId == id && l.From <= day && (l.Until == null || l.Until > day))
@@ -270,22 +270,22 @@ internal static class ShowSource
             e.LegalName,
             e.CreditCodeUnknown,
             sisters.ConvertAll(other => new Sister(other.Id, other.Name, other.PermitNo, divisions.NameOf(other.Division))),
-            on is null ? await new PaperLacks(db, kinds).Of(e, ct) : [],
-            [.. (await db.EarlierStates(e, ct)).Select(before => before.Name).Except([e.Name])]
+            on is null ? await new PaperLacks(db, kinds).ListMissing(e, ct) : [],
+            [.. (await db.ListEarlierStates(e, ct)).Select(before => before.Name).Except([e.Name])]
         );
-        return db.Caller.May(Permission.ReadSources) ? view : ToReportOn(view, Conditions.Of(e.State, e.Kind, kinds.Now));
+        return db.Caller.May(Permission.ReadSources) ? view : ToReporterView(view, Conditions.FromState(e.State, e.Kind, kinds.Now));
     }
 
     // Reduces the view, for a user who may only report on sources, to what is public on the enterprise's gate and on the signs of its outlets.
-    private static View ToReportOn(View view, SourceCondition registered) =>
+    private static View ToReporterView(View view, SourceCondition registeredCondition) =>
         view with
         {
             LegalRepresentative = "",
             ContactName = "",
             ContactPhone = "",
             Note = "",
-            Condition = registered.Word,
-            ConditionTone = registered.Tone,
+            Condition = registeredCondition.Word,
+            ConditionTone = registeredCondition.Tone,
             Tags = [],
             Outlets = [.. view.Outlets.Select(outlet => outlet with { Note = "", Traits = [], Factors = [], Standards = [], Limits = [], InForce = [] })],
             Monitors = [],
@@ -296,7 +296,7 @@ internal static class ShowSource
         };
 
     // Personal data are masked inside the office too; the viewer gives a reason, which the audit log records.
-    private static async Task<Outcome<Contact>> Unmask(string id, Asking request, RegistryDb db, CancellationToken ct)
+    private static async Task<Outcome<Contact>> UnmaskContact(string id, Asking request, RegistryDb db, CancellationToken ct)
     {
         if (await db.Enterprises.AsNoTracking().SingleOrDefaultAsync(e => e.Id == id, ct) is not { } e)
             return Refusal.NotFound;

@@ -17,29 +17,29 @@ internal sealed class SourceDossier(
     IThirdParties bodies,
     IOfficers officers,
     ListLaw lists,
-    IEnumerable<ISourceHappenings> rooms
+    IEnumerable<ISourceHappenings> happeningProviders
 )
 {
     /// <summary>The paper, or why the file cannot be shown.</summary>
     /// <param name="id">Source.</param>
     /// <param name="on">A past Beijing day; now when null.</param>
     /// <param name="ct">Cancels.</param>
-    public async Task<(PaperContent? Paper, Refusal? Problem)> Of(string id, DateOnly? on, CancellationToken ct)
+    public async Task<(PaperContent? Paper, Refusal? Problem)> BuildPaper(string id, DateOnly? on, CancellationToken ct)
     {
         if (!(await ShowSource.Handle(id, on, db, divisions, rules, conditions, law, lists, ct)).Try(out var file, out var refusal))
             return (null, refusal);
         var entries = (await ReadEntries.Handle(id, on, db, law, files, bodies, ct)).Result();
-        var history = (await SourceHistory.Handle(id, on, db, rooms, ct)).Result();
-        var agency = (await officers.OrganisationFor(file.Division, OrganisationKind.Bureau, ct))?.Name ?? "生态环境局";
+        var history = (await SourceHistory.Handle(id, on, db, happeningProviders, ct)).Result();
+        var agency = (await officers.FindCovering(file.Division, OrganisationKind.Bureau, ct))?.Name ?? "生态环境局";
         var day = on ?? db.Today;
 
         (string Title, IReadOnlyList<Block> Blocks)[] parts =
         [
-            ("基本信息", [Facts(file)]),
+            ("基本信息", [BuildFactsTable(file)]),
             .. Entries(entries),
-            ("排放口和限值", Outlets(file)),
-            ("监测设备", Monitors(file)),
-            ("经过", History(history)),
+            ("排放口和限值", BuildOutletTables(file)),
+            ("监测设备", BuildMonitorTable(file)),
+            ("经过", BuildHistoryTable(history)),
         ];
         return (
             new(
@@ -59,7 +59,7 @@ internal sealed class SourceDossier(
     }
 
     // Empty values are left out: a plot, for example, has neither a credit code nor a permit.
-    private DataTable Facts(ShowSource.View file)
+    private DataTable BuildFactsTable(ShowSource.View file)
     {
         (string Name, string Value)[] facts =
         [
@@ -104,14 +104,14 @@ internal sealed class SourceDossier(
                                         each.Kind.Name,
                                         [3, 8, 4],
                                         ["名称或编号", "内容", "来源和有效期"],
-                                        each.Held.Select(entry => new[] { entry.Name, each.Kind.InWords(entry.Answers), $"{entry.Origin}{Held(entry)}" })
+                                        each.Held.Select(entry => new[] { entry.Name, each.Kind.FormatAnswers(entry.Answers), $"{entry.Origin}{FormatValidity(entry)}" })
                                     )
                                 ),
                         ]
                 )
             );
 
-    private static string Held(ReadEntries.View entry) =>
+    private static string FormatValidity(ReadEntries.View entry) =>
         (entry.From, entry.Until) switch
         {
             ({ } from, { } until) => $"，{from:yyyy-MM-dd}至{until:yyyy-MM-dd}",
@@ -120,7 +120,7 @@ internal sealed class SourceDossier(
             _ => "",
         };
 
-    private IReadOnlyList<Block> Outlets(ShowSource.View file) =>
+    private IReadOnlyList<Block> BuildOutletTables(ShowSource.View file) =>
         [
             .. file.Outlets.SelectMany(outlet =>
                 Table(
@@ -128,13 +128,13 @@ internal sealed class SourceDossier(
                     [3, 3, 4, 6],
                     ["因子", "限值种类", "限值", "依据"],
                     outlet.InForce.Select(limit =>
-                        new[] { rules.Factor(limit.Code)?.Name ?? limit.Code, Mean(limit.Period), $"{limit.Text} {UnitText.Shown(limit.Unit)}", limit.Source }
+                        new[] { rules.FindFactor(limit.Code)?.Name ?? limit.Code, DescribePeriod(limit.Period), $"{limit.Text} {UnitText.Format(limit.Unit)}", limit.Source }
                     )
                 )
             ),
         ];
 
-    private static string Mean(LimitPeriod period) =>
+    private static string DescribePeriod(LimitPeriod period) =>
         period switch
         {
             LimitPeriod.Hour => "小时均值",
@@ -142,7 +142,7 @@ internal sealed class SourceDossier(
             _ => "瞬时值",
         };
 
-    private static IReadOnlyList<Block> Monitors(ShowSource.View file) =>
+    private static IReadOnlyList<Block> BuildMonitorTable(ShowSource.View file) =>
         file.Monitors.Count == 0
             ? []
             :
@@ -157,7 +157,7 @@ internal sealed class SourceDossier(
                 ),
             ];
 
-    private static IReadOnlyList<Block> History(IReadOnlyList<SourceHappening> lines) =>
+    private static IReadOnlyList<Block> BuildHistoryTable(IReadOnlyList<SourceHappening> lines) =>
         [
             .. Table(
                 null,

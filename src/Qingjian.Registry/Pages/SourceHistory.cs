@@ -8,15 +8,15 @@ namespace Qingjian.Registry.Pages;
 /// <summary>企业的经过: the changes to the enterprise's file together with its events from every other module, latest first.</summary>
 internal static class SourceHistory
 {
-    private const int MaxOfARoom = 100,
-        Max = 200;
+    private const int MaxPerModule = 100,
+        MaxLines = 200;
 
-    private static readonly Dictionary<string, Permission> Stepwise = new() { ["listing"] = Permission.ReadSources, ["credit-rating"] = Permission.ReadSources };
+    private static readonly Dictionary<string, Permission> StepwiseTypes = new() { ["listing"] = Permission.ReadSources, ["credit-rating"] = Permission.ReadSources };
 
     public static void Map(RouteGroupBuilder sources)
     {
         sources.MapGet("/{id}/history", Handle).Requires(Permission.ReadSources).WithSummary("企业的历史经过");
-        sources.MapGet("/{id}/open", Open).Requires(Permission.ReadSources).WithSummary("企业尚未办结的事项");
+        sources.MapGet("/{id}/open", ListOpenMatters).Requires(Permission.ReadSources).WithSummary("企业尚未办结的事项");
     }
 
     /// <param name="id">Source.</param>
@@ -25,70 +25,70 @@ internal static class SourceHistory
         string id,
         DateOnly? on,
         RegistryDb db,
-        IEnumerable<ISourceHappenings> rooms,
+        IEnumerable<ISourceHappenings> providers,
         CancellationToken ct
     )
     {
         if (await db.Enterprises.AsNoTracking().SingleOrDefaultAsync(e => e.Id == id, ct) is not { } enterprise)
             return Refusal.NotFound;
         DateTimeOffset? until = on is { } day ? BeijingTime.EndOf(day) : null;
-        var lines = await Changes(enterprise, until, db, ct);
-        foreach (var room in rooms)
-            lines.AddRange(await room.Of(id, until, MaxOfARoom, ct));
-        List<string> types = [.. rooms.SelectMany(room => room.Stepwise).Concat(Stepwise).Where(kind => db.Caller.May(kind.Value)).Select(kind => kind.Key)];
-        foreach (var (step, kind, title, path) in await db.StepsOf(id, types, until, MaxOfARoom, ct))
+        var lines = await LoadFileChanges(enterprise, until, db, ct);
+        foreach (var provider in providers)
+            lines.AddRange(await provider.ListHappenings(id, until, MaxPerModule, ct));
+        List<string> types = [.. providers.SelectMany(provider => provider.Stepwise).Concat(StepwiseTypes).Where(kind => db.Caller.May(kind.Value)).Select(kind => kind.Key)];
+        foreach (var (step, kind, title, path) in await db.ListStepsAbout(id, types, until, MaxPerModule, ct))
         {
-            var thing = title.Replace(enterprise.Name, "", StringComparison.Ordinal).Trim(' ', '：') is { Length: > 0 } own ? own : kind;
-            var line = KeptLines.Shown(step.ObjectType, step.Kind, step.Title);
+            var subject = title.Replace(enterprise.Name, "", StringComparison.Ordinal).Trim(' ', '：') is { Length: > 0 } shortTitle ? shortTitle : kind;
+            var line = KeptLines.MaskForDisplay(step.ObjectType, step.Kind, step.Title);
             lines.Add(
                 new(
                     step.Id,
                     kind,
                     step.At,
-                    line.Contains(thing, StringComparison.Ordinal) ? line : $"{thing}：{line}",
+                    line.Contains(subject, StringComparison.Ordinal) ? line : $"{subject}：{line}",
                     step.PersonName,
-                    KeptLines.Shown(step.ObjectType, step.Kind, step.Reason),
+                    KeptLines.MaskForDisplay(step.ObjectType, step.Kind, step.Reason),
                     path,
                     null
                 )
             );
         }
-        return lines.OrderByDescending(line => line.At).Take(Max).ToList();
+        return lines.OrderByDescending(line => line.At).Take(MaxLines).ToList();
     }
 
     /// <summary>未办结: the matters that are waiting for somebody, today or at the end of a past day.</summary>
-    private static async Task<Outcome<IReadOnlyList<OpenMatter>>> Open(
+    private static async Task<Outcome<IReadOnlyList<OpenMatter>>> ListOpenMatters(
         string id,
         DateOnly? on,
         RegistryDb db,
-        IEnumerable<ISourceHappenings> rooms,
+        IEnumerable<ISourceHappenings> providers,
         CancellationToken ct
     )
     {
         if (!await db.Enterprises.AnyAsync(e => e.Id == id, ct))
             return Refusal.NotFound;
-        List<string> types = [.. rooms.SelectMany(room => room.Matters).Where(matter => db.Caller.May(matter.Value)).Select(matter => matter.Key)];
-        return await db.OpenOf(id, types, on is { } day ? BeijingTime.EndOf(day) : null, ct);
+        List<string> types = [.. providers.SelectMany(provider => provider.Matters).Where(matter => db.Caller.May(matter.Value)).Select(matter => matter.Key)];
+        return await db.ListOpenMatters(id, types, on is { } day ? BeijingTime.EndOf(day) : null, ct);
     }
 
-    private static async Task<List<SourceHappening>> Changes(Enterprise enterprise, DateTimeOffset? until, RegistryDb db, CancellationToken ct)
+    private static async Task<List<SourceHappening>> LoadFileChanges(Enterprise enterprise, DateTimeOffset? until, RegistryDb db, CancellationToken ct)
     {
         var id = enterprise.Id;
-        var parts = await db
+        var objectIds = await db
             .Outlets.Where(o => o.EnterpriseId == id)
             .Select(o => o.Id)
             .Concat(db.Monitors.Where(m => m.EnterpriseId == id).Select(m => m.Id))
             .ToListAsync(ct);
-        parts.Add(id);
+        objectIds.Add(id);
         var rows = await db.Set<AuditRow>()
             .AsNoTracking()
             .Where(r =>
-                ((r.ObjectType == "source" || r.ObjectType == "outlet" || r.ObjectType == "monitor") && parts.Contains(r.ObjectId))
+                ((r.ObjectType == "source" || r.ObjectType == "outlet" || r.ObjectType == "monitor") && objectIds.Contains(r.ObjectId))
                 && r.Result == "done"
                 && (until == null || r.At <= until)
             )
             .OrderByDescending(r => r.Position)
-            .Take(MaxOfARoom)
+            .Take(MaxPerModule)
             .ToListAsync(ct);
         var lines = rows.Select(r => new SourceHappening(
                 r.Position.ToString(CultureInfo.InvariantCulture),
@@ -102,7 +102,7 @@ internal static class SourceHistory
             ))
             .ToList();
         // Enterprises that were entered in one batch with others have no audit record of their own.
-        if (rows.All(r => r.Kind is not ("source.register" or "source.import")) && rows.Count < MaxOfARoom)
+        if (rows.All(r => r.Kind is not ("source.register" or "source.import")) && rows.Count < MaxPerModule)
             lines.Add(new($"{id}-made", "档案", enterprise.CreatedAt, $"建立{enterprise.Name}的档案", null, null, null, null));
         return lines;
     }

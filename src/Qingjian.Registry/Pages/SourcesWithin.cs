@@ -36,7 +36,7 @@ internal static class SourcesWithin
     internal sealed record Asked(string? Within = null, string? Condition = null, string? Wind = null, bool River = false)
     {
         /// <summary>Returns false when the wind cannot be parsed; the wind is null when the request gives none.</summary>
-        internal bool HasWind(out Wind? wind)
+        internal bool TryReadWind(out Wind? wind)
         {
             wind = string.IsNullOrEmpty(Wind) ? null : Places.Wind.Read(Wind);
             return string.IsNullOrEmpty(Wind) || wind is not null;
@@ -60,9 +60,9 @@ internal static class SourcesWithin
         ["upwindHours"] = new("上风向（小时）", r => r.UpwindHours, 14),
     };
 
-    private static readonly Refusal NoReach = Refusal.OfField("map-reach", "within", "请在地图上点选圆心（半径不超过100公里），或者画出至少三个点的区域。");
+    private static readonly Refusal InvalidReach = Refusal.OfField("map-reach", "within", "请在地图上点选圆心（半径不超过100公里），或者画出至少三个点的区域。");
 
-    private static readonly Refusal NoWind = Refusal.OfField("map-wind", "wind", "风向请用0至360的度数，每小时一个，最多72小时。");
+    private static readonly Refusal InvalidWind = Refusal.OfField("map-wind", "wind", "风向请用0至360的度数，每小时一个，最多72小时。");
 
     public static void Map(RouteGroupBuilder sources)
     {
@@ -81,12 +81,12 @@ internal static class SourcesWithin
     )
     {
         if (Reach.Read(asked.Within) is not { } reach)
-            return NoReach;
-        if (!asked.HasWind(out var wind))
-            return NoWind;
-        var found = await Find(asked, reach, wind, query, filter, db, divisions, conditions, ct);
+            return InvalidReach;
+        if (!asked.TryReadWind(out var wind))
+            return InvalidWind;
+        var found = await FindRows(asked, reach, wind, query, filter, db, divisions, conditions, ct);
         var counts = found.CountBy(row => row.Condition).ToDictionary();
-        return Standing(found, asked).ToPage(query, counts);
+        return FilterByCondition(found, asked).ToPage(query, counts);
     }
 
     private static async Task<Outcome<FileStreamHttpResult>> Export(
@@ -101,10 +101,10 @@ internal static class SourcesWithin
     )
     {
         if (Reach.Read(asked.Within) is not { } reach)
-            return NoReach;
-        if (!asked.HasWind(out var wind))
-            return NoWind;
-        var rows = Standing(await Find(asked, reach, wind, query, filter, db, divisions, conditions, ct), asked);
+            return InvalidReach;
+        if (!asked.TryReadWind(out var wind))
+            return InvalidWind;
+        var rows = FilterByCondition(await FindRows(asked, reach, wind, query, filter, db, divisions, conditions, ct), asked);
         var scope = query.Scope is { } words ? $"{reach.Words}，{words}" : reach.Words;
         return await sheet.Answer(
             "范围内污染源",
@@ -116,10 +116,10 @@ internal static class SourcesWithin
         );
     }
 
-    private static List<Row> Standing(List<Row> rows, Asked asked) =>
+    private static List<Row> FilterByCondition(List<Row> rows, Asked asked) =>
         asked.Condition is { Length: > 0 } words && words.Split(',') is var wanted ? rows.FindAll(row => wanted.Contains(row.Condition)) : rows;
 
-    private static async Task<List<Row>> Find(
+    private static async Task<List<Row>> FindRows(
         Asked asked,
         Reach reach,
         Wind? wind,
@@ -131,22 +131,22 @@ internal static class SourcesWithin
         CancellationToken ct
     )
     {
-        var wanted = filter.Of(query, db, divisions);
+        var sources = filter.QuerySources(query, db, divisions);
         IReadOnlyDictionary<string, (Upstream.Mouth Mouth, Coordinates At)>? upstream = null;
         if (asked.River)
         {
             var rivers = await RiverNetwork.Read(db, ct);
             // Where no river is near, no source is upstream; the map explains why.
-            upstream = Upstream.Above(reach, rivers).Try(out var above, out _)
-                ? await Upstream.Of(above, rivers, db, ct)
+            upstream = Upstream.FindStretches(reach, rivers).Try(out var above, out _)
+                ? await Upstream.FindOutlets(above, rivers, db, ct)
                 : new Dictionary<string, (Upstream.Mouth, Coordinates)>();
             // A plant may be farther away than its outlet, so it is selected by id rather than by coordinate.
             List<string> ids = [.. upstream.Keys];
-            wanted = wanted.Where(e => ids.Contains(e.Id));
+            sources = sources.Where(e => ids.Contains(e.Id));
         }
         else
-            wanted = wanted.Where(e => e.Latitude >= reach.South && e.Latitude <= reach.North && e.Longitude >= reach.West && e.Longitude <= reach.East);
-        var near = await wanted
+            sources = sources.Where(e => e.Latitude >= reach.South && e.Latitude <= reach.North && e.Longitude >= reach.West && e.Longitude <= reach.East);
+        var candidates = await sources
             .Select(e => new
             {
                 e.Id,
@@ -160,17 +160,17 @@ internal static class SourcesWithin
                 e.Latitude,
             })
             .ToListAsync(ct);
-        var inside = near.Select(e => (Source: e, At: e is { Longitude: { } lon, Latitude: { } lat } ? new Coordinates(lon, lat) : upstream![e.Id].At))
-            .Where(each => asked.River || reach.Holds(each.At))
+        var inside = candidates.Select(e => (Source: e, At: e is { Longitude: { } lon, Latitude: { } lat } ? new Coordinates(lon, lat) : upstream![e.Id].At))
+            .Where(each => asked.River || reach.Contains(each.At))
             .ToList();
-        var condition = await conditions.Of([.. inside.Select(each => each.Source.Id)], ct);
+        var conditionOf = await conditions.LoadLookup([.. inside.Select(each => each.Source.Id)], ct);
         return
         [
             .. inside
                 .Select(each =>
                 {
                     var (e, at) = each;
-                    var said = condition(e.Id, e.State, e.Kind);
+                    var sourceCondition = conditionOf(e.Id, e.State, e.Kind);
                     var direction = reach.Middle.DegreesTo(at);
                     return new Row(
                         e.Id,
@@ -179,11 +179,11 @@ internal static class SourcesWithin
                         divisions.NameOf(e.Division),
                         divisions.IndustryName(e.Industry),
                         e.Address,
-                        said.Word,
-                        said.Tone,
+                        sourceCondition.Word,
+                        sourceCondition.Tone,
                         (int)Math.Round(reach.Middle.MetresTo(at)),
-                        Compass.Word(direction),
-                        wind?.HoursFrom(direction),
+                        Compass.ToWord(direction),
+                        wind?.CountHoursFrom(direction),
                         at.Longitude,
                         at.Latitude,
                         upstream?[e.Id].Mouth

@@ -38,7 +38,7 @@ internal static class CertificateActions
             Area = "",
         };
         List<Refusal> faults = [];
-        await Put(form, certificate, db, divisions, faults, ct);
+        await ApplyForm(form, certificate, db, divisions, faults, ct);
         if (faults.Join() is { } refusal)
             return refusal;
         db.Certificates.Add(certificate);
@@ -63,24 +63,24 @@ internal static class CertificateActions
         if (await db.Certificates.SingleOrDefaultAsync(c => c.Id == certificateId && c.PersonId == id, ct) is not { } certificate)
             return Refusal.NotFound;
         List<Refusal> faults = [];
-        var stopped =
+        var isNewlyStopped =
             (form.SuspendedFrom, form.RevokedOn) != (certificate.SuspendedFrom, certificate.RevokedOn) && (form.SuspendedFrom ?? form.RevokedOn) is not null;
-        if (stopped && string.IsNullOrWhiteSpace(form.Reason))
+        if (isNewlyStopped && string.IsNullOrWhiteSpace(form.Reason))
             faults.Add("reason", "暂扣或者吊销执法证请填写原因。");
-        await Put(form, certificate, db, divisions, faults, ct);
+        await ApplyForm(form, certificate, db, divisions, faults, ct);
         if (faults.Join() is { } refusal)
             return refusal;
         db.Entry(certificate).Property(c => c.Version).OriginalValue = form.Version;
         db.Entry(certificate).State = EntityState.Modified;
-        var what =
-            form.RevokedOn is not null && stopped ? "吊销"
-            : form.SuspendedFrom is not null && stopped ? "暂扣"
+        var actionName =
+            form.RevokedOn is not null && isNewlyStopped ? "吊销"
+            : form.SuspendedFrom is not null && isNewlyStopped ? "暂扣"
             : "修改";
-        await db.Commit(new AuditRecord("certificate.edit", "person", id, $"{what}执法证{certificate.Number}") { Reason = form.Reason?.Trim() }, ct);
+        await db.Commit(new AuditRecord("certificate.edit", "person", id, $"{actionName}执法证{certificate.Number}") { Reason = form.Reason?.Trim() }, ct);
         return new Saved(certificateId, certificate.Version, []);
     }
 
-    private static async Task Put(Form form, Certificate row, RegistryDb db, Divisions divisions, List<Refusal> faults, CancellationToken ct)
+    private static async Task ApplyForm(Form form, Certificate row, RegistryDb db, Divisions divisions, List<Refusal> faults, CancellationToken ct)
     {
         form = FormFields.ReadRequest(form, faults);
         row.Number = CodeText.Normalise(form.Number, out _);

@@ -12,7 +12,7 @@ internal static class EnforcementStanding
         IEnumerable<Certificate> certificates,
         DateOnly day,
         string division,
-        Func<string, string> nameOf,
+        Func<string, string> divisionNameOf,
         int warningDays
     )
     {
@@ -20,7 +20,7 @@ internal static class EnforcementStanding
             return Refusal.Of("officer-left", $"{person.Name}已于{BeijingTime.InChinese(left)}离岗，不能承办，请另选人员。");
 
         if (!division.StartsWith(DivisionScope.Prefix(organisation.Division), StringComparison.Ordinal))
-            return Refusal.Of("officer-foreign", $"{person.Name}所在的{organisation.ShortName}不管辖{nameOf(division)}，请选择当地或者上级机构的执法人员。");
+            return Refusal.Of("officer-foreign", $"{person.Name}所在的{organisation.ShortName}不管辖{divisionNameOf(division)}，请选择当地或者上级机构的执法人员。");
 
         Refusal? why = null;
         foreach (var certificate in certificates.OrderByDescending(c => c.ValidTo))
@@ -39,7 +39,7 @@ internal static class EnforcementStanding
                         certificate.Number,
                         certificate.ValidTo
                     );
-                why ??= Refusal.Of("certificate-area", $"{person.Name}的执法证（{certificate.Number}）不在{nameOf(division)}有效，请另选人员。");
+                why ??= Refusal.Of("certificate-area", $"{person.Name}的执法证（{certificate.Number}）不在{divisionNameOf(division)}有效，请另选人员。");
                 continue;
             }
             why ??= state switch

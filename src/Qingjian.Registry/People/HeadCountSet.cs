@@ -9,7 +9,7 @@ internal sealed class HeadCountSet(RegistryDb db, IWorkplaces workplaces, IAssig
 {
     private sealed record Row(string Title, string Path, string Division, Member Unit, int Days, int Asked) : CountedRow(Title, Path, Division, null);
 
-    private static readonly DatasetModel Described = new("head-count", "在岗人日", "在岗日期", Permission.ReadPeople)
+    private static readonly DatasetModel HeadCountModel = new("head-count", "在岗人日", "在岗日期", Permission.ReadPeople)
     {
         Grain = Grain.Whole,
         Dimensions = [Dimension.One<Row>("unit", "所在机构", row => row.Unit)],
@@ -22,7 +22,7 @@ internal sealed class HeadCountSet(RegistryDb db, IWorkplaces workplaces, IAssig
         ],
     };
 
-    public DatasetModel Model => Described;
+    public DatasetModel Model => HeadCountModel;
 
     public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken ct)
     {
@@ -30,30 +30,30 @@ internal sealed class HeadCountSet(RegistryDb db, IWorkplaces workplaces, IAssig
         var last = slice.To < today ? slice.To.Value : today;
         var first = slice.From ?? last;
         // The register lacks people who left before it was opened and has no data before its first certificate, so the period starts no earlier.
-        var oldest = await db.Certificates.IgnoreQueryFilters().MinAsync(c => (DateOnly?)c.ValidFrom, ct);
-        first = new[] { first, await db.FirstDay(ct) ?? today, oldest ?? first }.Max();
-        var units = await workplaces.OfPeople(ct);
+        var firstCertificateDay = await db.Certificates.IgnoreQueryFilters().MinAsync(c => (DateOnly?)c.ValidFrom, ct);
+        first = new[] { first, await db.FindFirstDay(ct) ?? today, firstCertificateDay ?? first }.Max();
+        var units = await workplaces.LoadByPerson(ct);
         var people = db.People.AsNoTracking().InDivision(slice.Division).Where(person => person.LeftOn == null || person.LeftOn >= first);
-        var held = (await db.Certificates.AsNoTracking().Where(c => people.Any(p => p.Id == c.PersonId)).ToListAsync(ct)).ToLookup(c => c.PersonId);
-        var lapses = await bars.Lapses(last, [.. held.Select(his => his.Key)], ct);
-        var lent = await bars.Lent(last, [.. held.Select(his => his.Key)], ct);
+        var certificates = (await db.Certificates.AsNoTracking().Where(c => people.Any(p => p.Id == c.PersonId)).ToListAsync(ct)).ToLookup(c => c.PersonId);
+        var lapses = await bars.ListLapses(last, [.. certificates.Select(his => his.Key)], ct);
+        var secondments = await bars.ListSecondments(last, [.. certificates.Select(his => his.Key)], ct);
         return
         [
             .. from person in await people.ToListAsync(ct)
-            let days = DaysOnPost([.. held[person.Id]], [.. lapses[person.Id], .. lent[person.Id]], first, person.LeftOn < last ? person.LeftOn!.Value : last)
+            let days = CountDaysOnPost([.. certificates[person.Id]], [.. lapses[person.Id], .. secondments[person.Id]], first, person.LeftOn < last ? person.LeftOn!.Value : last)
             where days > 0
             let unit = units.GetValueOrDefault(person.Id) is { } place ? new Member(place.Id, place.Name) : Member.None
             select new Row(person.Name, $"/people/{person.Id}", person.Division, unit, days, last.DayNumber - first.DayNumber + 1),
         ];
     }
 
-    private static int DaysOnPost(List<Certificate> held, List<(DateOnly From, DateOnly To)> lapses, DateOnly first, DateOnly last)
+    private static int CountDaysOnPost(List<Certificate> certificates, List<(DateOnly From, DateOnly To)> lapses, DateOnly first, DateOnly last)
     {
-        var from = Math.Max(first.DayNumber, held.Select(certificate => certificate.ValidFrom).Append(DateOnly.MaxValue).Min().DayNumber);
+        var from = Math.Max(first.DayNumber, certificates.Select(certificate => certificate.ValidFrom).Append(DateOnly.MaxValue).Min().DayNumber);
         return Enumerable
             .Range(from, Math.Max(0, last.DayNumber - from + 1))
             .Select(DateOnly.FromDayNumber)
             .Where(day => !lapses.Exists(lapse => lapse.From <= day && day <= lapse.To))
-            .Count(day => held.Exists(certificate => certificate.StateOn(day, 0) == CertificateState.Valid));
+            .Count(day => certificates.Exists(certificate => certificate.StateOn(day, 0) == CertificateState.Valid));
     }
 }

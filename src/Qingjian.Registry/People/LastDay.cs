@@ -3,11 +3,11 @@ using Qingjian.Registry.People.SignIn;
 namespace Qingjian.Registry.People;
 
 /// <summary>The side effects of entering or correcting a person's last day. The day itself ends the person's posts: see
-/// <see cref="SignInDb.HeldOn"/>.</summary>
+/// <see cref="SignInDb.PostsHeldOn"/>.</summary>
 internal static class LastDay
 {
     /// <summary>Describes the effect of the last day to the user who enters it.</summary>
-    public static string Effect(DateOnly day, DateOnly today) =>
+    public static string DescribeEffect(DateOnly day, DateOnly today) =>
         (day < today ? "此人从现在起不能登录" : $"{BeijingTime.InChinese(day)}之后此人不能登录")
         + "，岗位、会话和令牌随之失效，未办完的事会提醒其负责人。手机里没有传回的记录请先传回或者导出。日期填错了，改正后岗位即恢复。";
 

@@ -11,7 +11,7 @@ internal sealed class LeaversInbox(RegistryDb db, SignInDb signIn) : IInboxSourc
     private const string Kind = "交接";
 
     // A person's tasks as a learner or an examinee cannot be handed over.
-    private static readonly string[] Personal = ["/sittings/", "/scene-runs/"];
+    private static readonly string[] PersonalPaths = ["/sittings/", "/scene-runs/"];
 
     public IReadOnlyList<string> Kinds { get; } = [Kind];
 
@@ -19,17 +19,17 @@ internal sealed class LeaversInbox(RegistryDb db, SignInDb signIn) : IInboxSourc
     {
         var lines =
             box != InboxBox.Todo ? []
-            : db.Caller.May(Permission.ManagePeople) ? await Accounts(ct)
-            : db.Caller.May(Permission.DispatchTasks) || db.Caller.May(Permission.DecideCases) ? await Work(ct)
+            : db.Caller.May(Permission.ManagePeople) ? await ListAccountItems(ct)
+            : db.Caller.May(Permission.DispatchTasks) || db.Caller.May(Permission.DecideCases) ? await ListHandoverItems(ct)
             : [];
         return new([.. lines.Take(max)], lines.Count);
     }
 
-    private async Task<List<InboxItem>> Accounts(CancellationToken ct)
+    private async Task<List<InboxItem>> ListAccountItems(CancellationToken ct)
     {
-        var (today, open) = (db.Today, AccountEndpoints.Mine(signIn).Where(account => !account.Disabled));
+        var (today, enabledAccounts) = (db.Today, AccountEndpoints.QueryManageable(signIn).Where(account => !account.Disabled));
         var days = await signIn
-            .Tenures.Where(person => person.LeftOn < today && open.Any(account => account.PersonId == person.Id))
+            .Tenures.Where(person => person.LeftOn < today && enabledAccounts.Any(account => account.PersonId == person.Id))
             .Select(person => person.LeftOn!.Value)
             .ToListAsync(ct);
         if (days.Count == 0)
@@ -38,46 +38,46 @@ internal sealed class LeaversInbox(RegistryDb db, SignInDb signIn) : IInboxSourc
         return [new(Kind, "leavers", title, "清理账号", "人员档案", BeijingTime.EndOf(days.Max()), null, "待处理", "/access-review")];
     }
 
-    private async Task<List<InboxItem>> Work(CancellationToken ct)
+    private async Task<List<InboxItem>> ListHandoverItems(CancellationToken ct)
     {
-        var (today, serving) = (db.Today, signIn.Serving());
+        var (today, activePosts) = (db.Today, signIn.QueryActivePosts());
         var soon = today.AddDays(IOfficers.DaysOfNotice);
-        var gone = await signIn
+        var unavailableIds = await signIn
             .Tenures.Where(person =>
-                person.LeftOn <= soon || (signIn.Accounts.Any(account => account.PersonId == person.Id) && !serving.Any(post => post.PersonId == person.Id))
+                person.LeftOn <= soon || (signIn.Accounts.Any(account => account.PersonId == person.Id) && !activePosts.Any(post => post.PersonId == person.Id))
             )
             .Select(person => person.Id)
             .ToListAsync(ct);
         var absences = await db.Absences.AsNoTracking().Where(each => each.From <= today && each.Until >= today).ToListAsync(ct);
-        var away = absences
-            .Where(each => !gone.Contains(each.PersonId))
+        var awayUntil = absences
+            .Where(each => !unavailableIds.Contains(each.PersonId))
             .GroupBy(each => each.PersonId)
             .ToDictionary(same => same.Key, same => same.Max(each => each.Until));
-        gone.AddRange(away.Keys);
-        if (gone.Count == 0 || await db.WaitingFor(gone, ct) is not { Count: > 0 } turns)
+        unavailableIds.AddRange(awayUntil.Keys);
+        if (unavailableIds.Count == 0 || await db.ListStepsWaitingFor(unavailableIds, ct) is not { Count: > 0 } turns)
             return [];
-        var people = await db.People.IgnoreQueryFilters().AsNoTracking().Where(person => gone.Contains(person.Id)).ToDictionaryAsync(person => person.Id, ct);
+        var people = await db.People.IgnoreQueryFilters().AsNoTracking().Where(person => unavailableIds.Contains(person.Id)).ToDictionaryAsync(person => person.Id, ct);
         return
         [
             .. from turn in turns
-            where !Personal.Any(path => turn.Path.StartsWith(path, StringComparison.Ordinal))
+            where !PersonalPaths.Any(path => turn.Path.StartsWith(path, StringComparison.Ordinal))
             // Only a head of the agency replaces the officers of a case.
             where db.Caller.May(Permission.DecideCases) || !turn.Path.StartsWith("/cases/", StringComparison.Ordinal)
-            let who = string.Join('，', turn.People.Where(people.ContainsKey).Select(id => Missing(people[id], turn.DueAt)).OfType<string>())
+            let who = string.Join('，', turn.People.Where(people.ContainsKey).Select(id => DescribeUnavailability(people[id], turn.DueAt)).OfType<string>())
             where who.Length > 0
-            let lastDay = turn.People.Where(id => !away.ContainsKey(id)).Min(id => people.GetValueOrDefault(id)?.LeftOn)
+            let lastDay = turn.People.Where(id => !awayUntil.ContainsKey(id)).Min(id => people.GetValueOrDefault(id)?.LeftOn)
             let handOverBy = lastDay <= soon ? BeijingTime.EndOf(lastDay.GetValueOrDefault()) : turn.DueAt
             select new InboxItem(Kind, turn.Id, $"{turn.Kind} {turn.Title}", $"另行安排人员（{who}）", turn.Step, turn.Since, handOverBy, "待交接", turn.Path),
         ];
 
         // Work that is due after an absent person's return needs no handover.
-        string? Missing(Person person, DateTimeOffset? due) =>
-            !away.TryGetValue(person.Id, out var last) ? Said(person, today)
+        string? DescribeUnavailability(Person person, DateTimeOffset? due) =>
+            !awayUntil.TryGetValue(person.Id, out var last) ? DescribeLeaving(person, today)
             : due <= BeijingTime.EndOf(last) ? $"{person.Name}到{BeijingTime.InChinese(last)}不在岗"
             : null;
     }
 
-    private static string Said(Person person, DateOnly today) =>
+    private static string DescribeLeaving(Person person, DateOnly today) =>
         person.LeftOn switch
         {
             { } day when day < today => $"{person.Name}已离岗",

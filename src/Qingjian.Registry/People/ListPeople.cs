@@ -28,7 +28,7 @@ internal static class ListPeople
     /// <param name="On">A past Beijing day: the list as it stood when that day ended.</param>
     internal sealed record Filter(string? Organisation = null, DateOnly? On = null);
 
-    private static readonly ListDefinition<Row, Row> Definition = new("执法人员名录", Permission.ReadPeople, ("people.export", "list", "people"), Found)
+    private static readonly ListDefinition<Row, Row> Definition = new("执法人员名录", Permission.ReadPeople, ("people.export", "list", "people"), LoadPage)
     {
         Topic = "people",
         Head = (ListQuery query, Filter filter, Divisions divisions) =>
@@ -52,7 +52,7 @@ internal static class ListPeople
         ["certificate"] = new("执法证号", r => r.Certificate ?? "无", 21) { EmptyText = "无证件" },
         ["validFrom"] = new("有效期起") { EmptyText = "无证件" },
         ["validTo"] = new("有效期止") { EmptyText = "无证件" },
-        ["state"] = new("证件状态", r => CertificateWords.Of(r.State)) { As = CellKind.State },
+        ["state"] = new("证件状态", r => CertificateWords.ToChinese(r.State)) { As = CellKind.State },
         ["daysLeft"] = new("剩余（天）") { EmptyText = "无证件" },
         ["post"] = new(
             "在岗",
@@ -67,7 +67,7 @@ internal static class ListPeople
 
     public static void Map(RouteGroupBuilder people) => Definition.Map<Filter>(people);
 
-    private static async Task<Page<Row>> Found(
+    private static async Task<Page<Row>> LoadPage(
         ListQuery query,
         Filter filter,
         RegistryDb db,
@@ -79,7 +79,7 @@ internal static class ListPeople
     {
         var rows = await Rows(query, filter, db, divisions, options.Value, bars, ct);
         var counts = rows.GroupBy(r => r.State).ToDictionary(g => g.Key, g => g.Count());
-        var shown = Sorted(rows.Where(r => query.State is null || r.State == query.State), query.Sort).ToList();
+        var shown = SortRows(rows.Where(r => query.State is null || r.State == query.State), query.Sort).ToList();
         return shown.ToPage(query, counts);
     }
 
@@ -105,14 +105,14 @@ internal static class ListPeople
                 && query.Matches([p.Name, p.Initials, .. certificates[p.Id].Select(c => c.Number)])
             )
             .ToList();
-        var untrained = await bars.Untrained(day, found.ConvertAll(p => p.Id), ct);
+        var untrainedIds = await bars.ListUntrained(day, found.ConvertAll(p => p.Id), ct);
         var organisations = await db.Organisations.AsNoTracking().ToDictionaryAsync(o => o.Id, o => o.ShortName, ct);
-        var away = await db.Absences.Where(a => a.From <= day && a.Until >= day).Select(a => a.PersonId).ToHashSetAsync(ct);
+        var absentIds = await db.Absences.Where(a => a.From <= day && a.Until >= day).Select(a => a.PersonId).ToHashSetAsync(ct);
         return
         [
             .. found.Select(p =>
             {
-                var (certificate, state) = Counting(certificates[p.Id], day, options.CertificateWarningDays);
+                var (certificate, state) = PickCertificate(certificates[p.Id], day, options.CertificateWarningDays);
                 return new Row(
                     p.Id,
                     p.Name,
@@ -123,27 +123,27 @@ internal static class ListPeople
                     certificate?.Number,
                     certificate?.ValidFrom,
                     certificate?.ValidTo,
-                    CertificateWords.Shown(state, untrained.Contains(p.Id)),
+                    CertificateWords.ApplyTrainingLapse(state, untrainedIds.Contains(p.Id)),
                     certificate is null ? null : certificate.ValidTo.DayNumber - day.DayNumber,
                     p.LeftOn is null || p.LeftOn >= day,
-                    away.Contains(p.Id),
+                    absentIds.Contains(p.Id),
                     p.LeftOn
                 );
             }),
         ];
     }
 
-    internal static (Certificate? Certificate, string State) Counting(IEnumerable<Certificate> certificates, DateOnly day, int warningDays)
+    internal static (Certificate? Certificate, string State) PickCertificate(IEnumerable<Certificate> certificates, DateOnly day, int warningDays)
     {
         var best = certificates
             .Select(c => (Certificate: c, State: c.StateOn(day, warningDays)))
             .OrderByDescending(c => c.State is CertificateState.Valid or CertificateState.Expiring)
             .ThenByDescending(c => c.Certificate.ValidTo)
             .FirstOrDefault();
-        return best.Certificate is null ? (null, "none") : (best.Certificate, CertificateWords.Key(best.State));
+        return best.Certificate is null ? (null, "none") : (best.Certificate, CertificateWords.ToKey(best.State));
     }
 
-    private static IEnumerable<Row> Sorted(IEnumerable<Row> rows, string? sort)
+    private static IEnumerable<Row> SortRows(IEnumerable<Row> rows, string? sort)
     {
         var by = (sort ?? "").TrimStart('-') switch
         {
@@ -159,12 +159,12 @@ internal static class ListPeople
 /// <summary>Words of certificate states, as pages and papers show them.</summary>
 internal static class CertificateWords
 {
-    public static string Key(CertificateState state) => char.ToLowerInvariant(state.ToString()[0]) + state.ToString()[1..];
+    public static string ToKey(CertificateState state) => char.ToLowerInvariant(state.ToString()[0]) + state.ToString()[1..];
 
     /// <summary>An otherwise valid certificate counts as lapsed while its holder is overdue for post training.</summary>
-    public static string Shown(string key, bool untrained) => untrained && key is ("valid" or "expiring") ? "lapsed" : key;
+    public static string ApplyTrainingLapse(string key, bool untrained) => untrained && key is ("valid" or "expiring") ? "lapsed" : key;
 
-    public static string Of(string key) =>
+    public static string ToChinese(string key) =>
         key switch
         {
             "valid" => "有效",

@@ -6,7 +6,7 @@ namespace Qingjian.Registry.People;
 /// <summary>Loads the records of the given officers once, and answers from them what hinders an officer on any of the given days.</summary>
 internal sealed class OfficerDays(RegistryDb db, SignInDb signIn, IDivisions divisions, IAssignmentBars bars) : IOfficerDays
 {
-    public async Task<Func<string, string, DateOnly, Hindrance?>> Of(
+    public async Task<Func<string, string, DateOnly, Hindrance?>> LoadHindrances(
         IReadOnlyCollection<string> personIds,
         IReadOnlyCollection<DateOnly> days,
         CancellationToken ct
@@ -19,14 +19,14 @@ internal sealed class OfficerDays(RegistryDb db, SignInDb signIn, IDivisions div
         var absences = await db.Absences.IgnoreQueryFilters().AsNoTracking().Where(a => ids.Contains(a.PersonId)).ToListAsync(ct);
         var accounts = await signIn.Accounts.Where(a => ids.Contains(a.PersonId)).Select(a => new { a.PersonId, a.Disabled }).ToListAsync(ct);
         var posts = await signIn.Posts.Where(p => ids.Contains(p.PersonId)).Select(p => new { p.PersonId, p.Until }).ToListAsync(ct);
-        var (held, away) = (certificates.ToLookup(c => c.PersonId), absences.ToLookup(a => a.PersonId));
+        var (certificatesByPerson, absencesByPerson) = (certificates.ToLookup(c => c.PersonId), absences.ToLookup(a => a.PersonId));
         var (disabled, postEnds) = (accounts.ToLookup(a => a.PersonId, a => a.Disabled), posts.ToLookup(p => p.PersonId, p => p.Until));
-        var barred = new Dictionary<DateOnly, IReadOnlyDictionary<string, string>>();
+        var barsByDay = new Dictionary<DateOnly, IReadOnlyDictionary<string, string>>();
         foreach (var day in days.Distinct())
-            barred[day] = await bars.On(day, ids, ct);
-        return Why;
+            barsByDay[day] = await bars.FindBars(day, ids, ct);
+        return FindHindrance;
 
-        Hindrance? Why(string id, string division, DateOnly day)
+        Hindrance? FindHindrance(string id, string division, DateOnly day)
         {
             if (!people.TryGetValue(id, out var person))
                 return new(HindranceKind.Left, "抽中的人员已经不在人员名册里");
@@ -34,16 +34,16 @@ internal sealed class OfficerDays(RegistryDb db, SignInDb signIn, IDivisions div
                 return new(HindranceKind.Left, $"{person.Name}已于{BeijingTime.InChinese(left)}离岗");
             if ((disabled.Contains(id) && disabled[id].All(off => off)) || (postEnds.Contains(id) && postEnds[id].All(until => until < day)))
                 return new(HindranceKind.Left, $"{person.Name}的账号已停用或者岗位已结束");
-            if (!EnforcementStanding.Decide(person, units[person.OrganisationId], held[id], day, division, divisions.NameOf, 0).Try(out _, out var why))
+            if (!EnforcementStanding.Decide(person, units[person.OrganisationId], certificatesByPerson[id], day, division, divisions.NameOf, 0).Try(out _, out var why))
                 return why.Code switch
                 {
                     "officer-foreign" => new(HindranceKind.Left, $"{person.Name}已调到{units[person.OrganisationId].ShortName}"),
-                    "certificate-expired" => new(HindranceKind.Certificate, $"{person.Name}的执法证{BeijingTime.InChinese(held[id].Max(c => c.ValidTo))}到期"),
+                    "certificate-expired" => new(HindranceKind.Certificate, $"{person.Name}的执法证{BeijingTime.InChinese(certificatesByPerson[id].Max(c => c.ValidTo))}到期"),
                     _ => new Hindrance(HindranceKind.Certificate, $"{person.Name}没有有效的执法证"),
                 };
-            if (away[id].FirstOrDefault(a => a.From <= day && day <= a.Until) is { } absence)
+            if (absencesByPerson[id].FirstOrDefault(a => a.From <= day && day <= a.Until) is { } absence)
                 return new(HindranceKind.Leave, $"{person.Name}到{BeijingTime.InChinese(absence.Until)}不在岗");
-            return barred.GetValueOrDefault(day)?.GetValueOrDefault(id) is { } bar ? new(HindranceKind.Barred, $"{person.Name}{bar}") : null;
+            return barsByDay.GetValueOrDefault(day)?.GetValueOrDefault(id) is { } bar ? new(HindranceKind.Barred, $"{person.Name}{bar}") : null;
         }
     }
 }

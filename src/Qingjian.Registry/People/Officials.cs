@@ -7,40 +7,40 @@ namespace Qingjian.Registry.People;
 /// <summary>Names agencies and their staff for official seals.</summary>
 internal sealed class Officials(RegistryDb registry, SignInDb db) : IOfficials
 {
-    private static readonly List<Role> Staff =
+    private static readonly List<Role> StaffRoles =
     [
         .. Enum.GetValues<Role>().Where(role => role != Role.SuperiorReader && Permissions.Of(role).Contains(Permission.ReadCases)),
     ];
 
-    public async Task<IReadOnlyList<Agency>> Agencies(CancellationToken ct)
+    public async Task<IReadOnlyList<Agency>> ListAgencies(CancellationToken ct)
     {
         var all = await registry
             .Organisations.IgnoreQueryFilters()
             .AsNoTracking()
             .Where(each => !each.Closed && (each.Kind == OrganisationKind.Bureau || each.Kind == OrganisationKind.Branch))
             .ToListAsync(ct);
-        return [.. all.OrderBy(each => each.Division, StringComparer.Ordinal).Select(each => OfficerQuestions.Card(each).AsAgency())];
+        return [.. all.OrderBy(each => each.Division, StringComparer.Ordinal).Select(each => OfficerQuestions.ToCard(each).AsAgency())];
     }
 
-    public async Task<IReadOnlyList<Caller>> Posts(CancellationToken ct)
+    public async Task<IReadOnlyList<Caller>> ListPosts(CancellationToken ct)
     {
-        var held =
-            from post in db.HeldOn(db.Today)
+        var heldPosts =
+            from post in db.PostsHeldOn(db.Today)
             join account in db.Accounts on post.PersonId equals account.PersonId
-            where !account.Disabled && Staff.Contains(post.Role)
+            where !account.Disabled && StaffRoles.Contains(post.Role)
             orderby post.PersonId, post.Id, account.Id
             select new { account, post };
-        return (await held.AsNoTracking().ToListAsync(ct)).ConvertAll(each => Sessions.CallerOf(each.account, each.post, null));
+        return (await heldPosts.AsNoTracking().ToListAsync(ct)).ConvertAll(each => Sessions.CallerOf(each.account, each.post, null));
     }
 
     public async Task<bool> HasStaff(string organisationId, CancellationToken ct)
     {
-        var named = registry.Organisations.IgnoreQueryFilters().Where(each => each.Id == organisationId);
-        var division = await named.Select(each => each.Division).FirstOrDefaultAsync(ct);
-        var posts = db.Serving().Where(post => post.EnterpriseId == null && (post.OrganisationId == organisationId || post.Division == division));
+        var organisation = registry.Organisations.IgnoreQueryFilters().Where(each => each.Id == organisationId);
+        var division = await organisation.Select(each => each.Division).FirstOrDefaultAsync(ct);
+        var posts = db.QueryActivePosts().Where(post => post.EnterpriseId == null && (post.OrganisationId == organisationId || post.Division == division));
         return (await posts.Select(post => post.Role).Distinct().ToListAsync(ct)).Exists(role => Permissions.Of(role).Contains(Permission.ReadOrders));
     }
 
     public Task<bool> HasAccount(string enterpriseId, CancellationToken ct) =>
-        db.Serving().AnyAsync(post => post.EnterpriseId == enterpriseId && post.Role == Role.Enterprise, ct);
+        db.QueryActivePosts().AnyAsync(post => post.EnterpriseId == enterpriseId && post.Role == Role.Enterprise, ct);
 }

@@ -60,7 +60,7 @@ internal static class OrganisationActions
         public string? Bank { get; init; }
     }
 
-    private static readonly ListDefinition<Organisation, Row> Listed = new("机构", Permission.ReadPeople, ("organisation.export", "list", "organisations"), Found)
+    private static readonly ListDefinition<Organisation, Row> Definition = new("机构", Permission.ReadPeople, ("organisation.export", "list", "organisations"), QueryOrganisations)
     {
         Texts = [o => o.Name, o => o.ShortName],
         County = o => o.Division,
@@ -100,16 +100,16 @@ internal static class OrganisationActions
     public static void Map(IEndpointRouteBuilder app)
     {
         var organisations = app.MapGroup("/api/organisations").WithTags("people");
-        Listed.Map(organisations);
+        Definition.Map(organisations);
         organisations.MapPost("/", Register).Requires(Permission.ManagePeople).WithSummary("新建机构");
         organisations.MapPut("/{id}", Edit).Requires(Permission.ManagePeople).WithSummary("修改机构");
     }
 
-    private static IQueryable<Organisation> Found(RegistryDb db) => db.Organisations.AsNoTracking();
+    private static IQueryable<Organisation> QueryOrganisations(RegistryDb db) => db.Organisations.AsNoTracking();
 
     private static async Task<List<Row>> Rows(IReadOnlyList<Organisation> organisations, RegistryDb db, Divisions divisions, CancellationToken ct)
     {
-        var people = await db
+        var headCounts = await db
             .People.Where(p => p.LeftOn == null)
             .GroupBy(p => p.OrganisationId)
             .Select(g => new { g.Key, Count = g.Count() })
@@ -131,7 +131,7 @@ internal static class OrganisationActions
                 o.Phone,
                 o.CreditCode,
                 o.Closed,
-                people.GetValueOrDefault(o.Id),
+                headCounts.GetValueOrDefault(o.Id),
                 o.Version
             )
             {
@@ -153,7 +153,7 @@ internal static class OrganisationActions
             ShortName = "",
         };
         List<Refusal> faults = [];
-        await Put(form, row, db, divisions, faults, ct);
+        await ApplyForm(form, row, db, divisions, faults, ct);
         if (faults.Join() is { } refusal)
             return refusal;
         db.Organisations.Add(row);
@@ -165,20 +165,20 @@ internal static class OrganisationActions
     private static async Task<Outcome<Saved>> Edit([ById<RegistryDb>] Organisation row, Form form, RegistryDb db, Divisions divisions, CancellationToken ct)
     {
         List<Refusal> faults = [];
-        var before = row.Division;
-        await Put(form, row, db, divisions, faults, ct);
+        var oldDivision = row.Division;
+        await ApplyForm(form, row, db, divisions, faults, ct);
         if (faults.Join() is { } refusal)
             return refusal;
         db.Entry(row).Property(o => o.Version).OriginalValue = form.Version;
         db.Entry(row).State = EntityState.Modified;
-        if (row.Division != before)
+        if (row.Division != oldDivision)
             foreach (var person in await db.People.Where(p => p.OrganisationId == row.Id).ToListAsync(ct))
                 person.Division = row.Division;
         await db.Commit(new AuditRecord("organisation.edit", "organisation", row.Id, $"修改机构{row.Name}"), ct);
         return new Saved(row.Id, row.Version, []);
     }
 
-    private static async Task Put(Form form, Organisation row, RegistryDb db, Divisions divisions, List<Refusal> faults, CancellationToken ct)
+    private static async Task ApplyForm(Form form, Organisation row, RegistryDb db, Divisions divisions, List<Refusal> faults, CancellationToken ct)
     {
         form = FormFields.ReadRequest(form, faults);
         (row.Name, row.ShortName, row.DocumentPrefix) = (form.Name, form.ShortName, form.DocumentPrefix ?? "");

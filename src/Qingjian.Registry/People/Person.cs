@@ -19,7 +19,7 @@ internal sealed class Person : IDivisionScoped, IVersioned, IKeepsHistory
     [JsonIgnore]
     public string Initials
     {
-        get => Pinyin.Forms(Name);
+        get => Pinyin.BuildSearchForms(Name);
         private set => _ = value;
     }
 

@@ -50,7 +50,7 @@ internal static class PersonActions
             OrganisationId = form.OrganisationId,
             Division = "",
         };
-        await Put(form, person, db, faults, ct);
+        await ApplyForm(form, person, db, faults, ct);
         if (faults.Join() is { } refusal)
             return refusal;
         db.People.Add(person);
@@ -63,28 +63,28 @@ internal static class PersonActions
     {
         List<Refusal> faults = [];
         List<FormNote> notes = [];
-        var (before, was, name) = (await Facts(person, db, ct), person.LeftOn, person.Name);
-        await Put(form, person, db, faults, ct);
+        var (oldFields, oldLeftOn, oldName) = (await ListAuditedFields(person, db, ct), person.LeftOn, person.Name);
+        await ApplyForm(form, person, db, faults, ct);
         if (faults.Join() is { } refusal)
             return refusal;
-        if (name != person.Name && Accounts.IsNamesake(db.Caller, person.Id, person.Name) && await signIn.Accounts.AnyAsync(each => each.PersonId == person.Id, ct))
-            return Accounts.OwnName("name");
-        if (form.LeftOn is { } last && last != was)
+        if (oldName != person.Name && Accounts.IsNamesake(db.Caller, person.Id, person.Name) && await signIn.Accounts.AnyAsync(each => each.PersonId == person.Id, ct))
+            return Accounts.RefuseOwnName("name");
+        if (form.LeftOn is { } lastDay && lastDay != oldLeftOn)
         {
-            if (LastAdministrator.Refuse(await LastAdministrator.Lasting(signIn, ct), post => post.PersonId == person.Id) is { } why)
+            if (LastAdministrator.CheckMayEnd(await LastAdministrator.ListPermanentPosts(signIn, ct), post => post.PersonId == person.Id) is { } why)
                 return Refusal.OfField(why.Code, "leftOn", why.Message);
-            notes.Add(new("leftOn", LastDay.Effect(last, db.Today)));
+            notes.Add(new("leftOn", LastDay.DescribeEffect(lastDay, db.Today)));
         }
-        if (was < db.Today && form.LeftOn != was)
+        if (oldLeftOn < db.Today && form.LeftOn != oldLeftOn)
             await LastDay.ForgetSessions(person.Id, signIn, ct);
         db.Entry(person).Property(p => p.Version).OriginalValue = form.Version;
         db.Entry(person).State = EntityState.Modified;
-        var changes = before
-            .Zip(await Facts(person, db, ct))
+        var changes = oldFields
+            .Zip(await ListAuditedFields(person, db, ct))
             .Where(pair => pair.First != pair.Second)
             .Select(pair => $"，{pair.First.Name}由{pair.First.Value}改为{pair.Second.Value}");
         var audit = new AuditRecord("person.edit", "person", person.Id, $"修改人员{person.Name}{string.Concat(changes)}");
-        await db.Commit(name == person.Name ? audit : audit.Publish(new PersonRenamed(person.Id, name, person.Name)), ct);
+        await db.Commit(oldName == person.Name ? audit : audit.Publish(new PersonRenamed(person.Id, oldName, person.Name)), ct);
         await RenameAccounts(person, signIn, ct);
         return new Saved(person.Id, person.Version, notes);
     }
@@ -135,7 +135,7 @@ internal static class PersonActions
     }
 
     // The fields whose changes the audit record describes. The telephone is left out, because it is shown only for a stated purpose.
-    private static async Task<(string Name, string Value)[]> Facts(Person person, RegistryDb db, CancellationToken ct) =>
+    private static async Task<(string Name, string Value)[]> ListAuditedFields(Person person, RegistryDb db, CancellationToken ct) =>
         [
             ("姓名", person.Name),
             ("单位", await db.Organisations.Where(o => o.Id == person.OrganisationId).Select(o => o.ShortName).FirstOrDefaultAsync(ct) ?? "其他单位"),
@@ -144,7 +144,7 @@ internal static class PersonActions
             ("离岗日期", person.LeftOn is { } day ? $"{day:yyyy-MM-dd}" : "无"),
         ];
 
-    private static async Task Put(Form form, Person person, RegistryDb db, List<Refusal> faults, CancellationToken ct)
+    private static async Task ApplyForm(Form form, Person person, RegistryDb db, List<Refusal> faults, CancellationToken ct)
     {
         form = FormFields.ReadRequest(form, faults);
         person.Name = form.Name;

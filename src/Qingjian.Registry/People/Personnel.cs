@@ -7,27 +7,27 @@ internal sealed class Personnel(RegistryDb db) : IPersonnel
 {
     private DateOnly Today => db.Today;
 
-    public async Task<IReadOnlyList<Employee>> Present(CancellationToken ct)
+    public async Task<IReadOnlyList<Employee>> ListPresent(CancellationToken ct)
     {
         var today = Today;
-        return await Read(db.People.Where(p => p.LeftOn == null || p.LeftOn >= today), ct);
+        return await LoadEmployees(db.People.Where(p => p.LeftOn == null || p.LeftOn >= today), ct);
     }
 
-    public async Task<Employee?> Find(string personId, CancellationToken ct) => (await Read(db.People.Where(p => p.Id == personId), ct)).SingleOrDefault();
+    public async Task<Employee?> Find(string personId, CancellationToken ct) => (await LoadEmployees(db.People.Where(p => p.Id == personId), ct)).SingleOrDefault();
 
-    public async Task<IReadOnlyList<Employer>> Employers(CancellationToken ct) =>
+    public async Task<IReadOnlyList<Employer>> ListEmployers(CancellationToken ct) =>
         (await db.Organisations.AsNoTracking().Where(o => !o.Closed).OrderBy(o => o.Division).ThenBy(o => o.Name).ToListAsync(ct)).ConvertAll(
-            o => new Employer(OfficerQuestions.Card(o), o.ParentId)
+            o => new Employer(OfficerQuestions.ToCard(o), o.ParentId)
         );
 
-    public async Task<IReadOnlyList<CertificateHolder>> Holders(IReadOnlyCollection<string> personIds, CancellationToken ct)
+    public async Task<IReadOnlyList<CertificateHolder>> ListHolders(IReadOnlyCollection<string> personIds, CancellationToken ct)
     {
         var (ids, today) = (personIds.ToList(), Today);
-        var units = db.People.Where(p => EF.Parameter(ids).Contains(p.Id)).Select(p => p.OrganisationId);
-        var held = await (
+        var organisationIds = db.People.Where(p => EF.Parameter(ids).Contains(p.Id)).Select(p => p.OrganisationId);
+        var certificateRows = await (
             from person in db.People.IgnoreQueryFilters()
             join certificate in db.Certificates on person.Id equals certificate.PersonId
-            where units.Contains(person.OrganisationId)
+            where organisationIds.Contains(person.OrganisationId)
             select new
             {
                 person.Id,
@@ -39,14 +39,14 @@ internal sealed class Personnel(RegistryDb db) : IPersonnel
         ).ToListAsync(ct);
         return
         [
-            .. from each in held
-            group each by (each.Id, each.OrganisationId, each.LeftOn) into his
-            let present = !(his.Key.LeftOn < today) && his.Any(one => one.ValidTo >= today)
-            select new CertificateHolder(his.Key.Id, his.Key.OrganisationId, his.Min(one => one.ValidFrom), present),
+            .. from each in certificateRows
+            group each by (each.Id, each.OrganisationId, each.LeftOn) into ofPerson
+            let present = !(ofPerson.Key.LeftOn < today) && ofPerson.Any(one => one.ValidTo >= today)
+            select new CertificateHolder(ofPerson.Key.Id, ofPerson.Key.OrganisationId, ofPerson.Min(one => one.ValidFrom), present),
         ];
     }
 
-    private async Task<List<Employee>> Read(IQueryable<Person> people, CancellationToken ct)
+    private async Task<List<Employee>> LoadEmployees(IQueryable<Person> people, CancellationToken ct)
     {
         var found = await (
             from person in people
@@ -63,7 +63,7 @@ internal sealed class Personnel(RegistryDb db) : IPersonnel
             }
         ).ToListAsync(ct);
         var certificates = await db.Certificates.AsNoTracking().Where(c => people.Any(p => p.Id == c.PersonId)).ToListAsync(ct);
-        var certified = certificates.Where(c => c.StateOn(Today, 0) == CertificateState.Valid).Select(c => c.PersonId).ToHashSet();
-        return found.ConvertAll(p => new Employee(p.Id, p.Name, p.Division, p.OrganisationId, p.ShortName, certified.Contains(p.Id), p.LeftOn < Today));
+        var certifiedIds = certificates.Where(c => c.StateOn(Today, 0) == CertificateState.Valid).Select(c => c.PersonId).ToHashSet();
+        return found.ConvertAll(p => new Employee(p.Id, p.Name, p.Division, p.OrganisationId, p.ShortName, certifiedIds.Contains(p.Id), p.LeftOn < Today));
     }
 }

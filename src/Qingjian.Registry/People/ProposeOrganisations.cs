@@ -28,54 +28,54 @@ internal static class ProposeOrganisations
         var registered = await db.Organisations.AsNoTracking().Where(o => !o.Closed).ToListAsync(ct);
         var bureau = registered.Find(o => o.Kind == OrganisationKind.Bureau && o.Division == place.Code)?.Name;
         return TypedResults.Ok(
-            Usual(place, bureau, divisions).Where(one => !registered.Exists(o => o.Kind == one.Kind && o.Division == one.Division)).ToList()
+            ListUsualOrganisations(place, bureau, divisions).Where(one => !registered.Exists(o => o.Kind == one.Kind && o.Division == one.Division)).ToList()
         );
     }
 
-    private static IEnumerable<Proposal> Usual(Division place, string? bureau, IDivisions divisions)
+    private static IEnumerable<Proposal> ListUsualOrganisations(Division place, string? bureau, IDivisions divisions)
     {
         var (name, code) = (place.Name, place.Code);
         if (place.Level == "county")
         {
             var city = divisions.NameOf(code)[..^name.Length];
             yield return city.Length == 0
-                ? new(OrganisationKind.Bureau, $"{name}生态环境局", $"{Bare(name)}分局", code, $"{Bare(name)}环", Government(name))
+                ? new(OrganisationKind.Bureau, $"{name}生态环境局", $"{ShortenCounty(name)}分局", code, $"{ShortenCounty(name)}环", FormatGovernmentName(name))
                 : new(
                     OrganisationKind.Bureau,
-                    $"{city}生态环境局{Bare(name)}分局",
-                    $"{Bare(name)}分局",
+                    $"{city}生态环境局{ShortenCounty(name)}分局",
+                    $"{ShortenCounty(name)}分局",
                     code,
-                    $"{city[0]}{Bare(name)}环",
-                    city.EndsWith('市') ? $"{Government(city)}或者{Government(name)}" : Government(city)
+                    $"{city[0]}{ShortenCounty(name)}环",
+                    city.EndsWith('市') ? $"{FormatGovernmentName(city)}或者{FormatGovernmentName(name)}" : FormatGovernmentName(city)
                 );
             yield return new(OrganisationKind.Team, $"{name}生态环境保护综合执法大队", "执法大队", code);
             yield break;
         }
-        var ofProvince = place.Level == "province" && !name.EndsWith('市');
-        bureau ??= $"{name}生态环境{(ofProvince ? "厅" : "局")}";
+        var isProvince = place.Level == "province" && !name.EndsWith('市');
+        bureau ??= $"{name}生态环境{(isProvince ? "厅" : "局")}";
         yield return new(
             OrganisationKind.Bureau,
             bureau,
-            ofProvince ? "省厅"
+            isProvince ? "省厅"
                 : name.EndsWith('市') ? "市局"
                 : "局机关",
             code,
             place.Level == "province" ? "" : $"{name[0]}环",
-            Government(name)
+            FormatGovernmentName(name)
         );
         var team = place.Level == "province" ? "总队" : "支队";
         yield return new(OrganisationKind.Team, $"{name}生态环境保护综合执法{team}", $"执法{team}", code);
-        if (ofProvince)
+        if (isProvince)
             yield break;
-        foreach (var county in divisions.Below(code).SelectMany(each => each.Level == "city" ? divisions.Below(each.Code) : [each]))
-            yield return new(OrganisationKind.Branch, $"{bureau}{Bare(county.Name)}分局", $"{Bare(county.Name)}分局", county.Code);
+        foreach (var county in divisions.ListChildren(code).SelectMany(each => each.Level == "city" ? divisions.ListChildren(each.Code) : [each]))
+            yield return new(OrganisationKind.Branch, $"{bureau}{ShortenCounty(county.Name)}分局", $"{ShortenCounty(county.Name)}分局", county.Code);
     }
 
-    private static string Government(string place) =>
+    private static string FormatGovernmentName(string place) =>
         place.EndsWith("地区", StringComparison.Ordinal) || place.EndsWith('盟') ? $"{place}行政公署" : $"{place}人民政府";
 
     // 兴庆区 is 兴庆 in the name of its branch; 泾县 stays whole.
-    private static string Bare(string county) =>
+    private static string ShortenCounty(string county) =>
         county.Length > 2
         && county[^1] is ('区' or '县' or '市')
         && !county.EndsWith("自治县", StringComparison.Ordinal)

@@ -54,8 +54,8 @@ internal static class ShowPerson
         var organisation = await db.Organisations.AsNoTracking().SingleOrDefaultAsync(o => o.Id == person.OrganisationId, ct);
         var certificates = await db.Certificates.AsNoTracking().Where(c => c.PersonId == person.Id).OrderByDescending(c => c.ValidTo).ToListAsync(ct);
         var absences = await db.Absences.AsNoTracking().Where(a => a.PersonId == person.Id).OrderByDescending(a => a.From).Take(50).ToListAsync(ct);
-        var warning = options.Value.CertificateWarningDays;
-        var untrained = (await bars.Untrained(day, [person.Id], ct)).Contains(person.Id);
+        var warningDays = options.Value.CertificateWarningDays;
+        var untrained = (await bars.ListUntrained(day, [person.Id], ct)).Contains(person.Id);
         var history = await db.Set<AuditRow>()
             .AsNoTracking()
             .Where(r => r.ObjectType == "person" && r.ObjectId == person.Id && r.Result == "done")
@@ -68,12 +68,12 @@ internal static class ShowPerson
                 person.OrganisationId,
                 organisation?.Name ?? "其他单位",
                 person.JobTitle,
-                PersonalText.Phone(person.Phone),
+                PersonalText.MaskPhone(person.Phone),
                 person.Division,
                 divisions.NameOf(person.Division),
                 person.LeftOn,
                 person.Version,
-                CertificateWords.Shown(ListPeople.Counting(certificates, day, warning).State, untrained),
+                CertificateWords.ApplyTrainingLapse(ListPeople.PickCertificate(certificates, day, warningDays).State, untrained),
                 [
                     .. certificates.Select(c => new CertificateView(
                         c.Id,
@@ -86,7 +86,7 @@ internal static class ShowPerson
                         c.SuspendedFrom,
                         c.SuspendedTo,
                         c.RevokedOn,
-                        CertificateWords.Shown(CertificateWords.Key(c.StateOn(day, warning)), untrained),
+                        CertificateWords.ApplyTrainingLapse(CertificateWords.ToKey(c.StateOn(day, warningDays)), untrained),
                         c.ValidTo.DayNumber - day.DayNumber,
                         c.Version
                     )),

@@ -6,10 +6,10 @@ namespace Qingjian.Registry.People;
 /// county.</summary>
 internal sealed class Workplaces(RegistryDb db) : IWorkplaces
 {
-    private Dictionary<string, Workplace>? known;
+    private Dictionary<string, Workplace>? cache;
 
-    public async Task<IReadOnlyDictionary<string, Workplace>> OfPeople(CancellationToken ct) =>
-        known ??= await (
+    public async Task<IReadOnlyDictionary<string, Workplace>> LoadByPerson(CancellationToken ct) =>
+        cache ??= await (
             from person in db.People.IgnoreQueryFilters()
             join unit in db.Organisations on person.OrganisationId equals unit.Id
             select new { person.Id, Place = new Workplace(unit.Id, unit.ShortName, unit.Division) }

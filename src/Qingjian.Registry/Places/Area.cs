@@ -10,7 +10,7 @@ internal sealed class Area
         var points = corners.SelectMany(ring => ring).ToList();
         (West, East) = (points.Min(p => p[0]), points.Max(p => p[0]));
         (South, North) = (points.Min(p => p[1]), points.Max(p => p[1]));
-        rings = [.. corners.Select(ring => ring.Select(p => new[] { p[0], Northing(p[1]) }).ToArray())];
+        rings = [.. corners.Select(ring => ring.Select(p => new[] { p[0], ToNorthing(p[1]) }).ToArray())];
     }
 
     public double West { get; }
@@ -19,11 +19,11 @@ internal sealed class Area
     public double North { get; }
 
     /// <summary>Applies the even-odd rule over all rings, which handles holes and separate parts without special cases.</summary>
-    public bool Holds(Coordinates at)
+    public bool Contains(Coordinates at)
     {
         if (at.Longitude < West || at.Longitude > East || at.Latitude < South || at.Latitude > North)
             return false;
-        var (x, y) = (at.Longitude, Northing(at.Latitude));
+        var (x, y) = (at.Longitude, ToNorthing(at.Latitude));
         var inside = false;
         foreach (var ring in rings)
             for (int i = 0, j = ring.Length - 1; i < ring.Length; j = i++)
@@ -33,5 +33,5 @@ internal sealed class Area
     }
 
     // Converts a latitude to the northing of the Mercator projection.
-    private static double Northing(double latitude) => Math.Asinh(Math.Tan(latitude * Math.PI / 180));
+    private static double ToNorthing(double latitude) => Math.Asinh(Math.Tan(latitude * Math.PI / 180));
 }

@@ -14,7 +14,7 @@ internal static class BaseMaps
     {
         var maps = app.MapGroup("/api/base-maps").WithTags("places");
         maps.MapGet("/", List).Requires(Permission.SignedIn).WithSummary("可用的底图");
-        maps.MapGet("/{number:int}/{part:int}/{level:int}/{row:int}/{column:int}", Tile)
+        maps.MapGet("/{number:int}/{part:int}/{level:int}/{row:int}/{column:int}", GetTile)
             .Requires(Permission.SignedIn)
             .Produces(StatusCodes.Status200OK, contentType: "image/png")
             .WithSummary("取一块底图瓦片");
@@ -22,7 +22,7 @@ internal static class BaseMaps
 
     private static async Task<Ok<List<View>>> List(SettingsStore settingsStore, IOptions<MapOptions> options, CancellationToken ct)
     {
-        var edition = (await settingsStore.StateOf(MapOptions.Setting, ct)).Version;
+        var edition = (await settingsStore.LoadState(MapOptions.Setting, ct)).Version;
         return TypedResults.Ok(
             options
                 .Value.Base.Select(
@@ -42,7 +42,7 @@ internal static class BaseMaps
     /// <param name="http">Receives the header that lets the browser cache the tile for a day.</param>
     /// <param name="ct">Cancels.</param>
     [NoReadLimit]
-    private static async Task<Outcome<FileContentHttpResult>> Tile(
+    private static async Task<Outcome<FileContentHttpResult>> GetTile(
         int number,
         int part,
         int level,
@@ -58,7 +58,7 @@ internal static class BaseMaps
         var address = part == 0 ? map?.Address : map?.Names;
         if (map is null || string.IsNullOrEmpty(address) || level < map.FirstLevel || level > map.LastLevel || row < 0 || column < 0)
             return Refusal.NotFound;
-        var tile = await tiles.Of(map, address, level, column, row, ct);
+        var tile = await tiles.GetTile(map, address, level, column, row, ct);
         if (tile.Picture is null)
             return tile.Failed ? Refusal.Of("base-map-silent", $"{map.Name}：{tile.Why}").WithStatus(502) : Refusal.NotFound;
         http.Response.Headers.CacheControl = "private, max-age=86400";

@@ -27,7 +27,7 @@ internal enum BorderVerdict
 internal sealed class Borders
 {
     // The shipped source states no datum, so offsets reach some 500 m, and small cities have only 40 to 100 points a county. Loaded borders are simplified.
-    private const double Doubt = 1_000;
+    private const double ToleranceMetres = 1_000;
 
     /// <param name="Feature">As GeoJSON.</param>
     /// <param name="Rank">Where regions overlap, a place belongs to the one of the highest rank.</param>
@@ -41,37 +41,37 @@ internal sealed class Borders
     private volatile Table table = new(Shipped.ToDictionary(r => r.Code), Shipped.ToLookup(r => r.Parent, r => r.Feature));
 
     /// <summary>Replaces the bureau's own borders with the given ones, keyed by division code.</summary>
-    public void Lay(Dictionary<string, List<double[][][]>> own, Divisions divisions)
+    public void ReplaceOwnBorders(Dictionary<string, List<double[][][]>> ownBorders, Divisions divisions)
     {
         var byCode = Shipped.ToDictionary(r => r.Code);
-        var known = own.Where(one => divisions.Find(one.Key) is not null).ToList();
-        foreach (var (code, polygons) in known)
-            byCode[code] = Own(divisions.Find(code)!, polygons);
+        var knownBorders = ownBorders.Where(one => divisions.Find(one.Key) is not null).ToList();
+        foreach (var (code, polygons) in knownBorders)
+            byCode[code] = BuildRegion(divisions.Find(code)!, polygons);
         // On the map of a province a city without a border of its own is drawn as its counties, and likewise a county as its townships.
-        var joined =
-            from one in known
+        var mergedRegions =
+            from one in knownBorders
             where !divisions.IsZone(one.Key)
-            from above in Above(one.Key).TakeWhile(above => !byCode.ContainsKey(above.Code))
+            from above in ListAncestors(one.Key).TakeWhile(above => !byCode.ContainsKey(above.Code))
             from polygon in one.Value
             group polygon by above into parts
-            select Own(parts.Key, [.. parts]);
+            select BuildRegion(parts.Key, [.. parts]);
         table = new(
             byCode,
-            byCode.Values.Concat(joined).OrderBy(r => r.Rank).ThenBy(r => r.Code, StringComparer.Ordinal).ToLookup(r => r.Parent, r => r.Feature)
+            byCode.Values.Concat(mergedRegions).OrderBy(r => r.Rank).ThenBy(r => r.Code, StringComparer.Ordinal).ToLookup(r => r.Parent, r => r.Feature)
         );
 
-        IEnumerable<Division> Above(string code) => divisions.Upward(code).Skip(1).Where(above => !above.IsHeading());
+        IEnumerable<Division> ListAncestors(string code) => divisions.WalkUp(code).Skip(1).Where(above => !above.IsHeading());
 
-        Region Own(Division division, List<double[][][]> polygons)
+        Region BuildRegion(Division division, List<double[][][]> polygons)
         {
             var middle = Outline.Of(polygons).Geometries.MaxBy(polygon => polygon.Area)!.InteriorPoint;
             var geometry = new JsonObject { ["type"] = "MultiPolygon", ["coordinates"] = JsonSerializer.SerializeToNode(polygons) };
             double[][][] rings = [.. polygons.SelectMany(polygon => polygon)];
             return new(
                 division.Code,
-                Above(division.Code).FirstOrDefault()?.Code ?? "",
+                ListAncestors(division.Code).FirstOrDefault()?.Code ?? "",
                 divisions.IsZone(division.Code) ? ZoneRank : RankOf(division.Level),
-                Feature(division, [middle.X.RoundTo(5), middle.Y.RoundTo(5)], geometry),
+                BuildFeature(division, [middle.X.RoundTo(5), middle.Y.RoundTo(5)], geometry),
                 rings,
                 new Area(rings)
             );
@@ -79,7 +79,7 @@ internal sealed class Borders
     }
 
     /// <summary>A division as a feature of GeoJSON, with the properties that the shipped ones have.</summary>
-    public static string Feature(Division division, double[] middle, JsonObject geometry) =>
+    public static string BuildFeature(Division division, double[] middle, JsonObject geometry) =>
         JsonSerializer.Serialize(
             new
             {
@@ -97,24 +97,24 @@ internal sealed class Borders
         );
 
     /// <summary>Whether a division has a border of its own.</summary>
-    public bool Has(string code) => table.ByCode.ContainsKey(code);
+    public bool HasBorder(string code) => table.ByCode.ContainsKey(code);
 
     /// <summary>The rings of a division's own border; none where it has none.</summary>
     public IReadOnlyList<double[][]> RingsOf(string code) => table.ByCode.GetValueOrDefault(code)?.Rings ?? [];
 
     /// <summary>Features of the divisions below <paramref name="code"/>, preceded by the division's own feature where none or only development zones are loaded
     /// below it.</summary>
-    public IEnumerable<string> Features(string code)
+    public IEnumerable<string> ListFeatures(string code)
     {
         var (byCode, drawn) = table;
-        var own = byCode.GetValueOrDefault(code);
+        var ownRegion = byCode.GetValueOrDefault(code);
         var onlyZones = byCode.Values.Count(r => r.Parent == code && r.Rank == ZoneRank) == drawn[code].Count();
-        return own is not null && onlyZones ? drawn[code].Prepend(own.Feature) : drawn[code];
+        return ownRegion is not null && onlyZones ? drawn[code].Prepend(ownRegion.Feature) : drawn[code];
     }
 
     /// <summary>The features below a division as one GeoJSON collection; null when nothing is loaded.</summary>
-    public string? GeoJson(string code) =>
-        string.Join(',', Features(code)) is { Length: > 0 } features ? $$"""{"type":"FeatureCollection","features":[{{features}}]}""" : null;
+    public string? BuildGeoJson(string code) =>
+        string.Join(',', ListFeatures(code)) is { Length: > 0 } features ? $$"""{"type":"FeatureCollection","features":[{{features}}]}""" : null;
 
     /// <summary>The position of a CGCS2000 coordinate relative to a division (6 to 12 digits).</summary>
     public BorderVerdict Check(Coordinates at, string division)
@@ -125,14 +125,14 @@ internal sealed class Borders
         if (byCode.TryGetValue(division[..6], out var county))
             return Check(at, county);
         if (byCode.TryGetValue(division[..4] + "00", out var city))
-            return Check(at, city) is var seen && seen == BorderVerdict.Inside ? BorderVerdict.InsideCity : seen;
+            return Check(at, city) is var verdict && verdict == BorderVerdict.Inside ? BorderVerdict.InsideCity : verdict;
         return BorderVerdict.NotChecked;
     }
 
     /// <summary>The development zone, else the county, else the city that a coordinate lies in, or null.</summary>
     public string? Find(Coordinates at) =>
         table
-            .ByCode.Values.Where(r => r.Area.Holds(at))
+            .ByCode.Values.Where(r => r.Area.Contains(at))
             .OrderByDescending(r => r.Rank)
             .ThenBy(r => (r.Area.East - r.Area.West) * (r.Area.North - r.Area.South))
             .Select(r => r.Rank == ZoneRank ? r.Code : r.Code[..6])
@@ -148,13 +148,13 @@ internal sealed class Borders
 
     private static BorderVerdict Check(Coordinates at, Region region)
     {
-        var distance = region.Rings.Min(ring => Distance(ring, at));
-        return distance < Doubt ? BorderVerdict.NearBorder
-            : region.Area.Holds(at) ? BorderVerdict.Inside
+        var distance = region.Rings.Min(ring => MeasureDistance(ring, at));
+        return distance < ToleranceMetres ? BorderVerdict.NearBorder
+            : region.Area.Contains(at) ? BorderVerdict.Inside
             : BorderVerdict.Outside;
     }
 
-    private static double Distance(double[][] ring, Coordinates at)
+    private static double MeasureDistance(double[][] ring, Coordinates at)
     {
         // A flat projection in metres around the point is accurate enough for one kilometre.
         var (kx, ky) = (111_320 * Math.Cos(at.Latitude * Math.PI / 180), 110_540.0);
@@ -179,12 +179,12 @@ internal sealed class Borders
         )
         {
             using var file = JsonDocument.Parse(assembly.GetManifestResourceStream(name)!);
-            all.AddRange(file.RootElement.GetProperty("features").EnumerateArray().Select(Read));
+            all.AddRange(file.RootElement.GetProperty("features").EnumerateArray().Select(ReadRegion));
         }
         return [.. all.DistinctBy(region => region.Code)];
     }
 
-    private static Region Read(JsonElement feature)
+    private static Region ReadRegion(JsonElement feature)
     {
         var about = feature.GetProperty("properties");
         var geometry = feature.GetProperty("geometry");

@@ -43,22 +43,22 @@ internal sealed class Divisions : IDivisions
     public Division? Find(string code) => renamed.GetValueOrDefault(code) ?? Shipped.GetValueOrDefault(code) ?? zones.GetValueOrDefault(code).Zone;
 
     /// <summary>Replaces the development zones with the given ones. A removed zone can still be found by its code, but is not listed.</summary>
-    public void Lay(IEnumerable<(Division Zone, bool Removed)> all) =>
+    public void ReplaceZones(IEnumerable<(Division Zone, bool Removed)> all) =>
         zones = all.Where(one => !Shipped.ContainsKey(one.Zone.Code)).ToDictionary(one => one.Zone.Code);
 
     /// <summary>Whether the bureau added a division itself.</summary>
     public bool IsZone(string code) => zones.ContainsKey(code);
 
     public bool HasBorder(string code) =>
-        borders.Has(code)
+        borders.HasBorder(code)
         || (
-            this.Parts(code).Where(part => !IsZone(part.Code) && !IsListedZone(part)).ToList() is { Count: > 0 } parts
+            this.ListParts(code).Where(part => !IsZone(part.Code) && !IsListedZone(part)).ToList() is { Count: > 0 } parts
             && parts.TrueForAll(part => HasBorder(part.Code))
         );
 
     /// <summary>The counties and the bureau's zones within a division.</summary>
-    public IEnumerable<Division> NeedingBorders(string code) =>
-        this.Counties(code).Where(county => !IsListedZone(county) || borders.Has(county.Code)).Union(this.Within(code).Where(one => IsZone(one.Code)));
+    public IEnumerable<Division> ListNeedingBorders(string code) =>
+        this.Counties(code).Where(county => !IsListedZone(county) || borders.HasBorder(county.Code)).Union(this.ListSubtree(code).Where(one => IsZone(one.Code)));
 
     // The statistical codes 71 to 80 are development zones. They lie within counties, and maps of divisions leave them out.
     private bool IsListedZone(Division one) => one is { Level: "county", Code: [.., '7', > '0'] or [.., '8', '0'] } && !IsZone(one.Code);
@@ -70,20 +70,20 @@ internal sealed class Divisions : IDivisions
 
     public string CodeOf(string? typed, string scope)
     {
-        var text = UserInput.Narrow(typed ?? "");
-        var digits = Shortest(string.Concat(text.TakeWhile(char.IsAsciiDigit)));
+        var text = UserInput.ToHalfWidth(typed ?? "");
+        var digits = TrimCodePadding(string.Concat(text.TakeWhile(char.IsAsciiDigit)));
         if (text.Length == 0 || (digits == text && Find(digits) is not null))
             return text;
-        var fitting = Read(text, scope).Fitting;
+        var matches = Read(text, scope).Fitting;
         // 县级市 and 市 may share a name; the lower one is meant where a county is asked for.
-        return fitting is [var only] ? only.Code
+        return matches is [var only] ? only.Code
             : digits.Length >= 6 ? digits
-            : fitting.Where(one => one.Level != "city").ToList() is [var county] ? county.Code
+            : matches.Where(one => one.Level != "city").ToList() is [var county] ? county.Code
             : text;
     }
 
     /// <summary>Removes the trailing zeros that pad a statistical code to twelve digits.</summary>
-    public static string Shortest(string digits)
+    public static string TrimCodePadding(string digits)
     {
         while (digits.Length > 6 && digits.EndsWith("000", StringComparison.Ordinal))
             digits = digits[..^3];
@@ -92,11 +92,11 @@ internal sealed class Divisions : IDivisions
 
     public IReadOnlyList<double[][]> BorderOf(string code) => borders.RingsOf(code);
 
-    public string? At(double longitude, double latitude) => borders.Find(new(longitude, latitude));
+    public string? Locate(double longitude, double latitude) => borders.Find(new(longitude, latitude));
 
     public bool IsOutside(string division, double longitude, double latitude) => borders.Check(new(longitude, latitude), division) == BorderVerdict.Outside;
 
-    public IReadOnlyList<Division> Below(string? code) =>
+    public IReadOnlyList<Division> ListChildren(string? code) =>
         [
             .. Children[code].Select(child => Find(child)!),
             .. Zones.Where(zone => zone.Parent == code).OrderByDescending(zone => zone.Code, StringComparer.Ordinal),

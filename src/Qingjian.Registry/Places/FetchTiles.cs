@@ -7,20 +7,20 @@ namespace Qingjian.Registry.Places;
 /// quota. A layer that keeps failing is paused for a while, so that nobody waits for it; the other layers continue.</summary>
 internal sealed class FetchTiles : IDisposable
 {
-    private const int FailuresInRow = 5;
-    private const int LargestTile = 2 * 1024 * 1024;
-    private const int BytesBesideTile = 1024;
+    private const int MaxFailuresInRow = 5;
+    private const int MaxTileBytes = 2 * 1024 * 1024;
+    private const int CacheEntryOverhead = 1024;
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(30),
-        FreshFor = TimeSpan.FromDays(7),
-        BetweenLogLines = TimeSpan.FromMinutes(5);
+        CacheLifetime = TimeSpan.FromDays(7),
+        LogInterval = TimeSpan.FromMinutes(5);
 
     private readonly IOptions<MapOptions> options;
     private readonly TimeProvider clock;
     private readonly HttpClient http,
-        guarded;
+        guardedHttp;
     private readonly ILogger<FetchTiles> log;
     private readonly MemoryCache cache;
-    private readonly ConcurrentDictionary<string, Lazy<Task<Tile>>> underWay = new();
+    private readonly ConcurrentDictionary<string, Lazy<Task<Tile>>> pendingFetches = new();
 
     // Failure state by address and key, so that new settings are tried at once.
     private readonly ConcurrentDictionary<(string Address, string Key), Layer> layers = new();
@@ -29,9 +29,9 @@ internal sealed class FetchTiles : IDisposable
     {
         (this.options, this.clock, this.log) = (options, clock, log);
         cache = new(new MemoryCacheOptions { SizeLimit = (long)options.Value.CacheMegabytes << 20, CompactionPercentage = 0.2 });
-        (http, guarded) = (Client(new()), Client(new OutboundConnection(options.Value.Networks).Guard(new(), httpsOnly: false)));
+        (http, guardedHttp) = (CreateClient(new()), CreateClient(new OutboundConnection(options.Value.Networks).Guard(new(), httpsOnly: false)));
 
-        static HttpClient Client(SocketsHttpHandler handler)
+        static HttpClient CreateClient(SocketsHttpHandler handler)
         {
             // Redirects could carry the key elsewhere.
             (handler.AllowAutoRedirect, handler.PooledConnectionLifetime) = (false, TimeSpan.FromMinutes(5));
@@ -40,7 +40,7 @@ internal sealed class FetchTiles : IDisposable
             {
                 DefaultRequestHeaders = { { "User-Agent", "Qingjian" } },
                 Timeout = Timeout.InfiniteTimeSpan,
-                MaxResponseContentBufferSize = LargestTile,
+                MaxResponseContentBufferSize = MaxTileBytes,
             };
         }
     }
@@ -66,29 +66,29 @@ internal sealed class FetchTiles : IDisposable
         public DateTimeOffset LoggedAt { get; set; }
     }
 
-    public async Task<Tile> Of(BaseMapOptions map, string address, int level, int column, int row, CancellationToken ct)
+    public async Task<Tile> GetTile(BaseMapOptions map, string address, int level, int column, int row, CancellationToken ct)
     {
-        var asked = Filled(map, address, level, column, row);
-        var cached = cache.Get<Cached>(asked);
-        if (cached is not null && clock.GetUtcNow() - cached.At < FreshFor)
+        var url = BuildTileUrl(map, address, level, column, row);
+        var cached = cache.Get<Cached>(url);
+        if (cached is not null && clock.GetUtcNow() - cached.At < CacheLifetime)
             return cached.Tile;
         var layer = layers.GetOrAdd((address, map.Key), _ => new());
         lock (layer)
             if (layer.LastFailure is { } failure && clock.GetUtcNow() < layer.PausedUntil)
                 return cached?.Tile ?? failure;
-        var tile = await underWay.GetOrAdd(asked, _ => new(() => Fetch(map, layer, asked))).Value.WaitAsync(ct);
+        var tile = await pendingFetches.GetOrAdd(url, _ => new(() => FetchAndCache(map, layer, url))).Value.WaitAsync(ct);
         return tile.Failed && cached is not null ? cached.Tile : tile;
     }
 
     /// <summary>Requests a tile directly from the service, ignoring the cache and any pause.</summary>
-    public Task<Tile> Now(BaseMapOptions map, string address, int level, int column, int row, CancellationToken ct) =>
-        Ask(map, new(Filled(map, address, level, column, row)), ct);
+    public Task<Tile> FetchUncached(BaseMapOptions map, string address, int level, int column, int row, CancellationToken ct) =>
+        RequestTile(map, new(BuildTileUrl(map, address, level, column, row)), ct);
 
     /// <summary>Why the last call of this process for a layer of the map failed; null when none did.</summary>
-    public string? FaultOf(BaseMapOptions map) =>
+    public string? FindLastFault(BaseMapOptions map) =>
         (layers.GetValueOrDefault((map.Address, map.Key))?.LastFailure ?? layers.GetValueOrDefault((map.Names, map.Key))?.LastFailure)?.Why;
 
-    private static string Filled(BaseMapOptions map, string address, int level, int column, int row) =>
+    private static string BuildTileUrl(BaseMapOptions map, string address, int level, int column, int row) =>
         address
             .Replace("{z}", (level + map.LevelShift).ToString(CultureInfo.InvariantCulture), StringComparison.Ordinal)
             .Replace("{x}", column.ToString(CultureInfo.InvariantCulture), StringComparison.Ordinal)
@@ -96,20 +96,20 @@ internal sealed class FetchTiles : IDisposable
             .Replace("{key}", Uri.EscapeDataString(map.Key), StringComparison.Ordinal);
 
     // Several pages may wait for one call, so none of them cancels it.
-    private async Task<Tile> Fetch(BaseMapOptions map, Layer layer, string asked)
+    private async Task<Tile> FetchAndCache(BaseMapOptions map, Layer layer, string url)
     {
         try
         {
-            var tile = await Ask(map, new(asked), CancellationToken.None);
+            var tile = await RequestTile(map, new(url), CancellationToken.None);
             if (tile.Picture is { } picture)
-                cache.Set(asked, new Cached(tile, clock.GetUtcNow()), new MemoryCacheEntryOptions { Size = picture.Length + BytesBesideTile });
+                cache.Set(url, new Cached(tile, clock.GetUtcNow()), new MemoryCacheEntryOptions { Size = picture.Length + CacheEntryOverhead });
             lock (layer)
                 Count(map, layer, tile);
             return tile;
         }
         finally
         {
-            underWay.TryRemove(asked, out _);
+            pendingFetches.TryRemove(url, out _);
         }
     }
 
@@ -117,29 +117,29 @@ internal sealed class FetchTiles : IDisposable
     {
         var now = clock.GetUtcNow();
         (layer.LastFailure, layer.Failures) = tile.Failed ? (tile, layer.Failures + 1) : (null, 0);
-        if (layer.Failures >= FailuresInRow)
+        if (layer.Failures >= MaxFailuresInRow)
             (layer.Failures, layer.PausedUntil) = (0, now + Pause);
-        if (tile.Failed && now - layer.LoggedAt >= BetweenLogLines)
+        if (tile.Failed && now - layer.LoggedAt >= LogInterval)
         {
             layer.LoggedAt = now;
             log.LogWarning("The base map {Map} gives no tile: {Why}", map.Name, tile.Why);
         }
     }
 
-    private async Task<Tile> Ask(BaseMapOptions map, Uri address, CancellationToken ct)
+    private async Task<Tile> RequestTile(BaseMapOptions map, Uri address, CancellationToken ct)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(ct);
         limit.CancelAfter(options.Value.Patience);
         try
         {
-            using var answer = await (map.Guarded ? guarded : http).GetAsync(address, limit.Token);
+            using var answer = await (map.Guarded ? guardedHttp : http).GetAsync(address, limit.Token);
             return TileAnswer.Read(answer.StatusCode, await answer.Content.ReadAsByteArrayAsync(limit.Token), address, map.Key);
         }
         catch (Exception fault) when (fault is HttpRequestException || fault is OperationCanceledException && !ct.IsCancellationRequested)
         {
             return Tile.Failure(
-                fault.InnerException is RefusedAddressException foreign
-                    ? $"{foreign.Message}。"
+                fault.InnerException is RefusedAddressException refusedAddress
+                    ? $"{refusedAddress.Message}。"
                     : "服务器连不上地图服务。请核对地址，并确认服务器能访问它；天地图需要访问互联网。"
             );
         }
@@ -148,7 +148,7 @@ internal sealed class FetchTiles : IDisposable
     public void Dispose()
     {
         http.Dispose();
-        guarded.Dispose();
+        guardedHttp.Dispose();
         cache.Dispose();
     }
 }

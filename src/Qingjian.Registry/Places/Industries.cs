@@ -8,10 +8,10 @@ internal sealed record Industry(string Code, string Name, string? Parent, string
 /// <summary>The shipped table of industries.</summary>
 internal sealed class Industries
 {
-    private static readonly string[] Vague = ["制造", "加工", "生产", "制品", "其他", "服务", "行业", "企业", "造业"];
+    private static readonly string[] GenericWords = ["制造", "加工", "生产", "制品", "其他", "服务", "行业", "企业", "造业"];
 
     // Everyday words used in offices that do not appear in the names of their classes. They only produce suggestions.
-    private static readonly (string Words, string Codes)[] Everyday =
+    private static readonly (string Words, string Codes)[] EverydayWords =
     [
         ("汽修 修车 4s店 4S店", "8111"),
         ("砖厂 砖瓦 页岩砖", "3031"),
@@ -51,7 +51,7 @@ internal sealed class Industries
     {
         All = [.. ShippedTable.Rows("industries.csv").Select(r => new Industry(r[0], r[1], r[2].Length == 0 ? null : r[2], r[3], r[4]))];
         byCode = All.ToFrozenDictionary(i => i.Code);
-        byName = All.Where(i => i.Level != "门类").OrderByDescending(i => i.Code.Length).ToLookup(i => Key(i.Name));
+        byName = All.Where(i => i.Level != "门类").OrderByDescending(i => i.Code.Length).ToLookup(i => ToNameKey(i.Name));
     }
 
     public IReadOnlyList<Industry> All { get; }
@@ -63,27 +63,27 @@ internal sealed class Industries
         [.. All.Where(i => i.Level == "大类" && string.Equals(i.Section, letter, StringComparison.OrdinalIgnoreCase)).Select(i => i.Code)];
 
     /// <summary>The classes with a name, lowest level first; a class and its only subclass may share a name.</summary>
-    public IReadOnlyList<Industry> Named(string typed) => [.. byName[Key(typed)]];
+    public IReadOnlyList<Industry> FindByName(string typed) => [.. byName[ToNameKey(typed)]];
 
     /// <summary>The classes that an everyday word may mean: first those listed for the word, then those whose names overlap it most.</summary>
-    public IReadOnlyList<Industry> Resembling(string typed, int max)
+    public IReadOnlyList<Industry> SuggestIndustries(string typed, int max)
     {
-        var word = Key(typed);
-        var pairs = Enumerable.Range(0, Math.Max(0, word.Length - 1)).Select(at => word.Substring(at, 2)).Except(Vague).ToList();
-        var usual = Everyday.Where(each => each.Words.Split(' ').Any(word.Contains)).SelectMany(each => each.Codes.Split(' ')).Select(code => byCode[code]);
-        var alike =
+        var word = ToNameKey(typed);
+        var pairs = Enumerable.Range(0, Math.Max(0, word.Length - 1)).Select(at => word.Substring(at, 2)).Except(GenericWords).ToList();
+        var everydayMatches = EverydayWords.Where(each => each.Words.Split(' ').Any(word.Contains)).SelectMany(each => each.Codes.Split(' ')).Select(code => byCode[code]);
+        var similarNames =
             from industry in All
             where industry.Level is "小类" or "大类"
-            let name = Key(industry.Name)
-            let shared = pairs.Count(name.Contains)
-            where shared > 0
-            orderby shared descending, name.StartsWith(word, StringComparison.Ordinal) descending, name.Length, industry.Code
+            let name = ToNameKey(industry.Name)
+            let sharedPairs = pairs.Count(name.Contains)
+            where sharedPairs > 0
+            orderby sharedPairs descending, name.StartsWith(word, StringComparison.Ordinal) descending, name.Length, industry.Code
             select industry;
-        return [.. usual.Concat(alike).Distinct().Take(max)];
+        return [.. everydayMatches.Concat(similarNames).Distinct().Take(max)];
     }
 
     // Editions and lists differ in their word for “and”.
-    private static string Key(string name) => UserInput.NameKey(name).Replace('及', '和').Replace('与', '和');
+    private static string ToNameKey(string name) => UserInput.NameKey(name).Replace('及', '和').Replace('与', '和');
 
     public string NameOf(string code) => Find(code)?.Name ?? code;
 }

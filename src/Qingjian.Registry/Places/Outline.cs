@@ -18,7 +18,7 @@ internal static class Outline
     public static Geometry Of(Geometry? geometry, Datum datum) =>
         GeometryFactory
             .Default.CreateMultiPolygon(geometry is null ? [] : [.. PolygonExtracter.GetPolygons(geometry).Cast<Polygon>()])
-            .Moved(
+            .ConvertCorners(
                 (x, y) =>
                     datum switch
                     {
@@ -30,10 +30,10 @@ internal static class Outline
 
     public static MultiPolygon Of(IEnumerable<double[][][]> polygons)
     {
-        var make = GeometryFactory.Default;
-        return make.CreateMultiPolygon([.. polygons.Select(rings => make.CreatePolygon(Ring(rings[0]), [.. rings.Skip(1).Select(Ring)]))]);
+        var factory = GeometryFactory.Default;
+        return factory.CreateMultiPolygon([.. polygons.Select(rings => factory.CreatePolygon(ToRing(rings[0]), [.. rings.Skip(1).Select(ToRing)]))]);
 
-        LinearRing Ring(double[][] corners) => make.CreateLinearRing([.. corners.Select(corner => new Coordinate(corner[0], corner[1]))]);
+        LinearRing ToRing(double[][] corners) => factory.CreateLinearRing([.. corners.Select(corner => new Coordinate(corner[0], corner[1]))]);
     }
 
     /// <summary>Whether coordinates received from outside form closed rings.</summary>
@@ -45,37 +45,37 @@ internal static class Outline
         );
 
     /// <summary>The polygons of an area, with corners rounded to about a decimetre.</summary>
-    public static List<double[][][]> Polygons(Geometry area) =>
+    public static List<double[][][]> ToPolygons(Geometry area) =>
         [
             .. PolygonExtracter
                 .GetPolygons(area)
                 .Cast<Polygon>()
                 .Where(polygon => !polygon.IsEmpty)
-                .Select(polygon => polygon.InteriorRings.Prepend(polygon.ExteriorRing).Select(Corners).ToArray()),
+                .Select(polygon => polygon.InteriorRings.Prepend(polygon.ExteriorRing).Select(ToCorners).ToArray()),
         ];
 
     /// <summary>The rings of all polygons. A place lies within an odd number of them exactly when it lies in the area, if that is valid.</summary>
-    public static List<double[][]> Rings(Geometry area) => [.. Polygons(area).SelectMany(polygon => polygon)];
+    public static List<double[][]> ToRings(Geometry area) => [.. ToPolygons(area).SelectMany(polygon => polygon)];
 
-    public static double[][] Corners(Geometry line) => [.. line.Coordinates.Select(corner => new[] { corner.X.RoundTo(6), corner.Y.RoundTo(6) })];
+    public static double[][] ToCorners(Geometry line) => [.. line.Coordinates.Select(corner => new[] { corner.X.RoundTo(6), corner.Y.RoundTo(6) })];
 
     /// <summary>Formats corners for a spreadsheet cell: 110.1 33.8, 110.2 33.7.</summary>
-    public static string Text(IEnumerable<double[]> corners) =>
+    public static string FormatCorners(IEnumerable<double[]> corners) =>
         string.Join(", ", corners.Select(corner => string.Create(CultureInfo.InvariantCulture, $"{corner[0]} {corner[1]}")));
 
     /// <summary>Says where an area leaves China; null when it does not.</summary>
-    public static string? Abroad(Geometry area) =>
-        area.Coordinates.FirstOrDefault(corner => !new Coordinates(corner.X, corner.Y).AreInChina) is { } strange
-            ? string.Create(CultureInfo.InvariantCulture, $"坐标（{strange.X:0.######}，{strange.Y:0.######}）不在中国范围内，请用先经度后纬度的十进制度。")
+    public static string? CheckInChina(Geometry area) =>
+        area.Coordinates.FirstOrDefault(corner => !new Coordinates(corner.X, corner.Y).AreInChina) is { } outsideCorner
+            ? string.Create(CultureInfo.InvariantCulture, $"坐标（{outsideCorner.X:0.######}，{outsideCorner.Y:0.######}）不在中国范围内，请用先经度后纬度的十进制度。")
             : null;
 
     /// <summary>A valid area of no more corners than asked for, unless that would move its border by more than about a kilometre.</summary>
-    public static Geometry Thinned(Geometry area, int corners)
+    public static Geometry Simplify(Geometry area, int maxCorners)
     {
         // Repairing is slow for a surveyed border of 100,000 corners, so it comes after the simplification.
-        var thin = area;
-        for (var degrees = 0.00002; thin.NumPoints > corners && degrees < 0.011; degrees *= 2)
-            thin = new DouglasPeuckerSimplifier(thin) { DistanceTolerance = degrees, EnsureValidTopology = false }.GetResultGeometry();
-        return thin.IsValid ? thin : GeometryFixer.Fix(thin);
+        var simplified = area;
+        for (var degrees = 0.00002; simplified.NumPoints > maxCorners && degrees < 0.011; degrees *= 2)
+            simplified = new DouglasPeuckerSimplifier(simplified) { DistanceTolerance = degrees, EnsureValidTopology = false }.GetResultGeometry();
+        return simplified.IsValid ? simplified : GeometryFixer.Fix(simplified);
     }
 }

@@ -4,22 +4,22 @@ namespace Qingjian.Registry.Places;
 /// area drawn by hand, <c>110.1,33.8;110.2,33.8;110.2,33.9</c>.</summary>
 internal sealed class Reach
 {
-    private const double WidestRing = 100;
+    private const double MaxRadiusKm = 100;
     private const int MaxCorners = 300;
 
-    private readonly Func<Coordinates, bool> holds;
+    private readonly Func<Coordinates, bool> contains;
 
     private Reach(Coordinates middle, double kilometres)
     {
         Middle = middle;
         var metres = kilometres * 1000;
         Metres = metres;
-        holds = at => middle.MetresTo(at) <= metres;
+        contains = at => middle.MetresTo(at) <= metres;
         var angle = metres / Coordinates.EarthRadius;
-        var high = angle * 180 / Math.PI;
+        var halfHeight = angle * 180 / Math.PI;
         // The ring is widest a little nearer to the pole than its middle.
-        var wide = Math.Asin(Math.Sin(angle) / Math.Cos(middle.Latitude * Math.PI / 180)) * 180 / Math.PI;
-        (West, East, South, North) = (middle.Longitude - wide, middle.Longitude + wide, middle.Latitude - high, middle.Latitude + high);
+        var halfWidth = Math.Asin(Math.Sin(angle) / Math.Cos(middle.Latitude * Math.PI / 180)) * 180 / Math.PI;
+        (West, East, South, North) = (middle.Longitude - halfWidth, middle.Longitude + halfWidth, middle.Latitude - halfHeight, middle.Latitude + halfHeight);
         Words = string.Create(CultureInfo.InvariantCulture, $"（{middle.Longitude:0.#####}，{middle.Latitude:0.#####}）周围{kilometres:0.###}公里");
     }
 
@@ -27,7 +27,7 @@ internal sealed class Reach
     {
         (West, East, South, North) = (area.West, area.East, area.South, area.North);
         Middle = new((West + East) / 2, (South + North) / 2);
-        holds = area.Holds;
+        contains = area.Contains;
         Words = "手绘区域";
     }
 
@@ -44,15 +44,15 @@ internal sealed class Reach
     /// <summary>A description for the heading of an export.</summary>
     public string Words { get; }
 
-    public bool Holds(Coordinates at) => holds(at);
+    public bool Contains(Coordinates at) => contains(at);
 
     /// <summary>Null when the text names no part of the map.</summary>
     public static Reach? Read(string? text)
     {
-        var numbers = (text ?? "").Split(';').Select(Numbers).ToList();
+        var numbers = (text ?? "").Split(';').Select(ParseNumbers).ToList();
         return numbers switch
         {
-            [[var longitude, var latitude, > 0 and <= WidestRing and var kilometres]]
+            [[var longitude, var latitude, > 0 and <= MaxRadiusKm and var kilometres]]
                 when new Coordinates(longitude, latitude) is { AreInChina: true } middle => new(middle, kilometres),
             { Count: >= 3 and <= MaxCorners } when numbers.TrueForAll(corner => corner is [var x, var y] && new Coordinates(x, y).AreInChina) => new(
                 new Area([
@@ -63,7 +63,7 @@ internal sealed class Reach
         };
     }
 
-    private static double[] Numbers(string part) =>
+    private static double[] ParseNumbers(string part) =>
         [
             .. part.Split(',')
                 .Select(one =>

@@ -7,25 +7,25 @@ namespace Qingjian.Registry.Places;
 /// refusals come as text with status 200.</summary>
 internal static partial class TileAnswer
 {
-    private const int LongestReason = 120,
-        LongestRead = 8192;
+    private const int MaxReasonLength = 120,
+        MaxCharsRead = 8192;
 
-    public static Tile Read(HttpStatusCode status, byte[] body, Uri asked, string key)
+    public static Tile Read(HttpStatusCode status, byte[] body, Uri requestUrl, string key)
     {
-        if (status == HttpStatusCode.OK && TypeOf(body) is { } type)
+        if (status == HttpStatusCode.OK && DetectImageType(body) is { } type)
             return new(body, type, false);
         if (status is HttpStatusCode.NotFound or HttpStatusCode.NoContent || (status == HttpStatusCode.OK && body.Length == 0))
             return Tile.None;
-        var text = string.Concat((EncodedText.Read(body) ?? "").Take(LongestRead)).Trim();
+        var text = string.Concat((EncodedText.Read(body) ?? "").Take(MaxCharsRead)).Trim();
         // WMTS 1.0.0 answers 400 both where the map ends and to a wrong parameter.
         if (text.Contains("TileOutOfRange", StringComparison.Ordinal))
             return Tile.None;
-        var reason = WithoutSecrets(UserInput.Line(ReasonOf(text)), asked, key);
-        var said = reason.Length == 0 || reason.Contains('\uFFFD') ? "" : $"对方答复：{string.Concat(reason.EnumerateRunes().Take(LongestReason))}";
-        return status == HttpStatusCode.BadRequest ? Tile.None with { Why = Tile.None.Why + said } : Tile.Failure(Advice(status) + said);
+        var reason = WithoutSecrets(UserInput.Line(ExtractReason(text)), requestUrl, key);
+        var serviceMessage = reason.Length == 0 || reason.Contains('\uFFFD') ? "" : $"对方答复：{string.Concat(reason.EnumerateRunes().Take(MaxReasonLength))}";
+        return status == HttpStatusCode.BadRequest ? Tile.None with { Why = Tile.None.Why + serviceMessage } : Tile.Failure(DescribeStatus(status) + serviceMessage);
     }
 
-    private static string? TypeOf(ReadOnlySpan<byte> body) =>
+    private static string? DetectImageType(ReadOnlySpan<byte> body) =>
         body switch
         {
             [0x89, 0x50, 0x4E, 0x47, ..] => "image/png",
@@ -34,7 +34,7 @@ internal static partial class TileAnswer
             _ => null,
         };
 
-    private static string ReasonOf(string text)
+    private static string ExtractReason(string text)
     {
         if (text.StartsWith('<'))
             return WebUtility.HtmlDecode(MarkedReason().Match(text).Groups[1].Value);
@@ -53,8 +53,8 @@ internal static partial class TileAnswer
     }
 
     // Removes secrets from a reason, which every user can read. A service may repeat the request in it, and people paste addresses that contain the key.
-    private static string WithoutSecrets(string reason, Uri asked, string key) =>
-        asked
+    private static string WithoutSecrets(string reason, Uri requestUrl, string key) =>
+        requestUrl
             .PathAndQuery.Split('/', '?', '&', '=')
             .Where(part => part.Length >= 6)
             .Append(Uri.EscapeDataString(key))
@@ -64,7 +64,7 @@ internal static partial class TileAnswer
             .Aggregate(reason, (text, part) => text.Replace(part, "…", StringComparison.OrdinalIgnoreCase));
 
     // 天地图 answers 403 to a key that was issued for browsers, and 418 to a missing or malformed one.
-    private static string Advice(HttpStatusCode status) =>
+    private static string DescribeStatus(HttpStatusCode status) =>
         (int)status switch
         {
             401 or 403 or 418 => "地图服务拒绝了密钥。请核对密钥；天地图要用“服务端”类型的密钥，设了白名单的要列入本服务器的出口地址。",

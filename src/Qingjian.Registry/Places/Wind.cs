@@ -14,7 +14,7 @@ internal sealed class Wind
 
     /// <summary>The number of hours in which the wind came from a direction.</summary>
     /// <param name="direction">The direction of a source, seen from where the wind arrived.</param>
-    public int HoursFrom(double direction) => hours.Count(from => Math.Abs((direction - from + 540) % 360 - 180) <= HalfSector);
+    public int CountHoursFrom(double direction) => hours.Count(from => Math.Abs((direction - from + 540) % 360 - 180) <= HalfSector);
 
     /// <summary>Null when the text names no directions.</summary>
     public static Wind? Read(string text)

@@ -14,7 +14,7 @@ internal sealed class CountRisk(RegistryDb db, RiskLaw law, IEnumerable<IConduct
     protected override bool Daily => true;
 
     protected override Task<List<string>> Find(string[]? changed, CancellationToken ct) =>
-        Among(db.Enterprises.Where(e => e.State != EnterpriseState.Closed).Select(e => e.Id), changed, ct);
+        FilterChanged(db.Enterprises.Where(e => e.State != EnterpriseState.Closed).Select(e => e.Id), changed, ct);
 
     protected override async Task WorkOn(List<string> ids, CancellationToken ct)
     {
@@ -24,49 +24,49 @@ internal sealed class CountRisk(RegistryDb db, RiskLaw law, IEnumerable<IConduct
         foreach (var rule in table.Rules.Where(rule => rule.Conduct is not null))
         {
             var found = new List<Deed>();
-            foreach (var room in rooms)
-                found.AddRange(await room.Of(rule.Conduct!, ids, today.AddDays(-rule.Days), today, ct));
+            foreach (var provider in rooms)
+                found.AddRange(await provider.ListDeeds(rule.Conduct!, ids, today.AddDays(-rule.Days), today, ct));
             deeds[rule] = found.ToLookup(deed => deed.EnterpriseId);
         }
-        List<string> kinds = [.. table.Rules.Select(rule => rule.Entry).OfType<string>().Distinct()];
-        var entries = (await db.Entries.AsNoTracking().Where(e => ids.Contains(e.EnterpriseId!) && kinds.Contains(e.Kind)).ToListAsync(ct))
+        List<string> entryKinds = [.. table.Rules.Select(rule => rule.Entry).OfType<string>().Distinct()];
+        var entries = (await db.Entries.AsNoTracking().Where(e => ids.Contains(e.EnterpriseId!) && entryKinds.Contains(e.Kind)).ToListAsync(ct))
             .OrderBy(e => e.Name, StringComparer.Ordinal)
             .ToLookup(e => e.EnterpriseId!);
-        var keyUnits = await KeyUnits.Of(db).Where(e => ids.Contains(e.Id)).Select(e => e.Id).ToHashSetAsync(ct);
-        var known = await db.Risks.AsNoTracking().Where(r => ids.Contains(r.Id)).ToDictionaryAsync(r => r.Id, ct);
-        var changed = 0;
+        var keyUnits = await KeyUnits.Query(db).Where(e => ids.Contains(e.Id)).Select(e => e.Id).ToHashSetAsync(ct);
+        var storedScores = await db.Risks.AsNoTracking().Where(r => ids.Contains(r.Id)).ToDictionaryAsync(r => r.Id, ct);
+        var changedCount = 0;
         foreach (var source in await db.Enterprises.AsNoTracking().Where(e => ids.Contains(e.Id)).ToListAsync(ct))
         {
-            List<RiskPart> parts = [.. table.Rules.Select(rule => Part(rule, source)).OfType<RiskPart>()];
-            if (known.TryGetValue(source.Id, out var before) && before.Parts.SequenceEqual(parts))
+            List<RiskPart> parts = [.. table.Rules.Select(rule => ScoreRule(rule, source)).OfType<RiskPart>()];
+            if (storedScores.TryGetValue(source.Id, out var score) && score.Parts.SequenceEqual(parts))
                 continue;
-            if (before is null)
-                db.Add(before = new() { Id = source.Id, Parts = parts });
+            if (score is null)
+                db.Add(score = new() { Id = source.Id, Parts = parts });
             else
-                db.Attach(before);
-            before.Points = parts.Sum(part => part.Points);
-            (before.Parts, before.Level, before.Since) = (parts, table.LevelOf(before.Points), db.Now);
-            changed++;
+                db.Attach(score);
+            score.Points = parts.Sum(part => part.Points);
+            (score.Parts, score.Level, score.Since) = (parts, table.LevelOf(score.Points), db.Now);
+            changedCount++;
         }
-        if (changed == 0)
+        if (changedCount == 0)
             return;
-        await db.Commit(new AuditRecord("risk.count", "list", "sources", $"重新计算风险等级，{changed}家有变化"), ct);
+        await db.Commit(new AuditRecord("risk.count", "list", "sources", $"重新计算风险等级，{changedCount}家有变化"), ct);
         live.Raise("sources");
 
-        RiskPart? Part(RiskRule rule, Enterprise source)
+        RiskPart? ScoreRule(RiskRule rule, Enterprise source)
         {
-            IReadOnlyList<string> why =
+            IReadOnlyList<string> matters =
                 rule.Conduct is not null ? [.. deeds[rule][source.Id].Select(deed => deed.What)]
-                : rule.Entry is not null ? [.. entries[source.Id].Where(entry => Holds(rule, entry)).Select(entry => entry.Name)]
+                : rule.Entry is not null ? [.. entries[source.Id].Where(entry => MatchesRule(rule, entry)).Select(entry => entry.Name)]
                 : rule.Tag is { } tag
                     ? source.Tags.Contains(tag) || tag == KeyUnits.Tag && keyUnits.Contains(source.Id) ? [tag]
                         : []
                 : rule.Industries.Any(start => source.Industry.StartsWith(start, StringComparison.Ordinal)) ? [source.Industry]
                 : [];
-            return why.Count == 0 ? null : new(rule.Name, Math.Min(rule.Most, rule.Points * why.Count), string.Join('、', why.Take(5)));
+            return matters.Count == 0 ? null : new(rule.Name, Math.Min(rule.Most, rule.Points * matters.Count), string.Join('、', matters.Take(5)));
         }
     }
 
-    private static bool Holds(RiskRule rule, Entry entry) =>
+    private static bool MatchesRule(RiskRule rule, Entry entry) =>
         entry.Kind == rule.Entry && (rule.Field is null || rule.Values.Contains(entry.Answers.GetValueOrDefault(rule.Field, "")));
 }

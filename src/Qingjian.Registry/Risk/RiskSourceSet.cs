@@ -9,7 +9,7 @@ internal sealed class RiskSourceSet(RegistryDb db, IEntries entries) : IStoredDa
 {
     private sealed record Row(string Title, string Path, string Division, string? Grade, bool Filed) : CountedRow(Title, Path, Division, null);
 
-    private static readonly DatasetModel Described = new("risk-sources", "风险源企业", null, Permission.ReadSources)
+    private static readonly DatasetModel RiskSourceModel = new("risk-sources", "风险源企业", null, Permission.ReadSources)
     {
         OfEnterprises = true,
         Dimensions = [Dimension.One<Row>("grade", "风险等级", row => Member.Of(row.Grade))],
@@ -20,23 +20,23 @@ internal sealed class RiskSourceSet(RegistryDb db, IEntries entries) : IStoredDa
         ],
     };
 
-    public DatasetModel Model => Described;
+    public DatasetModel Model => RiskSourceModel;
 
     public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken ct)
     {
-        var (today, held) = (db.Today, EntryQuestions.HeldOn(db, slice.Division, db.Today));
+        var (today, validEntries) = (db.Today, EntryQuestions.QueryValidOn(db, slice.Division, db.Today));
         // The grade is an answer in the entry whose origin takes precedence, which a database query cannot determine.
-        var grades = (fields.Has(nameof(Row.Grade)) ? await entries.Of("risk", slice.Division, null, today, ct) : [])
+        var grades = (fields.Has(nameof(Row.Grade)) ? await entries.ListValid("risk", slice.Division, null, today, ct) : [])
             .DistinctBy(entry => entry.EnterpriseId)
             .ToDictionary(entry => entry.EnterpriseId, entry => entry.Answers.GetValueOrDefault("level"));
         return await db
-            .Enterprises.Where(e => e.State != EnterpriseState.Closed && held.Any(entry => entry.EnterpriseId == e.Id && entry.Kind == "risk"))
+            .Enterprises.Where(e => e.State != EnterpriseState.Closed && validEntries.Any(entry => entry.EnterpriseId == e.Id && entry.Kind == "risk"))
             .Select(e => new
             {
                 e.Id,
                 e.Name,
                 e.Division,
-                Filed = held.Any(entry => entry.EnterpriseId == e.Id && entry.Kind == "emergency-plan"),
+                Filed = validEntries.Any(entry => entry.EnterpriseId == e.Id && entry.Kind == "emergency-plan"),
             })
             .ToCounted(fields, e => new Row(e.Name, $"/sources/{e.Id}", e.Division, grades.GetValueOrDefault(e.Id), e.Filed) { EnterpriseId = e.Id }, ct);
     }

@@ -11,7 +11,7 @@ internal sealed class RiverImport(RegistryDb db, IDivisions divisions, LiveSigna
     private const string Code = "河段编码",
         Water = "水体名称",
         Next = "下游河段编码",
-        Line = GeoSheets.Line,
+        Line = GeoSheets.LineHeading,
         Credit = "数据来源";
 
     private static readonly Dictionary<string, string> Titles = [];
@@ -39,8 +39,8 @@ internal sealed class RiverImport(RegistryDb db, IDivisions divisions, LiveSigna
 
     public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
     {
-        var known = await db.RiverReaches.AsNoTracking().ToDictionaryAsync(row => row.Code, ct);
-        var seen = new Dictionary<string, string>();
+        var storedReaches = await db.RiverReaches.AsNoTracking().ToDictionaryAsync(row => row.Code, ct);
+        var placesByCode = new Dictionary<string, string>();
         return row => ValueTask.FromResult(Check(row));
 
         CheckedRow Check(ImportRow row)
@@ -48,66 +48,66 @@ internal sealed class RiverImport(RegistryDb db, IDivisions divisions, LiveSigna
             var cells = new Cells(columns, row);
             var code = cells.Text(Code);
             if (code.Length is 0 or > 60)
-                cells.Fault(Code, code.Length == 0 ? "请填写河段编码。" : "河段编码最多60个字。");
-            else if (!seen.TryAdd(code, row.Place()))
-                cells.Fault(Code, $"与{seen[code]}重复。");
+                cells.AddFault(Code, code.Length == 0 ? "请填写河段编码。" : "河段编码最多60个字。");
+            else if (!placesByCode.TryAdd(code, row.DescribePlace()))
+                cells.AddFault(Code, $"与{placesByCode[code]}重复。");
             // A blank cell keeps the stored value.
-            var before = known.GetValueOrDefault(code);
+            var stored = storedReaches.GetValueOrDefault(code);
             // Public data use 0 for a reach that has no next reach.
-            var next = (cells.Optional(Next) ?? before?.Next) is { } typed and not "0" ? typed : null;
+            var next = (cells.Optional(Next) ?? stored?.Next) is { } typed and not "0" ? typed : null;
             if (next == code)
-                cells.Fault(Next, "河段不能流入自己，请填写下游那一段的编码。");
+                cells.AddFault(Next, "河段不能流入自己，请填写下游那一段的编码。");
             var name = $"{cells.Text(Water)} {code}".Trim();
-            var line = cells.Shape(Line, name, area: false, divisions, db.Caller.Division) is { } drawn ? Outline.Corners(drawn) : [];
-            var made = new RiverReach
+            var line = cells.ReadShape(Line, name, area: false, divisions, db.Caller.Division) is { } shape ? Outline.ToCorners(shape) : [];
+            var imported = new RiverReach
             {
                 Id = NewId.Make(),
                 Code = code,
-                Water = cells.ReadLine(Water, 60, before?.Water),
+                Water = cells.ReadLine(Water, 60, stored?.Water),
                 Next = next,
                 Line = line,
-                Credit = cells.ReadLine(Credit, 200, before?.Credit),
+                Credit = cells.ReadLine(Credit, 200, stored?.Credit),
             };
-            if (before is null)
-                return cells.Close(Titles, () => Take(made));
+            if (stored is null)
+                return cells.ToCheckedRow(Titles, () => AddReach(imported));
             List<CellChange> differences =
             [
                 .. columns
-                    .Select((column, at) => new CellChange(at, Shown(before, column.Title), Shown(made, column.Title)))
+                    .Select((column, at) => new CellChange(at, FormatCell(stored, column.Title), FormatCell(imported, column.Title)))
                     .Where(change => change.From != change.To),
             ];
             if (differences.Count > 0 && !changes)
-                cells.Fault(Code, $"河段{code}已经登记，内容不同；要按文件更改，请勾选“更改已登记的内容”。");
-            return cells.Close(Titles, () => Change(before.Id, made, ct)) with { Changes = differences };
+                cells.AddFault(Code, $"河段{code}已经登记，内容不同；要按文件更改，请勾选“更改已登记的内容”。");
+            return cells.ToCheckedRow(Titles, () => UpdateReach(stored.Id, imported, ct)) with { Changes = differences };
         }
     }
 
-    public Task Taken(CancellationToken ct)
+    public Task OnCompleted(CancellationToken ct)
     {
         live.Raise("rivers");
         return Task.CompletedTask;
     }
 
-    private static string Shown(RiverReach reach, string title) =>
+    private static string FormatCell(RiverReach reach, string title) =>
         title switch
         {
             Water => reach.Water,
             Next => reach.Next ?? "",
-            Line => Outline.Text(reach.Line),
+            Line => Outline.FormatCorners(reach.Line),
             Credit => reach.Credit,
             _ => reach.Code,
         };
 
-    private Task<AuditRecord?> Take(RiverReach made)
+    private Task<AuditRecord?> AddReach(RiverReach imported)
     {
-        db.Add(made);
+        db.Add(imported);
         return Task.FromResult<AuditRecord?>(null);
     }
 
-    private async Task<AuditRecord?> Change(string id, RiverReach made, CancellationToken ct)
+    private async Task<AuditRecord?> UpdateReach(string id, RiverReach imported, CancellationToken ct)
     {
         var row = await db.RiverReaches.SingleAsync(each => each.Id == id, ct);
-        (row.Water, row.Next, row.Line, row.Credit) = (made.Water, made.Next, made.Line, made.Credit);
+        (row.Water, row.Next, row.Line, row.Credit) = (imported.Water, imported.Next, imported.Line, imported.Credit);
         return null;
     }
 }

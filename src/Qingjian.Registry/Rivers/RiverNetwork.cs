@@ -4,13 +4,13 @@ namespace Qingjian.Registry.Rivers;
 internal sealed class RiverNetwork
 {
     /// <summary>A place farther than this from every reach belongs to none.</summary>
-    public const double FarthestOff = 2_000;
+    public const double MaxOffsetMetres = 2_000;
 
     /// <summary>A place within this many metres of the end of a reach counts as being at the confluence with the next.</summary>
-    private const double Meeting = 50;
+    private const double ConfluenceMetres = 50;
 
     private readonly Dictionary<string, Reach> reaches;
-    private readonly ILookup<string, Reach> into;
+    private readonly ILookup<string, Reach> tributaries;
 
     private sealed record Reach(RiverReach Row, RiverLine Line)
     {
@@ -28,12 +28,12 @@ internal sealed class RiverNetwork
     public RiverNetwork(IEnumerable<RiverReach> rows)
     {
         reaches = rows.ToDictionary(row => row.Code, row => new Reach(row, new(row.Line.Select(p => new Coordinates(p[0], p[1])))));
-        into = reaches.Values.Where(reach => reach.Row.Next is not null).ToLookup(reach => reach.Row.Next!);
+        tributaries = reaches.Values.Where(reach => reach.Row.Next is not null).ToLookup(reach => reach.Row.Next!);
         // Public data are not always drawn the way the water flows.
         foreach (var reach in reaches.Values.ToList())
-            if (FlowsBack(reach))
+            if (IsDrawnBackwards(reach))
                 reaches[reach.Row.Code] = reach with { Line = reach.Line.Reversed() };
-        into = reaches.Values.Where(reach => reach.Row.Next is not null).ToLookup(reach => reach.Row.Next!);
+        tributaries = reaches.Values.Where(reach => reach.Row.Next is not null).ToLookup(reach => reach.Row.Next!);
     }
 
     public static async Task<RiverNetwork> Read(RegistryDb db, CancellationToken ct) => new(await db.RiverReaches.AsNoTracking().ToListAsync(ct));
@@ -49,68 +49,68 @@ internal sealed class RiverNetwork
     /// <param name="Lower">Where the part ends, measured the same way.</param>
     internal sealed record Stretch(string Code, string Water, double End, double Upper, double Lower, IReadOnlyList<Coordinates> Line);
 
-    /// <summary>The nearest spot on the water to a place; null when every reach is farther than <see cref="FarthestOff"/>.</summary>
-    public Spot? Find(Coordinates place)
+    /// <summary>The nearest spot on the water to a place; null when every reach is farther than <see cref="MaxOffsetMetres"/>.</summary>
+    public Spot? FindSpot(Coordinates place)
     {
         var spot = reaches
             .Values.Where(reach => reach.IsNear(place))
-            .Select(reach => (reach.Row.Code, At: reach.Line.Nearest(place)))
-            .Where(each => each.At.Off <= FarthestOff)
+            .Select(reach => (reach.Row.Code, At: reach.Line.FindNearest(place)))
+            .Where(each => each.At.Off <= MaxOffsetMetres)
             .OrderBy(each => each.At.Off)
             .Select(each => new Spot(each.Code, each.At.Along))
             .FirstOrDefault();
         // A place at a confluence belongs to the reach into which the others flow.
-        return spot is not null && reaches[spot.Code] is { Row.Next: { } next } own && reaches.ContainsKey(next) && own.Line.Length - spot.Along < Meeting
+        return spot is not null && reaches[spot.Code] is { Row.Next: { } next } ownReach && reaches.ContainsKey(next) && ownReach.Line.Length - spot.Along < ConfluenceMetres
             ? new(next, 0)
             : spot;
     }
 
     /// <summary>All stretches upstream of a spot within the given metres, starting with the spot's own reach.</summary>
-    public IReadOnlyDictionary<string, Stretch> Above(Spot spot, double metres)
+    public IReadOnlyDictionary<string, Stretch> FindUpstream(Spot spot, double metres)
     {
         var found = new Dictionary<string, Stretch>();
-        var open = new Queue<(Reach Reach, double End)>();
-        var own = reaches[spot.Code];
+        var pending = new Queue<(Reach Reach, double End)>();
+        var ownReach = reaches[spot.Code];
         // The end of the spot's own reach is downstream of the spot, so its distance is negative.
-        open.Enqueue((own, spot.Along - own.Line.Length));
-        while (open.TryDequeue(out var next))
+        pending.Enqueue((ownReach, spot.Along - ownReach.Line.Length));
+        while (pending.TryDequeue(out var next))
         {
             var (reach, end) = next;
             var (upper, lower) = (Math.Max(0, reach.Line.Length + end - metres), Math.Min(reach.Line.Length, reach.Line.Length + end));
             // Faulty data may contain a cycle.
-            if (!found.TryAdd(reach.Row.Code, new(reach.Row.Code, reach.Row.Water, end, upper, lower, reach.Line.Between(upper, lower))))
+            if (!found.TryAdd(reach.Row.Code, new(reach.Row.Code, reach.Row.Water, end, upper, lower, reach.Line.Slice(upper, lower))))
                 continue;
             if (reach.Line.Length + end < metres)
-                foreach (var above in into[reach.Row.Code])
-                    open.Enqueue((above, reach.Line.Length + end));
+                foreach (var above in tributaries[reach.Row.Code])
+                    pending.Enqueue((above, reach.Line.Length + end));
         }
         return found;
     }
 
     /// <summary>Metres along the water from a spot down to the place that the stretches were asked for; null when it does not flow there, or is too far.
     /// </summary>
-    public double? Down(Spot spot, IReadOnlyDictionary<string, Stretch> above) =>
+    public double? MeasureDownstream(Spot spot, IReadOnlyDictionary<string, Stretch> above) =>
         above.GetValueOrDefault(spot.Code) is { } stretch && spot.Along >= stretch.Upper && spot.Along <= stretch.Lower
             ? reaches[spot.Code].Line.Length - spot.Along + stretch.End
             : null;
 
-    public string WaterOf(Spot spot) => reaches[spot.Code].Row.Water;
+    public string GetRiverName(Spot spot) => reaches[spot.Code].Row.Water;
 
     /// <summary>Metres along the water from a spot to where the network ends.</summary>
-    public double ToEnd(Spot spot)
+    public double MeasureToEnd(Spot spot)
     {
-        var (metres, passed) = (-spot.Along, new HashSet<string>());
+        var (metres, visited) = (-spot.Along, new HashSet<string>());
         // Faulty data may contain a cycle.
-        for (var code = spot.Code; code is not null && reaches.TryGetValue(code, out var reach) && passed.Add(code); code = reach.Row.Next)
+        for (var code = spot.Code; code is not null && reaches.TryGetValue(code, out var reach) && visited.Add(code); code = reach.Row.Next)
             metres += reach.Line.Length;
         return metres;
     }
 
-    private bool FlowsBack(Reach reach)
+    private bool IsDrawnBackwards(Reach reach)
     {
         var (first, last) = (reach.Line.First, reach.Line.Last);
         if (reach.Row.Next is { } next && reaches.TryGetValue(next, out var below))
-            return below.Line.Nearest(first).Off < below.Line.Nearest(last).Off;
-        return into[reach.Row.Code].FirstOrDefault() is { } above && above.Line.Nearest(last).Off < above.Line.Nearest(first).Off;
+            return below.Line.FindNearest(first).Off < below.Line.FindNearest(last).Off;
+        return tributaries[reach.Row.Code].FirstOrDefault() is { } above && above.Line.FindNearest(last).Off < above.Line.FindNearest(first).Off;
     }
 }

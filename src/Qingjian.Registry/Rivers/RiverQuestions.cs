@@ -5,27 +5,27 @@ namespace Qingjian.Registry.Rivers;
 /// <summary>Answers other modules' queries about rivers; the network is read once for all queries of a scope.</summary>
 internal sealed class RiverQuestions(RegistryDb db) : IRivers
 {
-    private RiverNetwork? read;
+    private RiverNetwork? network;
 
-    public async Task<WaterAbove?> Above(Coordinates place, double metres, CancellationToken ct)
+    public async Task<WaterAbove?> FindUpstream(Coordinates place, double metres, CancellationToken ct)
     {
-        var rivers = read ??= await RiverNetwork.Read(db, ct);
-        if (rivers.Find(place) is not { } spot)
+        var rivers = network ??= await RiverNetwork.Read(db, ct);
+        if (rivers.FindSpot(place) is not { } spot)
             return null;
-        var above = rivers.Above(spot, metres);
+        var above = rivers.FindUpstream(spot, metres);
         return new(
             [.. above.Values.Select(stretch => stretch.Line)],
-            mouth => rivers.Find(mouth) is { } at ? rivers.Down(at, above) : null,
-            RiverNetwork.FarthestOff
+            mouth => rivers.FindSpot(mouth) is { } at ? rivers.MeasureDownstream(at, above) : null,
+            RiverNetwork.MaxOffsetMetres
         );
     }
 
-    public async Task<IReadOnlyDictionary<string, PlaceOnRiver>> Along(IReadOnlyDictionary<string, Coordinates> places, CancellationToken ct)
+    public async Task<IReadOnlyDictionary<string, PlaceOnRiver>> LocateOnRivers(IReadOnlyDictionary<string, Coordinates> places, CancellationToken ct)
     {
-        var (rivers, found) = (read ??= await RiverNetwork.Read(db, ct), new Dictionary<string, PlaceOnRiver>());
+        var (rivers, found) = (network ??= await RiverNetwork.Read(db, ct), new Dictionary<string, PlaceOnRiver>());
         foreach (var (key, place) in places)
-            if (rivers.Find(place) is { } spot)
-                found[key] = new(rivers.WaterOf(spot), rivers.ToEnd(spot));
+            if (rivers.FindSpot(place) is { } spot)
+                found[key] = new(rivers.GetRiverName(spot), rivers.MeasureToEnd(spot));
         return found;
     }
 }

@@ -22,7 +22,7 @@ internal static class ShowRivers
         IReadOnlyDictionary<string, RiverNetwork.Stretch>? above = null;
         Refusal? why = null;
         if (Places.Reach.Read(within) is { } reach)
-            Upstream.Above(reach, new(rows)).Try(out above, out why);
+            Upstream.FindStretches(reach, new(rows)).Try(out above, out why);
         return TypedResults.Ok(
             new Rivers(
                 rows.ConvertAll(row => new Reach(row.Code, row.Water, row.Line)),

@@ -11,13 +11,13 @@ internal static class Upstream
     internal sealed record Mouth(string Outlet, string Water, int Metres);
 
     /// <summary>The stretches upstream of the centre of a ring, no farther than its radius; refused where no river is near.</summary>
-    public static Outcome<IReadOnlyDictionary<string, RiverNetwork.Stretch>> Above(Reach reach, RiverNetwork rivers) =>
+    public static Outcome<IReadOnlyDictionary<string, RiverNetwork.Stretch>> FindStretches(Reach reach, RiverNetwork rivers) =>
         reach.Metres is not { } metres ? Refusal.OfField("river-middle", "river", "沿河上游从一个点算起，请点选圆心，不要画区域。")
-        : rivers.Find(reach.Middle) is { } spot ? rivers.Above(spot, metres)
-        : Refusal.OfField("river-none", "river", $"圆心周围{RiverNetwork.FarthestOff / 1000}公里内没有登记的河段，请点选河边的位置，或者先导入河段。");
+        : rivers.FindSpot(reach.Middle) is { } spot ? rivers.FindUpstream(spot, metres)
+        : Refusal.OfField("river-none", "river", $"圆心周围{RiverNetwork.MaxOffsetMetres / 1000}公里内没有登记的河段，请点选河边的位置，或者先导入河段。");
 
     /// <summary>For each enterprise that discharges into the stretches, its outlet nearest to the place, with the outlet's coordinate.</summary>
-    public static async Task<IReadOnlyDictionary<string, (Mouth Mouth, Coordinates At)>> Of(
+    public static async Task<IReadOnlyDictionary<string, (Mouth Mouth, Coordinates At)>> FindOutlets(
         IReadOnlyDictionary<string, RiverNetwork.Stretch> above,
         RiverNetwork rivers,
         RegistryDb db,
@@ -51,9 +51,9 @@ internal static class Upstream
         );
         return outlets
             .Select(outlet => (outlet.Owner, outlet.Name, At: new Coordinates(outlet.Longitude!.Value, outlet.Latitude!.Value)))
-            .Select(outlet => (outlet.Owner, outlet.Name, outlet.At, Spot: rivers.Find(outlet.At)))
+            .Select(outlet => (outlet.Owner, outlet.Name, outlet.At, Spot: rivers.FindSpot(outlet.At)))
             .Where(outlet => outlet.Spot is not null)
-            .Select(outlet => (outlet.Owner, outlet.Name, outlet.At, outlet.Spot!.Code, Metres: rivers.Down(outlet.Spot, above)))
+            .Select(outlet => (outlet.Owner, outlet.Name, outlet.At, outlet.Spot!.Code, Metres: rivers.MeasureDownstream(outlet.Spot, above)))
             .Where(outlet => outlet.Metres is not null)
             .GroupBy(outlet => outlet.Owner)
             .Select(same => same.MinBy(outlet => outlet.Metres))

@@ -11,7 +11,7 @@ internal sealed class FindPeople(RegistryDb db) : ISourceSearch
     {
         if (!db.Caller.May(Permission.ReadPeople) || text.Length < 2)
             return [];
-        var (pattern, number) = (Listing.Contains(text), SearchedText.Plain(text));
+        var (pattern, number) = (Listing.Contains(text), SearchedText.Normalise(text));
         var initials = Listing.Contains(text.ToLowerInvariant());
         var found = await (
             from p in db.People.AsNoTracking()
@@ -31,7 +31,7 @@ internal sealed class FindPeople(RegistryDb db) : ISourceSearch
         )
             .Take(max)
             .ToListAsync(ct);
-        var offices = FindSources.PhoneOf(text) is { } digits
+        var offices = FindSources.ReadPhoneDigits(text) is { } digits
             ? await db.Organisations.AsNoTracking().Where(o => o.Phone.Replace("-", "").EndsWith(digits)).OrderBy(o => o.Name).Take(max).ToListAsync(ct)
             : [];
         return

@@ -8,11 +8,11 @@ internal sealed class FindSources(RegistryDb db, IDivisions divisions) : ISource
     public int Order => 10;
 
     /// <summary>An MN has only letters and digits: other texts need not be looked for among the loggers.</summary>
-    internal static bool MayBeMn(string text) => text.Length >= 3 && SearchedText.Plain(text).All(char.IsAsciiLetterOrDigit);
+    internal static bool MayBeMn(string text) => text.Length >= 3 && SearchedText.Normalise(text).All(char.IsAsciiLetterOrDigit);
 
     /// <summary>The digits of a text that may be a telephone number, or its end.</summary>
-    internal static string? PhoneOf(string text) =>
-        string.Concat(UserInput.Narrow(text).Split(['-', ' ', '(', ')', '（', '）'])) is { Length: >= 7 and <= 12 } digits && digits.All(char.IsAsciiDigit)
+    internal static string? ReadPhoneDigits(string text) =>
+        string.Concat(UserInput.ToHalfWidth(text).Split(['-', ' ', '(', ')', '（', '）'])) is { Length: >= 7 and <= 12 } digits && digits.All(char.IsAsciiDigit)
             ? digits
             : null;
 
@@ -20,14 +20,14 @@ internal sealed class FindSources(RegistryDb db, IDivisions divisions) : ISource
     {
         if (!db.Caller.May(Permission.ReadSources))
             return [];
-        var lower = text.ToLowerInvariant();
-        var enterprises = await Enterprises(lower, max, ct);
+        var lowerText = text.ToLowerInvariant();
+        var enterprises = await SearchEnterprises(lowerText, max, ct);
         // Retries with the name split into parts, so that 山阳水泥 and 山阳县水泥厂 find 山阳同济水泥有限公司.
-        var name = lower.TrimEnd('厂');
+        var name = lowerText.TrimEnd('厂');
         if (enterprises.Count == 0 && name.Length is >= 4 and <= 12 && name.All(sign => sign is >= '\u3400' and <= '\u9fff'))
-            enterprises = await Enterprises($"{name[..2]} {name[2..^2].TrimStart('县', '区', '市')} {name[^2..]}", max, ct);
-        if (enterprises.Count == 0 && PhoneOf(text) is { } digits)
-            enterprises = await Named(
+            enterprises = await SearchEnterprises($"{name[..2]} {name[2..^2].TrimStart('县', '区', '市')} {name[^2..]}", max, ct);
+        if (enterprises.Count == 0 && ReadPhoneDigits(text) is { } digits)
+            enterprises = await LoadFirms(
                 db.Enterprises.Where(e => e.MergedInto == null && e.ContactPhone.Replace("-", "").EndsWith(digits)).OrderBy(e => e.Name),
                 max,
                 ct
@@ -57,12 +57,12 @@ internal sealed class FindSources(RegistryDb db, IDivisions divisions) : ISource
                 .ToListAsync(ct);
         hits.AddRange(monitors.Select(m => new SearchHit("设备", m.Id, m.Mn, $"{m.Enterprise} {m.Name}", $"/sources/{m.EnterpriseId}")));
 
-        var named = Listing.Contains(text);
-        var code = SearchedText.Plain(text).ToUpperInvariant();
+        var namePattern = Listing.Contains(text);
+        var code = SearchedText.Normalise(text).ToUpperInvariant();
         var outlets = await (
             from o in db.Outlets.AsNoTracking().BySearchIndex(text)
             join e in db.Enterprises on o.EnterpriseId equals e.Id
-            where EF.Functions.Like(o.Name, named, "\\") || o.Code == code
+            where EF.Functions.Like(o.Name, namePattern, "\\") || o.Code == code
             orderby e.Name, o.Code
             select new
             {
@@ -82,18 +82,18 @@ internal sealed class FindSources(RegistryDb db, IDivisions divisions) : ISource
     private sealed record Firm(string Id, string Name, string Code, string Division);
 
     // Names that begin with the text come first; an enterprise's search text begins with its name.
-    private Task<List<Firm>> Enterprises(string lower, int max, CancellationToken ct)
+    private Task<List<Firm>> SearchEnterprises(string lowerText, int max, CancellationToken ct)
     {
-        var (pattern, typed) = (Listing.Contains(lower), Listing.ContainsAsTyped(lower));
-        var begins = pattern[1..];
+        var (pattern, patternAsTyped) = (Listing.Contains(lowerText), Listing.ContainsAsTyped(lowerText));
+        var prefixPattern = pattern[1..];
         var found = db
-            .Enterprises.BySearchIndex(lower)
+            .Enterprises.BySearchIndex(lowerText)
             .Where(e =>
-                e.MergedInto == null && (EF.Functions.Like(e.SearchText, pattern, "\\") || (typed != pattern && EF.Functions.Like(e.SearchText, typed, "\\")))
+                e.MergedInto == null && (EF.Functions.Like(e.SearchText, pattern, "\\") || (patternAsTyped != pattern && EF.Functions.Like(e.SearchText, patternAsTyped, "\\")))
             );
-        return Named(found.OrderByDescending(e => EF.Functions.Like(e.SearchText, begins, "\\")).ThenBy(e => e.Name), max, ct);
+        return LoadFirms(found.OrderByDescending(e => EF.Functions.Like(e.SearchText, prefixPattern, "\\")).ThenBy(e => e.Name), max, ct);
     }
 
-    private static Task<List<Firm>> Named(IQueryable<Sources.Enterprise> found, int max, CancellationToken ct) =>
+    private static Task<List<Firm>> LoadFirms(IQueryable<Sources.Enterprise> found, int max, CancellationToken ct) =>
         found.Take(max).Select(e => new Firm(e.Id, e.Name, e.CreditCode ?? (e.CreditCodeUnknown ? "代码未登记" : "无代码"), e.Division)).ToListAsync(ct);
 }

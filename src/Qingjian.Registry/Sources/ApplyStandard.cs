@@ -6,7 +6,7 @@ namespace Qingjian.Registry.Sources;
 /// <summary>指定执行标准: puts several outlets under one standard. Where the standard already applies from a later day, its start is moved earlier.</summary>
 internal static class ApplyStandard
 {
-    private const int Max = 500;
+    private const int MaxOutlets = 500;
 
     /// <param name="OutletIds">Outlets of one medium.</param>
     /// <param name="StandardNo">E.g. GB 18918-2002.</param>
@@ -22,34 +22,34 @@ internal static class ApplyStandard
     public static async Task<Outcome<Applied>> Handle(Request request, RegistryDb db, DutiesCheck checks, CancellationToken ct)
     {
         var ids = request.OutletIds.Distinct().ToList();
-        if (ids.Count is 0 or > Max)
-            return Refusal.OfField("standard-outlets", "outletIds", $"请选择1至{Max}个排放口。");
+        if (ids.Count is 0 or > MaxOutlets)
+            return Refusal.OfField("standard-outlets", "outletIds", $"请选择1至{MaxOutlets}个排放口。");
         var outlets = await db.Outlets.Where(o => ids.Contains(o.Id)).OrderBy(o => o.Id).ToListAsync(ct);
         if (outlets.Count < ids.Count)
             return Refusal.NotFound;
         if (outlets.Exists(o => o.Medium != outlets[0].Medium))
             return Refusal.OfField("standard-media", "outletIds", "废水和废气排放口执行不同的标准，请分开指定。");
         List<Refusal> faults = [];
-        var asked = new AppliedStandard(request.StandardNo, request.Category, request.Units, request.From, null);
-        var standard = checks.Check(new DutiesForm([], [asked], [], 0), outlets[0].Medium, faults, []).Standards[0];
+        var requested = new AppliedStandard(request.StandardNo, request.Category, request.Units, request.From, null);
+        var standard = checks.Check(new DutiesForm([], [requested], [], 0), outlets[0].Medium, faults, []).Standards[0];
         if (faults.GroupByField().FirstOrDefault() is { Key: { } field, Value: [var fault, ..] })
             return Refusal.OfField("standard-unfit", field[(field.IndexOf('.', StringComparison.Ordinal) + 1)..], fault);
 
-        var held = (await db.Standards.Where(s => ids.Contains(s.OutletId) && s.StandardNo == standard.StandardNo).ToListAsync(ct))
+        var existing = (await db.Standards.Where(s => ids.Contains(s.OutletId) && s.StandardNo == standard.StandardNo).ToListAsync(ct))
             .Where(s => s.Until is null || s.Until >= standard.From)
             .ToLookup(s => s.OutletId);
-        if (outlets.Find(o => held[o.Id].Any(s => s.Category != standard.Category || s.Units != standard.Units || s.Until is not null)) is { } other)
+        if (outlets.Find(o => existing[o.Id].Any(s => s.Category != standard.Category || s.Units != standard.Units || s.Until is not null)) is { } conflicting)
             return Refusal
                 .OfField(
                     "standard-overlaps",
                     "category",
-                    $"排放口{other.Code} {other.Name}在这段时间已经登记了{standard.StandardNo}，类别、新建或现有、终止日期与这里不同；请在它的档案里修改。"
+                    $"排放口{conflicting.Code} {conflicting.Name}在这段时间已经登记了{standard.StandardNo}，类别、新建或现有、终止日期与这里不同；请在它的档案里修改。"
                 );
         List<AuditRecord> audits = [];
-        foreach (var outlet in outlets.Where(o => !held[o.Id].Any(s => s.From <= standard.From)))
+        foreach (var outlet in outlets.Where(o => !existing[o.Id].Any(s => s.From <= standard.From)))
         {
-            db.Standards.RemoveRange(held[outlet.Id]);
-            db.Standards.Add(OutletActions.Make(standard, outlet.Id));
+            db.Standards.RemoveRange(existing[outlet.Id]);
+            db.Standards.Add(OutletActions.CreateStandard(standard, outlet.Id));
             db.Entry(outlet).State = EntityState.Modified;
             audits.Add(
                 new AuditRecord(

@@ -5,7 +5,7 @@ namespace Qingjian.Registry.Sources;
 
 /// <summary>Merges the conditions that the modules report for sources; the gravest wins, and a stopped or closed plant is shown as such from its own
 /// state.</summary>
-internal sealed class Conditions(IEnumerable<ISourceConditions> rooms, EntryLaw law, IOffice office)
+internal sealed class Conditions(IEnumerable<ISourceConditions> providers, EntryLaw law, IOffice office)
 {
     private static readonly SourceCondition Unknown = new("未联网", "plain", 0),
         Stopped = new("停产", "paused", 5),
@@ -14,7 +14,7 @@ internal sealed class Conditions(IEnumerable<ISourceConditions> rooms, EntryLaw 
         Registered = new("在册", "plain", 0);
 
     /// <summary>The condition according to the file alone, without reports from other modules.</summary>
-    public static SourceCondition Of(EnterpriseState state, string kind, EntryTable kinds) =>
+    public static SourceCondition FromState(EnterpriseState state, string kind, EntryTable kinds) =>
         state switch
         {
             EnterpriseState.Stopped => Stopped,
@@ -22,10 +22,10 @@ internal sealed class Conditions(IEnumerable<ISourceConditions> rooms, EntryLaw 
             _ => kinds.HasOutlets(kind) ? Operating : Registered,
         };
 
-    public async Task<Func<string, EnterpriseState, string, SourceCondition>> Of(IReadOnlyCollection<string> ids, CancellationToken ct)
+    public async Task<Func<string, EnterpriseState, string, SourceCondition>> LoadLookup(IReadOnlyCollection<string> ids, CancellationToken ct)
     {
-        var worst = await rooms.Worst(ids, ct);
-        var (kinds, silent) = (law.Now, await office.HasNoLoggers(ct) ? Operating : Unknown);
-        return (id, state, kind) => state == EnterpriseState.Operating && kinds.HasOutlets(kind) ? worst.GetValueOrDefault(id, silent) : Of(state, kind, kinds);
+        var worst = await providers.FindWorst(ids, ct);
+        var (kinds, defaultCondition) = (law.Now, await office.HasNoLoggers(ct) ? Operating : Unknown);
+        return (id, state, kind) => state == EnterpriseState.Operating && kinds.HasOutlets(kind) ? worst.GetValueOrDefault(id, defaultCondition) : FromState(state, kind, kinds);
     }
 }

@@ -10,12 +10,12 @@ namespace Qingjian.Registry.Sources;
 internal sealed class Enterprise : IDivisionScoped, IVersioned, IKeepsHistory, IPlant
 {
     /// <summary>企业事业单位.</summary>
-    public const string Ordinary = "industry";
+    public const string OrdinaryKind = "industry";
 
     public required string Id { get; init; }
 
     /// <summary>Code of its kind in <c>law/source-entries</c>.</summary>
-    public string Kind { get; set; } = Ordinary;
+    public string Kind { get; set; } = OrdinaryKind;
 
     [FormField("企业名称", MaxLength = 100)]
     public required string Name { get; set; }
@@ -67,7 +67,7 @@ internal sealed class Enterprise : IDivisionScoped, IVersioned, IKeepsHistory, I
     public string? MergedInto { get; set; }
 
     /// <summary>Refuses changes to a file that was merged into another; null for a file that was not.</summary>
-    public Refusal? Merged() =>
+    public Refusal? CheckNotMerged() =>
         MergedInto is null ? null : Refusal.Of("source-merged", $"“{Name}”的档案已经并入另一家，不能再更改；请刷新页面，打开留下的档案。");
 
     /// <summary>The source's former names and the search texts of the files merged into it, each preceded by a blank.</summary>
@@ -80,15 +80,15 @@ internal sealed class Enterprise : IDivisionScoped, IVersioned, IKeepsHistory, I
     {
         get
         {
-            if (spelt.Name != Name)
-                spelt = (Name, Pinyin.Forms(Name));
-            return $"{Name} {spelt.Forms} {CreditCode} {PermitNo}{(LegalName.Length > 0 ? " " : "")}{LegalName}{AlsoFoundBy}".ToLowerInvariant();
+            if (pinyinCache.Name != Name)
+                pinyinCache = (Name, Pinyin.BuildSearchForms(Name));
+            return $"{Name} {pinyinCache.Forms} {CreditCode} {PermitNo}{(LegalName.Length > 0 ? " " : "")}{LegalName}{AlsoFoundBy}".ToLowerInvariant();
         }
         private set => _ = value;
     }
 
     // Caches the pinyin forms of the name, because change detection reads the search text every time.
-    private (string? Name, string Forms) spelt;
+    private (string? Name, string Forms) pinyinCache;
     public DateTimeOffset CreatedAt { get; init; }
     public DateTimeOffset Since { get; set; }
     string IKeepsHistory.FileId => Id;

@@ -23,35 +23,35 @@ internal static class EnterpriseActions
         List<Refusal> faults = [];
         List<FormNote> notes = [];
         var form = checks.Check(request, db.Caller.Division, faults, notes);
-        form = await Doubles(form, null, db, faults, notes, ct);
+        form = await CheckDuplicates(form, null, db, faults, notes, ct);
         if (faults.Join() is { } refusal)
             return refusal;
-        var made = Make(form, db.Now);
-        db.Enterprises.Add(made);
-        await db.Commit(new AuditRecord("source.register", "source", made.Id, $"登记企业{made.Name}").Publish(new SourceChanged(made.Id, null, null)), ct);
-        return new Saved(made.Id, made.Version, notes);
+        var enterprise = CreateEnterprise(form, db.Now);
+        db.Enterprises.Add(enterprise);
+        await db.Commit(new AuditRecord("source.register", "source", enterprise.Id, $"登记企业{enterprise.Name}").Publish(new SourceChanged(enterprise.Id, null, null)), ct);
+        return new Saved(enterprise.Id, enterprise.Version, notes);
     }
 
     [Signals("sources")]
     private static async Task<Outcome<Saved>> Edit([ById<RegistryDb>] Enterprise row, EnterpriseForm request, RegistryDb db, EnterpriseCheck checks, MoveSource move, StationSnapshot stations, CancellationToken ct)
     {
-        if (row.Merged() is { } merged)
+        if (row.CheckNotMerged() is { } merged)
             return merged;
         List<Refusal> faults = [];
         List<FormNote> notes = [];
         var form = checks.Check(request with { Kind = request.Kind ?? row.Kind }, db.Caller.Division, faults, notes, stored: row);
-        form = await Doubles(form with { LegalName = form.LegalName ?? row.LegalName }, row, db, faults, notes, ct);
+        form = await CheckDuplicates(form with { LegalName = form.LegalName ?? row.LegalName }, row, db, faults, notes, ct);
         if (faults.Join() is { } refusal)
             return refusal;
         db.Entry(row).Property(e => e.Version).OriginalValue = request.Version;
-        var title = TitleOf(row, form);
-        await Change(row, form, db, move, ct);
+        var title = DescribeEdit(row, form);
+        await UpdateEnterprise(row, form, db, move, ct);
         await db.Commit(new AuditRecord("source.edit", "source", row.Id, title).Publish(new SourceChanged(row.Id, null, null)), ct);
         await stations.RefreshOf(row.Id, ct);
         return new Saved(row.Id, row.Version, notes);
     }
 
-    private static string TitleOf(Enterprise row, EnterpriseForm form)
+    private static string DescribeEdit(Enterprise row, EnterpriseForm form)
     {
         var state = form.State switch
         {
@@ -64,17 +64,17 @@ internal static class EnterpriseActions
     }
 
     /// <summary>Applies a checked form to a registered enterprise; the caller commits.</summary>
-    internal static async Task Change(Enterprise row, EnterpriseForm form, RegistryDb db, MoveSource move, CancellationToken ct)
+    internal static async Task UpdateEnterprise(Enterprise row, EnterpriseForm form, RegistryDb db, MoveSource move, CancellationToken ct)
     {
-        var (from, name) = (row.Division, row.Name);
-        Put(form, row);
-        await move.Renamed(name, row, ct);
-        await move.Corrected(from, row, ct);
+        var (oldDivision, oldName) = (row.Division, row.Name);
+        ApplyForm(form, row);
+        await move.ApplyRename(oldName, row, ct);
+        await move.ApplyDivisionChange(oldDivision, row, ct);
         db.Entry(row).State = EntityState.Modified;
     }
 
     // A plant must be unique among those with its credit code; without a code, its name must be unique.
-    private static async Task<EnterpriseForm> Doubles(
+    private static async Task<EnterpriseForm> CheckDuplicates(
         EnterpriseForm form,
         Enterprise? stored,
         RegistryDb db,
@@ -83,14 +83,14 @@ internal static class EnterpriseActions
         CancellationToken ct
     )
     {
-        var self = stored?.Id;
+        var ownId = stored?.Id;
         if (form.CreditCode is { } code)
         {
-            var others = (await SisterPlants.Of(code, db, ct)).FindAll(e => e.Id != self);
+            var others = (await SisterPlants.LoadByCreditCode(code, db, ct)).FindAll(e => e.Id != ownId);
             return SisterPlants.Check(form, others, db.Caller.Division, stored?.CreditCode != code, faults, notes);
         }
         if (
-            (await db.Enterprises.Where(e => e.Id != self).Select(e => e.Name).ToListAsync(ct)).Exists(name =>
+            (await db.Enterprises.Where(e => e.Id != ownId).Select(e => e.Name).ToListAsync(ct)).Exists(name =>
                 UserInput.NameKey(name) == UserInput.NameKey(form.Name)
             )
         )
@@ -98,9 +98,9 @@ internal static class EnterpriseActions
         return form;
     }
 
-    internal static Enterprise Make(EnterpriseForm form, DateTimeOffset now)
+    internal static Enterprise CreateEnterprise(EnterpriseForm form, DateTimeOffset now)
     {
-        var made = new Enterprise
+        var enterprise = new Enterprise
         {
             Id = NewId.Make(),
             Name = form.Name,
@@ -109,11 +109,11 @@ internal static class EnterpriseActions
             CreatedAt = now,
             HasUniqueName = true,
         };
-        Put(form, made);
-        return made;
+        ApplyForm(form, enterprise);
+        return enterprise;
     }
 
-    private static void Put(EnterpriseForm form, Enterprise row)
+    private static void ApplyForm(EnterpriseForm form, Enterprise row)
     {
         if (row.Name.Length > 0 && row.Name != form.Name)
             row.AlsoFoundBy += $" {row.Name.ToLowerInvariant()}";

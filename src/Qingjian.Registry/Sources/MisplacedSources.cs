@@ -7,10 +7,10 @@ namespace Qingjian.Registry.Sources;
 /// <summary>区划待核对: sources whose position lies in another county than their file says, as happens when borders are loaded or replaced after them.</summary>
 internal sealed class MisplacedSources(RegistryDb db, Divisions divisions)
 {
-    private const int Max = 200;
+    private const int MaxSources = 200;
 
     // Added to the note of a source that is confirmed to stay in its registered division.
-    private const string Confirmed = "坐标已核实";
+    private const string ConfirmedNote = "坐标已核实";
 
     /// <param name="Found">Code of the county or development zone in which its position lies.</param>
     internal sealed record Row(string Id, string Name, string Division, string DivisionName, string Found, string FoundName);
@@ -22,7 +22,7 @@ internal sealed class MisplacedSources(RegistryDb db, Divisions divisions)
         "区划待核对的企业",
         Permission.ReadSources,
         ("source.misplaced-export", "list", "sources"),
-        (ListQuery query, MisplacedSources misplaced, CancellationToken ct) => misplaced.All(query, ct)
+        (ListQuery query, MisplacedSources misplaced, CancellationToken ct) => misplaced.ListMisplaced(query, ct)
     )
     {
         County = row => row.Division,
@@ -41,12 +41,12 @@ internal sealed class MisplacedSources(RegistryDb db, Divisions divisions)
     }
 
     /// <summary>The misplaced sources of the caller's area, ordered by name.</summary>
-    public async Task<List<Row>> All(ListQuery query, CancellationToken ct)
+    public async Task<List<Row>> ListMisplaced(ListQuery query, CancellationToken ct)
     {
-        var placed = await db
+        var locatedSources = await db
             .Enterprises.InDivision(query.Division)
             .WhereContains(query, each => each.Name)
-            .Where(each => each.MergedInto == null && each.Longitude != null && each.Latitude != null && !each.Note.Contains(Confirmed))
+            .Where(each => each.MergedInto == null && each.Longitude != null && each.Latitude != null && !each.Note.Contains(ConfirmedNote))
             .OrderBy(each => each.Name)
             .ThenBy(each => each.Id)
             .Select(each => new
@@ -60,11 +60,11 @@ internal sealed class MisplacedSources(RegistryDb db, Divisions divisions)
             .ToListAsync(ct);
         return
         [
-            .. from source in placed
+            .. from source in locatedSources
             where MayLieElsewhere(source.Division, source.Longitude, source.Latitude)
-            let found = divisions.At(source.Longitude, source.Latitude)
-            where found is not null && !IsCity(found) && !source.Division.StartsWith(found, StringComparison.Ordinal)
-            select new Row(source.Id, source.Name, source.Division, divisions.NameOf(source.Division), found, divisions.NameOf(found)),
+            let foundDivision = divisions.Locate(source.Longitude, source.Latitude)
+            where foundDivision is not null && !IsCity(foundDivision) && !source.Division.StartsWith(foundDivision, StringComparison.Ordinal)
+            select new Row(source.Id, source.Name, source.Division, divisions.NameOf(source.Division), foundDivision, divisions.NameOf(foundDivision)),
         ];
     }
 
@@ -78,23 +78,23 @@ internal sealed class MisplacedSources(RegistryDb db, Divisions divisions)
     [Signals("sources")]
     private static async Task<Refusal?> Settle(Request request, MisplacedSources misplaced, RegistryDb db, MoveSource move, StationSnapshot stations, CancellationToken ct)
     {
-        if (request.Ids.Count is 0 or > Max)
-            return Refusal.OfField("ids", "ids", $"一次请选 1 到 {Max} 家企业。");
-        var rows = (await misplaced.All(new(), ct)).FindAll(row => request.Ids.Contains(row.Id));
+        if (request.Ids.Count is 0 or > MaxSources)
+            return Refusal.OfField("ids", "ids", $"一次请选 1 到 {MaxSources} 家企业。");
+        var rows = (await misplaced.ListMisplaced(new(), ct)).FindAll(row => request.Ids.Contains(row.Id));
         if (rows.Count == 0)
             return Refusal.Of("none-misplaced", "所选企业已经不用核对，请刷新列表。");
-        if (!request.Keep && rows.Find(row => !DivisionPaths.Holds(db.Caller.DivisionCode, row.Found)) is { } foreign)
-            return Refusal.Of("beyond-area", $"{foreign.Name}的坐标在{foreign.FoundName}，不在您的管辖范围内，请交上一级办理。");
+        if (!request.Keep && rows.Find(row => !DivisionPaths.Contains(db.Caller.DivisionCode, row.Found)) is { } outsideArea)
+            return Refusal.Of("beyond-area", $"{outsideArea.Name}的坐标在{outsideArea.FoundName}，不在您的管辖范围内，请交上一级办理。");
         foreach (var row in rows)
         {
             var source = await db.Enterprises.SingleAsync(each => each.Id == row.Id, ct);
             if (request.Keep)
-                source.Note = $"{source.Note}\n{Confirmed}".Trim();
+                source.Note = $"{source.Note}\n{ConfirmedNote}".Trim();
             else
                 source.Division = row.Found;
-            await move.Corrected(row.Division, source, ct);
-            var said = request.Keep ? $"核实企业{row.Name}仍属{row.DivisionName}" : $"按坐标把企业{row.Name}由{row.DivisionName}改到{row.FoundName}";
-            await db.Commit(new AuditRecord("source.edit", "source", row.Id, said).Publish(new SourceChanged(row.Id, null, null)), ct);
+            await move.ApplyDivisionChange(row.Division, source, ct);
+            var title = request.Keep ? $"核实企业{row.Name}仍属{row.DivisionName}" : $"按坐标把企业{row.Name}由{row.DivisionName}改到{row.FoundName}";
+            await db.Commit(new AuditRecord("source.edit", "source", row.Id, title).Publish(new SourceChanged(row.Id, null, null)), ct);
             await stations.RefreshOf(row.Id, ct);
         }
         return null;

@@ -21,45 +21,45 @@ internal static class MonitorActions
         sources.MapPost("/{id}/monitors", Register).Requires(Permission.ManageMonitors).WithSummary("给企业登记数采仪");
         monitors.MapPut("/{id}", Edit).Requires(Permission.ManageMonitors).WithSummary("修改数采仪");
         monitors.MapPost("/{id}/bindings", Bind).Requires(Permission.ManageMonitors).WithSummary("把数采仪绑定到排放口");
-        monitors.MapPost("/{id}/bindings/{bindingId}/end", End).Requires(Permission.ManageMonitors).WithSummary("结束数采仪与排放口的绑定");
+        monitors.MapPost("/{id}/bindings/{bindingId}/end", EndBinding).Requires(Permission.ManageMonitors).WithSummary("结束数采仪与排放口的绑定");
     }
 
     [Signals("sources")]
     private static async Task<Outcome<Saved>> Register([ById<RegistryDb>] Enterprise owner, NewMonitor request, RegistryDb db, SecretBox secrets, StationSnapshot stations, CancellationToken ct)
     {
-        if (owner.Merged() is { } merged)
+        if (owner.CheckNotMerged() is { } merged)
             return merged;
         List<Refusal> faults = [];
         List<FormNote> notes = [];
         var form = MonitorCheck.Check(request.Monitor, isNew: true, faults, notes);
-        await Doubles(form, null, stations, db, faults, ct);
+        await CheckDuplicateMn(form, null, stations, db, faults, ct);
         Binding? binding = null;
-        var made = Make(form, owner.Id, owner.Division, secrets, faults.Count == 0);
+        var newMonitor = CreateMonitor(form, owner.Id, owner.Division, secrets, faults.Count == 0);
         if (request.OutletId is { } outletId)
         {
             binding = new Binding
             {
                 Id = NewId.Make(),
-                MonitorId = made.Id,
+                MonitorId = newMonitor.Id,
                 OutletId = outletId,
                 From = request.From ?? db.Today,
             };
-            await CheckBinding(binding, made, db, faults, ct);
+            await CheckBinding(binding, newMonitor, db, faults, ct);
         }
         if (faults.Join() is { } refusal)
             return refusal;
-        made.KeySince = made.SealedKey is null ? null : db.Now;
-        db.Monitors.Add(made);
+        newMonitor.KeySince = newMonitor.SealedKey is null ? null : db.Now;
+        db.Monitors.Add(newMonitor);
         if (binding is not null)
             db.Bindings.Add(binding);
         await db.Commit(
-            new AuditRecord("monitor.register", "monitor", made.Id, $"登记数采仪{made.Mn}")
-                .Publish(new MonitorRegistered(made.Id, made.Mn))
-                .Publish(new SourceChanged(owner.Id, binding?.OutletId, made.Id)),
+            new AuditRecord("monitor.register", "monitor", newMonitor.Id, $"登记数采仪{newMonitor.Mn}")
+                .Publish(new MonitorRegistered(newMonitor.Id, newMonitor.Mn))
+                .Publish(new SourceChanged(owner.Id, binding?.OutletId, newMonitor.Id)),
             ct
         );
         await stations.RefreshOf(owner.Id, ct);
-        return new Saved(made.Id, made.Version, notes);
+        return new Saved(newMonitor.Id, newMonitor.Version, notes);
     }
 
     [Signals("sources")]
@@ -68,7 +68,7 @@ internal static class MonitorActions
         List<Refusal> faults = [];
         List<FormNote> notes = [];
         var form = MonitorCheck.Check(request, isNew: false, faults, notes);
-        await Doubles(form, row.Id, stations, db, faults, ct);
+        await CheckDuplicateMn(form, row.Id, stations, db, faults, ct);
         if (form.SuccessorId == row.Id)
             faults.Add("successorId", "设备不能由自己接替。");
         else if (form.SuccessorId is { } successor && !await db.Monitors.AnyAsync(m => m.Id == successor && m.EnterpriseId == row.EnterpriseId, ct))
@@ -76,25 +76,25 @@ internal static class MonitorActions
         if (faults.Join() is { } refusal)
             return refusal;
         db.Entry(row).Property(m => m.Version).OriginalValue = request.Version;
-        var registered = row.Mn != form.Mn;
-        Put(form, row);
+        var mnChanged = row.Mn != form.Mn;
+        ApplyForm(form, row);
         if (form.Password is { } password)
             row.SealedPassword = secrets.Seal(password);
         var lastDay = row.State == MonitorState.Active ? null : form.LastDay;
-        if (lastDay is { } last)
+        if (lastDay is { } endDay)
         {
             var bindings = await db.Bindings.Where(b => b.MonitorId == row.Id).ToListAsync(ct);
             var latest = bindings.Exists(b => b.Until is null) ? null : bindings.Max(b => b.Until);
-            foreach (var binding in bindings.FindAll(b => b.Until == latest || b.Until > last))
-                await EndOn(last, binding, row, "lastDay", db, faults, notes, ct);
+            foreach (var binding in bindings.FindAll(b => b.Until == latest || b.Until > endDay))
+                await SetBindingEnd(endDay, binding, row, "lastDay", db, faults, notes, ct);
             if (faults.Join() is { } unended)
                 return unended;
         }
-        keys.Enter(row, form.Key);
+        keys.EnterKey(row, form.Key);
         db.Entry(row).State = EntityState.Modified;
-        var ended = lastDay is null ? "" : $"，绑定至{lastDay:yyyy-MM-dd}";
-        var audit = new AuditRecord("monitor.edit", "monitor", row.Id, $"修改数采仪{row.Mn}{ended}").Publish(new SourceChanged(row.EnterpriseId!, null, row.Id));
-        if (registered)
+        var endedText = lastDay is null ? "" : $"，绑定至{lastDay:yyyy-MM-dd}";
+        var audit = new AuditRecord("monitor.edit", "monitor", row.Id, $"修改数采仪{row.Mn}{endedText}").Publish(new SourceChanged(row.EnterpriseId!, null, row.Id));
+        if (mnChanged)
             audit.Publish(new MonitorRegistered(row.Id, row.Mn));
         await db.Commit(audit, ct);
         await stations.RefreshOf(row.EnterpriseId!, ct);
@@ -132,7 +132,7 @@ internal static class MonitorActions
     }
 
     [Signals("sources")]
-    private static async Task<Outcome<Saved>> End(string id, string bindingId, Ending request, RegistryDb db, StationSnapshot stations, CancellationToken ct)
+    private static async Task<Outcome<Saved>> EndBinding(string id, string bindingId, Ending request, RegistryDb db, StationSnapshot stations, CancellationToken ct)
     {
         var monitor = await db.Monitors.SingleOrDefaultAsync(m => m.Id == id, ct);
         if (monitor is null || await db.Bindings.SingleOrDefaultAsync(b => b.Id == bindingId && b.MonitorId == id, ct) is not { } binding)
@@ -141,7 +141,7 @@ internal static class MonitorActions
             return Refusal.OfField("binding-days", "until", "终止日期早于绑定起始日期，请核对。");
         List<Refusal> faults = [];
         List<FormNote> notes = [];
-        await EndOn(request.Until, binding, monitor, "until", db, faults, notes, ct);
+        await SetBindingEnd(request.Until, binding, monitor, "until", db, faults, notes, ct);
         if (faults.Join() is { } refusal)
             return refusal;
         db.Entry(monitor).Property(m => m.Version).OriginalValue = request.Version;
@@ -157,8 +157,8 @@ internal static class MonitorActions
     }
 
     /// <summary>Sets or corrects the last day of a binding. If the logger has a successor, its binding begins on the next day.</summary>
-    private static async Task EndOn(
-        DateOnly last,
+    private static async Task SetBindingEnd(
+        DateOnly endDay,
         Binding binding,
         Monitor monitor,
         string field,
@@ -168,48 +168,48 @@ internal static class MonitorActions
         CancellationToken ct
     )
     {
-        if (last < binding.From)
+        if (endDay < binding.From)
         {
             faults.Add(field, $"日期早于绑定起始日期（{binding.From:yyyy-MM-dd}），请核对。");
             return;
         }
-        var later = await db.Bindings.Where(b => b.OutletId == binding.OutletId && b.Record == binding.Record && b.From > binding.From).ToListAsync(ct);
-        var next = later.Where(b => b.MonitorId == monitor.SuccessorId && b.Codes.SequenceEqual(binding.Codes)).MinBy(b => b.From);
-        var before = binding.Until;
-        binding.Until = last;
+        var laterBindings = await db.Bindings.Where(b => b.OutletId == binding.OutletId && b.Record == binding.Record && b.From > binding.From).ToListAsync(ct);
+        var next = laterBindings.Where(b => b.MonitorId == monitor.SuccessorId && b.Codes.SequenceEqual(binding.Codes)).MinBy(b => b.From);
+        var oldUntil = binding.Until;
+        binding.Until = endDay;
         // If the same logger has a later binding elsewhere, the successor does not take over this one.
-        var movedOn = await db.Bindings.AnyAsync(b => b.MonitorId == monitor.Id && b.From > last, ct);
-        var successor = movedOn || last == DateOnly.MaxValue ? null : await db.Monitors.SingleOrDefaultAsync(m => m.Id == monitor.SuccessorId, ct);
-        if (last > before)
+        var movedOn = await db.Bindings.AnyAsync(b => b.MonitorId == monitor.Id && b.From > endDay, ct);
+        var successor = movedOn || endDay == DateOnly.MaxValue ? null : await db.Monitors.SingleOrDefaultAsync(m => m.Id == monitor.SuccessorId, ct);
+        if (endDay > oldUntil)
             await CheckBinding(binding, monitor, db, faults, ct, field, [successor is null ? null : next?.Id]);
-        if (successor is null || (next is null && later.Count > 0))
+        if (successor is null || (next is null && laterBindings.Count > 0))
         {
-            if (binding.Record && later.Count == 0)
+            if (binding.Record && laterBindings.Count == 0)
                 notes.Add(new(field, "此后没有设备接替这项绑定，不再判定，也不会有断线督办；仍需监测的，请绑定新设备。"));
             return;
         }
         var spares = await db.Bindings.Where(b => b.MonitorId == successor.Id && b.OutletId == binding.OutletId && !b.Record).ToListAsync(ct);
-        var formerSpare = spares.Find(b => b.From == before && b.Until == before && b.Codes.SequenceEqual(binding.Codes));
-        var taken = next ?? Like(binding, successor, binding.Record);
-        taken.From = last.AddDays(1);
-        await CheckBinding(taken, successor, db, faults, ct, field, [binding.Id, formerSpare?.Id]);
+        var formerSpare = spares.Find(b => b.From == oldUntil && b.Until == oldUntil && b.Codes.SequenceEqual(binding.Codes));
+        var successorBinding = next ?? CopyBinding(binding, successor, binding.Record);
+        successorBinding.From = endDay.AddDays(1);
+        await CheckBinding(successorBinding, successor, db, faults, ct, field, [binding.Id, formerSpare?.Id]);
         if (faults.Count > 0)
             return;
         if (next is null)
-            db.Bindings.Add(taken);
+            db.Bindings.Add(successorBinding);
         if (formerSpare is not null)
             db.Bindings.Remove(formerSpare);
         // On the day of the change the successor is the spare logger, whose values count for the hours that the old one did not send.
-        var spare = Like(binding, successor, ofRecord: false);
+        var spare = CopyBinding(binding, successor, ofRecord: false);
         List<Refusal> clashes = [];
-        (spare.From, spare.Until) = (last, last);
-        await CheckBinding(spare, successor, db, clashes, ct, field, [taken.Id, formerSpare?.Id]);
+        (spare.From, spare.Until) = (endDay, endDay);
+        await CheckBinding(spare, successor, db, clashes, ct, field, [successorBinding.Id, formerSpare?.Id]);
         if (binding.Record && clashes.Count == 0)
             db.Bindings.Add(spare);
-        notes.Add(new(field, $"数采仪{successor.Mn}自{taken.From:yyyy-MM-dd}起接替，已收到的小时值随即补判。"));
+        notes.Add(new(field, $"数采仪{successor.Mn}自{successorBinding.From:yyyy-MM-dd}起接替，已收到的小时值随即补判。"));
     }
 
-    private static Binding Like(Binding binding, Monitor monitor, bool ofRecord) =>
+    private static Binding CopyBinding(Binding binding, Monitor monitor, bool ofRecord) =>
         new()
         {
             Id = NewId.Make(),
@@ -220,17 +220,17 @@ internal static class MonitorActions
         };
 
     /// <summary>An MN must be unique across all areas.</summary>
-    internal static async Task Doubles(MonitorForm form, string? self, IStations stations, RegistryDb db, List<Refusal> faults, CancellationToken ct)
+    internal static async Task CheckDuplicateMn(MonitorForm form, string? ownId, IStations stations, RegistryDb db, List<Refusal> faults, CancellationToken ct)
     {
         if (stations.Find(form.Mn) is { EnterpriseId: Station.NoEnterprise })
             faults.Add("mn", $"MN {form.Mn}已登记在环境质量监测点位，同一MN不能重复登记。");
-        if (!await db.Monitors.IgnoreQueryFilters().AnyAsync(m => m.Mn == form.Mn && m.Id != self, ct))
+        if (!await db.Monitors.IgnoreQueryFilters().AnyAsync(m => m.Mn == form.Mn && m.Id != ownId, ct))
             return;
-        var seen = await db
+        var ownerName = await db
             .Monitors.Where(m => m.Mn == form.Mn)
             .Join(db.Enterprises, m => m.EnterpriseId, e => e.Id, (m, e) => e.Name)
             .FirstOrDefaultAsync(ct);
-        faults.Add("mn", seen is null ? $"MN {form.Mn}已由其他地区登记，请核对设备。" : $"MN {form.Mn}已登记在“{seen}”，同一MN不能重复登记。");
+        faults.Add("mn", ownerName is null ? $"MN {form.Mn}已由其他地区登记，请核对设备。" : $"MN {form.Mn}已登记在“{ownerName}”，同一MN不能重复登记。");
     }
 
     /// <summary>Only one logger of record may report a factor of an outlet on a day; a second logger can be bound as a spare.</summary>
@@ -260,8 +260,8 @@ internal static class MonitorActions
             .ToListAsync(ct);
         foreach (var other in others.Where(o => o.From <= (binding.Until ?? DateOnly.MaxValue) && binding.From <= (o.Until ?? DateOnly.MaxValue)))
         {
-            var shares = other.Codes.Count == 0 || binding.Codes.Count == 0 || other.Codes.Intersect(binding.Codes).Any();
-            if (!shares || exceptIds?.Contains(other.Id) == true)
+            var sharesFactors = other.Codes.Count == 0 || binding.Codes.Count == 0 || other.Codes.Intersect(binding.Codes).Any();
+            if (!sharesFactors || exceptIds?.Contains(other.Id) == true)
                 continue;
             if (other.MonitorId == binding.MonitorId)
                 faults.Add(field, $"该设备在这段时间已绑定了排放口（自{other.From:yyyy-MM-dd}起），请先终止前一绑定。");
@@ -270,9 +270,9 @@ internal static class MonitorActions
         }
     }
 
-    internal static Monitor Make(MonitorForm form, string enterpriseId, string division, SecretBox secrets, bool seal = true)
+    internal static Monitor CreateMonitor(MonitorForm form, string enterpriseId, string division, SecretBox secrets, bool seal = true)
     {
-        var made = new Monitor
+        var newMonitor = new Monitor
         {
             Id = NewId.Make(),
             EnterpriseId = enterpriseId,
@@ -282,13 +282,13 @@ internal static class MonitorActions
             SystemType = form.SystemType,
             SealedPassword = seal ? secrets.Seal(form.Password ?? "") : "",
         };
-        Put(form, made);
+        ApplyForm(form, newMonitor);
         if (seal && form.Key is { Length: > 0 } key)
-            made.SealedKey = secrets.Seal(key);
-        return made;
+            newMonitor.SealedKey = secrets.Seal(key);
+        return newMonitor;
     }
 
-    private static void Put(MonitorForm form, Monitor row)
+    private static void ApplyForm(MonitorForm form, Monitor row)
     {
         (row.Mn, row.Name, row.Edition, row.Medium, row.SystemType, row.CrcMode) = (
             form.Mn,

@@ -7,94 +7,94 @@ namespace Qingjian.Registry.Sources;
 /// <summary>The one place where the keys of a logger change. No key is ever thrown away.</summary>
 internal sealed class MonitorKeys(RegistryDb db, SecretBox secrets, StationSnapshot stations, LiveSignals live) : IMonitorKeys
 {
-    private static readonly TimeSpan OnItsWay = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan KeyTransitTime = TimeSpan.FromMinutes(5);
 
     /// <summary>Sets a key that a person has typed, as hexadecimal digits: null changes nothing, and empty removes the key. The caller commits.</summary>
-    public void Enter(Monitor row, string? key)
+    public void EnterKey(Monitor row, string? key)
     {
-        if (key is null || Is(row.SealedKey, Convert.FromHexString(key)))
+        if (key is null || IsSameKey(row.SealedKey, Convert.FromHexString(key)))
             return;
         // A key sent a moment ago stays pending, because the logger may still be adopting it.
-        if (key.Length == 0 || !(db.Now - row.KeySentAt < OnItsWay) || Is(row.SealedKeyNext, Convert.FromHexString(key)))
+        if (key.Length == 0 || !(db.Now - row.KeySentAt < KeyTransitTime) || IsSameKey(row.SealedKeyNext, Convert.FromHexString(key)))
         {
-            Retire(row, row.SealedKeyNext);
+            RetireKey(row, row.SealedKeyNext);
             row.SealedKeyNext = null;
         }
-        Use(row, key.Length == 0 ? null : secrets.Seal(key));
+        ActivateKey(row, key.Length == 0 ? null : secrets.Seal(key));
         if (key.Length > 0)
             return;
-        Retire(row, row.SealedKeyBefore);
+        RetireKey(row, row.SealedKeyBefore);
         (row.SealedKeyBefore, row.KeySince) = (null, null);
     }
 
-    public async Task<bool> Want(Station station, bool atOnce, CancellationToken ct)
+    public async Task<bool> RequestChange(Station station, bool atOnce, CancellationToken ct)
     {
-        if (await Find(station, ct) is not { } row || !Is(row.SealedKey, station.Key.Span))
+        if (await FindMonitor(station, ct) is not { } row || !IsSameKey(row.SealedKey, station.Key.Span))
             return false;
         (row.KeyWantedBy, row.KeyTries) = (db.Caller.Name, atOnce ? 0 : row.KeyTries);
-        return await Commit(row, "monitor.key.want", $"要求更换数采仪{row.Mn}的密钥", ct);
+        return await TryCommit(row, "monitor.key.want", $"要求更换数采仪{row.Mn}的密钥", ct);
     }
 
     public async Task<bool> Cancel(Station station, CancellationToken ct)
     {
-        if (await Find(station, ct) is not { KeyWantedBy: not null } row)
+        if (await FindMonitor(station, ct) is not { KeyWantedBy: not null } row)
             return false;
         row.KeyWantedBy = null;
-        return await Commit(row, "monitor.key.cancel", $"取消更换数采仪{row.Mn}的密钥", ct);
+        return await TryCommit(row, "monitor.key.cancel", $"取消更换数采仪{row.Mn}的密钥", ct);
     }
 
     public async Task<bool> StateSharing(Station station, bool isShared, CancellationToken ct)
     {
-        if (await Find(station, ct) is not { } row)
+        if (await FindMonitor(station, ct) is not { } row)
             return false;
         row.KeyShared = isShared;
-        return await Commit(row, "monitor.key.sharing", $"确认数采仪{row.Mn}的密钥{(isShared ? "与其他平台共用" : "仅本平台使用")}", ct);
+        return await TryCommit(row, "monitor.key.sharing", $"确认数采仪{row.Mn}的密钥{(isShared ? "与其他平台共用" : "仅本平台使用")}", ct);
     }
 
     public async Task<bool> Offer(Station station, ReadOnlyMemory<byte> key, CancellationToken ct)
     {
-        if (await Find(station, ct) is not { } row)
+        if (await FindMonitor(station, ct) is not { } row)
             return false;
-        if (!Is(row.SealedKey, station.Key.Span) || !Is(row.SealedKeyNext, station.KeyNext.Span) || row.KeySentAt != station.KeySentAt)
+        if (!IsSameKey(row.SealedKey, station.Key.Span) || !IsSameKey(row.SealedKeyNext, station.KeyNext.Span) || row.KeySentAt != station.KeySentAt)
         {
             await stations.RefreshOf(station.EnterpriseId, ct);
             return false;
         }
-        if (!Is(row.SealedKeyNext, key.Span))
+        if (!IsSameKey(row.SealedKeyNext, key.Span))
         {
-            Retire(row, row.SealedKeyNext);
+            RetireKey(row, row.SealedKeyNext);
             row.SealedKeyNext = secrets.Seal(Convert.ToHexString(key.Span));
         }
         (row.KeySentAt, row.KeyTries) = (db.Now, row.KeyTries + 1);
-        return await Commit(row, "monitor.key.offer", $"保存将要下发给数采仪{row.Mn}的新密钥", ct);
+        return await TryCommit(row, "monitor.key.offer", $"保存将要下发给数采仪{row.Mn}的新密钥", ct);
     }
 
     public async Task<bool> Confirm(Station station, ReadOnlyMemory<byte> key, CancellationToken ct)
     {
-        if (await Find(station, ct) is not { SealedKeyNext: { } next } row || !Is(next, key.Span))
+        if (await FindMonitor(station, ct) is not { SealedKeyNext: { } next } row || !IsSameKey(next, key.Span))
             return false;
         row.SealedKeyNext = null;
-        Use(row, next);
-        return await Commit(row, "monitor.key.confirm", $"数采仪{row.Mn}启用新密钥", ct);
+        ActivateKey(row, next);
+        return await TryCommit(row, "monitor.key.confirm", $"数采仪{row.Mn}启用新密钥", ct);
     }
 
     public async Task<bool> RetireKeyBefore(Station station, CancellationToken ct)
     {
-        if (await Find(station, ct) is not { SealedKeyBefore: { } before } row || !Is(row.SealedKey, station.Key.Span))
+        if (await FindMonitor(station, ct) is not { SealedKeyBefore: { } before } row || !IsSameKey(row.SealedKey, station.Key.Span))
             return false;
-        Retire(row, before);
+        RetireKey(row, before);
         row.SealedKeyBefore = null;
-        return await Commit(row, "monitor.key.retire", $"数采仪{row.Mn}已用新密钥上报，停用上一把密钥", ct);
+        return await TryCommit(row, "monitor.key.retire", $"数采仪{row.Mn}已用新密钥上报，停用上一把密钥", ct);
     }
 
     // The key before stays good until the logger has changed over.
-    private void Use(Monitor row, string? sealedKey)
+    private void ActivateKey(Monitor row, string? sealedKey)
     {
-        Retire(row, row.SealedKeyBefore);
+        RetireKey(row, row.SealedKeyBefore);
         (row.SealedKey, row.SealedKeyBefore, row.KeySince, row.KeyWantedBy, row.KeyTries) = (sealedKey, row.SealedKey, db.Now, null, 0);
     }
 
-    private void Retire(Monitor row, string? sealedKey)
+    private void RetireKey(Monitor row, string? sealedKey)
     {
         if (sealedKey is not null)
             db.FormerKeys.Add(
@@ -108,7 +108,7 @@ internal sealed class MonitorKeys(RegistryDb db, SecretBox secrets, StationSnaps
             );
     }
 
-    private bool Is(string? sealedKey, ReadOnlySpan<byte> key)
+    private bool IsSameKey(string? sealedKey, ReadOnlySpan<byte> key)
     {
         try
         {
@@ -120,9 +120,9 @@ internal sealed class MonitorKeys(RegistryDb db, SecretBox secrets, StationSnaps
         }
     }
 
-    private Task<Monitor?> Find(Station station, CancellationToken ct) => db.Monitors.SingleOrDefaultAsync(row => row.Id == station.MonitorId, ct);
+    private Task<Monitor?> FindMonitor(Station station, CancellationToken ct) => db.Monitors.SingleOrDefaultAsync(row => row.Id == station.MonitorId, ct);
 
-    private async Task<bool> Commit(Monitor row, string kind, string title, CancellationToken ct)
+    private async Task<bool> TryCommit(Monitor row, string kind, string title, CancellationToken ct)
     {
         try
         {

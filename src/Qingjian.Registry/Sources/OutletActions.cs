@@ -18,18 +18,18 @@ internal static class OutletActions
     [Signals("sources")]
     private static async Task<Outcome<Saved>> Register([ById<RegistryDb>] Enterprise owner, OutletForm request, RegistryDb db, OutletCheck checks, CancellationToken ct)
     {
-        if (owner.Merged() is { } merged)
+        if (owner.CheckNotMerged() is { } merged)
             return merged;
         List<Refusal> faults = [];
         List<FormNote> notes = [];
         var form = checks.Check(request, owner.Division, db.Today, faults, notes);
-        await Doubles(form, owner.Id, null, db, faults, ct);
+        await CheckDuplicateCode(form, owner.Id, null, db, faults, ct);
         if (faults.Join() is { } refusal)
             return refusal;
-        var made = Make(form, owner.Id, owner.Division);
-        db.Outlets.Add(made);
-        await db.Commit(new AuditRecord("outlet.register", "outlet", made.Id, $"登记排放口{made.Code} {made.Name}").Publish(new SourceChanged(owner.Id, made.Id, null)), ct);
-        return new Saved(made.Id, made.Version, notes);
+        var newOutlet = CreateOutlet(form, owner.Id, owner.Division);
+        db.Outlets.Add(newOutlet);
+        await db.Commit(new AuditRecord("outlet.register", "outlet", newOutlet.Id, $"登记排放口{newOutlet.Code} {newOutlet.Name}").Publish(new SourceChanged(owner.Id, newOutlet.Id, null)), ct);
+        return new Saved(newOutlet.Id, newOutlet.Version, notes);
     }
 
     [Signals("sources")]
@@ -40,11 +40,11 @@ internal static class OutletActions
         if (request.Medium != row.Medium)
             faults.Add("medium", "介质不能更改：历史数据依它解释。请关闭此排放口，另行登记。");
         var form = checks.Check(request, row.Division, db.Today, faults, notes);
-        await Doubles(form, row.EnterpriseId!, row.Id, db, faults, ct);
+        await CheckDuplicateCode(form, row.EnterpriseId!, row.Id, db, faults, ct);
         if (faults.Join() is { } refusal)
             return refusal;
         db.Entry(row).Property(o => o.Version).OriginalValue = request.Version;
-        Put(form, row);
+        ApplyForm(form, row);
         db.Entry(row).State = EntityState.Modified;
         await db.Commit(new AuditRecord("outlet.edit", "outlet", row.Id, $"修改排放口{row.Code} {row.Name}").Publish(new SourceChanged(row.EnterpriseId!, row.Id, null)), ct);
         await stations.RefreshOf(row.EnterpriseId!, ct);
@@ -62,8 +62,8 @@ internal static class OutletActions
 
         db.Entry(row).Property(o => o.Version).OriginalValue = request.Version;
         db.Entry(row).State = EntityState.Modified;
-        var before = await db.Factors.Where(f => f.OutletId == row.Id).ToListAsync(ct);
-        db.Factors.RemoveRange(before);
+        var oldFactors = await db.Factors.Where(f => f.OutletId == row.Id).ToListAsync(ct);
+        db.Factors.RemoveRange(oldFactors);
         db.Standards.RemoveRange(await db.Standards.Where(s => s.OutletId == row.Id).ToListAsync(ct));
         db.Limits.RemoveRange(await db.Limits.Where(l => l.OutletId == row.Id).ToListAsync(ct));
         db.Factors.AddRange(
@@ -77,13 +77,13 @@ internal static class OutletActions
                         Unit = f.Unit,
                         Decimals = f.Decimals,
                         YearlyTonnes = f.YearlyTonnes,
-                        From = before.Find(known => known.Code == f.Code)?.From,
+                        From = oldFactors.Find(known => known.Code == f.Code)?.From,
                         Order = at,
                     }
             )
         );
-        db.Standards.AddRange(form.Standards.Select(s => Make(s, row.Id)));
-        db.Limits.AddRange(form.Limits.Select(l => Make(l, row.Id)));
+        db.Standards.AddRange(form.Standards.Select(s => CreateStandard(s, row.Id)));
+        db.Limits.AddRange(form.Limits.Select(l => CreateLimit(l, row.Id)));
         await db.Commit(
             new AuditRecord("outlet.duties", "outlet", row.Id, $"登记{row.Code}的因子{form.Factors.Count}项、标准{form.Standards.Count}项、限值{form.Limits.Count}条")
                 .AddEvidence("config", form)
@@ -94,15 +94,15 @@ internal static class OutletActions
         return new Saved(row.Id, row.Version, notes);
     }
 
-    internal static async Task Doubles(OutletForm form, string enterprise, string? self, RegistryDb db, List<Refusal> faults, CancellationToken ct)
+    internal static async Task CheckDuplicateCode(OutletForm form, string enterprise, string? ownId, RegistryDb db, List<Refusal> faults, CancellationToken ct)
     {
-        if (await db.Outlets.AnyAsync(o => o.EnterpriseId == enterprise && o.Code == form.Code && o.Id != self, ct))
+        if (await db.Outlets.AnyAsync(o => o.EnterpriseId == enterprise && o.Code == form.Code && o.Id != ownId, ct))
             faults.Add("code", $"该企业已有编号为{form.Code}的排放口。");
     }
 
-    internal static Outlet Make(OutletForm form, string enterpriseId, string division)
+    internal static Outlet CreateOutlet(OutletForm form, string enterpriseId, string division)
     {
-        var made = new Outlet
+        var newOutlet = new Outlet
         {
             Id = NewId.Make(),
             EnterpriseId = enterpriseId,
@@ -111,11 +111,11 @@ internal static class OutletActions
             Name = form.Name,
             Medium = form.Medium,
         };
-        Put(form, made);
-        return made;
+        ApplyForm(form, newOutlet);
+        return newOutlet;
     }
 
-    internal static Factor Make(KnownFactor factor, string outlet, int order) =>
+    internal static Factor CreateFactor(KnownFactor factor, string outlet, int order) =>
         new()
         {
             Id = NewId.Make(),
@@ -126,7 +126,7 @@ internal static class OutletActions
             Order = order,
         };
 
-    internal static OutletStandard Make(AppliedStandard standard, string outlet) =>
+    internal static OutletStandard CreateStandard(AppliedStandard standard, string outlet) =>
         new()
         {
             Id = NewId.Make(),
@@ -138,7 +138,7 @@ internal static class OutletActions
             Until = standard.Until,
         };
 
-    internal static OutletLimit Make(OwnLimit l, string outlet) =>
+    internal static OutletLimit CreateLimit(OwnLimit l, string outlet) =>
         new()
         {
             Id = NewId.Make(),
@@ -154,7 +154,7 @@ internal static class OutletActions
             Until = l.Until,
         };
 
-    private static void Put(OutletForm form, Outlet row)
+    private static void ApplyForm(OutletForm form, Outlet row)
     {
         (row.Code, row.Name, row.ReferenceOxygen, row.BuiltOn, row.Traits) = (form.Code, form.Name, form.ReferenceOxygen, form.BuiltOn, form.Traits!);
         (row.Longitude, row.Latitude, row.Datum, row.Closed, row.Note) = (form.Longitude, form.Latitude, form.Datum, form.Closed, form.Note!);

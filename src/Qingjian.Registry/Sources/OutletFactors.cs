@@ -5,7 +5,7 @@ namespace Qingjian.Registry.Sources;
 /// <summary>按报文登记因子.</summary>
 internal sealed class OutletFactors(RegistryDb db, ISourceRules rules, LiveSignals live) : IOutletFactors
 {
-    public async Task<int> Take(IReadOnlyCollection<SentFactor> sent, bool confirmed, CancellationToken ct)
+    public async Task<int> RegisterFactors(IReadOnlyCollection<SentFactor> sent, bool confirmed, CancellationToken ct)
     {
         var byOutlet = sent.ToLookup(factor => factor.OutletId);
         var ids = byOutlet.Select(each => each.Key).ToList();
@@ -14,15 +14,15 @@ internal sealed class OutletFactors(RegistryDb db, ISourceRules rules, LiveSigna
         List<AuditRecord> audits = [];
         foreach (var outlet in await db.Outlets.Where(o => ids.Contains(o.Id)).OrderBy(o => o.Id).ToListAsync(ct))
         {
-            var taken = Put(byOutlet[outlet.Id], [.. registered[outlet.Id]], confirmed);
-            if (taken.Count == 0)
+            var changedFactors = MergeFactors(byOutlet[outlet.Id], [.. registered[outlet.Id]], confirmed);
+            if (changedFactors.Count == 0)
                 continue;
             // Updates the outlet's version, so that a user with its factors form open learns that they changed.
             db.Entry(outlet).State = EntityState.Modified;
-            var names = string.Join('、', taken.Select(factor => rules.Factor(factor.Code)?.Name ?? factor.Code));
+            var names = string.Join('、', changedFactors.Select(factor => rules.FindFactor(factor.Code)?.Name ?? factor.Code));
             audits.Add(
                 new AuditRecord("outlet.factors-sent", "outlet", outlet.Id, $"按报文登记{outlet.Code}的因子：{names}")
-                    .AddEvidence("config", taken)
+                    .AddEvidence("config", changedFactors)
                     .Publish(new SourceChanged(outlet.EnterpriseId!, outlet.Id, null))
             );
         }
@@ -33,26 +33,26 @@ internal sealed class OutletFactors(RegistryDb db, ISourceRules rules, LiveSigna
         return audits.Count;
     }
 
-    private List<SentFactor> Put(IEnumerable<SentFactor> sent, List<Factor> registered, bool confirmed)
+    private List<SentFactor> MergeFactors(IEnumerable<SentFactor> sent, List<Factor> registered, bool confirmed)
     {
         var mayAdd = confirmed || registered.TrueForAll(factor => factor.Automatic);
-        List<SentFactor> taken = [];
-        foreach (var one in sent)
+        List<SentFactor> changedFactors = [];
+        foreach (var sentFactor in sent)
         {
-            var known = registered.Find(factor => factor.Code == one.Code);
-            if (known?.From > one.From)
-                known.From = one.From;
-            else if (known is null && mayAdd && rules.Factor(one.Code) is { } listed)
+            var existing = registered.Find(factor => factor.Code == sentFactor.Code);
+            if (existing?.From > sentFactor.From)
+                existing.From = sentFactor.From;
+            else if (existing is null && mayAdd && rules.FindFactor(sentFactor.Code) is { } catalogueFactor)
             {
-                var made = OutletActions.Make(listed, one.OutletId, registered.Count);
-                (made.From, made.Automatic) = (one.From, !confirmed);
-                registered.Add(made);
-                db.Factors.Add(made);
+                var newFactor = OutletActions.CreateFactor(catalogueFactor, sentFactor.OutletId, registered.Count);
+                (newFactor.From, newFactor.Automatic) = (sentFactor.From, !confirmed);
+                registered.Add(newFactor);
+                db.Factors.Add(newFactor);
             }
             else
                 continue;
-            taken.Add(one);
+            changedFactors.Add(sentFactor);
         }
-        return taken;
+        return changedFactors;
     }
 }

@@ -16,7 +16,7 @@ internal sealed class Lacking
     public bool LegalName { get; init; }
 
     /// <summary>The missing details, named as in the form.</summary>
-    public List<string> Words() =>
+    public List<string> ListMissingFields() =>
         [
             .. new[] { (Code, "统一社会信用代码"), (LegalName, "营业执照名称"), (Address, "地址"), (Representative, "法定代表人") }
                 .Where(each => each.Item1)
@@ -28,33 +28,33 @@ internal sealed class Lacking
 internal sealed class PaperLacks(RegistryDb db, EntryLaw law)
 {
     /// <summary>Each such source that the caller may see, complete ones too.</summary>
-    public async Task<IQueryable<Lacking>> All(CancellationToken ct)
+    public async Task<IQueryable<Lacking>> QueryAll(CancellationToken ct)
     {
-        var shared = await db
+        var sharedCodes = await db
             .Enterprises.IgnoreQueryFilters()
             .Where(e => e.CreditCode != null)
             .GroupBy(e => e.CreditCode)
             .Where(same => same.Count() > 1)
             .Select(same => same.Key)
             .ToListAsync(ct);
-        return Of(db.Enterprises, shared);
+        return SelectLacks(db.Enterprises, sharedCodes);
     }
 
     /// <summary>The names of the details that one source lacks.</summary>
-    public async Task<List<string>> Of(Enterprise source, CancellationToken ct) => (await Find(source, ct))?.Words() ?? [];
+    public async Task<List<string>> ListMissing(Enterprise source, CancellationToken ct) => (await Find(source, ct))?.ListMissingFields() ?? [];
 
     /// <summary>The missing details of one source as a row; null for a source that cannot be a party.</summary>
     public async Task<Lacking?> Find(Enterprise source, CancellationToken ct)
     {
         var (id, code) = (source.Id, source.CreditCode);
-        var shares = code is not null && await db.Enterprises.IgnoreQueryFilters().AnyAsync(e => e.CreditCode == code && e.Id != id, ct);
-        return await Of(db.Enterprises.Where(e => e.Id == id), shares ? [code] : []).SingleOrDefaultAsync(ct);
+        var sharesCode = code is not null && await db.Enterprises.IgnoreQueryFilters().AnyAsync(e => e.CreditCode == code && e.Id != id, ct);
+        return await SelectLacks(db.Enterprises.Where(e => e.Id == id), sharesCode ? [code] : []).SingleOrDefaultAsync(ct);
     }
 
     /// <summary>Keeps only the sources that lack a detail.</summary>
-    public static IQueryable<Lacking> Incomplete(IQueryable<Lacking> all) => all.Where(l => l.Address || l.Representative || l.Code || l.LegalName);
+    public static IQueryable<Lacking> WhereIncomplete(IQueryable<Lacking> all) => all.Where(l => l.Address || l.Representative || l.Code || l.LegalName);
 
-    private IQueryable<Lacking> Of(IQueryable<Enterprise> sources, List<string?> sharedCodes)
+    private IQueryable<Lacking> SelectLacks(IQueryable<Enterprise> sources, List<string?> sharedCodes)
     {
         var kinds = law.Now.Sources.Where(kind => kind.HasCreditCode).Select(kind => kind.Code).ToList();
         return sources

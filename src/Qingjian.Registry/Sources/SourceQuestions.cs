@@ -7,18 +7,18 @@ namespace Qingjian.Registry.Sources;
 /// <summary>Answers other modules' queries about sources.</summary>
 internal sealed class SourceQuestions(RegistryDb db, IDivisions divisions, PaperLacks lacks) : ISources
 {
-    public async Task<SourceEnterprise?> Enterprise(string id, CancellationToken ct) =>
+    public async Task<SourceEnterprise?> FindEnterprise(string id, CancellationToken ct) =>
         await db.Enterprises.AsNoTracking().SingleOrDefaultAsync(e => e.Id == id, ct) switch
         {
-            { MergedInto: { } into } => await Enterprise(into, ct),
-            { } found => Card(found),
+            { MergedInto: { } into } => await FindEnterprise(into, ct),
+            { } found => ToSourceEnterprise(found),
             null => null,
         };
 
-    public async Task<IReadOnlyDictionary<string, SourceEnterprise>> Enterprises(IReadOnlyCollection<string> ids, CancellationToken ct) =>
-        await db.Enterprises.AsNoTracking().Where(e => ids.Contains(e.Id)).ToDictionaryAsync(e => e.Id, Card, ct);
+    public async Task<IReadOnlyDictionary<string, SourceEnterprise>> LoadEnterprises(IReadOnlyCollection<string> ids, CancellationToken ct) =>
+        await db.Enterprises.AsNoTracking().Where(e => ids.Contains(e.Id)).ToDictionaryAsync(e => e.Id, ToSourceEnterprise, ct);
 
-    public async Task<IReadOnlySet<string>> IdleOn(IReadOnlyCollection<string> ids, DateOnly day, CancellationToken ct)
+    public async Task<IReadOnlySet<string>> ListIdleOn(IReadOnlyCollection<string> ids, DateOnly day, CancellationToken ct)
     {
         var idle = db.Enterprises.Where(e => ids.Contains(e.Id) && e.State != EnterpriseState.Operating);
         var states = (await db.AsOf(idle, ids, BeijingTime.StartOf(day), ct)).Concat(await db.AsOf(idle, ids, BeijingTime.EndOf(day), ct));
@@ -29,7 +29,7 @@ internal sealed class SourceQuestions(RegistryDb db, IDivisions divisions, Paper
         await PlantsOf(creditCode, ct) is [var only] ? only : null;
 
     public async Task<IReadOnlyList<SourceEnterprise>> PlantsOf(string creditCode, CancellationToken ct) =>
-        (await db.Enterprises.AsNoTracking().Where(e => e.CreditCode == creditCode).OrderBy(e => e.Id).ToListAsync(ct)).ConvertAll(Card);
+        (await db.Enterprises.AsNoTracking().Where(e => e.CreditCode == creditCode).OrderBy(e => e.Id).ToListAsync(ct)).ConvertAll(ToSourceEnterprise);
 
     public async Task<IReadOnlyList<string>> AllPlantIds(string creditCode, CancellationToken ct) =>
         await db.Enterprises.IgnoreQueryFilters().Where(e => e.CreditCode == creditCode).Select(e => e.Id).ToListAsync(ct);
@@ -49,31 +49,31 @@ internal sealed class SourceQuestions(RegistryDb db, IDivisions divisions, Paper
         await db.Shared(
             "all sources",
             async () =>
-                await db.Enterprises.AsNoTracking().Where(e => e.MergedInto == null).OrderBy(e => e.Name).AsAsyncEnumerable().Select(Card).ToListAsync(ct),
+                await db.Enterprises.AsNoTracking().Where(e => e.MergedInto == null).OrderBy(e => e.Name).AsAsyncEnumerable().Select(ToSourceEnterprise).ToListAsync(ct),
             ct
         );
 
-    public async Task<IReadOnlyDictionary<string, string>> Industries(CancellationToken ct) =>
+    public async Task<IReadOnlyDictionary<string, string>> LoadIndustries(CancellationToken ct) =>
         await db.Enterprises.Where(e => e.MergedInto == null).Select(e => new { e.Id, e.Industry }).ToDictionaryAsync(e => e.Id, e => e.Industry, ct);
 
     // For more than a few thousand ids, reading all enterprises is faster than listing the ids in the query.
-    public async Task<IReadOnlyDictionary<string, string>> Industries(IReadOnlyCollection<string> ids, CancellationToken ct) =>
+    public async Task<IReadOnlyDictionary<string, string>> LoadIndustries(IReadOnlyCollection<string> ids, CancellationToken ct) =>
         await (ids.Count > 5_000 ? db.Enterprises : db.Enterprises.Where(e => ids.Contains(e.Id)))
             .Select(e => new { e.Id, e.Industry })
             .ToDictionaryAsync(e => e.Id, e => e.Industry, ct);
 
     public async Task<IReadOnlyList<SourceEnterprise>> EnterprisesAround(Coordinates place, double metres, CancellationToken ct)
     {
-        var (bottom, top, left, right) = Square(place, metres);
+        var (bottom, top, left, right) = GetBoundingBox(place, metres);
         var found = db
             .Enterprises.AsNoTracking()
             .Where(e => e.MergedInto == null && e.Latitude >= bottom && e.Latitude <= top && e.Longitude >= left && e.Longitude <= right);
-        return (await found.OrderBy(e => e.Name).ToListAsync(ct)).ConvertAll(Card);
+        return (await found.OrderBy(e => e.Name).ToListAsync(ct)).ConvertAll(ToSourceEnterprise);
     }
 
     public async Task<IReadOnlyList<SourceOutlet>> OutletsAround(Coordinates place, double metres, Medium medium, CancellationToken ct)
     {
-        var (bottom, top, left, right) = Square(place, metres);
+        var (bottom, top, left, right) = GetBoundingBox(place, metres);
         var found =
             from o in db.Outlets
             join e in db.Enterprises on o.EnterpriseId equals e.Id
@@ -82,26 +82,26 @@ internal sealed class SourceQuestions(RegistryDb db, IDivisions divisions, Paper
                 (o.Latitude >= bottom && o.Latitude <= top && o.Longitude >= left && o.Longitude <= right)
                 || (e.Latitude >= bottom && e.Latitude <= top && e.Longitude >= left && e.Longitude <= right)
             select o;
-        return await Cards(found).ToListAsync(ct);
+        return await ToSourceOutlets(found).ToListAsync(ct);
     }
 
-    private static (double Bottom, double Top, double Left, double Right) Square(Coordinates place, double metres)
+    private static (double Bottom, double Top, double Left, double Right) GetBoundingBox(Coordinates place, double metres)
     {
         // A degree of latitude is nowhere shorter than 110 km.
-        var north = metres / 110_000;
-        var east = north / Math.Cos(double.DegreesToRadians(Math.Min(89, Math.Abs(place.Latitude) + north)));
-        return (place.Latitude - north, place.Latitude + north, place.Longitude - east, place.Longitude + east);
+        var halfHeight = metres / 110_000;
+        var halfWidth = halfHeight / Math.Cos(double.DegreesToRadians(Math.Min(89, Math.Abs(place.Latitude) + halfHeight)));
+        return (place.Latitude - halfHeight, place.Latitude + halfHeight, place.Longitude - halfWidth, place.Longitude + halfWidth);
     }
 
-    public async Task<IReadOnlySet<string>> KeyUnits(CancellationToken ct) => await Listings.KeyUnits.Of(db).Select(e => e.Id).ToHashSetAsync(ct);
+    public async Task<IReadOnlySet<string>> ListKeyUnitIds(CancellationToken ct) => await Listings.KeyUnits.Query(db).Select(e => e.Id).ToHashSetAsync(ct);
 
     public async Task<List<WorkingSource>> WorkingKeyUnits(string? division, CancellationToken ct) =>
-        [.. (await Working(Listings.KeyUnits.Of(db), division, ct)).OrderBy(unit => unit.Name, StringComparer.Ordinal)];
+        [.. (await Working(Listings.KeyUnits.Query(db), division, ct)).OrderBy(unit => unit.Name, StringComparer.Ordinal)];
 
     public Task<IReadOnlyList<CountedRow>> CountKeyUnits(string? division, RowFields fields, IReadOnlyCollection<string?> apart, CancellationToken ct)
     {
         var each = fields.Has(nameof(CountedRow.EnterpriseId));
-        return Operating(Listings.KeyUnits.Of(db), division)
+        return WhereOperating(Listings.KeyUnits.Query(db), division)
             .Select(e => new
             {
                 Id = each || apart.Contains(e.Id) ? e.Id : null,
@@ -109,62 +109,62 @@ internal sealed class SourceQuestions(RegistryDb db, IDivisions divisions, Paper
                 e.Division,
             })
             .ToCounted(
-                fields.And(RowFields.Named(nameof(CountedRow.EnterpriseId))),
+                fields.Union(RowFields.Named(nameof(CountedRow.EnterpriseId))),
                 e => new CountedRow(e.Name, $"/sources/{e.Id}", e.Division, null) { EnterpriseId = e.Id },
                 ct
             );
     }
 
-    public Task<List<WorkingSource>> Working(string? division, CancellationToken ct) =>
+    public Task<List<WorkingSource>> ListWorking(string? division, CancellationToken ct) =>
         Working(db.Enterprises.Where(e => e.MergedInto == null), division, ct);
 
     private static Task<List<WorkingSource>> Working(IQueryable<Enterprise> all, string? division, CancellationToken ct) =>
-        Operating(all, division).Select(e => new WorkingSource(e.Id, e.Name, e.Division, e.Industry)).ToListAsync(ct);
+        WhereOperating(all, division).Select(e => new WorkingSource(e.Id, e.Name, e.Division, e.Industry)).ToListAsync(ct);
 
-    private static IQueryable<Enterprise> Operating(IQueryable<Enterprise> all, string? division) =>
+    private static IQueryable<Enterprise> WhereOperating(IQueryable<Enterprise> all, string? division) =>
         all.Where(e => e.State == EnterpriseState.Operating).InDivision(division);
 
-    public Task<bool> IsKeyUnit(string enterpriseId, CancellationToken ct) => Listings.KeyUnits.Of(db).AnyAsync(e => e.Id == enterpriseId, ct);
+    public Task<bool> IsKeyUnit(string enterpriseId, CancellationToken ct) => Listings.KeyUnits.Query(db).AnyAsync(e => e.Id == enterpriseId, ct);
 
-    public async Task<SourceOutlet?> Outlet(string id, CancellationToken ct) => (await Outlets([id], ct)).GetValueOrDefault(id);
+    public async Task<SourceOutlet?> FindOutlet(string id, CancellationToken ct) => (await LoadOutlets([id], ct)).GetValueOrDefault(id);
 
-    public async Task<IReadOnlyDictionary<string, SourceOutlet>> Outlets(IReadOnlyCollection<string> ids, CancellationToken ct) =>
-        await Cards(db.Outlets.Where(o => ids.Contains(o.Id))).ToDictionaryAsync(o => o.Id, ct);
+    public async Task<IReadOnlyDictionary<string, SourceOutlet>> LoadOutlets(IReadOnlyCollection<string> ids, CancellationToken ct) =>
+        await ToSourceOutlets(db.Outlets.Where(o => ids.Contains(o.Id))).ToDictionaryAsync(o => o.Id, ct);
 
     public async Task<IReadOnlyList<SourceOutlet>> OutletsOf(string enterpriseId, CancellationToken ct) =>
-        await Cards(db.Outlets.Where(o => o.EnterpriseId == enterpriseId).OrderBy(o => o.Code)).ToListAsync(ct);
+        await ToSourceOutlets(db.Outlets.Where(o => o.EnterpriseId == enterpriseId).OrderBy(o => o.Code)).ToListAsync(ct);
 
-    public async Task<Owners> Owners(CancellationToken ct)
+    public async Task<Owners> LoadOwners(CancellationToken ct)
     {
         var all = (await db.Enterprises.AsNoTracking().ToListAsync(ct)).ToDictionary(e => e.Id);
-        var cards = all.Values.Where(e => e.MergedInto is null).ToDictionary(e => e.Id, Card);
+        var cards = all.Values.Where(e => e.MergedInto is null).ToDictionary(e => e.Id, ToSourceEnterprise);
         return new(
             cards.Values,
-            await Cards(db.Outlets).ToListAsync(ct),
-            all.Values.Where(e => e.MergedInto is not null).Select(e => (e.Name, Now: cards.GetValueOrDefault(Now(e)))).Where(e => e.Now is not null)!
+            await ToSourceOutlets(db.Outlets).ToListAsync(ct),
+            all.Values.Where(e => e.MergedInto is not null).Select(e => (e.Name, Now: cards.GetValueOrDefault(FindSurvivorId(e)))).Where(e => e.Now is not null)!
         );
 
-        string Now(Enterprise e) => e.MergedInto is { } into ? (all.TryGetValue(into, out var next) ? Now(next) : into) : e.Id;
+        string FindSurvivorId(Enterprise e) => e.MergedInto is { } into ? (all.TryGetValue(into, out var next) ? FindSurvivorId(next) : into) : e.Id;
     }
 
     public async Task<IReadOnlyList<SourceOutlet>> AllOutlets(CancellationToken ct) =>
-        await Cards(db.Outlets.Where(o => !o.Closed).OrderBy(o => o.Id)).ToListAsync(ct);
+        await ToSourceOutlets(db.Outlets.Where(o => !o.Closed).OrderBy(o => o.Id)).ToListAsync(ct);
 
     public async Task<IReadOnlyList<SourceOutlet>> MonitoredOutlets(CancellationToken ct) =>
-        await Cards(db.Outlets.Where(o => !o.Closed && Bound.Contains(o.Id)).OrderBy(o => o.Id)).ToListAsync(ct);
+        await ToSourceOutlets(db.Outlets.Where(o => !o.Closed && BoundOutletIds.Contains(o.Id)).OrderBy(o => o.Id)).ToListAsync(ct);
 
     public async Task<IReadOnlyList<string>> OutletsUnder(Func<string, bool> standard, CancellationToken ct)
     {
-        var wanted = (await db.Standards.IgnoreQueryFilters().Select(s => s.StandardNo).Distinct().ToListAsync(ct)).Where(standard).ToList();
-        var under = db.Standards.Where(s => wanted.Contains(s.StandardNo)).Select(s => s.OutletId);
-        return await db.Outlets.Where(o => !o.Closed && under.Contains(o.Id)).Select(o => o.Id).ToListAsync(ct);
+        var standardNos = (await db.Standards.IgnoreQueryFilters().Select(s => s.StandardNo).Distinct().ToListAsync(ct)).Where(standard).ToList();
+        var outletsUnderStandard = db.Standards.Where(s => standardNos.Contains(s.StandardNo)).Select(s => s.OutletId);
+        return await db.Outlets.Where(o => !o.Closed && outletsUnderStandard.Contains(o.Id)).Select(o => o.Id).ToListAsync(ct);
     }
 
     public async Task<OutletDuties?> DutiesOf(string outletId, DateOnly day, CancellationToken ct) =>
         (await DutiesOf([outletId], day, ct)).GetValueOrDefault(outletId);
 
     public async Task<IReadOnlyDictionary<string, OutletDuties>> DutiesOf(IReadOnlyCollection<string> outletIds, DateOnly day, CancellationToken ct) =>
-        await FromDutyRows(outletIds, (outlet, factors, standards, limits) => Duties(outlet, day, factors, standards, limits), ct);
+        await FromDutyRows(outletIds, (outlet, factors, standards, limits) => BuildDuties(outlet, day, factors, standards, limits), ct);
 
     public async Task<IReadOnlyDictionary<string, List<OutletDuties>>> DutiesOverTime(IReadOnlyCollection<string> outletIds, CancellationToken ct) =>
         await FromDutyRows(
@@ -177,7 +177,7 @@ internal sealed class SourceQuestions(RegistryDb db, IDivisions divisions, Paper
                     .Append(DateOnly.MinValue)
                     .Distinct()
                     .Order()
-                    .Select(day => Duties(outlet, day, factors, standards, limits))
+                    .Select(day => BuildDuties(outlet, day, factors, standards, limits))
                     .ToList(),
             ct
         );
@@ -188,7 +188,7 @@ internal sealed class SourceQuestions(RegistryDb db, IDivisions divisions, Paper
         CancellationToken ct
     )
     {
-        var outlets = await Cards(db.Outlets.Where(o => outletIds.Contains(o.Id))).ToListAsync(ct);
+        var outlets = await ToSourceOutlets(db.Outlets.Where(o => outletIds.Contains(o.Id))).ToListAsync(ct);
         var factors = await db.Factors.AsNoTracking().Where(f => outletIds.Contains(f.OutletId)).OrderBy(f => f.Order).ThenBy(f => f.Code).ToListAsync(ct);
         var standards = await db.Standards.AsNoTracking().Where(s => outletIds.Contains(s.OutletId)).ToListAsync(ct);
         var limits = await db.Limits.AsNoTracking().Where(l => outletIds.Contains(l.OutletId)).ToListAsync(ct);
@@ -200,21 +200,21 @@ internal sealed class SourceQuestions(RegistryDb db, IDivisions divisions, Paper
         await db.Factors.Select(factor => factor.Code).Distinct().OrderBy(code => code).ToListAsync(ct);
 
     public async Task<IReadOnlyDictionary<string, OutletDuties>> MonitoredDuties(DateOnly day, CancellationToken ct) =>
-        await DutiesOf(await db.Outlets.Where(o => !o.Closed && Bound.Contains(o.Id)).Select(o => o.Id).ToListAsync(ct), day, ct);
+        await DutiesOf(await db.Outlets.Where(o => !o.Closed && BoundOutletIds.Contains(o.Id)).Select(o => o.Id).ToListAsync(ct), day, ct);
 
-    public async Task<(IReadOnlyList<Medium> Media, IReadOnlyList<string> Standards)> MonitoredUnder(DateOnly day, CancellationToken ct)
+    public async Task<(IReadOnlyList<Medium> Media, IReadOnlyList<string> Standards)> ListMonitoredScope(DateOnly day, CancellationToken ct)
     {
-        var outlets = db.Outlets.IgnoreQueryFilters().Where(o => !o.Closed && Bound.Contains(o.Id));
+        var outlets = db.Outlets.IgnoreQueryFilters().Where(o => !o.Closed && BoundOutletIds.Contains(o.Id));
         var standards = db
             .Standards.IgnoreQueryFilters()
             .Where(s => outlets.Any(o => o.Id == s.OutletId) && s.From <= day && (s.Until == null || s.Until >= day));
         return (await outlets.Select(o => o.Medium).Distinct().ToListAsync(ct), await standards.Select(s => s.StandardNo).Distinct().ToListAsync(ct));
     }
 
-    private IQueryable<string> Bound => db.Bindings.Select(binding => binding.OutletId);
+    private IQueryable<string> BoundOutletIds => db.Bindings.Select(binding => binding.OutletId);
 
     /// <summary>Builds an outlet's duties from the rows that apply on a day.</summary>
-    internal static OutletDuties Duties(
+    internal static OutletDuties BuildDuties(
         SourceOutlet outlet,
         DateOnly day,
         IEnumerable<Factor> factors,
@@ -244,7 +244,7 @@ internal sealed class SourceQuestions(RegistryDb db, IDivisions divisions, Paper
             ]
         );
 
-    private IQueryable<SourceOutlet> Cards(IQueryable<Outlet> outlets) =>
+    private IQueryable<SourceOutlet> ToSourceOutlets(IQueryable<Outlet> outlets) =>
         from o in outlets.AsNoTracking()
         join e in db.Enterprises on o.EnterpriseId equals e.Id
         select new SourceOutlet(o.Id, e.Id, e.Name, o.Division, o.Code, o.Name, o.Medium, o.ReferenceOxygen, o.BuiltOn, o.Closed, o.Traits)
@@ -253,7 +253,7 @@ internal sealed class SourceQuestions(RegistryDb db, IDivisions divisions, Paper
             Latitude = o.Latitude ?? e.Latitude,
         };
 
-    private SourceEnterprise Card(Enterprise e) =>
+    private SourceEnterprise ToSourceEnterprise(Enterprise e) =>
         new(
             e.Id,
             e.Name,

@@ -21,10 +21,10 @@ internal sealed record SourceRows(
         if (await db.AsOf(db.Enterprises.Where(e => e.Id == id), [id], moment, ct) is not [var enterprise])
             return null;
         var outlets = await db.AsOf(db.Outlets.Where(o => o.EnterpriseId == id), [id], moment, ct);
-        List<string> mine = [.. outlets.Select(o => o.Id)];
-        var factors = await db.AsOf(db.Factors.Where(f => mine.Contains(f.OutletId)), mine, moment, ct);
-        var standards = await db.AsOf(db.Standards.Where(s => mine.Contains(s.OutletId)), mine, moment, ct);
-        var limits = await db.AsOf(db.Limits.Where(l => mine.Contains(l.OutletId)), mine, moment, ct);
+        List<string> outletIds = [.. outlets.Select(o => o.Id)];
+        var factors = await db.AsOf(db.Factors.Where(f => outletIds.Contains(f.OutletId)), outletIds, moment, ct);
+        var standards = await db.AsOf(db.Standards.Where(s => outletIds.Contains(s.OutletId)), outletIds, moment, ct);
+        var limits = await db.AsOf(db.Limits.Where(l => outletIds.Contains(l.OutletId)), outletIds, moment, ct);
         return new(
             enterprise,
             [.. outlets.OrderBy(o => o.Closed).ThenBy(o => o.Code, StringComparer.Ordinal)],
@@ -36,7 +36,7 @@ internal sealed record SourceRows(
 
     /// <summary>The factors, standards and limits that apply to an outlet of the file on a Beijing day.</summary>
     public OutletDuties DutiesOf(Outlet outlet, DateOnly day) =>
-        SourceQuestions.Duties(
+        SourceQuestions.BuildDuties(
             new(
                 outlet.Id,
                 Enterprise.Id,

@@ -5,29 +5,29 @@ namespace Qingjian.Registry.Sources;
 /// <summary>The step 污染源 of the opening guide: how many sources can be named in a paper.</summary>
 internal sealed class SourcesOpening(PaperLacks lacks, MisplacedSources misplaced) : IOpeningSource
 {
-    private const string Import = "/sources/import?kind=enterprises";
+    private const string ImportPath = "/sources/import?kind=enterprises";
 
     public async Task<IReadOnlyList<OpeningPart>> Read(CancellationToken ct)
     {
-        var sources = await lacks.All(ct);
-        var (all, incomplete) = (await sources.CountAsync(ct), await PaperLacks.Incomplete(sources).CountAsync(ct));
-        if (all == 0)
+        var sources = await lacks.QueryAll(ct);
+        var (total, incomplete) = (await sources.CountAsync(ct), await PaperLacks.WhereIncomplete(sources).CountAsync(ct));
+        if (total == 0)
             return
             [
-                Part(
+                BuildPart(
                     "",
                     [
                         new(
                             "还没有企业名单",
                             "不在名单里的当事人也能办案；有了名单，工单、抽查和案件就能直接选到企业。",
                             "导入企业名单",
-                            Import,
+                            ImportPath,
                             Permission.KeepSources
                         ),
                     ]
                 ),
             ];
-        OpeningLack[] elsewhere = (await misplaced.All(new(), ct)).Count is > 0 and var count
+        OpeningLack[] misplacedLacks = (await misplaced.ListMisplaced(new(), ct)).Count is > 0 and var count
             ?
             [
                 new(
@@ -40,7 +40,7 @@ internal sealed class SourcesOpening(PaperLacks lacks, MisplacedSources misplace
             ]
             : [];
         if (incomplete == 0)
-            return [Part($"{all} 家的文书信息都齐全", elsewhere)];
+            return [BuildPart($"{total} 家的文书信息都齐全", misplacedLacks)];
         var lack = new OpeningLack(
             $"{incomplete} 家的文书信息不全",
             "告知书和决定书要写明当事人的名称、地址、法定代表人和信用代码；可以导出表格，填好后一次导入。",
@@ -48,9 +48,9 @@ internal sealed class SourcesOpening(PaperLacks lacks, MisplacedSources misplace
             "/sources/incomplete",
             Permission.KeepSources
         );
-        return [Part($"{all - incomplete} 家的文书信息齐全", [lack, .. elsewhere])];
+        return [BuildPart($"{total - incomplete} 家的文书信息齐全", [lack, .. misplacedLacks])];
 
-        OpeningPart Part(string summary, IReadOnlyList<OpeningLack> missing) =>
-            new(OpeningStep.Sources, all - incomplete, all, "家", summary, all == 0 ? Import : "/sources", Permission.KeepSources, missing);
+        OpeningPart BuildPart(string summary, IReadOnlyList<OpeningLack> missing) =>
+            new(OpeningStep.Sources, total - incomplete, total, "家", summary, total == 0 ? ImportPath : "/sources", Permission.KeepSources, missing);
     }
 }

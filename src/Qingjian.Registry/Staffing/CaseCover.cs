@@ -77,7 +77,7 @@ internal sealed class CaseCover
     internal sealed record UnitView(string Name, string ShortName, string Division, int People, int Missing, DateOnly? LastDay, IReadOnlyList<PartView> Parts);
 
     // The parts that need different people. Where two parts compete for one person, the earlier part wins.
-    private static readonly CasePart[] Apart = [CasePart.Investigation, CasePart.Investigation, CasePart.Decision, CasePart.Review, CasePart.LegalReview];
+    private static readonly CasePart[] SeparateParts = [CasePart.Investigation, CasePart.Investigation, CasePart.Decision, CasePart.Review, CasePart.LegalReview];
 
     private static readonly Dictionary<CasePart, (Permission Duty, Role Role)> Needs = new()
     {
@@ -103,8 +103,8 @@ internal sealed class CaseCover
         (this.unit, this.today, this.warningDays) = (unit, today, warningDays);
         members =
         [
-            .. all.Where(member => member.Seats.Any(Reaches) || VotesByTitle(member, today))
-                .OrderBy(IsAbove)
+            .. all.Where(member => member.Seats.Any(CoversUnit) || VotesByTitle(member, today))
+                .OrderBy(IsFromHigherUnit)
                 .ThenBy(member => member.Name, StringComparer.Ordinal),
         ];
     }
@@ -116,65 +116,65 @@ internal sealed class CaseCover
 
     private UnitView View()
     {
-        var team = Team(today);
-        List<PartView> parts = [.. Enum.GetValues<CasePart>().Select(part => Part(part, team))];
+        var team = MatchTeam(today);
+        List<PartView> parts = [.. Enum.GetValues<CasePart>().Select(part => BuildPartView(part, team))];
         var missing = parts.Where(part => !part.OnlyLarge).Sum(part => part.Missing);
-        var own = members.Count(member => !IsAbove(member) && Needs.Keys.Any(part => SeatFor(member, part, today) is not null));
-        return new(unit.Name, unit.ShortName, unit.Division, own, missing, missing == 0 ? LastDay() : null, parts);
+        var ownPeopleCount = members.Count(member => !IsFromHigherUnit(member) && Needs.Keys.Any(part => FindSeat(member, part, today) is not null));
+        return new(unit.Name, unit.ShortName, unit.Division, ownPeopleCount, missing, missing == 0 ? FindLastCoveredDay() : null, parts);
     }
 
-    private PartView Part(CasePart part, Member?[] team)
+    private PartView BuildPartView(CasePart part, Member?[] team)
     {
-        var investigators = team.Where((_, at) => Apart[at] == CasePart.Investigation).OfType<Member>().ToList();
-        var free = Able(part, today).Except(investigators).OrderBy(member => !team.Contains(member)).ToList();
+        var investigators = team.Where((_, at) => SeparateParts[at] == CasePart.Investigation).OfType<Member>().ToList();
+        var nonInvestigators = ListEligible(part, today).Except(investigators).OrderBy(member => !team.Contains(member)).ToList();
         List<Member?> chosen = part switch
         {
-            CasePart.Dispatch => [Able(part, today).FirstOrDefault()],
-            CasePart.Hearing => [free.FirstOrDefault()],
-            CasePart.Discussion => [free.FirstOrDefault(), free.ElementAtOrDefault(1)],
-            _ => [.. team.Where((_, at) => Apart[at] == part)],
+            CasePart.Dispatch => [ListEligible(part, today).FirstOrDefault()],
+            CasePart.Hearing => [nonInvestigators.FirstOrDefault()],
+            CasePart.Discussion => [nonInvestigators.FirstOrDefault(), nonInvestigators.ElementAtOrDefault(1)],
+            _ => [.. team.Where((_, at) => SeparateParts[at] == part)],
         };
         var missing = chosen.Count(member => member is null);
         var holders =
             from member in members
-            let seat = SeatFor(member, part, today)
+            let seat = FindSeat(member, part, today)
             let isChosen = chosen.Contains(member)
-            where seat is not null && (isChosen || missing > 0 || !IsAbove(member))
-            let busy = missing > 0 && !isChosen && Array.IndexOf(team, member) is >= 0 and var at ? $"不能兼任，已做{Apart[at].InChinese()}" : null
-            select new Holder(member.Name, seat.Fresh, IsAbove(member), isChosen, Unfit(member, part, today) ?? busy, CertificateEnd(member, part));
+            where seat is not null && (isChosen || missing > 0 || !IsFromHigherUnit(member))
+            let busyReason = missing > 0 && !isChosen && Array.IndexOf(team, member) is >= 0 and var at ? $"不能兼任，已做{SeparateParts[at].InChinese()}" : null
+            select new Holder(member.Name, seat.Fresh, IsFromHigherUnit(member), isChosen, CheckEligibility(member, part, today) ?? busyReason, FindNearExpiry(member, part));
         var candidates =
             from member in members
             where
                 missing > 0
                 && member is { Unit: not null }
-                && !IsAbove(member)
+                && !IsFromHigherUnit(member)
                 && !member.Seats.Any(seat => seat.Unapproved)
                 && part is not (CasePart.Hearing or CasePart.Discussion)
                 && member.Seats.Any(seat => !People.SignIn.Accounts.Administrators.Contains(seat.Role))
-                && SeatFor(member, part, today) is null
-                && Unfit(member, part, today) is null
-                && (part == CasePart.Dispatch || Team(today, (member, part)).Count(each => each is null) < team.Count(each => each is null))
+                && FindSeat(member, part, today) is null
+                && CheckEligibility(member, part, today) is null
+                && (part == CasePart.Dispatch || MatchTeam(today, (member, part)).Count(each => each is null) < team.Count(each => each is null))
             orderby team.Contains(member), member.Certificates.Count
             select new Candidate(member.Name, member.Unit!.Name);
-        return new(part, PostWords.Of(Needs[part].Role), missing, [.. holders], [.. candidates.Take(3)]);
+        return new(part, PostWords.GetPostName(Needs[part].Role), missing, [.. holders], [.. candidates.Take(3)]);
     }
 
     // Finds a maximum matching of people to parts by augmenting paths: first with the unit's own people, then with those of higher units.
-    private Member?[] Team(DateOnly day, (Member Member, CasePart Part)? given = null)
+    private Member?[] MatchTeam(DateOnly day, (Member Member, CasePart Part)? trialPost = null)
     {
-        var able = Array.ConvertAll(Apart, part => Able(part, day).Concat(given?.Part == part ? [given.Value.Member] : []).ToList());
-        var team = new Member?[Apart.Length];
+        var eligible = Array.ConvertAll(SeparateParts, part => ListEligible(part, day).Concat(trialPost?.Part == part ? [trialPost.Value.Member] : []).ToList());
+        var team = new Member?[SeparateParts.Length];
         foreach (var withAbove in new[] { false, true })
             for (var at = 0; at < team.Length; at++)
                 if (team[at] is null)
-                    Fill(at, withAbove, []);
+                    TryFillSlot(at, withAbove, []);
         return team;
 
-        bool Fill(int at, bool withAbove, HashSet<int> asked)
+        bool TryFillSlot(int at, bool withAbove, HashSet<int> visitedSlots)
         {
-            asked.Add(at);
-            foreach (var member in able[at].Where(member => withAbove || !IsAbove(member)).OrderBy(member => team.Contains(member)).ToList())
-                if (Array.IndexOf(team, member) is var other && (other < 0 || (!asked.Contains(other) && Fill(other, withAbove, asked))))
+            visitedSlots.Add(at);
+            foreach (var member in eligible[at].Where(member => withAbove || !IsFromHigherUnit(member)).OrderBy(member => team.Contains(member)).ToList())
+                if (Array.IndexOf(team, member) is var other && (other < 0 || (!visitedSlots.Contains(other) && TryFillSlot(other, withAbove, visitedSlots))))
                 {
                     team[at] = member;
                     return true;
@@ -183,7 +183,7 @@ internal sealed class CaseCover
         }
     }
 
-    private DateOnly? LastDay() =>
+    private DateOnly? FindLastCoveredDay() =>
         members
             .SelectMany(member =>
                 member
@@ -197,46 +197,46 @@ internal sealed class CaseCover
             .Distinct()
             .Order()
             .FirstOrDefault(day =>
-                Team(day!.Value.AddDays(1)).Count(each => each is null) > Team(today).Count(each => each is null)
-                || !Able(CasePart.Dispatch, day.Value.AddDays(1)).Any()
+                MatchTeam(day!.Value.AddDays(1)).Count(each => each is null) > MatchTeam(today).Count(each => each is null)
+                || !ListEligible(CasePart.Dispatch, day.Value.AddDays(1)).Any()
             );
 
     private bool IsNear(DateOnly? day) => day >= today && day < today.AddDays(warningDays);
 
-    private DateOnly? CertificateEnd(Member member, CasePart part) =>
+    private DateOnly? FindNearExpiry(Member member, CasePart part) =>
         part == CasePart.Investigation && member.Certificates.Max(certificate => (DateOnly?)certificate.ValidTo) is var last && IsNear(last) ? last : null;
 
-    private IEnumerable<Member> Able(CasePart part, DateOnly day) =>
-        members.Where(member => SeatFor(member, part, day) is not null && Unfit(member, part, day) is null);
+    private IEnumerable<Member> ListEligible(CasePart part, DateOnly day) =>
+        members.Where(member => FindSeat(member, part, day) is not null && CheckEligibility(member, part, day) is null);
 
-    private Seat? SeatFor(Member member, CasePart part, DateOnly day) =>
+    private Seat? FindSeat(Member member, CasePart part, DateOnly day) =>
         member
-            .Seats.Where(seat => Reaches(seat) && seat.Since <= day && !(seat.Until < day) && Permissions.Of(seat.Role).Contains(Needs[part].Duty))
+            .Seats.Where(seat => CoversUnit(seat) && seat.Since <= day && !(seat.Until < day) && Permissions.Of(seat.Role).Contains(Needs[part].Duty))
             .MinBy(seat => seat.Unapproved)
         ?? (part == CasePart.Discussion && VotesByTitle(member, day) ? new(Role.BureauLeader, member.Unit!.Division, day, null, Fresh: false) : null);
 
     private bool VotesByTitle(Member member, DateOnly day) =>
-        member is { IsHead: true, Unit: { } his } && Reaches(his.Division) && !(member.Person?.LeftOn < day);
+        member is { IsHead: true, Unit: { } ownUnit } && CoversUnit(ownUnit.Division) && !(member.Person?.LeftOn < day);
 
-    private bool Reaches(Seat seat) => Reaches(seat.Division);
+    private bool CoversUnit(Seat seat) => CoversUnit(seat.Division);
 
-    private bool Reaches(string division) => unit.Division.StartsWith(DivisionScope.Prefix(division), StringComparison.Ordinal);
+    private bool CoversUnit(string division) => unit.Division.StartsWith(DivisionScope.Prefix(division), StringComparison.Ordinal);
 
-    private bool IsAbove(Member member) =>
+    private bool IsFromHigherUnit(Member member) =>
         member.Seats.Count == 0 ? member.Unit?.Division != unit.Division : member.Seats.All(seat => seat.Division != unit.Division);
 
-    private string? Unfit(Member member, CasePart part, DateOnly day) =>
+    private string? CheckEligibility(Member member, CasePart part, DateOnly day) =>
         (part, member.Person) switch
         {
             (_, { LeftOn: { } left }) when left < day => "已离岗",
             (CasePart.Investigation or CasePart.LegalReview, null) => "账号没有连到档案",
             (CasePart.LegalReview, { LegalStanding: null }) => "资格未登记",
             (CasePart.LegalReview, { LegalStanding: LegalStanding.Unqualified }) => "没有资格",
-            (CasePart.Investigation, { } person) => Uncertified(member, person, day) ?? member.Barred,
+            (CasePart.Investigation, { } person) => CheckCertificate(member, person, day) ?? member.Barred,
             _ => null,
-        } ?? (SeatFor(member, part, day) is { Unapproved: true } ? Unapproved : null);
+        } ?? (FindSeat(member, part, day) is { Unapproved: true } ? Unapproved : null);
 
-    private string? Uncertified(Member member, Person person, DateOnly day) =>
+    private string? CheckCertificate(Member member, Person person, DateOnly day) =>
         EnforcementStanding.Decide(person, member.Unit!, member.Certificates, day, unit.Division, code => code, warningDays).Try(out _, out var why)
             ? null
             : why.Code switch

@@ -11,10 +11,10 @@ internal sealed class CaseTeams(RegistryDb db, SignInDb signIn, IAssignmentBars 
         IOpeningSource
 {
     private const string Page = "/opening/people",
-        Import = "导入人员名单";
+        ImportLabel = "导入人员名单";
 
     // The stage at which a case first needs each part, and why.
-    private static readonly (CasePart Part, TrialStage Stops, string Why)[] Needed =
+    private static readonly (CasePart Part, TrialStage Stops, string Why)[] PartNeeds =
     [
         (CasePart.Dispatch, TrialStage.Clue, "须有执法负责人研判线索、派发检查。"),
         (CasePart.Investigation, TrialStage.Inspection, "检查和调查须有两名执法证有效的执法人员（行政处罚法第四十二条）。"),
@@ -30,7 +30,7 @@ internal sealed class CaseTeams(RegistryDb db, SignInDb signIn, IAssignmentBars 
     ];
 
     // Work beside cases without which the opening cannot be finished.
-    private static readonly (Permission Duty, string Title, string Why)[] Beside =
+    private static readonly (Permission Duty, string Title, string Why)[] NonCaseWork =
     [
         (Permission.ManageMonitors, "没有人维护排放口和数采仪", "请给一人加上“监控中心”岗位，可以由执法人员兼任。"),
         (Permission.ManageSettings, "还没有系统管理员", "服务器、备份和设置由系统管理员办理；登记在最高一级的机构。人手不够的，可以由局领导允许管理员兼任。"),
@@ -39,10 +39,10 @@ internal sealed class CaseTeams(RegistryDb db, SignInDb signIn, IAssignmentBars 
 
     public int WarningDays => options.Value.CertificateWarningDays;
 
-    public Task<StaffRoll> Roll(CancellationToken ct) => StaffRoll.Read(db, signIn, bars, ct);
+    public Task<StaffRoll> LoadRoll(CancellationToken ct) => StaffRoll.Read(db, signIn, bars, ct);
 
     /// <summary>Each bureau and branch, and each team of an area that has neither.</summary>
-    public List<CaseCover.UnitView> Cover(StaffRoll roll, IReadOnlyList<CaseCover.Member> members) =>
+    public List<CaseCover.UnitView> AssessUnits(StaffRoll roll, IReadOnlyList<CaseCover.Member> members) =>
         [
             .. from unit in roll.OwnUnits
             where
@@ -52,23 +52,23 @@ internal sealed class CaseTeams(RegistryDb db, SignInDb signIn, IAssignmentBars 
         ];
 
     /// <summary>Everybody who can sign in for the bureau, and its heads who cannot, as they will be once the valid ones of these rows are imported.</summary>
-    public List<CaseCover.Member> Members(StaffRoll roll, IEnumerable<PlannedRow> rows)
+    public List<CaseCover.Member> ListMembers(StaffRoll roll, IEnumerable<PlannedRow> rows)
     {
         var good = rows.Where(row => row.IsGood).ToList();
         var certificates = roll.Certificates.ToLookup(certificate => certificate.PersonId);
-        var planned = good.Select(row => row.Account?.PersonId).ToHashSet();
-        var stored =
-            from account in roll.Accounts.Where(account => !account.Disabled && !planned.Contains(account.PersonId)).DistinctBy(account => account.PersonId)
+        var plannedPersonIds = good.Select(row => row.Account?.PersonId).ToHashSet();
+        var storedMembers =
+            from account in roll.Accounts.Where(account => !account.Disabled && !plannedPersonIds.Contains(account.PersonId)).DistinctBy(account => account.PersonId)
             let person = roll.People.GetValueOrDefault(account.PersonId)
             select new CaseCover.Member(
                 person?.Name ?? account.Name,
                 person,
                 person is null ? null : roll.Units[person.OrganisationId],
                 [.. certificates[account.PersonId]],
-                [.. Seats(account)],
+                [.. ListSeats(account)],
                 roll.Barred.GetValueOrDefault(account.PersonId)
             );
-        var coming =
+        var importedMembers =
             from row in good
             where row.Account is not { Disabled: true }
             select new CaseCover.Member(
@@ -80,12 +80,12 @@ internal sealed class CaseTeams(RegistryDb db, SignInDb signIn, IAssignmentBars 
                     .. row.Certificate is { } own ? [own] : Array.Empty<People.Certificate>(),
                 ],
                 [
-                    .. Seats(row.Account),
+                    .. ListSeats(row.Account),
                     .. row.Roles.Select(role => new CaseCover.Seat(role, row.Unit!.Division, roll.Today, null, Fresh: true, row.Waiting.Contains(role))),
                 ],
                 roll.Barred.GetValueOrDefault(row.Person!.Id)
             );
-        var known = stored.Concat(coming).ToList();
+        var known = storedMembers.Concat(importedMembers).ToList();
         var others =
             from person in roll.People.Values.ExceptBy(known.Select(member => member.Person?.Id), person => person.Id)
             select new CaseCover.Member(person.Name, person, roll.Units[person.OrganisationId], [], [], null);
@@ -96,74 +96,74 @@ internal sealed class CaseTeams(RegistryDb db, SignInDb signIn, IAssignmentBars 
                 .Select(member =>
                     member with
                     {
-                        IsHead = member is { Person: { } person, Unit: { } unit } && heads.Include(unit.Kind, person.JobTitle, roll.Today),
+                        IsHead = member is { Person: { } person, Unit: { } unit } && heads.IsHeadTitle(unit.Kind, person.JobTitle, roll.Today),
                     }
                 )
                 .Where(member => member.Seats.Count > 0 || member.IsHead),
         ];
 
-        IEnumerable<CaseCover.Seat> Seats(KnownAccount? account) =>
-            roll.PostsOf(account?.PersonId)
-                .Where(post => PostWords.Has(post.Role))
+        IEnumerable<CaseCover.Seat> ListSeats(KnownAccount? account) =>
+            roll.ListCurrentPosts(account?.PersonId)
+                .Where(post => PostWords.IsStaffRole(post.Role))
                 .Select(post => new CaseCover.Seat(post.Role, post.Division, post.AskedFrom ?? post.Since, post.Until, false, post.AskedFrom is not null));
     }
 
     /// <summary>The work other than cases that none of these people does in the caller's area.</summary>
-    public async Task<List<OpeningLack>> Unstaffed(StaffRoll roll, IReadOnlyList<CaseCover.Member> members, CancellationToken ct)
+    public async Task<List<OpeningLack>> ListUnstaffedWork(StaffRoll roll, IReadOnlyList<CaseCover.Member> members, CancellationToken ct)
     {
         // An administrator of one county does not count for the whole area.
         var seats = members
             .SelectMany(member => member.Seats)
             .Where(seat =>
-                roll.LiesIn(seat.Division) || (!Accounts.Administrators.Contains(seat.Role) && seat.Division.StartsWith(roll.Scope, StringComparison.Ordinal))
+                roll.AllUnitsLieIn(seat.Division) || (!Accounts.Administrators.Contains(seat.Role) && seat.Division.StartsWith(roll.Scope, StringComparison.Ordinal))
             );
         var permissions = seats.Where(seat => !seat.Unapproved).SelectMany(seat => Permissions.Of(seat.Role)).ToHashSet();
         if (await office.HasNoLoggers(ct))
             permissions.Add(Permission.ManageMonitors);
-        return [.. Beside.Where(work => !permissions.Contains(work.Duty)).Select(work => new OpeningLack(work.Title, work.Why, Import, Page, Permission.ManagePeople))];
+        return [.. NonCaseWork.Where(work => !permissions.Contains(work.Duty)).Select(work => new OpeningLack(work.Title, work.Why, ImportLabel, Page, Permission.ManagePeople))];
     }
 
     /// <summary>How many accounts of the caller's area hold a post that needs a registered person, but are not linked to one.</summary>
-    public static int Loose(StaffRoll roll, IEnumerable<PlannedRow> rows) =>
+    public static int CountUnlinkedAccounts(StaffRoll roll, IEnumerable<PlannedRow> rows) =>
         roll
             .Accounts.Except(rows.Where(row => row.IsGood).Select(row => row.Account).OfType<KnownAccount>())
             .Count(account =>
                 !account.Disabled
                 && !roll.People.ContainsKey(account.PersonId)
                 && roll.IsOwn(account)
-                && roll.PostsOf(account.PersonId).Any(post => Accounts.OfPeople.Contains(post.Role))
+                && roll.ListCurrentPosts(account.PersonId).Any(post => Accounts.RolesNeedingPerson.Contains(post.Role))
             );
 
-    public async Task<CaseTeam?> Best(CancellationToken ct)
+    public async Task<CaseTeam?> FindBest(CancellationToken ct)
     {
-        var roll = await Roll(ct);
-        if (Best(Cover(roll, Members(roll, []))) is not { } unit)
+        var roll = await LoadRoll(ct);
+        if (PickBestUnit(AssessUnits(roll, ListMembers(roll, []))) is not { } unit)
             return null;
-        return new(unit.ShortName, unit.Division, Enum.GetValues<TrialStage>().ToDictionary(stage => stage, Names), unit.LastDay);
+        return new(unit.ShortName, unit.Division, Enum.GetValues<TrialStage>().ToDictionary(stage => stage, ListChosenNames), unit.LastDay);
 
-        IReadOnlyList<string> Names(TrialStage stage) =>
+        IReadOnlyList<string> ListChosenNames(TrialStage stage) =>
             [.. unit.Parts.Single(part => part.Part == PartOf(stage)).Holders.Where(holder => holder.Chosen).Select(holder => holder.Name)];
     }
 
     public async Task<IReadOnlyList<OpeningPart>> Read(CancellationToken ct)
     {
-        var roll = await Roll(ct);
-        var members = Members(roll, []);
-        var units = Cover(roll, members);
-        var best = Best(units);
+        var roll = await LoadRoll(ct);
+        var members = ListMembers(roll, []);
+        var units = AssessUnits(roll, members);
+        var best = PickBestUnit(units);
         // The first case can be handled by the unit with the fewest gaps, so only that unit's gaps block it.
         List<OpeningLack> lacks =
         [
-            .. from need in Needed
+            .. from need in PartNeeds
             let part = best?.Parts.Single(each => each.Part == need.Part)
             where part is not { Missing: 0 }
-            let whose = units.Count > 1 && best!.People > 0 ? $"{best.ShortName}的" : ""
-            let asked = part?.Holders.FirstOrDefault(holder => holder.Why == CaseCover.Unapproved)
+            let unitPrefix = units.Count > 1 && best!.People > 0 ? $"{best.ShortName}的" : ""
+            let unapprovedHolder = part?.Holders.FirstOrDefault(holder => holder.Why == CaseCover.Unapproved)
             let gap = part?.Holders.Any(holder => holder.Chosen) == true ? "还缺一人" : "没有人"
-            let lack = asked is null
-                ? new OpeningLack($"{whose}{need.Part.InChinese()}{gap}", need.Why, part?.Holders.Count > 0 ? "补上缺的人" : Import, Page, Permission.ManagePeople)
+            let lack = unapprovedHolder is null
+                ? new OpeningLack($"{unitPrefix}{need.Part.InChinese()}{gap}", need.Why, part?.Holders.Count > 0 ? "补上缺的人" : ImportLabel, Page, Permission.ManagePeople)
                 : new OpeningLack(
-                    $"{asked.Name}担任{part.Post}，待局领导批准",
+                    $"{unapprovedHolder.Name}担任{part.Post}，待局领导批准",
                     "局领导登录后在待办里批准，岗位才生效。",
                     "去批准",
                     SmallOffice.Page,
@@ -183,25 +183,25 @@ internal sealed class CaseTeams(RegistryDb db, SignInDb signIn, IAssignmentBars 
         // One post that awaits approval may be needed for two parts.
         lacks = [.. lacks.DistinctBy(lack => lack.Title)];
         if (best is { Missing: 0 } && units.FindAll(unit => unit.Missing > 0) is { Count: > 0 } others)
-            lacks.Add(new($"{others.Count}个单位还不能独立办案", $"{Some(others)}的案件有环节没有人。", "查看缺谁", Page, Permission.ManagePeople));
-        if (units.Where(unit => unit.LastDay is not null).MinBy(unit => unit.LastDay) is { LastDay: { } last } soon)
+            lacks.Add(new($"{others.Count}个单位还不能独立办案", $"{FormatUnitNames(others)}的案件有环节没有人。", "查看缺谁", Page, Permission.ManagePeople));
+        if (units.Where(unit => unit.LastDay is not null).MinBy(unit => unit.LastDay) is { LastDay: { } last } firstToLapse)
             lacks.Add(
-                new($"{soon.ShortName}只能办案到{BeijingTime.InChinese(last)}", "此后有执法证到期或者有人离岗，人数不够。", "查看是谁", Page, Permission.ManagePeople)
+                new($"{firstToLapse.ShortName}只能办案到{BeijingTime.InChinese(last)}", "此后有执法证到期或者有人离岗，人数不够。", "查看是谁", Page, Permission.ManagePeople)
             );
-        if (Loose(roll, []) is > 0 and var loose)
-            lacks.Add(new($"{loose}个账号没有连到人员档案", "派给本人的任务到不了这些账号。", "关联人员", "/accounts?state=loose", Permission.ManagePeople));
-        lacks.AddRange(await Unstaffed(roll, members, ct));
-        var ready = units.Count(unit => unit.Missing == 0);
+        if (CountUnlinkedAccounts(roll, []) is > 0 and var unlinkedCount)
+            lacks.Add(new($"{unlinkedCount}个账号没有连到人员档案", "派给本人的任务到不了这些账号。", "关联人员", "/accounts?state=loose", Permission.ManagePeople));
+        lacks.AddRange(await ListUnstaffedWork(roll, members, ct));
+        var readyCount = units.Count(unit => unit.Missing == 0);
         var summary =
-            ready > 0
-                ? $"{members.Count(member => member.Seats.Count > 0)}人有账号，{ready}个单位能办{(lacks.Exists(lack => lack.StopsLarge is not null) ? "一般案件" : "案")}"
+            readyCount > 0
+                ? $"{members.Count(member => member.Seats.Count > 0)}人有账号，{readyCount}个单位能办{(lacks.Exists(lack => lack.StopsLarge is not null) ? "一般案件" : "案")}"
                 : "";
-        return [new(OpeningStep.People, ready, units.Count, "个单位", summary, Page, Permission.ManagePeople, lacks)];
+        return [new(OpeningStep.People, readyCount, units.Count, "个单位", summary, Page, Permission.ManagePeople, lacks)];
 
-        static string Some(List<CaseCover.UnitView> units) => string.Join('、', units.Take(3).Select(unit => unit.ShortName)) + (units.Count > 3 ? "等" : "");
+        static string FormatUnitNames(List<CaseCover.UnitView> units) => string.Join('、', units.Take(3).Select(unit => unit.ShortName)) + (units.Count > 3 ? "等" : "");
     }
 
-    private static CaseCover.UnitView? Best(List<CaseCover.UnitView> units) =>
+    private static CaseCover.UnitView? PickBestUnit(List<CaseCover.UnitView> units) =>
         units.OrderBy(unit => unit.Missing).ThenBy(unit => unit.Parts.Sum(part => part.Missing)).ThenByDescending(unit => unit.People).FirstOrDefault();
 
     private static CasePart PartOf(TrialStage stage) =>

@@ -27,11 +27,11 @@ internal static class InviteEnterprises
 
     private sealed record Signer(string EnterpriseId, string AccountId, string UserName, bool MustChange);
 
-    private static readonly ListDefinition<Enterprise, Row> Definition = new("企业账号", Permission.ManagePeople, ("account.export", "list", "enterprise-accounts"), Found)
+    private static readonly ListDefinition<Enterprise, Row> Definition = new("企业账号", Permission.ManagePeople, ("account.export", "list", "enterprise-accounts"), QueryEnterprises)
     {
         Texts = [e => e.Name],
         County = e => e.Division,
-        ToRows = Dress,
+        ToRows = BuildRows,
         Sort = "name",
         OnlyOwnOrders = true,
         Orders = { ["name"] = e => e.Name, ["divisionName"] = e => e.Division },
@@ -55,16 +55,16 @@ internal static class InviteEnterprises
     )
     {
         var ids = request.EnterpriseIds.Distinct().ToList();
-        if (ids.Count is 0 or > FirstPasswords.Max)
-            return Refusal.OfField("slips-count", "enterpriseIds", $"请选择1至{FirstPasswords.Max}家企业。");
-        var firms = await Open(db).Where(e => ids.Contains(e.Id)).OrderBy(e => e.Division).ThenBy(e => e.Name).ToListAsync(ct);
+        if (ids.Count is 0 or > FirstPasswords.MaxPerCall)
+            return Refusal.OfField("slips-count", "enterpriseIds", $"请选择1至{FirstPasswords.MaxPerCall}家企业。");
+        var firms = await QueryInvitable(db).Where(e => ids.Contains(e.Id)).OrderBy(e => e.Division).ThenBy(e => e.Name).ToListAsync(ct);
         if (firms.Count < ids.Count)
             return Refusal.NotFound;
         foreach (var firm in firms)
             await signIn.ClaimUnique(["signer", firm.Id], ct);
-        var signers = await Signers(signIn, ct);
-        if (firms.Find(firm => signers.ContainsKey(firm.Id)) is { } known)
-            return Refusal.Of("enterprise-invited", $"{known.Name}已经有账号。请刷新后重新选择；口令条丢失的，用“重发口令条”。");
+        var signers = await LoadSigners(signIn, ct);
+        if (firms.Find(firm => signers.ContainsKey(firm.Id)) is { } alreadyInvited)
+            return Refusal.Of("enterprise-invited", $"{alreadyInvited.Name}已经有账号。请刷新后重新选择；口令条丢失的，用“重发口令条”。");
         using var turn = await HashingLine.Enter(ct);
         if (turn is null)
             return Refusal.TooMany;
@@ -83,10 +83,10 @@ internal static class InviteEnterprises
                 EnterpriseId = firm.Id,
                 Since = db.Today,
             };
-            var made = await accounts.Create(names.ForEnterprise(firm.Name, firm.CreditCode), password: null, post.PersonId, firm.Name);
-            if (!made.Try(out var account, out var why) || !(await accounts.Give(post, ct)).Try(out _, out why))
+            var created = await accounts.Create(names.ForEnterprise(firm.Name, firm.CreditCode), password: null, post.PersonId, firm.Name);
+            if (!created.Try(out var account, out var why) || !(await accounts.GivePost(post, ct)).Try(out _, out why))
                 return why;
-            slips.Add(await passwords.Draw(account, [post], ct));
+            slips.Add(await passwords.IssuePassword(account, [post], ct));
         }
         await signIn.CommitAll(
             [.. slips.Select(slip => new AuditRecord("account.create", "account", slip.AccountId, $"为{slip.Name}开通企业账号 {slip.UserName}"))],
@@ -96,9 +96,9 @@ internal static class InviteEnterprises
     }
 
     // The tabs depend on the accounts, which are stored in another context.
-    private static async Task<Tabbed<Enterprise>> Found(RegistryDb db, SignInDb signIn, CancellationToken ct)
+    private static async Task<Tabbed<Enterprise>> QueryEnterprises(RegistryDb db, SignInDb signIn, CancellationToken ct)
     {
-        var signers = await Signers(signIn, ct);
+        var signers = await LoadSigners(signIn, ct);
         List<string> invited = [.. signers.Values.Where(each => each.MustChange).Select(each => each.EnterpriseId)],
             inUse = [.. signers.Keys.Except(invited)];
         var tabs = new Tabs<Enterprise>
@@ -107,12 +107,12 @@ internal static class InviteEnterprises
             ["invited"] = e => EF.Parameter(invited).Contains(e.Id),
             ["inUse"] = e => EF.Parameter(inUse).Contains(e.Id),
         };
-        return new(Open(db), tabs);
+        return new(QueryInvitable(db), tabs);
     }
 
-    private static async Task<List<Row>> Dress(List<Enterprise> firms, SignInDb signIn, IDivisions divisions, CancellationToken ct)
+    private static async Task<List<Row>> BuildRows(List<Enterprise> firms, SignInDb signIn, IDivisions divisions, CancellationToken ct)
     {
-        var signers = await Signers(signIn, ct);
+        var signers = await LoadSigners(signIn, ct);
         return firms.ConvertAll(firm =>
         {
             var signer = signers.GetValueOrDefault(firm.Id);
@@ -125,16 +125,16 @@ internal static class InviteEnterprises
     }
 
     // An outfall or a heap that nobody runs has nobody to invite.
-    private static IQueryable<Enterprise> Open(RegistryDb db) =>
+    private static IQueryable<Enterprise> QueryInvitable(RegistryDb db) =>
         db
             .Enterprises.AsNoTracking()
-            .Where(e => e.MergedInto == null && e.State != EnterpriseState.Closed && (e.Kind == Enterprise.Ordinary || e.CreditCode != null));
+            .Where(e => e.MergedInto == null && e.State != EnterpriseState.Closed && (e.Kind == Enterprise.OrdinaryKind || e.CreditCode != null));
 
     // The signing account of each enterprise. Of several, one whose owner has chosen a password is preferred.
-    private static async Task<Dictionary<string, Signer>> Signers(SignInDb db, CancellationToken ct)
+    private static async Task<Dictionary<string, Signer>> LoadSigners(SignInDb db, CancellationToken ct)
     {
         var found =
-            from post in db.HeldOn(db.Today)
+            from post in db.PostsHeldOn(db.Today)
             join account in db.Accounts on post.PersonId equals account.PersonId
             where post.Role == Role.Enterprise && post.EnterpriseId != null && !account.Disabled
             orderby account.MustChange, account.Id

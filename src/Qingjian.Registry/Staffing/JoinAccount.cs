@@ -11,16 +11,16 @@ internal static class JoinAccount
     [Signals("people")]
     public static async Task<Refusal?> Handle(string id, Request request, SignInDb db, RegistryDb registry, Accounts accounts, CancellationToken ct)
     {
-        if (await AccountEndpoints.Mine(db).FirstOrDefaultAsync(a => a.Id == id, ct) is not { } account)
+        if (await AccountEndpoints.QueryManageable(db).FirstOrDefaultAsync(a => a.Id == id, ct) is not { } account)
             return Refusal.NotFound;
-        var done = request.PersonId is { } person ? await Join(account, person, db, registry, accounts, ct) : await Part(account, registry, accounts, ct);
-        if (!done.Try(out var audit, out var why))
+        var result = request.PersonId is { } person ? await LinkAccount(account, person, db, registry, accounts, ct) : await UnlinkAccount(account, registry, accounts, ct);
+        if (!result.Try(out var audit, out var why))
             return why;
         await db.Commit(audit, ct);
         return null;
     }
 
-    private static async Task<Outcome<AuditRecord>> Join(Account account, string personId, SignInDb db, RegistryDb registry, Accounts accounts, CancellationToken ct)
+    private static async Task<Outcome<AuditRecord>> LinkAccount(Account account, string personId, SignInDb db, RegistryDb registry, Accounts accounts, CancellationToken ct)
     {
         if (await registry.People.AsNoTracking().SingleOrDefaultAsync(p => p.Id == personId, ct) is not { } person)
             return Refusal.OfField("join-person", "personId", "请选择管辖范围内的人员。");
@@ -29,17 +29,17 @@ internal static class JoinAccount
         await db.ClaimUnique(["account", personId], ct);
         if (await db.Accounts.AnyAsync(other => other.PersonId == personId, ct))
             return Refusal.OfField("account-exists", "personId", $"{person.Name}已经有账号。一人只用一个账号，请把岗位授予那个账号，再停用这一个。");
-        if (!(await db.Posts.Where(post => post.PersonId == account.PersonId).Select(post => post.Role).ToListAsync(ct)).TrueForAll(PostWords.Has))
+        if (!(await db.Posts.Where(post => post.PersonId == account.PersonId).Select(post => post.Role).ToListAsync(ct)).TrueForAll(PostWords.IsStaffRole))
             return Refusal.Of("join-outside", "企业和其他机关的账号不连本单位的人员档案。");
         if (!db.Caller.Is(account.PersonId) && Accounts.IsNamesake(db.Caller, personId, person.Name))
-            return Accounts.OwnName("personId");
+            return Accounts.RefuseOwnName("personId");
         var title = $"账号 {account.UserName}（{account.DisplayName}）关联人员{person.Name}";
-        await accounts.Move(account, personId, ct);
+        await accounts.MoveToPerson(account, personId, ct);
         (account.FormerName, account.DisplayName) = (account.DisplayName, person.Name);
         return new AuditRecord("account.join", "account", account.Id, title);
     }
 
-    private static async Task<Outcome<AuditRecord>> Part(Account account, RegistryDb registry, Accounts accounts, CancellationToken ct)
+    private static async Task<Outcome<AuditRecord>> UnlinkAccount(Account account, RegistryDb registry, Accounts accounts, CancellationToken ct)
     {
         if (account.FormerPersonId is not { } former)
             return Refusal.Of("join-none", "这个账号不是后来关联的，没有可以撤销的关联。");
@@ -50,7 +50,7 @@ internal static class JoinAccount
                 $"这个账号以{account.DisplayName}的名义办的事还在等别人审批。请使用人在“已办”里找到并取回，或者等审批完再撤销关联；其间可以停用账号。"
             );
         var title = $"撤销账号 {account.UserName} 与人员{account.DisplayName}的关联";
-        await accounts.Move(account, former, ct);
+        await accounts.MoveToPerson(account, former, ct);
         (account.FormerPersonId, account.FormerName, account.DisplayName) = (null, null, account.FormerName ?? account.DisplayName);
         return new AuditRecord("account.part", "account", account.Id, title);
     }

@@ -17,17 +17,17 @@ internal static class OpenAccount
 
     public static async Task<Outcome<View>> Show(string id, CaseTeams teams, CancellationToken ct)
     {
-        var roll = await teams.Roll(ct);
+        var roll = await teams.LoadRoll(ct);
         if (!roll.People.TryGetValue(id, out var person) || !roll.IsOwn(person))
             return Refusal.NotFound;
-        var his = roll.Accounts.Where(account => account.PersonId == id).MinBy(account => account.Disabled);
+        var ownAccount = roll.Accounts.Where(account => account.PersonId == id).MinBy(account => account.Disabled);
         var namesakes = roll.Accounts.Where(account =>
-            roll.IsLoose(account) && roll.IsOwn(account) && UserInput.NameKey(account.Name) == UserInput.NameKey(person.Name)
+            roll.IsUnlinked(account) && roll.IsOwn(account) && UserInput.NameKey(account.Name) == UserInput.NameKey(person.Name)
         );
         return new View(
-                his?.UserName,
-                his?.Disabled ?? false,
-                [.. roll.PostsOf(id).Select(post => post.Said()).Order(StringComparer.Ordinal)],
+                ownAccount?.UserName,
+                ownAccount?.Disabled ?? false,
+                [.. roll.ListCurrentPosts(id).Select(post => post.DescribeForAudit()).Order(StringComparer.Ordinal)],
                 new UserNames(roll.Accounts.Select(account => account.UserName)).ForPerson(person.Name),
                 [.. namesakes.Select(account => new Namesake(account.Id, account.UserName))]
             );
@@ -50,13 +50,13 @@ internal static class OpenAccount
             return Refusal.Of("account-exists", $"{person.Name}已经有账号。要增加岗位或者重设口令，请到“账号与岗位”办理。");
         if (person.LeftOn < db.Today)
             return Refusal.Of("account-left", $"{person.Name}已经离岗，不能开通账号。重新上岗的，请先在档案中清除离岗日期。");
-        if (request.Roles.Count == 0 || !request.Roles.All(PostWords.Has))
+        if (request.Roles.Count == 0 || !request.Roles.All(PostWords.IsStaffRole))
             return Refusal.OfField("account-roles", "roles", "请选择此人在本单位的岗位。");
-        var name = UserInput.Narrow(request.UserName ?? "") is { Length: > 0 } typed ? typed : (await UserNames.Read(signIn, ct)).ForPerson(person.Name);
-        if (UserNames.Fault(name) is { } unfit)
-            return Refusal.OfField("account-input", "userName", unfit);
+        var name = UserInput.ToHalfWidth(request.UserName ?? "") is { Length: > 0 } typed ? typed : (await UserNames.Read(signIn, ct)).ForPerson(person.Name);
+        if (UserNames.CheckUserName(name) is { } nameFault)
+            return Refusal.OfField("account-input", "userName", nameFault);
         var unit = await db.Organisations.AsNoTracking().SingleAsync(o => o.Id == person.OrganisationId, ct);
-        if (!(await staff.Open(person, unit, [.. request.Roles.Distinct()], name, ct)).Try(out var opened, out var why))
+        if (!(await staff.OpenWithPosts(person, unit, [.. request.Roles.Distinct()], name, ct)).Try(out var opened, out var why))
             return why;
         await signIn.Commit(opened.Act, ct);
         live.Raise("people");

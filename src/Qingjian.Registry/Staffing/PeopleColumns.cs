@@ -22,7 +22,7 @@ internal static class PeopleColumns
         LeftOn = "离岗日期";
 
     public const string Same = "同一人",
-        Other = "另一人";
+        OtherPerson = "另一人";
 
     /// <param name="Does">What he does, in a sentence.</param>
     internal sealed record Share(string JobTitle, string Posts, string Does);
@@ -41,16 +41,16 @@ internal static class PeopleColumns
     ];
 
     /// <summary>The bureau or branch of an area that has only one; a row that names no unit belongs to it.</summary>
-    public static Organisation? OnlyAgency(IEnumerable<Organisation> units) =>
+    public static Organisation? FindOnlyAgency(IEnumerable<Organisation> units) =>
         units.Where(unit => unit.Kind is OrganisationKind.Bureau or OrganisationKind.Branch).ToList() is [var only] ? only : null;
 
-    public static IReadOnlyList<TemplateColumn> Of(IReadOnlyList<Organisation> units) =>
+    public static IReadOnlyList<TemplateColumn> BuildColumns(IReadOnlyList<Organisation> units) =>
         [
             new(Name, "与执法证一致。名录里已有的人不会重复建档。", Required: true, Example: "王建国", Width: 12)
             {
                 Also = ["人员姓名", "名字", "执法人员姓名"],
             },
-            new(Unit, "已登记机构的名称或者简称；只有一个机关的可以不填。", Required: OnlyAgency(units) is null, Example: "城关分局", Width: 24)
+            new(Unit, "已登记机构的名称或者简称；只有一个机关的可以不填。", Required: FindOnlyAgency(units) is null, Example: "城关分局", Width: 24)
             {
                 Also = ["所在单位", "工作单位", "单位名称", "所属单位", "机构", "部门", "所在部门"],
                 Offers = [.. units.Select(unit => unit.ShortName).Distinct()],
@@ -92,7 +92,7 @@ internal static class PeopleColumns
             {
                 Also = ["从业证明"],
             },
-            new(Namesake, "一般不填。与名录里的人同名时，说明是不是同一人。", Choices: [Same, Other], Width: 10),
+            new(Namesake, "一般不填。与名录里的人同名时，说明是不是同一人。", Choices: [Same, OtherPerson], Width: 10),
             new(LeftOn, "在岗的不填。调离、退休的填最后一个工作日，此后不能登录。", Width: 14)
             {
                 Also = ["离岗时间", "离职日期", "离职时间", "调离日期", "调离时间"],

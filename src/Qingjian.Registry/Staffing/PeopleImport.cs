@@ -21,14 +21,14 @@ internal sealed class PeopleImport(RegistryDb db, SignInDb signIn, CaseTeams tea
     public IReadOnlyList<ImportRow> Rows { get; set; } = [];
 
     public async Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct) =>
-        PeopleColumns.Of(
+        PeopleColumns.BuildColumns(
             await db.Organisations.AsNoTracking().Where(unit => !unit.Closed).OrderBy(unit => unit.Division).ThenBy(unit => unit.Name).ToListAsync(ct)
         );
 
     public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
     {
         // The check is called for the rows in their order.
-        var planned = new Queue<PlannedRow>(await Plan(ct));
+        var planned = new Queue<PlannedRow>(await PlanRows(ct));
         var titles = columns.Select(column => column.Title).ToList();
         return row =>
         {
@@ -46,7 +46,7 @@ internal sealed class PeopleImport(RegistryDb db, SignInDb signIn, CaseTeams tea
                 {
                     Stored = [.. account.Concat(plan.Read!.Stored).DistinctBy(value => value.Column)],
                     Doubts = plan.Read.Doubts,
-                    Changes = plan is { IsGood: true, Stored: not null } ? Differences(plan, titles) : null,
+                    Changes = plan is { IsGood: true, Stored: not null } ? ListDifferences(plan, titles) : null,
                 }
             );
         };
@@ -54,84 +54,84 @@ internal sealed class PeopleImport(RegistryDb db, SignInDb signIn, CaseTeams tea
 
     // People and accounts are stored in two contexts. The people are committed first and the rows leave the batch last, so after a failure in between the same
     // rows are imported again and match what is already stored.
-    public async Task<Outcome<(List<ImportRow> Left, List<PasswordSlip> Slips)>> Take(CancellationToken ct)
+    public async Task<Outcome<(List<ImportRow> Left, List<PasswordSlip> Slips)>> ImportAccounts(CancellationToken ct)
     {
-        var rows = await Plan(ct);
+        var rows = await PlanRows(ct);
         var good = rows.FindAll(row => row.IsGood);
         if (good.Count == 0)
             return Refusal.Of("people-none-good", "每一行都还有要更正的地方，请先按红字更正。");
         List<PasswordSlip> slips = [];
-        List<AuditRecord> ofAccounts = [];
+        List<AuditRecord> accountAudits = [];
         foreach (var row in good)
-            if (await Admit(row, slips, ofAccounts, ct) is { } why)
-                return why with { Message = $"{row.Row.Place()}：{why.Message}" };
-        List<AuditRecord> ofPeople = [new("import.begin", "import", ImportId, $"开始导入人员名单，{good.Count}人"), .. good.Select(Register).OfType<AuditRecord>()];
-        undo.Trace(ImportId);
-        await db.CommitAll(ofPeople, ct);
-        if (ofAccounts.Count > 0)
-            await signIn.CommitAll(ofAccounts, CancellationToken.None);
+            if (await ApplyAccountChanges(row, slips, accountAudits, ct) is { } why)
+                return why with { Message = $"{row.Row.DescribePlace()}：{why.Message}" };
+        List<AuditRecord> personAudits = [new("import.begin", "import", ImportId, $"开始导入人员名单，{good.Count}人"), .. good.Select(Register).OfType<AuditRecord>()];
+        undo.AddTrace(ImportId);
+        await db.CommitAll(personAudits, ct);
+        if (accountAudits.Count > 0)
+            await signIn.CommitAll(accountAudits, CancellationToken.None);
         return (rows.Where(row => !row.IsGood).Select(row => row.Row).ToList(), slips);
     }
 
-    public Task Taken(CancellationToken ct)
+    public Task OnCompleted(CancellationToken ct)
     {
         live.Raise("people");
         return Task.CompletedTask;
     }
 
-    public Task<bool> Holds(string importId, CancellationToken ct) => db.ImportTraces.AnyAsync(trace => trace.ImportId == importId, ct);
+    public Task<bool> HasRowsToUndo(string importId, CancellationToken ct) => db.ImportTraces.AnyAsync(trace => trace.ImportId == importId, ct);
 
     public async Task Undo(string importId, Func<AuditRecord>? record, UndoReport report, CancellationToken ct)
     {
         await undo.Run(importId, record, report, ct);
         if (record is not null)
-            await Taken(ct);
+            await OnCompleted(ct);
     }
 
-    private static List<CellChange> Differences(PlannedRow row, List<string> titles)
+    private static List<CellChange> ListDifferences(PlannedRow row, List<string> titles)
     {
-        var (was, now, held) = (row.Stored!, row.Person!, row.StoredCertificate);
-        var certificate = row.Certificate ?? held;
+        var (oldPerson, newPerson, oldCertificate) = (row.Stored!, row.Person!, row.StoredCertificate);
+        var certificate = row.Certificate ?? oldCertificate;
         (string Title, string? From, string? To)[] pairs =
         [
-            (PeopleColumns.Unit, "另一单位", was.OrganisationId == now.OrganisationId ? "另一单位" : row.Unit!.ShortName),
-            (PeopleColumns.JobTitle, was.JobTitle, now.JobTitle),
-            (PeopleColumns.Phone, "另一号码", was.Phone == now.Phone ? "另一号码" : now.Phone),
-            (PeopleColumns.LegalNumber, was.LegalProof, now.LegalProof),
-            (PeopleColumns.Number, held?.Number, certificate?.Number),
-            (PeopleColumns.Issuer, held?.Issuer, certificate?.Issuer),
-            (PeopleColumns.ValidFrom, $"{held?.ValidFrom:O}", $"{certificate?.ValidFrom:O}"),
-            (PeopleColumns.ValidTo, $"{held?.ValidTo:O}", $"{certificate?.ValidTo:O}"),
-            (PeopleColumns.Posts, "", string.Join('、', row.Roles.Select(PostWords.Of))),
-            (PeopleColumns.UserName, "", row.Account is { } account && account.PersonId != now.Id ? account.UserName : ""),
+            (PeopleColumns.Unit, "另一单位", oldPerson.OrganisationId == newPerson.OrganisationId ? "另一单位" : row.Unit!.ShortName),
+            (PeopleColumns.JobTitle, oldPerson.JobTitle, newPerson.JobTitle),
+            (PeopleColumns.Phone, "另一号码", oldPerson.Phone == newPerson.Phone ? "另一号码" : newPerson.Phone),
+            (PeopleColumns.LegalNumber, oldPerson.LegalProof, newPerson.LegalProof),
+            (PeopleColumns.Number, oldCertificate?.Number, certificate?.Number),
+            (PeopleColumns.Issuer, oldCertificate?.Issuer, certificate?.Issuer),
+            (PeopleColumns.ValidFrom, $"{oldCertificate?.ValidFrom:O}", $"{certificate?.ValidFrom:O}"),
+            (PeopleColumns.ValidTo, $"{oldCertificate?.ValidTo:O}", $"{certificate?.ValidTo:O}"),
+            (PeopleColumns.Posts, "", string.Join('、', row.Roles.Select(PostWords.GetPostName))),
+            (PeopleColumns.UserName, "", row.Account is { } account && account.PersonId != newPerson.Id ? account.UserName : ""),
         ];
         return [.. pairs.Select(pair => new CellChange(titles.IndexOf(pair.Title), pair.From ?? "", pair.To ?? "")).Where(change => change.From != change.To)];
     }
 
-    private async Task<List<PlannedRow>> Plan(CancellationToken ct) => new CheckPeople(await teams.Roll(ct), teams.WarningDays).Plan(Rows);
+    private async Task<List<PlannedRow>> PlanRows(CancellationToken ct) => new CheckPeople(await teams.LoadRoll(ct), teams.WarningDays).Plan(Rows);
 
-    private async Task<Refusal?> Admit(PlannedRow row, List<PasswordSlip> slips, List<AuditRecord> audits, CancellationToken ct)
+    private async Task<Refusal?> ApplyAccountChanges(PlannedRow row, List<PasswordSlip> slips, List<AuditRecord> audits, CancellationToken ct)
     {
         if (row.OpensAccount)
         {
-            if (!(await staff.Open(row.Person!, row.Unit!, row.Roles, row.UserName, ct)).Try(out var opened, out var refused))
+            if (!(await staff.OpenWithPosts(row.Person!, row.Unit!, row.Roles, row.UserName, ct)).Try(out var opened, out var refused))
                 return refused;
             slips.Add(opened.Slip);
             audits.Add(opened.Act);
         }
-        if (row.Account is not { } known)
+        if (row.Account is not { } knownAccount)
             return null;
-        List<string> done = [];
-        if (known.PersonId != row.Person!.Id)
+        List<string> changeTexts = [];
+        if (knownAccount.PersonId != row.Person!.Id)
         {
-            await accounts.Move(await signIn.Accounts.SingleAsync(account => account.Id == known.Id, ct), row.Person.Id, ct);
-            done.Add($"关联人员{row.Name}");
+            await accounts.MoveToPerson(await signIn.Accounts.SingleAsync(account => account.Id == knownAccount.Id, ct), row.Person.Id, ct);
+            changeTexts.Add($"关联人员{row.Name}");
         }
-        if (!(await staff.Give(row.Person, row.Unit!, row.Roles, ct)).Try(out var posts, out var why))
+        if (!(await staff.GivePosts(row.Person, row.Unit!, row.Roles, ct)).Try(out var posts, out var why))
             return why;
-        done.AddRange(posts.Select(post => $"授予岗位 {post.Said()}"));
-        if (done.Count > 0)
-            audits.Add(new(posts.Count > 0 ? "post.give" : "account.join", "account", known.Id, string.Join('，', done)));
+        changeTexts.AddRange(posts.Select(post => $"授予岗位 {post.DescribeForAudit()}"));
+        if (changeTexts.Count > 0)
+            audits.Add(new(posts.Count > 0 ? "post.give" : "account.join", "account", knownAccount.Id, string.Join('，', changeTexts)));
         return null;
     }
 
@@ -139,15 +139,15 @@ internal sealed class PeopleImport(RegistryDb db, SignInDb signIn, CaseTeams tea
     private AuditRecord? Register(PlannedRow row)
     {
         var (person, certificate) = (row.Person!, row.Certificate);
-        var changes = row.Stored is { } stored ? Changes(stored, person) : [];
-        var renewed = certificate is not null && Put(row.StoredCertificate, certificate);
-        if (!Put(row.Stored, person) && !renewed)
+        var changes = row.Stored is { } stored ? DescribeChanges(stored, person) : [];
+        var certificateChanged = certificate is not null && AddOrUpdate(row.StoredCertificate, certificate);
+        if (!AddOrUpdate(row.Stored, person) && !certificateChanged)
             return null;
-        if (renewed)
+        if (certificateChanged)
             changes.Add($"{(row.StoredCertificate is null ? "登记" : "修改")}执法证{certificate!.Number}");
         var (kind, verb) = row.Stored is null ? ("person.register", "登记") : ("person.edit", "修改");
         var audit = new AuditRecord(kind, "person", person.Id, string.Join('，', [$"按名单{verb}人员{person.Name}", .. changes]));
-        return renewed
+        return certificateChanged
             ? audit.AddEvidence(
                 "config",
                 new
@@ -159,7 +159,7 @@ internal sealed class PeopleImport(RegistryDb db, SignInDb signIn, CaseTeams tea
             )
             : audit;
 
-        List<string> Changes(Person before, Person after) =>
+        List<string> DescribeChanges(Person before, Person after) =>
             [
                 .. new (bool Changed, string Said)[]
                 {
@@ -174,7 +174,7 @@ internal sealed class PeopleImport(RegistryDb db, SignInDb signIn, CaseTeams tea
     }
 
     // Adds or updates an entity, and returns whether anything will be written.
-    private bool Put<T>(T? stored, T planned)
+    private bool AddOrUpdate<T>(T? stored, T planned)
         where T : class
     {
         var entry = stored is null ? db.Add(planned) : db.Attach(stored);

@@ -37,9 +37,9 @@ internal static class PeopleSheet
     /// <param name="Undated">New certificates without a first day, which count from today.</param>
     internal sealed record Sums(int Good, int NewPeople, int Certificates, int Undated, int NewAccounts, int KeptAccounts, int Posts);
 
-    public static async Task<Ok<View>> Show(RegistryDb db, CaseTeams teams, CancellationToken ct) => TypedResults.Ok(await Look(db, teams, ct));
+    public static async Task<Ok<View>> Show(RegistryDb db, CaseTeams teams, CancellationToken ct) => TypedResults.Ok(await BuildView(db, teams, ct));
 
-    private static async Task<View> Look(RegistryDb db, CaseTeams teams, CancellationToken ct)
+    private static async Task<View> BuildView(RegistryDb db, CaseTeams teams, CancellationToken ct)
     {
         var person = db.Caller.PersonId;
         var batch = await db
@@ -48,16 +48,16 @@ internal static class PeopleSheet
             .OrderByDescending(each => each.At)
             .ThenByDescending(each => each.Id)
             .FirstOrDefaultAsync(ct);
-        var waiting = batch is null ? [] : await ImportPart.All(db, batch.Id, ct);
-        var roll = await teams.Roll(ct);
-        var rows = new CheckPeople(roll, teams.WarningDays).Plan(waiting);
-        var (good, members) = (rows.FindAll(row => row.IsGood), teams.Members(roll, rows));
-        var before = teams.Cover(roll, teams.Members(roll, []));
+        var pendingRows = batch is null ? [] : await ImportPart.LoadAllRows(db, batch.Id, ct);
+        var roll = await teams.LoadRoll(ct);
+        var rows = new CheckPeople(roll, teams.WarningDays).Plan(pendingRows);
+        var (good, members) = (rows.FindAll(row => row.IsGood), teams.ListMembers(roll, rows));
+        var currentCover = teams.AssessUnits(roll, teams.ListMembers(roll, []));
         return new(
             batch?.Id,
             batch?.Version ?? 0,
             batch?.FileName,
-            [.. PeopleColumns.Of([]).Select(column => column.Title)],
+            [.. PeopleColumns.BuildColumns([]).Select(column => column.Title)],
             [.. PostWords.Words, PostWords.NoAccount],
             [.. roll.OwnUnits.Select(unit => unit.ShortName).Distinct()],
             PeopleColumns.TeamOfFive,
@@ -71,10 +71,10 @@ internal static class PeopleSheet
                 good.Count(row => row.Account is not null),
                 good.Sum(row => row.Roles.Count)
             ),
-            before,
-            good.Count == 0 ? before : teams.Cover(roll, members),
-            [.. (await teams.Unstaffed(roll, members, ct)).Select(lack => $"{lack.Title}：{lack.Detail}")],
-            CaseTeams.Loose(roll, rows)
+            currentCover,
+            good.Count == 0 ? currentCover : teams.AssessUnits(roll, members),
+            [.. (await teams.ListUnstaffedWork(roll, members, ct)).Select(lack => $"{lack.Title}：{lack.Detail}")],
+            CaseTeams.CountUnlinkedAccounts(roll, rows)
         );
     }
 }

@@ -63,10 +63,10 @@ internal sealed class PlannedRow(ImportRow row)
 
     public bool OpensAccount => Account is null && Roles.Count > 0;
 
-    public void Fault(string column, string message, params IEnumerable<PeopleFix> fixes) =>
+    public void AddFault(string column, string message, params IEnumerable<PeopleFix> fixes) =>
         Remarks.Add(new(PeopleRemarkKind.Fault, column, message, [.. fixes]));
 
-    public void Doubt(string column, string message) => Remarks.Add(new(PeopleRemarkKind.Doubt, column, message, []));
+    public void AddDoubt(string column, string message) => Remarks.Add(new(PeopleRemarkKind.Doubt, column, message, []));
 
     public void Note(string column, string message) => Remarks.Add(new(PeopleRemarkKind.Note, column, message, []));
 }

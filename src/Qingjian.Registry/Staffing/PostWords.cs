@@ -29,16 +29,16 @@ internal static class PostWords
 
     public static IReadOnlyList<string> Words { get; } = [.. All.Select(post => post.Word)];
 
-    public static bool Has(Role role) => Array.Exists(All, post => post.Role == role);
+    public static bool IsStaffRole(Role role) => Array.Exists(All, post => post.Role == role);
 
-    public static string Of(Role role) => Array.Find(All, post => post.Role == role).Word;
+    public static string GetPostName(Role role) => Array.Find(All, post => post.Role == role).Word;
 
     /// <summary>The role that a word names; null for any other word.</summary>
-    public static Role? Named(string word) =>
+    public static Role? FindByName(string word) =>
         All.Where(post => post.Word == word || post.Same.Contains(word)).Select(post => (Role?)post.Role).FirstOrDefault();
 
     /// <summary>The role that a bureau means by a job title of its own. Code that uses the result tells the user so.</summary>
-    public static Role? Meant(string word) => All.Where(post => post.Titles.Contains(word)).Select(post => (Role?)post.Role).FirstOrDefault();
+    public static Role? FindByJobTitle(string word) => All.Where(post => post.Titles.Contains(word)).Select(post => (Role?)post.Role).FirstOrDefault();
 
     public static string[] Split(string text) =>
         text.Split(['、', ',', '，', ';', '；', '/', '+', '兼', ' ', '　', '\n'], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);

@@ -21,7 +21,7 @@ internal sealed record StaffRoll(
     DateOnly Today
 )
 {
-    /// <summary>See <see cref="LastAdministrator.Lasting"/>.</summary>
+    /// <summary>See <see cref="LastAdministrator.ListPermanentPosts"/>.</summary>
     public IReadOnlyList<Post> Administrators { get; init; } = [];
 
     /// <summary>Administrators may hold further posts.</summary>
@@ -49,30 +49,30 @@ internal sealed record StaffRoll(
             certificates,
             await signIn.Accounts.Select(a => new KnownAccount(a.Id, a.UserName!, a.PersonId, a.DisplayName, a.Disabled)).ToListAsync(ct),
             (await signIn.Posts.AsNoTracking().ToListAsync(ct)).ToLookup(post => post.PersonId),
-            await bars.On(db.Today, [.. certificates.Select(certificate => certificate.PersonId).Distinct()], ct),
+            await bars.FindBars(db.Today, [.. certificates.Select(certificate => certificate.PersonId).Distinct()], ct),
             db.Caller.Division,
             db.Today
         )
         {
-            Administrators = await LastAdministrator.Lasting(signIn, ct),
+            Administrators = await LastAdministrator.ListPermanentPosts(signIn, ct),
             SmallOffice = await signIn.IsSmallOffice(ct),
             Reader = db.Caller,
         };
     }
 
     /// <summary>Whether all units of the caller's area lie in a division.</summary>
-    public bool LiesIn(string division) => OwnUnits.All(unit => unit.Division.StartsWith(DivisionScope.Prefix(division), StringComparison.Ordinal));
+    public bool AllUnitsLieIn(string division) => OwnUnits.All(unit => unit.Division.StartsWith(DivisionScope.Prefix(division), StringComparison.Ordinal));
 
     public bool IsOwn(Person person) => person.Division.StartsWith(Scope, StringComparison.Ordinal);
 
-    /// <summary>As <see cref="AccountEndpoints.Mine"/>.</summary>
+    /// <summary>As <see cref="AccountEndpoints.QueryManageable"/>.</summary>
     public bool IsOwn(KnownAccount account) => Posts[account.PersonId].All(post => post.Division.StartsWith(Scope, StringComparison.Ordinal));
 
     /// <summary>Whether an account of the bureau's own people has no person.</summary>
-    public bool IsLoose(KnownAccount account) => !People.ContainsKey(account.PersonId) && Posts[account.PersonId].All(post => PostWords.Has(post.Role));
+    public bool IsUnlinked(KnownAccount account) => !People.ContainsKey(account.PersonId) && Posts[account.PersonId].All(post => PostWords.IsStaffRole(post.Role));
 
     /// <summary>The posts of somebody that have not ended.</summary>
-    public IEnumerable<Post> PostsOf(string? personId) => Posts[personId ?? ""].Where(post => post.Until is null || post.Until >= Today);
+    public IEnumerable<Post> ListCurrentPosts(string? personId) => Posts[personId ?? ""].Where(post => post.Until is null || post.Until >= Today);
 }
 
 /// <summary>Makes user names that nobody has.</summary>
@@ -83,22 +83,22 @@ internal sealed class UserNames(IEnumerable<string> taken)
     public static async Task<UserNames> Read(SignInDb db, CancellationToken ct) => new(await db.Accounts.Select(a => a.UserName!).ToListAsync(ct));
 
     /// <summary>Why a typed user name is invalid; null when it is valid.</summary>
-    public static string? Fault(string name) =>
+    public static string? CheckUserName(string name) =>
         name.Length is < 2 or > 50 || name.Any(symbol => char.IsWhiteSpace(symbol) || char.IsControl(symbol))
             ? "登录名应为2至50个字符，中间不能有空格。"
             : null;
 
     /// <summary>王建国 is wjg, the next one wjg2.</summary>
-    public string ForPerson(string name) => Free(Pinyin.Initials(name) is { Length: > 1 } initials ? initials : "yh", "");
+    public string ForPerson(string name) => ReserveFreeName(Pinyin.ToInitials(name) is { Length: > 1 } initials ? initials : "yh", "");
 
     /// <summary>An enterprise's user name is its credit code, which it knows; a second plant gets -2 added.</summary>
-    public string ForEnterprise(string name, string? creditCode) => Free(creditCode ?? $"qy{string.Concat(Pinyin.Initials(name).Take(12))}", "-");
+    public string ForEnterprise(string name, string? creditCode) => ReserveFreeName(creditCode ?? $"qy{string.Concat(Pinyin.ToInitials(name).Take(12))}", "-");
 
-    private string Free(string stem, string joint)
+    private string ReserveFreeName(string stem, string separator)
     {
         var name = stem;
         for (var number = 2; !taken.Add(name); number++)
-            name = $"{stem}{joint}{number}";
+            name = $"{stem}{separator}{number}";
         return name;
     }
 }

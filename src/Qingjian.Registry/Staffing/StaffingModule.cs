@@ -27,17 +27,17 @@ internal static class StaffingModule
 
         var people = app.MapGroup("/api/people").WithTags("people");
         people.MapGet("/{id}/account", OpenAccount.Show).Requires(Permission.ManagePeople).WithSummary("人员的账号");
-        people.MapPost("/{id}/account", OpenAccount.Handle).Grants("为人员开通账号");
+        people.MapPost("/{id}/account", OpenAccount.Handle).RequireGrantAccess("为人员开通账号");
 
         var accounts = app.MapGroup("/api/accounts").WithTags("accounts");
-        accounts.MapPost("/{id}/person", JoinAccount.Handle).Grants("把账号关联到人员，或者撤销关联");
-        accounts.MapPost("/first-passwords", ReissuePasswords.Handle).Grants("重发初始口令");
+        accounts.MapPost("/{id}/person", JoinAccount.Handle).RequireGrantAccess("把账号关联到人员，或者撤销关联");
+        accounts.MapPost("/first-passwords", ReissuePasswords.Handle).RequireGrantAccess("重发初始口令");
 
         var enterprises = app.MapGroup("/api/enterprise-accounts").WithTags("accounts");
         InviteEnterprises.Map(enterprises);
-        enterprises.MapPost("/", InviteEnterprises.Handle).Grants("为企业批量开通账号");
+        enterprises.MapPost("/", InviteEnterprises.Handle).RequireGrantAccess("为企业批量开通账号");
     }
 
-    private static void Grants(this RouteHandlerBuilder route, string summary) =>
+    private static void RequireGrantAccess(this RouteHandlerBuilder route, string summary) =>
         route.Requires(Permission.ManagePeople).WithMetadata(Reauthentication.ByPolicy).WithSummary(summary);
 }

@@ -5,7 +5,7 @@ using Qingjian.Registry.Contract;
 namespace Qingjian.Registry.Stations;
 
 /// <summary>The registry's stations as one immutable table, replaced as a whole. Readers take no lock.</summary>
-internal sealed class StationSnapshot(IServiceScopeFactory scopes, MainDatabase database, SecretBox secrets, ClusterNotifications news, ILogger<StationSnapshot> log)
+internal sealed class StationSnapshot(IServiceScopeFactory scopes, MainDatabase database, SecretBox secrets, ClusterNotifications notifications, ILogger<StationSnapshot> log)
     : IStations,
         IDisposable
 {
@@ -18,10 +18,10 @@ internal sealed class StationSnapshot(IServiceScopeFactory scopes, MainDatabase 
     );
 
     public const string Topic = "stations";
-    private const int LongestMn = 64;
+    private const int MaxMnLength = 64;
     private readonly StoredStations stored = new(database, secrets, log);
     private readonly SemaphoreSlim mutex = new(1, 1);
-    private volatile Table table = Make([], [], 0);
+    private volatile Table table = BuildTable([], [], 0);
     private (HashSet<StationShares.Stamp> Own, string Others) stamps = ([], "");
 
     public IReadOnlyCollection<Station> All => table.OfEnterprises;
@@ -34,26 +34,26 @@ internal sealed class StationSnapshot(IServiceScopeFactory scopes, MainDatabase 
 
     public Station? Find(ReadOnlySpan<byte> mn)
     {
-        if (mn.Length > LongestMn)
+        if (mn.Length > MaxMnLength)
             return null;
-        Span<char> text = stackalloc char[LongestMn];
+        Span<char> text = stackalloc char[MaxMnLength];
         var length = Encoding.ASCII.GetChars(mn, text);
         return Find(text[..length]);
     }
 
-    public IReadOnlyList<Station> SpeakingFor(string outletId) => table.ByOutlet.GetValueOrDefault(outletId, []);
+    public IReadOnlyList<Station> ListForOutlet(string outletId) => table.ByOutlet.GetValueOrDefault(outletId, []);
 
     public void Dispose() => mutex.Dispose();
 
     public Task Reload(CancellationToken ct)
     {
-        news.Notify(Topic);
-        return Load(always: true, ct);
+        notifications.Notify(Topic);
+        return Load(force: true, ct);
     }
 
     public Task Refresh(CancellationToken ct)
     {
-        news.Notify(Topic);
+        notifications.Notify(Topic);
         return ReloadIfChanged(ct);
     }
 
@@ -63,40 +63,40 @@ internal sealed class StationSnapshot(IServiceScopeFactory scopes, MainDatabase 
         await mutex.WaitAsync(ct);
         try
         {
-            if (await stored.OfEnterprise(enterpriseId, ct) is not { Count: > 0 } read)
+            if (await stored.LoadOfEnterprise(enterpriseId, ct) is not { Count: > 0 } loaded)
                 return;
-            table = Make(Replace([], read), table.Others, table.Generation + 1);
+            table = BuildTable(MergeStations([], loaded), table.Others, table.Generation + 1);
             // Marks the share as changed so that the next check reads it again: an undone import may bring the old sums back.
-            stamps.Own.Add(new(StationShares.Of(enterpriseId), "", 0, 0));
+            stamps.Own.Add(new(StationShares.GetShare(enterpriseId), "", 0, 0));
         }
         finally
         {
             mutex.Release();
         }
-        news.Notify(Topic);
+        notifications.Notify(Topic);
     }
 
     /// <summary>Reads again only where some monitor, binding, outlet, enterprise or other logger was written since, by any node.</summary>
-    public Task ReloadIfChanged(CancellationToken ct) => Load(always: false, ct);
+    public Task ReloadIfChanged(CancellationToken ct) => Load(force: false, ct);
 
-    private async Task Load(bool always, CancellationToken ct)
+    private async Task Load(bool force, CancellationToken ct)
     {
         await mutex.WaitAsync(ct);
         try
         {
             await using var scope = scopes.AsSystem();
-            var keepers = scope.ServiceProvider.GetServices<IOtherLoggers>().ToList();
-            var now = (Own: await StationShares.Stamps(database, ct), Others: "");
-            foreach (var keeper in keepers)
-                now.Others += $"/{await keeper.Stamp(ct)}";
-            var changed = now.Own.Except(stamps.Own).Concat(stamps.Own.Except(now.Own)).Select(stamp => stamp.Share).ToHashSet();
-            if (!always && changed.Count == 0 && now.Others == stamps.Others)
+            var providers = scope.ServiceProvider.GetServices<IOtherLoggers>().ToList();
+            var current = (Own: await StationShares.LoadStamps(database, ct), Others: "");
+            foreach (var provider in providers)
+                current.Others += $"/{await provider.ReadStamp(ct)}";
+            var changedShares = current.Own.Except(stamps.Own).Concat(stamps.Own.Except(current.Own)).Select(stamp => stamp.Share).ToHashSet();
+            if (!force && changedShares.Count == 0 && current.Others == stamps.Others)
                 return;
             var others = new List<Station>();
-            foreach (var keeper in keepers)
-                others.AddRange(await keeper.Read(ct));
-            var own = always ? await stored.All(ct) : Replace(changed, await stored.InShares(changed, ct));
-            (table, stamps) = (Make(own, others, table.Generation + 1), now);
+            foreach (var provider in providers)
+                others.AddRange(await provider.Read(ct));
+            var own = force ? await stored.LoadAll(ct) : MergeStations(changedShares, await stored.LoadInShares(changedShares, ct));
+            (table, stamps) = (BuildTable(own, others, table.Generation + 1), current);
         }
         finally
         {
@@ -105,17 +105,17 @@ internal sealed class StationSnapshot(IServiceScopeFactory scopes, MainDatabase 
     }
 
     // Merges reloaded stations into the list, each in its old position. A station of a fully reloaded share that was not returned is removed.
-    private List<Station> Replace(HashSet<string> shares, List<Station> read)
+    private List<Station> MergeStations(HashSet<string> shares, List<Station> loaded)
     {
-        var (fresh, all) = (read.ToDictionary(station => station.MonitorId), new List<Station>(All.Count + read.Count));
+        var (fresh, all) = (loaded.ToDictionary(station => station.MonitorId), new List<Station>(All.Count + loaded.Count));
         foreach (var station in All)
-            if (fresh.Remove(station.MonitorId, out var newer) || !shares.Contains(StationShares.Of(station.EnterpriseId)))
+            if (fresh.Remove(station.MonitorId, out var newer) || !shares.Contains(StationShares.GetShare(station.EnterpriseId)))
                 all.Add(newer ?? station);
         all.AddRange(fresh.Values);
         return all;
     }
 
-    private static Table Make(List<Station> stations, List<Station> others, long generation)
+    private static Table BuildTable(List<Station> stations, List<Station> others, long generation)
     {
         var byMn = new Dictionary<string, Station>(stations.Count + others.Count, StringComparer.OrdinalIgnoreCase);
         var byOutlet = new Dictionary<string, Station[]>(stations.Count);
@@ -123,8 +123,8 @@ internal sealed class StationSnapshot(IServiceScopeFactory scopes, MainDatabase 
         foreach (var station in stations.Concat(others))
             if (byMn.TryAdd(station.Mn, station))
                 foreach (var binding in station.Bindings)
-                    byOutlet[binding.OutletId] = byOutlet.TryGetValue(binding.OutletId, out var beside)
-                        ? [.. beside.UnionBy([station], each => each.Mn).OrderBy(each => each.Mn, StringComparer.Ordinal)]
+                    byOutlet[binding.OutletId] = byOutlet.TryGetValue(binding.OutletId, out var outletStations)
+                        ? [.. outletStations.UnionBy([station], each => each.Mn).OrderBy(each => each.Mn, StringComparer.Ordinal)]
                         : [station];
         return new(stations, others, byMn.GetAlternateLookup<ReadOnlySpan<char>>(), byOutlet, generation);
     }

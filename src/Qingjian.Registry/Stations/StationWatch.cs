@@ -9,7 +9,7 @@ namespace Qingjian.Registry.Stations;
 internal sealed class StationWatch(
     StationSnapshot stations,
     Node node,
-    ClusterNotifications news,
+    ClusterNotifications notifications,
     IOptions<RegistryOptions> options,
     TimeProvider clock,
     ILogger<StationWatch> log
@@ -26,12 +26,12 @@ internal sealed class StationWatch(
     }
 
     protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
-        Task.WhenAll(LookAgain(stoppingToken), news.Follow(StationSnapshot.Topic, stations.ReloadIfChanged, stoppingToken));
+        Task.WhenAll(PollForChanges(stoppingToken), notifications.Follow(StationSnapshot.Topic, stations.ReloadIfChanged, stoppingToken));
 
-    private async Task LookAgain(CancellationToken ct)
+    private async Task PollForChanges(CancellationToken ct)
     {
-        using var beat = new PeriodicTimer(options.Value.StationsLookAgain, clock);
-        while (await beat.WaitForNextTickAsync(ct))
+        using var timer = new PeriodicTimer(options.Value.StationsLookAgain, clock);
+        while (await timer.WaitForNextTickAsync(ct))
         {
             try
             {

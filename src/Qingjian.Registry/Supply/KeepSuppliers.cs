@@ -23,7 +23,7 @@ internal static class KeepSuppliers
     );
 
     /// <param name="Kinds">Codes of the kinds of entry that the platform may send and read.</param>
-    /// <param name="Days">How long the key is valid, 1 to <see cref="LongestKey"/>.</param>
+    /// <param name="Days">How long the key is valid, 1 to <see cref="MaxKeyDays"/>.</param>
     internal sealed record Form([FormField("平台名称", MaxLength = 50)] string Name, string Division, string Origin, IReadOnlyList<string> Kinds, int Days);
 
     /// <param name="Key">Shown once.</param>
@@ -37,7 +37,7 @@ internal static class KeepSuppliers
         internal sealed record Kind(string Code, string Name);
     }
 
-    public static Ok<Offer> Offered(EntryLaw law) =>
+    public static Ok<Offer> ListOptions(EntryLaw law) =>
         TypedResults.Ok(
             new Offer(
                 [.. law.Now.Origins.Where(origin => origin.Code is not ("bureau" or "enterprise")).Select(origin => new Offer.Kind(origin.Code, origin.Name))],
@@ -46,13 +46,13 @@ internal static class KeepSuppliers
         );
 
     /// <summary>The most days that a key may be valid: three years.</summary>
-    private const int LongestKey = 1095;
+    private const int MaxKeyDays = 1095;
 
     public static void Map(RouteGroupBuilder suppliers)
     {
         suppliers.MapGet("/", List).Requires(Permission.ManageSettings).WithSummary("列出接入平台");
-        suppliers.MapPost("/", Make).Requires(Permission.ManageSettings).WithSummary("登记接入平台");
-        suppliers.MapPost("/{id}/end", End).Requires(Permission.ManageSettings).WithSummary("终止接入平台");
+        suppliers.MapPost("/", Create).Requires(Permission.ManageSettings).WithSummary("登记接入平台");
+        suppliers.MapPost("/{id}/end", EndKey).Requires(Permission.ManageSettings).WithSummary("终止接入平台");
     }
 
     private static async Task<Ok<List<Row>>> List(RegistryDb db, EntryLaw law, Divisions divisions, CancellationToken ct)
@@ -77,7 +77,7 @@ internal static class KeepSuppliers
     }
 
     [Signals("suppliers")]
-    private static async Task<Outcome<Made>> Make([Validated] Form form, RegistryDb db, EntryLaw law, Divisions divisions, CancellationToken ct)
+    private static async Task<Outcome<Made>> Create([Validated] Form form, RegistryDb db, EntryLaw law, Divisions divisions, CancellationToken ct)
     {
         if (divisions.Find(form.Division) is null || !form.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal))
             return Refusal.OfField("supplier-division", "division", "请选择管辖范围内的区划。");
@@ -85,8 +85,8 @@ internal static class KeepSuppliers
             return Refusal.OfField("supplier-origin", "origin", "请选择数据来源。");
         if (form.Kinds.Count == 0 || form.Kinds.Any(kind => law.Now.Find(kind) is null))
             return Refusal.OfField("supplier-kinds", "kinds", "请选择可以提供的内容。");
-        if (form.Days is < 1 or > LongestKey)
-            return Refusal.OfField("supplier-days", "days", $"有效期应为1至{LongestKey}天。");
+        if (form.Days is < 1 or > MaxKeyDays)
+            return Refusal.OfField("supplier-days", "days", $"有效期应为1至{MaxKeyDays}天。");
         var key = Sessions.NewSecret();
         var supplier = new Supplier
         {
@@ -106,7 +106,7 @@ internal static class KeepSuppliers
     }
 
     [Signals("suppliers")]
-    private static async Task<Refusal?> End([ById<RegistryDb>] Supply.Supplier supplier, RegistryDb db, CancellationToken ct)
+    private static async Task<Refusal?> EndKey([ById<RegistryDb>] Supply.Supplier supplier, RegistryDb db, CancellationToken ct)
     {
         supplier.EndsAt = db.Now;
         await db.Commit(new AuditRecord("supplier.end", "supplier", supplier.Id, $"停用平台“{supplier.Name}”的密钥"), ct);

@@ -11,7 +11,7 @@ namespace Qingjian.Registry.Supply;
 internal static class TakeSupply
 {
     /// <summary>The most entries in one call.</summary>
-    private const int Max = 500;
+    private const int MaxEntries = 500;
 
     /// <param name="CreditCode">统一社会信用代码 of the source.</param>
     /// <param name="Kind">Code of the kind of entry.</param>
@@ -45,15 +45,15 @@ internal static class TakeSupply
     public static void Map(RouteGroupBuilder supply)
     {
         supply
-            .MapPost("/entries", Take)
+            .MapPost("/entries", ReceiveEntries)
             .Open()
-            .TakesMoreFrom(async http => await Holder(http, http.RequestServices.GetRequiredService<RegistryDb>(), http.RequestAborted) is not null)
+            .TakesMoreFrom(async http => await FindSupplier(http, http.RequestServices.GetRequiredService<RegistryDb>(), http.RequestAborted) is not null)
             .WithSummary("接入平台凭其密钥报送档案条目");
         supply.MapGet("/sources/{creditCode}", Read).Open().WithSummary("接入平台凭其密钥按信用代码查企业");
-        supply.MapGet("/kinds", KeepSuppliers.Offered).Requires(Permission.ManageSettings).WithSummary("接入平台可以报送的条目种类");
+        supply.MapGet("/kinds", KeepSuppliers.ListOptions).Requires(Permission.ManageSettings).WithSummary("接入平台可以报送的条目种类");
     }
 
-    private static async Task<Outcome<List<Result>>> Take(
+    private static async Task<Outcome<List<Result>>> ReceiveEntries(
         IReadOnlyList<Sent> sent,
         HttpContext http,
         CallerContext caller,
@@ -64,41 +64,41 @@ internal static class TakeSupply
         CancellationToken ct
     )
     {
-        if (!(await Known(http, caller, db, ct)).Try(out var supplier, out var who))
-            return who.WithStatus(StatusCodes.Status401Unauthorized);
-        if (sent.Count is 0 or > Max)
-            return Refusal.Of("supply-size", $"每次发送1至{Max}条，现为{sent.Count}条。");
+        if (!(await Authenticate(http, caller, db, ct)).Try(out var supplier, out var refusal))
+            return refusal.WithStatus(StatusCodes.Status401Unauthorized);
+        if (sent.Count is 0 or > MaxEntries)
+            return Refusal.Of("supply-size", $"每次发送1至{MaxEntries}条，现为{sent.Count}条。");
         if (sent.Any(one => one is null))
             return Refusal.Of("supply-empty", "列表里有空的条目，请删去后再发送。");
         var table = law.Now;
-        List<string> codes = [.. sent.Select(one => Plants.CodeOf(one.CreditCode)).Distinct()];
+        List<string> codes = [.. sent.Select(one => Plants.NormaliseCode(one.CreditCode)).Distinct()];
         var owners = (await db.Enterprises.AsNoTracking().Where(e => codes.Contains(e.CreditCode!)).ToListAsync(ct)).ToLookup(e => e.CreditCode!);
         List<string> ids = [.. owners.SelectMany(plants => plants).Select(e => e.Id)];
-        var known = (await db.Entries.Where(e => ids.Contains(e.EnterpriseId!) && e.Origin == supplier.Origin).ToListAsync(ct)).ToDictionary(e =>
+        var storedEntries = (await db.Entries.Where(e => ids.Contains(e.EnterpriseId!) && e.Origin == supplier.Origin).ToListAsync(ct)).ToDictionary(e =>
             (e.EnterpriseId, e.Kind, e.Name)
         );
-        var barred = await bodies.Now(ct);
+        var bars = await bodies.LoadBars(ct);
         List<Result> results = [];
         List<AuditRecord> audits = [];
         foreach (var one in sent)
         {
-            var code = Plants.CodeOf(one.CreditCode);
+            var code = Plants.NormaliseCode(one.CreditCode);
             List<Refusal> faults = [];
             if (!supplier.Kinds.Contains(one.Kind) || table.Find(one.Kind) is not { } kind)
                 faults.Add("kind", $"“{supplier.Name}”不能提供{one.Kind}。");
             else if (!owners.Contains(code))
                 faults.Add("creditCode", $"没有登记信用代码{code}的污染源，或者不在接入范围内。");
-            else if (!Plants.Pick<Enterprise>([.. owners[code]], one.Plant, one.PermitNo).Try(out var owner, out var unclear))
-                faults.Add("permitNo", unclear.Message);
+            else if (!Plants.Pick<Enterprise>([.. owners[code]], one.Plant, one.PermitNo).Try(out var owner, out var ambiguity))
+                faults.Add("permitNo", ambiguity.Message);
             else
             {
                 var form = new EntryForm(one.Kind, one.Answers, supplier.Origin, one.From, one.Until);
-                if (table.Unfit(kind, owner.Kind) is { } unfit)
-                    faults.Add("kind", unfit);
-                var made = EntryActions.Make(owner.Id, owner.Division, kind, form, form.Read(kind, faults, barred), db.Caller);
+                if (table.CheckKindApplies(kind, owner.Kind) is { } kindFault)
+                    faults.Add("kind", kindFault);
+                var incoming = EntryActions.CreateEntry(owner.Id, owner.Division, kind, form, form.Read(kind, faults, bars), db.Caller);
                 if (faults.Count == 0)
                 {
-                    results.Add(new(code, one.Kind, made.Name, Put(made, one, kind), null));
+                    results.Add(new(code, one.Kind, incoming.Name, AddOrUpdate(incoming, one, kind), null));
                     continue;
                 }
             }
@@ -114,21 +114,21 @@ internal static class TakeSupply
         return results;
 
         // A field that is not sent keeps its value; a field that is sent empty is cleared.
-        string Put(Entry made, Sent one, EntryKind kind)
+        string AddOrUpdate(Entry incoming, Sent one, EntryKind kind)
         {
-            if (!known.TryGetValue((made.EnterpriseId, made.Kind, made.Name), out var row))
+            if (!storedEntries.TryGetValue((incoming.EnterpriseId, incoming.Kind, incoming.Name), out var row))
             {
-                known[(made.EnterpriseId, made.Kind, made.Name)] = made;
-                db.Add(made);
-                audits.Add(EntryActions.Told(kind, made, "登记"));
+                storedEntries[(incoming.EnterpriseId, incoming.Kind, incoming.Name)] = incoming;
+                db.Add(incoming);
+                audits.Add(EntryActions.BuildAudit(kind, incoming, "登记"));
                 return "added";
             }
-            var whole = row.Answers.Where(answer => !one.Answers.ContainsKey(answer.Key)).Concat(made.Answers).ToDictionary();
-            var (from, until) = (made.From ?? row.From, made.Until ?? row.Until);
-            if (row.Answers.Count == whole.Count && !row.Answers.Except(whole).Any() && (row.From, row.Until) == (from, until))
+            var mergedAnswers = row.Answers.Where(answer => !one.Answers.ContainsKey(answer.Key)).Concat(incoming.Answers).ToDictionary();
+            var (from, until) = (incoming.From ?? row.From, incoming.Until ?? row.Until);
+            if (row.Answers.Count == mergedAnswers.Count && !row.Answers.Except(mergedAnswers).Any() && (row.From, row.Until) == (from, until))
                 return "same";
-            audits.Add(EntryActions.Changed(kind, row, whole, "更改"));
-            (row.Answers, row.From, row.Until, row.RenewBy, row.By) = (whole, from, until, EntryForm.RenewBy(kind, whole), made.By);
+            audits.Add(EntryActions.BuildChangeAudit(kind, row, mergedAnswers, "更改"));
+            (row.Answers, row.From, row.Until, row.RenewBy, row.By) = (mergedAnswers, from, until, EntryForm.CalculateRenewBy(kind, mergedAnswers), incoming.By);
             return "changed";
         }
     }
@@ -144,13 +144,13 @@ internal static class TakeSupply
         CancellationToken ct
     )
     {
-        if (!(await Known(http, caller, db, ct)).Try(out var supplier, out var who))
-            return who.WithStatus(StatusCodes.Status401Unauthorized);
-        var code = Plants.CodeOf(creditCode);
+        if (!(await Authenticate(http, caller, db, ct)).Try(out var supplier, out var refusal))
+            return refusal.WithStatus(StatusCodes.Status401Unauthorized);
+        var code = Plants.NormaliseCode(creditCode);
         if (await db.Enterprises.AsNoTracking().Where(e => e.CreditCode == code).ToListAsync(ct) is not [_, ..] plants)
             return Refusal.NotFound;
-        if (!Plants.Pick(plants, plant, permitNo).Try(out var source, out var unclear))
-            return unclear;
+        if (!Plants.Pick(plants, plant, permitNo).Try(out var source, out var ambiguity))
+            return ambiguity;
         var kinds = supplier.Kinds;
         var entries = await db.Entries.AsNoTracking().Where(e => e.EnterpriseId == source.Id && kinds.Contains(e.Kind)).OrderBy(e => e.Kind).ToListAsync(ct);
         return new Source(
@@ -163,7 +163,7 @@ internal static class TakeSupply
                     .. entries.Select(e => new Held(
                         e.Kind,
                         e.Name,
-                        law.Now.Find(e.Kind) is { } kind ? ReadEntries.Masked(e.Answers, kind) : e.Answers,
+                        law.Now.Find(e.Kind) is { } kind ? ReadEntries.MaskPhones(e.Answers, kind) : e.Answers,
                         e.Origin,
                         e.From,
                         e.Until
@@ -173,9 +173,9 @@ internal static class TakeSupply
     }
 
     // Authenticates the platform by its key and makes it the caller, limited to its own area.
-    private static async Task<Outcome<Supplier>> Known(HttpContext http, CallerContext caller, RegistryDb db, CancellationToken ct)
+    private static async Task<Outcome<Supplier>> Authenticate(HttpContext http, CallerContext caller, RegistryDb db, CancellationToken ct)
     {
-        if (await Holder(http, db, ct) is { } supplier)
+        if (await FindSupplier(http, db, ct) is { } supplier)
         {
             caller.Current = Caller.Nobody with
             {
@@ -191,9 +191,9 @@ internal static class TakeSupply
         return Refusal.Of("supply-key", "密钥无效或者已经停用。请在请求头中写明Authorization: Bearer和平台的密钥，或者向系统管理员申请新的密钥。");
     }
 
-    private static async Task<Supplier?> Holder(HttpContext http, RegistryDb db, CancellationToken ct)
+    private static async Task<Supplier?> FindSupplier(HttpContext http, RegistryDb db, CancellationToken ct)
     {
-        if (Sessions.SecretOf(http.Request) is not { } key)
+        if (Sessions.ReadSecret(http.Request) is not { } key)
             return null;
         var (hash, now) = (Sessions.HashOf(key), db.Now);
         return await db.Suppliers.IgnoreQueryFilters().SingleOrDefaultAsync(s => s.KeyHash == hash && s.EndsAt > now, ct);

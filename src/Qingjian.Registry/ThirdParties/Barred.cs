@@ -6,24 +6,24 @@ namespace Qingjian.Registry.ThirdParties;
 [Job("第三方机构禁用期满解除")]
 internal sealed class Barred(RegistryDb db, Workflow<ThirdParty> workflow) : IThirdParties, IRecurringJob
 {
-    public async Task<Bars> Now(CancellationToken ct)
+    public async Task<Bars> LoadBars(CancellationToken ct)
     {
         var today = db.Today;
-        var bodies = (await db.ThirdParties.AsNoTracking().ToListAsync(ct)).ToLookup(p => p.State == ThirdPartyState.Barred && p.BarredUntil >= today);
+        var byIsBarred = (await db.ThirdParties.AsNoTracking().ToListAsync(ct)).ToLookup(p => p.State == ThirdPartyState.Barred && p.BarredUntil >= today);
         return new(
-            bodies[true]
+            byIsBarred[true]
                 .SelectMany(p => p.Names, (p, name) => (name, p.BarredOn!.Value, $"“{p.Name}”禁入至{p.BarredUntil:yyyy年M月d日}，不能选用，请另选机构。")),
-            bodies[false].Select(p => p.Name)
+            byIsBarred[false].Select(p => p.Name)
         );
     }
 
-    public async Task<IReadOnlyList<string>> Offered(CancellationToken ct) =>
+    public async Task<IReadOnlyList<string>> ListOfferedNames(CancellationToken ct) =>
         await db.ThirdParties.Where(p => p.State == ThirdPartyState.Registered).OrderBy(p => p.Name).Select(p => p.Name).ToListAsync(ct);
 
     public async Task<IReadOnlyDictionary<string, string>> NamesById(CancellationToken ct) =>
         await db.ThirdParties.AsNoTracking().Where(p => p.State == ThirdPartyState.Registered).ToDictionaryAsync(p => p.Id, p => p.Name, ct);
 
-    public async Task<IReadOnlyDictionary<string, string>> ByName(CancellationToken ct)
+    public async Task<IReadOnlyDictionary<string, string>> LoadIdsByName(CancellationToken ct)
     {
         var bodies = await db.ThirdParties.AsNoTracking().ToListAsync(ct);
         var ids = bodies.ToDictionary(p => UserInput.NameKey(p.Name), p => p.Id);
@@ -37,8 +37,8 @@ internal sealed class Barred(RegistryDb db, Workflow<ThirdParty> workflow) : ITh
     public async Task Run(CancellationToken ct)
     {
         var today = db.Today;
-        var over = await db.ThirdParties.Where(p => p.State == ThirdPartyState.Barred && p.BarredUntil < today).Select(p => p.Id).ToListAsync(ct);
-        await workflow.RunOnEach<StateChange<ThirdParty, EndOfBar>, EndOfBar>(over, _ => new(), ct);
+        var expiredIds = await db.ThirdParties.Where(p => p.State == ThirdPartyState.Barred && p.BarredUntil < today).Select(p => p.Id).ToListAsync(ct);
+        await workflow.RunOnEach<StateChange<ThirdParty, EndOfBar>, EndOfBar>(expiredIds, _ => new(), ct);
     }
 }
 

@@ -7,12 +7,12 @@ namespace Qingjian.Registry.ThirdParties;
 /// too.</summary>
 internal static class ListCustomers
 {
-    private static readonly string[] Kinds = ["false-data", "exceedance", "penalty"];
+    private static readonly string[] DeedKinds = ["false-data", "exceedance", "penalty"];
 
     private const int HitDays = 90;
 
     // Above this many customers, querying all sources is faster than listing their ids in each query.
-    private const int MaxNamed = 10_000;
+    private const int MaxIdsInQuery = 10_000;
 
     /// <summary>The hits of one model at a customer.</summary>
     /// <param name="Path">Console address of exactly these hits.</param>
@@ -23,15 +23,15 @@ internal static class ListCustomers
     /// <param name="Hits">Model hits of the last <see cref="HitDays"/> days; empty for a caller who may not read clues.</param>
     internal sealed record Customer(string Id, string Name, string Division, string Service, IReadOnlyList<Deed> Deeds, IReadOnlyList<ModelHits> Hits);
 
-    public static async Task<Outcome<List<Customer>>> Handle([ById<RegistryDb>] ThirdParties.ThirdParty body, RegistryDb db, EntryLaw law, IEnumerable<IConduct> rooms, CancellationToken ct)
+    public static async Task<Outcome<List<Customer>>> Handle([ById<RegistryDb>] ThirdParties.ThirdParty body, RegistryDb db, EntryLaw law, IEnumerable<IConduct> conductProviders, CancellationToken ct)
     {
-        var named = law
+        var agencyFields = law
             .Now.Entries.SelectMany(kind => kind.Fields.Where(field => field.Type == EntryFieldType.Agency).Select(field => (Kind: kind, field.Code)))
             .ToList();
-        List<string> kinds = [.. named.Select(each => each.Kind.Code)];
+        List<string> kinds = [.. agencyFields.Select(each => each.Kind.Code)];
         var keys = body.Names.Select(UserInput.NameKey).ToHashSet();
-        var compared = new Dictionary<string, bool>();
-        bool IsItsName(string name) => compared.TryGetValue(name, out var same) ? same : compared[name] = keys.Contains(UserInput.NameKey(name));
+        var matchCache = new Dictionary<string, bool>();
+        bool IsBodyName(string name) => matchCache.TryGetValue(name, out var same) ? same : matchCache[name] = keys.Contains(UserInput.NameKey(name));
         var services = (
             await db
                 .Entries.AsNoTracking()
@@ -43,20 +43,20 @@ internal static class ListCustomers
                     e.Answers,
                 })
                 .ToListAsync(ct)
-        ).Where(e => named.Exists(each => each.Kind.Code == e.Kind && IsItsName(e.Answers.GetValueOrDefault(each.Code, "")))).ToLookup(e => e.EnterpriseId!, e => e.Answers.GetValueOrDefault("service") ?? law.Now.Find(e.Kind)!.Name);
-        List<string>? ids = services.Count > MaxNamed ? null : [.. services.Select(each => each.Key)];
+        ).Where(e => agencyFields.Exists(each => each.Kind.Code == e.Kind && IsBodyName(e.Answers.GetValueOrDefault(each.Code, "")))).ToLookup(e => e.EnterpriseId!, e => e.Answers.GetValueOrDefault("service") ?? law.Now.Find(e.Kind)!.Name);
+        List<string>? ids = services.Count > MaxIdsInQuery ? null : [.. services.Select(each => each.Key)];
         var today = db.Today;
         var deeds = new List<Deed>();
-        foreach (var kind in Kinds)
-        foreach (var room in rooms)
-            deeds.AddRange(await room.Of(kind, ids, today.AddYears(-2), today, ct));
+        foreach (var kind in DeedKinds)
+        foreach (var provider in conductProviders)
+            deeds.AddRange(await provider.ListDeeds(kind, ids, today.AddYears(-2), today, ct));
         var hits = new List<Deed>();
-        foreach (var room in rooms)
-            hits.AddRange(await room.Of("model-hit", ids, today.AddDays(-HitDays), today, ct));
+        foreach (var provider in conductProviders)
+            hits.AddRange(await provider.ListDeeds("model-hit", ids, today.AddDays(-HitDays), today, ct));
         var models = hits.GroupBy(hit => (hit.EnterpriseId, hit.Path))
             .OrderByDescending(same => same.Count())
             .ToLookup(same => same.Key.EnterpriseId, same => new ModelHits(same.First().What, same.Count(), same.Key.Path));
-        var against = deeds.ToLookup(deed => deed.EnterpriseId);
+        var deedsByCustomer = deeds.ToLookup(deed => deed.EnterpriseId);
         var found = await db
             .Enterprises.AsNoTracking()
             .Where(e => ids == null || ids.Contains(e.Id))
@@ -76,7 +76,7 @@ internal static class ListCustomers
                     e.Name,
                     e.Division,
                     string.Join('、', services[e.Id].Distinct()),
-                    [.. against[e.Id].DistinctBy(deed => deed.Path).OrderByDescending(deed => deed.On)],
+                    [.. deedsByCustomer[e.Id].DistinctBy(deed => deed.Path).OrderByDescending(deed => deed.On)],
                     [.. models[e.Id]]
                 ))
                 .OrderByDescending(customer => customer.Deeds.Count)

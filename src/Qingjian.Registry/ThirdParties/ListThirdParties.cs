@@ -29,7 +29,7 @@ internal static class ListThirdParties
             p.CreditCode,
             p.Services,
             p.Person,
-            PersonalText.Phone(p.Phone),
+            PersonalText.MaskPhone(p.Phone),
             p.Qualification,
             p.QualifiedUntil,
             p.Staff,

@@ -25,17 +25,17 @@ internal static class RegisterThirdParty
             Services = "",
             RegisteredAt = db.Now,
         };
-        if (await Put(body, request, db, ct) is { } why)
+        if (await ApplyForm(body, request, db, ct) is { } why)
             return why;
         await workflow.Commit(body, workflow.BeginCreate(body, "register", "登记第三方机构", ct));
         return new Made(body.Id);
     }
 
     /// <summary>Fills the row from a form, or returns the refusal for invalid input.</summary>
-    internal static async Task<Refusal?> Put(ThirdParty row, Request form, RegistryDb db, CancellationToken ct)
+    internal static async Task<Refusal?> ApplyForm(ThirdParty row, Request form, RegistryDb db, CancellationToken ct)
     {
         string? code = null;
-        if (UserInput.Filled(form.CreditCode) is { Length: > 0 } typed)
+        if (UserInput.TextOrEmpty(form.CreditCode) is { Length: > 0 } typed)
         {
             if (!CreditCode.Read(typed).Try(out var read, out var why))
                 return Refusal.OfField("third-party-code", "creditCode", $"{why.Message}；没有的可以不填。");
@@ -48,7 +48,7 @@ internal static class RegisterThirdParty
         if (row.Name.Length > 0 && UserInput.NameKey(row.Name) != key)
             row.FormerNames = [.. row.FormerNames, row.Name];
         (row.Name, row.Services, row.CreditCode) = (form.Name.Trim(), form.Services.Trim(), code);
-        (row.Person, row.Phone, row.Staff) = (UserInput.Text(form.Person), PersonalText.Kept(form.Phone, row.Phone), UserInput.Text(form.Staff));
+        (row.Person, row.Phone, row.Staff) = (UserInput.Text(form.Person), PersonalText.ResolveMasked(form.Phone, row.Phone), UserInput.Text(form.Staff));
         (row.Qualification, row.QualifiedUntil) = (UserInput.Text(form.Qualification), form.QualifiedUntil);
         return null;
     }
@@ -70,7 +70,7 @@ internal sealed class EditThirdParty(RegistryDb db) : EntityAction<ThirdParty, E
     ) : IRequest;
 
     public override Task<Refusal?> Execute(ThirdParty entity, Request request, UnitOfWork work) =>
-        RegisterThirdParty.Put(
+        RegisterThirdParty.ApplyForm(
             entity,
             new(request.Name, request.Services, request.CreditCode, request.Person, request.Phone, request.Qualification, request.QualifiedUntil, request.Staff),
             db,

@@ -10,11 +10,11 @@ internal sealed class FindVehicles(RegistryDb db) : ISourceSearch
     public async Task<IReadOnlyList<SearchHit>> Find(string text, int max, CancellationToken ct) =>
         !db.Caller.May(Permission.ReadClues) || PlateText.Normalise(text).Length < 4
             ? []
-            : (await ListVehicles.Asked(new ListQuery(text), db).Take(max).ToListAsync(ct)).ConvertAll(v => new SearchHit(
+            : (await ListVehicles.QueryVehicles(new ListQuery(text), db).Take(max).ToListAsync(ct)).ConvertAll(v => new SearchHit(
                 "移动源",
                 v.Plate,
                 v.Plate,
-                $"{v.Kind} {ListVehicles.ShownOwner(v.Owner)}".Trim(),
+                $"{v.Kind} {ListVehicles.MaskOwner(v.Owner)}".Trim(),
                 $"/vehicles?q={Uri.EscapeDataString(v.Plate)}"
             ));
 }

@@ -29,7 +29,7 @@ internal static class ListVehicles
     {
         vehicles.MapGet("/", Handle).Requires(Permission.ReadClues).WithSummary("列出移动源");
         vehicles.MapGet("/export", Export).Requires(Permission.ReadClues);
-        vehicles.MapGet("/{plate}/checks", Checks).Requires(Permission.ReadClues).WithSummary("移动源的检测记录");
+        vehicles.MapGet("/{plate}/checks", ListChecks).Requires(Permission.ReadClues).WithSummary("移动源的检测记录");
     }
 
     private static readonly SheetColumns<Row> Columns = new()
@@ -48,11 +48,11 @@ internal static class ListVehicles
 
     private static async Task<Ok<Page<Row>>> Handle([AsParameters] ListQuery query, bool? every, RegistryDb db, Divisions divisions, CancellationToken ct)
     {
-        var rows = Asked(query, db, every == true);
+        var rows = QueryVehicles(query, db, every == true);
         var (page, size) = (Math.Clamp(query.Page, 1, MaxCounted), Math.Clamp(query.Size, 1, 200));
         var total = await rows.Take(MaxCounted).CountAsync(ct);
         var found = await rows.Skip((page - 1) * size).Take(size).ToListAsync(ct);
-        return TypedResults.Ok(new Page<Row>(found.ConvertAll(v => Show(v, divisions)), total, page, size));
+        return TypedResults.Ok(new Page<Row>(found.ConvertAll(v => ToRow(v, divisions)), total, page, size));
     }
 
     private static async Task<FileStreamHttpResult> Export(
@@ -64,31 +64,31 @@ internal static class ListVehicles
         CancellationToken ct
     )
     {
-        var rows = await Asked(query, db, every == true).ToAll(ct);
+        var rows = await QueryVehicles(query, db, every == true).ToAll(ct);
         return await sheet.Answer(
             "移动源清单",
             query.Division is { } division ? divisions.NameOf(division) : null,
             Columns,
-            rows.Select(v => Show(v, divisions)),
+            rows.Select(v => ToRow(v, divisions)),
             new AuditRecord("vehicle.export", "list", "vehicles", $"导出移动源清单{rows.Count}条"),
             ct
         );
     }
 
-    internal static IQueryable<Vehicle> Asked(ListQuery query, RegistryDb db, bool every = false)
+    internal static IQueryable<Vehicle> QueryVehicles(ListQuery query, RegistryDb db, bool every = false)
     {
         var rows = db.Vehicles.AsNoTracking().InDivision(query.Division).OrderBy(v => v.Plate);
-        if (PlateText.Normalise(query.Text ?? "") is not { Length: > 0 } begin)
+        if (PlateText.Normalise(query.Text ?? "") is not { Length: > 0 } platePrefix)
             return every ? rows : rows.Where(v => v.Passed == false);
         // A range query uses the primary key, whereas a pattern would scan the table.
-        var end = begin + '\uffff';
-        return rows.Where(v => string.Compare(v.Plate, begin) >= 0 && string.Compare(v.Plate, end) < 0);
+        var end = platePrefix + '\uffff';
+        return rows.Where(v => string.Compare(v.Plate, platePrefix) >= 0 && string.Compare(v.Plate, end) < 0);
     }
 
     /// <summary>Masks a person's name after its first character (王某某); an organisation's name is shown in full.</summary>
-    internal static string ShownOwner(string owner) => owner.Length is > 1 and <= 4 ? owner[0] + new string('某', owner.Length - 1) : owner;
+    internal static string MaskOwner(string owner) => owner.Length is > 1 and <= 4 ? owner[0] + new string('某', owner.Length - 1) : owner;
 
-    private static Row Show(Vehicle v, Divisions divisions) =>
+    private static Row ToRow(Vehicle v, Divisions divisions) =>
         new(
             v.Plate,
             v.Division,
@@ -96,14 +96,14 @@ internal static class ListVehicles
             v.Kind,
             v.Fuel,
             v.Stage,
-            ShownOwner(v.Owner),
+            MaskOwner(v.Owner),
             v.RegisteredOn,
             v.CheckedOn,
             v.Passed,
             v.PlateKind
         );
 
-    private static async Task<Outcome<List<CheckRow>>> Checks(string plate, RegistryDb db, CancellationToken ct) =>
+    private static async Task<Outcome<List<CheckRow>>> ListChecks(string plate, RegistryDb db, CancellationToken ct) =>
         await db.Vehicles.AnyAsync(v => v.Plate == plate, ct)
             ? await db
                     .VehicleChecks.AsNoTracking()

@@ -56,13 +56,13 @@ internal static partial class PlateText
 {
     /// <summary>陕H·12345, 陕 h12345 become 陕H12345.</summary>
     public static string Normalise(string typed) =>
-        string.Concat(KindBehind().Replace(UserInput.Narrow(typed), "").ToUpperInvariant().Where(letter => char.IsLetterOrDigit(letter)));
+        string.Concat(KindInBrackets().Replace(UserInput.ToHalfWidth(typed), "").ToUpperInvariant().Where(letter => char.IsLetterOrDigit(letter)));
 
     /// <summary>The kind that stands in brackets behind a number; empty for none.</summary>
-    public static string KindIn(string typed) => KindBehind().Match(UserInput.Narrow(typed)).Groups["kind"].Value;
+    public static string ExtractKind(string typed) => KindInBrackets().Match(UserInput.ToHalfWidth(typed)).Groups["kind"].Value;
 
     /// <summary>Converts the name, the code (GA/T 16.7) or the colour of a kind of plate to one standard word.</summary>
-    public static string KindOf(string typed) =>
+    public static string NormaliseKind(string typed) =>
         KindEnding().Replace(string.Concat(UserInput.NameKey(typed).Where(char.IsLetterOrDigit)), "") switch
         {
             "01" or "1" or "大型" or "黄" => "大型汽车",
@@ -74,14 +74,14 @@ internal static partial class PlateText
 
     // In 陕H1234（挂） the brackets are part of the number, not a kind.
     [GeneratedRegex(@"(?<=\w{5}\s*)\((?![挂学警港澳领使]\))(?<kind>[^()]+)\)$")]
-    private static partial Regex KindBehind();
+    private static partial Regex KindInBrackets();
 
     [GeneratedRegex(@"^[0-9]{2}(?=\p{Lo})|(?:(?<=[型源])汽?车)?色?(?:[号车]?牌照?)?$")]
     private static partial Regex KindEnding();
 
     /// <summary>Whether a further plate begins within a normalised one.</summary>
-    public static bool AreSeveral(string plate) => plate.Length > 12 && Further().IsMatch(plate);
+    public static bool HasSeveralPlates(string plate) => plate.Length > 12 && SecondPlatePattern().IsMatch(plate);
 
     [GeneratedRegex(@"[A-Z0-9]{5}\p{Lo}[A-Z][A-Z0-9]{4}|^[A-Z0-9]{18}$")]
-    private static partial Regex Further();
+    private static partial Regex SecondPlatePattern();
 }

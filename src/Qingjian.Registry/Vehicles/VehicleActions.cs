@@ -22,11 +22,11 @@ internal static class VehicleActions
 
     public static void Map(RouteGroupBuilder vehicles)
     {
-        vehicles.MapPost("/", Enter).Requires(Permission.EditSources).WithSummary("登记移动源");
+        vehicles.MapPost("/", EnterVehicle).Requires(Permission.EditSources).WithSummary("登记移动源");
         vehicles.MapPost("/{plate}/remove", Remove).Requires(Permission.EditSources).WithSummary("删除移动源");
     }
 
-    private static async Task<Refusal?> Enter([Validated] Request request, VehicleImport list, RegistryDb db, CancellationToken ct)
+    private static async Task<Refusal?> EnterVehicle([Validated] Request request, VehicleImport import, RegistryDb db, CancellationToken ct)
     {
         string?[] cells =
         [
@@ -43,14 +43,14 @@ internal static class VehicleActions
             request.Values,
             request.PlateKind,
         ];
-        var check = await list.Begin(await list.Columns(ct), changes: true, ct);
+        var check = await import.Begin(await import.Columns(ct), changes: true, ct);
         var row = await check(new(1, [.. cells.Select(UserInput.Text)]));
         if (!row.IsGood)
             return Refusal.Of("vehicle-fault", string.Concat(row.Faults.Select(each => each.Message)));
         await row.Take!();
         var plate = row.Stored.FirstOrDefault(cell => cell.Column == 0)?.Value ?? UserInput.Text(request.Plate);
         await db.Commit(new AuditRecord("vehicle.enter", "vehicle", plate, $"登记移动源{plate}"), ct);
-        await list.Taken(ct);
+        await import.OnCompleted(ct);
         return null;
     }
 

@@ -54,40 +54,40 @@ internal sealed class VehicleImport(RegistryDb db, IDivisions divisions, PlaceCh
 
     public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
     {
-        var seen = new Dictionary<string, List<ImportRow>>();
-        var passes = new HashSet<(string Plate, DateOnly? On, string Station)>();
-        var numbers = new Dictionary<string, List<(string Key, string Kind)>>();
+        var rowsByPlate = new Dictionary<string, List<ImportRow>>();
+        var passedVisits = new HashSet<(string Plate, DateOnly? On, string Station)>();
+        var platesByNumber = new Dictionary<string, List<(string Key, string Kind)>>();
         return await Task.FromResult<CheckRow>(Check);
 
         // The key of the row's vehicle among the vehicles with the same number, stored or earlier in the list.
-        string KeyOf(string number, string kind, List<Vehicle> stored, Cells cells)
+        string ResolvePlateKey(string number, string kind, List<Vehicle> stored, Cells cells)
         {
-            var same = numbers[number] = numbers.GetValueOrDefault(number) ?? stored.ConvertAll(each => (each.Plate, PlateText.KindOf(each.PlateKind)));
-            var word = PlateText.KindOf(kind);
-            if (word.Length == 0 && same.Count > 1)
-                cells.Fault(PlateKind, $"{number}有{string.Join('、', same.Select(each => each.Kind))}几种号牌，请填写是哪一种。");
-            var at = same.FindIndex(each => word.Length == 0 || each.Kind == word || each.Kind.Length == 0);
+            var sameNumber = platesByNumber[number] = platesByNumber.GetValueOrDefault(number) ?? stored.ConvertAll(each => (each.Plate, PlateText.NormaliseKind(each.PlateKind)));
+            var word = PlateText.NormaliseKind(kind);
+            if (word.Length == 0 && sameNumber.Count > 1)
+                cells.AddFault(PlateKind, $"{number}有{string.Join('、', sameNumber.Select(each => each.Kind))}几种号牌，请填写是哪一种。");
+            var at = sameNumber.FindIndex(each => word.Length == 0 || each.Kind == word || each.Kind.Length == 0);
             if (at >= 0)
-                same[at] = (same[at].Key, word.Length > 0 ? word : same[at].Kind);
+                sameNumber[at] = (sameNumber[at].Key, word.Length > 0 ? word : sameNumber[at].Kind);
             else
-                same.Add((same.Exists(each => each.Key == number) ? $"{number}（{word}）" : number, word));
-            return same[at >= 0 ? at : ^1].Key;
+                sameNumber.Add((sameNumber.Exists(each => each.Key == number) ? $"{number}（{word}）" : number, word));
+            return sameNumber[at >= 0 ? at : ^1].Key;
         }
 
         // One vehicle may appear in several rows, each with a different inspection.
-        string? Again(string plate, Cells cells, ImportRow row)
+        string? CheckRepeatedRow(string plate, Cells cells, ImportRow row)
         {
-            var rows = seen[plate] = seen.GetValueOrDefault(plate, []);
+            var rows = rowsByPlate[plate] = rowsByPlate.GetValueOrDefault(plate, []);
             foreach (var earlier in rows)
             {
                 var other = new Cells(columns, earlier);
                 if (other.Text(Checked) == cells.Text(Checked) && other.Text(Result) == cells.Text(Result))
-                    return $"与{earlier.Place()}重复。";
+                    return $"与{earlier.DescribePlace()}重复。";
                 if (
                     Array.Find([Kind, Fuel, Owner, Division], title => other.Optional(title) is { } was && cells.Optional(title) is { } now && was != now) is
-                    { } unlike
+                    { } differingColumn
                 )
-                    return $"{earlier.Place()}是同一辆车，{unlike}不同，请核对。";
+                    return $"{earlier.DescribePlace()}是同一辆车，{differingColumn}不同，请核对。";
             }
             rows.Add(row);
             return null;
@@ -103,79 +103,79 @@ internal sealed class VehicleImport(RegistryDb db, IDivisions divisions, PlaceCh
                 .AsNoTracking()
                 .Where(v => v.Plate == number || (string.Compare(v.Plate, from) >= 0 && string.Compare(v.Plate, until) < 0))
                 .ToListAsync(ct);
-            var plate = KeyOf(
+            var plate = ResolvePlateKey(
                 number,
-                FormFields.ReadText(new(PlateKind) { MaxLength = 20, Optional = true }, PlateKind, KindOf(cells), cells.Faults),
+                FormFields.ReadText(new(PlateKind) { MaxLength = 20, Optional = true }, PlateKind, ReadPlateKind(cells), cells.Faults),
                 stored,
                 cells
             );
             if (number.Length is < 5 or > 20)
-                cells.Fault(Plate, number.Length == 0 ? "请填写号牌号码。" : $"号牌号码“{cells.Text(Plate)}”应为5至20位字母、数字和汉字。");
-            else if (PlateText.AreSeveral(number))
-                cells.Fault(Plate, $"“{cells.Text(Plate)}”是几个号牌，请每行填写一个。");
-            else if (Again(plate, cells, row) is { } twice)
-                cells.Fault(Plate, twice);
-            var (registered, on) = (cells.Day(Registered), cells.Day(Checked));
-            if (on > db.Today)
-                cells.Fault(Checked, "检验日期不能晚于今天。");
-            if (on < registered)
+                cells.AddFault(Plate, number.Length == 0 ? "请填写号牌号码。" : $"号牌号码“{cells.Text(Plate)}”应为5至20位字母、数字和汉字。");
+            else if (PlateText.HasSeveralPlates(number))
+                cells.AddFault(Plate, $"“{cells.Text(Plate)}”是几个号牌，请每行填写一个。");
+            else if (CheckRepeatedRow(plate, cells, row) is { } repeatFault)
+                cells.AddFault(Plate, repeatFault);
+            var (registeredOn, checkedOn) = (cells.Day(Registered), cells.Day(Checked));
+            if (checkedOn > db.Today)
+                cells.AddFault(Checked, "检验日期不能晚于今天。");
+            if (checkedOn < registeredOn)
                 cells.Note(Checked, "检验日期早于登记日期，请核对。");
             var passed = cells.Optional(Result) is null or "未检验" ? (bool?)null : cells.Choice(Result, Conclusions, true);
-            if (on is null != passed is null)
-                cells.Fault(on is null ? Checked : Result, "检验日期和检验结论应一并填写。");
+            if (checkedOn is null != passed is null)
+                cells.AddFault(checkedOn is null ? Checked : Result, "检验日期和检验结论应一并填写。");
             var known = stored.Find(v => v.Plate == plate);
-            var division = cells.County(Division, divisions, db.Caller.Division) is { Length: > 0 } typed
-                ? places.Division(cells.Faults, cells.Notes, typed, db.Caller.Division, cityWillDo: true)
+            var division = cells.ReadDivision(Division, divisions, db.Caller.Division) is { Length: > 0 } typed
+                ? places.Division(cells.Faults, cells.Notes, typed, db.Caller.Division, allowsCity: true)
                 : known?.Division ?? db.Caller.DivisionCode;
             if (known?.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal) == false)
-                cells.Fault(Plate, $"{plate}登记在{divisions.NameOf(known.Division)}，不在管辖范围内，请由当地更新。");
-            cells.Stores(Plate, plate, plate == number ? null : "这个号码另有一辆号牌种类不同的车。");
-            if (StageOf(cells) is { } stage)
-                cells.Stores(Stage, stage);
+                cells.AddFault(Plate, $"{plate}登记在{divisions.NameOf(known.Division)}，不在管辖范围内，请由当地更新。");
+            cells.ReportStored(Plate, plate, plate == number ? null : "这个号码另有一辆号牌种类不同的车。");
+            if (ReadStage(cells) is { } stage)
+                cells.ReportStored(Stage, stage);
             if (known is null || cells.Optional(Division) is not null)
-                cells.LiesIn(Division, divisions, division, cells.Optional(Division) is null ? "没有填写，按您的管辖范围。" : null);
+                cells.ReportDivision(Division, divisions, division, cells.Optional(Division) is null ? "没有填写，按您的管辖范围。" : null);
             List<CellChange> differences = [];
             if (cells.IsGood && known is not null)
-                differences = Differences(known, division, registered, cells, columns);
+                differences = ListDifferences(known, division, registeredOn, cells, columns);
             if (differences.Count > 0 && !changes)
-                cells.Fault(Plate, $"{plate}已经登记，内容不同；要按文件更改，请勾选“更改已登记的内容”。");
+                cells.AddFault(Plate, $"{plate}已经登记，内容不同；要按文件更改，请勾选“更改已登记的内容”。");
             // A vehicle that fails returns to the station until it passes, so a pass supersedes a failure of the same visit, even where a list has the latest
             // first.
-            var visit = (plate, on, cells.Text(Station));
-            var outdone = passed == false && passes.Contains(visit);
+            var visit = (plate, checkedOn, cells.Text(Station));
+            var isSuperseded = passed == false && passedVisits.Contains(visit);
             if (passed == true && cells.IsGood)
-                passes.Add(visit);
-            var one = cells.Close(Titles, () => Take(plate, division, registered, on, passed, outdone, cells, known is not null, ct));
+                passedVisits.Add(visit);
+            var checkedRow = cells.ToCheckedRow(Titles, () => SaveVehicle(plate, division, registeredOn, checkedOn, passed, isSuperseded, cells, known is not null, ct));
             // A new inspection of a known vehicle counts as new data, even if nothing else changes.
             if (differences.Count > 0)
-                return one with { Changes = differences };
+                return checkedRow with { Changes = differences };
             var nothingNew =
-                one.IsGood
+                checkedRow.IsGood
                 && known is not null
-                && (known.PlateKind.Length > 0 || KindOf(cells) is null)
-                && (on is null || await HasCheck(plate, on.Value, passed == true, cells, ct));
-            return nothingNew ? one with { Changes = [] } : one;
+                && (known.PlateKind.Length > 0 || ReadPlateKind(cells) is null)
+                && (checkedOn is null || await HasCheck(plate, checkedOn.Value, passed == true, cells, ct));
+            return nothingNew ? checkedRow with { Changes = [] } : checkedRow;
         }
     }
 
     // A row that names no station, like the rows of an export, matches an inspection by any station.
-    private Task<bool> HasCheck(string plate, DateOnly on, bool passed, Cells cells, CancellationToken ct)
+    private Task<bool> HasCheck(string plate, DateOnly checkedOn, bool passed, Cells cells, CancellationToken ct)
     {
         var station = cells.Text(Station);
-        return db.VehicleChecks.AnyAsync(c => c.Plate == plate && c.On == on && c.Passed == passed && (station == "" || c.Station == station), ct);
+        return db.VehicleChecks.AnyAsync(c => c.Plate == plate && c.On == checkedOn && c.Passed == passed && (station == "" || c.Station == station), ct);
     }
 
     // A blank cell keeps the stored value.
-    private List<CellChange> Differences(Vehicle known, string division, DateOnly? registered, Cells cells, IReadOnlyList<TemplateColumn> columns)
+    private List<CellChange> ListDifferences(Vehicle known, string division, DateOnly? registeredOn, Cells cells, IReadOnlyList<TemplateColumn> columns)
     {
         (string Title, string From, string To)[] pairs =
         [
             (Kind, known.Kind, cells.Optional(Kind) ?? known.Kind),
             (Fuel, known.Fuel, cells.Optional(Fuel) ?? known.Fuel),
-            (Stage, known.Stage, StageOf(cells) ?? known.Stage),
-            (Owner, known.Owner, OwnerOf(cells, known.Owner)),
+            (Stage, known.Stage, ReadStage(cells) ?? known.Stage),
+            (Owner, known.Owner, ReadOwner(cells, known.Owner)),
             (Division, divisions.NameOf(known.Division), divisions.NameOf(division)),
-            (Registered, Day(known.RegisteredOn), Day(registered ?? known.RegisteredOn)),
+            (Registered, FormatDay(known.RegisteredOn), FormatDay(registeredOn ?? known.RegisteredOn)),
         ];
         return
         [
@@ -185,13 +185,13 @@ internal sealed class VehicleImport(RegistryDb db, IDivisions divisions, PlaceCh
                 .Select(each => new CellChange(each.At, each.Pair.From, each.Pair.To)),
         ];
 
-        static string Day(DateOnly? day) => day?.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture) ?? "";
+        static string FormatDay(DateOnly? day) => day?.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture) ?? "";
     }
 
-    private static string? KindOf(Cells cells) => cells.Optional(PlateKind) ?? UserInput.Optional(PlateText.KindIn(cells.Text(Plate)));
+    private static string? ReadPlateKind(Cells cells) => cells.Optional(PlateKind) ?? UserInput.Optional(PlateText.ExtractKind(cells.Text(Plate)));
 
     // 国Ⅴ, 国V and 国5 are 国五.
-    private static string? StageOf(Cells cells)
+    private static string? ReadStage(Cells cells)
     {
         string[] roman = ["I", "II", "III", "IV", "V", "VI"];
         var typed = cells.Optional(Stage);
@@ -201,21 +201,21 @@ internal sealed class VehicleImport(RegistryDb db, IDivisions divisions, PlaceCh
     }
 
     // An export masks a person's name; when the masked name is imported again, the stored name is kept.
-    private static string OwnerOf(Cells cells, string known) => cells.Optional(Owner) is { } typed && typed != ListVehicles.ShownOwner(known) ? typed : known;
+    private static string ReadOwner(Cells cells, string known) => cells.Optional(Owner) is { } typed && typed != ListVehicles.MaskOwner(known) ? typed : known;
 
-    public Task Taken(CancellationToken ct)
+    public Task OnCompleted(CancellationToken ct)
     {
         live.Raise("vehicles");
         return Task.CompletedTask;
     }
 
-    private async Task<AuditRecord?> Take(
+    private async Task<AuditRecord?> SaveVehicle(
         string plate,
         string division,
-        DateOnly? registered,
-        DateOnly? on,
+        DateOnly? registeredOn,
+        DateOnly? checkedOn,
         bool? passed,
-        bool outdone,
+        bool isSuperseded,
         Cells cells,
         bool known,
         CancellationToken ct
@@ -226,15 +226,15 @@ internal sealed class VehicleImport(RegistryDb db, IDivisions divisions, PlaceCh
             db.Add(row = new() { Plate = plate, Division = division });
         // A blank cell keeps the stored value.
         row.Division = division;
-        row.PlateKind = row.PlateKind.Length > 0 ? row.PlateKind : KindOf(cells) ?? "";
+        row.PlateKind = row.PlateKind.Length > 0 ? row.PlateKind : ReadPlateKind(cells) ?? "";
         row.Kind = cells.Optional(Kind) ?? row.Kind;
         row.Fuel = cells.Optional(Fuel) ?? row.Fuel;
-        row.Stage = StageOf(cells) ?? row.Stage;
-        row.Owner = OwnerOf(cells, row.Owner);
-        row.RegisteredOn = registered ?? row.RegisteredOn;
-        if ((on, passed) is not ({ } day, { } good))
+        row.Stage = ReadStage(cells) ?? row.Stage;
+        row.Owner = ReadOwner(cells, row.Owner);
+        row.RegisteredOn = registeredOn ?? row.RegisteredOn;
+        if ((checkedOn, passed) is not ({ } day, { } good))
             return null;
-        if (!outdone && (row.CheckedOn is null || day >= row.CheckedOn))
+        if (!isSuperseded && (row.CheckedOn is null || day >= row.CheckedOn))
             (row.CheckedOn, row.Passed) = (day, good);
         // A vehicle that fails may pass on the same day.
         var station = cells.Text(Station);

@@ -9,7 +9,7 @@ internal static class AddWebhook
     /// <param name="Division">Code of the subscription's area: that of the key, or one below it.</param>
     internal sealed record Request(
         [FormField("接口密钥")] string KeyId,
-        [FormField("接收地址", MaxLength = ChangeWebhook.LongestUrl, Example = ChangeWebhook.ExampleUrl)] string Url,
+        [FormField("接收地址", MaxLength = ChangeWebhook.MaxUrlLength, Example = ChangeWebhook.ExampleUrl)] string Url,
         [FormField("事件")] IReadOnlyList<string> Kinds,
         [FormField("数据范围")] string Division
     );
@@ -21,8 +21,8 @@ internal static class AddWebhook
     {
         if (await db.KeysInForce().AsNoTracking().FirstOrDefaultAsync(each => each.Id == request.KeyId, ct) is not { } key)
             return Refusal.OfField("webhook-key", "keyId", "请选择一个在用的接口密钥；对方还没有的，先为它签发。");
-        var within = request.Division.StartsWith(DivisionScope.Prefix(key.Division), StringComparison.Ordinal) && divisions.Find(request.Division) is not null;
-        if (request.Division != key.Division && !within)
+        var isWithinKeyArea = request.Division.StartsWith(DivisionScope.Prefix(key.Division), StringComparison.Ordinal) && divisions.Find(request.Division) is not null;
+        if (request.Division != key.Division && !isWithinKeyArea)
             return Refusal.OfField("webhook-area", "division", "数据范围须是接口密钥的地区或其下级，请重新选择。");
         var hook = new Webhook
         {
@@ -33,10 +33,10 @@ internal static class AddWebhook
             ReadUpTo = await steps.Length(ct),
             MadeAt = db.Now,
         };
-        if (change.Set(hook, key, request.Url, request.Kinds) is { } why)
+        if (change.SetUrlAndKinds(hook, key, request.Url, request.Kinds) is { } why)
             return why;
         hook.MakeSecret(box);
-        await workflow.Commit(hook, workflow.BeginCreate(hook, "add", "新建推送", ct).WithReason($"{divisions.NameOf(hook.Division)}；{change.Words(hook)}"));
+        await workflow.Commit(hook, workflow.BeginCreate(hook, "add", "新建推送", ct).WithReason($"{divisions.NameOf(hook.Division)}；{change.DescribeHook(hook)}"));
         return new Added(hook.Id, hook.Secret!);
     }
 }

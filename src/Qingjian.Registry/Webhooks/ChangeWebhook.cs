@@ -5,14 +5,14 @@ namespace Qingjian.Registry.Webhooks;
 
 /// <summary>修改: changes the address and the kinds of event of a subscription. Pending deliveries go to the new address at once; the secret is never sent, so it
 /// stays the same.</summary>
-internal sealed class ChangeWebhook(RegistryDb db, WebhookLine line, IEnumerable<WebhookKind> known) : EntityAction<Webhook, ChangeWebhook.Request>
+internal sealed class ChangeWebhook(RegistryDb db, WebhookSender sender, IEnumerable<WebhookKind> knownKinds) : EntityAction<Webhook, ChangeWebhook.Request>
 {
-    public const int LongestUrl = 500;
+    public const int MaxUrlLength = 500;
     public const string ExampleUrl = "例如：https://data.example.gov.cn/qingjian/events";
 
     internal sealed record Request(
         long Version,
-        [FormField("接收地址", MaxLength = LongestUrl, Example = ExampleUrl)] string Url,
+        [FormField("接收地址", MaxLength = MaxUrlLength, Example = ExampleUrl)] string Url,
         [FormField("事件")] IReadOnlyList<string> Kinds
     ) : IRequest;
 
@@ -20,27 +20,27 @@ internal sealed class ChangeWebhook(RegistryDb db, WebhookLine line, IEnumerable
     {
         if (await db.KeysInForce().IgnoreQueryFilters().AsNoTracking().FirstOrDefaultAsync(each => each.Id == entity.KeyId, work.Cancellation) is not { } key)
             return Subscribers.KeyEnded;
-        var before = entity.Url;
-        if (Set(entity, key, request.Url, request.Kinds) is { } why)
+        var oldUrl = entity.Url;
+        if (SetUrlAndKinds(entity, key, request.Url, request.Kinds) is { } why)
             return why;
-        if (entity.Url != before)
-            (await db.WaitingFor(entity.Id).FirstOrDefaultAsync(work.Cancellation))?.Again();
-        work.WithReason(Words(entity));
+        if (entity.Url != oldUrl)
+            (await db.PendingDeliveries(entity.Id).FirstOrDefaultAsync(work.Cancellation))?.Requeue();
+        work.WithReason(DescribeHook(entity));
         return null;
     }
 
-    public Refusal? Set(Webhook hook, ApiKey key, string url, IReadOnlyList<string> kinds)
+    public Refusal? SetUrlAndKinds(Webhook hook, ApiKey key, string url, IReadOnlyList<string> kinds)
     {
-        var open = known.Where(kind => key.Duties.Contains(kind.Reads)).Select(kind => kind.Code).ToList();
-        if (!kinds.All(open.Contains))
+        var allowedKinds = knownKinds.Where(kind => key.Duties.Contains(kind.Reads)).Select(kind => kind.Code).ToList();
+        if (!kinds.All(allowedKinds.Contains))
             return Refusal.OfField("webhook-kind", "kinds", "只能推送这个接口密钥有权查看的事件。请只选列出的事件，或另行签发密钥。");
-        if (line.Unfit(url.Trim()) is { } why)
+        if (sender.CheckUrl(url.Trim()) is { } why)
             return why;
-        (hook.Url, hook.Kinds) = (new Uri(url.Trim()).AbsoluteUri, [.. open.Intersect(kinds)]);
+        (hook.Url, hook.Kinds) = (new Uri(url.Trim()).AbsoluteUri, [.. allowedKinds.Intersect(kinds)]);
         return null;
     }
 
     // The description gives only the host, because receivers put keys of their own into the path and query.
-    public string Words(Webhook hook) =>
-        $"发往 {new Uri(hook.Url).Authority}：{string.Join('、', known.Where(kind => hook.Kinds.Contains(kind.Code)).Select(kind => kind.Word))}";
+    public string DescribeHook(Webhook hook) =>
+        $"发往 {new Uri(hook.Url).Authority}：{string.Join('、', knownKinds.Where(kind => hook.Kinds.Contains(kind.Code)).Select(kind => kind.Word))}";
 }

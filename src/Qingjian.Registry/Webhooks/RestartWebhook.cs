@@ -10,11 +10,11 @@ internal sealed class RestartWebhook(RegistryDb db) : EntityAction<Webhook, Rest
 
     public override async Task<Refusal?> Execute(Webhook entity, Request request, UnitOfWork work)
     {
-        var failed = db.Deliveries.Where(d => d.WebhookId == entity.Id && d.State == WebhookDeliveryState.Failed && d.Kind != WebhookDelivery.Test);
+        var failed = db.Deliveries.Where(d => d.WebhookId == entity.Id && d.State == WebhookDeliveryState.Failed && d.Kind != WebhookDelivery.TestKind);
         if (request.Skip)
             work.AddHistory("重新启用，跳过送不到的一条");
         else
-            (await failed.OrderByDescending(d => d.TriedAt).ThenByDescending(d => d.Position).FirstOrDefaultAsync(work.Cancellation))?.Again();
+            (await failed.OrderByDescending(d => d.TriedAt).ThenByDescending(d => d.Position).FirstOrDefaultAsync(work.Cancellation))?.Requeue();
         return null;
     }
 }

@@ -2,38 +2,38 @@ namespace Qingjian.Registry.Webhooks;
 
 /// <summary>Makes one delivery attempt for one subscription. Its events are sent in order, so while one waits for a retry the others wait behind it, and a
 /// receiver that is down is called ten times in a day, however many events occur.</summary>
-internal sealed class SendNext(RegistryDb db, WebhookLine line, Workflow<Webhook> workflow, LiveSignals live)
+internal sealed class SendNext(RegistryDb db, WebhookSender sender, Workflow<Webhook> workflow, LiveSignals live)
 {
     /// <summary>Seconds after each failed attempt but the last: together 24 hours.</summary>
-    private static readonly int[] Waits = [10, 50, 240, 1_500, 5_400, 10_800, 18_000, 21_600, 28_800];
+    private static readonly int[] RetryDelays = [10, 50, 240, 1_500, 5_400, 10_800, 18_000, 21_600, 28_800];
 
     // How long an attempt claims a delivery: twice the longest response timeout.
-    private static readonly TimeSpan Claim = TimeSpan.FromMinutes(1);
-    private static readonly TimeSpan LongestAskedWait = TimeSpan.FromHours(1);
+    private static readonly TimeSpan ClaimDuration = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan MaxRetryAfter = TimeSpan.FromHours(1);
 
     /// <returns>Whether anything was due.</returns>
-    public async Task<bool> Try(Webhook hook, CancellationToken ct)
+    public async Task<bool> TrySend(Webhook hook, CancellationToken ct)
     {
-        var delivery = await db.TestsFor(hook.Id).FirstOrDefaultAsync(ct);
+        var delivery = await db.PendingTests(hook.Id).FirstOrDefaultAsync(ct);
         if (delivery is null && hook.State == WebhookState.Active)
-            delivery = await db.WaitingFor(hook.Id).FirstOrDefaultAsync(ct);
+            delivery = await db.PendingDeliveries(hook.Id).FirstOrDefaultAsync(ct);
         if (delivery is null)
             return false;
         // A worker that has lost its lease may not know it yet, so the delivery belongs to whichever worker first moves its next attempt time.
         var (now, row) = (db.Now, db.Deliveries.Where(d => d.Position == delivery.Position));
-        DateTimeOffset? claimed = now + Claim;
+        DateTimeOffset? claimedUntil = now + ClaimDuration;
         var due = row.Where(d => d.State == WebhookDeliveryState.Waiting && (d.NextAt == null || d.NextAt <= now));
-        if (delivery.NextAt > now || await due.ExecuteUpdateAsync(set => set.SetProperty(d => d.NextAt, claimed), ct) == 0)
+        if (delivery.NextAt > now || await due.ExecuteUpdateAsync(set => set.SetProperty(d => d.NextAt, claimedUntil), ct) == 0)
             return false;
 
         // Since the delivery was queued, its case may have been sealed or its kind unsubscribed.
-        if (delivery.Kind != WebhookDelivery.Test && (!hook.Kinds.Contains(delivery.Kind) || await db.IsSealedFrom(delivery.ObjectId, hook.KeyId, ct)))
+        if (delivery.Kind != WebhookDelivery.TestKind && (!hook.Kinds.Contains(delivery.Kind) || await db.IsSealedFrom(delivery.ObjectId, hook.KeyId, ct)))
             return await row.ExecuteDeleteAsync(ct) > 0;
 
-        var came = await line.Send(hook, delivery, ct);
-        Settle(delivery, came, db.Now);
-        if (delivery is { State: WebhookDeliveryState.Failed, Kind: not WebhookDelivery.Test })
-            await GiveUp(hook.Id, delivery, came.Gone ? came.Words : $"连续{delivery.Attempts}次没有送达：{came.Words}", ct);
+        var outcome = await sender.Send(hook, delivery, ct);
+        ApplyOutcome(delivery, outcome, db.Now);
+        if (delivery is { State: WebhookDeliveryState.Failed, Kind: not WebhookDelivery.TestKind })
+            await GiveUp(hook.Id, delivery, outcome.Gone ? outcome.Words : $"连续{delivery.Attempts}次没有送达：{outcome.Words}", ct);
         else
             await row.ExecuteUpdateAsync(
                 set =>
@@ -48,17 +48,17 @@ internal sealed class SendNext(RegistryDb db, WebhookLine line, Workflow<Webhook
         return true;
     }
 
-    private static void Settle(WebhookDelivery delivery, WebhookOutcome came, DateTimeOffset now)
+    private static void ApplyOutcome(WebhookDelivery delivery, WebhookOutcome outcome, DateTimeOffset now)
     {
-        (delivery.Attempts, delivery.TriedAt, delivery.Outcome, delivery.NextAt) = (delivery.Attempts + 1, now, came.Words, null);
-        if (came.Taken)
+        (delivery.Attempts, delivery.TriedAt, delivery.Outcome, delivery.NextAt) = (delivery.Attempts + 1, now, outcome.Words, null);
+        if (outcome.Taken)
             delivery.State = WebhookDeliveryState.Delivered;
-        else if (came.Gone || delivery.Kind == WebhookDelivery.Test || delivery.Attempts > Waits.Length)
+        else if (outcome.Gone || delivery.Kind == WebhookDelivery.TestKind || delivery.Attempts > RetryDelays.Length)
             delivery.State = WebhookDeliveryState.Failed;
         else
         {
-            var asked = Math.Min(came.Wait?.TotalSeconds ?? 0, LongestAskedWait.TotalSeconds);
-            delivery.NextAt = now.AddSeconds(Math.Max(Waits[delivery.Attempts - 1], asked));
+            var requestedSeconds = Math.Min(outcome.Wait?.TotalSeconds ?? 0, MaxRetryAfter.TotalSeconds);
+            delivery.NextAt = now.AddSeconds(Math.Max(RetryDelays[delivery.Attempts - 1], requestedSeconds));
         }
     }
 

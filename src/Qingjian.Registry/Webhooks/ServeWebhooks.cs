@@ -8,44 +8,44 @@ namespace Qingjian.Registry.Webhooks;
 internal sealed partial class ServeWebhooks(IServiceScopeFactory scopes, Node node, Leases leases, ClockHold hold, ILogger<ServeWebhooks> log)
     : BackgroundService
 {
-    private static readonly TimeSpan LookAgain = TimeSpan.FromSeconds(2);
-    private readonly Dictionary<string, Task> underWay = [];
+    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(2);
+    private readonly Dictionary<string, Task> runningTasks = [];
 
     protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
-        node.Plays(NodeRoles.Worker) ? leases.Hold("webhooks", KeepServing, stoppingToken) : Task.CompletedTask;
+        node.HasAnyRole(NodeRoles.Worker) ? leases.Hold("webhooks", KeepServing, stoppingToken) : Task.CompletedTask;
 
     private async Task KeepServing(CancellationToken ct)
     {
         while (!ct.IsCancellationRequested)
         {
             if (!hold.IsHeld)
-                await Logged(() => Begin(ct), ct);
-            await Task.Delay(LookAgain, ct).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+                await RunAndLogFailure(() => StartServing(ct), ct);
+            await Task.Delay(PollInterval, ct).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
-        await UnderWay();
+        await WaitForRunning();
     }
 
     /// <summary>Sends everything that is due now, and returns when that is done.</summary>
-    public async Task Step(CancellationToken ct)
+    public async Task ServeOnce(CancellationToken ct)
     {
-        await UnderWay();
-        await Begin(ct);
-        await UnderWay();
+        await WaitForRunning();
+        await StartServing(ct);
+        await WaitForRunning();
     }
 
-    private Task UnderWay()
+    private Task WaitForRunning()
     {
-        lock (underWay)
-            return Task.WhenAll(underWay.Values);
+        lock (runningTasks)
+            return Task.WhenAll(runningTasks.Values);
     }
 
-    private async Task Begin(CancellationToken ct)
+    private async Task StartServing(CancellationToken ct)
     {
         await using var scope = scopes.AsSystem();
-        var ids = await scope.ServiceProvider.GetRequiredService<RegistryDb>().Subscribed().Select(hook => hook.Id).ToListAsync(ct);
-        lock (underWay)
-            foreach (var id in ids.Where(id => underWay.GetValueOrDefault(id)?.IsCompleted != false))
-                underWay[id] = Task.Run(() => Logged(() => Serve(id, ct), ct), CancellationToken.None);
+        var ids = await scope.ServiceProvider.GetRequiredService<RegistryDb>().ActiveSubscriptions().Select(hook => hook.Id).ToListAsync(ct);
+        lock (runningTasks)
+            foreach (var id in ids.Where(id => runningTasks.GetValueOrDefault(id)?.IsCompleted != false))
+                runningTasks[id] = Task.Run(() => RunAndLogFailure(() => Serve(id, ct), ct), CancellationToken.None);
     }
 
     // The subscription is reloaded for each delivery, so a pause, a new secret or the end of its key applies from the next one.
@@ -55,14 +55,14 @@ internal sealed partial class ServeWebhooks(IServiceScopeFactory scopes, Node no
         {
             await using var scope = scopes.AsSystem();
             var services = scope.ServiceProvider;
-            if (await services.GetRequiredService<RegistryDb>().Subscribed().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } hook)
+            if (await services.GetRequiredService<RegistryDb>().ActiveSubscriptions().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } hook)
                 return;
-            more = hook.State == WebhookState.Active && await services.GetRequiredService<QueueEvents>().Steps(hook, ct);
-            more |= await services.GetRequiredService<SendNext>().Try(hook, ct);
+            more = hook.State == WebhookState.Active && await services.GetRequiredService<QueueEvents>().QueueSteps(hook, ct);
+            more |= await services.GetRequiredService<SendNext>().TrySend(hook, ct);
         }
     }
 
-    private async Task Logged(Func<Task> work, CancellationToken ct)
+    private async Task RunAndLogFailure(Func<Task> work, CancellationToken ct)
     {
         try
         {
@@ -71,10 +71,10 @@ internal sealed partial class ServeWebhooks(IServiceScopeFactory scopes, Node no
         catch (Exception fault)
         {
             if (!ct.IsCancellationRequested)
-                Failed(fault);
+                LogFailure(fault);
         }
     }
 
     [LoggerMessage(Level = LogLevel.Error, Message = "Webhooks could not be served; trying again.")]
-    private partial void Failed(Exception fault);
+    private partial void LogFailure(Exception fault);
 }

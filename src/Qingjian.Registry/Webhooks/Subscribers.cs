@@ -14,16 +14,16 @@ internal static class Subscribers
     }
 
     /// <summary>Subscriptions that have not ended. A key's end takes effect at once, even before the subscription's state is updated.</summary>
-    public static IQueryable<Webhook> Subscribed(this RegistryDb db)
+    public static IQueryable<Webhook> ActiveSubscriptions(this RegistryDb db)
     {
         var keys = db.KeysInForce().Select(key => key.Id);
         return db.Webhooks.Where(hook => hook.State != WebhookState.Ended && keys.Contains(hook.KeyId));
     }
 
     /// <summary>The pending events of a subscription, in the order in which they are sent.</summary>
-    public static IQueryable<WebhookDelivery> WaitingFor(this RegistryDb db, string hook) =>
-        db.Deliveries.Where(d => d.WebhookId == hook && d.State == WebhookDeliveryState.Waiting && d.Kind != WebhookDelivery.Test).OrderBy(d => d.Position);
+    public static IQueryable<WebhookDelivery> PendingDeliveries(this RegistryDb db, string hook) =>
+        db.Deliveries.Where(d => d.WebhookId == hook && d.State == WebhookDeliveryState.Waiting && d.Kind != WebhookDelivery.TestKind).OrderBy(d => d.Position);
 
-    public static IQueryable<WebhookDelivery> TestsFor(this RegistryDb db, string hook) =>
-        db.Deliveries.Where(d => d.WebhookId == hook && d.State == WebhookDeliveryState.Waiting && d.Kind == WebhookDelivery.Test).OrderBy(d => d.Position);
+    public static IQueryable<WebhookDelivery> PendingTests(this RegistryDb db, string hook) =>
+        db.Deliveries.Where(d => d.WebhookId == hook && d.State == WebhookDeliveryState.Waiting && d.Kind == WebhookDelivery.TestKind).OrderBy(d => d.Position);
 }

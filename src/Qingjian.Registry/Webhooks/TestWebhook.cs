@@ -5,12 +5,12 @@ internal sealed class TestWebhook(RegistryDb db, QueueEvents queue) : EntityActi
 {
     public override async Task<Refusal?> Guard(Webhook entity, UnitOfWork work) =>
         !await db.KeysInForce().IgnoreQueryFilters().AnyAsync(key => key.Id == entity.KeyId, work.Cancellation) ? Subscribers.KeyEnded
-        : await db.TestsFor(entity.Id).AnyAsync(work.Cancellation) ? Refusal.Of("webhook-testing", "上一条测试正在发送，请稍候，结果会出现在推送记录中。")
+        : await db.PendingTests(entity.Id).AnyAsync(work.Cancellation) ? Refusal.Of("webhook-testing", "上一条测试正在发送，请稍候，结果会出现在推送记录中。")
         : null;
 
     public override Task<Refusal?> Execute(Webhook entity, EmptyRequest request, UnitOfWork work)
     {
-        db.Add(queue.For(entity, new(NewId.Make(), WebhookDelivery.Test, "test", entity.Id, entity.Division, work.Now, $"/webhooks/{entity.Id}")));
+        db.Add(queue.CreateDelivery(entity, new(NewId.Make(), WebhookDelivery.TestKind, "test", entity.Id, entity.Division, work.Now, $"/webhooks/{entity.Id}")));
         return Task.FromResult<Refusal?>(null);
     }
 }

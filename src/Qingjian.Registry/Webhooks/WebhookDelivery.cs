@@ -18,7 +18,7 @@ internal enum WebhookDeliveryState
 internal sealed class WebhookDelivery
 {
     /// <summary>Kind of what the test button sends.</summary>
-    public const string Test = "webhook";
+    public const string TestKind = "webhook";
 
     /// <summary>The order in which deliveries are sent.</summary>
     public long Position { get; init; }
@@ -42,7 +42,7 @@ internal sealed class WebhookDelivery
     public string? Outcome { get; set; }
 
     /// <summary>Puts the delivery back into the queue with its attempts reset.</summary>
-    public void Again() => (State, Attempts, NextAt) = (WebhookDeliveryState.Waiting, 0, null);
+    public void Requeue() => (State, Attempts, NextAt) = (WebhookDeliveryState.Waiting, 0, null);
 
     /// <param name="site">Scheme and host of the installation; null where the operator named none.</param>
     public static WebhookDelivery Of(Webhook hook, WebhookEvent happened, string? site, DateTimeOffset now)

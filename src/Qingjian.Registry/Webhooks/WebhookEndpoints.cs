@@ -55,23 +55,23 @@ internal static class WebhookEndpoints
     {
         var hooks = app.MapGroup("/api/webhooks").WithTags("webhooks").WithMetadata(Reauthentication.ByPolicy);
         hooks.MapPost("/", AddWebhook.Handle).Requires(Permission.ManagePeople).WithSummary("新建事件推送，签名密钥只在这次答复中给出");
-        hooks.MapGet("/choices", Choose).Requires(Permission.ManagePeople).WithSummary("可推送的事件，以及各接口密钥有权接收哪些");
-        hooks.MapGet("/{id}/deliveries", Deliveries).Requires(Permission.ManagePeople).WithSummary("列出推送记录，最新的在前");
+        hooks.MapGet("/choices", ListChoices).Requires(Permission.ManagePeople).WithSummary("可推送的事件，以及各接口密钥有权接收哪些");
+        hooks.MapGet("/{id}/deliveries", ListDeliveries).Requires(Permission.ManagePeople).WithSummary("列出推送记录，最新的在前");
         hooks.MapPost("/{id}/deliveries/{delivery}/resend", ResendDelivery.Handle).Requires(Permission.ManagePeople).WithSummary("重发一条推送");
         hooks.MapWorkflow(WebhookStateMachine.Table, Definition);
     }
 
-    private static async Task<Ok<Choices>> Choose(RegistryDb db, IEnumerable<WebhookKind> kinds, CancellationToken ct)
+    private static async Task<Ok<Choices>> ListChoices(RegistryDb db, IEnumerable<WebhookKind> kinds, CancellationToken ct)
     {
         var keys =
             from key in await db.KeysInForce().AsNoTracking().OrderBy(key => key.Name).ToListAsync(ct)
-            let open = kinds.Where(kind => key.Duties.Contains(kind.Reads)).Select(kind => kind.Code).ToList()
-            where open.Count > 0
-            select new Key(key.Id, key.Name, key.Ending, key.Division, open);
+            let allowedKinds = kinds.Where(kind => key.Duties.Contains(kind.Reads)).Select(kind => kind.Code).ToList()
+            where allowedKinds.Count > 0
+            select new Key(key.Id, key.Name, key.Ending, key.Division, allowedKinds);
         return TypedResults.Ok(new Choices([.. kinds.Select(kind => new Kind(kind.Code, kind.Word))], [.. keys]));
     }
 
-    private static async Task<Outcome<Page<Delivery>>> Deliveries(
+    private static async Task<Outcome<Page<Delivery>>> ListDeliveries(
         string id,
         RegistryDb db,
         CancellationToken ct,

@@ -9,7 +9,7 @@ internal static class WebhookSignature
 
     /// <summary>HMAC-SHA256 over <c>id.seconds.body</c>, as it stands in the header.</summary>
     /// <param name="seconds">Unix time of the attempt.</param>
-    public static string Of(string secret, string id, long seconds, string body)
+    public static string Sign(string secret, string id, long seconds, string body)
     {
         var signed = Encoding.UTF8.GetBytes(string.Create(CultureInfo.InvariantCulture, $"{id}.{seconds}.{body}"));
         return "v1," + Convert.ToBase64String(HMACSHA256.HashData(Convert.FromBase64String(secret[Prefix.Length..]), signed));

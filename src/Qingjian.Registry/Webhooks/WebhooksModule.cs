@@ -11,10 +11,10 @@ internal static class WebhooksModule
         services
             .AddOptions<WebhookOptions>()
             .BindChecked("Webhooks")
-            .Validate(mine => Networks.AreReadable(mine.Networks), "Webhooks:Networks takes addresses and networks such as 10.5.0.7,10.20.0.0/24.")
+            .Validate(options => Networks.AreReadable(options.Networks), "Webhooks:Networks takes addresses and networks such as 10.5.0.7,10.20.0.0/24.")
             .ValidateOnStart();
         services.AddSingleton(all =>
-            ActivatorUtilities.CreateInstance<WebhookLine>(all, new OutboundConnection(all.GetRequiredService<IOptions<WebhookOptions>>().Value.Networks))
+            ActivatorUtilities.CreateInstance<WebhookSender>(all, new OutboundConnection(all.GetRequiredService<IOptions<WebhookOptions>>().Value.Networks))
         );
         services
             .AddWorkflow<RegistryDb, Webhook>(WebhookStateMachine.Table)

@@ -6,11 +6,11 @@ namespace Qingjian.Registry.Zones;
 /// <summary>The zones that are parks. An enterprise belongs to a park if its coordinate lies inside it.</summary>
 internal sealed class Parks(RegistryDb db) : IParks
 {
-    public async Task<IReadOnlyList<IndustrialPark>> All(CancellationToken ct) =>
+    public async Task<IReadOnlyList<IndustrialPark>> ListAll(CancellationToken ct) =>
         [
             .. from zone in await db.Set<Zone>().AsNoTracking().Where(zone => zone.Class == ZoneClass.Park).ToListAsync(ct)
             let area = new Area(zone.Rings)
             orderby zone.Name
-            select new IndustrialPark(zone.Id, zone.Name, firm => firm is { Longitude: { } east, Latitude: { } north } && area.Holds(new(east, north))),
+            select new IndustrialPark(zone.Id, zone.Name, firm => firm is { Longitude: { } east, Latitude: { } north } && area.Contains(new(east, north))),
         ];
 }

@@ -9,7 +9,7 @@ internal sealed class ZoneImport(RegistryDb db, IDivisions divisions, LiveSignal
 {
     private const string Title = "名称",
         Class = "类别",
-        Border = GeoSheets.Border;
+        Border = GeoSheets.BorderHeading;
 
     // 2类声环境功能区 is also written 2类 and 2类区.
     private static readonly (string, ZoneClass)[] Classes =
@@ -56,33 +56,33 @@ internal sealed class ZoneImport(RegistryDb db, IDivisions divisions, LiveSignal
 
     public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
     {
-        var known = await db.Set<Zone>().AsNoTracking().ToDictionaryAsync(zone => (zone.Name, zone.Class), ct);
+        var storedZones = await db.Set<Zone>().AsNoTracking().ToDictionaryAsync(zone => (zone.Name, zone.Class), ct);
         var seen = new Dictionary<(string, ZoneClass), string>();
         return row =>
         {
             var cells = new Cells(columns, row);
             var key = (Name: cells.RequireLine(Title, 60), Class: cells.Choice(Class, Classes, ZoneClass.Noise0));
             if (cells.Optional(Class) is null)
-                cells.Fault(Class, "请填写类别。");
-            else if (!seen.TryAdd(key, row.Place()))
-                cells.Fault(Title, $"与{seen[key]}重复；同一个区的几块，名称和类别请写成一样。");
-            var rings = cells.Shape(Border, key.Name, area: true, divisions, db.Caller.Division) is { } area ? Outline.Rings(area) : [];
-            var before = known.GetValueOrDefault(key);
-            if (before is null)
-                return ValueTask.FromResult(cells.Close(new Dictionary<string, string>(), Take));
-            List<CellChange> differences = Text(before.Rings) == Text(rings) ? [] : [new(columns.Count - 1, Text(before.Rings), Text(rings))];
-            if (differences.Count > 0 && rings.Count > 0 && OfAnotherCounty(before.Rings, rings))
-                cells.Fault(
+                cells.AddFault(Class, "请填写类别。");
+            else if (!seen.TryAdd(key, row.DescribePlace()))
+                cells.AddFault(Title, $"与{seen[key]}重复；同一个区的几块，名称和类别请写成一样。");
+            var rings = cells.ReadShape(Border, key.Name, area: true, divisions, db.Caller.Division) is { } area ? Outline.ToRings(area) : [];
+            var stored = storedZones.GetValueOrDefault(key);
+            if (stored is null)
+                return ValueTask.FromResult(cells.ToCheckedRow(new Dictionary<string, string>(), SaveZone));
+            List<CellChange> differences = FormatRings(stored.Rings) == FormatRings(rings) ? [] : [new(columns.Count - 1, FormatRings(stored.Rings), FormatRings(rings))];
+            if (differences.Count > 0 && rings.Count > 0 && IsOfAnotherCounty(stored.Rings, rings))
+                cells.AddFault(
                     Title,
                     $"已经登记的{key.Name}不在本区县。这是另一个区的，请在名称前加上区县的名字；原来的位置登记错了，请撤销那次导入或者由市局更改。"
                 );
             else if (differences.Count > 0 && rings.Count > 0 && !changes)
-                cells.Fault(Title, $"{key.Name}已经登记，边界不同；要按文件更改，请勾选“更改已登记的内容”。");
-            return ValueTask.FromResult(cells.Close(new Dictionary<string, string>(), Take) with { Changes = differences });
+                cells.AddFault(Title, $"{key.Name}已经登记，边界不同；要按文件更改，请勾选“更改已登记的内容”。");
+            return ValueTask.FromResult(cells.ToCheckedRow(new Dictionary<string, string>(), SaveZone) with { Changes = differences });
 
-            async Task<AuditRecord?> Take()
+            async Task<AuditRecord?> SaveZone()
             {
-                if (before is null)
+                if (stored is null)
                     db.Add(
                         new Zone
                         {
@@ -93,13 +93,13 @@ internal sealed class ZoneImport(RegistryDb db, IDivisions divisions, LiveSignal
                         }
                     );
                 else
-                    (await db.Set<Zone>().SingleAsync(zone => zone.Id == before.Id, ct)).Rings = rings;
+                    (await db.Set<Zone>().SingleAsync(zone => zone.Id == stored.Id, ct)).Rings = rings;
                 return null;
             }
         };
     }
 
-    public Task Taken(CancellationToken ct)
+    public Task OnCompleted(CancellationToken ct)
     {
         live.Raise("zones");
         return Task.CompletedTask;
@@ -107,19 +107,19 @@ internal sealed class ZoneImport(RegistryDb db, IDivisions divisions, LiveSignal
 
     // A zone does not record who entered it, so its location decides. Where the county's border is not known, a stored zone that lies apart from the new one
     // counts as another county's.
-    private bool OfAnotherCounty(IReadOnlyList<double[][]> stored, IEnumerable<double[][]> drawn)
+    private bool IsOfAnotherCounty(IReadOnlyList<double[][]> stored, IEnumerable<double[][]> drawn)
     {
         if (db.Caller.Division.Length < 6)
             return false;
         var county = db.Caller.Division[..6];
-        var (was, now) = (stored.SelectMany(ring => ring).ToList(), drawn.SelectMany(ring => ring).ToList());
+        var (storedCorners, newCorners) = (stored.SelectMany(ring => ring).ToList(), drawn.SelectMany(ring => ring).ToList());
         if (!divisions.HasBorder(county))
-            return was.Count > 0 && (Apart(0) || Apart(1));
-        var corners = was.Chunk((was.Count / 16) + 1).Select(some => some[0]).ToList();
-        return corners.Count(corner => divisions.IsOutside(county, corner[0], corner[1])) * 2 > corners.Count;
+            return storedCorners.Count > 0 && (AreApartOn(0) || AreApartOn(1));
+        var sampleCorners = storedCorners.Chunk((storedCorners.Count / 16) + 1).Select(some => some[0]).ToList();
+        return sampleCorners.Count(corner => divisions.IsOutside(county, corner[0], corner[1])) * 2 > sampleCorners.Count;
 
-        bool Apart(int axis) => was.Max(at => at[axis]) < now.Min(at => at[axis]) || now.Max(at => at[axis]) < was.Min(at => at[axis]);
+        bool AreApartOn(int axis) => storedCorners.Max(at => at[axis]) < newCorners.Min(at => at[axis]) || newCorners.Max(at => at[axis]) < storedCorners.Min(at => at[axis]);
     }
 
-    private static string Text(IEnumerable<double[][]> rings) => string.Join("; ", rings.Select(Outline.Text));
+    private static string FormatRings(IEnumerable<double[][]> rings) => string.Join("; ", rings.Select(Outline.FormatCorners));
 }

@@ -34,8 +34,8 @@ internal static class AgenciesModule
 
         var units = app.MapGroup("/api/model-units").WithTags("staff");
         units.MapPost("/", ApplyAsModelUnit.Handle).Requires(Permission.KeepStaffFiles).WithSummary("申报示范单位");
-        units.MapGet("/sheet", ReadUnitSheet.Empty).Requires(Permission.KeepStaffFiles).WithSummary("本单位的示范单位评分表");
-        units.MapGet("/{id}/sheet", ReadUnitSheet.Filled).Requires(Permission.ReadPeople).WithSummary("一次申报的示范单位评分表");
+        units.MapGet("/sheet", ReadUnitSheet.ShowEmptySheet).Requires(Permission.KeepStaffFiles).WithSummary("本单位的示范单位评分表");
+        units.MapGet("/{id}/sheet", ReadUnitSheet.ShowFilledSheet).Requires(Permission.ReadPeople).WithSummary("一次申报的示范单位评分表");
         units.MapWorkflow(ModelUnitStateMachine.Table, ListModelUnits.Definition);
     }
 }

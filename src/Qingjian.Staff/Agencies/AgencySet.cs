@@ -9,7 +9,7 @@ internal sealed class AgencySet(StaffDb db, CountGaps gaps) : IDataset
 {
     private sealed record Row(string Title, string Path, string Division, bool? Equipped, bool ModelUnit) : CountedRow(Title, Path, Division, null);
 
-    private static readonly DatasetModel Described = new("agencies", "执法机构", null, Permission.ReadPeople)
+    private static readonly DatasetModel AgencyModel = new("agencies", "执法机构", null, Permission.ReadPeople)
     {
         Measures =
         [
@@ -19,24 +19,24 @@ internal sealed class AgencySet(StaffDb db, CountGaps gaps) : IDataset
         ],
     };
 
-    public DatasetModel Model => Described;
+    public DatasetModel Model => AgencyModel;
 
     public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken ct)
     {
-        var models = await db.Set<ModelUnitReview>()
+        var modelUnitIds = await db.Set<ModelUnitReview>()
             .Where(review => review.AcceptedOn != null && review.WithdrawnOn == null)
             .Select(review => review.OrganisationId)
             .ToHashSetAsync(ct);
         return
         [
-            .. from agency in await gaps.In(slice.Division, ct)
+            .. from agency in await gaps.CountInArea(slice.Division, ct)
             where agency.Applies
             let card = agency.Holder.Card
-            select new Row(card.ShortName, $"/equipment-gaps/lines?organisationId={card.Id}", card.Division, Equipped(agency.Lines), models.Contains(card.Id)),
+            select new Row(card.ShortName, $"/equipment-gaps/lines?organisationId={card.Id}", card.Division, IsEquipped(agency.Lines), modelUnitIds.Contains(card.Id)),
         ];
     }
 
-    private static bool? Equipped(IReadOnlyList<GapLine> lines) =>
+    private static bool? IsEquipped(IReadOnlyList<GapLine> lines) =>
         lines.Any(line => line is { Optional: false, State: GapStanding.Lacking }) ? false
         : lines.Any(line => line.State == GapStanding.Unknown) ? null
         : true;

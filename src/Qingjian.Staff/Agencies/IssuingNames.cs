@@ -8,7 +8,7 @@ internal sealed class IssuingNames(IOptions<StorageOptions> storage)
 {
     private readonly LawTable<Body> table = new(storage.Value, "issuing-powers");
 
-    public IReadOnlyList<string> OwnPowers(OrganisationCard unit, DateOnly day) =>
+    public IReadOnlyList<string> ListOwnPowers(OrganisationCard unit, DateOnly day) =>
         unit.Kind == OrganisationKind.Branch && table.On(day) is var version && version.From <= day ? version.Body.BranchPowers : [];
 
     private sealed record Body(IReadOnlyList<string> BranchPowers);

@@ -34,7 +34,7 @@ internal sealed class ListStaff(StaffDb db, IPersonnel personnel, IAssignmentBar
     /// <param name="Own">Leaves out the organisations below it.</param>
     internal sealed record Filter(string? Agency = null, bool? Own = null, Word<StaffWork>? Work = null);
 
-    private const string Unknown = "未登记";
+    private const string NotRegistered = "未登记";
 
     private static readonly (string Key, Func<Row, bool> Holds)[] TabRules =
     [
@@ -54,7 +54,7 @@ internal sealed class ListStaff(StaffDb db, IPersonnel personnel, IAssignmentBar
         "在编在岗",
         Permission.ReadPeople,
         ("staff-files.export", "list", "staff-files"),
-        Found,
+        FindRows,
         one => one.Row
     )
     {
@@ -62,10 +62,10 @@ internal sealed class ListStaff(StaffDb db, IPersonnel personnel, IAssignmentBar
         Tabs = AllTabs(),
         ["name"] = new("姓名", 14),
         ["organisation"] = new("单位", 17),
-        ["tenure"] = new("编制", row => row.Tenure?.InChinese() ?? Unknown, 11),
+        ["tenure"] = new("编制", row => row.Tenure?.InChinese() ?? NotRegistered, 11),
         ["presence"] = new("在岗", row => row.Seconded?.InChinese() ?? "在岗", 16),
         ["secondedDays"] = new("借调（天）") { Hidden = true },
-        ["work"] = new("从事", row => row.Work?.InChinese() ?? Unknown, 13),
+        ["work"] = new("从事", row => row.Work?.InChinese() ?? NotRegistered, 13),
         ["certified"] = new(
             "执法证",
             row =>
@@ -74,30 +74,30 @@ internal sealed class ListStaff(StaffDb db, IPersonnel personnel, IAssignmentBar
                 : "无有效证件",
             15
         ),
-        ["training"] = new("岗位培训", row => (object?)row.Training ?? Unknown) { As = CellKind.State },
-        ["trainingUntil"] = new("应复训") { EmptyText = Unknown },
-        ["schooling"] = new("学历", row => row.Schooling?.InChinese() ?? Unknown, 14),
-        ["majorField"] = new("专业类别", row => row.MajorField?.InChinese() ?? Unknown, 13),
-        ["frontLineYear"] = new("开始一线执法", 19) { As = CellKind.Text, EmptyText = Unknown },
+        ["training"] = new("岗位培训", row => (object?)row.Training ?? NotRegistered) { As = CellKind.State },
+        ["trainingUntil"] = new("应复训") { EmptyText = NotRegistered },
+        ["schooling"] = new("学历", row => row.Schooling?.InChinese() ?? NotRegistered, 14),
+        ["majorField"] = new("专业类别", row => row.MajorField?.InChinese() ?? NotRegistered, 13),
+        ["frontLineYear"] = new("开始一线执法", 19) { As = CellKind.Text, EmptyText = NotRegistered },
     }.SortedByEveryColumn();
 
     public static void Map(RouteGroupBuilder staff) => Definition.Map<Filter>(staff, "/staff-files");
 
-    public static IEnumerable<string> Tabs(Row row) => TabRules.Where(tab => tab.Holds(row)).Select(tab => tab.Key);
+    public static IEnumerable<string> ListTabs(Row row) => TabRules.Where(tab => tab.Holds(row)).Select(tab => tab.Key);
 
     public async Task<List<Row>> Rows(ListQuery query, CancellationToken ct)
     {
-        var (today, people) = (db.Today, await personnel.Asked(null, query, ct));
+        var (today, people) = (db.Today, await personnel.ListRequested(null, query, ct));
         var ids = people.ConvertAll(person => person.Id);
         var files = await db.StaffFiles.AsNoTracking().Where(file => EF.Parameter(ids).Contains(file.Id)).ToDictionaryAsync(file => file.Id, ct);
-        var seconded = (await db.CareerNotes.AsNoTracking().SecondedOn(today).ToListAsync(ct)).ToLookup(note => note.PersonId);
-        var (held, untrained) = (await terms.Of(ids, today, ct), await bars.Untrained(today, ids, ct));
+        var secondments = (await db.CareerNotes.AsNoTracking().SecondedOn(today).ToListAsync(ct)).ToLookup(note => note.PersonId);
+        var (qualifications, untrained) = (await terms.LoadHeld(ids, today, ct), await bars.ListUntrained(today, ids, ct));
         return
         [
             .. from person in people
             let file = files.GetValueOrDefault(person.Id)
-            let away = seconded[person.Id].OrderBy(note => note.Kind).FirstOrDefault()
-            let training = QualificationTerms.PostTraining(held[person.Id])
+            let secondment = secondments[person.Id].OrderBy(note => note.Kind).FirstOrDefault()
+            let training = QualificationTerms.FindPostTraining(qualifications[person.Id])
             let overdue = untrained.Contains(person.Id)
             orderby person.Division, person.Organisation
             select new Row(
@@ -113,8 +113,8 @@ internal sealed class ListStaff(StaffDb db, IPersonnel personnel, IAssignmentBar
                 file?.Schooling,
                 file?.MajorField,
                 file?.FrontLineYear,
-                away?.Kind,
-                away?.DaysBy(today),
+                secondment?.Kind,
+                secondment?.CountDaysUntil(today),
                 training?.Standing,
                 training?.LastDay
             ),
@@ -129,12 +129,12 @@ internal sealed class ListStaff(StaffDb db, IPersonnel personnel, IAssignmentBar
         return tabs;
     }
 
-    private static async Task<List<Computed<Row>>> Found(ListQuery query, Filter filter, ListStaff list, IPersonnel personnel, CancellationToken ct)
+    private static async Task<List<Computed<Row>>> FindRows(ListQuery query, Filter filter, ListStaff list, IPersonnel personnel, CancellationToken ct)
     {
         HashSet<string>? units =
             string.IsNullOrEmpty(filter.Agency) ? null
             : filter.Own == true ? [filter.Agency]
-            : [.. new AgencyTree(await personnel.Employers(ct)).Within(filter.Agency)];
+            : [.. new AgencyTree(await personnel.ListEmployers(ct)).ListSubtreeIds(filter.Agency)];
         return
         [
             .. from row in await list.Rows(query, ct)

@@ -10,7 +10,7 @@ internal sealed class OfficerSet(StaffDb db, ListStaff staff, IOfficerRoll roll)
     private sealed record Row(ListStaff.Row Staff, bool Uniformed, bool CertifiedAtYearEnd)
         : CountedRow(Staff.Name, $"/people/{Staff.Id}", Staff.Division, null);
 
-    private static readonly DatasetModel Described = new("officers", "在岗执法人员", null, Permission.ReadPeople)
+    private static readonly DatasetModel OfficerModel = new("officers", "在岗执法人员", null, Permission.ReadPeople)
     {
         Dimensions =
         [
@@ -43,18 +43,18 @@ internal sealed class OfficerSet(StaffDb db, ListStaff staff, IOfficerRoll roll)
         ],
     };
 
-    public DatasetModel Model => Described;
+    public DatasetModel Model => OfficerModel;
 
     public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken ct)
     {
-        var uniformed = await db.UniformIssues.Select(issue => issue.PersonId).Distinct().ToHashSetAsync(ct);
+        var uniformedIds = await db.UniformIssues.Select(issue => issue.PersonId).Distinct().ToHashSetAsync(ct);
         var yearEnd = new DateOnly(db.Today.Year, 12, 31);
-        var lasting = (await roll.On(yearEnd, ct)).Select(officer => officer.PersonId).ToHashSet();
+        var certifiedAtYearEnd = (await roll.ListOnRoll(yearEnd, ct)).Select(officer => officer.PersonId).ToHashSet();
         return
         [
             .. (await staff.Rows(slice, ct))
                 .Where(one => one.Seconded != CareerNoteKind.Lent && (one.Certified || one.Lapsed || one.Work == StaffWork.Enforcement))
-                .Select(one => new Row(one, uniformed.Contains(one.Id), lasting.Contains(one.Id))),
+                .Select(one => new Row(one, uniformedIds.Contains(one.Id), certifiedAtYearEnd.Contains(one.Id))),
         ];
     }
 }

@@ -53,21 +53,21 @@ internal static class ReadAgencies
         CancellationToken ct
     )
     {
-        var (today, employers) = (db.Today, await personnel.Employers(ct));
+        var (today, employers) = (db.Today, await personnel.ListEmployers(ct));
         var tree = new AgencyTree(employers);
         var people = (await staff.Rows(new ListQuery(), ct)).ToLookup(row => row.OrganisationId);
-        var plans = await db.Establishments.AsNoTracking().ToDictionaryAsync(plan => plan.Id, ct);
+        var establishments = await db.Establishments.AsNoTracking().ToDictionaryAsync(plan => plan.Id, ct);
         var bureaux = new Dictionary<string, string?>();
         foreach (var county in employers.Select(each => each.Card.Division[..6]).Distinct())
-            bureaux[county] = (await officers.OrganisationFor(county, OrganisationKind.Bureau, ct))?.Name;
-        return TypedResults.Ok(Nodes(null));
+            bureaux[county] = (await officers.FindCovering(county, OrganisationKind.Bureau, ct))?.Name;
+        return TypedResults.Ok(BuildNodes(null));
 
-        List<Node> Nodes(string? parent) =>
+        List<Node> BuildNodes(string? parent) =>
             [
-                .. from unit in tree.Below(parent)
-                let plan = plans.GetValueOrDefault(unit.Id)
+                .. from unit in tree.ListChildren(parent)
+                let plan = establishments.GetValueOrDefault(unit.Id)
                 let combined = plan is { Combined: true } && SetEstablishment.MayCombine(unit)
-                let own = $"agency={unit.Id}&own=true"
+                let ownFilter = $"agency={unit.Id}&own=true"
                 select new Node(
                     unit.Id,
                     unit.Name,
@@ -75,17 +75,17 @@ internal static class ReadAgencies
                     AgencyTree.LevelOf(unit),
                     SetEstablishment.MayCombine(unit),
                     combined,
-                    combined ? Duties(people[unit.Id], own) : [],
+                    combined ? CountByFunction(people[unit.Id], ownFilter) : [],
                     bureaux[unit.Division[..6]],
-                    names.OwnPowers(unit, today),
+                    names.ListOwnPowers(unit, today),
                     plan?.Version ?? 0,
-                    Count([Of(unit.Id)], own),
-                    Count([.. tree.Within(unit.Id).Select(Of)], $"agency={unit.Id}"),
-                    Nodes(unit.Id)
+                    Count([GetUnit(unit.Id)], ownFilter),
+                    Count([.. tree.ListSubtreeIds(unit.Id).Select(GetUnit)], $"agency={unit.Id}"),
+                    BuildNodes(unit.Id)
                 ),
             ];
 
-        Unit Of(string id) => new(plans.GetValueOrDefault(id)?.Quota, [.. people[id].SelectMany(ListStaff.Tabs)]);
+        Unit GetUnit(string id) => new(establishments.GetValueOrDefault(id)?.Quota, [.. people[id].SelectMany(ListStaff.ListTabs)]);
     }
 
     private sealed record Unit(int? Quota, List<string> Tabs)
@@ -93,12 +93,12 @@ internal static class ReadAgencies
         public int? Vacant => Quota is not { } quota || Tabs.Contains("unfiled") ? null : Math.Max(0, quota - Tabs.Count(tab => tab == "established"));
     }
 
-    private static List<Figure> Duties(IEnumerable<ListStaff.Row> people, string filter) =>
+    private static List<Figure> CountByFunction(IEnumerable<ListStaff.Row> people, string filter) =>
         [
             .. Enum.GetValues<StaffWork>()
                 .Select(work => new Figure(
                     work.InChinese(),
-                    people.Count(row => row.Work == work && ListStaff.Tabs(row).Contains("onPost")),
+                    people.Count(row => row.Work == work && ListStaff.ListTabs(row).Contains("onPost")),
                     "人",
                     $"在岗并且档案中从事{work.InChinese()}的人员。",
                     $"/staff-files?{filter}&work={new Word<StaffWork>(work)}&state=onPost"
@@ -108,26 +108,26 @@ internal static class ReadAgencies
     private static Strength Count(List<Unit> units, string filter)
     {
         var counts = units.SelectMany(unit => unit.Tabs).CountBy(tab => tab).ToDictionary();
-        var established = Of("established", "在编", "档案中为在编的人员，含借出的，不含借入的和未建档的。");
-        var unfiled = Of("unfiled", "未建档", "还没有填写编制的人员。");
-        var (onPost, lent) = (Of("onPost", "在岗", "没有离岗、今天没有借出的人员，含编外的和借入的。"), Of("lent", "借出", "今天借调在其他单位的人员。"));
+        var established = BuildFigure("established", "在编", "档案中为在编的人员，含借出的，不含借入的和未建档的。");
+        var unfiled = BuildFigure("unfiled", "未建档", "还没有填写编制的人员。");
+        var (onPost, lent) = (BuildFigure("onPost", "在岗", "没有离岗、今天没有借出的人员，含编外的和借入的。"), BuildFigure("lent", "借出", "今天借调在其他单位的人员。"));
         return new(
-            Sum(units.ConvertAll(unit => unit.Quota)),
-            Sum(units.ConvertAll(unit => unit.Vacant)),
+            SumKnown(units.ConvertAll(unit => unit.Quota)),
+            SumKnown(units.ConvertAll(unit => unit.Vacant)),
             units.Count(unit => unit.Vacant is null),
             unfiled.Value > 0 && unfiled.Value == onPost.Value + lent.Value ? established with { Value = null } : established,
             onPost,
             lent,
-            Of("borrowed", "借入", "今天从其他单位借调来的人员。"),
-            Of("certified", "持证", "在岗并且执法证今天有效的人员，不含岗位培训超期的。"),
-            Of("uncertified", "缺证", "在岗、从事综合执法而没有有效执法证的人员，以及执法证因岗位培训超期而失效的。"),
-            Of("lapsed", "培训超期", "最近一次岗位培训已超过规定年限的人员，不含未登记培训的。"),
+            BuildFigure("borrowed", "借入", "今天从其他单位借调来的人员。"),
+            BuildFigure("certified", "持证", "在岗并且执法证今天有效的人员，不含岗位培训超期的。"),
+            BuildFigure("uncertified", "缺证", "在岗、从事综合执法而没有有效执法证的人员，以及执法证因岗位培训超期而失效的。"),
+            BuildFigure("lapsed", "培训超期", "最近一次岗位培训已超过规定年限的人员，不含未登记培训的。"),
             unfiled
         );
 
-        Figure Of(string tab, string title, string definition) =>
+        Figure BuildFigure(string tab, string title, string definition) =>
             new(title, counts.GetValueOrDefault(tab), "人", definition, $"/staff-files?{filter}&state={tab}");
     }
 
-    private static int? Sum(List<int?> known) => known.Exists(each => each is not null) ? known.Sum() : null;
+    private static int? SumKnown(List<int?> known) => known.Exists(each => each is not null) ? known.Sum() : null;
 }

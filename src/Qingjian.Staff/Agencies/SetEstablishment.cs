@@ -18,7 +18,7 @@ internal static class SetEstablishment
     [Signals("people")]
     public static async Task<Refusal?> Handle(string id, Request request, StaffDb db, IPersonnel personnel, CancellationToken ct)
     {
-        if ((await personnel.Employers(ct)).FirstOrDefault(each => each.Card.Id == id) is not { Card: var unit })
+        if ((await personnel.ListEmployers(ct)).FirstOrDefault(each => each.Card.Id == id) is not { Card: var unit })
             return Refusal.NotFound;
         if (request.Quota is < 0 or > MaxPosts)
             return Refusal.OfField("quota-unfit", "quota", $"编制数须是0到{MaxPosts}的整数。");

@@ -7,7 +7,7 @@ internal sealed class TownshipSet(IPersonnel personnel, IOfficerRoll roll, IDivi
 {
     private sealed record Row(string Title, string Division, bool Covered) : CountedRow(Title, "/establishments", Division, null);
 
-    private static readonly DatasetModel Described = new("townships", "乡镇（街道）", null, Permission.ReadPeople)
+    private static readonly DatasetModel TownshipModel = new("townships", "乡镇（街道）", null, Permission.ReadPeople)
     {
         Measures =
         [
@@ -16,24 +16,24 @@ internal sealed class TownshipSet(IPersonnel personnel, IOfficerRoll roll, IDivi
         ],
     };
 
-    public DatasetModel Model => Described;
+    public DatasetModel Model => TownshipModel;
 
     public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken ct)
     {
-        var certified = (await roll.On(BeijingTime.DayOf(clock.GetUtcNow()), ct)).Select(officer => officer.PersonId);
-        var covered = (await personnel.Present(ct))
-            .IntersectBy(certified, person => person.Id)
+        var certifiedIds = (await roll.ListOnRoll(BeijingTime.DayOf(clock.GetUtcNow()), ct)).Select(officer => officer.PersonId);
+        var coveredAreas = (await personnel.ListPresent(ct))
+            .IntersectBy(certifiedIds, person => person.Id)
             .Select(person => DivisionScope.Prefix(person.Division))
             .ToHashSet();
         string[] areas = [DivisionScope.Prefix(slice.Division ?? ""), caller.Current.Division];
         return
         [
-            .. (await personnel.Employers(ct))
+            .. (await personnel.ListEmployers(ct))
                 .Select(employer => employer.Card.Division[..6])
                 .Distinct()
-                .SelectMany(divisions.Below)
+                .SelectMany(divisions.ListChildren)
                 .Where(place => place.Level == "township" && areas.All(area => place.Code.StartsWith(area, StringComparison.Ordinal)))
-                .Select(place => new Row(place.Name, place.Code, covered.Contains(DivisionScope.Prefix(place.Code)))),
+                .Select(place => new Row(place.Name, place.Code, coveredAreas.Contains(DivisionScope.Prefix(place.Code)))),
         ];
     }
 }

@@ -7,63 +7,63 @@ namespace Qingjian.Staff.Careers;
 /// enter trainings can therefore keep working.</summary>
 internal sealed class AssignmentBars(StaffDb db, IPersonnel personnel, QualificationTerms terms, PostTrainingLaw law) : IAssignmentBars
 {
-    private const string Enter = "参加过的，在“在编在岗”中打开本人，登记岗位培训的取得日期";
+    private const string EntryHint = "参加过的，在“在编在岗”中打开本人，登记岗位培训的取得日期";
 
-    public async Task<IReadOnlyDictionary<string, string>> On(DateOnly day, IReadOnlyCollection<string> personIds, CancellationToken ct)
+    public async Task<IReadOnlyDictionary<string, string>> FindBars(DateOnly day, IReadOnlyCollection<string> personIds, CancellationToken ct)
     {
-        var barred = new Dictionary<string, string>();
-        foreach (var (person, last) in await Overdue(day, personIds, ct))
+        var reasons = new Dictionary<string, string>();
+        foreach (var (person, last) in await ListOverdue(day, personIds, ct))
             if (last is { } trained)
-                barred[person] = $"最近一次岗位培训在{BeijingTime.InChinese(trained)}，已超过{law.YearsOn(day)}年";
+                reasons[person] = $"最近一次岗位培训在{BeijingTime.InChinese(trained)}，已超过{law.YearsOn(day)}年";
             else
-                barred[person] = $"没有{law.YearsOn(day)}年内的岗位培训记录（{Enter}）";
+                reasons[person] = $"没有{law.YearsOn(day)}年内的岗位培训记录（{EntryHint}）";
         var lent = await db.CareerNotes.AsNoTracking().SecondedOn(day).Where(note => note.Kind == CareerNoteKind.Lent).ToListAsync(ct);
         foreach (var note in lent.IntersectBy(personIds, note => note.PersonId))
-            barred[note.PersonId] = $"当日借调在{note.Title}";
-        return barred;
+            reasons[note.PersonId] = $"当日借调在{note.Title}";
+        return reasons;
     }
 
-    public async Task<IReadOnlySet<string>> Untrained(DateOnly day, IReadOnlyCollection<string> personIds, CancellationToken ct) =>
-        (await Overdue(day, personIds, ct)).Select(each => each.PersonId).ToHashSet();
+    public async Task<IReadOnlySet<string>> ListUntrained(DateOnly day, IReadOnlyCollection<string> personIds, CancellationToken ct) =>
+        (await ListOverdue(day, personIds, ct)).Select(each => each.PersonId).ToHashSet();
 
-    public async Task<ILookup<string, (DateOnly From, DateOnly To)>> Lapses(DateOnly until, IReadOnlyCollection<string> personIds, CancellationToken ct)
+    public async Task<ILookup<string, (DateOnly From, DateOnly To)>> ListLapses(DateOnly until, IReadOnlyCollection<string> personIds, CancellationToken ct)
     {
-        var (demands, all) = (await Demands(until, personIds, ct), await terms.Of(personIds, until, ct));
-        var between =
+        var (demands, qualifications) = (await LoadTrainingDemands(until, personIds, ct), await terms.LoadHeld(personIds, until, ct));
+        var gaps =
             from demand in demands
-            let trained = all[demand.PersonId]
+            let trained = qualifications[demand.PersonId]
                 .Where(held => held.Row is { Kind: QualificationKind.PostTraining, WithdrawnFor: null })
                 .Select(held => held.Row.ValidFrom)
                 .Order()
                 .ToList()
-            from lapse in trained.Zip(trained.Skip(1).Append(until.AddDays(1)), (one, next) => (From: law.LastDay(one, until).AddDays(1), To: next.AddDays(-1)))
+            from lapse in trained.Zip(trained.Skip(1).Append(until.AddDays(1)), (one, next) => (From: law.GetLastValidDay(one, until).AddDays(1), To: next.AddDays(-1)))
             let first = lapse.From > demand.From ? lapse.From : demand.From
             where first <= lapse.To
             select (Person: demand.PersonId, Days: (From: first, lapse.To));
-        var without = demands.Where(each => !each.Recorded).Select(each => (Person: each.PersonId, Days: (each.From, To: until)));
-        return between.Concat(without).ToLookup(each => each.Person, each => each.Days);
+        var neverTrained = demands.Where(each => !each.Recorded).Select(each => (Person: each.PersonId, Days: (each.From, To: until)));
+        return gaps.Concat(neverTrained).ToLookup(each => each.Person, each => each.Days);
     }
 
-    public async Task<ILookup<string, (DateOnly From, DateOnly To)>> Lent(DateOnly until, IReadOnlyCollection<string> personIds, CancellationToken ct)
+    public async Task<ILookup<string, (DateOnly From, DateOnly To)>> ListSecondments(DateOnly until, IReadOnlyCollection<string> personIds, CancellationToken ct)
     {
-        var asked = personIds.ToHashSet();
+        var requestedIds = personIds.ToHashSet();
         var notes = await db.CareerNotes.AsNoTracking().Where(note => note.Kind == CareerNoteKind.Lent && note.FirstDay <= until).ToListAsync(ct);
-        return notes.Where(note => asked.Contains(note.PersonId)).ToLookup(note => note.PersonId, note => (From: note.FirstDay, To: note.LastDay ?? until));
+        return notes.Where(note => requestedIds.Contains(note.PersonId)).ToLookup(note => note.PersonId, note => (From: note.FirstDay, To: note.LastDay ?? until));
     }
 
     // The overdue people, each with the day of the last training, if any. A person whose only training is on a later day is not judged for earlier days.
-    private async Task<IEnumerable<(string PersonId, DateOnly? Last)>> Overdue(DateOnly day, IReadOnlyCollection<string> personIds, CancellationToken ct)
+    private async Task<IEnumerable<(string PersonId, DateOnly? Last)>> ListOverdue(DateOnly day, IReadOnlyCollection<string> personIds, CancellationToken ct)
     {
-        var all = await terms.Of(personIds, day, ct);
-        return from demand in await Demands(day, personIds, ct)
-            let last = QualificationTerms.PostTraining(all[demand.PersonId])
+        var qualifications = await terms.LoadHeld(personIds, day, ct);
+        return from demand in await LoadTrainingDemands(day, personIds, ct)
+            let last = QualificationTerms.FindPostTraining(qualifications[demand.PersonId])
             where !demand.Recorded || last?.Standing == QualificationStanding.Expired
             select (demand.PersonId, last?.Row.ValidFrom);
     }
 
-    private async Task<List<Demand>> Demands(DateOnly day, IReadOnlyCollection<string> personIds, CancellationToken ct)
+    private async Task<List<Demand>> LoadTrainingDemands(DateOnly day, IReadOnlyCollection<string> personIds, CancellationToken ct)
     {
-        var (holders, asked, today) = (await personnel.Holders(personIds, ct), personIds.ToHashSet(), db.Today);
+        var (holders, requestedIds, today) = (await personnel.ListHolders(personIds, ct), personIds.ToHashSet(), db.Today);
         var ids = holders.Select(holder => holder.Id).ToList();
         var trained = await db
             .Qualifications.IgnoreQueryFilters()
@@ -74,11 +74,11 @@ internal sealed class AssignmentBars(StaffDb db, IPersonnel personnel, Qualifica
         return
         [
             .. from holder in holders
-            where asked.Contains(holder.Id)
+            where requestedIds.Contains(holder.Id)
             let unit = units[holder.OrganisationId]
             let mostRecorded = unit.Count(id => id != holder.Id && trained.Contains(id)) * 2 > unit.Count()
-            let aged = law.LastDay(holder.Since, day).AddDays(1)
-            let first = (mostRecorded || trained.Contains(holder.Id)) && today < aged ? today : aged
+            let firstOverdueDay = law.GetLastValidDay(holder.Since, day).AddDays(1)
+            let first = (mostRecorded || trained.Contains(holder.Id)) && today < firstOverdueDay ? today : firstOverdueDay
             where first <= day
             select new Demand(holder.Id, first, trained.Contains(holder.Id)),
         ];

@@ -45,7 +45,7 @@ internal sealed class CareerNote
     public string InTrail => IsPrivate ? "保障记录" : $"{Kind.InChinese()}：{Title}";
 
     /// <summary>The number of days from the first day to the last, or to the given day if that is earlier.</summary>
-    public int DaysBy(DateOnly day) => Math.Max(0, (LastDay < day ? LastDay.Value : day).DayNumber - FirstDay.DayNumber + 1);
+    public int CountDaysUntil(DateOnly day) => Math.Max(0, (LastDay < day ? LastDay.Value : day).DayNumber - FirstDay.DayNumber + 1);
 }
 
 internal static class Secondments

@@ -30,7 +30,7 @@ internal static class CareerNoteActions
             FirstDay = request.FirstDay,
             LastDay = request.LastDay,
         };
-        if ((FormFields.Validate(request) ?? await Fault(note, db, ct)) is { } fault)
+        if ((FormFields.Validate(request) ?? await ValidateNote(note, db, ct)) is { } fault)
             return fault;
         db.CareerNotes.Add(note);
         await db.Commit(new AuditRecord("career-note.add", "person", id, $"登记{person.Name}的{note.InTrail}"), ct);
@@ -43,7 +43,7 @@ internal static class CareerNoteActions
         if (await personnel.Find(id, ct) is not { } person || await Find(id, noteId, db, ct) is not { } note)
             return Refusal.NotFound;
         note.LastDay = ending.LastDay;
-        if (await Fault(note, db, ct) is { } fault)
+        if (await ValidateNote(note, db, ct) is { } fault)
             return fault;
         await db.Commit(new AuditRecord("career-note.end", "person", id, $"填写结束日期：{person.Name}的{note.InTrail}"), ct);
         return null;
@@ -62,7 +62,7 @@ internal static class CareerNoteActions
     private static Task<CareerNote?> Find(string personId, string id, StaffDb db, CancellationToken ct) =>
         db.CareerNotes.SingleOrDefaultAsync(note => note.Id == id && note.PersonId == personId, ct);
 
-    private static async Task<Refusal?> Fault(CareerNote note, StaffDb db, CancellationToken ct)
+    private static async Task<Refusal?> ValidateNote(CareerNote note, StaffDb db, CancellationToken ct)
     {
         if (note.LastDay < note.FirstDay)
             return Refusal.OfField("note-days", "lastDay", "结束日期早于开始日期，请改正。");

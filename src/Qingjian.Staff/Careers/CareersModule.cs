@@ -22,7 +22,7 @@ internal static class CareersModule
     public static void MapCareers(this IEndpointRouteBuilder app)
     {
         var files = app.MapGroup("/api/staff-files").WithTags("staff");
-        files.MapGet("/mine", ReadCareer.Mine).Requires(Permission.ReadPeople).WithSummary("本人的人员档案");
+        files.MapGet("/mine", ReadCareer.GetOwnPersonId).Requires(Permission.ReadPeople).WithSummary("本人的人员档案");
         files.MapGet("/{id}", ReadCareer.Handle).Requires(Permission.ReadPeople).WithSummary("人员档案");
         files.MapPost("/{id}", KeepStaffFile.Handle).Requires(Permission.KeepStaffFiles).WithSummary("填写人员档案");
         files.MapPost("/{id}/notes", CareerNoteActions.Add).Requires(Permission.KeepStaffFiles).WithSummary("给人员档案增加记载");

@@ -17,24 +17,24 @@ internal sealed class ImportStaffFiles(StaffDb db, IPersonnel personnel, LiveSig
 
     private static readonly (string, StaffTenure?)[] Tenures =
     [
-        .. WordsOf<StaffTenure>(),
-        .. Also(StaffTenure.Established, "行政编制", "事业编制", "参公", "公务员"),
-        .. Also(StaffTenure.Contracted, "非在编", "不在编", "聘用", "合同制", "劳务派遣"),
+        .. ListChoices<StaffTenure>(),
+        .. ListSynonyms(StaffTenure.Established, "行政编制", "事业编制", "参公", "公务员"),
+        .. ListSynonyms(StaffTenure.Contracted, "非在编", "不在编", "聘用", "合同制", "劳务派遣"),
     ];
 
     private static readonly (string, StaffWork?)[] Works =
     [
-        .. WordsOf<StaffWork>(),
-        .. Also(StaffWork.Enforcement, "执法", "一线执法", "环境执法", "行政执法", "环境监察"),
+        .. ListChoices<StaffWork>(),
+        .. ListSynonyms(StaffWork.Enforcement, "执法", "一线执法", "环境执法", "行政执法", "环境监察"),
     ];
 
     private static readonly (string, Schooling?)[] Schoolings =
     [
-        .. WordsOf<Schooling>(),
-        .. Also(Schooling.School, "中专", "初中"),
-        .. Also(Schooling.College, "专科", "大学专科"),
-        .. Also(Schooling.Bachelor, "大学", "大学本科"),
-        .. Also(Schooling.Graduate, "硕士", "博士", "硕士研究生", "博士研究生"),
+        .. ListChoices<Schooling>(),
+        .. ListSynonyms(Schooling.School, "中专", "初中"),
+        .. ListSynonyms(Schooling.College, "专科", "大学专科"),
+        .. ListSynonyms(Schooling.Bachelor, "大学", "大学本科"),
+        .. ListSynonyms(Schooling.Graduate, "硕士", "博士", "硕士研究生", "博士研究生"),
     ];
 
     public string Key => "staff-files";
@@ -46,60 +46,60 @@ internal sealed class ImportStaffFiles(StaffDb db, IPersonnel personnel, LiveSig
     public async Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct) =>
         [
             new(Person, "须已在人员名录中登记。", Required: true, Width: 12) { Also = ["人员姓名"] },
-            new(Unit, "全称或者简称；没有重名的可以不填。", Choices: [.. (await personnel.Employers(ct)).Select(each => each.Card.ShortName)])
+            new(Unit, "全称或者简称；没有重名的可以不填。", Choices: [.. (await personnel.ListEmployers(ct)).Select(each => each.Card.ShortName)])
             {
                 Also = ["所在单位", "工作单位", "单位名称"],
             },
-            new(Tenure, "新建档案必须填写。", Choices: Cells.Words(WordsOf<StaffTenure>()), Width: 10) { Also = ["编制性质", "编制类型", "人员性质"] },
-            new(Work, "新建档案必须填写。", Choices: Cells.Words(WordsOf<StaffWork>()), Width: 12) { Also = ["从事工作", "岗位类别"] },
-            new(Education, "不知道的不填。", Choices: Cells.Words(WordsOf<Schooling>()), Width: 12) { Also = ["最高学历", "文化程度"] },
-            new(Field, "不知道的不填。", Choices: Cells.Words(WordsOf<MajorField>()), Width: 12),
+            new(Tenure, "新建档案必须填写。", Choices: Cells.Words(ListChoices<StaffTenure>()), Width: 10) { Also = ["编制性质", "编制类型", "人员性质"] },
+            new(Work, "新建档案必须填写。", Choices: Cells.Words(ListChoices<StaffWork>()), Width: 12) { Also = ["从事工作", "岗位类别"] },
+            new(Education, "不知道的不填。", Choices: Cells.Words(ListChoices<Schooling>()), Width: 12) { Also = ["最高学历", "文化程度"] },
+            new(Field, "不知道的不填。", Choices: Cells.Words(ListChoices<MajorField>()), Width: 12),
             new(Major, "毕业证书上的名称。", Example: "环境工程") { Also = ["所学专业"] },
             new(Year, "四位数的年份。", Example: "2018", Width: 20) { Also = ["开始一线执法"] },
         ];
 
     public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
     {
-        var people = (await personnel.Present(ct)).ToLookup(each => UserInput.NameKey(each.Name));
-        var units = (await personnel.Employers(ct)).ToDictionary(each => each.Card.Id, each => each.Card.Name);
+        var people = (await personnel.ListPresent(ct)).ToLookup(each => UserInput.NameKey(each.Name));
+        var units = (await personnel.ListEmployers(ct)).ToDictionary(each => each.Card.Id, each => each.Card.Name);
         var files = await db.StaffFiles.AsNoTracking().ToDictionaryAsync(each => each.Id, ct);
         var (seen, today) = (new Dictionary<string, string>(), db.Today);
         return row =>
         {
             // The list's export writes 未登记 for an empty cell.
             var cells = new Cells(columns, row with { Cells = [.. row.Cells.Select(text => text == "未登记" ? "" : text)] });
-            var person = Whose(cells, people, units);
-            if (person is not null && !seen.TryAdd(person.Id, row.Place()))
-                cells.Fault(Person, $"{seen[person.Id]}已经有这个人。");
-            var known = files.GetValueOrDefault(person?.Id ?? "");
-            if (person is not null && known is null && columns.Skip(2).All(column => cells.Optional(column.Title) is null))
-                cells.Known(Person, "这一行只有姓名和单位，没有要登记的内容。");
-            var file = Read(cells, person?.Id ?? "", known);
+            var person = FindPerson(cells, people, units);
+            if (person is not null && !seen.TryAdd(person.Id, row.DescribePlace()))
+                cells.AddFault(Person, $"{seen[person.Id]}已经有这个人。");
+            var stored = files.GetValueOrDefault(person?.Id ?? "");
+            if (person is not null && stored is null && columns.Skip(2).All(column => cells.Optional(column.Title) is null))
+                cells.MarkKnown(Person, "这一行只有姓名和单位，没有要登记的内容。");
+            var file = ReadFile(cells, person?.Id ?? "", stored);
             if (cells.Optional(Year) is not null)
-                cells.Stores(Year, $"{file.FrontLineYear}");
-            if (StaffFile.UnfitYear(file.FrontLineYear, today) is { } unfit)
-                cells.Fault(Year, unfit.Message);
-            var differences = known is null ? null : Differences(known, file, columns);
+                cells.ReportStored(Year, $"{file.FrontLineYear}");
+            if (StaffFile.CheckFrontLineYear(file.FrontLineYear, today) is { } yearFault)
+                cells.AddFault(Year, yearFault.Message);
+            var differences = stored is null ? null : ListDifferences(stored, file, columns);
             if (differences is { Count: > 0 } && !changes && cells.IsGood)
-                cells.Fault(Person, "已经建档，内容不同；要按文件更改，请勾选“更改已登记的内容”。");
-            return ValueTask.FromResult(cells.Close(new Dictionary<string, string>(), Take) with { Changes = differences });
+                cells.AddFault(Person, "已经建档，内容不同；要按文件更改，请勾选“更改已登记的内容”。");
+            return ValueTask.FromResult(cells.ToCheckedRow(new Dictionary<string, string>(), SaveFile) with { Changes = differences });
 
-            Task<AuditRecord?> Take()
+            Task<AuditRecord?> SaveFile()
             {
-                db.Entry(file).State = known is null ? EntityState.Added : EntityState.Modified;
+                db.Entry(file).State = stored is null ? EntityState.Added : EntityState.Modified;
                 var title = $"导入{person!.Name}的编制和学历：{file.Tenure.InChinese()}，{file.Work.InChinese()}";
                 return Task.FromResult<AuditRecord?>(new AuditRecord("staff-file.import", "person", person.Id, title));
             }
         };
     }
 
-    public Task Taken(CancellationToken ct)
+    public Task OnCompleted(CancellationToken ct)
     {
         live.Raise("people");
         return Task.CompletedTask;
     }
 
-    private static Employee? Whose(Cells cells, ILookup<string, Employee> people, Dictionary<string, string> units)
+    private static Employee? FindPerson(Cells cells, ILookup<string, Employee> people, Dictionary<string, string> units)
     {
         var unit = UserInput.NameKey(cells.Text(Unit));
         var found = people[UserInput.NameKey(cells.Text(Person))]
@@ -108,7 +108,7 @@ internal sealed class ImportStaffFiles(StaffDb db, IPersonnel personnel, LiveSig
             )
             .ToList();
         if (found.Count > 1)
-            return cells.Which(
+            return cells.AskWhich(
                 Person,
                 found,
                 each => $"{each.Name}（{each.Organisation}）",
@@ -116,47 +116,47 @@ internal sealed class ImportStaffFiles(StaffDb db, IPersonnel personnel, LiveSig
                 "有重名的人员，请填写单位；同一单位重名的请在其档案中填写。"
             );
         if (found is [var only])
-            cells.Fills(Unit, only.Organisation, "没有填写，取人员名录中的单位。");
+            cells.ReportFilled(Unit, only.Organisation, "没有填写，取人员名录中的单位。");
         else
-            cells.Fault(Person, "人员名录中没有这个人，或者不在这个单位；请核对，新来的请安全管理员先登记。");
+            cells.AddFault(Person, "人员名录中没有这个人，或者不在这个单位；请核对，新来的请安全管理员先登记。");
         return found.Count == 1 ? found[0] : null;
     }
 
     // A blank cell keeps the stored value.
-    private static StaffFile Read(Cells cells, string id, StaffFile? known) =>
+    private static StaffFile ReadFile(Cells cells, string id, StaffFile? stored) =>
         new()
         {
             Id = id,
-            Tenure = Needed(cells, Tenure, Tenures, known?.Tenure),
-            Work = Needed(cells, Work, Works, known?.Work),
-            Schooling = cells.Choice(Education, Schoolings, known?.Schooling),
-            MajorField = cells.Choice(Field, WordsOf<MajorField>(), known?.MajorField),
-            Major = cells.ReadLine(Major, 50, known?.Major),
-            FrontLineYear = YearOf(cells) ?? known?.FrontLineYear,
-            Version = known?.Version ?? 0,
+            Tenure = ReadRequiredChoice(cells, Tenure, Tenures, stored?.Tenure),
+            Work = ReadRequiredChoice(cells, Work, Works, stored?.Work),
+            Schooling = cells.Choice(Education, Schoolings, stored?.Schooling),
+            MajorField = cells.Choice(Field, ListChoices<MajorField>(), stored?.MajorField),
+            Major = cells.ReadLine(Major, 50, stored?.Major),
+            FrontLineYear = ReadYear(cells) ?? stored?.FrontLineYear,
+            Version = stored?.Version ?? 0,
         };
 
-    private static T Needed<T>(Cells cells, string title, (string, T?)[] choices, T? known)
+    private static T ReadRequiredChoice<T>(Cells cells, string title, (string, T?)[] choices, T? stored)
         where T : struct, Enum
     {
-        if (known is null && cells.Optional(title) is null)
-            cells.Fault(title, $"新建档案请填写{title}。");
-        return cells.Choice(title, choices, known).GetValueOrDefault();
+        if (stored is null && cells.Optional(title) is null)
+            cells.AddFault(title, $"新建档案请填写{title}。");
+        return cells.Choice(title, choices, stored).GetValueOrDefault();
     }
 
     // Rosters say 2018年, 2018.07, 201807 or a whole day.
-    private static int? YearOf(Cells cells) =>
-        UserInput.Narrow(cells.Text(Year)) is [_, _, _, _] or [_, _, _, _, '0' or '1', _] or [_, _, _, _, '年' or '.' or '-' or '/', ..]
-        && int.TryParse(UserInput.Narrow(cells.Text(Year)).AsSpan(0, 4), NumberStyles.None, CultureInfo.InvariantCulture, out var year)
+    private static int? ReadYear(Cells cells) =>
+        UserInput.ToHalfWidth(cells.Text(Year)) is [_, _, _, _] or [_, _, _, _, '0' or '1', _] or [_, _, _, _, '年' or '.' or '-' or '/', ..]
+        && int.TryParse(UserInput.ToHalfWidth(cells.Text(Year)).AsSpan(0, 4), NumberStyles.None, CultureInfo.InvariantCulture, out var year)
             ? year
             : cells.Day(Year)?.Year;
 
-    private static List<CellChange> Differences(StaffFile known, StaffFile file, IReadOnlyList<TemplateColumn> columns)
+    private static List<CellChange> ListDifferences(StaffFile stored, StaffFile file, IReadOnlyList<TemplateColumn> columns)
     {
         var titles = columns.Select(column => column.Title).ToList();
-        return [.. Said(known).Zip(Said(file), (from, to) => new CellChange(titles.IndexOf(from.Title), from.Text, to.Text)).Where(c => c.From != c.To)];
+        return [.. FormatCells(stored).Zip(FormatCells(file), (from, to) => new CellChange(titles.IndexOf(from.Title), from.Text, to.Text)).Where(c => c.From != c.To)];
 
-        static (string Title, string Text)[] Said(StaffFile one) =>
+        static (string Title, string Text)[] FormatCells(StaffFile one) =>
             [
                 (Tenure, one.Tenure.InChinese()),
                 (Work, one.Work.InChinese()),
@@ -167,9 +167,9 @@ internal sealed class ImportStaffFiles(StaffDb db, IPersonnel personnel, LiveSig
             ];
     }
 
-    private static (string, T?)[] WordsOf<T>()
+    private static (string, T?)[] ListChoices<T>()
         where T : struct, Enum => [.. Enum.GetValues<T>().Select(value => (value.InChinese(), (T?)value))];
 
-    private static IEnumerable<(string, T?)> Also<T>(T value, params string[] words)
+    private static IEnumerable<(string, T?)> ListSynonyms<T>(T value, params string[] words)
         where T : struct, Enum => words.Select(word => (word, (T?)value));
 }

@@ -19,7 +19,7 @@ internal static class KeepStaffFile
     {
         if (await personnel.Find(id, ct) is not { } person)
             return Refusal.NotFound;
-        if ((FormFields.Validate(request) ?? StaffFile.UnfitYear(request.FrontLineYear, db.Today)) is { } fault)
+        if ((FormFields.Validate(request) ?? StaffFile.CheckFrontLineYear(request.FrontLineYear, db.Today)) is { } fault)
             return fault;
         var file = await db.StaffFiles.SingleOrDefaultAsync(each => each.Id == id, ct);
         if ((file?.Version ?? 0) != request.Version)

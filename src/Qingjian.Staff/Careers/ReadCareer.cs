@@ -33,7 +33,7 @@ internal static class ReadCareer
     /// <param name="PersonId">Null for a caller who is not on the roll of his post's area.</param>
     internal sealed record Own(string? PersonId);
 
-    public static async Task<Ok<Own>> Mine(StaffDb db, IPersonnel personnel, CancellationToken ct) =>
+    public static async Task<Ok<Own>> GetOwnPersonId(StaffDb db, IPersonnel personnel, CancellationToken ct) =>
         TypedResults.Ok(new Own((await personnel.Find(db.Caller.PersonId, ct))?.Id));
 
     public static async Task<Outcome<View>> Handle(string id, StaffDb db, IPersonnel personnel, CancellationToken ct)
@@ -51,7 +51,7 @@ internal static class ReadCareer
                 [
                     .. notes
                         .Where(n => seesPrivate || !n.IsPrivate)
-                        .Select(n => new Note(n.Id, n.Kind, n.Title, n.Detail, n.FirstDay, n.LastDay, n.Lasts, n.IsSecondment ? n.DaysBy(today) : null)),
+                        .Select(n => new Note(n.Id, n.Kind, n.Title, n.Detail, n.FirstDay, n.LastDay, n.Lasts, n.IsSecondment ? n.CountDaysUntil(today) : null)),
                 ],
                 await db
                     .Mentorings.Where(m => m.MentorId == id || m.LearnerId == id)

@@ -64,6 +64,6 @@ internal sealed class StaffFile : IVersioned
     public int? FrontLineYear { get; set; }
     public long Version { get; set; }
 
-    public static Refusal? UnfitYear(int? year, DateOnly today) =>
+    public static Refusal? CheckFrontLineYear(int? year, DateOnly today) =>
         year < EarliestYear || year > today.Year ? Refusal.OfField("front-line-year", "frontLineYear", "请填写四位数的年份，不晚于今年。") : null;
 }

@@ -13,7 +13,7 @@ internal sealed class AmendDevice : EntityAction<Device, AmendDevice.Request>
 
     public override Task<Refusal?> Execute(Device entity, Request request, UnitOfWork work)
     {
-        if (Purchase.Fault(request.BoughtOn, request.Price, work.Today) is { } fault)
+        if (Purchase.Validate(request.BoughtOn, request.Price, work.Today) is { } fault)
             return Task.FromResult<Refusal?>(fault);
         // Otherwise a single switch would validate everything that was measured after a calibration lapsed.
         if (!request.NeedsCalibration && entity.CalibratedUntil is not null)

@@ -16,16 +16,16 @@ internal sealed class CalibrateDevice(GuideFiles guideFiles) : EntityAction<Devi
 
     public override async Task<Refusal?> Execute(Device entity, Request request, UnitOfWork work)
     {
-        var certificate = UserInput.Narrow(request.Certificate);
-        if (DeviceCalibration.Fault(request.On, request.Until, work.Today) is { } fault)
+        var certificate = UserInput.ToHalfWidth(request.Certificate);
+        if (DeviceCalibration.CheckDates(request.On, request.Until, work.Today) is { } fault)
             return fault;
         if (entity.Calibrations.Exists(each => each.WithdrawnFor is null && each.Certificate == certificate))
             return Refusal.OfField("calibration-known", "certificate", "这份证书已经登记。登记有误的，请先撤销那条记录。");
-        if (!(await guideFiles.Take(request.FileIds, [], "fileIds", work.Cancellation)).Try(out var files, out var why))
+        if (!(await guideFiles.ResolveFiles(request.FileIds, [], "fileIds", work.Cancellation)).Try(out var files, out var why))
             return why;
         var calibration = new DeviceCalibration(request.On, request.Until, certificate, UserInput.Line(request.Body), files, null);
         entity.NeedsCalibration = true;
-        entity.Keep([.. entity.Calibrations, calibration]);
+        entity.SetCalibrations([.. entity.Calibrations, calibration]);
         work.AddHistory($"登记检定证书{certificate}，有效期至{BeijingTime.InChinese(request.Until)}").AddEvidenceDetail(calibration);
         return null;
     }

@@ -70,7 +70,7 @@ internal sealed class Device : IStateful<EquipmentState>, IShared
     public bool IsGone() => State is EquipmentState.Lost or EquipmentState.Scrapped;
 
     /// <summary>Records the time of a state change and clears the loan however it ends; only the history retains it.</summary>
-    public void Enter(DateTimeOffset now)
+    public void OnEnterState(DateTimeOffset now)
     {
         Since = now;
         if (State != EquipmentState.Lent)
@@ -78,9 +78,9 @@ internal sealed class Device : IStateful<EquipmentState>, IShared
     }
 
     /// <summary>The total cost of the repairs whose cost is known; null where none is.</summary>
-    public long? RepairFen() => Repairs.Exists(each => each.CostFen is not null) ? Repairs.Sum(each => each.CostFen) : null;
+    public long? SumRepairFen() => Repairs.Exists(each => each.CostFen is not null) ? Repairs.Sum(each => each.CostFen) : null;
 
-    public void Keep(List<DeviceCalibration> calibrations) =>
+    public void SetCalibrations(List<DeviceCalibration> calibrations) =>
         (Calibrations, CalibratedUntil) = (calibrations, calibrations.Where(each => each.WithdrawnFor is null).Max(each => (DateOnly?)each.Until));
 
     public CalibrationStanding CalibrationOn(DateOnly today) =>
@@ -92,18 +92,18 @@ internal sealed class Device : IStateful<EquipmentState>, IShared
 
     /// <summary>Why the device's measurements on a day are not valid evidence; null when they are. A later calibration does not cover the days before
     /// it.</summary>
-    public string? UnfitOn(DateOnly day)
+    public string? CheckCalibratedOn(DateOnly day)
     {
-        var before = Calibrations.Where(each => each.WithdrawnFor is null && each.On <= day).Max(each => (DateOnly?)each.Until);
-        return !NeedsCalibration || before >= day ? null
-            : before is { } last ? $"检定已于{BeijingTime.InChinese(last)}到期"
+        var validUntil = Calibrations.Where(each => each.WithdrawnFor is null && each.On <= day).Max(each => (DateOnly?)each.Until);
+        return !NeedsCalibration || validUntil >= day ? null
+            : validUntil is { } last ? $"检定已于{BeijingTime.InChinese(last)}到期"
             : "没有当天有效的检定记录";
     }
 
     /// <summary>Whether a record from the device's city names it by its whole number, not as part of a longer one.</summary>
     public bool IsNamedIn(string text, string division) =>
         division.StartsWith(DivisionScope.Prefix(Division[..4]), StringComparison.Ordinal)
-        && Regex.IsMatch(DeviceNumber.Of(text), $"(?<![A-Z0-9]-?){Regex.Escape(Number)}(?!-?[A-Z0-9])");
+        && Regex.IsMatch(DeviceNumber.Normalise(text), $"(?<![A-Z0-9]-?){Regex.Escape(Number)}(?!-?[A-Z0-9])");
 
     public InboxSummary DescribeForInbox() =>
         new("equipment", "装备", $"{Number} {KindName}", BorrowerName ?? OrganisationName, State.InChinese(), $"/equipment/{Id}", [.. InboxEntries()])
@@ -122,19 +122,19 @@ internal sealed class Device : IStateful<EquipmentState>, IShared
             yield return new("取回入库", Since) { Permission = Permission.KeepEquipment };
         if (State == EquipmentState.Lent)
         {
-            var late = new InboxEntry("归还", DueAt ?? Since)
+            var overdueEntry = new InboxEntry("归还", DueAt ?? Since)
             {
                 Due = DueAt,
                 ShowsFrom = DueAt,
                 EscalatesWhenDue = true,
             };
             string[] borrower = [BorrowerId ?? ""];
-            yield return late with
+            yield return overdueEntry with
             {
                 Permission = Permission.KeepEquipment,
                 Except = borrower,
             };
-            yield return late with
+            yield return overdueEntry with
             {
                 People = borrower,
                 Division = BorrowerDivision,
@@ -147,11 +147,11 @@ internal sealed class Device : IStateful<EquipmentState>, IShared
             yield return new("登记检定", RegisteredAt) { Permission = Permission.KeepEquipment };
             yield break;
         }
-        var warned = BeijingTime.StartOf(last.AddDays(-DeviceStateMachine.WarningDays));
-        yield return new("登记检定", warned)
+        var warnFrom = BeijingTime.StartOf(last.AddDays(-DeviceStateMachine.WarningDays));
+        yield return new("登记检定", warnFrom)
         {
             Permission = Permission.KeepEquipment,
-            ShowsFrom = warned,
+            ShowsFrom = warnFrom,
             Due = BeijingTime.EndOf(last),
             EscalatesWhenDue = true,
         };

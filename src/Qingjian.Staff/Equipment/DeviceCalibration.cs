@@ -27,11 +27,11 @@ internal enum CalibrationStanding
 internal sealed record DeviceCalibration(DateOnly On, DateOnly Until, string Certificate, string Body, IReadOnlyList<GuideFile> Files, string? WithdrawnFor)
 {
     // Longer than any period of verification, so only a mistyped year exceeds it.
-    private const int LongestYears = 10;
+    private const int MaxValidYears = 10;
 
-    public static Refusal? Fault(DateOnly on, DateOnly until, DateOnly today) =>
+    public static Refusal? CheckDates(DateOnly on, DateOnly until, DateOnly today) =>
         on > today || on.Year < Purchase.FirstYear ? Refusal.OfField("calibration-day", "on", "检定日期在今天以后，或者年份不对，请按证书填写。")
-        : until < on || until > on.AddYears(LongestYears)
-            ? Refusal.OfField("calibration-until", "until", $"有效期应在检定日期之后{LongestYears}年以内，请核对年份。")
+        : until < on || until > on.AddYears(MaxValidYears)
+            ? Refusal.OfField("calibration-until", "until", $"有效期应在检定日期之后{MaxValidYears}年以内，请核对年份。")
         : null;
 }

@@ -19,5 +19,5 @@ internal static class DeviceStateMachine
         .UserAction<ReasonRequest>("lose", "报失", Permission.KeepEquipment, Transition.From(InStore, Lent, Repairing).To(Lost))
         .UserAction<ReasonRequest>("find", "找回", Permission.KeepEquipment, Transition.From(Lost).To(InStore))
         .UserAction<ReasonRequest>("scrap", "报废", Permission.KeepEquipment, Transition.From(InStore, Repairing, Lost).To(Scrapped))
-        .Entering<TimeProvider>((_, device, now) => device.Enter(now));
+        .OnEnteringState<TimeProvider>((_, device, now) => device.OnEnterState(now));
 }

@@ -49,7 +49,7 @@ internal static class EquipmentModule
         ReadDevice.Map(equipment);
         Holders.Map(equipment);
         UnfitValues.Map(equipment);
-        equipment.MapGet("/borrowers", Colleagues.Offer).Requires(Permission.KeepEquipment).WithSummary("可以借用装备的人员");
+        equipment.MapGet("/borrowers", Colleagues.ListChoices).Requires(Permission.KeepEquipment).WithSummary("可以借用装备的人员");
         equipment.MapPost("/", RegisterDevice.Handle).Requires(Permission.KeepEquipment).WithSummary("登记装备");
         equipment.MapWorkflow(DeviceStateMachine.Table);
         OpenArchive.Map(app.MapGroup("/api/public/equipment").WithTags("public"));

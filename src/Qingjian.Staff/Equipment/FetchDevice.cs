@@ -11,7 +11,7 @@ internal sealed class FetchDevice : EntityAction<Device, FetchDevice.Request>
 
     public override Task<Refusal?> Execute(Device entity, Request request, UnitOfWork work)
     {
-        if (request.Cost?.Yuan is < 0 or > Purchase.Dearest)
+        if (request.Cost?.Yuan is < 0 or > Purchase.MaxPrice)
             return Task.FromResult<Refusal?>(Refusal.OfField("repair-cost", "cost", "费用按元填写，不小于0、不超过1亿元。"));
         var repair = new DeviceRepair(BeijingTime.DayOf(entity.Since), work.Today, UserInput.Text(request.Reason), request.Cost?.Fen);
         entity.Repairs = [.. entity.Repairs, repair];

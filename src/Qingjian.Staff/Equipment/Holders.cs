@@ -8,20 +8,20 @@ internal sealed class Holders(IOfficers officers, CallerContext caller)
 {
     internal sealed record Choice(string Id, string Name);
 
-    public static void Map(RouteGroupBuilder equipment) => equipment.MapGet("/holders", Owning).Requires(Permission.ReadPeople).WithSummary("可以持有装备的机构");
+    public static void Map(RouteGroupBuilder equipment) => equipment.MapGet("/holders", ListChoices).Requires(Permission.ReadPeople).WithSummary("可以持有装备的机构");
 
     /// <summary>Bureaus and branches of the caller's area, and its other organisations once somebody is on post there, ordered by division.</summary>
-    public async Task<IReadOnlyList<Holder>> All(CancellationToken ct)
+    public async Task<IReadOnlyList<Holder>> ListHolders(CancellationToken ct)
     {
-        var agencies = (await officers.Agencies(ct)).Where(IsMine).ToList();
-        List<OrganisationCard> posts = [];
+        var agencies = (await officers.ListAgencies(ct)).Where(IsInCallersArea).ToList();
+        List<OrganisationCard> staffedUnits = [];
         foreach (var division in agencies.Select(each => each.Division).Append(caller.Current.DivisionCode).DistinctBy(division => division[..4]))
-            posts.AddRange((await officers.Colleagues(division, ct)).Select(person => person.Organisation).Where(IsMine));
-        var people = posts.ToLookup(card => card.Id);
+            staffedUnits.AddRange((await officers.ListColleagues(division, ct)).Select(person => person.Organisation).Where(IsInCallersArea));
+        var people = staffedUnits.ToLookup(card => card.Id);
         return
         [
             .. agencies
-                .Concat(posts)
+                .Concat(staffedUnits)
                 .DistinctBy(card => card.Id)
                 .OrderBy(card => card.Division, StringComparer.Ordinal)
                 .ThenBy(card => card.Kind)
@@ -29,8 +29,8 @@ internal sealed class Holders(IOfficers officers, CallerContext caller)
         ];
     }
 
-    private bool IsMine(OrganisationCard card) => card.Division.StartsWith(caller.Current.Division, StringComparison.Ordinal);
+    private bool IsInCallersArea(OrganisationCard card) => card.Division.StartsWith(caller.Current.Division, StringComparison.Ordinal);
 
-    private static async Task<Ok<List<Choice>>> Owning(Holders holders, CancellationToken ct) =>
-        TypedResults.Ok((await holders.All(ct)).Select(each => new Choice(each.Card.Id, each.Card.ShortName)).ToList());
+    private static async Task<Ok<List<Choice>>> ListChoices(Holders holders, CancellationToken ct) =>
+        TypedResults.Ok((await holders.ListHolders(ct)).Select(each => new Choice(each.Card.Id, each.Card.ShortName)).ToList());
 }

@@ -61,7 +61,7 @@ internal sealed partial class ImportDevices(StaffDb db, EquipmentLaw law, Holder
                 Also = ["装备名称", "资产名称", "设备名称", "仪器名称", "名称"],
             },
             new(Model, "同一型号请写得一样。", Required: true) { Also = ["规格型号", "品牌型号"] },
-            new(Owner, "全称或者简称；不填为本单位。", Choices: [.. (await holders.All(ct)).Select(each => each.Card.ShortName)])
+            new(Owner, "全称或者简称；不填为本单位。", Choices: [.. (await holders.ListHolders(ct)).Select(each => each.Card.ShortName)])
             {
                 Also = ["使用单位", "配备单位", "单位名称", "使用部门", "管理部门", "保管部门"],
             },
@@ -80,26 +80,26 @@ internal sealed partial class ImportDevices(StaffDb db, EquipmentLaw law, Holder
 
     public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
     {
-        var known = (await db.Set<Device>().IgnoreQueryFilters().Select(each => each.Number).ToListAsync(ct)).ToHashSet();
-        var above = new Dictionary<string, string>();
-        var (owners, today) = ((await holders.All(ct)).Select(each => each.Card).ToList(), db.Today);
+        var storedNumbers = (await db.Set<Device>().IgnoreQueryFilters().Select(each => each.Number).ToListAsync(ct)).ToHashSet();
+        var placesByNumber = new Dictionary<string, string>();
+        var (owners, today) = ((await holders.ListHolders(ct)).Select(each => each.Card).ToList(), db.Today);
         return row =>
         {
             var cells = new Cells(columns, row);
-            var number = DeviceNumber.Of(cells.Text(Number));
-            if (DeviceNumber.Fault(number) is { } unfit)
-                cells.Fault(unfit);
-            else if (known.Contains(number))
-                cells.Known(Number, "台账已经有这个编号。");
-            else if (!above.TryAdd(number, row.Place()))
-                cells.Fault(Number, $"{above[number]}已经有这个编号。");
+            var number = DeviceNumber.Normalise(cells.Text(Number));
+            if (DeviceNumber.Validate(number) is { } numberFault)
+                cells.AddFault(numberFault);
+            else if (storedNumbers.Contains(number))
+                cells.MarkKnown(Number, "台账已经有这个编号。");
+            else if (!placesByNumber.TryAdd(number, row.DescribePlace()))
+                cells.AddFault(Number, $"{placesByNumber[number]}已经有这个编号。");
             if (
-                UserInput.Narrow(cells.Text(Count)) is not ['1' or '一', '台' or '套' or '部' or '件' or '个' or '辆' or '架']
-                && cells.Whole(Count) is not (null or 1)
+                UserInput.ToHalfWidth(cells.Text(Count)) is not ['1' or '一', '台' or '套' or '部' or '件' or '个' or '辆' or '架']
+                && cells.ReadInteger(Count) is not (null or 1)
             )
-                cells.Fault(Count, "每件装备有自己的编号和标签，请分成每件一行。");
-            var (kind, owner, calibration) = (KindOf(cells), OwnerOf(cells, owners), CalibrationOf(cells, today));
-            var state = StateOf(cells);
+                cells.AddFault(Count, "每件装备有自己的编号和标签，请分成每件一行。");
+            var (kind, owner, calibration) = (ReadKind(cells), ReadOwner(cells, owners), ReadCalibration(cells, today));
+            var state = ReadState(cells);
             var request = new RegisterDevice.Request(
                 kind?.Code ?? "",
                 cells.RequireLine(Model, 60),
@@ -107,50 +107,50 @@ internal sealed partial class ImportDevices(StaffDb db, EquipmentLaw law, Holder
                 number,
                 cells.ReadLine(Serial, 60),
                 cells.ReadLine(Location, 100),
-                BoughtOn(cells),
+                ReadPurchaseDay(cells),
                 Money.Of(cells.Number(Price)),
                 cells.Flag(Needs) || calibration is not null
             );
-            cells.Stores(Number, number);
+            cells.ReportStored(Number, number);
             if (kind is not null)
-                cells.Names(Kind, kind.Name);
-            cells.Fills(Owner, owner?.ShortName, "没有填写，按本单位。");
-            cells.Fills(State, "在库");
+                cells.ReportMatch(Kind, kind.Name);
+            cells.ReportFilled(Owner, owner?.ShortName, "没有填写，按本单位。");
+            cells.ReportFilled(State, "在库");
             if (calibration is not null)
-                cells.Stores(Needs, "是", "有检定记录。");
-            if (Purchase.Fault(request.BoughtOn, request.Price, today) is { } fault)
-                cells.Fault(fault);
-            return ValueTask.FromResult(cells.Close(Titles, Take));
+                cells.ReportStored(Needs, "是", "有检定记录。");
+            if (Purchase.Validate(request.BoughtOn, request.Price, today) is { } fault)
+                cells.AddFault(fault);
+            return ValueTask.FromResult(cells.ToCheckedRow(Titles, AddDevice));
 
-            async Task<AuditRecord?> Take()
+            async Task<AuditRecord?> AddDevice()
             {
-                var device = RegisterDevice.Make(request, number, owner!, await DeviceModel.Named(db, kind!, request.Model, ct), db.Now);
+                var device = RegisterDevice.CreateDevice(request, number, owner!, await DeviceModel.FindOrAdd(db, kind!, request.Model, ct), db.Now);
                 device.State = state;
-                device.Keep(calibration is null ? [] : [calibration]);
+                device.SetCalibrations(calibration is null ? [] : [calibration]);
                 workflow.AddNew(device, "register", "导入台账", calibration);
                 return null;
             }
         };
     }
 
-    public Task Taken(CancellationToken ct)
+    public Task OnCompleted(CancellationToken ct)
     {
         live.Raise(DeviceStateMachine.Table.Topic);
         live.Raise("inbox");
         return Task.CompletedTask;
     }
 
-    private EquipmentKind? KindOf(Cells cells)
+    private EquipmentKind? ReadKind(Cells cells)
     {
         var (standard, typed) = (law.Now, cells.Text(Kind));
-        if (standard.Find(DeviceNumber.Of(cells.Code(Kind))) is { } coded)
-            return coded;
-        if (KindNames.Meant(typed, standard.Equipment) is not { } kind)
+        if (standard.Find(DeviceNumber.Normalise(cells.Code(Kind))) is { } kindByCode)
+            return kindByCode;
+        if (KindNames.FindKind(typed, standard.Equipment) is not { } kind)
         {
-            var said = KindNames.Nearest(typed, standard.Equipment) is { Count: > 0 } nearest
+            var hint = KindNames.SuggestKinds(typed, standard.Equipment) is { Count: > 0 } nearest
                 ? $"可能是{string.Join("或者", nearest.Select(each => $"{each.Code} {each.Name}"))}；确实是的，请填写代码。"
                 : "对不上装备标准中的某一种，请从模板的下拉列表中选择，或者填写代码（如B06）。";
-            cells.Fault(Kind, $"{said}配件和成套装备里的单件不单独登记。");
+            cells.AddFault(Kind, $"{hint}配件和成套装备里的单件不单独登记。");
             return null;
         }
         if (typed != kind.Name)
@@ -159,15 +159,15 @@ internal sealed partial class ImportDevices(StaffDb db, EquipmentLaw law, Holder
     }
 
     // 待报废 contains 报废, and scrapping cannot be undone, so only the exact word is accepted.
-    private static EquipmentState StateOf(Cells cells)
+    private static EquipmentState ReadState(Cells cells)
     {
         var (typed, state) = (cells.Text(State), cells.Choice(State, States, EquipmentState.InStore));
         if (state == EquipmentState.Scrapped && typed is not ("报废" or "已报废"))
-            cells.Fault(State, "报废后不能恢复。已经批准的请写“报废”；还没有批准的请写“在库”或者“维修”。");
+            cells.AddFault(State, "报废后不能恢复。已经批准的请写“报废”；还没有批准的请写“在库”或者“维修”。");
         return state;
     }
 
-    private OrganisationCard? OwnerOf(Cells cells, List<OrganisationCard> owners)
+    private OrganisationCard? ReadOwner(Cells cells, List<OrganisationCard> owners)
     {
         var key = UserInput.NameKey(cells.Text(Owner));
         var found = owners.FindAll(each =>
@@ -176,44 +176,44 @@ internal sealed partial class ImportDevices(StaffDb db, EquipmentLaw law, Holder
         const string fault = "请填写管辖范围内一个单位的全称或者简称。";
         if (found is [var owner])
         {
-            cells.Fills(Owner, owner.ShortName, "没有填写，记在本单位。");
+            cells.ReportFilled(Owner, owner.ShortName, "没有填写，记在本单位。");
             return owner;
         }
         // A register of assets names departments within a unit.
-        return cells.Which(Owner, found.Count > 0 ? found : owners, each => each.ShortName, "不是已登记的单位。", fault);
+        return cells.AskWhich(Owner, found.Count > 0 ? found : owners, each => each.ShortName, "不是已登记的单位。", fault);
     }
 
     // A register of assets often gives only the month. Nothing is calculated from the day.
-    private static DateOnly? BoughtOn(Cells cells)
+    private static DateOnly? ReadPurchaseDay(Cells cells)
     {
-        if (Month().Match(UserInput.Narrow(cells.Text(Bought))) is not { Success: true } month)
+        if (MonthPattern().Match(UserInput.ToHalfWidth(cells.Text(Bought))) is not { Success: true } month)
             return cells.Day(Bought);
         var first = new DateOnly(
             int.Parse(month.Groups["year"].Value, CultureInfo.InvariantCulture),
             int.Parse(month.Groups["month"].Value, CultureInfo.InvariantCulture),
             1
         );
-        cells.Stores(Bought, first.ToString("O", CultureInfo.InvariantCulture), "只写了年月，记为这个月的1日。");
+        cells.ReportStored(Bought, first.ToString("O", CultureInfo.InvariantCulture), "只写了年月，记为这个月的1日。");
         return first;
     }
 
     // 2019.1 is left out: as a number it may have been 2019.10.
     [GeneratedRegex(@"^(?<year>(19|20)[0-9]{2})(\s*[-/年]\s*(?<month>0?[1-9]|1[0-2])\s*月?份?|\.(?<month>0[1-9]|[2-9]|1[0-2])|(?<month>0[1-9]|1[0-2]))$")]
-    private static partial Regex Month();
+    private static partial Regex MonthPattern();
 
-    private static DeviceCalibration? CalibrationOf(Cells cells, DateOnly today)
+    private static DeviceCalibration? ReadCalibration(Cells cells, DateOnly today)
     {
         var (on, until) = (cells.Day(On), cells.EndOfTerm(Until, cells.Day(On)));
         if (on is null && until is null && cells.Optional(Certificate) is null)
             return null;
-        var certificate = UserInput.Narrow(cells.RequireLine(Certificate, 60));
+        var certificate = UserInput.ToHalfWidth(cells.RequireLine(Certificate, 60));
         if (on is not { } first || until is not { } last)
         {
-            cells.Fault(on is null ? On : Until, "检定日期和有效期都要填写，才知道哪些天的测量有效。");
+            cells.AddFault(on is null ? On : Until, "检定日期和有效期都要填写，才知道哪些天的测量有效。");
             return null;
         }
-        if (DeviceCalibration.Fault(first, last, today) is { } fault)
-            cells.Fault(fault);
+        if (DeviceCalibration.CheckDates(first, last, today) is { } fault)
+            cells.AddFault(fault);
         else if (last < today)
             cells.Note(Until, "检定已经过期，导入后不能借出。");
         return new(first, last, certificate, cells.ReadLine(Body, 100), [], null);

@@ -6,10 +6,10 @@ namespace Qingjian.Staff.Equipment;
 /// accessory (打印机硒鼓) nor one part of a kit (安全帽) is accepted as the device itself.</summary>
 internal static class KindNames
 {
-    private const int MaxNamed = 3;
+    private const int MaxSuggestions = 3;
 
     /// <summary>Everyday words, keyed by the standard's name without its brackets. A word listed under two names is ambiguous, so the user is asked.</summary>
-    private static readonly Dictionary<string, string[]> Everyday = new()
+    private static readonly Dictionary<string, string[]> EverydayNames = new()
     {
         ["执法执勤专用车"] = ["执法车", "执勤车", "执法用车", "执勤用车", "执法车辆"],
         ["移动执法终端"] = ["执法手机", "执法平板", "执法平板电脑"],
@@ -33,47 +33,47 @@ internal static class KindNames
     };
 
     /// <summary>The one kind that the name means; null where it means none or several.</summary>
-    public static EquipmentKind? Meant(string typed, IReadOnlyList<EquipmentKind> kinds) => Fitting(UserInput.NameKey(typed), kinds) is [var kind] ? kind : null;
+    public static EquipmentKind? FindKind(string typed, IReadOnlyList<EquipmentKind> kinds) => FindMatches(UserInput.NameKey(typed), kinds) is [var kind] ? kind : null;
 
     /// <summary>The few kinds to offer for a name that means no single one, the likeliest first.</summary>
-    public static List<EquipmentKind> Nearest(string typed, IReadOnlyList<EquipmentKind> kinds)
+    public static List<EquipmentKind> SuggestKinds(string typed, IReadOnlyList<EquipmentKind> kinds)
     {
         var key = UserInput.NameKey(typed);
-        if (Fitting(key, kinds) is { Count: > 0 } fitting)
-            return [.. fitting.Take(MaxNamed)];
+        if (FindMatches(key, kinds) is { Count: > 0 } fitting)
+            return [.. fitting.Take(MaxSuggestions)];
         // A pair of characters that few kinds share (油烟) weighs more than one that many share (检测).
-        var shares = (
+        var scores = (
             from pair in key.Zip(key.Skip(1), (first, second) => $"{first}{second}").Distinct()
-            let sharing = kinds.Where(kind => Name(kind).Contains(pair, StringComparison.Ordinal)).ToList()
-            where sharing.Count <= MaxNamed
+            let sharing = kinds.Where(kind => ToNameKey(kind).Contains(pair, StringComparison.Ordinal)).ToList()
+            where sharing.Count <= MaxSuggestions
             from kind in sharing
             group 1m / sharing.Count by kind
         ).ToList();
-        return [.. shares.OrderByDescending(share => share.Sum()).Take(MaxNamed).Select(share => share.Key)];
+        return [.. scores.OrderByDescending(share => share.Sum()).Take(MaxSuggestions).Select(share => share.Key)];
     }
 
-    private static List<EquipmentKind> Fitting(string key, IReadOnlyList<EquipmentKind> kinds)
+    private static List<EquipmentKind> FindMatches(string key, IReadOnlyList<EquipmentKind> kinds)
     {
-        if (kinds.FirstOrDefault(kind => Name(kind) == key) is { } same)
-            return [same];
-        if (key.Length < 2 || kinds.Any(kind => IsPart(key, Name(kind))))
+        if (kinds.FirstOrDefault(kind => ToNameKey(kind) == key) is { } exactMatch)
+            return [exactMatch];
+        if (key.Length < 2 || kinds.Any(kind => IsKitPart(key, ToNameKey(kind))))
             return [];
-        var called = kinds.Where(kind => Everyday.GetValueOrDefault(Head(Name(kind)), []).Any(word => Is(key, word))).ToList();
-        return called.Count > 0 ? called : [.. kinds.Where(kind => Fits(key, Name(kind)))];
+        var everydayMatches = kinds.Where(kind => EverydayNames.GetValueOrDefault(StripBrackets(ToNameKey(kind)), []).Any(word => EndsWithWord(key, word))).ToList();
+        return everydayMatches.Count > 0 ? everydayMatches : [.. kinds.Where(kind => MatchesName(key, ToNameKey(kind)))];
     }
 
     // Brackets give examples of a device, but for a kit they list the parts.
-    private static bool Fits(string key, string name) => Is(key, name) || (IsKit(name) ? Head(name) : name).Contains(key, StringComparison.Ordinal);
+    private static bool MatchesName(string key, string name) => EndsWithWord(key, name) || (IsKit(name) ? StripBrackets(name) : name).Contains(key, StringComparison.Ordinal);
 
-    private static bool IsPart(string key, string name) =>
-        IsKit(name) && name.Split('(', '、').Skip(1).Any(part => Is(key.Replace("便携式", "便携", StringComparison.Ordinal), part));
+    private static bool IsKitPart(string key, string name) =>
+        IsKit(name) && name.Split('(', '、').Skip(1).Any(part => EndsWithWord(key.Replace("便携式", "便携", StringComparison.Ordinal), part));
 
     // The last word of a name says what the device is.
-    private static bool Is(string key, string word) => Head(key).EndsWith(word, StringComparison.Ordinal);
+    private static bool EndsWithWord(string key, string word) => StripBrackets(key).EndsWith(word, StringComparison.Ordinal);
 
-    private static bool IsKit(string name) => Head(name).EndsWith('包');
+    private static bool IsKit(string name) => StripBrackets(name).EndsWith('包');
 
-    private static string Name(EquipmentKind kind) => UserInput.NameKey(kind.Name);
+    private static string ToNameKey(EquipmentKind kind) => UserInput.NameKey(kind.Name);
 
-    private static string Head(string name) => name.Split('(')[0];
+    private static string StripBrackets(string name) => name.Split('(')[0];
 }

@@ -13,11 +13,11 @@ internal sealed class LendDevice(Colleagues colleagues) : EntityAction<Device, L
     public override Refusal? StateRefusal(Device entity) => entity.BorrowerName is { } name ? Refusal.Of("equipment-lent", $"已经借给{name}，请先办理归还。") : null;
 
     public override Task<Refusal?> Guard(Device entity, UnitOfWork work) =>
-        Task.FromResult(entity.UnfitOn(work.Today) is { } why ? Refusal.Of("equipment-uncalibrated", $"{why}，请登记检定后再借出。") : null);
+        Task.FromResult(entity.CheckCalibratedOn(work.Today) is { } why ? Refusal.Of("equipment-uncalibrated", $"{why}，请登记检定后再借出。") : null);
 
     public override async Task<Refusal?> Execute(Device entity, Request request, UnitOfWork work)
     {
-        if (!(await colleagues.Chosen(request.BorrowerId, "borrowerId", work.Cancellation)).Try(out var person, out var why))
+        if (!(await colleagues.FindChosen(request.BorrowerId, "borrowerId", work.Cancellation)).Try(out var person, out var why))
             return why;
         (entity.BorrowerId, entity.BorrowerName, entity.BorrowerDivision) = (person.PersonId, person.Name, person.Organisation.Division);
         (entity.DueAt, entity.Guests) = (BeijingTime.EndOf(request.Until), NameList.Of([person.PersonId]));

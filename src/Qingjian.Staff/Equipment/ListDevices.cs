@@ -30,12 +30,12 @@ internal static partial class ListDevices
 
     internal sealed record Label(string Number, string KindName, string ModelName, string OrganisationName, string Address);
 
-    private static readonly ListDefinition<Device, Row> Definition = new("装备台账", Permission.ReadPeople, ("equipment.export", DeviceStateMachine.Table.Type, "list"), WithTabs)
+    private static readonly ListDefinition<Device, Row> Definition = new("装备台账", Permission.ReadPeople, ("equipment.export", DeviceStateMachine.Table.Type, "list"), QueryWithTabs)
     {
         Numbers = [d => d.Number, d => d.Serial],
         Texts = [d => d.KindName, d => d.ModelName, d => d.Location, d => d.BorrowerName],
         County = d => d.Division,
-        ToRows = Dress,
+        ToRows = BuildRows,
         Topic = "equipment",
         Sort = "number",
         OnlyOwnOrders = true,
@@ -68,13 +68,13 @@ internal static partial class ListDevices
     public static void Map(RouteGroupBuilder equipment)
     {
         Definition.Map<Filter>(equipment);
-        equipment.MapGet("/labels", Labels).Requires(Permission.KeepEquipment).WithSummary("列出待打印的装备标签");
-        equipment.MapGet("/scanned", Scan).Requires(Permission.KeepEquipment).WithSummary("按扫到的码查找装备");
+        equipment.MapGet("/labels", ListLabels).Requires(Permission.KeepEquipment).WithSummary("列出待打印的装备标签");
+        equipment.MapGet("/scanned", FindScanned).Requires(Permission.KeepEquipment).WithSummary("按扫到的码查找装备");
     }
 
-    private static Tabbed<Device> WithTabs(ListQuery query, Filter filter, StaffDb db) => new(Found(db, query, filter), TabsAt(db.Now));
+    private static Tabbed<Device> QueryWithTabs(ListQuery query, Filter filter, StaffDb db) => new(QueryDevices(db, query, filter), BuildTabs(db.Now));
 
-    private static async Task<List<Row>> Dress(List<Device> devices, StaffDb db, CancellationToken ct)
+    private static async Task<List<Row>> BuildRows(List<Device> devices, StaffDb db, CancellationToken ct)
     {
         var ids = devices.ConvertAll(d => d.Id);
         var scans = await db.Set<LabelScan>()
@@ -82,10 +82,10 @@ internal static partial class ListDevices
             .GroupBy(s => s.DeviceId)
             .Select(g => new { g.Key, Count = g.Count() })
             .ToDictionaryAsync(g => g.Key, g => g.Count, ct);
-        return devices.ConvertAll(d => RowOf(d, scans.GetValueOrDefault(d.Id), db.Now));
+        return devices.ConvertAll(d => ToRow(d, scans.GetValueOrDefault(d.Id), db.Now));
     }
 
-    private static async Task<Ok<Page<Label>>> Labels(
+    private static async Task<Ok<Page<Label>>> ListLabels(
         [AsParameters] ListQuery query,
         [AsParameters] Filter filter,
         StaffDb db,
@@ -94,23 +94,23 @@ internal static partial class ListDevices
     )
     {
         var page = await Definition
-            .Narrowed(Found(db, query, filter), query)
+            .ApplyFilters(QueryDevices(db, query, filter), query)
             .Where(d => d.State != Scrapped)
-            .Under(TabsAt(db.Now), query.State)
+            .WhereInTab(BuildTabs(db.Now), query.State)
             .ToPage(query, Definition.Orders, ct);
-        return TypedResults.Ok(page.As(d => new Label(d.Number, d.KindName, d.ModelName, d.OrganisationName, OpenArchive.LabelOf(d, site))));
+        return TypedResults.Ok(page.As(d => new Label(d.Number, d.KindName, d.ModelName, d.OrganisationName, OpenArchive.BuildLabelContent(d, site))));
     }
 
-    private static async Task<Outcome<Row>> Scan(string? text, StaffDb db, CancellationToken ct)
+    private static async Task<Outcome<Row>> FindScanned(string? text, StaffDb db, CancellationToken ct)
     {
-        var typed = DeviceNumber.Of(text);
-        var (code, number) = (Code().Match(typed).Value.ToLowerInvariant(), typed.Split(':') is ["QJ", "E", var older, ..] ? older : typed);
+        var typed = DeviceNumber.Normalise(text);
+        var (code, number) = (Code().Match(typed).Value.ToLowerInvariant(), typed.Split(':') is ["QJ", "E", var labelNumber, ..] ? labelNumber : typed);
         return await db.Set<Device>().AsNoTracking().FirstOrDefaultAsync(d => d.LabelCode == code || d.Number == number, ct) is { } device
-            ? RowOf(device, await db.Set<LabelScan>().CountAsync(s => s.DeviceId == device.Id, ct), db.Now)
+            ? ToRow(device, await db.Set<LabelScan>().CountAsync(s => s.DeviceId == device.Id, ct), db.Now)
             : Refusal.Of("equipment-unknown", "管辖范围内没有这件装备。请再扫一次，或者输入标签上的编号。");
     }
 
-    private static IQueryable<Device> Found(StaffDb db, ListQuery query, Filter filter)
+    private static IQueryable<Device> QueryDevices(StaffDb db, ListQuery query, Filter filter)
     {
         var devices = db.Set<Device>()
             .AsNoTracking()
@@ -122,7 +122,7 @@ internal static partial class ListDevices
         return ids.Count > 0 ? devices.Where(d => ids.Contains(d.Id)) : devices;
     }
 
-    private static Tabs<Device, EquipmentState> TabsAt(DateTimeOffset now)
+    private static Tabs<Device, EquipmentState> BuildTabs(DateTimeOffset now)
     {
         var today = BeijingTime.DayOf(now);
         var soon = today.AddDays(DeviceStateMachine.WarningDays);
@@ -135,7 +135,7 @@ internal static partial class ListDevices
         };
     }
 
-    private static Row RowOf(Device d, int scans, DateTimeOffset now) =>
+    private static Row ToRow(Device d, int scans, DateTimeOffset now) =>
         new(
             d.Id,
             d.Division,
@@ -151,7 +151,7 @@ internal static partial class ListDevices
             d.CalibratedUntil,
             d.BoughtOn,
             d.Price?.Fen,
-            d.RepairFen(),
+            d.SumRepairFen(),
             scans,
             d.Version
         );

@@ -23,29 +23,29 @@ internal static class OpenArchive
     public static void Map(RouteGroupBuilder open)
     {
         open.MapGet("/{code}", Read).Open().WithSummary("扫码查看装备的公开档案");
-        open.MapGet("/{code}/files/{fileId}", File).Open().WithSummary("下载装备公开档案的文件");
-        open.MapPost("/{code}/scans", Count).Open().AtMost(120, "扫码太频繁，这一次没有计数。").WithSummary("记一次装备扫码");
+        open.MapGet("/{code}/files/{fileId}", DownloadFile).Open().WithSummary("下载装备公开档案的文件");
+        open.MapPost("/{code}/scans", Count).Open().LimitPerHour(120, "扫码太频繁，这一次没有计数。").WithSummary("记一次装备扫码");
     }
 
     /// <summary>The path contains the device's number for the field app, which reads it without a network.</summary>
     public static string PathOf(Device device) => $"/public/equipment/{device.LabelCode}?n={Uri.EscapeDataString(device.Number)}";
 
     /// <summary>What the code of a printed label holds: the public address of the archive, or without one the number for the field app.</summary>
-    public static string LabelOf(Device device, PublicSite site) => site.Address(PathOf(device)) ?? $"QJ:E:{device.Number}";
+    public static string BuildLabelContent(Device device, PublicSite site) => site.Address(PathOf(device)) ?? $"QJ:E:{device.Number}";
 
     private static async Task<Outcome<Archive>> Read(string code, StaffDb db, CancellationToken ct) =>
         await Find(db, code, ct) is { } d
-            ? new Archive(d.Number, d.KindName, d.ModelName, d.IsGone(), d.CalibrationOn(db.Today), d.CalibratedUntil, (await ModelOf(db, d, ct)).Guide())
+            ? new Archive(d.Number, d.KindName, d.ModelName, d.IsGone(), d.CalibrationOn(db.Today), d.CalibratedUntil, (await LoadModel(db, d, ct)).ToGuide())
             : Refusal.Of("label-unknown", "没有找到这个标签对应的装备，请重新扫码。").WithStatus(StatusCodes.Status404NotFound);
 
-    private static async Task<Outcome<FileStreamHttpResult>> File(
+    private static async Task<Outcome<FileStreamHttpResult>> DownloadFile(
         string code,
         string fileId,
         StaffDb db,
         GuideFiles guideFiles,
         HttpContext http,
         CancellationToken ct
-    ) => await guideFiles.Show(await Find(db, code, ct) is { } device ? (await ModelOf(db, device, ct)).Files() : null, fileId, http, ct);
+    ) => await guideFiles.Show(await Find(db, code, ct) is { } device ? (await LoadModel(db, device, ct)).Files() : null, fileId, http, ct);
 
     private static async Task<Refusal?> Count(string code, IServiceScopeFactory scopes, CancellationToken ct)
     {
@@ -61,6 +61,6 @@ internal static class OpenArchive
     private static Task<Device?> Find(StaffDb db, string code, CancellationToken ct) =>
         db.Set<Device>().IgnoreQueryFilters().FirstOrDefaultAsync(device => device.LabelCode == code, ct);
 
-    private static Task<DeviceModel> ModelOf(StaffDb db, Device device, CancellationToken ct) =>
+    private static Task<DeviceModel> LoadModel(StaffDb db, Device device, CancellationToken ct) =>
         db.Set<DeviceModel>().SingleAsync(model => model.Id == device.ModelId, ct);
 }

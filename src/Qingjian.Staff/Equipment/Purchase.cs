@@ -4,13 +4,13 @@ namespace Qingjian.Staff.Equipment;
 internal static class Purchase
 {
     public const int FirstYear = 1980;
-    public const decimal Dearest = 100_000_000;
+    public const decimal MaxPrice = 100_000_000;
 
-    public static Refusal? Fault(DateOnly? boughtOn, Money? price, DateOnly today) =>
+    public static Refusal? Validate(DateOnly? boughtOn, Money? price, DateOnly today) =>
         boughtOn > today || boughtOn?.Year < FirstYear
             ? Refusal.OfField("equipment-bought", "boughtOn", "购置日期在今天以后，或者年份不对，请核对。")
-            : Fault(price);
+            : Validate(price);
 
-    public static Refusal? Fault(Money? price) =>
-        price?.Yuan is < 0.01m or > Dearest ? Refusal.OfField("equipment-price", "price", "单价按元填写，应大于0、不超过1亿元；不知道的请留空。") : null;
+    public static Refusal? Validate(Money? price) =>
+        price?.Yuan is < 0.01m or > MaxPrice ? Refusal.OfField("equipment-price", "price", "单价按元填写，应大于0、不超过1亿元；不知道的请留空。") : null;
 }

@@ -33,15 +33,15 @@ internal static class ReadDevice
 
     public static void Map(RouteGroupBuilder equipment)
     {
-        equipment.MapDetails<Device, View>(Permission.ReadPeople, ViewOf);
-        equipment.MapGet("/{id}/today", Now).Requires(Permission.ReadPeople).WithSummary("装备的校准状况和扫码情况");
-        equipment.MapGet("/{id}/files/{fileId}", Certificate).Requires(Permission.ReadPeople).WithSummary("下载装备的附件");
+        equipment.MapDetails<Device, View>(Permission.ReadPeople, ToView);
+        equipment.MapGet("/{id}/today", ShowToday).Requires(Permission.ReadPeople).WithSummary("装备的校准状况和扫码情况");
+        equipment.MapGet("/{id}/files/{fileId}", DownloadCertificate).Requires(Permission.ReadPeople).WithSummary("下载装备的附件");
     }
 
     public static Task<Device?> Find(StaffDb db, string id, CancellationToken ct) =>
         db.Set<Device>().AsNoTracking().FirstOrDefaultAsync(device => device.Id == id, ct);
 
-    private static View ViewOf(Device d) =>
+    private static View ToView(Device d) =>
         new(
             d.Id,
             d.Number,
@@ -61,10 +61,10 @@ internal static class ReadDevice
             d.CalibratedUntil,
             [.. d.Calibrations.OrderByDescending(each => each.On)],
             d.Repairs,
-            d.RepairFen()
+            d.SumRepairFen()
         );
 
-    private static async Task<Outcome<Today>> Now(string id, StaffDb db, PublicSite site, CancellationToken ct)
+    private static async Task<Outcome<Today>> ShowToday(string id, StaffDb db, PublicSite site, CancellationToken ct)
     {
         if (await Find(db, id, ct) is not { } device)
             return Refusal.NotFound;
@@ -74,7 +74,7 @@ internal static class ReadDevice
         return new Today(device.CalibrationOn(db.Today), address, await scans.CountAsync(ct), last?.At);
     }
 
-    private static async Task<Outcome<FileStreamHttpResult>> Certificate(
+    private static async Task<Outcome<FileStreamHttpResult>> DownloadCertificate(
         string id,
         string fileId,
         StaffDb db,

@@ -13,15 +13,15 @@ internal sealed class TransferDevice(Holders holders) : EntityAction<Device, Tra
     public override async Task<Refusal?> Execute(Device entity, Request request, UnitOfWork work)
     {
         if (
-            (await holders.All(work.Cancellation)).FirstOrDefault(each => each.Card.Id == request.OrganisationId && each.Card.Id != entity.OrganisationId)
-            is not { Card: var to }
+            (await holders.ListHolders(work.Cancellation)).FirstOrDefault(each => each.Card.Id == request.OrganisationId && each.Card.Id != entity.OrganisationId)
+            is not { Card: var receiver }
         )
             return Refusal.OfField("transfer-holder", "organisationId", "请选择管辖范围内的另一个单位。");
         // Records refer to a device by its number within its city; after a transfer to another city, the old city's records would lose their warning.
-        if (to.Division[..4] != entity.Division[..4])
+        if (receiver.Division[..4] != entity.Division[..4])
             return Refusal.OfField("transfer-city", "organisationId", "只能在本市范围内调拨；调往外市的，请对方用新的编号登记。");
-        work.AddHistory($"由{entity.OrganisationName}调拨给{to.ShortName}");
-        (entity.Division, entity.OrganisationId, entity.OrganisationName, entity.Location) = (to.Division, to.Id, to.ShortName, UserInput.Line(request.Location));
+        work.AddHistory($"由{entity.OrganisationName}调拨给{receiver.ShortName}");
+        (entity.Division, entity.OrganisationId, entity.OrganisationName, entity.Location) = (receiver.Division, receiver.Id, receiver.ShortName, UserInput.Line(request.Location));
         return null;
     }
 }

@@ -10,19 +10,19 @@ internal sealed class UnfitValues(StaffDb db) : IInstruments
     private const int DaysBack = 365;
 
     public static void Map(RouteGroupBuilder equipment) =>
-        equipment.MapGet("/{id}/unfit-values", OfDevice).Requires(Permission.ReadClues).WithSummary("这台装备测得的不能作为依据的数值");
+        equipment.MapGet("/{id}/unfit-values", ListForDevice).Requires(Permission.ReadClues).WithSummary("这台装备测得的不能作为依据的数值");
 
-    public async Task<IReadOnlyList<UnfitValue>> Unfit(IReadOnlyList<MeasuredValue> values, CancellationToken ct)
+    public async Task<IReadOnlyList<UnfitValue>> FindUnfit(IReadOnlyList<MeasuredValue> values, CancellationToken ct)
     {
         if (values.Count == 0)
             return [];
         // A county's record may name a device that the city lent.
-        var said = DeviceNumber.Of(string.Join(' ', values.Select(value => value.Instrument).Distinct()));
-        var named = await db.Set<Device>().IgnoreQueryFilters().AsNoTracking().Where(d => d.NeedsCalibration && said.Contains(d.Number)).ToListAsync(ct);
-        return Among(values, named, db.Caller);
+        var instrumentText = DeviceNumber.Normalise(string.Join(' ', values.Select(value => value.Instrument).Distinct()));
+        var namedDevices = await db.Set<Device>().IgnoreQueryFilters().AsNoTracking().Where(d => d.NeedsCalibration && instrumentText.Contains(d.Number)).ToListAsync(ct);
+        return FindUnfitValues(values, namedDevices, db.Caller);
     }
 
-    private static async Task<Outcome<List<UnfitValue>>> OfDevice(
+    private static async Task<Outcome<List<UnfitValue>>> ListForDevice(
         string id,
         StaffDb db,
         IMeasuredValues measured,
@@ -32,18 +32,18 @@ internal sealed class UnfitValues(StaffDb db) : IInstruments
         if (await ReadDevice.Find(db, id, ct) is not { } device)
             return Refusal.NotFound;
         var today = db.Today;
-        var holes = Enumerable.Range(-DaysBack, DaysBack + 1).Select(today.AddDays).Where(day => device.UnfitOn(day) is not null).ToList();
+        var uncalibratedDays = Enumerable.Range(-DaysBack, DaysBack + 1).Select(today.AddDays).Where(day => device.CheckCalibratedOn(day) is not null).ToList();
         // A visit may last beyond midnight.
-        var values = holes.Count == 0 ? [] : await measured.Between(holes[0].AddDays(-1), holes[^1], ct);
-        return Among(values, [device], db.Caller);
+        var values = uncalibratedDays.Count == 0 ? [] : await measured.ListBetween(uncalibratedDays[0].AddDays(-1), uncalibratedDays[^1], ct);
+        return FindUnfitValues(values, [device], db.Caller);
     }
 
-    private static List<UnfitValue> Among(IReadOnlyList<MeasuredValue> values, List<Device> devices, Caller caller) =>
+    private static List<UnfitValue> FindUnfitValues(IReadOnlyList<MeasuredValue> values, List<Device> devices, Caller caller) =>
         [
             .. from value in values
             from device in devices
             where device.IsNamedIn(value.Instrument, value.Division)
-            let why = device.UnfitOn(BeijingTime.DayOf(value.At))
+            let why = device.CheckCalibratedOn(BeijingTime.DayOf(value.At))
             where why is not null
             select new UnfitValue(
                 value,

@@ -37,29 +37,29 @@ internal static class ExaminingModule
     {
         var questions = app.MapGroup("/api/exam-questions").WithTags("examining");
         ListExamQuestions.Map(questions);
-        questions.MapPost("/", KeepQuestions.Enter).Requires(Permission.RunTraining).WithSummary("新增试题");
+        questions.MapPost("/", KeepQuestions.Add).Requires(Permission.RunTraining).WithSummary("新增试题");
         questions.MapPut("/{id}", KeepQuestions.Correct).Requires(Permission.RunTraining).WithSummary("修改试题");
         questions.MapDelete("/{id}", KeepQuestions.Remove).Requires(Permission.RunTraining).WithSummary("删除试题");
 
         var exams = app.MapGroup("/api/exams").WithTags("examining");
         exams.MapPost("/", SetExam.Handle).Requires(Permission.RunTraining).WithSummary("安排考试");
         exams.MapGet("/{id}/results", ShowResults.Handle).Requires(Permission.RunTraining).WithSummary("考试成绩");
-        exams.MapGet("/{id}/own", ShowOwnTraining.InExam).Requires(Permission.ReadPeople).WithSummary("本人参加这场考试的情况");
+        exams.MapGet("/{id}/own", ShowOwnTraining.ShowOwnStatus).Requires(Permission.ReadPeople).WithSummary("本人参加这场考试的情况");
         exams.MapPost("/{id}/sit", BeginSitting.Handle).Requires(Permission.ReadPeople).WithSummary("开始答卷");
         exams.MapWorkflow(ExamStateMachine.Table, ListExams.Definition);
 
         var sittings = app.MapGroup("/api/sittings").WithTags("examining");
         ListSittings.Map(sittings);
-        sittings.MapDetails(Permission.RunTraining, ListSittings.Of);
+        sittings.MapDetails(Permission.RunTraining, ListSittings.ToRow);
         sittings.MapGet("/{id}/paper", ShowSitting.Handle).Requires(Permission.ReadPeople).WithSummary("答卷的试题和作答");
         sittings.MapPut("/{id}/answers/{place:int}", SaveAnswer.Handle).Requires(Permission.ReadPeople).WithSummary("保存一道题的答案");
         sittings.MapWorkflow(SittingStateMachine.Table);
 
         var beside = app.MapGroup("/api").WithTags("examining");
         beside.MapGet("/own-training", ShowOwnTraining.Handle).Requires(Permission.ReadPeople).WithSummary("本人的培训和考试");
-        beside.MapGet("/staff-files/{id}/exams", ShowOwnTraining.OfPerson).Requires(Permission.ReadPeople).WithSummary("人员的考试记录");
+        beside.MapGet("/staff-files/{id}/exams", ShowOwnTraining.ListPersonResults).Requires(Permission.ReadPeople).WithSummary("人员的考试记录");
         beside.MapGet("/courses/{id}/analysis", AnalyseBank.Handle).Requires(Permission.RunTraining).WithSummary("课程题库的答题分析");
-        beside.MapGet("/training-sessions/{id}/exams", ListExams.OfSession).Requires(Permission.ReadPeople).WithSummary("培训班的考试");
+        beside.MapGet("/training-sessions/{id}/exams", ListExams.ListForSession).Requires(Permission.ReadPeople).WithSummary("培训班的考试");
     }
 
     public static void Map(ModelBuilder model)

@@ -11,9 +11,9 @@ internal sealed class WatchExams(StaffDb db, Workflow<Sitting> sittings, Workflo
     public async Task Run(CancellationToken ct)
     {
         var now = db.Now;
-        var due = await db.Sittings.Where(s => s.State == SittingState.Writing && s.EndsAt <= now).OrderBy(s => s.EndsAt).Select(s => s.Id).ToListAsync(ct);
-        await sittings.RunOnEach<CollectSitting, EmptyRequest>(due, sitting => new(sitting.Version), ct);
-        var over = await db.Exams.Where(e => e.State == ExamState.Open && e.ClosesAt <= now).Select(e => e.Id).ToListAsync(ct);
-        await exams.RunOnEach<EndExam, EmptyRequest>(over, exam => new(exam.Version), ct);
+        var dueSittingIds = await db.Sittings.Where(s => s.State == SittingState.Writing && s.EndsAt <= now).OrderBy(s => s.EndsAt).Select(s => s.Id).ToListAsync(ct);
+        await sittings.RunOnEach<CollectSitting, EmptyRequest>(dueSittingIds, sitting => new(sitting.Version), ct);
+        var endedExamIds = await db.Exams.Where(e => e.State == ExamState.Open && e.ClosesAt <= now).Select(e => e.Id).ToListAsync(ct);
+        await exams.RunOnEach<EndExam, EmptyRequest>(endedExamIds, exam => new(exam.Version), ct);
     }
 }

@@ -6,10 +6,10 @@ internal sealed class AmendExpert(ExpertForm form, TalentLaw law) : EntityAction
 
     public override async Task<Refusal?> Execute(Expert entity, Request request, UnitOfWork work)
     {
-        var before = entity.Grade;
+        var oldGrade = entity.Grade;
         if (await form.Fill(entity, request.Facts, work.Cancellation) is { } fault)
             return fault;
-        if (entity.Grade != before)
+        if (entity.Grade != oldGrade)
             work.AddHistory(law.NameOf(entity.Grade) is { } grade ? $"列为{grade}" : "不再列入梯队");
         return null;
     }

@@ -20,13 +20,13 @@ internal static class EnrolExpert
     )
     {
         PersonCard? person = null;
-        if (!string.IsNullOrEmpty(request.PersonId) && !(await colleagues.Chosen(request.PersonId, "personId", ct)).Try(out person, out var why))
+        if (!string.IsNullOrEmpty(request.PersonId) && !(await colleagues.FindChosen(request.PersonId, "personId", ct)).Try(out person, out var why))
             return why;
         var expert = new Expert
         {
             Id = NewId.Make(),
             Division = db.Caller.DivisionCode,
-            Guests = Centre.Audience(db.Caller.DivisionCode, divisions),
+            Guests = Centre.BuildAudience(db.Caller.DivisionCode, divisions),
             PersonId = person?.PersonId,
         };
         if (await form.Fill(expert, request.Facts, ct) is { } fault)

@@ -20,7 +20,7 @@ internal sealed class ExpertForm(StaffDb db, TalentLaw law, IOfficers officers)
         facts ??= new([], []);
         if (FormFields.Validate(facts) is { } fault)
             return fault;
-        var person = expert.PersonId is { } id ? await officers.Person(id, ct) : null;
+        var person = expert.PersonId is { } id ? await officers.FindPerson(id, ct) : null;
         var (name, unit) = (person?.Name ?? UserInput.Line(facts.Name), person?.Organisation.ShortName ?? UserInput.Line(facts.Unit));
         var grade = string.IsNullOrEmpty(facts.Grade) ? null : facts.Grade;
         if (name.Length == 0 || unit.Length == 0)
@@ -38,7 +38,7 @@ internal sealed class ExpertForm(StaffDb db, TalentLaw law, IOfficers officers)
         )
             return Refusal.Of("expert-known", $"{name}已经在库，或者已列入本市的梯队。请打开原有的记录修改；已出库的可以重新入库。");
         (expert.Name, expert.Unit, expert.Grade, expert.About) = (name, unit, grade, UserInput.Text(facts.About));
-        (expert.JobTitle, expert.OfficePhone) = (UserInput.Line(facts.JobTitle), UserInput.Narrow(facts.OfficePhone ?? ""));
+        (expert.JobTitle, expert.OfficePhone) = (UserInput.Line(facts.JobTitle), UserInput.ToHalfWidth(facts.OfficePhone ?? ""));
         (expert.Roles, expert.Fields) = ([.. facts.Roles.Distinct().Order()], [.. facts.Fields.Distinct().Order()]);
         return null;
     }

@@ -17,7 +17,7 @@ internal static class ExpertsModule
             .AddWorkflow<StaffDb, ExpertInvitation>(InvitationStateMachine.Table)
             .Corrects<ExpertInvitation>(it =>
                 it.RequiresAny(Permission.ReadCases)
-                    .NotFor((x, caller) => x.PersonId is null && x.NotInviter(caller) is not null, "代外聘专家录入的意见由邀请人或者执法负责人更正。")
+                    .NotFor((x, caller) => x.PersonId is null && x.CheckIsInviter(caller) is not null, "代外聘专家录入的意见由邀请人或者执法负责人更正。")
                     .LaterField(x => x.Opinion)
                     .While(x => x.PersonId is null)
                     .ReliedOn(_ => true, "专家意见是案卷的一部分")
@@ -41,19 +41,19 @@ internal static class ExpertsModule
         var experts = app.MapGroup("/api/experts").WithTags("experts");
         ListExperts.Map(experts);
         experts.MapGet("/ladder", ListExperts.Count).Requires(Permission.ReadPeople).WithSummary("专家的等级和专业领域");
-        experts.MapGet("/candidates", Colleagues.Offer).Requires(Permission.KeepStaffFiles).WithSummary("可以入库的本单位人员");
-        experts.MapGet("/{id}/sessions", ReadExpert.Sessions).Requires(Permission.ReadPeople).WithSummary("专家授课的培训班");
+        experts.MapGet("/candidates", Colleagues.ListChoices).Requires(Permission.KeepStaffFiles).WithSummary("可以入库的本单位人员");
+        experts.MapGet("/{id}/sessions", ReadExpert.ListSessions).Requires(Permission.ReadPeople).WithSummary("专家授课的培训班");
         experts.MapPost("/", EnrolExpert.Handle).Requires(Permission.KeepStaffFiles).WithSummary("专家入库");
-        experts.MapDetails<Expert, ReadExpert.View>(Permission.ReadPeople, ReadExpert.Of);
+        experts.MapDetails<Expert, ReadExpert.View>(Permission.ReadPeople, ReadExpert.ToView);
         experts.MapWorkflow(ExpertStateMachine.Table);
 
         var invitations = app.MapGroup("/api/expert-invitations").WithTags("experts");
         ListInvitations.Map(invitations);
-        invitations.MapGet("/{id}/files/{fileId}", ReadInvitation.File).Requires(Permission.ReadCases).WithSummary("下载专家咨询的材料");
+        invitations.MapGet("/{id}/files/{fileId}", ReadInvitation.DownloadFile).Requires(Permission.ReadCases).WithSummary("下载专家咨询的材料");
         invitations.MapPost("/", InviteExpert.Handle).Requires(Permission.ReadCases).WithSummary("邀请专家");
-        invitations.MapDetails<ExpertInvitation, ReadInvitation.View>(Permission.ReadCases, ReadInvitation.Of);
+        invitations.MapDetails<ExpertInvitation, ReadInvitation.View>(Permission.ReadCases, ReadInvitation.ToView);
         invitations.MapWorkflow(InvitationStateMachine.Table);
-        app.MapGroup("/api").MapGet("/advised-matters/{id}", ReadInvitation.OnMatter)
+        app.MapGroup("/api").MapGet("/advised-matters/{id}", ReadInvitation.ListForMatter)
             .Requires(Permission.ReadCases)
             .WithTags("experts")
             .WithSummary("一个案件或任务的专家咨询情况");

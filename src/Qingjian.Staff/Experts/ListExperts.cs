@@ -40,11 +40,11 @@ internal static class ListExperts
         Permission.ReadPeople,
         ("experts.export", "list", "experts"),
         Rows,
-        one => one.Row
+        expert => expert.Row
     )
     {
         Topic = "experts",
-        Tabs = new Tabs<Computed<Row>, ExpertState>(one => one.Row.State),
+        Tabs = new Tabs<Computed<Row>, ExpertState>(expert => expert.Row.State),
         ["name"] = new("姓名", 13),
         ["unit"] = new("单位", 26),
         ["outside"] = new("来源", row => row.PersonId is null ? "外聘" : "本系统", 11),
@@ -61,14 +61,14 @@ internal static class ListExperts
 
     public static async Task<Ok<Ladder>> Count(StaffDb db, TalentLaw law, CancellationToken ct)
     {
-        var listed = await db.Set<Expert>().AsNoTracking().Where(each => each.State == ExpertState.Listed).ToListAsync(ct);
-        var grades = law.Grades.Select(grade => new Rung(grade.Code, grade.GoalPeople, Of(grade.Name, $"grade={grade.Code}", one => one.Grade == grade.Code)));
+        var listedExperts = await db.Set<Expert>().AsNoTracking().Where(each => each.State == ExpertState.Listed).ToListAsync(ct);
+        var grades = law.Grades.Select(grade => new Rung(grade.Code, grade.GoalPeople, BuildFigure(grade.Name, $"grade={grade.Code}", expert => expert.Grade == grade.Code)));
         var fields = Enum.GetValues<ExpertField>()
-            .Select(each => Of(each.InChinese(), $"field={new Word<ExpertField>(each)}", one => one.Fields.Contains(each)));
-        return TypedResults.Ok(new Ladder([.. grades], law.Source, [.. fields], LawPlaces.HoldsIn(db.Caller.DivisionCode)(law.Path)));
+            .Select(each => BuildFigure(each.InChinese(), $"field={new Word<ExpertField>(each)}", expert => expert.Fields.Contains(each)));
+        return TypedResults.Ok(new Ladder([.. grades], law.Source, [.. fields], LawPlaces.AppliesIn(db.Caller.DivisionCode)(law.Path)));
 
-        Figure Of(string title, string filter, Func<Expert, bool> counts) =>
-            new(title, listed.Count(counts), "人", $"本辖区和上级专家库中在库的人员：{title}。", $"/experts?{filter}&state=listed");
+        Figure BuildFigure(string title, string filter, Func<Expert, bool> counts) =>
+            new(title, listedExperts.Count(counts), "人", $"本辖区和上级专家库中在库的人员：{title}。", $"/experts?{filter}&state=listed");
     }
 
     private static async Task<List<Computed<Row>>> Rows(ListQuery query, Filter filter, StaffDb db, TalentLaw law, CancellationToken ct)
@@ -81,24 +81,24 @@ internal static class ListExperts
             .OrderBy(each => each.Name)
             .ThenBy(each => each.Id)
             .ToListAsync(ct);
-        var asked = (await db.Set<ExpertInvitation>().Select(each => new { each.ExpertId, each.State }).ToListAsync(ct)).ToLookup(each => each.ExpertId);
+        var invitations = (await db.Set<ExpertInvitation>().Select(each => new { each.ExpertId, each.State }).ToListAsync(ct)).ToLookup(each => each.ExpertId);
         return
         [
-            .. from one in experts
-            where (filter.Role is not { } role || one.Roles.Contains(role)) && (filter.Field is not { } wanted || one.Fields.Contains(wanted))
+            .. from expert in experts
+            where (filter.Role is not { } role || expert.Roles.Contains(role)) && (filter.Field is not { } wanted || expert.Fields.Contains(wanted))
             select new Computed<Row>(
                 new Row(
-                    one.Id,
-                    one.PersonId,
-                    one.Name,
-                    one.Unit,
-                    one.JobTitle,
-                    one.Roles,
-                    one.Fields,
-                    law.NameOf(one.Grade),
-                    one.State,
-                    asked[one.Id].Count(),
-                    asked[one.Id].Count(each => each.State == InvitationState.Given)
+                    expert.Id,
+                    expert.PersonId,
+                    expert.Name,
+                    expert.Unit,
+                    expert.JobTitle,
+                    expert.Roles,
+                    expert.Fields,
+                    law.NameOf(expert.Grade),
+                    expert.State,
+                    invitations[expert.Id].Count(),
+                    invitations[expert.Id].Count(each => each.State == InvitationState.Given)
                 )
             ),
         ];

@@ -19,12 +19,12 @@ internal static class ReadExpert
         ExpertState State
     );
 
-    public static View Of(Expert e) => new(e.Id, e.PersonId, e.Name, e.Unit, e.JobTitle, e.OfficePhone, e.Roles, e.Fields, e.Grade, e.About, e.State);
+    public static View ToView(Expert e) => new(e.Id, e.PersonId, e.Name, e.Unit, e.JobTitle, e.OfficePhone, e.Roles, e.Fields, e.Grade, e.About, e.State);
 
     /// <summary>A session records an outside trainer by name only.</summary>
-    public static async Task<Outcome<List<ListTrainingSessions.Row>>> Sessions([ById<StaffDb>] Expert expert, StaffDb db, CancellationToken ct)
+    public static async Task<Outcome<List<ListTrainingSessions.Row>>> ListSessions([ById<StaffDb>] Expert expert, StaffDb db, CancellationToken ct)
     {
-        var given = db.TrainingSessions.Where(s => s.TrainerId == expert.PersonId && (s.TrainerId != null || s.TrainerName == expert.Name));
-        return await given.OrderByDescending(s => s.StartsAt).Select(ListTrainingSessions.Definition.View).ToListAsync(ct);
+        var taughtSessions = db.TrainingSessions.Where(s => s.TrainerId == expert.PersonId && (s.TrainerId != null || s.TrainerName == expert.Name));
+        return await taughtSessions.OrderByDescending(s => s.StartsAt).Select(ListTrainingSessions.Definition.View).ToListAsync(ct);
     }
 }

@@ -5,21 +5,21 @@ internal sealed record GuideFile(string Id, string Name, long Size, string Sha25
 
 internal sealed class GuideFiles(FileStore store, CallerContext caller)
 {
-    private const int Max = 20;
+    private const int MaxFiles = 20;
 
     /// <summary>Accepts only files that were already attached and the caller's own uploads: passing the id of somebody else's file must not open it to more
     /// readers.</summary>
-    public async Task<Outcome<List<GuideFile>>> Take(IReadOnlyList<string>? ids, IReadOnlyList<GuideFile> before, string field, CancellationToken ct)
+    public async Task<Outcome<List<GuideFile>>> ResolveFiles(IReadOnlyList<string>? ids, IReadOnlyList<GuideFile> attached, string field, CancellationToken ct)
     {
-        List<string> asked = [.. (ids ?? []).Distinct()];
-        if (asked.Count > Max)
-            return Refusal.OfField("guide-files-many", field, $"一处最多放{Max}个文件，请去掉一些。");
-        var own = (await store.Find(asked, ct)).Where(file => file.By == caller.Current.PersonId);
-        List<GuideFile> known = [.. before, .. own.Select(file => new GuideFile(file.Id, file.Name, file.Size, file.Sha256, file.Type))];
-        List<GuideFile> taken = [.. asked.Select(id => known.Find(file => file.Id == id)).OfType<GuideFile>()];
-        if (taken.Count < asked.Count)
+        List<string> requestedIds = [.. (ids ?? []).Distinct()];
+        if (requestedIds.Count > MaxFiles)
+            return Refusal.OfField("guide-files-many", field, $"一处最多放{MaxFiles}个文件，请去掉一些。");
+        var ownUploads = (await store.Find(requestedIds, ct)).Where(file => file.By == caller.Current.PersonId);
+        List<GuideFile> allowedFiles = [.. attached, .. ownUploads.Select(file => new GuideFile(file.Id, file.Name, file.Size, file.Sha256, file.Type))];
+        List<GuideFile> resolvedFiles = [.. requestedIds.Select(id => allowedFiles.Find(file => file.Id == id)).OfType<GuideFile>()];
+        if (resolvedFiles.Count < requestedIds.Count)
             return Refusal.OfField("guide-file-unknown", field, "有文件没有找到，或者不是您上传的，请重新上传。");
-        return taken;
+        return resolvedFiles;
     }
 
     /// <param name="files">The files of an entity that the caller may see; null where there is no such entity.</param>

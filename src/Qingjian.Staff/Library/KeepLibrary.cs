@@ -19,7 +19,7 @@ internal sealed class KeepLibrary(StaffDb db, EquipmentLaw law, IDivisions divis
 
     internal sealed record Kept(string Id);
 
-    private static Refusal OfOthers => Refusal.Of("library-of-others", "这份资料由其他单位维护，请联系该单位或者上级修改。");
+    private static Refusal KeptByOthers => Refusal.Of("library-of-others", "这份资料由其他单位维护，请联系该单位或者上级修改。");
 
     public static Task<Outcome<Kept>> Add(Request request, StaffDb db, KeepLibrary library, CancellationToken ct)
     {
@@ -30,41 +30,41 @@ internal sealed class KeepLibrary(StaffDb db, EquipmentLaw law, IDivisions divis
             ByName = db.Caller.Name,
             At = db.Now,
         };
-        return library.Write(db.Add(item).Entity, request, "library.add", "收入", ct);
+        return library.SaveItem(db.Add(item).Entity, request, "library.add", "收入", ct);
     }
 
     public static async Task<Outcome<Kept>> Rewrite([ById<StaffDb>(ChecksVersion = true)] LibraryItem item, Request request, StaffDb db, KeepLibrary library, CancellationToken ct)
     {
-        if (!item.IsKeptBy(db.Caller))
-            return OfOthers;
-        return await library.Write(item, request, "library.rewrite", "修改", ct);
+        if (!item.CanBeEditedBy(db.Caller))
+            return KeptByOthers;
+        return await library.SaveItem(item, request, "library.rewrite", "修改", ct);
     }
 
     [Signals("library")]
     public static async Task<Refusal?> Remove([ById<StaffDb>] LibraryItem item, StaffDb db, CancellationToken ct)
     {
-        if (!item.IsKeptBy(db.Caller))
-            return OfOthers;
+        if (!item.CanBeEditedBy(db.Caller))
+            return KeptByOthers;
         db.Remove(item);
         await db.Commit(new AuditRecord("library.remove", Type, item.Id, $"删除资料《{item.Title}》"), ct);
         return null;
     }
 
-    private async Task<Outcome<Kept>> Write(LibraryItem item, Request request, string act, string word, CancellationToken ct)
+    private async Task<Outcome<Kept>> SaveItem(LibraryItem item, Request request, string auditKind, string actionName, CancellationToken ct)
     {
-        if ((FormFields.Validate(request) ?? Unknown(request)) is { } fault)
+        if ((FormFields.Validate(request) ?? CheckCodes(request)) is { } fault)
             return fault;
-        if (!(await guideFiles.Take(request.FileIds, item.Files, "fileIds", ct)).Try(out var files, out var why))
+        if (!(await guideFiles.ResolveFiles(request.FileIds, item.Files, "fileIds", ct)).Try(out var files, out var why))
             return why;
         (item.Shelf, item.Title, item.Text, item.Files) = (request.Shelf, UserInput.Line(request.Title), UserInput.Text(request.Text), files);
         (item.Kinds, item.Industries) = (NameList.Of(request.Kinds), NameList.Of(request.Industries));
         item.About = NameList.Of([.. request.Kinds.Select(code => law.Now.Find(code)!.Name), .. request.Industries.Select(divisions.IndustryName)]);
-        await db.Commit(new AuditRecord(act, Type, item.Id, $"{word}{item.Shelf.InChinese()}《{item.Title}》"), ct);
+        await db.Commit(new AuditRecord(auditKind, Type, item.Id, $"{actionName}{item.Shelf.InChinese()}《{item.Title}》"), ct);
         live.Raise("library");
         return new Kept(item.Id);
     }
 
-    private Refusal? Unknown(Request request) =>
+    private Refusal? CheckCodes(Request request) =>
         request.Kinds.Any(code => law.Now.Find(code) is null) ? Refusal.OfField("library-kind", "kinds", "请从装备标准的种类中选择。")
         : request.Industries.Any(code => code is not { Length: 2 } || divisions.IndustryName(code) == code)
             ? Refusal.OfField("library-industry", "industries", "请从行业大类中选择。")

@@ -36,5 +36,5 @@ internal sealed class LibraryItem : IInstallationWide, IVersioned
     public DateTimeOffset At { get; init; }
     public long Version { get; set; }
 
-    public bool IsKeptBy(Caller caller) => caller.May(Permission.KeepEquipment) && KeptBy.StartsWith(caller.Division, StringComparison.Ordinal);
+    public bool CanBeEditedBy(Caller caller) => caller.May(Permission.KeepEquipment) && KeptBy.StartsWith(caller.Division, StringComparison.Ordinal);
 }

@@ -21,9 +21,9 @@ internal static class ListLibrary
         long Version
     );
 
-    private static readonly ListDefinition<LibraryItem, Row> Definition = new("装备资料库", Permission.ReadPeople, ("library.export", KeepLibrary.Type, "list"), Found)
+    private static readonly ListDefinition<LibraryItem, Row> Definition = new("装备资料库", Permission.ReadPeople, ("library.export", KeepLibrary.Type, "list"), QueryItems)
     {
-        ToRows = RowOf,
+        ToRows = ToRow,
         Topic = "library",
         Texts = [item => item.Title, item => item.Text, item => item.About],
         At = item => item.At,
@@ -40,26 +40,26 @@ internal static class ListLibrary
     public static void Map(RouteGroupBuilder library)
     {
         Definition.Map<Filter>(library);
-        library.MapGet("/{id}/files/{fileId}", File).Requires(Permission.ReadPeople).WithSummary("下载装备资料的文件");
+        library.MapGet("/{id}/files/{fileId}", DownloadFile).Requires(Permission.ReadPeople).WithSummary("下载装备资料的文件");
     }
 
-    private static Row RowOf(LibraryItem item, StaffDb db) =>
+    private static Row ToRow(LibraryItem item, StaffDb db) =>
         new(
             item.Id,
             item.Shelf,
             item.Title,
             item.Text,
-            NameList.In(item.Kinds),
-            NameList.In(item.Industries),
-            NameList.In(item.About),
+            NameList.Split(item.Kinds),
+            NameList.Split(item.Industries),
+            NameList.Split(item.About),
             item.Files,
             item.ByName,
             item.At,
-            item.IsKeptBy(db.Caller),
+            item.CanBeEditedBy(db.Caller),
             item.Version
         );
 
-    private static async Task<Outcome<FileStreamHttpResult>> File(
+    private static async Task<Outcome<FileStreamHttpResult>> DownloadFile(
         string id,
         string fileId,
         StaffDb db,
@@ -68,7 +68,7 @@ internal static class ListLibrary
         CancellationToken ct
     ) => await guideFiles.Show((await db.Set<LibraryItem>().FirstOrDefaultAsync(item => item.Id == id, ct))?.Files, fileId, http, ct);
 
-    private static IQueryable<LibraryItem> Found(StaffDb db, Filter filter)
+    private static IQueryable<LibraryItem> QueryItems(StaffDb db, Filter filter)
     {
         var items = db.Set<LibraryItem>().AsNoTracking();
         var (kind, group) = (NameList.Of([filter.Kind ?? ""]), NameList.Of([string.Concat((filter.Industry ?? "").Take(2))]));

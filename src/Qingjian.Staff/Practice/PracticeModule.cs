@@ -50,7 +50,7 @@ internal static class PracticeModule
         var bases = app.MapGroup("/api/training-bases").WithTags("practice");
         bases.MapGet("/", ShowBases.Handle).Requires(Permission.ReadPeople).WithSummary("列出实训基地");
         bases.MapPost("/", OpenBase.Handle).Requires(Permission.RunTraining).WithSummary("登记实训基地");
-        bases.MapDetails<TrainingBase, ShowBases.View>(Permission.ReadPeople, ShowBases.Of);
+        bases.MapDetails<TrainingBase, ShowBases.View>(Permission.ReadPeople, ShowBases.ToView);
         bases.MapWorkflow(BaseStateMachine.Table);
 
         var bookings = app.MapGroup("/api/base-bookings").WithTags("practice");
@@ -59,18 +59,18 @@ internal static class PracticeModule
 
         var scenes = app.MapGroup("/api/scenes").WithTags("practice");
         scenes.MapGet("/", ShowShelf.Handle).Requires(Permission.ReadPeople).WithSummary("列出模拟场景");
-        scenes.MapGet("/{id}/pictures/{picture}", ReadScene.Picture).Requires(Permission.ReadPeople).WithSummary("模拟场景的图片");
-        scenes.MapGet("/{id}/spots", ReadScene.Spots).Requires(Permission.RunTraining).WithSummary("模拟场景的问题点");
+        scenes.MapGet("/{id}/pictures/{picture}", ReadScene.ShowPicture).Requires(Permission.ReadPeople).WithSummary("模拟场景的图片");
+        scenes.MapGet("/{id}/spots", ReadScene.ShowSpots).Requires(Permission.RunTraining).WithSummary("模拟场景的问题点");
         scenes.MapPost("/", BeginScene.Handle).Requires(Permission.RunTraining).WithSummary("新建模拟场景");
-        scenes.MapDetails<Scene, ReadScene.View>(Permission.RunTraining, ReadScene.Of);
+        scenes.MapDetails<Scene, ReadScene.View>(Permission.RunTraining, ReadScene.ToView);
         scenes.MapWorkflow(SceneStateMachine.Table);
 
         var runs = app.MapGroup("/api/scene-runs").WithTags("practice");
         ListRuns.Map(runs);
         runs.MapGet("/scores", SumScores.Handle).Requires(Permission.ReadPeople).WithSummary("模拟实训的平均成绩");
         runs.MapGet("/{id}/play", ShowRun.Handle).Requires(Permission.ReadPeople).WithSummary("模拟实训当前的场景和作答");
-        runs.MapGet("/{id}/pictures/{picture}", ShowRun.Picture).Requires(Permission.ReadPeople).WithSummary("模拟实训的场景图片");
+        runs.MapGet("/{id}/pictures/{picture}", ShowRun.ShowPicture).Requires(Permission.ReadPeople).WithSummary("模拟实训的场景图片");
         runs.MapPost("/", BeginRun.Handle).Requires(Permission.ReadPeople).WithSummary("开始模拟实训");
-        runs.MapWorkflow(RunStateMachine.Table, (run, work) => Task.FromResult(ShowRun.Of(run, work.Now)));
+        runs.MapWorkflow(RunStateMachine.Table, (run, work) => Task.FromResult(ShowRun.ToView(run, work.Now)));
     }
 }

@@ -8,8 +8,8 @@ internal sealed class DeviceSkills(QualificationTerms terms, EquipmentLaw law) :
 {
     public IReadOnlyList<TaskDevice> Kinds => [.. law.Now.Equipment.Select(kind => new TaskDevice(kind.Code, kind.Name))];
 
-    public async Task<ILookup<string, string>> Held(DateOnly day, IReadOnlyCollection<string> personIds, CancellationToken ct) =>
-        (await terms.Of(personIds, day, ct))
+    public async Task<ILookup<string, string>> LoadQualifications(DateOnly day, IReadOnlyCollection<string> personIds, CancellationToken ct) =>
+        (await terms.LoadHeld(personIds, day, ct))
             .SelectMany(his => his)
             .Where(held => held is { Row.DeviceKind: not null, Standing: QualificationStanding.Valid or QualificationStanding.Expiring })
             .Select(held => (held.Row.PersonId, Code: held.Row.DeviceKind!))

@@ -20,18 +20,18 @@ internal static class EnterQualification
     internal sealed record Entered(string Id);
 
     /// <summary>A qualification decides who is dispatched, so nobody may enter or withdraw their own.</summary>
-    public static readonly Refusal Own = Refusal.Of("own-qualification", "本人的资格不能由本人登记或者撤销，请其他管理人员办理。");
+    public static readonly Refusal OwnQualification = Refusal.Of("own-qualification", "本人的资格不能由本人登记或者撤销，请其他管理人员办理。");
 
     [Signals("people", "inbox")]
     public static async Task<Outcome<Entered>> Handle(Request request, StaffDb db, IPersonnel personnel, QualificationTerms terms, EquipmentLaw law, CancellationToken ct)
     {
         var today = db.Today;
-        if ((FormFields.Validate(request) ?? Fault(request, today, law.Now)) is { } fault)
+        if ((FormFields.Validate(request) ?? ValidateRequest(request, today, law.Now)) is { } fault)
             return fault;
         if (await personnel.Find(request.PersonId, ct) is not { } person)
             return Refusal.OfField("qualification-person", "personId", "请选择管辖范围内的人员。");
         if (db.Caller.Is(person.Id))
-            return Own;
+            return OwnQualification;
         var row = new Qualification
         {
             Id = NewId.Make(),
@@ -42,21 +42,21 @@ internal static class EnterQualification
             Tier = request.Tier,
             DeviceKind = request.Kind == QualificationKind.Device ? request.DeviceKind : null,
             Title = UserInput.Line(request.Title),
-            Number = UserInput.Narrow(request.Number),
+            Number = UserInput.ToHalfWidth(request.Number),
             Issuer = UserInput.Line(request.Issuer),
             ValidFrom = request.ValidFrom,
             ValidUntil = request.ValidUntil,
         };
         await db.ClaimUnique(["qualification", person.Id], ct);
-        var his = (await terms.Of([person.Id], today, ct))[person.Id].Select(held => held.Row);
-        if (his.Any(q => q.WithdrawnFor is null && (q.Number, q.Kind, q.DeviceKind, q.ValidFrom) == (row.Number, row.Kind, row.DeviceKind, row.ValidFrom)))
+        var existing = (await terms.LoadHeld([person.Id], today, ct))[person.Id].Select(held => held.Row);
+        if (existing.Any(q => q.WithdrawnFor is null && (q.Number, q.Kind, q.DeviceKind, q.ValidFrom) == (row.Number, row.Kind, row.DeviceKind, row.ValidFrom)))
             return Refusal.OfField("qualification-twice", "number", $"{person.Name}的这份证书已经登记过了。登记有误的，请先撤销。");
         db.Qualifications.Add(row);
         await db.Commit(new AuditRecord("qualification.enter", "person", person.Id, $"登记{person.Name}的{row.Kind.InChinese()}资格：{row.Title}"), ct);
         return new Entered(row.Id);
     }
 
-    private static Refusal? Fault(Request request, DateOnly today, EquipmentStandard standard) =>
+    private static Refusal? ValidateRequest(Request request, DateOnly today, EquipmentStandard standard) =>
         request switch
         {
             _ when request.ValidFrom > today => Refusal.OfField("qualification-days", "validFrom", "取得日期不能晚于今天。"),

@@ -61,13 +61,13 @@ internal static class ListQualifications
         CancellationToken ct
     )
     {
-        var people = await personnel.Asked(filter.Person, query, ct);
-        var held = await terms.Of(people.ConvertAll(person => person.Id), db.Today, ct);
+        var people = await personnel.ListRequested(filter.Person, query, ct);
+        var qualifications = await terms.LoadHeld(people.ConvertAll(person => person.Id), db.Today, ct);
         var standard = law.Now;
         return
         [
             .. from person in people
-            from each in held[person.Id]
+            from each in qualifications[person.Id]
             let q = each.Row
             let device = q.DeviceKind is null ? null : standard.Find(q.DeviceKind)?.Name
             where filter.Kind is null || q.Kind == filter.Kind.Value.Value

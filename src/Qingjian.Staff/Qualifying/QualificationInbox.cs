@@ -15,15 +15,15 @@ internal sealed class QualificationInbox(StaffDb db, IPersonnel personnel, Quali
         if (box != InboxBox.Todo || !db.Caller.May(Permission.ReadPeople))
             return InboxSlice.Empty;
         var today = db.Today;
-        var people = await Concerned(today, ct);
+        var people = await ListPeopleNearExpiry(today, ct);
         if (people.Count == 0)
             return InboxSlice.Empty;
-        var due = (await terms.Of(people, today, ct))
+        var due = (await terms.LoadHeld(people, today, ct))
             .SelectMany(his => his)
             .Where(held =>
                 held is { Standing: QualificationStanding.Expiring } or { Standing: QualificationStanding.Expired, Row.Kind: QualificationKind.PostTraining }
             )
-            .Select(Line)
+            .Select(ToInboxItem)
             .OrderBy(line => line.OfAnotherPost)
             .ThenBy(line => line.DueAt)
             .ToList();
@@ -31,39 +31,39 @@ internal sealed class QualificationInbox(StaffDb db, IPersonnel personnel, Quali
     }
 
     // Every open page reloads the inbox at each change, so one query first finds whether anybody is near an expiry.
-    private async Task<List<string>> Concerned(DateOnly today, CancellationToken ct)
+    private async Task<List<string>> ListPeopleNearExpiry(DateOnly today, CancellationToken ct)
     {
-        var (me, keeps, horizon) = (db.Caller.PersonId, db.Caller.May(Permission.KeepStaffFiles), today.AddDays(QualificationTerms.Ahead));
-        var old = horizon.AddYears(-law.YearsOn(today));
-        var standing = db.Qualifications.IgnoreQueryFilters().Where(q => q.WithdrawnFor == null);
-        var trainings = standing.Where(q => q.Kind == QualificationKind.PostTraining);
-        var near = await (keeps ? standing : standing.Where(q => q.PersonId == me))
+        var (me, keepsFiles, horizon) = (db.Caller.PersonId, db.Caller.May(Permission.KeepStaffFiles), today.AddDays(QualificationTerms.WarningDays));
+        var trainingCutoff = horizon.AddYears(-law.YearsOn(today));
+        var notWithdrawn = db.Qualifications.IgnoreQueryFilters().Where(q => q.WithdrawnFor == null);
+        var trainings = notWithdrawn.Where(q => q.Kind == QualificationKind.PostTraining);
+        var nearExpiryIds = await (keepsFiles ? notWithdrawn : notWithdrawn.Where(q => q.PersonId == me))
             .Where(q =>
                 q.Kind == QualificationKind.PostTraining
-                    ? q.ValidFrom <= old && !trainings.Any(later => later.PersonId == q.PersonId && later.ValidFrom > old)
+                    ? q.ValidFrom <= trainingCutoff && !trainings.Any(later => later.PersonId == q.PersonId && later.ValidFrom > trainingCutoff)
                     : q.ValidUntil >= today && q.ValidUntil <= horizon
             )
             .Select(q => q.PersonId)
             .Distinct()
             .ToListAsync(ct);
-        return keeps && near.Count > 0 ? [.. (await personnel.Present(ct)).Select(person => person.Id).Intersect(near)] : near;
+        return keepsFiles && nearExpiryIds.Count > 0 ? [.. (await personnel.ListPresent(ct)).Select(person => person.Id).Intersect(nearExpiryIds)] : nearExpiryIds;
     }
 
-    private InboxItem Line(HeldQualification held) =>
+    private InboxItem ToInboxItem(HeldQualification qualification) =>
         new(
             Kind,
-            held.Row.Id,
-            $"{held.Row.PersonName} {held.Row.Title}",
-            held.Row.Kind == QualificationKind.PostTraining ? "安排复训" : "重新认证",
-            held.Row.Kind.InChinese(),
-            BeijingTime.StartOf(held.LastDay!.Value.AddDays(1 - QualificationTerms.Ahead)),
-            BeijingTime.EndOf(held.LastDay.Value),
-            held.Standing.InChinese(),
-            $"/people/{held.Row.PersonId}#qualifications"
+            qualification.Row.Id,
+            $"{qualification.Row.PersonName} {qualification.Row.Title}",
+            qualification.Row.Kind == QualificationKind.PostTraining ? "安排复训" : "重新认证",
+            qualification.Row.Kind.InChinese(),
+            BeijingTime.StartOf(qualification.LastDay!.Value.AddDays(1 - QualificationTerms.WarningDays)),
+            BeijingTime.EndOf(qualification.LastDay.Value),
+            qualification.Standing.InChinese(),
+            $"/people/{qualification.Row.PersonId}#qualifications"
         )
         {
-            Matter = $"{held.Row.Title}{held.Standing.InChinese()}",
+            Matter = $"{qualification.Row.Title}{qualification.Standing.InChinese()}",
             // Only the officer and the head of the officer's own team are responsible for this item.
-            OfAnotherPost = !db.Caller.Is(held.Row.PersonId) && !(db.Caller.May(Permission.DispatchTasks) && held.Row.Division == db.Caller.DivisionCode),
+            OfAnotherPost = !db.Caller.Is(qualification.Row.PersonId) && !(db.Caller.May(Permission.DispatchTasks) && qualification.Row.Division == db.Caller.DivisionCode),
         };
 }

@@ -7,7 +7,7 @@ internal sealed class QualificationSet(StaffDb db) : IDataset
 {
     private sealed record Row(Qualification Held) : CountedRow($"{Held.PersonName} {Held.Title}", $"/people/{Held.PersonId}", Held.Division, Held.ValidFrom);
 
-    private static readonly DatasetModel Described = new("trainings", "培训合格", "取得日期", Permission.ReadPeople)
+    private static readonly DatasetModel TrainingModel = new("trainings", "培训合格", "取得日期", Permission.ReadPeople)
     {
         OfOfficers = true,
         Dimensions =
@@ -18,7 +18,7 @@ internal sealed class QualificationSet(StaffDb db) : IDataset
         Measures = [Measure.Count<Row>("count", "培训合格人次", "人次", "经考试合格或者登记了证书的培训，撤销的不计", _ => true)],
     };
 
-    public DatasetModel Model => Described;
+    public DatasetModel Model => TrainingModel;
 
     public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken ct) =>
         db

@@ -36,7 +36,7 @@ internal sealed class PostTrainingLaw(IOptions<StorageOptions> storage)
     public int YearsOn(DateOnly day) => tables.On(day).Body.EveryYears;
 
     /// <summary>The last day on which a person trained on the first day may be dispatched, under the law in force on the second day.</summary>
-    public DateOnly LastDay(DateOnly trained, DateOnly asked) => trained.AddYears(YearsOn(asked));
+    public DateOnly GetLastValidDay(DateOnly trainedOn, DateOnly lawDay) => trainedOn.AddYears(YearsOn(lawDay));
 
     private sealed record Body(int EveryYears);
 }
@@ -45,11 +45,11 @@ internal sealed class PostTrainingLaw(IOptions<StorageOptions> storage)
 internal sealed class QualificationTerms(StaffDb db, PostTrainingLaw law)
 {
     /// <summary>How many days before an expiry the warnings begin; a default of this program.</summary>
-    public const int Ahead = 90;
+    public const int WarningDays = 90;
 
     /// <summary>The qualifications that these people had earned by a day, by person. The area filter is ignored because qualifications follow a person who
     /// moves, so the caller must have checked that the people are visible.</summary>
-    public async Task<ILookup<string, HeldQualification>> Of(IReadOnlyCollection<string> personIds, DateOnly day, CancellationToken ct)
+    public async Task<ILookup<string, HeldQualification>> LoadHeld(IReadOnlyCollection<string> personIds, DateOnly day, CancellationToken ct)
     {
         var ids = personIds.ToList();
         var rows = await db
@@ -60,24 +60,24 @@ internal sealed class QualificationTerms(StaffDb db, PostTrainingLaw law)
             .ThenBy(q => q.Id)
             .ToListAsync(ct);
         return rows.GroupBy(q => (q.PersonId, q.Kind, Subject: q.Kind == QualificationKind.Skill ? q.Title : q.DeviceKind))
-            .SelectMany(same => Judge([.. same], day))
+            .SelectMany(sameSubject => AssessStandings([.. sameSubject], day))
             .ToLookup(held => held.Row.PersonId);
     }
 
     /// <summary>The post training that counts; null where none is on record.</summary>
-    public static HeldQualification? PostTraining(IEnumerable<HeldQualification> his) =>
-        his.Where(held => held is { Counts: true, Row.Kind: QualificationKind.PostTraining }).MaxBy(held => held.LastDay);
+    public static HeldQualification? FindPostTraining(IEnumerable<HeldQualification> qualifications) =>
+        qualifications.Where(held => held is { Counts: true, Row.Kind: QualificationKind.PostTraining }).MaxBy(held => held.LastDay);
 
-    private IEnumerable<HeldQualification> Judge(List<Qualification> same, DateOnly day)
+    private IEnumerable<HeldQualification> AssessStandings(List<Qualification> sameSubject, DateOnly day)
     {
-        var longest = same.Where(q => q.WithdrawnFor is null).MaxBy(q => LastDay(q) ?? DateOnly.MaxValue);
-        return same.Select(q => new HeldQualification(q, LastDay(q), Standing(q)));
+        var longest = sameSubject.Where(q => q.WithdrawnFor is null).MaxBy(q => LastDay(q) ?? DateOnly.MaxValue);
+        return sameSubject.Select(q => new HeldQualification(q, LastDay(q), GetStanding(q)));
 
-        DateOnly? LastDay(Qualification q) => q.Kind == QualificationKind.PostTraining ? law.LastDay(q.ValidFrom, day) : q.ValidUntil;
+        DateOnly? LastDay(Qualification q) => q.Kind == QualificationKind.PostTraining ? law.GetLastValidDay(q.ValidFrom, day) : q.ValidUntil;
 
-        QualificationStanding Standing(Qualification q) =>
+        QualificationStanding GetStanding(Qualification q) =>
             q.WithdrawnFor is not null ? QualificationStanding.Withdrawn
-            : LastDay(q) is not { } last || last.DayNumber - day.DayNumber >= Ahead ? QualificationStanding.Valid
+            : LastDay(q) is not { } last || last.DayNumber - day.DayNumber >= WarningDays ? QualificationStanding.Valid
             : q != longest ? QualificationStanding.Renewed
             : last < day ? QualificationStanding.Expired
             : QualificationStanding.Expiring;

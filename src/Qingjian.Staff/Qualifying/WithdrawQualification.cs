@@ -13,7 +13,7 @@ internal static class WithdrawQualification
             return Refusal.NotFound;
         if (row.WithdrawnFor is not null)
             return Refusal.Of("qualification-withdrawn", "这项资格已经撤销。");
-        if ((db.Caller.Is(person.Id) ? EnterQualification.Own : FormFields.Validate(request)) is { } fault)
+        if ((db.Caller.Is(person.Id) ? EnterQualification.OwnQualification : FormFields.Validate(request)) is { } fault)
             return fault;
         db.ExpectVersion(row, request.Version);
         (row.WithdrawnFor, row.Division) = (UserInput.Text(request.Reason), person.Division);

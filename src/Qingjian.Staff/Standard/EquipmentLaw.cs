@@ -5,14 +5,14 @@ namespace Qingjian.Staff.Standard;
 /// <summary>The kinds of equipment, and how many an agency has to have, as <c>law/equipment-standard</c> says.</summary>
 internal sealed class EquipmentLaw(IOptions<StorageOptions> storage, TimeProvider clock)
 {
-    private readonly LawTable<EquipmentStandard> tables = new(storage.Value, "equipment-standard");
-    private readonly LawTable<EquipmentStandard> laboratories = new(storage.Value, "station-standard");
+    private readonly LawTable<EquipmentStandard> enforcementTables = new(storage.Value, "equipment-standard");
+    private readonly LawTable<EquipmentStandard> laboratoryTables = new(storage.Value, "station-standard");
 
     /// <summary>The standard that an enforcement agency must meet.</summary>
-    public EquipmentStandard OfEnforcement => tables.On(Today).Body;
+    public EquipmentStandard OfEnforcement => enforcementTables.On(Today).Body;
 
     /// <summary>Every kind that can be registered: the instruments of laboratories too.</summary>
-    public EquipmentStandard Now => new([.. OfEnforcement.Equipment, .. laboratories.On(Today).Body.Equipment]);
+    public EquipmentStandard Now => new([.. OfEnforcement.Equipment, .. laboratoryTables.On(Today).Body.Equipment]);
 
     private DateOnly Today => BeijingTime.DayOf(clock.GetUtcNow());
 }

@@ -46,8 +46,8 @@ internal static class TrainingModule
     {
         var courses = app.MapGroup("/api/courses").WithTags("training");
         courses.MapPost("/", OfferCourse.Handle).Requires(Permission.RunTraining).WithSummary("开设课程");
-        courses.MapGet("/choices", ListCourses.Choices).Requires(Permission.ReadPeople).WithSummary("可选的课程");
-        courses.MapGet("/{id}/material/{file}", ListCourses.Material).Requires(Permission.ReadPeople).WithSummary("下载课程材料");
+        courses.MapGet("/choices", ListCourses.ListChoices).Requires(Permission.ReadPeople).WithSummary("可选的课程");
+        courses.MapGet("/{id}/material/{file}", ListCourses.DownloadMaterial).Requires(Permission.ReadPeople).WithSummary("下载课程材料");
         courses.MapWorkflow(CourseStateMachine.Table, ListCourses.Definition);
 
         var orders = app.MapGroup("/api/training-orders").WithTags("training");
@@ -57,7 +57,7 @@ internal static class TrainingModule
 
         var sessions = app.MapGroup("/api/training-sessions").WithTags("training");
         sessions.MapPost("/", PlanSession.Handle).Requires(Permission.RunTraining).WithSummary("安排培训班");
-        sessions.MapGet("/trainers", Colleagues.Offer).Requires(Permission.RunTraining).WithSummary("可以授课的人员");
+        sessions.MapGet("/trainers", Colleagues.ListChoices).Requires(Permission.RunTraining).WithSummary("可以授课的人员");
         sessions.MapGet("/{id}/roll", ShowRoll.Handle).Requires(Permission.ReadPeople).WithSummary("培训班的学员名册");
         sessions.MapWorkflow(TrainingSessionStateMachine.Table, ListTrainingSessions.Definition);
     }

@@ -63,7 +63,7 @@ public sealed partial class MoneyTests
         where IsPlainNumber(property.PropertyType)
         where
             AmountName.IsMatch(property.Name)
-            || FormFields.Of(type).Any(field => field.Property.Name == property.Name && field.Asks.Label.Contains("元）", StringComparison.Ordinal))
+            || FormFields.ListFields(type).Any(field => field.Property.Name == property.Name && field.Asks.Label.Contains("元）", StringComparison.Ordinal))
         select $"{type.FullName!.Split('.')[^1].Replace('+', '.')}.{property.Name}";
 
     private static bool IsPlainNumber(Type type) =>

@@ -25,7 +25,7 @@ internal static class CompiledEndpoints
     }
 
     /// <summary>Their descriptions, each made by the host that is asked for it first.</summary>
-    public static KeptDocument Description { get; } = new();
+    public static CachedDocument Description { get; } = new();
 
     /// <summary>How they read and write JSON. Each set of options compiles its own access to every field of every answer.</summary>
     public static IOptions<JsonOptions> Json(IServiceProvider host)

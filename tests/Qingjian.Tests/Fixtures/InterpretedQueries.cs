@@ -27,7 +27,7 @@ internal class InterpretedQueries(DatabaseDependencies dependencies, RelationalD
     internal static void KeepAll()
     {
         foreach (var kind in Enum.GetValues<StorageKind>())
-            MainDatabase.Queries[kind] = new MemoryCache(new MemoryCacheOptions());
+            MainDatabase.QueryCaches[kind] = new MemoryCache(new MemoryCacheOptions());
     }
 
     public override Func<QueryContext, TResult> CompileQuery<TResult>(Expression query, bool async)

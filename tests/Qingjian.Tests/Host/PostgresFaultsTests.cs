@@ -15,5 +15,5 @@ public sealed class PostgresFaultsTests
     [InlineData("22P05", "ENCODING 'UTF8'")]
     [InlineData("XX000", "XX000：what the server said")]
     public void What_the_server_refuses_is_said_with_what_to_do(string state, string said) =>
-        PostgresFaults.Say(new PostgresException("what the server said", "FATAL", "FATAL", state)).ShouldContain(said);
+        PostgresFaults.Describe(new PostgresException("what the server said", "FATAL", "FATAL", state)).ShouldContain(said);
 }

@@ -57,7 +57,7 @@ public sealed class ChoiceOfLawTests
 
     private static decimal? At(Provision one, decimal place) =>
         one.Tier.Fine is not { } fine ? 0
-        : fine.Range(Base) is { Max: { } max } range ? range.Min + (max - range.Min) * place
+        : fine.CalculateRange(Base) is { Max: { } max } range ? range.Min + (max - range.Min) * place
         : null;
 
     private static bool Paired(Provision newer, Provision older) =>
@@ -74,7 +74,7 @@ public sealed class ChoiceOfLawTests
         lists.Where(each => each.Rows.Count == 0 && string.IsNullOrEmpty(each.Why)).Select(each => each.Row).ShouldBeEmpty();
         lists.SelectMany(each => each.Rows).Select(each => each.Row).Except(keys).ShouldBeEmpty();
         // A row that has ended leads somewhere, or says that nothing has taken its place.
-        var named = lists.SelectMany(each => each.Rows).Select(each => each.WholeRow()).ToHashSet();
+        var named = lists.SelectMany(each => each.Rows).Select(each => each.GetRowKey()).ToHashSet();
         Catalogue
             .All.Where(row => row.ValidTo is not null && !named.Contains(row.Key) && row.Basis.Successor != CauseBasis.NoSuccessor)
             .Select(row => row.Key)
@@ -87,7 +87,7 @@ public sealed class ChoiceOfLawTests
         var (wrong, seen) = (new List<string>(), new Dictionary<LawApplied, int>());
         foreach (var trial in Trials(Before))
         {
-            var outcome = ChoiceOfLaw.Of(trial.Chosen, trial.All, trial.Facts);
+            var outcome = ChoiceOfLaw.Decide(trial.Chosen, trial.All, trial.Facts);
             if (outcome is not null)
                 seen[outcome.Applies] = seen.GetValueOrDefault(outcome.Applies) + 1;
             if (Fault(trial, outcome) is { } fault)
@@ -119,7 +119,7 @@ public sealed class ChoiceOfLawTests
         if (!Paired(newer, old))
             return $"{old.Key} and {newer.Key} are no pair";
         var (then, now) = (At(old, trial.Place), At(newer, trial.Place));
-        var (counts, range) = (new[] { old, newer }.Select(each => each.Tier.Fine?.CountedFrom()).OfType<string>().Distinct().Count(), outcome.Old.Range);
+        var (counts, range) = (new[] { old, newer }.Select(each => each.Tier.Fine?.GetInputLabel()).OfType<string>().Distinct().Count(), outcome.Old.Range);
         // A fixed amount has no place in a range, and neither has a fine without an upper end or one that counts from something else.
         if (then is null || now is null || counts > 1 || range is null || At(chosen, 0) == At(chosen, 1) || facts.Fine == 0)
             return null;
@@ -140,7 +140,7 @@ public sealed class ChoiceOfLawTests
         var stuck = new List<string>();
         foreach (var (chosen, all, facts, _) in Trials(Before))
         {
-            var outcome = ChoiceOfLaw.Of(chosen, all, facts);
+            var outcome = ChoiceOfLaw.Decide(chosen, all, facts);
             if (
                 (
                     outcome?.Applies == LawApplied.Old ? outcome.Old
@@ -153,7 +153,7 @@ public sealed class ChoiceOfLawTests
                 continue;
             var again = facts with { Fine = right.Fine, Compared = chosen.Key, Found = [.. facts.Found, .. new[] { chosen.Tier.If }.OfType<Aggravation>()] };
             if (
-                ChoiceOfLaw.Of(right.Provision, all, again) is { Applies: not (LawApplied.ByAmount or LawApplied.ByReview) } back
+                ChoiceOfLaw.Decide(right.Provision, all, again) is { Applies: not (LawApplied.ByAmount or LawApplied.ByReview) } back
                 && back.Applies != outcome!.Applies
             )
                 stuck.Add($"{chosen.Key} {right.Provision.Key} {facts.Party[0]} {string.Join('+', facts.Found)} {facts.Fine}");
@@ -166,7 +166,7 @@ public sealed class ChoiceOfLawTests
     {
         var trials = Trials([new(2026, 8, 15), new(2026, 11, 30)]).Where(trial => trial.Place == 0).ToList();
         trials.Count.ShouldBeGreaterThan(1000);
-        trials.Where(trial => trial.Chosen.Until is not null || ChoiceOfLaw.Of(trial.Chosen, trial.All, trial.Facts) is not null).ShouldBeEmpty();
+        trials.Where(trial => trial.Chosen.Until is not null || ChoiceOfLaw.Decide(trial.Chosen, trial.All, trial.Facts) is not null).ShouldBeEmpty();
     }
 
     [Theory]
@@ -179,8 +179,8 @@ public sealed class ChoiceOfLawTests
         var all = Catalogue.Provisions("V582", Before[0], Decided);
         var facts = new ActFacts(Before[0], Decided, [PartyForm.LegalPerson]) { Counted = 8_000 };
         var chosen = all.Single(each => each.Key == "V582/pre_code");
-        ChoiceOfLaw.Of(chosen, all, facts)!.Applies.ShouldBe(LawApplied.ByAmount);
-        var outcome = ChoiceOfLaw.Of(chosen, all, facts with { Fine = old })!;
+        ChoiceOfLaw.Decide(chosen, all, facts)!.Applies.ShouldBe(LawApplied.ByAmount);
+        var outcome = ChoiceOfLaw.Decide(chosen, all, facts with { Fine = old })!;
         (outcome.Applies, outcome.New!.Fine).ShouldBe((applies, newer));
     }
 
@@ -196,8 +196,8 @@ public sealed class ChoiceOfLawTests
         var old = new Provision("L1/regulation", "旧法第1条", Tier(new FurtherPenalty(["责令停产整治"], Ordered.May))) { Until = Before[1] };
         var newer = new Provision("L1/local", "新法第1条", Tier()) { From = Before[1].AddDays(1) };
         var facts = new ActFacts(Before[0], Decided, [PartyForm.LegalPerson]) { Fine = 2000 };
-        ChoiceOfLaw.Of(old, [old, newer], facts)!.Applies.ShouldBe(LawApplied.Old);
-        ChoiceOfLaw.Of(old, [old, newer], facts with { Imposed = ["责令停产整治"] })!.Applies.ShouldBe(LawApplied.New);
+        ChoiceOfLaw.Decide(old, [old, newer], facts)!.Applies.ShouldBe(LawApplied.Old);
+        ChoiceOfLaw.Decide(old, [old, newer], facts with { Imposed = ["责令停产整治"] })!.Applies.ShouldBe(LawApplied.New);
     }
 }
 

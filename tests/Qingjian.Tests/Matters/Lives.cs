@@ -18,7 +18,7 @@ internal static class Lives
         var ways = new Dictionary<string, TState>();
         foreach (var row in stateMachine.Actions.Where(row => row.IsAllowedFor(entity)).ToList())
         {
-            row.Lead(entity, from);
+            row.MoveToTarget(entity, from);
             ways[row.Name] = entity.State;
             entity.State = from;
         }

@@ -151,8 +151,8 @@ public abstract class ChangePasswordTests(HostFixture host)
         (await Change(browser, Given, "Ten-Ch-202")).ShouldBe("weak-password");
         (await Change(browser, Given, "Twelve-Ch-20")).ShouldBe("");
         var account = await host.InScope(scope => scope.GetRequiredService<SignInDb>().Accounts.AsNoTracking().FirstAsync(a => a.Id == id));
-        SignInPolicy.Initial.PasswordDue(account, host.Clock.GetUtcNow().AddDays(89)).ShouldBeFalse();
-        SignInPolicy.Initial.PasswordDue(account, host.Clock.GetUtcNow().AddDays(90)).ShouldBeTrue();
+        SignInPolicy.Initial.IsPasswordDue(account, host.Clock.GetUtcNow().AddDays(89)).ShouldBeFalse();
+        SignInPolicy.Initial.IsPasswordDue(account, host.Clock.GetUtcNow().AddDays(90)).ShouldBeTrue();
     }
 }
 

@@ -26,7 +26,7 @@ public abstract class SignInTests(HostFixture host)
             (await accounts.Create(name, "Right-Pass-2026", person, "王某")).Try(out var account, out var why).ShouldBeTrue(why?.Message);
             foreach (var role in roles)
                 (
-                    await accounts.Give(
+                    await accounts.GivePost(
                         new Post
                         {
                             Id = NewId.Make(),

@@ -12,7 +12,7 @@ internal static class RegistryHosts
     public static string NextCreditCode()
     {
         var head = $"91611002MA{Interlocked.Increment(ref number):D7}";
-        return head + Qingjian.Vocabulary.CreditCode.CheckSymbol(head);
+        return head + Qingjian.Vocabulary.CreditCode.ComputeCheckSymbol(head);
     }
 
     public static object Enterprise(

@@ -36,10 +36,10 @@ public sealed class MovedHost() : ReleasedHost(StorageKind.Postgres)
         using var old = new MainDatabase(Options.Create(new StorageOptions { Folder = Folder }));
         using (var running = new MainDatabase(Options.Create(new StorageOptions { Folder = Folder })))
         {
-            running.Hold();
+            running.LockFolder();
             (await MoveToPostgres.Run(settings, TextWriter.Null)).ShouldBe(MoveToPostgres.RunAgain);
         }
-        (await Should.ThrowAsync<UnfitStoreException>(() => fresh.Prove(default))).Message.ShouldContain("还在迁入");
+        (await Should.ThrowAsync<UnfitStoreException>(() => fresh.VerifyUsable(default))).Message.ShouldContain("还在迁入");
 
         await using (var connection = new SqliteConnection(old.SqliteConnectionString))
         {
@@ -53,7 +53,7 @@ public sealed class MovedHost() : ReleasedHost(StorageKind.Postgres)
         (await MoveToPostgres.Run(settings, said)).ShouldBe(0);
         said.ToString().ShouldContain("上次迁移之后没有变化");
         said.ToString().ShouldContain((await File.ReadAllLinesAsync(Path.Combine(Folder, "evidence", "checkpoint")))[2]);
-        (await Should.ThrowAsync<UnfitStoreException>(() => old.Prove(default))).Message.ShouldContain("已经迁到");
+        (await Should.ThrowAsync<UnfitStoreException>(() => old.VerifyUsable(default))).Message.ShouldContain("已经迁到");
         (await Ask(fresh.Postgres, "SELECT nextval(pg_get_serial_sequence('platform_outbox', 'position'))")).ShouldBe(900_001L);
         Lost =
         [

@@ -41,7 +41,7 @@ public abstract class ReleasedDataTests(ReleasedHost host)
         foreach (var store in host.Services.GetServices<EntityStore>())
             entities.AddRange(await ((IQueryable<IStateful>)All.MakeGenericMethod(store.EntityType).Invoke(store.Db(scope.ServiceProvider), null)!).ToListAsync());
         var pairs = (
-            from declared in entities.SelectMany(entity => TurnRow.Of(entity, host.Clock.GetUtcNow()))
+            from declared in entities.SelectMany(entity => TurnRow.BuildRows(entity, host.Clock.GetUtcNow()))
             from row in stored[(declared.ObjectId, declared.Step)]
             select (row.Kind, row.Step, Stored: row.WorkGroup, Declared: declared.WorkGroup)
         ).ToHashSet();
@@ -167,7 +167,7 @@ public abstract class NewestFormatTests(ReleasedHost host) : LaterFormatTests(ho
     {
         using var reader = await Fixture.As(Role.SuperiorReader);
         var matters = await Fixture.InScope(all => all.GetRequiredService<PlatformDb>().EachEntity().ToListAsync());
-        foreach (var kind in ListEntityChanges.Told.Keys)
+        foreach (var kind in ListEntityChanges.FeedKinds.Keys)
         {
             Fixture.Services.GetServices<EntityLookup>().ShouldContain(lookup => lookup.Type == kind);
             // The oldest is no visit that is still planned, which this reader may not know of.

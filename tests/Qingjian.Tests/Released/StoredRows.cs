@@ -81,7 +81,7 @@ internal sealed class StoredRows
         var lines = whole.Rows.SelectMany(row => JsonElement.Parse(row[place]!).EnumerateArray().Select(line => (Id: row[id], Line: line))).ToList();
         var fields = lines.SelectMany(each => each.Line.EnumerateObject()).Select(field => field.Name).Distinct().ToList();
         tables[list] = new(
-            ["id", .. fields.Select(ModelConventions.Snake)],
+            ["id", .. fields.Select(ModelConventions.ToSnakeCase)],
             [.. lines.Select(each => (string?[])[each.Id, .. fields.Select(field => Text(each.Line.GetProperty(field)))])]
         );
         tables[name] = new([.. whole.Columns.Where((_, at) => at != place)], [.. whole.Rows.Select(row => row.Where((_, at) => at != place).ToArray())]);

@@ -47,7 +47,7 @@ public class CreditCodeTests
     [InlineData("91130200699229617X", null)]
     public void An_organisation_code_is_known_on_its_own(string typed, string? code)
     {
-        CreditCode.OrganisationCodeOf(typed).ShouldBe(code);
+        CreditCode.ReadOrganisationCode(typed).ShouldBe(code);
         (!CreditCode.Read(typed).Try(out _, out var why) && why.Message.Contains("组织机构代码", StringComparison.Ordinal)).ShouldBe(code is not null);
     }
 
@@ -65,7 +65,7 @@ public class CreditCodeTests
     public void A_wrong_organisation_code_under_a_right_check_symbol_is_accepted_with_a_finding()
     {
         var inner = "911302006992296180"[..17];
-        var code = inner + CreditCode.CheckSymbol(inner);
+        var code = inner + CreditCode.ComputeCheckSymbol(inner);
         CreditCode.Read(code).Try(out var reading, out _).ShouldBeTrue();
         reading.Findings.Single().Code.ShouldBe("credit-code-organisation");
     }

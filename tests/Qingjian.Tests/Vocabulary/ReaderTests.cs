@@ -30,7 +30,7 @@ public sealed class ReaderTests
     public void Choices(string choices, string cases)
     {
         var words = choices.Split(' ');
-        Each(cases, typed => words.ElementAtOrDefault(UserInput.Choice(typed, words)) ?? "?");
+        Each(cases, typed => words.ElementAtOrDefault(UserInput.MatchChoice(typed, words)) ?? "?");
     }
 
     [Theory]
@@ -44,7 +44,7 @@ public sealed class ReaderTests
     [InlineData("0.06L=低于0.06 ＜0.06mg/L=低于0.06mg/L 0.06Lmg/L=低于0.06mg/L 4×10⁻⁵L=低于0.00004 4.00E-05L=低于0.00004 ND=未检出 ND(0.01)μg/L=低于0.01μg/L")]
     [InlineData(">700=高于700 ＞2,000ppb=高于2000ppb ≥2.4E+04=不低于24000 700以上=不低于700 超量程=超量程 >1.6×10⁴MPN/L=高于16000MPN/L")]
     [InlineData("10³=1000 10^4个/L=10000个/L ≤10³=不高于1000 5³=? 10×10²=1000 103=103 2000+=不低于2000")]
-    public void Measured_values(string cases) => Each(cases, typed => Said(UserInput.Reading(typed), read => read.InChinese() + read.Unit));
+    public void Measured_values(string cases) => Each(cases, typed => Said(UserInput.ReadMeasuredValue(typed), read => read.InChinese() + read.Unit));
 
     [Theory]
     [InlineData("50", ">700=True >50=True ≥50=? >30=? <4=False <50=False <100=? 50=False 50.1=True ND=?")]
@@ -52,14 +52,14 @@ public sealed class ReaderTests
     [InlineData("≥5", ">6=False >4=? <0.2=True <6=?")]
     public void More_than_and_less_than_decide_only_where_they_can(string limit, string cases)
     {
-        UserInput.Bounds(limit).Try(out var bounds, out _).ShouldBeTrue();
-        Each(cases, typed => Said(UserInput.Reading(typed), read => read.Exceeds(bounds.Lower, bounds.Upper)?.ToString() ?? "?"));
+        UserInput.ReadBounds(limit).Try(out var bounds, out _).ShouldBeTrue();
+        Each(cases, typed => Said(UserInput.ReadMeasuredValue(typed), read => read.Exceeds(bounds.Lower, bounds.Upper)?.ToString() ?? "?"));
     }
 
     [Fact]
     public void Limits() =>
         Each("1.0E+03=1000 ≤10,000个/L=10000个/L 6～9（无量纲）=6-9无量纲 50（mg/L）=50mg/L 5（8）=? 6月9日=? ND=?", typed =>
-            Said(UserInput.Bounds(typed), read => read.InFigures() + read.Unit)
+            Said(UserInput.ReadBounds(typed), read => read.FormatFigures() + read.Unit)
         );
 
     [Fact]
@@ -67,7 +67,7 @@ public sealed class ReaderTests
     {
         var examples = File.ReadAllText(Path.Combine(HostFixture.Repository, "web", "src", "ui", "undetected.examples.json"));
         foreach (var (typed, limit) in JsonSerializer.Deserialize<Dictionary<string, string?>>(examples)!)
-            (Undetected.Read(typed) is { } read ? read.Limit ?? "" : null).ShouldBe(limit, typed);
+            (Undetected.Parse(typed) is { } read ? read.Limit ?? "" : null).ShouldBe(limit, typed);
     }
 
     [Theory]
@@ -77,7 +77,7 @@ public sealed class ReaderTests
 
     [Fact]
     public void The_unit_of_a_heading_with_a_remark() =>
-        Each("颗粒物（μg/m³）（标态）=ug/m3 氨氮（μg/L，以N计）=ug/L 总磷（以P计）=", heading => UnitText.Normalise(Amounts.UnitOf(heading)));
+        Each("颗粒物（μg/m³）（标态）=ug/m3 氨氮（μg/L，以N计）=ug/L 总磷（以P计）=", heading => UnitText.Normalise(Amounts.ExtractUnit(heading)));
 
     [Fact]
     public void Money_in_words() =>
@@ -117,9 +117,9 @@ public sealed class ReaderTests
     [InlineData("2026-03-01|25", "?")]
     public void Moments(string typed, string right)
     {
-        var read = typed.Split('|') is [var one, var other] ? UserInput.Moment(one, other) : UserInput.Moment(typed);
+        var read = typed.Split('|') is [var one, var other] ? UserInput.ReadMoment(one, other) : UserInput.ReadMoment(typed);
         Said(read, at => at.ToString("MM-dd HH:mm:ss", CultureInfo.InvariantCulture)).ShouldBe(right);
-        (typed.Contains('|') || UserInput.HasClock(typed)).ShouldBeTrue();
+        (typed.Contains('|') || UserInput.HasTimeOfDay(typed)).ShouldBeTrue();
     }
 
     [Theory]
@@ -133,7 +133,7 @@ public sealed class ReaderTests
     [InlineData("合计建材有限公司|611002|3011", null)]
     [InlineData("联系人：甲某|反映夜间噪声|商州区", null)]
     [InlineData("监测|甲某", null)]
-    public void Closing_lines(string row, string? word) => ClosingLine.Of(row.Split('|')).ShouldBe(word);
+    public void Closing_lines(string row, string? word) => ClosingLine.Detect(row.Split('|')).ShouldBe(word);
 
     [Theory]
     [InlineData("涉气工序停产=100 全厂停产，停止使用国四及以下重型载货车辆运输=100 2条生产线停产1条=50 共三条生产线，停产一条=33 生产负荷降至70%=30")]
@@ -146,7 +146,7 @@ public sealed class ReaderTests
     [InlineData("2 3 5", "2=A/B 5=C 1=A")]
     [InlineData("pH COD", "COD=B")]
     public void Answers_of_questions(string options, string cases) =>
-        Each(cases, typed => string.Join('/', WrittenAnswers.Meanings(typed, options.Split(' '))));
+        Each(cases, typed => string.Join('/', WrittenAnswers.ListMeanings(typed, options.Split(' '))));
 
     private static void Each(string cases, Func<string, string> read) =>
         string.Join(' ', cases.Split(' ').Select(one => one[..one.LastIndexOf('=')]).Select(typed => $"{typed}={read(typed)}")).ShouldBe(cases);

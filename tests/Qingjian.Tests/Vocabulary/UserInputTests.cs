@@ -21,7 +21,7 @@ public sealed class UserInputTests
     [InlineData("6月9日", "变成了日期")]
     [InlineData("2026-06-09", "变成了日期")]
     [InlineData("约50", "不是数字")]
-    public void Numbers(string typed, string right) => Said(UserInput.Number(typed), n => n.ToString(CultureInfo.InvariantCulture)).ShouldContain(right);
+    public void Numbers(string typed, string right) => Said(UserInput.ReadNumber(typed), n => n.ToString(CultureInfo.InvariantCulture)).ShouldContain(right);
 
     [Theory]
     [InlineData("１３９００００００５２", "13900000052")]
@@ -35,7 +35,7 @@ public sealed class UserInputTests
     [InlineData("\u202D13912345678\u202C", "13912345678")]
     [InlineData("\u206813912345678\u2069", "13912345678")]
     [InlineData("打听中", "不像电话号码")]
-    public void Telephones(string typed, string right) => Said(UserInput.Phone(typed), phone => phone).ShouldContain(right);
+    public void Telephones(string typed, string right) => Said(UserInput.ReadPhone(typed), phone => phone).ShouldContain(right);
 
     [Theory]
     [InlineData("演示商州\r\n水泥有限公司", "演示商州水泥有限公司")]
@@ -53,7 +53,7 @@ public sealed class UserInputTests
     [InlineData("≥850℃", "850~ ℃")]
     [InlineData("50", "~50 ")]
     public void Limits(string typed, string right) =>
-        Said(UserInput.Bounds(typed), b => string.Create(CultureInfo.InvariantCulture, $"{b.Lower}~{b.Upper} {b.Unit}")).ShouldBe(right);
+        Said(UserInput.ReadBounds(typed), b => string.Create(CultureInfo.InvariantCulture, $"{b.Lower}~{b.Upper} {b.Unit}")).ShouldBe(right);
 
     [Theory]
     [InlineData("2016年5月3号", "2016-05-03")]
@@ -66,7 +66,7 @@ public sealed class UserInputTests
     [InlineData("5月3日", "缺少年份")]
     [InlineData("5/3", "缺少年份")]
     [InlineData("2016-02-30", "不是日期")]
-    public void Days(string typed, string right) => Said(UserInput.Day(typed), d => d.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture)).ShouldContain(right);
+    public void Days(string typed, string right) => Said(UserInput.ReadDay(typed), d => d.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture)).ShouldContain(right);
 
     [Theory]
     [InlineData("2026-01-31 13:05", "2026-01-31 13:05:00")]
@@ -83,7 +83,7 @@ public sealed class UserInputTests
     [InlineData("2026-01-31 25:00", "时刻不对")]
     [InlineData("13:05", "不是日期")]
     public void Moments(string typed, string right) =>
-        Said(UserInput.Moment(typed), at => at.ToString("yyyy-MM-dd HH:mm:ss", CultureInfo.InvariantCulture)).ShouldContain(right);
+        Said(UserInput.ReadMoment(typed), at => at.ToString("yyyy-MM-dd HH:mm:ss", CultureInfo.InvariantCulture)).ShouldContain(right);
 
     [Theory]
     [InlineData("109.93865", "109.93865")]
@@ -96,7 +96,7 @@ public sealed class UserInputTests
     [InlineData("109", "只有整度数")]
     [InlineData("109°76′19″", "不是经纬度")]
     [InlineData("商州", "不是经纬度")]
-    public void Degrees(string typed, string right) => Said(UserInput.Degrees(typed), d => d.ToString(CultureInfo.InvariantCulture)).ShouldContain(right);
+    public void Degrees(string typed, string right) => Said(UserInput.ReadDegrees(typed), d => d.ToString(CultureInfo.InvariantCulture)).ShouldContain(right);
 
     private static string Said<T>(Outcome<T> read, Func<T, string> text) => read.Try(out var value, out var why) ? text(value) : why.Message;
 }

@@ -32,7 +32,7 @@ internal static class BeginStationAudit
             AuditorId = db.Caller.PersonId,
             Auditor = db.Caller.Name,
             AuditorDivision = db.Caller.DivisionCode,
-            Capability = (await capability.Of(station, ct)).Checks,
+            Capability = (await capability.Assess(station, ct)).Checks,
             BegunAt = db.Now,
         };
         await workflow.Commit(audit, workflow.BeginCreate(audit, "begin", "登记核查", ct));

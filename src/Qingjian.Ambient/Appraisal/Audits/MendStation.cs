@@ -14,7 +14,7 @@ internal sealed class MendStation(FileStore files) : EntityAction<StationAudit, 
 
     public override async Task<Refusal?> Execute(StationAudit entity, Request request, UnitOfWork work)
     {
-        if (await files.Lacking(request.FileIds, work.Cancellation) is { } lacking)
+        if (await files.CheckFileIds(request.FileIds, work.Cancellation) is { } lacking)
             return lacking;
         entity.Mendings = [.. entity.Mendings, new(work.Caller.PersonId, work.Caller.Name, work.Now, UserInput.Text(request.Text), request.FileIds ?? [])];
         work.AddEvidenceDetail(entity.Mendings[^1]);

@@ -9,7 +9,7 @@ internal sealed class NoteStationFinding : EntityAction<StationAudit, NoteStatio
         [FormField("问题", MaxLength = 500)] string Text
     ) : IRequest;
 
-    public override Task<Refusal?> Guard(StationAudit entity, UnitOfWork work) => Task.FromResult(entity.NotAuditing(work.Caller));
+    public override Task<Refusal?> Guard(StationAudit entity, UnitOfWork work) => Task.FromResult(entity.CheckAuditor(work.Caller));
 
     public override Task<Refusal?> Execute(StationAudit entity, Request request, UnitOfWork work)
     {

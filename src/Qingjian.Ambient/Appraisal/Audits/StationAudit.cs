@@ -67,7 +67,7 @@ internal sealed class StationAudit : IStateful<StationAuditState>
 
     /// <summary>Refuses a caller who may not act for the auditors. A colleague of the auditor may act, unless they belong to the station or reported a
     /// rectification for it.</summary>
-    public Refusal? NotAuditing(Caller caller) =>
+    public Refusal? CheckAuditor(Caller caller) =>
         AuditorDivision.StartsWith(caller.Division, StringComparison.Ordinal)
         && caller.OrganisationId != LaboratoryId
         && Mendings.All(each => !caller.Is(each.PersonId))

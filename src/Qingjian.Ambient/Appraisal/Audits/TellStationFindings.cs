@@ -5,7 +5,7 @@ internal sealed class TellStationFindings : EntityAction<StationAudit, TellStati
 {
     internal sealed record Request(long Version, [FormField("整改期限", Optional = true, Hint = "没有发现问题的不填，核查就此结束。")] DateOnly? Due = null) : IRequest;
 
-    public override Task<Refusal?> Guard(StationAudit entity, UnitOfWork work) => Task.FromResult(entity.NotAuditing(work.Caller));
+    public override Task<Refusal?> Guard(StationAudit entity, UnitOfWork work) => Task.FromResult(entity.CheckAuditor(work.Caller));
 
     public override Task<Refusal?> Execute(StationAudit entity, Request request, UnitOfWork work)
     {

@@ -17,10 +17,10 @@ internal static class BeginMonitoringPlan
     {
         if (divisions.Find(request.Division) is not { Level: "county" } county || !county.Code.StartsWith(db.Caller.Division, StringComparison.Ordinal))
             return Refusal.OfField("monitoring-plan-county", "division", "请选择本辖区内的区县。");
-        if (db.Today.Year is var now && (request.Year < now - 1 || request.Year > now + 1))
+        if (db.Today.Year is var thisYear && (request.Year < thisYear - 1 || request.Year > thisYear + 1))
             return Refusal.OfField("monitoring-plan-year", "year", "只能编制去年、今年或者明年的方案，请核对年度。");
-        var others = await db.Set<MonitoringPlan>().AsNoTracking().Where(each => each.Division == county.Code).ToListAsync(ct);
-        if (others.Exists(each => each.Year == request.Year))
+        var countyPlans = await db.Set<MonitoringPlan>().AsNoTracking().Where(each => each.Division == county.Code).ToListAsync(ct);
+        if (countyPlans.Exists(each => each.Year == request.Year))
             return Refusal.OfField("monitoring-plan-known", "year", $"{county.Name}已有{request.Year}年的方案，请打开它修改。");
         var plan = new MonitoringPlan
         {
@@ -28,7 +28,7 @@ internal static class BeginMonitoringPlan
             Division = county.Code,
             County = county.Name,
             Year = request.Year,
-            Lines = others.Find(each => each.Year == request.Year - 1)?.Lines ?? [],
+            Lines = countyPlans.Find(each => each.Year == request.Year - 1)?.Lines ?? [],
             BegunAt = db.Now,
         };
         await workflow.Commit(plan, workflow.BeginCreate(plan, "begin", "开始编制", ct));

@@ -6,7 +6,7 @@ namespace Qingjian.Ambient.Appraisal.Plans;
 internal static class MonitoringPlanStateMachine
 {
     public static readonly StateMachine<MonitoringPlan, MonitoringPlanState> Table = new StateMachine<MonitoringPlan, MonitoringPlanState>("monitoring-plan", "监测方案")
-        .Entering<TimeProvider>((_, plan, now) => plan.Since = now)
+        .OnEnteringState<TimeProvider>((_, plan, now) => plan.Since = now)
         .UserAction<PlanSite, PlanSite.Request>("plan-site", "添加点位", Permission.WriteReports, From(Draft))
         .UserAction<DropPlannedSite, DropPlannedSite.Request>("drop-site", "移除", Permission.WriteReports, From(Draft))
         .UserAction<SubmitMonitoringPlan, EmptyRequest>("submit", "提交", Permission.WriteReports, From(Draft).To(Submitted))

@@ -12,10 +12,10 @@ internal static class ReadPlanCompletion
 
     public static async Task<Outcome<View>> Handle([ById<AmbientDb>] MonitoringPlan plan, PlanCompletion completion, ISites sites, CancellationToken ct)
     {
-        var own =
+        var countySites =
             from site in await sites.All(ct)
             where !site.Closed && site.Division.StartsWith(plan.Division, StringComparison.Ordinal)
             select new Choice(site.Id, site.Name, [.. sites.FactorsOf(site.Kind).Select(factor => new PlannedFactor(factor.Code, factor.Name))]);
-        return new View(plan.Version, await completion.Of(plan, ct), [.. own]);
+        return new View(plan.Version, await completion.TallyPlan(plan, ct), [.. countySites]);
     }
 }

@@ -19,15 +19,15 @@ internal sealed class AnswerBlindSample : EntityAction<BlindRound, AnswerBlindSa
         );
 
     public override Task<Refusal?> Execute(BlindRound entity, Request request, UnitOfWork work) =>
-        Task.FromResult(Concentration.Fault("value", request.Value) ?? Answer(entity, request, work));
+        Task.FromResult(Concentration.Validate("value", request.Value) ?? RecordAnswer(entity, request, work));
 
-    private static Refusal? Answer(BlindRound round, Request request, UnitOfWork work)
+    private static Refusal? RecordAnswer(BlindRound round, Request request, UnitOfWork work)
     {
-        var own = round.Answers.FirstOrDefault(each => each.LaboratoryId == request.LaboratoryId);
-        if (own is null || !own.Division.StartsWith(work.Caller.Division, StringComparison.Ordinal))
+        var stationAnswer = round.Answers.FirstOrDefault(each => each.LaboratoryId == request.LaboratoryId);
+        if (stationAnswer is null || !stationAnswer.Division.StartsWith(work.Caller.Division, StringComparison.Ordinal))
             return Refusal.OfField("blind-station", "laboratoryId", "请选择本辖区内参加考核的监测站。");
-        round.Answers = [.. round.Answers.Select(each => each == own ? own with { Value = request.Value, By = work.Caller.Name, At = work.Now } : each)];
-        work.AddHistory($"{own.Laboratory}{(own.Value is null ? "报送" : "重新报送")}结果");
+        round.Answers = [.. round.Answers.Select(each => each == stationAnswer ? stationAnswer with { Value = request.Value, By = work.Caller.Name, At = work.Now } : each)];
+        work.AddHistory($"{stationAnswer.Laboratory}{(stationAnswer.Value is null ? "报送" : "重新报送")}结果");
         return null;
     }
 }

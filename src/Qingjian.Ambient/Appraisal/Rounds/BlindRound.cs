@@ -72,8 +72,8 @@ internal sealed class BlindRound : IStateful<BlindRoundState>, IShared
     {
         if (State is not BlindRoundState.Open)
             yield break;
-        var waiting = Answers.Where(each => each.Value is null).Select(each => each.Division).Distinct().ToList();
-        foreach (var division in waiting)
+        var waitingDivisions = Answers.Where(each => each.Value is null).Select(each => each.Division).Distinct().ToList();
+        foreach (var division in waitingDivisions)
             yield return new("报送结果", SentAt)
             {
                 Permission = Permission.ReviewData,
@@ -86,7 +86,7 @@ internal sealed class BlindRound : IStateful<BlindRoundState>, IShared
         {
             Permission = Permission.WriteReports,
             People = [OrganiserId],
-            ShowsFrom = waiting.Count > 0 ? DueAt : null,
+            ShowsFrom = waitingDivisions.Count > 0 ? DueAt : null,
         };
     }
 }

@@ -15,13 +15,13 @@ internal sealed class CloseBlindRound(LaboratoryLaw law) : EntityAction<BlindRou
     public override Task<Refusal?> Execute(BlindRound entity, EmptyRequest request, UnitOfWork work)
     {
         var limits = law.Controls(BeijingTime.DayOf(entity.SentAt)).Body;
-        entity.Answers = [.. entity.Answers.Select(each => Judged(each, entity, limits))];
+        entity.Answers = [.. entity.Answers.Select(each => JudgeAnswer(each, entity, limits))];
         var good = entity.Answers.Count(each => each.Verdict is BlindVerdict.Satisfactory);
         work.AddHistory($"揭晓：标准值{entity.TrueValue} {entity.Unit}，{entity.Answers.Count}个站中{good}个满意").AddEvidenceDetail(new { entity.TrueValue, entity.Answers });
         return Task.FromResult<Refusal?>(null);
     }
 
-    private static BlindAnswer Judged(BlindAnswer answer, BlindRound round, ControlLimits limits)
+    private static BlindAnswer JudgeAnswer(BlindAnswer answer, BlindRound round, ControlLimits limits)
     {
         if (answer.Value - round.TrueValue is not { } error)
             return answer with { Verdict = BlindVerdict.Unanswered };

@@ -20,7 +20,7 @@ internal static class ListBlindRounds
         BlindRoundState State
     );
 
-    public static readonly ListDefinition<BlindRound, Row> Definition = new("盲样考核", Permission.ReadReports, round => round.SentAt, round => Of(round))
+    public static readonly ListDefinition<BlindRound, Row> Definition = new("盲样考核", Permission.ReadReports, round => round.SentAt, round => ToRow(round))
     {
         ["title"] = new("名称"),
         ["state"] = new("状态"),
@@ -31,12 +31,12 @@ internal static class ListBlindRounds
         ["organiser"] = new("组织人"),
     };
 
-    private static Row Of(BlindRound r)
+    private static Row ToRow(BlindRound r)
     {
-        var whole = new Row(r.Id, r.Title, r.Item, r.Unit, r.TrueValue, r.Tolerance, r.Sigma, r.Organiser, r.SentAt, r.DueAt, r.Answers, r.State);
+        var fullRow = new Row(r.Id, r.Title, r.Item, r.Unit, r.TrueValue, r.Tolerance, r.Sigma, r.Organiser, r.SentAt, r.DueAt, r.Answers, r.State);
         return r.Answers.Any(each => each.Verdict is not null)
-            ? whole
-            : whole with
+            ? fullRow
+            : fullRow with
             {
                 Revealed = null,
                 Spread = null,

@@ -6,7 +6,7 @@ namespace Qingjian.Ambient.Appraisal.Rounds;
 internal static class SendBlindSamples
 {
     // The smallest true value and standard deviation allowed, because errors are divided by them.
-    private const decimal Min = 1 / Concentration.Max;
+    private const decimal MinDivisor = 1 / Concentration.Max;
 
     internal sealed record Request(
         [FormField<BlindRound>(Example = "例如：第四季度氨氮盲样考核")] string Title,
@@ -23,15 +23,15 @@ internal static class SendBlindSamples
     public static async Task<Outcome<Sent>> Handle(Request request, AmbientDb db, Workflow<BlindRound> workflow, CancellationToken ct)
     {
         var today = db.Today;
-        if ((FormFields.Validate(request) ?? Fault(request, today)) is { } fault)
+        if ((FormFields.Validate(request) ?? ValidateRequest(request, today)) is { } fault)
             return fault;
         if (db.Caller.Division.Length >= 6)
             return Refusal.Of("blind-level", "盲样考核由市级或者省级单位组织，请联系上级。");
-        var able = (await db.Set<AccreditedItem>().AsNoTracking().ToListAsync(ct))
-            .Where(item => item.HoldsOn(today) && ItemName.Same(item.Name, request.Item) && item.LaboratoryId != db.Caller.OrganisationId)
+        var accreditedLabIds = (await db.Set<AccreditedItem>().AsNoTracking().ToListAsync(ct))
+            .Where(item => item.IsValidOn(today) && ItemName.IsSame(item.Name, request.Item) && item.LaboratoryId != db.Caller.OrganisationId)
             .Select(item => item.LaboratoryId)
             .ToList();
-        var stations = await db.Set<Laboratory>().AsNoTracking().Where(each => able.Contains(each.Id)).OrderBy(each => each.Division).ToListAsync(ct);
+        var stations = await db.Set<Laboratory>().AsNoTracking().Where(each => accreditedLabIds.Contains(each.Id)).OrderBy(each => each.Division).ToListAsync(ct);
         if (stations.Count == 0)
             return Refusal.OfField("blind-nobody", "item", "辖区内没有其他监测站通过这个项目的资质认定，请换一个项目，或者先登记认定项目。");
         var round = new BlindRound
@@ -55,9 +55,9 @@ internal static class SendBlindSamples
         return new Sent(round.Id);
     }
 
-    private static Refusal? Fault(Request request, DateOnly today) =>
-        request.TrueValue is < Min or > Concentration.Max ? Refusal.OfField("blind-value", "trueValue", "标准值应为正数，请对照证书填写。")
-        : request is not ({ Tolerance: > 0 and <= 100, Sigma: null } or { Tolerance: null, Sigma: >= Min })
+    private static Refusal? ValidateRequest(Request request, DateOnly today) =>
+        request.TrueValue is < MinDivisor or > Concentration.Max ? Refusal.OfField("blind-value", "trueValue", "标准值应为正数，请对照证书填写。")
+        : request is not ({ Tolerance: > 0 and <= 100, Sigma: null } or { Tolerance: null, Sigma: >= MinDivisor })
             ? Refusal.OfField("blind-rule", "tolerance", "允许相对误差（100以内）和标准差请只填一个，并且大于0。")
         : request.Due < today || request.Due > today.AddYears(1) ? Refusal.OfField("blind-due", "due", "截止日期应在今天起的一年之内，请改正。")
         : null;

@@ -8,7 +8,7 @@ internal sealed class AppraisalLaw(IOptions<StorageOptions> storage)
 {
     private readonly LawTable<AppraisalRules> table = new(storage.Value, "monitoring-appraisal");
 
-    public LawVersion<AppraisalRules> Of(int year) => table.On(new(year, 12, 31));
+    public LawVersion<AppraisalRules> RulesFor(int year) => table.On(new(year, 12, 31));
 }
 
 internal enum AppraisalMeasure

@@ -7,31 +7,31 @@ internal static class ReadCountyScores
 
     public static void Map(RouteGroupBuilder appraisals)
     {
-        appraisals.MapGet("/sheet", Present).Requires(Permission.ReadReports).WithSummary("一年的监测绩效评分表");
-        appraisals.MapGet("/sheet/export", ExportPresent).Requires(Permission.ReadReports);
-        appraisals.MapGet("/{id}/export", ExportKept).Requires(Permission.ReadReports);
+        appraisals.MapGet("/sheet", ReadCurrent).Requires(Permission.ReadReports).WithSummary("一年的监测绩效评分表");
+        appraisals.MapGet("/sheet/export", ExportCurrent).Requires(Permission.ReadReports);
+        appraisals.MapGet("/{id}/export", ExportSubmitted).Requires(Permission.ReadReports);
     }
 
-    private static async Task<Outcome<CountyScores>> Present(int? year, AmbientDb db, ScoreCounties scores, CancellationToken ct) =>
-        (await scores.Of(year ?? db.Today.Year, ct)).Try(out var found, out var why) ? found : why;
+    private static async Task<Outcome<CountyScores>> ReadCurrent(int? year, AmbientDb db, ScoreCounties scores, CancellationToken ct) =>
+        (await scores.CalculateSheet(year ?? db.Today.Year, ct)).Try(out var found, out var why) ? found : why;
 
-    private static async Task<Outcome<FileStreamHttpResult>> ExportPresent(
+    private static async Task<Outcome<FileStreamHttpResult>> ExportCurrent(
         int? year,
         [AsParameters] SheetRequest sheet,
         AmbientDb db,
         ScoreCounties scores,
         CancellationToken ct
     ) =>
-        (await scores.Of(year ?? db.Today.Year, ct)).Try(out var found, out var why) ? await Export(sheet, found, "list", "未经审定", ct) : why;
+        (await scores.CalculateSheet(year ?? db.Today.Year, ct)).Try(out var found, out var why) ? await Export(sheet, found, "list", "未经审定", ct) : why;
 
-    private static async Task<Outcome<FileStreamHttpResult>> ExportKept(
+    private static async Task<Outcome<FileStreamHttpResult>> ExportSubmitted(
         string id,
         [AsParameters] SheetRequest sheet,
         AmbientDb db,
         CancellationToken ct
     ) =>
-        await db.Set<YearAppraisal>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is { } kept
-            ? await Export(sheet, kept.Sheet, id, kept.State.InChinese(), ct)
+        await db.Set<YearAppraisal>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is { } appraisal
+            ? await Export(sheet, appraisal.Sheet, id, appraisal.State.InChinese(), ct)
             : Refusal.NotFound;
 
     private static Task<FileStreamHttpResult> Export(SheetRequest sheet, CountyScores scores, string id, string state, CancellationToken ct)

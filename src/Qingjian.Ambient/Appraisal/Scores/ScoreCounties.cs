@@ -10,17 +10,17 @@ internal sealed class ScoreCounties(AmbientDb db, AppraisalLaw law, PlanCompleti
 {
     private const int FirstYear = 2000;
 
-    private sealed record Counted(string County, AppraisalMeasure Measure, CountyScores.Row Row);
+    private sealed record CountyRow(string County, AppraisalMeasure Measure, CountyScores.Row Row);
 
-    public async Task<Outcome<CountyScores>> Of(int year, CancellationToken ct)
+    public async Task<Outcome<CountyScores>> CalculateSheet(int year, CancellationToken ct)
     {
         if (year < FirstYear || year > db.Today.Year)
             return Refusal.OfField("appraisal-year", "year", "请选择今年或者以前的年度。");
-        var version = law.Of(year);
+        var version = law.RulesFor(year);
         var rules = version.Body;
-        List<Counted> counted = [.. await Plans(year, ct), .. await Rounds(year, ct), .. await Audits(year, rules, ct)];
-        var rows = counted.ToLookup(each => (each.County, each.Measure), each => each.Row);
-        var scored = (await Counties(counted, ct)).ConvertAll(county => Score(county, rules, measure => [.. rows[(county.Code, measure)]]));
+        List<CountyRow> countyRows = [.. await LoadPlanRows(year, ct), .. await LoadRoundRows(year, ct), .. await LoadAuditRows(year, rules, ct)];
+        var rows = countyRows.ToLookup(each => (each.County, each.Measure), each => each.Row);
+        var scored = (await ListCounties(countyRows, ct)).ConvertAll(county => Score(county, rules, measure => [.. rows[(county.Code, measure)]]));
         var ranked = scored.Select(one =>
             one with
             {
@@ -54,13 +54,13 @@ internal sealed class ScoreCounties(AmbientDb db, AppraisalLaw law, PlanCompleti
             county.Code,
             county.Name,
             null,
-            Rounded(scale * figures.Sum(each => each.earned)),
+            RoundScore(scale * figures.Sum(each => each.earned)),
             weight,
-            [.. figures.Select(each => new CountyScores.Figure(each.indicator.Measure, Rounded(each.percent), Rounded(scale * each.earned), each.rows))]
+            [.. figures.Select(each => new CountyScores.Figure(each.indicator.Measure, RoundScore(each.percent), RoundScore(scale * each.earned), each.rows))]
         );
     }
 
-    private static decimal? Rounded(decimal? value) => value is { } known ? Math.Round(known, 1, MidpointRounding.ToEven) : null;
+    private static decimal? RoundScore(decimal? value) => value is { } known ? Math.Round(known, 1, MidpointRounding.ToEven) : null;
 
     private static string Definition(AppraisalMeasure measure, AppraisalRules rules) =>
         measure switch
@@ -73,39 +73,39 @@ internal sealed class ScoreCounties(AmbientDb db, AppraisalLaw law, PlanCompleti
         };
 
     // Lists the counties to score. For a caller above city level, these are the counties of the cities that have a station or a counted record.
-    private async Task<List<Division>> Counties(List<Counted> counted, CancellationToken ct)
+    private async Task<List<Division>> ListCounties(List<CountyRow> countyRows, CancellationToken ct)
     {
-        var known = (await db.Set<Laboratory>().Select(each => each.Division).ToListAsync(ct)).Concat(counted.Select(each => each.County));
+        var divisionCodes = (await db.Set<Laboratory>().Select(each => each.Division).ToListAsync(ct)).Concat(countyRows.Select(each => each.County));
         return
         [
-            .. known
+            .. divisionCodes
                 .Append(db.Caller.DivisionCode)
                 .Select(code => code[..4] + "00")
                 .Distinct()
                 .Order(StringComparer.Ordinal)
-                .SelectMany(divisions.Below)
+                .SelectMany(divisions.ListChildren)
                 .Where(each => each.Level == "county" && each.Code.StartsWith(db.Caller.Division, StringComparison.Ordinal)),
         ];
     }
 
-    private async Task<List<Counted>> Plans(int year, CancellationToken ct)
+    private async Task<List<CountyRow>> LoadPlanRows(int year, CancellationToken ct)
     {
-        var counted = new List<Counted>();
+        var countyRows = new List<CountyRow>();
         foreach (
             var plan in await db.Set<MonitoringPlan>().AsNoTracking().Where(p => p.Year == year && p.State == MonitoringPlanState.Approved).ToListAsync(ct)
         )
-            counted.AddRange(
-                from tally in await completion.Of(plan, ct)
+            countyRows.AddRange(
+                from tally in await completion.TallyPlan(plan, ct)
                 where tally.Due > 0
                 let line = tally.Line
                 let note = $"{line.Pace.InChinese()}：{string.Join("、", line.Factors.Select(factor => factor.Name))}"
                 let row = new CountyScores.Row(line.Site, plan.DescribeForInbox().Path, tally.Done, tally.Due, note)
-                select new Counted(plan.Division, tally.Automatic ? AppraisalMeasure.Capture : AppraisalMeasure.Plan, row)
+                select new CountyRow(plan.Division, tally.Automatic ? AppraisalMeasure.Capture : AppraisalMeasure.Plan, row)
             );
-        return counted;
+        return countyRows;
     }
 
-    private async Task<IEnumerable<Counted>> Rounds(int year, CancellationToken ct)
+    private async Task<IEnumerable<CountyRow>> LoadRoundRows(int year, CancellationToken ct)
     {
         var (since, until) = (BeijingTime.StartOf(new(year, 1, 1)), BeijingTime.EndOf(new(year, 12, 31)));
         var closed = db.Set<BlindRound>().AsNoTracking().Where(each => each.State == BlindRoundState.Closed && each.SentAt >= since && each.SentAt <= until);
@@ -113,18 +113,18 @@ internal sealed class ScoreCounties(AmbientDb db, AppraisalLaw law, PlanCompleti
             from answer in round.Answers
             let note = $"{answer.Laboratory}：{answer.Verdict?.InChinese()}"
             let row = new CountyScores.Row(round.Title, round.DescribeForInbox().Path, answer.Verdict is BlindVerdict.Satisfactory ? 1 : 0, 1, note)
-            select new Counted(answer.Division, AppraisalMeasure.Control, row);
+            select new CountyRow(answer.Division, AppraisalMeasure.Control, row);
     }
 
-    private async Task<IEnumerable<Counted>> Audits(int year, AppraisalRules rules, CancellationToken ct)
+    private async Task<IEnumerable<CountyRow>> LoadAuditRows(int year, AppraisalRules rules, CancellationToken ct)
     {
         var (first, last) = (new DateOnly(year, 1, 1), new DateOnly(year, 12, 31));
-        var told = db.Set<StationAudit>()
+        var reportedAudits = db.Set<StationAudit>()
             .AsNoTracking()
             .Where(each => each.Day >= first && each.Day <= last && each.State != StationAuditState.Auditing && each.State != StationAuditState.Cancelled);
-        return from audit in await told.OrderBy(each => each.Day).ToListAsync(ct)
-            let left = Math.Max(0, 100 - audit.Findings.Sum(each => rules.Deductions.GetValueOrDefault(each.Severity)))
+        return from audit in await reportedAudits.OrderBy(each => each.Day).ToListAsync(ct)
+            let pointsLeft = Math.Max(0, 100 - audit.Findings.Sum(each => rules.Deductions.GetValueOrDefault(each.Severity)))
             let note = $"{BeijingTime.InChinese(audit.Day)}，{audit.Findings.Count}个问题"
-            select new Counted(audit.Division, AppraisalMeasure.Audit, new(audit.LaboratoryName, audit.DescribeForInbox().Path, left, 100, note));
+            select new CountyRow(audit.Division, AppraisalMeasure.Audit, new(audit.LaboratoryName, audit.DescribeForInbox().Path, pointsLeft, 100, note));
     }
 }

@@ -20,7 +20,7 @@ internal static class SubmitAppraisal
             return Refusal.Of("appraisal-level", "区县的绩效评估由上级单位提交，请联系上级。");
         if (await db.Set<YearAppraisal>().AnyAsync(a => a.Year == request.Year && a.Division == division && a.State != YearAppraisalState.Withdrawn, ct))
             return Refusal.OfField("appraisal-known", "year", $"{request.Year}年的评估已经提交；要重新计分，请负责人先撤回。");
-        if (!(await scores.Of(request.Year, ct)).Try(out var sheet, out var why))
+        if (!(await scores.CalculateSheet(request.Year, ct)).Try(out var sheet, out var why))
             return why;
         if (sheet.Counties.All(county => county.Points is null))
             return Refusal.OfField("appraisal-empty", "year", "还没有区县的数据足够计分，请先批准监测方案，开展盲样考核和质量核查。");

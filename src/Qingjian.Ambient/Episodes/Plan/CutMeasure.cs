@@ -8,76 +8,76 @@ internal sealed partial record CutMeasure(int? Percent, string Wording, string? 
 {
     public static CutMeasure Read(string typed)
     {
-        var (wording, text) = (UserInput.Line(typed), UserInput.Narrow(typed).Replace(" ", "", StringComparison.Ordinal));
-        if (Exported().Match(wording) is { Success: true } exported)
-            return new(Plain(exported.Groups["cut"].Value), exported.Groups["wording"].Value);
-        if (Bare().IsMatch(text))
-            return new(Plain(text), "");
-        var clauses = Between()
+        var (wording, text) = (UserInput.Line(typed), UserInput.ToHalfWidth(typed).Replace(" ", "", StringComparison.Ordinal));
+        if (ExportedPattern().Match(wording) is { Success: true } exported)
+            return new(ParsePercent(exported.Groups["cut"].Value), exported.Groups["wording"].Value);
+        if (BareMeasurePattern().IsMatch(text))
+            return new(ParsePercent(text), "");
+        var clauses = ClauseSeparator()
             .Split(text.Replace("结合实际,", "结合实际", StringComparison.Ordinal))
-            .Select(clause => Numbering().Replace(clause, ""))
+            .Select(clause => NumberingPattern().Replace(clause, ""))
             .Where(clause => clause.Length > 0)
             .ToList();
-        var production = clauses.FindAll(clause => !Transport().IsMatch(clause) || Production().IsMatch(clause));
-        var lorries = production.Count < clauses.Count ? "车辆和机械的措施不折算为压减比例。" : null;
-        if (production.Count == 0)
-            return new(lorries is null ? null : 0, wording, lorries);
-        if (Lines().Match(string.Concat(production)) is { Success: true } lines && Count(lines, "all") is > 0 and var all && Count(lines, "stopped") <= all)
+        var productionClauses = clauses.FindAll(clause => !TransportPattern().IsMatch(clause) || ProductionPattern().IsMatch(clause));
+        var vehicleNote = productionClauses.Count < clauses.Count ? "车辆和机械的措施不折算为压减比例。" : null;
+        if (productionClauses.Count == 0)
+            return new(vehicleNote is null ? null : 0, wording, vehicleNote);
+        if (StoppedLinesPattern().Match(string.Concat(productionClauses)) is { Success: true } lines && Count(lines, "all") is > 0 and var all && Count(lines, "stopped") <= all)
             return new((int)Math.Round(100 * Count(lines, "stopped") / all), wording, "按停产的条数占总条数折算；各条产能不同的请改写比例。");
-        return new(production.Select(Plain).Distinct().ToList() is [var only] ? only : null, wording, lorries);
+        return new(productionClauses.Select(ParsePercent).Distinct().ToList() is [var only] ? only : null, wording, vehicleNote);
 
         static decimal Count(Match match, string group) =>
-            UserInput.Number(match.Groups[group].Value).Try(out var count, out _) ? count : ChineseNumber.Read(match.Groups[group].Value) ?? 0;
+            UserInput.ReadNumber(match.Groups[group].Value).Try(out var count, out _) ? count : ChineseNumber.Read(match.Groups[group].Value) ?? 0;
     }
 
-    private static int? Plain(string clause)
+    private static int? ParsePercent(string clause)
     {
-        if (Stop().IsMatch(clause))
+        if (StopPattern().IsMatch(clause))
             return EmissionCut.Stop;
-        if (None().IsMatch(clause))
+        if (NoCutPattern().IsMatch(clause))
             return 0;
         // A bare 1 is how a spreadsheet program stores 100%.
-        if (Share().Match(clause) is not { Success: true } share || clause == "1")
+        if (PercentPattern().Match(clause) is not { Success: true } share || clause == "1")
             return null;
         var percent = int.Parse(share.Groups["percent"].ValueSpan, CultureInfo.InvariantCulture);
         return share.Groups["left"].Success ? EmissionCut.Stop - percent : percent;
     }
 
     [GeneratedRegex("^(?<cut>不限产|停产|限产[0-9]{1,2}%)〔(?<wording>.+)〕$")]
-    private static partial Regex Exported();
+    private static partial Regex ExportedPattern();
 
     [GeneratedRegex("^(停产|不限产|(限产)?[0-9.]+%?)$")]
-    private static partial Regex Bare();
+    private static partial Regex BareMeasurePattern();
 
     [GeneratedRegex("[,;。\r\n]|并且|并|同时")]
-    private static partial Regex Between();
+    private static partial Regex ClauseSeparator();
 
     [GeneratedRegex(@"^(\(?[0-9][.、)](?![0-9])|[①-⑨])")]
-    private static partial Regex Numbering();
+    private static partial Regex NumberingPattern();
 
     [GeneratedRegex(
         "^(全厂|企业|全部|所有)*((涉气|涉VOCs|涉废气)(排放)?)?(生产)?(工序|生产线|环节|设施)?(全部|全面|一律)?(停产|停止生产)$",
         RegexOptions.IgnoreCase
     )]
-    private static partial Regex Stop();
+    private static partial Regex StopPattern();
 
     [GeneratedRegex("^(不限产|不停产、?不限产|不停限产|正常生产|豁免|(鼓励)?(企业)?(结合实际)?(实施|采取)?自主(采取)?减排(措施)?)$")]
-    private static partial Regex None();
+    private static partial Regex NoCutPattern();
 
     [GeneratedRegex(
         @"^((全厂|涉气工序)?(生产负荷|负荷|产能|产量)?(限产|减产|停产|压减|压产|降低|降)(生产负荷|负荷|产能|产量)?(?<left>至|到)?)?"
             + @"(?<percent>[0-9]{1,3})(%(?(left)(及?以下)?|(\(含\))?(及?以上)?))?$"
     )]
-    private static partial Regex Share();
+    private static partial Regex PercentPattern();
 
     [GeneratedRegex(
         "^(共有?)?(?<all>[0-9一二两三四五六七八九十]{1,2})条(生产)?线中?(停产?(?<stopped>[0-9一二两三四五六七八九十]{1,2})条|(?<stopped>[0-9一二两三四五六七八九十]{1,2})条停产)$"
     )]
-    private static partial Regex Lines();
+    private static partial Regex StoppedLinesPattern();
 
     [GeneratedRegex("车辆|货车|汽车|运输|非道路")]
-    private static partial Regex Transport();
+    private static partial Regex TransportPattern();
 
     [GeneratedRegex("[停限减压]产|生产|工序|负荷")]
-    private static partial Regex Production();
+    private static partial Regex ProductionPattern();
 }

@@ -26,7 +26,7 @@ internal sealed class EmissionCut : IDivisionScoped, IVersioned
     public required AirMasses Daily { get; init; }
     public long Version { get; set; }
 
-    public int At(ControlLevel level) =>
+    public int PercentAt(ControlLevel level) =>
         level switch
         {
             ControlLevel.Yellow => Yellow,
@@ -45,9 +45,9 @@ internal sealed class EmissionCut : IDivisionScoped, IVersioned
     /// <summary>Formats a measure as the list shows it and the import reads it back: 停产〔涉气工序停产〕.</summary>
     public static string InWords(int percent, string wording) => wording.Length > 0 ? $"{InWords(percent)}〔{wording}〕" : InWords(percent);
 
-    public string InWords() => string.Join('，', Enum.GetValues<ControlLevel>().Select(level => $"{level.InChinese()}{InWords(At(level))}"));
+    public string InWords() => string.Join('，', Enum.GetValues<ControlLevel>().Select(level => $"{level.InChinese()}{InWords(PercentAt(level))}"));
 
-    public Refusal? Fault()
+    public Refusal? Validate()
     {
         foreach (var (field, percent) in new[] { ("yellow", Yellow), ("orange", Orange), ("red", Red) })
             if (percent is < 0 or > Stop)
@@ -72,8 +72,8 @@ internal sealed record AirMasses(decimal? Dust, decimal? Sulphur, decimal? Nitro
     public static AirMasses Sum(IEnumerable<AirMasses> masses)
     {
         var all = masses.ToList();
-        return new(Of(each => each.Dust), Of(each => each.Sulphur), Of(each => each.Nitrogen), Of(each => each.Organics));
+        return new(SumKnown(each => each.Dust), SumKnown(each => each.Sulphur), SumKnown(each => each.Nitrogen), SumKnown(each => each.Organics));
 
-        decimal? Of(Func<AirMasses, decimal?> kg) => all.Exists(each => kg(each) is not null) ? Math.Round(all.Sum(each => kg(each) ?? 0), 1) : null;
+        decimal? SumKnown(Func<AirMasses, decimal?> kg) => all.Exists(each => kg(each) is not null) ? Math.Round(all.Sum(each => kg(each) ?? 0), 1) : null;
     }
 }

@@ -13,9 +13,9 @@ internal sealed class ImportCuts(AmbientDb db, ISources sources, LiveSignals liv
         Nitrogen = "氮氧化物排放量（千克/天）",
         Organics = "VOCs排放量（千克/天）";
 
-    private const string Measures = "停产、不限产，或者限产30%（压减30%）、限产至70%";
+    private const string MeasureHint = "停产、不限产，或者限产30%（压减30%）、限产至70%";
 
-    private static readonly int[] Offered = [EmissionCut.Stop, 75, 67, 50, 40, 33, 30, 25, 20, 10, 0];
+    private static readonly int[] OfferedPercents = [EmissionCut.Stop, 75, 67, 50, 40, 33, 30, 25, 20, 10, 0];
 
     private static readonly Dictionary<string, string> Titles = new()
     {
@@ -36,74 +36,74 @@ internal sealed class ImportCuts(AmbientDb db, ISources sources, LiveSignals liv
 
     public Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct) =>
         Task.FromResult<IReadOnlyList<TemplateColumn>>([
-            new(Owners.EnterpriseTitle, "统一社会信用代码或者全称。", Required: true, Width: 36) { Also = Owners.EnterpriseAlso },
-            Measure(Yellow, "黄色", "不限产"),
-            Measure(Orange, "橙色", "限产50%"),
-            Measure(Red, "红色", "停产"),
-            Mass(Dust, "颗粒物"),
-            Mass(Sulphur, "二氧化硫", "SO2"),
-            Mass(Nitrogen, "氮氧化物", "NOx"),
-            Mass(Organics, "VOCs", "挥发性有机物"),
+            new(Owners.EnterpriseTitle, "统一社会信用代码或者全称。", Required: true, Width: 36) { Also = Owners.EnterpriseHeadings },
+            MeasureColumn(Yellow, "黄色", "不限产"),
+            MeasureColumn(Orange, "橙色", "限产50%"),
+            MeasureColumn(Red, "红色", "停产"),
+            MassColumn(Dust, "颗粒物"),
+            MassColumn(Sulphur, "二氧化硫", "SO2"),
+            MassColumn(Nitrogen, "氮氧化物", "NOx"),
+            MassColumn(Organics, "VOCs", "挥发性有机物"),
         ]);
 
     public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
     {
-        var owners = await sources.Owners(ct);
+        var owners = await sources.LoadOwners(ct);
         var plan = await db.EmissionCuts.IgnoreQueryFilters().AsNoTracking().ToDictionaryAsync(each => each.Id, ct);
-        var seen = new Dictionary<string, string>();
+        var placeByEnterprise = new Dictionary<string, string>();
         return row =>
         {
             var cells = new Cells(columns, row);
-            var enterprise = owners.Enterprise(cells);
-            if (enterprise is not null && !seen.TryAdd(enterprise.Id, row.Place()))
-                cells.Fault(Owners.EnterpriseTitle, $"{seen[enterprise.Id]}已经有这家企业；有几条生产线的，请合为一行，按全厂填写。");
-            var known = plan.GetValueOrDefault(enterprise?.Id ?? "");
-            var cut = Read(cells, enterprise, known);
+            var enterprise = owners.FindEnterprise(cells);
+            if (enterprise is not null && !placeByEnterprise.TryAdd(enterprise.Id, row.DescribePlace()))
+                cells.AddFault(Owners.EnterpriseTitle, $"{placeByEnterprise[enterprise.Id]}已经有这家企业；有几条生产线的，请合为一行，按全厂填写。");
+            var existing = plan.GetValueOrDefault(enterprise?.Id ?? "");
+            var cut = ReadCut(cells, enterprise, existing);
             // If the measure columns were not recognised, the imported plan would require no cuts at all.
-            if (known is null && cells.Text(Yellow).Length + cells.Text(Orange).Length + cells.Text(Red).Length == 0)
-                cells.Fault(Red, "三个级别的措施都没有读到，请核对列对应；确实不限产的，请写“不限产”。");
-            if (cells.IsGood && cut.Fault() is { } fault)
-                cells.Fault(fault);
-            var differences = known is null
+            if (existing is null && cells.Text(Yellow).Length + cells.Text(Orange).Length + cells.Text(Red).Length == 0)
+                cells.AddFault(Red, "三个级别的措施都没有读到，请核对列对应；确实不限产的，请写“不限产”。");
+            if (cells.IsGood && cut.Validate() is { } fault)
+                cells.AddFault(fault);
+            var differences = existing is null
                 ? null
-                : Said(known).Zip(Said(cut)).Select((pair, at) => new CellChange(at + 1, pair.First, pair.Second)).Where(each => each.From != each.To).ToList();
+                : FormatCells(existing).Zip(FormatCells(cut)).Select((pair, at) => new CellChange(at + 1, pair.First, pair.Second)).Where(each => each.From != each.To).ToList();
             if (differences is { Count: > 0 } && !changes && cells.IsGood)
-                cells.Fault(Owners.EnterpriseTitle, "已在清单中，内容不同；要按文件更改，请勾选“更改已登记的内容”。");
-            return ValueTask.FromResult(cells.Close(Titles, Take) with { Changes = differences });
+                cells.AddFault(Owners.EnterpriseTitle, "已在清单中，内容不同；要按文件更改，请勾选“更改已登记的内容”。");
+            return ValueTask.FromResult(cells.ToCheckedRow(Titles, StoreRow) with { Changes = differences });
 
-            Task<AuditRecord?> Take()
+            Task<AuditRecord?> StoreRow()
             {
-                db.Entry(cut).State = known is null ? EntityState.Added : EntityState.Modified;
+                db.Entry(cut).State = existing is null ? EntityState.Added : EntityState.Modified;
                 return Task.FromResult<AuditRecord?>(new("emission-cut.import", EmissionCut.Type, cut.Id, $"导入应急减排清单：{cut.EnterpriseName}，{cut.InWords()}"));
             }
         };
     }
 
-    public Task Taken(CancellationToken ct)
+    public Task OnCompleted(CancellationToken ct)
     {
         live.Raise(EmissionCut.Topic);
         return Task.CompletedTask;
     }
 
-    private static TemplateColumn Measure(string title, string colour, string example) =>
-        new(title, $"{Measures}，也可以照抄清单上的措施；不填的不限产。", Example: example)
+    private static TemplateColumn MeasureColumn(string title, string colour, string example) =>
+        new(title, $"{MeasureHint}，也可以照抄清单上的措施；不填的不限产。", Example: example)
         {
             Also = [colour, $"{colour}预警", $"{colour}预警减排措施", $"{colour}预警_减排措施"],
             Offers = ["停产", "不限产"],
         };
 
-    private static TemplateColumn Mass(string title, params string[] names) =>
+    private static TemplateColumn MassColumn(string title, params string[] names) =>
         new(title, "正常生产时一天的排放量，不知道的不填。", Width: 26)
         {
             Also = [.. names.SelectMany(name => new[] { name, $"{name}排放量", $"{name}日排放量" })],
         };
 
     // A blank cell keeps the existing value.
-    private static EmissionCut Read(Cells cells, SourceEnterprise? enterprise, EmissionCut? known)
+    private static EmissionCut ReadCut(Cells cells, SourceEnterprise? enterprise, EmissionCut? existing)
     {
-        var yellow = MeasureOf(cells, Yellow, known?.Yellow ?? 0, known?.YellowWording ?? "");
-        var orange = MeasureOf(cells, Orange, known?.Orange ?? 0, known?.OrangeWording ?? "");
-        var red = MeasureOf(cells, Red, known?.Red ?? 0, known?.RedWording ?? "");
+        var yellow = ReadMeasure(cells, Yellow, existing?.Yellow ?? 0, existing?.YellowWording ?? "");
+        var orange = ReadMeasure(cells, Orange, existing?.Orange ?? 0, existing?.OrangeWording ?? "");
+        var red = ReadMeasure(cells, Red, existing?.Red ?? 0, existing?.RedWording ?? "");
         return new()
         {
             Id = enterprise?.Id ?? "",
@@ -116,44 +116,44 @@ internal sealed class ImportCuts(AmbientDb db, ISources sources, LiveSignals liv
             OrangeWording = orange.Wording,
             RedWording = red.Wording,
             Daily = new(
-                cells.Number(Dust) ?? known?.Daily.Dust,
-                cells.Number(Sulphur) ?? known?.Daily.Sulphur,
-                cells.Number(Nitrogen) ?? known?.Daily.Nitrogen,
-                cells.Number(Organics) ?? known?.Daily.Organics
+                cells.Number(Dust) ?? existing?.Daily.Dust,
+                cells.Number(Sulphur) ?? existing?.Daily.Sulphur,
+                cells.Number(Nitrogen) ?? existing?.Daily.Nitrogen,
+                cells.Number(Organics) ?? existing?.Daily.Organics
             ),
-            Version = known?.Version ?? 0,
+            Version = existing?.Version ?? 0,
         };
     }
 
-    private static (int Percent, string Wording) MeasureOf(Cells cells, string title, int percent, string wording)
+    private static (int Percent, string Wording) ReadMeasure(Cells cells, string title, int percent, string wording)
     {
         if (cells.Optional(title) is not { } text)
             return (percent, wording);
         if (text.Length > EmissionCut.LongestWording + 10)
         {
-            cells.Fault(title, $"措施最多{EmissionCut.LongestWording}个字，请删减。");
+            cells.AddFault(title, $"措施最多{EmissionCut.LongestWording}个字，请删减。");
             return (percent, wording);
         }
         var read = CutMeasure.Read(text);
         // If an earlier import settled the percentage for this wording, the user is not asked again.
         var cut = read.Percent ?? (read.Wording.Length > 0 && read.Wording == wording ? percent : null);
         if (cut is null && read.Wording.Length == 0)
-            cells.Fault(title, $"读不懂“{text}”，请写{Measures}。");
-        else if (cut is null && cells.Doubt(title, text, [.. Offered.Select(each => EmissionCut.InWords(each))], "看不出全厂压减多少。") is { } chosen)
-            cut = Offered.First(each => EmissionCut.InWords(each) == chosen);
+            cells.AddFault(title, $"读不懂“{text}”，请写{MeasureHint}。");
+        else if (cut is null && cells.AskMeaning(title, text, [.. OfferedPercents.Select(each => EmissionCut.InWords(each))], "看不出全厂压减多少。") is { } chosen)
+            cut = OfferedPercents.First(each => EmissionCut.InWords(each) == chosen);
         if (cut is not { } settled)
             return (percent, wording);
-        cells.Stores(title, EmissionCut.InWords(settled, read.Wording), read.Why);
+        cells.ReportStored(title, EmissionCut.InWords(settled, read.Wording), read.Why);
         return (settled, read.Wording);
     }
 
-    private static string[] Said(EmissionCut cut) =>
+    private static string[] FormatCells(EmissionCut cut) =>
         [
             EmissionCut.InWords(cut.Yellow, cut.YellowWording),
             EmissionCut.InWords(cut.Orange, cut.OrangeWording),
             EmissionCut.InWords(cut.Red, cut.RedWording),
             .. new[] { cut.Daily.Dust, cut.Daily.Sulphur, cut.Daily.Nitrogen, cut.Daily.Organics }.Select(kg =>
-                kg is { } known ? $"{UserInput.Trimmed(known)}" : ""
+                kg is { } known ? $"{UserInput.TrimZeros(known)}" : ""
             ),
         ];
 }

@@ -21,13 +21,13 @@ internal static class KeepCuts
 
     public static void Map(RouteGroupBuilder cuts)
     {
-        cuts.MapPost("/", Keep).Requires(Permission.WriteReports).WithSummary("登记应急减排措施");
+        cuts.MapPost("/", SaveCut).Requires(Permission.WriteReports).WithSummary("登记应急减排措施");
         cuts.MapDelete("/{id}", Remove).Requires(Permission.WriteReports).WithSummary("删除一项应急减排措施");
     }
 
-    private static async Task<Refusal?> Keep([Validated] Request request, AmbientDb db, ISources sources, LiveSignals live, CancellationToken ct)
+    private static async Task<Refusal?> SaveCut([Validated] Request request, AmbientDb db, ISources sources, LiveSignals live, CancellationToken ct)
     {
-        if (await sources.Enterprise(request.EnterpriseId, ct) is not { } enterprise)
+        if (await sources.FindEnterprise(request.EnterpriseId, ct) is not { } enterprise)
             return Refusal.OfField("enterprise-unknown", "enterpriseId", "企业不存在或者不在您的辖区，请从列表中选择。");
         var cut = new EmissionCut
         {
@@ -43,7 +43,7 @@ internal static class KeepCuts
             Daily = new(request.Dust, request.Sulphur, request.Nitrogen, request.Organics),
             Version = request.Version ?? 0,
         };
-        if (cut.Fault() is { } fault)
+        if (cut.Validate() is { } fault)
             return fault;
         if (request.Version is null && await db.EmissionCuts.IgnoreQueryFilters().AnyAsync(each => each.Id == cut.Id, ct))
             return Refusal.OfField("cut-known", "enterpriseId", "这家企业已在清单中，请在它的那一行修改。");

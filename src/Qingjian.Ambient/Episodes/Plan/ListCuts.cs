@@ -25,7 +25,7 @@ internal static class ListCuts
         "应急减排清单",
         Permission.ReadReports,
         ("emission-cut.export", EmissionCut.Type, "list"),
-        Found
+        QueryCuts
     )
     {
         Texts = [cut => cut.EnterpriseName],
@@ -45,21 +45,21 @@ internal static class ListCuts
     public static void Map(RouteGroupBuilder cuts)
     {
         Definition.Map(cuts);
-        cuts.MapGet("/totals", Totals).Requires(Permission.ReadReports).WithSummary("应急减排清单的合计");
+        cuts.MapGet("/totals", ListTotals).Requires(Permission.ReadReports).WithSummary("应急减排清单的合计");
     }
 
-    private static IQueryable<EmissionCut> Found(AmbientDb db) => db.EmissionCuts.AsNoTracking();
+    private static IQueryable<EmissionCut> QueryCuts(AmbientDb db) => db.EmissionCuts.AsNoTracking();
 
-    private static async Task<Ok<List<Total>>> Totals([AsParameters] ListQuery query, AmbientDb db, CancellationToken ct)
+    private static async Task<Ok<List<Total>>> ListTotals([AsParameters] ListQuery query, AmbientDb db, CancellationToken ct)
     {
-        var cuts = await Definition.Narrowed(Found(db), query).ToListAsync(ct);
+        var cuts = await Definition.ApplyFilters(QueryCuts(db), query).ToListAsync(ct);
         return TypedResults.Ok(
             Enum.GetValues<ControlLevel>()
                 .Select(level => new Total(
                     level,
-                    cuts.Count(cut => cut.At(level) == EmissionCut.Stop),
-                    cuts.Count(cut => cut.At(level) is > 0 and < EmissionCut.Stop),
-                    AirMasses.Sum(cuts.Select(cut => cut.Daily.Times(cut.At(level) / 100m)))
+                    cuts.Count(cut => cut.PercentAt(level) == EmissionCut.Stop),
+                    cuts.Count(cut => cut.PercentAt(level) is > 0 and < EmissionCut.Stop),
+                    AirMasses.Sum(cuts.Select(cut => cut.Daily.Times(cut.PercentAt(level) / 100m)))
                 ))
                 .ToList()
         );

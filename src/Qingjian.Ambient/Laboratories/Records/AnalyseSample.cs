@@ -27,27 +27,27 @@ internal sealed class AnalyseSample(AmbientDb db, LaboratoryLaw law, IInstrument
 
     public override async Task<Refusal?> Execute(LabSample entity, Request request, UnitOfWork work)
     {
-        if ((Fault(entity, request, work.Now) ?? await files.Lacking(request.FileIds, work.Cancellation)) is { } fault)
+        if ((ValidateRequest(entity, request, work.Now) ?? await files.CheckFileIds(request.FileIds, work.Cancellation)) is { } fault)
             return fault;
         var day = BeijingTime.DayOf(request.At);
-        if (!(await Accredited(entity, request, day, work.Cancellation)).Try(out var item, out var why))
+        if (!(await FindAccreditedItem(entity, request, day, work.Cancellation)).Try(out var item, out var why))
             return why;
-        if (item.Unit.Length == 0 && !ItemName.Same(item.Name, "pH"))
+        if (item.Unit.Length == 0 && !ItemName.IsSame(item.Name, "pH"))
             return Refusal.OfField("lab-unit", "item", $"认定项目{item.Name}未登记单位。请先在监测站页面补登单位；没有单位的项目填写“无量纲”。");
         foreach (var (field, reading) in new[] { ("value", request.Value), ("duplicate", request.Duplicate) })
-            if (await results.Impossible(entity, item, field, reading, work.Cancellation) is { } impossible)
+            if (await results.CheckPlausible(entity, item, field, reading, work.Cancellation) is { } impossible)
                 return impossible;
-        if ((await register.Of(entity.LaboratoryId, day, work.Cancellation)).FirstOrDefault(each => each.Id == request.InstrumentId) is not { } used)
+        if ((await register.ListInstruments(entity.LaboratoryId, day, work.Cancellation)).FirstOrDefault(each => each.Id == request.InstrumentId) is not { } used)
             return Refusal.OfField("lab-instrument", "instrumentId", $"请选择{entity.LaboratoryName}装备台账里的仪器。");
         if (used.Unfit is { } unfit)
             return Refusal.OfField("lab-calibration", "instrumentId", $"仪器{used.Number}在分析当天不能使用：{unfit}。请换用合格的仪器重新分析。");
         var controls = new LabControls(law.Controls(day).Body, item);
-        var result = controls.Result(request.Value, request.Duplicate);
-        LabControl?[] made =
+        var result = controls.CalculateResult(request.Value, request.Duplicate);
+        LabControl?[] controlResults =
         [
-            request.Blank is { } blank ? controls.Blank(blank) : null,
-            request.Duplicate is { } other ? controls.Duplicate(request.Value, other) : null,
-            request is { SpikeAdded: { } added, SpikeFound: { } found } ? controls.Spike(result, added, found) : null,
+            request.Blank is { } blank ? controls.JudgeBlank(blank) : null,
+            request.Duplicate is { } other ? controls.JudgeDuplicate(request.Value, other) : null,
+            request is { SpikeAdded: { } added, SpikeFound: { } found } ? controls.JudgeSpike(result, added, found) : null,
         ];
         var analysis = new LabAnalysis(
             item.Name,
@@ -61,45 +61,45 @@ internal sealed class AnalyseSample(AmbientDb db, LaboratoryLaw law, IInstrument
             new(work.Caller.PersonId, work.Caller.Name, request.At),
             controls.HoldingHours,
             (request.At - entity.TakenAt).TotalHours > controls.HoldingHours,
-            [.. made.OfType<LabControl>()],
+            [.. controlResults.OfType<LabControl>()],
             [.. request.FileIds.Distinct()]
         );
         entity.Strike(item.Name, request.Why ?? "", work);
         entity.Analyses = [.. entity.Analyses, analysis];
-        work.AddHistory($"录入{item.Name} {analysis.Reported()} {item.Unit}".Trim()).WithReason(request.Why).AddEvidenceDetail(analysis);
+        work.AddHistory($"录入{item.Name} {analysis.FormatResult()} {item.Unit}".Trim()).WithReason(request.Why).AddEvidenceDetail(analysis);
         return null;
     }
 
-    private static Refusal? Fault(LabSample sample, Request request, DateTimeOffset now)
+    private static Refusal? ValidateRequest(LabSample sample, Request request, DateTimeOffset now)
     {
-        if (request.At > now + ReceiveLabSample.Slack || request.At < sample.ReceivedAt - ReceiveLabSample.Slack)
+        if (request.At > now + ReceiveLabSample.TimeTolerance || request.At < sample.ReceivedAt - ReceiveLabSample.TimeTolerance)
             return Refusal.OfField("lab-time", "at", "分析时间应在接收样品之后、现在之前，请核对。");
         if (request.SpikeAdded is null != request.SpikeFound is null || request.SpikeAdded < MinSpike)
             return Refusal.OfField("lab-spike", "spikeAdded", "加标量应大于0，并且和加标后测定值一起填写。");
-        if (UserInput.Text(request.Why).Length == 0 && sample.Counting().Exists(each => ItemName.Same(each.Item, request.Item)))
+        if (UserInput.Text(request.Why).Length == 0 && sample.ListValidAnalyses().Exists(each => ItemName.IsSame(each.Item, request.Item)))
             return Refusal.OfField("lab-again", "why", "这个项目已有结果，请写明重新录入的原因。");
-        return Concentration.Fault("value", request.Value)
-            ?? Concentration.Fault("blank", request.Blank)
-            ?? Concentration.Fault("duplicate", request.Duplicate)
-            ?? Concentration.Fault("spikeAdded", request.SpikeAdded)
-            ?? Concentration.Fault("spikeFound", request.SpikeFound);
+        return Concentration.Validate("value", request.Value)
+            ?? Concentration.Validate("blank", request.Blank)
+            ?? Concentration.Validate("duplicate", request.Duplicate)
+            ?? Concentration.Validate("spikeAdded", request.SpikeAdded)
+            ?? Concentration.Validate("spikeFound", request.SpikeFound);
     }
 
-    private async Task<Outcome<AccreditedItem>> Accredited(LabSample sample, Request request, DateOnly day, CancellationToken ct)
+    private async Task<Outcome<AccreditedItem>> FindAccreditedItem(LabSample sample, Request request, DateOnly day, CancellationToken ct)
     {
         var all = db.Set<AccreditedItem>().AsNoTracking().Where(each => each.LaboratoryId == sample.LaboratoryId && each.Matrix == sample.Matrix);
-        var named = (await all.ToListAsync(ct)).FindAll(each => ItemName.Same(each.Name, request.Item));
-        if (named is not [{ Name: var name }, ..])
+        var itemsOfName = (await all.ToListAsync(ct)).FindAll(each => ItemName.IsSame(each.Name, request.Item));
+        if (itemsOfName is not [{ Name: var name }, ..])
             return Refusal.OfField(
                 "lab-item",
                 "item",
                 $"{sample.Matrix.InChinese()}中的{UserInput.Line(request.Item)}不在{sample.LaboratoryName}的资质认定范围内，请交有资质的实验室分析。"
             );
-        var (method, methods) = (UserInput.NameKey(request.Method ?? ""), string.Join("；", named.Select(each => each.Method)));
-        var meant = named.FindAll(each => method.Length == 0 || UserInput.NameKey(each.Method) == method);
-        if (meant.Count == 0)
+        var (method, methods) = (UserInput.NameKey(request.Method ?? ""), string.Join("；", itemsOfName.Select(each => each.Method)));
+        var itemsOfMethod = itemsOfName.FindAll(each => method.Length == 0 || UserInput.NameKey(each.Method) == method);
+        if (itemsOfMethod.Count == 0)
             return Refusal.OfField("lab-method", "method", $"这个方法不在{name}的资质认定范围内。认定的方法是：{methods}。");
-        return meant.FindAll(each => each.HoldsOn(day)) switch
+        return itemsOfMethod.FindAll(each => each.IsValidOn(day)) switch
         {
             [var item] => item,
             [] => Refusal.OfField("lab-accreditation", "item", $"{name}的资质认定在{BeijingTime.InChinese(day)}不在有效期内；已经换证的，请先登记新的有效期。"),

@@ -16,7 +16,7 @@ internal sealed record LabAnalysis(
     decimal Value,
     decimal Result,
     LabInstrument Instrument,
-    LabHand Analyst,
+    LabSignoff Analyst,
     int? HoldingHours,
     bool Overheld,
     IReadOnlyList<LabControl> Controls,
@@ -25,7 +25,7 @@ internal sealed record LabAnalysis(
 )
 {
     /// <summary>What is below the detection limit is written as that limit with an L.</summary>
-    public string Reported() => Result < DetectionLimit ? $"{DetectionLimit}L" : $"{Result}";
+    public string FormatResult() => Result < DetectionLimit ? $"{DetectionLimit}L" : $"{Result}";
 }
 
 /// <param name="Certificate">The certificate of the calibration valid at the time; null for an instrument that needs none.</param>

@@ -8,7 +8,7 @@ internal sealed class LabAnalysisSet(AmbientDb db) : IDataset
     private sealed record Row(LabSample Sample, LabAnalysis Made)
         : CountedRow($"{Sample.Number} {Made.Item}", $"/lab-samples/{Sample.Id}", Sample.Division, BeijingTime.DayOf(Sample.ReceivedAt));
 
-    private static readonly DatasetModel Described = new("lab-analyses", "实验室分析", "接收日期", Permission.ReadReports)
+    private static readonly DatasetModel AnalysisModel = new("lab-analyses", "实验室分析", "接收日期", Permission.ReadReports)
     {
         Dimensions =
         [
@@ -24,12 +24,12 @@ internal sealed class LabAnalysisSet(AmbientDb db) : IDataset
         ],
     };
 
-    public DatasetModel Model => Described;
+    public DatasetModel Model => AnalysisModel;
 
     public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken ct)
     {
         var samples = db.Set<LabSample>().AsNoTracking().InDivision(slice.Division).Between(slice, sample => sample.ReceivedAt);
-        var found = await samples.Where(sample => sample.State != LabSampleState.Void).OrderBy(sample => sample.Id).Take(IDataset.Max + 1).ToListAsync(ct);
+        var found = await samples.Where(sample => sample.State != LabSampleState.Void).OrderBy(sample => sample.Id).Take(IDataset.MaxRows + 1).ToListAsync(ct);
         return [.. found.SelectMany(sample => sample.Analyses.Select(each => new Row(sample, each)))];
     }
 }

@@ -10,13 +10,13 @@ internal sealed class LabControls(ControlLimits limits, AccreditedItem item)
     // The smallest number with three significant digits.
     private const int FullDigits = 100;
 
-    private readonly ControlLimits.Item? own = limits.Of(item.Matrix, item.Name);
+    private readonly ControlLimits.Item? itemLimits = limits.FindLimits(item.Matrix, item.Name);
 
-    public int? HoldingHours => item.HoldingHours ?? own?.HoldingHours;
+    public int? HoldingHours => item.HoldingHours ?? itemLimits?.HoldingHours;
 
     /// <summary>Forms drop trailing zeros. This restores them, up to the decimals of the detection limit and three significant digits: 0.5 becomes
     /// 0.500.</summary>
-    public decimal Result(decimal value, decimal? duplicate)
+    public decimal CalculateResult(decimal value, decimal? duplicate)
     {
         var result = Mean(value, duplicate);
         while (result > 0 && result.Scale < item.DetectionLimit?.Scale && result * Math.Pow(10, result.Scale).ToDecimal() < FullDigits)
@@ -33,24 +33,24 @@ internal sealed class LabControls(ControlLimits limits, AccreditedItem item)
         return Math.Round((value + other) / 2, decimals, MidpointRounding.ToEven);
     }
 
-    public LabControl Blank(decimal blank) =>
+    public LabControl JudgeBlank(decimal blank) =>
         item.DetectionLimit * limits.BlankTimes is { } max ? new("空白", $"{blank}，应低于{max}", blank < max) : new("空白", $"{blank}，没有检出限", null);
 
-    public LabControl Duplicate(decimal value, decimal other)
+    public LabControl JudgeDuplicate(decimal value, decimal other)
     {
         if (value < item.DetectionLimit && other < item.DetectionLimit || value + other == 0)
             return new("平行样", $"{value}和{other}，均未检出", null);
-        var mean = Concentration.In("mg/L", (value + other) / 2, item.Unit);
-        var bands = own?.Duplicates ?? limits.OtherItems.Duplicates;
+        var mean = Concentration.ConvertTo("mg/L", (value + other) / 2, item.Unit);
+        var bands = itemLimits?.Duplicates ?? limits.OtherItems.Duplicates;
         var max = (bands.FirstOrDefault(band => mean <= band.UpTo) ?? bands[^1]).Percent;
         var deviation = 100 * Math.Abs(value - other) / (value + other);
         return new("平行样", $"{value}和{other}，相对偏差{deviation:0.0#}%，不超过{max}%", deviation <= max);
     }
 
     /// <param name="added">By how much the spike raises the concentration.</param>
-    public LabControl Spike(decimal result, decimal added, decimal found)
+    public LabControl JudgeSpike(decimal result, decimal added, decimal found)
     {
-        var (min, max) = own?.Recovery ?? limits.OtherItems.Recovery;
+        var (min, max) = itemLimits?.Recovery ?? limits.OtherItems.Recovery;
         var recovery = 100 * (found - (result < item.DetectionLimit ? 0 : result)) / added;
         return new("加标回收", $"加标{added}，测得{found}，回收率{recovery:0.0#}%，应在{min}%～{max}%", recovery >= min && recovery <= max);
     }

@@ -4,11 +4,11 @@ namespace Qingjian.Ambient.Laboratories.Records;
 internal static class LabReportWords
 {
     // Up to this many notes stay on the page of the seal and take the last result with them. More notes fill a page by themselves.
-    private const int NotesOfEnding = 10;
+    private const int MaxNotesWithSeal = 10;
 
-    public static IReadOnlyList<Block> Of(LabSample sample, string certificate, LabHand signature, LabReport? before, PaperHead head)
+    public static IReadOnlyList<Block> BuildBlocks(LabSample sample, string certificate, LabSignoff signature, LabReport? previousReport, PaperHead head)
     {
-        var analyses = sample.Counting();
+        var analyses = sample.ListValidAnalyses();
         List<Block> blocks =
         [
             new Form([
@@ -26,36 +26,36 @@ internal static class LabReportWords
                     [12, 32, 32, 11, 13],
                     [
                         ["项目", "方法", "仪器", "单位", "结果"],
-                        .. analyses.Select(Line),
+                        .. analyses.Select(ToTableRow),
                     ],
                     4
                 )
             );
-        var notes = Notes(sample, analyses, before).ToList();
-        blocks.AddRange(notes.Select((note, at) => new Paragraph(note, ParagraphKind.Note) { Ends = at >= notes.Count - NotesOfEnding }));
+        var notes = ListNotes(sample, analyses, previousReport).ToList();
+        blocks.AddRange(notes.Select((note, at) => new Paragraph(note, ParagraphKind.Note) { Ends = at >= notes.Count - MaxNotesWithSeal }));
         var analysts = analyses.Count > 0 ? string.Join("、", analyses.Select(each => each.Analyst.Name).Distinct()) : "无";
         return [.. blocks, new Paragraph($"分析：{analysts}　　审核：{sample.Review?.Name}　　签发：{signature.Name}", ParagraphKind.Note), head.Sign];
     }
 
-    private static string[] Line(LabAnalysis analysis) =>
+    private static string[] ToTableRow(LabAnalysis analysis) =>
         [
             analysis.Item,
             analysis.Method,
             $"{analysis.Instrument.Name}（{analysis.Instrument.Number}）",
             analysis.Unit.Length > 0 ? analysis.Unit : "无量纲",
-            analysis.Reported(),
+            analysis.FormatResult(),
         ];
 
-    private static string Day(IGrouping<DateOnly, LabAnalysis> day) => $"{PaperWords.Of(day.Key)}（{string.Join("、", day.Select(each => each.Item))}）";
+    private static string DescribeDay(IGrouping<DateOnly, LabAnalysis> day) => $"{PaperWords.Of(day.Key)}（{string.Join("、", day.Select(each => each.Item))}）";
 
-    private static IEnumerable<string> Notes(LabSample sample, List<LabAnalysis> analyses, LabReport? before)
+    private static IEnumerable<string> ListNotes(LabSample sample, List<LabAnalysis> analyses, LabReport? previousReport)
     {
-        if (before is not null)
-            yield return Passages.Ended($"本报告代替{before.Number}。更正原因：{sample.Correction}") + (analyses.Count == 0 ? "原报告的结果全部撤销。" : "");
-        if (sample.Missing() is { } items)
-            yield return Passages.Ended($"待测项目中的{items}没有列出结果：{sample.Omission}");
+        if (previousReport is not null)
+            yield return Passages.WithFullStop($"本报告代替{previousReport.Number}。更正原因：{sample.Correction}") + (analyses.Count == 0 ? "原报告的结果全部撤销。" : "");
+        if (sample.DescribeMissingItems() is { } items)
+            yield return Passages.WithFullStop($"待测项目中的{items}没有列出结果：{sample.Omission}");
         if (analyses.Count > 0)
-            yield return $"分析日期：{string.Join("；", analyses.GroupBy(each => BeijingTime.DayOf(each.Analyst.At)).Select(Day))}。";
+            yield return $"分析日期：{string.Join("；", analyses.GroupBy(each => BeijingTime.DayOf(each.Analyst.At)).Select(DescribeDay))}。";
         foreach (var each in analyses.Where(each => each.Overheld))
             yield return $"{each.Item}的分析时间超过了保存期（{each.HoldingHours}小时），结果仅供参考。";
         foreach (var each in analyses.Where(each => each.Controls.Count > 0))

@@ -21,10 +21,10 @@ internal enum LabSampleState
 }
 
 /// <summary>Who took a step, and when.</summary>
-internal sealed record LabHand(string PersonId, string Name, DateTimeOffset At);
+internal sealed record LabSignoff(string PersonId, string Name, DateTimeOffset At);
 
 /// <param name="Analyses">The indexes in <see cref="LabSample.Analyses"/> of the analyses that the report covers.</param>
-internal sealed record LabReport(string PaperId, string Number, IReadOnlyList<int> Analyses, LabHand Review, LabHand Signature);
+internal sealed record LabReport(string PaperId, string Number, IReadOnlyList<int> Analyses, LabSignoff Review, LabSignoff Signature);
 
 /// <summary>A sample in the laboratory, from its receipt to its signed report.</summary>
 [TamperEvident("lab-sample", nameof(Id))]
@@ -61,7 +61,7 @@ internal sealed class LabSample : IStateful<LabSampleState>, IHoldsFiles
     public string? Omission { get; set; }
 
     /// <summary>The review of the current analyses; null until they have been reviewed.</summary>
-    public LabHand? Review { get; set; }
+    public LabSignoff? Review { get; set; }
 
     /// <summary>The last report is the valid one; the earlier ones were corrected.</summary>
     public IReadOnlyList<LabReport> Reports { get; set; } = [];
@@ -74,22 +74,22 @@ internal sealed class LabSample : IStateful<LabSampleState>, IHoldsFiles
     public LabSampleState State { get; set; }
     public long Version { get; set; }
 
-    public List<LabAnalysis> Counting() => [.. Analyses.Where(each => each.Struck is null)];
+    public List<LabAnalysis> ListValidAnalyses() => [.. Analyses.Where(each => each.Struck is null)];
 
     /// <summary>The items that were asked for and have no result, in words; null when there are none.</summary>
-    public string? Missing() =>
-        ItemName.In(Wanted).Where(item => !Counting().Exists(each => ItemName.Same(each.Item, item))).ToList() is { Count: > 0 } items
+    public string? DescribeMissingItems() =>
+        ItemName.SplitList(Wanted).Where(item => !ListValidAnalyses().Exists(each => ItemName.IsSame(each.Item, item))).ToList() is { Count: > 0 } items
             ? string.Join("、", items)
             : null;
 
     /// <summary>The ids of the analysts and the reviewer, who may not take a further step.</summary>
-    public List<string> Hands() => [.. Counting().Select(each => each.Analyst).Append(Review).OfType<LabHand>().Select(hand => hand.PersonId).Distinct()];
+    public List<string> ListParticipantIds() => [.. ListValidAnalyses().Select(each => each.Analyst).Append(Review).OfType<LabSignoff>().Select(hand => hand.PersonId).Distinct()];
 
     /// <summary>Strikes out the valid analysis of an item.</summary>
     public void Strike(string item, string reason, UnitOfWork work) =>
         Analyses = [
             .. Analyses.Select(each =>
-                each.Struck is null && ItemName.Same(each.Item, item) ? each with { Struck = new(work.Caller.Name, work.Now, UserInput.Text(reason)) } : each
+                each.Struck is null && ItemName.IsSame(each.Item, item) ? each with { Struck = new(work.Caller.Name, work.Now, UserInput.Text(reason)) } : each
             ),
         ];
 
@@ -106,8 +106,8 @@ internal sealed class LabSample : IStateful<LabSampleState>, IHoldsFiles
             State switch
             {
                 LabSampleState.Received => [new("录入分析", Since) { Permission = Permission.ReviewData }],
-                LabSampleState.Analysed => [new("审核", Since) { Permission = Permission.ReviewData, Except = Hands() }],
-                LabSampleState.Reviewed => [new("签发", Since) { Permission = Permission.ApproveReports, Except = Hands() }],
+                LabSampleState.Analysed => [new("审核", Since) { Permission = Permission.ReviewData, Except = ListParticipantIds() }],
+                LabSampleState.Reviewed => [new("签发", Since) { Permission = Permission.ApproveReports, Except = ListParticipantIds() }],
                 _ => [],
             }
         );

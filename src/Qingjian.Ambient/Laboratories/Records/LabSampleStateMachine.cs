@@ -6,9 +6,9 @@ namespace Qingjian.Ambient.Laboratories.Records;
 internal static class LabSampleStateMachine
 {
     public static readonly StateMachine<LabSample, LabSampleState> Table = new StateMachine<LabSample, LabSampleState>("lab-sample", "实验室样品")
-        .Entering<TimeProvider>((_, sample, now) => (sample.Since, sample.Review) = (now, sample.State is Received ? null : sample.Review))
+        .OnEnteringState<TimeProvider>((_, sample, now) => (sample.Since, sample.Review) = (now, sample.State is Received ? null : sample.Review))
         .UserAction<AnalyseSample, AnalyseSample.Request>("analyse", "录入分析", Permission.ReviewData, From(Received))
-        .UserAction<EmptyRequest>("submit", "提交审核", Permission.ReviewData, From(Received).To(Analysed), guard: (sample, _) => Unready(sample))
+        .UserAction<EmptyRequest>("submit", "提交审核", Permission.ReviewData, From(Received).To(Analysed), guard: (sample, _) => CheckReadyForReview(sample))
         .UserAction<StrikeAnalysis, StrikeAnalysis.Request>("strike", "撤销一项", Permission.ReviewData, From(Received))
         .UserAction<ExplainOmission, ReasonRequest>("omit", "说明缺项", Permission.ReviewData, From(Received))
         .UserAction<ReviewLabSample, EmptyRequest>("review", "审核", Permission.ReviewData, From(Analysed).To(Reviewed))
@@ -21,10 +21,10 @@ internal static class LabSampleStateMachine
         );
 
     // A correction may withdraw every item: the report then says so.
-    private static Refusal? Unready(LabSample sample) =>
-        sample.Counting() is var analyses && analyses.Count + sample.Reports.Count == 0 ? Refusal.Of("lab-no-analysis", "还没有分析结果，请先录入。")
+    private static Refusal? CheckReadyForReview(LabSample sample) =>
+        sample.ListValidAnalyses() is var analyses && analyses.Count + sample.Reports.Count == 0 ? Refusal.Of("lab-no-analysis", "还没有分析结果，请先录入。")
         : analyses.Find(each => each.Controls.Any(control => control.Passed is false)) is { } failed
             ? Refusal.Of("lab-control-failed", $"{failed.Item}的质控不合格，请查明原因后重新分析，或者撤销这一项。")
-        : sample.Omission is null && sample.Missing() is { } items ? Refusal.Of("lab-missing", $"待测项目中的{items}还没有结果，请录入，或者先“说明缺项”。")
+        : sample.Omission is null && sample.DescribeMissingItems() is { } items ? Refusal.Of("lab-missing", $"待测项目中的{items}还没有结果，请录入，或者先“说明缺项”。")
         : null;
 }

@@ -25,7 +25,7 @@ internal static class ListLabSamples
         string Results,
         string Doubts,
         IReadOnlyList<Analysis> Analyses,
-        LabHand? Review,
+        LabSignoff? Review,
         IReadOnlyList<LabReport> Reports,
         LabSampleState State
     );
@@ -33,7 +33,7 @@ internal static class ListLabSamples
     /// <param name="Reported">Its result as a report writes it.</param>
     internal sealed record Analysis(LabAnalysis Made, string Reported);
 
-    public static readonly ListDefinition<LabSample, Row> Definition = new("实验室样品", Permission.ReadReports, sample => sample.ReceivedAt, sample => Of(sample))
+    public static readonly ListDefinition<LabSample, Row> Definition = new("实验室样品", Permission.ReadReports, sample => sample.ReceivedAt, sample => ToRow(sample))
     {
         Numbers = [each => each.Number],
         ["number"] = new("样品编号", 27),
@@ -46,7 +46,7 @@ internal static class ListLabSamples
         ["receivedAt"] = new("接收时间"),
     };
 
-    private static Row Of(LabSample s) =>
+    private static Row ToRow(LabSample s) =>
         new(
             s.Id,
             s.Division,
@@ -63,21 +63,21 @@ internal static class ListLabSamples
             s.TakenBy,
             s.ReceivedAt,
             s.ReceivedBy,
-            string.Join("；", s.Counting().Select(each => $"{each.Item} {each.Reported()} {each.Unit}".Trim())),
-            string.Join("、", Doubts(s)),
-            [.. s.Analyses.Select(each => new Analysis(each, each.Reported()))],
+            string.Join("；", s.ListValidAnalyses().Select(each => $"{each.Item} {each.FormatResult()} {each.Unit}".Trim())),
+            string.Join("、", ListDoubts(s)),
+            [.. s.Analyses.Select(each => new Analysis(each, each.FormatResult()))],
             s.Review,
             s.Reports,
             s.State
         );
 
-    private static IEnumerable<string> Doubts(LabSample sample)
+    private static IEnumerable<string> ListDoubts(LabSample sample)
     {
-        if (sample.Counting().Exists(each => each.Overheld))
+        if (sample.ListValidAnalyses().Exists(each => each.Overheld))
             yield return "超过保存期";
-        if (sample.Counting().Exists(each => each.Controls.Any(control => control.Passed is false)))
+        if (sample.ListValidAnalyses().Exists(each => each.Controls.Any(control => control.Passed is false)))
             yield return "质控不合格";
-        if (sample.State is not (LabSampleState.Received or LabSampleState.Void) && sample.Missing() is { } items)
+        if (sample.State is not (LabSampleState.Received or LabSampleState.Void) && sample.DescribeMissingItems() is { } items)
             yield return $"缺项（{items}）";
         if (sample.Correction is not null)
             yield return sample.State is LabSampleState.Issued ? "更正过" : "正在更正";

@@ -8,7 +8,7 @@ namespace Qingjian.Ambient.Laboratories.Records;
 internal static class ReceiveLabSample
 {
     // The tolerance when comparing times, because forms accept only whole minutes.
-    public static readonly TimeSpan Slack = TimeSpan.FromMinutes(2);
+    public static readonly TimeSpan TimeTolerance = TimeSpan.FromMinutes(2);
 
     internal sealed record FromSite(
         [FormField("监测站")] string LaboratoryId,
@@ -36,10 +36,10 @@ internal static class ReceiveLabSample
         public InspectionBottle? Bottle { get; init; }
     }
 
-    public static async Task<Ok<List<InspectionBottle>>> Bottles(AmbientDb db, IBottles bottles, CancellationToken ct) =>
-        TypedResults.Ok(await Unreceived(db, bottles, ct));
+    public static async Task<Ok<List<InspectionBottle>>> ListBottles(AmbientDb db, IBottles bottles, CancellationToken ct) =>
+        TypedResults.Ok(await ListUnreceived(db, bottles, ct));
 
-    public static async Task<Outcome<Received>> OfSite([Validated] FromSite request, AmbientDb db, ISites sites, Workflow<LabSample> workflow, CancellationToken ct)
+    public static async Task<Outcome<Received>> ReceiveFromSite([Validated] FromSite request, AmbientDb db, ISites sites, Workflow<LabSample> workflow, CancellationToken ct)
     {
         if (await sites.Find(request.SiteId, ct) is not { Closed: false } site)
             return Refusal.OfField("lab-site", "siteId", "请选择管辖范围内在用的点位。");
@@ -53,19 +53,19 @@ internal static class ReceiveLabSample
             UserInput.Line(request.Wanted),
             UserInput.Line(request.Condition)
         );
-        return await Begin(request.LaboratoryId, request.ReceivedAt, source with { SiteId = site.Id }, db, workflow, ct);
+        return await CreateSample(request.LaboratoryId, request.ReceivedAt, source with { SiteId = site.Id }, db, workflow, ct);
     }
 
-    public static async Task<Outcome<Received>> OfBottle([Validated] FromBottle request, AmbientDb db, IBottles bottles, Workflow<LabSample> workflow, CancellationToken ct)
+    public static async Task<Outcome<Received>> ReceiveBottle([Validated] FromBottle request, AmbientDb db, IBottles bottles, Workflow<LabSample> workflow, CancellationToken ct)
     {
-        if ((await Unreceived(db, bottles, ct)).Find(each => each.Id == request.BottleId) is not { } bottle)
+        if ((await ListUnreceived(db, bottles, ct)).Find(each => each.Id == request.BottleId) is not { } bottle)
             return Refusal.OfField("lab-bottle", "bottleId", "这个样品瓶已经接收、已有结果或者已经作废，请重新选择。");
         var origin = $"执法样品{bottle.Code}（封条{bottle.Seal}）";
         var source = new Source(origin, request.Matrix, bottle.TakenAt, bottle.TakenBy, bottle.Factors, UserInput.Line(request.Condition)) { Bottle = bottle };
-        return await Begin(request.LaboratoryId, request.ReceivedAt, source, db, workflow, ct);
+        return await CreateSample(request.LaboratoryId, request.ReceivedAt, source, db, workflow, ct);
     }
 
-    private static async Task<Outcome<Received>> Begin(
+    private static async Task<Outcome<Received>> CreateSample(
         string laboratoryId,
         DateTimeOffset at,
         Source source,
@@ -76,7 +76,7 @@ internal static class ReceiveLabSample
     {
         if (await db.Set<Laboratory>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == laboratoryId, ct) is not { } station)
             return Refusal.OfField("lab-station", "laboratoryId", "请选择管辖范围内的监测站。");
-        if (at > db.Now + Slack || at < source.TakenAt - Slack)
+        if (at > db.Now + TimeTolerance || at < source.TakenAt - TimeTolerance)
             return Refusal.OfField("lab-time", "receivedAt", "接收时间应在采样之后、现在之前，请核对。");
         var year = db.Today.Year;
         var sample = new LabSample
@@ -102,9 +102,9 @@ internal static class ReceiveLabSample
         return new Received(sample.Id, sample.Number);
     }
 
-    private static async Task<List<InspectionBottle>> Unreceived(AmbientDb db, IBottles bottles, CancellationToken ct)
+    private static async Task<List<InspectionBottle>> ListUnreceived(AmbientDb db, IBottles bottles, CancellationToken ct)
     {
-        var waiting = await bottles.Waiting(ct);
+        var waiting = await bottles.ListWaiting(ct);
         var ids = waiting.Select(string? (each) => each.Id).ToList();
         var received = await db.Set<LabSample>()
             .IgnoreQueryFilters()

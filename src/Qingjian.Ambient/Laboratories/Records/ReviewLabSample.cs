@@ -7,7 +7,7 @@ internal sealed class ReviewLabSample(IInstrumentRegister register) : LabStep(re
 {
     public override Task<Refusal?> Execute(LabSample entity, EmptyRequest request, UnitOfWork work)
     {
-        entity.Review = HandOf(work);
+        entity.Review = CreateSignoff(work);
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -34,7 +34,7 @@ internal sealed class AccreditedItem : IDivisionScoped
     public DateOnly? ValidFrom { get; set; }
     public DateOnly ValidUntil { get; set; }
 
-    public bool HoldsOn(DateOnly day) => !(day < ValidFrom) && day <= ValidUntil;
+    public bool IsValidOn(DateOnly day) => !(day < ValidFrom) && day <= ValidUntil;
 
     public (string, SampleMatrix, string, string) Key() => (LaboratoryId, Matrix, ItemName.Key(Name), UserInput.NameKey(Method));
 }
@@ -42,16 +42,16 @@ internal sealed class AccreditedItem : IDivisionScoped
 /// <summary>Certificates, standards and sites spell an item each in their own way: pH, PH值; 氨氮, 氨氮（以N计）.</summary>
 internal static partial class ItemName
 {
-    public static string Key(string name) => CountedAs().Replace(UserInput.NameKey(name), "").TrimEnd('值');
+    public static string Key(string name) => CountedAsSuffix().Replace(UserInput.NameKey(name), "").TrimEnd('值');
 
-    public static bool Same(string one, string other) => Key(one) == Key(other);
+    public static bool IsSame(string one, string other) => Key(one) == Key(other);
 
     /// <summary>The items of a list that somebody typed: 氨氮（以 N 计）、总磷和1,2-二氯乙烷等.</summary>
-    public static IEnumerable<string> In(string list) => Listed().Matches(list).Select(item => item.Value).DistinctBy(Key);
+    public static IEnumerable<string> SplitList(string list) => ListItemPattern().Matches(list).Select(item => item.Value).DistinctBy(Key);
 
     [GeneratedRegex(@"(?:\s*[（(][^）)]*[）)]|\d,\d|饱和|[^\s、，,；;。/和及等]|等(?=效))+")]
-    private static partial Regex Listed();
+    private static partial Regex ListItemPattern();
 
     [GeneratedRegex(@"\(以[^()]+计\)$")]
-    private static partial Regex CountedAs();
+    private static partial Regex CountedAsSuffix();
 }

@@ -28,7 +28,7 @@ internal sealed class ImportAccreditation(AmbientDb db, LiveSignals live) : IImp
     private static readonly (string, SampleMatrix)[] Matrices = [.. Enum.GetValues<SampleMatrix>().Select(each => (each.InChinese(), each))];
 
     // Annexes write 水（含大气降水）和废水, 土壤和水系沉积物 or 环境空气和废气, so the first keyword that matches decides the matrix.
-    private static readonly (string Sign, SampleMatrix Matrix)[] Signs =
+    private static readonly (string Sign, SampleMatrix Matrix)[] MatrixKeywords =
     [
         ("噪声", SampleMatrix.Noise),
         ("土壤", SampleMatrix.Soil),
@@ -45,7 +45,7 @@ internal sealed class ImportAccreditation(AmbientDb db, LiveSignals live) : IImp
 
     public async Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct) =>
         [
-            new(Station, "已登记的监测站；不填为本单位。", Choices: [.. (await Stations(ct)).Select(each => each.Name)], Width: 30) { Also = ["机构名称"] },
+            new(Station, "已登记的监测站；不填为本单位。", Choices: [.. (await LoadStations(ct)).Select(each => each.Name)], Width: 30) { Also = ["机构名称"] },
             new(Matrix, "样品的类别。", Required: true, Choices: Cells.Words(Matrices))
             {
                 Also = ["检测类别", "检测对象", "样品类别", "类别（产品/项目/参数）"],
@@ -67,73 +67,73 @@ internal sealed class ImportAccreditation(AmbientDb db, LiveSignals live) : IImp
 
     public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
     {
-        var (stations, today) = (await Stations(ct), db.Today);
+        var (stations, today) = (await LoadStations(ct), db.Today);
         var stored = (await db.Set<AccreditedItem>().AsNoTracking().ToListAsync(ct)).ToDictionary(each => each.Key());
-        var seen = new Dictionary<(string, SampleMatrix, string, string), string>();
+        var placeByKey = new Dictionary<(string, SampleMatrix, string, string), string>();
         return row =>
         {
             var cells = new Cells(columns, row);
-            var (station, request) = (StationOf(cells, stations), Read(cells));
-            if (KeepAccreditation.Fault(request, today) is { } fault)
-                cells.Fault(fault);
-            var item = station is null ? null : KeepAccreditation.Make(station, request);
-            var known = item is null ? null : stored.GetValueOrDefault(item.Key());
-            if (item is not null && known is not null)
-                KeepUnsaid(item, known);
-            if (item is not null && !seen.TryAdd(item.Key(), row.Place()))
-                cells.Fault(Method, $"{seen[item.Key()]}已经有这个项目和方法。");
-            else if (known is not null && !changes)
-                cells.Fault(Method, "这个项目和方法已经登记；换证续期的，请选择同时修改已有的数据。");
-            return ValueTask.FromResult(cells.Close(Titles, Take) with { Changes = known is null ? null : Changes(known, item!, columns) });
+            var (station, request) = (FindStation(cells, stations), ReadRequest(cells));
+            if (KeepAccreditation.Validate(request, today) is { } fault)
+                cells.AddFault(fault);
+            var item = station is null ? null : KeepAccreditation.CreateItem(station, request);
+            var existing = item is null ? null : stored.GetValueOrDefault(item.Key());
+            if (item is not null && existing is not null)
+                KeepExistingValues(item, existing);
+            if (item is not null && !placeByKey.TryAdd(item.Key(), row.DescribePlace()))
+                cells.AddFault(Method, $"{placeByKey[item.Key()]}已经有这个项目和方法。");
+            else if (existing is not null && !changes)
+                cells.AddFault(Method, "这个项目和方法已经登记；换证续期的，请选择同时修改已有的数据。");
+            return ValueTask.FromResult(cells.ToCheckedRow(Titles, StoreRow) with { Changes = existing is null ? null : ListChanges(existing, item!, columns) });
 
-            async Task<AuditRecord?> Take() => KeepAccreditation.Put(db, item!, known is null ? null : await db.Set<AccreditedItem>().FindAsync([known.Id], ct));
+            async Task<AuditRecord?> StoreRow() => KeepAccreditation.AddOrRenew(db, item!, existing is null ? null : await db.Set<AccreditedItem>().FindAsync([existing.Id], ct));
         };
     }
 
-    public Task Taken(CancellationToken ct)
+    public Task OnCompleted(CancellationToken ct)
     {
         live.Raise(Laboratory.Topic);
         return Task.CompletedTask;
     }
 
     // A blank cell keeps the existing value. The stored detection limit is valid only in the stored unit.
-    private static void KeepUnsaid(AccreditedItem item, AccreditedItem known)
+    private static void KeepExistingValues(AccreditedItem item, AccreditedItem existing)
     {
-        item.HoldingHours ??= known.HoldingHours;
-        item.ValidFrom ??= known.ValidFrom <= item.ValidUntil ? known.ValidFrom : null;
+        item.HoldingHours ??= existing.HoldingHours;
+        item.ValidFrom ??= existing.ValidFrom <= item.ValidUntil ? existing.ValidFrom : null;
         if (item.Unit.Length == 0)
-            item.Unit = known.Unit;
-        if (item.DetectionLimit is null && known.DetectionLimit is { } limit)
-            item.DetectionLimit = item.Unit == known.Unit ? limit : Concentration.In(item.Unit, limit, known.Unit);
+            item.Unit = existing.Unit;
+        if (item.DetectionLimit is null && existing.DetectionLimit is { } limit)
+            item.DetectionLimit = item.Unit == existing.Unit ? limit : Concentration.ConvertTo(item.Unit, limit, existing.Unit);
     }
 
-    private static KeepAccreditation.Request Read(Cells cells)
+    private static KeepAccreditation.Request ReadRequest(Cells cells)
     {
         var (limit, unit) = ((decimal?)null, cells.Text(Unit));
         if (cells.Optional(Limit) is { } typed)
-            if (!UserInput.Measured(typed).Try(out var read, out var why))
-                cells.Fault(Limit, why.Message);
+            if (!UserInput.ReadWithUnit(typed).Try(out var read, out var why))
+                cells.AddFault(Limit, why.Message);
             else if (read.Unit.Length == 0 || unit.Length == 0)
                 (limit, unit) = (read.Value, unit + read.Unit);
-            else if ((limit = Concentration.In(unit, read.Value, read.Unit)) is null)
-                cells.Fault(Limit, $"检出限的单位不能换算为{unit}，请核对。");
+            else if ((limit = Concentration.ConvertTo(unit, read.Value, read.Unit)) is null)
+                cells.AddFault(Limit, $"检出限的单位不能换算为{unit}，请核对。");
         if (cells.Optional(Matrix) is null)
-            cells.Fault(Matrix, "请填写类别。");
-        var matrix = Signs.Where(each => UserInput.Mention(cells.Text(Matrix), each.Sign) >= 0).Select(SampleMatrix? (each) => each.Matrix).FirstOrDefault()
+            cells.AddFault(Matrix, "请填写类别。");
+        var matrix = MatrixKeywords.Where(each => UserInput.FindMention(cells.Text(Matrix), each.Sign) >= 0).Select(SampleMatrix? (each) => each.Matrix).FirstOrDefault()
             ?? cells.Choice(Matrix, Matrices, SampleMatrix.Water);
-        cells.Stores(Matrix, matrix.InChinese());
+        cells.ReportStored(Matrix, matrix.InChinese());
         if (limit is { } min)
-            cells.Stores(Limit, $"{min}");
-        cells.Fills(Unit, unit, "取自检出限一格。");
+            cells.ReportStored(Limit, $"{min}");
+        cells.ReportFilled(Unit, unit, "取自检出限一格。");
         var from = cells.Day(From);
-        return new(matrix, cells.Text(Item), cells.Text(Method), cells.EndOfTerm(Until, from) ?? default, from, unit, limit, cells.Whole(Holding));
+        return new(matrix, cells.Text(Item), cells.Text(Method), cells.EndOfTerm(Until, from) ?? default, from, unit, limit, cells.ReadInteger(Holding));
     }
 
-    private static List<CellChange> Changes(AccreditedItem from, AccreditedItem to, IReadOnlyList<TemplateColumn> columns)
+    private static List<CellChange> ListChanges(AccreditedItem from, AccreditedItem to, IReadOnlyList<TemplateColumn> columns)
     {
-        return [.. columns.Select((column, at) => new CellChange(at, Said(from, column), Said(to, column))).Where(change => change.From != change.To)];
+        return [.. columns.Select((column, at) => new CellChange(at, FormatCell(from, column), FormatCell(to, column))).Where(change => change.From != change.To)];
 
-        static string Said(AccreditedItem item, TemplateColumn column) =>
+        static string FormatCell(AccreditedItem item, TemplateColumn column) =>
             column.Title switch
             {
                 Limit => $"{item.DetectionLimit}",
@@ -145,17 +145,17 @@ internal sealed class ImportAccreditation(AmbientDb db, LiveSignals live) : IImp
             };
     }
 
-    private Laboratory? StationOf(Cells cells, List<Laboratory> stations)
+    private Laboratory? FindStation(Cells cells, List<Laboratory> stations)
     {
         var key = UserInput.NameKey(cells.Text(Station));
         if (stations.FindAll(each => key.Length == 0 ? each.Id == db.Caller.OrganisationId : UserInput.NameKey(each.Name) == key) is [var station])
         {
-            cells.Fills(Station, station.Name, "没有填写，按本单位。");
+            cells.ReportFilled(Station, station.Name, "没有填写，按本单位。");
             return station;
         }
-        cells.Fault(Station, "请填写管辖范围内一个已登记的监测站的名称。");
+        cells.AddFault(Station, "请填写管辖范围内一个已登记的监测站的名称。");
         return null;
     }
 
-    private Task<List<Laboratory>> Stations(CancellationToken ct) => db.Set<Laboratory>().AsNoTracking().OrderBy(each => each.Division).ToListAsync(ct);
+    private Task<List<Laboratory>> LoadStations(CancellationToken ct) => db.Set<Laboratory>().AsNoTracking().OrderBy(each => each.Division).ToListAsync(ct);
 }

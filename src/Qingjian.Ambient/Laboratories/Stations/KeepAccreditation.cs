@@ -8,7 +8,7 @@ internal static class KeepAccreditation
     private const int LongestYears = 10;
 
     // A year.
-    private const int MaxHours = 366 * 24;
+    private const int MaxHoldingHours = 366 * 24;
 
     internal sealed record Request(
         [FormField("类别")] SampleMatrix Matrix,
@@ -25,11 +25,11 @@ internal static class KeepAccreditation
     {
         if (await db.Set<Laboratory>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } station)
             return Refusal.NotFound;
-        if (Fault(request, db.Today) is { } fault)
+        if (Validate(request, db.Today) is { } fault)
             return fault;
-        var item = Make(station, request);
-        var known = (await db.Set<AccreditedItem>().Where(each => each.LaboratoryId == id).ToListAsync(ct)).Find(each => each.Key() == item.Key());
-        await db.Commit(Put(db, item, known), ct);
+        var item = CreateItem(station, request);
+        var existing = (await db.Set<AccreditedItem>().Where(each => each.LaboratoryId == id).ToListAsync(ct)).Find(each => each.Key() == item.Key());
+        await db.Commit(AddOrRenew(db, item, existing), ct);
         live.Raise(Laboratory.Topic);
         return null;
     }
@@ -44,7 +44,7 @@ internal static class KeepAccreditation
         return null;
     }
 
-    public static Refusal? Fault(Request request, DateOnly today) =>
+    public static Refusal? Validate(Request request, DateOnly today) =>
         FormFields.Validate(request)
         ?? (
             !request.Name.Any(char.IsLetter) ? Refusal.OfField("accredited-name", "name", "请填写项目的名称，而不是它的序号。")
@@ -52,13 +52,13 @@ internal static class KeepAccreditation
                 ? Refusal.OfField("accredited-until", "validUntil", "有效期早于批准日期，或者年份不对，请按证书填写。")
             : request.DetectionLimit is <= 0 or > Concentration.Max
                 ? Refusal.OfField("accredited-limit", "detectionLimit", "检出限应为方法给出的正数；没有检出限的请留空。")
-            : request.DetectionLimit is not null && UserInput.Filled(request.Unit).Length == 0 ? Refusal.OfField("accredited-unit", "unit", "请填写检出限的单位。")
-            : request.HoldingHours is < 1 or > MaxHours
-                ? Refusal.OfField("accredited-holding", "holdingHours", $"保存期应在1到{MaxHours}小时之间；方法没有规定的请留空。")
+            : request.DetectionLimit is not null && UserInput.TextOrEmpty(request.Unit).Length == 0 ? Refusal.OfField("accredited-unit", "unit", "请填写检出限的单位。")
+            : request.HoldingHours is < 1 or > MaxHoldingHours
+                ? Refusal.OfField("accredited-holding", "holdingHours", $"保存期应在1到{MaxHoldingHours}小时之间；方法没有规定的请留空。")
             : null
         );
 
-    public static AccreditedItem Make(Laboratory station, Request request) =>
+    public static AccreditedItem CreateItem(Laboratory station, Request request) =>
         new()
         {
             Id = NewId.Make(),
@@ -67,7 +67,7 @@ internal static class KeepAccreditation
             Matrix = request.Matrix,
             Name = UserInput.Line(request.Name),
             Method = UserInput.Line(request.Method),
-            Unit = UnitOf(UserInput.Filled(request.Unit)),
+            Unit = NormaliseUnit(UserInput.TextOrEmpty(request.Unit)),
             DetectionLimit = request.DetectionLimit,
             HoldingHours = request.HoldingHours,
             ValidFrom = request.ValidFrom,
@@ -75,27 +75,27 @@ internal static class KeepAccreditation
         };
 
     /// <summary>Adds the item, or renews the matching tracked item.</summary>
-    public static AuditRecord Put(AmbientDb db, AccreditedItem item, AccreditedItem? known)
+    public static AuditRecord AddOrRenew(AmbientDb db, AccreditedItem item, AccreditedItem? existing)
     {
-        if (known is null)
+        if (existing is null)
             db.Add(item);
         else
         {
-            (known.Unit, known.DetectionLimit, known.HoldingHours) = (item.Unit, item.DetectionLimit, item.HoldingHours);
-            (known.ValidFrom, known.ValidUntil) = (item.ValidFrom, item.ValidUntil);
+            (existing.Unit, existing.DetectionLimit, existing.HoldingHours) = (item.Unit, item.DetectionLimit, item.HoldingHours);
+            (existing.ValidFrom, existing.ValidUntil) = (item.ValidFrom, item.ValidUntil);
         }
-        var said = $"登记认定项目{item.Name}（{item.Method}），有效期至{BeijingTime.InChinese(item.ValidUntil)}";
-        return new AuditRecord("laboratory.enter-item", Laboratory.Type, item.LaboratoryId, said);
+        var auditTitle = $"登记认定项目{item.Name}（{item.Method}），有效期至{BeijingTime.InChinese(item.ValidUntil)}";
+        return new AuditRecord("laboratory.enter-item", Laboratory.Type, item.LaboratoryId, auditTitle);
     }
 
     // The colour units 度 and 倍 come from different methods, so a report must distinguish them.
-    private static string UnitOf(string typed) =>
+    private static string NormaliseUnit(string typed) =>
         UnitText.Normalise(typed) switch
         {
             // An empty cell does not mean 无量纲.
             _ when typed.Length == 0 => "",
             "degree" => typed,
-            ['u', .. var rest] => UnitText.Shown($"μ{rest}"),
-            var unit => UnitText.Shown(unit),
+            ['u', .. var rest] => UnitText.Format($"μ{rest}"),
+            var unit => UnitText.Format(unit),
         };
 }

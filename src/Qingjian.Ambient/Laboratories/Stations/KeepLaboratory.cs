@@ -29,9 +29,9 @@ internal static class KeepLaboratory
         CancellationToken ct
     )
     {
-        if ((FormFields.Validate(request) ?? Fault(request.Area)) is { } fault)
+        if ((FormFields.Validate(request) ?? ValidateArea(request.Area)) is { } fault)
             return fault;
-        if ((await personnel.Employers(ct)).FirstOrDefault(each => each.Card.Id == request.OrganisationId) is not { Card: var card })
+        if ((await personnel.ListEmployers(ct)).FirstOrDefault(each => each.Card.Id == request.OrganisationId) is not { Card: var card })
             return Refusal.OfField("laboratory-organisation", "organisationId", "请选择管辖范围内的机构。");
         if (await db.Set<Laboratory>().IgnoreQueryFilters().AnyAsync(each => each.Id == card.Id, ct))
             return Refusal.OfField("laboratory-known", "organisationId", $"{card.Name}已经登记为监测站，请在它的页面上修改。");
@@ -41,7 +41,7 @@ internal static class KeepLaboratory
             Division = card.Division[..6],
             Name = UserInput.Line(request.Name) is { Length: > 0 } name ? name : card.Name,
             Area = request.Area,
-            Certificate = UserInput.Narrow(request.Certificate ?? ""),
+            Certificate = UserInput.ToHalfWidth(request.Certificate ?? ""),
         };
         db.Add(station);
         await db.Commit(new AuditRecord("laboratory.register", Laboratory.Type, station.Id, $"登记监测站{station.Name}"), ct);
@@ -51,14 +51,14 @@ internal static class KeepLaboratory
 
     public static async Task<Refusal?> Amend([ById<AmbientDb>(ChecksVersion = true)] Laboratory station, Change request, AmbientDb db, LiveSignals live, CancellationToken ct)
     {
-        if ((FormFields.Validate(request) ?? Fault(request.Area)) is { } fault)
+        if ((FormFields.Validate(request) ?? ValidateArea(request.Area)) is { } fault)
             return fault;
-        (station.Name, station.Area, station.Certificate) = (UserInput.Line(request.Name), request.Area, UserInput.Narrow(request.Certificate ?? ""));
+        (station.Name, station.Area, station.Certificate) = (UserInput.Line(request.Name), request.Area, UserInput.ToHalfWidth(request.Certificate ?? ""));
         await db.Commit(new AuditRecord("laboratory.amend", Laboratory.Type, station.Id, $"修改监测站{station.Name}"), ct);
         live.Raise(Laboratory.Topic);
         return null;
     }
 
-    private static Refusal? Fault(decimal? area) =>
+    private static Refusal? ValidateArea(decimal? area) =>
         area is < 0 or > MaxArea ? Refusal.OfField("laboratory-area", "area", $"实验室面积应在0到{MaxArea}平方米之间；不知道的请留空。") : null;
 }

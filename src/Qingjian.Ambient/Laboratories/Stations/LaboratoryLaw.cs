@@ -34,13 +34,13 @@ internal sealed record ControlLimits(
     /// <param name="UpTo">The band's upper bound for the mean of the two readings, in mg/L; null in the last band.</param>
     internal sealed record Band(decimal? UpTo, decimal Percent);
 
-    internal sealed record Between(decimal Min, decimal Max);
+    internal sealed record RecoveryRange(decimal Min, decimal Max);
 
-    internal sealed record General(IReadOnlyList<Band> Duplicates, Between Recovery);
+    internal sealed record General(IReadOnlyList<Band> Duplicates, RecoveryRange Recovery);
 
-    internal sealed record Item(string Name, int? HoldingHours, IReadOnlyList<Band>? Duplicates, Between? Recovery);
+    internal sealed record Item(string Name, int? HoldingHours, IReadOnlyList<Band>? Duplicates, RecoveryRange? Recovery);
 
     /// <summary>In waste water 汞 is called 总汞.</summary>
-    public Item? Of(SampleMatrix matrix, string name) =>
-        matrix is SampleMatrix.Water ? WaterFactors.FirstOrDefault(item => ItemName.Same(item.Name, name) || ItemName.Same($"总{item.Name}", name)) : null;
+    public Item? FindLimits(SampleMatrix matrix, string name) =>
+        matrix is SampleMatrix.Water ? WaterFactors.FirstOrDefault(item => ItemName.IsSame(item.Name, name) || ItemName.IsSame($"总{item.Name}", name)) : null;
 }

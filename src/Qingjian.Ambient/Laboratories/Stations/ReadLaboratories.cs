@@ -42,34 +42,34 @@ internal static class ReadLaboratories
 
     public static void Map(RouteGroupBuilder stations)
     {
-        stations.MapGet("/", All).Requires(Permission.ReadReports).WithSummary("列出监测站");
-        stations.MapGet("/organisations", Unregistered).Requires(Permission.ManageMonitors).WithSummary("可以登记为监测站的机构");
-        stations.MapGet("/{id}", One).Requires(Permission.ReadReports).WithSummary("监测站详情");
+        stations.MapGet("/", ListStations).Requires(Permission.ReadReports).WithSummary("列出监测站");
+        stations.MapGet("/organisations", ListUnregistered).Requires(Permission.ManageMonitors).WithSummary("可以登记为监测站的机构");
+        stations.MapGet("/{id}", ReadStation).Requires(Permission.ReadReports).WithSummary("监测站详情");
     }
 
-    private static async Task<Ok<List<Row>>> All(AmbientDb db, StationCapability capability, CancellationToken ct)
+    private static async Task<Ok<List<Row>>> ListStations(AmbientDb db, StationCapability capability, CancellationToken ct)
     {
         var (rows, today) = (new List<Row>(), db.Today);
         foreach (var station in await db.Set<Laboratory>().AsNoTracking().OrderBy(each => each.Division).ThenBy(each => each.Name).ToListAsync(ct))
         {
-            var found = await capability.Of(station, ct);
-            var accredited = found.Items.Where(item => item.HoldsOn(today)).Select(item => item.Name).Distinct();
+            var found = await capability.Assess(station, ct);
+            var accredited = found.Items.Where(item => item.IsValidOn(today)).Select(item => item.Name).Distinct();
             rows.Add(new(station.Id, station.Division, station.Name, found.Checks, [.. accredited]));
         }
         return TypedResults.Ok(rows);
     }
 
-    private static async Task<Ok<List<Named>>> Unregistered(AmbientDb db, IPersonnel personnel, CancellationToken ct)
+    private static async Task<Ok<List<Named>>> ListUnregistered(AmbientDb db, IPersonnel personnel, CancellationToken ct)
     {
-        var known = await db.Set<Laboratory>().Select(each => each.Id).ToHashSetAsync(ct);
-        var others = (await personnel.Employers(ct)).Select(each => each.Card).Where(card => !known.Contains(card.Id));
+        var registeredIds = await db.Set<Laboratory>().Select(each => each.Id).ToHashSetAsync(ct);
+        var others = (await personnel.ListEmployers(ct)).Select(each => each.Card).Where(card => !registeredIds.Contains(card.Id));
         return TypedResults.Ok(others.Select(card => new Named(card.Id, card.Name)).ToList());
     }
 
-    private static async Task<Outcome<View>> One([ById<AmbientDb>] Laboratory station, AmbientDb db, StationCapability capability, LaboratoryLaw law, IDivisions divisions, CancellationToken ct)
+    private static async Task<Outcome<View>> ReadStation([ById<AmbientDb>] Laboratory station, AmbientDb db, StationCapability capability, LaboratoryLaw law, IDivisions divisions, CancellationToken ct)
     {
-        var (found, today) = (await capability.Of(station, ct), db.Today);
-        var usual = law.Controls(today).Body;
+        var (found, today) = (await capability.Assess(station, ct), db.Today);
+        var controlLimits = law.Controls(today).Body;
         return new View(
                 station.Id,
                 station.Version,
@@ -90,10 +90,10 @@ internal static class ReadLaboratories
                         i.Unit,
                         i.DetectionLimit,
                         i.HoldingHours,
-                        usual.Of(i.Matrix, i.Name)?.HoldingHours,
+                        controlLimits.FindLimits(i.Matrix, i.Name)?.HoldingHours,
                         i.ValidFrom,
                         i.ValidUntil,
-                        i.HoldsOn(today)
+                        i.IsValidOn(today)
                     )),
                 ]
             );

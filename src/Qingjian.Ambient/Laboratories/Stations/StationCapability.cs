@@ -10,41 +10,41 @@ internal sealed record CapabilityCheck(string Name, string Unit, decimal? Has, d
 /// <summary>能力核查: compares a station's current capability with the standard for its level.</summary>
 internal sealed class StationCapability(AmbientDb db, LaboratoryLaw law, IInstrumentRegister register, IPersonnel personnel)
 {
-    internal sealed record Found(
+    internal sealed record Assessment(
         IReadOnlyList<Employee> People,
         IReadOnlyList<RegisteredInstrument> Instruments,
         IReadOnlyList<AccreditedItem> Items,
         IReadOnlyList<CapabilityCheck> Checks
     );
 
-    private IReadOnlyList<Employee>? present;
+    private IReadOnlyList<Employee>? presentStaff;
 
-    public async Task<Found> Of(Laboratory station, CancellationToken ct)
+    public async Task<Assessment> Assess(Laboratory station, CancellationToken ct)
     {
         var today = db.Today;
         var standard = law.Stations(today).Body;
         var needs = DivisionScope.Prefix(station.Division).Length < 6 ? standard.City : standard.County;
-        var people = (present ??= await personnel.Present(ct)).Where(person => person.OrganisationId == station.Id).ToList();
+        var people = (presentStaff ??= await personnel.ListPresent(ct)).Where(person => person.OrganisationId == station.Id).ToList();
         var kinds = standard.Equipment.ToDictionary(kind => kind.Code, kind => kind.Name);
 
         // The organisation's cars and computers are not laboratory instruments.
-        var instruments = (await register.Of(station.Id, today, ct))
+        var instruments = (await register.ListInstruments(station.Id, today, ct))
             .Where(each => kinds.ContainsKey(each.KindCode) || each.Certificate is not null || each.Unfit is not null)
             .ToList();
         var items = await db.Set<AccreditedItem>().AsNoTracking().Where(item => item.LaboratoryId == station.Id).ToListAsync(ct);
-        List<string> noInstrument =
+        List<string> missingInstruments =
         [
             .. from code in needs.Codes
-            let own = instruments.FindAll(each => each.KindCode == code)
-            where !own.Exists(each => each.Unfit is null)
-            select kinds.GetValueOrDefault(code, code) + (own is [var first, ..] ? $"（{first.Unfit}）" : ""),
+            let matching = instruments.FindAll(each => each.KindCode == code)
+            where !matching.Exists(each => each.Unfit is null)
+            select kinds.GetValueOrDefault(code, code) + (matching is [var first, ..] ? $"（{first.Unfit}）" : ""),
         ];
-        List<string> noItem =
+        List<string> missingItems =
         [
             .. from name in needs.AccreditedFor
-            let own = items.FindAll(each => each.Matrix is SampleMatrix.Water && ItemName.Same(each.Name, name))
-            where !own.Exists(each => each.HoldsOn(today))
-            select name + (own.Count > 0 ? "（不在有效期内）" : ""),
+            let matching = items.FindAll(each => each.Matrix is SampleMatrix.Water && ItemName.IsSame(each.Name, name))
+            where !matching.Exists(each => each.IsValidOn(today))
+            select name + (matching.Count > 0 ? "（不在有效期内）" : ""),
         ];
         return new(
             people,
@@ -53,8 +53,8 @@ internal sealed class StationCapability(AmbientDb db, LaboratoryLaw law, IInstru
             [
                 new("实验室面积", "平方米", station.Area, needs.LaboratoryArea, []),
                 new("在岗人员", "人", people.Count, needs.LeastPeople, []),
-                new("基本仪器", "种", needs.Codes.Count - noInstrument.Count, needs.Codes.Count, noInstrument),
-                new("基本项目", "项", needs.AccreditedFor.Count - noItem.Count, needs.AccreditedFor.Count, noItem),
+                new("基本仪器", "种", needs.Codes.Count - missingInstruments.Count, needs.Codes.Count, missingInstruments),
+                new("基本项目", "项", needs.AccreditedFor.Count - missingItems.Count, needs.AccreditedFor.Count, missingItems),
             ]
         );
     }

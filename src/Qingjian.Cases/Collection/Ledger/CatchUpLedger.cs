@@ -9,32 +9,32 @@ namespace Qingjian.Cases.Collection.Ledger;
 [Job("补记罚款台账")]
 internal sealed class CatchUpLedger(MattersDb db, Debts debts, FineLedger ledger, Workflow<Case> workflow, LiveSignals live) : QueuedJob("ledger")
 {
-    private static readonly CaseState[] Owing = [CaseState.Served, CaseState.InExecution, CaseState.Demanded];
-    private static readonly CaseState[] Served = [.. Owing, CaseState.Court, CaseState.Closed];
+    private static readonly CaseState[] OwingStates = [CaseState.Served, CaseState.InExecution, CaseState.Demanded];
+    private static readonly CaseState[] ServedStates = [.. OwingStates, CaseState.Court, CaseState.Closed];
 
     protected override ModuleDb Db => db;
 
-    private IQueryable<string> Behind =>
+    private IQueryable<string> UnpostedCaseIds =>
         db.Set<Case>()
             .IgnoreQueryFilters()
-            .Where(caseFile => Served.Contains(caseFile.State))
+            .Where(caseFile => ServedStates.Contains(caseFile.State))
             .Where(caseFile => !db.Set<FineStretch>().Any(row => row.AccountId == caseFile.Id && row.PostedVersion == caseFile.Version))
             .Select(caseFile => caseFile.Id);
 
-    private IQueryable<string> Unwatched =>
+    private IQueryable<string> IdsWithoutCourtClock =>
         db.Set<Case>()
-            .Where(caseFile => Owing.Contains(caseFile.State) && !db.Set<DeadlineInstance>().Any(clock => clock.OwnerId == caseFile.Id && clock.Key == CourtWindow.Key))
+            .Where(caseFile => OwingStates.Contains(caseFile.State) && !db.Set<DeadlineInstance>().Any(clock => clock.OwnerId == caseFile.Id && clock.Key == CourtWindow.Key))
             .Where(caseFile => db.Set<FineStretch>().Any(row => row.AccountId == caseFile.Id && row.Unsettled && row.UntilDay == FineStretch.Never))
             .Select(caseFile => caseFile.Id);
 
     protected override async Task<List<string>> Find(string[]? changed, CancellationToken ct) =>
-        [.. (await Among(Behind, changed, ct)).Union(await Among(Unwatched, changed, ct))];
+        [.. (await FilterChanged(UnpostedCaseIds, changed, ct)).Union(await FilterChanged(IdsWithoutCourtClock, changed, ct))];
 
     protected override async Task WorkOn(List<string> ids, CancellationToken ct)
     {
-        if (await Among(Behind, [.. ids], ct) is { Count: > 0 } behind)
-            await Post(behind, ct);
-        await workflow.RunOnEach<OpenCourtWindow, EmptyRequest>(await Among(Unwatched, [.. ids], ct), caseFile => new(caseFile.Version), ct);
+        if (await FilterChanged(UnpostedCaseIds, [.. ids], ct) is { Count: > 0 } unpostedIds)
+            await Post(unpostedIds, ct);
+        await workflow.RunOnEach<OpenCourtWindow, EmptyRequest>(await FilterChanged(IdsWithoutCourtClock, [.. ids], ct), caseFile => new(caseFile.Version), ct);
     }
 
     private async Task Post(List<string> ids, CancellationToken ct)
@@ -43,7 +43,7 @@ internal sealed class CatchUpLedger(MattersDb db, Debts debts, FineLedger ledger
         var clocks = (await db.Set<DeadlineInstance>().AsNoTracking().Where(clock => ids.Contains(clock.OwnerId)).ToListAsync(ct)).ToLookup(clock =>
             clock.OwnerId
         );
-        await ledger.Post([.. files.Select(caseFile => (Debts.DebtorOf(caseFile, caseFile.Version), debts.BookOf(caseFile, [.. clocks[caseFile.Id]])))], ct);
+        await ledger.Post([.. files.Select(caseFile => (Debts.ToDebtor(caseFile, caseFile.Version), debts.BuildBook(caseFile, [.. clocks[caseFile.Id]])))], ct);
         await db.Commit(new AuditRecord("fines.post", "case", "ledger", $"罚没台账补记 {files.Count} 件"), ct);
         await db.DiscardChanges();
         live.Raise("cases");

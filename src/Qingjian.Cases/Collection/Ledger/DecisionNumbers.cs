@@ -4,19 +4,19 @@ namespace Qingjian.Cases.Collection.Ledger;
 internal static partial class DecisionNumbers
 {
     [GeneratedRegex(@"[\[\(〔【﹝<《{]?(?<!\d)(?<year>20\d{2})(?:[\]\)〕】﹞>》}\-年]第?|第|(?=\d+号))0*(?<count>\d+)号?")]
-    private static partial Regex Serial { get; }
+    private static partial Regex SerialPattern { get; }
 
     /// <summary>The year and sequence number of each decision number in a text, e.g. 2026-12.</summary>
-    public static IEnumerable<string> SerialsIn(string text) => Serial.Matches(UserInput.NameKey(text)).Select(Said).Distinct();
+    public static IEnumerable<string> SerialsIn(string text) => SerialPattern.Matches(UserInput.NameKey(text)).Select(FormatSerial).Distinct();
 
     /// <summary>Whether a text names some penalty by a number, known or not.</summary>
-    public static bool Mentioned(string text) =>
-        Plain(text) is var plain && (plain.Contains("罚〔", StringComparison.Ordinal) || plain.Contains("字〔", StringComparison.Ordinal));
+    public static bool MentionsAnyNumber(string text) =>
+        Normalise(text) is var plain && (plain.Contains("罚〔", StringComparison.Ordinal) || plain.Contains("字〔", StringComparison.Ordinal));
 
     /// <summary>Whether a text names this number.</summary>
-    public static bool Names(string text, string number) => Plain(text).Contains(Plain(number), StringComparison.Ordinal);
+    public static bool ContainsNumber(string text, string number) => Normalise(text).Contains(Normalise(number), StringComparison.Ordinal);
 
-    private static string Plain(string text) => Serial.Replace(UserInput.NameKey(text), found => $"〔{Said(found)}〕");
+    private static string Normalise(string text) => SerialPattern.Replace(UserInput.NameKey(text), found => $"〔{FormatSerial(found)}〕");
 
-    private static string Said(Match found) => $"{found.Groups["year"].Value}-{found.Groups["count"].Value}";
+    private static string FormatSerial(Match found) => $"{found.Groups["year"].Value}-{found.Groups["count"].Value}";
 }

@@ -12,8 +12,8 @@ internal sealed class FineLedger(MattersDb db) : IFineLedger
     {
         await db.Set<FineStretch>().IgnoreQueryFilters().Where(row => row.AccountId == debtor.Id).LoadAsync(ct);
         await db.Set<FineReceipt>().IgnoreQueryFilters().Where(row => row.AccountId == debtor.Id).LoadAsync(ct);
-        Replace([.. db.Set<FineStretch>().Local.Where(row => row.AccountId == debtor.Id)], Stretches(debtor, book), row => row.Id);
-        Replace([.. db.Set<FineReceipt>().Local.Where(row => row.AccountId == debtor.Id)], Receipts(debtor, book), row => row.Id);
+        Replace([.. db.Set<FineStretch>().Local.Where(row => row.AccountId == debtor.Id)], BuildStretches(debtor, book), row => row.Id);
+        Replace([.. db.Set<FineReceipt>().Local.Where(row => row.AccountId == debtor.Id)], BuildReceipts(debtor, book), row => row.Id);
     }
 
     /// <summary>Posts many books at once. None of them may have a pending change.</summary>
@@ -22,12 +22,12 @@ internal sealed class FineLedger(MattersDb db) : IFineLedger
         var ids = books.Select(each => each.Debtor.Id).ToList();
         var rows = await db.Set<FineStretch>().IgnoreQueryFilters().Where(row => ids.Contains(row.AccountId)).ToListAsync(ct);
         var receipts = await db.Set<FineReceipt>().IgnoreQueryFilters().Where(row => ids.Contains(row.AccountId)).ToListAsync(ct);
-        Replace(rows, books.SelectMany(each => Stretches(each.Debtor, each.Book)), row => row.Id);
-        Replace(receipts, books.SelectMany(each => Receipts(each.Debtor, each.Book)), row => row.Id);
+        Replace(rows, books.SelectMany(each => BuildStretches(each.Debtor, each.Book)), row => row.Id);
+        Replace(receipts, books.SelectMany(each => BuildReceipts(each.Debtor, each.Book)), row => row.Id);
     }
 
     /// <summary>Builds the rows of a book in date order. A book without money gets one row that covers no days, to record that it was posted.</summary>
-    public static IEnumerable<FineStretch> Stretches(Debtor debtor, FineBook book)
+    public static IEnumerable<FineStretch> BuildStretches(Debtor debtor, FineBook book)
     {
         if (book.Accounts.Count == 0)
         {
@@ -38,40 +38,40 @@ internal sealed class FineLedger(MattersDb db) : IFineLedger
         var starts = new List<(DateOnly Day, decimal PerDay)>();
         for (DateOnly? from = book.Accounts[0].From; from is { } day; )
         {
-            var (perDay, even) = Growth(book, day);
+            var (perDay, daysUntilCap) = CalculateFeeGrowth(book, day);
             // A payment deadline that passes after everything was paid changes nothing and needs no new row. This applies to most cases.
-            if (starts is not [.., (var last, 0)] || perDay > 0 || Shown(book, last) != Shown(book, day))
+            if (starts is not [.., (var last, 0)] || perDay > 0 || GetStateOn(book, last) != GetStateOn(book, day))
                 starts.Add((day, perDay));
-            from = events.Where(each => each > day).Select(each => (DateOnly?)each).Append(even < FarthestDays ? day.AddDays((int)even + 1) : null).Min();
+            from = events.Where(each => each > day).Select(each => (DateOnly?)each).Append(daysUntilCap < FarthestDays ? day.AddDays((int)daysUntilCap + 1) : null).Min();
         }
         for (var at = 0; at < starts.Count; at++)
             yield return Row(debtor, book, at, starts[at].Day, at + 1 < starts.Count ? starts[at + 1].Day : null, starts[at].PerDay);
     }
 
-    private static (FineBalance Balance, string Number, DateOnly? DueOn) Shown(FineBook book, DateOnly day)
+    private static (FineBalance Balance, string Number, DateOnly? DueOn) GetStateOn(FineBook book, DateOnly day)
     {
-        var (account, balance) = (book.Accounts.LastOrDefault(each => each.From <= day), book.On(day));
+        var (account, balance) = (book.Accounts.LastOrDefault(each => each.From <= day), book.BalanceOn(day));
         return (balance, account?.Number ?? "", balance.Outstanding > Money.Zero ? account!.NextDue(day) : null);
     }
 
     // How much the next day adds to the late fee, and for how many days that continues before an instalment reaches its cap.
-    private static (decimal PerDay, decimal Days) Growth(FineBook book, DateOnly day)
+    private static (decimal PerDay, decimal Days) CalculateFeeGrowth(FineBook book, DateOnly day)
     {
         var growing = book
             .Accounts.Where(account => account.From <= day)
-            .SelectMany(account => account.Parts(day).Zip(account.Parts(day.AddDays(1))))
+            .SelectMany(account => account.PartsOn(day).Zip(account.PartsOn(day.AddDays(1))))
             .Select(pair => (Room: pair.First.Amount.Yuan - (pair.First.Fee?.Exact ?? 0), Step: (pair.Second.Fee?.Exact ?? 0) - (pair.First.Fee?.Exact ?? 0)))
             .Where(each => each.Step > 0)
             .ToList();
         return (growing.Sum(each => each.Step), growing.Select(each => Math.Floor(each.Room / each.Step)).Append(FarthestDays).Min());
     }
 
-    private static FineStretch Row(Debtor debtor, FineBook book, int count, DateOnly from, DateOnly? until, decimal perDay)
+    private static FineStretch Row(Debtor debtor, FineBook book, int index, DateOnly from, DateOnly? until, decimal perDay)
     {
-        var (balance, number, dueOn) = Shown(book, from);
+        var (balance, number, dueOn) = GetStateOn(book, from);
         return new()
         {
-            Id = $"{debtor.Id}-{count}",
+            Id = $"{debtor.Id}-{index}",
             AccountId = debtor.Id,
             OnTheSpot = debtor.OnTheSpot,
             Division = debtor.Division,
@@ -102,7 +102,7 @@ internal sealed class FineLedger(MattersDb db) : IFineLedger
         static long HundredthsOfFen(decimal yuan) => new Money(yuan * 100).Fen;
     }
 
-    private static IEnumerable<FineReceipt> Receipts(Debtor debtor, FineBook book) =>
+    private static IEnumerable<FineReceipt> BuildReceipts(Debtor debtor, FineBook book) =>
         book
             .Accounts.SelectMany(account => account.Payments.Select(payment => (account.Number, payment.ReceiptNo)))
             .Select(
@@ -121,12 +121,12 @@ internal sealed class FineLedger(MattersDb db) : IFineLedger
     private void Replace<T>(List<T> stored, IEnumerable<T> wanted, Func<T, string> id)
         where T : class
     {
-        var known = stored.ToDictionary(id);
+        var storedById = stored.ToDictionary(id);
         foreach (var row in wanted)
-            if (known.Remove(id(row), out var old))
+            if (storedById.Remove(id(row), out var old))
                 db.Entry(old).CurrentValues.SetValues(row);
             else
                 db.Add(row);
-        db.RemoveRange(known.Values);
+        db.RemoveRange(storedById.Values);
     }
 }

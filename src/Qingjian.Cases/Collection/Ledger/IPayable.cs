@@ -12,7 +12,7 @@ internal interface IPayable
     bool OnTheSpot { get; }
 
     /// <summary>Loads the fine book of one entity.</summary>
-    Task<FineBook> Book(string id, CancellationToken ct);
+    Task<FineBook> LoadBook(string id, CancellationToken ct);
 
     /// <summary>Records a payment as the caller in its own commit, or returns the refusal.</summary>
     Task<Refusal?> Pay(string id, Payment payment, CancellationToken ct);
@@ -23,8 +23,8 @@ internal sealed class PayableCases(MattersDb db, Debts debts, Workflow<Case> wor
 {
     public bool OnTheSpot => false;
 
-    public async Task<FineBook> Book(string id, CancellationToken ct) =>
-        debts.BookOf(
+    public async Task<FineBook> LoadBook(string id, CancellationToken ct) =>
+        debts.BuildBook(
             await db.Set<Case>().AsNoTracking().SingleAsync(caseFile => caseFile.Id == id, ct),
             await db.Set<DeadlineInstance>().AsNoTracking().Where(clock => clock.OwnerId == id).ToListAsync(ct)
         );

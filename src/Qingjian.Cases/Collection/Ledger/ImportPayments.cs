@@ -16,16 +16,16 @@ internal sealed partial class ImportPayments(MattersDb db, IEnumerable<IPayable>
         Fee = "其中加处罚款（元）",
         Channel = "缴款方式",
         Side = "借贷标志",
-        Booked = "这张票据已经记入";
+        BookedPrefix = "这张票据已经记入";
 
     [GeneratedRegex("^([借支付出]|D(R|EBIT)?$)", RegexOptions.IgnoreCase)]
-    private static partial Regex Debit { get; }
+    private static partial Regex DebitPattern { get; }
 
     [GeneratedRegex("^(贷[方记]?|收[入款方]?|入账?|进账?|[转汇存]入|来账|[+]|C(R|REDIT)?)?$", RegexOptions.IgnoreCase)]
-    private static partial Regex Credit { get; }
+    private static partial Regex CreditPattern { get; }
 
     [GeneratedRegex("^[退冲]|退[款库付回还票汇费]|冲[正销账回]|红[冲字]|抹账|作废")]
-    private static partial Regex Reversal { get; }
+    private static partial Regex ReversalPattern { get; }
 
     public string Key => "payments";
     public string Name => "罚没款缴款明细";
@@ -64,95 +64,95 @@ internal sealed partial class ImportPayments(MattersDb db, IEnumerable<IPayable>
     public Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
     {
         var today = db.Today;
-        var (seen, match) = (new Dictionary<string, string>(), new PaymentMatch(db, kinds, ct));
+        var (placeByReceipt, match) = (new Dictionary<string, string>(), new PaymentMatch(db, kinds, ct));
         return Task.FromResult<CheckRow>(async row =>
         {
             var cells = new Cells(columns, row);
             var (on, amount, fee, receipt) = (cells.Day(Day), Money.Of(cells.Number(Amount)), Money.Of(cells.Number(Fee)), cells.Text(Receipt));
             if (on is null || on > today)
-                cells.Fault(Day, on is null ? "请填写缴款日期。" : "缴款日期不能晚于今天。");
+                cells.AddFault(Day, on is null ? "请填写缴款日期。" : "缴款日期不能晚于今天。");
             if (amount is not { Yuan: > 0, IsWholeFen: true })
-                cells.Fault(Amount, amount is null ? "请填写缴款金额。" : "金额须大于零，最多两位小数；退款和冲正不在这里登记。");
-            if (Debit.IsMatch(cells.Text(Side)) || Reversal.IsMatch(cells.Text(Remark)))
-                cells.Fault("", "这一笔是支出、退款或者冲正，不在这里登记。退还罚款的，请在案件中登记退款。");
-            else if (!Credit.IsMatch(UserInput.NameKey(cells.Text(Side))))
-                cells.Fault(Side, $"看不出“{cells.Text(Side)}”是收入还是支出。确是收到的款项，请改填“贷”或者“收入”。");
+                cells.AddFault(Amount, amount is null ? "请填写缴款金额。" : "金额须大于零，最多两位小数；退款和冲正不在这里登记。");
+            if (DebitPattern.IsMatch(cells.Text(Side)) || ReversalPattern.IsMatch(cells.Text(Remark)))
+                cells.AddFault("", "这一笔是支出、退款或者冲正，不在这里登记。退还罚款的，请在案件中登记退款。");
+            else if (!CreditPattern.IsMatch(UserInput.NameKey(cells.Text(Side))))
+                cells.AddFault(Side, $"看不出“{cells.Text(Side)}”是收入还是支出。确是收到的款项，请改填“贷”或者“收入”。");
             if (fee < Money.Zero || fee > amount)
-                cells.Fault(Fee, "加处罚款应在零和缴款金额之间。");
-            if (await Twice(receipt, seen, ct) is { } twice)
+                cells.AddFault(Fee, "加处罚款应在零和缴款金额之间。");
+            if (await CheckReceipt(receipt, placeByReceipt, ct) is { } receiptError)
             {
-                if (twice.StartsWith(Booked, StringComparison.Ordinal))
-                    cells.Known(Receipt, twice);
+                if (receiptError.StartsWith(BookedPrefix, StringComparison.Ordinal))
+                    cells.MarkKnown(Receipt, receiptError);
                 else
-                    cells.Fault(Receipt, twice);
+                    cells.AddFault(Receipt, receiptError);
             }
             if (!cells.IsGood)
-                return Faulty(cells);
+                return CloseFaultyRow(cells);
             var (number, payer) = (cells.Text(Number), cells.Text(Payer));
             if (!(await match.Find(number, cells.Text(Remark), payer, on!.Value, amount!.Value)).Try(out var found, out var why))
             {
-                cells.Fault(why.Code == "payer" ? Payer : Number, why.Message);
-                return Faulty(cells);
+                cells.AddFault(why.Code == "payer" ? Payer : Number, why.Message);
+                return CloseFaultyRow(cells);
             }
-            var room = PaymentGuard.Room(found.Account, on.Value);
-            fee ??= FeeWithin(amount.Value, room, found.Account.UpToEach(on.Value));
-            var payment = Split(
-                room,
+            var unpaid = PaymentGuard.MaxPayable(found.Account, on.Value);
+            fee ??= InferLateFee(amount.Value, unpaid, found.Account.ListPayoffAmounts(on.Value));
+            var payment = SplitPayment(
+                unpaid,
                 amount.Value,
                 fee.Value,
                 new(on.Value, Money.Zero, Money.Zero, receipt, cells.Optional(Channel) ?? "银行", db.Caller.Name)
             );
-            if (on >= found.Account.From && amount > room.Total)
-                cells.Fault(
+            if (on >= found.Account.From && amount > unpaid.Total)
+                cells.AddFault(
                     Amount,
-                    $"{found.Account.Number}当日尚欠 {room.Total} 元，这一笔多出 {amount.Value - room.Total} 元。请核对；确系多缴的按尚欠数登记，多缴部分另行退还。"
+                    $"{found.Account.Number}当日尚欠 {unpaid.Total} 元，这一笔多出 {amount.Value - unpaid.Total} 元。请核对；确系多缴的按尚欠数登记，多缴部分另行退还。"
                 );
-            else if (PaymentGuard.Fault(found.Account, payment, today) is { } unfit)
-                cells.Fault(unfit.Code == "payment-day" ? Day : Amount, $"{found.Account.Number}：{unfit.Message}");
+            else if (PaymentGuard.Validate(found.Account, payment, today) is { } refusal)
+                cells.AddFault(refusal.Code == "payment-day" ? Day : Amount, $"{found.Account.Number}：{refusal.Message}");
             if (!cells.IsGood)
-                return Faulty(cells);
-            seen[FineReceipt.KeyOf(receipt)] = row.Place();
+                return CloseFaultyRow(cells);
+            placeByReceipt[FineReceipt.KeyOf(receipt)] = row.DescribePlace();
             match.Count(found, payment);
-            cells.Stores(
+            cells.ReportStored(
                 Number,
                 found.Account.Number,
                 !found.ByNumber ? "按缴款人和金额找到，请核对。"
                     : number.Length == 0 ? "取自摘要。"
                     : null
             );
-            cells.Fills(Channel, "银行");
+            cells.ReportFilled(Channel, "银行");
             if (fee > Money.Zero)
-                cells.Fills(Fee, $"{fee}", "没有填写，按尚欠的数额算出。");
-            cells.Note("", $"{(found.ByNumber ? "" : "按缴款人和金额")}记入{found.Account.Number}（{found.Party}）：{PaymentGuard.Said(payment)}。");
-            return cells.Close(new Dictionary<string, string>(), () => Take(found, payment, ct));
+                cells.ReportFilled(Fee, $"{fee}", "没有填写，按尚欠的数额算出。");
+            cells.Note("", $"{(found.ByNumber ? "" : "按缴款人和金额")}记入{found.Account.Number}（{found.Party}）：{PaymentGuard.DescribePayment(payment)}。");
+            return cells.ToCheckedRow(new Dictionary<string, string>(), () => BookPayment(found, payment, ct));
         });
 
-        static CheckedRow Faulty(Cells cells) => cells.Close(new Dictionary<string, string>(), () => Task.FromResult<AuditRecord?>(null));
+        static CheckedRow CloseFaultyRow(Cells cells) => cells.ToCheckedRow(new Dictionary<string, string>(), () => Task.FromResult<AuditRecord?>(null));
     }
 
     // The late fee is paid last, unless the amount exactly equals some instalments with their late fee and has no other interpretation.
-    private static Money FeeWithin(Money amount, Unpaid room, IReadOnlyList<Unpaid> dues) =>
-        amount == room.Principal + room.Confiscated || dues.Any(due => amount == due.Principal)
+    private static Money InferLateFee(Money amount, Unpaid unpaid, IReadOnlyList<Unpaid> dues) =>
+        amount == unpaid.Principal + unpaid.Confiscated || dues.Any(due => amount == due.Principal)
             ? Money.Zero
-            : dues.FirstOrDefault(due => amount == due.Total)?.LateFee ?? amount.Beyond(room.Principal + room.Confiscated);
+            : dues.FirstOrDefault(due => amount == due.Total)?.LateFee ?? amount.ExcessOver(unpaid.Principal + unpaid.Confiscated);
 
-    private static Payment Split(Unpaid room, Money amount, Money late, Payment payment)
+    private static Payment SplitPayment(Unpaid unpaid, Money amount, Money lateFee, Payment payment)
     {
-        var confiscated = (amount - late - room.Principal).UpTo(room.Confiscated);
-        return payment with { Principal = amount - late - confiscated, Confiscated = confiscated, LateFee = late };
+        var confiscated = (amount - lateFee - unpaid.Principal).ClampTo(unpaid.Confiscated);
+        return payment with { Principal = amount - lateFee - confiscated, Confiscated = confiscated, LateFee = lateFee };
     }
 
-    private async Task<string?> Twice(string receipt, Dictionary<string, string> seen, CancellationToken ct)
+    private async Task<string?> CheckReceipt(string receipt, Dictionary<string, string> placeByReceipt, CancellationToken ct)
     {
         var key = FineReceipt.KeyOf(receipt);
         return key.Length is 0 or > 60 ? "请填写票据号，不超过60个字。"
-            : seen.TryGetValue(key, out var place) ? $"与{place}是同一张票据。"
-            : await receipts.BookedOn(key, null, ct) is { } decision ? $"{Booked}{decision}。"
+            : placeByReceipt.TryGetValue(key, out var place) ? $"与{place}是同一张票据。"
+            : await receipts.FindBookedDecision(key, null, ct) is { } decision ? $"{BookedPrefix}{decision}。"
             : null;
     }
 
     // Each payment is an action on its own case. A part of the import that is retried row by row finds its earlier rows already booked.
-    private async Task<AuditRecord?> Take(PaymentMatch.Found found, Payment payment, CancellationToken ct)
+    private async Task<AuditRecord?> BookPayment(PaymentMatch.MatchedDecision found, Payment payment, CancellationToken ct)
     {
         var key = FineReceipt.KeyOf(payment.ReceiptNo);
         if (await db.Set<FineReceipt>().AnyAsync(each => each.AccountId == found.Id && each.ReceiptKey == key, ct))

@@ -14,76 +14,76 @@ internal sealed class PaymentMatch(MattersDb db, IEnumerable<IPayable> kinds, Ca
     /// <param name="Party">Name of the party.</param>
     /// <param name="Account">Its account, including the payments in earlier rows of the list.</param>
     /// <param name="ByNumber">True if the payment names the decision, false if it was matched by party and amount.</param>
-    internal sealed record Found(string Id, IPayable Kind, string Party, FineAccount Account, bool ByNumber);
+    internal sealed record MatchedDecision(string Id, IPayable Kind, string Party, FineAccount Account, bool ByNumber);
 
     /// <summary>Finds the single decision that matches, or why there is none. The code <c>payer</c> means that the payer's name is at fault.</summary>
-    public async Task<Outcome<Found>> Find(string number, string remark, string payer, DateOnly on, Money amount)
+    public async Task<Outcome<MatchedDecision>> Find(string number, string remark, string payer, DateOnly on, Money amount)
     {
         var text = number.Length > 0 ? DocumentNumber.Read(number) : remark;
         var serials = DecisionNumbers.SerialsIn(text).ToList();
-        var named = (await Candidates(row => serials.Contains(row.Serial))).Where(each => DecisionNumbers.Names(text, each.Number)).ToList();
+        var named = (await ListCandidates(row => serials.Contains(row.Serial))).Where(each => DecisionNumbers.ContainsNumber(text, each.Number)).ToList();
         // 南环罚 is part of 洛南环罚.
         named.RemoveAll(each => named.Exists(other => other.Number != each.Number && other.Number.EndsWith(each.Number, StringComparison.Ordinal)));
         if (named.DistinctBy(each => each.Id).Count() > 1)
             return Refusal.Of("number", $"写有{string.Join('、', named.Select(each => each.Number))}几份决定，请一份决定一行。");
         if (named is [var one, ..])
-            return await ByNumber(one, payer);
-        if (number.Length > 0 || DecisionNumbers.Mentioned(remark))
+            return await MatchByNumber(one, payer);
+        if (number.Length > 0 || DecisionNumbers.MentionsAnyNumber(remark))
             return Refusal.Of("number", $"管辖范围内没有文号为“{text}”、已经送达的罚款决定，请核对文号。");
-        return payer.Length == 0 ? Refusal.Of("number", "请填写决定书文号，或者缴款人。") : await ByParty(payer, on, amount);
+        return payer.Length == 0 ? Refusal.Of("number", "请填写决定书文号，或者缴款人。") : await MatchByParty(payer, on, amount);
     }
 
     /// <summary>Later rows see this payment as made.</summary>
-    public void Count(Found found, Payment payment)
+    public void Count(MatchedDecision found, Payment payment)
     {
         var book = books[found.Id];
         books[found.Id] = book with { Accounts = [.. book.Accounts.SkipLast(1), found.Account with { Payments = [.. found.Account.Payments, payment] }] };
     }
 
-    private async Task<Outcome<Found>> ByNumber(Candidate named, string payer)
+    private async Task<Outcome<MatchedDecision>> MatchByNumber(Candidate named, string payer)
     {
         if (payer.Length > 0 && UserInput.NameKey(payer) != UserInput.NameKey(named.Party))
             return Refusal.Of("payer", $"{named.Number}的当事人是{named.Party}，不是“{payer}”。请核对文号；确系代缴的，把缴款人留空。");
-        var book = await Book(named);
+        var book = await LoadBook(named);
         // The number of a changed decision still matches the decision that replaced it.
         if (book.Accounts.SkipWhile(account => account.Number != named.Number).Any(account => account is { EndedOn: not null, Remains.Yuan: 0 }))
             return Refusal.Of("number", $"{named.Number}的罚款已经撤销，不能登记缴款。请核对；确已缴纳的应当退还。");
-        return new Found(named.Id, KindOf(named), named.Party, book.Accounts[^1], true);
+        return new MatchedDecision(named.Id, KindOf(named), named.Party, book.Accounts[^1], true);
     }
 
-    private async Task<Outcome<Found>> ByParty(string payer, DateOnly on, Money amount)
+    private async Task<Outcome<MatchedDecision>> MatchByParty(string payer, DateOnly on, Money amount)
     {
         var key = UserInput.NameKey(payer);
-        var (owing, fitting) = (new List<string>(), new List<Found>());
-        foreach (var each in await Candidates(row => row.PartyKey == key && row.Unsettled && row.UntilDay == FineStretch.Never))
+        var (debtTexts, matches) = (new List<string>(), new List<MatchedDecision>());
+        foreach (var each in await ListCandidates(row => row.PartyKey == key && row.Unsettled && row.UntilDay == FineStretch.Never))
         {
-            if ((await Book(each)).Accounts[^1] is not { EndedOn: null } account || on < account.From)
+            if ((await LoadBook(each)).Accounts[^1] is not { EndedOn: null } account || on < account.From)
                 continue;
-            var room = PaymentGuard.Room(account, on);
-            if (room.Total == Money.Zero)
+            var unpaid = PaymentGuard.MaxPayable(account, on);
+            if (unpaid.Total == Money.Zero)
                 continue;
-            owing.Add($"{account.Number}尚欠 {room.Total} 元");
+            debtTexts.Add($"{account.Number}尚欠 {unpaid.Total} 元");
             if (
-                amount == room.Total
-                || amount == room.Principal + room.Confiscated
-                || account.UpToEach(on).Any(due => amount == due.Principal || amount == due.Total)
+                amount == unpaid.Total
+                || amount == unpaid.Principal + unpaid.Confiscated
+                || account.ListPayoffAmounts(on).Any(due => amount == due.Principal || amount == due.Total)
             )
-                fitting.Add(new(each.Id, KindOf(each), each.Party, account, false));
+                matches.Add(new(each.Id, KindOf(each), each.Party, account, false));
         }
-        return fitting is [var only] ? only
-            : owing.Count == 0 ? Refusal.Of("payer", $"管辖范围内没有“{payer}”未缴清的罚款，请核对名称，或者填写决定书文号。")
+        return matches is [var only] ? only
+            : debtTexts.Count == 0 ? Refusal.Of("payer", $"管辖范围内没有“{payer}”未缴清的罚款，请核对名称，或者填写决定书文号。")
             : Refusal.Of(
                 "number",
-                $"{(fitting.Count == 0 ? "金额与应缴的都不相符" : "金额与几份决定都相符")}（{string.Join('；', owing)}），请填写决定书文号。"
+                $"{(matches.Count == 0 ? "金额与应缴的都不相符" : "金额与几份决定都相符")}（{string.Join('；', debtTexts)}），请填写决定书文号。"
             );
     }
 
-    private Task<List<Candidate>> Candidates(Expression<Func<FineStretch, bool>> fits) =>
+    private Task<List<Candidate>> ListCandidates(Expression<Func<FineStretch, bool>> fits) =>
         db.Set<FineStretch>().Where(fits).Select(row => new Candidate(row.AccountId, row.OnTheSpot, row.Number, row.Party)).Distinct().ToListAsync(ct);
 
-    private async Task<FineBook> Book(Candidate of) => books.TryGetValue(of.Id, out var book) ? book : books[of.Id] = await KindOf(of).Book(of.Id, ct);
+    private async Task<FineBook> LoadBook(Candidate candidate) => books.TryGetValue(candidate.Id, out var book) ? book : books[candidate.Id] = await KindOf(candidate).LoadBook(candidate.Id, ct);
 
-    private IPayable KindOf(Candidate of) => kinds.Single(kind => kind.OnTheSpot == of.OnTheSpot);
+    private IPayable KindOf(Candidate candidate) => kinds.Single(kind => kind.OnTheSpot == candidate.OnTheSpot);
 
     private sealed record Candidate(string Id, bool OnTheSpot, string Number, string Party);
 }

@@ -6,7 +6,7 @@ namespace Qingjian.Cases.Collection.Ledger;
 /// <summary>罚没台账 at the end of any day: its lines, their sums, and the sums of earlier months. The database calculates the sums.</summary>
 internal static class ReadFines
 {
-    private const int Months = 12;
+    private const int MonthsShown = 12;
     private const string Title = "罚没台账";
 
     /// <summary>One case or penalty on the spot; amounts are fen.</summary>
@@ -48,7 +48,7 @@ internal static class ReadFines
 
     internal sealed record Filter(DateOnly? On = null);
 
-    private static readonly ListDefinition<Line, Line> Definition = new(Title, Permission.ReadCases, ("fines.export", "case", "ledger"), WithTabs)
+    private static readonly ListDefinition<Line, Line> Definition = new(Title, Permission.ReadCases, ("fines.export", "case", "ledger"), QueryTabbed)
     {
         Numbers = [line => line.Number],
         County = line => line.Division,
@@ -87,11 +87,11 @@ internal static class ReadFines
     public static void Map(RouteGroupBuilder fines)
     {
         Definition.Map<Filter>(fines);
-        fines.MapGet("/totals", Total).Requires(Permission.ReadCases).WithSummary("罚款执行的合计");
+        fines.MapGet("/totals", ReadTotals).Requires(Permission.ReadCases).WithSummary("罚款执行的合计");
     }
 
     /// <summary>The requested day, or today by default.</summary>
-    public static Outcome<DateOnly> DayOf(DateOnly? on, MattersDb db)
+    public static Outcome<DateOnly> ValidateDay(DateOnly? on, MattersDb db)
     {
         var today = db.Today;
         if (on > today || on?.Year < 2000)
@@ -100,7 +100,7 @@ internal static class ReadFines
     }
 
     /// <summary>The rows that apply on a day, with the late fee of that day.</summary>
-    public static IQueryable<Line> On(IQueryable<FineStretch> rows, DateOnly on)
+    public static IQueryable<Line> QueryLinesOn(IQueryable<FineStretch> rows, DateOnly on)
     {
         var day = on.DayNumber;
         return from row in rows
@@ -126,25 +126,25 @@ internal static class ReadFines
             };
     }
 
-    private static Outcome<Tabbed<Line>> WithTabs(MattersDb db, ListQuery query, Filter filter)
+    private static Outcome<Tabbed<Line>> QueryTabbed(MattersDb db, ListQuery query, Filter filter)
     {
-        if (!DayOf(filter.On, db).Try(out var day, out var why))
+        if (!ValidateDay(filter.On, db).Try(out var day, out var why))
             return why;
-        return new Tabbed<Line>(On(Found(db, query), day), TabsOn(day, db), query.State ?? "all");
+        return new Tabbed<Line>(QueryLinesOn(QueryStretches(db, query), day), TabsOn(day, db), query.State ?? "all");
     }
 
     private static ExportHead HeadOf(MattersDb db, ListQuery query, Filter filter) =>
         new(Title, string.Join('，', new[] { $"截至{BeijingTime.InChinese(filter.On ?? db.Today)}", query.Scope }.OfType<string>()));
 
-    private static async Task<Outcome<Totals>> Total([AsParameters] ListQuery query, DateOnly? on, MattersDb db, CancellationToken ct)
+    private static async Task<Outcome<Totals>> ReadTotals([AsParameters] ListQuery query, DateOnly? on, MattersDb db, CancellationToken ct)
     {
-        if (!DayOf(on, db).Try(out var day, out var why))
+        if (!ValidateDay(on, db).Try(out var day, out var why))
             return why;
-        var rows = Found(db, query);
-        var total = await Sum(On(rows, day), day, ct);
-        var (first, last) = (FineStretch.MonthOf(day) - Months + 1, FineStretch.MonthOf(day));
+        var rows = QueryStretches(db, query);
+        var total = await SumLines(QueryLinesOn(rows, day), day, ct);
+        var (first, last) = (FineStretch.MonthOf(day) - MonthsShown + 1, FineStretch.MonthOf(day));
         // A row whose late fee does not grow has the same amounts at the end of each of its months, so it is summed once for all of them.
-        var still = await rows.Where(row => !row.Growing && row.FromMonth < row.UntilMonth && row.FromMonth < last && row.UntilMonth > first)
+        var constantFeeGroups = await rows.Where(row => !row.Growing && row.FromMonth < row.UntilMonth && row.FromMonth < last && row.UntilMonth > first)
             .GroupBy(row => new { From = row.FromMonth < first ? first : row.FromMonth, Until = row.UntilMonth > last ? last : row.UntilMonth })
             .Select(same => new
             {
@@ -167,13 +167,13 @@ internal static class ReadFines
         for (var month = first; month < last; month++)
         {
             var end = new DateOnly(month / 12, (month % 12) + 1, 1).AddMonths(1).AddDays(-1);
-            var growing = await Sum(On(rows.Where(row => row.Growing), end), end, ct);
-            months.Add(still.Where(each => each.From <= month && month < each.Until).Aggregate(growing, (sum, each) => Plus(sum, each.Sums)));
+            var growing = await SumLines(QueryLinesOn(rows.Where(row => row.Growing), end), end, ct);
+            months.Add(constantFeeGroups.Where(each => each.From <= month && month < each.Until).Aggregate(growing, (sum, each) => AddSums(sum, each.Sums)));
         }
         return new Totals(total, [.. months, total]);
     }
 
-    private static IQueryable<FineStretch> Found(MattersDb db, ListQuery query) =>
+    private static IQueryable<FineStretch> QueryStretches(MattersDb db, ListQuery query) =>
         db.Set<FineStretch>()
             .AsNoTracking()
             .WhereContains(query with { Q = query.Text is { } text ? DocumentNumber.Read(text) : null }, row => row.Number, row => row.Party)
@@ -193,7 +193,7 @@ internal static class ReadFines
         };
     }
 
-    private static async Task<Sums> Sum(IQueryable<Line> lines, DateOnly day, CancellationToken ct) =>
+    private static async Task<Sums> SumLines(IQueryable<Line> lines, DateOnly day, CancellationToken ct) =>
         await lines
             .GroupBy(line => 1)
             .Select(all => new Sums(
@@ -210,7 +210,7 @@ internal static class ReadFines
             .SingleOrDefaultAsync(ct)
         ?? new(day, 0, 0, 0, 0, 0, 0, 0, 0);
 
-    private static Sums Plus(Sums one, Sums other) =>
+    private static Sums AddSums(Sums one, Sums other) =>
         new(
             one.On,
             one.Count + other.Count,

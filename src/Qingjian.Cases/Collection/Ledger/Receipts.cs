@@ -25,7 +25,7 @@ internal sealed class Receipts(MattersDb db) : IReceipts
     {
         var key = FineReceipt.KeyOf(receiptNo);
         await db.ClaimUnique(["receipt", key], ct);
-        if (await BookedOn(key, accountId, ct) is { } other)
+        if (await FindBookedDecision(key, accountId, ct) is { } other)
             return Refusal.OfField(
                 "payment-twice",
                 field,
@@ -36,13 +36,13 @@ internal sealed class Receipts(MattersDb db) : IReceipts
 
     /// <summary>Finds the decision on which a receipt was booked, naming it only to a caller who may see it. Null if it was booked on none, or only on the
     /// excepted one.</summary>
-    public async Task<string?> BookedOn(string key, string? exceptId, CancellationToken ct)
+    public async Task<string?> FindBookedDecision(string key, string? exceptId, CancellationToken ct)
     {
         var booked = db.Set<FineReceipt>().AsNoTracking().Where(each => each.ReceiptKey == key && each.AccountId != exceptId).OrderBy(each => each.Id);
         if (!await booked.IgnoreQueryFilters().AnyAsync(ct))
             return null;
-        return await booked.FirstOrDefaultAsync(ct) is { } seen && !await db.IsSealedFrom(seen.AccountId, db.Caller.PersonId, ct)
-            ? seen.Number
+        return await booked.FirstOrDefaultAsync(ct) is { } visibleReceipt && !await db.IsSealedFrom(visibleReceipt.AccountId, db.Caller.PersonId, ct)
+            ? visibleReceipt.Number
             : "另一份决定";
     }
 }

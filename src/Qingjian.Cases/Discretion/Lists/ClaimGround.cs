@@ -14,21 +14,21 @@ internal sealed class ClaimGround(CaseServices services, Rulebook book, IWeighin
     /// <param name="Kind">One of the consequences that the item allows.</param>
     /// <param name="Proofs">A proof for each condition that the case file does not already answer.</param>
     /// <param name="Version">Version of the case shown.</param>
-    internal sealed record Request(string ItemId, LeniencyKind Kind, IReadOnlyList<Shown> Proofs, long Version) : IRequest
+    internal sealed record Request(string ItemId, LeniencyKind Kind, IReadOnlyList<ConditionProof> Proofs, long Version) : IRequest
     {
         /// <summary>Number of the violation; null is the first.</summary>
         public int? Violation { get; init; }
     }
 
-    internal sealed record Shown(string ConditionId, string Note, IReadOnlyList<string> EvidenceIds);
+    internal sealed record ConditionProof(string ConditionId, string Note, IReadOnlyList<string> EvidenceIds);
 
     protected override Rule<CaseWork>[] Rules => [CaseRules.NotDaily, .. CaseRules.Officers];
 
     protected override IEnumerable<RuleHeading> ResultRules => ConditionRules;
 
-    private sealed record Claimed(string Article, ConditionFit Condition, string Note, int Pieces, bool OnFile);
+    private sealed record ClaimedCondition(string Article, ConditionFit Condition, string Note, int Pieces, bool OnFile);
 
-    private static readonly Rule<Claimed>[] ConditionRules =
+    private static readonly Rule<ClaimedCondition>[] ConditionRules =
     [
         new("condition-unmet", "案卷的记载不与清单事项的条件相反", "", it =>
             it.Condition.Met == false ? $"不符合{it.Article}的条件“{it.Condition.Text}”：{it.Condition.By!.Said}。记载有误的，请先更正。" : null
@@ -44,42 +44,42 @@ internal sealed class ClaimGround(CaseServices services, Rulebook book, IWeighin
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var caseFile = work.Case;
-        if (!caseFile.Violation(request.Violation).Try(out var one, out var why))
+        if (!caseFile.FindViolation(request.Violation).Try(out var violation, out var why))
             return why;
-        var items = await ItemFit.Of(work.Db, book, caseFile, one, await weighing.Known(caseFile, one, false, work.Cancellation), work.Cancellation);
+        var items = await ItemFit.ListFits(work.Db, book, caseFile, violation, await weighing.ListKnownFacts(caseFile, violation, false, work.Cancellation), work.Cancellation);
         if (items.FirstOrDefault(each => each.Id == request.ItemId && each.Kinds.Contains(request.Kind)) is not { } item)
             return Refusal.OfField("no-list-item", "itemId", "本案的案由和区域没有这个清单事项，请刷新后再选。");
-        var (onFile, shown) = ((await work.Evidence()).Select(each => each.Id).ToHashSet(), new List<ConditionShown>());
+        var (evidenceIds, conditionsShown) = ((await work.LoadEvidence()).Select(each => each.Id).ToHashSet(), new List<ConditionShown>());
         foreach (var condition in item.Conditions)
         {
-            var given = request.Proofs.FirstOrDefault(each => each.ConditionId == condition.Id);
-            var (note, evidence) = (given?.Note.Trim() ?? "", given?.EvidenceIds ?? []);
-            if (await work.Check(ConditionRules, new(item.Article, condition, note, evidence.Count, evidence.All(onFile.Contains))) is { } unmet)
+            var proof = request.Proofs.FirstOrDefault(each => each.ConditionId == condition.Id);
+            var (note, evidence) = (proof?.Note.Trim() ?? "", proof?.EvidenceIds ?? []);
+            if (await work.Check(ConditionRules, new(item.Article, condition, note, evidence.Count, evidence.All(evidenceIds.Contains))) is { } unmet)
                 return Refusal.OfField(unmet.Code, condition.Id, unmet.Message);
-            shown.Add(new(condition.Text, note.Length > 0 ? note : condition.By?.Said ?? "", [.. evidence.Union(condition.By?.EvidenceIds ?? [])]));
+            conditionsShown.Add(new(condition.Text, note.Length > 0 ? note : condition.By?.Said ?? "", [.. evidence.Union(condition.By?.EvidenceIds ?? [])]));
         }
-        work.Db.RemoveRange((await CaseGround.Of(work, one)).Where(each => each.ItemId == item.Id));
+        work.Db.RemoveRange((await CaseGround.ListGrounds(work, violation)).Where(each => each.ItemId == item.Id));
         work.Db.Add(
             new CaseGround
             {
                 Id = NewId.Make(),
                 CaseId = caseFile.Id,
-                Violation = one.Number,
+                Violation = violation.Number,
                 Division = caseFile.Division,
                 ItemId = item.Id,
                 Name = item.Name,
                 Kind = request.Kind,
                 Article = item.Article,
-                Conditions = shown,
+                Conditions = conditionsShown,
                 Cut = request.Kind == LeniencyKind.Lighter ? item.Cut : null,
                 ByName = work.Caller.Name,
                 At = work.Now,
             }
         );
-        var anew = request.Kind is not (LeniencyKind.May or LeniencyKind.NoCoercion) && one.Assessment is not null;
-        if (anew)
-            caseFile.Put(one with { Assessment = null });
-        work.AddHistory(caseFile.About(one.Number, $"适用清单事项：{item.Name}（{request.Kind.InChinese()}）{(anew ? "，原裁量不再有效" : "")}"));
+        var voidsAssessment = request.Kind is not (LeniencyKind.May or LeniencyKind.NoCoercion) && violation.Assessment is not null;
+        if (voidsAssessment)
+            caseFile.SetViolation(violation with { Assessment = null });
+        work.AddHistory(caseFile.PrefixViolation(violation.Number, $"适用清单事项：{item.Name}（{request.Kind.InChinese()}）{(voidsAssessment ? "，原裁量不再有效" : "")}"));
         return null;
     }
 }

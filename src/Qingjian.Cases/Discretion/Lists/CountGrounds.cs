@@ -21,8 +21,8 @@ internal static class CountGrounds
 
     private static async Task<Ok<List<Line>>> Count(string? division, DateOnly? from, DateOnly? to, MattersDb db, Rulebook book, CancellationToken ct)
     {
-        var counted = await ListGrounds
-            .Decided(db, new ListQuery(Division: division, From: from, To: to))
+        var countByItem = await ListGrounds
+            .QueryDecided(db, new ListQuery(Division: division, From: from, To: to))
             .Join(
                 db.Set<Case>(),
                 each => each.CaseId,
@@ -49,18 +49,18 @@ internal static class CountGrounds
             })
             .ToDictionaryAsync(same => (same.ItemId, same.Kind), ct);
         var area = string.IsNullOrEmpty(division) ? db.Caller.DivisionCode : division;
-        var own = await OwnTable.Around(db, area).Where(each => each.IsItem).OrderBy(each => each.Id).ToListAsync(ct);
-        var listed =
-            from list in book.LeniencyOn(area, db.Today).Concat(own.Where(each => each.HoldsOn(db.Today)).Select(each => each.ReadItem()))
+        var ownItems = await OwnTable.QueryConfirmedFor(db, area).Where(each => each.IsItem).OrderBy(each => each.Id).ToListAsync(ct);
+        var listedLines =
+            from list in book.LeniencyOn(area, db.Today).Concat(ownItems.Where(each => each.IsInForceOn(db.Today)).Select(each => each.ReadItem()))
             from item in list.Items
             from kind in item.Kinds
-            select Of(item.Id, item.Name, kind, item.Article, [.. item.Conditions.Select(each => each.Text)]);
-        var lines = listed.Concat(counted.Values.Select(each => Of(each.ItemId, each.Name, each.Kind, each.Article, [])));
+            select BuildLine(item.Id, item.Name, kind, item.Article, [.. item.Conditions.Select(each => each.Text)]);
+        var lines = listedLines.Concat(countByItem.Values.Select(each => BuildLine(each.ItemId, each.Name, each.Kind, each.Article, [])));
         return TypedResults.Ok(lines.DistinctBy(line => (line.Id, line.Kind)).OrderBy(line => line.Kind).ToList());
 
-        Line Of(string id, string name, LeniencyKind kind, string article, IReadOnlyList<string> conditions)
+        Line BuildLine(string id, string name, LeniencyKind kind, string article, IReadOnlyList<string> conditions)
         {
-            (string Name, string? Value)[] asked =
+            (string Name, string? Value)[] queryParameters =
             [
                 ("item", id),
                 ("kind", JsonNamingPolicy.CamelCase.ConvertName(kind.ToString())),
@@ -69,8 +69,8 @@ internal static class CountGrounds
                 ("to", to?.ToString("O", CultureInfo.InvariantCulture)),
             ];
             var path =
-                $"/case-grounds?{string.Join('&', asked.Where(each => !string.IsNullOrEmpty(each.Value)).Select(each => $"{each.Name}={Uri.EscapeDataString(each.Value!)}"))}";
-            var found = counted.GetValueOrDefault((id, kind));
+                $"/case-grounds?{string.Join('&', queryParameters.Where(each => !string.IsNullOrEmpty(each.Value)).Select(each => $"{each.Name}={Uri.EscapeDataString(each.Value!)}"))}";
+            var found = countByItem.GetValueOrDefault((id, kind));
             return new(
                 id,
                 name,

@@ -12,20 +12,20 @@ internal sealed class DropGround(CaseServices services) : CaseAction<DropGround.
         public int? Violation { get; init; }
     }
 
-    protected override async Task<bool> IsOffered(CaseWork work) => (await CaseGround.Of(work)).Count > 0;
+    protected override async Task<bool> IsOffered(CaseWork work) => (await CaseGround.ListGrounds(work)).Count > 0;
 
     protected override Rule<CaseWork>[] Rules => [.. CaseRules.Officers];
 
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
-        if (!work.Case.Violation(request.Violation).Try(out var one, out var why))
+        if (!work.Case.FindViolation(request.Violation).Try(out var violation, out var why))
             return why;
-        if ((await CaseGround.Of(work, one)).Find(each => each.ItemId == request.ItemId) is not { } ground)
+        if ((await CaseGround.ListGrounds(work, violation)).Find(each => each.ItemId == request.ItemId) is not { } ground)
             return Refusal.OfField("no-list-item", "itemId", "本案没有适用这个清单事项，请刷新后再选。");
         work.Db.Remove(ground);
-        if (ground.Lowers())
-            work.Case.Put(one with { Assessment = null });
-        work.AddHistory(work.Case.About(one.Number, $"撤回清单事项：{ground.Name}"));
+        if (ground.IsReduction())
+            work.Case.SetViolation(violation with { Assessment = null });
+        work.AddHistory(work.Case.PrefixViolation(violation.Number, $"撤回清单事项：{ground.Name}"));
         return null;
     }
 }

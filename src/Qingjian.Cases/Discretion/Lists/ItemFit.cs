@@ -23,21 +23,21 @@ internal sealed record ItemFit(string Id, string Name, IReadOnlyList<LeniencyKin
     public bool Proposed => Conditions.Any(each => each.Met == true) && Conditions.All(each => each.Met == true || (each.Met is null && !each.Awaited));
 
     /// <summary>The items for the cause and area of a violation, the best fitting first. Leniency goes by the lists of the day it is granted (从旧兼从轻).</summary>
-    public static async Task<IReadOnlyList<ItemFit>> Of(
+    public static async Task<IReadOnlyList<ItemFit>> ListFits(
         MattersDb db,
         Rulebook book,
         Case caseFile,
-        Violation one,
+        Violation violation,
         IReadOnlyList<Known> known,
         CancellationToken ct
     ) =>
         [
-            .. (await Own(db, book, caseFile, one, ct))
+            .. (await LoadOwnLists(db, book, caseFile, violation, ct))
                 .Concat(book.LeniencyOn(caseFile.Division, db.Today))
-                .Concat(book.LeniencyOn(caseFile.Division, one.ActTo))
+                .Concat(book.LeniencyOn(caseFile.Division, violation.ActTo))
                 .SelectMany(list => list.Items)
                 .DistinctBy(item => item.Id)
-                .Where(item => item.Serves(one.CauseCode))
+                .Where(item => item.AppliesTo(violation.CauseCode))
                 .Select(item => new ItemFit(
                     item.Id,
                     item.Name,
@@ -53,12 +53,12 @@ internal sealed record ItemFit(string Id, string Name, IReadOnlyList<LeniencyKin
         ];
 
     // An item that names articles applies only under those articles: the chosen basis or, before one is chosen, the law on the day of the act.
-    private static async Task<IEnumerable<LeniencyList>> Own(MattersDb db, Rulebook book, Case caseFile, Violation one, CancellationToken ct)
+    private static async Task<IEnumerable<LeniencyList>> LoadOwnLists(MattersDb db, Rulebook book, Case caseFile, Violation violation, CancellationToken ct)
     {
-        var bases = one.Law is { } basis ? [basis.Chosen] : new CaseLaw(book).OfActDay(one);
-        var items = await OwnTable.Around(db, caseFile.Division).Where(each => each.IsItem).OrderByDescending(each => each.ImportedAt).ToListAsync(ct);
+        var bases = violation.Law is { } basis ? [basis.Chosen] : new CaseLaw(book).ListActDayBases(violation);
+        var items = await OwnTable.QueryConfirmedFor(db, caseFile.Division).Where(each => each.IsItem).OrderByDescending(each => each.ImportedAt).ToListAsync(ct);
         return items
-            .Where(each => each.HoldsOn(db.Today) || each.HoldsOn(one.ActTo))
+            .Where(each => each.IsInForceOn(db.Today) || each.IsInForceOn(violation.ActTo))
             .Where(each => each.Tiers.Length == 0 || each.TierKeys().Intersect(bases.Select(TierChoice.KeyOf)).Any())
             .Select(each => each.ReadItem());
     }

@@ -23,7 +23,7 @@ internal static class ListGrounds
     /// <param name="Kind">The consequence that was applied.</param>
     internal sealed record Filter(string? Item = null, Word<LeniencyKind>? Kind = null);
 
-    private static readonly ListDefinition<CaseGround, Row> Definition = new("适用清单的决定", Permission.ReadCases, ("case.ground.export", "list", "case-grounds"), Found)
+    private static readonly ListDefinition<CaseGround, Row> Definition = new("适用清单的决定", Permission.ReadCases, ("case.ground.export", "list", "case-grounds"), QueryFiltered)
     {
         County = each => each.Division,
         FiltersItself = true,
@@ -41,20 +41,20 @@ internal static class ListGrounds
     public static void Map(RouteGroupBuilder grounds) => Definition.Map<Filter>(grounds);
 
     /// <summary>The grounds of decisions in force, in the requested area and date range.</summary>
-    public static IQueryable<CaseGround> Decided(MattersDb db, ListQuery query) =>
+    public static IQueryable<CaseGround> QueryDecided(MattersDb db, ListQuery query) =>
         db.Set<CaseGround>()
             .AsNoTracking()
             .Where(each => each.DecidedOn != null && db.Set<Case>().Any(caseFile => caseFile.Id == each.CaseId && caseFile.Decision != null))
             .Where(each => (query.From == null || each.DecidedOn >= query.From) && (query.To == null || each.DecidedOn <= query.To))
             .InDivision(query.Division);
 
-    private static IQueryable<CaseGround> Found(MattersDb db, ListQuery query, Filter filter)
+    private static IQueryable<CaseGround> QueryFiltered(MattersDb db, ListQuery query, Filter filter)
     {
-        var found = Decided(db, query).WhereEquals(each => each.ItemId, filter.Item).WhereEquals(each => each.Kind, filter.Kind);
+        var found = QueryDecided(db, query).WhereEquals(each => each.ItemId, filter.Item).WhereEquals(each => each.Kind, filter.Kind);
         if (query.Text is null)
             return found;
-        var named = db.Set<Case>().WhereContains(query, caseFile => caseFile.Title, caseFile => caseFile.Number);
-        return found.Where(each => named.Any(caseFile => caseFile.Id == each.CaseId));
+        var matchingCases = db.Set<Case>().WhereContains(query, caseFile => caseFile.Title, caseFile => caseFile.Number);
+        return found.Where(each => matchingCases.Any(caseFile => caseFile.Id == each.CaseId));
     }
 
     private static async Task<List<Row>> Rows(MattersDb db, IReadOnlyList<CaseGround> grounds, CancellationToken ct)

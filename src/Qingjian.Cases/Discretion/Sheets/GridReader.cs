@@ -13,102 +13,102 @@ internal sealed partial class GridReader
 
     private const int LongestText = 300;
 
-    private static readonly string[] Persons = ["个人", "人员", "负责人", "法定代表人"],
-        Unfined = ["警告", "不予", "免予", "责令", "没收"];
+    private static readonly string[] PersonWords = ["个人", "人员", "负责人", "法定代表人"],
+        NonFineWords = ["警告", "不予", "免予", "责令", "没收"];
 
     private readonly ProvinceSheet sheet;
     private readonly SheetLine head;
-    private readonly int act;
+    private readonly int actColumn;
     private readonly List<string> faults = [];
 
-    private GridReader(ProvinceSheet sheet, SheetLine head) => (this.sheet, this.head, act) = (sheet, head, head.Cells.ToList().IndexOf("违法行为"));
+    private GridReader(ProvinceSheet sheet, SheetLine head) => (this.sheet, this.head, actColumn) = (sheet, head, head.Cells.ToList().IndexOf("违法行为"));
 
     private sealed record Column(string Label, JsonObject Body, List<string> Notes);
 
     [GeneratedRegex("^(?:Sheet|Table|工作表) ?[0-9]*$", RegexOptions.IgnoreCase)]
-    private static partial Regex Unnamed { get; }
+    private static partial Regex DefaultSheetName { get; }
 
     /// <param name="sheet">The sheet as printed.</param>
     /// <param name="formula">The formula for a sheet of grades whose remark has none.</param>
     public static List<ReadSheet> Read(ProvinceSheet sheet, string? formula)
     {
         // Without a 处罚依据 row, the article is in the title or in the remark.
-        var penalty = SheetFigures.Cited(sheet.Penalty.Length > 0 ? sheet.Penalty : $"。{string.Join('。', sheet.Titles)}。{sheet.Remark}");
-        var clause = sheet.Titles.Count > 0 && Unnamed.IsMatch(sheet.Name) ? "" : sheet.Name;
-        var whole = new ReadSheet(clause, "") { Duty = SheetFigures.Cited(sheet.Duty), Penalty = penalty };
+        var penalty = SheetFigures.ParseCitations(sheet.Penalty.Length > 0 ? sheet.Penalty : $"。{string.Join('。', sheet.Titles)}。{sheet.Remark}");
+        var clause = sheet.Titles.Count > 0 && DefaultSheetName.IsMatch(sheet.Name) ? "" : sheet.Name;
+        var baseSheet = new ReadSheet(clause, "") { Duty = SheetFigures.ParseCitations(sheet.Duty), Penalty = penalty };
         if (sheet.Head is not { } head)
-            return [whole with { Faults = [$"{sheet.Place}：下面没有以“违法行为”开头的表头行。"] }];
+            return [baseSheet with { Faults = [$"{sheet.Place}：下面没有以“违法行为”开头的表头行。"] }];
         var reader = new GridReader(sheet, head);
-        var name = string.Concat(sheet.Grid.Select(line => line.Cell(reader.act)).Where(cell => cell != "违法行为" && !IsStart(cell)).Distinct());
+        var name = string.Concat(sheet.Grid.Select(line => line.Cell(reader.actColumn)).Where(cell => cell != "违法行为" && !IsStart(cell)).Distinct());
         var title = sheet.Titles.LastOrDefault(each => !each.Contains('。', StringComparison.Ordinal)) ?? string.Concat(sheet.Titles);
-        whole = whole with { Name = ReadSheet.Shortened(name.Length > 0 ? name : title) };
-        if (whole.Penalty.Count == 0)
+        baseSheet = baseSheet with { Name = ReadSheet.ShortenName(name.Length > 0 ? name : title) };
+        if (baseSheet.Penalty.Count == 0)
             reader.faults.Add($"{sheet.Place}：“处罚依据”、标题和备注中都没有读到条款，请写成《法规名称》第×条第×款第×项。");
-        var graded = head.Column("权重", "百分值", "百分比", "罚款", "处罚幅度", "处罚标准") < 0 && GradeReader.Takes(sheet);
-        var columns = !reader.Bounded() || graded ? [] : reader.Columns();
+        var hasGrades = head.FindColumn("权重", "百分值", "百分比", "罚款", "处罚幅度", "处罚标准") < 0 && GradeReader.CanRead(sheet);
+        var columns = !reader.IsWithinLimits() || hasGrades ? [] : reader.ReadColumns();
         if (reader.faults.Count > 0)
-            return [whole with { Faults = [.. reader.faults.Distinct().Take(MaxFaults)] }];
-        if (graded)
-            return [GradeReader.Read(sheet, whole, formula)];
+            return [baseSheet with { Faults = [.. reader.faults.Distinct().Take(MaxFaults)] }];
+        if (hasGrades)
+            return [GradeReader.Read(sheet, baseSheet, formula)];
         return columns.ConvertAll(column =>
-            whole with
+            baseSheet with
             {
-                Name = columns.Count > 1 ? $"{whole.Name}（{column.Label}）" : whole.Name,
+                Name = columns.Count > 1 ? $"{baseSheet.Name}（{column.Label}）" : baseSheet.Name,
                 Body = column.Body,
-                Notes = [.. column.Notes, .. SheetRemark.Doubts(sheet.Remark)],
+                Notes = [.. column.Notes, .. SheetRemark.ListWarnings(sheet.Remark)],
             }
         );
     }
 
     private static bool IsStart(string cell) => cell.StartsWith("裁量起点", StringComparison.Ordinal);
 
-    private bool Bounded()
+    private bool IsWithinLimits()
     {
         if (sheet.Grid.Count is 0 or > MaxRows)
-            Fault(head, $"表头下面应有1至{MaxRows}行。");
-        else if (sheet.Grid.Find(line => line.Cells.Where((_, at) => at != act).Any(cell => cell.Length > LongestText)) is { } wordy)
-            Fault(wordy, $"一格不能超过{LongestText}个字。");
+            AddFault(head, $"表头下面应有1至{MaxRows}行。");
+        else if (sheet.Grid.Find(line => line.Cells.Where((_, at) => at != actColumn).Any(cell => cell.Length > LongestText)) is { } longLine)
+            AddFault(longLine, $"一格不能超过{LongestText}个字。");
         else
             return true;
         return false;
     }
 
-    private List<Column> Columns()
+    private List<Column> ReadColumns()
     {
-        if (head.Column("权重", "百分值") is >= 0 and var weight)
-            return Weights(weight);
-        if (head.Column("罚款", "处罚幅度", "处罚标准") is var fines && fines > act + 1)
-            return Bands(fines);
-        return head.Column("百分比") is >= 0 and var share ? Weights(share) : Fault(head, "表头中没有“裁量权重”“裁量等级”或者“罚款”一列，或者它前面没有情节。");
+        if (head.FindColumn("权重", "百分值") is >= 0 and var weight)
+            return ReadWeights(weight);
+        if (head.FindColumn("罚款", "处罚幅度", "处罚标准") is var fines && fines > actColumn + 1)
+            return ReadBands(fines);
+        return head.FindColumn("百分比") is >= 0 and var share ? ReadWeights(share) : AddFault(head, "表头中没有“裁量权重”“裁量等级”或者“罚款”一列，或者它前面没有情节。");
     }
 
-    private List<Column> Weights(int first)
+    private List<Column> ReadWeights(int first)
     {
-        var (factor, inPercent) = (head.Column("要素", "因素"), head.Cell(first).IndexOfAny(['%', '％']) >= 0);
+        var (factor, inPercent) = (head.FindColumn("要素", "因素"), head.Cell(first).IndexOfAny(['%', '％']) >= 0);
         var at = sheet.Grid.FindLastIndex(line => line.Cells.Any(IsStart));
         // The words 裁量起点 may appear beside the headings of several starting weights, with the figures in a row below.
-        at = at < 0 ? at : sheet.Grid.FindIndex(at, line => line.Cells.Skip(first).Any(cell => SheetFigures.Weight(cell, inPercent) is not null));
+        at = at < 0 ? at : sheet.Grid.FindIndex(at, line => line.Cells.Skip(first).Any(cell => SheetFigures.ParseWeight(cell, inPercent) is not null));
         // If the remark sums the weights and mentions no starting weight, the sum starts at zero.
-        var formulas = SheetFigures.Formulas(sheet.Remark);
-        var fromNought = formulas.Count == 1 && !sheet.Grid.Exists(line => line.Cells.Any(IsStart)) && !sheet.Remark.Contains("起点", StringComparison.Ordinal);
-        if (factor < 0 || factor + 1 >= first || (at < 0 && !fromNought))
-            return Fault(head, "权重表要有“裁量要素”“违法程度”“裁量权重”三列，和一行写着百分数的“裁量起点”。");
-        var start = fromNought ? head with { Cells = [.. Enumerable.Repeat("", first), "0%"] } : sheet.Grid[at];
+        var formulas = SheetFigures.ParseFormulas(sheet.Remark);
+        var startsAtZero = formulas.Count == 1 && !sheet.Grid.Exists(line => line.Cells.Any(IsStart)) && !sheet.Remark.Contains("起点", StringComparison.Ordinal);
+        if (factor < 0 || factor + 1 >= first || (at < 0 && !startsAtZero))
+            return AddFault(head, "权重表要有“裁量要素”“违法程度”“裁量权重”三列，和一行写着百分数的“裁量起点”。");
+        var start = startsAtZero ? head with { Cells = [.. Enumerable.Repeat("", first), "0%"] } : sheet.Grid[at];
         if (!start.Cells.Any(IsStart) && start.Cells.Take(first).Skip(factor).Any(cell => cell.Length > 0))
-            return Fault(sheet.Grid.FindLast(line => line.Cells.Any(IsStart))!, "裁量起点读不出，请写成百分数或者1/3这样的分数。");
+            return AddFault(sheet.Grid.FindLast(line => line.Cells.Any(IsStart))!, "裁量起点读不出，请写成百分数或者1/3这样的分数。");
         var starts = Enumerable.Range(first, start.Cells.Count - first).Where(column => start.Cell(column) is not ("" or "/")).ToList();
         if (formulas.Contains(null))
-            return Fault(sheet.Grid[^1], "下面备注中的公式读不懂。可以读的是“罚款金额=裁量百分值总和×100万”，或者“……总和×所需处置费用×5倍”。");
+            return AddFault(sheet.Grid[^1], "下面备注中的公式读不懂。可以读的是“罚款金额=裁量百分值总和×100万”，或者“……总和×所需处置费用×5倍”。");
         if (formulas.Count != starts.Count && (formulas.Count, starts.Count) != (0, 1))
-            return Fault(start, $"有{starts.Count}个裁量起点，备注中却有{formulas.Count}个公式。请按起点的顺序各写一个公式。");
-        return [.. starts.Select((column, place) => Weighted(column, formulas.ElementAtOrDefault(place) ?? new(null, null, false)))];
+            return AddFault(start, $"有{starts.Count}个裁量起点，备注中却有{formulas.Count}个公式。请按起点的顺序各写一个公式。");
+        return [.. starts.Select((column, place) => ReadWeightColumn(column, formulas.ElementAtOrDefault(place) ?? new(null, null, false)))];
 
-        Column Weighted(int column, WrittenFor aim)
+        Column ReadWeightColumn(int column, WrittenFor writtenFor)
         {
             var (label, factors) = (Label(column, at), new List<(string Name, List<(string Text, decimal Percent)> Grades)>());
             foreach (var line in sheet.Grid.Skip(at + 1))
             {
-                var (name, grade) = (line.Cell(factor), SheetLine.Joined(line.Cells.Take(first).Skip(factor + 1)));
+                var (name, grade) = (line.Cell(factor), SheetLine.JoinCells(line.Cells.Take(first).Skip(factor + 1)));
                 // Weights that apply to every starting weight appear once, in a cell merged across all their columns.
                 var cell = line.Cells.Take(column + 1).Skip(first).LastOrDefault(each => each.Length > 0) ?? "";
                 if (cell == "/" || (name + grade + cell).Length == 0)
@@ -116,95 +116,95 @@ internal sealed partial class GridReader
                 if (name.Length > 0 && (factors.Count == 0 || factors[^1].Name != name))
                     factors.Add((name, []));
                 if (factors.Count == 0 || grade.Length == 0)
-                    Fault(line, "没有写明裁量要素或者违法程度。被分页拆开的行请合成一行。");
+                    AddFault(line, "没有写明裁量要素或者违法程度。被分页拆开的行请合成一行。");
                 else
                     factors[^1].Grades.Add((grade, WeightOf(line, cell)));
             }
             if (factors.Count == 0)
-                Fault(start, "裁量起点下面没有裁量要素。");
-            var begins = WeightOf(start, start.Cell(column));
-            var gravest = Math.Round(begins + factors.Sum(each => each.Grades.Select(grade => grade.Percent).DefaultIfEmpty().Max()), 2);
+                AddFault(start, "裁量起点下面没有裁量要素。");
+            var startPercent = WeightOf(start, start.Cell(column));
+            var highestTotal = Math.Round(startPercent + factors.Sum(each => each.Grades.Select(grade => grade.Percent).DefaultIfEmpty().Max()), 2);
             var grades = factors.Select(
                 (each, n) =>
-                    SheetBody.Factor(
+                    SheetBody.BuildFactor(
                         n,
                         each.Name,
                         each.Grades.Select(grade => (grade.Text, (JsonNode)grade.Percent)),
                         "percent",
-                        SheetRemark.LeavesOut(sheet.Remark)
+                        SheetRemark.OmitsInapplicable(sheet.Remark)
                     )
             );
-            var body = SheetBody.Of("weight_sum", sheet.Remark, aim with { OfPersons = Persons.Any(label.Contains) }, grades);
-            body["start_percent"] = begins;
+            var body = SheetBody.BuildBody("weight_sum", sheet.Remark, writtenFor with { OfPersons = PersonWords.Any(label.Contains) }, grades);
+            body["start_percent"] = startPercent;
             List<string> notes = [.. factors.Where(each => each.Grades.Count == 1).Select(each => $"“{each.Name}”只有一个档次，请核对单元格是否被拆开。")];
-            if (gravest != 100)
-                notes.Add($"起点与各要素最重一档合计{gravest:0.##}%，不是法定最高额，请核对；超出的按法定最高额计。");
+            if (highestTotal != 100)
+                notes.Add($"起点与各要素最重一档合计{highestTotal:0.##}%，不是法定最高额，请核对；超出的按法定最高额计。");
             return new(label, body, notes);
         }
 
         decimal WeightOf(SheetLine line, string cell)
         {
-            var percent = SheetFigures.Weight(cell, inPercent);
+            var percent = SheetFigures.ParseWeight(cell, inPercent);
             if (percent is null)
-                Fault(line, $"权重“{cell}”读不出，请写成百分数或者1/8这样的分数；被表格软件变成日期的，请把该格设为文本。");
+                AddFault(line, $"权重“{cell}”读不出，请写成百分数或者1/8这样的分数；被表格软件变成日期的，请把该格设为文本。");
             return percent ?? 0;
         }
     }
 
-    private List<Column> Bands(int first)
+    private List<Column> ReadBands(int first)
     {
         var at = sheet.Grid.FindIndex(line => line.Cells.Skip(first).Any(HasFigure));
         if (at < 0)
-            return Fault(head, "罚款一列没有数额，请写成“2万元以上4万元以下”的样子。");
+            return AddFault(head, "罚款一列没有数额，请写成“2万元以上4万元以下”的样子。");
         // Rows above the first amount continue the headings, unless they contain a penalty other than a fine.
-        var top = sheet.Grid.FindIndex(0, at + 1, line => Unfined.Any(line.Cell(first).Contains)) is >= 0 and var unfined ? unfined : at;
-        var (rows, above) = (new List<(SheetLine Line, string Text)>(), new string[first - act - 1]);
+        var top = sheet.Grid.FindIndex(0, at + 1, line => NonFineWords.Any(line.Cell(first).Contains)) is >= 0 and var unfined ? unfined : at;
+        var (rows, inheritedCells) = (new List<(SheetLine Line, string Text)>(), new string[first - actColumn - 1]);
         foreach (var line in sheet.Grid.Skip(top))
         {
             // An empty cell before the first filled one belongs to the cell above it; an empty cell after it belongs to the cell beside it.
-            var cells = Enumerable.Range(act + 1, above.Length).Select(line.Cell).ToArray();
+            var cells = Enumerable.Range(actColumn + 1, inheritedCells.Length).Select(line.Cell).ToArray();
             var filled = Array.FindIndex(cells, cell => cell.Length > 0);
             if (filled < 0 && line.Cells.Skip(first).Any(cell => cell.Length > 0))
-                Fault(line, "有罚款而没有情节。被分页拆开的行请合成一行。");
+                AddFault(line, "有罚款而没有情节。被分页拆开的行请合成一行。");
             if (filled < 0)
                 continue;
-            above = [.. above.Take(filled), .. cells.Skip(filled)];
-            rows.Add((line, SheetLine.Joined(above)));
+            inheritedCells = [.. inheritedCells.Take(filled), .. cells.Skip(filled)];
+            rows.Add((line, SheetLine.JoinCells(inheritedCells)));
         }
-        var name = string.Join('、', Enumerable.Range(act + 1, above.Length).Select(column => Label(column, top)).Where(each => each.Length > 0).Distinct());
+        var name = string.Join('、', Enumerable.Range(actColumn + 1, inheritedCells.Length).Select(column => Label(column, top)).Where(each => each.Length > 0).Distinct());
         var width = rows.Select(row => row.Line.Cells.Count).DefaultIfEmpty().Max();
         var columns = Enumerable.Range(first, Math.Max(0, width - first)).Where(column => rows.Exists(row => HasFigure(row.Line.Cell(column))));
-        return [.. columns.Select(column => Banded(column, Label(column, top), name, rows, column > first))];
+        return [.. columns.Select(column => ReadBandColumn(column, Label(column, top), name, rows, column > first))];
     }
 
-    private Column Banded(int column, string label, string name, List<(SheetLine Line, string Text)> rows, bool mayBeMerged)
+    private Column ReadBandColumn(int column, string label, string name, List<(SheetLine Line, string Text)> rows, bool mayBeMerged)
     {
         var (bands, notes, figures, cell) = (new List<(string Text, FineBand Band)>(), new List<string>(), (string?)null, "");
         foreach (var (line, text) in rows)
         {
             cell = mayBeMerged && line.Cell(column).Length == 0 ? cell : line.Cell(column);
-            if (cell == "/" || (!HasFigure(cell) && Unfined.Any(cell.Contains) && !cell.Contains('元', StringComparison.Ordinal)))
+            if (cell == "/" || (!HasFigure(cell) && NonFineWords.Any(cell.Contains) && !cell.Contains('元', StringComparison.Ordinal)))
                 notes.Add($"“{text}”一行没有罚款（{cell}），没有列为档次。");
-            else if (SheetFigures.Band(cell) is not var (band, counts))
-                Fault(line, $"罚款“{cell}”读不出，请写成“2万元以上4万元以下”“1万元以下”或者“20万元”的样子。");
-            else if ((figures ??= counts) != counts)
-                Fault(line, $"罚款“{cell}”按{counts}计，上面各行按{figures}计。请把这张表分成两张。");
+            else if (SheetFigures.ParseBand(cell) is not var (band, unit))
+                AddFault(line, $"罚款“{cell}”读不出，请写成“2万元以上4万元以下”“1万元以下”或者“20万元”的样子。");
+            else if ((figures ??= unit) != unit)
+                AddFault(line, $"罚款“{cell}”按{unit}计，上面各行按{figures}计。请把这张表分成两张。");
             else if (bands.Exists(each => each.Text == text && each.Band != band))
-                Fault(line, $"情节“{text}”在上面已有另一个罚款数额。被分页拆开的行请合成一行。");
+                AddFault(line, $"情节“{text}”在上面已有另一个罚款数额。被分页拆开的行请合成一行。");
             else if (!bands.Contains((text, band)))
                 bands.Add((text, band));
         }
-        var body = SheetBody.Of("bands", sheet.Remark, new(figures, null, Persons.Any(label.Contains)), [SheetBody.Bands(name, bands)]);
+        var body = SheetBody.BuildBody("bands", sheet.Remark, new(figures, null, PersonWords.Any(label.Contains)), [SheetBody.BuildBandFactor(name, bands)]);
         return new(label, body, notes);
     }
 
-    private static bool HasFigure(string cell) => SheetFigures.InFigures(cell).Any(char.IsDigit);
+    private static bool HasFigure(string cell) => SheetFigures.ToDigits(cell).Any(char.IsDigit);
 
     // The heading of a column, with what the rows above the first figures add to it.
     private string Label(int column, int rows) =>
-        SheetLine.Joined(sheet.Grid.Take(rows).Prepend(head).Select(line => line.Cell(column)).Where(cell => !cell.Contains("权重", StringComparison.Ordinal)));
+        SheetLine.JoinCells(sheet.Grid.Take(rows).Prepend(head).Select(line => line.Cell(column)).Where(cell => !cell.Contains("权重", StringComparison.Ordinal)));
 
-    private List<Column> Fault(SheetLine line, string what)
+    private List<Column> AddFault(SheetLine line, string what)
     {
         faults.Add($"{line.Place}：{what}");
         return [];

@@ -76,39 +76,39 @@ internal static class ImportSheets
         CancellationToken ct
     )
     {
-        if (AmendTable.NotKeeper(db.Caller) is { } other)
-            return other.WithStatus(StatusCodes.Status403Forbidden);
-        if (!Checked(request).Try(out var head, out var why))
+        if (AmendTable.CheckMayEdit(db.Caller) is { } refusal)
+            return refusal.WithStatus(StatusCodes.Status403Forbidden);
+        if (!ValidateRequest(request).Try(out var head, out var why))
             return why;
         var file = request.FileId is { Length: > 0 } fileId && await files.Find([fileId], ct) is [var found] ? found : null;
         if (file is null && request.Pasted is not { Length: > 0 and <= LongestPaste })
             return Refusal.OfField("table-file", "fileId", "请选择表格文件，或者粘贴表格；粘贴的内容太多的，请存成文件再导入。");
         await using var content = file is null ? new MemoryStream(Encoding.UTF8.GetBytes(request.Pasted!)) : files.Open(file);
         var read = Read(content, head.Formula);
-        if (file is null && WithoutCells(request.Pasted!, read) is { } flat)
-            return flat;
+        if (file is null && CheckPastedCells(request.Pasted!, read) is { } pasteRefusal)
+            return pasteRefusal;
         if (!read.Try(out var sheets, out why))
             return why;
 
-        var (division, shelf, lines) = (db.Caller.DivisionCode, new ShowTables.Shelf(db, book), new List<Line>());
+        var (division, shelf, lines) = (db.Caller.DivisionCode, new ShowTables.TableLookup(db, book), new List<Line>());
         var tiers = TierChoice.All(book, db.Today, division);
-        var known = await db.Set<OwnTable>()
+        var existingTables = await db.Set<OwnTable>()
             .AsNoTracking()
             .Where(each => each.Division == division && each.Document == head.Document)
             .Where(each => each.State == OwnTableState.Drafted || each.State == OwnTableState.Confirmed)
             .ToListAsync(ct);
         foreach (var sheet in sheets)
-            lines.Add(await Take(sheet));
+            lines.Add(await ImportSheet(sheet));
         return lines;
 
-        async Task<Line> Take(ReadSheet sheet)
+        async Task<Line> ImportSheet(ReadSheet sheet)
         {
-            var cited = TypedBasis.Written([.. sheet.IsItem ? sheet.Duty : sheet.Penalty]);
+            var cited = TypedBasis.FormatCitations([.. sheet.IsItem ? sheet.Duty : sheet.Penalty]);
             var line = new Line(sheet.Clause, sheet.Name, SheetFate.Unread, cited, sheet.Faults, null, null);
             if (sheet.Body is null)
                 return line;
             var id = NewId.Make();
-            var own = new OwnTable
+            var ownTable = new OwnTable
             {
                 Id = id,
                 Division = division,
@@ -121,33 +121,33 @@ internal static class ImportSheets
                 IsItem = sheet.IsItem,
                 FirstDay = head.FirstDay,
                 LastDay = head.LastDay,
-                Content = Compose(id, head, sheet),
+                Content = ComposeLawFile(id, head, sheet),
                 FileId = file?.Id ?? "",
                 ImportedBy = db.Caller.PersonId,
                 ImportedByName = db.Caller.Name,
                 ImportedAt = db.Now,
             };
-            if (Unsound(own) is { } unsound)
-                return line with { Said = [unsound.Message] };
-            if (known.Find(each => each.Title == own.Title && each.Content == own.Content.Replace(id, each.Id, StringComparison.Ordinal)) is { } same)
-                return line with { Fate = SheetFate.Known, Id = same.Id, Sheet = shelf.SheetOf(same) };
-            own.Bind(sheet.IsItem ? TierChoice.OfDuty(tiers, sheet.Duty) : TierChoice.OfSheet(tiers, own.Read(), sheet.Penalty, sheet.Duty));
-            var lack = tiers.Exists(tier => tier.Punishes(sheet.Penalty))
+            if (ValidateTable(ownTable) is { } tableRefusal)
+                return line with { Said = [tableRefusal.Message] };
+            if (existingTables.Find(each => each.Title == ownTable.Title && each.Content == ownTable.Content.Replace(id, each.Id, StringComparison.Ordinal)) is { } duplicate)
+                return line with { Fate = SheetFate.Known, Id = duplicate.Id, Sheet = shelf.ToSheet(duplicate) };
+            ownTable.BindToTiers(sheet.IsItem ? TierChoice.MatchDuty(tiers, sheet.Duty) : TierChoice.MatchSheet(tiers, ownTable.Read(), sheet.Penalty, sheet.Duty));
+            var unmatchedNote = tiers.Exists(tier => tier.HasPenaltyIn(sheet.Penalty))
                 ? "案由库有这一条款，但各档的法定幅度都与表中的数额不合，请核对。"
                 : "案由库里没有这一条款。请先在案由库补充，再点这张表的“更正适用范围”。";
-            string[] several = own.TierKeys().Length > 1 ? ["对应了不止一个档次。有不适用的，请在“更正适用范围”中去掉。"] : [];
+            string[] multiTierNotes = ownTable.TierKeys().Length > 1 ? ["对应了不止一个档次。有不适用的，请在“更正适用范围”中去掉。"] : [];
             if (!head.Preview)
             {
-                var work = workflow.BeginCreate(own, "import", file is null ? "粘贴导入" : $"导入{file.Name}", ct);
-                await workflow.Commit(own, file is null ? work : work.AttachDigest(file.Sha256));
+                var work = workflow.BeginCreate(ownTable, "import", file is null ? "粘贴导入" : $"导入{file.Name}", ct);
+                await workflow.Commit(ownTable, file is null ? work : work.AttachDigest(file.Sha256));
                 db.ChangeTracker.Clear();
             }
             return line with
             {
-                Fate = own.Unmatched() ? SheetFate.Unmatched : SheetFate.Matched,
-                Said = own.Unmatched() ? [lack, .. sheet.Notes] : [.. several, .. sheet.Notes],
+                Fate = ownTable.IsUnmatched() ? SheetFate.Unmatched : SheetFate.Matched,
+                Said = ownTable.IsUnmatched() ? [unmatchedNote, .. sheet.Notes] : [.. multiTierNotes, .. sheet.Notes],
                 Id = head.Preview ? null : id,
-                Sheet = shelf.SheetOf(own),
+                Sheet = shelf.ToSheet(ownTable),
             };
         }
     }
@@ -177,7 +177,7 @@ internal static class ImportSheets
 
     /// <summary>Refuses unreadable pasted text that has lines but no cells, as when a table is copied from a PDF reader. Returns null for any other
     /// text.</summary>
-    public static Refusal? WithoutCells(string pasted, Outcome<List<ReadSheet>> read) =>
+    public static Refusal? CheckPastedCells(string pasted, Outcome<List<ReadSheet>> read) =>
         pasted.Contains('\t', StringComparison.Ordinal)
         || pasted.Contains("<td", StringComparison.OrdinalIgnoreCase)
         || (read.Try(out var sheets, out _) && sheets.Exists(sheet => sheet.Body is not null))
@@ -189,7 +189,7 @@ internal static class ImportSheets
                     + "请用WPS的“PDF转Excel”或者“PDF转Word”转换，再上传转成的表格，或者从那里选中整张表复制。"
             );
 
-    private static Outcome<Request> Checked(Request request)
+    private static Outcome<Request> ValidateRequest(Request request)
     {
         List<Refusal> faults = [];
         var head = FormFields.ReadRequest(request, faults);
@@ -199,24 +199,24 @@ internal static class ImportSheets
                 faults.Add(field, "应在0至100之间。");
         if (head.Rounding is { } rounding && !FineRounding.All.Contains(rounding))
             faults.Add("rounding", "只能取整到元、十元、百元、千元或者万元，请重新选择。");
-        if (head.Formula is { } formula && GradeFormula.Fault(formula) is { } unread)
-            faults.Add("formula", unread);
+        if (head.Formula is { } formula && GradeFormula.CheckWording(formula) is { } formulaError)
+            faults.Add("formula", formulaError);
         if (faults.Join() is { } refusal)
             return refusal;
-        return AmendTable.WrongDays(head.FirstDay, head.LastDay) is { } wrong ? wrong : head;
+        return AmendTable.ValidateDates(head.FirstDay, head.LastDay) is { } wrong ? wrong : head;
     }
 
-    private static Refusal? Unsound(OwnTable own)
+    private static Refusal? ValidateTable(OwnTable ownTable)
     {
-        if (own.IsItem)
-            return LeniencyList.Read(new LawFile("leniency/own.json", Encoding.UTF8.GetBytes(own.Content))).Try(out _, out var fault) ? null : fault;
-        if (!OwnTable.Read(own.Content).Try(out var table, out var why))
+        if (ownTable.IsItem)
+            return LeniencyList.Read(new LawFile("leniency/own.json", Encoding.UTF8.GetBytes(ownTable.Content))).Try(out _, out var fault) ? null : fault;
+        if (!OwnTable.Read(ownTable.Content).Try(out var table, out var why))
             return why;
-        return table.Formula is not null && TableTrial.Flaw(table) is { } flaw ? Refusal.Of("table-flaw", flaw) : null;
+        return table.Formula is not null && TableTrial.FindFlaw(table) is { } flaw ? Refusal.Of("table-flaw", flaw) : null;
     }
 
     /// <summary>The law file of a sheet that was read.</summary>
-    public static string Compose(string id, Request head, ReadSheet sheet)
+    public static string ComposeLawFile(string id, Request head, ReadSheet sheet)
     {
         var law = sheet.Body!;
         (law["kind"], law["id"], law["issuer"], law["document"]) = (sheet.IsItem ? "leniency" : "discretion", id, head.Issuer, head.Document);
@@ -232,7 +232,7 @@ internal static class ImportSheets
                 ["mitigated"] = new JsonObject { ["max_percent_of_statutory_min"] = head.MitigatedMost ?? 0 },
             };
         if (!sheet.IsItem && head.Rounding is { } rounding)
-            law.TryAdd("rounding", TableWords.Written(rounding));
+            law.TryAdd("rounding", TableWords.ToRoundingJson(rounding));
         return law.ToJsonString(StoredJson.Options);
     }
 }

@@ -4,7 +4,7 @@ namespace Qingjian.Cases.Discretion.Sheets;
 internal sealed partial record SheetLine(string Place, IReadOnlyList<string> Cells)
 {
     [GeneratedRegex(@"(?<![A-Za-z])\s+|\s+(?![A-Za-z])")]
-    private static partial Regex Blanks { get; }
+    private static partial Regex BlankPattern { get; }
 
     /// <summary>The row's first non-empty cell.</summary>
     public string First => Cells.First(cell => cell.Length > 0);
@@ -12,17 +12,17 @@ internal sealed partial record SheetLine(string Place, IReadOnlyList<string> Cel
     public string Cell(int column) => column >= 0 && column < Cells.Count ? Cells[column] : "";
 
     /// <summary>The first column whose cell has one of these words; -1 for none.</summary>
-    public int Column(params string[] words) => Cells.ToList().FindIndex(cell => cell.Length < 40 && words.Any(cell.Contains));
+    public int FindColumn(params string[] words) => Cells.ToList().FindIndex(cell => cell.Length < 40 && words.Any(cell.Contains));
 
     /// <summary>Joins the distinct non-empty cells into one text.</summary>
-    public static string Joined(IEnumerable<string?> cells) => string.Join('，', cells.Where(cell => cell is not (null or "" or "/")).Distinct());
+    public static string JoinCells(IEnumerable<string?> cells) => string.Join('，', cells.Where(cell => cell is not (null or "" or "/")).Distinct());
 
     /// <summary>The rows of a worksheet, except page numbers.</summary>
     public static IEnumerable<SheetLine> Of(SheetTable sheet) =>
         sheet
             .Rows.Select(row => new SheetLine(
                 sheet.Name.Length > 0 ? $"工作表“{sheet.Name}”第{row.Number}行" : $"第{row.Number}行",
-                [.. row.Cells.Select(cell => Blanks.Replace(UserInput.Text(cell), ""))]
+                [.. row.Cells.Select(cell => BlankPattern.Replace(UserInput.Text(cell), ""))]
             ))
             .Where(line => !string.Concat(line.Cells).Trim('-', '—').All(char.IsAsciiDigit) || line.Cells.Count(cell => cell is [>= '1' and <= '9']) > 2);
 }
@@ -32,17 +32,17 @@ internal sealed partial class ProvinceSheet(string name, string place)
 {
     private const int MaxTitles = 4;
 
-    private string? open;
-    private bool ended;
+    private string? openLabel;
+    private bool hasEnded;
 
     // Whether this is a worksheet that contains no recognisable sheet and is reported as unread.
-    private bool strange;
+    private bool isUnrecognised;
 
     [GeneratedRegex(@"^§(?<number>[0-9]+(\.[0-9]+)*)(裁量标准|裁量基准)?$")]
-    private static partial Regex Number { get; }
+    private static partial Regex SheetNumberPattern { get; }
 
     [GeneratedRegex("^([一二三四五六七八九十百]+、|第[一二三四五六七八九十]+[章节])")]
-    private static partial Regex Heading { get; }
+    private static partial Regex HeadingPattern { get; }
 
     [GeneratedRegex("^(?<label>违反条款|违反依据|违法依据|处罚依据|处罚条款|法律依据|适用条款|备注|注|说明)(?:[：:]|$)")]
     private static partial Regex Label { get; }
@@ -74,53 +74,53 @@ internal sealed partial class ProvinceSheet(string name, string place)
         foreach (var worksheet in worksheets)
         {
             var lines = SheetLine.Of(worksheet).ToList();
-            var goesOn = sheets.LastOrDefault() is { Head: { } head, Remark: "" } && lines.Exists(line => line.Cells.Count >= head.Cells.Count);
-            if (lines.Count > 0 && !goesOn && !lines.Exists(line => LabelOf(line) is not null || Begins(line)))
-                sheets.Add(new(worksheet.Name, lines[0].Place) { strange = true });
+            var continuesSheet = sheets.LastOrDefault() is { Head: { } head, Remark: "" } && lines.Exists(line => line.Cells.Count >= head.Cells.Count);
+            if (lines.Count > 0 && !continuesSheet && !lines.Exists(line => LabelOf(line) is not null || CanBeginSheet(line)))
+                sheets.Add(new(worksheet.Name, lines[0].Place) { isUnrecognised = true });
             for (var at = 0; at < lines.Count; at++)
             {
                 var last = sheets.LastOrDefault();
                 var titles = TitlesAt(lines, at, last);
                 var line = lines[at += titles.Count];
-                if (Number.Match(line.First) is { Success: true } number)
+                if (SheetNumberPattern.Match(line.First) is { Success: true } number)
                     sheets.Add(new($"§{number.Groups["number"].Value}", line.Place));
                 else if (
                     LabelOf(line) is "duty" or "penalty"
-                        ? last is not { Head: null, strange: false }
-                        : IsHead(line) && (titles.Count > 0 || last?.Holds(line) != true)
+                        ? last is not { Head: null, isUnrecognised: false }
+                        : IsHead(line) && (titles.Count > 0 || last?.OwnsHeadings(line) != true)
                 )
                     sheets.Add(new(last?.Name == worksheet.Name ? "" : worksheet.Name, line.Place) { Titles = titles });
-                sheets.LastOrDefault()?.Take(line);
+                sheets.LastOrDefault()?.AddLine(line);
             }
         }
         // A table of contents has numbers and nothing under them.
-        return !besideOthers && sheets.TrueForAll(sheet => sheet.strange)
+        return !besideOthers && sheets.TrueForAll(sheet => sheet.isUnrecognised)
             ? []
-            : sheets.FindAll(sheet => sheet.strange || sheet.Head is not null || sheet.Penalty.Length > 0);
+            : sheets.FindAll(sheet => sheet.isUnrecognised || sheet.Head is not null || sheet.Penalty.Length > 0);
     }
 
     /// <summary>An item of a register whose rows have weights or grades, without the cells that are no part of its grid.</summary>
     public static ProvinceSheet Of(RegisterItem item)
     {
         var head = item.Head;
-        int[] apart = [head.Number, head.Act, head.Basis, head.Duty, head.Remark];
+        int[] nonGridColumns = [head.Number, head.Act, head.Basis, head.Duty, head.Remark];
         var sheet = new ProvinceSheet(item.Clause, item.Lines[0].Place)
         {
             Titles = [item.Act],
-            Duty = item.Joined(head.Duty),
-            Penalty = item.BasisOf(item.Joined(head.Basis)),
-            Remark = item.Joined(head.Remark) + item.Below,
+            Duty = item.JoinColumn(head.Duty),
+            Penalty = item.BasisOf(item.JoinColumn(head.Basis)),
+            Remark = item.JoinColumn(head.Remark) + item.Below,
             Head = head.Line,
         };
-        sheet.Grid.AddRange(item.Lines.Select(line => line with { Cells = [.. line.Cells.Select((cell, column) => apart.Contains(column) ? "" : cell)] }));
+        sheet.Grid.AddRange(item.Lines.Select(line => line with { Cells = [.. line.Cells.Select((cell, column) => nonGridColumns.Contains(column) ? "" : cell)] }));
         return sheet;
     }
 
     /// <summary>Whether a sheet may begin with this line.</summary>
-    public static bool Begins(SheetLine line) => LabelOf(line) is "duty" or "penalty" || IsHead(line) || Number.IsMatch(line.First);
+    public static bool CanBeginSheet(SheetLine line) => LabelOf(line) is "duty" or "penalty" || IsHead(line) || SheetNumberPattern.IsMatch(line.First);
 
     /// <summary>Whether a text is the heading of a part of the province's document.</summary>
-    public static bool IsHeading(string text) => Heading.IsMatch(text);
+    public static bool IsHeading(string text) => HeadingPattern.IsMatch(text);
 
     /// <summary>Returns duty, penalty or remark if a line begins with such a label in its own cell or before a colon.</summary>
     public static string? LabelOf(SheetLine line) =>
@@ -133,7 +133,7 @@ internal sealed partial class ProvinceSheet(string name, string place)
         };
 
     /// <summary>The text of a line without its label.</summary>
-    public static string Words(SheetLine line) => string.Concat(line.Cells)[Label.Match(line.First).Length..];
+    public static string StripLabel(SheetLine line) => string.Concat(line.Cells)[Label.Match(line.First).Length..];
 
     // Finds the single-cell lines above the headings of a new sheet. Within a worksheet, a sentence still belongs to the remark above it.
     private static List<string> TitlesAt(List<SheetLine> lines, int at, ProvinceSheet? last)
@@ -141,14 +141,14 @@ internal sealed partial class ProvinceSheet(string name, string place)
         var titles = lines
             .Skip(at)
             .Take(MaxTitles)
-            .TakeWhile(line => line.First == string.Concat(line.Cells) && LabelOf(line) is null && !Number.IsMatch(line.First))
+            .TakeWhile(line => line.First == string.Concat(line.Cells) && LabelOf(line) is null && !SheetNumberPattern.IsMatch(line.First))
             .Select(line => line.First)
             .TakeWhile(text => at == 0 || text.AsSpan().IndexOfAny("。=＝×") < 0)
             .ToList();
         return
             lines.ElementAtOrDefault(at + titles.Count) is { } next
             && IsHead(next)
-            && (last?.Holds(next) != true || (titles.Count > 0 && last.Titles.Count > 0 && !titles.SequenceEqual(last.Titles)))
+            && (last?.OwnsHeadings(next) != true || (titles.Count > 0 && last.Titles.Count > 0 && !titles.SequenceEqual(last.Titles)))
             ? titles
             : [];
     }
@@ -157,33 +157,33 @@ internal sealed partial class ProvinceSheet(string name, string place)
         line.Cells.Count(cell => cell.Length > 0) > 1 && (line.First == "违法行为" || line.Cells.Any(cell => cell is "裁量要素" or "裁量因素"));
 
     // Headings belong to this sheet if it has none yet, if they continue in a second row, or if a later page repeats them.
-    private bool Holds(SheetLine headings) =>
-        Head is null ? !strange : !ended && Remark.Length == 0 && (Grid.TrueForAll(IsHead) || headings.Cells.SequenceEqual(Head.Cells));
+    private bool OwnsHeadings(SheetLine headings) =>
+        Head is null ? !isUnrecognised : !hasEnded && Remark.Length == 0 && (Grid.TrueForAll(IsHead) || headings.Cells.SequenceEqual(Head.Cells));
 
-    private void Take(SheetLine line)
+    private void AddLine(SheetLine line)
     {
-        var (label, alone) = (LabelOf(line), line.Cells.Count(cell => cell.Length > 0) == 1);
-        ended |= alone && Head is not null && Heading.IsMatch(line.First);
-        if (ended)
+        var (label, isSingleCell) = (LabelOf(line), line.Cells.Count(cell => cell.Length > 0) == 1);
+        hasEnded |= isSingleCell && Head is not null && HeadingPattern.IsMatch(line.First);
+        if (hasEnded)
             return;
         if (label is null && Head is null && IsHead(line))
-            (Head, open) = (line, null);
-        else if ((open = label ?? open) is not null)
-            Write(Words(line));
+            (Head, openLabel) = (line, null);
+        else if ((openLabel = label ?? openLabel) is not null)
+            AppendText(StripLabel(line));
         else if (Head is not null && !line.Cells.SequenceEqual(Head.Cells))
             Grid.Add(line);
     }
 
     // A cell that is merged over several rows is repeated in each of them, so repeated text is skipped.
-    private void Write(string text)
+    private void AppendText(string text)
     {
-        if (open == "duty")
-            Duty = Joined(Duty);
-        else if (open == "penalty")
-            Penalty = Joined(Penalty);
+        if (openLabel == "duty")
+            Duty = AppendTo(Duty);
+        else if (openLabel == "penalty")
+            Penalty = AppendTo(Penalty);
         else
-            Remark = Joined(Remark);
+            Remark = AppendTo(Remark);
 
-        string Joined(string before) => before.EndsWith(text, StringComparison.Ordinal) || before.Length > 10_000 ? before : before + text;
+        string AppendTo(string before) => before.EndsWith(text, StringComparison.Ordinal) || before.Length > 10_000 ? before : before + text;
     }
 }

@@ -9,7 +9,7 @@ namespace Qingjian.Cases.Discretion.Sheets;
 internal sealed record ReadSheet(string Clause, string Name)
 {
     /// <summary>The words of an act, cut to the length of a name.</summary>
-    public static string Shortened(string act) => act.Length > 60 ? $"{act[..59]}…" : act;
+    public static string ShortenName(string act) => act.Length > 60 ? $"{act[..59]}…" : act;
 
     /// <summary>The body of its law file; null where it could not be read.</summary>
     public JsonObject? Body { get; init; }

@@ -2,8 +2,8 @@ namespace Qingjian.Cases.Discretion.Sheets;
 
 /// <summary>The rows of one act in a register.</summary>
 /// <param name="head">The headings above them.</param>
-/// <param name="above">The last line above them that names a law.</param>
-internal sealed class RegisterItem(RegisterHead head, string above)
+/// <param name="lawLine">The last line above them that names a law.</param>
+internal sealed class RegisterItem(RegisterHead head, string lawLine)
 {
     public RegisterHead Head => head;
     public List<SheetLine> Lines { get; } = [];
@@ -23,11 +23,11 @@ internal sealed class RegisterItem(RegisterHead head, string above)
         foreach (var worksheet in worksheets)
         {
             var lines = SheetLine.Of(worksheet).ToList();
-            var own = lines.Select(RegisterHead.Of).FirstOrDefault(each => each is not null);
+            var ownHead = lines.Select(RegisterHead.Of).FirstOrDefault(each => each is not null);
             // A later page may continue without headings.
-            var goesOn = own is null && head is { Fines.Count: > 0 } && !ListReader.IsList(worksheet) && !lines.Exists(ProvinceSheet.Begins);
-            if ((goesOn ? head : own) is { } first && lines.Exists(first.Fits))
-                head = Take(lines, goesOn ? head : null, items);
+            var continuesRegister = ownHead is null && head is { Fines.Count: > 0 } && !ListReader.IsList(worksheet) && !lines.Exists(ProvinceSheet.CanBeginSheet);
+            if ((continuesRegister ? head : ownHead) is { } first && lines.Exists(first.Fits))
+                head = ReadLines(lines, continuesRegister ? head : null, items);
             else
             {
                 others.Add(worksheet);
@@ -39,31 +39,31 @@ internal sealed class RegisterItem(RegisterHead head, string above)
 
     /// <summary>The text of a cell in the articles column, with the law from the title added if the cell names only the article.</summary>
     public string BasisOf(string cell) =>
-        head.Basis < 0 ? (SheetFigures.Cited(above).Count > 0 ? above : Below)
-        : cell.StartsWith('第') && above.Count(sign => sign == '《') == 1 ? above[..(above.IndexOf('》', StringComparison.Ordinal) + 1)] + cell
+        head.Basis < 0 ? (SheetFigures.ParseCitations(lawLine).Count > 0 ? lawLine : Below)
+        : cell.StartsWith('第') && lawLine.Count(sign => sign == '《') == 1 ? lawLine[..(lawLine.IndexOf('》', StringComparison.Ordinal) + 1)] + cell
         : cell;
 
     /// <summary>What the rows hold in a column, each text once.</summary>
-    public string Joined(int column) => string.Concat(Lines.Select(line => line.Cell(column)).Distinct());
+    public string JoinColumn(int column) => string.Concat(Lines.Select(line => line.Cell(column)).Distinct());
 
-    private static RegisterHead? Take(List<SheetLine> lines, RegisterHead? head, List<RegisterItem> items)
+    private static RegisterHead? ReadLines(List<SheetLine> lines, RegisterHead? head, List<RegisterItem> items)
     {
-        var (above, since, inRemark, open) = ("", items.Count, false, head is null ? null : items.LastOrDefault());
+        var (lawLine, firstItemIndex, inRemark, openItem) = ("", items.Count, false, head is null ? null : items.LastOrDefault());
         foreach (var line in lines)
         {
             var (label, text) = (ProvinceSheet.LabelOf(line), string.Concat(line.Cells));
-            var alone = line.Cell(0) == text;
+            var isSingleCell = line.Cell(0) == text;
             if (RegisterHead.Of(line) is { } headings)
-                (head, since, inRemark) = (headings, inRemark ? items.Count : since, false);
-            else if (inRemark = label == "remark" || (inRemark && alone && !ProvinceSheet.IsHeading(text)))
-                items.Skip(since).ToList().ForEach(item => item.Below += ProvinceSheet.Words(line));
-            else if (head is null || alone || label is not null)
-                above = label != "duty" && text.Contains('《', StringComparison.Ordinal) ? text : above;
+                (head, firstItemIndex, inRemark) = (headings, inRemark ? items.Count : firstItemIndex, false);
+            else if (inRemark = label == "remark" || (inRemark && isSingleCell && !ProvinceSheet.IsHeading(text)))
+                items.Skip(firstItemIndex).ToList().ForEach(item => item.Below += ProvinceSheet.StripLabel(line));
+            else if (head is null || isSingleCell || label is not null)
+                lawLine = label != "duty" && text.Contains('《', StringComparison.Ordinal) ? text : lawLine;
             else
             {
-                if (open?.GoesOn(line) != true)
-                    items.Add(open = new(head, above));
-                open.Lines.Add(line);
+                if (openItem?.IsContinuedBy(line) != true)
+                    items.Add(openItem = new(head, lawLine));
+                openItem.Lines.Add(line);
             }
         }
         return head;
@@ -71,10 +71,10 @@ internal sealed class RegisterItem(RegisterHead head, string above)
 
     // A cell that is empty or repeats the one above is merged with it. A different number does not by itself start a new act, because numbers may count grades
     // as well as acts.
-    private bool GoesOn(SheetLine line)
+    private bool IsContinuedBy(SheetLine line)
     {
-        return Same(head.Act) && (Same(head.Number) || Same(head.Basis));
+        return IsSameOrEmpty(head.Act) && (IsSameOrEmpty(head.Number) || IsSameOrEmpty(head.Basis));
 
-        bool Same(int column) => line.Cell(column).Length == 0 || line.Cell(column) == Lines[0].Cell(column);
+        bool IsSameOrEmpty(int column) => line.Cell(column).Length == 0 || line.Cell(column) == Lines[0].Cell(column);
     }
 }

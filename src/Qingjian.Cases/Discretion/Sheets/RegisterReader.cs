@@ -23,21 +23,21 @@ internal static class RegisterReader
     public static IEnumerable<ReadSheet> Read(List<RegisterItem> items, string? formula)
     {
         // Two violations under one provision of a law are often a clerical error, and both tables would be offered for the same tier.
-        var firstAt = new Dictionary<string, RegisterItem>();
+        var firstItemByCitation = new Dictionary<string, RegisterItem>();
         foreach (var item in items)
         {
-            var parts = Parts(item);
-            var first = parts[0].Penalty is [_, ..] cited && !firstAt.TryAdd(string.Join('；', cited), item) ? firstAt[string.Join('；', cited)] : null;
-            string[] shared = first is null ? [] : [$"与{first.Clause}“{ReadSheet.Shortened(first.Act)}”引用的条款相同，请核对条、款、项是否写错。"];
-            foreach (var sheet in item.Head.Fines.Count == 0 ? GridReader.Read(ProvinceSheet.Of(item), formula) : parts.SelectMany(part => Tables(item, part)))
+            var parts = SplitParts(item);
+            var first = parts[0].Penalty is [_, ..] cited && !firstItemByCitation.TryAdd(string.Join('；', cited), item) ? firstItemByCitation[string.Join('；', cited)] : null;
+            string[] duplicateNotes = first is null ? [] : [$"与{first.Clause}“{ReadSheet.ShortenName(first.Act)}”引用的条款相同，请核对条、款、项是否写错。"];
+            foreach (var sheet in item.Head.Fines.Count == 0 ? GridReader.Read(ProvinceSheet.Of(item), formula) : parts.SelectMany(part => ReadTables(item, part)))
                 yield return sheet with
                 {
-                    Notes = [.. shared, .. sheet.Notes],
+                    Notes = [.. duplicateNotes, .. sheet.Notes],
                 };
         }
     }
 
-    private static List<Part> Parts(RegisterItem item)
+    private static List<Part> SplitParts(RegisterItem item)
     {
         var parts = new List<Part>();
         foreach (var line in item.Lines)
@@ -45,7 +45,7 @@ internal static class RegisterReader
             var cell = line.Cell(item.Head.Basis);
             if (parts.Count == 0 || (cell.Length > 0 && cell != parts[^1].Basis))
             {
-                var cited = SheetFigures.Cited(item.BasisOf(cell));
+                var cited = SheetFigures.ParseCitations(item.BasisOf(cell));
                 var label =
                     parts.Count == 0 ? ""
                     : cited.Count > 0 ? cited[0].ToString()
@@ -57,17 +57,17 @@ internal static class RegisterReader
         return parts;
     }
 
-    private static List<ReadSheet> Tables(RegisterItem item, Part part)
+    private static List<ReadSheet> ReadTables(RegisterItem item, Part part)
     {
         var head = item.Head;
-        var whole = new ReadSheet(item.Clause, Named(item, part.Label)) { Duty = SheetFigures.Cited(item.Joined(head.Duty)), Penalty = part.Penalty };
+        var baseSheet = new ReadSheet(item.Clause, BuildName(item, part.Label)) { Duty = SheetFigures.ParseCitations(item.JoinColumn(head.Duty)), Penalty = part.Penalty };
         var fault =
             item.Act.Length == 0 ? "没有写明违法行为。被分页拆开的行请合成一行。"
             : part.Penalty.Count == 0 ? "法律依据中没有读到条款，请写成《法规名称》第×条第×款第×项。"
             : part.Lines.Count > GridReader.MaxRows ? $"一项违法行为不能超过{GridReader.MaxRows}行。"
             : null;
         if (fault is not null)
-            return [whole with { Faults = [$"{part.Lines[0].Place}：{fault}"] }];
+            return [baseSheet with { Faults = [$"{part.Lines[0].Place}：{fault}"] }];
         var tables = new List<ReadSheet>();
         foreach (var column in head.Fines)
         {
@@ -75,29 +75,29 @@ internal static class RegisterReader
                 part.Label.Length > 0 && !part.Basis.Contains('《', StringComparison.Ordinal)
                     ? ["这几行的法律依据没有写条款，按上面各行的条款对应，请核对。"]
                     : [];
-            var grades = Grades(head, part, column, notes);
-            var byWhom = grades.GroupBy(grade => grade.Fine.OfPersons).ToList();
-            foreach (var ofOne in byWhom)
+            var grades = ReadGrades(head, part, column, notes);
+            var byOfPersons = grades.GroupBy(grade => grade.Fine.OfPersons).ToList();
+            foreach (var partyGrades in byOfPersons)
             {
-                string[] labels = [part.Label, head.Fines.Count > 1 ? head.Line.Cell(column) : "", ofOne.Key && byWhom.Count > 1 ? "对个人" : ""];
-                var byFigures = ofOne.GroupBy(grade => grade.Fine.Read?.Figures).ToList();
-                if (Faults([.. ofOne]) is [_, ..] faults)
-                    tables.Add(whole with { Name = Named(item, labels), Faults = faults });
+                string[] labels = [part.Label, head.Fines.Count > 1 ? head.Line.Cell(column) : "", partyGrades.Key && byOfPersons.Count > 1 ? "对个人" : ""];
+                var byFigures = partyGrades.GroupBy(grade => grade.Fine.Read?.Figures).ToList();
+                if (ListFaults([.. partyGrades]) is [_, ..] faults)
+                    tables.Add(baseSheet with { Name = BuildName(item, labels), Faults = faults });
                 else
                     tables.AddRange(
                         byFigures.Select(same =>
-                            Table(item, whole with { Name = Named(item, [.. labels, byFigures.Count > 1 ? $"按{same.Key}计" : ""]), Notes = notes }, [.. same])
+                            Table(item, baseSheet with { Name = BuildName(item, [.. labels, byFigures.Count > 1 ? $"按{same.Key}计" : ""]), Notes = notes }, [.. same])
                         )
                     );
             }
         }
-        return tables.Count > 0 ? tables : [whole with { Faults = [$"{part.Lines[0].Place}：各行都没有罚款，不是罚款的裁量表，不必导入。"] }];
+        return tables.Count > 0 ? tables : [baseSheet with { Faults = [$"{part.Lines[0].Place}：各行都没有罚款，不是罚款的裁量表，不必导入。"] }];
     }
 
-    private static List<Grade> Grades(RegisterHead head, Part part, int column, List<string> notes)
+    private static List<Grade> ReadGrades(RegisterHead head, Part part, int column, List<string> notes)
     {
-        var (grades, above, cell, grade) = (new List<Grade>(), new string[head.Circumstances.Count], "", "");
-        var persons = part.Label.StartsWith('对') && FineCell.NamesPersons(part.Label);
+        var (grades, inheritedCells, cell, grade) = (new List<Grade>(), new string[head.Circumstances.Count], "", "");
+        var persons = part.Label.StartsWith('对') && FineCell.MentionsPersons(part.Label);
         foreach (var line in part.Lines)
         {
             // An empty cell before the first filled one belongs to the cell above it.
@@ -105,8 +105,8 @@ internal static class RegisterReader
             var filled = cells.FindIndex(each => each.Length > 0);
             if (filled < 0 && line.Cell(column).Length == 0)
                 continue;
-            above = [.. above.Take(Math.Max(filled, 0)), .. cells.Skip(filled)];
-            var text = SheetLine.Joined(above.Where((each, at) => head.Circumstances[at] != head.Grade || SheetFigures.Grade(each ?? "") is null));
+            inheritedCells = [.. inheritedCells.Take(Math.Max(filled, 0)), .. cells.Skip(filled)];
+            var text = SheetLine.JoinCells(inheritedCells.Where((each, at) => head.Circumstances[at] != head.Grade || SheetFigures.ParseGrade(each ?? "") is null));
             var sameGrade = head.Grade >= 0 && cell.Length > 0 && (line.Cell(head.Grade).Length == 0 || line.Cell(head.Grade) == grade);
             if (line.Cell(column).Length == 0 && sameGrade)
                 notes.Add($"{line.Place}没有写罚款，按同一{head.Line.Cell(head.Grade)}上一行的罚款读入，请核对。");
@@ -117,7 +117,7 @@ internal static class RegisterReader
                 : text.Length > LongestText ? $"情节不能超过{LongestText}个字。"
                 : cell.Length == 0 ? "有情节而没有罚款。与上一行相同的请合并单元格，不罚款的请填“/”。"
                 : null;
-            var fines = fault is null ? FineCell.Of(cell, head.Line.Cell(column)) : [new(FineCell.NamesPersons(head.Line.Cell(column)), null, fault)];
+            var fines = fault is null ? FineCell.ParseFines(cell, head.Line.Cell(column)) : [new(FineCell.MentionsPersons(head.Line.Cell(column)), null, fault)];
             if (fines.Count == 0)
                 notes.Add($"“{text}”一行没有罚款（{cell}），没有列为档次。");
             grades.AddRange(fines.Select(fine => new Grade(line, text, fine with { OfPersons = persons || fine.OfPersons })));
@@ -125,7 +125,7 @@ internal static class RegisterReader
         return grades;
     }
 
-    private static List<string> Faults(List<Grade> grades) =>
+    private static List<string> ListFaults(List<Grade> grades) =>
         [
             .. grades
                 .Select(grade =>
@@ -142,16 +142,16 @@ internal static class RegisterReader
     {
         var head = item.Head;
         var name = string.Join('、', head.Circumstances.Where(column => column != head.Grade).Select(head.Line.Cell));
-        var remark = SheetLine.Joined([.. grades.Select(grade => grade.Line.Cell(head.Remark)), item.Below]);
+        var remark = SheetLine.JoinCells([.. grades.Select(grade => grade.Line.Cell(head.Remark)), item.Below]);
         var bands = grades.Select(grade => (grade.Text, grade.Fine.Read!.Value.Band)).Distinct();
-        var aim = new WrittenFor(grades[0].Fine.Read!.Value.Figures, null, grades[0].Fine.OfPersons);
+        var writtenFor = new WrittenFor(grades[0].Fine.Read!.Value.Figures, null, grades[0].Fine.OfPersons);
         return sheet with
         {
-            Body = SheetBody.Of("bands", remark, aim, [SheetBody.Bands(name, bands)]),
-            Notes = [.. sheet.Notes, .. SheetRemark.Doubts(remark)],
+            Body = SheetBody.BuildBody("bands", remark, writtenFor, [SheetBody.BuildBandFactor(name, bands)]),
+            Notes = [.. sheet.Notes, .. SheetRemark.ListWarnings(remark)],
         };
     }
 
-    private static string Named(RegisterItem item, params string[] labels) =>
-        ReadSheet.Shortened(item.Act) + (SheetLine.Joined(labels) is { Length: > 0 } label ? $"（{label}）" : "");
+    private static string BuildName(RegisterItem item, params string[] labels) =>
+        ReadSheet.ShortenName(item.Act) + (SheetLine.JoinCells(labels) is { Length: > 0 } label ? $"（{label}）" : "");
 }

@@ -7,7 +7,7 @@ namespace Qingjian.Cases.Discretion.Sheets;
 internal static class SheetBody
 {
     /// <summary>The body with the rounding that the remark prescribes, if it does.</summary>
-    public static JsonObject Of(string model, string remark, WrittenFor aim, IEnumerable<JsonObject> factors)
+    public static JsonObject BuildBody(string model, string remark, WrittenFor writtenFor, IEnumerable<JsonObject> factors)
     {
         var body = new JsonObject
         {
@@ -15,24 +15,24 @@ internal static class SheetBody
             ["note"] = remark.Length > 0 ? $"原表备注：{remark}" : null,
             ["written_for"] = new JsonObject
             {
-                ["figures"] = aim.Figures,
-                ["most"] = aim.Most,
-                ["of_persons"] = aim.OfPersons,
+                ["figures"] = writtenFor.Figures,
+                ["most"] = writtenFor.Most,
+                ["of_persons"] = writtenFor.OfPersons,
             },
             ["factors"] = new JsonArray([.. factors]),
         };
-        if (SheetRemark.Rounding(remark) is { } rounding)
-            body["rounding"] = Tables.TableWords.Written(rounding);
+        if (SheetRemark.ParseRounding(remark) is { } rounding)
+            body["rounding"] = Tables.TableWords.ToRoundingJson(rounding);
         return body;
     }
 
-    /// <param name="place">The factor's zero-based index.</param>
+    /// <param name="index">The factor's zero-based index.</param>
     /// <param name="field">What the values are: percent, grade or band.</param>
-    public static JsonObject Factor(int place, string name, IEnumerable<(string Text, JsonNode Value)> grades, string field, bool mayNotApply = false)
+    public static JsonObject BuildFactor(int index, string name, IEnumerable<(string Text, JsonNode Value)> grades, string field, bool mayNotApply = false)
     {
         var factor = new JsonObject
         {
-            ["id"] = $"F{place + 1}",
+            ["id"] = $"F{index + 1}",
             ["name_zh"] = name,
             ["statutory_circumstance"] = "",
             ["multi"] = "max",
@@ -56,10 +56,10 @@ internal static class SheetBody
     }
 
     /// <summary>The one factor of a table of bands.</summary>
-    public static JsonObject Bands(string name, IEnumerable<(string Text, FineBand Band)> bands) =>
-        Factor(0, name.Length > 0 ? name : "情节", bands.Select(each => (each.Text, (JsonNode)Written(each.Band))), "band");
+    public static JsonObject BuildBandFactor(string name, IEnumerable<(string Text, FineBand Band)> bands) =>
+        BuildFactor(0, name.Length > 0 ? name : "情节", bands.Select(each => (each.Text, (JsonNode)ToJson(each.Band))), "band");
 
-    private static JsonObject Written(FineBand band) =>
+    private static JsonObject ToJson(FineBand band) =>
         new()
         {
             ["least"] = band.Least,

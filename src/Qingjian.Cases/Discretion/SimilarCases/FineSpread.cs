@@ -10,20 +10,20 @@ namespace Qingjian.Cases.Discretion.SimilarCases;
 internal sealed record FineSpread(int Count, Money Lower, Money Median, Money Upper, Money UsualFrom, Money UsualTo)
 {
     /// <summary>Fewer fines than this do not show what is usual.</summary>
-    public const int Fewest = 5;
+    public const int MinFines = 5;
 
     /// <summary>Calculates the quartiles by linear interpolation, and fences 1.5 interquartile ranges beyond them; null for too few fines.</summary>
     public static FineSpread? Of(IEnumerable<Money> fines)
     {
         var sorted = fines.Select(fine => fine.Yuan).Order().ToList();
-        if (sorted.Count < Fewest)
+        if (sorted.Count < MinFines)
             return null;
-        var (lower, median, upper) = (At(0.25m), At(0.5m), At(0.75m));
+        var (lower, median, upper) = (Quantile(0.25m), Quantile(0.5m), Quantile(0.75m));
         // Where all fines are alike, one that differs by a yuan is no outlier.
-        var reach = 1.5m * Math.Max(upper - lower, median / 5);
-        return new(sorted.Count, new(lower), new(median), new(upper), new(Math.Max(0, Math.Round(lower - reach))), new(Math.Round(upper + reach)));
+        var fenceDistance = 1.5m * Math.Max(upper - lower, median / 5);
+        return new(sorted.Count, new(lower), new(median), new(upper), new(Math.Max(0, Math.Round(lower - fenceDistance))), new(Math.Round(upper + fenceDistance)));
 
-        decimal At(decimal share)
+        decimal Quantile(decimal share)
         {
             var place = share * (sorted.Count - 1);
             var below = (int)place;
@@ -32,7 +32,7 @@ internal sealed record FineSpread(int Count, Money Lower, Money Median, Money Up
     }
 
     /// <summary>How a fine stands out, in a sentence; null where it does not.</summary>
-    public string? Outlier(Money fine) =>
+    public string? DescribeOutlier(Money fine) =>
         fine >= UsualFrom && fine <= UsualTo
             ? null
             : $"罚款 {fine} 元明显{(fine < UsualFrom ? "低于" : "高于")}最相近的{Count}件类案（中位数 {Median} 元，通常在 {UsualFrom} 至 {UsualTo} 元之间）";

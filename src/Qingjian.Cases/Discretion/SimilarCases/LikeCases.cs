@@ -22,9 +22,9 @@ internal enum LikeOrigin
 internal sealed class LikeCases(MattersDb db, Rulebook book, GatherKnown gather)
 {
     /// <summary>This many of the latest are compared, so that the answer takes as long with 200,000 cases as with 1,000.</summary>
-    private const int Latest = 500,
-        Nearest = 20,
-        NearestPublished = 5;
+    private const int MaxCompared = 500,
+        MaxNearest = 20,
+        MaxPublished = 5;
 
     /// <param name="Name">Number of the decision.</param>
     /// <param name="Origin">Where the decision comes from.</param>
@@ -52,27 +52,27 @@ internal sealed class LikeCases(MattersDb db, Rulebook book, GatherKnown gather)
     /// <param name="Terms">Its terms.</param>
     internal sealed record Found(IReadOnlyList<Like> Cases, int Compared, FineSpread? Spread, string Formula, IReadOnlyList<DistanceTerm> Terms);
 
-    public async Task<Found> Of(Case caseFile, Violation one, CancellationToken ct)
+    public async Task<Found> FindSimilar(Case caseFile, Violation violation, CancellationToken ct)
     {
-        var (known, today) = (await gather.Of(caseFile, one, false, ct), db.Today);
-        var mine = new Traits(
-            Value(known, KnownFact.Multiple),
-            Days(one.ActFrom, one.ActTo),
-            (int?)Value(known, KnownFact.Repeats),
-            one.Facts,
+        var (known, today) = (await gather.Gather(caseFile, violation, false, ct), db.Today);
+        var caseTraits = new Traits(
+            GetKnownValue(known, KnownFact.Multiple),
+            CountDays(violation.ActFrom, violation.ActTo),
+            (int?)GetKnownValue(known, KnownFact.Repeats),
+            violation.Facts,
             caseFile.Division,
             caseFile.Decision?.On ?? today
         );
-        var (cause, city) = (one.CauseCode, DivisionScope.Prefix(DivisionScope.CityOf(caseFile.Division)));
+        var (cause, city) = (violation.CauseCode, DivisionScope.Prefix(DivisionScope.CityOf(caseFile.Division)));
         // The fine on a responsible person has another range than that on a firm.
-        var person = caseFile.Party.Post is not null;
+        var isPerson = caseFile.Party.Post is not null;
         // Typed bases share one code, and only their names tell them apart.
-        var typed = one.IsTyped() ? one.CauseName : null;
-        var own = await db.OnRecord<Case>()
+        var typedCauseName = violation.IsTyped() ? violation.CauseName : null;
+        var cityCases = await db.OnRecord<Case>()
             .Where(each => each.CauseCode == cause && each.Decision != null && each.Id != caseFile.Id && each.Division.StartsWith(city))
-            .Where(each => (person ? each.EnterpriseId == null : each.FirmCaseId == null) && (typed == null || each.CauseName == typed))
+            .Where(each => (isPerson ? each.EnterpriseId == null : each.FirmCaseId == null) && (typedCauseName == null || each.CauseName == typedCauseName))
             .OrderByDescending(each => each.FoundOn)
-            .Take(Latest)
+            .Take(MaxCompared)
             .Select(each => new
             {
                 each.Id,
@@ -86,16 +86,16 @@ internal sealed class LikeCases(MattersDb db, Rulebook book, GatherKnown gather)
             })
             .ToListAsync(ct);
         // A case against a person alone is not derived from another case, so only its party distinguishes it from a firm's case.
-        own.RemoveAll(each => (each.Party.Post != null) != person);
-        var ours = own.Select(each =>
+        cityCases.RemoveAll(each => (each.Party.Post != null) != isPerson);
+        var localCases = cityCases.Select(each =>
             {
-                var weighed = each.Assessment?.Known ?? [];
-                var multiple = Value(weighed, KnownFact.Multiple) ?? Multiple.In(each.Facts);
+                var weighedFacts = each.Assessment?.Known ?? [];
+                var multiple = GetKnownValue(weighedFacts, KnownFact.Multiple) ?? Multiple.FindInText(each.Facts);
                 var imported = each.Decision!.PaperId == Elsewhere.Id;
                 var traits = new Traits(
                     multiple,
-                    imported ? null : Days(each.ActFrom, each.ActTo),
-                    (int?)Value(weighed, KnownFact.Repeats),
+                    imported ? null : CountDays(each.ActFrom, each.ActTo),
+                    (int?)GetKnownValue(weighedFacts, KnownFact.Repeats),
                     each.Facts,
                     each.Division,
                     each.Decision!.On
@@ -110,28 +110,28 @@ internal sealed class LikeCases(MattersDb db, Rulebook book, GatherKnown gather)
             })
             .DistinctBy(each => each.Name)
             .ToList();
-        var others = PublishedDecisions
-            .Of(cause, book, one.ActTo)
-            .Where(_ => !person)
+        var publishedCases = PublishedDecisions
+            .ListForCause(cause, book, violation.ActTo)
+            .Where(_ => !isPerson)
             .Select(each => Compare(each.Name, LikeOrigin.Published, each.Source, each.Fine, each.Traits))
             .ToList();
-        var ids = own.ConvertAll(each => each.Id);
-        var open = await db.Set<Case>().Where(each => ids.Contains(each.Id)).Select(each => "/cases/" + each.Id).ToHashSetAsync(ct);
-        var nearest = Near(ours).Where(each => open.Contains(each.Path)).Take(Nearest);
-        var spread = FineSpread.Of(Near(ours).Take(Nearest).Where(each => each.Fine > Money.Zero).Select(each => each.Fine!.Value));
-        return new([.. Near(nearest.Concat(Near(others).Take(NearestPublished)))], ours.Count + others.Count, spread, Traits.Formula, Traits.Terms);
+        var ids = cityCases.ConvertAll(each => each.Id);
+        var visiblePaths = await db.Set<Case>().Where(each => ids.Contains(each.Id)).Select(each => "/cases/" + each.Id).ToHashSetAsync(ct);
+        var nearest = OrderByDistance(localCases).Where(each => visiblePaths.Contains(each.Path)).Take(MaxNearest);
+        var spread = FineSpread.Of(OrderByDistance(localCases).Take(MaxNearest).Where(each => each.Fine > Money.Zero).Select(each => each.Fine!.Value));
+        return new([.. OrderByDistance(nearest.Concat(OrderByDistance(publishedCases).Take(MaxPublished)))], localCases.Count + publishedCases.Count, spread, Traits.Formula, Traits.Terms);
 
-        Like Compare(string name, LikeOrigin origin, string path, Money? fine, Traits its)
+        Like Compare(string name, LikeOrigin origin, string path, Money? fine, Traits otherTraits)
         {
-            var apart = mine.Apart(its);
-            return new(name, origin, path, its.Facts, its.On, fine, Traits.Distance(apart).RoundTo(4), apart);
+            var differences = caseTraits.MeasureDifferences(otherTraits);
+            return new(name, origin, path, otherTraits.Facts, otherTraits.On, fine, Traits.Distance(differences).RoundTo(4), differences);
         }
     }
 
-    private static IOrderedEnumerable<Like> Near(IEnumerable<Like> cases) =>
+    private static IOrderedEnumerable<Like> OrderByDistance(IEnumerable<Like> cases) =>
         cases.OrderBy(each => each.Distance).ThenBy(each => each.Name, StringComparer.Ordinal);
 
-    private static int Days(DateOnly from, DateOnly to) => to.DayNumber - from.DayNumber + 1;
+    private static int CountDays(DateOnly from, DateOnly to) => to.DayNumber - from.DayNumber + 1;
 
-    private static decimal? Value(IReadOnlyList<Known> known, KnownFact fact) => known.FirstOrDefault(each => each.Fact == fact)?.Value;
+    private static decimal? GetKnownValue(IReadOnlyList<Known> known, KnownFact fact) => known.FirstOrDefault(each => each.Fact == fact)?.Value;
 }

@@ -10,11 +10,11 @@ internal sealed record PublishedDecision(string Name, Money? Fine, string Source
 /// <summary>The published decisions that come with the program.</summary>
 internal static class PublishedDecisions
 {
-    private static readonly Lazy<IReadOnlyList<PublishedDecision>> Shipped = new(Read);
+    private static readonly Lazy<IReadOnlyList<PublishedDecision>> ShippedDecisions = new(Read);
 
     /// <summary>Lists the decisions for whose facts this cause is the first suggestion.</summary>
-    public static IEnumerable<PublishedDecision> Of(string cause, Rulebook book, DateOnly day) =>
-        Shipped.Value.Where(each => book.Causes(day).Suggest(each.Traits.Facts, "", day) is [var likeliest, ..] && likeliest == cause);
+    public static IEnumerable<PublishedDecision> ListForCause(string cause, Rulebook book, DateOnly day) =>
+        ShippedDecisions.Value.Where(each => book.Causes(day).Suggest(each.Traits.Facts, "", day) is [var likeliest, ..] && likeliest == cause);
 
     private static List<PublishedDecision> Read()
     {
@@ -22,19 +22,19 @@ internal static class PublishedDecisions
         if (!SheetReader.Read(content).Try(out var rows, out var why))
             throw new InvalidDataException(why.Message);
         var titles = rows[0].Cells.ToList();
-        return [.. rows.Skip(1).Where(row => Cell(row, "doc_type").Contains("处罚", StringComparison.Ordinal)).Select(One)];
+        return [.. rows.Skip(1).Where(row => Cell(row, "doc_type").Contains("处罚", StringComparison.Ordinal)).Select(ToDecision)];
 
         string Cell(SheetRow row, string title) => row.Cell(titles.IndexOf(title));
 
-        PublishedDecision One(SheetRow row)
+        PublishedDecision ToDecision(SheetRow row)
         {
-            var (facts, when) = (Cell(row, "violation_fact"), Cell(row, "published") is { Length: > 0 } published ? published : Cell(row, "found_date"));
-            DateOnly? on = when.Length == 0 ? null : DateOnly.Parse(when.Length == 7 ? $"{when}-01" : when, CultureInfo.InvariantCulture);
+            var (facts, dateText) = (Cell(row, "violation_fact"), Cell(row, "published") is { Length: > 0 } published ? published : Cell(row, "found_date"));
+            DateOnly? decidedOn = dateText.Length == 0 ? null : DateOnly.Parse(dateText.Length == 7 ? $"{dateText}-01" : dateText, CultureInfo.InvariantCulture);
             return new(
                 Cell(row, "doc_no") is { Length: > 0 } number ? number : Cell(row, "authority"),
                 Cell(row, "amount_yuan") is { Length: > 0 } yuan ? new Money(decimal.Parse(yuan, CultureInfo.InvariantCulture)) : null,
                 Cell(row, "source"),
-                new(Multiple.In(facts), null, null, facts, Cell(row, "region_code"), on)
+                new(Multiple.FindInText(facts), null, null, facts, Cell(row, "region_code"), decidedOn)
             );
         }
     }

@@ -12,10 +12,10 @@ internal sealed record Traits(decimal? Multiple, int? Days, int? Repeats, string
     /// <summary>The distance formula as the page shows it.</summary>
     public const string Formula = "距离 = Σ（权重 × 差异）÷ Σ权重，0为完全相同，1为完全不同。本案没有的项不计，对方不详的项差异记0.5。";
 
-    private const double Unknown = 0.5;
+    private const double UnknownDifference = 0.5;
     private const int MaxLetters = 300;
 
-    /// <summary>The terms of the distance, in the order of <see cref="Apart"/>.</summary>
+    /// <summary>The terms of the distance, in the order of <see cref="MeasureDifferences"/>.</summary>
     public static readonly IReadOnlyList<DistanceTerm> Terms =
     [
         new("超标倍数", 0.30, "|ln(1+甲) − ln(1+乙)| ÷ ln 4，最大为1"),
@@ -26,15 +26,15 @@ internal sealed record Traits(decimal? Multiple, int? Days, int? Repeats, string
         new("决定时间", 0.10, "相隔年数 ÷ 5，最大为1"),
     ];
 
-    private readonly HashSet<int> pairs = PairsOf(Facts);
+    private readonly HashSet<int> letterPairs = CollectLetterPairs(Facts);
 
     /// <summary>Returns the difference from another case in each term, from 0 to 1; null for a term that this case lacks.</summary>
-    public IReadOnlyList<double?> Apart(Traits other) =>
+    public IReadOnlyList<double?> MeasureDifferences(Traits other) =>
         [
-            Term((double?)Multiple, (double?)other.Multiple, (a, b) => Math.Abs(Math.Log(1 + a) - Math.Log(1 + b)) / Math.Log(4)),
-            Term(Days, other.Days, (a, b) => Math.Abs(Math.Log(a) - Math.Log(b)) / Math.Log(30)),
-            Term(Repeats, other.Repeats, (a, b) => Math.Abs(a - b) / 2),
-            pairs.Count == 0 ? null : 1 - 2.0 * other.pairs.Count(pairs.Contains) / (pairs.Count + other.pairs.Count),
+            MeasureTerm((double?)Multiple, (double?)other.Multiple, (a, b) => Math.Abs(Math.Log(1 + a) - Math.Log(1 + b)) / Math.Log(4)),
+            MeasureTerm(Days, other.Days, (a, b) => Math.Abs(Math.Log(a) - Math.Log(b)) / Math.Log(30)),
+            MeasureTerm(Repeats, other.Repeats, (a, b) => Math.Abs(a - b) / 2),
+            letterPairs.Count == 0 ? null : 1 - 2.0 * other.letterPairs.Count(letterPairs.Contains) / (letterPairs.Count + other.letterPairs.Count),
             Division.AsSpan().CommonPrefixLength(other.Division) switch
             {
                 >= 6 => 0,
@@ -42,19 +42,19 @@ internal sealed record Traits(decimal? Multiple, int? Days, int? Repeats, string
                 >= 2 => 0.5,
                 _ => 1,
             },
-            Term(On?.DayNumber, other.On?.DayNumber, (a, b) => Math.Abs(a - b) / (5 * 365.25)),
+            MeasureTerm(On?.DayNumber, other.On?.DayNumber, (a, b) => Math.Abs(a - b) / (5 * 365.25)),
         ];
 
-    /// <summary>The weighted mean of the differences from <see cref="Apart"/>.</summary>
-    public static double Distance(IReadOnlyList<double?> apart) =>
-        Terms.Zip(apart).Sum(each => each.First.Weight * (each.Second ?? 0)) / Terms.Zip(apart).Sum(each => each.Second is null ? 0 : each.First.Weight);
+    /// <summary>The weighted mean of the differences from <see cref="MeasureDifferences"/>.</summary>
+    public static double Distance(IReadOnlyList<double?> differences) =>
+        Terms.Zip(differences).Sum(each => each.First.Weight * (each.Second ?? 0)) / Terms.Zip(differences).Sum(each => each.Second is null ? 0 : each.First.Weight);
 
-    private static double? Term(double? mine, double? its, Func<double, double, double> apart) =>
+    private static double? MeasureTerm(double? mine, double? theirs, Func<double, double, double> differences) =>
         mine is not { } a ? null
-        : its is { } b ? Math.Min(1, apart(a, b))
-        : Unknown;
+        : theirs is { } b ? Math.Min(1, differences(a, b))
+        : UnknownDifference;
 
-    private static HashSet<int> PairsOf(string text)
+    private static HashSet<int> CollectLetterPairs(string text)
     {
         var letters = text.Where(symbol => symbol is >= '\u4E00' and <= '\u9FFF').Take(MaxLetters).ToList();
         return [.. letters.Zip(letters.Skip(1), (one, next) => one << 16 | next)];

@@ -5,22 +5,22 @@ internal sealed class ConfirmTable(IDivisions divisions) : EntityAction<OwnTable
 {
     internal sealed record Request(long Version, [FormField("对照的文件", Hint = "文件名称和出处，如省厅网站公布的文本", MaxLength = 200)] string Source) : IRequest;
 
-    public override Task<bool> IsOffered(OwnTable entity, UnitOfWork work) => Task.FromResult(Confirms(work.Caller));
+    public override Task<bool> IsOffered(OwnTable entity, UnitOfWork work) => Task.FromResult(CanConfirm(work.Caller));
 
     public override Task<Refusal?> Guard(OwnTable entity, UnitOfWork work) =>
         Task.FromResult(
-            !Confirms(work.Caller) ? Refusal.OfCaller("no-duty", "裁量表由法制审核人员或者局领导确认。")
+            !CanConfirm(work.Caller) ? Refusal.OfCaller("no-duty", "裁量表由法制审核人员或者局领导确认。")
             : work.Caller.Is(entity.AmendedBy ?? entity.ImportedBy)
                 ? Refusal.Of("table-own", "导入或者最后更正裁量表的人不能自己确认，请由另一名法制人员或者局领导核对。")
-            : entity.Unmatched() ? Refusal.Of("table-unmatched", "还没有对应到案由，请先点“更正适用范围”。案由库里没有它引用的条款的，请先在案由库补充。")
+            : entity.IsUnmatched() ? Refusal.Of("table-unmatched", "还没有对应到案由，请先点“更正适用范围”。案由库里没有它引用的条款的，请先在案由库补充。")
             : null
         );
 
-    private static bool Confirms(Caller caller) => caller.May(Permission.ConfirmRules) || caller.May(Permission.DecideCases);
+    private static bool CanConfirm(Caller caller) => caller.May(Permission.ConfirmRules) || caller.May(Permission.DecideCases);
 
     public override Task<Refusal?> Execute(OwnTable entity, Request request, UnitOfWork work)
     {
-        entity.Guests = NameList.Of(Below(entity.Division));
+        entity.Guests = NameList.Of(ListDivisionsBelow(entity.Division));
         var until = entity.LastDay is { } last ? $"，至{BeijingTime.InChinese(last)}" : "";
         work.AddHistory($"确认，自{BeijingTime.InChinese(entity.FirstDay)}起适用{until}")
             .WithReason(request.Source)
@@ -28,6 +28,6 @@ internal sealed class ConfirmTable(IDivisions divisions) : EntityAction<OwnTable
         return Task.FromResult<Refusal?>(null);
     }
 
-    private IEnumerable<string> Below(string division) =>
-        divisions.Below(division).Where(each => each.Code.Length == 6).SelectMany(each => Below(each.Code).Prepend(each.Code));
+    private IEnumerable<string> ListDivisionsBelow(string division) =>
+        divisions.ListChildren(division).Where(each => each.Code.Length == 6).SelectMany(each => ListDivisionsBelow(each.Code).Prepend(each.Code));
 }

@@ -24,7 +24,7 @@ internal static class ImportTable
         await using var content = files.Open(file);
         if (!TableReader.Read(content, id, book.Causes(db.Today)).Try(out var text, out var why) || !OwnTable.Read(text).Try(out var table, out why))
             return why;
-        var own = new OwnTable
+        var ownTable = new OwnTable
         {
             Id = id,
             Division = division,
@@ -41,7 +41,7 @@ internal static class ImportTable
             ImportedByName = db.Caller.Name,
             ImportedAt = db.Now,
         };
-        await workflow.Commit(own, workflow.BeginCreate(own, "import", $"导入{file.Name}，{table.Vectors.Count}个测试向量全部通过", ct).AttachDigest(file.Sha256));
+        await workflow.Commit(ownTable, workflow.BeginCreate(ownTable, "import", $"导入{file.Name}，{table.Vectors.Count}个测试向量全部通过", ct).AttachDigest(file.Sha256));
         return new Imported(id);
     }
 }

@@ -73,7 +73,7 @@ internal sealed class OwnTable : IStateful<OwnTableState>, IShared
 
     /// <exception cref="InvalidDataException">The stored text was changed from outside.</exception>
     public DiscretionTable Read() =>
-        Read(Content).Try(out var table, out var why) ? table with { Rule = Dated(table.Rule) } : throw new InvalidDataException(why.Message);
+        Read(Content).Try(out var table, out var why) ? table with { Rule = ApplyDates(table.Rule) } : throw new InvalidDataException(why.Message);
 
     /// <summary>Parses the content as a leniency list with this single item.</summary>
     /// <exception cref="InvalidDataException">The stored text was changed from outside.</exception>
@@ -81,16 +81,16 @@ internal sealed class OwnTable : IStateful<OwnTableState>, IShared
         LeniencyList.Read(new LawFile("leniency/own.json", Encoding.UTF8.GetBytes(Content))).Try(out var list, out var why)
             ? list with
             {
-                Rule = Dated(list.Rule),
+                Rule = ApplyDates(list.Rule),
             }
             : throw new InvalidDataException(why.Message);
 
-    public bool HoldsOn(DateOnly day) => FirstDay <= day && !(day > LastDay);
+    public bool IsInForceOn(DateOnly day) => FirstDay <= day && !(day > LastDay);
 
     public string[] TierKeys() => Tiers.Split('、', StringSplitOptions.RemoveEmptyEntries);
 
     /// <summary>Restricts the table to these tiers.</summary>
-    public void Bind(IReadOnlyList<TierChoice> tiers)
+    public void BindToTiers(IReadOnlyList<TierChoice> tiers)
     {
         Tiers = string.Join('、', tiers.Select(tier => tier.Key));
         Causes = string.Join('、', tiers.Select(tier => tier.Basis.Code).Distinct());
@@ -98,17 +98,17 @@ internal sealed class OwnTable : IStateful<OwnTableState>, IShared
     }
 
     /// <summary>Whether this is a province's sheet that matches no tier of the catalogue, and so applies to no case.</summary>
-    public bool Unmatched() => Cited.Length > 0 && Tiers.Length == 0;
+    public bool IsUnmatched() => Cited.Length > 0 && Tiers.Length == 0;
 
     /// <summary>Queries the confirmed tables of a division and of the divisions above it. The place of the act decides, regardless of the caller's
     /// scope.</summary>
-    public static IQueryable<OwnTable> Around(MattersDb db, string division)
+    public static IQueryable<OwnTable> QueryConfirmedFor(MattersDb db, string division)
     {
-        var around = Enumerable.Range(0, 4).Select(levels => division.PadRight(6, '0')[..(2 * levels)].PadRight(6, '0')).ToList();
-        return db.Set<OwnTable>().AsNoTracking().IgnoreQueryFilters().Where(each => around.Contains(each.Division) && each.State == OwnTableState.Confirmed);
+        var divisionCodes = Enumerable.Range(0, 4).Select(levels => division.PadRight(6, '0')[..(2 * levels)].PadRight(6, '0')).ToList();
+        return db.Set<OwnTable>().AsNoTracking().IgnoreQueryFilters().Where(each => divisionCodes.Contains(each.Division) && each.State == OwnTableState.Confirmed);
     }
 
-    private Rule Dated(Rule rule) => rule with { InForceFrom = FirstDay, InForceUntil = LastDay };
+    private Rule ApplyDates(Rule rule) => rule with { InForceFrom = FirstDay, InForceUntil = LastDay };
 
     public InboxSummary DescribeForInbox() =>
         new(

@@ -79,25 +79,25 @@ internal static class ShowTables
         ["importedByName"] = new("导入人", 14),
     };
 
-    public static void Map(RouteGroupBuilder own, RouteGroupBuilder shipped)
+    public static void Map(RouteGroupBuilder ownRoutes, RouteGroupBuilder shippedRoutes)
     {
-        own.MapGet("/{id}/sheet", async (string id, [AsParameters] Shelf shelf, CancellationToken ct) => shelf.ShowOwn(await shelf.Own(id, ct)))
+        ownRoutes.MapGet("/{id}/sheet", async (string id, [AsParameters] TableLookup shelf, CancellationToken ct) => shelf.ShowOwn(await shelf.FindOwn(id, ct)))
             .Requires(Permission.ReadCases)
             .WithSummary("裁量表的内容");
-        own.MapGet("/{id}/workbook", async (string id, [AsParameters] Shelf shelf, CancellationToken ct) => DownloadOwn(await shelf.Own(id, ct)))
+        ownRoutes.MapGet("/{id}/workbook", async (string id, [AsParameters] TableLookup shelf, CancellationToken ct) => DownloadOwn(await shelf.FindOwn(id, ct)))
             .Requires(Permission.ReadCases)
             .WithSummary("下载裁量表");
-        own.MapGet("/{id}/tiers", Tiers).Requires(Permission.ReadCases).WithSummary("裁量表可以对应的案由和档次");
-        shipped
-            .MapGet("/", ([AsParameters] Shelf shelf) => TypedResults.Ok(shelf.AllShipped().Select(shelf.SheetOf).ToList()))
+        ownRoutes.MapGet("/{id}/tiers", ListTiers).Requires(Permission.ReadCases).WithSummary("裁量表可以对应的案由和档次");
+        shippedRoutes
+            .MapGet("/", ([AsParameters] TableLookup shelf) => TypedResults.Ok(shelf.ListShipped().Select(shelf.ToSheet).ToList()))
             .Requires(Permission.ReadCases)
             .WithSummary("列出内置的裁量表");
-        shipped
-            .MapGet("/{id}/sheet", (string id, [AsParameters] Shelf shelf) => shelf.Show(shelf.Shipped(id)))
+        shippedRoutes
+            .MapGet("/{id}/sheet", (string id, [AsParameters] TableLookup shelf) => shelf.Show(shelf.FindShipped(id)))
             .Requires(Permission.ReadCases)
             .WithSummary("内置裁量表的内容");
-        shipped
-            .MapGet("/{id}/workbook", (string id, [AsParameters] Shelf shelf) => Download(shelf.Shipped(id)))
+        shippedRoutes
+            .MapGet("/{id}/workbook", (string id, [AsParameters] TableLookup shelf) => Download(shelf.FindShipped(id)))
             .Requires(Permission.ReadCases)
             .WithSummary("下载内置的裁量表");
     }
@@ -111,21 +111,21 @@ internal static class ShowTables
 
     // Lists the tiers to which the table applies, then the candidate tiers. Candidates are found by the search words or, if there are none, by the articles
     // that the table cites.
-    private static async Task<Outcome<List<Tier>>> Tiers(string id, string? q, [AsParameters] Shelf shelf, CancellationToken ct)
+    private static async Task<Outcome<List<Tier>>> ListTiers(string id, string? q, [AsParameters] TableLookup shelf, CancellationToken ct)
     {
-        if (await shelf.Own(id, ct) is not { } own)
+        if (await shelf.FindOwn(id, ct) is not { } own)
             return Refusal.NotFound;
         var (all, keys, table) = (TierChoice.All(shelf.Book, shelf.Db.Today, own.Division), own.TierKeys(), own.IsItem ? null : own.Read());
-        var (words, cited) = (UserInput.Narrow(q ?? "").Split(' ', StringSplitOptions.RemoveEmptyEntries), Citation.Read(own.Cited) ?? []);
+        var (words, cited) = (UserInput.ToHalfWidth(q ?? "").Split(' ', StringSplitOptions.RemoveEmptyEntries), Citation.Parse(own.Cited) ?? []);
         var found =
             words.Length > 0 ? all.FindAll(tier => words.All(word => $"{tier.Key}{tier.Said}".Contains(word, StringComparison.OrdinalIgnoreCase)))
-            : own.IsItem ? TierChoice.OfDuty(all, cited)
-            : all.FindAll(tier => tier.Punishes(cited) || own.Causes.Split('、').Contains(tier.Basis.Code));
-        var shown = all.Where(tier => keys.Contains(tier.Key)).Union(found.Where(tier => table is null || tier.Takes(table)).Take(MaxTiers));
+            : own.IsItem ? TierChoice.MatchDuty(all, cited)
+            : all.FindAll(tier => tier.HasPenaltyIn(cited) || own.Causes.Split('、').Contains(tier.Basis.Code));
+        var shown = all.Where(tier => keys.Contains(tier.Key)).Union(found.Where(tier => table is null || tier.AcceptsTable(table)).Take(MaxTiers));
         return shown.Select(tier => new Tier(tier.Key, tier.Said, keys.Contains(tier.Key))).ToList();
     }
 
-    private static IEnumerable<string> RuleOf(DiscretionTable table)
+    private static IEnumerable<string> DescribeRule(DiscretionTable table)
     {
         var start =
             table.StartPercent is { } percent ? $"{Math.Round(percent, 2)}%"
@@ -152,46 +152,46 @@ internal static class ShowTables
             yield return $"未查明的因素按最轻档计。违法次数和投诉自{TableWords.WordOf(TableWords.LookBacks, table.LooksBackFromAct)}起往前数，当日不计。";
     }
 
-    private static Trial Tried(DiscretionTable table, TestVector vector) =>
+    private static Trial RunVector(DiscretionTable table, TestVector vector) =>
         TableTrial.Run(table, vector).Try(out var result, out var why)
             ? new(new(vector.Expected), result.Final, result.Paragraph)
             : new(new(vector.Expected), null, why.Message);
 
-    internal sealed record Shelf(MattersDb Db, Rulebook Book)
+    internal sealed record TableLookup(MattersDb Db, Rulebook Book)
     {
         private DateOnly Today => BeijingTime.DayOf(Db.Now);
 
-        internal Task<OwnTable?> Own(string id, CancellationToken ct) => Db.Set<OwnTable>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct);
+        internal Task<OwnTable?> FindOwn(string id, CancellationToken ct) => Db.Set<OwnTable>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct);
 
-        internal Outcome<Sheet> ShowOwn(OwnTable? own) => own is null ? Refusal.NotFound : SheetOf(own);
+        internal Outcome<Sheet> ShowOwn(OwnTable? own) => own is null ? Refusal.NotFound : ToSheet(own);
 
-        internal Sheet SheetOf(OwnTable own)
+        internal Sheet ToSheet(OwnTable own)
         {
-            var applies = own.Unmatched() ? NoTier : own.Applies;
+            var applies = own.IsUnmatched() ? NoTier : own.Applies;
             if (!own.IsItem)
             {
-                var sheet = SheetOf(own.Read());
+                var sheet = ToSheet(own.Read());
                 return applies.Length > 0 ? sheet with { Causes = applies } : sheet;
             }
             var list = own.ReadItem();
             var item = list.Items[0];
-            var follows = string.Join("或者", item.Kinds.Select(kind => kind.InChinese())) + (item.Cut is { } cut ? $"，降低{cut.Least}%至{cut.Most}%" : "");
+            var consequence = string.Join("或者", item.Kinds.Select(kind => kind.InChinese())) + (item.Cut is { } cut ? $"，降低{cut.Least}%至{cut.Most}%" : "");
             var conditions = item.Conditions.Select((each, at) => $"（{at + 1}）{each.Text}。");
-            string[] rule = [$"同时符合下列条件的，{follows}：", .. conditions];
+            string[] rule = [$"同时符合下列条件的，{consequence}：", .. conditions];
             return new(own.Id, own.Title, item.Article, list.Rule.Note, own.FirstDay, false, false, applies.Length > 0 ? applies : "全部案由", rule, [], []);
         }
 
-        internal DiscretionTable? Shipped(string id) => Book.Discretion(id, Today);
+        internal DiscretionTable? FindShipped(string id) => Book.Discretion(id, Today);
 
-        internal IEnumerable<DiscretionTable> AllShipped() =>
+        internal IEnumerable<DiscretionTable> ListShipped() =>
             Book
-                .DiscretionTables.Where(table => ReferenceEquals(table, Shipped(table.Rule.Id)))
+                .DiscretionTables.Where(table => ReferenceEquals(table, FindShipped(table.Rule.Id)))
                 .OrderBy(table => table.ExampleOnly)
                 .ThenBy(table => !table.NationalFactors);
 
-        internal Outcome<Sheet> Show(DiscretionTable? table) => table is null ? Refusal.NotFound : SheetOf(table);
+        internal Outcome<Sheet> Show(DiscretionTable? table) => table is null ? Refusal.NotFound : ToSheet(table);
 
-        internal Sheet SheetOf(DiscretionTable table)
+        internal Sheet ToSheet(DiscretionTable table)
         {
             var (rule, causes) = (table.Rule, Book.Causes(Today).All);
             var names = table.Causes.Select(code => causes.LastOrDefault(cause => cause.Code == code)?.Name ?? code);
@@ -204,9 +204,9 @@ internal static class ShowTables
                 table.ExampleOnly,
                 table.NationalFactors,
                 table.AllCauses ? "全部案由" : string.Join('、', names),
-                [.. RuleOf(table)],
+                [.. DescribeRule(table)],
                 table.Factors,
-                [.. table.Vectors.Select(vector => Tried(table, vector))]
+                [.. table.Vectors.Select(vector => RunVector(table, vector))]
             );
         }
     }

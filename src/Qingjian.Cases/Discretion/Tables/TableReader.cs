@@ -29,13 +29,13 @@ internal sealed partial class TableReader
     private sealed record Line(string Place, IReadOnlyDictionary<string, string> Cells);
 
     [GeneratedRegex("^[A-Z][0-9]{1,2}$")]
-    private static partial Regex IdForm { get; }
+    private static partial Regex IdPattern { get; }
 
     [GeneratedRegex("(?<id>[A-Z][0-9]{1,2})[=:](?:第?(?<grade>[0-9]{1,2})档?|不涉及)[;,、]?")]
-    private static partial Regex Choice { get; }
+    private static partial Regex ChoicePattern { get; }
 
     [GeneratedRegex("[VL][0-9]{3}")]
-    private static partial Regex CauseForm { get; }
+    private static partial Regex CausePattern { get; }
 
     /// <param name="content">xlsx, xls or csv.</param>
     /// <param name="id">The id to give the table.</param>
@@ -46,23 +46,23 @@ internal sealed partial class TableReader
             return why;
         var reader = new TableReader();
         foreach (var sheet in sheets)
-            reader.Sort(sheet);
+            reader.ClassifyRows(sheet);
         if (reader.heads.Count == 0)
             return Refusal.Of("table-unreadable", "文件里没有“名称”“发布机关”“模型”等项目，不是裁量表。请下载模板填写后再上传。");
-        var text = reader.Compose(id, catalogue).ToJsonString(StoredJson.Options);
+        var text = reader.BuildLawJson(id, catalogue).ToJsonString(StoredJson.Options);
         if (reader.faults.Count > 0)
             return reader.Refuse("table-faults", $"裁量表有{reader.faults.Count}处要改正，没有导入。");
         if (!OwnTable.Read(text).Try(out var table, out why))
             return why;
-        if (TableTrial.Flaw(table) is { } flaw)
+        if (TableTrial.FindFlaw(table) is { } flaw)
             return Refusal.Of("table-flaw", flaw);
         // A factor that may not apply needs its own test vector, because its position in a formula matters: as a multiplier it would turn the other factors to
         // zero.
-        var left = table.Vectors.SelectMany(vector => vector.Choices).Where(each => each.Value == DiscretionFactor.NotApplicable).Select(each => each.Key);
-        if (table.Formula is not null && table.Factors.FirstOrDefault(factor => factor.MayNotApply && !left.Contains(factor.Id)) is { } untried)
+        var skippedFactors = table.Vectors.SelectMany(vector => vector.Choices).Where(each => each.Value == DiscretionFactor.NotApplicable).Select(each => each.Key);
+        if (table.Formula is not null && table.Factors.FirstOrDefault(factor => factor.MayNotApply && !skippedFactors.Contains(factor.Id)) is { } untestedFactor)
             return Refusal.Of(
                 "table-vectors",
-                $"因素“{untried.Name}”可以不涉及，却没有这种情形的测试向量，没有导入。请补充一行，写“{untried.Id}={NotApplicable}”。"
+                $"因素“{untestedFactor.Name}”可以不涉及，却没有这种情形的测试向量，没有导入。请补充一行，写“{untestedFactor.Id}={NotApplicable}”。"
             );
         foreach (var (vector, line) in table.Vectors.Zip(reader.vectors))
             if (!TableTrial.Run(table, vector).Try(out var result, out why))
@@ -80,25 +80,25 @@ internal sealed partial class TableReader
         );
 
     // A heading matches with or without its unit, and in full-width or half-width characters.
-    private static string? TitleOf(string cell, string[] titles) =>
+    private static string? MatchTitle(string cell, string[] titles) =>
         UserInput.NameKey(cell).Trim('*', ':') is var typed ? titles.FirstOrDefault(title => UserInput.NameKey(title) == typed || title.Split('（')[0] == typed) : null;
 
-    private void Sort(SheetTable sheet)
+    private void ClassifyRows(SheetTable sheet)
     {
         var (part, columns) = ((List<Line>?)null, new List<string?>());
-        (int Name, int Value)? pair = null;
+        (int Name, int Value)? headColumns = null;
         foreach (var row in sheet.Rows.Where(row => !row.IsEmpty))
         {
             var place = sheet.Name.Length > 0 ? $"工作表“{sheet.Name}”第{row.Number}行" : $"第{row.Number}行";
             var cells = row.Cells.ToList();
             var first = cells.FindIndex(cell => cell.Length > 0);
-            var (name, value) = pair ?? (first, first + 1);
+            var (name, value) = headColumns ?? (first, first + 1);
             if (part is null && cells.Contains("项目") && cells.Contains("内容"))
-                pair = (cells.IndexOf("项目"), cells.IndexOf("内容"));
-            else if (row.Cells.Count(cell => TitleOf(cell, FactorColumns) is not null) > 2)
-                (part, columns) = (grades, [.. row.Cells.Select(cell => TitleOf(cell, FactorColumns))]);
-            else if (row.Cells.Count(cell => TitleOf(cell, VectorColumns) is not null) > 2)
-                (part, columns) = (vectors, [.. row.Cells.Select(cell => TitleOf(cell, VectorColumns))]);
+                headColumns = (cells.IndexOf("项目"), cells.IndexOf("内容"));
+            else if (row.Cells.Count(cell => MatchTitle(cell, FactorColumns) is not null) > 2)
+                (part, columns) = (grades, [.. row.Cells.Select(cell => MatchTitle(cell, FactorColumns))]);
+            else if (row.Cells.Count(cell => MatchTitle(cell, VectorColumns) is not null) > 2)
+                (part, columns) = (vectors, [.. row.Cells.Select(cell => MatchTitle(cell, VectorColumns))]);
             else if (part is not null)
                 part.Add(
                     new(
@@ -110,21 +110,21 @@ internal sealed partial class TableReader
                             .ToDictionary(each => each.Item!, each => row.Cell(each.Index))
                     )
                 );
-            else if (TitleOf(row.Cell(name), Heads) is { } head && !heads.TryAdd(head, new(place, new Dictionary<string, string> { [head] = row.Cell(value) })))
+            else if (MatchTitle(row.Cell(name), Heads) is { } head && !heads.TryAdd(head, new(place, new Dictionary<string, string> { [head] = row.Cell(value) })))
                 faults.Add((place, $"“{head}”填了两次，请只留一行。"));
         }
     }
 
-    private Line Head(string title) => heads.GetValueOrDefault(title) ?? new($"项目“{title}”", new Dictionary<string, string>());
+    private Line FindHeadLine(string title) => heads.GetValueOrDefault(title) ?? new($"项目“{title}”", new Dictionary<string, string>());
 
-    private JsonObject Compose(string id, CauseCatalogue catalogue)
+    private JsonObject BuildLawJson(string id, CauseCatalogue catalogue)
     {
-        var (title, issuer, document) = (Text(Head(Title), Title, true), Text(Head(Issuer), Issuer, true), Text(Head(Document), Document, true));
-        var model = Text(Head(Model), Model, true).Length == 0 ? null : OneOf(Head(Model), Model, Models);
-        var (causes, all) = (CausesOf(catalogue), Text(Head(Causes), Causes) == AllCauses);
-        if (!UserInput.Day(Text(Head(FirstDay), FirstDay)).Try(out var day, out var noDay))
-            faults.Add((Head(FirstDay).Place, $"{FirstDay}：{noDay.Message}"));
-        var factors = Factors(model == "expression");
+        var (title, issuer, document) = (ReadText(FindHeadLine(Title), Title, true), ReadText(FindHeadLine(Issuer), Issuer, true), ReadText(FindHeadLine(Document), Document, true));
+        var model = ReadText(FindHeadLine(Model), Model, true).Length == 0 ? null : ReadChoice(FindHeadLine(Model), Model, Models);
+        var (causes, all) = (ReadCauses(catalogue), ReadText(FindHeadLine(Causes), Causes) == AllCauses);
+        if (!UserInput.ReadDay(ReadText(FindHeadLine(FirstDay), FirstDay)).Try(out var day, out var noDay))
+            faults.Add((FindHeadLine(FirstDay).Place, $"{FirstDay}：{noDay.Message}"));
+        var factors = ReadFactors(model == "expression");
         if (model is not null && (factors.Count == 0) != (model == "interval"))
             faults.Add(
                 (
@@ -143,7 +143,7 @@ internal sealed partial class TableReader
             ["title"] = title,
             ["issuer"] = issuer,
             ["document"] = document,
-            ["clause"] = Text(Head(Clause), Clause),
+            ["clause"] = ReadText(FindHeadLine(Clause), Clause),
             ["in_force_from"] = day.ToString("O", CultureInfo.InvariantCulture),
             ["trust"] = "text",
             ["origin"] = "本单位导入",
@@ -151,52 +151,52 @@ internal sealed partial class TableReader
             ["model"] = model,
             ["all_causes"] = all,
             ["violation_codes"] = new JsonArray([.. causes.Select(code => JsonValue.Create(code))]),
-            ["start_percent"] = Number(Head(Start), Start, 0, 100),
-            ["cap_percent"] = Number(Head(Cap), Cap, 2, 100),
-            ["formula"] = model == "expression" ? Operators(Text(Head(Formula), Formula, true)) : null,
-            ["rounding"] = Text(Head(Rounding), Rounding) != "不取整" && OneOf(Head(Rounding), Rounding, Roundings) is { } rule ? Written(rule) : null,
-            ["looks_back_from_act"] = OneOf(Head(LookBack), LookBack, LookBacks),
+            ["start_percent"] = ReadNumber(FindHeadLine(Start), Start, 0, 100),
+            ["cap_percent"] = ReadNumber(FindHeadLine(Cap), Cap, 2, 100),
+            ["formula"] = model == "expression" ? NormaliseOperators(ReadText(FindHeadLine(Formula), Formula, true)) : null,
+            ["rounding"] = ReadText(FindHeadLine(Rounding), Rounding) != "不取整" && ReadChoice(FindHeadLine(Rounding), Rounding, Roundings) is { } rule ? ToRoundingJson(rule) : null,
+            ["looks_back_from_act"] = ReadChoice(FindHeadLine(LookBack), LookBack, LookBacks),
             ["factors"] = factors,
             ["adjustments"] = new JsonObject
             {
-                ["heavier"] = new JsonObject { ["max_percent_of_statutory_max"] = Bound(HeavierMost) },
-                ["lighter"] = new JsonObject { ["max_percent_of_statutory_max"] = Bound(LighterMost) },
-                ["mitigated"] = new JsonObject { ["max_percent_of_statutory_min"] = Bound(MitigatedMost) },
+                ["heavier"] = new JsonObject { ["max_percent_of_statutory_max"] = ReadBound(HeavierMost) },
+                ["lighter"] = new JsonObject { ["max_percent_of_statutory_max"] = ReadBound(LighterMost) },
+                ["mitigated"] = new JsonObject { ["max_percent_of_statutory_min"] = ReadBound(MitigatedMost) },
             },
-            ["examples"] = new JsonArray([.. vectors.Take(MaxVectors).Select(Vector)]),
+            ["examples"] = new JsonArray([.. vectors.Take(MaxVectors).Select(ReadVector)]),
         };
     }
 
     // No test vector has to reach a bound, so a percentage that lost its percent sign would otherwise go unnoticed.
-    private decimal Bound(string title)
+    private decimal ReadBound(string title)
     {
-        var percent = Number(Head(title), title, 0, 100) ?? 0;
+        var percent = ReadNumber(FindHeadLine(title), title, 0, 100) ?? 0;
         if (percent is > 0 and < 1)
-            faults.Add((Head(title).Place, $"{title}不到1，可能是表格软件去掉了百分号，请写成{UserInput.Trimmed(percent * 100)}。"));
+            faults.Add((FindHeadLine(title).Place, $"{title}不到1，可能是表格软件去掉了百分号，请写成{UserInput.TrimZeros(percent * 100)}。"));
         return percent;
     }
 
-    private List<string> CausesOf(CauseCatalogue catalogue)
+    private List<string> ReadCauses(CauseCatalogue catalogue)
     {
-        var (line, typed) = (Head(Causes), UserInput.NameKey(Text(Head(Causes), Causes, true)));
-        var codes = CauseForm.Matches(typed).Select(each => each.Value).Distinct().ToList();
-        if (typed is not ("" or AllCauses) && CauseForm.Replace(typed, "").Trim('、', ',', ';', '/') is { Length: > 0 } rest)
+        var (line, typed) = (FindHeadLine(Causes), UserInput.NameKey(ReadText(FindHeadLine(Causes), Causes, true)));
+        var codes = CausePattern.Matches(typed).Select(each => each.Value).Distinct().ToList();
+        if (typed is not ("" or AllCauses) && CausePattern.Replace(typed, "").Trim('、', ',', ';', '/') is { Length: > 0 } rest)
             faults.Add((line.Place, $"适用案由中的“{rest}”不是案由编号。请逐个填写，如V003、V004，或者填“{AllCauses}”。"));
         foreach (var code in codes.Where(code => catalogue.All.All(each => each.Code != code)))
             faults.Add((line.Place, $"没有案由{code}，请核对。"));
         return codes;
     }
 
-    private JsonArray Factors(bool graded)
+    private JsonArray ReadFactors(bool graded)
     {
         var factors = new List<(string Id, List<Line> Lines)>();
         foreach (var line in grades)
         {
             // Users write the values that a factor's rows share into the first row only.
-            var id = UserInput.NameKey(Text(line, FactorId, factors.Count == 0));
+            var id = UserInput.NameKey(ReadText(line, FactorId, factors.Count == 0));
             if (factors is [.., var last] && (id.Length == 0 || id == last.Id))
                 last.Lines.Add(line);
-            else if (!IdForm.IsMatch(id) || factors.Exists(each => each.Id == id))
+            else if (!IdPattern.IsMatch(id) || factors.Exists(each => each.Id == id))
                 faults.Add((line.Place, $"因素编号“{id}”应为一个字母加数字，如F1；同一因素的各行要连在一起。"));
             else
                 factors.Add((id, [line]));
@@ -206,28 +206,28 @@ internal sealed partial class TableReader
             faults.Add(("因素", $"一张表最多{MaxFactors}个因素，每个因素最多{MaxGrades}个档次，请分成几张表。"));
             factors = [(factors[0].Id, [factors[0].Lines[0]])];
         }
-        return new([.. factors.Select(each => FactorOf(each.Id, each.Lines, graded))]);
+        return new([.. factors.Select(each => ReadFactor(each.Id, each.Lines, graded))]);
     }
 
-    private JsonObject FactorOf(string id, List<Line> lines, bool graded)
+    private JsonObject ReadFactor(string id, List<Line> lines, bool graded)
     {
-        var (first, name) = (lines[0], Text(lines[0], FactorName, true));
-        var facts = Parts(Text(first, Fact)).Select(word => Meant(first, Fact, word, Facts)).ToList();
-        var (options, before) = (new JsonArray(), new List<decimal>());
+        var (first, name) = (lines[0], ReadText(lines[0], FactorName, true));
+        var facts = SplitParts(ReadText(first, Fact)).Select(word => ParseChoice(first, Fact, word, Facts)).ToList();
+        var (options, previousStarts) = (new JsonArray(), new List<decimal>());
         foreach (var line in lines)
         {
-            if (Text(line, FactorName) is { Length: > 0 } other && other != name)
+            if (ReadText(line, FactorName) is { Length: > 0 } other && other != name)
                 faults.Add((line.Place, $"因素{id}在上面叫“{name}”，这里叫“{other}”。是另一个因素的，请填写它的编号。"));
-            var from = Parts(Text(line, From)).Select(part => Number(line, From, part, 0, MaxYuan) ?? 0).ToList();
-            if (from.Count > 0 && (from.Count != facts.Count || from.Zip(before).Any(pair => pair.First <= pair.Second)))
+            var from = SplitParts(ReadText(line, From)).Select(part => ReadNumber(line, From, part, 0, MaxYuan) ?? 0).ToList();
+            if (from.Count > 0 && (from.Count != facts.Count || from.Zip(previousStarts).Any(headColumns => headColumns.First <= headColumns.Second)))
                 faults.Add((line.Place, "每一项自动取值要有一个起点，并且大于上一档的起点。"));
-            before = from.Count > 0 ? from : before;
+            previousStarts = from.Count > 0 ? from : previousStarts;
             options.Add(
                 new JsonObject
                 {
                     ["id"] = (options.Count + 1).ToString(CultureInfo.InvariantCulture),
-                    ["text_zh"] = Text(line, Grade, true),
-                    [graded ? "grade" : "percent"] = Number(line, Weight, -100, 100, true),
+                    ["text_zh"] = ReadText(line, Grade, true),
+                    [graded ? "grade" : "percent"] = ReadNumber(line, Weight, -100, 100, true),
                     ["begins_at"] = new JsonArray([.. from.Select(each => JsonValue.Create(each))]),
                 }
             );
@@ -236,43 +236,43 @@ internal sealed partial class TableReader
         {
             ["id"] = id,
             ["name_zh"] = name,
-            ["statutory_circumstance"] = Text(first, Circumstance),
-            ["multi"] = OneOf(first, Several, Severals) ?? "max",
+            ["statutory_circumstance"] = ReadText(first, Circumstance),
+            ["multi"] = ReadChoice(first, Several, CombineModes) ?? "max",
             ["required"] = true,
-            ["may_not_apply"] = OneOf(first, MayNotApply, Answers),
-            ["known_facts"] = new JsonArray([.. facts.Select(fact => JsonValue.Create(fact.Word()))]),
+            ["may_not_apply"] = ReadChoice(first, MayNotApply, Answers),
+            ["known_facts"] = new JsonArray([.. facts.Select(fact => JsonValue.Create(fact.ToLawWord()))]),
             ["options"] = options,
         };
     }
 
-    private JsonObject Vector(Line line)
+    private JsonObject ReadVector(Line line)
     {
-        var (typed, choices) = (UserInput.NameKey(Text(line, Chosen)), new JsonObject());
-        foreach (Match choice in Choice.Matches(typed))
+        var (typed, choices) = (UserInput.NameKey(ReadText(line, Chosen)), new JsonObject());
+        foreach (Match choice in ChoicePattern.Matches(typed))
             choices[choice.Groups["id"].Value] = choice.Groups["grade"].Success ? choice.Groups["grade"].Value : DiscretionFactor.NotApplicable;
-        if (Choice.Replace(typed, "").Length > 0)
+        if (ChoicePattern.Replace(typed, "").Length > 0)
             faults.Add((line.Place, $"{Chosen}应写成“F1=2；F2=1；F3={NotApplicable}”的样子。"));
-        var (min, max) = (Number(line, Least, 0, MaxYuan, true), Number(line, Most, 1, MaxYuan, true));
+        var (min, max) = (ReadNumber(line, Least, 0, MaxYuan, true), ReadNumber(line, Most, 1, MaxYuan, true));
         if (min > max)
             faults.Add((line.Place, "法定最低额不能大于最高额。"));
         return new()
         {
             ["statutory"] = new JsonObject { ["min"] = min, ["max"] = max },
             ["choices"] = choices,
-            ["adjust"] = OneOf(line, Adjusted, Adjustments) is { } kind
-                ? new JsonObject { ["kind"] = kind, ["percent"] = Number(line, Percent, 0, 100, true) }
+            ["adjust"] = ReadChoice(line, Adjusted, Adjustments) is { } kind
+                ? new JsonObject { ["kind"] = kind, ["percent"] = ReadNumber(line, Percent, 0, 100, true) }
                 : null,
-            ["final_fine"] = Number(line, Expected, 0, MaxYuan, true),
+            ["final_fine"] = ReadNumber(line, Expected, 0, MaxYuan, true),
         };
     }
 
-    private static string[] Parts(string text) => text.Split(['、', '；', ';'], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
+    private static string[] SplitParts(string text) => text.Split(['、', '；', ';'], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
 
-    private string Text(Line line, string title, bool required = false)
+    private string ReadText(Line line, string title, bool required = false)
     {
-        var whole = UserInput.Line(line.Cells.GetValueOrDefault(title));
+        var cellText = UserInput.Line(line.Cells.GetValueOrDefault(title));
         // 无 is a valid grade; in other columns it means an empty cell.
-        var text = title == Grade ? whole : UserInput.Filled(whole);
+        var text = title == Grade ? cellText : UserInput.TextOrEmpty(cellText);
         var fault =
             SheetText.IsError(text) ? $"{title}是没有结果或者出错的公式，请直接填写内容。"
             : text.Length > LongestText ? $"{title}不能超过{LongestText}个字。"
@@ -283,26 +283,26 @@ internal sealed partial class TableReader
         return fault is null ? text : "";
     }
 
-    private decimal? Number(Line line, string title, decimal min, decimal max, bool required = false) =>
-        Text(line, title, required) is { Length: > 0 } text ? Number(line, title, text, min, max) : null;
+    private decimal? ReadNumber(Line line, string title, decimal min, decimal max, bool required = false) =>
+        ReadText(line, title, required) is { Length: > 0 } text ? ReadNumber(line, title, text, min, max) : null;
 
-    private decimal? Number(Line line, string title, string text, decimal min, decimal max)
+    private decimal? ReadNumber(Line line, string title, string text, decimal min, decimal max)
     {
-        if (!UserInput.Number(text).Try(out var number, out var why))
+        if (!UserInput.ReadNumber(text).Try(out var number, out var why))
             faults.Add((line.Place, $"{title}：{why.Message}"));
-        else if (number < min || number > max || (title == From && UserInput.Narrow(text).EndsWith('%')))
+        else if (number < min || number > max || (title == From && UserInput.ToHalfWidth(text).EndsWith('%')))
             faults.Add((line.Place, $"{title}应为{min}至{max}之间的数，现在是“{text}”。"));
         else
-            return UserInput.Trimmed(number);
+            return UserInput.TrimZeros(number);
         return null;
     }
 
-    private T? OneOf<T>(Line line, string title, (string Word, T Value)[] words) =>
-        Text(line, title) is { Length: > 0 } text ? Meant(line, title, text, words) : default;
+    private T? ReadChoice<T>(Line line, string title, (string Word, T Value)[] words) =>
+        ReadText(line, title) is { Length: > 0 } text ? ParseChoice(line, title, text, words) : default;
 
-    private T? Meant<T>(Line line, string title, string text, (string Word, T Value)[] words)
+    private T? ParseChoice<T>(Line line, string title, string text, (string Word, T Value)[] words)
     {
-        if (UserInput.Choice(text, [.. words.Select(each => each.Word)]) is >= 0 and var at)
+        if (UserInput.MatchChoice(text, [.. words.Select(each => each.Word)]) is >= 0 and var at)
             return words[at].Value;
         faults.Add((line.Place, $"{title}“{text}”不在选项中，应为{string.Join('、', words.Select(each => each.Word))}之一。"));
         return default;

@@ -50,7 +50,7 @@ internal static class TableWords
 
     public static readonly (string Word, string Value)[] Models =
         [("多因素百分比", "percent_sum"), ("权重累加", "weight_sum"), ("幅度", "interval"), ("公式", "expression")],
-        Severals = [("取最高", "max"), ("累加", "sum")],
+        CombineModes = [("取最高", "max"), ("累加", "sum")],
         Adjustments = [("从重", "heavier"), ("从轻", "lighter"), ("减轻", "mitigated")];
 
     /// <summary>The model that only a province's own sheets have.</summary>
@@ -65,11 +65,11 @@ internal static class TableWords
     public static readonly (string Word, FineRounding Value)[] Roundings = [.. FineRounding.All.Select(rule => (rule.InWords(), rule))];
 
     /// <summary>Converts a rounding rule to the JSON of a law file.</summary>
-    public static JsonObject Written(FineRounding rule) => new() { ["way"] = rule.Way.ToString().ToLowerInvariant(), ["unit"] = rule.Unit };
+    public static JsonObject ToRoundingJson(FineRounding rule) => new() { ["way"] = rule.Way.ToString().ToLowerInvariant(), ["unit"] = rule.Unit };
 
     /// <summary>Replaces the operator signs of a formula with those that the parser accepts.</summary>
-    public static string Operators(string formula) =>
-        UserInput.Narrow(formula.Replace("²", "^2", StringComparison.Ordinal)).Replace('×', '*').Replace('÷', '/').Replace('−', '-');
+    public static string NormaliseOperators(string formula) =>
+        UserInput.ToHalfWidth(formula.Replace("²", "^2", StringComparison.Ordinal)).Replace('×', '*').Replace('÷', '/').Replace('−', '-');
 
     public static string WordOf<T>(IEnumerable<(string Word, T Value)> words, T value) => words.First(each => Equals(each.Value, value)).Word;
 }

@@ -13,8 +13,8 @@ internal static class TableWriter
         using var target = new MemoryStream();
         using (var book = new XlsxBook(target))
         {
-            book.Add(new SheetPlan("裁量表", [18, 56, 90]) { FrozenRows = 1 }, Sheet(["项目", "内容", "说明"], Head(table)));
-            CellRule[] ofFactors =
+            book.Add(new SheetPlan("裁量表", [18, 56, 90]) { FrozenRows = 1 }, BuildSheet(["项目", "内容", "说明"], BuildHeadRows(table)));
+            CellRule[] factorRules =
             [
                 new(0, 2, null, "一个字母加数字，如F1。同一因素的各档次各占一行，由轻到重。"),
                 new(3, 2, null, "取最高，或者累加。"),
@@ -23,23 +23,23 @@ internal static class TableWriter
                 new(7, 2, null, "自动取值达到此数（含）即属本档。改正情况：0当场改正，1责令后改正，2没有改正；管理类别：1登记，2简化，3重点。"),
                 new(8, 2, null, "填“是”的，案件可以选“不涉及”：不计入合计和平均值，在公式的其他位置按0计。不填即不可以。"),
             ];
-            book.Add(new SheetPlan("因素", [10, 30, 36, 10, 50, 14, 22, 12, 14]) { FrozenRows = 1, Rules = ofFactors }, Sheet(FactorColumns, Factors(table)));
-            CellRule[] ofVectors =
+            book.Add(new SheetPlan("因素", [10, 30, 36, 10, 50, 14, 22, 12, 14]) { FrozenRows = 1, Rules = factorRules }, BuildSheet(FactorColumns, BuildFactorRows(table)));
+            CellRule[] vectorRules =
             [
                 new(2, 2, null, "如F1=2；F2=1：F1取第2档，F2取第1档。不涉及的写F3=不涉及。"),
                 new(3, 2, null, "从重、从轻、减轻，或者不填。"),
                 new(5, 2, null, "按原文手算或者取自官方算例；至少两行，全部算对才能导入。"),
             ];
-            book.Add(new SheetPlan("测试向量", [18, 18, 56, 10, 16, 18]) { FrozenRows = 1, Rules = ofVectors }, Sheet(VectorColumns, Vectors(table)));
+            book.Add(new SheetPlan("测试向量", [18, 18, 56, 10, 16, 18]) { FrozenRows = 1, Rules = vectorRules }, BuildSheet(VectorColumns, BuildVectorRows(table)));
         }
         return target.ToArray();
     }
 
-    private static IEnumerable<IReadOnlyList<SheetCell>> Sheet(string[] titles, IEnumerable<object?[]> rows) =>
+    private static IEnumerable<IReadOnlyList<SheetCell>> BuildSheet(string[] titles, IEnumerable<object?[]> rows) =>
         rows.Select(IReadOnlyList<SheetCell> (row) => [.. row.Select(value => new SheetCell(value))])
             .Prepend([.. titles.Select(title => new SheetCell(title, CellLook.Head))]);
 
-    private static object?[][] Head(DiscretionTable table) =>
+    private static object?[][] BuildHeadRows(DiscretionTable table) =>
         [
             [Title, table.Rule.Title, "文书引用这个名称。名称、发布机关或者文号中有“示例”的只作参考，文书不引用。"],
             [Issuer, table.Rule.Issuer, "制定裁量基准的机关。"],
@@ -62,7 +62,7 @@ internal static class TableWriter
             [LookBack, WordOf(LookBacks, table.LooksBackFromAct), "违法次数和投诉从哪一天往前数：发现之日，或者违法行为之日。"],
         ];
 
-    private static IEnumerable<object?[]> Factors(DiscretionTable table) =>
+    private static IEnumerable<object?[]> BuildFactorRows(DiscretionTable table) =>
         from factor in table.Factors
         from option in factor.Options
         select new object?[]
@@ -70,7 +70,7 @@ internal static class TableWriter
             factor.Id,
             factor.Name,
             factor.Circumstance,
-            WordOf(Severals, factor.Sums ? "sum" : "max"),
+            WordOf(CombineModes, factor.Sums ? "sum" : "max"),
             option.Text,
             option.Grade ?? option.Percent,
             string.Join('、', factor.Facts.Select(fact => fact.InChinese())),
@@ -78,7 +78,7 @@ internal static class TableWriter
             factor.MayNotApply ? WordOf(Answers, true) : null,
         };
 
-    private static IEnumerable<object?[]> Vectors(DiscretionTable table) =>
+    private static IEnumerable<object?[]> BuildVectorRows(DiscretionTable table) =>
         from vector in table.Vectors
         let grades = from factor in table.Factors
         where vector.Choices.ContainsKey(factor.Id)

@@ -27,11 +27,11 @@ internal static class CountMeasures
         CancellationToken ct
     )
     {
-        var asked = new ListQuery(Division: division, From: from, To: to, Segment: segment);
+        var requestQuery = new ListQuery(Division: division, From: from, To: to, Segment: segment);
         var rows = new List<(CountedKind Kind, string Area, DateOnly Day)>();
         foreach (var kind in kinds.All)
             rows.AddRange(
-                (await kind.Within(db, asked).Select(row => new { row.Division, row.At }).ToListAsync(ct)).Select(row =>
+                (await kind.QueryRows(db, requestQuery).Select(row => new { row.Division, row.At }).ToListAsync(ct)).Select(row =>
                     (kind, row.Division[..Math.Min(6, row.Division.Length)], BeijingTime.DayOf(row.At!.Value))
                 )
             );
@@ -41,38 +41,38 @@ internal static class CountMeasures
             for (var (first, end) = (rows.Min(row => row.Day), rows.Max(row => row.Day)); first <= end; first = first.AddDays(1 - first.Day).AddMonths(1))
             {
                 var (begins, ends) = (first.AddDays(1 - first.Day), first.AddDays(1 - first.Day).AddMonths(1).AddDays(-1));
-                var month = asked with { From = from > begins ? from : begins, To = to < ends ? to : ends };
+                var month = requestQuery with { From = from > begins ? from : begins, To = to < ends ? to : ends };
                 months.Add(
-                    new(NameOf(month.From!.Value, month.To!.Value, db.Today), Figures(month, null, rows.FindAll(row => row.Day >= begins && row.Day <= ends)))
+                    new(FormatMonth(month.From!.Value, month.To!.Value, db.Today), BuildFigures(month, null, rows.FindAll(row => row.Day >= begins && row.Day <= ends)))
                 );
             }
 
         var areas = rows.GroupBy(row => row.Area)
             .OrderBy(area => area.Key, StringComparer.Ordinal)
-            .Select(area => new Line(divisions.NameOf(area.Key), Figures(asked, area.Key, [.. area])));
-        return TypedResults.Ok(new Table(Figures(asked, null, rows), months, [.. areas]));
+            .Select(area => new Line(divisions.NameOf(area.Key), BuildFigures(requestQuery, area.Key, [.. area])));
+        return TypedResults.Ok(new Table(BuildFigures(requestQuery, null, rows), months, [.. areas]));
 
-        List<Figure> Figures(ListQuery query, string? area, List<(CountedKind Kind, string Area, DateOnly Day)> among) =>
+        List<Figure> BuildFigures(ListQuery query, string? area, List<(CountedKind Kind, string Area, DateOnly Day)> countedRows) =>
             [
                 .. kinds.All.Select(kind => new Figure(
                     kind.Title,
-                    among.Count(row => row.Kind.Key == kind.Key),
+                    countedRows.Count(row => row.Kind.Key == kind.Key),
                     "件",
                     kind.Definition,
-                    PathOf(kind, query, area)
+                    BuildListPath(kind, query, area)
                 )),
             ];
     }
 
     // Names a month, and adds the days covered if the query or today's date limits it to a part.
-    internal static string NameOf(DateOnly from, DateOnly to, DateOnly today)
+    internal static string FormatMonth(DateOnly from, DateOnly to, DateOnly today)
     {
         var last = from <= today && today < to ? today : to;
-        var whole = from.Day == 1 && last.AddDays(1).Day == 1;
-        return $"{from.Year}年{from.Month}月{(whole ? "" : from == last ? $"（{from.Day}日）" : $"（{from.Day}日至{last.Day}日）")}";
+        var isWholeMonth = from.Day == 1 && last.AddDays(1).Day == 1;
+        return $"{from.Year}年{from.Month}月{(isWholeMonth ? "" : from == last ? $"（{from.Day}日）" : $"（{from.Day}日至{last.Day}日）")}";
     }
 
-    private static string PathOf(CountedKind kind, ListQuery query, string? area)
+    private static string BuildListPath(CountedKind kind, ListQuery query, string? area)
     {
         (string Name, string? Value)[] parts =
         [

@@ -66,20 +66,20 @@ internal sealed record CountedKind(string Key, string Title, string Definition, 
                 }));
 
     /// <summary>Queries the rows counted in an area and period, both for the figure and for its drill-down list.</summary>
-    public IQueryable<CountedRow> Within(MattersDb db, ListQuery query) =>
+    public IQueryable<CountedRow> QueryRows(MattersDb db, ListQuery query) =>
         All(db).Where(row => row.At != null).InDivision(query.Division, row => row.Division).Between(query, row => row.At);
 }
 
 /// <summary>All columns: those that features registered, then every other kind of sub-procedure.</summary>
-internal sealed class CountedKinds(IEnumerable<CountedKind> told, IEnumerable<TrackKind> tracks, IEnumerable<IStateMachine> stateMachines)
+internal sealed class CountedKinds(IEnumerable<CountedKind> registeredKinds, IEnumerable<TrackKind> tracks, IEnumerable<IStateMachine> stateMachines)
 {
     public IReadOnlyList<CountedKind> All { get; } =
     [
-        .. told,
-        .. tracks.Where(track => told.All(kind => kind.Row != track.Row)).Select(track => Begun(track, stateMachines.Single(stateMachine => stateMachine.Type == track.Type).Label)),
+        .. registeredKinds,
+        .. tracks.Where(track => registeredKinds.All(kind => kind.Row != track.Row)).Select(track => CreateDefaultKind(track, stateMachines.Single(stateMachine => stateMachine.Type == track.Type).Label)),
     ];
 
-    private static CountedKind Begun(TrackKind track, string word) =>
+    private static CountedKind CreateDefaultKind(TrackKind track, string word) =>
         (CountedKind)
             typeof(CountedKind)
                 .GetMethod(nameof(CountedKind.Of))!

@@ -9,13 +9,13 @@ internal static class ListCounted
 
     internal sealed record Row(string Id, string Kind, string Title, string CaseId, string CaseNumber, string Division, string Area, DateTimeOffset At);
 
-    private static readonly ListDefinition<CountedRow, Row> Definition = new("措施清单", Permission.ReadCases, ("case.export", "case", "list"), Found)
+    private static readonly ListDefinition<CountedRow, Row> Definition = new("措施清单", Permission.ReadCases, ("case.export", "case", "list"), QueryRows)
     {
         Numbers = [row => row.CaseNumber],
         County = row => row.Division,
         FiltersItself = true,
         ToRows = View,
-        Head = (ListQuery query, Filter filter, CountedKinds kinds) => new ExportHead(KindOf(filter, kinds).Title, query.Scope),
+        Head = (ListQuery query, Filter filter, CountedKinds kinds) => new ExportHead(FindKind(filter, kinds).Title, query.Scope),
         Sort = "-at",
         OnlyOwnOrders = true,
         Orders = { ["at"] = row => row.At, ["title"] = row => row.Title },
@@ -28,15 +28,15 @@ internal static class ListCounted
 
     public static void Map(RouteGroupBuilder measures) => Definition.Map<Filter>(measures, "/counted");
 
-    private static CountedKind KindOf(Filter filter, CountedKinds kinds) => kinds.All.FirstOrDefault(each => each.Key == filter.Kind) ?? kinds.All[0];
+    private static CountedKind FindKind(Filter filter, CountedKinds kinds) => kinds.All.FirstOrDefault(each => each.Key == filter.Kind) ?? kinds.All[0];
 
-    private static IQueryable<CountedRow> Found(ListQuery query, Filter filter, MattersDb db, CountedKinds kinds)
+    private static IQueryable<CountedRow> QueryRows(ListQuery query, Filter filter, MattersDb db, CountedKinds kinds)
     {
-        var (kind, area) = (KindOf(filter, kinds), filter.Area);
-        var rows = kind.Within(db, query).WhereContains(query, row => row.Title, row => row.CaseNumber);
+        var (kind, area) = (FindKind(filter, kinds), filter.Area);
+        var rows = kind.QueryRows(db, query).WhereContains(query, row => row.Title, row => row.CaseNumber);
         return string.IsNullOrEmpty(area) ? rows : rows.Where(row => row.Division.StartsWith(area));
     }
 
     private static Row View(CountedRow row, Filter filter, CountedKinds kinds, IDivisions divisions) =>
-        new(row.Id, KindOf(filter, kinds).Title, row.Title, row.CaseId, row.CaseNumber, row.Division, divisions.NameOf(row.Division), row.At!.Value);
+        new(row.Id, FindKind(filter, kinds).Title, row.Title, row.CaseId, row.CaseNumber, row.Division, divisions.NameOf(row.Division), row.At!.Value);
 }

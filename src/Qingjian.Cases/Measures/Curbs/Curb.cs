@@ -72,7 +72,7 @@ internal sealed class Curb : Restraint, IStateful<CurbState>, IHoldsFiles
     public override IEnumerable<ItemMaterial> Shows(FileMaterial material) =>
         material switch
         {
-            FileMaterial.Proposal => ItemMaterial.Said((Word, Ground), ("改正方式", Manner)),
+            FileMaterial.Proposal => ItemMaterial.FromTexts((Word, Ground), ("改正方式", Manner)),
             FileMaterial.Course => Filings
                 .SelectMany(filing =>
                     ItemMaterial
@@ -83,9 +83,9 @@ internal sealed class Curb : Restraint, IStateful<CurbState>, IHoldsFiles
             _ => [],
         };
 
-    public override InboxSummary DescribeForInbox() => Stands(PenaltyKinds.CurbTrack, "限产停产", State.InChinese(), $"/curbs/{Id}", InboxEntries());
+    public override InboxSummary DescribeForInbox() => BuildInboxSummary(PenaltyKinds.CurbTrack, "限产停产", State.InChinese(), $"/curbs/{Id}", InboxEntries());
 
-    public override string? BeforeClosing() =>
+    public override string? DescribeClosingBlocker() =>
         State switch
         {
             CurbState.Ordered => $"送达责令{Word}决定书（限制生产停产整治办法第十四条）",
@@ -107,12 +107,12 @@ internal sealed class Curb : Restraint, IStateful<CurbState>, IHoldsFiles
     private IEnumerable<InboxEntry> InboxEntries()
     {
         if (InEffectAt is not null)
-            yield return ByParty("") with
+            yield return EntryForParty("") with
             {
                 Box = InboxBox.Done,
             };
         if (State == CurbState.Relapsed)
-            yield return By(Permission.DecideCases, "报请停业关闭");
+            yield return EntryForOthers(Permission.DecideCases, "报请停业关闭");
         var step = State switch
         {
             CurbState.Ordered => "送达决定书",
@@ -122,8 +122,8 @@ internal sealed class Curb : Restraint, IStateful<CurbState>, IHoldsFiles
             _ => null,
         };
         if (step is not null)
-            yield return ByOfficers(step);
+            yield return EntryForOfficers(step);
         if (State == CurbState.InForce)
-            yield return ByParty(PlanOn is null ? "备案整改方案" : "备案整改完成情况");
+            yield return EntryForParty(PlanOn is null ? "备案整改方案" : "备案整改完成情况");
     }
 }

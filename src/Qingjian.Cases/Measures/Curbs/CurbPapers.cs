@@ -10,12 +10,12 @@ internal static class CurbPapers
 {
     public const string Rules = "环境保护主管部门实施限制生产、停产整治办法";
 
-    public static IReadOnlyList<Block> Order(CaseWork work, Curb procedure, IReadOnlyList<CaseEvidence> evidence, PaperHead head)
+    public static IReadOnlyList<Block> BuildOrder(CaseWork work, Curb procedure, IReadOnlyList<CaseEvidence> evidence, PaperHead head)
     {
         var (caseFile, limits) = (work.Case, work.Limits);
-        var (kind, punished) = (procedure.Kind == CurbKind.Limit ? PenaltyKinds.Limit : PenaltyKinds.Stop, caseFile.Punished(caseFile.Decision!.Penalty));
-        var providing = punished.Where(one => caseFile.Decision.Penalty.Parts?[one.Number - 1].Kinds.Contains(kind) == true).ToList();
-        var grounds = providing.Count > 0 ? providing : punished;
+        var (kind, punishedActs) = (procedure.Kind == CurbKind.Limit ? PenaltyKinds.Limit : PenaltyKinds.Stop, caseFile.PunishedViolations(caseFile.Decision!.Penalty));
+        var actsWithKind = punishedActs.Where(one => caseFile.Decision.Penalty.Parts?[one.Number - 1].Kinds.Contains(kind) == true).ToList();
+        var grounds = actsWithKind.Count > 0 ? actsWithKind : punishedActs;
         return
         [
             .. PartyLines(caseFile.Party),
@@ -23,11 +23,11 @@ internal static class CurbPapers
             .. FactsAndEvidence(caseFile, evidence, "经我局调查，你（单位）", grounds),
             Head($"二、责令{procedure.Word}的依据、方式和期限"),
             Body(
-                $"上述行为违反了{Violated(grounds)}的规定，属于“{procedure.Ground}”的情形。我局已告知陈述申辩和要求听证的权利，经集体讨论，"
-                    + $"于{PaperWords.Of(caseFile.Decision!.On)}作出行政处罚决定（{caseFile.Decision.Number}）。依据{Basis(grounds, procedure.Basis)}的规定，"
+                $"上述行为违反了{CiteViolated(grounds)}的规定，属于“{procedure.Ground}”的情形。我局已告知陈述申辩和要求听证的权利，经集体讨论，"
+                    + $"于{PaperWords.Of(caseFile.Decision!.On)}作出行政处罚决定（{caseFile.Decision.Number}）。依据{CiteBasis(grounds, procedure.Basis)}的规定，"
                     + $"责令你（单位）{procedure.Word}，改正方式如下："
             ),
-            Body(Ended(procedure.Manner)),
+            Body(WithFullStop(procedure.Manner)),
             Body(
                 procedure.Kind == CurbKind.Limit
                     ? $"限制生产期限为{limits[Curb.Term].LimitOnPaper}，自本决定书送达之日起计算，至到期月与送达日对应之日止；没有对应日的，至该月末日止。"
@@ -45,28 +45,28 @@ internal static class CurbPapers
                     : "拒不停产或者擅自恢复生产的，我局将报经有批准权的人民政府责令停业、关闭。"
             ),
             Head("四、救济途径和期限"),
-            Body(Remedies(caseFile.Agency, limits)),
-            Contact(caseFile),
+            Body(DescribeRemedies(caseFile.Agency, limits)),
+            ContactLines(caseFile),
             head.Sign,
         ];
     }
 
-    public static IReadOnlyList<Block> Extension(CaseWork work, Curb procedure, string reason, PaperHead head) =>
-        MeasureText.Letter(
+    public static IReadOnlyList<Block> BuildExtension(CaseWork work, Curb procedure, string reason, PaperHead head) =>
+        MeasureText.BuildLetter(
             work.Case,
             head,
-            $"我局以{procedure.Number}决定书责令你（单位）限制生产。因情况复杂：{Ended(reason)}",
-            $"依据{Article($"{Rules}第15条")}的规定，经本机关负责人批准，决定将期限延长{work.Limits[Curb.Term].Extensions[0].LimitOnPaper}，至{PaperWords.Of(procedure.EndsOn!.Value)}止。",
-            Remedies(work.Case.Agency, work.Limits)
+            $"我局以{procedure.Number}决定书责令你（单位）限制生产。因情况复杂：{WithFullStop(reason)}",
+            $"依据{FormatArticle($"{Rules}第15条")}的规定，经本机关负责人批准，决定将期限延长{work.Limits[Curb.Term].Extensions[0].LimitOnPaper}，至{PaperWords.Of(procedure.EndsOn!.Value)}止。",
+            DescribeRemedies(work.Case.Agency, work.Limits)
         );
 
-    public static IReadOnlyList<Block> Referral(Case caseFile, Curb procedure, MeasureGround ground, ReferForClosing.Request asked, PaperHead head) =>
+    public static IReadOnlyList<Block> BuildReferral(Case caseFile, Curb procedure, MeasureGround ground, ReferForClosing.Request request, PaperHead head) =>
         [
-            Flush($"{asked.Government.Trim()}："),
-            Body($"{caseFile.Party.Described}因{caseFile.Joined(one => one.Named())}，被我局以{procedure.Number}决定书责令{procedure.Word}。"),
-            Body($"{Ended(asked.Reason)}属于“{ground.Text}”的情形。依据{Article(ground.Article)}的规定，现报请批准责令其停业、关闭。"),
+            Flush($"{request.Government.Trim()}："),
+            Body($"{caseFile.Party.Described}因{caseFile.JoinDistinct(one => one.ShortName())}，被我局以{procedure.Number}决定书责令{procedure.Word}。"),
+            Body($"{WithFullStop(request.Reason)}属于“{ground.Text}”的情形。依据{FormatArticle(ground.Article)}的规定，现报请批准责令其停业、关闭。"),
             Ending("妥否，请批示。"),
-            Contact(caseFile),
+            ContactLines(caseFile),
             head.Sign,
         ];
 }

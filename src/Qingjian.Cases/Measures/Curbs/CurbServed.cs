@@ -10,7 +10,7 @@ internal sealed class CurbServed(CaseServices services) : SubProcedureAction<Cur
     {
         if (await work.Check([CaseRules.AfterDecision], (work.Case, request.Paper, request.On)) is { } early)
             return early;
-        procedure.Served(request.Paper);
+        procedure.RecordService(request.Paper);
         work.AddHistory($"《{request.Paper.Title}》已送达");
         if (procedure.State != CurbState.Ordered || request.Paper.Number != procedure.Number)
             return null;
@@ -19,7 +19,7 @@ internal sealed class CurbServed(CaseServices services) : SubProcedureAction<Cur
         await work.StartClock(Curb.PlanTerm, request.On, request.Paper);
         if (procedure.Kind == CurbKind.Limit)
             await work.StartClock(Curb.Term, request.On, request.Paper);
-        procedure.EndsOn = (await work.Clocks.Running(procedure.Id, Curb.Term, work.Cancellation))?.DueOn;
+        procedure.EndsOn = (await work.Clocks.FindRunning(procedure.Id, Curb.Term, work.Cancellation))?.DueOn;
         return null;
     }
 }

@@ -10,7 +10,7 @@ namespace Qingjian.Cases.Measures.Curbs;
 internal static class CurbStateMachine
 {
     public static readonly StateMachine<Curb, CurbState> Table = new StateMachine<Curb, CurbState>(PenaltyKinds.CurbTrack, "限产停产")
-        .AllSingly("限产停产须逐件办理。")
+        .AllOneAtATime("限产停产须逐件办理。")
         .SystemAction<IssueCurb, Case>("issue", "制作决定书", From(CurbState.Ordered))
         .SystemAction<CurbServed, PaperServed>("served", "文书送达", From(Enum.GetValues<CurbState>()).Or(InForce))
         .UserAction<FileCurbPlan, FileCurbPlan.Request>("file-plan", "备案整改方案", Permission.InvestigateCases, From(InForce), also: Permission.StateDefence)

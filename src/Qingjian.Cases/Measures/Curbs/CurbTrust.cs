@@ -6,10 +6,10 @@ namespace Qingjian.Cases.Measures.Curbs;
 /// they are issued.</summary>
 internal sealed class CurbTrust(MeasureLaw law, IRuleConfirmations confirmations)
 {
-    public Rule<CaseWork> Confirmed => new("rule-unconfirmed", "法制人员已经确认限产、停产的规章仍然有效", "", Unconfirmed);
+    public Rule<CaseWork> Confirmed => new("rule-unconfirmed", "法制人员已经确认限产、停产的规章仍然有效", "", CheckConfirmed);
 
-    private async Task<Refusal?> Unconfirmed(CaseWork work) =>
-        await confirmations.Missing([law.Digest(work.Today)], work.Cancellation) is [var rule, ..]
+    private async Task<Refusal?> CheckConfirmed(CaseWork work) =>
+        await confirmations.ListUnconfirmed([law.Digest(work.Today)], work.Cancellation) is [var rule, ..]
             ? Refusal.Of(
                 "rule-unconfirmed",
                 $"本文书引用的《{CurbPapers.Rules}》可能已被废止，尚未经法制人员核实。请法制审核人员在“法规和规则”中核对并确认“{rule.Title}”。"

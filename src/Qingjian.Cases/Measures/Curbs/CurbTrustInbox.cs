@@ -10,16 +10,16 @@ internal sealed class CurbTrustInbox(MattersDb db, MeasureLaw law, IRuleConfirma
 {
     private const string Kind = "规则确认";
 
-    private static readonly CurbState[] Running = [CurbState.InForce, CurbState.Lifted, CurbState.Relapsed];
+    private static readonly CurbState[] RunningStates = [CurbState.InForce, CurbState.Lifted, CurbState.Relapsed];
 
     public IReadOnlyList<string> Kinds { get; } = [Kind];
 
     public async Task<InboxSlice> Read(InboxBox box, int max, CancellationToken ct)
     {
-        if (box != InboxBox.Todo || !db.Caller.May(Permission.ConfirmRules) || await confirmations.Missing([law.Digest(db.Today)], ct) is not [var rule, ..])
+        if (box != InboxBox.Todo || !db.Caller.May(Permission.ConfirmRules) || await confirmations.ListUnconfirmed([law.Digest(db.Today)], ct) is not [var rule, ..])
             return InboxSlice.Empty;
-        var ids = await db.Awaiting("case", PenaltyKinds.CurbStep).ToListAsync(ct);
-        ids.AddRange(await db.Set<Curb>().Where(curb => Running.Contains(curb.State)).Select(curb => curb.CaseId).ToListAsync(ct));
+        var ids = await db.QueryIdsAwaiting("case", PenaltyKinds.CurbStep).ToListAsync(ct);
+        ids.AddRange(await db.Set<Curb>().Where(curb => RunningStates.Contains(curb.State)).Select(curb => curb.CaseId).ToListAsync(ct));
         var cases = await db.Set<Case>().AsNoTracking().Where(caseFile => ids.Contains(caseFile.Id)).OrderBy(caseFile => caseFile.ActedAt).ToListAsync(ct);
         if (cases is not [var first, ..])
             return InboxSlice.Empty;

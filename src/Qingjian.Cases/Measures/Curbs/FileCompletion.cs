@@ -17,21 +17,21 @@ internal sealed class FileCompletion(CaseServices services, FileStore files) : S
     ) : IRequest;
 
     protected override async Task<Refusal?> Guard(Curb procedure, CaseWork work) =>
-        await work.NeitherPartyNorOfficer()
+        await work.CheckPartyOrOfficer()
         ?? (procedure.PlanOn is null ? Refusal.Of("no-plan", "整改方案尚未备案并公开（限制生产停产整治办法第十六条），请先备案整改方案。") : null);
 
     protected override async Task<Refusal?> Execute(Curb procedure, Request request, CaseWork work)
     {
-        if (!work.ReceivedOn(procedure, request.ReceivedOn).Try(out var on, out var why))
+        if (!work.ResolveReceiptDay(procedure, request.ReceivedOn).Try(out var on, out var why))
             return why;
-        if (!(await files.Uploaded(request.FileIds, work)).Try(out var stored, out why))
+        if (!(await files.AttachUploads(request.FileIds, work)).Try(out var stored, out why))
             return why;
         if (stored.Count == 0)
             return Refusal.OfField("no-report", "fileIds", "备案整改完成情况须提交监测报告（限制生产停产整治办法第十七条），请上传。");
         if (request.DoneOn > on || request.DoneOn < BeijingTime.DayOf(procedure.InEffectAt!.Value))
             return Refusal.OfField("measure-time", "doneOn", "整改完成日期应在收到决定书之后、备案之前，请核对。");
 
-        var text = $"{Passages.Ended(request.Result)}与整改前对比：{Passages.Ended(request.Comparison)}公开于：{request.PublishedAt.Trim()}";
+        var text = $"{Passages.WithFullStop(request.Result)}与整改前对比：{Passages.WithFullStop(request.Comparison)}公开于：{request.PublishedAt.Trim()}";
         procedure.Filings = [.. procedure.Filings, new("整改完成情况", on, text, [.. stored.Select(one => one.Id)])];
         await work.StartClock(Curb.ReportTerm, request.DoneOn);
         await work.EndClock(Curb.ReportTerm, "已备案", on);

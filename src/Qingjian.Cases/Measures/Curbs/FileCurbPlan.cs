@@ -16,19 +16,19 @@ internal sealed class FileCurbPlan(CaseServices services, FileStore files) : Sub
 
     protected override Task<bool> IsOffered(Curb procedure, CaseWork work) => Task.FromResult(procedure.PlanOn is null);
 
-    protected override Task<Refusal?> Guard(Curb procedure, CaseWork work) => work.NeitherPartyNorOfficer();
+    protected override Task<Refusal?> Guard(Curb procedure, CaseWork work) => work.CheckPartyOrOfficer();
 
     protected override async Task<Refusal?> Execute(Curb procedure, Request request, CaseWork work)
     {
-        if (!work.ReceivedOn(procedure, request.ReceivedOn).Try(out var on, out var why))
+        if (!work.ResolveReceiptDay(procedure, request.ReceivedOn).Try(out var on, out var why))
             return why;
-        if (!(await files.Uploaded(request.FileIds, work)).Try(out var stored, out why))
+        if (!(await files.AttachUploads(request.FileIds, work)).Try(out var stored, out why))
             return why;
         procedure.PlanOn ??= on;
         procedure.Filings =
         [
             .. procedure.Filings,
-            new("整改方案", on, $"{Passages.Ended(request.Plan)}公开于：{request.PublishedAt.Trim()}", [.. stored.Select(one => one.Id)]),
+            new("整改方案", on, $"{Passages.WithFullStop(request.Plan)}公开于：{request.PublishedAt.Trim()}", [.. stored.Select(one => one.Id)]),
         ];
         await work.EndClock(Curb.PlanTerm, "已备案并公开", on);
         return null;

@@ -19,21 +19,21 @@ internal sealed class FollowUpCurb(CaseServices services, FileStore files) : Sub
             ? Refusal.Of("not-lifted", "跟踪检查在解除之后进行（限制生产停产整治办法第二十条），当事人尚未备案整改完成情况。")
             : null;
 
-    protected override Task<Refusal?> Guard(Curb procedure, CaseWork work) => work.Uncertified();
+    protected override Task<Refusal?> Guard(Curb procedure, CaseWork work) => work.CheckOfficers();
 
     protected override async Task<Refusal?> Execute(Curb procedure, Request request, CaseWork work)
     {
         if (request.On < procedure.EndedOn)
             return Refusal.OfField("measure-time", "on", "检查日期应在解除之后、今天之前，请核对。");
-        if (!(await files.Uploaded(request.FileIds, work)).Try(out var stored, out var why))
+        if (!(await files.AttachUploads(request.FileIds, work)).Try(out var stored, out var why))
             return why;
-        var found = request.Relapsed ? "又实施同一违法行为" : "未发现违法行为";
+        var finding = request.Relapsed ? "又实施同一违法行为" : "未发现违法行为";
         procedure.FollowedUpOn = request.On;
-        procedure.Filings = [.. procedure.Filings, new("跟踪检查", request.On, $"{found}。{request.Reason.Trim()}", [.. stored.Select(one => one.Id)])];
+        procedure.Filings = [.. procedure.Filings, new("跟踪检查", request.On, $"{finding}。{request.Reason.Trim()}", [.. stored.Select(one => one.Id)])];
         if (request.Relapsed && procedure.Kind == CurbKind.Stop)
             procedure.State = CurbState.Relapsed;
-        await work.EndClock(Curb.FollowUp, found, request.On);
-        work.AddHistory($"跟踪检查：{found}");
+        await work.EndClock(Curb.FollowUp, finding, request.On);
+        work.AddHistory($"跟踪检查：{finding}");
         return null;
     }
 }

@@ -9,8 +9,8 @@ internal sealed class IssueCurb(CaseServices services) : SubProcedureAction<Curb
 {
     protected override async Task<Refusal?> Execute(Curb procedure, Case request, CaseWork work)
     {
-        var evidence = await work.Evidence();
-        var paper = await procedure.Issued(work.Issue(procedure.Kind == CurbKind.Limit ? "DOC34" : "DOC35", head => CurbPapers.Order(work, procedure, evidence, head)));
+        var evidence = await work.LoadEvidence();
+        var paper = await procedure.RecordIssue(work.Issue(procedure.Kind == CurbKind.Limit ? "DOC34" : "DOC35", head => CurbPapers.BuildOrder(work, procedure, evidence, head)));
         procedure.Number = paper.Number!;
         await work.StartClock(Curb.Service, work.Today, paper);
         return null;

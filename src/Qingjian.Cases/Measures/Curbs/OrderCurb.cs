@@ -11,7 +11,7 @@ namespace Qingjian.Cases.Measures.Curbs;
 internal sealed class OrderCurb(CaseServices services, MeasureLaw law, CurbTrust trust) : CaseAction<OrderCurb.Request>(services)
 {
     private const string Articles = "限制生产停产整治办法第十一条，生态环境行政处罚办法第八条、第四十六条、第五十二条";
-    private const string Undecided = "是行政处罚，须先告知陈述申辩和听证权利、经集体讨论并写入处罚决定。请在调查报告中建议该处罚种类。";
+    private const string UndecidedMessage = "是行政处罚，须先告知陈述申辩和听证权利、经集体讨论并写入处罚决定。请在调查报告中建议该处罚种类。";
 
     /// <param name="GroundId">A ground of <c>law/measures</c>, which determines whether a limit or a stop is ordered.</param>
     /// <param name="Manner">改正方式.</param>
@@ -26,12 +26,12 @@ internal sealed class OrderCurb(CaseServices services, MeasureLaw law, CurbTrust
 
     protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 
-    protected override Task<bool> IsOffered(CaseWork work) => Task.FromResult(PenaltyKinds.CurbDue(work.Case));
+    protected override Task<bool> IsOffered(CaseWork work) => Task.FromResult(PenaltyKinds.IsCurbDue(work.Case));
 
     protected override Rule<CaseWork>[] Rules =>
         [
             CaseRules.AgainstFirm,
-            new("curb-not-decided", "已经作出处罚决定", Articles, it => it.Case.Decision is null ? $"限制生产、停产整治{Undecided}" : null),
+            new("curb-not-decided", "已经作出处罚决定", Articles, it => it.Case.Decision is null ? $"限制生产、停产整治{UndecidedMessage}" : null),
             trust.Confirmed,
         ];
 
@@ -41,19 +41,19 @@ internal sealed class OrderCurb(CaseServices services, MeasureLaw law, CurbTrust
                 "no-ground",
                 "有法定情形",
                 "限制生产停产整治办法第五条、第六条",
-                it => Ground(it.Work, it.Request) is null,
+                it => FindGround(it.Work, it.Request) is null,
                 "限制生产、停产整治须有法定情形，请从列表中选择。"
             )
             {
                 Field = "groundId",
             },
             new("curb-not-decided", "处罚决定中有这一种处罚", Articles, it =>
-                Kind(it.Work, it.Request) is var kind && !it.Case.Decision!.Penalty.Has(kind == CurbKind.Limit ? PenaltyKinds.Limit : PenaltyKinds.Stop)
-                    ? kind.InChinese() + Undecided
+                DetermineKind(it.Work, it.Request) is var kind && !it.Case.Decision!.Penalty.HasKind(kind == CurbKind.Limit ? PenaltyKinds.Limit : PenaltyKinds.Stop)
+                    ? kind.InChinese() + UndecidedMessage
                     : null
             ),
             new("curb-ordered", "还没有责令过", "", async it =>
-                Kind(it.Work, it.Request) is var kind && (await it.Work.SubProcedures()).OfType<Curb>().Any(other => other.Kind == kind && other.State != CurbState.Ended)
+                DetermineKind(it.Work, it.Request) is var kind && (await it.Work.SubProcedures()).OfType<Curb>().Any(other => other.Kind == kind && other.State != CurbState.Ended)
                     ? $"本案已经责令{kind.InChinese()}。再次责令的，须另行告知并决定。"
                     : null
             ),
@@ -61,7 +61,7 @@ internal sealed class OrderCurb(CaseServices services, MeasureLaw law, CurbTrust
 
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
-        var (caseFile, ground, kind) = (work.Case, Ground(work, request)!, Kind(work, request));
+        var (caseFile, ground, kind) = (work.Case, FindGround(work, request)!, DetermineKind(work, request));
         var curb = new Curb
         {
             Kind = kind,
@@ -75,8 +75,8 @@ internal sealed class OrderCurb(CaseServices services, MeasureLaw law, CurbTrust
         return await work.RunAction<Curb, IssueCurb, Case>(curb, caseFile);
     }
 
-    private MeasureGround? Ground(CaseWork work, Request request) =>
+    private MeasureGround? FindGround(CaseWork work, Request request) =>
         law.On(work.Case.ActTo).Find(GroundFor.Limit, request.GroundId) ?? law.On(work.Case.ActTo).Find(GroundFor.Stop, request.GroundId);
 
-    private CurbKind Kind(CaseWork work, Request request) => Ground(work, request)!.Measure == GroundFor.Limit ? CurbKind.Limit : CurbKind.Stop;
+    private CurbKind DetermineKind(CaseWork work, Request request) => FindGround(work, request)!.Measure == GroundFor.Limit ? CurbKind.Limit : CurbKind.Stop;
 }

@@ -14,7 +14,7 @@ internal sealed class RecordHalt(CaseServices services) : SubProcedureAction<Cur
 
     protected override Task<bool> IsOffered(Curb procedure, CaseWork work) => Task.FromResult(procedure.HaltedOn is null);
 
-    protected override Task<Refusal?> Guard(Curb procedure, CaseWork work) => work.Uncertified();
+    protected override Task<Refusal?> Guard(Curb procedure, CaseWork work) => work.CheckOfficers();
 
     protected override Task<Refusal?> Execute(Curb procedure, Request request, CaseWork work)
     {

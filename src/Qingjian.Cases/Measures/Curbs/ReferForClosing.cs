@@ -31,7 +31,7 @@ internal sealed class ReferForClosing(CaseServices services, MeasureLaw law, Cur
     {
         if (law.On(work.Today).Find(GroundFor.Closing, request.GroundId) is not { } ground)
             return Refusal.OfField("no-ground", "groundId", "报请停业、关闭须有法定情形（限制生产停产整治办法第八条），请从列表中选择。");
-        await work.Issue("DOC35G", head => CurbPapers.Referral(work.Case, procedure, ground, request, head));
+        await work.Issue("DOC35G", head => CurbPapers.BuildReferral(work.Case, procedure, ground, request, head));
         work.AddHistory($"报请{request.Government.Trim()}责令停业、关闭");
         return null;
     }

@@ -37,7 +37,7 @@ internal static class DailyDays
         {
             var (days, why) = ended
                 ? (0, "此前复查时已经改正或者停止，再次违法应当重新作出处罚决定、重新起算，不计罚（按日连续处罚办法第十八条）")
-                : Of(round, halt);
+                : CountRound(round, halt);
             counted.Add(round with { Days = days, Working = $"第{counted.Count + 1}轮（{round.Number}）：{why}" });
             ended |= round.Finding is ReinspectionFinding.Corrected or ReinspectionFinding.Stopped;
         }
@@ -46,7 +46,7 @@ internal static class DailyDays
     }
 
     /// <summary>Explains the calculation of the amount, line by line.</summary>
-    public static List<string> Working(IReadOnlyList<OrderRound> counted, Money perDay)
+    public static List<string> DescribeCalculation(IReadOnlyList<OrderRound> counted, Money perDay)
     {
         var days = counted.Sum(round => round.Days);
         var parts = counted.Where(round => round.Days > 0).Select(round => $"{round.Days}日").ToList();
@@ -56,18 +56,18 @@ internal static class DailyDays
             .. parts.Count > 1
                 ? [$"累计{string.Join("＋", parts)}＝{days}日；复查之后、下一份决定书送达以前的日子不计（按日连续处罚办法第十七条）"]
                 : Array.Empty<string>(),
-            $"原罚款{PaperWords.Figures(perDay)}元×{days}日＝{PaperWords.Figures(perDay * days)}元，不含原罚款（按日连续处罚办法第十九条）",
+            $"原罚款{PaperWords.FormatFigures(perDay)}元×{days}日＝{PaperWords.FormatFigures(perDay * days)}元，不含原罚款（按日连续处罚办法第十九条）",
         ];
     }
 
-    private static (int Days, string Why) Of(OrderRound round, DateOnly? halt)
+    private static (int Days, string Why) CountRound(OrderRound round, DateOnly? halt)
     {
         if (round.ServedOn is not { } served)
             return (0, "责令改正决定书尚未送达，不计罚（按日连续处罚办法第十七条）");
         if (round.FoundOn is not { } found)
             return (0, "尚未复查，不计罚（按日连续处罚办法第十条）");
         if (round.Finding is ReinspectionFinding.Corrected or ReinspectionFinding.Stopped)
-            return (0, $"复查时{ClosingApproval.Words(round.Finding.Value)}，不计罚（按日连续处罚办法第十二条）");
+            return (0, $"复查时{ClosingApproval.DescribeFinding(round.Finding.Value)}，不计罚（按日连续处罚办法第十二条）");
         if (round.ChargedIn is { } other)
             return (0, $"已在{other}中计罚，不再重复（行政处罚法第二十九条）");
         if (round.LastDay is not { } last)
@@ -77,9 +77,9 @@ internal static class DailyDays
 
         var to = halt <= found ? halt!.Value.AddDays(-1) : found;
         var days = Math.Max(0, to.DayNumber - served.DayNumber);
-        var seen = $"{PaperWords.Of(served)}送达，{PaperWords.Of(found)}复查，{ClosingApproval.Words(round.Finding!.Value)}；";
-        var halted = to < found ? $"{PaperWords.Of(halt!.Value)}起已停止违法排污，当日起不计（按日连续处罚办法第二十条）；" : "";
-        var span = days == 0 ? "没有可计罚的日子" : $"自{PaperWords.Of(served.AddDays(1))}至{PaperWords.Of(to)}，计{days}日";
-        return (days, $"{seen}{halted}{span}（按日连续处罚办法第十七条）");
+        var findingText = $"{PaperWords.Of(served)}送达，{PaperWords.Of(found)}复查，{ClosingApproval.DescribeFinding(round.Finding!.Value)}；";
+        var haltText = to < found ? $"{PaperWords.Of(halt!.Value)}起已停止违法排污，当日起不计（按日连续处罚办法第二十条）；" : "";
+        var periodText = days == 0 ? "没有可计罚的日子" : $"自{PaperWords.Of(served.AddDays(1))}至{PaperWords.Of(to)}，计{days}日";
+        return (days, $"{findingText}{haltText}{periodText}（按日连续处罚办法第十七条）");
     }
 }

@@ -31,7 +31,7 @@ internal static class ListDailyFines
         DateOnly To
     );
 
-    private static readonly ListDefinition<Case, Row> Definition = new("按日连续处罚", Permission.ReadCases, ("case.export", "case", "list"), Found)
+    private static readonly ListDefinition<Case, Row> Definition = new("按日连续处罚", Permission.ReadCases, ("case.export", "case", "list"), QueryDailyCases)
     {
         Topic = "cases",
         ToRows = View,
@@ -74,5 +74,5 @@ internal static class ListDailyFines
         );
     }
 
-    private static IQueryable<Case> Found(MattersDb db) => db.Set<Case>().AsNoTracking().Where(caseFile => caseFile.OriginalId != null);
+    private static IQueryable<Case> QueryDailyCases(MattersDb db) => db.Set<Case>().AsNoTracking().Where(caseFile => caseFile.OriginalId != null);
 }

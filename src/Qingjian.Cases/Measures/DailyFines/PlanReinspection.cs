@@ -25,7 +25,7 @@ internal sealed class PlanReinspection(CaseServices services) : CaseAction<PlanR
     protected override Rule<CaseRequest<Request>>[] RequestRules =>
         [
             new("reinspection-late", "暗查安排在今天至复查期限之间", "按日连续处罚办法第十条", async it =>
-                await it.Work.Clocks.Running(it.Case.Id, "daily_reinspection", it.Work.Cancellation) is var clock
+                await it.Work.Clocks.FindRunning(it.Case.Id, "daily_reinspection", it.Work.Cancellation) is var clock
                 && (it.Request.On < it.Today || it.Request.On > (clock?.DueOn ?? clock?.NotBefore))
                     ? $"暗查应安排在今天至复查期限（{clock?.Shown}）之间，逾期复查的不能按日计罚。"
                     : null

@@ -5,7 +5,7 @@ using Qingjian.Cases.Ordinary.InvestigationStage;
 namespace Qingjian.Cases.Measures.DailyFines;
 
 /// <summary>提请按日连续处罚 (按日办法 arts 5, 7, 15): creates a separate case, which follows the whole ordinary procedure with an amount fixed by the rounds.</summary>
-internal sealed class ProposeDailyFine(CaseServices services, DailyReckoning reckoning) : CaseAction<ProposeDailyFine.Request>(services)
+internal sealed class ProposeDailyFine(CaseServices services, DailyFineCalculator calculator) : CaseAction<ProposeDailyFine.Request>(services)
 {
     internal sealed record Request([FormField("立案理由", MaxLength = 2000)] string Reason, long Version) : IRequest, IHasReason
     {
@@ -29,7 +29,7 @@ internal sealed class ProposeDailyFine(CaseServices services, DailyReckoning rec
             ),
             .. CaseRules.Officers,
             new("daily-unfounded", "违法排污已经受到罚款处罚，责令改正后按期复查，发现拒不改正", "按日连续处罚办法第五条、第十条", async it =>
-                (await reckoning.Fine(it.Case, null, null, null, it.Cancellation)).Fault()
+                (await calculator.CalculateFine(it.Case, null, null, null, it.Cancellation)).Fault()
             ),
         ];
 
@@ -39,7 +39,7 @@ internal sealed class ProposeDailyFine(CaseServices services, DailyReckoning rec
                 "no-violation",
                 "有多项违法排污行为的，选定拒不改正的一项",
                 "",
-                it => it.Request.Violation is null && reckoning.Liable(it.Case).Count() > 1,
+                it => it.Request.Violation is null && calculator.ListLiableViolations(it.Case).Count() > 1,
                 "本案有多项违法排污行为，请选定拒不改正的一项。"
             )
             {
@@ -50,15 +50,15 @@ internal sealed class ProposeDailyFine(CaseServices services, DailyReckoning rec
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var original = work.Case;
-        if (!(await reckoning.Fine(original, request.Violation, null, null, work.Cancellation)).Try(out var fine, out var why))
+        if (!(await calculator.CalculateFine(original, request.Violation, null, null, work.Cancellation)).Try(out var fine, out var why))
             return why;
-        var (id, found, lasting) = (NewId.Make(), fine.Stretches[^1].FoundOn, original.Violations()[fine.Violation - 1]);
-        var daily = new Case
+        var (id, foundOn, violation) = (NewId.Make(), fine.Stretches[^1].FoundOn, original.Violations()[fine.Violation - 1]);
+        var dailyCase = new Case
         {
             Id = id,
             OriginalId = original.Id,
             Number = "",
-            Title = $"{original.Party.Name}{lasting.Named()}按日连续处罚案",
+            Title = $"{original.Party.Name}{violation.ShortName()}按日连续处罚案",
             Division = original.Division,
             EnterpriseId = original.EnterpriseId,
             Agency = original.Agency,
@@ -68,20 +68,20 @@ internal sealed class ProposeDailyFine(CaseServices services, DailyReckoning rec
             ClueNumber = original.Number,
             ThreadId = original.ThreadId,
             SourceCode = original.SourceCode,
-            FoundOn = found,
-            Place = lasting.Place,
+            FoundOn = foundOn,
+            Place = violation.Place,
             Facts = "",
-            CauseCode = lasting.CauseCode,
-            CauseName = lasting.CauseName,
+            CauseCode = violation.CauseCode,
+            CauseName = violation.CauseName,
             Roles = [.. original.Investigators.Select(officer => officer with { From = work.Today })],
             Filing = new(request.Reason.Trim(), original.Filing.Conditions, work.Caller.PersonId, work.Caller.Name, work.Now),
             CreatedAt = work.Now,
         };
-        await reckoning.Write(work, original, daily, fine);
+        await calculator.WriteToCase(work, original, dailyCase, fine);
         // The filing clock starts no earlier than the first fine's decision, because the case could not be filed before it.
-        await work.Clocks.Start(new("case", id, daily.Division), "case_filing", found > fine.OriginalOn ? found : fine.OriginalOn, null, null, work.Cancellation);
-        daily.Acted(work.Now, await work.Clocks.Running(id, work.Cancellation));
-        work.CreateCase(daily, "提请按日连续处罚立案");
+        await work.Clocks.Start(new("case", id, dailyCase.Division), "case_filing", foundOn > fine.OriginalOn ? foundOn : fine.OriginalOn, null, null, work.Cancellation);
+        dailyCase.RecordAction(work.Now, await work.Clocks.FindRunning(id, work.Cancellation));
+        work.CreateCase(dailyCase, "提请按日连续处罚立案");
         work.AddHistory($"提请按日连续处罚：{fine.Days}日，{fine.Total} 元");
         return null;
     }

@@ -10,15 +10,15 @@ internal static class ReadRounds
     /// <param name="Cases">The daily-fine cases that arose from this case.</param>
     internal sealed record Sheet(IReadOnlyList<OrderRound> Rounds, IReadOnlyList<string> Working, IReadOnlyList<ListDailyFines.Row> Cases);
 
-    public static async Task<Outcome<Sheet>> Handle([ById<MattersDb>] Case caseFile, DailyReckoning reckoning, CancellationToken ct)
+    public static async Task<Outcome<Sheet>> Handle([ById<MattersDb>] Case caseFile, DailyFineCalculator calculator, CancellationToken ct)
     {
-        var rounds = await reckoning.Rounds(caseFile, null, null, ct);
+        var rounds = await calculator.LoadRounds(caseFile, null, null, ct);
         var working =
-            (await reckoning.Fine(caseFile, null, null, null, ct)).Try(out var fine, out var why) ? fine.Working
+            (await calculator.CalculateFine(caseFile, null, null, null, ct)).Try(out var fine, out var why) ? fine.Working
             : why.Code == "no-daily-fine" ? [why.Message]
             : [.. rounds.Select(round => round.Working)];
         if (why?.Code == "no-daily-fine")
             rounds = rounds.ConvertAll(round => round with { Days = 0, Working = "" });
-        return new Sheet(rounds, working, (await reckoning.Following(caseFile.Id, ct)).ConvertAll(ListDailyFines.View));
+        return new Sheet(rounds, working, (await calculator.ListDailyCases(caseFile.Id, ct)).ConvertAll(ListDailyFines.View));
     }
 }

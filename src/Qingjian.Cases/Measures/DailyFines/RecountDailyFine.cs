@@ -4,7 +4,7 @@ namespace Qingjian.Cases.Measures.DailyFines;
 
 /// <summary>重新计罚: recalculates the fine to include further rounds, a changed first fine, or proof that the discharge ended earlier (按日办法 arts 17, 19,
 /// 20).</summary>
-internal sealed class RecountDailyFine(CaseServices services, DailyReckoning reckoning) : CaseAction<RecountDailyFine.Request>(services)
+internal sealed class RecountDailyFine(CaseServices services, DailyFineCalculator calculator) : CaseAction<RecountDailyFine.Request>(services)
 {
     internal sealed record Request(
         [FormField("理由", MaxLength = 1000, Hint = "按原案现有的各轮复查和原罚款数额重新计算")] string Reason,
@@ -34,16 +34,16 @@ internal sealed class RecountDailyFine(CaseServices services, DailyReckoning rec
 
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
-        var daily = work.Case;
-        var original = await work.Db.Set<Case>().AsNoTracking().SingleAsync(caseFile => caseFile.Id == daily.OriginalId, work.Cancellation);
+        var dailyCase = work.Case;
+        var original = await work.Db.Set<Case>().AsNoTracking().SingleAsync(caseFile => caseFile.Id == dailyCase.OriginalId, work.Cancellation);
         if (
-            !(await reckoning.Fine(original, daily.Daily!.Violation, daily, request.StoppedOn ?? daily.Daily.StoppedOn, work.Cancellation)).Try(
+            !(await calculator.CalculateFine(original, dailyCase.Daily!.Violation, dailyCase, request.StoppedOn ?? dailyCase.Daily.StoppedOn, work.Cancellation)).Try(
                 out var fine,
                 out var why
             )
         )
             return why;
-        await reckoning.Write(work, original, daily, fine);
+        await calculator.WriteToCase(work, original, dailyCase, fine);
         work.AddHistory($"重新计罚：{fine.Days}日，{fine.Total} 元");
         return null;
     }

@@ -11,11 +11,11 @@ internal sealed class ApprovePreservation(CaseServices services) : SubProcedureA
 {
     protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 
-    protected override Task<Refusal?> Guard(Preservation procedure, CaseWork work) => procedure.Over(work);
+    protected override Task<Refusal?> Guard(Preservation procedure, CaseWork work) => procedure.CheckNotLapsed(work);
 
     protected override async Task<Refusal?> Execute(Preservation procedure, Ticked request, CaseWork work)
     {
-        await work.Issue("DOC09A", _ => PreservationPapers.Approval(work, procedure, $"批准。{request.Reason.Trim()}"));
+        await work.Issue("DOC09A", _ => PreservationPapers.BuildApproval(work, procedure, $"批准。{request.Reason.Trim()}"));
         await work.EndClock(Preservation.Backfill, "已批准");
         (procedure.ApprovedAt, procedure.State) = (work.Now, procedure.InEffectAt is null ? PreservationState.Approved : PreservationState.Kept);
         return null;

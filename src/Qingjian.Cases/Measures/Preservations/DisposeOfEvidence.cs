@@ -19,16 +19,16 @@ internal sealed class DisposeOfEvidence(CaseServices services, FileStore files) 
         entity.State switch
         {
             PreservationState.Unapproved => Refusal.Of("not-approved", "当场登记保存尚未补办批准手续（生态环境行政处罚办法第三十二条），请先由负责人审批。"),
-            PreservationState.Lapsed => Preservation.HasLapsed,
+            PreservationState.Lapsed => Preservation.LapsedRefusal,
             _ => null,
         };
 
-    protected override async Task<Refusal?> Guard(Preservation procedure, CaseWork work) => await work.Uncertified() ?? await procedure.Over(work);
+    protected override async Task<Refusal?> Guard(Preservation procedure, CaseWork work) => await work.CheckOfficers() ?? await procedure.CheckNotLapsed(work);
 
     protected override async Task<Refusal?> Execute(Preservation procedure, Request request, CaseWork work)
     {
-        var (caseFile, way) = (work.Case, request.Disposal.InChinese());
-        if (!(await files.Uploaded(request.FileIds, work)).Try(out var stored, out var why))
+        var (caseFile, disposalName) = (work.Case, request.Disposal.InChinese());
+        if (!(await files.AttachUploads(request.FileIds, work)).Try(out var stored, out var why))
             return why;
         if (request.Disposal is PreservationDisposal.Secured or PreservationDisposal.Appraised && stored.Count == 0)
             return Refusal.OfField("not-secured", "fileIds", "采取保全措施或者送交鉴定的（生态环境行政处罚办法第三十三条），请上传保全的材料或者鉴定委托书。");
@@ -42,15 +42,15 @@ internal sealed class DisposeOfEvidence(CaseServices services, FileStore files) 
         var ordinal = await work.Db.Set<CaseEvidence>().CountAsync(one => one.CaseId == caseFile.Id, work.Cancellation);
         foreach (var one in stored)
         {
-            Exhibits.Add(work, caseFile, ++ordinal, one.Name, $"先行登记保存（{procedure.Number}）的{HeldThing.Line(procedure.Things)}的情况", work.Today, one);
+            Exhibits.Add(work, caseFile, ++ordinal, one.Name, $"先行登记保存（{procedure.Number}）的{HeldThing.FormatLine(procedure.Things)}的情况", work.Today, one);
             caseFile.EvidenceVersion++;
         }
 
         (procedure.Disposal, procedure.EndedOn) = (request.Disposal, work.Today);
-        var done = $"{(request.Disposal == PreservationDisposal.Released ? "" : $"我局已对有关证据作出处理：{way}。")}{Passages.Ended(request.Reason)}";
-        await procedure.Issued(work.Issue("DOC10", head => PreservationPapers.Release(caseFile, procedure, done, head)));
-        await work.EndClock(Preservation.Term, way);
-        work.AddHistory($"作出处理：{way}");
+        var disposalText = $"{(request.Disposal == PreservationDisposal.Released ? "" : $"我局已对有关证据作出处理：{disposalName}。")}{Passages.WithFullStop(request.Reason)}";
+        await procedure.RecordIssue(work.Issue("DOC10", head => PreservationPapers.BuildRelease(caseFile, procedure, disposalText, head)));
+        await work.EndClock(Preservation.Term, disposalName);
+        work.AddHistory($"作出处理：{disposalName}");
         return null;
     }
 }

@@ -17,14 +17,14 @@ internal sealed class KeepEvidence(CaseServices services) : SubProcedureAction<P
             string? Urgency = null
     ) : IRequest;
 
-    protected override Task<Refusal?> Guard(Preservation procedure, CaseWork work) => work.Uncertified();
+    protected override Task<Refusal?> Guard(Preservation procedure, CaseWork work) => work.CheckOfficers();
 
     protected override async Task<Refusal?> Execute(Preservation procedure, Request request, CaseWork work)
     {
         var site = new OnSite(request.Presence, request.Attendee, request.Witness);
-        if ((OnSite.Untimely(work, request.At) ?? site.Unsigned("生态环境行政处罚办法第三十二条")) is { } why)
+        if ((OnSite.CheckTime(work, request.At) ?? site.CheckSignatures("生态环境行政处罚办法第三十二条")) is { } why)
             return why;
-        var urgent = OnSite.Early(request.At, procedure.ApprovedAt);
+        var urgent = OnSite.IsBeforeApproval(request.At, procedure.ApprovedAt);
         if (urgent && string.IsNullOrWhiteSpace(request.Urgency))
             return Refusal.OfField(
                 "not-approved",
@@ -33,13 +33,13 @@ internal sealed class KeepEvidence(CaseServices services) : SubProcedureAction<P
             );
 
         procedure.InEffectAt = request.At;
-        var paper = await procedure.Issued(work.Issue("DOC09", head => PreservationPapers.Notice(work, procedure, site, head)));
+        var paper = await procedure.RecordIssue(work.Issue("DOC09", head => PreservationPapers.BuildNotice(work, procedure, site, head)));
         procedure.Number = paper.Number!;
         await work.StartClock(Preservation.Term, BeijingTime.DayOf(request.At), paper);
         if (procedure.ApprovedAt is null)
             await work.StartClock(Preservation.Backfill, request.At);
         procedure.State = procedure.ApprovedAt is null ? PreservationState.Unapproved : PreservationState.Kept;
-        work.AddHistory($"{(urgent ? "情况紧急，当场" : "实施")}登记保存，{site.Described()}", request.Urgency);
+        work.AddHistory($"{(urgent ? "情况紧急，当场" : "实施")}登记保存，{site.Describe()}", request.Urgency);
         return null;
     }
 }

@@ -27,7 +27,7 @@ internal static class ListPreservations
         ["partyName"] = new("当事人", 31),
         ["number"] = new("文号", 26) { EmptyText = "未实施" },
         ["state"] = new("状态"),
-        ["things"] = new("证据", row => HeldThing.Line(row.Things), 23),
+        ["things"] = new("证据", row => HeldThing.FormatLine(row.Things), 23),
         ["inEffectAt"] = new("实施时间") { EmptyText = "未实施" },
         ["dueAt"] = new("期限") { IsRunning = row => row.DueAt is not null },
         ["disposal"] = new("处理方式", 27) { EmptyText = "未处理" },

@@ -63,25 +63,25 @@ internal sealed class Preservation : Measure, IStateful<PreservationState>
     public override IEnumerable<ItemMaterial> Shows(FileMaterial material) =>
         material switch
         {
-            FileMaterial.Proposal => ItemMaterial.Said(("理由", Reason)),
-            FileMaterial.Things => Things.Select(thing => thing.Shown()),
-            FileMaterial.Course => ItemMaterial.Said(CarriedOut()),
+            FileMaterial.Proposal => ItemMaterial.FromTexts(("理由", Reason)),
+            FileMaterial.Things => Things.Select(thing => thing.ToItemMaterial()),
+            FileMaterial.Course => ItemMaterial.FromTexts(DescribeExecution()),
             _ => [],
         };
 
-    public override InboxSummary DescribeForInbox() => Stands("preservation", "先行登记保存", State.InChinese(), $"/preservations/{Id}", InboxEntries());
+    public override InboxSummary DescribeForInbox() => BuildInboxSummary("preservation", "先行登记保存", State.InChinese(), $"/preservations/{Id}", InboxEntries());
 
-    public override string? BeforeClosing() =>
+    public override string? DescribeClosingBlocker() =>
         State is not (PreservationState.Disposed or PreservationState.Lapsed or PreservationState.Dropped)
             ? "处理先行登记保存的证据（生态环境行政处罚办法第三十三条）"
         : Unserved > 0 ? "送达先行登记保存的文书"
         : null;
 
     /// <summary>Refuses once the preservation's term is over, even before the system has recorded that.</summary>
-    public async Task<Refusal?> Over(CaseWork work) =>
-        await work.Clocks.Running(Id, Term, work.Cancellation) is { } clock && clock.DueOn < work.Today ? HasLapsed : null;
+    public async Task<Refusal?> CheckNotLapsed(CaseWork work) =>
+        await work.Clocks.FindRunning(Id, Term, work.Cancellation) is { } clock && clock.DueOn < work.Today ? LapsedRefusal : null;
 
-    public static Refusal HasLapsed =>
+    public static Refusal LapsedRefusal =>
         Refusal.Of(
             "preservation-lapsed",
             "超过期限未作出处理决定，先行登记保存措施已自动解除（生态环境行政处罚办法第三十三条），不能再办理。仍需取证的，请另行提请。"
@@ -90,11 +90,11 @@ internal sealed class Preservation : Measure, IStateful<PreservationState>
     private IEnumerable<InboxEntry> InboxEntries() =>
         State switch
         {
-            PreservationState.Proposed => [By(Permission.DecideCases, "审批先行登记保存")],
-            PreservationState.Unapproved => [By(Permission.DecideCases, "补办审批")],
-            PreservationState.Approved => [ByOfficers("实施登记保存")],
-            PreservationState.Kept => [ByOfficers("作出处理")],
-            PreservationState.Dropped => [Tells("负责人不予批准", InboxBox.Returned)],
+            PreservationState.Proposed => [EntryForOthers(Permission.DecideCases, "审批先行登记保存")],
+            PreservationState.Unapproved => [EntryForOthers(Permission.DecideCases, "补办审批")],
+            PreservationState.Approved => [EntryForOfficers("实施登记保存")],
+            PreservationState.Kept => [EntryForOfficers("作出处理")],
+            PreservationState.Dropped => [NoticeForOfficers("负责人不予批准", InboxBox.Returned)],
             _ => [],
         };
 }

@@ -8,7 +8,7 @@ internal sealed class PreservationServed(CaseServices services) : SubProcedureAc
 {
     protected override Task<Refusal?> Execute(Preservation procedure, PaperServed request, CaseWork work)
     {
-        procedure.Served(request.Paper);
+        procedure.RecordService(request.Paper);
         work.AddHistory($"《{request.Paper.Title}》已送达");
         return Task.FromResult<Refusal?>(null);
     }

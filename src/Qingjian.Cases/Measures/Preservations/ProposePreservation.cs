@@ -13,13 +13,13 @@ internal sealed class ProposePreservation(CaseServices services) : CaseAction<Pr
     protected override Rule<CaseWork>[] Rules => [.. CaseRules.Officers];
 
     protected override Rule<CaseRequest<Request>>[] RequestRules =>
-        [new("no-things", "列明登记保存的证据", "生态环境行政处罚办法第三十二条", it => Listed(it.Request).Fault())];
+        [new("no-things", "列明登记保存的证据", "生态环境行政处罚办法第三十二条", it => ValidateThings(it.Request).Fault())];
 
-    private static Outcome<List<HeldThing>> Listed(Request request) => HeldThing.Listed(request.Things, "生态环境行政处罚办法第三十二条");
+    private static Outcome<List<HeldThing>> ValidateThings(Request request) => HeldThing.ValidateList(request.Things, "生态环境行政处罚办法第三十二条");
 
     protected override Task<Refusal?> Execute(CaseWork work, Request request)
     {
-        var things = Listed(request).Result();
+        var things = ValidateThings(request).Result();
         var preservation = new Preservation { Reason = request.Reason.Trim(), Things = things.ConvertAll(thing => thing with { Sort = null }) };
         work.Create(preservation, "propose", $"提请先行登记保存 {things.Count} 项");
         return Task.FromResult<Refusal?>(null);

@@ -11,11 +11,11 @@ internal sealed class RefusePreservation(CaseServices services) : SubProcedureAc
 {
     protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 
-    protected override Task<Refusal?> Guard(Preservation procedure, CaseWork work) => procedure.Over(work);
+    protected override Task<Refusal?> Guard(Preservation procedure, CaseWork work) => procedure.CheckNotLapsed(work);
 
     protected override async Task<Refusal?> Execute(Preservation procedure, Ticked request, CaseWork work)
     {
-        await work.Issue("DOC09A", _ => PreservationPapers.Approval(work, procedure, $"不予批准。{request.Reason.Trim()}"));
+        await work.Issue("DOC09A", _ => PreservationPapers.BuildApproval(work, procedure, $"不予批准。{request.Reason.Trim()}"));
         if (procedure.InEffectAt is null)
         {
             procedure.State = PreservationState.Dropped;
@@ -23,7 +23,7 @@ internal sealed class RefusePreservation(CaseServices services) : SubProcedureAc
         }
 
         (procedure.State, procedure.Disposal, procedure.EndedOn) = (PreservationState.Disposed, PreservationDisposal.Released, work.Today);
-        await procedure.Issued(work.Issue("DOC10", head => PreservationPapers.Release(work.Case, procedure, "该措施未获本机关负责人批准。", head)));
+        await procedure.RecordIssue(work.Issue("DOC10", head => PreservationPapers.BuildRelease(work.Case, procedure, "该措施未获本机关负责人批准。", head)));
         await work.Clocks.EndAll(procedure.Id, work.Today, "不予批准，已解除", work.Cancellation);
         return null;
     }

@@ -14,12 +14,12 @@ internal sealed class AnnounceClaim(CaseServices services) : SubProcedureAction<
     protected override Task<bool> IsOffered(Seizure procedure, CaseWork work) => Task.FromResult(procedure.Kind == SeizureKind.Impounding);
 
     protected override async Task<Refusal?> Guard(Seizure procedure, CaseWork work) =>
-        await work.Uncertified()
+        await work.CheckOfficers()
         ?? (procedure.Kind == SeizureKind.Impounding ? null : Refusal.Of("nothing-to-claim", "就地查封的没有须领回的财物，不用公告（查封扣押办法第二十一条）。"));
 
     protected override async Task<Refusal?> Execute(Seizure procedure, Request request, CaseWork work)
     {
-        await work.StartClock(Seizure.Claim, work.Today, await work.Issue("DOC33N", head => SeizurePapers.ClaimNotice(work, procedure, head)));
+        await work.StartClock(Seizure.Claim, work.Today, await work.Issue("DOC33N", head => SeizurePapers.BuildClaimNotice(work, procedure, head)));
         work.AddHistory($"在{request.Medium.Trim()}公告领回");
         return null;
     }

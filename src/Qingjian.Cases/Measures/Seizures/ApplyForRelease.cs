@@ -16,14 +16,14 @@ internal sealed class ApplyForRelease(CaseServices services, FileStore files) : 
     protected override Task<bool> IsOffered(Seizure procedure, CaseWork work) => Task.FromResult(procedure.Application is null);
 
     protected override async Task<Refusal?> Guard(Seizure procedure, CaseWork work) =>
-        await work.NeitherPartyNorOfficer()
+        await work.CheckPartyOrOfficer()
         ?? (procedure.Application is null ? null : Refusal.Of("release-asked", "解除申请正在核查（查封扣押办法第十九条），请等待答复。"));
 
     protected override async Task<Refusal?> Execute(Seizure procedure, Request request, CaseWork work)
     {
-        if (!work.ReceivedOn(procedure, request.ReceivedOn).Try(out var on, out var why))
+        if (!work.ResolveReceiptDay(procedure, request.ReceivedOn).Try(out var on, out var why))
             return why;
-        if (!(await files.Uploaded(request.FileIds, work)).Try(out var stored, out why))
+        if (!(await files.AttachUploads(request.FileIds, work)).Try(out var stored, out why))
             return why;
         (procedure.Application, procedure.Report) = (request.Reason.Trim(), null);
         procedure.FileIds = [.. procedure.FileIds.Union(stored.Select(one => one.Id))];

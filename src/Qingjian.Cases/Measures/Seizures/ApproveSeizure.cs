@@ -12,11 +12,11 @@ internal sealed class ApproveSeizure(CaseServices services) : SubProcedureAction
     protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 
     protected override async Task<Refusal?> Guard(Seizure procedure, CaseWork work) =>
-        procedure.InEffectAt is null ? await SecondSeizure.OfHeldOrApproved(work, procedure.Things) : procedure.Over(work.Today);
+        procedure.InEffectAt is null ? await SecondSeizure.CheckHeldOrApproved(work, procedure.Things) : procedure.CheckNotOverdue(work.Today);
 
     protected override async Task<Refusal?> Execute(Seizure procedure, Ticked request, CaseWork work)
     {
-        await work.Issue("DOC29", _ => SeizurePapers.Approval(work, procedure, $"批准。{request.Reason.Trim()}"));
+        await work.Issue("DOC29", _ => SeizurePapers.BuildApproval(work, procedure, $"批准。{request.Reason.Trim()}"));
         await work.EndClock(Seizure.Backfill, "已批准");
         (procedure.ApprovedAt, procedure.State) = (work.Now, procedure.InEffectAt is null ? SeizureState.Approved : SeizureState.Seized);
         return null;

@@ -11,12 +11,12 @@ internal sealed class ExtendSeizure(CaseServices services, MeasureLaw law) : Sub
 {
     protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 
-    public override Refusal? StateRefusal(Seizure entity) => entity.State == SeizureState.Overdue ? entity.MustRelease() : null;
+    public override Refusal? StateRefusal(Seizure entity) => entity.State == SeizureState.Overdue ? entity.OverdueRefusal() : null;
 
     protected override Task<Refusal?> Guard(Seizure procedure, CaseWork work) =>
         Task.FromResult(
             procedure.ExtendedOn is null
-                ? procedure.Over(work.Today)
+                ? procedure.CheckNotOverdue(work.Today)
                 : Refusal.Of("extended-once", "查封、扣押期限已经延长过一次，不得再次延长（行政强制法第二十五条、查封扣押办法第十五条），请在期满前解除。")
         );
 
@@ -24,9 +24,9 @@ internal sealed class ExtendSeizure(CaseServices services, MeasureLaw law) : Sub
     {
         if (await work.Clocks.Extend(procedure.Id, Seizure.Term, work.Caller.Name, request.Reason.Trim(), work.Today, work.Cancellation) is { } why)
             return why;
-        await procedure.Follow(work, law);
+        await procedure.SyncEndDate(work, law);
         (procedure.ExtendedOn, procedure.Report) = (work.Today, procedure.Application is null ? null : procedure.Report);
-        await procedure.Issued(work.Issue("DOC32", head => SeizurePapers.Extension(work, procedure, request.Reason, head)));
+        await procedure.RecordIssue(work.Issue("DOC32", head => SeizurePapers.BuildExtension(work, procedure, request.Reason, head)));
         work.AddHistory($"延长期限至{BeijingTime.InChinese(procedure.EndsOn!.Value)}");
         return null;
     }

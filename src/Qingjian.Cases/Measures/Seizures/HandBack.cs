@@ -8,15 +8,15 @@ internal sealed class HandBack(CaseServices services) : SubProcedureAction<Seizu
 {
     internal sealed record Request([FormField("领回日期")] DateOnly On, [FormField("领取人", MaxLength = 50)] string Receiver, long Version) : IRequest;
 
-    public static Refusal WrongDay => Refusal.OfField("measure-time", "on", "领回日期应在解除之后、今天之前，请核对。");
+    public static Refusal InvalidDayRefusal => Refusal.OfField("measure-time", "on", "领回日期应在解除之后、今天之前，请核对。");
 
-    protected override Task<Refusal?> Guard(Seizure procedure, CaseWork work) => work.Uncertified();
+    protected override Task<Refusal?> Guard(Seizure procedure, CaseWork work) => work.CheckOfficers();
 
     protected override async Task<Refusal?> Execute(Seizure procedure, Request request, CaseWork work)
     {
         if (request.On > work.Today || request.On < procedure.EndedOn)
-            return WrongDay;
-        procedure.Returned(procedure.Unreturned(), request.On);
+            return InvalidDayRefusal;
+        procedure.MarkReturned(procedure.ListUnreturned(), request.On);
         await work.EndClock(Seizure.Claim, "已领回", request.On);
         work.AddHistory($"{request.Receiver.Trim()}于{BeijingTime.InChinese(request.On)}领回");
         return null;

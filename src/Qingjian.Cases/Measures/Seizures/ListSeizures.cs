@@ -41,9 +41,9 @@ internal static class ListSeizures
         ["number"] = new("文号", 24) { EmptyText = "未实施" },
         ["kind"] = new("措施", 10),
         ["state"] = new("状态"),
-        ["things"] = new("对象", row => HeldThing.Line(row.Things), 23),
-        ["held"] = new("仍在查扣", row => HeldThing.Line(row.Held), 32) { Hidden = true },
-        ["releases"] = new("部分解除", row => string.Join("；", row.Releases.Select(part => HeldThing.Line(part.Things))), 32) { Hidden = true },
+        ["things"] = new("对象", row => HeldThing.FormatLine(row.Things), 23),
+        ["held"] = new("仍在查扣", row => HeldThing.FormatLine(row.Held), 32) { Hidden = true },
+        ["releases"] = new("部分解除", row => string.Join("；", row.Releases.Select(part => HeldThing.FormatLine(part.Things))), 32) { Hidden = true },
         ["inEffectAt"] = new("实施时间") { EmptyText = "未实施" },
         ["dueAt"] = new("当前期限") { IsRunning = row => row.DueAt is not null },
         ["extendedOn"] = new("延期日期") { EmptyText = "未延期", Hidden = true },
@@ -80,7 +80,7 @@ internal static class ListSeizures
             s.ExtendedOn,
             s.HaltedOn,
             s.EndedOn,
-            s.Held(),
+            s.HeldThings(),
             s.Releases
         );
 }

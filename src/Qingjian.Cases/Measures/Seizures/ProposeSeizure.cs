@@ -37,11 +37,11 @@ internal sealed class ProposeSeizure(CaseServices services, MeasureLaw law) : Ca
             {
                 Field = "groundId",
             },
-            new("no-things", "列明查封、扣押的场所、设施或者财物", "行政强制法第二十四条", it => Listed(it.Request).Fault()),
+            new("no-things", "列明查封、扣押的场所、设施或者财物", "行政强制法第二十四条", it => ValidateThings(it.Request).Fault()),
             new("not-seizable", "属于依法可以查封、扣押的类别", "", it =>
                 law.On(it.Today) is var rules
-                && Listed(it.Request).Result().Find(thing => thing.Sort is null || !rules.SeizableSorts.Contains(thing.Sort)) is { } beyond
-                    ? $"依据{CaseText.Article(rules.SeizureBasis)}，只能查封、扣押{string.Join("、", rules.SeizableSorts)}，请核对“{beyond.Name}”的类别。"
+                && ValidateThings(it.Request).Result().Find(thing => thing.Sort is null || !rules.SeizableSorts.Contains(thing.Sort)) is { } unseizable
+                    ? $"依据{CaseText.FormatArticle(rules.SeizureBasis)}，只能查封、扣押{string.Join("、", rules.SeizableSorts)}，请核对“{unseizable.Name}”的类别。"
                     : null
             )
             {
@@ -67,15 +67,15 @@ internal sealed class ProposeSeizure(CaseServices services, MeasureLaw law) : Ca
             {
                 Field = "notSeizedElsewhere",
             },
-            new("seized-already", "没有被本机关查封、扣押", "行政强制法第二十三条", it => SecondSeizure.OfHeldOrApproved(it.Work, Listed(it.Request).Result())),
+            new("seized-already", "没有被本机关查封、扣押", "行政强制法第二十三条", it => SecondSeizure.CheckHeldOrApproved(it.Work, ValidateThings(it.Request).Result())),
         ];
 
-    private static Outcome<List<HeldThing>> Listed(Request request) => HeldThing.Listed(request.Things, "行政强制法第二十四条");
+    private static Outcome<List<HeldThing>> ValidateThings(Request request) => HeldThing.ValidateList(request.Things, "行政强制法第二十四条");
 
     protected override Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var rules = law.On(work.Today);
-        var (ground, things) = (rules.Find(GroundFor.Seizure, request.GroundId)!, Listed(request).Result());
+        var (ground, things) = (rules.Find(GroundFor.Seizure, request.GroundId)!, ValidateThings(request).Result());
         var seizure = new Seizure
         {
             Kind = request.Kind,

@@ -30,20 +30,20 @@ internal sealed class RefuseSeizure(CaseServices services, MeasureLaw law) : Sub
     protected override async Task<Refusal?> Execute(Seizure procedure, Request request, CaseWork work)
     {
         var exemption = law.On(work.Today).Find(GroundFor.Exemption, request.ExemptionId);
-        var twice = procedure.InEffectAt is null && await SecondSeizure.OfHeldOrApproved(work, procedure.Things, procedure.Id) is not null;
-        if (exemption is null && (request.ExemptionId is not null || (procedure.Required && !request.Unfounded && !twice)))
+        var isSecondSeizure = procedure.InEffectAt is null && await SecondSeizure.CheckHeldOrApproved(work, procedure.Things, procedure.Id) is not null;
+        if (exemption is null && (request.ExemptionId is not null || (procedure.Required && !request.Unfounded && !isSecondSeizure)))
             return Refusal.OfField(
                 "seizure-required",
                 "exemptionId",
                 "本情形应当实施查封、扣押（查封扣押办法第四条）；属于第六条所列情形的才可以不予实施，请选择，或者确认所报情形不成立。"
             );
-        var ground =
-            exemption is not null ? $"属于“{exemption.Text}”，依据{CaseText.Article(exemption.Article)}不予实施。"
+        var groundText =
+            exemption is not null ? $"属于“{exemption.Text}”，依据{CaseText.FormatArticle(exemption.Article)}不予实施。"
             : request.Unfounded ? "所报情形不成立，不予实施。"
-            : twice ? "清单中有已经查封、扣押或者已经批准查封、扣押的对象，依据《行政强制法》第二十三条不予实施。"
+            : isSecondSeizure ? "清单中有已经查封、扣押或者已经批准查封、扣押的对象，依据《行政强制法》第二十三条不予实施。"
             : "不予实施。";
-        await work.Issue("DOC29", _ => SeizurePapers.Approval(work, procedure, ground + request.Reason.Trim()));
-        work.AddHistory(ground.TrimEnd('。'));
+        await work.Issue("DOC29", _ => SeizurePapers.BuildApproval(work, procedure, groundText + request.Reason.Trim()));
+        work.AddHistory(groundText.TrimEnd('。'));
         procedure.State = procedure.InEffectAt is null ? SeizureState.Dropped : SeizureState.Released;
         if (procedure.InEffectAt is not null)
             await ReleaseSeizure.Lift(procedure, work, "该措施未获本机关负责人批准。", "行政强制法第19条");

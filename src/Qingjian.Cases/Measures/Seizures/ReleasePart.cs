@@ -16,17 +16,17 @@ internal sealed class ReleasePart(CaseServices services) : SubProcedureAction<Se
 
     protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 
-    public override Refusal? StateRefusal(Seizure entity) => entity.State == SeizureState.Overdue ? entity.MustRelease() : null;
+    public override Refusal? StateRefusal(Seizure entity) => entity.State == SeizureState.Overdue ? entity.OverdueRefusal() : null;
 
-    protected override Task<Refusal?> Guard(Seizure procedure, CaseWork work) => Task.FromResult(procedure.Over(work.Today));
+    protected override Task<Refusal?> Guard(Seizure procedure, CaseWork work) => Task.FromResult(procedure.CheckNotOverdue(work.Today));
 
     protected override async Task<Refusal?> Execute(Seizure procedure, Request request, CaseWork work)
     {
         if (request.Ground is ReleaseGround.NoViolation or ReleaseGround.Expired)
             return Refusal.OfField("release-all", "ground", $"{request.Ground.InChinese()}的，应当全部解除（行政强制法第二十八条），请改用“解除”。");
-        if (!Divide(procedure.Left(), request.Parts).Try(out var lists, out var why))
+        if (!SplitThings(procedure.RemainingThings(), request.Parts).Try(out var lists, out var why))
             return why;
-        var paper = await procedure.Issued(work.Issue("DOC33R", head => SeizurePapers.PartRelease(work, procedure, request, lists.Freed, lists.Left, head)));
+        var paper = await procedure.RecordIssue(work.Issue("DOC33R", head => SeizurePapers.BuildPartRelease(work, procedure, request, lists.Freed, lists.Left, head)));
         procedure.Releases = [.. procedure.Releases, new(paper.Id, paper.Number!, work.Today, lists.Freed, lists.Left)];
         await work.StartClock(Seizure.Service, work.Today, paper);
         // The partial release answers an application that the officers have checked. An unchecked application stays open.
@@ -35,20 +35,20 @@ internal sealed class ReleasePart(CaseServices services) : SubProcedureAction<Se
             (procedure.Application, procedure.Report) = (null, null);
             await work.EndClock(Seizure.Check, "部分解除");
         }
-        work.AddHistory($"部分解除：{HeldThing.Line(lists.Freed)}");
+        work.AddHistory($"部分解除：{HeldThing.FormatLine(lists.Freed)}");
         return null;
     }
 
-    private static Outcome<(List<HeldThing> Freed, List<HeldThing> Left)> Divide(IReadOnlyList<HeldThing> held, IReadOnlyList<Part?> parts)
+    private static Outcome<(List<HeldThing> Freed, List<HeldThing> Left)> SplitThings(IReadOnlyList<HeldThing> held, IReadOnlyList<Part?> parts)
     {
         var lines = parts.Select(part => part?.Line ?? 0).Where(line => line >= 1 && line <= held.Count).Distinct();
         if (parts.Count == 0 || lines.Count() < parts.Count)
             return Refusal.OfField("list-missing", "parts", "部分解除须写明解除的对象（行政强制法第二十八条），请从仍在查扣的清单中选择，每项只选一次。");
         var (freed, left) = (new List<HeldThing>(), new List<HeldThing>());
         foreach (var (at, thing) in held.Index())
-            if (parts.FirstOrDefault(part => part!.Line == at + 1) is not { } asked)
+            if (parts.FirstOrDefault(part => part!.Line == at + 1) is not { } requestedPart)
                 left.Add(thing);
-            else if (thing.Split(asked.Amount) is var (taken, rest))
+            else if (thing.Split(requestedPart.Amount) is var (taken, rest))
             {
                 freed.Add(taken);
                 if (rest is not null)

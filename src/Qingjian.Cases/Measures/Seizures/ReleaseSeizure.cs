@@ -36,14 +36,14 @@ internal sealed class ReleaseSeizure(CaseServices services) : SubProcedureAction
 
     protected override async Task<Refusal?> Execute(Seizure procedure, Request request, CaseWork work)
     {
-        await Lift(procedure, work, Why(procedure, request.Ground, request.Reason, "清单所列对象"), Basis(request.Ground));
+        await Lift(procedure, work, DescribeReason(procedure, request.Ground, request.Reason, "清单所列对象"), CiteBasis(request.Ground));
         work.AddHistory($"解除{procedure.Word}：{request.Ground.InChinese()}");
         return null;
     }
 
     /// <summary>Describes the finding and its consequence for the released items.</summary>
-    public static string Why(Seizure procedure, ReleaseGround ground, string reason, string things) =>
-        $"经审查：{Passages.Ended(reason)}我局认为，"
+    public static string DescribeReason(Seizure procedure, ReleaseGround ground, string reason, string things) =>
+        $"经审查：{Passages.WithFullStop(reason)}我局认为，"
         + ground switch
         {
             ReleaseGround.Corrected => $"违法排放污染物的行为已经改正，{things}不再需要{procedure.Word}。",
@@ -55,7 +55,7 @@ internal sealed class ReleaseSeizure(CaseServices services) : SubProcedureAction
         };
 
     /// <summary>The articles that a release on this ground rests on.</summary>
-    public static string Basis(ReleaseGround ground) =>
+    public static string CiteBasis(ReleaseGround ground) =>
         "行政强制法第28条第1款"
         + ground switch
         {
@@ -68,12 +68,12 @@ internal sealed class ReleaseSeizure(CaseServices services) : SubProcedureAction
         };
 
     /// <summary>Issues the release, ends the running clocks and starts the clock for serving it.</summary>
-    public static async Task Lift(Seizure procedure, CaseWork work, string why, string article)
+    public static async Task Lift(Seizure procedure, CaseWork work, string reasonText, string article)
     {
         (procedure.EndedOn, procedure.Application, procedure.Report) = (work.Today, null, null);
-        var paper = await procedure.Issued(work.Issue("DOC33", head => SeizurePapers.Release(work.Case, procedure, why, article, head)));
+        var paper = await procedure.RecordIssue(work.Issue("DOC33", head => SeizurePapers.BuildRelease(work.Case, procedure, reasonText, article, head)));
         // A service clock keeps running, because a partial release must still be served.
-        foreach (var clock in (await work.Clocks.Running(procedure.Id, work.Cancellation)).Where(clock => clock.Key != Seizure.Service))
+        foreach (var clock in (await work.Clocks.FindRunning(procedure.Id, work.Cancellation)).Where(clock => clock.Key != Seizure.Service))
             clock.End(work.Today, "已解除", work.Now);
         await work.StartClock(Seizure.Service, work.Today, paper);
     }

@@ -87,7 +87,7 @@ internal sealed class Seizure : Restraint, IStateful<SeizureState>, IHoldsFiles
         Claim = "seizure_claim";
 
     /// <summary>The states in which the items are held.</summary>
-    public static readonly SeizureState[] Holding = [SeizureState.Unapproved, SeizureState.Seized, SeizureState.Overdue];
+    public static readonly SeizureState[] HoldingStates = [SeizureState.Unapproved, SeizureState.Seized, SeizureState.Overdue];
 
     public SeizureState State { get; set; }
     public SeizureKind Kind { get; init; }
@@ -98,7 +98,7 @@ internal sealed class Seizure : Restraint, IStateful<SeizureState>, IHoldsFiles
     [FormField("理由", MaxLength = 2000)]
     public required string Reason { get; init; }
 
-    /// <summary>The list of the decision; <see cref="Left"/> is what remains of it.</summary>
+    /// <summary>The list of the decision; <see cref="RemainingThings"/> is what remains of it.</summary>
     public required List<HeldThing> Things { get; set; }
 
     /// <summary>Oldest first.</summary>
@@ -125,23 +125,23 @@ internal sealed class Seizure : Restraint, IStateful<SeizureState>, IHoldsFiles
     public override IEnumerable<ItemMaterial> Shows(FileMaterial material) =>
         material switch
         {
-            FileMaterial.Proposal => ItemMaterial.Said(
+            FileMaterial.Proposal => ItemMaterial.FromTexts(
                 ("法定情形", $"{Ground}（{(Required ? "应当" : "可以")}实施）"),
-                ("依据", CaseText.Article(Basis)),
+                ("依据", CaseText.FormatArticle(Basis)),
                 ("理由", Reason)
             ),
-            FileMaterial.Things => Left().Select(thing => thing.Shown()),
+            FileMaterial.Things => RemainingThings().Select(thing => thing.ToItemMaterial()),
             FileMaterial.Course =>
             [
-                .. ItemMaterial.Said(CarriedOut(), ("解除申请", Application), ("承办人报告", Report)),
+                .. ItemMaterial.FromTexts(DescribeExecution(), ("解除申请", Application), ("承办人报告", Report)),
                 .. ItemMaterial.Files("所附材料", FileIds),
             ],
             _ => [],
         };
 
-    public override InboxSummary DescribeForInbox() => Stands("seizure", "查封扣押", State.InChinese(), $"/seizures/{Id}", InboxEntries());
+    public override InboxSummary DescribeForInbox() => BuildInboxSummary("seizure", "查封扣押", State.InChinese(), $"/seizures/{Id}", InboxEntries());
 
-    public override string? BeforeClosing() =>
+    public override string? DescribeClosingBlocker() =>
         State switch
         {
             SeizureState.Proposed or SeizureState.Approved => "实施查封扣押或者决定不再实施（查封扣押办法第四条）",
@@ -151,16 +151,16 @@ internal sealed class Seizure : Restraint, IStateful<SeizureState>, IHoldsFiles
         };
 
     /// <summary>The items that no partial release has freed.</summary>
-    public IReadOnlyList<HeldThing> Left() => Releases is [.., var last] ? last.Left : Things;
+    public IReadOnlyList<HeldThing> RemainingThings() => Releases is [.., var last] ? last.Left : Things;
 
     /// <summary>The items that are currently held.</summary>
-    public IReadOnlyList<HeldThing> Held() => InEffectAt is not null && EndedOn is null ? Left() : [];
+    public IReadOnlyList<HeldThing> HeldThings() => InEffectAt is not null && EndedOn is null ? RemainingThings() : [];
 
     /// <summary>Partial releases whose items were taken away and have not been returned.</summary>
-    public List<PartRelease> Unreturned() => Kind == SeizureKind.Impounding ? Releases.FindAll(part => part.ReturnedOn is null) : [];
+    public List<PartRelease> ListUnreturned() => Kind == SeizureKind.Impounding ? Releases.FindAll(part => part.ReturnedOn is null) : [];
 
     /// <summary>Records that the items of these releases were returned on a Beijing day.</summary>
-    public void Returned(List<PartRelease> parts, DateOnly on) =>
+    public void MarkReturned(List<PartRelease> parts, DateOnly on) =>
         Releases = Releases.ConvertAll(part => parts.Contains(part) ? part with { ReturnedOn = on } : part);
 
     public override IReadOnlyList<DateOnly> PartsReleasedOn() => Releases.ConvertAll(part => part.On);
@@ -168,27 +168,27 @@ internal sealed class Seizure : Restraint, IStateful<SeizureState>, IHoldsFiles
     public IEnumerable<string> Files() => FileIds;
 
     /// <summary>Refuses once the seizure's term is over, even before the system has recorded that.</summary>
-    public Refusal? Over(DateOnly today) => EndsOn < today ? MustRelease() : null;
+    public Refusal? CheckNotOverdue(DateOnly today) => EndsOn < today ? OverdueRefusal() : null;
 
-    public Refusal MustRelease() =>
+    public Refusal OverdueRefusal() =>
         Refusal.Of("seizure-overdue", $"{Word}期限已经届满，不能再延长、扣除或者维持，应当立即解除（行政强制法第二十五条、第二十八条）。");
 
     /// <summary>Copies the last day of the term from its clock, and updates the reminder day.</summary>
-    public async Task Follow(CaseWork work, MeasureLaw law)
+    public async Task SyncEndDate(CaseWork work, MeasureLaw law)
     {
-        EndsOn = (await work.Clocks.Running(Id, Term, work.Cancellation))!.DueOn;
+        EndsOn = (await work.Clocks.FindRunning(Id, Term, work.Cancellation))!.DueOn;
         WarnOn = EndsOn?.AddDays(-law.On(work.Today).SeizureWarnDays);
     }
 
     private IEnumerable<InboxEntry> InboxEntries()
     {
         if (InEffectAt is not null)
-            yield return ByParty("") with
+            yield return EntryForParty("") with
             {
                 Box = InboxBox.Done,
             };
         if (State == SeizureState.Seized && WarnOn is { } day)
-            foreach (var entry in new[] { ByOfficers("即将期满，报请延长或者解除"), By(Permission.DecideCases, "即将期满，延长或者解除") })
+            foreach (var entry in new[] { EntryForOfficers("即将期满，报请延长或者解除"), EntryForOthers(Permission.DecideCases, "即将期满，延长或者解除") })
                 yield return entry with
                 {
                     Box = InboxBox.Urged,
@@ -196,24 +196,24 @@ internal sealed class Seizure : Restraint, IStateful<SeizureState>, IHoldsFiles
                     ShowsUntil = DueAt,
                     EscalatesWhenDue = false,
                 };
-        foreach (var entry in OfState())
+        foreach (var entry in ListStateEntries())
             yield return entry;
-        if (Holding.Contains(State) && Unreturned().Exists(part => part.ServedOn is not null))
-            yield return ByOfficers("登记部分领回");
+        if (HoldingStates.Contains(State) && ListUnreturned().Exists(part => part.ServedOn is not null))
+            yield return EntryForOfficers("登记部分领回");
     }
 
-    private IEnumerable<InboxEntry> OfState() =>
+    private IEnumerable<InboxEntry> ListStateEntries() =>
         State switch
         {
-            SeizureState.Proposed => [By(Permission.DecideCases, "审批查封扣押")],
-            SeizureState.Approved => [ByOfficers("实施查封扣押")],
-            SeizureState.Unapproved => [By(Permission.DecideCases, "补办审批")],
-            SeizureState.Seized when Report is not null => [By(Permission.DecideCases, "决定解除、延长或者维持")],
-            SeizureState.Seized => [ByOfficers(Application is null ? "期满前报请决定" : "核查解除申请")],
-            SeizureState.Overdue => [By(Permission.DecideCases, "立即解除"), ByOfficers("催请负责人立即解除")],
-            SeizureState.Released => [ByOfficers("送达解除决定")],
-            SeizureState.ToReturn or SeizureState.Announced => [ByOfficers("登记领回")],
-            SeizureState.Dropped => [Tells("负责人决定不予实施", InboxBox.Returned)],
+            SeizureState.Proposed => [EntryForOthers(Permission.DecideCases, "审批查封扣押")],
+            SeizureState.Approved => [EntryForOfficers("实施查封扣押")],
+            SeizureState.Unapproved => [EntryForOthers(Permission.DecideCases, "补办审批")],
+            SeizureState.Seized when Report is not null => [EntryForOthers(Permission.DecideCases, "决定解除、延长或者维持")],
+            SeizureState.Seized => [EntryForOfficers(Application is null ? "期满前报请决定" : "核查解除申请")],
+            SeizureState.Overdue => [EntryForOthers(Permission.DecideCases, "立即解除"), EntryForOfficers("催请负责人立即解除")],
+            SeizureState.Released => [EntryForOfficers("送达解除决定")],
+            SeizureState.ToReturn or SeizureState.Announced => [EntryForOfficers("登记领回")],
+            SeizureState.Dropped => [NoticeForOfficers("负责人决定不予实施", InboxBox.Returned)],
             _ => [],
         };
 }

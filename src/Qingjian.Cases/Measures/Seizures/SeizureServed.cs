@@ -9,10 +9,10 @@ internal sealed class SeizureServed(CaseServices services, MeasureLaw law) : Sub
 {
     protected override async Task<Refusal?> Execute(Seizure procedure, PaperServed request, CaseWork work)
     {
-        procedure.Served(request.Paper);
+        procedure.RecordService(request.Paper);
         work.AddHistory($"《{request.Paper.Title}》已送达");
         // Each release has its own service deadline.
-        (await work.Clocks.Running(procedure.Id, work.Cancellation))
+        (await work.Clocks.FindRunning(procedure.Id, work.Cancellation))
             .FirstOrDefault(clock => clock.Key == Seizure.Service && clock.PaperId == request.Paper.Id)
             ?.End(request.On, "已送达", work.Now);
         procedure.Releases = procedure.Releases.ConvertAll(part => part.PaperId == request.Paper.Id ? part with { ServedOn = request.On } : part);
@@ -30,7 +30,7 @@ internal sealed class SeizureServed(CaseServices services, MeasureLaw law) : Sub
         if (await work.Clocks.Pause(procedure.Id, Seizure.Term, test.From, test.To.AddDays(1), "test", "检测、鉴定", work.Cancellation) is { } why)
             return why;
         procedure.Tests = [.. procedure.Tests.Select(each => each == test ? test with { Excluded = true } : each)];
-        await procedure.Follow(work, law);
+        await procedure.SyncEndDate(work, law);
         work.AddHistory($"检测期间已书面告知，期限至{BeijingTime.InChinese(procedure.EndsOn!.Value)}");
         return null;
     }

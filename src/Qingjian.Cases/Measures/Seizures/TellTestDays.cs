@@ -18,9 +18,9 @@ internal sealed class TellTestDays(CaseServices services) : SubProcedureAction<S
         long Version
     ) : IRequest;
 
-    public override Refusal? StateRefusal(Seizure entity) => entity.State == SeizureState.Overdue ? entity.MustRelease() : null;
+    public override Refusal? StateRefusal(Seizure entity) => entity.State == SeizureState.Overdue ? entity.OverdueRefusal() : null;
 
-    protected override async Task<Refusal?> Guard(Seizure procedure, CaseWork work) => await work.Uncertified() ?? procedure.Over(work.Today);
+    protected override async Task<Refusal?> Guard(Seizure procedure, CaseWork work) => await work.CheckOfficers() ?? procedure.CheckNotOverdue(work.Today);
 
     protected override async Task<Refusal?> Execute(Seizure procedure, Request request, CaseWork work)
     {
@@ -28,7 +28,7 @@ internal sealed class TellTestDays(CaseServices services) : SubProcedureAction<S
             return Refusal.OfField("test-days", "from", "检测、鉴定的期间应当明确，并在查封、扣押期间内开始（行政强制法第二十五条），请核对起止日期。");
         if (request.To.DayNumber - request.From.DayNumber >= MaxDays)
             return Refusal.OfField("test-days", "to", $"一次告知的期间不超过{MaxDays}日，请核对结束日期。");
-        var paper = await procedure.Issued(work.Issue("DOC32T", head => SeizurePapers.Test(work.Case, procedure, request, head)));
+        var paper = await procedure.RecordIssue(work.Issue("DOC32T", head => SeizurePapers.BuildTestNotice(work.Case, procedure, request, head)));
         procedure.Tests = [.. procedure.Tests, new(paper.Id, request.From, request.To, false)];
         work.AddHistory($"告知检测期间：{BeijingTime.InChinese(request.From)}至{BeijingTime.InChinese(request.To)}", request.Subject.Trim());
         return null;

@@ -11,20 +11,20 @@ internal sealed class UpholdSeizure(CaseServices services) : SubProcedureAction<
 {
     protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 
-    public override Refusal? StateRefusal(Seizure entity) => entity.State == SeizureState.Overdue ? entity.MustRelease() : null;
+    public override Refusal? StateRefusal(Seizure entity) => entity.State == SeizureState.Overdue ? entity.OverdueRefusal() : null;
 
     protected override Task<bool> IsOffered(Seizure procedure, CaseWork work) => Task.FromResult((procedure.Application ?? procedure.Report) is not null);
 
     protected override Task<Refusal?> Guard(Seizure procedure, CaseWork work) =>
         Task.FromResult(
-            procedure.Over(work.Today)
+            procedure.CheckNotOverdue(work.Today)
                 ?? (procedure.Report is null ? Refusal.Of("not-checked", "须先组织核查，再决定是否维持（查封扣押办法第十九条），请承办人核查后报请决定。") : null)
         );
 
     protected override async Task<Refusal?> Execute(Seizure procedure, Ticked request, CaseWork work)
     {
         if (procedure.Application is not null)
-            await procedure.Issued(work.Issue("DOC33K", head => SeizurePapers.Upheld(work, procedure, request.Reason, head)));
+            await procedure.RecordIssue(work.Issue("DOC33K", head => SeizurePapers.BuildUpholding(work, procedure, request.Reason, head)));
         (procedure.Application, procedure.Report) = (null, null);
         await work.EndClock(Seizure.Check, "维持");
         return null;

@@ -24,21 +24,21 @@ internal sealed record Debt(Money Fine, Money Principal, Money LateFee, DateOnly
 /// <summary>The money of a case, worked out from the service of its decisions, the payments, the appeals and the court's rulings.</summary>
 internal sealed class Debts(MattersDb db, Clocks clocks, CourtWindow window, IFineLedger ledger)
 {
-    private static readonly string[] Paying = ["pay_fine"],
-        Contesting = ["review_apply", "litigation"];
+    private static readonly string[] PaymentKeys = ["pay_fine"],
+        AppealKeys = ["review_apply", "litigation"];
 
     /// <summary>What is still owed today, with the late fee.</summary>
-    public async Task<Money> Owed(CaseWork work) => (await Of(work.Case, work.Today, work.Cancellation))?.Total ?? Money.Zero;
+    public async Task<Money> GetAmountOwed(CaseWork work) => (await LoadDebt(work.Case, work.Today, work.Cancellation))?.Total ?? Money.Zero;
 
     /// <summary>The debt at the end of a day, or null for a case that imposes no money yet.</summary>
-    public async Task<Debt?> Of(Case caseFile, DateOnly on, CancellationToken ct)
+    public async Task<Debt?> LoadDebt(Case caseFile, DateOnly on, CancellationToken ct)
     {
         if (OwedFrom(caseFile) is null)
             return null;
-        var all = await ClocksOf(caseFile, ct);
-        var account = AccountOf(caseFile, all)!;
-        var (left, parts) = (account.Left(on), account.Parts(on));
-        var pay = PayClock(caseFile, all);
+        var caseClocks = await LoadClocks(caseFile, ct);
+        var account = BuildAccount(caseFile, caseClocks)!;
+        var (outstanding, parts) = (account.UnpaidOn(on), account.PartsOn(on));
+        var payClock = FindPayClock(caseFile, caseClocks);
         IEnumerable<string> working =
             parts.Count > 1
                 ? parts.SelectMany(part => (part.Fee?.Working ?? []).Select(line => $"{part.Amount}元的一期：{line}"))
@@ -46,27 +46,27 @@ internal sealed class Debts(MattersDb db, Clocks clocks, CourtWindow window, IFi
         var due = parts.Where(part => part.PaidOn is null).Where((part, place) => place == 0 || part.DueOn <= on).Sum(part => part.Amount - part.Paid);
         return new(
             parts.Sum(part => part.Amount),
-            left.Principal,
-            left.LateFee,
-            parts.Count == 0 ? pay?.DueOn : (parts.FirstOrDefault(part => part.PaidOn is null) ?? parts[^1]).DueOn,
+            outstanding.Principal,
+            outstanding.LateFee,
+            parts.Count == 0 ? payClock?.DueOn : (parts.FirstOrDefault(part => part.PaidOn is null) ?? parts[^1]).DueOn,
             parts.Max(part => part.Fee?.OverdueDays) ?? 0,
-            [.. pay?.Working ?? [], .. working]
+            [.. payClock?.Working ?? [], .. working]
         )
         {
-            Confiscated = left.Confiscated,
-            Expected = Money.Min(due, left.Principal),
+            Confiscated = outstanding.Confiscated,
+            Expected = Money.Min(due, outstanding.Principal),
         };
     }
 
     /// <summary>The account of the decision in force; null if it imposes no payment yet.</summary>
-    public async Task<FineAccount?> Account(Case caseFile, CancellationToken ct) => OwedFrom(caseFile) is null ? null : AccountOf(caseFile, await ClocksOf(caseFile, ct));
+    public async Task<FineAccount?> LoadAccount(Case caseFile, CancellationToken ct) => OwedFrom(caseFile) is null ? null : BuildAccount(caseFile, await LoadClocks(caseFile, ct));
 
     /// <summary>All accounts and refunds of a case, including those of earlier decisions.</summary>
-    public async Task<FineBook> Book(Case caseFile, CancellationToken ct) => BookOf(caseFile, await ClocksOf(caseFile, ct));
+    public async Task<FineBook> LoadBook(Case caseFile, CancellationToken ct) => BuildBook(caseFile, await LoadClocks(caseFile, ct));
 
     /// <summary>Builds the fine book of a case from clocks that are already loaded.</summary>
-    public FineBook BookOf(Case caseFile, IReadOnlyList<DeadlineInstance> all) =>
-        new([.. caseFile.Undone.Select(each => each.Account).Append(AccountOf(caseFile, all)).OfType<FineAccount>()], caseFile.Refunds);
+    public FineBook BuildBook(Case caseFile, IReadOnlyList<DeadlineInstance> caseClocks) =>
+        new([.. caseFile.Undone.Select(each => each.Account).Append(BuildAccount(caseFile, caseClocks)).OfType<FineAccount>()], caseFile.Refunds);
 
     /// <summary>The decision was received on a Beijing day: the fine falls due, and review or suit may be sought.</summary>
     /// <param name="work">The current action.</param>
@@ -74,12 +74,12 @@ internal sealed class Debts(MattersDb db, Clocks clocks, CourtWindow window, IFi
     /// <param name="paperId">The paper that was received.</param>
     /// <param name="printedOn">The paper's date, which decides the time limits that apply.</param>
     /// <param name="contestable">Whether the periods for review and suit start with this service.</param>
-    public async Task Served(CaseWork work, DateOnly received, string paperId, DateOnly printedOn, bool contestable = true)
+    public async Task RecordService(CaseWork work, DateOnly received, string paperId, DateOnly printedOn, bool contestable = true)
     {
         var caseFile = work.Case;
         caseFile.Decision = caseFile.Decision! with { ReceivedOn = received };
         await clocks.End(caseFile.Id, "service", received, "已送达", work.Cancellation);
-        string[] keys = [.. caseFile.Decision.Penalty is { Fine: null, Confiscated: null } ? [] : Paying, .. contestable ? Contesting : []];
+        string[] keys = [.. caseFile.Decision.Penalty is { Fine: null, Confiscated: null } ? [] : PaymentKeys, .. contestable ? AppealKeys : []];
         foreach (var key in keys)
             await clocks.Start(caseFile.ClockOwner(), key, received, paperId, printedOn, work.Cancellation);
         await Settle(work);
@@ -88,27 +88,27 @@ internal sealed class Debts(MattersDb db, Clocks clocks, CourtWindow window, IFi
     /// <summary>After an action that affects money: ends the deadlines of what is paid, then updates the time to apply to the court and the ledger.</summary>
     public async Task Settle(CaseWork work)
     {
-        var (caseFile, all) = (work.Case, await ClocksOf(work.Case, work.Cancellation));
-        var account = AccountOf(caseFile, all);
+        var (caseFile, caseClocks) = (work.Case, await LoadClocks(work.Case, work.Cancellation));
+        var account = BuildAccount(caseFile, caseClocks);
         if (account is not null)
-            EndPaid(work, account, all);
-        window.Keep(work, all, owed: account?.Left(work.Today).Total > Money.Zero);
-        await ledger.Post(DebtorOf(caseFile, caseFile.Version + 1), BookOf(caseFile, all), work.Cancellation);
-        caseFile.Watch(await clocks.Running(caseFile.Id, work.Cancellation));
+            EndPaidClocks(work, account, caseClocks);
+        window.UpdateClock(work, caseClocks, owed: account?.UnpaidOn(work.Today).Total > Money.Zero);
+        await ledger.Post(ToDebtor(caseFile, caseFile.Version + 1), BuildBook(caseFile, caseClocks), work.Cancellation);
+        caseFile.UpdateDueDates(await clocks.FindRunning(caseFile.Id, work.Cancellation));
     }
 
     /// <summary>Every clock of the case, oldest first, as the pending change leaves them.</summary>
-    public async Task<IReadOnlyList<DeadlineInstance>> ClocksOf(Case caseFile, CancellationToken ct)
+    public async Task<IReadOnlyList<DeadlineInstance>> LoadClocks(Case caseFile, CancellationToken ct)
     {
         await db.Set<DeadlineInstance>().Where(clock => clock.OwnerId == caseFile.Id).LoadAsync(ct);
         return [.. db.Set<DeadlineInstance>().Local.Where(clock => clock.OwnerId == caseFile.Id).OrderBy(clock => clock.Position).ThenBy(clock => clock.OpenedAt)];
     }
 
-    public static Debtor DebtorOf(Case caseFile, long version) => new(caseFile.Id, caseFile.OnTheSpot, caseFile.Division, caseFile.EnterpriseId, caseFile.Party.Name, version);
+    public static Debtor ToDebtor(Case caseFile, long version) => new(caseFile.Id, caseFile.OnTheSpot, caseFile.Division, caseFile.EnterpriseId, caseFile.Party.Name, version);
 
     /// <summary>The payment clock of the decision in force; null before that decision is served.</summary>
-    public static DeadlineInstance? PayClock(Case caseFile, IReadOnlyList<DeadlineInstance> all) =>
-        all.LastOrDefault(clock => clock.Key == "pay_fine" && clock.PaperId == caseFile.Decision?.PaperId);
+    public static DeadlineInstance? FindPayClock(Case caseFile, IReadOnlyList<DeadlineInstance> caseClocks) =>
+        caseClocks.LastOrDefault(clock => clock.Key == "pay_fine" && clock.PaperId == caseFile.Decision?.PaperId);
 
     // The amount that remains after a decision is changed is owed without interruption, although the new payment period starts only when the change is served.
     private static DateOnly? OwedFrom(Case caseFile) =>
@@ -116,7 +116,7 @@ internal sealed class Debts(MattersDb db, Clocks clocks, CourtWindow window, IFi
         : caseFile.Undone.LastOrDefault(each => each.Account is not null)?.Account is { Remains.Yuan: > 0 } changed ? changed.EndedOn
         : decision.ReceivedOn;
 
-    private FineAccount? AccountOf(Case caseFile, IReadOnlyList<DeadlineInstance> all)
+    private FineAccount? BuildAccount(Case caseFile, IReadOnlyList<DeadlineInstance> caseClocks)
     {
         if (OwedFrom(caseFile) is not { } from)
             return null;
@@ -124,8 +124,8 @@ internal sealed class Debts(MattersDb db, Clocks clocks, CourtWindow window, IFi
         var plan = execution.Deferral?.Plan ?? [];
         FineDue[] dues =
         [
-            new((decision.Penalty.Fine ?? Money.Zero) - plan.Sum(each => each.Amount), PayClock(caseFile, all)?.DueOn),
-            .. plan.Select(each => new FineDue(each.Amount, all.Single(clock => clock.Id == each.ClockId).DueOn)),
+            new((decision.Penalty.Fine ?? Money.Zero) - plan.Sum(each => each.Amount), FindPayClock(caseFile, caseClocks)?.DueOn),
+            .. plan.Select(each => new FineDue(each.Amount, caseClocks.Single(clock => clock.Id == each.ClockId).DueOn)),
         ];
         return new(
             decision.Number,
@@ -136,28 +136,28 @@ internal sealed class Debts(MattersDb db, Clocks clocks, CourtWindow window, IFi
             execution.Payments
         )
         {
-            ConfiscatedBy = PayClock(caseFile, all)?.DueOn,
+            ConfiscatedBy = FindPayClock(caseFile, caseClocks)?.DueOn,
             Appeals = [.. execution.Contests.Select(each => new AppealPeriod(each.From, each.Until ?? DateOnly.MaxValue))],
             FeeWrittenOffOn = execution.Rulings.FirstOrDefault(each => each.Result == RulingResult.WithoutLateFee)?.On,
             WrittenOffOn = execution.Rulings.FirstOrDefault(each => each.Result is RulingResult.Refused or RulingResult.Ended)?.On,
         };
     }
 
-    private static void EndPaid(CaseWork work, FineAccount account, IReadOnlyList<DeadlineInstance> all)
+    private static void EndPaidClocks(CaseWork work, FineAccount account, IReadOnlyList<DeadlineInstance> caseClocks)
     {
-        var (caseFile, left) = (work.Case, account.Left(work.Today));
+        var (caseFile, outstanding) = (work.Case, account.UnpaidOn(work.Today));
         var deferral = caseFile.Execution?.Deferral;
         var plan = deferral?.Plan ?? [];
-        foreach (var (instalment, part) in plan.Zip(account.Parts(work.Today).TakeLast(plan.Count)))
-            if (all.Single(clock => clock.Id == instalment.ClockId) is { DoneOn: null } clock && (part.PaidOn ?? account.WrittenOffOn) is { } on)
+        foreach (var (instalment, part) in plan.Zip(account.PartsOn(work.Today).TakeLast(plan.Count)))
+            if (caseClocks.Single(clock => clock.Id == instalment.ClockId) is { DoneOn: null } clock && (part.PaidOn ?? account.WrittenOffOn) is { } on)
                 clock.End(on, part.PaidOn is null ? "已核销" : "已缴清", work.Now);
-        if (PayClock(caseFile, all) is not { DoneOn: null } pay || left.Confiscated > Money.Zero)
+        if (FindPayClock(caseFile, caseClocks) is not { DoneOn: null } payClock || outstanding.Confiscated > Money.Zero)
             return;
         if (account.WrittenOffOn is { } waived)
-            pay.End(waived, "已核销", work.Now);
-        else if (left.Principal == Money.Zero)
-            pay.End(account.Payments.Where(each => each.Sum() > each.LateFee).Max(each => (DateOnly?)each.On) ?? work.Today, "已缴清罚款", work.Now);
+            payClock.End(waived, "已核销", work.Now);
+        else if (outstanding.Principal == Money.Zero)
+            payClock.End(account.Payments.Where(each => each.Sum() > each.LateFee).Max(each => (DateOnly?)each.On) ?? work.Today, "已缴清罚款", work.Now);
         else if (plan.Count > 0)
-            pay.End(deferral!.AppliedOn, "批准延期（分期）缴纳", work.Now);
+            payClock.End(deferral!.AppliedOn, "批准延期（分期）缴纳", work.Now);
     }
 }

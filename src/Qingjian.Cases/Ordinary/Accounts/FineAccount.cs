@@ -57,53 +57,53 @@ internal sealed record FineAccount(
     public Money Remains { get; init; }
 
     /// <summary>Fine and confiscation.</summary>
-    public Money Imposed() => Dues.Sum(due => due.Amount) + Confiscated;
+    public Money SumImposed() => Dues.Sum(due => due.Amount) + Confiscated;
 
     /// <summary>The fine or its instalments at the end of a day.</summary>
-    public IReadOnlyList<FinePart> Parts(DateOnly day)
+    public IReadOnlyList<FinePart> PartsOn(DateOnly day)
     {
-        var counted = FeeEnds() is { } last && last < day ? last : day;
+        var feeUntil = FindFeeEndDay() is { } last && last < day ? last : day;
         var parts = new List<FinePart>();
-        var before = Money.Zero;
+        var earlierDues = Money.Zero;
         foreach (var due in Dues)
         {
-            var (shares, paid, taken) = (new List<FinePayment>(), Money.Zero, Money.Zero);
+            var (shares, paid, allocated) = (new List<FinePayment>(), Money.Zero, Money.Zero);
             foreach (var payment in Payments.Where(each => each.On <= day).OrderBy(each => each.On))
             {
                 paid += payment.Principal;
-                var share = (paid - before).UpTo(due.Amount) - taken;
+                var share = (paid - earlierDues).ClampTo(due.Amount) - allocated;
                 if (share > Money.Zero)
                     shares.Add(new(payment.On, share));
-                taken += share;
+                allocated += share;
             }
-            var fee = due.On is { } on ? LateFee.Of(due.Amount, on, counted, PercentPerDay, shares, Appeals) : null;
-            parts.Add(new(due.Amount, due.On, taken, taken == due.Amount && shares.Count > 0 ? shares[^1].On : null, fee));
-            before += due.Amount;
+            var fee = due.On is { } on ? LateFee.Calculate(due.Amount, on, feeUntil, PercentPerDay, shares, Appeals) : null;
+            parts.Add(new(due.Amount, due.On, allocated, allocated == due.Amount && shares.Count > 0 ? shares[^1].On : null, fee));
+            earlierDues += due.Amount;
         }
         return parts;
     }
 
     /// <summary>What is left to pay at the end of a day, apart from what a ruling waives.</summary>
-    public Unpaid Left(DateOnly day)
+    public Unpaid UnpaidOn(DateOnly day)
     {
-        var left = Unsettled(day, ExactFee(day));
+        var unpaid = ComputeUnpaid(day, ExactFee(day));
         return WrittenOffOn <= day ? new(Money.Zero, Money.Zero, Money.Zero)
-            : FeeWrittenOffOn <= day ? left with { LateFee = Money.Zero }
-            : left;
+            : FeeWrittenOffOn <= day ? unpaid with { LateFee = Money.Zero }
+            : unpaid;
     }
 
     /// <summary>For each instalment unpaid at the end of a day: the amount that settles it and all earlier instalments, with their late fee.</summary>
-    public IReadOnlyList<Unpaid> UpToEach(DateOnly day)
+    public IReadOnlyList<Unpaid> ListPayoffAmounts(DateOnly day)
     {
-        var (open, fee) = (Parts(day).Where(part => part.PaidOn is null).ToList(), Left(day).LateFee);
+        var (openParts, fee) = (PartsOn(day).Where(part => part.PaidOn is null).ToList(), UnpaidOn(day).LateFee);
         return
         [
-            .. open.Select(
+            .. openParts.Select(
                 (_, at) =>
                     new Unpaid(
-                        open.Take(at + 1).Sum(part => part.Amount - part.Paid),
+                        openParts.Take(at + 1).Sum(part => part.Amount - part.Paid),
                         Money.Zero,
-                        fee.Beyond(Money.Round(open.Skip(at + 1).Sum(part => part.Fee?.Exact ?? 0)))
+                        fee.ExcessOver(Money.Round(openParts.Skip(at + 1).Sum(part => part.Fee?.Exact ?? 0)))
                     )
             ),
         ];
@@ -112,31 +112,31 @@ internal sealed record FineAccount(
     /// <summary>The due day of the earliest amount still unpaid at the end of a day; null while it is not known.</summary>
     public DateOnly? NextDue(DateOnly day)
     {
-        var parts = Parts(day);
-        var late = Left(day).LateFee > Money.Zero ? parts.FirstOrDefault(part => part.Fee?.Exact > 0) : null;
-        return new[] { late?.DueOn, parts.FirstOrDefault(part => part.PaidOn is null)?.DueOn, Left(day).Confiscated > Money.Zero ? ConfiscatedBy : null }.Min();
+        var parts = PartsOn(day);
+        var latePart = UnpaidOn(day).LateFee > Money.Zero ? parts.FirstOrDefault(part => part.Fee?.Exact > 0) : null;
+        return new[] { latePart?.DueOn, parts.FirstOrDefault(part => part.PaidOn is null)?.DueOn, UnpaidOn(day).Confiscated > Money.Zero ? ConfiscatedBy : null }.Min();
     }
 
     /// <summary>The balance at the end of a day.</summary>
-    public FineBalance On(DateOnly day)
+    public FineBalance BalanceOn(DateOnly day)
     {
         if (day < From)
             return FineBalance.None;
         if (EndedOn is { } ended && ended <= day)
         {
-            var (lapsed, fee) = (Imposed() - Remains, Money.Round(ExactFee(ended)));
-            return new(lapsed, fee.Yuan, Money.Zero, Money.Zero, lapsed + fee, Payments.Sum(each => each.Sum()).Beyond(Remains));
+            var (lapsed, fee) = (SumImposed() - Remains, Money.Round(ExactFee(ended)));
+            return new(lapsed, fee.Yuan, Money.Zero, Money.Zero, lapsed + fee, Payments.Sum(each => each.Sum()).ExcessOver(Remains));
         }
         var exact = ExactFee(day);
-        var left = Unsettled(day, exact);
-        var paid = Imposed() + Money.Round(exact) - left.Total;
+        var unpaid = ComputeUnpaid(day, exact);
+        var paid = SumImposed() + Money.Round(exact) - unpaid.Total;
         var waived =
-            WrittenOffOn <= day ? left.Total
-            : FeeWrittenOffOn <= day ? left.LateFee
+            WrittenOffOn <= day ? unpaid.Total
+            : FeeWrittenOffOn <= day ? unpaid.LateFee
             : Money.Zero;
-        return new(Imposed(), exact, paid, waived, Money.Zero, Payments.Where(each => each.On <= day).Sum(each => each.Sum()) - paid)
+        return new(SumImposed(), exact, paid, waived, Money.Zero, Payments.Where(each => each.On <= day).Sum(each => each.Sum()) - paid)
         {
-            NotYetDue = WrittenOffOn <= day ? Money.Zero : Ahead(day, left),
+            NotYetDue = WrittenOffOn <= day ? Money.Zero : SumNotYetDue(day, unpaid),
         };
     }
 
@@ -151,14 +151,14 @@ internal sealed record FineAccount(
             .Concat(Appeals.Where(appeal => appeal.Until < DateOnly.MaxValue).Select(appeal => appeal.Until.AddDays(1)));
 
     // Each instalment has its own last day, and a deferral moves it.
-    private Money Ahead(DateOnly day, Unpaid left) =>
-        Parts(day).Where(part => !(part.DueOn < day)).Sum(part => part.Amount - part.Paid) + (ConfiscatedBy < day ? Money.Zero : left.Confiscated);
+    private Money SumNotYetDue(DateOnly day, Unpaid unpaid) =>
+        PartsOn(day).Where(part => !(part.DueOn < day)).Sum(part => part.Amount - part.Paid) + (ConfiscatedBy < day ? Money.Zero : unpaid.Confiscated);
 
-    private DateOnly? FeeEnds() => new[] { FeeWrittenOffOn, WrittenOffOn, EndedOn }.Min();
+    private DateOnly? FindFeeEndDay() => new[] { FeeWrittenOffOn, WrittenOffOn, EndedOn }.Min();
 
-    private decimal ExactFee(DateOnly day) => Parts(day).Sum(part => part.Fee?.Exact ?? 0);
+    private decimal ExactFee(DateOnly day) => PartsOn(day).Sum(part => part.Fee?.Exact ?? 0);
 
-    private Unpaid Unsettled(DateOnly day, decimal exactFee)
+    private Unpaid ComputeUnpaid(DateOnly day, decimal exactFee)
     {
         var payments = Payments.Where(each => each.On <= day).OrderBy(each => each.On).ToList();
         // A review that became known later may show that more late fee was paid than had accrued. The excess is refunded, not credited to later days.

@@ -36,10 +36,10 @@ internal sealed record FineBalance(Money Imposed, decimal ExactFee, Money Paid, 
 internal sealed record FineBook(IReadOnlyList<FineAccount> Accounts, IReadOnlyList<Refund> Refunds)
 {
     /// <summary>The balance at the end of a Beijing day.</summary>
-    public FineBalance On(DateOnly day)
+    public FineBalance BalanceOn(DateOnly day)
     {
-        var all = Accounts.Aggregate(FineBalance.None, (sum, account) => sum.Plus(account.On(day)));
-        return all with { ToRefund = all.ToRefund.Beyond(Refunds.Where(each => each.On <= day).Sum(each => each.Amount)) };
+        var total = Accounts.Aggregate(FineBalance.None, (sum, account) => sum.Plus(account.BalanceOn(day)));
+        return total with { ToRefund = total.ToRefund.ExcessOver(Refunds.Where(each => each.On <= day).Sum(each => each.Amount)) };
     }
 }
 

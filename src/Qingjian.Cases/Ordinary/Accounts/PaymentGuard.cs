@@ -6,13 +6,13 @@ namespace Qingjian.Cases.Ordinary.Accounts;
 internal static class PaymentGuard
 {
     /// <summary>The most that a payment of a day can be: what was owed then, and has not been paid since.</summary>
-    public static Unpaid Room(FineAccount account, DateOnly on)
+    public static Unpaid MaxPayable(FineAccount account, DateOnly on)
     {
-        var (left, later) = (account.Left(on), account.Payments.Where(each => each.On > on).ToList());
+        var (left, later) = (account.UnpaidOn(on), account.Payments.Where(each => each.On > on).ToList());
         return new(
-            left.Principal.Beyond(later.Sum(each => each.Principal)),
-            left.Confiscated.Beyond(later.Sum(each => each.Confiscated)),
-            left.LateFee.Beyond(later.Sum(each => each.LateFee))
+            left.Principal.ExcessOver(later.Sum(each => each.Principal)),
+            left.Confiscated.ExcessOver(later.Sum(each => each.Confiscated)),
+            left.LateFee.ExcessOver(later.Sum(each => each.LateFee))
         );
     }
 
@@ -44,33 +44,33 @@ internal static class PaymentGuard
         },
         new("required", "有票据号", "", it => string.IsNullOrWhiteSpace(it.Payment.ReceiptNo), "请填写票据号。") { Field = "receiptNo" },
         new("payment-twice", "同一张票据只登记一次", "", it =>
-            it.Account.Payments.FirstOrDefault(each => UserInput.NameKey(each.ReceiptNo) == UserInput.NameKey(it.Payment.ReceiptNo)) is { } same
-                ? $"这张票据已经登记（{BeijingTime.InChinese(same.On)}，{same.Sum()} 元），请核对票据号。"
+            it.Account.Payments.FirstOrDefault(each => UserInput.NameKey(each.ReceiptNo) == UserInput.NameKey(it.Payment.ReceiptNo)) is { } duplicate
+                ? $"这张票据已经登记（{BeijingTime.InChinese(duplicate.On)}，{duplicate.Sum()} 元），请核对票据号。"
                 : null
         )
         {
             Field = "receiptNo",
         },
-        new("payment-over", "不超过尚欠的罚款、没收款和加处罚款", "", it => Over(it.Payment, Room(it.Account, it.Payment.On))),
+        new("payment-over", "不超过尚欠的罚款、没收款和加处罚款", "", it => CheckOverpayment(it.Payment, MaxPayable(it.Account, it.Payment.On))),
     ];
 
     /// <summary>Returns a refusal if the account cannot accept the payment, otherwise null.</summary>
-    public static Refusal? Fault(FineAccount account, Payment payment, DateOnly today) => Rules.WhyNow((account, payment, today));
+    public static Refusal? Validate(FineAccount account, Payment payment, DateOnly today) => Rules.FindFirstRefusal((account, payment, today));
 
     private static Money[] Amounts(Payment payment) => [payment.Principal, payment.Confiscated, payment.LateFee];
 
-    private static Refusal? Over(Payment payment, Unpaid room)
+    private static Refusal? CheckOverpayment(Payment payment, Unpaid payable)
     {
-        return payment.Principal > room.Principal ? Beyond("principal", "罚款", room.Principal)
-            : payment.Confiscated > room.Confiscated ? Beyond("confiscated", "没收款", room.Confiscated)
-            : payment.LateFee > room.LateFee ? Beyond("lateFee", "加处罚款", room.LateFee)
+        return payment.Principal > payable.Principal ? RefuseExcess("principal", "罚款", payable.Principal)
+            : payment.Confiscated > payable.Confiscated ? RefuseExcess("confiscated", "没收款", payable.Confiscated)
+            : payment.LateFee > payable.LateFee ? RefuseExcess("lateFee", "加处罚款", payable.LateFee)
             : null;
 
-        static Refusal Beyond(string field, string word, Money owed) => Refusal.OfField("payment-over", field, $"超过尚欠{word} {owed} 元，请核对。");
+        static Refusal RefuseExcess(string field, string word, Money owed) => Refusal.OfField("payment-over", field, $"超过尚欠{word} {owed} 元，请核对。");
     }
 
     /// <summary>For example 罚款 1,000.00 元，加处罚款 30.00 元.</summary>
-    public static string Said(Payment payment) =>
+    public static string DescribePayment(Payment payment) =>
         string.Join(
             '，',
             new (string Word, Money Amount)[] { ("罚款", payment.Principal), ("没收违法所得", payment.Confiscated), ("加处罚款", payment.LateFee) }

@@ -9,7 +9,7 @@ namespace Qingjian.Cases.Ordinary.Approving;
 internal sealed record TickedItem(string Name, string Text, string Article, bool Passed, string Note)
 {
     /// <summary>As papers print it, e.g. 符合要求。已核对铭牌.</summary>
-    public string Finding() => $"{(Passed ? "符合要求" : "不符合要求")}{(Note.Length > 0 ? $"。{Note}" : "")}";
+    public string FormatFinding() => $"{(Passed ? "符合要求" : "不符合要求")}{(Note.Length > 0 ? $"。{Note}" : "")}";
 }
 
 /// <summary>The ticks of one review, approval or refusal. Written with its action and never changed.</summary>

@@ -19,7 +19,7 @@ internal sealed record ApprovalStep(IReadOnlyList<string> Acts, IReadOnlyList<st
     /// <summary>Advice on what to do if an item fails; a sentence without its full stop.</summary>
     public string Otherwise { get; init; } = "请作出不同意的决定，或者待补正后再办理";
 
-    public bool Has(string act) => Acts.Contains(act) || Refusals.Contains(act);
+    public bool HasAction(string act) => Acts.Contains(act) || Refusals.Contains(act);
 }
 
 /// <summary>What <c>law/approval-items</c> says, by the day of the review.</summary>
@@ -30,10 +30,10 @@ internal sealed class ApprovalLaw(IOptions<StorageOptions> storage)
     public IReadOnlyList<ApprovalStep> On(DateOnly day) => table.On(day).Body.Steps;
 
     /// <summary>The approval step of an action; without items where the law of that day has none for it.</summary>
-    public ApprovalStep Of(string act, DateOnly day) => On(day).FirstOrDefault(step => step.Has(act)) ?? new([], [], []);
+    public ApprovalStep FindStep(string act, DateOnly day) => On(day).FirstOrDefault(step => step.HasAction(act)) ?? new([], [], []);
 
     /// <summary>The names of the items in an action's approval step.</summary>
-    public IReadOnlyList<string> Names(string act, DateOnly day) => [.. Of(act, day).Items.Select(item => item.Name)];
+    public IReadOnlyList<string> ListItemNames(string act, DateOnly day) => [.. FindStep(act, day).Items.Select(item => item.Name)];
 
     private sealed record Body(IReadOnlyList<ApprovalStep> Steps);
 }

@@ -7,7 +7,7 @@ namespace Qingjian.Cases.Ordinary.Approving;
 internal sealed class Approvals(MattersDb db, ApprovalLaw law)
 {
     /// <summary>Most characters of a note.</summary>
-    public const int MaxWords = 200;
+    public const int MaxNoteLength = 200;
 
     public static readonly Rule<Ticking>[] Rules =
     [
@@ -43,8 +43,8 @@ internal sealed class Approvals(MattersDb db, ApprovalLaw law)
         {
             Field = "items",
         },
-        new("review-note-long", $"每项说明不超过{MaxWords}个字", "", it =>
-            it.Lines.FirstOrDefault(each => each.Note.Length > MaxWords) is { } line ? $"{line.Named}的说明不超过{MaxWords}个字，请写得简短些。" : null
+        new("review-note-long", $"每项说明不超过{MaxNoteLength}个字", "", it =>
+            it.Lines.FirstOrDefault(each => each.Note.Length > MaxNoteLength) is { } line ? $"{line.Named}的说明不超过{MaxNoteLength}个字，请写得简短些。" : null
         )
         {
             Field = "items",
@@ -52,12 +52,12 @@ internal sealed class Approvals(MattersDb db, ApprovalLaw law)
     ];
 
     /// <summary>Adds the ticks to the commit of the current action, or says which item prevents that.</summary>
-    public async Task<Outcome<Approval>> Tick(ITicked request, string caseId, string division, UnitOfWork work)
+    public async Task<Outcome<Approval>> RecordTicks(ITicked request, string caseId, string division, UnitOfWork work)
     {
-        var step = law.Of(work.Audit.Kind, work.Today);
+        var step = law.FindStep(work.Audit.Kind, work.Today);
         var approves = step.Acts.Contains(work.Audit.Kind) && !request.Refuses();
-        var sheet = new Ticking(step, request.Items ?? [], approves);
-        if (work.CheckNow(Rules, sheet) is { } why)
+        var ticking = new Ticking(step, request.Items ?? [], approves);
+        if (work.CheckNow(Rules, ticking) is { } why)
             return why;
         var approval = new Approval
         {
@@ -69,7 +69,7 @@ internal sealed class Approvals(MattersDb db, ApprovalLaw law)
             Word = work.Audit.Title,
             Items =
             [
-                .. from each in sheet.Lines
+                .. from each in ticking.Lines
                 where each.Tick is not null
                 select new TickedItem(each.Item.Name, each.Item.Text, each.Article, each.Tick!.Passed, each.Note),
             ],
@@ -82,14 +82,14 @@ internal sealed class Approvals(MattersDb db, ApprovalLaw law)
 
     /// <summary>Builds the tables printed below the text of a paper of the action's entity: the latest ticks of each approval step that uses this paper as its
     /// form.</summary>
-    public async Task<IReadOnlyList<Block>> Printed(string code, string caseId, UnitOfWork work)
+    public async Task<IReadOnlyList<Block>> BuildTickTables(string code, string caseId, UnitOfWork work)
     {
         var steps = law.On(work.Today).Where(step => step.Paper == code).ToList();
         if (steps.Count == 0)
             return [];
         await db.Set<Approval>().Where(each => each.CaseId == caseId).LoadAsync(work.Cancellation);
-        var own = db.Set<Approval>().Local.Where(each => each.OwnerId == work.Audit.ObjectId).OrderBy(each => each.Ordinal).ToList();
-        return [.. steps.Select(step => own.FindLast(each => step.Has(each.Act))).OfType<Approval>().Where(each => each.Items.Count > 0).SelectMany(Table)];
+        var ownApprovals = db.Set<Approval>().Local.Where(each => each.OwnerId == work.Audit.ObjectId).OrderBy(each => each.Ordinal).ToList();
+        return [.. steps.Select(step => ownApprovals.FindLast(each => step.HasAction(each.Act))).OfType<Approval>().Where(each => each.Items.Count > 0).SelectMany(Table)];
     }
 
     /// <summary>The ticks of one request, matched with the items that the law lists.</summary>
@@ -102,7 +102,7 @@ internal sealed class Approvals(MattersDb db, ApprovalLaw law)
 
     internal sealed record Line(ApprovalItem Item, ReviewItem? Tick)
     {
-        public string Article => CaseText.Article(Item.Article);
+        public string Article => CaseText.FormatArticle(Item.Article);
         public string Named => $"“{Item.Name}”一项";
         public string Under => Article.Length > 0 ? $"（{Article}）" : "";
         public string Note => Tick?.Note.Trim() ?? "";
@@ -115,7 +115,7 @@ internal sealed class Approvals(MattersDb db, ApprovalLaw law)
                 [16, 33, 31, 20],
                 [
                     ["事项", "内容", "依据", "结论"],
-                    .. approval.Items.Select(IReadOnlyList<string> (item) => [item.Name, item.Text, item.Article, item.Finding()]),
+                    .. approval.Items.Select(IReadOnlyList<string> (item) => [item.Name, item.Text, item.Article, item.FormatFinding()]),
                 ],
                 4
             ),

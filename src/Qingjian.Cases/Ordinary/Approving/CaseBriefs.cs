@@ -10,35 +10,35 @@ internal sealed class CaseBriefs(MattersDb db) : IBriefs
 {
     public string Type => "case";
 
-    public async Task<IReadOnlyList<SigningBrief>> Of(IReadOnlyList<string> ids, CancellationToken ct) =>
-        [.. (await db.Set<Case>().AsNoTracking().Where(caseFile => ids.Contains(caseFile.Id)).ToListAsync(ct)).Select(Of).OfType<SigningBrief>()];
+    public async Task<IReadOnlyList<SigningBrief>> BuildBriefs(IReadOnlyList<string> ids, CancellationToken ct) =>
+        [.. (await db.Set<Case>().AsNoTracking().Where(caseFile => ids.Contains(caseFile.Id)).ToListAsync(ct)).Select(BuildBrief).OfType<SigningBrief>()];
 
     // The branches follow the order of the inbox items, because the head is shown the first of those.
-    private SigningBrief? Of(Case caseFile)
+    private SigningBrief? BuildBrief(Case caseFile)
     {
         var undecided = CaseStateMachine.Undecided.Contains(caseFile.State);
         return caseFile switch
         {
-            { State: CaseState.Filing } => OfFiling(caseFile),
-            { Extension: { Open: true } asked } when undecided => Make(
+            { State: CaseState.Filing } => BuildFilingBrief(caseFile),
+            { Extension: { Open: true } request } when undecided => CreateBrief(
                 caseFile,
                 "延期",
-                $"{asked.ByName}申请延长办案期限：",
-                asked.Reason,
+                $"{request.ByName}申请延长办案期限：",
+                request.Reason,
                 $"案件现在是“{caseFile.State.InChinese()}”。"
             ),
-            { Recusal: { Granted: null } asked } => Make(caseFile, "回避", $"{asked.ByName}申请{asked.Name}回避：", asked.Reason, ""),
-            { PartyChange: { } asked } => Make(caseFile, "更正当事人", $"{asked.ByName}申请更正当事人：", asked.Reason, ""),
-            { Closing: { On: null } asked } => Make(caseFile, "结案", $"{asked.ProposedByName}提请结案：", asked.Ground, SigningBrief.Quote(asked.Result)),
-            _ when undecided && caseFile.LatestPenalty() is { } penalty => OfDecision(caseFile, penalty),
+            { Recusal: { Granted: null } request } => CreateBrief(caseFile, "回避", $"{request.ByName}申请{request.Name}回避：", request.Reason, ""),
+            { PartyChange: { } request } => CreateBrief(caseFile, "更正当事人", $"{request.ByName}申请更正当事人：", request.Reason, ""),
+            { Closing: { On: null } request } => CreateBrief(caseFile, "结案", $"{request.ProposedByName}提请结案：", request.Ground, SigningBrief.Quote(request.Result)),
+            _ when undecided && caseFile.LatestPenalty() is { } penalty => BuildDecisionBrief(caseFile, penalty),
             _ => null,
         };
     }
 
-    private SigningBrief OfFiling(Case caseFile)
+    private SigningBrief BuildFilingBrief(Case caseFile)
     {
-        var unit = caseFile.Filing.Unit is { Standing: UnitStanding.Given, Text: { } said, ByName: { } by } ? $"{by}的意见：{SigningBrief.Quote(said)}" : "";
-        return Make(caseFile, "立案", SigningBrief.Quote(caseFile.Facts), $"涉嫌{caseFile.CauseName}", $"{caseFile.Filing.ProposedByName}提请立案。{unit}") with
+        var unitOpinion = caseFile.Filing.Unit is { Standing: UnitStanding.Given, Text: { } opinion, ByName: { } by } ? $"{by}的意见：{SigningBrief.Quote(opinion)}" : "";
+        return CreateBrief(caseFile, "立案", SigningBrief.Quote(caseFile.Facts), $"涉嫌{caseFile.CauseName}", $"{caseFile.Filing.ProposedByName}提请立案。{unitOpinion}") with
         {
             Tag = caseFile.Filing.Conditions is { PrimaFacie: true, Punishable: true, OwnJurisdiction: true, WithinLimitation: true } ? "承办人已核四项条件" : null,
             Warning =
@@ -51,12 +51,12 @@ internal sealed class CaseBriefs(MattersDb db) : IBriefs
         };
     }
 
-    private static SigningBrief OfDecision(Case caseFile, Penalty penalty)
+    private static SigningBrief BuildDecisionBrief(Case caseFile, Penalty penalty)
     {
         string?[] kinds =
         [
             penalty.Warning ? PenaltyKinds.Warning : null,
-            penalty.Fine is { } fine ? $"罚款 {PaperWords.Figures(fine)} 元" : null,
+            penalty.Fine is { } fine ? $"罚款 {PaperWords.FormatFigures(fine)} 元" : null,
             .. penalty.Other,
         ];
         var proposed = penalty.IsNone()
@@ -64,19 +64,19 @@ internal sealed class CaseBriefs(MattersDb db) : IBriefs
             : $"{(caseFile.Notice is null ? "承办人建议" : "已告知拟")}{string.Join("、", kinds.OfType<string>().Distinct())}";
         var undiscussed =
             caseFile is { State: CaseState.Collective, Discussion: null }
-            || (caseFile.Notice is not null && HearingRules.Discussed.FirstBroken((caseFile, caseFile.DiscussionTold())) is not null);
-        string?[] course =
+            || (caseFile.Notice is not null && HearingRules.Discussed.FindFirstBroken((caseFile, caseFile.NoticeDiscussionNeed())) is not null);
+        string?[] progress =
         [
             caseFile.Defence switch
             {
-                { Findings.Count: > 0 } heard => $"当事人申辩 {heard.Findings.Count} 条，采纳或者部分采纳 {heard.Findings.Count(each => each.Accepted)} 条",
+                { Findings.Count: > 0 } defence => $"当事人申辩 {defence.Findings.Count} 条，采纳或者部分采纳 {defence.Findings.Count(each => each.Accepted)} 条",
                 { Statement: not null } => "当事人提出了陈述申辩",
                 { WaivedAt: not null } => "当事人放弃陈述申辩",
                 _ => caseFile.Notice?.ReceivedOn is null ? null : "没有登记当事人的陈述申辩",
             },
             caseFile.Hearing is { RecordedAt: not null } ? "已经听证" : null,
             caseFile.LegalReviewStands() ? "法制审核通过" : null,
-            caseFile.Discussion is { } met ? $"集体讨论 {met.Votes.Count} 人中 {met.Votes.Count(vote => vote.Agrees)} 人同意"
+            caseFile.Discussion is { } discussion ? $"集体讨论 {discussion.Votes.Count} 人中 {discussion.Votes.Count(vote => vote.Agrees)} 人同意"
             : undiscussed ? "还没有集体讨论"
             : null,
             // The re-inspection deadline is usually earlier than that of the decision, and is then the deadline that the row shows.
@@ -85,18 +85,18 @@ internal sealed class CaseBriefs(MattersDb db) : IBriefs
                 ? "责令改正还没有复查（本件的时限取复查和决定中较早的一个）"
                 : null,
         ];
-        var what = caseFile switch
+        var subject = caseFile switch
         {
             { State: CaseState.LegalReview } when !caseFile.LegalReviewStands() => "法制审核",
             { State: CaseState.UnderReview, Review: null } => "案件审查",
             _ when undiscussed => "集体讨论",
             _ => penalty.IsNone() ? "不予处罚决定" : "处罚决定",
         };
-        return Make(caseFile, what, SigningBrief.Quote(caseFile.Facts), proposed, SigningBrief.Quote(string.Join("；", course.OfType<string>()))) with { Tag = what };
+        return CreateBrief(caseFile, subject, SigningBrief.Quote(caseFile.Facts), proposed, SigningBrief.Quote(string.Join("；", progress.OfType<string>()))) with { Tag = subject };
     }
 
-    private static SigningBrief Make(Case caseFile, string what, string why, string decisive, string rest) =>
-        new(caseFile.Id, caseFile.Version, $"{what}：{caseFile.Title}", why, SigningBrief.Quote(decisive), rest)
+    private static SigningBrief CreateBrief(Case caseFile, string subject, string why, string decisive, string rest) =>
+        new(caseFile.Id, caseFile.Version, $"{subject}：{caseFile.Title}", why, SigningBrief.Quote(decisive), rest)
         {
             Waiting = caseFile.Investigators.Any() ? string.Join("、", caseFile.Investigators.Select(each => each.Name)) : caseFile.Filing.ProposedByName,
         };

@@ -78,7 +78,7 @@ internal sealed record ItemMaterial(string Name, string? PaperId = null, string?
         );
 
     /// <summary>Creates a material from each labelled text, omitting empty texts.</summary>
-    public static IEnumerable<ItemMaterial> Said(params IEnumerable<(string Name, string? Text)> parts) =>
+    public static IEnumerable<ItemMaterial> FromTexts(params IEnumerable<(string Name, string? Text)> parts) =>
         parts.Where(part => !string.IsNullOrEmpty(part.Text)).Select(part => new ItemMaterial(part.Name, Text: part.Text));
 
     /// <summary>Stored files, numbered under one name.</summary>

@@ -24,16 +24,16 @@ internal static class ReadApprovals
 
     public static void Map(RouteGroupBuilder approvals)
     {
-        approvals.MapGet("/{id}", ReadTaken).Requires(Permission.ReadCases).WithSummary("案件历次审核审批勾选的事项");
+        approvals.MapGet("/{id}", ListApprovals).Requires(Permission.ReadCases).WithSummary("案件历次审核审批勾选的事项");
         approvals.MapGet("/{id}/{act}", ReadSheet).Requires(Permission.ReadCases).WithSummary("一个审核审批步骤须勾选的事项");
     }
 
-    private static async Task<Outcome<List<Taken>>> ReadTaken(string id, CaseServices services, CancellationToken ct)
+    private static async Task<Outcome<List<Taken>>> ListApprovals(string id, CaseServices services, CancellationToken ct)
     {
-        if (await Find(id, services, ct) is not var (caseFile, _))
+        if (await FindCaseAndTrack(id, services, ct) is not var (caseFile, _))
             return Refusal.NotFound;
-        var own = services.Db.Set<Approval>().AsNoTracking().Where(each => each.CaseId == caseFile.Id && each.OwnerId == id).OrderBy(each => each.Ordinal);
-        return (await own.ToListAsync(ct)).Where(each => each.Items.Count > 0).Select(each => new Taken(each.Word, each.ByName, each.At, each.Items)).ToList();
+        var ownApprovals = services.Db.Set<Approval>().AsNoTracking().Where(each => each.CaseId == caseFile.Id && each.OwnerId == id).OrderBy(each => each.Ordinal);
+        return (await ownApprovals.ToListAsync(ct)).Where(each => each.Items.Count > 0).Select(each => new Taken(each.Word, each.ByName, each.At, each.Items)).ToList();
     }
 
     private static async Task<Outcome<Sheet>> ReadSheet(
@@ -45,25 +45,25 @@ internal static class ReadApprovals
         CancellationToken ct
     )
     {
-        if (await Find(id, services, ct) is not var (caseFile, procedure))
+        if (await FindCaseAndTrack(id, services, ct) is not var (caseFile, procedure))
             return Refusal.NotFound;
         var kind = $"{(procedure is null ? caseFile.ClockOwner().Type : services.Tracks.TypeOf(procedure))}.{act}";
-        var (step, items) = (law.Of(kind, BeijingTime.DayOf(services.Db.Now)), new List<Item>());
+        var (step, items) = (law.FindStep(kind, BeijingTime.DayOf(services.Db.Now)), new List<Item>());
         foreach (var item in step.Items)
         {
-            var beside = new List<ItemMaterial>();
+            var itemMaterials = new List<ItemMaterial>();
             foreach (var material in item.Materials)
-                beside.AddRange(await materials.Of(material, caseFile, procedure, ct));
-            items.Add(new(item.Name, item.Text, CaseText.Article(item.Article), beside));
+                itemMaterials.AddRange(await materials.ListMaterials(material, caseFile, procedure, ct));
+            items.Add(new(item.Name, item.Text, CaseText.FormatArticle(item.Article), itemMaterials));
         }
         return new Sheet(step.Refusals.Contains(kind), items);
     }
 
-    private static async Task<(Case File, SubProcedure? Track)?> Find(string id, CaseServices services, CancellationToken ct) =>
-        await CaseOf(id, services, ct) is { } caseFile ? (caseFile, null)
-        : await services.Tracks.WithId(id, ct) is { } procedure && await CaseOf(procedure.CaseId, services, ct) is { } its ? (its, procedure)
+    private static async Task<(Case File, SubProcedure? Track)?> FindCaseAndTrack(string id, CaseServices services, CancellationToken ct) =>
+        await FindCase(id, services, ct) is { } caseFile ? (caseFile, null)
+        : await services.Tracks.FindById(id, ct) is { } procedure && await FindCase(procedure.CaseId, services, ct) is { } owningCase ? (owningCase, procedure)
         : null;
 
-    private static async Task<Case?> CaseOf(string id, CaseServices services, CancellationToken ct) =>
+    private static async Task<Case?> FindCase(string id, CaseServices services, CancellationToken ct) =>
         await services.Db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) ?? await services.StandIns.Find(id, ct);
 }

@@ -44,7 +44,7 @@ internal sealed record TierOffer(
 /// <summary>The causes that an officer's words or the facts point to. It is a POST because facts name people, and addresses are logged.</summary>
 internal static class FindCauses
 {
-    private const int Longest = 4000,
+    private const int MaxTextLength = 4000,
         MaxKept = 10;
 
     /// <param name="ActDay">Last Beijing day of the act.</param>
@@ -69,16 +69,16 @@ internal static class FindCauses
 
     private static Ok<Answer> Handle(Request request, Rulebook book, CaseLaw law, Statutes statutes, CallerContext caller)
     {
-        var (day, catalogue) = (request.ActDay, book.Causes(request.ActDay).In(caller.Current.Division));
+        var (day, catalogue) = (request.ActDay, book.Causes(request.ActDay).ForDivision(caller.Current.Division));
         var (text, element) = UserInput.Text(request.Words) is { Length: > 0 } words ? (words, "") : (UserInput.Text(request.Facts), request.Element ?? "");
-        var hits = text.Length == 0 ? [] : catalogue.Search(text[..Math.Min(text.Length, Longest)], element, day);
-        var kept = (request.Keep ?? []).Except(hits.Select(hit => hit.Row.Code)).Take(MaxKept).Select(code => law.Cause(code ?? "", day)).OfType<Cause>();
-        return TypedResults.Ok(new Answer([.. hits.Select(hit => Offer(hit.Row, hit.Sure))], [.. kept.Where(Here).Select(row => Offer(row, false))]));
+        var hits = text.Length == 0 ? [] : catalogue.Search(text[..Math.Min(text.Length, MaxTextLength)], element, day);
+        var kept = (request.Keep ?? []).Except(hits.Select(hit => hit.Row.Code)).Take(MaxKept).Select(code => law.FindCause(code ?? "", day)).OfType<Cause>();
+        return TypedResults.Ok(new Answer([.. hits.Select(hit => ToCauseOffer(hit.Row, hit.Sure))], [.. kept.Where(AppliesHere).Select(row => ToCauseOffer(row, false))]));
 
-        bool Here(Cause row) => row.HoldsIn(caller.Current.Division);
+        bool AppliesHere(Cause row) => row.HoldsIn(caller.Current.Division);
 
-        CauseOffer Offer(Cause hit, bool sure) =>
-            new(hit.Code, hit.Name, hit.Entry.Hint, hit.Key, sure, [.. catalogue.Of(hit.Code).Where(row => row.HoldsOn(day)).Select(Row)]);
+        CauseOffer ToCauseOffer(Cause hit, bool sure) =>
+            new(hit.Code, hit.Name, hit.Entry.Hint, hit.Key, sure, [.. catalogue.ListRows(hit.Code).Where(row => row.HoldsOn(day)).Select(Row)]);
 
         RowOffer Row(Cause row) =>
             new(
@@ -88,15 +88,15 @@ internal static class FindCauses
                 row.Basis.Authority,
                 row.Basis.Note,
                 row.Basis.Detention.Count == 0 ? null : string.Join('；', row.Basis.Detention.Select(each => each.Article).Distinct()),
-                [.. row.Basis.Tiers.Select(tier => Tier(LawCandidate.Of(row, tier, day), tier, statutes, day))]
+                [.. row.Basis.Tiers.Select(tier => ToTierOffer(LawCandidate.Of(row, tier, day), tier, statutes, day))]
             );
     }
 
-    private static TierOffer Tier(LawCandidate basis, FineTier tier, Statutes statutes, DateOnly day)
+    private static TierOffer ToTierOffer(LawCandidate basis, FineTier tier, Statutes statutes, DateOnly day)
     {
         List<string> clauses =
         [
-            .. (Citation.Read(basis.PenaltyLaw) ?? [])
+            .. (Citation.Parse(basis.PenaltyLaw) ?? [])
                 .SelectMany(place => statutes.Read(place, day)?.Lines ?? [])
                 .SelectMany(line => line.Split('，', '；', '。', '：')),
         ];
@@ -110,14 +110,14 @@ internal static class FindCauses
             basis.PenaltyLaw,
             tier.Fine?.InWords(),
             [.. tier.Further.Select(each => each.InWords())],
-            tier.Persons?.Said(),
+            tier.Persons?.Describe(),
             tier.Persons is { Order: Ordered.Shall, If: null, When: null },
-            [.. clauses.Where(clause => Names(clause, tier.Fine)).Take(1)],
-            [.. clauses.Where(clause => Names(clause, tier.Persons) || kinds.Exists(clause.Contains)).Distinct()]
+            [.. clauses.Where(clause => StatesFine(clause, tier.Fine)).Take(1)],
+            [.. clauses.Where(clause => StatesFine(clause, tier.Persons) || kinds.Exists(clause.Contains)).Distinct()]
         );
     }
 
-    private static bool Names(string clause, StatutoryFine? fine) =>
+    private static bool StatesFine(string clause, StatutoryFine? fine) =>
         fine is { Max: { } max }
-        && WrittenAmount.In(clause).Exists(each => each.To == max && (each.From == fine.Min || (each.From is null && fine.Min == max)));
+        && WrittenAmount.FindAll(clause).Exists(each => each.To == max && (each.From == fine.Min || (each.From is null && fine.Min == max)));
 }

@@ -17,8 +17,8 @@ internal sealed partial class MissedSearches(MattersDb db, Rulebook book) : IRec
 {
     public const int KeptDays = 30;
 
-    private const int Longest = 30,
-        Max = 5000;
+    private const int MaxLength = 30,
+        MaxRows = 5000;
 
     internal sealed record Request(string Words);
 
@@ -46,7 +46,7 @@ internal sealed partial class MissedSearches(MattersDb db, Rulebook book) : IRec
         return
         [
             .. rows.GroupBy(each => each.Words, (words, same) => new MissedWords(words, same.Count(), same.Max(each => each.At)))
-                .Where(each => !Finds(each.Words))
+                .Where(each => !MatchesAnyCause(each.Words))
                 .OrderByDescending(each => each.Times)
                 .ThenByDescending(each => each.LastAt),
         ];
@@ -62,12 +62,12 @@ internal sealed partial class MissedSearches(MattersDb db, Rulebook book) : IRec
         await db.Set<MissedSearch>().Where(each => each.At < since).ExecuteDeleteAsync(ct);
     }
 
-    private bool Finds(string words) => book.Causes(db.Today).Search(words, "", db.Today).Count > 0;
+    private bool MatchesAnyCause(string words) => book.Causes(db.Today).Search(words, "", db.Today).Count > 0;
 
-    private async Task Keep(string typed, CancellationToken ct)
+    private async Task RecordMiss(string typed, CancellationToken ct)
     {
-        var words = UserInput.Narrow(UserInput.Line(typed));
-        if (words.Length is < 2 or > Longest || LongNumber.IsMatch(words) || Finds(words) || await db.Set<MissedSearch>().CountAsync(ct) >= Max)
+        var words = UserInput.ToHalfWidth(UserInput.Line(typed));
+        if (words.Length is < 2 or > MaxLength || LongNumber.IsMatch(words) || MatchesAnyCause(words) || await db.Set<MissedSearch>().CountAsync(ct) >= MaxRows)
             return;
         db.Add(
             new MissedSearch
@@ -82,7 +82,7 @@ internal sealed partial class MissedSearches(MattersDb db, Rulebook book) : IRec
 
     private static async Task<NoContent> Note(Request request, MissedSearches missed, CancellationToken ct)
     {
-        await missed.Keep(request.Words, ct);
+        await missed.RecordMiss(request.Words, ct);
         return TypedResults.NoContent();
     }
 

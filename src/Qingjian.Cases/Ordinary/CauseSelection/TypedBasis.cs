@@ -30,7 +30,7 @@ internal sealed partial record TypedBasis([FormField("违法行为的名称", Ma
     public IReadOnlyList<string>? May { get; init; }
 
     [GeneratedRegex(@"第\(?([〇零一二两三四五六七八九十百千]+|[0-9]+)\)?(?=[条款项])")]
-    private static partial Regex Ordinal { get; }
+    private static partial Regex OrdinalPattern { get; }
 
     /// <summary>Converts the typed input to a basis, or returns every fault by field.</summary>
     /// <param name="actDay">Last Beijing day of the act.</param>
@@ -38,20 +38,20 @@ internal sealed partial record TypedBasis([FormField("违法行为的名称", Ma
     {
         List<Refusal> faults = [];
         var name = FormFields.ReadRequest(this with { Name = UserInput.Line(Name).TrimEnd('案', '。') }, faults, "typedBasis.").Name;
-        var duty = Cited(faults, "typedBasis.duty", "违反的条款", Duty, actDay, statutes);
-        var penalty = CitedPenalty(faults, "typedBasis.penalty", Penalty, actDay, catalogue, statutes);
-        var tier = new TypedPenalty(FineMin, FineMax, Shall, May).Read(faults, "typedBasis");
+        var duty = ReadCitations(faults, "typedBasis.duty", "违反的条款", Duty, actDay, statutes);
+        var penalty = ReadPenaltyCitations(faults, "typedBasis.penalty", Penalty, actDay, catalogue, statutes);
+        var tier = new TypedPenalty(FineMin, FineMax, Shall, May).ToTier(faults, "typedBasis");
         if (faults.Join() is { } refusal)
             return refusal with { Code = "typed-basis" };
-        return Candidate(name, duty, penalty, tier);
+        return BuildCandidate(name, duty, penalty, tier);
     }
 
     /// <summary>Builds the basis from articles and a tier that have already been validated.</summary>
-    public static LawCandidate Candidate(string name, List<Citation> duty, List<Citation> penalty, FineTier tier)
+    public static LawCandidate BuildCandidate(string name, List<Citation> duty, List<Citation> penalty, FineTier tier)
     {
         var fine = tier.Fine;
-        var (violated, punished, beside) = (Written(duty), Written(penalty), string.Join('；', tier.BesideTheFine()));
-        return new LawCandidate(Code, name, Code, null, null, violated, punished, fine?.Min, fine?.Max, fine?.Basis ?? "", beside, true, true, Code)
+        var (dutyText, penaltyText, furtherPenalties) = (FormatCitations(duty), FormatCitations(penalty), string.Join('；', tier.DescribeOtherPenalties()));
+        return new LawCandidate(Code, name, Code, null, null, dutyText, penaltyText, fine?.Min, fine?.Max, fine?.Basis ?? "", furtherPenalties, true, true, Code)
         {
             Tier = tier,
             Title = name,
@@ -59,12 +59,12 @@ internal sealed partial record TypedBasis([FormField("违法行为的名称", Ma
     }
 
     /// <summary>Parses a typed citation and checks it against the statutes. 《某条例》第五十八条第（二）项 is read as 某条例第58条第2项.</summary>
-    public static List<Citation> Cited(List<Refusal> faults, string field, string word, string typed, DateOnly actDay, Statutes statutes)
+    public static List<Citation> ReadCitations(List<Refusal> faults, string field, string word, string typed, DateOnly actDay, Statutes statutes)
     {
         var text = FormFields.ReadText(new(word), field, typed, faults);
         if (text.Length == 0)
             return [];
-        if (Places(text, statutes) is not { } places)
+        if (ParseCitations(text, statutes) is not { } places)
         {
             faults.Add(field, $"{word}请写明法规名称和条、款、项，例如“陕西省大气污染防治条例第58条第2款”。");
             return [];
@@ -72,23 +72,23 @@ internal sealed partial record TypedBasis([FormField("违法行为的名称", Ma
         foreach (var place in places)
             if (statutes.Versions(place.Law).LastOrDefault() is { InForceUntil: { } until } && until < actDay)
                 faults.Add(field, $"{place.Law}施行至{BeijingTime.InChinese(until)}，不适用于此后终了的行为。");
-            else if (statutes.On(place.Law, actDay) is { Whole: true } && statutes.Read(place, actDay) is null)
+            else if (statutes.FindVersion(place.Law, actDay) is { Whole: true } && statutes.Read(place, actDay) is null)
                 faults.Add(field, $"已导入的原文中没有{place}，请核对条、款、项。");
         return places;
     }
 
     /// <summary>Parses and checks the penalty article. An article of the catalogue is refused, because typing it would bypass its tiers, its range and
     /// 从旧兼从轻.</summary>
-    public static List<Citation> CitedPenalty(List<Refusal> faults, string field, string typed, DateOnly actDay, CauseCatalogue catalogue, Statutes statutes)
+    public static List<Citation> ReadPenaltyCitations(List<Refusal> faults, string field, string typed, DateOnly actDay, CauseCatalogue catalogue, Statutes statutes)
     {
-        var penalty = Cited(faults, field, "处罚的条款", typed, actDay, statutes);
-        if (penalty.Count > 0 && catalogue.For(actDay).FirstOrDefault(row => Citation.First(row.PenaltyArticle) == penalty[0]) is { } listed)
+        var penalty = ReadCitations(faults, field, "处罚的条款", typed, actDay, statutes);
+        if (penalty.Count > 0 && catalogue.ListInForce(actDay).FirstOrDefault(row => Citation.ParseFirst(row.PenaltyArticle) == penalty[0]) is { } listed)
             faults.Add(field, $"{penalty[0]}已在案由目录中（{listed.Name}），请按条号查找后选择，不必自填。");
-        else if (penalty.Count > 0 && catalogue.For(actDay).Any(row => Covers(penalty[0], Citation.First(row.PenaltyArticle))))
+        else if (penalty.Count > 0 && catalogue.ListInForce(actDay).Any(row => Covers(penalty[0], Citation.ParseFirst(row.PenaltyArticle))))
             faults.Add(field, $"{penalty[0]}的款、项已在案由目录中，请按条号查找后选择；适用其他款、项的，请写明。");
-        else if (penalty.Count > 0 && Misnamed(penalty[0], catalogue) is { } meant)
-            faults.Add(field, $"“{penalty[0].Law}”不是法律的名称。指《{meant}》的，请写全称。");
-        else if (penalty.Count > 0 && Untimely(penalty[0], actDay, catalogue) is { } why)
+        else if (penalty.Count > 0 && FindIntendedLaw(penalty[0], catalogue) is { } intendedLaw)
+            faults.Add(field, $"“{penalty[0].Law}”不是法律的名称。指《{intendedLaw}》的，请写全称。");
+        else if (penalty.Count > 0 && CheckInForce(penalty[0], actDay, catalogue) is { } why)
             faults.Add(field, why);
         return penalty;
 
@@ -97,62 +97,62 @@ internal sealed partial record TypedBasis([FormField("违法行为的名称", Ma
     }
 
     // Finds the law of the catalogue whose name the typed name shortens or extends. Under such a name an article would pass every other check.
-    private static string? Misnamed(Citation place, CauseCatalogue catalogue)
+    private static string? FindIntendedLaw(Citation place, CauseCatalogue catalogue)
     {
-        var known = catalogue.All.Select(row => Citation.First(row.PenaltyArticle)).OfType<Citation>().ToList();
+        var known = catalogue.All.Select(row => Citation.ParseFirst(row.PenaltyArticle)).OfType<Citation>().ToList();
         return known.Exists(each => each.Law == place.Law)
             ? null
             : known
                 .Find(each =>
                     place.Law.Contains("法典", StringComparison.Ordinal)
                         ? each.Law.EndsWith("法典", StringComparison.Ordinal)
-                        : place.Law.StartsWith($"{each.Law}（", StringComparison.Ordinal) || (each.Article == place.Article && Shortens(place.Law, each.Law))
+                        : place.Law.StartsWith($"{each.Law}（", StringComparison.Ordinal) || (each.Article == place.Article && IsAbbreviation(place.Law, each.Law))
                 )
                 ?.Law;
 
-        static bool Shortens(string name, string law) =>
+        static bool IsAbbreviation(string name, string law) =>
             name[0] == law[0] && name.Aggregate(0, (at, sign) => at >= 0 && law.IndexOf(sign, at) is >= 0 and var found ? found + 1 : -1) > 0;
     }
 
     // The catalogue has an older law only in its latest wording, so an earlier act date does not rule that law out. A law of 2026 or later has no earlier
     // wording.
-    private static string? Untimely(Citation place, DateOnly actDay, CauseCatalogue catalogue)
+    private static string? CheckInForce(Citation place, DateOnly actDay, CauseCatalogue catalogue)
     {
-        var rows = catalogue.All.Where(row => Citation.First(row.PenaltyArticle)?.Law == place.Law).ToList();
+        var rows = catalogue.All.Where(row => Citation.ParseFirst(row.PenaltyArticle)?.Law == place.Law).ToList();
         if (rows.Count > 0 && rows.Min(row => row.ValidFrom ?? DateOnly.MinValue) is { Year: >= 2026 } first && first > actDay)
             return $"{place.Law}自{BeijingTime.InChinese(first)}起施行，在行为终了以后。它只在处罚较轻时适用，须从案由目录中选择，由系统比较新旧法；否则请填写行为时的法律。";
-        var same = rows.FindAll(row => Citation.First(row.PenaltyArticle) == place);
+        var same = rows.FindAll(row => Citation.ParseFirst(row.PenaltyArticle) == place);
         return same.Count > 0 && same.TrueForAll(row => row.ValidTo < actDay) ? $"{place}在行为终了时已不再适用，请查找现行的条款。" : null;
     }
 
     /// <summary>Parses a citation written in legal style; null if it cannot be read.</summary>
-    public static List<Citation>? Places(string text, Statutes statutes)
+    public static List<Citation>? ParseCitations(string text, Statutes statutes)
     {
-        var bare = string.Concat(UserInput.Narrow(text).Where(sign => !char.IsWhiteSpace(sign))).TrimEnd('。').Replace(';', '；');
-        var plain = Ordinal.Replace(bare.Replace("、《", "；《", StringComparison.Ordinal), found => $"第{Digits(found.Groups[1].Value)}");
-        if (Citation.Read(plain) is not { } read || read.Any(place => place.Law.Contains('第', StringComparison.Ordinal) || place.Article == 0))
+        var bare = string.Concat(UserInput.ToHalfWidth(text).Where(sign => !char.IsWhiteSpace(sign))).TrimEnd('。').Replace(';', '；');
+        var plain = OrdinalPattern.Replace(bare.Replace("、《", "；《", StringComparison.Ordinal), found => $"第{ToDigits(found.Groups[1].Value)}");
+        if (Citation.Parse(plain) is not { } read || read.Any(place => place.Law.Contains('第', StringComparison.Ordinal) || place.Article == 0))
             return null;
         var places = read.Select(place => place with { Law = statutes.NameOf(place.Law) }).Distinct().ToList();
         // If part of an article is cited, a citation of the whole article is dropped.
-        return places.FindAll(place => place is not { Paragraph: null, Item: null } || places.Count(other => OfArticle(other, place)) == 1);
+        return places.FindAll(place => place is not { Paragraph: null, Item: null } || places.Count(other => IsSameArticle(other, place)) == 1);
 
-        static string Digits(string number) => ChineseNumber.Read(number)?.ToString(CultureInfo.InvariantCulture) ?? number;
+        static string ToDigits(string number) => ChineseNumber.Read(number)?.ToString(CultureInfo.InvariantCulture) ?? number;
     }
 
     /// <summary>Formats citations in the style of the catalogue.</summary>
-    public static string Written(List<Citation> places) =>
-        string.Join('；', places.GroupBy(place => place.Law, (law, same) => law + string.Join('、', same.Zip(same.Prepend(null), Behind))));
+    public static string FormatCitations(List<Citation> places) =>
+        string.Join('；', places.GroupBy(place => place.Law, (law, same) => law + string.Join('、', same.Zip(same.Prepend(null), FormatAfter))));
 
-    private static bool OfArticle(Citation one, Citation other) => (one.Law, one.Article) == (other.Law, other.Article);
+    private static bool IsSameArticle(Citation one, Citation other) => (one.Law, one.Article) == (other.Law, other.Article);
 
     // Formats a citation without the article and paragraph that the previous citation has already named.
-    private static string Behind(Citation place, Citation? before)
+    private static string FormatAfter(Citation place, Citation? before)
     {
-        var named =
-            before is null || !OfArticle(place, before) || (place.Paragraph is null && before.Paragraph is not null) ? place.Law
+        var sharedPrefix =
+            before is null || !IsSameArticle(place, before) || (place.Paragraph is null && before.Paragraph is not null) ? place.Law
             : place.Item is not null && place.Paragraph == before.Paragraph ? $"{place with { Item = null }}"
             : $"{place with { Paragraph = null, Item = null }}";
-        return $"{place}"[named.Length..];
+        return $"{place}"[sharedPrefix.Length..];
     }
 }
 
@@ -167,14 +167,14 @@ internal static class TypedBases
     public static bool HasTypedBasis(this Case caseFile) => caseFile.Violations().Any(IsTyped);
 
     /// <summary>The name of its cause for the agency's own lists and forms.</summary>
-    public static string Marked(this Violation one) => Marked(one.CauseCode, one.CauseName);
+    public static string MarkedCauseName(this Violation one) => MarkedCauseName(one.CauseCode, one.CauseName);
 
     /// <summary>The marked cause names of all violations of a case, each cause once. It reads only the causes of the case.</summary>
     public static string MarkedCauses(this Case caseFile) =>
-        string.Join('；', caseFile.Further.Select(one => one.Marked()).Prepend(Marked(caseFile.CauseCode, caseFile.CauseName)).Distinct());
+        string.Join('；', caseFile.Further.Select(one => one.MarkedCauseName()).Prepend(MarkedCauseName(caseFile.CauseCode, caseFile.CauseName)).Distinct());
 
-    private static string Marked(string code, string name) => code == TypedBasis.Code ? name + TypedBasis.Mark : name;
+    private static string MarkedCauseName(string code, string name) => code == TypedBasis.Code ? name + TypedBasis.Mark : name;
 
     /// <summary>Whether the case has a typed basis that no legal review of the present facts has confirmed.</summary>
-    public static bool AwaitsConfirmation(this Case caseFile) => caseFile.HasTypedBasis() && !(caseFile.Stands(caseFile.LegalReview) && caseFile.LegalReview!.ConfirmsTypedBasis);
+    public static bool AwaitsConfirmation(this Case caseFile) => caseFile.HasTypedBasis() && !(caseFile.IsReviewValid(caseFile.LegalReview) && caseFile.LegalReview!.ConfirmsTypedBasis);
 }

@@ -27,15 +27,15 @@ internal sealed class TypedBasisInbox(MattersDb db, Rulebook book) : IInboxSourc
                 caseFile.Further,
             })
             .ToListAsync(ct);
-        var typed = cases
+        var typedBases = cases
             .SelectMany(file => file.Further.Select(one => one.Law).Prepend(file.Law).OfType<LawChoice>(), (file, basis) => (File: file, Basis: basis))
             .Where(each => each.Basis.Chosen.Code == TypedBasis.Code)
             .ToList();
-        if (typed.Count == 0)
+        if (typedBases.Count == 0)
             return InboxSlice.Empty;
-        var listed = book.Causes(db.Today).All.Select(row => Citation.First(row.PenaltyArticle)).ToHashSet();
-        var lines = typed
-            .Where(each => !listed.Contains(Citation.First(each.Basis.Chosen.PenaltyLaw)))
+        var catalogueArticles = book.Causes(db.Today).All.Select(row => Citation.ParseFirst(row.PenaltyArticle)).ToHashSet();
+        var lines = typedBases
+            .Where(each => !catalogueArticles.Contains(Citation.ParseFirst(each.Basis.Chosen.PenaltyLaw)))
             .OrderBy(each => each.Basis.At)
             .DistinctBy(each => each.Basis.Chosen.PenaltyLaw)
             .Select(each => new InboxItem(

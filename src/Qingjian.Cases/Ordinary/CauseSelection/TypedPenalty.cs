@@ -12,7 +12,7 @@ internal sealed record TypedPenalty(Money? FineMin = null, Money? FineMax = null
     private const decimal MaxFine = 1_000_000_000;
 
     /// <summary>It as a tier. Its faults are named below the field that holds it.</summary>
-    public FineTier Read(List<Refusal> faults, string field)
+    public FineTier ToTier(List<Refusal> faults, string field)
     {
         List<FurtherPenalty> further =
         [
@@ -23,11 +23,11 @@ internal sealed record TypedPenalty(Money? FineMin = null, Money? FineMax = null
             faults.Add($"{field}.shall", "其他处罚请从列出的种类中选择。");
         if (FineMax is null ? FineMin is not null || further.Count == 0 : FineMax is { Yuan: <= 0 or > MaxFine } || FineMin < Money.Zero || FineMin > FineMax)
             faults.Add($"{field}.fineMax", "请按条文填写罚款的最高额（元），最低额不能高于它；条文没有罚款的，请选择它规定的其他处罚。");
-        return new() { Fine = Fine(), Further = further };
+        return new() { Fine = ToStatutoryFine(), Further = further };
     }
 
     /// <summary>Describes the penalty for the history, which records what a penalty was checked against.</summary>
-    public string InWords() => string.Join('、', (Shall ?? []).Union(May ?? []).Prepend(Fine() is { } fine ? $"罚款{fine.InWords()}" : "不罚款"));
+    public string InWords() => string.Join('、', (Shall ?? []).Union(May ?? []).Prepend(ToStatutoryFine() is { } fine ? $"罚款{fine.InWords()}" : "不罚款"));
 
-    private StatutoryFine? Fine() => FineMax is null ? null : new() { Min = FineMin > Money.Zero ? FineMin?.Yuan : null, Max = FineMax?.Yuan };
+    private StatutoryFine? ToStatutoryFine() => FineMax is null ? null : new() { Min = FineMin > Money.Zero ? FineMin?.Yuan : null, Max = FineMax?.Yuan };
 }

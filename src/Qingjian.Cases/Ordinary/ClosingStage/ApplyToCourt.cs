@@ -21,16 +21,16 @@ internal sealed class ApplyToCourt(CaseServices services, Debts debts, Rulebook 
                 it => it.Case.Execution?.DemandedOn is null,
                 "催告书尚未送达，不能申请强制执行。"
             ),
-            new("nothing-owed", "还有款项没有缴清", "", async it => (await debts.Owed(it)).Yuan <= 0, "款项已经缴清，无须申请强制执行。") { Hides = true },
+            new("nothing-owed", "还有款项没有缴清", "", async it => (await debts.GetAmountOwed(it)).Yuan <= 0, "款项已经缴清，无须申请强制执行。") { Hides = true },
             new(
                 "review-body-enforces",
                 "处罚没有被复议机关变更",
                 "行政复议法第七十八条",
-                it => CourtWindow.OfReviewBody(it.Case),
+                it => CourtWindow.IsEnforcedByReviewBody(it.Case),
                 "变更处罚的复议决定由复议机关申请强制执行。请报告复议机关，法院受理后在这里登记。"
             ),
             new("suit-open", "没有正在进行的复议、诉讼", "行政强制法第五十三条", it =>
-                CourtWindow.Running(it.Case) is { } contest ? $"{contest.Word}尚未结束，不能申请强制执行。" : null
+                CourtWindow.FindRunningContest(it.Case) is { } contest ? $"{contest.Word}尚未结束，不能申请强制执行。" : null
             ),
             new(
                 "objection-open",
@@ -43,7 +43,7 @@ internal sealed class ApplyToCourt(CaseServices services, Debts debts, Rulebook 
                 "demand-open",
                 "催告期已经届满",
                 "行政强制法第五十四条",
-                async it => (await Clocks(it)).LastOrDefault(clock => clock.Key == "demand") is not { DueOn: { } end } || it.Today <= end,
+                async it => (await LoadClocks(it)).LastOrDefault(clock => clock.Key == "demand") is not { DueOn: { } end } || it.Today <= end,
                 "催告期尚未届满，不能申请强制执行。"
             ),
             new(
@@ -51,7 +51,7 @@ internal sealed class ApplyToCourt(CaseServices services, Debts debts, Rulebook 
                 "申请复议、提起诉讼的期限已经届满",
                 "行政强制法第五十三条",
                 async it =>
-                    await Clocks(it) is var clocks
+                    await LoadClocks(it) is var clocks
                     && (
                         CourtWindow.ContestedUntil(it.Case, clocks) is not { } end
                         || it.Today <= end
@@ -59,15 +59,15 @@ internal sealed class ApplyToCourt(CaseServices services, Debts debts, Rulebook 
                     ),
                 "当事人申请复议、提起诉讼的期限尚未届满，不能申请强制执行。"
             ),
-            new("court-late", "在申请强制执行的期限以内", "行政强制法第五十三条", Late),
+            new("court-late", "在申请强制执行的期限以内", "行政强制法第五十三条", CheckCourtDeadline),
         ];
 
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var caseFile = work.Case;
-        var debt = (await debts.Of(caseFile, work.Today, work.Cancellation))!;
+        var debt = (await debts.LoadDebt(caseFile, work.Today, work.Cancellation))!;
         var names = await PaperNames.Of(work);
-        var paper = await work.Issue("DOC40", _ => EnforcementPapers.CourtApplication(caseFile, names, debt, request.Court.Trim(), work.Limits, work.Today));
+        var paper = await work.Issue("DOC40", _ => EnforcementPapers.BuildCourtApplication(caseFile, names, debt, request.Court.Trim(), work.Limits, work.Today));
         caseFile.Execution = caseFile.Execution! with { AppliedToCourtOn = work.Today, CourtPaperId = paper.Id, Court = request.Court.Trim() };
         await work.EndClock("demand", "期满未履行");
         foreach (var key in DeadlineInstance.Remedies)
@@ -78,16 +78,16 @@ internal sealed class ApplyToCourt(CaseServices services, Debts debts, Rulebook 
         return null;
     }
 
-    private async Task<IReadOnlyList<DeadlineInstance>> Clocks(CaseWork work) => await work.Once(() => debts.ClocksOf(work.Case, work.Cancellation));
+    private async Task<IReadOnlyList<DeadlineInstance>> LoadClocks(CaseWork work) => await work.LoadOnce(() => debts.LoadClocks(work.Case, work.Cancellation));
 
-    private async Task<string?> Late(CaseWork work)
+    private async Task<string?> CheckCourtDeadline(CaseWork work)
     {
-        var clocks = await Clocks(work);
-        var asked = new DeadlineRequest(CourtWindow.Key, CourtWindow.ContestedUntil(work.Case, clocks)!.Value)
+        var clocks = await LoadClocks(work);
+        var deadlineRequest = new DeadlineRequest(CourtWindow.Key, CourtWindow.ContestedUntil(work.Case, clocks)!.Value)
         {
             Extensions = CourtWindow.DeferredUntil(work.Case, clocks) is { } deferred ? [new(1, RestartFrom: deferred)] : [],
         };
-        return book.Deadlines.Compute(asked) is DeadlineAnswer.Known(var window) && work.Today > window.End
+        return book.Deadlines.Compute(deadlineRequest) is DeadlineAnswer.Known(var window) && work.Today > window.End
             ? $"申请强制执行的期限已于{BeijingTime.InChinese(window.End)}届满（{window.Rule.LimitInChinese}，行政强制法第五十三条）。"
             : null;
     }

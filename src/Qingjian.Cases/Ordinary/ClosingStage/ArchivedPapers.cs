@@ -6,7 +6,7 @@ namespace Qingjian.Cases.Ordinary.ClosingStage;
 /// <summary>The papers of an archived case and of its sub-procedures are neither stamped nor signed any more (办法30 art 80).</summary>
 internal sealed class ArchivedPapers(MattersDb db, SubProcedureStore procedures) : IArchivedPapers
 {
-    public async Task<bool> Hold(Paper paper, CancellationToken ct)
+    public async Task<bool> IsArchived(Paper paper, CancellationToken ct)
     {
         var id = paper.OwnerType == "case" ? paper.OwnerId : (await procedures.Find(new(paper.OwnerType, paper.OwnerId), ct))?.CaseId;
         return id is not null

@@ -18,30 +18,30 @@ internal sealed class CaseBundle(MattersDb db, FileStore files, InspectionBundle
             if (await inspections.Gather(record, ct) is { } visit)
                 visits.Add(visit);
         var evidence = await db.Set<CaseEvidence>().AsNoTracking().Where(e => e.CaseId == id && e.FileId != null).ToListAsync(ct);
-        var stored = await files.FindNamed(evidence.ConvertAll(e => e.FileId!), ct);
-        var entered = await files.EnteredBy([(ObjectType, id), .. caseFile.Companions().Select(track => (track.Type, track.Id))], ct);
+        var storedFiles = await files.FindNamed(evidence.ConvertAll(e => e.FileId!), ct);
+        var enteredFiles = await files.ListEnteredFiles([(ObjectType, id), .. caseFile.ListCompanions().Select(track => (track.Type, track.Id))], ct);
         List<string?> handedIn =
         [
-            .. entered.Select(each => each.File.Id),
+            .. enteredFiles.Select(each => each.File.Id),
             .. caseFile.Defence?.FileIds ?? [],
             caseFile.Defence?.WaiverFileId,
             caseFile.Defence?.HearingWaiverFileId,
         ];
-        var papers = await db.IssuedPapers([.. caseFile.Owners(), caseFile.ClueId], ct);
+        var papers = await db.LoadForBundle([.. caseFile.ListOwnerIds(), caseFile.ClueId], ct);
 
-        List<EvidenceObject> further = [new("clue", caseFile.ClueId), .. caseFile.Companions().Select(track => new EvidenceObject(track.Type, track.Id))];
+        List<EvidenceObject> relatedObjects = [new("clue", caseFile.ClueId), .. caseFile.ListCompanions().Select(track => new EvidenceObject(track.Type, track.Id))];
         if (caseFile.OrderId is { } order)
-            further.Add(new("order", order));
-        further.AddRange(visits.SelectMany(visit => visit.Further.Prepend(visit.About)).Distinct());
+            relatedObjects.Add(new("order", order));
+        relatedObjects.AddRange(visits.SelectMany(visit => visit.Further.Prepend(visit.About)).Distinct());
         return new BundleRequest(
             new EvidenceObject(ObjectType, id),
-            further,
+            relatedObjects,
             [.. evidence.Select(e => e.FileId!).Concat(visits.SelectMany(visit => visit.Files)).Union(handedIn.OfType<string>())],
             [.. papers, .. visits.SelectMany(visit => visit.Papers)]
         )
         {
             Title = $"{caseFile.Title} {caseFile.Number}",
-            Notes = [.. visits.SelectMany(visit => visit.Notes), .. evidence.Join(stored, piece => piece.FileId, each => each.Id, Note)],
+            Notes = [.. visits.SelectMany(visit => visit.Notes), .. evidence.Join(storedFiles, piece => piece.FileId, each => each.Id, Note)],
         };
     }
 

@@ -30,27 +30,27 @@ internal sealed class CloseCase(CaseServices services, Debts debts, ICrimeHints 
                 OfCaller = true,
             },
             .. ClosingGrounds.Rules(debts),
-            CaseRules.NoOpenHint(hints),
-            ClosingGrounds.Fits(debts).For<CaseWork>(it => (it, it.Case.Closing!.Ground)),
+            CaseRules.RequireNoOpenHint(hints),
+            ClosingGrounds.RequireFittingGround(debts).For<CaseWork>(it => (it, it.Case.Closing!.Ground)),
         ];
 
     protected override async Task<Refusal?> Execute(CaseWork work, EmptyRequest request)
     {
         var (caseFile, closing) = (work.Case, work.Case.Closing!);
-        var owners = caseFile.Owners();
+        var owners = caseFile.ListOwnerIds();
         var papers = await work.Db.Set<Paper>().Where(p => owners.Contains(p.OwnerId)).OldestFirst().ToListAsync(work.Cancellation);
         var procedures = await work.SubProcedures();
         var paper = await work.Issue("DOC41", _ => ClosingApproval.Blocks(caseFile, papers, procedures, work.Caller.Name, work.Today));
         caseFile.Closing = closing with { PaperId = paper.Id, ApprovedByName = work.Caller.Name, On = work.Today };
-        if ((await EndTasks(work) ?? await CaseProblems.Submit(work)) is { } open)
-            return open;
+        if ((await EndTasks(work) ?? await CaseProblems.CloseSettled(work)) is { } refusal)
+            return refusal;
         await work.Clocks.Close(caseFile.Id, work.Today, "已结案", work.Cancellation);
         work.Audit.Publish(new CaseClosed(caseFile.Id, caseFile.Number, caseFile.Division, work.Today));
         var outcome =
             caseFile.Decision is { } decision ? $"{decision.Number}，{CaseText.PenaltyLine(decision.Penalty)}"
             : caseFile.Undone.Count > 0 ? "处罚决定已撤销"
             : "未作出处罚决定";
-        await work.Ends($"案件{caseFile.Number}已结案（{outcome}）：{closing.Ground}");
+        await work.PublishMatterEnded($"案件{caseFile.Number}已结案（{outcome}）：{closing.Ground}");
         work.AddHistory($"批准结案 {paper.Number}", closing.Ground);
         return null;
     }
@@ -58,10 +58,10 @@ internal sealed class CloseCase(CaseServices services, Debts debts, ICrimeHints 
     // Ends the tasks of the visits from which the case arose, and of those that it requested.
     private static async Task<Refusal?> EndTasks(CaseWork work)
     {
-        var visited = work.Db.Clues.Where(clue => clue.CaseId == work.Case.Id).Select(clue => clue.TaskId);
-        var asked = work.Case.Visits.ConvertAll(visit => visit.TaskId);
+        var clueTaskIds = work.Db.Clues.Where(clue => clue.CaseId == work.Case.Id).Select(clue => clue.TaskId);
+        var requestedTaskIds = work.Case.Visits.ConvertAll(visit => visit.TaskId);
         var tasks = work.Db.Tasks.Where(task =>
-            (visited.Contains(task.Id) || asked.Contains(task.Id)) && (task.State == TaskState.Feedback || task.State == TaskState.Verified)
+            (clueTaskIds.Contains(task.Id) || requestedTaskIds.Contains(task.Id)) && (task.State == TaskState.Feedback || task.State == TaskState.Verified)
         );
         foreach (var task in await tasks.ToListAsync(work.Cancellation))
             if (await work.RunAction<FieldTask, EndTaskWithCase, EndTaskWithCase.CaseClosed>(task, new(work.Case.Number)) is { } why)

@@ -10,15 +10,15 @@ internal static class ClosingGrounds
 {
     public const string Transferred = "案件移送后无须再处罚";
 
-    private static readonly (string Word, Func<Standing, string?> Lacks)[] Table =
+    private static readonly (string Word, Func<ClosingFacts, string?> Lacks)[] Table =
     [
-        ("行政处罚决定由当事人履行完毕", NotPerformed),
-        ("人民法院强制执行完毕", NotEnforced),
-        ("不予行政处罚或者其他无须执行的", NeedsExecution),
+        ("行政处罚决定由当事人履行完毕", CheckPerformed),
+        ("人民法院强制执行完毕", CheckEnforced),
+        ("不予行政处罚或者其他无须执行的", CheckNothingToExecute),
         ("行政处罚决定被依法撤销", it => it.File.State == CaseState.Revoked ? null : "没有被撤销的处罚决定"),
         ("人民法院受理强制执行申请", it => it.File.Execution?.CourtAcceptedOn is null ? "没有登记法院受理" : null),
         ("终止调查", it => it.File.State == CaseState.Terminated ? null : "本案没有终止调查"),
-        (Transferred, NotTransferred),
+        (Transferred, CheckTransferred),
         ("其他应当结案的情形", it => it.Balance.Outstanding > Money.Zero ? "款项尚未缴清" : null),
     ];
 
@@ -30,11 +30,11 @@ internal static class ClosingGrounds
     public static Rule<CaseWork>[] Rules(Debts debts) =>
         [
             new("track-open", "查封扣押、移送等事项都已办完", "", async it =>
-                (await it.SubProcedures()).Select(procedure => procedure.BeforeClosing()).OfType<string>().FirstOrDefault() is { } open ? $"结案以前须先{open}。" : null
+                (await it.SubProcedures()).Select(procedure => procedure.DescribeClosingBlocker()).OfType<string>().FirstOrDefault() is { } pendingStep ? $"结案以前须先{pendingStep}。" : null
             ),
-            .. Executed(debts).Select(rule => rule.When(it => it.Case.State is not (CaseState.Terminated or CaseState.Transferred or CaseState.Revoked))),
+            .. ExecutionRules(debts).Select(rule => rule.When(it => it.Case.State is not (CaseState.Terminated or CaseState.Transferred or CaseState.Revoked))),
             new("refund-open", "应当退还的款项已经退还", "行政处罚法第七十四条", async it =>
-                (await Balance(it, debts)).ToRefund is { Yuan: > 0 } owed ? $"尚有 {owed} 元应当退还当事人，请退还并登记后再结案。" : null
+                (await LoadBalance(it, debts)).ToRefund is { Yuan: > 0 } owed ? $"尚有 {owed} 元应当退还当事人，请退还并登记后再结案。" : null
             ),
             new(
                 "revocation-not-served",
@@ -48,20 +48,20 @@ internal static class ClosingGrounds
         ];
 
     /// <summary>The rule that the case file supports the chosen ground.</summary>
-    public static Rule<(CaseWork Work, string Ground)> Fits(Debts debts) => new("closing-ground", "结案理由与案卷相符", Article, async it =>
+    public static Rule<(CaseWork Work, string Ground)> RequireFittingGround(Debts debts) => new("closing-ground", "结案理由与案卷相符", Article, async it =>
         {
-            var summary = new Standing(it.Work.Case, await Balance(it.Work, debts), await it.Work.SubProcedures());
+            var summary = new ClosingFacts(it.Work.Case, await LoadBalance(it.Work, debts), await it.Work.SubProcedures());
             return !All.Contains(it.Ground) ? "请从列表中选择结案理由。"
                 : Table.Single(each => each.Word == it.Ground).Lacks(summary) is { } lack
-                    ? $"{lack}，不能以“{it.Ground}”结案。与案卷相符的理由：{string.Join("；", Fitting(summary.File, summary.Balance, summary.Tracks))}。"
+                    ? $"{lack}，不能以“{it.Ground}”结案。与案卷相符的理由：{string.Join("；", ListFittingGrounds(summary.File, summary.Balance, summary.Tracks))}。"
                 : null;
         }) { Field = "ground" };
 
-    private static Rule<CaseWork>[] Executed(Debts debts) =>
+    private static Rule<CaseWork>[] ExecutionRules(Debts debts) =>
         [
             new("no-decision", "已经作出决定", Article, it => it.Case.Decision is null, "案件尚未作出决定，不能结案。"),
             new("unpaid", "款项已经缴清，或者法院已经受理强制执行申请", Article, async it =>
-                (await Balance(it, debts)).Outstanding is { Yuan: > 0 } owed && it.Case.Execution?.CourtAcceptedOn is null
+                (await LoadBalance(it, debts)).Outstanding is { Yuan: > 0 } owed && it.Case.Execution?.CourtAcceptedOn is null
                     ? $"罚款（含加处罚款）尚有 {owed} 元未缴清，法院也没有受理强制执行申请，不能结案。"
                     : null
             ),
@@ -69,7 +69,7 @@ internal static class ClosingGrounds
                 "curb-not-ordered",
                 "决定限产、停产的，已经制作责令决定书",
                 "限制生产停产整治办法第十三条",
-                it => PenaltyKinds.CurbDue(it.Case),
+                it => PenaltyKinds.IsCurbDue(it.Case),
                 "处罚决定含限制生产或者停产整治，尚未制作责令决定书。请负责人“责令限产停产”。"
             ),
             new(
@@ -95,32 +95,32 @@ internal static class ClosingGrounds
             ),
         ];
 
-    private static Task<FineBalance> Balance(CaseWork work, Debts debts) => work.Once(async () => (await debts.Book(work.Case, work.Cancellation)).On(work.Today));
+    private static Task<FineBalance> LoadBalance(CaseWork work, Debts debts) => work.LoadOnce(async () => (await debts.LoadBook(work.Case, work.Cancellation)).BalanceOn(work.Today));
 
     /// <summary>Lists the grounds that the case file supports, in their order.</summary>
-    public static IReadOnlyList<string> Fitting(Case caseFile, FineBalance balance, IReadOnlyList<SubProcedure> procedures) =>
+    public static IReadOnlyList<string> ListFittingGrounds(Case caseFile, FineBalance balance, IReadOnlyList<SubProcedure> procedures) =>
         [.. Table.Where(each => each.Lacks(new(caseFile, balance, procedures)) is null).Select(each => each.Word)];
 
-    private static string? NotPerformed(Standing it) =>
+    private static string? CheckPerformed(ClosingFacts it) =>
         it.File.Decision is not { NoPenalty: false } ? "本案没有需要履行的处罚决定"
         : it.Balance.Outstanding > Money.Zero ? "款项尚未缴清"
         : it.Balance.WrittenOff > Money.Zero ? "部分款项是依裁定核销的"
         : null;
 
-    private static string? NotEnforced(Standing it) =>
+    private static string? CheckEnforced(ClosingFacts it) =>
         it.File.Execution?.Rulings.Any(each => each.Result is RulingResult.Granted or RulingResult.WithoutLateFee) != true ? "没有准予执行的裁定"
         : it.Balance.Outstanding > Money.Zero || it.File.Execution.Rulings.Any(each => each.Result == RulingResult.Ended) ? "款项没有全部执行到位"
         : null;
 
-    private static string? NeedsExecution(Standing it) =>
+    private static string? CheckNothingToExecute(ClosingFacts it) =>
         it.File.Decision is not { } decision ? "本案没有作出决定"
         : decision.Penalty is { Fine: null, Confiscated: null, Other.Count: 0 } ? null
         : "本案的处罚需要执行";
 
-    private static string? NotTransferred(Standing it) =>
+    private static string? CheckTransferred(ClosingFacts it) =>
         it.File.Decision is { NoPenalty: false } ? "本案已经作出处罚决定"
         : it.Tracks.Any(procedure => procedure.DescribeForInbox().Kind.Contains("移送", StringComparison.Ordinal)) ? null
         : "本案没有移送";
 
-    private sealed record Standing(Case File, FineBalance Balance, IReadOnlyList<SubProcedure> Tracks);
+    private sealed record ClosingFacts(Case File, FineBalance Balance, IReadOnlyList<SubProcedure> Tracks);
 }

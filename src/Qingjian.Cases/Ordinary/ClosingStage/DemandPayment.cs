@@ -10,13 +10,13 @@ internal sealed class DemandPayment(CaseServices services, Debts debts) : CaseAc
 {
     protected override Rule<CaseWork>[] Rules =>
         [
-            new("case-state", "还没有催告", "生态环境行政处罚办法第七十二条", Demanded, "本案已经催告。催告书尚未送达而需要重作的，请先作废。")
+            new("case-state", "还没有催告", "生态环境行政处罚办法第七十二条", IsDemanded, "本案已经催告。催告书尚未送达而需要重作的，请先作废。")
             {
                 Hides = true,
             },
-            new("nothing-owed", "还有款项没有缴清", "", async it => (await debts.Owed(it)).Yuan <= 0, "罚款已缴清，无须催告。") { Hides = true },
+            new("nothing-owed", "还有款项没有缴清", "", async it => (await debts.GetAmountOwed(it)).Yuan <= 0, "罚款已缴清，无须催告。") { Hides = true },
             new("execution-stayed", "没有停止执行", "行政复议法第四十二条、行政诉讼法第五十六条", it =>
-                CourtWindow.Running(it.Case) is { Stayed: true } contest ? $"{contest.Word}期间已经停止执行，不能催告。" : null
+                CourtWindow.FindRunningContest(it.Case) is { Stayed: true } contest ? $"{contest.Word}期间已经停止执行，不能催告。" : null
             ),
             new(
                 "deferral-open",
@@ -26,7 +26,7 @@ internal sealed class DemandPayment(CaseServices services, Debts debts) : CaseAc
                 "当事人申请了延期（分期）缴纳，请先答复再催告。"
             ),
             new("not-due", "缴款期限已经届满", "行政处罚法第七十二条", async it =>
-                (CourtWindow.DeferredUntil(it.Case, await debts.ClocksOf(it.Case, it.Cancellation)) ?? (await debts.Of(it.Case, it.Today, it.Cancellation))!.DueOn) is var due
+                (CourtWindow.DeferredUntil(it.Case, await debts.LoadClocks(it.Case, it.Cancellation)) ?? (await debts.LoadDebt(it.Case, it.Today, it.Cancellation))!.DueOn) is var due
                 && !(it.Today > due)
                     ? $"缴款期限{(due is { } day ? $"至{BeijingTime.InChinese(day)}" : "尚未确定")}，期满未缴的才能催告。"
                     : null
@@ -36,17 +36,17 @@ internal sealed class DemandPayment(CaseServices services, Debts debts) : CaseAc
     protected override async Task<Refusal?> Execute(CaseWork work, EmptyRequest request)
     {
         var caseFile = work.Case;
-        var debt = (await debts.Of(caseFile, work.Today, work.Cancellation))!;
-        if (await work.VoidUnserved("已重新催告", "DOC39") is { } unvoided)
-            return unvoided;
+        var debt = (await debts.LoadDebt(caseFile, work.Today, work.Cancellation))!;
+        if (await work.VoidUnserved("已重新催告", "DOC39") is { } refusal)
+            return refusal;
         var names = await PaperNames.Of(work);
-        var paper = await work.Issue("DOC39", _ => EnforcementPapers.Demand(caseFile, names, debt, work.Limits, work.Today));
+        var paper = await work.Issue("DOC39", _ => EnforcementPapers.BuildDemand(caseFile, names, debt, work.Limits, work.Today));
         caseFile.Execution = (caseFile.Execution ?? new Execution([])) with { DemandPaperId = paper.Id };
         work.AddHistory($"制作催告书 {paper.Number}：罚款 {debt.Principal} 元，加处罚款 {debt.LateFee} 元");
         return null;
     }
 
-    private static async Task<bool> Demanded(CaseWork work) =>
+    private static async Task<bool> IsDemanded(CaseWork work) =>
         work.Case is { State: CaseState.Demanded, Execution.DemandPaperId: { } id }
         && await work.Db.Set<Paper>().AnyAsync(paper => paper.Id == id && paper.CancelledReason == null, work.Cancellation);
 }

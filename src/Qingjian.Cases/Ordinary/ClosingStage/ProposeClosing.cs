@@ -18,19 +18,19 @@ internal sealed class ProposeClosing(CaseServices services, Debts debts, Mandate
 
     // Offered again after a proposal if its ground no longer fits the file.
     protected override async Task<bool> IsOffered(CaseWork work) =>
-        work.Case.Closing is not { } closing || (await work.Check(Rules) ?? await work.Check([ClosingGrounds.Fits(debts)], (work, closing.Ground))) is not null;
+        work.Case.Closing is not { } closing || (await work.Check(Rules) ?? await work.Check([ClosingGrounds.RequireFittingGround(debts)], (work, closing.Ground))) is not null;
 
-    protected override Rule<CaseWork>[] Rules => [.. ClosingGrounds.Rules(debts), CaseRules.NoOpenHint(hints)];
+    protected override Rule<CaseWork>[] Rules => [.. ClosingGrounds.Rules(debts), CaseRules.RequireNoOpenHint(hints)];
 
     protected override Rule<CaseRequest<Request>>[] RequestRules =>
         [
-            ClosingGrounds.Fits(debts).For<CaseRequest<Request>>(it => (it.Work, it.Request.Ground)),
+            ClosingGrounds.RequireFittingGround(debts).For<CaseRequest<Request>>(it => (it.Work, it.Request.Ground)),
             new("ordered-by-law", "条文规定应当办理的限产停产、其他处罚和移送，已经办理或者写明理由", "", async it =>
-                await Open(it.Work) is [var first, ..] ? first.Why : null
+                await ListOpenMandates(it.Work) is [var first, ..] ? first.Why : null
             ),
         ];
 
-    private async Task<IReadOnlyList<Mandate>> Open(CaseWork work) => mandates.Open(work.Case, await work.SubProcedures(), work.Today);
+    private async Task<IReadOnlyList<Mandate>> ListOpenMandates(CaseWork work) => mandates.ListOpen(work.Case, await work.SubProcedures(), work.Today);
 
     protected override Task<Refusal?> Execute(CaseWork work, Request request)
     {

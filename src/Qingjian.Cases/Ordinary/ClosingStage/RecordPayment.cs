@@ -19,7 +19,7 @@ internal sealed class RecordPayment(CaseServices services, Debts debts, IReceipt
         [FormField("没收的违法所得（元）", Optional = true)] Money? Confiscated = null
     ) : IRequest;
 
-    protected override async Task<bool> IsOffered(CaseWork work) => (await debts.Owed(work)).Yuan > 0;
+    protected override async Task<bool> IsOffered(CaseWork work) => (await debts.GetAmountOwed(work)).Yuan > 0;
 
     protected override Rule<CaseWork>[] Rules =>
         [
@@ -36,15 +36,15 @@ internal sealed class RecordPayment(CaseServices services, Debts debts, IReceipt
         {
             Confiscated = request.Confiscated ?? Money.Zero,
         };
-        if (PaymentGuard.Fault((await debts.Account(caseFile, work.Cancellation))!, payment, work.Today) is { } why)
+        if (PaymentGuard.Validate((await debts.LoadAccount(caseFile, work.Cancellation))!, payment, work.Today) is { } why)
             return why;
-        if (await receipts.Claim(payment.ReceiptNo, caseFile.Id, "receiptNo", work.Cancellation) is { } twice)
-            return twice;
+        if (await receipts.Claim(payment.ReceiptNo, caseFile.Id, "receiptNo", work.Cancellation) is { } receiptTaken)
+            return receiptTaken;
         caseFile.Execution = (caseFile.Execution ?? new([])) with { Payments = [.. caseFile.Execution?.Payments ?? [], payment] };
         if (caseFile.State == CaseState.Served)
             caseFile.State = CaseState.InExecution;
         await debts.Settle(work);
-        work.AddHistory($"登记缴款：{PaymentGuard.Said(payment)}");
+        work.AddHistory($"登记缴款：{PaymentGuard.DescribePayment(payment)}");
         return null;
     }
 }

@@ -24,44 +24,44 @@ internal sealed class CasePublicity(MattersDb db, Workflow<Case> workflow, Debts
     // The case row is not changed, so a user who has its page open does not have to reload it.
     public async Task NoteDue(string caseId, PublicityDue due, CancellationToken ct)
     {
-        if (await Find(caseId, ct) is not { } caseFile)
+        if (await FindCase(caseId, ct) is not { } caseFile)
             return;
-        var running = await clocks.Running(caseId, ct);
-        var moved = false;
+        var running = await clocks.FindRunning(caseId, ct);
+        var clocksChanged = false;
         foreach (var (key, from) in new[] { ("disclosure", due.PublishFrom), ("disclosure_withdraw", due.WithdrawFrom) })
         {
             var clock = running.FirstOrDefault(each => each.Key == key && each.PaperId == due.PaperId);
-            moved |= (clock is null) != (from is null);
+            clocksChanged |= (clock is null) != (from is null);
             if (from is null)
                 clock?.End(due.On, due.Result, db.Now);
             else if (clock is null)
                 await clocks.Start(caseFile.ClockOwner(), key, from.Value, due.PaperId, null, ct);
         }
-        if (moved)
+        if (clocksChanged)
             await db.Commit(new AuditRecord("deadline.publicity", "deadline", due.PaperId, $"决定{due.Result}，更新公开、撤回的期限"), ct);
     }
 
-    public async Task<Performance?> Performed(string caseId, CancellationToken ct)
+    public async Task<Performance?> FindPerformance(string caseId, CancellationToken ct)
     {
-        if (await Find(caseId, ct) is not { Decision: { } decision } caseFile)
+        if (await FindCase(caseId, ct) is not { Decision: { } decision } caseFile)
             return null;
-        var debt = await debts.Of(caseFile, db.Today, ct);
+        var debt = await debts.LoadDebt(caseFile, db.Today, ct);
         return new(
             decision.ReceivedOn is not null,
             debt?.Total ?? decision.Penalty.Fine ?? Money.Zero,
             caseFile.Rectification is { } order ? order.Finding is ReinspectionFinding.Corrected or ReinspectionFinding.Stopped : null,
-            [.. (await procedures.Of(caseFile, ct)).Select(procedure => procedure.BeforeClosing()).OfType<string>()]
+            [.. (await procedures.ListForCase(caseFile, ct)).Select(procedure => procedure.DescribeClosingBlocker()).OfType<string>()]
         );
     }
 
-    public async Task<string?> IdentityNumber(string caseId, CancellationToken ct) =>
-        await Find(caseId, ct) is { Party: { Kind: PartyKind.Person } person } ? person.CreditCode : null;
+    public async Task<string?> FindIdentityNumber(string caseId, CancellationToken ct) =>
+        await FindCase(caseId, ct) is { Party: { Kind: PartyKind.Person } person } ? person.CreditCode : null;
 
-    public async Task<CaseInPublic?> Announceable(string caseId, CancellationToken ct)
+    public async Task<CaseInPublic?> FindAnnounceable(string caseId, CancellationToken ct)
     {
-        if (await Find(caseId, ct) is not { } caseFile)
+        if (await FindCase(caseId, ct) is not { } caseFile)
             return null;
-        var owners = caseFile.Owners();
+        var owners = caseFile.ListOwnerIds();
         var papers = await db.Set<Paper>()
             .AsNoTracking()
             .Where(p => owners.Contains(p.OwnerId) && p.ForParty && p.CancelledReason == null)
@@ -69,7 +69,7 @@ internal sealed class CasePublicity(MattersDb db, Workflow<Case> workflow, Debts
             .ToListAsync(ct);
         var ids = papers.ConvertAll(p => p.Id);
         var announced = await db.Set<Announcement>().Where(each => ids.Contains(each.Id)).ToDictionaryAsync(each => each.Id, each => each.PublishedOn, ct);
-        var hearing = caseFile.Hearing is { RecordedAt: null, Secret: null } set && papers.Exists(p => p.Id == set.NoticePaperId) ? set : null;
+        var hearing = caseFile.Hearing is { RecordedAt: null, Secret: null } scheduled && papers.Exists(p => p.Id == scheduled.NoticePaperId) ? scheduled : null;
         return new(
             caseFile.Division,
             caseFile.Title,
@@ -81,17 +81,17 @@ internal sealed class CasePublicity(MattersDb db, Workflow<Case> workflow, Debts
             [
                 .. papers
                     .Where(p => p.Service is null && announced.ContainsKey(p.Id))
-                    .Select(p => new UnservedPaper(p.Id, $"《{p.Title}》{(p.Number is { } n ? $"（{n}）" : "")}", Gist(caseFile, p), announced[p.Id])),
+                    .Select(p => new UnservedPaper(p.Id, $"《{p.Title}》{(p.Number is { } n ? $"（{n}）" : "")}", Summarise(caseFile, p), announced[p.Id])),
             ]
         )
         {
-            You = caseFile.Party.You(),
+            You = caseFile.Party.FormOfAddress(),
         };
     }
 
-    private string Gist(Case caseFile, Paper paper) =>
-        string.Concat(ServicePapers.Gist(caseFile, paper, clocks.Limits(paper.PrintedOn))).Replace(PartyAddress.Either, caseFile.Party.You(), StringComparison.Ordinal);
+    private string Summarise(Case caseFile, Paper paper) =>
+        string.Concat(ServicePapers.Gist(caseFile, paper, clocks.Limits(paper.PrintedOn))).Replace(PartyAddress.Either, caseFile.Party.FormOfAddress(), StringComparison.Ordinal);
 
-    private async Task<Case?> Find(string caseId, CancellationToken ct) =>
+    private async Task<Case?> FindCase(string caseId, CancellationToken ct) =>
         await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == caseId, ct) ?? await standIns.Find(caseId, ct);
 }

@@ -9,7 +9,7 @@ internal sealed class CorrectDecision(CaseServices services) : CorrectPaper(serv
 
     protected override Rule<CaseWork>[] PaperRules =>
         [
-            .. Correctable,
+            .. CorrectableRules,
             new("not-a-decision", "是决定书", "", it => it.Sheet is var paper && !paper.IsDecision() ? $"《{paper.Title}》由本案承办人补正。" : null),
         ];
 }

@@ -42,11 +42,11 @@ internal sealed class DecideCase(
         [
             CaseRules.PartySettled,
             CaseRules.PaperFileEntered,
-            .. HearingRules.Waited.Select(rule => rule.For<CaseWork>(PartyWait.Of)),
+            .. HearingRules.WaitingRules.Select(rule => rule.For<CaseWork>(PartyWait.Of)),
             CaseRules.ProposesPenalty,
-            .. HearingRules.Heard.Select(rule => rule.For<CaseWork>(it => it.Case)),
+            .. HearingRules.HeardRules.Select(rule => rule.For<CaseWork>(it => it.Case)),
             HearingRules.LegallyReviewed.For<CaseWork>(it => it.Case),
-            .. HearingRules.Discussed.Select(rule => rule.For<CaseWork>(it => (it.Case, Discussion(it)))),
+            .. HearingRules.Discussed.Select(rule => rule.For<CaseWork>(it => (it.Case, GetDiscussionNeed(it)))),
             new(
                 "hearing-not-offered",
                 "处罚达到听证标准的，已经告知听证权利",
@@ -54,19 +54,19 @@ internal sealed class DecideCase(
                 it =>
                     it.Case.Notice is { HearingOffered: false }
                     && Proposal.Latest(it) is var told
-                    && law.Threshold(it.Case.Division, told.On).Heavy(it.Case.Party.CountsAs(), told.Penalty) is not null,
+                    && law.GetHearingThreshold(it.Case.Division, told.On).ExplainHeavy(it.Case.Party.CountsAs(), told.Penalty) is not null,
                 "处罚达到听证标准，没有告知听证权利。请退回调查，重新告知。"
             )
             {
                 Lasts = true,
                 Defect = 14,
             },
-            new("law-changed", "选定依据以后没有较轻的新法施行", "行政处罚法第三十七条", it => law.Overtaken(it.Case, it.Today)),
-            new("track-open", "没有移送等事项要求先等待", "", it => it.HeldBack(it.Case.Notice!.Penalty)),
-            CaseRules.NoOpenHint(hints),
+            new("law-changed", "选定依据以后没有较轻的新法施行", "行政处罚法第三十七条", it => law.CheckNewerLaw(it.Case, it.Today)),
+            new("track-open", "没有移送等事项要求先等待", "", it => it.CheckBeforeDeciding(it.Case.Notice!.Penalty)),
+            CaseRules.RequireNoOpenHint(hints),
             .. trust.Rules().Select(rule => rule.For<CaseWork>(it => it.Case)),
             CaseRules.BasisCurrent,
-            .. AskedAgain,
+            .. RecheckedRules,
             Doubts.Reviewed,
         ];
 
@@ -82,15 +82,15 @@ internal sealed class DecideCase(
             {
                 Field = "hearingFindings",
             },
-            CaseRules.Reasoned("hearingFindings").For<CaseRequest<Request>>(it => it.Request.HearingFindings ?? []),
+            CaseRules.RequireReasons("hearingFindings").For<CaseRequest<Request>>(it => it.Request.HearingFindings ?? []),
         ];
 
-    protected override IEnumerable<RuleHeading> ResultRules => Decided("").Select(rule => rule.For<CaseWork>(Proposal.Latest));
+    protected override IEnumerable<RuleHeading> ResultRules => DecisionRules("").Select(rule => rule.For<CaseWork>(Proposal.Latest));
 
     public override bool Stands(Case caseFile) => caseFile.Decision is { NoPenalty: false, PaperId: not Elsewhere.Id };
 
     // The rules of the filing and the report, checked again because a stored case may not meet them.
-    private Rule<CaseWork>[] AskedAgain =>
+    private Rule<CaseWork>[] RecheckedRules =>
         [
             heads.Endorsed,
             CaseRules.HasEvidence,
@@ -105,7 +105,7 @@ internal sealed class DecideCase(
                 .Select(rule => rule with { Field = null, Advice = "须先“退回补充调查”。" }),
         ];
 
-    private Rule<Proposal>[] Decided(string reason) =>
+    private Rule<Proposal>[] DecisionRules(string reason) =>
         [
             new(
                 "required",
@@ -121,7 +121,7 @@ internal sealed class DecideCase(
                 "heavier-than-notice",
                 "不重于事先告知的处罚",
                 "行政处罚法第四十五条",
-                it => it.Case.Notice is { } told && CaseGuards.Heavier(it.Penalty, told.Penalty),
+                it => it.Case.Notice is { } told && CaseGuards.IsHeavier(it.Penalty, told.Penalty),
                 "决定的处罚重于事先告知的处罚。不得因陈述申辩加重处罚；依据新的事实加重的，应退回调查并重新告知。"
             )
             {
@@ -150,8 +150,8 @@ internal sealed class DecideCase(
                         && fine < it.Case.Notice!.Penalty.FineFor(one.Number)
                         && (fine <= Money.Zero || fine.Yuan < one.Law?.Range()?.Min)
                     )
-                    is { } under
-                    ? it.Case.About(under.Number, "罚款低于法定最低额的属于减轻处罚，须重新裁量。请退回调查。")
+                    is { } belowMinimum
+                    ? it.Case.PrefixViolation(belowMinimum.Number, "罚款低于法定最低额的属于减轻处罚，须重新裁量。请退回调查。")
                     : null
             )
             {
@@ -160,25 +160,25 @@ internal sealed class DecideCase(
             .. penalties.Content,
             penalties.NothingOmitted,
             .. penalties.FinedOnce.Select(rule => rule with { Field = null, Advice = "须先“退回补充调查”。" }),
-            new("same-decision", "被复议机关、法院撤销的，不以同一事实和理由作出基本相同的决定", "行政复议法第六十四条、行政诉讼法第七十一条", Repeated),
+            new("same-decision", "被复议机关、法院撤销的，不以同一事实和理由作出基本相同的决定", "行政复议法第六十四条、行政诉讼法第七十一条", CheckNotRepeated),
         ];
 
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
-        var (caseFile, told) = (work.Case, work.Case.Notice!);
-        if (!ProposedFines.Decided(told.Penalty, request.Fine, request.Fines).Try(out var penalty, out var why))
+        var (caseFile, notice) = (work.Case, work.Case.Notice!);
+        if (!ProposedFines.ApplyDecidedFines(notice.Penalty, request.Fine, request.Fines).Try(out var penalty, out var why))
             return why;
         var reason = request.Reason?.Trim() ?? "";
-        if (await work.Check(Decided(reason), new(work, penalty)) is { } unlawful)
-            return unlawful;
-        var (evidence, answers) = (await work.Evidence(), request.HearingFindings ?? []);
-        var heard = await PartyHeard.Of(work, answers);
+        if (await work.Check(DecisionRules(reason), new(work, penalty)) is { } refusal)
+            return refusal;
+        var (evidence, answers) = (await work.LoadEvidence(), request.HearingFindings ?? []);
+        var hearingPassages = await PartyHeard.BuildBlocks(work, answers);
         // A referral announced in the notice may have been waived since.
         if (penalty.Referred is not null)
             penalty = OrderedPenalties.WithReferred(law, caseFile, penalty, work.Today);
-        var spared = OrderedPenalties.Spared(law, caseFile, penalty, work.Today);
+        var spared = OrderedPenalties.ListExcused(law, caseFile, penalty, work.Today);
         var paper = await work.Issue(caseFile.Daily is null ? "DOC25" : "DOC28", _ =>
-            [.. PenaltyDecision.Blocks(caseFile, evidence, penalty, reason, heard, work.Limits, work.Today, spared), .. caseFile.Daily?.Annex() ?? []]
+            [.. PenaltyDecision.Blocks(caseFile, evidence, penalty, reason, hearingPassages, work.Limits, work.Today, spared), .. caseFile.Daily?.BuildAnnex() ?? []]
         );
         await work.Decide(new Decision(penalty, false, reason, paper.Number!, paper.Id, work.Today, work.Caller.Name, work.Now));
         work.AddHistory($"作出处罚决定 {paper.Number}：{CaseText.PenaltyLine(penalty)}", request.Reason);
@@ -186,13 +186,13 @@ internal sealed class DecideCase(
     }
 
     // The need for discussion depends on the notified penalty, so that merely lowering the fine cannot avoid it.
-    private DiscussionNeed Discussion(CaseWork work) => discussion.Of(work.Case, Proposal.Latest(work).Penalty, work.Case.Decision?.On ?? work.Today);
+    private DiscussionNeed GetDiscussionNeed(CaseWork work) => discussion.DetermineNeed(work.Case, Proposal.Latest(work).Penalty, work.Case.Decision?.On ?? work.Today);
 
     // The same decision may be made again only if the first was undone for a procedural fault.
-    private static async Task<string?> Repeated(Proposal it) =>
+    private static async Task<string?> CheckNotRepeated(Proposal it) =>
         it.Case.Undone is [.., { By: not UndoneBy.Agency, Ground: not UndoneGround.Procedure } undone]
-        && (undone.Facts, undone.Pieces, undone.BasisKey) == (it.Case.AllFacts(), (await it.Work.Evidence()).Count, it.Case.BasisKey())
-        && !CaseGuards.Heavier(undone.Decision.Penalty, it.Penalty)
+        && (undone.Facts, undone.Pieces, undone.BasisKey) == (it.Case.AllFacts(), (await it.Work.LoadEvidence()).Count, it.Case.BasisKey())
+        && !CaseGuards.IsHeavier(undone.Decision.Penalty, it.Penalty)
             ? $"{undone.Decision.Number}因{undone.Ground.InChinese()}被{undone.How.InChinese()}，不得以同一事实和理由作出基本相同的决定。请补充证据、改正依据，或者重新裁量。"
             : null;
 }

@@ -34,10 +34,10 @@ internal sealed class DecideNoPenalty(CaseServices services, ICrimeHints hints) 
                 it => it.Case.Review is null && !it.Case.NotifiedElsewhere(),
                 "案件审查尚未通过，不能作出决定。"
             ),
-            .. HearingRules.Waited.Select(rule => rule.For<CaseWork>(PartyWait.Of).When(it => it.Case.Notice?.ReceivedOn is not null)),
-            .. HearingRules.Heard.Select(rule => rule.For<CaseWork>(it => it.Case) with { Lasts = false }),
-            new("track-open", "没有移送等事项要求先等待", "", it => it.HeldBack(null)),
-            CaseRules.NoOpenHint(hints),
+            .. HearingRules.WaitingRules.Select(rule => rule.For<CaseWork>(PartyWait.Of).When(it => it.Case.Notice?.ReceivedOn is not null)),
+            .. HearingRules.HeardRules.Select(rule => rule.For<CaseWork>(it => it.Case) with { Lasts = false }),
+            new("track-open", "没有移送等事项要求先等待", "", it => it.CheckBeforeDeciding(null)),
+            CaseRules.RequireNoOpenHint(hints),
         ];
 
     protected override Rule<CaseRequest<Request>>[] RequestRules =>
@@ -46,7 +46,7 @@ internal sealed class DecideNoPenalty(CaseServices services, ICrimeHints hints) 
                 "required",
                 "写明不予处罚的依据和理由，或者适用了清单事项",
                 "生态环境行政处罚办法第四十二条",
-                async it => string.IsNullOrWhiteSpace(CaseGround.Pardoning(it.Case, await CaseGround.Of(it.Work)) + it.Request.Basis),
+                async it => string.IsNullOrWhiteSpace(CaseGround.DescribePardons(it.Case, await CaseGround.ListGrounds(it.Work)) + it.Request.Basis),
                 "请填写不予处罚的依据和理由。"
             )
             {
@@ -57,20 +57,20 @@ internal sealed class DecideNoPenalty(CaseServices services, ICrimeHints hints) 
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var caseFile = work.Case;
-        var listed = CaseGround.Pardoning(caseFile, await CaseGround.Of(work));
-        var basis = listed + request.Basis.Trim();
-        var evidence = await work.Evidence();
-        var heard = await PartyHeard.Of(work, []);
-        var paper = await work.Issue("DOC26", _ => PenaltyDecision.NoPenalty(caseFile, evidence, basis, request.Education, heard, work.Limits, work.Today));
+        var listedGrounds = CaseGround.DescribePardons(caseFile, await CaseGround.ListGrounds(work));
+        var basis = listedGrounds + request.Basis.Trim();
+        var evidence = await work.LoadEvidence();
+        var hearingPassages = await PartyHeard.BuildBlocks(work, []);
+        var paper = await work.Issue("DOC26", _ => PenaltyDecision.NoPenaltyBlocks(caseFile, evidence, basis, request.Education, hearingPassages, work.Limits, work.Today));
         await work.Decide(new Decision(new Penalty(false, null, []), true, basis, paper.Number!, paper.Id, work.Today, work.Caller.Name, work.Now));
-        if (listed.Length == 0)
-            work.Db.Add(Unlisted(work));
+        if (listedGrounds.Length == 0)
+            work.Db.Add(BuildUnlistedGround(work));
         work.AddHistory($"作出不予处罚决定 {paper.Number}", basis);
         return null;
     }
 
     // A placeholder ground, so that the counts by item add up to all decisions without a penalty.
-    private static CaseGround Unlisted(CaseWork work) =>
+    private static CaseGround BuildUnlistedGround(CaseWork work) =>
         new()
         {
             Id = NewId.Make(),

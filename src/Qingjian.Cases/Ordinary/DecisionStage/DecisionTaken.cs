@@ -11,7 +11,7 @@ internal static class DecisionTaken
         var caseFile = work.Case;
         caseFile.Decision = decision;
         (caseFile.PublishedOn, caseFile.Unpublished) = (null, null);
-        await CaseGround.Decided(work, decision);
+        await CaseGround.MarkDecided(work, decision);
         await work.EndWindow("已作出决定");
         await work.Clocks.End(caseFile.Id, "decision", work.Today, "已作出决定", work.Cancellation);
         await work.StartClock("service", work.Today, work.Paper);

@@ -19,9 +19,9 @@ internal sealed class Decisions(MattersDb db, Workflow<Case> workflow, Rulebook 
             return null;
         var organisation = caseFile.Party.Kind == PartyKind.Organisation;
         // Violations that were not punished are not part of the penalty, and so are not published.
-        var punished = caseFile.Punished(decision.Penalty);
-        var facts = CaseViolations.FactsOf(punished);
-        var law = caseFile.Law is null ? "" : $"违反{CaseText.Violated(punished)}；依据{CaseText.Basis(punished, decision.Penalty.OtherBasis)}";
+        var punishedActs = caseFile.PunishedViolations(decision.Penalty);
+        var facts = CaseViolations.FactsOf(punishedActs);
+        var law = caseFile.Law is null ? "" : $"违反{CaseText.CiteViolated(punishedActs)}；依据{CaseText.CiteBasis(punishedActs, decision.Penalty.OtherBasis)}";
         return new DecisionText(
             caseFile.Id,
             decision.PaperId,
@@ -31,21 +31,21 @@ internal sealed class Decisions(MattersDb db, Workflow<Case> workflow, Rulebook 
             caseFile.Party.Name,
             organisation ? caseFile.Party.CreditCode : null,
             organisation ? caseFile.Party.LegalRepresentative : null,
-            WithoutHome(caseFile.Party, caseFile.Party.Post is { } post ? Answered(caseFile.Party.Name, post, facts) : facts),
-            WithoutHome(caseFile.Party, string.Join('；', punished.Select(one => one.Place).Distinct())),
-            string.Join('；', punished.Select(one => one.CauseName).Distinct()),
+            MaskHomeAddress(caseFile.Party, caseFile.Party.Post is { } post ? DescribeResponsibility(caseFile.Party.Name, post, facts) : facts),
+            MaskHomeAddress(caseFile.Party, string.Join('；', punishedActs.Select(one => one.Place).Distinct())),
+            string.Join('；', punishedActs.Select(one => one.CauseName).Distinct()),
             law,
             CaseText.PenaltyLine(decision.Penalty),
             decision.Penalty.Fine,
             caseFile.Agency.Name,
             decision.On,
             caseFile.Division,
-            await Others(caseFile, ct)
+            await ListOtherNames(caseFile, ct)
         )
         {
             EnterpriseId = caseFile.EnterpriseId,
-            CauseCodes = [.. punished.Select(one => one.CauseCode)],
-            Kinds = [.. Kinds(decision.Penalty)],
+            CauseCodes = [.. punishedActs.Select(one => one.CauseCode)],
+            Kinds = [.. ListKinds(decision.Penalty)],
             Licence = decision.Penalty.Licence,
             Confiscated = decision.Penalty.Confiscated,
             Changes = caseFile.FirstDecision() is { } first && first.PaperId != decision.PaperId ? new(first.Number, first.On) : null,
@@ -54,20 +54,20 @@ internal sealed class Decisions(MattersDb db, Workflow<Case> workflow, Rulebook 
             AgencyDivision = caseFile.Agency.Division,
             IsIndividualBusiness = caseFile.Party.Form == PartyForm.IndividualBusiness,
             RepresentativeWord = caseFile.Party.Form is null ? "法定代表人" : caseFile.Party.Words().Representative,
-            OtherOrganisations = caseFile.Party.Post is { } employed ? [employed.Firm] : [],
+            OtherOrganisations = caseFile.Party.Post is { } employerPost ? [employerPost.Firm] : [],
         };
     }
 
     /// <summary>Words the facts for the publication of a responsible person's penalty. They were written about the firm, but here 当事人 would mean the
     /// person.</summary>
-    public static string Answered(string name, PartyPost post, string facts) =>
+    public static string DescribeResponsibility(string name, PartyPost post, string facts) =>
         $"{name}任{post.Firm}{post.Position}，对该单位的下列行为负有责任：{facts.Replace("当事人", "该单位", StringComparison.Ordinal)}";
 
     // A farm is often the farmer's home, which is never published (办法30 art 64).
-    private static string WithoutHome(Party party, string text) =>
+    private static string MaskHomeAddress(Party party, string text) =>
         party is { Form: PartyForm.NaturalPerson, Address.Length: > 0 } ? text.Replace(party.Address, "当事人住处", StringComparison.Ordinal) : text;
 
-    private static IEnumerable<string> Kinds(Penalty penalty)
+    private static IEnumerable<string> ListKinds(Penalty penalty)
     {
         if (penalty.Warning)
             yield return PenaltyKinds.Warning;
@@ -82,12 +82,12 @@ internal sealed class Decisions(MattersDb db, Workflow<Case> workflow, Rulebook 
         if (await db.Set<Case>().SingleOrDefaultAsync(c => c.Id == caseId, ct) is not { } caseFile || caseFile.PublishedOn == publishedOn)
             return;
         caseFile.PublishedOn = publishedOn;
-        var work = workflow.BeginChange(caseFile, "published", $"{(publishedOn is null ? "决定书撤回公开" : "决定书已公开")}（{byName}{Late(caseFile)}）", ct);
+        var work = workflow.BeginChange(caseFile, "published", $"{(publishedOn is null ? "决定书撤回公开" : "决定书已公开")}（{byName}{DescribeDelay(caseFile)}）", ct);
         work.Audit.AddEvidence("publish", new { caseId, publishedOn });
         await workflow.Commit(caseFile, work);
     }
 
-    private string Late(Case caseFile) =>
+    private string DescribeDelay(Case caseFile) =>
         caseFile is { PublishedOn: { } on, Decision: { } decision }
         && book.Deadlines.Compute(new DeadlineRequest("disclosure", decision.On)) is DeadlineAnswer.Known(var limit)
         && on > limit.End
@@ -95,7 +95,7 @@ internal sealed class Decisions(MattersDb db, Workflow<Case> workflow, Rulebook 
             : "";
 
     // Everybody the file knows by name who is neither the party nor its representative.
-    private async Task<IReadOnlyList<string>> Others(Case caseFile, CancellationToken ct)
+    private async Task<IReadOnlyList<string>> ListOtherNames(Case caseFile, CancellationToken ct)
     {
         var names = new List<string>();
         names.AddRange(caseFile.Roles.Select(r => r.Name));
@@ -103,8 +103,8 @@ internal sealed class Decisions(MattersDb db, Workflow<Case> workflow, Rulebook 
         if (caseFile.Hearing is { } hearing)
             names.AddRange([hearing.ChairName, hearing.RecorderName]);
         names.AddRange(caseFile.Defence?.Agents.Select(agent => agent.Name) ?? []);
-        if (caseFile.Defence?.StatedByName is { } stated)
-            names.Add(stated);
+        if (caseFile.Defence?.StatedByName is { } statedByName)
+            names.Add(statedByName);
         foreach (var record in await db.Inspections.AsNoTracking().Where(i => i.ThreadId == caseFile.ThreadId).ToListAsync(ct))
         {
             names.AddRange(record.Crew.Select(c => c.Name));

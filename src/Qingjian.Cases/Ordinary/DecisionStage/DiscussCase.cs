@@ -24,11 +24,11 @@ internal sealed class DiscussCase(CaseServices services, HeadsMeeting meeting) :
 
     internal sealed record VoteGiven(string PersonId, bool Agrees, string? Opinion);
 
-    protected override Task<bool> IsOffered(CaseWork work) => Task.FromResult(work.Case.ToDiscuss());
+    protected override Task<bool> IsOffered(CaseWork work) => Task.FromResult(work.Case.NeedsDiscussion());
 
     protected override Rule<CaseWork>[] Rules => [CaseRules.BasisCurrent];
 
-    protected override Rule<CaseRequest<Request>>[] RequestRules => [HeadsMeeting.Follows.For<CaseRequest<Request>>(it => (it.Request.On, Follows(it.Case)))];
+    protected override Rule<CaseRequest<Request>>[] RequestRules => [HeadsMeeting.NotBeforeSteps.For<CaseRequest<Request>>(it => (it.Request.On, ListPriorSteps(it.Case)))];
 
     protected override IEnumerable<RuleHeading> ResultRules => meeting.Rules;
 
@@ -37,7 +37,7 @@ internal sealed class DiscussCase(CaseServices services, HeadsMeeting meeting) :
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var caseFile = work.Case;
-        if (!(await meeting.Held(work, request, CaseText.PenaltyLine(caseFile.Notice?.Penalty ?? caseFile.Report!.Proposed))).Try(out var discussion, out var why))
+        if (!(await meeting.RecordDiscussion(work, request, CaseText.PenaltyLine(caseFile.Notice?.Penalty ?? caseFile.Report!.Proposed))).Try(out var discussion, out var why))
             return why;
         caseFile.Discussion = discussion;
         work.AddHistory("登记集体讨论", $"{discussion.Votes.Count(v => v.Agrees)}人同意，{discussion.Votes.Count(v => !v.Agrees)}人不同意。{request.Conclusion}");
@@ -45,13 +45,13 @@ internal sealed class DiscussCase(CaseServices services, HeadsMeeting meeting) :
     }
 
     // The steps that must precede the discussion, with their dates (评查细则 items 17, 19).
-    private static IEnumerable<(string Step, DateOnly On)> Follows(Case caseFile)
+    private static IEnumerable<(string Step, DateOnly On)> ListPriorSteps(Case caseFile)
     {
         (string Step, DateTimeOffset? At)[] steps =
         [
             ("案件审查", caseFile.Review?.At),
             ("当事人陈述申辩", caseFile.Defence?.StatedAt),
-            ("听证", caseFile.Hearing is { RecordedAt: not null, PartyAbsent: false } held ? held.At : null),
+            ("听证", caseFile.Hearing is { RecordedAt: not null, PartyAbsent: false } hearing ? hearing.At : null),
             ("法制审核", caseFile.LegalReviewStands() ? caseFile.LegalReview!.At : null),
         ];
         return steps.Where(each => each.At is not null).Select(each => (each.Step, BeijingTime.DayOf(each.At!.Value)));

@@ -25,8 +25,8 @@ internal static class DiscussionSettings
 
     private static async Task<Ok<View>> Show(SettingsStore settingsStore, IOptions<DiscussionOptions> options, Heads heads, MattersDb db, CancellationToken ct)
     {
-        var (state, own) = (await settingsStore.StateOf(Group, ct), options.Value);
-        return TypedResults.Ok(new View(state, own.From, Money.Of(own.Person), Money.Of(own.Organisation), new(heads.On(db.Today).DiscussedFrom)));
+        var (state, bureauOptions) = (await settingsStore.LoadState(Group, ct), options.Value);
+        return TypedResults.Ok(new View(state, bureauOptions.From, Money.Of(bureauOptions.Person), Money.Of(bureauOptions.Organisation), new(heads.On(db.Today).DiscussedFrom)));
     }
 
     private static async Task<Refusal?> Set(Choice choice, SettingsStore settingsStore, Heads heads, MattersDb db, CancellationToken ct)
@@ -38,8 +38,8 @@ internal static class DiscussionSettings
             choice.From == DiscussionFrom.Amounts
                 ? [("person", "个人", choice.Person?.Yuan), ("organisation", "法人和其他组织", choice.Organisation?.Yuan)]
                 : [];
-        if (Array.Find(amounts, each => !(each.Yuan > 0 && each.Yuan <= max)) is { Field: not null } unfit)
-            return Refusal.OfField("discussion-from", unfit.Field, $"请填写{unfit.Word}的数额，须大于零，不高于法定的 {new Money(max)} 元。");
+        if (Array.Find(amounts, each => !(each.Yuan > 0 && each.Yuan <= max)) is { Field: not null } invalid)
+            return Refusal.OfField("discussion-from", invalid.Field, $"请填写{invalid.Word}的数额，须大于零，不高于法定的 {new Money(max)} 元。");
         var change = new SettingChange(choice.Version, choice.From.InChinese() + string.Concat(amounts.Select(each => $"，{each.Word} {each.Yuan} 元")));
         change.Values[$"{Section}:From"] = $"{choice.From}";
         foreach (var (field, _, yuan) in amounts)

@@ -26,7 +26,7 @@ internal sealed class ExtendDecision(CaseServices services, HeadsMeeting meeting
 
     protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 
-    protected override Rule<CaseWork>[] Rules => [.. Extendable];
+    protected override Rule<CaseWork>[] Rules => [.. ExtendableRules];
 
     protected override Rule<CaseRequest<Request>>[] RequestRules =>
         [
@@ -34,7 +34,7 @@ internal sealed class ExtendDecision(CaseServices services, HeadsMeeting meeting
                 "discussion-needed",
                 "第二次延长须经负责人集体讨论",
                 "生态环境行政处罚办法第五十七条",
-                async it => await Clock(it.Work) is { Extensions.Count: 1 } && it.Request is not { On: not null, Votes.Count: > 0 },
+                async it => await FindDecisionClock(it.Work) is { Extensions.Count: 1 } && it.Request is not { On: not null, Votes.Count: > 0 },
                 "第二次延长办案期限须经负责人集体讨论，请填写集体讨论的时间、地点、参加人及表决、结论。"
             )
             {
@@ -42,9 +42,9 @@ internal sealed class ExtendDecision(CaseServices services, HeadsMeeting meeting
             },
         ];
 
-    protected override IEnumerable<RuleHeading> ResultRules => [HeadsMeeting.Follows, .. meeting.Rules, Agreed];
+    protected override IEnumerable<RuleHeading> ResultRules => [HeadsMeeting.NotBeforeSteps, .. meeting.Rules, MajorityRule];
 
-    private static readonly Rule<Discussion> Agreed = new(
+    private static readonly Rule<Discussion> MajorityRule = new(
         "extension-voted-down",
         "集体讨论过半数同意",
         "",
@@ -58,12 +58,12 @@ internal sealed class ExtendDecision(CaseServices services, HeadsMeeting meeting
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var (caseFile, reason) = (work.Case, request.Reason.Trim());
-        var clock = (await Clock(work))!;
-        var next = Next(work, clock)!;
-        var (was, approver) = (clock.Shown, work.Caller.Name);
+        var clock = (await FindDecisionClock(work))!;
+        var nextExtension = FindNextExtension(work, clock)!;
+        var (oldDeadline, approver) = (clock.Shown, work.Caller.Name);
         if (clock.Extensions.Count == 1)
         {
-            var held = new DiscussCase.Request(
+            var discussionRequest = new DiscussCase.Request(
                 request.On!.Value,
                 request.Place ?? "",
                 request.Votes!,
@@ -74,44 +74,44 @@ internal sealed class ExtendDecision(CaseServices services, HeadsMeeting meeting
             {
                 Attending = request.Attending,
             };
-            if ((FormFields.Validate(held) ?? await work.Check([HeadsMeeting.Follows], (held.On, [("第一次延期", clock.Extensions[0].On)]))) is { } unfit)
-                return unfit;
-            var proposed = $"办案期限（现为{was}）再延长{next.LimitOnPaper}。理由：{reason}";
-            if (!(await meeting.Held(work, held, proposed)).Try(out var discussion, out var why))
+            if ((FormFields.Validate(discussionRequest) ?? await work.Check([HeadsMeeting.NotBeforeSteps], (discussionRequest.On, [("第一次延期", clock.Extensions[0].On)]))) is { } refusal)
+                return refusal;
+            var proposed = $"办案期限（现为{oldDeadline}）再延长{nextExtension.LimitOnPaper}。理由：{reason}";
+            if (!(await meeting.RecordDiscussion(work, discussionRequest, proposed)).Try(out var discussion, out var why))
                 return why;
-            if (await work.Check([Agreed], discussion) is { } down)
-                return down;
+            if (await work.Check([MajorityRule], discussion) is { } votedDown)
+                return votedDown;
             approver = "负责人集体讨论";
         }
-        var asked = caseFile.Extension is { Open: true } waiting ? waiting.On : work.Today;
-        if (await work.Clocks.Extend(caseFile.Id, "decision", approver, reason, asked, work.Cancellation) is { } refused)
+        var requestedOn = caseFile.Extension is { Open: true } waiting ? waiting.On : work.Today;
+        if (await work.Clocks.Extend(caseFile.Id, "decision", approver, reason, requestedOn, work.Cancellation) is { } refused)
             return refused;
-        Answer(work, "同意延期", reason);
-        work.AddHistory($"延长办案期限{next.LimitInChinese}，由{was}延至{clock.Shown}");
+        AnswerRequest(work, "同意延期", reason);
+        work.AddHistory($"延长办案期限{nextExtension.LimitInChinese}，由{oldDeadline}延至{clock.Shown}");
         return null;
     }
 
     /// <summary>Answers the officer who asked, if one did.</summary>
-    public static void Answer(CaseWork work, string answer, string reason)
+    public static void AnswerRequest(CaseWork work, string answer, string reason)
     {
         if (work.Case.Extension is { Open: true } asked)
             work.Case.Extension = asked with { Answer = answer, AnswerReason = reason, AnsweredByName = work.Caller.Name, AnsweredOn = work.Today };
     }
 
     /// <summary>The rules that the decision clock is running and that the law allows a further extension.</summary>
-    public static readonly Rule<CaseWork>[] Extendable =
+    public static readonly Rule<CaseWork>[] ExtendableRules =
     [
-        new("no-clock", "办案期限正在计算", "", async it => await Clock(it) is null, "没有正在计算的办案期限，无须延长。"),
+        new("no-clock", "办案期限正在计算", "", async it => await FindDecisionClock(it) is null, "没有正在计算的办案期限，无须延长。"),
         new("extension-not-listed", "没有超过法定的延长次数", "生态环境行政处罚办法第五十七条", async it =>
-            await Clock(it) is { } clock && Next(it, clock) is null && it.Clocks.LimitOf(clock) is var limit
+            await FindDecisionClock(it) is { } clock && FindNextExtension(it, clock) is null && it.Clocks.LimitOf(clock) is var limit
                 ? $"办案期限已经延长{clock.Extensions.Count}次，依法不能再延长（{limit.Source}：最长{limit.LongestInChinese}）。"
                 : null
         ),
     ];
 
     /// <summary>The running time to decide.</summary>
-    public static Task<DeadlineInstance?> Clock(CaseWork work) => work.Clocks.Running(work.Case.Id, "decision", work.Cancellation);
+    public static Task<DeadlineInstance?> FindDecisionClock(CaseWork work) => work.Clocks.FindRunning(work.Case.Id, "decision", work.Cancellation);
 
-    private static ExtensionRule? Next(CaseWork work, DeadlineInstance clock) =>
+    private static ExtensionRule? FindNextExtension(CaseWork work, DeadlineInstance clock) =>
         work.Clocks.LimitOf(clock).Extensions.FirstOrDefault(each => each.Step == clock.Extensions.Count + 1);
 }

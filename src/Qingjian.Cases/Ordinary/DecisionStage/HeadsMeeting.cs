@@ -9,13 +9,13 @@ namespace Qingjian.Cases.Ordinary.DecisionStage;
 internal sealed class HeadsMeeting(IOfficers people, Heads heads, IOfficials officials)
 {
     /// <summary>The rule that the Beijing day of a discussion is not earlier than the steps that must precede it.</summary>
-    public static readonly Rule<(DateOnly Day, IEnumerable<(string Step, DateOnly On)> Steps)> Follows = new(
+    public static readonly Rule<(DateOnly Day, IEnumerable<(string Step, DateOnly On)> Steps)> NotBeforeSteps = new(
         "discussion-early",
         "讨论日期不早于讨论所依据的审查、申辩、听证和审核",
         "生态环境行政处罚办法第五十二条",
         it =>
-            it.Steps.Where(each => each.On > it.Day).Select(each => $"{each.Step}（{BeijingTime.InChinese(each.On)}）").ToList() is [_, ..] later
-                ? $"讨论日期不能早于{string.Join("、", later)}。请核对日期；确是此前讨论的，须再次集体讨论。"
+            it.Steps.Where(each => each.On > it.Day).Select(each => $"{each.Step}（{BeijingTime.InChinese(each.On)}）").ToList() is [_, ..] laterSteps
+                ? $"讨论日期不能早于{string.Join("、", laterSteps)}。请核对日期；确是此前讨论的，须再次集体讨论。"
                 : null
     )
     {
@@ -39,7 +39,7 @@ internal sealed class HeadsMeeting(IOfficers people, Heads heads, IOfficials off
                     .FirstOrDefault(why => why is not null)
             ),
             new("not-a-head", "表决的都是生态环境部门的负责人", "生态环境行政处罚办法第五十二条", it =>
-                it.Voters.FirstOrDefault(each => each.Post is null && !heads.Include(each.Person, it.On) && !it.Work.Caller.Is(each.Person.PersonId))?.Person
+                it.Voters.FirstOrDefault(each => each.Post is null && !heads.IsHead(each.Person, it.On) && !it.Work.Caller.Is(each.Person.PersonId))?.Person
                     is { } person
                     ? $"{person.Name}（{person.Organisation.ShortName}{person.JobTitle}）不是生态环境部门的负责人，只能列席，不参与表决，请填在“其他列席人员”里。"
                         + "确是负责人的，请安全管理员在人员名录中写明职务（如副局长），或者授予局领导岗位。"
@@ -59,10 +59,10 @@ internal sealed class HeadsMeeting(IOfficers people, Heads heads, IOfficials off
         ];
 
     /// <summary>The heads who may vote on a case, whether they have an account or not; those of its own agency first.</summary>
-    public async Task<IReadOnlyList<PersonCard>> Eligible(Case caseFile, IReadOnlyList<Caller> posts, DateOnly day, CancellationToken ct) =>
+    public async Task<IReadOnlyList<PersonCard>> ListEligible(Case caseFile, IReadOnlyList<Caller> posts, DateOnly day, CancellationToken ct) =>
         [
-            .. from person in await people.Colleagues(caseFile.Division, ct)
-            where heads.Include(person, day) || posts.Any(post => post.Role == Role.BureauLeader && post.PersonId == person.PersonId)
+            .. from person in await people.ListColleagues(caseFile.Division, ct)
+            where heads.IsHead(person, day) || posts.Any(post => post.Role == Role.BureauLeader && post.PersonId == person.PersonId)
             where Covers(person, caseFile) && CaseSeparation.Check(caseFile.Roles, person.PersonId, CaseRoleKind.Voter) is null
             orderby person.Organisation.Id != caseFile.Agency.Id
             select person,
@@ -72,12 +72,12 @@ internal sealed class HeadsMeeting(IOfficers people, Heads heads, IOfficials off
         caseFile.Division.StartsWith(DivisionScope.Prefix(person.Organisation.Division), StringComparison.Ordinal);
 
     /// <summary>Records a discussion and issues its minutes (DOC24). The voters are given their role on the case, and must not have investigated it.</summary>
-    public async Task<Outcome<Discussion>> Held(CaseWork work, DiscussCase.Request request, string proposed)
+    public async Task<Outcome<Discussion>> RecordDiscussion(CaseWork work, DiscussCase.Request request, string proposed)
     {
-        var (voters, leaders) = (new List<Voter>(), (await officials.Posts(work.Cancellation)).Where(each => each.Role == Role.BureauLeader).ToList());
+        var (voters, leaders) = (new List<Voter>(), (await officials.ListPosts(work.Cancellation)).Where(each => each.Role == Role.BureauLeader).ToList());
         foreach (var given in request.Votes.DistinctBy(v => v.PersonId))
         {
-            if (await people.Person(given.PersonId, work.Cancellation) is not { } person)
+            if (await people.FindPerson(given.PersonId, work.Cancellation) is not { } person)
                 return Refusal.OfField("no-person", "votes", "没有找到参加讨论的人员，请重新选择。");
             voters.Add(new(person, leaders.Find(each => each.PersonId == person.PersonId)?.PostTitle, given));
         }
@@ -87,8 +87,8 @@ internal sealed class HeadsMeeting(IOfficers people, Heads heads, IOfficials off
         foreach (var (person, post, given) in voters)
         {
             var title = person.JobTitle.Length == 0 && post is not null ? post : person.JobTitle;
-            if (work.AssignRole(person.PersonId, person.Name, CaseRoleKind.Voter, title) is { } same)
-                return same;
+            if (work.AssignRole(person.PersonId, person.Name, CaseRoleKind.Voter, title) is { } roleConflict)
+                return roleConflict;
             votes.Add(new Vote(person.PersonId, person.Name, title, given.Agrees, (given.Opinion ?? "").Trim()));
         }
         var (place, recorder, conclusion) = (request.Place.Trim(), request.RecorderName.Trim(), request.Conclusion.Trim());

@@ -6,7 +6,7 @@ namespace Qingjian.Cases.Ordinary.DecisionStage;
 /// <summary>For the workbench: filed cases without a decision, the one whose time ends first on top.</summary>
 internal static class ListUndecided
 {
-    private const int Max = 200;
+    private const int MaxLines = 200;
 
     /// <param name="DueOn">The last day to decide; where none runs, the first statutory limit that the bureau has to keep.</param>
     internal sealed record Line(string Id, string Party, string Cause, string Stage, IReadOnlyList<string> Officers, DateOnly? FiledOn, DateOnly? DueOn);
@@ -18,7 +18,7 @@ internal static class ListUndecided
 
     private static async Task<Ok<Undecided>> Handle(MattersDb db, CancellationToken ct, bool mine = false)
     {
-        var toDecide = db.Set<DeadlineInstance>().Where(clock => clock.OwnerType == "case" && clock.Key == "decision" && clock.DoneOn == null);
+        var decisionClocks = db.Set<DeadlineInstance>().Where(clock => clock.OwnerType == "case" && clock.Key == "decision" && clock.DoneOn == null);
         var undecided = db.Set<Case>()
             .AsNoTracking()
             .Where(caseFile => CaseStateMachine.Undecided.Contains(caseFile.State))
@@ -30,7 +30,7 @@ internal static class ListUndecided
                 caseFile.State,
                 caseFile.Roles,
                 caseFile.FiledOn,
-                DueOn = toDecide.Where(clock => clock.OwnerId == caseFile.Id).Min(clock => clock.DueOn) ?? caseFile.WorkDueOn,
+                DueOn = decisionClocks.Where(clock => clock.OwnerId == caseFile.Id).Min(clock => clock.DueOn) ?? caseFile.WorkDueOn,
                 caseFile.Party,
             });
         var rows = await db.Shared("undecided cases", () => undecided.ToListAsync(ct), ct);
@@ -41,6 +41,6 @@ internal static class ListUndecided
             orderby row.DueOn ?? DateOnly.MaxValue, row.Title
             select new Line(row.Id, row.Party.Name, row.CauseName, row.State.InChinese(), officers.ConvertAll(role => role.Name), row.FiledOn, row.DueOn)
         ).ToList();
-        return TypedResults.Ok(new Undecided([.. lines.Take(Max)], lines.Count));
+        return TypedResults.Ok(new Undecided([.. lines.Take(MaxLines)], lines.Count));
     }
 }

@@ -27,7 +27,7 @@ internal sealed class PassLegalReview(CaseServices services, IOfficers people) :
     protected override CaseRoleKind? Role => CaseRoleKind.LegalReviewer;
 
     protected override async Task<bool> IsOffered(CaseWork work) =>
-        !work.Case.LegalReviewStands() || await Doubts.Unreviewed(work.Db, work.Case, work.Cancellation) is not null;
+        !work.Case.LegalReviewStands() || await Doubts.FindUnreviewed(work.Db, work.Case, work.Cancellation) is not null;
 
     protected override Rule<CaseWork>[] Rules =>
         [
@@ -36,14 +36,14 @@ internal sealed class PassLegalReview(CaseServices services, IOfficers people) :
                 "legal-unqualified",
                 "审核人没有被登记为未取得法律职业资格",
                 "行政处罚法第五十八条第二款",
-                async it => await people.Person(it.Caller.PersonId, it.Cancellation) is { LegalStanding: LegalStanding.Unqualified },
+                async it => await people.FindPerson(it.Caller.PersonId, it.Cancellation) is { LegalStanding: LegalStanding.Unqualified },
                 "初次从事法制审核的人员应当取得法律职业资格，人员档案登记您未取得该资格。请由其他法制审核人员办理；登记有误的，请管理员更正。"
             ),
             new(
                 "legal-unregistered",
                 "审核人的法制审核资格已经登记",
                 "行政处罚法第五十八条第二款",
-                async it => await people.Person(it.Caller.PersonId, it.Cancellation) is not { LegalStanding: not null },
+                async it => await people.FindPerson(it.Caller.PersonId, it.Cancellation) is not { LegalStanding: not null },
                 "初次从事法制审核的人员应当取得法律职业资格，您的资格还没有登记。请管理员在人员档案中登记“法制审核资格”后再审核。"
             ),
             CaseRules.BasisCurrent,
@@ -64,10 +64,10 @@ internal sealed class PassLegalReview(CaseServices services, IOfficers people) :
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var (caseFile, items) = (work.Case, work.Approval!.Items);
-        var card = (await people.Person(work.Caller.PersonId, work.Cancellation))!;
+        var card = (await people.FindPerson(work.Caller.PersonId, work.Cancellation))!;
         var qualification = $"{card.LegalStanding!.Value.InChinese()}（{card.LegalProof}）";
-        var doubts = await Doubts.Open(work.Db, caseFile, work.Cancellation);
-        var paper = await work.Issue("DOC23", _ => ReviewOpinion.Legal(caseFile, items, doubts, request.Opinion, work.Caller.Name, qualification, work.Today));
+        var doubts = await Doubts.ListOpen(work.Db, caseFile, work.Cancellation);
+        var paper = await work.Issue("DOC23", _ => ReviewOpinion.LegalReviewBlocks(caseFile, items, doubts, request.Opinion, work.Caller.Name, qualification, work.Today));
         caseFile.LegalReview = Review.Of(work, request.Opinion, paper.Id) with { Qualification = qualification, ConfirmsTypedBasis = caseFile.HasTypedBasis() };
         work.AddHistory("法制审核通过", request.Opinion);
         return null;

@@ -35,15 +35,15 @@ internal sealed class PauseDecision(CaseServices services) : CaseAction<PauseDec
     ) : IRequest;
 
     /// <summary>The code of a ground in <c>law/deadlines</c>.</summary>
-    public static string CodeOf(TimeNotCounted ground) => JsonNamingPolicy.SnakeCaseLower.ConvertName(ground.ToString());
+    public static string ToReasonCode(TimeNotCounted ground) => JsonNamingPolicy.SnakeCaseLower.ConvertName(ground.ToString());
 
     protected override Rule<CaseWork>[] Rules => [CaseRules.Handler];
 
     protected override Rule<CaseRequest<Request>>[] RequestRules =>
         [
-            new("no-clock", "办案期限正在计算", "", async it => await ExtendDecision.Clock(it.Work) is null, "没有正在计算的办案期限，无须扣除。"),
+            new("no-clock", "办案期限正在计算", "", async it => await ExtendDecision.FindDecisionClock(it.Work) is null, "没有正在计算的办案期限，无须扣除。"),
             new("pause-day", "第一天不早于立案", "", async it =>
-                await ExtendDecision.Clock(it.Work) is { } clock && it.Request.From < clock.StartOn
+                await ExtendDecision.FindDecisionClock(it.Work) is { } clock && it.Request.From < clock.StartOn
                     ? $"第一天应在立案（{BeijingTime.InChinese(clock.StartOn)}）之后、今天之前。"
                     : null
             )
@@ -52,7 +52,7 @@ internal sealed class PauseDecision(CaseServices services) : CaseAction<PauseDec
             },
             new("pause-day", "最后一天不早于第一天", "", it => it.Request.Until < it.Request.From, "最后一天不能早于第一天，也不能晚于今天。") { Field = "until" },
             new("pause-late", "事由在办案期限届满以前开始", "生态环境行政处罚办法第五十七条", async it =>
-                await ExtendDecision.Clock(it.Work) is { UnshiftedOn: { } end } clock && it.Request.From > end
+                await ExtendDecision.FindDecisionClock(it.Work) is { UnshiftedOn: { } end } clock && it.Request.From > end
                     ? $"办案期限已于{BeijingTime.InChinese(end)}届满，此后才开始的{it.Request.Ground.InChinese()}不能扣除（{it.Work.Clocks.LimitOf(clock).Source}）。"
                     : null
             )
@@ -60,7 +60,7 @@ internal sealed class PauseDecision(CaseServices services) : CaseAction<PauseDec
                 Field = "from",
             },
             new("pause-open", "同一事由的上一次扣除已经结束", "", async it =>
-                (await ExtendDecision.Clock(it.Work))!.Pauses.Exists(pause => pause.Until is null && pause.ReasonCode == CodeOf(it.Request.Ground))
+                (await ExtendDecision.FindDecisionClock(it.Work))!.Pauses.Exists(pause => pause.Until is null && pause.ReasonCode == ToReasonCode(it.Request.Ground))
                     ? $"上一次{it.Request.Ground.InChinese()}还没有结束，请先登记它的结束。"
                     : null
             )
@@ -71,7 +71,7 @@ internal sealed class PauseDecision(CaseServices services) : CaseAction<PauseDec
 
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
-        var (caseFile, code, word) = (work.Case, CodeOf(request.Ground), request.Ground.InChinese());
+        var (caseFile, code, word) = (work.Case, ToReasonCode(request.Ground), request.Ground.InChinese());
         if (await work.Clocks.Pause(caseFile.Id, "decision", request.From, request.Until?.AddDays(1), code, word, work.Cancellation) is { } why)
             return why;
         work.AddHistory(

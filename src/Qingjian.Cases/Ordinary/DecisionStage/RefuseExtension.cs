@@ -23,7 +23,7 @@ internal sealed class RefuseExtension(CaseServices services) : CaseAction<Reason
 
     protected override Task<Refusal?> Execute(CaseWork work, ReasonRequest request)
     {
-        ExtendDecision.Answer(work, "不同意延期", request.Reason.Trim());
+        ExtendDecision.AnswerRequest(work, "不同意延期", request.Reason.Trim());
         work.AddHistory("不同意延长办案期限");
         return Task.FromResult<Refusal?>(null);
     }

@@ -7,9 +7,9 @@ internal sealed class RequestExtension(CaseServices services) : CaseAction<Reaso
         [
             CaseRules.Handler,
             new("extension-asked", "没有等待审批的延期申请", "", it => it.Case.Extension is { Open: true }, "延期申请正在等待负责人审批。") { Hides = true },
-            .. ExtendDecision.Extendable,
+            .. ExtendDecision.ExtendableRules,
             new("extension-late", "办案期限尚未届满", "生态环境行政处罚办法第五十七条", async it =>
-                await ExtendDecision.Clock(it) is { DueOn: { } due } && it.Today > due
+                await ExtendDecision.FindDecisionClock(it) is { DueOn: { } due } && it.Today > due
                     ? $"办案期限已于{BeijingTime.InChinese(due)}届满，不能再申请延长。"
                     : null
             ),
@@ -17,7 +17,7 @@ internal sealed class RequestExtension(CaseServices services) : CaseAction<Reaso
 
     protected override async Task<Refusal?> Execute(CaseWork work, ReasonRequest request)
     {
-        var clock = (await work.Clocks.Running(work.Case.Id, "decision", work.Cancellation))!;
+        var clock = (await work.Clocks.FindRunning(work.Case.Id, "decision", work.Cancellation))!;
         work.Case.Extension = new ExtensionRequest(request.Reason.Trim(), work.Caller.PersonId, work.Caller.Name, work.Today);
         work.AddHistory($"申请第{clock.Extensions.Count + 1}次延长办案期限（现为{clock.Shown}）");
         return null;

@@ -11,38 +11,38 @@ internal sealed class ResumeDecision(CaseServices services) : CaseAction<ResumeD
         [FormField("不计入的最后一天", Hint = "收到报告、公告期满或者送达的那一天。", NotFuture = true, Code = "pause-day")] DateOnly Until
     ) : IRequest;
 
-    protected override async Task<bool> IsOffered(CaseWork work) => (await Open(work)).Count > 0;
+    protected override async Task<bool> IsOffered(CaseWork work) => (await ListOpenPauses(work)).Count > 0;
 
     protected override Rule<CaseWork>[] Rules => [CaseRules.Handler];
 
     protected override Rule<CaseRequest<Request>>[] RequestRules =>
         [
-            new("no-pause", "这一事由正在扣除", "", async it => await Pause(it) is null ? $"没有正在扣除的{it.Request.Ground.InChinese()}，请核对事由。" : null)
+            new("no-pause", "这一事由正在扣除", "", async it => await FindOpenPause(it) is null ? $"没有正在扣除的{it.Request.Ground.InChinese()}，请核对事由。" : null)
             {
                 Field = "ground",
             },
             new("pause-day", "最后一天不早于第一天", "", async it =>
-                await Pause(it) is { } pause && it.Request.Until < pause.From ? $"最后一天应在{BeijingTime.InChinese(pause.From)}之后、今天之前。" : null
+                await FindOpenPause(it) is { } pause && it.Request.Until < pause.From ? $"最后一天应在{BeijingTime.InChinese(pause.From)}之后、今天之前。" : null
             )
             {
                 Field = "until",
             },
         ];
 
-    private static async Task<PausedDays?> Pause(CaseRequest<Request> it) =>
-        (await Open(it.Work)).Find(each => each.ReasonCode == PauseDecision.CodeOf(it.Request.Ground));
+    private static async Task<PausedDays?> FindOpenPause(CaseRequest<Request> it) =>
+        (await ListOpenPauses(it.Work)).Find(each => each.ReasonCode == PauseDecision.ToReasonCode(it.Request.Ground));
 
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
-        var (code, word) = (PauseDecision.CodeOf(request.Ground), request.Ground.InChinese());
+        var (code, word) = (PauseDecision.ToReasonCode(request.Ground), request.Ground.InChinese());
         work.AddHistory($"{word}于{BeijingTime.InChinese(request.Until)}结束，办案期限继续计算");
         return await work.Clocks.Resume(work.Case.Id, "decision", request.Until.AddDays(1), code, work.Cancellation);
     }
 
-    private static async Task<List<PausedDays>> Open(CaseWork work)
+    private static async Task<List<PausedDays>> ListOpenPauses(CaseWork work)
     {
-        var codes = Enum.GetValues<TimeNotCounted>().Select(PauseDecision.CodeOf);
-        return (await work.Clocks.Running(work.Case.Id, "decision", work.Cancellation))?.Pauses.FindAll(pause =>
+        var codes = Enum.GetValues<TimeNotCounted>().Select(PauseDecision.ToReasonCode);
+        return (await work.Clocks.FindRunning(work.Case.Id, "decision", work.Cancellation))?.Pauses.FindAll(pause =>
             pause.Until is null && codes.Contains(pause.ReasonCode)
         )
             ?? [];

@@ -5,12 +5,12 @@ namespace Qingjian.Cases.Ordinary.DecisionStage;
 /// <summary>送达决定书: the fine falls due, and review or suit may be sought, from the day of receipt.</summary>
 internal sealed class ServeDecision(CaseServices services, Rulebook book, FileStore files, Debts debts) : ServePaper(services, book, files)
 {
-    protected override bool Fits(Paper paper) => paper.IsDecision();
+    protected override bool AppliesTo(Paper paper) => paper.IsDecision();
 
-    protected override async Task<Refusal?> Follow(CaseWork work, Paper paper, DateOnly received)
+    protected override async Task<Refusal?> ApplyReceipt(CaseWork work, Paper paper, DateOnly received)
     {
         // For a change made by a review body or court, the time to contest runs from that body's own decision.
-        await debts.Served(work, received, paper.Id, paper.PrintedOn, contestable: paper.Code != "AMEND-PAY");
+        await debts.RecordService(work, received, paper.Id, paper.PrintedOn, contestable: paper.Code != "AMEND-PAY");
         return null;
     }
 }

@@ -26,18 +26,18 @@ internal sealed class ApproveFiling(CaseServices services, UnitHeads heads) : Ca
     {
         var caseFile = work.Case;
         caseFile.Filing = caseFile.Filing with { Opinion = request.Opinion.Trim(), DecidedByName = work.Caller.Name, DecidedAt = work.Now };
-        caseFile.Filing = caseFile.Filing with { Unit = await heads.AtDecision(work) };
+        caseFile.Filing = caseFile.Filing with { Unit = await heads.ResolveOpinion(work) };
         caseFile.FiledOn = work.Today;
         var paper = await work.Issue("DOC12", _ => FilingApproval.Blocks(caseFile, work.Today));
         caseFile.Number = paper.Number!;
         foreach (var procedure in await work.SubProcedures())
-            procedure.Numbered(caseFile);
-        if (await work.Settle<FileClue>(request.Opinion, "已立案") is { } unfiled)
-            return unfiled;
+            procedure.UpdateCaseNumber(caseFile);
+        if (await work.SettleClues<FileClue>(request.Opinion, "已立案") is { } clueRefusal)
+            return clueRefusal;
         await work.StartClock("decision", work.Today);
-        if (await work.TakeSiteOrders() is { } untaken)
-            return untaken;
+        if (await work.TakeSiteOrders() is { } orderRefusal)
+            return orderRefusal;
         work.AddHistory($"批准立案 {caseFile.Number}", request.Opinion);
-        return request.Linked ? await WithLinked.Each<ApproveFiling, Request>(work, _ => true, other => new(request.Opinion, other.Version)) : null;
+        return request.Linked ? await WithLinked.RunOnEach<ApproveFiling, Request>(work, _ => true, other => new(request.Opinion, other.Version)) : null;
     }
 }

@@ -89,19 +89,19 @@ internal sealed partial class CaseOrigin(
     private const int MaxSuggested = 5;
     private static readonly Func<Clue, bool> IsHearsay = Clue.IsHearsay.Compile();
 
-    public Task<CaseDraft> Draft(Clue clue, CancellationToken ct) => Draft(clue, [], ct);
+    public Task<CaseDraft> BuildDraft(Clue clue, CancellationToken ct) => BuildDraft(clue, [], ct);
 
     /// <summary>Builds the draft of a clue together with other clues on the same matter, merging their dates and text.</summary>
-    public Task<CaseDraft> Draft(Clue clue, IReadOnlyList<Clue> along, CancellationToken ct) => Draft(clue, along, null, ct);
+    public Task<CaseDraft> BuildDraft(Clue clue, IReadOnlyList<Clue> relatedClues, CancellationToken ct) => BuildDraft(clue, relatedClues, null, ct);
 
     /// <summary>Builds the draft with the last Beijing day of the act that an officer entered; null takes the day from the clues.</summary>
-    public async Task<CaseDraft> Draft(Clue clue, IReadOnlyList<Clue> along, DateOnly? actTo, CancellationToken ct)
+    public async Task<CaseDraft> BuildDraft(Clue clue, IReadOnlyList<Clue> relatedClues, DateOnly? actTo, CancellationToken ct)
     {
-        List<Clue> all = [.. along.Prepend(clue).OrderBy(each => each.FactFrom ?? each.FoundAt)];
+        List<Clue> all = [.. relatedClues.Prepend(clue).OrderBy(each => each.FactFrom ?? each.FoundAt)];
         var record = await Record(clue, ct);
-        var order = await Order(record, ct);
-        var ordered = order is null ? null : OrderWording.RowOf(order, book);
-        var (party, partyFrom) = await Entered(clue, record, order, ct);
+        var order = await FindSiteOrder(record, ct);
+        var orderedCause = order is null ? null : OrderWording.FindCauseKey(order, book);
+        var (party, partyFrom) = await ResolveParty(clue, record, order, ct);
         var found = BeijingTime.DayOf(clue.FoundAt);
         // The date of a complaint is not a date of the act.
         var first = all.Min(each =>
@@ -110,10 +110,10 @@ internal sealed partial class CaseOrigin(
         var to = all.Max(each => LastDay(each) ?? BeijingTime.DayOf(record?.StartedAt ?? each.FoundAt));
         if (actTo is { } last)
             (first, to) = (last < first ? last : first, last);
-        var facts = Facts(all, record, dated: false);
+        var facts = ComposeFacts(all, record, dated: false);
         // The signed record takes precedence over a sighting, and a grid worker's report establishes no facts.
         var (ids, recorded) = (all.ConvertAll(each => each.Id), record is not null);
-        var impressions = await db.Set<Sighting>()
+        var sightingClueIds = await db.Set<Sighting>()
             .Where(each => ids.Contains(each.ClueId!) && (recorded || each.ByGridWorker))
             .Select(each => each.ClueId)
             .ToListAsync(ct);
@@ -121,45 +121,45 @@ internal sealed partial class CaseOrigin(
         var established = all.FindAll(each =>
             each is { SourceCode: not "public_complaint", SourceSubcode: not ("grid" or Clue.CrossChecked) }
             && !(recorded && IsHearsay(each))
-            && !impressions.Contains(each.Id)
+            && !sightingClueIds.Contains(each.Id)
         );
-        var causes = law.Causes(to < first ? first : to);
+        var causes = law.ListCauses(to < first ? first : to);
         return new CaseDraft(
             clue.Id,
             clue.Number,
             clue.SourceCode,
             found,
-            await agencies.For(clue.Division, ct),
+            await agencies.FindForDivision(clue.Division, ct),
             party,
             record?.Content.Place is { Length: > 0 } place ? place : clue.Place,
-            Discharge(clue) + Facts(established, record, dated: true),
+            DescribeDischarge(clue) + ComposeFacts(established, record, dated: true),
             first,
             to < first ? first : to,
             record?.Id,
             record?.Number,
             record is null ? [] : [.. record.Crew.Select(c => new DraftOfficer(c.PersonId, c.Name, c.Certificate))],
-            Suggested(clue, record, facts, to < first ? first : to),
+            SuggestCauses(clue, record, facts, to < first ? first : to),
             [.. causes.Select(c => new CauseChoice(c.Code, c.Name, c.Element, c.PenaltyArticle, c.FineMin, c.FineMax, c.FineBasis, c.Trust.Word()))]
         )
         {
-            Branch = await Branch(clue.Division, ct),
-            OnSite = record?.Content is { SiteContact.Length: > 0 } met ? new(met.SiteContact, met.SiteContactIdentity) : null,
-            VerdictCause = clue.VerdictIds.Count > 0 && clue.Element is "water" or "air" ? Exceeded(clue) : null,
-            OrderedCause = ordered,
+            Branch = await FindBranch(clue.Division, ct),
+            OnSite = record?.Content is { SiteContact.Length: > 0 } siteContent ? new(siteContent.SiteContact, siteContent.SiteContactIdentity) : null,
+            VerdictCause = clue.VerdictIds.Count > 0 && clue.Element is "water" or "air" ? FindExceedanceCause(clue) : null,
+            OrderedCause = orderedCause,
             Reason = Reason(clue, record, order),
             Sources = new(
                 partyFrom,
                 record is not null ? $"现场检查笔录（{record.Number}）"
                     : established.Count > 0 ? $"线索（{clue.Number}）"
                     : "",
-                order is null || ordered is null ? "" : $"责令改正决定书（{order.Number}）"
+                order is null || orderedCause is null ? "" : $"责令改正决定书（{order.Number}）"
             ),
             SaidOfDays =
             [
-                .. from talk in record?.Content.Interviews ?? []
-                from row in talk.Rows
-                where Period.IsMatch(row.Answered)
-                select $"{talk.Person}：{row.Answered}",
+                .. from interview in record?.Content.Interviews ?? []
+                from row in interview.Rows
+                where PeriodPattern.IsMatch(row.Answered)
+                select $"{interview.Person}：{row.Answered}",
             ],
             Element = clue.Element,
             DueOn = clue.FilingDue,
@@ -167,11 +167,11 @@ internal sealed partial class CaseOrigin(
     }
 
     /// <summary>Lists the clues on the same matter that go into the same case: all, except those outside the dates that the officer entered.</summary>
-    public async Task<IReadOnlyList<Clue>> Along(Clue clue, DateOnly? from, DateOnly? to, CancellationToken ct) =>
-        (await db.ConfirmedWith(clue, ct)).FindAll(other => Within(other, from ?? DateOnly.MinValue, to ?? DateOnly.MaxValue));
+    public async Task<IReadOnlyList<Clue>> ListRelatedClues(Clue clue, DateOnly? from, DateOnly? to, CancellationToken ct) =>
+        (await db.ListConfirmedWith(clue, ct)).FindAll(other => OverlapsDays(other, from ?? DateOnly.MinValue, to ?? DateOnly.MaxValue));
 
     /// <summary>Whether a clue's period overlaps these Beijing days. A clue without its own period always does.</summary>
-    private static bool Within(Clue clue, DateOnly from, DateOnly to) => LastDay(clue) is not { } last || (FirstDay(clue) <= to && last >= from);
+    private static bool OverlapsDays(Clue clue, DateOnly from, DateOnly to) => LastDay(clue) is not { } last || (FirstDay(clue) <= to && last >= from);
 
     private static DateOnly FirstDay(Clue clue) => BeijingTime.DayOf(clue.FactFrom ?? clue.FoundAt);
 
@@ -179,30 +179,30 @@ internal sealed partial class CaseOrigin(
     private static DateOnly? LastDay(Clue clue) => clue.FactTo is { } last ? BeijingTime.DayOf(last.AddMilliseconds(-1)) : null;
 
     /// <summary>Record, photos, supervision record and clips of cameras as evidence rows of a new case.</summary>
-    public async Task<IReadOnlyList<CaseEvidence>> Evidence(Clue clue, IReadOnlyList<Clue> along, Case caseFile, CancellationToken ct)
+    public async Task<IReadOnlyList<CaseEvidence>> GatherEvidence(Clue clue, IReadOnlyList<Clue> relatedClues, Case caseFile, CancellationToken ct)
     {
-        List<Piece> pieces = await Record(clue, ct) is { } record ? await Pieces(record, caseFile, ct) : [];
-        foreach (var judged in along.Prepend(clue).Where(each => each.VerdictIds.Count > 0).OrderBy(FirstDay))
+        List<Piece> pieces = await Record(clue, ct) is { } record ? await LoadRecordPieces(record, caseFile, ct) : [];
+        foreach (var verdictClue in relatedClues.Prepend(clue).Where(each => each.VerdictIds.Count > 0).OrderBy(FirstDay))
             pieces.Add(
                 new(
                     EvidenceKind.Electronic,
                     "自动监测数据及判定记录",
                     "verdict",
-                    judged.VerdictIds[0],
+                    verdictClue.VerdictIds[0],
                     null,
                     null,
                     caseFile.FoundOn,
                     "污染源自动监控平台",
-                    judged.Content
+                    verdictClue.Content
                 )
             );
-        pieces.AddRange(await Clips(along.Prepend(clue), caseFile, ct));
+        pieces.AddRange(await LoadClipPieces(relatedClues.Prepend(clue), caseFile, ct));
         pieces.AddRange(
             clue.FileIds.Select(
                 (id, at) =>
                     new Piece(
                         EvidenceKind.Documentary,
-                        Compared(at) ? CaseEvidence.ComparedSheet : $"{CaseEvidence.OfClue}{at + 1}",
+                        IsComparedSheet(at) ? CaseEvidence.ComparedSheet : $"{CaseEvidence.CluePrefix}{at + 1}",
                         "file",
                         id,
                         id,
@@ -210,18 +210,18 @@ internal sealed partial class CaseOrigin(
                         caseFile.FoundOn,
                         // Papers print this, and whoever entered a clue may be a neighbour of the party.
                         caseFile.Agency.Name,
-                        Compared(at) ? "案件的来源" : clue.Content
+                        IsComparedSheet(at) ? "案件的来源" : clue.Content
                     )
             )
         );
-        return Rows(pieces, caseFile, 0, null);
+        return ToEvidenceRows(pieces, caseFile, 0, null);
 
-        bool Compared(int at) => at == 0 && clue is { SourceSubcode: Clue.CrossChecked, Origin: not null };
+        bool IsComparedSheet(int at) => at == 0 && clue is { SourceSubcode: Clue.CrossChecked, Origin: not null };
     }
 
     /// <summary>Gathers the record of a further visit and its photos, numbered after the existing evidence.</summary>
-    public async Task<IReadOnlyList<CaseEvidence>> Evidence(Inspection record, Case caseFile, int before, ProofPoint? point, CancellationToken ct) =>
-        Rows(await Pieces(record, caseFile, ct), caseFile, before, point);
+    public async Task<IReadOnlyList<CaseEvidence>> GatherEvidence(Inspection record, Case caseFile, int existingCount, ProofPoint? point, CancellationToken ct) =>
+        ToEvidenceRows(await LoadRecordPieces(record, caseFile, ct), caseFile, existingCount, point);
 
     private sealed record Piece(
         EvidenceKind Kind,
@@ -239,12 +239,12 @@ internal sealed partial class CaseOrigin(
     }
 
     // A clip may not have been watched yet, so its description claims only that it shows a place at a time.
-    private async Task<IEnumerable<Piece>> Clips(IEnumerable<Clue> clues, Case caseFile, CancellationToken ct)
+    private async Task<IEnumerable<Piece>> LoadClipPieces(IEnumerable<Clue> clues, Case caseFile, CancellationToken ct)
     {
         List<KeptClip> kept = [];
         foreach (var clue in clues)
             if (clue is { OutletId: { } outlet, FactFrom: { } from, FactTo: { } until })
-                kept.AddRange(await clips.ForCase(outlet, from, until, ct));
+                kept.AddRange(await clips.ListForCase(outlet, from, until, ct));
         return kept.DistinctBy(clip => clip.Sha256)
             .Select(clip => new Piece(
                 EvidenceKind.AudioVisual,
@@ -259,14 +259,14 @@ internal sealed partial class CaseOrigin(
             ));
     }
 
-    private async Task<List<Piece>> Pieces(Inspection record, Case caseFile, CancellationToken ct)
+    private async Task<List<Piece>> LoadRecordPieces(Inspection record, Case caseFile, CancellationToken ct)
     {
-        var photos = await db.Photos(record.Id, ct);
-        var films = (await files.FindNamed([.. photos.Select(p => p.FileId)], ct))
+        var photos = await db.LoadPhotos(record.Id, ct);
+        var videoIds = (await files.FindNamed([.. photos.Select(p => p.FileId)], ct))
             .Where(each => each.Type.StartsWith("video/", StringComparison.Ordinal))
             .Select(each => each.Id)
             .ToHashSet();
-        var seen = record.Content.Violation.Length > 0 ? Dated(record) : "现场检查情况";
+        var findings = record.Content.Violation.Length > 0 ? DescribeDatedFindings(record) : "现场检查情况";
         return
         [
             new(
@@ -278,7 +278,7 @@ internal sealed partial class CaseOrigin(
                 record.Sha256,
                 BeijingTime.DayOf(record.StartedAt),
                 caseFile.Agency.Name,
-                seen
+                findings
             ),
             // Papers are published, so the person is named by his post.
             .. record.Content.Interviews.Select(
@@ -301,7 +301,7 @@ internal sealed partial class CaseOrigin(
                 .OrderBy(p => p.TakenAt)
                 .Select(p => new Piece(
                     EvidenceKind.AudioVisual,
-                    $"现场{(films.Contains(p.FileId) ? "录像" : "照片")}“{p.Subject}”",
+                    $"现场{(videoIds.Contains(p.FileId) ? "录像" : "照片")}“{p.Subject}”",
                     "photo",
                     p.Id,
                     p.FileId,
@@ -319,7 +319,7 @@ internal sealed partial class CaseOrigin(
         ];
     }
 
-    private List<CaseEvidence> Rows(List<Piece> pieces, Case caseFile, int before, ProofPoint? point) =>
+    private List<CaseEvidence> ToEvidenceRows(List<Piece> pieces, Case caseFile, int existingCount, ProofPoint? point) =>
         [
             .. pieces.Select(
                 (piece, at) =>
@@ -328,7 +328,7 @@ internal sealed partial class CaseOrigin(
                         Id = NewId.Make(),
                         CaseId = caseFile.Id,
                         Division = caseFile.Division,
-                        Ordinal = before + at + 1,
+                        Ordinal = existingCount + at + 1,
                         Kind = piece.Kind,
                         Name = piece.Name,
                         Origin = piece.Origin,
@@ -345,9 +345,9 @@ internal sealed partial class CaseOrigin(
             ),
         ];
 
-    private async Task<Agency?> Branch(string division, CancellationToken ct) =>
-        powers.BranchMayPunish(db.Today) && await officers.OrganisationFor(division, OrganisationKind.Branch, ct) is { } branch
-            ? branch.AsAgency(await agencies.For(division, ct))
+    private async Task<Agency?> FindBranch(string division, CancellationToken ct) =>
+        powers.BranchMayPunish(db.Today) && await officers.FindCovering(division, OrganisationKind.Branch, ct) is { } branch
+            ? branch.AsAgency(await agencies.FindForDivision(division, ct))
             : null;
 
     // Finds the record of this clue's own visit. A clue without its own visit uses the latest record of its thread.
@@ -359,31 +359,31 @@ internal sealed partial class CaseOrigin(
             .FirstOrDefaultAsync(ct);
 
     /// <summary>The party as it was last entered, and the sources that it was taken from.</summary>
-    public async Task<(Party Party, string From)> Entered(Clue clue, Inspection? record, SiteOrder? order, CancellationToken ct)
+    public async Task<(Party Party, string From)> ResolveParty(Clue clue, Inspection? record, SiteOrder? order, CancellationToken ct)
     {
-        var enterprise = clue.EnterpriseId is { } id ? await sources.Enterprise(id, ct) : null;
-        var party = Party(clue, record, enterprise);
+        var enterprise = clue.EnterpriseId is { } id ? await sources.FindEnterprise(id, ct) : null;
+        var party = BuildParty(clue, record, enterprise);
         List<string> origins = enterprise is null ? [] : ["污染源档案"];
         if (record is not null && (enterprise is null || record.Content.PartyForm is not null))
             origins.Add($"现场检查笔录（{record.Number}）");
-        Take(NotedParty.Of(record?.Content));
-        if (order is not null && Take(await NotedParty.Of(db, order, ct)))
+        ApplyNoted(NotedParty.Of(record?.Content));
+        if (order is not null && ApplyNoted(await NotedParty.LoadFromOrder(db, order, ct)))
             origins.Add($"责令改正决定书（{order.Number}）");
         // A sighting can be corrected, so it applies unless the clue or a later visit names somebody else.
-        var seen = await db.Set<Sighting>().AsNoTracking().FirstOrDefaultAsync(each => each.ClueId == clue.Id, ct);
-        if (seen is not null && (record?.NotebookId == seen.NotebookId || party.Name == seen.PartyName || party.LegalRepresentative == seen.PartyName))
-            if (Take(NotedParty.Of(seen)) && record is null)
+        var sighting = await db.Set<Sighting>().AsNoTracking().FirstOrDefaultAsync(each => each.ClueId == clue.Id, ct);
+        if (sighting is not null && (record?.NotebookId == sighting.NotebookId || party.Name == sighting.PartyName || party.LegalRepresentative == sighting.PartyName))
+            if (ApplyNoted(NotedParty.Of(sighting)) && record is null)
                 origins.Add("现场发现");
         return (party, string.Join('、', origins));
 
-        bool Take(NotedParty? noted)
+        bool ApplyNoted(NotedParty? noted)
         {
-            party = noted?.Over(party, enterprise?.CreditCode is not null && party.Kind == PartyKind.Organisation) ?? party;
+            party = noted?.MergeInto(party, enterprise?.CreditCode is not null && party.Kind == PartyKind.Organisation) ?? party;
             return noted is not null;
         }
     }
 
-    private async Task<SiteOrder?> Order(Inspection? record, CancellationToken ct) =>
+    private async Task<SiteOrder?> FindSiteOrder(Inspection? record, CancellationToken ct) =>
         record?.NotebookId is { } visit
             ? await db.Set<SiteOrder>()
                 .AsNoTracking()
@@ -400,19 +400,19 @@ internal sealed partial class CaseOrigin(
                 + $"{(record.Content.Interviews.Count > 0 ? "和《调查询问笔录》" : "")}，当事人涉嫌违法{(order is null ? "" : $"，已责令改正（{order.Number}）")}，建议立案调查。";
 
     // In a record 检查时 is clear. Any other paper has to say when that was, and who inspected.
-    private static string Dated(Inspection record)
+    private static string DescribeDatedFindings(Inspection record)
     {
-        var seen = FoundFacts.Of(record.Content.Violation, record.Checklist);
-        return FoundFacts.WithoutLead(seen) is var found && found == seen
-            ? seen
+        var findings = FoundFacts.Extract(record.Content.Violation, record.Checklist);
+        return FoundFacts.WithoutLead(findings) is var found && found == findings
+            ? findings
             : $"{PaperWords.Of(BeijingTime.DayOf(record.StartedAt))}，我局执法人员{string.Join('、', record.Crew.Select(each => each.Name))}现场检查时发现，{found}";
     }
 
     [GeneratedRegex(@"[0-9一二两三四五六七八九十半几去今](?:个多?)?(?:年|月|周|星期|天)")]
-    private static partial Regex Period { get; }
+    private static partial Regex PeriodPattern { get; }
 
-    private static Party Party(Clue clue, Inspection? record, SourceEnterprise? enterprise) =>
-        enterprise is not null ? Parties.Party.Of(enterprise).Completed(record?.Content.LegalRepresentative, record?.Content.PartyAddress)
+    private static Party BuildParty(Clue clue, Inspection? record, SourceEnterprise? enterprise) =>
+        enterprise is not null ? Parties.Party.Of(enterprise).FillBlanks(record?.Content.LegalRepresentative, record?.Content.PartyAddress)
         : record is not null
             ? new(
                 record.Content.CreditCode.Length > 0 ? PartyKind.Organisation : PartyKind.Person,
@@ -425,38 +425,38 @@ internal sealed partial class CaseOrigin(
         : new(PartyKind.Person, clue.Target, null, null, clue.Place, null);
 
     // A verdict describes measured values, but the punishable act is the discharge.
-    private static string Discharge(Clue clue) =>
+    private static string DescribeDischarge(Clue clue) =>
         clue is { VerdictIds.Count: > 0, OutletName: { } outlet, Element: "water" or "air" }
             ? $"通过{(outlet.Split(' ', 2) is [var code, var name] ? $"{name}（{code}）" : outlet)}排放{(clue.Element == "water" ? "废水" : "废气")}，"
             : "";
 
     // Joins the verdict's sentence and the officers' findings, both unchanged. A complaint's text is used only to suggest causes, because nobody has verified
     // it.
-    private static string Facts(List<Clue> clues, Inspection? record, bool dated)
+    private static string ComposeFacts(List<Clue> clues, Inspection? record, bool dated)
     {
-        var seen = FoundFacts.Of(record?.Content.Violation ?? "", record?.Checklist);
+        var findings = FoundFacts.Extract(record?.Content.Violation ?? "", record?.Checklist);
         // Officers who confirm a clue leave its text in the record, so that text is not repeated.
-        var unsaid = clues
-            .Select(clue => FoundFacts.Of(clue.Content, record?.Checklist))
+        var clueOnlyFacts = clues
+            .Select(clue => FoundFacts.Extract(clue.Content, record?.Checklist))
             .Distinct()
-            .Where(said => !seen.Contains(said, StringComparison.Ordinal));
-        return unsaid
-            .Append(dated && record is not null ? Dated(record) : seen)
+            .Where(said => !findings.Contains(said, StringComparison.Ordinal));
+        return clueOnlyFacts
+            .Append(dated && record is not null ? DescribeDatedFindings(record) : findings)
             .Aggregate((before, next) => next.Length == 0 ? before : $"{before.TrimEnd('。')}。{next}");
     }
 
-    private IReadOnlyList<string> Suggested(Clue clue, Inspection? record, string facts, DateOnly actDay)
+    private IReadOnlyList<string> SuggestCauses(Clue clue, Inspection? record, string facts, DateOnly actDay)
     {
         // The order is: causes that clearly match the facts, causes from the measured values and the checklist, then other matches of the facts.
         var hits = book.Causes(actDay).Search(facts, clue.Element, actDay);
-        var codes = hits.Where(hit => hit.Sure).Select(hit => hit.Row.Code).Append(Exceeded(clue)).OfType<string>().ToList();
+        var codes = hits.Where(hit => hit.Sure).Select(hit => hit.Row.Code).Append(FindExceedanceCause(clue)).OfType<string>().ToList();
         if (record?.Checklist is { } list)
-            codes.AddRange(list.Findings(record.Content.Answers).SelectMany(each => each.Question.ViolationCodes));
+            codes.AddRange(list.ListFindings(record.Content.Answers).SelectMany(each => each.Question.ViolationCodes));
         codes.AddRange(hits.Take(MaxSuggested).Select(hit => hit.Row.Code));
-        return [.. codes.Distinct().Where(code => law.Cause(code, actDay) is not null)];
+        return [.. codes.Distinct().Where(code => law.FindCause(code, actDay) is not null)];
     }
 
-    private static string? Exceeded(Clue clue) =>
+    private static string? FindExceedanceCause(Clue clue) =>
         clue.FactorCode is null || clue.FactLimit is null ? null
         : clue.Element == "water" ? "V003"
         : "V004";

@@ -13,26 +13,26 @@ internal sealed class EndorseFiling(CaseServices services) : CaseAction<EndorseF
 
     /// <summary>Whether the proposal awaits the unit head's opinion. That includes a proposal stored before this step existed, or before the post was
     /// filled.</summary>
-    public static bool Open(Case caseFile) =>
+    public static bool AwaitsOpinion(Case caseFile) =>
         caseFile.Filing.Unit?.Standing is null or UnitStanding.Asked or UnitStanding.NoPost || UnitOpinion.IsOwedAfterFiling(caseFile);
 
-    public static readonly Rule<CaseWork> Awaited = new("unit-opinion", "立案在等待机构意见", "", it => Open(it.Case) ? null
-        : it.Case.Filing.Unit!.Lacking() ? "本案已经退回承办人，请等他重新提请。"
+    public static readonly Rule<CaseWork> OpinionAwaited = new("unit-opinion", "立案在等待机构意见", "", it => AwaitsOpinion(it.Case) ? null
+        : it.Case.Filing.Unit!.IsPending() ? "本案已经退回承办人，请等他重新提请。"
         : "本案已有机构意见。") { Hides = true };
 
-    protected override Rule<CaseWork>[] Rules => [Awaited];
+    protected override Rule<CaseWork>[] Rules => [OpinionAwaited];
 
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
-        var given = new UnitOpinion(UnitStanding.Given)
+        var opinion = new UnitOpinion(UnitStanding.Given)
         {
             Text = request.Opinion.Trim(),
             ById = work.Caller.PersonId,
             ByName = work.Caller.Name,
             At = work.Now,
         };
-        work.Case.Filing = work.Case.Filing with { Unit = given };
+        work.Case.Filing = work.Case.Filing with { Unit = opinion };
         work.AddHistory(work.Case.State == CaseState.Filing ? "签署机构意见" : "补签机构意见", request.Opinion);
-        return request.Linked ? await WithLinked.Each<EndorseFiling, Request>(work, Open, other => new(request.Opinion, other.Version)) : null;
+        return request.Linked ? await WithLinked.RunOnEach<EndorseFiling, Request>(work, AwaitsOpinion, other => new(request.Opinion, other.Version)) : null;
     }
 }

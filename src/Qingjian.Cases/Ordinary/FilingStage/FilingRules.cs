@@ -11,7 +11,7 @@ internal static class FilingRules
         "filing-conditions",
         "有初步证据，依法应当或者可以处罚，属于本机关管辖，未超过追责期限",
         "生态环境行政处罚办法第十九条",
-        it => Missing(it) is { Length: > 0 } missing ? $"立案须同时具备四项条件，尚缺：{missing}。不具备的应当不予立案。" : null
+        it => DescribeMissing(it) is { Length: > 0 } missing ? $"立案须同时具备四项条件，尚缺：{missing}。不具备的应当不予立案。" : null
     )
     {
         Field = "conditions",
@@ -29,7 +29,7 @@ internal static class FilingRules
     };
 
     public static readonly Rule<(CaseLaw Law, Violation One)> InTime = new("limitation", "违法行为在追责期限内被发现", "行政处罚法第三十六条", it =>
-        it.Law.Lapsed(it.One)
+        it.Law.CheckLimitation(it.One)
     );
 
     /// <summary>The case is null for one that is not stored yet.</summary>
@@ -37,10 +37,10 @@ internal static class FilingRules
         "act-twice",
         "同一违法行为没有在其他案件中处理",
         "行政处罚法第二十九条",
-        it => OneFine.Twice(it.Db, it.ThreadId, it.One, it.CaseId, it.Stop)
+        it => OneFine.CheckNotHandledTwice(it.Db, it.ThreadId, it.One, it.CaseId, it.Stop)
     );
 
-    private static string Missing(FilingConditions given)
+    private static string DescribeMissing(FilingConditions given)
     {
         (bool Met, string Words)[] all =
         [
@@ -77,12 +77,12 @@ internal sealed record NamedOfficers(
             Field = "secondOfficerId",
         },
         new("certificate", "两人都在岗，执法证件当日有效", "行政处罚法第四十二条", async it =>
-            (await it.Look()).Select(each => each.Fault()).FirstOrDefault(why => why is not null)
+            (await it.LookUpOfficers()).Select(each => each.Fault()).FirstOrDefault(why => why is not null)
         ),
         new("withdrawal", "两人都没有申报对当事人回避", "行政处罚法第四十三条", async it =>
-            await it.Db.Recused(it.EnterpriseId, it.Stop) is var recused
-            && (await it.Found()).Find(each => recused.ContainsKey(each.PersonId)) is { } interested
-                ? $"{interested.Name}已申报对当事人回避，不能承办本案。请另选承办人。"
+            await it.Db.LoadRecusalReasons(it.EnterpriseId, it.Stop) is var recused
+            && (await it.LoadOfficers()).Find(each => recused.ContainsKey(each.PersonId)) is { } recusedOfficer
+                ? $"{recusedOfficer.Name}已申报对当事人回避，不能承办本案。请另选承办人。"
                 : null
         )
         {
@@ -91,12 +91,12 @@ internal sealed record NamedOfficers(
     ];
 
     /// <summary>Builds the officers' roles in the case. Call it only after the rules have passed.</summary>
-    public async Task<List<CaseRole>> Roles() =>
-        (await Found()).ConvertAll(each => new CaseRole(each.PersonId, each.Name, CaseRoleKind.Investigator, each.CertificateNumber, each.JobTitle, Db.Today));
+    public async Task<List<CaseRole>> BuildRoles() =>
+        (await LoadOfficers()).ConvertAll(each => new CaseRole(each.PersonId, each.Name, CaseRoleKind.Investigator, each.CertificateNumber, each.JobTitle, Db.Today));
 
-    private async Task<List<Officer>> Found() => (await Look()).ConvertAll(each => each.Result());
+    private async Task<List<Officer>> LoadOfficers() => (await LookUpOfficers()).ConvertAll(each => each.Result());
 
-    private async Task<List<Outcome<Officer>>> Look()
+    private async Task<List<Outcome<Officer>>> LookUpOfficers()
     {
         var found = new List<Outcome<Officer>>();
         foreach (var id in Ids)

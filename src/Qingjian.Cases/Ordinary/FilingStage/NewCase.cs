@@ -9,15 +9,15 @@ namespace Qingjian.Cases.Ordinary.FilingStage;
 /// <summary>Builds a case from a clue and the officer's input, for both the proposal and its preview. It stores nothing.</summary>
 internal sealed class NewCase(MattersDb db, CausePicks picks, CaseLaw law)
 {
-    /// <summary>Builds the case without its cause, which <see cref="Rest"/> adds.</summary>
-    public Case Of(Clue clue, CaseDraft draft, ProposeFiling.Request request, Party party, Agency agency, IEnumerable<CaseRole> officers) =>
+    /// <summary>Builds the case without its cause, which <see cref="ApplyCauseAndBasis"/> adds.</summary>
+    public Case BuildCase(Clue clue, CaseDraft draft, ProposeFiling.Request request, Party party, Agency agency, IEnumerable<CaseRole> officers) =>
         new()
         {
             Id = NewId.Make(),
             Number = "",
             Title = "",
             Division = clue.Division,
-            EnterpriseId = party.Is(draft.Party) ? clue.EnterpriseId : null,
+            EnterpriseId = party.MatchesSource(draft.Party) ? clue.EnterpriseId : null,
             Agency = agency,
             Party = party,
             ClueId = clue.Id,
@@ -43,37 +43,37 @@ internal sealed class NewCase(MattersDb db, CausePicks picks, CaseLaw law)
 
     /// <summary>Sets the cause and title, and makes the requested tier the legal basis if that needs no further findings.</summary>
     /// <returns>A sentence explaining why the basis is left to the investigation; empty if the basis was set or none was requested.</returns>
-    public Outcome<string> Rest(Case caseFile, ProposeFiling.Request request)
+    public Outcome<string> ApplyCauseAndBasis(Case caseFile, ProposeFiling.Request request)
     {
-        if (!picks.Settle(caseFile.Violations()[0], request, caseFile.Division).Try(out var one, out var why))
+        if (!picks.ApplyCause(caseFile.Violations()[0], request, caseFile.Division).Try(out var one, out var why))
             return why;
-        var left = "";
+        var openBasisNote = "";
         if (request.BasisKey is not null && !one.IsTyped())
         {
-            var candidates = law.Candidates(one.CauseCode, one.ActTo, db.Today);
+            var candidates = law.ListCandidates(one.CauseCode, one.ActTo, db.Today);
             if (candidates.FirstOrDefault(each => each.Key == request.BasisKey) is not { } chosen)
                 return Refusal.OfField("no-candidate", "basisKey", "所选档次不属于这个案由，或者在行为终了日不适用，请重新选择。");
             var basis = new LawChoice(chosen, candidates, "立案时对照条文选定，适用行为发生时的法律。", db.Caller.Name, db.Now);
-            var applied = law.Applied(caseFile, one with { Law = basis }, db.Today, Imposed.Unknown);
-            if (BasisRules.FitsParty.WhyNow(applied) is { } unfitting)
-                return Refusal.OfField(unfitting.Code, "basisKey", "所选档次不适用于这一类当事人，请改选档次，或者核对当事人类别。");
-            left = applied.Foreign ?? applied.Unassigned?.Message ?? Left(applied);
-            one = one with { CauseKey = chosen.Row(), Title = law.OtherTitle(one) ?? chosen.Title ?? one.Title, Law = left.Length == 0 ? basis : null };
+            var applied = law.ApplyBasis(caseFile, one with { Law = basis }, db.Today, Imposed.Unknown);
+            if (BasisRules.FitsParty.CheckNow(applied) is { } partyRefusal)
+                return Refusal.OfField(partyRefusal.Code, "basisKey", "所选档次不适用于这一类当事人，请改选档次，或者核对当事人类别。");
+            openBasisNote = applied.Foreign ?? applied.Unassigned?.Message ?? ExplainOpenBasis(applied);
+            one = one with { CauseKey = chosen.Row(), Title = law.FindOtherTitle(one) ?? chosen.Title ?? one.Title, Law = openBasisNote.Length == 0 ? basis : null };
         }
-        caseFile.Put(one);
+        caseFile.SetViolation(one);
         caseFile.Retitle();
-        return left;
+        return openBasisNote;
     }
 
-    private string Left(AppliedBasis applied)
+    private string ExplainOpenBasis(AppliedBasis applied)
     {
         var (basis, chosen) = (applied.Choice, applied.Chosen);
         var why =
             chosen.ValidTo < db.Today || basis.Candidates.Any(each => !each.InForceOnActDay) ? "行为终了后法律有修改，须比较新旧法（从旧兼从轻）"
-            : chosen.Counts() is { } counted ? $"罚款按{counted}计算，须先查明"
+            : chosen.FineBaseName() is { } counted ? $"罚款按{counted}计算，须先查明"
             : chosen.ViolatedLaw.Length == 0 ? "目录没有写明违反的条款，须查对原文"
-            : BasisRules.Reasons.WhyNow(applied with { Compared = null }) is not null ? $"“{basis.Conditions()}”须先查明"
-            : BasisRules.Choice.WhyNow(applied)?.Message.TrimEnd('。');
+            : BasisRules.Reasons.FindFirstRefusal(applied with { Compared = null }) is not null ? $"“{basis.DescribeConditions()}”须先查明"
+            : BasisRules.Choice.FindFirstRefusal(applied)?.Message.TrimEnd('。');
         return why is null ? "" : $"{why}，法律依据留待调查中选定。";
     }
 }

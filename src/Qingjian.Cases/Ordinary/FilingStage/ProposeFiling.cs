@@ -15,10 +15,10 @@ internal sealed class ProposeFiling(
     CaseLaw law,
     IOfficers officers,
     Clocks clocks,
-    NewCase making,
+    NewCase newCase,
     LinkedCases linked,
     UnitHeads heads,
-    OneFine once
+    OneFine oneFine
 ) : ICaseStep
 {
     public static readonly Refusal NoAgency = Refusal.Of("no-agency", "没有找到本区域的执法机关，请先在“机构”中登记生态环境局。");
@@ -86,13 +86,13 @@ internal sealed class ProposeFiling(
 
     public static void Map(RouteGroupBuilder clues)
     {
-        clues.MapGet("/{clue}/case-draft", Draft).Requires(Permission.InvestigateCases).WithSummary("由线索预填的立案内容");
+        clues.MapGet("/{clue}/case-draft", GetDraft).Requires(Permission.InvestigateCases).WithSummary("由线索预填的立案内容");
         clues.MapPost("/{clue}/case", Handle).Requires(Permission.InvestigateCases).WithSummary("由线索提请立案");
     }
 
-    private static async Task<Outcome<CaseDraft>> Draft(string clue, MattersDb db, CaseOrigin origin, CancellationToken ct) =>
+    private static async Task<Outcome<CaseDraft>> GetDraft(string clue, MattersDb db, CaseOrigin origin, CancellationToken ct) =>
         await db.Clues.AsNoTracking().SingleOrDefaultAsync(c => c.Id == clue, ct) is { } found
-            ? await origin.Draft(found, await db.ConfirmedWith(found, ct), ct)
+            ? await origin.BuildDraft(found, await db.ListConfirmedWith(found, ct), ct)
             : Refusal.NotFound;
 
     private static async Task<Outcome<Created<CaseDone>>> Handle(
@@ -103,7 +103,7 @@ internal sealed class ProposeFiling(
         CancellationToken ct
     )
     {
-        var into = new OpenCase.Into((from, work) => filing.Begin(from, request, work));
+        var into = new OpenCase.Into((from, work) => filing.CreateCase(from, request, work));
         if (!(await workflow.RunForUser<OpenCase, OpenCase.Into>(clue, into, ct)).Try(out var done, out var problem))
             return problem;
         var caseFile = done.Work.Created.OfType<Case>().Single(each => each.ClueId == clue);
@@ -111,10 +111,10 @@ internal sealed class ProposeFiling(
     }
 
     // Creates the case of a clue, as part of the action on that clue.
-    private async Task<Outcome<string>> Begin(Clue entity, Request request, UnitOfWork work)
+    private async Task<Outcome<string>> CreateCase(Clue entity, Request request, UnitOfWork work)
     {
-        var along = await origin.Along(entity, request.ActFrom, request.ActTo, work.Cancellation);
-        var draft = await origin.Draft(entity, along, work.Cancellation);
+        var relatedClues = await origin.ListRelatedClues(entity, request.ActFrom, request.ActTo, work.Cancellation);
+        var draft = await origin.BuildDraft(entity, relatedClues, work.Cancellation);
         if ((FormFields.Validate(request) ?? await work.Check(Rules, new(request, draft, work.Today))) is { } why)
             return why;
         var party = draft.Party;
@@ -122,44 +122,44 @@ internal sealed class ProposeFiling(
             return why;
         if ((request.OwnName ? draft.Branch : draft.Agency) is not { } agency)
             return NoAgency;
-        var caseFile = making.Of(entity, draft, request, party, agency, []);
-        if (!making.Rest(caseFile, request).Try(out var left, out why))
+        var caseFile = newCase.BuildCase(entity, draft, request, party, agency, []);
+        if (!newCase.ApplyCauseAndBasis(caseFile, request).Try(out var openBasisNote, out why))
             return why;
         var one = caseFile.Violations()[0];
         IReadOnlyList<string?> ids =
             draft.Officers.Count >= 2 && request.SecondOfficerId is null
                 ? [.. draft.Officers.Take(2).Select(o => o.PersonId)]
                 : [work.Caller.PersonId, request.SecondOfficerId];
-        var pair = new NamedOfficers(db, officers, ids, entity.Division, entity.EnterpriseId, work.Cancellation);
+        var namedOfficers = new NamedOfficers(db, officers, ids, entity.Division, entity.EnterpriseId, work.Cancellation);
         if (
             (
                 await work.Check([FilingRules.InTime], (law, one))
                 ?? await work.Check([FilingRules.FinedOnce], (db, entity.ThreadId, one, null, work.Cancellation))
-                ?? await work.Check(NamedOfficers.Rules, pair)
-                ?? await work.Check(OneFine.Rules, await once.Explain(caseFile, request.AnotherAct, work.Cancellation))
+                ?? await work.Check(NamedOfficers.Rules, namedOfficers)
+                ?? await work.Check(OneFine.Rules, await oneFine.RecordExplanation(caseFile, request.AnotherAct, work.Cancellation))
             ) is
-            { } barred
+            { } ruleRefusal
         )
-            return barred;
+            return ruleRefusal;
         var id = caseFile.Id;
-        caseFile.Roles = await pair.Roles();
+        caseFile.Roles = await namedOfficers.BuildRoles();
         db.Add(caseFile);
-        foreach (var other in along)
-            if (await work.RunAction<Clue, OpenCase, OpenCase.Into>(other, new((_, _) => Task.FromResult<Outcome<string>>(id))) is { } apart)
-                return apart;
-        foreach (var evidence in await origin.Evidence(entity, along, caseFile, work.Cancellation))
+        foreach (var other in relatedClues)
+            if (await work.RunAction<Clue, OpenCase, OpenCase.Into>(other, new((_, _) => Task.FromResult<Outcome<string>>(id))) is { } clueRefusal)
+                return clueRefusal;
+        foreach (var evidence in await origin.GatherEvidence(entity, relatedClues, caseFile, work.Cancellation))
             db.Add(evidence);
-        if (await CaseProblems.Take(db, caseFile, [.. along.Prepend(entity).Select(each => each.TaskId)], work) is { } untaken)
-            return untaken;
+        if (await CaseProblems.LinkToCase(db, caseFile, [.. relatedClues.Prepend(entity).Select(each => each.TaskId)], work) is { } problemRefusal)
+            return problemRefusal;
         await clocks.Start(new("case", id, caseFile.Division), "case_filing", entity.FilingFrom, null, null, work.Cancellation);
         if (entity.FilingExtendedOn is { } extended)
             await clocks.Extend(id, "case_filing", "机关负责人", entity.FilingExtensionReason ?? "", extended, work.Cancellation);
-        caseFile.Acted(work.Now, await clocks.Running(id, work.Cancellation));
-        if (await linked.AtFiling(caseFile, request.Responsible, work.WithReason(request.Reason)) is { } unlinked)
-            return unlinked;
+        caseFile.RecordAction(work.Now, await clocks.FindRunning(id, work.Cancellation));
+        if (await linked.OpenAtFiling(caseFile, request.Responsible, work.WithReason(request.Reason)) is { } linkRefusal)
+            return linkRefusal;
         var line =
             caseFile.HasTypedBasis() ? $"提请立案{TypedBasis.Mark}"
-            : left.Length > 0 ? $"提请立案（{left.TrimEnd('。')}）"
+            : openBasisNote.Length > 0 ? $"提请立案（{openBasisNote.TrimEnd('。')}）"
             : "提请立案";
         work.Create(caseFile, "propose-filing", line, new { clue = entity.Id, caseFile.CauseCode });
         await heads.AskForNew(work);

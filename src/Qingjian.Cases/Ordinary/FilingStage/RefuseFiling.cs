@@ -11,16 +11,16 @@ internal sealed class RefuseFiling(CaseServices services, ICrimeHints hints) : C
 {
     protected override CaseRoleKind? Role => CaseRoleKind.FilingApprover;
 
-    protected override Rule<CaseWork>[] Rules => [CaseRules.NoOpenHint(hints)];
+    protected override Rule<CaseWork>[] Rules => [CaseRules.RequireNoOpenHint(hints)];
 
     protected override async Task<Refusal?> Execute(CaseWork work, ReasonRequest request)
     {
         var (caseFile, reason) = (work.Case, request.Reason.Trim());
         caseFile.Filing = caseFile.Filing with { Opinion = reason, DecidedByName = work.Caller.Name, DecidedAt = work.Now };
-        await work.Issue("DOC13", _ => FilingApproval.Refused(caseFile, reason, work.Today));
-        if (await work.Settle<RefuseClue>(reason, "不予立案") is { } why)
+        await work.Issue("DOC13", _ => FilingApproval.BuildRefusal(caseFile, reason, work.Today));
+        if (await work.SettleClues<RefuseClue>(reason, "不予立案") is { } why)
             return why;
-        await work.Ends($"线索{caseFile.ClueNumber}不予立案：{reason}");
-        return await CaseProblems.Release(work);
+        await work.PublishMatterEnded($"线索{caseFile.ClueNumber}不予立案：{reason}");
+        return await CaseProblems.ReleaseFromCase(work);
     }
 }

@@ -48,20 +48,20 @@ internal sealed class ResubmitFiling(CaseServices services, CausePicks picks, Ca
 
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
-        var (caseFile, was) = (work.Case, work.Case.Violations()[0]);
-        var mended = was with
+        var (caseFile, original) = (work.Case, work.Case.Violations()[0]);
+        var revised = original with
         {
-            CauseCode = request.CauseCode ?? was.CauseCode,
-            Facts = request.Facts ?? was.Facts,
-            Place = request.Place ?? was.Place,
-            ActFrom = request.ActFrom ?? was.ActFrom,
-            ActTo = request.ActTo ?? was.ActTo,
-            Harm = request.Harm ?? was.Harm,
+            CauseCode = request.CauseCode ?? original.CauseCode,
+            Facts = request.Facts ?? original.Facts,
+            Place = request.Place ?? original.Place,
+            ActFrom = request.ActFrom ?? original.ActFrom,
+            ActTo = request.ActTo ?? original.ActTo,
+            Harm = request.Harm ?? original.Harm,
         };
         // The facts of a daily fine are calculated, not typed.
-        if (caseFile.Daily is null && (await work.Check([FilingRules.InTime], (law, mended)) ?? await work.Find(picks, mended, request)) is { } why)
+        if (caseFile.Daily is null && (await work.Check([FilingRules.InTime], (law, revised)) ?? await work.RecordViolation(picks, revised, request)) is { } why)
             return why;
-        if (caseFile.Daily is null && !law.Stands(caseFile.Violations()[0], work.Today))
+        if (caseFile.Daily is null && !law.IsBasisValid(caseFile.Violations()[0], work.Today))
             caseFile.Law = null;
         caseFile.Filing = caseFile.Filing with
         {
@@ -70,7 +70,7 @@ internal sealed class ResubmitFiling(CaseServices services, CausePicks picks, Ca
             ProposedByName = work.Caller.Name,
             ProposedAt = work.Now,
         };
-        await heads.Ask(caseFile, work.Caller, work.Cancellation);
+        await heads.RequestOpinion(caseFile, work.Caller, work.Cancellation);
         return null;
     }
 }

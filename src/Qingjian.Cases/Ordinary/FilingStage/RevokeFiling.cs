@@ -10,14 +10,14 @@ internal sealed class RevokeFiling(CaseServices services, ICrimeHints hints) : C
 {
     protected override CaseRoleKind? Role => CaseRoleKind.FilingApprover;
 
-    protected override Rule<CaseWork>[] Rules => [CaseRules.NoOpenHint(hints)];
+    protected override Rule<CaseWork>[] Rules => [CaseRules.RequireNoOpenHint(hints)];
 
     protected override async Task<Refusal?> Execute(CaseWork work, ReasonRequest request)
     {
         var (caseFile, reason) = (work.Case, request.Reason.Trim());
-        await work.Issue("DOC14", _ => FilingApproval.Revoked(caseFile, reason, work.Caller.Name, work.Today));
+        await work.Issue("DOC14", _ => FilingApproval.BuildRevocation(caseFile, reason, work.Caller.Name, work.Today));
         await work.Clocks.EndAll(caseFile.Id, work.Today, "撤销立案", work.Cancellation);
-        await work.Ends($"案件{caseFile.Number}撤销立案：{reason}");
-        return await CaseProblems.Release(work);
+        await work.PublishMatterEnded($"案件{caseFile.Number}撤销立案：{reason}");
+        return await CaseProblems.ReleaseFromCase(work);
     }
 }

@@ -7,7 +7,7 @@ internal static class SettleClue
 {
     /// <typeparam name="TAction">What becomes of the clue.</typeparam>
     /// <returns>The refusal of the action on a clue; null on success.</returns>
-    public static async Task<Refusal?> Settle<TAction>(this CaseWork work, string opinion, string result)
+    public static async Task<Refusal?> SettleClues<TAction>(this CaseWork work, string opinion, string result)
         where TAction : EntityAction<Clue, FilingDecision>
     {
         foreach (var clue in await work.Db.Clues.Where(c => c.Id == work.Case.ClueId || c.CaseId == work.Case.Id).ToListAsync(work.Cancellation))

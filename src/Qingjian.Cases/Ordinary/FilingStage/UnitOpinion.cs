@@ -13,10 +13,10 @@ internal sealed record UnitOpinion(UnitStanding Standing)
     public DateTimeOffset? At { get; init; }
 
     /// <summary>Whether the opinion is required and has not been given.</summary>
-    public bool Lacking() => Standing is UnitStanding.Asked or UnitStanding.SentBack;
+    public bool IsPending() => Standing is UnitStanding.Asked or UnitStanding.SentBack;
 
     /// <summary>Whether an earlier version allowed the filing to be approved without the opinion, and the case is still undecided.</summary>
-    public static bool IsOwedAfterFiling(Case caseFile) => caseFile.Filing.Unit?.Lacking() == true && CaseStateMachine.Undecided.Contains(caseFile.State);
+    public static bool IsOwedAfterFiling(Case caseFile) => caseFile.Filing.Unit?.IsPending() == true && CaseStateMachine.Undecided.Contains(caseFile.State);
 }
 
 internal enum UnitStanding
@@ -39,9 +39,9 @@ internal enum UnitStanding
 internal sealed class UnitHeads(IPostHolders holders)
 {
     /// <summary>Requests the unit's opinion when a filing is proposed or resubmitted.</summary>
-    public async Task Ask(Case caseFile, Caller proposer, CancellationToken ct)
+    public async Task RequestOpinion(Case caseFile, Caller proposer, CancellationToken ct)
     {
-        var heads = await holders.HoldingIn(Permission.DispatchTasks, caseFile.Division, ct);
+        var heads = await holders.ListHoldersIn(Permission.DispatchTasks, caseFile.Division, ct);
         var unit =
             heads.Count == 0 ? new UnitOpinion(UnitStanding.NoPost)
             : heads.Contains(proposer.PersonId)
@@ -51,7 +51,7 @@ internal sealed class UnitHeads(IPostHolders holders)
                     ByName = proposer.Name,
                     At = caseFile.Filing.ProposedAt,
                 }
-            : new UnitOpinion(UnitStanding.Asked) { Holds = !heads.Overlaps(await holders.HoldingIn(Permission.ApproveFiling, caseFile.Division, ct)) };
+            : new UnitOpinion(UnitStanding.Asked) { Holds = !heads.Overlaps(await holders.ListHoldersIn(Permission.ApproveFiling, caseFile.Division, ct)) };
         caseFile.Filing = caseFile.Filing with { Unit = unit };
     }
 
@@ -59,15 +59,15 @@ internal sealed class UnitHeads(IPostHolders holders)
     public async Task AskForNew(UnitOfWork work)
     {
         foreach (var caseFile in work.Created.OfType<Case>().Where(each => each is { State: CaseState.Filing, Filing.Unit: null }).ToList())
-            await Ask(caseFile, work.Caller, work.Cancellation);
+            await RequestOpinion(caseFile, work.Caller, work.Cancellation);
     }
 
     /// <summary>The current state of the opinion for the caller who decides on the filing, because posts may have changed since the proposal.</summary>
-    public async Task<UnitOpinion?> AtDecision(CaseWork work)
+    public async Task<UnitOpinion?> ResolveOpinion(CaseWork work)
     {
-        if (work.Case.Filing.Unit is not { } unit || !unit.Lacking())
+        if (work.Case.Filing.Unit is not { } unit || !unit.IsPending())
             return work.Case.Filing.Unit;
-        var heads = await holders.HoldingIn(Permission.DispatchTasks, work.Case.Division, work.Cancellation);
+        var heads = await holders.ListHoldersIn(Permission.DispatchTasks, work.Case.Division, work.Cancellation);
         return heads.Count == 0 ? new(UnitStanding.NoPost)
             : work.Caller.IsAmong(heads)
                 ? new(UnitStanding.Approver)
@@ -85,7 +85,7 @@ internal sealed class UnitHeads(IPostHolders holders)
             "unit-opinion",
             "承办机构负责人没有退回本案",
             "",
-            async it => await AtDecision(it) is { Standing: UnitStanding.SentBack },
+            async it => await ResolveOpinion(it) is { Standing: UnitStanding.SentBack },
             "承办机构负责人已退回本案，须由承办人修改后重新提请。"
         );
 
@@ -95,7 +95,7 @@ internal sealed class UnitHeads(IPostHolders holders)
             "unit-opinion",
             "承办机构负责人已经对立案签署意见",
             "",
-            async it => it.Case.Decision is null ? (await Asked(it))?.Lacking() == true : it.Case.Filing.Unit?.Lacking() == true,
+            async it => it.Case.Decision is null ? (await ResolveForEndorsement(it))?.IsPending() == true : it.Case.Filing.Unit?.IsPending() == true,
             "承办机构负责人还没有对立案签署意见。案件已在他的待办中，签署后才能继续办理。"
         )
         {
@@ -103,6 +103,6 @@ internal sealed class UnitHeads(IPostHolders holders)
         };
 
     // Somebody who approves the filing and also heads the unit acts in both roles. After the filing, only the absence of the post excuses a missing opinion.
-    private async Task<UnitOpinion?> Asked(CaseWork work) =>
-        await AtDecision(work) is var now && now is { Standing: UnitStanding.Approver } && work.Case.State != CaseState.Filing ? work.Case.Filing.Unit : now;
+    private async Task<UnitOpinion?> ResolveForEndorsement(CaseWork work) =>
+        await ResolveOpinion(work) is var current && current is { Standing: UnitStanding.Approver } && work.Case.State != CaseState.Filing ? work.Case.Filing.Unit : current;
 }

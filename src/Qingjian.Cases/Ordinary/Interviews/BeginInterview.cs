@@ -20,13 +20,13 @@ internal sealed class BeginInterview(CaseServices services, QuestionBanks banks)
 
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
-        var opening = banks.On(work.Today).FirstOrDefault(bank => bank.ViolationCodes.Count == 0)?.Questions.Take(OpeningQuestions) ?? [];
-        var known = await Known(work, UserInput.Line(request.Person));
+        var openingQuestions = banks.ListInForce(work.Today).FirstOrDefault(bank => bank.ViolationCodes.Count == 0)?.Questions.Take(OpeningQuestions) ?? [];
+        var prefilled = await PrefillPerson(work, UserInput.Line(request.Person));
         var interview = new CaseInterview
         {
             Number = $"{work.Case.Number}询问第{(await work.SubProcedures()).OfType<CaseInterview>().Count() + 1}份",
             Capacity = request.Capacity,
-            Text = known with { Rows = [.. opening.Select(asked => new Question(asked, ""))] },
+            Text = prefilled with { Rows = [.. openingQuestions.Select(question => new Question(question, ""))] },
         };
         work.Create(interview, "begin", "开始制作询问笔录");
         work.AddHistory("开始制作询问笔录");
@@ -34,24 +34,24 @@ internal sealed class BeginInterview(CaseServices services, QuestionBanks banks)
     }
 
     // Prefills the details that the related cases and the inspection record hold about a person of this name. The officers can change all of them.
-    private static async Task<InterviewText> Known(CaseWork work, string name)
+    private static async Task<InterviewText> PrefillPerson(CaseWork work, string name)
     {
         var (caseFile, key) = (work.Case, UserInput.NameKey(name));
-        var first = caseFile.FirmCaseId ?? caseFile.Id;
-        var family = await work.Db.Set<Case>().AsNoTracking().Where(each => each.Id == first || each.FirmCaseId == first).ToListAsync(work.Cancellation);
-        var parties = family.ConvertAll(each => each.Party);
-        var own = parties.Find(each => (each.Kind == PartyKind.Person || each.Unnamed()) && UserInput.NameKey(each.Name) == key);
-        var led = parties.Find(each => each.Kind == PartyKind.Organisation && UserInput.NameKey(each.LegalRepresentative ?? "") == key);
+        var firmCaseId = caseFile.FirmCaseId ?? caseFile.Id;
+        var relatedCases = await work.Db.Set<Case>().AsNoTracking().Where(each => each.Id == firmCaseId || each.FirmCaseId == firmCaseId).ToListAsync(work.Cancellation);
+        var parties = relatedCases.ConvertAll(each => each.Party);
+        var personParty = parties.Find(each => (each.Kind == PartyKind.Person || each.HasNoTradeName()) && UserInput.NameKey(each.Name) == key);
+        var representedFirm = parties.Find(each => each.Kind == PartyKind.Organisation && UserInput.NameKey(each.LegalRepresentative ?? "") == key);
         var record = await work.Db.Set<Inspection>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == caseFile.InspectionId, work.Cancellation);
-        var met = record is not null && UserInput.NameKey(record.Content.SiteContact) == key ? record.Content : null;
+        var siteContent = record is not null && UserInput.NameKey(record.Content.SiteContact) == key ? record.Content : null;
         return new()
         {
             Person = name,
-            Identity = own?.IdNumber() ?? led?.OperatorNumber ?? met?.SiteContactIdentity ?? "",
-            Employer = own?.Post?.Firm ?? led?.Name ?? met?.PartyName ?? "",
-            Duty = own?.Post?.Position ?? led?.Words().Representative ?? met?.SiteContactDuty ?? "",
-            Address = own is { Kind: PartyKind.Person } ? own.Address : "",
-            Phone = met?.SiteContactPhone ?? "",
+            Identity = personParty?.IdNumber() ?? representedFirm?.OperatorNumber ?? siteContent?.SiteContactIdentity ?? "",
+            Employer = personParty?.Post?.Firm ?? representedFirm?.Name ?? siteContent?.PartyName ?? "",
+            Duty = personParty?.Post?.Position ?? representedFirm?.Words().Representative ?? siteContent?.SiteContactDuty ?? "",
+            Address = personParty is { Kind: PartyKind.Person } ? personParty.Address : "",
+            Phone = siteContent?.SiteContactPhone ?? "",
         };
     }
 }

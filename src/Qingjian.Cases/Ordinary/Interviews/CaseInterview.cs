@@ -23,15 +23,15 @@ internal sealed class CaseInterview : SubProcedure, IStateful<InterviewState>
     /// <summary>The signed scan.</summary>
     public List<string> FileIds { get; set; } = [];
 
-    public override string? BeforeClosing() => Step() is null ? null : "把询问笔录入卷或者作废";
+    public override string? DescribeClosingBlocker() => NextStep() is null ? null : "把询问笔录入卷或者作废";
 
     public override InboxSummary DescribeForInbox() =>
-        new("interview", "询问笔录", $"{Number} {PartyName}", "", State.InChinese(), $"/interviews/{Id}", Step() is { } step ? [ByOfficers(step)] : [])
+        new("interview", "询问笔录", $"{Number} {PartyName}", "", State.InChinese(), $"/interviews/{Id}", NextStep() is { } step ? [EntryForOfficers(step)] : [])
         {
             Group = WorkGroup.Cases,
         };
 
-    private string? Step() =>
+    private string? NextStep() =>
         State switch
         {
             InterviewState.Draft => "记录询问",

@@ -13,7 +13,7 @@ internal sealed class FileInterview(CaseServices services) : SubProcedureAction<
     ) : IRequest;
 
     protected override async Task<Refusal?> Guard(CaseInterview procedure, CaseWork work) =>
-        await work.Uncertified()
+        await work.CheckOfficers()
         ?? (
             work.Case.State == CaseState.Investigating
                 ? null
@@ -26,9 +26,9 @@ internal sealed class FileInterview(CaseServices services) : SubProcedureAction<
         var stored = (await work.Files.Find(ids, work.Cancellation)).ToDictionary(each => each.Id);
         if (stored.Count != ids.Count)
             return Refusal.OfField("no-file", "fileIds", "有文件没有找到，请重新上传。");
-        var before = await work.Db.Set<CaseEvidence>().CountAsync(each => each.CaseId == caseFile.Id, work.Cancellation);
-        var refused = UserInput.Optional(request.Refused);
-        var name = $"对{procedure.Text.Person}的《调查询问笔录》{(refused is null ? "" : "（被询问人拒绝签名）")}";
+        var existingCount = await work.Db.Set<CaseEvidence>().CountAsync(each => each.CaseId == caseFile.Id, work.Cancellation);
+        var refusalNote = UserInput.Optional(request.Refused);
+        var name = $"对{procedure.Text.Person}的《调查询问笔录》{(refusalNote is null ? "" : "（被询问人拒绝签名）")}";
         foreach (var (at, scan) in ids.Select(id => stored[id]).Index())
         {
             work.Db.Add(
@@ -37,7 +37,7 @@ internal sealed class FileInterview(CaseServices services) : SubProcedureAction<
                     Id = NewId.Make(),
                     CaseId = caseFile.Id,
                     Division = caseFile.Division,
-                    Ordinal = before + at + 1,
+                    Ordinal = existingCount + at + 1,
                     Kind = procedure.Capacity == InterviewedAs.Party ? EvidenceKind.PartyStatement : EvidenceKind.Testimony,
                     Name = ids.Count == 1 ? name : $"{name}第{at + 1}部分",
                     Origin = "file",
@@ -55,7 +55,7 @@ internal sealed class FileInterview(CaseServices services) : SubProcedureAction<
         }
         procedure.FileIds = ids;
         caseFile.EvidenceVersion++;
-        work.AddHistory(refused is null ? "签名的询问笔录入卷" : "询问笔录入卷，被询问人拒绝签名", refused);
+        work.AddHistory(refusalNote is null ? "签名的询问笔录入卷" : "询问笔录入卷，被询问人拒绝签名", refusalNote);
         return null;
     }
 }

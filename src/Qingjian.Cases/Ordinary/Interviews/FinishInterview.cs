@@ -11,7 +11,7 @@ internal sealed class FinishInterview(CaseServices services) : SubProcedureActio
 {
     private const int CodeLength = 12;
 
-    protected override Task<Refusal?> Guard(CaseInterview procedure, CaseWork work) => work.Uncertified();
+    protected override Task<Refusal?> Guard(CaseInterview procedure, CaseWork work) => work.CheckOfficers();
 
     protected override async Task<Refusal?> Execute(CaseInterview procedure, EmptyRequest request, CaseWork work)
     {
@@ -22,9 +22,9 @@ internal sealed class FinishInterview(CaseServices services) : SubProcedureActio
             Rows = [.. procedure.Text.Rows.Where(row => !string.IsNullOrWhiteSpace(row.Asked + row.Answered))],
         };
         var others = (await work.SubProcedures()).OfType<CaseInterview>().Where(each => each != procedure && each.Sheet is not null).Select(each => each.Text);
-        if (Lacks(text, others, work).ToList() is [_, ..] lacks)
-            return Refusal.Of("interview-incomplete", $"笔录还不能定稿：{string.Join('；', lacks)}。");
-        var sheet = Sheet(procedure, text, work);
+        if (ListMissingItems(text, others, work).ToList() is [_, ..] missing)
+            return Refusal.Of("interview-incomplete", $"笔录还不能定稿：{string.Join('；', missing)}。");
+        var sheet = BuildSheet(procedure, text, work);
         var code = LooseSheet.Digest(sheet)[..CodeLength];
         procedure.Text = text;
         procedure.Sheet = (sheet with { Blocks = [.. sheet.Blocks, new Paragraph($"笔录校验码：{code}", ParagraphKind.Note)] }).ToJson();
@@ -32,7 +32,7 @@ internal sealed class FinishInterview(CaseServices services) : SubProcedureActio
         return null;
     }
 
-    private static IEnumerable<string> Lacks(InterviewText text, IEnumerable<InterviewText> others, CaseWork work)
+    private static IEnumerable<string> ListMissingItems(InterviewText text, IEnumerable<InterviewText> others, CaseWork work)
     {
         foreach (var (word, value) in new[] { ("被询问人姓名", text.Person), ("身份证件号码", text.Identity), ("询问地点", text.Place) })
             if (string.IsNullOrWhiteSpace(value))
@@ -49,12 +49,12 @@ internal sealed class FinishInterview(CaseServices services) : SubProcedureActio
             yield return "请出示执法证件、告知权利义务，并勾选确认（行政处罚法第五十五条）";
         if (text.Rows.Count == 0)
             yield return "还没有问答";
-        var open = text.Rows.Index().Where(each => string.IsNullOrWhiteSpace(each.Item.Asked) || string.IsNullOrWhiteSpace(each.Item.Answered)).ToList();
-        if (open.Count > 0)
-            yield return $"第{string.Join('、', open.Select(each => each.Index + 1))}问缺问题或者回答，没有问的请删除，不回答的请如实记明";
+        var incompleteRows = text.Rows.Index().Where(each => string.IsNullOrWhiteSpace(each.Item.Asked) || string.IsNullOrWhiteSpace(each.Item.Answered)).ToList();
+        if (incompleteRows.Count > 0)
+            yield return $"第{string.Join('、', incompleteRows.Select(each => each.Index + 1))}问缺问题或者回答，没有问的请删除，不回答的请如实记明";
     }
 
-    private static PaperContent Sheet(CaseInterview procedure, InterviewText text, CaseWork work) =>
+    private static PaperContent BuildSheet(CaseInterview procedure, InterviewText text, CaseWork work) =>
         new(
             "DOC05",
             work.Case.Agency.Name,
@@ -65,11 +65,11 @@ internal sealed class FinishInterview(CaseServices services) : SubProcedureActio
                     new([new("案由", work.Case.Heading())]),
                     new([new("起止时间", $"{PaperWords.Of(text.From!.Value)} 至 {PaperWords.Of(text.To!.Value)}")]),
                     new([new("地点", text.Place)]),
-                    new([new("询问人", CaseText.Officers(work.Case))]),
+                    new([new("询问人", CaseText.FormatOfficers(work.Case))]),
                     new([new("记录人", work.Caller.Name), new("被询问人", text.Person)]),
                     new([new("身份证件", text.Identity)]),
-                    new([new("工作单位", InterviewPaper.Or(text.Employer)), new("职务", InterviewPaper.Or(text.Duty))]),
-                    new([new("住址", InterviewPaper.Or(text.Address)), new("电话", InterviewPaper.Or(text.Phone))]),
+                    new([new("工作单位", InterviewPaper.OrNotRecorded(text.Employer)), new("职务", InterviewPaper.OrNotRecorded(text.Duty))]),
+                    new([new("住址", InterviewPaper.OrNotRecorded(text.Address)), new("电话", InterviewPaper.OrNotRecorded(text.Phone))]),
                     new([new("与本案关系", procedure.Capacity == InterviewedAs.Party ? "当事人一方" : "证人")]),
                 ]),
                 Head("一、出示证件和告知"),
@@ -77,7 +77,7 @@ internal sealed class FinishInterview(CaseServices services) : SubProcedureActio
                     "两名执法人员已出示执法证件，依据《中华人民共和国行政处罚法》第五十五条的规定进行询问，并已告知被询问人：应当如实回答询问、协助调查，不得拒绝或者阻挠；"
                         + "有权进行陈述和申辩；认为执法人员与本案有直接利害关系或者有其他关系可能影响公正执法的，有权申请回避。"
                 ),
-                .. InterviewPaper.Asked(text.Rows),
+                .. InterviewPaper.BuildQuestionBlocks(text.Rows),
                 new SignatureLines([
                     "被询问人阅读（或者听宣读）后对笔录的意见：",
                     "被询问人（签名）：　　　　　　　　　　年　　月　　日",

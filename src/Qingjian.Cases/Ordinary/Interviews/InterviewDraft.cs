@@ -18,7 +18,7 @@ internal static class InterviewDraft
 
     public static async Task<Outcome<View>> Read([ById<MattersDb>] CaseInterview interview, MattersDb db, CancellationToken ct)
     {
-        if (Foreign(interview, db) is { } why)
+        if (CheckHandler(interview, db) is { } why)
             return why;
         var caseFile = await db.Set<Case>().AsNoTracking().SingleAsync(each => each.Id == interview.CaseId, ct);
         return new View(interview.Version, interview.Text, [.. caseFile.Violations().Select(one => one.CauseCode)]);
@@ -26,7 +26,7 @@ internal static class InterviewDraft
 
     public static async Task<Outcome<Saved>> Save([ById<MattersDb>(ChecksVersion = true)] CaseInterview interview, Request request, MattersDb db, CancellationToken ct)
     {
-        if ((Foreign(interview, db) ?? Unfit(interview, request.Text)) is { } why)
+        if ((CheckHandler(interview, db) ?? ValidateText(interview, request.Text)) is { } why)
             return why;
         if (interview.Version != request.Version)
             return Refusal.ChangedByOther;
@@ -35,10 +35,10 @@ internal static class InterviewDraft
         return new Saved(interview.Version);
     }
 
-    private static Refusal? Foreign(CaseInterview interview, MattersDb db) =>
+    private static Refusal? CheckHandler(CaseInterview interview, MattersDb db) =>
         db.Caller.IsAmong(interview.Handlers.Split('|')) ? null : Refusal.Of("not-handler", "询问笔录由本案的承办人记录。");
 
-    private static Refusal? Unfit(CaseInterview interview, InterviewText text) =>
+    private static Refusal? ValidateText(CaseInterview interview, InterviewText text) =>
         interview.State != InterviewState.Draft ? Refusal.Of("interview-fixed", "笔录已经定稿。还没有入卷的，可以先“退回修改”。")
         : new[] { text.Person, text.Identity, text.Employer, text.Duty, text.Address, text.Phone, text.Place }.Any(line => line.Length > LongestLine)
             ? Refusal.Of("field-unfit", $"被询问人的情况和地点，每项不超过{LongestLine}个字。")

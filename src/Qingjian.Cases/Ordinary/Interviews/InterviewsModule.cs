@@ -26,7 +26,7 @@ internal static class InterviewsModule
     internal sealed record Printed(ReadPaper.PaperSheet? Sheet);
 
     private static readonly StateMachine<CaseInterview, InterviewState> StateMachine = new StateMachine<CaseInterview, InterviewState>("interview", "询问笔录", topic: "cases")
-        .AllSingly("询问笔录须逐件办理。")
+        .AllOneAtATime("询问笔录须逐件办理。")
         .UserAction<FinishInterview, EmptyRequest>("finish", "定稿", Permission.InvestigateCases, From(Draft).To(Signing))
         .UserAction<FileInterview, FileInterview.Request>("file", "上传签名的笔录", Permission.InvestigateCases, From(Signing).To(Filed))
         .UserAction<UnfixInterview, ReasonRequest>("reopen", "退回修改", Permission.InvestigateCases, From(Signing).To(Draft))
@@ -60,31 +60,31 @@ internal static class InterviewsModule
         interviews.MapWorkflow(StateMachine, Definition);
         interviews.MapGet("/{id}/draft", InterviewDraft.Read).Requires(Permission.InvestigateCases).WithSummary("询问笔录的草稿");
         interviews.MapPut("/{id}/draft", InterviewDraft.Save).Requires(Permission.InvestigateCases).WithSummary("保存询问笔录的草稿");
-        interviews.MapGet("/{id}/sheet", Text).Requires(Permission.ReadCases).WithSummary("阅读定稿的询问笔录");
+        interviews.MapGet("/{id}/sheet", ReadSheet).Requires(Permission.ReadCases).WithSummary("阅读定稿的询问笔录");
         interviews
-            .MapGet("/{id}/sheet/docx", Docx)
+            .MapGet("/{id}/sheet/docx", DownloadDocx)
             .Requires(Permission.ReadCases)
             .Produces<string>(StatusCodes.Status200OK, ReadPaper.DocxType)
             .WithSummary("下载定稿的询问笔录（Word）");
         interviews
-            .MapGet("/{id}/sheet/pdf", Pdf)
+            .MapGet("/{id}/sheet/pdf", DownloadPdf)
             .Requires(Permission.ReadCases)
             .Produces<string>(StatusCodes.Status200OK, LooseSheet.PdfType)
             .WithSummary("下载定稿的询问笔录（PDF）");
     }
 
-    private static async Task<Outcome<Printed>> Text(string id, MattersDb db, CancellationToken ct) =>
+    private static async Task<Outcome<Printed>> ReadSheet(string id, MattersDb db, CancellationToken ct) =>
         await db.Set<CaseInterview>().AnyAsync(each => each.Id == id, ct)
-            ? new Printed(await Sheet(id, db, ct) is { } sheet ? ReadPaper.PaperSheet.Of(sheet) : null)
+            ? new Printed(await LoadSheet(id, db, ct) is { } sheet ? ReadPaper.PaperSheet.Of(sheet) : null)
             : Refusal.NotFound;
 
-    private static async Task<Outcome<FileContentHttpResult>> Docx(string id, MattersDb db, LooseSheet sheets, CancellationToken ct) =>
-        sheets.Docx(await Sheet(id, db, ct));
+    private static async Task<Outcome<FileContentHttpResult>> DownloadDocx(string id, MattersDb db, LooseSheet sheets, CancellationToken ct) =>
+        sheets.Docx(await LoadSheet(id, db, ct));
 
-    private static async Task<Outcome<FileContentHttpResult>> Pdf(string id, MattersDb db, LooseSheet sheets, CancellationToken ct) =>
-        await sheets.Pdf(await Sheet(id, db, ct), ct);
+    private static async Task<Outcome<FileContentHttpResult>> DownloadPdf(string id, MattersDb db, LooseSheet sheets, CancellationToken ct) =>
+        await sheets.Pdf(await LoadSheet(id, db, ct), ct);
 
-    private static async Task<PaperContent?> Sheet(string id, MattersDb db, CancellationToken ct) =>
+    private static async Task<PaperContent?> LoadSheet(string id, MattersDb db, CancellationToken ct) =>
         await db.Set<CaseInterview>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is { Sheet: { } json }
             ? PaperContent.FromJson(json)
             : null;

@@ -38,10 +38,10 @@ internal sealed class AddEvidence(CaseServices services) : CaseAction<AddEvidenc
             },
         ];
 
-    protected override async Task<Refusal?> Execute(CaseWork work, Request request) => (await Keep(work, request)).Fault();
+    protected override async Task<Refusal?> Execute(CaseWork work, Request request) => (await AddStoredFile(work, request)).Fault();
 
     /// <summary>Puts a stored file on the case as its next piece of evidence.</summary>
-    public static async Task<Outcome<CaseEvidence>> Keep(CaseWork work, Request request)
+    public static async Task<Outcome<CaseEvidence>> AddStoredFile(CaseWork work, Request request)
     {
         var caseFile = work.Case;
         if (await work.Files.Find([request.FileId], work.Cancellation) is not [var stored])

@@ -7,7 +7,7 @@ namespace Qingjian.Cases.Ordinary.InvestigationStage;
 /// <summary>增列违法行为 (办法30 art 55): adds a further violation of the same party, to be notified and decided together with the others.</summary>
 internal sealed class AddViolation(CaseServices services, CaseLaw law, CausePicks picks) : CaseAction<AddViolation.Request>(services)
 {
-    private const int Max = 10;
+    private const int MaxViolations = 10;
 
     /// <param name="CauseCode">V-code of the catalogue.</param>
     /// <param name="ActFrom">First Beijing day of the act.</param>
@@ -37,10 +37,10 @@ internal sealed class AddViolation(CaseServices services, CaseLaw law, CausePick
             .. CaseRules.Officers,
             new(
                 "too-many",
-                $"一个案件最多列{Max}项违法行为",
+                $"一个案件最多列{MaxViolations}项违法行为",
                 "",
-                it => it.Case.Violations().Count >= Max,
-                $"一个案件最多列{Max}项违法行为，其余的请另行立案。"
+                it => it.Case.Violations().Count >= MaxViolations,
+                $"一个案件最多列{MaxViolations}项违法行为，其余的请另行立案。"
             ),
         ];
 
@@ -64,9 +64,9 @@ internal sealed class AddViolation(CaseServices services, CaseLaw law, CausePick
     {
         var number = work.Case.Violations().Count + 1;
         var added = new Violation(number, request.CauseCode, "", request.Facts, request.Place, request.ActFrom, request.ActTo, request.FoundOn, request.Harm);
-        if ((await work.Check([FilingRules.InTime], (law, added)) ?? await work.Find(picks, added, request)) is { } why)
+        if ((await work.Check([FilingRules.InTime], (law, added)) ?? await work.RecordViolation(picks, added, request)) is { } why)
             return why;
-        work.AddHistory($"增列{work.Case.About(number, work.Case.Further[^1].Marked())}");
+        work.AddHistory($"增列{work.Case.PrefixViolation(number, work.Case.Further[^1].MarkedCauseName())}");
         return null;
     }
 }

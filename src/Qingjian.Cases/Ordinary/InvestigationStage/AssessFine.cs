@@ -36,18 +36,18 @@ internal sealed class AssessFine(CaseServices services, IWeighing weighing) : Ca
 
     internal sealed record Choice(string FactorId, string OptionId, IReadOnlyList<string> EvidenceIds);
 
-    private sealed record Weighed(CaseWork Work, Violation One, Request Ask, List<CaseGround> Grounds)
+    private sealed record WeighingInput(CaseWork Work, Violation One, Request Ask, List<CaseGround> Grounds)
     {
         // 处罚法 art 32 requires mitigation whether or not a discretion table exists (art 34).
         public bool MitigatedByHand => Ask is { Adjustment: AdjustmentKind.Mitigated, TableId: null };
     }
 
     // What the law itself demands, whatever a table says.
-    private static readonly Rule<Weighed>[] WeighingRules =
+    private static readonly Rule<WeighingInput>[] WeighingRules =
     [
         new("no-basis", "这一项违法行为已经选定法律依据", "", it => it.One.Law is null, "请先选定法律依据，再作裁量。"),
         new("no-fine", "所选档次规定了罚款", "", it =>
-            it.One.Unfined() ? $"{it.One.Law!.Chosen.PenaltyLaw}的这一档没有规定罚款，无须裁量；符合另一档的条件的，请重新选定法律依据。" : null
+            it.One.CarriesNoFine() ? $"{it.One.Law!.Chosen.PenaltyLaw}的这一档没有规定罚款，无须裁量；符合另一档的条件的，请重新选定法律依据。" : null
         ),
         new("fine-amount", "罚款数额大于零", "", it => it.Ask.Confirmed <= Money.Zero, "罚款数额须大于零；不予罚款的请在调查报告中建议。")
         {
@@ -65,10 +65,10 @@ internal sealed class AssessFine(CaseServices services, IWeighing weighing) : Ca
         },
         new("base-missing", "罚款基数已经查明", "", it =>
             it.One.Law is { } basis && basis.Range() is null
-                ? $"{basis.Chosen.PenaltyLaw}的罚款按{basis.Chosen.Counts()}计算，请重新选定法律依据并填写该金额。"
+                ? $"{basis.Chosen.PenaltyLaw}的罚款按{basis.Chosen.FineBaseName()}计算，请重新选定法律依据并填写该金额。"
                 : null
         ),
-        .. BasisRules.Range.Select(OfBasis),
+        .. BasisRules.Range.Select(AdaptBasisRule),
         new("not-mitigated", "减轻处罚的，罚款低于法定最低额", "", it =>
             it.MitigatedByHand && it.One.Law!.Range() is { Min: > 0 } range && it.Ask.Confirmed.Yuan >= range.Min
                 ? $"减轻处罚应当低于法定最低额 {range.Min:#,0.##} 元；在法定幅度以内的是从轻。"
@@ -77,10 +77,10 @@ internal sealed class AssessFine(CaseServices services, IWeighing weighing) : Ca
         {
             Field = "confirmed",
         },
-        new("ground-pardons", "没有认定应当不予处罚的情形", "行政处罚法第三十三条", it => Pardoned(it.Grounds)),
+        new("ground-pardons", "没有认定应当不予处罚的情形", "行政处罚法第三十三条", it => CheckNotPardoned(it.Grounds)),
         new("ground-ignored", "认定了从轻、减轻情形的，作相应调整", "行政处罚法第三十二条", it =>
             it.Grounds.Find(each =>
-                each.Lowers()
+                each.IsReduction()
                 && it.Ask.Adjustment != AdjustmentKind.Mitigated
                 && (each.Kind == LeniencyKind.Mitigated || it.Ask.Adjustment != AdjustmentKind.Lighter)
             )
@@ -91,15 +91,15 @@ internal sealed class AssessFine(CaseServices services, IWeighing weighing) : Ca
         {
             Field = "adjustment",
         },
-        OfBasis(BasisRules.NotOverLighter),
+        AdaptBasisRule(BasisRules.NotOverLighter),
         // Which law is lighter becomes clear only once the fine is assessed, and the report waits for that.
-        OfBasis(BasisRules.NotOlderHeavier.When(it => it.Compared?.Applies == LawApplied.Neither)),
-        HighestFine.Reasoned.For<Weighed>(it => (it.One.Law!, it.Ask.Confirmed, it.Ask.Choices.Count > 0 ? null : it.Ask.Reason)),
+        AdaptBasisRule(BasisRules.NotOlderHeavier.When(it => it.Compared?.Applies == LawApplied.Neither)),
+        HighestFine.Reasoned.For<WeighingInput>(it => (it.One.Law!, it.Ask.Confirmed, it.Ask.Choices.Count > 0 ? null : it.Ask.Reason)),
     ];
 
-    private static Rule<Weighed> OfBasis(Rule<AppliedBasis> rule) =>
-        rule.For<Weighed>(it =>
-            it.Work.Law.Applied(it.Work.Case, it.One, it.Work.Today, new(it.Ask.Confirmed, [])) with
+    private static Rule<WeighingInput> AdaptBasisRule(Rule<AppliedBasis> rule) =>
+        rule.For<WeighingInput>(it =>
+            it.Work.Law.ApplyBasis(it.Work.Case, it.One, it.Work.Today, new(it.Ask.Confirmed, [])) with
             {
                 Mitigated = it.Ask.Adjustment == AdjustmentKind.Mitigated,
             }
@@ -108,7 +108,7 @@ internal sealed class AssessFine(CaseServices services, IWeighing weighing) : Ca
             Field = "confirmed",
         };
 
-    protected override async Task<bool> IsOffered(CaseWork work) => await work.FineBarred() is null;
+    protected override async Task<bool> IsOffered(CaseWork work) => await work.CheckFineAllowed() is null;
 
     protected override Rule<CaseWork>[] Rules =>
         [
@@ -122,122 +122,122 @@ internal sealed class AssessFine(CaseServices services, IWeighing weighing) : Ca
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var caseFile = work.Case;
-        if (!caseFile.Violation(request.Violation).Try(out var one, out var why))
+        if (!caseFile.FindViolation(request.Violation).Try(out var one, out var why))
             return why;
-        var grounds = await CaseGround.Of(work, one);
-        if (await work.Check(WeighingRules, new(work, one, request, grounds)) is { } forbidden)
-            return forbidden;
-        var onFile = (await work.Evidence()).Select(each => each.Id).ToHashSet();
+        var grounds = await CaseGround.ListGrounds(work, one);
+        if (await work.Check(WeighingRules, new(work, one, request, grounds)) is { } refusal)
+            return refusal;
+        var onFile = (await work.LoadEvidence()).Select(each => each.Id).ToHashSet();
         if (!request.Choices.All(choice => choice.EvidenceIds.All(onFile.Contains)))
             return Refusal.OfField("factor-evidence", "choices", "所选证据不在本案的证据之中，请刷新后再选。");
-        var weighed = request.TableId is { } id ? await ByTable(work, one, request, id, CaseGround.CutOf(grounds)) : await ByHand(work, one, request);
-        if (!weighed.Try(out var assessment, out why))
+        var outcome = request.TableId is { } id ? await AssessByTable(work, one, request, id, CaseGround.FindLargestCut(grounds)) : await AssessByHand(work, one, request);
+        if (!outcome.Try(out var assessment, out why))
             return why;
-        var outlier = await weighing.Outlier(caseFile, one, request.Confirmed, work.Cancellation);
-        var offered = await weighing.Tables(caseFile, one, work.Cancellation);
+        var outlier = await weighing.DescribeOutlier(caseFile, one, request.Confirmed, work.Cancellation);
+        var offeredTables = await weighing.ListTables(caseFile, one, work.Cancellation);
         assessment = assessment with
         {
-            OfferedTables = [.. offered.Where(each => !each.ExampleOnly).Select(each => each.Rule.Id)],
-            Grounds = [.. grounds.Where(each => each.Lowers()).Select(each => each.Said())],
+            OfferedTables = [.. offeredTables.Where(each => !each.ExampleOnly).Select(each => each.Rule.Id)],
+            Grounds = [.. grounds.Where(each => each.IsReduction()).Select(each => each.Describe())],
             AdjustmentPercent = request.AdjustmentPercent,
-            OtherLaw = await OtherWeighing.Of(work, weighing, one, request, assessment, CaseGround.CutOf(grounds)),
+            OtherLaw = await OtherWeighing.Calculate(work, weighing, one, request, assessment, CaseGround.FindLargestCut(grounds)),
             Outlier = outlier,
             OutlierReason = outlier is null ? null : UserInput.Optional(request.OutlierReason),
         };
-        caseFile.Put(one with { Assessment = assessment });
+        caseFile.SetViolation(one with { Assessment = assessment });
         if (assessment.Suggested is not null || caseFile.Further.Count > 0)
-            work.AddHistory(caseFile.About(one.Number, $"裁量：{(assessment.Suggested is { } table ? $"建议 {table} 元，" : "")}确认 {request.Confirmed} 元"));
+            work.AddHistory(caseFile.PrefixViolation(one.Number, $"裁量：{(assessment.Suggested is { } table ? $"建议 {table} 元，" : "")}确认 {request.Confirmed} 元"));
         return null;
     }
 
     /// <summary>Why no penalty may be proposed, or null.</summary>
-    public static string? Pardoned(IEnumerable<CaseGround> grounds) =>
+    public static string? CheckNotPardoned(IEnumerable<CaseGround> grounds) =>
         grounds.FirstOrDefault(each => each is { Kind: LeniencyKind.Shall, ItemId: not CaseGround.Unlisted }) is { } ground
             ? $"本案已认定“{ground.Name}”，依照{ground.Article}不予处罚。条件不成立的，请先撤回该清单事项。"
             : null;
 
-    private async Task<Outcome<FineAssessment>> ByHand(CaseWork work, Violation one, Request request)
+    private async Task<Outcome<FineAssessment>> AssessByHand(CaseWork work, Violation one, Request request)
     {
-        var binding = (await weighing.Tables(work.Case, one, work.Cancellation)).FirstOrDefault(table => !table.ExampleOnly);
-        var line = binding is null ? "没有适用的裁量表，由办案人员依据法定幅度和情节确定。" : $"没有按《{binding.Rule.Title}》计算，须经集体讨论。";
+        var bindingTable = (await weighing.ListTables(work.Case, one, work.Cancellation)).FirstOrDefault(table => !table.ExampleOnly);
+        var line = bindingTable is null ? "没有适用的裁量表，由办案人员依据法定幅度和情节确定。" : $"没有按《{bindingTable.Rule.Title}》计算，须经集体讨论。";
         var mitigated = request.Adjustment == AdjustmentKind.Mitigated;
-        List<string> working = mitigated && binding is null ? [line, "没有裁量表而减轻处罚，须经集体讨论。"] : [line];
-        var known = await weighing.Known(work.Case, one, false, work.Cancellation);
-        return Assessed(work, request, null, working, null, known) with { BeyondTable = binding is not null || mitigated };
+        List<string> working = mitigated && bindingTable is null ? [line, "没有裁量表而减轻处罚，须经集体讨论。"] : [line];
+        var knownFacts = await weighing.ListKnownFacts(work.Case, one, false, work.Cancellation);
+        return BuildAssessment(work, request, null, working, null, knownFacts) with { BeyondTable = bindingTable is not null || mitigated };
     }
 
-    private async Task<Outcome<FineAssessment>> ByTable(CaseWork work, Violation one, Request request, string id, FineCut? cut)
+    private async Task<Outcome<FineAssessment>> AssessByTable(CaseWork work, Violation one, Request request, string id, FineCut? cut)
     {
         if (!(await weighing.Table(work.Case, one, id, work.Cancellation)).Try(out var table, out var why))
             return why;
-        var known = await weighing.Known(work.Case, one, table.LooksBackFromAct, work.Cancellation);
+        var knownFacts = await weighing.ListKnownFacts(work.Case, one, table.LooksBackFromAct, work.Cancellation);
         if (table is { Model: "expression", Formula: null })
-            return Assessed(work, request with { Choices = [] }, table, [$"由办案人员按《{table.Rule.Title}》确定。"], null, known);
+            return BuildAssessment(work, request with { Choices = [] }, table, [$"由办案人员按《{table.Rule.Title}》确定。"], null, knownFacts);
         var adjustment = new Adjustment(request.Adjustment, request.AdjustmentPercent, request.Reason) { Cut = cut };
-        if (!Judgement.Discretion.Discretion.Suggest(table, ByFactor(request.Choices), adjustment).Try(out var result, out why))
+        if (!Judgement.Discretion.Discretion.Suggest(table, GroupByFactor(request.Choices), adjustment).Try(out var result, out why))
             return why;
         var allowed = result.Allows(request.Confirmed.Yuan, request.Adjustment);
         // An interval gives no single amount for 从重 and 从轻.
-        var follows = request.Confirmed == result.Final || (table.GivesInterval && allowed);
-        return Assessed(work, request, table, result.Working, result.Final, known) with
+        var followsTable = request.Confirmed == result.Final || (table.GivesInterval && allowed);
+        return BuildAssessment(work, request, table, result.Working, result.Final, knownFacts) with
         {
             BeyondTable = result.NeedsCollectiveDiscussion || !allowed,
             Paragraph = result.Paragraph,
             Steps = result.Steps,
             Unknown = [.. table.Factors.Where(factor => result.Unknown.Contains(factor.Id)).Select(factor => factor.Name)],
-            Deviation = follows ? null : UserInput.Optional(request.Deviation) ?? request.Reason.Trim(),
+            Deviation = followsTable ? null : UserInput.Optional(request.Deviation) ?? request.Reason.Trim(),
         };
     }
 
-    private static FineAssessment Assessed(
+    private static FineAssessment BuildAssessment(
         CaseWork work,
         Request request,
         DiscretionTable? table,
         IReadOnlyList<string> working,
         Money? suggested,
-        IReadOnlyList<Known> known
+        IReadOnlyList<Known> knownFacts
     ) =>
         new(
             table?.Rule.Id ?? "",
             table?.Rule.Title ?? "",
             table?.Rule.Digest ?? "",
             table?.ExampleOnly ?? false,
-            table is null ? [] : Chosen(table, request.Choices, known),
+            table is null ? [] : ToFactorChoices(table, request.Choices, knownFacts),
             working,
             suggested,
-            Word(request.Adjustment),
+            DescribeAdjustment(request.Adjustment),
             request.Confirmed,
             request.Reason.Trim(),
             work.Caller.Name,
             work.Now
         )
         {
-            Known = known,
+            Known = knownFacts,
             TableNumber = table is { ExampleOnly: false, Rule.Clause: (['§' or '表', ..] or ['附', '表', ..] or ['序', '号', ..]) and var clause }
                 ? $"{table.Rule.Document}，{clause.Split(' ')[0]}"
                 : table?.Rule.Document,
         };
 
     /// <summary>Groups the choices by factor, as a table expects them.</summary>
-    public static Dictionary<string, IReadOnlyList<string>> ByFactor(IReadOnlyList<Choice> choices) =>
+    public static Dictionary<string, IReadOnlyList<string>> GroupByFactor(IReadOnlyList<Choice> choices) =>
         choices.GroupBy(c => c.FactorId).ToDictionary(g => g.Key, g => (IReadOnlyList<string>)[.. g.Select(c => c.OptionId)]);
 
-    private static List<FactorChoice> Chosen(DiscretionTable table, IReadOnlyList<Choice> choices, IReadOnlyList<Known> known) =>
+    private static List<FactorChoice> ToFactorChoices(DiscretionTable table, IReadOnlyList<Choice> choices, IReadOnlyList<Known> knownFacts) =>
         [
             .. from choice in choices
             let factor = table.Factors.Single(f => f.Id == choice.FactorId)
             let option = factor.Options.SingleOrDefault(o => o.Id == choice.OptionId) ?? new(DiscretionFactor.NotApplicable, "不涉及", 0)
-            let proposed = Known.Grade(factor, known)
-            let follows = proposed?.Grade.Id == option.Id
-            let evidence = choice.EvidenceIds.Union(follows ? proposed!.Value.By.EvidenceIds : [])
+            let proposed = Known.FindGrade(factor, knownFacts)
+            let followsFacts = proposed?.Grade.Id == option.Id
+            let evidence = choice.EvidenceIds.Union(followsFacts ? proposed!.Value.By.EvidenceIds : [])
             select new FactorChoice(factor.Id, factor.Name, option.Id, option.Text, option.Percent, [.. evidence])
             {
                 Grade = option.Grade,
-                Source = proposed is null ? null : proposed.Value.By.Said + (follows ? "" : $"，据此本应为“{proposed.Value.Grade.Text}”"),
+                Source = proposed is null ? null : proposed.Value.By.Said + (followsFacts ? "" : $"，据此本应为“{proposed.Value.Grade.Text}”"),
             },
         ];
 
-    private static string Word(AdjustmentKind kind) =>
+    private static string DescribeAdjustment(AdjustmentKind kind) =>
         kind switch
         {
             AdjustmentKind.Heavier => "从重",

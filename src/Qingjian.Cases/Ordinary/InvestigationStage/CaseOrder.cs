@@ -8,39 +8,39 @@ internal static class CaseOrder
     private const string Rules = "生态环境行政处罚办法";
 
     // The states that every penalty passes.
-    private static readonly CaseState[] Line = [Filed, Investigating, UnderReview, Notified, Decided, Served];
+    private static readonly CaseState[] MainSequence = [Filed, Investigating, UnderReview, Notified, Decided, Served];
 
     /// <summary>Names the steps that must come first, or the step that the case has already passed, each with its article.</summary>
     /// <param name="caseFile">The case.</param>
-    /// <param name="starts">The states that allow the action; the case is in none of them.</param>
-    public static string Why(Case caseFile, IReadOnlyList<CaseState> starts)
+    /// <param name="allowedStates">The states that allow the action; the case is in none of them.</param>
+    public static string ExplainOrder(Case caseFile, IReadOnlyList<CaseState> allowedStates)
     {
-        var steps = LeftOut(caseFile, starts.MinBy(start => (!Line.Contains(start), Passed(start)))).ToList();
-        return steps.Count > 0 ? $"须先{string.Join("，再", steps)}。" : $"本案已经{Step(caseFile.State)}。";
+        var steps = ListMissingSteps(caseFile, allowedStates.MinBy(start => (!MainSequence.Contains(start), CountStatesPassed(start)))).ToList();
+        return steps.Count > 0 ? $"须先{string.Join("，再", steps)}。" : $"本案已经{DescribeStep(caseFile.State)}。";
     }
 
-    private static IEnumerable<string> LeftOut(Case caseFile, CaseState wanted)
+    private static IEnumerable<string> ListMissingSteps(Case caseFile, CaseState targetState)
     {
         if (caseFile.State is NotFiled or FilingRevoked or Terminated or Transferred or Revoked or Closed)
             return [];
-        var passed = caseFile is { State: LegalReview or Collective, Notice.ReceivedOn: not null } ? Passed(Notified) : Passed(caseFile.State);
-        if (passed <= Passed(wanted))
+        var passed = caseFile is { State: LegalReview or Collective, Notice.ReceivedOn: not null } ? CountStatesPassed(Notified) : CountStatesPassed(caseFile.State);
+        if (passed <= CountStatesPassed(targetState))
             return
             [
                 .. caseFile.State == Suspended ? [$"恢复调查（{Rules}第三十五条）"] : Array.Empty<string>(),
-                .. Line.Take(Passed(wanted)).Skip(passed).Select(Step),
-                .. Line.Contains(wanted) ? Array.Empty<string>() : [Step(wanted)],
+                .. MainSequence.Take(CountStatesPassed(targetState)).Skip(passed).Select(DescribeStep),
+                .. MainSequence.Contains(targetState) ? Array.Empty<string>() : [DescribeStep(targetState)],
             ];
-        return wanted switch
+        return targetState switch
         {
             Investigating when caseFile.Decision is null => [$"退回补充调查（{Rules}第四十条）"],
-            LegalReview or Collective when caseFile.Decision is null => [Step(wanted)],
+            LegalReview or Collective when caseFile.Decision is null => [DescribeStep(targetState)],
             _ => [],
         };
     }
 
     // How many states of the main sequence a case in this state has reached. A state that ends a case counts as past all of them.
-    private static int Passed(CaseState state) =>
+    private static int CountStatesPassed(CaseState state) =>
         state switch
         {
             CaseState.Filing => 0,
@@ -49,11 +49,11 @@ internal static class CaseOrder
             UnderReview or LegalReview or Collective => 3,
             Notified or Hearing => 4,
             Decided or NoPenalty => 5,
-            _ => Line.Length,
+            _ => MainSequence.Length,
         };
 
     // The step that leads into a state.
-    private static string Step(CaseState state) =>
+    private static string DescribeStep(CaseState state) =>
         state switch
         {
             CaseState.Filing => $"提请立案（{Rules}第十八条）",

@@ -47,29 +47,29 @@ internal sealed class ChooseBasis(CaseServices services, CaseLaw law, Statutes s
     private Refusal? Choose(CaseWork work, Request request)
     {
         var caseFile = work.Case;
-        if (!caseFile.Violation(request.Violation).Try(out var one, out var why))
+        if (!caseFile.FindViolation(request.Violation).Try(out var one, out var why))
             return why;
-        var candidates = law.Candidates(caseFile, one, work.Today);
+        var candidates = law.ListCandidates(caseFile, one, work.Today);
         if (candidates.FirstOrDefault(c => c.Key == request.Key) is not { } chosen)
             return Refusal.OfField("no-candidate", "key", "所选依据不在候选之内，请刷新后重新选择。");
-        List<Aggravation> found = [.. Enum.GetValues<Aggravation>().Where(each => each != chosen.Terms().If && request.Found?.Contains(each) == true)];
+        List<Aggravation> aggravations = [.. Enum.GetValues<Aggravation>().Where(each => each != chosen.GetTier().If && request.Found?.Contains(each) == true)];
         var basis = new LawChoice(chosen, candidates, request.Reason.Trim(), work.Caller.Name, work.Now)
         {
             Counted = request.Counted,
-            Found = found,
+            Found = aggravations,
             Compared = UserInput.Optional(request.Compared),
             NamesEarlierDuty = !chosen.InForceOnActDay,
-            Power = law.Power(chosen, caseFile.Division, work.Today),
+            Power = law.FindPowerDocument(chosen, caseFile.Division, work.Today),
         };
-        var applied = law.Applied(caseFile, one with { Law = basis }, work.Today, Imposed.Unknown);
+        var applied = law.ApplyBasis(caseFile, one with { Law = basis }, work.Today, Imposed.Unknown);
         basis = basis with
         {
             Within = applied.Compared?.Only,
-            Condition = found.Count > 0 || chosen.Terms().If is not null || applied.Compared?.Only is not null ? UserInput.Optional(request.Condition) : null,
+            Condition = aggravations.Count > 0 || chosen.GetTier().If is not null || applied.Compared?.Only is not null ? UserInput.Optional(request.Condition) : null,
             OldLawReason = applied.Compared is null ? null : UserInput.Optional(request.OldLawReason),
         };
-        var typed = chosen.ViolatedLaw.Length == 0 || UserInput.Optional(request.DutyReason) is not null;
-        applied = applied with { Choice = basis, DutyTyped = typed, ConditionWaits = chosen.Terms().Id is null };
+        var dutyTyped = chosen.ViolatedLaw.Length == 0 || UserInput.Optional(request.DutyReason) is not null;
+        applied = applied with { Choice = basis, DutyTyped = dutyTyped, ConditionWaits = chosen.GetTier().Id is null };
         if (work.UnitOfWork.CheckNow([.. BasisRules.Choice, .. BasisRules.Reasons], applied) is { } barred)
             return barred;
         // A case that ends without a penalty need not fall within the old law, so these facts are not required until the report.
@@ -84,23 +84,23 @@ internal sealed class ChooseBasis(CaseServices services, CaseLaw law, Statutes s
         else if (UserInput.Optional(request.DutyReason) is { } dutyReason)
         {
             List<Refusal> faults = [];
-            var duty = TypedBasis.Written(TypedBasis.Cited(faults, "violated", "违反的条款", request.Violated ?? "", one.ActTo, statutes));
+            var duty = TypedBasis.FormatCitations(TypedBasis.ReadCitations(faults, "violated", "违反的条款", request.Violated ?? "", one.ActTo, statutes));
             if (faults.Join() is { } refusal)
                 return refusal with { Code = "duty-unread" };
             if (duty != chosen.ViolatedLaw)
                 basis = basis with { Chosen = chosen with { ViolatedLaw = duty }, DutyReason = dutyReason };
         }
-        if (work.UnitOfWork.CheckNow([BasisRules.DutyOfActDay], applied with { Choice = basis }) is { } later)
-            return later;
+        if (work.UnitOfWork.CheckNow([BasisRules.DutyOfActDay], applied with { Choice = basis }) is { } dutyRefusal)
+            return dutyRefusal;
         // An amount that was assessed against a different range is not valid for the new range.
-        var anew = one.Assessment is not null && (one.Law?.Range() != basis.Range() || one.Assessment.Confirmed.Yuan > basis.Most());
-        caseFile.Put(one with { Law = basis, Assessment = anew ? null : one.Assessment });
-        if (one.Law?.Chosen.Key != chosen.Key && caseFile.Follow(one.Number, law, work.Today) is { } twice)
-            return twice;
+        var resetAssessment = one.Assessment is not null && (one.Law?.Range() != basis.Range() || one.Assessment.Confirmed.Yuan > basis.MaxFine());
+        caseFile.SetViolation(one with { Law = basis, Assessment = resetAssessment ? null : one.Assessment });
+        if (one.Law?.Chosen.Key != chosen.Key && caseFile.RetitleFromBasis(one.Number, law, work.Today) is { } duplicateRefusal)
+            return duplicateRefusal;
         caseFile.EvidenceVersion++;
-        var tier = chosen.Tier?.When is { } when ? $"（{when}）" : "";
-        var changed = basis.DutyReason is null ? "" : $"；违反的条款改为{basis.Chosen.ViolatedLaw}";
-        work.AddHistory(caseFile.About(one.Number, $"选定法律依据：{chosen.PenaltyLaw}{tier}{changed}{(anew ? "；罚款幅度已变，须重新裁量" : "")}"));
+        var tierNote = chosen.Tier?.When is { } when ? $"（{when}）" : "";
+        var dutyNote = basis.DutyReason is null ? "" : $"；违反的条款改为{basis.Chosen.ViolatedLaw}";
+        work.AddHistory(caseFile.PrefixViolation(one.Number, $"选定法律依据：{chosen.PenaltyLaw}{tierNote}{dutyNote}{(resetAssessment ? "；罚款幅度已变，须重新裁量" : "")}"));
         return null;
     }
 }

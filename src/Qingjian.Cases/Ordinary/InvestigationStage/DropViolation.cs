@@ -29,16 +29,16 @@ internal sealed class DropViolation(CaseServices services) : CaseAction<DropViol
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var (caseFile, number) = (work.Case, request.Violation);
-        if (!caseFile.Violation(number).Try(out var dropped, out var why))
+        if (!caseFile.FindViolation(number).Try(out var dropped, out var why))
             return why;
-        work.AddHistory($"撤回{caseFile.About(number, dropped.CauseName)}（{dropped.ActFrom:yyyy-MM-dd}至{dropped.ActTo:yyyy-MM-dd}）");
+        work.AddHistory($"撤回{caseFile.PrefixViolation(number, dropped.CauseName)}（{dropped.ActFrom:yyyy-MM-dd}至{dropped.ActTo:yyyy-MM-dd}）");
         caseFile.Further = [.. caseFile.Further.Where(each => each.Number != number).Select((each, at) => each with { Number = at + 2 })];
-        foreach (var ground in await CaseGround.Of(work))
+        foreach (var ground in await CaseGround.ListGrounds(work))
             if (ground.Violation == number)
                 work.Db.Remove(ground);
             else if (ground.Violation > number)
                 ground.Violation--;
-        (await work.Db.Set<EvidenceLinks>().SingleOrDefaultAsync(each => each.Id == caseFile.Id, work.Cancellation))?.Forget(number);
+        (await work.Db.Set<EvidenceLinks>().SingleOrDefaultAsync(each => each.Id == caseFile.Id, work.Cancellation))?.RemoveViolation(number);
         caseFile.Retitle();
         caseFile.EvidenceVersion++;
         return null;

@@ -39,7 +39,7 @@ internal sealed class ExcludeEvidence(CaseServices services) : CaseAction<Exclud
                 "生态环境行政处罚办法第三十条",
                 async it =>
                     it.Request.Ground == Exclusion.SiteDataPrevail
-                    && await it.Work.Evidence() is var all
+                    && await it.Work.LoadEvidence() is var all
                     && all.FirstOrDefault(e => e.Id == it.Request.EvidenceId) is { } piece
                     && (piece.Origin != "verdict" || !all.Any(e => e.MonitoringReport)),
                 "这一理由只用于自动监测数据，且案卷中须有现场监测报告，请先登记报告。"
@@ -51,8 +51,8 @@ internal sealed class ExcludeEvidence(CaseServices services) : CaseAction<Exclud
 
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
-        var standing = await work.Db.Set<CaseEvidence>().Where(e => e.CaseId == work.Case.Id && e.Excluded == null).ToListAsync(work.Cancellation);
-        if (standing.Find(e => e.Id == request.EvidenceId) is not { } piece)
+        var validEvidence = await work.Db.Set<CaseEvidence>().Where(e => e.CaseId == work.Case.Id && e.Excluded == null).ToListAsync(work.Cancellation);
+        if (validEvidence.Find(e => e.Id == request.EvidenceId) is not { } piece)
             return Refusal.OfField("no-evidence", "evidenceId", "没有找到这件证据，或者它已经排除，请刷新后再选。");
         piece.Excluded = $"{request.Ground.InChinese()}：{request.Reason.Trim()}";
         work.Case.EvidenceVersion++;

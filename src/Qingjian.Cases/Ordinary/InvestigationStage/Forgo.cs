@@ -9,7 +9,7 @@ internal abstract class Forgo(CaseServices services, Mandates mandates, string s
         [
             .. CaseRules.Officers,
             new("not-ordered", $"本案应当{step}而尚未办理", "", async it =>
-                await Open(it) is null ? $"本案没有应当{step}而尚未办理的情形，无须说明理由。" : null
+                await FindOpenMandate(it) is null ? $"本案没有应当{step}而尚未办理的情形，无须说明理由。" : null
             )
             {
                 Hides = true,
@@ -18,11 +18,11 @@ internal abstract class Forgo(CaseServices services, Mandates mandates, string s
 
     protected override async Task<Refusal?> Execute(CaseWork work, ReasonRequest request)
     {
-        var mandate = (await Open(work))!;
+        var mandate = (await FindOpenMandate(work))!;
         work.Forgo(step, mandate.Article, request.Reason);
         work.AddHistory(work.Audit.Title, request.Reason);
         return null;
     }
 
-    private async Task<Mandate?> Open(CaseWork work) => mandates.Ahead(work.Case, await work.SubProcedures(), work.Today).FirstOrDefault(each => each.Step == step);
+    private async Task<Mandate?> FindOpenMandate(CaseWork work) => mandates.ListOwed(work.Case, await work.SubProcedures(), work.Today).FirstOrDefault(each => each.Step == step);
 }

@@ -11,20 +11,20 @@ internal sealed class ForgoPenalty(CaseServices services, Mandates mandates) : C
     /// <param name="Version">Version of the case shown.</param>
     internal sealed record Request([FormField("不作的处罚")] string Step, [FormField("理由", MaxLength = 2000)] string Reason, long Version) : IRequest, IHasReason;
 
-    protected override async Task<bool> IsOffered(CaseWork work) => work.Case.State != CaseState.Investigating && (await Open(work)).Count > 0;
+    protected override async Task<bool> IsOffered(CaseWork work) => work.Case.State != CaseState.Investigating && (await ListOpenMandates(work)).Count > 0;
 
     protected override Rule<CaseWork>[] Rules => [.. CaseRules.Officers];
 
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
-        if ((await Open(work)).FindAll(each => each.Step == request.Step) is not [_, ..] open)
+        if ((await ListOpenMandates(work)).FindAll(each => each.Step == request.Step) is not [_, ..] matching)
             return Refusal.OfField("not-ordered", "step", "本案没有这一项应当作出而尚未作出的处罚，请刷新后再选。");
-        foreach (var mandate in open)
+        foreach (var mandate in matching)
             work.Forgo(mandate.Step, mandate.Article, request.Reason);
         work.AddHistory($"说明不{request.Step}的理由", request.Reason);
         return null;
     }
 
-    private async Task<List<Mandate>> Open(CaseWork work) =>
-        [.. mandates.Ahead(work.Case, await work.SubProcedures(), work.Today).Where(each => each.Kinds.Count > 0)];
+    private async Task<List<Mandate>> ListOpenMandates(CaseWork work) =>
+        [.. mandates.ListOwed(work.Case, await work.SubProcedures(), work.Today).Where(each => each.Kinds.Count > 0)];
 }

@@ -7,11 +7,11 @@ namespace Qingjian.Cases.Ordinary.InvestigationStage;
 internal sealed class KeptCaseEvidence(MattersDb db) : IKeptEvidence
 {
     public Task Check(RowCheck check, CancellationToken ct) =>
-        check.Each(
+        check.CheckEachRow(
             "matters_case_evidence",
             db.Set<CaseEvidence>().Where(piece => piece.Sha256 != null).OrderBy(piece => piece.Id),
             piece => piece.Id,
-            (piece, place) => check.Entered(place, $"case/{piece.CaseId}", "证据", piece.Sha256, piece.FileId, ct),
+            (piece, place) => check.CheckEntered(place, $"case/{piece.CaseId}", "证据", piece.Sha256, piece.FileId, ct),
             ct
         );
 }

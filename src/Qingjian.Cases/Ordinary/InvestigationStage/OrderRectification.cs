@@ -20,7 +20,7 @@ internal sealed class OrderRectification(CaseServices services, CaseLaw law, Quo
         Task.FromResult(
             work.Case.State is CaseState.Served or CaseState.InExecution or CaseState.Demanded or CaseState.Court or CaseState.Revoked
                 ? work.Case.Rectification?.Finding is ReinspectionFinding.Continuing or ReinspectionFinding.Refused
-                    || (work.Case is { Rectification: null, State: not CaseState.Revoked } && work.Case.TermUnset())
+                    || (work.Case is { Rectification: null, State: not CaseState.Revoked } && work.Case.IsTermUnset())
                 : work.Case.Rectification is not { ReinspectedOn: null }
         );
 
@@ -55,7 +55,7 @@ internal sealed class OrderRectification(CaseServices services, CaseLaw law, Quo
                 "no-duty",
                 "违反的条款已经确定",
                 "",
-                it => it.Case.Violations().Any(one => law.Violated(one) is null),
+                it => it.Case.Violations().Any(one => law.FindViolatedDuty(one) is null),
                 "违反的条款尚未确定，不能制作责令改正决定书。请先选定法律依据。"
             ),
         ];
@@ -63,9 +63,9 @@ internal sealed class OrderRectification(CaseServices services, CaseLaw law, Quo
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var caseFile = work.Case;
-        var basis = CaseText.Article(caseFile.Joined(law.Violated));
-        var bases = caseFile.Violations().Select(quotation.Basis).ToList();
-        var evidence = await work.Evidence();
+        var basis = CaseText.FormatArticle(caseFile.JoinDistinct(law.FindViolatedDuty));
+        var bases = caseFile.Violations().Select(quotation.FindBasis).ToList();
+        var evidence = await work.LoadEvidence();
         var names = await PaperNames.Of(work);
         var paper = await work.Issue("DOC15", _ =>
             RectificationOrder.Blocks(caseFile, names, evidence, request.Content, request.Due, basis, bases, work.Limits, work.Today)

@@ -38,14 +38,14 @@ internal sealed class RecordFacts(CaseServices services, CausePicks picks) : Cas
 
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
-        if (!work.Case.Violation(request.Violation).Try(out var was, out var why))
+        if (!work.Case.FindViolation(request.Violation).Try(out var previous, out var why))
             return why;
         if (work.Case.Further.Count > 0)
-            work.AddHistory(work.Case.About(was.Number, "认定违法事实"));
-        var (cause, harm) = (request.CauseCode, request.Harm ?? was.Harm);
-        return await work.Find(
+            work.AddHistory(work.Case.PrefixViolation(previous.Number, "认定违法事实"));
+        var (cause, harm) = (request.CauseCode, request.Harm ?? previous.Harm);
+        return await work.RecordViolation(
             picks,
-            was with
+            previous with
             {
                 CauseCode = cause,
                 Facts = request.Facts,

@@ -61,8 +61,8 @@ internal sealed class RecordReinspection(CaseServices services, FileStore files)
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var (caseFile, order) = (work.Case, work.Case.Rectification!);
-        if (request.FileIds is [_, ..] ids && await Attach(work, ids, request) is { } lost)
-            return lost;
+        if (request.FileIds is [_, ..] ids && await AttachRecords(work, ids, request) is { } fileRefusal)
+            return fileRefusal;
         caseFile.Rectification = order with
         {
             ReinspectedOn = request.On,
@@ -70,26 +70,26 @@ internal sealed class RecordReinspection(CaseServices services, FileStore files)
             FindingNote = request.Note.Trim(),
             ReinspectedByName = work.Caller.Name,
         };
-        await work.Clocks.End(caseFile.Id, "daily_reinspection", request.On, ClosingApproval.Words(request.Finding), work.Cancellation);
-        work.AddHistory($"复查：{ClosingApproval.Words(request.Finding)}", request.Note);
+        await work.Clocks.End(caseFile.Id, "daily_reinspection", request.On, ClosingApproval.DescribeFinding(request.Finding), work.Cancellation);
+        work.AddHistory($"复查：{ClosingApproval.DescribeFinding(request.Finding)}", request.Note);
         return await work.TakeSiteOrders();
     }
 
-    private async Task<Refusal?> Attach(CaseWork work, IReadOnlyList<string> ids, Request request)
+    private async Task<Refusal?> AttachRecords(CaseWork work, IReadOnlyList<string> ids, Request request)
     {
         var sheets = await files.Find([.. ids], work.Cancellation);
         if (sheets.Count != ids.Distinct().Count())
             return Refusal.OfField("no-file", "fileIds", "有复查笔录没有找到，请重新上传。");
-        await AsEvidence(work, sheets, request.On, request.Finding);
+        await AddAsEvidence(work, sheets, request.On, request.Finding);
         return null;
     }
 
     /// <summary>The record of a re-inspection becomes evidence of the case.</summary>
-    public static async Task AsEvidence(CaseWork work, IReadOnlyList<StoredFile> sheets, DateOnly on, ReinspectionFinding finding)
+    public static async Task AddAsEvidence(CaseWork work, IReadOnlyList<StoredFile> sheets, DateOnly on, ReinspectionFinding finding)
     {
         var caseFile = work.Case;
         var pending = work.Db.ChangeTracker.Entries<CaseEvidence>().Count(each => each.State == EntityState.Added && each.Entity.CaseId == caseFile.Id);
-        var before = pending + await work.Db.Set<CaseEvidence>().CountAsync(each => each.CaseId == caseFile.Id, work.Cancellation);
+        var existingCount = pending + await work.Db.Set<CaseEvidence>().CountAsync(each => each.CaseId == caseFile.Id, work.Cancellation);
         foreach (var (at, sheet) in sheets.Index())
         {
             work.Db.Add(
@@ -98,7 +98,7 @@ internal sealed class RecordReinspection(CaseServices services, FileStore files)
                     Id = NewId.Make(),
                     CaseId = caseFile.Id,
                     Division = caseFile.Division,
-                    Ordinal = before + at + 1,
+                    Ordinal = existingCount + at + 1,
                     Kind = EvidenceKind.SiteRecord,
                     Name = sheets.Count == 1 ? "复查笔录" : $"复查笔录（第{at + 1}份）",
                     Origin = "file",
@@ -107,7 +107,7 @@ internal sealed class RecordReinspection(CaseServices services, FileStore files)
                     Sha256 = sheet.Sha256,
                     TakenOn = on,
                     Provider = caseFile.Agency.Name,
-                    Proves = $"复查时{ClosingApproval.Words(finding)}",
+                    Proves = $"复查时{ClosingApproval.DescribeFinding(finding)}",
                     Point = ProofPoint.Correction,
                     AddedAt = work.Now,
                     AddedByName = work.Caller.Name,

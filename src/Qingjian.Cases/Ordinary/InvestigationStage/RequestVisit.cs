@@ -12,7 +12,7 @@ internal sealed class RequestVisit(CaseServices services, MakeTask maker) : Case
         [
             CaseRules.Handler,
             new("visit-out", "上一次申请的检查已经反馈", "", async it =>
-                await Out(it) is [var visit, ..] ? $"任务{visit.TaskNumber}还没有反馈，请等它完成后再申请。" : null
+                await ListPendingVisits(it) is [var visit, ..] ? $"任务{visit.TaskNumber}还没有反馈，请等它完成后再申请。" : null
             ),
         ];
 
@@ -44,19 +44,19 @@ internal sealed class RequestVisit(CaseServices services, MakeTask maker) : Case
     {
         var caseFile = work.Case;
         // A case of daily fines has no clue of its own.
-        var first = caseFile.OriginalId ?? caseFile.Id;
-        var clue = await work.Db.Clues.IgnoreQueryFilters().AsNoTracking().FirstAsync(each => each.CaseId == first, work.Cancellation);
+        var originalCaseId = caseFile.OriginalId ?? caseFile.Id;
+        var clue = await work.Db.Clues.IgnoreQueryFilters().AsNoTracking().FirstAsync(each => each.CaseId == originalCaseId, work.Cancellation);
         var matter = request.Matter.Trim();
-        var task = await maker.Again(clue, caseFile.Id, new(request.Purpose.InChinese(), matter), work.Cancellation);
+        var task = await maker.ForRecheck(clue, caseFile.Id, new(request.Purpose.InChinese(), matter), work.Cancellation);
         work.CreateTask(task, $"发起任务，来自案件 {caseFile.Number}");
         caseFile.Visits = [.. caseFile.Visits, new(task.Id, task.Number, request.Purpose, matter, work.Today)];
-        var hidden = await work.Db.CaseSeals.AnyAsync(seal => seal.ObjectId == caseFile.Id, work.Cancellation);
-        work.AddHistory($"申请{request.Purpose.InChinese()}，任务 {task.Number}{(hidden ? "（保密：派发人和检查人员须是专案组成员）" : "")}", matter);
+        var isSealed = await work.Db.CaseSeals.AnyAsync(seal => seal.ObjectId == caseFile.Id, work.Cancellation);
+        work.AddHistory($"申请{request.Purpose.InChinese()}，任务 {task.Number}{(isSealed ? "（保密：派发人和检查人员须是专案组成员）" : "")}", matter);
         return null;
     }
 
     /// <summary>The visits whose officers are not back, and whose task was not called off.</summary>
-    public static async Task<IReadOnlyList<CaseVisit>> Out(CaseWork work)
+    public static async Task<IReadOnlyList<CaseVisit>> ListPendingVisits(CaseWork work)
     {
         var ids = work.Case.Visits.Where(visit => visit.Found is null).Select(visit => visit.TaskId).ToList();
         if (ids.Count == 0)

@@ -12,7 +12,7 @@ internal sealed class ResumeInvestigation(CaseServices services) : CaseAction<Re
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var (suspension, on) = (work.Case.Suspension!, request.On ?? work.Today);
-        if (EventDay.TooEarly(on, suspension.From, "中止调查的日期") is { } why)
+        if (EventDay.CheckNotBefore(on, suspension.From, "中止调查的日期") is { } why)
             return why;
         work.Case.Suspension = suspension with { Until = on };
         return await work.Clocks.Resume(work.Case.Id, "decision", on, "suspension", work.Cancellation);

@@ -19,12 +19,12 @@ internal sealed class ReviewMonitor(CaseServices services) : CaseAction<ReviewMo
         [FormField("记录真实、清晰、完整、准确", Hint = "三项都要打开才算通过；有一项关着，自动监测数据就不再作为本案证据。填错了可以重新审核。")] bool Faithful
     ) : IRequest;
 
-    protected override async Task<bool> IsOffered(CaseWork work) => work.Case.MonitorReview is not { Faults.Count: 0 } && await Data(work).AnyAsync(work.Cancellation);
+    protected override async Task<bool> IsOffered(CaseWork work) => work.Case.MonitorReview is not { Faults.Count: 0 } && await QueryMonitorData(work).AnyAsync(work.Cancellation);
 
     protected override Rule<CaseWork>[] Rules =>
         [
             .. CaseRules.Officers,
-            new("no-evidence", "本案以自动监测数据作为证据", "", async it => !await Data(it).AnyAsync(it.Cancellation), "本案没有以自动监测数据作为证据，无须审核。"),
+            new("no-evidence", "本案以自动监测数据作为证据", "", async it => !await QueryMonitorData(it).AnyAsync(it.Cancellation), "本案没有以自动监测数据作为证据，无须审核。"),
         ];
 
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
@@ -36,24 +36,24 @@ internal sealed class ReviewMonitor(CaseServices services) : CaseAction<ReviewMo
             (request.Faithful, "记录不符合要求"),
         ];
         var faults = items.Where(item => !item.Holds).Select(item => item.Fault).ToList();
-        var excluded = faults.Count == 0 ? null : Why(faults);
-        var changed = await Data(work).Where(piece => piece.Excluded != excluded).ToListAsync(work.Cancellation);
-        var again = work.Case.MonitorReview is null ? "" : "重新";
+        var exclusionReason = faults.Count == 0 ? null : DescribeExclusion(faults);
+        var changed = await QueryMonitorData(work).Where(piece => piece.Excluded != exclusionReason).ToListAsync(work.Cancellation);
+        var repeatPrefix = work.Case.MonitorReview is null ? "" : "重新";
         work.Case.MonitorReview = new(request.Document.Trim(), faults, work.Caller.Name, work.Today);
-        work.AddHistory($"{again}审核监控设备和记录：{(faults.Count == 0 ? "符合要求" : string.Join("，", faults))}", request.Document);
+        work.AddHistory($"{repeatPrefix}审核监控设备和记录：{(faults.Count == 0 ? "符合要求" : string.Join("，", faults))}", request.Document);
         foreach (var piece in changed)
-            piece.Excluded = excluded;
+            piece.Excluded = exclusionReason;
         if (changed.Count > 0)
             work.Case.EvidenceVersion++;
         return null;
     }
 
-    private static string Why(IEnumerable<string> faults) => $"{Exclusion.Unreviewed.InChinese()}：{string.Join("，", faults)}";
+    private static string DescribeExclusion(IEnumerable<string> faults) => $"{Exclusion.Unreviewed.InChinese()}：{string.Join("，", faults)}";
 
     // Queries the monitoring evidence, including pieces that the last review excluded but not those excluded on another ground.
-    private static IQueryable<CaseEvidence> Data(CaseWork work)
+    private static IQueryable<CaseEvidence> QueryMonitorData(CaseWork work)
     {
-        var byReview = Why(work.Case.MonitorReview?.Faults ?? []);
-        return work.Db.Set<CaseEvidence>().Where(e => e.CaseId == work.Case.Id && e.Origin == "verdict" && (e.Excluded == null || e.Excluded == byReview));
+        var lastReviewReason = DescribeExclusion(work.Case.MonitorReview?.Faults ?? []);
+        return work.Db.Set<CaseEvidence>().Where(e => e.CaseId == work.Case.Id && e.Origin == "verdict" && (e.Excluded == null || e.Excluded == lastReviewReason));
     }
 }

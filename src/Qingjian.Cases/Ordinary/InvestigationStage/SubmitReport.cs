@@ -6,7 +6,7 @@ namespace Qingjian.Cases.Ordinary.InvestigationStage;
 
 /// <summary>提交调查报告 (DOC16, 办法30 art 38): facts, evidence, basis and the confirmed amount go to review together.</summary>
 [Issues("DOC16")]
-internal sealed class SubmitReport(CaseServices services, CaseLaw law, Mandates mandates, PenaltyRules penalties, OneFine once, ICrimeHints hints)
+internal sealed class SubmitReport(CaseServices services, CaseLaw law, Mandates mandates, PenaltyRules penalties, OneFine oneFine, ICrimeHints hints)
     : CaseAction<SubmitReport.Request>(services)
 {
     /// <param name="Warning">Whether a warning is proposed.</param>
@@ -69,7 +69,7 @@ internal sealed class SubmitReport(CaseServices services, CaseLaw law, Mandates 
             CaseRules.PartySettled,
             .. CaseRules.Officers,
             new("visit-out", "补充调查的任务已经反馈", "生态环境行政处罚办法第三十七条", async it =>
-                (await RequestVisit.Out(it)).FirstOrDefault(each => each.Purpose == VisitPurpose.Supplement) is { } visit
+                (await RequestVisit.ListPendingVisits(it)).FirstOrDefault(each => each.Purpose == VisitPurpose.Supplement) is { } visit
                     ? $"补充调查的任务{visit.TaskNumber}还没有反馈，调查尚未终结；不再需要的，请先排除该任务。"
                     : null
             ),
@@ -78,30 +78,30 @@ internal sealed class SubmitReport(CaseServices services, CaseLaw law, Mandates 
                 "daily-unproven",
                 "按日连续处罚有拒不改正的证据",
                 "按日连续处罚办法第十六条",
-                async it => it.Case.Daily is not null && (await it.Evidence()).All(one => one.Origin == "paper"),
+                async it => it.Case.Daily is not null && (await it.LoadEvidence()).All(one => one.Origin == "paper"),
                 "按日连续处罚须有拒不改正的证据，请登记复查笔录、监测报告等证据。"
             ),
             CaseRules.BasisCurrent,
             new("basis-stale", "案由、行为日期和依据目录在选定依据以后没有变更", "", it =>
-                it.Case.Violations().FirstOrDefault(one => !law.Stands(one, it.Today)) is { } stale
-                    ? it.Case.About(stale.Number, "案由、行为日期或者依据目录已经变更，请重新选定法律依据。")
+                it.Case.Violations().FirstOrDefault(one => !law.IsBasisValid(one, it.Today)) is { } stale
+                    ? it.Case.PrefixViolation(stale.Number, "案由、行为日期或者依据目录已经变更，请重新选定法律依据。")
                     : null
             ),
             PenaltyRules.MonitorReviewed,
-            CaseRules.NoOpenHint(hints),
+            CaseRules.RequireNoOpenHint(hints),
         ];
 
     protected override Rule<CaseRequest<Request>>[] RequestRules =>
         [
-            new("fine-barred", "人民法院已经判处罚金的，不再罚款", "行政处罚法第三十五条", async it => it.Request.WithFine ? await it.Work.FineBarred() : null)
+            new("fine-barred", "人民法院已经判处罚金的，不再罚款", "行政处罚法第三十五条", async it => it.Request.WithFine ? await it.Work.CheckFineAllowed() : null)
             {
                 Field = "withFine",
             },
             .. ProposedFines.Rules.Select(rule =>
-                rule.For<CaseRequest<Request>>(async it => (new(it.Request.Warning, null, it.Request.Other), it.Request.WithFine, it.Case, await CaseGround.Of(it.Work)))
+                rule.For<CaseRequest<Request>>(async it => (new(it.Request.Warning, null, it.Request.Other), it.Request.WithFine, it.Case, await CaseGround.ListGrounds(it.Work)))
             ),
             new("penalty-kind", "处罚种类是法定的", "行政处罚法第九条", it =>
-                PenaltyKinds.Unknown(it.Request.Other) is { } unknown ? $"没有“{unknown}”这种处罚种类，请从列表中选择。" : null
+                PenaltyKinds.FindUnknownKind(it.Request.Other) is { } unknown ? $"没有“{unknown}”这种处罚种类，请从列表中选择。" : null
             )
             {
                 Field = "other",
@@ -127,8 +127,8 @@ internal sealed class SubmitReport(CaseServices services, CaseLaw law, Mandates 
             .. penalties.Content.Select(rule => rule.Field == "fine" ? rule with { Field = "withFine" } : rule),
             .. PenaltyRules.Particulars,
             new("penalty-condition", "另有条件或者须由其他机关决定的处罚种类，写明了依据", "", it =>
-                Uncited(it) is [_, ..] beyond && Unprovided(it).Count == 0
-                    ? $"{CaseText.Basis(it.Case.Punished(it.Penalty))}规定的{string.Join("、", beyond)}另有条件，或者不由本机关自行决定。条件成立的，请在“选定法律依据”中认定；"
+                ListUncitedKinds(it) is [_, ..] uncitedKinds && ListUnprovidedKinds(it).Count == 0
+                    ? $"{CaseText.CiteBasis(it.Case.PunishedViolations(it.Penalty))}规定的{string.Join("、", uncitedKinds)}另有条件，或者不由本机关自行决定。条件成立的，请在“选定法律依据”中认定；"
                         + "须报政府批准或者由其他机关决定的，请在作出决定后“移送其他机关”；已经批准或者本机关就是有权机关的，请写明所依据的条款。"
                     : null
             )
@@ -136,8 +136,8 @@ internal sealed class SubmitReport(CaseServices services, CaseLaw law, Mandates 
                 Field = "other",
             },
             new("penalty-basis", "每一种处罚都有条款规定", "行政处罚法第四条", it =>
-                Uncited(it) is [_, ..]
-                    ? $"所选依据{CaseText.Basis(it.Case.Punished(it.Penalty))}没有规定{string.Join("、", Unprovided(it))}。确有其他条款规定的，请写明法律名称和条款，例如“某法第10条第1款”；没有的，请取消勾选。"
+                ListUncitedKinds(it) is [_, ..]
+                    ? $"所选依据{CaseText.CiteBasis(it.Case.PunishedViolations(it.Penalty))}没有规定{string.Join("、", ListUnprovidedKinds(it))}。确有其他条款规定的，请写明法律名称和条款，例如“某法第10条第1款”；没有的，请取消勾选。"
                     : null
             )
             {
@@ -147,15 +147,15 @@ internal sealed class SubmitReport(CaseServices services, CaseLaw law, Mandates 
                 "no-alternative",
                 "条文允许择一的，才改报其他机关",
                 "",
-                it => it.Penalty.Instead && (it.Penalty.IsNone() || OrderedPenalties.Replaced(law, it.Case, it.Penalty, it.Work.Today).Count == 0),
+                it => it.Penalty.Instead && (it.Penalty.IsNone() || OrderedPenalties.ListReplacedKinds(law, it.Case, it.Penalty, it.Work.Today).Count == 0),
                 "所选依据和已认定的情形下，没有可以择一改报其他机关的处罚，请取消勾选。"
             )
             {
                 Field = "instead",
             },
             new("either-or", "条文规定二者择一的，不同时建议", "", it =>
-                it.Penalty.Instead && OrderedPenalties.Replaced(law, it.Case, it.Penalty, it.Work.Today).Find(it.Penalty.Has) is { } both
-                    ? $"条文规定二者择一：改报其他机关的，不能同时建议{both}。请取消其中一项。"
+                it.Penalty.Instead && OrderedPenalties.ListReplacedKinds(law, it.Case, it.Penalty, it.Work.Today).Find(it.Penalty.HasKind) is { } replacedKind
+                    ? $"条文规定二者择一：改报其他机关的，不能同时建议{replacedKind}。请取消其中一项。"
                     : null
             )
             {
@@ -171,11 +171,11 @@ internal sealed class SubmitReport(CaseServices services, CaseLaw law, Mandates 
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var caseFile = work.Case;
-        var (evidence, grounds) = (await work.Evidence(), await CaseGround.Of(work));
-        var proposed = Proposed(work, request, grounds);
-        await Excuses(work, request, proposed, await penalties.Proofs(work));
+        var (evidence, grounds) = (await work.LoadEvidence(), await CaseGround.ListGrounds(work));
+        var proposed = BuildProposal(work, request, grounds);
+        await RecordExcuses(work, request, proposed, await penalties.LoadProofs(work));
         if (UserInput.Optional(request.AnotherAct) is not null)
-            await once.Explain(caseFile, request.AnotherAct, work.Cancellation);
+            await oneFine.RecordExplanation(caseFile, request.AnotherAct, work.Cancellation);
         if (await work.Check(ProposalRules, new(work, proposed)) is { } why)
             return why;
         proposed = OrderedPenalties.WithReferred(law, caseFile, proposed, work.Today);
@@ -195,65 +195,65 @@ internal sealed class SubmitReport(CaseServices services, CaseLaw law, Mandates 
         )
         {
             Ended = request.Ended,
-            Doubts = await Doubts.Of(work, proposed, request.Ended),
+            Doubts = await Doubts.ListDoubts(work, proposed, request.Ended),
         };
         (caseFile.Review, caseFile.SentBack) = (null, false);
         work.AddHistory($"提交调查报告，建议{CaseText.PenaltyLine(proposed)}");
         return null;
     }
 
-    private Penalty Proposed(CaseWork work, Request request, IReadOnlyList<CaseGround> grounds)
+    private Penalty BuildProposal(CaseWork work, Request request, IReadOnlyList<CaseGround> grounds)
     {
         var caseFile = work.Case;
-        var proposed = ProposedFines.With(new(request.Warning, null, request.Other), request.WithFine, caseFile, grounds) with
+        var proposed = ProposedFines.ApplyFines(new(request.Warning, null, request.Other), request.WithFine, caseFile, grounds) with
         {
             Confiscated = request.Confiscated,
             GainsFound = request.Other.Contains(PenaltyKinds.Confiscation) ? UserInput.Optional(request.GainsFound) : null,
-            Goods = request.Other.Contains(PenaltyKinds.Goods) ? Phrase(request.Goods) : null,
-            Licence = request.Other.Any(PenaltyKinds.TakesLicence) ? Phrase(request.Licence) : null,
+            Goods = request.Other.Contains(PenaltyKinds.Goods) ? TrimPhrase(request.Goods) : null,
+            Licence = request.Other.Any(PenaltyKinds.TakesLicence) ? TrimPhrase(request.Licence) : null,
             Instead = request.Instead,
         };
-        var punished = caseFile.Punished(proposed);
+        var punished = caseFile.PunishedViolations(proposed);
         var parts = proposed.Parts?.Zip(caseFile.Violations(), (part, one) =>
             part with
             {
-                Kinds = [.. Kinds(proposed).Where(kind => law.Carrying(punished, kind, caseFile.Defied(), work.Today).Any(each => each.Number == one.Number))],
+                Kinds = [.. ListKinds(proposed).Where(kind => law.ListCarryingKind(punished, kind, caseFile.HasDefiedOrder(), work.Today).Any(each => each.Number == one.Number))],
             }
         );
-        return proposed with { OtherBasis = Beyond(new(work, proposed)).Count > 0 ? request.OtherBasis?.Trim() : caseFile.Daily?.Basis, Parts = parts?.ToList() };
+        return proposed with { OtherBasis = ListDisallowedKinds(new(work, proposed)).Count > 0 ? request.OtherBasis?.Trim() : caseFile.Daily?.Basis, Parts = parts?.ToList() };
 
-        static string? Phrase(string? typed) => UserInput.Optional(typed?.Trim().TrimEnd('。', '；'));
+        static string? TrimPhrase(string? typed) => UserInput.Optional(typed?.Trim().TrimEnd('。', '；'));
     }
 
-    private static IEnumerable<string> Kinds(Penalty penalty) => penalty.Warning ? penalty.Other.Prepend(PenaltyKinds.Warning) : penalty.Other;
+    private static IEnumerable<string> ListKinds(Penalty penalty) => penalty.Warning ? penalty.Other.Prepend(PenaltyKinds.Warning) : penalty.Other;
 
     // The kinds that the bureau may not impose under the chosen tiers as the case stands.
-    private List<string> Beyond(Proposal it) =>
-        [.. Kinds(it.Penalty).Except(it.Case.Punished(it.Penalty).SelectMany(one => law.Allowed(it.Case, one, it.Work.Today)))];
+    private List<string> ListDisallowedKinds(Proposal it) =>
+        [.. ListKinds(it.Penalty).Except(it.Case.PunishedViolations(it.Penalty).SelectMany(one => law.ListAllowedKinds(it.Case, one, it.Work.Today)))];
 
-    private List<string> Uncited(Proposal it) => it.Penalty.OtherBasis?.Contains('第', StringComparison.Ordinal) == true ? [] : Beyond(it);
+    private List<string> ListUncitedKinds(Proposal it) => it.Penalty.OtherBasis?.Contains('第', StringComparison.Ordinal) == true ? [] : ListDisallowedKinds(it);
 
-    private List<string> Unprovided(Proposal it) =>
-        [.. Kinds(it.Penalty).Where(kind => !it.Case.Punished(it.Penalty).Any(one => law.Provides(one, kind, it.Work.Today)))];
+    private List<string> ListUnprovidedKinds(Proposal it) =>
+        [.. ListKinds(it.Penalty).Where(kind => !it.Case.PunishedViolations(it.Penalty).Any(one => law.ProvidesKind(one, kind, it.Work.Today)))];
 
     // Stores the reasons for what is actually omitted. A reason from a returned report is dropped once the omission that it excused no longer exists.
-    private async Task Excuses(CaseWork work, Request request, Penalty proposed, IReadOnlyList<ElementProof> proofs)
+    private async Task RecordExcuses(CaseWork work, Request request, Penalty proposed, IReadOnlyList<ElementProof> proofs)
     {
         var (caseFile, procedures) = (work.Case, await work.SubProcedures());
-        var earlier = caseFile.Forgone;
+        var earlierExcuses = caseFile.Forgone;
         caseFile.Forgone = [];
-        var (all, open) = (mandates.Penalties(caseFile, procedures, work.Today), mandates.Ahead(caseFile, proposed, procedures, work.Today));
-        var met = all.Select(each => each.Step).Except(open.Select(each => each.Step));
-        var settled = met.Concat(proofs.Where(each => each.EvidenceIds.Count > 0).Select(each => each.Step())).ToHashSet();
-        caseFile.Forgone = earlier.FindAll(each => !settled.Contains(each.Step));
-        foreach (var mandate in open.Where(each => each.Kinds.Count > 0))
-            if (ReasonOf(request.Forgone, mandate.Step) is { } reason)
+        var (allMandates, openMandates) = (mandates.ListOwedPenalties(caseFile, procedures, work.Today), mandates.ListOwed(caseFile, proposed, procedures, work.Today));
+        var metSteps = allMandates.Select(each => each.Step).Except(openMandates.Select(each => each.Step));
+        var settledSteps = metSteps.Concat(proofs.Where(each => each.EvidenceIds.Count > 0).Select(each => each.Step())).ToHashSet();
+        caseFile.Forgone = earlierExcuses.FindAll(each => !settledSteps.Contains(each.Step));
+        foreach (var mandate in openMandates.Where(each => each.Kinds.Count > 0))
+            if (FindReason(request.Forgone, mandate.Step) is { } reason)
                 work.Forgo(mandate.Step, mandate.Article, reason);
         foreach (var gap in proofs.Where(each => each is { EvidenceIds.Count: 0, Element.Measured: false }))
-            if (ReasonOf(request.Unproven, gap.Element.Id) is { } reason)
+            if (FindReason(request.Unproven, gap.Element.Id) is { } reason)
                 work.Forgo(gap.Step(), "", reason);
 
-        static string? ReasonOf(IReadOnlyList<Excuse>? given, string of) =>
-            given?.FirstOrDefault(each => each?.Of == of && !string.IsNullOrWhiteSpace(each.Reason))?.Reason;
+        static string? FindReason(IReadOnlyList<Excuse>? given, string subject) =>
+            given?.FirstOrDefault(each => each?.Of == subject && !string.IsNullOrWhiteSpace(each.Reason))?.Reason;
     }
 }

@@ -16,8 +16,8 @@ internal sealed class TakeVisit(CaseServices services, CaseOrigin origin) : Case
     {
         var (caseFile, record) = (work.Case, request.Record);
         var visit = caseFile.Visits.Single(each => each.TaskId == request.TaskId);
-        var before = await work.Db.Set<CaseEvidence>().IgnoreQueryFilters().CountAsync(e => e.CaseId == caseFile.Id, work.Cancellation);
-        var rows = await origin.Evidence(record, caseFile, before, visit.Purpose == VisitPurpose.Reinspection ? ProofPoint.Correction : null, work.Cancellation);
+        var existingCount = await work.Db.Set<CaseEvidence>().IgnoreQueryFilters().CountAsync(e => e.CaseId == caseFile.Id, work.Cancellation);
+        var rows = await origin.GatherEvidence(record, caseFile, existingCount, visit.Purpose == VisitPurpose.Reinspection ? ProofPoint.Correction : null, work.Cancellation);
         work.Db.AddRange(rows);
         caseFile.Visits = [.. caseFile.Visits.Select(each => each == visit ? visit with { InspectionId = record.Id, Found = record.Content.Found } : each)];
         if (caseFile.Decision is null)
@@ -30,14 +30,14 @@ internal sealed class TakeVisit(CaseServices services, CaseOrigin origin) : Case
 /// <summary>Hands the record of a visit to the case that asked for it.</summary>
 internal sealed class ReturnToCase(MattersDb db) : IAfterVisit
 {
-    public async Task<Refusal?> After(FieldTask task, Visit visit, UnitOfWork work)
+    public async Task<Refusal?> ApplyVisit(FieldTask task, Visit visit, UnitOfWork work)
     {
         // The officers who made the visit may not be allowed to see the case.
         var caseFile = task.CaseId is { } id ? await db.Set<Case>().IgnoreQueryFilters().SingleAsync(c => c.Id == id, work.Cancellation) : null;
         if (caseFile is null || !CaseStateMachine.Underway.Contains(caseFile.State) || !caseFile.Visits.Exists(each => each.TaskId == task.Id))
             return null;
-        var visited = task.MergedInto is { } other ? await db.Tasks.FindAsync([other], work.Cancellation) : task;
-        var record = await db.Inspections.FindAsync([visited!.InspectionId], work.Cancellation);
+        var visitedTask = task.MergedInto is { } other ? await db.Tasks.FindAsync([other], work.Cancellation) : task;
+        var record = await db.Inspections.FindAsync([visitedTask!.InspectionId], work.Cancellation);
         return await work.RunAction<Case, TakeVisit, TakeVisit.Back>(caseFile, new(task.Id, record!));
     }
 }

@@ -8,7 +8,7 @@ internal sealed class TerminateInvestigation(CaseServices services, ICrimeHints 
 {
     protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 
-    protected override Rule<CaseWork>[] Rules => [CaseRules.NoOpenHint(hints)];
+    protected override Rule<CaseWork>[] Rules => [CaseRules.RequireNoOpenHint(hints)];
 
     protected override async Task<Refusal?> Execute(CaseWork work, ReasonRequest request)
     {

@@ -13,7 +13,7 @@ internal sealed record CaseFilter(string? Stage = null, bool Late = false, strin
     public static readonly Tabs<Case, CaseState> Tabs = new(c => c.State);
 
     /// <summary>The cases that the caller may see and that match the filter.</summary>
-    public IQueryable<Case> Of(ListQuery query, MattersDb db)
+    public IQueryable<Case> BuildQuery(ListQuery query, MattersDb db)
     {
         var found = db.Set<Case>().AsNoTracking();
         if (Underway)
@@ -35,9 +35,9 @@ internal sealed record CaseFilter(string? Stage = null, bool Late = false, strin
         if (!string.IsNullOrEmpty(Person))
         {
             // The roles are one JSON text, which a query of rows cannot look into.
-            var named = $"%\"personId\":\"{Person}\"%";
-            var his = db.Database.SqlQuery<string>($"SELECT id AS \"Value\" FROM matters_case WHERE roles LIKE {named}");
-            found = found.Where(c => his.Contains(c.Id));
+            var personPattern = $"%\"personId\":\"{Person}\"%";
+            var personCaseIds = db.Database.SqlQuery<string>($"SELECT id AS \"Value\" FROM matters_case WHERE roles LIKE {personPattern}");
+            found = found.Where(c => personCaseIds.Contains(c.Id));
         }
         foreach (var label in Label?.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries) ?? [])
             found = found.Where(c => db.Set<CaseLabelled>().Any(l => l.CaseId == c.Id && l.Name == label));
@@ -45,9 +45,9 @@ internal sealed record CaseFilter(string? Stage = null, bool Late = false, strin
     }
 
     /// <summary>The cases that meet the condition of a label.</summary>
-    public static IQueryable<Case> Meeting(CaseRule rule, MattersDb db)
+    public static IQueryable<Case> QueryMatching(CaseRule rule, MattersDb db)
     {
-        var found = new CaseFilter(null, rule.Late, rule.Label).Of(new ListQuery(rule.Q, Division: rule.Division), db).Under(Tabs, rule.State);
+        var found = new CaseFilter(null, rule.Late, rule.Label).BuildQuery(new ListQuery(rule.Q, Division: rule.Division), db).WhereInTab(Tabs, rule.State);
         return rule.Segment is { Length: > 0 } segment ? found.Where(c => db.Segments.Any(s => s.Name == segment && s.EnterpriseId == c.EnterpriseId)) : found;
     }
 }

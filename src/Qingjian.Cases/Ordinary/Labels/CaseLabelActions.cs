@@ -4,14 +4,14 @@ namespace Qingjian.Cases.Ordinary.Labels;
 internal static class CaseLabelActions
 {
     /// <summary>Higher limits would slow down the hourly scan of all cases, and make a case hard to read.</summary>
-    private const int Max = 200,
-        MaxOfCase = 20,
-        Longest = 20;
+    private const int MaxLabels = 200,
+        MaxPerCase = 20,
+        MaxNameLength = 20;
 
     /// <param name="Cases">How many cases visible to the caller currently have the label.</param>
     internal sealed record Row(string Id, string Name, CaseRule Rule, int Cases, string MadeBy, DateTimeOffset MadeAt);
 
-    internal sealed record Form([FormField("标签名称", MaxLength = Longest)] string Name, CaseRule Rule);
+    internal sealed record Form([FormField("标签名称", MaxLength = MaxNameLength)] string Name, CaseRule Rule);
 
     internal sealed record Made(string Id);
 
@@ -20,10 +20,10 @@ internal static class CaseLabelActions
 
     public static void Map(RouteGroupBuilder cases, RouteGroupBuilder labels)
     {
-        cases.MapPut("/{id}/labels", Choose).Requires(Permission.HandleTasks).WithSummary("给案件设置标签");
+        cases.MapPut("/{id}/labels", SetLabels).Requires(Permission.HandleTasks).WithSummary("给案件设置标签");
         Definition.Map(labels);
-        labels.MapGet("/names", Names).Requires(Permission.ReadCases).WithSummary("案件标签的名称");
-        labels.MapPost("/", Make).Requires(Permission.HandleTasks).WithSummary("新建案件标签");
+        labels.MapGet("/names", ListNames).Requires(Permission.ReadCases).WithSummary("案件标签的名称");
+        labels.MapPost("/", CreateLabel).Requires(Permission.HandleTasks).WithSummary("新建案件标签");
         labels.MapDelete("/{id}", Remove).Requires(Permission.HandleTasks).WithSummary("删除案件标签");
     }
 
@@ -32,28 +32,28 @@ internal static class CaseLabelActions
     )
     {
         Topic = "case-labels",
-        ToRows = Rows,
+        ToRows = LoadRows,
         Texts = [l => l.Name],
         Sort = "name",
         ["name"] = new("标签", 20),
         ["cases"] = new("案件（件）", 16),
         ["madeBy"] = new("建立人", 16),
         ["madeAt"] = new("建立时间"),
-        ["rule"] = new("条件", row => InWords(row.Rule), 46),
+        ["rule"] = new("条件", row => DescribeRule(row.Rule), 46),
     };
 
-    private static async Task<List<Row>> Rows(MattersDb db, IReadOnlyList<CaseLabel> labels, CancellationToken ct)
+    private static async Task<List<Row>> LoadRows(MattersDb db, IReadOnlyList<CaseLabel> labels, CancellationToken ct)
     {
         var names = labels.Select(l => l.Name).ToList();
-        var borne = await db.Set<CaseLabelled>()
+        var caseCounts = await db.Set<CaseLabelled>()
             .Where(l => names.Contains(l.Name) && db.Set<Case>().Any(c => c.Id == l.CaseId))
             .GroupBy(l => l.Name)
             .Select(same => new { same.Key, Count = same.Count() })
             .ToDictionaryAsync(same => same.Key, same => same.Count, ct);
-        return [.. labels.Select(l => new Row(l.Id, l.Name, l.Rule, borne.GetValueOrDefault(l.Name), l.MadeBy, l.MadeAt))];
+        return [.. labels.Select(l => new Row(l.Id, l.Name, l.Rule, caseCounts.GetValueOrDefault(l.Name), l.MadeBy, l.MadeAt))];
     }
 
-    private static string InWords(CaseRule rule)
+    private static string DescribeRule(CaseRule rule)
     {
         string?[] parts =
         [
@@ -68,7 +68,7 @@ internal static class CaseLabelActions
     }
 
     /// <summary>Lists every label that a visible case has, for pickers.</summary>
-    private static async Task<Ok<List<string>>> Names(MattersDb db, CancellationToken ct) =>
+    private static async Task<Ok<List<string>>> ListNames(MattersDb db, CancellationToken ct) =>
         TypedResults.Ok(
             await db.Set<CaseLabelled>()
                 .Where(l => db.Set<Case>().Any(c => c.Id == l.CaseId))
@@ -79,7 +79,7 @@ internal static class CaseLabelActions
         );
 
     [Signals("case-labels")]
-    private static async Task<Outcome<Made>> Make(Form form, MattersDb db, PutCaseLabels put, CancellationToken ct)
+    private static async Task<Outcome<Made>> CreateLabel(Form form, MattersDb db, PutCaseLabels labeller, CancellationToken ct)
     {
         var name = form.Name?.Trim() ?? "";
         var fault =
@@ -89,7 +89,7 @@ internal static class CaseLabelActions
             : form.Rule.Q?.Length > 200 ? Refusal.OfField("label-words", "rule", "条件中的关键词太长，请只写几个词。")
             : form.Rule.Label?.Split(',').Contains(name) == true ? Refusal.OfField("label-self", "rule", "条件中不能有这个标签自己。")
             : await db.Set<CaseLabel>().AnyAsync(l => l.Name == name, ct) ? Refusal.OfField("label-double", "name", $"已有标签“{name}”，请换一个名称。")
-            : await db.Set<CaseLabel>().CountAsync(ct) >= Max ? Refusal.Of("label-many", $"标签最多{Max}个，请先删除不用的。")
+            : await db.Set<CaseLabel>().CountAsync(ct) >= MaxLabels ? Refusal.Of("label-many", $"标签最多{MaxLabels}个，请先删除不用的。")
             : null;
         if (fault is not null)
             return fault;
@@ -102,7 +102,7 @@ internal static class CaseLabelActions
             MadeAt = db.Now,
         };
         db.Add(label);
-        await put.Put(label, new AuditRecord("case.label.make", "case-label", label.Id, $"新建案件标签“{name}”"), ct);
+        await labeller.ApplyLabel(label, new AuditRecord("case.label.make", "case-label", label.Id, $"新建案件标签“{name}”"), ct);
         return new Made(label.Id);
     }
 
@@ -116,16 +116,16 @@ internal static class CaseLabelActions
     }
 
     [Signals("cases")]
-    private static async Task<Refusal?> Choose(string id, Chosen chosen, MattersDb db, CancellationToken ct)
+    private static async Task<Refusal?> SetLabels(string id, Chosen chosen, MattersDb db, CancellationToken ct)
     {
         if (!await db.Set<Case>().AnyAsync(c => c.Id == id, ct))
             return Refusal.NotFound;
         var names = chosen.Labels.Select(name => name.Trim()).Where(name => name.Length > 0).ToHashSet();
-        if (names.Count > MaxOfCase || names.Any(name => name.Length > Longest || name.Contains(',')))
-            return Refusal.OfField("label-form", "labels", $"每件案件最多{MaxOfCase}个标签，每个不超过{Longest}字，不能有逗号。");
-        var borne = await db.Set<CaseLabelled>().Where(l => l.CaseId == id).ToListAsync(ct);
-        db.RemoveRange(borne.Where(l => l.LabelId is null && !names.Contains(l.Name)));
-        names.ExceptWith(borne.Select(l => l.Name));
+        if (names.Count > MaxPerCase || names.Any(name => name.Length > MaxNameLength || name.Contains(',')))
+            return Refusal.OfField("label-form", "labels", $"每件案件最多{MaxPerCase}个标签，每个不超过{MaxNameLength}字，不能有逗号。");
+        var existing = await db.Set<CaseLabelled>().Where(l => l.CaseId == id).ToListAsync(ct);
+        db.RemoveRange(existing.Where(l => l.LabelId is null && !names.Contains(l.Name)));
+        names.ExceptWith(existing.Select(l => l.Name));
         foreach (var name in names)
             db.Add(
                 new CaseLabelled

@@ -8,36 +8,36 @@ internal sealed class PutCaseLabels(MattersDb db, LiveSignals live) : IRecurring
     {
         // Older labels come first, because a label's condition can only refer to labels that existed before it.
         foreach (var label in await db.Set<CaseLabel>().AsNoTracking().OrderBy(l => l.MadeAt).ToListAsync(ct))
-            await Put(label, null, ct);
+            await ApplyLabel(label, null, ct);
     }
 
     /// <param name="label">The label.</param>
     /// <param name="audit">The user's action on the label, committed together with the changes; null commits only if a case gained or lost the label.</param>
     /// <param name="ct">Cancels.</param>
-    public async Task Put(CaseLabel label, AuditRecord? audit, CancellationToken ct)
+    public async Task ApplyLabel(CaseLabel label, AuditRecord? audit, CancellationToken ct)
     {
-        var meeting = await CaseFilter.Meeting(label.Rule, db).IgnoreQueryFilters().Select(c => c.Id).ToHashSetAsync(ct);
+        var matchingIds = await CaseFilter.QueryMatching(label.Rule, db).IgnoreQueryFilters().Select(c => c.Id).ToHashSetAsync(ct);
         // A label of the same name that was set by hand is kept.
-        var named = db.Set<CaseLabelled>().IgnoreQueryFilters().Where(l => l.Name == label.Name);
-        var bearing = await named.Select(l => new { l.CaseId, ByRule = l.LabelId != null }).ToListAsync(ct);
-        var lost = bearing.Where(each => each.ByRule && !meeting.Contains(each.CaseId)).Select(each => each.CaseId).ToList();
-        var off = lost.Count == 0 ? [] : await named.Where(l => l.LabelId != null && EF.Parameter(lost).Contains(l.CaseId)).ToListAsync(ct);
-        db.RemoveRange(off);
-        meeting.ExceptWith(bearing.Select(each => each.CaseId));
-        foreach (var file in meeting)
+        var assignments = db.Set<CaseLabelled>().IgnoreQueryFilters().Where(l => l.Name == label.Name);
+        var labelledCases = await assignments.Select(l => new { l.CaseId, ByRule = l.LabelId != null }).ToListAsync(ct);
+        var lostIds = labelledCases.Where(each => each.ByRule && !matchingIds.Contains(each.CaseId)).Select(each => each.CaseId).ToList();
+        var removedRows = lostIds.Count == 0 ? [] : await assignments.Where(l => l.LabelId != null && EF.Parameter(lostIds).Contains(l.CaseId)).ToListAsync(ct);
+        db.RemoveRange(removedRows);
+        matchingIds.ExceptWith(labelledCases.Select(each => each.CaseId));
+        foreach (var caseId in matchingIds)
             db.Add(
                 new CaseLabelled
                 {
                     Id = NewId.Make(),
-                    CaseId = file,
+                    CaseId = caseId,
                     Name = label.Name,
                     LabelId = label.Id,
                     At = db.Now,
                 }
             );
-        if (audit is null && off.Count + meeting.Count == 0)
+        if (audit is null && removedRows.Count + matchingIds.Count == 0)
             return;
-        await db.Commit(audit ?? new AuditRecord("case.label.put", "case-label", label.Id, $"案件标签“{label.Name}”：新增{meeting.Count}件，移除{off.Count}件"), ct);
+        await db.Commit(audit ?? new AuditRecord("case.label.put", "case-label", label.Id, $"案件标签“{label.Name}”：新增{matchingIds.Count}件，移除{removedRows.Count}件"), ct);
         live.Raise("cases");
     }
 }

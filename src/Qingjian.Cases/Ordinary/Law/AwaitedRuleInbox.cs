@@ -29,10 +29,10 @@ internal sealed class AwaitedRuleInbox(MattersDb db, IRuleConfirmations confirma
         if (cases.Count == 0)
             return InboxSlice.Empty;
         var waiting = cases
-            .SelectMany(file => NameList.In(file.AwaitedRules!), (file, digest) => (file, digest))
+            .SelectMany(file => NameList.Split(file.AwaitedRules!), (file, digest) => (file, digest))
             .ToLookup(each => each.digest, each => each.file);
         var lines = (
-            from rule in await confirmations.Missing([.. waiting.Select(same => same.Key)], ct)
+            from rule in await confirmations.ListUnconfirmed([.. waiting.Select(same => same.Key)], ct)
             let files = waiting[rule.Digest].ToList()
             let due = files.Min(file => file.WorkDueOn)
             orderby due

@@ -51,9 +51,9 @@ internal static class BasisRules
     };
 
     public static readonly Rule<AppliedBasis> FitsParty = new("tier-party", "所选档次适用于这一类当事人", "", it =>
-        it.Chosen.Fits(it.Party)
+        it.Chosen.FitsParty(it.Party)
             ? null
-            : $"{it.Chosen.PenaltyLaw}的这一档不适用于这一类当事人。它只适用于{string.Join('、', it.Chosen.Terms().Parties.Select(each => each.InChinese()))}。"
+            : $"{it.Chosen.PenaltyLaw}的这一档不适用于这一类当事人。它只适用于{string.Join('、', it.Chosen.GetTier().Parties.Select(each => each.InChinese()))}。"
                 + "请在调查阶段改选适用于本案当事人的档次；当事人类别有误的，请先更正当事人信息。"
     )
     {
@@ -63,7 +63,7 @@ internal static class BasisRules
     };
 
     public static readonly Rule<AppliedBasis> FitsAmount = new("tier-amount", "违法所得、货值金额在所选档次的范围内", "", it =>
-        TierAmounts.Outside(it.Choice, it.Confiscated)
+        TierAmounts.CheckAmountInTier(it.Choice, it.Confiscated)
     )
     {
         Field = "counted",
@@ -106,7 +106,7 @@ internal static class BasisRules
         Field = "condition",
     };
 
-    public static readonly Rule<AppliedBasis> DutyOfActDay = new("duty-later", "违反的条款在行为发生时已经施行", "", it => it.Choice.Broken().InForceOnActDay
+    public static readonly Rule<AppliedBasis> DutyOfActDay = new("duty-later", "违反的条款在行为发生时已经施行", "", it => it.Choice.FindViolatedBasis().InForceOnActDay
         || (it.DutyTyped && !it.Choice.NamesLaterLaw())
             ? null
         : it.DutyTyped ? Refusal.OfField("duty-later", "violated", "所填法律在行为发生时尚未施行。请填写行为发生时有效的条款，处罚仍依据所选的新法。")
@@ -124,14 +124,14 @@ internal static class BasisRules
             "",
             it =>
                 it.Choice.Counted is <= 0 or > MaxCounted
-                || (it.Chosen.Terms().Fine?.UnitName() is "次" or "辆" or "辆（艘）" or "台" && it.Choice.Counted % 1 > 0),
+                || (it.Chosen.GetTier().Fine?.UnitName() is "次" or "辆" or "辆（艘）" or "台" && it.Choice.Counted % 1 > 0),
             "金额应大于零、不超过一万亿元，次数、辆数应为整数，请核对。"
         )
         {
             Field = "counted",
         },
-        new("base-missing", "罚款按基数计算的，写明基数", "", it => it.Chosen.FineBasis == "yuan_per_time" ? null : Uncounted(it)) { Field = "counted" },
-        new("count-missing", "罚款按次计算的，写明次数", "", Uncounted) { Field = "counted" },
+        new("base-missing", "罚款按基数计算的，写明基数", "", it => it.Chosen.FineBasis == "yuan_per_time" ? null : CheckCountEntered(it)) { Field = "counted" },
+        new("count-missing", "罚款按次计算的，写明次数", "", CheckCountEntered) { Field = "counted" },
         FitsAmount,
         new(
             "no-candidate",
@@ -144,12 +144,12 @@ internal static class BasisRules
             Field = "compared",
         },
         new("base-missing", "另一部法律按基数罚款的，写明该基数", "", it =>
-            it.Compared?.Other is { } other && FineRange.IsCounted(other.FineBasis) ? OtherUncounted(it) : null
+            it.Compared?.Other is { } other && FineRange.IsCounted(other.FineBasis) ? CheckOtherCountEntered(it) : null
         )
         {
             Field = "counted",
         },
-        new("other-count-missing", "另一部法律按数量罚款的，写明数量", "", OtherUncounted) { Field = "counted" },
+        new("other-count-missing", "另一部法律按数量罚款的，写明数量", "", CheckOtherCountEntered) { Field = "counted" },
         NotNewerHeavier,
         NotOlderHeavier,
     ];
@@ -158,8 +158,8 @@ internal static class BasisRules
     public static readonly Rule<AppliedBasis>[] Reasons =
     [
         new("condition-unsaid", "适用有条件的档次的，写明认定该情形的事实", "", it =>
-            it.Choice is { Condition: null } choice && (choice.Found.Count > 0 || (it.Chosen.Terms().If is not null && !it.ConditionWaits))
-                ? $"适用了“{choice.Conditions()}”的规定，没有写明认定这一情形的事实。请在“选定法律依据”中写明。"
+            it.Choice is { Condition: null } choice && (choice.Found.Count > 0 || (it.Chosen.GetTier().If is not null && !it.ConditionWaits))
+                ? $"适用了“{choice.DescribeConditions()}”的规定，没有写明认定这一情形的事实。请在“选定法律依据”中写明。"
                 : null
         )
         {
@@ -191,7 +191,7 @@ internal static class BasisRules
     ];
 
     public static readonly Rule<AppliedBasis> NotOverLighter = new("fine-over-lighter", "新旧法不同的，罚款不重于较轻的一方", OldOrLighter.Rule, it =>
-        it.Compared?.Exceeded(it.Fine)
+        it.Compared?.CheckCeiling(it.Fine)
     )
     {
         Field = "fine",
@@ -203,7 +203,7 @@ internal static class BasisRules
     public static readonly Rule<AppliedBasis>[] Range =
     [
         new("fine-over", "罚款不高于法定最高额", "", it =>
-            it.Fine?.Yuan > it.Choice.Most() ? $"罚款{it.Fine}元高于法定最高额。{it.Chosen.PenaltyLaw}规定的最高额是 {it.Choice.Most():#,0.##} 元。" : null
+            it.Fine?.Yuan > it.Choice.MaxFine() ? $"罚款{it.Fine}元高于法定最高额。{it.Chosen.PenaltyLaw}规定的最高额是 {it.Choice.MaxFine():#,0.##} 元。" : null
         )
         {
             Field = "fine",
@@ -222,9 +222,9 @@ internal static class BasisRules
         },
     ];
 
-    private static string? Uncounted(AppliedBasis it) =>
-        it.Choice.Counted is null && it.Chosen.Counts() is { } from ? $"{it.Chosen.PenaltyLaw}的罚款按{from}计算，请填写{from}。" : null;
+    private static string? CheckCountEntered(AppliedBasis it) =>
+        it.Choice.Counted is null && it.Chosen.FineBaseName() is { } baseName ? $"{it.Chosen.PenaltyLaw}的罚款按{baseName}计算，请填写{baseName}。" : null;
 
-    private static string? OtherUncounted(AppliedBasis it) =>
-        it.Choice.Counted is null && it.Compared?.Other?.Counts() is { } what ? $"新旧法的罚款基数不同，请填写{what}，换算后才能比较轻重。" : null;
+    private static string? CheckOtherCountEntered(AppliedBasis it) =>
+        it.Choice.Counted is null && it.Compared?.Other?.FineBaseName() is { } baseName ? $"新旧法的罚款基数不同，请填写{baseName}，换算后才能比较轻重。" : null;
 }

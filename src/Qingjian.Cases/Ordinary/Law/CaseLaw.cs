@@ -18,72 +18,72 @@ internal sealed record LimitInWords(string Limit, string Longest, IReadOnlyList<
 internal sealed class CaseLaw(Rulebook book)
 {
     /// <summary>The catalogue row of a cause for an act of a day; the code's own row before a regulation's.</summary>
-    public Cause? Cause(string code, DateOnly actDay) => book.Causes(actDay).Of(code).Where(c => c.HoldsOn(actDay)).MinBy(c => c.Rank);
+    public Cause? FindCause(string code, DateOnly actDay) => book.Causes(actDay).ListRows(code).Where(c => c.HoldsOn(actDay)).MinBy(c => c.Rank);
 
     /// <summary>Finds the catalogue row of a cause for a day or, if the cause had ended by then, the row of its successor.</summary>
-    public Cause? CauseOrSuccessor(string code, DateOnly actDay) =>
-        Cause(code, actDay) ?? book.Causes(actDay).Candidates(code, actDay, actDay).MinBy(c => c.Rank);
+    public Cause? FindCauseOrSuccessor(string code, DateOnly actDay) =>
+        FindCause(code, actDay) ?? book.Causes(actDay).Candidates(code, actDay, actDay).MinBy(c => c.Rank);
 
     /// <summary>Lists every cause in force on a day, one per code.</summary>
-    public IReadOnlyList<Cause> Causes(DateOnly actDay) =>
-        [.. book.Causes(actDay).For(actDay).GroupBy(c => c.Code).Select(g => g.OrderBy(c => c.Rank).First()).OrderBy(c => c.Code, StringComparer.Ordinal)];
+    public IReadOnlyList<Cause> ListCauses(DateOnly actDay) =>
+        [.. book.Causes(actDay).ListInForce(actDay).GroupBy(c => c.Code).Select(g => g.OrderBy(c => c.Rank).First()).OrderBy(c => c.Code, StringComparer.Ordinal)];
 
     /// <summary>Candidates for the basis: rows of the day of the act and of today, both regimes where they overlap.</summary>
-    public IReadOnlyList<LawCandidate> Candidates(string code, DateOnly actDay, DateOnly today, string division = "") =>
+    public IReadOnlyList<LawCandidate> ListCandidates(string code, DateOnly actDay, DateOnly today, string division = "") =>
         [
             .. book.Causes(today)
-                .In(division)
+                .ForDivision(division)
                 .Candidates(code, actDay, today)
                 .SelectMany(row => row.Basis.Tiers.Select(tier => LawCandidate.Of(row, tier, actDay))),
         ];
 
     /// <summary>Lists the candidates for a violation of a case; for a responsible person, the articles' provisions on that person.</summary>
-    public IReadOnlyList<LawCandidate> Candidates(Case caseFile, Violation one, DateOnly today) =>
-        one.IsTyped() ? one.Law?.Candidates ?? [] : Whose(caseFile.Party.Post is not null, Candidates(one.CauseCode, one.ActTo, today, caseFile.Division));
+    public IReadOnlyList<LawCandidate> ListCandidates(Case caseFile, Violation one, DateOnly today) =>
+        one.IsTyped() ? one.Law?.Candidates ?? [] : SelectForParty(caseFile.Party.Post is not null, ListCandidates(one.CauseCode, one.ActTo, today, caseFile.Division));
 
-    private static IReadOnlyList<LawCandidate> Whose(bool responsible, IReadOnlyList<LawCandidate> firms) => responsible ? PersonsLaw.Of(firms) : firms;
+    private static IReadOnlyList<LawCandidate> SelectForParty(bool responsible, IReadOnlyList<LawCandidate> firmCandidates) => responsible ? PersonsLaw.ToPersonBases(firmCandidates) : firmCandidates;
 
     /// <summary>Compares the chosen basis with the other law (old or new) on a day; null if no basis is chosen, or the law has not changed since the
     /// act.</summary>
     /// <param name="imposed">Null uses the case's latest penalty.</param>
-    public LawComparison? Compared(Case caseFile, Violation one, DateOnly today, Imposed? imposed = null)
+    public LawComparison? CompareLaws(Case caseFile, Violation one, DateOnly today, Imposed? imposed = null)
     {
         if (one.Law is not { } basis || caseFile.Daily is not null)
             return null;
-        var now = Candidates(caseFile, one, today);
+        var currentCandidates = ListCandidates(caseFile, one, today);
         // If the catalogue no longer has the row of a decided case, the stored candidates are used.
-        var candidates = caseFile.Decision is null || now.Any(c => c.Key == basis.Chosen.Key) ? now : basis.Candidates;
-        return OldOrLighter.Compare(basis, candidates, caseFile.Party, caseFile.Defied(), today, imposed ?? Imposed.Of(one, caseFile.LatestPenalty()));
+        var candidates = caseFile.Decision is null || currentCandidates.Any(c => c.Key == basis.Chosen.Key) ? currentCandidates : basis.Candidates;
+        return OldOrLighter.Compare(basis, candidates, caseFile.Party, caseFile.HasDefiedOrder(), today, imposed ?? Imposed.Of(one, caseFile.LatestPenalty()));
     }
 
     /// <summary>Prepares the basis of a violation for the basis rules, as of a Beijing day.</summary>
-    public AppliedBasis Applied(Case caseFile, Violation one, DateOnly day, Imposed imposed) =>
-        new(one.Law!, caseFile.Party, Compared(caseFile, one, day, imposed), NotOurs(one.Law!.Chosen, caseFile.Agency.Division, day))
+    public AppliedBasis ApplyBasis(Case caseFile, Violation one, DateOnly day, Imposed imposed) =>
+        new(one.Law!, caseFile.Party, CompareLaws(caseFile, one, day, imposed), CheckOwnPower(one.Law!.Chosen, caseFile.Agency.Division, day))
         {
             Fine = imposed.Fine > Money.Zero ? imposed.Fine : null,
             Punishes = imposed.Fine is not null || imposed.Kinds.Count > 0,
-            Unassigned = Unassigned(one.Law.Chosen, caseFile.Division, day),
+            Unassigned = CheckAssignment(one.Law.Chosen, caseFile.Division, day),
         };
 
     /// <summary>Why an agency may not punish under a basis in its own name, or null. A provincial department may where the article names its level.</summary>
-    public string? NotOurs(LawCandidate chosen, string agencyDivision, DateOnly today)
+    public string? CheckOwnPower(LawCandidate chosen, string agencyDivision, DateOnly today)
     {
-        if (Listed(chosen, today) is not { Basis.HigherLevel: true } listed)
+        if (FindCatalogueRow(chosen, today) is not { Basis.HigherLevel: true } listed)
             return null;
-        var who = listed.Basis.Authority?.Split('，', '；')[0] ?? "其他机关";
-        return who.StartsWith("省级", StringComparison.Ordinal) && agencyDivision.EndsWith("0000", StringComparison.Ordinal)
+        var authority = listed.Basis.Authority?.Split('，', '；')[0] ?? "其他机关";
+        return authority.StartsWith("省级", StringComparison.Ordinal) && agencyDivision.EndsWith("0000", StringComparison.Ordinal)
             ? null
-            : $"{chosen.PenaltyLaw}的处罚由{who}决定，本机关不能以自己的名义作出（行政处罚法第十七条）。请查明事实后“移送其他机关”；"
+            : $"{chosen.PenaltyLaw}的处罚由{authority}决定，本机关不能以自己的名义作出（行政处罚法第十七条）。请查明事实后“移送其他机关”；"
                 + "已依法取得处罚权的，请法制人员先在案由库中更正。";
     }
 
     /// <summary>The document that gives the bureau of a place the power on a day; null where none is needed or none is recorded.</summary>
-    public string? Power(LawCandidate chosen, string division, DateOnly day) =>
-        Listed(chosen, day) is { NeedsAssignment: true } listed ? listed.AssignmentIn(division, day)?.Document : null;
+    public string? FindPowerDocument(LawCandidate chosen, string division, DateOnly day) =>
+        FindCatalogueRow(chosen, day) is { NeedsAssignment: true } listed ? listed.FindAssignment(division, day)?.Document : null;
 
     /// <summary>Why a basis cannot be used before a local assignment is recorded, or null.</summary>
-    public Refusal? Unassigned(LawCandidate chosen, string division, DateOnly day) =>
-        Listed(chosen, day) is { NeedsAssignment: true } listed && listed.AssignmentIn(division, day) is null
+    public Refusal? CheckAssignment(LawCandidate chosen, string division, DateOnly day) =>
+        FindCatalogueRow(chosen, day) is { NeedsAssignment: true } listed && listed.FindAssignment(division, day) is null
             ? Refusal.Of(
                 "power-unrecorded",
                 $"{chosen.PenaltyLaw}的处罚机关是“{listed.Basis.Authority}”，还没有登记本地把它交给生态环境部门的文件。"
@@ -94,26 +94,26 @@ internal sealed class CaseLaw(Rulebook book)
             }
             : null;
 
-    private Cause? Listed(LawCandidate chosen, DateOnly day) => book.Causes(day).Of(chosen.Code).FirstOrDefault(row => row.Key == chosen.Row());
+    private Cause? FindCatalogueRow(LawCandidate chosen, DateOnly day) => book.Causes(day).ListRows(chosen.Code).FirstOrDefault(row => row.Key == chosen.Row());
 
     /// <summary>Whether a tier fines the responsible persons for an act. A later law cannot fine anybody whom the law at the time of the act did not.</summary>
     public bool FinesPersons(LawCandidate basis, Violation one, DateOnly today) =>
         basis.Tier?.Persons is not null
         && (
             basis.InForceOnActDay
-            || Candidates(one.CauseCode, one.ActTo, today) is var all
-                && OldOrLighter.Answering(all.FirstOrDefault(c => c.Key == basis.Key) ?? basis, all).Exists(old => old.Tier?.Persons is not null)
+            || ListCandidates(one.CauseCode, one.ActTo, today) is var all
+                && OldOrLighter.ListCounterparts(all.FirstOrDefault(c => c.Key == basis.Key) ?? basis, all).Exists(old => old.Tier?.Persons is not null)
         );
 
     /// <summary>The kinds that the bureau may impose under the chosen tier as the case stands: their condition holds, and no other body decides.</summary>
-    public IEnumerable<string> Allowed(Case caseFile, Violation one, DateOnly today) =>
-        one.Law is { } basis ? Terms(one, today).Further.Where(each => each.By is null && basis.Holds(each, caseFile.Defied())).SelectMany(each => each.Kinds) : [];
+    public IEnumerable<string> ListAllowedKinds(Case caseFile, Violation one, DateOnly today) =>
+        one.Law is { } basis ? GetTier(one, today).Further.Where(each => each.By is null && basis.MeetsCondition(each, caseFile.HasDefiedOrder())).SelectMany(each => each.Kinds) : [];
 
     /// <summary>The bases in force for the act itself: the chosen basis as stored, if it was in force; otherwise all bases in force on the day of the
     /// act.</summary>
-    public IReadOnlyList<LawCandidate> OfActDay(Violation one)
+    public IReadOnlyList<LawCandidate> ListActDayBases(Violation one)
     {
-        var all = Candidates(one.CauseCode, one.ActTo, one.ActTo);
+        var all = ListCandidates(one.CauseCode, one.ActTo, one.ActTo);
         if (one.Law?.Chosen is not { } chosen || all.FirstOrDefault(c => c.Key == chosen.Key) is not { } listed)
             return all;
         return [chosen.Detention is null ? listed : chosen];
@@ -126,22 +126,22 @@ internal sealed class CaseLaw(Rulebook book)
             .Any(c => c.Basis.Crime && (one.Law is not { Chosen.InForceOnActDay: true } basis || basis.Chosen.Row() == c.Key));
 
     /// <summary>Whether the chosen tier provides for a kind of penalty, on whatever condition.</summary>
-    public bool Provides(Violation one, string kind, DateOnly today) => Terms(one, today).Further.Any(each => each.Kinds.Contains(kind));
+    public bool ProvidesKind(Violation one, string kind, DateOnly today) => GetTier(one, today).Further.Any(each => each.Kinds.Contains(kind));
 
     /// <summary>The tier that a violation rests on. A choice that was stored without one has the ordinary tier of its row.</summary>
-    public FineTier Terms(Violation one, DateOnly today) => one.Law!.Chosen.Tier ?? Chosen(one, today)?.Basis.Tiers[0] ?? one.Law.Chosen.Terms();
+    public FineTier GetTier(Violation one, DateOnly today) => one.Law!.Chosen.Tier ?? FindChosenRow(one, today)?.Basis.Tiers[0] ?? one.Law.Chosen.GetTier();
 
     /// <summary>Selects the violations to which a kind of penalty applies. An article that provides it only for 拒不改正 or 情节严重 is not cited beside an article
     /// that provides it unconditionally, unless an order was defied.</summary>
-    public IReadOnlyList<Violation> Carrying(IReadOnlyList<Violation> some, string kind, bool defied, DateOnly today)
+    public IReadOnlyList<Violation> ListCarryingKind(IReadOnlyList<Violation> violations, string kind, bool defied, DateOnly today)
     {
-        var providing = some.Where(one => Provides(one, kind, today)).ToList();
-        var outright = providing.FindAll(one => Terms(one, today).Further.Any(each => one.Law!.Holds(each, false) && each.Kinds.Contains(kind)));
+        var providing = violations.Where(one => ProvidesKind(one, kind, today)).ToList();
+        var outright = providing.FindAll(one => GetTier(one, today).Further.Any(each => one.Law!.MeetsCondition(each, false) && each.Kinds.Contains(kind)));
         return outright.Count == 0 || defied ? providing : outright;
     }
 
     /// <summary>The row of the catalogue that a violation rests on; null while none is chosen, or the choice no longer fits it.</summary>
-    public Cause? Chosen(Violation one, DateOnly today) =>
+    public Cause? FindChosenRow(Violation one, DateOnly today) =>
         one.Law?.Chosen is { } chosen
             ? book.Causes(today)
                 .Candidates(one.CauseCode, one.ActTo, today)
@@ -149,16 +149,16 @@ internal sealed class CaseLaw(Rulebook book)
             : null;
 
     /// <summary>Whether what was chosen is still a candidate, for the cause and days of the violation as they are now.</summary>
-    public bool Stands(Violation one, DateOnly today) =>
+    public bool IsBasisValid(Violation one, DateOnly today) =>
         one.IsTyped()
             ? one.Law is not null
-            : Candidates(one.CauseCode, one.ActTo, today).Any(c => (c.Key, c.InForceOnActDay) == (one.Law?.Chosen.Key, one.Law?.Chosen.InForceOnActDay));
+            : ListCandidates(one.CauseCode, one.ActTo, today).Any(c => (c.Key, c.InForceOnActDay) == (one.Law?.Chosen.Key, one.Law?.Chosen.InForceOnActDay));
 
     /// <summary>Whether the catalogue now shows that the chosen wording did not apply to the act: its row had ended by then, or lacks a penalty that the stored
     /// tier requires.</summary>
-    public bool Superseded(Violation one, DateOnly today)
+    public bool IsSuperseded(Violation one, DateOnly today)
     {
-        if (one.Law?.Chosen is not { } chosen || Listed(chosen, today) is not { } row || OwnLaw.Has(row.Rule.Path))
+        if (one.Law?.Chosen is not { } chosen || FindCatalogueRow(chosen, today) is not { } row || OwnLaw.IsUploaded(row.Rule.Path))
             return false;
         if (chosen is { InForceOnActDay: true, ValidTo: null } && row.ValidTo < one.ActTo)
             return true;
@@ -168,14 +168,14 @@ internal sealed class CaseLaw(Rulebook book)
     }
 
     /// <summary>The chosen basis with its articles as the catalogue cites them now, so that an earlier copying error reaches no further paper.</summary>
-    public LawChoice? Basis(Violation one)
+    public LawChoice? RefreshBasis(Violation one)
     {
         if (one.Law is not { Chosen: var chosen } basis)
             return null;
         // A change by the legal desk reaches a case only when its officers choose the basis again.
-        if (book.Causes(one.ActTo).Of(chosen.Code).Any(c => c.Key == chosen.Row() && OwnLaw.Has(c.Rule.Path)))
+        if (book.Causes(one.ActTo).ListRows(chosen.Code).Any(c => c.Key == chosen.Row() && OwnLaw.IsUploaded(c.Rule.Path)))
             return basis;
-        var row = Whose(chosen.Responsible is not null, Candidates(chosen.Code, one.ActTo, BeijingTime.DayOf(basis.At)))
+        var row = SelectForParty(chosen.Responsible is not null, ListCandidates(chosen.Code, one.ActTo, BeijingTime.DayOf(basis.At)))
             .FirstOrDefault(c => c.Key == chosen.Key);
         var duty = row is { ViolatedLaw.Length: > 0 } && basis.DutyReason is null ? row.ViolatedLaw : chosen.ViolatedLaw;
         return row is null || (row.PenaltyLaw == chosen.PenaltyLaw && duty == chosen.ViolatedLaw)
@@ -188,61 +188,61 @@ internal sealed class CaseLaw(Rulebook book)
 
     /// <summary>The refreshed basis for a paper issued today. Until the decision, its candidates, their predecessors and the bureau's power also follow the
     /// catalogue.</summary>
-    public LawChoice? BasisOn(Case caseFile, Violation one, DateOnly today)
+    public LawChoice? RefreshBasisOn(Case caseFile, Violation one, DateOnly today)
     {
-        var basis = Basis(one);
+        var basis = RefreshBasis(one);
         if (basis is null || caseFile.Decision is not null)
             return basis;
-        var now = Candidates(caseFile, one, today);
+        var currentCandidates = ListCandidates(caseFile, one, today);
         var paired = basis.Candidates.Select(known =>
-            now.FirstOrDefault(c => c.Key == known.Key) is { } listed ? known with { Predecessors = listed.Predecessors } : known
+            currentCandidates.FirstOrDefault(c => c.Key == known.Key) is { } listed ? known with { Predecessors = listed.Predecessors } : known
         );
         return basis with
         {
-            Chosen = basis.Chosen with { Predecessors = now.FirstOrDefault(c => c.Key == basis.Chosen.Key)?.Predecessors },
-            Candidates = [.. paired, .. now.Where(c => basis.Candidates.All(known => known.Key != c.Key))],
-            Power = Power(basis.Chosen, caseFile.Division, today),
+            Chosen = basis.Chosen with { Predecessors = currentCandidates.FirstOrDefault(c => c.Key == basis.Chosen.Key)?.Predecessors },
+            Candidates = [.. paired, .. currentCandidates.Where(c => basis.Candidates.All(known => known.Key != c.Key))],
+            Power = FindPowerDocument(basis.Chosen, caseFile.Division, today),
         };
     }
 
     /// <summary>The duty that was broken, by the chosen basis; before one is chosen, by the presumed rows. Null where they name no single one.</summary>
-    public string? Violated(Violation one)
+    public string? FindViolatedDuty(Violation one)
     {
-        if (Basis(one) is { Chosen.ViolatedLaw.Length: > 0 } basis)
-            return basis.Broken().ViolatedLaw;
-        return one.Law is null && Presumed(one).Select(c => c.LawArticle).Distinct().ToList() is [{ Length: > 0 } only] ? only : null;
+        if (RefreshBasis(one) is { Chosen.ViolatedLaw.Length: > 0 } basis)
+            return basis.FindViolatedBasis().ViolatedLaw;
+        return one.Law is null && ListPresumedRows(one).Select(c => c.LawArticle).Distinct().ToList() is [{ Length: > 0 } only] ? only : null;
     }
 
     /// <summary>The rows presumed to be the basis until one is chosen: the row picked at filing, or else the general row, which has no item. Without either,
     /// all rows of the highest rank.</summary>
-    public IReadOnlyList<Cause> Presumed(Violation one)
+    public IReadOnlyList<Cause> ListPresumedRows(Violation one)
     {
-        var rows = book.Causes(one.ActTo).Of(one.CauseCode).Where(c => c.HoldsOn(one.ActTo)).OrderBy(c => c.Rank).ToList();
+        var rows = book.Causes(one.ActTo).ListRows(one.CauseCode).Where(c => c.HoldsOn(one.ActTo)).OrderBy(c => c.Rank).ToList();
         return (rows.Find(c => c.Key == one.CauseKey) ?? rows.Find(c => c.Item is null)) is { } row ? [row] : rows.FindAll(c => c.Rank == rows[0].Rank);
     }
 
     /// <summary>Why one of the violations of a case may no longer be punished, or null.</summary>
-    public Refusal? Lapsed(Case caseFile) => caseFile.RefusedForOne(Lapsed);
+    public Refusal? CheckLimitation(Case caseFile) => caseFile.CheckEachViolation(CheckLimitation);
 
     /// <summary>Why a violation may no longer be punished, or null.</summary>
-    public Refusal? Lapsed(Violation one) => Lapsed(one.ActTo, one.FoundOn, one.Harm);
+    public Refusal? CheckLimitation(Violation one) => CheckLimitation(one.ActTo, one.FoundOn, one.Harm);
 
     /// <summary>Why an act may no longer be punished (追责期限, 处罚法 art 36, 法典 art 1054), or null.</summary>
     /// <param name="actTo">Day on which the act ended.</param>
     /// <param name="foundOn">Day on which it was discovered.</param>
     /// <param name="harm">The harm that the act caused.</param>
-    public Refusal? Lapsed(DateOnly actTo, DateOnly foundOn, HarmDone harm)
+    public Refusal? CheckLimitation(DateOnly actTo, DateOnly foundOn, HarmDone harm)
     {
         var key = Limitation.KeyFor(book.Causes(actTo), actTo, harm == HarmDone.LifeOrHealth, harm == HarmDone.Pollution);
         if (book.Deadlines.Compute(new DeadlineRequest(key, actTo)) is not DeadlineAnswer.Known(var limit) || foundOn <= limit.End)
             return null;
-        var until = $"违法行为{BeijingTime.InChinese(actTo)}终了，{BeijingTime.InChinese(foundOn)}才被发现，超过{limit.Rule.LimitInChinese}的追责期限";
+        var lapseText = $"违法行为{BeijingTime.InChinese(actTo)}终了，{BeijingTime.InChinese(foundOn)}才被发现，超过{limit.Rule.LimitInChinese}的追责期限";
         return Refusal.OfField(
             "limitation",
             "harm",
             harm == HarmDone.None
-                ? $"{until}，不再给予行政处罚。造成危害后果、适用更长期限的，请注明危害后果。"
-                : $"{until}（{(key == "limitation_harm" ? "已按造成危害后果计算" : "行为发生时，造成污染的没有更长的期限")}），不再给予行政处罚。"
+                ? $"{lapseText}，不再给予行政处罚。造成危害后果、适用更长期限的，请注明危害后果。"
+                : $"{lapseText}（{(key == "limitation_harm" ? "已按造成危害后果计算" : "行为发生时，造成污染的没有更长的期限")}），不再给予行政处罚。"
         );
     }
 
@@ -250,44 +250,44 @@ internal sealed class CaseLaw(Rulebook book)
     /// Why the basis must be chosen anew: a law has come into force since the choice, and may be lighter (从旧兼从轻). Null where none has, or the new range is
     /// known to be no lighter.
     /// </summary>
-    public Refusal? Overtaken(Violation one, DateOnly today) =>
+    public Refusal? CheckNewerLaw(Violation one, DateOnly today) =>
         one.Law is { } basis
-        && Whose(basis.Chosen.Responsible is not null, Candidates(one.CauseCode, one.ActTo, today)) is var candidates
+        && SelectForParty(basis.Chosen.Responsible is not null, ListCandidates(one.CauseCode, one.ActTo, today)) is var candidates
         && OldOrLighter
-            .Answering(candidates.FirstOrDefault(c => c.Key == basis.Chosen.Key) ?? basis.Chosen, candidates)
+            .ListCounterparts(candidates.FirstOrDefault(c => c.Key == basis.Chosen.Key) ?? basis.Chosen, candidates)
             .FirstOrDefault(c =>
                 !c.InForceOnActDay
                 && c.ValidFrom > BeijingTime.DayOf(basis.At)
-                && (c.Range(basis.Counted) is not { } newer || basis.Range() is not { } old || !(old == newer || old.LighterThan(newer)))
+                && (c.Range(basis.Counted) is not { } newer || basis.Range() is not { } old || !(old == newer || old.IsLighterThan(newer)))
             )
-            is { } fresh
+            is { } newerBasis
             ? Refusal.Of(
                 "law-changed",
-                $"选定依据以后，{fresh.PenaltyLaw}已经施行，处罚可能较轻（行政处罚法第37条）。请在调查阶段比较新旧法，重新选定法律依据。"
+                $"选定依据以后，{newerBasis.PenaltyLaw}已经施行，处罚可能较轻（行政处罚法第37条）。请在调查阶段比较新旧法，重新选定法律依据。"
             )
             : null;
 
     /// <summary>Checks each violation of a case for a law that has come into force since its basis was chosen.</summary>
-    public Refusal? Overtaken(Case caseFile, DateOnly today) => caseFile.RefusedForOne(one => Overtaken(one, today));
+    public Refusal? CheckNewerLaw(Case caseFile, DateOnly today) => caseFile.CheckEachViolation(one => CheckNewerLaw(one, today));
 
     /// <summary>The alternative title for facts that describe a different act from the cause's usual title; otherwise null.</summary>
-    public string? OtherTitle(Violation one) => book.Causes(one.ActTo).Entry(one.CauseCode)?.Titles.FirstOrDefault(each => each.Fits(one.Facts))?.Title;
+    public string? FindOtherTitle(Violation one) => book.Causes(one.ActTo).FindEntry(one.CauseCode)?.Titles.FirstOrDefault(each => each.Fits(one.Facts))?.Title;
 
     /// <summary>Names the act for the case title: from the chosen tier or, before a choice, from the single matching item; otherwise the name of the
     /// cause.</summary>
-    public string Title(Violation one, DateOnly today)
+    public string ComposeTitle(Violation one, DateOnly today)
     {
-        if (OtherTitle(one) is { } other)
+        if (FindOtherTitle(one) is { } other)
             return other;
-        if (one.Law is { Chosen: var chosen } && Stands(one, today))
-            return chosen.Title ?? (chosen.Responsible is null ? null : one.Title) ?? Chosen(one, today)?.Basis.Title ?? one.CauseName;
-        var rows = book.Causes(one.ActTo).Of(one.CauseCode).Where(row => row.HoldsOn(one.ActTo)).ToList();
+        if (one.Law is { Chosen: var chosen } && IsBasisValid(one, today))
+            return chosen.Title ?? (chosen.Responsible is null ? null : one.Title) ?? FindChosenRow(one, today)?.Basis.Title ?? one.CauseName;
+        var rows = book.Causes(one.ActTo).ListRows(one.CauseCode).Where(row => row.HoldsOn(one.ActTo)).ToList();
         var titles = rows.Where(row => row.Key == one.CauseKey || rows.TrueForAll(any => any.Key != one.CauseKey)).Select(row => row.Basis.Title).Distinct();
         return titles.ToList() is [{ } only] ? only : rows.FirstOrDefault()?.Name ?? one.CauseName;
     }
 
     /// <summary>The statutory limits as the forms of a case name them: those of today, for the decision those of the day of filing.</summary>
-    public IReadOnlyDictionary<string, LimitInWords> Limits(Case caseFile, DateOnly today)
+    public IReadOnlyDictionary<string, LimitInWords> DescribeLimits(Case caseFile, DateOnly today)
     {
         var limits = book.DeadlinesOn(today)!.All.ToDictionary(limit => limit.Key);
         if (caseFile.FiledOn is { } filed)
@@ -303,43 +303,43 @@ internal sealed class CaseLaw(Rulebook book)
     }
 
     /// <summary>Lists the points on which the chosen basis of a violation is ambiguous in the current case.</summary>
-    public IEnumerable<string> Readings(Case caseFile, Violation one, Penalty penalty, DateOnly today) =>
+    public IEnumerable<string> ListAmbiguities(Case caseFile, Violation one, Penalty penalty, DateOnly today) =>
         book.Causes(today)
             .Reviews[one.Law!.Chosen.Row()]
-            .Where(each => each.Holds($"{one.Facts} {caseFile.Party.Name}", one.Law.Chosen.Terms(), caseFile.Party.Forms(), penalty.Other))
+            .Where(each => each.AppliesTo($"{one.Facts} {caseFile.Party.Name}", one.Law.Chosen.GetTier(), caseFile.Party.PossibleForms(), penalty.Other))
             .Select(each => each.Why);
 
     /// <summary>Another cause that the facts fit better and name in its own words, and for which the bureau has no recorded power; else null.</summary>
-    public Cause? Foreign(Case caseFile, Violation one, DateOnly today) =>
-        book.Causes(today).In(caseFile.Division).Search(one.Facts, "", one.ActTo) is [{ Row: { NeedsAssignment: true } first }, ..]
+    public Cause? FindUnassignedCause(Case caseFile, Violation one, DateOnly today) =>
+        book.Causes(today).ForDivision(caseFile.Division).Search(one.Facts, "", one.ActTo) is [{ Row: { NeedsAssignment: true } first }, ..]
         && first.Code != one.CauseCode
-        && first.AssignmentIn(caseFile.Division, today) is null
+        && first.FindAssignment(caseFile.Division, today) is null
         && first.Entry.Words.Any(phrase => phrase.Split(' ').All(one.Facts.Contains))
             ? first
             : null;
 
     /// <summary>Why the facts contradict the entered last day of an act so that another law would apply, or the act would be too old; else null.</summary>
     /// <param name="code">The code of the cause. For a cause that the catalogue lacks, the dates are compared with the first day of the 法典.</param>
-    public string? Misdated(string code, string facts, DateOnly actTo, DateOnly foundOn, HarmDone harm)
+    public string? CheckActEndDate(string code, string facts, DateOnly actTo, DateOnly foundOn, HarmDone harm)
     {
-        foreach (var (back, word) in "今年 去年 前年".Split(' ').Index())
-            facts = facts.Replace(word, FormattableString.Invariant($"{foundOn.Year - back}年"), StringComparison.Ordinal);
-        if (SecondReader.ToldEnd(facts, actTo) is not { } told)
+        foreach (var (yearsBack, word) in "今年 去年 前年".Split(' ').Index())
+            facts = facts.Replace(word, FormattableString.Invariant($"{foundOn.Year - yearsBack}年"), StringComparison.Ordinal);
+        if (SecondReader.FindConflictingEnd(facts, actTo) is not { } narratedEnd)
             return null;
         var catalogue = book.Causes(actTo);
-        var rows = catalogue.Entry(code) is null ? catalogue.All.Where(row => row.Regime == "code") : catalogue.Of(code);
+        var rows = catalogue.FindEntry(code) is null ? catalogue.All.Where(row => row.Regime == "code") : catalogue.ListRows(code);
         var why =
-            Lapsed(told, foundOn, harm) is not null ? "按前一个日期已经超过追责期限"
-            : rows.Any(row => row.HoldsOn(told) != row.HoldsOn(actTo)) ? "两个日期适用的法律不同"
+            CheckLimitation(narratedEnd, foundOn, harm) is not null ? "按前一个日期已经超过追责期限"
+            : rows.Any(row => row.HoldsOn(narratedEnd) != row.HoldsOn(actTo)) ? "两个日期适用的法律不同"
             : null;
         return why is null
             ? null
-            : $"违法事实把行为写到{BeijingTime.InChinese(told)}，登记的终了日却是{BeijingTime.InChinese(actTo)}，{why}。"
+            : $"违法事实把行为写到{BeijingTime.InChinese(narratedEnd)}，登记的终了日却是{BeijingTime.InChinese(actTo)}，{why}。"
                 + "登记有误的，请更正日期；登记无误的，请在违法事实中写明行为持续至哪一天。";
     }
 
     /// <summary>The hearing threshold for a division on a day.</summary>
-    public ThresholdForCase Threshold(string division, DateOnly day)
+    public ThresholdForCase GetHearingThreshold(string division, DateOnly day)
     {
         // Without a rule, every fine gives the right to a hearing: an unnecessary hearing is harmless, but withholding one is a fatal defect.
         if (book.HearingOn(division, day) is not { } area)

@@ -13,19 +13,19 @@ internal sealed class ChangedLawInbox(MattersDb db, CaseLaw law, IWeighing weigh
 
     public async Task<InboxSlice> Read(InboxBox box, int max, CancellationToken ct)
     {
-        var (investigates, returnable) = (db.Caller.May(Permission.InvestigateCases), CaseStateMachine.Undecided.Where(MayReturn).ToList());
-        if (box != InboxBox.Todo || (!investigates && returnable.Count == 0))
+        var (investigates, returnableStates) = (db.Caller.May(Permission.InvestigateCases), CaseStateMachine.Undecided.Where(MayReturn).ToList());
+        if (box != InboxBox.Todo || (!investigates && returnableStates.Count == 0))
             return InboxSlice.Empty;
-        var named = $"%\"{db.Caller.PersonId}\"%";
+        var personPattern = $"%\"{db.Caller.PersonId}\"%";
         var files = await db.Set<Case>()
             .AsNoTracking()
             .Where(caseFile => CaseStateMachine.Undecided.Contains(caseFile.State) && caseFile.State != CaseState.Filed)
-            .Where(caseFile => returnable.Contains(caseFile.State) || (investigates && EF.Functions.Like((string)(object)caseFile.Roles, named)))
+            .Where(caseFile => returnableStates.Contains(caseFile.State) || (investigates && EF.Functions.Like((string)(object)caseFile.Roles, personPattern)))
             .ToListAsync(ct);
         var lines = new List<InboxItem>();
-        foreach (var each in files.Where(caseFile => Handles(caseFile.Roles) || Returns(caseFile)))
+        foreach (var each in files.Where(caseFile => IsHandler(caseFile.Roles) || CanReturnCase(caseFile)))
         {
-            var (step, since) = await StepOf(each, ct);
+            var (step, since) = await FindStep(each, ct);
             var arrived = since is { } day && day > BeijingTime.DayOf(each.ActedAt) ? BeijingTime.StartOf(day) : each.ActedAt;
             if (step is not null)
                 lines.Add(new(Kind, each.Id, $"{each.Number} {each.Title}".Trim(), step, "法规与裁量", arrived, null, "待处理", $"/cases/{each.Id}"));
@@ -33,20 +33,20 @@ internal sealed class ChangedLawInbox(MattersDb db, CaseLaw law, IWeighing weigh
         return new([.. lines.OrderBy(line => line.ArrivedAt).Take(max)], lines.Count);
     }
 
-    private async Task<(string? Step, DateOnly? Since)> StepOf(Case caseFile, CancellationToken ct)
+    private async Task<(string? Step, DateOnly? Since)> FindStep(Case caseFile, CancellationToken ct)
     {
-        var handles = Handles(caseFile.Roles);
-        if (law.Outdated(caseFile, db.Today) is null)
-            return handles && await weighing.UnusedTable(caseFile, ct) is { } table ? ("按新的裁量表核对罚款数额", table.Rule.InForceFrom) : (null, null);
-        var since = law.OutdatedOn(caseFile, db.Today);
-        if (caseFile.ChoosesBasis())
-            return (handles ? "法律已有变化，请重新选定依据" : null, since);
-        return ($"法律已有变化，请{(handles ? ChangedLaw.Returner(caseFile.State).Name : "")}退回补充调查", since);
+        var isHandler = IsHandler(caseFile.Roles);
+        if (law.CheckOutdated(caseFile, db.Today) is null)
+            return isHandler && await weighing.FindUnusedTable(caseFile, ct) is { } table ? ("按新的裁量表核对罚款数额", table.Rule.InForceFrom) : (null, null);
+        var since = law.FindOutdatedDay(caseFile, db.Today);
+        if (caseFile.CanChooseBasis())
+            return (isHandler ? "法律已有变化，请重新选定依据" : null, since);
+        return ($"法律已有变化，请{(isHandler ? ChangedLaw.GetReturningRole(caseFile.State).Name : "")}退回补充调查", since);
     }
 
-    private bool Handles(List<CaseRole> roles) => roles.Any(role => role.Role == CaseRoleKind.Investigator && db.Caller.Is(role.PersonId));
+    private bool IsHandler(List<CaseRole> roles) => roles.Any(role => role.Role == CaseRoleKind.Investigator && db.Caller.Is(role.PersonId));
 
-    private bool MayReturn(CaseState state) => state is not (CaseState.Filed or CaseState.Investigating) && db.Caller.May(ChangedLaw.Returner(state).Duty);
+    private bool MayReturn(CaseState state) => state is not (CaseState.Filed or CaseState.Investigating) && db.Caller.May(ChangedLaw.GetReturningRole(state).Duty);
 
-    private bool Returns(Case caseFile) => MayReturn(caseFile.State) && CaseSeparation.Check(caseFile.Roles, db.Caller, ChangedLaw.Returner(caseFile.State).Role) is null;
+    private bool CanReturnCase(Case caseFile) => MayReturn(caseFile.State) && CaseSeparation.Check(caseFile.Roles, db.Caller, ChangedLaw.GetReturningRole(caseFile.State).Role) is null;
 }

@@ -51,22 +51,22 @@ internal sealed record DailyFine(
     }
 
     /// <summary>The table of days below notice and decision.</summary>
-    public IReadOnlyList<Block> Annex() =>
+    public IReadOnlyList<Block> BuildAnnex() =>
         [
-            new Paragraph($"附：按日连续处罚计罚明细（每日{PaperWords.Figures(PerDay)}元）", ParagraphKind.Caption),
+            new Paragraph($"附：按日连续处罚计罚明细（每日{PaperWords.FormatFigures(PerDay)}元）", ParagraphKind.Caption),
             new DataTable(
                 [34, 19, 19, 10, 18],
                 [
                     ["责令改正决定书", "计罚起日", "计罚止日", "日数", "罚款（元）"],
-                    .. Stretches.Select(one => Line(one.Number, Short(one.From), Short(one.To), one.Days)),
-                    Line("合计", "", "", Days),
+                    .. Stretches.Select(one => BuildRow(one.Number, FormatShortDate(one.From), FormatShortDate(one.To), one.Days)),
+                    BuildRow("合计", "", "", Days),
                 ],
                 3
             ),
         ];
 
     // A date written in full would wrap in its cell; the text above the table has the full form.
-    private static string Short(DateOnly day) => day.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
+    private static string FormatShortDate(DateOnly day) => day.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
 
-    private string[] Line(string order, string from, string to, int days) => [order, from, to, $"{days}", PaperWords.Figures(PerDay * days)];
+    private string[] BuildRow(string order, string from, string to, int days) => [order, from, to, $"{days}", PaperWords.FormatFigures(PerDay * days)];
 }

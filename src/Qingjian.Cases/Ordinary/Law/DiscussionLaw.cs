@@ -15,14 +15,14 @@ internal sealed record DiscussionNeed(string? Why)
     public bool OnlyReferred { get; init; }
 
     /// <summary>Adds the reasons for which the law requires a discussion regardless of the penalty.</summary>
-    public DiscussionNeed Or(Case caseFile, Penalty penalty)
+    public DiscussionNeed WithMandatoryReasons(Case caseFile, Penalty penalty)
     {
-        var anyway =
+        var mandatoryReason =
             penalty.Fine is not null && caseFile.Violations().Any(one => one.Assessment is { BeyondTable: true }) ? "罚款数额或者调整幅度超出裁量基准"
             : caseFile.Report?.Complex == true ? "案情复杂"
             : caseFile.Report?.PublicInterest == true ? "涉及重大公共利益"
             : null;
-        return anyway is null || this is { Why: not null, OwnRule: false, OnlyReferred: false } ? this : new(anyway);
+        return mandatoryReason is null || this is { Why: not null, OwnRule: false, OnlyReferred: false } ? this : new(mandatoryReason);
     }
 }
 
@@ -32,61 +32,61 @@ internal sealed class DiscussionLaw(Heads heads, CaseLaw law, IOptions<Discussio
     public const string Article = "生态环境行政处罚办法第五十二条";
 
     /// <summary>Determines the need for the notified penalty or, before a notice, for the given penalty.</summary>
-    public DiscussionNeed Of(Case caseFile, Penalty proposed, DateOnly day)
+    public DiscussionNeed DetermineNeed(Case caseFile, Penalty proposed, DateOnly day)
     {
         var penalty = caseFile.Notice?.Penalty ?? proposed;
         // A notice of an earlier release was made when every penalty that opens a hearing was discussed.
         var rule = caseFile.Notice is null ? options.Value : new() { From = DiscussionFrom.Hearing };
-        return (caseFile.Notice?.Discussed ?? ForPenalty(caseFile, penalty, day, rule)).Or(caseFile, penalty);
+        return (caseFile.Notice?.Discussed ?? DetermineForPenalty(caseFile, penalty, day, rule)).WithMandatoryReasons(caseFile, penalty);
     }
 
     /// <summary>The need for discussion that a notice issued now stores.</summary>
-    public DiscussionNeed Told(Case caseFile, Penalty penalty, DateOnly day) => ForPenalty(caseFile, penalty, day, options.Value);
+    public DiscussionNeed DetermineForNotice(Case caseFile, Penalty penalty, DateOnly day) => DetermineForPenalty(caseFile, penalty, day, options.Value);
 
     /// <summary>The least fine in yuan that has to be discussed, and whether the bureau has set it.</summary>
-    public (decimal Yuan, bool OwnRule) Least(Case caseFile, DateOnly day)
+    public (decimal Yuan, bool OwnRule) GetThreshold(Case caseFile, DateOnly day)
     {
         var (party, byLaw) = (caseFile.Party.CountsAs(), heads.On(day).DiscussedFrom);
-        var own = options.Value.From == DiscussionFrom.Hearing ? law.Threshold(caseFile.Division, day).For(party) : OwnAmount(options.Value, party);
-        return own < byLaw ? (own.Value, true) : (byLaw, false);
+        var ownThreshold = options.Value.From == DiscussionFrom.Hearing ? law.GetHearingThreshold(caseFile.Division, day).AmountFor(party) : GetOwnThreshold(options.Value, party);
+        return ownThreshold < byLaw ? (ownThreshold.Value, true) : (byLaw, false);
     }
 
-    private DiscussionNeed ForPenalty(Case caseFile, Penalty penalty, DateOnly day, DiscussionOptions rule)
+    private DiscussionNeed DetermineForPenalty(Case caseFile, Penalty penalty, DateOnly day, DiscussionOptions rule)
     {
         var party = caseFile.Party.CountsAs();
-        if (ByLaw(penalty, heads.On(day)) is { } demanded)
-            return new(demanded);
-        var own =
-            rule.From == DiscussionFrom.Hearing ? law.Threshold(caseFile.Division, day).Heavy(party, penalty with { Referred = null })
-            : OwnAmount(rule, party) is { } min ? Reaching(penalty, min)
+        if (ExplainLegalNeed(penalty, heads.On(day)) is { } legalReason)
+            return new(legalReason);
+        var ownReason =
+            rule.From == DiscussionFrom.Hearing ? law.GetHearingThreshold(caseFile.Division, day).ExplainHeavy(party, penalty with { Referred = null })
+            : GetOwnThreshold(rule, party) is { } min ? DescribeAmountReached(penalty, min)
             : null;
-        return own is not null ? new(own) { OwnRule = true }
+        return ownReason is not null ? new(ownReason) { OwnRule = true }
             : penalty.Referred is [_, ..] referred ? new($"拟{string.Join("、", referred.Select(each => each.Step))}") { OnlyReferred = true }
             : new(null);
     }
 
-    private static decimal? OwnAmount(DiscussionOptions rule, PartyKind party) =>
+    private static decimal? GetOwnThreshold(DiscussionOptions rule, PartyKind party) =>
         rule.From != DiscussionFrom.Amounts ? null
         : party == PartyKind.Person ? rule.Person
         : rule.Organisation;
 
     // The file holds no value for confiscated goods, and may hold none for gains. An unknown amount is treated as possibly large.
-    private static string? ByLaw(Penalty penalty, Heads.Body rule) =>
+    private static string? ExplainLegalNeed(Penalty penalty, Heads.Body rule) =>
         penalty.Other.Intersect(rule.DiscussedKinds).ToList() is [_, ..] kinds ? $"拟{string.Join("、", kinds)}"
-        : Reaching(penalty, rule.DiscussedFrom) is { } reached ? reached
-        : penalty.Has(PenaltyKinds.Goods) || (penalty.Has(PenaltyKinds.Confiscation) && penalty.Confiscated is null)
+        : DescribeAmountReached(penalty, rule.DiscussedFrom) is { } reached ? reached
+        : penalty.HasKind(PenaltyKinds.Goods) || (penalty.HasKind(PenaltyKinds.Confiscation) && penalty.Confiscated is null)
             ? $"拟没收的数额没有载明，不能排除达到 {new Money(rule.DiscussedFrom)} 元"
         : null;
 
-    private static string? Reaching(Penalty penalty, decimal min)
+    private static string? DescribeAmountReached(Penalty penalty, decimal min)
     {
         var sum = (penalty.Fine ?? Money.Zero) + (penalty.Confiscated ?? Money.Zero);
-        var said = penalty switch
+        var amountText = penalty switch
         {
             { Fine: { } fine, Confiscated: { } gains } => $"{penalty.FineWord()} {fine} 元与没收违法所得 {gains} 元合并计算为 {sum} 元",
             { Fine: not null } => $"{penalty.FineWord()} {sum} 元",
             _ => $"没收违法所得 {sum} 元",
         };
-        return sum > Money.Zero && sum.Yuan >= min ? $"{said}，达到 {new Money(min)} 元" : null;
+        return sum > Money.Zero && sum.Yuan >= min ? $"{amountText}，达到 {new Money(min)} 元" : null;
     }
 }

@@ -19,36 +19,36 @@ internal static partial class Doubts
         "doubt-unreviewed",
         "有易被撤销的疑点（新旧法难分轻重、疑似重复处罚、顶格或者过罚失当、当事人存疑、超期）的，已经法制审核",
         "行政处罚法第五十八条",
-        async it => await Unreviewed(it.Db, it.Case, it.Cancellation) is { } doubt ? $"本案有须经法制审核的疑点：{doubt}请先提请法制审核。" : null
+        async it => await FindUnreviewed(it.Db, it.Case, it.Cancellation) is { } doubt ? $"本案有须经法制审核的疑点：{doubt}请先提请法制审核。" : null
     )
     {
         Todo = "提请法制审核",
     };
 
     [GeneratedRegex("(?:人民政府|街道办事处|管理委员会|管委会|村民委员会|居民委员会|[^务邮]局)$")]
-    private static partial Regex PublicBody { get; }
+    private static partial Regex PublicBodyPattern { get; }
 
     [GeneratedRegex("更名|改名|(?:名称|法定代表人|股东|经营者|建设单位)(?:已经?|发生)?变更|变更(?:了)?(?:企业|公司|单位)?(?:名称|法定代表人|股东)")]
-    private static partial Regex Renamed { get; }
+    private static partial Regex RenamingPattern { get; }
 
     [GeneratedRegex("(?:新增|增加|添置|更换)了?.{0,15}(?:设备|机|炉|槽)")]
-    private static partial Regex Equipped { get; }
+    private static partial Regex NewEquipmentPattern { get; }
 
     [GeneratedRegex("租赁|承租|租用|承包|委托.{0,12}(?:运营|运行|经营|施工)|(?:运营|运维)(?:单位|公司)")]
-    private static partial Regex Shared { get; }
+    private static partial Regex OtherOperatorPattern { get; }
 
     [GeneratedRegex("不可抗力|(?:没有|无|不存在)(?:主观)?过错|(?:政府|部门|机关)的?(?:原因|过错)")]
-    private static partial Regex Blameless { get; }
+    private static partial Regex NoFaultPattern { get; }
 
     // One value against one limit of the same unit. A list of several cannot be paired.
     [GeneratedRegex(
         @"(?<![0-9.,、和])(?<value>[0-9]{1,9}(?:\.[0-9]{1,9})?) ?(?<unit>(?i:mg/L|mg/m[3³]|dB)|毫克/升|毫克/立方米|分贝)[^0-9。;未不]{0,12}(?<!分别)(?:超过|超出|高于)[^。;,]{0,60}?(?<![0-9.])(?<limit>[0-9]{1,9}(?:\.[0-9]{1,9})?) ?\k<unit>(?![、和])"
     )]
-    private static partial Regex AboveLimit { get; }
+    private static partial Regex AboveLimitPattern { get; }
 
     /// <summary>Adds the doubts that arise from the answers to the party: whoever proves that they are not at fault is not punished (处罚法 art 33).</summary>
-    public static Report Answered(Report report, IEnumerable<ArgumentFinding> findings) =>
-        findings.Any(each => !each.Accepted && Blameless.IsMatch(each.Argument))
+    public static Report AddDefenceDoubts(Report report, IEnumerable<ArgumentFinding> findings) =>
+        findings.Any(each => !each.Accepted && NoFaultPattern.IsMatch(each.Argument))
             ? report with
             {
                 Doubts = [.. report.Doubts.Union(["当事人主张没有过错、不可抗力或者事出行政机关的原因，没有被采纳。请核对它的证据是否足以证明没有主观过错。"])],
@@ -56,101 +56,101 @@ internal static partial class Doubts
             : report;
 
     /// <summary>Lists the report's doubts, and adds one if the time for the decision has run out.</summary>
-    public static async Task<IReadOnlyList<string>> Open(MattersDb db, Case caseFile, CancellationToken ct) =>
-        !Pending(caseFile) ? []
-        : await Expired(db, caseFile, ct) is { } day ? [.. caseFile.Report!.Doubts, Late(day)]
+    public static async Task<IReadOnlyList<string>> ListOpen(MattersDb db, Case caseFile, CancellationToken ct) =>
+        !IsPenaltyPending(caseFile) ? []
+        : await FindExpiredDeadline(db, caseFile, ct) is { } day ? [.. caseFile.Report!.Doubts, DescribeOverdue(day)]
         : caseFile.Report!.Doubts;
 
     /// <summary>The first doubt that no legal review has covered, or null. A review made before the deadline expired does not cover the expiry.</summary>
-    public static async Task<string?> Unreviewed(MattersDb db, Case caseFile, CancellationToken ct) =>
-        !caseFile.LegalReviewStands() ? (await Open(db, caseFile, ct) is [var first, ..] ? first : null)
-        : Pending(caseFile) && await Expired(db, caseFile, ct) is { } day && BeijingTime.DayOf(caseFile.LegalReview!.At) <= day ? Late(day)
+    public static async Task<string?> FindUnreviewed(MattersDb db, Case caseFile, CancellationToken ct) =>
+        !caseFile.LegalReviewStands() ? (await ListOpen(db, caseFile, ct) is [var first, ..] ? first : null)
+        : IsPenaltyPending(caseFile) && await FindExpiredDeadline(db, caseFile, ct) is { } day && BeijingTime.DayOf(caseFile.LegalReview!.At) <= day ? DescribeOverdue(day)
         : null;
 
     /// <summary>Lists the doubts that a proposed penalty raises.</summary>
     /// <param name="ended">The report says that the conduct has been corrected or has ended.</param>
-    public static async Task<IReadOnlyList<string>> Of(CaseWork work, Penalty proposed, bool ended)
+    public static async Task<IReadOnlyList<string>> ListDoubts(CaseWork work, Penalty proposed, bool ended)
     {
         var caseFile = work.Case;
         if (proposed.IsNone())
             return [];
         if (caseFile.Daily is not null)
             return ["按日连续处罚以拒不改正为条件。请核对当事人是否已经采取改正措施，不要只凭复查的结果认定。"];
-        var doubts = caseFile.Punished(proposed).SelectMany(one => Of(work, one, proposed, ended).Select(said => caseFile.About(one.Number, said))).ToList();
+        var doubts = caseFile.PunishedViolations(proposed).SelectMany(one => ListDoubts(work, one, proposed, ended).Select(said => caseFile.PrefixViolation(one.Number, said))).ToList();
         if (proposed.Fine is not null)
             doubts.AddRange(
                 caseFile.Filing.OtherActs.Where(each => each.Sure)
                     .Select(each => $"当事人同一时段的同一案由或者同一事实另有处理，承办人认为是另一行为：{each.Reason.TrimEnd('。')}。")
             );
-        var evidence = await work.Evidence();
+        var evidence = await work.LoadEvidence();
         if (evidence.All(piece => piece.Kind == EvidenceKind.PartyStatement || piece.Point is ProofPoint.Party or ProofPoint.Defence))
             doubts.Add("违法行为只有当事人的陈述证明。请核对有没有其他证据印证。");
         doubts.AddRange(
-            from sampling in await Sampling.Of(work.Db, caseFile.Id, work.Cancellation)
+            from sampling in await Sampling.ListForCase(work.Db, caseFile.Id, work.Cancellation)
             where sampling is { Method: SamplingMethod.Other, Demanded: 1 } && evidence.Any(piece => piece.Id == sampling.ReportId)
             select $"承办人自填了采样标准“{sampling.Standard}”，只要求1个样品。请对照该标准核对样品数。"
         );
         if (
             caseFile.Party is { Kind: PartyKind.Organisation } party
-            && (party.CreditCode?.StartsWith("11", StringComparison.Ordinal) == true || PublicBody.IsMatch(party.Name))
+            && (party.CreditCode?.StartsWith("11", StringComparison.Ordinal) == true || PublicBodyPattern.IsMatch(party.Name))
         )
             doubts.Add("当事人是机关或者基层组织。请核对它是实施违法行为的单位，而不是主管、监管单位。");
-        if (await Clocks(work.Db, caseFile).Where(clock => clock.Key == "case_filing").FirstOrDefaultAsync(work.Cancellation) is { LateDays: > 30 and var late })
-            doubts.Add($"立案比期限晚了{late}日。请核对迟延的原因，以及证据是否仍然可靠。");
+        if (await QueryClocks(work.Db, caseFile).Where(clock => clock.Key == "case_filing").FirstOrDefaultAsync(work.Cancellation) is { LateDays: > 30 and var lateDays })
+            doubts.Add($"立案比期限晚了{lateDays}日。请核对迟延的原因，以及证据是否仍然可靠。");
         return [.. doubts.Distinct()];
     }
 
-    private static IEnumerable<string> Of(CaseWork work, Violation one, Penalty proposed, bool ended)
+    private static IEnumerable<string> ListDoubts(CaseWork work, Violation one, Penalty proposed, bool ended)
     {
         if (one.Law is not { } law)
             yield break;
         var fine = proposed.FineFor(one.Number);
-        if (work.Law.Compared(work.Case, one, work.Today, Imposed.Of(one, proposed)) is { NeedsReason: true } compared)
+        if (work.Law.CompareLaws(work.Case, one, work.Today, Imposed.Of(one, proposed)) is { NeedsReason: true } compared)
             yield return $"新旧法分不出轻重。{compared.Said}";
-        foreach (var reading in work.Law.Readings(work.Case, one, proposed, work.Today))
+        foreach (var reading in work.Law.ListAmbiguities(work.Case, one, proposed, work.Today))
             yield return $"案由库对所选依据有提示：{reading}。";
-        if (work.Law.Foreign(work.Case, one, work.Today) is { } other)
+        if (work.Law.FindUnassignedCause(work.Case, one, work.Today) is { } other)
             yield return $"案情更像“{other.Name}”，它的处罚权须经当地分工。请核对案由和本机关的处罚权。";
-        if (AboveLimit.Matches(UserInput.Narrow(one.Facts)).FirstOrDefault(said => Figure(said, "value") <= Figure(said, "limit")) is { } within)
-            yield return $"案情写的是“{within.Value}”，测得的数值并不高于限值。请对照监测报告核对。";
-        if (HighestFine.Is(law, fine))
+        if (AboveLimitPattern.Matches(UserInput.ToHalfWidth(one.Facts)).FirstOrDefault(said => ParseFigure(said, "value") <= ParseFigure(said, "limit")) is { } notExceeding)
+            yield return $"案情写的是“{notExceeding.Value}”，测得的数值并不高于限值。请对照监测报告核对。";
+        if (HighestFine.IsAtTopOfRange(law, fine))
             yield return "罚款达到或者接近法定最高额。请核对从重的情节都有证据，处罚与危害相当。";
-        if (fine is not null && one.Assessment is { } weighed)
+        if (fine is not null && one.Assessment is { } assessment)
         {
-            if (weighed.Outlier is { } outlier)
+            if (assessment.Outlier is { } outlier)
                 yield return $"{outlier.TrimEnd('。')}。请核对过罚是否相当。";
             // 处罚法 art 32 orders a lighter penalty for whoever removes or lessens the harm of his own accord.
-            var mended = ended || weighed.Known.Any(each => each is { Fact: KnownFact.Correction, Value: <= 1 });
-            if (mended && fine.Value.Yuan >= LargeFine && weighed.Adjustment is not ("从轻" or "减轻"))
+            var corrected = ended || assessment.Known.Any(each => each is { Fact: KnownFact.Correction, Value: <= 1 });
+            if (corrected && fine.Value.Yuan >= LargeFine && assessment.Adjustment is not ("从轻" or "减轻"))
                 yield return "当事人已经改正，罚款较大，裁量没有从轻或者减轻。请核对是否属于主动消除或者减轻危害后果。";
         }
-        if (work.Case.Party.Post is null && Shared.IsMatch(one.Facts))
+        if (work.Case.Party.Post is null && OtherOperatorPattern.IsMatch(one.Facts))
             yield return "案情涉及租赁、承包或者委托运营。请核对负有该项义务的是当事人，而不是另一方。";
-        if (work.Law.Cause(one.CauseCode, one.ActTo)?.Element != "eia")
+        if (work.Law.FindCause(one.CauseCode, one.ActTo)?.Element != "eia")
             yield break;
-        if (Renamed.IsMatch(one.Facts))
+        if (RenamingPattern.IsMatch(one.Facts))
             yield return "案情提到名称或者主体的变更。这本身不是建设项目的重大变动，请核对性质、规模、地点、工艺或者措施有无变动。";
-        if (Equipped.IsMatch(one.Facts))
+        if (NewEquipmentPattern.IsMatch(one.Facts))
             yield return "案情是增加或者更换设备。请核对它是否构成须重新报批的改建、扩建或者重大变动。";
         if (one.ActFrom < one.FoundOn.AddYears(-LongYears))
             yield return "行为始于发现的两年以前。建成投产即建设终了，请核对其中有无已过追责期限的部分，以及现行名录是否仍要求环评或者验收。";
     }
 
-    private static decimal Figure(Match said, string group) => decimal.Parse(said.Groups[group].Value, CultureInfo.InvariantCulture);
+    private static decimal ParseFigure(Match match, string group) => decimal.Parse(match.Groups[group].Value, CultureInfo.InvariantCulture);
 
-    private static bool Pending(Case caseFile) => caseFile.Decision is null && caseFile.Report is not null && caseFile.LatestPenalty()?.IsNone() == false;
+    private static bool IsPenaltyPending(Case caseFile) => caseFile.Decision is null && caseFile.Report is not null && caseFile.LatestPenalty()?.IsNone() == false;
 
-    private static string Late(DateOnly due) => $"作出决定的期限已于{BeijingTime.InChinese(due)}届满，逾期作出的决定可能被确认违法。";
+    private static string DescribeOverdue(DateOnly due) => $"作出决定的期限已于{BeijingTime.InChinese(due)}届满，逾期作出的决定可能被确认违法。";
 
-    private static Task<DateOnly?> Expired(MattersDb db, Case caseFile, CancellationToken ct)
+    private static Task<DateOnly?> FindExpiredDeadline(MattersDb db, Case caseFile, CancellationToken ct)
     {
         var today = db.Today;
-        return Clocks(db, caseFile)
+        return QueryClocks(db, caseFile)
             .Where(clock => clock.Key == "decision" && clock.DoneOn == null && clock.DueOn < today)
             .Select(clock => clock.DueOn)
             .FirstOrDefaultAsync(ct);
     }
 
-    private static IQueryable<DeadlineInstance> Clocks(MattersDb db, Case caseFile) =>
+    private static IQueryable<DeadlineInstance> QueryClocks(MattersDb db, Case caseFile) =>
         db.Set<DeadlineInstance>().AsNoTracking().Where(clock => clock.OwnerId == caseFile.Id);
 }

@@ -9,7 +9,7 @@ internal static class HeaviestKind
         Other = new("other", "其他行政处罚");
 
     // The columns from the lightest to the heaviest, each with the kinds that it includes.
-    private static readonly (Member Column, string[] Kinds)[] Order =
+    private static readonly (Member Column, string[] Kinds)[] KindsBySeverity =
     [
         (new("warning", "警告"), [PenaltyKinds.Warning]),
         (new("criticism", "通报批评"), ["通报批评"]),
@@ -26,5 +26,5 @@ internal static class HeaviestKind
     ];
 
     public static Member Of(Penalty penalty) =>
-        Order.LastOrDefault(each => each.Column == Fine ? penalty.Fine is not null : each.Kinds.Any(penalty.Has)).Column ?? Other;
+        KindsBySeverity.LastOrDefault(each => each.Column == Fine ? penalty.Fine is not null : each.Kinds.Any(penalty.HasKind)).Column ?? Other;
 }

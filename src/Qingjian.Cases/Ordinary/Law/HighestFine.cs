@@ -4,7 +4,7 @@ namespace Qingjian.Cases.Ordinary.Law;
 internal static class HighestFine
 {
     // The top tenth counts, so that a yuan less makes no difference. This project set both numbers.
-    private const decimal Top = 0.9m;
+    private const decimal TopShare = 0.9m;
     private const int MinCircumstances = 2;
 
     // The circumstances of 生态环境行政处罚办法 art 41, each with the keywords by which it is recognised in a reason.
@@ -24,7 +24,7 @@ internal static class HighestFine
         "highest-unreasoned",
         "罚款达到或者接近法定最高额的，裁量理由写明至少两种具体情节",
         "生态环境行政处罚办法第四十一条",
-        it => Is(it.Law, it.Fine) && it.Reason is { } reason && Circumstances.Count(each => each.Words.Any(reason.Contains)) < MinCircumstances,
+        it => IsAtTopOfRange(it.Law, it.Fine) && it.Reason is { } reason && Circumstances.Count(each => each.Words.Any(reason.Contains)) < MinCircumstances,
         $"罚款达到或者接近法定最高额，裁量理由没有写明具体情节。请就下列情节中的至少两种写明本案的事实：{string.Join('、', Circumstances.Select(each => each.Name))}。"
     )
     {
@@ -32,6 +32,6 @@ internal static class HighestFine
     };
 
     /// <summary>Whether a fine lies at the top of a range that leaves a choice.</summary>
-    public static bool Is(LawChoice law, Money? fine) =>
-        law.Most() is { } max && law.Range() is { } range && range.Min < max && fine?.Yuan >= range.Min + (max - range.Min) * Top;
+    public static bool IsAtTopOfRange(LawChoice law, Money? fine) =>
+        law.MaxFine() is { } max && law.Range() is { } range && range.Min < max && fine?.Yuan >= range.Min + (max - range.Min) * TopShare;
 }

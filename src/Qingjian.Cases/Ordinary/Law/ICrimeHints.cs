@@ -11,5 +11,5 @@ internal sealed record OpenHint(string Step, string Act, bool ByHead, string Why
 internal interface ICrimeHints
 {
     /// <summary>Null where the case has no hint, is transferred, or a head has approved the reason why it is not.</summary>
-    Task<OpenHint?> Open(Case caseFile, CancellationToken ct);
+    Task<OpenHint?> FindOpenHint(Case caseFile, CancellationToken ct);
 }

@@ -9,7 +9,7 @@ internal interface IWeighing
     /// The tables that a violation may be weighed by, fitted to the range of its basis once that is chosen: those of its area on the day of the act and today,
     /// and examples only as long as there is none.
     /// </summary>
-    Task<IReadOnlyList<DiscretionTable>> Tables(Case caseFile, Violation one, CancellationToken ct);
+    Task<IReadOnlyList<DiscretionTable>> ListTables(Case caseFile, Violation one, CancellationToken ct);
 
     /// <summary>Finds one of the violation's tables by id.</summary>
     Task<Outcome<DiscretionTable>> Table(Case caseFile, Violation one, string id, CancellationToken ct);
@@ -19,10 +19,10 @@ internal interface IWeighing
     /// <param name="one">One of its violations.</param>
     /// <param name="fromAct">Look back from the first day of the act; else from its discovery.</param>
     /// <param name="ct">Cancels.</param>
-    Task<IReadOnlyList<Known>> Known(Case caseFile, Violation one, bool fromAct, CancellationToken ct);
+    Task<IReadOnlyList<Known>> ListKnownFacts(Case caseFile, Violation one, bool fromAct, CancellationToken ct);
 
     /// <summary>Describes how a fine in yuan stands out from the fines of similar cases; null if it does not, or there are too few cases.</summary>
-    Task<string?> Outlier(Case caseFile, Violation one, Money yuan, CancellationToken ct);
+    Task<string?> DescribeOutlier(Case caseFile, Violation one, Money yuan, CancellationToken ct);
 }
 
 /// <summary>A circumstance that is already known, so the officer need not enter it.</summary>
@@ -37,9 +37,9 @@ internal sealed record Known(KnownFact Fact, decimal Value, string Said, IReadOn
     public string? OnPaper { get; init; }
 
     /// <summary>The grade that the known circumstances give a factor, with the circumstance that decides it; null if none does.</summary>
-    public static (DiscretionOption Grade, Known By)? Grade(DiscretionFactor factor, IReadOnlyList<Known> known) =>
-        factor.Facts.SelectMany(fact => known.Where(each => each.Fact == fact)).FirstOrDefault() is { } by && factor.GradeOf(by.Fact, by.Value) is { } grade
-            ? (grade, by)
+    public static (DiscretionOption Grade, Known By)? FindGrade(DiscretionFactor factor, IReadOnlyList<Known> known) =>
+        factor.Facts.SelectMany(fact => known.Where(each => each.Fact == fact)).FirstOrDefault() is { } knownFact && factor.FindGrade(knownFact.Fact, knownFact.Value) is { } grade
+            ? (grade, knownFact)
             : null;
 }
 

@@ -6,7 +6,7 @@ namespace Qingjian.Cases.Ordinary.Law;
 /// <summary>The chosen legal basis, with every candidate that was shown (rules 0.1, 0.2: the system never picks silently).</summary>
 internal sealed record LawChoice(LawCandidate Chosen, IReadOnlyList<LawCandidate> Candidates, string Reason, string ByName, DateTimeOffset At)
 {
-    /// <summary>The base in yuan or the number of units, where a fine counts from one (<see cref="LawCandidate.Counts"/>).</summary>
+    /// <summary>The base in yuan or the number of units, where a fine counts from one (<see cref="LawCandidate.FineBaseName"/>).</summary>
     public decimal? Counted { get; init; }
 
     /// <summary>The range of the chosen basis in yuan; null while what it is counted from is not known.</summary>
@@ -38,11 +38,11 @@ internal sealed record LawChoice(LawCandidate Chosen, IReadOnlyList<LawCandidate
 
     /// <summary>The basis whose duty was broken. A lighter new law gives the penalty, but the act broke the law of its own day. It is the chosen one where the
     /// officers wrote the duty themselves, or the earlier law does not name a single one.</summary>
-    public LawCandidate Broken()
+    public LawCandidate FindViolatedBasis()
     {
         if (!NamesEarlierDuty || DutyReason is not null)
             return Chosen;
-        var earlier = OldOrLighter.Answering(Chosen, Candidates).Where(each => each.ViolatedLaw.Length > 0);
+        var earlier = OldOrLighter.ListCounterparts(Chosen, Candidates).Where(each => each.ViolatedLaw.Length > 0);
         var nearest = earlier.GroupBy(each => (each.Key == Compared, each.Item == Chosen.Item)).MaxBy(same => same.Key);
         return nearest?.DistinctBy(each => each.ViolatedLaw).ToList() is [var only] ? only : Chosen;
     }
@@ -51,35 +51,35 @@ internal sealed record LawChoice(LawCandidate Chosen, IReadOnlyList<LawCandidate
     public bool NamesLaterLaw()
     {
         var law = Chosen.PenaltyLaw.Split('第')[0];
-        return Broken() is { InForceOnActDay: false } broken
-            && broken.ViolatedLaw.Contains(law, StringComparison.Ordinal)
+        return FindViolatedBasis() is { InForceOnActDay: false } violated
+            && violated.ViolatedLaw.Contains(law, StringComparison.Ordinal)
             && !Candidates.Any(each => each.InForceOnActDay && each.PenaltyLaw.StartsWith(law, StringComparison.Ordinal));
     }
 
     /// <summary>The highest fine in yuan; null where there is none, as with a fine for each unit while their number is not known.</summary>
-    public decimal? Most() => Chosen.Counts() is not null && Counted is null ? null : Range()?.Max;
+    public decimal? MaxFine() => Chosen.FineBaseName() is not null && Counted is null ? null : Range()?.Max;
 
     /// <summary>Whether a condition holds: it is that of the tier, was found, or a re-inspection has shown it.</summary>
     /// <param name="condition">Null means no condition, which is always met.</param>
     /// <param name="defied">An order to rectify was not obeyed.</param>
-    public bool Holds(Aggravation? condition, bool defied) =>
-        condition is not { } asked || asked == Chosen.Terms().If || Found.Contains(asked) || (defied && asked == Aggravation.Defied);
+    public bool MeetsCondition(Aggravation? condition, bool defied) =>
+        condition is not { } asked || asked == Chosen.GetTier().If || Found.Contains(asked) || (defied && asked == Aggravation.Defied);
 
     /// <summary>Whether the condition of a further penalty is met. Whether there is anything to confiscate is stated in the report.</summary>
-    public bool Holds(FurtherPenalty further, bool defied) =>
-        Holds(further.If, defied) || (further.If == Aggravation.Other && further.Kinds.All(kind => kind is PenaltyKinds.Confiscation or PenaltyKinds.Goods));
+    public bool MeetsCondition(FurtherPenalty further, bool defied) =>
+        MeetsCondition(further.If, defied) || (further.If == Aggravation.Other && further.Kinds.All(kind => kind is PenaltyKinds.Confiscation or PenaltyKinds.Goods));
 
     /// <summary>The conditions that have to be proved, in the words of the article; empty without any.</summary>
-    public string Conditions()
+    public string DescribeConditions()
     {
-        var tier = Chosen.Terms();
+        var tier = Chosen.GetTier();
         var found = Found.Select(kind => tier.Further.FirstOrDefault(each => each.If == kind)?.When?.Split("的，责令")[0] ?? kind.InChinese());
-        return string.Join('；', found.Prepend(tier.If is null ? null : Chosen.Condition()).Append(Within).OfType<string>().Distinct());
+        return string.Join('；', found.Prepend(tier.If is null ? null : Chosen.DescribeCondition()).Append(Within).OfType<string>().Distinct());
     }
 
     /// <summary>For papers: the facts of its conditions, and where the bureau's power comes from. Whole sentences, or nothing.</summary>
-    public string Grounds() =>
-        (Condition is null ? "" : $"{Condition.TrimEnd('。')}，属于“{Conditions()}”的情形。")
+    public string DescribeGrounds() =>
+        (Condition is null ? "" : $"{Condition.TrimEnd('。')}，属于“{DescribeConditions()}”的情形。")
         + (Power is null ? "" : $"根据{Power.TrimEnd('。')}，该项行政处罚权由我局行使。");
 }
 
@@ -148,7 +148,7 @@ internal sealed record LawCandidate(
             tier.Fine?.Min,
             tier.Fine?.Max,
             tier.Fine?.Basis ?? "",
-            string.Join('；', tier.BesideTheFine()),
+            string.Join('；', tier.DescribeOtherPenalties()),
             HearingPossible: true,
             row.HoldsOn(actDay),
             row.Trust.Word()
@@ -170,20 +170,20 @@ internal sealed record LawCandidate(
     public string Row() => Key.Split('#')[0];
 
     /// <summary>The condition of its tier in words; null without one.</summary>
-    public string? Condition() => Terms().When ?? Terms().If?.InChinese();
+    public string? DescribeCondition() => GetTier().When ?? GetTier().If?.InChinese();
 
     /// <summary>What its fine is counted from, e.g. 违法所得（元）, 次数, 数量（台）; null for a sum in yuan.</summary>
-    public string? Counts() => Terms().Fine?.CountedFrom();
+    public string? FineBaseName() => GetTier().Fine?.GetInputLabel();
 
     /// <summary>Whether its tier holds for a party.</summary>
-    public bool Fits(Party party) => party.Forms().Any(Terms().Fits);
+    public bool FitsParty(Party party) => party.PossibleForms().Any(GetTier().Fits);
 
     /// <summary>Whether this basis came into force during an act that began on the given day.</summary>
-    public bool CameDuring(DateOnly actFrom) => InForceOnActDay && ValidFrom > actFrom;
+    public bool TookEffectDuring(DateOnly actFrom) => InForceOnActDay && ValidFrom > actFrom;
 
     /// <summary>Converts the candidate to the form used for comparing laws.</summary>
-    public Provision Provision() =>
-        new(Row(), PenaltyLaw, Terms())
+    public Provision ToProvision() =>
+        new(Row(), PenaltyLaw, GetTier())
         {
             From = ValidFrom,
             Until = ValidTo,
@@ -193,8 +193,8 @@ internal sealed record LawCandidate(
         };
 
     /// <summary>Its tier, also where it was stored without one.</summary>
-    public FineTier Terms() => Tier ?? FlatCauses.Tier(FineMin, FineMax, FineBasis, FineBaseFloor, Aggravated);
+    public FineTier GetTier() => Tier ?? FlatCauses.BuildTier(FineMin, FineMax, FineBasis, FineBaseFloor, Aggravated);
 
     /// <summary>The range in yuan; null while what it is counted from is not known.</summary>
-    public FineRange? Range(decimal? counted) => Terms().Fine is { } fine ? fine.Range(counted) : new(0, null);
+    public FineRange? Range(decimal? counted) => GetTier().Fine is { } fine ? fine.CalculateRange(counted) : new(0, null);
 }

@@ -46,36 +46,36 @@ internal interface IMandate
     /// <param name="penalty">The proposed, notified or decided penalty; null before the report.</param>
     /// <param name="procedures">The sub-procedures of the case.</param>
     /// <param name="today">Beijing day.</param>
-    IEnumerable<Mandate> Of(Case caseFile, Penalty? penalty, IReadOnlyList<SubProcedure> procedures, DateOnly today);
+    IEnumerable<Mandate> ListMandates(Case caseFile, Penalty? penalty, IReadOnlyList<SubProcedure> procedures, DateOnly today);
 }
 
 /// <summary>What the law orders in a case and is neither done nor forgone with a reason.</summary>
-internal sealed class Mandates(IEnumerable<IMandate> all, CaseLaw law)
+internal sealed class Mandates(IEnumerable<IMandate> features, CaseLaw law)
 {
     // A placeholder penalty that has none of the kinds that an article may require.
-    private static readonly Penalty Unnamed = new(false, null, [""]);
+    private static readonly Penalty PlaceholderPenalty = new(false, null, [""]);
 
     /// <summary>Lists the mandates that are due in the current state of the case.</summary>
-    public IReadOnlyList<Mandate> Open(Case caseFile, IReadOnlyList<SubProcedure> procedures, DateOnly today) =>
-        [.. Ahead(caseFile, procedures, today).Where(each => !each.Later)];
+    public IReadOnlyList<Mandate> ListOpen(Case caseFile, IReadOnlyList<SubProcedure> procedures, DateOnly today) =>
+        [.. ListOwed(caseFile, procedures, today).Where(each => !each.Later)];
 
     /// <summary>Lists the open mandates, including those that become due once the case is decided.</summary>
-    public IReadOnlyList<Mandate> Ahead(Case caseFile, IReadOnlyList<SubProcedure> procedures, DateOnly today)
+    public IReadOnlyList<Mandate> ListOwed(Case caseFile, IReadOnlyList<SubProcedure> procedures, DateOnly today)
     {
         var proposed = caseFile.State is CaseState.Investigating or CaseState.Suspended ? null : caseFile.Notice?.Penalty ?? caseFile.Report?.Proposed;
-        return Ahead(caseFile, caseFile.Decision?.Penalty ?? proposed, procedures, today);
+        return ListOwed(caseFile, caseFile.Decision?.Penalty ?? proposed, procedures, today);
     }
 
     /// <summary>Lists the required penalties that are still missing. Before the report these are all required penalties, including the fine.</summary>
-    public IReadOnlyList<Mandate> Penalties(Case caseFile, IReadOnlyList<SubProcedure> procedures, DateOnly today)
+    public IReadOnlyList<Mandate> ListOwedPenalties(Case caseFile, IReadOnlyList<SubProcedure> procedures, DateOnly today)
     {
-        var open = caseFile.State == CaseState.Investigating ? Ahead(caseFile, Unnamed, procedures, today) : Ahead(caseFile, procedures, today);
+        var open = caseFile.State == CaseState.Investigating ? ListOwed(caseFile, PlaceholderPenalty, procedures, today) : ListOwed(caseFile, procedures, today);
         return [.. open.Where(each => each.Kinds.Count > 0)];
     }
 
     /// <summary>Lists the mandates for the given penalty. Mandates exist only together with a penalty; for a daily fine they belong to the case of the first
     /// fine.</summary>
-    public List<Mandate> Ahead(Case caseFile, Penalty? penalty, IReadOnlyList<SubProcedure> procedures, DateOnly today) =>
+    public List<Mandate> ListOwed(Case caseFile, Penalty? penalty, IReadOnlyList<SubProcedure> procedures, DateOnly today) =>
         caseFile.Daily is not null
         || caseFile.DecidedElsewhere()
         || caseFile.State is CaseState.Terminated or CaseState.Transferred or CaseState.Revoked
@@ -84,8 +84,8 @@ internal sealed class Mandates(IEnumerable<IMandate> all, CaseLaw law)
             :
             [
                 .. OrderedPenalties
-                    .Lacking(law, caseFile, penalty, caseFile.FinedByCourt || procedures.Any(procedure => procedure.BarsFine() is not null), today)
-                    .Concat(all.SelectMany(each => each.Of(caseFile, penalty, procedures, today)))
+                    .ListMissing(law, caseFile, penalty, caseFile.FinedByCourt || procedures.Any(procedure => procedure.CheckFineAllowed() is not null), today)
+                    .Concat(features.SelectMany(each => each.ListMandates(caseFile, penalty, procedures, today)))
                     .Where(mandate => !mandate.IsForgone(caseFile))
                     .DistinctBy(mandate => (mandate.Step, mandate.Article)),
             ];

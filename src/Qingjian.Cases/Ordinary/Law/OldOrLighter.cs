@@ -43,7 +43,7 @@ internal sealed record LawComparison(IReadOnlyList<LawCandidate> Options, string
     public IReadOnlyList<Aggravation> Conditions { get; init; } = [];
 
     /// <summary>Why a fine is more than the lighter law allows, or null.</summary>
-    public string? Exceeded(Money? fine) =>
+    public string? CheckCeiling(Money? fine) =>
         fine > Ceiling
             ? (Ceiling == Money.Zero ? Said : $"罚款{fine}元高于较轻的{Other!.PenaltyLaw}所允许的数额。它规定的最高额 {Ceiling?.Yuan:#,0.##} 元。")
                 + $"新旧法不同的，罚款不得重于较轻的一方（{OldOrLighter.Rule}）。请在调查阶段改选较轻的依据，或者在其幅度内重新裁量。"
@@ -91,12 +91,12 @@ internal static class OldOrLighter
             $"行为终了于{BeijingTime.InChinese(actDay)}，原则上适用当时的法律；作出决定时法律已修改的，新法处罚较轻或者不认为是违法的适用新法（{Rule}）。";
         if (candidates.Any(c => c.InForceOnActDay) && candidates.Any(c => !c.InForceOnActDay))
             return principle;
-        return candidates.FirstOrDefault(c => c.InForceOnActDay && c.ValidTo < today) is { } ended ? principle + ChoiceOfLaw.Gone(ended.PenaltyLaw) : null;
+        return candidates.FirstOrDefault(c => c.InForceOnActDay && c.ValidTo < today) is { } ended ? principle + ChoiceOfLaw.DescribeRepealed(ended.PenaltyLaw) : null;
     }
 
     /// <summary>A note for the user about an act that began under one law and ended under the next; otherwise null.</summary>
-    public static string? Lasting(IReadOnlyList<LawCandidate> candidates, DateOnly actFrom) =>
-        candidates.FirstOrDefault(c => c.CameDuring(actFrom)) is { ValidFrom: { } since } newer
+    public static string? DescribeContinuingAct(IReadOnlyList<LawCandidate> candidates, DateOnly actFrom) =>
+        candidates.FirstOrDefault(c => c.TookEffectDuring(actFrom)) is { ValidFrom: { } since } newer
             ? $"违法行为始于{BeijingTime.InChinese(actFrom)}，持续到{newer.PenaltyLaw}施行（{BeijingTime.InChinese(since)}）以后，按行为终了时的法律列出候选；这是执法实践的做法，请对照本省规定。"
             : null;
 
@@ -110,11 +110,11 @@ internal static class OldOrLighter
     public static LawComparison? Compare(LawChoice basis, IReadOnlyList<LawCandidate> candidates, Party party, bool defied, DateOnly today, Imposed imposed)
     {
         // If changed act dates have moved the act to the other side of the change of law, the basis has to be chosen again.
-        if (candidates.FirstOrDefault(c => (c.Key, c.InForceOnActDay) == (basis.Chosen.Key, basis.Chosen.InForceOnActDay)) is not { } listed)
+        if (candidates.FirstOrDefault(c => (c.Key, c.InForceOnActDay) == (basis.Chosen.Key, basis.Chosen.InForceOnActDay)) is not { } currentCandidate)
             return null;
-        var facts = new ActFacts(ActDay(candidates), today, party.Forms())
+        var facts = new ActFacts(InferActDay(candidates), today, party.PossibleForms())
         {
-            Found = [.. Enum.GetValues<Aggravation>().Where(each => basis.Holds(each, defied))],
+            Found = [.. Enum.GetValues<Aggravation>().Where(each => basis.MeetsCondition(each, defied))],
             Counted = basis.Counted,
             Compared = basis.Compared,
             Fine = imposed.Fine?.Yuan,
@@ -123,37 +123,37 @@ internal static class OldOrLighter
             Imposed = imposed.Kinds,
         };
         // The case keeps the range as it was chosen.
-        var chosen = listed.Provision() with { Tier = listed.Terms() with { Fine = basis.Chosen.Terms().Fine } };
-        if (ChoiceOfLaw.Of(chosen, [.. candidates.Select(c => c.Provision())], facts) is not { } outcome)
+        var chosen = currentCandidate.ToProvision() with { Tier = currentCandidate.GetTier() with { Fine = basis.Chosen.GetTier().Fine } };
+        if (ChoiceOfLaw.Decide(chosen, [.. candidates.Select(c => c.ToProvision())], facts) is not { } outcome)
             return null;
-        var (own, theirs) = listed.InForceOnActDay ? (outcome.Old!, outcome.New) : (outcome.New!, outcome.Old);
-        var other = candidates.FirstOrDefault(c => c.Key == theirs?.Provision.Key);
+        var (chosenSide, otherSide) = currentCandidate.InForceOnActDay ? (outcome.Old!, outcome.New) : (outcome.New!, outcome.Old);
+        var other = candidates.FirstOrDefault(c => c.Key == otherSide?.Provision.Key);
         // A fine for each unit has no highest amount while the number is not known.
-        var bounded = own.Range is not null && (other?.Counts() is null || basis.Counted is not null);
+        var hasCeiling = chosenSide.Range is not null && (other?.FineBaseName() is null || basis.Counted is not null);
         return new([.. candidates.Where(c => outcome.Options.Any(option => option.Key == c.Key))], outcome.Said)
         {
             Other = other,
             Applies = outcome.Applies,
-            OtherIsLighter = outcome.Applies == LawApplied.Neither || outcome.Applies == (listed.InForceOnActDay ? LawApplied.New : LawApplied.Old),
-            Old = Under(outcome.Old),
-            New = Under(outcome.New),
+            OtherIsLighter = outcome.Applies == LawApplied.Neither || outcome.Applies == (currentCandidate.InForceOnActDay ? LawApplied.New : LawApplied.Old),
+            Old = ToFineUnder(outcome.Old),
+            New = ToFineUnder(outcome.New),
             Consequences = outcome.Consequences,
             Only = outcome.Only,
             Undecided = outcome.Undecided,
             Conditions = outcome.Conditions,
-            Ceiling = bounded && theirs?.Range?.Max < (own.Range!.Max ?? decimal.MaxValue) ? Money.Of(theirs.Range.Max) : null,
+            Ceiling = hasCeiling && otherSide?.Range?.Max < (chosenSide.Range!.Max ?? decimal.MaxValue) ? Money.Of(otherSide.Range.Max) : null,
         };
 
-        static FineUnder? Under(LawSide? side) => side is null ? null : new(side.Range, Money.Of(side.Fine));
+        static FineUnder? ToFineUnder(LawSide? side) => side is null ? null : new(side.Range, Money.Of(side.Fine));
     }
 
     /// <summary>The tiers of the other law that punish the same act as a candidate, whatever their conditions and parties.</summary>
-    public static List<LawCandidate> Answering(LawCandidate one, IReadOnlyList<LawCandidate> candidates)
+    public static List<LawCandidate> ListCounterparts(LawCandidate one, IReadOnlyList<LawCandidate> candidates)
     {
-        var keys = one.Provision().Answering([.. candidates.Select(c => c.Provision())], ActDay([one, .. candidates])).Select(each => each.Key).ToHashSet();
+        var keys = one.ToProvision().FindCounterparts([.. candidates.Select(c => c.ToProvision())], InferActDay([one, .. candidates])).Select(each => each.Key).ToHashSet();
         return [.. candidates.Where(c => keys.Contains(c.Key))];
     }
 
     // Stored candidates record whether they were in force on the day of the act, but not the day itself. This returns a day that divides them in the same way.
-    private static DateOnly ActDay(IEnumerable<LawCandidate> candidates) => candidates.Where(c => c.InForceOnActDay).Max(c => c.ValidFrom) ?? DateOnly.MinValue;
+    private static DateOnly InferActDay(IEnumerable<LawCandidate> candidates) => candidates.Where(c => c.InForceOnActDay).Max(c => c.ValidFrom) ?? DateOnly.MinValue;
 }

@@ -31,15 +31,15 @@ internal sealed partial class OneFine(MattersDb db, Rulebook book, IStandIns sta
         SpotDays = 30;
 
     // Facts are alike where they share this much of their pairs of characters. This project set the number.
-    private const double SharedPairs = 0.8;
+    private const double MinSharedPairs = 0.8;
 
-    private static readonly CaseState[] Dropped = [CaseState.NotFiled, CaseState.FilingRevoked, CaseState.Terminated];
+    private static readonly CaseState[] DroppedStates = [CaseState.NotFiled, CaseState.FilingRevoked, CaseState.Terminated];
 
     /// <summary>The rules about likely duplicates that nobody has explained.</summary>
     public static readonly Rule<IReadOnlyList<SameAct>>[] Rules =
     [
-        new("act-twice", "同一当事人的同一违法行为没有另案罚款", Article, all => Why(all.Where(each => each.Sure))) { Field = "anotherAct" },
-        new("act-maybe-twice", "同一当事人同一时段另有相近案由的，写明不是同一违法行为的理由", Article, Why) { Field = "anotherAct" },
+        new("act-twice", "同一当事人的同一违法行为没有另案罚款", Article, all => DescribeDuplicates(all.Where(each => each.Sure))) { Field = "anotherAct" },
+        new("act-maybe-twice", "同一当事人同一时段另有相近案由的，写明不是同一违法行为的理由", Article, DescribeDuplicates) { Field = "anotherAct" },
     ];
 
     [GeneratedRegex("股份|有限|责任|公司|[省市县区()]")]
@@ -51,12 +51,12 @@ internal sealed partial class OneFine(MattersDb db, Rulebook book, IStandIns sta
     /// <summary>Refuses an act that another case of the thread already covers. The clues of one thread concern the same place, so no explanation is
     /// accepted.</summary>
     /// <param name="caseId">The case in which the act is being recorded; null before the case exists.</param>
-    public static async Task<Refusal?> Twice(MattersDb db, string threadId, Violation one, string? caseId, CancellationToken ct)
+    public static async Task<Refusal?> CheckNotHandledTwice(MattersDb db, string threadId, Violation one, string? caseId, CancellationToken ct)
     {
-        var cases = await db.Set<Case>().AsNoTracking().Where(c => c.ThreadId == threadId && !Dropped.Contains(c.State)).ToListAsync(ct);
+        var cases = await db.Set<Case>().AsNoTracking().Where(c => c.ThreadId == threadId && !DroppedStates.Contains(c.State)).ToListAsync(ct);
         // A firm and each of its responsible persons answer for the act once each.
-        var own = cases.Find(caseFile => caseFile.Id == caseId)?.Party;
-        cases.RemoveAll(caseFile => own?.Post is null ? caseFile.Party.Post is not null : !caseFile.Party.IsPerson(own));
+        var ownParty = cases.Find(caseFile => caseFile.Id == caseId)?.Party;
+        cases.RemoveAll(caseFile => ownParty?.Post is null ? caseFile.Party.Post is not null : !caseFile.Party.IsSamePerson(ownParty));
         return cases.Find(caseFile => caseFile.Violations().Any(each => (caseFile.Id != caseId || each.Number != one.Number) && each.IsSameAct(one))) is { } other
             ? Refusal.OfField(
                 "act-twice",
@@ -68,59 +68,59 @@ internal sealed partial class OneFine(MattersDb db, Rulebook book, IStandIns sta
 
     /// <summary>Lists the likely duplicates of a case that neither side has explained. After the case's report, only those that have been fined
     /// count.</summary>
-    public async Task<IReadOnlyList<SameAct>> Open(Case caseFile, CancellationToken ct)
+    public async Task<IReadOnlyList<SameAct>> ListUnexplained(Case caseFile, CancellationToken ct)
     {
         if (caseFile.Daily is not null)
             return [];
-        var early = caseFile.State is CaseState.Filing or CaseState.Filed or CaseState.Investigating;
-        var acts = caseFile.Punished(caseFile.LatestPenalty());
-        var within =
+        var beforeReport = caseFile.State is CaseState.Filing or CaseState.Filed or CaseState.Investigating;
+        var acts = caseFile.PunishedViolations(caseFile.LatestPenalty());
+        var withinCase =
             from one in acts
             from other in acts
-            where one.Number < other.Number && Alike(one, caseFile, other) is not null
+            where one.Number < other.Number && CompareActs(one, caseFile, other) is not null
             let id = $"{one.CauseCode} {other.CauseCode}"
             where caseFile.Filing.OtherActs.All(each => each.Id != id)
-            select new SameAct($"本案{one.Ordinal()}和{other.Ordinal()}", null, Alike(one, caseFile, other)!.Value) { Id = id };
-        return [.. early ? within : [], .. await Of(caseFile.Party, caseFile.EnterpriseId, acts, Counts, ct)];
+            select new SameAct($"本案{one.Ordinal()}和{other.Ordinal()}", null, CompareActs(one, caseFile, other)!.Value) { Id = id };
+        return [.. beforeReport ? withinCase : [], .. await FindDuplicates(caseFile.Party, caseFile.EnterpriseId, acts, IsRelevant, ct)];
 
-        bool Counts(Case other) =>
+        bool IsRelevant(Case other) =>
             other.Id != caseFile.Id
-            && (early || other.Decision is not null)
+            && (beforeReport || other.Decision is not null)
             && caseFile.Filing.OtherActs.All(each => each.Id != other.Id)
             && other.Filing.OtherActs.All(each => each.Id != caseFile.Id);
     }
 
     /// <summary>Stores the reason for all unexplained duplicates, and returns those that remain unexplained.</summary>
-    public async Task<IReadOnlyList<SameAct>> Explain(Case caseFile, string? reason, CancellationToken ct)
+    public async Task<IReadOnlyList<SameAct>> RecordExplanation(Case caseFile, string? reason, CancellationToken ct)
     {
-        var open = await Open(caseFile, ct);
-        if (UserInput.Optional(reason) is not { } said)
+        var open = await ListUnexplained(caseFile, ct);
+        if (UserInput.Optional(reason) is not { } reasonText)
             return open;
         caseFile.Filing = caseFile.Filing with
         {
-            OtherActs = [.. caseFile.Filing.OtherActs, .. open.Select(each => new AnotherAct(each.Id, each.Sure, said, db.Caller.Name))],
+            OtherActs = [.. caseFile.Filing.OtherActs, .. open.Select(each => new AnotherAct(each.Id, each.Sure, reasonText, db.Caller.Name))],
         };
         return [];
     }
 
     /// <summary>The cases and penalties of a party that fine, or may come to fine, one of some acts.</summary>
-    public async Task<IReadOnlyList<SameAct>> Of(
+    public async Task<IReadOnlyList<SameAct>> FindDuplicates(
         Party party,
         string? enterpriseId,
         IReadOnlyList<Violation> acts,
-        Func<Case, bool> counts,
+        Func<Case, bool> isRelevant,
         CancellationToken ct
     )
     {
         if (acts.Count == 0)
             return [];
         var (from, to) = (acts.Min(each => each.ActFrom).AddDays(-1), acts.Max(each => each.ActTo).AddDays(1));
-        var (begun, found) = (BeijingTime.StartOf(from), to.AddDays(ImportedDays));
+        var (begun, latestFoundOn) = (BeijingTime.StartOf(from), to.AddDays(ImportedDays));
         var all = db.Set<Case>().IgnoreQueryFilters().AsNoTracking();
         // The party is encrypted, so the days narrow the search.
-        var parties = await all.Where(c => c.OriginalId == null && !Dropped.Contains(c.State))
+        var parties = await all.Where(c => c.OriginalId == null && !DroppedStates.Contains(c.State))
             .Where(c =>
-                (c.ActTo >= from && (c.ActFrom <= to || (c.ImportedOn != null && c.ActFrom <= found)))
+                (c.ActTo >= from && (c.ActFrom <= to || (c.ImportedOn != null && c.ActFrom <= latestFoundOn)))
                 || ((string)(object)c.Further != "[]" && c.ActedAt >= begun)
             )
             .Select(c => new
@@ -133,38 +133,38 @@ internal sealed partial class OneFine(MattersDb db, Rulebook book, IStandIns sta
             })
             .ToListAsync(ct);
         // Nobody learns of a sealed case before it is decided.
-        var ids = parties.Where(c => (c.Decided || !c.Sealed) && Meant(c.Party, c.EnterpriseId)).Select(c => c.Id).ToList();
+        var ids = parties.Where(c => (c.Decided || !c.Sealed) && MatchesParty(c.Party, c.EnterpriseId)).Select(c => c.Id).ToList();
         List<Case> others = ids.Count == 0 ? [] : await all.Where(c => ids.Contains(c.Id)).OrderBy(c => c.CreatedAt).ToListAsync(ct);
         var readable = ids.Count == 0 ? [] : await db.Set<Case>().Where(c => ids.Contains(c.Id)).Select(c => c.Id).ToListAsync(ct);
-        others.AddRange(await standIns.Fined(from, to.AddDays(SpotDays), Meant, ct));
+        others.AddRange(await standIns.ListFined(from, to.AddDays(SpotDays), MatchesParty, ct));
         return
         [
-            .. from other in others.Where(counts)
-            let sure = Fined(other).SelectMany(theirs => acts.Select(mine => Alike(mine, other, theirs))).Max()
+            .. from other in others.Where(isRelevant)
+            let sure = ListFinedActs(other).SelectMany(theirs => acts.Select(mine => CompareActs(mine, other, theirs))).Max()
             where sure is not null
-            select Shown(
+            select ToSameAct(
                 other,
-                sure.Value && SameParty(party, enterpriseId, other.Party, other.EnterpriseId),
+                sure.Value && IsSameParty(party, enterpriseId, other.Party, other.EnterpriseId),
                 other.OnTheSpot ? other.Division.StartsWith(DivisionScope.Prefix(db.Caller.Division), StringComparison.Ordinal) : readable.Contains(other.Id)
             ),
         ];
 
-        bool Meant(Party other, string? source) => SameParty(party, enterpriseId, other, source) || LikeParty(party, enterpriseId, other, source);
+        bool MatchesParty(Party other, string? source) => IsSameParty(party, enterpriseId, other, source) || IsSimilarParty(party, enterpriseId, other, source);
     }
 
-    private static string? Why(IEnumerable<SameAct> doubles) =>
-        string.Join('；', doubles.Select(each => each.Said)) is { Length: > 0 } said
-            ? $"这个当事人的同一违法行为可能被处理两次：{said}。同一违法行为不得给予两次以上罚款。是同一行为的，请不再罚款；是另一行为的，请写明{Label}。"
+    private static string? DescribeDuplicates(IEnumerable<SameAct> duplicates) =>
+        string.Join('；', duplicates.Select(each => each.Said)) is { Length: > 0 } names
+            ? $"这个当事人的同一违法行为可能被处理两次：{names}。同一违法行为不得给予两次以上罚款。是同一行为的，请不再罚款；是另一行为的，请写明{Label}。"
             : null;
 
-    private static SameAct Shown(Case other, bool sure, bool readable)
+    private static SameAct ToSameAct(Case other, bool sure, bool readable)
     {
         var days =
             other.ActFrom == other.ActTo ? BeijingTime.InChinese(other.ActTo) : $"{BeijingTime.InChinese(other.ActFrom)}至{BeijingTime.InChinese(other.ActTo)}";
         var state = other.Decision?.Penalty.Fine is { } fine ? $"已罚款{fine}元" : "正在办理";
         var name = other.Decision?.Number ?? (other.Number.Length > 0 ? other.Number : "提请立案中的案件");
         return readable
-            ? new($"{name}（{other.Joined(one => one.Named())}，{days}，{state}）", $"/{(other.OnTheSpot ? "spot-penalties" : "cases")}/{other.Id}", sure)
+            ? new($"{name}（{other.JoinDistinct(one => one.ShortName())}，{days}，{state}）", $"/{(other.OnTheSpot ? "spot-penalties" : "cases")}/{other.Id}", sure)
             {
                 Id = other.Id,
             }
@@ -172,15 +172,15 @@ internal sealed partial class OneFine(MattersDb db, Rulebook book, IStandIns sta
     }
 
     // What a case has fined, or may still fine.
-    private static IEnumerable<Violation> Fined(Case caseFile) =>
-        caseFile.Decision is { } decision ? (decision.Penalty.Fine is null ? [] : caseFile.Punished(decision.Penalty))
+    private static IEnumerable<Violation> ListFinedActs(Case caseFile) =>
+        caseFile.Decision is { } decision ? (decision.Penalty.Fine is null ? [] : caseFile.PunishedViolations(decision.Penalty))
         : caseFile.State == CaseState.Closed ? []
         : caseFile.Violations();
 
-    private static bool SameParty(Party one, string? itsSource, Party other, string? otherSource)
+    private static bool IsSameParty(Party one, string? itsSource, Party other, string? otherSource)
     {
         if (one.Post is not null || other.Post is not null)
-            return one.Post is { } mine && other.Post is { } theirs && one.IsPerson(other) && UserInput.NameKey(mine.Firm) == UserInput.NameKey(theirs.Firm);
+            return one.Post is { } mine && other.Post is { } theirs && one.IsSamePerson(other) && UserInput.NameKey(mine.Firm) == UserInput.NameKey(theirs.Firm);
         // A 个体工商户 and the person who runs it are one.
         if (one.IdNumber() is { Length: > 0 } number && other.IdNumber() is { Length: > 0 } otherNumber)
             return number == otherNumber;
@@ -190,7 +190,7 @@ internal sealed partial class OneFine(MattersDb db, Rulebook book, IStandIns sta
     }
 
     // A firm and its branch; or, where neither codes nor the register tell them apart, two ways to write one name.
-    private static bool LikeParty(Party one, string? itsSource, Party other, string? otherSource)
+    private static bool IsSimilarParty(Party one, string? itsSource, Party other, string? otherSource)
     {
         if (one.Kind != PartyKind.Organisation || other.Kind != PartyKind.Organisation)
             return false;
@@ -205,53 +205,53 @@ internal sealed partial class OneFine(MattersDb db, Rulebook book, IStandIns sta
     }
 
     // Old lists have the 组织机构代码, which became the symbols 9 to 17 of the credit code.
-    private static string? Code(Party party) => party.CreditCode is { Length: 18 } whole ? whole[8..17] : UserInput.Optional(party.CreditCode);
+    private static string? Code(Party party) => party.CreditCode is { Length: 18 } creditCode ? creditCode[8..17] : UserInput.Optional(party.CreditCode);
 
-    private static bool LikeFacts(string one, string other)
+    private static bool HasSimilarFacts(string one, string other)
     {
-        var (first, second) = (Pairs(one), Pairs(other));
-        return 2.0 * first.Intersect(second).Count() > SharedPairs * (first.Count + second.Count);
+        var (first, second) = (CollectLetterPairs(one), CollectLetterPairs(other));
+        return 2.0 * first.Intersect(second).Count() > MinSharedPairs * (first.Count + second.Count);
 
-        static HashSet<(char, char)> Pairs(string facts)
+        static HashSet<(char, char)> CollectLetterPairs(string facts)
         {
-            var words = LeftOutOfFacts.Replace(UserInput.Narrow(facts), "");
+            var words = LeftOutOfFacts.Replace(UserInput.ToHalfWidth(facts), "");
             return [.. words.Zip(words.Skip(1))];
         }
     }
 
     // Returns null for a different act; otherwise whether the two are certainly the same act.
-    private bool? Alike(Violation mine, Case other, Violation theirs)
+    private bool? CompareActs(Violation mine, Case other, Violation theirs)
     {
-        var meets = mine.ActFrom <= theirs.ActTo && mine.ActTo >= theirs.ActFrom;
+        var overlaps = mine.ActFrom <= theirs.ActTo && mine.ActTo >= theirs.ActFrom;
         var slack =
             other.OnTheSpot ? SpotDays
             : other.ClosedElsewhere() ? ImportedDays
             : 0;
         // An act that goes on without a day's break stays one act, also across a change of law.
-        if (!meets && !(mine.ActTo < theirs.ActFrom && mine.ActTo.AddDays(slack) >= theirs.ActFrom))
+        if (!overlaps && !(mine.ActTo < theirs.ActFrom && mine.ActTo.AddDays(slack) >= theirs.ActFrom))
             return mine.IsSameAct(theirs with { ActFrom = theirs.ActFrom.AddDays(-1), ActTo = theirs.ActTo.AddDays(1) }) ? false : null;
         // A penalty on the spot is for an act of its day or the night before, unless it names an earlier day.
-        meets |=
+        overlaps |=
             other.OnTheSpot
             && (mine.ActTo.AddDays(1) == theirs.ActFrom || theirs.Facts.Contains($"终了于{BeijingTime.InChinese(mine.ActTo)}", StringComparison.Ordinal));
         // One act that breaks two articles is fined once, under the one with the higher fine.
-        if (meets && UserInput.NameKey(mine.Facts.TrimEnd('。')) == UserInput.NameKey(theirs.Facts.TrimEnd('。')))
+        if (overlaps && UserInput.NameKey(mine.Facts.TrimEnd('。')) == UserInput.NameKey(theirs.Facts.TrimEnd('。')))
             return true;
         if (mine.CauseCode == theirs.CauseCode && !mine.IsTyped())
-            return mine.IsSameAct(theirs with { ActFrom = mine.ActFrom, ActTo = mine.ActTo }) ? meets : null;
+            return mine.IsSameAct(theirs with { ActFrom = mine.ActFrom, ActTo = mine.ActTo }) ? overlaps : null;
         var catalogue = book.Causes(db.Today);
-        var (first, second) = (catalogue.Entry(mine.CauseCode), catalogue.Entry(theirs.CauseCode));
+        var (first, second) = (catalogue.FindEntry(mine.CauseCode), catalogue.FindEntry(theirs.CauseCode));
         if (mine.CauseName == theirs.CauseName)
-            return meets;
+            return overlaps;
         if (first is { Element: not "all" } && second is { Element: not "all" } && first.Element != second.Element)
             return null;
         // One discharge exceeds the standard and the permit. Of an imported decision without a cause nothing is known but its day.
-        var related = (Exceeds(first) && Exceeds(second)) || Articles(mine, first).Intersect(Articles(theirs, second)).Any();
-        return related || (meets && ((second is null && theirs.Law is null) || LikeFacts(mine.Facts, theirs.Facts))) ? false : null;
+        var related = (IsExceedance(first) && IsExceedance(second)) || ListArticles(mine, first).Intersect(ListArticles(theirs, second)).Any();
+        return related || (overlaps && ((second is null && theirs.Law is null) || HasSimilarFacts(mine.Facts, theirs.Facts))) ? false : null;
 
-        static bool Exceeds(CauseEntry? entry) => entry?.Proves.Any(each => each.Id == "exceeded") == true;
+        static bool IsExceedance(CauseEntry? entry) => entry?.Proves.Any(each => each.Id == "exceeded") == true;
 
-        static IEnumerable<Citation> Articles(Violation one, CauseEntry? entry) =>
-            (entry?.Bases.Select(basis => basis.Penalty) ?? [one.Law?.Chosen.PenaltyLaw ?? ""]).Select(Citation.First).OfType<Citation>();
+        static IEnumerable<Citation> ListArticles(Violation one, CauseEntry? entry) =>
+            (entry?.Bases.Select(basis => basis.Penalty) ?? [one.Law?.Chosen.PenaltyLaw ?? ""]).Select(Citation.ParseFirst).OfType<Citation>();
     }
 }

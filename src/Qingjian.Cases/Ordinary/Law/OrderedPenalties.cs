@@ -17,76 +17,76 @@ internal static class OrderedPenalties
     /// <param name="penalty">The proposed, notified or decided penalty; null before the report.</param>
     /// <param name="fineBarred">A court has ruled a fine out.</param>
     /// <param name="today">Beijing day.</param>
-    public static IEnumerable<Mandate> Lacking(CaseLaw law, Case caseFile, Penalty? penalty, bool fineBarred, DateOnly today)
+    public static IEnumerable<Mandate> ListMissing(CaseLaw law, Case caseFile, Penalty? penalty, bool fineBarred, DateOnly today)
     {
-        var how =
+        var advice =
             caseFile.Decision is not null ? "处罚决定没有这一项"
             : caseFile.State == CaseState.Investigating ? "请在调查报告中建议这一处罚种类"
             : "请退回调查，补入处理建议后告知";
-        foreach (var (one, ordered) in Of(law, caseFile, penalty, today).Where(each => each.Penalty.By is null))
+        foreach (var (one, ordered) in ListOrdered(law, caseFile, penalty, today).Where(each => each.Penalty.By is null))
         {
-            var curb = ordered.Kinds.All(kind => kind is PenaltyKinds.Limit or PenaltyKinds.Stop);
-            IReadOnlyList<string> kinds = curb ? [PenaltyKinds.Limit, PenaltyKinds.Stop] : ordered.Kinds;
-            if (kinds.Any(kind => penalty?.Has(kind) == true))
+            var isCurb = ordered.Kinds.All(kind => kind is PenaltyKinds.Limit or PenaltyKinds.Stop);
+            IReadOnlyList<string> kinds = isCurb ? [PenaltyKinds.Limit, PenaltyKinds.Stop] : ordered.Kinds;
+            if (kinds.Any(kind => penalty?.HasKind(kind) == true))
                 continue;
-            var otherwise = curb ? "由承办人“说明不限产停产的理由”" : "由承办人写明理由";
-            var other = law.Terms(one, today).Further.FirstOrDefault(each => each.Replaces(ordered)) is { } them ? Whom(them.By) + them.Named() : null;
-            var either = other is null ? "" : $"，或者改为{other}";
-            yield return new(curb ? Curb : string.Join("或者", kinds), ArticleOf(one, ordered), null, $"{how}{either}；确实不适用的，{otherwise}。")
+            var otherwise = isCurb ? "由承办人“说明不限产停产的理由”" : "由承办人写明理由";
+            var alternativeName = law.GetTier(one, today).Further.FirstOrDefault(each => each.Replaces(ordered)) is { } alternative ? DescribeReferral(alternative.By) + alternative.DescribeKinds() : null;
+            var alternativeText = alternativeName is null ? "" : $"，或者改为{alternativeName}";
+            yield return new(isCurb ? Curb : string.Join("或者", kinds), FormatArticle(one, ordered), null, $"{advice}{alternativeText}；确实不适用的，{otherwise}。")
             {
                 Kinds = kinds,
-                Instead = other,
+                Instead = alternativeName,
             };
         }
         if (penalty is not { Fine: null } || fineBarred)
             yield break;
-        foreach (var one in caseFile.Punished(penalty).Where(one => one.Law is not null && law.Terms(one, today).Fine is { Order: Ordered.Shall }))
-            yield return new(Fine, CaseText.Basis([one]), null, $"{how}；依法减轻而不罚款的，由承办人写明理由。") { Kinds = [Fine] };
+        foreach (var one in caseFile.PunishedViolations(penalty).Where(one => one.Law is not null && law.GetTier(one, today).Fine is { Order: Ordered.Shall }))
+            yield return new(Fine, CaseText.CiteBasis([one]), null, $"{advice}；依法减轻而不罚款的，由承办人写明理由。") { Kinds = [Fine] };
     }
 
     /// <summary>Each further penalty that a tier orders and whose condition holds, whoever decides it. Of two alternatives, the chosen one.</summary>
-    public static IEnumerable<(Violation One, FurtherPenalty Penalty)> Of(CaseLaw law, Case caseFile, Penalty? penalty, DateOnly today) =>
-        from one in caseFile.Punished(penalty)
+    public static IEnumerable<(Violation One, FurtherPenalty Penalty)> ListOrdered(CaseLaw law, Case caseFile, Penalty? penalty, DateOnly today) =>
+        from one in caseFile.PunishedViolations(penalty)
         where one.Law is not null
-        let all = law.Terms(one, today).Further
+        let all = law.GetTier(one, today).Further
         let instead = penalty?.Instead == true
         from further in all
-        where all.Any(further.Replaces) ? instead : further.Order == Ordered.Shall && !(instead && all.Any(other => other.Replaces(further)))
-        where one.Law!.Holds(further, caseFile.Defied())
+        where all.Any(further.Replaces) ? instead : further.Order == Ordered.Shall && !(instead && all.Any(alternativeName => alternativeName.Replaces(further)))
+        where one.Law!.MeetsCondition(further, caseFile.HasDefiedOrder())
         select (one, further);
 
     /// <summary>The bureau's own kinds of penalty that are given up in favour of the other body's alternative.</summary>
-    public static List<string> Replaced(CaseLaw law, Case caseFile, Penalty penalty, DateOnly today) =>
+    public static List<string> ListReplacedKinds(CaseLaw law, Case caseFile, Penalty penalty, DateOnly today) =>
         [
-            .. from each in Of(law, caseFile, penalty, today)
-            from own in law.Terms(each.One, today).Further
-            where each.Penalty.Replaces(own)
-            from kind in own.Kinds
+            .. from each in ListOrdered(law, caseFile, penalty, today)
+            from ownPenalty in law.GetTier(each.One, today).Further
+            where each.Penalty.Replaces(ownPenalty)
+            from kind in ownPenalty.Kinds
             select kind,
         ];
 
     /// <summary>The reasons that were given for what this penalty lacks.</summary>
-    public static List<Forgone> Spared(CaseLaw law, Case caseFile, Penalty penalty, DateOnly today)
+    public static List<Forgone> ListExcused(CaseLaw law, Case caseFile, Penalty penalty, DateOnly today)
     {
-        var lacking = Lacking(law, caseFile, penalty, fineBarred: false, today).Select(each => (each.Step, each.Article)).ToHashSet();
-        lacking.UnionWith(Owed(law, caseFile, penalty, today).Select(each => (each.Referred.Step, each.Referred.Article)));
+        var lacking = ListMissing(law, caseFile, penalty, fineBarred: false, today).Select(each => (each.Step, each.Article)).ToHashSet();
+        lacking.UnionWith(ListReferrals(law, caseFile, penalty, today).Select(each => (each.Referred.Step, each.Referred.Article)));
         return caseFile.Forgone.FindAll(each => lacking.Contains((each.Step, each.Article)));
     }
 
     /// <summary>The penalties that another body must approve or decide and that are neither imposed nor forgone, one entry per body.</summary>
-    public static IEnumerable<OwedReferral> ByOthers(CaseLaw law, Case caseFile, Penalty penalty, DateOnly today) =>
-        Owed(law, caseFile, penalty, today)
+    public static IEnumerable<OwedReferral> ListOpenReferrals(CaseLaw law, Case caseFile, Penalty penalty, DateOnly today) =>
+        ListReferrals(law, caseFile, penalty, today)
             .Where(each =>
-                !caseFile.Forgone.Exists(reason => reason.Article == each.Referred.Article && reason.Step.StartsWith(Whom(each.By), StringComparison.Ordinal))
+                !caseFile.Forgone.Exists(reason => reason.Article == each.Referred.Article && reason.Step.StartsWith(DescribeReferral(each.By), StringComparison.Ordinal))
             );
 
-    private static IEnumerable<OwedReferral> Owed(CaseLaw law, Case caseFile, Penalty penalty, DateOnly today) =>
-        from each in Of(law, caseFile, penalty, today)
-        where each.Penalty.By is not null && !each.Penalty.Kinds.Any(penalty.Has)
+    private static IEnumerable<OwedReferral> ListReferrals(CaseLaw law, Case caseFile, Penalty penalty, DateOnly today) =>
+        from each in ListOrdered(law, caseFile, penalty, today)
+        where each.Penalty.By is not null && !each.Penalty.Kinds.Any(penalty.HasKind)
         group each by each.Penalty.By!.Value into body
         let first = body.First()
-        let step = Whom(body.Key) + string.Join('，', body.Select(one => one.Penalty.Named()).Distinct())
-        let article = ArticleOf(first.One, first.Penalty)
+        let step = DescribeReferral(body.Key) + string.Join('，', body.Select(one => one.Penalty.DescribeKinds()).Distinct())
+        let article = FormatArticle(first.One, first.Penalty)
         select new OwedReferral(
             body.Key,
             new ReferredPenalty(step, article, first.Penalty.If is null ? first.Penalty.When : null),
@@ -98,14 +98,14 @@ internal static class OrderedPenalties
     {
         List<ReferredPenalty> referred = [];
         if (caseFile.Daily is null && !penalty.IsNone())
-            referred.AddRange(ByOthers(law, caseFile, penalty, today).Select(each => each.Referred));
+            referred.AddRange(ListOpenReferrals(law, caseFile, penalty, today).Select(each => each.Referred));
         return penalty with { Referred = referred.Count > 0 ? referred : null };
     }
 
     /// <summary>The prefix of every step that a government has to approve.</summary>
     public const string ToGovernment = "报请人民政府批准";
 
-    private static string Whom(ImposedBy? by) =>
+    private static string DescribeReferral(ImposedBy? by) =>
         by switch
         {
             ImposedBy.Government => ToGovernment,
@@ -114,7 +114,7 @@ internal static class OrderedPenalties
         };
 
     /// <summary>The article of a further penalty, in the form used in papers.</summary>
-    public static string ArticleOf(Violation one, FurtherPenalty further) => further.Article is { } own ? CaseText.Article(own) : CaseText.Basis([one]);
+    public static string FormatArticle(Violation one, FurtherPenalty further) => further.Article is { } ownArticle ? CaseText.FormatArticle(ownArticle) : CaseText.CiteBasis([one]);
 }
 
 /// <summary>What one other body has to approve or decide in a case.</summary>

@@ -38,7 +38,7 @@ internal sealed record Penalty(bool Warning, Money? Fine, IReadOnlyList<string> 
     public bool IsNone() => this is { Warning: false, Fine: null, Other.Count: 0 };
 
     /// <summary>Whether the penalty includes a kind of <see cref="PenaltyKinds"/>, including the warning.</summary>
-    public bool Has(string kind) => kind == PenaltyKinds.Warning ? Warning : Other.Contains(kind);
+    public bool HasKind(string kind) => kind == PenaltyKinds.Warning ? Warning : Other.Contains(kind);
 
     /// <summary>The fine in yuan for one violation; null if it has no fine, or if a change of the decision stated only the total.</summary>
     public Money? FineFor(int violation) => Parts is null ? (violation == 1 ? Fine : null) : Parts.ElementAtOrDefault(violation - 1)?.Fine;

@@ -3,7 +3,7 @@ using Qingjian.Judgement.Causes;
 
 namespace Qingjian.Cases.Ordinary.Law;
 
-/// <summary>Kinds of penalty besides warning and fine (办法30 art 8). <see cref="ThresholdForCase.Heavy"/> decides which of them are heavy.</summary>
+/// <summary>Kinds of penalty besides warning and fine (办法30 art 8). <see cref="ThresholdForCase.ExplainHeavy"/> decides which of them are heavy.</summary>
 internal static class PenaltyKinds
 {
     public const string Warning = "警告",
@@ -15,7 +15,7 @@ internal static class PenaltyKinds
         Stop = "责令停产整治",
         CurbTrack = "curb";
 
-    /// <summary>The step that is pending while <see cref="CurbDue"/> is true.</summary>
+    /// <summary>The step that is pending while <see cref="IsCurbDue"/> is true.</summary>
     public const string CurbStep = "责令限产停产";
 
     public static readonly IReadOnlyList<string> All = [.. FurtherPenalty.Known.Where(kind => kind != Warning)];
@@ -23,9 +23,9 @@ internal static class PenaltyKinds
     /// <summary>Whether a kind suspends or revokes a licence.</summary>
     public static bool TakesLicence(string kind) => kind is "暂扣许可证件" or "吊销许可证件";
 
-    public static string? Unknown(IEnumerable<string> kinds) => kinds.FirstOrDefault(kind => !All.Contains(kind));
+    public static string? FindUnknownKind(IEnumerable<string> kinds) => kinds.FirstOrDefault(kind => !All.Contains(kind));
 
     /// <summary>The decision limits or stops production, and the order that carries this out is not made yet.</summary>
-    public static bool CurbDue(Case caseFile) =>
+    public static bool IsCurbDue(Case caseFile) =>
         !caseFile.DecidedElsewhere() && caseFile.Decision?.Penalty.Other.Count(kind => kind is Limit or Stop) > caseFile.Tracks.Count(track => track.Type == CurbTrack);
 }

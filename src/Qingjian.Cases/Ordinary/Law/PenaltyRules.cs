@@ -19,32 +19,32 @@ internal sealed record Proposal(CaseWork Work, Penalty Penalty)
     public static Proposal Latest(CaseWork work) => new(work, work.Case.Decision?.Penalty ?? work.Case.Notice?.Penalty ?? work.Case.Report!.Proposed);
 
     /// <summary>The basis of each punished violation. The basis of a daily fine was already checked in the case of the first fine.</summary>
-    public IEnumerable<(AppliedBasis, string)> Bases() =>
-        from one in Case.Daily is null && !Penalty.IsNone() ? Case.Punished(Penalty) : []
+    public IEnumerable<(AppliedBasis, string)> ListBases() =>
+        from one in Case.Daily is null && !Penalty.IsNone() ? Case.PunishedViolations(Penalty) : []
         where one.Law is not null
-        let basis = Work.Law.Applied(Case, one, On, Imposed.Of(one, Penalty)) with
+        let basis = Work.Law.ApplyBasis(Case, one, On, Imposed.Of(one, Penalty)) with
         {
             Confiscated = Case.Further.Count == 0 ? Penalty.Confiscated : null,
             Mitigated = one.Assessment?.Adjustment == "减轻",
-            ConditionWaits = one.Law!.Chosen.Terms().If == Aggravation.Defied && Case.Defied(),
+            ConditionWaits = one.Law!.Chosen.GetTier().If == Aggravation.Defied && Case.HasDefiedOrder(),
         }
-        select (basis, Case.About(one.Number, ""));
+        select (basis, Case.PrefixViolation(one.Number, ""));
 }
 
 /// <summary>The requirements on a penalty. The report, the decision and the check of the file all test these rules.</summary>
-internal sealed class PenaltyRules(Mandates mandates, ElementLaw elements, OneFine once, ImportedDataRule imported)
+internal sealed class PenaltyRules(Mandates mandates, ElementLaw elements, OneFine oneFine, ImportedDataRule imported)
 {
     public const string DaysAgree = "违法事实中的日期与登记的终了日适用同一法律";
 
     /// <summary>What would make the decision unlawful by its content.</summary>
     public Rule<Proposal>[] Content =>
         [
-            .. MeasurementRules.Content.Select(rule => rule.For<Proposal>(Measured)),
+            .. MeasurementRules.ContentRules.Select(rule => rule.For<Proposal>(LoadMeasurements)),
             new(
                 "conduct-unproven",
                 "除当事人的身份材料以外，还有证明违法行为的证据",
                 "行政处罚法第四十条",
-                async it => it.OnOwnReport && (await it.Work.Evidence()).All(piece => piece.Point is ProofPoint.Party or ProofPoint.Defence),
+                async it => it.OnOwnReport && (await it.Work.LoadEvidence()).All(piece => piece.Point is ProofPoint.Party or ProofPoint.Defence),
                 "案卷中只剩当事人的身份材料和申辩材料，没有证明违法行为的证据。请补充登记证据，或者建议不予处罚。"
             ),
             imported.Rule,
@@ -53,7 +53,7 @@ internal sealed class PenaltyRules(Mandates mandates, ElementLaw elements, OneFi
                 Lasts = true,
                 Defect = 20,
             },
-            .. OfEachBasis([
+            .. AdaptBasisRules([
                 BasisRules.FitsParty,
                 BasisRules.OurPower,
                 BasisRules.Assigned,
@@ -69,9 +69,9 @@ internal sealed class PenaltyRules(Mandates mandates, ElementLaw elements, OneFi
     /// <summary>The rules against a second fine for one act. The report can explain a likely duplicate, and the decision checks for duplicates fined since
     /// then.</summary>
     public IEnumerable<Rule<Proposal>> FinedOnce =>
-        OneFine.Rules.Select(rule => rule.For<Proposal>(it => it.Work.Once(() => once.Open(it.Case, it.Work.Cancellation))).When(it => it.Penalty.Fine is not null));
+        OneFine.Rules.Select(rule => rule.For<Proposal>(it => it.Work.LoadOnce(() => oneFine.ListUnexplained(it.Case, it.Work.Cancellation))).When(it => it.Penalty.Fine is not null));
 
-    public Rule<Proposal> SamplingEntered => MeasurementRules.Entered.For<Proposal>(Measured);
+    public Rule<Proposal> SamplingEntered => MeasurementRules.SamplingEntered.For<Proposal>(LoadMeasurements);
 
     /// <summary>The rules on the details that the report must state.</summary>
     public static Rule<Proposal>[] Particulars =>
@@ -80,7 +80,7 @@ internal sealed class PenaltyRules(Mandates mandates, ElementLaw elements, OneFi
                 "confiscation",
                 "没收违法所得的，写明数额",
                 "行政处罚法第二十八条第二款",
-                it => it.OnOwnReport && it.Penalty.Has(PenaltyKinds.Confiscation) && it.Penalty.Confiscated is null,
+                it => it.OnOwnReport && it.Penalty.HasKind(PenaltyKinds.Confiscation) && it.Penalty.Confiscated is null,
                 "没收违法所得须写明数额。"
             )
             {
@@ -91,7 +91,7 @@ internal sealed class PenaltyRules(Mandates mandates, ElementLaw elements, OneFi
                 "gains-unfound",
                 "没收违法所得的，写明数额是怎样认定的",
                 "",
-                it => it.OnOwnReport && it.Penalty.Has(PenaltyKinds.Confiscation) && it.Penalty.GainsFound is null,
+                it => it.OnOwnReport && it.Penalty.HasKind(PenaltyKinds.Confiscation) && it.Penalty.GainsFound is null,
                 "没收违法所得须写明数额是怎样认定的：所得的款项、算法和证据。"
             )
             {
@@ -102,7 +102,7 @@ internal sealed class PenaltyRules(Mandates mandates, ElementLaw elements, OneFi
                 "goods",
                 "没收非法财物的，写明名称和数量",
                 "",
-                it => it.OnOwnReport && it.Penalty.Has(PenaltyKinds.Goods) && it.Penalty.Goods is null,
+                it => it.OnOwnReport && it.Penalty.HasKind(PenaltyKinds.Goods) && it.Penalty.Goods is null,
                 "没收非法财物须写明名称和数量。"
             )
             {
@@ -122,20 +122,20 @@ internal sealed class PenaltyRules(Mandates mandates, ElementLaw elements, OneFi
             },
             new("days-differ", DaysAgree, "行政处罚法第三十六条、第三十七条", it =>
                 (
-                    from one in it is { OnOwnReport: true, Case.Daily: null } ? it.Case.Punished(it.Penalty) : []
-                    let why = it.Work.Law.Misdated(one.CauseCode, one.Facts, one.ActTo, one.FoundOn, one.Harm)
+                    from one in it is { OnOwnReport: true, Case.Daily: null } ? it.Case.PunishedViolations(it.Penalty) : []
+                    let why = it.Work.Law.CheckActEndDate(one.CauseCode, one.Facts, one.ActTo, one.FoundOn, one.Harm)
                     where why is not null
-                    select it.Case.About(one.Number, why)
+                    select it.Case.PrefixViolation(one.Number, why)
                 ).FirstOrDefault()
             ),
-            .. OfEachBasis(BasisRules.Reasons).Select(rule => rule.When(it => it.OnOwnReport)),
+            .. AdaptBasisRules(BasisRules.Reasons).Select(rule => rule.When(it => it.OnOwnReport)),
         ];
 
     public static readonly Rule<CaseWork> MonitorReviewed = new(
         "monitor-unreviewed",
         "作为证据的自动监测数据已经审核",
         "行政处罚法第四十一条",
-        async it => it.Case is { Daily: null, Report: not { PaperId: Elsewhere.Id } } && it.Case.RestsOnUnreviewedData(await it.Evidence()),
+        async it => it.Case is { Daily: null, Report: not { PaperId: Elsewhere.Id } } && it.Case.RestsOnUnreviewedData(await it.LoadEvidence()),
         "自动监测数据未经审核，不得作为处罚的证据。请先“审核监控记录”，或者排除该项证据。"
     )
     {
@@ -143,13 +143,13 @@ internal sealed class PenaltyRules(Mandates mandates, ElementLaw elements, OneFi
     };
 
     public Rule<Proposal> NothingOmitted =>
-        Ordered("条文规定应当作出的处罚都已作出，或者写明了理由", each => each.Act is null || Confiscates(each), defect: 12);
+        BuildMandateRule("条文规定应当作出的处罚都已作出，或者写明了理由", each => each.Act is null || IsConfiscation(each), defect: 12);
 
-    public Rule<Proposal> PersonsFiled => Ordered("条文规定应当处罚责任人员的，已经立案或者写明理由", each => each.Early, defect: null);
+    public Rule<Proposal> PersonsFiled => BuildMandateRule("条文规定应当处罚责任人员的，已经立案或者写明理由", each => each.Early, defect: null);
 
     public Rule<Proposal> ElementsProven =>
         new("elements-unproven", "违法行为的每个要件都有证据，或者写明了理由", "行政处罚法第四十条", async it =>
-            it.OnOwnReport && ElementProof.Gaps((await Proofs(it.Work)).Where(each => !each.IsExplained(it.Case)), it.Case.Punished(it.Penalty)) is { } gaps
+            it.OnOwnReport && ElementProof.DescribeGaps((await LoadProofs(it.Work)).Where(each => !each.IsExplained(it.Case)), it.Case.PunishedViolations(it.Penalty)) is { } gaps
                 ? $"{gaps}还没有证据，不能建议处罚。请“登记证据”；已有的证据能够证明的，请在“对应证据”中勾选；无须另行取证的，请在报告中写明理由，但监测数据不能用理由代替。"
                 : null
         )
@@ -157,30 +157,30 @@ internal sealed class PenaltyRules(Mandates mandates, ElementLaw elements, OneFi
             Lasts = true,
         };
 
-    public async Task<IReadOnlyList<ElementProof>> Proofs(CaseWork work) =>
-        await work.Once(async () => await elements.Proven(work.Case, await work.Evidence(), work.Db, work.Cancellation));
+    public async Task<IReadOnlyList<ElementProof>> LoadProofs(CaseWork work) =>
+        await work.LoadOnce(async () => await elements.LoadProofs(work.Case, await work.LoadEvidence(), work.Db, work.Cancellation));
 
     // A daily fine rests on re-inspections, which have their own rules.
-    private async Task<Measurements> Measured(Proposal it)
+    private async Task<Measurements> LoadMeasurements(Proposal it)
     {
-        var punished = it is { OnOwnReport: true, Case.Daily: null } ? it.Case.Punished(it.Penalty) : [];
-        var proofs = (await Proofs(it.Work))
+        var punished = it is { OnOwnReport: true, Case.Daily: null } ? it.Case.PunishedViolations(it.Penalty) : [];
+        var proofs = (await LoadProofs(it.Work))
             .Where(each => each.Element.Measured && punished.Any(one => one.Number == ViolationElement.Parse(each.Element.Id).Violation))
             .ToList();
-        var samplings = proofs.Count == 0 ? [] : await Sampling.Of(it.Work.Db, it.Case.Id, it.Work.Cancellation);
-        return elements.Measured(it.Case, proofs, await it.Work.Evidence(), samplings);
+        var samplings = proofs.Count == 0 ? [] : await Sampling.ListForCase(it.Work.Db, it.Case.Id, it.Work.Cancellation);
+        return elements.BuildMeasurements(it.Case, proofs, await it.Work.LoadEvidence(), samplings);
     }
 
-    private static bool Confiscates(Mandate mandate) => mandate.Kinds.Any(kind => kind is PenaltyKinds.Confiscation or PenaltyKinds.Goods);
+    private static bool IsConfiscation(Mandate mandate) => mandate.Kinds.Any(kind => kind is PenaltyKinds.Confiscation or PenaltyKinds.Goods);
 
-    private Rule<Proposal> Ordered(string condition, Predicate<Mandate> meant, int? defect) =>
-        new("ordered-by-law", condition, "", async it => mandates.Ahead(it.Case, it.Penalty, await it.Work.SubProcedures(), it.Work.Today).Find(meant)?.Why)
+    private Rule<Proposal> BuildMandateRule(string condition, Predicate<Mandate> matches, int? defect) =>
+        new("ordered-by-law", condition, "", async it => mandates.ListOwed(it.Case, it.Penalty, await it.Work.SubProcedures(), it.Work.Today).Find(matches)?.Why)
         {
             Lasts = true,
             Defect = defect,
         };
 
     // The form of a report or decision has none of the fields in which a basis is chosen.
-    private static IEnumerable<Rule<Proposal>> OfEachBasis(IEnumerable<Rule<AppliedBasis>> rules) =>
-        rules.Select(rule => rule.ForEach<Proposal>(it => it.Bases()) with { Field = rule.Field == "fine" ? "fine" : null });
+    private static IEnumerable<Rule<Proposal>> AdaptBasisRules(IEnumerable<Rule<AppliedBasis>> rules) =>
+        rules.Select(rule => rule.ForEach<Proposal>(it => it.ListBases()) with { Field = rule.Field == "fine" ? "fine" : null });
 }

@@ -10,21 +10,21 @@ namespace Qingjian.Cases.Ordinary.Law;
 /// <param name="Source">The provision that sets the threshold.</param>
 internal sealed record ThresholdForCase(decimal Person, decimal Organisation, bool Inclusive, string Source)
 {
-    public decimal For(PartyKind kind) => kind == PartyKind.Person ? Person : Organisation;
+    public decimal AmountFor(PartyKind kind) => kind == PartyKind.Person ? Person : Organisation;
 
     /// <summary>What makes a penalty a heavy one, in words, or null.</summary>
-    public string? Heavy(PartyKind kind, Penalty penalty) =>
-        HearingGrounds.Find(penalty.Other, penalty.Fine?.Yuan, penalty.Confiscated?.Yuan, For(kind), Inclusive) switch
+    public string? ExplainHeavy(PartyKind kind, Penalty penalty) =>
+        HearingGrounds.Find(penalty.Other, penalty.Fine?.Yuan, penalty.Confiscated?.Yuan, AmountFor(kind), Inclusive) switch
         {
             { Kinds: [_, ..] kinds } => $"拟{string.Join("、", kinds)}",
             { LargeFine: true } =>
-                $"较大数额罚款：{(penalty.Parts?.Count(part => part.Fine is not null) > 1 ? "各项合计 " : "")}{penalty.Fine} 元，门槛为{Said(kind)}",
-            { LargeConfiscation: true } => $"没收较大数额违法所得：{penalty.Confiscated} 元，门槛为{Said(kind)}",
+                $"较大数额罚款：{(penalty.Parts?.Count(part => part.Fine is not null) > 1 ? "各项合计 " : "")}{penalty.Fine} 元，门槛为{Describe(kind)}",
+            { LargeConfiscation: true } => $"没收较大数额违法所得：{penalty.Confiscated} 元，门槛为{Describe(kind)}",
             _ => penalty.Referred is { Count: > 0 } referred ? $"拟{string.Join("、", referred.Select(each => each.Step))}" : null,
         };
 
     /// <summary>For example 法人和其他组织 200,000 元以上.</summary>
-    public string Said(PartyKind kind) =>
-        $"{(kind == PartyKind.Person ? "个人" : "法人和其他组织")}{For(kind).ToString("#,0", CultureInfo.InvariantCulture)}元{(Inclusive ? "以上（含本数）" : "以上（不含本数）")}，"
+    public string Describe(PartyKind kind) =>
+        $"{(kind == PartyKind.Person ? "个人" : "法人和其他组织")}{AmountFor(kind).ToString("#,0", CultureInfo.InvariantCulture)}元{(Inclusive ? "以上（含本数）" : "以上（不含本数）")}，"
         + $"{Source}";
 }

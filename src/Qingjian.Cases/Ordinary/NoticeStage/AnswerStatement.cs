@@ -23,7 +23,7 @@ internal sealed class AnswerStatement(CaseServices services) : CaseAction<Answer
             ),
         ];
 
-    protected override Rule<CaseRequest<Request>>[] RequestRules => [CaseRules.Reasoned("findings").For<CaseRequest<Request>>(it => it.Request.Findings)];
+    protected override Rule<CaseRequest<Request>>[] RequestRules => [CaseRules.RequireReasons("findings").For<CaseRequest<Request>>(it => it.Request.Findings)];
 
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
@@ -39,8 +39,8 @@ internal sealed class AnswerStatement(CaseServices services) : CaseAction<Answer
             AnswerPaperId = paper.Id,
         };
         if (caseFile.Report is { } report)
-            caseFile.Report = Doubts.Answered(report, request.Findings);
-        work.AddHistory($"复核陈述申辩：{ArgumentFinding.Counted(request.Findings)}");
+            caseFile.Report = Doubts.AddDefenceDoubts(report, request.Findings);
+        work.AddHistory($"复核陈述申辩：{ArgumentFinding.DescribeCounts(request.Findings)}");
         return null;
     }
 }

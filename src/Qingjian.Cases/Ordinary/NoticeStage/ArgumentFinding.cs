@@ -8,21 +8,21 @@ namespace Qingjian.Cases.Ordinary.NoticeStage;
 internal sealed record ArgumentFinding(string Argument, bool Accepted, string Reason, bool? Partly = null)
 {
     /// <summary>采纳, 部分采纳 or 不采纳.</summary>
-    public static string Word(bool accepted, bool? partly) =>
+    public static string FormatVerdict(bool accepted, bool? partly) =>
         partly == true ? "部分采纳"
         : accepted ? "采纳"
         : "不采纳";
 
     /// <summary>E.g. 采纳1条，部分采纳1条，不采纳0条. Partly accepted arguments are mentioned only if there are any.</summary>
-    public static string Counted(IReadOnlyList<ArgumentFinding> findings)
+    public static string DescribeCounts(IReadOnlyList<ArgumentFinding> findings)
     {
-        var (partly, whole) = (findings.Count(each => each.Partly == true), findings.Count(each => each is { Accepted: true, Partly: not true }));
-        return $"采纳{whole}条，{(partly > 0 ? $"部分采纳{partly}条，" : "")}不采纳{findings.Count - whole - partly}条";
+        var (partly, accepted) = (findings.Count(each => each.Partly == true), findings.Count(each => each is { Accepted: true, Partly: not true }));
+        return $"采纳{accepted}条，{(partly > 0 ? $"部分采纳{partly}条，" : "")}不采纳{findings.Count - accepted - partly}条";
     }
 
     /// <summary>The answer as a form has it.</summary>
-    public string Word() => Word(Accepted, Partly);
+    public string FormatVerdict() => FormatVerdict(Accepted, Partly);
 
     /// <summary>The answer as a decision says it.</summary>
-    public string InDecision() => Accepted || Partly == true ? $"予以{Word()}" : "不予采纳";
+    public string FormatForDecision() => Accepted || Partly == true ? $"予以{FormatVerdict()}" : "不予采纳";
 }

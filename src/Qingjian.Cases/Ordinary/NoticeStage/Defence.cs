@@ -53,11 +53,11 @@ internal sealed record Defence
     public bool Unanswered => Statement is not null && AnsweredAt is null;
 
     /// <summary>The part of the defence that carries over when the notice is withdrawn: what is still unanswered remains, but a waiver does not.</summary>
-    public Defence? Open(HearingRecord? hearing)
+    public Defence? CarryOver(HearingRecord? hearing)
     {
-        var asked = hearing?.RecordedAt is null ? HearingAskedAt : null;
-        return Unanswered ? this with { HearingAskedAt = asked, HearingWaived = false }
-            : asked is not null ? new Defence { HearingAskedAt = asked, Agents = Agents }
+        var hearingAskedAt = hearing?.RecordedAt is null ? HearingAskedAt : null;
+        return Unanswered ? this with { HearingAskedAt = hearingAskedAt, HearingWaived = false }
+            : hearingAskedAt is not null ? new Defence { HearingAskedAt = hearingAskedAt, Agents = Agents }
             : null;
     }
 }

@@ -28,14 +28,14 @@ internal sealed record HearingRecord(DateTimeOffset At, string Place, string Cha
     public DateOnly DayAfter() => BeijingTime.DayOf(At).AddDays(1);
 
     /// <summary>Whether the recorder is the person of this name. The recorder's name is free text and may include unit and title.</summary>
-    public bool RecordedBy(string name)
+    public bool IsRecordedBy(string name)
     {
         var words = RecorderName.Split([.. RecorderName.Where(each => !char.IsLetter(each) && each != '·'), ' '], StringSplitOptions.RemoveEmptyEntries);
         return words.Contains(name) || string.Concat(words) == name;
     }
 
     /// <summary>The chair and the assessors.</summary>
-    public IEnumerable<(string PersonId, string Name)> Bench() => [(ChairId, ChairName), .. Assessors.Select(each => (each.PersonId, each.Name))];
+    public IEnumerable<(string PersonId, string Name)> ListPanel() => [(ChairId, ChairName), .. Assessors.Select(each => (each.PersonId, each.Name))];
 }
 
 /// <param name="PersonId">Object id.</param>

@@ -9,7 +9,7 @@ namespace Qingjian.Cases.Ordinary.NoticeStage;
 internal sealed record PartyWait(Case Case, DeadlineInstance? Window, DateOnly On)
 {
     public static async Task<PartyWait> Of(CaseWork work) =>
-        new(work.Case, await work.Once(() => work.Clocks.Latest(work.Case.Id, "statement", work.Cancellation)), work.Today);
+        new(work.Case, await work.LoadOnce(() => work.Clocks.FindLatest(work.Case.Id, "statement", work.Cancellation)), work.Today);
 }
 
 /// <summary>The rules that the party is heard, and the case reviewed and discussed, before the decision. They read no database, so the inbox uses them
@@ -17,15 +17,15 @@ internal sealed record PartyWait(Case Case, DeadlineInstance? Window, DateOnly O
 internal static class HearingRules
 {
     /// <summary>The step that the heads take without anybody requesting it.</summary>
-    public const string Discuss = "集体讨论";
+    public const string DiscussStep = "集体讨论";
 
-    private const string Told = "生态环境行政处罚办法第四十四条",
-        Discussing = DiscussionLaw.Article;
+    private const string NoticeArticle = "生态环境行政处罚办法第四十四条",
+        DiscussionArticle = DiscussionLaw.Article;
 
     public static readonly Rule<Case> NoticeServed = new(
         "notice-not-served",
         "事先告知书已经送达",
-        Told,
+        NoticeArticle,
         it => it.Notice?.ReceivedOn is null,
         "事先告知书尚未送达，不能作出决定。"
     )
@@ -34,17 +34,17 @@ internal static class HearingRules
     };
 
     /// <summary>Deciding earlier without an explicit waiver is a fatal defect.</summary>
-    public static readonly Rule<PartyWait>[] Waited =
+    public static readonly Rule<PartyWait>[] WaitingRules =
     [
         NoticeServed.For<PartyWait>(it => it.Case),
-        new("no-window", "陈述申辩期限已经起算", Told, it => !it.Case.WindowWaived() && it.Window is null, "没有陈述申辩期限的记录，请先登记告知书的送达。"),
+        new("no-window", "陈述申辩期限已经起算", NoticeArticle, it => !it.Case.IsWindowWaived() && it.Window is null, "没有陈述申辩期限的记录，请先登记告知书的送达。"),
         new("window-unknown", "陈述申辩期限能够计算", "", it =>
-            !it.Case.WindowWaived() && it.Window is { DueOn: null }
+            !it.Case.IsWindowWaived() && it.Window is { DueOn: null }
                 ? $"陈述申辩期限无法计算：{it.Window.Refusal} 待日历载入后再办理，或取得当事人签名的放弃声明。"
                 : null
         ),
-        new("window-open", "陈述申辩、申请听证的期限已经届满，或者当事人签名放弃", Told, it =>
-            !it.Case.WindowWaived() && it.Window?.DueOn is { } due && it.On <= due
+        new("window-open", "陈述申辩、申请听证的期限已经届满，或者当事人签名放弃", NoticeArticle, it =>
+            !it.Case.IsWindowWaived() && it.Window?.DueOn is { } due && it.On <= due
                 ? $"陈述申辩{(it.Case.Notice!.HearingOffered ? "、申请听证" : "")}期限至{BeijingTime.InChinese(due)}届满，期满次日起才能作出决定；当事人签名放弃的除外。"
                 : null
         ),
@@ -99,14 +99,14 @@ internal static class HearingRules
         },
     ];
 
-    public static readonly Rule<Case>[] Heard = [Answered, RecusalDecided, .. Hearing];
+    public static readonly Rule<Case>[] HeardRules = [Answered, RecusalDecided, .. Hearing];
 
     public static readonly Rule<Case> LegallyReviewed = new(
         "legal-review-needed",
         "须经法制审核的已经审核，此后没有新的事实、证据和申辩",
         "生态环境行政处罚办法第四十九条",
         it =>
-            CaseGuards.LegalReviewOrdered(it) is { } why && !it.LegalReviewStands()
+            CaseGuards.ExplainMandatoryReview(it) is { } why && !it.LegalReviewStands()
                 ? $"本案须经法制审核（{why}），{(it.LegalReview is null ? "没有审核或者没有通过" : "法制审核后取得了新的证据或者当事人又陈述申辩、听证，没有再次审核")}。请先提请法制审核。"
                 : null
     )
@@ -118,25 +118,25 @@ internal static class HearingRules
 
     public static readonly Rule<(Case Case, DiscussionNeed Need)>[] Discussed =
     [
-        new("discussion-needed", "须经集体讨论的已经讨论通过，此后事实、证据没有变化", Discussing, it =>
+        new("discussion-needed", "须经集体讨论的已经讨论通过，此后事实、证据没有变化", DiscussionArticle, it =>
             it.Need.Why is not null && !(it.Case.Discussion is { Agreed: true } held && held.EvidenceVersion == it.Case.EvidenceVersion)
-                ? $"本案须经集体讨论（{it.Need.Why}；{(it.Need.OwnRule ? "本局依" + Discussing + "自定" : Discussing)}），没有讨论或者没有通过。请局领导先“登记集体讨论”。"
+                ? $"本案须经集体讨论（{it.Need.Why}；{(it.Need.OwnRule ? "本局依" + DiscussionArticle + "自定" : DiscussionArticle)}），没有讨论或者没有通过。请局领导先“登记集体讨论”。"
                 : null
         )
         {
-            Todo = Discuss,
+            Todo = DiscussStep,
             Lasts = true,
             Defect = 17,
         },
         new(
             "discuss-again",
             "集体讨论后当事人又陈述申辩或者听证的，已经再次讨论",
-            Discussing,
-            it => it.Need.Why is not null && it.Case.Discussion is { } held && it.Case.HeardAfter(held.At),
+            DiscussionArticle,
+            it => it.Need.Why is not null && it.Case.Discussion is { } held && it.Case.WasHeardAfter(held.At),
             "集体讨论后当事人又陈述申辩或者听证，没有再次讨论。请再次讨论并“登记集体讨论”。"
         )
         {
-            Todo = Discuss,
+            Todo = DiscussStep,
             Lasts = true,
             Defect = 17,
         },

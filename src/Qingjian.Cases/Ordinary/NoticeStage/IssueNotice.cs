@@ -9,7 +9,7 @@ namespace Qingjian.Cases.Ordinary.NoticeStage;
 internal sealed class IssueNotice(CaseServices services, CaseLaw law, PaperTrust trust, DiscussionLaw discussion) : CaseAction<EmptyRequest>(services)
 {
     protected override async Task<bool> IsOffered(CaseWork work) =>
-        work.Case.Notice is null && (work.Case.Report?.Proposed.Fine is null || await work.FineBarred() is null);
+        work.Case.Notice is null && (work.Case.Report?.Proposed.Fine is null || await work.CheckFineAllowed() is null);
 
     protected override Rule<CaseWork>[] Rules =>
         [
@@ -42,19 +42,19 @@ internal sealed class IssueNotice(CaseServices services, CaseLaw law, PaperTrust
     {
         var caseFile = work.Case;
         var penalty = OrderedPenalties.WithReferred(law, caseFile, caseFile.Report!.Proposed, work.Today);
-        var threshold = law.Threshold(caseFile.Division, work.Today);
-        var (hearing, why) = threshold.Heavy(caseFile.Party.CountsAs(), penalty) is { } heavy
+        var threshold = law.GetHearingThreshold(caseFile.Division, work.Today);
+        var (offersHearing, hearingReason) = threshold.ExplainHeavy(caseFile.Party.CountsAs(), penalty) is { } heavy
             ? (true, $"应当告知听证权利（{heavy}）")
-            : (false, $"未达到听证门槛（{threshold.Said(caseFile.Party.CountsAs())}）");
-        var evidence = await work.Evidence();
-        var paper = await work.Issue(hearing ? "DOC18H" : "DOC18", _ =>
-            [.. PriorNotice.Blocks(caseFile, evidence, penalty, hearing, work.Limits, work.Today), .. caseFile.Daily?.Annex() ?? []]
+            : (false, $"未达到听证门槛（{threshold.Describe(caseFile.Party.CountsAs())}）");
+        var evidence = await work.LoadEvidence();
+        var paper = await work.Issue(offersHearing ? "DOC18H" : "DOC18", _ =>
+            [.. PriorNotice.Blocks(caseFile, evidence, penalty, offersHearing, work.Limits, work.Today), .. caseFile.Daily?.BuildAnnex() ?? []]
         );
-        caseFile.Notice = new Notice(paper.Id, penalty, hearing, why, work.Now) { Discussed = discussion.Told(caseFile, penalty, work.Today) };
+        caseFile.Notice = new Notice(paper.Id, penalty, offersHearing, hearingReason, work.Now) { Discussed = discussion.DetermineForNotice(caseFile, penalty, work.Today) };
         caseFile.AwaitedRules = null;
         // A hearing asked for under an earlier notice need not be asked for again.
-        caseFile.Defence = hearing ? caseFile.Defence?.Open(caseFile.Hearing) : null;
-        work.AddHistory($"制作{paper.Title} {paper.Number}，拟{CaseText.PenaltyLine(penalty)}", why);
+        caseFile.Defence = offersHearing ? caseFile.Defence?.CarryOver(caseFile.Hearing) : null;
+        work.AddHistory($"制作{paper.Title} {paper.Number}，拟{CaseText.PenaltyLine(penalty)}", hearingReason);
         return null;
     }
 }

@@ -79,16 +79,16 @@ internal sealed class NoticeHearing(CaseServices services, Rulebook book, IOffic
                 Field = "assessorIds",
             },
             new("withdrawal", "主持人、听证员没有回避，也不是本案的调查人员", "行政处罚法第六十四条", it =>
-                Barred(it.Case, it.Request.ChairId, CaseRoleKind.HearingChair, "chairId")
-                ?? it.Request.AssessorIds?.Select(id => Barred(it.Case, id, CaseRoleKind.HearingAssessor, "assessorIds")).FirstOrDefault(why => why is not null)
+                CheckMaySit(it.Case, it.Request.ChairId, CaseRoleKind.HearingChair, "chairId")
+                ?? it.Request.AssessorIds?.Select(id => CheckMaySit(it.Case, id, CaseRoleKind.HearingAssessor, "assessorIds")).FirstOrDefault(why => why is not null)
             ),
             new("hearing-too-soon", "能够在法定的通知期以前通知当事人", "行政处罚法第六十四条", it =>
-                TooSoon(it.Request.At, it.Today, book, Postpone(it.Today, book))
+                CheckNoticePeriod(it.Request.At, it.Today, book, SuggestLaterDay(it.Today, book))
             ),
             new("same-person", "记录员不是本案的调查人员", "环境行政处罚听证程序规定第八条", it =>
-                it.Case.Roles.Find(held =>
-                    held.Role is CaseRoleKind.Investigator or CaseRoleKind.FormerInvestigator
-                    && new HearingRecord(it.Request.At, "", "", "", it.Request.RecorderName.Trim(), "").RecordedBy(held.Name)
+                it.Case.Roles.Find(caseRole =>
+                    caseRole.Role is CaseRoleKind.Investigator or CaseRoleKind.FormerInvestigator
+                    && new HearingRecord(it.Request.At, "", "", "", it.Request.RecorderName.Trim(), "").IsRecordedBy(caseRole.Name)
                 )
                     is { } officer
                     ? $"{officer.Name}是本案的{CaseSeparation.WordOf(officer.Role)}，不得担任记录员，请另选一人。"
@@ -103,12 +103,12 @@ internal sealed class NoticeHearing(CaseServices services, Rulebook book, IOffic
     {
         var caseFile = work.Case;
         var (ids, reason) = (request.AssessorIds ?? [], UserInput.Line(request.SecretReason));
-        if (!(await Seat(work, request.ChairId, CaseRoleKind.HearingChair, "chairId")).Try(out var chair, out var why))
+        if (!(await AssignPanelMember(work, request.ChairId, CaseRoleKind.HearingChair, "chairId")).Try(out var chair, out var why))
             return why;
         var assessors = new List<Assessor>();
         foreach (var id in ids)
         {
-            if (!(await Seat(work, id, CaseRoleKind.HearingAssessor, "assessorIds")).Try(out var assessor, out why))
+            if (!(await AssignPanelMember(work, id, CaseRoleKind.HearingAssessor, "assessorIds")).Try(out var assessor, out why))
                 return why;
             assessors.Add(assessor);
         }
@@ -119,38 +119,38 @@ internal sealed class NoticeHearing(CaseServices services, Rulebook book, IOffic
             Secret = request.Secret,
             SecretReason = request.Secret is null ? null : reason,
         };
-        if (await work.VoidUnserved("已重新通知听证", "DOC20") is { } unvoided)
-            return unvoided;
-        caseFile.Hearing = hearing with { NoticePaperId = (await work.Issue("DOC20", head => HearingPapers.Notice(caseFile, hearing, head))).Id };
+        if (await work.VoidUnserved("已重新通知听证", "DOC20") is { } voidRefusal)
+            return voidRefusal;
+        caseFile.Hearing = hearing with { NoticePaperId = (await work.Issue("DOC20", head => HearingPapers.BuildNotice(caseFile, hearing, head))).Id };
         work.AddHistory($"通知听证：{PaperWords.Of(request.At)}，主持人 {chair.Name}{(request.Secret is null ? "" : "，不公开举行")}");
         return await work.Clocks.Pause(caseFile.Id, "decision", work.Today, "hearing", "听证", work.Cancellation);
     }
 
-    private async Task<Outcome<Assessor>> Seat(CaseWork work, string? id, CaseRoleKind role, string field)
+    private async Task<Outcome<Assessor>> AssignPanelMember(CaseWork work, string? id, CaseRoleKind role, string field)
     {
         var word = CaseSeparation.WordOf(role);
-        if (id is null || await people.Person(id, work.Cancellation) is not { } person)
+        if (id is null || await people.FindPerson(id, work.Cancellation) is not { } person)
             return Refusal.OfField("no-chair", field, $"没有找到{word}，请重新选择。");
-        if (work.AssignRole(id, person.Name, role, person.JobTitle) is { } same)
-            return same;
+        if (work.AssignRole(id, person.Name, role, person.JobTitle) is { } roleConflict)
+            return roleConflict;
         return new Assessor(id, person.Name, person.Organisation.Name + person.JobTitle);
     }
 
-    private static Refusal? Barred(Case caseFile, string id, CaseRoleKind role, string field)
+    private static Refusal? CheckMaySit(Case caseFile, string id, CaseRoleKind role, string field)
     {
-        var withdrawn =
+        var withdrawnName =
             caseFile.Recusal is { Granted: true } last && last.PersonId == id
                 ? last.Name
-                : caseFile.Roles.Find(held => held.PersonId == id && held.Role == CaseRoleKind.WithdrawnFromHearing)?.Name;
-        return withdrawn is null
+                : caseFile.Roles.Find(caseRole => caseRole.PersonId == id && caseRole.Role == CaseRoleKind.WithdrawnFromHearing)?.Name;
+        return withdrawnName is null
             ? CaseSeparation.Check(caseFile.Roles, id, role)
-            : Refusal.OfField("withdrawal", field, $"{withdrawn}已经回避，不能担任{CaseSeparation.WordOf(role)}，请另选一人。");
+            : Refusal.OfField("withdrawal", field, $"{withdrawnName}已经回避，不能担任{CaseSeparation.WordOf(role)}，请另选一人。");
     }
 
-    private static string Postpone(DateOnly today, Rulebook book)
+    private static string SuggestLaterDay(DateOnly today, Rulebook book)
     {
         for (var day = today; day < today.AddMonths(2); day = day.AddDays(1))
-            if (TooSoon(BeijingTime.StartOf(day), today, book, "") is null)
+            if (CheckNoticePeriod(BeijingTime.StartOf(day), today, book, "") is null)
                 return $"请改期：今天送达的，最早可以定在{BeijingTime.InChinese(day)}。";
         return "请改期。";
     }
@@ -160,7 +160,7 @@ internal sealed class NoticeHearing(CaseServices services, Rulebook book, IOffic
     /// <param name="served">Beijing day on which the notice is received.</param>
     /// <param name="book">Rules in force.</param>
     /// <param name="remedy">What to do about it, as the last sentence.</param>
-    public static Refusal? TooSoon(DateTimeOffset at, DateOnly served, Rulebook book, string remedy)
+    public static Refusal? CheckNoticePeriod(DateTimeOffset at, DateOnly served, Rulebook book, string remedy)
     {
         var day = BeijingTime.DayOf(at);
         if (book.Deadlines.Compute(new DeadlineRequest("hearing_notify", day)) is not DeadlineAnswer.Known(var latest))

@@ -17,25 +17,25 @@ internal sealed record PartyWindow(Case Case, DeadlineInstance? Statement, Deadl
     public static async Task<PartyWindow> Of(CaseWork work) =>
         new(
             work.Case,
-            await work.Clocks.Latest(work.Case.Id, "statement", work.Cancellation),
-            await work.Clocks.Latest(work.Case.Id, "hearing_request", work.Cancellation),
+            await work.Clocks.FindLatest(work.Case.Id, "statement", work.Cancellation),
+            await work.Clocks.FindLatest(work.Case.Id, "hearing_request", work.Cancellation),
             work.Today
         );
 
     /// <summary>Loads the window for the user who makes an entry. It stays open for an officer, because a letter may arrive after the last day.</summary>
-    public static async Task<PartyWindow> ToEnter(CaseWork work) => (await work.Once(() => Of(work))) with { OnPaper = work.Caller.EnterpriseId is null };
+    public static async Task<PartyWindow> LoadForCaller(CaseWork work) => (await work.LoadOnce(() => Of(work))) with { OnPaper = work.Caller.EnterpriseId is null };
 
     private bool OnPaper { get; init; }
 
-    public static readonly Rule<PartyWindow>[] ToState =
+    public static readonly Rule<PartyWindow>[] StatementRules =
     [
-        Served("陈述申辩"),
-        new("window-closed", "当事人在陈述申辩期限内提出", "", it => it.OnPaper ? null : Ended(it.Statement!, "陈述申辩", it.Today)),
+        RequireNoticeServed("陈述申辩"),
+        new("window-closed", "当事人在陈述申辩期限内提出", "", it => it.OnPaper ? null : CheckNotExpired(it.Statement!, "陈述申辩", it.Today)),
     ];
 
-    public static readonly Rule<PartyWindow>[] ToAskHearing =
+    public static readonly Rule<PartyWindow>[] HearingRequestRules =
     [
-        Served("申请听证"),
+        RequireNoticeServed("申请听证"),
         new(
             "no-hearing-right",
             "拟作的处罚达到听证门槛",
@@ -45,11 +45,11 @@ internal sealed record PartyWindow(Case Case, DeadlineInstance? Statement, Deadl
         ),
         new("hearing-waived", "当事人没有放弃听证", "", it => it.Case.Defence?.HearingWaived == true, "已书面放弃听证，不能再申请。"),
         new("hearing-asked", "还没有申请过听证", "", it => it.Case.Defence?.HearingAskedAt is not null, "已经申请听证，请等待听证通知。"),
-        new("window-closed", "当事人在申请听证的期限内提出", "", it => it.OnPaper ? null : Ended(it.Hearing!, "申请听证", it.Today)),
+        new("window-closed", "当事人在申请听证的期限内提出", "", it => it.OnPaper ? null : CheckNotExpired(it.Hearing!, "申请听证", it.Today)),
     ];
 
     /// <summary>Rights can be waived only under a served notice that is still valid. A party that has made a statement can only waive the hearing.</summary>
-    public static readonly Rule<Case>[] ToWaive =
+    public static readonly Rule<Case>[] WaiverRules =
     [
         new("case-state", "事先告知书已经送达", Article, it => it.Notice?.ReceivedOn is null, "事先告知书尚未送达，不能放弃陈述申辩。请在告知书送达后办理。"),
         new(
@@ -65,7 +65,7 @@ internal sealed record PartyWindow(Case Case, DeadlineInstance? Statement, Deadl
         "made-on",
         "提出日期在告知书送达之日到今天之间",
         "",
-        it => it.Window.MadeOn(it.Typed) is var day && day != it.Window.Today && (day > it.Window.Today || day < it.Window.Statement?.StartOn),
+        it => it.Window.ResolveSubmitDay(it.Typed) is var day && day != it.Window.Today && (day > it.Window.Today || day < it.Window.Statement?.StartOn),
         "提出日期应在告知书送达之日到今天之间，请核对。"
     )
     {
@@ -73,7 +73,7 @@ internal sealed record PartyWindow(Case Case, DeadlineInstance? Statement, Deadl
     };
 
     public static readonly Rule<(PartyWindow Window, DateOnly? Typed)> AskedInTime = new("window-closed", "书面的听证申请在期限内提出或者交邮", "", it =>
-        Ended(it.Window.Hearing!, "申请听证", it.Window.MadeOn(it.Typed))
+        CheckNotExpired(it.Window.Hearing!, "申请听证", it.Window.ResolveSubmitDay(it.Typed))
     )
     {
         Field = "on",
@@ -81,11 +81,11 @@ internal sealed record PartyWindow(Case Case, DeadlineInstance? Statement, Deadl
     };
 
     /// <summary>The Beijing day on which the party handed in or posted what is entered now. Only an officer can name an earlier one.</summary>
-    public DateOnly MadeOn(DateOnly? typed) => OnPaper ? typed ?? Today : Today;
+    public DateOnly ResolveSubmitDay(DateOnly? typed) => OnPaper ? typed ?? Today : Today;
 
-    private static Rule<PartyWindow> Served(string what) =>
-        new("case-state", "事先告知书已经送达", Article, it => it.Statement is null, $"事先告知书尚未送达，不能{what}。请在告知书送达后办理。");
+    private static Rule<PartyWindow> RequireNoticeServed(string rightName) =>
+        new("case-state", "事先告知书已经送达", Article, it => it.Statement is null, $"事先告知书尚未送达，不能{rightName}。请在告知书送达后办理。");
 
-    private static string? Ended(DeadlineInstance clock, string what, DateOnly day) =>
-        clock.DueOn is { } due && day > due ? $"{what}的期限已于{BeijingTime.InChinese(due)}届满（{clock.RuleSource}）。" : null;
+    private static string? CheckNotExpired(DeadlineInstance clock, string rightName, DateOnly day) =>
+        clock.DueOn is { } due && day > due ? $"{rightName}的期限已于{BeijingTime.InChinese(due)}届满（{clock.RuleSource}）。" : null;
 }

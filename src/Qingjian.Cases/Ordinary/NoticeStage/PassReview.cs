@@ -17,7 +17,7 @@ internal sealed class PassReview(CaseServices services, PaperTrust trust) : Case
 
     protected override CaseRoleKind? Role => CaseRoleKind.Reviewer;
 
-    protected override Task<bool> IsOffered(CaseWork work) => Task.FromResult(!work.Case.Stands(work.Case.Review));
+    protected override Task<bool> IsOffered(CaseWork work) => Task.FromResult(!work.Case.IsReviewValid(work.Case.Review));
 
     protected override Rule<CaseWork>[] Rules => [CaseRules.PaperFileEntered, CaseRules.BasisCurrent];
 
@@ -28,7 +28,7 @@ internal sealed class PassReview(CaseServices services, PaperTrust trust) : Case
         var (caseFile, items) = (work.Case, work.Approval!.Items);
         var paper = await work.Issue("DOC17", _ => ReviewOpinion.Blocks(caseFile, items, request.Opinion, work.Caller.Name, work.Today));
         caseFile.Review = Review.Of(work, request.Opinion, paper.Id);
-        var awaited = caseFile.Report!.Proposed.IsNone() ? [] : await trust.Missing(caseFile, work.Cancellation);
+        var awaited = caseFile.Report!.Proposed.IsNone() ? [] : await trust.ListUnconfirmed(caseFile, work.Cancellation);
         caseFile.AwaitedRules = awaited.Count == 0 ? null : NameList.Of(awaited.Select(rule => rule.Digest));
         work.AddHistory("审查通过", request.Opinion);
         return null;

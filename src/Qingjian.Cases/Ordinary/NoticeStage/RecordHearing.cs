@@ -38,8 +38,8 @@ internal sealed class RecordHearing(CaseServices services) : CaseAction<RecordHe
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var (caseFile, hearing) = (work.Case, work.Case.Hearing!);
-        var held = hearing with { Course = request.Course.Trim(), Opinion = request.Opinion.Trim(), PartyAbsent = request.PartyAbsent, RecordedAt = work.Now };
-        caseFile.Hearing = held with { RecordPaperId = (await work.Issue("DOC21", _ => HearingPapers.Minutes(caseFile, held))).Id };
+        var recorded = hearing with { Course = request.Course.Trim(), Opinion = request.Opinion.Trim(), PartyAbsent = request.PartyAbsent, RecordedAt = work.Now };
+        caseFile.Hearing = recorded with { RecordPaperId = (await work.Issue("DOC21", _ => HearingPapers.BuildMinutes(caseFile, recorded))).Id };
         work.AddHistory(request.PartyAbsent ? "登记听证笔录（当事人无正当理由未到场，视为放弃，听证终止）" : "登记听证笔录");
         return await work.Clocks.Resume(caseFile.Id, "decision", hearing.DayAfter(), "hearing", work.Cancellation);
     }

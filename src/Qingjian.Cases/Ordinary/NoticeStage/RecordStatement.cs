@@ -13,27 +13,27 @@ internal sealed class RecordStatement(CaseServices services, FileStore files) : 
         [FormField("提出日期", Optional = true, Hint = "当面提交的填收到的日期，邮寄的填邮戳日期。")] DateOnly? On = null
     ) : IRequest;
 
-    protected override Task<bool> IsOffered(CaseWork work) => Allowed(work);
+    protected override Task<bool> IsOffered(CaseWork work) => PassesRules(work);
 
-    protected override Rule<CaseWork>[] Rules => [.. PartyWindow.ToState.Select(rule => rule.For<CaseWork>(PartyWindow.ToEnter))];
+    protected override Rule<CaseWork>[] Rules => [.. PartyWindow.StatementRules.Select(rule => rule.For<CaseWork>(PartyWindow.LoadForCaller))];
 
     protected override Rule<CaseRequest<Request>>[] RequestRules =>
-        [PartyWindow.DayFits.For<CaseRequest<Request>>(async it => (await PartyWindow.ToEnter(it.Work), it.Request.On))];
+        [PartyWindow.DayFits.For<CaseRequest<Request>>(async it => (await PartyWindow.LoadForCaller(it.Work), it.Request.On))];
 
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var caseFile = work.Case;
-        var day = (await PartyWindow.ToEnter(work)).MadeOn(request.On);
+        var day = (await PartyWindow.LoadForCaller(work)).ResolveSubmitDay(request.On);
         var sheets = await files.Find([.. request.FileIds], work.Cancellation);
         if (sheets.Count != request.FileIds.Distinct().Count())
             return Refusal.OfField("no-file", "fileIds", "有附件没有找到，请重新上传。");
         foreach (var sheet in sheets)
             work.Audit.AttachFile(sheet.Id, sheet.Sha256, sheet.Size);
-        var before = caseFile.Defence ?? new Defence();
-        caseFile.Defence = before with
+        var previous = caseFile.Defence ?? new Defence();
+        caseFile.Defence = previous with
         {
-            Statement = before.Statement is { } said ? $"{said}\n{BeijingTime.InChinese(day)}补充：{request.Text.Trim()}" : request.Text.Trim(),
-            FileIds = [.. before.FileIds.Union(request.FileIds)],
+            Statement = previous.Statement is { } earlierStatement ? $"{earlierStatement}\n{BeijingTime.InChinese(day)}补充：{request.Text.Trim()}" : request.Text.Trim(),
+            FileIds = [.. previous.FileIds.Union(request.FileIds)],
             StatedAt = work.Now,
             StatedOn = day == work.Today ? null : day,
             StatedByName = work.Caller.EnterpriseId is null ? caseFile.Party.Name : work.Caller.Name,
@@ -45,8 +45,8 @@ internal sealed class RecordStatement(CaseServices services, FileStore files) : 
         // New evidence of the party reopens legal review and discussion (评查细则 items 17, 19).
         if (request.FileIds.Count > 0)
             caseFile.EvidenceVersion++;
-        caseFile.HearParty();
-        work.AddHistory(before.Statement is null ? "提出陈述申辩" : "补充陈述申辩", request.Text.Trim());
+        caseFile.ReturnToNotified();
+        work.AddHistory(previous.Statement is null ? "提出陈述申辩" : "补充陈述申辩", request.Text.Trim());
         return null;
     }
 }

@@ -8,7 +8,7 @@ internal sealed class ReportHearing(CaseServices services) : CaseAction<ReportHe
 {
     internal sealed record Request(long Version, [FormField("争议焦点", MaxLength = 4000)] string Disputes, [FormField("处理意见", MaxLength = 4000)] string Opinion) : IRequest;
 
-    protected override Task<bool> IsOffered(CaseWork work) => Allowed(work);
+    protected override Task<bool> IsOffered(CaseWork work) => PassesRules(work);
 
     protected override Rule<CaseWork>[] Rules =>
         [
@@ -27,7 +27,7 @@ internal sealed class ReportHearing(CaseServices services) : CaseAction<ReportHe
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var (caseFile, hearing) = (work.Case, work.Case.Hearing!);
-        var paper = await work.Issue("DOC22", head => HearingPapers.Report(caseFile, hearing, request.Disputes.Trim(), request.Opinion.Trim(), head.Day));
+        var paper = await work.Issue("DOC22", head => HearingPapers.BuildReport(caseFile, hearing, request.Disputes.Trim(), request.Opinion.Trim(), head.Day));
         caseFile.Hearing = hearing with { ReportPaperId = paper.Id };
         work.AddHistory($"提交听证报告 {paper.Number}");
         return null;

@@ -13,20 +13,20 @@ internal sealed class RequestHearing(CaseServices services, FileStore files) : C
         [FormField("听证申请书", Optional = true)] string? FileId = null
     ) : IRequest;
 
-    protected override Task<bool> IsOffered(CaseWork work) => Allowed(work);
+    protected override Task<bool> IsOffered(CaseWork work) => PassesRules(work);
 
-    protected override Rule<CaseWork>[] Rules => [.. PartyWindow.ToAskHearing.Select(rule => rule.For<CaseWork>(PartyWindow.ToEnter))];
+    protected override Rule<CaseWork>[] Rules => [.. PartyWindow.HearingRequestRules.Select(rule => rule.For<CaseWork>(PartyWindow.LoadForCaller))];
 
     protected override Rule<CaseRequest<Request>>[] RequestRules =>
         [
-            PartyWindow.DayFits.For<CaseRequest<Request>>(async it => (await PartyWindow.ToEnter(it.Work), it.Request.On)),
-            PartyWindow.AskedInTime.For<CaseRequest<Request>>(async it => (await PartyWindow.ToEnter(it.Work), it.Request.On)),
+            PartyWindow.DayFits.For<CaseRequest<Request>>(async it => (await PartyWindow.LoadForCaller(it.Work), it.Request.On)),
+            PartyWindow.AskedInTime.For<CaseRequest<Request>>(async it => (await PartyWindow.LoadForCaller(it.Work), it.Request.On)),
         ];
 
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var caseFile = work.Case;
-        var day = (await PartyWindow.ToEnter(work)).MadeOn(request.On);
+        var day = (await PartyWindow.LoadForCaller(work)).ResolveSubmitDay(request.On);
         if (request.FileId is { } id)
         {
             if ((await files.Find([id], work.Cancellation)).SingleOrDefault() is not { } sheet)
@@ -35,7 +35,7 @@ internal sealed class RequestHearing(CaseServices services, FileStore files) : C
         }
         caseFile.Defence = (caseFile.Defence ?? new Defence()) with { HearingAskedAt = day == work.Today ? work.Now : BeijingTime.StartOf(day) };
         await work.Clocks.End(caseFile.Id, "hearing_request", day, "已申请听证", work.Cancellation);
-        caseFile.HearParty();
+        caseFile.ReturnToNotified();
         work.AddHistory("申请听证", request.Reason);
         return null;
     }

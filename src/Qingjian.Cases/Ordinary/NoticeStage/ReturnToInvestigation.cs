@@ -10,7 +10,7 @@ internal sealed class ReturnToInvestigation(CaseServices services) : CaseAction<
 {
     protected override CaseRoleKind? Role => CaseRoleKind.Reviewer;
 
-    protected override CaseRoleKind? RoleIn(Case caseFile) => ChangedLaw.Returner(caseFile.State).Role;
+    protected override CaseRoleKind? RoleIn(Case caseFile) => ChangedLaw.GetReturningRole(caseFile.State).Role;
 
     protected override Task<Refusal?> Execute(CaseWork work, ReasonRequest request) => SendBack(work);
 
@@ -18,13 +18,13 @@ internal sealed class ReturnToInvestigation(CaseServices services) : CaseAction<
     public static async Task<Refusal?> SendBack(CaseWork work)
     {
         var caseFile = work.Case;
-        var resumes = caseFile.Hearing?.DayAfter() is { } after && after < work.Today ? after : work.Today;
-        caseFile.Defence = caseFile.Defence?.Open(caseFile.Hearing);
+        var resumeOn = caseFile.Hearing?.DayAfter() is { } after && after < work.Today ? after : work.Today;
+        caseFile.Defence = caseFile.Defence?.CarryOver(caseFile.Hearing);
         caseFile.ReturnedReport = caseFile.Report;
         (caseFile.Report, caseFile.Review, caseFile.Notice, caseFile.Hearing, caseFile.LegalReview, caseFile.Discussion) = (null, null, null, null, null, null);
         caseFile.SentBack = true;
         await work.EndWindow("退回补充调查");
         return await work.VoidUnserved("案件退回补充调查", "DOC18", "DOC18H", "DOC20")
-            ?? await work.Clocks.Resume(caseFile.Id, "decision", resumes, "hearing", work.Cancellation);
+            ?? await work.Clocks.Resume(caseFile.Id, "decision", resumeOn, "hearing", work.Cancellation);
     }
 }

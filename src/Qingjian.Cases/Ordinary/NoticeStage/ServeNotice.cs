@@ -3,7 +3,7 @@ namespace Qingjian.Cases.Ordinary.NoticeStage;
 /// <summary>送达事先告知书: from the day of receipt the party may state its case and, where it was offered, ask for a hearing.</summary>
 internal sealed class ServeNotice(CaseServices services, Rulebook book, FileStore files) : ServePaper(services, book, files)
 {
-    protected override bool Fits(Paper paper) => paper.IsNotice();
+    protected override bool AppliesTo(Paper paper) => paper.IsNotice();
 
     protected override Rule<CaseWork>[] PaperRules =>
         [
@@ -11,7 +11,7 @@ internal sealed class ServeNotice(CaseServices services, Rulebook book, FileStor
             new("notice-superseded", "告知书没有被新的取代", "", it => it.Case.Notice?.PaperId != it.Sheet.Id, "这份告知书已被新的告知书取代，不能送达。"),
         ];
 
-    protected override async Task<Refusal?> Follow(CaseWork work, Paper paper, DateOnly received)
+    protected override async Task<Refusal?> ApplyReceipt(CaseWork work, Paper paper, DateOnly received)
     {
         var caseFile = work.Case;
         caseFile.Notice = caseFile.Notice! with { ReceivedOn = received };

@@ -15,10 +15,10 @@ internal sealed class WaiveStatement(CaseServices services, FileStore files) : C
     ) : IRequest;
 
     protected override async Task<bool> IsOffered(CaseWork work) =>
-        await Allowed(work)
-        && (work.Case.Defence is null or { Statement: null, WaivedAt: null } || PartyWindow.ToAskHearing.FirstBroken(await PartyWindow.Of(work)) is null);
+        await PassesRules(work)
+        && (work.Case.Defence is null or { Statement: null, WaivedAt: null } || PartyWindow.HearingRequestRules.FindFirstBroken(await PartyWindow.Of(work)) is null);
 
-    protected override Rule<CaseWork>[] Rules => [.. PartyWindow.ToWaive.Select(rule => rule.For<CaseWork>(it => it.Case))];
+    protected override Rule<CaseWork>[] Rules => [.. PartyWindow.WaiverRules.Select(rule => rule.For<CaseWork>(it => it.Case))];
 
     protected override Rule<CaseRequest<Request>>[] RequestRules =>
         [
@@ -45,28 +45,28 @@ internal sealed class WaiveStatement(CaseServices services, FileStore files) : C
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var caseFile = work.Case;
-        var before = caseFile.Defence ?? new Defence();
-        var stated = before.Statement is not null;
+        var previous = caseFile.Defence ?? new Defence();
+        var hasStated = previous.Statement is not null;
         var sheet = request.FileId is null ? null : (await files.Find([request.FileId], work.Cancellation)).SingleOrDefault();
         if (sheet is not null)
             work.Audit.AttachFile(sheet.Id, sheet.Sha256, sheet.Size);
-        var hearing = request.Hearing && caseFile.Notice!.HearingOffered;
-        var afterwards = hearing && (stated || before.WaivedAt is not null);
+        var waivesHearing = request.Hearing && caseFile.Notice!.HearingOffered;
+        var hearingOnly = waivesHearing && (hasStated || previous.WaivedAt is not null);
         var rights =
-            stated ? "听证"
-            : hearing || before.HearingWaived ? "陈述申辩和听证"
+            hasStated ? "听证"
+            : waivesHearing || previous.HearingWaived ? "陈述申辩和听证"
             : "陈述申辩";
-        caseFile.Defence = before with
+        caseFile.Defence = previous with
         {
-            WaivedAt = stated ? null : work.Now,
+            WaivedAt = hasStated ? null : work.Now,
             WaivedByName =
-                stated ? null
+                hasStated ? null
                 : work.Caller.EnterpriseId is null ? caseFile.Party.Name
                 : work.Caller.Name,
-            WaiverFileId = afterwards ? before.WaiverFileId : sheet?.Id,
-            HearingWaiverFileId = afterwards ? sheet?.Id : before.HearingWaiverFileId,
-            HearingWaived = hearing || before.HearingWaived,
-            HearingAskedAt = hearing && caseFile.Hearing is null ? null : before.HearingAskedAt,
+            WaiverFileId = hearingOnly ? previous.WaiverFileId : sheet?.Id,
+            HearingWaiverFileId = hearingOnly ? sheet?.Id : previous.HearingWaiverFileId,
+            HearingWaived = waivesHearing || previous.HearingWaived,
+            HearingAskedAt = waivesHearing && caseFile.Hearing is null ? null : previous.HearingAskedAt,
             WaiverText = $"{caseFile.Party.Name}已收到行政处罚事先告知书，知悉拟处罚的事实、理由、依据和内容，自愿放弃{rights}的权利。",
         };
         work.Audit.AddEvidence(
@@ -81,11 +81,11 @@ internal sealed class WaiveStatement(CaseServices services, FileStore files) : C
             }
         );
         // A statement may be added to until its time is over.
-        if (!stated)
+        if (!hasStated)
             await work.Clocks.End(caseFile.Id, "statement", work.Today, "当事人放弃", work.Cancellation);
-        if (hearing)
+        if (waivesHearing)
             await work.Clocks.End(caseFile.Id, "hearing_request", work.Today, "当事人放弃", work.Cancellation);
-        work.AddHistory($"签署放弃{(afterwards ? "听证" : rights)}声明");
+        work.AddHistory($"签署放弃{(hearingOnly ? "听证" : rights)}声明");
         return null;
     }
 }

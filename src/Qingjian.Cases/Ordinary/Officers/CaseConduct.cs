@@ -6,17 +6,17 @@ namespace Qingjian.Cases.Ordinary.Officers;
 internal sealed class CaseConduct(MattersDb db) : IConduct
 {
     // 监测数据弄虚作假 and 逃避监管方式排放 of the catalogue of violations.
-    private static readonly string[] False = ["V011", "V012", "V401"],
-        Evading = ["V005", "V006"];
+    private static readonly string[] FalseDataCauses = ["V011", "V012", "V401"],
+        EvasionCauses = ["V005", "V006"];
 
-    public async Task<IReadOnlyList<Deed>> Of(string kind, IReadOnlyCollection<string>? enterpriseIds, DateOnly from, DateOnly to, CancellationToken ct)
+    public async Task<IReadOnlyList<Deed>> ListDeeds(string kind, IReadOnlyCollection<string>? enterpriseIds, DateOnly from, DateOnly to, CancellationToken ct)
     {
         if (kind is not ("penalty" or "open-case" or "false-data" or "evasion"))
             return [];
         var cases = db.OnRecord<Case>().Where(c => c.EnterpriseId != null && (enterpriseIds == null || enterpriseIds.Contains(c.EnterpriseId)));
         // A case that had an event on a day was last acted on no earlier than that day, so this filter loses nothing.
         var since = BeijingTime.StartOf(from);
-        var lately = cases.Where(c => c.ActedAt >= since);
+        var recentCases = cases.Where(c => c.ActedAt >= since);
         var deeds = kind switch
         {
             "open-case" => cases
@@ -24,7 +24,7 @@ internal sealed class CaseConduct(MattersDb db) : IConduct
                 .Select(c => new Deed(c.EnterpriseId!, c.FiledOn!.Value, c.Number, "/cases/" + c.Id))
                 .AsAsyncEnumerable(),
             // Cases are large, so only their decisions are read.
-            "penalty" => lately
+            "penalty" => recentCases
                 .Select(c => new
                 {
                     c.Id,
@@ -33,8 +33,8 @@ internal sealed class CaseConduct(MattersDb db) : IConduct
                     c.Undone,
                 })
                 .AsAsyncEnumerable()
-                .SelectMany(c => PenaltyOf(c.Id, c.EnterpriseId!, c.Decision, c.Undone)),
-            _ => PenalisedFor(lately, kind == "false-data" ? False : Evading),
+                .SelectMany(c => ToPenaltyDeeds(c.Id, c.EnterpriseId!, c.Decision, c.Undone)),
+            _ => ListPenalisedFor(recentCases, kind == "false-data" ? FalseDataCauses : EvasionCauses),
         };
         return await deeds
             .Where(deed => deed.On >= from && deed.On <= to)
@@ -43,18 +43,18 @@ internal sealed class CaseConduct(MattersDb db) : IConduct
             .ToListAsync(ct);
     }
 
-    private static IAsyncEnumerable<Deed> PenalisedFor(IQueryable<Case> cases, string[] causes) =>
+    private static IAsyncEnumerable<Deed> ListPenalisedFor(IQueryable<Case> cases, string[] causes) =>
         cases
             .Where(c => causes.Contains(c.CauseCode) || (string)(object)c.Further != "[]")
             .AsAsyncEnumerable()
-            .Where(c => causes.Intersect(Causes(c)).Any())
-            .SelectMany(c => PenaltyOf(c.Id, c.EnterpriseId!, c.Decision, c.Undone));
+            .Where(c => causes.Intersect(ListPunishedCauses(c)).Any())
+            .SelectMany(c => ToPenaltyDeeds(c.Id, c.EnterpriseId!, c.Decision, c.Undone));
 
-    private static Deed[] PenaltyOf(string id, string enterpriseId, Decision? standing, IEnumerable<UndoneDecision> undone) =>
+    private static Deed[] ToPenaltyDeeds(string id, string enterpriseId, Decision? standing, IEnumerable<UndoneDecision> undone) =>
         Case.FirstDecision(standing, undone) is { NoPenalty: false } first ? [new(enterpriseId, first.On, standing!.Number, $"/cases/{id}")] : [];
 
-    private static IEnumerable<string> Causes(Case one) => one.Punished(one.Decision?.Penalty).Select(each => each.CauseCode);
+    private static IEnumerable<string> ListPunishedCauses(Case caseFile) => caseFile.PunishedViolations(caseFile.Decision?.Penalty).Select(each => each.CauseCode);
 
     /// <summary>The day of its penalty; null while it has none.</summary>
-    public static DateOnly? Penalised(Case one) => one.FirstDecision() is { NoPenalty: false } decision ? decision.On : null;
+    public static DateOnly? FindPenaltyDay(Case caseFile) => caseFile.FirstDecision() is { NoPenalty: false } decision ? decision.On : null;
 }

@@ -6,7 +6,7 @@ namespace Qingjian.Cases.Ordinary.Officers;
 internal static class CaseSeparation
 {
     // Pairs that one person may never hold on one case.
-    private static readonly (CaseRoleKind A, CaseRoleKind B)[] Apart =
+    private static readonly (CaseRoleKind A, CaseRoleKind B)[] ConflictingRoles =
     [
         (Investigator, FilingApprover),
         (Investigator, Reviewer),
@@ -24,15 +24,15 @@ internal static class CaseSeparation
     /// <summary>Refuses when the person already stands on the case in a role that excludes the wanted one.</summary>
     public static Refusal? Check(IEnumerable<CaseRole> roles, string personId, CaseRoleKind wanted)
     {
-        foreach (var held in roles.Where(r => r.PersonId == personId))
-            if (Apart.Any(pair => pair == (As(held), wanted) || pair == (wanted, As(held))))
+        foreach (var heldRole in roles.Where(r => r.PersonId == personId))
+            if (ConflictingRoles.Any(pair => pair == (EffectiveRole(heldRole), wanted) || pair == (wanted, EffectiveRole(heldRole))))
             {
                 var article =
-                    As(held) == Investigator ? ArticleOf(wanted)
-                    : wanted == Investigator ? ArticleOf(held.Role)
+                    EffectiveRole(heldRole) == Investigator ? ArticleOf(wanted)
+                    : wanted == Investigator ? ArticleOf(heldRole.Role)
                     : null;
                 var why = article ?? "调查、审查、法制审核与决定相分离";
-                return Refusal.OfCaller("same-person", $"{held.Name}是本案的{WordOf(held.Role)}，不得再担任{WordOf(wanted)}（{why}）。请由其他人员办理。");
+                return Refusal.OfCaller("same-person", $"{heldRole.Name}是本案的{WordOf(heldRole.Role)}，不得再担任{WordOf(wanted)}（{why}）。请由其他人员办理。");
             }
         return null;
     }
@@ -44,9 +44,9 @@ internal static class CaseSeparation
     /// <summary>Builds the rule for a step in which the user takes on a role.</summary>
     /// <param name="usual">The role as the list of conditions names it.</param>
     /// <param name="role">The role in one case.</param>
-    public static Rule<CaseWork> Rule(CaseRoleKind usual, Func<Case, CaseRoleKind?> role)
+    public static Rule<CaseWork> BuildRule(CaseRoleKind usual, Func<Case, CaseRoleKind?> role)
     {
-        var others = Apart.Where(pair => pair.A == usual || pair.B == usual).Select(pair => pair.A == usual ? pair.B : pair.A).ToList();
+        var others = ConflictingRoles.Where(pair => pair.A == usual || pair.B == usual).Select(pair => pair.A == usual ? pair.B : pair.A).ToList();
         // If several roles conflict with this role, the refusal cites the article only for the conflict that the law names.
         var article = others is [Investigator] ? ArticleOf(usual) : null;
         return new("same-person", $"办理人不是本案的{string.Join('、', others.Select(WordOf))}", article ?? "", it =>
@@ -63,10 +63,10 @@ internal static class CaseSeparation
             _ => null,
         };
 
-    private static CaseRoleKind As(CaseRole held) => held.Role == FormerInvestigator ? Investigator : held.Role;
+    private static CaseRoleKind EffectiveRole(CaseRole heldRole) => heldRole.Role == FormerInvestigator ? Investigator : heldRole.Role;
 
     /// <summary>Everybody who may not take the role on this case.</summary>
-    public static IReadOnlyList<string> Barred(IReadOnlyList<CaseRole> roles, CaseRoleKind wanted) =>
+    public static IReadOnlyList<string> ListBarredPeople(IReadOnlyList<CaseRole> roles, CaseRoleKind wanted) =>
         [.. roles.Select(r => r.PersonId).Distinct().Where(person => Check(roles, person, wanted) is not null)];
 
     public static string WordOf(CaseRoleKind role) =>

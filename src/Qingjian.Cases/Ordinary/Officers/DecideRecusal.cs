@@ -42,34 +42,34 @@ internal sealed class DecideRecusal(CaseServices services, Successor successor) 
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         var caseFile = work.Case;
-        var asked = caseFile.Recusal! with { Granted = request.Granted, AnswerReason = request.Reason.Trim() };
-        var then = "";
-        if (request.Granted && caseFile.IsHandledBy(asked.PersonId))
+        var recusal = caseFile.Recusal! with { Granted = request.Granted, AnswerReason = request.Reason.Trim() };
+        var consequenceText = "";
+        if (request.Granted && caseFile.IsHandledBy(recusal.PersonId))
         {
-            if (!(await successor.Takes(work, asked.PersonId, request.SuccessorId)).Try(out var comes, out var why))
+            if (!(await successor.TakeOver(work, recusal.PersonId, request.SuccessorId)).Try(out var newOfficer, out var why))
                 return why;
-            then = $"本案改由{comes.Name}（执法证号：{comes.CertificateNumber}）接替办理。";
+            consequenceText = $"本案改由{newOfficer.Name}（执法证号：{newOfficer.CertificateNumber}）接替办理。";
         }
         else if (request.Granted)
         {
             caseFile.Roles = caseFile.Roles.ConvertAll(role =>
-                role.PersonId == asked.PersonId && role.Role is CaseRoleKind.HearingChair or CaseRoleKind.HearingAssessor
+                role.PersonId == recusal.PersonId && role.Role is CaseRoleKind.HearingChair or CaseRoleKind.HearingAssessor
                     ? role with
                     {
                         Role = CaseRoleKind.WithdrawnFromHearing,
                     }
                     : role
             );
-            if (caseFile.Hearing is { RecordedAt: null } hearing && hearing.Bench().Any(each => each.PersonId == asked.PersonId))
+            if (caseFile.Hearing is { RecordedAt: null } hearing && hearing.ListPanel().Any(each => each.PersonId == recusal.PersonId))
             {
-                (caseFile.Hearing, then) = (null, "原定的听证不再举行，我局将另行指定听证人员并通知时间、地点。");
-                if (await work.VoidUnserved($"{asked.Name}回避，原定的听证不再举行", "DOC20") is { } unvoided)
-                    return unvoided;
+                (caseFile.Hearing, consequenceText) = (null, "原定的听证不再举行，我局将另行指定听证人员并通知时间、地点。");
+                if (await work.VoidUnserved($"{recusal.Name}回避，原定的听证不再举行", "DOC20") is { } voidRefusal)
+                    return voidRefusal;
             }
         }
-        caseFile.Recusal = asked;
-        var paper = await work.Issue("RECUSAL", head => RecusalDecision.Blocks(caseFile, asked, then, head));
-        work.AddHistory($"{(request.Granted ? "决定" : "不同意")}{asked.Name}回避 {paper.Number}");
+        caseFile.Recusal = recusal;
+        var paper = await work.Issue("RECUSAL", head => RecusalDecision.Blocks(caseFile, recusal, consequenceText, head));
+        work.AddHistory($"{(request.Granted ? "决定" : "不同意")}{recusal.Name}回避 {paper.Number}");
         return null;
     }
 }

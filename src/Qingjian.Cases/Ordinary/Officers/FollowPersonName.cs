@@ -10,19 +10,19 @@ internal sealed class FollowPersonName(MattersDb db, Workflow<FieldTask> tasks, 
     public async Task HandleEvent(PersonRenamed message, CancellationToken ct)
     {
         var (person, line) = (message.PersonId, $"人员姓名随档案由{message.From}改为{message.To}");
-        var sent = db.Tasks.Where(each => !TaskStateMachine.Ended.Contains(each.State) && (each.LeadPersonId == person || each.SecondPersonId == person));
-        foreach (var task in await sent.ToListAsync(ct))
+        var openTasks = db.Tasks.Where(each => !TaskStateMachine.Ended.Contains(each.State) && (each.LeadPersonId == person || each.SecondPersonId == person));
+        foreach (var task in await openTasks.ToListAsync(ct))
         {
             task.Crew = task.Crew.ConvertAll(member => member.PersonId == person ? member with { Name = message.To } : member);
             await tasks.Commit(task, tasks.BeginChange(task, "rename-person", line, ct));
         }
         // The roles are one JSON text, which a query of rows cannot look into.
-        var open = await db.Set<Case>()
+        var openCases = await db.Set<Case>()
             .AsNoTracking()
             .Where(each => each.State == CaseState.Filing || CaseStateMachine.Underway.Contains(each.State))
             .Select(each => new { each.Id, each.Roles })
             .ToListAsync(ct);
-        foreach (var id in open.Where(each => each.Roles.Exists(role => role.PersonId == person)).Select(each => each.Id))
+        foreach (var id in openCases.Where(each => each.Roles.Exists(role => role.PersonId == person)).Select(each => each.Id))
         {
             var caseFile = await db.Set<Case>().SingleAsync(each => each.Id == id, ct);
             caseFile.Roles = caseFile.Roles.ConvertAll(role => role.PersonId == person ? role with { Name = message.To } : role);

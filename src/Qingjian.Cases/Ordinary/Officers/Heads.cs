@@ -9,9 +9,9 @@ internal sealed class Heads(IOptions<StorageOptions> storage) : IHeadTitles
     private readonly LawTable<Body> table = new(storage.Value, "heads");
 
     /// <summary>Whether the person is a head under the rule in force on a Beijing day.</summary>
-    public bool Include(PersonCard person, DateOnly day) => Include(person.Organisation.Kind, person.JobTitle, day);
+    public bool IsHead(PersonCard person, DateOnly day) => IsHeadTitle(person.Organisation.Kind, person.JobTitle, day);
 
-    public bool Include(OrganisationKind unit, string jobTitle, DateOnly day) =>
+    public bool IsHeadTitle(OrganisationKind unit, string jobTitle, DateOnly day) =>
         unit is OrganisationKind.Bureau or OrganisationKind.Branch && table.On(day).Body.JobTitles.Any(jobTitle.Contains);
 
     /// <summary>The rule of a Beijing day.</summary>

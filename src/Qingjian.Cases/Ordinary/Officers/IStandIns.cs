@@ -10,9 +10,9 @@ internal interface IStandIns
     Task<Case?> Find(string id, CancellationToken ct);
 
     /// <summary>The stand-ins of the fines in force against a party that were imposed between two Beijing days, regardless of who may see them.</summary>
-    /// <param name="meant">Whether a party, given with the id of its source, is the party being searched for.</param>
-    Task<IReadOnlyList<Case>> Fined(DateOnly from, DateOnly to, Func<Party, string?, bool> meant, CancellationToken ct);
+    /// <param name="matchesParty">Whether a party, given with the id of its source, is the party being searched for.</param>
+    Task<IReadOnlyList<Case>> ListFined(DateOnly from, DateOnly to, Func<Party, string?, bool> matchesParty, CancellationToken ct);
 
     /// <summary>Copies what an action changed in a stand-in case to its penalty, with the next commit.</summary>
-    Task Keep(Case standIn, CancellationToken ct);
+    Task CopyToPenalty(Case standIn, CancellationToken ct);
 }

@@ -28,8 +28,8 @@ internal sealed class ReplaceOfficer(CaseServices services, Successor successor)
                 Field = "personId",
             },
             new("recusal-open", "对他的回避申请不在等待决定", "生态环境行政处罚办法第六条", it =>
-                it.Case.Recusal is { Granted: null } leaves && leaves.PersonId == it.Request.PersonId
-                    ? $"对{leaves.Name}的回避申请还没有决定，请在“决定回避”中更换。"
+                it.Case.Recusal is { Granted: null } outgoing && outgoing.PersonId == it.Request.PersonId
+                    ? $"对{outgoing.Name}的回避申请还没有决定，请在“决定回避”中更换。"
                     : null
             )
             {
@@ -41,10 +41,10 @@ internal sealed class ReplaceOfficer(CaseServices services, Successor successor)
 
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
-        var leaves = work.Case.Investigators.First(each => each.PersonId == request.PersonId);
-        if (!(await successor.Takes(work, leaves.PersonId, request.SuccessorId)).Try(out var comes, out var why))
+        var outgoing = work.Case.Investigators.First(each => each.PersonId == request.PersonId);
+        if (!(await successor.TakeOver(work, outgoing.PersonId, request.SuccessorId)).Try(out var incoming, out var why))
             return why;
-        work.AddHistory($"更换承办人：{comes.Name}接替{leaves.Name}");
+        work.AddHistory($"更换承办人：{incoming.Name}接替{outgoing.Name}");
         return null;
     }
 }

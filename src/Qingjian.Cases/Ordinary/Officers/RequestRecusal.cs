@@ -14,10 +14,10 @@ internal sealed class RequestRecusal(CaseServices services) : CaseAction<Request
     ) : IRequest, IHasReason;
 
     /// <summary>Who can be asked to withdraw.</summary>
-    public static IEnumerable<(string PersonId, string Name)> People(Case caseFile) =>
-        [.. caseFile.Investigators.Select(each => (each.PersonId, each.Name)), .. caseFile.Hearing is { RecordedAt: null } hearing ? hearing.Bench() : []];
+    public static IEnumerable<(string PersonId, string Name)> ListRecusable(Case caseFile) =>
+        [.. caseFile.Investigators.Select(each => (each.PersonId, each.Name)), .. caseFile.Hearing is { RecordedAt: null } hearing ? hearing.ListPanel() : []];
 
-    protected override Task<bool> IsOffered(CaseWork work) => Allowed(work);
+    protected override Task<bool> IsOffered(CaseWork work) => PassesRules(work);
 
     protected override Rule<CaseWork>[] Rules =>
         [
@@ -43,7 +43,7 @@ internal sealed class RequestRecusal(CaseServices services) : CaseAction<Request
                 "recusal-own",
                 "自行回避由本人提出",
                 "生态环境行政处罚办法第六条",
-                it => it.Request.Own && People(it.Case).FirstOrDefault(each => each.Name == it.Request.Name.Trim()).PersonId is { } id && !it.Caller.Is(id),
+                it => it.Request.Own && ListRecusable(it.Case).FirstOrDefault(each => each.Name == it.Request.Name.Trim()).PersonId is { } id && !it.Caller.Is(id),
                 "自行回避由本人提出，请选择自己。"
             )
             {
@@ -51,12 +51,12 @@ internal sealed class RequestRecusal(CaseServices services) : CaseAction<Request
             },
         ];
 
-    protected override Task<Refusal?> Execute(CaseWork work, Request request) => Task.FromResult(Ask(work, request));
+    protected override Task<Refusal?> Execute(CaseWork work, Request request) => Task.FromResult(RecordRequest(work, request));
 
-    private static Refusal? Ask(CaseWork work, Request request)
+    private static Refusal? RecordRequest(CaseWork work, Request request)
     {
         var caseFile = work.Case;
-        if (People(caseFile).FirstOrDefault(each => each.Name == request.Name.Trim()) is not ({ } id, var name))
+        if (ListRecusable(caseFile).FirstOrDefault(each => each.Name == request.Name.Trim()) is not ({ } id, var name))
             return Refusal.OfField("no-person", "name", "所选人员不是本案的承办人、听证主持人或者听证员，请重新选择。");
         caseFile.Recusal = new(id, name, request.Reason.Trim(), request.Own ? name : caseFile.Party.Name, work.Today);
         work.AddHistory(request.Own ? $"{name}自行申请回避" : $"当事人申请{name}回避");

@@ -23,26 +23,26 @@ internal sealed class Successor(IOfficers officers)
             {
                 Field = "successorId",
             },
-            new("certificate", "接替的人员在岗，执法证件当日有效", "行政处罚法第四十二条", async it => (await Officer(it)).Fault()) { Field = "successorId" },
+            new("certificate", "接替的人员在岗，执法证件当日有效", "行政处罚法第四十二条", async it => (await FindOfficer(it)).Fault()) { Field = "successorId" },
             new("withdrawal", "接替的人员没有申报对当事人回避", "行政处罚法第四十三条", async it =>
-                (await it.Work.Db.Recused(it.Work.Case.EnterpriseId, it.Work.Cancellation)).ContainsKey(it.Id!) && (await Officer(it)).Result() is var comes
-                    ? $"{comes.Name}已申报对当事人回避，不能承办本案，请另选一人。"
+                (await it.Work.Db.LoadRecusalReasons(it.Work.Case.EnterpriseId, it.Work.Cancellation)).ContainsKey(it.Id!) && (await FindOfficer(it)).Result() is var incoming
+                    ? $"{incoming.Name}已申报对当事人回避，不能承办本案，请另选一人。"
                     : null
             )
             {
                 Field = "successorId",
             },
             new("same-person", "接替的人员不是本案听证的记录员", "环境行政处罚听证程序规定第八条", async it =>
-                (await Officer(it)).Result() is var comes && it.Work.Case.Hearing?.RecordedBy(comes.Name) == true
-                    ? $"{comes.Name}是本案听证的记录员，不得担任调查人员，请另选一人。"
+                (await FindOfficer(it)).Result() is var incoming && it.Work.Case.Hearing?.IsRecordedBy(incoming.Name) == true
+                    ? $"{incoming.Name}是本案听证的记录员，不得担任调查人员，请另选一人。"
                     : null
             )
             {
                 Field = "successorId",
             },
             new("not-member", "保密的专案，接替的人员是专案组成员", "", async it =>
-                await it.Work.Db.IsSealedFrom(it.Work.Case.Id, it.Id!, it.Work.Cancellation) && (await Officer(it)).Result() is var comes
-                    ? $"本案是保密的专案，请先把{comes.Name}加入专案组。"
+                await it.Work.Db.IsSealedFrom(it.Work.Case.Id, it.Id!, it.Work.Cancellation) && (await FindOfficer(it)).Result() is var incoming
+                    ? $"本案是保密的专案，请先把{incoming.Name}加入专案组。"
                     : null
             )
             {
@@ -51,24 +51,24 @@ internal sealed class Successor(IOfficers officers)
         ];
 
     /// <returns>The officer who takes over, or the reason why they may not.</returns>
-    public async Task<Outcome<Officer>> Takes(CaseWork work, string leavesId, string? comesId)
+    public async Task<Outcome<Officer>> TakeOver(CaseWork work, string outgoingId, string? incomingId)
     {
         var caseFile = work.Case;
-        if (await work.Check(Rules, (work, comesId)) is { } why)
+        if (await work.Check(Rules, (work, incomingId)) is { } why)
             return why;
-        var comes = (await Officer((work, comesId))).Result();
+        var incoming = (await FindOfficer((work, incomingId))).Result();
         caseFile.Roles =
         [
             .. caseFile.Roles.Select(role =>
-                role.PersonId == leavesId && role.Role == CaseRoleKind.Investigator ? role with { Role = CaseRoleKind.FormerInvestigator } : role
+                role.PersonId == outgoingId && role.Role == CaseRoleKind.Investigator ? role with { Role = CaseRoleKind.FormerInvestigator } : role
             ),
-            new(comes.PersonId, comes.Name, CaseRoleKind.Investigator, comes.CertificateNumber, comes.JobTitle, work.Today),
+            new(incoming.PersonId, incoming.Name, CaseRoleKind.Investigator, incoming.CertificateNumber, incoming.JobTitle, work.Today),
         ];
         foreach (var procedure in await work.SubProcedures())
-            procedure.HandledBy(caseFile);
-        return comes;
+            procedure.UpdateHandlers(caseFile);
+        return incoming;
     }
 
-    private Task<Outcome<Officer>> Officer((CaseWork Work, string? Id) it) =>
-        it.Work.Once(() => officers.MayEnforceAt(it.Id!, it.Work.Now, it.Work.Case.Division, it.Work.Cancellation));
+    private Task<Outcome<Officer>> FindOfficer((CaseWork Work, string? Id) it) =>
+        it.Work.LoadOnce(() => officers.MayEnforceAt(it.Id!, it.Work.Now, it.Work.Case.Division, it.Work.Cancellation));
 }

@@ -12,7 +12,7 @@ internal sealed class CaseDesks(MattersDb db, IOfficials officials, HeadsMeeting
         Reviewer = "案件审查人员",
         UnitHead = "承办机构负责人";
 
-    private static readonly (string Desk, Permission Duty, CaseRoleKind Role)[] All =
+    private static readonly (string Desk, Permission Duty, CaseRoleKind Role)[] Desks =
     [
         (UnitHead, Permission.DispatchTasks, CaseRoleKind.FilingApprover),
         (Reviewer, Permission.ReviewCases, CaseRoleKind.Reviewer),
@@ -32,18 +32,18 @@ internal sealed class CaseDesks(MattersDb db, IOfficials officials, HeadsMeeting
     internal sealed record Staff(IReadOnlyDictionary<string, IReadOnlyList<string>> Names, IReadOnlyList<Head> Voters, IReadOnlyList<Chair> Chairs)
     {
         /// <summary>One or two people's names, or else the name of the role.</summary>
-        public string Of(string desk) => Names[desk] is { Count: 1 or 2 } few ? string.Join('或', few) : desk;
+        public string DescribeHolders(string desk) => Names[desk] is { Count: 1 or 2 } few ? string.Join('或', few) : desk;
     }
 
-    public async Task<Staff> Of(Case caseFile, CancellationToken ct)
+    public async Task<Staff> LoadStaff(Case caseFile, CancellationToken ct)
     {
-        var posts = (await officials.Posts(ct)).Where(post => caseFile.Division.StartsWith(post.Division, StringComparison.Ordinal)).ToList();
-        var voters = await meeting.Eligible(caseFile, posts, db.Today, ct);
+        var posts = (await officials.ListPosts(ct)).Where(post => caseFile.Division.StartsWith(post.Division, StringComparison.Ordinal)).ToList();
+        var voters = await meeting.ListEligible(caseFile, posts, db.Today, ct);
         return new(
-            All.ToDictionary(each => each.Desk, each => Holding(each.Duty, each.Role)),
+            Desks.ToDictionary(each => each.Desk, each => ListHolderNames(each.Duty, each.Role)),
             [.. voters.Select(each => new Head(each.PersonId, each.Name, each.JobTitle, each.Organisation.Id == caseFile.Agency.Id))],
             [
-                .. Fit(Permission.LegalReview, CaseRoleKind.HearingChair)
+                .. ListEligiblePosts(Permission.LegalReview, CaseRoleKind.HearingChair)
                     .Where(post => !caseFile.Roles.Exists(held => held.PersonId == post.PersonId && held.Role == CaseRoleKind.WithdrawnFromHearing))
                     .OrderByDescending(post => post.Division.Length)
                     .DistinctBy(post => post.PersonId)
@@ -51,19 +51,19 @@ internal sealed class CaseDesks(MattersDb db, IOfficials officials, HeadsMeeting
             ]
         );
 
-        List<Caller> Fit(Permission permission, CaseRoleKind role) =>
+        List<Caller> ListEligiblePosts(Permission permission, CaseRoleKind role) =>
             posts.FindAll(post => post.May(permission) && CaseSeparation.Check(caseFile.Roles, post.PersonId, role) is null);
 
-        IReadOnlyList<string> Holding(Permission permission, CaseRoleKind role)
+        IReadOnlyList<string> ListHolderNames(Permission permission, CaseRoleKind role)
         {
-            var fit = Fit(permission, role);
-            var nearest = fit.Max(post => (int?)post.Division.Length);
-            var near = fit.Where(post => post.Division.Length == nearest).DistinctBy(post => post.PersonId).ToList();
+            var eligible = ListEligiblePosts(permission, role);
+            var nearest = eligible.Max(post => (int?)post.Division.Length);
+            var nearestPosts = eligible.Where(post => post.Division.Length == nearest).DistinctBy(post => post.PersonId).ToList();
             // Leaves out the hearing's chair, who would otherwise review their own hearing. No article forbids that, so the chair stays if the bureau has
             // nobody else.
-            if (role == CaseRoleKind.LegalReviewer && near.Count > 1)
-                near.RemoveAll(post => post.PersonId == caseFile.Hearing?.ChairId);
-            return near.ConvertAll(post => post.Name);
+            if (role == CaseRoleKind.LegalReviewer && nearestPosts.Count > 1)
+                nearestPosts.RemoveAll(post => post.PersonId == caseFile.Hearing?.ChairId);
+            return nearestPosts.ConvertAll(post => post.Name);
         }
     }
 }

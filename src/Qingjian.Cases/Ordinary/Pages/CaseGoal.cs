@@ -27,7 +27,7 @@ internal sealed record CaseGoal(string Act, string Word, string By, IReadOnlyLis
     public string? Warning { get; init; }
 
     /// <summary>Adds the missing details of the party and the agency, if the goal is a notice or decision.</summary>
-    public CaseGoal After(IReadOnlyList<Refusal> incomplete) =>
+    public CaseGoal WithHeadingFaults(IReadOnlyList<Refusal> incomplete) =>
         Act is "issueNotice" or "decide" or "decideNoPenalty"
             ? this with
             {
@@ -46,15 +46,15 @@ internal sealed record CaseGoal(string Act, string Word, string By, IReadOnlyLis
             : this;
 
     /// <summary>Adds the monitoring reports whose sampling is not entered or has a fault.</summary>
-    public CaseGoal Unsampled(Measurements measured) =>
+    public CaseGoal WithSamplingGaps(Measurements measurements) =>
         Act is "submitReport"
             ? this with
             {
                 Lacks =
                 [
                     .. Lacks,
-                    .. from each in measured.Reports()
-                    let faults = each.Sampling is null ? null : string.Join('；', measured.Faults(each.Sampling))
+                    .. from each in measurements.Reports()
+                    let faults = each.Sampling is null ? null : string.Join('；', measurements.ListFaults(each.Sampling))
                     where faults is not ""
                     select faults is null
                         ? new Lack($"登记采样情况：{each.Report.Name}", "recordSampling", By)
@@ -64,7 +64,7 @@ internal sealed record CaseGoal(string Act, string Word, string By, IReadOnlyLis
             : this;
 
     /// <summary>Adds the elements that have no evidence: they block the report, and whoever signs later gets a warning.</summary>
-    public CaseGoal Unproven(string? gaps) =>
+    public CaseGoal WithEvidenceGaps(string? gaps) =>
         gaps is null ? this
         : Act is "submitReport"
             ? this with
@@ -79,17 +79,17 @@ internal sealed record CaseGoal(string Act, string Word, string By, IReadOnlyLis
         : this;
 
     /// <summary>Adds the open hint of a crime, which blocks the report and the decision.</summary>
-    public CaseGoal Hinted(OpenHint? hint, Case caseFile, string reader) =>
+    public CaseGoal WithCrimeHint(OpenHint? hint, Case caseFile, string readerId) =>
         hint is not null && Act is "submitReport" or "issueNotice" or "decide" or "decideNoPenalty"
             ? this with
             {
-                Lacks = [.. Lacks, new(hint.Step, hint.Act, hint.ByHead ? Heads : Officers(caseFile, reader)) { Why = hint.Why }],
+                Lacks = [.. Lacks, new(hint.Step, hint.Act, hint.ByHead ? Heads : NameOfficers(caseFile, readerId)) { Why = hint.Why }],
             }
             : this;
 
     /// <summary>This goal with a warning of the sub-procedure that the decision will have to wait for, given before the decision is the goal.</summary>
-    public CaseGoal Awaiting(IReadOnlyList<SubProcedure> procedures) =>
-        Act is "submitReport" or "issueNotice" && procedures.Any(procedure => procedure.BeforeDeciding(null)?.Code == "crime-pending")
+    public CaseGoal WithTransferWarning(IReadOnlyList<SubProcedure> procedures) =>
+        Act is "submitReport" or "issueNotice" && procedures.Any(procedure => procedure.CheckCanDecide(null)?.Code == "crime-pending")
             ? this with
             {
                 Warning = $"本案正在移送涉嫌犯罪，公安、司法机关还没有处理结果。罚款原则上等有结果后再决定。{Warning}",
@@ -97,8 +97,8 @@ internal sealed record CaseGoal(string Act, string Word, string By, IReadOnlyLis
             : this;
 
     /// <summary>This goal as shown to the chair of the hearing, who leaves the legal review to others unless he is the only legal reviewer.</summary>
-    public CaseGoal Chaired(HearingRecord? hearing, CaseDesks.Staff staff, string reader) =>
-        hearing?.ChairId != reader || staff.Names[Legal].Contains(hearing.ChairName)
+    public CaseGoal ForHearingChair(HearingRecord? hearing, CaseDesks.Staff staff, string readerId) =>
+        hearing?.ChairId != readerId || staff.Names[Legal].Contains(hearing.ChairName)
             ? this
             : this with
             {
@@ -113,9 +113,9 @@ internal sealed record CaseGoal(string Act, string Word, string By, IReadOnlyLis
     /// <param name="owed">Fine and late fee not yet paid, in yuan.</param>
     /// <param name="procedures">The sub-procedures of the case.</param>
     /// <param name="mandates">What the law orders and is not done.</param>
-    /// <param name="unfit">Why the case's papers cannot be issued yet although the file is ready; null if they can.</param>
-    /// <param name="unserved">The service of the notice of a hearing, while that is still to be done.</param>
-    /// <param name="reader">Id of the person who reads.</param>
+    /// <param name="paperRefusal">Why the case's papers cannot be issued yet although the file is ready; null if they can.</param>
+    /// <param name="unservedNotice">The service of the notice of a hearing, while that is still to be done.</param>
+    /// <param name="readerId">Id of the person who reads.</param>
     /// <param name="today">Beijing day.</param>
     /// <returns>Null for a case that is over.</returns>
     public static CaseGoal? Of(
@@ -127,35 +127,35 @@ internal sealed record CaseGoal(string Act, string Word, string By, IReadOnlyLis
         Money owed,
         IReadOnlyList<SubProcedure> procedures,
         IReadOnlyList<Mandate> mandates,
-        Refusal? unfit,
-        HearingService? unserved,
-        string reader,
+        Refusal? paperRefusal,
+        HearingService? unservedNotice,
+        string readerId,
         DateOnly today
     )
     {
-        var officers = Officers(caseFile, reader);
-        if (Convicted(caseFile, procedures) is { } ending)
+        var officers = NameOfficers(caseFile, readerId);
+        if (FindConvictionGoal(caseFile, procedures) is { } ending)
             return ending;
-        var ordered = mandates.Select(each => new Lack(each.Step, each.Act, officers) { Why = each.Why }).ToList();
+        var mandateLacks = mandates.Select(each => new Lack(each.Step, each.Act, officers) { Why = each.Why }).ToList();
         // The contents of an imported case's paper file must be entered before anything else.
-        List<Lack> unentered = caseFile.TakesPaperFile() ? [.. BeforeReport(caseFile, evidence, caseFile.Report!.Proposed.Fine is null ? [1] : [], officers)] : [];
+        List<Lack> paperFileLacks = caseFile.TakesPaperFile() ? [.. LacksBeforeReport(caseFile, evidence, caseFile.Report!.Proposed.Fine is null ? [1] : [], officers)] : [];
         return caseFile.State switch
         {
-            CaseState.Filing => new("approveFiling", "批准立案", Heads, [.. BeforeApproval(caseFile.Filing.Unit, officers)]),
+            CaseState.Filing => new("approveFiling", "批准立案", Heads, [.. LacksBeforeApproval(caseFile.Filing.Unit, officers)]),
             CaseState.Filed => new("beginInvestigation", "开始调查", officers, []),
-            CaseState.Investigating => new("submitReport", "提交调查报告", officers, [.. BeforeReport(caseFile, evidence, pardoned, officers), .. ordered]),
+            CaseState.Investigating => new("submitReport", "提交调查报告", officers, [.. LacksBeforeReport(caseFile, evidence, pardoned, officers), .. mandateLacks]),
             CaseState.Suspended => new("resume", "恢复调查", Heads, []),
             CaseState.UnderReview when caseFile.Notice is null && caseFile.Report!.Proposed.IsNone() => new(
                 "decideNoPenalty",
                 "作出不予处罚决定",
                 Heads,
-                [.. BeforeNotice(caseFile, null)]
+                [.. LacksBeforeNotice(caseFile, null)]
             ),
             CaseState.UnderReview or CaseState.LegalReview or CaseState.Collective when caseFile.Notice is null => new(
                 "issueNotice",
                 "制作事先告知书",
                 officers,
-                [.. unentered, .. BeforeNotice(caseFile, unfit), .. Confirmation(caseFile, officers), .. ordered]
+                [.. paperFileLacks, .. LacksBeforeNotice(caseFile, paperRefusal), .. ListConfirmationLacks(caseFile, officers), .. mandateLacks]
             ),
             CaseState.UnderReview or CaseState.LegalReview or CaseState.Collective when caseFile.Notice!.ReceivedOn is null => new(
                 "serveNotice",
@@ -168,36 +168,36 @@ internal sealed record CaseGoal(string Act, string Word, string By, IReadOnlyLis
                 "作出处罚决定",
                 Heads,
                 [
-                    .. unentered,
-                    .. BeingHeard(caseFile, window, unserved, officers, today),
-                    .. Reviews(caseFile, needs, unfit, officers),
-                    .. Awaited(caseFile, procedures),
-                    .. ordered,
+                    .. paperFileLacks,
+                    .. ListHearingLacks(caseFile, window, unservedNotice, officers, today),
+                    .. ListReviewLacks(caseFile, needs, paperRefusal, officers),
+                    .. ListBlockingTracks(caseFile, procedures),
+                    .. mandateLacks,
                 ]
             ),
             CaseState.Decided or CaseState.NoPenalty when caseFile.DecidedElsewhere() => new("recordService", "登记送达日期", officers, []),
             CaseState.Decided or CaseState.NoPenalty => new("serveDecision", "送达决定书", officers, []),
             _ when CaseStateMachine.Closable.Contains(caseFile.State) => caseFile.Closing is not null
-                ? new("close", "批准结案", Heads, ordered)
+                ? new("close", "批准结案", Heads, mandateLacks)
                 : new(
                     "proposeClosing",
                     "提请结案",
                     officers,
-                    [.. ordered, .. BeforeClosing(caseFile, owed, officers), .. procedures.Select(procedure => BeforeClosing(procedure, officers)).OfType<Lack>()]
+                    [.. mandateLacks, .. LacksBeforeClosing(caseFile, owed, officers), .. procedures.Select(procedure => LacksBeforeClosing(procedure, officers)).OfType<Lack>()]
                 ),
             _ => null,
         };
     }
 
-    private static string Officers(Case caseFile, string reader) =>
-        caseFile.IsHandledBy(reader) ? "您" : string.Join("、", caseFile.Investigators.Select(each => each.Name));
+    private static string NameOfficers(Case caseFile, string readerId) =>
+        caseFile.IsHandledBy(readerId) ? "您" : string.Join("、", caseFile.Investigators.Select(each => each.Name));
 
-    private static CaseGoal? Convicted(Case caseFile, IReadOnlyList<SubProcedure> procedures) =>
-        caseFile.EndsByTransfer() && procedures.Select(procedure => procedure.BarsFine()).OfType<Refusal>().FirstOrDefault() is { } barred
+    private static CaseGoal? FindConvictionGoal(Case caseFile, IReadOnlyList<SubProcedure> procedures) =>
+        caseFile.EndsByTransfer() && procedures.Select(procedure => procedure.CheckFineAllowed()).OfType<Refusal>().FirstOrDefault() is { } barred
             ? new("endByTransfer", "移送后不再处罚", Heads, []) { Why = $"{barred.Message}仍须给予其他种类处罚的，在调查报告中提出。" }
             : null;
 
-    private static IEnumerable<Lack> BeforeApproval(UnitOpinion? unit, string officers)
+    private static IEnumerable<Lack> LacksBeforeApproval(UnitOpinion? unit, string officers)
     {
         if (unit?.Standing == UnitStanding.Asked)
             yield return new("签署机构意见", "endorseFiling", CaseDesks.UnitHead);
@@ -205,7 +205,7 @@ internal sealed record CaseGoal(string Act, string Word, string By, IReadOnlyLis
             yield return new("修改后重新提请立案", "resubmitFiling", officers) { Why = $"{unit.ByName}退回：{unit.Text}" };
     }
 
-    private static IEnumerable<Lack> Confirmation(Case caseFile, string officers)
+    private static IEnumerable<Lack> ListConfirmationLacks(Case caseFile, string officers)
     {
         if (!caseFile.AwaitsConfirmation())
             yield break;
@@ -216,7 +216,7 @@ internal sealed record CaseGoal(string Act, string Word, string By, IReadOnlyLis
         };
     }
 
-    private static IEnumerable<Lack> BeforeReport(Case caseFile, IReadOnlyList<CaseEvidence> evidence, IReadOnlyList<int> pardoned, string officers)
+    private static IEnumerable<Lack> LacksBeforeReport(Case caseFile, IReadOnlyList<CaseEvidence> evidence, IReadOnlyList<int> pardoned, string officers)
     {
         if (evidence.Count == 0)
             yield return new("登记证据", "addEvidence", officers);
@@ -225,73 +225,73 @@ internal sealed record CaseGoal(string Act, string Word, string By, IReadOnlyLis
         foreach (var one in caseFile.Violations())
         {
             if (one.Law is null)
-                yield return new(caseFile.About(one.Number, "选定法律依据"), "chooseBasis", officers) { Violation = one.Number };
-            if (one.Assessment is null && !one.Unfined() && !pardoned.Contains(one.Number))
-                yield return new(caseFile.About(one.Number, "裁量罚款数额"), "assessFine", officers) { Violation = one.Number };
+                yield return new(caseFile.PrefixViolation(one.Number, "选定法律依据"), "chooseBasis", officers) { Violation = one.Number };
+            if (one.Assessment is null && !one.CarriesNoFine() && !pardoned.Contains(one.Number))
+                yield return new(caseFile.PrefixViolation(one.Number, "裁量罚款数额"), "assessFine", officers) { Violation = one.Number };
             if (one.Assessment is { AwaitsApproval: true })
-                yield return new(caseFile.About(one.Number, "批准偏离裁量表"), "approveDeviation", Heads);
+                yield return new(caseFile.PrefixViolation(one.Number, "批准偏离裁量表"), "approveDeviation", Heads);
         }
         if (caseFile.RestsOnUnreviewedData(evidence))
             yield return new("审核监控记录", "reviewMonitor", officers);
     }
 
-    private static IEnumerable<Lack> BeforeNotice(Case caseFile, Refusal? unfit)
+    private static IEnumerable<Lack> LacksBeforeNotice(Case caseFile, Refusal? paperRefusal)
     {
-        if (!caseFile.Stands(caseFile.Review))
+        if (!caseFile.IsReviewValid(caseFile.Review))
             yield return new("案件审查", "passReview", CaseDesks.Reviewer);
-        if (unfit is not null)
-            yield return Fit(unfit);
+        if (paperRefusal is not null)
+            yield return ToPaperLack(paperRefusal);
     }
 
-    private static IEnumerable<Lack> BeingHeard(Case caseFile, DeadlineInstance? window, HearingService? unserved, string officers, DateOnly today)
+    private static IEnumerable<Lack> ListHearingLacks(Case caseFile, DeadlineInstance? window, HearingService? unservedNotice, string officers, DateOnly today)
     {
-        if (HearingRules.RecusalDecided.WhyNow(caseFile) is not null)
+        if (HearingRules.RecusalDecided.CheckNow(caseFile) is not null)
             yield return new("决定回避", "decideRecusal", Heads);
-        if (HearingRules.Answered.WhyNow(caseFile) is not null)
+        if (HearingRules.Answered.CheckNow(caseFile) is not null)
             yield return new("复核陈述申辩", "answerStatement", officers);
-        if (HearingRules.Waited.FirstBroken(new(caseFile, window, today)) is not null)
+        if (HearingRules.WaitingRules.FindFirstBroken(new(caseFile, window, today)) is not null)
             yield return new(caseFile.Defence?.WaivedAt is null ? "申辩期届满" : "申请听证的期限届满", null, null) { On = window?.DueOn };
         if (caseFile is { Defence.HearingAskedAt: not null, Hearing: null })
             yield return new("通知听证", "noticeHearing", officers);
-        if (unserved is not null)
-            yield return new("送达听证通知书", "servePaper", officers) { On = unserved.By };
+        if (unservedNotice is not null)
+            yield return new("送达听证通知书", "servePaper", officers) { On = unservedNotice.By };
         if (caseFile.Hearing is { RecordedAt: null } hearing)
             yield return new("举行听证", "recordHearing", hearing.ChairName) { On = BeijingTime.DayOf(hearing.At) };
-        if (caseFile.Hearing is { RecordedAt: not null, ReportPaperId: null } held)
-            yield return new("提交听证报告", "reportHearing", held.ChairName);
+        if (caseFile.Hearing is { RecordedAt: not null, ReportPaperId: null } heldHearing)
+            yield return new("提交听证报告", "reportHearing", heldHearing.ChairName);
     }
 
-    private static IEnumerable<Lack> Reviews(Case caseFile, CaseNeeds needs, Refusal? unfit, string officers)
+    private static IEnumerable<Lack> ListReviewLacks(Case caseFile, CaseNeeds needs, Refusal? paperRefusal, string officers)
     {
         if (needs.LegalReview && !caseFile.LegalReviewStands())
             yield return caseFile.State == CaseState.LegalReview ? LegalReview : new("提请法制审核", "submitToLegalReview", officers);
         if (needs.Discussion && !caseFile.DiscussionStands())
             yield return new("集体讨论", "discuss", Heads);
-        if (unfit is not null)
-            yield return Fit(unfit);
+        if (paperRefusal is not null)
+            yield return ToPaperLack(paperRefusal);
     }
 
     private static Lack LegalReview => new("法制审核", "passLegalReview", Legal);
 
-    private static IEnumerable<Lack> Awaited(Case caseFile, IReadOnlyList<SubProcedure> procedures) =>
+    private static IEnumerable<Lack> ListBlockingTracks(Case caseFile, IReadOnlyList<SubProcedure> procedures) =>
         from track in procedures
-        let why = track.BeforeDeciding(caseFile.Notice?.Penalty)
+        let why = track.CheckCanDecide(caseFile.Notice?.Penalty)
         where why is not null
         select new Lack($"{track.DescribeForInbox().Kind}：现在不得作出所告知的处罚", null, null) { Why = why.Message };
 
-    private static Lack Fit(Refusal unfit) =>
-        unfit.Code == "no-duty" ? new("退回调查，补充违反的条款", null, CaseDesks.Reviewer) : new("确认本案依据的规则", null, Legal) { Why = unfit.Message };
+    private static Lack ToPaperLack(Refusal paperRefusal) =>
+        paperRefusal.Code == "no-duty" ? new("退回调查，补充违反的条款", null, CaseDesks.Reviewer) : new("确认本案依据的规则", null, Legal) { Why = paperRefusal.Message };
 
     // The step is assigned to whoever the sub-procedure is waiting for.
-    private static Lack? BeforeClosing(SubProcedure procedure, string officers) =>
-        procedure.BeforeClosing() is { } what ? new(what, null, procedure.DescribeForInbox().Entries is [{ Permission: Permission.LegalReview }, ..] ? Legal : officers) : null;
+    private static Lack? LacksBeforeClosing(SubProcedure procedure, string officers) =>
+        procedure.DescribeClosingBlocker() is { } what ? new(what, null, procedure.DescribeForInbox().Entries is [{ Permission: Permission.LegalReview }, ..] ? Legal : officers) : null;
 
-    private static IEnumerable<Lack> BeforeClosing(Case caseFile, Money owed, string officers)
+    private static IEnumerable<Lack> LacksBeforeClosing(Case caseFile, Money owed, string officers)
     {
         // As in the closing guard: without a decision, nothing is left to enforce.
         if (caseFile.Decision is null)
             yield break;
-        if (PenaltyKinds.CurbDue(caseFile))
+        if (PenaltyKinds.IsCurbDue(caseFile))
             yield return new("制作限产停产决定书", "orderCurb", Heads);
         if (owed > Money.Zero && caseFile.Execution?.CourtAcceptedOn is null)
             yield return new("缴清罚款", "recordPayment", "当事人");

@@ -13,7 +13,7 @@ internal sealed class CaseHappenings(MattersDb db, IEnumerable<TrackKind> tracks
     public IReadOnlyDictionary<string, Permission> Stepwise { get; } =
         tracks.Select(kind => kind.Type).Append("site-order").ToDictionary(type => type, _ => Permission.ReadCases);
 
-    public async Task<IReadOnlyList<SourceHappening>> Of(string enterpriseId, DateTimeOffset? until, int max, CancellationToken ct)
+    public async Task<IReadOnlyList<SourceHappening>> ListHappenings(string enterpriseId, DateTimeOffset? until, int max, CancellationToken ct)
     {
         if (!db.Caller.May(Permission.ReadCases))
             return [];
@@ -49,12 +49,12 @@ internal sealed class CaseHappenings(MattersDb db, IEnumerable<TrackKind> tracks
                 $"/cases/{c.Id}",
                 "near"
             )),
-            .. await OfOtherAreas(enterpriseId, until, ct),
+            .. await ListOtherAreaCases(enterpriseId, until, ct),
         ];
     }
 
     // A case stays with its county when the enterprise is moved or merged. The new county learns that there is a penalty, and whom to ask.
-    private async Task<List<SourceHappening>> OfOtherAreas(string enterpriseId, DateTimeOffset? until, CancellationToken ct)
+    private async Task<List<SourceHappening>> ListOtherAreaCases(string enterpriseId, DateTimeOffset? until, CancellationToken ct)
     {
         var area = db.Caller.Division;
         var cases = await db.OnRecord<Case>()
@@ -63,7 +63,7 @@ internal sealed class CaseHappenings(MattersDb db, IEnumerable<TrackKind> tracks
         return
         [
             .. from file in cases
-            let day = CaseConduct.Penalised(file)
+            let day = CaseConduct.FindPenaltyDay(file)
             where day is not null && !(BeijingTime.StartOf(day.Value) > until)
             select new SourceHappening(
                 file.Id,

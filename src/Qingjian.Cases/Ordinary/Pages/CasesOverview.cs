@@ -12,7 +12,7 @@ internal sealed class CasesOverview(MattersDb db) : IOverviewSource
         var cases = db.Set<Case>().AsNoTracking().Where(c => c.Division.StartsWith(area));
         return
         [
-            Case(
+            BuildCard(
                     "cases-filing",
                     "立案待审批",
                     "已提请、还没有批准立案的案件",
@@ -20,24 +20,24 @@ internal sealed class CasesOverview(MattersDb db) : IOverviewSource
                     "/cases?state=filing"
                 )
                 .NearAboveZero(),
-            Case(
+            BuildCard(
                 "cases-investigating",
                 "调查取证",
                 "已立案、正在调查的案件",
                 await cases.CountAsync(c => c.State == CaseState.Investigating, ct),
                 "/cases?state=investigating"
             ),
-            Case(
+            BuildCard(
                 "cases-review",
                 "案件审查",
                 "调查终结、正在审查的案件",
                 await cases.CountAsync(c => c.State == CaseState.UnderReview, ct),
                 "/cases?state=underReview"
             ),
-            Case("cases-closed", "已结案", "历年已结案的案件", await cases.CountAsync(c => c.State == CaseState.Closed, ct), "/cases?state=closed"),
+            BuildCard("cases-closed", "已结案", "历年已结案的案件", await cases.CountAsync(c => c.State == CaseState.Closed, ct), "/cases?state=closed"),
         ];
 
-        static OverviewCard Case(string key, string title, string definition, int value, string path) =>
+        static OverviewCard BuildCard(string key, string title, string definition, int value, string path) =>
             new(key, "案件", title, value, "件", definition, path, Permission.ReadCases);
     }
 }

@@ -7,68 +7,68 @@ namespace Qingjian.Cases.Ordinary.Pages;
 internal sealed class ChangedGoal(MattersDb db, CaseLaw law, IWeighing weighing, CaseServices services)
 {
     /// <summary>The goal as it stands today.</summary>
-    public async Task<CaseGoal?> Of(Case caseFile, CaseGoal? goal, CancellationToken ct)
+    public async Task<CaseGoal?> UpdateGoal(Case caseFile, CaseGoal? goal, CancellationToken ct)
     {
         if (goal is null)
             return goal;
-        if (!caseFile.ChoosesBasis() && law.Outdated(caseFile, db.Today) is { } outdated)
-            goal = new("returnToInvestigation", "退回补充调查", ChangedLaw.Returner(caseFile.State).Name, []) { Why = outdated.Message };
+        if (!caseFile.CanChooseBasis() && law.CheckOutdated(caseFile, db.Today) is { } outdated)
+            goal = new("returnToInvestigation", "退回补充调查", ChangedLaw.GetReturningRole(caseFile.State).Name, []) { Why = outdated.Message };
         var warning = goal.Warning;
-        if (await weighing.UnusedTable(caseFile, ct) is { Rule: var rule })
+        if (await weighing.FindUnusedTable(caseFile, ct) is { Rule: var rule })
             warning +=
                 $"{BeijingTime.InChinese(rule.InForceFrom)}起施行的《{rule.Title}》现在适用于本案，罚款还没有按它计算。"
                 + "请对照核对；按它计算较轻的，请在调查阶段重新裁量。";
-        if (caseFile is { CourtBy: { } last, State: CaseState.Served or CaseState.InExecution or CaseState.Demanded } && last < db.Today)
-            warning = $"申请强制执行的期限已于{BeijingTime.InChinese(last)}届满（行政强制法第五十三条）。请报告局领导和法制机构，并继续催缴。{warning}";
-        if (goal.Act == "decide" && caseFile.LegalReviewStands() && await Doubts.Unreviewed(db, caseFile, ct) is { } late)
+        if (caseFile is { CourtBy: { } courtDeadline, State: CaseState.Served or CaseState.InExecution or CaseState.Demanded } && courtDeadline < db.Today)
+            warning = $"申请强制执行的期限已于{BeijingTime.InChinese(courtDeadline)}届满（行政强制法第五十三条）。请报告局领导和法制机构，并继续催缴。{warning}";
+        if (goal.Act == "decide" && caseFile.LegalReviewStands() && await Doubts.FindUnreviewed(db, caseFile, ct) is { } doubt)
         {
-            var again =
+            var repeatLack =
                 caseFile.State == CaseState.LegalReview
                     ? new Lack("再次法制审核", "passLegalReview", "法制审核人员")
                     : new("再次提请法制审核", "submitToLegalReview", "承办人");
-            goal = goal with { Lacks = [.. goal.Lacks, again with { Why = late }] };
+            goal = goal with { Lacks = [.. goal.Lacks, repeatLack with { Why = doubt }] };
         }
-        var leavers = await Leavers(caseFile, ct);
-        return goal with { Warning = warning, Lacks = [.. leavers, .. Choices(caseFile), .. goal.Lacks] };
+        var leavers = await ListLeaverLacks(caseFile, ct);
+        return goal with { Warning = warning, Lacks = [.. leavers, .. ListBasisLacks(caseFile), .. goal.Lacks] };
     }
 
-    private IEnumerable<Lack> Choices(Case caseFile)
+    private IEnumerable<Lack> ListBasisLacks(Case caseFile)
     {
-        foreach (var one in caseFile.ChoosesBasis() ? caseFile.Violations() : [])
+        foreach (var one in caseFile.CanChooseBasis() ? caseFile.Violations() : [])
         {
-            var again = new Lack(caseFile.About(one.Number, "重新选定法律依据"), "chooseBasis", "承办人") { Violation = one.Number };
-            var compared = one.Assessment is null ? null : law.Compared(caseFile, one, db.Today);
-            if (law.Outdated(caseFile, one, db.Today) is { } why)
-                yield return again with
+            var repeatLack = new Lack(caseFile.PrefixViolation(one.Number, "重新选定法律依据"), "chooseBasis", "承办人") { Violation = one.Number };
+            var compared = one.Assessment is null ? null : law.CompareLaws(caseFile, one, db.Today);
+            if (law.CheckOutdated(caseFile, one, db.Today) is { } why)
+                yield return repeatLack with
                 {
                     Why = why.Message,
                 };
             else if (compared is { OtherIsLighter: true })
-                yield return new(caseFile.About(one.Number, "改选应当适用的法律"), null, "承办人")
+                yield return new(caseFile.PrefixViolation(one.Number, "改选应当适用的法律"), null, "承办人")
                 {
                     Why = compared.Said,
                     Path = $"/cases/{caseFile.Id}/law?violation={one.Number}",
                 };
             else if (compared?.Only is { } only && one.Law!.Within != only)
-                yield return again with
+                yield return repeatLack with
                 {
-                    What = caseFile.About(one.Number, "写明本案属于旧法处罚的情形"),
+                    What = caseFile.PrefixViolation(one.Number, "写明本案属于旧法处罚的情形"),
                     Why = $"行为时的条款只处罚“{only}”的情形。",
                 };
             else if (compared is { NeedsReason: true } && one.Law!.OldLawReason is null)
-                yield return again with
+                yield return repeatLack with
                 {
-                    What = caseFile.About(one.Number, "写明适用所选法律的理由"),
+                    What = caseFile.PrefixViolation(one.Number, "写明适用所选法律的理由"),
                     Why = compared.Said,
                 };
         }
     }
 
-    private async Task<List<Lack>> Leavers(Case caseFile, CancellationToken ct)
+    private async Task<List<Lack>> ListLeaverLacks(Case caseFile, CancellationToken ct)
     {
         var lacks = new List<Lack>();
         foreach (var officer in caseFile.Investigators)
-            if (CaseStateMachine.Underway.Contains(caseFile.State) && await services.Leaves(officer.PersonId, caseFile.Division, ct))
+            if (CaseStateMachine.Underway.Contains(caseFile.State) && await services.IsLeaving(officer.PersonId, caseFile.Division, ct))
                 lacks.Add(new($"更换承办人{officer.Name}", "replaceOfficer", "局领导") { Why = "已经或者即将离岗。", PersonId = officer.PersonId });
         return lacks;
     }

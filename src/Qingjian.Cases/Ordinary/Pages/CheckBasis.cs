@@ -18,9 +18,9 @@ internal static class CheckBasis
     /// <param name="found">Aggravations as the form sends them, joined by commas.</param>
     public static Outcome<Outlook> Handle([ById<MattersDb>] Case caseFile, string key, int? violation, decimal? counted, string? compared, string? found, MattersDb db, CaseLaw law)
     {
-        if (!caseFile.Violation(violation).Try(out var one, out var why))
+        if (!caseFile.FindViolation(violation).Try(out var one, out var why))
             return why;
-        var candidates = law.Candidates(caseFile, one, db.Today);
+        var candidates = law.ListCandidates(caseFile, one, db.Today);
         if (candidates.FirstOrDefault(c => c.Key == key) is not { } chosen)
             return Refusal.OfField("no-candidate", "key", "所选依据不在候选之内，请刷新后重新选择。");
         var basis = new LawChoice(chosen, candidates, "", "", db.Now)
@@ -29,17 +29,17 @@ internal static class CheckBasis
             Compared = compared,
             Found = [.. Enum.GetValues<Aggravation>().Where(each => found?.Split(',').Contains($"{each}", StringComparer.OrdinalIgnoreCase) == true)],
         };
-        var weighed = one.Law?.Chosen.Key == key && one.Law.Range() == basis.Range() ? Imposed.Of(one, null) : Imposed.Unknown;
-        var (tier, comparison) = (chosen.Terms(), OldOrLighter.Compare(basis, candidates, caseFile.Party, caseFile.Defied(), db.Today, weighed));
+        var imposed = one.Law?.Chosen.Key == key && one.Law.Range() == basis.Range() ? Imposed.Of(one, null) : Imposed.Unknown;
+        var (tier, comparison) = (chosen.GetTier(), OldOrLighter.Compare(basis, candidates, caseFile.Party, caseFile.HasDefiedOrder(), db.Today, imposed));
         var conditions = tier
-            .Further.Where(each => !basis.Holds(each, false) || each.If is not Aggravation.Other || basis.Found.Contains(Aggravation.Other))
+            .Further.Where(each => !basis.MeetsCondition(each, false) || each.If is not Aggravation.Other || basis.Found.Contains(Aggravation.Other))
             .Select(each => each.If)
             .Append(tier.Persons?.If)
             .Concat(chosen.Detention?.Select(each => each.If) ?? [])
             .OfType<Aggravation>()
             .Union(comparison?.Conditions ?? [])
-            .Where(each => each != tier.If && (each != Aggravation.Defied || !caseFile.Defied()));
-        var powerless = law.NotOurs(chosen, caseFile.Agency.Division, db.Today) ?? law.Unassigned(chosen, caseFile.Division, db.Today)?.Message;
-        return new Outlook(chosen.Counts() ?? comparison?.Other?.Counts(), [.. conditions.Order()], comparison) { Powerless = powerless };
+            .Where(each => each != tier.If && (each != Aggravation.Defied || !caseFile.HasDefiedOrder()));
+        var powerFault = law.CheckOwnPower(chosen, caseFile.Agency.Division, db.Today) ?? law.CheckAssignment(chosen, caseFile.Division, db.Today)?.Message;
+        return new Outlook(chosen.FineBaseName() ?? comparison?.Other?.FineBaseName(), [.. conditions.Order()], comparison) { Powerless = powerFault };
     }
 }

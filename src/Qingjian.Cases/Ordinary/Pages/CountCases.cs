@@ -19,7 +19,7 @@ internal static class CountCases
                     "提请立案",
                     "件",
                     "违法行为在本月发现、已提请立案的案件",
-                    $"/cases?{month.Asked(null)}",
+                    $"/cases?{month.ToQueryString(null)}",
                     await Count(new(), new(From: month.From, To: month.To))
                 ),
                 new("待审批", "件", "已提请、还没有批准立案的案件", "/cases?state=filing", await Count(new(), new(State: nameof(CaseState.Filing)))),
@@ -35,6 +35,6 @@ internal static class CountCases
         );
 
         Task<IReadOnlyDictionary<string, int>> Count(CaseFilter filter, ListQuery query) =>
-            Tally.Count(filter.Of(query, db).Under(CaseFilter.Tabs, query.State), ct);
+            Tally.Count(filter.BuildQuery(query, db).WhereInTab(CaseFilter.Tabs, query.State), ct);
     }
 }

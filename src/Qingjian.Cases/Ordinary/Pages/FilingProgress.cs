@@ -13,7 +13,7 @@ internal sealed class FilingProgress(MattersDb db) : IStageSource
             .Where(c => c.FoundOn >= span.Before)
             .Select(c => new { c.FoundOn, c.FiledOn })
             .ToListAsync(ct);
-        var open = await db.Set<Case>().AsNoTracking().InDivision(division).CountAsync(c => c.State == CaseState.Investigating, ct);
+        var investigatingCount = await db.Set<Case>().AsNoTracking().InDivision(division).CountAsync(c => c.State == CaseState.Investigating, ct);
         return
         [
             new(
@@ -23,15 +23,15 @@ internal sealed class FilingProgress(MattersDb db) : IStageSource
                     cases.Count(c => c.FoundOn >= span.From),
                     "件",
                     $"违法行为在近{span.Length}天发现、已提请立案的案件",
-                    $"/cases?{span.Asked(division)}"
+                    $"/cases?{span.ToQueryString(division)}"
                 ),
-                [new Figure("调查中", open, "件", "已立案、正在调查的案件", "/cases?state=investigating" + StageSpan.Area('&', division))],
-                StageSpan.Median(cases.Where(c => c.FoundOn >= span.From).Select(c => Days(c.FoundOn, c.FiledOn)).OfType<TimeSpan>()),
-                StageSpan.Median(cases.Where(c => c.FoundOn < span.From).Select(c => Days(c.FoundOn, c.FiledOn)).OfType<TimeSpan>()),
+                [new Figure("调查中", investigatingCount, "件", "已立案、正在调查的案件", "/cases?state=investigating" + StageSpan.FormatDivisionQuery('&', division))],
+                StageSpan.Median(cases.Where(c => c.FoundOn >= span.From).Select(c => TimeToFiling(c.FoundOn, c.FiledOn)).OfType<TimeSpan>()),
+                StageSpan.Median(cases.Where(c => c.FoundOn < span.From).Select(c => TimeToFiling(c.FoundOn, c.FiledOn)).OfType<TimeSpan>()),
                 Permission.ReadCases
             ),
         ];
     }
 
-    private static TimeSpan? Days(DateOnly found, DateOnly? filed) => filed is { } on ? TimeSpan.FromDays(on.DayNumber - found.DayNumber) : null;
+    private static TimeSpan? TimeToFiling(DateOnly found, DateOnly? filed) => filed is { } on ? TimeSpan.FromDays(on.DayNumber - found.DayNumber) : null;
 }

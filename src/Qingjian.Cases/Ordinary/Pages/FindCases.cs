@@ -12,7 +12,7 @@ internal sealed class FindCases(MattersDb db, IIndexedIds index) : ISourceSearch
     {
         if (!db.Caller.May(Permission.ReadCases))
             return [];
-        var ids = await index.Of<Case>(text, ct);
+        var ids = await index.FindIds<Case>(text, ct);
         var found = await db.Set<Case>()
             .Where(c => ids.Contains(c.Id))
             .WhereContains(new ListQuery(text), c => c.Title, c => c.Number)

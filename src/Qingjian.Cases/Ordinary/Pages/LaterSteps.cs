@@ -21,10 +21,10 @@ internal sealed record LaterStep(string Stage, string Title, string Says, string
 internal sealed class LaterSteps(MattersDb db, CaseLaw law, DiscussionLaw discussion, CaseServices services)
 {
     private const string Rules = "生态环境行政处罚办法",
-        People = "/opening/people";
+        PeoplePath = "/opening/people";
 
     /// <summary>The proposed penalty or, before the report, the assessed fine or else the statutory minimum. Null while none of these is known.</summary>
-    public static Penalty? Expected(Case caseFile)
+    public static Penalty? EstimatePenalty(Case caseFile)
     {
         if (caseFile.LatestPenalty() is { } proposed)
             return proposed;
@@ -38,82 +38,82 @@ internal sealed class LaterSteps(MattersDb db, CaseLaw law, DiscussionLaw discus
     }
 
     /// <summary>Lists the later steps, those with something missing first.</summary>
-    public async Task<IReadOnlyList<LaterStep>> Of(Case caseFile, CaseDesks.Staff staff, bool legalReview, CancellationToken ct)
+    public async Task<IReadOnlyList<LaterStep>> ListSteps(Case caseFile, CaseDesks.Staff staff, bool legalReview, CancellationToken ct)
     {
         if (!(caseFile.State is CaseState.Filing or CaseState.Suspended || CaseStateMachine.Undecided.Contains(caseFile.State)) || caseFile.LatestPenalty()?.IsNone() == true)
             return [];
-        var unfit = await services.Unfit(caseFile.Agency, ct);
+        var agencyRefusal = await services.CheckAgency(caseFile.Agency, ct);
         LaterStep?[] all =
         [
             caseFile.Review is null && staff.Names[CaseDesks.Reviewer] is []
                 ? new("案件审查", "须有调查人员以外的审查人员", "现在没有人能审查本案。请管理员给调查人员以外的一人加上“案件审查”岗位。", $"{Rules}第三十八条")
                 {
                     Lacks = "还没有审查人员",
-                    Path = People,
+                    Path = PeoplePath,
                 }
                 : null,
-            caseFile.Notice is null ? Hearing(caseFile) : null,
-            Recheck(caseFile),
-            caseFile.LegalReviewStands() ? null : LegalReview(caseFile, staff, legalReview),
-            caseFile.DiscussionStands() ? null : Discussion(caseFile, staff),
-            unfit is null
+            caseFile.Notice is null ? BuildHearingStep(caseFile) : null,
+            BuildRecheckStep(caseFile),
+            caseFile.LegalReviewStands() ? null : BuildLegalReviewStep(caseFile, staff, legalReview),
+            caseFile.DiscussionStands() ? null : BuildDiscussionStep(caseFile, staff),
+            agencyRefusal is null
                 ? new("决定", "决定书须写明缴款方式和救济途径", "缴款银行、复议机关和法院已经填好。", "行政处罚法第五十九条")
-                : new("事先告知", "机关信息还不全", unfit.Message, "行政处罚法第五十九条") { Lacks = "机关信息不全", Path = unfit.Path },
+                : new("事先告知", "机关信息还不全", agencyRefusal.Message, "行政处罚法第五十九条") { Lacks = "机关信息不全", Path = agencyRefusal.Path },
         ];
         return [.. all.OfType<LaterStep>().OrderBy(each => each.Lacks is null)];
     }
 
-    private static string Yuan(decimal amount) => $"{amount.ToString("#,0.##", CultureInfo.InvariantCulture)} 元";
+    private static string FormatYuan(decimal amount) => $"{amount.ToString("#,0.##", CultureInfo.InvariantCulture)} 元";
 
-    private LaterStep Hearing(Case caseFile)
+    private LaterStep BuildHearingStep(Case caseFile)
     {
-        var (threshold, limit) = (law.Threshold(caseFile.Division, db.Today), services.Clocks.Limits(db.Today)["statement"].LimitOnPaper);
-        var whose = caseFile.Party.Form == PartyForm.IndividualBusiness ? "个体工商户按公民的标准，" : "";
-        var from = $"{whose}罚款 {Yuan(threshold.For(caseFile.Party.CountsAs()))}以上的可以要求听证。送达后{limit}内不作决定。";
-        var heavy = Expected(caseFile) is { } penalty && threshold.Heavy(caseFile.Party.CountsAs(), penalty) is not null;
-        return new("事先告知", heavy ? "告知书须写明听证权" : "决定前须事先告知", from, threshold.Source);
+        var (threshold, limit) = (law.GetHearingThreshold(caseFile.Division, db.Today), services.Clocks.Limits(db.Today)["statement"].LimitOnPaper);
+        var standardNote = caseFile.Party.Form == PartyForm.IndividualBusiness ? "个体工商户按公民的标准，" : "";
+        var explanation = $"{standardNote}罚款 {FormatYuan(threshold.AmountFor(caseFile.Party.CountsAs()))}以上的可以要求听证。送达后{limit}内不作决定。";
+        var heavy = EstimatePenalty(caseFile) is { } penalty && threshold.ExplainHeavy(caseFile.Party.CountsAs(), penalty) is not null;
+        return new("事先告知", heavy ? "告知书须写明听证权" : "决定前须事先告知", explanation, threshold.Source);
     }
 
-    private static LaterStep? Recheck(Case caseFile) =>
+    private static LaterStep? BuildRecheckStep(Case caseFile) =>
         caseFile.Rectification is { ReinspectedOn: null } order
             ? new("决定", "决定前宜先复查", $"改正期限到{BeijingTime.InChinese(order.Due)}，还没有复查。改正情况会影响罚款数额。", null)
             : null;
 
-    private static LaterStep LegalReview(Case caseFile, CaseDesks.Staff staff, bool needed)
+    private static LaterStep BuildLegalReviewStep(Case caseFile, CaseDesks.Staff staff, bool needed)
     {
         const string article = $"{Rules}第四十九条";
-        var nobody = staff.Names[CaseDesks.Legal] is [];
-        var to = nobody ? "现在没有人能审核：须另有一人担任“法制审核”，已申请的请局领导批准。" : $"届时送{staff.Of(CaseDesks.Legal)}。";
+        var noReviewer = staff.Names[CaseDesks.Legal] is [];
+        var reviewerNote = noReviewer ? "现在没有人能审核：须另有一人担任“法制审核”，已申请的请局领导批准。" : $"届时送{staff.DescribeHolders(CaseDesks.Legal)}。";
         return needed
             ? new(
                 "法制审核",
                 "须经法制审核",
-                $"{CaseGuards.LegalReviewNeeded(caseFile) ?? "有易被撤销的疑点"}。{to}",
-                CaseGuards.LegalReviewOrdered(caseFile) is null ? null : article
+                $"{CaseGuards.ExplainReviewNeed(caseFile) ?? "有易被撤销的疑点"}。{reviewerNote}",
+                CaseGuards.ExplainMandatoryReview(caseFile) is null ? null : article
             )
             {
-                Lacks = nobody ? "还没有法制审核人员" : null,
-                Path = nobody ? People : null,
+                Lacks = noReviewer ? "还没有法制审核人员" : null,
+                Path = noReviewer ? PeoplePath : null,
             }
-            : new("法制审核", "法制审核暂不需要", $"经过听证或者案情复杂的须审核，{to}", article);
+            : new("法制审核", "法制审核暂不需要", $"经过听证或者案情复杂的须审核，{reviewerNote}", article);
     }
 
-    private LaterStep Discussion(Case caseFile, CaseDesks.Staff staff)
+    private LaterStep BuildDiscussionStep(Case caseFile, CaseDesks.Staff staff)
     {
-        const string own = "本局规定";
-        var heads =
+        const string ownRuleLabel = "本局规定";
+        var headsNote =
             staff.Voters.Count == 0 ? "名单上还没有负责人" : $"名单上现在只有{string.Concat(staff.Voters.Take(1).Select(each => each.Title + each.Name))}";
-        var few = staff.Voters.Count < 2 ? $"{heads}，请管理员补登副局长，不必开账号。" : "";
-        if (Expected(caseFile) is not { } penalty || discussion.Of(caseFile, penalty, db.Today) is not { Why: { } why } need)
+        var shortageNote = staff.Voters.Count < 2 ? $"{headsNote}，请管理员补登副局长，不必开账号。" : "";
+        if (EstimatePenalty(caseFile) is not { } penalty || discussion.DetermineNeed(caseFile, penalty, db.Today) is not { Why: { } why } need)
         {
-            var (min, ownRule) = discussion.Least(caseFile, db.Today);
-            var from = caseFile.Notice is null ? $"罚款和没收合计 {Yuan(min)}以上等情形须讨论。{few}" : "告知的处罚没有达到须讨论的标准。";
-            return new("集体讨论", "集体讨论暂不需要", from, ownRule ? own : DiscussionLaw.Article);
+            var (min, ownRule) = discussion.GetThreshold(caseFile, db.Today);
+            var explanation = caseFile.Notice is null ? $"罚款和没收合计 {FormatYuan(min)}以上等情形须讨论。{shortageNote}" : "告知的处罚没有达到须讨论的标准。";
+            return new("集体讨论", "集体讨论暂不需要", explanation, ownRule ? ownRuleLabel : DiscussionLaw.Article);
         }
-        return new("集体讨论", few.Length > 0 ? "集体讨论须有 2 名负责人" : "须经集体讨论", $"{why}。{few}", need.OwnRule ? own : DiscussionLaw.Article)
+        return new("集体讨论", shortageNote.Length > 0 ? "集体讨论须有 2 名负责人" : "须经集体讨论", $"{why}。{shortageNote}", need.OwnRule ? ownRuleLabel : DiscussionLaw.Article)
         {
-            Lacks = few.Length > 0 ? $"还缺 {2 - staff.Voters.Count} 名负责人" : null,
-            Path = few.Length > 0 ? People : null,
+            Lacks = shortageNote.Length > 0 ? $"还缺 {2 - staff.Voters.Count} 名负责人" : null,
+            Path = shortageNote.Length > 0 ? PeoplePath : null,
         };
     }
 }

@@ -31,16 +31,16 @@ internal static class ListCases
         string Origin
     );
 
-    private const string Newest = "-created";
+    private const string NewestFirst = "-created";
 
-    private static readonly ListDefinition<Case, Row> Definition = new("案件清单", Permission.ReadCases, ("case.export", "case", "list"), Found)
+    private static readonly ListDefinition<Case, Row> Definition = new("案件清单", Permission.ReadCases, ("case.export", "case", "list"), QueryCases)
     {
         Numbers = [c => c.Number, c => c.ClueNumber],
         County = c => c.Division,
         FiltersItself = true,
         Topic = "cases",
         Head = (ListQuery query) => new ExportHead("案件清单", (query.From ?? query.To) is null ? query.Scope : $"{query.Scope}（按发现日期）"),
-        ToRows = Rows,
+        ToRows = LoadRows,
         ExportReads = c => new
         {
             c.Id,
@@ -62,7 +62,7 @@ internal static class ListCases
             c.SourceCode,
         },
         Tabs = CaseFilter.Tabs,
-        Sort = Newest,
+        Sort = NewestFirst,
         OnlyOwnOrders = true,
         Orders =
         {
@@ -95,21 +95,21 @@ internal static class ListCases
     public static void Map(RouteGroupBuilder cases) => Definition.Map<CaseFilter>(cases);
 
     // The stage filter replaces the tab filter and does not change the counts.
-    private static Tabbed<Case> Found(MattersDb db, ListQuery query, CaseFilter filter) => new(filter.Of(query, db), CaseFilter.Tabs, filter.Stage);
+    private static Tabbed<Case> QueryCases(MattersDb db, ListQuery query, CaseFilter filter) => new(filter.BuildQuery(query, db), CaseFilter.Tabs, filter.Stage);
 
-    private static async Task<List<Row>> Rows(MattersDb db, InquiryLaw law, IReadOnlyList<Case> files, CancellationToken ct)
+    private static async Task<List<Row>> LoadRows(MattersDb db, InquiryLaw law, IReadOnlyList<Case> files, CancellationToken ct)
     {
         var origins = law.Sources(db.Today).Sources.ToDictionary(each => each.Code, each => each.Name);
         var ids = files.Select(c => c.Id).ToList();
         // The party's times for a remedy stay open in most closed cases, and the list never shows them.
-        var open = db.Set<DeadlineInstance>().AsNoTracking().Where(d => d.DoneOn == null && !DeadlineInstance.Remedies.Contains(d.Key));
-        var clocks = (await open.Where(d => ids.Contains(d.OwnerId)).ToListAsync(ct)).ToLookup(d => d.OwnerId);
+        var openClocks = db.Set<DeadlineInstance>().AsNoTracking().Where(d => d.DoneOn == null && !DeadlineInstance.Remedies.Contains(d.Key));
+        var clocks = (await openClocks.Where(d => ids.Contains(d.OwnerId)).ToListAsync(ct)).ToLookup(d => d.OwnerId);
         var labels = (await db.Set<CaseLabelled>().AsNoTracking().Where(l => ids.Contains(l.CaseId)).ToListAsync(ct)).ToLookup(l => l.CaseId, l => l.Name);
         return
         [
             .. files.Select(c =>
             {
-                var clock = Nearest(clocks[c.Id], db.Today);
+                var clock = FindNearestClock(clocks[c.Id], db.Today);
                 return new Row(
                     c.Id,
                     c.Number,
@@ -122,7 +122,7 @@ internal static class ListCases
                     string.Join("、", c.Investigators.Select(i => i.Name)),
                     c.FoundOn,
                     c.FiledOn,
-                    c.Revocation() is null ? (c.Decision?.Penalty ?? c.Notice?.Penalty ?? c.Report?.Proposed)?.Fine : null,
+                    c.FindFinalRevocation() is null ? (c.Decision?.Penalty ?? c.Notice?.Penalty ?? c.Report?.Proposed)?.Fine : null,
                     clock?.Name,
                     clock?.DueOn ?? clock?.NotBefore,
                     clock is { DueOn: null } or { Provisional: true },
@@ -137,6 +137,6 @@ internal static class ListCases
     }
 
     /// <summary>The clock that ends first among those the agency watches.</summary>
-    public static DeadlineInstance? Nearest(IEnumerable<DeadlineInstance> clocks, DateOnly today) =>
-        clocks.Where(c => c.Watched && !c.Lapsed(today)).OrderBy(c => c.DueOn ?? c.NotBefore ?? DateOnly.MaxValue).FirstOrDefault();
+    public static DeadlineInstance? FindNearestClock(IEnumerable<DeadlineInstance> clocks, DateOnly today) =>
+        clocks.Where(c => c.Watched && !c.HasLapsed(today)).OrderBy(c => c.DueOn ?? c.NotBefore ?? DateOnly.MaxValue).FirstOrDefault();
 }

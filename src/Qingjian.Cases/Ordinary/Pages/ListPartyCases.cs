@@ -27,12 +27,12 @@ internal static class ListPartyCases
 
     private const string MayState = "可陈述申辩";
 
-    private static readonly string[] Asked = ["statement", "pay_fine", "instalment"];
+    private static readonly string[] PartyClockKeys = ["statement", "pay_fine", "instalment"];
 
-    private static readonly ListDefinition<Case, Row> Definition = new("我的案件", Permission.StateDefence, ("case.export", "case", "list"), Found)
+    private static readonly ListDefinition<Case, Row> Definition = new("我的案件", Permission.StateDefence, ("case.export", "case", "list"), QueryCases)
     {
         Topic = "cases",
-        ToRows = Rows,
+        ToRows = LoadRows,
         Texts = [c => c.Title],
         Sort = "-createdAt",
         OnlyOwnOrders = true,
@@ -49,17 +49,17 @@ internal static class ListPartyCases
 
     public static void Map(RouteGroupBuilder mine) => Definition.Map(mine);
 
-    private static IQueryable<Case> Found(MattersDb db) => db.Set<Case>().AsNoTracking().Where(c => c.ToldParty);
+    private static IQueryable<Case> QueryCases(MattersDb db) => db.Set<Case>().AsNoTracking().Where(c => c.ToldParty);
 
-    private static async Task<IReadOnlyList<Row>> Rows(MattersDb db, IReadOnlyList<Case> files, CancellationToken ct)
+    private static async Task<IReadOnlyList<Row>> LoadRows(MattersDb db, IReadOnlyList<Case> files, CancellationToken ct)
     {
         var ids = files.Select(c => c.Id).ToList();
-        var found = db.Set<DeadlineInstance>()
+        var clockQuery = db.Set<DeadlineInstance>()
             .AsNoTracking()
-            .Where(d => ids.Contains(d.OwnerId) && Asked.Contains(d.Key))
+            .Where(d => ids.Contains(d.OwnerId) && PartyClockKeys.Contains(d.Key))
             .OrderByDescending(d => d.Position)
             .ThenByDescending(d => d.OpenedAt);
-        var clocks = (await found.ToListAsync(ct)).ToLookup(d => d.OwnerId);
+        var clocks = (await clockQuery.ToListAsync(ct)).ToLookup(d => d.OwnerId);
         return
         [
             .. files.Select(c =>
@@ -67,33 +67,33 @@ internal static class ListPartyCases
                 var window = new PartyWindow(c, clocks[c.Id].FirstOrDefault(d => d.Key == "statement"), null, db.Today);
                 var due = window.Statement is { DoneOn: null } running ? running.DueOn : null;
                 var owes = clocks[c.Id].Any(d => d is { Key: not "statement", DoneOn: null });
-                return new Row(c.Id, c.Title, c.State.InChinese(), c.Notice?.ReceivedOn, due, Waiting(c, window, owes), c.CreatedAt)
+                return new Row(c.Id, c.Title, c.State.InChinese(), c.Notice?.ReceivedOn, due, DescribeTodo(c, window, owes), c.CreatedAt)
                 {
                     ActFrom = c.ActFrom,
                     ActTo = c.ActTo,
-                    Outcome = OutcomeOf(c),
+                    Outcome = DescribeOutcome(c),
                 };
             }),
         ];
     }
 
-    private static string Waiting(Case caseFile, PartyWindow window, bool owes) =>
+    private static string DescribeTodo(Case caseFile, PartyWindow window, bool owes) =>
         caseFile switch
         {
-            { Defence: null } when PartyWindow.ToState.FirstBroken(window) is null && CaseStateMachine.Hears.Contains(caseFile.State) => MayState,
+            { Defence: null } when PartyWindow.StatementRules.FindFirstBroken(window) is null && CaseStateMachine.HearingStates.Contains(caseFile.State) => MayState,
             _ when owes => "缴纳罚款",
             { Rectification: { ServedOn: not null, ReinspectedOn: null } } => "按期改正",
             _ => "无",
         };
 
     // A new notice takes precedence over an undone decision; the notice that led to that decision does not.
-    private static string? OutcomeOf(Case caseFile)
+    private static string? DescribeOutcome(Case caseFile)
     {
-        if (PartyCases.Received(caseFile) is { } decision)
-            return $"{decision.Number} {CaseText.PenaltyLine(decision.Penalty)}{(caseFile.UndoingOf(decision.PaperId) is { } held ? $"（{held.Mark()}）" : "")}";
-        var fallen = caseFile.Undone.FindLast(each => each.Decision.ReceivedOn is not null);
-        if (caseFile.Notice is { ReceivedOn: not null } notice && caseFile.Revocation() is null && !(notice.IssuedAt <= fallen?.Decision.At))
+        if (PartyCases.FindReceivedDecision(caseFile) is { } decision)
+            return $"{decision.Number} {CaseText.PenaltyLine(decision.Penalty)}{(caseFile.FindUndoing(decision.PaperId) is { } undoing ? $"（{undoing.FormatMark()}）" : "")}";
+        var undoneDecision = caseFile.Undone.FindLast(each => each.Decision.ReceivedOn is not null);
+        if (caseFile.Notice is { ReceivedOn: not null } notice && caseFile.FindFinalRevocation() is null && !(notice.IssuedAt <= undoneDecision?.Decision.At))
             return $"拟{CaseText.PenaltyLine(notice.Penalty)}";
-        return fallen is null ? null : $"{fallen.Decision.Number} {fallen.Mark()}";
+        return undoneDecision is null ? null : $"{undoneDecision.Decision.Number} {undoneDecision.FormatMark()}";
     }
 }

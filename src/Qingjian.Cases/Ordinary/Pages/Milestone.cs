@@ -11,28 +11,28 @@ internal sealed record Milestone(string Name, DateOnly? On, string? Undone = nul
 {
     /// <summary>Lists the milestones of a case in procedural order. Of a round that was restarted, only the milestones from its decision onwards
     /// remain.</summary>
-    public static IEnumerable<Milestone> Of(Case caseFile, DateOnly? heardUntil, CaseNeeds needs, bool paid, DateOnly today)
+    public static IEnumerable<Milestone> ListForCase(Case caseFile, DateOnly? heardUntil, CaseNeeds needs, bool paid, DateOnly today)
     {
         if (caseFile.FiledOn is null)
-            return [new("立案审批", caseFile.State == CaseState.Filing ? null : Day(caseFile.Filing.DecidedAt))];
-        var gone = caseFile.Undone.FindAll(each => each.How != UndoneHow.HeldUnlawful);
-        var revocation = caseFile.Revocation();
-        var earlier = gone.FindLastIndex(each => each.How != UndoneHow.Changed && !ReferenceEquals(each, revocation)) + 1;
+            return [new("立案审批", caseFile.State == CaseState.Filing ? null : ToDay(caseFile.Filing.DecidedAt))];
+        var undoneDecisions = caseFile.Undone.FindAll(each => each.How != UndoneHow.HeldUnlawful);
+        var revocation = caseFile.FindFinalRevocation();
+        var earlierCount = undoneDecisions.FindLastIndex(each => each.How != UndoneHow.Changed && !ReferenceEquals(each, revocation)) + 1;
         return
         [
-            .. gone[..earlier].SelectMany(Former),
+            .. undoneDecisions[..earlierCount].SelectMany(ListForUndone),
             // A stage that an imported case passed on an unknown day is not shown as still ahead.
-            .. BeforeDecision(caseFile, heardUntil, needs, today)
+            .. ListBeforeDecision(caseFile, heardUntil, needs, today)
                 .Where(each => each.On is not null || !(caseFile.DecidedElsewhere() || (caseFile.NotifiedElsewhere() && each.Name == "案件审查"))),
-            .. gone[earlier..].SelectMany(Former),
-            .. FromDecision(caseFile, paid, today),
+            .. undoneDecisions[earlierCount..].SelectMany(ListForUndone),
+            .. ListFromDecision(caseFile, paid, today),
         ];
     }
 
     // The milestones that a decision had reached when it was undone.
-    private static IEnumerable<Milestone> Former(UndoneDecision undone)
+    private static IEnumerable<Milestone> ListForUndone(UndoneDecision undone)
     {
-        yield return new("原决定", undone.Decision.On, undone.Mark());
+        yield return new("原决定", undone.Decision.On, undone.FormatMark());
         if (undone.Decision.ReceivedOn is { } served)
             yield return new("送达", served);
         if (undone.Account is { Payments.Count: > 0 } account && account.Payments.Max(payment => payment.On) is var last)
@@ -45,30 +45,30 @@ internal sealed record Milestone(string Name, DateOnly? On, string? Undone = nul
         yield return new(undone.How.InChinese(), undone.On);
     }
 
-    private static IEnumerable<Milestone> BeforeDecision(Case caseFile, DateOnly? heardUntil, CaseNeeds needs, DateOnly today)
+    private static IEnumerable<Milestone> ListBeforeDecision(Case caseFile, DateOnly? heardUntil, CaseNeeds needs, DateOnly today)
     {
-        yield return new("调查取证", Day(caseFile.Report?.At));
+        yield return new("调查取证", ToDay(caseFile.Report?.At));
         // What the party hands in after the notice does not call for another review of the case.
-        yield return new("案件审查", caseFile.Notice is not null || caseFile.Stands(caseFile.Review) ? Day(caseFile.Review?.At) : null);
+        yield return new("案件审查", caseFile.Notice is not null || caseFile.IsReviewValid(caseFile.Review) ? ToDay(caseFile.Review?.At) : null);
         // Where no penalty is proposed there is nothing to give notice of.
         if (caseFile.Notice is not null || caseFile.Report?.Proposed.IsNone() != true)
         {
             yield return new("事先告知", caseFile.Notice?.ReceivedOn);
-            yield return new("陈述申辩", Heard(caseFile, heardUntil, today));
+            yield return new("陈述申辩", FindHeardDay(caseFile, heardUntil, today));
         }
         if (caseFile.Defence?.HearingAskedAt is not null || caseFile.Hearing is not null)
-            yield return new("听证", Day(caseFile.Hearing is { RecordedAt: not null } held ? held.At : null));
+            yield return new("听证", ToDay(caseFile.Hearing is { RecordedAt: not null } hearing ? hearing.At : null));
         if (needs.LegalReview || caseFile.State == CaseState.LegalReview || caseFile.LegalReviewStands())
-            yield return new("法制审核", caseFile.LegalReviewStands() ? Day(caseFile.LegalReview!.At) : null);
+            yield return new("法制审核", caseFile.LegalReviewStands() ? ToDay(caseFile.LegalReview!.At) : null);
         if (needs.Discussion || caseFile.State == CaseState.Collective || caseFile.DiscussionStands())
-            yield return new("集体讨论", caseFile.DiscussionStands() ? Day(caseFile.Discussion!.At) : null);
+            yield return new("集体讨论", caseFile.DiscussionStands() ? ToDay(caseFile.Discussion!.At) : null);
     }
 
-    private static IEnumerable<Milestone> FromDecision(Case caseFile, bool paid, DateOnly today)
+    private static IEnumerable<Milestone> ListFromDecision(Case caseFile, bool paid, DateOnly today)
     {
         if (caseFile.Decision is { } decision)
         {
-            yield return new("决定", decision.On, caseFile.UndoingOf(decision.PaperId)?.Mark());
+            yield return new("决定", decision.On, caseFile.FindUndoing(decision.PaperId)?.FormatMark());
             yield return new("送达", decision.ReceivedOn);
             var last = caseFile.Execution?.Payments.Max(payment => (DateOnly?)payment.On);
             // A debt that was written off entirely was never paid, so no payment milestone is shown.
@@ -80,7 +80,7 @@ internal sealed record Milestone(string Name, DateOnly? On, string? Undone = nul
             yield return new("决定", null);
             yield break;
         }
-        if (new FineBook([.. caseFile.Undone.Select(each => each.Account).OfType<FineAccount>()], caseFile.Refunds).On(today).ToRefund > Money.Zero)
+        if (new FineBook([.. caseFile.Undone.Select(each => each.Account).OfType<FineAccount>()], caseFile.Refunds).BalanceOn(today).ToRefund > Money.Zero)
             yield return new("退款", null);
         else if (caseFile.Refunds is [.., var refund])
             yield return new("退款", refund.On);
@@ -88,14 +88,14 @@ internal sealed record Milestone(string Name, DateOnly? On, string? Undone = nul
     }
 
     // The party counts as heard once it has waived the right, or its time is over and its statement has been answered.
-    private static DateOnly? Heard(Case caseFile, DateOnly? until, DateOnly today)
+    private static DateOnly? FindHeardDay(Case caseFile, DateOnly? until, DateOnly today)
     {
         if (caseFile.Notice?.ReceivedOn is null || caseFile.Defence?.Unanswered == true)
             return null;
-        if (Day(caseFile.Defence?.WaivedAt) is { } waived)
+        if (ToDay(caseFile.Defence?.WaivedAt) is { } waived)
             return waived;
-        return until is { } last && last < today ? (Day(caseFile.Defence?.AnsweredAt) is { } answered && answered > last ? answered : last) : null;
+        return until is { } last && last < today ? (ToDay(caseFile.Defence?.AnsweredAt) is { } answered && answered > last ? answered : last) : null;
     }
 
-    private static DateOnly? Day(DateTimeOffset? at) => at is { } moment ? BeijingTime.DayOf(moment) : null;
+    private static DateOnly? ToDay(DateTimeOffset? at) => at is { } moment ? BeijingTime.DayOf(moment) : null;
 }

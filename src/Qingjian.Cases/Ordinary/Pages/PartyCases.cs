@@ -89,7 +89,7 @@ internal static class PartyCases
     );
 
     // Clocks that run for the party.
-    private static readonly string[] Own = ["statement", "hearing_request", "pay_fine", "instalment", "demand", .. DeadlineInstance.Remedies];
+    private static readonly string[] PartyClockKeys = ["statement", "hearing_request", "pay_fine", "instalment", "demand", .. DeadlineInstance.Remedies];
 
     public static void Map(RouteGroupBuilder mine) => mine.MapGet("/{id}", Read).Requires(Permission.StateDefence).WithSummary("本企业的案件详情");
 
@@ -105,21 +105,21 @@ internal static class PartyCases
         if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == id && c.ToldParty, ct) is not { } caseFile)
             return Refusal.NotFound;
         var today = db.Today;
-        var owners = caseFile.Owners();
+        var owners = caseFile.ListOwnerIds();
         var papers = await db.Set<Paper>().AsNoTracking().Where(p => owners.Contains(p.OwnerId) && p.ForParty).OldestFirst().ToListAsync(ct);
         var clocks = await db.Set<DeadlineInstance>()
             .AsNoTracking()
-            .Where(d => d.OwnerId == id && Own.Contains(d.Key))
+            .Where(d => d.OwnerId == id && PartyClockKeys.Contains(d.Key))
             .OrderBy(d => d.Position)
             .ThenBy(d => d.OpenedAt)
             .ToListAsync(ct);
-        var stamped = await db.Stamped([.. papers.Where(p => p.Service is not null).Select(p => p.Id)], ct);
-        var address = await ServiceAddress.Holding(db, id, ct);
-        var onlyAsked =
+        var stamped = await db.FindStamped([.. papers.Where(p => p.Service is not null).Select(p => p.Id)], ct);
+        var address = await ServiceAddress.FindLatestSigned(db, id, ct);
+        var onlyAddressAsked =
             caseFile.ImportedOn is null
             && papers.TrueForAll(p => p.Service is null)
             && await db.Set<Step>().AnyAsync(step => step.ObjectId == id && step.Kind == "case.invite-to-confirm", ct);
-        var next = (await workflow.NextActions(caseFile, ct)).Where(each => each.Blocked is null).Select(each => each.Act).ToHashSet();
+        var allowedActions = (await workflow.NextActions(caseFile, ct)).Where(each => each.Blocked is null).Select(each => each.Act).ToHashSet();
         return new PartyCase(
                 caseFile.Id,
                 caseFile.Title,
@@ -130,62 +130,62 @@ internal static class PartyCases
                 caseFile.Agency.Address,
                     // Violations still under investigation are not disclosed before the notice, and no facts are shown to a party that was only asked for its
                     // address.
-                    onlyAsked ? "见送达的文书"
+                    onlyAddressAsked ? "见送达的文书"
                     : caseFile.Notice?.ReceivedOn is null && caseFile.Decision is null ? caseFile.Violations()[0].Facts
                     : caseFile.AllFacts(),
-                [.. papers.Where(p => p.Service is not null).Select(p => ReadCase.View(p) with { Undone = caseFile.UndoingOf(p.Id)?.Mark(), Unproved = null })],
-                caseFile.Notice is { ReceivedOn: { } received } notice && caseFile.Revocation() is null
-                    ? new(CaseText.PenaltyLine(notice.Penalty), notice.HearingOffered, received) { Parts = [.. PartsOf(caseFile, notice.Penalty)] }
+                [.. papers.Where(p => p.Service is not null).Select(p => ReadCase.View(p) with { Undone = caseFile.FindUndoing(p.Id)?.FormatMark(), Unproved = null })],
+                caseFile.Notice is { ReceivedOn: { } received } notice && caseFile.FindFinalRevocation() is null
+                    ? new(CaseText.PenaltyLine(notice.Penalty), notice.HearingOffered, received) { Parts = [.. DescribeParts(caseFile, notice.Penalty)] }
                     : null,
                 caseFile.Defence,
                 caseFile.Hearing is { } hearing && (hearing.RecordedAt is not null || papers.Exists(p => p.Id == hearing.NoticePaperId && p.Service is not null))
                     ? new(hearing.At, hearing.Place, hearing.ChairName, hearing.RecordedAt is not null)
                     : null,
-                Received(caseFile) is { } decision
+                FindReceivedDecision(caseFile) is { } decision
                     ? new(decision.Number, CaseText.PenaltyLine(decision.Penalty), decision.On, decision.ReceivedOn)
                     {
-                        Parts = [.. PartsOf(caseFile, decision.Penalty)],
+                        Parts = [.. DescribeParts(caseFile, decision.Penalty)],
                     }
                     : null,
-                await debts.Of(caseFile, today, ct),
+                await debts.LoadDebt(caseFile, today, ct),
                 caseFile.Rectification is { ServedOn: { } served } order
-                    ? new(order.Content, order.Due, served, order.ReinspectedOn, order.Finding is { } finding ? ClosingApproval.Words(finding) : null)
+                    ? new(order.Content, order.Due, served, order.ReinspectedOn, order.Finding is { } finding ? ClosingApproval.DescribeFinding(finding) : null)
                     : null,
                 [.. clocks.Select(c => new ClockView(c.Id, c.Key, c.Name, c.StartOn, c.DueOn, c.NotBefore, c.Provisional, c.DoneOn, c.Working))],
-                next.Contains("recordStatement") && caseFile.Defence?.WaivedAt is null,
-                next.Contains("waiveStatement"),
-                next.Contains("requestHearing"),
-                law.Limits(caseFile, today)["hearing_notify"].Limit
+                allowedActions.Contains("recordStatement") && caseFile.Defence?.WaivedAt is null,
+                allowedActions.Contains("waiveStatement"),
+                allowedActions.Contains("requestHearing"),
+                law.DescribeLimits(caseFile, today)["hearing_notify"].Limit
             )
             {
-                MayRecuse = next.Contains("requestRecusal") ? [.. RequestRecusal.People(caseFile).Select(each => each.Name)] : [],
+                MayRecuse = allowedActions.Contains("requestRecusal") ? [.. RequestRecusal.ListRecusable(caseFile).Select(each => each.Name)] : [],
                 ToAcknowledge =
                 [
                     .. papers.Where(p => p.Service?.Portal is { AcknowledgedAt: null } && CaseStateMachine.Underway.Contains(caseFile.State)).Select(p => p.Id),
                 ],
-                MayConfirm = next.Contains("confirmOnline"),
+                MayConfirm = allowedActions.Contains("confirmOnline"),
                 Confirmed = address is null
                     ? null
                     : $"{address.Address}，{address.Receiver}收；{(address.Electronic is { } to ? $"同意电子送达到{to}" : "不同意电子送达")}",
                 Stamped = stamped.ToDictionary(each => each.Key, each => each.Value.SealName),
-                MayNameAgent = next.Contains("nameAgent"),
-                Undone = [.. caseFile.Undone.Where(each => each.Decision.ReceivedOn is not null).Select(Said)],
-                Court = caseFile.Execution is { } execution ? [.. OfCourt(execution)] : [],
+                MayNameAgent = allowedActions.Contains("nameAgent"),
+                Undone = [.. caseFile.Undone.Where(each => each.Decision.ReceivedOn is not null).Select(DescribeUndone)],
+                Court = caseFile.Execution is { } execution ? [.. DescribeCourtSteps(execution)] : [],
             };
     }
 
     /// <summary>The decision that the party has got. That of an imported, closed case counts although the day of its service is not known.</summary>
-    public static Decision? Received(Case caseFile) =>
+    public static Decision? FindReceivedDecision(Case caseFile) =>
         caseFile is { Decision.ReceivedOn: not null } or { ImportedOn: not null, State: CaseState.Closed } ? caseFile.Decision : null;
 
-    private static IEnumerable<string> PartsOf(Case caseFile, Penalty penalty) =>
+    private static IEnumerable<string> DescribeParts(Case caseFile, Penalty penalty) =>
         from pair in caseFile.Violations().Zip(penalty.Parts ?? [])
-        let own = new Penalty(false, pair.Second.Fine, [.. pair.Second.Kinds.Where(kind => kind == PenaltyKinds.Warning || penalty.Other.Contains(kind))])
+        let partPenalty = new Penalty(false, pair.Second.Fine, [.. pair.Second.Kinds.Where(kind => kind == PenaltyKinds.Warning || penalty.Other.Contains(kind))])
         // A change of the decision may have named the sum alone.
-        where pair.Second.Pardon is not null || (!own.IsNone() && penalty.Fine.GetValueOrDefault() == penalty.Parts!.Sum(part => part.Fine ?? Money.Zero))
-        select $"{pair.First.Ordinal()}（{pair.First.Named()}）：{CaseText.PenaltyLine(own)}";
+        where pair.Second.Pardon is not null || (!partPenalty.IsNone() && penalty.Fine.GetValueOrDefault() == penalty.Parts!.Sum(part => part.Fine ?? Money.Zero))
+        select $"{pair.First.Ordinal()}（{pair.First.ShortName()}）：{CaseText.PenaltyLine(partPenalty)}";
 
-    private static IEnumerable<string> OfCourt(Execution execution)
+    private static IEnumerable<string> DescribeCourtSteps(Execution execution)
     {
         var court = execution.Court ?? "人民法院";
         if (execution.CourtAcceptedOn is { } accepted)
@@ -194,8 +194,8 @@ internal static class PartyCases
             yield return $"{BeijingTime.InChinese(ruling.On)}，{court}裁定{ruling.Result.InChinese()}，文号{ruling.Number}";
     }
 
-    private static string Said(UndoneDecision undone) =>
-        undone.Said()
+    private static string DescribeUndone(UndoneDecision undone) =>
+        undone.Describe()
         + undone.How switch
         {
             UndoneHow.HeldUnlawful => "，但仍然有效，仍须履行",

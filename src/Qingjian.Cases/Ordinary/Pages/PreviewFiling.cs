@@ -11,7 +11,7 @@ namespace Qingjian.Cases.Ordinary.Pages;
 
 /// <summary>Previews the case that the current form would make of a clue: its title, the evidence present and missing, and the approval form. A half-filled
 /// form is accepted too. Nothing is stored.</summary>
-internal sealed class PreviewFiling(MattersDb db, CaseOrigin origin, NewCase making, CaseLaw law, ElementLaw elements, UnitHeads heads, OneFine once)
+internal sealed class PreviewFiling(MattersDb db, CaseOrigin origin, NewCase newCase, CaseLaw law, ElementLaw elements, UnitHeads heads, OneFine oneFine)
 {
     /// <param name="Title">Null before a cause is chosen.</param>
     /// <param name="Law">What to know of old and new law, or why the basis is left to the investigation.</param>
@@ -55,51 +55,51 @@ internal sealed class PreviewFiling(MattersDb db, CaseOrigin origin, NewCase mak
     {
         if (await db.Clues.AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } clue)
             return Refusal.NotFound;
-        var along = await origin.Along(clue, request.ActFrom, request.ActTo, ct);
-        var draft = await origin.Draft(clue, along, ct);
+        var relatedClues = await origin.ListRelatedClues(clue, request.ActFrom, request.ActTo, ct);
+        var draft = await origin.BuildDraft(clue, relatedClues, ct);
         if ((request.OwnName ? draft.Branch : draft.Agency) is not { } agency)
             return ProposeFiling.NoAgency;
-        if (FilingRules.ActDays.WhyNow((request.ActFrom ?? draft.ActFrom, request.ActTo ?? draft.ActTo, db.Today)) is { } days)
-            return days;
+        if (FilingRules.ActDays.CheckNow((request.ActFrom ?? draft.ActFrom, request.ActTo ?? draft.ActTo, db.Today)) is { } dayRefusal)
+            return dayRefusal;
         var officers = draft.Officers.Take(2).Select(one => new CaseRole(one.PersonId, one.Name, CaseRoleKind.Investigator, one.Certificate, "", db.Today));
-        var caseFile = making.Of(clue, draft, request, SoFar(request.Party, draft.Party), agency, officers);
-        var rests = making.Rest(caseFile, request).Try(out var left, out _) || making.Rest(caseFile, request with { BasisKey = null }).Try(out left, out _);
-        await heads.Ask(caseFile, db.Caller, ct);
-        var (one, evidence) = (caseFile.Violations()[0], await origin.Evidence(clue, along, caseFile, ct));
-        var candidates = law.Candidates(caseFile, one, db.Today);
-        var unproven = (await elements.Proven(caseFile, evidence, db, ct)).Where(each => each.EvidenceIds.Count == 0);
-        var doubles = rests ? await once.Open(caseFile, ct) : [];
-        if (doubles.Count > 0)
-            await once.Explain(caseFile, request.AnotherAct, ct);
+        var caseFile = newCase.BuildCase(clue, draft, request, ReadPartialParty(request.Party, draft.Party), agency, officers);
+        var hasCause = newCase.ApplyCauseAndBasis(caseFile, request).Try(out var openBasisNote, out _) || newCase.ApplyCauseAndBasis(caseFile, request with { BasisKey = null }).Try(out openBasisNote, out _);
+        await heads.RequestOpinion(caseFile, db.Caller, ct);
+        var (one, evidence) = (caseFile.Violations()[0], await origin.GatherEvidence(clue, relatedClues, caseFile, ct));
+        var candidates = law.ListCandidates(caseFile, one, db.Today);
+        var unproven = (await elements.LoadProofs(caseFile, evidence, db, ct)).Where(each => each.EvidenceIds.Count == 0);
+        var duplicates = hasCause ? await oneFine.ListUnexplained(caseFile, ct) : [];
+        if (duplicates.Count > 0)
+            await oneFine.RecordExplanation(caseFile, request.AnotherAct, ct);
         var chosen = one.Law?.Chosen ?? candidates.FirstOrDefault(each => each.Key == request.BasisKey);
         return new Outlook(
-                rests ? caseFile.Heading() : null,
-                left is { Length: > 0 } ? left : OldOrLighter.Note(candidates, one.ActTo, db.Today) ?? OldOrLighter.Lasting(candidates, one.ActFrom),
-                law.Lapsed(one)?.Message,
-                law.Threshold(caseFile.Division, db.Today).Said(caseFile.Party.CountsAs()),
-                [.. unproven.Select(each => new Gap(each.Element.Name, each.Element.How)), .. BeforeReport(caseFile, chosen, evidence, request)],
-                [.. BeforeNotice(caseFile, request)],
-                ProofItem.Of(caseFile, evidence),
-                caseFile.Filing.Unit!.Lacking(),
-                ReadPaper.PaperSheet.Of(new("DOC12", agency.Name, "立案审批表", null, FilingApproval.Proposed(caseFile)))
+                hasCause ? caseFile.Heading() : null,
+                openBasisNote is { Length: > 0 } ? openBasisNote : OldOrLighter.Note(candidates, one.ActTo, db.Today) ?? OldOrLighter.DescribeContinuingAct(candidates, one.ActFrom),
+                law.CheckLimitation(one)?.Message,
+                law.GetHearingThreshold(caseFile.Division, db.Today).Describe(caseFile.Party.CountsAs()),
+                [.. unproven.Select(each => new Gap(each.Element.Name, each.Element.How)), .. ListReportGaps(caseFile, chosen, evidence, request)],
+                [.. ListNoticeGaps(caseFile, request)],
+                ProofItem.FromEvidence(caseFile, evidence),
+                caseFile.Filing.Unit!.IsPending(),
+                ReadPaper.PaperSheet.Of(new("DOC12", agency.Name, "立案审批表", null, FilingApproval.BuildProposal(caseFile)))
             )
             {
-                Doubles = doubles,
+                Doubles = duplicates,
             };
     }
 
     // An incomplete number is ignored, so that the party's name still appears.
-    private static Party SoFar(PartyInput? typed, Party known) =>
+    private static Party ReadPartialParty(PartyInput? typed, Party known) =>
         typed is null ? known
         : typed.Read(known).Try(out var party, out _) || (typed with { CreditCode = null, IdNumber = null, Phone = null }).Read(known).Try(out party, out _)
             ? party
         : known with { Name = UserInput.Line(typed.Name) };
 
-    private static IEnumerable<Gap> BeforeReport(Case caseFile, LawCandidate? chosen, IReadOnlyList<CaseEvidence> evidence, ProposeFiling.Request request)
+    private static IEnumerable<Gap> ListReportGaps(Case caseFile, LawCandidate? chosen, IReadOnlyList<CaseEvidence> evidence, ProposeFiling.Request request)
     {
         if (caseFile.Law is null)
             yield return new("法律依据和档次", "调查中对照条文选定", "causeCode");
-        if (chosen?.Terms().Further.Any(each => each is { Order: Ordered.Shall, If: null } && each.Kinds.Contains(PenaltyKinds.Confiscation)) == true)
+        if (chosen?.GetTier().Further.Any(each => each is { Order: Ordered.Shall, If: null } && each.Kinds.Contains(PenaltyKinds.Confiscation)) == true)
             yield return new("违法所得有多少", "条文规定应当没收：合同、销售记录和转账流水");
         foreach (var person in request.Responsible?.Persons.Where(each => !string.IsNullOrWhiteSpace(each?.Name)) ?? [])
             yield return new($"{person.Name.Trim()}负什么责任", "任职文件、分工和本人的询问笔录");
@@ -107,9 +107,9 @@ internal sealed class PreviewFiling(MattersDb db, CaseOrigin origin, NewCase mak
             yield return new("自动监测数据的审核", "经法制和技术审核才能作为证据");
     }
 
-    private static IEnumerable<Gap> BeforeNotice(Case caseFile, ProposeFiling.Request request)
+    private static IEnumerable<Gap> ListNoticeGaps(Case caseFile, ProposeFiling.Request request)
     {
-        foreach (var word in caseFile.Party.Lacks())
+        foreach (var word in caseFile.Party.ListMissingFields())
             yield return new($"当事人的{word}", "决定书必须写明", "party.name");
         foreach (var person in request.Responsible?.Persons.Where(each => !string.IsNullOrWhiteSpace(each?.Name)) ?? [])
             if (string.IsNullOrWhiteSpace(person.IdNumber) || string.IsNullOrWhiteSpace(person.Address))

@@ -24,23 +24,23 @@ internal sealed record Procedure(
     /// <param name="clocks">All its clocks.</param>
     /// <param name="needs">Which reviews it needs.</param>
     /// <param name="paid">Nothing is owed any more.</param>
-    /// <param name="usual">Usual days of a stage, by its name.</param>
+    /// <param name="usualDays">Usual days of a stage, by its name.</param>
     /// <param name="today">Beijing day.</param>
     public static Procedure Of(
         Case caseFile,
         IReadOnlyList<DeadlineInstance> clocks,
         CaseNeeds needs,
         bool paid,
-        IReadOnlyDictionary<string, int> usual,
+        IReadOnlyDictionary<string, int> usualDays,
         DateOnly today
     )
     {
         var window = clocks.LastOrDefault(clock => clock.Key == "statement");
-        var milestones = Milestone.Of(caseFile, window?.DueOn, needs, paid, today).ToList();
-        var stages = Done(caseFile, milestones);
-        stages.AddRange(Ahead(caseFile, milestones, stages is [.., var last] ? last.To!.Value : caseFile.FiledOn ?? caseFile.FoundOn, window, usual, today));
+        var milestones = Milestone.ListForCase(caseFile, window?.DueOn, needs, paid, today).ToList();
+        var stages = BuildDoneStages(caseFile, milestones);
+        stages.AddRange(BuildStagesAhead(caseFile, milestones, stages is [.., var last] ? last.To!.Value : caseFile.FiledOn ?? caseFile.FoundOn, window, usualDays, today));
         var running = clocks.Where(clock => clock.DoneOn is null).ToList();
-        var limit = running.Find(clock => clock.Key == Governing(caseFile));
+        var limit = running.Find(clock => clock.Key == GoverningClockKey(caseFile));
         return new(
             caseFile.FiledOn ?? caseFile.FoundOn,
             today,
@@ -50,7 +50,7 @@ internal sealed record Procedure(
             stages,
             [
                 .. running
-                    .Where(clock => clock != limit && !clock.Lapsed(today) && (clock.DueOn ?? clock.NotBefore) is not null)
+                    .Where(clock => clock != limit && !clock.HasLapsed(today) && (clock.DueOn ?? clock.NotBefore) is not null)
                     .GroupBy(clock => (clock.StartOn, Due: clock.DueOn ?? clock.NotBefore))
                     .Select(same => new ProcedureClock(string.Join("、", same.Select(clock => clock.Name)), same.Key.StartOn, same.Key.Due!.Value)),
             ]
@@ -58,57 +58,57 @@ internal sealed record Procedure(
     }
 
     /// <summary>Adds the people responsible for each stage.</summary>
-    public Procedure Staffed(Case caseFile, CaseDesks.Staff staff) =>
+    public Procedure WithStaff(Case caseFile, CaseDesks.Staff staff) =>
         this with
         {
             Stages =
             [
-                .. Stages.Select(stage => stage with { By = stage.Standing == StageStanding.Done ? Took(stage.Name, caseFile) : Takes(stage.Name, caseFile, staff) }),
+                .. Stages.Select(stage => stage with { By = stage.Standing == StageStanding.Done ? NameWhoTook(stage.Name, caseFile) : NameWhoWillTake(stage.Name, caseFile, staff) }),
             ],
         };
 
-    private static string? Took(string stage, Case caseFile) =>
+    private static string? NameWhoTook(string stage, Case caseFile) =>
         stage switch
         {
             "立案审批" => caseFile.Filing.DecidedByName,
             "案件审查" => caseFile.Review?.ByName,
             "法制审核" => caseFile.LegalReview?.ByName,
-            "集体讨论" => caseFile.Discussion is { } held ? string.Join('、', held.Votes.Select(vote => vote.Name)) : null,
+            "集体讨论" => caseFile.Discussion is { } discussion ? string.Join('、', discussion.Votes.Select(vote => vote.Name)) : null,
             "决定" => caseFile.Decision?.ByName,
             "结案" => caseFile.Closing?.ApprovedByName,
-            _ => Always(stage, caseFile),
+            _ => NameFixedActor(stage, caseFile),
         };
 
-    private static string? Takes(string stage, Case caseFile, CaseDesks.Staff staff) =>
+    private static string? NameWhoWillTake(string stage, Case caseFile, CaseDesks.Staff staff) =>
         stage switch
         {
-            "案件审查" => staff.Of(CaseDesks.Reviewer),
-            "法制审核" => staff.Of(CaseDesks.Legal),
+            "案件审查" => staff.DescribeHolders(CaseDesks.Reviewer),
+            "法制审核" => staff.DescribeHolders(CaseDesks.Legal),
             "集体讨论" => "各位负责人",
-            "立案审批" or "决定" or "结案" => staff.Of(CaseDesks.Heads),
-            _ => Always(stage, caseFile),
+            "立案审批" or "决定" or "结案" => staff.DescribeHolders(CaseDesks.Heads),
+            _ => NameFixedActor(stage, caseFile),
         };
 
-    private static string? Always(string stage, Case caseFile) =>
+    private static string? NameFixedActor(string stage, Case caseFile) =>
         stage switch
         {
-            "调查取证" or "事先告知" or "送达" or "退款" => Papers.CaseText.Names(caseFile),
+            "调查取证" or "事先告知" or "送达" or "退款" => Papers.CaseText.OfficerNames(caseFile),
             "陈述申辩" or "缴款" => "当事人",
             "听证" => caseFile.Hearing?.ChairName,
             _ => null,
         };
 
     /// <summary>How many days each stage of a decided case took.</summary>
-    public static IEnumerable<(string Stage, int Days)> Took(Case caseFile, DateOnly? heardUntil)
+    public static IEnumerable<(string Stage, int Days)> MeasureStageDays(Case caseFile, DateOnly? heardUntil)
     {
         var decided = caseFile.Decision!.On;
-        return Done(caseFile, [.. Milestone.Of(caseFile, heardUntil, new(caseFile.LegalReview is not null, caseFile.Discussion is not null), false, decided)])
+        return BuildDoneStages(caseFile, [.. Milestone.ListForCase(caseFile, heardUntil, new(caseFile.LegalReview is not null, caseFile.Discussion is not null), false, decided)])
             .Where(stage => stage.To <= decided)
             .Select(stage => (stage.Name, stage.To!.Value.DayNumber - stage.From!.Value.DayNumber));
     }
 
     // Builds the completed stages in date order, each starting where the previous one ended, because agencies differ in when they review or discuss.
-    private static List<ProcedureStage> Done(Case caseFile, IReadOnlyList<Milestone> milestones)
+    private static List<ProcedureStage> BuildDoneStages(Case caseFile, IReadOnlyList<Milestone> milestones)
     {
         var from = caseFile.FiledOn ?? caseFile.FoundOn;
         var done = new List<ProcedureStage>();
@@ -121,35 +121,35 @@ internal sealed record Procedure(
         return done;
     }
 
-    private static IEnumerable<ProcedureStage> Ahead(
+    private static IEnumerable<ProcedureStage> BuildStagesAhead(
         Case caseFile,
         IReadOnlyList<Milestone> milestones,
         DateOnly from,
         DeadlineInstance? window,
-        IReadOnlyDictionary<string, int> usual,
+        IReadOnlyDictionary<string, int> usualDays,
         DateOnly today
     )
     {
         if (caseFile.State is CaseState.NotFiled or CaseState.FilingRevoked or CaseState.Closed)
             yield break;
-        var open = milestones.Where(each => each.On is null).Select(each => each.Name).ToList();
+        var openStages = milestones.Where(each => each.On is null).Select(each => each.Name).ToList();
         // Stages that a decision or an early end has made unnecessary are dropped.
-        if (open.Contains("结案"))
-            open.RemoveAll(name => name is not ("送达" or "缴款" or "退款" or "结案"));
-        var now = open.Find(name => name == StageOf(caseFile.State)) ?? open.FirstOrDefault();
-        if (now is null)
+        if (openStages.Contains("结案"))
+            openStages.RemoveAll(name => name is not ("送达" or "缴款" or "退款" or "结案"));
+        var currentStage = openStages.Find(name => name == StageOf(caseFile.State)) ?? openStages.FirstOrDefault();
+        if (currentStage is null)
             yield break;
         DateOnly? until =
-            now == "陈述申辩" && window?.DueOn is { } last ? last
-            : usual.TryGetValue(now, out var days) ? from.AddDays(days)
+            currentStage == "陈述申辩" && window?.DueOn is { } last ? last
+            : usualDays.TryGetValue(currentStage, out var days) ? from.AddDays(days)
             : null;
         if (until < today)
             until = today;
-        yield return new(now, StageStanding.Now, from, until);
-        foreach (var name in open.Where(name => name != now))
+        yield return new(currentStage, StageStanding.Now, from, until);
+        foreach (var name in openStages.Where(name => name != currentStage))
         {
             var begins = until;
-            until = begins is { } day && usual.TryGetValue(name, out var more) ? day.AddDays(Math.Max(1, more)) : null;
+            until = begins is { } day && usualDays.TryGetValue(name, out var stageDays) ? day.AddDays(Math.Max(1, stageDays)) : null;
             yield return new(name, StageStanding.Ahead, begins, until);
         }
     }
@@ -164,7 +164,7 @@ internal sealed record Procedure(
             _ => null,
         };
 
-    private static string Governing(Case caseFile) =>
+    private static string GoverningClockKey(Case caseFile) =>
         caseFile switch
         {
             { FiledOn: null } => "case_filing",

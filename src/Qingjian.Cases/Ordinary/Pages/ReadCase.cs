@@ -48,7 +48,7 @@ internal static class ReadCase
         public Party? RegisteredParty { get; init; }
 
         /// <summary>The change of its party that waits for a head.</summary>
-        public PartyChange? PartyChange => PartyChange.Open.Contains(Case.State) ? Case.PartyChange : null;
+        public PartyChange? PartyChange => PartyChange.OpenStates.Contains(Case.State) ? Case.PartyChange : null;
 
         /// <summary>For a case against a responsible person: the firm's case from which it arose.</summary>
         public string? FirmCaseId => Case.FirmCaseId;
@@ -78,7 +78,7 @@ internal static class ReadCase
         public DateOnly? CourtBy { get; init; }
 
         /// <summary>Whether the case ends with the revocation of its decision, so that the earlier notice and proposal no longer apply.</summary>
-        public bool Revoked => Case.Revocation() is not null;
+        public bool Revoked => Case.FindFinalRevocation() is not null;
 
         /// <summary>The grounds of closing that the file supports; empty until the case can be closed.</summary>
         public required IReadOnlyList<string> ClosingGrounds { get; init; }
@@ -239,42 +239,42 @@ internal static class ReadCase
             .ThenBy(d => d.OpenedAt)
             .ToListAsync(ct);
         timing.BringUpToToday(clocks);
-        var shown = new List<EvidenceView>();
+        var evidenceViews = new List<EvidenceView>();
         foreach (var one in evidence)
-            shown.Add(new(one, one.Kind.InChinese(), await workflow.NextActions(caseFile, one, ct)));
+            evidenceViews.Add(new(one, one.Kind.InChinese(), await workflow.NextActions(caseFile, one, ct)));
         evidence.RemoveAll(one => one.Excluded is not null);
         var papers = new List<PaperView>();
-        var owners = caseFile.Owners();
-        var issued = await db.Set<Paper>().AsNoTracking().Where(p => owners.Contains(p.OwnerId)).OldestFirst().ToListAsync(ct);
-        var online = await PortalService.Consent(db, caseFile, ct) is not null;
-        foreach (var paper in issued)
+        var owners = caseFile.ListOwnerIds();
+        var issuedPapers = await db.Set<Paper>().AsNoTracking().Where(p => owners.Contains(p.OwnerId)).OldestFirst().ToListAsync(ct);
+        var servesOnline = await PortalService.FindConsent(db, caseFile, ct) is not null;
+        foreach (var paper in issuedPapers)
             papers.Add(
                 View(paper) with
                 {
                     Next = await workflow.NextActions(caseFile, paper, ct),
-                    Undone = caseFile.UndoingOf(paper.Id)?.Mark(),
-                    ByPortal = online && paper.GoesToParty(),
-                    PortalWarning = online ? await PortalService.Warning(db, paper, ct) : null,
+                    Undone = caseFile.FindUndoing(paper.Id)?.FormatMark(),
+                    ByPortal = servesOnline && paper.GoesToParty(),
+                    PortalWarning = servesOnline ? await PortalService.FindStampWarning(db, paper, ct) : null,
                 }
             );
-        string[] origins = [.. owners, caseFile.ClueId, caseFile.InspectionId ?? "", .. (await advice.On([caseFile.Id], ct)).Select(each => each.Id)];
-        var procedures = await sideTracks.Of(caseFile, ct);
-        var line = await db.KnownSteps().Of(origins).ToListAsync(ct);
-        var clock = ListCases.Nearest(clocks.Where(c => c.DoneOn is null), today);
-        var threshold = law.Threshold(caseFile.Division, today);
-        var debt = await debts.Of(caseFile, today, ct);
-        var discussion = (caseFile.Notice?.Penalty ?? caseFile.Report?.Proposed) is { } penalty ? discussions.Of(caseFile, penalty, today).Why : null;
-        var doubts = await Law.Doubts.Open(db, caseFile, ct);
-        var needs = new CaseNeeds(CaseGuards.LegalReviewNeeded(caseFile) is not null || doubts.Count > 0, discussion is not null);
-        var expected = caseFile.Decision is null && LaterSteps.Expected(caseFile) is { } likely && discussions.Of(caseFile, likely, today).Why is not null;
-        var staff = await desks.Of(caseFile, ct);
-        var elements = await elementLaw.Proven(caseFile, evidence, db, ct);
-        List<int> pardoned = [.. caseFile.State == CaseState.Investigating ? await CaseGround.Pardoned(db, caseFile.Id, ct) : []];
-        var gaps = ElementProof.Gaps(elements, caseFile.Punished(caseFile.Report?.Proposed).Where(one => !pardoned.Contains(one.Number)));
-        var samplings = evidence.Exists(each => each.MonitoringReport) ? await Sampling.Of(db, caseFile.Id, ct) : [];
-        var doubles = caseFile.State is CaseState.Filing or CaseState.Filed or CaseState.Investigating ? await once.Open(caseFile, ct) : [];
+        string[] historyOwnerIds = [.. owners, caseFile.ClueId, caseFile.InspectionId ?? "", .. (await advice.ListFor([caseFile.Id], ct)).Select(each => each.Id)];
+        var procedures = await sideTracks.ListForCase(caseFile, ct);
+        var history = await db.KnownSteps().ToHistory(historyOwnerIds).ToListAsync(ct);
+        var clock = ListCases.FindNearestClock(clocks.Where(c => c.DoneOn is null), today);
+        var threshold = law.GetHearingThreshold(caseFile.Division, today);
+        var debt = await debts.LoadDebt(caseFile, today, ct);
+        var discussionReason = (caseFile.Notice?.Penalty ?? caseFile.Report?.Proposed) is { } penalty ? discussions.DetermineNeed(caseFile, penalty, today).Why : null;
+        var doubts = await Law.Doubts.ListOpen(db, caseFile, ct);
+        var needs = new CaseNeeds(CaseGuards.ExplainReviewNeed(caseFile) is not null || doubts.Count > 0, discussionReason is not null);
+        var expectsDiscussion = caseFile.Decision is null && LaterSteps.EstimatePenalty(caseFile) is { } likelyPenalty && discussions.DetermineNeed(caseFile, likelyPenalty, today).Why is not null;
+        var staff = await desks.LoadStaff(caseFile, ct);
+        var elements = await elementLaw.LoadProofs(caseFile, evidence, db, ct);
+        List<int> pardoned = [.. caseFile.State == CaseState.Investigating ? await CaseGround.ListPardonedViolations(db, caseFile.Id, ct) : []];
+        var gaps = ElementProof.DescribeGaps(elements, caseFile.PunishedViolations(caseFile.Report?.Proposed).Where(one => !pardoned.Contains(one.Number)));
+        var samplings = evidence.Exists(each => each.MonitoringReport) ? await Sampling.ListForCase(db, caseFile.Id, ct) : [];
+        var duplicates = caseFile.State is CaseState.Filing or CaseState.Filed or CaseState.Investigating ? await once.ListUnexplained(caseFile, ct) : [];
         var clue = await db.Clues.AsNoTracking().SingleOrDefaultAsync(c => c.Id == caseFile.ClueId, ct);
-        var withheld = caseFile.Visits.Count == 0 ? [] : await db.WithheldVisits().Select(visit => visit.ObjectId).ToListAsync(ct);
+        var withheldTaskIds = caseFile.Visits.Count == 0 ? [] : await db.WithheldVisits().Select(visit => visit.ObjectId).ToListAsync(ct);
         var goal = CaseGoal
             .Of(
                 caseFile,
@@ -284,19 +284,19 @@ internal static class ReadCase
                 needs,
                 debt?.Total ?? Money.Zero,
                 procedures,
-                mandates.Open(caseFile, procedures, today),
+                mandates.ListOpen(caseFile, procedures, today),
                 caseFile.Review is not null && caseFile.Decision is null ? await db.Check(trust.Rules(ct), caseFile) : null,
-                HearingService.Of(caseFile, issued, book),
+                HearingService.Of(caseFile, issuedPapers, book),
                 db.Caller.PersonId,
                 today
             )
-            ?.After(await services.Incomplete(caseFile, ct))
-            .Unsampled(elementLaw.Measured(caseFile, elements, evidence, samplings))
-            .Unproven(gaps)
-            .Hinted(CaseStateMachine.Undecided.Contains(caseFile.State) ? await hints.Open(caseFile, ct) : null, caseFile, db.Caller.PersonId)
-            .Awaiting(procedures)
-            .Chaired(caseFile.Hearing, staff, db.Caller.PersonId)
-            .Cautioned(caseFile, string.Concat(papers.Select(paper => paper.PortalWarning).Distinct()) + await db.MissingSignatures(issued, ct));
+            ?.WithHeadingFaults(await services.ListHeadingFaults(caseFile, ct))
+            .WithSamplingGaps(elementLaw.BuildMeasurements(caseFile, elements, evidence, samplings))
+            .WithEvidenceGaps(gaps)
+            .WithCrimeHint(CaseStateMachine.Undecided.Contains(caseFile.State) ? await hints.FindOpenHint(caseFile, ct) : null, caseFile, db.Caller.PersonId)
+            .WithTransferWarning(procedures)
+            .ForHearingChair(caseFile.Hearing, staff, db.Caller.PersonId)
+            .WithCautions(caseFile, string.Concat(papers.Select(paper => paper.PortalWarning).Distinct()) + await db.DescribeMissingSignatures(issuedPapers, ct));
         return new CaseFile(
                 caseFile,
                 caseFile.State.InChinese(),
@@ -305,47 +305,47 @@ internal static class ReadCase
                 clock?.DueOn ?? clock?.NotBefore,
                 clock is { DueOn: null } or { Provisional: true },
                 await workflow.NextActions(caseFile, ct),
-                shown,
+                evidenceViews,
                 papers,
                 clocks,
-                line,
+                history,
                 debt,
-                caseFile.Stands(caseFile.Review),
+                caseFile.IsReviewValid(caseFile.Review),
                 caseFile.LegalReviewStands(),
-                CaseGuards.LegalReviewNeeded(caseFile),
-                discussion,
-                threshold.Said(caseFile.Party.CountsAs())
+                CaseGuards.ExplainReviewNeed(caseFile),
+                discussionReason,
+                threshold.Describe(caseFile.Party.CountsAs())
             )
             {
                 Procedure = Procedure
-                    .Of(caseFile, clocks, needs with { Discussion = needs.Discussion || expected }, debt is { Total.Yuan: 0 }, await UsualDays.Of(db, ct), today)
-                    .Staffed(caseFile, staff),
+                    .Of(caseFile, clocks, needs with { Discussion = needs.Discussion || expectsDiscussion }, debt is { Total.Yuan: 0 }, await UsualDays.Load(db, ct), today)
+                    .WithStaff(caseFile, staff),
                 Staff = staff,
-                Later = await later.Of(caseFile, staff, needs.LegalReview, ct),
-                Draft = caseFile.State is CaseState.Filed or CaseState.Investigating ? ReportDraft.Of(caseFile, evidence, issued, gaps is null) : null,
-                Goal = await changed.Of(caseFile, goal, ct),
-                RegisteredParty = caseFile.EnterpriseId is { } firm && await sources.Enterprise(firm, ct) is { } source ? Party.Of(source) : null,
-                Tracks = [.. procedures.Select(procedure => TrackLine.For(procedure, db.Caller, db.Now))],
+                Later = await later.ListSteps(caseFile, staff, needs.LegalReview, ct),
+                Draft = caseFile.State is CaseState.Filed or CaseState.Investigating ? ReportDraft.Of(caseFile, evidence, issuedPapers, gaps is null) : null,
+                Goal = await changed.UpdateGoal(caseFile, goal, ct),
+                RegisteredParty = caseFile.EnterpriseId is { } firm && await sources.FindEnterprise(firm, ct) is { } source ? Party.Of(source) : null,
+                Tracks = [.. procedures.Select(procedure => TrackLine.ForReader(procedure, db.Caller, db.Now))],
                 Sealed = await db.CaseSeals.AnyAsync(seal => seal.ObjectId == caseFile.Id, ct),
-                ClosingGrounds = CaseStateMachine.Closable.Contains(caseFile.State) ? ClosingGrounds.Fitting(caseFile, (await debts.Book(caseFile, ct)).On(today), procedures) : [],
-                OpenProblems = CaseStateMachine.Closable.Contains(caseFile.State) || caseFile.State == CaseState.Closed ? await CaseProblems.Open(db, caseFile, ct) : [],
+                ClosingGrounds = CaseStateMachine.Closable.Contains(caseFile.State) ? ClosingGrounds.ListFittingGrounds(caseFile, (await debts.LoadBook(caseFile, ct)).BalanceOn(today), procedures) : [],
+                OpenProblems = CaseStateMachine.Closable.Contains(caseFile.State) || caseFile.State == CaseState.Closed ? await CaseProblems.ListOpen(db, caseFile, ct) : [],
                 Elements = elements,
                 Samplings = samplings,
-                Doubles = doubles,
+                Doubles = duplicates,
                 Doubts = doubts,
                 Laws =
                 [
                     .. from one in caseFile.Violations()
-                    let compared = law.Compared(caseFile, one, caseFile.FirstDecision()?.On ?? today)
+                    let compared = law.CompareLaws(caseFile, one, caseFile.FirstDecision()?.On ?? today)
                     where compared is not null
-                    select new TwoLaws(one.Number, compared, LawText.Applied(caseFile, one with { Law = law.BasisOn(caseFile, one, today) }, caseFile.LatestPenalty())),
+                    select new TwoLaws(one.Number, compared, LawText.DescribeAppliedLaw(caseFile, one with { Law = law.RefreshBasisOn(caseFile, one, today) }, caseFile.LatestPenalty())),
                 ],
-                Ordered = mandates.Penalties(caseFile, procedures, today),
-                AllowedKinds = [.. caseFile.Violations().SelectMany(one => law.Allowed(caseFile, one, today)).Distinct()],
-                Proofs = Proof.Of(caseFile, elements, evidence, issued),
+                Ordered = mandates.ListOwedPenalties(caseFile, procedures, today),
+                AllowedKinds = [.. caseFile.Violations().SelectMany(one => law.ListAllowedKinds(caseFile, one, today)).Distinct()],
+                Proofs = Proof.Of(caseFile, elements, evidence, issuedPapers),
                 Undone = [.. caseFile.Undone.Select(UndoneView.Of)],
                 CourtBy = caseFile.CourtBy,
-                Visits = caseFile.Visits.FindAll(visit => !withheld.Contains(visit.TaskId)),
+                Visits = caseFile.Visits.FindAll(visit => !withheldTaskIds.Contains(visit.TaskId)),
                 Curve = clue is { OutletId: { } outlet, FactorCode: { } factor, FactFrom: { } from, FactTo: { } to, FactLimit: { } limit }
                     ? new(outlet, factor, from, to, limit)
                     : null,
@@ -381,6 +381,6 @@ internal static class ReadCase
             paper.CorrectsId
         )
         {
-            Unproved = paper.Unproved() ? ServiceProof.ProofOf(paper.Service!.Method) : null,
+            Unproved = paper.LacksProof() ? ServiceProof.DescribeProof(paper.Service!.Method) : null,
         };
 }

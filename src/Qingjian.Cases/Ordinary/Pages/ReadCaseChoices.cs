@@ -55,20 +55,20 @@ internal static class ReadCaseChoices
 
     public static async Task<Outcome<View>> Handle([ById<MattersDb>] Case caseFile, int? violation, MattersDb db, CaseLaw law, ApprovalLaw approvals, IWeighing weighing, ElementLaw elements, CancellationToken ct)
     {
-        if (!caseFile.Violation(violation).Try(out var one, out var why))
+        if (!caseFile.FindViolation(violation).Try(out var one, out var why))
             return why;
         var today = db.Today;
-        var candidates = law.Candidates(caseFile, one, today);
-        var fitting = candidates.ToLookup(c => c.Fits(caseFile.Party));
+        var candidates = law.ListCandidates(caseFile, one, today);
+        var fitting = candidates.ToLookup(c => c.FitsParty(caseFile.Party));
         return new View(
                 [.. fitting[true]],
-                OldOrLighter.Note(candidates, one.ActTo, today) ?? OldOrLighter.Lasting(candidates, one.ActFrom),
+                OldOrLighter.Note(candidates, one.ActTo, today) ?? OldOrLighter.DescribeContinuingAct(candidates, one.ActFrom),
                 [
-                    .. law.Causes(one.ActTo)
+                    .. law.ListCauses(one.ActTo)
                         .Select(c => new CauseChoice(c.Code, c.Name, c.Element, c.PenaltyArticle, c.FineMin, c.FineMax, c.FineBasis, c.Trust.Word())),
                 ],
                 [
-                    .. (await weighing.Tables(caseFile, one, ct)).Select(t => new TableView(
+                    .. (await weighing.ListTables(caseFile, one, ct)).Select(t => new TableView(
                         t.Rule.Id,
                         t.WrittenFor is null ? t.Rule.Title : $"{t.Rule.Clause}（{t.Rule.Document}）",
                         t.ExampleOnly,
@@ -87,14 +87,14 @@ internal static class ReadCaseChoices
                     }),
                 ],
                 Law.PenaltyKinds.All,
-                approvals.Names("case.pass-review", today),
-                approvals.Names("case.pass-legal-review", today),
+                approvals.ListItemNames("case.pass-review", today),
+                approvals.ListItemNames("case.pass-legal-review", today),
                 ProposeClosing.Grounds,
-                law.Limits(caseFile, today)
+                law.DescribeLimits(caseFile, today)
             )
             {
                 Unfitting = [.. fitting[false]],
-                Sampling = elements.Methods(caseFile.ActTo),
+                Sampling = elements.SamplingMethods(caseFile.ActTo),
             };
     }
 }

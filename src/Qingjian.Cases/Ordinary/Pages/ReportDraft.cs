@@ -16,30 +16,30 @@ internal sealed record ReportDraft(IReadOnlyList<ReportDraft.Piece> Course, IRea
     /// <param name="papers">All papers of the case file.</param>
     /// <param name="proven">Every element has evidence.</param>
     public static ReportDraft Of(Case caseFile, IReadOnlyList<CaseEvidence> evidence, IReadOnlyList<Paper> papers, bool proven) =>
-        new([.. Days(caseFile, evidence, papers)], [.. Found(caseFile, proven)]);
+        new([.. DraftCourse(caseFile, evidence, papers)], [.. DraftConclusion(caseFile, proven)]);
 
-    private static IEnumerable<Piece> Days(Case caseFile, IReadOnlyList<CaseEvidence> evidence, IReadOnlyList<Paper> papers) =>
-        from step in Steps(caseFile, evidence, papers)
+    private static IEnumerable<Piece> DraftCourse(Case caseFile, IReadOnlyList<CaseEvidence> evidence, IReadOnlyList<Paper> papers) =>
+        from step in ListSteps(caseFile, evidence, papers)
         group step.Words by step.On into day
         orderby day.Key
-        from piece in Sentence(day.Key, day)
+        from piece in BuildSentence(day.Key, day)
         select piece;
 
-    private static IEnumerable<Piece> Sentence(DateOnly day, IEnumerable<Piece[]> steps) =>
+    private static IEnumerable<Piece> BuildSentence(DateOnly day, IEnumerable<Piece[]> steps) =>
         [new($"{PaperWords.Of(day)}，我局"), .. steps.SelectMany((words, at) => at == 0 ? words : [new("，"), .. words]), new("。")];
 
     // Lists the steps in the order in which they would occur within one day.
-    private static IEnumerable<(DateOnly On, Piece[] Words)> Steps(Case caseFile, IReadOnlyList<CaseEvidence> evidence, IReadOnlyList<Paper> papers)
+    private static IEnumerable<(DateOnly On, Piece[] Words)> ListSteps(Case caseFile, IReadOnlyList<CaseEvidence> evidence, IReadOnlyList<Paper> papers)
     {
         var party = caseFile.Party.Post?.Firm ?? caseFile.Party.Name;
         if (caseFile is { ImportedOn: null, Daily: null, FirmCaseId: null })
             yield return (caseFile.FoundOn, [new("获得"), new($"{CaseSources.WordOf(caseFile.SourceCode)}的线索", $"/clues/{caseFile.ClueId}")]);
-        foreach (var same in evidence.Where(each => !each.CameWithClue()).GroupBy(each => (each.TakenOn, each.Origin)))
+        foreach (var evidenceGroup in evidence.Where(each => !each.CameWithClue()).GroupBy(each => (each.TakenOn, each.Origin)))
         {
-            var (first, count) = (ProofItem.Of(same.First()), same.Count());
+            var (first, count) = (ProofItem.Of(evidenceGroup.First()), evidenceGroup.Count());
             yield return (
-                same.Key.TakenOn,
-                same.Key.Origin switch
+                evidenceGroup.Key.TakenOn,
+                evidenceGroup.Key.Origin switch
                 {
                     "inspection" => [new($"对{party}进行现场检查，制作"), new(first.Name, first.Path)],
                     "interview" => [new("询问有关人员，制作"), new($"{first.Name}{count}份", first.Path)],
@@ -47,7 +47,7 @@ internal sealed record ReportDraft(IReadOnlyList<ReportDraft.Piece> Course, IRea
                     _ =>
                     [
                         new("取得"),
-                        .. same.Select(ProofItem.Of).DistinctBy(item => item.Name).Select((item, at) => new Piece((at > 0 ? "、" : "") + item.Name, item.Path)),
+                        .. evidenceGroup.Select(ProofItem.Of).DistinctBy(item => item.Name).Select((item, at) => new Piece((at > 0 ? "、" : "") + item.Name, item.Path)),
                     ],
                 }
             );
@@ -56,8 +56,8 @@ internal sealed record ReportDraft(IReadOnlyList<ReportDraft.Piece> Course, IRea
         {
             if (order.ServedOn is { } served && papers.FirstOrDefault(each => each.Id == order.PaperId) is { } paper)
                 yield return (served, [new("送达"), new($"《{paper.Title}》（{paper.Number}）", $"/papers/{paper.Id}")]);
-            if (order is { ReinspectedOn: { } seen, Finding: { } finding })
-                yield return (seen, [new($"进行复查，结果为：{finding.InChinese()}")]);
+            if (order is { ReinspectedOn: { } reinspectedOn, Finding: { } finding })
+                yield return (reinspectedOn, [new($"进行复查，结果为：{finding.InChinese()}")]);
         }
         if (caseFile.FiledOn is { } filed)
             yield return (
@@ -65,17 +65,17 @@ internal sealed record ReportDraft(IReadOnlyList<ReportDraft.Piece> Course, IRea
                 [
                     new("经批准"),
                     new("立案", papers.LastOrDefault(each => each.Code == "DOC12") is { } form ? $"/papers/{form.Id}" : null),
-                    new($"，由{CaseText.Names(caseFile)}调查"),
+                    new($"，由{CaseText.OfficerNames(caseFile)}调查"),
                 ]
             );
     }
 
-    private static IEnumerable<Piece> Found(Case caseFile, bool proven)
+    private static IEnumerable<Piece> DraftConclusion(Case caseFile, bool proven)
     {
-        var all = caseFile.Violations();
-        if (all.Any(one => one.Law is null))
+        var violations = caseFile.Violations();
+        if (violations.Any(one => one.Law is null))
             yield break;
-        yield return new($"当事人{string.Join('、', all.Select(one => one.Named()).Distinct())}的行为，违反了{CaseText.Violated(all)}的规定");
+        yield return new($"当事人{string.Join('、', violations.Select(one => one.ShortName()).Distinct())}的行为，违反了{CaseText.CiteViolated(violations)}的规定");
         yield return new(proven ? "，各项要件均有证据证明。" : "。");
     }
 }

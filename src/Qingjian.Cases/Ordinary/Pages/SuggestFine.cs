@@ -61,41 +61,41 @@ internal static class SuggestFine
     {
         if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == id, ct) is not { } caseFile)
             return Refusal.NotFound;
-        if (!caseFile.Violation(request.Violation).Try(out var one, out var why))
+        if (!caseFile.FindViolation(request.Violation).Try(out var one, out var why))
             return why;
-        var cut = CaseGround.CutOf(
+        var cut = CaseGround.FindLargestCut(
             await db.Set<CaseGround>().AsNoTracking().Where(each => each.CaseId == id && each.Violation == one.Number).ToListAsync(ct)
         );
-        var choices = AssessFine.ByFactor(request.Choices);
+        var choices = AssessFine.GroupByFactor(request.Choices);
         var adjustment = new Adjustment(request.Adjustment, request.AdjustmentPercent, request.Reason) { Cut = cut };
         if (
             !(await weighing.Table(caseFile, one, request.TableId, ct)).Try(out var table, out why)
             || !Judgement.Discretion.Discretion.Suggest(table, choices, adjustment).Try(out var result, out why)
         )
             return why;
-        var sways = Sensitivity.Of(table, choices, adjustment);
-        var known = await weighing.Known(caseFile, one, table.LooksBackFromAct, ct);
+        var sways = Sensitivity.Analyse(table, choices, adjustment);
+        var known = await weighing.ListKnownFacts(caseFile, one, table.LooksBackFromAct, ct);
         return new Suggestion(result.Base, result.Final, result.NeedsCollectiveDiscussion, table.ExampleOnly, result.Working, result.Rulings)
             {
                 Paragraph = result.Paragraph,
                 Steps = result.Steps,
                 Unknown = result.Unknown,
                 Sways = sways,
-                Edges = [.. table.Factors.Zip(sways, (factor, sway) => Edge(factor, sway, known)).OfType<string>()],
+                Edges = [.. table.Factors.Zip(sways, (factor, sway) => DescribeEdge(factor, sway, known)).OfType<string>()],
                 Interval = table.GivesInterval,
             };
     }
 
     // 持续天数如果是30而不是31，罚款为…
-    private static string? Edge(DiscretionFactor factor, Sway sway, IReadOnlyList<Known> known)
+    private static string? DescribeEdge(DiscretionFactor factor, Sway sway, IReadOnlyList<Known> known)
     {
-        if (Known.Grade(factor, known) is not var (grade, by) || by.Fact is KnownFact.Correction or KnownFact.Permit or KnownFact.Harm)
+        if (Known.FindGrade(factor, known) is not var (grade, knownFact) || knownFact.Fact is KnownFact.Correction or KnownFact.Permit or KnownFact.Harm)
             return null;
         var at = sway.Steps.ToList().FindIndex(step => step.Chosen && step.OptionId == grade.Id);
-        if (at < 1 || factor.Least(grade, by.Fact) is not (> 0 and var min) || sway.Steps[at - 1].Yuan == sway.Steps[at].Yuan)
+        if (at < 1 || factor.GetLowerBound(grade, knownFact.Fact) is not (> 0 and var min) || sway.Steps[at - 1].Yuan == sway.Steps[at].Yuan)
             return null;
-        var less = by.Fact is KnownFact.Days or KnownFact.Repeats or KnownFact.Complaints ? $"是{Math.Ceiling(min) - 1}" : $"不足{min}";
-        var (milder, now) = (sway.Steps[at - 1].Yuan, sway.Steps[at].Yuan);
-        return $"{by.Fact.InChinese()}如果{less}而不是{by.Value:0.##}，罚款为 {milder:#,0.##} 元，少 {now - milder:#,0.##} 元";
+        var lowerValueText = knownFact.Fact is KnownFact.Days or KnownFact.Repeats or KnownFact.Complaints ? $"是{Math.Ceiling(min) - 1}" : $"不足{min}";
+        var (milder, current) = (sway.Steps[at - 1].Yuan, sway.Steps[at].Yuan);
+        return $"{knownFact.Fact.InChinese()}如果{lowerValueText}而不是{knownFact.Value:0.##}，罚款为 {milder:#,0.##} 元，少 {current - milder:#,0.##} 元";
     }
 }

@@ -5,7 +5,7 @@ namespace Qingjian.Cases.Ordinary.Papers;
 /// <summary>The papers whose templates have a placeholder for each section, and the words of a case that such a template may use.</summary>
 internal static class CaseOutlines
 {
-    private const string Facts = "一、违法事实和证据";
+    private const string FactsHeading = "一、违法事实和证据";
 
     /// <summary>The case values that a template may use, by placeholder name.</summary>
     public static readonly IReadOnlyDictionary<string, Func<Case, string>> Words = new Dictionary<string, Func<Case, string>>
@@ -13,18 +13,18 @@ internal static class CaseOutlines
         ["当事人名称"] = caseFile => caseFile.Party.Name,
         ["案由"] = caseFile => caseFile.Heading(),
         ["立案文号"] = caseFile => caseFile.Number,
-        ["承办人"] = CaseText.Names,
+        ["承办人"] = CaseText.OfficerNames,
     };
 
     public static readonly IReadOnlyList<PaperOutline> All =
     [
-        Of("DOC15", Facts, "二、责令改正的依据和内容", "三、救济途径和期限"),
-        Of("DOC18", Facts, "二、拟作出的行政处罚及依据", "三、陈述申辩的权利"),
-        Of("DOC18H", Facts, "二、拟作出的行政处罚及依据", "三、陈述申辩的权利", "四、要求听证的权利"),
-        Of("DOC25", Facts, "二、告知、陈述申辩和听证情况", "三、行政处罚的依据、种类和裁量理由", "四、履行方式和期限", "五、救济途径和期限"),
-        Of("DOC26", Facts, "二、不予行政处罚的依据和理由", "三、教育和改正", "四、救济途径和期限"),
-        Of("DOC39", "一、应当履行的义务和期限", "二、履行方式", "三、陈述申辩的权利和不履行的后果"),
+        BuildOutline("DOC15", FactsHeading, "二、责令改正的依据和内容", "三、救济途径和期限"),
+        BuildOutline("DOC18", FactsHeading, "二、拟作出的行政处罚及依据", "三、陈述申辩的权利"),
+        BuildOutline("DOC18H", FactsHeading, "二、拟作出的行政处罚及依据", "三、陈述申辩的权利", "四、要求听证的权利"),
+        BuildOutline("DOC25", FactsHeading, "二、告知、陈述申辩和听证情况", "三、行政处罚的依据、种类和裁量理由", "四、履行方式和期限", "五、救济途径和期限"),
+        BuildOutline("DOC26", FactsHeading, "二、不予行政处罚的依据和理由", "三、教育和改正", "四、救济途径和期限"),
+        BuildOutline("DOC39", "一、应当履行的义务和期限", "二、履行方式", "三、陈述申辩的权利和不履行的后果"),
     ];
 
-    private static PaperOutline Of(string code, params string[] headings) => new(code, headings, [.. Words.Keys]);
+    private static PaperOutline BuildOutline(string code, params string[] headings) => new(code, headings, [.. Words.Keys]);
 }

@@ -9,18 +9,18 @@ namespace Qingjian.Cases.Ordinary.Papers;
 internal static class FilingApproval
 {
     public static IReadOnlyList<Block> Blocks(Case caseFile, DateOnly on) =>
-        [Table(caseFile, Grounds(caseFile), "审批意见", $"{caseFile.Filing.Opinion}\n立案日期：{PaperWords.Of(on)}", caseFile.Filing.DecidedByName ?? "", on)];
+        [Table(caseFile, DescribeGrounds(caseFile), "审批意见", $"{caseFile.Filing.Opinion}\n立案日期：{PaperWords.Of(on)}", caseFile.Filing.DecidedByName ?? "", on)];
 
     /// <summary>The form as it looks before anybody has decided.</summary>
-    public static IReadOnlyList<Block> Proposed(Case caseFile) => [Table(caseFile, Grounds(caseFile), "审批意见", "", "", null)];
+    public static IReadOnlyList<Block> BuildProposal(Case caseFile) => [Table(caseFile, DescribeGrounds(caseFile), "审批意见", "", "", null)];
 
-    public static IReadOnlyList<Block> Refused(Case caseFile, string reason, DateOnly on) =>
+    public static IReadOnlyList<Block> BuildRefusal(Case caseFile, string reason, DateOnly on) =>
         [
             Table(
                 caseFile,
                 caseFile.Filing.Reason,
                 "不予立案意见",
-                $"{Passages.Ended(reason)}依据《生态环境行政处罚办法》第十九条的规定，不予立案。",
+                $"{Passages.WithFullStop(reason)}依据《生态环境行政处罚办法》第十九条的规定，不予立案。",
                 caseFile.Filing.DecidedByName ?? "",
                 on
             ),
@@ -30,40 +30,40 @@ internal static class FilingApproval
             ),
         ];
 
-    public static IReadOnlyList<Block> Revoked(Case caseFile, string reason, string by, DateOnly on) =>
+    public static IReadOnlyList<Block> BuildRevocation(Case caseFile, string reason, string by, DateOnly on) =>
         [
             Table(
                 caseFile,
                 $"原立案文号：{caseFile.Number}\n{caseFile.Filing.Reason}",
                 "撤销立案意见",
-                $"新情况和理由：{Passages.Ended(reason)}依据《生态环境行政处罚办法》第二十条的规定，撤销立案。",
+                $"新情况和理由：{Passages.WithFullStop(reason)}依据《生态环境行政处罚办法》第二十条的规定，撤销立案。",
                 by,
                 on,
                 asProposed: false
             ),
         ];
 
-    private static string Grounds(Case caseFile) =>
+    private static string DescribeGrounds(Case caseFile) =>
         $"经初步审查，本案同时具备立案条件：有涉嫌违法行为的初步证据；依法应当或者可以给予行政处罚；属于本机关管辖；未超过追责期限。\n{caseFile.Filing.Reason}"
         + (
             caseFile is { Law.Chosen: var basis, Daily: null }
-                ? $"\n涉嫌违反{CaseText.Article(basis.ViolatedLaw)}，拟依据{CaseText.Article(basis.PenaltyLaw)}处理。"
+                ? $"\n涉嫌违反{CaseText.FormatArticle(basis.ViolatedLaw)}，拟依据{CaseText.FormatArticle(basis.PenaltyLaw)}处理。"
                 : ""
         )
         + string.Concat(
-            caseFile.Filing.OtherActs.DistinctBy(each => each.Reason).Select(each => $"\n与当事人另案的行为{OneFine.Label}：{Passages.Ended(each.Reason)}")
+            caseFile.Filing.OtherActs.DistinctBy(each => each.Reason).Select(each => $"\n与当事人另案的行为{OneFine.Label}：{Passages.WithFullStop(each.Reason)}")
         )
         + (caseFile.HasTypedBasis() ? $"{TypedBases.NeedsReview}，须经法制审核确认。" : "")
         + (caseFile.Linked.Count > 0 ? $"\n另案提请立案的责任人员：{string.Join('、', caseFile.Linked.Select(each => $"{each.Name}（{each.Position}）"))}。" : "");
 
-    private static Field Representative(Party party) =>
+    private static Field BuildRepresentativeField(Party party) =>
         party.Kind == PartyKind.Person
             ? new("单位及职务", party.Post is { } post ? post.Firm + post.Position : "不涉及")
             : new(party.Form is null ? "法定代表人" : party.Words().Representative, party.LegalRepresentative ?? "未登记");
 
     // If the unit head has not signed in the system, the cell is left blank for a handwritten signature.
-    private static Field UnitHead(UnitOpinion? unit) =>
-        unit is { ByName: { } name, At: { } at } && !unit.Lacking()
+    private static Field BuildUnitHeadField(UnitOpinion? unit) =>
+        unit is { ByName: { } name, At: { } at } && !unit.IsPending()
             ? new(
                 "机构意见",
                 unit.Text ?? (unit.Standing == UnitStanding.Proposer ? "本案由承办机构负责人提请，意见见上栏。" : "承办机构负责人即审批人，意见见下栏。"),
@@ -77,7 +77,7 @@ internal static class FilingApproval
             new([new("案由", caseFile.Heading())]),
             new([new("案件来源", CaseSources.WordOf(caseFile.SourceCode)), new("线索编号", caseFile.ClueNumber)]),
             new([new("当事人", $"{caseFile.Party.Name}（信用代码或者证件号码：{caseFile.Party.CreditCode ?? "无"}）")]),
-            new([Representative(caseFile.Party), new("发现日期", PaperWords.Of(caseFile.FoundOn))]),
+            new([BuildRepresentativeField(caseFile.Party), new("发现日期", PaperWords.Of(caseFile.FoundOn))]),
             new([new("地址", caseFile.Party.Address)]),
             new([new("案情简介", caseFile.AllFacts())], 2),
             new([new("立案理由", filing)], 3),
@@ -94,7 +94,7 @@ internal static class FilingApproval
                 ],
                 3
             ),
-            new([UnitHead(caseFile.Filing.Unit) with { SignerId = asProposed ? caseFile.Filing.Unit?.ById : null }], 2),
+            new([BuildUnitHeadField(caseFile.Filing.Unit) with { SignerId = asProposed ? caseFile.Filing.Unit?.ById : null }], 2),
             new([new(opinionLabel, opinion, $"机关负责人：{by}\n{(on is { } day ? PaperWords.Of(day) : "年　　月　　日")}") { SignerId = Field.Actor }], 3),
         ]);
 }

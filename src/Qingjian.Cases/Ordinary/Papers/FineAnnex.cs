@@ -7,41 +7,41 @@ namespace Qingjian.Cases.Ordinary.Papers;
 /// <summary>The calculation of a fine as the papers print it, so that the party can work it out again. Nothing of an example table is printed.</summary>
 internal static class FineAnnex
 {
-    private const string InText = "理由见正文";
+    private const string SeeMainText = "理由见正文";
 
     /// <summary>Whether the papers have a table for this calculation.</summary>
-    public static bool Prints(FineAssessment assessment) => assessment is { ExampleOnly: false, Steps.Count: > 0, Suggested: not null };
+    public static bool HasAnnex(FineAssessment assessment) => assessment is { ExampleOnly: false, Steps.Count: > 0, Suggested: not null };
 
     /// <summary>The sentence that names what a bureau's table gives; empty without one.</summary>
-    public static string Computed(FineAssessment assessment) =>
+    public static string DescribeComputed(FineAssessment assessment) =>
         assessment is { ExampleOnly: false, TableTitle.Length: > 0, Suggested: { } computed }
-            ? $"按裁量基准算得{PaperWords.Figures(computed)}元{(Prints(assessment) ? "（计算过程见附表）" : "")}。"
+            ? $"按裁量基准算得{PaperWords.FormatFigures(computed)}元{(HasAnnex(assessment) ? "（计算过程见附表）" : "")}。"
             : "";
 
     /// <summary>The sentence that leads from the table's amount to the confirmed one; empty where they are the same.</summary>
-    public static string Departed(FineAssessment assessment)
+    public static string DescribeDeparture(FineAssessment assessment)
     {
         if (assessment is not { ExampleOnly: false, Suggested: { } computed } || computed == assessment.Confirmed)
             return "";
-        var (from, to) = (PaperWords.Figures(computed), PaperWords.Figures(assessment.Confirmed));
+        var (from, to) = (PaperWords.FormatFigures(computed), PaperWords.FormatFigures(assessment.Confirmed));
         return assessment.Deviation is null
             ? $"据此，在裁量基准允许的幅度内确定为{to}元。"
             : $"据此，{(assessment.Approval is null ? "" : "经我局负责人批准，")}将按裁量基准算得的{from}元调整为{to}元。";
     }
 
     /// <summary>A table for each fine of the penalty that was weighed by a bureau's table.</summary>
-    public static IEnumerable<Block> Of(Case caseFile, Penalty penalty)
+    public static IEnumerable<Block> BuildAnnexes(Case caseFile, Penalty penalty)
     {
         foreach (var one in caseFile.Violations())
         {
-            if (one.Assessment is not { } weighed || !Prints(weighed) || penalty.FineFor(one.Number) is not { } fine)
+            if (one.Assessment is not { } assessment || !HasAnnex(assessment) || penalty.FineFor(one.Number) is not { } fine)
                 continue;
             yield return new Paragraph($"附表：{(caseFile.Further.Count > 0 ? $"{one.Ordinal()}行为的" : "")}罚款计算过程（金额单位：元）", ParagraphKind.Caption);
             yield return new DataTable(
                 [24, 54, 22],
                 [
                     ["步骤", "本案情况和算式", "数值"],
-                    .. Rows(weighed, fine).Select(Cells),
+                    .. BuildRows(assessment, fine).Select(ToCells),
                 ],
                 2
             );
@@ -49,10 +49,10 @@ internal static class FineAnnex
     }
 
     // The last row is always the fine of the paper, and each change since the table's amount has a row above it.
-    private static IEnumerable<FineStep> Rows(FineAssessment weighed, Money fine)
+    private static IEnumerable<FineStep> BuildRows(FineAssessment assessment, Money fine)
     {
-        var (computed, confirmed, last) = (weighed.Suggested!.Value, weighed.Confirmed, weighed.Steps[^1]);
-        foreach (var step in weighed.Steps.SkipLast(1))
+        var (computed, confirmed, last) = (assessment.Suggested!.Value, assessment.Confirmed, assessment.Steps[^1]);
+        foreach (var step in assessment.Steps.SkipLast(1))
             yield return step;
         if (computed != confirmed)
         {
@@ -60,22 +60,22 @@ internal static class FineAnnex
             {
                 Name = "基准计算结果",
             };
-            yield return new(weighed.Deviation is null ? "在基准幅度内调整" : "偏离基准的调整", InText, Change(computed, confirmed));
+            yield return new(assessment.Deviation is null ? "在基准幅度内调整" : "偏离基准的调整", SeeMainText, FormatChange(computed, confirmed));
         }
         if (confirmed != fine)
         {
-            yield return new("告知的数额", "", Yuan(confirmed.Yuan));
-            yield return new("作出决定时的调整", InText, Change(confirmed, fine));
+            yield return new("告知的数额", "", FormatYuan(confirmed.Yuan));
+            yield return new("作出决定时的调整", SeeMainText, FormatChange(confirmed, fine));
         }
         yield return last with
         {
-            Value = Yuan(fine.Yuan),
+            Value = FormatYuan(fine.Yuan),
         };
     }
 
-    private static string[] Cells(FineStep step) => [step.Name, step.InCase, step.Value];
+    private static string[] ToCells(FineStep step) => [step.Name, step.InCase, step.Value];
 
-    private static string Change(Money from, Money to) => $"{(to > from ? "+" : "")}{Yuan(to.Yuan - from.Yuan)}";
+    private static string FormatChange(Money from, Money to) => $"{(to > from ? "+" : "")}{FormatYuan(to.Yuan - from.Yuan)}";
 
-    private static string Yuan(decimal yuan) => yuan.ToString("#,0.##", CultureInfo.InvariantCulture);
+    private static string FormatYuan(decimal yuan) => yuan.ToString("#,0.##", CultureInfo.InvariantCulture);
 }

@@ -5,16 +5,16 @@ internal static class FullTitles
 {
     /// <param name="blocks">The paper.</param>
     /// <param name="laws">Each law by its short and its full title, without brackets.</param>
-    public static IReadOnlyList<Block> Into(IReadOnlyList<Block> blocks, IEnumerable<(string Name, string Title)> laws)
+    public static IReadOnlyList<Block> ExpandLaws(IReadOnlyList<Block> blocks, IEnumerable<(string Name, string Title)> laws)
     {
         var titled = blocks.ToList();
         foreach (var (name, title) in laws.Select(law => ($"《{law.Name}》", $"《{law.Title}》")))
         {
-            var first = titled.FindIndex(block => block is Paragraph line && (At(line, name) >= 0 || At(line, title) >= 0));
+            var first = titled.FindIndex(block => block is Paragraph line && (IndexIn(line, name) >= 0 || IndexIn(line, title) >= 0));
             if (
                 first >= 0
                 && titled[first] is Paragraph text
-                && At(text, name) is >= 0 and var at
+                && IndexIn(text, name) is >= 0 and var at
                 && !text.Text[..at].Contains(title, StringComparison.Ordinal)
             )
                 titled[first] = text with { Text = text.Text.Remove(at, name.Length).Insert(at, title) };
@@ -24,18 +24,18 @@ internal static class FullTitles
 
     /// <param name="blocks">The paper.</param>
     /// <param name="standards">Each standard by its number and its title, without brackets.</param>
-    public static IReadOnlyList<Block> OfStandards(IReadOnlyList<Block> blocks, IEnumerable<(string Number, string Title)> standards)
+    public static IReadOnlyList<Block> ExpandStandards(IReadOnlyList<Block> blocks, IEnumerable<(string Number, string Title)> standards)
     {
         var titled = blocks.ToList();
         foreach (var (number, title) in standards)
             if (
-                titled.FindIndex(block => block is Paragraph line && At(line, number) >= 0) is >= 0 and var first
+                titled.FindIndex(block => block is Paragraph line && IndexIn(line, number) >= 0) is >= 0 and var first
                 && titled[first] is Paragraph text
-                && At(text, title) < 0
+                && IndexIn(text, title) < 0
             )
-                titled[first] = text with { Text = text.Text.Insert(At(text, number), $"《{title}》") };
+                titled[first] = text with { Text = text.Text.Insert(IndexIn(text, number), $"《{title}》") };
         return titled;
     }
 
-    private static int At(Paragraph line, string words) => line.Text.IndexOf(words, StringComparison.Ordinal);
+    private static int IndexIn(Paragraph line, string words) => line.Text.IndexOf(words, StringComparison.Ordinal);
 }

@@ -6,17 +6,17 @@ namespace Qingjian.Cases.Ordinary.Papers;
 /// <summary>听证通知书 (DOC20), 听证笔录 (DOC21) and 听证报告 (DOC22): each names who sits, who speaks for the party, and whether in public.</summary>
 internal static class HearingPapers
 {
-    public static IReadOnlyList<Block> Notice(Case caseFile, HearingRecord hearing, PaperHead head) =>
+    public static IReadOnlyList<Block> BuildNotice(Case caseFile, HearingRecord hearing, PaperHead head) =>
         [
             Flush($"{caseFile.Party.Name}："),
             Body($"应你（单位）的申请，我局决定就“{caseFile.Heading()}”举行听证。请在下列时间、地点参加："),
             Body($"1．时间：{PaperWords.Of(hearing.At)}；"),
-            Body($"2．地点：{Ended(hearing.Place)}"),
-            Body($"方式：{Manner(hearing)}"),
-            Body($"听证主持人：{Chair(hearing)}"),
-            .. hearing.Assessors.Count > 0 ? [Body($"听证员：{Assessors(hearing)}")] : Array.Empty<Block>(),
+            Body($"2．地点：{WithFullStop(hearing.Place)}"),
+            Body($"方式：{DescribeManner(hearing)}"),
+            Body($"听证主持人：{DescribeChair(hearing)}"),
+            .. hearing.Assessors.Count > 0 ? [Body($"听证员：{DescribeAssessors(hearing)}")] : Array.Empty<Block>(),
             Body($"记录员：{hearing.RecorderName}"),
-            .. caseFile.Defence!.Agents.Select(agent => Body($"你（单位）委托的代理人：{Agent(agent)}")),
+            .. caseFile.Defence!.Agents.Select(agent => Body($"你（单位）委托的代理人：{DescribeAgent(agent)}")),
             Body(
                 "你（单位）可以亲自参加听证，也可以委托一至二人代理，委托的应当提交写明代理权限的授权委托书。"
                     + "认为主持人、听证员与本案有直接利害关系的，有权申请回避；有正当理由的可以申请变更时间。"
@@ -25,41 +25,41 @@ internal static class HearingPapers
             head.Sign,
         ];
 
-    public static IReadOnlyList<Block> Minutes(Case caseFile, HearingRecord hearing) =>
+    public static IReadOnlyList<Block> BuildMinutes(Case caseFile, HearingRecord hearing) =>
         [
             new Form([
-                .. Sitting(caseFile, hearing),
+                .. BuildSittingRows(caseFile, hearing),
                 new([new("听证经过", hearing.Course!)], 5),
                 new([new("主持人意见", hearing.Opinion!)], 3),
-                new([new("审阅确认", "以上记录经阅读无误。", string.Join('\n', Signers(hearing).Select(who => $"{who}签名：＿＿＿＿＿＿＿＿＿＿")))], 6),
+                new([new("审阅确认", "以上记录经阅读无误。", string.Join('\n', ListSigners(hearing).Select(who => $"{who}签名：＿＿＿＿＿＿＿＿＿＿")))], 6),
             ]),
         ];
 
-    public static IReadOnlyList<Block> Report(Case caseFile, HearingRecord hearing, string disputes, string opinion, DateOnly on) =>
+    public static IReadOnlyList<Block> BuildReport(Case caseFile, HearingRecord hearing, string disputes, string opinion, DateOnly on) =>
         [
             new Form([
-                .. Sitting(caseFile, hearing),
+                .. BuildSittingRows(caseFile, hearing),
                 new([new("过程", hearing.Course!)], 6),
                 new([new("争议焦点", disputes)], 4),
                 new([new("处理意见", opinion, $"主持人：{hearing.ChairName}\n{PaperWords.Of(on)}") { SignerId = Field.Actor }], 5),
             ]),
         ];
 
-    private static IEnumerable<FormRow> Sitting(Case caseFile, HearingRecord hearing) =>
+    private static IEnumerable<FormRow> BuildSittingRows(Case caseFile, HearingRecord hearing) =>
         [
             new([new("案由", caseFile.Heading())], 2),
             new([new("时间", PaperWords.Of(hearing.At)), new("地点", hearing.Place)]),
-            new([new("方式", Manner(hearing))]),
-            new([new("主持人", Chair(hearing)), new("记录员", hearing.RecorderName)]),
-            new([new("听证员", hearing.Assessors.Count > 0 ? Assessors(hearing) : "未指定")]),
+            new([new("方式", DescribeManner(hearing))]),
+            new([new("主持人", DescribeChair(hearing)), new("记录员", hearing.RecorderName)]),
+            new([new("听证员", hearing.Assessors.Count > 0 ? DescribeAssessors(hearing) : "未指定")]),
             new([
                 new("当事人", $"{caseFile.Party.Name}{(hearing.PartyAbsent ? "（无正当理由未到场）" : "")}"),
                 new("调查人员", string.Join('\n', caseFile.Investigators.Select(o => $"{o.Name} {o.Certificate}"))),
             ]),
-            new([new("代理人", caseFile.Defence?.Agents is [_, ..] agents ? string.Join('\n', agents.Select(Agent)) : "未登记")]),
+            new([new("代理人", caseFile.Defence?.Agents is [_, ..] agents ? string.Join('\n', agents.Select(DescribeAgent)) : "未登记")]),
         ];
 
-    private static IEnumerable<string> Signers(HearingRecord hearing) =>
+    private static IEnumerable<string> ListSigners(HearingRecord hearing) =>
         [
             .. hearing.PartyAbsent ? Array.Empty<string>() : ["当事人（代理人）"],
             "调查人员",
@@ -68,14 +68,14 @@ internal static class HearingPapers
             "记录员",
         ];
 
-    private static string Manner(HearingRecord hearing) =>
+    private static string DescribeManner(HearingRecord hearing) =>
         hearing.Secret is { } secret
             ? $"因涉及{secret.InChinese()}（{hearing.SecretReason!.TrimEnd('。')}），依据《行政处罚法》第六十四条第三项的规定，不公开举行。"
             : "公开举行。";
 
-    private static string Chair(HearingRecord hearing) => hearing.ChairPost is { } post ? $"{hearing.ChairName}（{post}）" : hearing.ChairName;
+    private static string DescribeChair(HearingRecord hearing) => hearing.ChairPost is { } post ? $"{hearing.ChairName}（{post}）" : hearing.ChairName;
 
-    private static string Assessors(HearingRecord hearing) => string.Join('、', hearing.Assessors.Select(each => $"{each.Name}（{each.Post}）"));
+    private static string DescribeAssessors(HearingRecord hearing) => string.Join('、', hearing.Assessors.Select(each => $"{each.Name}（{each.Post}）"));
 
-    private static string Agent(HearingAgent agent) => $"{agent.Name}（{agent.Post}），代理权限：{Ended(agent.Powers)}";
+    private static string DescribeAgent(HearingAgent agent) => $"{agent.Name}（{agent.Post}），代理权限：{WithFullStop(agent.Powers)}";
 }

@@ -21,34 +21,34 @@ internal static class InvestigationReport
             Head("一、案件由来"),
             Body(
                 $"本案来源于{CaseSources.WordOf(caseFile.SourceCode)}{(caseFile.ImportedOn is null ? $"（{caseFile.ClueNumber}）" : "")}，{PaperWords.Of(caseFile.FoundOn)}发现，"
-                    + $"{PaperWords.Of(caseFile.FiledOn!.Value)}经批准立案（{caseFile.Number}）。调查人员：{CaseText.Officers(caseFile)}。"
+                    + $"{PaperWords.Of(caseFile.FiledOn!.Value)}经批准立案（{caseFile.Number}）。调查人员：{CaseText.FormatOfficers(caseFile)}。"
             ),
             Head("二、当事人情况"),
             .. PartyLines(caseFile.Party),
             Head("三、调查经过"),
-            Body(Ended(course)),
+            Body(WithFullStop(course)),
             Head("四、违法事实和证据"),
             .. FactsAndEvidence(caseFile, evidence, ""),
-            .. Gains(proposed),
-            .. Monitor(caseFile, evidence).Select(Body),
+            .. DescribeGains(proposed),
+            .. DescribeMonitorReview(caseFile, evidence).Select(Body),
             Head("五、调查结论"),
-            Body(Ended(conclusion)),
+            Body(WithFullStop(conclusion)),
             Head("六、法律依据、裁量和处理建议"),
-            .. proposed.IsNone() ? [NoPenalty(caseFile, grounds)] : Breach(caseFile, proposed, "建议作出以下处理：", whose: "当事人的"),
+            .. proposed.IsNone() ? [DescribeNoPenalty(caseFile, grounds)] : DescribeBreach(caseFile, proposed, "建议作出以下处理：", whose: "当事人的"),
             .. PenaltyLines(proposed, caseFile),
-            .. Referrals(proposed, "建议另行"),
-            .. BasisText.Orders(caseFile.Punished(proposed).Select(one => one.Law?.Chosen)) is { Length: > 0 } orders ? [Body(orders)] : Array.Empty<Block>(),
-            .. NotTaken(caseFile).Select(Body),
-            .. caseFile.Filing.OtherActs.DistinctBy(each => each.Reason).Select(each => Body($"与当事人的另一项行为{OneFine.Label}：{Ended(each.Reason)}")),
-            .. caseFile.Violations().Select(one => Body($"{caseFile.Which(one.Number)}选择该依据的理由：{Ended(one.Law!.Reason)}")),
-            new SignatureLines(["", $"调查人员：{Names(caseFile)}", PaperWords.Of(on)]),
-            .. FineAnnex.Of(caseFile, proposed),
+            .. DescribeReferrals(proposed, "建议另行"),
+            .. BasisText.DescribeOrders(caseFile.PunishedViolations(proposed).Select(one => one.Law?.Chosen)) is { Length: > 0 } orders ? [Body(orders)] : Array.Empty<Block>(),
+            .. DescribeForgone(caseFile).Select(Body),
+            .. caseFile.Filing.OtherActs.DistinctBy(each => each.Reason).Select(each => Body($"与当事人的另一项行为{OneFine.Label}：{WithFullStop(each.Reason)}")),
+            .. caseFile.Violations().Select(one => Body($"{caseFile.ViolationLabel(one.Number)}选择该依据的理由：{WithFullStop(one.Law!.Reason)}")),
+            new SignatureLines(["", $"调查人员：{OfficerNames(caseFile)}", PaperWords.Of(on)]),
+            .. FineAnnex.BuildAnnexes(caseFile, proposed),
         ];
 
-    private static Paragraph NoPenalty(Case caseFile, IEnumerable<CaseGround> grounds) =>
-        Body($"当事人的行为违反了{Violated(caseFile.Violations())}的规定。{CaseGround.Pardoning(caseFile, grounds)}建议不予行政处罚。");
+    private static Paragraph DescribeNoPenalty(Case caseFile, IEnumerable<CaseGround> grounds) =>
+        Body($"当事人的行为违反了{CiteViolated(caseFile.Violations())}的规定。{CaseGround.DescribePardons(caseFile, grounds)}建议不予行政处罚。");
 
-    private static IEnumerable<string> Monitor(Case caseFile, IReadOnlyList<CaseEvidence> evidence)
+    private static IEnumerable<string> DescribeMonitorReview(Case caseFile, IReadOnlyList<CaseEvidence> evidence)
     {
         if (caseFile.MonitorReview is { } review)
             yield return $"依据《行政处罚法》第四十一条的规定，{review.ByName}于{PaperWords.Of(review.On)}审核了监控设备和记录（审核文件：{review.Document}）："

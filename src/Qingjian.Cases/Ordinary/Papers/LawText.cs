@@ -9,31 +9,31 @@ internal static class LawText
 {
     /// <summary>The sentences for one violation of a case, followed by the grounds of its basis.</summary>
     /// <param name="penalty">Null uses the assessed fine.</param>
-    public static string Applied(Case caseFile, Violation one, Penalty? penalty) =>
-        one.Law is not { } law ? "" : (caseFile.Daily is null ? Lasted(law, one.ActFrom) : "") + Applied(law, caseFile.Party, caseFile.Defied(), Imposed.Of(one, penalty));
+    public static string DescribeAppliedLaw(Case caseFile, Violation one, Penalty? penalty) =>
+        one.Law is not { } law ? "" : (caseFile.Daily is null ? DescribeContinuingAct(law, one.ActFrom) : "") + DescribeAppliedLaw(law, caseFile.Party, caseFile.HasDefiedOrder(), Imposed.Of(one, penalty));
 
     /// <summary>The sentences for a basis that does not belong to a case.</summary>
-    public static string Applied(LawChoice law, Party party, bool defied, Imposed imposed)
+    public static string DescribeAppliedLaw(LawChoice law, Party party, bool defied, Imposed imposed)
     {
         // The candidates include only laws that had come into force by the day of the paper.
         var day = law.Candidates.Select(each => each.ValidFrom).Append(BeijingTime.DayOf(law.At)).Max()!.Value;
         var compared = OldOrLighter.Compare(law, law.Candidates, party, defied, day, imposed);
-        var reason = compared is { NeedsReason: true } && law.OldLawReason is { } why ? $"经比较新旧规定，{Choice(law)}的理由：{Passages.Ended(why)}" : "";
-        var changed = law.Candidates.Any(each => !each.InForceOnActDay) && law.Candidates.Any(each => each.InForceOnActDay);
-        return (changed && compared is not null && !Unchanged(law, compared) ? Changed(law, compared, byTable: imposed.Other?.Fine is not null) : "")
+        var reason = compared is { NeedsReason: true } && law.OldLawReason is { } why ? $"经比较新旧规定，{DescribeChoice(law)}的理由：{Passages.WithFullStop(why)}" : "";
+        var lawChanged = law.Candidates.Any(each => !each.InForceOnActDay) && law.Candidates.Any(each => each.InForceOnActDay);
+        return (lawChanged && compared is not null && !IsUnchanged(law, compared) ? DescribeChange(law, compared, byTable: imposed.Other?.Fine is not null) : "")
             + reason
-            + law.Grounds();
+            + law.DescribeGrounds();
     }
 
-    private static string Choice(LawChoice law) => law.Chosen.InForceOnActDay ? "仍适用行为发生时规定" : "适用新的规定";
+    private static string DescribeChoice(LawChoice law) => law.Chosen.InForceOnActDay ? "仍适用行为发生时规定" : "适用新的规定";
 
     // The catalogue has two rows for some articles, although their wording did not change.
-    private static bool Unchanged(LawChoice law, LawComparison compared) =>
-        compared.Other is { } other && (other.PenaltyLaw, other.Terms().Fine) == (law.Chosen.PenaltyLaw, law.Chosen.Terms().Fine);
+    private static bool IsUnchanged(LawChoice law, LawComparison compared) =>
+        compared.Other is { } other && (other.PenaltyLaw, other.GetTier().Fine) == (law.Chosen.PenaltyLaw, law.Chosen.GetTier().Fine);
 
-    private static string Lasted(LawChoice law, DateOnly actFrom) =>
-        law.Chosen.CameDuring(actFrom)
-            ? $"该行为始于{PaperWords.Of(actFrom)}，持续到{CaseText.Article(law.Chosen.PenaltyLaw.Split('第')[0])}于{PaperWords.Of(law.Chosen.ValidFrom!.Value)}施行以后才终了，"
+    private static string DescribeContinuingAct(LawChoice law, DateOnly actFrom) =>
+        law.Chosen.TookEffectDuring(actFrom)
+            ? $"该行为始于{PaperWords.Of(actFrom)}，持续到{CaseText.FormatArticle(law.Chosen.PenaltyLaw.Split('第')[0])}于{PaperWords.Of(law.Chosen.ValidFrom!.Value)}施行以后才终了，"
                 + (
                     law.Chosen.Predecessors is { Rows: [], Outside: false }
                         ? "适用行为终了时的规定；此前没有罚则，施行以前的部分不在追究之列。"
@@ -42,7 +42,7 @@ internal static class LawText
             : "";
 
     // The older law is not called repealed, because a regulation may stand beside a new statute.
-    private static string Changed(LawChoice law, LawComparison compared, bool byTable)
+    private static string DescribeChange(LawChoice law, LawComparison compared, bool byTable)
     {
         const string article = "依照《行政处罚法》第三十七条的规定";
         var other = compared is { Undecided: false, Options.Count: > 0 } ? compared.Other : null;
@@ -54,31 +54,31 @@ internal static class LawText
         };
         var applied = $"行为发生后有新的规定施行，{result}{article}，适用{(law.Chosen.InForceOnActDay ? "行为发生时" : "新")}的规定。";
         return other is null ? applied
-            : law.Chosen.InForceOnActDay ? $"{applied}新的规定是{CaseText.Article(other.PenaltyLaw)}{Fine(other)}。{Weighed(compared, byTable)}"
-            : Earlier(law, compared, other) + applied + Weighed(compared, byTable);
+            : law.Chosen.InForceOnActDay ? $"{applied}新的规定是{CaseText.FormatArticle(other.PenaltyLaw)}{DescribeFine(other)}。{DescribeComparison(compared, byTable)}"
+            : DescribeEarlierLaw(law, compared, other) + applied + DescribeComparison(compared, byTable);
     }
 
     // Describes the provisions that prohibited and fined the act at the time. Empty if no single tier is known.
-    private static string Earlier(LawChoice law, LawComparison compared, LawCandidate old)
+    private static string DescribeEarlierLaw(LawChoice law, LawComparison compared, LawCandidate old)
     {
         // A duty that the officers wrote may belong to any of the old articles.
-        var written = law is { NamesEarlierDuty: true, DutyReason: not null } && !law.NamesLaterLaw();
-        if (written && law.Compared is null && compared.Options.Any(each => each.PenaltyLaw != old.PenaltyLaw))
+        var dutyTyped = law is { NamesEarlierDuty: true, DutyReason: not null } && !law.NamesLaterLaw();
+        if (dutyTyped && law.Compared is null && compared.Options.Any(each => each.PenaltyLaw != old.PenaltyLaw))
             return "";
         // The sentence before this one has named the duty.
-        return written || law.Broken().ViolatedLaw == old.ViolatedLaw
-            ? $"行为发生时的处罚依据是{CaseText.Article(old.PenaltyLaw)}{Fine(old)}。"
-            : $"行为发生时的规定是{CaseText.Article($"{old.ViolatedLaw}；{old.PenaltyLaw}")}{Fine(old)}。";
+        return dutyTyped || law.FindViolatedBasis().ViolatedLaw == old.ViolatedLaw
+            ? $"行为发生时的处罚依据是{CaseText.FormatArticle(old.PenaltyLaw)}{DescribeFine(old)}。"
+            : $"行为发生时的规定是{CaseText.FormatArticle($"{old.ViolatedLaw}；{old.PenaltyLaw}")}{DescribeFine(old)}。";
     }
 
-    private static string Fine(LawCandidate one) => one.Terms().Fine is { } terms && (terms.Min ?? terms.Max) is not null ? $"，罚款为{terms.InWords()}" : "";
+    private static string DescribeFine(LawCandidate one) => one.GetTier().Fine is { } terms && (terms.Min ?? terms.Max) is not null ? $"，罚款为{terms.InWords()}" : "";
 
-    private static string Weighed(LawComparison compared, bool byTable)
+    private static string DescribeComparison(LawComparison compared, bool byTable)
     {
-        var fines = (compared.Old?.Fine, compared.New?.Fine) is ({ Yuan: > 0 } then, { Yuan: > 0 } now)
-            ? then == now
-                ? $"按相同情节，新旧规定下的罚款都是{PaperWords.Figures(then)}元。"
-                : $"按{(byTable ? "相同情节" : "在各自幅度中的相同位置")}计算，行为发生时的规定下为{PaperWords.Figures(then)}元，新的规定下为{PaperWords.Figures(now)}元。"
+        var fines = (compared.Old?.Fine, compared.New?.Fine) is ({ Yuan: > 0 } oldFine, { Yuan: > 0 } newFine)
+            ? oldFine == newFine
+                ? $"按相同情节，新旧规定下的罚款都是{PaperWords.FormatFigures(oldFine)}元。"
+                : $"按{(byTable ? "相同情节" : "在各自幅度中的相同位置")}计算，行为发生时的规定下为{PaperWords.FormatFigures(oldFine)}元，新的规定下为{PaperWords.FormatFigures(newFine)}元。"
             : "";
         var kinds = compared.Consequences.Where(each => each.Lighter != Lighter.Neither);
         return fines + string.Concat(kinds.Select(each => $"就本案而言，{each.Name}只见于{(each.Lighter == Lighter.New ? "行为发生时" : "新")}的规定。"));

@@ -7,7 +7,7 @@ internal sealed class PaperNames(Dictionary<string, string> names)
 
     public static async Task<PaperNames> Of(CaseWork work)
     {
-        var owners = work.Case.Owners();
+        var owners = work.Case.ListOwnerIds();
         var papers = work
             .Db.Set<Paper>()
             .Where(paper => owners.Contains(paper.OwnerId))

@@ -13,7 +13,7 @@ internal static class PenaltyDecision
         IReadOnlyList<CaseEvidence> evidence,
         Penalty penalty,
         string reason,
-        IEnumerable<Block> heard,
+        IEnumerable<Block> hearingBlocks,
         DeadlineTable limits,
         DateOnly on,
         IEnumerable<Forgone>? spared = null
@@ -22,46 +22,46 @@ internal static class PenaltyDecision
             .. PartyLines(caseFile.Party),
             Head("一、违法事实和证据"),
             .. FactsAndEvidence(caseFile, evidence, "经我局调查，你（单位）"),
-            .. Gains(penalty),
-            .. caseFile.Investigators.Any() ? [Body($"本案由我局执法人员{CaseText.Officers(caseFile)}调查。")] : Array.Empty<Block>(),
+            .. DescribeGains(penalty),
+            .. caseFile.Investigators.Any() ? [Body($"本案由我局执法人员{CaseText.FormatOfficers(caseFile)}调查。")] : Array.Empty<Block>(),
             Head("二、告知、陈述申辩和听证情况"),
-            .. heard,
-            .. Deliberated(caseFile),
+            .. hearingBlocks,
+            .. DescribeDeliberation(caseFile),
             Head("三、行政处罚的依据、种类和裁量理由"),
             // The reason explains a fine below the notified amount, so it is printed only when the fine was reduced.
-            .. Breach(
+            .. DescribeBreach(
                 caseFile,
                 penalty,
                 "我局决定对你（单位）作出如下行政处罚：",
-                penalty.Fine < caseFile.Notice!.Penalty.Fine ? $"作出本决定时另考虑：{Ended(reason)}{Lowered(caseFile, penalty)}" : ""
+                penalty.Fine < caseFile.Notice!.Penalty.Fine ? $"作出本决定时另考虑：{WithFullStop(reason)}{DescribeReductions(caseFile, penalty)}" : ""
             ),
             .. PenaltyLines(penalty, caseFile),
-            .. Referrals(penalty, "", "的事项，由我局另行办理，不在本决定之内"),
-            .. (spared ?? []).Select(each => Body($"{each.Article}规定的{each.Step}，本案不予适用，理由是：{Ended(each.Reason)}")),
-            .. Correction(caseFile),
+            .. DescribeReferrals(penalty, "", "的事项，由我局另行办理，不在本决定之内"),
+            .. (spared ?? []).Select(each => Body($"{each.Article}规定的{each.Step}，本案不予适用，理由是：{WithFullStop(each.Reason)}")),
+            .. OrderCorrection(caseFile),
             Head("四、履行方式和期限"),
-            Performing(caseFile.Agency, penalty, limits),
-            .. Curbs(penalty),
+            DescribePayment(caseFile.Agency, penalty, limits),
+            .. DescribeRestrictions(penalty),
             .. penalty.Confiscated is null
                 ? Array.Empty<Block>()
                 : [Body($"没收的违法所得，限于收到本决定书之日起{limits["pay_fine"].LimitOnPaper}内到{caseFile.Agency.Bank ?? "指定的银行"}缴纳。")],
             Head("五、救济途径和期限"),
-            Body(Remedies(caseFile.Agency, limits)),
+            Body(DescribeRemedies(caseFile.Agency, limits)),
             .. evidence.Any(each => each.Origin == "verdict")
                 ? [Body("本案的违法事实有自动监测设备的记录，依据《行政复议法》第三十二条的规定，你（单位）也可以通过我局提交行政复议申请。")]
                 : Array.Empty<Block>(),
             Body("逾期不申请行政复议、不提起行政诉讼，又不履行本决定的，我局将依法申请人民法院强制执行。"),
-            Contact(caseFile),
+            ContactLines(caseFile),
             new SignOff(caseFile.Agency.Name, on),
-            .. FineAnnex.Of(caseFile, penalty),
+            .. FineAnnex.BuildAnnexes(caseFile, penalty),
         ];
 
-    public static IReadOnlyList<Block> NoPenalty(
+    public static IReadOnlyList<Block> NoPenaltyBlocks(
         Case caseFile,
         IReadOnlyList<CaseEvidence> evidence,
         string basis,
         string education,
-        IEnumerable<Block> heard,
+        IEnumerable<Block> hearingBlocks,
         DeadlineTable limits,
         DateOnly on
     ) =>
@@ -70,40 +70,40 @@ internal static class PenaltyDecision
             Head("一、违法事实和证据"),
             .. FactsAndEvidence(caseFile, evidence, "经我局调查，你（单位）"),
             Head("二、不予行政处罚的依据和理由"),
-            .. Violated(caseFile.Violations()) is { Length: > 0 } duties ? [Body($"上述行为违反了{duties}的规定。")] : Array.Empty<Block>(),
-            .. heard,
-            Body($"{Ended(basis)}我局决定对你（单位）不予行政处罚。"),
+            .. CiteViolated(caseFile.Violations()) is { Length: > 0 } duties ? [Body($"上述行为违反了{duties}的规定。")] : Array.Empty<Block>(),
+            .. hearingBlocks,
+            Body($"{WithFullStop(basis)}我局决定对你（单位）不予行政处罚。"),
             Head("三、教育和改正"),
-            Body(Ended(education)),
+            Body(WithFullStop(education)),
             Head("四、救济途径和期限"),
-            Body(Remedies(caseFile.Agency, limits)),
+            Body(DescribeRemedies(caseFile.Agency, limits)),
             new SignOff(caseFile.Agency.Name, on),
         ];
 
-    private static IEnumerable<Block> Deliberated(Case caseFile)
+    private static IEnumerable<Block> DescribeDeliberation(Case caseFile)
     {
         string?[] steps =
         [
             caseFile.LegalReviewStands() ? "法制审核" : null,
             caseFile.DiscussionStands() ? $"我局负责人{PaperWords.Of(caseFile.Discussion!.On)}集体讨论" : null,
         ];
-        if (string.Join('和', steps.OfType<string>()) is { Length: > 0 } said)
-            yield return Body($"本案已经{said}。");
+        if (string.Join('和', steps.OfType<string>()) is { Length: > 0 } stepsText)
+            yield return Body($"本案已经{stepsText}。");
     }
 
     // Says which fines were reduced, and from which notified amounts.
-    private static string Lowered(Case caseFile, Penalty penalty) =>
+    private static string DescribeReductions(Case caseFile, Penalty penalty) =>
         string.Concat(
             from one in caseFile.Violations()
-            let told = caseFile.Notice!.Penalty.FineFor(one.Number)
+            let notifiedFine = caseFile.Notice!.Penalty.FineFor(one.Number)
             let fine = penalty.FineFor(one.Number)
-            where fine < told
+            where fine < notifiedFine
             let which = penalty.Parts is null ? "" : $"{one.Ordinal()}行为的"
-            select $"{which}罚款由告知的{PaperWords.Figures(new(told!.Value.Yuan))}元减为{PaperWords.Figures(new(fine!.Value.Yuan))}元。"
+            select $"{which}罚款由告知的{PaperWords.FormatFigures(new(notifiedFine!.Value.Yuan))}元减为{PaperWords.FormatFigures(new(fine!.Value.Yuan))}元。"
         );
 
     // 处罚法 art 28: an agency that punishes must order correction. If no separate order was served, the decision contains the order.
-    private static IEnumerable<Block> Correction(Case caseFile)
+    private static IEnumerable<Block> OrderCorrection(Case caseFile)
     {
         if (caseFile.Party.Post is not null || caseFile.Orders().Exists(order => order.ServedOn is not null))
             yield break;
@@ -114,27 +114,27 @@ internal static class PenaltyDecision
         }
         var bases = caseFile.Violations().Select(one => one.Law?.Chosen).ToList();
         // The file does not say whether the act goes on.
-        var stopped = BasisText.Stopped(bases) is { } stop ? $"；尚未停止的，立即{stop}" : "";
-        var term = caseFile.TermUnset() ? "须限期完成而尚未完成的事项，其期限以我局另行送达的《责令改正违法行为决定书》为准。" : "";
+        var stopped = BasisText.DescribeStopOrders(bases) is { } stop ? $"；尚未停止的，立即{stop}" : "";
+        var term = caseFile.IsTermUnset() ? "须限期完成而尚未完成的事项，其期限以我局另行送达的《责令改正违法行为决定书》为准。" : "";
         yield return Body(
-            $"{BasisText.Orders(bases)}上述违法行为尚未改正的，依据《中华人民共和国行政处罚法》第二十八条第一款，责令你（单位）立即改正上述违法行为{stopped}。{term}"
+            $"{BasisText.DescribeOrders(bases)}上述违法行为尚未改正的，依据《中华人民共和国行政处罚法》第二十八条第一款，责令你（单位）立即改正上述违法行为{stopped}。{term}"
         );
     }
 
     // 限制生产停产整治办法 art 13 requires a separate paper for stopping or limiting production.
-    private static IEnumerable<Block> Curbs(Penalty penalty)
+    private static IEnumerable<Block> DescribeRestrictions(Penalty penalty)
     {
-        if (penalty.Has(PenaltyKinds.Stop))
+        if (penalty.HasKind(PenaltyKinds.Stop))
             yield return Body("停产整治的范围、改正方式和解除程序，由我局另行送达的《责令停产整治决定书》载明。");
-        if (penalty.Has(PenaltyKinds.Limit))
+        if (penalty.HasKind(PenaltyKinds.Limit))
             yield return Body("责令限制生产的，其范围、改正方式和期限由我局另行送达的《责令限制生产决定书》载明。");
     }
 
-    private static Paragraph Performing(Agency agency, Penalty penalty, DeadlineTable limits) =>
+    private static Paragraph DescribePayment(Agency agency, Penalty penalty, DeadlineTable limits) =>
         Body(
             penalty.Fine is null
                 ? "本决定自送达之日起生效。"
-                : $"限于收到本决定书之日起{limits["pay_fine"].LimitOnPaper}内，到{agency.Bank ?? "指定的银行"}或者通过电子支付系统缴纳罚款。到期不缴纳罚款的，依据{Cited(limits["late_fee"])}的规定，"
+                : $"限于收到本决定书之日起{limits["pay_fine"].LimitOnPaper}内，到{agency.Bank ?? "指定的银行"}或者通过电子支付系统缴纳罚款。到期不缴纳罚款的，依据{CiteDeadline(limits["late_fee"])}的规定，"
                     + $"每日按罚款数额的{limits["late_fee"].LimitOnPaper}加处罚款，加处罚款的数额不超过罚款的数额。"
         );
 }

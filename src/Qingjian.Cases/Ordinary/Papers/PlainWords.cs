@@ -9,7 +9,7 @@ namespace Qingjian.Cases.Ordinary.Papers;
 /// remedies are the paper's own sentences, so any paper of any procedure gets a page, and no page says more than its paper.</summary>
 internal static partial class PlainWords
 {
-    private static readonly Dictionary<string, string> Meaning = new()
+    private static readonly Dictionary<string, string> MeaningByCode = new()
     {
         ["DOC08"] = "这是告诉您监测的结果，不是处罚。",
         ["DOC15"] = "这是要求您改正，不是处罚。到期我们会来复查。",
@@ -54,22 +54,22 @@ internal static partial class PlainWords
     /// <param name="caseFile">The case as it stands.</param>
     /// <param name="paper">The paper.</param>
     /// <param name="clocks">The clocks that its service started.</param>
-    public static PaperContent? Of(Case caseFile, Paper paper, IReadOnlyList<DeadlineInstance> clocks)
+    public static PaperContent? BuildPage(Case caseFile, Paper paper, IReadOnlyList<DeadlineInstance> clocks)
     {
         if (!paper.ForParty)
             return null;
         var content = PaperContent.FromJson(paper.Content);
-        var said = Sentences(caseFile, content);
-        var remedies = said.FindAll(Remedy.IsMatch);
-        var demands = said.Except(remedies).Where(each => Demand.IsMatch(each)).ToList();
+        var sentences = ExtractSentences(caseFile, content);
+        var remedies = sentences.FindAll(Remedy.IsMatch);
+        var demands = sentences.Except(remedies).Where(each => Demand.IsMatch(each)).ToList();
         (string Title, IEnumerable<string> Lines)[] parts =
         [
-            ("这份文书是什么", [Meaning.GetValueOrDefault(paper.Code) ?? $"这是我局在“{caseFile.Heading()}”中向您发出的《{paper.Title}》。"]),
-            ("我们发现了什么", [Ended(caseFile.AllFacts())]),
-            ("违反了哪项义务", Duty(caseFile, content)),
-            ("为什么是这个数额", Amount(caseFile, paper)),
-            ("您要做什么，什么时候", [.. demands.Count > 0 ? demands : ["请阅读并保存这份文书。"], .. Days(caseFile, paper, said, clocks)]),
-            ("有不同意见怎么办", [.. remedies, $"有不明白的地方，请联系{Names(caseFile)}，电话{caseFile.Agency.Phone}，地址{caseFile.Agency.Address}。"]),
+            ("这份文书是什么", [MeaningByCode.GetValueOrDefault(paper.Code) ?? $"这是我局在“{caseFile.Heading()}”中向您发出的《{paper.Title}》。"]),
+            ("我们发现了什么", [WithFullStop(caseFile.AllFacts())]),
+            ("违反了哪项义务", DescribeDuties(caseFile, content)),
+            ("为什么是这个数额", ExplainAmount(caseFile, paper)),
+            ("您要做什么，什么时候", [.. demands.Count > 0 ? demands : ["请阅读并保存这份文书。"], .. DescribeDeadlines(caseFile, paper, sentences, clocks)]),
+            ("有不同意见怎么办", [.. remedies, $"有不明白的地方，请联系{OfficerNames(caseFile)}，电话{caseFile.Agency.Phone}，地址{caseFile.Agency.Address}。"]),
         ];
         return new(
             "PLAIN",
@@ -77,57 +77,57 @@ internal static partial class PlainWords
             "给当事人的说明",
             null,
             [
-                Small(
+                ToNote(
                     $"本页帮助您读懂《{paper.Title}》{(paper.Number is null ? "" : $"（{paper.Number}）")}，不是该文书的组成部分；两者不一致的，以该文书为准。"
                 ),
-                .. parts.Where(part => part.Lines.Any()).SelectMany(part => part.Lines.Select(Small).Prepend(new Paragraph(part.Title, ParagraphKind.Caption))),
+                .. parts.Where(part => part.Lines.Any()).SelectMany(part => part.Lines.Select(ToNote).Prepend(new Paragraph(part.Title, ParagraphKind.Caption))),
             ]
         );
 
-        static Paragraph Small(string text) => new(text, ParagraphKind.Note);
+        static Paragraph ToNote(string text) => new(text, ParagraphKind.Note);
     }
 
     // The agency's own sentences in a paper, without the facts, the evidence and quotations of the law or the party.
-    private static List<string> Sentences(Case caseFile, PaperContent content)
+    private static List<string> ExtractSentences(Case caseFile, PaperContent content)
     {
-        var (lines, told) = (new List<string>(), false);
+        var (lines, inFactsSection) = (new List<string>(), false);
         foreach (var block in content.Blocks)
             if (block is Paragraph { Kind: ParagraphKind.Heading } heading)
-                told = heading.Text.Contains("事实", StringComparison.Ordinal) || heading.Text.EndsWith("情况", StringComparison.Ordinal);
+                inFactsSection = heading.Text.Contains("事实", StringComparison.Ordinal) || heading.Text.EndsWith("情况", StringComparison.Ordinal);
             else if (block is Form form)
-                lines.AddRange(form.Rows.SelectMany(row => row.Fields).Select(field => Ended(field.Value)));
+                lines.AddRange(form.Rows.SelectMany(row => row.Fields).Select(field => WithFullStop(field.Value)));
             else if (block is DataTable { Rows: [["期次", _, _], ..] } plan)
                 lines.AddRange(plan.Rows.Skip(1).Select((row, at) => $"{at + 1}．最迟在{row[1]}交{row[2]}元{(at == plan.Rows.Count - 2 ? "。" : "；")}"));
-            else if (!told && block is Paragraph { Kind: ParagraphKind.Body } text && !text.Text.Contains(Quotation.Says, StringComparison.Ordinal))
+            else if (!inFactsSection && block is Paragraph { Kind: ParagraphKind.Body } text && !text.Text.Contains(Quotation.Says, StringComparison.Ordinal))
                 lines.Add(caseFile.Violations().Aggregate(text.Text, (rest, one) => rest.Replace(one.Facts.TrimEnd('。'), "", StringComparison.Ordinal)));
         return [.. Sentence.Matches(string.Join('\n', lines)).Select(found => Citation.Replace(found.Value, "").Replace("\n", "", StringComparison.Ordinal))];
     }
 
-    private static IEnumerable<string> Duty(Case caseFile, PaperContent content)
+    private static IEnumerable<string> DescribeDuties(Case caseFile, PaperContent content)
     {
         var quoted = content
             .Blocks.OfType<Paragraph>()
             .Select(each => each.Text)
             .Where(text => text.Contains(Quotation.Says, StringComparison.Ordinal))
             .ToList();
-        return caseFile.Violations().Select(one => caseFile.About(one.Number, Said(one)));
+        return caseFile.Violations().Select(one => caseFile.PrefixViolation(one.Number, DescribeDuty(one)));
 
-        string Said(Violation one) =>
-            quoted.Find(text => Quotes(text, one.Law?.Broken().ViolatedLaw ?? "") || (one.Law is null && caseFile.Further.Count == 0))
+        string DescribeDuty(Violation one) =>
+            quoted.Find(text => QuotesDuty(text, one.Law?.FindViolatedBasis().ViolatedLaw ?? "") || (one.Law is null && caseFile.Further.Count == 0))
             ?? (
                 one.Law is { Chosen.ViolatedLaw.Length: > 0 } && caseFile.Notice?.ReceivedOn is not null
-                    ? $"{one.CauseName}，违反{Violated([one])}。"
+                    ? $"{one.CauseName}，违反{CiteViolated([one])}。"
                     : $"本案涉及的是“{one.CauseName}”，具体条款见文书。"
             );
     }
 
     // A quoted penalty article does not count as the duty. Titles are shortened because the first mention of a law uses its full title.
-    private static bool Quotes(string text, string duty) =>
-        Article(duty).Split('、').Any(place => place.Length > 0 && Short(text).StartsWith(Short(place), StringComparison.Ordinal));
+    private static bool QuotesDuty(string text, string duty) =>
+        FormatArticle(duty).Split('、').Any(place => place.Length > 0 && ShortenTitles(text).StartsWith(ShortenTitles(place), StringComparison.Ordinal));
 
-    private static string Short(string text) => text.Replace("中华人民共和国", "", StringComparison.Ordinal);
+    private static string ShortenTitles(string text) => text.Replace("中华人民共和国", "", StringComparison.Ordinal);
 
-    private static IEnumerable<string> Amount(Case caseFile, Paper paper)
+    private static IEnumerable<string> ExplainAmount(Case caseFile, Paper paper)
     {
         var penalty =
             caseFile.Decision?.PaperId == paper.Id ? caseFile.Decision.Penalty
@@ -135,50 +135,50 @@ internal static partial class PlainWords
             : null;
         if (penalty is null || penalty.IsNone())
             yield break;
-        foreach (var line in penalty.Fine is null ? [] : Fine(caseFile, penalty))
+        foreach (var line in penalty.Fine is null ? [] : ExplainFine(caseFile, penalty))
             yield return line;
         if (penalty.Other.Contains(PenaltyKinds.Confiscation))
             yield return "违法所得是实施违法行为取得的款项，除依法应当退赔的以外都要没收；它不是罚款。";
         yield return $"所以{(paper.IsNotice() ? "打算" : "决定")}{PenaltyLine(penalty)}。";
     }
 
-    private static IEnumerable<string> Fine(Case caseFile, Penalty penalty)
+    private static IEnumerable<string> ExplainFine(Case caseFile, Penalty penalty)
     {
         if (caseFile.Daily is { } daily)
         {
-            yield return $"责令改正以后没有改正，每天按原来的罚款{PaperWords.Figures(new(daily.PerDay.Yuan))}元计算，共{daily.Days}天。";
+            yield return $"责令改正以后没有改正，每天按原来的罚款{PaperWords.FormatFigures(new(daily.PerDay.Yuan))}元计算，共{daily.Days}天。";
             yield break;
         }
         foreach (var one in caseFile.Violations())
             if (penalty.PardonOf(one.Number) is not null)
-                yield return $"{caseFile.Which(one.Number)}这次不处罚。";
+                yield return $"{caseFile.ViolationLabel(one.Number)}这次不处罚。";
             else if (penalty.Parts is null)
-                foreach (var line in Weighing(one))
+                foreach (var line in ExplainAssessment(one))
                     yield return line;
             else if (penalty.FineFor(one.Number) is { } fine)
-                yield return $"{caseFile.Which(one.Number)}罚款{PaperWords.Figures(new(fine.Yuan))}元。{string.Concat(Weighing(one))}";
+                yield return $"{caseFile.ViolationLabel(one.Number)}罚款{PaperWords.FormatFigures(new(fine.Yuan))}元。{string.Concat(ExplainAssessment(one))}";
     }
 
-    private static IEnumerable<string> Weighing(Violation one)
+    private static IEnumerable<string> ExplainAssessment(Violation one)
     {
         if (one.Law?.Range() is { Min: > 0 and var min, Max: > 0 and var max })
-            yield return $"{Basis([one])}规定的罚款是{PaperWords.Figures(new(min))}元到{PaperWords.Figures(new(max))}元。";
-        if (one.Assessment is not { } weighed)
+            yield return $"{CiteBasis([one])}规定的罚款是{PaperWords.FormatFigures(new(min))}元到{PaperWords.FormatFigures(new(max))}元。";
+        if (one.Assessment is not { } assessment)
             yield break;
-        if (weighed is { ExampleOnly: false, Choices.Count: > 0 })
-            yield return $"我们考虑了：{string.Join('；', weighed.Choices.Select(choice => $"{Bare(choice.FactorName)}，{choice.OptionText}"))}。";
-        yield return $"{(weighed.Adjustment.Length > 0 ? $"予以{weighed.Adjustment}处罚。" : "")}理由是：{Ended(weighed.Reason)}";
-        if (FineAnnex.Prints(weighed))
+        if (assessment is { ExampleOnly: false, Choices.Count: > 0 })
+            yield return $"我们考虑了：{string.Join('；', assessment.Choices.Select(choice => $"{StripRemark(choice.FactorName)}，{choice.OptionText}"))}。";
+        yield return $"{(assessment.Adjustment.Length > 0 ? $"予以{assessment.Adjustment}处罚。" : "")}理由是：{WithFullStop(assessment.Reason)}";
+        if (FineAnnex.HasAnnex(assessment))
             yield return "每一步怎么算的，写在文书末尾的附表里，您可以照着核对。";
     }
 
     // A due date calculated from a provisional calendar is never printed.
-    private static IEnumerable<string> Days(Case caseFile, Paper paper, List<string> said, IReadOnlyList<DeadlineInstance> clocks)
+    private static IEnumerable<string> DescribeDeadlines(Case caseFile, Paper paper, List<string> sentences, IReadOnlyList<DeadlineInstance> clocks)
     {
-        if (said.Exists(FromReceipt.IsMatch))
+        if (sentences.Exists(FromReceipt.IsMatch))
             yield return $"{(paper.Service is { } service ? $"您在{PaperWords.Of(service.ReceivedOn)}收到文书。" : "")}从收到之日起算的期限，从您收到的次日算起。";
         foreach (var clock in clocks.Where(each => each is { DueOn: not null, Provisional: false }).OrderBy(each => each.DueOn))
-            if ((clock.Key == "pay_fine" ? $"交清{Payable(caseFile.Decision!.Penalty)}" : LastDays.GetValueOrDefault(clock.Key, clock.Name)) is { } what)
+            if ((clock.Key == "pay_fine" ? $"交清{DescribePayable(caseFile.Decision!.Penalty)}" : LastDays.GetValueOrDefault(clock.Key, clock.Name)) is { } what)
                 yield return $"{what}：最后一天是{clock.Shown}。";
     }
 }

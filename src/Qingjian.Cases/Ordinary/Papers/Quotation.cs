@@ -14,24 +14,24 @@ internal sealed class Quotation(Statutes statutes, CaseLaw law, Rulebook book)
     /// <param name="blocks">The paper.</param>
     /// <param name="caseFile">Its case.</param>
     /// <param name="punishing">The paper imposes or proposes a penalty, so the penalty articles are quoted too.</param>
-    public IReadOnlyList<Block> Into(IReadOnlyList<Block> blocks, Case caseFile, bool punishing)
+    public IReadOnlyList<Block> InsertQuotes(IReadOnlyList<Block> blocks, Case caseFile, bool punishing)
     {
         var (paper, quoted) = (blocks.ToList(), new HashSet<Citation>());
-        var all = $"违反了{CaseText.Article(caseFile.Joined(law.Violated))}";
+        var allDuties = $"违反了{CaseText.FormatArticle(caseFile.JoinDistinct(law.FindViolatedDuty))}";
         foreach (var one in caseFile.Violations())
         {
-            if (law.Violated(one) is not { } duty)
+            if (law.FindViolatedDuty(one) is not { } duty)
                 continue;
-            var basis = Basis(one);
+            var basis = FindBasis(one);
             var day = Statutes.DayFor(one.ActTo, basis?.ValidFrom, basis?.ValidTo);
             var dutyDay = one.Law is { NamesEarlierDuty: true } choice && !choice.NamesLaterLaw() ? one.ActTo : day;
-            var broken = Before(paper, 0, [$"违反了{CaseText.Article(duty)}", all], duty, dutyDay, quoted);
-            if (!punishing || basis is null || broken < 0)
+            var breachIndex = InsertQuotesBefore(paper, 0, [$"违反了{CaseText.FormatArticle(duty)}", allDuties], duty, dutyDay, quoted);
+            if (!punishing || basis is null || breachIndex < 0)
                 continue;
-            foreach (var cited in basis.Terms().Further.Select(each => each.Article).OfType<string>().Prepend(basis.PenaltyLaw).Distinct())
-                Before(paper, broken, [CaseText.Article(cited)], cited, day, quoted);
+            foreach (var cited in basis.GetTier().Further.Select(each => each.Article).OfType<string>().Prepend(basis.PenaltyLaw).Distinct())
+                InsertQuotesBefore(paper, breachIndex, [CaseText.FormatArticle(cited)], cited, day, quoted);
             foreach (var daily in caseFile.Daily?.Basis.Split('；', StringSplitOptions.RemoveEmptyEntries) ?? [])
-                Before(paper, broken, [CaseText.Article(daily)], daily, one.ActTo, quoted);
+                InsertQuotesBefore(paper, breachIndex, [CaseText.FormatArticle(daily)], daily, one.ActTo, quoted);
         }
         return paper;
     }
@@ -42,66 +42,66 @@ internal sealed class Quotation(Statutes statutes, CaseLaw law, Rulebook book)
     /// <param name="penalty">The article that punishes it.</param>
     /// <param name="day">The day on which the quoted wording was in force.</param>
     /// <param name="dutyDay">The day for the duty, where an earlier law sets it.</param>
-    public IReadOnlyList<Block> Into(IReadOnlyList<Block> blocks, string duty, string penalty, DateOnly day, DateOnly? dutyDay = null)
+    public IReadOnlyList<Block> InsertQuotes(IReadOnlyList<Block> blocks, string duty, string penalty, DateOnly day, DateOnly? dutyDay = null)
     {
         var (paper, quoted) = (blocks.ToList(), new HashSet<Citation>());
-        Before(paper, 0, [$"违反了{CaseText.Article(duty)}"], duty, dutyDay ?? day, quoted);
-        Before(paper, 0, [$"依据{CaseText.Article(penalty)}"], penalty, day, quoted);
-        return FullTitles.Into(paper, Titles([duty, penalty]));
+        InsertQuotesBefore(paper, 0, [$"违反了{CaseText.FormatArticle(duty)}"], duty, dutyDay ?? day, quoted);
+        InsertQuotesBefore(paper, 0, [$"依据{CaseText.FormatArticle(penalty)}"], penalty, day, quoted);
+        return FullTitles.ExpandLaws(paper, ListTitles([duty, penalty]));
     }
 
     /// <summary>The chosen basis; before one is chosen, the ordinary tier of the presumed catalogue row, if there is exactly one and it names the duty. Null
     /// otherwise.</summary>
-    public LawCandidate? Basis(Violation one) =>
-        law.Basis(one)?.Chosen ?? (law.Presumed(one) is [{ LawArticle.Length: > 0 } row] ? LawCandidate.Of(row, row.Basis.Tiers[0], one.ActTo) : null);
+    public LawCandidate? FindBasis(Violation one) =>
+        law.RefreshBasis(one)?.Chosen ?? (law.ListPresumedRows(one) is [{ LawArticle.Length: > 0 } row] ? LawCandidate.Of(row, row.Basis.Tiers[0], one.ActTo) : null);
 
     /// <summary>The paper with the full title of each law that is cited or loaded, and of each emission standard that held during the acts.</summary>
-    public IReadOnlyList<Block> Titled(IReadOnlyList<Block> blocks, Case caseFile) =>
-        FullTitles.OfStandards(
-            FullTitles.Into(blocks, Titles(caseFile.Violations().SelectMany(one => new[] { law.Violated(one), Basis(one)?.PenaltyLaw }))),
+    public IReadOnlyList<Block> ExpandTitles(IReadOnlyList<Block> blocks, Case caseFile) =>
+        FullTitles.ExpandStandards(
+            FullTitles.ExpandLaws(blocks, ListTitles(caseFile.Violations().SelectMany(one => new[] { law.FindViolatedDuty(one), FindBasis(one)?.PenaltyLaw }))),
             caseFile.Violations().SelectMany(one => book.StandardsOn(one.ActTo)).Select(each => (each.Rule.Id, each.Rule.Title)).Distinct()
         );
 
-    private IEnumerable<(string Name, string Title)> Titles(IEnumerable<string?> cited) =>
+    private IEnumerable<(string Name, string Title)> ListTitles(IEnumerable<string?> cited) =>
         cited
             .OfType<string>()
-            .SelectMany(Places)
+            .SelectMany(ParseCitations)
             .Select(place => (place.Law, statutes.TitleOf(place.Law)))
             .Concat(statutes.All.Select(each => (each.Id, each.Title)))
             .Distinct();
 
     // Inserts quotations before the first paragraph that contains a mark. Returns that paragraph's new index; negative if there is none.
-    private int Before(List<Block> paper, int from, string[] marks, string cited, DateOnly day, HashSet<Citation> quoted)
+    private int InsertQuotesBefore(List<Block> paper, int from, string[] marks, string cited, DateOnly day, HashSet<Citation> quoted)
     {
-        var at = paper.FindIndex(from, block => block is Paragraph line && Marked(line.Text));
+        var at = paper.FindIndex(from, block => block is Paragraph line && HasMark(line.Text));
         if (at < 0)
             return at;
-        var quotes = Places(cited)
+        var quotes = ParseCitations(cited)
             .Where(quoted.Add)
             .Select(place => statutes.Read(place, day))
             .OfType<Passage>()
-            .GroupBy(passage => (passage.Place.Law, passage.Place.Article), (_, ofArticle) => Quote([.. ofArticle]))
+            .GroupBy(passage => (passage.Place.Law, passage.Place.Article), (_, ofArticle) => BuildQuote([.. ofArticle]))
             .ToList();
         paper.InsertRange(at, quotes);
         return at + quotes.Count;
 
-        bool Marked(string text) => !text.Contains(Says, StringComparison.Ordinal) && marks.Any(text.Contains);
+        bool HasMark(string text) => !text.Contains(Says, StringComparison.Ordinal) && marks.Any(text.Contains);
     }
 
-    private static IEnumerable<Citation> Places(string cited) => cited.Split('；').SelectMany(part => Citation.Read(part) ?? []);
+    private static IEnumerable<Citation> ParseCitations(string cited) => cited.Split('；').SelectMany(part => Citation.Parse(part) ?? []);
 
     // Some texts of laws were published with an ASCII colon before their items.
-    private static string WideColons(string words) => Regex.Replace(words, @"(?<=\p{IsCJKUnifiedIdeographs}):", "：");
+    private static string WidenColons(string words) => Regex.Replace(words, @"(?<=\p{IsCJKUnifiedIdeographs}):", "：");
 
     // Later passages of the same article are introduced by their 款 and 项 alone.
-    private static Paragraph Quote(List<Passage> passages) =>
+    private static Paragraph BuildQuote(List<Passage> passages) =>
         new(
             string.Concat(
                 passages.Select(
                     (passage, at) =>
                     {
-                        var place = CaseText.Article(passage.Place.ToString());
-                        return $"{(at == 0 ? place : place[(place.LastIndexOf('条') + 1)..])}{Says}{WideColons(passage.Words)}”";
+                        var place = CaseText.FormatArticle(passage.Place.ToString());
+                        return $"{(at == 0 ? place : place[(place.LastIndexOf('条') + 1)..])}{Says}{WidenColons(passage.Words)}”";
                     }
                 )
             )

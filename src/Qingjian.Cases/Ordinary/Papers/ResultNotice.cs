@@ -6,18 +6,18 @@ namespace Qingjian.Cases.Ordinary.Papers;
 /// <summary>监测结果告知书 (DOC08, 办法30 art 29): informs the party of the findings of a monitoring report. Serving it counts as the notification.</summary>
 internal static class ResultNotice
 {
-    public static IReadOnlyList<Block> Blocks(Case caseFile, CaseEvidence report, string body, string reportNumber, string result, string exceeded, DateOnly on) =>
+    public static IReadOnlyList<Block> Blocks(Case caseFile, CaseEvidence report, string monitoringBody, string reportNumber, string result, string exceeded, DateOnly on) =>
         [
             .. PartyLines(caseFile.Party),
             Body(
-                $"因调查“{caseFile.Heading()}”，{body}对你（单位）进行了监测，并出具《{report.Name}》（报告字号：{reportNumber}）。依据《生态环境行政处罚办法》第二十九条的规定，现将监测结果告知你（单位）："
+                $"因调查“{caseFile.Heading()}”，{monitoringBody}对你（单位）进行了监测，并出具《{report.Name}》（报告字号：{reportNumber}）。依据《生态环境行政处罚办法》第二十九条的规定，现将监测结果告知你（单位）："
             ),
             Head("一、监测结果"),
-            Body(Ended(result)),
+            Body(WithFullStop(result)),
             Head("二、超标情况"),
-            Body(Ended(exceeded)),
+            Body(WithFullStop(exceeded)),
             Body("对监测结果有异议的，可以自收到本告知书之日起向我局书面说明理由并提交证据。"),
-            Contact(caseFile),
+            ContactLines(caseFile),
             new SignOff(caseFile.Agency.Name, on),
         ];
 }

@@ -8,9 +8,9 @@ namespace Qingjian.Cases.Ordinary.Papers;
 internal static class ReviewOpinion
 {
     public static IReadOnlyList<Block> Blocks(Case caseFile, IReadOnlyList<TickedItem> items, string opinion, string by, DateOnly on) =>
-        [new Form([.. Findings(caseFile, items), new([new("结论", opinion, $"审查人员：{by}\n{PaperWords.Of(on)}") { SignerId = Field.Actor }], 3)])];
+        [new Form([.. BuildFindingRows(caseFile, items), new([new("结论", opinion, $"审查人员：{by}\n{PaperWords.Of(on)}") { SignerId = Field.Actor }], 3)])];
 
-    public static IReadOnlyList<Block> Legal(
+    public static IReadOnlyList<Block> LegalReviewBlocks(
         Case caseFile,
         IReadOnlyList<TickedItem> items,
         IReadOnlyList<string> doubts,
@@ -21,30 +21,30 @@ internal static class ReviewOpinion
     ) =>
         [
             new Form([
-                .. Findings(caseFile, items),
-                .. caseFile.Violations().Where(one => one.IsTyped()).Select(one => new FormRow([new("自填依据", Confirmed(one.Law!.Chosen))], 2)),
+                .. BuildFindingRows(caseFile, items),
+                .. caseFile.Violations().Where(one => one.IsTyped()).Select(one => new FormRow([new("自填依据", DescribeTypedBasis(one.Law!.Chosen))], 2)),
                 .. doubts.Select(doubt => new FormRow([new("提请注意的疑点", doubt)], 2)),
                 new([new("审核人员资格", qualification ?? "未登记")]),
                 new([new("结论", opinion, $"法制审核人员：{by}\n{PaperWords.Of(on)}") { SignerId = Field.Actor }], 3),
             ]),
         ];
 
-    private static string Confirmed(LawCandidate typed) =>
-        $"“{typed.Name}”不在案由目录中。经对照原文，确认违反{CaseText.Article(typed.ViolatedLaw)}，依据{CaseText.Article(typed.PenaltyLaw)}处罚："
-        + $"{string.Join('；', typed.Terms().BesideTheFine().Prepend(typed.Terms().Fine is { } fine ? $"罚款{fine.InWords()}" : "没有罚款"))}。";
+    private static string DescribeTypedBasis(LawCandidate typed) =>
+        $"“{typed.Name}”不在案由目录中。经对照原文，确认违反{CaseText.FormatArticle(typed.ViolatedLaw)}，依据{CaseText.FormatArticle(typed.PenaltyLaw)}处罚："
+        + $"{string.Join('；', typed.GetTier().DescribeOtherPenalties().Prepend(typed.GetTier().Fine is { } fine ? $"罚款{fine.InWords()}" : "没有罚款"))}。";
 
-    private static string OwnDuty(Violation one) =>
-        $"承办人认定违反{CaseText.Violated([one])}，与案由目录所列不同。理由：{Passages.Ended(one.Law!.DutyReason!)}";
+    private static string DescribeChangedDuty(Violation one) =>
+        $"承办人认定违反{CaseText.CiteViolated([one])}，与案由目录所列不同。理由：{Passages.WithFullStop(one.Law!.DutyReason!)}";
 
-    private static IEnumerable<FormRow> Findings(Case caseFile, IReadOnlyList<TickedItem> items) =>
+    private static IEnumerable<FormRow> BuildFindingRows(Case caseFile, IReadOnlyList<TickedItem> items) =>
         [
             new([new("案由", caseFile.Heading())], 2),
             new([new("立案文号", caseFile.Number), new("立案日期", PaperWords.Of(caseFile.FiledOn!.Value))]),
-            new([new("当事人", caseFile.Party.Name), new("承办人", CaseText.Names(caseFile))]),
+            new([new("当事人", caseFile.Party.Name), new("承办人", CaseText.OfficerNames(caseFile))]),
             new([new("拟处理意见", CaseText.PenaltyLine(caseFile.Report!.Proposed))], 2),
             .. caseFile.Violations()
                 .Where(one => one.Law?.DutyReason is not null)
-                .Select(one => new FormRow([new("改写的条款", caseFile.About(one.Number, OwnDuty(one)))], 2)),
-            .. items.Select(i => new FormRow([new(i.Name, i.Finding())])),
+                .Select(one => new FormRow([new("改写的条款", caseFile.PrefixViolation(one.Number, DescribeChangedDuty(one)))], 2)),
+            .. items.Select(i => new FormRow([new(i.Name, i.FormatFinding())])),
         ];
 }

@@ -7,7 +7,7 @@ namespace Qingjian.Cases.Ordinary.Papers;
 /// <summary>送达地址确认书 (DOC37) and 送达公告.</summary>
 internal static class ServicePapers
 {
-    public static IReadOnlyList<Block> Address(Case caseFile, string address, string receiver, string phone, string? electronic, string? signed = null) =>
+    public static IReadOnlyList<Block> AddressBlocks(Case caseFile, string address, string receiver, string phone, string? electronic, string? signed = null) =>
         [
             new Form([
                 new([new("案由", caseFile.Heading())], 2),
@@ -37,17 +37,17 @@ internal static class ServicePapers
         ];
 
     // The announcement is public, so it gives only the gist and the rights, without the facts or personal numbers.
-    public static IReadOnlyList<Block> Announcement(Case caseFile, Paper paper, string medium, DateOnly on, DeadlineTable limits, PaperHead head)
+    public static IReadOnlyList<Block> AnnouncementBlocks(Case caseFile, Paper paper, string medium, DateOnly on, DeadlineTable limits, PaperHead head)
     {
-        var time = limits[Serving.Announcement.Clock];
+        var noticePeriod = limits[Serving.Announcement.Clock];
         return
         [
             Flush($"{caseFile.Party.Name}："),
             Body(
-                $"因无法以其他方式送达，依据{Cited(time)}的规定，现向你（单位）公告送达我局于{PaperWords.Of(paper.PrintedOn)}就“{caseFile.Joined(one => one.CauseName)}”一案制作的《{paper.Title}》（{paper.Number}）。"
+                $"因无法以其他方式送达，依据{CiteDeadline(noticePeriod)}的规定，现向你（单位）公告送达我局于{PaperWords.Of(paper.PrintedOn)}就“{caseFile.JoinDistinct(one => one.CauseName)}”一案制作的《{paper.Title}》（{paper.Number}）。"
             ),
             .. Gist(caseFile, paper, limits).Select(Body),
-            Body($"请到我局（{caseFile.Agency.Address}，电话{caseFile.Agency.Phone}）领取该文书。自本公告发出之日起，经过{time.LimitOnPaper}，即视为送达。"),
+            Body($"请到我局（{caseFile.Agency.Address}，电话{caseFile.Agency.Phone}）领取该文书。自本公告发出之日起，经过{noticePeriod.LimitOnPaper}，即视为送达。"),
             Body($"本公告于{PaperWords.Of(on)}刊登于{medium}。"),
             head.Sign,
         ];
@@ -62,8 +62,8 @@ internal static class ServicePapers
         if (caseFile.Decision is not { } decision || decision.PaperId != paper.Id)
             yield break;
         yield return $"我局的决定是：{PenaltyLine(decision.Penalty)}。"
-            + (Payable(decision.Penalty) is { } money ? $"{money}应当自视为送达之日起{limits["pay_fine"].LimitOnPaper}内缴纳。" : "");
-        yield return Remedies(caseFile.Agency, limits)
+            + (DescribePayable(decision.Penalty) is { } money ? $"{money}应当自视为送达之日起{limits["pay_fine"].LimitOnPaper}内缴纳。" : "");
+        yield return DescribeRemedies(caseFile.Agency, limits)
             .Replace("收到本决定书", "视为送达", StringComparison.Ordinal)
             .Replace("本决定", "该决定", StringComparison.Ordinal);
     }

@@ -4,7 +4,7 @@ namespace Qingjian.Cases.Ordinary.Papers;
 internal static class ServiceProof
 {
     public static IReadOnlyList<Block> Blocks(Case caseFile, Paper paper, Service service) =>
-        service.Portal is { } sent ? Online(caseFile, paper, service, sent) : Blocks(caseFile.Heading(), caseFile.Party.Name, paper, service);
+        service.Portal is { } sent ? OnlineBlocks(caseFile, paper, service, sent) : Blocks(caseFile.Heading(), caseFile.Party.Name, paper, service);
 
     public static IReadOnlyList<Block> Blocks(string heading, string party, Paper paper, Service service) =>
         [
@@ -13,27 +13,27 @@ internal static class ServiceProof
                 new([new("送达文书", $"《{paper.Title}》{paper.Number}")], 2),
                 new([new("受送达人", party), new("送达方式", WordOf(service.Method))]),
                 new([new("送达地点", service.Place!)]),
-                .. service.Through is { } through ? [new FormRow([new(ThroughWord(service.Method), through)])] : Array.Empty<FormRow>(),
+                .. service.Through is { } through ? [new FormRow([new(ChannelLabel(service.Method), through)])] : Array.Empty<FormRow>(),
                 new([
                     new(service.Method == ServiceMethod.PublicNotice ? "视为送达日期" : "收到日期", PaperWords.Of(service.ReceivedOn)),
                     new("收件人", $"{service.Receiver}{(service.ReceiverRelation is { Length: > 0 } relation ? $"（{relation}）" : "")}"),
                 ]),
-                new([Signed(service)], 4),
+                new([BuildSignatureField(service)], 4),
                 new([new("送达人", $"{string.Join("、", service.ServedByNames)}\n签名：")], 3),
                 new([new("见证人", service.Witness is { Length: > 0 } witness ? $"{witness}\n签名：" : "无")]),
                 new([new("拒收理由", service.RefusalReason is { Length: > 0 } refusal ? refusal : "无")]),
-                TimesFrom(service),
+                BuildPeriodNote(service),
             ]),
         ];
 
     /// <summary>The note printed below a 送达回证 that corrects the first one.</summary>
-    public static Paragraph Correction(Service service, string reason) =>
+    public static Paragraph BuildCorrectionNote(Service service, string reason) =>
         Passages.Body(
-            $"本回证更正{PaperWords.Of(BeijingTime.DayOf(service.RecordedAt))}登记的送达回证，以最后一份为准，原回证留卷。更正理由：{Passages.Ended(reason)}"
+            $"本回证更正{PaperWords.Of(BeijingTime.DayOf(service.RecordedAt))}登记的送达回证，以最后一份为准，原回证留卷。更正理由：{Passages.WithFullStop(reason)}"
         );
 
     /// <summary>The form that goes along with a paper: it names paper and party, and leaves all that happens on delivery to be filled in by hand.</summary>
-    public static PaperContent Blank(Case caseFile, Paper paper) =>
+    public static PaperContent BuildBlankForm(Case caseFile, Paper paper) =>
         new(
             "DOC36",
             PaperContent.FromJson(paper.Content).Agency,
@@ -57,11 +57,11 @@ internal static class ServiceProof
         );
 
     /// <summary>Whether the paper was served but the case file holds no proof. An on-the-spot decision is signed for on the decision itself.</summary>
-    public static bool Unproved(this Paper paper) =>
+    public static bool LacksProof(this Paper paper) =>
         paper is { Service: { ProofFileId: null, Portal: null }, Code: not "DOC27" } and not { Code: "DOC03", Service.Through: not null };
 
     /// <summary>Names the proof that a method of service requires.</summary>
-    public static string ProofOf(ServiceMethod method) =>
+    public static string DescribeProof(ServiceMethod method) =>
         method switch
         {
             ServiceMethod.Left => "见证人签名的送达回证或者留置的影像",
@@ -72,7 +72,7 @@ internal static class ServiceProof
         };
 
     // The proof of an online service. Nobody signs it by hand, so it carries the seal.
-    private static IReadOnlyList<Block> Online(Case caseFile, Paper paper, Service service, PortalDelivery sent) =>
+    private static IReadOnlyList<Block> OnlineBlocks(Case caseFile, Paper paper, Service service, PortalDelivery sent) =>
         [
             new Form([
                 new([new("案由", caseFile.Heading())]),
@@ -81,15 +81,15 @@ internal static class ServiceProof
                 new([new("送达方式", $"按当事人签订的确认书，电子送达到{service.Through}。")]),
                 new([new("到达时间", $"{PaperWords.Of(service.RecordedAt)}（系统记录）"), new("送达人", service.RecordedByName) { SignerId = Field.Actor }]),
                 new([new("文件摘要（SHA-256）", $"PDF:{sent.PdfSha256}\nOFD:{sent.OfdSha256}")]),
-                TimesFrom(service),
+                BuildPeriodNote(service),
             ]),
             new SignOff(caseFile.Agency.Name, service.ReceivedOn),
         ];
 
-    private static FormRow TimesFrom(Service service) =>
+    private static FormRow BuildPeriodNote(Service service) =>
         new([new("备注", $"文书中自收到之日起算的期限，自{PaperWords.Of(service.ReceivedOn.AddDays(1))}起计算。")]);
 
-    private static Field Signed(Service service) =>
+    private static Field BuildSignatureField(Service service) =>
         service.Method switch
         {
             ServiceMethod.Left => new(
@@ -103,7 +103,7 @@ internal static class ServiceProof
             _ => new("签收", "登记时尚未附收件人签名的回证；已另行签收的，以签名的回证为准。\n受送达人（代收人）签名或者盖章：\n\n", "年　　月　　日"),
         };
 
-    private static string ThroughWord(ServiceMethod method) =>
+    private static string ChannelLabel(ServiceMethod method) =>
         method switch
         {
             ServiceMethod.Post => "邮件号码",

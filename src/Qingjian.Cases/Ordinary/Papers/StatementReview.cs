@@ -15,7 +15,7 @@ internal static class StatementReview
                 ]),
                 new([new("陈述内容", caseFile.Defence.Statement!)], 6),
                 new([new("提交证据", caseFile.Defence.FileIds.Count > 0 ? $"{caseFile.Defence.FileIds.Count}份，附卷" : "未提交")]),
-                .. findings.Select((f, i) => new FormRow([new($"意见{i + 1}", f.Argument), new("复核", $"{f.Word()}。{f.Reason}")], 2)),
+                .. findings.Select((f, i) => new FormRow([new($"意见{i + 1}", f.Argument), new("复核", $"{f.FormatVerdict()}。{f.Reason}")], 2)),
                 new([new("复核人", by) { SignerId = Field.Actor }, new("日期", PaperWords.Of(on))]),
             ]),
         ];

@@ -38,14 +38,14 @@ internal sealed class CorrectParty(CaseServices services, ISources sources) : Ca
                 "nothing-corrected",
                 "有需要补正的内容",
                 "",
-                it => PartyChange.Between(it.Case.Party, it.Party).Count == 0,
+                it => PartyChange.ListDifferences(it.Case.Party, it.Party).Count == 0,
                 "填写的内容与案卷中的相同，没有需要补正的。"
             ),
             new(
                 "reason-missing",
                 "改动已有内容的，写明依据",
                 "",
-                it => PartyChange.Between(it.Case.Party, it.Party).Exists(each => each.Replaces) && it.Reason.Length == 0,
+                it => PartyChange.ListDifferences(it.Case.Party, it.Party).Exists(each => each.Replaces) && it.Reason.Length == 0,
                 "改动了已有的内容，请写明依据，例如“与营业执照核对”。"
             )
             {
@@ -74,7 +74,7 @@ internal sealed class CorrectParty(CaseServices services, ISources sources) : Ca
             new("party-other", "当事人仍是档案中的那家单位", "", async it =>
                 (it.Party.Kind != it.Case.Party.Kind || it.Party.CreditCode != it.Case.Party.CreditCode)
                 && it.Case.EnterpriseId is { } id
-                && await sources.Enterprise(id, it.Work.Cancellation) is { CreditCode: { } registered } source
+                && await sources.FindEnterprise(id, it.Work.Cancellation) is { CreditCode: { } registered } source
                 && (it.Party.Kind == PartyKind.Person || it.Party.CreditCode != registered)
                     ? $"本案记在{source.Name}（{registered}）的档案中。档案里的代码有误的，请先更正企业档案；当事人是另一家单位或者个人的，请撤销立案后另行立案。"
                     : null
@@ -101,10 +101,10 @@ internal sealed class CorrectParty(CaseServices services, ISources sources) : Ca
 
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
-        var (caseFile, was) = (work.Case, work.Case.Party);
-        if (!Read(request, was).Try(out var party, out var unfit))
-            return unfit;
-        var (changes, reason) = (PartyChange.Between(was, party), UserInput.Text(request.Reason));
+        var (caseFile, oldParty) = (work.Case, work.Case.Party);
+        if (!ParseParty(request, oldParty).Try(out var party, out var refusal))
+            return refusal;
+        var (changes, reason) = (PartyChange.ListDifferences(oldParty, party), UserInput.Text(request.Reason));
         if (changes.Count == 0 && caseFile.PartyChange is not null)
         {
             caseFile.PartyChange = null;
@@ -112,48 +112,48 @@ internal sealed class CorrectParty(CaseServices services, ISources sources) : Ca
             return null;
         }
         // A new name under the same code is still the same party, until a decision has been issued in the former name.
-        var renamed = UserInput.NameKey(party.Name) != UserInput.NameKey(was.Name);
-        var another =
-            party.Kind != was.Kind
-            || party.CountsAs() != was.CountsAs()
-            || (was.Form is not null && party.Form != was.Form)
-            || (was.OperatorNumber is not null && party.OperatorNumber != was.OperatorNumber)
-            || (string.IsNullOrEmpty(was.CreditCode) ? renamed : party.CreditCode != was.CreditCode)
-            || (caseFile is { Report: not null, Decision: null } && PartyChange.Unfit(caseFile, party).Count > 0);
+        var renamed = UserInput.NameKey(party.Name) != UserInput.NameKey(oldParty.Name);
+        var isAnotherParty =
+            party.Kind != oldParty.Kind
+            || party.CountsAs() != oldParty.CountsAs()
+            || (oldParty.Form is not null && party.Form != oldParty.Form)
+            || (oldParty.OperatorNumber is not null && party.OperatorNumber != oldParty.OperatorNumber)
+            || (string.IsNullOrEmpty(oldParty.CreditCode) ? renamed : party.CreditCode != oldParty.CreditCode)
+            || (caseFile is { Report: not null, Decision: null } && PartyChange.ListTierMismatches(caseFile, party).Count > 0);
         // No separate approval is needed before the filing is approved, because the head then checks the party anyway.
-        var asks = another && PartyChange.Open.Contains(caseFile.State);
-        if (await work.Check(ChangeRules, new(work, party, reason, another, renamed, asks)) is { } why)
+        var needsHead = isAnotherParty && PartyChange.OpenStates.Contains(caseFile.State);
+        if (await work.Check(ChangeRules, new(work, party, reason, isAnotherParty, renamed, needsHead)) is { } why)
             return why;
-        if (!asks)
+        if (!needsHead)
             return await PartyChange.Apply(work, party, "补正当事人信息", reason);
         caseFile.PartyChange = new(party, reason, work.Caller.Name, work.Now);
         work.AddHistory($"申请更正当事人：{string.Join('；', changes.Select(each => each.Said))}", reason);
         return null;
     }
 
-    private static Outcome<Party> Read(Request request, Party was)
+    private static Outcome<Party> ParseParty(Request request, Party oldParty)
     {
         var person = request.Form == PartyForm.NaturalPerson;
-        if (was.Post is not null && !person)
+        if (oldParty.Post is not null && !person)
             return Refusal.OfField("party-responsible", "form", "本案的当事人是责任人员，只能是自然人。");
         var input = new PartyInput(request.Form, request.Name)
         {
             CreditCode = request.CreditCode,
             Representative = request.LegalRepresentative,
-            IdNumber = request.IdNumber ?? (person ? null : was.OperatorNumber),
+            IdNumber = request.IdNumber ?? (person ? null : oldParty.OperatorNumber),
             Address = request.Address,
             Phone = request.Phone,
         };
-        if (!input.Read(was, "").Try(out var party, out var why))
+        if (!input.Read(oldParty, "").Try(out var party, out var why))
             return why;
         List<Refusal> faults = [];
         var post =
-            was.Post is { } held && request.Position is { } typed
-                ? held with
+            oldParty.Post is { } oldPost && request.Position is { } typed
+                ? oldPost with
                 {
                     Position = FormFields.ReadText<ResponsiblePersons.ResponsibleInput>(nameof(request.Position), typed, faults),
                 }
-                : was.Post;
+                : oldParty.Post;
         return faults.Join() is { } refusal ? refusal : party with { Post = post };
     }
 }

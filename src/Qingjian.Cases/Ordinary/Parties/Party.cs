@@ -33,15 +33,15 @@ internal sealed record Party(PartyKind Kind, string Name, string? CreditCode, st
                 [
                     ("类型", Form == PartyForm.IndividualBusiness ? "个体工商户" : null),
                     ("统一社会信用代码", CreditCode ?? "无"),
-                    (words.Representative, Unnamed() ? null : LegalRepresentative ?? "未登记"),
-                    (Unnamed() ? "身份证件号码" : "经营者身份证件号码", Form == PartyForm.IndividualBusiness ? OperatorNumber ?? "未登记" : null),
+                    (words.Representative, HasNoTradeName() ? null : LegalRepresentative ?? "未登记"),
+                    (HasNoTradeName() ? "身份证件号码" : "经营者身份证件号码", Form == PartyForm.IndividualBusiness ? OperatorNumber ?? "未登记" : null),
                     (words.Address, Address),
                 ];
         return [.. all.Where(each => each.Value is not null).Select(each => (each.Word, each.Value!))];
     }
 
     /// <summary>The party's form, or every possible form if none was entered. Both a person and an organisation may then be a 个体工商户.</summary>
-    public IReadOnlyList<PartyForm> Forms() =>
+    public IReadOnlyList<PartyForm> PossibleForms() =>
         Form is { } form ? [form]
         : Kind == PartyKind.Person ? [PartyForm.NaturalPerson, PartyForm.IndividualBusiness]
         : [PartyForm.LegalPerson, PartyForm.OtherOrganisation, PartyForm.IndividualBusiness];
@@ -53,23 +53,23 @@ internal sealed record Party(PartyKind Kind, string Name, string? CreditCode, st
     public PartyKind CountsAs() => Form == PartyForm.IndividualBusiness ? PartyKind.Person : Kind;
 
     /// <summary>A 个体工商户 without a 字号, who goes by the name of his 经营者.</summary>
-    public bool Unnamed() => Form == PartyForm.IndividualBusiness && Name == LegalRepresentative;
+    public bool HasNoTradeName() => Form == PartyForm.IndividualBusiness && Name == LegalRepresentative;
 
     /// <summary>How papers address the party.</summary>
-    public string You() =>
+    public string FormOfAddress() =>
         Form is null ? PartyAddress.Either
-        : Kind == PartyKind.Person || Unnamed() ? "你"
+        : Kind == PartyKind.Person || HasNoTradeName() ? "你"
         : "你单位";
 
     public string KindWord() => Form?.InChinese() ?? (Kind == PartyKind.Person ? "公民" : "法人或者其他组织");
 
     /// <summary>Whether no form was entered and neither name nor code indicates an organisation. The party may then be a citizen, whose hearing threshold is
     /// far lower.</summary>
-    public bool Doubtful() =>
+    public bool MayBeCitizen() =>
         this is { Form: null, Kind: PartyKind.Organisation }
         && (
             CreditCode is { Length: > 0 } code
-                ? code.StartsWith("92", StringComparison.Ordinal) || IdentityNumber.IsRight(code)
+                ? code.StartsWith("92", StringComparison.Ordinal) || IdentityNumber.IsValid(code)
                 : !Name.Contains("公司", StringComparison.Ordinal)
         );
 
@@ -77,27 +77,27 @@ internal sealed record Party(PartyKind Kind, string Name, string? CreditCode, st
     /// operator.</summary>
     public bool IsMeantBy(RecordContent record)
     {
-        var named = UserInput.NameKey(record.PartyName);
-        var runs = Form switch
+        var recordedName = UserInput.NameKey(record.PartyName);
+        var operatorName = Form switch
         {
             PartyForm.NaturalPerson => Name,
             PartyForm.IndividualBusiness => LegalRepresentative,
             _ => null,
         };
-        return named == UserInput.NameKey(Post?.Firm ?? Name)
-            || (runs is { Length: > 0 } && $"{named} {record.LegalRepresentative} {record.SiteContact}".Contains(runs, StringComparison.Ordinal));
+        return recordedName == UserInput.NameKey(Post?.Firm ?? Name)
+            || (operatorName is { Length: > 0 } && $"{recordedName} {record.LegalRepresentative} {record.SiteContact}".Contains(operatorName, StringComparison.Ordinal));
     }
 
     /// <summary>Whether the party is the registered source. A source's accounts can read the cases in its file, so a case against somebody else is linked to no
     /// source. A farmer may be registered under the name of his farm, without a code.</summary>
-    public bool Is(Party registered) =>
+    public bool MatchesSource(Party registered) =>
         registered.CreditCode is not { } code || (Kind == registered.Kind && (CreditCode is null ? Name == registered.Name : CreditCode == code));
 
     /// <summary>The number of an identity document: his own, or that of the 经营者.</summary>
     public string? IdNumber() => Kind == PartyKind.Person ? CreditCode : OperatorNumber;
 
     /// <summary>Whether both are the same person: by their numbers, or by their names while one has none.</summary>
-    public bool IsPerson(Party other) =>
+    public bool IsSamePerson(Party other) =>
         Kind == PartyKind.Person
         && other.Kind == PartyKind.Person
         && (CreditCode is null || other.CreditCode is null ? UserInput.NameKey(Name) == UserInput.NameKey(other.Name) : CreditCode == other.CreditCode);
@@ -107,7 +107,7 @@ internal sealed record Party(PartyKind Kind, string Name, string? CreditCode, st
         new(PartyKind.Organisation, source.PartyName, source.CreditCode, source.LegalRepresentative, source.Address, source.ContactPhone);
 
     /// <summary>Returns the party with blank fields filled from what officers noted on site.</summary>
-    public Party Completed(string? representative, string? address) =>
+    public Party FillBlanks(string? representative, string? address) =>
         this with
         {
             LegalRepresentative =
@@ -116,7 +116,7 @@ internal sealed record Party(PartyKind Kind, string Name, string? CreditCode, st
         };
 
     /// <summary>The labels of the details that a paper must state but that are still missing.</summary>
-    public List<string> Lacks()
+    public List<string> ListMissingFields()
     {
         var words = Words();
         List<(string Word, string? Value)> needed =

@@ -6,23 +6,23 @@ namespace Qingjian.Cases.Ordinary.Parties;
 internal sealed record PartyChange(Party Party, string Reason, string ByName, DateTimeOffset At)
 {
     /// <summary>The states in which a change can be proposed and decided.</summary>
-    public static readonly CaseState[] Open = [.. CaseStateMachine.Undecided, CaseState.Suspended];
+    public static readonly CaseState[] OpenStates = [.. CaseStateMachine.Undecided, CaseState.Suspended];
 
     /// <summary>The differences, for the history. They do not repeat a person's number, address or telephone.</summary>
-    public static List<(string Said, bool Replaces, bool OnPaper)> Between(Party was, Party now)
+    public static List<(string Said, bool Replaces, bool OnPaper)> ListDifferences(Party oldParty, Party newParty)
     {
-        var (words, person) = (now.Words(), was.Kind == PartyKind.Person || now.Kind == PartyKind.Person);
-        var identity = was.CreditCode is { } code && IdentityNumber.IsRight(code);
+        var (words, person) = (newParty.Words(), oldParty.Kind == PartyKind.Person || newParty.Kind == PartyKind.Person);
+        var identity = oldParty.CreditCode is { } code && IdentityNumber.IsValid(code);
         (string Word, string? From, string? To, bool Personal)[] all =
         [
-            ("类别", was.Form is null && was.CountsAs() == now.CountsAs() && now.Form is not null ? null : was.KindWord(), now.KindWord(), false),
-            ("名称", was.Name, now.Name, false),
-            (now.Kind == PartyKind.Person ? "身份证件号码" : "统一社会信用代码", was.CreditCode, now.CreditCode, person || identity),
-            ((now.Kind == PartyKind.Person ? was.Words() : words).Representative, was.LegalRepresentative, now.LegalRepresentative, false),
-            ("经营者身份证件号码", was.OperatorNumber, now.OperatorNumber, true),
-            (words.Address, was.Address, now.Address, person),
-            ("职务", was.Post?.Position, now.Post?.Position, false),
-            ("联系电话", was.Phone, now.Phone, true),
+            ("类别", oldParty.Form is null && oldParty.CountsAs() == newParty.CountsAs() && newParty.Form is not null ? null : oldParty.KindWord(), newParty.KindWord(), false),
+            ("名称", oldParty.Name, newParty.Name, false),
+            (newParty.Kind == PartyKind.Person ? "身份证件号码" : "统一社会信用代码", oldParty.CreditCode, newParty.CreditCode, person || identity),
+            ((newParty.Kind == PartyKind.Person ? oldParty.Words() : words).Representative, oldParty.LegalRepresentative, newParty.LegalRepresentative, false),
+            ("经营者身份证件号码", oldParty.OperatorNumber, newParty.OperatorNumber, true),
+            (words.Address, oldParty.Address, newParty.Address, person),
+            ("职务", oldParty.Post?.Position, newParty.Post?.Position, false),
+            ("联系电话", oldParty.Phone, newParty.Phone, true),
         ];
         return
         [
@@ -44,32 +44,32 @@ internal sealed record PartyChange(Party Party, string Reason, string ByName, Da
     /// <param name="verb">What the history entry begins with.</param>
     public static async Task<Refusal?> Apply(CaseWork work, Party party, string verb, string reason)
     {
-        var (caseFile, was) = (work.Case, work.Case.Party);
-        var changes = Between(was, party);
-        List<string> said = [string.Join('；', changes.Select(each => each.Said))];
+        var (caseFile, oldParty) = (work.Case, work.Case.Party);
+        var changes = ListDifferences(oldParty, party);
+        List<string> historyParts = [string.Join('；', changes.Select(each => each.Said))];
         (caseFile.Party, caseFile.PartyChange) = (party, null);
-        if (party.Name != was.Name)
+        if (party.Name != oldParty.Name)
         {
-            caseFile.Title = caseFile.Title.StartsWith(was.Name, StringComparison.Ordinal) ? party.Name + caseFile.Title[was.Name.Length..] : caseFile.Title;
+            caseFile.Title = caseFile.Title.StartsWith(oldParty.Name, StringComparison.Ordinal) ? party.Name + caseFile.Title[oldParty.Name.Length..] : caseFile.Title;
             foreach (var procedure in await work.SubProcedures())
-                procedure.Renamed(caseFile);
+                procedure.UpdatePartyName(caseFile);
         }
-        foreach (var one in Unfit(caseFile, party).Where(_ => caseFile.Report is null && caseFile.Decision is null))
+        foreach (var one in ListTierMismatches(caseFile, party).Where(_ => caseFile.Report is null && caseFile.Decision is null))
         {
-            caseFile.Put(one with { Law = null, Assessment = null });
-            said.Add(caseFile.About(one.Number, $"原选档次不适用于{party.KindWord()}，须重新选定法律依据并裁量"));
+            caseFile.SetViolation(one with { Law = null, Assessment = null });
+            historyParts.Add(caseFile.PrefixViolation(one.Number, $"原选档次不适用于{party.KindWord()}，须重新选定法律依据并裁量"));
         }
-        var waits = caseFile.Notice is { ReceivedOn: null } && changes.Exists(each => each.OnPaper);
-        if (waits)
+        var voidsNotice = caseFile.Notice is { ReceivedOn: null } && changes.Exists(each => each.OnPaper);
+        if (voidsNotice)
         {
             caseFile.Notice = null;
-            said.Add("尚未送达的事先告知书作废，须重新制作");
+            historyParts.Add("尚未送达的事先告知书作废，须重新制作");
         }
-        work.AddHistory($"{verb}：{string.Join('。', said)}", reason);
-        return waits ? await work.VoidUnserved("当事人信息已补正", "DOC18", "DOC18H") : null;
+        work.AddHistory($"{verb}：{string.Join('。', historyParts)}", reason);
+        return voidsNotice ? await work.VoidUnserved("当事人信息已补正", "DOC18", "DOC18H") : null;
     }
 
     /// <summary>The violations whose chosen tier does not hold for the kind of a party.</summary>
-    public static List<Violation> Unfit(Case caseFile, Party party) =>
+    public static List<Violation> ListTierMismatches(Case caseFile, Party party) =>
         [.. caseFile.Violations().Where(one => party.Form is { } form && one.Law?.Chosen.Tier?.Fits(form) == false)];
 }

@@ -23,33 +23,33 @@ internal sealed record PartyInput(PartyForm? Form, string? Name)
 
     /// <summary>The party, or every fault by its field.</summary>
     /// <param name="known">The party as the register or the case has it. A code or telephone number taken from there is not validated again.</param>
-    /// <param name="at">What the names of the fields begin with.</param>
-    public Outcome<Party> Read(Party? known, string at = "party.")
+    /// <param name="prefix">What the names of the fields begin with.</param>
+    public Outcome<Party> Read(Party? known, string prefix = "party.")
     {
         if (Form is not { } form)
-            return Refusal.OfField("party-form", $"{at}form", "请选择当事人类别：法人、其他组织、个体工商户或者自然人。听证门槛和文书写法都取决于它。");
+            return Refusal.OfField("party-form", $"{prefix}form", "请选择当事人类别：法人、其他组织、个体工商户或者自然人。听证门槛和文书写法都取决于它。");
         List<Refusal> faults = [];
-        var party = Check(faults, form == PartyForm.NaturalPerson, known, at);
-        if (party.Kind == PartyKind.Person && NamesBusiness(party.Name))
-            faults.Add($"{at}name", $"“{party.Name}”不像自然人的姓名。没有营业执照的，请填写实际经营者的姓名；有营业执照的，请按执照选择类别。");
+        var party = ParseParty(faults, form == PartyForm.NaturalPerson, known, prefix);
+        if (party.Kind == PartyKind.Person && IsBusinessName(party.Name))
+            faults.Add($"{prefix}name", $"“{party.Name}”不像自然人的姓名。没有营业执照的，请填写实际经营者的姓名；有营业执照的，请按执照选择类别。");
         return faults.Join() is { } refusal ? refusal : party;
     }
 
-    private Party Check(List<Refusal> faults, bool person, Party? known, string at)
+    private Party ParseParty(List<Refusal> faults, bool person, Party? known, string prefix)
     {
         var (words, trader) = (PartyWords.Of(Form), Form == PartyForm.IndividualBusiness);
         // The labels depend on the kind of the party.
         var head = new FormFieldAttribute(words.Representative) { MaxLength = 50, Optional = !trader || !string.IsNullOrWhiteSpace(Name) };
-        var representative = person ? null : FormFields.ReadText(head, $"{at}representative", Representative, faults);
-        var name = FormFields.ReadText(new(words.Name) { MaxLength = 100, Optional = trader }, $"{at}name", Name, faults);
-        var number = person || trader ? Identity(faults, $"{at}idNumber", IdNumber, known?.IdNumber()) : null;
+        var representative = person ? null : FormFields.ReadText(head, $"{prefix}representative", Representative, faults);
+        var name = FormFields.ReadText(new(words.Name) { MaxLength = 100, Optional = trader }, $"{prefix}name", Name, faults);
+        var number = person || trader ? ParseIdNumber(faults, $"{prefix}idNumber", IdNumber, known?.IdNumber()) : null;
         return new Party(
             person ? PartyKind.Person : PartyKind.Organisation,
             name.Length > 0 ? name : representative ?? "",
-            person ? number : Code(faults, $"{at}creditCode", known),
+            person ? number : Code(faults, $"{prefix}creditCode", known),
             representative,
-            FormFields.ReadText(new(words.Address) { Optional = true }, $"{at}address", Address, faults),
-            Phone == known?.Phone ? Phone : FormFields.ReadText(new("联系电话") { Phone = true, Optional = true }, $"{at}phone", Phone, faults)
+            FormFields.ReadText(new(words.Address) { Optional = true }, $"{prefix}address", Address, faults),
+            Phone == known?.Phone ? Phone : FormFields.ReadText(new("联系电话") { Phone = true, Optional = true }, $"{prefix}phone", Phone, faults)
         )
         {
             Form = Form,
@@ -57,12 +57,12 @@ internal sealed record PartyInput(PartyForm? Form, string? Name)
         };
     }
 
-    private static bool NamesBusiness(string name) =>
+    private static bool IsBusinessName(string name) =>
         name.EndsWith("公司", StringComparison.Ordinal)
         || name.EndsWith("合作社", StringComparison.Ordinal)
         || (name.Length > 4 && "厂场店站部坊".Contains(name[^1], StringComparison.Ordinal));
 
-    private static string? Identity(List<Refusal> faults, string field, string? typed, string? known)
+    private static string? ParseIdNumber(List<Refusal> faults, string field, string? typed, string? known)
     {
         var number = CodeText.Normalise(typed, out _);
         if (number.Length > 0 && number != known && (number.Length > 30 || IdentityNumber.IsMistyped(number)))
@@ -73,11 +73,11 @@ internal sealed record PartyInput(PartyForm? Form, string? Name)
     private string? Code(List<Refusal> faults, string field, Party? known)
     {
         var code = CodeText.Normalise(CreditCode, out _);
-        var held = code != known?.CreditCode || IdentityNumber.IsRight(code);
-        if (code.Length > 0 && held && !Vocabulary.CreditCode.Read(code).Try(out _, out var why))
+        var needsCheck = code != known?.CreditCode || IdentityNumber.IsValid(code);
+        if (code.Length > 0 && needsCheck && !Vocabulary.CreditCode.Read(code).Try(out _, out var why))
             faults.Add(
                 field,
-                IdentityNumber.IsRight(code) ? "这是身份证号码，不是统一社会信用代码。当事人是个人的，请把类别选为“自然人”。" : why.Message + "。"
+                IdentityNumber.IsValid(code) ? "这是身份证号码，不是统一社会信用代码。当事人是个人的，请把类别选为“自然人”。" : why.Message + "。"
             );
         return code.Length > 0 ? code : null;
     }

@@ -15,10 +15,10 @@ internal sealed class ElementTables(IOptions<StorageOptions> storage)
 internal sealed partial class ElementLaw(ElementTables files, Rulebook book)
 {
     // A continuing act falls under the law in force on its last day, so the continuation must be proven.
-    private static readonly ViolationElement Lasted = new("lasted", "行为持续到新法施行以后", "施工、生产记录，新法施行以后的检查笔录、监测数据");
+    private static readonly ViolationElement ContinuedElement = new("lasted", "行为持续到新法施行以后", "施工、生产记录，新法施行以后的检查笔录、监测数据");
 
     // Whatever its cause, a paper that finds an exceedance has to prove it.
-    private static readonly ViolationElement Exceeded = new("exceeded", "排放超过限值", "监测报告、自动监测数据")
+    private static readonly ViolationElement ExceedanceElement = new("exceeded", "排放超过限值", "监测报告、自动监测数据")
     {
         ShownBy = [EvidenceSort.Verdict, EvidenceSort.Report],
     };
@@ -34,30 +34,30 @@ internal sealed partial class ElementLaw(ElementTables files, Rulebook book)
 
     /// <summary>Lists for each violation the general elements, then those of its cause. Evidence from the clue proves only the first violation, so for further
     /// ones only the officers' ticks count. The party is proven once.</summary>
-    public IReadOnlyList<ViolationElement> For(Case caseFile) =>
+    public IReadOnlyList<ViolationElement> ListElements(Case caseFile) =>
         [
             .. from one in caseFile.Violations()
             from element in tables
                 .On(one.ActTo)
-                .Body.General.Concat(caseFile.Decision is not null && one.Law is { Chosen.Tier: null } ? AsDecided(one) : OfCause(one))
-                .Concat(caseFile.Daily is null ? Aggravated(one) : [])
-                .Concat(caseFile is { Decision: null, Daily: null } && one.Law?.Chosen.CameDuring(one.ActFrom) == true ? [Lasted] : [])
+                .Body.General.Concat(caseFile.Decision is not null && one.Law is { Chosen.Tier: null } ? ListLegacyElements(one) : ListCauseElements(one))
+                .Concat(caseFile.Daily is null ? ListAggravations(one) : [])
+                .Concat(caseFile is { Decision: null, Daily: null } && one.Law?.Chosen.TookEffectDuring(one.ActFrom) == true ? [ContinuedElement] : [])
                 .Concat(
-                    caseFile is { Decision: null, Daily: null } && Exceeds.IsMatch(one.Facts) && !OfCause(one).Any(each => IsMeasured(each, one)) ? [Exceeded] : []
+                    caseFile is { Decision: null, Daily: null } && Exceeds.IsMatch(one.Facts) && !ListCauseElements(one).Any(each => IsMeasured(each, one)) ? [ExceedanceElement] : []
                 )
                 .Concat(caseFile.Party.Post is null ? [] : [PersonsLaw.Responsibility])
                 .DistinctBy(each => each.Id)
             where one.Number == 1 || element.Id != "party"
             // A daily fine rests on the first decision and on re-inspections.
-            let fit = caseFile.Daily is null ? FitOf(element, one) : null
-            let whole = element with
+            let fit = caseFile.Daily is null ? FindFit(element, one) : null
+            let withFit = element with
             {
                 Measured = fit?.Measured == true,
                 Kinds = fit?.Kinds ?? [],
             }
             select one.Number == 1
-                ? whole
-                : whole with
+                ? withFit
+                : withFit with
                 {
                     Id = ViolationElement.IdOf(element.Id, one.Number),
                     Name = $"{one.Ordinal()}：{element.Name}",
@@ -66,47 +66,47 @@ internal sealed partial class ElementLaw(ElementTables files, Rulebook book)
         ];
 
     /// <summary>Collects the case's evidence for those of the given elements that only a measurement can prove.</summary>
-    public Measurements Measured(Case caseFile, IEnumerable<ElementProof> proofs, IReadOnlyList<CaseEvidence> evidence, IReadOnlyList<Sampling> samplings) =>
-        new(caseFile, [.. proofs.Where(each => each.Element.Measured)], evidence, samplings, Methods(caseFile.ActTo), one =>
-            book.Causes(one.ActTo).Entry(one.CauseCode)?.Element
+    public Measurements BuildMeasurements(Case caseFile, IEnumerable<ElementProof> proofs, IReadOnlyList<CaseEvidence> evidence, IReadOnlyList<Sampling> samplings) =>
+        new(caseFile, [.. proofs.Where(each => each.Element.Measured)], evidence, samplings, SamplingMethods(caseFile.ActTo), one =>
+            book.Causes(one.ActTo).FindEntry(one.CauseCode)?.Element
         );
 
-    private bool IsMeasured(ViolationElement element, Violation one) => FitOf(element, one)?.Measured == true;
+    private bool IsMeasured(ViolationElement element, Violation one) => FindFit(element, one)?.Measured == true;
 
     // Two causes may use one id for different elements, so an element counts as measured only if a report can show it.
-    private Fit? FitOf(ViolationElement element, Violation one) =>
+    private Fit? FindFit(ViolationElement element, Violation one) =>
         tables
             .On(one.ActTo)
             .Body.ProvedBy?.FirstOrDefault(each => each.Elements.Contains(element.Id) && (!each.Measured || element.ShownBy.Contains(EvidenceSort.Report)));
 
     /// <summary>The sampling methods that apply to an act on the given Beijing day.</summary>
-    public IReadOnlyList<SamplingMethod> Methods(DateOnly day) => tables.On(day).Body.Sampling ?? [];
+    public IReadOnlyList<SamplingMethod> SamplingMethods(DateOnly day) => tables.On(day).Body.Sampling ?? [];
 
     /// <summary>The elements of its cause: those of the catalogue, and of the sets in a bureau's own file.</summary>
-    public IEnumerable<ViolationElement> OfCause(Violation one)
+    public IEnumerable<ViolationElement> ListCauseElements(Violation one)
     {
-        var own = tables.On(one.ActTo).Body.Sets?.Where(set => set.Causes.Contains(one.CauseCode)).SelectMany(set => set.Elements) ?? [];
-        var listed = book.Causes(one.ActTo).Of(one.CauseCode).FirstOrDefault()?.Entry.Proves ?? [];
-        return own.Concat(listed.Select(each => new ViolationElement(each.Id, each.Name, each.How) { ShownBy = [.. Sorts(each)] }));
+        var localElements = tables.On(one.ActTo).Body.Sets?.Where(set => set.Causes.Contains(one.CauseCode)).SelectMany(set => set.Elements) ?? [];
+        var listed = book.Causes(one.ActTo).ListRows(one.CauseCode).FirstOrDefault()?.Entry.Proves ?? [];
+        return localElements.Concat(listed.Select(each => new ViolationElement(each.Id, each.Name, each.How) { ShownBy = [.. ParseSorts(each)] }));
 
-        static IEnumerable<EvidenceSort> Sorts(ToProve element) =>
+        static IEnumerable<EvidenceSort> ParseSorts(ToProve element) =>
             Enum.GetValues<EvidenceSort>().Where(sort => element.ShownBy.Contains($"{sort}", StringComparer.OrdinalIgnoreCase));
     }
 
     // A case decided on a basis without tiers uses the elements of the last table version that has sets, and none that the catalogue added later.
-    private IEnumerable<ViolationElement> AsDecided(Violation one) =>
+    private IEnumerable<ViolationElement> ListLegacyElements(Violation one) =>
         (tables.Ever.LastOrDefault(version => version.Body.Sets is [_, ..])?.Body.Sets ?? [])
             .Where(set => set.Causes.Contains(one.CauseCode))
             .SelectMany(set => set.Elements);
 
     // The condition of the chosen tier, and whatever else was found to aggravate. A re-inspection shows that an order was defied.
-    private static IEnumerable<ViolationElement> Aggravated(Violation one)
+    private static IEnumerable<ViolationElement> ListAggravations(Violation one)
     {
-        if (one.Law is { } basis && basis.Conditions() is { Length: > 0 } conditions)
+        if (one.Law is { } basis && basis.DescribeConditions() is { Length: > 0 } conditions)
             yield return new("aggravation", $"适用条件：{conditions}", "责令改正决定书和复查笔录，或者证明情节、后果的笔录、报告")
             {
                 ShownBy =
-                    basis.Within is null && basis.Chosen.Terms().If is null or Aggravation.Defied && basis.Found.All(each => each == Aggravation.Defied)
+                    basis.Within is null && basis.Chosen.GetTier().If is null or Aggravation.Defied && basis.Found.All(each => each == Aggravation.Defied)
                         ? [EvidenceSort.Correction]
                         : [],
             };
@@ -114,18 +114,18 @@ internal sealed partial class ElementLaw(ElementTables files, Rulebook book)
 
     /// <summary>The elements of a case, each with its evidence.</summary>
     /// <param name="caseFile">The case.</param>
-    /// <param name="standing">Its evidence without what was excluded.</param>
+    /// <param name="validEvidence">Its evidence without what was excluded.</param>
     /// <param name="db">Holds the ticks of the officers.</param>
     /// <param name="ct">Cancels.</param>
-    public async Task<IReadOnlyList<ElementProof>> Proven(Case caseFile, IReadOnlyList<CaseEvidence> standing, MattersDb db, CancellationToken ct)
+    public async Task<IReadOnlyList<ElementProof>> LoadProofs(Case caseFile, IReadOnlyList<CaseEvidence> validEvidence, MattersDb db, CancellationToken ct)
     {
-        var elements = For(caseFile);
-        List<string> records = elements.Any(each => each.ShownBy.Contains(EvidenceSort.Interview))
-            ? [.. standing.Where(piece => piece.Origin == "inspection").Select(piece => piece.OriginId)]
+        var elements = ListElements(caseFile);
+        List<string> inspectionIds = elements.Any(each => each.ShownBy.Contains(EvidenceSort.Interview))
+            ? [.. validEvidence.Where(piece => piece.Origin == "inspection").Select(piece => piece.OriginId)]
             : [];
-        var read = records.Count == 0 ? [] : await db.Inspections.AsNoTracking().Where(each => records.Contains(each.Id)).ToListAsync(ct);
+        var inspections = inspectionIds.Count == 0 ? [] : await db.Inspections.AsNoTracking().Where(each => inspectionIds.Contains(each.Id)).ToListAsync(ct);
         var ticks = await db.Set<EvidenceLinks>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == caseFile.Id, ct);
-        return ElementProof.Of(caseFile, elements, standing, [.. read.Where(each => each.Content.Interviews.Count > 0).Select(each => each.Id)], ticks);
+        return ElementProof.Of(caseFile, elements, validEvidence, [.. inspections.Where(each => each.Content.Interviews.Count > 0).Select(each => each.Id)], ticks);
     }
 
     internal sealed record Table(IReadOnlyList<ViolationElement> General, IReadOnlyList<OfCauses>? Sets = null)

@@ -29,43 +29,43 @@ internal sealed record ElementProof(ViolationElement Element, IReadOnlyList<stri
     /// implies.</summary>
     /// <param name="caseFile">The case.</param>
     /// <param name="elements">What it has to prove.</param>
-    /// <param name="standing">Its evidence without what was excluded.</param>
+    /// <param name="validEvidence">Its evidence without what was excluded.</param>
     /// <param name="interviewed">Ids of the records that hold an interview.</param>
-    /// <param name="said">The ticks; null before any.</param>
+    /// <param name="links">The ticks; null before any.</param>
     public static IReadOnlyList<ElementProof> Of(
         Case caseFile,
         IReadOnlyList<ViolationElement> elements,
-        IReadOnlyList<CaseEvidence> standing,
+        IReadOnlyList<CaseEvidence> validEvidence,
         IReadOnlyList<string> interviewed,
-        EvidenceLinks? said
+        EvidenceLinks? links
     )
     {
-        var ticks = (said?.Links ?? []).ToLookup(link => link.EvidenceId, link => link.ElementId);
+        var ticks = (links?.Links ?? []).ToLookup(link => link.EvidenceId, link => link.ElementId);
         return
         [
             .. from element in elements
-            let fitting = standing.Where(element.Fits).ToList()
-            let pieces = fitting.FindAll(piece => Seen(piece) ? ticks[piece.Id].Contains(element.Id) : Shows(piece, element) is not null)
+            let fitting = validEvidence.Where(element.Fits).ToList()
+            let pieces = fitting.FindAll(piece => WasReviewed(piece) ? ticks[piece.Id].Contains(element.Id) : FindMatchingSort(piece, element) is not null)
             select new ElementProof(element, pieces.ConvertAll(piece => piece.Id))
             {
-                Items = ProofItem.Of(caseFile, pieces),
+                Items = ProofItem.FromEvidence(caseFile, pieces),
                 Fitting = fitting.ConvertAll(piece => piece.Id),
-                Presumed = pieces.Where(piece => !Seen(piece)).ToDictionary(piece => piece.Id, piece => Why(Shows(piece, element)!.Value)),
+                Presumed = pieces.Where(piece => !WasReviewed(piece)).ToDictionary(piece => piece.Id, piece => DescribePresumption(FindMatchingSort(piece, element)!.Value)),
             },
         ];
 
-        bool Seen(CaseEvidence piece) => ticks.Contains(piece.Id) || piece.Ordinal <= said?.Seen;
+        bool WasReviewed(CaseEvidence piece) => ticks.Contains(piece.Id) || piece.Ordinal <= links?.Seen;
 
-        EvidenceSort? Shows(CaseEvidence piece, ViolationElement element) =>
-            element.ShownBy.Where(sort => sort == EvidenceSort.Interview ? Asked(piece) : sort == SortOf(piece)).Cast<EvidenceSort?>().FirstOrDefault();
+        EvidenceSort? FindMatchingSort(CaseEvidence piece, ViolationElement element) =>
+            element.ShownBy.Where(sort => sort == EvidenceSort.Interview ? IsInterview(piece) : sort == SortOf(piece)).Cast<EvidenceSort?>().FirstOrDefault();
 
-        bool Asked(CaseEvidence piece) =>
+        bool IsInterview(CaseEvidence piece) =>
             piece.Point is null or ProofPoint.Violation or ProofPoint.Site
             && (piece.Kind is EvidenceKind.Testimony or EvidenceKind.PartyStatement || interviewed.Contains(piece.OriginId));
     }
 
     /// <summary>Names the elements of some violations that have no evidence, the party among them; null where there are none.</summary>
-    public static string? Gaps(IEnumerable<ElementProof> proofs, IEnumerable<Violation> violations)
+    public static string? DescribeGaps(IEnumerable<ElementProof> proofs, IEnumerable<Violation> violations)
     {
         var numbers = violations.Select(one => one.Number).ToHashSet();
         var gaps = proofs
@@ -75,7 +75,7 @@ internal sealed record ElementProof(ViolationElement Element, IReadOnlyList<stri
         return string.Concat(gaps) is { Length: > 0 } names ? names : null;
     }
 
-    private static string Why(EvidenceSort sort) =>
+    private static string DescribePresumption(EvidenceSort sort) =>
         sort switch
         {
             EvidenceSort.Identity => "登记时写明它证明当事人是谁",

@@ -15,17 +15,17 @@ internal sealed class EvidenceLinks : IDivisionScoped
     public IReadOnlyList<Sampling> Samplings { get; set; } = [];
 
     /// <summary>Loads the case's row for editing, or adds a new row if there is none.</summary>
-    public static async Task<EvidenceLinks> Of(CaseWork work) =>
+    public static async Task<EvidenceLinks> FindOrAdd(CaseWork work) =>
         await work.Db.Set<EvidenceLinks>().SingleOrDefaultAsync(each => each.Id == work.Case.Id, work.Cancellation)
         ?? work.Db.Add(new EvidenceLinks { Id = work.Case.Id, Division = work.Case.Division }).Entity;
 
     /// <summary>Removes the ticks of a violation that was dropped from the case, and renumbers those of later violations.</summary>
-    public void Forget(int violation) =>
+    public void RemoveViolation(int violation) =>
         Links = [
             .. from link in Links
-            let of = ViolationElement.Parse(link.ElementId)
-            where of.Violation != violation
-            select of.Violation < violation ? link : link with { ElementId = ViolationElement.IdOf(of.Code, of.Violation - 1) },
+            let element = ViolationElement.Parse(link.ElementId)
+            where element.Violation != violation
+            select element.Violation < violation ? link : link with { ElementId = ViolationElement.IdOf(element.Code, element.Violation - 1) },
         ];
 }
 

@@ -6,27 +6,27 @@ namespace Qingjian.Cases.Ordinary.Proof;
 /// <summary>An import can be corrected or withdrawn after its verdicts have become evidence in a case. No penalty may rely on the earlier values.</summary>
 internal sealed class ImportedDataRule(MattersDb db, IExceedances exceedances)
 {
-    public Rule<Proposal> Rule => new("imported-data-changed", "作为证据的导入数据没有被更正或者撤销", "行政处罚法第四十条、第四十一条", Broken);
+    public Rule<Proposal> Rule => new("imported-data-changed", "作为证据的导入数据没有被更正或者撤销", "行政处罚法第四十条、第四十一条", CheckImportedData);
 
-    private async Task<string?> Broken(Proposal it)
+    private async Task<string?> CheckImportedData(Proposal it)
     {
-        var firsts = (await it.Work.Evidence()).Where(piece => piece is { Origin: "verdict", Excluded: null }).Select(piece => piece.OriginId).ToList();
-        if (it.Penalty.IsNone() || firsts.Count == 0)
+        var verdictIds = (await it.Work.LoadEvidence()).Where(piece => piece is { Origin: "verdict", Excluded: null }).Select(piece => piece.OriginId).ToList();
+        if (it.Penalty.IsNone() || verdictIds.Count == 0)
             return null;
-        var outlets = (await exceedances.Of(firsts, it.Work.Cancellation)).Select(card => card.OutletId).ToList();
+        var outlets = (await exceedances.ListCards(verdictIds, it.Work.Cancellation)).Select(card => card.OutletId).ToList();
         var clues = await db
             .Clues.AsNoTracking()
             .Where(clue => outlets.Contains(clue.OutletId!) && clue.State != ClueState.Dismissed)
             .ToListAsync(it.Work.Cancellation);
-        foreach (var clue in clues.Where(clue => clue.VerdictIds.Intersect(firsts).Any()))
+        foreach (var clue in clues.Where(clue => clue.VerdictIds.Intersect(verdictIds).Any()))
         {
-            var cards = await exceedances.Of(clue.VerdictIds, it.Work.Cancellation);
+            var cards = await exceedances.ListCards(clue.VerdictIds, it.Work.Cancellation);
             if (cards.FirstOrDefault(card => card is { Exceeded: true, FileIds.Count: > 0 } && card.ValueNow != card.Value) is not { } changed)
                 continue;
             if (cards.All(card => card.ValueNow is null))
                 return $"本案依据的导入数据已经更正或者撤销，线索{clue.Number}的超标判定都不再成立。请“排除证据”；没有别的监测数据的，建议不予处罚。";
-            var told = clue.Content.Split(ImportedEvidence.Named)[0].TrimEnd('。');
-            if (it.Case.Violations().Any(one => one.Facts.Contains(told, StringComparison.Ordinal)))
+            var clueFacts = clue.Content.Split(ImportedEvidence.FilesSentencePrefix)[0].TrimEnd('。');
+            if (it.Case.Violations().Any(one => one.Facts.Contains(clueFacts, StringComparison.Ordinal)))
                 return $"导入的数据已经更正，这项判定变了：{changed.Sentence}请按现在的判定更正违法事实。";
         }
         return null;

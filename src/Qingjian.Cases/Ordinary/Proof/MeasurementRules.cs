@@ -20,28 +20,28 @@ internal sealed record Measurements(
     /// sampling record was excluded.</summary>
     public IEnumerable<(CaseEvidence Report, Sampling? Sampling)> Reports() =>
         from report in Evidence
-        where report.MonitoringReport && Resting(report.Id).Any()
+        where report.MonitoringReport && ViolationsRelyingOn(report.Id).Any()
         select (report, Samplings.FirstOrDefault(each => each.ReportId == report.Id && Evidence.Any(piece => piece.Id == each.RecordId)));
 
     /// <summary>The faults of a sampling, in itself and in relation to the violations that rely on it.</summary>
-    public IEnumerable<string> Faults(Sampling sampling) =>
-        sampling.Faults.Concat(Resting(sampling.ReportId).SelectMany(one => Unfit(sampling, one))).Distinct();
+    public IEnumerable<string> ListFaults(Sampling sampling) =>
+        sampling.Faults.Concat(ViolationsRelyingOn(sampling.ReportId).SelectMany(one => ListMismatches(sampling, one))).Distinct();
 
-    private IEnumerable<Violation> Resting(string reportId) =>
+    private IEnumerable<Violation> ViolationsRelyingOn(string reportId) =>
         from proof in Proofs
         where proof.EvidenceIds.Count == 0 || proof.EvidenceIds.Contains(reportId)
         select Case.Violations()[ViolationElement.Parse(proof.Element.Id).Violation - 1];
 
-    private IEnumerable<string> Unfit(Sampling sampling, Violation one)
+    private IEnumerable<string> ListMismatches(Sampling sampling, Violation one)
     {
         // A mixed sample of 24 hours begins on the day before.
         if (sampling.On < one.ActFrom.AddDays(-1) || sampling.On > one.ActTo)
             yield return $"采样日期{BeijingTime.InChinese(sampling.On)}不在违法行为的起止日期之内";
-        var used = Methods.FirstOrDefault(each => each.Id == sampling.Method);
-        if (used?.Element is { } medium && MediumOf(one) is ("water" or "air" or "noise") and var meant && meant != medium)
-            yield return $"采样方式“{used.Name}”与案由不符";
+        var usedMethod = Methods.FirstOrDefault(each => each.Id == sampling.Method);
+        if (usedMethod?.Element is { } medium && MediumOf(one) is ("water" or "air" or "noise") and var causeMedium && causeMedium != medium)
+            yield return $"采样方式“{usedMethod.Name}”与案由不符";
         // The wording of the facts may refer to the automatic data, and a standard named by the officer may require a different number of samples.
-        if (Evidence.Any(each => each.Origin == "verdict") || sampling.Taken < sampling.Demanded || (used?.Samples is null && sampling.Demanded > 1))
+        if (Evidence.Any(each => each.Origin == "verdict") || sampling.Taken < sampling.Demanded || (usedMethod?.Samples is null && sampling.Demanded > 1))
             yield break;
         foreach (var method in Methods.Where(each => sampling.Taken < each.Samples && each.Words.Any(one.Facts.Contains)))
             yield return $"违法事实认定的是{method.Name}，{method.Standard}要求{method.Samples}个样品，只采了{sampling.Taken}个";
@@ -52,11 +52,11 @@ internal sealed record Measurements(
 internal static class MeasurementRules
 {
     private const string Article = "生态环境行政处罚办法第二十九条";
-    private const string Proof = "行政处罚法第四十条、第四十一条";
+    private const string ProofArticles = "行政处罚法第四十条、第四十一条";
 
-    public static readonly Rule<Measurements>[] Content =
+    public static readonly Rule<Measurements>[] ContentRules =
     [
-        new("exceedance-unproven", "没有通过审核的自动监测数据不用于认定超标", Proof, it =>
+        new("exceedance-unproven", "没有通过审核的自动监测数据不用于认定超标", ProofArticles, it =>
             it.Unproven is not null && it.Case.MonitorReview is { Faults.Count: > 0 }
                 ? "自动监测数据没有通过审核，已经排除，案卷中又没有监测报告，不能认定超标。审核结论填错的，请重新“审核监控记录”；否则请登记监测报告，或者建议不予处罚。"
                 : null
@@ -65,7 +65,7 @@ internal static class MeasurementRules
             Lasts = true,
             Defect = 6,
         },
-        new("exceedance-unproven", "认定超标有经过审核的自动监测数据或者监测报告", Proof, it =>
+        new("exceedance-unproven", "认定超标有经过审核的自动监测数据或者监测报告", ProofArticles, it =>
             it.Unproven is { } name && it.Case.MonitorReview is not { Faults.Count: > 0 }
                 ? $"“{name}”只能由监测报告或者经过审核的自动监测数据证明，案卷中都没有。询问笔录、照片不能代替；请登记监测报告，或者不在违法事实中认定超标。"
                 : null
@@ -77,7 +77,7 @@ internal static class MeasurementRules
         new("sampling-faulty", "监测报告的样品数量、采样点位、采样人员、在场人员和机构资质符合要求", Article, it =>
             (
                 from each in it.Reports()
-                let faults = each.Sampling is null ? "" : string.Join('；', it.Faults(each.Sampling))
+                let faults = each.Sampling is null ? "" : string.Join('；', it.ListFaults(each.Sampling))
                 where faults.Length > 0
                 select $"监测报告“{each.Report.Name}”不能作为认定超标的证据：{faults}。登记有误的，请重新“登记采样情况”；否则请“排除证据”，重新监测。"
             ).FirstOrDefault()
@@ -88,7 +88,7 @@ internal static class MeasurementRules
         },
     ];
 
-    public static readonly Rule<Measurements> Entered = new("sampling-unentered", "用于认定超标的监测报告附有采样记录，登记了采样情况", Article, it =>
+    public static readonly Rule<Measurements> SamplingEntered = new("sampling-unentered", "用于认定超标的监测报告附有采样记录，登记了采样情况", Article, it =>
         it.Reports().FirstOrDefault(each => each.Sampling is null).Report is { } report
             ? $"监测报告“{report.Name}”还没有采样记录。请“登记采样情况”：采样记录、样品数量、在场人员和监测机构的资质。"
             : null

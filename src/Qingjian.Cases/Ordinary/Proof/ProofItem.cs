@@ -7,7 +7,7 @@ namespace Qingjian.Cases.Ordinary.Proof;
 internal sealed record ProofItem(string Name, string? Path, string? FileId)
 {
     /// <summary>Converts evidence of a case to items. Photos and videos become one item, because they are stored in the inspection record.</summary>
-    public static IReadOnlyList<ProofItem> Of(Case caseFile, IReadOnlyList<CaseEvidence> pieces)
+    public static IReadOnlyList<ProofItem> FromEvidence(Case caseFile, IReadOnlyList<CaseEvidence> pieces)
     {
         var photos = caseFile.InspectionId is null ? [] : pieces.Where(piece => piece.Origin == "photo").ToList();
         var items = pieces.Except(photos).Select(Of).ToList();

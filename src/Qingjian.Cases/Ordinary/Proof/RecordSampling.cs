@@ -33,9 +33,9 @@ internal sealed partial class RecordSampling(CaseServices services, ElementLaw l
     ) : IRequest;
 
     [GeneratedRegex(@"[、，,；;\s和]+")]
-    private static partial Regex Between { get; }
+    private static partial Regex NameSeparator { get; }
 
-    protected override async Task<bool> IsOffered(CaseWork work) => (await work.Evidence()).Any(each => each.MonitoringReport);
+    protected override async Task<bool> IsOffered(CaseWork work) => (await work.LoadEvidence()).Any(each => each.MonitoringReport);
 
     protected override Rule<CaseWork>[] Rules => [.. CaseRules.Officers];
 
@@ -45,7 +45,7 @@ internal sealed partial class RecordSampling(CaseServices services, ElementLaw l
                 "no-report",
                 "是本案的监测报告",
                 "",
-                async it => !(await it.Work.Evidence()).Any(each => each.MonitoringReport && each.Id == it.Request.EvidenceId),
+                async it => !(await it.Work.LoadEvidence()).Any(each => each.MonitoringReport && each.Id == it.Request.EvidenceId),
                 "没有找到这份监测报告，或者它已经排除，请刷新后再选。"
             )
             {
@@ -55,18 +55,18 @@ internal sealed partial class RecordSampling(CaseServices services, ElementLaw l
                 "sampling-day",
                 "采样不晚于取得报告",
                 "",
-                async it => (await it.Work.Evidence()).Any(each => each.Id == it.Request.EvidenceId && each.TakenOn < it.Request.On),
+                async it => (await it.Work.LoadEvidence()).Any(each => each.Id == it.Request.EvidenceId && each.TakenOn < it.Request.On),
                 "采样日期不能晚于取得报告的提取日期，请核对。"
             )
             {
                 Field = "on",
             },
-            new("required", "选定采样方式", "", it => Method(it) is null, "请从列表中选择采样方式。") { Field = "method" },
+            new("required", "选定采样方式", "", it => FindMethod(it) is null, "请从列表中选择采样方式。") { Field = "method" },
             new(
                 "required",
                 "其他采样方式写明标准和它要求的样品数",
                 "",
-                it => Method(it) is { Samples: null } && (it.Request.Demanded is null || string.IsNullOrWhiteSpace(it.Request.Standard)),
+                it => FindMethod(it) is { Samples: null } && (it.Request.Demanded is null || string.IsNullOrWhiteSpace(it.Request.Standard)),
                 "请写明规定样品数量的标准和条款，以及它要求几个样品。"
             )
             {
@@ -76,7 +76,7 @@ internal sealed partial class RecordSampling(CaseServices services, ElementLaw l
                 "required",
                 "采样人员不少于两人",
                 "",
-                it => Between.Split(it.Request.Samplers).Where(name => name.Length > 0).Distinct().Count() < 2,
+                it => NameSeparator.Split(it.Request.Samplers).Where(name => name.Length > 0).Distinct().Count() < 2,
                 "请填写两名以上采样人员的姓名，用顿号隔开；只有一人采样的报告不能使用，请“排除证据”。"
             )
             {
@@ -96,7 +96,7 @@ internal sealed partial class RecordSampling(CaseServices services, ElementLaw l
 
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
-        var (row, evidence) = (await EvidenceLinks.Of(work), await work.Evidence());
+        var (row, evidence) = (await EvidenceLinks.FindOrAdd(work), await work.LoadEvidence());
         var report = evidence.Single(each => each.Id == request.EvidenceId);
         var recordId = row.Samplings.FirstOrDefault(each => each.ReportId == report.Id && evidence.Any(piece => piece.Id == each.RecordId))?.RecordId;
         if (UserInput.Optional(request.FileId) is { } fileId)
@@ -113,13 +113,13 @@ internal sealed partial class RecordSampling(CaseServices services, ElementLaw l
                 request.Version,
                 ProofPoint.Data
             );
-            if (!(await AddEvidence.Keep(work, record)).Try(out var piece, out var why))
+            if (!(await AddEvidence.AddStoredFile(work, record)).Try(out var piece, out var why))
                 return why;
             recordId = piece.Id;
         }
         if (recordId is null)
             return Refusal.OfField("required", "fileId", "请上传采样记录。没有采样记录的报告不能用来认定超标。");
-        var method = law.Methods(work.Case.ActTo).Single(each => each.Id == request.Method);
+        var method = law.SamplingMethods(work.Case.ActTo).Single(each => each.Id == request.Method);
         var sampling = new Sampling(
             report.Id,
             recordId,
@@ -141,13 +141,13 @@ internal sealed partial class RecordSampling(CaseServices services, ElementLaw l
         );
         row.Samplings = [.. row.Samplings.Where(each => each.ReportId != report.Id), sampling];
         work.Case.EvidenceVersion++;
-        var found = sampling.Faults.Count > 0 ? string.Join('；', sampling.Faults) : $"{sampling.Taken}个样品，符合要求";
+        var summary = sampling.Faults.Count > 0 ? string.Join('；', sampling.Faults) : $"{sampling.Taken}个样品，符合要求";
         work.AddHistory(
-            $"登记“{report.Name}”的采样情况：{found}",
+            $"登记“{report.Name}”的采样情况：{summary}",
             $"{sampling.Laboratory}（{sampling.Accreditation}），{sampling.Samplers}采样，{sampling.Attendance.InChinese()}"
         );
         return null;
     }
 
-    private SamplingMethod? Method(CaseRequest<Request> it) => law.Methods(it.Case.ActTo).FirstOrDefault(each => each.Id == it.Request.Method);
+    private SamplingMethod? FindMethod(CaseRequest<Request> it) => law.SamplingMethods(it.Case.ActTo).FirstOrDefault(each => each.Id == it.Request.Method);
 }

@@ -50,7 +50,7 @@ internal sealed record Sampling(
     }
 
     /// <summary>Loads the samplings of a case.</summary>
-    public static async Task<IReadOnlyList<Sampling>> Of(MattersDb db, string caseId, CancellationToken ct) =>
+    public static async Task<IReadOnlyList<Sampling>> ListForCase(MattersDb db, string caseId, CancellationToken ct) =>
         await db.Set<EvidenceLinks>().AsNoTracking().Where(each => each.Id == caseId).Select(each => each.Samplings).SingleOrDefaultAsync(ct) ?? [];
 }
 

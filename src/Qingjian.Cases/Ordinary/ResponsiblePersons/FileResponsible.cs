@@ -16,7 +16,7 @@ internal sealed class FileResponsible(CaseServices services, LinkedCases linked)
 
     protected override bool AfterArchive => true;
 
-    protected override Task<bool> IsOffered(CaseWork work) => Task.FromResult(linked.Possible(work.Case));
+    protected override Task<bool> IsOffered(CaseWork work) => Task.FromResult(linked.CanOpenCases(work.Case));
 
     protected override Rule<CaseWork>[] Rules =>
         [
@@ -27,34 +27,34 @@ internal sealed class FileResponsible(CaseServices services, LinkedCases linked)
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         work.AddHistory($"提请对责任人员立案：{string.Join('、', request.Persons.Select(each => UserInput.Line(each.Name)))}");
-        return await linked.Later(work, request.Persons, request.Reason);
+        return await linked.OpenLater(work, request.Persons, request.Reason);
     }
 }
 
 /// <summary>An article that fines the responsible persons without 可以 requires a case against one of them, or a recorded reason.</summary>
 internal sealed class ResponsibleMandate(CaseLaw law) : IMandate
 {
-    public IEnumerable<Mandate> Of(Case caseFile, Penalty? penalty, IReadOnlyList<SubProcedure> procedures, DateOnly today) =>
-        First(caseFile, penalty, today) is { } mandate ? [mandate] : [];
+    public IEnumerable<Mandate> ListMandates(Case caseFile, Penalty? penalty, IReadOnlyList<SubProcedure> procedures, DateOnly today) =>
+        FindFirstMandate(caseFile, penalty, today) is { } mandate ? [mandate] : [];
 
-    private Mandate? First(Case caseFile, Penalty? penalty, DateOnly today)
+    private Mandate? FindFirstMandate(Case caseFile, Penalty? penalty, DateOnly today)
     {
         // A 个体工商户 or a citizen is personally liable, so there is no separate responsible person.
         if (caseFile.Party.CountsAs() == PartyKind.Person || caseFile.Linked.Count > 0 || caseFile.Forgone.Exists(each => each.Step == LinkedCases.Step))
             return null;
-        foreach (var one in caseFile.Punished(penalty).Where(each => each.Law is not null))
+        foreach (var one in caseFile.PunishedViolations(penalty).Where(each => each.Law is not null))
         {
-            var tier = law.Terms(one, today);
+            var tier = law.GetTier(one, today);
             if (
                 tier.Persons is { Order: Ordered.Shall } persons
-                && one.Law!.Holds(persons.If, caseFile.Defied())
+                && one.Law!.MeetsCondition(persons.If, caseFile.HasDefiedOrder())
                 && law.FinesPersons(one.Law.Chosen with { Tier = tier }, one, today)
             )
                 return new(
                     LinkedCases.Step,
                     PersonsLaw.Article(one.Law.Chosen with { Tier = tier }),
                     "fileResponsible",
-                    $"{persons.Said()}。请“对责任人员立案”；确实不处罚的，由承办人“说明不处罚责任人员的理由”。"
+                    $"{persons.Describe()}。请“对责任人员立案”；确实不处罚的，由承办人“说明不处罚责任人员的理由”。"
                 )
                 {
                     Early = true,

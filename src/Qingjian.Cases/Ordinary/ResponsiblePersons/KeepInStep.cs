@@ -7,10 +7,10 @@ namespace Qingjian.Cases.Ordinary.ResponsiblePersons;
 /// outcome of the firm's case in the persons' cases. A case under review receives no new evidence until it is sent back.</summary>
 internal sealed class KeepInStep(MattersDb db) : IAfterEachAction<Case>
 {
-    private static readonly CaseState[] Gathering = [CaseState.Filing, CaseState.Filed, CaseState.Investigating, CaseState.Suspended];
+    private static readonly CaseState[] GatheringStates = [CaseState.Filing, CaseState.Filed, CaseState.Investigating, CaseState.Suspended];
 
     // Actions that end the case of the firm, or change what it says of the violation.
-    private static readonly string[] Told =
+    private static readonly string[] NotifyingActions =
     [
         "case.refuse-filing",
         "case.revoke-filing",
@@ -28,30 +28,30 @@ internal sealed class KeepInStep(MattersDb db) : IAfterEachAction<Case>
     {
         if (entity is { FirmCaseId: null, Linked.Count: 0 } || work.Audit.Kind == "case.follow-linked" || work.Caller.EnterpriseId is not null)
             return;
-        var (first, ct) = (entity.FirmCaseId ?? entity.Id, work.Cancellation);
-        var family = await db.Set<Case>().Where(each => each.Id == first || each.FirmCaseId == first).ToListAsync(ct);
+        var (firmCaseId, ct) = (entity.FirmCaseId ?? entity.Id, work.Cancellation);
+        var family = await db.Set<Case>().Where(each => each.Id == firmCaseId || each.FirmCaseId == firmCaseId).ToListAsync(ct);
         var ids = family.ConvertAll(each => each.Id);
         await db.Set<CaseEvidence>().Where(each => ids.Contains(each.CaseId)).LoadAsync(ct);
         var pieces = db.Set<CaseEvidence>().Local.Where(each => ids.Contains(each.CaseId)).OrderBy(each => each.Ordinal).ToLookup(each => each.CaseId);
-        var secret = await db.CaseSeals.Where(seal => ids.Contains(seal.ObjectId)).Select(seal => seal.ObjectId).ToListAsync(ct);
-        var (firms, entry) = (entity.Id == first, db.Entry(entity));
-        var judged = pieces[entity.Id].Where(piece => db.Entry(piece).Property(each => each.Excluded).IsModified).ToList();
+        var sealedIds = await db.CaseSeals.Where(seal => ids.Contains(seal.ObjectId)).Select(seal => seal.ObjectId).ToListAsync(ct);
+        var (isFirmCase, entry) = (entity.Id == firmCaseId, db.Entry(entity));
+        var changedExclusions = pieces[entity.Id].Where(piece => db.Entry(piece).Property(each => each.Excluded).IsModified).ToList();
         // Evidence excluded as irrelevant to one person remains valid in the firm's case.
-        judged.RemoveAll(piece => !firms && piece.Excluded?.StartsWith(Exclusion.Unlawful.InChinese(), StringComparison.Ordinal) != true);
-        var news = firms && (Told.Contains(work.Audit.Kind) || entry.Property(each => each.Undone).IsModified) ? work.Audit.Title : null;
-        var renamed = firms && entity.Party.Post is null && entry.Property(each => each.Party).OriginalValue.Name != entity.Party.Name;
+        changedExclusions.RemoveAll(piece => !isFirmCase && piece.Excluded?.StartsWith(Exclusion.Unlawful.InChinese(), StringComparison.Ordinal) != true);
+        var news = isFirmCase && (NotifyingActions.Contains(work.Audit.Kind) || entry.Property(each => each.Undone).IsModified) ? work.Audit.Title : null;
+        var renamed = isFirmCase && entity.Party.Post is null && entry.Property(each => each.Party).OriginalValue.Name != entity.Party.Name;
 
         foreach (var caseFile in family)
         {
             // Evidence of a sealed case is shared only with other sealed cases.
-            var givers = family.FindAll(each => each != caseFile && (!secret.Contains(each.Id) || secret.Contains(caseFile.Id)));
+            var givers = family.FindAll(each => each != caseFile && (!sealedIds.Contains(each.Id) || sealedIds.Contains(caseFile.Id)));
             List<string> lines = [];
-            if (Gathering.Contains(caseFile.State) || (caseFile == entity && caseFile is { SentBack: true, Report: null }))
-                lines.AddRange(Share(caseFile, [.. pieces[caseFile.Id]], givers.SelectMany(Offered)));
+            if (GatheringStates.Contains(caseFile.State) || (caseFile == entity && caseFile is { SentBack: true, Report: null }))
+                lines.AddRange(ShareEvidence(caseFile, [.. pieces[caseFile.Id]], givers.SelectMany(ListShareable)));
             if (caseFile == entity || !givers.Contains(entity))
                 continue;
-            lines.AddRange(Exclude(caseFile, pieces[caseFile.Id], judged));
-            if (firms && caseFile.Decision is null && entry.Property(each => each.MonitorReview).IsModified)
+            lines.AddRange(SyncExclusions(caseFile, pieces[caseFile.Id], changedExclusions));
+            if (isFirmCase && caseFile.Decision is null && entry.Property(each => each.MonitorReview).IsModified)
                 caseFile.MonitorReview = entity.MonitorReview;
             if (renamed && caseFile is { Decision: null, Party.Post: { } post })
             {
@@ -65,35 +65,35 @@ internal sealed class KeepInStep(MattersDb db) : IAfterEachAction<Case>
                 throw new InvalidOperationException(why.Message);
         }
 
-        IEnumerable<(Party Giver, CaseEvidence Piece)> Offered(Case giver) =>
-            pieces[giver.Id].Where(piece => Common(giver, piece)).Select(piece => (giver.Party, piece));
+        IEnumerable<(Party Giver, CaseEvidence Piece)> ListShareable(Case giver) =>
+            pieces[giver.Id].Where(piece => IsShareable(giver, piece)).Select(piece => (giver.Party, piece));
     }
 
     /// <summary>Whether a piece of evidence is shared. Evidence of a person's identity or defence stays in his own case.</summary>
-    public static bool Common(Case giver, CaseEvidence piece) =>
+    public static bool IsShareable(Case giver, CaseEvidence piece) =>
         piece.Excluded is null && (giver.Party.Post is null || piece.Point is not (ProofPoint.Party or ProofPoint.Defence));
 
     private static (string, string, string) Key(CaseEvidence piece) => (piece.Origin, piece.OriginId, piece.Name);
 
-    private List<string> Share(Case caseFile, List<CaseEvidence> has, IEnumerable<(Party Giver, CaseEvidence Piece)> offered)
+    private List<string> ShareEvidence(Case caseFile, List<CaseEvidence> existing, IEnumerable<(Party Giver, CaseEvidence Piece)> offered)
     {
-        var fresh = offered.ExceptBy(has.Select(Key), each => Key(each.Piece)).ToList();
+        var fresh = offered.ExceptBy(existing.Select(Key), each => Key(each.Piece)).ToList();
         if (fresh.Count == 0)
             return [];
-        db.AddRange(fresh.Select((each, at) => each.Piece.SharedWith(each.Giver, caseFile.Id, has.Count + at + 1, db.Now, db.Caller.Name)));
+        db.AddRange(fresh.Select((each, at) => each.Piece.CopyForOtherParty(each.Giver, caseFile.Id, existing.Count + at + 1, db.Now, db.Caller.Name)));
         caseFile.EvidenceVersion++;
         return [$"共用关联案件的证据：{string.Join('、', fresh.Select(each => each.Piece.Name))}"];
     }
 
-    private static List<string> Exclude(Case caseFile, IEnumerable<CaseEvidence> has, List<CaseEvidence> judged)
+    private static List<string> SyncExclusions(Case caseFile, IEnumerable<CaseEvidence> existing, List<CaseEvidence> changedExclusions)
     {
         List<string> lines = [];
-        foreach (var (own, theirs) in has.Join(judged, Key, Key, (own, theirs) => (own, theirs)).Where(pair => pair.own.Excluded != pair.theirs.Excluded))
+        foreach (var (ownPiece, otherPiece) in existing.Join(changedExclusions, Key, Key, (own, theirs) => (own, theirs)).Where(pair => pair.own.Excluded != pair.theirs.Excluded))
         {
-            lines.Add($"关联案件{(theirs.Excluded is null ? "恢复" : "排除")}了证据“{own.Name}”{(caseFile.Decision is null ? "" : "，本案已作决定，请复核")}");
+            lines.Add($"关联案件{(otherPiece.Excluded is null ? "恢复" : "排除")}了证据“{ownPiece.Name}”{(caseFile.Decision is null ? "" : "，本案已作决定，请复核")}");
             if (caseFile.Decision is not null)
                 continue;
-            own.Excluded = theirs.Excluded;
+            ownPiece.Excluded = otherPiece.Excluded;
             caseFile.EvidenceVersion++;
         }
         return lines;

@@ -12,23 +12,23 @@ internal static class PersonsLaw
     public static readonly ViolationElement Responsibility = new("responsibility", "本人负有责任", "任职文件、职责分工、签批记录、本人和同事的询问笔录");
 
     /// <summary>The paragraph that fines the responsible persons, as papers cite it.</summary>
-    public static string Article(LawCandidate firms) => CaseText.Article(firms.Tier?.Persons?.Penalty ?? firms.PenaltyLaw);
+    public static string Article(LawCandidate firmBasis) => CaseText.FormatArticle(firmBasis.Tier?.Persons?.Penalty ?? firmBasis.PenaltyLaw);
 
     /// <summary>Derives a responsible person's bases from the firm's. Tiers of the firm that fine him alike are merged.</summary>
-    public static IReadOnlyList<LawCandidate> Of(IEnumerable<LawCandidate> firms) =>
+    public static IReadOnlyList<LawCandidate> ToPersonBases(IEnumerable<LawCandidate> firmBases) =>
         [
-            .. firms
+            .. firmBases
                 .Where(each => each.Tier?.Persons is not null)
                 .GroupBy(each => (each.Code, each.Regime, each.Item))
                 .SelectMany(row =>
                 {
-                    var alike = row.Select(Own).GroupBy(each => (each.Terms().Fine, each.Aggravated, each.PenaltyLaw)).ToList();
-                    return alike.Select(same => One([.. same])).Select(one => alike.Count == 1 && one.Tier!.If is null ? Plain(one) : one);
+                    var alike = row.Select(ToPersonBasis).GroupBy(each => (each.GetTier().Fine, each.Aggravated, each.PenaltyLaw)).ToList();
+                    return alike.Select(alikeTiers => MergeTiers([.. alikeTiers])).Select(one => alike.Count == 1 && one.Tier!.If is null ? DropCondition(one) : one);
                 }),
         ];
 
     /// <summary>The sentence that links the responsible person to the act; empty in a firm's case.</summary>
-    public static IEnumerable<Block> Answering(Case caseFile)
+    public static IEnumerable<Block> DescribeLiability(Case caseFile)
     {
         if (caseFile.Party.Post is not { } post)
             yield break;
@@ -39,21 +39,21 @@ internal static class PersonsLaw
     }
 
     // A merged tier must not state a title or condition that applies only to the first of its tiers.
-    private static LawCandidate One(List<LawCandidate> same)
+    private static LawCandidate MergeTiers(List<LawCandidate> alikeTiers)
     {
-        var (first, tier) = (same[0], same[0].Tier!);
-        var titled = same.TrueForAll(each => each.Title == first.Title);
-        var whens = same.Where(each => each.Tier!.If is null).Select(each => each.Tier!.When).Distinct();
+        var (first, tier) = (alikeTiers[0], alikeTiers[0].Tier!);
+        var sameTitle = alikeTiers.TrueForAll(each => each.Title == first.Title);
+        var whens = alikeTiers.Where(each => each.Tier!.If is null).Select(each => each.Tier!.When).Distinct();
         var when = tier is { If: null, When: not null } ? string.Join('、', whens.OfType<string>()) : tier.When;
-        return first with { Title = titled ? first.Title : null, Tier = tier with { Title = titled ? tier.Title : null, When = when } };
+        return first with { Title = sameTitle ? first.Title : null, Tier = tier with { Title = sameTitle ? tier.Title : null, When = when } };
     }
 
-    private static LawCandidate Plain(LawCandidate only) => only with { Tier = only.Tier! with { When = null } };
+    private static LawCandidate DropCondition(LawCandidate only) => only with { Tier = only.Tier! with { When = null } };
 
-    private static LawCandidate Own(LawCandidate firms)
+    private static LawCandidate ToPersonBasis(LawCandidate firmBasis)
     {
-        var (tier, persons) = (firms.Tier!, firms.Tier!.Persons!);
-        var own = new FineTier
+        var (tier, persons) = (firmBasis.Tier!, firmBasis.Tier!.Persons!);
+        var personTier = new FineTier
         {
             Id = tier.Id,
             When = persons.If is null ? tier.When : persons.When,
@@ -74,15 +74,15 @@ internal static class PersonsLaw
             },
             Further = persons.Further,
         };
-        return firms with
+        return firmBasis with
         {
-            PenaltyLaw = persons.Penalty ?? firms.PenaltyLaw,
+            PenaltyLaw = persons.Penalty ?? firmBasis.PenaltyLaw,
             FineMin = persons.Min,
             FineMax = persons.Max,
             FineBasis = persons.Basis,
             FineBaseFloor = persons.Floor,
-            Aggravated = string.Join('；', own.BesideTheFine()),
-            Tier = own,
+            Aggravated = string.Join('；', personTier.DescribeOtherPenalties()),
+            Tier = personTier,
             Orders = null,
             DailyFine = false,
             Responsible = persons.Who,

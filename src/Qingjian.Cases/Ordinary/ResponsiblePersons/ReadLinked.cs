@@ -21,28 +21,28 @@ internal static class ReadLinked
 
     private static async Task<Outcome<Family>> Handle([ById<MattersDb>] Case caseFile, MattersDb db, LinkedCases linked, CancellationToken ct)
     {
-        var first = caseFile.FirmCaseId ?? caseFile.Id;
+        var firmCaseId = caseFile.FirmCaseId ?? caseFile.Id;
         var others = await db.Set<Case>()
             .AsNoTracking()
-            .Where(each => each.Id != caseFile.Id && (each.Id == first || each.FirmCaseId == first))
+            .Where(each => each.Id != caseFile.Id && (each.Id == firmCaseId || each.FirmCaseId == firmCaseId))
             .OrderBy(each => each.CreatedAt)
             .ToListAsync(ct);
-        var provided = linked.Possible(caseFile) ? caseFile.Violations().SelectMany(linked.Provisions) : [];
+        var provided = linked.CanOpenCases(caseFile) ? caseFile.Violations().SelectMany(linked.ListPersonProvisions) : [];
         return new Family(
-                [.. provided.Select(each => $"{each.Tier!.Persons!.Penalty ?? each.PenaltyLaw}：{each.Tier.Persons.Said()}").Distinct()],
+                [.. provided.Select(each => $"{each.Tier!.Persons!.Penalty ?? each.PenaltyLaw}：{each.Tier.Persons.Describe()}").Distinct()],
                 caseFile.Forgone.Find(each => each.Step == LinkedCases.Step),
-                [.. others.OrderBy(each => each.Id != first).Select(LineOf)]
+                [.. others.OrderBy(each => each.Id != firmCaseId).Select(ToLine)]
             );
     }
 
-    private static Line LineOf(Case other) =>
+    private static Line ToLine(Case other) =>
         new(
             other.Id,
             other.Number,
             other.Party.Name,
             other.Party.Post?.Position,
             other.State,
-            other.Joined(one => one.Law?.Chosen is { } chosen ? chosen.PenaltyLaw + (chosen.Tier?.When is { } tier ? $"（{tier}）" : "") : null),
+            other.JoinDistinct(one => one.Law?.Chosen is { } chosen ? chosen.PenaltyLaw + (chosen.Tier?.When is { } tier ? $"（{tier}）" : "") : null),
             other.Decision is { } decision ? CaseText.PenaltyLine(decision.Penalty) : null,
             other.State is CaseState.NotFiled or CaseState.FilingRevoked or CaseState.Terminated or CaseState.Revoked || other.Decision?.NoPenalty == true
         );

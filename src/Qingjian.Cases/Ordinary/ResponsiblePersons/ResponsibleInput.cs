@@ -13,17 +13,17 @@ internal sealed record ResponsibleInput(string Name, [property: FormField("ËÅåÂä
 
     /// <summary>Validates the input and returns the person as the party of his own case.</summary>
     /// <param name="firm">The firm's name.</param>
-    /// <param name="at">What the names of the fields begin with.</param>
-    public Outcome<Party> Read(string firm, string at)
+    /// <param name="prefix">What the names of the fields begin with.</param>
+    public Outcome<Party> Read(string firm, string prefix)
     {
         if (
             !new PartyInput(PartyForm.NaturalPerson, Name) { IdNumber = IdNumber, Address = Address }
-                .Read(null, at)
+                .Read(null, prefix)
                 .Try(out var party, out var why)
         )
             return why;
         List<Refusal> faults = [];
-        var position = FormFields.ReadRequest(this, faults, at).Position;
+        var position = FormFields.ReadRequest(this, faults, prefix).Position;
         return faults.Join() is { } refusal ? refusal : party with { Post = new(firm, position) };
     }
 }

@@ -4,13 +4,13 @@ namespace Qingjian.Cases.Ordinary.ResponsiblePersons;
 internal static class WithLinked
 {
     /// <summary>Runs an action on each linked case whose filing waits for it; the first refusal stops all.</summary>
-    public static async Task<Refusal?> Each<TAction, TRequest>(CaseWork work, Func<Case, bool> waits, Func<Case, TRequest> ask)
+    public static async Task<Refusal?> RunOnEach<TAction, TRequest>(CaseWork work, Func<Case, bool> isWaiting, Func<Case, TRequest> buildRequest)
         where TAction : EntityAction<Case, TRequest>
     {
         var id = work.Case.Id;
         var filings = await work.Db.Set<Case>().Where(each => each.FirmCaseId == id && each.State == CaseState.Filing).ToListAsync(work.Cancellation);
-        foreach (var other in filings.Where(waits).OrderBy(each => work.Case.Linked.FindIndex(linked => linked.Id == each.Id)))
-            if (await work.RunAction<Case, TAction, TRequest>(other, ask(other)) is { } why)
+        foreach (var other in filings.Where(isWaiting).OrderBy(each => work.Case.Linked.FindIndex(linked => linked.Id == each.Id)))
+            if (await work.RunAction<Case, TAction, TRequest>(other, buildRequest(other)) is { } why)
                 return why with { Message = $"对{other.Party.Name}的立案：{why.Message}不想一并办理的，请取消勾选。" };
         return null;
     }

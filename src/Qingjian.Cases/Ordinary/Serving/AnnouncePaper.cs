@@ -31,7 +31,7 @@ internal sealed class AnnouncePaper(CaseServices services) : PaperAction<Announc
     protected override Rule<CaseRequest<Request>>[] RequestRules =>
         [
             new("announced", "还没有公告过", "", async it =>
-                await Announcement.Of(it.Work, it.Work.Sheet) is { } earlier
+                await Announcement.FindForPaper(it.Work, it.Work.Sheet) is { } earlier
                     ? $"这份文书已于{BeijingTime.InChinese(earlier.PublishedOn)}在{earlier.Medium}公告，期满后请登记送达。"
                     : null
             ),
@@ -40,7 +40,7 @@ internal sealed class AnnouncePaper(CaseServices services) : PaperAction<Announc
     protected override async Task<Refusal?> Execute(CaseWork work, Paper paper, Request request)
     {
         var (caseFile, on, medium) = (work.Case, request.PublishedOn, UserInput.Line(request.Medium));
-        var notice = await work.Issue("ANNOUNCE", head => ServicePapers.Announcement(caseFile, paper, medium, on, work.Limits, head));
+        var notice = await work.Issue("ANNOUNCE", head => ServicePapers.AnnouncementBlocks(caseFile, paper, medium, on, work.Limits, head));
         work.Db.Add(
             new Announcement
             {

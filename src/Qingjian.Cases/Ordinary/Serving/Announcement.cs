@@ -19,20 +19,20 @@ internal sealed class Announcement : IDivisionScoped
     /// <summary>Beijing day on which it is to appear.</summary>
     public DateOnly PublishedOn { get; init; }
 
-    public static Task<Announcement?> Of(CaseWork work, Paper paper) =>
+    public static Task<Announcement?> FindForPaper(CaseWork work, Paper paper) =>
         work.Db.Set<Announcement>().SingleOrDefaultAsync(each => each.Id == paper.Id, work.Cancellation);
 
     /// <summary>Ends the announcement period of a paper, if it has one, once the paper is served by any method or cancelled.</summary>
-    public static async Task<Refusal?> End(CaseWork work, Paper paper, DateOnly on, string result)
+    public static async Task<Refusal?> EndNoticePeriod(CaseWork work, Paper paper, DateOnly on, string result)
     {
-        var running = (await work.Clocks.Running(work.Case.Id, work.Cancellation)).Where(clock => clock.Key == Clock).ToList();
-        if (running.Find(clock => clock.PaperId == paper.Id) is not { } own)
+        var running = (await work.Clocks.FindRunning(work.Case.Id, work.Cancellation)).Where(clock => clock.Key == Clock).ToList();
+        if (running.Find(clock => clock.PaperId == paper.Id) is not { } noticeClock)
             return null;
-        own.End(own.DueOn is { } last && last < on ? last : on, result, work.Now);
+        noticeClock.End(noticeClock.DueOn is { } last && last < on ? last : on, result, work.Now);
         // The decision deadline stays paused while any announcement period is running.
-        var decision = running.Count == 1 ? await work.Clocks.Running(work.Case.Id, "decision", work.Cancellation) : null;
-        return decision?.Pauses.Find(pause => pause is { Until: null, ReasonCode: Pause }) is PausedDays open
-            ? await work.Clocks.Resume(work.Case.Id, "decision", on > open.From ? on : open.From, Pause, work.Cancellation)
+        var decision = running.Count == 1 ? await work.Clocks.FindRunning(work.Case.Id, "decision", work.Cancellation) : null;
+        return decision?.Pauses.Find(pause => pause is { Until: null, ReasonCode: Pause }) is PausedDays openPause
+            ? await work.Clocks.Resume(work.Case.Id, "decision", on > openPause.From ? on : openPause.From, Pause, work.Cancellation)
             : null;
     }
 }

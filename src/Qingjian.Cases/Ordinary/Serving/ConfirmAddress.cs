@@ -20,12 +20,12 @@ internal sealed class ConfirmAddress(CaseServices services) : CaseAction<Confirm
         return null;
     }
 
-    /// <param name="signed">Names who confirms it online now; null leaves a line for a handwritten signature.</param>
-    public static async Task Issue(CaseWork work, Request request, string? signed)
+    /// <param name="onlineSignature">Names who confirms it online now; null leaves a line for a handwritten signature.</param>
+    public static async Task Issue(CaseWork work, Request request, string? onlineSignature)
     {
         var (address, receiver) = (UserInput.Line(request.Address), UserInput.Line(request.Receiver));
         var electronic = UserInput.Line(request.Electronic) is { Length: > 0 } agreed ? agreed : null;
-        var paper = await work.Issue("DOC37", _ => ServicePapers.Address(work.Case, address, receiver, UserInput.Line(request.Phone), electronic, signed));
+        var paper = await work.Issue("DOC37", _ => ServicePapers.AddressBlocks(work.Case, address, receiver, UserInput.Line(request.Phone), electronic, onlineSignature));
         work.Db.Add(
             new ServiceAddress
             {
@@ -36,8 +36,8 @@ internal sealed class ConfirmAddress(CaseServices services) : CaseAction<Confirm
                 Receiver = receiver,
                 Electronic = electronic,
                 PaperId = paper.Id,
-                Ordinal = (await ServiceAddress.Of(work)).Count + 1,
-                SignedOn = signed is null ? null : work.Today,
+                Ordinal = (await ServiceAddress.ListForCase(work)).Count + 1,
+                SignedOn = onlineSignature is null ? null : work.Today,
             }
         );
     }

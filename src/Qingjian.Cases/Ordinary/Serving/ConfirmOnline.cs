@@ -18,7 +18,7 @@ internal sealed class ConfirmOnline(CaseServices services) : CaseAction<ConfirmO
                 "no-portal",
                 "办案机关已经请当事人网上确认",
                 "",
-                async it => !it.Case.ToldParty || !await PortalService.Offered(it),
+                async it => !it.Case.ToldParty || !await PortalService.IsAvailable(it),
                 "本案不在网上确认送达方式，请联系办案机关。"
             )
             {

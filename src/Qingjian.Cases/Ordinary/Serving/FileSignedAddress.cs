@@ -15,7 +15,7 @@ internal sealed class FileSignedAddress(CaseServices services, FileStore files) 
                 "no-confirmation",
                 "有等待签名的确认书",
                 "",
-                async it => await ServiceAddress.Of(it) is not [{ SignedOn: null }, ..],
+                async it => await ServiceAddress.ListForCase(it) is not [{ SignedOn: null }, ..],
                 "没有等待签名的确认书，请先制作送达地址确认书。"
             )
             {
@@ -26,7 +26,7 @@ internal sealed class FileSignedAddress(CaseServices services, FileStore files) 
     protected override Rule<CaseRequest<Request>>[] RequestRules =>
         [
             new("signed-day", "签名日期不早于确认书制作之日", "", async it =>
-                (await ServiceAddress.Of(it.Work))[0].PaperId is var id
+                (await ServiceAddress.ListForCase(it.Work))[0].PaperId is var id
                 && (await it.Work.Db.Set<Paper>().AsNoTracking().SingleAsync(paper => paper.Id == id, it.Work.Cancellation)).PrintedOn is var made
                 && it.Request.SignedOn < made
                     ? $"签名日期应在确认书制作之日（{BeijingTime.InChinese(made)}）和今天之间。"
@@ -39,7 +39,7 @@ internal sealed class FileSignedAddress(CaseServices services, FileStore files) 
 
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
-        var address = (await ServiceAddress.Of(work))[0];
+        var address = (await ServiceAddress.ListForCase(work))[0];
         var sheets = await files.Find([.. request.FileIds], work.Cancellation);
         if (sheets.Count != request.FileIds.Distinct().Count())
             return Refusal.OfField("no-file", "fileIds", "有附件没有找到，请重新上传。");

@@ -4,16 +4,16 @@ namespace Qingjian.Cases.Ordinary.Serving;
 internal sealed class InviteToConfirm(CaseServices services) : CaseAction<EmptyRequest>(services)
 {
     protected override async Task<bool> IsOffered(CaseWork work) =>
-        await PortalService.Offered(work) && await PortalService.Consent(work.Db, work.Case, work.Cancellation) is null;
+        await PortalService.IsAvailable(work) && await PortalService.FindConsent(work.Db, work.Case, work.Cancellation) is null;
 
     protected override Rule<CaseWork>[] Rules =>
         [
-            new("no-portal", "当事人有可以网上确认的企业账号", "", PortalService.Unreachable),
+            new("no-portal", "当事人有可以网上确认的企业账号", "", PortalService.CheckReachable),
             new(
                 "already-invited",
                 "没有等待答复的邀请",
                 "",
-                it => PortalInbox.Unanswered(it.Db).AnyAsync(step => step.ObjectId == it.Case.Id, it.Cancellation),
+                it => PortalInbox.UnansweredInvitations(it.Db).AnyAsync(step => step.ObjectId == it.Case.Id, it.Cancellation),
                 "已经请当事人确认，正在等它答复。请电话提醒，或者改用其他方式送达。"
             ),
         ];

@@ -8,13 +8,13 @@ internal sealed class LooseSheet(MattersDb db, PdfConverter converter)
     public const string PdfType = "application/pdf";
 
     public Outcome<FileContentHttpResult> Docx(PaperContent? sheet) =>
-        sheet is null ? Refusal.NotFound : TypedResults.File(Write(sheet), ReadPaper.DocxType, $"{sheet.Title}.docx");
+        sheet is null ? Refusal.NotFound : TypedResults.File(WriteDocx(sheet), ReadPaper.DocxType, $"{sheet.Title}.docx");
 
     public async Task<Outcome<FileContentHttpResult>> Pdf(PaperContent? sheet, CancellationToken ct)
     {
         if (sheet is null)
             return Refusal.NotFound;
-        return (await converter.Convert(Write(sheet), Digest(sheet), ct)).Try(out var pdf, out var why)
+        return (await converter.Convert(WriteDocx(sheet), Digest(sheet), ct)).Try(out var pdf, out var why)
             ? TypedResults.File(pdf, PdfType, $"{sheet.Title}.pdf")
             : why.WithStatus(StatusCodes.Status503ServiceUnavailable);
     }
@@ -22,5 +22,5 @@ internal sealed class LooseSheet(MattersDb db, PdfConverter converter)
     /// <summary>The SHA-256 of the sheet's content.</summary>
     public static string Digest(PaperContent sheet) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(sheet.ToJson())));
 
-    private byte[] Write(PaperContent sheet) => PaperWriter.Write(sheet, PaperLook.Official, db.Now);
+    private byte[] WriteDocx(PaperContent sheet) => PaperWriter.Write(sheet, PaperLook.Official, db.Now);
 }

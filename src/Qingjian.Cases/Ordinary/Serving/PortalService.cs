@@ -10,27 +10,27 @@ internal static class PortalService
     public static string AddressOf(Case caseFile) => $"{caseFile.Party.Name}在本系统企业端的账号";
 
     /// <summary>The current address confirmation, if it consents to service through the portal.</summary>
-    public static async Task<ServiceAddress?> Consent(MattersDb db, Case caseFile, CancellationToken ct) =>
-        await ServiceAddress.Holding(db, caseFile.Id, ct) is { } last && last.Electronic == AddressOf(caseFile) ? last : null;
+    public static async Task<ServiceAddress?> FindConsent(MattersDb db, Case caseFile, CancellationToken ct) =>
+        await ServiceAddress.FindLatestSigned(db, caseFile.Id, ct) is { } last && last.Electronic == AddressOf(caseFile) ? last : null;
 
     /// <summary>Letters of transfer are served too, but on another authority.</summary>
     public static bool GoesToParty(this Paper paper) => paper is { ForParty: true, Code: not ("DOC43" or "DOC45" or "DOC46") };
 
     /// <summary>Whether the case has a firm as its party and an agency with a seal.</summary>
-    public static async Task<bool> Offered(CaseWork work) =>
+    public static async Task<bool> IsAvailable(CaseWork work) =>
         work.Case.EnterpriseId is not null && await work.Db.HasOfficialSeal(work.Case.Agency.Name, work.Case.Division, work.Cancellation);
 
     /// <summary>Refuses if papers cannot be delivered to the party online.</summary>
-    public static async Task<Refusal?> Unreachable(CaseWork work) =>
-        !await Offered(work) ? Refusal.Of("no-portal", "网上送达须本机关已启用电子印章，并且当事人是已建档的企业。请改用其他方式。")
+    public static async Task<Refusal?> CheckReachable(CaseWork work) =>
+        !await IsAvailable(work) ? Refusal.Of("no-portal", "网上送达须本机关已启用电子印章，并且当事人是已建档的企业。请改用其他方式。")
         : !await work.Officials.HasAccount(work.Case.EnterpriseId!, work.Cancellation)
             ? Refusal.Of("no-party-account", "当事人没有可用的企业账号。请安全管理员在“企业账号”中开通，或者改用其他方式。")
         : null;
 
     /// <summary>Describes a problem with the stamp of a paper that is still to be served; null if there is none.</summary>
-    public static async Task<string?> Warning(MattersDb db, Paper paper, CancellationToken ct) =>
+    public static async Task<string?> FindStampWarning(MattersDb db, Paper paper, CancellationToken ct) =>
         !paper.GoesToParty() || paper is not { Service: null, CancelledReason: null } ? null
-        : !(await db.Stamped([paper.Id], ct)).TryGetValue(paper.Id, out var stamped) ? (await db.LacksStamp(paper, db.Today, ct))?.Message
+        : !(await db.FindStamped([paper.Id], ct)).TryGetValue(paper.Id, out var stamped) ? (await db.CheckStampedInTime(paper, db.Today, ct))?.Message
         : stamped.SealName.EndsWith(AgencySeals.TrialMark, StringComparison.Ordinal)
             ? $"《{paper.Title}》盖章用的是自签名的试用证书，只供练习。正式办案请打印盖章后用其他方式送达。"
         : stamped.SealName.EndsWith(AgencySeals.SelfMadeMark, StringComparison.Ordinal)
@@ -42,14 +42,14 @@ internal static class PortalService
     {
         if (!paper.GoesToParty())
             return Refusal.Of("not-for-party", $"《{paper.Title}》是给其他机关的，不能送到企业端。");
-        if (await Consent(work.Db, work.Case, work.Cancellation) is not { } consent)
+        if (await FindConsent(work.Db, work.Case, work.Cancellation) is not { } consent)
             return Refusal.Of(
                 "no-confirmation",
                 "当事人没有同意网上送达（《行政处罚法》第六十一条第二款）。请先“请当事人网上确认送达方式”，或者改用其他方式。"
             );
-        if ((await Unreachable(work) ?? await work.Db.LacksStamp(paper, work.Today, work.Cancellation)) is { } why)
+        if ((await CheckReachable(work) ?? await work.Db.CheckStampedInTime(paper, work.Today, work.Cancellation)) is { } why)
             return why;
-        if (!(await work.Db.Stamped([paper.Id], work.Cancellation)).TryGetValue(paper.Id, out var stamped))
+        if (!(await work.Db.FindStamped([paper.Id], work.Cancellation)).TryGetValue(paper.Id, out var stamped))
             return Refusal.Of("paper-unstamped", $"《{paper.Title}》没有加盖电子印章，不能网上送达。请改用其他方式。");
         return new Service(ServiceMethod.Electronic, consent.Receiver, null, work.Today, [work.Caller.Name], null, null, null, "", work.Now, work.Caller.Name)
         {
@@ -60,7 +60,7 @@ internal static class PortalService
     }
 
     /// <summary>A paper that was cancelled or served may need its stamp no more.</summary>
-    public static async Task TellStamping(this CaseWork work, Paper paper)
+    public static async Task NotifyStamping(this CaseWork work, Paper paper)
     {
         if (await work.Db.HasOfficialSeal(work.Case.Agency.Name, work.Case.Division, work.Cancellation))
             work.Audit.Publish(new StampingChanged(paper.OwnerId));

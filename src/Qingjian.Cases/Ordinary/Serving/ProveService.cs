@@ -34,7 +34,7 @@ internal sealed class ProveService(CaseServices services) : PaperAction<ProveSer
             return Refusal.OfField("no-file", "fileId", "没有找到上传的送达凭证，请重新上传。");
         work.Audit.AttachFile(stored.Id, stored.Sha256, stored.Size);
         paper.Service = service with { ProofFileId = stored.Id };
-        work.AddHistory($"{(replaces ? "更换" : "上传")}《{paper.Title}》{paper.Number}的送达凭证（{ServiceProof.ProofOf(service.Method)}）", request.Reason?.Trim());
+        work.AddHistory($"{(replaces ? "更换" : "上传")}《{paper.Title}》{paper.Number}的送达凭证（{ServiceProof.DescribeProof(service.Method)}）", request.Reason?.Trim());
         return null;
     }
 }

@@ -13,37 +13,37 @@ internal sealed class ReadBlankReceipt(MattersDb db, SubProcedureStore procedure
     public static void Map(RouteGroupBuilder papers)
     {
         papers
-            .MapGet("/{id}/receipt", (string id, ReadBlankReceipt read, CancellationToken ct) => read.Text(id, ct))
+            .MapGet("/{id}/receipt", (string id, ReadBlankReceipt read, CancellationToken ct) => read.ReadText(id, ct))
             .Requires(Permission.ReadCases)
             .WithSummary("文书的空白送达回证");
         papers
-            .MapGet("/{id}/receipt/docx", (string id, ReadBlankReceipt read, CancellationToken ct) => read.Docx(id, ct))
+            .MapGet("/{id}/receipt/docx", (string id, ReadBlankReceipt read, CancellationToken ct) => read.DownloadDocx(id, ct))
             .Requires(Permission.ReadCases)
             .Produces<string>(StatusCodes.Status200OK, ReadPaper.DocxType)
             .WithSummary("下载空白送达回证（Word）");
         papers
-            .MapGet("/{id}/receipt/pdf", (string id, ReadBlankReceipt read, CancellationToken ct) => read.Pdf(id, ct))
+            .MapGet("/{id}/receipt/pdf", (string id, ReadBlankReceipt read, CancellationToken ct) => read.DownloadPdf(id, ct))
             .Requires(Permission.ReadCases)
             .Produces<string>(StatusCodes.Status200OK, LooseSheet.PdfType)
             .WithSummary("下载空白送达回证（PDF）");
     }
 
-    private async Task<Outcome<Answer>> Text(string id, CancellationToken ct) =>
+    private async Task<Outcome<Answer>> ReadText(string id, CancellationToken ct) =>
         await db.Set<Paper>().AnyAsync(paper => paper.Id == id, ct)
-            ? new Answer(await Of(id, ct) is { } sheet ? ReadPaper.PaperSheet.Of(sheet) : null)
+            ? new Answer(await LoadBlankReceipt(id, ct) is { } sheet ? ReadPaper.PaperSheet.Of(sheet) : null)
             : Refusal.NotFound;
 
-    private async Task<Outcome<FileContentHttpResult>> Docx(string id, CancellationToken ct) => sheets.Docx(await Of(id, ct));
+    private async Task<Outcome<FileContentHttpResult>> DownloadDocx(string id, CancellationToken ct) => sheets.Docx(await LoadBlankReceipt(id, ct));
 
-    private async Task<Outcome<FileContentHttpResult>> Pdf(string id, CancellationToken ct) => await sheets.Pdf(await Of(id, ct), ct);
+    private async Task<Outcome<FileContentHttpResult>> DownloadPdf(string id, CancellationToken ct) => await sheets.Pdf(await LoadBlankReceipt(id, ct), ct);
 
-    private async Task<PaperContent?> Of(string id, CancellationToken ct)
+    private async Task<PaperContent?> LoadBlankReceipt(string id, CancellationToken ct)
     {
         var paper = await db.Set<Paper>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct);
-        if (paper is not { ForParty: true, CancelledReason: null } || (paper.Service is not null && !paper.Unproved()))
+        if (paper is not { ForParty: true, CancelledReason: null } || (paper.Service is not null && !paper.LacksProof()))
             return null;
         var caseId = (await procedures.Find(new(paper.OwnerType, paper.OwnerId), ct))?.CaseId ?? paper.OwnerId;
         var caseFile = await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == caseId, ct) ?? await standIns.Find(caseId, ct);
-        return caseFile is null ? null : ServiceProof.Blank(caseFile, paper);
+        return caseFile is null ? null : ServiceProof.BuildBlankForm(caseFile, paper);
     }
 }

@@ -14,36 +14,36 @@ internal sealed class ReadPlainPage(MattersDb db, SubProcedureStore procedures, 
     public static void Map(RouteGroupBuilder papers, RouteGroupBuilder mine)
     {
         papers
-            .MapGet("/{id}/plain", async (string id, ReadPlainPage read, CancellationToken ct) => await read.Text(await read.Find(id, ct), ct))
+            .MapGet("/{id}/plain", async (string id, ReadPlainPage read, CancellationToken ct) => await read.ReadText(await read.FindPaper(id, ct), ct))
             .Requires(Permission.ReadCases)
             .WithSummary("文书的通俗说明");
         papers
-            .MapGet("/{id}/plain/docx", async (string id, ReadPlainPage read, CancellationToken ct) => await read.Docx(await read.Find(id, ct), ct))
+            .MapGet("/{id}/plain/docx", async (string id, ReadPlainPage read, CancellationToken ct) => await read.DownloadDocx(await read.FindPaper(id, ct), ct))
             .Requires(Permission.ReadCases)
             .Produces<string>(StatusCodes.Status200OK, ReadPaper.DocxType)
             .WithSummary("下载文书的通俗说明（Word）");
         mine.MapGet("/{id}/papers/{paper}/plain", async (string id, string paper, MattersDb db, ReadPlainPage read, CancellationToken ct) =>
-                await read.Text(await PartyPapers.Served(db, id, paper, ct), ct)
+                await read.ReadText(await PartyPapers.FindServedPaper(db, id, paper, ct), ct)
             )
             .Requires(Permission.StateDefence)
             .WithSummary("送达本企业的文书的通俗说明");
     }
 
-    private Task<Paper?> Find(string id, CancellationToken ct) => db.Set<Paper>().AsNoTracking().SingleOrDefaultAsync(paper => paper.Id == id, ct);
+    private Task<Paper?> FindPaper(string id, CancellationToken ct) => db.Set<Paper>().AsNoTracking().SingleOrDefaultAsync(paper => paper.Id == id, ct);
 
-    private async Task<Outcome<Answer>> Text(Paper? paper, CancellationToken ct) =>
-        paper is null ? Refusal.NotFound : new Answer(await Of(paper, ct) is { } page ? ReadPaper.PaperSheet.Of(page) : null);
+    private async Task<Outcome<Answer>> ReadText(Paper? paper, CancellationToken ct) =>
+        paper is null ? Refusal.NotFound : new Answer(await LoadPage(paper, ct) is { } page ? ReadPaper.PaperSheet.Of(page) : null);
 
-    private async Task<Outcome<FileContentHttpResult>> Docx(Paper? paper, CancellationToken ct) =>
-        paper is not null && await Of(paper, ct) is { } page
+    private async Task<Outcome<FileContentHttpResult>> DownloadDocx(Paper? paper, CancellationToken ct) =>
+        paper is not null && await LoadPage(paper, ct) is { } page
             ? TypedResults.File(PaperWriter.Write(page, PaperLook.Official, db.Now), ReadPaper.DocxType, $"{page.Title} {paper.Number}.docx")
             : Refusal.NotFound;
 
-    private async Task<PaperContent?> Of(Paper paper, CancellationToken ct)
+    private async Task<PaperContent?> LoadPage(Paper paper, CancellationToken ct)
     {
-        if (await db.Set<PlainPage>().AsNoTracking().SingleOrDefaultAsync(page => page.Id == paper.Id, ct) is { } kept)
-            return PaperContent.FromJson(kept.Content);
+        if (await db.Set<PlainPage>().AsNoTracking().SingleOrDefaultAsync(page => page.Id == paper.Id, ct) is { } storedPage)
+            return PaperContent.FromJson(storedPage.Content);
         var caseId = kinds.Any(kind => kind.Type == paper.OwnerType) ? (await procedures.Find(new(paper.OwnerType, paper.OwnerId), ct))?.CaseId : paper.OwnerId;
-        return await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == caseId, ct) is { } caseFile ? PlainWords.Of(caseFile, paper, []) : null;
+        return await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == caseId, ct) is { } caseFile ? PlainWords.BuildPage(caseFile, paper, []) : null;
     }
 }

@@ -20,7 +20,7 @@ internal sealed class ServiceAddress : IDivisionScoped
     public DateOnly? SignedOn { get; set; }
 
     /// <summary>Finds the latest signed confirmation of a case.</summary>
-    public static Task<ServiceAddress?> Holding(MattersDb db, string caseId, CancellationToken ct) =>
+    public static Task<ServiceAddress?> FindLatestSigned(MattersDb db, string caseId, CancellationToken ct) =>
         db.Set<ServiceAddress>()
             .AsNoTracking()
             .Where(each => each.CaseId == caseId && each.SignedOn != null)
@@ -28,6 +28,6 @@ internal sealed class ServiceAddress : IDivisionScoped
             .FirstOrDefaultAsync(ct);
 
     /// <summary>Lists the confirmations of a case, the latest first.</summary>
-    public static Task<List<ServiceAddress>> Of(CaseWork work) =>
+    public static Task<List<ServiceAddress>> ListForCase(CaseWork work) =>
         work.Db.Set<ServiceAddress>().Where(each => each.CaseId == work.Case.Id).OrderByDescending(each => each.Ordinal).ToListAsync(work.Cancellation);
 }

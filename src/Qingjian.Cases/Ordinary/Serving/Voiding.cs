@@ -7,8 +7,8 @@ internal static class Voiding
     public static async Task<Refusal?> Void(this CaseWork work, Paper paper, string reason)
     {
         await work.Db.Cancel(paper, reason, work.Cancellation);
-        await work.TellStamping(paper);
-        return await Announcement.End(work, paper, work.Today, "文书作废");
+        await work.NotifyStamping(paper);
+        return await Announcement.EndNoticePeriod(work, paper, work.Today, "文书作废");
     }
 
     /// <summary>Voids the unserved papers of these kinds, except those issued by the current action.</summary>

@@ -5,21 +5,21 @@ namespace Qingjian.Cases.Ordinary.Serving;
 /// <summary>The requirements of each of the seven methods of service (办法30 arts 59, 60; 处罚法 art 61, which refers to the 民事诉讼法).</summary>
 internal static class WaysOfService
 {
-    private const string Ways = "《生态环境行政处罚办法》第五十九条、《行政处罚法》第六十一条";
+    private const string WaysArticle = "《生态环境行政处罚办法》第五十九条、《行政处罚法》第六十一条";
 
     public static readonly Rule<(CaseWork Work, Paper Paper, ServePaper.Request Ask)>[] Rules =
     [
         new("unstamped", "电子送达的文书已经盖章", "", async it =>
-            it.Ask.Method == ServiceMethod.Electronic ? await it.Work.Db.LacksStamp(it.Paper, it.Ask.ReceivedOn, it.Work.Cancellation) : null
+            it.Ask.Method == ServiceMethod.Electronic ? await it.Work.Db.CheckStampedInTime(it.Paper, it.Ask.ReceivedOn, it.Work.Cancellation) : null
         )
         {
             Field = "method",
         },
-        new("field-unfit", "送达方式是法定的七种之一", Ways, it => !Enum.IsDefined(it.Ask.Method), "请选择送达方式。") { Field = "method" },
+        new("field-unfit", "送达方式是法定的七种之一", WaysArticle, it => !Enum.IsDefined(it.Ask.Method), "请选择送达方式。") { Field = "method" },
         new(
             "required",
             "留置送达写明拒收理由",
-            Ways,
+            WaysArticle,
             it => it.Ask.Method == ServiceMethod.Left && string.IsNullOrWhiteSpace(it.Ask.RefusalReason),
             "留置送达须写明拒收理由。"
         )
@@ -29,36 +29,36 @@ internal static class WaysOfService
         new(
             "left-unproved",
             "留置送达有见证人，或者有照片、录像",
-            Ways,
+            WaysArticle,
             it => it.Ask.Method == ServiceMethod.Left && string.IsNullOrWhiteSpace(it.Ask.Witness) && it.Ask.ProofFileId is null,
             "留置送达须有见证人，或者上传记录送达过程的照片、录像。"
         )
         {
             Field = "witness",
         },
-        new("no-carrier", "邮寄送达写明邮件号码", Ways, it => it.Ask.Method == ServiceMethod.Post && Unnamed(it.Ask), "邮寄送达须写明邮件号码。")
+        new("no-carrier", "邮寄送达写明邮件号码", WaysArticle, it => it.Ask.Method == ServiceMethod.Post && LacksCarrier(it.Ask), "邮寄送达须写明邮件号码。")
         {
             Field = "through",
         },
         new(
             "no-postal-receipt",
             "邮寄送达有回执",
-            Ways,
+            WaysArticle,
             it => it.Ask.Method == ServiceMethod.Post && it.Ask.ProofFileId is null,
             "邮寄送达以回执上的收件日期为准，请上传回执。"
         )
         {
             Field = "proofFileId",
         },
-        new("no-carrier", "委托送达写明受委托的机关", Ways, it => it.Ask.Method == ServiceMethod.Entrusted && Unnamed(it.Ask), "委托送达须写明受委托的机关。")
+        new("no-carrier", "委托送达写明受委托的机关", WaysArticle, it => it.Ask.Method == ServiceMethod.Entrusted && LacksCarrier(it.Ask), "委托送达须写明受委托的机关。")
         {
             Field = "through",
         },
         new(
             "no-carrier",
             "转交送达写明转交的机关或者单位",
-            Ways,
-            it => it.Ask.Method == ServiceMethod.Forwarded && Unnamed(it.Ask),
+            WaysArticle,
+            it => it.Ask.Method == ServiceMethod.Forwarded && LacksCarrier(it.Ask),
             "转交送达须写明代为转交的机关或者单位。"
         )
         {
@@ -68,7 +68,7 @@ internal static class WaysOfService
             "no-confirmation",
             "电子送达经当事人事先同意并签订确认书",
             "《行政处罚法》第六十一条第二款",
-            async it => it.Ask.Method == ServiceMethod.Electronic && await Agreed(it.Work, it.Ask) is null,
+            async it => it.Ask.Method == ServiceMethod.Electronic && await FindAgreedAddress(it.Work, it.Ask) is null,
             "电子送达须当事人事先同意并签订确认书。请先办理“送达地址确认”并登记签名的确认书，或者改用其他方式。"
         )
         {
@@ -88,14 +88,14 @@ internal static class WaysOfService
             "not-announced",
             "公告送达已经发出公告",
             "《民事诉讼法》第九十五条",
-            async it => it.Ask.Method == ServiceMethod.PublicNotice && await Announcement.Of(it.Work, it.Paper) is null,
+            async it => it.Ask.Method == ServiceMethod.PublicNotice && await Announcement.FindForPaper(it.Work, it.Paper) is null,
             "公告送达须先发出公告。请在这份文书旁点“公告”，期满后再登记送达。"
         )
         {
             Field = "method",
         },
         new("received-day", "刊登日期不早于公告写明的日期", "", async it =>
-            it.Ask.Method == ServiceMethod.PublicNotice && await Announcement.Of(it.Work, it.Paper) is { } notice && it.Ask.ReceivedOn < notice.PublishedOn
+            it.Ask.Method == ServiceMethod.PublicNotice && await Announcement.FindForPaper(it.Work, it.Paper) is { } notice && it.Ask.ReceivedOn < notice.PublishedOn
                 ? $"刊登日期不能早于公告写明的{BeijingTime.InChinese(notice.PublishedOn)}。"
                 : null
         )
@@ -115,17 +115,17 @@ internal static class WaysOfService
     ];
 
     /// <summary>The channel or body through which the paper was served; empty if it was handed over or left.</summary>
-    public static async Task<string> Through(CaseWork work, Paper paper, ServePaper.Request request) =>
+    public static async Task<string> DescribeChannel(CaseWork work, Paper paper, ServePaper.Request request) =>
         request.Method switch
         {
             ServiceMethod.Post or ServiceMethod.Entrusted or ServiceMethod.Forwarded => UserInput.Line(request.Through),
-            ServiceMethod.Electronic => (await Agreed(work, request))!,
-            ServiceMethod.PublicNotice => $"{(await Announcement.Of(work, paper))!.Medium}，{BeijingTime.InChinese(request.ReceivedOn)}刊登",
+            ServiceMethod.Electronic => (await FindAgreedAddress(work, request))!,
+            ServiceMethod.PublicNotice => $"{(await Announcement.FindForPaper(work, paper))!.Medium}，{BeijingTime.InChinese(request.ReceivedOn)}刊登",
             _ => "",
         };
 
-    private static bool Unnamed(ServePaper.Request request) => UserInput.Line(request.Through).Length == 0;
+    private static bool LacksCarrier(ServePaper.Request request) => UserInput.Line(request.Through).Length == 0;
 
-    private static async Task<string?> Agreed(CaseWork work, ServePaper.Request request) =>
-        (await ServiceAddress.Of(work)).Find(each => each.SignedOn <= request.ReceivedOn)?.Electronic;
+    private static async Task<string?> FindAgreedAddress(CaseWork work, ServePaper.Request request) =>
+        (await ServiceAddress.ListForCase(work)).Find(each => each.SignedOn <= request.ReceivedOn)?.Electronic;
 }

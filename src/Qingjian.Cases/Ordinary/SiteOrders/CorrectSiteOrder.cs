@@ -19,7 +19,7 @@ internal sealed class CorrectSiteOrder(MattersDb db, Rulebook book)
         if (!correction.IsPreview)
             await work.Issue(
                 "DOC36",
-                _ => [.. ServiceProof.Blocks(order.Cause, order.PartyName, paper, service), ServiceProof.Correction(service, correction.Reason)],
+                _ => [.. ServiceProof.Blocks(order.Cause, order.PartyName, paper, service), ServiceProof.BuildCorrectionNote(service, correction.Reason)],
                 correctsId: service.ProofPaperId
             );
         return null;

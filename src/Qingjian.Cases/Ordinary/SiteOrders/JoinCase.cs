@@ -9,15 +9,15 @@ internal sealed class JoinCase(MattersDb db) : EntityAction<SiteOrder, JoinCase.
         [FormField("立案文号", Optional = true, Hint = "这个当事人有几个在办案件时才填")] string? CaseNumber = null
     ) : IRequest, IHasReason;
 
-    public override async Task<bool> IsOffered(SiteOrder entity, UnitOfWork work) => await Cases(entity, work.Cancellation) is [_, ..];
+    public override async Task<bool> IsOffered(SiteOrder entity, UnitOfWork work) => await ListCandidateCases(entity, work.Cancellation) is [_, ..];
 
     public override async Task<Refusal?> Execute(SiteOrder entity, Request request, UnitOfWork work)
     {
-        var (all, number) = (await Cases(entity, work.Cancellation), UserInput.Text(request.CaseNumber));
-        if (all.Count == 0)
+        var (candidates, number) = (await ListCandidateCases(entity, work.Cancellation), UserInput.Text(request.CaseNumber));
+        if (candidates.Count == 0)
             return Refusal.Of("no-case", "这个当事人没有在办的案件。这次检查批准立案时会自动并入。");
-        if (all.FindAll(each => number.Length == 0 || each.Number == number) is not [var caseFile])
-            return Refusal.OfField("which-case", "caseNumber", $"请填写其中一个：{string.Join('、', all.Select(each => each.Number))}。");
+        if (candidates.FindAll(each => number.Length == 0 || each.Number == number) is not [var caseFile])
+            return Refusal.OfField("which-case", "caseNumber", $"请填写其中一个：{string.Join('、', candidates.Select(each => each.Number))}。");
         if (!work.Caller.May(Permission.DispatchTasks) && !caseFile.IsHandledBy(work.Caller.PersonId))
             return Refusal.OfCaller("not-handler", "由案件的承办人或者执法机构负责人并入。");
         if (!caseFile.HasRoomFor(entity))
@@ -29,10 +29,10 @@ internal sealed class JoinCase(MattersDb db) : EntityAction<SiteOrder, JoinCase.
 
     // The case of the order's own visit, or else the running cases against its party. The party is stored encrypted, so the search uses the title, which begins
     // with its name.
-    private async Task<List<Case>> Cases(SiteOrder order, CancellationToken ct) =>
-        await db.CaseOf(order, ct) is { } own
-            ? [own]
-            : (await db.Running().Where(caseFile => caseFile.Division == order.Division && caseFile.Title.StartsWith(order.PartyName)).ToListAsync(ct)).FindAll(caseFile =>
+    private async Task<List<Case>> ListCandidateCases(SiteOrder order, CancellationToken ct) =>
+        await db.FindCaseFor(order, ct) is { } visitCase
+            ? [visitCase]
+            : (await db.RunningCases().Where(caseFile => caseFile.Division == order.Division && caseFile.Title.StartsWith(order.PartyName)).ToListAsync(ct)).FindAll(caseFile =>
                 caseFile.Party.Name == order.PartyName
             );
 }

@@ -44,19 +44,19 @@ internal sealed class OrderWording(MattersDb db, Rulebook book, Quotation quotat
     public async Task<Ok<Edition>> Read(string? have, CancellationToken ct)
     {
         var limits = book.DeadlinesOn(db.Today)!;
-        var bureaus = (await officers.Agencies(ct)).Where(each => each.Kind == OrganisationKind.Bureau).Select(each => each.AsAgency(null));
-        var power = quotation.Into([Passages.Body(CaseText.Article(RectificationOrder.Power))], RectificationOrder.Power, RectificationOrder.Power, db.Today);
+        var bureaus = (await officers.ListAgencies(ct)).Where(each => each.Kind == OrganisationKind.Bureau).Select(each => each.AsAgency(null));
+        var power = quotation.InsertQuotes([Passages.Body(CaseText.FormatArticle(RectificationOrder.LegalAuthority))], RectificationOrder.LegalAuthority, RectificationOrder.LegalAuthority, db.Today);
         var issuers = new List<Issuer>();
         foreach (var bureau in bureaus)
             issuers.Add(
-                new(bureau.Name, bureau.DocumentPrefix, bureau.Address, bureau.Phone, CaseText.Remedies(bureau, limits))
+                new(bureau.Name, bureau.DocumentPrefix, bureau.Address, bureau.Phone, CaseText.DescribeRemedies(bureau, limits))
                 {
-                    Leads = (await numbers.Of(db, bureau, ct)).ConvertAll(series => series.Lead),
+                    Leads = (await numbers.ListSeries(db, bureau, ct)).ConvertAll(series => series.Lead),
                 }
             );
         var content = new Content(
             issuers,
-            await Grounds(db.Caller.DivisionCode, db.Today, null, ct),
+            await ListGrounds(db.Caller.DivisionCode, db.Today, null, ct),
             ((Paragraph)power[0]).Text,
             limits[SiteOrder.Clock].Limit,
             limits[SiteOrder.Clock].LimitOnPaper
@@ -68,41 +68,41 @@ internal sealed class OrderWording(MattersDb db, Rulebook book, Quotation quotat
     /// <summary>Lists the grounds in force on a day, except those that another body orders, that name no duty, or that the legal office has still to
     /// confirm.</summary>
     /// <param name="keys">Null for all.</param>
-    public async Task<List<Ground>> Grounds(string division, DateOnly day, IReadOnlyList<string>? keys, CancellationToken ct)
+    public async Task<List<Ground>> ListGrounds(string division, DateOnly day, IReadOnlyList<string>? keys, CancellationToken ct)
     {
-        var rows = book.Causes(day).In(division).For(day).Where(row => !row.Basis.HigherLevel && row.Basis.Orders?.StartsWith('由') != true).ToList();
-        foreach (var digest in rows.Where(FromMemory).Select(row => row.Rule.Digest).Distinct().ToList())
-            if (await confirmations.Missing([digest], ct) is [_, ..])
-                rows.RemoveAll(row => FromMemory(row) && row.Rule.Digest == digest);
+        var rows = book.Causes(day).ForDivision(division).ListInForce(day).Where(row => !row.Basis.HigherLevel && row.Basis.Orders?.StartsWith('由') != true).ToList();
+        foreach (var digest in rows.Where(IsFromMemory).Select(row => row.Rule.Digest).Distinct().ToList())
+            if (await confirmations.ListUnconfirmed([digest], ct) is [_, ..])
+                rows.RemoveAll(row => IsFromMemory(row) && row.Rule.Digest == digest);
         return
         [
             .. from row in rows
             orderby row.Rank
             let tiers = row.Basis.Tiers.Where((tier, at) => at == 0 || tier.If is null).Select(tier => LawCandidate.Of(row, tier, day))
-            from same in tiers.GroupBy(each => (each.ViolatedLaw, each.PenaltyLaw))
-            where same.Key.ViolatedLaw.Length > 0 && keys?.Contains(same.First().Key) != false
-            select Of(row, [.. same], day),
+            from alikeTiers in tiers.GroupBy(each => (each.ViolatedLaw, each.PenaltyLaw))
+            where alikeTiers.Key.ViolatedLaw.Length > 0 && keys?.Contains(alikeTiers.First().Key) != false
+            select ToGround(row, [.. alikeTiers], day),
         ];
 
-        static bool FromMemory(Cause row) => row.Trust.Word() == "memory";
+        static bool IsFromMemory(Cause row) => row.Trust.Word() == "memory";
     }
 
     /// <summary>The key of the catalogue row of an order's first cause; null unless exactly one row valid on its day has that name.</summary>
-    public static string? RowOf(SiteOrder order, Rulebook book)
+    public static string? FindCauseKey(SiteOrder order, Rulebook book)
     {
         var (day, name) = (BeijingTime.DayOf(order.MadeAt), order.Cause.Split('；')[0]);
-        var rows = book.Causes(day).In(order.Division).For(day);
+        var rows = book.Causes(day).ForDivision(order.Division).ListInForce(day);
         return rows.Where(row => row.Basis.Tiers.Any(tier => NameOf(row, LawCandidate.Of(row, tier, day)) == name)).ToList() is [var only] ? only.Key : null;
     }
 
     private static string NameOf(Cause row, LawCandidate basis) => basis.Title ?? row.ItemName ?? row.Name;
 
-    private Ground Of(Cause row, List<LawCandidate> tiers, DateOnly day)
+    private Ground ToGround(Cause row, List<LawCandidate> tiers, DateOnly day)
     {
         var basis = tiers[0];
-        var (duty, penalty) = (CaseText.Article(basis.ViolatedLaw), CaseText.Article(basis.PenaltyLaw));
+        var (duty, penalty) = (CaseText.FormatArticle(basis.ViolatedLaw), CaseText.FormatArticle(basis.PenaltyLaw));
         var lines = quotation
-            .Into([Passages.Body($"上述行为违反了{duty}的规定。"), Passages.Body($"依据{penalty}")], basis.ViolatedLaw, basis.PenaltyLaw, day)
+            .InsertQuotes([Passages.Body($"上述行为违反了{duty}的规定。"), Passages.Body($"依据{penalty}")], basis.ViolatedLaw, basis.PenaltyLaw, day)
             .OfType<Paragraph>()
             .Select(each => each.Text)
             .ToList();
@@ -111,14 +111,14 @@ internal sealed class OrderWording(MattersDb db, Rulebook book, Quotation quotat
             row.Code,
             NameOf(row, basis),
             [.. row.Entry.Words.Union(row.Basis.Words).Append(row.Name)],
-            [.. Enum.GetValues<PartyForm>().Where(form => tiers.Exists(each => each.Terms().Fits(form)))],
+            [.. Enum.GetValues<PartyForm>().Where(form => tiers.Exists(each => each.GetTier().Fits(form)))],
             row.ValidTo,
             duty,
             lines[^1]["依据".Length..],
             lines[..^1],
             // A daily fine needs an order to stop at once (按日办法 art 8).
-            BasisText.Stopped([basis]) ?? (basis.DailyFine == true ? "停止违法行为" : null),
-            BasisText.Defied([basis])
+            BasisText.DescribeStopOrders([basis]) ?? (basis.DailyFine == true ? "停止违法行为" : null),
+            BasisText.DescribeDefiance([basis])
         );
     }
 }

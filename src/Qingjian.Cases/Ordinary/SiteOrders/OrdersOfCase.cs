@@ -8,19 +8,19 @@ namespace Qingjian.Cases.Ordinary.SiteOrders;
 internal static class OrdersOfCase
 {
     /// <summary>The cases that can take an order: not those against a responsible person, nor daily fines.</summary>
-    public static IQueryable<Case> Running(this MattersDb db) =>
+    public static IQueryable<Case> RunningCases(this MattersDb db) =>
         db.Set<Case>().Where(caseFile => caseFile.FirmCaseId == null && caseFile.OriginalId == null && CaseStateMachine.Underway.Contains(caseFile.State));
 
     /// <summary>The running case that rests on the visit of an order.</summary>
-    public static Task<Case?> CaseOf(this MattersDb db, SiteOrder order, CancellationToken ct)
+    public static Task<Case?> FindCaseFor(this MattersDb db, SiteOrder order, CancellationToken ct)
     {
-        var records = db.Inspections.Where(record => record.NotebookId == order.NotebookId).Select(record => record.Id);
-        var citing = db.Set<CaseEvidence>().Where(piece => piece.Origin == "inspection" && records.Contains(piece.OriginId)).Select(piece => piece.CaseId);
-        return db.Running().Where(caseFile => citing.Contains(caseFile.Id)).OrderBy(caseFile => caseFile.CreatedAt).ThenBy(caseFile => caseFile.Id).FirstOrDefaultAsync(ct);
+        var inspectionIds = db.Inspections.Where(record => record.NotebookId == order.NotebookId).Select(record => record.Id);
+        var citing = db.Set<CaseEvidence>().Where(piece => piece.Origin == "inspection" && inspectionIds.Contains(piece.OriginId)).Select(piece => piece.CaseId);
+        return db.RunningCases().Where(caseFile => citing.Contains(caseFile.Id)).OrderBy(caseFile => caseFile.CreatedAt).ThenBy(caseFile => caseFile.Id).FirstOrDefaultAsync(ct);
     }
 
     /// <summary>Whether the order joins the case automatically.</summary>
-    public static bool Takes(this Case caseFile, SiteOrder order) => UserInput.NameKey(caseFile.Party.Name) == UserInput.NameKey(order.PartyName) && caseFile.HasRoomFor(order);
+    public static bool JoinsAutomatically(this Case caseFile, SiteOrder order) => UserInput.NameKey(caseFile.Party.Name) == UserInput.NameKey(order.PartyName) && caseFile.HasRoomFor(order);
 
     /// <summary>Whether the order falls before or after the case's existing rounds of rectification. Overlapping rounds would fine the same days
     /// twice.</summary>
@@ -35,16 +35,16 @@ internal static class OrdersOfCase
         var caseFile = work.Case;
         if (caseFile is not { FirmCaseId: null, OriginalId: null })
             return null;
-        var records = caseFile.Visits.Select(visit => visit.InspectionId).Append(caseFile.InspectionId).OfType<string>().ToList();
-        var books = work.Db.Inspections.Where(record => records.Contains(record.Id)).Select(record => record.NotebookId);
+        var inspectionIds = caseFile.Visits.Select(visit => visit.InspectionId).Append(caseFile.InspectionId).OfType<string>().ToList();
+        var notebookIds = work.Db.Inspections.Where(record => inspectionIds.Contains(record.Id)).Select(record => record.NotebookId);
         var waiting = await work
             .Db.Set<SiteOrder>()
             .Where(order =>
-                order.CaseId == null && order.State != SiteOrderState.Revoked && (books.Contains(order.NotebookId) || order.NotebookId == notebookId)
+                order.CaseId == null && order.State != SiteOrderState.Revoked && (notebookIds.Contains(order.NotebookId) || order.NotebookId == notebookId)
             )
             .OrderByDescending(order => order.MadeAt)
             .ToListAsync(work.Cancellation);
-        foreach (var order in waiting.Where(caseFile.Takes))
+        foreach (var order in waiting.Where(caseFile.JoinsAutomatically))
         {
             await Add(work, order);
             if (await work.RunAction<SiteOrder, FollowCase, Case>(order, caseFile) is { } why)
@@ -66,7 +66,7 @@ internal static class OrdersOfCase
             ReinspectedByName = order.ReinspectedBy,
         };
         if (order is { ReinspectedOn: { } on, Finding: { } found, FileIds.Count: > 0 })
-            await RecordReinspection.AsEvidence(work, await work.Files.FindNamed(order.FileIds, work.Cancellation), on, found);
+            await RecordReinspection.AddAsEvidence(work, await work.Files.FindNamed(order.FileIds, work.Cancellation), on, found);
         if (caseFile.Orders() is [var first, ..] && order.MadeAt < first.IssuedAt)
         {
             caseFile.EarlierOrders = [round, .. caseFile.EarlierOrders];
@@ -75,7 +75,7 @@ internal static class OrdersOfCase
         (caseFile.EarlierOrders, caseFile.Rectification) = (caseFile.Orders(), round);
         await work.StartClock(SiteOrder.Clock, order.ServedOn, await work.Db.Set<Paper>().FindAsync([order.PaperId], work.Cancellation));
         if (order.Finding is { } finding)
-            await work.EndClock(SiteOrder.Clock, ClosingApproval.Words(finding), order.ReinspectedOn);
+            await work.EndClock(SiteOrder.Clock, ClosingApproval.DescribeFinding(finding), order.ReinspectedOn);
     }
 }
 

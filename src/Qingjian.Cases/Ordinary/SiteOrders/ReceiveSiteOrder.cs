@@ -49,21 +49,21 @@ internal sealed class ReceiveSiteOrder(
         var id = SignedReceipt.RowId(officerId, request.Id);
         if (await db.Set<SiteOrder>().IgnoreQueryFilters().AnyAsync(each => each.Id == id, ct))
             return null;
-        if (!IsWhole(request))
+        if (!IsComplete(request))
             return Refusal.Of("order-incomplete", "决定书的文字与所记的当事人、改正内容或者期限不一致。请保留手机里的数据，并联系系统管理员。");
-        if (await agencies.For(visit.Division, ct) is not { } agency)
+        if (await agencies.FindForDivision(visit.Division, ct) is not { } agency)
             return Refusal.Of("no-agency", "这个区县还没有登记生态环境局，请安全管理员登记，之后会自动再试。");
-        var (signed, day) = (request.Receipt, BeijingTime.DayOf(request.MadeAt));
-        if (!(await signed.Store(files, request.Number, visit.Division, ct)).Try(out var sheet, out var why))
+        var (receipt, day) = (request.Receipt, BeijingTime.DayOf(request.MadeAt));
+        if (!(await receipt.Store(files, request.Number, visit.Division, ct)).Try(out var sheet, out var why))
             return why;
 
-        var reserved = await NumberSiteOrder.Reserved(db, visit, request.Number, ct);
+        var reserved = await NumberSiteOrder.FindReservation(db, visit, request.Number, ct);
         var order = new SiteOrder
         {
             Id = id,
             Division = visit.Division,
             NotebookId = visit.Id,
-            EnterpriseId = await SourceOf(visit, ct),
+            EnterpriseId = await FindSourceId(visit, ct),
             Number = request.Number,
             PartyName = request.PartyName,
             Cause = request.Cause,
@@ -71,53 +71,53 @@ internal sealed class ReceiveSiteOrder(
             MendBy = request.MendBy,
             MadeAt = request.MadeAt,
             OfficerIds = NameList.Of(visit.Sent.Crew.Select(each => each.PersonId).Union([visit.PersonId])),
-            Officers = string.Join('、', signed.Officers),
-            ServedOn = BeijingTime.DayOf(signed.At),
-            Receiver = signed.Receiver,
-            Relation = signed.Relation,
+            Officers = string.Join('、', receipt.Officers),
+            ServedOn = BeijingTime.DayOf(receipt.At),
+            Receiver = receipt.Receiver,
+            Relation = receipt.Relation,
             ReceiptId = sheet.Id,
-            Doubts = await Doubts(request, visit, agency, reserved, ct),
+            Doubts = await DescribeDoubts(request, visit, agency, reserved, ct),
         };
         order.SetDue(book);
-        var method = signed.RefusalReason is null ? ServiceMethod.Direct : ServiceMethod.Left;
+        var method = receipt.RefusalReason is null ? ServiceMethod.Direct : ServiceMethod.Left;
         var work = workflow.BeginCreate(order, "receive", $"现场责令改正，{BeijingTime.InChinese(order.ServedOn)}{ServiceProof.WordOf(method)}", ct);
         work.Audit.AttachFile(sheet.Id, sheet.Sha256, sheet.Size);
-        var text = request.Lines.Select((line, at) => Set(line) with { Ends = at == request.Lines.Count - 1 });
+        var text = request.Lines.Select((line, at) => ToParagraph(line) with { Ends = at == request.Lines.Count - 1 });
         Block[] words = [.. text, new SignOff(agency.Name, day)];
         var paper = reserved is not null
             ? await work.FileHandedOver("DOC15", words, agency, reserved, day)
             : await work.FileHandedOver("DOC15", words, agency, order.Number, day);
         var service = new Service(
             method,
-            signed.Receiver,
-            signed.Relation,
+            receipt.Receiver,
+            receipt.Relation,
             order.ServedOn,
-            signed.Officers,
-            signed.Witness,
-            signed.RefusalReason,
+            receipt.Officers,
+            receipt.Witness,
+            receipt.RefusalReason,
             sheet.Id,
             "",
             db.Now,
             db.Caller.Name
         )
         {
-            Place = signed.Place,
+            Place = receipt.Place,
         };
         var proof = await work.Issue("DOC36", _ => ServiceProof.Blocks(order.Cause, order.PartyName, paper, service), agency);
         (paper.Service, order.PaperId) = (service with { ProofPaperId = proof.Id }, paper.Id);
-        if (await db.CaseOf(order, ct) is { } caseFile && caseFile.Takes(order) && await work.RunAction<Case, TakeSiteOrder, SiteOrder>(caseFile, order) is null)
+        if (await db.FindCaseFor(order, ct) is { } caseFile && caseFile.JoinsAutomatically(order) && await work.RunAction<Case, TakeSiteOrder, SiteOrder>(caseFile, order) is null)
             (order.State, order.CaseId) = (SiteOrderState.InCase, caseFile.Id);
         await workflow.Commit(order, work);
         return null;
     }
 
-    private async Task<string?> SourceOf(Notebook visit, CancellationToken ct) =>
+    private async Task<string?> FindSourceId(Notebook visit, CancellationToken ct) =>
         visit.IsSighting()
             ? await db.Set<Sighting>().Where(each => each.NotebookId == visit.Id).Select(each => each.EnterpriseId).FirstOrDefaultAsync(ct)
             : await db.Inspections.Where(each => each.NotebookId == visit.Id).Select(each => each.EnterpriseId).FirstOrDefaultAsync(ct)
                 ?? await db.Tasks.EvenWithheld().Where(each => each.Id == visit.TaskId).Select(each => each.EnterpriseId).FirstOrDefaultAsync(ct);
 
-    private static Paragraph Set(Line line) =>
+    private static Paragraph ToParagraph(Line line) =>
         line.Kind switch
         {
             "heading" => Passages.Head(line.Text),
@@ -125,25 +125,25 @@ internal sealed class ReceiveSiteOrder(
             _ => Passages.Body(line.Text),
         };
 
-    private static bool Says(Request request, string words) => request.Lines.Any(line => line.Text.Contains(words, StringComparison.Ordinal));
+    private static bool ContainsText(Request request, string words) => request.Lines.Any(line => line.Text.Contains(words, StringComparison.Ordinal));
 
     // The party, demand and deadline that the office follows up must appear in the text that the party read.
-    private static bool IsWhole(Request request) =>
+    private static bool IsComplete(Request request) =>
         request is { Keys.Count: > 0 and <= 10, Lines.Count: <= 200, MadeAt.Year: >= 2000 and <= 2200, MendBy.Year: <= 2200 }
-        && SignedReceipt.Filled(100, request.Number, request.PartyName)
-        && SignedReceipt.Filled(2000, request.Cause, request.Demand)
-        && SignedReceipt.Filled(30_000, request.Lines.Select(line => line?.Text))
-        && Says(request, request.PartyName)
-        && Says(request, request.Demand)
-        && Says(request, request.MendBy == BeijingTime.DayOf(request.MadeAt) ? "立即" : $"{PaperWords.Of(request.MendBy)}前");
+        && SignedReceipt.AreFilled(100, request.Number, request.PartyName)
+        && SignedReceipt.AreFilled(2000, request.Cause, request.Demand)
+        && SignedReceipt.AreFilled(30_000, request.Lines.Select(line => line?.Text))
+        && ContainsText(request, request.PartyName)
+        && ContainsText(request, request.Demand)
+        && ContainsText(request, request.MendBy == BeijingTime.DayOf(request.MadeAt) ? "立即" : $"{PaperWords.Of(request.MendBy)}前");
 
-    private async Task<string?> Doubts(Request request, Notebook visit, Agency agency, PaperNumber? reserved, CancellationToken ct)
+    private async Task<string?> DescribeDoubts(Request request, Notebook visit, Agency agency, PaperNumber? reserved, CancellationToken ct)
     {
         var (day, doubts) = (BeijingTime.DayOf(request.MadeAt), new List<string>());
-        var grounds = await wording.Grounds(visit.Division, day, request.Keys, ct);
-        if (grounds.Count < request.Keys.Distinct().Count() || !grounds.TrueForAll(Cited))
+        var grounds = await wording.ListGrounds(visit.Division, day, request.Keys, ct);
+        if (grounds.Count < request.Keys.Distinct().Count() || !grounds.TrueForAll(IsCited))
             doubts.Add("所引条文与案由库中当天有效的不一致，手机上的法规可能没有更新。");
-        if (book.DeadlinesOn(day) is not { } limits || !Says(request, CaseText.Remedies(agency, limits)))
+        if (book.DeadlinesOn(day) is not { } limits || !ContainsText(request, CaseText.DescribeRemedies(agency, limits)))
             doubts.Add("所告知的救济途径或者期限与现在登记的不一致。");
         if (request.MendBy > day && BeijingTime.DayOf(request.Receipt.At) > request.MendBy)
             doubts.Add("送达时改正期限已经过了。");
@@ -154,14 +154,14 @@ internal sealed class ReceiveSiteOrder(
                 doubts.Add($"{member.Name}：{why.Message}");
         if (BeijingTime.DayOf(request.Receipt.At) > db.Today)
             doubts.Add("送达日期晚于服务器收到的日期，手机的时钟可能不准。");
-        if (await db.RegisteredNumber(request.Number, reserved?.PaperId, ct) is var registered && registered != request.Number)
+        if (await db.ResolveRegisteredNumber(request.Number, reserved?.PaperId, ct) is var registered && registered != request.Number)
             doubts.Add($"文号与另一份文书相同，本件登记为{registered}。如需更换文号，请撤销决定后重新作出。");
         if (await db.Set<SiteOrder>().AnyAsync(each => each.NotebookId == visit.Id && each.State != SiteOrderState.Revoked, ct))
             doubts.Add("同一次检查已有一份责令改正决定；属于重作的，请撤销前一份。");
         return doubts.Count == 0 ? null : string.Concat(doubts);
 
         // With several acts, the sentence names each act by its number, so the leading 上述 is not compared.
-        bool Cited(OrderWording.Ground ground) =>
-            ground.Paragraphs.Append(ground.Penalty).All(words => Says(request, words.StartsWith("上述", StringComparison.Ordinal) ? words[2..] : words));
+        bool IsCited(OrderWording.Ground ground) =>
+            ground.Paragraphs.Append(ground.Penalty).All(words => ContainsText(request, words.StartsWith("上述", StringComparison.Ordinal) ? words[2..] : words));
     }
 }

@@ -17,12 +17,12 @@ internal sealed class ReinspectSiteOrder(MattersDb db, FileStore files, Rulebook
     {
         if (request.On < entity.ServedOn)
             return Refusal.OfField("reinspection-day", "on", $"复查日期不能早于送达的{BeijingTime.InChinese(entity.ServedOn)}。");
-        if (await files.Lacking(request.FileIds, work.Cancellation) is { } lost)
-            return lost;
+        if (await files.CheckFileIds(request.FileIds, work.Cancellation) is { } missingFile)
+            return missingFile;
         entity.FileIds = [.. request.FileIds ?? []];
         foreach (var sheet in await files.Find(entity.FileIds, work.Cancellation))
             work.Audit.AttachFile(sheet.Id, sheet.Sha256, sheet.Size);
-        if (request.Finding == ReinspectionFinding.Continuing && request.On <= entity.MendBy && !await AtOnce(entity, work.Cancellation))
+        if (request.Finding == ReinspectionFinding.Continuing && request.On <= entity.MendBy && !await DemandsImmediateAction(entity, work.Cancellation))
         {
             entity.FindingNote = request.Note.Trim();
             entity.SetDue(book);
@@ -36,7 +36,7 @@ internal sealed class ReinspectSiteOrder(MattersDb db, FileStore files, Rulebook
     }
 
     // Before its deadline an order can be defied only if it demanded immediate action.
-    private async Task<bool> AtOnce(SiteOrder order, CancellationToken ct) =>
+    private async Task<bool> DemandsImmediateAction(SiteOrder order, CancellationToken ct) =>
         order.Demand.Contains("立即", StringComparison.Ordinal)
         || PaperContent
             .FromJson((await db.Set<Paper>().FindAsync([order.PaperId], ct))!.Content)

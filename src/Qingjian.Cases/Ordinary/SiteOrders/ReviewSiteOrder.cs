@@ -6,7 +6,7 @@ internal sealed class ReviewSiteOrder(MattersDb db) : EntityAction<SiteOrder, Em
     public override Task<bool> IsOffered(SiteOrder entity, UnitOfWork work) => Task.FromResult(entity.ReviewedBy is null);
 
     public override async Task<Refusal?> Guard(SiteOrder entity, UnitOfWork work) =>
-        work.Caller.IsAmong(NameList.In(entity.OfficerIds))
+        work.Caller.IsAmong(NameList.Split(entity.OfficerIds))
             ? Refusal.OfCaller("same-person", "这份决定是您作出的，请由没有参与的局领导、执法负责人或者监管科室人员审核。")
         : entity.ReviewedBy is { } name ? Refusal.Of("reviewed", $"{name}已经审核过了。")
         : await db.Inspections.AnyAsync(record => record.NotebookId == entity.NotebookId && record.SealedAt != null, work.Cancellation) ? null

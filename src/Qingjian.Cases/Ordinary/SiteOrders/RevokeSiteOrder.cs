@@ -17,7 +17,7 @@ internal sealed class RevokeSiteOrder(MattersDb db) : EntityAction<SiteOrder, Re
                 [
                     Passages.Flush($"{entity.PartyName}："),
                     Passages.Body(
-                        $"我局于{PaperWords.Of(BeijingTime.DayOf(entity.MadeAt))}作出《责令改正违法行为决定书》（{entity.Number}）。经审查，{Passages.Ended(request.Reason)}"
+                        $"我局于{PaperWords.Of(BeijingTime.DayOf(entity.MadeAt))}作出《责令改正违法行为决定书》（{entity.Number}）。经审查，{Passages.WithFullStop(request.Reason)}"
                     ),
                     Passages.Body("现决定撤销该决定，该决定不再执行。需要重新作出决定的，我局另行送达。"),
                     head.Sign,
@@ -34,17 +34,17 @@ internal sealed class DropSiteOrder(CaseServices services) : CaseAction<SiteOrde
     protected override async Task<Refusal?> Execute(CaseWork work, SiteOrder request)
     {
         var caseFile = work.Case;
-        var daily = await work.Db.Set<Case>().AsNoTracking().Where(each => each.OriginalId == caseFile.Id).ToListAsync(work.Cancellation);
-        if (daily.Exists(each => Stands(each) && each.Daily!.Stretches.Any(days => days.PaperId == request.PaperId)))
+        var dailyFineCases = await work.Db.Set<Case>().AsNoTracking().Where(each => each.OriginalId == caseFile.Id).ToListAsync(work.Cancellation);
+        if (dailyFineCases.Exists(each => IsInForce(each) && each.Daily!.Stretches.Any(days => days.PaperId == request.PaperId)))
             return Refusal.Of("order-fined", "已经依据这份决定提请按日连续处罚。请先撤销该案的立案或者决定。");
         if (caseFile.Rectification?.SiteOrderId == request.Id)
             await work.EndClock(SiteOrder.Clock, "决定已撤销");
-        var left = caseFile.Orders().FindAll(order => order.SiteOrderId != request.Id);
-        (caseFile.Rectification, caseFile.EarlierOrders) = (left.LastOrDefault(), [.. left.SkipLast(1)]);
+        var remainingOrders = caseFile.Orders().FindAll(order => order.SiteOrderId != request.Id);
+        (caseFile.Rectification, caseFile.EarlierOrders) = (remainingOrders.LastOrDefault(), [.. remainingOrders.SkipLast(1)]);
         work.AddHistory($"现场作出的责令改正决定 {request.Number} 已撤销。需要的请重新责令改正，引用过它的文书请补正");
         return null;
 
-        static bool Stands(Case fine) =>
+        static bool IsInForce(Case fine) =>
             fine.Decision is not null || fine.State is CaseState.Filing or CaseState.Suspended || CaseStateMachine.Undecided.Contains(fine.State);
     }
 }

@@ -98,7 +98,7 @@ internal sealed class SiteOrder : IStateful<SiteOrderState>, IHoldsFiles
 
     private IEnumerable<InboxEntry> InboxEntries()
     {
-        string[] crew = [.. NameList.In(OfficerIds)];
+        string[] crew = [.. NameList.Split(OfficerIds)];
         if (ReviewedBy is null && State != SiteOrderState.Revoked)
             yield return new("审核", MadeAt) { Permission = Permission.TriageClues, Except = crew };
         if (State == SiteOrderState.Defied)

@@ -36,9 +36,9 @@ internal static class SiteOrdersModule
 
     private static readonly StateMachine<SiteOrder, SiteOrderState> Table = new StateMachine<SiteOrder, SiteOrderState>("site-order", "现场责令改正")
         .UserAction<ReviewSiteOrder, EmptyRequest>("review", "审核无误", Permission.TriageClues, Transition.From(Open, Defied, InCase, Closed))
-        .Together()
+        .AllowInBulk()
         .UserAction<ReinspectSiteOrder, ReinspectSiteOrder.Request>("reinspect", "登记复查", Permission.HandleTasks, Transition.From(Open).Or(Defied, Closed))
-        .Singly("每次复查有自己的情况和笔录，请逐件登记。")
+        .OneAtATime("每次复查有自己的情况和笔录，请逐件登记。")
         .UserAction<ReasonRequest>("close", "另行处理后办结", Permission.TriageClues, Transition.From(Defied).To(Closed))
         .UserAction<ReopenSiteOrder, ReasonRequest>("reopen", "重新登记复查", Permission.TriageClues, Transition.From(Defied, Closed).To(Open))
         .UserAction<JoinCase, JoinCase.Request>("join", "并入案件", Permission.HandleTasks, Transition.From(Open, Defied, Closed).To(InCase))

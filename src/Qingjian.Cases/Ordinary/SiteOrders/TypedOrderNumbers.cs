@@ -5,7 +5,7 @@ namespace Qingjian.Cases.Ordinary.SiteOrders;
 /// <summary>Lists order numbers from phones that the server did not assign, so that no series assigns them again.</summary>
 internal sealed class TypedOrderNumbers(MattersDb db) : IEarlierNumbers
 {
-    public async Task<IReadOnlyList<string>> Of(int year, CancellationToken ct)
+    public async Task<IReadOnlyList<string>> ListForYear(int year, CancellationToken ct)
     {
         var digits = year.ToString(CultureInfo.InvariantCulture);
         return await db.Set<SiteOrder>()

@@ -23,7 +23,7 @@ internal static class ReadSubProcedure
     {
         if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == id, ct) is not { } caseFile || caseFile.Tracks.All(each => each.Id != track))
             return Refusal.NotFound;
-        var online = await PortalService.Consent(db, caseFile, ct) is not null;
+        var online = await PortalService.FindConsent(db, caseFile, ct) is not null;
         var papers = new List<ReadCase.PaperView>();
         foreach (var paper in await db.Set<Paper>().AsNoTracking().Where(p => p.OwnerId == track).OldestFirst().ToListAsync(ct))
             papers.Add(ReadCase.View(paper) with { Next = await workflow.NextActions(caseFile, paper, ct), ByPortal = online && paper.GoesToParty() });

@@ -9,7 +9,7 @@ namespace Qingjian.Cases.Ordinary.SubProcedures;
 internal abstract class SubProcedure : IStateful, IOfEnterprise
 {
     // How long the end of a sub-procedure stays in the inbox; a default of this program.
-    private static readonly TimeSpan Remembered = TimeSpan.FromDays(7);
+    private static readonly TimeSpan InboxRetention = TimeSpan.FromDays(7);
 
     public string Id { get; init; } = NewId.Make();
 
@@ -40,14 +40,14 @@ internal abstract class SubProcedure : IStateful, IOfEnterprise
     public abstract InboxSummary DescribeForInbox();
 
     /// <summary>What has to be done here before the case may be closed, e.g. 解除查封; null when nothing has.</summary>
-    public virtual string? BeforeClosing() => null;
+    public virtual string? DescribeClosingBlocker() => null;
 
     /// <summary>Refuses the given decision if this running sub-procedure forbids it; otherwise null.</summary>
     /// <param name="penalty">What is to be imposed; null for a decision to impose nothing.</param>
-    public virtual Refusal? BeforeDeciding(Penalty? penalty) => null;
+    public virtual Refusal? CheckCanDecide(Penalty? penalty) => null;
 
     /// <summary>Why the case can never end in a fine any more; null while it can.</summary>
-    public virtual Refusal? BarsFine() => null;
+    public virtual Refusal? CheckFineAllowed() => null;
 
     /// <summary>The title of one of the sub-procedure's papers: where the name of the kind says either-or, the alternative that applies to this
     /// sub-procedure.</summary>
@@ -60,47 +60,47 @@ internal abstract class SubProcedure : IStateful, IOfEnterprise
     public void Join(Case caseFile, DateTimeOffset at)
     {
         (CaseId, CaseNumber, PartyName, Division, EnterpriseId, BegunAt) = (caseFile.Id, caseFile.Number, caseFile.Party.Name, caseFile.Division, caseFile.EnterpriseId, at);
-        HandledBy(caseFile);
+        UpdateHandlers(caseFile);
     }
 
     /// <summary>Copies the case number once the case is filed.</summary>
-    public void Numbered(Case caseFile) => CaseNumber = caseFile.Number;
+    public void UpdateCaseNumber(Case caseFile) => CaseNumber = caseFile.Number;
 
     /// <summary>Copies the party's name after it was corrected in the case.</summary>
-    public void Renamed(Case caseFile) => PartyName = caseFile.Party.Name;
+    public void UpdatePartyName(Case caseFile) => PartyName = caseFile.Party.Name;
 
     /// <summary>Copies the case's investigators, who also handle the sub-procedure.</summary>
-    public void HandledBy(Case caseFile) => Handlers = NameList.Of(caseFile.Investigators.Select(each => each.PersonId));
+    public void UpdateHandlers(Case caseFile) => Handlers = NameList.Of(caseFile.Investigators.Select(each => each.PersonId));
 
     /// <summary>Stores the time of the last action and the earliest running deadline, for the inbox lines.</summary>
-    public virtual void Acted(DateTimeOffset at, IEnumerable<DeadlineInstance> running) =>
+    public virtual void RecordActivity(DateTimeOffset at, IEnumerable<DeadlineInstance> running) =>
         (ActedAt, DueAt) = (at, running.Where(clock => clock.Watched).Min(clock => clock.EndsAt));
 
     /// <summary>An inbox entry for the officers of the case.</summary>
-    protected InboxEntry ByOfficers(string step) =>
+    protected InboxEntry EntryForOfficers(string step) =>
         new(step, ActedAt)
         {
             Permission = Permission.ReadCases,
-            People = Officers(),
+            People = HandlerIds(),
             Due = DueAt,
             EscalatesWhenDue = true,
         };
 
     /// <summary>A temporary inbox entry that informs the officers that somebody else ended the sub-procedure: in 退回 if their request was refused, otherwise in
     /// 抄送.</summary>
-    protected InboxEntry Tells(string what, InboxBox box) => ByOfficers(what) with { Box = box, Due = null, ShowsUntil = ActedAt + Remembered };
+    protected InboxEntry NoticeForOfficers(string what, InboxBox box) => EntryForOfficers(what) with { Box = box, Due = null, ShowsUntil = ActedAt + InboxRetention };
 
     /// <summary>An inbox entry for everybody with the permission who does not handle the case.</summary>
-    protected InboxEntry By(Permission permission, string step) =>
+    protected InboxEntry EntryForOthers(Permission permission, string step) =>
         new(step, ActedAt)
         {
             Permission = permission,
-            Except = Officers(),
+            Except = HandlerIds(),
             Due = DueAt,
             EscalatesWhenDue = true,
         };
 
-    private string[] Officers() => Handlers.Split('|', StringSplitOptions.RemoveEmptyEntries);
+    private string[] HandlerIds() => Handlers.Split('|', StringSplitOptions.RemoveEmptyEntries);
 }
 
 /// <summary>How a case refers to one of its sub-procedures.</summary>

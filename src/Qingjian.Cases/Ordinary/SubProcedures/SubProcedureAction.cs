@@ -19,41 +19,41 @@ internal abstract class SubProcedureAction<T, TRequest>(CaseServices services) :
     /// <summary>Performs the action, or returns a refusal.</summary>
     protected abstract Task<Refusal?> Execute(T procedure, TRequest request, CaseWork work);
 
-    public sealed override async Task<bool> IsOffered(T entity, UnitOfWork work) => await IsOffered(entity, await OnCase(entity, work));
+    public sealed override async Task<bool> IsOffered(T entity, UnitOfWork work) => await IsOffered(entity, await LoadCaseWork(entity, work));
 
     public sealed override async Task<Refusal?> Guard(T entity, UnitOfWork work)
     {
-        var onCase = await OnCase(entity, work);
-        return Role is { } role && CaseSeparation.Check(onCase.Case.Roles, work.Caller, role) is { } same
-            ? same
-            : await Guard(entity, onCase) ?? await onCase.Check(PaperHeading.RulesFor(GetType()));
+        var caseWork = await LoadCaseWork(entity, work);
+        return Role is { } role && CaseSeparation.Check(caseWork.Case.Roles, work.Caller, role) is { } roleConflict
+            ? roleConflict
+            : await Guard(entity, caseWork) ?? await caseWork.Check(PaperHeading.RulesFor(GetType()));
     }
 
     public sealed override async Task<Refusal?> Execute(T entity, TRequest request, UnitOfWork work)
     {
-        var onCase = await OnCase(entity, work);
-        if (Role is { } role && onCase.AssignRole(role) is { } same)
-            return same;
-        if ((await onCase.Tick(request) ?? await Execute(entity, request, onCase)) is { } why)
+        var caseWork = await LoadCaseWork(entity, work);
+        if (Role is { } role && caseWork.AssignRole(role) is { } roleConflict)
+            return roleConflict;
+        if ((await caseWork.RecordTicks(request) ?? await Execute(entity, request, caseWork)) is { } why)
             return why;
-        if (services.Clocks.LateNow(entity.Id) is { } late)
+        if (services.Clocks.DescribeLateSteps(entity.Id) is { } late)
             work.AddHistory($"{work.Audit.Title}（{late}）");
         work.AddEvidenceDetail(
             new
             {
-                paper = onCase.Paper?.ContentSha256,
+                paper = caseWork.Paper?.ContentSha256,
                 entity.CaseId,
-                ticks = onCase.Approval?.Items,
+                ticks = caseWork.Approval?.Items,
             }
         );
-        entity.Acted(work.Now, await services.Clocks.Running(entity.Id, work.Cancellation));
-        if (onCase.Case.OnTheSpot)
-            await services.StandIns.Keep(onCase.Case, work.Cancellation);
+        entity.RecordActivity(work.Now, await services.Clocks.FindRunning(entity.Id, work.Cancellation));
+        if (caseWork.Case.OnTheSpot)
+            await services.StandIns.CopyToPenalty(caseWork.Case, work.Cancellation);
         return null;
     }
 
     // Loads the case without query filters: anyone who sees the sub-procedure may act on it even without seeing the case, as the police do.
-    private async Task<CaseWork> OnCase(T procedure, UnitOfWork work) =>
+    private async Task<CaseWork> LoadCaseWork(T procedure, UnitOfWork work) =>
         new(
             services,
             services.Db.Set<Case>().Local.FindEntry(procedure.CaseId)?.Entity

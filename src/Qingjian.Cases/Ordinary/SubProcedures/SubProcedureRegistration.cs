@@ -3,10 +3,10 @@ namespace Qingjian.Cases.Ordinary.SubProcedures;
 /// <summary>How a feature registers a kind of sub-procedure.</summary>
 internal static class SubProcedureRegistration
 {
-    public const string Handlers = "由本案的承办人更正。";
+    public const string HandlersOnlyMessage = "由本案的承办人更正。";
 
     /// <summary>Whether the caller is not among the handlers, who alone may correct a track.</summary>
-    public static bool IsStranger(SubProcedure procedure, Caller caller) => !caller.IsAmong(NameList.In(procedure.Handlers));
+    public static bool IsNotHandler(SubProcedure procedure, Caller caller) => !caller.IsAmong(NameList.Split(procedure.Handlers));
 
     /// <summary>A track that does not wait for the service of its papers.</summary>
     public static IServiceCollection AddTrack<T>(this IServiceCollection services, StateMachine<T> stateMachine)

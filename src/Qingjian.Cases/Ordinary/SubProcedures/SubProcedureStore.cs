@@ -21,11 +21,11 @@ internal sealed record TrackLine(string Id, string Kind, string Title, string St
     public bool Mine { get; init; }
 
     /// <summary>The line as one reader sees it: his own step takes precedence over those of others.</summary>
-    public static TrackLine For(SubProcedure procedure, Caller reader, DateTimeOffset now) =>
-        procedure.DescribeForInbox().Entries.FirstOrDefault(entry => entry.Box == InboxBox.Todo && entry.IsFor(reader, now)) is { } own
+    public static TrackLine ForReader(SubProcedure procedure, Caller reader, DateTimeOffset now) =>
+        procedure.DescribeForInbox().Entries.FirstOrDefault(entry => entry.Box == InboxBox.Todo && entry.IsFor(reader, now)) is { } ownEntry
             ? Of(procedure) with
             {
-                Step = own.Step,
+                Step = ownEntry.Step,
                 Mine = true,
             }
             : Of(procedure);
@@ -45,7 +45,7 @@ internal sealed class SubProcedureStore(MattersDb db, IEnumerable<TrackKind> kin
     public string TypeOf(SubProcedure procedure) => kinds.Single(kind => kind.Row == procedure.GetType()).Type;
 
     /// <summary>The tracks of a case in the order in which they began.</summary>
-    public async Task<IReadOnlyList<SubProcedure>> Of(Case caseFile, CancellationToken ct)
+    public async Task<IReadOnlyList<SubProcedure>> ListForCase(Case caseFile, CancellationToken ct)
     {
         var procedures = new List<SubProcedure>();
         foreach (var name in caseFile.Tracks)
@@ -59,7 +59,7 @@ internal sealed class SubProcedureStore(MattersDb db, IEnumerable<TrackKind> kin
         kinds.SingleOrDefault(kind => kind.Type == name.Type) is { } known ? (SubProcedure?)await db.FindAsync(known.Row, [name.Id], ct) : null;
 
     /// <summary>The track of this id, whatever its kind; null where the caller sees none.</summary>
-    public async Task<SubProcedure?> WithId(string id, CancellationToken ct)
+    public async Task<SubProcedure?> FindById(string id, CancellationToken ct)
     {
         foreach (var kind in kinds)
             if (await db.FindAsync(kind.Row, [id], ct) is SubProcedure procedure)
@@ -68,14 +68,14 @@ internal sealed class SubProcedureStore(MattersDb db, IEnumerable<TrackKind> kin
     }
 
     /// <summary>The case ids of the tracks with the given ids, whatever their kind and area.</summary>
-    public Task<List<string>> CasesOf(string[] ids, CancellationToken ct) =>
-        OfAllKinds().Where(track => ids.Contains(track.Id)).Select(track => track.CaseId).ToListAsync(ct);
+    public Task<List<string>> ListCaseIds(string[] ids, CancellationToken ct) =>
+        QueryAllTracks().Where(track => ids.Contains(track.Id)).Select(track => track.CaseId).ToListAsync(ct);
 
     /// <summary>Ids of the tracks of an officer's cases, whatever their kind and area.</summary>
-    public Task<List<string>> HandledBy(string personId, CancellationToken ct) =>
-        OfAllKinds().Where(track => track.Handlers.Contains(personId)).Select(track => track.Id).ToListAsync(ct);
+    public Task<List<string>> ListIdsHandledBy(string personId, CancellationToken ct) =>
+        QueryAllTracks().Where(track => track.Handlers.Contains(personId)).Select(track => track.Id).ToListAsync(ct);
 
-    private IQueryable<OfCase> OfAllKinds()
+    private IQueryable<OfCase> QueryAllTracks()
     {
         var all = string.Join(
             " UNION ALL ",
@@ -87,10 +87,10 @@ internal sealed class SubProcedureStore(MattersDb db, IEnumerable<TrackKind> kin
     }
 
     /// <summary>Notifies the track that owns a paper that the paper was served.</summary>
-    public async Task<Refusal?> Served(CaseWork work, Paper paper, DateOnly on)
+    public async Task<Refusal?> NotifyServed(CaseWork work, Paper paper, DateOnly on)
     {
         var name = new TrackName(paper.OwnerType, paper.OwnerId);
-        return KindOf(name).Served is { } tell ? await tell(work, (await Find(name, work.Cancellation))!, new(paper, on)) : null;
+        return KindOf(name).Served is { } onServed ? await onServed(work, (await Find(name, work.Cancellation))!, new(paper, on)) : null;
     }
 
     private sealed record OfCase(string Id, string CaseId, string Handlers);

@@ -30,7 +30,7 @@ internal static class ListClocks
     /// <summary>How many clocks end on a Beijing day.</summary>
     internal sealed record Day(DateOnly On, bool Workday, int Count);
 
-    private sealed class Running
+    private sealed class RunningClock
     {
         public required string Id { get; init; }
 
@@ -39,12 +39,12 @@ internal static class ListClocks
         public required EntityLine Thing { get; init; }
     }
 
-    private static readonly ListDefinition<Running, Row> Definition = new("办案期限", Permission.ReadCases, ("deadline.export", "deadline", "list"), WithTabs)
+    private static readonly ListDefinition<RunningClock, Row> Definition = new("办案期限", Permission.ReadCases, ("deadline.export", "deadline", "list"), WithTabs)
     {
         Texts = [each => each.Thing.Title, each => each.Clock.Name],
         County = each => each.Clock.Division,
         Topic = "cases",
-        ToRows = (IReadOnlyList<Running> found, Clocks clocks) => Task.FromResult(Rows(found, clocks)),
+        ToRows = (IReadOnlyList<RunningClock> found, Clocks clocks) => Task.FromResult(BuildRows(found, clocks)),
         Sort = "due",
         OnlyOwnOrders = true,
         Orders =
@@ -66,12 +66,12 @@ internal static class ListClocks
     public static void Map(RouteGroupBuilder clocks)
     {
         Definition.Map<Filter>(clocks);
-        clocks.MapGet("/days", Days).Requires(Permission.ReadCases).WithSummary("按日统计将到的办案期限");
+        clocks.MapGet("/days", CountByDay).Requires(Permission.ReadCases).WithSummary("按日统计将到的办案期限");
     }
 
-    private static Tabbed<Running> WithTabs(ListQuery query, Filter filter, MattersDb db, Clocks clocks) => new(Found(query, filter, db, clocks), TabsOf(db));
+    private static Tabbed<RunningClock> WithTabs(ListQuery query, Filter filter, MattersDb db, Clocks clocks) => new(QueryClocks(query, filter, db, clocks), TabsOf(db));
 
-    private static async Task<Ok<List<Day>>> Days(
+    private static async Task<Ok<List<Day>>> CountByDay(
         [AsParameters] ListQuery query,
         [AsParameters] Filter filter,
         MattersDb db,
@@ -82,7 +82,7 @@ internal static class ListClocks
     {
         var today = db.Today;
         var counts = await Definition
-            .Narrowed(Found(query with { From = today, To = today.AddDays(DaysAhead - 1) }, filter, db, clocks), query)
+            .ApplyFilters(QueryClocks(query with { From = today, To = today.AddDays(DaysAhead - 1) }, filter, db, clocks), query)
             .GroupBy(each => each.Clock.DueOn)
             .Select(day => new { day.Key, Count = day.Count() })
             .ToDictionaryAsync(day => day.Key!.Value, day => day.Count, ct);
@@ -90,12 +90,12 @@ internal static class ListClocks
             Enumerable
                 .Range(0, DaysAhead)
                 .Select(today.AddDays)
-                .Select(day => new Day(day, book.Calendar.On(day)?.IsWorkday != false, counts.GetValueOrDefault(day)))
+                .Select(day => new Day(day, book.Calendar.FindDay(day)?.IsWorkday != false, counts.GetValueOrDefault(day)))
                 .ToList()
         );
     }
 
-    private static IQueryable<Running> Found(ListQuery query, Filter filter, MattersDb db, Clocks clocks)
+    private static IQueryable<RunningClock> QueryClocks(ListQuery query, Filter filter, MattersDb db, Clocks clocks)
     {
         var today = db.Today;
         var running = db.Set<DeadlineInstance>()
@@ -117,7 +117,7 @@ internal static class ListClocks
             clock => new { Type = clock.OwnerType, Id = clock.OwnerId },
             entity => new { entity.Type, entity.Id },
             (clock, entity) =>
-                new Running
+                new RunningClock
                 {
                     Id = clock.Id,
                     Clock = clock,
@@ -126,7 +126,7 @@ internal static class ListClocks
         );
     }
 
-    private static Tabs<Running> TabsOf(MattersDb db)
+    private static Tabs<RunningClock> TabsOf(MattersDb db)
     {
         var (now, today) = (db.Now, db.Today);
         var near = today.AddDays(NearDays);
@@ -139,7 +139,7 @@ internal static class ListClocks
         };
     }
 
-    private static List<Row> Rows(IReadOnlyList<Running> found, Clocks clocks)
+    private static List<Row> BuildRows(IReadOnlyList<RunningClock> found, Clocks clocks)
     {
         clocks.BringUpToToday(found.Select(each => each.Clock));
         return

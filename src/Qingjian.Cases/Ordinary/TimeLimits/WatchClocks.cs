@@ -18,8 +18,8 @@ internal sealed class WatchClocks(MattersDb db, Clocks clocks) : IRecurringJob
     public async Task Run(CancellationToken ct)
     {
         var today = db.Today;
-        var (soon, shifted) = (today.AddDays(DeadlineInstance.WarnDays), today.AddDays(DeadlineInstance.WarnDays + LongestShift));
-        var own = clocks
+        var (soon, latestDueOn) = (today.AddDays(DeadlineInstance.WarnDays), today.AddDays(DeadlineInstance.WarnDays + LongestShift));
+        var agencyLimitKeys = clocks
             .Limits(today)
             .All.Where(limit => limit.Side is DeadlineSide.Agency or DeadlineSide.Power)
             .Select(limit => limit.Key)
@@ -29,9 +29,9 @@ internal sealed class WatchClocks(MattersDb db, Clocks clocks) : IRecurringJob
             .AsNoTracking()
             .Where(clock =>
                 clock.DoneOn == null
-                && clock.DueOn <= shifted
+                && clock.DueOn <= latestDueOn
                 && clock.UnshiftedOn <= soon
-                && own.Contains(clock.Key)
+                && agencyLimitKeys.Contains(clock.Key)
                 && (clock.WarnedOn == null || clock.WarnedOn <= clock.DueOn)
             )
             .ToListAsync(ct);

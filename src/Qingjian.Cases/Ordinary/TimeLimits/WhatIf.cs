@@ -32,37 +32,37 @@ internal static class WhatIf
 
     public static void Map(RouteGroupBuilder clocks)
     {
-        clocks.MapGet("/limits", Limits).Requires(Permission.SignedIn).WithSummary("可以试算的期限");
-        clocks.MapGet("/what-if", Suppose).Requires(Permission.SignedIn).WithSummary("试算期限：假如某日送达");
+        clocks.MapGet("/limits", ListLimits).Requires(Permission.SignedIn).WithSummary("可以试算的期限");
+        clocks.MapGet("/what-if", CalculateDeadlines).Requires(Permission.SignedIn).WithSummary("试算期限：假如某日送达");
     }
 
-    private static Ok<List<Limit>> Limits(Clocks clocks, TimeProvider time) =>
+    private static Ok<List<Limit>> ListLimits(Clocks clocks, TimeProvider time) =>
         TypedResults.Ok(
-            InDays(clocks.Limits(BeijingTime.DayOf(time.GetUtcNow())))
-                .Select(rule => new Limit(rule.Key, rule.Name, EventOf(rule), rule.LimitInChinese, Steps(rule).Count, rule.Pauses.Count > 0))
+            DayBasedRules(clocks.Limits(BeijingTime.DayOf(time.GetUtcNow())))
+                .Select(rule => new Limit(rule.Key, rule.Name, EventOf(rule), rule.LimitInChinese, ExtensionSteps(rule).Count, rule.Pauses.Count > 0))
                 .ToList()
         );
 
-    private static Outcome<List<Answer>> Suppose([AsParameters] Question asked, Rulebook book)
+    private static Outcome<List<Answer>> CalculateDeadlines([AsParameters] Question asked, Rulebook book)
     {
         if (asked.On.Year > 9000 || book.DeadlinesOn(asked.On) is not { } table)
             return Refusal.OfField("what-if-day", "on", "这一天没有适用的期限表，请另选日期。");
-        if (InDays(table).FirstOrDefault(rule => rule.Key == asked.Key) is not { } limit)
+        if (DayBasedRules(table).FirstOrDefault(rule => rule.Key == asked.Key) is not { } limit)
             return Refusal.OfField("what-if-limit", "key", "没有这项期限，请从列表中选择。");
-        if (asked.Extensions < 0 || asked.Extensions > Steps(limit).Count)
+        if (asked.Extensions < 0 || asked.Extensions > ExtensionSteps(limit).Count)
             return Refusal
-                .OfField("extension-not-listed", "extensions", $"“{limit.Name}”依法最多延长{Steps(limit).Count}次（{limit.Source}），请改正次数。");
+                .OfField("extension-not-listed", "extensions", $"“{limit.Name}”依法最多延长{ExtensionSteps(limit).Count}次（{limit.Source}），请改正次数。");
         if (asked.PausedDays < 0 || asked.PausedDays > (limit.Pauses.Count > 0 ? MaxPausedDays : 0))
             return Refusal.OfField("pause-not-listed", "pausedDays", $"“{limit.Name}”不能扣除{asked.PausedDays}日（{limit.Source}），请改正天数。");
-        var own = new DeadlineRequest(limit.Key, asked.On)
+        var mainRequest = new DeadlineRequest(limit.Key, asked.On)
         {
-            Extensions = [.. Steps(limit).Take(asked.Extensions).Select(step => new ExtensionGrant(step))],
+            Extensions = [.. ExtensionSteps(limit).Take(asked.Extensions).Select(step => new ExtensionGrant(step))],
             Pauses = asked.PausedDays == 0 ? [] : [new(asked.On.AddDays(1), asked.On.AddDays(asked.PausedDays + 1), limit.Pauses[0].Reason)],
         };
-        var others = InDays(table).Where(rule => rule.Key != limit.Key && EventOf(rule) == EventOf(limit));
-        return others.Select(rule => Of(rule, new(rule.Key, asked.On))).Prepend(Of(limit, own)).ToList();
+        var others = DayBasedRules(table).Where(rule => rule.Key != limit.Key && EventOf(rule) == EventOf(limit));
+        return others.Select(rule => BuildAnswer(rule, new(rule.Key, asked.On))).Prepend(BuildAnswer(limit, mainRequest)).ToList();
 
-        Answer Of(DeadlineRule rule, DeadlineRequest request)
+        Answer BuildAnswer(DeadlineRule rule, DeadlineRequest request)
         {
             var answer = book.Deadlines.Compute(request);
             var why = DeadlineWhy.Of(answer, new WhyInput(EventOf(rule), BeijingTime.InChinese(asked.On)));
@@ -70,10 +70,10 @@ internal static class WhatIf
         }
     }
 
-    private static IEnumerable<DeadlineRule> InDays(DeadlineTable table) =>
+    private static IEnumerable<DeadlineRule> DayBasedRules(DeadlineTable table) =>
         table.All.Where(rule => rule.Calendar is not (DeadlineCalendar.Clock or DeadlineCalendar.Rate));
 
-    private static List<int> Steps(DeadlineRule rule) => [.. rule.Extensions.Where(each => each.Kind == "extend").Select(each => each.Step).Order()];
+    private static List<int> ExtensionSteps(DeadlineRule rule) => [.. rule.Extensions.Where(each => each.Kind == "extend").Select(each => each.Step).Order()];
 
     private static string EventOf(DeadlineRule rule) => rule.Backwards ? rule.EventTo : rule.EventFrom;
 }

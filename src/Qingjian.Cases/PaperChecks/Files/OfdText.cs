@@ -14,9 +14,9 @@ internal static class OfdText
     {
         if (package.Entries.Where(entry => entry.Name.EndsWith(".xml", StringComparison.OrdinalIgnoreCase)).Sum(entry => (double)entry.Length) > MaxUnpacked)
             return PaperFileText.TooLarge;
-        var root = Elements(package, "OFD.xml").Where(xml => xml.LocalName == "DocRoot").Select(Content).FirstOrDefault() ?? "";
+        var root = ReadElements(package, "OFD.xml").Where(xml => xml.LocalName == "DocRoot").Select(ReadContent).FirstOrDefault() ?? "";
         var folder = root[..(root.LastIndexOf('/') + 1)];
-        var paths = Elements(package, root)
+        var paths = ReadElements(package, root)
             .Where(xml => xml.LocalName == "Page")
             .Select(xml => xml.GetAttribute("BaseLoc"))
             .OfType<string>()
@@ -28,47 +28,47 @@ internal static class OfdText
         List<List<PrintedWords>> pages = [];
         foreach (var path in paths)
         {
-            pages.Add([.. Words(package, path.StartsWith('/') ? path : folder + path).Take(PrintedLines.MaxPieces + 1)]);
+            pages.Add([.. ReadWords(package, path.StartsWith('/') ? path : folder + path).Take(PrintedLines.MaxPieces + 1)]);
             if (pages.Sum(page => page.Sum(piece => piece.Text.Length + 1L)) > PrintedLines.MaxPieces)
                 return PaperFileText.TooLarge;
         }
-        return PrintedLines.Text(pages);
+        return PrintedLines.JoinPages(pages);
     }
 
-    private static IEnumerable<PrintedWords> Words(ZipArchive package, string path)
+    private static IEnumerable<PrintedWords> ReadWords(ZipArchive package, string path)
     {
         var (box, matrix, size, x, y) = (new double[4], new double[6], 0d, 0d, 0d);
-        foreach (var xml in Elements(package, path))
+        foreach (var xml in ReadElements(package, path))
             if (xml.LocalName == "TextObject")
-                (box, matrix, size) = (Numbers(xml, "Boundary", [0, 0, 0, 0]), Numbers(xml, "CTM", [1, 0, 0, 1, 0, 0]), Numbers(xml, "Size", [4])[0]);
+                (box, matrix, size) = (ParseNumbers(xml, "Boundary", [0, 0, 0, 0]), ParseNumbers(xml, "CTM", [1, 0, 0, 1, 0, 0]), ParseNumbers(xml, "Size", [4])[0]);
             // Slanted text is a watermark or a seal.
             else if (xml.LocalName == "TextCode" && Math.Abs(matrix[1]) < Math.Abs(matrix[0]) / 20)
             {
-                (x, y) = (Numbers(xml, "X", [x])[0], Numbers(xml, "Y", [y])[0]);
-                var (steps, text) = (xml.GetAttribute("DeltaX"), Content(xml));
-                var width = steps is { Length: > 0 } && text.Length > 0 ? Advance(steps, text.Length - 1) + Width(text[^1]) : text.Sum(Width);
+                (x, y) = (ParseNumbers(xml, "X", [x])[0], ParseNumbers(xml, "Y", [y])[0]);
+                var (steps, text) = (xml.GetAttribute("DeltaX"), ReadContent(xml));
+                var width = steps is { Length: > 0 } && text.Length > 0 ? SumSteps(steps, text.Length - 1) + Width(text[^1]) : text.Sum(Width);
                 var left = box[0] + matrix[4] + x * matrix[0];
                 yield return new(text, left, left + width * matrix[0], box[1] + matrix[5] + y * matrix[3], size * Math.Abs(matrix[3]));
             }
 
-        double Width(char sign) => char.IsAscii(sign) ? size / 2 : size;
+        double Width(char character) => char.IsAscii(character) ? size / 2 : size;
     }
 
     // "g 3 5.6" stands for three steps of 5.6.
-    private static double Advance(string steps, int count)
+    private static double SumSteps(string steps, int count)
     {
-        var (words, sum, left) = (steps.Split(' ', 3000, StringSplitOptions.RemoveEmptyEntries), 0d, (double)count);
-        for (var at = 0; at < words.Length && left > 0; at++)
+        var (words, sum, remaining) = (steps.Split(' ', 3000, StringSplitOptions.RemoveEmptyEntries), 0d, (double)count);
+        for (var at = 0; at < words.Length && remaining > 0; at++)
         {
             var repeated = words[at] == "g" && at + 2 < words.Length;
-            var times = repeated ? Math.Clamp(Number(words[at + 1]), 0, left) : 1;
+            var times = repeated ? Math.Clamp(ParseNumber(words[at + 1]), 0, remaining) : 1;
             at += repeated ? 2 : 0;
-            (sum, left) = (sum + times * Number(words[at]), left - times);
+            (sum, remaining) = (sum + times * ParseNumber(words[at]), remaining - times);
         }
         return sum;
     }
 
-    private static IEnumerable<XmlReader> Elements(ZipArchive package, string path)
+    private static IEnumerable<XmlReader> ReadElements(ZipArchive package, string path)
     {
         var name = path.Trim().Replace("./", "", StringComparison.Ordinal).TrimStart('/');
         var part = package.Entries.FirstOrDefault(entry => entry.FullName.Replace('\\', '/').TrimStart('/').Equals(name, StringComparison.OrdinalIgnoreCase));
@@ -86,12 +86,12 @@ internal static class OfdText
                 yield return xml;
     }
 
-    private static string Content(XmlReader xml) => !xml.IsEmptyElement && xml.Read() ? xml.Value : "";
+    private static string ReadContent(XmlReader xml) => !xml.IsEmptyElement && xml.Read() ? xml.Value : "";
 
-    private static double[] Numbers(XmlReader xml, string name, double[] usual) =>
-        xml.GetAttribute(name)?.Split(' ', 7, StringSplitOptions.RemoveEmptyEntries) is { } words && words.Length == usual.Length
-            ? Array.ConvertAll(words, Number)
-            : usual;
+    private static double[] ParseNumbers(XmlReader xml, string name, double[] defaults) =>
+        xml.GetAttribute(name)?.Split(' ', 7, StringSplitOptions.RemoveEmptyEntries) is { } words && words.Length == defaults.Length
+            ? Array.ConvertAll(words, ParseNumber)
+            : defaults;
 
-    private static double Number(string word) => double.TryParse(word, CultureInfo.InvariantCulture, out var number) && double.IsFinite(number) ? number : 0;
+    private static double ParseNumber(string word) => double.TryParse(word, CultureInfo.InvariantCulture, out var number) && double.IsFinite(number) ? number : 0;
 }

@@ -8,55 +8,55 @@ namespace Qingjian.Cases.PaperChecks.Files;
 internal static class PaperFileText
 {
     /// <summary>The largest accepted file size, in bytes.</summary>
-    public const int Largest = 20 << 20;
+    public const int MaxBytes = 20 << 20;
 
     public const int MaxPages = 60;
 
     // A scan may contain its stamp and page numbers as text, but any real paper is longer than this.
     private const int FewestCharacters = 60;
-    private const string Instead = "请上传办案系统导出的 Word、PDF 或者 OFD，或者把文字粘贴进来。";
+    private const string UploadAdvice = "请上传办案系统导出的 Word、PDF 或者 OFD，或者把文字粘贴进来。";
 
     public static Refusal TooLarge { get; } =
-        Refusal.Of("paper-too-large", $"一个文件不能超过{Largest >> 20} MB、{MaxPages}页。请只上传文书本身，不带案卷的其他材料；扫描件不能核查。");
+        Refusal.Of("paper-too-large", $"一个文件不能超过{MaxBytes >> 20} MB、{MaxPages}页。请只上传文书本身，不带案卷的其他材料；扫描件不能核查。");
 
     public static Refusal Locked { get; } = Refusal.Of("paper-locked", "这个文件加了密码，读不出文字。请打开后另存一份不带密码的再上传。");
 
-    public static Refusal Broken { get; } = Refusal.Of("paper-broken", $"这个文件已经损坏，或者被加密软件加了密，读不出文字。{Instead}");
+    public static Refusal Broken { get; } = Refusal.Of("paper-broken", $"这个文件已经损坏，或者被加密软件加了密，读不出文字。{UploadAdvice}");
 
-    private static Refusal Scan { get; } = Refusal.Of("paper-scan", $"这是扫描件或者照片，里面没有可以读取的文字，不能核查。{Instead}");
+    private static Refusal ScanRefusal { get; } = Refusal.Of("paper-scan", $"这是扫描件或者照片，里面没有可以读取的文字，不能核查。{UploadAdvice}");
 
-    private static Refusal Old { get; } =
+    private static Refusal OldFormatRefusal { get; } =
         Refusal.Of("paper-old-format", "这是旧格式的文件（.doc、.wps、.rtf）。请用 Word 或者 WPS 打开，另存为 .docx 后再上传。");
 
-    private static Refusal Packed { get; } = Refusal.Of("paper-packed", "这是压缩包或者表格，不是文书。压缩包请先解压，再选择整个文件夹。");
+    private static Refusal ArchiveRefusal { get; } = Refusal.Of("paper-packed", "这是压缩包或者表格，不是文书。压缩包请先解压，再选择整个文件夹。");
 
-    private static Refusal Empty { get; } = Refusal.Of("paper-empty", "这个文件里几乎没有文字。请核对是不是选错了文件。");
+    private static Refusal EmptyRefusal { get; } = Refusal.Of("paper-empty", "这个文件里几乎没有文字。请核对是不是选错了文件。");
 
     public static Outcome<string> Read(byte[] bytes) =>
         bytes switch
         {
-            [] => Empty,
-            [(byte)'P', (byte)'K', ..] => OfPackage(bytes),
-            [0xD0, 0xCF, 0x11, 0xE0, ..] => bytes.AsSpan().IndexOf(Encoding.Unicode.GetBytes("EncryptedPackage")) >= 0 ? Locked : Old,
-            [0xFF, 0xD8, 0xFF, ..] or [0x89, 0x50, 0x4E, 0x47, ..] or [0x49, 0x49, 0x2A, 0, ..] or [0x4D, 0x4D, 0, 0x2A, ..] or [0x42, 0x4D, ..] => Scan,
-            [0x52, 0x61, 0x72, 0x21, ..] or [0x37, 0x7A, 0xBC, 0xAF, ..] => Packed,
-            _ when bytes.AsSpan(0, Math.Min(bytes.Length, 1024)).IndexOf("%PDF-"u8) >= 0 => Legible(PdfText.Read(bytes), Scan),
-            _ => OfText(bytes),
+            [] => EmptyRefusal,
+            [(byte)'P', (byte)'K', ..] => ReadPackage(bytes),
+            [0xD0, 0xCF, 0x11, 0xE0, ..] => bytes.AsSpan().IndexOf(Encoding.Unicode.GetBytes("EncryptedPackage")) >= 0 ? Locked : OldFormatRefusal,
+            [0xFF, 0xD8, 0xFF, ..] or [0x89, 0x50, 0x4E, 0x47, ..] or [0x49, 0x49, 0x2A, 0, ..] or [0x4D, 0x4D, 0, 0x2A, ..] or [0x42, 0x4D, ..] => ScanRefusal,
+            [0x52, 0x61, 0x72, 0x21, ..] or [0x37, 0x7A, 0xBC, 0xAF, ..] => ArchiveRefusal,
+            _ when bytes.AsSpan(0, Math.Min(bytes.Length, 1024)).IndexOf("%PDF-"u8) >= 0 => RequireLegible(PdfText.Read(bytes), ScanRefusal),
+            _ => ReadPlainText(bytes),
         };
 
-    private static Outcome<string> OfPackage(byte[] bytes)
+    private static Outcome<string> ReadPackage(byte[] bytes)
     {
         try
         {
             using var package = new ZipArchive(new MemoryStream(bytes));
-            bool Holds(string name) => package.Entries.Any(entry => entry.FullName.Replace('\\', '/').StartsWith(name, StringComparison.OrdinalIgnoreCase));
-            if (package.Entries.Any(entry => entry.IsEncrypted) || Holds("Encryptions.xml"))
+            bool HasEntry(string name) => package.Entries.Any(entry => entry.FullName.Replace('\\', '/').StartsWith(name, StringComparison.OrdinalIgnoreCase));
+            if (package.Entries.Any(entry => entry.IsEncrypted) || HasEntry("Encryptions.xml"))
                 return Locked;
-            if (Holds("OFD.xml"))
-                return Legible(OfdText.Read(package), Scan);
-            if (!Holds("word/document.xml"))
-                return Packed;
-            return WordText.Read(bytes) is { } words ? Legible(words, Holds("word/media/") ? Scan : Empty) : TooLarge;
+            if (HasEntry("OFD.xml"))
+                return RequireLegible(OfdText.Read(package), ScanRefusal);
+            if (!HasEntry("word/document.xml"))
+                return ArchiveRefusal;
+            return WordText.Read(bytes) is { } words ? RequireLegible(words, HasEntry("word/media/") ? ScanRefusal : EmptyRefusal) : TooLarge;
         }
         catch (Exception fault) when (fault is InvalidDataException or XmlException or IOException or NotSupportedException or ArgumentException)
         {
@@ -65,25 +65,25 @@ internal static class PaperFileText
     }
 
     // Systems often export a web page or Word's old XML under the name .doc.
-    private static Outcome<string> OfText(byte[] bytes)
+    private static Outcome<string> ReadPlainText(byte[] bytes)
     {
         if (
             bytes.AsSpan().StartsWith("{\\rtf"u8)
             || bytes.AsSpan().StartsWith("MIME-Version"u8)
             || bytes.AsSpan(0, Math.Min(bytes.Length, 400)).IndexOf("<?mso-application"u8) >= 0
         )
-            return Old;
-        return EncodedText.Read(bytes) is { } text && !text.Contains('\0', StringComparison.Ordinal) ? Legible(StatuteFile.WithoutTags(text), Empty) : Broken;
+            return OldFormatRefusal;
+        return EncodedText.Read(bytes) is { } text && !text.Contains('\0', StringComparison.Ordinal) ? RequireLegible(StatuteFile.StripTags(text), EmptyRefusal) : Broken;
     }
 
-    private static Outcome<string> Legible(Outcome<string> read, Refusal blank)
+    private static Outcome<string> RequireLegible(Outcome<string> read, Refusal blankRefusal)
     {
         if (!read.Try(out var text, out var why))
             return why;
-        var (chinese, signs) = (text.Count(sign => sign is >= '\u4e00' and <= '\u9fff'), text.Count(sign => !char.IsWhiteSpace(sign)));
-        return signs > 4 * FewestCharacters && chinese * 4 < signs
-                ? Refusal.Of("paper-garbled", $"这个文件里读出的不是中文，可能是字体没有带文字编码。{Instead}")
-            : chinese < FewestCharacters ? blank
+        var (chineseCount, characterCount) = (text.Count(sign => sign is >= '\u4e00' and <= '\u9fff'), text.Count(sign => !char.IsWhiteSpace(sign)));
+        return characterCount > 4 * FewestCharacters && chineseCount * 4 < characterCount
+                ? Refusal.Of("paper-garbled", $"这个文件里读出的不是中文，可能是字体没有带文字编码。{UploadAdvice}")
+            : chineseCount < FewestCharacters ? blankRefusal
             : text;
     }
 }

@@ -18,11 +18,11 @@ internal static class PdfText
             List<List<PrintedWords>> pages = [];
             foreach (var page in document.GetPages())
             {
-                pages.Add([.. page.Letters.Where(letter => letter.TextOrientation == TextOrientation.Horizontal).Select(Printed)]);
+                pages.Add([.. page.Letters.Where(letter => letter.TextOrientation == TextOrientation.Horizontal).Select(ToPrintedWords)]);
                 if (filters.Spent || pages.Sum(each => each.Count) > PrintedLines.MaxPieces)
                     return PaperFileText.TooLarge;
             }
-            return PrintedLines.Text(pages);
+            return PrintedLines.JoinPages(pages);
         }
         // The library reports a damaged file by exceptions of many kinds.
         catch (Exception fault) when (fault is not OutOfMemoryException)
@@ -33,6 +33,6 @@ internal static class PdfText
         }
     }
 
-    private static PrintedWords Printed(Letter letter) =>
+    private static PrintedWords ToPrintedWords(Letter letter) =>
         new(letter.Value, letter.StartBaseLine.X, letter.EndBaseLine.X, -letter.StartBaseLine.Y, Math.Max(letter.PointSize, letter.Width));
 }

@@ -15,18 +15,18 @@ internal static partial class PrintedLines
     private static partial Regex PageNumber { get; }
 
     /// <summary>The text of the pages without their numbers and running heads. A line that reaches the right margin goes on in the next.</summary>
-    public static string Text(IEnumerable<List<PrintedWords>> pages)
+    public static string JoinPages(IEnumerable<List<PrintedWords>> pages)
     {
-        var all = pages.Select(LinesOf).Where(page => page.Count > 0).ToList();
-        var running = all.SelectMany(page => new[] { page[0].Text, page[^1].Text }.Distinct())
+        var pageLines = pages.Select(GroupIntoLines).Where(page => page.Count > 0).ToList();
+        var runningHeads = pageLines.SelectMany(page => new[] { page[0].Text, page[^1].Text }.Distinct())
             .CountBy(words => words)
             .Where(each => each.Value > 1)
             .ToDictionary();
-        var lines = all.SelectMany(
+        var lines = pageLines.SelectMany(
                 (page, number) =>
                     page.Where(
                         (line, at) =>
-                            (at > 1 && at < page.Count - 2) || !(PageNumber.IsMatch(line.Text) || (running.ContainsKey(line.Text) && (number > 0 || at > 1)))
+                            (at > 1 && at < page.Count - 2) || !(PageNumber.IsMatch(line.Text) || (runningHeads.ContainsKey(line.Text) && (number > 0 || at > 1)))
                     )
             )
             .ToList();
@@ -40,14 +40,14 @@ internal static partial class PrintedLines
         var text = new StringBuilder();
         foreach (var (at, line) in lines.Index())
         {
-            var goesOn =
+            var continues =
                 at + 1 < lines.Count && lines[at + 1].Left < left + line.Size && line.Right > right - (line.Text[^1] is '。' or '：' ? 0.5 : 3) * line.Size;
-            text.Append(line.Text).Append(goesOn ? "" : "\n");
+            text.Append(line.Text).Append(continues ? "" : "\n");
         }
         return text.ToString();
     }
 
-    private static List<PrintedWords> LinesOf(List<PrintedWords> page)
+    private static List<PrintedWords> GroupIntoLines(List<PrintedWords> page)
     {
         List<List<PrintedWords>> rows = [];
         foreach (var piece in page.Where(piece => !string.IsNullOrWhiteSpace(piece.Text)).OrderBy(piece => piece.Baseline))
@@ -55,10 +55,10 @@ internal static partial class PrintedLines
                 rows[^1].Add(piece);
             else
                 rows.Add([piece]);
-        return rows.ConvertAll(row => Joined([.. row.OrderBy(piece => piece.Left)]));
+        return rows.ConvertAll(row => JoinRow([.. row.OrderBy(piece => piece.Left)]));
     }
 
-    private static PrintedWords Joined(List<PrintedWords> row)
+    private static PrintedWords JoinRow(List<PrintedWords> row)
     {
         var (text, last) = (new StringBuilder(row[0].Text), row[0]);
         // Bold type may be the same character printed again with a tiny offset.

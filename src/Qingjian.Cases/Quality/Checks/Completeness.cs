@@ -20,58 +20,58 @@ internal sealed record Completeness(IReadOnlyList<FileCheck> Checks)
     {
         (string Name, bool Applies, IEnumerable<FileFinding> Findings)[] checks =
         [
-            ("要件有证据", !file.Case.DecidedElsewhere(), Gaps(file)),
-            ("材料齐全", !file.Case.DecidedElsewhere(), Missing(file.WithEarlier())),
-            ("各步骤的条件", Unmet(file).Any(), Unmet(file)),
-            ("文书已送达", file.Papers.Any(paper => paper.ForParty), Unserved(file)),
-            ("送达有凭证", file.Papers.Any(paper => paper.Service is not null), Unproved(file)),
+            ("要件有证据", !file.Case.DecidedElsewhere(), FindEvidenceGaps(file)),
+            ("材料齐全", !file.Case.DecidedElsewhere(), FindMissingMaterial(file.WithEarlier())),
+            ("各步骤的条件", FindUnmetRules(file).Any(), FindUnmetRules(file)),
+            ("文书已送达", file.Papers.Any(paper => paper.ForParty), FindUnservedPapers(file)),
+            ("送达有凭证", file.Papers.Any(paper => paper.Service is not null), FindUnprovedServices(file)),
             ("更正送达后各步仍合期限", file.Untimely.Count > 0, file.Untimely.Select(step => new FileFinding(step, file.PathTo("papers")))),
-            ("笔录已签名", file.Visits.Count + file.Drafts.Count > 0, Unsigned(file)),
+            ("笔录已签名", file.Visits.Count + file.Drafts.Count > 0, FindUnsignedRecords(file)),
             ("执法证件有效", true, file.Uncertified),
-            ("裁量因素已查明", file.RequiredFactors.Count > 0, Unknown(file)),
-            ("录像、轨迹与笔录一致", file.Visits.Any(visit => visit.Filming is not null || visit.Absent || visit.Mismatches.Count > 0), Conflicts(file)),
-            ("监测结果已告知", file.Samples.Count > 0 || file.Evidence.Any(each => each.MonitoringReport), Untold(file)),
+            ("裁量因素已查明", file.RequiredFactors.Count > 0, FindUnknownFactors(file)),
+            ("录像、轨迹与笔录一致", file.Visits.Any(visit => visit.Filming is not null || visit.Absent || visit.Mismatches.Count > 0), FindConflicts(file)),
+            ("监测结果已告知", file.Samples.Count > 0 || file.Evidence.Any(each => each.MonitoringReport), FindUnnotifiedResults(file)),
         ];
         return new([.. checks.Where(check => check.Applies).Select(check => new FileCheck(check.Name, [.. check.Findings]))]);
     }
 
     // Broken rules that make a decision void are listed among the fatal defects instead.
-    private static IEnumerable<FileFinding> Unmet(WholeFile file) =>
+    private static IEnumerable<FileFinding> FindUnmetRules(WholeFile file) =>
         from each in file.Broken
         where each.Rule.Defect is null || !file.IsPenalised
         select new FileFinding($"{each.Step}：{each.Sentence}", file.PathTo("stages"));
 
-    private static IEnumerable<FileFinding> Gaps(WholeFile file)
+    private static IEnumerable<FileFinding> FindEvidenceGaps(WholeFile file)
     {
         var gaps = string.Concat(file.Elements.Where(each => each.EvidenceIds.Count == 0).Select(each => $"“{each.Element.Name}”"));
         if (gaps.Length > 0)
             yield return new($"{gaps}没有证据", file.PathTo("elements"));
     }
 
-    private static IEnumerable<FileFinding> Missing(WholeFile file)
+    private static IEnumerable<FileFinding> FindMissingMaterial(WholeFile file)
     {
         var it = file.Case;
         if (file.Evidence.All(each => each.Kind != EvidenceKind.SiteRecord))
             yield return new("缺现场检查（勘察）笔录", file.PathTo("evidence"));
         if (
             file.Visits.All(visit => visit.Record.Content.Interviews.Count == 0)
-            && !file.Issued("DOC05").Any()
+            && !file.PapersWithCodes("DOC05").Any()
             && !file.Evidence.Any(each => each.Kind is EvidenceKind.Testimony or EvidenceKind.PartyStatement)
         )
             yield return new("缺调查询问笔录", file.PathTo("evidence"));
         foreach (var visit in file.Visits)
-            if (Unanswered(visit.Record) is > 0 and var open)
-                yield return new($"笔录{visit.Record.Number}的检查清单有{open}项没有答完", visit.Path);
-        if (it is { Notice.HearingOffered: false } && it.Party.Doubtful())
+            if (CountUnanswered(visit.Record) is > 0 and var unansweredCount)
+                yield return new($"笔录{visit.Record.Number}的检查清单有{unansweredCount}项没有答完", visit.Path);
+        if (it is { Notice.HearingOffered: false } && it.Party.MayBeCitizen())
             yield return new("当事人的类别没有确认；是个体工商户或者自然人的，可能漏告听证权利（生态环境行政处罚办法第八十九条）", file.PathTo("facts"));
-        if (it.Party.Lacks() is [_, ..] unnamed)
-            yield return new($"缺当事人的{string.Join('、', unnamed)}（行政处罚法第五十九条）", file.PathTo("facts"));
-        if (it.Decision is not null && PaperHeading.Lacks(it.Agency, numbersChecked: true) is [var first, ..] unsaid)
-            yield return new($"作出决定时没有登记本机关的{string.Join('、', unsaid.Select(each => each.Word))}", PaperHeading.PathOf(it.Agency, first.Field));
+        if (it.Party.ListMissingFields() is [_, ..] missingDetails)
+            yield return new($"缺当事人的{string.Join('、', missingDetails)}（行政处罚法第五十九条）", file.PathTo("facts"));
+        if (it.Decision is not null && PaperHeading.ListMissingFields(it.Agency, numbersChecked: true) is [var first, ..] missingAgencyDetails)
+            yield return new($"作出决定时没有登记本机关的{string.Join('、', missingAgencyDetails.Select(each => each.Word))}", PaperHeading.PathOf(it.Agency, first.Field));
         if (it.LegalReview is { Qualification: null } review)
             yield return new($"法制审核时没有登记{review.ByName}的资格（行政处罚法第五十八条）", $"/papers/{review.PaperId}");
         foreach (var one in it.Violations().Where(one => one.Law is null))
-            yield return new(it.About(one.Number, "尚未选定法律依据"), file.PathTo());
+            yield return new(it.PrefixViolation(one.Number, "尚未选定法律依据"), file.PathTo());
 
         (bool Reached, string Name, string[] Codes)[] papers =
         [
@@ -82,29 +82,29 @@ internal sealed record Completeness(IReadOnlyList<FileCheck> Checks)
             (it.Hearing?.RecordedAt is not null, "听证笔录", ["DOC21"]),
             (it.Closing?.On is not null, "结案审批表", ["DOC41"]),
         ];
-        foreach (var (_, name, _) in papers.Where(each => each.Reached && !file.Issued(each.Codes).Any()))
+        foreach (var (_, name, _) in papers.Where(each => each.Reached && !file.PapersWithCodes(each.Codes).Any()))
             yield return new($"缺{name}", file.PathTo("papers"));
     }
 
     // A stored record may have been sealed with open questions. Photos are not looked at here.
-    private static int Unanswered(Inspection record) =>
+    private static int CountUnanswered(Inspection record) =>
         record.Checklist is { } list
-            ? list.Faults(record.Content.Answers, list.Asked(record.Content.Answers).Select(each => each.Question.Id).ToHashSet())
+            ? list.ListFaults(record.Content.Answers, list.ListAsked(record.Content.Answers).Select(each => each.Question.Id).ToHashSet())
                 .DistinctBy(fault => fault.ItemId)
                 .Count()
             : 0;
 
-    private static IEnumerable<FileFinding> Unserved(WholeFile file) =>
+    private static IEnumerable<FileFinding> FindUnservedPapers(WholeFile file) =>
         file
             .Papers.Where(paper => paper is { ForParty: true, Service: null })
             .Select(paper => new FileFinding($"{paper.Title}尚未送达", file.PathTo("papers")));
 
-    private static IEnumerable<FileFinding> Unproved(WholeFile file) =>
+    private static IEnumerable<FileFinding> FindUnprovedServices(WholeFile file) =>
         from paper in file.Papers
-        where paper.Unproved()
-        select new FileFinding($"{paper.Title}的送达缺{ServiceProof.ProofOf(paper.Service!.Method)}（生态环境行政处罚办法第五十九条）", file.PathTo("papers"));
+        where paper.LacksProof()
+        select new FileFinding($"{paper.Title}的送达缺{ServiceProof.DescribeProof(paper.Service!.Method)}（生态环境行政处罚办法第五十九条）", file.PathTo("papers"));
 
-    private static IEnumerable<FileFinding> Unsigned(WholeFile file)
+    private static IEnumerable<FileFinding> FindUnsignedRecords(WholeFile file)
     {
         foreach (var draft in file.Drafts)
             yield return new($"笔录{draft.Number}尚未签名封存", $"/inspections/{draft.Id}");
@@ -119,12 +119,12 @@ internal sealed record Completeness(IReadOnlyList<FileCheck> Checks)
         }
     }
 
-    private static IEnumerable<FileFinding> Unknown(WholeFile file) =>
+    private static IEnumerable<FileFinding> FindUnknownFactors(WholeFile file) =>
         file
             .RequiredFactors.Where(each => each.Of.Assessment!.Choices.All(choice => choice.FactorId != each.Factor.Id))
-            .Select(each => new FileFinding(file.Case.About(each.Of.Number, $"裁量因素“{each.Factor.Name}”未查明，按最轻一档计算"), file.PathTo("stages")));
+            .Select(each => new FileFinding(file.Case.PrefixViolation(each.Of.Number, $"裁量因素“{each.Factor.Name}”未查明，按最轻一档计算"), file.PathTo("stages")));
 
-    private static IEnumerable<FileFinding> Conflicts(WholeFile file)
+    private static IEnumerable<FileFinding> FindConflicts(WholeFile file)
     {
         foreach (var visit in file.Visits)
         {
@@ -137,7 +137,7 @@ internal sealed record Completeness(IReadOnlyList<FileCheck> Checks)
         }
     }
 
-    private static IEnumerable<FileFinding> Untold(WholeFile file) =>
+    private static IEnumerable<FileFinding> FindUnnotifiedResults(WholeFile file) =>
         [
             .. file
                 .Samples.Where(sample => sample.State is not (FieldSampleState.Told or FieldSampleState.Void))

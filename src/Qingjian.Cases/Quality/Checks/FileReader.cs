@@ -11,14 +11,14 @@ using Qingjian.Matters.Samples;
 namespace Qingjian.Cases.Quality.Checks;
 
 /// <summary>Gathers the whole file of a case.</summary>
-internal sealed class FileReader(MattersDb db, IWeighing scales, Rulebook book, ElementLaw elements, VisitReader visits, IOfficers officers, CaseSteps steps)
+internal sealed class FileReader(MattersDb db, IWeighing weighing, Rulebook book, ElementLaw elements, VisitReader visits, IOfficers officers, CaseSteps steps)
 {
     /// <summary>Null for a case that the caller may not see.</summary>
     public async Task<WholeFile?> Read(string caseId, CancellationToken ct) =>
-        await Own(caseId, ct) is { } file ? file with { Earlier = await EarlierId(caseId, ct) is { } id ? await Own(id, ct) : null } : null;
+        await LoadOneFile(caseId, ct) is { } file ? file with { Earlier = await FindEarlierCaseId(caseId, ct) is { } id ? await LoadOneFile(id, ct) : null } : null;
 
     /// <summary>Id of the case whose penalty decision is among the evidence of this one; null for most.</summary>
-    public Task<string?> EarlierId(string caseId, CancellationToken ct) =>
+    public Task<string?> FindEarlierCaseId(string caseId, CancellationToken ct) =>
         (
             from piece in db.Set<CaseEvidence>()
             join paper in db.Set<Paper>() on piece.OriginId equals paper.Id
@@ -27,11 +27,11 @@ internal sealed class FileReader(MattersDb db, IWeighing scales, Rulebook book, 
             select paper.OwnerId
         ).FirstOrDefaultAsync(ct)!;
 
-    private async Task<WholeFile?> Own(string caseId, CancellationToken ct)
+    private async Task<WholeFile?> LoadOneFile(string caseId, CancellationToken ct)
     {
         if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == caseId, ct) is not { } caseFile)
             return null;
-        var (today, owners) = (db.Today, caseFile.Owners());
+        var (today, owners) = (db.Today, caseFile.ListOwnerIds());
         var evidence = await db.Set<CaseEvidence>()
             .AsNoTracking()
             .Where(e => e.CaseId == caseId && e.Excluded == null)
@@ -51,52 +51,52 @@ internal sealed class FileReader(MattersDb db, IWeighing scales, Rulebook book, 
                 .ThenBy(d => d.OpenedAt)
                 .ToListAsync(ct),
             Steps = history,
-            Visits = await visits.Of(records, ct),
+            Visits = await visits.LoadVisits(records, ct),
             Drafts = await db.Inspections.AsNoTracking().Where(r => r.ThreadId == caseFile.ThreadId && r.State == InspectionState.Draft).ToListAsync(ct),
             Samples = await db.Set<FieldSample>().AsNoTracking().Where(s => recordIds.Contains(s.InspectionId)).ToListAsync(ct),
-            Uncertified = await Uncertified(caseFile, records, ct),
+            Uncertified = await FindUncertified(caseFile, records, ct),
             PublishBy =
                 caseFile.Decision is { } decision && book.Deadlines.Compute(new DeadlineRequest("disclosure", decision.On)) is DeadlineAnswer.Known(var limit)
                     ? limit.End
                     : null,
-            RequiredFactors = await Required(caseFile, ct),
-            Broken = await steps.Broken(caseFile, history, ct),
-            Elements = await elements.Proven(caseFile, evidence, db, ct),
+            RequiredFactors = await ListRequiredFactors(caseFile, ct),
+            Broken = await steps.FindBrokenRules(caseFile, history, ct),
+            Elements = await elements.LoadProofs(caseFile, evidence, db, ct),
         };
-        return whole.Issued("DOC36").Any(proof => proof.CorrectsId is not null)
+        return whole.PapersWithCodes("DOC36").Any(proof => proof.CorrectsId is not null)
             ? whole with
             {
-                Untimely = EarlySteps.Of(caseFile, whole.Papers, [.. whole.Clocks.Where(clock => clock.OwnerId == caseId)], book),
+                Untimely = EarlySteps.ListWarnings(caseFile, whole.Papers, [.. whole.Clocks.Where(clock => clock.OwnerId == caseId)], book),
             }
             : whole;
     }
 
-    private async Task<List<(Violation, DiscretionFactor)>> Required(Case caseFile, CancellationToken ct)
+    private async Task<List<(Violation, DiscretionFactor)>> ListRequiredFactors(Case caseFile, CancellationToken ct)
     {
         var required = new List<(Violation, DiscretionFactor)>();
         foreach (var one in caseFile.Violations())
-            if (one.Assessment is { TableId.Length: > 0 } assessed && (await scales.Table(caseFile, one, assessed.TableId, ct)).Try(out var table, out _))
+            if (one.Assessment is { TableId.Length: > 0 } assessed && (await weighing.Table(caseFile, one, assessed.TableId, ct)).Try(out var table, out _))
                 required.AddRange(table.Factors.Where(factor => factor.Required).Select(factor => (one, factor)));
         return required;
     }
 
     // Checks against the current register, because a certificate may turn out afterwards to have been invalid.
-    private async Task<List<FileFinding>> Uncertified(Case caseFile, List<Inspection> records, CancellationToken ct)
+    private async Task<List<FileFinding>> FindUncertified(Case caseFile, List<Inspection> records, CancellationToken ct)
     {
-        var asked = records
+        var officerActs = records
             .SelectMany(record =>
                 record.Crew.Select(member => (member.PersonId, At: record.StartedAt, What: $"现场检查（{record.Number}）", Path: $"/inspections/{record.Id}"))
             )
             .ToList();
         var investigating = caseFile.State is CaseState.Filed or CaseState.Investigating;
         if ((investigating ? db.Now : caseFile.Report?.At) is { } at)
-            asked.AddRange(
+            officerActs.AddRange(
                 caseFile.Investigators.Where(role => role.From <= BeijingTime.DayOf(at))
                     .Select(role => (role.PersonId, at, investigating ? "调查" : "提交调查报告", $"/cases/{caseFile.Id}#case-facts"))
             );
 
         var found = new List<FileFinding>();
-        foreach (var (person, when, what, path) in asked)
+        foreach (var (person, when, what, path) in officerActs)
             // An officer whom the caller may not see cannot be checked, and gives no finding.
             if (!(await officers.MayEnforceAt(person, when, caseFile.Division, ct)).Try(out _, out var why) && why.Code != "officer-unknown")
                 found.Add(new($"{BeijingTime.InChinese(BeijingTime.DayOf(when))}{what}：{why.Message.Split('，')[0].TrimEnd('。')}", path));

@@ -38,24 +38,24 @@ internal sealed record SystemKept(string Name, IReadOnlyList<SystemGround> Groun
 /// <summary>Assesses how one case complied with the 三项制度.</summary>
 internal static class ThreeSystems
 {
-    public static IReadOnlyList<SystemKept> Of(WholeFile file) =>
-        [new("执法公示", [.. file.Visits.Select(Shown), Published(file)]), new("全过程记录", [.. Recorded(file)]), new("法制审核", [Reviewed(file)])];
+    public static IReadOnlyList<SystemKept> AssessAll(WholeFile file) =>
+        [new("执法公示", [.. file.Visits.Select(AssessCertificateShown), AssessPublication(file)]), new("全过程记录", [.. AssessRecording(file)]), new("法制审核", [AssessLegalReview(file)])];
 
-    private static SystemGround Shown(VisitOnFile visit) =>
+    private static SystemGround AssessCertificateShown(VisitOnFile visit) =>
         visit.Record.Content.CertificateShownAt is null
             ? new(SystemStanding.Lacking, $"笔录{visit.Record.Number}没有记载出示执法证件", visit.Path)
             : new(SystemStanding.Met, $"检查时已出示执法证件（{visit.Record.Number}）", visit.Path);
 
-    private static SystemGround Published(WholeFile file)
+    private static SystemGround AssessPublication(WholeFile file)
     {
         if (file.Case.DecidedElsewhere())
             return new(SystemStanding.NotNeeded, "决定是历史导入的，公开情况见原案卷", file.PathTo());
-        if (Fallen(file.Case) is { } undone)
+        if (FindUndoneDecision(file.Case) is { } undone)
             return file.Case.PublishedOn is null
-                ? new(SystemStanding.NotNeeded, $"{undone.Said()}，不再公开", $"/papers/{undone.Decision.PaperId}")
-                : new(SystemStanding.Ahead, $"{undone.Said()}，待撤回公开", $"/papers/{undone.Decision.PaperId}");
+                ? new(SystemStanding.NotNeeded, $"{undone.Describe()}，不再公开", $"/papers/{undone.Decision.PaperId}")
+                : new(SystemStanding.Ahead, $"{undone.Describe()}，待撤回公开", $"/papers/{undone.Decision.PaperId}");
         if (file.Case.Decision is not { } decision)
-            return Over(file.Case)
+            return HasEnded(file.Case)
                 ? new(SystemStanding.NotNeeded, "没有作出处罚决定", file.PathTo())
                 : new(SystemStanding.Ahead, "处罚决定作出后公开", file.PathTo());
         var (standing, sentence) = (file.Case.PublishedOn, file.PublishBy) switch
@@ -70,7 +70,7 @@ internal static class ThreeSystems
         return new(standing, sentence, $"/papers/{decision.PaperId}");
     }
 
-    private static IEnumerable<SystemGround> Recorded(WholeFile file)
+    private static IEnumerable<SystemGround> AssessRecording(WholeFile file)
     {
         yield return new(SystemStanding.Met, $"文字记录：文书{file.Papers.Count}份，办理经过{file.Steps.Count}条", file.PathTo("steps"));
         foreach (var visit in file.Visits)
@@ -87,23 +87,23 @@ internal static class ThreeSystems
         }
     }
 
-    private static SystemGround Reviewed(WholeFile file)
+    private static SystemGround AssessLegalReview(WholeFile file)
     {
         var it = file.Case;
-        var (why, decided) = (CaseGuards.LegalReviewNeeded(it), it.Decision is not null || it.Revocation() is not null);
+        var (why, decided) = (CaseGuards.ExplainReviewNeed(it), it.Decision is not null || it.FindFinalRevocation() is not null);
         if (it.LegalReview is { } review && (decided || it.LegalReviewStands()))
             return new(SystemStanding.Met, $"{review.ByName}于{BeijingTime.InChinese(BeijingTime.DayOf(review.At))}审核通过", $"/papers/{review.PaperId}");
         if (it.DecidedElsewhere())
             return new(SystemStanding.NotNeeded, "决定是历史导入的，审核情况见原案卷", file.PathTo());
-        if (why is not null && (decided || !Over(it)))
+        if (why is not null && (decided || !HasEnded(it)))
             return new(decided ? SystemStanding.Lacking : SystemStanding.Ahead, $"须经法制审核：{why}", file.PathTo("stages"));
-        return it.Report is null && !Over(it)
+        return it.Report is null && !HasEnded(it)
             ? new(SystemStanding.Ahead, "调查终结后确定是否须经法制审核", file.PathTo("stages"))
             : new(SystemStanding.NotNeeded, "没有须经法制审核的决定（《生态环境行政处罚办法》第四十九条）", file.PathTo("stages"));
     }
 
     // Revoked for good, or in force but held unlawful: neither stays public (处罚法 art 48).
-    private static UndoneDecision? Fallen(Case caseFile) => caseFile.Decision is { } decision ? caseFile.UndoingOf(decision.PaperId) : caseFile.Revocation();
+    private static UndoneDecision? FindUndoneDecision(Case caseFile) => caseFile.Decision is { } decision ? caseFile.FindUndoing(decision.PaperId) : caseFile.FindFinalRevocation();
 
-    private static bool Over(Case caseFile) => caseFile.State != CaseState.Filing && !CaseStateMachine.Underway.Contains(caseFile.State);
+    private static bool HasEnded(Case caseFile) => caseFile.State != CaseState.Filing && !CaseStateMachine.Underway.Contains(caseFile.State);
 }

@@ -67,7 +67,7 @@ internal sealed record WholeFile(Case Case, DateOnly Today)
     public bool IsPenalised => Case.Decision is { NoPenalty: false, PaperId: not Elsewhere.Id };
 
     /// <summary>The papers with the given codes, whether of the case or of a sub-procedure.</summary>
-    public IEnumerable<Paper> Issued(params string[] codes) => Papers.Where(paper => codes.Contains(paper.Code));
+    public IEnumerable<Paper> PapersWithCodes(params string[] codes) => Papers.Where(paper => codes.Contains(paper.Code));
 
     /// <summary>The page of the case, at one of its sections.</summary>
     public string PathTo(string? section = null) => section is null ? $"/cases/{Case.Id}" : $"/cases/{Case.Id}#case-{section}";

@@ -14,7 +14,7 @@ internal sealed class AnswerObjection : EntityAction<FileReview, AnswerObjection
 
     public override Task<Refusal?> Guard(FileReview entity, UnitOfWork work) =>
         Task.FromResult(
-            entity.Partial(work.Caller)
+            entity.CheckImpartial(work.Caller)
                 ?? (work.Caller.Is(entity.Scoring?.ById) ? Refusal.OfCaller("review-own-score", "这份案卷由您评分，异议请由其他人员答复。") : null)
         );
 
@@ -25,7 +25,7 @@ internal sealed class AnswerObjection : EntityAction<FileReview, AnswerObjection
         entity.ActedAt = work.Now;
         if (request.Upheld)
         {
-            entity.Score(null);
+            entity.SetScoring(null);
             entity.State = FileReviewState.Waiting;
         }
         work.AddHistory(request.Upheld ? "异议成立，重新评查" : "异议不成立，维持评分").WithReason(request.Answer);

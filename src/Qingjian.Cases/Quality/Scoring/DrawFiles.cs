@@ -21,13 +21,13 @@ internal sealed class DrawFiles(MattersDb db, FileReader reader, SecretBox secre
 
     public override async Task<Refusal?> Execute(ReviewRound entity, Request request, UnitOfWork work)
     {
-        entity.Value = EnterValue.Plain(request.Value);
+        entity.Value = EnterValue.Normalise(request.Value);
         var pool = await db.Set<ReviewPool>().AsNoTracking().SingleAsync(each => each.Id == entity.Id, work.Cancellation);
         foreach (var (place, pick) in pool.Draw(entity.Value, secrets).Index())
         {
             // The list is sealed, so query filters are ignored: the result must not depend on who enters the value.
             var caseFile = await db.Set<Case>().IgnoreQueryFilters().AsNoTracking().SingleAsync(each => each.Id == pick.Id, work.Cancellation);
-            List<string> owners = [.. caseFile.Owners(), await reader.EarlierId(caseFile.Id, work.Cancellation) ?? caseFile.Id];
+            List<string> owners = [.. caseFile.ListOwnerIds(), await reader.FindEarlierCaseId(caseFile.Id, work.Cancellation) ?? caseFile.Id];
             var acted = await db.Steps.Where(step => owners.Contains(step.ObjectId)).Select(step => step.PersonId).Distinct().ToListAsync(work.Cancellation);
             var review = new FileReview
             {

@@ -56,7 +56,7 @@ internal sealed class FileReview : IStateful<FileReviewState>
     public IReadOnlyList<ScoreObjection> Objections { get; set; } = [];
 
     /// <summary>Stores a scoring; null discards it.</summary>
-    public void Score(FileScoring? scoring) =>
+    public void SetScoring(FileScoring? scoring) =>
         (Scoring, Hundredths, ObjectBy) = (
             scoring,
             (int?)(scoring?.Score * 100),
@@ -64,11 +64,11 @@ internal sealed class FileReview : IStateful<FileReviewState>
         );
 
     /// <summary>Refuses a caller who was involved in the case; otherwise null.</summary>
-    public Refusal? Partial(Caller caller) =>
+    public Refusal? CheckImpartial(Caller caller) =>
         caller.IsAmong(Involved) ? Refusal.OfCaller("review-own-case", "您参与过本案的办理，不能评查本案。请由其他人员评查。") : null;
 
     /// <summary>Why the caller may not speak for the officers of the case, or null.</summary>
-    public Refusal? NotHandler(Caller caller) =>
+    public Refusal? CheckIsHandler(Caller caller) =>
         caller.IsAmong(Handlers) ? null : Refusal.OfCaller("review-not-handler", "评查结果由本案的承办人确认或者提出异议。");
 
     public InboxSummary DescribeForInbox() => new("file-review", "案卷评查", $"{CaseNumber} {Title}", RoundNumber, State.InChinese(), $"/file-reviews/{Id}", InboxEntries());

@@ -16,8 +16,8 @@ internal sealed record ItemOnFile(SheetItem Item, IReadOnlyList<ItemMaterial> Ma
     {
         List<ItemMaterial> materials =
         [
-            .. file.Issued([.. item.Papers]).Skip(item.Repeated ? 1 : 0).Select(paper => new ItemMaterial($"{paper.Title} {paper.Number}".Trim(), paper.Id)),
-            .. Held(item.Holds, file),
+            .. file.PapersWithCodes([.. item.Papers]).Skip(item.Repeated ? 1 : 0).Select(paper => new ItemMaterial($"{paper.Title} {paper.Number}".Trim(), paper.Id)),
+            .. ListMaterials(item.Holds, file),
         ];
         return new(
             item,
@@ -26,13 +26,13 @@ internal sealed record ItemOnFile(SheetItem Item, IReadOnlyList<ItemMaterial> Ma
         );
     }
 
-    private static IEnumerable<ItemMaterial> Held(HeldMaterial? held, WholeFile file)
+    private static IEnumerable<ItemMaterial> ListMaterials(HeldMaterial? materialKind, WholeFile file)
     {
-        var pieces = file.Evidence.Where(each => each.Origin is not ("inspection" or "interview") && KindOf(each) == held).Select(ItemMaterial.Of);
-        return held switch
+        var pieces = file.Evidence.Where(each => each.Origin is not ("inspection" or "interview") && KindOf(each) == materialKind).Select(ItemMaterial.Of);
+        return materialKind switch
         {
             HeldMaterial.Record => file.Visits.Select(Record).Concat(pieces),
-            HeldMaterial.Interview => file.Visits.SelectMany(Interviews).Concat(pieces),
+            HeldMaterial.Interview => file.Visits.SelectMany(ToInterviewMaterials).Concat(pieces),
             HeldMaterial.Report => file
                 .Samples.Where(sample => sample.Reports.Count > 0)
                 .Select(sample => new ItemMaterial($"样品{sample.Bottle}的监测报告", Path: $"/samples/{sample.Id}"))
@@ -52,14 +52,14 @@ internal sealed record ItemOnFile(SheetItem Item, IReadOnlyList<ItemMaterial> Ma
 
     private static ItemMaterial Record(VisitOnFile visit)
     {
-        var said = visit.Record.Content;
+        var content = visit.Record.Content;
         (string Name, string Text)[] parts =
         [
-            ("建设和生产情况", said.Production),
-            ("环保手续", said.Permits),
-            ("产污和治污设施", said.Treatment),
-            ("违法情况", said.Violation),
-            ("采样及拍摄", said.Sampling),
+            ("建设和生产情况", content.Production),
+            ("环保手续", content.Permits),
+            ("产污和治污设施", content.Treatment),
+            ("违法情况", content.Violation),
+            ("采样及拍摄", content.Sampling),
         ];
         return new(
             $"现场检查（勘察）笔录 {visit.Record.Number}",
@@ -68,10 +68,10 @@ internal sealed record ItemOnFile(SheetItem Item, IReadOnlyList<ItemMaterial> Ma
         );
     }
 
-    private static IEnumerable<ItemMaterial> Interviews(VisitOnFile visit) =>
-        visit.Record.Content.Interviews.Select(talk => new ItemMaterial(
-            $"询问{talk.Person}",
+    private static IEnumerable<ItemMaterial> ToInterviewMaterials(VisitOnFile visit) =>
+        visit.Record.Content.Interviews.Select(interview => new ItemMaterial(
+            $"询问{interview.Person}",
             Path: visit.Path,
-            Text: string.Join('\n', talk.Rows.Select(row => $"问：{row.Asked}\n答：{row.Answered}"))
+            Text: string.Join('\n', interview.Rows.Select(row => $"问：{row.Asked}\n答：{row.Answered}"))
         ));
 }

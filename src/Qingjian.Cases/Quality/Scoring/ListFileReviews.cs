@@ -29,7 +29,7 @@ internal static class ListFileReviews
         "案卷评查",
         Permission.ReadCases,
         ("file-review.export", "file-review", "list"),
-        (MattersDb db, ListQuery query, Filter filter) => Rows(db, query, filter.Round)
+        (MattersDb db, ListQuery query, Filter filter) => QueryReviews(db, query, filter.Round)
     )
     {
         Numbers = [r => r.CaseNumber, r => r.RoundNumber],
@@ -64,8 +64,8 @@ internal static class ListFileReviews
     public static void Map(RouteGroupBuilder reviews) => Definition.Map<Filter>(reviews);
 
     /// <summary>The reviews that the caller may see and that match the query; its date range applies to the day of the draw.</summary>
-    public static IQueryable<FileReview> Found(MattersDb db, ListQuery query, string? round) => Definition.Narrowed(Rows(db, query, round), query);
+    public static IQueryable<FileReview> QueryFiltered(MattersDb db, ListQuery query, string? round) => Definition.ApplyFilters(QueryReviews(db, query, round), query);
 
-    private static IQueryable<FileReview> Rows(MattersDb db, ListQuery query, string? round) =>
+    private static IQueryable<FileReview> QueryReviews(MattersDb db, ListQuery query, string? round) =>
         db.Set<FileReview>().AsNoTracking().Between(query, r => r.DrawnAt).WhereEquals(r => r.RoundId, round);
 }

@@ -5,7 +5,7 @@ internal sealed class ObjectToScore : EntityAction<FileReview, ReasonRequest>
 {
     public override Task<Refusal?> Guard(FileReview entity, UnitOfWork work) =>
         Task.FromResult(
-            entity.NotHandler(work.Caller)
+            entity.CheckIsHandler(work.Caller)
                 ?? (work.Now > entity.ObjectBy ? Refusal.Of("objection-late", $"评分后{FileReview.ObjectionDays}日的异议期已满，不能再提出异议。") : null)
         );
 

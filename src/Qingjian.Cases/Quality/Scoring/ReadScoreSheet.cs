@@ -33,7 +33,7 @@ internal static class ReadScoreSheet
                 ItemOnFile.Of(rules.Body.SheetOf(review.Kind), file),
                 rules.Body.Deductions,
                 rules.Body.Defects,
-                FatalDefects.Of(file)
+                FatalDefects.FindAll(file)
             );
     }
 }

@@ -10,7 +10,7 @@ internal sealed class ScoreSet(MattersDb db, IWorkplaces workplaces) : IStoredDa
     private sealed record Row(string Title, string Path, string Division, DateOnly? Day, DossierKind Kind, decimal? Score)
         : HandledRow(Title, Path, Division, Day);
 
-    private static readonly DatasetModel Described = new("file-scores", "案卷评查", "抽取日期", Permission.ReadCases)
+    private static readonly DatasetModel ModelDefinition = new("file-scores", "案卷评查", "抽取日期", Permission.ReadCases)
     {
         OfEnterprises = true,
         OfOfficers = true,
@@ -23,13 +23,13 @@ internal sealed class ScoreSet(MattersDb db, IWorkplaces workplaces) : IStoredDa
         ],
     };
 
-    public DatasetModel Model => Described;
+    public DatasetModel Model => ModelDefinition;
 
     public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken ct)
     {
-        var places = await workplaces.OfPeople(ct);
+        var places = await workplaces.LoadByPerson(ct);
         return await (
-            from review in ListFileReviews.Found(db, slice, null)
+            from review in ListFileReviews.QueryFiltered(db, slice, null)
             join one in db.Set<Case>() on review.CaseId equals one.Id
             select new
             {

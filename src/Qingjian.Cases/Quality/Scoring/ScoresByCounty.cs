@@ -20,23 +20,23 @@ internal static class ScoresByCounty
     private static async Task<Ok<List<Row>>> Handle([AsParameters] AreaAndDays asked, string? round, MattersDb db, IDivisions divisions, CancellationToken ct)
     {
         var counts = await ListFileReviews
-            .Found(db, asked.Query(), round)
+            .QueryFiltered(db, asked.ToListQuery(), round)
             .GroupBy(each => new { each.Division, each.Hundredths })
             .Select(same => new Count(same.Key.Division, same.Key.Hundredths, same.Count()))
             .ToListAsync(ct);
-        return TypedResults.Ok(asked.ByCounty(counts, count => count.Division, divisions, (name, area, own) => RowOf(name, area, own, round)));
+        return TypedResults.Ok(asked.ByCounty(counts, count => count.Division, divisions, (name, area, countyCounts) => BuildRow(name, area, countyCounts, round)));
     }
 
-    private static Row RowOf(string name, AreaAndDays area, IReadOnlyList<Count> counts, string? round)
+    private static Row BuildRow(string name, AreaAndDays area, IReadOnlyList<Count> counts, string? round)
     {
-        var marked = counts.Where(count => count.Hundredths is not null).Sum(count => count.Files);
+        var scoredCount = counts.Where(count => count.Hundredths is not null).Sum(count => count.Files);
         return new(
             name,
-            marked == 0
+            scoredCount == 0
                 ? null
-                : Math.Round(counts.Sum(count => (decimal)(count.Hundredths ?? 0) * count.Files) / marked / 100, 2, MidpointRounding.AwayFromZero),
+                : Math.Round(counts.Sum(count => (decimal)(count.Hundredths ?? 0) * count.Files) / scoredCount / 100, 2, MidpointRounding.AwayFromZero),
             new("抽取", counts.Sum(count => count.Files), "卷", "评查批次抽中的案卷", PathOf(null)),
-            new("已评分", marked, "卷", "已经评分的案卷，包括还在异议期的", PathOf("marked")),
+            new("已评分", scoredCount, "卷", "已经评分的案卷，包括还在异议期的", PathOf("marked")),
             new("重大问题", counts.Where(count => count.Hundredths == 0).Sum(count => count.Files), "卷", "存在重大问题、评为0分的案卷", PathOf("fatal"))
         );
 

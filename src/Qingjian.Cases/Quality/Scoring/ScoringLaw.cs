@@ -50,12 +50,12 @@ internal sealed record ScoringRules(
     public ScoreSheet SheetOf(DossierKind kind) => Sheets.Single(sheet => sheet.Kind == kind);
 
     /// <summary>The score to two decimals; a bonus can take it above 100.</summary>
-    /// <param name="got">Sum of the points given, a bonus included.</param>
+    /// <param name="pointsGiven">Sum of the points given, a bonus included.</param>
     /// <param name="standard">Sum of the standard points that apply; above nought unless the file has a fatal defect.</param>
     /// <param name="deducted">Sum of the basic deductions.</param>
     /// <param name="fatal">Whether it has a fatal defect.</param>
-    public decimal Score(decimal got, decimal standard, decimal deducted, bool fatal) =>
-        fatal ? 0 : Math.Round(LegalityPoints + FormPoints * got / standard - deducted, 2, MidpointRounding.AwayFromZero);
+    public decimal CalculateScore(decimal pointsGiven, decimal standard, decimal deducted, bool fatal) =>
+        fatal ? 0 : Math.Round(LegalityPoints + FormPoints * pointsGiven / standard - deducted, 2, MidpointRounding.AwayFromZero);
 }
 
 internal sealed record FatalDefect(int Ordinal, string Group, string Text);

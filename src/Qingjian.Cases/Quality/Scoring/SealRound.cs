@@ -20,9 +20,9 @@ internal static class SealRound
         [FormField("公开随机数的公布日期")] DateOnly ValueOn
     );
 
-    internal sealed record Sealed(string Id);
+    internal sealed record SealedRound(string Id);
 
-    public static async Task<Outcome<Sealed>> Handle(
+    public static async Task<Outcome<SealedRound>> Handle(
         Request request,
         MattersDb db,
         Workflow<ReviewRound> workflow,
@@ -32,7 +32,7 @@ internal static class SealRound
     )
     {
         var today = db.Today;
-        if ((FormFields.Validate(request) ?? Unfit(request, today)) is { } fault)
+        if ((FormFields.Validate(request) ?? ValidateRound(request, today)) is { } fault)
             return fault;
         var paper = $"|{law.On(today).Body.SheetOf(request.Kind).Paper}|";
         var cases = await db.Set<CaseTally>()
@@ -81,10 +81,10 @@ internal static class SealRound
             round,
             workflow.BeginCreate(round, "seal", $"封存名单：{cases.Count}卷中抽取{picked}卷", ct).AttachDigest(round.PoolDigest).AddEvidenceDetail(new { round.SecretDigest })
         );
-        return new Sealed(id);
+        return new SealedRound(id);
     }
 
-    private static Refusal? Unfit(Request request, DateOnly today) =>
+    private static Refusal? ValidateRound(Request request, DateOnly today) =>
         request.PerCounty < 1 ? Refusal.OfField("round-count", "perCounty", "每个县区至少抽取1卷。")
         : request.ClosedTo < request.ClosedFrom ? Refusal.OfField("round-days", "closedTo", "截止日期不能早于开始日期。")
         : request.ValueOn <= today ? Refusal.OfField("round-value-known", "valueOn", "公开随机数须在名单封存以后才公布，请选明天或者以后的日期。")

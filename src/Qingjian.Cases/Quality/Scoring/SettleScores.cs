@@ -7,10 +7,10 @@ internal sealed class SettleScores(MattersDb db, Workflow<FileReview> workflow) 
     public async Task Run(CancellationToken ct)
     {
         var now = db.Now;
-        var over = await db.Set<FileReview>()
+        var expiredIds = await db.Set<FileReview>()
             .Where(each => each.State == FileReviewState.Scored && each.ObjectBy < now)
             .Select(each => each.Id)
             .ToListAsync(ct);
-        await workflow.RunOnEach<LetScoreStand, EmptyRequest>(over, review => new(review.Version), ct);
+        await workflow.RunOnEach<LetScoreStand, EmptyRequest>(expiredIds, review => new(review.Version), ct);
     }
 }

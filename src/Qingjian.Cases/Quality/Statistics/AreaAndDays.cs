@@ -8,14 +8,14 @@ namespace Qingjian.Cases.Quality.Statistics;
 internal sealed record AreaAndDays(string? Division = null, DateOnly? From = null, DateOnly? To = null, string? Segment = null)
 {
     /// <summary>The same filter as a list query.</summary>
-    public ListQuery Query() => new(Division: Division, From: From, To: To, Segment: Segment);
+    public ListQuery ToListQuery() => new(Division: Division, From: From, To: To, Segment: Segment);
 
     /// <summary>Address of a list with these conditions and some of its own; those without a value are left out.</summary>
-    public string PathTo(string list, params (string Name, string? Value)[] own)
+    public string PathTo(string list, params (string Name, string? Value)[] extraConditions)
     {
         (string Name, string? Value)[] all =
         [
-            .. own,
+            .. extraConditions,
             ("division", Division),
             ("segment", Segment),
             ("from", From?.ToString("O", CultureInfo.InvariantCulture)),
@@ -30,14 +30,14 @@ internal sealed record AreaAndDays(string? Division = null, DateOnly? From = nul
         IReadOnlyList<T> counts,
         Func<T, string> division,
         IDivisions divisions,
-        Func<string, AreaAndDays, IReadOnlyList<T>, TRow> row
+        Func<string, AreaAndDays, IReadOnlyList<T>, TRow> buildRow
     ) =>
         [
-            row("合计", this, counts),
+            buildRow("合计", this, counts),
             .. counts
                 .GroupBy(count => division(count)[..6])
                 .Where(county => !county.Key.EndsWith("00", StringComparison.Ordinal) && county.Key.Length >= (Division?.Length ?? 0))
                 .OrderBy(county => county.Key, StringComparer.Ordinal)
-                .Select(county => row(divisions.Find(county.Key)?.Name ?? county.Key, this with { Division = county.Key }, [.. county])),
+                .Select(county => buildRow(divisions.Find(county.Key)?.Name ?? county.Key, this with { Division = county.Key }, [.. county])),
         ];
 }

@@ -5,7 +5,7 @@ namespace Qingjian.Cases.Quality.Statistics;
 /// <summary>Cases of the ordinary procedure by the day of filing.</summary>
 internal sealed class CaseSet(CountedCases cases) : IStoredDataset
 {
-    private static readonly DatasetModel Described = new("cases", "立案", "立案日期", Permission.ReadCases)
+    private static readonly DatasetModel ModelDefinition = new("cases", "立案", "立案日期", Permission.ReadCases)
     {
         OfEnterprises = true,
         // An imported table of decisions lacks the cases that were dropped, or decided after its last day.
@@ -22,7 +22,7 @@ internal sealed class CaseSet(CountedCases cases) : IStoredDataset
         ],
     };
 
-    public DatasetModel Model => Described;
+    public DatasetModel Model => ModelDefinition;
 
-    public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken ct) => cases.Of(slice, decided: false, fields, ct);
+    public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken ct) => cases.LoadRows(slice, decided: false, fields, ct);
 }

@@ -100,13 +100,13 @@ internal sealed class CaseTally : IDivisionScoped
     /// <param name="caseFile">The case.</param>
     /// <param name="clocks">Its clocks of filing and decision, oldest first.</param>
     /// <param name="papers">Codes of the papers of the case and of its sub-procedures.</param>
-    public void Follow(Case caseFile, IReadOnlyList<DeadlineInstance> clocks, IEnumerable<string> papers)
+    public void UpdateFrom(Case caseFile, IReadOnlyList<DeadlineInstance> clocks, IEnumerable<string> papers)
     {
         (EnterpriseId, CaseVersion, Number) = (caseFile.EnterpriseId, caseFile.Version, caseFile.Number);
-        var first = caseFile.FirstDecision();
-        (FiledOn, DecidedOn, ClosedOn) = (caseFile.FiledOn, first?.On, caseFile.Closing?.On);
+        var firstDecision = caseFile.FirstDecision();
+        (FiledOn, DecidedOn, ClosedOn) = (caseFile.FiledOn, firstDecision?.On, caseFile.Closing?.On);
         FiledLate = FiledOn is { } filed && clocks.LastOrDefault(clock => clock.Key == "case_filing")?.DueOn is { } last ? filed > last : null;
-        var punished = caseFile.Punished(caseFile.Decision?.Penalty);
+        var punished = caseFile.PunishedViolations(caseFile.Decision?.Penalty);
         var articles = caseFile.Decision is { NoPenalty: false } ? punished.Select(one => one.Law?.Chosen.PenaltyLaw).OfType<string>().Distinct().ToList() : [];
         // The legal basis in an imported table of past decisions is free text.
         if (articles.Count == 0 && caseFile is { ImportedOn: not null, Decision.NoPenalty: false })
@@ -118,24 +118,24 @@ internal sealed class CaseTally : IDivisionScoped
             .OfType<FineAssessment>()
             .Select(each => each.TableId.Length > 0 ? each.Suggested : null)
             .ToList();
-        Weigh(suggested.Count == 0 || suggested.Contains(null) ? null : suggested.Sum(each => each!.Value).Yuan, caseFile.Decision?.Penalty.Fine?.Yuan);
+        SetDeviation(suggested.Count == 0 || suggested.Contains(null) ? null : suggested.Sum(each => each!.Value).Yuan, caseFile.Decision?.Penalty.Fine?.Yuan);
 
         var (reported, reviewed) = (DayOf(caseFile.Report?.At), DayOf(caseFile.Review?.At));
         // An import fills a missing day of discovery with that of the filing.
-        FilingDays = caseFile.ImportedOn is not null && caseFile.FoundOn == FiledOn ? null : Days(caseFile.FoundOn, FiledOn);
-        InvestigationDays = Days(FiledOn, reported);
-        ReviewDays = Days(reported, reviewed);
-        NoticeDays = Days(reviewed, caseFile.Notice?.ReceivedOn);
-        DecisionDays = Days(caseFile.Notice?.ReceivedOn, DecidedOn);
-        ServiceDays = Days(DecidedOn, first?.ReceivedOn);
-        ExecutionDays = Days(first?.ReceivedOn, ClosedOn);
+        FilingDays = caseFile.ImportedOn is not null && caseFile.FoundOn == FiledOn ? null : DaysBetween(caseFile.FoundOn, FiledOn);
+        InvestigationDays = DaysBetween(FiledOn, reported);
+        ReviewDays = DaysBetween(reported, reviewed);
+        NoticeDays = DaysBetween(reviewed, caseFile.Notice?.ReceivedOn);
+        DecisionDays = DaysBetween(caseFile.Notice?.ReceivedOn, DecidedOn);
+        ServiceDays = DaysBetween(DecidedOn, firstDecision?.ReceivedOn);
+        ExecutionDays = DaysBetween(firstDecision?.ReceivedOn, ClosedOn);
         var pauses = clocks.Where(clock => clock.Key == "decision").SelectMany(clock => clock.Pauses).ToList();
-        WholeDays = Days(FiledOn, DecidedOn) is { } all
-            ? Enumerable.Range(0, all).Select(FiledOn!.Value.AddDays).Count(day => !pauses.Exists(pause => pause.From <= day && !(pause.Until <= day)))
+        WholeDays = DaysBetween(FiledOn, DecidedOn) is { } totalDays
+            ? Enumerable.Range(0, totalDays).Select(FiledOn!.Value.AddDays).Count(day => !pauses.Exists(pause => pause.From <= day && !(pause.Until <= day)))
             : null;
     }
 
-    private void Weigh(decimal? suggested, decimal? fine)
+    private void SetDeviation(decimal? suggested, decimal? fine)
     {
         (Suggested, Fine) = (suggested is { } table ? new Money(table) : null, fine is { } yuan ? new Money(yuan) : null);
         var share = suggested > 0 ? (fine - suggested) / suggested : null;
@@ -154,5 +154,5 @@ internal sealed class CaseTally : IDivisionScoped
     private static DateOnly? DayOf(DateTimeOffset? at) => at is { } instant ? BeijingTime.DayOf(instant) : null;
 
     // A step that was repeated after the following step has no meaningful duration, so the result is null.
-    private static int? Days(DateOnly? from, DateOnly? to) => to >= from ? to!.Value.DayNumber - from!.Value.DayNumber : null;
+    private static int? DaysBetween(DateOnly? from, DateOnly? to) => to >= from ? to!.Value.DayNumber - from!.Value.DayNumber : null;
 }

@@ -43,12 +43,12 @@ internal sealed class CountedCases(MattersDb db, InquiryLaw law, Rulebook book, 
     private const string Clock = "decision";
 
     /// <summary>The cases of an area and some days, each on its day of filing or of decision.</summary>
-    public async Task<IReadOnlyList<CountedRow>> Of(ListQuery slice, bool decided, RowFields fields, CancellationToken ct)
+    public async Task<IReadOnlyList<CountedRow>> LoadRows(ListQuery slice, bool decided, RowFields fields, CancellationToken ct)
     {
-        var (words, places) = (law.Sources(db.Today), await workplaces.OfPeople(ct));
+        var (sourceNames, places) = (law.Sources(db.Today), await workplaces.LoadByPerson(ct));
         var files = decided
             ? new TallyFilter()
-                .Of(slice, db)
+                .QueryTallies(slice, db)
                 .Join(
                     db.Set<Case>(),
                     tally => tally.Id,
@@ -113,7 +113,7 @@ internal sealed class CountedCases(MattersDb db, InquiryLaw law, Rulebook book, 
                     file.Division,
                     file.Day,
                     new(file.Agency.Id, file.Agency.ShortName),
-                    words.Counted(file.SourceCode),
+                    sourceNames.ToMember(file.SourceCode),
                     new(file.CauseCode, file.CauseCode == TypedBasis.Code ? $"目录以外{TypedBasis.Mark}" : file.CauseName),
                     file.State
                 )

@@ -8,12 +8,12 @@ internal sealed class DaySpread(IEnumerable<(int Days, int Cases)> counts)
     public int Cases => sorted.Sum(each => each.Cases);
 
     /// <summary>The middle value, or the mean of the two middle values; null if there are none.</summary>
-    public decimal? Median => (At((Cases + 1) / 2) + At(Cases / 2 + 1)) / 2m;
+    public decimal? Median => (ValueAtRank((Cases + 1) / 2) + ValueAtRank(Cases / 2 + 1)) / 2m;
 
     /// <summary>The 90th percentile: the least value that nine in ten do not exceed; null if there are none.</summary>
-    public int? P90 => At((int)Math.Ceiling(Cases * 0.9m));
+    public int? P90 => ValueAtRank((int)Math.Ceiling(Cases * 0.9m));
 
-    private int? At(int rank)
+    private int? ValueAtRank(int rank)
     {
         foreach (var (days, cases) in sorted)
             if ((rank -= cases) <= 0)

@@ -14,7 +14,7 @@ internal sealed class DiscretionSet(MattersDb db) : IStoredDataset
     private static readonly Member Highest = new("highest", "法定上限");
     private static readonly Member Between = new("between", "上下限之间");
 
-    private static readonly DatasetModel Described = new("discretion", "罚款裁量", "决定日期", Permission.ReadCases)
+    private static readonly DatasetModel ModelDefinition = new("discretion", "罚款裁量", "决定日期", Permission.ReadCases)
     {
         OfEnterprises = true,
         OfOfficers = true,
@@ -31,11 +31,11 @@ internal sealed class DiscretionSet(MattersDb db) : IStoredDataset
         ],
     };
 
-    public DatasetModel Model => Described;
+    public DatasetModel Model => ModelDefinition;
 
     public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken ct) =>
         (
-            from tally in new TallyFilter().Of(slice, db)
+            from tally in new TallyFilter().QueryTallies(slice, db)
             join one in db.Set<Case>() on tally.Id equals one.Id
             where one.OriginalId == null && tally.Fine != null
             select new

@@ -32,7 +32,7 @@ internal sealed class FineSet(MattersDb db, IWorkplaces workplaces) : IStoredDat
         public required string Payments { get; init; }
     }
 
-    private static readonly DatasetModel Described = new("fines", "罚没款执行", "送达日期", Permission.ReadCases)
+    private static readonly DatasetModel ModelDefinition = new("fines", "罚没款执行", "送达日期", Permission.ReadCases)
     {
         OfEnterprises = true,
         OfOfficers = true,
@@ -61,12 +61,12 @@ internal sealed class FineSet(MattersDb db, IWorkplaces workplaces) : IStoredDat
         ],
     };
 
-    public DatasetModel Model => Described;
+    public DatasetModel Model => ModelDefinition;
 
     public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken ct)
     {
-        var places = await workplaces.OfPeople(ct);
-        var lines = ReadFines.On(db.Set<FineStretch>().InDivision(slice.Division).Between(slice, row => (DateOnly?)row.ImposedOn), db.Today);
+        var places = await workplaces.LoadByPerson(ct);
+        var lines = ReadFines.QueryLinesOn(db.Set<FineStretch>().InDivision(slice.Division).Between(slice, row => (DateOnly?)row.ImposedOn), db.Today);
         var cases = db.Set<Case>()
             .Select(one => new Account
             {
@@ -85,10 +85,10 @@ internal sealed class FineSet(MattersDb db, IWorkplaces workplaces) : IStoredDat
                 Execution = one.Execution,
                 Payments = (string)(object)one.Payments,
             });
-        return [.. await Of(cases), .. await Of(spots)];
+        return [.. await ReadRows(cases), .. await ReadRows(spots)];
 
         // The ledger line of a sealed case joins no account, so it is left out.
-        Task<IReadOnlyList<CountedRow>> Of(IQueryable<Account> accounts) =>
+        Task<IReadOnlyList<CountedRow>> ReadRows(IQueryable<Account> accounts) =>
             (
                 from line in lines
                 join account in accounts on line.Id equals account.Id
@@ -118,7 +118,7 @@ internal sealed class FineSet(MattersDb db, IWorkplaces workplaces) : IStoredDat
                     Workplaces = HandledRow.WorkplacesOf(one.Roles, places),
                     Overdue = one.Overdue,
                     NotYetDue = one.NotYetDue,
-                    LateFeePaid = LateFees(one.Payments, one.Execution),
+                    LateFeePaid = SumLateFees(one.Payments, one.Execution),
                     AtCourt = one.Execution != null && (one.Execution.AppliedToCourtOn ?? one.Execution.CourtAcceptedOn) != null,
                 },
                 ct
@@ -127,6 +127,6 @@ internal sealed class FineSet(MattersDb db, IWorkplaces workplaces) : IStoredDat
 
     private static string PathOf(string id, bool onTheSpot) => onTheSpot ? $"/spot-penalties/{id}" : $"/cases/{id}";
 
-    private static decimal LateFees(string payments, Execution? execution) =>
+    private static decimal SumLateFees(string payments, Execution? execution) =>
         (payments.Length > 0 ? JsonSerializer.Deserialize<List<Payment>>(payments, StoredJson.Options) : execution?.Payments)?.Sum(one => one.LateFee.Yuan) ?? 0;
 }

@@ -12,7 +12,7 @@ internal sealed class KeepTallies(MattersDb db, LiveSignals live) : QueuedJob("t
     protected override ModuleDb Db => db;
 
     protected override Task<List<string>> Find(string[]? changed, CancellationToken ct) =>
-        Among(
+        FilterChanged(
             db.Set<Case>()
                 .IgnoreQueryFilters()
                 .Where(caseFile => !db.Set<CaseTally>().Any(tally => tally.Id == caseFile.Id && tally.CaseVersion == caseFile.Version))
@@ -39,7 +39,7 @@ internal sealed class KeepTallies(MattersDb db, LiveSignals live) : QueuedJob("t
                 .ThenBy(clock => clock.OpenedAt)
                 .ToListAsync(ct)
         ).ToLookup(clock => clock.OwnerId);
-        var owners = files.Where(caseFile => caseFile.Closing?.On is not null).SelectMany(caseFile => caseFile.Owners()).ToList();
+        var owners = files.Where(caseFile => caseFile.Closing?.On is not null).SelectMany(caseFile => caseFile.ListOwnerIds()).ToList();
         var papers = (
             await db.Set<Paper>()
                 .IgnoreQueryFilters()
@@ -49,10 +49,10 @@ internal sealed class KeepTallies(MattersDb db, LiveSignals live) : QueuedJob("t
         ).ToLookup(paper => paper.OwnerId, paper => paper.Code);
 
         foreach (var caseFile in files)
-            (tallies.GetValueOrDefault(caseFile.Id) ?? db.Add(new CaseTally { Id = caseFile.Id, Division = caseFile.Division }).Entity).Follow(
+            (tallies.GetValueOrDefault(caseFile.Id) ?? db.Add(new CaseTally { Id = caseFile.Id, Division = caseFile.Division }).Entity).UpdateFrom(
                 caseFile,
                 [.. clocks[caseFile.Id]],
-                caseFile.Owners().SelectMany(owner => papers[owner])
+                caseFile.ListOwnerIds().SelectMany(owner => papers[owner])
             );
         await db.Commit(new AuditRecord("case.tally", "case", "tallies", $"更新案件统计 {files.Count} 件"), ct);
         await db.DiscardChanges();

@@ -15,9 +15,9 @@ internal sealed class KindSet(MattersDb db, CountedKinds measures, IWorkplaces w
         public decimal? SpotFine { get; init; }
     }
 
-    private static readonly Member Usual = new("ordinary", "一般案件");
-    private static readonly Member Spot = new("spot", "当场处罚");
-    private static readonly Member[] Beside =
+    private static readonly Member OrdinaryKind = new("ordinary", "一般案件");
+    private static readonly Member SpotKind = new("spot", "当场处罚");
+    private static readonly Member[] MeasureKinds =
     [
         new("daily-fine", "按日连续处罚"),
         new("seizure", "查封扣押"),
@@ -26,7 +26,7 @@ internal sealed class KindSet(MattersDb db, CountedKinds measures, IWorkplaces w
         new("crime", "移送涉嫌犯罪"),
     ];
 
-    private static readonly DatasetModel Described = new("case-kinds", "各类案件", "决定、实施或者移送日期", Permission.ReadCases)
+    private static readonly DatasetModel ModelDefinition = new("case-kinds", "各类案件", "决定、实施或者移送日期", Permission.ReadCases)
     {
         OfEnterprises = true,
         Imported = "Decision",
@@ -35,9 +35,9 @@ internal sealed class KindSet(MattersDb db, CountedKinds measures, IWorkplaces w
         Measures =
         [
             Measure.Count<Row>("count", "各类案件数", "件", "一般案件、当场处罚和五类配套措施，一案有几类的各算一件", _ => true),
-            Of(Usual, "作出决定的普通程序案件，按日连续处罚除外；决定被撤销的不计"),
-            Of(Spot, "按简易程序作出的处罚，被撤销的不计"),
-            .. Beside.Select(kind => Of(kind, $"配套措施统计中的{kind.Name}")),
+            CountMeasure(OrdinaryKind, "作出决定的普通程序案件，按日连续处罚除外；决定被撤销的不计"),
+            CountMeasure(SpotKind, "按简易程序作出的处罚，被撤销的不计"),
+            .. MeasureKinds.Select(kind => CountMeasure(kind, $"配套措施统计中的{kind.Name}")),
             Measure.Over<Row>(Aggregate.Sum, "spot-fines", "当场罚款", "元", "现行有效的当场处罚所处罚款之和", row => row.SpotFine) with
             {
                 NotImported = true,
@@ -45,26 +45,26 @@ internal sealed class KindSet(MattersDb db, CountedKinds measures, IWorkplaces w
         ],
     };
 
-    public DatasetModel Model => Described;
+    public DatasetModel Model => ModelDefinition;
 
     public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken ct)
     {
-        var places = await workplaces.OfPeople(ct);
-        List<CountedRow> rows = [.. await Decided(slice, fields, places, ct), .. await OnTheSpot(slice, fields, places, ct)];
-        foreach (var kind in Beside)
-            rows.AddRange(await Measured(kind, slice, fields, places, ct));
+        var places = await workplaces.LoadByPerson(ct);
+        List<CountedRow> rows = [.. await ReadDecidedCases(slice, fields, places, ct), .. await ReadSpotPenalties(slice, fields, places, ct)];
+        foreach (var kind in MeasureKinds)
+            rows.AddRange(await ReadMeasures(kind, slice, fields, places, ct));
         return rows;
     }
 
-    private static Measure Of(Member kind, string definition) =>
+    private static Measure CountMeasure(Member kind, string definition) =>
         Measure.Count<Row>(kind.Key, kind.Name, "件", definition, row => row.Kind == kind) with
         {
-            NotImported = kind != Usual,
+            NotImported = kind != OrdinaryKind,
         };
 
-    private Task<IReadOnlyList<CountedRow>> Decided(ListQuery slice, RowFields fields, Places places, CancellationToken ct) =>
+    private Task<IReadOnlyList<CountedRow>> ReadDecidedCases(ListQuery slice, RowFields fields, Places places, CancellationToken ct) =>
         (
-            from tally in new TallyFilter().Of(slice, db)
+            from tally in new TallyFilter().QueryTallies(slice, db)
             join one in db.Set<Case>() on tally.Id equals one.Id
             where one.OriginalId == null
             select new
@@ -79,7 +79,7 @@ internal sealed class KindSet(MattersDb db, CountedKinds measures, IWorkplaces w
             }
         ).ToCounted(
             fields,
-            one => new Row($"{one.Number} {one.Title}", $"/cases/{one.Id}", one.Division, one.DecidedOn, Usual)
+            one => new Row($"{one.Number} {one.Title}", $"/cases/{one.Id}", one.Division, one.DecidedOn, OrdinaryKind)
             {
                 EnterpriseId = one.EnterpriseId,
                 Officers = HandledRow.Investigators(one.Roles),
@@ -88,7 +88,7 @@ internal sealed class KindSet(MattersDb db, CountedKinds measures, IWorkplaces w
             ct
         );
 
-    private Task<IReadOnlyList<CountedRow>> OnTheSpot(ListQuery slice, RowFields fields, Places places, CancellationToken ct) =>
+    private Task<IReadOnlyList<CountedRow>> ReadSpotPenalties(ListQuery slice, RowFields fields, Places places, CancellationToken ct) =>
         db.Set<SpotPenalty>()
             .Where(one => one.State != SpotState.Revoked)
             .InDivision(slice.Division)
@@ -106,7 +106,7 @@ internal sealed class KindSet(MattersDb db, CountedKinds measures, IWorkplaces w
             })
             .ToCounted(
                 fields,
-                one => new Row($"{one.Number} {one.PartyName}", $"/spot-penalties/{one.Id}", one.Division, BeijingTime.DayOf(one.DecidedAt), Spot)
+                one => new Row($"{one.Number} {one.PartyName}", $"/spot-penalties/{one.Id}", one.Division, BeijingTime.DayOf(one.DecidedAt), SpotKind)
                 {
                     EnterpriseId = one.EnterpriseId,
                     Officers = HandledRow.Investigators(one.Officers),
@@ -116,9 +116,9 @@ internal sealed class KindSet(MattersDb db, CountedKinds measures, IWorkplaces w
                 ct
             );
 
-    private Task<IReadOnlyList<CountedRow>> Measured(Member kind, ListQuery slice, RowFields fields, Places places, CancellationToken ct) =>
+    private Task<IReadOnlyList<CountedRow>> ReadMeasures(Member kind, ListQuery slice, RowFields fields, Places places, CancellationToken ct) =>
         (
-            from taken in measures.All.Single(each => each.Key == kind.Key).Within(db, slice)
+            from taken in measures.All.Single(each => each.Key == kind.Key).QueryRows(db, slice)
             join one in db.Set<Case>() on taken.CaseId equals one.Id
             select new
             {

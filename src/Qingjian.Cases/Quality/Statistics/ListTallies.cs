@@ -20,7 +20,7 @@ internal sealed record TallyFilter(
 )
 {
     /// <summary>The tallies that the caller may see and that match the filter.</summary>
-    public IQueryable<CaseTally> Of(ListQuery query, MattersDb db)
+    public IQueryable<CaseTally> QueryTallies(ListQuery query, MattersDb db)
     {
         var found = db.Set<CaseTally>().AsNoTracking().WhereContains(query, t => t.Number, t => t.Article, t => t.FurtherArticles).InDivision(query.Division);
         if (Article is { Length: > 0 } article)
@@ -86,7 +86,7 @@ internal static class ListTallies
     }
 
     private static async Task<Ok<Page<Row>>> Handle([AsParameters] ListQuery query, [AsParameters] TallyFilter filter, MattersDb db, CancellationToken ct) =>
-        TypedResults.Ok(await filter.Of(query, db).ToPage(query, OrdersOf(filter), ViewOf(filter, db), ct));
+        TypedResults.Ok(await filter.QueryTallies(query, db).ToPage(query, OrdersOf(filter), ViewOf(filter, db), ct));
 
     private static async Task<FileStreamHttpResult> Export(
         [AsParameters] ListQuery query,
@@ -96,7 +96,7 @@ internal static class ListTallies
         CancellationToken ct
     )
     {
-        var rows = await filter.Of(query, db).ToAll(query, OrdersOf(filter), ViewOf(filter, db), ct);
+        var rows = await filter.QueryTallies(query, db).ToAll(query, OrdersOf(filter), ViewOf(filter, db), ct);
         return await sheet.Answer("案件质量明细", query, Columns, rows, new AuditRecord("case.export", "case", "list", $"导出案件质量明细 {rows.Count} 件"), ct);
     }
 
@@ -117,10 +117,10 @@ internal static class ListTallies
     {
         var step = filter.Step?.Value ?? TimedStep.Whole;
         var days = CaseTally.ColumnOf(step);
-        return t => RowOf(t, db.Set<Case>().Where(caseFile => caseFile.Id == t.Id).Select(caseFile => caseFile.Title).FirstOrDefault(), step, EF.Property<int?>(t, days));
+        return t => ToRow(t, db.Set<Case>().Where(caseFile => caseFile.Id == t.Id).Select(caseFile => caseFile.Title).FirstOrDefault(), step, EF.Property<int?>(t, days));
     }
 
-    private static Row RowOf(CaseTally t, string? title, TimedStep step, int? days) =>
+    private static Row ToRow(CaseTally t, string? title, TimedStep step, int? days) =>
         new(
             t.Id,
             t.Number,
@@ -128,7 +128,7 @@ internal static class ListTallies
             t.FiledOn,
             t.FiledLate,
             t.DecidedOn,
-            t.Article is null ? null : string.Join('；', [t.Article, .. NameList.In(t.FurtherArticles)]),
+            t.Article is null ? null : string.Join('；', [t.Article, .. NameList.Split(t.FurtherArticles)]),
             t.Suggested,
             t.Fine,
             t.DeviationPermille / 10m,

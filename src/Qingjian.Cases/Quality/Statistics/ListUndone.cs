@@ -13,7 +13,7 @@ internal static class ListUndone
         "被纠正的决定",
         Permission.ReadCases,
         ("case.export", "case", "list"),
-        (MattersDb db, ListQuery query, Filter filter) => Rows(db, query, filter.Ground)
+        (MattersDb db, ListQuery query, Filter filter) => QueryUndone(db, query, filter.Ground)
     )
     {
         Numbers = [u => u.Number],
@@ -30,8 +30,8 @@ internal static class ListUndone
 
     public static void Map(RouteGroupBuilder undone) => Definition.Map<Filter>(undone);
 
-    public static IQueryable<UndoneDecision> Found(MattersDb db, ListQuery query, string? ground) => Definition.Narrowed(Rows(db, query, ground), query);
+    public static IQueryable<UndoneDecision> QueryFiltered(MattersDb db, ListQuery query, string? ground) => Definition.ApplyFilters(QueryUndone(db, query, ground), query);
 
-    private static IQueryable<UndoneDecision> Rows(MattersDb db, ListQuery query, string? ground) =>
+    private static IQueryable<UndoneDecision> QueryUndone(MattersDb db, ListQuery query, string? ground) =>
         db.Set<UndoneDecision>().AsNoTracking().Between(query, u => u.UndoneOn).WhereEquals(u => u.Ground, ground);
 }

@@ -45,36 +45,36 @@ internal sealed class QualityFigures(MattersDb db, Rulebook book, IDivisions div
     /// <param name="Decisions">The fines that had a suggested amount.</param>
     internal sealed record WeighingRow(string Name, decimal? MeanPercent, Figure Decisions);
 
-    private const string List = "/case-tallies";
+    private const string TalliesPath = "/case-tallies";
 
-    public async Task<View> Of(AreaAndDays asked, CancellationToken ct)
+    public async Task<View> LoadView(AreaAndDays asked, CancellationToken ct)
     {
-        var decided = new TallyFilter().Of(asked.Query(), db);
-        var (articles, unused) = await Articles(asked, decided, ct);
-        var (deviations, weighing) = await Weighing(asked, decided, ct);
-        return new(await Filing(asked, ct), await Steps(asked, decided, ct), articles, unused, deviations, weighing, await Undone(asked, ct));
+        var decided = new TallyFilter().QueryTallies(asked.ToListQuery(), db);
+        var (articles, unused) = await LoadArticleUse(asked, decided, ct);
+        var (deviations, weighing) = await LoadDeviations(asked, decided, ct);
+        return new(await LoadFilingRows(asked, ct), await LoadStepRows(asked, decided, ct), articles, unused, deviations, weighing, await CountUndoneByGround(asked, ct));
     }
 
-    private async Task<List<FilingRow>> Filing(AreaAndDays asked, CancellationToken ct)
+    private async Task<List<FilingRow>> LoadFilingRows(AreaAndDays asked, CancellationToken ct)
     {
         var counts = await new TallyFilter(Filed: true)
-            .Of(asked.Query(), db)
+            .QueryTallies(asked.ToListQuery(), db)
             .GroupBy(t => new { t.Division, t.FiledLate })
             .Select(same => new { same.Key, Cases = same.Count() })
             .ToListAsync(ct);
         // Imported cases do not say whether they were filed in time.
-        var earlier = asked.To < (await db.FirstDay(ct) ?? db.Today);
+        var beforeFirstDay = asked.To < (await db.FindFirstDay(ct) ?? db.Today);
         return asked.ByCounty(
             counts,
             count => count.Key.Division,
             divisions,
-            (name, area, own) =>
+            (name, area, areaCounts) =>
             {
                 var (inTime, late) = (
-                    own.Where(each => each.Key.FiledLate == false).Sum(each => each.Cases),
-                    own.Where(each => each.Key.FiledLate == true).Sum(each => each.Cases)
+                    areaCounts.Where(each => each.Key.FiledLate == false).Sum(each => each.Cases),
+                    areaCounts.Where(each => each.Key.FiledLate == true).Sum(each => each.Cases)
                 );
-                var unknown = earlier && inTime + late == 0;
+                var unknown = beforeFirstDay && inTime + late == 0;
                 return new FilingRow(
                     name,
                     inTime + late == 0 ? null : Percent(inTime, inTime + late),
@@ -83,21 +83,21 @@ internal sealed class QualityFigures(MattersDb db, Rulebook book, IDivisions div
                         unknown ? null : inTime,
                         "件",
                         "这段时间立案、没有超过立案审查期限（含批准的延长）的案件",
-                        area.PathTo(List, ("filed", "true"), ("late", "false"))
+                        area.PathTo(TalliesPath, ("filed", "true"), ("late", "false"))
                     ),
                     new(
                         "逾期立案",
                         unknown ? null : late,
                         "件",
                         "这段时间立案、超过了立案审查期限（含批准的延长）的案件",
-                        area.PathTo(List, ("filed", "true"), ("late", "true"))
+                        area.PathTo(TalliesPath, ("filed", "true"), ("late", "true"))
                     )
                 );
             }
         );
     }
 
-    private static async Task<List<StepRow>> Steps(AreaAndDays asked, IQueryable<CaseTally> decided, CancellationToken ct)
+    private static async Task<List<StepRow>> LoadStepRows(AreaAndDays asked, IQueryable<CaseTally> decided, CancellationToken ct)
     {
         var rows = new List<StepRow>();
         foreach (var step in Enum.GetValues<TimedStep>())
@@ -105,27 +105,27 @@ internal sealed class QualityFigures(MattersDb db, Rulebook book, IDivisions div
             var column = CaseTally.ColumnOf(step);
             var counts = await decided.GroupBy(t => EF.Property<int?>(t, column)).Select(same => new { same.Key, Cases = same.Count() }).ToListAsync(ct);
             var spread = new DaySpread(counts.Where(each => each.Key is not null).Select(each => (each.Key!.Value, each.Cases)));
-            var path = asked.PathTo(List, ("step", new Word<TimedStep>(step).ToString()), ("sort", "-days"));
+            var path = asked.PathTo(TalliesPath, ("step", new Word<TimedStep>(step).ToString()), ("sort", "-days"));
             rows.Add(new(new(step.InChinese(), spread.Cases, "件", "这段时间作出决定、走完了这一环节的案件", path), spread.Median, spread.P90));
         }
         return rows;
     }
 
-    private async Task<(List<ArticleRow> Used, List<UnusedRow> Unused)> Articles(AreaAndDays asked, IQueryable<CaseTally> decided, CancellationToken ct)
+    private async Task<(List<ArticleRow> Used, List<UnusedRow> Unused)> LoadArticleUse(AreaAndDays asked, IQueryable<CaseTally> decided, CancellationToken ct)
     {
         var counts = await decided
             .Where(t => t.Article != null)
             .GroupBy(t => t.Article!)
             .Select(same => new { same.Key, Cases = same.Count() })
             .ToDictionaryAsync(each => each.Key, each => each.Cases, ct);
-        foreach (var further in (await decided.Where(t => t.FurtherArticles != "").Select(t => t.FurtherArticles).ToListAsync(ct)).SelectMany(NameList.In))
+        foreach (var further in (await decided.Where(t => t.FurtherArticles != "").Select(t => t.FurtherArticles).ToListAsync(ct)).SelectMany(NameList.Split))
             counts[further] = counts.GetValueOrDefault(further) + 1;
-        var (all, today) = (counts.Values.Sum(), db.Today);
+        var (totalCount, today) = (counts.Values.Sum(), db.Today);
         var catalogue = book.Causes(today)
             .All.SelectMany(cause => ArticlesOf(cause.Basis), (cause, article) => (Cause: cause, Article: article))
             .ToLookup(each => each.Article, each => each.Cause);
         // Stored decisions cite articles as the catalogue did when they were made.
-        var ever = book.CausesEver()
+        var codesByArticle = book.CausesEver()
             .SelectMany(entry => entry.Bases.SelectMany(ArticlesOf), (entry, article) => (entry.Code, Article: article))
             .ToLookup(each => each.Article, each => each.Code);
         return (
@@ -134,29 +134,29 @@ internal sealed class QualityFigures(MattersDb db, Rulebook book, IDivisions div
                     .OrderByDescending(each => each.Value)
                     .ThenBy(each => each.Key, StringComparer.Ordinal)
                     .Select(each => new ArticleRow(
-                        new(each.Key, each.Value, "件", "这段时间以这一条款为依据作出的处罚决定", asked.PathTo(List, ("article", each.Key))),
-                        Percent(each.Value, all),
-                        Names(catalogue.Contains(each.Key) ? catalogue[each.Key] : ever[each.Key].SelectMany(book.Causes(today).Of))
+                        new(each.Key, each.Value, "件", "这段时间以这一条款为依据作出的处罚决定", asked.PathTo(TalliesPath, ("article", each.Key))),
+                        Percent(each.Value, totalCount),
+                        JoinNames(catalogue.Contains(each.Key) ? catalogue[each.Key] : codesByArticle[each.Key].SelectMany(book.Causes(today).ListRows))
                     )),
             ],
             [
                 .. catalogue
-                    .Where(article => !counts.ContainsKey(article.Key) && article.Any(Usable))
-                    .Select(article => new UnusedRow(article.Key, Names(article))),
+                    .Where(article => !counts.ContainsKey(article.Key) && article.Any(IsUsable))
+                    .Select(article => new UnusedRow(article.Key, JoinNames(article))),
             ]
         );
 
-        bool Usable(Cause cause) => !cause.Basis.HigherLevel && !(cause.ValidTo < asked.From) && !(cause.ValidFrom > (asked.To ?? today));
+        bool IsUsable(Cause cause) => !cause.Basis.HigherLevel && !(cause.ValidTo < asked.From) && !(cause.ValidFrom > (asked.To ?? today));
 
         static IEnumerable<string> ArticlesOf(CauseBasis basis) =>
             basis.Tiers.SelectMany(tier => new[] { tier.Penalty ?? basis.Penalty, tier.Persons?.Penalty }).OfType<string>().Distinct();
 
-        static string Names(IEnumerable<Cause> causes) => string.Join('；', causes.Select(cause => cause.Name).Distinct());
+        static string JoinNames(IEnumerable<Cause> causes) => string.Join('；', causes.Select(cause => cause.Name).Distinct());
     }
 
-    private async Task<(List<Figure> Bands, List<WeighingRow> Counties)> Weighing(AreaAndDays asked, IQueryable<CaseTally> decided, CancellationToken ct)
+    private async Task<(List<Figure> Bands, List<WeighingRow> Counties)> LoadDeviations(AreaAndDays asked, IQueryable<CaseTally> decided, CancellationToken ct)
     {
-        const string counted = "这段时间作出、裁量表给出过建议数额的罚款决定";
+        const string definitionText = "这段时间作出、裁量表给出过建议数额的罚款决定";
         var counts = await decided
             .Where(t => t.Deviation != null)
             .GroupBy(t => new { t.Division, t.Deviation })
@@ -174,30 +174,30 @@ internal sealed class QualityFigures(MattersDb db, Rulebook book, IDivisions div
                         band.InChinese(),
                         counts.Where(each => each.Key.Deviation == band).Sum(each => each.Cases),
                         "件",
-                        counted,
-                        asked.PathTo(List, ("deviation", new Word<FineDeviation>(band).ToString()))
+                        definitionText,
+                        asked.PathTo(TalliesPath, ("deviation", new Word<FineDeviation>(band).ToString()))
                     )),
             ],
             asked.ByCounty(
                 counts,
                 count => count.Key.Division,
                 divisions,
-                (name, area, own) =>
+                (name, area, areaCounts) =>
                 {
-                    var cases = own.Sum(each => each.Cases);
+                    var cases = areaCounts.Sum(each => each.Cases);
                     return new WeighingRow(
                         name,
-                        cases == 0 ? null : Percent(own.Sum(each => each.Permille ?? 0), 1000m * cases),
-                        new("有建议数额", cases, "件", counted, area.PathTo(List, ("suggested", "true")))
+                        cases == 0 ? null : Percent(areaCounts.Sum(each => each.Permille ?? 0), 1000m * cases),
+                        new("有建议数额", cases, "件", definitionText, area.PathTo(TalliesPath, ("suggested", "true")))
                     );
                 }
             )
         );
     }
 
-    private async Task<List<Figure>> Undone(AreaAndDays asked, CancellationToken ct) =>
+    private async Task<List<Figure>> CountUndoneByGround(AreaAndDays asked, CancellationToken ct) =>
         [
-            .. (await ListUndone.Found(db, asked.Query(), null).GroupBy(u => u.Ground).Select(same => new { same.Key, Cases = same.Count() }).ToListAsync(ct))
+            .. (await ListUndone.QueryFiltered(db, asked.ToListQuery(), null).GroupBy(u => u.Ground).Select(same => new { same.Key, Cases = same.Count() }).ToListAsync(ct))
                 .OrderByDescending(each => each.Cases)
                 .ThenBy(each => each.Key, StringComparer.Ordinal)
                 .Select(each => new Figure(

@@ -23,7 +23,7 @@ internal static class ReadFigures
     }
 
     private static async Task<Ok<QualityFigures.View>> Handle([AsParameters] AreaAndDays asked, QualityFigures figures, CancellationToken ct) =>
-        TypedResults.Ok(await figures.Of(asked, ct));
+        TypedResults.Ok(await figures.LoadView(asked, ct));
 
     private static async Task<FileStreamHttpResult> Export(
         [AsParameters] AreaAndDays asked,
@@ -34,14 +34,14 @@ internal static class ReadFigures
     ) =>
         await sheet.Answer(
             "案件质量统计",
-            asked.Query().Scope + await db.EarlyNote(asked.From, ct),
+            asked.ToListQuery().Scope + await db.DescribeEarlyDays(asked.From, ct),
             Columns,
-            Lines(await figures.Of(asked, ct)),
+            ToSheetLines(await figures.LoadView(asked, ct)),
             new AuditRecord("case.export", "case", "list", "导出案件质量统计"),
             ct
         );
 
-    private static IEnumerable<Line> Lines(QualityFigures.View view) =>
+    private static IEnumerable<Line> ToSheetLines(QualityFigures.View view) =>
         [
             .. view.Filing.SelectMany<QualityFigures.FilingRow, Line>(row =>
                 [

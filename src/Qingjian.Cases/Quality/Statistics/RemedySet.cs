@@ -12,9 +12,9 @@ internal sealed class RemedySet(MattersDb db, IWorkplaces workplaces) : IStoredD
     private sealed record Row(string Title, string Path, string Division, DateOnly? Day, RemedyKind Kind, RemedyOutcome? Outcome)
         : HandledRow(Title, Path, Division, Day);
 
-    private static readonly List<CaseRole> Nobody = [];
+    private static readonly List<CaseRole> NoRoles = [];
 
-    private static readonly DatasetModel Described = new("remedies", "复议诉讼", "申请日期", Permission.ReadCases)
+    private static readonly DatasetModel ModelDefinition = new("remedies", "复议诉讼", "申请日期", Permission.ReadCases)
     {
         OfEnterprises = true,
         OfOfficers = true,
@@ -27,18 +27,18 @@ internal sealed class RemedySet(MattersDb db, IWorkplaces workplaces) : IStoredD
         Measures =
         [
             Measure.Count<Row>("count", "复议诉讼件数", "件", "当事人提起的行政复议和行政诉讼", _ => true),
-            Measure.Count<Row>("corrected", "被纠错件数", "件", "决定被变更、撤销、确认违法或者无效的复议和诉讼", row => Corrected(row.Outcome) == true),
+            Measure.Count<Row>("corrected", "被纠错件数", "件", "决定被变更、撤销、确认违法或者无效的复议和诉讼", row => WasCorrected(row.Outcome) == true),
             Measure.Rate<Row>("corrected-rate", "复议诉讼纠错率", "决定被变更、撤销、确认违法或者无效的复议和诉讼 ÷ 已审结的复议和诉讼", row =>
-                Corrected(row.Outcome)
+                WasCorrected(row.Outcome)
             ),
         ],
     };
 
-    public DatasetModel Model => Described;
+    public DatasetModel Model => ModelDefinition;
 
     public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken ct)
     {
-        var places = await workplaces.OfPeople(ct);
+        var places = await workplaces.LoadByPerson(ct);
         return await db.Set<Remedy>()
             .InDivision(slice.Division)
             .Between(slice, one => (DateOnly?)one.AppliedOn)
@@ -60,13 +60,13 @@ internal sealed class RemedySet(MattersDb db, IWorkplaces workplaces) : IStoredD
                 one => new Row($"{one.DecisionNumber} {one.PartyName}", $"/remedies/{one.Id}", one.Division, one.AppliedOn, one.Kind, one.Outcome)
                 {
                     EnterpriseId = one.EnterpriseId,
-                    Officers = HandledRow.Investigators(one.OfCase ?? one.OnTheSpot ?? Nobody),
-                    Workplaces = HandledRow.WorkplacesOf(one.OfCase ?? one.OnTheSpot ?? Nobody, places),
+                    Officers = HandledRow.Investigators(one.OfCase ?? one.OnTheSpot ?? NoRoles),
+                    Workplaces = HandledRow.WorkplacesOf(one.OfCase ?? one.OnTheSpot ?? NoRoles, places),
                 },
                 ct
             );
     }
 
-    private static bool? Corrected(RemedyOutcome? outcome) =>
+    private static bool? WasCorrected(RemedyOutcome? outcome) =>
         outcome is { } end ? end is not (RemedyOutcome.Upheld or RemedyOutcome.Withdrawn or RemedyOutcome.Inadmissible) : null;
 }

@@ -8,28 +8,28 @@ namespace Qingjian.Cases.Transfers.Crime;
 [Issues("CRIME-WATCH")]
 internal sealed class AskForSupervision(CaseServices services) : SubProcedureAction<CrimeTransfer, ReasonRequest>(services)
 {
-    protected override async Task<bool> IsOffered(CrimeTransfer procedure, CaseWork work) => await Waiting(procedure, work) is null;
+    protected override async Task<bool> IsOffered(CrimeTransfer procedure, CaseWork work) => await FindPoliceClock(procedure, work) is null;
 
     protected override async Task<Refusal?> Guard(CrimeTransfer procedure, CaseWork work) =>
-        work.NotHandler()
+        work.CheckIsHandler()
         ?? (
-            await Waiting(procedure, work) is { } clock
-                ? Refusal.Of("police-in-time", $"公安机关的期限至{clock.Shown}届满，逾期未作决定的才能建议立案监督（{TransferLaw.Link}第十二条）。")
+            await FindPoliceClock(procedure, work) is { } clock
+                ? Refusal.Of("police-in-time", $"公安机关的期限至{clock.Shown}届满，逾期未作决定的才能建议立案监督（{TransferLaw.LinkageMeasures}第十二条）。")
                 : null
         );
 
     protected override async Task<Refusal?> Execute(CrimeTransfer procedure, ReasonRequest request, CaseWork work)
     {
-        var paper = await work.Issue("CRIME-WATCH", head => CrimePapers.Supervision(work.Case, procedure, request.Reason, head));
-        procedure.Wrote(work, request.Reason, [Enclosure.Of(TransferMaterial.Other, paper)]);
+        var paper = await work.Issue("CRIME-WATCH", head => CrimePapers.SupervisionBlocks(work.Case, procedure, request.Reason, head));
+        procedure.AddOutgoingReply(work, request.Reason, [Enclosure.Of(TransferMaterial.Other, paper)]);
         foreach (var key in new[] { "crime_supplement", "crime_filing", "crime_complete", "crime_reconsider", "crime_reconsidered" })
             await work.EndClock(key, "已建议立案监督");
-        await work.OwesEntry(procedure);
-        return await work.HoldCase(work.Today);
+        await work.RequirePlatformEntry(procedure);
+        return await work.PauseDecisionClock(work.Today);
     }
 
-    private static async Task<DeadlineInstance?> Waiting(CrimeTransfer procedure, CaseWork work) =>
-        (await work.Clocks.Running(procedure.Id, work.Cancellation)).FirstOrDefault(clock =>
+    private static async Task<DeadlineInstance?> FindPoliceClock(CrimeTransfer procedure, CaseWork work) =>
+        (await work.Clocks.FindRunning(procedure.Id, work.Cancellation)).FirstOrDefault(clock =>
             clock.Key is "crime_filing" or "crime_reconsidered" && !(work.Today > clock.DueOn)
         );
 }

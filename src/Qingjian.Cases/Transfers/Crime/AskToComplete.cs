@@ -6,10 +6,10 @@ namespace Qingjian.Cases.Transfers.Crime;
 /// for further investigation, without a deadline.</summary>
 internal sealed class AskToComplete(CaseServices services, FileStore files) : ReplyAction<CrimeTransfer, Replying>(services, files)
 {
-    protected override async Task<Refusal?> Follow(CrimeTransfer procedure, Replying request, TransferReply reply, CaseWork work)
+    protected override async Task<Refusal?> ApplyReply(CrimeTransfer procedure, Replying request, TransferReply reply, CaseWork work)
     {
-        var asked = reply.On == work.Today ? work.Now : BeijingTime.StartOf(reply.On);
-        var inTime = await work.Clocks.Running(procedure.Id, "crime_supplement", work.Cancellation) is { } window && asked <= window.EndsAt;
+        var askedAt = reply.On == work.Today ? work.Now : BeijingTime.StartOf(reply.On);
+        var inTime = await work.Clocks.FindRunning(procedure.Id, "crime_supplement", work.Cancellation) is { } window && askedAt <= window.EndsAt;
         await work.EndClock("crime_supplement", inTime ? "已告知" : "期满后提出补充调查意见", reply.On);
         if (inTime)
             await work.StartClock("crime_complete", reply.ToldOn);

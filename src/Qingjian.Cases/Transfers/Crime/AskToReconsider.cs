@@ -10,24 +10,24 @@ internal sealed class AskToReconsider(CaseServices services) : SubProcedureActio
     public override Refusal? StateRefusal(CrimeTransfer entity) =>
         Refusal.Of(
             "not-declined",
-            $"只有对公安机关不予立案的决定才能申请复议，且以一次为限；对复议决定有异议的，建议立案监督（{TransferLaw.Link}第十一条、第十二条）。"
+            $"只有对公安机关不予立案的决定才能申请复议，且以一次为限；对复议决定有异议的，建议立案监督（{TransferLaw.LinkageMeasures}第十一条、第十二条）。"
         );
 
     protected override async Task<Refusal?> Guard(CrimeTransfer procedure, CaseWork work) =>
-        work.NotHandler()
+        work.CheckIsHandler()
         ?? (
-            await work.Clocks.Running(procedure.Id, "crime_reconsider", work.Cancellation) is { } window && work.Today > window.DueOn
-                ? Refusal.Of("reconsider-late", $"申请复议的期限已于{window.Shown}届满（{TransferLaw.Link}第十一条）。仍有异议的，请建议立案监督。")
+            await work.Clocks.FindRunning(procedure.Id, "crime_reconsider", work.Cancellation) is { } window && work.Today > window.DueOn
+                ? Refusal.Of("reconsider-late", $"申请复议的期限已于{window.Shown}届满（{TransferLaw.LinkageMeasures}第十一条）。仍有异议的，请建议立案监督。")
                 : null
         );
 
     protected override async Task<Refusal?> Execute(CrimeTransfer procedure, ReasonRequest request, CaseWork work)
     {
-        var paper = await work.Issue("CRIME-AGAIN", head => CrimePapers.Reconsideration(work.Case, procedure, request.Reason, work.Limits, head));
-        procedure.Wrote(work, request.Reason, [Enclosure.Of(TransferMaterial.Other, paper)]);
+        var paper = await work.Issue("CRIME-AGAIN", head => CrimePapers.ReconsiderationBlocks(work.Case, procedure, request.Reason, work.Limits, head));
+        procedure.AddOutgoingReply(work, request.Reason, [Enclosure.Of(TransferMaterial.Other, paper)]);
         await work.EndClock("crime_reconsider", "已申请");
         await work.StartClock("crime_reconsidered", work.Today);
-        await work.OwesEntry(procedure);
-        return await work.HoldCase(work.Today);
+        await work.RequirePlatformEntry(procedure);
+        return await work.PauseDecisionClock(work.Today);
     }
 }

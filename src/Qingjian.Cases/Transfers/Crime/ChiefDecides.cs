@@ -6,7 +6,7 @@ using Qingjian.Cases.Transfers.Hints;
 
 namespace Qingjian.Cases.Transfers.Crime;
 
-internal sealed record ChiefsWord(
+internal sealed record ChiefsOpinion(
     long Version,
     [FormField("意见和理由", MaxLength = 1000)] string Reason,
     [FormField("我是主持工作的副职负责人", Optional = true, Hint = "涉嫌犯罪移送由正职负责人或者主持工作的负责人审批")] bool Presides,
@@ -15,17 +15,17 @@ internal sealed record ChiefsWord(
 
 /// <summary>The chief decides on the report (DOC44); his reasons are recorded whether he approves or not (移送规定 art 5).</summary>
 [Issues("DOC44")]
-internal abstract class ChiefDecides(CaseServices services, IOfficers officers) : ByApprover<CrimeTransfer, ChiefsWord>(services)
+internal abstract class ChiefDecides(CaseServices services, IOfficers officers) : ByApprover<CrimeTransfer, ChiefsOpinion>(services)
 {
-    protected override async Task<Refusal?> Execute(CrimeTransfer procedure, ChiefsWord request, CaseWork work)
+    protected override async Task<Refusal?> Execute(CrimeTransfer procedure, ChiefsOpinion request, CaseWork work)
     {
-        var title = (await officers.Person(work.Caller.PersonId, work.Cancellation))?.JobTitle ?? work.Caller.PostTitle;
+        var title = (await officers.FindPerson(work.Caller.PersonId, work.Cancellation))?.JobTitle ?? work.Caller.PostTitle;
         if (title.Contains('副', StringComparison.Ordinal) && !request.Presides)
-            return Refusal.OfField("not-chief", "presides", $"您是{title}。涉嫌犯罪移送须由正职负责人或者主持工作的负责人审批（{TransferLaw.Crimes}第五条）。");
-        var (word, chief) = (work.Audit.Title, $"{(request.Presides ? "主持工作的负责人" : "正职负责人")}：{work.Caller.Name}");
-        var paper = await work.Issue("DOC44", head => CrimePapers.Approval(work.Case, procedure, $"{word}。{request.Reason.Trim()}", chief, head.Day));
-        await work.EndClock("crime_approve", word);
-        work.AddHistory($"{word} {paper.Number}");
+            return Refusal.OfField("not-chief", "presides", $"您是{title}。涉嫌犯罪移送须由正职负责人或者主持工作的负责人审批（{TransferLaw.CrimeTransferRules}第五条）。");
+        var (actionTitle, chief) = (work.Audit.Title, $"{(request.Presides ? "主持工作的负责人" : "正职负责人")}：{work.Caller.Name}");
+        var paper = await work.Issue("DOC44", head => CrimePapers.ApprovalBlocks(work.Case, procedure, $"{actionTitle}。{request.Reason.Trim()}", chief, head.Day));
+        await work.EndClock("crime_approve", actionTitle);
+        work.AddHistory($"{actionTitle} {paper.Number}");
         return null;
     }
 }
@@ -33,25 +33,25 @@ internal abstract class ChiefDecides(CaseServices services, IOfficers officers) 
 internal sealed class RefuseCrimeTransfer(CaseServices services, IOfficers officers, HintsOfCase hints) : ChiefDecides(services, officers)
 {
     protected override async Task<Refusal?> Guard(CrimeTransfer procedure, CaseWork work) =>
-        await base.Guard(procedure, work) ?? (await TransferDemand.OpenOn(work))?.Forbids("不批准移送");
+        await base.Guard(procedure, work) ?? (await TransferDemand.FindOpen(work))?.RefuseStep("不批准移送");
 
     // The chief's reason dismisses only the hints shown now, not later ones.
-    protected override async Task<Refusal?> Execute(CrimeTransfer procedure, ChiefsWord request, CaseWork work)
+    protected override async Task<Refusal?> Execute(CrimeTransfer procedure, ChiefsOpinion request, CaseWork work)
     {
-        var found = HintDismissal.Of((await hints.Of(work.Case, work.Cancellation)).Hints, request.Reason, work.Caller.Name, work.Today);
-        (await hints.Check(work.Case, work.Cancellation)).Dismissal = found with { ApprovedByName = work.Caller.Name };
+        var dismissal = HintDismissal.Of((await hints.LoadHints(work.Case, work.Cancellation)).Hints, request.Reason, work.Caller.Name, work.Today);
+        (await hints.FindOrAddCheck(work.Case, work.Cancellation)).Dismissal = dismissal with { ApprovedByName = work.Caller.Name };
         return await base.Execute(procedure, request, work);
     }
 }
 
 internal sealed class ApproveCrimeTransfer(CaseServices services, IOfficers officers) : ChiefDecides(services, officers)
 {
-    protected override async Task<Refusal?> Execute(CrimeTransfer procedure, ChiefsWord request, CaseWork work)
+    protected override async Task<Refusal?> Execute(CrimeTransfer procedure, ChiefsOpinion request, CaseWork work)
     {
         if (await base.Execute(procedure, request, work) is { } why)
             return why;
         await work.StartClock("crime_deliver", work.Now);
-        await work.OwesEntry(procedure);
+        await work.RequirePlatformEntry(procedure);
         return null;
     }
 }

@@ -116,30 +116,30 @@ internal sealed class CrimeTransfer : Transfer, IStateful<CrimeState>
     public IReadOnlyList<string>? ReachedHints { get; init; }
 
     /// <summary>Whether the police have a hint before them, or had it before they gave the case back.</summary>
-    public bool Answers(CrimeHint hint) => Stands() || (State == Returned && (!hint.Reached || ReachedHints?.Contains(hint.Code) == true));
+    public bool Answers(CrimeHint hint) => IsStanding() || (State == Returned && (!hint.Reached || ReachedHints?.Contains(hint.Code) == true));
 
     /// <summary>Whether a crime is still in question, or was found.</summary>
-    public bool Stands() => State is not (Refused or Returned);
+    public bool IsStanding() => State is not (Refused or Returned);
 
     /// <summary>Whether the agency waits for police, prosecutor or court before it decides.</summary>
-    public bool Pending() => State is not (Refused or Declined or Upheld or Dropped or Returned or Convicted);
+    public bool IsPending() => State is not (Refused or Declined or Upheld or Dropped or Returned or Convicted);
 
-    public override void Acted(DateTimeOffset at, IEnumerable<DeadlineInstance> running)
+    public override void RecordActivity(DateTimeOffset at, IEnumerable<DeadlineInstance> running)
     {
-        var ofPlatform = running.ToLookup(clock => clock.Key == "crime_platform");
-        EnterBy = ofPlatform[true].Min(clock => clock.EndsAt);
-        base.Acted(at, ofPlatform[false]);
+        var byIsPlatformClock = running.ToLookup(clock => clock.Key == "crime_platform");
+        EnterBy = byIsPlatformClock[true].Min(clock => clock.EndsAt);
+        base.RecordActivity(at, byIsPlatformClock[false]);
     }
 
-    public override bool TakenOver() => State is Filed or Prosecuting or Convicted;
+    public override bool IsTakenOver() => State is Filed or Prosecuting or Convicted;
 
     public override IEnumerable<ItemMaterial> Shows(FileMaterial material) =>
         material switch
         {
-            FileMaterial.Proposal => ItemMaterial.Said(("涉嫌罪名", Charge), ("依据", Basis), ("核实情况", Facts)),
-            FileMaterial.Persons => ItemMaterial.Said(("犯罪嫌疑人", Suspects)),
-            FileMaterial.Officers => ItemMaterial.Said(("专案组", Team)),
-            FileMaterial.Course => ItemMaterial.Said([
+            FileMaterial.Proposal => ItemMaterial.FromTexts(("涉嫌罪名", Charge), ("依据", Basis), ("核实情况", Facts)),
+            FileMaterial.Persons => ItemMaterial.FromTexts(("犯罪嫌疑人", Suspects)),
+            FileMaterial.Officers => ItemMaterial.FromTexts(("专案组", Team)),
+            FileMaterial.Course => ItemMaterial.FromTexts([
                 ("移送进展", State.InChinese()),
                 .. Replies.Select(reply => (reply.Word, $"{BeijingTime.InChinese(reply.On)} {reply.Text}")),
             ]),
@@ -148,21 +148,21 @@ internal sealed class CrimeTransfer : Transfer, IStateful<CrimeState>
 
     public override InboxSummary DescribeForInbox() => DescribeForInbox(Type, "移送涉嫌犯罪", State.InChinese(), InboxEntries());
 
-    public override string? BeforeClosing() =>
+    public override string? DescribeClosingBlocker() =>
         State is not (Refused or Prosecuting or Returned or Convicted) ? $"办完涉嫌犯罪移送（现为“{State.InChinese()}”）"
         : ToEnter ? "将涉嫌犯罪移送录入衔接平台"
         : null;
 
-    public override Refusal? BarsFine() =>
+    public override Refusal? CheckFineAllowed() =>
         Result == CriminalResult.Fined ? Refusal.Of("fined-by-court", "人民法院已判处罚金，不再给予罚款（《行政处罚法》第三十五条）。") : null;
 
     // A warning, a stop of production or the loss of a permit need not wait (衔接办法 art 16).
-    public override Refusal? BeforeDeciding(Penalty? penalty) =>
-        penalty?.Fine is not null && BarsFine() is { } fined ? fined
-        : Pending() && FineAllowed is null && penalty is not { Fine: null }
+    public override Refusal? CheckCanDecide(Penalty? penalty) =>
+        penalty?.Fine is not null && CheckFineAllowed() is { } fined ? fined
+        : IsPending() && FineAllowed is null && penalty is not { Fine: null }
             ? Refusal.Of(
                 "crime-pending",
-                $"本案正在移送涉嫌犯罪，原则上应在刑事结果作出后再决定是否处罚，不得以罚代刑（{TransferLaw.Link}第十六条）。确需先行决定的，请负责人在该移送中写明理由批准（处理规则U9）。"
+                $"本案正在移送涉嫌犯罪，原则上应在刑事结果作出后再决定是否处罚，不得以罚代刑（{TransferLaw.LinkageMeasures}第十六条）。确需先行决定的，请负责人在该移送中写明理由批准（处理规则U9）。"
             )
         : null;
 
@@ -170,22 +170,22 @@ internal sealed class CrimeTransfer : Transfer, IStateful<CrimeState>
         [
             .. State switch
             {
-                Proposed => [By(Permission.DecideCases, "批准移送")],
-                Approved => [ByOfficers("移送公安机关")],
-                Delivered => ByOutside(Role.Police, "签收"),
-                Received or CrimeState.Ordered => ByOutside(Role.Police, "决定是否立案"),
-                Reconsidering => ByOutside(Role.Police, "作出复议决定"),
-                Supplementing => [ByOfficers("补正材料")],
-                Declined => [ByOfficers("申请复议，或者接收退回")],
-                Upheld or Dropped => [ByOfficers("建议立案监督，或者接收退回")],
-                Supervised => ByOutside(Role.Prosecutor, "立案监督"),
-                Filed => [ByOfficers("移交涉案物品")],
-                Prosecuting => ByOutside(Role.Prosecutor, "告知刑事处理结果"),
-                Refused => [Tells("负责人不批准移送", InboxBox.Returned)],
-                Convicted => ToOfficersAndHeads(Tells("刑事处理结果已告知", InboxBox.Copied)),
+                Proposed => [EntryForOthers(Permission.DecideCases, "批准移送")],
+                Approved => [EntryForOfficers("移送公安机关")],
+                Delivered => EntriesForOutside(Role.Police, "签收"),
+                Received or CrimeState.Ordered => EntriesForOutside(Role.Police, "决定是否立案"),
+                Reconsidering => EntriesForOutside(Role.Police, "作出复议决定"),
+                Supplementing => [EntryForOfficers("补正材料")],
+                Declined => [EntryForOfficers("申请复议，或者接收退回")],
+                Upheld or Dropped => [EntryForOfficers("建议立案监督，或者接收退回")],
+                Supervised => EntriesForOutside(Role.Prosecutor, "立案监督"),
+                Filed => [EntryForOfficers("移交涉案物品")],
+                Prosecuting => EntriesForOutside(Role.Prosecutor, "告知刑事处理结果"),
+                Refused => [NoticeForOfficers("负责人不批准移送", InboxBox.Returned)],
+                Convicted => ToOfficersAndHeads(NoticeForOfficers("刑事处理结果已告知", InboxBox.Copied)),
                 _ => Enumerable.Empty<InboxEntry>(),
             },
-            .. ToEnter ? [ByOfficers("录入衔接平台") with { Due = EnterBy }] : Array.Empty<InboxEntry>(),
+            .. ToEnter ? [EntryForOfficers("录入衔接平台") with { Due = EnterBy }] : Array.Empty<InboxEntry>(),
             .. CopyToProsecutor(),
         ];
 

@@ -7,16 +7,16 @@ internal sealed class DeclineCrime(CaseServices services, FileStore files) : Rep
 {
     public override Refusal? StateRefusal(CrimeTransfer entity) =>
         entity.State == CrimeState.Delivered
-            ? Refusal.Of("not-received", $"须先签收，不得以材料不全为由不接受移送（{TransferLaw.Link}第七条、第八条）。")
+            ? Refusal.Of("not-received", $"须先签收，不得以材料不全为由不接受移送（{TransferLaw.LinkageMeasures}第七条、第八条）。")
             : null;
 
-    protected override async Task<Refusal?> Follow(CrimeTransfer procedure, Replying request, TransferReply reply, CaseWork work)
+    protected override async Task<Refusal?> ApplyReply(CrimeTransfer procedure, Replying request, TransferReply reply, CaseWork work)
     {
-        await work.PoliceDecided(reply);
+        await work.RecordPoliceDecision(reply);
         if (procedure.State == CrimeState.Reconsidering)
             procedure.State = CrimeState.Upheld;
         else
             await work.StartClock("crime_reconsider", reply.ToldOn);
-        return await work.ReleaseCase(reply.ToldOn);
+        return await work.ResumeDecisionClock(reply.ToldOn);
     }
 }

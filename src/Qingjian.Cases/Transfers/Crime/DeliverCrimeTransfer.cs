@@ -17,22 +17,22 @@ internal sealed class DeliverCrimeTransfer(CaseServices services, Materials mate
 
     public override Refusal? StateRefusal(CrimeTransfer entity) =>
         entity.State is CrimeState.Proposed or CrimeState.Refused
-            ? Refusal.Of("not-approved", $"须经正职负责人批准才能移送（{TransferLaw.Crimes}第五条）。")
+            ? Refusal.Of("not-approved", $"须经正职负责人批准才能移送（{TransferLaw.CrimeTransferRules}第五条）。")
             : null;
 
-    protected override Task<Paper> Send(CrimeTransfer procedure, Request request, IReadOnlyList<MaterialLine> lines, CaseWork work)
+    protected override Task<Paper> IssueLetter(CrimeTransfer procedure, Request request, IReadOnlyList<MaterialLine> lines, CaseWork work)
     {
         (procedure.Recipient, procedure.Procuratorate) = (request.Police.Trim(), request.Procuratorate.Trim());
         procedure.Recipients = NameList.Of([nameof(Platform.Core.Access.Role.Police), nameof(Platform.Core.Access.Role.Prosecutor)]);
-        procedure.AddressedTo = Area(work.Case, request.ToCounty);
-        return work.Issue("DOC45", head => CrimePapers.Letter(work.Case, procedure, lines, work.Limits, head));
+        procedure.AddressedTo = RecipientDivision(work.Case, request.ToCounty);
+        return work.Issue("DOC45", head => CrimePapers.LetterBlocks(work.Case, procedure, lines, work.Limits, head));
     }
 
-    protected override async Task<Refusal?> Follow(CrimeTransfer procedure, CaseWork work)
+    protected override async Task<Refusal?> AfterDelivery(CrimeTransfer procedure, CaseWork work)
     {
         await work.EndClock("crime_deliver", "已移送");
-        if (await TransferDemand.OpenOn(work) is { } demand && await work.RunAction<TransferDemand, MeetDemand, Transfer>(demand, procedure) is { } why)
+        if (await TransferDemand.FindOpen(work) is { } demand && await work.RunAction<TransferDemand, MeetDemand, Transfer>(demand, procedure) is { } why)
             return why;
-        return await work.HoldCase(work.Today);
+        return await work.PauseDecisionClock(work.Today);
     }
 }

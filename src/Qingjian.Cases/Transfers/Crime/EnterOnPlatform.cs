@@ -15,11 +15,11 @@ internal sealed class EnterOnPlatform(CaseServices services) : SubProcedureActio
     protected override Task<bool> IsOffered(CrimeTransfer procedure, CaseWork work) => Task.FromResult(procedure.ToEnter);
 
     protected override Task<Refusal?> Guard(CrimeTransfer procedure, CaseWork work) =>
-        Task.FromResult(work.NotHandler() ?? (procedure.ToEnter ? null : Refusal.Of("nothing-to-enter", "没有待录入的决定。")));
+        Task.FromResult(work.CheckIsHandler() ?? (procedure.ToEnter ? null : Refusal.Of("nothing-to-enter", "没有待录入的决定。")));
 
     protected override async Task<Refusal?> Execute(CrimeTransfer procedure, Request request, CaseWork work)
     {
-        if (await work.DoneOn("crime_platform", "已录入", request.On ?? work.Today) is { } early)
+        if (await work.EndClockOn("crime_platform", "已录入", request.On ?? work.Today) is { } early)
             return early;
         procedure.ToEnter = false;
         work.AddHistory($"录入衔接平台：{request.Entry.Trim()}");

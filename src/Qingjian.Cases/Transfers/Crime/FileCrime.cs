@@ -6,11 +6,11 @@ namespace Qingjian.Cases.Transfers.Crime;
 internal sealed class FileCrime(CaseServices services, FileStore files) : ReplyAction<CrimeTransfer, Replying>(services, files)
 {
     public override Refusal? StateRefusal(CrimeTransfer entity) =>
-        entity.State == CrimeState.Delivered ? Refusal.Of("not-received", $"须先签收、出具回执（{TransferLaw.Link}第七条）。") : null;
+        entity.State == CrimeState.Delivered ? Refusal.Of("not-received", $"须先签收、出具回执（{TransferLaw.LinkageMeasures}第七条）。") : null;
 
-    protected override async Task<Refusal?> Follow(CrimeTransfer procedure, Replying request, TransferReply reply, CaseWork work)
+    protected override async Task<Refusal?> ApplyReply(CrimeTransfer procedure, Replying request, TransferReply reply, CaseWork work)
     {
-        await work.PoliceDecided(reply);
+        await work.RecordPoliceDecision(reply);
         await work.StartClock("crime_handover", reply.ToldOn);
         return null;
     }

@@ -15,17 +15,17 @@ internal sealed class HandOverGoods(CaseServices services, FileStore files) : By
     ) : IRequest;
 
     public override Refusal? StateRefusal(CrimeTransfer entity) =>
-        entity.TakenOver() ? null : Refusal.Of("not-filed", $"接到公安机关的立案通知以后才移交涉案物品（{TransferLaw.Link}第十条）。");
+        entity.IsTakenOver() ? null : Refusal.Of("not-filed", $"接到公安机关的立案通知以后才移交涉案物品（{TransferLaw.LinkageMeasures}第十条）。");
 
     protected override async Task<Refusal?> Execute(CrimeTransfer procedure, Request request, CaseWork work)
     {
-        if (!(await files.Uploaded(request.FileIds, work)).Try(out var found, out var why))
+        if (!(await files.AttachUploads(request.FileIds, work)).Try(out var found, out var why))
             return why;
-        if (await work.DoneOn("crime_handover", "已移交", request.On ?? work.Today) is { } early)
+        if (await work.EndClockOn("crime_handover", "已移交", request.On ?? work.Today) is { } early)
             return early;
-        procedure.Wrote(
+        procedure.AddOutgoingReply(
             work,
-            $"{Passages.Ended(request.Goods)}接收人：{request.Receiver.Trim()}",
+            $"{Passages.WithFullStop(request.Goods)}接收人：{request.Receiver.Trim()}",
             found.Select(file => Enclosure.Of(TransferMaterial.Goods, file)),
             request.On
         );

@@ -18,7 +18,7 @@ internal sealed class ProposeCrimeTransfer(CaseServices services, HintsOfCase hi
     ) : IRequest;
 
     /// <summary>A case that is over goes to the police only when the procuratorate demands it.</summary>
-    public static readonly CaseState[] OnDemand = [CaseState.NotFiled, CaseState.FilingRevoked, CaseState.Closed];
+    public static readonly CaseState[] DemandOnlyStates = [CaseState.NotFiled, CaseState.FilingRevoked, CaseState.Closed];
 
     protected override bool AfterArchive => true;
 
@@ -28,25 +28,25 @@ internal sealed class ProposeCrimeTransfer(CaseServices services, HintsOfCase hi
                 "case-state",
                 "案件已经终结的，有检察院建议移送的意见",
                 TransferDemand.Article,
-                async it => OnDemand.Contains(it.Case.State) && await TransferDemand.OpenOn(it) is null,
+                async it => DemandOnlyStates.Contains(it.Case.State) && await TransferDemand.FindOpen(it) is null,
                 "案件已经终结；检察院建议移送的，请先登记检察意见。"
             )
             {
                 Hides = true,
             },
-            .. CaseRules.Officers.Select(rule => rule with { Article = $"{TransferLaw.Crimes}第五条" }),
+            .. CaseRules.Officers.Select(rule => rule with { Article = $"{TransferLaw.CrimeTransferRules}第五条" }),
             new(
                 "transfer-open",
                 "还没有移送涉嫌犯罪",
                 "",
-                async it => (await it.SubProcedures()).Any(procedure => procedure is CrimeTransfer earlier && earlier.Stands()),
+                async it => (await it.SubProcedures()).Any(procedure => procedure is CrimeTransfer earlier && earlier.IsStanding()),
                 "本案已有涉嫌犯罪移送，请在该移送中继续办理。"
             ),
             new(
                 "no-evidence",
                 "有合法证据证明有涉嫌犯罪的事实",
-                $"{TransferLaw.Link}第五条",
-                async it => (await it.Evidence()).Count == 0,
+                $"{TransferLaw.LinkageMeasures}第五条",
+                async it => (await it.LoadEvidence()).Count == 0,
                 "须有合法证据证明有涉嫌犯罪的事实。请先登记证据。"
             ),
         ];
@@ -60,10 +60,10 @@ internal sealed class ProposeCrimeTransfer(CaseServices services, HintsOfCase hi
             Charge = request.Charge.Trim(),
             Basis = request.Basis.Trim(),
             Suspects = request.Suspects.Trim(),
-            Team = CaseText.Names(work.Case) + (string.IsNullOrWhiteSpace(request.Others) ? "" : $"、{request.Others.Trim()}"),
-            ReachedHints = [.. (await hints.Of(work.Case, work.Cancellation)).Hints.Where(hint => hint.Reached).Select(hint => hint.Code)],
+            Team = CaseText.OfficerNames(work.Case) + (string.IsNullOrWhiteSpace(request.Others) ? "" : $"、{request.Others.Trim()}"),
+            ReachedHints = [.. (await hints.LoadHints(work.Case, work.Cancellation)).Hints.Where(hint => hint.Reached).Select(hint => hint.Code)],
         };
-        if (await TransferDemand.OpenOn(work) is { } demand)
+        if (await TransferDemand.FindOpen(work) is { } demand)
             demand.TransferId = procedure.Id;
         work.Create(procedure, "propose", $"提请移送涉嫌{procedure.Charge}");
         work.AddHistory($"提请移送涉嫌{procedure.Charge}");

@@ -9,8 +9,8 @@ internal sealed class ReportCrime(CaseServices services) : SubProcedureAction<Cr
 {
     protected override async Task<Refusal?> Execute(CrimeTransfer procedure, EmptyRequest request, CaseWork work)
     {
-        var evidence = await work.Evidence();
-        await work.Issue("CRIME-REPORT", head => CrimePapers.Report(work.Case, procedure, evidence, head.Day));
+        var evidence = await work.LoadEvidence();
+        await work.Issue("CRIME-REPORT", head => CrimePapers.ReportBlocks(work.Case, procedure, evidence, head.Day));
         await work.StartClock("crime_approve", work.Today);
         return null;
     }

@@ -26,13 +26,13 @@ internal sealed class TakeLonger(CaseServices services, FileStore files, Ruleboo
         [FormField("文书", Optional = true, Hint = ReplyHints.Files)] IReadOnlyList<string>? FileIds
     ) : IReplying;
 
-    protected override async Task<Refusal?> Follow(CrimeTransfer procedure, Request request, TransferReply reply, CaseWork work)
+    protected override async Task<Refusal?> ApplyReply(CrimeTransfer procedure, Request request, TransferReply reply, CaseWork work)
     {
-        var clock = (await work.Clocks.Running(procedure.Id, "crime_filing", work.Cancellation))!;
+        var clock = (await work.Clocks.FindRunning(procedure.Id, "crime_filing", work.Cancellation))!;
         if (clock.Extensions.Any(earlier => earlier.Step >= (int)request.Ground))
-            return Refusal.OfField("longest-review", "ground", $"已经适用这一期限或者更长的期限，不能再延长（{TransferLaw.Link}第九条）。");
+            return Refusal.OfField("longest-review", "ground", $"已经适用这一期限或者更长的期限，不能再延长（{TransferLaw.LinkageMeasures}第九条）。");
         if (reply.On > clock.DueOn)
-            return Refusal.Of("review-over", $"审查期限已于{clock.Shown}届满，不能再延长，请即决定是否立案（{TransferLaw.Link}第九条）。");
+            return Refusal.Of("review-over", $"审查期限已于{clock.Shown}届满，不能再延长，请即决定是否立案（{TransferLaw.LinkageMeasures}第九条）。");
         clock.Extensions = [new((int)request.Ground, procedure.Recipient, reply.Text, reply.On)];
         return Clocks.Recount(clock, book, work.Today, request.Ground.InChinese());
     }

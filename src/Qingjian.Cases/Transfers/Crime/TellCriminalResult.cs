@@ -16,9 +16,9 @@ internal sealed class TellCriminalResult(CaseServices services, FileStore files)
     ) : IReplying;
 
     public override Refusal? StateRefusal(CrimeTransfer entity) =>
-        entity.State == CrimeState.Filed ? Refusal.Of("goods-first", $"涉案物品和材料尚未移交公安机关（{TransferLaw.Link}第十条）。") : null;
+        entity.State == CrimeState.Filed ? Refusal.Of("goods-first", $"涉案物品和材料尚未移交公安机关（{TransferLaw.LinkageMeasures}第十条）。") : null;
 
-    protected override Task<Refusal?> Follow(CrimeTransfer procedure, Request request, TransferReply reply, CaseWork work)
+    protected override Task<Refusal?> ApplyReply(CrimeTransfer procedure, Request request, TransferReply reply, CaseWork work)
     {
         procedure.Result = request.Result;
         if (request.Result is not (CriminalResult.Fined or CriminalResult.Guilty))
@@ -29,6 +29,6 @@ internal sealed class TellCriminalResult(CaseServices services, FileStore files)
             (work.Case.ActedAt, work.Case.SentBack) = (work.Now, false);
         work.AddHistory($"{work.Audit.Title}：{request.Result.InChinese()}");
         // A case that was ended for the transfer has nothing left to decide after a conviction.
-        return procedure.State != CrimeState.Returned && work.Case.State == CaseState.Transferred ? TransferGuards.Done : work.ReleaseCase(reply.ToldOn);
+        return procedure.State != CrimeState.Returned && work.Case.State == CaseState.Transferred ? TransferGuards.Done : work.ResumeDecisionClock(reply.ToldOn);
     }
 }

@@ -15,7 +15,7 @@ internal sealed class AcceptRepair(CaseServices services, FileStore files) : Dam
         [FormField(ITicked.Label, Optional = true)] IReadOnlyList<ReviewItem>? Items = null
     ) : IDamageNote, ITicked;
 
-    protected override Task<Refusal?> Guard(DamageClaim procedure, CaseWork work) => Task.FromResult(work.OwnCase());
+    protected override Task<Refusal?> Guard(DamageClaim procedure, CaseWork work) => Task.FromResult(work.CheckNotHandler());
 }
 
 /// <summary>The repair falls short, and goes on.</summary>

@@ -13,9 +13,9 @@ internal sealed class AppraiseDamage(CaseServices services, FileStore files) : D
         [FormField("鉴定评估报告或者专家意见")] IReadOnlyList<string> FileIds
     ) : IDamageNote;
 
-    protected override Task<Refusal?> Follow(DamageClaim claim, Request request, CaseWork work)
+    protected override Task<Refusal?> ApplyEntry(DamageClaim claim, Request request, CaseWork work)
     {
         claim.Appraised = request.Amount;
-        return Task.FromResult(NoAmount(request.Amount));
+        return Task.FromResult(ValidateAmount(request.Amount));
     }
 }

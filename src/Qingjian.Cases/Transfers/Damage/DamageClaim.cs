@@ -110,13 +110,13 @@ internal sealed class DamageClaim : SubProcedure, IStateful<DamageState>, IHolds
     /// <summary>Oldest first.</summary>
     public IReadOnlyList<DamageEntry> Entries { get; set; } = [];
 
-    public bool Has(DamageStep step) => Entries.Any(entry => entry.Step == step);
+    public bool HasStep(DamageStep step) => Entries.Any(entry => entry.Step == step);
 
     /// <summary>Whether a court has confirmed or decided what is owed.</summary>
-    public bool Enforceable() => Has(DamageStep.Confirmation) || Has(DamageStep.Judgment);
+    public bool IsEnforceable() => HasStep(DamageStep.Confirmation) || HasStep(DamageStep.Judgment);
 
     /// <summary>The amount still owed, in yuan.</summary>
-    public Money Unpaid() => (Owed ?? Money.Zero).Beyond(Paid);
+    public Money UnpaidAmount() => (Owed ?? Money.Zero).ExcessOver(Paid);
 
     public IEnumerable<string> Files() => Entries.SelectMany(entry => entry.Files).Select(file => file.Id);
 
@@ -125,12 +125,12 @@ internal sealed class DamageClaim : SubProcedure, IStateful<DamageState>, IHolds
     public override IEnumerable<ItemMaterial> Shows(FileMaterial material) =>
         material switch
         {
-            FileMaterial.Proposal => ItemMaterial.Said(("损害事实", Harm)),
-            FileMaterial.Persons => ItemMaterial.Said(("赔偿义务人", Liable)),
-            FileMaterial.Terms => ItemMaterial.Said(("赔偿金", $"应缴 {Owed ?? new Money(0)} 元，已缴 {Paid} 元")),
+            FileMaterial.Proposal => ItemMaterial.FromTexts(("损害事实", Harm)),
+            FileMaterial.Persons => ItemMaterial.FromTexts(("赔偿义务人", Liable)),
+            FileMaterial.Terms => ItemMaterial.FromTexts(("赔偿金", $"应缴 {Owed ?? new Money(0)} 元，已缴 {Paid} 元")),
             FileMaterial.Course =>
             [
-                .. ItemMaterial.Said(("修复内容", Repair)),
+                .. ItemMaterial.FromTexts(("修复内容", Repair)),
                 .. Entries.SelectMany(entry =>
                     entry
                         .Files.Select(file => new ItemMaterial(file.Name, FileId: file.Id))
@@ -146,14 +146,14 @@ internal sealed class DamageClaim : SubProcedure, IStateful<DamageState>, IHolds
     private InboxEntry[] InboxEntries() =>
         State switch
         {
-            Raised => [ByOfficers("初步核查")],
-            Screened => [By(Permission.DecideCases, "决定是否启动索赔")],
-            Appraising => [ByOfficers("登记鉴定评估")],
-            Negotiating => [ByOfficers("磋商")],
-            Suing => [ByOfficers("登记裁判")],
-            Performing => [ByOfficers("督促履行") with { Due = PerformBy is { } day ? BeijingTime.EndOf(day) : null }],
-            Performed => [By(Permission.DecideCases, "验收")],
-            NotStarted => [Tells("负责人决定不启动索赔", InboxBox.Copied)],
+            Raised => [EntryForOfficers("初步核查")],
+            Screened => [EntryForOthers(Permission.DecideCases, "决定是否启动索赔")],
+            Appraising => [EntryForOfficers("登记鉴定评估")],
+            Negotiating => [EntryForOfficers("磋商")],
+            Suing => [EntryForOfficers("登记裁判")],
+            Performing => [EntryForOfficers("督促履行") with { Due = PerformBy is { } day ? BeijingTime.EndOf(day) : null }],
+            Performed => [EntryForOthers(Permission.DecideCases, "验收")],
+            NotStarted => [NoticeForOfficers("负责人决定不启动索赔", InboxBox.Copied)],
             _ => [],
         };
 }

@@ -10,7 +10,7 @@ internal static class DamageStateMachine
     public const string Rules = $"{Code}、《生态环境损害赔偿管理规定》";
 
     public static readonly StateMachine<DamageClaim, DamageState> Table = new StateMachine<DamageClaim, DamageState>("damage-claim", "损害赔偿")
-        .AllSingly("损害赔偿须逐件办理。")
+        .AllOneAtATime("损害赔偿须逐件办理。")
         .SystemAction<AwaitScreening, DateOnly>("await-screening", "开始初步核查", From(Raised))
         .UserAction<ScreenDamage, DamageNote>("screen", "初步核查", Permission.InvestigateCases, From(Raised).To(Screened))
         .UserAction<StartClaim, StartClaim.Request>("start", "启动索赔", Permission.DecideCases, From(Screened).To(Appraising))

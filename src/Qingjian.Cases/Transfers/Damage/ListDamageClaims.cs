@@ -36,7 +36,7 @@ internal static class ListDamageClaims
     };
 
     /// <summary>A file of an entry, for whoever sees the claim, wherever it was uploaded.</summary>
-    public static async Task<Outcome<FileStreamHttpResult>> Open(
+    public static async Task<Outcome<FileStreamHttpResult>> OpenFile(
         string id,
         string file,
         MattersDb db,

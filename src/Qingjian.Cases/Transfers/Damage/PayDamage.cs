@@ -14,18 +14,18 @@ internal sealed class PayDamage(CaseServices services, FileStore files, IReceipt
         [FormField("票据", Optional = true)] IReadOnlyList<string>? FileIds
     ) : IDamageNote
     {
-        string IDamageNote.Text => $"{PaperWords.Figures(Amount)}元，票据号{Receipt.Trim()}";
+        string IDamageNote.Text => $"{PaperWords.FormatFigures(Amount)}元，票据号{Receipt.Trim()}";
     }
 
-    protected override Task<bool> IsOffered(DamageClaim procedure, CaseWork work) => Task.FromResult(procedure.Unpaid() > Money.Zero);
+    protected override Task<bool> IsOffered(DamageClaim procedure, CaseWork work) => Task.FromResult(procedure.UnpaidAmount() > Money.Zero);
 
-    protected override async Task<Refusal?> Follow(DamageClaim claim, Request request, CaseWork work)
+    protected override async Task<Refusal?> ApplyEntry(DamageClaim claim, Request request, CaseWork work)
     {
-        var why = NoAmount(request.Amount)
+        var why = ValidateAmount(request.Amount)
             ?? (
-                request.Amount > Money.Zero && request.Amount <= claim.Unpaid()
+                request.Amount > Money.Zero && request.Amount <= claim.UnpaidAmount()
                     ? null
-                    : Refusal.OfField("damage-amount", "amount", $"金额应大于零，且不超过未缴的{PaperWords.Figures(claim.Unpaid())}元。")
+                    : Refusal.OfField("damage-amount", "amount", $"金额应大于零，且不超过未缴的{PaperWords.FormatFigures(claim.UnpaidAmount())}元。")
             );
         why ??= await receipts.Book(request.Receipt, claim.Id, claim.Division, $"{claim.CaseNumber}的损害赔偿", work.Cancellation);
         if (why is null)

@@ -7,13 +7,13 @@ internal sealed class ReportPerformance(CaseServices services, FileStore files) 
 {
     protected override Task<Refusal?> Guard(DamageClaim procedure, CaseWork work) =>
         Task.FromResult(
-            work.NotHandler()
+            work.CheckIsHandler()
                 ?? (
-                    procedure.Unpaid() > Money.Zero
-                        ? Refusal.Of("unpaid", $"赔偿金尚有{PaperWords.Figures(procedure.Unpaid())}元未缴清，不能提请验收（{DamageStateMachine.Rules}）。")
+                    procedure.UnpaidAmount() > Money.Zero
+                        ? Refusal.Of("unpaid", $"赔偿金尚有{PaperWords.FormatFigures(procedure.UnpaidAmount())}元未缴清，不能提请验收（{DamageStateMachine.Rules}）。")
                         : null
                 )
         );
 
-    protected override string? Proof(DamageClaim claim) => claim.Repair is null ? null : "修复效果评估材料";
+    protected override string? RequiredDocument(DamageClaim claim) => claim.Repair is null ? null : "修复效果评估材料";
 }

@@ -16,16 +16,16 @@ internal sealed record DamageTerms(
 internal abstract class SettleDamage(CaseServices services, FileStore files, DamageStep step) : DamageAction<DamageTerms>(services, files, step)
 {
     /// <summary>Handles terms under which nothing is owed.</summary>
-    protected abstract Refusal? Nothing(DamageClaim claim);
+    protected abstract Refusal? HandleNothingOwed(DamageClaim claim);
 
-    protected override Task<Refusal?> Follow(DamageClaim claim, DamageTerms request, CaseWork work)
+    protected override Task<Refusal?> ApplyEntry(DamageClaim claim, DamageTerms request, CaseWork work)
     {
         (claim.Owed, claim.PerformBy) = (request.Amount, request.PerformBy);
         claim.Repair = UserInput.Optional(request.Repair);
         return Task.FromResult(
-            NoAmount(request.Amount)
+            ValidateAmount(request.Amount)
                 ?? (
-                    request.Amount == Money.Zero && claim.Repair is null ? Nothing(claim)
+                    request.Amount == Money.Zero && claim.Repair is null ? HandleNothingOwed(claim)
                     : request.PerformBy >= request.On ? null
                     : Refusal.OfField("perform-by", "performBy", "请填写履行期限，不早于签订或者生效日期。")
                 )
@@ -37,15 +37,15 @@ internal abstract class SettleDamage(CaseServices services, FileStore files, Dam
 internal sealed class AgreeOnDamage(CaseServices services, FileStore files) : SettleDamage(services, files, DamageStep.Agreement)
 {
     protected override Task<Refusal?> Guard(DamageClaim procedure, CaseWork work) =>
-        Task.FromResult(work.NotHandler() ?? (procedure.Has(DamageStep.Talks) ? null : Refusal.Of("no-talks", $"须先登记磋商（{DamageStateMachine.Code}）。")));
+        Task.FromResult(work.CheckIsHandler() ?? (procedure.HasStep(DamageStep.Talks) ? null : Refusal.Of("no-talks", $"须先登记磋商（{DamageStateMachine.Code}）。")));
 
-    protected override Refusal? Nothing(DamageClaim claim) => Refusal.OfField("nothing-agreed", "amount", "协议须载明赔偿金或者修复内容。");
+    protected override Refusal? HandleNothingOwed(DamageClaim claim) => Refusal.OfField("nothing-agreed", "amount", "协议须载明赔偿金或者修复内容。");
 }
 
 /// <summary>Records the final judgment; a judgment that awards nothing ends the claim.</summary>
 internal sealed class RecordJudgment(CaseServices services, FileStore files) : SettleDamage(services, files, DamageStep.Judgment)
 {
-    protected override Refusal? Nothing(DamageClaim claim)
+    protected override Refusal? HandleNothingOwed(DamageClaim claim)
     {
         claim.State = DamageState.Lost;
         return null;

@@ -19,22 +19,22 @@ internal sealed class AnswerDemand(CaseServices services) : ByHandler<TransferDe
     protected override async Task<Refusal?> Execute(TransferDemand procedure, Request request, CaseWork work)
     {
         var crime = (await work.SubProcedures()).OfType<CrimeTransfer>().Single(each => each.Id == procedure.TransferId);
-        var done =
+        var outcomeText =
             $"我局已于{PaperWords.Of(BeijingTime.DayOf(crime.DeliveredAt!.Value))}以涉嫌{crime.Charge}将本案移送{crime.Recipient}（{crime.Number}）。"
-            + (string.IsNullOrWhiteSpace(request.Remark) ? "" : Ended(request.Remark));
-        var paper = await work.Issue("CRIME-ANSWER", head => Blocks(work.Case, procedure, done, head));
-        procedure.Wrote(work, done, [Enclosure.Of(TransferMaterial.Other, paper)]);
+            + (string.IsNullOrWhiteSpace(request.Remark) ? "" : WithFullStop(request.Remark));
+        var paper = await work.Issue("CRIME-ANSWER", head => Blocks(work.Case, procedure, outcomeText, head));
+        procedure.AddOutgoingReply(work, outcomeText, [Enclosure.Of(TransferMaterial.Other, paper)]);
         work.AddHistory($"回复{procedure.Procuratorate} {paper.Number}");
         return null;
     }
 
-    private static IReadOnlyList<Block> Blocks(Case caseFile, TransferDemand procedure, string done, PaperHead head) =>
+    private static IReadOnlyList<Block> Blocks(Case caseFile, TransferDemand procedure, string outcomeText, PaperHead head) =>
         [
             Flush($"{procedure.Procuratorate}："),
             Body($"你院就{caseFile.Title}提出的建议移送的检察意见（{procedure.Number}），我局于{PaperWords.Of(procedure.Replies[0].ToldOn)}收到。"),
-            Body(done),
+            Body(outcomeText),
             Body($"依据{TransferDemand.Article}的规定，现将执行情况通知你院。"),
-            TransferText.Handlers(caseFile),
+            TransferText.BuildContactLine(caseFile),
             head.Sign,
         ];
 }

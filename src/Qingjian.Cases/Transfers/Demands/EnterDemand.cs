@@ -19,7 +19,7 @@ internal sealed class EnterDemand(CaseServices services) : CaseAction<EnterDeman
     // A penalty imposed instead of a transfer may be discovered long after the case file was closed.
     protected override bool AfterArchive => true;
 
-    protected override Task<bool> IsOffered(CaseWork work) => Allowed(work);
+    protected override Task<bool> IsOffered(CaseWork work) => PassesRules(work);
 
     protected override Rule<CaseWork>[] Rules =>
         [
@@ -32,14 +32,14 @@ internal sealed class EnterDemand(CaseServices services) : CaseAction<EnterDeman
                 "demand-open",
                 "没有正在办理的检察意见",
                 TransferDemand.Article,
-                async it => await TransferDemand.OpenOn(it) is not null,
+                async it => await TransferDemand.FindOpen(it) is not null,
                 "本案已有建议移送的检察意见，正在办理。"
             ),
             new(
                 "transferred-already",
                 "还没有移送公安机关",
-                $"{TransferLaw.Link}第十五条",
-                async it => (await it.SubProcedures()).Any(procedure => procedure is CrimeTransfer { DeliveredAt: not null } crime && crime.Stands()),
+                $"{TransferLaw.LinkageMeasures}第十五条",
+                async it => (await it.SubProcedures()).Any(procedure => procedure is CrimeTransfer { DeliveredAt: not null } crime && crime.IsStanding()),
                 "本案已经移送公安机关；对不立案有异议的，进行立案监督。"
             ),
         ];
@@ -53,7 +53,7 @@ internal sealed class EnterDemand(CaseServices services) : CaseAction<EnterDeman
             Number = request.Number.Trim(),
             Recipients = NameList.Of([nameof(Platform.Core.Access.Role.Prosecutor)]),
             AddressedTo = work.Caller.IsOutside ? work.Caller.DivisionCode : work.Case.Agency.Division,
-            TransferId = (await work.SubProcedures()).OfType<CrimeTransfer>().FirstOrDefault(crime => crime.Stands())?.Id,
+            TransferId = (await work.SubProcedures()).OfType<CrimeTransfer>().FirstOrDefault(crime => crime.IsStanding())?.Id,
         };
         work.AddHistory($"{demand.Procuratorate}建议移送（{demand.Number}）");
         work.Create(demand, "demand", "提出检察意见");

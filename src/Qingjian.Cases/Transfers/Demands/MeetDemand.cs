@@ -9,7 +9,7 @@ internal sealed class MeetDemand(CaseServices services) : SubProcedureAction<Tra
     protected override async Task<Refusal?> Execute(TransferDemand procedure, Transfer request, CaseWork work)
     {
         procedure.TransferId = request.Id;
-        await work.EndClock(TransferDemand.Term, "已移送");
+        await work.EndClock(TransferDemand.ClockKey, "已移送");
         work.AddHistory($"已移送{request.Recipient} {request.Number}");
         return null;
     }

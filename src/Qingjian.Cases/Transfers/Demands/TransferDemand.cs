@@ -22,9 +22,9 @@ internal enum DemandState
 internal sealed class TransferDemand : Correspondence, IStateful<DemandState>
 {
     /// <summary>Key of its clock.</summary>
-    public const string Term = "crime_demand";
+    public const string ClockKey = "crime_demand";
 
-    public const string Article = $"{TransferLaw.Link}第十四条";
+    public const string Article = $"{TransferLaw.LinkageMeasures}第十四条";
 
     public DemandState State { get; set; }
 
@@ -40,37 +40,37 @@ internal sealed class TransferDemand : Correspondence, IStateful<DemandState>
     public string? TransferId { get; set; }
 
     /// <summary>The demand on a case that still waits for the transfer, or null.</summary>
-    public static async Task<TransferDemand?> OpenOn(CaseWork work) =>
+    public static async Task<TransferDemand?> FindOpen(CaseWork work) =>
         (await work.SubProcedures()).OfType<TransferDemand>().FirstOrDefault(demand => demand.State == DemandState.Open);
 
     /// <summary>Builds the refusal for a step that would replace the demanded transfer.</summary>
-    /// <param name="what">The step in words, e.g. 不批准移送.</param>
-    public Refusal Forbids(string what) =>
-        Refusal.Of("transfer-demanded", $"{Procuratorate}已提出建议移送的检察意见（{Number}），应当移送公安机关，不能{what}（{Article}）。");
+    /// <param name="stepName">The step in words, e.g. 不批准移送.</param>
+    public Refusal RefuseStep(string stepName) =>
+        Refusal.Of("transfer-demanded", $"{Procuratorate}已提出建议移送的检察意见（{Number}），应当移送公安机关，不能{stepName}（{Article}）。");
 
     public override InboxSummary DescribeForInbox() =>
         new("transfer-demand", "检察意见", $"{Number} {PartyName}", Procuratorate, State.InChinese(), $"/transfer-demands/{Id}", InboxEntries());
 
-    public override string? BeforeClosing() =>
+    public override string? DescribeClosingBlocker() =>
         State is DemandState.Open or DemandState.Met ? $"按检察意见移送公安机关，并回复{Procuratorate}（{Article}）" : null;
 
     // As during a transfer, a penalty without a fine need not wait (art 16).
-    public override Refusal? BeforeDeciding(Penalty? penalty) =>
-        State == DemandState.Open && penalty is not { Fine: null } ? Forbids("先决定罚款或者不予处罚") : null;
+    public override Refusal? CheckCanDecide(Penalty? penalty) =>
+        State == DemandState.Open && penalty is not { Fine: null } ? RefuseStep("先决定罚款或者不予处罚") : null;
 
     private InboxEntry[] InboxEntries() =>
         State switch
         {
             DemandState.Open =>
             [
-                ByOfficers(TransferId is null ? "提请移送涉嫌犯罪" : "已提请移送，按期报批、送出"),
-                By(Permission.DecideCases, "检察院建议移送") with
+                EntryForOfficers(TransferId is null ? "提请移送涉嫌犯罪" : "已提请移送，按期报批、送出"),
+                EntryForOthers(Permission.DecideCases, "检察院建议移送") with
                 {
                     Box = InboxBox.Copied,
                 },
             ],
-            DemandState.Met => [ByOfficers("回复检察院")],
-            DemandState.Withdrawn => [Tells("检察院已撤回意见", InboxBox.Copied)],
+            DemandState.Met => [EntryForOfficers("回复检察院")],
+            DemandState.Withdrawn => [NoticeForOfficers("检察院已撤回意见", InboxBox.Copied)],
             _ => [],
         };
 }

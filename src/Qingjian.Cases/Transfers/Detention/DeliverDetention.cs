@@ -14,17 +14,17 @@ internal sealed class DeliverDetention(CaseServices services, Materials material
 
     public override Refusal? StateRefusal(DetentionTransfer entity) =>
         entity.State is DetentionState.Proposed or DetentionState.SentBack or DetentionState.Checked or DetentionState.Refused
-            ? Refusal.Of("not-approved", $"须经本部门负责人批准才能移送（{TransferLaw.Detention}第十条）。")
+            ? Refusal.Of("not-approved", $"须经本部门负责人批准才能移送（{TransferLaw.DetentionMeasures}第十条）。")
             : null;
 
-    protected override Task<Paper> Send(DetentionTransfer procedure, Request request, IReadOnlyList<MaterialLine> lines, CaseWork work)
+    protected override Task<Paper> IssueLetter(DetentionTransfer procedure, Request request, IReadOnlyList<MaterialLine> lines, CaseWork work)
     {
-        (procedure.Recipient, procedure.AddressedTo) = (request.Police.Trim(), Area(work.Case, request.ToCounty));
+        (procedure.Recipient, procedure.AddressedTo) = (request.Police.Trim(), RecipientDivision(work.Case, request.ToCounty));
         procedure.Recipients = NameList.Of([nameof(Platform.Core.Access.Role.Police)]);
-        return work.Issue("DOC43", head => DetentionPapers.Letter(work.Case, procedure, lines, work.Limits, head));
+        return work.Issue("DOC43", head => DetentionPapers.LetterBlocks(work.Case, procedure, lines, work.Limits, head));
     }
 
-    protected override async Task<Refusal?> Follow(DetentionTransfer procedure, CaseWork work)
+    protected override async Task<Refusal?> AfterDelivery(DetentionTransfer procedure, CaseWork work)
     {
         await work.EndClock("detention_transfer", "已移送");
         return null;

@@ -21,12 +21,12 @@ internal sealed class Detain(CaseServices services, FileStore files) : ReplyActi
     ) : IReplying;
 
     public override Refusal? StateRefusal(DetentionTransfer entity) =>
-        entity.State == DetentionState.Delivered ? Refusal.Of("not-received", $"须先受理（{TransferLaw.Detention}第十二条）。") : null;
+        entity.State == DetentionState.Delivered ? Refusal.Of("not-received", $"须先受理（{TransferLaw.DetentionMeasures}第十二条）。") : null;
 
-    protected override async Task<Refusal?> Follow(DetentionTransfer procedure, Request request, TransferReply reply, CaseWork work)
+    protected override async Task<Refusal?> ApplyReply(DetentionTransfer procedure, Request request, TransferReply reply, CaseWork work)
     {
         if (reply.Files.Count == 0)
-            return Refusal.OfField("reply-paper", "fileIds", $"请上传拘留决定书，抄送移送部门（{TransferLaw.Detention}第十四条）。");
+            return Refusal.OfField("reply-paper", "fileIds", $"请上传拘留决定书，抄送移送部门（{TransferLaw.DetentionMeasures}第十四条）。");
         var detainees = UserInput.Optional(request.Detainees);
         if (detainees is null && (request.Days is not null || reply.Text.Length == 0))
             return Refusal.OfField("required", "detainees", "请填写被拘留人。");

@@ -13,17 +13,17 @@ internal sealed class DetentionMandate(TransferLaw law, CaseLaw causes) : IManda
 {
     public const string Step = "移送行政拘留";
 
-    public IEnumerable<Mandate> Of(Case caseFile, Penalty? penalty, IReadOnlyList<SubProcedure> procedures, DateOnly today) =>
+    public IEnumerable<Mandate> ListMandates(Case caseFile, Penalty? penalty, IReadOnlyList<SubProcedure> procedures, DateOnly today) =>
         caseFile is { Decision: null or { NoPenalty: false }, FirmCaseId: null }
-        && !procedures.Any(procedure => procedure is DetentionTransfer || (procedure is CrimeTransfer crime && crime.Stands()))
-        && caseFile.Punished(penalty)
+        && !procedures.Any(procedure => procedure is DetentionTransfer || (procedure is CrimeTransfer crime && crime.IsStanding()))
+        && caseFile.PunishedViolations(penalty)
             .Where(one => one.Law is not null || caseFile.Decision is not null)
-            .SelectMany(one => law.Grounds(one, causes).Where(each => each.Causes is [_, ..]))
-            .FirstOrDefault(each => each.Ordered && (!each.AfterOrder || caseFile.Defied()))
+            .SelectMany(one => law.ListGrounds(one, causes).Where(each => each.Causes is [_, ..]))
+            .FirstOrDefault(each => each.Ordered && (!each.AfterOrder || caseFile.HasDefiedOrder()))
             is { } ground
             ?
             [
-                new(Step, CaseText.Article(ground.Source), "proposeDetention", "请提请移送；确实不适用的，由承办人“说明不移送拘留的理由”。")
+                new(Step, CaseText.FormatArticle(ground.Source), "proposeDetention", "请提请移送；确实不适用的，由承办人“说明不移送拘留的理由”。")
                 {
                     Later = caseFile.Decision is null,
                 },

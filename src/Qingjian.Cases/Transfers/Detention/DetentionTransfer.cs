@@ -55,7 +55,7 @@ internal sealed record DetentionOpinion(string Text, string By, DateOnly On)
     /// <summary>Null if only the text states the result.</summary>
     public DetentionFinding? Result { get; init; }
 
-    public string Said() => Result is { } result ? $"{result.InChinese()}。{Text}" : Text;
+    public string Describe() => Result is { } result ? $"{result.InChinese()}。{Text}" : Text;
 }
 
 /// <summary>移送行政拘留: the police detain those responsible for an act that is no crime.</summary>
@@ -87,14 +87,14 @@ internal sealed class DetentionTransfer : Transfer, IStateful<DetentionState>
     [FormField("拘留日数")]
     public int? Days { get; set; }
 
-    public bool Stands() => State is not (Refused or Returned);
+    public bool IsStanding() => State is not (Refused or Returned);
 
     public override IEnumerable<ItemMaterial> Shows(FileMaterial material) =>
         material switch
         {
-            FileMaterial.Proposal => ItemMaterial.Said(("情形", Ground), ("依据", Basis), ("案情", Facts)),
-            FileMaterial.Persons => ItemMaterial.Said(("责任人员", Persons)),
-            FileMaterial.Course => ItemMaterial.Said(("法制机构意见", LegalOpinion?.Said())),
+            FileMaterial.Proposal => ItemMaterial.FromTexts(("情形", Ground), ("依据", Basis), ("案情", Facts)),
+            FileMaterial.Persons => ItemMaterial.FromTexts(("责任人员", Persons)),
+            FileMaterial.Course => ItemMaterial.FromTexts(("法制机构意见", LegalOpinion?.Describe())),
             FileMaterial.Decision => Enclosures
                 .Where(each => each is { Material: TransferMaterial.Decision, Kind: EnclosureKind.Excuse })
                 .Select(each => new ItemMaterial("说明", Text: each.Name)),
@@ -103,21 +103,21 @@ internal sealed class DetentionTransfer : Transfer, IStateful<DetentionState>
 
     public override InboxSummary DescribeForInbox() => DescribeForInbox(Type, "移送行政拘留", State.InChinese(), InboxEntries());
 
-    public override string? BeforeClosing() => State is Refused or Detained or Returned ? null : $"办完行政拘留移送（现为“{State.InChinese()}”）";
+    public override string? DescribeClosingBlocker() => State is Refused or Detained or Returned ? null : $"办完行政拘留移送（现为“{State.InChinese()}”）";
 
     private IEnumerable<InboxEntry> InboxEntries() =>
         State switch
         {
-            Proposed => [By(Permission.LegalReview, "法制审核")],
-            SentBack => [ByOfficers("补正后再次提请")],
-            Checked => [By(Permission.DecideCases, "批准移送")],
-            Approved => [ByOfficers("移送公安机关")],
-            Delivered => ByOutside(Role.Police, "受理"),
-            Received => ByOutside(Role.Police, "决定是否拘留"),
-            Supplementing => [ByOfficers("补充证据")],
-            Refused => [Tells("负责人不批准移送", InboxBox.Returned)],
-            Returned => [Tells("公安机关退回，查看理由", InboxBox.Returned)],
-            Detained => [Tells("公安机关已决定拘留", InboxBox.Copied)],
+            Proposed => [EntryForOthers(Permission.LegalReview, "法制审核")],
+            SentBack => [EntryForOfficers("补正后再次提请")],
+            Checked => [EntryForOthers(Permission.DecideCases, "批准移送")],
+            Approved => [EntryForOfficers("移送公安机关")],
+            Delivered => EntriesForOutside(Role.Police, "受理"),
+            Received => EntriesForOutside(Role.Police, "决定是否拘留"),
+            Supplementing => [EntryForOfficers("补充证据")],
+            Refused => [NoticeForOfficers("负责人不批准移送", InboxBox.Returned)],
+            Returned => [NoticeForOfficers("公安机关退回，查看理由", InboxBox.Returned)],
+            Detained => [NoticeForOfficers("公安机关已决定拘留", InboxBox.Copied)],
             _ => [],
         };
 }

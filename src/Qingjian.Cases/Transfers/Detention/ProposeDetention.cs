@@ -23,7 +23,7 @@ internal sealed class ProposeDetention(CaseServices services, TransferLaw law, C
     internal sealed record Choice(string Code, string Name, string Basis, string? Term, bool Fits);
 
     public static void Map(RouteGroupBuilder cases) =>
-        cases.MapGet("/{id}/detention-grounds", Choices).Requires(Permission.ReadCases).WithSummary("可选的行政拘留移送事由");
+        cases.MapGet("/{id}/detention-grounds", ListChoices).Requires(Permission.ReadCases).WithSummary("可选的行政拘留移送事由");
 
     protected override Rule<CaseWork>[] Rules =>
         [
@@ -32,22 +32,22 @@ internal sealed class ProposeDetention(CaseServices services, TransferLaw law, C
                 "transfer-open",
                 "还没有移送行政拘留",
                 "",
-                async it => (await it.SubProcedures()).Any(procedure => procedure is DetentionTransfer earlier && earlier.Stands()),
+                async it => (await it.SubProcedures()).Any(procedure => procedure is DetentionTransfer earlier && earlier.IsStanding()),
                 "本案已有行政拘留移送，请在该移送中继续办理。"
             ),
             new(
                 "is-crime",
                 "没有作为涉嫌犯罪移送",
-                $"{TransferLaw.Detention}第二条",
-                async it => (await it.SubProcedures()).Any(procedure => procedure is CrimeTransfer crime && crime.Stands()),
+                $"{TransferLaw.DetentionMeasures}第二条",
+                async it => (await it.SubProcedures()).Any(procedure => procedure is CrimeTransfer crime && crime.IsStanding()),
                 "本案已作为涉嫌犯罪移送；尚不构成犯罪的才移送行政拘留。"
             ),
             new("transfer-demanded", "检察院没有建议移送涉嫌犯罪", TransferDemand.Article, async it =>
-                (await TransferDemand.OpenOn(it))?.Forbids("以行政拘留代替")
+                (await TransferDemand.FindOpen(it))?.RefuseStep("以行政拘留代替")
             ),
-            CaseRules.NoOpenHint(hints) with
+            CaseRules.RequireNoOpenHint(hints) with
             {
-                Article = $"{TransferLaw.Detention}第二条",
+                Article = $"{TransferLaw.DetentionMeasures}第二条",
             },
         ];
 
@@ -56,16 +56,16 @@ internal sealed class ProposeDetention(CaseServices services, TransferLaw law, C
             new(
                 "no-ground",
                 "按行为发生时的法律应当拘留",
-                $"{TransferLaw.Penalties}第十七条",
-                it => Ground(it.Case, it.Request) is null,
+                $"{TransferLaw.PenaltyMeasures}第十七条",
+                it => FindGround(it.Case, it.Request) is null,
                 "本案的案由在行为发生时不属于这一情形；依法应当拘留的才移送。"
             )
             {
                 Field = "ground",
             },
             new("no-order-refused", "以拒不执行为条件的，已经责令并经复查", "", it =>
-                Ground(it.Case, it.Request) is { AfterOrder: true } ground && !it.Case.Defied()
-                    ? $"须先送达责令文书，并经复查发现拒不执行（{CaseText.Article(ground.Source)}）。"
+                FindGround(it.Case, it.Request) is { AfterOrder: true } ground && !it.Case.HasDefiedOrder()
+                    ? $"须先送达责令文书，并经复查发现拒不执行（{CaseText.FormatArticle(ground.Source)}）。"
                     : null
             )
             {
@@ -74,7 +74,7 @@ internal sealed class ProposeDetention(CaseServices services, TransferLaw law, C
             new(
                 "is-crime",
                 "经核查尚不构成犯罪",
-                $"{TransferLaw.Detention}第二条",
+                $"{TransferLaw.DetentionMeasures}第二条",
                 it => !it.Request.NoCrime,
                 "尚不构成犯罪的才移送行政拘留。涉嫌犯罪的，请移送涉嫌犯罪。"
             )
@@ -84,7 +84,7 @@ internal sealed class ProposeDetention(CaseServices services, TransferLaw law, C
             new(
                 "before-decision",
                 "在处罚决定以前移送的，写明理由",
-                $"{TransferLaw.Detention}第二条",
+                $"{TransferLaw.DetentionMeasures}第二条",
                 it => it.Case.Decision is not { NoPenalty: false } && string.IsNullOrWhiteSpace(it.Request.Early),
                 "通常应在作出处罚决定后移送。确需先行移送的，请写明理由。"
             )
@@ -93,39 +93,39 @@ internal sealed class ProposeDetention(CaseServices services, TransferLaw law, C
             },
         ];
 
-    private DetentionGround? Ground(Case caseFile, Request request) => Open(law, causes, caseFile).FirstOrDefault(each => each.Code == request.Ground);
+    private DetentionGround? FindGround(Case caseFile, Request request) => ListGrounds(law, causes, caseFile).FirstOrDefault(each => each.Code == request.Ground);
 
     protected override Task<Refusal?> Execute(CaseWork work, Request request) => Task.FromResult(Propose(work, request));
 
     private Refusal? Propose(CaseWork work, Request request)
     {
         var caseFile = work.Case;
-        var ground = Ground(caseFile, request)!;
-        var (basis, early) = (CaseText.Article(ground.Source), caseFile.Decision is not { NoPenalty: false });
-        List<Violation> carrying = [.. caseFile.Punished(caseFile.Decision?.Penalty).Where(one => law.Grounds(one, causes).Any(each => each.Code == ground.Code))];
+        var ground = FindGround(caseFile, request)!;
+        var (basis, beforeDecision) = (CaseText.FormatArticle(ground.Source), caseFile.Decision is not { NoPenalty: false });
+        List<Violation> groundViolations = [.. caseFile.PunishedViolations(caseFile.Decision?.Penalty).Where(one => law.ListGrounds(one, causes).Any(each => each.Code == ground.Code))];
         var procedure = new DetentionTransfer
         {
             Sender = caseFile.Agency.Name,
-            Facts = CaseViolations.FactsOf(carrying),
+            Facts = CaseViolations.FactsOf(groundViolations),
             Ground = ground.Name,
             Basis = basis,
             Term = ground.Detention,
             Persons = request.Persons.Trim(),
-            Enclosures = early ? [new(TransferMaterial.Decision, EnclosureKind.Excuse, "", $"在处罚决定前移送：{request.Early!.Trim()}", null)] : [],
+            Enclosures = beforeDecision ? [new(TransferMaterial.Decision, EnclosureKind.Excuse, "", $"在处罚决定前移送：{request.Early!.Trim()}", null)] : [],
         };
-        work.AddHistory("提请移送行政拘留", early ? request.Early : null);
+        work.AddHistory("提请移送行政拘留", beforeDecision ? request.Early : null);
         work.Create(procedure, "propose", $"提请移送行政拘留，依据{basis}");
         return null;
     }
 
-    private static IEnumerable<DetentionGround> Open(TransferLaw law, CaseLaw causes, Case caseFile) =>
-        caseFile.Punished(caseFile.Decision?.Penalty)
-            .SelectMany(one => law.Grounds(one, causes))
+    private static IEnumerable<DetentionGround> ListGrounds(TransferLaw law, CaseLaw causes, Case caseFile) =>
+        caseFile.PunishedViolations(caseFile.Decision?.Penalty)
+            .SelectMany(one => law.ListGrounds(one, causes))
             .DistinctBy(ground => ground.Code)
             .OrderBy(ground => ground.Causes is [])
-            .ThenBy(ground => ground.AfterOrder && !caseFile.Defied());
+            .ThenBy(ground => ground.AfterOrder && !caseFile.HasDefiedOrder());
 
-    private static async Task<Outcome<List<Choice>>> Choices(
+    private static async Task<Outcome<List<Choice>>> ListChoices(
         string id,
         MattersDb db,
         TransferLaw law,
@@ -133,6 +133,6 @@ internal sealed class ProposeDetention(CaseServices services, TransferLaw law, C
         CancellationToken ct
     ) =>
         await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is { } caseFile
-            ? Open(law, causes, caseFile).Select(g => new Choice(g.Code, g.Name, CaseText.Article(g.Source), g.Detention, g.Causes is not [])).ToList()
+            ? ListGrounds(law, causes, caseFile).Select(g => new Choice(g.Code, g.Name, CaseText.FormatArticle(g.Source), g.Detention, g.Causes is not [])).ToList()
             : Refusal.NotFound;
 }

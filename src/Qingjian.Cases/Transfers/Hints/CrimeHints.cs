@@ -43,43 +43,43 @@ internal sealed record CrimeHint(string Code, string Name, string Clause, HintSt
 /// <summary>Compares facts and figures with the triggers of a crime, as a pure function. A trigger that nothing suggests is left out.</summary>
 internal static class CrimeHints
 {
-    private sealed record Found(HintStanding Standing, string Working);
+    private sealed record TriggerResult(HintStanding Standing, string Working);
 
-    public static IReadOnlyList<CrimeHint> Of(CrimeTriggers law, CrimeFacts facts, CrimeFigures figures)
+    public static IReadOnlyList<CrimeHint> Evaluate(CrimeTriggers law, CrimeFacts facts, CrimeFigures figures)
     {
-        List<(HeavyMetal Metal, decimal Value, decimal Limit)> measured = [];
+        List<(HeavyMetal Metal, decimal Value, decimal Limit)> measurements = [];
         if (facts is { Factor: { } factor, Value: { } value, Limit: > 0 and { } limit } && law.Factors.TryGetValue(factor, out var metal))
-            measured.Add((metal, value, limit));
+            measurements.Add((metal, value, limit));
         if (figures is { Metal: { } entered, Value: { } found, Limit: > 0 and { } allowed })
-            measured.Add((entered, found, allowed));
-        var toxic = figures.Toxic || figures.Tonnes > 0 || measured.Count > 0;
+            measurements.Add((entered, found, allowed));
+        var toxic = figures.Toxic || figures.Tonnes > 0 || measurements.Count > 0;
         // The gains of an intermediary are those of false certificates, and not of pollution.
-        var certifies = law.Triggers.Any(each => each.Measure == CrimeMeasure.CertificateGain && each.Causes!.Contains(facts.Cause));
+        var isCertificateCase = law.Triggers.Any(each => each.Measure == CrimeMeasure.CertificateGain && each.Causes!.Contains(facts.Cause));
         return
         [
             .. from trigger in law.Triggers
-            let pointed = trigger.Causes?.Contains(facts.Cause) == true
+            let causeMatches = trigger.Causes?.Contains(facts.Cause) == true
             let hint = trigger.Measure switch
             {
-                CrimeMeasure.ProtectedArea when figures.ProtectedArea => Toxic(toxic, "位于重点保护区域"),
-                CrimeMeasure.Evasion when pointed => Toxic(toxic, "案由为逃避监管"),
-                CrimeMeasure.Tonnes when figures.Tonnes is { } tonnes => Against(trigger, tonnes, "吨", $"危险废物{Shown(tonnes)}吨"),
-                CrimeMeasure.Tonnes when pointed => new Found(HintStanding.Unknown, $"案由涉及危险废物，数量尚未录入；起点为{Shown(trigger.Least)}吨"),
-                CrimeMeasure.Times => Times(trigger, measured),
-                CrimeMeasure.Tampering when pointed || figures.Tampered => Tampering(trigger, facts, figures.Tampered),
-                CrimeMeasure.AgainInAlert when figures.InAlert => Again(trigger, facts),
-                CrimeMeasure.AgainToxic when toxic => Again(trigger, facts),
-                CrimeMeasure.Yuan => Yuan(trigger, certifies ? figures with { Gain = null } : figures),
-                CrimeMeasure.IntakeHours when figures.IntakeHours is { } hours => Intake(trigger, hours, figures.CountyIntake),
-                CrimeMeasure.CertificateGain when pointed || figures.ManyCertificates => Gain(trigger, figures.Gain, ""),
-                CrimeMeasure.AgainCertified when pointed => Again(trigger, facts),
-                CrimeMeasure.ManyCertificates when figures.ManyCertificates => Gain(trigger, figures.Gain, "一年内虚假证明文件数量较大，"),
-                CrimeMeasure.ManyCertificates when pointed && figures.Gain?.Yuan >= trigger.Least => new Found(
+                CrimeMeasure.ProtectedArea when figures.ProtectedArea => AssessToxic(toxic, "位于重点保护区域"),
+                CrimeMeasure.Evasion when causeMatches => AssessToxic(toxic, "案由为逃避监管"),
+                CrimeMeasure.Tonnes when figures.Tonnes is { } tonnes => CompareWithTrigger(trigger, tonnes, "吨", $"危险废物{FormatFigure(tonnes)}吨"),
+                CrimeMeasure.Tonnes when causeMatches => new TriggerResult(HintStanding.Unknown, $"案由涉及危险废物，数量尚未录入；起点为{FormatFigure(trigger.Least)}吨"),
+                CrimeMeasure.Times => AssessMultiple(trigger, measurements),
+                CrimeMeasure.Tampering when causeMatches || figures.Tampered => AssessTampering(trigger, facts, figures.Tampered),
+                CrimeMeasure.AgainInAlert when figures.InAlert => AssessRepeat(trigger, facts),
+                CrimeMeasure.AgainToxic when toxic => AssessRepeat(trigger, facts),
+                CrimeMeasure.Yuan => AssessGainOrLoss(trigger, isCertificateCase ? figures with { Gain = null } : figures),
+                CrimeMeasure.IntakeHours when figures.IntakeHours is { } hours => AssessIntake(trigger, hours, figures.CountyIntake),
+                CrimeMeasure.CertificateGain when causeMatches || figures.ManyCertificates => AssessGain(trigger, figures.Gain, ""),
+                CrimeMeasure.AgainCertified when causeMatches => AssessRepeat(trigger, facts),
+                CrimeMeasure.ManyCertificates when figures.ManyCertificates => AssessGain(trigger, figures.Gain, "一年内虚假证明文件数量较大，"),
+                CrimeMeasure.ManyCertificates when causeMatches && figures.Gain?.Yuan >= trigger.Least => new TriggerResult(
                     HintStanding.Unknown,
-                    $"违法所得不少于{Shown(trigger.Least)}元；一年内虚假证明文件的数量是否较大须查明"
+                    $"违法所得不少于{FormatFigure(trigger.Least)}元；一年内虚假证明文件的数量是否较大须查明"
                 ),
-                CrimeMeasure.CheatingTools when figures.CheatingTools => new Found(HintStanding.Reached, "提供了专门用于机动车排放检验作弊的程序、工具"),
-                CrimeMeasure.CheatingTools when pointed => new Found(HintStanding.Unknown, "案由涉及检验作弊装置；是否专门用于机动车排放检验作弊须查明"),
+                CrimeMeasure.CheatingTools when figures.CheatingTools => new TriggerResult(HintStanding.Reached, "提供了专门用于机动车排放检验作弊的程序、工具"),
+                CrimeMeasure.CheatingTools when causeMatches => new TriggerResult(HintStanding.Unknown, "案由涉及检验作弊装置；是否专门用于机动车排放检验作弊须查明"),
                 _ => null,
             }
             where hint is not null
@@ -87,26 +87,26 @@ internal static class CrimeHints
         ];
     }
 
-    private static Found Toxic(bool toxic, string since) =>
+    private static TriggerResult AssessToxic(bool toxic, string reason) =>
         toxic
-            ? new(HintStanding.Reached, $"{since}，且涉及重金属、危险废物或者其他有毒物质")
-            : new(HintStanding.Unknown, $"{since}；排放的是否为有毒物质须查明");
+            ? new(HintStanding.Reached, $"{reason}，且涉及重金属、危险废物或者其他有毒物质")
+            : new(HintStanding.Unknown, $"{reason}；排放的是否为有毒物质须查明");
 
-    private static Found? Times(CrimeTrigger trigger, IEnumerable<(HeavyMetal Metal, decimal Value, decimal Limit)> measured) =>
+    private static TriggerResult? AssessMultiple(CrimeTrigger trigger, IEnumerable<(HeavyMetal Metal, decimal Value, decimal Limit)> measurements) =>
         (
-            from each in measured
+            from each in measurements
             where trigger.Metals!.Contains(each.Metal)
             let times = each.Value / each.Limit
             orderby times descending
-            select Against(
+            select CompareWithTrigger(
                 trigger,
                 times,
                 "倍",
-                $"{each.Metal.InChinese()} {Shown(each.Value)} ÷ 限值 {Shown(each.Limit)} = {Cut(times)}倍{(times > 1 ? $"（超标{Cut(times - 1)}倍）" : "")}"
+                $"{each.Metal.InChinese()} {FormatFigure(each.Value)} ÷ 限值 {FormatFigure(each.Limit)} = {FormatTruncated(times)}倍{(times > 1 ? $"（超标{FormatTruncated(times - 1)}倍）" : "")}"
             )
         ).FirstOrDefault();
 
-    private static Found Tampering(CrimeTrigger trigger, CrimeFacts facts, bool tampered)
+    private static TriggerResult AssessTampering(CrimeTrigger trigger, CrimeFacts facts, bool tampered)
     {
         var subject =
             facts.PermitClass == "重点管理" ? "实行排污许可重点管理"
@@ -121,34 +121,34 @@ internal static class CrimeHints
             : new(HintStanding.Unknown, $"{subject}，案由为监测数据弄虚作假；造假的是否为自动监测须查明");
     }
 
-    private static Found Gain(CrimeTrigger trigger, Money? gain, string since) =>
+    private static TriggerResult AssessGain(CrimeTrigger trigger, Money? gain, string prefix) =>
         gain is { Yuan: var yuan }
-            ? Against(trigger, yuan, "元", $"{since}违法所得{Shown(yuan)}元")
-            : new(HintStanding.Unknown, $"{since}违法所得尚未录入；起点为{Shown(trigger.Least)}元");
+            ? CompareWithTrigger(trigger, yuan, "元", $"{prefix}违法所得{FormatFigure(yuan)}元")
+            : new(HintStanding.Unknown, $"{prefix}违法所得尚未录入；起点为{FormatFigure(trigger.Least)}元");
 
-    private static Found Again(CrimeTrigger trigger, CrimeFacts facts)
+    private static TriggerResult AssessRepeat(CrimeTrigger trigger, CrimeFacts facts)
     {
         var since = facts.ActDay.AddYears(-trigger.Years);
         var times = facts.Penalised.Count(day => day >= since && day <= facts.ActDay);
-        return Against(trigger, times, "次", $"{BeijingTime.InChinese(since)}以来本系统中有处罚{times}次（是否均因同类行为须核对）");
+        return CompareWithTrigger(trigger, times, "次", $"{BeijingTime.InChinese(since)}以来本系统中有处罚{times}次（是否均因同类行为须核对）");
     }
 
     // Gain or loss must reach the trigger by itself; they are not added up.
-    private static Found? Yuan(CrimeTrigger trigger, CrimeFigures figures) =>
-        figures.Gain is { Yuan: var gain } && !(figures.Loss > figures.Gain) ? Against(trigger, gain, "元", $"违法所得{Shown(gain)}元")
-        : figures.Loss is { Yuan: var loss } ? Against(trigger, loss, "元", $"财产损失{Shown(loss)}元")
+    private static TriggerResult? AssessGainOrLoss(CrimeTrigger trigger, CrimeFigures figures) =>
+        figures.Gain is { Yuan: var gain } && !(figures.Loss > figures.Gain) ? CompareWithTrigger(trigger, gain, "元", $"违法所得{FormatFigure(gain)}元")
+        : figures.Loss is { Yuan: var loss } ? CompareWithTrigger(trigger, loss, "元", $"财产损失{FormatFigure(loss)}元")
         : null;
 
-    private static Found Intake(CrimeTrigger trigger, decimal hours, bool county) =>
-        Against(county ? trigger with { Serious = trigger.Least } : trigger, hours, "小时", $"{(county ? "县级城区" : "乡镇")}取水中断{Shown(hours)}小时");
+    private static TriggerResult AssessIntake(CrimeTrigger trigger, decimal hours, bool county) =>
+        CompareWithTrigger(county ? trigger with { Serious = trigger.Least } : trigger, hours, "小时", $"{(county ? "县级城区" : "乡镇")}取水中断{FormatFigure(hours)}小时");
 
-    private static Found Against(CrimeTrigger trigger, decimal figure, string unit, string said) =>
-        trigger.Serious is { } serious && figure >= serious ? new(HintStanding.Serious, $"{said} ≥ {Shown(serious)}{unit}（第二条）")
-        : figure >= trigger.Least ? new(HintStanding.Reached, $"{said} ≥ {Shown(trigger.Least)}{unit}")
-        : new(HintStanding.Below, $"{said} < {Shown(trigger.Least)}{unit}");
+    private static TriggerResult CompareWithTrigger(CrimeTrigger trigger, decimal figure, string unit, string figureText) =>
+        trigger.Serious is { } serious && figure >= serious ? new(HintStanding.Serious, $"{figureText} ≥ {FormatFigure(serious)}{unit}（第二条）")
+        : figure >= trigger.Least ? new(HintStanding.Reached, $"{figureText} ≥ {FormatFigure(trigger.Least)}{unit}")
+        : new(HintStanding.Below, $"{figureText} < {FormatFigure(trigger.Least)}{unit}");
 
-    private static string Shown(decimal figure) => figure.ToString("0.######", CultureInfo.InvariantCulture);
+    private static string FormatFigure(decimal figure) => figure.ToString("0.######", CultureInfo.InvariantCulture);
 
     // Truncates rather than rounds, so that a figure below a trigger is never shown as equal to it.
-    private static string Cut(decimal times) => Shown(decimal.Round(times, 2, MidpointRounding.ToZero));
+    private static string FormatTruncated(decimal times) => FormatFigure(decimal.Round(times, 2, MidpointRounding.ToZero));
 }

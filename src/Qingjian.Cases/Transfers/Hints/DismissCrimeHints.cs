@@ -15,7 +15,7 @@ internal sealed class DismissCrimeHints(CaseServices services, HintsOfCase hints
                 "no-crime-hint",
                 "有待认定的涉嫌犯罪提示",
                 "",
-                async it => await hints.Of(it.Case, it.Cancellation) is { Open.Count: 0 } or { AwaitsApproval: true },
+                async it => await hints.LoadHints(it.Case, it.Cancellation) is { Open.Count: 0 } or { AwaitsApproval: true },
                 "没有待认定的涉嫌犯罪提示。"
             )
             {
@@ -25,8 +25,8 @@ internal sealed class DismissCrimeHints(CaseServices services, HintsOfCase hints
 
     protected override async Task<Refusal?> Execute(CaseWork work, ReasonRequest request)
     {
-        var found = await hints.Of(work.Case, work.Cancellation);
-        (await hints.Check(work.Case, work.Cancellation)).Dismissal = HintDismissal.Of(found.Hints, request.Reason, work.Caller.Name, work.Today);
+        var found = await hints.LoadHints(work.Case, work.Cancellation);
+        (await hints.FindOrAddCheck(work.Case, work.Cancellation)).Dismissal = HintDismissal.Of(found.Hints, request.Reason, work.Caller.Name, work.Today);
         work.AddHistory($"认定不涉嫌犯罪，报负责人批准（提示：{string.Join("；", found.OpenHints().Select(hint => hint.Working))}）");
         return null;
     }

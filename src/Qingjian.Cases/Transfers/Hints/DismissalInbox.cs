@@ -15,21 +15,21 @@ internal sealed class DismissalInbox(MattersDb db, HintsOfCase hints) : IInboxSo
     {
         if (box != InboxBox.Todo || !db.Caller.May(Permission.DecideCases))
             return InboxSlice.Empty;
-        var underway = db.Set<Case>().AsNoTracking().Where(caseFile => HintsOfCase.Answered.Contains(caseFile.State));
-        var checks = await db.Set<CrimeCheck>().AsNoTracking().Where(check => underway.Any(caseFile => caseFile.Id == check.CaseId)).ToListAsync(ct);
+        var openCases = db.Set<Case>().AsNoTracking().Where(caseFile => HintsOfCase.AnswerableStates.Contains(caseFile.State));
+        var checks = await db.Set<CrimeCheck>().AsNoTracking().Where(check => openCases.Any(caseFile => caseFile.Id == check.CaseId)).ToListAsync(ct);
         var ids = checks.Where(check => check.Dismissal is { ApprovedByName: null }).Select(check => check.CaseId).ToList();
         if (ids.Count == 0)
             return InboxSlice.Empty;
         List<InboxItem> lines = [];
-        foreach (var caseFile in await underway.Where(caseFile => ids.Contains(caseFile.Id)).OrderBy(caseFile => caseFile.ActedAt).ToListAsync(ct))
-            if (CaseSeparation.Check(caseFile.Roles, db.Caller, CaseRoleKind.Decider) is null && await hints.Of(caseFile, ct) is { AwaitsApproval: true } found)
+        foreach (var caseFile in await openCases.Where(caseFile => ids.Contains(caseFile.Id)).OrderBy(caseFile => caseFile.ActedAt).ToListAsync(ct))
+            if (CaseSeparation.Check(caseFile.Roles, db.Caller, CaseRoleKind.Decider) is null && await hints.LoadHints(caseFile, ct) is { AwaitsApproval: true } caseHints)
                 lines.Add(
                     new(
                         Kind,
                         caseFile.Id,
                         $"{caseFile.Number} {caseFile.Title}".Trim(),
                         "审批不涉嫌犯罪的认定",
-                        found.Dismissal!.ByName,
+                        caseHints.Dismissal!.ByName,
                         caseFile.ActedAt,
                         caseFile.WorkDueOn is { } day ? BeijingTime.EndOf(day) : null,
                         "待批准",

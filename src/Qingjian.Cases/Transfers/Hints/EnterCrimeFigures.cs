@@ -5,8 +5,8 @@ namespace Qingjian.Cases.Transfers.Hints;
 /// <summary>An officer enters figures that the case file lacks. Changed figures cancel any dismissal, so the hints are judged again.</summary>
 internal sealed class EnterCrimeFigures(CaseServices services, HintsOfCase hints) : CaseAction<EnterCrimeFigures.Request>(services)
 {
-    private const decimal Min = 0.000001m,
-        Max = 1_000_000_000_000m;
+    private const decimal MinLimit = 0.000001m,
+        MaxFigure = 1_000_000_000_000m;
 
     internal sealed record Request(
         long Version,
@@ -34,7 +34,7 @@ internal sealed class EnterCrimeFigures(CaseServices services, HintsOfCase hints
                 "metal-figures",
                 "重金属的种类、浓度和排放限值一并填写",
                 "",
-                it => it.Request is not ({ Metal: null, Value: null, Limit: null } or { Metal: not null, Value: not null, Limit: >= Min }),
+                it => it.Request is not ({ Metal: null, Value: null, Limit: null } or { Metal: not null, Value: not null, Limit: >= MinLimit }),
                 "重金属的种类、浓度和排放限值须一并填写，限值须大于零。"
             )
             {
@@ -53,7 +53,7 @@ internal sealed class EnterCrimeFigures(CaseServices services, HintsOfCase hints
             ("loss", request.Loss?.Yuan),
             ("intakeHours", request.IntakeHours),
         ];
-        if (Array.Find(numbers, each => each.Figure is < 0 or > Max).Field is { } field)
+        if (Array.Find(numbers, each => each.Figure is < 0 or > MaxFigure).Field is { } field)
             return Refusal.OfField("figure-range", field, "数值不能为负数，也不能超过一万亿，请核对。");
         var figures = new CrimeFigures
         {
@@ -72,7 +72,7 @@ internal sealed class EnterCrimeFigures(CaseServices services, HintsOfCase hints
             ManyCertificates = request.ManyCertificates,
             CheatingTools = request.CheatingTools,
         };
-        var check = await hints.Check(work.Case, work.Cancellation);
+        var check = await hints.FindOrAddCheck(work.Case, work.Cancellation);
         if (check.Figures != figures)
             (check.Figures, check.Dismissal) = (figures, null);
         work.Audit.AddEvidence("evidence.add", figures);

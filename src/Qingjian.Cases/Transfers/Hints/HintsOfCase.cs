@@ -19,7 +19,7 @@ internal sealed record CaseHints(
 )
 {
     /// <summary>A dismissal covers all open hints, and no head has answered it yet.</summary>
-    public bool AwaitsApproval => Open.Count > 0 && Dismissal is { ApprovedByName: null } given && OpenHints().All(given.Covers);
+    public bool AwaitsApproval => Open.Count > 0 && Dismissal is { ApprovedByName: null } dismissal && OpenHints().All(dismissal.Covers);
 
     public IEnumerable<CrimeHint> OpenHints() => Hints.Where(hint => Open.Contains(hint.Code));
 }
@@ -30,73 +30,73 @@ internal sealed record CrimeCharge(string Name, string Basis);
 /// <summary>Gathers what a case knows and asks <see cref="CrimeHints"/>.</summary>
 internal sealed class HintsOfCase(MattersDb db, TransferLaw law, CaseLaw causes, ISources sources, IEntries entries) : ICrimeHints
 {
-    private const string General = "cause";
+    private const string GeneralHintCode = "cause";
 
     /// <summary>The states in which a hint can be answered: every state from which the case can still end.</summary>
-    public static readonly CaseState[] Answered = [CaseState.Filing, .. CaseStateMachine.Underway, CaseState.Terminated, CaseState.Transferred];
+    public static readonly CaseState[] AnswerableStates = [CaseState.Filing, .. CaseStateMachine.Underway, CaseState.Terminated, CaseState.Transferred];
 
-    private (string Id, CaseHints Hints)? known;
+    private (string Id, CaseHints Hints)? cachedHints;
 
     /// <summary>Calculates the hints of a case. The result is cached per request, because the page needs it for several buttons.</summary>
-    public async Task<CaseHints> Of(Case caseFile, CancellationToken ct)
+    public async Task<CaseHints> LoadHints(Case caseFile, CancellationToken ct)
     {
-        if (known is { } last && last.Id == caseFile.Id)
+        if (cachedHints is { } last && last.Id == caseFile.Id)
             return last.Hints;
         var check = await db.Set<CrimeCheck>().AsNoTracking().SingleOrDefaultAsync(each => each.CaseId == caseFile.Id, ct);
         var (rules, figures) = (law.Triggers(caseFile.ActTo), check?.Figures ?? new());
-        var first = await Facts(caseFile, rules.Body, figures, ct);
+        var firstFacts = await LoadFacts(caseFile, rules.Body, figures, ct);
         // The measured value comes from the clue, and so belongs to the first violation. For each trigger, the result closest to reaching it counts.
         List<CrimeHint> hints =
         [
             .. caseFile
-                .Further.Select(one => first with { Cause = one.CauseCode, ActDay = one.ActTo, Factor = null })
-                .Prepend(first)
-                .SelectMany(facts => CrimeHints.Of(rules.Body, facts, figures))
+                .Further.Select(one => firstFacts with { Cause = one.CauseCode, ActDay = one.ActTo, Factor = null })
+                .Prepend(firstFacts)
+                .SelectMany(facts => CrimeHints.Evaluate(rules.Body, facts, figures))
                 .GroupBy(hint => hint.Code)
                 .Select(same => same.MaxBy(hint => (hint.Reached, hint.Standing == HintStanding.Unknown))!),
         ];
         // The general hint is omitted if there is a measured value and it approaches no trigger.
-        if (hints.Count == 0 && caseFile.Violations().FirstOrDefault(one => (one.Number > 1 || first.Factor is null) && causes.MayBeCrime(one)) is { } risky)
-            hints.Add(new(General, risky.Named(), "", HintStanding.Unknown, "这类行为可能构成犯罪；涉及的物质、数量、违法所得和后果须查明"));
+        if (hints.Count == 0 && caseFile.Violations().FirstOrDefault(one => (one.Number > 1 || firstFacts.Factor is null) && causes.MayBeCrime(one)) is { } risky)
+            hints.Add(new(GeneralHintCode, risky.ShortName(), "", HintStanding.Unknown, "这类行为可能构成犯罪；涉及的物质、数量、违法所得和后果须查明"));
         var transfers = caseFile.Tracks.Exists(track => track.Type == CrimeTransfer.Type)
             ? await db.Set<CrimeTransfer>().AsNoTracking().Where(each => each.CaseId == caseFile.Id).ToListAsync(ct)
             : [];
-        var approved = check?.Dismissal is { ApprovedByName: not null } given ? given : null;
+        var approvedDismissal = check?.Dismissal is { ApprovedByName: not null } dismissal ? dismissal : null;
         // Unclear hints count as open too; otherwise omitting the figures would pass the check. The general hint about a cause names no trigger and is never
         // open.
-        var open = hints
-            .Where(hint => hint.Reached || (hint is { Standing: HintStanding.Unknown, Code: not General } && caseFile.Decision is null))
-            .Where(hint => !transfers.Exists(transfer => transfer.Answers(hint)) && approved?.Covers(hint) != true)
+        var openCodes = hints
+            .Where(hint => hint.Reached || (hint is { Standing: HintStanding.Unknown, Code: not GeneralHintCode } && caseFile.Decision is null))
+            .Where(hint => !transfers.Exists(transfer => transfer.Answers(hint)) && approvedDismissal?.Covers(hint) != true)
             .Select(hint => hint.Code);
-        known = (caseFile.Id, new(rules.Document, hints, check?.Figures, check?.Dismissal, [.. open], ChargeOf(hints, rules.Body, rules.Document)));
-        return known.Value.Hints;
+        cachedHints = (caseFile.Id, new(rules.Document, hints, check?.Figures, check?.Dismissal, [.. openCodes], SuggestCharge(hints, rules.Body, rules.Document)));
+        return cachedHints.Value.Hints;
     }
 
-    public async Task<OpenHint?> Open(Case caseFile, CancellationToken ct)
+    public async Task<OpenHint?> FindOpenHint(Case caseFile, CancellationToken ct)
     {
-        var found = await Of(caseFile, ct);
-        if (found.Open.Count == 0)
+        var caseHints = await LoadHints(caseFile, ct);
+        if (caseHints.Open.Count == 0)
             return null;
-        var working = string.Join("；", found.OpenHints().Select(hint => hint.Working));
-        if (found.AwaitsApproval)
+        var working = string.Join("；", caseHints.OpenHints().Select(hint => hint.Working));
+        if (caseHints.AwaitsApproval)
             return new(
                 "批准不移送涉嫌犯罪",
                 "approveNoCrime",
                 true,
-                $"本案有涉嫌犯罪的提示：{working}。承办人认定不涉嫌犯罪，尚未经局领导批准。理由：{Passages.Ended(found.Dismissal!.Reason)}"
+                $"本案有涉嫌犯罪的提示：{working}。承办人认定不涉嫌犯罪，尚未经局领导批准。理由：{Passages.WithFullStop(caseHints.Dismissal!.Reason)}"
             );
-        var said = $"本案有涉嫌犯罪的提示尚未处理：{working}。";
-        var ways = $"涉嫌犯罪的，请{(caseFile.State == CaseState.Filing ? "先立案，再" : "")}“提请移送涉嫌犯罪”；不涉嫌的，请“认定不涉嫌犯罪”，报局领导批准。";
-        return found.OpenHints().Any(hint => hint.Reached) ? new("提请移送涉嫌犯罪", "proposeCrimeTransfer", false, said + ways)
-            : found.Figures is null ? new("核对是否涉嫌犯罪", "enterCrimeFigures", false, $"{said}请先“核对是否涉嫌犯罪”。{ways}")
-            : new("认定是否涉嫌犯罪", "dismissCrimeHints", false, said + ways);
+        var openText = $"本案有涉嫌犯罪的提示尚未处理：{working}。";
+        var optionsText = $"涉嫌犯罪的，请{(caseFile.State == CaseState.Filing ? "先立案，再" : "")}“提请移送涉嫌犯罪”；不涉嫌的，请“认定不涉嫌犯罪”，报局领导批准。";
+        return caseHints.OpenHints().Any(hint => hint.Reached) ? new("提请移送涉嫌犯罪", "proposeCrimeTransfer", false, openText + optionsText)
+            : caseHints.Figures is null ? new("核对是否涉嫌犯罪", "enterCrimeFigures", false, $"{openText}请先“核对是否涉嫌犯罪”。{optionsText}")
+            : new("认定是否涉嫌犯罪", "dismissCrimeHints", false, openText + optionsText);
     }
 
     // Where hints point to several crimes, the form begins with the first.
-    private static CrimeCharge? ChargeOf(List<CrimeHint> hints, CrimeTriggers rules, string document)
+    private static CrimeCharge? SuggestCharge(List<CrimeHint> hints, CrimeTriggers rules, string document)
     {
-        var pointing = hints.FindAll(hint => hints.Exists(any => any.Reached) ? hint.Reached : hint.Standing == HintStanding.Unknown);
-        var crimes = rules.Triggers.Where(trigger => pointing.Exists(hint => hint.Code == trigger.Code)).GroupBy(trigger => (trigger.Charge, trigger.Article));
+        var relevantHints = hints.FindAll(hint => hints.Exists(any => any.Reached) ? hint.Reached : hint.Standing == HintStanding.Unknown);
+        var crimes = rules.Triggers.Where(trigger => relevantHints.Exists(hint => hint.Code == trigger.Code)).GroupBy(trigger => (trigger.Charge, trigger.Article));
         if (crimes.FirstOrDefault() is not { } crime)
             return null;
         var clauses = string.Join('、', crime.Select(trigger => trigger.Clause).Distinct());
@@ -104,10 +104,10 @@ internal sealed class HintsOfCase(MattersDb db, TransferLaw law, CaseLaw causes,
     }
 
     /// <summary>Loads the case's check row for editing, or adds a new one.</summary>
-    public async Task<CrimeCheck> Check(Case caseFile, CancellationToken ct) =>
+    public async Task<CrimeCheck> FindOrAddCheck(Case caseFile, CancellationToken ct) =>
         await db.Set<CrimeCheck>().SingleOrDefaultAsync(each => each.CaseId == caseFile.Id, ct) ?? db.Add(new CrimeCheck { CaseId = caseFile.Id }).Entity;
 
-    private async Task<CrimeFacts> Facts(Case caseFile, CrimeTriggers rules, CrimeFigures figures, CancellationToken ct)
+    private async Task<CrimeFacts> LoadFacts(Case caseFile, CrimeTriggers rules, CrimeFigures figures, CancellationToken ct)
     {
         var clue = await db
             .Clues.Where(each => each.Id == caseFile.ClueId)
@@ -119,13 +119,13 @@ internal sealed class HintsOfCase(MattersDb db, TransferLaw law, CaseLaw causes,
             })
             .SingleOrDefaultAsync(ct);
         // Only their days are used, so penalties of other areas and sealed ones count too.
-        var others = await db.Set<Case>()
+        var otherCases = await db.Set<Case>()
             .IgnoreQueryFilters()
             .AsNoTracking()
             .Where(other => other.EnterpriseId != null && other.EnterpriseId == caseFile.EnterpriseId && other.Id != caseFile.Id)
             .ToListAsync(ct);
         // The list of key units is long, and only one trigger asks for it.
-        var asked =
+        var needsKeyUnit =
             figures.Tampered
             || rules.Triggers.Any(each => each.Measure == CrimeMeasure.Tampering && caseFile.Violations().Any(one => each.Causes!.Contains(one.CauseCode)));
         return new(
@@ -134,12 +134,12 @@ internal sealed class HintsOfCase(MattersDb db, TransferLaw law, CaseLaw causes,
             clue?.FactorCode,
             clue?.FactValue,
             clue?.FactLimit,
-            asked && caseFile.EnterpriseId is { } enterprise && await sources.IsKeyUnit(enterprise, ct),
-            [.. others.Select(other => other.FirstDecision()).Where(decision => decision is { NoPenalty: false }).Select(decision => decision!.On)]
+            needsKeyUnit && caseFile.EnterpriseId is { } enterprise && await sources.IsKeyUnit(enterprise, ct),
+            [.. otherCases.Select(other => other.FirstDecision()).Where(decision => decision is { NoPenalty: false }).Select(decision => decision!.On)]
         )
         {
             PermitClass =
-                asked && caseFile.EnterpriseId is { } id && await entries.Of("permit", null, id, caseFile.ActTo, ct) is [var permit, ..]
+                needsKeyUnit && caseFile.EnterpriseId is { } id && await entries.ListValid("permit", null, id, caseFile.ActTo, ct) is [var permit, ..]
                     ? UserInput.Optional(permit.Answers.GetValueOrDefault("level"))
                     : null,
         };

@@ -9,6 +9,6 @@ internal static class ReadCrimeHints
 
     private static async Task<Outcome<CaseHints>> Handle(string id, MattersDb db, HintsOfCase hints, CancellationToken ct) =>
         await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is { } caseFile
-            ? await hints.Of(caseFile, ct)
+            ? await hints.LoadHints(caseFile, ct)
             : Refusal.NotFound;
 }

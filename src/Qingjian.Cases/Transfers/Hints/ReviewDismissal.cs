@@ -14,7 +14,7 @@ internal abstract class ReviewDismissal(CaseServices services, HintsOfCase hints
                 "no-dismissal",
                 "承办人已经写明不涉嫌犯罪的理由，尚未审批",
                 "",
-                async it => !(await hints.Of(it.Case, it.Cancellation)).AwaitsApproval,
+                async it => !(await hints.LoadHints(it.Case, it.Cancellation)).AwaitsApproval,
                 "没有待审批的不涉嫌犯罪认定。请承办人先“认定不涉嫌犯罪”。"
             )
             {
@@ -24,7 +24,7 @@ internal abstract class ReviewDismissal(CaseServices services, HintsOfCase hints
 
     protected override async Task<Refusal?> Execute(CaseWork work, ReasonRequest request)
     {
-        var check = await hints.Check(work.Case, work.Cancellation);
+        var check = await hints.FindOrAddCheck(work.Case, work.Cancellation);
         check.Dismissal = approves ? check.Dismissal! with { ApprovedByName = work.Caller.Name } : null;
         return null;
     }

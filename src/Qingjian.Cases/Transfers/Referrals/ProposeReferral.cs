@@ -21,7 +21,7 @@ internal sealed class ProposeReferral(CaseServices services, CaseLaw law) : Case
     protected override Rule<CaseRequest<Request>>[] RequestRules =>
         [
             new("not-ordered", "报送事由是本案应当报送而尚未报送的处罚", "", async it =>
-                it.Request.Decides is { } by && !(await Owed(it.Work)).Exists(each => each.By == by)
+                it.Request.Decides is { } by && !(await ListOwedReferrals(it.Work)).Exists(each => each.By == by)
                     ? $"本案没有须“{by.InChinese()}”而尚未报送的处罚，请改选；整案移送的不选这一项。"
                     : null
             )
@@ -30,7 +30,7 @@ internal sealed class ProposeReferral(CaseServices services, CaseLaw law) : Case
             },
             new("wrong-recipient", "须报政府批准的，受移送机关是人民政府", "", async it =>
                 it.Request.Decides == ImposedBy.Government && !Referral.IsGovernment(it.Request.Recipient.Trim())
-                    ? $"本案须{await StepOf(it.Work, it.Request)}，受移送机关应当是有批准权的人民政府，请核对。"
+                    ? $"本案须{await FindOrderedStep(it.Work, it.Request)}，受移送机关应当是有批准权的人民政府，请核对。"
                     : null
             )
             {
@@ -39,10 +39,10 @@ internal sealed class ProposeReferral(CaseServices services, CaseLaw law) : Case
             new(
                 "transferred-already",
                 "其他机关移送来的案件，有上级指定管辖才再移送",
-                $"{TransferLaw.Penalties}第十六条",
+                $"{TransferLaw.PenaltyMeasures}第十六条",
                 async it =>
                     UserInput.Optional(it.Request.Designation) is null
-                    && await StepOf(it.Work, it.Request) is ""
+                    && await FindOrderedStep(it.Work, it.Request) is ""
                     && await it.Work.Db.Clues.AnyAsync(
                         clue => clue.Id == it.Case.ClueId && clue.SourceCode == "dept_transfer" && clue.SourceSubcode != "third_party",
                         it.Work.Cancellation
@@ -58,7 +58,7 @@ internal sealed class ProposeReferral(CaseServices services, CaseLaw law) : Case
     {
         var caseFile = work.Case;
         var designation = UserInput.Optional(request.Designation);
-        var step = await StepOf(work, request);
+        var step = await FindOrderedStep(work, request);
         var procedure = new Referral
         {
             Sender = caseFile.Agency.Name,
@@ -76,17 +76,17 @@ internal sealed class ProposeReferral(CaseServices services, CaseLaw law) : Case
 
     // The step of the legally ordered referral that this request fulfils; empty for none. After the decision, it is inferred when the recipient is a
     // government.
-    private async Task<string> StepOf(CaseWork work, Request request)
+    private async Task<string> FindOrderedStep(CaseWork work, Request request)
     {
-        var (government, owed) = (Referral.IsGovernment(request.Recipient.Trim()), await Owed(work));
+        var (government, owed) = (Referral.IsGovernment(request.Recipient.Trim()), await ListOwedReferrals(work));
         if (request.Decides is { } by)
             return owed.First(each => each.By == by).Referred.Step;
         return work.Case.Decision is null || request.ToBureau || !government ? "" : owed.Find(each => each.By == ImposedBy.Government)?.Referred.Step ?? "";
     }
 
-    private async Task<List<OwedReferral>> Owed(CaseWork work) =>
+    private async Task<List<OwedReferral>> ListOwedReferrals(CaseWork work) =>
         [
-            .. ReferralMandate.Owed(
+            .. ReferralMandate.ListOwed(
                 law,
                 work.Case,
                 work.Case.Decision?.Penalty ?? work.Case.Notice?.Penalty ?? work.Case.Report?.Proposed,

@@ -50,28 +50,28 @@ internal sealed class Referral : Transfer, IStateful<ReferralState>
     /// <summary>Whether a name is that of a people's government, or of the committee that stands for one in a development zone.</summary>
     public static bool IsGovernment(string name) => Governments.Any(word => name.EndsWith(word, StringComparison.Ordinal));
 
-    public override bool TakenOver() => State == Received && Step is null;
+    public override bool IsTakenOver() => State == Received && Step is null;
 
     public override IEnumerable<ItemMaterial> Shows(FileMaterial material) =>
         material switch
         {
-            FileMaterial.Proposal => ItemMaterial.Said(("受移送机关", Recipient), ("事由", Step ?? "由对方管辖"), ("理由", Why)),
-            FileMaterial.Course => ItemMaterial.Said(("上级指定管辖", Designation ?? "没有")),
+            FileMaterial.Proposal => ItemMaterial.FromTexts(("受移送机关", Recipient), ("事由", Step ?? "由对方管辖"), ("理由", Why)),
+            FileMaterial.Course => ItemMaterial.FromTexts(("上级指定管辖", Designation ?? "没有")),
             _ => base.Shows(material),
         };
 
     public override InboxSummary DescribeForInbox() => DescribeForInbox(Type, "移送其他机关", State.InChinese(), InboxEntries());
 
-    public override string? BeforeClosing() => State is Proposed or Approved or Delivered ? $"办完向{Recipient}的移送（现为“{State.InChinese()}”）" : null;
+    public override string? DescribeClosingBlocker() => State is Proposed or Approved or Delivered ? $"办完向{Recipient}的移送（现为“{State.InChinese()}”）" : null;
 
     private IEnumerable<InboxEntry> InboxEntries() =>
         State switch
         {
-            Proposed => [By(Permission.DecideCases, "批准移送")],
-            Approved => [ByOfficers("制作移送函")],
-            Delivered => [ByOfficers("登记回执")],
-            Refused => [Tells("负责人不批准移送", InboxBox.Returned)],
-            Returned => [Tells("对方未接收，本案继续办理", InboxBox.Returned)],
+            Proposed => [EntryForOthers(Permission.DecideCases, "批准移送")],
+            Approved => [EntryForOfficers("制作移送函")],
+            Delivered => [EntryForOfficers("登记回执")],
+            Refused => [NoticeForOfficers("负责人不批准移送", InboxBox.Returned)],
+            Returned => [NoticeForOfficers("对方未接收，本案继续办理", InboxBox.Returned)],
             _ => [],
         };
 }

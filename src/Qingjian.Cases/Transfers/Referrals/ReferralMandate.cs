@@ -8,8 +8,8 @@ namespace Qingjian.Cases.Transfers.Referrals;
 /// <summary>A penalty that the article orders and another body decides is referred to that body once the bureau has decided: one referral for each.</summary>
 internal sealed class ReferralMandate(CaseLaw law) : IMandate
 {
-    public IEnumerable<Mandate> Of(Case caseFile, Penalty? penalty, IReadOnlyList<SubProcedure> procedures, DateOnly today) =>
-        from each in Owed(law, caseFile, penalty, procedures, today)
+    public IEnumerable<Mandate> ListMandates(Case caseFile, Penalty? penalty, IReadOnlyList<SubProcedure> procedures, DateOnly today) =>
+        from each in ListOwed(law, caseFile, penalty, procedures, today)
         select new Mandate(
             each.Referred.Step,
             each.Referred.Article,
@@ -23,14 +23,14 @@ internal sealed class ReferralMandate(CaseLaw law) : IMandate
 
     /// <summary>The ordered referrals that no referral has fulfilled yet. One that the head refused counts as explained; one that was returned must be sent
     /// again.</summary>
-    public static IEnumerable<OwedReferral> Owed(CaseLaw law, Case caseFile, Penalty? penalty, IReadOnlyList<SubProcedure> procedures, DateOnly today)
+    public static IEnumerable<OwedReferral> ListOwed(CaseLaw law, Case caseFile, Penalty? penalty, IReadOnlyList<SubProcedure> procedures, DateOnly today)
     {
         if (penalty is null || caseFile.Daily is not null || caseFile.Decision is { NoPenalty: true })
             return [];
         var sent = procedures.OfType<Referral>().Where(each => each.State != ReferralState.Returned).ToList();
-        return OrderedPenalties.ByOthers(law, caseFile, penalty, today).Where(owed => !sent.Exists(each => Meets(each, owed)));
+        return OrderedPenalties.ListOpenReferrals(law, caseFile, penalty, today).Where(owed => !sent.Exists(each => Fulfils(each, owed)));
 
-        static bool Meets(Referral referral, OwedReferral owed) =>
+        static bool Fulfils(Referral referral, OwedReferral owed) =>
             referral.Step is null ? owed.By == ImposedBy.Government && Referral.IsGovernment(referral.Recipient) : referral.Step == owed.Referred.Step;
     }
 }

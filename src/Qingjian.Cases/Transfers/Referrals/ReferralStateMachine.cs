@@ -7,12 +7,12 @@ namespace Qingjian.Cases.Transfers.Referrals;
 internal static class ReferralStateMachine
 {
     public static readonly StateMachine<Referral, ReferralState> Table = new StateMachine<Referral, ReferralState>(Referral.Type, "案件移送")
-        .AllSingly("案件移送须逐件办理。")
+        .AllOneAtATime("案件移送须逐件办理。")
         .UserAction<DecideReferral, Ticked>("approve", "批准移送", Permission.DecideCases, From(Proposed).To(Approved))
         .UserAction<DecideReferral, Ticked>("refuse", "不批准移送", Permission.DecideCases, From(Proposed).To(Refused))
         .UserAction<DeliverReferral, EmptyRequest>("deliver", "制作移送函", Permission.InvestigateCases, From(Approved).To(Delivered))
         .UserAction<Enclose<Referral>, Enclosing>("enclose", "补充材料", Permission.InvestigateCases, From(Proposed, Approved))
         .UserAction<AnswerReferral, Replying>("receive", "对方已接收", Permission.InvestigateCases, From(Delivered).To(Received))
         .UserAction<AnswerReferral, Replying>("return", "对方未接收", Permission.InvestigateCases, From(Delivered).To(Returned))
-        .UnderArticle($"{TransferLaw.Penalties}第十六条、第十七条");
+        .UnderArticle($"{TransferLaw.PenaltyMeasures}第十六条、第十七条");
 }

@@ -24,46 +24,46 @@ internal sealed record Link(string Name, string TargetName, bool Many, Func<obje
 }
 
 /// <summary>One of the eight sets of the standard.</summary>
-/// <param name="all">Lists the set's entities; for observations, their streams.</param>
-internal abstract class EntitySet(string name, Func<Network, IEnumerable<object>> all)
+/// <param name="listEntities">Lists the set's entities; for observations, their streams.</param>
+internal abstract class EntitySet(string name, Func<Network, IEnumerable<object>> listEntities)
 {
     public string Name => name;
     public List<Property> Properties { get; } = [];
     public List<Link> Links { get; } = [];
 
-    public IEnumerable<object> In(Network network) => all(network);
+    public IEnumerable<object> EntitiesIn(Network network) => listEntities(network);
 
     public string IdOf(object entity) => (string)Properties[0].Of(entity)!;
 
     // The first example of the standard orders by ID.
-    public Property? PropertyCalled(string called) => called is "@iot.id" or "ID" ? Properties[0] : Properties.Find(property => property.Name == called);
+    public Property? FindProperty(string soughtName) => soughtName is "@iot.id" or "ID" ? Properties[0] : Properties.Find(property => property.Name == soughtName);
 
-    public Link? LinkCalled(string called) => Links.Find(link => link.Name == called);
+    public Link? FindLink(string soughtName) => Links.Find(link => link.Name == soughtName);
 }
 
 /// <summary>A typed builder for declaring an entity set, where T represents its entities.</summary>
 internal sealed class EntitySet<T> : EntitySet
 {
-    public EntitySet(string name, Func<Network, IEnumerable<object>> all, Func<T, string> id)
-        : base(name, all) => Has("id", Sort.Any, id);
+    public EntitySet(string name, Func<Network, IEnumerable<object>> listEntities, Func<T, string> id)
+        : base(name, listEntities) => AddProperty("id", Sort.Any, id);
 
-    public EntitySet<T> Has(string name, Sort sort, Func<T, object?> of)
+    public EntitySet<T> AddProperty(string name, Sort sort, Func<T, object?> getValue)
     {
-        Properties.Add(new(name, sort, entity => of((T)entity)));
+        Properties.Add(new(name, sort, entity => getValue((T)entity)));
         return this;
     }
 
-    public EntitySet<T> Text(string name, Func<T, string> of) => Has(name, Sort.Text, of);
+    public EntitySet<T> AddText(string name, Func<T, string> getValue) => AddProperty(name, Sort.Text, getValue);
 
-    public EntitySet<T> Lacks(string name) => Has(name, Sort.Absent, _ => null);
+    public EntitySet<T> AddAbsent(string name) => AddProperty(name, Sort.Absent, _ => null);
 
-    public EntitySet<T> One(string name, string target, Func<T, object> follow)
+    public EntitySet<T> LinkToOne(string name, string target, Func<T, object> follow)
     {
         Links.Add(new(name, target, false, (entity, _) => [follow((T)entity)]));
         return this;
     }
 
-    public EntitySet<T> Many(string target, Func<T, Network, IEnumerable<object>> follow)
+    public EntitySet<T> LinkToMany(string target, Func<T, Network, IEnumerable<object>> follow)
     {
         Links.Add(new(target, target, true, (entity, network) => follow((T)entity, network)));
         return this;

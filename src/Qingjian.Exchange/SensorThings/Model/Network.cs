@@ -11,16 +11,16 @@ internal sealed record Datastream(Place Place, PlaceFactor Factor, Cadence Caden
 /// <param name="Measured">Null stands for any observation of the stream; a filter is tested on this placeholder before a store is read.</param>
 internal sealed record Observation(Datastream Stream, Measurement? Measured)
 {
-    private const string Clock = "yyyyMMddHHmmssFFF";
+    private const string IdTimeFormat = "yyyyMMddHHmmssFFF";
 
     public DateTimeOffset At => Measured!.At;
 
-    public string Id => $"{Stream.Id}.{At.ToString(Clock, CultureInfo.InvariantCulture)}";
+    public string Id => $"{Stream.Id}.{At.ToString(IdTimeFormat, CultureInfo.InvariantCulture)}";
 
     /// <summary>Parses an observation id into its stream and time; null if it is not a valid id.</summary>
     public static (string Stream, DateTimeOffset At)? Parse(string id) =>
         id.LastIndexOf('.') is > 0 and var dot
-        && DateTime.TryParseExact(id[(dot + 1)..], Clock, CultureInfo.InvariantCulture, DateTimeStyles.None, out var clock)
+        && DateTime.TryParseExact(id[(dot + 1)..], IdTimeFormat, CultureInfo.InvariantCulture, DateTimeStyles.None, out var clock)
         && clock.Year > 1
             ? (id[..dot], BeijingTime.InstantOf(clock))
             : null;

@@ -13,77 +13,77 @@ internal static class Sensing
     private const string GeoJson = "application/geo+json";
 
     public static readonly EntitySet Things = new EntitySet<Place>("Things", all => all.Places, place => place.Id)
-        .Text("name", place => place.Name)
-        .Text("description", KindOf)
-        .Has("properties", Sort.Any, PropertiesOf)
-        .Many("Locations", (place, _) => Located(place))
-        .Many("HistoricalLocations", (place, _) => Dated(place))
-        .Many("Datastreams", (place, _) => Network.StreamsOf(place));
+        .AddText("name", place => place.Name)
+        .AddText("description", KindOf)
+        .AddProperty("properties", Sort.Any, PropertiesOf)
+        .LinkToMany("Locations", (place, _) => IfLocated(place))
+        .LinkToMany("HistoricalLocations", (place, _) => IfLocatedOutlet(place))
+        .LinkToMany("Datastreams", (place, _) => Network.StreamsOf(place));
 
-    public static readonly EntitySet Locations = new EntitySet<Place>("Locations", all => all.Places.SelectMany(Located), place => place.Id)
-        .Text("name", place => place.Name)
-        .Text("description", place => $"{KindOf(place)}的位置（CGCS2000）")
-        .Text("encodingType", _ => GeoJson)
-        .Has("location", Sort.Shape, PointOf)
-        .Lacks("properties")
-        .Many("Things", (place, _) => [place])
-        .Many("HistoricalLocations", (place, _) => Dated(place));
+    public static readonly EntitySet Locations = new EntitySet<Place>("Locations", all => all.Places.SelectMany(IfLocated), place => place.Id)
+        .AddText("name", place => place.Name)
+        .AddText("description", place => $"{KindOf(place)}的位置（CGCS2000）")
+        .AddText("encodingType", _ => GeoJson)
+        .AddProperty("location", Sort.Shape, PointOf)
+        .AddAbsent("properties")
+        .LinkToMany("Things", (place, _) => [place])
+        .LinkToMany("HistoricalLocations", (place, _) => IfLocatedOutlet(place));
 
     public static readonly EntitySet HistoricalLocations = new EntitySet<OutletPlace>(
         "HistoricalLocations",
-        all => all.Places.SelectMany(Dated),
+        all => all.Places.SelectMany(IfLocatedOutlet),
         place => place.Id
     )
-        .Has("time", Sort.Time, place => place.Loggers.Min(logger => place.DaysOf(logger).From))
-        .One("Thing", "Things", place => place)
-        .Many("Locations", (place, _) => [place]);
+        .AddProperty("time", Sort.Time, place => place.Loggers.Min(logger => place.DaysOf(logger).From))
+        .LinkToOne("Thing", "Things", place => place)
+        .LinkToMany("Locations", (place, _) => [place]);
 
     public static readonly EntitySet Datastreams = new EntitySet<Datastream>("Datastreams", all => all.Streams, stream => stream.Id)
-        .Text("name", stream => $"{stream.Place.Name} {stream.Factor.Name} {stream.Cadence.InChinese()}")
-        .Text("description", stream => $"{KindOf(stream.Place)}的{stream.Factor.Name}{stream.Cadence.InChinese()}")
-        .Has("unitOfMeasurement", Sort.Any, stream => UnitOf(stream.Factor.Unit))
-        .Text("observationType", _ => "http://www.opengis.net/def/observationType/OGC-OM/2.0/OM_Measurement")
-        .Has("properties", Sort.Any, stream => new Fields { ["factor"] = stream.Factor.Code, ["period"] = $"{new Word<Cadence>(stream.Cadence)}" })
-        .Lacks("observedArea")
-        .Lacks(PhenomenonTime)
-        .Lacks("resultTime")
-        .One("Thing", "Things", stream => stream.Place)
-        .One("Sensor", "Sensors", stream => stream.Place)
-        .One("ObservedProperty", "ObservedProperties", stream => stream.Factor)
-        .Many("Observations", (stream, _) => [stream]);
+        .AddText("name", stream => $"{stream.Place.Name} {stream.Factor.Name} {stream.Cadence.InChinese()}")
+        .AddText("description", stream => $"{KindOf(stream.Place)}的{stream.Factor.Name}{stream.Cadence.InChinese()}")
+        .AddProperty("unitOfMeasurement", Sort.Any, stream => UnitOf(stream.Factor.Unit))
+        .AddText("observationType", _ => "http://www.opengis.net/def/observationType/OGC-OM/2.0/OM_Measurement")
+        .AddProperty("properties", Sort.Any, stream => new Fields { ["factor"] = stream.Factor.Code, ["period"] = $"{new Word<Cadence>(stream.Cadence)}" })
+        .AddAbsent("observedArea")
+        .AddAbsent(PhenomenonTime)
+        .AddAbsent("resultTime")
+        .LinkToOne("Thing", "Things", stream => stream.Place)
+        .LinkToOne("Sensor", "Sensors", stream => stream.Place)
+        .LinkToOne("ObservedProperty", "ObservedProperties", stream => stream.Factor)
+        .LinkToMany("Observations", (stream, _) => [stream]);
 
     public static readonly EntitySet Sensors = new EntitySet<Place>("Sensors", all => all.Places, place => place.Id)
-        .Text("name", place => $"{place.Name} 监测设备")
-        .Text("description", place => $"{KindOf(place)}的全部监测仪器")
-        .Text("encodingType", _ => "text/plain")
-        .Text("metadata", EquipmentOf)
-        .Lacks("properties")
-        .Many("Datastreams", (place, _) => Network.StreamsOf(place));
+        .AddText("name", place => $"{place.Name} 监测设备")
+        .AddText("description", place => $"{KindOf(place)}的全部监测仪器")
+        .AddText("encodingType", _ => "text/plain")
+        .AddText("metadata", EquipmentOf)
+        .AddAbsent("properties")
+        .LinkToMany("Datastreams", (place, _) => Network.StreamsOf(place));
 
-    public static readonly EntitySet Observations = new EntitySet<Observation>("Observations", all => all.Streams, seen => seen.Id)
-        .Has(PhenomenonTime, Sort.Time, seen => seen.Measured!.Length > TimeSpan.Zero ? new Stretch(seen.At, seen.At + seen.Measured.Length) : seen.At)
-        .Has("resultTime", Sort.Time, seen => seen.Measured!.Sent?.ReceivedAt.ToOffset(BeijingTime.Offset))
-        .Has("result", Sort.Any, seen => seen.Measured!.Value)
-        .Has("resultQuality", Sort.Any, seen => seen.Measured!.Sent?.FlagText)
-        .Has("validTime", Sort.Any, _ => null)
-        .Has("parameters", Sort.Any, seen => ParametersOf(seen.Measured!))
-        .One("Datastream", "Datastreams", seen => seen.Stream)
-        .One("FeatureOfInterest", "FeaturesOfInterest", seen => seen.Stream.Place);
+    public static readonly EntitySet Observations = new EntitySet<Observation>("Observations", all => all.Streams, observation => observation.Id)
+        .AddProperty(PhenomenonTime, Sort.Time, observation => observation.Measured!.Length > TimeSpan.Zero ? new Stretch(observation.At, observation.At + observation.Measured.Length) : observation.At)
+        .AddProperty("resultTime", Sort.Time, observation => observation.Measured!.Sent?.ReceivedAt.ToOffset(BeijingTime.Offset))
+        .AddProperty("result", Sort.Any, observation => observation.Measured!.Value)
+        .AddProperty("resultQuality", Sort.Any, observation => observation.Measured!.Sent?.FlagText)
+        .AddProperty("validTime", Sort.Any, _ => null)
+        .AddProperty("parameters", Sort.Any, observation => ParametersOf(observation.Measured!))
+        .LinkToOne("Datastream", "Datastreams", observation => observation.Stream)
+        .LinkToOne("FeatureOfInterest", "FeaturesOfInterest", observation => observation.Stream.Place);
 
     public static readonly EntitySet ObservedProperties = new EntitySet<PlaceFactor>("ObservedProperties", FactorsOf, factor => factor.Code)
-        .Text("name", factor => factor.Name)
-        .Text("definition", factor => $"urn:x-qingjian:factor:{Uri.EscapeDataString(factor.Code)}")
-        .Text("description", factor => $"{factor.Name}（因子编码{factor.Code}）")
-        .Lacks("properties")
-        .Many("Datastreams", (factor, all) => all.ByFactor[factor.Code]);
+        .AddText("name", factor => factor.Name)
+        .AddText("definition", factor => $"urn:x-qingjian:factor:{Uri.EscapeDataString(factor.Code)}")
+        .AddText("description", factor => $"{factor.Name}（因子编码{factor.Code}）")
+        .AddAbsent("properties")
+        .LinkToMany("Datastreams", (factor, all) => all.ByFactor[factor.Code]);
 
     public static readonly EntitySet FeaturesOfInterest = new EntitySet<Place>("FeaturesOfInterest", all => all.Places, place => place.Id)
-        .Text("name", place => place.Name)
-        .Text("description", KindOf)
-        .Text("encodingType", _ => GeoJson)
-        .Has("feature", Sort.Shape, place => PointOf(place) ?? (object)Nowhere())
-        .Lacks("properties")
-        .Many("Observations", (place, _) => Network.StreamsOf(place));
+        .AddText("name", place => place.Name)
+        .AddText("description", KindOf)
+        .AddText("encodingType", _ => GeoJson)
+        .AddProperty("feature", Sort.Shape, place => PointOf(place) ?? (object)EmptyFeature())
+        .AddAbsent("properties")
+        .LinkToMany("Observations", (place, _) => Network.StreamsOf(place));
 
     public static readonly IReadOnlyList<EntitySet> Sets =
     [
@@ -99,12 +99,12 @@ internal static class Sensing
 
     public static EntitySet? Find(string name) => Sets.FirstOrDefault(set => set.Name == name);
 
-    private static IEnumerable<object> FactorsOf(Network all) =>
-        all.Places.SelectMany(place => place.Factors).DistinctBy(factor => factor.Code).OrderBy(factor => factor.Code, StringComparer.Ordinal);
+    private static IEnumerable<object> FactorsOf(Network network) =>
+        network.Places.SelectMany(place => place.Factors).DistinctBy(factor => factor.Code).OrderBy(factor => factor.Code, StringComparer.Ordinal);
 
     private static Point? PointOf(Place place) => place is { Longitude: { } east, Latitude: { } north } ? new Point(east, north) : null;
 
-    private static Fields Nowhere() =>
+    private static Fields EmptyFeature() =>
         new()
         {
             ["type"] = "Feature",
@@ -112,10 +112,10 @@ internal static class Sensing
             ["properties"] = null,
         };
 
-    private static Place[] Located(Place place) => place is { Longitude: not null, Latitude: not null } ? [place] : [];
+    private static Place[] IfLocated(Place place) => place is { Longitude: not null, Latitude: not null } ? [place] : [];
 
     // No earlier positions are stored. An outlet's present position dates from its first logger; for a site no such day is known.
-    private static IEnumerable<OutletPlace> Dated(Place place) => Located(place).OfType<OutletPlace>();
+    private static IEnumerable<OutletPlace> IfLocatedOutlet(Place place) => IfLocated(place).OfType<OutletPlace>();
 
     private static string KindOf(Place place) =>
         place switch
@@ -140,18 +140,18 @@ internal static class Sensing
 
     private static Fields PropertiesOf(Place place)
     {
-        var all = new Fields { ["code"] = place.Code, ["division"] = place.Division };
+        var fields = new Fields { ["code"] = place.Code, ["division"] = place.Division };
         if (place is OutletPlace { Outlet: var outlet })
         {
-            (all["type"], all["kind"], all["closed"]) = ("outlet", $"{new Word<Medium>(outlet.Medium)}", outlet.Closed);
-            (all["enterpriseId"], all["enterprise"]) = (outlet.EnterpriseId, outlet.EnterpriseName);
+            (fields["type"], fields["kind"], fields["closed"]) = ("outlet", $"{new Word<Medium>(outlet.Medium)}", outlet.Closed);
+            (fields["enterpriseId"], fields["enterprise"]) = (outlet.EnterpriseId, outlet.EnterpriseName);
         }
         if (place is SitePlace { Site: var site })
         {
-            (all["type"], all["kind"], all["closed"]) = ("site", $"{new Word<SiteKind>(site.Kind)}", site.Closed);
-            (all["level"], all["department"]) = ($"{new Word<SiteLevel>(site.Level)}", site.Department);
+            (fields["type"], fields["kind"], fields["closed"]) = ("site", $"{new Word<SiteKind>(site.Kind)}", site.Closed);
+            (fields["level"], fields["department"]) = ($"{new Word<SiteLevel>(site.Level)}", site.Department);
         }
-        return all;
+        return fields;
     }
 
     private static Fields? ParametersOf(Measurement measured) =>

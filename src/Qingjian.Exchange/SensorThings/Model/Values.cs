@@ -22,24 +22,24 @@ internal static class Values
         };
 
     /// <summary>Converts a value to its JSON representation.</summary>
-    public static object? Written(object? value) =>
+    public static object? ToJsonValue(object? value) =>
         value switch
         {
             DateTimeOffset at => at.ToString("yyyy-MM-dd'T'HH:mm:ss.FFFzzz", CultureInfo.InvariantCulture),
-            Stretch stretch => $"{Written(stretch.From)}/{Written(stretch.Until)}",
+            Stretch stretch => $"{ToJsonValue(stretch.From)}/{ToJsonValue(stretch.Until)}",
             Point point => new Dictionary<string, object?> { ["type"] = "Point", ["coordinates"] = new[] { point.X, point.Y } },
             _ => value,
         };
 
     /// <summary>The named parts of a value; null for one that has none.</summary>
-    public static Dictionary<string, object?>? PartsOf(object? value) => Written(value) as Dictionary<string, object?>;
+    public static Dictionary<string, object?>? PartsOf(object? value) => ToJsonValue(value) as Dictionary<string, object?>;
 
     /// <summary>Reduces a stretch to its start; any other value is unchanged.</summary>
-    public static object? Plain(object? value) => value is Stretch stretch ? stretch.From : value;
+    public static object? ToComparable(object? value) => value is Stretch stretch ? stretch.From : value;
 
     /// <summary>Returns a negative, zero or positive number; null if the two cannot be compared.</summary>
     public static int? Compare(object? left, object? right) =>
-        (Plain(left), Plain(right)) switch
+        (ToComparable(left), ToComparable(right)) switch
         {
             (string a, string b) => string.CompareOrdinal(a, b),
             (IComparable a, { } b) when a.GetType() == b.GetType() => a.CompareTo(b),

@@ -7,36 +7,36 @@ internal sealed record Ordering(Term By, bool Descending);
 /// <summary>The query options of a request, or of one link that it expands.</summary>
 internal sealed class Query
 {
-    public const int UsualTop = 100,
+    public const int DefaultTop = 100,
         MaxTop = 10_000;
 
-    private const int Deepest = 6;
+    private const int MaxExpandDepth = 6;
 
     private readonly DateTimeOffset now;
     private readonly int depth;
 
-    /// <param name="many">The query applies to a collection.</param>
+    /// <param name="isCollection">The query applies to a collection.</param>
     /// <param name="options">The options as the client wrote them.</param>
-    public Query(EntitySet set, bool many, IEnumerable<(string Name, string Text)> options, DateTimeOffset now, int depth = 0)
+    public Query(EntitySet set, bool isCollection, IEnumerable<(string Name, string Text)> options, DateTimeOffset now, int depth = 0)
     {
         (Set, Options, this.now, this.depth) = (set, [.. options], now, depth);
-        if (depth > Deepest)
-            throw UnansweredException.Wrong($"$expand 最多展开{Deepest}层");
+        if (depth > MaxExpandDepth)
+            throw UnansweredException.BadRequest($"$expand 最多展开{MaxExpandDepth}层");
         foreach (var same in Options.Where(option => depth > 0 || option.Name.StartsWith('$')).GroupBy(option => option.Name, option => option.Text.Trim()))
         {
-            if (!many && same.Key is "$filter" or "$orderby" or "$top" or "$skip" or "$skiptoken" or "$count" or "$resultFormat")
-                throw UnansweredException.Wrong($"{same.Key} 只能用于集合");
+            if (!isCollection && same.Key is "$filter" or "$orderby" or "$top" or "$skip" or "$skiptoken" or "$count" or "$resultFormat")
+                throw UnansweredException.BadRequest($"{same.Key} 只能用于集合");
             if (same.Key is not ("$expand" or "$select") && same.Count() > 1)
-                throw UnansweredException.Wrong($"{same.Key} 只能写一次");
-            Take(same.Key, string.Join(',', same));
+                throw UnansweredException.BadRequest($"{same.Key} 只能写一次");
+            ApplyOption(same.Key, string.Join(',', same));
         }
         if (After is not null && !IsByTimeAlone)
-            throw UnansweredException.Wrong("$skiptoken 只能照 @iot.nextLink 原样使用");
+            throw UnansweredException.BadRequest("$skiptoken 只能照 @iot.nextLink 原样使用");
         if (
             AsArray
-            && (set != Sensing.Observations || depth > 0 || Expand.Count > 0 || Select?.TrueForAll(name => set.PropertyCalled(name) is not null) == false)
+            && (set != Sensing.Observations || depth > 0 || Expand.Count > 0 || Select?.TrueForAll(name => set.FindProperty(name) is not null) == false)
         )
-            throw UnansweredException.Wrong("dataArray 只能用于 Observations 自己的属性，不能与 $expand 同用");
+            throw UnansweredException.BadRequest("dataArray 只能用于 Observations 自己的属性，不能与 $expand 同用");
     }
 
     public EntitySet Set { get; }
@@ -44,7 +44,7 @@ internal sealed class Query
     public Term Filter { get; private set; } = new Literal(true);
     public IReadOnlyList<Join> Joins { get; private set; } = [];
     public IReadOnlyList<Ordering> Order { get; private set; } = [];
-    public int Top { get; private set; } = UsualTop;
+    public int Top { get; private set; } = DefaultTop;
     public int Skip { get; private set; }
     public bool Count { get; private set; }
     public bool AsArray { get; private set; }
@@ -66,80 +66,80 @@ internal sealed class Query
 
     private Ordering? WithinStreams => Order.ElementAtOrDefault(ByStream.Count);
 
-    private void Take(string name, string text)
+    private void ApplyOption(string name, string text)
     {
         switch (name)
         {
             case "$filter":
                 var parser = new TermParser(text, Set, now);
-                (Filter, Joins) = (parser.Whole(), parser.Joins);
+                (Filter, Joins) = (parser.ParseAll(), parser.Joins);
                 if (Filter.Sort is not (Sort.Truth or Sort.Any))
-                    throw UnansweredException.Wrong($"“{text}”不是一个条件");
+                    throw UnansweredException.BadRequest($"“{text}”不是一个条件");
                 break;
             case "$orderby":
-                Order = [.. Tokens.Split(text, ',').Select(OrderingOf).SelectMany(Spelt)];
+                Order = [.. Tokens.Split(text, ',').Select(ParseOrdering).SelectMany(ExpandIdOrdering)];
                 break;
             case "$top":
-                Top = Math.Min(Number(name, text), MaxTop);
+                Top = Math.Min(ParseNumber(name, text), MaxTop);
                 break;
             case "$skip":
-                Skip = Number(name, text);
+                Skip = ParseNumber(name, text);
                 break;
             case "$skiptoken":
-                After = Observation.Parse(text) ?? throw UnansweredException.Wrong("$skiptoken 只能照 @iot.nextLink 原样使用");
+                After = Observation.Parse(text) ?? throw UnansweredException.BadRequest("$skiptoken 只能照 @iot.nextLink 原样使用");
                 break;
             case "$count":
-                Count = bool.TryParse(text, out var wanted) ? wanted : throw UnansweredException.Wrong("$count 只能是 true 或者 false");
+                Count = bool.TryParse(text, out var wanted) ? wanted : throw UnansweredException.BadRequest("$count 只能是 true 或者 false");
                 break;
             case "$select":
-                Select = [.. Tokens.Split(text, ',').Select(Selected).Distinct()];
+                Select = [.. Tokens.Split(text, ',').Select(ParseSelectItem).Distinct()];
                 break;
             case "$expand":
-                foreach (var same in Tokens.Split(text, ',').Select(Expanded).GroupBy(each => each.Link, each => each.Options))
+                foreach (var same in Tokens.Split(text, ',').Select(ParseExpandItem).GroupBy(each => each.Link, each => each.Options))
                     Expand.Add((same.Key, new(same.Key.Target, same.Key.Many, same.SelectMany(options => options), now, depth + 1)));
                 break;
             case "$resultFormat" when text == "dataArray":
                 AsArray = true;
                 break;
             default:
-                throw name.StartsWith('$') ? UnansweredException.Unsupported($" {name}={text}") : UnansweredException.Wrong($"“{name}”不是查询选项");
+                throw name.StartsWith('$') ? UnansweredException.Unsupported($" {name}={text}") : UnansweredException.BadRequest($"“{name}”不是查询选项");
         }
     }
 
-    private static int Number(string name, string text) =>
+    private static int ParseNumber(string name, string text) =>
         long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
             ? (int)Math.Min(number, int.MaxValue / 2)
-            : throw UnansweredException.Wrong($"{name} 应当是零或者正整数");
+            : throw UnansweredException.BadRequest($"{name} 应当是零或者正整数");
 
-    private Ordering OrderingOf(string text)
+    private Ordering ParseOrdering(string text)
     {
         var direction = text.LastIndexOf(' ') is > 0 and var blank && text[blank..].ToUpperInvariant() is " ASC" or " DESC" ? text[blank..] : "";
         var parser = new TermParser(text[..^direction.Length], Set, now);
-        var term = parser.Whole();
+        var term = parser.ParseAll();
         return parser.Joins.Count > 0 || term.Sort is Sort.Shape
-            ? throw UnansweredException.Wrong($"“{text}”不是单个的文字、数字或时间，不能按它排序")
+            ? throw UnansweredException.BadRequest($"“{text}”不是单个的文字、数字或时间，不能按它排序")
             : new(term, direction.Equals(" desc", StringComparison.OrdinalIgnoreCase));
     }
 
     // An observation's id consists of its stream's id and its time, so ordering by id becomes ordering by those two, which the stores support.
-    private Ordering[] Spelt(Ordering order) =>
+    private Ordering[] ExpandIdOrdering(Ordering order) =>
         Set == Sensing.Observations && order.By is Field { Way.Links.Count: 0, Property.Name: "id" }
-            ? [order with { By = OrderingOf("Datastream/id").By }, order with { By = OrderingOf(Sensing.PhenomenonTime).By }]
+            ? [order with { By = ParseOrdering("Datastream/id").By }, order with { By = ParseOrdering(Sensing.PhenomenonTime).By }]
             : [order];
 
-    private string Selected(string name) =>
+    private string ParseSelectItem(string name) =>
         name is "selfLink" or "@iot.selfLink" ? "@iot.selfLink"
         : name.Contains('/', StringComparison.Ordinal) ? throw UnansweredException.Unsupported($"在 $select 里写路径（{name}）")
-        : Set.PropertyCalled(name)?.Name ?? Set.LinkCalled(name)?.Name ?? throw UnansweredException.Wrong($"{Set.Name} 没有属性“{name}”");
+        : Set.FindProperty(name)?.Name ?? Set.FindLink(name)?.Name ?? throw UnansweredException.BadRequest($"{Set.Name} 没有属性“{name}”");
 
     // A/B(options) is A($expand=B(options)).
-    private (Link Link, IEnumerable<(string, string)> Options) Expanded(string item)
+    private (Link Link, IEnumerable<(string, string)> Options) ParseExpandItem(string item)
     {
         var steps = Tokens.Split(item, '/');
-        var (name, within) = Tokens.Bracketed(steps[0]);
-        var link = Set.LinkCalled(name) ?? throw UnansweredException.Wrong($"{Set.Name} 没有可以展开的“{name}”");
+        var (name, optionsText) = Tokens.SplitBrackets(steps[0]);
+        var link = Set.FindLink(name) ?? throw UnansweredException.BadRequest($"{Set.Name} 没有可以展开的“{name}”");
         var options = Tokens
-            .Split(within ?? "", ';')
+            .Split(optionsText ?? "", ';')
             .Where(option => option.Length > 0)
             .Select(option => option.Split('=', 2))
             .Select(sides => (sides[0].Trim(), sides.ElementAtOrDefault(1) ?? ""));

@@ -7,21 +7,21 @@ namespace Qingjian.Exchange.SensorThings.Queries;
 internal abstract record Term(Sort Sort)
 {
     /// <param name="bound">The entity itself, then one for each <see cref="Join"/>: null where there is none, unknown while none is chosen.</param>
-    public abstract object? Of(object?[] bound, Network network);
+    public abstract object? Evaluate(object?[] bound, Network network);
 
     /// <summary>The stretch in which the observation in the given slot must begin for the term to hold.</summary>
-    public virtual Stretch Allows(int slot) => Stretch.Always;
+    public virtual Stretch AllowedStretch(int slot) => Stretch.Always;
 }
 
 internal sealed record Literal(object? Value) : Term(Values.SortOf(Value))
 {
-    public override object? Of(object?[] bound, Network network) => Value;
+    public override object? Evaluate(object?[] bound, Network network) => Value;
 }
 
 /// <summary>A path from the entity in a slot along to-one links.</summary>
 internal sealed record Way(int Slot, IReadOnlyList<Link> Links)
 {
-    public object? End(object?[] bound, Network network)
+    public object? FindTarget(object?[] bound, Network network)
     {
         var at = bound[Slot];
         for (var step = 0; step < Links.Count && at is not null && at != Values.Unknown; step++)
@@ -37,8 +37,8 @@ internal sealed record Join(string Path, Way From, Link Link);
 /// <param name="Keys">The path into the nested parts of the value.</param>
 internal sealed record Field(Way Way, Property Property, IReadOnlyList<string> Keys) : Term(Keys.Count > 0 ? Sort.Any : Property.Sort)
 {
-    public override object? Of(object?[] bound, Network network) =>
-        Way.End(bound, network) switch
+    public override object? Evaluate(object?[] bound, Network network) =>
+        Way.FindTarget(bound, network) switch
         {
             null => null,
             var entity when entity == Values.Unknown || entity is Observation { Measured: null } => Values.Unknown,
@@ -52,20 +52,20 @@ internal sealed record Field(Way Way, Property Property, IReadOnlyList<string> K
 internal sealed record Call(string Name, Sort Gives, Func<object?[], object?> Work, IReadOnlyList<Term> Arguments) : Term(Gives)
 {
     // No period is longer than a day.
-    private static readonly TimeSpan Longest = TimeSpan.FromDays(1);
+    private static readonly TimeSpan LongestPeriod = TimeSpan.FromDays(1);
 
-    public override object? Of(object?[] bound, Network network)
+    public override object? Evaluate(object?[] bound, Network network)
     {
-        var (values, open) = (new object?[Arguments.Count], false);
+        var (values, hasUnknown) = (new object?[Arguments.Count], false);
         for (var at = 0; at < values.Length; at++)
         {
-            values[at] = Arguments[at].Of(bound, network);
-            open |= values[at] == Values.Unknown;
+            values[at] = Arguments[at].Evaluate(bound, network);
+            hasUnknown |= values[at] == Values.Unknown;
         }
         // One operand of and/or may decide the result, whatever the other evaluates to.
         if (Name is "and" or "or" && values.Contains(Name == "or"))
             return Name == "or";
-        return open ? Values.Unknown : Apply(values);
+        return hasUnknown ? Values.Unknown : Apply(values);
     }
 
     public object? Apply(object?[] values)
@@ -76,23 +76,23 @@ internal sealed record Call(string Name, Sort Gives, Func<object?[], object?> Wo
         }
         catch (Exception fault) when (fault is ArithmeticException or ArgumentException or ApplicationException)
         {
-            throw UnansweredException.Wrong($"{Name} 算不出结果，请看是否除以零、数值或时间超出范围、图形无效");
+            throw UnansweredException.BadRequest($"{Name} 算不出结果，请看是否除以零、数值或时间超出范围、图形无效");
         }
     }
 
-    public override Stretch Allows(int slot) =>
+    public override Stretch AllowedStretch(int slot) =>
         (Name, Arguments) switch
         {
-            ("and", [var left, var right]) => left.Allows(slot).And(right.Allows(slot)),
-            ("or", [var left, var right]) => left.Allows(slot).Around(right.Allows(slot)),
-            (_, [Field field, Literal { Value: DateTimeOffset at }]) when field.IsTimeOf(slot) => Allows(at, Name is "gt" or "ge", Name is "lt" or "le"),
-            (_, [Literal { Value: DateTimeOffset at }, Field field]) when field.IsTimeOf(slot) => Allows(at, Name is "lt" or "le", Name is "gt" or "ge"),
+            ("and", [var left, var right]) => left.AllowedStretch(slot).Intersect(right.AllowedStretch(slot)),
+            ("or", [var left, var right]) => left.AllowedStretch(slot).SpanWith(right.AllowedStretch(slot)),
+            (_, [Field field, Literal { Value: DateTimeOffset at }]) when field.IsTimeOf(slot) => AllowedStretch(at, Name is "gt" or "ge", Name is "lt" or "le"),
+            (_, [Literal { Value: DateTimeOffset at }, Field field]) when field.IsTimeOf(slot) => AllowedStretch(at, Name is "lt" or "le", Name is "gt" or "ge"),
             _ => Stretch.Always,
         };
 
-    private Stretch Allows(DateTimeOffset at, bool later, bool earlier) =>
+    private Stretch AllowedStretch(DateTimeOffset at, bool later, bool earlier) =>
         later ? Stretch.Since(at)
         : earlier ? Stretch.UpTo(at)
-        : Name == "eq" ? Stretch.UpTo(at) with { From = Stretch.Since(at).From - Longest }
+        : Name == "eq" ? Stretch.UpTo(at) with { From = Stretch.Since(at).From - LongestPeriod }
         : Stretch.Always;
 }

@@ -11,7 +11,7 @@ internal sealed record Token(string Text, Literal? Value);
 internal static partial class Tokens
 {
     /// <summary>Splits a text at the separators that are outside brackets and quotes.</summary>
-    public static List<string> Split(string text, char between)
+    public static List<string> Split(string text, char separator)
     {
         var (parts, start, depth, quoted) = (new List<string>(), 0, 0, false);
         for (var at = 0; at < text.Length && depth >= 0; at++)
@@ -19,37 +19,37 @@ internal static partial class Tokens
                 quoted = !quoted;
             else if (!quoted && text[at] is '(' or ')')
                 depth += text[at] == '(' ? 1 : -1;
-            else if (!quoted && depth == 0 && text[at] == between)
+            else if (!quoted && depth == 0 && text[at] == separator)
             {
                 parts.Add(text[start..at].Trim());
                 start = at + 1;
             }
-        return depth != 0 || quoted ? throw UnansweredException.Wrong($"“{text}”里的括号或者引号没有成对") : [.. parts, text[start..].Trim()];
+        return depth != 0 || quoted ? throw UnansweredException.BadRequest($"“{text}”里的括号或者引号没有成对") : [.. parts, text[start..].Trim()];
     }
 
     /// <summary>Splits a text such as <c>Things('a')</c> into its name and the content of its brackets.</summary>
-    public static (string Name, string? Within) Bracketed(string text) =>
+    public static (string Name, string? Within) SplitBrackets(string text) =>
         text.IndexOf('(', StringComparison.Ordinal) is >= 0 and var open && text[^1] == ')' ? (text[..open].Trim(), text[(open + 1)..^1].Trim()) : (text, null);
 
-    public static string Unquoted(string text) => text is ['\'', .. var inner, '\''] ? inner.Replace("''", "'", StringComparison.Ordinal) : text;
+    public static string Unquote(string text) => text is ['\'', .. var inner, '\''] ? inner.Replace("''", "'", StringComparison.Ordinal) : text;
 
-    public static Queue<Token> Of(string term) => new(Piece().Matches(term).Select(Read));
+    public static Queue<Token> Tokenise(string term) => new(TokenPattern().Matches(term).Select(ReadToken));
 
-    private static Token Read(Match match)
+    private static Token ReadToken(Match match)
     {
         try
         {
-            return new(match.Value, ValueOf(match));
+            return new(match.Value, ParseLiteral(match));
         }
         catch (Exception fault) when (fault is FormatException or OverflowException or ArgumentException or ParseException)
         {
-            throw UnansweredException.Wrong($"读不懂“{match.Value}”");
+            throw UnansweredException.BadRequest($"读不懂“{match.Value}”");
         }
     }
 
-    private static Literal? ValueOf(Match match)
+    private static Literal? ParseLiteral(Match match)
     {
-        var (text, quoted) = (match.Value, Unquoted(match.Groups["quoted"].Value));
+        var (text, quoted) = (match.Value, Unquote(match.Groups["quoted"].Value));
         return (match.Groups.Values.Skip(1).First(group => group.Success).Name, text) switch
         {
             // An example of the standard has a comma between the coordinates of a point.
@@ -58,7 +58,7 @@ internal static partial class Tokens
             ("quoted", _) => new(quoted),
             // A plus sign that was not escaped arrives as a blank.
             ("instant", _) => new(DateTimeOffset.Parse(text.Replace(' ', '+'), CultureInfo.InvariantCulture)),
-            ("zoneless", _) => throw UnansweredException.Wrong($"时间 {text} 要带时区，例如 Z 或者 +08:00"),
+            ("zoneless", _) => throw UnansweredException.BadRequest($"时间 {text} 要带时区，例如 Z 或者 +08:00"),
             ("day", _) => new(BeijingTime.StartOf(DateOnly.Parse(text, CultureInfo.InvariantCulture))),
             ("clock", _) => new(TimeSpan.ParseExact(text, ["c", @"hh\:mm"], CultureInfo.InvariantCulture)),
             ("number", _) => new(decimal.Parse(text, NumberStyles.Float, CultureInfo.InvariantCulture)),
@@ -80,5 +80,5 @@ internal static partial class Tokens
             """,
         RegexOptions.IgnorePatternWhitespace | RegexOptions.ExplicitCapture
     )]
-    private static partial Regex Piece();
+    private static partial Regex TokenPattern();
 }

@@ -11,11 +11,11 @@ internal sealed class Effort(SensorThingsOptions limits, CancellationToken ct) :
 
     // Limits concurrent long requests, because each keeps a core busy for as long as it runs.
     private static readonly SemaphoreSlim LongRequests = new(Math.Max(1, Environment.ProcessorCount / 2));
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan MaxSlotWait = TimeSpan.FromSeconds(5);
 
-    private readonly long began = Stopwatch.GetTimestamp();
-    private int series,
-        entities;
+    private readonly long startedAt = Stopwatch.GetTimestamp();
+    private int seriesCount,
+        entityCount;
     private bool isLong;
 
     public CancellationToken Stop => ct;
@@ -29,44 +29,44 @@ internal sealed class Effort(SensorThingsOptions limits, CancellationToken ct) :
     /// <summary>Refuses the request if reading this many more series would exceed the limit.</summary>
     public void ExpectSeries(int more)
     {
-        if (series + more > MaxSeries)
-            throw UnansweredException.TooMuch($"要读取{MaxSeries}个以上的序列（一个地点的一种时段算一个）");
+        if (seriesCount + more > MaxSeries)
+            throw UnansweredException.TooExpensive($"要读取{MaxSeries}个以上的序列（一个地点的一种时段算一个）");
     }
 
     /// <summary>Refuses the request if unpacking this many more values would exceed the limit.</summary>
     public void ExpectValues(double more)
     {
         if (Values + more > limits.MostValues)
-            throw UnansweredException.TooMuch($"要查看{limits.MostValues}个以上的观测值");
+            throw UnansweredException.TooExpensive($"要查看{limits.MostValues}个以上的观测值");
     }
 
     /// <summary>Counts the values that a store has returned.</summary>
     /// <param name="first">The values are the first page of a series.</param>
-    public async Task Read(int values, bool first)
+    public async Task CountRead(int values, bool first)
     {
         ExpectSeries(first ? 1 : 0);
         ExpectValues(values);
-        (series, Values) = (series + (first ? 1 : 0), Values + values);
+        (seriesCount, Values) = (seriesCount + (first ? 1 : 0), Values + values);
         if (!isLong && Values > 2 * OfOnePage)
         {
-            if (!await LongRequests.WaitAsync(Patience, ct))
+            if (!await LongRequests.WaitAsync(MaxSlotWait, ct))
                 throw UnansweredException.Busy();
             isLong = true;
         }
-        Step();
+        CheckTimeLimit();
     }
 
-    public void Show()
+    public void CountEntity()
     {
-        if (++entities > MaxEntities)
-            throw UnansweredException.TooMuch($"的回答超过{MaxEntities}个实体，须减小 $top");
+        if (++entityCount > MaxEntities)
+            throw UnansweredException.TooExpensive($"的回答超过{MaxEntities}个实体，须减小 $top");
     }
 
-    public void Step()
+    public void CheckTimeLimit()
     {
         ct.ThrowIfCancellationRequested();
-        if (Stopwatch.GetElapsedTime(began).TotalSeconds > limits.MostSeconds)
-            throw UnansweredException.TooMuch($"在{limits.MostSeconds}秒内做不完");
+        if (Stopwatch.GetElapsedTime(startedAt).TotalSeconds > limits.MostSeconds)
+            throw UnansweredException.TooExpensive($"在{limits.MostSeconds}秒内做不完");
     }
 
     public void Dispose()

@@ -9,62 +9,62 @@ namespace Qingjian.Exchange.SensorThings.Responses;
 internal sealed class Presenter(string root, Network network, Finder finder, Effort effort)
 {
     private const string SelfLink = "@iot.selfLink";
-    private static readonly List<string> UsualComponents = ["id", Sensing.PhenomenonTime, "resultTime", "result"];
+    private static readonly List<string> DefaultComponents = ["id", Sensing.PhenomenonTime, "resultTime", "result"];
 
-    public Fields Reference(EntitySet set, object entity) => new() { [SelfLink] = AddressOf(set, entity) };
+    public Fields PresentReference(EntitySet set, object entity) => new() { [SelfLink] = AddressOf(set, entity) };
 
-    public async Task<Fields> One(object entity, Query query)
+    public async Task<Fields> PresentEntity(object entity, Query query)
     {
-        effort.Show();
-        var (set, self, shown) = (query.Set, AddressOf(query.Set, entity), new Fields());
-        if (Wanted(SelfLink))
-            shown[SelfLink] = self;
-        foreach (var property in set.Properties.Where(each => each.Sort is not Sort.Absent && Wanted(each.Name)))
-            shown[property.Name == "id" ? "@iot.id" : property.Name] = Values.Written(property.Of(entity));
-        foreach (var link in set.Links.Where(each => Wanted(each.Name)))
-            shown[$"{link.Name}@iot.navigationLink"] = $"{self}/{link.Name}";
+        effort.CountEntity();
+        var (set, self, fields) = (query.Set, AddressOf(query.Set, entity), new Fields());
+        if (IsSelected(SelfLink))
+            fields[SelfLink] = self;
+        foreach (var property in set.Properties.Where(each => each.Sort is not Sort.Absent && IsSelected(each.Name)))
+            fields[property.Name == "id" ? "@iot.id" : property.Name] = Values.ToJsonValue(property.Of(entity));
+        foreach (var link in set.Links.Where(each => IsSelected(each.Name)))
+            fields[$"{link.Name}@iot.navigationLink"] = $"{self}/{link.Name}";
         foreach (var (link, inner) in query.Expand)
             if (link.Many)
-                await Put(shown, link.Name, $"{self}/{link.Name}", link.Follow(entity, network), inner, references: false);
+                await WriteCollection(fields, link.Name, $"{self}/{link.Name}", link.Follow(entity, network), inner, references: false);
             else
-                shown[link.Name] = await One(link.Follow(entity, network).First(), inner);
-        return shown;
+                fields[link.Name] = await PresentEntity(link.Follow(entity, network).First(), inner);
+        return fields;
 
-        bool Wanted(string name) => query.Select?.Contains(name) != false;
+        bool IsSelected(string name) => query.Select?.Contains(name) != false;
     }
 
     /// <param name="address">The URL of the collection, without its options.</param>
     /// <param name="references">Only the address of each is wanted.</param>
-    public async Task<Fields> Many(string address, IEnumerable<object> among, Query query, bool references)
+    public async Task<Fields> PresentCollection(string address, IEnumerable<object> entities, Query query, bool references)
     {
-        var shown = new Fields();
-        await Put(shown, "", address, among, query, references);
-        return shown;
+        var fields = new Fields();
+        await WriteCollection(fields, "", address, entities, query, references);
+        return fields;
     }
 
-    private async Task Put(Fields into, string name, string address, IEnumerable<object> among, Query query, bool references)
+    private async Task WriteCollection(Fields into, string name, string address, IEnumerable<object> entities, Query query, bool references)
     {
-        var found = await finder.Among(among, query);
+        var found = await finder.FindPage(entities, query);
         if (found.Count is { } count)
             into[$"{name}@iot.count"] = count;
         var rows = new List<Fields>();
         if (query.AsArray)
-            rows.AddRange(found.Page.Cast<Observation>().GroupBy(seen => seen.Stream.Id).Select(same => Array([.. same], query.Select ?? UsualComponents)));
+            rows.AddRange(found.Page.Cast<Observation>().GroupBy(observation => observation.Stream.Id).Select(observations => ToDataArray([.. observations], query.Select ?? DefaultComponents)));
         else
             foreach (var entity in found.Page)
-                rows.Add(references ? Reference(query.Set, entity) : await One(entity, query));
+                rows.Add(references ? PresentReference(query.Set, entity) : await PresentEntity(entity, query));
         into[name is "" ? "value" : name] = rows;
         if (found.Next is { } next)
             into[$"{name}@iot.nextLink"] = NextLink(address, query, next);
     }
 
-    private Fields Array(List<Observation> same, List<string> components) =>
+    private Fields ToDataArray(List<Observation> observations, List<string> components) =>
         new()
         {
-            ["Datastream@iot.navigationLink"] = AddressOf(Sensing.Datastreams, same[0].Stream),
+            ["Datastream@iot.navigationLink"] = AddressOf(Sensing.Datastreams, observations[0].Stream),
             ["components"] = components,
-            ["dataArray@iot.count"] = same.Count,
-            ["dataArray"] = same.ConvertAll(seen => components.ConvertAll(name => Values.Written(Sensing.Observations.PropertyCalled(name)!.Of(seen)))),
+            ["dataArray@iot.count"] = observations.Count,
+            ["dataArray"] = observations.ConvertAll(observation => components.ConvertAll(name => Values.ToJsonValue(Sensing.Observations.FindProperty(name)!.Of(observation)))),
         };
 
     // The next page of observations continues after the last one, so a late page costs no more than the first, and newly arrived values shift nothing.
@@ -75,10 +75,10 @@ internal sealed class Presenter(string root, Network network, Finder finder, Eff
             options.Add(("$skiptoken", behind.Id));
         if (next.Skip > 0)
             options.Add(("$skip", $"{next.Skip}"));
-        return $"{address}?{string.Join('&', options.Select(option => $"{Escaped(option.Name)}={Escaped(option.Text)}"))}";
+        return $"{address}?{string.Join('&', options.Select(option => $"{EscapeForUrl(option.Name)}={EscapeForUrl(option.Text)}"))}";
     }
 
-    private static string Escaped(string text) => Uri.EscapeDataString(text).Replace("%24", "$", StringComparison.Ordinal);
+    private static string EscapeForUrl(string text) => Uri.EscapeDataString(text).Replace("%24", "$", StringComparison.Ordinal);
 
-    private string AddressOf(EntitySet set, object entity) => $"{root}/{set.Name}('{Escaped(set.IdOf(entity).Replace("'", "''", StringComparison.Ordinal))}')";
+    private string AddressOf(EntitySet set, object entity) => $"{root}/{set.Name}('{EscapeForUrl(set.IdOf(entity).Replace("'", "''", StringComparison.Ordinal))}')";
 }

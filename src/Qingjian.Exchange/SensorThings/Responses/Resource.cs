@@ -9,40 +9,40 @@ namespace Qingjian.Exchange.SensorThings.Responses;
 internal sealed record Resource(EntitySet Set, IEnumerable<object> Among, object? One, List<string> Rest)
 {
     public static EntitySet FirstSet(string segment) =>
-        Tokens.Bracketed(segment).Name switch
+        Tokens.SplitBrackets(segment).Name switch
         {
             var name when Sensing.Find(name) is { } set => set,
             ("MultiDatastreams" or "CreateObservations" or "$batch" or "$metadata") and var name => throw UnansweredException.Unsupported($" {name}"),
-            var name => throw UnansweredException.Missing($"“{name}”"),
+            var name => throw UnansweredException.NotFound($"“{name}”"),
         };
 
-    public static async Task<Resource> At(List<string> segments, Network network, Finder finder)
+    public static async Task<Resource> Resolve(List<string> segments, Network network, Finder finder)
     {
         var first = FirstSet(segments[0]);
-        var at = await Narrowed(new(first, first.In(network), null, segments[1..]), segments[0]);
-        while (at is { One: { } entity, Rest: [var segment, .. var rest] } && at.Set.LinkCalled(Tokens.Bracketed(segment).Name) is { } link)
+        var current = await NarrowById(new(first, first.EntitiesIn(network), null, segments[1..]), segments[0]);
+        while (current is { One: { } entity, Rest: [var segment, .. var rest] } && current.Set.FindLink(Tokens.SplitBrackets(segment).Name) is { } link)
         {
             var related = link.Follow(entity, network);
-            at = await Narrowed(new(link.Target, related, link.Many ? null : related.First(), rest), segment);
+            current = await NarrowById(new(link.Target, related, link.Many ? null : related.First(), rest), segment);
         }
-        return at;
+        return current;
 
-        async Task<Resource> Narrowed(Resource all, string segment) =>
-            Tokens.Bracketed(segment).Within is { } id
-                ? all with
+        async Task<Resource> NarrowById(Resource collection, string segment) =>
+            Tokens.SplitBrackets(segment).Within is { } id
+                ? collection with
                 {
-                    One = await finder.ById(all.Set, all.Among, Tokens.Unquoted(id)) ?? throw UnansweredException.Missing($"“{segment}”"),
+                    One = await finder.FindById(collection.Set, collection.Among, Tokens.Unquote(id)) ?? throw UnansweredException.NotFound($"“{segment}”"),
                 }
-                : all;
+                : collection;
     }
 
     /// <summary>The value of a property of the entity, or of a part of it.</summary>
     public object? ValueAt(List<string> names)
     {
-        var value = (Set.PropertyCalled(names[0]) ?? throw UnansweredException.Missing($"属性“{names[0]}”")).Of(One!);
+        var value = (Set.FindProperty(names[0]) ?? throw UnansweredException.NotFound($"属性“{names[0]}”")).Of(One!);
         foreach (var name in names[1..])
             if (Values.PartsOf(value)?.TryGetValue(name, out value) != true)
-                throw UnansweredException.Missing($"属性“{name}”");
-        return Values.Written(value);
+                throw UnansweredException.NotFound($"属性“{name}”");
+        return Values.ToJsonValue(value);
     }
 }

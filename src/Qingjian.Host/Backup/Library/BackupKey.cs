@@ -2,23 +2,23 @@ namespace Qingjian.Host.Backup.Library;
 
 /// <summary>The key of backups: 32 bytes, written as one line of base64. It is read when it is needed, so that a missing one fails a backup and nothing
 /// else.</summary>
-internal sealed class BackupKey(string called, Func<byte[]> read)
+internal sealed class BackupKey(string displayName, Func<byte[]> read)
 {
     private const int Length = 32;
 
     /// <summary>How messages name it.</summary>
-    public string Called => called;
+    public string Called => displayName;
 
-    public static string Make() => Convert.ToBase64String(RandomNumberGenerator.GetBytes(Length));
+    public static string Generate() => Convert.ToBase64String(RandomNumberGenerator.GetBytes(Length));
 
     /// <returns>Null without a file name.</returns>
-    public static BackupKey? InFile(string? file) => string.IsNullOrEmpty(file) ? null : new(file, () => ReadFile(file));
+    public static BackupKey? FromFile(string? file) => string.IsNullOrEmpty(file) ? null : new(file, () => ReadFile(file));
 
     /// <param name="text">Null for a stored key that cannot be decrypted.</param>
-    public static BackupKey Written(string called, string? text) =>
-        new(called, () =>
+    public static BackupKey FromText(string displayName, string? text) =>
+        new(displayName, () =>
             Parse(text ?? throw new DataFolderException("打不开页面上保存的备份密钥。请用 --Backup:Key 指出保管的密钥文件，或者在“系统设置”里更换密钥。"))
-            ?? throw new DataFolderException($"{called}不完整：应当是一行 44 个字符。请重新复制。")
+            ?? throw new DataFolderException($"{displayName}不完整：应当是一行 44 个字符。请重新复制。")
         );
 
     public static byte[]? Parse(string text)

@@ -8,17 +8,17 @@ namespace Qingjian.Host.Backup.Library;
 /// pieces of a <see cref="RestorePoint"/>.</summary>
 internal sealed partial class BackupLibrary : IDisposable
 {
-    private const string Head = "library",
+    private const string HeadFileName = "library",
         PointsFolder = "points",
-        Plain = "qingjian backups 1 plain\n";
+        PlainHead = "qingjian backups 1 plain\n";
     private const int FaultsListed = 100;
     private static readonly JsonSerializerOptions Json = new(JsonSerializerDefaults.Web) { Converters = { new JsonStringEnumConverter() } };
     private readonly string folder;
     private readonly Envelope envelope;
-    private readonly FileStream? held;
+    private readonly FileStream? lockFile;
 
-    private BackupLibrary(string folder, Envelope envelope, FileStream? held) =>
-        (this.folder, this.envelope, this.held, Pieces) = (folder, envelope, held, new PieceStore(folder, envelope));
+    private BackupLibrary(string folder, Envelope envelope, FileStream? lockFile) =>
+        (this.folder, this.envelope, this.lockFile, Pieces) = (folder, envelope, lockFile, new PieceStore(folder, envelope));
 
     public PieceStore Pieces { get; }
 
@@ -29,7 +29,7 @@ internal sealed partial class BackupLibrary : IDisposable
 
     /// <summary>Whether a path is that of a library, or of a point in one.</summary>
     public static bool IsAt(string path) =>
-        PointAt(path) is not null || File.Exists(Path.Combine(path, Head)) || Directory.Exists(Path.Combine(path, PointsFolder));
+        PointAt(path) is not null || File.Exists(Path.Combine(path, HeadFileName)) || Directory.Exists(Path.Combine(path, PointsFolder));
 
     /// <summary>Of the scheduled libraries in a backup folder, the one with the latest point; null where a path is no such folder.</summary>
     public static string? NewestIn(string path) =>
@@ -42,7 +42,7 @@ internal sealed partial class BackupLibrary : IDisposable
 
     /// <summary>The fingerprint of the key that encrypts a library, or the library of a point; null for any other folder.</summary>
     public static string? FingerprintAt(string path) =>
-        Path.Combine(FolderOf(path), Head) is var file && File.Exists(file) && KnownHead().Match(File.ReadAllText(file)).Groups[2] is { Success: true } key
+        Path.Combine(FolderOf(path), HeadFileName) is var file && File.Exists(file) && KnownHead().Match(File.ReadAllText(file)).Groups[2] is { Success: true } key
             ? key.Value
             : null;
 
@@ -51,29 +51,29 @@ internal sealed partial class BackupLibrary : IDisposable
     public static BackupLibrary Open(string path, BackupKey? key)
     {
         var folder = FolderOf(path);
-        var head = HeadOf(folder);
-        if (head != Plain && key is null)
+        var head = ReadHead(folder);
+        if (head != PlainHead && key is null)
             throw new DataFolderException("这份备份是加密的。请用 --Backup:Key 指出制作它时的密钥文件。");
-        var envelope = Envelope.Of(head == Plain ? null : key);
-        return head == HeadOf(envelope)
+        var envelope = Envelope.Of(head == PlainHead ? null : key);
+        return head == BuildHead(envelope)
             ? new(folder, envelope, null)
             : throw new DataFolderException($"“{key?.Called}”不是这份备份的密钥。请换用制作它时的密钥文件，指纹是 {head.Split(' ')[^1].Trim()}。");
     }
 
     /// <summary>Opens a library for writing, and begins one in a new folder.</summary>
     /// <exception cref="DataFolderException">Somebody else writes it, or it has another key.</exception>
-    public static BackupLibrary Hold(string folder, BackupKey? key)
+    public static BackupLibrary OpenForWriting(string folder, BackupKey? key)
     {
         var envelope = Envelope.Of(key);
         if (!IsAt(folder))
         {
-            Disk.MakePrivate(folder);
-            Durable.Replace(Path.Combine(folder, Head), Encoding.ASCII.GetBytes(HeadOf(envelope)));
+            Disk.CreatePrivateFolder(folder);
+            Durable.Replace(Path.Combine(folder, HeadFileName), Encoding.ASCII.GetBytes(BuildHead(envelope)));
         }
-        if (HeadOf(folder) != HeadOf(envelope))
+        if (ReadHead(folder) != BuildHead(envelope))
             throw new DataFolderException($"{folder} 里的备份与现在的密钥不符。换了密钥或者刚开始加密的，请把这个目录改名留存，备份会从头开始。");
-        var held = Disk.TryHold(Path.Combine(folder, "lock")) ?? throw new DataFolderException($"另一个程序正在写 {folder}。请让每个系统使用自己的备份目录。");
-        return new(folder, envelope, held);
+        var lockFile = Disk.TryLockFile(Path.Combine(folder, "lock")) ?? throw new DataFolderException($"另一个程序正在写 {folder}。请让每个系统使用自己的备份目录。");
+        return new(folder, envelope, lockFile);
     }
 
     public string PathOf(string point) => Path.Combine(folder, PointsFolder, point);
@@ -89,7 +89,7 @@ internal sealed partial class BackupLibrary : IDisposable
     /// <summary>The newest restore point that can be read, for an installation that is about to add one; null for none.</summary>
     /// <exception cref="DataFolderException">The library belongs to another installation. An empty installation that starts after the loss of a disk must not
     /// displace what is to be restored.</exception>
-    public RestorePoint? LastOf(string? installation)
+    public RestorePoint? FindLastPoint(string? installation)
     {
         var last = Enumerable.Reverse(Points).Select(TryRead).FirstOrDefault(point => point is not null);
         return last?.House is null || last.House == installation
@@ -113,24 +113,24 @@ internal sealed partial class BackupLibrary : IDisposable
     }
 
     /// <summary>Reads every byte of some points.</summary>
-    /// <param name="mend">Sets damaged pieces aside; otherwise every later point would depend on them too.</param>
-    public IntegrityReport Check(IEnumerable<string> points, bool mend, CancellationToken ct)
+    /// <param name="setAsideDamaged">Sets damaged pieces aside; otherwise every later point would depend on them too.</param>
+    public IntegrityReport Check(IEnumerable<string> points, bool setAsideDamaged, CancellationToken ct)
     {
         var (seen, files, faults) = (new HashSet<string>(), new HashSet<string>(), new List<IntegrityFault>());
         foreach (var name in points)
         {
             IReadOnlyList<PointFile> listed = [];
-            Try(name, () => listed = Read(name).Files);
+            TryVerify(name, () => listed = Read(name).Files);
             foreach (var file in listed)
             {
                 files.Add(file.Name);
                 foreach (var id in file.Pieces.Where(seen.Add))
-                    Try(file.Name, () => Pieces.Join([id], Stream.Null, ct));
+                    TryVerify(file.Name, () => Pieces.Join([id], Stream.Null, ct));
             }
         }
         return new IntegrityReport(0, files.Count, 0, faults.Count, [.. faults.Take(FaultsListed)]);
 
-        void Try(string subject, Action read)
+        void TryVerify(string subject, Action read)
         {
             try
             {
@@ -139,16 +139,16 @@ internal sealed partial class BackupLibrary : IDisposable
             catch (DamagedBackupException damaged)
             {
                 faults.Add(new IntegrityFault(damaged.Place, subject, damaged.What));
-                if (mend)
+                if (setAsideDamaged)
                     Pieces.SetAside(damaged.Place);
             }
         }
     }
 
-    /// <summary>Deletes the points that <see cref="Keeping"/> does not retain, then the pieces that only they needed.</summary>
+    /// <summary>Deletes the points that <see cref="PointRetention"/> does not retain, then the pieces that only they needed.</summary>
     /// <exception cref="DamagedBackupException">A retained point cannot be read, so its pieces are unknown; nothing is deleted.</exception>
     public void ThinOut(CancellationToken ct) =>
-        KeepOnly(Keeping.Of(Points, name => DateOnly.ParseExact(name.AsSpan(8, 10), "yyyy-MM-dd", CultureInfo.InvariantCulture)), ct);
+        KeepOnly(PointRetention.SelectRetained(Points, name => DateOnly.ParseExact(name.AsSpan(8, 10), "yyyy-MM-dd", CultureInfo.InvariantCulture)), ct);
 
     /// <summary>Deletes every second point, again and again while room is short. The newest always stays.</summary>
     /// <exception cref="DamagedBackupException">A point cannot be read, so its pieces are unknown; nothing is deleted.</exception>
@@ -160,9 +160,9 @@ internal sealed partial class BackupLibrary : IDisposable
 
     /// <summary>Deletes the pieces that no point needs: those of failed attempts, and of points that somebody deleted to make room.</summary>
     /// <exception cref="DamagedBackupException">A point cannot be read, so its pieces are unknown; nothing is deleted.</exception>
-    public void Sweep(CancellationToken ct) => Pieces.DeleteAllBut(NeededBy(Points, ct));
+    public void Sweep(CancellationToken ct) => Pieces.DeleteAllBut(PiecesNeededBy(Points, ct));
 
-    public void Dispose() => held?.Dispose();
+    public void Dispose() => lockFile?.Dispose();
 
     private static List<string> PointsOf(string library) =>
         Path.Combine(library, PointsFolder) is var points && Directory.Exists(points)
@@ -183,7 +183,7 @@ internal sealed partial class BackupLibrary : IDisposable
         var points = Points;
         if (kept.Count == points.Count)
             return;
-        var needed = NeededBy(kept, ct);
+        var needed = PiecesNeededBy(kept, ct);
         foreach (var name in points.Except(kept))
             File.Delete(PathOf(name));
         Durable.SyncFolder(PathOf(""));
@@ -202,7 +202,7 @@ internal sealed partial class BackupLibrary : IDisposable
         }
     }
 
-    private HashSet<string> NeededBy(IEnumerable<string> points, CancellationToken ct)
+    private HashSet<string> PiecesNeededBy(IEnumerable<string> points, CancellationToken ct)
     {
         var needed = new HashSet<string>();
         foreach (var name in points)
@@ -227,10 +227,10 @@ internal sealed partial class BackupLibrary : IDisposable
         return JsonSerializer.Deserialize<List<string>>(list, Json)!;
     }
 
-    private static string HeadOf(Envelope envelope) => envelope.Fingerprint is { } key ? $"qingjian backups 1 aes-256-gcm {key}\n" : Plain;
+    private static string BuildHead(Envelope envelope) => envelope.Fingerprint is { } key ? $"qingjian backups 1 aes-256-gcm {key}\n" : PlainHead;
 
-    private static string HeadOf(string folder) =>
-        Path.Combine(folder, Head) is var path && File.Exists(path) && File.ReadAllText(path) is var head && KnownHead().IsMatch(head)
+    private static string ReadHead(string folder) =>
+        Path.Combine(folder, HeadFileName) is var path && File.Exists(path) && File.ReadAllText(path) is var head && KnownHead().IsMatch(head)
             ? head
             : throw new DataFolderException($"{path} 缺失、已损坏，或者由更新的版本写成。请从第二存放处复制这个文件，或者换用新的版本。");
 

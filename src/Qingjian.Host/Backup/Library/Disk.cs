@@ -19,15 +19,15 @@ internal static class Disk
     public static void DemandRoom(string folder, long bytes, int reserves = 1)
     {
         var disk = new DriveInfo(folder);
-        var (free, reserve) = (disk.AvailableFreeSpace, Math.Max(MinReserve, reserves * DiskReserve.Of(disk)));
+        var (free, reserve) = (disk.AvailableFreeSpace, Math.Max(MinReserve, reserves * DiskReserve.GetReserveBytes(disk)));
         if (free < bytes + reserve)
             throw new DataFolderException(
-                $"{folder} 所在的磁盘只剩 {HealthPart.Size(free)}，约需 {HealthPart.Size(bytes + reserve)}。请腾出空间或者换一块磁盘。"
+                $"{folder} 所在的磁盘只剩 {HealthPart.FormatSize(free)}，约需 {HealthPart.FormatSize(bytes + reserve)}。请腾出空间或者换一块磁盘。"
             );
     }
 
     /// <summary>Creates a folder that only its owner can access.</summary>
-    public static void MakePrivate(string folder)
+    public static void CreatePrivateFolder(string folder)
     {
         if (OperatingSystem.IsWindows())
             Directory.CreateDirectory(folder);
@@ -36,13 +36,13 @@ internal static class Disk
     }
 
     /// <summary>Locks a file until the stream is disposed of or the process ends. Returns null if the file is already locked.</summary>
-    public static FileStream? TryHold(string file)
+    public static FileStream? TryLockFile(string file)
     {
         try
         {
             return new FileStream(file, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None);
         }
-        catch (IOException held) when (new DataFolderException("", held).Held)
+        catch (IOException fault) when (new DataFolderException("", fault).Held)
         {
             return null;
         }
@@ -51,13 +51,13 @@ internal static class Disk
     public static bool IsWithin(string folder, string path) => Path.GetRelativePath(folder, path).Split(Path.DirectorySeparatorChar)[0] != "..";
 
     /// <summary>The full path, with every link on the way followed.</summary>
-    public static string Real(string path)
+    public static string ResolveRealPath(string path)
     {
         var full = Path.TrimEndingDirectorySeparator(Path.GetFullPath(path));
         if (Path.GetDirectoryName(full) is not { } parent)
             return full;
-        var entry = new DirectoryInfo(Path.Combine(Real(parent), Path.GetFileName(full)));
-        return entry.Exists && entry.ResolveLinkTarget(returnFinalTarget: true) is { } target ? Real(target.FullName) : entry.FullName;
+        var entry = new DirectoryInfo(Path.Combine(ResolveRealPath(parent), Path.GetFileName(full)));
+        return entry.Exists && entry.ResolveLinkTarget(returnFinalTarget: true) is { } target ? ResolveRealPath(target.FullName) : entry.FullName;
     }
 
     public static long SizeOf(string folder) =>

@@ -9,15 +9,15 @@ internal sealed class Envelope
     private const int KeyLength = 32,
         NonceLength = 12,
         TagLength = 16;
-    private readonly byte[]? naming,
-        hiding;
+    private readonly byte[]? namingKey,
+        encryptionKey;
 
     private Envelope(byte[]? key)
     {
-        (naming, hiding) = (Derive("names"), Derive("contents"));
-        Fingerprint = Derive("fingerprint") is { } print ? Convert.ToHexStringLower(print, 0, 8) : null;
+        (namingKey, encryptionKey) = (DeriveKey("names"), DeriveKey("contents"));
+        Fingerprint = DeriveKey("fingerprint") is { } print ? Convert.ToHexStringLower(print, 0, 8) : null;
 
-        byte[]? Derive(string purpose) =>
+        byte[]? DeriveKey(string purpose) =>
             key is null ? null : HKDF.DeriveKey(HashAlgorithmName.SHA256, key, KeyLength, info: Encoding.ASCII.GetBytes($"qingjian backup {purpose}"));
     }
 
@@ -29,22 +29,22 @@ internal sealed class Envelope
     public static Envelope Of(BackupKey? key) => new(key?.Read());
 
     /// <summary>Equal content gives an equal digest. With a key, the digest does not reveal to an outsider whether a known file is in the library.</summary>
-    public byte[] Digest(ReadOnlySpan<byte> content) => naming is null ? SHA256.HashData(content) : HMACSHA256.HashData(naming, content);
+    public byte[] Digest(ReadOnlySpan<byte> content) => namingKey is null ? SHA256.HashData(content) : HMACSHA256.HashData(namingKey, content);
 
-    /// <param name="room">Backs the returned span, which is valid until the buffer is reused.</param>
-    public ReadOnlySpan<byte> Wrap(string name, ReadOnlySpan<byte> content, MemoryStream room)
+    /// <param name="buffer">Backs the returned span, which is valid until the buffer is reused.</param>
+    public ReadOnlySpan<byte> Wrap(string name, ReadOnlySpan<byte> content, MemoryStream buffer)
     {
-        room.SetLength(room.Position = HeadLength);
-        using (var brotli = new BrotliStream(room, CompressionLevel.Fastest, leaveOpen: true))
+        buffer.SetLength(buffer.Position = HeadLength);
+        using (var brotli = new BrotliStream(buffer, CompressionLevel.Fastest, leaveOpen: true))
             brotli.Write(content);
-        var wrapped = room.GetBuffer().AsSpan(0, (int)room.Length);
+        var wrapped = buffer.GetBuffer().AsSpan(0, (int)buffer.Length);
         var packed = wrapped[HeadLength..];
-        if (hiding is null)
-            Sum(name, packed).CopyTo(wrapped);
+        if (encryptionKey is null)
+            ComputeChecksum(name, packed).CopyTo(wrapped);
         else
         {
             RandomNumberGenerator.Fill(wrapped[..NonceLength]);
-            using var cipher = CipherOf(hiding, name);
+            using var cipher = CreateCipher(encryptionKey, name);
             cipher.Encrypt(wrapped[..NonceLength], packed, packed, wrapped[NonceLength..HeadLength]);
         }
         return wrapped;
@@ -57,16 +57,16 @@ internal sealed class Envelope
         if (wrapped.Count < HeadLength)
             return null;
         var (head, packed) = (wrapped[..HeadLength], wrapped[HeadLength..]);
-        return (hiding is null ? Sum(name, packed).AsSpan().SequenceEqual(head.AsSpan()) : TryDecrypt(hiding, name, head, packed))
+        return (encryptionKey is null ? ComputeChecksum(name, packed).AsSpan().SequenceEqual(head.AsSpan()) : TryDecrypt(encryptionKey, name, head, packed))
             ? new BrotliStream(new MemoryStream(packed.Array!, packed.Offset, packed.Count), CompressionMode.Decompress)
             : null;
     }
 
-    private int HeadLength => hiding is null ? SHA256.HashSizeInBytes : NonceLength + TagLength;
+    private int HeadLength => encryptionKey is null ? SHA256.HashSizeInBytes : NonceLength + TagLength;
 
     private static bool TryDecrypt(byte[] key, string name, ReadOnlySpan<byte> head, Span<byte> packed)
     {
-        using var cipher = CipherOf(key, name);
+        using var cipher = CreateCipher(key, name);
         try
         {
             cipher.Decrypt(head[..NonceLength], packed, head[NonceLength..], packed);
@@ -79,9 +79,9 @@ internal sealed class Envelope
     }
 
     // Derives a separate key for each name, so random nonces never collide under one key, however many pieces accumulate.
-    private static AesGcm CipherOf(byte[] key, string name) => new(HMACSHA256.HashData(key, Encoding.UTF8.GetBytes(name)), TagLength);
+    private static AesGcm CreateCipher(byte[] key, string name) => new(HMACSHA256.HashData(key, Encoding.UTF8.GetBytes(name)), TagLength);
 
-    private static byte[] Sum(string name, ReadOnlySpan<byte> packed)
+    private static byte[] ComputeChecksum(string name, ReadOnlySpan<byte> packed)
     {
         using var sum = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
         sum.AppendData(Encoding.UTF8.GetBytes(name));

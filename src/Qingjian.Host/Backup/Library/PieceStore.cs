@@ -9,7 +9,7 @@ internal sealed class PieceStore(string library, Envelope envelope)
 {
     public const string Folder = "pieces";
     private readonly Cutter cutter = new(envelope);
-    private HashSet<string>? present;
+    private HashSet<string>? presentIds;
 
     /// <summary>Bytes written since the store was opened.</summary>
     public long Added { get; private set; }
@@ -24,15 +24,15 @@ internal sealed class PieceStore(string library, Envelope envelope)
         Directory.Exists(Path.Combine(library, Folder)) ? Directory.EnumerateFiles(Path.Combine(library, Folder), "*", SearchOption.AllDirectories) : [];
 
     // Listed once: asking a mounted disk for each name takes far longer.
-    private HashSet<string> Present => present ??= [.. Paths.Select(path => Path.GetFileName(path))];
+    private HashSet<string> PresentIds => presentIds ??= [.. Paths.Select(path => Path.GetFileName(path))];
 
-    public bool Has(string id) => Present.Contains(id);
+    public bool Has(string id) => PresentIds.Contains(id);
 
     /// <summary>Writes the pieces that are not there yet.</summary>
     public (List<string> Pieces, long Size) Put(Stream content, CancellationToken ct)
     {
         var (pieces, size) = (new List<string>(), 0L);
-        using var room = new MemoryStream();
+        using var buffer = new MemoryStream();
         foreach (var piece in cutter.Cut(content))
         {
             ct.ThrowIfCancellationRequested();
@@ -40,7 +40,7 @@ internal sealed class PieceStore(string library, Envelope envelope)
             size += piece.Length;
             Moved?.Invoke(piece.Length);
             if (!Has(pieces[^1]))
-                Write(pieces[^1], piece.Span, room);
+                Write(pieces[^1], piece.Span, buffer);
         }
         return (pieces, size);
     }
@@ -49,12 +49,12 @@ internal sealed class PieceStore(string library, Envelope envelope)
     public void CopyFrom(PieceStore other, IEnumerable<string> pieces, CancellationToken ct)
     {
         using MemoryStream content = new(),
-            room = new();
+            buffer = new();
         foreach (var id in pieces.Where(id => !Has(id)))
         {
             content.SetLength(0);
             other.Join([id], content, ct);
-            Write(id, content.GetBuffer().AsSpan(0, (int)content.Length), room);
+            Write(id, content.GetBuffer().AsSpan(0, (int)content.Length), buffer);
         }
     }
 
@@ -67,26 +67,26 @@ internal sealed class PieceStore(string library, Envelope envelope)
             using var file = Open(id);
             var wrapped = new ArraySegment<byte>(ArrayPool<byte>.Shared.Rent((int)file.Length), 0, (int)file.Length);
             file.ReadExactly(wrapped);
-            using (var content = envelope.Unwrap(id, wrapped) ?? throw new DamagedBackupException(PlaceOf(id), "已损坏或被改动"))
+            using (var content = envelope.Unwrap(id, wrapped) ?? throw new DamagedBackupException(RelativePathOf(id), "已损坏或被改动"))
                 Copy(content, into);
             ArrayPool<byte>.Shared.Return(wrapped.Array!);
         }
     }
 
     /// <summary>Takes a damaged file out of use, so that the next backup writes it anew.</summary>
-    public void SetAside(string place)
+    public void SetAside(string relativePath)
     {
-        var path = Path.Combine(library, place);
-        if (place.StartsWith(Folder, StringComparison.Ordinal) && File.Exists(path))
+        var path = Path.Combine(library, relativePath);
+        if (relativePath.StartsWith(Folder, StringComparison.Ordinal) && File.Exists(path))
             File.Move(path, $"{path}.damaged", overwrite: true);
-        present = null;
+        presentIds = null;
     }
 
     public void DeleteAllBut(HashSet<string> needed)
     {
         foreach (var path in Paths.Where(path => !needed.Contains(Path.GetFileName(path))).ToList())
             File.Delete(path);
-        present = null;
+        presentIds = null;
     }
 
     private void Copy(Stream content, Stream into)
@@ -97,28 +97,28 @@ internal sealed class PieceStore(string library, Envelope envelope)
         ArrayPool<byte>.Shared.Return(buffer);
     }
 
-    private static string PlaceOf(string id) => Path.Combine(Folder, id[..2], id);
+    private static string RelativePathOf(string id) => Path.Combine(Folder, id[..2], id);
 
     private FileStream Open(string id)
     {
         try
         {
-            return File.OpenRead(Path.Combine(library, PlaceOf(id)));
+            return File.OpenRead(Path.Combine(library, RelativePathOf(id)));
         }
         catch (IOException gone) when (gone is FileNotFoundException or DirectoryNotFoundException)
         {
-            throw new DamagedBackupException(PlaceOf(id), "缺失");
+            throw new DamagedBackupException(RelativePathOf(id), "缺失");
         }
     }
 
-    private void Write(string id, ReadOnlySpan<byte> content, MemoryStream room)
+    private void Write(string id, ReadOnlySpan<byte> content, MemoryStream buffer)
     {
-        var path = Path.Combine(library, PlaceOf(id));
-        var wrapped = envelope.Wrap(id, content, room);
+        var path = Path.Combine(library, RelativePathOf(id));
+        var wrapped = envelope.Wrap(id, content, buffer);
         Disk.DemandRoom(library, wrapped.Length, Reserves);
         Directory.CreateDirectory(Path.GetDirectoryName(path)!);
         Durable.Replace(path, wrapped);
-        Present.Add(id);
+        PresentIds.Add(id);
         Added += wrapped.Length;
     }
 }

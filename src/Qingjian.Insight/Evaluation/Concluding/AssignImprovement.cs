@@ -16,7 +16,7 @@ internal sealed class AssignImprovement(InsightDb db, IPersonnel personnel, IPos
         [FormField("目标值", Optional = true)] decimal? Target = null
     ) : IRequest;
 
-    public override Task<Refusal?> Guard(ConcludedEvaluation entity, UnitOfWork work) => Task.FromResult(entity.FromAbove(work.Caller));
+    public override Task<Refusal?> Guard(ConcludedEvaluation entity, UnitOfWork work) => Task.FromResult(entity.CheckMayChange(work.Caller));
 
     public override async Task<Refusal?> Execute(ConcludedEvaluation entity, Request request, UnitOfWork work)
     {
@@ -25,11 +25,11 @@ internal sealed class AssignImprovement(InsightDb db, IPersonnel personnel, IPos
             return Refusal.OfField("improvement-gauge", "gauge", "请从这次评估的指标中选择一项。");
         var owner = await personnel.Find(request.OwnerId, work.Cancellation);
         var division = owner?.Division.StartsWith(DivisionScope.Prefix(entity.Division), StringComparison.Ordinal) == true ? owner.Division : entity.Division;
-        if (await Improvement.Unfit(owner, division, request.DueOn, holders, work) is { } unfit)
+        if (await Improvement.ValidateAssignment(owner, division, request.DueOn, holders, work) is { } unfit)
             return unfit;
         var extent = sheet.Extent with { Division = division };
         var evaluated = new TakenFigure(extent, gauge.Now);
-        if (division != entity.Division && !(await figures.Take(request.Gauge, extent, work.Cancellation)).Try(out evaluated, out var why))
+        if (division != entity.Division && !(await figures.CountFigure(request.Gauge, extent, work.Cancellation)).Try(out evaluated, out var why))
             return why;
         var item = new Improvement
         {

@@ -21,19 +21,19 @@ internal static class ConcludeEvaluation
     {
         if (
             !new AskedExtent(request.Division, request.From, request.To, null, request.Period is { } period ? new(period) : null)
-                .Settle(db, divisions)
+                .Resolve(db, divisions)
                 .Try(out var extent, out var why)
         )
             return why;
         await using var reader = scopes.AsReaderOf(extent.Division);
-        if (!(await reader.ServiceProvider.GetRequiredService<DrawUpSheet>().Of(extent, ct)).Try(out var sheet, out why))
+        if (!(await reader.ServiceProvider.GetRequiredService<DrawUpSheet>().BuildSheet(extent, ct)).Try(out var sheet, out why))
             return why;
         var evaluation = new ConcludedEvaluation
         {
             Id = NewId.Make(),
             Division = extent.Division,
             Area = sheet.Area,
-            Agency = await offices.NameOf(db.Caller.DivisionCode, ct),
+            Agency = await offices.FindOfficeName(db.Caller.DivisionCode, ct),
             Title = UserInput.Line(request.Title),
             FromDay = extent.From,
             ToDay = extent.To,

@@ -35,7 +35,7 @@ internal sealed class ConcludedEvaluation : IStateful<EvaluationState>
     public long Version { get; set; }
 
     /// <summary>Refuses a caller below the office that concluded the evaluation, who may only read it.</summary>
-    public Refusal? FromAbove(Caller caller) =>
+    public Refusal? CheckMayChange(Caller caller) =>
         ByDivision.StartsWith(caller.Division, StringComparison.Ordinal)
             ? null
             : Refusal.OfCaller("evaluation-from-above", "这是上级作出的评估，交办和作废由作出评估的机关办理。");

@@ -32,18 +32,18 @@ internal static class ReadConcluded
 
     public static void Map(RouteGroupBuilder concluded)
     {
-        concluded.MapGet("/{id}/sheet", Sheet).Requires(Permission.ReadReports).WithSummary("评估结论所依据的评估表");
-        concluded.MapGet("/{id}/improvements", Improvements).Requires(Permission.ReadReports).WithSummary("评估结论的改进事项");
+        concluded.MapGet("/{id}/sheet", GetSheet).Requires(Permission.ReadReports).WithSummary("评估结论所依据的评估表");
+        concluded.MapGet("/{id}/improvements", ListImprovements).Requires(Permission.ReadReports).WithSummary("评估结论的改进事项");
         concluded.MapGet("/{id}/export", Export).Requires(Permission.ReadReports);
-        concluded.MapGet("/{id}/paper", Paper).Requires(Permission.ReadReports).WithSummary("下载评估结论的文书");
+        concluded.MapGet("/{id}/paper", DownloadPaper).Requires(Permission.ReadReports).WithSummary("下载评估结论的文书");
     }
 
-    private static async Task<Outcome<EvaluationSheet>> Sheet(string id, InsightDb db, CancellationToken ct) =>
+    private static async Task<Outcome<EvaluationSheet>> GetSheet(string id, InsightDb db, CancellationToken ct) =>
         await Find(id, db, ct) is var (_, sheet) ? sheet : Refusal.NotFound;
 
-    private static async Task<Outcome<List<ReadImprovements.Row>>> Improvements(string id, InsightDb db, CancellationToken ct) =>
+    private static async Task<Outcome<List<ReadImprovements.Row>>> ListImprovements(string id, InsightDb db, CancellationToken ct) =>
         await db.Set<ConcludedEvaluation>().AnyAsync(one => one.Id == id, ct)
-            ? await ReadImprovements.Of(id, db, ct)
+            ? await ReadImprovements.ListForEvaluation(id, db, ct)
             : Refusal.NotFound;
 
     private static async Task<Outcome<FileStreamHttpResult>> Export(
@@ -53,14 +53,14 @@ internal static class ReadConcluded
         CancellationToken ct
     ) => await Find(id, db, ct) is var (evaluation, sheet) ? await SheetLines.Export(sheet, TitleOf(evaluation), id, request, ct) : Refusal.NotFound;
 
-    private static async Task<Outcome<FileContentHttpResult>> Paper(string id, InsightDb db, AuditTrail auditTrail, CancellationToken ct)
+    private static async Task<Outcome<FileContentHttpResult>> DownloadPaper(string id, InsightDb db, AuditTrail auditTrail, CancellationToken ct)
     {
         if (await Find(id, db, ct) is not var (evaluation, sheet))
             return Refusal.NotFound;
         var title = TitleOf(evaluation);
         await auditTrail.Record(new AuditRecord("evaluation.export", "evaluation", id, $"下载{title}"), ct);
         return TypedResults.File(
-            EvaluationPaper.Write(title, evaluation, sheet, await ReadImprovements.Of(id, db, ct)),
+            EvaluationPaper.Write(title, evaluation, sheet, await ReadImprovements.ListForEvaluation(id, db, ct)),
             "application/vnd.openxmlformats-officedocument.wordprocessingml.document",
             $"{title}.docx"
         );

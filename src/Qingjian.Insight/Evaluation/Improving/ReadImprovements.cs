@@ -40,12 +40,12 @@ internal static class ReadImprovements
 
     public static void Map(RouteGroupBuilder improvements)
     {
-        improvements.MapGet("/owners", Owners).Requires(Permission.ApproveReports).WithSummary("可以承办改进事项的人员");
-        improvements.MapGet("/{id}/figure", Figure).Requires(Permission.ReadReports).WithSummary("改进事项所针对指标的数值");
+        improvements.MapGet("/owners", ListOwners).Requires(Permission.ApproveReports).WithSummary("可以承办改进事项的人员");
+        improvements.MapGet("/{id}/figure", GetFigure).Requires(Permission.ReadReports).WithSummary("改进事项所针对指标的数值");
     }
 
     /// <summary>The items of one evaluation, in the order in which they were assigned.</summary>
-    public static Task<List<Row>> Of(string evaluationId, InsightDb db, CancellationToken ct) =>
+    public static Task<List<Row>> ListForEvaluation(string evaluationId, InsightDb db, CancellationToken ct) =>
         db.Set<Improvement>()
             .Where(item => item.EvaluationId == evaluationId)
             .OrderBy(item => item.AssignedAt)
@@ -53,13 +53,13 @@ internal static class ReadImprovements
             .Select(Definition.View)
             .ToListAsync(ct);
 
-    private static async Task<Ok<IEnumerable<Owner>>> Owners(IPersonnel personnel, IPostHolders holders, CancellationToken ct)
+    private static async Task<Ok<IEnumerable<Owner>>> ListOwners(IPersonnel personnel, IPostHolders holders, CancellationToken ct)
     {
-        var (present, able) = (await personnel.Present(ct), await holders.Holding(Permission.ReadReports, ct));
-        return TypedResults.Ok(present.Where(person => able.ContainsKey(person.Id)).Select(person => new Owner(person.Id, person.Name, person.Organisation)));
+        var (present, withAccess) = (await personnel.ListPresent(ct), await holders.ListHolders(Permission.ReadReports, ct));
+        return TypedResults.Ok(present.Where(person => withAccess.ContainsKey(person.Id)).Select(person => new Owner(person.Id, person.Name, person.Organisation)));
     }
 
-    private static async Task<Outcome<TakenFigure>> Figure(
+    private static async Task<Outcome<TakenFigure>> GetFigure(
         string id,
         InsightDb db,
         ImprovementFigures figures,
@@ -69,6 +69,6 @@ internal static class ReadImprovements
         {
             null => Refusal.NotFound,
             { Reached: { } reached } => reached,
-            var item => (await figures.Since(item, db.Today, ct)),
+            var item => (await figures.CountSinceEvaluation(item, db.Today, ct)),
         };
 }

@@ -61,22 +61,22 @@ public static class DailyList
     /// <summary>The score, raised for a matter that was begun, so that it gets finished. A question of maintenance counts half.</summary>
     public static decimal Priority(decimal score, bool mayBeClue, MorningStage stage = MorningStage.Unasked)
     {
-        var begun = stage switch
+        var progressBonus = stage switch
         {
             MorningStage.Contradicted => 0.5m,
             MorningStage.Unanswered => 0.4m,
             MorningStage.Answered => 0.3m,
             _ => 0m,
         };
-        return (score + begun) * (mayBeClue ? 1m : 0.5m);
+        return (score + progressBonus) * (mayBeClue ? 1m : 0.5m);
     }
 
     /// <summary>The keys of today's matters, in their order.</summary>
     /// <param name="matters">All matters of the area.</param>
-    /// <param name="kept">The list on which somebody has worked today. Its matters keep their places, decided or not, so the list can be finished.</param>
-    public static IReadOnlyList<string> Choose(IEnumerable<DailyCandidate> matters, IReadOnlyList<string> kept) =>
+    /// <param name="savedKeys">The list on which somebody has worked today. Its matters keep their places, decided or not, so the list can be finished.</param>
+    public static IReadOnlyList<string> Choose(IEnumerable<DailyCandidate> matters, IReadOnlyList<string> savedKeys) =>
         [
-            .. kept.Union(
+            .. savedKeys.Union(
                     matters
                         .Where(matter => matter.Stage.NeedsDecision())
                         // A fault that the plant has explained, and that has not continued, is not listed a second time.

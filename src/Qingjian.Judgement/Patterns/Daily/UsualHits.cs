@@ -19,7 +19,7 @@ public sealed record UsualHit(string Code, string Factor, bool Rises, decimal Sc
 public sealed record UsualHits(IReadOnlyList<UsualHit> Hits, bool MayBeClue)
 {
     /// <summary>A score varies by this much from hit to hit; only a greater rise counts.</summary>
-    public const decimal Wavers = 0.1m;
+    public const decimal ScoreTolerance = 0.1m;
 
     /// <summary>Accepts a matter as it is now.</summary>
     public static UsualHits Of(ScoredMatter matter) =>
@@ -34,7 +34,7 @@ public sealed record UsualHits(IReadOnlyList<UsualHit> Hits, bool MayBeClue)
         );
 
     /// <summary>Whether a hit is of an accepted kind and not clearly graver.</summary>
-    public bool Covers(PatternHit hit) => Hits.Any(usual => IsLike(usual, hit) && hit.Score <= usual.Score + Wavers && !IsDeeper(hit.FellTo, usual.FellTo));
+    public bool Covers(PatternHit hit) => Hits.Any(usual => IsLike(usual, hit) && hit.Score <= usual.Score + ScoreTolerance && !IsDeeper(hit.FellTo, usual.FellTo));
 
     /// <summary>Whether a fall ends more than a third below an earlier one. A score cannot tell, because it stops at 1.</summary>
     public static bool IsDeeper(decimal? level, decimal? earlier) => earlier > 0 && level < earlier / 3 * 2;
@@ -43,13 +43,13 @@ public sealed record UsualHits(IReadOnlyList<UsualHit> Hits, bool MayBeClue)
     /// <param name="matter">The matter as it is now.</param>
     /// <param name="now">Beijing clock.</param>
     /// <param name="rule">The settings in force.</param>
-    public string? Worse(ScoredMatter matter, DateTime now, PatternRule rule)
+    public string? DescribeWorsening(ScoredMatter matter, DateTime now, PatternRule rule)
     {
         if (matter.MayBeClue && !MayBeClue)
             return "持续的时间过长";
-        if (ScoreMatters.Of(matter.Hits.Where(hit => !Covers(hit)), now, rule) is not [var beyond, ..] || beyond.Score < rule.ClueFrom / 2)
+        if (ScoreMatters.Of(matter.Hits.Where(hit => !Covers(hit)), now, rule) is not [var uncovered, ..] || uncovered.Score < rule.ClueFrom / 2)
             return null;
-        return beyond.Hits.Any(hit => Hits.Any(usual => IsLike(usual, hit))) ? "异常的幅度变大了" : "出现了当时没有的异常";
+        return uncovered.Hits.Any(hit => Hits.Any(usual => IsLike(usual, hit))) ? "异常的幅度变大了" : "出现了当时没有的异常";
     }
 
     private static bool IsLike(UsualHit usual, PatternHit hit) => usual.Code == hit.Code && usual.Factor == hit.Factor && (!usual.Rises || hit.Falls == false);

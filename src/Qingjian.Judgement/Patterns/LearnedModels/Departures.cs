@@ -10,9 +10,9 @@ internal static class Departures
     private const double OwnShare = 0.2;
 
     /// <summary>The deviation, in band widths, from which a rise is a hit. For pH neither direction is harmless.</summary>
-    internal static decimal Rise(Course course, Pattern pattern) => pattern[course.PerUnit is null ? "rise_z" : "z"];
+    internal static decimal RiseThreshold(Course course, Pattern pattern) => pattern[course.PerUnit is null ? "rise_z" : "z"];
 
-    internal static IEnumerable<PatternHit> In(Relation relation, IReadOnlyDictionary<Habit, Relation> all, PatternRule rule)
+    internal static IEnumerable<PatternHit> FindHits(Relation relation, IReadOnlyDictionary<Habit, Relation> all, PatternRule rule)
     {
         if (rule.Find("P30") is not { } pattern || relation.Peers.Count == 0)
             yield break;
@@ -22,18 +22,18 @@ internal static class Departures
         for (var at = habit.Today; at < course.Values.Length; at++)
         {
             var score = relation.Score(at);
-            var needed = score < 0 ? pattern["z"] : Rise(course, pattern);
+            var needed = score < 0 ? pattern["z"] : RiseThreshold(course, pattern);
             if (!(Math.Abs(score) >= (double)needed) || !course.Differ(relation.Actual(at), relation.Expected(at), pattern["level_change"]))
                 continue;
             if ((relation.Level(at) - usual) / (score * relation.Width) > OwnShare && !rivals.Exists(peer => Math.Abs(peer.Score(at)) > Math.Abs(score)))
-                yield return course.Hit(
+                yield return course.BuildHit(
                     pattern,
-                    relation.Onset(at),
+                    relation.FindOnset(at),
                     at + 1,
                     Math.Abs(score),
                     needed,
-                    $"{Relation.Hours}小时的中位水平为{course.Show(relation.Actual(at))}，按同时的其他因子应在"
-                        + $"{course.Show(relation.Expected(at, -(double)pattern["z"]))}至{course.Show(relation.Expected(at, (double)Rise(course, pattern)))}之间",
+                    $"{Relation.Hours}小时的中位水平为{course.Format(relation.Actual(at))}，按同时的其他因子应在"
+                        + $"{course.Format(relation.Expected(at, -(double)pattern["z"]))}至{course.Format(relation.Expected(at, (double)RiseThreshold(course, pattern)))}之间",
                     score < 0
                 );
         }

@@ -8,14 +8,14 @@ internal sealed class Forecast
         ColumnsOfPeer = 3;
 
     // The minimum band width, as a share of the usual error and of the change that the other factors explain.
-    private const double Narrowest = 0.3;
+    private const double MinWidthShare = 0.3;
 
     private readonly double[] slopes;
 
     internal Forecast(Habit habit, IReadOnlyList<Habit> all)
     {
         Habit = habit;
-        var (today, count, peers) = (habit.Today, habit.News.Length, habit.Peers(all, each => each.News));
+        var (today, count, peers) = (habit.Today, habit.News.Length, habit.ChoosePeers(all, each => each.News));
         // Earlier values of the other factors are included too, because a factor that has diverged from them usually returns.
         var others = peers.SelectMany(peer => new[] { peer.Carried, [double.NaN, .. peer.Carried.AsSpan(..^1)], Robust.MeansBefore(peer.Carried, Day, 1) });
         (slopes, var fitted) = Robust.Regress(habit.Levels, [.. habit.Lags, .. others], today);
@@ -23,36 +23,36 @@ internal sealed class Forecast
         for (var at = 0; at < count; at++)
             Errors[at] = habit.Levels[at] - fitted[at];
 
-        var usual = Math.Max(Robust.Within(Errors.AsSpan(0, today), 0.8), 1e-9);
-        var sizes = Array.ConvertAll(Errors, error => Math.Min(Math.Abs(error), 4 * usual));
-        var (grain, unrest, stir, blind) = (new double[count], new double[count], new double[count], new double[count]);
+        var usualError = Math.Max(Robust.DistanceQuantile(Errors.AsSpan(0, today), 0.8), 1e-9);
+        var sizes = Array.ConvertAll(Errors, error => Math.Min(Math.Abs(error), 4 * usualError));
+        var (roundingStep, peerJumps, peerEffect, missingPeerEffect) = (new double[count], new double[count], new double[count], new double[count]);
         for (var at = 1; at < count; at++)
         {
-            grain[at] = habit.Grain(habit.ValueOf(habit.Levels[at] - habit.News[at], at));
-            stir[at] = Math.Abs(habit.News[at] - Errors[at]);
+            roundingStep[at] = habit.StepAsLevel(habit.ValueOf(habit.Levels[at] - habit.News[at], at));
+            peerEffect[at] = Math.Abs(habit.News[at] - Errors[at]);
             for (var place = 0; place < peers.Count; place++)
             {
                 var peer = peers[place];
-                unrest[at] += double.IsNaN(peer.News[at]) ? 0 : Math.Abs(peer.News[at]) / peer.Noise;
+                peerJumps[at] += double.IsNaN(peer.News[at]) ? 0 : Math.Abs(peer.News[at]) / peer.Noise;
                 if (double.IsNaN(peer.Levels[at]) || (double.IsNaN(peer.Levels[at - 1]) && !double.IsNaN(habit.Levels[at - 1])))
-                    blind[at] += Math.Abs(slopes[habit.Lags.Length + ColumnsOfPeer * place]) * peer.Noise;
+                    missingPeerEffect[at] += Math.Abs(slopes[habit.Lags.Length + ColumnsOfPeer * place]) * peer.Noise;
             }
         }
-        double[] Lately(int hours) => Array.ConvertAll(Robust.MeansBefore(sizes, hours, 2), size => double.IsNaN(size) ? usual : size);
-        Widths = Robust.Regress(sizes, [Lately(5), Lately(Day), ByHour(sizes, today), grain, unrest, stir, blind], today, rounds: 1).Fitted;
+        double[] RecentErrorSizes(int hours) => Array.ConvertAll(Robust.MeansBefore(sizes, hours, 2), size => double.IsNaN(size) ? usualError : size);
+        Widths = Robust.Regress(sizes, [RecentErrorSizes(5), RecentErrorSizes(Day), MeanErrorByHour(sizes, today), roundingStep, peerJumps, peerEffect, missingPeerEffect], today, rounds: 1).Fitted;
 
         var scores = new double[today];
         for (var at = 0; at < count; at++)
         {
-            Widths[at] = Math.Max(Math.Max(Widths[at], blind[at]), Math.Max(grain[at] / 2, Narrowest * Math.Max(usual, stir[at])));
+            Widths[at] = Math.Max(Math.Max(Widths[at], missingPeerEffect[at]), Math.Max(roundingStep[at] / 2, MinWidthShare * Math.Max(usualError, peerEffect[at])));
             if (at < today)
                 scores[at] = Errors[at] / Widths[at];
         }
         // Widens the band until 19 of 20 of the outlet's past hours are within two widths, and further for a short history, which gives too narrow a band.
-        var tail = Math.Max(Robust.Within(scores, 0.95) / 2, 1) * (1 + 2.0 * Day / today);
+        var tail = Math.Max(Robust.DistanceQuantile(scores, 0.95) / 2, 1) * (1 + 2.0 * Day / today);
         for (var at = 0; at < count; at++)
             Widths[at] *= tail;
-        Usual = usual;
+        Usual = usualError;
     }
 
     internal Habit Habit { get; }
@@ -67,7 +67,7 @@ internal sealed class Forecast
     internal double Usual { get; }
 
     /// <summary>The share of a level step that still shows as forecast error the given number of hours later.</summary>
-    internal double Echo(int hours) => hours < 0 ? 0 : 1 - (hours >= 1 ? slopes[0] : 0) - (hours >= 2 ? slopes[1] : 0) - slopes[2] * Math.Min(hours, Day) / Day;
+    internal double RemainingShare(int hours) => hours < 0 ? 0 : 1 - (hours >= 1 ? slopes[0] : 0) - (hours >= 2 ? slopes[1] : 0) - slopes[2] * Math.Min(hours, Day) / Day;
 
     /// <summary>Mean error of some hours in widths, no hour counting more than four; about 0.75 as a rule, and 1 where there is none.</summary>
     internal double Restlessness(int from, int until)
@@ -83,7 +83,7 @@ internal sealed class Forecast
     internal double Value(int at, double widths = 0) => Habit.ValueOf(Habit.Levels[at] - Errors[at] + widths * Widths[at], at);
 
     // Mean size of the errors at the same time of day, each hour leaving itself out.
-    private static double[] ByHour(double[] sizes, int today)
+    private static double[] MeanErrorByHour(double[] sizes, int today)
     {
         var (sums, counts, means) = (new double[Day], new int[Day], new double[sizes.Length]);
         for (var at = 0; at < today; at++)

@@ -8,7 +8,7 @@ internal sealed class Habit
     internal const int LongestGap = 4;
 
     private const int Day = 24,
-        Frozen = 4,
+        MinFrozenHours = 4,
         MaxPeers = 4;
 
     private readonly double[] daily = new double[Day];
@@ -23,16 +23,16 @@ internal sealed class Habit
         this.margin = (double?)margin;
         var past = course.Between(0, today);
         offset = Robust.Quantile(past, 0.02) < 0 ? double.NaN : 0.1 * Robust.Quantile(past, 0.75) + Resolution;
-        Levels = Array.ConvertAll(course.Values, Logged);
+        Levels = Array.ConvertAll(course.Values, ToLevel);
         LeaveOutFrozen();
-        TakeOutDay();
-        Carried = CarriedOn();
-        Lags = LagsOfLevels();
+        RemoveDailyCycle();
+        Carried = FillGapsForward();
+        Lags = BuildLags();
         var fitted = Robust.Regress(Levels, Lags, today).Fitted;
         News = new double[Levels.Length];
         for (var at = 0; at < Levels.Length; at++)
             News[at] = Levels[at] - fitted[at];
-        Noise = Math.Max(Robust.Within(News.AsSpan(0, today), 0.8) / 1.28, 1e-9);
+        Noise = Math.Max(Robust.DistanceQuantile(News.AsSpan(0, today), 0.8) / 1.28, 1e-9);
     }
 
     internal Course Course { get; }
@@ -57,19 +57,19 @@ internal sealed class Habit
     internal double Noise { get; }
 
     /// <summary>Builds a model for each factor that has enough hours before the day.</summary>
-    internal static List<Habit> Of(IReadOnlyList<Course> courses, DateTime day, Learning learning) =>
+    internal static List<Habit> LearnAll(IReadOnlyList<Course> courses, DateTime day, Learning learning) =>
         [
             .. from course in courses
-            let known = course.Until(day, learning.Days)
-            let today = known.At(day)
-            where today >= 2 * Day && Robust.Known(known.Between(0, today)) >= learning.LeastHours
-            let habit = new Habit(known, today, learning.Margin)
-            where Robust.Known(habit.News.AsSpan(0, today)) >= learning.LeastHours / 2
+            let knownCourse = course.CutAtDayEnd(day, learning.Days)
+            let today = knownCourse.IndexOf(day)
+            where today >= 2 * Day && Robust.CountKnown(knownCourse.Between(0, today)) >= learning.LeastHours
+            let habit = new Habit(knownCourse, today, learning.Margin)
+            where Robust.CountKnown(habit.News.AsSpan(0, today)) >= learning.LeastHours / 2
             select habit,
         ];
 
     /// <summary>The other factors that correlate most closely with this factor.</summary>
-    internal List<Habit> Peers(IEnumerable<Habit> all, Func<Habit, double[]> by) =>
+    internal List<Habit> ChoosePeers(IEnumerable<Habit> all, Func<Habit, double[]> by) =>
         [
             .. all.Where(other => other != this)
                 .Select(other => (Other: other, Close: Math.Abs(Robust.Correlation(by(this).AsSpan(0, Today), by(other).AsSpan(0, Today)))))
@@ -81,26 +81,26 @@ internal sealed class Habit
         ];
 
     /// <summary>Converts a level back to a value in the given hour.</summary>
-    internal double ValueOf(double level, int at) => ValueOf(level + Daily(at));
+    internal double ValueOf(double level, int at) => ValueOf(level + DailyEffect(at));
 
     /// <summary>Converts a level back to a value, without the effect of the time of day.</summary>
     internal double ValueOf(double level) => level / Course.PerUnit ?? (double.IsNaN(offset) ? level : Math.Max(0, Math.Exp(level) - offset));
 
     /// <summary>One step of the instrument around a value, as a difference of levels.</summary>
-    internal double Grain(double value) => Resolution * Course.PerUnit ?? (double.IsNaN(offset) ? Resolution : Resolution / (Math.Max(value, 0) + offset));
+    internal double StepAsLevel(double value) => Resolution * Course.PerUnit ?? (double.IsNaN(offset) ? Resolution : Resolution / (Math.Max(value, 0) + offset));
 
     /// <summary>The difference between two levels as a share of the greater. A value near zero counts as close to its double.</summary>
-    internal double Apart(double one, double other) =>
+    internal double RelativeDifference(double one, double other) =>
         double.IsNaN(offset) ? Math.Abs(one - other) / Math.Max(Math.Abs(one), Math.Abs(other)) : 1 - Math.Exp(-Math.Abs(one - other));
 
     /// <summary>What the time of day adds to a level.</summary>
-    internal double Daily(int at) => daily[at % Day];
+    internal double DailyEffect(int at) => daily[at % Day];
 
-    internal double Logged(double value) => value * Course.PerUnit ?? (double.IsNaN(offset) ? value : Math.Log(Math.Max(value, 0) + offset));
+    internal double ToLevel(double value) => value * Course.PerUnit ?? (double.IsNaN(offset) ? value : Math.Log(Math.Max(value, 0) + offset));
 
     /// <summary>The range of the levels before the given hour, widened by the rule version's margin. The model has learnt nothing about levels outside
     /// it.</summary>
-    internal (double Low, double High) Range(int until)
+    internal (double Low, double High) LearntRange(int until)
     {
         if (margin is not { } share)
             return (double.NegativeInfinity, double.PositiveInfinity);
@@ -116,12 +116,12 @@ internal sealed class Habit
         {
             for (end = from + 1; end < values.Length && values[end] == values[from]; )
                 end++;
-            if (end - from >= Frozen)
+            if (end - from >= MinFrozenHours)
                 Levels.AsSpan(from, end - from).Fill(double.NaN);
         }
     }
 
-    private void TakeOutDay()
+    private void RemoveDailyCycle()
     {
         var (around, days) = (Robust.MeansBefore(Levels, Day - 1, 0), new double[Today / Day]);
         for (var hour = 0; hour < Day; hour++)
@@ -130,7 +130,7 @@ internal sealed class Habit
                 days[day] = Levels[day * Day + hour] - around[Math.Min(day * Day + hour + Day / 2, Today - 1)];
             Array.Sort(days);
             // The mean of the middle half; sorting has put the missing days first.
-            var known = Robust.Known(days);
+            var known = Robust.CountKnown(days);
             var middle = days[(days.Length - known + known / 4)..(days.Length - known / 4)];
             daily[hour] = known < 3 ? 0 : middle.Average();
         }
@@ -138,7 +138,7 @@ internal sealed class Habit
             Levels[at] -= daily[at % Day];
     }
 
-    private double[] CarriedOn()
+    private double[] FillGapsForward()
     {
         var (carried, last) = (new double[Levels.Length], Array.Find(Levels, level => !double.IsNaN(level)));
         for (var at = 0; at < Levels.Length; at++)
@@ -146,7 +146,7 @@ internal sealed class Habit
         return carried;
     }
 
-    private double[][] LagsOfLevels()
+    private double[][] BuildLags()
     {
         var (last, second) = (new double[Levels.Length], new double[Levels.Length]);
         var (one, two, seen) = (double.NaN, double.NaN, 0);

@@ -4,31 +4,31 @@ namespace Qingjian.Judgement.Patterns.LearnedModels;
 /// made up. Uses a cumulative sum (Page 1954) of how much likelier each move is if the factor is independent of them.</summary>
 internal static class OutOfStep
 {
-    private const int Lately = 8;
+    private const int RecentHours = 8;
 
     // Honest calm hours also scatter around one level; this share of the usual width limits the evidence that calm alone gives.
-    private const double Calmest = 0.6;
+    private const double MinWidthShare = 0.6;
 
     // Caps the evidence of one hour, so that no single hour decides.
-    private const double MaxOfHour = 2;
+    private const double MaxHourEvidence = 2;
 
     // Share of an expected move by which it may well be wrong.
     private const double Slack = 0.3;
 
-    internal static IEnumerable<PatternHit> In(IReadOnlyList<Forecast> forecasts, IReadOnlyDictionary<Habit, Relation> relations, PatternRule rule)
+    internal static IEnumerable<PatternHit> FindHits(IReadOnlyList<Forecast> forecasts, IReadOnlyDictionary<Habit, Relation> relations, PatternRule rule)
     {
         if (rule.Find("P34") is not { } pattern)
             yield break;
         var sums = forecasts
             .Where(forecast => relations[forecast.Habit].Peers.Count > 0)
-            .ToDictionary(forecast => forecast.Habit, forecast => Sums(forecast, relations[forecast.Habit].Peers, pattern.Count("hours")));
-        foreach (var (habit, own) in sums)
+            .ToDictionary(forecast => forecast.Habit, forecast => FindBestSums(forecast, relations[forecast.Habit].Peers, pattern.Count("hours")));
+        foreach (var (habit, hourlySums) in sums)
         {
-            var hour = Enumerable.Range(0, own.Count).MaxBy(each => own[each].Sum);
-            var ((from, sum), until) = (own[hour], habit.Today + hour + 1);
+            var hour = Enumerable.Range(0, hourlySums.Count).MaxBy(each => hourlySums[each].Sum);
+            var ((from, sum), until) = (hourlySums[hour], habit.Today + hour + 1);
             // Factors predicted from this factor also fall out of step, but less, so only the highest sum is reported.
             if (sum >= (double)pattern["evidence"] && !relations[habit].Peers.Any(peer => sums.GetValueOrDefault(peer)?[hour].Sum > sum))
-                yield return habit.Course.Hit(
+                yield return habit.Course.BuildHit(
                     pattern,
                     from,
                     until,
@@ -40,14 +40,14 @@ internal static class OutOfStep
     }
 
     // For each hour of the day the greatest sum of a stretch that ends with it.
-    private static List<(int From, double Sum)> Sums(Forecast forecast, IReadOnlyList<Habit> peers, int longest)
+    private static List<(int From, double Sum)> FindBestSums(Forecast forecast, IReadOnlyList<Habit> peers, int longest)
     {
-        var (habit, ways) = (forecast.Habit, Evidence(forecast, peers));
+        var (habit, evidenceSeries) = (forecast.Habit, ComputeEvidence(forecast, peers));
         var sums = new List<(int, double)>();
         for (var at = habit.Today; at < habit.Levels.Length; at++)
         {
             var best = (From: at, Sum: 0.0);
-            foreach (var evidence in ways)
+            foreach (var evidence in evidenceSeries)
                 for (var (from, sum) = (at, 0.0); from > Math.Max(0, at - longest); from--)
                     if ((sum += evidence[from]) > best.Sum)
                         best = (from, sum);
@@ -57,38 +57,38 @@ internal static class OutOfStep
     }
 
     // The evidence of each hour for two kinds of independence: the factor wanders by itself, or it scatters around one level as random numbers do.
-    private static double[][] Evidence(Forecast forecast, IReadOnlyList<Habit> peers)
+    private static double[][] ComputeEvidence(Forecast forecast, IReadOnlyList<Habit> peers)
     {
         var (habit, today) = (forecast.Habit, forecast.Habit.Today);
-        double[] MovesOf(Habit other) => Moves(habit, at => other.Levels[at] + other.Daily(at));
+        double[] MovesOf(Habit other) => ComputeMoves(habit, at => other.Levels[at] + other.DailyEffect(at));
         var moves = MovesOf(habit);
-        var told = Robust.Regress(moves, [Moves(habit, habit.Daily), .. peers.Select(MovesOf)], today - Relation.Hours).Fitted;
-        double[] errors = [.. moves.Zip(told, (move, expected) => move - expected)];
-        var (together, alone) = (Robust.Within(errors.AsSpan(0, today), 0.68), Robust.Within(moves.AsSpan(0, today), 0.68));
+        var expectedMoves = Robust.Regress(moves, [ComputeMoves(habit, habit.DailyEffect), .. peers.Select(MovesOf)], today - Relation.Hours).Fitted;
+        double[] errors = [.. moves.Zip(expectedMoves, (move, expected) => move - expected)];
+        var (errorWidth, moveWidth) = (Robust.DistanceQuantile(errors.AsSpan(0, today), 0.68), Robust.DistanceQuantile(moves.AsSpan(0, today), 0.68));
 
-        double[] levels = [.. habit.Levels.Select((level, at) => level + habit.Daily(at))];
-        double[] strays = [.. levels.Zip(Robust.MeansBefore(levels, Lately, 1), (level, mean) => level - mean)];
-        var scatter = Robust.MeansBefore(Array.ConvertAll(strays, Math.Abs), Lately, 1);
+        double[] levels = [.. habit.Levels.Select((level, at) => level + habit.DailyEffect(at))];
+        double[] strays = [.. levels.Zip(Robust.MeansBefore(levels, RecentHours, 1), (level, mean) => level - mean)];
+        var scatter = Robust.MeansBefore(Array.ConvertAll(strays, Math.Abs), RecentHours, 1);
 
         var (wanders, scatters) = (new double[moves.Length], new double[moves.Length]);
         for (var at = 0; at < moves.Length; at++)
         {
-            var with = double.Hypot(together * Math.Sqrt(Math.Max(0.5, forecast.Widths[at] / forecast.Usual)), Slack * told[at]);
-            wanders[at] = Likelier(moves[at], Math.Max(with, alone), errors[at], with);
-            scatters[at] = Likelier(strays[at], Math.Max(Calmest * with, 1.1 * scatter[at]), errors[at], with);
+            var hourWidth = double.Hypot(errorWidth * Math.Sqrt(Math.Max(0.5, forecast.Widths[at] / forecast.Usual)), Slack * expectedMoves[at]);
+            wanders[at] = LogLikelihoodRatio(moves[at], Math.Max(hourWidth, moveWidth), errors[at], hourWidth);
+            scatters[at] = LogLikelihoodRatio(strays[at], Math.Max(MinWidthShare * hourWidth, 1.1 * scatter[at]), errors[at], hourWidth);
         }
         return [wanders, scatters];
     }
 
     // Logarithm of the likelihood ratio of one error in its width against another.
-    private static double Likelier(double error, double width, double other, double otherWidth)
+    private static double LogLikelihoodRatio(double error, double width, double other, double otherWidth)
     {
         var ratio = Robust.Surprise(other / otherWidth) - Robust.Surprise(error / width) + Math.Log(otherWidth / width);
-        return double.IsNaN(ratio) ? 0 : Math.Clamp(ratio, -MaxOfHour, MaxOfHour);
+        return double.IsNaN(ratio) ? 0 : Math.Clamp(ratio, -MaxHourEvidence, MaxHourEvidence);
     }
 
     // The change from each value of a factor to its next value, which may be some hours later.
-    private static double[] Moves(Habit habit, Func<int, double> level)
+    private static double[] ComputeMoves(Habit habit, Func<int, double> level)
     {
         var (moves, last) = (new double[habit.Levels.Length], -Habit.LongestGap - 1);
         for (var at = 0; at < moves.Length; at++)

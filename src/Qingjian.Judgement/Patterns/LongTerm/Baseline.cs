@@ -8,16 +8,16 @@ internal sealed class Baseline
     private const int Week = 7 * 24;
 
     // Pollutants fall together for honest reasons more often than one falls alone.
-    private const double Together = 0.75;
+    private const double OperatingOnlyWeight = 0.75;
 
     // A flow is judged only where the others leave no more than this share of its variation unexplained, as an inlet does.
-    private const double Unexplained = 0.3;
+    private const double MaxUnexplainedShare = 0.3;
 
-    private Baseline(Habit habit, List<Habit> peers, int learnt, double weight)
+    private Baseline(Habit habit, List<Habit> peers, int trainingEnd, double weight)
     {
-        (Habit, Learnt, Weight) = (habit, learnt, weight);
+        (Habit, Learnt, Weight) = (habit, trainingEnd, weight);
         var levels = WithStandstills(habit);
-        Residuals = Robust.Regress(levels, [.. peers.Select(WithinRange)], learnt, rounds: 2).Fitted;
+        Residuals = Robust.Regress(levels, [.. peers.Select(LimitToLearntRange)], trainingEnd, rounds: 2).Fitted;
         for (var at = 0; at < levels.Length; at++)
             Residuals[at] = levels[at] - Residuals[at];
     }
@@ -32,33 +32,33 @@ internal sealed class Baseline
     internal double[] Residuals { get; }
 
     /// <summary>The first hour of the week before the judged day, or a later one that leaves a week to learn from; null where there is none.</summary>
-    internal static int? LearntUntil(Habit habit)
+    internal static int? FindTrainingEnd(Habit habit)
     {
         var first = Array.FindIndex(habit.Levels, level => !double.IsNaN(level)) / 24 * 24;
         var until = Math.Max(habit.Today - Week, first + Week);
-        return until < habit.Today && Robust.Known(habit.Levels.AsSpan(0, until)) >= Week / 2 ? until : null;
+        return until < habit.Today && Robust.CountKnown(habit.Levels.AsSpan(0, until)) >= Week / 2 ? until : null;
     }
 
     /// <summary>Builds one baseline against all factors, and one without the other pollutants, because a diluted sample lowers them all.</summary>
-    internal static List<Baseline> Of(Habit habit, IReadOnlyList<Habit> all)
+    internal static List<Baseline> BuildAll(Habit habit, IReadOnlyList<Habit> all)
     {
-        if (LearntUntil(habit) is not { } learnt)
+        if (FindTrainingEnd(habit) is not { } trainingEnd)
             return [];
-        bool Covers(Habit other, Range hours) => 1.5 * Robust.Known(other.Course.Values.AsSpan(hours)) >= Robust.Known(habit.Course.Values.AsSpan(hours));
-        static bool Operating(Habit other) => Course.IsOperating(other.Course.Factor);
-        var present = all.Where(other => Covers(other, ..learnt) && Covers(other, learnt..)).ToList();
-        var peers = habit.Peers(present, each => each.Levels);
-        var whole = new Baseline(habit, peers, learnt, 1);
-        if (Operating(habit))
-            return habit.Course.Factor == Course.WaterFlow && peers.Count > 0 && whole.Explains() ? [whole] : [];
-        return peers.TrueForAll(Operating) ? [whole] : [whole, new(habit, habit.Peers(present.Where(Operating), each => each.Levels), learnt, Together)];
+        bool Covers(Habit other, Range hours) => 1.5 * Robust.CountKnown(other.Course.Values.AsSpan(hours)) >= Robust.CountKnown(habit.Course.Values.AsSpan(hours));
+        static bool IsOperating(Habit other) => Course.IsOperating(other.Course.Factor);
+        var present = all.Where(other => Covers(other, ..trainingEnd) && Covers(other, trainingEnd..)).ToList();
+        var peers = habit.ChoosePeers(present, each => each.Levels);
+        var againstAll = new Baseline(habit, peers, trainingEnd, 1);
+        if (IsOperating(habit))
+            return habit.Course.Factor == Course.WaterFlow && peers.Count > 0 && againstAll.IsWellExplained() ? [againstAll] : [];
+        return peers.TrueForAll(IsOperating) ? [againstAll] : [againstAll, new(habit, habit.ChoosePeers(present.Where(IsOperating), each => each.Levels), trainingEnd, OperatingOnlyWeight)];
     }
 
     /// <summary>Median of some hours; NaN unless a fifth of them have a value.</summary>
     internal static double Median(double[] values, int from, int until)
     {
         var hours = values.AsSpan(Math.Clamp(from, 0, values.Length)..Math.Clamp(until, 0, values.Length));
-        return Robust.Known(hours) * 5 >= hours.Length ? Robust.Median(hours) : double.NaN;
+        return Robust.CountKnown(hours) * 5 >= hours.Length ? Robust.Median(hours) : double.NaN;
     }
 
     // Restores the constant hours, because the floor of an analyser is a level too. Zeros are left to P01.
@@ -67,24 +67,24 @@ internal sealed class Baseline
         var (levels, values) = (habit.Levels.ToArray(), habit.Course.Values);
         for (var at = 0; at < levels.Length; at++)
             if (double.IsNaN(levels[at]) && values[at] > 0)
-                levels[at] = habit.Logged(values[at]) - habit.Daily(at);
+                levels[at] = habit.ToLevel(values[at]) - habit.DailyEffect(at);
         return levels;
     }
 
     // Hours outside the learnt range are not judged. A water flow above the range is typical of dilution, however, so it is capped at the learnt maximum.
-    private double[] WithinRange(Habit peer)
+    private double[] LimitToLearntRange(Habit peer)
     {
-        var (low, high) = peer.Range(Learnt);
+        var (low, high) = peer.LearntRange(Learnt);
         var above = peer.Course.Factor == Course.WaterFlow ? high : double.NaN;
         return Array.ConvertAll(WithStandstills(peer), level => level < low ? double.NaN
             : level > high ? above
             : level);
     }
 
-    private bool Explains()
+    private bool IsWellExplained()
     {
-        var logged = Array.ConvertAll(Habit.Course.Values[..Learnt], Habit.Logged);
-        var left = Robust.Within(Residuals.AsSpan(0, Learnt), 0.8);
-        return left < Unexplained * Robust.Within(logged, 0.8, Robust.Median(logged));
+        var logged = Array.ConvertAll(Habit.Course.Values[..Learnt], Habit.ToLevel);
+        var left = Robust.DistanceQuantile(Residuals.AsSpan(0, Learnt), 0.8);
+        return left < MaxUnexplainedShare * Robust.DistanceQuantile(logged, 0.8, Robust.Median(logged));
     }
 }

@@ -13,17 +13,17 @@ internal sealed class LastingShift
     private const double OwnShare = 0.3;
 
     // Honest levels slide more often than they jump, so a slope needs this many times the evidence of a step.
-    private const double Gradual = 1.2;
+    private const double SlopePenalty = 1.2;
 
     // The share of the last residual that is carried into each further hour of a gap.
-    private const double Fading = 0.98;
+    private const double GapDecay = 0.98;
 
     // The lengths in hours of the earlier windows whose means the autoregression uses.
-    private static readonly int[] Memories = [1, 6, Day, 7 * Day];
+    private static readonly int[] LagWindows = [1, 6, Day, 7 * Day];
 
     private readonly Baseline baseline;
     private readonly double[] errors,
-        echo;
+        stepResponse;
     private readonly double usual,
         noise;
 
@@ -34,35 +34,35 @@ internal sealed class LastingShift
         usual = Robust.Median(residuals, learnt - 21 * Day, learnt) is var lately && !double.IsNaN(lately) ? lately : 0;
         var (filled, last) = (new double[residuals.Length], 0.0);
         for (var at = 0; at < filled.Length; at++)
-            filled[at] = last = double.IsNaN(residuals[at]) ? Fading * last : residuals[at] - usual;
-        (var slopes, errors) = Robust.Regress(filled, Array.ConvertAll(Memories, hours => Robust.MeansBefore(filled, hours, 1)), learnt, rounds: 1);
+            filled[at] = last = double.IsNaN(residuals[at]) ? GapDecay * last : residuals[at] - usual;
+        (var slopes, errors) = Robust.Regress(filled, Array.ConvertAll(LagWindows, hours => Robust.MeansBefore(filled, hours, 1)), learnt, rounds: 1);
         for (var at = 0; at < filled.Length; at++)
             errors[at] = filled[at] - errors[at];
-        echo =
+        stepResponse =
         [
-            .. Enumerable.Range(0, filled.Length - learnt).Select(after => 1 - Memories.Select((hours, n) => slopes[n] * Math.Min(after, hours) / hours).Sum()),
+            .. Enumerable.Range(0, filled.Length - learnt).Select(after => 1 - LagWindows.Select((hours, n) => slopes[n] * Math.Min(after, hours) / hours).Sum()),
         ];
 
         // Long gaps would pass for calm hours. A plant that has become restless is judged by its last days.
-        double[] heard = [.. Robust.MeansBefore(residuals, Habit.LongestGap - 1, 0).Zip(errors, (mean, error) => double.IsNaN(mean) ? mean : error)];
-        noise = Math.Max(Robust.Within(heard.AsSpan(0, learnt), 0.9) / 1.64, Robust.Within(heard.AsSpan(^(5 * Day)..), 0.8) / 1.28);
+        double[] errorsWithoutGaps = [.. Robust.MeansBefore(residuals, Habit.LongestGap - 1, 0).Zip(errors, (mean, error) => double.IsNaN(mean) ? mean : error)];
+        noise = Math.Max(Robust.DistanceQuantile(errorsWithoutGaps.AsSpan(0, learnt), 0.9) / 1.64, Robust.DistanceQuantile(errorsWithoutGaps.AsSpan(^(5 * Day)..), 0.8) / 1.28);
     }
 
-    internal static IEnumerable<PatternHit> In(Baseline baseline, Pattern pattern)
+    internal static IEnumerable<PatternHit> FindHits(Baseline baseline, Pattern pattern)
     {
         var shift = new LastingShift(baseline);
         int[] sides = baseline.Habit.Course.PerUnit is null ? [-1] : [-1, 1];
-        return sides.Select(side => shift.Plainest(side, pattern)).OfType<PatternHit>();
+        return sides.Select(side => shift.FindClearestShift(side, pattern)).OfType<PatternHit>();
     }
 
-    private PatternHit? Plainest(int side, Pattern pattern)
+    private PatternHit? FindClearestShift(int side, Pattern pattern)
     {
         var (habit, course, residuals) = (baseline.Habit, baseline.Habit.Course, baseline.Residuals);
         var (best, wander, hit) = ((double)pattern["z"], (double)pattern["wander"], (PatternHit?)null);
-        foreach (var (from, until, slope) in Shapes(side, pattern.Count("hours")))
+        foreach (var (from, until, slope) in ListCandidateShapes(side, pattern.Count("hours")))
         {
             var (fitted, error) = Fit(from, until, slope);
-            var width = double.Hypot(error, wander) * (slope > 1 ? Gradual : 1) / baseline.Weight;
+            var width = double.Hypot(error, wander) * (slope > 1 ? SlopePenalty : 1) / baseline.Weight;
             if (!(side * fitted / width > best))
                 continue;
             // Medians have to confirm the fit, against both the usual level and the days just before: the end of a high spell is no fall.
@@ -76,25 +76,25 @@ internal sealed class LastingShift
             if (!course.Differ(habit.ValueOf(now), habit.ValueOf(now - side * size), pattern["level_change"]))
                 continue;
             best = size / width;
-            hit = course.Hit(
+            hit = course.BuildHit(
                 pattern,
                 from,
                 until,
                 best,
                 pattern["z"],
                 $"{course.Hour(from):M月d日H时}起的{until - from}小时{(slope > 1 ? "逐渐" : "总体")}{(side < 0 ? "偏低" : "偏高")}，"
-                    + $"中位水平由{course.Show(habit.ValueOf(was))}变为{course.Show(habit.ValueOf(now))}，超出该排放口以往数日间的起伏",
+                    + $"中位水平由{course.Format(habit.ValueOf(was))}变为{course.Format(habit.ValueOf(now))}，超出该排放口以往数日间的起伏",
                 side < 0
             ) with
             {
-                FellTo = side < 0 ? Robust.Kept(habit.ValueOf(now)) : null,
+                FellTo = side < 0 ? Robust.ToStoredDecimal(habit.ValueOf(now)) : null,
             };
         }
         return hit;
     }
 
     // Steps that last or have ended on the judged day, and slopes that take some days to reach their level.
-    private IEnumerable<(int From, int Until, int Slope)> Shapes(int side, int min)
+    private IEnumerable<(int From, int Until, int Slope)> ListCandidateShapes(int side, int min)
     {
         var end = errors.Length;
         for (var from = baseline.Learnt; from <= end - min; from++)
@@ -115,8 +115,8 @@ internal sealed class LastingShift
         var (product, square, steps) = (0.0, 0.0, 0.0);
         for (var at = from; at < errors.Length; at++)
         {
-            steps += echo[at - from] - (at - from >= slope ? echo[at - from - slope] : 0);
-            var shape = steps / slope - (at >= until ? echo[at - until] : 0);
+            steps += stepResponse[at - from] - (at - from >= slope ? stepResponse[at - from - slope] : 0);
+            var shape = steps / slope - (at >= until ? stepResponse[at - until] : 0);
             (product, square) = (product + shape * errors[at], square + shape * shape);
         }
         return (product / square, noise / Math.Sqrt(square));

@@ -39,6 +39,6 @@ public sealed record AnomalyCause(string Code, string Name, AnomalyKind Kind, IR
         )
         {
             Ask = node.Text("ask"),
-            ClueAfterHours = node.WholeOr("clue_after_hours"),
+            ClueAfterHours = node.IntegerOr("clue_after_hours"),
         };
 }

@@ -4,18 +4,18 @@ namespace Qingjian.Judgement.Patterns.Scoring;
 internal static class Circumstances
 {
     private const int HoursBefore = 14 * 24;
-    private const double High = 0.95;
+    private const double HighQuantile = 0.95;
 
-    internal static PatternHit Of(PatternHit hit, Course? course, PatternRule rule)
+    internal static PatternHit AddTo(PatternHit hit, Course? course, PatternRule rule)
     {
         // pH is limited on both sides.
         if (rule.Scoring is null || course is null or { Factor: Course.Acidity })
             return hit with { Falls = null, FellTo = null };
-        if (hit is { Falls: true, FellTo: null } && Robust.Quantile(course.Between(course.At(hit.From), course.At(hit.To)), 0.5) is >= 0 and var level)
-            hit = hit with { FellTo = Robust.Kept(level) };
+        if (hit is { Falls: true, FellTo: null } && Robust.Quantile(course.Between(course.IndexOf(hit.From), course.IndexOf(hit.To)), 0.5) is >= 0 and var level)
+            hit = hit with { FellTo = Robust.ToStoredDecimal(level) };
         if (course.Series.Limit is not (> 0 and var limit))
             return hit;
-        var high = Robust.Quantile(course.Between(course.At(hit.From) - HoursBefore, course.At(hit.From)), High);
-        return high >= 0 ? hit with { Nearness = Robust.Kept(high / (double)limit) } : hit;
+        var high = Robust.Quantile(course.Between(course.IndexOf(hit.From) - HoursBefore, course.IndexOf(hit.From)), HighQuantile);
+        return high >= 0 ? hit with { Nearness = Robust.ToStoredDecimal(high / (double)limit) } : hit;
     }
 }

@@ -16,7 +16,7 @@ public sealed record ScoredMatter(AnomalyCause Cause, decimal Score, bool MayBeC
 public static class ScoreMatters
 {
     // Caps weight × score, because a product of 1 would be infinite evidence, to which nothing could be added.
-    private const double Surest = 0.9999;
+    private const double MaxHitScore = 0.9999;
 
     /// <summary>The matters of an outlet, the gravest first. A version without causes gives one matter with its combined score.</summary>
     /// <param name="hits">Of one outlet, day by day or grown together. Those that ended before the days of a score are left out.</param>
@@ -31,8 +31,8 @@ public static class ScoreMatters
                 .GroupBy(hit => rule.CauseOf(hit.Code))
                 .Select(same =>
                     rule.Scoring is { } scoring
-                        ? Matter(same.Key, [.. same], since, rule, scoring, withDoubts: true)
-                        : new(same.Key, Math.Round(rule.Combined(same), 4), true, [], [.. same])
+                        ? ScoreMatter(same.Key, [.. same], since, rule, scoring, withDoubts: true)
+                        : new(same.Key, Math.Round(rule.CombineHits(same), 4), true, [], [.. same])
                 )
                 .OrderByDescending(matter => matter.Score)
                 .ThenBy(matter => matter.Cause.Code, StringComparer.Ordinal),
@@ -40,21 +40,21 @@ public static class ScoreMatters
     }
 
     // Evidence adds up within a factor. Of several factors the gravest counts, because one change of the process moves them all.
-    private static ScoredMatter Matter(AnomalyCause cause, List<PatternHit> hits, DateTime since, PatternRule rule, MatterScoring scoring, bool withDoubts)
+    private static ScoredMatter ScoreMatter(AnomalyCause cause, List<PatternHit> hits, DateTime since, PatternRule rule, MatterScoring scoring, bool withDoubts)
     {
         var joined = FindPatterns
-            .Joined(hits)
+            .MergeTouching(hits)
             .FindAll(hit => withDoubts || hit.Doubt is null)
             .ConvertAll(hit => hit.From < since ? hit with { From = since } : hit);
         var (gravest, evidence, mayBeClue) = joined
             .Select(hit => hit.Factor)
             .Distinct()
             .Select(factor => joined.FindAll(hit => hit.Factor == factor || hit.Factor.Length == 0))
-            .Select(own =>
+            .Select(factorHits =>
                 (
-                    Hits: own,
-                    Evidence: own.GroupBy(hit => hit.Code).Sum(same => Evidence([.. same], rule.Find(same.Key)?.Weight ?? 0m, scoring)),
-                    MayBeClue: cause.Kind == AnomalyKind.Tampering || Hours(own) >= cause.ClueAfterHours
+                    Hits: factorHits,
+                    Evidence: factorHits.GroupBy(hit => hit.Code).Sum(same => Evidence([.. same], rule.Find(same.Key)?.Weight ?? 0m, scoring)),
+                    MayBeClue: cause.Kind == AnomalyKind.Tampering || CountHours(factorHits) >= cause.ClueAfterHours
                 )
             )
             .MaxBy(each => (each.MayBeClue, each.Evidence));
@@ -62,16 +62,16 @@ public static class ScoreMatters
         if (
             doubt is not null
             && joined.Exists(hit => hit.Doubt is null)
-            && Matter(cause, hits, since, rule, scoring, withDoubts: false) is var firm
-            && firm.IsClue(rule)
+            && ScoreMatter(cause, hits, since, rule, scoring, withDoubts: false) is var withoutDoubts
+            && withoutDoubts.IsClue(rule)
         )
-            return firm;
+            return withoutDoubts;
         mayBeClue &= doubt is null;
-        var reasons = Reasons(cause, gravest, mayBeClue, scoring).ToList();
+        var reasons = DescribeReasons(cause, gravest, mayBeClue, scoring).ToList();
         // The duration leaves out what lies before the days of a score.
         if (hits.Exists(hit => hit.From < since))
             reasons[0] = $"近{rule.ScoreDays}天内{reasons[0]}";
-        return new(cause, Robust.Kept(1 - Math.Exp(-evidence)), mayBeClue, reasons, hits);
+        return new(cause, Robust.ToStoredDecimal(1 - Math.Exp(-evidence)), mayBeClue, reasons, hits);
     }
 
     // A single hit of one day gives the score weight × score. Each further day adds a share of what its own hit gives.
@@ -89,20 +89,20 @@ public static class ScoreMatters
         var times = hit.Falls == false ? scoring.Rise : 1m + (scoring.AtLimit - 1m) * near;
         if (scoring.OperatingChecks.Contains(hit.Code) && Course.IsOperating(hit.Factor))
             times *= scoring.Operating;
-        return -Math.Log(1 - Math.Min((double)(weight * hit.Score), Surest)) * (double)times;
+        return -Math.Log(1 - Math.Min((double)(weight * hit.Score), MaxHitScore)) * (double)times;
     }
 
     // Some hours across a midnight are one day, not two.
     private static IEnumerable<DateTime> DaysOf(PatternHit hit) =>
         Enumerable.Range(0, Math.Max(1, (int)Math.Round((hit.To - hit.From).TotalDays))).Select(back => hit.To.AddTicks(-1).Date.AddDays(-back));
 
-    private static List<PatternHit> Stretches(List<PatternHit> hits) => FindPatterns.Joined(hits.Select(hit => hit with { Code = "", Factor = "" }));
+    private static List<PatternHit> MergeStretches(List<PatternHit> hits) => FindPatterns.MergeTouching(hits.Select(hit => hit with { Code = "", Factor = "" }));
 
-    private static int Hours(List<PatternHit> hits) => (int)Math.Ceiling(Stretches(hits).Sum(hit => (hit.To - hit.From).TotalHours));
+    private static int CountHours(List<PatternHit> hits) => (int)Math.Ceiling(MergeStretches(hits).Sum(hit => (hit.To - hit.From).TotalHours));
 
-    private static IEnumerable<string> Reasons(AnomalyCause cause, List<PatternHit> hits, bool mayBeClue, MatterScoring scoring)
+    private static IEnumerable<string> DescribeReasons(AnomalyCause cause, List<PatternHit> hits, bool mayBeClue, MatterScoring scoring)
     {
-        var (times, hours) = (Stretches(hits).Count, Hours(hits));
+        var (times, hours) = (MergeStretches(hits).Count, CountHours(hits));
         var length = hours < 48 ? $"{Math.Max(1, hours)}小时" : $"{hours / 24}天";
         yield return times > 1 ? $"反复出现{times}次，累计{length}" : $"持续{length}";
         if (hits.DistinctBy(hit => hit.Code).Count() is > 1 and var checks)

@@ -35,7 +35,7 @@ public sealed record BesideCurve(
             node.Number("standstill_share"),
             [.. node.Texts("despite_standstill")],
             [.. node.Texts("wavering_factors")],
-            node.Whole("own_falls"),
+            node.Integer("own_falls"),
             node.Number("witness_change"),
             node.Number("witness_oxygen")
         );
@@ -47,44 +47,44 @@ internal sealed class Witnesses(IReadOnlyList<FactorSeries> factors, HashSet<Dat
     private const int DaysBefore = 14,
         MinHours = 48;
 
-    private const double Low = 0.25,
-        Lowest = 0.02,
-        LikeLoad = 0.1;
+    private const double LowQuantile = 0.25,
+        LowestQuantile = 0.02,
+        LoadTolerance = 0.1;
 
-    internal HitDoubt? DoubtOf(PatternHit hit)
+    internal HitDoubt? FindDoubt(PatternHit hit)
     {
         if (rule is not { Beside: { } beside, Learning.Days: var days })
             return null;
         if (!beside.DespiteStandstill.Contains(hit.Code) && 2 * stopped.Count(hour => hour >= hit.From && hour < hit.To) > (hit.To - hit.From).TotalHours)
             return HitDoubt.Standstill;
-        if (hit.Falls != true || !Course.IsPollutant(hit.Factor) || Signal.Of(factors, hit.Factor).FirstOrDefault() is not { } own)
+        if (hit.Falls != true || !Course.IsPollutant(hit.Factor) || Signal.Extract(factors, hit.Factor).FirstOrDefault() is not { } ownSignal)
             return null;
-        var (since, level) = (hit.From.AddDays(-days), Robust.Quantile(Running(own, hit.From, hit.To), Low));
-        var past = Running(own, since, hit.From);
-        var lows = past.Chunk(24).Select(day => Robust.Quantile(day, Low) <= level).ToList();
+        var (since, level) = (hit.From.AddDays(-days), Robust.Quantile(ValuesWhileRunning(ownSignal, hit.From, hit.To), LowQuantile));
+        var past = ValuesWhileRunning(ownSignal, since, hit.From);
+        var lows = past.Chunk(24).Select(day => Robust.Quantile(day, LowQuantile) <= level).ToList();
         var wavers = beside.Wavering.Contains(hit.Factor) || lows.Where((low, day) => low && (day == 0 || !lows[day - 1])).Count() >= beside.OwnFalls;
         return wavers && !IsWitnessed() ? HitDoubt.NoWitness : null;
 
         bool IsWitnessed() =>
-            Signal.Of(factors, Course.Oxygen, hour => hour.Oxygen).Any(oxygen => During(oxygen) - Before(oxygen) >= (double)beside.OxygenRise)
+            Signal.Extract(factors, Course.Oxygen, hour => hour.Oxygen).Any(oxygen => MedianDuring(oxygen) - MedianBefore(oxygen) >= (double)beside.OxygenRise)
             || factors
                 .Where(series => series.Factor != hit.Factor && Course.IsPollutant(series.Factor))
-                .SelectMany(series => Signal.Of(factors, series.Factor))
-                .Concat(Signal.Of(factors, null, hour => hour.Power))
-                .Any(other => During(other) < (1 - (double)beside.WitnessChange) * Before(other))
-            || Standstill.Loads(factors).Exists(NeverAsLowAt);
+                .SelectMany(series => Signal.Extract(factors, series.Factor))
+                .Concat(Signal.Extract(factors, null, hour => hour.Power))
+                .Any(other => MedianDuring(other) < (1 - (double)beside.WitnessChange) * MedianBefore(other))
+            || Standstill.LoadSignals(factors).Exists(IsUnusuallyLowFor);
 
-        bool NeverAsLowAt(Signal load)
+        bool IsUnusuallyLowFor(Signal load)
         {
-            var now = During(load);
-            double[] alike = [.. past.Zip(load.Between(since, hit.From), (value, then) => Math.Abs(then - now) <= LikeLoad * now ? value : double.NaN)];
-            return Robust.Known(alike) >= MinHours && level < Robust.Quantile(alike, Lowest);
+            var now = MedianDuring(load);
+            double[] atSimilarLoad = [.. past.Zip(load.Between(since, hit.From), (value, then) => Math.Abs(then - now) <= LoadTolerance * now ? value : double.NaN)];
+            return Robust.CountKnown(atSimilarLoad) >= MinHours && level < Robust.Quantile(atSimilarLoad, LowestQuantile);
         }
 
-        double During(Signal signal) => Robust.Median(Running(signal, hit.From, hit.To));
-        double Before(Signal signal) => Robust.Median(Running(signal, hit.From.AddDays(-DaysBefore), hit.From));
+        double MedianDuring(Signal signal) => Robust.Median(ValuesWhileRunning(signal, hit.From, hit.To));
+        double MedianBefore(Signal signal) => Robust.Median(ValuesWhileRunning(signal, hit.From.AddDays(-DaysBefore), hit.From));
     }
 
-    private double[] Running(Signal signal, DateTime from, DateTime until) =>
+    private double[] ValuesWhileRunning(Signal signal, DateTime from, DateTime until) =>
         [.. signal.Between(from, until).Select((value, hour) => stopped.Contains(from.AddHours(hour)) ? double.NaN : value)];
 }

@@ -5,12 +5,12 @@ namespace Qingjian.Judgement.Proofreading.Checks;
 /// <summary>A tier of the catalogue that a paper may mean.</summary>
 internal sealed record MeantTier(Cause Row, FineTier Tier)
 {
-    public IReadOnlyList<Citation> Penalty { get; } = CitationMatching.Places(Tier.Penalty ?? Row.PenaltyArticle);
+    public IReadOnlyList<Citation> Penalty { get; } = CitationMatching.ParsePlaces(Tier.Penalty ?? Row.PenaltyArticle);
 
-    public IReadOnlyList<Citation> Duty { get; } = CitationMatching.Places(Tier.Duty ?? Row.LawArticle);
+    public IReadOnlyList<Citation> Duty { get; } = CitationMatching.ParsePlaces(Tier.Duty ?? Row.LawArticle);
 
     /// <summary>The article that fines the responsible persons, where it is another.</summary>
-    public IReadOnlyList<Citation> OfPersons { get; } = CitationMatching.Places(Tier.Persons?.Penalty);
+    public IReadOnlyList<Citation> OfPersons { get; } = CitationMatching.ParsePlaces(Tier.Persons?.Penalty);
 }
 
 /// <summary>One violation of a paper with the rows of the catalogue that its articles point to.</summary>
@@ -18,7 +18,7 @@ internal sealed class ChargeInLaw
 {
     public ChargeInLaw(Proof proof, ReadCharge read)
     {
-        (Read, Duty, Penalty) = (read, CitationMatching.Places(read.Duty), CitationMatching.Places(read.Penalty));
+        (Read, Duty, Penalty) = (read, CitationMatching.ParsePlaces(read.Duty), CitationMatching.ParsePlaces(read.Penalty));
         ActOn = read.ActOn ?? proof.Reading.FoundOn;
         ActInDoubt = read is { ActOn: not null, ActInferred: true };
         var laws = Penalty.Select(place => place.Law).Distinct().ToList();
@@ -35,14 +35,14 @@ internal sealed class ChargeInLaw
         );
         OfLaws = EarlierWording is null ? tiers : [];
         OfArticles = OfLaws.FindAll(each => each.Penalty.Concat(each.OfPersons).Any(place => Penalty.Any(place.SameArticle)));
-        OfPlaces = Narrowed(
+        OfPlaces = FilterByFirstMatch(
             OfArticles,
             each => Penalty.Any(each.Penalty[0].Agrees) || each.OfPersons.Any(place => Penalty.Any(place.Agrees)),
             each => each.Penalty.Any(place => Penalty.Any(place.Agrees))
         );
         // One article fines noise far lower than water and air, under the same duty.
-        OfPlaces = Narrowed(OfPlaces, each => each.Row.Element != "noise" || proof.Text.Has("噪声"));
-        Meant = Narrowed(OfPlaces, each => each.Duty.Any(place => Duty.Any(place.Agrees)), each => each.Duty.Any(place => Duty.Any(place.SameArticle)));
+        OfPlaces = FilterByFirstMatch(OfPlaces, each => each.Row.Element != "noise" || proof.Text.Has("噪声"));
+        Meant = FilterByFirstMatch(OfPlaces, each => each.Duty.Any(place => Duty.Any(place.Agrees)), each => each.Duty.Any(place => Duty.Any(place.SameArticle)));
     }
 
     public ReadCharge Read { get; }
@@ -71,6 +71,6 @@ internal sealed class ChargeInLaw
     public List<MeantTier> Meant { get; }
 
     // Returns the tiers that pass the first test that any tier passes; all tiers if no test matches.
-    private static List<MeantTier> Narrowed(List<MeantTier> all, params Predicate<MeantTier>[] tests) =>
+    private static List<MeantTier> FilterByFirstMatch(List<MeantTier> all, params Predicate<MeantTier>[] tests) =>
         tests.Select(all.FindAll).FirstOrDefault(some => some.Count > 0) ?? all;
 }

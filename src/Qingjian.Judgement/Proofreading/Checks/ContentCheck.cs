@@ -30,27 +30,27 @@ internal static class ContentCheck
                 $"lacks-{part.Code}",
                 part.Grade,
                 $"没有读到{part.What}",
-                $"文书应当写明{part.What}。文中已经写了的，{Proof.Correct}。"
+                $"文书应当写明{part.What}。文中已经写了的，{Proof.FillInHint}。"
             );
-            proof.Lacks(finding with { Quotes = part.Item == 0 ? [] : [proof.Quote(article)] }, part.At, part.What);
+            proof.AddMissing(finding with { Quotes = part.Item == 0 ? [] : [proof.Quote(article)] }, part.At, part.What);
         }
         if (scan.BreaksOff)
             proof.Add(
                 new("breaks-off", FindingGrade.Doubt, "文书不完整", "没有读到结尾和落款，所以没有核对缺项。请上传完整的文书。")
                 {
-                    Gap = new(proof.Text.Behind(proof.Text.Plain.Length), "此处缺结尾"),
+                    Gap = new(proof.Text.ToOriginalPosition(proof.Text.Plain.Length), "此处缺结尾"),
                 }
             );
         else if (!Array.Exists(parts, part => part.Lacking))
-            proof.Compared("当事人、文号、机关和日期是否写明");
-        Codes(proof);
-        proof.Unchecked("证据是否充分、合法", "文书里只有证据的名称，请查案卷中的笔录、报告和照片");
-        proof.Unchecked("事实与所引条款是否相符", "系统只核对条款之间的关系，不判断事实，请对照条文阅读");
-        proof.Unchecked("是否符合裁量基准", "裁量情节要由证据认定，请按案卷在“法规与裁量”里重新计算");
-        proof.Unchecked("审批、盖章和送达", "文字上看不出法制审核、集体讨论、印章和送达，请查案卷");
+            proof.AddCompared("当事人、文号、机关和日期是否写明");
+        CheckIdentifiers(proof);
+        proof.AddUnchecked("证据是否充分、合法", "文书里只有证据的名称，请查案卷中的笔录、报告和照片");
+        proof.AddUnchecked("事实与所引条款是否相符", "系统只核对条款之间的关系，不判断事实，请对照条文阅读");
+        proof.AddUnchecked("是否符合裁量基准", "裁量情节要由证据认定，请按案卷在“法规与裁量”里重新计算");
+        proof.AddUnchecked("审批、盖章和送达", "文字上看不出法制审核、集体讨论、印章和送达，请查案卷");
     }
 
-    private static void Codes(Proof proof)
+    private static void CheckIdentifiers(Proof proof)
     {
         if (proof.Reading.CreditCode is { } code)
             if (CreditCode.Read(code).Fault() is { } fault)
@@ -62,7 +62,7 @@ internal static class ContentCheck
                     }
                 );
             else
-                proof.Compared("统一社会信用代码的校验码");
+                proof.AddCompared("统一社会信用代码的校验码");
         var mistyped = PaperHead
             .IdentityNumbers(proof.Text)
             .Where(number => IdentityNumber.IsMistyped(CodeText.Normalise(number.Value, out _)))

@@ -5,35 +5,35 @@ namespace Qingjian.Judgement.Proofreading.Checks;
 /// <summary>Checks the order of a paper's days, and counts the party's window, the time for the decision and the limitation by the deadline table.</summary>
 internal static class DayCheck
 {
-    private const string Window = "申辩期满后才作出决定";
-    private const string Duration = "立案到决定的期限";
-    private const string Barred = "追责期限";
+    private const string WindowCheckName = "申辩期满后才作出决定";
+    private const string DurationCheckName = "立案到决定的期限";
+    private const string LimitationCheckName = "追责期限";
 
     public static void Run(Proof proof)
     {
         foreach (var day in proof.Scan.Days.Impossible.Take(5))
             proof.Add(new("day-impossible", FindingGrade.Defect, "日期不存在", $"没有“{day.Value}”这一天。") { Marks = [proof.Mark(day)] });
-        if (!InOrder(proof))
+        if (!CheckOrder(proof))
             return;
         if (proof.IsDecision)
         {
-            PartyWindow(proof);
-            TimeToDecide(proof);
+            CheckPartyWindow(proof);
+            CheckTimeToDecide(proof);
         }
         foreach (var charge in proof.Reading.Charges)
-            Limit(proof, charge);
+            CheckLimitation(proof, charge);
     }
 
-    private static bool InOrder(Proof proof)
+    private static bool CheckOrder(Proof proof)
     {
         var reading = proof.Reading;
         (string Name, DateOnly? Day) act = ("行为终了", reading.Charges.Max(charge => charge.ActOn)),
             found = ("检查", reading.FoundOn),
             filed = ("立案", reading.FiledOn),
-            told = ("告知", reading.ToldOn),
+            notified = ("告知", reading.ToldOn),
             signed = ("落款", reading.SignedOn);
         // An act may go on after the inspection and the filing, and an inspection may follow the filing.
-        var pairs = new[] { (told, signed), (filed, signed), (found, signed), (act, signed), (filed, told), (found, told), (act, told) }
+        var pairs = new[] { (notified, signed), (filed, signed), (found, signed), (act, signed), (filed, notified), (found, notified), (act, notified) }
             .Where(pair => pair.Item1.Day is not null && pair.Item2.Day is not null)
             .ToList();
         var wrong = pairs.FindAll(pair => pair.Item1.Day > pair.Item2.Day);
@@ -41,74 +41,74 @@ internal static class DayCheck
             proof.Add(
                 new(
                     "days-out-of-order",
-                    (first, then) == (told, signed) ? FindingGrade.Grave : FindingGrade.Defect,
+                    (first, then) == (notified, signed) ? FindingGrade.Grave : FindingGrade.Defect,
                     "日期先后颠倒",
                     $"{first.Name}的日期（{BeijingTime.InChinese(first.Day!.Value)}）晚于{then.Name}的日期（{BeijingTime.InChinese(then.Day!.Value)}）。"
                         + "是笔误的应当补正，不是笔误的属于程序违法。"
                 )
                 {
                     Marks = [.. proof.Marks(first.Day), .. proof.Marks(then.Day)],
-                    Quotes = (first, then) == (told, signed) ? [proof.Quote($"{Proof.PenaltyLaw}第44条")] : [],
+                    Quotes = (first, then) == (notified, signed) ? [proof.Quote($"{Proof.PenaltyLaw}第44条")] : [],
                 }
             );
         if (wrong.Count > 0)
-            proof.Unchecked("各项期限", "日期先后颠倒，没有计算；请先在“读出的内容”里改正日期");
+            proof.AddUnchecked("各项期限", "日期先后颠倒，没有计算；请先在“读出的内容”里改正日期");
         else if (pairs.Count > 0)
-            proof.Compared("日期的先后");
+            proof.AddCompared("日期的先后");
         return wrong.Count == 0;
     }
 
-    private static void PartyWindow(Proof proof)
+    private static void CheckPartyWindow(Proof proof)
     {
         var reading = proof.Reading;
-        if (reading is not { ToldOn: { } told, SignedOn: { } signed })
+        if (reading is not { ToldOn: { } notified, SignedOn: { } signed })
         {
-            proof.Unchecked(Window, $"没有读到告知书送达或者作出决定的日期，请查送达回证，并{Proof.Correct[1..]}");
+            proof.AddUnchecked(WindowCheckName, $"没有读到告知书送达或者作出决定的日期，请查送达回证，并{Proof.FillInHint[1..]}");
             return;
         }
         // Before the present 处罚办法 only the time to ask for a hearing was set by national law.
         var key =
-            proof.Limits.Rule.HoldsOn(told) ? "statement"
+            proof.Limits.Rule.HoldsOn(notified) ? "statement"
             : reading.HearingTold && proof.UnderPresentProcedure ? "hearing_request"
             : null;
-        if (key is null || proof.Book.Deadlines.Compute(new(key, told)) is not DeadlineAnswer.Known(var deadline))
-            proof.Unchecked(
-                Window,
-                key is null ? "没有载入告知时的申辩期限，请对照告知书所写的期限" : $"没有载入{told.Year}年前后的工作日历，请管理员载入后重新核查"
+        if (key is null || proof.Book.Deadlines.Compute(new(key, notified)) is not DeadlineAnswer.Known(var deadline))
+            proof.AddUnchecked(
+                WindowCheckName,
+                key is null ? "没有载入告知时的申辩期限，请对照告知书所写的期限" : $"没有载入{notified.Year}年前后的工作日历，请管理员载入后重新核查"
             );
         else if (signed > deadline.End || reading.Answer == AnswerToNotice.Waived)
-            proof.Compared(signed > deadline.End ? Window : "期满前作出决定，文中写有当事人放弃");
+            proof.AddCompared(signed > deadline.End ? WindowCheckName : "期满前作出决定，文中写有当事人放弃");
         else
         {
             var silent = reading.Answer == AnswerToNotice.Silent;
-            var said =
+            var deadlineText =
                 $"期限到{BeijingTime.InChinese(deadline.End)}才届满{(deadline.Provisional ? "（按暂定日历）" : "")}，决定作于{BeijingTime.InChinese(signed)}";
             proof.Add(
                 new(
                     "window-open",
                     silent && !deadline.Provisional ? FindingGrade.Grave : FindingGrade.Doubt,
                     "申辩期未满即作出决定",
-                    silent ? $"{said}，文中未写当事人明确放弃。" : $"{said}。当事人已经申辩，请查案卷中是否放弃了其余的期限和听证。"
+                    silent ? $"{deadlineText}，文中未写当事人明确放弃。" : $"{deadlineText}。当事人已经申辩，请查案卷中是否放弃了其余的期限和听证。"
                 )
                 {
                     Marks = proof.Marks(nameof(PaperReading.ToldOn), nameof(PaperReading.SignedOn)),
                     Quotes = [proof.Quote(deadline.Rule, "日内")],
-                    Days = Counted(proof.Book.Calendar, told, signed, deadline.End),
+                    Days = ListCountedDays(proof.Book.Calendar, notified, signed, deadline.End),
                 }
             );
         }
     }
 
-    private static List<DayInCount> Counted(WorkCalendar calendar, DateOnly told, DateOnly signed, DateOnly end)
+    private static List<DayInCount> ListCountedDays(WorkCalendar calendar, DateOnly notified, DateOnly signed, DateOnly end)
     {
         var (days, count) = (new List<DayInCount>(), 0);
-        for (var day = told; day <= end; day = day.AddDays(1))
+        for (var day = notified; day <= end; day = day.AddDays(1))
         {
-            var kind = calendar.On(day);
-            var counts = day > told && kind?.IsWorkday == true;
+            var kind = calendar.FindDay(day);
+            var counts = day > notified && kind?.IsWorkday == true;
             string?[] notes =
             [
-                day == told ? "送达"
+                day == notified ? "送达"
                 : counts ? null
                 : kind?.Name,
                 day == signed ? "决定" : null,
@@ -119,12 +119,12 @@ internal static class DayCheck
         return days;
     }
 
-    private static void TimeToDecide(Proof proof)
+    private static void CheckTimeToDecide(Proof proof)
     {
         if (proof.Reading is not { FiledOn: { } filed, SignedOn: { } signed })
-            proof.Unchecked(Duration, $"没有读到立案或者作出决定的日期，请查立案审批表，并{Proof.Correct[1..]}");
+            proof.AddUnchecked(DurationCheckName, $"没有读到立案或者作出决定的日期，请查立案审批表，并{Proof.FillInHint[1..]}");
         else if (!proof.UnderPresentProcedure)
-            proof.Unchecked(Duration, "没有载入当时的办案期限，请对照当时的规定");
+            proof.AddUnchecked(DurationCheckName, "没有载入当时的办案期限，请对照当时的规定");
         else if (LastDay(proof, "decision", filed) is var (rule, end) && signed > end)
             proof.Add(
                 new(
@@ -139,15 +139,15 @@ internal static class DayCheck
                 }
             );
         else
-            proof.Compared(Duration);
+            proof.AddCompared(DurationCheckName);
     }
 
-    private static void Limit(Proof proof, ReadCharge charge)
+    private static void CheckLimitation(Proof proof, ReadCharge charge)
     {
         var reading = proof.Reading;
         if ((charge.ActOn ?? reading.FoundOn) is not { } act)
         {
-            proof.Unchecked(Barred, $"没有读到行为终了的日期，{Proof.Correct}");
+            proof.AddUnchecked(LimitationCheckName, $"没有读到行为终了的日期，{Proof.FillInHint}");
             return;
         }
         var found = reading.FoundOn ?? reading.FiledOn ?? reading.ToldOn ?? proof.Day;
@@ -155,14 +155,14 @@ internal static class DayCheck
         if (found <= end)
         {
             if (charge.ActOn is not null)
-                proof.Compared(Barred);
+                proof.AddCompared(LimitationCheckName);
             else
-                proof.Unchecked(Barred, "文中只有检查的日期，按检查时行为仍在继续处理；行为早已终了的，请补上终了的日期");
+                proof.AddUnchecked(LimitationCheckName, "文中只有检查的日期，按检查时行为仍在继续处理；行为早已终了的，请补上终了的日期");
             return;
         }
         var (longer, latest) = LastDay(proof, Limitation.KeyFor(proof.Catalogue, act, true, true), act);
         var certain = reading.FoundOn is not null && !charge.ActInferred && found > latest;
-        var unless = certain
+        var caveat = certain
             ? ""
             : $"请查案卷：行为是否持续到更晚，是否更早已被发现{(found > latest ? "" : $"，是否因危害后果适用{longer.LimitInChinese}的期限")}。";
         proof.Add(
@@ -170,7 +170,7 @@ internal static class DayCheck
                 "time-barred",
                 certain ? FindingGrade.Grave : FindingGrade.Doubt,
                 certain ? "超过追责期限" : "可能超过追责期限",
-                $"行为终了于{BeijingTime.InChinese(act)}，到{BeijingTime.InChinese(found)}已经超过{(found > latest ? longer : rule).LimitInChinese}。{unless}"
+                $"行为终了于{BeijingTime.InChinese(act)}，到{BeijingTime.InChinese(found)}已经超过{(found > latest ? longer : rule).LimitInChinese}。{caveat}"
             )
             {
                 Marks = [.. proof.Marks(act), .. proof.Marks(found)],

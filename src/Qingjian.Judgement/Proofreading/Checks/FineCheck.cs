@@ -9,29 +9,29 @@ internal static partial class FineCheck
     private const string Point = "罚款是否在法定幅度内";
 
     [GeneratedRegex("一档|逾期[未不仍]|拒不|情节严重|情节特别严重|造成[^,。]{0,10}(?:后果|事故|污染|破坏)")]
-    private static partial Regex Aggravating { get; }
+    private static partial Regex AggravatingWords { get; }
 
     public static void Run(Proof proof, List<ChargeInLaw> charges)
     {
-        Capitals(proof);
+        CheckCapitals(proof);
         var reading = proof.Reading;
-        var own = charges.FindAll(charge => charge.Read.Fine is not null);
-        Sum(proof, reading.Parts.Count > 0 ? reading.Parts : own.ConvertAll(charge => charge.Read.Fine!.Value));
+        var chargesWithFine = charges.FindAll(charge => charge.Read.Fine is not null);
+        CheckSum(proof, reading.Parts.Count > 0 ? reading.Parts : chargesWithFine.ConvertAll(charge => charge.Read.Fine!.Value));
         if (reading.Daily)
-            proof.Unchecked(Point, "按日连续处罚的数额取决于原处罚和计罚日数，请对照原处罚决定书和复查记录");
-        else if (own.Count > 0 && reading.Parts.Count == 0)
-            own.ForEach(charge => Range(proof, charge.Read.Fine!.Value, [charge], several: false));
+            proof.AddUnchecked(Point, "按日连续处罚的数额取决于原处罚和计罚日数，请对照原处罚决定书和复查记录");
+        else if (chargesWithFine.Count > 0 && reading.Parts.Count == 0)
+            chargesWithFine.ForEach(charge => CheckRange(proof, charge.Read.Fine!.Value, [charge], several: false));
         else if (reading.Parts.Count > 0)
             foreach (var part in reading.Parts)
-                Range(proof, part, charges, several: false);
+                CheckRange(proof, part, charges, several: false);
         else if (reading.Fine is { } fine)
-            Range(proof, fine, charges, several: charges.SelectMany(charge => charge.Duty).DistinctBy(place => (place.Law, place.Article)).Count() > 1);
+            CheckRange(proof, fine, charges, several: charges.SelectMany(charge => charge.Duty).DistinctBy(place => (place.Law, place.Article)).Count() > 1);
         else if (reading.Others.Count == 0)
-            proof.Unchecked(Point, $"没有读到罚款数额，{Proof.Correct}");
+            proof.AddUnchecked(Point, $"没有读到罚款数额，{Proof.FillInHint}");
     }
 
     /// <summary>The kinds that the party may be. A name does not tell a company from its branch for certain.</summary>
-    public static PartyForm[] Forms(PaperReading reading) =>
+    public static PartyForm[] PossiblePartyForms(PaperReading reading) =>
         reading.Form switch
         {
             null => Enum.GetValues<PartyForm>(),
@@ -39,28 +39,28 @@ internal static partial class FineCheck
             { } form => [form],
         };
 
-    private static void Capitals(Proof proof)
+    private static void CheckCapitals(Proof proof)
     {
-        var twice = proof.Scan.Amounts.FindAll(each => each.Value.InWords is not null);
-        var differing = twice.FindAll(each => each.Value.InWords != each.Value.Yuan);
+        var writtenTwice = proof.Scan.Amounts.FindAll(each => each.Value.InWords is not null);
+        var differing = writtenTwice.FindAll(each => each.Value.InWords != each.Value.Yuan);
         foreach (var each in differing.Take(SecondReader.MaxCharges))
             proof.Add(
                 new(
                     "capitals-differ",
                     each.Value.IsFine ? FindingGrade.Grave : FindingGrade.Defect,
                     "大写与小写金额不一致",
-                    $"小写是{Proof.Yuan(each.Value.Yuan)}，大写是{Proof.Yuan(each.Value.InWords!.Value)}。"
-                        + $"{Proof.Yuan(each.Value.Yuan)}应写作“{new Money(Math.Min(each.Value.Yuan, 999_999_999_999)).InCapitals()}”。"
+                    $"小写是{Proof.FormatYuan(each.Value.Yuan)}，大写是{Proof.FormatYuan(each.Value.InWords!.Value)}。"
+                        + $"{Proof.FormatYuan(each.Value.Yuan)}应写作“{new Money(Math.Min(each.Value.Yuan, 999_999_999_999)).InCapitals()}”。"
                 )
                 {
                     Marks = [proof.Mark(each)],
                 }
             );
-        if (twice.Count > 0 && differing.Count == 0)
-            proof.Compared("大写与小写金额");
+        if (writtenTwice.Count > 0 && differing.Count == 0)
+            proof.AddCompared("大写与小写金额");
     }
 
-    private static void Sum(Proof proof, IReadOnlyList<decimal> parts)
+    private static void CheckSum(Proof proof, IReadOnlyList<decimal> parts)
     {
         if (parts.Count < 2 || proof.Reading.Fine is not { } total)
             return;
@@ -69,14 +69,14 @@ internal static partial class FineCheck
             parts.Sum() == total
             || (parts.Max() == total && proof.Scan.Cited.Any(each => each.Places.Any(new Citation(Proof.PenaltyLaw, 29, null, null).SameArticle)))
         )
-            proof.Compared("各项罚款与合计");
+            proof.AddCompared("各项罚款与合计");
         else
             proof.Add(
                 new(
                     "sum-differs",
                     FindingGrade.Grave,
                     "各项罚款与合计不符",
-                    $"{string.Join("＋", parts.Select(Proof.Yuan))}＝{Proof.Yuan(parts.Sum())}，文中合计为{Proof.Yuan(total)}。"
+                    $"{string.Join("＋", parts.Select(Proof.FormatYuan))}＝{Proof.FormatYuan(parts.Sum())}，文中合计为{Proof.FormatYuan(total)}。"
                 )
                 {
                     Marks = proof.Marks(nameof(PaperReading.Fine)),
@@ -85,7 +85,7 @@ internal static partial class FineCheck
     }
 
     /// <param name="several">The fine may be the sum for several violations.</param>
-    private static void Range(Proof proof, decimal fine, List<ChargeInLaw> charges, bool several)
+    private static void CheckRange(Proof proof, decimal fine, List<ChargeInLaw> charges, bool several)
     {
         var ranges = RangesOf(proof, charges, charge => charge.Meant);
         var within = ranges.FindAll(each => each.Range is { } range && fine >= range.Min && !(fine > range.Max));
@@ -94,96 +94,96 @@ internal static partial class FineCheck
             && (
                 within.Exists(each => each.Tier.Tier.If is null)
                 || ranges.TrueForAll(each => each.Tier.Tier.If is not null)
-                || Aggravating.IsMatch(proof.Text.Plain)
+                || AggravatingWords.IsMatch(proof.Text.Plain)
             )
         )
-            proof.Compared(Point);
+            proof.AddCompared(Point);
         else if (within is [var harder, ..])
             proof.Add(
-                Finding(
+                BuildFinding(
                     proof,
                     fine,
                     harder,
                     "fine-aggravated",
                     FindingGrade.Doubt,
                     "罚款按加重的一档确定",
-                    $"{Proof.Yuan(fine)}只在“{harder.Tier.Tier.When}”时才可以适用（{harder.Terms.InWords()}），文中没有认定这一情形。"
+                    $"{Proof.FormatYuan(fine)}只在“{harder.Tier.Tier.When}”时才可以适用（{harder.Terms.InWords()}），文中没有认定这一情形。"
                 )
             );
         else if (ranges.Count == 0 || charges.Exists(charge => charge.Penalty.Count > 0 && charge.Meant.Count == 0))
-            proof.Unchecked(Point, "案由库里没有与所引罚则对应的罚款幅度，请对照原文");
+            proof.AddUnchecked(Point, "案由库里没有与所引罚则对应的罚款幅度，请对照原文");
         else if (ranges.Find(each => each.Range is null) is { } counted)
-            proof.Unchecked(Point, $"罚款按{counted.Terms.InWords()}计算；没有读到{counted.Terms.BaseName()}，{Proof.Correct}");
+            proof.AddUnchecked(Point, $"罚款按{counted.Terms.InWords()}计算；没有读到{counted.Terms.BaseName()}，{Proof.FillInHint}");
         else
-            Outside(proof, fine, charges, ranges, several);
+            ReportOutsideRange(proof, fine, charges, ranges, several);
     }
 
-    private static void Outside(Proof proof, decimal fine, List<ChargeInLaw> charges, List<Allowed> ranges, bool several)
+    private static void ReportOutsideRange(Proof proof, decimal fine, List<ChargeInLaw> charges, List<AllowedFine> ranges, bool several)
     {
         var nearest = ranges.MinBy(each => fine < each.Range!.Min ? each.Range.Min - fine : fine - each.Range.Max)!;
         var (range, terms) = (nearest.Range!, $"法定幅度是{nearest.Terms.InWords()}");
         // The same place of the law has another range for another duty, or the penalty rests on a law outside the catalogue as well.
-        var otherwise =
+        var mayFitOtherRange =
             RangesOf(proof, charges, charge => charge.OfPlaces).Exists(each => each.Range is not { } other || (fine >= other.Min && !(fine > other.Max)))
             || charges.Exists(charge => charge.Penalty.Any(place => !charge.OfLaws.Exists(each => each.Penalty[0].Law == place.Law)));
         if (fine < range.Min && proof.Reading.Mitigated)
             proof.Add(
-                Finding(
+                BuildFinding(
                     proof,
                     fine,
                     nearest,
                     "fine-mitigated",
                     FindingGrade.Doubt,
                     "减轻到法定下限以下",
-                    $"{terms}，文中减轻为{Proof.Yuan(fine)}。请查案卷中有无法定的减轻情节和相应的审批。",
+                    $"{terms}，文中减轻为{Proof.FormatYuan(fine)}。请查案卷中有无法定的减轻情节和相应的审批。",
                     $"{Proof.PenaltyLaw}第32条"
                 )
             );
         else if (fine < range.Min)
             proof.Add(
-                Finding(
+                BuildFinding(
                     proof,
                     fine,
                     nearest,
                     "fine-below",
-                    otherwise ? FindingGrade.Doubt : FindingGrade.Grave,
+                    mayFitOtherRange ? FindingGrade.Doubt : FindingGrade.Grave,
                     "罚款低于法定下限",
-                    $"{terms}。{Proof.Yuan(fine)}比下限少{Proof.Yuan(range.Min - fine)}，文中没有减轻处罚的理由。"
+                    $"{terms}。{Proof.FormatYuan(fine)}比下限少{Proof.FormatYuan(range.Min - fine)}，文中没有减轻处罚的理由。"
                 )
             );
         else
             proof.Add(
-                Finding(
+                BuildFinding(
                     proof,
                     fine,
                     nearest,
                     "fine-above",
-                    otherwise || several ? FindingGrade.Doubt : FindingGrade.Grave,
+                    mayFitOtherRange || several ? FindingGrade.Doubt : FindingGrade.Grave,
                     "罚款高于法定上限",
-                    $"{terms}。{Proof.Yuan(fine)}比上限多{Proof.Yuan(fine - range.Max!.Value)}。{(several ? "几项行为合并处罚的，应当写明各项的罚款。" : "")}"
+                    $"{terms}。{Proof.FormatYuan(fine)}比上限多{Proof.FormatYuan(fine - range.Max!.Value)}。{(several ? "几项行为合并处罚的，应当写明各项的罚款。" : "")}"
                 )
             );
     }
 
-    private static List<Allowed> RangesOf(Proof proof, List<ChargeInLaw> charges, Func<ChargeInLaw, List<MeantTier>> tiers)
+    private static List<AllowedFine> RangesOf(Proof proof, List<ChargeInLaw> charges, Func<ChargeInLaw, List<MeantTier>> tiers)
     {
-        var forms = Forms(proof.Reading);
+        var forms = PossiblePartyForms(proof.Reading);
         var persons = forms.Contains(PartyForm.NaturalPerson) || proof.Reading.Parts.Count > 0;
         return
         [
             .. from charge in charges
             from each in tiers(charge)
             from terms in new[] { forms.Any(each.Tier.Fits) ? each.Tier.Fine : null, persons ? each.Tier.Persons : null }.OfType<StatutoryFine>()
-            let range = terms.Range(charge.Read.Counted)
+            let range = terms.CalculateRange(charge.Read.Counted)
             // While the number of units is not known, only the lowest fine is.
-            select new Allowed(charge, each, terms, terms.UnitName() is not null && charge.Read.Counted is null ? range! with { Max = null } : range),
+            select new AllowedFine(charge, each, terms, terms.UnitName() is not null && charge.Read.Counted is null ? range! with { Max = null } : range),
         ];
     }
 
-    private static PaperFinding Finding(
+    private static PaperFinding BuildFinding(
         Proof proof,
         decimal fine,
-        Allowed allowed,
+        AllowedFine allowed,
         string code,
         FindingGrade grade,
         string title,
@@ -195,11 +195,11 @@ internal static partial class FineCheck
             Marks = [.. proof.Scan.Amounts.Where(each => each.Value.IsFine && each.Value.Yuan == fine).TakeLast(1).Select(proof.Mark)],
             Quotes =
             [
-                proof.Quote(allowed.Tier.Penalty[0], "以下", ArticleCheck.DayOf(proof, allowed.Charge, allowed.Tier.Penalty[0])),
+                proof.Quote(allowed.Tier.Penalty[0], "以下", ArticleCheck.WordingDayOf(proof, allowed.Charge, allowed.Tier.Penalty[0])),
                 .. article is null ? [] : new[] { proof.Quote(article) },
             ],
         };
 
     /// <param name="Range">Null while the base of the fine is not known.</param>
-    private sealed record Allowed(ChargeInLaw Charge, MeantTier Tier, StatutoryFine Terms, FineRange? Range);
+    private sealed record AllowedFine(ChargeInLaw Charge, MeantTier Tier, StatutoryFine Terms, FineRange? Range);
 }

@@ -11,9 +11,9 @@ internal static class HearingCheck
     public static void Run(Proof proof)
     {
         var (reading, at) = (proof.Reading, proof.IsDecision ? proof.Text.SentenceAt(proof.Scan.Operative.Start).Start : proof.Scan.Operative.End);
-        var stating = proof.Text.Sentences.LastOrDefault(each => each.Value.Contains("申辩", StringComparison.Ordinal) && each.Value.TrimEnd().EndsWith('。'));
-        if (proof.IsDecision && stating is null && reading.ToldOn is null && !proof.Text.Has("告知"))
-            proof.Lacks(
+        var statementSentence = proof.Text.Sentences.LastOrDefault(each => each.Value.Contains("申辩", StringComparison.Ordinal) && each.Value.TrimEnd().EndsWith('。'));
+        if (proof.IsDecision && statementSentence is null && reading.ToldOn is null && !proof.Text.Has("告知"))
+            proof.AddMissing(
                 new("notice-untold", FindingGrade.Doubt, "没有写事先告知的情况", "请查案卷中有无事先告知书和送达回证；没有告知的，不得作出处罚决定。")
                 {
                     Quotes = [proof.Quote($"{Proof.PenaltyLaw}第62条")],
@@ -21,8 +21,8 @@ internal static class HearingCheck
                 at,
                 "事先告知和陈述申辩的情况"
             );
-        else if (!proof.IsDecision && stating is null && reading.StateWithin is null)
-            proof.Lacks(
+        else if (!proof.IsDecision && statementSentence is null && reading.StateWithin is null)
+            proof.AddMissing(
                 new(
                     "statement-untold",
                     FindingGrade.Grave,
@@ -37,17 +37,17 @@ internal static class HearingCheck
             );
         else if (!proof.IsDecision)
         {
-            Time(proof, "statement", reading.StateWithin, nameof(PaperReading.StateWithin));
-            Time(proof, "hearing_request", reading.HearingWithin, nameof(PaperReading.HearingWithin));
+            CheckPeriod(proof, "statement", reading.StateWithin, nameof(PaperReading.StateWithin));
+            CheckPeriod(proof, "hearing_request", reading.HearingWithin, nameof(PaperReading.HearingWithin));
         }
-        Offer(proof, stating?.End ?? at, recited: stating is not null);
+        CheckHearingOffer(proof, statementSentence?.End ?? at, recited: statementSentence is not null);
     }
 
     // A longer time harms nobody.
-    private static void Time(Proof proof, string key, string? told, string field)
+    private static void CheckPeriod(Proof proof, string key, string? periodText, string field)
     {
         var rule = proof.Limits[key];
-        if (ToldPeriod.Read(told) is not { } period || !proof.Limits.Rule.HoldsOn(proof.Day))
+        if (ToldPeriod.Read(periodText) is not { } period || !proof.Limits.Rule.HoldsOn(proof.Day))
             return;
         if (period.Unit == rule.Unit && period.Count < rule.Limit)
             proof.Add(
@@ -58,20 +58,20 @@ internal static class HearingCheck
                 }
             );
         else
-            proof.Compared($"{rule.Name}的期限");
+            proof.AddCompared($"{rule.Name}的期限");
     }
 
-    private static void Offer(Proof proof, int at, bool recited)
+    private static void CheckHearingOffer(Proof proof, int at, bool recited)
     {
         var reading = proof.Reading;
         if (reading.HearingTold)
         {
-            proof.Compared(Point);
+            proof.AddCompared(Point);
             return;
         }
         if (proof.Book.HearingOn(proof.Division, proof.Day) is not { } area)
         {
-            proof.Unchecked(Point, "没有载入作出文书时的听证门槛，请对照当时的规定");
+            proof.AddUnchecked(Point, "没有载入作出文书时的听证门槛，请对照当时的规定");
             return;
         }
         var inclusive = area.IncludesFigure(proof.Book, proof.Day);
@@ -88,7 +88,7 @@ internal static class HearingCheck
         if (!grounds.Exist)
         {
             if (reading.Fine is not null || reading.Confiscated is not null)
-                proof.Compared(Point);
+                proof.AddCompared(Point);
             return;
         }
         var counted =
@@ -98,9 +98,9 @@ internal static class HearingCheck
         var why = grounds switch
         {
             { NamedKinds: [_, ..] kinds } => $"{string.Join('、', kinds)}属于应当告知听证权利的处罚",
-            { LargeFine: true } => $"{counted}罚款{Proof.Yuan(reading.Fine ?? parts.Max())}，达到{Proof.Yuan(threshold)}的听证门槛",
-            { LargeConfiscation: true } => $"{counted}没收违法所得{Proof.Yuan(reading.Confiscated!.Value)}，达到{Proof.Yuan(threshold)}的听证门槛",
-            _ => $"{string.Join('、', grounds.Kinds)}达到{Proof.Yuan(threshold)}或者属于其他较重的处罚的，应当告知听证权利",
+            { LargeFine: true } => $"{counted}罚款{Proof.FormatYuan(reading.Fine ?? parts.Max())}，达到{Proof.FormatYuan(threshold)}的听证门槛",
+            { LargeConfiscation: true } => $"{counted}没收违法所得{Proof.FormatYuan(reading.Confiscated!.Value)}，达到{Proof.FormatYuan(threshold)}的听证门槛",
+            _ => $"{string.Join('、', grounds.Kinds)}达到{Proof.FormatYuan(threshold)}或者属于其他较重的处罚的，应当告知听证权利",
         };
         var finding = new PaperFinding(
             "hearing-untold",
@@ -116,6 +116,6 @@ internal static class HearingCheck
                 ? [proof.Quote($"{Proof.PenaltyLaw}第63条第1款第1项", "听证"), proof.Quote($"{Proof.PenaltyRules}第89条第1款")]
                 : [proof.Quote($"{Proof.PenaltyRules}第46条")],
         };
-        proof.Lacks(finding, at, "听证权利");
+        proof.AddMissing(finding, at, "听证权利");
     }
 }

@@ -11,13 +11,13 @@ internal static partial class LawInForceCheck
     private static partial Regex Titles { get; }
 
     /// <summary>False where the penalty rests on such a law, so that its articles need no further check.</summary>
-    public static bool Passes(Proof proof, ChargeInLaw charge)
+    public static bool CheckCharge(Proof proof, ChargeInLaw charge)
     {
         var (passes, known) = (true, true);
         foreach (var law in charge.Duty.Concat(charge.Penalty).GroupBy(place => place.Law))
         {
             // A paper on an act that lasted across the change may name the duty under both laws.
-            var carries = charge.Penalty.Any(law.Contains) || charge.Duty.All(law.Contains);
+            var isDecisive = charge.Penalty.Any(law.Contains) || charge.Duty.All(law.Contains);
             var (repeal, first) = (proof.Shelf.RepealOf(law.Key), proof.Shelf.FirstDay(law.Key));
             if (first > proof.Day)
                 proof.Add(
@@ -36,52 +36,52 @@ internal static partial class LawInForceCheck
                 proof.Add(
                     new(
                         "law-repealed",
-                        carries ? FindingGrade.Grave : FindingGrade.Doubt,
+                        isDecisive ? FindingGrade.Grave : FindingGrade.Doubt,
                         "引用了已废止的法律",
                         $"《{law.Key}》自{BeijingTime.InChinese(repeal!.From)}起废止，"
-                            + $"而{(charge.Read.ActOn is null ? "检查发现" : "行为终了")}于{BeijingTime.InChinese(charge.ActOn!.Value)}。{Instead(proof, charge)}"
+                            + $"而{(charge.Read.ActOn is null ? "检查发现" : "行为终了")}于{BeijingTime.InChinese(charge.ActOn!.Value)}。{DescribeReplacement(proof, charge)}"
                     )
                     {
                         Marks = proof.Marks(law),
-                        Quotes = Repealing(proof, law.Key, repeal),
+                        Quotes = QuoteRepeal(proof, law.Key, repeal),
                     }
                 );
             else
             {
                 if (charge.ActOn is null && repeal?.From <= proof.Day)
-                    proof.Unchecked(Point, $"《{law.Key}》已经废止，只适用于此前的行为；没有读到行为的日期，{Proof.Correct}");
+                    proof.AddUnchecked(Point, $"《{law.Key}》已经废止，只适用于此前的行为；没有读到行为的日期，{Proof.FillInHint}");
                 known &= repeal is not null || first is not null || charge.OfLaws.Exists(each => each.Penalty[0].Law == law.Key);
                 continue;
             }
-            passes &= !carries;
+            passes &= !isDecisive;
         }
         if (passes && known && charge.Penalty.Count > 0 && charge.EarlierWording is null)
-            proof.Compared(Point);
+            proof.AddCompared(Point);
         return passes;
     }
 
     /// <summary>The article that repeals a law, without the other laws that it lists.</summary>
-    public static List<QuotedArticle> Repealing(Proof proof, string law, Repeal repeal) =>
+    public static List<QuotedArticle> QuoteRepeal(Proof proof, string law, Repeal repeal) =>
         repeal.By is not null && proof.Quote(repeal.By, on: repeal.From) is var quote
-            ? [quote with { Words = quote.Words is null ? null : Titles.Replace(quote.Words, list => Only(law, list.Value)) }]
+            ? [quote with { Words = quote.Words is null ? null : Titles.Replace(quote.Words, list => KeepOnlyTitle(law, list.Value)) }]
             : [];
 
     /// <summary>A sentence naming the articles that applied to the same act on its day, or a general hint where the catalogue does not say.</summary>
-    public static string Instead(Proof proof, ChargeInLaw charge)
+    public static string DescribeReplacement(Proof proof, ChargeInLaw charge)
     {
         var day = charge.ActOn!.Value;
         var rows = charge.Meant.Select(each => each.Row).Distinct().ToList();
         var later = proof
             .Catalogue.All.Where(next =>
-                next.HoldsOn(day) && next.Predecessors.Any(list => list.Rows.Any(old => rows.Exists(row => row.Key == old.WholeRow())))
+                next.HoldsOn(day) && next.Predecessors.Any(list => list.Rows.Any(old => rows.Exists(row => row.Key == old.GetRowKey())))
             )
             .ToList();
-        var own = later.FindAll(next => rows.Exists(row => row.Code == next.Code)) is [_, ..] same ? same : later;
-        var pairs = own.Select(next => CitationMatching.Places($"{next.LawArticle}；{next.PenaltyArticle}").InChinese()).Distinct().ToList();
+        var successors = later.FindAll(next => rows.Exists(row => row.Code == next.Code)) is [_, ..] same ? same : later;
+        var pairs = successors.Select(next => CitationMatching.ParsePlaces($"{next.LawArticle}；{next.PenaltyArticle}").InChinese()).Distinct().ToList();
         return pairs.Count is > 0 and <= 3 ? $"应引{string.Join("，或者", pairs)}。" : "请在“法规与裁量”里按案由查现行的条款。";
     }
 
-    private static string Only(string law, string list) =>
+    private static string KeepOnlyTitle(string law, string list) =>
         list.Split('、') is { Length: > 1 } titles
         && Array.Find(titles, title => title.EndsWith($"国{law}》", StringComparison.Ordinal) || title == $"《{law}》") is { } own
             ? $"……{own}……"

@@ -19,12 +19,12 @@ internal static class ProcedureLawCheck
     {
         var charged = proof
             .Reading.Charges.Concat(proof.Scan.Reading.Charges)
-            .SelectMany(charge => CitationMatching.Places($"{charge.Duty}；{charge.Penalty}"))
+            .SelectMany(charge => CitationMatching.ParsePlaces($"{charge.Duty}；{charge.Penalty}"))
             .Select(place => place.Law)
             .ToHashSet();
         foreach (var cited in proof.Scan.Cited.Where(each => !charged.Contains(each.Law) && each.Law.Contains("处罚", StringComparison.Ordinal)).Take(50))
         {
-            TextStretch[] marks = [proof.Text.Stretch(cited.Start, cited.End)];
+            TextStretch[] marks = [proof.Text.ToOriginalStretch(cited.Start, cited.End)];
             if (proof.Shelf.RepealOf(cited.Law) is { } repeal && repeal.From <= proof.Day)
                 proof.Add(
                     new(
@@ -35,18 +35,18 @@ internal static class ProcedureLawCheck
                     )
                     {
                         Marks = marks,
-                        Quotes = LawInForceCheck.Repealing(proof, cited.Law, repeal),
+                        Quotes = LawInForceCheck.QuoteRepeal(proof, cited.Law, repeal),
                     }
                 );
             foreach (var place in cited.Places)
-                if (proof.Shelf.Has(place, proof.Day) == false && !CitationMatching.Places(proof.Scan.Reading.LateArticle).Contains(place))
+                if (proof.Shelf.Has(place, proof.Day) == false && !CitationMatching.ParsePlaces(proof.Scan.Reading.LateArticle).Contains(place))
                     proof.Add(
                         new("article-missing", FindingGrade.Defect, "所引的条、款、项不存在", $"没有{place.InChinese()}。请对照法律原文改正。")
                         {
                             Marks = marks,
                         }
                     );
-                else if (place.Law == Proof.PenaltyLaw && proof.UnderPresentProcedure && Now(proof, cited, place) is { } right)
+                else if (place.Law == Proof.PenaltyLaw && proof.UnderPresentProcedure && FindPresentArticle(proof, cited, place) is { } right)
                     proof.Add(
                         new(
                             "article-renumbered",
@@ -63,10 +63,10 @@ internal static class ProcedureLawCheck
     }
 
     // The present article with that number may also be meant, as art 32 is next to a plea for a lighter penalty.
-    private static Citation? Now(Proof proof, CitedPlaces cited, Citation place)
+    private static Citation? FindPresentArticle(Proof proof, CitedPlaces cited, Citation place)
     {
-        var said = proof.Text.After(cited.End, 40, "。;《\n");
-        var moved = Array.Find(Renumbered, each => each.Old == place.Article && said.Contains(each.About, StringComparison.Ordinal));
+        var followingText = proof.Text.After(cited.End, 40, "。;《\n");
+        var moved = Array.Find(Renumbered, each => each.Old == place.Article && followingText.Contains(each.About, StringComparison.Ordinal));
         return moved.Now > 0 && !(moved.Old == 32 && proof.Text.SentenceAt(cited.Start).Value.Contains('轻', StringComparison.Ordinal))
             ? new(place.Law, moved.Now, null, null)
             : null;

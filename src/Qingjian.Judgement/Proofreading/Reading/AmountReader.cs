@@ -20,10 +20,10 @@ internal static partial class AmountReader
             + $"|(?<=¥:?|￥:?|小写:?)(?<figure>{Figures}万?)|(?<figure>{Figures}万)(?=[,;。)]))整?"
             + $@"|(?<![0-9{Numeral}])(?<words>[{Numeral}][{Numeral}百千万亿佰仟萬点]{{0,23}})[元圆](?:零?(?<jiao>[{Numeral}])角)?(?:零?(?<fen>[{Numeral}])分)?[整正]?"
     )]
-    private static partial Regex Written { get; }
+    private static partial Regex AmountPattern { get; }
 
     [GeneratedRegex("^[,(〔【\\[](?:大写|小写|即|人民币|金额|计|为|RMB|[¥￥:,()])*$")]
-    private static partial Regex Twin { get; }
+    private static partial Regex PairSeparator { get; }
 
     [GeneratedRegex("^(?:以上|以下|以内|[至到~—-][0-9一二三四五六七八九十]|[×*/+=])")]
     private static partial Regex BoundAfter { get; }
@@ -35,24 +35,24 @@ internal static partial class AmountReader
         "(?<fine>罚款|处以?(?:人民币)?$|[合共总]计(?:人民币)?:?$)|(?<other>所得|投资|费用|货值|价值|损失|成本|基数|[上下]限|最[高低]|起点|幅度|加处|每日|赔偿)",
         RegexOptions.RightToLeft
     )]
-    private static partial Regex Subject { get; }
+    private static partial Regex AmountSubject { get; }
 
     [GeneratedRegex("^\\)?的?(?:行政)?罚款")]
     private static partial Regex FineAfter { get; }
 
     [GeneratedRegex("合计|共计|总计|共处|合并|累计|总额|共罚|总共")]
-    private static partial Regex Total { get; }
+    private static partial Regex TotalWords { get; }
 
     [GeneratedRegex("没收|罚没")]
     private static partial Regex Confiscation { get; }
 
-    public static List<Found<ReadAmount>> In(FlatText text)
+    public static List<Found<ReadAmount>> FindAll(FlatText text)
     {
-        var (all, found) = (Written.Matches(text.Plain), new List<Found<ReadAmount>>());
+        var (all, found) = (AmountPattern.Matches(text.Plain), new List<Found<ReadAmount>>());
         for (var at = 0; at < all.Count; at++)
         {
             var (first, last) = (all[at], all[at]);
-            if (at + 1 < all.Count && AreTwins(text, first, all[at + 1]))
+            if (at + 1 < all.Count && AreSameAmount(text, first, all[at + 1]))
                 last = all[++at];
             var (figures, words) = first.Groups["words"].Success ? (last, first) : (first, last);
             if ((ValueOf(figures) ?? ValueOf(words)) is not { } yuan || yuan > 1e12m)
@@ -60,23 +60,23 @@ internal static partial class AmountReader
             var (start, end) = (first.Index, last.Index + last.Length);
             end += first != last && text.After(end, 1) == ")" ? 1 : 0;
             var (before, after) = (text.Before(start, Math.Min(60, start - (found.LastOrDefault()?.End ?? 0)), "。;"), text.After(end, 8));
-            var isTotal = Total.IsMatch(before[Math.Max(0, before.Length - 20)..]);
+            var isTotal = TotalWords.IsMatch(before[Math.Max(0, before.Length - 20)..]);
             var isFine =
                 !BoundAfter.IsMatch(after)
                 && !BoundBefore.IsMatch(before)
-                && (FineAfter.IsMatch(after) || Subject.Match(before).Groups["fine"].Success)
+                && (FineAfter.IsMatch(after) || AmountSubject.Match(before).Groups["fine"].Success)
                 && !(isTotal && !before.Contains("罚款", StringComparison.Ordinal) && Confiscation.IsMatch(text.Before(start, 80)));
             found.Add(new(new(yuan, first == last ? null : ValueOf(words), isFine, isTotal), start, end));
         }
         return found;
     }
 
-    private static bool AreTwins(FlatText text, Match one, Match next) =>
+    private static bool AreSameAmount(FlatText text, Match one, Match next) =>
         one.Groups["words"].Success != next.Groups["words"].Success
         && next.Index - one.Index - one.Length is > 0 and < 16 and var gap
         && text.Plain.Substring(one.Index + one.Length, gap) is var between
         && between != ","
-        && Twin.IsMatch(between);
+        && PairSeparator.IsMatch(between);
 
     private static decimal? ValueOf(Match match)
     {

@@ -19,13 +19,13 @@ internal sealed partial class ChargeReader(FlatText text, IReadOnlyList<CitedPla
     }
 
     [GeneratedRegex("(?<duty>违反(?!本|前款|上述)|触犯|不符合)|(?<basis>依据|根据|依照|按照)|参照|结合|[,;]依(?=《)|^依(?=《)", RegexOptions.RightToLeft)]
-    private static partial Regex Lead { get; }
+    private static partial Regex LeadingWord { get; }
 
     [GeneratedRegex("行为发生[时后]|行为时|新的规定|从旧兼从轻|[新旧]法", RegexOptions.RightToLeft)]
-    private static partial Regex Comparing { get; }
+    private static partial Regex LawComparisonWords { get; }
 
     [GeneratedRegex("行政处罚|行政复议|行政诉讼|行政强制|裁量|罚款决定|听证|民法典|民事诉讼|名录|按日连续|(?<!法|法典|条例|规定|细则)$")]
-    private static partial Regex OnProcedure { get; }
+    private static partial Regex ProcedureLawName { get; }
 
     [GeneratedRegex("处罚依据[是为:]")]
     private static partial Regex NamesBasis { get; }
@@ -40,7 +40,7 @@ internal sealed partial class ChargeReader(FlatText text, IReadOnlyList<CitedPla
     public int FirstDuty => cited.FirstOrDefault(each => RoleOf(each) == Role.Duty)?.Start ?? (operative.End > 0 ? operative.Start : text.Plain.Length);
 
     /// <summary>Formats the places as <see cref="Citation"/> reads them, omitting a whole article when a part of it is cited too.</summary>
-    public static string Written(IEnumerable<CitedPlaces> all)
+    public static string FormatPlaces(IEnumerable<CitedPlaces> all)
     {
         var places = all.SelectMany(each => each.Places).Where(place => place.Article is > 0 and < 10_000).Distinct().ToList();
         return string.Join(
@@ -55,7 +55,7 @@ internal sealed partial class ChargeReader(FlatText text, IReadOnlyList<CitedPla
     {
         var roles = cited.Select(each => (Cited: each, Role: RoleOf(each))).Where(each => each.Role != Role.None).ToList();
         var duties = roles.Where(each => each.Role == Role.Duty).Select(each => each.Cited).ToList();
-        var oneEach = statedActs.Count > 1 && duties.Select(SentenceStart).Distinct().Count() == statedActs.Count;
+        var oneActPerDuty = statedActs.Count > 1 && duties.Select(SentenceStart).Distinct().Count() == statedActs.Count;
         List<List<(CitedPlaces Cited, Role Role)>> groups =
         [
             [],
@@ -66,7 +66,7 @@ internal sealed partial class ChargeReader(FlatText text, IReadOnlyList<CitedPla
             if (
                 each.Role == Role.Duty
                 && earlier is not null
-                && (groups[^1].Exists(other => other.Role == Role.Basis) || (oneEach && SentenceStart(earlier) != SentenceStart(each.Cited)))
+                && (groups[^1].Exists(other => other.Role == Role.Basis) || (oneActPerDuty && SentenceStart(earlier) != SentenceStart(each.Cited)))
             )
                 groups.Add([]);
             groups[^1].Add(each);
@@ -74,16 +74,16 @@ internal sealed partial class ChargeReader(FlatText text, IReadOnlyList<CitedPla
         var charges = groups
             .Select(
                 (group, at) =>
-                    Charge(group, groups.Count == 1, groups.ElementAtOrDefault(at + 1)?[0].Cited.Start) with
+                    BuildCharge(group, groups.Count == 1, groups.ElementAtOrDefault(at + 1)?[0].Cited.Start) with
                     {
-                        ActOn = oneEach ? statedActs.ElementAtOrDefault(at)?.Value : null,
+                        ActOn = oneActPerDuty ? statedActs.ElementAtOrDefault(at)?.Value : null,
                     }
             )
             .ToList();
         // A paper may repeat its articles when it sums up.
         var distinct = charges
             .Where(
-                (charge, at) => oneEach || charge.Fine is not null || !charges.Where((other, place) => place != at && Repeats(charge, other, place > at)).Any()
+                (charge, at) => oneActPerDuty || charge.Fine is not null || !charges.Where((other, place) => place != at && Repeats(charge, other, place > at)).Any()
             )
             .ToList();
         return distinct is [var only] ? [only with { Fine = null }] : [.. distinct.Take(SecondReader.MaxCharges)];
@@ -94,12 +94,12 @@ internal sealed partial class ChargeReader(FlatText text, IReadOnlyList<CitedPla
             ? !otherIsLater && other.Duty.Contains(charge.Duty, StringComparison.Ordinal)
             : otherIsLater && (charge.Duty, charge.Penalty) == (other.Duty, other.Penalty);
 
-    private ReadCharge Charge(List<(CitedPlaces Cited, Role Role)> group, bool alone, int? next)
+    private ReadCharge BuildCharge(List<(CitedPlaces Cited, Role Role)> group, bool alone, int? next)
     {
-        List<CitedPlaces> With(Role role) => [.. group.Where(each => each.Role == role).Select(each => each.Cited)];
-        var bases = With(Role.Basis) is [_, ..] said ? said : With(Role.Named);
+        List<CitedPlaces> CitedWithRole(Role role) => [.. group.Where(each => each.Role == role).Select(each => each.Cited)];
+        var bases = CitedWithRole(Role.Basis) is [_, ..] statedBases ? statedBases : CitedWithRole(Role.Named);
         var (from, to) = (alone ? 0 : group[0].Cited.Start, next ?? text.Plain.Length);
-        var fine = With(Role.Basis) is [.., var last]
+        var fine = CitedWithRole(Role.Basis) is [.., var last]
             ? amounts.Find(each => each.Value is { IsFine: true, IsTotal: false } && each.Start >= last.End && each.Start < text.SentenceAt(last.Start).End)
             : null;
         var counted = amounts
@@ -107,7 +107,7 @@ internal sealed partial class ChargeReader(FlatText text, IReadOnlyList<CitedPla
             .Select(each => each.Value.Yuan)
             .Distinct()
             .ToList();
-        return new(Written(With(Role.Duty)), Written(bases))
+        return new(FormatPlaces(CitedWithRole(Role.Duty)), FormatPlaces(bases))
         {
             Fine = fine?.Value.Yuan,
             Counted =
@@ -121,19 +121,19 @@ internal sealed partial class ChargeReader(FlatText text, IReadOnlyList<CitedPla
 
     private Role RoleOf(CitedPlaces each)
     {
-        if (each.Places.Count == 0 || OnProcedure.IsMatch(each.Law) || (operative.End > 0 && each.Start >= operative.End))
+        if (each.Places.Count == 0 || ProcedureLawName.IsMatch(each.Law) || (operative.End > 0 && each.Start >= operative.End))
             return Role.None;
         var sentence = text.SentenceAt(each.Start);
         // A comparison of old and new law names articles on which nothing rests.
-        if (Comparing.Match(sentence.Value) is { Success: true } compared && (!operative.Opens(sentence.Value) || each.Start < sentence.Start + compared.Index))
+        if (LawComparisonWords.Match(sentence.Value) is { Success: true } compared && (!operative.HasOperativeWords(sentence.Value) || each.Start < sentence.Start + compared.Index))
             return Role.None;
-        var lead = Lead.Match(text.Before(each.Start, 600));
+        var lead = LeadingWord.Match(text.Before(each.Start, 600));
         if (lead.Groups["duty"].Success)
             return Role.Duty;
-        if (operative.Recites(sentence.Value) || (lead.Success && lead.Value.EndsWith('依')))
+        if (operative.IsRecital(sentence.Value) || (lead.Success && lead.Value.EndsWith('依')))
             return Role.None;
         var imposes =
-            operative.Opens(sentence.Value)
+            operative.HasOperativeWords(sentence.Value)
             || NamesBasis.IsMatch(sentence.Value)
             || amounts.Exists(sum => sum.Value.IsFine && sum.Start >= each.End && sum.Start < sentence.End);
         return lead.Groups["basis"].Success && (imposes || sentence.Value.Contains(",应处", StringComparison.Ordinal)) ? Role.Basis : Role.Named;

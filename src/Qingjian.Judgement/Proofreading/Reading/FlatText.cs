@@ -21,33 +21,33 @@ internal sealed partial class FlatText
 
     public FlatText(string text)
     {
-        var signs = new StringBuilder();
+        var builder = new StringBuilder();
         var (lines, offset) = (text.Split('\n'), 0);
         // A text of paragraphs has some that are longer than any printed line.
-        var wrapped =
+        var isWrapped =
             lines.All(line => line.Trim().Length <= LongestPrintedLine) || lines.Count(line => line.Trim().Length > LongestPrintedLine) * 20 < lines.Length;
         var previous = "";
         foreach (var line in lines)
         {
-            var kept = Kept(line);
-            var words = string.Concat(kept.Select(at => CodeText.Narrow(line[at])));
-            if (words.Length > 0 && previous.Length > 0 && !(wrapped && RunsOn(previous, words)))
+            var kept = KeptIndexes(line);
+            var words = string.Concat(kept.Select(at => CodeText.ToHalfWidth(line[at])));
+            if (words.Length > 0 && previous.Length > 0 && !(isWrapped && IsContinued(previous, words)))
             {
-                signs.Append('\n');
+                builder.Append('\n');
                 origins.Add(origins[^1] + 1);
             }
-            signs.Append(words);
+            builder.Append(words);
             origins.AddRange(kept.Select(at => offset + at));
             (previous, offset) = (words.Length > 0 ? words : previous, offset + line.Length + 1);
         }
-        foreach (var remark in Edition.Matches(signs.ToString()).Reverse())
+        foreach (var remark in EditionRemark.Matches(builder.ToString()).Reverse())
         {
-            signs.Remove(remark.Index, remark.Length);
+            builder.Remove(remark.Index, remark.Length);
             origins.RemoveRange(remark.Index, remark.Length);
         }
-        Whole = signs.ToString();
+        Whole = builder.ToString();
         Plain = Quotation.Replace(Whole, quoted =>
-            quoted.Length < ShortestQuotation || Imposes.IsMatch(quoted.Value) ? quoted.Value : new(Blank, quoted.Length)
+            quoted.Length < ShortestQuotation || QuotedFine.IsMatch(quoted.Value) ? quoted.Value : new(Blank, quoted.Length)
         );
         sentenceStarts = [0, .. Enumerable.Range(1, Plain.Length).Where(at => Plain[at - 1] is '。' or '\n')];
     }
@@ -64,17 +64,17 @@ internal sealed partial class FlatText
     private static partial Regex Quotation { get; }
 
     [GeneratedRegex("^.(?:处以?)?罚款")]
-    private static partial Regex Imposes { get; }
+    private static partial Regex QuotedFine { get; }
 
     // Matches a remark such as (2018年修正), which would separate a law from its article.
     [GeneratedRegex(@"(?<=》)\([^()《\n]{1,40}\)(?=第)|(?<=法|法典|条例)\([^()\n]{0,16}(?:修[正订改]|年版?)\)(?=》)")]
-    private static partial Regex Edition { get; }
+    private static partial Regex EditionRemark { get; }
 
     [GeneratedRegex(@"^(?:[\u4e00-\u9fff()/]{2,16}:|[0-9]{1,2}[.、](?![0-9]{1,2}[万元%倍])|\(?[一二三四五六七八九十]{1,2}[、)](?!项)|.{4}年.{1,2}月.{1,3}日$)")]
-    private static partial Regex Opening { get; }
+    private static partial Regex ParagraphStart { get; }
 
     [GeneratedRegex(@"(?:[。:;]”?|[书号])$|^[一二三四五六七八九十]{1,2}、|^[\u4e00-\u9fff()/]{2,12}:[^,。]*$")]
-    private static partial Regex Closing { get; }
+    private static partial Regex ParagraphEnd { get; }
 
     /// <summary>The sentence or line that contains a position, with its closing character.</summary>
     public Found<string> SentenceAt(int position)
@@ -102,15 +102,15 @@ internal sealed partial class FlatText
     public bool Has(string words) => Plain.Contains(words, StringComparison.Ordinal);
 
     /// <summary>Maps a range to the original text.</summary>
-    public TextStretch Stretch(int start, int end) => new(origins[start], origins[end - 1] + 1);
+    public TextStretch ToOriginalStretch(int start, int end) => new(origins[start], origins[end - 1] + 1);
 
     /// <summary>The position in the original text that follows the character before a position.</summary>
-    public int Behind(int position) => position == 0 ? 0 : origins[position - 1] + (Plain[position - 1] == '\n' ? 0 : 1);
+    public int ToOriginalPosition(int position) => position == 0 ? 0 : origins[position - 1] + (Plain[position - 1] == '\n' ? 0 : 1);
 
-    private static bool RunsOn(string line, string next) => line.Length >= ShortestFullLine && !Closing.IsMatch(line) && !Opening.IsMatch(next);
+    private static bool IsContinued(string line, string next) => line.Length >= ShortestFullLine && !ParagraphEnd.IsMatch(line) && !ParagraphStart.IsMatch(next);
 
     // The indexes of the characters to keep. One space stays between two numbers, which would otherwise merge.
-    private static List<int> Kept(string line)
+    private static List<int> KeptIndexes(string line)
     {
         var (kept, gap) = (new List<int>(), -1);
         for (var at = 0; at < line.Length; at++)
@@ -118,13 +118,13 @@ internal sealed partial class FlatText
                 gap = at;
             else if (char.GetUnicodeCategory(line[at]) is not (UnicodeCategory.Format or UnicodeCategory.Control))
             {
-                if (gap >= 0 && CodeText.Narrow(line[gap]) == ' ' && kept.Count > 0 && IsFigure(line[kept[^1]]) && IsFigure(line[at]))
+                if (gap >= 0 && CodeText.ToHalfWidth(line[gap]) == ' ' && kept.Count > 0 && IsFigure(line[kept[^1]]) && IsFigure(line[at]))
                     kept.Add(gap);
                 kept.Add(at);
                 gap = -1;
             }
         return kept;
 
-        static bool IsFigure(char sign) => char.IsAsciiLetterOrDigit(CodeText.Narrow(sign));
+        static bool IsFigure(char sign) => char.IsAsciiLetterOrDigit(CodeText.ToHalfWidth(sign));
     }
 }

@@ -6,7 +6,7 @@ namespace Qingjian.Judgement.Proofreading.Reading;
 /// <summary>主文: the sentences by which a paper imposes or proposes its penalty. Amounts elsewhere are calculations, comparisons or history.</summary>
 internal sealed partial class OperativePart
 {
-    private const string Following = "[作做]出(?:如下|以下|下列)|处以?(?:如下|以下|下列)|给予[^,。]{0,8}(?:如下|以下|下列)|(?:处罚|决定)如下";
+    private const string AsFollows = "[作做]出(?:如下|以下|下列)|处以?(?:如下|以下|下列)|给予[^,。]{0,8}(?:如下|以下|下列)|(?:处罚|决定)如下";
 
     private readonly FlatText text;
     private readonly CheckedKind kind;
@@ -18,7 +18,7 @@ internal sealed partial class OperativePart
         var fines = amounts.FindAll(each => each.Value.IsFine && each.Start < limit);
         var parts = Anchor.Matches(text.Plain).Where(match => match.Index < limit).Select(match => (Start: match.Index, End: EndOfList(match.Index))).ToList();
         var chosen = parts.FindLast(part => fines.Exists(fine => fine.Start >= part.Start && fine.Start < part.End));
-        if (chosen.End == 0 && fines.FindLast(fine => Imposes(fine.Start)) is { } last && !parts.Exists(part => KindsIn(part.Start, part.End).Count > 0))
+        if (chosen.End == 0 && fines.FindLast(fine => IsImposedAt(fine.Start)) is { } last && !parts.Exists(part => KindsIn(part.Start, part.End).Count > 0))
             chosen = (text.SentenceAt(last.Start).Start, EndOfList(last.Start));
         (Start, End) = chosen.End > 0 ? chosen : parts.LastOrDefault();
         Fines = fines.FindAll(fine => fine.Start >= Start && fine.Start < End);
@@ -41,13 +41,13 @@ internal sealed partial class OperativePart
     /// <summary>The largest amount of unlawful gains that it confiscates.</summary>
     public Found<ReadAmount>? Confiscated { get; }
 
-    private Regex Anchor => kind == CheckedKind.Notice ? Proposes : Decides;
+    private Regex Anchor => kind == CheckedKind.Notice ? ProposalWords : DecisionWords;
 
-    [GeneratedRegex($"(?<!拟[^,。]{{0,14}}|本|该|处罚)(?:决定(?:对|给予|[作做]出|处(?!罚的)|责令|依法|予以|罚款|从轻|减轻|合并|[:,])|{Following})")]
-    private static partial Regex Decides { get; }
+    [GeneratedRegex($"(?<!拟[^,。]{{0,14}}|本|该|处罚)(?:决定(?:对|给予|[作做]出|处(?!罚的)|责令|依法|予以|罚款|从轻|减轻|合并|[:,])|{AsFollows})")]
+    private static partial Regex DecisionWords { get; }
 
-    [GeneratedRegex($"拟(?:对|给予|[作做]出(?!的)|处(?!罚的)|责令|依法|予以|罚款|决定|合并)|{Following}")]
-    private static partial Regex Proposes { get; }
+    [GeneratedRegex($"拟(?:对|给予|[作做]出(?!的)|处(?!罚的)|责令|依法|予以|罚款|决定|合并)|{AsFollows}")]
+    private static partial Regex ProposalWords { get; }
 
     [GeneratedRegex("不服本|如不服|如对本[^,。]{0,8}不服")]
     private static partial Regex Remedies { get; }
@@ -55,43 +55,43 @@ internal sealed partial class OperativePart
     [GeneratedRegex(
         @"^(?:[0-9]{1,2}[.、)]|\([0-9一二三四五六七八九十]{1,2}\)|[①-⑩]|[一二三四五]、(?:对|处|罚款|责令|没收)|罚款|并?处|对|责令|没收|警告|(?:以上|上述|综上|[两二三四]项)?[^,。]{0,12},?(?:合计|共计|总计|共处|合并))"
     )]
-    private static partial Regex Item { get; }
+    private static partial Regex ListItemStart { get; }
 
     [GeneratedRegex(@"[;。\n对]|行为|[0-9一二三四五][.、)]")]
-    private static partial Regex Parting { get; }
+    private static partial Regex FineSeparator { get; }
 
     [GeneratedRegex("缴纳|缴至|履行方式|加处|陈述|申辩|复议")]
-    private static partial Regex Beyond { get; }
+    private static partial Regex WordsAfterList { get; }
 
     [GeneratedRegex("告知|申辩|请求|恳请|加处|缴纳|曾|被处")]
     private static partial Regex Recital { get; }
 
     [GeneratedRegex("逾期|拒不|否则|另行|可以|报经|报请")]
-    private static partial Regex Conditional { get; }
+    private static partial Regex ConditionalWords { get; }
 
     [GeneratedRegex("没收[^,;罚]{0,12}违法所得(?:[合共总]?计|人民币|金额|为|[:,(¥￥])*$")]
     private static partial Regex Gains { get; }
 
     /// <summary>The single fines. A fine directly followed by another is only an intermediate amount and is left out, as in 罚款10万元,从轻后罚款8万元.</summary>
-    public List<decimal> Listed()
+    public List<decimal> ListSingleFines()
     {
         var single = Fines.FindAll(fine => !fine.Value.IsTotal);
         return
         [
             .. single
-                .Where((fine, at) => at + 1 == single.Count || Parting.IsMatch(text.Plain[fine.End..single[at + 1].Start]))
+                .Where((fine, at) => at + 1 == single.Count || FineSeparator.IsMatch(text.Plain[fine.End..single[at + 1].Start]))
                 .Select(fine => fine.Value.Yuan),
         ];
     }
 
     /// <summary>Whether a sentence has the words by which a penalty is imposed or proposed.</summary>
-    public bool Opens(string sentence) => Anchor.IsMatch(sentence);
+    public bool HasOperativeWords(string sentence) => Anchor.IsMatch(sentence);
 
     /// <summary>Whether a sentence only reports what was told, asked for or decided earlier.</summary>
-    public bool Recites(string sentence) =>
-        !Opens(sentence) && (Recital.IsMatch(sentence) || (kind == CheckedKind.Decision && sentence.Contains('拟', StringComparison.Ordinal)));
+    public bool IsRecital(string sentence) =>
+        !HasOperativeWords(sentence) && (Recital.IsMatch(sentence) || (kind == CheckedKind.Decision && sentence.Contains('拟', StringComparison.Ordinal)));
 
-    private bool Imposes(int position) => !Recites(text.Before(position, 200));
+    private bool IsImposedAt(int position) => !IsRecital(text.Before(position, 200));
 
     private int EndOfList(int position)
     {
@@ -100,7 +100,7 @@ internal sealed partial class OperativePart
         for (var (goesOn, count) = (sentence.Value.TrimEnd().EndsWith(':'), 0); end < text.Plain.Length && count < 100; count++)
         {
             var next = text.SentenceAt(end);
-            if (next.Value != "\n" && !goesOn && (!Item.IsMatch(next.Value) || Beyond.IsMatch(next.Value)))
+            if (next.Value != "\n" && !goesOn && (!ListItemStart.IsMatch(next.Value) || WordsAfterList.IsMatch(next.Value)))
                 break;
             (end, goesOn) = (next.End, next.Value.TrimEnd().EndsWith(':'));
         }
@@ -110,7 +110,7 @@ internal sealed partial class OperativePart
     private List<string> KindsIn(int start, int end) =>
         [
             .. FurtherPenalty.Known.Where(known =>
-                text.Plain.IndexOf(known, start, end - start, StringComparison.Ordinal) is >= 0 and var at && !Conditional.IsMatch(text.Before(at, 30, "。;\n"))
+                text.Plain.IndexOf(known, start, end - start, StringComparison.Ordinal) is >= 0 and var at && !ConditionalWords.IsMatch(text.Before(at, 30, "。;\n"))
             ),
         ];
 }

@@ -20,7 +20,7 @@ internal static partial class PaperHead
     [GeneratedRegex(
         $@"(?<=^|[^{Han}A-Za-z0-9()]|书|文号)(?:(?!决定书|告知书|文号)[{Han}A-Za-z0-9()]){{1,20}}?[〔\[(【﹝]20[0-9]{{2}}[〕\])】﹞]第?\(?[A-Za-z0-9{Han}-]{{1,14}}?\)?号"
     )]
-    private static partial Regex Numbered { get; }
+    private static partial Regex PaperNumber { get; }
 
     [GeneratedRegex($"(?<=^|[^{Han}]|号)(?:{Office})(?=\n|$|行政|按日|\\(|[0-9二]{{1}}.{{3}}年)")]
     private static partial Regex AgencyName { get; }
@@ -49,10 +49,10 @@ internal static partial class PaperHead
         @"(?<![0-9A-Za-z])[1-8][0-9]{5} ?(?:19|20)[0-9]{2}[01][0-9][0-3][0-9] ?[0-9]{3}[0-9Xx](?![0-9A-Za-z])"
             + @"|(?<=(?:身份证件?|身份|证件)号?码?[为是:(]{0,2})[1-8][0-9]{13,18}[0-9Xx]"
     )]
-    private static partial Regex Identity { get; }
+    private static partial Regex IdentityPattern { get; }
 
     [GeneratedRegex("[我你向]|本(?!溪)|抄送")]
-    private static partial Regex InSentence { get; }
+    private static partial Regex RunningTextWords { get; }
 
     [GeneratedRegex("个体工商户|经营者(?:姓名)?:|\\(经营者")]
     private static partial Regex Trader { get; }
@@ -76,15 +76,15 @@ internal static partial class PaperHead
 
     // The number of another paper stands in brackets behind its title.
     public static Found<string>? NumberOf(FlatText text) =>
-        Numbered.Matches(text.After(0, Length, "")).FirstOrDefault(match => text.Before(match.Index, 60).IndexOfAny(['》', ',']) < 0)?.Groups[0].Found();
+        PaperNumber.Matches(text.After(0, Length, "")).FirstOrDefault(match => text.Before(match.Index, 60).IndexOfAny(['》', ',']) < 0)?.Groups[0].ToFound();
 
     public static Found<string>? AgencyOf(FlatText text) =>
         AgencyName
             .Matches(text.Plain)
-            .Where(match => !InSentence.IsMatch(match.Value))
+            .Where(match => !RunningTextWords.IsMatch(match.Value))
             .MinBy(match => !match.Value.Contains('环', StringComparison.Ordinal))
             ?.Groups[0]
-            .Found();
+            .ToFound();
 
     public static Found<string>? PartyOf(FlatText text)
     {
@@ -96,13 +96,13 @@ internal static partial class PaperHead
             .Matches(head)
             .FirstOrDefault(match => !head.AsSpan(0, match.Index).Contains('。') && !match.Value.Contains("如下", StringComparison.Ordinal));
         var best = new[] { named, addressed }.OfType<Match>().MinBy(match => match.Index) ?? Firm.Match(text.After(0, 300, ""));
-        return best.Success ? best.Groups["name"].Found() : null;
+        return best.Success ? best.Groups["name"].ToFound() : null;
     }
 
     public static Found<string>? CreditCodeOf(FlatText text) =>
-        Code.Match(text.After(0, Length, "")).Groups["code"] is { Success: true } code && !Identity.IsMatch(code.Value) ? code.Found() : null;
+        Code.Match(text.After(0, Length, "")).Groups["code"] is { Success: true } code && !IdentityPattern.IsMatch(code.Value) ? code.ToFound() : null;
 
-    public static IEnumerable<Found<string>> IdentityNumbers(FlatText text) => Identity.Matches(text.Whole).Select(match => match.Groups[0].Found());
+    public static IEnumerable<Found<string>> IdentityNumbers(FlatText text) => IdentityPattern.Matches(text.Whole).Select(match => match.Groups[0].ToFound());
 
     public static PartyForm? FormOf(FlatText text, Found<string>? party, string? code) =>
         party is null ? null
@@ -113,5 +113,5 @@ internal static partial class PaperHead
             ? PartyForm.NaturalPerson
         : null;
 
-    private static Found<string> Found(this Group group) => new(group.Value, group.Index, group.Index + group.Length);
+    private static Found<string> ToFound(this Group group) => new(group.Value, group.Index, group.Index + group.Length);
 }

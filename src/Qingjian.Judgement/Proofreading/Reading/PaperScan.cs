@@ -10,7 +10,7 @@ internal sealed partial class PaperScan
 
     public PaperScan(FlatText text, CheckedKind kind, IStatuteShelf shelf)
     {
-        (Text, Cited, Amounts, Days) = (text, shelf.CitedIn(text.Plain), AmountReader.In(text), new(text));
+        (Text, Cited, Amounts, Days) = (text, shelf.CitedIn(text.Plain), AmountReader.FindAll(text), new(text));
         Operative = new(text, kind, Amounts);
         Periods = new(text, Operative.Start);
         var (party, code) = (PaperHead.PartyOf(text), PaperHead.CreditCodeOf(text));
@@ -21,13 +21,13 @@ internal sealed partial class PaperScan
             Party = Note(nameof(PaperReading.Party), party)?.Value.Replace('(', '（').Replace(')', '）'),
             Form = PaperHead.FormOf(text, party, code?.Value),
             CreditCode = Note(nameof(PaperReading.CreditCode), code)?.Value,
-            FiledOn = Note(nameof(PaperReading.FiledOn), Days.Filed())?.Value,
-            SignedOn = Note(nameof(PaperReading.SignedOn), Days.Signed(Operative.End > 0 ? Operative.End : text.Plain.Length / 2))?.Value,
+            FiledOn = Note(nameof(PaperReading.FiledOn), Days.FindFilingDay())?.Value,
+            SignedOn = Note(nameof(PaperReading.SignedOn), Days.FindSigningDay(Operative.End > 0 ? Operative.End : text.Plain.Length / 2))?.Value,
             Others = Operative.Others,
             Confiscated = Note(nameof(PaperReading.Confiscated), Operative.Confiscated)?.Value.Yuan,
             Mitigated = Mitigation
                 .Matches(text.Plain)
-                .Any(match => !Denied.IsMatch(text.Before(match.Index, 40, "。;,\n")) && !Refused.IsMatch(text.After(match.Index, 40))),
+                .Any(match => !DenialBefore.IsMatch(text.Before(match.Index, 40, "。;,\n")) && !RejectionAfter.IsMatch(text.After(match.Index, 40))),
             Daily = DailyFine.IsMatch(text.Plain),
             HearingTold = Hearing.IsMatch(text.Plain),
         };
@@ -49,10 +49,10 @@ internal sealed partial class PaperScan
     private static partial Regex Mitigation { get; }
 
     [GeneratedRegex("不予|不符合|不具|不属|不存在|不适用|不能|没有|无|请求|申请|恳请|希望")]
-    private static partial Regex Denied { get; }
+    private static partial Regex DenialBefore { get; }
 
     [GeneratedRegex("不予采纳|不成立|不予支持")]
-    private static partial Regex Refused { get; }
+    private static partial Regex RejectionAfter { get; }
 
     [GeneratedRegex("(?<![合共总累])计罚|按日连续处罚(?:决定|事先|听证|告知)|原处罚数额")]
     private static partial Regex DailyFine { get; }
@@ -95,22 +95,22 @@ internal sealed partial class PaperScan
 
     private PaperReading WithCharges(PaperReading reading)
     {
-        var (reader, stated) = (new ChargeReader(Text, Cited, Operative, Amounts), Days.StatedActs());
-        var inspected = Note(nameof(PaperReading.FoundOn), Days.Inspected(reader.FirstDuty));
-        var act = stated.Count > 0 ? (stated.MaxBy(day => day.Value)!, true) : Days.Act(reader.FirstDuty, inspected);
-        var charges = reader.Read(stated).ConvertAll(charge => charge with { ActOn = charge.ActOn ?? act?.Day.Value, ActInferred = act?.Ended == false });
+        var (reader, statedActDays) = (new ChargeReader(Text, Cited, Operative, Amounts), Days.StatedActs());
+        var inspected = Note(nameof(PaperReading.FoundOn), Days.FindInspectionDay(reader.FirstDuty));
+        var act = statedActDays.Count > 0 ? (statedActDays.MaxBy(day => day.Value)!, true) : Days.FindActEnd(reader.FirstDuty, inspected);
+        var charges = reader.Read(statedActDays).ConvertAll(charge => charge with { ActOn = charge.ActOn ?? act?.Day.Value, ActInferred = act?.Ended == false });
         var total = Operative.Fines.FindLast(each => each.Value.IsTotal);
-        var listed = Operative.Listed();
-        var own = charges.Select(charge => charge.Fine).OfType<decimal>().ToList();
+        var listed = Operative.ListSingleFines();
+        var chargeFines = charges.Select(charge => charge.Fine).OfType<decimal>().ToList();
         // Where each violation has a sentence of its own, the operative part that was found is only the last of them.
-        var parts = own.Count > 1 && (total is not null || listed.SequenceEqual(own.TakeLast(1))) ? own : listed;
+        var parts = chargeFines.Count > 1 && (total is not null || listed.SequenceEqual(chargeFines.TakeLast(1))) ? chargeFines : listed;
         Note(nameof(PaperReading.Fine), total ?? Operative.Fines.LastOrDefault());
         return reading with
         {
             FoundOn = inspected?.Value,
             Charges = charges,
             Fine = total?.Value.Yuan ?? (parts.Count > 0 ? parts.Sum() : null),
-            Parts = parts.Count > 1 && parts != own ? [.. parts.Take(SecondReader.MaxCharges)] : [],
+            Parts = parts.Count > 1 && parts != chargeFines ? [.. parts.Take(SecondReader.MaxCharges)] : [],
         };
     }
 
@@ -136,7 +136,7 @@ internal sealed partial class PaperScan
             places[nameof(PaperReading.LatePercent)] = (rate.Index, rate.Index + rate.Length);
         return reading with
         {
-            ToldOn = Note(nameof(PaperReading.ToldOn), Days.Told())?.Value,
+            ToldOn = Note(nameof(PaperReading.ToldOn), Days.FindNoticeDay())?.Value,
             Answer =
                 Waiver.IsMatch(Text.Plain) ? AnswerToNotice.Waived
                 : Statement.IsMatch(Text.Plain) ? AnswerToNotice.Stated
@@ -145,8 +145,8 @@ internal sealed partial class PaperScan
             ReviewWithin = Note(nameof(PaperReading.ReviewWithin), Periods.Review)?.Value,
             ReviewBody = body.Success ? body.Value : null,
             SueWithin = Note(nameof(PaperReading.SueWithin), Periods.Sue)?.Value,
-            LatePercent = WrittenAmount.In(rate.Value.Replace('‰', '%')) is [var share] ? share.To / (rate.Value.EndsWith('‰') ? 10 : 1) : null,
-            LateArticle = article is null ? null : ChargeReader.Written([article]),
+            LatePercent = WrittenAmount.FindAll(rate.Value.Replace('‰', '%')) is [var share] ? share.To / (rate.Value.EndsWith('‰') ? 10 : 1) : null,
+            LateArticle = article is null ? null : ChargeReader.FormatPlaces([article]),
         };
     }
 }

@@ -9,10 +9,10 @@ internal sealed partial class PeriodReader
 
     public PeriodReader(FlatText text, int from)
     {
-        foreach (Match match in Within.Matches(text.Plain, from))
+        foreach (Match match in PeriodPattern.Matches(text.Plain, from))
         {
-            var said = text.After(match.Index + match.Length, 200, "。");
-            var purposes = Purpose.Matches(Within.Match(said) is { Success: true } next ? said[..next.Index] : said);
+            var followingText = text.After(match.Index + match.Length, 200, "。");
+            var purposes = Purpose.Matches(PeriodPattern.Match(followingText) is { Success: true } next ? followingText[..next.Index] : followingText);
             if (ToldPeriod.Read(match.Value) is not { } period || purposes.Count == 0)
                 continue;
             var first = purposes[0].Groups.Values.Last(group => group.Success).Name;
@@ -37,7 +37,7 @@ internal sealed partial class PeriodReader
     public Found<string>? SueAfterReview => byPurpose.GetValueOrDefault("sueAfterReview");
 
     [GeneratedRegex($"(?<![0-9月]){ToldPeriod.Pattern}[以之]?内")]
-    private static partial Regex Within { get; }
+    private static partial Regex PeriodPattern { get; }
 
     [GeneratedRegex("(?<review>复议)|(?<sue>诉讼|起诉)|(?<pay>缴|交纳|交至)|(?<state>陈述|申辩)|(?<hearing>听证)|(?<mend>改正|整改|拆除|提出(?=[;,]|$))")]
     private static partial Regex Purpose { get; }

@@ -6,15 +6,15 @@ namespace Qingjian.Matters.Command.Board;
 internal sealed class FreeOfficers(MattersDb db, IOfficers officers, IPostHolders holders)
 {
     /// <summary>Those who may enforce in any of some divisions, each once.</summary>
-    public async Task<List<Officer>> In(IEnumerable<string> divisions, CancellationToken ct)
+    public async Task<List<Officer>> ListIn(IEnumerable<string> divisions, CancellationToken ct)
     {
         // A visit in another county, or a sealed visit, also makes an officer busy.
         var crews = await db.Tasks.IgnoreQueryFilters().Where(Crew.IsOutOn(db.Today)).Select(t => new { t.LeadPersonId, t.SecondPersonId }).ToListAsync(ct);
         var busy = crews.SelectMany(t => new[] { t.LeadPersonId, t.SecondPersonId }).ToHashSet();
-        busy.UnionWith((await holders.Holding(Permission.ReadCases, ct)).Keys.Except((await holders.Holding(Permission.Inspect, ct)).Keys));
+        busy.UnionWith((await holders.ListHolders(Permission.ReadCases, ct)).Keys.Except((await holders.ListHolders(Permission.Inspect, ct)).Keys));
         var qualified = new List<Officer>();
         foreach (var division in divisions)
-            qualified.AddRange(await officers.Qualified(division, db.Now, ct));
+            qualified.AddRange(await officers.ListQualified(division, db.Now, ct));
         return [.. qualified.DistinctBy(each => each.PersonId).Where(each => !busy.Contains(each.PersonId))];
     }
 }

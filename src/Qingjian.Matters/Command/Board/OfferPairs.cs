@@ -26,39 +26,39 @@ internal static class OfferPairs
     )
     {
         var task = await db.Tasks.AsNoTracking().InDivision(db.Caller.Division).FirstOrDefaultAsync(t => t.Id == taskId, ct);
-        var source = taskId is null && enterpriseId is not null ? await sources.Enterprise(enterpriseId, ct) : null;
+        var source = taskId is null && enterpriseId is not null ? await sources.FindEnterprise(enterpriseId, ct) : null;
         if ((task?.Division ?? source?.Division) is not { } division)
             return Refusal.NotFound;
-        var recused = await db.Recused(task?.EnterpriseId ?? source?.Id, ct);
+        var recused = await db.LoadRecusalReasons(task?.EnterpriseId ?? source?.Id, ct);
         var seals = await db.CaseSeals.Where(seal => seal.ObjectId == taskId).Select(seal => seal.Readers).ToListAsync(ct);
-        var able = (await free.In([division], ct)).FindAll(each =>
+        var candidates = (await free.ListIn([division], ct)).FindAll(each =>
             !db.Caller.Is(each.PersonId)
             && !recused.ContainsKey(each.PersonId)
             && (task is not { DrawnCrew.Count: > 0 } || task.DrawnCrew.Contains(each.PersonId))
             && seals.TrueForAll(readers => readers.Contains($"|{each.PersonId}|", StringComparison.Ordinal))
         );
-        var reached = await holders.Holding(Permission.HandleTasks, ct);
-        var held = await skills.Held(db.Today, able.ConvertAll(each => each.PersonId), ct);
-        var needed = task?.Devices.Select(device => device.Code).ToList() ?? [];
+        var withInbox = await holders.ListHolders(Permission.HandleTasks, ct);
+        var deviceSkills = await skills.LoadQualifications(db.Today, candidates.ConvertAll(each => each.PersonId), ct);
+        var neededDevices = task?.Devices.Select(device => device.Code).ToList() ?? [];
         var offers = new List<(int Level, Pair Pair)>();
         // Officers from the same draw are paired together, whatever their units.
         foreach (
-            var unit in able.Where(each => needed.Count == 0 || needed.Intersect(held[each.PersonId]).Any())
+            var unit in candidates.Where(each => neededDevices.Count == 0 || neededDevices.Intersect(deviceSkills[each.PersonId]).Any())
                 .GroupBy(each => task?.DrawId ?? each.OrganisationId)
         )
         {
             // The task reaches an inbox only if its lead has an inbox.
             var pairs =
                 from lead in unit
-                where reached.ContainsKey(lead.PersonId)
-                from second in unit.OrderByDescending(each => reached.ContainsKey(each.PersonId))
-                where second != lead && !needed.Except(held[lead.PersonId]).Except(held[second.PersonId]).Any()
+                where withInbox.ContainsKey(lead.PersonId)
+                from second in unit.OrderByDescending(each => withInbox.ContainsKey(each.PersonId))
+                where second != lead && !neededDevices.Except(deviceSkills[lead.PersonId]).Except(deviceSkills[second.PersonId]).Any()
                 select (Lead: lead, Second: second);
-            if (pairs.Take(1).ToList() is [var (first, other)] && await officers.Organisation(first.OrganisationId, ct) is { } card)
+            if (pairs.Take(1).ToList() is [var (first, other)] && await officers.FindOrganisation(first.OrganisationId, ct) is { } organisation)
                 offers.Add(
                     (
-                        DivisionScope.Prefix(card.Division).Length,
-                        new(card.ShortName, new(first.PersonId, first.Name), new(other.PersonId, other.Name), unit.Count())
+                        DivisionScope.Prefix(organisation.Division).Length,
+                        new(organisation.ShortName, new(first.PersonId, first.Name), new(other.PersonId, other.Name), unit.Count())
                     )
                 );
         }

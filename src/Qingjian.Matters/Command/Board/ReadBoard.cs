@@ -5,7 +5,7 @@ namespace Qingjian.Matters.Command.Board;
 /// <summary>The part of the board besides the crews that are out: the tasks that wait for a crew, and the free officers.</summary>
 internal static class ReadBoard
 {
-    private const int Max = 100;
+    private const int MaxTasks = 100;
 
     internal sealed record Waiting(
         string Id,
@@ -33,20 +33,20 @@ internal static class ReadBoard
     private static async Task<Ok<Answer>> Handle(MattersDb db, Sites sites, FreeOfficers free, IPersonnel personnel, CancellationToken ct)
     {
         var area = db.Caller.Division;
-        var all = db.Tasks.AsNoTracking().InDivision(area).Where(t => t.State == TaskState.Initiated || t.State == TaskState.Triaged || t.State == TaskState.Returned);
-        var tasks = await all.OrderByDescending(t => t.Priority == TaskPriority.Critical || (t.Alert && t.Priority == TaskPriority.Urgent))
+        var waitingTasks = db.Tasks.AsNoTracking().InDivision(area).Where(t => t.State == TaskState.Initiated || t.State == TaskState.Triaged || t.State == TaskState.Returned);
+        var tasks = await waitingTasks.OrderByDescending(t => t.Priority == TaskPriority.Critical || (t.Alert && t.Priority == TaskPriority.Urgent))
             .ThenByDescending(t => t.Priority == TaskPriority.Urgent || t.Alert)
             .ThenBy(t => t.StepDue == null)
             .ThenBy(t => t.StepDue)
             .ThenBy(t => t.Id)
-            .Take(Max)
+            .Take(MaxTasks)
             .ToListAsync(ct);
-        var siteOf = await sites.Of(tasks.Select(t => (t.EnterpriseId, t.ClueId)), ct);
-        var units = (await personnel.Employers(ct))
+        var siteOf = await sites.LoadLookup(tasks.Select(t => (t.EnterpriseId, t.ClueId)), ct);
+        var units = (await personnel.ListEmployers(ct))
             .Select(each => each.Card)
             .Where(unit => DivisionScope.Prefix(unit.Division).Length <= area.Length + 2)
             .ToList();
-        var officers = (await free.In(units.Select(unit => unit.Division).Distinct(), ct)).ToLookup(each => each.OrganisationId, each => each.Name);
+        var officers = (await free.ListIn(units.Select(unit => unit.Division).Distinct(), ct)).ToLookup(each => each.OrganisationId, each => each.Name);
         return TypedResults.Ok(
             new Answer(
                 tasks.ConvertAll(t => new Waiting(
@@ -56,12 +56,12 @@ internal static class ReadBoard
                     t.Target,
                     t.Facts,
                     t.State,
-                    t.Priority.Raised(t.Alert),
+                    t.Priority.RaiseIfAlert(t.Alert),
                     t.StepDue,
                     t.EnterpriseId,
                     siteOf(t.EnterpriseId, t.ClueId)
                 )),
-                tasks.Count < Max ? tasks.Count : await all.CountAsync(ct),
+                tasks.Count < MaxTasks ? tasks.Count : await waitingTasks.CountAsync(ct),
                 [.. units.Where(unit => officers.Contains(unit.Id)).Select(unit => new Unit(unit.Id, unit.ShortName, unit.Division, [.. officers[unit.Id]]))]
             )
         );

@@ -24,22 +24,22 @@ internal static class ReadOwnVisits
             .OrderBy(task => task.VisitOn)
             .ThenBy(task => task.Id)
             .ToListAsync(ct);
-        var siteOf = await sites.Of(tasks.Select(task => (task.EnterpriseId, task.ClueId)), ct);
-        var fit = (await officers.MayEnforceAt(me, db.Now, db.Caller.DivisionCode, ct)).Try(out var officer, out var why);
+        var siteOf = await sites.LoadLookup(tasks.Select(task => (task.EnterpriseId, task.ClueId)), ct);
+        var mayEnforce = (await officers.MayEnforceAt(me, db.Now, db.Caller.DivisionCode, ct)).Try(out var officer, out var why);
         return TypedResults.Ok(
             new Trips(
                 tasks.ConvertAll(task => new Trip(
                     task.Id,
                     task.Target,
                     task.Place,
-                    TaskHeadline.Tag(task),
+                    TaskHeadline.GetTag(task),
                     task.State,
                     task.VisitOn!.Value,
                     task.Crew.Find(member => member.PersonId != me)?.Name,
                     siteOf(task.EnterpriseId, task.ClueId)
                 )),
-                fit ? officer.CertificateTo : null,
-                fit ? null : why.Message
+                mayEnforce ? officer.CertificateTo : null,
+                mayEnforce ? null : why.Message
             )
         );
     }

@@ -19,22 +19,22 @@ internal static class CountMatters
     private static async Task<Ok<Answer>> Handle(MattersDb db, Sites sites, CancellationToken ct)
     {
         var (now, month) = (db.Now, StageSpan.MonthTo(db.Today));
-        var (from, away) = (BeijingTime.StartOf(month.From), db.Tasks.AsNoTracking().Where(Crew.IsOutOn(month.To)));
-        var crews = await away.OrderByDescending(t => t.StepSince).Take(MaxCrews).ToListAsync(ct);
-        var siteOf = await sites.Of(crews.Select(t => (t.EnterpriseId, t.ClueId)), ct);
+        var (from, crewsOut) = (BeijingTime.StartOf(month.From), db.Tasks.AsNoTracking().Where(Crew.IsOutOn(month.To)));
+        var crews = await crewsOut.OrderByDescending(t => t.StepSince).Take(MaxCrews).ToListAsync(ct);
+        var siteOf = await sites.LoadLookup(crews.Select(t => (t.EnterpriseId, t.ClueId)), ct);
         return TypedResults.Ok(
             new Answer(
                 new(
                     "检查任务",
                     "件",
                     "本月发起的任务，各种来源的都计",
-                    $"/tasks?{month.Asked(null)}",
+                    $"/tasks?{month.ToQueryString(null)}",
                     await Tally.Count(db.Tasks.Where(t => t.InitiatedAt >= from), ct)
                 ),
                 new("超期", "件", "现在所处环节的期限已过的任务", "/tasks?late=true", await Tally.Count(db.Tasks.Where(t => t.StepDue < now), ct)),
-                new("待答复投诉", "件", "已受理、还没有答复的信访举报", "/complaints?state=accepted", await Complaints(ComplaintState.Accepted)),
-                new("待受理", "件", "已收到、还没有决定是否受理的信访举报", "/complaints?state=received", await Complaints(ComplaintState.Received)),
-                new("在外执法", "组", "正在现场或者今天前往的任务，一项任务计一组", "/tasks?out=true", await Tally.Count(away, ct)),
+                new("待答复投诉", "件", "已受理、还没有答复的信访举报", "/complaints?state=accepted", await CountComplaints(ComplaintState.Accepted)),
+                new("待受理", "件", "已收到、还没有决定是否受理的信访举报", "/complaints?state=received", await CountComplaints(ComplaintState.Received)),
+                new("在外执法", "组", "正在现场或者今天前往的任务，一项任务计一组", "/tasks?out=true", await Tally.Count(crewsOut, ct)),
                 new(
                     "在现场",
                     "组",
@@ -52,6 +52,6 @@ internal static class CountMatters
             )
         );
 
-        Task<IReadOnlyDictionary<string, int>> Complaints(ComplaintState state) => Tally.Count(db.Set<Complaint>().Where(c => c.State == state), ct);
+        Task<IReadOnlyDictionary<string, int>> CountComplaints(ComplaintState state) => Tally.Count(db.Set<Complaint>().Where(c => c.State == state), ct);
     }
 }

@@ -35,7 +35,7 @@ internal sealed record Pressing(
     string Path
 )
 {
-    public const int OfEmergency = 5;
+    public const int EmergencyGravity = 5;
 
     public Whereabouts? Site { get; init; }
     public string? EnterpriseId { get; init; }
@@ -92,7 +92,7 @@ internal sealed record Pressing(
             TaskState.OnSite => (Attention.There, "执法人员在现场"),
             _ => (Attention.There, "已检查"),
         };
-        var gravity = task.Priority.Raised(task.Alert) switch
+        var gravity = task.Priority.RaiseIfAlert(task.Alert) switch
         {
             TaskPriority.Critical => 4,
             TaskPriority.Urgent => 3,
@@ -132,7 +132,7 @@ internal sealed record Pressing(
             late ? Attention.Nobody : Attention.Coming,
             late ? $"没完成{next!.Name}" : "正在响应",
             emergency.ReportedAt,
-            OfEmergency,
+            EmergencyGravity,
             $"/emergencies/{emergency.Id}"
         )
         {

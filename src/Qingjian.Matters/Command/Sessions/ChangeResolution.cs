@@ -8,11 +8,11 @@ internal sealed class ChangeResolution(Attendees attendees) : EntityAction<Resol
 
     public override async Task<Refusal?> Execute(Resolution entity, Request request, UnitOfWork work)
     {
-        if (!(await attendees.Owner(request.OwnerId, request.DueOn, work.Cancellation)).Try(out var owner, out var why))
+        if (!(await attendees.ValidateOwner(request.OwnerId, request.DueOn, work.Cancellation)).Try(out var owner, out var why))
             return why;
         work.AddHistory($"改由{owner.Name}在{BeijingTime.InChinese(request.DueOn)}前完成（原为{entity.Owner}，{BeijingTime.InChinese(entity.DueOn)}）");
         (entity.OwnerId, entity.Owner, entity.OwnerPost, entity.DueOn) = (owner.PersonId, $"{owner.Name}（{owner.Unit}）", owner.Post!, request.DueOn);
-        entity.Guests = NameList.Of([.. NameList.In(entity.Guests), owner.PersonId]);
+        entity.Guests = NameList.Of([.. NameList.Split(entity.Guests), owner.PersonId]);
         return null;
     }
 }

@@ -7,21 +7,21 @@ namespace Qingjian.Matters.Command.Sessions;
 internal sealed class ConcludeSession(MattersDb db, Attendees attendees, ISources sources, MakeTask maker) : EntityAction<JointSession, EmptyRequest>
 {
     public override async Task<Refusal?> Guard(JointSession entity, UnitOfWork work) =>
-        entity.Remarks.Count == 0 ? Refusal.Of("session-empty", "还没有记录发言，请先记录。") : await ConveneSession.Sealed(db, entity.AboutId, work.Cancellation);
+        entity.Remarks.Count == 0 ? Refusal.Of("session-empty", "还没有记录发言，请先记录。") : await ConveneSession.CheckNotSealed(db, entity.AboutId, work.Cancellation);
 
     public override async Task<Refusal?> Execute(JointSession entity, EmptyRequest request, UnitOfWork work)
     {
-        entity.Number = (await work.Issue("JOINT-SESSION", head => Blocks(entity, head))).Number;
+        entity.Number = (await work.Issue("JOINT-SESSION", head => BuildBlocks(entity, head))).Number;
         foreach (var (at, motion) in entity.Motions.Index())
         {
-            if (!(await attendees.Owner(motion.OwnerId, motion.DueOn, work.Cancellation)).Try(out var owner, out var why))
+            if (!(await attendees.ValidateOwner(motion.OwnerId, motion.DueOn, work.Cancellation)).Try(out var owner, out var why))
                 return Refusal.Of("resolution-unfit", $"第{at + 1}项议定事项：{why.Message}可以删去后重新记录。");
             FieldTask? task = null;
             if (motion.Visit)
             {
-                if (await sources.Enterprise(entity.EnterpriseId!, work.Cancellation) is not { } firm)
+                if (await sources.FindEnterprise(entity.EnterpriseId!, work.Cancellation) is not { } firm)
                     return Refusal.Of("resolution-unfit", $"第{at + 1}项议定事项：企业已经迁出您的辖区，请删去后重新记录。");
-                task = await maker.For(firm, new("会商议定的检查", motion.Text), work.Cancellation);
+                task = await maker.ForPurpose(firm, new("会商议定的检查", motion.Text), work.Cancellation);
                 task.DueAt = BeijingTime.EndOf(motion.DueOn);
                 work.Create(task, "plan", $"发起任务，来自{entity.Number}");
             }
@@ -51,14 +51,14 @@ internal sealed class ConcludeSession(MattersDb db, Attendees attendees, ISource
         return null;
     }
 
-    private static IReadOnlyList<Block> Blocks(JointSession session, PaperHead head) =>
+    private static IReadOnlyList<Block> BuildBlocks(JointSession session, PaperHead head) =>
         [
             new Form([
                 new([new("议题", session.Topic)]),
                 new([new("时间", PaperWords.Of(session.HeldAt))]),
                 new([new("地点", session.Place), new("主持人", session.Chair)]),
                 new([new("涉及对象", session.About ?? "无")]),
-                new([new("参加人员", string.Join("\n", Present(session)))]),
+                new([new("参加人员", string.Join("\n", FormatAttendees(session)))]),
             ]),
             new Paragraph("一、发言要点", ParagraphKind.Heading),
             .. session.Remarks.Select(each => new Paragraph($"{each.Speaker}：{each.Text}")),
@@ -79,7 +79,7 @@ internal sealed class ConcludeSession(MattersDb db, Attendees attendees, ISource
             head.Sign,
         ];
 
-    private static IEnumerable<string> Present(JointSession session) =>
+    private static IEnumerable<string> FormatAttendees(JointSession session) =>
         session
             .Attendees.GroupBy(each => each.Unit, each => each.Name)
             .Select(unit => $"{unit.Key}：{string.Join("、", unit)}")

@@ -24,7 +24,7 @@ internal static class ConveneSession
     public static void Map(RouteGroupBuilder sessions) => sessions.MapPost("/", Handle).Requires(Permission.TriageClues).WithSummary("发起会商");
 
     /// <summary>Refuses a session about a sealed task, because the whole bureau can read the record.</summary>
-    public static async Task<Refusal?> Sealed(MattersDb db, string aboutId, CancellationToken ct) =>
+    public static async Task<Refusal?> CheckNotSealed(MattersDb db, string aboutId, CancellationToken ct) =>
         await db.CaseSeals.AnyAsync(seal => seal.ObjectId == aboutId, ct)
             ? Refusal.Of("session-sealed", "这项任务属于保密的专案，会商记录全局可见，不能在这里记录；请记入专案。")
             : null;
@@ -33,7 +33,7 @@ internal static class ConveneSession
     {
         if (request.HeldAt > db.Now)
             return Refusal.OfField("session-time", "heldAt", "会商时间不能晚于现在。");
-        var about = await Find(request, db, sources, ct);
+        var about = await FindSubject(request, db, sources, ct);
         if (about is null && $"{request.TaskId}{request.EmergencyId}{request.EnterpriseId}".Length > 0)
             return Refusal.Of("session-subject", "没有找到要会商的任务、事件或者企业，或不在您的管辖范围内。");
         var id = NewId.Make();
@@ -51,13 +51,13 @@ internal static class ConveneSession
             ChairId = db.Caller.PersonId,
             Chair = db.Caller.Name,
         };
-        if ((await Sealed(db, session.AboutId, ct) ?? await attendees.Seat(session, request.People, request.Others, ct)) is { } why)
+        if ((await CheckNotSealed(db, session.AboutId, ct) ?? await attendees.SetAttendees(session, request.People, request.Others, ct)) is { } why)
             return why;
         await workflow.Commit(session, workflow.BeginCreate(session, "convene", "发起会商", ct));
         return new Convened(id);
     }
 
-    private static async Task<Subject?> Find(Request request, MattersDb db, ISources sources, CancellationToken ct)
+    private static async Task<Subject?> FindSubject(Request request, MattersDb db, ISources sources, CancellationToken ct)
     {
         if (request.TaskId is { Length: > 0 })
             return await db.Tasks.AsNoTracking().FirstOrDefaultAsync(t => t.Id == request.TaskId, ct) is { } task
@@ -67,7 +67,7 @@ internal static class ConveneSession
             return await db.Set<Emergency>().AsNoTracking().FirstOrDefaultAsync(e => e.Id == request.EmergencyId, ct) is { } emergency
                 ? new(emergency.Id, emergency.Named, $"/emergencies/{emergency.Id}", emergency.EnterpriseId)
                 : null;
-        return request.EnterpriseId is { Length: > 0 } && await sources.Enterprise(request.EnterpriseId, ct) is { } firm
+        return request.EnterpriseId is { Length: > 0 } && await sources.FindEnterprise(request.EnterpriseId, ct) is { } firm
             ? new(firm.Id, firm.Name, $"/sources/{firm.Id}", firm.Id)
             : null;
     }

@@ -61,7 +61,7 @@ internal sealed class JointSession : IStateful<JointSessionState>, IShared
     public long Version { get; set; }
 
     /// <summary>Lets the attendees and the owners of decisions read the session from any county.</summary>
-    public void Share() => Guests = NameList.Of([.. Attendees.Select(each => each.PersonId), .. Motions.Select(each => each.OwnerId)]);
+    public void UpdateGuests() => Guests = NameList.Of([.. Attendees.Select(each => each.PersonId), .. Motions.Select(each => each.OwnerId)]);
 
     public InboxSummary DescribeForInbox() =>
         new(

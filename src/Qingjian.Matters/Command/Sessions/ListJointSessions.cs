@@ -50,22 +50,22 @@ internal static class ListJointSessions
     public static void Map(RouteGroupBuilder sessions)
     {
         sessions
-            .MapGet("/people", async (Attendees attendees, CancellationToken ct) => TypedResults.Ok(await attendees.All(ct)))
+            .MapGet("/people", async (Attendees attendees, CancellationToken ct) => TypedResults.Ok(await attendees.ListChoices(ct)))
             .Requires(Permission.TriageClues)
             .WithSummary("可以参加会商的人员");
-        sessions.MapGet("/{id}/progress", Follow).Requires(Permission.ReadDuty).WithSummary("会商议定事项的进展");
+        sessions.MapGet("/{id}/progress", ReadProgress).Requires(Permission.ReadDuty).WithSummary("会商议定事项的进展");
     }
 
-    private static async Task<Outcome<List<Progress>>> Follow(string id, MattersDb db, CancellationToken ct)
+    private static async Task<Outcome<List<Progress>>> ReadProgress(string id, MattersDb db, CancellationToken ct)
     {
         if (!await db.Set<JointSession>().AnyAsync(s => s.Id == id, ct))
             return Refusal.NotFound;
-        var given = await db.Set<Resolution>().AsNoTracking().Where(r => r.SessionId == id).ToListAsync(ct);
-        var ids = given.Select(r => r.TaskId).OfType<string>().ToList();
+        var resolutions = await db.Set<Resolution>().AsNoTracking().Where(r => r.SessionId == id).ToListAsync(ct);
+        var ids = resolutions.Select(r => r.TaskId).OfType<string>().ToList();
         var visits = await db
             .Tasks.Where(t => ids.Contains(t.Id))
             .Select(t => new { t.Id, t.State })
             .ToDictionaryAsync(t => t.Id, t => (TaskState?)t.State, ct);
-        return given.ConvertAll(r => new Progress(r.Id, r.State, r.Owner, r.DueOn, r.Result, r.TaskId, r.TaskNumber, visits.GetValueOrDefault(r.TaskId ?? "")));
+        return resolutions.ConvertAll(r => new Progress(r.Id, r.State, r.Owner, r.DueOn, r.Result, r.TaskId, r.TaskNumber, visits.GetValueOrDefault(r.TaskId ?? "")));
     }
 }

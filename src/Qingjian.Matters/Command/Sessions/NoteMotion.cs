@@ -13,20 +13,20 @@ internal sealed class NoteMotion(Attendees attendees, ISources sources, IListing
 
     public override async Task<Refusal?> Execute(JointSession entity, Request request, UnitOfWork work)
     {
-        if (!(await attendees.Owner(request.OwnerId, request.DueOn, work.Cancellation)).Try(out var owner, out var why))
+        if (!(await attendees.ValidateOwner(request.OwnerId, request.DueOn, work.Cancellation)).Try(out var owner, out var why))
             return why;
-        if (request.Visit && await NoVisit(entity, work.Cancellation) is { } none)
-            return Refusal.OfField("resolution-visit", "visit", none);
+        if (request.Visit && await CheckVisitPossible(entity, work.Cancellation) is { } obstacle)
+            return Refusal.OfField("resolution-visit", "visit", obstacle);
         entity.Motions = [.. entity.Motions, new(NewId.Make(), request.Text.Trim(), owner.PersonId, $"{owner.Name}（{owner.Unit}）", request.DueOn, request.Visit)];
-        entity.Share();
+        entity.UpdateGuests();
         work.AddHistory($"记录议定事项，由{owner.Name}负责");
         return null;
     }
 
-    private async Task<string?> NoVisit(JointSession session, CancellationToken ct)
+    private async Task<string?> CheckVisitPossible(JointSession session, CancellationToken ct)
     {
-        if (session.EnterpriseId is null || await sources.Enterprise(session.EnterpriseId, ct) is not { State: not EnterpriseState.Closed } firm)
+        if (session.EnterpriseId is null || await sources.FindEnterprise(session.EnterpriseId, ct) is not { State: not EnterpriseState.Closed } firm)
             return "这次会商没有涉及辖区内在册的企业，不能发起检查任务；有线索的请登记线索。";
-        return await listings.ExemptsFromVisit(firm.Id, ct) is { } list ? $"{firm.Name}在{list}内，没有线索的不安排现场检查；有线索的请登记线索。" : null;
+        return await listings.FindExemptingList(firm.Id, ct) is { } list ? $"{firm.Name}在{list}内，没有线索的不安排现场检查；有线索的请登记线索。" : null;
     }
 }

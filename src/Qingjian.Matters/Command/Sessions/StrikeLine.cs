@@ -12,7 +12,7 @@ internal sealed class StrikeLine : EntityAction<JointSession, StrikeLine.Request
             return Task.FromResult<Refusal?>(Refusal.Of("session-line", "记录里没有这一条，请刷新后再看。"));
         entity.Remarks = [.. entity.Remarks.Where(each => each.Id != request.LineId)];
         entity.Motions = [.. entity.Motions.Where(each => each.Id != request.LineId)];
-        entity.Share();
+        entity.UpdateGuests();
         work.AddHistory("删去一条").WithReason(text);
         return Task.FromResult<Refusal?>(null);
     }

@@ -18,7 +18,7 @@ internal sealed record RewardRule(int ClaimDays, IReadOnlyList<RewardGrade> Grad
     /// <summary>The amount with its working.</summary>
     /// <param name="grade">How much it helped.</param>
     /// <param name="fine">The fine it led to; null or nought for none.</param>
-    public (Money Amount, string Working) Of(HelpGrade grade, Money? fine)
+    public (Money Amount, string Working) CalculateAmount(HelpGrade grade, Money? fine)
     {
         var rule = Grades.Single(each => each.Grade == grade);
         if (fine is not { Yuan: > 0 } sum)

@@ -28,9 +28,9 @@ internal sealed class RewardSheet : IRuleSheet
 
     public IRuleRows Begin(string id, DateOnly from, Cells first)
     {
-        var days = first.Whole(Days);
+        var days = first.ReadInteger(Days);
         if (days is not (> 0 and <= 1_000))
-            first.Fault(Days, "请填写1到1000之间的天数。");
+            first.AddFault(Days, "请填写1到1000之间的天数。");
         return new Rows(days ?? 0);
     }
 
@@ -44,19 +44,19 @@ internal sealed class RewardSheet : IRuleSheet
         {
             var grade = cells.Choice(Grade, Grades, null);
             if (cells.Text(Grade).Length == 0 || grades.Exists(each => each.Grade == grade))
-                cells.Fault(Grade, "请填写等级，每个等级只填一行。");
-            var (percent, max, without) = (cells.Percent(Percent, 0.1m), Yuan(cells, Most), Yuan(cells, WithoutFine));
+                cells.AddFault(Grade, "请填写等级，每个等级只填一行。");
+            var (percent, max, without) = (cells.Percent(Percent, 0.1m), ReadYuan(cells, Most), ReadYuan(cells, WithoutFine));
             if (percent is not (> 0 and <= 100))
-                cells.Fault(Percent, "请填写大于0、不超过100的比例。");
+                cells.AddFault(Percent, "请填写大于0、不超过100的比例。");
             if (grade is { } known)
                 grades.Add(new(known, percent ?? 0, new(max), new(without)));
         }
 
-        private static decimal Yuan(Cells cells, string column)
+        private static decimal ReadYuan(Cells cells, string column)
         {
             if (cells.Number(column) is { } yuan and >= 0 and <= 10_000_000 && yuan == decimal.Truncate(yuan))
                 return yuan;
-            cells.Fault(column, "请填写整数的金额。");
+            cells.AddFault(column, "请填写整数的金额。");
             return 0;
         }
     }

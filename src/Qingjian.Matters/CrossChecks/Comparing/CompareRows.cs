@@ -7,12 +7,12 @@ namespace Qingjian.Matters.CrossChecks.Comparing;
 internal sealed partial class CompareRows(CrossCheck check, CrossStore store, Coverage coverage)
 {
     /// <summary>The fields of every row: its key, the key of the row it was last compared with, its name, its party and its days.</summary>
-    public static readonly string[] Always = ["本行", "对照行", "写法", "单位", "区划", "日期", "止日", "月份", "年度"];
+    public static readonly string[] StandardFields = ["本行", "对照行", "写法", "单位", "区划", "日期", "止日", "月份", "年度"];
 
-    private const string Partner = "对方.";
-    private readonly Dictionary<string, Relation> done = [];
+    private const string PartnerPrefix = "对方.";
+    private readonly Dictionary<string, Relation> stepResults = [];
     private readonly Dictionary<string, string> columns = [];
-    private string wanted = "";
+    private string neededFieldsText = "";
 
     /// <param name="Sql">A table or a subquery.</param>
     internal sealed record Relation(string Sql, Dictionary<string, CrossKind> Kinds);
@@ -28,7 +28,7 @@ internal sealed partial class CompareRows(CrossCheck check, CrossStore store, Co
         var fields = new Fields
         {
             ["本行"] = new("r.row_key", CrossKind.Key),
-            ["对照行"] = Term.Nothing(CrossKind.Key),
+            ["对照行"] = Term.Null(CrossKind.Key),
             ["写法"] = new("p.id", CrossKind.Key),
             ["单位"] = new("p.party", CrossKind.Key),
             ["区划"] = new("p.division", CrossKind.Text),
@@ -44,7 +44,7 @@ internal sealed partial class CompareRows(CrossCheck check, CrossStore store, Co
             ["经度"] = new("p.longitude", CrossKind.Number),
             ["纬度"] = new("p.latitude", CrossKind.Number),
         };
-        if (HasOther(table))
+        if (HasOtherParty(table))
             (fields["往来单位"], fields["往来经度"], fields["往来纬度"]) = (
                 new("q.party", CrossKind.Key),
                 new("q.longitude", CrossKind.Number),
@@ -59,101 +59,101 @@ internal sealed partial class CompareRows(CrossCheck check, CrossStore store, Co
     {
         foreach (var (at, step) in check.Steps.Index())
         {
-            var later = string.Join(' ', check.Steps.Skip(at + 1).Select(each => each.Words()).Concat(check.Findings.Select(HitWords.FieldsOf)));
-            wanted = $"{step.Words()} {later}";
-            var (from, where, fields) = await Shaped(step, await Union(step.From));
-            Set(fields, step.Set);
-            wanted = later;
-            var kept = Select(fields, from, [.. where, Test(step.Keep, fields)]);
-            done[step.Name] = kept with { Sql = await store.Keep(kept.Sql) };
-            Unjudged += step.Unjudged ? await store.Count(done[step.Name].Sql) : 0;
+            var later = string.Join(' ', check.Steps.Skip(at + 1).Select(each => each.AllFormulas()).Concat(check.Findings.Select(HitWords.FieldsOf)));
+            neededFieldsText = $"{step.AllFormulas()} {later}";
+            var (from, where, fields) = await ApplyShape(step, await Union(step.From));
+            AddComputedFields(fields, step.Set);
+            neededFieldsText = later;
+            var kept = Select(fields, from, [.. where, ToCondition(step.Keep, fields)]);
+            stepResults[step.Name] = kept with { Sql = await store.CreateTempTable(kept.Sql) };
+            Unjudged += step.Unjudged ? await store.Count(stepResults[step.Name].Sql) : 0;
         }
     }
 
-    public Relation Of(string step) => done[step];
+    public Relation ResultOf(string step) => stepResults[step];
 
     public string Column(string name) => columns.TryGetValue(name, out var known) ? known : columns[name] = $"f{columns.Count}";
 
-    private static bool HasOther(CrossTable table) =>
+    private static bool HasOtherParty(CrossTable table) =>
         CrossTables.Imported.Any(each => each.OtherParty.Length > 0 && (each == table || each.Parts?.Table == table));
 
     // CROSS JOIN tells SQLite to go through the left side once, and to look the right side up.
-    private async Task<(string From, List<string> Where, Fields Fields)> Shaped(CrossStep step, Relation left)
+    private async Task<(string From, List<string> Where, Fields Fields)> ApplyShape(CrossStep step, Relation left)
     {
-        var fields = Named(left, "l");
+        var fields = FieldsWithAlias(left, "l");
         if (step.Shape is CrossShape.Sums or CrossShape.Repeats or CrossShape.Peers)
-            return await Grouped(step, left, fields);
+            return await JoinGroupFigures(step, left, fields);
         if (step.Shape == CrossShape.Places)
-            return (await Followed(step, left, fields), [], fields);
+            return (await PairWithEarlier(step, left, fields), [], fields);
         if (step.With is null)
             return ($"({left.Sql}) l", [], fields);
 
         var right = await Union(step.With);
-        var table = await store.Keep(right.Sql, [.. step.By.Where(right.Kinds.ContainsKey).Select(Column)]);
-        var both = new Fields(fields.Concat(Named(right, "o").Select(each => KeyValuePair.Create(Partner + each.Key, each.Value))));
-        List<string> fits = [.. step.By.Select(name => Test($"{name} = {Partner}{name}", both)), Test(step.On, both)];
+        var table = await store.CreateTempTable(right.Sql, [.. step.By.Where(right.Kinds.ContainsKey).Select(Column)]);
+        var joinedFields = new Fields(fields.Concat(FieldsWithAlias(right, "o").Select(each => KeyValuePair.Create(PartnerPrefix + each.Key, each.Value))));
+        List<string> conditions = [.. step.By.Select(name => ToCondition($"{name} = {PartnerPrefix}{name}", joinedFields)), ToCondition(step.On, joinedFields)];
         if (step.Shape == CrossShape.Near)
-            fits.Add(Test($"距离(经度, 纬度, 对方.经度, 对方.纬度) * 1000 <= {step.Within}", both));
+            conditions.Add(ToCondition($"距离(经度, 纬度, 对方.经度, 对方.纬度) * 1000 <= {step.Within}", joinedFields));
         var absent = step.Shape == CrossShape.Missing || step.Outside;
         if (absent || step.Any)
-            return ($"({left.Sql}) l", [$"{(absent ? "NOT " : "")}EXISTS (SELECT 1 FROM {table} o WHERE {string.Join(" AND ", fits)})"], fields);
-        both["对照行"] = both[$"{Partner}本行"];
-        return ($"({left.Sql}) l CROSS JOIN {table} o", fits, both);
+            return ($"({left.Sql}) l", [$"{(absent ? "NOT " : "")}EXISTS (SELECT 1 FROM {table} o WHERE {string.Join(" AND ", conditions)})"], fields);
+        joinedFields["对照行"] = joinedFields[$"{PartnerPrefix}本行"];
+        return ($"({left.Sql}) l CROSS JOIN {table} o", conditions, joinedFields);
     }
 
     // Pairs each row with an earlier row that has the same key. The first row has none, and its fields of the other row are empty.
-    private async Task<string> Followed(CrossStep step, Relation left, Fields fields)
+    private async Task<string> PairWithEarlier(CrossStep step, Relation left, Fields fields)
     {
-        var time = Formula.Sql(Read(step.Order ?? "日期", fields), CrossKind.Number);
-        var keys = step.By.Select(name => Read(name, fields).Sql).ToList();
-        var earlier = left.Kinds.Where(each => each.Key == "本行" || step.Words().Contains(Partner + each.Key, StringComparison.Ordinal)).ToList();
+        var time = Formula.Sql(CompileFormula(step.Order ?? "日期", fields), CrossKind.Number);
+        var keys = step.By.Select(name => CompileFormula(name, fields).Sql).ToList();
+        var earlier = left.Kinds.Where(each => each.Key == "本行" || step.AllFormulas().Contains(PartnerPrefix + each.Key, StringComparison.Ordinal)).ToList();
         foreach (var (name, kind) in earlier)
-            fields[Partner + name] = new($"l.{Column(Partner + name)}", kind);
-        fields["对照行"] = fields[$"{Partner}本行"];
+            fields[PartnerPrefix + name] = new($"l.{Column(PartnerPrefix + name)}", kind);
+        fields["对照行"] = fields[$"{PartnerPrefix}本行"];
         var known = string.Join(" AND ", keys.Append(time).Select(key => $"{key} IS NOT NULL"));
-        var sorted = await store.Numbered(
+        var sorted = await store.CreateNumberedTable(
             $"{string.Concat(keys.Select((key, at) => $"{key} AS k{at}, "))}l.*",
             $"({left.Sql}) l WHERE {known}",
             string.Join(", ", [.. keys, time, fields["本行"].Sql])
         );
-        var (same, beside) = (
+        var (same, partnerColumns) = (
             string.Concat(keys.Select((_, at) => $" AND o.k{at} = l.k{at}")),
-            string.Join(", ", earlier.Select(each => $"o.{Column(each.Key)} AS {Column(Partner + each.Key)}"))
+            string.Join(", ", earlier.Select(each => $"o.{Column(each.Key)} AS {Column(PartnerPrefix + each.Key)}"))
         );
         var back = Enumerable
             .Range(1, step.Depth)
-            .Select(depth => $"SELECT l.*, {beside} FROM {sorted} l LEFT JOIN {sorted} o ON o.rowid = l.rowid - {depth}{same}");
+            .Select(depth => $"SELECT l.*, {partnerColumns} FROM {sorted} l LEFT JOIN {sorted} o ON o.rowid = l.rowid - {depth}{same}");
         return $"({string.Join(" UNION ALL ", back)}) l";
     }
 
     // Each row with the figures of its group.
-    private async Task<(string, List<string>, Fields)> Grouped(CrossStep step, Relation left, Fields fields)
+    private async Task<(string, List<string>, Fields)> JoinGroupFigures(CrossStep step, Relation left, Fields fields)
     {
         var figures = (step.Figures ?? new Dictionary<string, string>())
-            .Select(each => (Name: each.Key, Said: Figure().Match(each.Value).Groups))
-            .Select(each => (each.Name, How: each.Said["how"].Value, Of: Read(each.Said["of"].Value, fields)))
+            .Select(each => (Name: each.Key, Said: FigurePattern().Match(each.Value).Groups))
+            .Select(each => (each.Name, How: each.Said["how"].Value, Of: CompileFormula(each.Said["of"].Value, fields)))
             .ToList();
         var (ranked, plain) = (figures.FindAll(each => each.How is "中位数" or "众数"), figures.FindAll(each => each.How is not ("中位数" or "众数")));
-        var rows = ranked.Count > 0 ? await store.Keep(left.Sql) : $"({left.Sql})";
-        List<string> keys = step.By.Count == 0 ? ["0"] : [.. step.By.Select(name => Read(name, fields).Sql)];
+        var rows = ranked.Count > 0 ? await store.CreateTempTable(left.Sql) : $"({left.Sql})";
+        List<string> keys = step.By.Count == 0 ? ["0"] : [.. step.By.Select(name => CompileFormula(name, fields).Sql)];
         var names = keys.Select((_, at) => $"k{at}").ToList();
-        var (picked, listed) = (string.Join(", ", keys.Zip(names, (key, name) => $"{key} AS {name}")), string.Join(", ", names));
+        var (keyColumns, keyNames) = (string.Join(", ", keys.Zip(names, (key, name) => $"{key} AS {name}")), string.Join(", ", names));
         var sums = plain.Select(each => $"CAST({Aggregate(each.How, each.Of)} AS DOUBLE PRECISION) AS {Column(each.Name)}");
-        var groups = await store.Keep(
-            $"SELECT {string.Join(", ", sums.Prepend(picked))} FROM {rows} l GROUP BY {string.Join(", ", keys.Select((_, at) => at + 1))}",
+        var groups = await store.CreateTempTable(
+            $"SELECT {string.Join(", ", sums.Prepend(keyColumns))} FROM {rows} l GROUP BY {string.Join(", ", keys.Select((_, at) => at + 1))}",
             names
         );
         var (from, where) = ($"{rows} l CROSS JOIN {groups} g", keys.Zip(names, (key, name) => $"g.{name} = {key}").ToList());
-        var peer = Read(step.Each ?? "本行", fields).Sql;
+        var peer = CompileFormula(step.Each ?? "本行", fields).Sql;
         foreach (var (name, how, of) in plain)
             fields[name] = new($"g.{Column(name)}", how is "最小" or "最大" ? of.Kind : CrossKind.Number);
         foreach (var (name, how, of) in ranked)
         {
-            var values = $"(SELECT DISTINCT {picked}, {peer} AS peer, {Formula.Sql(of, CrossKind.Number)} AS v FROM {rows} l WHERE {of.Sql} IS NOT NULL) d";
-            var table = await store.Keep(
+            var values = $"(SELECT DISTINCT {keyColumns}, {peer} AS peer, {Formula.Sql(of, CrossKind.Number)} AS v FROM {rows} l WHERE {of.Sql} IS NOT NULL) d";
+            var table = await store.CreateTempTable(
                 how == "中位数"
-                    ? $"SELECT {listed}, avg(v) AS v FROM (SELECT d.*, row_number() OVER (PARTITION BY {listed} ORDER BY v) AS n, count(*) OVER (PARTITION BY {listed}) AS c FROM {values}) x WHERE 2 * n BETWEEN c AND c + 2 GROUP BY {listed}"
-                    : $"SELECT {listed}, v FROM (SELECT {listed}, v, row_number() OVER (PARTITION BY {listed} ORDER BY count(*) DESC, v) AS n FROM {values} GROUP BY {listed}, v) x WHERE n = 1",
+                    ? $"SELECT {keyNames}, avg(v) AS v FROM (SELECT d.*, row_number() OVER (PARTITION BY {keyNames} ORDER BY v) AS n, count(*) OVER (PARTITION BY {keyNames}) AS c FROM {values}) x WHERE 2 * n BETWEEN c AND c + 2 GROUP BY {keyNames}"
+                    : $"SELECT {keyNames}, v FROM (SELECT {keyNames}, v, row_number() OVER (PARTITION BY {keyNames} ORDER BY count(*) DESC, v) AS n FROM {values} GROUP BY {keyNames}, v) x WHERE n = 1",
                 names
             );
             from += $" CROSS JOIN {table}";
@@ -179,41 +179,41 @@ internal sealed partial class CompareRows(CrossCheck check, CrossStore store, Co
         foreach (var source in sources)
         foreach (var (from, where, fields) in RowsOf(source))
         {
-            Set(fields, source.Set);
-            where.Add(Test(source.Where, fields));
+            AddComputedFields(fields, source.Set);
+            where.Add(ToCondition(source.Where, fields));
             if (source.Needs is not null)
-                Unjudged += await store.Count($"{from} WHERE {string.Join(" AND ", where)} AND NOT COALESCE({Test(source.Needs, fields)}, FALSE)");
-            parts.Add((from, [.. where, Test(source.Needs, fields)], fields));
+                Unjudged += await store.Count($"{from} WHERE {string.Join(" AND ", where)} AND NOT COALESCE({ToCondition(source.Needs, fields)}, FALSE)");
+            parts.Add((from, [.. where, ToCondition(source.Needs, fields)], fields));
         }
         var all = parts.SelectMany(part => part.Fields).DistinctBy(each => each.Key).ToList();
         var selects = parts.ConvertAll(part =>
-            Select(all.ToDictionary(each => each.Key, each => part.Fields.GetValueOrDefault(each.Key, Term.Nothing(each.Value.Kind))), part.From, part.Where)
+            Select(all.ToDictionary(each => each.Key, each => part.Fields.GetValueOrDefault(each.Key, Term.Null(each.Value.Kind))), part.From, part.Where)
         );
         return selects[0] with { Sql = string.Join(" UNION ALL ", selects.Select(each => each.Sql)) };
     }
 
     private IEnumerable<(string From, List<string> Where, Fields Fields)> RowsOf(CrossSource source)
     {
-        if (done.TryGetValue(source.Table, out var step))
+        if (stepResults.TryGetValue(source.Table, out var step))
         {
-            yield return ($"{step.Sql} s", ["TRUE"], Named(step, "s"));
+            yield return ($"{step.Sql} s", ["TRUE"], FieldsWithAlias(step, "s"));
             yield break;
         }
-        var table = CrossTables.Named(source.Table) ?? throw new FormatException($"没有“{source.Table}”这张表。");
+        var table = CrossTables.FindByName(source.Table) ?? throw new FormatException($"没有“{source.Table}”这张表。");
         var (own, other) = source.ByOther ? ("other", "named") : ("named", "other");
-        var parties = HasOther(table) ? "CROSS JOIN cross_party p CROSS JOIN cross_party q" : "CROSS JOIN cross_party p";
-        var fits = $"r.table_key = '{table.Key}' AND p.id = r.{own}{(HasOther(table) ? $" AND q.id = r.{other}" : "")}";
+        var parties = HasOtherParty(table) ? "CROSS JOIN cross_party p CROSS JOIN cross_party q" : "CROSS JOIN cross_party p";
+        var conditions = $"r.table_key = '{table.Key}' AND p.id = r.{own}{(HasOtherParty(table) ? $" AND q.id = r.{other}" : "")}";
         if (table != CrossTables.Sources)
-            yield return ($"matters_cross_row r {parties}", [fits, "NOT r.outdated"], FieldsOf(table));
+            yield return ($"matters_cross_row r {parties}", [conditions, "NOT r.outdated"], FieldsOf(table));
         if (table == CrossTables.Sources || table == CrossTables.Approvals || table == CrossTables.Acceptances || table == CrossTables.Permits)
-            yield return ($"cross_entry r {parties}", [fits], FieldsOf(table));
+            yield return ($"cross_entry r {parties}", [conditions], FieldsOf(table));
     }
 
     private Relation Select(Fields fields, string from, IEnumerable<string> where)
     {
         var kept = fields
             .Where(each =>
-                Always.Contains(each.Key) || (!each.Key.StartsWith(Partner, StringComparison.Ordinal) && wanted.Contains(each.Key, StringComparison.Ordinal))
+                StandardFields.Contains(each.Key) || (!each.Key.StartsWith(PartnerPrefix, StringComparison.Ordinal) && neededFieldsText.Contains(each.Key, StringComparison.Ordinal))
             )
             .ToList();
         return new(
@@ -222,17 +222,17 @@ internal sealed partial class CompareRows(CrossCheck check, CrossStore store, Co
         );
     }
 
-    private Fields Named(Relation rows, string alias) => rows.Kinds.ToDictionary(each => each.Key, each => new Term($"{alias}.{Column(each.Key)}", each.Value));
+    private Fields FieldsWithAlias(Relation rows, string alias) => rows.Kinds.ToDictionary(each => each.Key, each => new Term($"{alias}.{Column(each.Key)}", each.Value));
 
-    private void Set(Fields fields, IReadOnlyDictionary<string, string>? formulas)
+    private void AddComputedFields(Fields fields, IReadOnlyDictionary<string, string>? formulas)
     {
         foreach (var (name, formula) in formulas ?? new Dictionary<string, string>())
-            fields[name] = Read(formula, fields);
+            fields[name] = CompileFormula(formula, fields);
     }
 
-    private string Test(string? formula, Fields fields) => formula is null ? "TRUE" : Formula.Sql(Read(formula, fields), CrossKind.Truth);
+    private string ToCondition(string? formula, Fields fields) => formula is null ? "TRUE" : Formula.Sql(CompileFormula(formula, fields), CrossKind.Truth);
 
-    private Term Read(string formula, Fields fields) =>
+    private Term CompileFormula(string formula, Fields fields) =>
         Formula.Read(
             formula,
             name =>
@@ -244,5 +244,5 @@ internal sealed partial class CompareRows(CrossCheck check, CrossStore store, Co
         );
 
     [GeneratedRegex(@"^(?<how>合计|个数|平均|最小|最大|中位数|众数)\((?<of>.+)\)$")]
-    private static partial Regex Figure();
+    private static partial Regex FigurePattern();
 }

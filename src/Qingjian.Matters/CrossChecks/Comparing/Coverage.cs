@@ -12,27 +12,27 @@ internal sealed class Coverage(IReadOnlyList<CrossBatch> batches, DateOnly today
         new(await db.Set<CrossBatch>().AsNoTracking().Where(batch => batch.TakenAt != null).OrderBy(batch => batch.Id).ToListAsync(ct), db.Today);
 
     /// <summary>The coverage limited to the imports that concern an area.</summary>
-    public Coverage In(string area) => new([.. batches.Where(batch => batch.Touches(area))], today);
+    public Coverage ForArea(string area) => new([.. batches.Where(batch => batch.Overlaps(area))], today);
 
     /// <summary>Null for a table that was never imported.</summary>
-    public DateOnly? ExportedOn(CrossTable table) => Of(table).Max(batch => (DateOnly?)batch.ExportedOn);
+    public DateOnly? ExportedOn(CrossTable table) => BatchesOf(table).Max(batch => (DateOnly?)batch.ExportedOn);
 
     public bool IsFresh(CrossTable table) => ExportedOn(table)?.AddDays(table.FreshDays) >= today;
 
-    public bool HasTables(CrossCheck check) => check.Tables.All(some => some.Any(name => ExportedOn(CrossTables.Named(name)!) is not null));
+    public bool HasTables(CrossCheck check) => check.Tables.All(some => some.Any(name => ExportedOn(CrossTables.FindByName(name)!) is not null));
 
-    public bool HasFreshTables(CrossCheck check) => check.Tables.All(some => some.Any(name => IsFresh(CrossTables.Named(name)!)));
+    public bool HasFreshTables(CrossCheck check) => check.Tables.All(some => some.Any(name => IsFresh(CrossTables.FindByName(name)!)));
 
     public Term LastDay(CrossTable table) =>
-        Of(table).Max(batch => (int?)batch.Until.DayNumber) is { } day ? Term.Of(day, CrossKind.Day) : Term.Nothing(CrossKind.Day);
+        BatchesOf(table).Max(batch => (int?)batch.Until.DayNumber) is { } day ? Term.Of(day, CrossKind.Day) : Term.Null(CrossKind.Day);
 
     /// <summary>An SQL condition that tests whether imports cover a range of days of a place without a gap.</summary>
-    public Term Holds(CrossTable table, string division, string from, string until)
+    public Term CoversCondition(CrossTable table, string division, string from, string until)
     {
         var stretches = new List<(string Area, int From, int Until)>();
-        foreach (var area in Of(table).Select(batch => DivisionScope.Prefix(batch.Area)).Distinct())
+        foreach (var area in BatchesOf(table).Select(batch => DivisionScope.Prefix(batch.Area)).Distinct())
         foreach (
-            var batch in Of(table).Where(batch => area.StartsWith(DivisionScope.Prefix(batch.Area), StringComparison.Ordinal)).OrderBy(batch => batch.From)
+            var batch in BatchesOf(table).Where(batch => area.StartsWith(DivisionScope.Prefix(batch.Area), StringComparison.Ordinal)).OrderBy(batch => batch.From)
         )
             if (stretches is [.., var last] && last.Area == area && batch.From.DayNumber <= last.Until + 1)
                 stretches[^1] = last with { Until = Math.Max(last.Until, batch.Until.DayNumber) };
@@ -42,5 +42,5 @@ internal sealed class Coverage(IReadOnlyList<CrossBatch> batches, DateOnly today
         return new($"({string.Join(" OR ", tests.Append("FALSE"))})", CrossKind.Truth);
     }
 
-    private IEnumerable<CrossBatch> Of(CrossTable table) => batches.Where(batch => batch.TableKey == table.Key);
+    private IEnumerable<CrossBatch> BatchesOf(CrossTable table) => batches.Where(batch => batch.TableKey == table.Key);
 }

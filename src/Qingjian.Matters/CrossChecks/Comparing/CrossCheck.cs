@@ -104,7 +104,7 @@ internal sealed record CrossStep(string Name, IReadOnlyList<CrossSource> From)
     public bool Unjudged { get; init; }
 
     /// <summary>All formulas and keys of the step as one text, used to find the fields that it needs.</summary>
-    public string Words() =>
+    public string AllFormulas() =>
         string.Join(
             ' ',
             From.Concat(With ?? [])

@@ -16,37 +16,37 @@ internal sealed record CrossParty(long Key, string Name, string Division, string
 internal sealed class CrossParties(MattersDb db, ISources sources, IEntries entries, PermitFiles permits)
 {
     /// <summary>The parties by the ids of their names.</summary>
-    public async Task<Dictionary<long, CrossParty>> All(CancellationToken ct)
+    public async Task<Dictionary<long, CrossParty>> LoadParties(CancellationToken ct)
     {
-        var (owners, firms) = (await sources.Owners(ct), await sources.AllEnterprises(ct));
+        var (owners, firms) = (await sources.LoadOwners(ct), await sources.AllEnterprises(ct));
         var names = (await db.Set<CrossName>().AsNoTracking().OrderByDescending(name => name.ImportId).ToListAsync(ct)).ToLookup(name => name.Id);
-        var said = await db.Set<CrossAlias>().ToDictionaryAsync(alias => alias.Id, alias => alias.SourceId, ct);
-        var reach = (await db.Set<CrossBatch>().AsNoTracking().ToListAsync(ct)).ToLookup(
+        var aliases = await db.Set<CrossAlias>().ToDictionaryAsync(alias => alias.Id, alias => alias.SourceId, ct);
+        var areaLengths = (await db.Set<CrossBatch>().AsNoTracking().ToListAsync(ct)).ToLookup(
             batch => batch.ImportId,
             batch => DivisionScope.Prefix(batch.Area).Length
         );
-        var placed = new Dictionary<long, CrossName>();
-        var coded = names.SelectMany(same => same).Where(name => name.Code.Length > 0).ToLookup(name => Owners.Stem(name.Name), name => name.Code);
+        var locatingNames = new Dictionary<long, CrossName>();
+        var codesByStem = names.SelectMany(same => same).Where(name => name.Code.Length > 0).ToLookup(name => Owners.Stem(name.Name), name => name.Code);
         var (byKey, byName, byId) = (new Dictionary<long, CrossParty>(), new Dictionary<long, CrossParty>(), firms.ToDictionary(firm => firm.Id));
         foreach (var firm in firms)
-            byName[NameOf(firm.Id)] = Of(firm);
+            byName[NameIdOf(firm.Id)] = ToParty(firm);
         foreach (var same in names)
         {
             var name = same.First();
-            var code = name.Code.Length == 0 && name.Account.Length == 0 && coded[Owners.Stem(name.Name)].Distinct().ToList() is [var only] ? only : name.Code;
-            var found = (code.Length > 0 && owners.Named(code) is [_, ..] plants ? plants : owners.Named(name.Name))
+            var code = name.Code.Length == 0 && name.Account.Length == 0 && codesByStem[Owners.Stem(name.Name)].Distinct().ToList() is [var only] ? only : name.Code;
+            var found = (code.Length > 0 && owners.FindByText(code) is [_, ..] plants ? plants : owners.FindByText(name.Name))
                 .Where(each => name.Account.Length == 0)
                 .ToList();
             var exact = found.Find(each => UserInput.NameKey(each.Name) == UserInput.NameKey(name.Name)) ?? found.FirstOrDefault();
-            var meant = exact is null ? said.GetValueOrDefault(name.Id) ?? same.Select(each => each.SourceId).FirstOrDefault(id => id is not null) : null;
-            var source = exact ?? (meant is null ? null : byId.GetValueOrDefault(meant) ?? await sources.Enterprise(meant, ct));
+            var aliasSourceId = exact is null ? aliases.GetValueOrDefault(name.Id) ?? same.Select(each => each.SourceId).FirstOrDefault(id => id is not null) : null;
+            var source = exact ?? (aliasSourceId is null ? null : byId.GetValueOrDefault(aliasSourceId) ?? await sources.FindEnterprise(aliasSourceId, ct));
             var key = CrossRow.Digest(code.Length > 0 ? code : $"{Owners.Stem(name.Name)} {name.Account}");
-            var party = source is not null ? Of(source) : byKey.GetValueOrDefault(key) ?? (byKey[key] = new(key, name.Name, name.Area, null, null));
+            var party = source is not null ? ToParty(source) : byKey.GetValueOrDefault(key) ?? (byKey[key] = new(key, name.Name, name.Area, null, null));
             if (source is null)
                 byKey[key] = party = party with
                 {
                     Industry = party.Industry ?? same.Select(each => each.Industry).FirstOrDefault(industry => industry is not null),
-                    Division = (placed[key] = same.Prepend(placed.GetValueOrDefault(key, name)).MinBy(Rank)!).Area,
+                    Division = (locatingNames[key] = same.Prepend(locatingNames.GetValueOrDefault(key, name)).MinBy(Rank)!).Area,
                 };
             if (exact is null)
                 party.LooseNames.Add(name.Id);
@@ -56,9 +56,9 @@ internal sealed class CrossParties(MattersDb db, ISources sources, IEntries entr
         return byName.ToDictionary(each => each.Key, each => each.Value.Source is null ? byKey[each.Value.Key] : each.Value);
 
         // The table of the highest bureau says where a party is, so that no county takes over a hit by naming the party too.
-        (int, int) Rank(CrossName name) => (reach[name.ImportId].DefaultIfEmpty().Min(), -DivisionScope.Prefix(name.Area).Length);
+        (int, int) Rank(CrossName name) => (areaLengths[name.ImportId].DefaultIfEmpty().Min(), -DivisionScope.Prefix(name.Area).Length);
 
-        CrossParty Of(SourceEnterprise firm)
+        CrossParty ToParty(SourceEnterprise firm)
         {
             var key = CrossRow.Digest(firm.CreditCode ?? firm.Id);
             var first = byKey.GetValueOrDefault(key) ?? (byKey[key] = new(key, firm.Name, firm.Division, firm.Industry, firm));
@@ -67,10 +67,10 @@ internal sealed class CrossParties(MattersDb db, ISources sources, IEntries entr
     }
 
     /// <summary>The approvals, acceptances and permits in the files of sources, and the sources themselves. They are read here and not stored twice.</summary>
-    public async Task<List<CrossRow>> Registered(SomeSources which, CancellationToken ct)
+    public async Task<List<CrossRow>> LoadRegisterRows(SomeSources which, CancellationToken ct)
     {
         var rows = new List<CrossRow>();
-        foreach (var file in await permits.Of(which, ct))
+        foreach (var file in await permits.LoadFiles(which, ct))
         {
             rows.Add(Row(CrossTables.Sources, file.Firm.Id, file.Firm.Id, new() { ["名称"] = file.Firm.Name }));
             if (!string.IsNullOrEmpty(file.Number))
@@ -96,7 +96,7 @@ internal sealed class CrossParties(MattersDb db, ISources sources, IEntries entr
                 ("acceptance", CrossTables.Acceptances, "approval", "passed"),
             }
         )
-        foreach (var entry in await entries.Of(kind, null, which, db.Today, ct))
+        foreach (var entry in await entries.ListValid(kind, null, which, db.Today, ct))
             rows.Add(
                 Row(
                     table,
@@ -107,7 +107,7 @@ internal sealed class CrossParties(MattersDb db, ISources sources, IEntries entr
                         ["项目名称"] = entry.Answers.GetValueOrDefault("name"),
                         ["批复文号"] = entry.Answers.GetValueOrDefault(number) is { Length: > 0 } written ? CrossCells.CodeOf(written) : null,
                         ["环评类别"] = entry.Answers.GetValueOrDefault("kind"),
-                        [table.First] = Day(PermitFile.DayOf(entry, day)),
+                        [table.First] = Day(PermitFile.ReadDay(entry, day)),
                     }
                 )
             );
@@ -121,9 +121,9 @@ internal sealed class CrossParties(MattersDb db, ISources sources, IEntries entr
                 RowKey = CrossRow.Digest(table.Key, id),
                 TableKey = table.Key,
                 Place = "污染源档案",
-                Named = NameOf(sourceId),
-            }.Filled(table, values);
+                Named = NameIdOf(sourceId),
+            }.FillFrom(table, values);
     }
 
-    private static long NameOf(string sourceId) => CrossRow.Digest("source", sourceId);
+    private static long NameIdOf(string sourceId) => CrossRow.Digest("source", sourceId);
 }

@@ -9,8 +9,8 @@ namespace Qingjian.Matters.CrossChecks.Comparing;
 internal sealed class CrossStore(DbConnection connection, DbTransaction transaction, Dictionary<long, CrossParty> parties, CancellationToken ct)
     : IAsyncDisposable
 {
-    private const int AtOnce = 40;
-    private int made;
+    private const int RowsPerInsert = 40;
+    private int tableCount;
 
     /// <summary>The parties by the ids of their names.</summary>
     public Dictionary<long, CrossParty> Parties => parties;
@@ -21,7 +21,7 @@ internal sealed class CrossStore(DbConnection connection, DbTransaction transact
     public static async Task<CrossStore> Open(IServiceProvider scope, CancellationToken ct)
     {
         var known = scope.GetRequiredService<CrossParties>();
-        var (parties, registered) = (await known.All(ct), await known.Registered(new(null), ct));
+        var (parties, registered) = (await known.LoadParties(ct), await known.LoadRegisterRows(new(null), ct));
         var classes = scope.GetRequiredService<PermitLaw>().Classes.On(scope.GetRequiredService<MattersDb>().Today).Body;
         var connection = await scope.GetRequiredService<MainDatabase>().Open(ct);
         // Otherwise SQLite would take its single write lock.
@@ -44,9 +44,9 @@ internal sealed class CrossStore(DbConnection connection, DbTransaction transact
     }
 
     /// <summary>Stores the result of a query as a temporary table, with an index on some of its columns, and returns its name.</summary>
-    public async Task<string> Keep(string query, IReadOnlyList<string>? indexed = null)
+    public async Task<string> CreateTempTable(string query, IReadOnlyList<string>? indexed = null)
     {
-        var name = $"cross_{++made}";
+        var name = $"cross_{++tableCount}";
         await Run($"CREATE TEMP TABLE {name} AS {query}");
         if (IsPostgres)
             await Run($"ANALYZE {name}");
@@ -57,11 +57,11 @@ internal sealed class CrossStore(DbConnection connection, DbTransaction transact
 
     /// <summary>Creates a temporary table with the column <c>rowid</c>, which numbers the rows in the given order. SQLite does so by itself, several times
     /// quicker than a window function.</summary>
-    public Task<string> Numbered(string columns, string from, string order) =>
-        Keep(IsPostgres ? $"SELECT {columns}, row_number() OVER (ORDER BY {order}) AS rowid FROM {from}" : $"SELECT {columns} FROM {from} ORDER BY {order}");
+    public Task<string> CreateNumberedTable(string columns, string from, string order) =>
+        CreateTempTable(IsPostgres ? $"SELECT {columns}, row_number() OVER (ORDER BY {order}) AS rowid FROM {from}" : $"SELECT {columns} FROM {from} ORDER BY {order}");
 
     /// <summary>Runs the work and then drops the tables that it created, even if it fails.</summary>
-    public async Task<T> Apart<T>(Func<Task<T>> work)
+    public async Task<T> RunIsolated<T>(Func<Task<T>> work)
     {
         await Run("SAVEPOINT apart");
         try
@@ -112,13 +112,13 @@ internal sealed class CrossStore(DbConnection connection, DbTransaction transact
             .ToDictionary(
                 code => code,
                 code =>
-                    classes.Of(code) is { } item
+                    classes.FindItem(code) is { } item
                         ? item.Condition is null
                             ? 2d
                             : 1
                         : 0
             );
-        await Fill(
+        await InsertRows(
             "cross_party",
             from each in parties
             let party = each.Value
@@ -136,7 +136,7 @@ internal sealed class CrossStore(DbConnection connection, DbTransaction transact
             }
         );
         foreach (var table in CrossTables.All)
-            await Fill(
+            await InsertRows(
                 $"cross_entry (row_key, table_key, named, first_day, last_day, in_month, in_year, {string.Join(", ", table.Fields.Select(CompareRows.ColumnOf))})",
                 from row in registered
                 where row.TableKey == table.Key
@@ -146,9 +146,9 @@ internal sealed class CrossStore(DbConnection connection, DbTransaction transact
             await Run("ANALYZE cross_party, cross_entry");
     }
 
-    private async Task Fill(string target, IEnumerable<object?[]> rows)
+    private async Task InsertRows(string target, IEnumerable<object?[]> rows)
     {
-        foreach (var some in rows.Chunk(AtOnce))
+        foreach (var some in rows.Chunk(RowsPerInsert))
         {
             var lines = some.Select((row, line) => $"({string.Join(", ", row.Select((_, at) => $"@p{(line * row.Length) + at}"))})");
             await using var command = Command($"INSERT INTO {target} VALUES {string.Join(", ", lines)}");

@@ -30,15 +30,15 @@ internal static class FindHits
         MaxRows = 300_000;
 
     /// <summary>Most rows that one hit names.</summary>
-    public const int MaxKept = 20_000;
+    public const int MaxProofRows = 20_000;
 
     internal sealed record Found(List<FoundHit> Hits, int Unjudged);
 
-    public static async Task<Outcome<Found>> Of(CrossCheck check, CrossStore store, Coverage coverage)
+    public static async Task<Outcome<Found>> Run(CrossCheck check, CrossStore store, Coverage coverage)
     {
         try
         {
-            return await store.Apart(() => Compare(check, store, coverage));
+            return await store.RunIsolated(() => Compare(check, store, coverage));
         }
         catch (FormatException fault)
         {
@@ -58,51 +58,51 @@ internal static class FindHits
         var found = new List<(long Party, string Period, HitWords Words)>();
         foreach (var finding in check.Findings)
         {
-            var rows = compared.Of(finding.From);
+            var rows = compared.ResultOf(finding.From);
             if (await store.Count(rows.Sql) > MaxRows)
                 return TooMany;
             var fields = rows.Kinds.Select(each => (Name: each.Key, Kind: each.Value)).ToList();
-            var (party, period) = (At("单位"), At(check.Per ?? ""));
+            var (party, period) = (IndexOf("单位"), IndexOf(check.Per ?? ""));
             var min = check.Tolerances.FirstOrDefault(each => each.Name == finding.Least)?.Value ?? 1;
             // SQLite may have stored a whole number as an integer.
             var columns = fields.Select(field =>
                 field.Kind is CrossKind.Number or CrossKind.Day ? $"CAST({compared.Column(field.Name)} AS DOUBLE PRECISION)" : compared.Column(field.Name)
             );
             var read = await store.Read($"SELECT {string.Join(", ", columns)} FROM {rows.Sql}");
-            var (day, key, partner) = (At("日期"), At("本行"), At("对照行"));
+            var (day, key, partner) = (IndexOf("日期"), IndexOf("本行"), IndexOf("对照行"));
             found.AddRange(
                 from row in read
                 orderby row[day], row[key], row[partner]
-                group row by ((long)row[party]!, period < 0 ? "" : PeriodOf(row[period])) into same
+                group row by ((long)row[party]!, period < 0 ? "" : FormatPeriod(row[period])) into same
                 let words = new HitWords(check, finding, fields, [.. same])
                 where words.Keys.Count() >= min
                 select (same.Key.Item1, same.Key.Item2, words)
             );
 
-            int At(string name) => fields.FindIndex(field => field.Name == name);
+            int IndexOf(string name) => fields.FindIndex(field => field.Name == name);
         }
         var hits = found.GroupBy(each => (each.Party, each.Period), each => each.Words).ToList();
-        return hits.Count > MaxHits ? TooMany : new Found(hits.ConvertAll(same => Hit(same.Key.Party, same.Key.Period, [.. same])), compared.Unjudged);
+        return hits.Count > MaxHits ? TooMany : new Found(hits.ConvertAll(same => BuildHit(same.Key.Party, same.Key.Period, [.. same])), compared.Unjudged);
 
-        string PeriodOf(object? value) =>
+        string FormatPeriod(object? value) =>
             value is not double number ? ""
             : check.Per == "年度" ? $"{number}年"
             : $"{(int)number / 12}年{((int)number % 12) + 1}月";
 
-        FoundHit Hit(long party, string period, List<HitWords> all)
+        FoundHit BuildHit(long party, string period, List<HitWords> all)
         {
-            var (first, keys, whose) = (all[0], all.SelectMany(each => each.Keys).Distinct().ToList(), store.Parties[all[0].Name]);
-            List<long> kept = [.. keys.Concat(all.SelectMany(each => each.PartnerKeys)).Distinct().Take(MaxKept)];
+            var (first, keys, hitParty) = (all[0], all.SelectMany(each => each.Keys).Distinct().ToList(), store.Parties[all[0].Name]);
+            List<long> proofKeys = [.. keys.Concat(all.SelectMany(each => each.PartnerKeys)).Distinct().Take(MaxProofRows)];
             return new(
                 $"{check.Id}-{CrossRow.Digest($"{party} {period}"):x16}",
-                whose,
+                hitParty,
                 period,
                 string.Join('；', all.Select(each => each.Fill(each.Finding.Sentence))),
                 first.Fill(first.Finding.Figure),
                 all.Min(each => each.FirstDay),
                 all.Max(each => each.LastDay),
                 keys.Count,
-                new(kept, [.. whose.LooseNames.Order()], first.Finding.Chart is { Count: > 0 } drawn ? drawn : ["行数"], first.Bars())
+                new(proofKeys, [.. hitParty.LooseNames.Order()], first.Finding.Chart is { Count: > 0 } drawn ? drawn : ["行数"], first.Bars())
             );
         }
     }

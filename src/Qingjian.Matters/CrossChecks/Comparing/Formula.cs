@@ -8,7 +8,7 @@ internal readonly record struct Term(string Sql, CrossKind Kind)
     public static Term Of(double number, CrossKind kind = CrossKind.Number) =>
         new(string.Create(CultureInfo.InvariantCulture, $"CAST({number:R} AS DOUBLE PRECISION)"), kind);
 
-    public static Term Nothing(CrossKind kind) =>
+    public static Term Null(CrossKind kind) =>
         new($"CAST(NULL AS {(kind == CrossKind.Text ? "TEXT" : kind == CrossKind.Key ? "BIGINT" : "DOUBLE PRECISION")})", kind);
 
     public bool Fits(CrossKind kind) => Kind == kind || (Kind is CrossKind.Number or CrossKind.Day && kind is CrossKind.Number or CrossKind.Day);
@@ -19,16 +19,16 @@ internal readonly record struct Term(string Sql, CrossKind Kind)
 internal sealed partial class Formula
 {
     private readonly Queue<string> tokens;
-    private readonly Func<string, Term?> named;
+    private readonly Func<string, Term?> findField;
     private readonly Coverage coverage;
 
-    private Formula(string text, Func<string, Term?> named, Coverage coverage) =>
-        (tokens, this.named, this.coverage) = (new(Token().Matches(text).Select(each => each.Value)), named, coverage);
+    private Formula(string text, Func<string, Term?> findField, Coverage coverage) =>
+        (tokens, this.findField, this.coverage) = (new(Token().Matches(text).Select(each => each.Value)), findField, coverage);
 
-    public static Term Read(string text, Func<string, Term?> named, Coverage coverage)
+    public static Term Read(string text, Func<string, Term?> findField, Coverage coverage)
     {
-        var formula = new Formula(text, named, coverage);
-        var term = formula.Either();
+        var formula = new Formula(text, findField, coverage);
+        var term = formula.ParseOr();
         return formula.tokens.TryPeek(out var rest) ? throw new FormatException($"读不懂条件里的“{rest}”。") : term;
     }
 
@@ -36,102 +36,102 @@ internal sealed partial class Formula
         term.Fits(kind) ? term.Sql : throw new FormatException("文字、数字和条件不能相互比较或者计算，请核对所选的列。");
 
     /// <summary>SQL for the kilometres between two places, accurate enough up to some hundreds.</summary>
-    public static string Distance(IReadOnlyList<string> degrees) =>
+    public static string DistanceSql(IReadOnlyList<string> degrees) =>
         $"sqrt(power(({degrees[0]} - {degrees[2]}) * 111.32 * cos(radians({degrees[1]})), 2) + power(({degrees[1]} - {degrees[3]}) * 110.9, 2))";
 
-    private Term Either() => Joined("或", "OR", () => Joined("且", "AND", Negated));
+    private Term ParseOr() => ParseChain("或", "OR", () => ParseChain("且", "AND", ParseNot));
 
-    private Term Joined(string word, string sql, Func<Term> next)
+    private Term ParseChain(string word, string sql, Func<Term> next)
     {
         var left = next();
-        while (Took(word) is not null)
+        while (TryTake(word) is not null)
             left = new($"({Sql(left, CrossKind.Truth)} {sql} {Sql(next(), CrossKind.Truth)})", CrossKind.Truth);
         return left;
     }
 
-    private Term Negated() => Took("非") is null ? Compared() : new($"(NOT {Sql(Negated(), CrossKind.Truth)})", CrossKind.Truth);
+    private Term ParseNot() => TryTake("非") is null ? ParseComparison() : new($"(NOT {Sql(ParseNot(), CrossKind.Truth)})", CrossKind.Truth);
 
-    private Term Compared()
+    private Term ParseComparison()
     {
-        var left = Sum();
-        if (Took("=", "<>", "<", "<=", ">", ">=") is not { } sign)
+        var left = ParseSum();
+        if (TryTake("=", "<>", "<", "<=", ">", ">=") is not { } sign)
             return left;
         // Texts can be compared only for equality, because the databases sort them differently.
         var kind = sign is "=" or "<>" && left.Kind != CrossKind.Truth ? left.Kind : CrossKind.Number;
-        return new($"({Sql(left, kind)} {sign} {Sql(Sum(), kind)})", CrossKind.Truth);
+        return new($"({Sql(left, kind)} {sign} {Sql(ParseSum(), kind)})", CrossKind.Truth);
     }
 
-    private Term Sum()
+    private Term ParseSum()
     {
-        var left = Product();
-        while (Took("+", "-") is { } sign && Product() is var right)
+        var left = ParseProduct();
+        while (TryTake("+", "-") is { } sign && ParseProduct() is var right)
             left = new(
-                $"({Figure(left)} {sign} {Figure(right)})",
+                $"({NumberSql(left)} {sign} {NumberSql(right)})",
                 left.Kind == CrossKind.Day && right.Kind != CrossKind.Day ? CrossKind.Day : CrossKind.Number
             );
         return left;
     }
 
-    private Term Product()
+    private Term ParseProduct()
     {
-        var left = Single();
-        while (Took("*", "/") is { } sign && Figure(Single()) is var right)
-            left = new($"(CAST({Figure(left)} AS DOUBLE PRECISION) {sign} {(sign == "/" ? $"NULLIF({right}, 0)" : right)})", CrossKind.Number);
+        var left = ParsePrimary();
+        while (TryTake("*", "/") is { } sign && NumberSql(ParsePrimary()) is var right)
+            left = new($"(CAST({NumberSql(left)} AS DOUBLE PRECISION) {sign} {(sign == "/" ? $"NULLIF({right}, 0)" : right)})", CrossKind.Number);
         return left;
     }
 
-    private Term Single()
+    private Term ParsePrimary()
     {
         var token = tokens.TryDequeue(out var next) ? next : throw new FormatException("条件没有写完。");
         if (token == "(")
-            return Closed(Either());
+            return ExpectClosingBracket(ParseOr());
         if (token == "-")
-            return new($"(0 - {Figure(Single())})", CrossKind.Number);
+            return new($"(0 - {NumberSql(ParsePrimary())})", CrossKind.Number);
         if (token is ['\'', .., '\''])
             return new(token, CrossKind.Text);
         if (char.IsAsciiDigit(token[0]))
             return Term.Of(double.Parse(token, CultureInfo.InvariantCulture));
-        if (Took("(") is null)
-            return named(token) ?? throw new FormatException($"没有“{token}”这一列。");
-        List<Term> given = [Either()];
-        while (Took(",") is not null)
-            given.Add(Either());
-        return Closed(Call(token, given));
+        if (TryTake("(") is null)
+            return findField(token) ?? throw new FormatException($"没有“{token}”这一列。");
+        List<Term> arguments = [ParseOr()];
+        while (TryTake(",") is not null)
+            arguments.Add(ParseOr());
+        return ExpectClosingBracket(CompileCall(token, arguments));
     }
 
-    private Term Call(string name, List<Term> given) =>
-        (name, given) switch
+    private Term CompileCall(string name, List<Term> arguments) =>
+        (name, arguments) switch
         {
             ("为空", [var one]) => new($"({one.Sql} IS NULL)", CrossKind.Truth),
-            ("若空", [var one, _, ..]) => new($"COALESCE({string.Join(", ", given.Select(each => Sql(each, one.Kind)))})", one.Kind),
+            ("若空", [var one, _, ..]) => new($"COALESCE({string.Join(", ", arguments.Select(each => Sql(each, one.Kind)))})", one.Kind),
             ("当", [var test, var one]) => new($"(CASE WHEN {Sql(test, CrossKind.Truth)} THEN {one.Sql} END)", one.Kind),
-            ("绝对值", [var one]) => new($"abs({Figure(one)})", CrossKind.Number),
+            ("绝对值", [var one]) => new($"abs({NumberSql(one)})", CrossKind.Number),
             ("较大" or "较小", [var one, var other]) when (name == "较大" ? (one, other) : (other, one)) is var (high, low) => new(
-                $"(CASE WHEN {Figure(one)} >= {Figure(other)} THEN {high.Sql} WHEN {one.Sql} < {other.Sql} THEN {low.Sql} END)",
+                $"(CASE WHEN {NumberSql(one)} >= {NumberSql(other)} THEN {high.Sql} WHEN {one.Sql} < {other.Sql} THEN {low.Sql} END)",
                 one.Kind
             ),
-            ("包含", [var one, _, ..]) => AnyOf(given, word => $"replace({Words(one)}, {word}, '') <> {one.Sql}"),
-            ("开头", [var one, _, ..]) => AnyOf(given, word => $"substr({Words(one)}, 1, length({word})) = {word}"),
-            ("前", [var one, var count]) => new($"substr({Words(one)}, 1, CAST({Figure(count)} AS INTEGER))", CrossKind.Text),
-            ("连", [var one, var other]) => new($"({Words(one)} || ' ' || {Words(other)})", CrossKind.Text),
-            ("距离", [_, _, _, _]) => new(Distance(given.ConvertAll(Figure)), CrossKind.Number),
+            ("包含", [var one, _, ..]) => AnyOf(arguments, word => $"replace({TextSql(one)}, {word}, '') <> {one.Sql}"),
+            ("开头", [var one, _, ..]) => AnyOf(arguments, word => $"substr({TextSql(one)}, 1, length({word})) = {word}"),
+            ("前", [var one, var count]) => new($"substr({TextSql(one)}, 1, CAST({NumberSql(count)} AS INTEGER))", CrossKind.Text),
+            ("连", [var one, var other]) => new($"({TextSql(one)} || ' ' || {TextSql(other)})", CrossKind.Text),
+            ("距离", [_, _, _, _]) => new(DistanceSql(arguments.ConvertAll(NumberSql)), CrossKind.Number),
             ("截至", [var table]) => coverage.LastDay(TableOf(table)),
-            ("覆盖", [var table, var from, var until]) => coverage.Holds(TableOf(table), named("区划")!.Value.Sql, Figure(from), Figure(until)),
+            ("覆盖", [var table, var from, var until]) => coverage.CoversCondition(TableOf(table), findField("区划")!.Value.Sql, NumberSql(from), NumberSql(until)),
             _ => throw new FormatException($"没有“{name}”这种算法，或者它的参数不对。"),
         };
 
-    private static Term AnyOf(List<Term> given, Func<string, string> test) =>
-        new($"COALESCE({string.Join(" OR ", given.Skip(1).Select(word => test(Words(word))))}, FALSE)", CrossKind.Truth);
+    private static Term AnyOf(List<Term> arguments, Func<string, string> test) =>
+        new($"COALESCE({string.Join(" OR ", arguments.Skip(1).Select(word => test(TextSql(word))))}, FALSE)", CrossKind.Truth);
 
-    private static CrossTable TableOf(Term name) => CrossTables.Named(name.Sql.Trim('\'')) ?? throw new FormatException($"没有{name.Sql}这张表。");
+    private static CrossTable TableOf(Term name) => CrossTables.FindByName(name.Sql.Trim('\'')) ?? throw new FormatException($"没有{name.Sql}这张表。");
 
-    private static string Figure(Term term) => Sql(term, CrossKind.Number);
+    private static string NumberSql(Term term) => Sql(term, CrossKind.Number);
 
-    private static string Words(Term term) => Sql(term, CrossKind.Text);
+    private static string TextSql(Term term) => Sql(term, CrossKind.Text);
 
-    private Term Closed(Term inner) => Took(")") is null ? throw new FormatException("条件里少了右括号。") : inner;
+    private Term ExpectClosingBracket(Term inner) => TryTake(")") is null ? throw new FormatException("条件里少了右括号。") : inner;
 
-    private string? Took(params ReadOnlySpan<string> wanted) => tokens.TryPeek(out var next) && wanted.Contains(next) ? tokens.Dequeue() : null;
+    private string? TryTake(params ReadOnlySpan<string> wanted) => tokens.TryPeek(out var next) && wanted.Contains(next) ? tokens.Dequeue() : null;
 
     [GeneratedRegex(@"'[^'\\\p{C}]*'|[0-9]{1,12}(\.[0-9]{1,9})?|\p{L}[\p{L}0-9.]*|<>|<=|>=|\S")]
     private static partial Regex Token();

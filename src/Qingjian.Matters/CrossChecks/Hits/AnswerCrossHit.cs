@@ -9,30 +9,30 @@ namespace Qingjian.Matters.CrossChecks.Hits;
 internal sealed class RaiseCrossHit(MattersDb db, CrossLaw law, HitRows rows, ISources sources, FileStore files, EnterClue entry)
     : EntityAction<CrossHit, RaiseCrossHit.Request>
 {
-    private const int LongestAddress = 60;
+    private const int MaxAddressLength = 60;
 
     internal sealed record Request(long Version, [FormField("补充情况", Optional = true, MaxLength = 500)] string? Remark = null) : IRequest;
 
     public override async Task<Refusal?> Execute(CrossHit entity, Request request, UnitOfWork work)
     {
         var (check, proof) = (
-            (await law.InForce(db, work.Cancellation)).Find(each => each.Check.Id == entity.CheckCode)?.Check,
-            await rows.Of(entity, int.MaxValue, work.Cancellation)
+            (await law.LoadInForce(db, work.Cancellation)).Find(each => each.Check.Id == entity.CheckCode)?.Check,
+            await rows.Load(entity, int.MaxValue, work.Cancellation)
         );
         if (proof.Gone > 0)
             return Refusal.Of("cross-changed", "这条结果依据的表格刚被撤销，请等重新比对以后再办。");
-        using var content = new MemoryStream(HitRows.AsSheet(entity, proof));
-        if (!(await files.Keep(content, $"比对表-{entity.Title}.xlsx", entity.Division, null, work.Cancellation)).Try(out var sheet, out var why))
+        using var content = new MemoryStream(HitRows.ToWorkbook(entity, proof));
+        if (!(await files.SaveEvidence(content, $"比对表-{entity.Title}.xlsx", entity.Division, null, work.Cancellation)).Try(out var sheet, out var why))
             return why;
-        var firm = entity.EnterpriseId is { } id ? await sources.Enterprise(id, work.Cancellation) : null;
+        var firm = entity.EnterpriseId is { } id ? await sources.FindEnterprise(id, work.Cancellation) : null;
         var degrees = proof.Place is { } at ? $"东经{at.Longitude}°，北纬{at.Latitude}°" : null;
-        var address = proof.Address is { } written ? string.Concat(written.EnumerateRunes().Take(LongestAddress)) : null;
+        var address = proof.Address is { } written ? string.Concat(written.EnumerateRunes().Take(MaxAddressLength)) : null;
         var place =
-            firm is not null ? Raised.Place(firm, null)
+            firm is not null ? RaisedClues.DescribePlace(firm, null)
             : address is not null && degrees is not null ? $"{address}（{degrees}）"
             : address ?? degrees ?? "地址待查";
         // The rows of a breach, or the figures of a period, give the days of the act. A lasting state, or an event at a place, is dated by the visit instead.
-        var dated =
+        var hasActDates =
             degrees is null
             && entity is { FirstDay: not null, LastDay: not null }
             && (check?.Reopens == true || (check?.Per is not null && entity.LastDay > entity.FirstDay));
@@ -41,15 +41,15 @@ internal sealed class RaiseCrossHit(MattersDb db, CrossLaw law, HitRows rows, IS
             {
                 SourceCode = "other",
                 SourceSubcode = Clue.CrossChecked,
-                Origin = CrossHit.Pages + entity.Id,
+                Origin = CrossHit.PagePrefix + entity.Id,
                 FoundAt = work.Now,
                 EnterpriseId = firm?.Id,
                 // Uses the place as the target where the operator of a land patch or a household meter is not known yet.
                 Target = firm?.Name ?? ((degrees is not null || CrossCells.IsMasked(entity.Party)) && (address ?? degrees) is not null ? place : entity.Party),
                 Division = entity.Division,
                 Place = place,
-                FactFrom = dated ? BeijingTime.StartOf(entity.FirstDay!.Value) : null,
-                FactTo = dated ? BeijingTime.StartOf((entity.LastDay < db.Today ? entity.LastDay.Value : db.Today).AddDays(1)) : null,
+                FactFrom = hasActDates ? BeijingTime.StartOf(entity.FirstDay!.Value) : null,
+                FactTo = hasActDates ? BeijingTime.StartOf((entity.LastDay < db.Today ? entity.LastDay.Value : db.Today).AddDays(1)) : null,
                 Longitude = proof.Place?.Longitude,
                 Latitude = proof.Place?.Latitude,
                 Element = check?.Element ?? "other",
@@ -106,18 +106,18 @@ internal sealed class IdentifyCrossParty(MattersDb db, ISources sources) : Entit
     public override async Task<Refusal?> Execute(CrossHit entity, Request request, UnitOfWork work)
     {
         var (names, id) = (entity.Proof.Names, UserInput.Optional(request.EnterpriseId));
-        var (firm, said) = (
-            id is null ? null : await sources.Enterprise(id, work.Cancellation),
+        var (firm, aliases) = (
+            id is null ? null : await sources.FindEnterprise(id, work.Cancellation),
             await db.Set<CrossAlias>().Where(each => names.Contains(each.Id)).ToListAsync(work.Cancellation)
         );
-        if (firm is null && (id is not null || said.Count == 0))
+        if (firm is null && (id is not null || aliases.Count == 0))
             return Refusal.OfField("no-enterprise", "enterpriseId", "请从列表中选择企业。");
         if (firm is null)
-            db.RemoveRange(said);
+            db.RemoveRange(aliases);
         else
             foreach (var name in names)
             {
-                var alias = said.Find(each => each.Id == name) ?? db.Add(new CrossAlias { Id = name, SourceId = firm.Id }).Entity;
+                var alias = aliases.Find(each => each.Id == name) ?? db.Add(new CrossAlias { Id = name, SourceId = firm.Id }).Entity;
                 (alias.SourceId, alias.SaidAt) = (firm.Id, work.Now);
             }
         work.AddHistory(firm is null ? "取消对应的企业" : $"对应到{firm.Name}");
@@ -134,7 +134,7 @@ internal sealed class RenewCrossHit : EntityAction<CrossHit, RenewCrossHit.As>
     {
         if (entity.DecidedAt is not null)
             (entity.FoundAt, entity.DecidedAt, entity.ClueId) = (work.Now, null, null);
-        work.AddHistory($"重新比对：{entity.As(request.Found, request.Check).Figure}");
+        work.AddHistory($"重新比对：{entity.UpdateFrom(request.Found, request.Check).Figure}");
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -24,13 +24,13 @@ internal enum CrossHitState
 /// and only a person can make it a clue.</summary>
 internal sealed class CrossHit : IStateful<CrossHitState>
 {
-    public const string Pages = "/cross-checks?hit=";
+    public const string PagePrefix = "/cross-checks?hit=";
 
     public static readonly StateMachine<CrossHit, CrossHitState> StateMachine = new StateMachine<CrossHit, CrossHitState>("cross-hit", "碰撞结果")
         .UserAction<RaiseCrossHit, RaiseCrossHit.Request>("raise", "转为线索", Permission.CheckOrders, From(Open).To(Raised))
         .UserAction<SettleCrossHit, ReasonRequest>("settle", "属正常", Permission.CheckOrders, From(Open).To(Usual))
         .UserAction<IdentifyCrossParty, IdentifyCrossParty.Request>("identify", "对应到企业", Permission.CheckOrders, From(Open, Usual, Lapsed))
-        .Singly("每一家对应的企业不同，请逐家办理。")
+        .OneAtATime("每一家对应的企业不同，请逐家办理。")
         .UserAction<ReopenCrossHit, ReasonRequest>("reopen", "重新核实", Permission.CheckOrders, From(Usual, Raised).To(Open))
         .SystemAction<RenewCrossHit, RenewCrossHit.As>("renew", "重新比对", From(Open, Usual, Raised, Lapsed).To(Open))
         .SystemAction<LapseCrossHit, EmptyRequest>("lapse", "撤回", From(Open).To(Lapsed));
@@ -63,20 +63,20 @@ internal sealed class CrossHit : IStateful<CrossHitState>
     public CrossHitState State { get; set; }
     public long Version { get; set; }
 
-    public bool Says(FoundHit found, CrossCheck check) =>
+    public bool IsSameAs(FoundHit found, CrossCheck check) =>
         (Division, Title, Party, EnterpriseId, Sentence, RuleText)
-            == (found.Party.Division, check.Title, found.Party.Name, found.Party.Source?.Id, found.Sentence, HitWords.RuleOf(check))
+            == (found.Party.Division, check.Title, found.Party.Name, found.Party.Source?.Id, found.Sentence, HitWords.DescribeRule(check))
         && Proof.Rows.SequenceEqual(found.Proof.Rows)
         && Proof.Names.SequenceEqual(found.Proof.Names);
 
-    public CrossHit As(FoundHit found, CrossCheck check)
+    public CrossHit UpdateFrom(FoundHit found, CrossCheck check)
     {
         (Division, Party, EnterpriseId) = (found.Party.Division, found.Party.Name, found.Party.Source?.Id);
-        (Title, RuleText, Sentence, Figure) = (check.Title, HitWords.RuleOf(check), found.Sentence, found.Figure);
+        (Title, RuleText, Sentence, Figure) = (check.Title, HitWords.DescribeRule(check), found.Sentence, found.Figure);
         (FirstDay, LastDay, RowCount, Proof) = (found.FirstDay, found.LastDay, found.RowCount, found.Proof);
         return this;
     }
 
     public InboxSummary DescribeForInbox() =>
-        new("cross-hit", "碰撞结果", $"{Party} {Title}", "数据碰撞", State.InChinese(), Pages + Id, []) { EnterpriseId = EnterpriseId };
+        new("cross-hit", "碰撞结果", $"{Party} {Title}", "数据碰撞", State.InChinese(), PagePrefix + Id, []) { EnterpriseId = EnterpriseId };
 }

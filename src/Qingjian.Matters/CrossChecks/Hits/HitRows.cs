@@ -14,9 +14,9 @@ internal sealed class HitRows(MattersDb db, CrossParties parties)
 
     /// <param name="Gone">Rows whose import was taken back.</param>
     /// <param name="Place">Where a hit about a place lies.</param>
-    internal sealed record Read(IReadOnlyList<Sheet> Sheets, int Gone, Coordinates? Place, string? Address);
+    internal sealed record ProofRows(IReadOnlyList<Sheet> Sheets, int Gone, Coordinates? Place, string? Address);
 
-    public static byte[] AsSheet(CrossHit hit, Read read)
+    public static byte[] ToWorkbook(CrossHit hit, ProofRows proof)
     {
         using var content = new MemoryStream();
         using (var book = new XlsxBook(content))
@@ -27,10 +27,10 @@ internal sealed class HitRows(MattersDb db, CrossParties parties)
                 ["比对项目", $"{hit.CheckCode} {hit.Title}"],
                 ["结果", hit.Sentence],
                 ["规则", hit.RuleText],
-                ["说明", $"各行抄自导入的表格，至多{FindHits.MaxKept}行。数据不符只是线索，定案须向出具单位调取原件。"],
+                ["说明", $"各行抄自导入的表格，至多{FindHits.MaxProofRows}行。数据不符只是线索，定案须向出具单位调取原件。"],
             ];
             book.Add(new("比对结果", [12, 120]), about.Select(Cells));
-            foreach (var sheet in read.Sheets)
+            foreach (var sheet in proof.Sheets)
                 book.Add(
                     new(sheet.Name, [.. Enumerable.Repeat(20d, sheet.Headings.Count + 2)]) { FrozenRows = 1 },
                     sheet.Lines.Select(line => Cells([line.File, line.Place, .. line.Cells])).Prepend(Cells(["原表", "原表行", .. sheet.Headings]))
@@ -43,14 +43,14 @@ internal sealed class HitRows(MattersDb db, CrossParties parties)
 
     /// <param name="max">Maximum number of rows. A longer list is cut to its first and last rows, half each; the last include the rows that were compared
     /// with.</param>
-    public async Task<Read> Of(CrossHit hit, int max, CancellationToken ct)
+    public async Task<ProofRows> Load(CrossHit hit, int max, CancellationToken ct)
     {
         var all = hit.Proof.Rows;
         List<long> keys = all.Count <= max ? [.. all] : [.. all.Take(max / 2), .. all.TakeLast(max / 2)];
         var rows = await db.Set<CrossRow>().AsNoTracking().Where(row => keys.Contains(row.RowKey) && row.Part == 0 && !row.Outdated).ToListAsync(ct);
         if (rows.Count < keys.Count)
-            rows.AddRange((await parties.Registered(new(null), ct)).Where(row => keys.Contains(row.RowKey)));
-        var (imports, named) = (
+            rows.AddRange((await parties.LoadRegisterRows(new(null), ct)).Where(row => keys.Contains(row.RowKey)));
+        var (imports, nameIds) = (
             rows.Select(row => row.ImportId).Distinct().ToList(),
             rows.SelectMany(row => new[] { row.Named, row.Other ?? 0 }).Distinct().ToList()
         );
@@ -58,7 +58,7 @@ internal sealed class HitRows(MattersDb db, CrossParties parties)
             batch.ImportId
         );
         var names = await db.Set<CrossName>()
-            .Where(name => imports.Contains(name.ImportId) && named.Contains(name.Id))
+            .Where(name => imports.Contains(name.ImportId) && nameIds.Contains(name.Id))
             .ToDictionaryAsync(name => (name.ImportId, name.Id), name => name.Name, ct);
         var order = keys.Index().ToDictionary(each => each.Item, each => each.Index);
         var tables = (from row in rows orderby order[row.RowKey] join table in CrossTables.All on row.TableKey equals table.Key group row by table).ToList();
@@ -67,7 +67,7 @@ internal sealed class HitRows(MattersDb db, CrossParties parties)
                 ? new Coordinates(east, (double)Value(places, "纬度")!)
                 : (Coordinates?)null;
         return new(
-            tables.ConvertAll(SheetOf),
+            tables.ConvertAll(ToSheet),
             keys.Count - tables.Sum(same => same.Count()),
             spot,
             tables.Select(same => Value(same, "地址") ?? Value(same, "建设地点")).OfType<string>().FirstOrDefault()
@@ -76,7 +76,7 @@ internal sealed class HitRows(MattersDb db, CrossParties parties)
         static object? Value(IGrouping<CrossTable, CrossRow> same, string name) =>
             same.Key.Fields.FirstOrDefault(field => field.Name == name) is { } field ? same.First().Value(field) : null;
 
-        Sheet SheetOf(IGrouping<CrossTable, CrossRow> same)
+        Sheet ToSheet(IGrouping<CrossTable, CrossRow> same)
         {
             var table = same.Key;
             List<(string Title, bool Numeric, Func<CrossRow, string> Text)> columns =
@@ -85,7 +85,7 @@ internal sealed class HitRows(MattersDb db, CrossParties parties)
                 (table.OtherTitle, false, row => names.GetValueOrDefault((row.ImportId, row.Other ?? 0), "")),
                 .. from field in table.Fields
                 where !field.Derived || table.Party.Length == 0
-                select (field.Title, field.Kind == CrossKind.Number, (Func<CrossRow, string>)(row => CrossField.Words(row.Value(field), field.Kind))),
+                select (field.Title, field.Kind == CrossKind.Number, (Func<CrossRow, string>)(row => CrossField.FormatValue(row.Value(field), field.Kind))),
             ];
             columns.RemoveAll(column => same.All(row => column.Text(row).Length == 0));
             return new(

@@ -64,8 +64,8 @@ internal static class ListCrossChecks
 
     public static async Task<Ok<View>> Handle(MattersDb db, CrossLaw law, CancellationToken ct)
     {
-        var (all, hits) = (await Coverage.Read(db, ct), db.Set<CrossHit>());
-        var (own, basisOf) = (all.In(db.Caller.Division), await RunCrossChecks.Bases(db, all, ct));
+        var (coverage, hits) = (await Coverage.Read(db, ct), db.Set<CrossHit>());
+        var (ownCoverage, basisOf) = (coverage.ForArea(db.Caller.Division), await RunCrossChecks.LoadBasisLookup(db, coverage, ct));
         var runs = await db.Set<CrossRun>().AsNoTracking().ToDictionaryAsync(run => run.Id, ct);
         var open = (
             await hits.Where(hit => hit.State == CrossHitState.Open)
@@ -77,40 +77,40 @@ internal static class ListCrossChecks
         var area = db.Caller.Division;
         var clues = (
             await db.OnRecord<Clue>()
-                .Where(clue => clue.Origin!.StartsWith(CrossHit.Pages) && clue.Division.StartsWith(area))
+                .Where(clue => clue.Origin!.StartsWith(CrossHit.PagePrefix) && clue.Division.StartsWith(area))
                 .Select(clue => new { clue.Origin, clue.State })
                 .ToListAsync(ct)
-        ).ToLookup(clue => clue.Origin![CrossHit.Pages.Length..].Split('-')[0], clue => clue.State);
+        ).ToLookup(clue => clue.Origin![CrossHit.PagePrefix.Length..].Split('-')[0], clue => clue.State);
         return TypedResults.Ok(
             new View(
                 open.SelectMany(same => same).DistinctBy(hit => CrossCells.IsMasked(hit.Party) ? hit.Id : hit.Party).Count(),
                 await hits.CountAsync(hit => hit.State == CrossHitState.Usual, ct),
-                own.Batches.Count == 0 ? null : runs.Values.Max(run => (DateTimeOffset?)run.RanAt),
-                (await law.InForce(db, ct)).ConvertAll(Of)
+                ownCoverage.Batches.Count == 0 ? null : runs.Values.Max(run => (DateTimeOffset?)run.RanAt),
+                (await law.LoadInForce(db, ct)).ConvertAll(ToCheckView)
             )
         );
 
-        Check Of(CheckInForce one)
+        Check ToCheckView(CheckInForce one)
         {
             var (check, run) = (one.Check, runs.GetValueOrDefault(one.Check.Id));
             var state =
                 one.Paused ? CrossRunState.Paused
-                : !own.HasTables(check) ? CrossRunState.Missing
-                : !own.HasFreshTables(check) ? CrossRunState.Stale
+                : !ownCoverage.HasTables(check) ? CrossRunState.Missing
+                : !ownCoverage.HasFreshTables(check) ? CrossRunState.Stale
                 : run?.Basis != basisOf(one) ? CrossRunState.Running
                 : run.Failure is null ? CrossRunState.Ran
                 : CrossRunState.Failed;
             return new(
                 check.Id,
                 check.Title,
-                HitWords.RuleOf(check),
+                HitWords.DescribeRule(check),
                 state,
                 state == CrossRunState.Failed ? run!.Failure : null,
                 [
                     .. from some in check.Tables
-                    let tables = some.Select(name => CrossTables.Named(name)!).ToList()
+                    let tables = some.Select(name => CrossTables.FindByName(name)!).ToList()
                     from table in tables
-                    select new Table(table.Name, $"cross-{table.Key}", own.ExportedOn(table), !tables.Exists(own.IsFresh)),
+                    select new Table(table.Name, $"cross-{table.Key}", ownCoverage.ExportedOn(table), !tables.Exists(ownCoverage.IsFresh)),
                 ],
                 state == CrossRunState.Ran || open[check.Id].Any() ? open[check.Id].Count() : null,
                 [.. open[check.Id].Take(MaxListed)],

@@ -6,12 +6,12 @@ namespace Qingjian.Matters.CrossChecks.Hits;
 /// <summary>Supplies the imported permits and the hits of X02 to the list of missing permits, so that a missing permit is asked about only once.</summary>
 internal sealed class PermitsElsewhere(MattersDb db) : IPermitsElsewhere
 {
-    public async Task<ILookup<string, string>> Listed(IReadOnlyList<SourceEnterprise> firms, CancellationToken ct)
+    public async Task<ILookup<string, string>> FindListedPermits(IReadOnlyList<SourceEnterprise> firms, CancellationToken ct)
     {
         var (table, today, names) = (CrossTables.Permits.Key, db.Today.DayNumber, db.Set<CrossName>().AsQueryable());
         var aliases = db.Set<CrossAlias>();
-        if (firms is [{ Id: var id, Name: var called, CreditCode: var code }])
-            names = names.Where(name => name.Code == code || name.Name == called || name.SourceId == id || aliases.Any(said => said.Id == name.Id));
+        if (firms is [{ Id: var id, Name: var firmName, CreditCode: var code }])
+            names = names.Where(name => name.Code == code || name.Name == firmName || name.SourceId == id || aliases.Any(alias => alias.Id == name.Id));
         // The permit number is the first text column (T0) of its table.
         var listed = await (
             from name in names
@@ -22,7 +22,7 @@ internal sealed class PermitsElsewhere(MattersDb db) : IPermitsElsewhere
                 Number = row.T0!,
                 name.Code,
                 name.Name,
-                SourceId = aliases.Where(said => said.Id == name.Id).Select(said => said.SourceId).FirstOrDefault() ?? name.SourceId,
+                SourceId = aliases.Where(alias => alias.Id == name.Id).Select(alias => alias.SourceId).FirstOrDefault() ?? name.SourceId,
             }
         ).ToListAsync(ct);
         var numbers = listed
@@ -36,11 +36,11 @@ internal sealed class PermitsElsewhere(MattersDb db) : IPermitsElsewhere
             .ToLookup(each => each.Id, each => each.Number);
     }
 
-    public async Task<ILookup<string, DateOnly?>> Producing(SomeSources which, CancellationToken ct) =>
+    public async Task<ILookup<string, DateOnly?>> FindProducing(SomeSources which, CancellationToken ct) =>
         (
             await db.Set<CrossHit>()
                 .Where(hit => hit.CheckCode == "X02" && hit.EnterpriseId != null && hit.State != CrossHitState.Lapsed)
-                .About(hit => hit.EnterpriseId!, which)
+                .WhereSource(hit => hit.EnterpriseId!, which)
                 .Select(hit => new { hit.EnterpriseId, hit.DecidedAt })
                 .ToListAsync(ct)
         ).ToLookup(hit => hit.EnterpriseId!, hit => hit.DecidedAt is { } at ? BeijingTime.DayOf(at) : (DateOnly?)null);

@@ -9,8 +9,8 @@ namespace Qingjian.Matters.CrossChecks.Hits;
 /// <summary>The hits, and what is shown of one: its rows, the lists that were searched, the law of its day, and what lies around a place.</summary>
 internal sealed class ReadCrossHits(MattersDb db, CrossLaw law, HitRows rows, ISources sources, Rulebook book, IDivisions divisions) : ISourceDoubts
 {
-    private const int MaxShown = 200,
-        MaxNamed = 8,
+    private const int MaxRowsShown = 200,
+        MaxNeighbours = 8,
         AroundMetres = 3_000;
 
     internal sealed record Row(
@@ -74,39 +74,39 @@ internal sealed class ReadCrossHits(MattersDb db, CrossLaw law, HitRows rows, IS
     public static void Map(RouteGroupBuilder hits)
     {
         hits.MapWorkflow(CrossHit.StateMachine, Definition);
-        hits.MapGet("/{id}/detail", (string id, ReadCrossHits read, CancellationToken ct) => read.Show(id, ct))
+        hits.MapGet("/{id}/detail", (string id, ReadCrossHits read, CancellationToken ct) => read.LoadDetail(id, ct))
             .Requires(Permission.ReadClues)
             .WithSummary("一条碰撞结果依据的各行");
         hits.MapGet("/{id}/sheet", Download).Requires(Permission.ReadClues).WithSummary("导出比对表");
     }
 
-    public async Task<IReadOnlyList<SourceDoubt>> Of(string enterpriseId, CancellationToken ct) =>
+    public async Task<IReadOnlyList<SourceDoubt>> ListDoubts(string enterpriseId, CancellationToken ct) =>
         await db.Set<CrossHit>()
             .Where(hit => hit.EnterpriseId == enterpriseId && hit.State == CrossHitState.Open)
             .OrderBy(hit => hit.CheckCode)
             .ThenBy(hit => hit.Period)
-            .Select(hit => new SourceDoubt(hit.Title, hit.Sentence, CrossHit.Pages + hit.Id))
+            .Select(hit => new SourceDoubt(hit.Title, hit.Sentence, CrossHit.PagePrefix + hit.Id))
             .ToListAsync(ct);
 
     private static async Task<Outcome<FileContentHttpResult>> Download([ById<MattersDb>] CrossHit hit, HitRows rows, AuditTrail auditTrail, CancellationToken ct)
     {
         await auditTrail.Record(new AuditRecord("cross-hit.export", "cross-hit", hit.Id, $"导出{hit.Party}的比对表"), ct);
-        return TypedResults.File(HitRows.AsSheet(hit, await rows.Of(hit, int.MaxValue, ct)), XlsxBook.MediaType, $"比对表-{hit.CheckCode}.xlsx");
+        return TypedResults.File(HitRows.ToWorkbook(hit, await rows.Load(hit, int.MaxValue, ct)), XlsxBook.MediaType, $"比对表-{hit.CheckCode}.xlsx");
     }
 
-    private async Task<Outcome<Detail>> Show(string id, CancellationToken ct)
+    private async Task<Outcome<Detail>> LoadDetail(string id, CancellationToken ct)
     {
         if (await db.Set<CrossHit>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } hit)
             return Refusal.NotFound;
-        var (check, read) = ((await law.InForce(db, ct)).Find(each => each.Check.Id == hit.CheckCode)?.Check, await rows.Of(hit, MaxShown, ct));
-        var batches = (await Coverage.Read(db, ct)).In(DivisionScope.Prefix(hit.Division)).Batches;
+        var (check, read) = ((await law.LoadInForce(db, ct)).Find(each => each.Check.Id == hit.CheckCode)?.Check, await rows.Load(hit, MaxRowsShown, ct));
+        var batches = (await Coverage.Read(db, ct)).ForArea(DivisionScope.Prefix(hit.Division)).Batches;
         var searched =
-            from table in (check?.Tables ?? []).SelectMany(some => some).Select(CrossTables.Named)
-            let own = batches.Where(batch => batch.TableKey == table.Key).ToList()
-            where own.Count > 0
-            let left = own.DistinctBy(batch => batch.ImportId).Sum(batch => batch.LeftOut)
-            select $"{table.Name}：{string.Join('、', own.Select(batch => divisions.NameOf(batch.Area)).Distinct())}，{own.Min(batch => batch.From):O}至{own.Max(batch => batch.Until):O}"
-                + (left > 0 ? $"，有{left}行没有导入" : "");
+            from table in (check?.Tables ?? []).SelectMany(some => some).Select(CrossTables.FindByName)
+            let tableBatches = batches.Where(batch => batch.TableKey == table.Key).ToList()
+            where tableBatches.Count > 0
+            let leftOutRows = tableBatches.DistinctBy(batch => batch.ImportId).Sum(batch => batch.LeftOut)
+            select $"{table.Name}：{string.Join('、', tableBatches.Select(batch => divisions.NameOf(batch.Area)).Distinct())}，{tableBatches.Min(batch => batch.From):O}至{tableBatches.Max(batch => batch.Until):O}"
+                + (leftOutRows > 0 ? $"，有{leftOutRows}行没有导入" : "");
         return new Detail(
                 read.Sheets,
                 hit.Proof.Rows.Count,
@@ -114,28 +114,28 @@ internal sealed class ReadCrossHits(MattersDb db, CrossLaw law, HitRows rows, IS
                 hit.Proof.Drawn,
                 hit.Proof.Bars,
                 [.. searched],
-                hit.EnterpriseId is null && read.Place is null ? [.. (await sources.Owners(ct)).Alike(hit.Party).Select(each => each.Name)] : [],
+                hit.EnterpriseId is null && read.Place is null ? [.. (await sources.LoadOwners(ct)).FindSimilar(hit.Party).Select(each => each.Name)] : [],
                 check?.Explanations ?? [],
                 check?.NextStep ?? "",
-                [.. (check?.Causes ?? []).SelectMany(cause => Offences(cause, hit)).Distinct()],
+                [.. (check?.Causes ?? []).SelectMany(cause => ListOffences(cause, hit)).Distinct()],
                 hit.LastDay < db.Today.AddYears(-2),
                 read.Place?.Longitude,
                 read.Place?.Latitude,
-                read.Place is { } place ? await Around(place, ct) : []
+                read.Place is { } place ? await ListNeighbours(place, ct) : []
             );
     }
 
     // The day of the act chooses the law.
-    private IEnumerable<Offence> Offences(string named, CrossHit hit)
+    private IEnumerable<Offence> ListOffences(string causeCode, CrossHit hit)
     {
-        var (code, item) = (named.Split('/')[0], named.Split('/').ElementAtOrDefault(1));
-        var all = book.Causes(db.Today).In(hit.Division).Of(code).ToList();
-        var holding = all.FindAll(row => row.HoldsOn(hit.LastDay ?? db.Today) && (row.Item is null || item is null || row.Item == item));
-        if (holding.Exists(row => row.Item == item))
-            holding.RemoveAll(row => row.Item != item);
-        return holding.Count == 0
+        var (code, item) = (causeCode.Split('/')[0], causeCode.Split('/').ElementAtOrDefault(1));
+        var all = book.Causes(db.Today).ForDivision(hit.Division).ListRows(code).ToList();
+        var inForce = all.FindAll(row => row.HoldsOn(hit.LastDay ?? db.Today) && (row.Item is null || item is null || row.Item == item));
+        if (inForce.Exists(row => row.Item == item))
+            inForce.RemoveAll(row => row.Item != item);
+        return inForce.Count == 0
             ? all.Take(1).Select(row => new Offence(row.Name, null, null, null))
-            : holding
+            : inForce
                 .Take(3)
                 .Select(row => new Offence(
                     row.ItemName is null ? row.Name : $"{row.Name}（{row.ItemName}）",
@@ -145,7 +145,7 @@ internal sealed class ReadCrossHits(MattersDb db, CrossLaw law, HitRows rows, IS
                 ));
     }
 
-    private async Task<List<Neighbour>> Around(Coordinates place, CancellationToken ct) =>
+    private async Task<List<Neighbour>> ListNeighbours(Coordinates place, CancellationToken ct) =>
         [
             .. (
                 from firm in await sources.EnterprisesAround(place, AroundMetres, ct)
@@ -154,6 +154,6 @@ internal sealed class ReadCrossHits(MattersDb db, CrossLaw law, HitRows rows, IS
                 where metres <= AroundMetres
                 orderby metres
                 select new Neighbour(firm.Id, firm.Name, firm.IndustryName, metres, firm.Longitude!.Value, firm.Latitude!.Value)
-            ).Take(MaxNamed),
+            ).Take(MaxNeighbours),
         ];
 }

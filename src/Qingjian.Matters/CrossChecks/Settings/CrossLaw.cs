@@ -22,7 +22,7 @@ internal sealed record CheckInForce(CrossCheck Check, LawVersion<CrossCheck>? Sh
 {
     public bool Paused => Setting?.Paused == true;
 
-    public static CrossCheck With(CrossCheck check, IReadOnlyDictionary<string, decimal>? values) =>
+    public static CrossCheck WithTolerances(CrossCheck check, IReadOnlyDictionary<string, decimal>? values) =>
         check with
         {
             Tolerances = [.. check.Tolerances.Select(each => values?.TryGetValue(each.Name, out var value) == true ? each with { Value = value } : each)],
@@ -40,18 +40,18 @@ internal sealed class CrossLaw(IOptions<StorageOptions> storage)
             .Select(versions => versions.Where(file => file.From <= day).MaxBy(file => file.From) ?? versions.MinBy(file => file.From)!);
 
     /// <summary>The shipped checks with the bureau's tolerances, the most valuable first, and then its own.</summary>
-    public async Task<List<CheckInForce>> InForce(MattersDb db, CancellationToken ct)
+    public async Task<List<CheckInForce>> LoadInForce(MattersDb db, CancellationToken ct)
     {
         var settings = await db.Set<CrossSetting>().AsNoTracking().ToDictionaryAsync(each => each.Id, ct);
         return
         [
             .. from file in On(db.Today)
             let setting = settings.GetValueOrDefault(file.Body.Id)
-            select new CheckInForce(CheckInForce.With(file.Body, setting?.Tolerances), file, setting),
+            select new CheckInForce(CheckInForce.WithTolerances(file.Body, setting?.Tolerances), file, setting),
             .. from setting in settings.Values
             where setting.Own is not null
             orderby setting.Id.Length, setting.Id
-            select new CheckInForce(setting.Own!.AsCheck(setting.Id), null, setting),
+            select new CheckInForce(setting.Own!.ToCheck(setting.Id), null, setting),
         ];
     }
 }

@@ -52,11 +52,11 @@ internal sealed record OwnCheck(
     [FormField("怎样核查", MaxLength = 300, Optional = true)] string? NextStep = null
 )
 {
-    public const string Figure = "统计值";
+    public const string FigureField = "统计值";
     private const int MaxConditions = 10;
 
-    private bool Groups => Shape is CrossShape.Sums or CrossShape.Repeats or CrossShape.Peers;
-    private string? Second => Shape is CrossShape.Missing or CrossShape.Near or CrossShape.Period ? UserInput.Optional(With) : null;
+    private bool IsGrouped => Shape is CrossShape.Sums or CrossShape.Repeats or CrossShape.Peers;
+    private string? SecondTable => Shape is CrossShape.Missing or CrossShape.Near or CrossShape.Period ? UserInput.Optional(With) : null;
 
     /// <summary>The fields of a table that the page offers.</summary>
     public static Dictionary<string, CrossKind> FieldsOf(CrossTable table) =>
@@ -66,41 +66,41 @@ internal sealed record OwnCheck(
             .ToDictionary(each => each.Key, each => each.Value.Kind);
 
     /// <exception cref="FormatException">It says in Chinese what is missing.</exception>
-    public CrossCheck AsCheck(string id)
+    public CrossCheck ToCheck(string id)
     {
-        var (own, other) = (Fields(Table), Second is null ? null : Fields(Second));
-        if (!Enum.IsDefined(Shape) || Where.Count + By.Count + Keep.Count > MaxConditions || By.Any(name => !own.ContainsKey(name ?? "")))
+        var (ownFields, otherFields) = (Fields(Table), SecondTable is null ? null : Fields(SecondTable));
+        if (!Enum.IsDefined(Shape) || Where.Count + By.Count + Keep.Count > MaxConditions || By.Any(name => !ownFields.ContainsKey(name ?? "")))
             throw new FormatException($"请从列表中选择，条件一共不超过{MaxConditions}个。");
-        if (Shape is CrossShape.Missing or CrossShape.Near && other is null)
+        if (Shape is CrossShape.Missing or CrossShape.Near && otherFields is null)
             throw new FormatException("请选择对照的表。");
-        if (By.Count == 0 && Shape != CrossShape.Near && (other is not null || Shape == CrossShape.Places))
+        if (By.Count == 0 && Shape != CrossShape.Near && (otherFields is not null || Shape == CrossShape.Places))
             throw new FormatException("请选择按哪几列对上。");
-        if ((Groups || Shape == CrossShape.Places) && !own.ContainsKey(Counted ?? ""))
+        if ((IsGrouped || Shape == CrossShape.Places) && !ownFields.ContainsKey(Counted ?? ""))
             throw new FormatException("请选择要计算的列。");
         if (Keep.Count == 0 && Shape is not (CrossShape.Missing or CrossShape.Near))
             throw new FormatException("请添加一个条件，说明什么情况算对不上。");
-        var partner = Shape == CrossShape.Places ? own : other ?? [];
-        var all = own.Concat(partner.Select(each => KeyValuePair.Create($"对方.{each.Key}", each.Value))).ToDictionary();
-        if (Groups)
-            all[Figure] = CrossKind.Number;
-        var absent = Shape == CrossShape.Missing && Second != CrossTables.Sources.Name;
+        var partner = Shape == CrossShape.Places ? ownFields : otherFields ?? [];
+        var all = ownFields.Concat(partner.Select(each => KeyValuePair.Create($"对方.{each.Key}", each.Value))).ToDictionary();
+        if (IsGrouped)
+            all[FigureField] = CrossKind.Number;
+        var absent = Shape == CrossShape.Missing && SecondTable != CrossTables.Sources.Name;
         var step = new CrossStep(
             "结果",
             [
                 new(Table)
                 {
-                    Where = Formula(Where, own),
-                    Needs = absent ? $"覆盖('{Second}', 若空(日期, 截至('{Second}')), 若空(日期, 截至('{Second}')))" : null,
+                    Where = ToFormula(Where, ownFields),
+                    Needs = absent ? $"覆盖('{SecondTable}', 若空(日期, 截至('{SecondTable}')), 若空(日期, 截至('{SecondTable}')))" : null,
                 },
             ]
         )
         {
             Shape = Shape,
-            With = Second is null ? null : [new(Second)],
+            With = SecondTable is null ? null : [new(SecondTable)],
             By = By,
-            On = other is null ? null : Formula(Keep, all),
-            Keep = other is null ? Formula(Keep, all) : null,
-            Figures = Groups ? new Dictionary<string, string> { [Figure] = $"{Calculation}({Counted})" } : null,
+            On = otherFields is null ? null : ToFormula(Keep, all),
+            Keep = otherFields is null ? ToFormula(Keep, all) : null,
+            Figures = IsGrouped ? new Dictionary<string, string> { [FigureField] = $"{Calculation}({Counted})" } : null,
             Order = Shape == CrossShape.Places ? Counted : null,
             Within = Shape == CrossShape.Near ? $"{Math.Clamp(Metres, 1, 50_000)}" : null,
         };
@@ -109,22 +109,22 @@ internal sealed record OwnCheck(
             id,
             title,
             "other",
-            [.. new[] { Table, Second }.OfType<string>().Where(name => name != CrossTables.Sources.Name).Select(name => new[] { name })],
+            [.. new[] { Table, SecondTable }.OfType<string>().Where(name => name != CrossTables.Sources.Name).Select(name => new[] { name })],
             [step],
             [new("结果", $"{Table}里有{{行数}}行符合“{title}”", "{行数}行")]
         )
         {
-            Rule = $"本局自建：{Table}{(Second is null ? "" : $"对照{Second}")}，{Shape.InChinese()}。{string.Join('，', Where.Concat(Keep).Select(Words))}",
+            Rule = $"本局自建：{Table}{(SecondTable is null ? "" : $"对照{SecondTable}")}，{Shape.InChinese()}。{string.Join('，', Where.Concat(Keep).Select(DescribeCondition))}",
             NextStep = UserInput.Text(NextStep),
             Reopens = true,
         };
 
         static Dictionary<string, CrossKind> Fields(string table) =>
-            CrossTables.Named(table) is { } known && (known.Party.Length > 0 || known == CrossTables.Sources)
+            CrossTables.FindByName(table) is { } known && (known.Party.Length > 0 || known == CrossTables.Sources)
                 ? FieldsOf(known)
                 : throw new FormatException("请从列表中选择表。");
 
-        static string Words(CrossCondition one) =>
+        static string DescribeCondition(CrossCondition one) =>
             $"{one.Field}{one.Sign.InChinese()}{one.Other}{(one.Other is not null && one.Value.Length > 0 ? "×" : "")}{one.Value}";
     }
 
@@ -133,10 +133,10 @@ internal sealed record OwnCheck(
         : Shape == CrossShape.Repeats ? "个数"
         : "中位数";
 
-    private static string? Formula(IReadOnlyList<CrossCondition> conditions, Dictionary<string, CrossKind> fields) =>
-        conditions.Count == 0 ? null : string.Join(" 且 ", conditions.Select(one => Formula(one, fields)));
+    private static string? ToFormula(IReadOnlyList<CrossCondition> conditions, Dictionary<string, CrossKind> fields) =>
+        conditions.Count == 0 ? null : string.Join(" 且 ", conditions.Select(one => ToFormula(one, fields)));
 
-    private static string Formula(CrossCondition one, Dictionary<string, CrossKind> fields)
+    private static string ToFormula(CrossCondition one, Dictionary<string, CrossKind> fields)
     {
         if (
             one?.Field is null
@@ -162,13 +162,13 @@ internal sealed record OwnCheck(
             return kind switch
             {
                 CrossKind.Text when typed.Length is > 0 and <= 40 && !typed.Any(sign => sign is '\'' or '\\') => $"'{typed}'",
-                CrossKind.Day when UserInput.Day(typed).Try(out var day, out _) => $"{day.DayNumber}",
+                CrossKind.Day when UserInput.ReadDay(typed).Try(out var day, out _) => $"{day.DayNumber}",
                 CrossKind.Number => Number(),
                 _ => throw new FormatException($"“{one.Field}”的条件没有填对：日期写成2026-01-31，文字不超过40个字，不带引号。"),
             };
 
             string Number() =>
-                UserInput.Number(typed).Try(out var number, out _) && Math.Abs(number) < 1e11m
+                UserInput.ReadNumber(typed).Try(out var number, out _) && Math.Abs(number) < 1e11m
                     ? number.ToString("0.######", CultureInfo.InvariantCulture)
                     : throw new FormatException($"“{one.Field}”的条件请填写数字。");
         }

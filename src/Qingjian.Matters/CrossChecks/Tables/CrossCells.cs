@@ -6,7 +6,7 @@ namespace Qingjian.Matters.CrossChecks.Tables;
 internal sealed partial class CrossCells(Cells cells, IReadOnlyList<Division> provinces)
 {
     public const string Unit = "计量单位";
-    private const int Longest = 200;
+    private const int MaxTextLength = 200;
 
     /// <summary>What was read so far, by the names of the fields.</summary>
     public Dictionary<string, object?> Values { get; } = [];
@@ -14,19 +14,19 @@ internal sealed partial class CrossCells(Cells cells, IReadOnlyList<Division> pr
     /// <summary>Division code of the area that the import is complete for.</summary>
     public string Area { get; set; } = "";
 
-    public static string Masked(string name) => name.Length == 0 ? "" : $"{name.EnumerateRunes().First()}**";
+    public static string MaskName(string name) => name.Length == 0 ? "" : $"{name.EnumerateRunes().First()}**";
 
     public static bool IsMasked(string name) => name.EndsWith("**", StringComparison.Ordinal);
 
-    public string Typed(string title) => Vocabulary.UserInput.Narrow(cells.Text(title));
+    public string RawText(string title) => Vocabulary.UserInput.ToHalfWidth(cells.Text(title));
 
     public string? Text(string title) =>
-        Vocabulary.UserInput.Line(cells.Text(title)) is { Length: > 0 } text ? string.Concat(text.EnumerateRunes().Take(Longest)) : null;
+        Vocabulary.UserInput.Line(cells.Text(title)) is { Length: > 0 } text ? string.Concat(text.EnumerateRunes().Take(MaxTextLength)) : null;
 
     /// <summary>A number or code in normalised form: no blanks, capitals, and one kind of bracket.</summary>
     public string? Code(string title) => Text(title) is { } text ? CodeOf(text) : null;
 
-    public static string CodeOf(string text) => Closing().Replace(Opening().Replace(Vocabulary.UserInput.NameKey(text), "〔"), "〕");
+    public static string CodeOf(string text) => ClosingBracket().Replace(OpeningBracket().Replace(Vocabulary.UserInput.NameKey(text), "〔"), "〕");
 
     /// <summary>A normalised code; null where blanks, zeros or words stand for a value that could not be read.</summary>
     public string? Identifier(string title) => Code(title) is { } code && !NoIdentifier().IsMatch(code) ? code : null;
@@ -36,23 +36,23 @@ internal sealed partial class CrossCells(Cells cells, IReadOnlyList<Division> pr
     public double? Degrees(string title) => cells.Degrees(title);
 
     /// <summary>An amount in a unit, which may stand in the cell or in the column of units. A count of drums is never converted.</summary>
-    /// <param name="others">The amount may be in a unit of another kind, which another field reads.</param>
-    public double? Amount(string title, string unit, bool others = false)
+    /// <param name="allowOtherUnits">The amount may be in a unit of another kind, which another field reads.</param>
+    public double? Amount(string title, string unit, bool allowOtherUnits = false)
     {
-        if (Typed(title) is not { Length: > 0 } text)
+        if (RawText(title) is not { Length: > 0 } text)
             return null;
-        var bare = Vocabulary.UserInput.Number(text).Try(out _, out _);
-        if (bare && Typed(Unit).Length == 0)
-            return others ? null : Number(title);
-        var whole = bare ? $"{text} {Typed(Unit)}" : text;
+        var bare = Vocabulary.UserInput.ReadNumber(text).Try(out _, out _);
+        if (bare && RawText(Unit).Length == 0)
+            return allowOtherUnits ? null : Number(title);
+        var whole = bare ? $"{text} {RawText(Unit)}" : text;
         if (Amounts.Read(whole, unit).Try(out var amount, out var why))
         {
-            cells.Shows(title, Vocabulary.UserInput.Trimmed(amount).ToString(CultureInfo.InvariantCulture), unit);
+            cells.ReportFigure(title, Vocabulary.UserInput.TrimZeros(amount).ToString(CultureInfo.InvariantCulture), unit);
             return (double)amount;
         }
-        if (!Counted().IsMatch(whole))
-            cells.Fault(title, why.Message);
-        else if (!others)
+        if (!NumberWithUnit().IsMatch(whole))
+            cells.AddFault(title, why.Message);
+        else if (!allowOtherUnits)
             cells.Note(title, $"单位不能换算为{unit}，这个数不参加比对。");
         return null;
     }
@@ -67,41 +67,41 @@ internal sealed partial class CrossCells(Cells cells, IReadOnlyList<Division> pr
     /// <summary>A time of day with its day, which may stand in another column. A day alone is not midnight, and gives null.</summary>
     public double? Clock(string title, string dayTitle)
     {
-        var text = Typed(title);
+        var text = RawText(title);
         if (text.Length == 0)
             return null;
-        var whole = Vocabulary.UserInput.Moment(text).Try(out _, out _) || Typed(dayTitle).Length == 0;
-        var at = whole ? cells.Moment(title) : cells.MomentOn(title, Typed(dayTitle), title);
+        var whole = Vocabulary.UserInput.ReadMoment(text).Try(out _, out _) || RawText(dayTitle).Length == 0;
+        var at = whole ? cells.Moment(title) : cells.MomentOn(title, RawText(dayTitle), title);
         return at is { TimeOfDay.Ticks: > 0 } moment ? moment.Ticks / (double)TimeSpan.TicksPerDay : null;
     }
 
     /// <summary>The day of a row, from its own column or from that of a time.</summary>
     public double? DayBeside(string dayTitle, string clockTitle)
     {
-        if (Typed(dayTitle).Length + Typed(clockTitle).Length == 0)
-            cells.Fault(dayTitle, $"请填写{dayTitle}或者{clockTitle}。");
-        return Typed(dayTitle).Length > 0 ? Day(dayTitle) : Day(clockTitle);
+        if (RawText(dayTitle).Length + RawText(clockTitle).Length == 0)
+            cells.AddFault(dayTitle, $"请填写{dayTitle}或者{clockTitle}。");
+        return RawText(dayTitle).Length > 0 ? Day(dayTitle) : Day(clockTitle);
     }
 
     /// <summary>Where an order begins or ends. A day without its hour is counted so that the order is as short as it may be.</summary>
-    public double? Bound(string title, bool begins) =>
+    public double? OrderBoundary(string title, bool begins) =>
         cells.Moment(title) is not { } at
             ? null
-            : (at.Ticks / (double)TimeSpan.TicksPerDay) + (begins && !Vocabulary.UserInput.HasClock(Typed(title)) ? 86_399 / 86_400d : 0);
+            : (at.Ticks / (double)TimeSpan.TicksPerDay) + (begins && !Vocabulary.UserInput.HasTimeOfDay(RawText(title)) ? 86_399 / 86_400d : 0);
 
     /// <summary>A day, month, quarter or year; a month may stand in a column beside its year.</summary>
     public (double First, double Last)? Period(string title, string? monthTitle = null)
     {
-        var text = Typed(title);
-        if (monthTitle is not null && Typed(monthTitle).TrimEnd('月') is [>= '0' and <= '9', ..] month)
+        var text = RawText(title);
+        if (monthTitle is not null && RawText(monthTitle).TrimEnd('月') is [>= '0' and <= '9', ..] month)
             text = month.Length > 2 ? month : $"{text.TrimEnd('年', '度')}年{month}月";
-        if (Months().Match(text).Groups is { } said && said["year"].Success)
+        if (PeriodPattern().Match(text).Groups is { } groups && groups["year"].Success)
         {
-            var quarter = said["quarter"].Success ? ("1234一二三四".IndexOf(said["quarter"].Value, StringComparison.Ordinal) % 4) : (int?)null;
-            var (first, months) = said["month"].Success
-                ? (int.Parse(said["month"].Value, CultureInfo.InvariantCulture), 1)
+            var quarter = groups["quarter"].Success ? ("1234一二三四".IndexOf(groups["quarter"].Value, StringComparison.Ordinal) % 4) : (int?)null;
+            var (first, months) = groups["month"].Success
+                ? (int.Parse(groups["month"].Value, CultureInfo.InvariantCulture), 1)
                 : ((3 * quarter ?? 0) + 1, quarter is null ? 12 : 3);
-            var day = new DateOnly(int.Parse(said["year"].Value, CultureInfo.InvariantCulture), first, 1);
+            var day = new DateOnly(int.Parse(groups["year"].Value, CultureInfo.InvariantCulture), first, 1);
             return (day.DayNumber, day.AddMonths(months).DayNumber - 1);
         }
         if (cells.StartOfTerm(title) is { } from && TermEnd(title) is { } until)
@@ -111,45 +111,45 @@ internal sealed partial class CrossCells(Cells cells, IReadOnlyList<Division> pr
 
     /// <summary>1 where the receiver lies in another province, 0 where not, null where the row does not say.</summary>
     public double? CrossesBorder(string flag, string from, string to) =>
-        Typed(flag) is { Length: > 0 } said
+        RawText(flag) is { Length: > 0 } flagText
             ? (
-                said.Contains("省内", StringComparison.Ordinal) ? 0
-                : said.StartsWith("跨省", StringComparison.Ordinal) || cells.Flag(flag) ? 1
+                flagText.Contains("省内", StringComparison.Ordinal) ? 0
+                : flagText.StartsWith("跨省", StringComparison.Ordinal) || cells.Flag(flag) ? 1
                 : 0
             )
-        : ProvinceOf(Typed(to)) is { } there && Area.Length > 0 ? (there == (ProvinceOf(Typed(from)) ?? Area[..2]) ? 0 : 1)
+        : ProvinceOf(RawText(to)) is { } targetProvince && Area.Length > 0 ? (targetProvince == (ProvinceOf(RawText(from)) ?? Area[..2]) ? 0 : 1)
         : null;
 
-    public bool Says(string title) => cells.Flag(title);
+    public bool IsFlagSet(string title) => cells.Flag(title);
 
     /// <summary>The people of a cell. They are shown masked, and their names are not stored.</summary>
     public List<string> People(string title)
     {
-        List<string> names = [.. Typed(title).Split([',', '、', ';', '/', ' ', '\n'], StringSplitOptions.RemoveEmptyEntries).Distinct().Take(10)];
+        List<string> names = [.. RawText(title).Split([',', '、', ';', '/', ' ', '\n'], StringSplitOptions.RemoveEmptyEntries).Distinct().Take(10)];
         // 王 伟 is one person.
         if (names.Exists(name => name.Length == 1))
-            names = [.. Typed(title).Replace(" ", "", StringComparison.Ordinal).Split([',', '、', ';', '/'], StringSplitOptions.RemoveEmptyEntries).Take(10)];
+            names = [.. RawText(title).Replace(" ", "", StringComparison.Ordinal).Split([',', '、', ';', '/'], StringSplitOptions.RemoveEmptyEntries).Take(10)];
         return names;
     }
 
-    public void Fault(string title, string message) => cells.Fault(title, message);
+    public void Fault(string title, string message) => cells.AddFault(title, message);
 
     private string? ProvinceOf(string place) => provinces.FirstOrDefault(each => place.StartsWith(each.Name[..2], StringComparison.Ordinal))?.Code[..2];
 
     [GeneratedRegex(@"[\[【(﹝]")]
-    private static partial Regex Opening();
+    private static partial Regex OpeningBracket();
 
     [GeneratedRegex(@"[\]】)﹞]")]
-    private static partial Regex Closing();
+    private static partial Regex ClosingBracket();
 
     [GeneratedRegex(@"^([0F\-?*.,;/|_]*|0X[0F]*|N/?A|NULL|NONE|.*[不未无].*)$")]
     private static partial Regex NoIdentifier();
 
     [GeneratedRegex(@"^-?[0-9][0-9,.]*\s*\p{L}[\p{L}0-9/]{0,7}$")]
-    private static partial Regex Counted();
+    private static partial Regex NumberWithUnit();
 
     [GeneratedRegex(
         @"^(?<year>(19|20)[0-9]{2})(年度?|年?全年|[年\-/.]?(?<month>1[0-2]|0?[1-9])月?份?|年?-?(第?(?<quarter>[1-4一二三四])季度|Q(?<quarter>[1-4])))?$"
     )]
-    private static partial Regex Months();
+    private static partial Regex PeriodPattern();
 }

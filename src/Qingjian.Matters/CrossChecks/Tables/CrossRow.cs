@@ -147,7 +147,7 @@ internal sealed class CrossRow
     public object? Value(CrossField field) => field.Kind == CrossKind.Text ? texts[field.Slot] : numbers[field.Slot];
 
     /// <param name="values">By the names of the fields.</param>
-    public CrossRow Filled(CrossTable table, IReadOnlyDictionary<string, object?> values)
+    public CrossRow FillFrom(CrossTable table, IReadOnlyDictionary<string, object?> values)
     {
         foreach (var field in table.Fields)
             if (field.Kind == CrossKind.Text)
@@ -212,6 +212,6 @@ internal sealed class CrossBatch
     /// <summary>Rows of the file that were handed back or wait for an answer.</summary>
     public int LeftOut { get; init; }
 
-    public bool Touches(string area) =>
+    public bool Overlaps(string area) =>
         Area.StartsWith(area, StringComparison.Ordinal) || area.StartsWith(DivisionScope.Prefix(Area), StringComparison.Ordinal);
 }

@@ -35,15 +35,15 @@ internal sealed record CrossField(string Title, CrossKind Kind, Func<CrossCells,
     public int Slot { get; init; }
 
     /// <summary>A value as pages and sentences show it.</summary>
-    public static string Words(object? value, CrossKind kind) =>
+    public static string FormatValue(object? value, CrossKind kind) =>
         value switch
         {
-            double day when kind == CrossKind.Day => Written(DateTime.MinValue.AddSeconds(Math.Round(day * 86_400))),
+            double day when kind == CrossKind.Day => FormatMoment(DateTime.MinValue.AddSeconds(Math.Round(day * 86_400))),
             double number => number.ToString("0.######", CultureInfo.InvariantCulture),
             _ => value as string ?? "",
         };
 
-    private static string Written(DateTime at) =>
+    private static string FormatMoment(DateTime at) =>
         at.ToString(
             at.Second > 0 ? "yyyy-MM-dd HH:mm:ss"
                 : at.TimeOfDay > TimeSpan.Zero ? "yyyy-MM-dd HH:mm"

@@ -17,7 +17,7 @@ internal static partial class CrossTables
 
     private static CrossField Day(string title, string also) => new(title, CrossKind.Day, row => row.Day(title)) { Also = also };
 
-    private static CrossField Begins(string title, string also) => new(title, CrossKind.Day, row => row.Period(title)?.First) { Also = also };
+    private static CrossField PeriodStartDay(string title, string also) => new(title, CrossKind.Day, row => row.Period(title)?.First) { Also = also };
 
     private static CrossField Clock(string title, string also, string day) => new(title, CrossKind.Day, row => row.Clock(title, day)) { Also = also };
 
@@ -51,21 +51,21 @@ internal static partial class CrossTables
             Identifies = true,
         };
 
-    private static CrossField Helps(string title, string also, string hint = "") => new(title, CrossKind.Text, null) { Also = also, Hint = hint };
+    private static CrossField HelperColumn(string title, string also, string hint = "") => new(title, CrossKind.Text, null) { Also = also, Hint = hint };
 
     private static CrossField Derived(string name, CrossKind kind, Func<CrossCells, object?>? read = null) =>
         new(name, kind, read ?? (_ => null)) { Derived = true };
 
     // The scale may be in drums, or split by method in one cell. Such a licence has none that can be compared.
     private static object? YearlyScale(CrossCells row) =>
-        Scale().Match(row.Typed("核准规模（吨/年）")) is { Success: true } scale && row.Typed(CrossCells.Unit) is "" or "吨" or "吨/年" or "t" or "t/a"
+        Scale().Match(row.RawText("核准规模（吨/年）")) is { Success: true } scale && row.RawText(CrossCells.Unit) is "" or "吨" or "吨/年" or "t" or "t/a"
             ? double.Parse(scale.Groups["number"].Value, NumberStyles.Number, CultureInfo.InvariantCulture) * (scale.Groups["many"].Success ? 10_000 : 1)
             : null;
 
     private static IEnumerable<Dictionary<string, object?>> CodesOfLicence(CrossCells row)
     {
-        var ranges = WasteCodes.Covered(row.Typed("核准类别"));
-        if (ranges.Count == 0 && row.Typed("核准类别").Length > 0)
+        var ranges = WasteCodes.ParseCoveredRanges(row.RawText("核准类别"));
+        if (ranges.Count == 0 && row.RawText("核准类别").Length > 0)
             row.Fault("核准类别", "没有读到废物类别或者代码，请写成HW08或者900-214-08。");
         return ranges.Select(range => new Dictionary<string, object?>(row.Values) { ["最小代码号"] = range.From, ["最大代码号"] = range.To });
     }
@@ -73,26 +73,26 @@ internal static partial class CrossTables
     // Those who took a sample were at its place, and at the laboratory when they handed it in.
     private static IEnumerable<Dictionary<string, object?>> PresencesAt(CrossCells row)
     {
-        var people = row.People("采样人员").ConvertAll(name => (Key: $"{CrossRow.Digest(name):x}", Word: $"采样人员{CrossCells.Masked(name)}"));
+        var people = row.People("采样人员").ConvertAll(name => (Key: $"{CrossRow.Digest(name):x}", Word: $"采样人员{CrossCells.MaskName(name)}"));
         var instruments = (row.Values["仪器编号"] as string ?? "").Split([',', '、', ';'], StringSplitOptions.RemoveEmptyEntries).Take(10);
         if (row.Values["采样开始"] is { } start)
             foreach (var one in people.Concat(instruments.Select(number => (number, $"仪器{number}"))))
-                yield return At(one, start, row.Values["采样结束"] ?? start, 0, row.Values["点位经度"], row.Values["点位纬度"]);
-        if (row.Values["交样时间"] is { } handed)
+                yield return ToPresenceRow(one, start, row.Values["采样结束"] ?? start, 0, row.Values["点位经度"], row.Values["点位纬度"]);
+        if (row.Values["交样时间"] is { } handedInAt)
             foreach (var one in people)
-                yield return At(one, handed, handed, 1, row.Degrees("实验室经度"), row.Degrees("实验室纬度"));
+                yield return ToPresenceRow(one, handedInAt, handedInAt, 1, row.Degrees("实验室经度"), row.Degrees("实验室纬度"));
         // Without a time or a name it is counted among the rows that cannot be judged.
         if (row.Values["采样开始"] is null || people.Count + instruments.Count() == 0)
             yield return [];
 
-        static Dictionary<string, object?> At((string Key, string Word) one, object from, object to, double atHome, object? east, object? north) =>
+        static Dictionary<string, object?> ToPresenceRow((string Key, string Word) one, object from, object to, double inLaboratory, object? east, object? north) =>
             new()
             {
                 ["人或仪器"] = one.Key,
                 ["称呼"] = one.Word,
                 ["开始时间"] = from,
                 ["结束时间"] = to,
-                ["在实验室"] = atHome,
+                ["在实验室"] = inLaboratory,
                 ["所在经度"] = east,
                 ["所在纬度"] = north,
             };
@@ -100,28 +100,28 @@ internal static partial class CrossTables
 
     private static bool IsWholeMinute(object? moment) => moment is double at && Math.Round(at * 86_400) % 60 == 0;
 
-    private static string? MethodOf(string? said)
+    private static string? NormaliseMethod(string? text)
     {
-        return said switch
+        return text switch
         {
             null => null,
-            _ when Holds("JZJS", "加载", "LUG") => "加载减速",
-            _ when Holds("ZYJS", "自由") => "自由加速",
-            _ when Holds("VMAS", "瞬态") => "简易瞬态",
-            _ when Holds("ASM", "稳态") => "稳态工况",
-            _ when Holds("SDS", "怠速") => "双怠速",
-            _ => said,
+            _ when ContainsAny("JZJS", "加载", "LUG") => "加载减速",
+            _ when ContainsAny("ZYJS", "自由") => "自由加速",
+            _ when ContainsAny("VMAS", "瞬态") => "简易瞬态",
+            _ when ContainsAny("ASM", "稳态") => "稳态工况",
+            _ when ContainsAny("SDS", "怠速") => "双怠速",
+            _ => text,
         };
 
-        bool Holds(params string[] words) => words.Any(word => said.Contains(word, StringComparison.Ordinal));
+        bool ContainsAny(params string[] words) => words.Any(word => text.Contains(word, StringComparison.Ordinal));
     }
 
-    private static string? ResultOf(string? said) =>
-        said switch
+    private static string? NormaliseResult(string? text) =>
+        text switch
         {
             "通过" or "检验合格" or "检测合格" => "合格",
             "不通过" or "未通过" or "检验不合格" or "检测不合格" => "不合格",
-            _ => said,
+            _ => text,
         };
 
     [GeneratedRegex("作废|撤销|取消|计划|草稿|待移出|未移出|待出厂|待运输")]

@@ -3,14 +3,14 @@ namespace Qingjian.Matters.CrossChecks.Tables;
 /// <summary>The tables and their columns. No original export of any of them was at hand, so the headings are those of public notices and programs.</summary>
 internal static partial class CrossTables
 {
-    private const string Firm = "单位名称 企业名称 排污单位名称 法人名称 企业",
-        Builder = "建设单位 建设单位名称 单位名称 企业名称 项目单位",
-        Sender = "移出单位 移出人 产废单位 产生单位 移出单位名称 产废单位名称",
-        Receiver = "接受单位 接受人 经营单位 接收单位 处置单位 接受单位名称 接收单位名称";
+    private const string FirmHeadings = "单位名称 企业名称 排污单位名称 法人名称 企业",
+        BuilderHeadings = "建设单位 建设单位名称 单位名称 企业名称 项目单位",
+        SenderHeadings = "移出单位 移出人 产废单位 产生单位 移出单位名称 产废单位名称",
+        ReceiverHeadings = "接受单位 接受人 经营单位 接收单位 处置单位 接受单位名称 接收单位名称";
 
-    private static readonly CrossField Units = Helps(CrossCells.Unit, "单位 数量单位 重量单位", "吨、千克、升；桶、只等不换算。");
+    private static readonly CrossField Units = HelperColumn(CrossCells.Unit, "单位 数量单位 重量单位", "吨、千克、升；桶、只等不换算。");
 
-    private static readonly CrossField WasteCode = new("废物代码", CrossKind.Text, row => WasteCodes.Written(row.Code("废物代码")))
+    private static readonly CrossField WasteCode = new("废物代码", CrossKind.Text, row => WasteCodes.Normalise(row.Code("废物代码")))
     {
         Also = "危废代码 危险废物代码 废物小类",
         Hint = "如900-214-08。",
@@ -18,7 +18,7 @@ internal static partial class CrossTables
         Identifies = true,
     };
 
-    private static readonly CrossField WasteNumber = Derived("代码号", CrossKind.Number, row => WasteCodes.NumberOf(row.Typed("废物代码")));
+    private static readonly CrossField WasteNumber = Derived("代码号", CrossKind.Number, row => WasteCodes.NumberOf(row.RawText("废物代码")));
 
     private static readonly CrossTable Manifests = new(
         "manifests",
@@ -36,17 +36,17 @@ internal static partial class CrossTables
         Text("承运单位", "承运人 运输单位"),
         Text("联单状态", "状态"),
         Units,
-        Helps("是否作废", "作废 作废标志"),
-        Helps("是否跨省", "转移类型 转移类别"),
-        Helps("移出地", "移出省份 移出省 移出人所在省"),
-        Helps("接受地", "接收地 接受省份 接收省份 接受省 接受人所在省 接受单位地址 接受人地址"),
+        HelperColumn("是否作废", "作废 作废标志"),
+        HelperColumn("是否跨省", "转移类型 转移类别"),
+        HelperColumn("移出地", "移出省份 移出省 移出人所在省"),
+        HelperColumn("接受地", "接收地 接受省份 接收省份 接受省 接受人所在省 接受单位地址 接受人地址"),
         WasteNumber,
         Derived("跨省", CrossKind.Number, row => row.CrossesBorder("是否跨省", "移出地", "接受地"))
     )
     {
-        Party = Sender,
-        OtherParty = Receiver,
-        Void = row => row.Says("是否作废") || NotShipped().IsMatch(row.Typed("联单状态")) ? "作废或者还没有移出的联单不参加比对。" : null,
+        Party = SenderHeadings,
+        OtherParty = ReceiverHeadings,
+        Void = row => row.IsFlagSet("是否作废") || NotShipped().IsMatch(row.RawText("联单状态")) ? "作废或者还没有移出的联单不参加比对。" : null,
     };
 
     private static readonly CrossTable Declarations = new(
@@ -62,18 +62,18 @@ internal static partial class CrossTables
         Weight("年末贮存量（吨）", "期末贮存量 贮存量 累计贮存量"),
         Weight("接收量（吨）", "接受量 收集量 接收外单位量"),
         Units,
-        Helps("月份", "申报月份", "月报填写；年报不填。"),
-        Helps("申报类型", "数据类型 报表类型 类型", "管理计划里的计划数不参加比对。"),
+        HelperColumn("月份", "申报月份", "月报填写；年报不填。"),
+        HelperColumn("申报类型", "数据类型 报表类型 类型", "管理计划里的计划数不参加比对。"),
         Start("申报期", "月份"),
         End("申报期", "月份"),
         WasteNumber,
-        Derived("是计划", CrossKind.Number, row => row.Typed("申报类型").Contains("计划", StringComparison.Ordinal) ? 1d : 0) with
+        Derived("是计划", CrossKind.Number, row => row.RawText("申报类型").Contains("计划", StringComparison.Ordinal) ? 1d : 0) with
         {
             Identifies = true,
         }
     )
     {
-        Party = $"{Firm} 产废单位",
+        Party = $"{FirmHeadings} 产废单位",
         Last = "止",
         FreshDays = 450,
         Void = row => row.Values["是计划"] is 1d ? "计划数不参加比对。" : null,
@@ -119,12 +119,12 @@ internal static partial class CrossTables
         Units
     )
     {
-        Party = $"{Firm} 经营单位",
+        Party = $"{FirmHeadings} 经营单位",
         Last = "有效期至",
         Parts = (LicensedCodes, CodesOfLicence),
     };
 
-    private static readonly CrossTable Crossings = new(
+    private static readonly CrossTable CrossProvinceApprovals = new(
         "crossings",
         "跨省转移批准",
         "有效期自",
@@ -142,8 +142,8 @@ internal static partial class CrossTables
         Units
     )
     {
-        Party = Sender,
-        OtherParty = Receiver,
+        Party = SenderHeadings,
+        OtherParty = ReceiverHeadings,
         Last = "有效期至",
     };
 
@@ -173,7 +173,7 @@ internal static partial class CrossTables
         Text("建设地点", "项目地址")
     )
     {
-        Party = Builder,
+        Party = BuilderHeadings,
     };
 
     private static readonly CrossTable Projects = new(
@@ -202,7 +202,7 @@ internal static partial class CrossTables
         }
     )
     {
-        Party = Builder,
+        Party = BuilderHeadings,
     };
 
     public static readonly CrossTable Acceptances = new(
@@ -227,13 +227,13 @@ internal static partial class CrossTables
         {
             Identifies = true,
         },
-        Begins("调试开始", "调试起止时间 调试开始时间 调试起始时间"),
+        PeriodStartDay("调试开始", "调试起止时间 调试开始时间 调试起始时间"),
         Day("验收日期", "验收时间 验收意见日期"),
         new("公开开始", CrossKind.Day, row => row.TermStart("公开开始", "公开结束")) { Also = "验收报告公开起始时间 公开开始时间 验收报告公开开始时间" },
         new("公开结束", CrossKind.Day, row => row.TermEnd("公开结束")) { Also = "验收报告公开起止时间 验收报告公开结束时间 公开结束时间 公开起止时间" }
     )
     {
-        Party = Builder,
+        Party = BuilderHeadings,
     };
 
     public static readonly CrossTable Permits = new(
@@ -249,7 +249,7 @@ internal static partial class CrossTables
         TermEnd()
     )
     {
-        Party = Firm,
+        Party = FirmHeadings,
         Last = "有效期至",
     };
 
@@ -299,15 +299,15 @@ internal static partial class CrossTables
             Identifies = true,
         },
         Units,
-        Helps("发票状态", "是否作废"),
+        HelperColumn("发票状态", "是否作废"),
         Start("所属期"),
         End("所属期"),
-        Derived("吨数", CrossKind.Number, row => row.Amount("数量", "吨", others: true)),
-        Derived("升数", CrossKind.Number, row => row.Amount("数量", "升", others: true))
+        Derived("吨数", CrossKind.Number, row => row.Amount("数量", "吨", allowOtherUnits: true)),
+        Derived("升数", CrossKind.Number, row => row.Amount("数量", "升", allowOtherUnits: true))
     )
     {
-        Party = $"纳税人名称 名称 购买方名称 购方名称 {Firm}",
-        Void = row => row.Typed("发票状态").Contains("作废", StringComparison.Ordinal) ? "作废的发票不参加比对。" : null,
+        Party = $"纳税人名称 名称 购买方名称 购方名称 {FirmHeadings}",
+        Void = row => row.RawText("发票状态").Contains("作废", StringComparison.Ordinal) ? "作废的发票不参加比对。" : null,
         Last = "止",
         FreshDays = 450,
     };
@@ -326,18 +326,18 @@ internal static partial class CrossTables
             Required = true,
             Hint = "这一次实际要求的措施，如停产。",
         },
-        new("开始时间", CrossKind.Day, row => row.Bound("开始时间", begins: true))
+        new("开始时间", CrossKind.Day, row => row.OrderBoundary("开始时间", begins: true))
         {
             Also = "启动时间 停产开始时间",
             Required = true,
             Identifies = true,
         },
-        new("结束时间", CrossKind.Day, row => row.Bound("结束时间", begins: false)) { Also = "解除时间 停产结束时间", Required = true },
+        new("结束时间", CrossKind.Day, row => row.OrderBoundary("结束时间", begins: false)) { Also = "解除时间 停产结束时间", Required = true },
         Text("绩效等级", "绩效分级"),
         Text("响应级别", "预警级别 停产原因")
     )
     {
-        Party = Firm,
+        Party = FirmHeadings,
         Last = "结束时间",
         FreshDays = 450,
     };
@@ -359,12 +359,12 @@ internal static partial class CrossTables
         Code("车辆型号", ""),
         Code("发动机型号", ""),
         Number("额定功率（kW）", "发动机额定功率"),
-        new("检测方法", CrossKind.Text, row => MethodOf(row.Code("检测方法"))) { Also = "检验方法" },
-        new("结果", CrossKind.Text, row => ResultOf(row.Text("结果"))) { Also = "检验结果 检测结果 检验结论 结论", Required = true },
+        new("检测方法", CrossKind.Text, row => NormaliseMethod(row.Code("检测方法"))) { Also = "检验方法" },
+        new("结果", CrossKind.Text, row => NormaliseResult(row.Text("结果"))) { Also = "检验结果 检测结果 检验结论 结论", Required = true },
         Number("轮边功率（kW）", "实测最大轮边功率 最大轮边功率"),
         new("CALID", CrossKind.Text, row => row.Identifier("CALID")) { Also = "CAL_ID 标定识别码" },
         new("CVN", CrossKind.Text, row => row.Identifier("CVN")) { Also = "标定验证码" },
-        Helps("号牌种类", "号牌类型 车牌颜色"),
+        HelperColumn("号牌种类", "号牌类型 车牌颜色"),
         Derived("只到分钟", CrossKind.Number, row => IsWholeMinute(row.Values["开始时间"]) && IsWholeMinute(row.Values["结束时间"]) ? 1d : 0)
     )
     {
@@ -407,10 +407,10 @@ internal static partial class CrossTables
             Identifies = true,
         },
         Clock("采样结束", "采样结束时间", "采样日期"),
-        new("采样人员", CrossKind.Text, row => string.Join('、', row.People("采样人员").Select(CrossCells.Masked))) { Also = "采样人", Hint = "姓名不保存。" },
+        new("采样人员", CrossKind.Text, row => string.Join('、', row.People("采样人员").Select(CrossCells.MaskName))) { Also = "采样人", Hint = "姓名不保存。" },
         Code("仪器编号", "采样仪器编号 设备编号"),
         Clock("交样时间", "样品交接时间 接样时间", "采样日期"),
-        Begins("分析日期", "分析时间"),
+        PeriodStartDay("分析日期", "分析时间"),
         Day("报告日期", "报告时间 签发日期"),
         Text("结果", "检测结果 监测结果") with
         {
@@ -418,11 +418,11 @@ internal static partial class CrossTables
         },
         Degrees("点位经度", "经度 采样点经度"),
         Degrees("点位纬度", "纬度 采样点纬度"),
-        Helps("实验室经度", "交样地点经度 交样经度 机构经度", "检测机构不在污染源档案里的，填写后才比对交样。"),
-        Helps("实验室纬度", "交样地点纬度 交样纬度 机构纬度"),
-        Helps("结果单位", "单位 计量单位"),
+        HelperColumn("实验室经度", "交样地点经度 交样经度 机构经度", "检测机构不在污染源档案里的，填写后才比对交样。"),
+        HelperColumn("实验室纬度", "交样地点纬度 交样纬度 机构纬度"),
+        HelperColumn("结果单位", "单位 计量单位"),
         Derived("有效位数", CrossKind.Number, row =>
-            PlainFigure().IsMatch(row.Typed("结果")) ? (double)row.Typed("结果").TrimStart('0', '.').Count(char.IsAsciiDigit) : null
+            PlainFigure().IsMatch(row.RawText("结果")) ? (double)row.RawText("结果").TrimStart('0', '.').Count(char.IsAsciiDigit) : null
         )
     )
     {
@@ -463,7 +463,7 @@ internal static partial class CrossTables
         {
             Also = "单位 面积单位",
         },
-        Helps("坐标系", "", "高德、腾讯地图的坐标写GCJ-02，百度的写BD-09；不填为CGCS2000。")
+        HelperColumn("坐标系", "", "高德、腾讯地图的坐标写GCJ-02，百度的写BD-09；不填为CGCS2000。")
     )
     {
         Party = "图斑编号 编号 点位编号",
@@ -476,9 +476,9 @@ internal static partial class CrossTables
     public static readonly CrossTable Sources = new("sources", "污染源档案", "", Derived("名称", CrossKind.Text));
 
     public static IReadOnlyList<CrossTable> Imported { get; } =
-    [Manifests, Declarations, Licences, Crossings, Approvals, Projects, Acceptances, Permits, Registrations, Usage, Tax, Stops, VehicleTests, Samples, Patches];
+    [Manifests, Declarations, Licences, CrossProvinceApprovals, Approvals, Projects, Acceptances, Permits, Registrations, Usage, Tax, Stops, VehicleTests, Samples, Patches];
 
     public static IReadOnlyList<CrossTable> All { get; } = [.. Imported, LicensedCodes, Presences, Sources];
 
-    public static CrossTable? Named(string name) => All.FirstOrDefault(table => table.Name == name);
+    public static CrossTable? FindByName(string name) => All.FirstOrDefault(table => table.Name == name);
 }

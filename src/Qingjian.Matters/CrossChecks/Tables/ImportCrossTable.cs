@@ -28,7 +28,7 @@ internal sealed partial class ImportCrossTable(CrossTable table, MattersDb db, I
     public ModuleDb Db => db;
     public string ImportId { get; set; } = "";
 
-    public void Reads(string fileName) => this.fileName = fileName;
+    public void SetFileName(string fileName) => this.fileName = fileName;
 
     public Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct)
     {
@@ -62,69 +62,69 @@ internal sealed partial class ImportCrossTable(CrossTable table, MattersDb db, I
 
     public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
     {
-        var (owners, provinces, importedAt) = (await sources.Owners(ct), divisions.Below(null), db.Now.ToUnixTimeMilliseconds());
-        var (seen, stated) = (new Dictionary<long, (long Content, string Place)>(), new Dictionary<string, CrossBatch>());
-        var stored = new HashSet<long>();
-        var earlier = (
+        var (owners, provinces, importedAt) = (await sources.LoadOwners(ct), divisions.ListChildren(null), db.Now.ToUnixTimeMilliseconds());
+        var (seen, batchesByKey) = (new Dictionary<long, (long Content, string Place)>(), new Dictionary<string, CrossBatch>());
+        var storedNameIds = new HashSet<long>();
+        var earlierAreas = (
             await db.Set<CrossBatch>().AsNoTracking().Where(batch => batch.TableKey == table.Key && batch.ImportId != ImportId).ToListAsync(ct)
         ).ToLookup(batch => batch.ImportId, batch => batch.Area);
         leftOut = 0;
         return async row =>
         {
             var cells = new Cells(columns, row);
-            var said = string.Join('\n', new[] { Area, From, Until, Exported }.Select(cells.Text));
-            if (!stated.TryGetValue(said, out var batch) && (batch = Stated(cells)) is not null)
-                stated[said] = batch;
+            var batchKey = string.Join('\n', new[] { Area, From, Until, Exported }.Select(cells.Text));
+            if (!batchesByKey.TryGetValue(batchKey, out var batch) && (batch = ReadBatch(cells)) is not null)
+                batchesByKey[batchKey] = batch;
             var read = new CrossCells(cells, provinces) { Area = batch?.Area ?? "" };
             foreach (var field in table.Fields)
                 read.Values[field.Name] = field.Read!(read);
-            var ignored = table.Void?.Invoke(read);
+            var voidReason = table.Void?.Invoke(read);
             foreach (var column in columns.Where(column => column.Required && cells.Text(column.Title).Length == 0))
-                if (ignored is null || !table.Fields.Any(field => field.Title == column.Title && !field.Identifies))
-                    cells.Fault(column.Title, $"请填写{column.Title}。");
+                if (voidReason is null || !table.Fields.Any(field => field.Title == column.Title && !field.Identifies))
+                    cells.AddFault(column.Title, $"请填写{column.Title}。");
             if (table.OfPlaces)
-                Locate(cells, read);
+                ConvertCoordinates(cells, read);
             var (party, other) = (
-                PartyOf(cells, read, owners),
-                table.OtherParty.Length > 0 ? NameOf(cells, table.OtherTitle, "", "", read.Area, owners) : null
+                ReadParty(cells, read, owners),
+                table.OtherParty.Length > 0 ? ReadName(cells, table.OtherTitle, "", "", read.Area, owners) : null
             );
             var parts = table.Parts?.Of(read).ToList() ?? [];
-            if (ignored is not null)
-                cells.Note(table.PartyTitle, ignored);
+            if (voidReason is not null)
+                cells.Note(table.PartyTitle, voidReason);
 
-            var named = table.Account is not null && !table.OfPlaces ? "" : Owners.Stem(party.Name);
-            var key = CrossRow.Digest([table.Key, named, .. table.Fields.Where(field => field.Identifies).Select(Words)]);
-            var content = CrossRow.Digest(table.Fields.Select(Words).Append(ignored));
-            if (cells.IsGood && !seen.TryAdd(key, (content, row.Place())))
+            var partyKey = table.Account is not null && !table.OfPlaces ? "" : Owners.Stem(party.Name);
+            var key = CrossRow.Digest([table.Key, partyKey, .. table.Fields.Where(field => field.Identifies).Select(FormatField)]);
+            var content = CrossRow.Digest(table.Fields.Select(FormatField).Append(voidReason));
+            if (cells.IsGood && !seen.TryAdd(key, (content, row.DescribePlace())))
                 if (seen[key].Content == content)
-                    cells.Known(table.PartyTitle, $"与{seen[key].Place}相同，只算一次。");
+                    cells.MarkKnown(table.PartyTitle, $"与{seen[key].Place}相同，只算一次。");
                 else
-                    cells.Fault(table.PartyTitle, $"{seen[key].Place}是同一条记录，内容却不同。请只留正确的一行。");
-            if (cells.IsGood && earlier.Count > 0 && await Counting(key, ct) is { } old)
+                    cells.AddFault(table.PartyTitle, $"{seen[key].Place}是同一条记录，内容却不同。请只留正确的一行。");
+            if (cells.IsGood && earlierAreas.Count > 0 && await FindCurrentRow(key, ct) is { } old)
             {
-                var same = (ignored is null) == (old.TableKey.Length > 0) && table.Fields.All(field => Equals(old.Value(field), read.Values[field.Name]));
-                if (same || earlier[old.ImportId].Any(area => area.StartsWith(db.Caller.Division, StringComparison.Ordinal)))
+                var same = (voidReason is null) == (old.TableKey.Length > 0) && table.Fields.All(field => Equals(old.Value(field), read.Values[field.Name]));
+                if (same || earlierAreas[old.ImportId].Any(area => area.StartsWith(db.Caller.Division, StringComparison.Ordinal)))
                     cells.Effect = same ? "与以前导入的相同，只算一次" : "与以前导入的同一条记录不同，以导出较晚的为准";
                 else
-                    cells.Fault(table.PartyTitle, "上级或者别的区县导入过这条记录，内容不同。本局不能改它，请告诉导入的单位核对。");
+                    cells.AddFault(table.PartyTitle, "上级或者别的区县导入过这条记录，内容不同。本局不能改它，请告诉导入的单位核对。");
             }
-            var closed = cells.Close(Titles, Take);
+            var closed = cells.ToCheckedRow(Titles, Take);
             leftOut += closed.IsGood || closed.IsKnown ? 0 : 1;
             return closed;
 
-            string Words(CrossField field) => CrossField.Words(read.Values[field.Name], field.Kind);
+            string FormatField(CrossField field) => CrossField.FormatValue(read.Values[field.Name], field.Kind);
 
             async Task<AuditRecord?> Take()
             {
                 if (await db.FindAsync<CrossBatch>([batch!.Id], ct) is null)
                     db.Add(batch);
                 foreach (var name in new[] { party, other }.OfType<CrossName>())
-                    if (stored.Contains(name.Id))
+                    if (storedNameIds.Contains(name.Id))
                         continue;
                     else if (await db.FindAsync<CrossName>([ImportId, name.Id], ct) is not { } known)
                         db.Add(name);
                     else if (db.Entry(known).State == EntityState.Unchanged)
-                        stored.Add(name.Id);
+                        storedNameIds.Add(name.Id);
                 db.Add(Row(0, table, read.Values));
                 db.AddRange(parts.Select((values, at) => Row(at + 1, table.Parts!.Value.Table, values)));
                 return null;
@@ -137,31 +137,31 @@ internal sealed partial class ImportCrossTable(CrossTable table, MattersDb db, I
                     RowKey = key,
                     ImportId = ImportId,
                     Part = part,
-                    TableKey = ignored is null ? of.Key : "",
-                    Place = row.Place(),
+                    TableKey = voidReason is null ? of.Key : "",
+                    Place = row.DescribePlace(),
                     Recency = (batch!.ExportedOn.DayNumber * 10_000_000_000_000) + importedAt,
                     Outdated = true,
                     Named = party.Id,
                     Other = other?.Id,
-                }.Filled(of, values);
+                }.FillFrom(of, values);
         };
     }
 
-    public async Task Taken(CancellationToken ct)
+    public async Task OnCompleted(CancellationToken ct)
     {
         var (id, now, left) = (ImportId, db.Now, leftOut);
         await ChooseNewest(id, "", ct);
         await Batches(id).ExecuteUpdateAsync(set => set.SetProperty(batch => batch.TakenAt, now).SetProperty(batch => batch.LeftOut, left), ct);
     }
 
-    public Task<bool> Holds(string importId, CancellationToken ct) => Batches(importId).AnyAsync(ct);
+    public Task<bool> HasRowsToUndo(string importId, CancellationToken ct) => Batches(importId).AnyAsync(ct);
 
     public async Task Undo(string importId, Func<AuditRecord>? record, UndoReport report, CancellationToken ct)
     {
         var rows = db.Set<CrossRow>().Where(row => row.ImportId == importId);
         var places = await rows.Where(row => row.Part == 0).Select(row => row.Place).ToListAsync(ct);
         foreach (var place in places.OrderByDescending(place => place.Length).ThenByDescending(place => place, StringComparer.Ordinal))
-            report.Goes(new(place, table.Name), 1, 0);
+            report.AddUndone(new(place, table.Name), 1, 0);
         if (record is null)
             return;
         await db.BeginTransaction(ct);
@@ -172,38 +172,38 @@ internal sealed partial class ImportCrossTable(CrossTable table, MattersDb db, I
         await db.Commit(record(), ct);
     }
 
-    private Task<CrossRow?> Counting(long key, CancellationToken ct) =>
+    private Task<CrossRow?> FindCurrentRow(long key, CancellationToken ct) =>
         db.Set<CrossRow>().AsNoTracking().FirstOrDefaultAsync(row => row.RowKey == key && row.Part == 0 && !row.Outdated, ct);
 
     private IQueryable<CrossBatch> Batches(string importId) => db.Set<CrossBatch>().Where(batch => batch.ImportId == importId);
 
     // Marks the newest row of each key of an import as current, ignoring the rows of an import that is being removed.
-    private Task<int> ChooseNewest(string importId, string going, CancellationToken ct)
+    private Task<int> ChooseNewest(string importId, string removedImportId, CancellationToken ct)
     {
         var rows = db.Set<CrossRow>();
         var keys = rows.Where(row => row.ImportId == importId).Select(row => row.RowKey);
-        return rows.Where(row => keys.Contains(row.RowKey) && row.ImportId != going)
+        return rows.Where(row => keys.Contains(row.RowKey) && row.ImportId != removedImportId)
             .Where(row =>
                 row.Outdated
                 != rows.Any(other =>
                     other.RowKey == row.RowKey
-                    && other.ImportId != going
+                    && other.ImportId != removedImportId
                     && (other.Recency > row.Recency || (other.Recency == row.Recency && other.ImportId.CompareTo(row.ImportId) > 0))
                 )
             )
             .ExecuteUpdateAsync(set => set.SetProperty(row => row.Outdated, row => !row.Outdated), ct);
     }
 
-    private CrossBatch? Stated(Cells cells)
+    private CrossBatch? ReadBatch(Cells cells)
     {
-        var (area, from, exported) = (cells.County(Area, divisions, db.Caller.Division), cells.Day(From), cells.Day(Exported));
+        var (area, from, exported) = (cells.ReadDivision(Area, divisions, db.Caller.Division), cells.Day(From), cells.Day(Exported));
         var until = cells.Day(Until);
         if (area.Length > 0 && cells.IsGood && !area.StartsWith(db.Caller.Division, StringComparison.Ordinal))
-            cells.Fault(Area, "请填写本局管辖的地区。表里有外地的行也不要紧。");
+            cells.AddFault(Area, "请填写本局管辖的地区。表里有外地的行也不要紧。");
         if (exported > db.Today)
-            cells.Fault(Exported, "导出日期不能晚于今天。");
+            cells.AddFault(Exported, "导出日期不能晚于今天。");
         if (until > exported || from > until)
-            cells.Fault(From, "请核对：数据起日不晚于数据止日，数据止日不晚于导出日期。");
+            cells.AddFault(From, "请核对：数据起日不晚于数据止日，数据止日不晚于导出日期。");
         return cells.IsGood && (area, from, until, exported) is ({ Length: > 0 }, { } first, { } last, { } day)
             ? new()
             {
@@ -219,24 +219,24 @@ internal sealed partial class ImportCrossTable(CrossTable table, MattersDb db, I
             : null;
     }
 
-    private static void Locate(Cells cells, CrossCells read)
+    private static void ConvertCoordinates(Cells cells, CrossCells read)
     {
         if ((read.Values["经度"], read.Values["纬度"]) is not (double east, double north))
             return;
-        var system = read.Typed("坐标系").ToUpperInvariant();
+        var system = read.RawText("坐标系").ToUpperInvariant();
         var place =
             system.StartsWith("GCJ", StringComparison.Ordinal) || system.Contains("高德", StringComparison.Ordinal) ? Coordinates.FromGcj02(east, north)
             : system.StartsWith("BD", StringComparison.Ordinal) || system.Contains("百度", StringComparison.Ordinal) ? Coordinates.FromBd09(east, north)
             : new(east, north);
         if (!place.AreInChina)
-            cells.Fault("经度", "坐标不在境内，请核对经度和纬度是否写反。");
+            cells.AddFault("经度", "坐标不在境内，请核对经度和纬度是否写反。");
         (read.Values["经度"], read.Values["纬度"]) = (place.Longitude.RoundTo(6), place.Latitude.RoundTo(6));
-        cells.LiesAt(cells.Text("图斑编号"), place.Longitude, place.Latitude);
+        cells.PlaceOnMap(cells.Text("图斑编号"), place.Longitude, place.Latitude);
     }
 
-    private CrossName PartyOf(Cells cells, CrossCells read, Owners owners)
+    private CrossName ReadParty(Cells cells, CrossCells read, Owners owners)
     {
-        var county = read.Values.GetValueOrDefault("经度") is double east && read.Values["纬度"] is double north ? divisions.At(east, north) : null;
+        var county = read.Values.GetValueOrDefault("经度") is double east && read.Values["纬度"] is double north ? divisions.Locate(east, north) : null;
         county ??= cells.Optional(County) is { } typed && read.Area.Length > 0 ? divisions.CodeOf(typed, DivisionScope.Prefix(read.Area)) : "";
         var area =
             county.Length > 0 && divisions.Find(county) is not null && county.StartsWith(DivisionScope.Prefix(read.Area), StringComparison.Ordinal)
@@ -244,27 +244,27 @@ internal sealed partial class ImportCrossTable(CrossTable table, MattersDb db, I
                 : read.Area;
         var account = table.Account is null ? "" : read.Values[table.Account] as string ?? "-";
         if (table.OfPlaces)
-            return NameOf(cells, table.PartyTitle, "", account, area, null);
+            return ReadName(cells, table.PartyTitle, "", account, area, null);
         // The number of a permit begins with the code of its holder. A self-employed person's code is his identity number, and is not stored.
-        var code = Plants.CodeOf(cells.Optional(CreditCode) ?? (table.Fields == CrossTables.Permits.Fields ? cells.Text("许可证编号") : ""));
-        code = Company().Match(code) is { Success: true } company && !IdentityNumber().IsMatch(code) ? company.Value : "";
-        return NameOf(
+        var code = Plants.NormaliseCode(cells.Optional(CreditCode) ?? (table.Fields == CrossTables.Permits.Fields ? cells.Text("许可证编号") : ""));
+        code = CompanyCode().Match(code) is { Success: true } company && !IdentityNumber().IsMatch(code) ? company.Value : "";
+        return ReadName(
             cells,
             table.PartyTitle,
             code,
             account,
             area,
             owners,
-            IndustryCode().Match(read.Typed(Industry)) is { Success: true } trade ? trade.Groups[1].Value : null
+            IndustryCode().Match(read.RawText(Industry)) is { Success: true } trade ? trade.Groups[1].Value : null
         );
     }
 
-    private CrossName NameOf(Cells cells, string title, string code, string account, string area, Owners? owners, string? industry = null)
+    private CrossName ReadName(Cells cells, string title, string code, string account, string area, Owners? owners, string? industry = null)
     {
         var name = string.Concat(UserInput.Line(cells.Text(title)).EnumerateRunes().Take(100));
-        var household = owners is not null && account.Length > 0 && IsPerson(name, cells.Text("用电类别")) && owners.Named(name).Count == 0;
+        var household = owners is not null && account.Length > 0 && IsPerson(name, cells.Text("用电类别")) && owners.FindByText(name).Count == 0;
         if (household)
-            cells.Stores(title, name = CrossCells.Masked(name), "个人的姓名不保存。");
+            cells.ReportStored(title, name = CrossCells.MaskName(name), "个人的姓名不保存。");
         return new()
         {
             ImportId = ImportId,
@@ -274,20 +274,20 @@ internal sealed partial class ImportCrossTable(CrossTable table, MattersDb db, I
             Account = household || table.OfPlaces ? account : "",
             Area = area,
             Industry = industry,
-            SourceId = household ? null : owners?.Meant(cells, title, code)?.Id,
+            SourceId = household ? null : owners?.AskAboutSimilar(cells, title, code)?.Id,
         };
     }
 
     // A remark or a second name may follow. Four characters are more often a shop than a person, unless the tariff is that of a household.
     private static bool IsPerson(string name, string tariff) =>
-        Person().Match(UserInput.Narrow(name)).Groups["name"].Value is { Length: > 0 } first
+        PersonName().Match(UserInput.ToHalfWidth(name)).Groups["name"].Value is { Length: > 0 } first
         && (first.Length < 4 || LongName().IsMatch(first) || tariff.Contains("居民", StringComparison.Ordinal));
 
     [GeneratedRegex("^(欧阳|司马|诸葛|上官|司徒|皇甫|令狐|慕容|公孙|夏侯|尉迟|长孙|宇文|端木|南宫|申屠|闻人)|·")]
     private static partial Regex LongName();
 
     [GeneratedRegex("^[0-9A-Z]{18}")]
-    private static partial Regex Company();
+    private static partial Regex CompanyCode();
 
     [GeneratedRegex("^[1-8][0-9]{5}(19|20)[0-9]{2}(0[1-9]|1[0-2])[0-3][0-9]{4}[0-9X]")]
     private static partial Regex IdentityNumber();
@@ -296,5 +296,5 @@ internal sealed partial class ImportCrossTable(CrossTable table, MattersDb db, I
     private static partial Regex IndustryCode();
 
     [GeneratedRegex(@"^(?!.*[厂场店站院校社部司所库园馆局矿业]$)(?<name>\p{L}{2,4}|\p{L}+·[\p{L}·]+)(?![\p{L}·])")]
-    private static partial Regex Person();
+    private static partial Regex PersonName();
 }

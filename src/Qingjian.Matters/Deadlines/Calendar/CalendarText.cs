@@ -7,10 +7,10 @@ namespace Qingjian.Matters.Deadlines.Calendar;
 /// week, as the notice of the State Council lists them. Anything in between is refused as a truncated file.</summary>
 internal static class CalendarText
 {
-    private static readonly JsonSerializerOptions Writing = new() { WriteIndented = true, Encoder = JavaScriptEncoder.Create(UnicodeRanges.All) };
+    private static readonly JsonSerializerOptions JsonOptions = new() { WriteIndented = true, Encoder = JavaScriptEncoder.Create(UnicodeRanges.All) };
 
     // Holidays on fixed dates of 全国年节及纪念日放假办法: a table that calls one of them a workday is not the calendar of a year.
-    private static readonly (int Month, int Day, string Name)[] Fixed =
+    private static readonly (int Month, int Day, string Name)[] FixedHolidays =
     [
         (1, 1, "元旦"),
         (5, 1, "劳动节"),
@@ -30,8 +30,8 @@ internal static class CalendarText
         if (days.Count == 0)
             return Refusal.OfField("calendar-empty", "text", "文件里没有日期，请选择工作日历文件。");
         var year = days[0].Date.Year;
-        if (days.FirstOrDefault(day => day.Date.Year != year) is { } strange)
-            return Refusal.OfField("calendar-years", "text", $"一次载入一个年份：文件里既有{year}年也有{strange.Date.Year}年。请按年分开。");
+        if (days.FirstOrDefault(day => day.Date.Year != year) is { } otherYearDay)
+            return Refusal.OfField("calendar-years", "text", $"一次载入一个年份：文件里既有{year}年也有{otherYearDay.Date.Year}年。请按年分开。");
         var length = DateTime.IsLeapYear(year) ? 366 : 365;
         if (days.Count > 120 && days.Count != length)
         {
@@ -42,12 +42,12 @@ internal static class CalendarText
                 $"{year}年的日历缺{missing.Count}天（{string.Join("、", missing.Take(5).Select(day => day.ToString("M月d日", CultureInfo.InvariantCulture)))}{(missing.Count > 5 ? "等" : "")}）。请补齐全年，或者只列放假和调休的日子。"
             );
         }
-        var named = days.ToDictionary(day => day.Date);
-        foreach (var (month, date, name) in Fixed)
-            if (!named.TryGetValue(new DateOnly(year, month, date), out var day) || day.Workday)
+        var daysByDate = days.ToDictionary(day => day.Date);
+        foreach (var (month, date, name) in FixedHolidays)
+            if (!daysByDate.TryGetValue(new DateOnly(year, month, date), out var day) || day.Workday)
                 return Refusal.OfField("calendar-holidays", "text", $"{year}年{month}月{date}日（{name}）没有列为休息日，这不像是一年的放假安排，请核对文件。");
 
-        var special = Special(days)
+        var special = SelectSpecialDays(days)
             .Select(day => new
             {
                 date = day.Date.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture),
@@ -74,14 +74,14 @@ internal static class CalendarText
                 days = special,
                 examples = Array.Empty<object>(),
             },
-            Writing
+            JsonOptions
         );
         return (year, text);
     }
 
     /// <summary>The days that differ from the plain week, and named holidays.</summary>
-    public static IEnumerable<NamedDay> Special(IEnumerable<NamedDay> days) =>
-        days.Where(day => day.Workday == Weekend(day.Date) || (!day.Workday && day.Name is not ("" or "周末")));
+    public static IEnumerable<NamedDay> SelectSpecialDays(IEnumerable<NamedDay> days) =>
+        days.Where(day => day.Workday == IsWeekend(day.Date) || (!day.Workday && day.Name is not ("" or "周末")));
 
-    private static bool Weekend(DateOnly day) => day.DayOfWeek is DayOfWeek.Saturday or DayOfWeek.Sunday;
+    private static bool IsWeekend(DateOnly day) => day.DayOfWeek is DayOfWeek.Saturday or DayOfWeek.Sunday;
 }

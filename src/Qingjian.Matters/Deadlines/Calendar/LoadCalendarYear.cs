@@ -34,7 +34,7 @@ internal static class LoadCalendarYear
 
     private static Outcome<Understood> Preview(Table table) =>
         CalendarTable.Read(table.File).Try(out var days, out var why) && CalendarText.Write(days, false, "").Try(out var written, out why)
-            ? new Understood(written.Year, [.. CalendarText.Special(days).Select(day => new SpecialDay(day.Date, day.Workday, day.Name))])
+            ? new Understood(written.Year, [.. CalendarText.SelectSpecialDays(days).Select(day => new SpecialDay(day.Date, day.Workday, day.Name))])
             : why;
 
     private static async Task<Outcome<Loaded>> Handle(
@@ -70,7 +70,7 @@ internal static class LoadCalendarYear
             if (request.Provisional && law.Book.Calendar.Years.FirstOrDefault(each => each.Year == year) is { Provisional: false })
                 return Refusal
                     .OfField("calendar-published", "provisional", $"{year}年已经载入正式的工作日历，不能用暂定日历替换；安排有变动的，请按新的通知载入。");
-            if (!law.With(file).Try(out var book, out why))
+            if (!law.TryWithFiles(file).Try(out var book, out why))
                 return why;
 
             var sha256 = Convert.ToHexStringLower(SHA256.HashData(file.Bytes.Span));
@@ -117,7 +117,7 @@ internal static class LoadCalendarYear
                 .Publish(new CalendarYearLoaded(year));
             await db.Commit(audit, ct);
             // Scopes that begin from here on use the new year; open deadlines were recalculated above.
-            law.Take(file);
+            law.AddFiles(file);
             news.Notify(LoadedYears.Topic);
             foreach (var topic in new[] { "rules", "calendar", "cases", "clues", "inbox" })
                 live.Raise(topic);

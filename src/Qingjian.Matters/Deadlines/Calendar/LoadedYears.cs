@@ -8,11 +8,11 @@ internal sealed class LoadedYears(MainDatabase database, ILawInForce law, Cluste
 {
     public const string Topic = "calendar";
     private readonly SemaphoreSlim mutex = new(1);
-    private readonly HashSet<string> taken = [];
+    private readonly HashSet<string> appliedIds = [];
 
     private sealed record Loading(string Id, int Year, bool Provisional, string Text);
 
-    public async Task Take(CancellationToken ct)
+    public async Task ApplyLoadedYears(CancellationToken ct)
     {
         await mutex.WaitAsync(ct);
         try
@@ -25,9 +25,9 @@ internal sealed class LoadedYears(MainDatabase database, ILawInForce law, Cluste
             );
             // The notice that came with the program takes the place of a year that was only estimated.
             var latest = rows.GroupBy(row => row.Year).Select(year => year.Last()).Where(row => !row.Provisional || !published.Contains(row.Year)).ToList();
-            if (latest.Exists(row => !taken.Contains(row.Id)))
-                law.Take([.. latest.Select(row => CalendarYearRow.FileOf(row.Year, row.Text))]);
-            taken.UnionWith(latest.Select(row => row.Id));
+            if (latest.Exists(row => !appliedIds.Contains(row.Id)))
+                law.AddFiles([.. latest.Select(row => CalendarYearRow.FileOf(row.Year, row.Text))]);
+            appliedIds.UnionWith(latest.Select(row => row.Id));
         }
         finally
         {
@@ -35,7 +35,7 @@ internal sealed class LoadedYears(MainDatabase database, ILawInForce law, Cluste
         }
     }
 
-    protected override Task ExecuteAsync(CancellationToken stoppingToken) => news.Follow(Topic, Take, stoppingToken);
+    protected override Task ExecuteAsync(CancellationToken stoppingToken) => news.Follow(Topic, ApplyLoadedYears, stoppingToken);
 
     public override void Dispose()
     {

@@ -17,13 +17,13 @@ internal static class ReadCalendar
 
     public static void Map(RouteGroupBuilder calendar)
     {
-        calendar.MapGet("/", Years).Requires(Permission.SignedIn).WithSummary("列出各年的工作日历");
+        calendar.MapGet("/", ListYears).Requires(Permission.SignedIn).WithSummary("列出各年的工作日历");
         calendar.MapGet("/{year:int}", Year).Requires(Permission.SignedIn).WithSummary("一年的工作日历");
     }
 
-    private static async Task<Ok<List<YearView>>> Years(ILawInForce law, MattersDb db, CancellationToken ct)
+    private static async Task<Ok<List<YearView>>> ListYears(ILawInForce law, MattersDb db, CancellationToken ct)
     {
-        var loadings = await Loadings(db, null, ct);
+        var loadings = await ListLoadings(db, null, ct);
         return TypedResults.Ok(law.Book.Calendar.Years.Select(year => View(year, law, loadings)).ToList());
     }
 
@@ -32,10 +32,10 @@ internal static class ReadCalendar
         var calendar = law.Book.Calendar;
         if (calendar.Years.FirstOrDefault(each => each.Year == year) is not { } found)
             return Refusal.NotFound;
-        var view = View(found, law, await Loadings(db, year, ct));
+        var view = View(found, law, await ListLoadings(db, year, ct));
         return new YearFile(
                 view,
-                [.. Days(year).Select(day => (Day: day, On: calendar.On(day)!.Value)).Select(each => new DayView(each.Day, each.On.IsWorkday, each.On.Name))]
+                [.. DaysOfYear(year).Select(day => (Day: day, On: calendar.FindDay(day)!.Value)).Select(each => new DayView(each.Day, each.On.IsWorkday, each.On.Name))]
             );
     }
 
@@ -45,13 +45,13 @@ internal static class ReadCalendar
             year.Provisional,
             year.Source.Title,
             year.Source.Document,
-            Days(year.Year).Count(day => law.Book.Calendar.On(day) is { IsWorkday: true }),
+            DaysOfYear(year.Year).Count(day => law.Book.Calendar.FindDay(day) is { IsWorkday: true }),
             [.. loadings[year.Year].Select(row => new Loading(row.LoadedAt, row.LoadedByName, row.Provisional, row.Document, row.Sha256, row.Moved))]
         );
 
-    private static IEnumerable<DateOnly> Days(int year) => Enumerable.Range(0, DateTime.IsLeapYear(year) ? 366 : 365).Select(new DateOnly(year, 1, 1).AddDays);
+    private static IEnumerable<DateOnly> DaysOfYear(int year) => Enumerable.Range(0, DateTime.IsLeapYear(year) ? 366 : 365).Select(new DateOnly(year, 1, 1).AddDays);
 
-    private static async Task<ILookup<int, CalendarYearRow>> Loadings(MattersDb db, int? year, CancellationToken ct) =>
+    private static async Task<ILookup<int, CalendarYearRow>> ListLoadings(MattersDb db, int? year, CancellationToken ct) =>
         (
             await db.Set<CalendarYearRow>()
                 .AsNoTracking()

@@ -9,7 +9,7 @@ internal static class RecountWaiting
         var db = scope.ServiceProvider.GetRequiredService<MattersDb>();
         var law = services.GetRequiredService<ILawInForce>();
 
-        if (!await Waiting(db, ct))
+        if (!await HasWaitingDeadlines(db, ct))
             return;
         var moved = new List<MovedDeadline>();
         foreach (var kind in scope.ServiceProvider.GetServices<IRunningDeadlines>())
@@ -18,7 +18,7 @@ internal static class RecountWaiting
             await db.Commit(new AuditRecord("calendar.recount", "calendar", "start", $"按已有的工作日历重算期限 {moved.Count} 项"), ct);
     }
 
-    private static async Task<bool> Waiting(MattersDb db, CancellationToken ct) =>
+    private static async Task<bool> HasWaitingDeadlines(MattersDb db, CancellationToken ct) =>
         await db.Set<DeadlineInstance>().IgnoreQueryFilters().AnyAsync(clock => clock.DoneOn == null && (clock.Provisional || clock.DueOn == null), ct)
         || await db.Clues.IgnoreQueryFilters().AnyAsync(clue => clue.FilingDone == null && clue.CaseId == null && clue.FilingDue == null, ct);
 }

@@ -9,73 +9,73 @@ internal sealed partial class AnswerCheck
     private readonly Statutes statutes;
     private readonly AnswerSources sources;
     private readonly ScannedText answer;
-    private readonly List<SourceText> shown;
+    private readonly List<SourceText> shownTexts;
     private readonly Dictionary<CitedLaw, (LookedUp Result, List<SourceText> Words)> citations = [];
-    private readonly List<CitedLaw> bases = [];
+    private readonly List<CitedLaw> legalBases = [];
     private readonly Dictionary<string, ScannedText> scanned = [];
 
     private AnswerCheck(string text, AnswerSources sources, Statutes statutes)
     {
         (this.statutes, this.sources, answer) = (statutes, sources, new(text, statutes));
-        shown = [.. sources.File, .. sources.Articles.Select(each => each.Source())];
+        shownTexts = [.. sources.File, .. sources.Articles.Select(each => each.Source())];
         foreach (var cited in answer.Mentions.OfType<CitedLaw>())
         {
-            var repeated = CrossReference(cited);
-            citations[cited] = repeated is null ? new CitationCheck(statutes, sources).Of(cited) : (repeated, []);
-            if (repeated is null && cited.Places.Count > 0)
-                bases.Add(cited);
+            var crossReference = FindCrossReference(cited);
+            citations[cited] = crossReference is null ? new CitationCheck(statutes, sources).Check(cited) : (crossReference, []);
+            if (crossReference is null && cited.Places.Count > 0)
+                legalBases.Add(cited);
         }
-        answer.Add(MentionedNames.Bodies(answer.Rest));
-        answer.Add(MentionedNames.People(answer.Rest, sources.Persons));
+        answer.Add(MentionedNames.FindOrganisations(answer.Rest));
+        answer.Add(MentionedNames.FindPeople(answer.Rest, sources.Persons));
     }
 
-    public static List<AnswerPiece> Of(string text, AnswerSources sources, Statutes statutes) => new AnswerCheck(text, sources, statutes).Pieces();
+    public static List<AnswerPiece> Check(string text, AnswerSources sources, Statutes statutes) => new AnswerCheck(text, sources, statutes).SplitIntoPieces();
 
-    private List<AnswerPiece> Pieces()
+    private List<AnswerPiece> SplitIntoPieces()
     {
         var (pieces, at, sentence) = (new List<AnswerPiece>(), 0, 0);
-        foreach (var (mention, result) in Results().OrderBy(each => each.Mention.Start))
+        foreach (var (mention, result) in LookUpAll().OrderBy(each => each.Mention.Start))
         {
-            var (start, length) = answer.Shown(mention);
-            Between(answer.Visible[at..start]);
+            var (start, length) = answer.VisibleRange(mention);
+            AddPlainText(answer.Visible[at..start]);
             pieces.Add(new(answer.Visible.Substring(start, length), sentence, result));
             sentence += pieces[^1].Text is [.., '。', _] ? 1 : 0;
             at = start + length;
         }
-        Between(answer.Visible[at..]);
+        AddPlainText(answer.Visible[at..]);
         return pieces;
 
-        void Between(string text)
+        void AddPlainText(string text)
         {
             foreach (var part in SentenceEnd.Split(text).Where(part => part.Length > 0))
                 pieces.Add(part == "\n" ? new(part, (sentence += 2) - 1, null) : new(part, part[^1] is '。' or '！' or '？' ? sentence++ : sentence, null));
         }
     }
 
-    private List<(Mention Mention, LookedUp Result)> Results()
+    private List<(Mention Mention, LookedUp Result)> LookUpAll()
     {
         var all = answer.Mentions.Select(each => (Mention: each, Result: LookUp(each))).ToList();
         foreach (var quotation in Quoted.Matches(answer.Plain).Select(match => new Mention(MentionKind.Quotation, match.Index, match.Index + match.Length)))
         {
             var within = all.FindAll(each => each.Mention.Start < quotation.End && each.Mention.End > quotation.Start);
-            var (result, marked) = (LookUp(quotation), within.FindAll(each => !each.Result.Found));
+            var (result, unconfirmed) = (LookUp(quotation), within.FindAll(each => !each.Result.Found));
             // “十万元以下” occurs literally within 二十万元以下, so its amount stays marked as unconfirmed.
-            if ((result.Found && marked.Count > 0) || within.Exists(each => each.Mention.Start < quotation.Start || each.Mention.End > quotation.End))
+            if ((result.Found && unconfirmed.Count > 0) || within.Exists(each => each.Mention.Start < quotation.Start || each.Mention.End > quotation.End))
                 continue;
             all.RemoveAll(within.Contains);
             all.Add(
-                (quotation, result with { Says = result.Says + string.Concat(marked.Select(each => $"其中“{answer[each.Mention]}”：{each.Result.Says}")) })
+                (quotation, result with { Says = result.Says + string.Concat(unconfirmed.Select(each => $"其中“{answer[each.Mention]}”：{each.Result.Says}")) })
             );
         }
         return all;
     }
 
     // 有前款第一项行为的 repeats the article that was just cited, with the words around it. The fine that follows is still that article's.
-    private LookedUp? CrossReference(CitedLaw cited)
+    private LookedUp? FindCrossReference(CitedLaw cited)
     {
         var around = new Mention(MentionKind.Article, Math.Max(0, cited.Start - 2), Math.Min(answer.Plain.Length, cited.End + 2));
-        return bases.Count > 0 && (!statutes.Versions(cited.Law).Any() || statutes.On(cited.Law, sources.Day) is not null)
-            ? Find(around, citations[bases[^1]].Words)
+        return legalBases.Count > 0 && (!statutes.Versions(cited.Law).Any() || statutes.FindVersion(cited.Law, sources.Day) is not null)
+            ? Find(around, citations[legalBases[^1]].Words)
             : null;
     }
 
@@ -83,31 +83,31 @@ internal sealed partial class AnswerCheck
     {
         if (mention is CitedLaw law)
             // A title may also be that of a standard or a report which the file names.
-            return (law.Places.Count == 0 && !statutes.Versions(law.Law).Any() ? Find(law, shown) : null) ?? citations[law].Result;
-        if (mention is { Kind: MentionKind.Number } or MentionedTime { Year: not null } && Find(mention, sources.Articles.Select(HeadOf)) is { } head)
-            return Find(mention, shown) ?? head;
+            return (law.Places.Count == 0 && !statutes.Versions(law.Law).Any() ? Find(law, shownTexts) : null) ?? citations[law].Result;
+        if (mention is { Kind: MentionKind.Number } or MentionedTime { Year: not null } && Find(mention, sources.Articles.Select(HeadnoteOf)) is { } head)
+            return Find(mention, shownTexts) ?? head;
         if (mention.Kind is not (MentionKind.Amount or MentionKind.Quotation))
-            return Find(mention, shown) ?? Missing(mention, sources.File.Count > 0 ? "发给助手的笔录内容和材料里没有。" : "所列的条文里没有。");
-        var cited = Attribution.Of(mention, answer, bases, ofLaw: sources.File.Count == 0 || IsFine(answer, mention));
+            return Find(mention, shownTexts) ?? DescribeMissing(mention, sources.File.Count > 0 ? "发给助手的笔录内容和材料里没有。" : "所列的条文里没有。");
+        var cited = Attribution.FindCitations(mention, answer, legalBases, ofLaw: sources.File.Count == 0 || IsFine(answer, mention));
         if (cited.Count == 0)
-            return Find(mention, sources.File) ?? Missing(mention, sources.File.Count > 0 ? "笔录里没有这样的记载。" : "没有写明出自哪一条。");
+            return Find(mention, sources.File) ?? DescribeMissing(mention, sources.File.Count > 0 ? "笔录里没有这样的记载。" : "没有写明出自哪一条。");
         List<SourceText> words = [.. cited.SelectMany(each => citations[each].Words)];
         return Find(mention, words)
-            ?? Missing(
+            ?? DescribeMissing(
                 mention,
                 words.Count == 0 ? "所引的条文没有核对上，这一处也无从核对。" : $"{string.Join('、', words.Select(each => each.Label))}里没有这样写。"
             );
     }
 
-    private LookedUp Missing(Mention mention, string why) =>
-        Find(mention, shown) is { } elsewhere ? elsewhere with { Found = false, Says = $"{why}另见于{elsewhere.Says}，未必是同一回事。" }
+    private LookedUp DescribeMissing(Mention mention, string why) =>
+        Find(mention, shownTexts) is { } elsewhere ? elsewhere with { Found = false, Says = $"{why}另见于{elsewhere.Says}，未必是同一回事。" }
         : sources.Claimed is { } claimed && Find(mention, [claimed]) is not null ? new(mention.Kind, false, $"{why}只见于{claimed.Label}，不能算作依据。")
         : new(mention.Kind, false, why);
 
     private LookedUp? Find(Mention mention, IEnumerable<SourceText> among) =>
         (
             from source in among
-            let text = Scanned(source)
+            let text = Scan(source)
             let place = PlaceOf(mention, text, sources.File.Contains(source))
             where place is not null
             select new LookedUp(mention.Kind, true, source.Label, text.Excerpt(place), source.Path)
@@ -120,17 +120,17 @@ internal sealed partial class AnswerCheck
             MentionedAmount amount => source
                 .Mentions.OfType<MentionedAmount>()
                 .Where(each => !ofFile || IsFine(answer, amount) == IsFine(source, each))
-                .FirstOrDefault(each => amount.StandsIn(each) || ((amount.From is null || amount.To is null) && source[each] == answer[amount])),
-            MentionedTime time => source.Mentions.OfType<MentionedTime>().FirstOrDefault(each => time.StandsIn(each, ofFile ? YearBefore(each, source) : null)),
+                .FirstOrDefault(each => amount.IsConfirmedBy(each) || ((amount.From is null || amount.To is null) && source[each] == answer[amount])),
+            MentionedTime time => source.Mentions.OfType<MentionedTime>().FirstOrDefault(each => time.IsConfirmedBy(each, ofFile ? YearBefore(each, source) : null)),
             { Kind: MentionKind.Number } => source.Mentions.FirstOrDefault(each => each.Kind == mention.Kind && SameNumber(answer[mention], source[each])),
             { Kind: MentionKind.Name } when IsBlankOrCutShort(answer[mention]) => null,
-            _ => WordsIn(answer[mention], source, mention.Kind),
+            _ => FindWords(answer[mention], source, mention.Kind),
         };
 
     // A date without its year lies in the year that was last named, or else in the first year that the file names.
     private int? YearBefore(MentionedTime time, ScannedText source) =>
         source.Mentions.OfType<MentionedTime>().LastOrDefault(each => each.Start < time.Start && each.Year is not null)?.Year
-        ?? sources.File.SelectMany(each => Scanned(each).Mentions).OfType<MentionedTime>().FirstOrDefault(each => each.Year is not null)?.Year;
+        ?? sources.File.SelectMany(each => Scan(each).Mentions).OfType<MentionedTime>().FirstOrDefault(each => each.Year is not null)?.Year;
 
     private bool IsBlankOrCutShort(string name) =>
         !name.Any(char.IsLetter) || (!sources.Persons.Contains(name) && sources.Persons.Any(each => each.StartsWith(name, StringComparison.Ordinal)));
@@ -142,7 +142,7 @@ internal sealed partial class AnswerCheck
         || (written.EndsWith('号') && Letters(source).EndsWith(Letters(written), StringComparison.Ordinal));
 
     // Punctuation may differ, and …… may stand for words that are left out.
-    private static Mention? WordsIn(string words, ScannedText source, MentionKind kind)
+    private static Mention? FindWords(string words, ScannedText source, MentionKind kind)
     {
         var (letters, first, at) = (Letters(source.Plain), -1, 0);
         foreach (var part in words.Split(["…", "..."], StringSplitOptions.None).Select(Letters).Where(part => part.Length > 0))
@@ -158,11 +158,11 @@ internal sealed partial class AnswerCheck
     private static string Letters(string text) => string.Concat(text.Where(char.IsLetterOrDigit));
 
     private static bool IsFine(ScannedText text, Mention mention) =>
-        mention is MentionedAmount { Unit: "元" } && text[text.Within(mention, ",。;\n")].Contains('罚', StringComparison.Ordinal);
+        mention is MentionedAmount { Unit: "元" } && text[text.WidenTo(mention, ",。;\n")].Contains('罚', StringComparison.Ordinal);
 
-    private ScannedText Scanned(SourceText source) => scanned.GetValueOrDefault(source.Text) ?? (scanned[source.Text] = new(source.Text, statutes));
+    private ScannedText Scan(SourceText source) => scanned.GetValueOrDefault(source.Text) ?? (scanned[source.Text] = new(source.Text, statutes));
 
-    private static SourceText HeadOf(ShownArticle one) =>
+    private static SourceText HeadnoteOf(ShownArticle one) =>
         new($"《{one.Law.Id}》的题注", $"{one.Law.Document}，自{BeijingTime.InChinese(one.Law.InForceFrom)}起施行", one.Path);
 
     [GeneratedRegex("(?<!简称)“[^“”]{2,}”|'[^'\n]{2,}'|〝[^〝〞]{2,}〞|\"[^\"]{2,}\"|「[^「」]{2,}」|『[^『』]{2,}』|‘[^‘’]{2,}’|(?<!简称)“[^“”\n]{2,}")]

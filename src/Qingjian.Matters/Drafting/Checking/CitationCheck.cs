@@ -6,28 +6,28 @@ namespace Qingjian.Matters.Drafting.Checking;
 /// article.</summary>
 internal sealed class CitationCheck(Statutes statutes, AnswerSources sources)
 {
-    private const int LongestExcerpt = 400;
+    private const int MaxExcerptLength = 400;
 
     /// <returns>The result, and the words of those places that were found.</returns>
-    public (LookedUp Result, List<SourceText> Words) Of(CitedLaw cited)
+    public (LookedUp Result, List<SourceText> Words) Check(CitedLaw cited)
     {
         if (cited.Places.Count == 0)
             return (
                 sources.Articles.FirstOrDefault(each => each.Law.Id == cited.Law) is { } shown
                     ? new(MentionKind.Article, true, shown.Law.Title, null, shown.Path)
-                    : new(MentionKind.Article, false, NotInForce(cited.Law) ?? $"没有向模型提供《{cited.Law}》的条文。"),
+                    : new(MentionKind.Article, false, CheckInForce(cited.Law) ?? $"没有向模型提供《{cited.Law}》的条文。"),
                 []
             );
-        var places = cited.Places.Select(Read).ToList();
+        var places = cited.Places.Select(CheckPlace).ToList();
         var faulty = places.FindAll(each => each.Fault is not null);
-        var told = faulty.Count > 0 ? faulty : places;
+        var reported = faulty.Count > 0 ? faulty : places;
         var says = faulty.Count > 0 ? string.Concat(faulty.Select(each => each.Fault).Distinct()) : string.Join('、', places.Select(each => each.Words!.Label));
-        var words = told[0].Words;
-        var excerpt = words?.Text.Length > LongestExcerpt ? $"{words.Text[..LongestExcerpt]}……" : words?.Text;
+        var words = reported[0].Words;
+        var excerpt = words?.Text.Length > MaxExcerptLength ? $"{words.Text[..MaxExcerptLength]}……" : words?.Text;
         return (new(MentionKind.Article, faulty.Count == 0, says, excerpt, words?.Path), [.. places.Except(faulty).Select(each => each.Words!)]);
     }
 
-    private (string? Fault, SourceText? Words) Read(CitedLaw.Place cited)
+    private (string? Fault, SourceText? Words) CheckPlace(CitedLaw.Place cited)
     {
         var place = cited.Citation;
         if (place.Law.Length == 0)
@@ -35,24 +35,24 @@ internal sealed class CitationCheck(Statutes statutes, AnswerSources sources)
         if (place.Article == 0)
             return ("读不出所引的是哪一条。", null);
         var shown = sources.Articles.FirstOrDefault(each => each.Law.Id == place.Law && IsCited(each.Article));
-        if ((shown?.Law ?? statutes.On(place.Law, sources.Day)) is not { } law)
-            return (NotInForce(place.Law), null);
+        if ((shown?.Law ?? statutes.FindVersion(place.Law, sources.Day)) is not { } law)
+            return (CheckInForce(place.Law), null);
         var number = $"第{place.Article}条{(cited.Inserted > 0 ? $"之{ChineseNumber.Of(cited.Inserted)}" : "")}";
         if (law.Articles.FirstOrDefault(IsCited) is not { } article)
             return (law.Whole ? $"《{law.Id}》没有{number}。" : $"系统里的《{law.Id}》是节选，其中没有{number}。", null);
-        var whole = new ShownArticle(law, article).Source();
+        var wholeArticle = new ShownArticle(law, article).Source();
         var part = $"{(place.Paragraph is { } paragraph ? $"第{paragraph}款" : "")}{(place.Item is { } item ? $"第{item}项" : "")}";
-        if (Passage.Of(place, law, article) is not { } passage)
-            return ($"{whole.Label}里找不到{part}。", whole);
+        if (Passage.Find(place, law, article) is not { } passage)
+            return ($"{wholeArticle.Label}里找不到{part}。", wholeArticle);
         return (
-            shown is null ? $"{whole.Label}确有其条，但没有提供给模型，请对照原文。" : null,
-            new(whole.Label + part, string.Join('\n', passage.Lines), whole.Path)
+            shown is null ? $"{wholeArticle.Label}确有其条，但没有提供给模型，请对照原文。" : null,
+            new(wholeArticle.Label + part, string.Join('\n', passage.Lines), wholeArticle.Path)
         );
 
-        bool IsCited(StatuteArticle each) => each.Number == place.Article && each.Inserted() == cited.Inserted;
+        bool IsCited(StatuteArticle each) => each.Number == place.Article && each.InsertionIndex() == cited.Inserted;
     }
 
-    private string? NotInForce(string law)
+    private string? CheckInForce(string law)
     {
         var (versions, day) = (statutes.Versions(law).ToList(), BeijingTime.InChinese(sources.Day));
         return versions.Count == 0 ? $"已导入的法规和所给的材料里没有《{law}》。"

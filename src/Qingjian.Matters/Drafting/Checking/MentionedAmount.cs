@@ -7,16 +7,16 @@ namespace Qingjian.Matters.Drafting.Checking;
 internal sealed partial record MentionedAmount(int Start, int End, string Unit, decimal? From, decimal? To, int Bound) : Mention(MentionKind.Amount, Start, End)
 {
     private const string Digit = "零〇一二两三四五六七八九十壹贰叁肆伍陆柒捌玖拾貳參陸廿卅";
-    private const string Places = "百千万亿佰仟";
+    private const string Magnitudes = "百千万亿佰仟";
     private const string Figure =
-        $@"(?>[0-9]+(?:[, ][0-9]{{3}}(?![0-9]))*(?:\.[0-9]+)?(?:[余多]?[{Places}]+[0-9]*)*"
-        + $"|(?:[{Digit}{Places}]|[数几](?=[十百千万]))(?:[{Digit}{Places}几]|[余多](?=[万亿]))*(?:点[{Digit}]+[万亿]?)?|一半|减半|半|[双翻加数](?=倍))";
+        $@"(?>[0-9]+(?:[, ][0-9]{{3}}(?![0-9]))*(?:\.[0-9]+)?(?:[余多]?[{Magnitudes}]+[0-9]*)*"
+        + $"|(?:[{Digit}{Magnitudes}]|[数几](?=[十百千万]))(?:[{Digit}{Magnitudes}几]|[余多](?=[万亿]))*(?:点[{Digit}]+[万亿]?)?|一半|减半|半|[双翻加数](?=倍))";
     private const string Measure =
         @"个?工作日|个?自然日|个半?月|个?小时|分钟|分贝|周岁|周年|年半|标?立方米|平方公里|平方米|蒸吨|毫克|微克|公斤|公里|公顷|毫升|厘米|毫米|摄氏度|[美欧港]元|块钱"
         + @"|[元圆](?:整(?![改治顿])|正(?![常在式]))?|[倍%‰℃㎡日天年周秒吨克斤升米亩瓦度岁角]|dB ?\(A\)|[A-Za-zμµ]+[23²³]?";
     private const string Counter = "个次台套条名人家份处座辆桶袋头只根张件项种类级号#成";
     private const string Units = $"(?:(?:{Measure})(?:[/每](?:{Measure}|时))?|[{Counter}])";
-    private const string Share = "(?:[百千万十二三四五]分之)";
+    private const string FractionPrefix = "(?:[百千万十二三四五]分之)";
 
     private static readonly Dictionary<string, (string Unit, decimal Times)> Spellings = new (string Unit, decimal Times, string Written)[]
     {
@@ -45,17 +45,17 @@ internal sealed partial record MentionedAmount(int Start, int End, string Unit, 
         .SelectMany(each => each.Written.Split(' '), (each, written) => (written, (each.Unit, each.Times)))
         .ToDictionary();
 
-    public static IEnumerable<MentionedAmount> In(string text)
+    public static IEnumerable<MentionedAmount> FindAll(string text)
     {
-        var all = Written.Matches(ListNumber.Replace(text, number => new(ScannedText.Taken, number.Length)));
+        var all = AmountPattern.Matches(ListNumber.Replace(text, number => new(ScannedText.TakenMarker, number.Length)));
         for (var at = 0; at < all.Count; at++)
-            if (at + 1 < all.Count && Range(text, all[at], all[at + 1]) is { } range)
+            if (at + 1 < all.Count && ReadRange(text, all[at], all[at + 1]) is { } range)
             {
                 yield return range;
                 at++;
             }
             else if (!OrdinaryWord.IsMatch(all[at].Value))
-                yield return One(text, all[at]);
+                yield return ReadSingle(text, all[at]);
     }
 
     /// <summary>The number in 200,000, 1.5万 or 贰拾万; null where it is vague or no number.</summary>
@@ -63,13 +63,13 @@ internal sealed partial record MentionedAmount(int Start, int End, string Unit, 
     {
         var bare = string.Concat(figure.Where(sign => sign is not (',' or ' ')));
         return bare == "半" ? 0.5m
-            : Readable.IsMatch(bare) && WrittenAmount.Read(bare) is < 1e15m and var value ? value
+            : ReadableNumber.IsMatch(bare) && WrittenAmount.Read(bare) is < 1e15m and var value ? value
             : null;
     }
 
     /// <summary>A range must occur in the source as the same range. A single figure may match an end of a range, but a stated maximum cannot match the lower
     /// end.</summary>
-    public bool StandsIn(MentionedAmount source) =>
+    public bool IsConfirmedBy(MentionedAmount source) =>
         From is not null
         && To is not null
         && Unit == source.Unit
@@ -79,7 +79,7 @@ internal sealed partial record MentionedAmount(int Start, int End, string Unit, 
             : (Bound <= 0 && To == source.From) || (Bound >= 0 && To == source.To)
         );
 
-    private static MentionedAmount One(string text, Match match)
+    private static MentionedAmount ReadSingle(string text, Match match)
     {
         var ((unit, times), end) = (UnitOf(match), match.Index + match.Length);
         var value = ValueOf(match.Groups["figure"].Value) * times;
@@ -96,9 +96,9 @@ internal sealed partial record MentionedAmount(int Start, int End, string Unit, 
         );
     }
 
-    private static MentionedAmount? Range(string text, Match first, Match second)
+    private static MentionedAmount? ReadRange(string text, Match first, Match second)
     {
-        var (low, high) = (One(text, first), One(text, second));
+        var (low, high) = (ReadSingle(text, first), ReadSingle(text, second));
         var joint = text[low.End..high.Start].Trim(' ', ',', '、');
         if (!(joint is "至" or "到" or "~" or "-" or "--" || (joint == "以上" && high.Bound > 0)))
             return null;
@@ -128,11 +128,11 @@ internal sealed partial record MentionedAmount(int Start, int End, string Unit, 
         return parts is [var over, var under] ? ($"{over.Item1}/{under.Item2}{under.Item1}", over.Item2) : parts[0];
     }
 
-    [GeneratedRegex($"(?<share>{Share})(?<figure>{Figure})|[¥￥]?(?<figure>{Figure})(?:[余多]? ?(?<unit>{Units}))?")]
-    private static partial Regex Written { get; }
+    [GeneratedRegex($"(?<share>{FractionPrefix})(?<figure>{Figure})|[¥￥]?(?<figure>{Figure})(?:[余多]? ?(?<unit>{Units}))?")]
+    private static partial Regex AmountPattern { get; }
 
-    [GeneratedRegex($@"^(?:[0-9]{{1,12}}(?:\.[0-9]{{1,6}})?[百千]?[万亿]?|[○{Digit}{Places}点]{{1,16}})$")]
-    private static partial Regex Readable { get; }
+    [GeneratedRegex($@"^(?:[0-9]{{1,12}}(?:\.[0-9]{{1,6}})?[百千]?[万亿]?|[○{Digit}{Magnitudes}点]{{1,16}})$")]
+    private static partial Regex ReadableNumber { get; }
 
     // The numerals in 进一步, 一个, 三同时, 十分 and 万一.
     [GeneratedRegex("^(?:.(?<![0-9])|[一半零陆百千万][个次条家份处项种类件成度人名角]|十[一二三四五六七八九]|两[种类]|万一|千万|一一)$")]

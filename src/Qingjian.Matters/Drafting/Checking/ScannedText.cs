@@ -8,23 +8,23 @@ namespace Qingjian.Matters.Drafting.Checking;
 internal sealed partial class ScannedText
 {
     /// <summary>Stands in <see cref="Rest"/> for the characters that have been read.</summary>
-    public const char Taken = '\u0001';
+    public const char TakenMarker = '\u0001';
 
     private readonly PlainText plain;
     private readonly List<Mention> mentions = [];
 
     public ScannedText(string text, Statutes statutes)
     {
-        Visible = VisibleText.Of(text);
+        Visible = VisibleText.Clean(text);
         plain = PlainText.Of(Visible);
         Rest = Plain = plain.Text.Replace('條', '条').Replace('項', '项').Replace('萬', '万').Replace('億', '亿').Replace('〜', '~');
-        Add(CitedLaw.In(Rest, statutes));
-        Add(Numbered.Matches(Rest).Select(match => new Mention(MentionKind.Number, match.Index, match.Index + match.Length)));
-        Add(MentionedNames.Blanks(Rest));
-        Add(MentionedTime.Days(Rest));
-        Add(MentionedTime.Hours(Rest));
-        Add(MentionedTime.InWords(Rest));
-        Add(MentionedAmount.In(Rest));
+        Add(CitedLaw.FindAll(Rest, statutes));
+        Add(NumberedReference.Matches(Rest).Select(match => new Mention(MentionKind.Number, match.Index, match.Index + match.Length)));
+        Add(MentionedNames.FindPlaceholders(Rest));
+        Add(MentionedTime.FindDates(Rest));
+        Add(MentionedTime.FindClockTimes(Rest));
+        Add(MentionedTime.FindRelativeTimes(Rest));
+        Add(MentionedAmount.FindAll(Rest));
     }
 
     /// <summary>The text as it is shown.</summary>
@@ -43,19 +43,19 @@ internal sealed partial class ScannedText
     public void Add(IEnumerable<Mention> found)
     {
         var rest = Rest.ToCharArray();
-        foreach (var mention in found.Where(each => !rest.AsSpan(each.Start..each.End).Contains(Taken)))
+        foreach (var mention in found.Where(each => !rest.AsSpan(each.Start..each.End).Contains(TakenMarker)))
         {
             mentions.Add(mention);
-            rest.AsSpan(mention.Start..mention.End).Fill(Taken);
+            rest.AsSpan(mention.Start..mention.End).Fill(TakenMarker);
         }
         Rest = new(rest);
     }
 
     /// <summary>The range of a mention in <see cref="Visible"/>.</summary>
-    public (int Start, int Length) Shown(Mention mention) => plain.Typed(mention.Start, mention.End);
+    public (int Start, int Length) VisibleRange(Mention mention) => plain.ToTypedRange(mention.Start, mention.End);
 
     /// <summary>The mention, widened on both sides up to one of these characters.</summary>
-    public Mention Within(Mention mention, string ends) =>
+    public Mention WidenTo(Mention mention, string ends) =>
         new(
             mention.Kind,
             Plain.AsSpan(0, mention.Start).LastIndexOfAny(ends) + 1,
@@ -66,9 +66,9 @@ internal sealed partial class ScannedText
     public string Excerpt(Mention mention)
     {
         const int around = 60;
-        var sentence = Within(mention, "。;\n");
+        var sentence = WidenTo(mention, "。;\n");
         var (from, to) = (Math.Max(sentence.Start, mention.Start - around), Math.Min(sentence.End, mention.End + around));
-        var (start, length) = plain.Typed(from, to);
+        var (start, length) = plain.ToTypedRange(from, to);
         return $"{(from > sentence.Start ? "……" : "")}{Visible.Substring(start, length)}{(to < sentence.End ? "……" : "")}";
     }
 
@@ -81,5 +81,5 @@ internal sealed partial class ScannedText
             + @"|第(?:[0-9一二三四五六七八九十]{1,3}[目节章编]|[\p{No}\p{Nl}]{1,4}[条款项])|(?<=\x01)\([一二三四五六七八九十]{1,3}\)"
             + "|(?<![0-9-])[0-9]{3}-[0-9]{3}-[0-9]{2}(?![0-9])"
     )]
-    private static partial Regex Numbered { get; }
+    private static partial Regex NumberedReference { get; }
 }

@@ -5,15 +5,15 @@ namespace Qingjian.Matters.Drafting.Checking;
 /// <summary>Takes markup and invisible characters out of an answer, so that the same characters are checked, shown and taken over.</summary>
 internal static partial class VisibleText
 {
-    public static string Of(string answer)
+    public static string Clean(string answer)
     {
-        var text = string.Concat(WebUtility.HtmlDecode(answer).ReplaceLineEndings("\n").EnumerateRunes().Select(Visible));
-        text = Times.Replace(Markup.Replace(Link.Replace(text, "$1"), ""), "×");
+        var text = string.Concat(WebUtility.HtmlDecode(answer).ReplaceLineEndings("\n").EnumerateRunes().Select(ToVisible));
+        text = MultiplicationStar.Replace(Markup.Replace(Link.Replace(text, "$1"), ""), "×");
         text = Stars.Replace(Emphasis.Replace(text, "$2"), "");
-        return EmptyLines.Replace(Gap.Replace(text, ""), "\n").Trim();
+        return EmptyLines.Replace(NeedlessSpace.Replace(text, ""), "\n").Trim();
     }
 
-    private static string Visible(Rune sign) =>
+    private static string ToVisible(Rune sign) =>
         Rune.GetUnicodeCategory(sign) switch
         {
             _ when sign.Value == '\n' => "\n",
@@ -33,7 +33,7 @@ internal static partial class VisibleText
     private static partial Regex Markup { get; }
 
     [GeneratedRegex(@"(?<=[0-9][m米]?)(?<!第[0-9*]+)\*(?=[0-9])")]
-    private static partial Regex Times { get; }
+    private static partial Regex MultiplicationStar { get; }
 
     [GeneratedRegex(@"(?<!_)(_{1,2})([^_\n]{1,200})\1|(\*{3})(?<2>[^*\n，。、]{1,40})\*{3}")]
     private static partial Regex Emphasis { get; }
@@ -43,7 +43,7 @@ internal static partial class VisibleText
     private static partial Regex Stars { get; }
 
     [GeneratedRegex("(?<=[\u4e00-\u9fff》]) +(?=[0-9(（第])|(?<=[0-9)）]) +(?=[\u4e00-\u9fff%％])|(?<= ) +")]
-    private static partial Regex Gap { get; }
+    private static partial Regex NeedlessSpace { get; }
 
     [GeneratedRegex(@" ?\n\s*")]
     private static partial Regex EmptyLines { get; }

@@ -7,37 +7,37 @@ namespace Qingjian.Matters.Forms.XlsForms;
 internal sealed record XlsChoices(IReadOnlyList<(string Name, string Answer)> Options)
 {
     /// <summary>The prefix of list names in a downloaded checklist.</summary>
-    public const string OwnList = "list_";
+    public const string OwnListPrefix = "list_";
 
     /// <summary>All lists of a sheet by name.</summary>
     public static Dictionary<string, XlsChoices> Read(IEnumerable<XlsRow> rows)
     {
-        var lists = rows.ToLookup(row => UserInput.Narrow(row.Text("list_name")));
-        foreach (var row in lists[""].Where(row => (row.TextOr("name") ?? row.TextOr("label")) is not null))
+        var lists = rows.ToLookup(row => UserInput.ToHalfWidth(row.Text("list_name")));
+        foreach (var row in lists[""].Where(row => (row.TextOrNull("name") ?? row.TextOrNull("label")) is not null))
             row.Remark("list_name", "没有写属于哪个列表，这个选项没有导入。");
-        return lists.Where(list => list.Key.Length > 0).ToDictionary(list => list.Key, Of);
+        return lists.Where(list => list.Key.Length > 0).ToDictionary(list => list.Key, ReadList);
     }
 
     /// <summary>Converts the list to the answers yes, no and na; null if its choices do not mean 是, 否 and optionally 不适用.</summary>
     public XlsChoices? AsYesOrNo(string list)
     {
-        if (list.StartsWith(OwnList, StringComparison.Ordinal) && Options is [("c1", _), ..])
+        if (list.StartsWith(OwnListPrefix, StringComparison.Ordinal) && Options is [("c1", _), ..])
             return null;
         // The label takes precedence over the name: the names 1 and 0 may stand for 是 and 否.
-        var meant = Options.Select(option => Meaning(option.Answer) ?? Meaning(option.Name)).ToList();
-        return meant.Contains(null) || !meant.Contains("yes") || !meant.Contains("no") || meant.Distinct().Count() < meant.Count
+        var yesNoNames = Options.Select(option => ToYesNoName(option.Answer) ?? ToYesNoName(option.Name)).ToList();
+        return yesNoNames.Contains(null) || !yesNoNames.Contains("yes") || !yesNoNames.Contains("no") || yesNoNames.Distinct().Count() < yesNoNames.Count
             ? null
-            : new([.. Options.Select((option, at) => (option.Name, meant[at]!))]);
+            : new([.. Options.Select((option, at) => (option.Name, yesNoNames[at]!))]);
     }
 
-    public string? AnswerOf(string name) => Options.Where(option => option.Name == UserInput.Narrow(name)).Select(option => option.Answer).FirstOrDefault();
+    public string? FindAnswer(string name) => Options.Where(option => option.Name == UserInput.ToHalfWidth(name)).Select(option => option.Answer).FirstOrDefault();
 
-    private static XlsChoices Of(IEnumerable<XlsRow> rows)
+    private static XlsChoices ReadList(IEnumerable<XlsRow> rows)
     {
         var (options, labels) = (new List<(string Name, string Answer)>(), new HashSet<string>());
         foreach (var row in rows)
         {
-            var (name, label) = (UserInput.Narrow(row.TextOr("name") ?? row.Text("label")), UserInput.Line(row.TextOr("label") ?? row.Text("name")));
+            var (name, label) = (UserInput.ToHalfWidth(row.TextOrNull("name") ?? row.Text("label")), UserInput.Line(row.TextOrNull("label") ?? row.Text("name")));
             if (label.Length == 0 || options.Contains((name, label)))
                 continue;
             if (!labels.Add(label))
@@ -50,9 +50,9 @@ internal sealed record XlsChoices(IReadOnlyList<(string Name, string Answer)> Op
         return new(options);
     }
 
-    private static string? Meaning(string text) =>
+    private static string? ToYesNoName(string text) =>
         XlsWords
-            .YesNoNa.Where(each => each.Word == text || each.Name == Lower(text).Replace("/", "", StringComparison.Ordinal))
+            .YesNoNa.Where(each => each.Word == text || each.Name == NormaliseKeyword(text).Replace("/", "", StringComparison.Ordinal))
             .Select(each => each.Name)
             .FirstOrDefault();
 }

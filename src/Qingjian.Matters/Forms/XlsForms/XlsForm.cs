@@ -18,17 +18,17 @@ internal sealed record XlsForm(FormDefinition Form, IReadOnlyList<string> Remark
     {
         if (!SheetReader.ReadAll(content).Try(out var tables, out var why))
             return why;
-        SheetTable? Table(string name) => tables.Find(table => Lower(table.Name) == name && table.Rows.Count > 0);
-        var survey = Table("survey") ?? Table("问卷") ?? tables.Find(table => table.Rows.Take(5).Any(row => row.Cells.Any(cell => Lower(cell) == "type")));
+        SheetTable? Table(string name) => tables.Find(table => NormaliseKeyword(table.Name) == name && table.Rows.Count > 0);
+        var survey = Table("survey") ?? Table("问卷") ?? tables.Find(table => table.Rows.Take(5).Any(row => row.Cells.Any(cell => NormaliseKeyword(cell) == "type")));
         var (choices, settings) = (Table("choices") ?? Table("choices and columns") ?? Table("选项"), Table("settings"));
         if (survey is null)
             return Refusal.Of("xlsform-sheets", "文件里没有写着问题的survey工作表。请下载一份现有的清单，在它上面修改，或者直接在页面上新建清单。");
-        SheetTable?[] read = [survey, choices, settings];
+        SheetTable?[] usedSheets = [survey, choices, settings];
         var tooLarge = Refusal.Of("xlsform-too-large", $"一份清单最多{ChecklistFlaws.MaxQuestions}题，每个工作表最多{MaxRows}行。请按行业分成几份清单。");
-        if (read.Any(table => table?.Rows.Count > MaxRows + 1))
+        if (usedSheets.Any(table => table?.Rows.Count > MaxRows + 1))
             return tooLarge;
 
-        List<string> remarks = [.. tables.Where(table => !read.Contains(table)).Select(other => $"工作表“{other.Name}”：不是清单的一部分，没有读取。")];
+        List<string> remarks = [.. tables.Where(table => !usedSheets.Contains(table)).Select(other => $"工作表“{other.Name}”：不是清单的一部分，没有读取。")];
         var lists = XlsChoices.Read(choices is null ? [] : new XlsSheet(choices, XlsWords.Choices, remarks).Rows);
         var sheet = new XlsSheet(survey, [.. XlsWords.Survey.Select(each => each.Name), "parameters"], remarks);
         var questions = new XlsSurvey(lists).Read(sheet.Rows);
@@ -38,34 +38,34 @@ internal sealed record XlsForm(FormDefinition Form, IReadOnlyList<string> Remark
             return Refusal.Of("xlsform-empty", "表格里没有可以导入的问题。请核对type列的题型，或者直接在页面上新建清单。");
         if (!sheet.Has("violation_codes") && !sheet.Has("finding") && questions.Any(each => each.AnswerType == AnswerType.YesNoNa))
             remarks.Insert(0, "是否题答为“否”算发现问题，现场须写明所见。不是这个意思的题，请修改它的“何时算发现问题”。");
-        var form = Headed(settings is null ? [] : new XlsSheet(settings, XlsWords.Settings, remarks).Rows, questions, codes);
+        var form = BuildForm(settings is null ? [] : new XlsSheet(settings, XlsWords.Settings, remarks).Rows, questions, codes);
         remarks = [.. remarks.Distinct()];
         return new XlsForm(
-            NormalForm.Of(form),
+            NormalForm.Normalise(form),
             remarks.Count > MaxRemarks ? [.. remarks.Take(MaxRemarks), $"另有{remarks.Count - MaxRemarks}条说明没有列出，请逐题核对。"] : remarks
         );
     }
 
-    private static FormDefinition Headed(IReadOnlyList<XlsRow> settings, IReadOnlyList<FormQuestion> questions, KnownCodes codes)
+    private static FormDefinition BuildForm(IReadOnlyList<XlsRow> settings, IReadOnlyList<FormQuestion> questions, KnownCodes codes)
     {
         if (settings is not [var row, ..])
             return new("", "", "", [], questions);
         if (settings.Count > 1)
             settings[1].Remark("form_id", "这个表只读第一行，从这一行起没有读取。");
         return new(
-            row.Name("form_id"),
+            row.ReadName("form_id"),
             row.Text("form_title"),
             row.Text("version"),
-            [.. row.List("industries").Select(typed => Industry(row, typed, codes)).OfType<string>()],
+            [.. row.ReadList("industries").Select(typed => ReadIndustryCode(row, typed, codes)).OfType<string>()],
             questions
         );
     }
 
     // A cell stored as a number has lost its leading zero: 0810 reads 810, and 0313 (pigs) reads 313 (steel rolling).
-    private static string? Industry(XlsRow row, string typed, KnownCodes codes)
+    private static string? ReadIndustryCode(XlsRow row, string typed, KnownCodes codes)
     {
         var code = typed.Length > 2 && char.IsAsciiLetter(typed[0]) ? typed[1..] : typed;
-        var (plain, padded) = (codes.Industry(code), codes.Industry("0" + code));
+        var (plain, padded) = (codes.FindIndustryName(code), codes.FindIndustryName("0" + code));
         if (plain is null && padded is null)
             row.Remark("industries", $"没有“{typed}”这个行业，请在页面上选择。");
         else if (plain is not null && padded is not null)

@@ -13,8 +13,8 @@ internal static class XlsFormWriter
         using var file = new MemoryStream();
         using (var book = new XlsxBook(file))
         {
-            Add(book, "survey", XlsWords.Survey, Survey(form));
-            Add(book, "choices", [.. XlsWords.Choices.Select(name => (name, 24.0))], Choices(form));
+            Add(book, "survey", XlsWords.Survey, BuildSurveyRows(form));
+            Add(book, "choices", [.. XlsWords.Choices.Select(name => (name, 24.0))], BuildChoiceRows(form));
             Add(
                 book,
                 "settings",
@@ -34,7 +34,7 @@ internal static class XlsFormWriter
                 .Prepend(Array.ConvertAll(columns, column => new SheetCell(column.Name, CellLook.Head)))
         );
 
-    private static IEnumerable<string?[]> Survey(FormDefinition form)
+    private static IEnumerable<string?[]> BuildSurveyRows(FormDefinition form)
     {
         var (group, repeating) = ("", false);
         foreach (var (at, question) in form.Items.Index())
@@ -61,8 +61,8 @@ internal static class XlsFormWriter
             question.AnswerType switch
             {
                 AnswerType.YesNoNa => $"select_one {YesNoList}",
-                AnswerType.Choice => $"select_one {ListOf(question)}",
-                AnswerType.Several => $"select_multiple {ListOf(question)}",
+                AnswerType.Choice => $"select_one {GetListName(question)}",
+                AnswerType.Several => $"select_multiple {GetListName(question)}",
                 AnswerType.Repeat => "begin_repeat",
                 AnswerType.Number when question.Range is { Whole: true } => "integer",
                 var kind => XlsWords.Types.First(each => each.Kind == kind).Type,
@@ -71,15 +71,15 @@ internal static class XlsFormWriter
             question.Question,
             question.How,
             question.Key ? "yes" : null,
-            question.Condition() is { } when ? Expression(when, form, null) : null,
-            Constraint(question, form),
+            question.GetCondition() is { } when ? FormatCondition(when, form, null) : null,
+            FormatConstraint(question, form),
             question.ConstraintMessage,
             question.Default is { } offered
                 ? question.Choices.Count > 0
-                    ? string.Join(' ', offered.Split('\n').Select(each => NameOf(question, each)))
+                    ? string.Join(' ', offered.Split('\n').Select(each => GetChoiceName(question, each)))
                     : offered
                 : null,
-            question.FindingWhen is { } finding ? Expression(finding, form, question.Id) : null,
+            question.FindingWhen is { } finding ? FormatCondition(finding, form, question.Id) : null,
             question.Unit,
             question.Factor,
             question.Article,
@@ -94,42 +94,42 @@ internal static class XlsFormWriter
             string.Join('\n', question.Facts?.Select(fact => $"{fact.Label}：{fact.Sentence}") ?? []),
         ];
 
-    private static IEnumerable<string?[]> Choices(FormDefinition form) =>
+    private static IEnumerable<string?[]> BuildChoiceRows(FormDefinition form) =>
         [
             .. XlsWords.YesNoNa.Select(each => new[] { YesNoList, each.Name, each.Word }),
-            .. from question in form.Items from choice in question.Choices select new[] { ListOf(question), NameOf(question, choice), choice },
+            .. from question in form.Items from choice in question.Choices select new[] { GetListName(question), GetChoiceName(question, choice), choice },
         ];
 
-    private static string Constraint(FormQuestion question, FormDefinition form)
+    private static string FormatConstraint(FormQuestion question, FormDefinition form)
     {
         string?[] parts =
         [
             question.Range?.Least is { } min ? FormattableString.Invariant($". >= {min}") : null,
             question.Range?.Most is { } max ? FormattableString.Invariant($". <= {max}") : null,
-            question.Constraint is { } constraint ? $"({Expression(constraint, form, question.Id)})" : null,
+            question.Constraint is { } constraint ? $"({FormatCondition(constraint, form, question.Id)})" : null,
         ];
         return string.Join(" and ", parts.OfType<string>());
     }
 
-    private static string Expression(FormCondition condition, FormDefinition form, string? own)
+    private static string FormatCondition(FormCondition condition, FormDefinition form, string? ownId)
     {
-        return condition.AnyOf.Count == 0 ? "false()" : string.Join(" or ", condition.AnyOf.Select(tests => string.Join(" and ", tests.Select(Test))));
+        return condition.AnyOf.Count == 0 ? "false()" : string.Join(" or ", condition.AnyOf.Select(tests => string.Join(" and ", tests.Select(FormatTest))));
 
-        string Named(string id) => id == own ? "." : $"${{{id}}}";
+        string FormatReference(string id) => id == ownId ? "." : $"${{{id}}}";
 
-        string Test(FormTest test)
+        string FormatTest(FormTest test)
         {
             if (test.Comparison == FormComparison.Answered)
-                return $"{Named(test.Item)} {(test.Negated ? "=" : "!=")} ''";
+                return $"{FormatReference(test.Item)} {(test.Negated ? "=" : "!=")} ''";
             var question = form.Items.FirstOrDefault(each => each.Id == test.Item);
             var several = question?.AnswerType == AnswerType.Several;
-            var left = test.Counted ? $"{(several ? "count-selected" : "string-length")}({Named(test.Item)})" : Named(test.Item);
+            var left = test.Counted ? $"{(several ? "count-selected" : "string-length")}({FormatReference(test.Item)})" : FormatReference(test.Item);
             var right =
-                test.Other is { } other ? Named(other)
+                test.Other is { } other ? FormatReference(other)
                 : test.Counted || question?.AnswerType is AnswerType.Number or AnswerType.Repeat ? test.Value
                 : question?.AnswerType is AnswerType.Day ? $"date('{test.Value}')"
                 : test.Value.Contains('\'', StringComparison.Ordinal) && question?.Choices.Count == 0 ? $"\"{test.Value}\""
-                : $"'{NameOf(question, test.Value)}'";
+                : $"'{GetChoiceName(question, test.Value)}'";
             var text =
                 several && !test.Counted && test.Other is null
                     ? $"selected({left}, {right})"
@@ -138,8 +138,8 @@ internal static class XlsFormWriter
         }
     }
 
-    private static string ListOf(FormQuestion question) => XlsChoices.OwnList + question.Id;
+    private static string GetListName(FormQuestion question) => XlsChoices.OwnListPrefix + question.Id;
 
-    private static string NameOf(FormQuestion? question, string answer) =>
+    private static string GetChoiceName(FormQuestion? question, string answer) =>
         question?.Choices.Count > 0 ? $"c{question.Choices.TakeWhile(choice => choice != answer).Count() + 1}" : answer;
 }

@@ -6,82 +6,82 @@ namespace Qingjian.Matters.Forms.XlsForms;
 /// <summary>Walks down the survey sheet once: groups and repeats open and close, questions are gathered.</summary>
 internal sealed partial class XlsSurvey(IReadOnlyDictionary<string, XlsChoices> lists)
 {
-    private const int DeepestGroup = 20;
-    private const string Other = "其他";
+    private const int MaxGroupDepth = 20;
+    private const string OtherChoice = "其他";
 
     private readonly List<FormQuestion> questions = [];
-    private readonly Dictionary<string, XlsKnown> known = [];
-    private readonly Stack<Group> open = [];
+    private readonly Dictionary<string, XlsKnownQuestion> knownQuestions = [];
+    private readonly Stack<Group> openGroups = [];
 
-    private Group Inside => open.FirstOrDefault() ?? new(null, "", "", null, Sure: true, null);
+    private Group CurrentGroup => openGroups.FirstOrDefault() ?? new(null, "", "", null, Sure: true, null);
 
     public IReadOnlyList<FormQuestion> Read(IEnumerable<XlsRow> rows)
     {
         foreach (var row in rows)
-            Take(row);
-        foreach (var group in open)
+            ReadRow(row);
+        foreach (var group in openGroups)
             group.Row!.Remark("type", "这个分组没有结束的一行，算到表的末尾。");
         return questions;
     }
 
-    private void Take(XlsRow row)
+    private void ReadRow(XlsRow row)
     {
-        var typed = Blanks().Replace(UserInput.Narrow(row.Text("type")), " ");
-        var type = Lower(typed);
+        var typed = WhitespacePattern().Replace(UserInput.ToHalfWidth(row.Text("type")), " ");
+        var type = NormaliseKeyword(typed);
         if (type.Length == 0)
         {
-            if ((row.TextOr("name") ?? row.TextOr("label")) is not null)
+            if ((row.TextOrNull("name") ?? row.TextOrNull("label")) is not null)
                 row.Remark("type", "没有题型，这一行没有导入。");
         }
-        else if (Control().Match(type) is { Success: true } control)
+        else if (GroupTypePattern().Match(type) is { Success: true } control)
         {
             if (control.Groups["begin"].Success)
-                Begin(row, repeats: control.Groups["repeat"].Success, loops: control.Groups["loop"].Success);
-            else if (!open.TryPop(out _))
+                BeginGroup(row, repeats: control.Groups["repeat"].Success, loops: control.Groups["loop"].Success);
+            else if (!openGroups.TryPop(out _))
                 row.Remark("type", "上面没有与它对应的分组，这一行没有读取。");
         }
-        else if (Selection().Match(typed) is { Success: true } selection)
+        else if (SelectTypePattern().Match(typed) is { Success: true } selection)
             Select(row, selection.Groups["list"].Value, selection.Groups["several"].Success, selection.Groups["other"].Success);
         else if (type is "acknowledge" or "trigger")
-            Ask(row, type, AnswerType.Several, new([("OK", "已确认")]));
-        else if (Array.Find(XlsWords.Types, each => Lower(each.Type) == type) is { Type: not null } plain)
+            ReadQuestion(row, type, AnswerType.Several, new([("OK", "已确认")]));
+        else if (Array.Find(XlsWords.Types, each => NormaliseKeyword(each.Type) == type) is { Type: not null } plain)
         {
             if (type is "barcode" or "video")
                 row.Remark("type", type == "video" ? "按照片题导入，拍照或者录像都可以。" : "按文字题导入，现场不扫码。");
-            Ask(row, type, plain.Kind, null);
+            ReadQuestion(row, type, plain.Kind, null);
         }
         else
             row.Remark(
                 "type",
-                Metadata().IsMatch(type) ? $"{type}没有导入：笔录自己记录时间、人员、地点和设备。"
+                MetadataTypePattern().IsMatch(type) ? $"{type}没有导入：笔录自己记录时间、人员、地点和设备。"
                     : type is "calculate" or "hidden" ? $"不做计算，“{row.Text("name")}”没有导入。"
-                    : $"不支持题型“{typed}”，“{row.TextOr("label") ?? row.Text("name")}”没有导入。"
+                    : $"不支持题型“{typed}”，“{row.TextOrNull("label") ?? row.Text("name")}”没有导入。"
             );
     }
 
-    private void Begin(XlsRow row, bool repeats, bool loops)
+    private void BeginGroup(XlsRow row, bool repeats, bool loops)
     {
-        var around = Inside;
-        if (repeats && around.Repeat is null)
+        var outerGroup = CurrentGroup;
+        if (repeats && outerGroup.Repeat is null)
         {
-            var repeat = Ask(row, "", AnswerType.Repeat, null).Question;
-            open.Push(new(row, around.Title, "", null, Sure: true, repeat.Id));
+            var repeat = ReadQuestion(row, "", AnswerType.Repeat, null).Question;
+            openGroups.Push(new(row, outerGroup.Title, "", null, Sure: true, repeat.Id));
             return;
         }
         if (repeats || loops)
             row.Remark("type", "这种重复不支持，按普通分组导入，里面的题只问一遍。");
-        var (when, sure) = Condition(row);
-        var title = open.Count < DeepestGroup ? UserInput.Line(Words(row, "label")) : "";
+        var (when, understoodAll) = ReadCondition(row);
+        var title = openGroups.Count < MaxGroupDepth ? UserInput.Line(ReadText(row, "label")) : "";
         // All questions of a repeat share one heading, so the title of a group inside a repeat becomes a prefix of each of its questions.
-        open.Push(
-            around.Repeat is null
-                ? new(row, Joined(around.Title, title), "", when, sure, null)
-                : new(row, around.Title, Joined(around.Prefix, title), when, sure, around.Repeat)
+        openGroups.Push(
+            outerGroup.Repeat is null
+                ? new(row, JoinTitles(outerGroup.Title, title), "", when, understoodAll, null)
+                : new(row, outerGroup.Title, JoinTitles(outerGroup.Prefix, title), when, understoodAll, outerGroup.Repeat)
         );
-        if (row.TextOr("hint") is not null)
-            Add(row, new($"{row.Name("name")}_hint", "", Words(row, "hint"), "", [], AnswerType.Note, [], false, false) { AskedWhen = when });
+        if (row.TextOrNull("hint") is not null)
+            Add(row, new($"{row.ReadName("name")}_hint", "", ReadText(row, "hint"), "", [], AnswerType.Note, [], false, false) { AskedWhen = when });
 
-        static string Joined(string outer, string inner) => string.Join(" · ", new[] { outer, inner }.Where(each => each.Length > 0));
+        static string JoinTitles(string outer, string inner) => string.Join(" · ", new[] { outer, inner }.Where(each => each.Length > 0));
     }
 
     private void Select(XlsRow row, string name, bool several, bool orOther)
@@ -90,12 +90,12 @@ internal sealed partial class XlsSurvey(IReadOnlyDictionary<string, XlsChoices> 
         {
             row.Remark("type", $"{(list is null ? $"文件里没有名为“{name}”的选项列表" : $"选项超过{ChecklistFlaws.MaxChoices}个")}，按文字题导入。");
             // Conditions refer to this question's answers by choice names that nobody will type, so none of those conditions is imported.
-            var text = Ask(row, "", AnswerType.Text, null);
-            known[UserInput.Narrow(row.Text("name"))] = text with { Choices = new([]) };
+            var text = ReadQuestion(row, "", AnswerType.Text, null);
+            knownQuestions[UserInput.ToHalfWidth(row.Text("name"))] = text with { Choices = new([]) };
             return;
         }
         if (orOther)
-            list = new([.. list.Options, ("other", Other)]);
+            list = new([.. list.Options, ("other", OtherChoice)]);
         var yesOrNo = several ? null : list.AsYesOrNo(name);
         var words = list.Options.Select(option => option.Answer).Distinct().ToList();
         if (yesOrNo is not null && !words.SequenceEqual(XlsWords.YesNoNa.Select(each => each.Word)))
@@ -104,26 +104,26 @@ internal sealed partial class XlsSurvey(IReadOnlyDictionary<string, XlsChoices> 
             yesOrNo is not null ? AnswerType.YesNoNa
             : several || words.Count == 1 ? AnswerType.Several
             : AnswerType.Choice;
-        var asked = Ask(row, "", kind, yesOrNo ?? list).Question;
+        var asked = ReadQuestion(row, "", kind, yesOrNo ?? list).Question;
         if (orOther)
             Add(
                 row,
-                new($"{asked.Id}_other", "", $"{Words(row, "label")}（{Other}，请写明）", "", [], AnswerType.Text, [], false, asked.Key)
+                new($"{asked.Id}_other", "", $"{ReadText(row, "label")}（{OtherChoice}，请写明）", "", [], AnswerType.Text, [], false, asked.Key)
                 {
                     AskedWhen = new([
-                        [new(asked.Id, FormComparison.Equal, Other, false, false, null)],
+                        [new(asked.Id, FormComparison.Equal, OtherChoice, false, false, null)],
                     ]),
                 }
             );
     }
 
-    private XlsKnown Ask(XlsRow row, string type, AnswerType kind, XlsChoices? choices)
+    private XlsKnownQuestion ReadQuestion(XlsRow row, string type, AnswerType kind, XlsChoices? choices)
     {
         var read = XlsQuestion.Read(row, type, kind, choices);
-        var (label, hint) = (Words(row, "label"), Words(row, "hint"));
+        var (label, hint) = (ReadText(row, "label"), ReadText(row, "hint"));
         if (label.Length == 0 && hint.Length == 0)
             row.Remark("label", "没有问题的文字，暂用它的名称，请改写。");
-        var (when, sure) = Condition(row);
+        var (when, understoodAll) = ReadCondition(row);
         // A question that may not apply is not made mandatory.
         var question = Add(
             row,
@@ -133,25 +133,25 @@ internal sealed partial class XlsSurvey(IReadOnlyDictionary<string, XlsChoices> 
                 How = label.Length > 0 ? hint : "",
                 Choices = [.. read.Choices.Distinct()],
                 AskedWhen = when,
-                Key = read.Key && sure,
+                Key = read.Key && understoodAll,
             }
         );
-        var own = known[UserInput.Narrow(row.Text("name"))] = new(question, choices);
-        var constraint = Expression(row, "constraint", name => name == "." ? own : Earlier(name), "不检查这项要求");
+        var current = knownQuestions[UserInput.ToHalfWidth(row.Text("name"))] = new(question, choices);
+        var constraint = ReadExpression(row, "constraint", name => name == "." ? current : FindEarlier(name), "不检查这项要求");
         questions[^1] = question with
         {
             Constraint = constraint,
-            ConstraintMessage = constraint is null && row.TextOr("constraint") is not null ? null : question.ConstraintMessage,
-            FindingWhen = Expression(row, "finding", name => name == "." ? own : null, "请重新设置何时算发现问题"),
+            ConstraintMessage = constraint is null && row.TextOrNull("constraint") is not null ? null : question.ConstraintMessage,
+            FindingWhen = ReadExpression(row, "finding", name => name == "." ? current : null, "请重新设置何时算发现问题"),
         };
-        if (type == "decimal" && (question.Unit ?? row.TextOr("constraint") ?? row.TextOr("finding")) is null)
+        if (type == "decimal" && (question.Unit ?? row.TextOrNull("constraint") ?? row.TextOrNull("finding")) is null)
             row.Remark("unit", "没有单位，也没有范围，现场连同单位一起填写。");
-        return own;
+        return current;
     }
 
     private FormQuestion Add(XlsRow row, FormQuestion question)
     {
-        var (inside, name) = (Inside, ChecklistFlaws.IsName(question.Id) ? question.Id : $"q{row.Number}");
+        var (inside, name) = (CurrentGroup, ChecklistFlaws.IsName(question.Id) ? question.Id : $"q{row.Number}");
         var id = name;
         for (var copy = 2; questions.Exists(earlier => earlier.Id == id); copy++)
             id = $"{name[..Math.Min(name.Length, ChecklistFlaws.LongestName - 10)]}_{copy}";
@@ -161,65 +161,65 @@ internal sealed partial class XlsSurvey(IReadOnlyDictionary<string, XlsChoices> 
     }
 
     /// <summary>The condition of a row together with those of its groups, and whether all of them were understood.</summary>
-    private (FormCondition? When, bool Sure) Condition(XlsRow row)
+    private (FormCondition? When, bool Sure) ReadCondition(XlsRow row)
     {
-        const string instead = "不按它隐藏任何题，有关的题改为选答，请重新设置何时才问";
-        var around = Inside;
-        if (row.TextOr("relevant") is null)
-            return (around.When, around.Sure);
-        if (Expression(row, "relevant", Earlier, instead) is not { } own)
-            return (around.When, false);
-        if (around.When is null)
-            return (own, around.Sure);
-        if (XlsCondition.Both(around.When, own).Try(out var both, out var why))
-            return (both, around.Sure);
-        row.Remark("relevant", $"连同分组的条件，{why.Message}。{instead}。");
-        return (around.When, false);
+        const string fallbackNote = "不按它隐藏任何题，有关的题改为选答，请重新设置何时才问";
+        var outerGroup = CurrentGroup;
+        if (row.TextOrNull("relevant") is null)
+            return (outerGroup.When, outerGroup.Sure);
+        if (ReadExpression(row, "relevant", FindEarlier, fallbackNote) is not { } rowCondition)
+            return (outerGroup.When, false);
+        if (outerGroup.When is null)
+            return (rowCondition, outerGroup.Sure);
+        if (XlsCondition.CombineWithAnd(outerGroup.When, rowCondition).Try(out var both, out var why))
+            return (both, outerGroup.Sure);
+        row.Remark("relevant", $"连同分组的条件，{why.Message}。{fallbackNote}。");
+        return (outerGroup.When, false);
     }
 
-    private static FormCondition? Expression(XlsRow row, string column, Func<string, XlsKnown?> find, string instead)
+    private static FormCondition? ReadExpression(XlsRow row, string column, Func<string, XlsKnownQuestion?> find, string fallbackNote)
     {
-        if (row.TextOr(column) is not { } text)
+        if (row.TextOrNull(column) is not { } text)
             return null;
         var understood = XlsCondition.Read(text, find).Try(out var condition, out var why);
         if (understood && (condition.AnyOf.Count > 0 || column == "finding"))
             return condition;
-        row.Remark(column, $"条件“{(text.Length > 80 ? text[..80] + "…" : text)}”没有导入：{(understood ? "它永远不成立" : why.Message)}。{instead}。");
+        row.Remark(column, $"条件“{(text.Length > 80 ? text[..80] + "…" : text)}”没有导入：{(understood ? "它永远不成立" : why.Message)}。{fallbackNote}。");
         return null;
     }
 
-    private XlsKnown? Earlier(string name) =>
-        known.GetValueOrDefault(name) is { } found && (found.Question.Repeat is null || found.Question.Repeat == Inside.Repeat) ? found : null;
+    private XlsKnownQuestion? FindEarlier(string name) =>
+        knownQuestions.GetValueOrDefault(name) is { } found && (found.Question.Repeat is null || found.Question.Repeat == CurrentGroup.Repeat) ? found : null;
 
-    private string Words(XlsRow row, string column)
+    private string ReadText(XlsRow row, string column)
     {
         var text = row.Text(column);
-        if (Reference().IsMatch(text))
+        if (ReferencePattern().IsMatch(text))
             row.Remark(column, "文字里不能带入别的答案，改成了那道题的名称，请核对。");
-        return Reference()
+        return ReferencePattern()
             .Replace(text, found =>
-                known.GetValueOrDefault(found.Groups[1].Value)?.Question.Question is { Length: <= 40 } label ? $"〔{label}〕" : $"〔{found.Groups[1].Value}〕"
+                knownQuestions.GetValueOrDefault(found.Groups[1].Value)?.Question.Question is { Length: <= 40 } label ? $"〔{label}〕" : $"〔{found.Groups[1].Value}〕"
             );
     }
 
     [GeneratedRegex(@"\s+")]
-    private static partial Regex Blanks();
+    private static partial Regex WhitespacePattern();
 
     [GeneratedRegex(@"\$\{([^{}]*)\}")]
-    private static partial Regex Reference();
+    private static partial Regex ReferencePattern();
 
     [GeneratedRegex("^(?:(?<begin>begin)|end)[ _](?:group|(?<repeat>repeat|lgroup|looped group)|(?<loop>loop(?: over .+)?))$")]
-    private static partial Regex Control();
+    private static partial Regex GroupTypePattern();
 
     [GeneratedRegex(
         "^(?:add )?select[ _]?(?:one|1|(?<several>multiple|all that apply))(?:[ _]from[ _]file|_external| from| prompt using)? (?<list>[^ ]+)"
             + "(?<other> or[ _](?:specify )?other)?$",
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
     )]
-    private static partial Regex Selection();
+    private static partial Regex SelectTypePattern();
 
     [GeneratedRegex("^(?:start|end|today|deviceid|imei|phonenumber|simserial|subscriberid|username|email|audit|start-geopoint)$")]
-    private static partial Regex Metadata();
+    private static partial Regex MetadataTypePattern();
 
     /// <param name="Row">The row that opens the group; null outside all groups.</param>
     /// <param name="Title">Heading of its questions; may be empty.</param>

@@ -13,10 +13,10 @@ internal sealed partial class ArticleSplitter
     private static readonly string[] Levels = ["编", "分编", "章", "节"];
 
     private readonly string[] headings = ["", "", "", ""];
-    private readonly List<string> before = [];
-    private readonly List<string> leftOut = [];
+    private readonly List<string> preamble = [];
+    private readonly List<string> skippedLines = [];
     private readonly List<Draft> drafts = [];
-    private Draft? open;
+    private Draft? currentDraft;
     private int headingLevel = -1;
 
     [GeneratedRegex($"^第 ?(?<number>{Numeral}) ?条(?:之(?<inserted>[一二三四五六七八九十]{{1,3}}))?(?<blank> |$)?")]
@@ -27,7 +27,7 @@ internal sealed partial class ArticleSplitter
 
     // What follows the number of an article that is merely mentioned at the beginning of a line.
     [GeneratedRegex("^(?:第.{1,4}[款项]|规定|的|所[列称指]|[、，。；和至或])")]
-    private static partial Regex Mention { get; }
+    private static partial Regex MentionSuffix { get; }
 
     [GeneratedRegex("^(?:附[件录表]?[一二三四五六七八九十0-9]{0,2}(?:[：: ].{0,60})?)$")]
     private static partial Regex Annex { get; }
@@ -36,7 +36,7 @@ internal sealed partial class ArticleSplitter
     private static partial Regex PageNumber { get; }
 
     [GeneratedRegex("[。；：？！;:][”’）)》】〕\\]」]*$")]
-    private static partial Regex Finished { get; }
+    private static partial Regex SentenceEnd { get; }
 
     [GeneratedRegex(@"(?<=[^\u0021-\u007E]) | (?=[^\u0021-\u007E])")]
     private static partial Regex BlankInChinese { get; }
@@ -45,31 +45,31 @@ internal sealed partial class ArticleSplitter
     private static partial Regex Blanks { get; }
 
     [GeneratedRegex(@"^\s*之[一二三四五六七八九十]{1,3}(\s|$)")]
-    private static partial Regex Inserted { get; }
+    private static partial Regex InsertedSuffix { get; }
 
     public static SplitText Split(IEnumerable<string> lines) => new ArticleSplitter().Run(lines);
 
     /// <summary>第十七条之一 for 第17条之一; null for anything else.</summary>
-    public static string? LabelOf(string typed) => ArticleMark.Match(typed) is { Success: true } mark && mark.Length == typed.Length ? Label(mark) : null;
+    public static string? ParseLabel(string typed) => ArticleMark.Match(typed) is { Success: true } mark && mark.Length == typed.Length ? Label(mark) : null;
 
     /// <summary>Parses 17 or 十七; zero for anything that is not a number up to 9999.</summary>
-    public static int NumberOf(string written) =>
-        int.TryParse(StatuteNames.Narrow(written), CultureInfo.InvariantCulture, out var digits) ? digits
+    public static int ParseNumber(string written) =>
+        int.TryParse(StatuteNames.ToHalfWidth(written), CultureInfo.InvariantCulture, out var digits) ? digits
         : ChineseNumber.Read(written) is { } number && number < 10_000 ? (int)number
         : 0;
 
     private static string Label(Match mark) =>
-        $"第{ChineseNumber.Of(NumberOf(mark.Groups["number"].Value))}条{(mark.Groups["inserted"] is { Success: true } count ? $"之{count.Value}" : "")}";
+        $"第{ChineseNumber.Of(ParseNumber(mark.Groups["number"].Value))}条{(mark.Groups["inserted"] is { Success: true } count ? $"之{count.Value}" : "")}";
 
     // A web page may break the line within 第十七条之一.
-    private static List<string> WithInserted(IEnumerable<string> lines)
+    private static List<string> JoinBrokenLabels(IEnumerable<string> lines)
     {
         var joined = new List<string>();
         foreach (var line in lines)
             if (
-                Inserted.IsMatch(line)
+                InsertedSuffix.IsMatch(line)
                 && joined.FindLastIndex(one => one.Trim().Length > 0) is >= 0 and var at
-                && LabelOf(joined[at].Trim())?.EndsWith('条') == true
+                && ParseLabel(joined[at].Trim())?.EndsWith('条') == true
             )
                 joined[at] = joined[at].TrimEnd() + line.TrimStart();
             else
@@ -80,84 +80,84 @@ internal sealed partial class ArticleSplitter
     private SplitText Run(IEnumerable<string> lines)
     {
         var afterBlank = true;
-        foreach (var raw in WithInserted(lines))
+        foreach (var raw in JoinBrokenLabels(lines))
         {
             var text = Blanks.Replace(UserInput.Text(raw), " ").Trim();
             if (text.Length > 0 && !PageNumber.IsMatch(text))
-                Take(new(text, char.IsWhiteSpace(raw[0]), afterBlank));
+                ReadLine(new(text, char.IsWhiteSpace(raw[0]), afterBlank));
             afterBlank = text.Length == 0;
         }
         var remarks = new List<string>();
-        var kept = MainRun(remarks);
-        if (kept is [.., var last])
-            CutTail(last);
-        var doubtful = new List<string>();
-        var layout = Layout.Of(kept);
+        var mainDrafts = SelectMainText(remarks);
+        if (mainDrafts is [.., var last])
+            RemoveTrailingLines(last);
+        var doubtfulLabels = new List<string>();
+        var layout = Layout.Detect(mainDrafts);
         List<StatuteArticle> articles =
         [
-            .. kept.Select(each => new StatuteArticle(each.Number, each.Label, each.Heading, Paragraphs(each, layout, doubtful)))
+            .. mainDrafts.Select(each => new StatuteArticle(each.Number, each.Label, each.Heading, BuildParagraphs(each, layout, doubtfulLabels)))
                 .OrderBy(each => each.Number)
-                .ThenBy(each => each.Inserted()),
+                .ThenBy(each => each.InsertionIndex()),
         ];
-        if (doubtful.Count > 0)
-            remarks.Add($"{StatuteText.Some([.. doubtful.Distinct()])}里有看不出是否另起一款的换行，请对照原文核对分款。");
-        if (leftOut.Count > 0)
+        if (doubtfulLabels.Count > 0)
+            remarks.Add($"{StatuteText.FormatFirstFew([.. doubtfulLabels.Distinct()])}里有看不出是否另起一款的换行，请对照原文核对分款。");
+        if (skippedLines.Count > 0)
             remarks.Add(
-                $"有{leftOut.Count}行不属于任何一条（附件、落款或者网页上的其他文字），没有导入，第一行是“{string.Concat(leftOut[0].EnumerateRunes().Take(40))}”。"
+                $"有{skippedLines.Count}行不属于任何一条（附件、落款或者网页上的其他文字），没有导入，第一行是“{string.Concat(skippedLines[0].EnumerateRunes().Take(40))}”。"
             );
         if (articles.Where(SkipsAnItem).Select(each => each.Label).ToList() is [_, ..] skipping)
-            remarks.Add($"{StatuteText.Some(skipping)}里各项的序号不连续，请对照原文核对。");
-        return new(before, articles, remarks);
+            remarks.Add($"{StatuteText.FormatFirstFew(skipping)}里各项的序号不连续，请对照原文核对。");
+        return new(preamble, articles, remarks);
     }
 
-    private void Take(Line line)
+    private void ReadLine(Line line)
     {
-        var midSentence = open is { Lines: [.., var last] } && !Finished.IsMatch(last.Text);
+        var midSentence = currentDraft is { Lines: [.., var last] } && !SentenceEnd.IsMatch(last.Text);
         // A note in brackets may end an article without a full stop.
-        var afterNote = open is { Lines: [.., { Text: [.., '）' or ')' or '】' or '〕' or ']'] }] };
-        if (ArticleMark.Match(line.Text) is { Success: true } mark && Begins(mark, line.Text[mark.Length..], midSentence, afterNote))
+        var afterNote = currentDraft is { Lines: [.., { Text: [.., '）' or ')' or '】' or '〕' or ']'] }] };
+        if (ArticleMark.Match(line.Text) is { Success: true } mark && IsArticleStart(mark, line.Text[mark.Length..], midSentence, afterNote))
         {
-            open = new(NumberOf(mark.Groups["number"].Value), Label(mark), string.Join(' ', headings.Where(each => each.Length > 0)), line, []);
-            drafts.Add(open);
+            currentDraft = new(ParseNumber(mark.Groups["number"].Value), Label(mark), string.Join(' ', headings.Where(each => each.Length > 0)), line, []);
+            drafts.Add(currentDraft);
             headingLevel = -1;
             if (line.Text.Length > mark.Length)
-                open.Lines.Add(line with { Text = line.Text[mark.Length..], Lead = mark.Length });
+                currentDraft.Lines.Add(line with { Text = line.Text[mark.Length..], Lead = mark.Length });
             return;
         }
         if (drafts.Count == 0)
-            before.Add(line.Text);
+            preamble.Add(line.Text);
         if (HeadingLine.Match(line.Text) is { Success: true } heading && (!midSentence || afterNote || heading.Groups["blank"].Success))
         {
             headingLevel = heading.Groups["level"] is { Success: true } level ? Array.IndexOf(Levels, level.Value) : 2;
             Array.Fill(headings, "", headingLevel, Levels.Length - headingLevel);
-            headings[headingLevel] = $"{heading.Groups["mark"].Value} {Tight(heading.Groups["name"].Value)}".Trim();
-            open = null;
+            headings[headingLevel] = $"{heading.Groups["mark"].Value} {RemoveSpaces(heading.Groups["name"].Value)}".Trim();
+            currentDraft = null;
         }
-        else if (open is not null && (midSentence || !Annex.IsMatch(line.Text)))
-            open.Lines.Add(line);
-        else if (headingLevel >= 0 && headings[headingLevel].Length + line.Text.Length < 80 && !Finished.IsMatch(line.Text))
-            headings[headingLevel] += (headings[headingLevel].Contains(' ', StringComparison.Ordinal) ? "" : " ") + Tight(line.Text);
+        else if (currentDraft is not null && (midSentence || !Annex.IsMatch(line.Text)))
+            currentDraft.Lines.Add(line);
+        else if (headingLevel >= 0 && headings[headingLevel].Length + line.Text.Length < 80 && !SentenceEnd.IsMatch(line.Text))
+            headings[headingLevel] += (headings[headingLevel].Contains(' ', StringComparison.Ordinal) ? "" : " ") + RemoveSpaces(line.Text);
         else if (drafts.Count > 0)
         {
-            leftOut.Add(line.Text);
-            open = null;
+            skippedLines.Add(line.Text);
+            currentDraft = null;
         }
     }
 
     // A wrapped line may begin with the number of an article that is only mentioned. The next number in sequence, followed by a space, always starts an
     // article.
-    private bool Begins(Match mark, string rest, bool midSentence, bool afterNote)
+    private bool IsArticleStart(Match mark, string rest, bool midSentence, bool afterNote)
     {
-        var number = NumberOf(mark.Groups["number"].Value);
+        var number = ParseNumber(mark.Groups["number"].Value);
         if (number == 0)
             return false;
-        var next = number == (drafts.Count == 0 ? 0 : drafts[^1].Number) + (mark.Groups["inserted"].Success ? 0 : 1);
-        return mark.Groups["blank"].Success && rest.Length > 0 ? next || !midSentence : (!midSentence || (next && afterNote)) && !Mention.IsMatch(rest);
+        var isNextNumber = number == (drafts.Count == 0 ? 0 : drafts[^1].Number) + (mark.Groups["inserted"].Success ? 0 : 1);
+        return mark.Groups["blank"].Success && rest.Length > 0 ? isNextNumber || !midSentence : (!midSentence || (isNextNumber && afterNote)) && !MentionSuffix.IsMatch(rest);
     }
 
     // If the numbering restarts at 1, the file contains several texts, such as a decision to amend before the law, or a table of contents that lists articles.
     // The longest text is chosen.
-    private List<Draft> MainRun(List<string> remarks)
+    private List<Draft> SelectMainText(List<string> remarks)
     {
         var runs = new List<List<Draft>>();
         foreach (var draft in drafts)
@@ -171,26 +171,26 @@ internal sealed partial class ArticleSplitter
     }
 
     // Text after the last full stop of the law is a signature or the footer of a web page.
-    private void CutTail(Draft last)
+    private void RemoveTrailingLines(Draft last)
     {
-        var end = last.Lines.FindLastIndex(line => Finished.IsMatch(line.Text) || StatuteParagraph.ItemMark.IsMatch(line.Text));
+        var end = last.Lines.FindLastIndex(line => SentenceEnd.IsMatch(line.Text) || StatuteParagraph.ItemMark.IsMatch(line.Text));
         // The article that puts the law in force has no items, so a line that ends in a colon does not belong to it.
         if (last.Lines is [var first, ..] && first.Text.Contains("施行", StringComparison.Ordinal))
             end = last.Lines.FindLastIndex(line => line.Text.EndsWith('。'));
         if (end < 0)
             return;
-        leftOut.InsertRange(0, last.Lines.Skip(end + 1).Select(line => line.Text));
+        skippedLines.InsertRange(0, last.Lines.Skip(end + 1).Select(line => line.Text));
         last.Lines.RemoveRange(end + 1, last.Lines.Count - end - 1);
     }
 
-    private static List<string> Paragraphs(Draft draft, Layout layout, List<string> doubtful)
+    private static List<string> BuildParagraphs(Draft draft, Layout layout, List<string> doubtfulLabels)
     {
         var paragraphs = new List<List<string>>();
         foreach (var (at, line) in draft.Lines.Index())
         {
-            var (goesOn, sure) = at == 0 ? (false, true) : layout.GoesOn(draft.Lines[at - 1], line);
+            var (goesOn, sure) = at == 0 ? (false, true) : layout.DetectContinuation(draft.Lines[at - 1], line);
             if (!sure)
-                doubtful.Add(draft.Label);
+                doubtfulLabels.Add(draft.Label);
             if (goesOn)
                 paragraphs[^1].Add(line.Text);
             else
@@ -200,9 +200,9 @@ internal sealed partial class ArticleSplitter
     }
 
     private static bool SkipsAnItem(StatuteArticle article) =>
-        StatuteParagraph.Of(article).Any(each => each.Items.Where((item, at) => NumberOf(StatuteParagraph.ItemMark.Match(item).Value[1..^1]) != at + 1).Any());
+        StatuteParagraph.SplitArticle(article).Any(each => each.Items.Where((item, at) => ParseNumber(StatuteParagraph.ItemMark.Match(item).Value[1..^1]) != at + 1).Any());
 
-    private static string Tight(string text) => text.Replace(" ", "", StringComparison.Ordinal);
+    private static string RemoveSpaces(string text) => text.Replace(" ", "", StringComparison.Ordinal);
 
     /// <param name="Lead">The number of characters before the text on the line, taken up by the article number.</param>
     private sealed record Line(string Text, bool Indented, bool AfterBlank, int Lead = 0);
@@ -215,29 +215,29 @@ internal sealed partial class ArticleSplitter
     /// <param name="Spaces">Paragraphs follow an empty line, and wrapped lines do not.</param>
     private sealed record Layout(int? Width, bool Indents, bool Spaces)
     {
-        public static Layout Of(List<Draft> drafts)
+        public static Layout Detect(List<Draft> drafts)
         {
-            var broken = drafts
+            var wrappedLines = drafts
                 .SelectMany(draft => draft.Lines.Zip(draft.Lines.Skip(1)))
-                .Where(pair => !Finished.IsMatch(pair.First.Text) && !IsItem(pair.First, pair.Second))
+                .Where(pair => !SentenceEnd.IsMatch(pair.First.Text) && !IsItem(pair.First, pair.Second))
                 .ToList();
-            if (broken.Count == 0 || broken.Count * 10 < drafts.Sum(draft => draft.Lines.Count))
+            if (wrappedLines.Count == 0 || wrappedLines.Count * 10 < drafts.Sum(draft => draft.Lines.Count))
                 return new(null, false, false);
             return new(
-                broken.Select(pair => pair.First.Lead + pair.First.Text.Length).Order().ElementAt(broken.Count / 2),
-                SetsOff(line => line.Indented),
-                drafts.Count > 1 && SetsOff(line => line.AfterBlank) && drafts.Exists(draft => draft.Lines.Skip(1).Any(line => line.AfterBlank))
+                wrappedLines.Select(pair => pair.First.Lead + pair.First.Text.Length).Order().ElementAt(wrappedLines.Count / 2),
+                IsParagraphMarker(line => line.Indented),
+                drafts.Count > 1 && IsParagraphMarker(line => line.AfterBlank) && drafts.Exists(draft => draft.Lines.Skip(1).Any(line => line.AfterBlank))
             );
 
-            bool SetsOff(Func<Line, bool> has) =>
-                drafts.Count(draft => has(draft.First)) * 10 >= drafts.Count * 9 && broken.Count(pair => has(pair.Second)) * 10 <= broken.Count;
+            bool IsParagraphMarker(Func<Line, bool> has) =>
+                drafts.Count(draft => has(draft.First)) * 10 >= drafts.Count * 9 && wrappedLines.Count(pair => has(pair.Second)) * 10 <= wrappedLines.Count;
         }
 
-        public (bool GoesOn, bool Sure) GoesOn(Line last, Line line)
+        public (bool GoesOn, bool Sure) DetectContinuation(Line last, Line line)
         {
             if (IsItem(last, line))
                 return (false, true);
-            if (!Finished.IsMatch(last.Text))
+            if (!SentenceEnd.IsMatch(last.Text))
                 return (true, Width is not null);
             if (Width is null)
                 return (false, true);
@@ -250,7 +250,7 @@ internal sealed partial class ArticleSplitter
         // Whether the line starts an item. Neither the （二） of 第（二）项 nor the 1.5 of an amount does.
         private static bool IsItem(Line last, Line line) =>
             StatuteParagraph.ItemMark.Match(line.Text) is { Success: true } mark
-                ? Finished.IsMatch(last.Text) || (last.Text[^1] is not ('第' or '、' or '至' or '和') && line.Text[mark.Length..] is not ['项' or '、', ..])
-                : StatuteParagraph.LineMark.IsMatch(line.Text) && Finished.IsMatch(last.Text);
+                ? SentenceEnd.IsMatch(last.Text) || (last.Text[^1] is not ('第' or '、' or '至' or '和') && line.Text[mark.Length..] is not ['项' or '、', ..])
+                : StatuteParagraph.LineMark.IsMatch(line.Text) && SentenceEnd.IsMatch(last.Text);
     }
 }

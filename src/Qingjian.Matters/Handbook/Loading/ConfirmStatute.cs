@@ -6,11 +6,11 @@ internal sealed class ConfirmStatute(MattersDb db, IInstallationArea area) : Sta
 {
     public override async Task<Refusal?> Guard(StatuteText entity, UnitOfWork work)
     {
-        if (!StatuteText.Confirming.Any(permission => work.Caller.May(permission)))
+        if (!StatuteText.ConfirmPermissions.Any(permission => work.Caller.May(permission)))
             return Refusal.OfCaller("no-duty", "法规文本由法制审核人员或者局领导核对后启用。");
-        if (await base.Guard(entity, work) is { } beyond)
-            return beyond;
-        if (entity.Faults() is [var fault, ..])
+        if (await base.Guard(entity, work) is { } refusal)
+            return refusal;
+        if (entity.ListFaults() is [var fault, ..])
             return Refusal.Of("statute-incomplete", fault);
         return work.Caller.Is(entity.EnteredBy)
             ? Refusal.Of("statute-own", "导入或者最后修改文本的人不能自己启用，请另一名法制审核人员或者局领导核对后启用。")
@@ -20,15 +20,15 @@ internal sealed class ConfirmStatute(MattersDb db, IInstallationArea area) : Sta
     public override async Task<Refusal?> Execute(StatuteText entity, EmptyRequest request, UnitOfWork work)
     {
         var (corrects, name, day, whole) = (entity.CorrectsId, entity.Name, entity.FirstDay, entity.Whole);
-        var before = await db.Set<StatuteText>()
+        var replacedTexts = await db.Set<StatuteText>()
             .Where(each => each.State == StatuteTextState.InUse && (each.Id == corrects || (whole && each.Name == name && each.FirstDay == day)))
             .ToListAsync(work.Cancellation);
-        foreach (var old in before)
+        foreach (var old in replacedTexts)
             if (await work.RunAction<StatuteText, StateChange<StatuteText, EmptyRequest>, EmptyRequest>(old, new(old.Version)) is { } why)
                 return why;
         (entity.ConfirmedByName, entity.ConfirmedAt) = (work.Caller.Name, work.Now);
-        var words = JsonSerializer.SerializeToUtf8Bytes(entity.Articles, StoredJson.Options);
-        work.AddHistory($"核对无误，启用，共{entity.ArticleCount}条").AttachDigest(Convert.ToHexStringLower(SHA256.HashData(words)));
+        var articlesJson = JsonSerializer.SerializeToUtf8Bytes(entity.Articles, StoredJson.Options);
+        work.AddHistory($"核对无误，启用，共{entity.ArticleCount}条").AttachDigest(Convert.ToHexStringLower(SHA256.HashData(articlesJson)));
         return null;
     }
 }

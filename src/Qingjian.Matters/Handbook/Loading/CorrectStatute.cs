@@ -27,7 +27,7 @@ internal sealed class CorrectStatute(MattersDb db, IInstallationArea area) : Sta
             FileId = entity.FileId,
             FileName = entity.FileName,
             CorrectsId = entity.Id,
-        }.Enter(entity.Articles, work.Caller, work.Now);
+        }.SetArticles(entity.Articles, work.Caller, work.Now);
         work.AddHistory("起草更正稿").LinkTo($"/statute-texts/{copy.Id}").Create(copy, "copy", "起草更正稿");
         return Task.FromResult<Refusal?>(null);
     }

@@ -15,23 +15,23 @@ internal sealed class DescribeStatute(Statutes statutes, IInstallationArea area)
     ) : IRequest;
 
     /// <summary>Refuses first and last days that no law can have.</summary>
-    public static Refusal? Unfit(DateOnly? first, DateOnly? last) =>
+    public static Refusal? ValidateDays(DateOnly? first, DateOnly? last) =>
         first?.Year is < 1949 or > 2200 ? Refusal.OfField("statute-days", "firstDay", "施行日期的年份不对，请改正。")
         : last < first || last?.Year > 2200 ? Refusal.OfField("statute-days", "lastDay", "最后有效日不能早于施行日期，年份也要正确，请改正。")
         : null;
 
     public override Task<Refusal?> Execute(StatuteText entity, Request request, UnitOfWork work)
     {
-        if (Unfit(request.FirstDay, request.LastDay) is { } why)
+        if (ValidateDays(request.FirstDay, request.LastDay) is { } why)
             return Task.FromResult<Refusal?>(why);
-        var title = StatuteNames.Unbracketed(request.Title);
+        var title = StatuteNames.StripBrackets(request.Title);
         // If the name was derived from the old title, it is derived again from the new title.
-        var named = UserInput.Text(request.Name) is { Length: > 0 } typed && (typed != entity.Name || typed != statutes.NameOf(entity.Title)) ? typed : title;
-        if (statutes.NameOf(named) is not { Length: > 0 } name || title.Length == 0)
+        var nameOrTitle = UserInput.Text(request.Name) is { Length: > 0 } typed && (typed != entity.Name || typed != statutes.NameOf(entity.Title)) ? typed : title;
+        if (statutes.NameOf(nameOrTitle) is not { Length: > 0 } name || title.Length == 0)
             return Task.FromResult<Refusal?>(Refusal.OfField("statute-name", "title", "请填写法规的全称。"));
         (entity.Title, entity.Name, entity.FirstDay, entity.LastDay, entity.Whole) = (title, name, request.FirstDay, request.LastDay, request.Whole);
         (entity.Issuer, entity.Document) = (UserInput.Text(request.Issuer), UserInput.Text(request.Document));
-        entity.Enter(entity.Articles, work.Caller, work.Now);
+        entity.SetArticles(entity.Articles, work.Caller, work.Now);
         var until = request.LastDay is { } last ? $"，有效至{BeijingTime.InChinese(last)}" : "";
         work.AddHistory($"修改登记内容：{name}{(request.Whole ? "全文" : "节选")}，自{BeijingTime.InChinese(request.FirstDay)}起施行{until}");
         return Task.FromResult<Refusal?>(null);

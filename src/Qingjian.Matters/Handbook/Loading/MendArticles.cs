@@ -5,40 +5,40 @@ internal sealed class MendArticles(IInstallationArea area) : StatuteAct<MendArti
 {
     internal sealed record Request(
         long Version,
-        [FormField("正确的条文", Optional = true, MaxLength = BringStatute.LongestPaste, Hint = "每条以“第×条”开头，每款、每项各占一行。替换条号相同的条文，没有的补入")]
+        [FormField("正确的条文", Optional = true, MaxLength = ImportStatute.MaxPasteLength, Hint = "每条以“第×条”开头，每款、每项各占一行。替换条号相同的条文，没有的补入")]
             string? Text = null,
         [FormField("要删去的条", Optional = true, Example = "例如：第5条、第九条之一")] string? Remove = null
     ) : IRequest;
 
-    public override Task<Refusal?> Execute(StatuteText entity, Request request, UnitOfWork work) => Task.FromResult(Mend(entity, request, work));
+    public override Task<Refusal?> Execute(StatuteText entity, Request request, UnitOfWork work) => Task.FromResult(ReplaceArticles(entity, request, work));
 
-    private static Refusal? Mend(StatuteText entity, Request request, UnitOfWork work)
+    private static Refusal? ReplaceArticles(StatuteText entity, Request request, UnitOfWork work)
     {
-        var read = ArticleSplitter.Split((request.Text ?? "").ReplaceLineEndings("\n").Split('\n'));
-        var removed = new List<string>();
+        var parsed = ArticleSplitter.Split((request.Text ?? "").ReplaceLineEndings("\n").Split('\n'));
+        var removedLabels = new List<string>();
         foreach (var typed in (request.Remove ?? "").Split(['、', '，', ',', '；', ';', ' '], StringSplitOptions.RemoveEmptyEntries))
-            if (ArticleSplitter.LabelOf(typed) is { } label && entity.Articles.Any(each => each.Label == label))
-                removed.Add(label);
+            if (ArticleSplitter.ParseLabel(typed) is { } label && entity.Articles.Any(each => each.Label == label))
+                removedLabels.Add(label);
             else
                 return Refusal.OfField("statute-article", "remove", $"文本里没有“{typed}”。请写成“第5条”的样子，几条之间用顿号隔开。");
-        if (read.Articles.Count == 0 && (removed.Count == 0 || !string.IsNullOrWhiteSpace(request.Text)))
-            return Refusal.OfField("statute-no-articles", "text", BringStatute.NonePasted);
-        List<string> pasted = [.. read.Articles.Select(each => each.Label)];
+        if (parsed.Articles.Count == 0 && (removedLabels.Count == 0 || !string.IsNullOrWhiteSpace(request.Text)))
+            return Refusal.OfField("statute-no-articles", "text", ImportStatute.NoArticlesMessage);
+        List<string> pastedLabels = [.. parsed.Articles.Select(each => each.Label)];
         List<StatuteArticle> articles =
         [
             .. entity
-                .Articles.Where(each => !removed.Contains(each.Label) && !pasted.Contains(each.Label))
-                .Concat(read.Articles.Select(each => each.Heading.Length > 0 ? each : each with { Heading = HeadingAt(each.Number) }))
+                .Articles.Where(each => !removedLabels.Contains(each.Label) && !pastedLabels.Contains(each.Label))
+                .Concat(parsed.Articles.Select(each => each.Heading.Length > 0 ? each : each with { Heading = FindHeading(each.Number) }))
                 .OrderBy(each => each.Number)
-                .ThenBy(each => each.Inserted()),
+                .ThenBy(each => each.InsertionIndex()),
         ];
         if (articles.Count == 0)
             return Refusal.OfField("statute-article", "remove", "不能删去全部条文。这个文本不要了，请撤回。");
-        entity.Enter(articles, work.Caller, work.Now).Remarks = [.. entity.Remarks, .. read.Remarks];
-        string[] done = [pasted.Count > 0 ? $"改正{StatuteText.Some(pasted)}" : "", removed.Count > 0 ? $"删去{StatuteText.Some(removed)}" : ""];
-        work.AddHistory(string.Join('，', done.Where(each => each.Length > 0)));
+        entity.SetArticles(articles, work.Caller, work.Now).Remarks = [.. entity.Remarks, .. parsed.Remarks];
+        string[] historyParts = [pastedLabels.Count > 0 ? $"改正{StatuteText.FormatFirstFew(pastedLabels)}" : "", removedLabels.Count > 0 ? $"删去{StatuteText.FormatFirstFew(removedLabels)}" : ""];
+        work.AddHistory(string.Join('，', historyParts.Where(each => each.Length > 0)));
         return null;
 
-        string HeadingAt(int? number) => entity.Articles.LastOrDefault(each => each.Number == number || (entity.Whole && each.Number < number))?.Heading ?? "";
+        string FindHeading(int? number) => entity.Articles.LastOrDefault(each => each.Number == number || (entity.Whole && each.Number < number))?.Heading ?? "";
     }
 }

@@ -56,7 +56,7 @@ internal static class ShowStatuteTexts
         ["confirmedByName"] = new("核对人", 14) { EmptyText = "未核对" },
     };
 
-    public static Row RowOf(StatuteText text) =>
+    public static Row ToRow(StatuteText text) =>
         new(
             text.Id,
             text.Title,
@@ -76,44 +76,44 @@ internal static class ShowStatuteTexts
             text.Version
         );
 
-    public static async Task<Outcome<Preview>> Read(string id, MattersDb db, Statutes statutes, Rulebook book, CancellationToken ct)
+    public static async Task<Outcome<Preview>> ShowPreview(string id, MattersDb db, Statutes statutes, Rulebook book, CancellationToken ct)
     {
         var texts = db.Set<StatuteText>().AsNoTracking();
         if (await texts.FirstOrDefaultAsync(each => each.Id == id, ct) is not { } text)
             return Refusal.NotFound;
         if (text.State != StatuteTextState.Drafted)
         {
-            var waiting = texts.Where(each => each.CorrectsId == id && each.State == StatuteTextState.Drafted).OrderBy(each => each.Id);
-            return new Preview(text.Articles, [], text.Remarks, null, [], 0, [], await waiting.Select(each => each.Id).FirstOrDefaultAsync(ct));
+            var draftCorrections = texts.Where(each => each.CorrectsId == id && each.State == StatuteTextState.Drafted).OrderBy(each => each.Id);
+            return new Preview(text.Articles, [], text.Remarks, null, [], 0, [], await draftCorrections.Select(each => each.Id).FirstOrDefaultAsync(ct));
         }
         var versions = statutes.Versions(text.Name).ToList();
         var old = versions.FindLast(each => each.InForceFrom <= text.FirstDay) ?? versions.LastOrDefault();
-        var (was, now) = ((old?.Articles ?? []).ToLookup(each => each.Label), text.Articles.ToLookup(each => each.Label));
+        var (oldArticles, newArticles) = ((old?.Articles ?? []).ToLookup(each => each.Label), text.Articles.ToLookup(each => each.Label));
         List<Change> changes =
         [
             .. from article in old?.Articles ?? []
-            let words = now[article.Label].FirstOrDefault()?.Paragraphs
-            where words is null ? text.Whole : !words.Select(Bare).SequenceEqual(article.Paragraphs.Select(Bare))
+            let words = newArticles[article.Label].FirstOrDefault()?.Paragraphs
+            where words is null ? text.Whole : !words.Select(NormaliseLine).SequenceEqual(article.Paragraphs.Select(NormaliseLine))
             select new Change(article.Label, article.Paragraphs, words ?? []),
         ];
         var causes = book.Causes(db.Today);
         var check = text is { FirstDay: { } day, Articles.Count: > 0 }
-            ? CatalogueCheck.Of(new(statutes.All.Append(text.AsStatute(day))), causes, db.Today, text.Name)
+            ? CatalogueCheck.CheckCatalogue(new(statutes.All.Append(text.AsStatute(day))), causes, db.Today, text.Name)
             : null;
         return new Preview(
                 text.Articles,
-                text.Faults(),
-                [.. Consequences(text, versions, check), .. text.Remarks],
+                text.ListFaults(),
+                [.. ListWarnings(text, versions, check), .. text.Remarks],
                 old?.InForceFrom,
                 changes,
-                now.Count(each => !was.Contains(each.Key)),
+                newArticles.Count(each => !oldArticles.Contains(each.Key)),
                 check?.Differences ?? [],
                 null
             );
     }
 
     // A wrong name or day causes no visible error, because the text is just never quoted. These warnings point it out.
-    private static IEnumerable<string> Consequences(StatuteText text, List<Statute> versions, CatalogueCheck? check)
+    private static IEnumerable<string> ListWarnings(StatuteText text, List<Statute> versions, CatalogueCheck? check)
     {
         if (check is { Agreeing: 0, Unchecked: 0, Differences.Count: 0 } && versions.Count == 0)
             yield return $"案由库里没有引用“{text.Name}”的案由。程序性的法规本来如此；其他的请核对简称是否与案由库一致。";
@@ -124,5 +124,5 @@ internal static class ShowStatuteTexts
                 + (text.Whole ? "" : $"此后只有这{text.ArticleCount}条可以引用原文；只是补录或者改正条文的，请把施行日期改成与原版本相同。");
     }
 
-    private static string Bare(string line) => StatuteNames.Narrow(line).Replace(" ", "", StringComparison.Ordinal);
+    private static string NormaliseLine(string line) => StatuteNames.ToHalfWidth(line).Replace(" ", "", StringComparison.Ordinal);
 }

@@ -19,7 +19,7 @@ internal enum StatuteTextState
 internal sealed class StatuteText : IStateful<StatuteTextState>, IInstallationWide
 {
     /// <summary>The permissions that allow confirming a text. Many bureaus have a single lawyer, so a head may confirm too.</summary>
-    public static readonly Permission[] Confirming = [Permission.ConfirmRules, Permission.DecideCases];
+    public static readonly Permission[] ConfirmPermissions = [Permission.ConfirmRules, Permission.DecideCases];
 
     public required string Id { get; init; }
 
@@ -68,30 +68,30 @@ internal sealed class StatuteText : IStateful<StatuteTextState>, IInstallationWi
             State.InChinese(),
             $"/statute-texts/{Id}",
             State != StatuteTextState.Drafted ? []
-                : Faults().Count > 0 ? [new InboxEntry("补全", EnteredAt) { Permission = Permission.ConfirmRules, People = [EnteredBy] }]
-                : [.. Confirming.Select(permission => new InboxEntry("核对并启用", EnteredAt) { Permission = permission, Except = [EnteredBy] })]
+                : ListFaults().Count > 0 ? [new InboxEntry("补全", EnteredAt) { Permission = Permission.ConfirmRules, People = [EnteredBy] }]
+                : [.. ConfirmPermissions.Select(permission => new InboxEntry("核对并启用", EnteredAt) { Permission = permission, Except = [EnteredBy] })]
         );
 
     /// <summary>Sets the articles and records who last edited the text.</summary>
-    public StatuteText Enter(IReadOnlyList<StatuteArticle> articles, Caller by, DateTimeOffset at)
+    public StatuteText SetArticles(IReadOnlyList<StatuteArticle> articles, Caller by, DateTimeOffset at)
     {
         (Articles, ArticleCount, EnteredBy, EnteredByName, EnteredAt) = (articles, articles.Count, by.PersonId, by.Name, at);
         return this;
     }
 
     /// <summary>Lists the faults to fix before the text can be confirmed.</summary>
-    public List<string> Faults()
+    public List<string> ListFaults()
     {
         var faults = new List<string>();
         if (FirstDay is null)
             faults.Add("还没有施行日期。请在“修改登记内容”里填写这个文本开始施行的日期；修改过的法规，填最后一次修改的施行日期。");
-        if (Articles.GroupBy(each => each.Label).Where(same => same.Count() > 1).Select(same => same.Key).ToList() is [_, ..] doubles)
-            faults.Add($"{Some(doubles)}出现了不止一次。请在“改正条文”里粘贴正确的条文。");
+        if (Articles.GroupBy(each => each.Label).Where(same => same.Count() > 1).Select(same => same.Key).ToList() is [_, ..] duplicateLabels)
+            faults.Add($"{FormatFirstFew(duplicateLabels)}出现了不止一次。请在“改正条文”里粘贴正确的条文。");
         if (Articles.Where(each => each.Paragraphs.Count == 0).Select(each => each.Label).ToList() is [_, ..] empty)
-            faults.Add($"{Some(empty)}没有内容。请在“改正条文”里粘贴或者删去。");
-        var numbers = Articles.Where(each => each.Inserted() == 0).Select(each => each.Number ?? 0).ToList();
+            faults.Add($"{FormatFirstFew(empty)}没有内容。请在“改正条文”里粘贴或者删去。");
+        var numbers = Articles.Where(each => each.InsertionIndex() == 0).Select(each => each.Number ?? 0).ToList();
         if (Whole && Enumerable.Range(1, numbers.DefaultIfEmpty().Max()).Except(numbers).Select(number => $"第{number}条").ToList() is [_, ..] gaps)
-            faults.Add($"缺少{Some(gaps)}。请在“改正条文”里补上；本来就只是节选的，请在“修改登记内容”里改为不是全文。");
+            faults.Add($"缺少{FormatFirstFew(gaps)}。请在“改正条文”里补上；本来就只是节选的，请在“修改登记内容”里改为不是全文。");
         return faults;
     }
 
@@ -113,5 +113,5 @@ internal sealed class StatuteText : IStateful<StatuteTextState>, IInstallationWi
         );
 
     /// <summary>Joins the first few of many places, for use in a sentence.</summary>
-    public static string Some(IReadOnlyList<string> places) => string.Join('、', places.Take(8)) + (places.Count > 8 ? $"等{places.Count}处" : "");
+    public static string FormatFirstFew(IReadOnlyList<string> places) => string.Join('、', places.Take(8)) + (places.Count > 8 ? $"等{places.Count}处" : "");
 }

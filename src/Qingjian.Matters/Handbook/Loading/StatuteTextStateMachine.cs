@@ -14,16 +14,16 @@ internal static class StatuteTextStateMachine
         .SystemAction<StateChange<StatuteText, EmptyRequest>, EmptyRequest>("replace", "由新的文本替换", From(InUse).To(Replaced));
 
     /// <summary>A text applies to the whole installation, so only posts whose jurisdiction covers the whole installation may import or change a text.</summary>
-    public static async Task<Refusal?> NotForStatutes(this IInstallationArea area, CancellationToken ct) =>
-        await area.NotCovered("法规文本启用后", "法制审核导入，再由这一级的另一名法制审核或者局领导核对", ct) is { } beyond
-            ? Refusal.OfCaller("statute-beyond-area", beyond.Message)
+    public static async Task<Refusal?> CheckMayEditStatutes(this IInstallationArea area, CancellationToken ct) =>
+        await area.CheckCovered("法规文本启用后", "法制审核导入，再由这一级的另一名法制审核或者局领导核对", ct) is { } refusal
+            ? Refusal.OfCaller("statute-beyond-area", refusal.Message)
             : null;
 }
 
 /// <summary>An action on a statute text, by a user whose jurisdiction is wide enough.</summary>
 internal abstract class StatuteAct<TRequest>(IInstallationArea area) : EntityAction<StatuteText, TRequest>
 {
-    public override Task<Refusal?> Guard(StatuteText entity, UnitOfWork work) => area.NotForStatutes(work.Cancellation);
+    public override Task<Refusal?> Guard(StatuteText entity, UnitOfWork work) => area.CheckMayEditStatutes(work.Cancellation);
 }
 
 /// <summary>撤回: from now on nothing is quoted from it. Papers that were issued stay as they are.</summary>

@@ -11,7 +11,7 @@ internal sealed class WordText
 {
     private const long MaxUnpacked = 40L << 20;
     private const int MaxDepth = 100;
-    private const int MaxInOne = 200_000;
+    private const int MaxNodesPerElement = 200_000;
 
     private readonly Dictionary<string, XElement> styles = [];
     private readonly Dictionary<string, XElement> lists = [];
@@ -21,64 +21,64 @@ internal sealed class WordText
 
     /// <summary>Reads the text of the document; null if it is too large.</summary>
     /// <exception cref="InvalidDataException">The file is not a Word document.</exception>
-    public static string? Read(byte[] bytes) => Read(bytes, wrapped: false);
+    public static string? Read(byte[] bytes) => Read(bytes, isEmbedded: false);
 
-    private static string? Read(byte[] bytes, bool wrapped)
+    private static string? Read(byte[] bytes, bool isEmbedded)
     {
         using var package = new ZipArchive(new MemoryStream(bytes));
-        var (body, numbering, styling) = (Part("document"), Part("numbering"), Part("styles"));
+        var (body, numbering, styling) = (FindPart("document"), FindPart("numbering"), FindPart("styles"));
         if (body is null)
             throw new InvalidDataException("The package holds no document.");
         if (body.Length > MaxUnpacked || numbering?.Length > MaxUnpacked / 10 || styling?.Length > MaxUnpacked / 10)
             return null;
         var word = new WordText();
-        foreach (var style in Elements(styling, "style"))
-            word.styles[Value(style, "styleId") ?? ""] = style;
-        foreach (var pattern in Elements(numbering, "abstractNum"))
-            word.patterns[Value(pattern, "abstractNumId") ?? ""] = pattern;
-        foreach (var list in Elements(numbering, "num"))
-            word.lists[Value(list, "numId") ?? ""] = list;
+        foreach (var style in StreamElements(styling, "style"))
+            word.styles[AttributeValue(style, "styleId") ?? ""] = style;
+        foreach (var pattern in StreamElements(numbering, "abstractNum"))
+            word.patterns[AttributeValue(pattern, "abstractNumId") ?? ""] = pattern;
+        foreach (var list in StreamElements(numbering, "num"))
+            word.lists[AttributeValue(list, "numId") ?? ""] = list;
         var text = new StringBuilder();
-        var (targets, left) = (new Dictionary<string, string>(), MaxUnpacked);
-        if (!wrapped && Entry("word/_rels/document.xml.rels") is { Length: < MaxUnpacked / 10 } relations)
-            foreach (var relation in Elements(relations, "Relationship"))
-                targets[Value(relation, "Id") ?? ""] = Value(relation, "Target") ?? "";
-        foreach (var block in Elements(body, "p", "altChunk"))
+        var (targets, bytesLeft) = (new Dictionary<string, string>(), MaxUnpacked);
+        if (!isEmbedded && FindEntry("word/_rels/document.xml.rels") is { Length: < MaxUnpacked / 10 } relations)
+            foreach (var relation in StreamElements(relations, "Relationship"))
+                targets[AttributeValue(relation, "Id") ?? ""] = AttributeValue(relation, "Target") ?? "";
+        foreach (var block in StreamElements(body, "p", "altChunk"))
         {
             if (block.Name.LocalName == "p")
-                Write(block, text.Append(word.NumberBefore(block)));
-            else if (targets.TryGetValue(Value(block, "id") ?? "", out var target))
+                AppendText(block, text.Append(word.NextListLabel(block)));
+            else if (targets.TryGetValue(AttributeValue(block, "id") ?? "", out var target))
             {
-                var chunk = Entry(target is ['/', .. var rooted] ? rooted : $"word/{target}") ?? throw new InvalidDataException("A wrapped part is missing.");
+                var chunk = FindEntry(target is ['/', .. var rooted] ? rooted : $"word/{target}") ?? throw new InvalidDataException("A wrapped part is missing.");
                 // An empty part counts against the limit too; otherwise a file could refer to it endlessly.
-                if ((left -= Math.Max(chunk.Length, MaxUnpacked / 200)) < 0 || Wrapped(chunk) is not { } page)
+                if ((bytesLeft -= Math.Max(chunk.Length, MaxUnpacked / 200)) < 0 || ReadEmbeddedPart(chunk) is not { } page)
                     return null;
                 text.Append(page);
             }
-            if (text.Append('\n').Length > StatuteFile.Longest)
+            if (text.Append('\n').Length > StatuteFile.MaxCharacters)
                 return null;
         }
         return text.ToString();
 
-        ZipArchiveEntry? Part(string name) => Entry($"word/{name}.xml");
+        ZipArchiveEntry? FindPart(string name) => FindEntry($"word/{name}.xml");
 
-        ZipArchiveEntry? Entry(string path) =>
+        ZipArchiveEntry? FindEntry(string path) =>
             package.Entries.FirstOrDefault(each => each.FullName.Replace('\\', '/').Equals(path, StringComparison.OrdinalIgnoreCase));
     }
 
-    private static string? Wrapped(ZipArchiveEntry chunk)
+    private static string? ReadEmbeddedPart(ZipArchiveEntry chunk)
     {
         var bytes = new byte[chunk.Length];
         using var content = chunk.Open();
         content.ReadExactly(bytes);
-        return bytes.AsSpan().StartsWith("PK"u8) ? Read(bytes, wrapped: true)
+        return bytes.AsSpan().StartsWith("PK"u8) ? Read(bytes, isEmbedded: true)
             : bytes.AsSpan().StartsWith("{\\rtf"u8) ? ""
-            : StatuteFile.WithoutTags(EncodedText.Read(WrappedPage.Unwrapped(bytes)) ?? "");
+            : StatuteFile.StripTags(EncodedText.Read(WrappedPage.ExtractPage(bytes)) ?? "");
     }
 
     // Reads one element at a time, because the tree of a long law would be many times its size. Elements that are too deep or too large are rejected before a
     // tree is built.
-    private static IEnumerable<XElement> Elements(ZipArchiveEntry? part, params string[] names)
+    private static IEnumerable<XElement> StreamElements(ZipArchiveEntry? part, params string[] names)
     {
         if (part is null)
             yield break;
@@ -88,12 +88,12 @@ internal sealed class WordText
             CloseInput = true,
             MaxCharactersInDocument = MaxUnpacked,
         };
-        using (var look = XmlReader.Create(part.Open(), settings))
-            for (var (within, depth) = (0, int.MaxValue); look.Read(); )
+        using (var scanner = XmlReader.Create(part.Open(), settings))
+            for (var (nodeCount, depth) = (0, int.MaxValue); scanner.Read(); )
             {
-                if (look.Depth <= depth)
-                    (within, depth) = (0, names.Contains(look.LocalName) ? look.Depth : int.MaxValue);
-                if (look.Depth > MaxDepth || ++within > MaxInOne)
+                if (scanner.Depth <= depth)
+                    (nodeCount, depth) = (0, names.Contains(scanner.LocalName) ? scanner.Depth : int.MaxValue);
+                if (scanner.Depth > MaxDepth || ++nodeCount > MaxNodesPerElement)
                     throw new XmlException("Deeper or larger than Word writes.");
             }
         using var xml = XmlReader.Create(part.Open(), settings);
@@ -104,7 +104,7 @@ internal sealed class WordText
                 xml.Read();
     }
 
-    private static void Write(XElement parent, StringBuilder text)
+    private static void AppendText(XElement parent, StringBuilder text)
     {
         foreach (var element in parent.Elements())
             switch (element.Name.LocalName)
@@ -122,44 +122,44 @@ internal sealed class WordText
                     text.Append('-');
                     break;
                 case not ("pPr" or "rPr" or "del" or "moveFrom" or "drawing" or "pict" or "AlternateContent" or "rt"):
-                    Write(element, text);
+                    AppendText(element, text);
                     break;
             }
     }
 
-    private string NumberBefore(XElement paragraph)
+    private string NextListLabel(XElement paragraph)
     {
-        var own = Child(paragraph, "pPr");
-        var (listId, depth) = (Value(Child(Child(own, "numPr"), "numId")), Value(Child(Child(own, "numPr"), "ilvl")));
-        var styleId = Value(Child(own, "pStyle"));
+        var properties = Child(paragraph, "pPr");
+        var (listId, depth) = (AttributeValue(Child(Child(properties, "numPr"), "numId")), AttributeValue(Child(Child(properties, "numPr"), "ilvl")));
+        var styleId = AttributeValue(Child(properties, "pStyle"));
         for (var step = 0; step < 10 && styleId is not null && styles.TryGetValue(styleId, out var style); step++)
         {
-            var given = Child(Child(style, "pPr"), "numPr");
-            (listId, depth, styleId) = (listId ?? Value(Child(given, "numId")), depth ?? Value(Child(given, "ilvl")), Value(Child(style, "basedOn")));
+            var styleNumbering = Child(Child(style, "pPr"), "numPr");
+            (listId, depth, styleId) = (listId ?? AttributeValue(Child(styleNumbering, "numId")), depth ?? AttributeValue(Child(styleNumbering, "ilvl")), AttributeValue(Child(style, "basedOn")));
         }
-        var level = Whole(depth) ?? 0;
-        if (listId is null || level > 8 || !lists.TryGetValue(listId, out var list) || Value(Child(list, "abstractNumId")) is not { } patternId)
+        var level = ParseInteger(depth) ?? 0;
+        if (listId is null || level > 8 || !lists.TryGetValue(listId, out var list) || AttributeValue(Child(list, "abstractNumId")) is not { } patternId)
             return "";
         // Lists with the same pattern share one counter, unless a list says that it restarts.
         if (!counts.TryGetValue(patternId, out var count))
             counts[patternId] = count = new int?[9];
-        var again = Whole(Value(Child(At(list, "lvlOverride", level), "startOverride")));
-        count[level] = again is not null && restarted.Add((listId, level)) ? again : count[level] + 1 ?? Start(level);
+        var again = ParseInteger(AttributeValue(Child(FindLevelChild(list, "lvlOverride", level), "startOverride")));
+        count[level] = again is not null && restarted.Add((listId, level)) ? again : count[level] + 1 ?? GetStartValue(level);
         for (var deeper = level + 1; deeper < count.Length; deeper++)
-            if (level < (Whole(Value(Child(Level(deeper), "lvlRestart"))) ?? deeper))
+            if (level < (ParseInteger(AttributeValue(Child(FindLevel(deeper), "lvlRestart"))) ?? deeper))
                 count[deeper] = null;
-        if (Value(Child(Level(level), "numFmt")) == "bullet" || Value(Child(Level(level), "lvlText")) is not { Length: <= 40 } label)
+        if (AttributeValue(Child(FindLevel(level), "numFmt")) == "bullet" || AttributeValue(Child(FindLevel(level), "lvlText")) is not { Length: <= 40 } label)
             return "";
         for (var each = 0; each <= level; each++)
-            label = label.Replace($"%{each + 1}", Written(count[each] ?? Start(each), Value(Child(Level(each), "numFmt"))), StringComparison.Ordinal);
+            label = label.Replace($"%{each + 1}", FormatNumber(count[each] ?? GetStartValue(each), AttributeValue(Child(FindLevel(each), "numFmt"))), StringComparison.Ordinal);
         return $"{label} ";
 
-        XElement? Level(int at) => Child(At(list, "lvlOverride", at), "lvl") ?? At(patterns.GetValueOrDefault(patternId), "lvl", at);
+        XElement? FindLevel(int at) => Child(FindLevelChild(list, "lvlOverride", at), "lvl") ?? FindLevelChild(patterns.GetValueOrDefault(patternId), "lvl", at);
 
-        int Start(int at) => Whole(Value(Child(Level(at), "start"))) ?? 0;
+        int GetStartValue(int at) => ParseInteger(AttributeValue(Child(FindLevel(at), "start"))) ?? 0;
     }
 
-    private static string Written(int number, string? format) =>
+    private static string FormatNumber(int number, string? format) =>
         format switch
         {
             "none" => "",
@@ -174,10 +174,10 @@ internal sealed class WordText
 
     private static XElement? Child(XElement? parent, string name) => parent?.Elements().FirstOrDefault(each => each.Name.LocalName == name);
 
-    private static XElement? At(XElement? parent, string name, int level) =>
-        parent?.Elements().Take(30).FirstOrDefault(each => each.Name.LocalName == name && Whole(Value(each, "ilvl")) == level);
+    private static XElement? FindLevelChild(XElement? parent, string name, int level) =>
+        parent?.Elements().Take(30).FirstOrDefault(each => each.Name.LocalName == name && ParseInteger(AttributeValue(each, "ilvl")) == level);
 
-    private static string? Value(XElement? element, string name = "val") => element?.Attributes().FirstOrDefault(each => each.Name.LocalName == name)?.Value;
+    private static string? AttributeValue(XElement? element, string name = "val") => element?.Attributes().FirstOrDefault(each => each.Name.LocalName == name)?.Value;
 
-    private static int? Whole(string? text) => ushort.TryParse(text, CultureInfo.InvariantCulture, out var number) ? number : null;
+    private static int? ParseInteger(string? text) => ushort.TryParse(text, CultureInfo.InvariantCulture, out var number) ? number : null;
 }

@@ -6,7 +6,7 @@ namespace Qingjian.Matters.Handbook.Loading;
 internal static class WrappedPage
 {
     /// <summary>Extracts the page from MHTML; any other content is returned unchanged.</summary>
-    public static byte[] Unwrapped(byte[] bytes)
+    public static byte[] ExtractPage(byte[] bytes)
     {
         var head = Encoding.ASCII.GetString(bytes, 0, Math.Min(bytes.Length, 1000)).Split("<html")[0];
         if (!head.Contains("MIME-Version:", StringComparison.OrdinalIgnoreCase))

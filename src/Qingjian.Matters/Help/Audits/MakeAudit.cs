@@ -11,23 +11,23 @@ internal static class MakeAudit
     /// <param name="EnterpriseId">Needed only if the caller has access to several enterprises.</param>
     internal sealed record Request(string FormId, IReadOnlyList<FormAnswer> Answers, [SignerLabel("整改期限")] DateOnly? MendBy = null, string? EnterpriseId = null);
 
-    internal sealed record Made(string Id, AuditState State, int Problems);
+    internal sealed record CreatedAudit(string Id, AuditState State, int Problems);
 
     public static void Map(RouteGroupBuilder audits)
     {
-        audits.MapGet("/forms", Forms).Requires(Permission.AnswerOrders).WithSummary("企业自查表");
+        audits.MapGet("/forms", ListForms).Requires(Permission.AnswerOrders).WithSummary("企业自查表");
         audits.MapPost("/own", Handle).Requires(Permission.AnswerOrders).WithSummary("企业提交自查");
     }
 
-    private static async Task<Outcome<IReadOnlyList<FormDefinition>>> Forms(
+    private static async Task<Outcome<IReadOnlyList<FormDefinition>>> ListForms(
         MattersDb db,
         ISources sources,
         Rulebook book,
         CancellationToken ct,
         string? enterpriseId = null
-    ) => await Firm(db, sources, enterpriseId, ct) is { } firm ? book.SelfChecksFor(firm.Industry, db.Today) : NoFirm();
+    ) => await FindEnterprise(db, sources, enterpriseId, ct) is { } firm ? book.SelfChecksFor(firm.Industry, db.Today) : RefuseNoEnterprise();
 
-    private static async Task<Outcome<Made>> Handle(
+    private static async Task<Outcome<CreatedAudit>> Handle(
         Request request,
         MattersDb db,
         Workflow<SelfAudit> workflow,
@@ -36,17 +36,17 @@ internal static class MakeAudit
         CancellationToken ct
     )
     {
-        if (await Firm(db, sources, request.EnterpriseId, ct) is not { } firm)
-            return NoFirm();
+        if (await FindEnterprise(db, sources, request.EnterpriseId, ct) is not { } firm)
+            return RefuseNoEnterprise();
         var today = db.Today;
         if (book.SelfChecksFor(firm.Industry, today).FirstOrDefault(each => each.Id == request.FormId) is not { } form)
             return Refusal.OfField("audit-form", "formId", "请从列表中选择自查表。");
         var answers = request.Answers.DistinctBy(answer => answer.ItemId).ToList();
         // Photos are evidence for officers, so a self-check may leave them out.
-        var pictured = form.Items.Select(item => item.Id).ToHashSet();
-        if (form.Faults(answers, pictured).ToLookup(fault => fault.ItemId, fault => fault.Message) is { Count: > 0 } faults)
+        var exemptFromPhotos = form.Items.Select(item => item.Id).ToHashSet();
+        if (form.ListFaults(answers, exemptFromPhotos).ToLookup(fault => fault.ItemId, fault => fault.Message) is { Count: > 0 } faults)
             return new Refusal("audit-answers", faults.First().First(), faults.ToDictionary(fault => fault.Key, fault => fault.ToArray()));
-        var problems = form.Asked(answers)
+        var problems = form.ListAsked(answers)
             .Where(each => each.Answer is { Answer: "no" })
             .Select(each => new FoundProblem(each.Question.Id, each.Question.Question, each.Answer!.Note.Trim()))
             .ToList();
@@ -68,11 +68,11 @@ internal static class MakeAudit
             State = problems.Count > 0 ? AuditState.Open : AuditState.Clean,
         };
         await workflow.Commit(audit, workflow.BeginCreate(audit, "make", problems.Count > 0 ? $"提交自查，发现{problems.Count}个问题" : "提交自查，没有发现问题", ct));
-        return new Made(audit.Id, audit.State, problems.Count);
+        return new CreatedAudit(audit.Id, audit.State, problems.Count);
     }
 
-    private static async Task<SourceEnterprise?> Firm(MattersDb db, ISources sources, string? named, CancellationToken ct) =>
-        db.Caller.SpeaksFor(named) is { } id ? await sources.Enterprise(id, ct) : null;
+    private static async Task<SourceEnterprise?> FindEnterprise(MattersDb db, ISources sources, string? requestedId, CancellationToken ct) =>
+        db.Caller.ResolveEnterprise(requestedId) is { } id ? await sources.FindEnterprise(id, ct) : null;
 
-    private static Refusal NoFirm() => Refusal.OfField("audit-enterprise", "enterpriseId", "请先在页面上方选定一家企业，再填自查表。");
+    private static Refusal RefuseNoEnterprise() => Refusal.OfField("audit-enterprise", "enterpriseId", "请先在页面上方选定一家企业，再填自查表。");
 }

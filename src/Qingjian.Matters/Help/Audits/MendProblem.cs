@@ -13,15 +13,15 @@ internal sealed class MendProblem(FileStore files) : EntityAction<SelfAudit, Men
     {
         if (entity.Problems.FirstOrDefault(each => each.ItemId == request.ItemId && each.Mended is null) is not { } problem)
             return Refusal.OfField("audit-problem", "itemId", "请选择一个还没有整改的问题。");
-        if (UserInput.Text(request.Mended) is not { Length: > 0 and <= 1000 } said)
+        if (UserInput.Text(request.Mended) is not { Length: > 0 and <= 1000 } description)
             return Refusal.OfField("audit-mended", "mended", "请写明怎样整改的，1000字以内。");
         var attached = request.FileIds.Distinct().ToList();
         if ((await files.Find(attached, work.Cancellation)).Count != attached.Count)
             return Refusal.OfField("file-missing", "fileIds", "有附件没有找到，请重新上传后再提交。");
-        entity.Problems = [.. entity.Problems.Select(each => each == problem ? each with { Mended = said, MendedAt = work.Now, FileIds = attached } : each)];
+        entity.Problems = [.. entity.Problems.Select(each => each == problem ? each with { Mended = description, MendedAt = work.Now, FileIds = attached } : each)];
         if (entity.Problems.All(each => each.Mended is not null))
             entity.State = AuditState.Mended;
-        work.AddHistory($"整改“{problem.Question}”").WithReason(said);
+        work.AddHistory($"整改“{problem.Question}”").WithReason(description);
         return null;
     }
 }

@@ -6,7 +6,7 @@ namespace Qingjian.Matters.Help.Lessons;
 internal static class PublishLesson
 {
     /// <summary>More at once would keep the page waiting for minutes.</summary>
-    private const int Max = 500;
+    private const int MaxEnterprises = 500;
 
     /// <param name="Industries">First digits of classes of GB/T 4754; empty for all.</param>
     /// <param name="Label">Label of sources; null for all.</param>
@@ -25,7 +25,7 @@ internal static class PublishLesson
     public static void Map(RouteGroupBuilder lessons)
     {
         lessons.MapPost("/", Handle).Requires(Permission.CheckOrders).WithSummary("发布企业培训");
-        lessons.MapGet("/{id}/files/{fileId}", Open).Requires(Permission.ReadOrders).WithSummary("下载企业培训的材料");
+        lessons.MapGet("/{id}/files/{fileId}", DownloadFile).Requires(Permission.ReadOrders).WithSummary("下载企业培训的材料");
     }
 
     private static async Task<Outcome<Published>> Handle([Validated] Request request, MattersDb db, Workflow<Lesson> workflow, ISources sources, FileStore files, CancellationToken ct)
@@ -33,19 +33,19 @@ internal static class PublishLesson
         var attached = request.FileIds.Distinct().ToList();
         if ((await files.Find(attached, ct)).Count != attached.Count)
             return Refusal.OfField("file-missing", "fileIds", "有附件没有找到，请重新上传后再发布。");
-        var bearing = request.Label is { } label ? await db.Segments.Where(m => m.Name == label).Select(m => m.EnterpriseId).ToHashSetAsync(ct) : null;
+        var labelledIds = request.Label is { } label ? await db.Segments.Where(m => m.Name == label).Select(m => m.EnterpriseId).ToHashSetAsync(ct) : null;
         var firms = (await sources.AllEnterprises(ct))
-            .Where(firm => firm.State == EnterpriseState.Operating && bearing?.Contains(firm.Id) != false)
+            .Where(firm => firm.State == EnterpriseState.Operating && labelledIds?.Contains(firm.Id) != false)
             .Where(firm => request.Industries.Count == 0 || request.Industries.Any(code => firm.Industry.StartsWith(code, StringComparison.Ordinal)))
             .ToList();
-        if (firms.Count is 0 or > Max)
+        if (firms.Count is 0 or > MaxEnterprises)
             return Refusal
                 .OfField(
                     "lesson-for",
                     "industries",
                     firms.Count == 0
                         ? "管辖范围内没有符合条件的在产企业，请改选行业或者标签。"
-                        : $"符合条件的在产企业有{firms.Count}家，一次最多{Max}家，请按行业或者标签分批发布。"
+                        : $"符合条件的在产企业有{firms.Count}家，一次最多{MaxEnterprises}家，请按行业或者标签分批发布。"
                 );
         var lessons = firms.ConvertAll(firm => new Lesson
         {
@@ -76,7 +76,7 @@ internal static class PublishLesson
     }
 
     // The files belong to the bureau; anyone who can see the lesson can read them through the lesson.
-    private static async Task<Outcome<FileStreamHttpResult>> Open(
+    private static async Task<Outcome<FileStreamHttpResult>> DownloadFile(
         string id,
         string fileId,
         MattersDb db,

@@ -22,7 +22,7 @@ internal static class AskForHelp
 
     private static async Task<Outcome<Begun>> Handle([Validated] Request request, MattersDb db, Workflow<HelpRequest> workflow, ISources sources, Rulebook book, CancellationToken ct)
     {
-        if (db.Caller.SpeaksFor(request.EnterpriseId) is not { } id || await sources.Enterprise(id, ct) is not { } firm)
+        if (db.Caller.ResolveEnterprise(request.EnterpriseId) is not { } id || await sources.FindEnterprise(id, ct) is not { } firm)
             return Refusal.OfField("help-enterprise", "enterpriseId", "请先在页面上方选定一家企业，再提出咨询。");
         var help = new HelpRequest
         {

@@ -23,32 +23,32 @@ internal sealed class FollowAlert(MattersDb db, AlertsInForce alerts, BeginAlert
 {
     public async Task HandleEvent(AlertChanged message, CancellationToken ct)
     {
-        var calm = new List<FieldTask>();
-        foreach (var task in await AlertedTasks.Among(db.Tasks.EvenWithheld(), db, message).ToListAsync(ct))
-            if (!await alerts.Holds(task.Division, task.EnterpriseId, task.Element, ct))
-                calm.Add(task);
-        foreach (var task in calm)
+        var releasedTasks = new List<FieldTask>();
+        foreach (var task in await AlertedTasks.FilterByAlert(db.Tasks.EvenWithheld(), db, message).ToListAsync(ct))
+            if (!await alerts.IsUnderAlert(task.Division, task.EnterpriseId, task.Element, ct))
+                releasedTasks.Add(task);
+        foreach (var task in releasedTasks)
         {
-            clock.Turn(task, alert: false, db.Now);
+            clock.SwitchAlert(task, alert: false, db.Now);
             await workflow.Commit(task, workflow.BeginChange(task, "calm", $"战时解除（{message.Title}）：优先级恢复为{task.Priority.InChinese()}，恢复平时时限", ct));
         }
-        await begin.Hurry(message.Title, ct);
+        await begin.HurryOpenTasks(message.Title, ct);
     }
 }
 
 /// <summary>Moves the deadline of the running step when an alert begins or ends.</summary>
 internal sealed class AlertClock(TaskClock clock, InquiryLaw law)
 {
-    public void Turn(FieldTask task, bool alert, DateTimeOffset now)
+    public void SwitchAlert(FieldTask task, bool alert, DateTimeOffset now)
     {
-        var (was, escalated) = (task.UncappedDue ?? task.StepDue, task.Escalated);
+        var (previousDue, escalated) = (task.UncappedDue ?? task.StepDue, task.Escalated);
         task.Alert = alert;
         clock.Start(task, task.StepSince);
-        if (was is { } old && (task.UncappedDue ?? task.StepDue) is { } fresh)
+        if (previousDue is { } oldDue && (task.UncappedDue ?? task.StepDue) is { } newDue)
         {
             // An alert shortens only the remaining time, so it never makes a task overdue. The end of an alert never shortens a deadline.
-            var left = now + ((old - now) * (double)law.Steps(BeijingTime.DayOf(now)).Body.FactorAlert);
-            task.StepDue = alert ? new[] { old, fresh > left ? fresh : left }.Min() : new[] { old, fresh }.Max();
+            var shortenedDue = now + ((oldDue - now) * (double)law.Steps(BeijingTime.DayOf(now)).Body.FactorAlert);
+            task.StepDue = alert ? new[] { oldDue, newDue > shortenedDue ? newDue : shortenedDue }.Min() : new[] { oldDue, newDue }.Max();
             task.UncappedDue = null;
             task.CapStep();
         }
@@ -59,7 +59,7 @@ internal sealed class AlertClock(TaskClock clock, InquiryLaw law)
 /// <summary>The open tasks that an alert covers.</summary>
 internal static class AlertedTasks
 {
-    private const int Max = 200;
+    private const int MaxTasksShown = 200;
 
     /// <param name="Own">The task's priority without an alert.</param>
     internal sealed record Row(string Id, string Number, string Target, TaskState State, TaskPriority Own, TaskPriority Priority, DateTimeOffset? StepDue);
@@ -67,20 +67,20 @@ internal static class AlertedTasks
     /// <param name="Items">The tasks that are due first.</param>
     internal sealed record Found(int Total, IReadOnlyList<Row> Items);
 
-    public static void Map(RouteGroupBuilder alerts) => alerts.MapGet("/{id}/tasks", Read).Requires(Permission.ReadClues).WithSummary("战时涉及的在办任务");
+    public static void Map(RouteGroupBuilder alerts) => alerts.MapGet("/{id}/tasks", ListTasks).Requires(Permission.ReadClues).WithSummary("战时涉及的在办任务");
 
-    public static IQueryable<FieldTask> Among(IQueryable<FieldTask> tasks, MattersDb db, AlertChanged of)
+    public static IQueryable<FieldTask> FilterByAlert(IQueryable<FieldTask> tasks, MattersDb db, AlertChanged scope)
     {
-        var (area, label) = (DivisionScope.Prefix(of.Division), of.Label);
+        var (area, label) = (DivisionScope.Prefix(scope.Division), scope.Label);
         var open = tasks.Where(task => task.Alert && !TaskStateMachine.Ended.Contains(task.State) && task.Division.StartsWith(area));
-        open = open.WhereEquals(task => task.Element, of.Element);
+        open = open.WhereEquals(task => task.Element, scope.Element);
         return label is null ? open : open.Where(task => db.Segments.Any(each => each.Name == label && each.EnterpriseId == task.EnterpriseId));
     }
 
     /// <summary>Rules for correcting (更正) which tasks an alert covers.</summary>
-    public static void Corrections(CorrectionRules<AlertMode> it) =>
+    public static void ConfigureCorrections(CorrectionRules<AlertMode> it) =>
         it.Field(alert => alert.Element)
-            .Among((_, _, _) => Task.FromResult<IEnumerable<CorrectionChoice>>([new("air", "大气"), new("water", "水")]))
+            .ChosenFrom((_, _, _) => Task.FromResult<IEnumerable<CorrectionChoice>>([new("air", "大气"), new("water", "水")]))
             .Field(alert => alert.Label)
             .AfterChange(async correction =>
             {
@@ -94,13 +94,13 @@ internal static class AlertedTasks
                 return null;
             });
 
-    private static async Task<Outcome<Found>> Read([ById<MattersDb>] AlertMode alert, MattersDb db, CancellationToken ct)
+    private static async Task<Outcome<Found>> ListTasks([ById<MattersDb>] AlertMode alert, MattersDb db, CancellationToken ct)
     {
         if (alert.State != AlertState.On)
             return new Found(0, []);
-        var tasks = Among(db.Tasks.AsNoTracking(), db, new(alert.Title, alert.Division, alert.Element, alert.Label));
-        var first = await tasks.OrderBy(task => task.StepDue == null).ThenBy(task => task.StepDue).ThenBy(task => task.Id).Take(Max).ToListAsync(ct);
-        var rows = first.ConvertAll(t => new Row(t.Id, t.Number, t.Target, t.State, t.Priority, t.Priority.Raised(t.Alert), t.StepDue));
+        var tasks = FilterByAlert(db.Tasks.AsNoTracking(), db, new(alert.Title, alert.Division, alert.Element, alert.Label));
+        var first = await tasks.OrderBy(task => task.StepDue == null).ThenBy(task => task.StepDue).ThenBy(task => task.Id).Take(MaxTasksShown).ToListAsync(ct);
+        var rows = first.ConvertAll(t => new Row(t.Id, t.Number, t.Target, t.State, t.Priority, t.Priority.RaiseIfAlert(t.Alert), t.StepDue));
         return new Found(await tasks.CountAsync(ct), rows);
     }
 }

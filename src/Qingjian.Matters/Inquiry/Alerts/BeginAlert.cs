@@ -42,27 +42,27 @@ internal sealed class BeginAlert(MattersDb db, AlertsInForce alerts, Workflow<Al
             BegunBy = db.Caller.Name,
             BegunAt = db.Now,
         };
-        return new Begun(alert.Id, await begin.Enter(alert, ct));
+        return new Begun(alert.Id, await begin.StartAlert(alert, ct));
     }
 
     /// <returns>The number of open tasks whose time limits were shortened.</returns>
-    public async Task<int> Enter(AlertMode alert, CancellationToken ct)
+    public async Task<int> StartAlert(AlertMode alert, CancellationToken ct)
     {
         await workflow.Commit(alert, workflow.BeginCreate(alert, "begin", "进入战时", ct));
-        return await Hurry(alert.Title, ct);
+        return await HurryOpenTasks(alert.Title, ct);
     }
 
     /// <summary>Puts on alert every open task that an alert in force covers.</summary>
-    public async Task<int> Hurry(string title, CancellationToken ct)
+    public async Task<int> HurryOpenTasks(string title, CancellationToken ct)
     {
         // Planned visits are shortened too, even if the user who starts the alert cannot see them.
-        var all = db.Tasks.EvenWithheld();
-        var open = await all.AsNoTracking().Where(task => !task.Alert && !TaskStateMachine.Ended.Contains(task.State)).ToListAsync(ct);
-        var meant = new List<string>();
+        var allTasks = db.Tasks.EvenWithheld();
+        var open = await allTasks.AsNoTracking().Where(task => !task.Alert && !TaskStateMachine.Ended.Contains(task.State)).ToListAsync(ct);
+        var coveredIds = new List<string>();
         foreach (var task in open)
-            if (await alerts.Holds(task.Division, task.EnterpriseId, task.Element, ct))
-                meant.Add(task.Id);
-        return await tasks.RunOnEach<HurryTask, HurryTask.For>(all, meant, _ => new(title), ct);
+            if (await alerts.IsUnderAlert(task.Division, task.EnterpriseId, task.Element, ct))
+                coveredIds.Add(task.Id);
+        return await tasks.RunOnEach<HurryTask, HurryTask.For>(allTasks, coveredIds, _ => new(title), ct);
     }
 }
 
@@ -71,14 +71,14 @@ internal sealed class AlertsInForce(MattersDb db)
 {
     private List<(AlertMode Alert, HashSet<string>? Firms)>? all;
 
-    public async Task<bool> Holds(string division, string? enterpriseId, string element, CancellationToken ct) =>
-        (all ??= await Read(ct)).Exists(each =>
+    public async Task<bool> IsUnderAlert(string division, string? enterpriseId, string element, CancellationToken ct) =>
+        (all ??= await LoadAlerts(ct)).Exists(each =>
             division.StartsWith(DivisionScope.Prefix(each.Alert.Division), StringComparison.Ordinal)
             && (each.Alert.Element is null || each.Alert.Element == element)
             && (each.Firms is null || (enterpriseId is not null && each.Firms.Contains(enterpriseId)))
         );
 
-    private async Task<List<(AlertMode, HashSet<string>?)>> Read(CancellationToken ct)
+    private async Task<List<(AlertMode, HashSet<string>?)>> LoadAlerts(CancellationToken ct)
     {
         var found = new List<(AlertMode, HashSet<string>?)>();
         foreach (var alert in await db.Set<AlertMode>().IgnoreQueryFilters().AsNoTracking().Where(each => each.State == AlertState.On).ToListAsync(ct))
@@ -100,8 +100,8 @@ internal sealed class HurryTask(AlertClock clock) : EntityAction<FieldTask, Hurr
 
     public override Task<Refusal?> Execute(FieldTask entity, For request, UnitOfWork work)
     {
-        clock.Turn(entity, alert: true, work.Now);
-        work.AddHistory($"转入战时：{request.Alert}；优先级为{entity.Priority.Raised(alert: true).InChinese()}，时限缩短");
+        clock.SwitchAlert(entity, alert: true, work.Now);
+        work.AddHistory($"转入战时：{request.Alert}；优先级为{entity.Priority.RaiseIfAlert(alert: true).InChinese()}，时限缩短");
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -8,7 +8,7 @@ internal sealed class FollowWarning(MattersDb db, BeginAlert begin, Workflow<Ale
     {
         var alert = await db.Set<AlertMode>().FirstOrDefaultAsync(each => each.EpisodeId == message.EpisodeId, ct);
         if (alert is null && !message.Over)
-            await begin.Enter(
+            await begin.StartAlert(
                 new()
                 {
                     Id = NewId.Make(),

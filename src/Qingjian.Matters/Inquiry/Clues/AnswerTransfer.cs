@@ -17,6 +17,6 @@ internal sealed class AnswerTransfer(Workflow<Clue> workflow) : IHandle<Transfer
 /// <summary>How an action that decides on a clue notifies whoever handed the clue over.</summary>
 internal static class TransferAnswers
 {
-    public static UnitOfWork Answers(this UnitOfWork work, Clue clue, string result) =>
+    public static UnitOfWork NotifySender(this UnitOfWork work, Clue clue, string result) =>
         clue.CameFrom is { } sender ? work.Publish(new TransferAnswered(sender, $"线索{clue.Number}{result}")) : work;
 }

@@ -14,8 +14,8 @@ internal sealed class CloseOrderOfMatter(IOrders orders) : IHandle<MatterEnded>
 internal static class MatterEndings
 {
     /// <summary>Announces that a clue ended without a case. If no order raised the clue, only the agency that transferred it, if any, is notified.</summary>
-    public static UnitOfWork Ends(this UnitOfWork work, Clue clue, string result, bool established = false) =>
+    public static UnitOfWork PublishClueEnded(this UnitOfWork work, Clue clue, string result, bool established = false) =>
         clue.OrderId is { } order
             ? work.Publish(new MatterEnded(order, $"线索{clue.Number}{result}", $"/clues/{clue.Id}", established))
-            : work.Answers(clue, result);
+            : work.NotifySender(clue, result);
 }

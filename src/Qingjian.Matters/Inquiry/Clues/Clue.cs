@@ -189,20 +189,20 @@ internal sealed class Clue : IStateful<ClueState>, INumbered, IHoldsFiles, IWith
         clue.SourceCode == "public_complaint" || clue.SourceSubcode == "model" || clue.SourceSubcode == "grid" || clue.Origin != null;
 
     /// <summary>Records the result of the initial review.</summary>
-    public void Review(string opinion, UnitOfWork work) => (Opinion, ReviewedBy, ReviewedAt) = (opinion.Trim(), work.Caller.PersonId, work.Now);
+    public void RecordReview(string opinion, UnitOfWork work) => (Opinion, ReviewedBy, ReviewedAt) = (opinion.Trim(), work.Caller.PersonId, work.Now);
 
     /// <summary>Whether the caller registered the clue or found the violation on site.</summary>
     public bool IsHandledBy(Caller caller) => caller.IsAmong(FoundBy.Append(RegisteredBy));
 
     /// <summary>Records the reply to whoever gave the clue, if there was a reply.</summary>
-    public void Tell(string? reply, UnitOfWork work)
+    public void RecordReply(string? reply, UnitOfWork work)
     {
         if (!string.IsNullOrWhiteSpace(reply))
             (Reply, RepliedAt) = (reply.Trim(), work.Now);
     }
 
     /// <summary>Notifies the clue's origin, if it has one, that no inspection will take place.</summary>
-    public void CallOff(UnitOfWork work)
+    public void NotifyCalledOff(UnitOfWork work)
     {
         if (Origin is not null)
             work.Publish(new ResponseCalledOff(Origin));
@@ -210,14 +210,14 @@ internal sealed class Clue : IStateful<ClueState>, INumbered, IHoldsFiles, IWith
 
     /// <summary>Notifies the clue's origin of a decision made before the officers' record, because that record will no longer reach the clue.</summary>
     /// <param name="found">Whether a case was filed or a penalty imposed.</param>
-    public void Forestall(bool found, UnitOfWork work)
+    public void NotifyEarlyDecision(bool found, UnitOfWork work)
     {
         if (Origin is null || FindingsAt is not null)
             return;
         if (found)
             work.Publish(new ResponseAnswered(Origin, true));
         else
-            CallOff(work);
+            NotifyCalledOff(work);
     }
 
     InboxSummary IStateful.DescribeForInbox() =>
@@ -225,7 +225,7 @@ internal sealed class Clue : IStateful<ClueState>, INumbered, IHoldsFiles, IWith
             "clue",
             "线索",
             $"{Number} {Target}",
-            OuterLimit.Words(OuterChannel, OuterDueAt) is { } hotline ? hotline
+            OuterLimit.DescribeDeadline(OuterChannel, OuterDueAt) is { } hotline ? hotline
                 : OrderNumber is not null ? $"督办单 {OrderNumber}"
                 : SourceSubcode == "model" && RegisteredByName == Caller.System.Name
                     ? BreachKind is null ? "数据异常筛查"
@@ -259,11 +259,11 @@ internal sealed class Clue : IStateful<ClueState>, INumbered, IHoldsFiles, IWith
                 EscalatesWhenDue = true,
             };
         // The inbox shows the first entry that fits, so the nearer deadline comes first.
-        foreach (var entry in FilingDue < AnswerBy ? Filing().Concat(Answer()) : Answer().Concat(Filing()))
+        foreach (var entry in FilingDue < AnswerBy ? BuildFilingEntries().Concat(BuildAnswerEntries()) : BuildAnswerEntries().Concat(BuildFilingEntries()))
             yield return entry;
     }
 
-    private IEnumerable<InboxEntry> Answer()
+    private IEnumerable<InboxEntry> BuildAnswerEntries()
     {
         if (AnsweredOn is null && AnswerBy is { } answerBy)
             yield return new InboxEntry(SourceCode == FromAbove ? "答复交办单位" : "函复移送单位", RegisteredAt)
@@ -275,17 +275,17 @@ internal sealed class Clue : IStateful<ClueState>, INumbered, IHoldsFiles, IWith
     }
 
     // Once a case is proposed, the next step is that of the case; but the filing clock goes on urging until the decision.
-    private IEnumerable<InboxEntry> Filing()
+    private IEnumerable<InboxEntry> BuildFilingEntries()
     {
-        if (!ClueStateMachine.FilingRuns(State, FilingDone))
+        if (!ClueStateMachine.IsFilingRunning(State, FilingDone))
             yield break;
         DateTimeOffset? due = FilingDue is { } last ? BeijingTime.StartOf(last.AddDays(1)) : null;
-        DateTimeOffset? late = FilingWarn is { } warn ? BeijingTime.StartOf(warn.AddDays(1)) : null;
+        DateTimeOffset? urgeFrom = FilingWarn is { } warn ? BeijingTime.StartOf(warn.AddDays(1)) : null;
         if (CaseId is null && State is ClueState.Registered or ClueState.Verified && AssignBy is { } sendBy)
-            (due, late) = (due < sendBy ? due : sendBy, late < sendBy ? late : sendBy);
+            (due, urgeFrom) = (due < sendBy ? due : sendBy, urgeFrom < sendBy ? urgeFrom : sendBy);
         if (CaseId is null && State is ClueState.Registered or ClueState.Verified && OuterDueAt is { } outer)
-            (due, late) = (due < outer ? due : outer, late < outer ? late : outer);
-        var triage = new InboxEntry(Awaits.Step, FindingsAt ?? ReviewedAt ?? RegisteredAt, Awaits.Group) { Permission = Permission.TriageClues, Due = due };
+            (due, urgeFrom) = (due < outer ? due : outer, urgeFrom < outer ? urgeFrom : outer);
+        var triage = new InboxEntry(NextStep.Step, FindingsAt ?? ReviewedAt ?? RegisteredAt, NextStep.Group) { Permission = Permission.TriageClues, Due = due };
         if (CaseId is null && State is ClueState.Registered or ClueState.Verified)
             yield return triage;
         if (CaseId is null && State is ClueState.Confirmed)
@@ -296,17 +296,17 @@ internal sealed class Clue : IStateful<ClueState>, INumbered, IHoldsFiles, IWith
             {
                 People = FoundBy,
             };
-            if (late is not null)
+            if (urgeFrom is not null)
                 yield return propose with
                 {
-                    ShowsFrom = late,
+                    ShowsFrom = urgeFrom,
                 };
         }
-        if (late is not null)
+        if (urgeFrom is not null)
             yield return triage with
             {
                 Box = InboxBox.Urged,
-                ShowsFrom = late,
+                ShowsFrom = urgeFrom,
             };
         if (!FilingExtended)
             yield break;
@@ -321,7 +321,7 @@ internal sealed class Clue : IStateful<ClueState>, INumbered, IHoldsFiles, IWith
         };
     }
 
-    private (string Step, WorkGroup Group) Awaits =>
+    private (string Step, WorkGroup Group) NextStep =>
         State switch
         {
             _ when CaseId is not null => ("等待立案决定", WorkGroup.Cases),

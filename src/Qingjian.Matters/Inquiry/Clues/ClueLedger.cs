@@ -10,7 +10,7 @@ internal static class ClueLedger
     /// <param name="Visits">Visits made for them.</param>
     internal sealed record Row(string Code, string? Subcode, string Name, int Clues, int Found, int None, int Open, int Aside, int Visits);
 
-    private sealed record Counted(string SourceCode, string? SourceSubcode, ClueState State, int Count);
+    private sealed record StateCount(string SourceCode, string? SourceSubcode, ClueState State, int Count);
 
     public static void Map(RouteGroupBuilder clues) => clues.MapGet("/ledger", Handle).Requires(Permission.ReadClues).WithSummary("线索台账");
 
@@ -23,31 +23,31 @@ internal static class ClueLedger
         return TypedResults.Ok(
             counts
                 .GroupBy(each => (each.SourceCode, each.SourceSubcode))
-                .Select(of => new Row(
-                    of.Key.SourceCode,
-                    of.Key.SourceSubcode,
-                    names.Words(of.Key.SourceCode, of.Key.SourceSubcode),
-                    of.Sum(each => each.Count),
-                    Sum(of, ClueState.Confirmed, ClueState.Filed, ClueState.Punished),
-                    Sum(of, ClueState.Unfounded, ClueState.NotFiled),
-                    Sum(of, ClueState.Registered, ClueState.Verified, ClueState.Inspecting),
-                    Sum(of, ClueState.Dismissed, ClueState.Transferred),
-                    visited.Where(each => (each.SourceCode, each.SourceSubcode) == of.Key).Sum(each => each.Count)
+                .Select(grouped => new Row(
+                    grouped.Key.SourceCode,
+                    grouped.Key.SourceSubcode,
+                    names.DescribeSource(grouped.Key.SourceCode, grouped.Key.SourceSubcode),
+                    grouped.Sum(each => each.Count),
+                    SumStates(grouped, ClueState.Confirmed, ClueState.Filed, ClueState.Punished),
+                    SumStates(grouped, ClueState.Unfounded, ClueState.NotFiled),
+                    SumStates(grouped, ClueState.Registered, ClueState.Verified, ClueState.Inspecting),
+                    SumStates(grouped, ClueState.Dismissed, ClueState.Transferred),
+                    visited.Where(each => (each.SourceCode, each.SourceSubcode) == grouped.Key).Sum(each => each.Count)
                 ))
                 .OrderByDescending(row => row.Clues)
                 .ToList()
         );
 
-        Task<List<Counted>> Count(IQueryable<Clue> some) =>
-            some.GroupBy(clue => new
+        Task<List<StateCount>> Count(IQueryable<Clue> clueQuery) =>
+            clueQuery.GroupBy(clue => new
                 {
                     clue.SourceCode,
                     clue.SourceSubcode,
                     clue.State,
                 })
-                .Select(of => new Counted(of.Key.SourceCode, of.Key.SourceSubcode, of.Key.State, of.Count()))
+                .Select(grouped => new StateCount(grouped.Key.SourceCode, grouped.Key.SourceSubcode, grouped.Key.State, grouped.Count()))
                 .ToListAsync(ct);
 
-        static int Sum(IEnumerable<Counted> of, params ClueState[] states) => of.Where(each => states.Contains(each.State)).Sum(each => each.Count);
+        static int SumStates(IEnumerable<StateCount> grouped, params ClueState[] states) => grouped.Where(each => states.Contains(each.State)).Sum(each => each.Count);
     }
 }

@@ -7,25 +7,25 @@ namespace Qingjian.Matters.Inquiry.Clues;
 internal sealed class ClueRegister(MattersDb db, InquiryLaw law, FilingClock filing)
 {
     /// <summary>Adds the paper to the pending change of the action.</summary>
-    public async Task Make(Clue clue, string handling, UnitOfWork work)
+    public async Task IssueForm(Clue clue, string handling, UnitOfWork work)
     {
         // A clue that came back to the review, from a dismissed task or a dispute, already has its paper; the history keeps the later opinion.
         if (await db.Set<Paper>().IgnoreQueryFilters().AnyAsync(paper => paper.OwnerId == clue.Id && paper.Number == clue.Number, work.Cancellation))
             return;
-        var source = law.Sources(BeijingTime.DayOf(clue.RegisteredAt)).Words(clue.SourceCode, clue.SourceSubcode);
+        var source = law.Sources(BeijingTime.DayOf(clue.RegisteredAt)).DescribeSource(clue.SourceCode, clue.SourceSubcode);
         // A day of a provisional calendar year is never printed.
         var due =
-            clue.FilingDue is { } day && !filing.Answer(clue.FilingFrom, clue.FilingExtendedOn).IsProvisional()
+            clue.FilingDue is { } day && !filing.ComputeDeadline(clue.FilingFrom, clue.FilingExtendedOn).IsProvisional()
                 ? $"立案决定不迟于{BeijingTime.InChinese(day)}"
                 : "待工作日历发布后确定";
         await work.Issue(
             "DOC01",
-            head => Blocks(clue, source, clue.HandlerName ?? head.Agency.Name, due, handling, work.Caller.Name, head.Day),
+            head => BuildBlocks(clue, source, clue.HandlerName ?? head.Agency.Name, due, handling, work.Caller.Name, head.Day),
             number: clue.Number
         );
     }
 
-    private static IReadOnlyList<Block> Blocks(Clue clue, string source, string unit, string due, string handling, string by, DateOnly on) =>
+    private static IReadOnlyList<Block> BuildBlocks(Clue clue, string source, string unit, string due, string handling, string by, DateOnly on) =>
         [
             new Form([
                 new([new("线索来源", source), new("线索编号", clue.Number)]),

@@ -10,29 +10,29 @@ internal sealed class ClueRules(MattersDb db, InquiryLaw law, IDivisions divisio
     );
 
     /// <summary>Builds the rules for the content of a clue, whether it is typed in or corrected.</summary>
-    /// <param name="registered">When the clue is or was entered.</param>
-    public Rule<NewClue>[] All(DateTimeOffset registered) =>
+    /// <param name="registeredAt">When the clue is or was entered.</param>
+    public Rule<NewClue>[] BuildRules(DateTimeOffset registeredAt) =>
         [
-            Of("sourceCode", "来源在线索来源表里", it => !law.Sources(db.Today).Knows(it.SourceCode, it.SourceSubcode), "来源不在线索来源表里，请重新选择。"),
-            Of("sourceCode", "网格员上报本人巡查发现或者群众反映的问题", IsOfAnotherPost, "这种来源的线索由执法人员登记。请选择日常检查或者群众举报。"),
-            Of("element", "有环境要素", it => law.Sources(db.Today).Elements.All(each => each.Code != it.Element), "请选择环境要素。"),
-            Of("foundAt", "发现时间不晚于登记时间", it => it.FoundAt > registered, "发现时间不能晚于登记时间。"),
-            Of("foundAt", "发现时间的年份有四位", it => it.FoundAt.Year is > 1 and < FormFields.FirstYear, FormFields.WrongYear("发现时间")),
-            Of("content", "写明反映的事项", it => it.Content.Length == 0, "请写明反映的事项：何时、何地、什么情况。"),
-            Of("target", "写明被反映方", it => it.Target.Length == 0, "请填写被反映的单位、个人或地点。"),
-            Of("place", "没有选企业的写明地点", it => it.EnterpriseId is null && it.Place.Length == 0, "请填写地点。"),
-            Of("place", "经度和纬度一起填写", HasHalfPosition, "经度和纬度要一起填写，请核对。"),
-            Of("division", "有所在区县", it => it.EnterpriseId is null && divisions.Find(it.Division) is null, "请选择所在区县。"),
-            Of("division", "所在区县在管辖范围内", IsElsewhere, "所选区县不在您的管辖范围内，请转给有管辖权的单位登记。"),
-            FormFields.Limit<Clue, NewClue>(nameof(Clue.Content), it => it.Content),
-            FormFields.Limit<Clue, NewClue>(nameof(Clue.Target), it => it.Target),
-            FormFields.Limit<Clue, NewClue>(nameof(Clue.Place), it => it.Place),
+            CreateRule("sourceCode", "来源在线索来源表里", it => !law.Sources(db.Today).HasSource(it.SourceCode, it.SourceSubcode), "来源不在线索来源表里，请重新选择。"),
+            CreateRule("sourceCode", "网格员上报本人巡查发现或者群众反映的问题", IsOfAnotherPost, "这种来源的线索由执法人员登记。请选择日常检查或者群众举报。"),
+            CreateRule("element", "有环境要素", it => law.Sources(db.Today).Elements.All(each => each.Code != it.Element), "请选择环境要素。"),
+            CreateRule("foundAt", "发现时间不晚于登记时间", it => it.FoundAt > registeredAt, "发现时间不能晚于登记时间。"),
+            CreateRule("foundAt", "发现时间的年份有四位", it => it.FoundAt.Year is > 1 and < FormFields.FirstYear, FormFields.DescribeWrongYear("发现时间")),
+            CreateRule("content", "写明反映的事项", it => it.Content.Length == 0, "请写明反映的事项：何时、何地、什么情况。"),
+            CreateRule("target", "写明被反映方", it => it.Target.Length == 0, "请填写被反映的单位、个人或地点。"),
+            CreateRule("place", "没有选企业的写明地点", it => it.EnterpriseId is null && it.Place.Length == 0, "请填写地点。"),
+            CreateRule("place", "经度和纬度一起填写", HasHalfPosition, "经度和纬度要一起填写，请核对。"),
+            CreateRule("division", "有所在区县", it => it.EnterpriseId is null && divisions.Find(it.Division) is null, "请选择所在区县。"),
+            CreateRule("division", "所在区县在管辖范围内", IsOutsideArea, "所选区县不在您的管辖范围内，请转给有管辖权的单位登记。"),
+            FormFields.BuildLengthRule<Clue, NewClue>(nameof(Clue.Content), it => it.Content),
+            FormFields.BuildLengthRule<Clue, NewClue>(nameof(Clue.Target), it => it.Target),
+            FormFields.BuildLengthRule<Clue, NewClue>(nameof(Clue.Place), it => it.Place),
         ];
 
-    public IEnumerable<Rule<Clue>> Stored(Clue stored) => All(stored.RegisteredAt).Select(rule => rule.For<Clue>(Entered));
+    public IEnumerable<Rule<Clue>> BuildStoredRules(Clue stored) => BuildRules(stored.RegisteredAt).Select(rule => rule.For<Clue>(ToNewClue));
 
     // Leaves out the subcode, because a correction of the source removes it.
-    private static NewClue Entered(Clue clue) =>
+    private static NewClue ToNewClue(Clue clue) =>
         new()
         {
             SourceCode = clue.SourceCode,
@@ -48,10 +48,10 @@ internal sealed class ClueRules(MattersDb db, InquiryLaw law, IDivisions divisio
     private static bool HasHalfPosition(NewClue it) => (it.Longitude, it.Latitude) is not ((null, null) or (>= -180 and <= 180, >= -90 and <= 90));
 
     private bool IsOfAnotherPost(NewClue it) =>
-        law.Sources(db.Today) is var all && all.Knows(it.SourceCode, it.SourceSubcode) && !all.OpenTo(db.Caller).Knows(it.SourceCode, it.SourceSubcode);
+        law.Sources(db.Today) is var all && all.HasSource(it.SourceCode, it.SourceSubcode) && !all.FilterForCaller(db.Caller).HasSource(it.SourceCode, it.SourceSubcode);
 
-    private bool IsElsewhere(NewClue it) => it.EnterpriseId is null && !it.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal);
+    private bool IsOutsideArea(NewClue it) => it.EnterpriseId is null && !it.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal);
 
-    private static Rule<NewClue> Of(string field, string condition, Func<NewClue, bool> broken, string message) =>
-        new(Incomplete, condition, "", broken, message) { Field = field };
+    private static Rule<NewClue> CreateRule(string field, string condition, Func<NewClue, bool> isBroken, string message) =>
+        new(Incomplete, condition, "", isBroken, message) { Field = field };
 }

@@ -8,7 +8,7 @@ internal sealed class ClueSet(MattersDb db, InquiryLaw law) : IStoredDataset
     private sealed record Row(string Title, string Path, string Division, DateOnly? Day, Member Source, Member Element, ClueState State)
         : CountedRow(Title, Path, Division, Day);
 
-    private static readonly DatasetModel Described = new("clues", "线索", "登记日期", Permission.ReadClues)
+    private static readonly DatasetModel Metadata = new("clues", "线索", "登记日期", Permission.ReadClues)
     {
         OfEnterprises = true,
         Dimensions =
@@ -26,11 +26,11 @@ internal sealed class ClueSet(MattersDb db, InquiryLaw law) : IStoredDataset
         ],
     };
 
-    public DatasetModel Model => Described;
+    public DatasetModel Model => Metadata;
 
     public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken ct)
     {
-        var words = law.Sources(db.Today);
+        var clueSources = law.Sources(db.Today);
         return db
             .Clues.AsNoTracking()
             .InDivision(slice.Division)
@@ -54,8 +54,8 @@ internal sealed class ClueSet(MattersDb db, InquiryLaw law) : IStoredDataset
                     $"/clues/{clue.Id}",
                     clue.Division,
                     BeijingTime.DayOf(clue.RegisteredAt),
-                    words.Counted(clue.SourceCode),
-                    new(clue.Element, words.Element(clue.Element)),
+                    clueSources.ToMember(clue.SourceCode),
+                    new(clue.Element, clueSources.DescribeElement(clue.Element)),
                     clue.State
                 )
                 {

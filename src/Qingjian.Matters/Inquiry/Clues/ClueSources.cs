@@ -6,7 +6,7 @@ namespace Qingjian.Matters.Inquiry.Clues;
 internal sealed record ClueSources(IReadOnlyList<ClueSource> Sources, IReadOnlyList<CodeName> Elements)
 {
     /// <summary>The words for a source, with its sub-source where it has one.</summary>
-    public string Words(string code, string? subcode)
+    public string DescribeSource(string code, string? subcode)
     {
         if (Sources.FirstOrDefault(s => s.Code == code) is not { } source)
             return "来源未登记";
@@ -14,14 +14,14 @@ internal sealed record ClueSources(IReadOnlyList<ClueSource> Sources, IReadOnlyL
     }
 
     /// <summary>A main source, as statistics group by it.</summary>
-    public Member Counted(string code) => new(code, Words(code, null));
+    public Member ToMember(string code) => new(code, DescribeSource(code, null));
 
     /// <summary>The word for an element.</summary>
-    public string Element(string code) => Elements.FirstOrDefault(e => e.Code == code)?.Name ?? "其他";
+    public string DescribeElement(string code) => Elements.FirstOrDefault(e => e.Code == code)?.Name ?? "其他";
 
     /// <summary>A caller who can read only their own reports, such as a grid worker, may report only what they saw on a patrol or what residents told
     /// them.</summary>
-    public ClueSources OpenTo(Caller caller) =>
+    public ClueSources FilterForCaller(Caller caller) =>
         caller.May(Permission.ReadClues)
             ? this
             : this with
@@ -34,7 +34,7 @@ internal sealed record ClueSources(IReadOnlyList<ClueSource> Sources, IReadOnlyL
                 ],
             };
 
-    public bool Knows(string code, string? subcode) =>
+    public bool HasSource(string code, string? subcode) =>
         Sources.FirstOrDefault(s => s.Code == code) is { } source && (subcode is null || source.Subcodes.Any(s => s.Code == subcode));
 }
 

@@ -52,7 +52,7 @@ internal static class ClueStateMachine
     public static readonly ClueState[] Open = [Registered, Verified, Inspecting, Confirmed, Unfounded];
 
     /// <summary>Whether the time limit for filing is running.</summary>
-    public static bool FilingRuns(ClueState state, DateOnly? done) => done is null && Open.Contains(state);
+    public static bool IsFilingRunning(ClueState state, DateOnly? done) => done is null && Open.Contains(state);
 
     /// <summary>States in which jurisdiction over the clue can be disputed.</summary>
     public static readonly ClueState[] Disputable = [Registered, Verified, Transferred];
@@ -68,16 +68,16 @@ internal static class ClueStateMachine
         .UserAction<OutcomeOfClue, OutcomeOfClue.Request>("outcome", "登记办理结果", Permission.TriageClues, From(Transferred))
         .UserAction<RedirectClue, RedirectClue.Request>("redirect", "更正接收单位", Permission.TriageClues, From(Transferred))
         .UserAction<AmendTransfer, AmendTransfer.Request>("amend-transfer", "更正签收和结果", Permission.TriageClues, From(Transferred))
-        .Singly("每条线索的签收和结果不同，请逐条更正。")
+        .OneAtATime("每条线索的签收和结果不同，请逐条更正。")
         .UserAction<LogLetter, LogLetter.Request>("log-letter", "登记来函", Permission.TriageClues, From(Enum.GetValues<ClueState>()))
         .UserAction<AnswerLetter, AnswerLetter.Request>("answer-letter", "函复移送单位", Permission.TriageClues, From(Enum.GetValues<ClueState>()))
         .SystemAction<HearFromPartner, HearFromPartner.Told>("hear", "对方用交换包反馈", From(Transferred))
-        .SystemAction<RecallClue, RecallClue.For>("recall", "移送单位收回", From(Registered).To(Dismissed))
+        .SystemAction<RecallClue, RecallClue.Recall>("recall", "移送单位收回", From(Registered).To(Dismissed))
         .UserAction<DisputeClue, DisputeClue.Request>("dispute", "报请指定管辖", Permission.TriageClues, From(Disputable))
         .UserAction<DesignateClue, DesignateClue.Request>("designate", "指定管辖", Permission.TriageClues, From(Disputable).Or(Registered, Transferred))
         .SystemAction<JoinClue, JoinClue.Into>("join", "一并核实", From(Registered, Verified).To(Inspecting))
         .SystemAction<InspectedAtOnce, InspectedAtOnce.By>("inspected-at-once", "已当场检查", From(Registered).To(Inspecting))
-        .SystemAction<AddToClue, AddToClue.Further>("add", "并入举报", From(Open))
+        .SystemAction<AddToClue, AddToClue.FurtherComplaint>("add", "并入举报", From(Open))
         .SystemAction<NameSource, NameSource.As>("name-source", "建立污染源档案", From(Enum.GetValues<ClueState>()))
         .SystemAction<LookAtReporter, ReasonRequest>("reveal", "查看举报人", From(Enum.GetValues<ClueState>()))
         .UserAction<ReplyToClue, ReplyToClue.Request>("reply", "记录答复", Permission.TriageClues, From(Unfounded, Dismissed, Transferred, Filed, NotFiled, Punished))

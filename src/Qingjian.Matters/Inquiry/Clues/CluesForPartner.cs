@@ -33,54 +33,54 @@ internal sealed class CluesForPartner(
         Reason = "移送理由",
         Due = "反馈期限",
         Attached = "附件",
-        Theirs = "对方的线索编号",
+        TheirNumber = "对方的线索编号",
         Received = "签收日期",
         Outcome = "办理结果";
 
     public string Subject => "跨区域线索";
 
     public IEnumerable<string> Fields =>
-        [Number, Kind, Target, Letter, Code, Place, Longitude, Latitude, Element, Found, Content, Findings, Reason, Due, Attached, Theirs, Received, Outcome];
+        [Number, Kind, Target, Letter, Code, Place, Longitude, Latitude, Element, Found, Content, Findings, Reason, Due, Attached, TheirNumber, Received, Outcome];
 
     /// <summary>Builds the <see cref="Clue.ParcelKey"/> of the clue that has this number at the partner.</summary>
     public static string KeyOf(Partner partner, string number) => $"{partner.Area} {number}";
 
-    public static bool WentTo(Partner partner, Clue clue, UnitBook book) =>
+    public static bool WasTransferredTo(Partner partner, Clue clue, UnitBook book) =>
         UserInput.NameKey(book.Find(clue.TransferredTo, clue.Division)?.Name ?? clue.TransferredTo ?? "")
         == UserInput.NameKey(book.Find(partner.Name, clue.Division)?.Name ?? partner.Name);
 
     public async IAsyncEnumerable<MatterFields> Read(DateOnly? since, IReadOnlyList<string>? only, [EnumeratorCancellation] CancellationToken ct)
     {
-        var (book, head, clues) = (
-            await units.Book(ct),
+        var (book, keyPrefix, clues) = (
+            await units.LoadBook(ct),
             KeyOf(partner, ""),
             db.Clues.AsNoTracking().OrderBy(clue => clue.RegisteredAt).ThenBy(clue => clue.Id)
         );
-        var handed = await clues.Where(clue => clue.State == ClueState.Transferred && clue.TransferReceivedOn == null).ToListAsync(ct);
-        foreach (var clue in handed.Where(clue => WentTo(partner, clue, book)))
-            yield return await Hand(clue, ct);
-        foreach (var clue in await clues.Where(clue => clue.ParcelKey != null && clue.ParcelKey.StartsWith(head)).ToListAsync(ct))
+        var transferredClues = await clues.Where(clue => clue.State == ClueState.Transferred && clue.TransferReceivedOn == null).ToListAsync(ct);
+        foreach (var clue in transferredClues.Where(clue => WasTransferredTo(partner, clue, book)))
+            yield return await BuildTransferRow(clue, ct);
+        foreach (var clue in await clues.Where(clue => clue.ParcelKey != null && clue.ParcelKey.StartsWith(keyPrefix)).ToListAsync(ct))
             yield return Row(
                 clue,
                 new()
                 {
                     [Kind] = Answered,
-                    [Theirs] = clue.ParcelKey![head.Length..],
+                    [TheirNumber] = clue.ParcelKey![keyPrefix.Length..],
                     [Received] = clue.SentReceivedOn,
-                    [Outcome] = await OutcomeOf(clue, ct),
+                    [Outcome] = await DescribeOutcome(clue, ct),
                 },
                 null
             );
     }
 
-    private async Task<MatterFields> Hand(Clue clue, CancellationToken ct)
+    private async Task<MatterFields> BuildTransferRow(Clue clue, CancellationToken ct)
     {
-        var (leaving, staying, room) = (new List<StoredFile>(), clue.FileIds.Count, (long)IPartnerRows.MaxAttached);
-        foreach (var file in clue.SourceCode == InformantMasks.FromPublic ? [] : await files.Unsealed(clue.FileIds, ct))
-            if (file.Size <= room)
+        var (sentFiles, withheldCount, bytesLeft) = (new List<StoredFile>(), clue.FileIds.Count, (long)IPartnerRows.MaxAttachedBytes);
+        foreach (var file in clue.SourceCode == InformantMasks.FromPublic ? [] : await files.ListUnsealed(clue.FileIds, ct))
+            if (file.Size <= bytesLeft)
             {
-                leaving.Add(file);
-                (staying, room) = (staying - 1, room - file.Size);
+                sentFiles.Add(file);
+                (withheldCount, bytesLeft) = (withheldCount - 1, bytesLeft - file.Size);
             }
         return Row(
             clue,
@@ -88,26 +88,26 @@ internal sealed class CluesForPartner(
             {
                 [Kind] = Handed,
                 [Letter] = (await db.Papers(clue.Id, ct)).LastOrDefault(paper => paper.Code == "CLUEMOVE")?.Number,
-                [Code] = clue.EnterpriseId is { } firm ? (await sources.Enterprise(firm, ct))?.CreditCode : null,
+                [Code] = clue.EnterpriseId is { } firm ? (await sources.FindEnterprise(firm, ct))?.CreditCode : null,
                 [Place] = clue.Place,
                 [Longitude] = clue.Longitude,
                 [Latitude] = clue.Latitude,
-                [Element] = law.Sources(db.Today).Element(clue.Element),
+                [Element] = law.Sources(db.Today).DescribeElement(clue.Element),
                 [Found] = BeijingTime.DayOf(clue.FoundAt),
                 [Content] = clue.Content,
-                [Findings] = await informants.Without(clue, clue.Findings, ct),
-                [Reason] = await informants.Without(clue, clue.Opinion, ct),
+                [Findings] = await informants.MaskInformants(clue, clue.Findings, ct),
+                [Reason] = await informants.MaskInformants(clue, clue.Opinion, ct),
                 [Due] = clue.TransferOutcomeBy,
-                [Attached] = string.Join('、', leaving.Select(file => file.Name).Concat(staying > 0 ? [$"另有{staying}个过大或者涉及举报人，没有附上"] : [])),
+                [Attached] = string.Join('、', sentFiles.Select(file => file.Name).Concat(withheldCount > 0 ? [$"另有{withheldCount}个过大或者涉及举报人，没有附上"] : [])),
             },
-            leaving.ConvertAll(file => new AttachedFile(file.Id, file.Size))
+            sentFiles.ConvertAll(file => new AttachedFile(file.Id, file.Size))
         );
     }
 
-    private async Task<string> OutcomeOf(Clue clue, CancellationToken ct)
+    private async Task<string> DescribeOutcome(Clue clue, CancellationToken ct)
     {
-        string?[] said = [clue.FilingDone is null ? null : $"线索{clue.Number}{clue.State.InChinese()}", await informants.Without(clue, clue.Reply, ct)];
-        return string.Join('：', said.OfType<string>());
+        string?[] parts = [clue.FilingDone is null ? null : $"线索{clue.Number}{clue.State.InChinese()}", await informants.MaskInformants(clue, clue.Reply, ct)];
+        return string.Join('：', parts.OfType<string>());
     }
 
     private static MatterFields Row(Clue clue, Dictionary<string, object?> cells, IReadOnlyList<AttachedFile>? attached)

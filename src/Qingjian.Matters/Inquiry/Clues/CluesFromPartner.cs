@@ -18,51 +18,51 @@ internal sealed class CluesFromPartner(
     Workflow<Clue> workflow
 ) : IPartnerRows, IHandle<PartnerRow>
 {
-    public IReportable For(Partner partner) => new CluesForPartner(partner, db, sources, units, law, informantFiles, informants);
+    public IReportable GetReportable(Partner partner) => new CluesForPartner(partner, db, sources, units, law, informantFiles, informants);
 
-    public async Task<TakenRow> Taken(PartnerRow row, CancellationToken ct) =>
-        await Meant(row, ct) is { } clue ? new($"/clues/{clue.Id}", null)
+    public async Task<TakenRow> FindOutcome(PartnerRow row, CancellationToken ct) =>
+        await FindClue(row, ct) is { } clue ? new($"/clues/{clue.Id}", null)
         : Cell(row, Kind) == Handed ? new(null, null)
-        : new(null, $"没有找到移送给{row.From.Name}的线索{Cell(row, Theirs)}，它可能已经改送别的单位。");
+        : new(null, $"没有找到移送给{row.From.Name}的线索{Cell(row, TheirNumber)}，它可能已经改送别的单位。");
 
     public async Task HandleEvent(PartnerRow message, CancellationToken ct)
     {
-        var clue = await Meant(message, ct);
+        var clue = await FindClue(message, ct);
         if (Cell(message, Kind) == Handed)
         {
             var work = clue is null
-                ? workflow.BeginCreate(clue = await Make(message, ct), "register", $"收到{message.From.Name}用交换包移送的线索{Cell(message, Number)}", ct)
+                ? workflow.BeginCreate(clue = await CreateClue(message, ct), "register", $"收到{message.From.Name}用交换包移送的线索{Cell(message, Number)}", ct)
                 : workflow.BeginChange(clue, "sent-again", $"{message.From.Name}重新发来这条线索，请核对有没有更正", ct);
             foreach (var file in await files.FindNamed(message.FileIds, ct))
                 work.Audit.AttachFile(file.Id, file.Sha256, file.Size);
             string[] told =
                 db.Entry(clue).State == EntityState.Added ? [Found, Reason, CluesForPartner.Findings, Attached] : [Target, Place, Content, Reason, Attached];
-            var said = told.Where(heading => Cell(message, heading).Length > 0).Select(heading => $"{heading}：{Cell(message, heading)}");
-            await workflow.Commit(clue, work.WithReason(string.Join('\n', said)));
+            var historyLines = told.Where(heading => Cell(message, heading).Length > 0).Select(heading => $"{heading}：{Cell(message, heading)}");
+            await workflow.Commit(clue, work.WithReason(string.Join('\n', historyLines)));
         }
-        else if (clue is not null && new HearFromPartner.Told(DayOf(message, Received) ?? db.Today, Cell(message, Outcome)) is var told && told.IsNewTo(clue))
+        else if (clue is not null && new HearFromPartner.Told(ReadDay(message, Received) ?? db.Today, Cell(message, Outcome)) is var told && told.IsNewTo(clue))
             await workflow.Run<HearFromPartner, HearFromPartner.Told>(clue, told, ct);
     }
 
-    private async Task<Clue?> Meant(PartnerRow row, CancellationToken ct)
+    private async Task<Clue?> FindClue(PartnerRow row, CancellationToken ct)
     {
-        var (area, key, number) = (DivisionScope.Prefix(row.Division), KeyOf(row.From, Cell(row, Number)), Cell(row, Theirs));
+        var (area, key, number) = (DivisionScope.Prefix(row.Division), KeyOf(row.From, Cell(row, Number)), Cell(row, TheirNumber));
         var clues = db.Clues.IgnoreQueryFilters().Where(clue => clue.Division.StartsWith(area));
         if (Cell(row, Kind) == Handed)
             return await clues.FirstOrDefaultAsync(clue => clue.ParcelKey == key, ct);
         var handed = await clues.FirstOrDefaultAsync(clue => clue.Number == number && clue.State == ClueState.Transferred, ct);
-        return handed is not null && WentTo(row.From, handed, await units.Book(ct)) ? handed : null;
+        return handed is not null && WasTransferredTo(row.From, handed, await units.LoadBook(ct)) ? handed : null;
     }
 
     // For this bureau the time to file runs from the day on which it learns of the matter.
-    private async Task<Clue> Make(PartnerRow row, CancellationToken ct)
+    private async Task<Clue> CreateClue(PartnerRow row, CancellationToken ct)
     {
         var (area, code, name) = (DivisionScope.Prefix(row.Division), Cell(row, Code), UserInput.NameKey(Cell(row, Target)));
-        var named = (await sources.AllEnterprises(ct))
+        var matchingFirms = (await sources.AllEnterprises(ct))
             .Where(each => each.Division.StartsWith(area, StringComparison.Ordinal) && UserInput.NameKey(each.Name) == name)
             .Where(each => code.Length == 0 || each.CreditCode is null || each.CreditCode == code)
             .ToList();
-        var firm = named is [var only] ? only : null;
+        var firm = matchingFirms is [var only] ? only : null;
         var clue = await entry.Make(
             new NewClue
             {
@@ -72,8 +72,8 @@ internal sealed class CluesFromPartner(
                 Target = firm?.Name ?? Cell(row, Target),
                 Division = firm?.Division ?? row.Division,
                 Place = Cell(row, Place),
-                Longitude = DegreesOf(row, Longitude),
-                Latitude = DegreesOf(row, Latitude),
+                Longitude = ReadDegrees(row, Longitude),
+                Latitude = ReadDegrees(row, Latitude),
                 Element = law.Sources(db.Today).Elements.FirstOrDefault(each => each.Name == Cell(row, Element))?.Code ?? "other",
                 Content = Cell(row, Content),
                 FileIds = row.FileIds,
@@ -81,17 +81,17 @@ internal sealed class CluesFromPartner(
             ct
         );
         (clue.ParcelKey, clue.SentBy, clue.SentNumber) = (KeyOf(row.From, Cell(row, Number)), row.From.Name, UserInput.Optional(Cell(row, Letter)));
-        var usual = law.Steps(db.Today).Body.TransferOutcomeDays is { } days ? db.Today.AddDays(days) : (DateOnly?)null;
-        (clue.SentReceivedOn, clue.AnswerBy) = (db.Today, DayOf(row, Due) is { } due && due >= db.Today ? due : usual);
+        var defaultDue = law.Steps(db.Today).Body.TransferOutcomeDays is { } days ? db.Today.AddDays(days) : (DateOnly?)null;
+        (clue.SentReceivedOn, clue.AnswerBy) = (db.Today, ReadDay(row, Due) is { } due && due >= db.Today ? due : defaultDue);
         return clue;
     }
 
     private static string Cell(PartnerRow row, string heading) => row.Cells.GetValueOrDefault(heading, "");
 
-    private static DateOnly? DayOf(PartnerRow row, string heading) =>
+    private static DateOnly? ReadDay(PartnerRow row, string heading) =>
         DateOnly.TryParseExact(Cell(row, heading), "O", CultureInfo.InvariantCulture, DateTimeStyles.None, out var day) ? day : null;
 
-    private static double? DegreesOf(PartnerRow row, string heading) => UserInput.Degrees(Cell(row, heading)).Try(out var degrees, out _) ? degrees : null;
+    private static double? ReadDegrees(PartnerRow row, string heading) => UserInput.ReadDegrees(Cell(row, heading)).Try(out var degrees, out _) ? degrees : null;
 }
 
 /// <summary>Records from the partner's parcel that the partner received the clue, or what the result was. A later result replaces an earlier one.</summary>

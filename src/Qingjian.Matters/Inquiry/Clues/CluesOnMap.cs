@@ -7,7 +7,7 @@ internal sealed class CluesOnMap(MattersDb db, InquiryLaw law) : IMapLayer
 
     public Permission Duty => Permission.ReadOwnReports;
 
-    public async Task<IReadOnlyList<MapMark>> Marks(CancellationToken ct)
+    public async Task<IReadOnlyList<MapMark>> ListMarks(CancellationToken ct)
     {
         var open = await db
             .Clues.AsNoTracking()
@@ -32,7 +32,7 @@ internal sealed class CluesOnMap(MattersDb db, InquiryLaw law) : IMapLayer
             .. open.Select(c => new MapMark(
                 c.EnterpriseId,
                 $"{c.Number} {c.Target}",
-                law.Sources(c.FilingFrom).Words(c.SourceCode, null),
+                law.Sources(c.FilingFrom).DescribeSource(c.SourceCode, null),
                 c.State.InChinese(),
                 c.State.ToneOf(),
                 $"/clues/{c.Id}"

@@ -7,7 +7,7 @@ namespace Qingjian.Matters.Inquiry.Clues;
 /// <param name="By">Ids of the officers who went.</param>
 internal sealed record Findings(string Text, IReadOnlyList<string> By)
 {
-    public void Enter(Clue clue, bool found, UnitOfWork work)
+    public void ApplyTo(Clue clue, bool found, UnitOfWork work)
     {
         (clue.Findings, clue.FindingsAt, clue.FoundBy) = (Text, work.Now, By);
         if (clue.Origin is { } origin)
@@ -20,7 +20,7 @@ internal sealed class ConfirmClue : EntityAction<Clue, Findings>
 {
     public override Task<Refusal?> Execute(Clue entity, Findings request, UnitOfWork work)
     {
-        request.Enter(entity, found: true, work);
+        request.ApplyTo(entity, found: true, work);
         work.AddHistory("线索经现场检查查实");
         return Task.FromResult<Refusal?>(null);
     }

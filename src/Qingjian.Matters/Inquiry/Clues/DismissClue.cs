@@ -16,12 +16,12 @@ internal sealed class DismissClue(ClueRegister register) : EntityAction<Clue, Di
 
     public override async Task<Refusal?> Execute(Clue entity, Request request, UnitOfWork work)
     {
-        entity.Review(request.Reason, work);
-        entity.Tell(request.Reply, work);
-        entity.CallOff(work);
+        entity.RecordReview(request.Reason, work);
+        entity.RecordReply(request.Reply, work);
+        entity.NotifyCalledOff(work);
         entity.FilingDone = work.Today;
-        work.AddHistory("排除线索").Ends(entity, $"经初核排除：{entity.Opinion}");
-        await register.Make(entity, $"排除：{entity.Opinion}", work);
+        work.AddHistory("排除线索").PublishClueEnded(entity, $"经初核排除：{entity.Opinion}");
+        await register.IssueForm(entity, $"排除：{entity.Opinion}", work);
         return null;
     }
 }

@@ -33,14 +33,14 @@ internal sealed class DisputeClue(IOfficers officers) : EntityAction<Clue, Dispu
 
     public override async Task<Refusal?> Execute(Clue entity, Request request, UnitOfWork work)
     {
-        var (named, area) = (UserInput.Text(request.Arbiter), work.Caller.Division);
-        var above =
-            named.Length > 0 || area.Length <= 2
+        var (typedArbiter, area) = (UserInput.Text(request.Arbiter), work.Caller.Division);
+        var superior =
+            typedArbiter.Length > 0 || area.Length <= 2
                 ? null
-                : await officers.OrganisationFor(area[..Math.Min(4, area.Length - 2)].PadRight(6, '0'), OrganisationKind.Bureau, work.Cancellation);
-        if (above is null && named.Length == 0)
+                : await officers.FindCovering(area[..Math.Min(4, area.Length - 2)].PadRight(6, '0'), OrganisationKind.Bureau, work.Cancellation);
+        if (superior is null && typedArbiter.Length == 0)
             return Refusal.OfField("dispute-arbiter", "arbiter", "本系统中没有上一级机关，请写明报请哪个机关指定。");
-        entity.Dispute = new(request.With.Trim(), above?.Name ?? named, above?.Division, work.Now);
+        entity.Dispute = new(request.With.Trim(), superior?.Name ?? typedArbiter, superior?.Division, work.Now);
         work.AddHistory($"与{entity.Dispute.With}对管辖有争议，报请{entity.Dispute.Arbiter}指定");
         return null;
     }

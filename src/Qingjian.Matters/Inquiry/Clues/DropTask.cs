@@ -10,7 +10,7 @@ internal sealed class DropTask : EntityAction<Clue, DropTask.Dropped>
     public override Task<Refusal?> Execute(Clue entity, Dropped request, UnitOfWork work)
     {
         entity.TaskId = null;
-        entity.CallOff(work);
+        entity.NotifyCalledOff(work);
         work.AddHistory($"任务 {request.Task} 已排除，线索重新初核");
         return Task.FromResult<Refusal?>(null);
     }

@@ -9,7 +9,7 @@ internal sealed class EndClue : EntityAction<Clue, EndClue.Unfounded>
     public override Task<Refusal?> Execute(Clue entity, Unfounded request, UnitOfWork work)
     {
         entity.FilingDone = work.Today;
-        work.AddHistory($"任务 {request.Task} 办结，线索结束").Ends(entity, $"经现场检查未发现违法行为：{entity.Findings}");
+        work.AddHistory($"任务 {request.Task} 办结，线索结束").PublishClueEnded(entity, $"经现场检查未发现违法行为：{entity.Findings}");
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -10,9 +10,9 @@ internal sealed class ExtendFiling(FilingClock clock, Clocks clocks, IPostHolder
             new("filing-extended-already", "立案期限只延长一次", "生态环境行政处罚办法第十八条", it =>
                 it.Clue.FilingExtended ? "立案期限已经延长过一次，依法不能再延长。" : null
             ),
-            new("extension-late", "立案期限还没有届满", "生态环境行政处罚办法第十八条", it => clock.NoExtension(it.Clue.FilingFrom, it.Work.Today)),
+            new("extension-late", "立案期限还没有届满", "生态环境行政处罚办法第十八条", it => clock.CheckExtension(it.Clue.FilingFrom, it.Work.Today)),
             new("own-approval", "有另一位局领导的，不由经办人自己批准", "", async it =>
-                it.Clue.IsHandledBy(it.Work.Caller) ? await holders.LeaveToAnother(Permission.ApproveFiling, it.Clue.Division, it.Work) : null
+                it.Clue.IsHandledBy(it.Work.Caller) ? await holders.CheckOwnApproval(Permission.ApproveFiling, it.Clue.Division, it.Work) : null
             ),
         ];
 
@@ -21,8 +21,8 @@ internal sealed class ExtendFiling(FilingClock clock, Clocks clocks, IPostHolder
     public override async Task<Refusal?> Execute(Clue entity, ReasonRequest request, UnitOfWork work)
     {
         (entity.FilingExtended, entity.FilingExtendedOn, entity.FilingExtensionReason) = (true, work.Today, request.Reason.Trim());
-        (entity.FilingWarn, entity.FilingDue) = clock.Extended(entity.FilingFrom, work.Today);
-        work.AddHistory($"批准延长立案期限{(entity.IsHandledBy(work.Caller) ? OwnApproval.Noted : "")}");
+        (entity.FilingWarn, entity.FilingDue) = clock.CalculateExtended(entity.FilingFrom, work.Today);
+        work.AddHistory($"批准延长立案期限{(entity.IsHandledBy(work.Caller) ? OwnApproval.HistorySuffix : "")}");
         return entity.CaseId is { } file ? await clocks.Extend(file, "case_filing", "机关负责人", request.Reason.Trim(), work.Today, work.Cancellation) : null;
     }
 }

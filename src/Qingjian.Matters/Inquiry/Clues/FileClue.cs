@@ -10,8 +10,8 @@ internal sealed class FileClue : EntityAction<Clue, FilingDecision>
     public override Task<Refusal?> Execute(Clue entity, FilingDecision request, UnitOfWork work)
     {
         entity.FilingDone = work.Today;
-        entity.Forestall(found: true, work);
-        work.AddHistory("线索立案").Answers(entity, "已立案");
+        entity.NotifyEarlyDecision(found: true, work);
+        work.AddHistory("线索立案").NotifySender(entity, "已立案");
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -4,5 +4,5 @@ namespace Qingjian.Matters.Inquiry.Clues;
 internal interface IClueInformants
 {
     /// <summary>Masks the informants in a text that officers wrote on a clue, so that the text may leave the bureau.</summary>
-    Task<string?> Without(Clue clue, string? text, CancellationToken ct);
+    Task<string?> MaskInformants(Clue clue, string? text, CancellationToken ct);
 }

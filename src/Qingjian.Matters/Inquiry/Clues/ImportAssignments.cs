@@ -87,7 +87,7 @@ internal sealed partial class ImportAssignments(
 
     public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
     {
-        var (owners, elements) = (await sources.Owners(ct), Elements);
+        var (owners, elements) = (await sources.LoadOwners(ct), Elements);
         var stored = await db
             .Clues.EvenWithheld()
             .Where(clue => clue.SourceCode == Clue.FromAbove && clue.SentNumber != null)
@@ -101,60 +101,60 @@ internal sealed partial class ImportAssignments(
                 clue.AnswerBy,
             })
             .ToListAsync(ct);
-        var (known, above) = (stored.ToLookup(clue => UserInput.NameKey(clue.SentNumber!)), new Dictionary<(string, string), string>());
+        var (cluesByNumber, placeByKey) = (stored.ToLookup(clue => UserInput.NameKey(clue.SentNumber!)), new Dictionary<(string, string), string>());
         return row =>
         {
             var cells = new Cells(columns, row);
             var (number, from) = (cells.RequireLine(Number, 60), cells.RequireLine(From, 60));
-            var firm = FirmOf(cells, owners);
-            var (target, received) = (firm?.Name ?? cells.Text(Target), DayOf(cells, Received) ?? db.Today);
-            var due = DueOf(cells, received);
+            var firm = FindFirm(cells, owners);
+            var (target, received) = (firm?.Name ?? cells.Text(Target), ReadDay(cells, Received) ?? db.Today);
+            var due = ReadDueDay(cells, received);
             var content = (cells.Optional(Kind), cells.Text(Content)) is ({ } kind, { Length: > 0 } text) ? $"{kind}：{text}" : cells.Text(Content);
             // One order may name several firms. The sender is typed anew for each file, and the firm may have been corrected since.
-            var (same, key) = (known[UserInput.NameKey(number)], (UserInput.NameKey(number), UserInput.NameKey(target)));
-            var twin = same.FirstOrDefault(clue => UserInput.NameKey(clue.Target) == key.Item2)
+            var (sameNumber, key) = (cluesByNumber[UserInput.NameKey(number)], (UserInput.NameKey(number), UserInput.NameKey(target)));
+            var existingClue = sameNumber.FirstOrDefault(clue => UserInput.NameKey(clue.Target) == key.Item2)
                 ?? (
-                    same.ToList() is [var only] && only.SentBy == from && only.Content == content && !above.Keys.Any(each => each.Item1 == key.Item1)
+                    sameNumber.ToList() is [var only] && only.SentBy == from && only.Content == content && !placeByKey.Keys.Any(each => each.Item1 == key.Item1)
                         ? only
                         : null
                 );
-            if (number.Length > 0 && !above.TryAdd(key, row.Place()) && twin is null)
-                cells.Fault(Number, $"与{above[key]}的编号和对象相同。");
-            else if (twin is not null && due is not null && due != twin.AnswerBy)
-                cells.Fault(Due, $"已经登记为{twin.Number}，但反馈期限与登记的不同。请在那条线索上点“登记来函”更正。");
-            else if (twin is not null)
-                cells.Known(Number, $"已经登记为{twin.Number}。");
+            if (number.Length > 0 && !placeByKey.TryAdd(key, row.DescribePlace()) && existingClue is null)
+                cells.AddFault(Number, $"与{placeByKey[key]}的编号和对象相同。");
+            else if (existingClue is not null && due is not null && due != existingClue.AnswerBy)
+                cells.AddFault(Due, $"已经登记为{existingClue.Number}，但反馈期限与登记的不同。请在那条线索上点“登记来函”更正。");
+            else if (existingClue is not null)
+                cells.MarkKnown(Number, $"已经登记为{existingClue.Number}。");
             var ownCounty = db.Caller.Division.Length >= 6 && cells.Optional(Division) is null;
-            var division = firm?.Division ?? (ownCounty ? db.Caller.DivisionCode : cells.County(Division, divisions, db.Caller.Division));
+            var division = firm?.Division ?? (ownCounty ? db.Caller.DivisionCode : cells.ReadDivision(Division, divisions, db.Caller.Division));
             if (division.Length == 0)
-                cells.Fault(Division, "这个对象没有登记，请填写它所在的区县。");
-            cells.Fills(Received, db.Today, "没有填写，从导入当天起算。");
+                cells.AddFault(Division, "这个对象没有登记，请填写它所在的区县。");
+            cells.ReportFilled(Received, db.Today, "没有填写，从导入当天起算。");
             if (due < received)
-                cells.Fault(Due, "反馈期限早于交办日期，请核对。");
+                cells.AddFault(Due, "反馈期限早于交办日期，请核对。");
             else if (due < db.Today)
                 cells.Note(Due, "期限已经过去，导入后显示为逾期。");
-            var what = new NewClue
+            var newClue = new NewClue
             {
                 SourceCode = Clue.FromAbove,
                 FoundAt = BeijingTime.StartOf(received),
                 EnterpriseId = firm?.Id,
                 Target = target,
                 Division = division,
-                Place = cells.Optional(Place) ?? (firm is null ? divisions.Find(division)?.Name ?? target : Raised.Place(firm, null)),
+                Place = cells.Optional(Place) ?? (firm is null ? divisions.Find(division)?.Name ?? target : RaisedClues.DescribePlace(firm, null)),
                 Element = cells.Choice(Element, elements, "other"),
                 Content = content,
             };
-            cells.Fault(
-                db.CheckEach(rules.All(db.Now), what),
+            cells.AddFault(
+                db.CheckEach(rules.BuildRules(db.Now), newClue),
                 ("foundAt", Received),
                 ("content", Content),
                 ("target", Target),
                 ("place", Place),
                 ("division", Division)
             );
-            return ValueTask.FromResult(cells.Close(Titles, async () =>
+            return ValueTask.FromResult(cells.ToCheckedRow(Titles, async () =>
                 {
-                    var clue = await entry.Make(what, ct);
+                    var clue = await entry.Make(newClue, ct);
                     (clue.SentBy, clue.SentNumber, clue.SentReceivedOn, clue.AnswerBy) = (from, number, received, due);
                     workflow.AddNew(clue, "register", $"登记线索，来源：{from}交办，{number}");
                     return null;
@@ -162,7 +162,7 @@ internal sealed partial class ImportAssignments(
         };
     }
 
-    public Task Taken(CancellationToken ct)
+    public Task OnCompleted(CancellationToken ct)
     {
         live.Raise("clues");
         live.Raise("inbox");
@@ -170,24 +170,24 @@ internal sealed partial class ImportAssignments(
     }
 
     // A pushed row is often about a firm that is not in the register, or about no firm at all.
-    private static SourceEnterprise? FirmOf(Cells cells, Owners owners)
+    private static SourceEnterprise? FindFirm(Cells cells, Owners owners)
     {
-        if (new[] { Code, Target }.Any(title => cells.Optional(title) is { } text && owners.Named(text).Count > 0))
-            return owners.Enterprise(cells, Code, Target);
+        if (new[] { Code, Target }.Any(title => cells.Optional(title) is { } text && owners.FindByText(text).Count > 0))
+            return owners.FindEnterprise(cells, Code, Target);
         if (cells.Optional(Target) is not null)
             cells.Note(Target, "档案里没有这个对象，按表里的名称登记；是已登记的企业的，导入后可以在线索上更正。");
         return null;
     }
 
     // A sender also writes 1月20日前, or 5个工作日内.
-    private DateOnly? DueOf(Cells cells, DateOnly received)
+    private DateOnly? ReadDueDay(Cells cells, DateOnly received)
     {
-        var text = UserInput.Narrow(cells.Text(Due));
-        DateOnly? due = Within().Match(text) is { Success: true } term
+        var text = UserInput.ToHalfWidth(cells.Text(Due));
+        DateOnly? due = WithinDaysPattern().Match(text) is { Success: true } term
             ? int.Parse(term.Groups["count"].Value, CultureInfo.InvariantCulture) is var count && term.Groups["working"].Success
                 ? workingDays.After(received, count)
                 : received.AddDays(count)
-            : Before().Match(text) is { Success: true } day
+            : BeforeDayPattern().Match(text) is { Success: true } day
             && DateOnly.TryParse(
                 $"{(day.Groups["year"].Success ? day.Groups["year"].Value : received.Year)}-{day.Groups["month"]}-{day.Groups["day"]}",
                 CultureInfo.InvariantCulture,
@@ -198,19 +198,19 @@ internal sealed partial class ImportAssignments(
                     : read
                 : null;
         if (due is null)
-            return DayOf(cells, Due);
+            return ReadDay(cells, Due);
         cells.Note(Due, $"从交办日期算，记为{BeijingTime.InChinese(due.Value)}。");
         return due;
     }
 
     [GeneratedRegex("^(?<count>[1-9][0-9]?)(?:(?<working>个?工作日)|日|天)以?内$")]
-    private static partial Regex Within();
+    private static partial Regex WithinDaysPattern();
 
     [GeneratedRegex("^(?:(?<year>20[0-9]{2})年)?(?<month>[0-9]{1,2})月(?<day>[0-9]{1,2})日[之以]?前$")]
-    private static partial Regex Before();
+    private static partial Regex BeforeDayPattern();
 
-    private static DateOnly? DayOf(Cells cells, string title) =>
-        !UserInput.HasClock(cells.Text(title)) ? cells.Day(title)
+    private static DateOnly? ReadDay(Cells cells, string title) =>
+        !UserInput.HasTimeOfDay(cells.Text(title)) ? cells.Day(title)
         : cells.Moment(title) is { } clock ? DateOnly.FromDateTime(clock)
         : null;
 }

@@ -4,21 +4,21 @@ namespace Qingjian.Matters.Inquiry.Clues;
 internal sealed class ImportedEvidence(IExceedances exceedances, IImportedReadings imported, FileStore files)
 {
     /// <summary>Begins the sentence that names the files.</summary>
-    public const string Named = "数据取自监控平台导出的";
+    public const string FilesSentencePrefix = "数据取自监控平台导出的";
 
-    private const int MaxNamed = 3;
+    private const int MaxNamesShown = 3;
 
-    public async Task<NewClue> With(NewClue clue, CancellationToken ct)
+    public async Task<NewClue> AttachFiles(NewClue clue, CancellationToken ct)
     {
         var ids =
-            clue.VerdictIds.Count > 0 ? [.. (await exceedances.Of(clue.VerdictIds, ct)).SelectMany(card => card.FileIds)]
+            clue.VerdictIds.Count > 0 ? [.. (await exceedances.ListCards(clue.VerdictIds, ct)).SelectMany(card => card.FileIds)]
             : clue is { OutletId: { } outlet, FactFrom: { } from, FactTo: { } to }
-                ? await imported.FilesOf(outlet, BeijingTime.DayOf(from), BeijingTime.DayOf(to.AddTicks(-1)), ct)
+                ? await imported.ListJudgedFiles(outlet, BeijingTime.DayOf(from), BeijingTime.DayOf(to.AddTicks(-1)), ct)
             : [];
-        if (ids.Count == 0 || await files.FindNamed(ids, ct) is not [_, ..] kept)
+        if (ids.Count == 0 || await files.FindNamed(ids, ct) is not [_, ..] storedFiles)
             return clue;
-        var names = string.Concat(kept.Take(MaxNamed).Select(file => $"“{file.Name}”")) + (kept.Count > MaxNamed ? $"等{kept.Count}个文件" : "");
-        return clue with { Content = $"{clue.Content}{Named}{names}。", FileIds = [.. clue.FileIds, .. kept.Select(file => file.Id)] };
+        var names = string.Concat(storedFiles.Take(MaxNamesShown).Select(file => $"“{file.Name}”")) + (storedFiles.Count > MaxNamesShown ? $"等{storedFiles.Count}个文件" : "");
+        return clue with { Content = $"{clue.Content}{FilesSentencePrefix}{names}。", FileIds = [.. clue.FileIds, .. storedFiles.Select(file => file.Id)] };
     }
 }
 
@@ -36,8 +36,8 @@ internal sealed class FollowWithdrawnVerdict(MattersDb db, IExceedances exceedan
             .ToListAsync(ct);
         foreach (var clue in clues.Where(clue => clue.VerdictIds.Contains(id)))
         {
-            var cards = await exceedances.Of(clue.VerdictIds, ct);
-            if (cards.FirstOrDefault(card => card.Id == id) is not { FileIds.Count: > 0 } gone)
+            var cards = await exceedances.ListCards(clue.VerdictIds, ct);
+            if (cards.FirstOrDefault(card => card.Id == id) is not { FileIds.Count: > 0 } withdrawnCard)
                 continue;
             if (clue is { State: ClueState.Registered or ClueState.Verified, CaseId: null } && cards.All(card => card.ValueNow is null))
                 await workflow.Run<DismissClue, DismissClue.Request>(
@@ -46,7 +46,7 @@ internal sealed class FollowWithdrawnVerdict(MattersDb db, IExceedances exceedan
                     ct
                 );
             else
-                await workflow.Commit(clue, workflow.BeginChange(clue, "rejudged", $"导入的数据已经更正或者撤销，这项判定不再成立：{gone.Sentence}", ct));
+                await workflow.Commit(clue, workflow.BeginChange(clue, "rejudged", $"导入的数据已经更正或者撤销，这项判定不再成立：{withdrawnCard.Sentence}", ct));
         }
     }
 }

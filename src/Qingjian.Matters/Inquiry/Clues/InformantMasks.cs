@@ -13,7 +13,7 @@ internal sealed class InformantMasks(MattersDb db, ISources sources, InformantFi
     /// <param name="fileIds">The informant's files.</param>
     /// <param name="texts">What the informant wrote or said.</param>
     /// <param name="ct">Cancels.</param>
-    public async Task<InformantMask> Of(
+    public async Task<InformantMask> BuildMask(
         (string Name, string Phone) informant,
         string? enterpriseId,
         IReadOnlyList<string> fileIds,
@@ -21,24 +21,24 @@ internal sealed class InformantMasks(MattersDb db, ISources sources, InformantFi
         CancellationToken ct
     )
     {
-        var said = string.Join('\n', texts);
-        var firmPhones = enterpriseId is not null || said.Any(char.IsDigit) ? await sources.PhonesOf(enterpriseId, said, ct) : [];
-        return InformantMask.Sparing(firmPhones, informant.Name, informant.Phone, [.. texts, .. await Names(fileIds, ct)]);
+        var joinedText = string.Join('\n', texts);
+        var firmPhones = enterpriseId is not null || joinedText.Any(char.IsDigit) ? await sources.PhonesOf(enterpriseId, joinedText, ct) : [];
+        return InformantMask.SparingFirmPhones(firmPhones, informant.Name, informant.Phone, [.. texts, .. await ListFileNames(fileIds, ct)]);
     }
 
     /// <summary>Builds the mask for a clue that somebody reported; null if the clue mentions no informant, so that its numbers are a firm's. A grid worker's
     /// clue is masked because it passes on what neighbours said.</summary>
-    public async Task<InformantMask?> OfClue(NewClue what, bool byGridWorker, CancellationToken ct)
+    public async Task<InformantMask?> BuildClueMask(NewClue newClue, bool byGridWorker, CancellationToken ct)
     {
-        string[] texts = [what.Content, what.Place, what.Target];
-        return what.SourceCode == FromPublic || byGridWorker || texts.Concat(await Names(what.FileIds, ct)).Any(InformantMask.IsNeededFor)
-            ? await Of(("", ""), what.EnterpriseId, what.FileIds, texts, ct)
+        string[] texts = [newClue.Content, newClue.Place, newClue.Target];
+        return newClue.SourceCode == FromPublic || byGridWorker || texts.Concat(await ListFileNames(newClue.FileIds, ct)).Any(InformantMask.IsNeededFor)
+            ? await BuildMask(("", ""), newClue.EnterpriseId, newClue.FileIds, texts, ct)
             : null;
     }
 
     /// <summary>Builds the mask for a stored clue.</summary>
-    public Task<InformantMask?> OfClue(Clue clue, CancellationToken ct) =>
-        OfClue(
+    public Task<InformantMask?> BuildClueMask(Clue clue, CancellationToken ct) =>
+        BuildClueMask(
             new NewClue
             {
                 SourceCode = clue.SourceCode,
@@ -64,7 +64,7 @@ internal sealed class InformantMasks(MattersDb db, ISources sources, InformantFi
         if (
             clue.SourceCode == FromPublic
             || await db.HasSealed(clue.Id, ct)
-            || (await OfClue(clue, ct) is { } mask && (await Names(clue.FileIds, ct)).Exists(name => mask.Hide(name) != name))
+            || (await BuildClueMask(clue, ct) is { } mask && (await ListFileNames(clue.FileIds, ct)).Exists(name => mask.Hide(name) != name))
         )
             await SealFiles("clue", clue.Id, clue.Number, clue.FileIds, ct);
     }
@@ -72,18 +72,18 @@ internal sealed class InformantMasks(MattersDb db, ISources sources, InformantFi
     /// <summary>Seals the names of files that were stored under their original names, and has the files shown without their position.</summary>
     public async Task SealFiles(string type, string id, string number, IReadOnlyList<string> fileIds, CancellationToken ct)
     {
-        var open = await files.Unsealed(fileIds, ct);
-        if (open.Count == 0)
+        var unsealedFiles = await files.ListUnsealed(fileIds, ct);
+        if (unsealedFiles.Count == 0)
             return;
-        foreach (var file in open)
-            db.KeepFileName(id, IndexOf(file), file.Name);
+        foreach (var file in unsealedFiles)
+            db.StoreFileName(id, IndexOf(file), file.Name);
         await db.Commit(new AuditRecord($"{type}.seal", type, id, $"{number} 封存所附文件的原名"), ct);
-        foreach (var file in open)
+        foreach (var file in unsealedFiles)
             await files.Seal(file, IndexOf(file), ct);
 
         int IndexOf(StoredFile file) => fileIds.TakeWhile(each => each != file.Id).Count();
     }
 
-    private async Task<List<string>> Names(IReadOnlyList<string> fileIds, CancellationToken ct) =>
-        (await files.Unsealed(fileIds, ct)).ConvertAll(file => Path.GetFileNameWithoutExtension(file.Name));
+    private async Task<List<string>> ListFileNames(IReadOnlyList<string> fileIds, CancellationToken ct) =>
+        (await files.ListUnsealed(fileIds, ct)).ConvertAll(file => Path.GetFileNameWithoutExtension(file.Name));
 }

@@ -27,18 +27,18 @@ internal sealed record OriginalWords(string Label, string Text);
 internal static class InformantSeal
 {
     /// <summary>The suffix of the label under which a file's original name is sealed.</summary>
-    public const string FileName = "的原名";
+    public const string FileLabelSuffix = "的原名";
 
     /// <summary>Returns the masked text. If it differs from the original, the next commit stores the original.</summary>
     public static string Seal(this MattersDb db, string objectId, string label, string text, InformantMask mask, bool officePhones = false)
     {
-        var shown = mask.Hide(text, officePhones);
-        if (shown != text)
-            db.KeepSealed(objectId, label, text);
-        return shown;
+        var maskedText = mask.Hide(text, officePhones);
+        if (maskedText != text)
+            db.StoreSealed(objectId, label, text);
+        return maskedText;
     }
 
-    public static void KeepSealed(this MattersDb db, string objectId, string label, string text) =>
+    public static void StoreSealed(this MattersDb db, string objectId, string label, string text) =>
         db.Add(
             new InformantWords
             {
@@ -50,14 +50,14 @@ internal static class InformantSeal
             }
         );
 
-    public static void KeepFileName(this MattersDb db, string objectId, int index, string sent) =>
-        db.KeepSealed(objectId, InformantFiles.PlainName(sent, index) + FileName, SentName.Kept(sent));
+    public static void StoreFileName(this MattersDb db, string objectId, int index, string originalName) =>
+        db.StoreSealed(objectId, InformantFiles.PlainName(originalName, index) + FileLabelSuffix, SentName.Sanitise(originalName));
 
     public static Task<bool> HasSealed(this MattersDb db, string objectId, CancellationToken ct) =>
         db.Set<InformantWords>().AnyAsync(each => each.ObjectId == objectId, ct);
 
     /// <summary>Oldest first.</summary>
-    public static async Task<List<OriginalWords>> Originals(this MattersDb db, string objectId, CancellationToken ct) =>
+    public static async Task<List<OriginalWords>> ListOriginals(this MattersDb db, string objectId, CancellationToken ct) =>
         [
             .. (await db.Set<InformantWords>().AsNoTracking().Where(each => each.ObjectId == objectId).ToListAsync(ct))
                 .OrderBy(each => each.At)
@@ -68,7 +68,7 @@ internal static class InformantSeal
 
     /// <summary>Whether the caller is or was sent to investigate a clue. Such a caller must not learn who reported it (法典 art 146), even if a seal now hides
     /// the visit from them.</summary>
-    public static Task<bool> Investigates(this MattersDb db, string? clueId, CancellationToken ct)
+    public static Task<bool> IsInvestigator(this MattersDb db, string? clueId, CancellationToken ct)
     {
         var me = db.Caller.PersonId;
         return db

@@ -10,8 +10,8 @@ internal sealed class InspectedAtOnce(ClueRegister register) : EntityAction<Clue
     public override async Task<Refusal?> Execute(Clue entity, By request, UnitOfWork work)
     {
         entity.TaskId = request.Task.Id;
-        entity.Review("已当场检查，同意补办审批手续。", work);
-        await register.Make(entity, $"{entity.Opinion}\n任务{request.Task.Number}。", work);
+        entity.RecordReview("已当场检查，同意补办审批手续。", work);
+        await register.IssueForm(entity, $"{entity.Opinion}\n任务{request.Task.Number}。", work);
         return null;
     }
 }

@@ -13,11 +13,11 @@ internal sealed class JoinClue(ClueRegister register) : EntityAction<Clue, JoinC
     public override async Task<Refusal?> Execute(Clue entity, Into request, UnitOfWork work)
     {
         (entity.TaskId, entity.ThreadId) = (request.Task.Id, request.Task.ThreadId);
-        request.Task.Heed(entity);
-        entity.Review(request.Reason, work);
+        request.Task.AdoptOuterDeadline(entity);
+        entity.RecordReview(request.Reason, work);
         request.Task.Facts += $"\n{entity.Content}";
         work.AddHistory($"与{request.Clue}一并核实，并入任务 {request.Task.Number}");
-        await register.Make(entity, $"{entity.Opinion}\n与{request.Clue}一并检查（任务{request.Task.Number}）。", work);
+        await register.IssueForm(entity, $"{entity.Opinion}\n与{request.Clue}一并检查（任务{request.Task.Number}）。", work);
         return null;
     }
 }

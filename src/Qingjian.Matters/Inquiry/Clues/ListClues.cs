@@ -57,7 +57,7 @@ internal static class ListClues
         public string? County { get; init; }
     }
 
-    private static readonly ListDefinition<Clue, Row> Definition = new("线索", Permission.ReadOwnReports, ("clue.export", "clue", "list"), Rows)
+    private static readonly ListDefinition<Clue, Row> Definition = new("线索", Permission.ReadOwnReports, ("clue.export", "clue", "list"), QueryClues)
     {
         ToRows = Views,
         Topic = "clues",
@@ -90,7 +90,7 @@ internal static class ListClues
         ["registeredByName"] = new("登记人", 16),
         ["handlerName"] = new("承办机构", 21) { EmptyText = "未指定" },
         ["orderNumber"] = new("督办单", 24),
-        ["filingDue"] = new("立案期限") { IsRunning = row => ClueStateMachine.FilingRuns(row.State, row.FilingDone) },
+        ["filingDue"] = new("立案期限") { IsRunning = row => ClueStateMachine.IsFilingRunning(row.State, row.FilingDone) },
         ["filingDone"] = new("决定日期"),
         ["outer"] = new("热线期限", 30) { Hidden = true },
         ["county"] = new("区县", 12) { Hidden = true },
@@ -99,12 +99,12 @@ internal static class ListClues
     public static void Map(RouteGroupBuilder clues)
     {
         Definition.Map<Filter>(clues);
-        clues.MapGet("/sources", Sources).Requires(Permission.ReadOwnReports).WithSummary("线索的来源和类别");
+        clues.MapGet("/sources", ListSources).Requires(Permission.ReadOwnReports).WithSummary("线索的来源和类别");
     }
 
-    private static Ok<ClueSources> Sources(InquiryLaw law, MattersDb db) => TypedResults.Ok(law.Sources(db.Today).OpenTo(db.Caller));
+    private static Ok<ClueSources> ListSources(InquiryLaw law, MattersDb db) => TypedResults.Ok(law.Sources(db.Today).FilterForCaller(db.Caller));
 
-    private static IQueryable<Clue> Rows(MattersDb db, Filter filter)
+    private static IQueryable<Clue> QueryClues(MattersDb db, Filter filter)
     {
         var rows = db
             .Clues.AsNoTracking()
@@ -133,13 +133,13 @@ internal static class ListClues
         var rows = clues.Select(clue =>
             View(clue, law) with
             {
-                Outer = OuterLimit.Words(clue.OuterChannel, clue.OuterDueAt)
-                    ?? (clue is { AnsweredOn: null, AnswerBy: { } last } ? OuterLimit.Words($"答复{clue.SentBy}", BeijingTime.EndOf(last)) : null),
+                Outer = OuterLimit.DescribeDeadline(clue.OuterChannel, clue.OuterDueAt)
+                    ?? (clue is { AnsweredOn: null, AnswerBy: { } last } ? OuterLimit.DescribeDeadline($"答复{clue.SentBy}", BeijingTime.EndOf(last)) : null),
                 County = divisions.Find(clue.Division.Length > 6 ? clue.Division[..6] : clue.Division)?.Name,
             }
         );
         if (db.Caller.OnlyReports)
-            return [.. rows.Select(row => row with { Content = AddToClue.Reported(row.Content), TaskId = null, CaseId = null })];
+            return [.. rows.Select(row => row with { Content = AddToClue.GetOriginalContent(row.Content), TaskId = null, CaseId = null })];
         // Only the page links to the task.
         if (query.Whole)
             return [.. rows.Select(row => row with { TaskId = null })];
@@ -157,13 +157,13 @@ internal static class ListClues
             c.State,
             c.SourceCode,
             c.SourceSubcode,
-            sources.Words(c.SourceCode, c.SourceSubcode),
+            sources.DescribeSource(c.SourceCode, c.SourceSubcode),
             c.EnterpriseId,
             c.Target,
             c.Division,
             c.Place,
             c.Element,
-            sources.Element(c.Element),
+            sources.DescribeElement(c.Element),
             c.Content,
             c.FoundAt,
             c.RegisteredAt,

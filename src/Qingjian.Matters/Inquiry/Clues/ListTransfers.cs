@@ -7,11 +7,11 @@ namespace Qingjian.Matters.Inquiry.Clues;
 internal sealed record ClueTransfer(bool Out, string? Unit, string? Letter, DateOnly? ReceivedOn, DateOnly? DueOn, string? Outcome, string Awaits)
 {
     public static ClueTransfer? Of(Clue clue) =>
-        clue.State == ClueState.Transferred ? Sent(clue)
-        : clue is { SourceCode: "dept_transfer" } or { SourceCode: Clue.FromAbove, SentBy: not null } ? Received(clue)
+        clue.State == ClueState.Transferred ? BuildOutgoing(clue)
+        : clue is { SourceCode: "dept_transfer" } or { SourceCode: Clue.FromAbove, SentBy: not null } ? BuildIncoming(clue)
         : null;
 
-    private static ClueTransfer Sent(Clue clue)
+    private static ClueTransfer BuildOutgoing(Clue clue)
     {
         var (due, awaits) =
             clue.TransferOutcome is not null ? (null, "已反馈")
@@ -20,7 +20,7 @@ internal sealed record ClueTransfer(bool Out, string? Unit, string? Letter, Date
         return new(true, clue.TransferredTo, null, clue.TransferReceivedOn, due, clue.TransferOutcome, awaits);
     }
 
-    private static ClueTransfer Received(Clue clue) =>
+    private static ClueTransfer BuildIncoming(Clue clue) =>
         new(
             false,
             clue.SentBy,
@@ -58,7 +58,7 @@ internal static class ListTransfers
         DateTimeOffset RegisteredAt
     );
 
-    private static readonly ListDefinition<Clue, Row> Definition = new("部门移送台账", Permission.ReadClues, ("clue-transfer.export", "clue", "list"), Rows)
+    private static readonly ListDefinition<Clue, Row> Definition = new("部门移送台账", Permission.ReadClues, ("clue-transfer.export", "clue", "list"), QueryClues)
     {
         ToRows = View,
         Topic = "clues",
@@ -83,7 +83,7 @@ internal static class ListTransfers
     public static void Map(IEndpointRouteBuilder app) =>
         Definition.Map(app.MapGroup("/api/clue-transfers").WithTags("clues")).WithSummary("列出部门之间移送的线索");
 
-    private static IQueryable<Clue> Rows(MattersDb db) =>
+    private static IQueryable<Clue> QueryClues(MattersDb db) =>
         db
             .Clues.AsNoTracking()
             .Where(clue =>

@@ -7,7 +7,7 @@ internal sealed class OpenCase : EntityAction<Clue, OpenCase.Into>
     internal sealed record Into(Func<Clue, UnitOfWork, Task<Outcome<string>>> Begin);
 
     public override Refusal? StateRefusal(Clue entity) =>
-        ClueRules.NotInCase.WhyNow(entity)
+        ClueRules.NotInCase.CheckNow(entity)
         ?? Refusal.Of(
             "clue-state",
             entity.State == ClueState.Registered

@@ -6,15 +6,15 @@ namespace Qingjian.Matters.Inquiry.Clues;
 /// is recorded in the audit trail.</summary>
 internal sealed class OriginalFiles(MattersDb db, FileStore files, AuditTrail auditTrail)
 {
-    private static readonly TimeSpan Open = TimeSpan.FromHours(1);
+    private static readonly TimeSpan DownloadWindow = TimeSpan.FromHours(1);
 
     /// <summary>The calling code has already found the complaint or clue and checked that it contains the file.</summary>
-    public async Task<Outcome<FileStreamHttpResult>> Answer(string type, string id, string number, string fileId, CancellationToken ct)
+    public async Task<Outcome<FileStreamHttpResult>> Download(string type, string id, string number, string fileId, CancellationToken ct)
     {
-        var (me, since, look) = (db.Caller.PersonId, db.Now - Open, $"{type}.reveal");
+        var (me, since, revealKind) = (db.Caller.PersonId, db.Now - DownloadWindow, $"{type}.reveal");
         if (await files.FindNamed([fileId], ct) is not [var file])
             return Refusal.NotFound;
-        if (!await db.Steps.AnyAsync(step => step.ObjectId == id && step.Kind == look && step.PersonId == me && step.At >= since, ct))
+        if (!await db.Steps.AnyAsync(step => step.ObjectId == id && step.Kind == revealKind && step.PersonId == me && step.At >= since, ct))
             return Refusal.Of("informant-unasked", "原件带有拍摄位置。请先点“查看举报人”写明用途，再下载。");
         await auditTrail.Record(new AuditRecord($"{type}.original", type, id, $"{number} 下载{file.Name}的原件"), ct);
         return TypedResults.File(files.Open(file), FileKinds.Unknown, file.Name);

@@ -13,8 +13,8 @@ internal sealed class PunishOnSpot : EntityAction<Clue, PunishOnSpot.Decided>
     public override Task<Refusal?> Execute(Clue entity, Decided request, UnitOfWork work)
     {
         (entity.FilingDone, entity.SpotPenaltyId) = (work.Today, request.Id);
-        entity.Forestall(found: true, work);
-        work.AddHistory($"当场处罚 {request.Number}").LinkTo(request.Path).Answers(entity, "已当场处罚");
+        entity.NotifyEarlyDecision(found: true, work);
+        work.AddHistory($"当场处罚 {request.Number}").LinkTo(request.Path).NotifySender(entity, "已当场处罚");
         return Task.FromResult<Refusal?>(null);
     }
 }

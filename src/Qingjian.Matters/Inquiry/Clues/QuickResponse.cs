@@ -8,11 +8,11 @@ internal sealed class QuickResponse(MattersDb db, ISources sources, EnterClue en
 {
     public async Task<Refusal?> Start(ResponseCall wanted, CancellationToken ct)
     {
-        if (await sources.Enterprise(wanted.EnterpriseId, ct) is not { } source)
+        if (await sources.FindEnterprise(wanted.EnterpriseId, ct) is not { } source)
             return Refusal.Of("response-source", "没有找到这家企业，或不在您的管辖范围内，请报上级发起任务。");
         var clue = await db.Clues.FirstOrDefaultAsync(each => each.Origin == wanted.Origin && each.State != ClueState.Dismissed, ct)
-            ?? await entry.Enter(
-                await Raised.From(sources, source.Id, wanted.OutletId ?? "", source.Division, ct) with
+            ?? await entry.Register(
+                await RaisedClues.BuildBaseClue(sources, source.Id, wanted.OutletId ?? "", source.Division, ct) with
                 {
                     Origin = wanted.Origin,
                     SourceCode = wanted.SourceCode,
@@ -40,16 +40,16 @@ internal sealed class QuickResponse(MattersDb db, ISources sources, EnterClue en
         return null;
     }
 
-    public async Task<IReadOnlyDictionary<string, ResponseStanding>> Of(IReadOnlyCollection<string> origins, CancellationToken ct)
+    public async Task<IReadOnlyDictionary<string, ResponseStanding>> FindStandings(IReadOnlyCollection<string> origins, CancellationToken ct)
     {
         var found = await db.Clues.AsNoTracking().Where(clue => clue.Origin != null && origins.Contains(clue.Origin)).ToListAsync(ct);
         found = [.. found.OrderBy(clue => clue.State is ClueState.Dismissed).ThenByDescending(clue => clue.RegisteredAt).DistinctBy(clue => clue.Origin)];
         var ids = found.Select(clue => clue.TaskId).OfType<string>().ToList();
-        var sent = await db.Tasks.AsNoTracking().Where(task => ids.Contains(task.Id)).ToDictionaryAsync(task => task.Id, ct);
-        return found.ToDictionary(clue => clue.Origin!, clue => Standing(clue, sent.GetValueOrDefault(clue.TaskId ?? "")));
+        var tasksById = await db.Tasks.AsNoTracking().Where(task => ids.Contains(task.Id)).ToDictionaryAsync(task => task.Id, ct);
+        return found.ToDictionary(clue => clue.Origin!, clue => ToStanding(clue, tasksById.GetValueOrDefault(clue.TaskId ?? "")));
     }
 
-    private static ResponseStanding Standing(Clue clue, FieldTask? task)
+    private static ResponseStanding ToStanding(Clue clue, FieldTask? task)
     {
         var (word, tone) =
             clue.State is ClueState.Inspecting && task is not null ? (task.State.InChinese(), task.State.ToneOf())

@@ -9,10 +9,10 @@ internal sealed class RaiseClueFromExceedance(MattersDb db, ISources sources, Im
         const string kind = "order_upheld";
         if (await db.Clues.AnyAsync(c => c.OrderId == message.OrderId && c.SourceSubcode == kind, ct))
             return;
-        var what = await Raised.From(sources, message.EnterpriseId, message.OutletId, message.Division, ct);
-        await entry.Enter(
-            await imported.With(
-                what with
+        var baseClue = await RaisedClues.BuildBaseClue(sources, message.EnterpriseId, message.OutletId, message.Division, ct);
+        await entry.Register(
+            await imported.AttachFiles(
+                baseClue with
                 {
                     SourceSubcode = kind,
                     FoundAt = db.Now,
@@ -42,10 +42,10 @@ internal sealed class RaiseClueFromUnanswered(MattersDb db, ISources sources, Im
         const string kind = "order_unanswered";
         if (await db.Clues.AnyAsync(c => c.OrderId == message.OrderId && c.SourceSubcode == kind, ct))
             return;
-        var what = await Raised.From(sources, message.EnterpriseId, message.OutletId, message.Division, ct);
-        await entry.Enter(
-            await imported.With(
-                what with
+        var baseClue = await RaisedClues.BuildBaseClue(sources, message.EnterpriseId, message.OutletId, message.Division, ct);
+        await entry.Register(
+            await imported.AttachFiles(
+                baseClue with
                 {
                     SourceSubcode = kind,
                     FoundAt = db.Now,
@@ -70,10 +70,10 @@ internal sealed class RaiseClueFromAnomaly(MattersDb db, ISources sources, Impor
         const string kind = "model";
         if (await db.Clues.AnyAsync(c => c.OutletId == message.OutletId && c.SourceSubcode == kind && c.FactFrom == message.From && c.FactTo == message.To, ct))
             return;
-        var what = await Raised.From(sources, message.EnterpriseId, message.OutletId, message.Division, ct);
-        await entry.Enter(
-            await imported.With(
-                what with
+        var baseClue = await RaisedClues.BuildBaseClue(sources, message.EnterpriseId, message.OutletId, message.Division, ct);
+        await entry.Register(
+            await imported.AttachFiles(
+                baseClue with
                 {
                     SourceSubcode = kind,
                     FoundAt = db.Now,
@@ -95,9 +95,9 @@ internal sealed class RaiseClueFromElectricity(MattersDb db, ISources sources, E
 {
     public async Task HandleEvent(ElectricityBreach message, CancellationToken ct)
     {
-        var what = await Raised.From(sources, message.EnterpriseId, "", message.Division, ct);
-        await entry.Enter(
-            what with
+        var baseClue = await RaisedClues.BuildBaseClue(sources, message.EnterpriseId, "", message.Division, ct);
+        await entry.Register(
+            baseClue with
             {
                 SourceSubcode = "model",
                 FoundAt = db.Now,
@@ -112,13 +112,13 @@ internal sealed class RaiseClueFromElectricity(MattersDb db, ISources sources, E
     }
 }
 
-internal static class Raised
+internal static class RaisedClues
 {
     /// <summary>Builds a clue raised by monitoring, with its target filled in from the registry.</summary>
-    public static async Task<NewClue> From(ISources sources, string enterpriseId, string outletId, string division, CancellationToken ct)
+    public static async Task<NewClue> BuildBaseClue(ISources sources, string enterpriseId, string outletId, string division, CancellationToken ct)
     {
-        var enterprise = await sources.Enterprise(enterpriseId, ct);
-        var outlet = await sources.Outlet(outletId, ct);
+        var enterprise = await sources.FindEnterprise(enterpriseId, ct);
+        var outlet = await sources.FindOutlet(outletId, ct);
         return new NewClue
         {
             SourceCode = "auto_monitoring",
@@ -128,7 +128,7 @@ internal static class Raised
             OutletName = outlet is null ? null : $"{outlet.Code} {outlet.Name}",
             Target = enterprise?.Name ?? "未登记的排污单位",
             Division = enterprise?.Division ?? division,
-            Place = Place(enterprise, outlet),
+            Place = DescribePlace(enterprise, outlet),
             Element = outlet?.Medium switch
             {
                 Medium.Water => "water",
@@ -139,7 +139,7 @@ internal static class Raised
         };
     }
 
-    public static string Place(SourceEnterprise? enterprise, SourceOutlet? outlet) =>
+    public static string DescribePlace(SourceEnterprise? enterprise, SourceOutlet? outlet) =>
         $"{(string.IsNullOrWhiteSpace(enterprise?.Address) ? enterprise?.DivisionName : enterprise.Address)} {outlet?.Name}".Trim() is { Length: > 0 } place
             ? place
             : "地点未登记";

@@ -84,7 +84,7 @@ internal static class ReadClue
     )
     {
         /// <summary>The time limit for filing is running.</summary>
-        public bool Running => ClueStateMachine.FilingRuns(State, FilingDone);
+        public bool Running => ClueStateMachine.IsFilingRunning(State, FilingDone);
 
         /// <summary>The deadline of the hotline order that waits for the clue, and the name of that channel.</summary>
         public DateTimeOffset? OuterDueAt { get; init; }
@@ -100,7 +100,7 @@ internal static class ReadClue
     public static void Map(RouteGroupBuilder clues)
     {
         clues.MapGet("/{id}", Handle).Requires(Permission.ReadOwnReports).WithSummary("线索详情");
-        clues.MapGet("/{id}/filing-clock", WhyDue).Requires(Permission.ReadOwnReports).WithSummary("线索的立案期限是怎样算出的");
+        clues.MapGet("/{id}/filing-clock", ExplainDeadline).Requires(Permission.ReadOwnReports).WithSummary("线索的立案期限是怎样算出的");
     }
 
     private static async Task<Outcome<ClueFile>> Handle([ById<MattersDb>] Clue clue, MattersDb db, InquiryLaw law, FilingClock clock, IDivisions divisions, IPatrols patrols, FileStore files, Workflow<Clue> workflow, CancellationToken ct)
@@ -111,11 +111,11 @@ internal static class ReadClue
             .OrderBy(c => c.RegisteredAt)
             .Select(c => new Sibling(c.Id, c.Number, c.State, c.RegisteredAt, c.Content, c.TaskId))
             .ToListAsync(ct);
-        var doubles = clue.State is ClueState.Registered or ClueState.Verified ? await db.DoublesOf(clue, ct) : [];
-        var theirs = doubles.Select(c => c.TaskId).OfType<string>().ToList();
+        var duplicates = clue.State is ClueState.Registered or ClueState.Verified ? await db.FindDuplicates(clue, ct) : [];
+        var duplicateTaskIds = duplicates.Select(c => c.TaskId).OfType<string>().ToList();
         var tasks = await db
             .Tasks.AsNoTracking()
-            .Where(t => t.ThreadId == clue.ThreadId || theirs.Contains(t.Id))
+            .Where(t => t.ThreadId == clue.ThreadId || duplicateTaskIds.Contains(t.Id))
             .OrderBy(t => t.InitiatedAt)
             .ToListAsync(ct);
         var records = await db
@@ -124,12 +124,12 @@ internal static class ReadClue
             .OrderBy(r => r.StartedAt)
             .Select(r => new RecordLine(r.Id, r.Number, r.State, r.StartedAt, r.EndedAt, r.Sha256))
             .ToListAsync(ct);
-        var kept = await files.Find(clue.FileIds, ct);
-        var whole = new List<string> { clue.Id };
+        var storedFiles = await files.Find(clue.FileIds, ct);
+        var historyIds = new List<string> { clue.Id };
         if (clue.TaskId is not null)
-            whole.Add(clue.TaskId);
-        whole.AddRange(records.Select(r => r.Id));
-        var steps = await db.KnownSteps().Of(whole).ToListAsync(ct);
+            historyIds.Add(clue.TaskId);
+        historyIds.AddRange(records.Select(r => r.Id));
+        var steps = await db.KnownSteps().ToHistory(historyIds).ToListAsync(ct);
         var sources = law.Sources(clue.FilingFrom);
         var next = await workflow.NextActions(clue, ct);
         var file = new ClueFile(
@@ -138,7 +138,7 @@ internal static class ReadClue
             clue.ThreadId,
             clue.State,
             clue.Version,
-            sources.Words(clue.SourceCode, clue.SourceSubcode),
+            sources.DescribeSource(clue.SourceCode, clue.SourceSubcode),
             clue.SourceCode,
             clue.OrderId,
             clue.OrderNumber,
@@ -154,14 +154,14 @@ internal static class ReadClue
             clue.Division,
             divisions.NameOf(clue.Division),
             clue.Place,
-            sources.Element(clue.Element),
+            sources.DescribeElement(clue.Element),
             clue.Content,
             clue.FactorCode,
             clue.FactFrom,
             clue.FactTo,
             clue.FactValue,
             clue.FactLimit,
-            [.. kept.Select(f => new FileLine(f.Id, f.Name, f.Type, f.Size))],
+            [.. storedFiles.Select(f => new FileLine(f.Id, f.Name, f.Type, f.Size))],
             clue.Opinion,
             clue.ReviewedAt,
             clue.Reply,
@@ -176,7 +176,7 @@ internal static class ReadClue
             clue.FilingExtended,
             clue.FilingExtensionReason,
             clue.FilingDone,
-            clock.Answer(clue.FilingFrom, clue.FilingExtendedOn).IsProvisional(),
+            clock.ComputeDeadline(clue.FilingFrom, clue.FilingExtendedOn).IsProvisional(),
             thread,
             [
                 .. tasks.Select(t => new TaskLine(
@@ -197,7 +197,7 @@ internal static class ReadClue
             clue.PatrolId is { } round ? await patrols.Find(round, ct) : null,
             clue.Priority,
             clue.Weights,
-            doubles.ConvertAll(c => new Sibling(c.Id, c.Number, c.State, c.RegisteredAt, c.Content, c.TaskId)),
+            duplicates.ConvertAll(c => new Sibling(c.Id, c.Number, c.State, c.RegisteredAt, c.Content, c.TaskId)),
             clue.Dispute,
             clue.Origin
         )
@@ -208,15 +208,15 @@ internal static class ReadClue
             OuterChannel = clue.OuterChannel,
         };
         if (db.Caller.OnlyReports)
-            return ForReporter(file);
-        return WithoutPlans(file, await db.WithheldVisits().Select(visit => visit.ObjectId).ToHashSetAsync(ct));
+            return RedactForReporter(file);
+        return HideWithheldVisits(file, await db.WithheldVisits().Select(visit => visit.ObjectId).ToHashSetAsync(ct));
     }
 
     // The reporter sees the clue's state and result, but not how the bureau handles it.
-    private static ClueFile ForReporter(ClueFile file) =>
+    private static ClueFile RedactForReporter(ClueFile file) =>
         file with
         {
-            Content = AddToClue.Reported(file.Content),
+            Content = AddToClue.GetOriginalContent(file.Content),
             Opinion = null,
             TaskId = null,
             CaseId = null,
@@ -246,19 +246,19 @@ internal static class ReadClue
         };
 
     // Hides a withheld task together with the verification opinion and the form that prints it, because they say how the visit is to be made.
-    private static ClueFile WithoutPlans(ClueFile file, HashSet<string> withheld)
+    private static ClueFile HideWithheldVisits(ClueFile file, HashSet<string> withheld)
     {
-        file = file with { Thread = [.. file.Thread.Select(Known)], Doubles = [.. file.Doubles.Select(Known)] };
+        file = file with { Thread = [.. file.Thread.Select(HideWithheldTask)], Doubles = [.. file.Doubles.Select(HideWithheldTask)] };
         return withheld.Contains(file.TaskId ?? "") ? file with { TaskId = null, Opinion = null, Papers = [] } : file;
 
-        Sibling Known(Sibling other) => withheld.Contains(other.TaskId ?? "") ? other with { TaskId = null } : other;
+        Sibling HideWithheldTask(Sibling other) => withheld.Contains(other.TaskId ?? "") ? other with { TaskId = null } : other;
     }
 
-    private static Outcome<Why> WhyDue([ById<MattersDb>] Clue clue, FilingClock clock)
+    private static Outcome<Why> ExplainDeadline([ById<MattersDb>] Clue clue, FilingClock clock)
     {
         var inputs = new List<WhyInput> { new("发现日", BeijingTime.InChinese(clue.FilingFrom)) };
         if (clue.FilingExtendedOn is { } asked)
             inputs.Add(new("批准延长", BeijingTime.InChinese(asked)));
-        return DeadlineWhy.Of(clock.Answer(clue.FilingFrom, clue.FilingExtendedOn), [.. inputs]);
+        return DeadlineWhy.Of(clock.ComputeDeadline(clue.FilingFrom, clue.FilingExtendedOn), [.. inputs]);
     }
 }

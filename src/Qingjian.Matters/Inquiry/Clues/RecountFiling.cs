@@ -13,18 +13,18 @@ internal sealed class RecountFiling(MattersDb db) : IRunningDeadlines
             var clue in await db.Clues.IgnoreQueryFilters().Where(c => c.FilingDone == null && c.CaseId == null).OrderBy(c => c.RegisteredAt).ToListAsync(ct)
         )
         {
-            var answer = filing.Answer(clue.FilingFrom, clue.FilingExtendedOn);
-            var (warn, due) = FilingClock.Days(answer);
+            var answer = filing.ComputeDeadline(clue.FilingFrom, clue.FilingExtendedOn);
+            var (warn, due) = FilingClock.ToWarnAndDue(answer);
             if (due == clue.FilingDue && warn == clue.FilingWarn)
                 continue;
-            var (was, now) = (Words(clue.FilingDue, clue.FilingWarn), Words(due, warn));
+            var (was, now) = (DescribeDue(clue.FilingDue, clue.FilingWarn), DescribeDue(due, warn));
             (clue.FilingWarn, clue.FilingDue) = (warn, due);
             db.Note(new AuditRecord("clue.recount", "clue", clue.Id, $"{because}，立案期限由{was}重算为{now}"));
             moved.Add(new("clue", clue.Id, clue.Number, "立案", was, now));
         }
         return moved;
 
-        static string Words(DateOnly? due, DateOnly? notBefore) =>
+        static string DescribeDue(DateOnly? due, DateOnly? notBefore) =>
             due is { } day ? BeijingTime.InChinese(day)
             : notBefore is { } earliest ? $"不早于{BeijingTime.InChinese(earliest)}（暂定）"
             : "不能确定";

@@ -6,7 +6,7 @@ internal sealed class RefuseClue : EntityAction<Clue, FilingDecision>
     public override Task<Refusal?> Execute(Clue entity, FilingDecision request, UnitOfWork work)
     {
         entity.FilingDone = work.Today;
-        entity.Forestall(found: false, work);
+        entity.NotifyEarlyDecision(found: false, work);
         work.AddHistory("线索不予立案");
         return Task.FromResult<Refusal?>(null);
     }

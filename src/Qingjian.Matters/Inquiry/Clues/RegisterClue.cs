@@ -40,23 +40,23 @@ internal static class RegisterClue
         CancellationToken ct
     )
     {
-        var enterprise = string.IsNullOrEmpty(request.EnterpriseId) ? null : await sources.Enterprise(request.EnterpriseId, ct);
-        var outlet = string.IsNullOrEmpty(request.OutletId) ? null : await sources.Outlet(request.OutletId, ct);
+        var enterprise = string.IsNullOrEmpty(request.EnterpriseId) ? null : await sources.FindEnterprise(request.EnterpriseId, ct);
+        var outlet = string.IsNullOrEmpty(request.OutletId) ? null : await sources.FindOutlet(request.OutletId, ct);
         var round = string.IsNullOrEmpty(request.PatrolId) ? null : await patrols.Find(request.PatrolId, ct);
         if (!string.IsNullOrEmpty(request.PatrolId) && round is null)
             return Refusal.OfField("patrol-unknown", "patrolId", "没有找到这次巡查，请从网格巡查重新打开。");
 
-        if (!Decide(At(request, round), enterprise, outlet, rules, db).Try(out var what, out var why))
+        if (!BuildClue(FillFromPatrol(request, round), enterprise, outlet, rules, db).Try(out var newClue, out var why))
             return why;
-        if ((await files.Find(what.FileIds, ct)).Count != what.FileIds.Distinct().Count())
+        if ((await files.Find(newClue.FileIds, ct)).Count != newClue.FileIds.Distinct().Count())
             return Refusal.OfField("file-unknown", "fileIds", "有附件没有找到，请重新上传。");
-        var clue = await entry.Enter(what with { PatrolId = round?.Id, GridId = round?.GridId }, ct);
+        var clue = await entry.Register(newClue with { PatrolId = round?.Id, GridId = round?.GridId }, ct);
         await masks.SealFiles(clue, CancellationToken.None);
         return TypedResults.Created($"/api/clues/{clue.Id}", new Answer(clue.Id, clue.Number));
     }
 
     // Fills in the values that follow from the patrol, so that they need not be typed.
-    private static Request At(Request request, PatrolRound? round) =>
+    private static Request FillFromPatrol(Request request, PatrolRound? round) =>
         round is null
             ? request
             : request with
@@ -66,7 +66,7 @@ internal static class RegisterClue
             };
 
     // Builds the clue to enter from the request and the registry's data, or returns the faults by field.
-    internal static Outcome<NewClue> Decide(Request request, SourceEnterprise? enterprise, SourceOutlet? outlet, ClueRules rules, MattersDb db)
+    internal static Outcome<NewClue> BuildClue(Request request, SourceEnterprise? enterprise, SourceOutlet? outlet, ClueRules rules, MattersDb db)
     {
         var clue = new NewClue
         {
@@ -78,14 +78,14 @@ internal static class RegisterClue
             OutletName = outlet is null ? null : $"{outlet.Code} {outlet.Name}",
             Target = enterprise?.Name ?? request.Target?.Trim() ?? "",
             Division = enterprise?.Division ?? request.Division ?? "",
-            Place = enterprise is not null && string.IsNullOrWhiteSpace(request.Place) ? Raised.Place(enterprise, outlet) : request.Place?.Trim() ?? "",
+            Place = enterprise is not null && string.IsNullOrWhiteSpace(request.Place) ? RaisedClues.DescribePlace(enterprise, outlet) : request.Place?.Trim() ?? "",
             Longitude = request.Longitude,
             Latitude = request.Latitude,
             Element = request.Element,
             Content = request.Content.Trim(),
             FileIds = request.FileIds ?? [],
         };
-        var faults = db.CheckEach(rules.All(db.Now), clue).SelectMany(why => why.Fields!).DistinctBy(each => each.Key).ToDictionary();
+        var faults = db.CheckEach(rules.BuildRules(db.Now), clue).SelectMany(why => why.Fields!).DistinctBy(each => each.Key).ToDictionary();
         if (!string.IsNullOrEmpty(request.EnterpriseId) && enterprise is null)
             faults["enterpriseId"] = ["没有找到这家企业，或不在您的管辖范围内。"];
         if (!string.IsNullOrEmpty(request.OutletId) && (outlet is null || outlet.EnterpriseId != enterprise?.Id))

@@ -4,7 +4,7 @@ namespace Qingjian.Matters.Inquiry.Clues;
 internal static class RegisterForLabel
 {
     /// <summary>Nobody could verify more clues than this at once.</summary>
-    private const int Max = 200;
+    private const int MaxClues = 200;
 
     /// <param name="Label">Label of sources.</param>
     /// <param name="SourceCode">Where the clues come from.</param>
@@ -28,22 +28,22 @@ internal static class RegisterForLabel
         CancellationToken ct
     )
     {
-        var bearing = await db.Segments.Where(m => m.Name == request.Label).Select(m => m.EnterpriseId).ToHashSetAsync(ct);
-        var found = (await sources.AllEnterprises(ct)).Where(e => bearing.Contains(e.Id) && e.State == EnterpriseState.Operating).ToList();
-        if (found.Count is 0 or > Max)
+        var labelledIds = await db.Segments.Where(m => m.Name == request.Label).Select(m => m.EnterpriseId).ToHashSetAsync(ct);
+        var enterprises = (await sources.AllEnterprises(ct)).Where(e => labelledIds.Contains(e.Id) && e.State == EnterpriseState.Operating).ToList();
+        if (enterprises.Count is 0 or > MaxClues)
             return Refusal
                 .OfField(
                     "label-sources",
                     "label",
-                    found.Count == 0
+                    enterprises.Count == 0
                         ? "管辖范围内没有在产企业带这个标签，请选择其他标签。"
-                        : $"带这个标签的在产企业有{found.Count}家，一次最多{Max}家，请用条件更窄的标签。"
+                        : $"带这个标签的在产企业有{enterprises.Count}家，一次最多{MaxClues}家，请用条件更窄的标签。"
                 );
 
         var clues = new List<NewClue>();
-        foreach (var source in found)
+        foreach (var source in enterprises)
         {
-            var one = new RegisterClue.Request(
+            var singleRequest = new RegisterClue.Request(
                 request.SourceCode,
                 request.SourceSubcode,
                 request.FoundAt,
@@ -56,12 +56,12 @@ internal static class RegisterForLabel
                 request.Content,
                 null
             );
-            if (!RegisterClue.Decide(one, source, null, rules, db).Try(out var what, out var why))
+            if (!RegisterClue.BuildClue(singleRequest, source, null, rules, db).Try(out var newClue, out var why))
                 return why;
-            clues.Add(what);
+            clues.Add(newClue);
         }
         foreach (var clue in clues)
-            await entry.Enter(clue, ct);
+            await entry.Register(clue, ct);
         return new Answer(clues.Count);
     }
 }

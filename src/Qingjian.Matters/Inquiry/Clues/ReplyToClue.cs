@@ -9,7 +9,7 @@ internal sealed class ReplyToClue : EntityAction<Clue, ReplyToClue.Request>
 
     public override Task<Refusal?> Execute(Clue entity, Request request, UnitOfWork work)
     {
-        entity.Tell(request.Reply, work);
+        entity.RecordReply(request.Reply, work);
         // A clue that came as a row of a table is answered in a table too, without a letter.
         if (entity is { SourceCode: Clue.FromAbove, SentBy: not null } or { ParcelKey: not null })
             entity.AnsweredOn ??= work.Today;

@@ -42,13 +42,13 @@ internal sealed class ReportableClues(MattersDb db, ISources sources) : IReporta
         var first = since ?? DateOnly.MinValue;
         var answered = db.Clues.AsNoTracking().Where(clue => clue.SourceCode == Clue.FromAbove && clue.SentNumber != null && clue.AnsweredOn >= first);
         answered = (only is null ? answered : answered.Where(clue => only.Contains(clue.Id))).OrderBy(clue => clue.AnsweredOn).ThenBy(clue => clue.Id);
-        var known = await sources.Enterprises(
+        var enterprises = await sources.LoadEnterprises(
             await answered.Where(clue => clue.EnterpriseId != null).Select(clue => clue.EnterpriseId!).ToListAsync(ct),
             ct
         );
         await foreach (var clue in answered.AsAsyncEnumerable().WithCancellation(ct))
             yield return new(new(clue.Id, clue.Division, clue.Number, $"/clues/{clue.Id}", Permission.TriageClues, []), clue.Target, name =>
-                Table[name](clue, known.GetValueOrDefault(clue.EnterpriseId ?? ""))
+                Table[name](clue, enterprises.GetValueOrDefault(clue.EnterpriseId ?? ""))
             )
             {
                 OuterDueAt = clue.AnswerBy is { } last ? BeijingTime.EndOf(last) : null,

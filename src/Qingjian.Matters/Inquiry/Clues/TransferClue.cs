@@ -29,9 +29,9 @@ internal sealed class TransferClue(ClueRegister register, InquiryLaw law, IOffic
 
     public override async Task<Refusal?> Execute(Clue entity, Request request, UnitOfWork work)
     {
-        if ((await units.Book(work.Cancellation)).Unknown("to", request.To, entity.Division, work) is { } unknown)
+        if ((await units.LoadBook(work.Cancellation)).CheckKnown("to", request.To, entity.Division, work) is { } unknown)
             return unknown;
-        entity.Tell(request.Reply, work);
+        entity.RecordReply(request.Reply, work);
         await HandOver(entity, request.To, request.Reason, work);
         return null;
     }
@@ -39,38 +39,38 @@ internal sealed class TransferClue(ClueRegister register, InquiryLaw law, IOffic
     /// <summary>Ends the clue in this bureau and starts the receiving unit's deadlines.</summary>
     internal async Task HandOver(Clue entity, string to, string reason, UnitOfWork work)
     {
-        entity.Review(reason, work);
+        entity.RecordReview(reason, work);
         (entity.TransferredTo, entity.FilingDone) = (to.Trim(), work.Today);
         var handling = $"移送{entity.TransferredTo}：{entity.Opinion}";
-        work.AddHistory($"线索移送{entity.TransferredTo}").Ends(entity, handling, established: true);
-        await register.Make(entity, handling, work);
-        await Send(entity, null, work);
+        work.AddHistory($"线索移送{entity.TransferredTo}").PublishClueEnded(entity, handling, established: true);
+        await register.IssueForm(entity, handling, work);
+        await SendLetter(entity, null, work);
     }
 
     /// <summary>Issues the letter to the unit that the clue names, and starts the clocks for its receipt and its reply.</summary>
     /// <param name="replaces">The letter that went to the wrong unit.</param>
-    internal async Task Send(Clue entity, PaperLink? replaces, UnitOfWork work)
+    internal async Task SendLetter(Clue entity, PaperLink? replaces, UnitOfWork work)
     {
         var limits = law.Steps(work.Today).Body;
-        entity.TransferReceiptBy = limits.TransferReceiptDays is { } first ? work.Today.AddDays(first) : null;
-        entity.TransferOutcomeBy = limits.TransferOutcomeDays is { } whole ? work.Today.AddDays(whole) : null;
-        var unit = (await units.Book(work.Cancellation)).Find(entity.TransferredTo, entity.Division);
+        entity.TransferReceiptBy = limits.TransferReceiptDays is { } receiptDays ? work.Today.AddDays(receiptDays) : null;
+        entity.TransferOutcomeBy = limits.TransferOutcomeDays is { } outcomeDays ? work.Today.AddDays(outcomeDays) : null;
+        var unit = (await units.LoadBook(work.Cancellation)).Find(entity.TransferredTo, entity.Division);
         var to = unit?.Name ?? entity.TransferredTo!;
-        var letter = await work.Issue("CLUEMOVE", head => ClueLetters.Transfer(entity, to, replaces, work.Caller.Name, head), correctsId: replaces?.Id);
-        if ((await officers.Agencies(work.Cancellation)).FirstOrDefault(each => each.Id == unit?.Id) is { } agency && agency.Division != entity.Division)
+        var letter = await work.Issue("CLUEMOVE", head => ClueLetters.BuildTransferLetter(entity, to, replaces, work.Caller.Name, head), correctsId: replaces?.Id);
+        if ((await officers.ListAgencies(work.Cancellation)).FirstOrDefault(each => each.Id == unit?.Id) is { } agency && agency.Division != entity.Division)
             await Deliver(entity, agency, letter.Number, work);
     }
 
     // An agency of this installation gets the clue at once, and the filing deadline still counts from the finding.
     private async Task Deliver(Clue entity, OrganisationCard agency, string? letter, UnitOfWork work)
     {
-        var sees = entity.Division.StartsWith(DivisionScope.Prefix(agency.Division), StringComparison.Ordinal);
-        var theirs = await entry.Make(
+        var coversDivision = entity.Division.StartsWith(DivisionScope.Prefix(agency.Division), StringComparison.Ordinal);
+        var receivedClue = await entry.Make(
             new NewClue
             {
                 SourceCode = "dept_transfer",
                 FoundAt = entity.FoundAt,
-                EnterpriseId = sees ? entity.EnterpriseId : null,
+                EnterpriseId = coversDivision ? entity.EnterpriseId : null,
                 Target = entity.Target,
                 Division = agency.Division,
                 Place = entity.Place,
@@ -82,8 +82,8 @@ internal sealed class TransferClue(ClueRegister register, InquiryLaw law, IOffic
             },
             work.Cancellation
         );
-        (theirs.CameFrom, entity.TransferReceivedOn) = (entity.Id, work.Today);
-        (theirs.SentBy, theirs.SentNumber, theirs.SentReceivedOn) = (entity.HandlerName ?? "本局", letter, work.Today);
-        work.Create(theirs, "register", $"收到移送的线索{entity.Number}：{entity.Opinion}");
+        (receivedClue.CameFrom, entity.TransferReceivedOn) = (entity.Id, work.Today);
+        (receivedClue.SentBy, receivedClue.SentNumber, receivedClue.SentReceivedOn) = (entity.HandlerName ?? "本局", letter, work.Today);
+        work.Create(receivedClue, "register", $"收到移送的线索{entity.Number}：{entity.Opinion}");
     }
 }

@@ -14,7 +14,7 @@ internal sealed class RedirectClue(MattersDb db, IUnits units, TransferClue tran
         [
             new("transfer-ended", "对方还没有反馈办理结果", "", it => it.Clue.TransferOutcome is not null, "对方已经反馈办理结果，不能再改送。"),
             new("transfer-begun", "对方还没有开始办理", "", async it =>
-                await Theirs(it.Clue).AnyAsync(each => each.State != ClueState.Registered && each.State != ClueState.Dismissed, it.Work.Cancellation)
+                await QueryCopies(it.Clue).AnyAsync(each => each.State != ClueState.Registered && each.State != ClueState.Dismissed, it.Work.Cancellation)
                     ? $"{it.Clue.TransferredTo}已经开始办理，不能改送；对管辖有争议的，请报请指定管辖。"
                     : null
             ),
@@ -24,32 +24,32 @@ internal sealed class RedirectClue(MattersDb db, IUnits units, TransferClue tran
 
     public override async Task<Refusal?> Execute(Clue entity, Request request, UnitOfWork work)
     {
-        var (book, to) = (await units.Book(work.Cancellation), UserInput.Line(request.To));
-        if (book.Unknown("to", to, entity.Division, work) is { } unknown)
+        var (book, to) = (await units.LoadBook(work.Cancellation), UserInput.Line(request.To));
+        if (book.CheckKnown("to", to, entity.Division, work) is { } unknown)
             return unknown;
         if ((book.Find(to, entity.Division)?.Name ?? to) == (book.Find(entity.TransferredTo, entity.Division)?.Name ?? entity.TransferredTo))
             return Refusal.OfField("transfer-same", "to", "现在就是移送给这个单位的，请选择另一个。");
-        foreach (var theirs in await Theirs(entity).Where(each => each.State == ClueState.Registered).ToListAsync(work.Cancellation))
-            if (await work.RunAction<Clue, RecallClue, RecallClue.For>(theirs, new(request.Reason)) is { } refused)
+        foreach (var copy in await QueryCopies(entity).Where(each => each.State == ClueState.Registered).ToListAsync(work.Cancellation))
+            if (await work.RunAction<Clue, RecallClue, RecallClue.Recall>(copy, new(request.Reason)) is { } refused)
                 return refused;
         work.AddHistory($"更正接收单位：由{entity.TransferredTo}改为{to}");
         (entity.TransferredTo, entity.TransferReceivedOn) = (to, null);
-        await transfer.Send(entity, (await db.Papers(entity.Id, work.Cancellation)).LastOrDefault(paper => paper.Code == "CLUEMOVE"), work);
+        await transfer.SendLetter(entity, (await db.Papers(entity.Id, work.Cancellation)).LastOrDefault(paper => paper.Code == "CLUEMOVE"), work);
         return null;
     }
 
     // The copy of the clue is stored in the area of the receiving agency.
-    private IQueryable<Clue> Theirs(Clue entity) => db.Clues.IgnoreQueryFilters().Where(each => each.CameFrom == entity.Id);
+    private IQueryable<Clue> QueryCopies(Clue entity) => db.Clues.IgnoreQueryFilters().Where(each => each.CameFrom == entity.Id);
 }
 
 /// <summary>The agency that transferred the clue has redirected it before anybody in the receiving agency reviewed it.</summary>
-internal sealed class RecallClue : EntityAction<Clue, RecallClue.For>
+internal sealed class RecallClue : EntityAction<Clue, RecallClue.Recall>
 {
-    internal sealed record For(string Reason) : IHasReason;
+    internal sealed record Recall(string Reason) : IHasReason;
 
-    public override Task<Refusal?> Execute(Clue entity, For request, UnitOfWork work)
+    public override Task<Refusal?> Execute(Clue entity, Recall request, UnitOfWork work)
     {
-        entity.Review($"移送单位收回：{request.Reason}", work);
+        entity.RecordReview($"移送单位收回：{request.Reason}", work);
         entity.FilingDone = work.Today;
         return Task.FromResult<Refusal?>(null);
     }
@@ -81,10 +81,10 @@ internal sealed class AmendTransfer : EntityAction<Clue, AmendTransfer.Request>
         var outcome = UserInput.Text(request.Outcome) is { Length: > 0 } text ? text : null;
         if (work.CheckNow(Rules, (entity, request.ReceivedOn, outcome)) is { } why)
             return Task.FromResult<Refusal?>(why);
-        var changes = LetterChanges.Of(("签收日期", entity.TransferReceivedOn, request.ReceivedOn), ("办理结果", entity.TransferOutcome, outcome));
+        var changes = LetterChanges.Describe(("签收日期", entity.TransferReceivedOn, request.ReceivedOn), ("办理结果", entity.TransferOutcome, outcome));
         (entity.TransferReceivedOn, entity.TransferOutcome) = (request.ReceivedOn, outcome);
         work.WithReason($"{changes}。{request.Reason.Trim()}");
-        return Task.FromResult(changes.Length == 0 ? LetterChanges.None : null);
+        return Task.FromResult(changes.Length == 0 ? LetterChanges.NothingChanged : null);
     }
 }
 
@@ -116,8 +116,8 @@ internal sealed class LogLetter(InquiryLaw law, IUnits units) : EntityAction<Clu
 
     public override async Task<Refusal?> Execute(Clue entity, Request request, UnitOfWork work)
     {
-        var book = await units.Book(work.Cancellation);
-        if ((book.Unknown("from", request.From, entity.Division, work) ?? work.CheckNow(RequestRules, request)) is { } why)
+        var book = await units.LoadBook(work.Cancellation);
+        if ((book.CheckKnown("from", request.From, entity.Division, work) ?? work.CheckNow(RequestRules, request)) is { } why)
             return why;
         var from = book.Find(request.From, entity.Division)?.Name ?? UserInput.Line(request.From);
         var number = UserInput.Line(request.Number) is { Length: > 0 } text ? text : null;
@@ -126,14 +126,14 @@ internal sealed class LogLetter(InquiryLaw law, IUnits units) : EntityAction<Clu
             work.AddHistory($"签收{from}来函{number}");
         else
         {
-            var changes = LetterChanges.Of(
+            var changes = LetterChanges.Describe(
                 ("移送单位", entity.SentBy, from),
                 ("来函文号", entity.SentNumber, number),
                 ("签收日期", entity.SentReceivedOn, request.ReceivedOn),
                 ("答复期限", entity.AnswerBy, due)
             );
             if (changes.Length == 0)
-                return LetterChanges.None;
+                return LetterChanges.NothingChanged;
             if (UserInput.Text(request.Reason).Length == 0)
                 return Refusal.OfField("reason-missing", "reason", "请写明更正的理由。");
             work.AddHistory("更正来函").WithReason($"{changes}。{UserInput.Text(request.Reason)}");
@@ -161,8 +161,8 @@ internal sealed class AnswerLetter : EntityAction<Clue, AnswerLetter.Request>
     {
         entity.AnsweredOn ??= work.Today;
         if (entity is { SourceCode: Clue.FromAbove } or { ParcelKey: not null })
-            entity.Tell(request.Outcome, work);
-        await work.AddHistory($"函复{entity.SentBy}").Issue("CLUEREPLY", head => ClueLetters.Answer(entity, request.Outcome, work.Caller.Name, head));
+            entity.RecordReply(request.Outcome, work);
+        await work.AddHistory($"函复{entity.SentBy}").Issue("CLUEREPLY", head => ClueLetters.BuildAnswerLetter(entity, request.Outcome, work.Caller.Name, head));
         return null;
     }
 }
@@ -170,10 +170,10 @@ internal sealed class AnswerLetter : EntityAction<Clue, AnswerLetter.Request>
 /// <summary>Old and new values side by side, for the history.</summary>
 internal static class LetterChanges
 {
-    public static readonly Refusal None = Refusal.Of("transfer-same", "没有改动任何一项。");
+    public static readonly Refusal NothingChanged = Refusal.Of("transfer-same", "没有改动任何一项。");
 
-    public static string Of(params (string Label, object? Was, object? Now)[] fields) =>
-        string.Join("；", fields.Where(field => !Equals(field.Was, field.Now)).Select(field => $"{field.Label}由“{Words(field.Was)}”改为“{Words(field.Now)}”"));
+    public static string Describe(params (string Label, object? Was, object? Now)[] fields) =>
+        string.Join("；", fields.Where(field => !Equals(field.Was, field.Now)).Select(field => $"{field.Label}由“{FormatValue(field.Was)}”改为“{FormatValue(field.Now)}”"));
 
-    private static string Words(object? value) => value is DateOnly day ? PaperWords.Of(day) : value as string ?? "空";
+    private static string FormatValue(object? value) => value is DateOnly day ? PaperWords.Of(day) : value as string ?? "空";
 }

@@ -31,27 +31,27 @@ internal sealed class VerifyClue(MattersDb db, MakeTask maker, ClueRegister regi
             return Refusal.OfField("opinion-missing", "opinion", "请写明处理意见，例如：情况具体，建议现场核查。");
         var joins = !string.IsNullOrEmpty(request.JoinTaskId);
         // The person who verifies need not be a head of the planned visit that the clue joins.
-        var task = joins ? await db.Tasks.EvenWithheld().FirstOrDefaultAsync(each => each.Id == request.JoinTaskId, work.Cancellation) : await maker.From(entity, work.Cancellation);
-        var doubles = await db.DoublesOf(entity, work.Cancellation);
-        if (task is null || (task.ThreadId != entity.ThreadId && !doubles.Exists(other => other.TaskId == task.Id)))
+        var task = joins ? await db.Tasks.EvenWithheld().FirstOrDefaultAsync(each => each.Id == request.JoinTaskId, work.Cancellation) : await maker.FromClue(entity, work.Cancellation);
+        var duplicates = await db.FindDuplicates(entity, work.Cancellation);
+        if (task is null || (task.ThreadId != entity.ThreadId && !duplicates.Exists(other => other.TaskId == task.Id)))
             return Refusal.OfField("other-thread", "joinTaskId", "只能并入同一对象的任务，请刷新后重新选择。");
-        task.Heed(entity);
+        task.AdoptOuterDeadline(entity);
         if (!joins)
             work.Create(task, "initiate", $"发起任务，来自线索 {entity.Number}");
-        else if (await work.RunAction<FieldTask, JoinTask, JoinTask.Further>(task, new(entity)) is { } why)
+        else if (await work.RunAction<FieldTask, JoinTask, JoinTask.FurtherClue>(task, new(entity)) is { } why)
             return why;
 
         foreach (var id in request.Along?.Distinct() ?? [])
         {
-            if (doubles.Find(each => each.Id == id) is not { } other)
+            if (duplicates.Find(each => each.Id == id) is not { } other)
                 return Refusal.OfField("clue-not-double", "along", "所选的线索已经由别人办理，请刷新后重新选择。");
-            if (await work.RunAction<Clue, JoinClue, JoinClue.Into>(other, new(task, entity.Number, request.Opinion)) is { } apart)
-                return apart;
+            if (await work.RunAction<Clue, JoinClue, JoinClue.Into>(other, new(task, entity.Number, request.Opinion)) is { } refusal)
+                return refusal;
         }
         (entity.TaskId, entity.ThreadId) = (task.Id, task.ThreadId);
-        entity.Review(request.Opinion, work);
+        entity.RecordReview(request.Opinion, work);
         work.WithReason(request.Opinion).AddHistory($"核实线索，{(joins ? "并入" : "发起")}任务 {task.Number}");
-        await register.Make(entity, $"{entity.Opinion}\n派出检查（任务{task.Number}）。", work);
+        await register.IssueForm(entity, $"{entity.Opinion}\n派出检查（任务{task.Number}）。", work);
         return null;
     }
 }

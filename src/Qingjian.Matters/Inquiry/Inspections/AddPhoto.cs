@@ -36,31 +36,31 @@ internal static class AddPhoto
 
     private static async Task<Outcome<Answer>> Add([ById<MattersDb>] Inspection record, Request request, MattersDb db, FileStore files, MarkedCopies copies, PhotoDecoders decoders, CancellationToken ct)
     {
-        if ((record.Closed() ?? record.NotOfCrew(db.Caller)) is { } closed)
+        if ((record.CheckOpen() ?? record.CheckCrewMember(db.Caller)) is { } closed)
             return closed;
         var stored = await files.Find([.. new[] { request.FileId, request.ShownFileId }.OfType<string>()], ct);
         var file = stored.SingleOrDefault(each => each.Id == request.FileId);
-        if (Wrong(record, request, file, db.Now) is { } why)
+        if (ValidatePhoto(record, request, file, db.Now) is { } why)
             return why;
-        var photos = await db.Photos(record.Id, ct);
+        var photos = await db.LoadPhotos(record.Id, ct);
         if (photos.FirstOrDefault(p => p.Sha256 == file!.Sha256) is { } same)
             return Refusal.Of("photo-twice", $"同一张照片已在笔录里（{same.Subject}），不用再加。");
         // A file that cannot be opened proves nothing, and nobody would notice that before the hearing.
         if (!files.Examine(file!).Try(out var facts, out var broken))
-            return Unreadable(broken);
+            return RefuseUnreadable(broken);
         var place = string.IsNullOrWhiteSpace(request.Place) ? record.Content.Place : request.Place.Trim();
-        var shown = FileKinds.IsShown(file!.Type) ? file : stored.SingleOrDefault(each => each.Id == request.ShownFileId);
-        if (shown is not null && FileKinds.IsShown(shown.Type) && !decoders.Has(shown.Type))
-            shown = null;
-        if (shown is not null && !(await copies.Of(shown, Marks(request, place, db.Caller.Name, facts), record.Division, ct)).Try(out shown, out broken))
-            return Unreadable(broken);
+        var displayCopy = FileKinds.IsInlineImage(file!.Type) ? file : stored.SingleOrDefault(each => each.Id == request.ShownFileId);
+        if (displayCopy is not null && FileKinds.IsInlineImage(displayCopy.Type) && !decoders.Has(displayCopy.Type))
+            displayCopy = null;
+        if (displayCopy is not null && !(await copies.SaveMarkedCopy(displayCopy, BuildWatermarkLines(request, place, db.Caller.Name, facts), record.Division, ct)).Try(out displayCopy, out broken))
+            return RefuseUnreadable(broken);
         var photo = new InspectionPhoto
         {
             Id = NewId.Make(),
             InspectionId = record.Id,
             Division = record.Division,
             FileId = file.Id,
-            ShownFileId = shown?.Id,
+            ShownFileId = displayCopy?.Id,
             Sha256 = file.Sha256,
             Name = file.Name,
             Subject = request.Subject.Trim(),
@@ -76,8 +76,8 @@ internal static class AddPhoto
             AddedAt = db.Now,
         };
         db.Add(photo);
-        var dropped = DraftRecord.DropStaleSignatures(record, [.. photos, photo]);
-        Touch(db, record);
+        var droppedSignatures = DraftRecord.DropStaleSignatures(record, [.. photos, photo]);
+        BumpVersion(db, record);
         await db.Commit(
             new AuditRecord("inspection.photo", "inspection", record.Id, $"笔录 {record.Number} 加入照片：{photo.Subject}").AddEvidence(
                 "evidence.add",
@@ -87,42 +87,42 @@ internal static class AddPhoto
             ),
             ct
         );
-        return new Answer(photo.Id, record.Version, dropped);
+        return new Answer(photo.Id, record.Version, droppedSignatures);
     }
 
     private static async Task<Outcome<Answer>> Remove([ById<MattersDb>] Inspection record, string photo, MattersDb db, CancellationToken ct)
     {
-        if ((record.Closed() ?? record.NotOfCrew(db.Caller)) is { } closed)
+        if ((record.CheckOpen() ?? record.CheckCrewMember(db.Caller)) is { } closed)
             return closed;
-        var photos = await db.Photos(record.Id, ct);
-        if (photos.FirstOrDefault(p => p.Id == photo) is not { } taken)
+        var photos = await db.LoadPhotos(record.Id, ct);
+        if (photos.FirstOrDefault(p => p.Id == photo) is not { } removedPhoto)
             return Refusal.NotFound;
-        db.Remove(taken);
-        var dropped = DraftRecord.DropStaleSignatures(record, photos.Where(p => p != taken));
-        Touch(db, record);
-        await db.Commit(new AuditRecord("inspection.photo-out", "inspection", record.Id, $"笔录 {record.Number} 移出照片：{taken.Subject}（原件和存证保留）"), ct);
-        return new Answer(photo, record.Version, dropped);
+        db.Remove(removedPhoto);
+        var droppedSignatures = DraftRecord.DropStaleSignatures(record, photos.Where(p => p != removedPhoto));
+        BumpVersion(db, record);
+        await db.Commit(new AuditRecord("inspection.photo-out", "inspection", record.Id, $"笔录 {record.Number} 移出照片：{removedPhoto.Subject}（原件和存证保留）"), ct);
+        return new Answer(photo, record.Version, droppedSignatures);
     }
 
     // Photos are part of what is signed: whoever signs must have seen the latest, so the record's version moves with them.
-    private static void Touch(MattersDb db, Inspection record) => db.Entry(record).Property(r => r.Number).IsModified = true;
+    private static void BumpVersion(MattersDb db, Inspection record) => db.Entry(record).Property(r => r.Number).IsModified = true;
 
-    private static Refusal Unreadable(Refusal why) => Refusal.OfField("photo-unreadable", "fileId", why.Message);
+    private static Refusal RefuseUnreadable(Refusal why) => Refusal.OfField("photo-unreadable", "fileId", why.Message);
 
     // If the file's own time differs from the officer's, the copy shows both.
-    private static List<string> Marks(Request request, string place, string person, MediaFacts facts)
+    private static List<string> BuildWatermarkLines(Request request, string place, string person, MediaFacts facts)
     {
-        static string Clock(DateTimeOffset at) => BeijingTime.ClockOf(at).ToString("yyyy-MM-dd HH:mm:ss", CultureInfo.InvariantCulture);
-        static string? Degrees(double? east, double? north) =>
+        static string FormatTime(DateTimeOffset at) => BeijingTime.ClockOf(at).ToString("yyyy-MM-dd HH:mm:ss", CultureInfo.InvariantCulture);
+        static string? FormatPosition(double? east, double? north) =>
             east is null || north is null ? null : string.Create(CultureInfo.InvariantCulture, $"经度 {east:0.000000}　纬度 {north:0.000000}");
-        var own = facts.MadeAt is { } made && (made - request.TakenAt).Duration() > TimeSpan.FromMinutes(2) ? $"（照片自带时间 {Clock(made)}）" : "";
-        var position = Degrees(facts.Longitude, facts.Latitude) is { } within
-            ? $"{within}（照片自带）"
-            : Degrees(request.Longitude, request.Latitude) ?? "没有定位";
-        return [$"时间：{Clock(request.TakenAt)}{own}", $"地点：{place}", $"定位：{position}", $"拍摄人：{person}"];
+        var embeddedTime = facts.MadeAt is { } made && (made - request.TakenAt).Duration() > TimeSpan.FromMinutes(2) ? $"（照片自带时间 {FormatTime(made)}）" : "";
+        var position = FormatPosition(facts.Longitude, facts.Latitude) is { } embeddedPosition
+            ? $"{embeddedPosition}（照片自带）"
+            : FormatPosition(request.Longitude, request.Latitude) ?? "没有定位";
+        return [$"时间：{FormatTime(request.TakenAt)}{embeddedTime}", $"地点：{place}", $"定位：{position}", $"拍摄人：{person}"];
     }
 
-    internal static Refusal? Wrong(Inspection record, Request request, StoredFile? file, DateTimeOffset now)
+    internal static Refusal? ValidatePhoto(Inspection record, Request request, StoredFile? file, DateTimeOffset now)
     {
         var faults = new Dictionary<string, string[]>();
         if (file is null)

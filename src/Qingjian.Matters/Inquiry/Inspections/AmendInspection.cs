@@ -32,22 +32,22 @@ internal sealed class AmendInspection(MattersDb db, Rulebook book) : EntityActio
             entity.State == InspectionState.Draft ? "笔录还没有封存，直接修改即可，不用补正。" : $"笔录 {entity.Number} 已作废，不用补正。"
         );
 
-    public override Task<Refusal?> Guard(Inspection entity, UnitOfWork work) => Task.FromResult(entity.NotOfCrew(work.Caller));
+    public override Task<Refusal?> Guard(Inspection entity, UnitOfWork work) => Task.FromResult(entity.CheckCrewMember(work.Caller));
 
     public override async Task<Refusal?> Execute(Inspection entity, Request request, UnitOfWork work)
     {
         if (string.IsNullOrWhiteSpace(request.Text))
             return Refusal.OfField("amendment-empty", "text", "请写明补正的内容：原文哪一处，改为什么。");
-        var (reason, said) = (request.Reason.Trim(), request.Text.Trim());
+        var (reason, amendedText) = (request.Reason.Trim(), request.Text.Trim());
         var ordinal = await db.Set<InspectionAmendment>().CountAsync(a => a.InspectionId == entity.Id, work.Cancellation) + 1;
-        var text = JsonSerializer.Serialize(
+        var digestInput = JsonSerializer.Serialize(
             new
             {
                 entity.Number,
                 entity.Sha256,
                 ordinal,
                 reason,
-                text = said,
+                text = amendedText,
                 at = work.Now.ToUniversalTime(),
                 by = work.Caller.PersonId,
             },
@@ -57,14 +57,14 @@ internal sealed class AmendInspection(MattersDb db, Rulebook book) : EntityActio
         var paper = await work.Issue(
             "COR-IN",
             head =>
-                CorrectionPaper.Blocks(
+                CorrectionPaper.BuildBlocks(
                     entity.Target,
                     book.PaperOn("DOC04", day).Name,
                     entity.Number,
                     day,
                     entity.Sha256!,
                     null,
-                    said,
+                    amendedText,
                     reason,
                     work.Caller.Name,
                     head.Agency.Name,
@@ -80,14 +80,14 @@ internal sealed class AmendInspection(MattersDb db, Rulebook book) : EntityActio
             Division = entity.Division,
             Ordinal = ordinal,
             Reason = reason,
-            Text = said,
+            Text = amendedText,
             By = work.Caller.PersonId,
             ByName = work.Caller.Name,
             At = work.Now,
-            Sha256 = RecordText.Digest(text),
+            Sha256 = RecordText.Digest(digestInput),
         };
         db.Add(amendment);
-        work.AddHistory($"补正笔录（第 {ordinal} 次）").AttachDigest(amendment.Sha256).Audit.AddEvidence("evidence.add", amendment.Sha256, Encoding.UTF8.GetByteCount(text));
+        work.AddHistory($"补正笔录（第 {ordinal} 次）").AttachDigest(amendment.Sha256).Audit.AddEvidence("evidence.add", amendment.Sha256, Encoding.UTF8.GetByteCount(digestInput));
         return null;
     }
 }

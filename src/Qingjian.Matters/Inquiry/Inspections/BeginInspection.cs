@@ -33,38 +33,38 @@ internal sealed class BeginInspection(
 
     public override async Task<Refusal?> Guard(FieldTask entity, UnitOfWork work)
     {
-        if (entity.NotOfCrew(work.Caller) is { } stranger)
-            return stranger;
+        if (entity.NotOfCrew(work.Caller) is { } notOfCrew)
+            return notOfCrew;
         if (await db.AwaitsCorrection(entity.Id, work.Cancellation))
             return Refusal.Of("correction-waiting", "这项任务有一份更正或撤回的申请在等待批准，办完以后才能开始检查。");
         if (entity.VisitOn > work.Today)
             return Refusal.Of("visit-early", $"批准的检查日期是{BeijingTime.InChinese(entity.VisitOn.Value)}。要提前检查的，请派发人改派到今天。");
-        if (await work.Check(VisitApproval.Rules, await approval.Unsigned(entity, work.Cancellation)) is { } unsigned)
+        if (await work.Check(VisitApproval.Rules, await approval.DescribeUnsigned(entity, work.Cancellation)) is { } unsigned)
             return unsigned with { Message = $"{unsigned.Message}签批以后才能开始检查；改在纸上签批的，请派发人在“文书签名”里点“取消网上签名”。" };
-        if (!(await Fit(entity, work)).Try(out _, out var unfit))
-            return unfit;
-        return await OnePlaceAtATime.Unfinished(db, entity.LeadPersonId!, entity.SecondPersonId!, work.Cancellation);
+        if (!(await ValidateCrew(entity, work)).Try(out _, out var crewRefusal))
+            return crewRefusal;
+        return await OnePlaceAtATime.CheckNoOpenRecord(db, entity.LeadPersonId!, entity.SecondPersonId!, work.Cancellation);
     }
 
     public override async Task<Refusal?> Execute(FieldTask entity, Request request, UnitOfWork work)
     {
-        if (!(await Fit(entity, work)).Try(out var crew, out var unfit))
-            return unfit;
-        var enterprise = entity.EnterpriseId is { } firm ? await sources.Enterprise(firm, work.Cancellation) : null;
-        var checklist = await checklists.For(entity, enterprise, work.Today, work.Cancellation);
+        if (!(await ValidateCrew(entity, work)).Try(out var crew, out var crewRefusal))
+            return crewRefusal;
+        var enterprise = entity.EnterpriseId is { } firm ? await sources.FindEnterprise(firm, work.Cancellation) : null;
+        var checklist = await checklists.BuildForTask(entity, enterprise, work.Today, work.Cancellation);
         var hearsay = await db.Set<Clue>().Where(Clue.IsHearsay).AnyAsync(clue => clue.TaskId == entity.Id, work.Cancellation);
-        var record = await blank.For(entity, crew, checklist, Known(entity, enterprise, request, hearsay), work);
+        var record = await blank.Create(entity, crew, checklist, PrefillContent(entity, enterprise, request, hearsay), work);
         (entity.ArrivedAt, entity.InspectionId) = (work.Now, record.Id);
         work.AddHistory($"到达现场：{string.Join("、", crew.Select(member => member.Name))}").Create(record, "begin", $"开始笔录 {record.Number}");
         return null;
     }
 
     // The certificate must be valid on the day of the inspection, not only on the day of dispatch.
-    private Task<Outcome<IReadOnlyList<CrewMember>>> Fit(FieldTask task, UnitOfWork work) =>
-        DispatchTask.Decide(officers, db, task, task.LeadPersonId!, task.SecondPersonId!, work.Now, work.Cancellation);
+    private Task<Outcome<IReadOnlyList<CrewMember>>> ValidateCrew(FieldTask task, UnitOfWork work) =>
+        DispatchTask.ValidateCrew(officers, db, task, task.LeadPersonId!, task.SecondPersonId!, work.Now, work.Cancellation);
 
     // Pure: prefills the record from the registry and the order, so that the officer is not asked for the same details again.
-    internal static RecordContent Known(FieldTask task, SourceEnterprise? enterprise, Request request, bool hearsay = false) =>
+    internal static RecordContent PrefillContent(FieldTask task, SourceEnterprise? enterprise, Request request, bool hearsay = false) =>
         new()
         {
             Place = task.Place,

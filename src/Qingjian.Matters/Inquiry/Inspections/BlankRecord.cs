@@ -6,15 +6,15 @@ namespace Qingjian.Matters.Inquiry.Inspections;
 /// <summary>Creates a new inspection record with the next number of its bureau.</summary>
 internal sealed class BlankRecord(MattersDb db, IOfficers officers)
 {
-    public async Task<Inspection> For(
+    public async Task<Inspection> Create(
         FieldTask task,
         IReadOnlyList<CrewMember> crew,
         (FormDefinition Form, string Sha256)? checklist,
-        RecordContent known,
+        RecordContent prefilled,
         UnitOfWork work
     )
     {
-        var bureau = await officers.OrganisationFor(task.Division, OrganisationKind.Bureau, work.Cancellation);
+        var bureau = await officers.FindCovering(task.Division, OrganisationKind.Bureau, work.Cancellation);
         var (series, year) = (bureau?.Division ?? task.Division, work.Today.Year);
         return new()
         {
@@ -33,7 +33,7 @@ internal sealed class BlankRecord(MattersDb db, IOfficers officers)
             CreatedAt = work.Now,
             Checklist = checklist?.Form,
             ChecklistSha256 = checklist?.Sha256,
-            Content = known,
+            Content = prefilled,
         };
     }
 }

@@ -5,9 +5,9 @@ namespace Qingjian.Matters.Inquiry.Inspections;
 /// <summary>作废 an open record that was begun by mistake; it stays readable, and the task waits for the visit again.</summary>
 internal sealed class DiscardInspection(MattersDb db) : EntityAction<Inspection, ReasonRequest>
 {
-    public override Refusal? StateRefusal(Inspection entity) => entity.Closed();
+    public override Refusal? StateRefusal(Inspection entity) => entity.CheckOpen();
 
-    public override Task<Refusal?> Guard(Inspection entity, UnitOfWork work) => Task.FromResult(entity.NotOfCrew(work.Caller));
+    public override Task<Refusal?> Guard(Inspection entity, UnitOfWork work) => Task.FromResult(entity.CheckCrewMember(work.Caller));
 
     public override async Task<Refusal?> Execute(Inspection entity, ReasonRequest request, UnitOfWork work)
     {

@@ -4,7 +4,7 @@ namespace Qingjian.Matters.Inquiry.Inspections;
 internal static class DraftRecord
 {
     /// <summary>Pure: returns why the record can no longer be edited; null while it is open.</summary>
-    public static Refusal? Closed(this Inspection record) =>
+    public static Refusal? CheckOpen(this Inspection record) =>
         record.State switch
         {
             InspectionState.Sealed => Refusal.Of("record-sealed", $"笔录 {record.Number} 已封存，不能再改。需要更正的，请另作补正。"),
@@ -17,13 +17,13 @@ internal static class DraftRecord
         };
 
     /// <summary>Pure: returns a refusal if the caller is not one of the record's two officers.</summary>
-    public static Refusal? NotOfCrew(this Inspection record, Caller caller) =>
+    public static Refusal? CheckCrewMember(this Inspection record, Caller caller) =>
         record.Crew.Exists(member => caller.Is(member.PersonId))
             ? null
             : Refusal.OfCaller("not-of-crew", $"这份笔录由{string.Join("、", record.Crew.Select(c => c.Name))}制作，只能由他们填写、封存和补正。");
 
     /// <summary>Loads the photos in catalogue order, including those that the next commit adds.</summary>
-    public static async Task<List<InspectionPhoto>> Photos(this MattersDb db, string recordId, CancellationToken ct)
+    public static async Task<List<InspectionPhoto>> LoadPhotos(this MattersDb db, string recordId, CancellationToken ct)
     {
         await db.Set<InspectionPhoto>().Where(p => p.InspectionId == recordId).LoadAsync(ct);
         return [.. db.Set<InspectionPhoto>().Local.Where(p => p.InspectionId == recordId).OrderBy(p => p.AddedAt).ThenBy(p => p.Id, StringComparer.Ordinal)];

@@ -23,18 +23,18 @@ internal static class InspectionStateMachine
 {
     /// <summary>The actions on an inspection record.</summary>
     public static readonly StateMachine<Inspection, InspectionState> Table = new StateMachine<Inspection, InspectionState>("inspection", "笔录")
-        .AllSingly("检查笔录须逐件办理。")
+        .AllOneAtATime("检查笔录须逐件办理。")
         .UserAction<SignInspection, SignInspection.Request, SignInspection.Answer>(
             "sign",
             "签名",
             Permission.Inspect,
             From(Draft),
-            SignInspection.Signed,
+            SignInspection.BuildAnswer,
             path: "signatures"
         )
-        .UserAction<SealInspection, SealInspection.Request, SealInspection.Answer>("seal", "封存", Permission.Inspect, From(Draft).To(Sealed), SealInspection.Fixed)
+        .UserAction<SealInspection, SealInspection.Request, SealInspection.Answer>("seal", "封存", Permission.Inspect, From(Draft).To(Sealed), SealInspection.BuildAnswer)
         .UserAction<DiscardInspection, ReasonRequest>("discard", "作废", Permission.Inspect, From(Draft).To(Discarded))
-        .SystemAction<SealFromPhone, SealFromPhone.Signed>("seal-signed", "封存", From(Draft).To(Sealed))
+        .SystemAction<SealFromPhone, SealFromPhone.SignedRecord>("seal-signed", "封存", From(Draft).To(Sealed))
         .SystemAction<ContinueInOffice, PhoneRecord>("continue", "转到电脑续写", From(Draft))
         .SystemAction<AmendInspection, AmendInspection.Request>("amend", "补正", From(Sealed), Permission.Inspect);
 }

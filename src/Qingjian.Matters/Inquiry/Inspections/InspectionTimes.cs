@@ -3,7 +3,7 @@ namespace Qingjian.Matters.Inquiry.Inspections;
 /// <summary>Gives the data checks the times when officers were on site, and nothing else from the records.</summary>
 internal sealed class InspectionTimes(MattersDb db) : IInspectionTimes
 {
-    public async Task<IReadOnlyList<(DateTimeOffset From, DateTimeOffset? To)>> Of(
+    public async Task<IReadOnlyList<(DateTimeOffset From, DateTimeOffset? To)>> ListPeriods(
         string enterpriseId,
         DateTimeOffset from,
         DateTimeOffset until,

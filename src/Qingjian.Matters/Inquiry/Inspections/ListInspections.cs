@@ -29,7 +29,7 @@ internal static class ListInspections
         public bool Unreadable { get; init; }
     }
 
-    private static readonly ListDefinition<Inspection, Row> Definition = new("检查笔录", Permission.ReadClues, ("inspection.export", "inspection", "list"), Rows)
+    private static readonly ListDefinition<Inspection, Row> Definition = new("检查笔录", Permission.ReadClues, ("inspection.export", "inspection", "list"), QueryRecords)
     {
         ToRows = Views,
         ExportReads = r => new
@@ -67,7 +67,7 @@ internal static class ListInspections
         ["crew"] = new("执法人员", 21),
         ["startedAt"] = new("开始时间"),
         ["endedAt"] = new("结束时间") { EmptyText = "未结束" },
-        ["found"] = new("检查结果", r => new ColouredLabel(r.Unreadable ? EncryptedAttribute.Unreadable : Result(r.Found), r.Found == true ? Tone.Bad : Tone.Plain), 20)
+        ["found"] = new("检查结果", r => new ColouredLabel(r.Unreadable ? EncryptedAttribute.Unreadable : DescribeResult(r.Found), r.Found == true ? Tone.Bad : Tone.Plain), 20)
         {
             As = CellKind.State,
         },
@@ -79,7 +79,7 @@ internal static class ListInspections
 
     public static void Map(RouteGroupBuilder records) => Definition.Map<Filter>(records);
 
-    private static IQueryable<Inspection> Rows(MattersDb db, Filter filter)
+    private static IQueryable<Inspection> QueryRecords(MattersDb db, Filter filter)
     {
         var rows = db.Inspections.AsNoTracking().WhereEquals(r => r.EnterpriseId, filter.EnterpriseId);
         var me = db.Caller.PersonId;
@@ -118,7 +118,7 @@ internal static class ListInspections
             Unreadable = r.Content.Place == EncryptedAttribute.Unreadable,
         };
 
-    private static string Result(bool? found) =>
+    private static string DescribeResult(bool? found) =>
         found switch
         {
             true => "发现违法行为",

@@ -7,21 +7,21 @@ namespace Qingjian.Matters.Inquiry.Inspections;
 internal sealed class MeasuredValues(MattersDb db) : IMeasuredValues
 {
     public static void Map(RouteGroupBuilder records) =>
-        records.MapGet("/unfit-values", Unfit).Requires(Permission.ReadClues).WithSummary("笔录中不能作为依据的测量值");
+        records.MapGet("/unfit-values", ListUnfitValues).Requires(Permission.ReadClues).WithSummary("笔录中不能作为依据的测量值");
 
-    public Task<IReadOnlyList<MeasuredValue>> Between(DateOnly from, DateOnly to, CancellationToken ct)
+    public Task<IReadOnlyList<MeasuredValue>> ListBetween(DateOnly from, DateOnly to, CancellationToken ct)
     {
         var (since, until) = (BeijingTime.StartOf(from), BeijingTime.EndOf(to));
-        return Of(db.Inspections.Where(record => record.StartedAt >= since && record.StartedAt <= until), ct);
+        return LoadValues(db.Inspections.Where(record => record.StartedAt >= since && record.StartedAt <= until), ct);
     }
 
-    private static async Task<Ok<IReadOnlyList<UnfitValue>>> Unfit(string[]? ids, MattersDb db, IInstruments instruments, CancellationToken ct)
+    private static async Task<Ok<IReadOnlyList<UnfitValue>>> ListUnfitValues(string[]? ids, MattersDb db, IInstruments instruments, CancellationToken ct)
     {
-        List<string> asked = [.. ids ?? []];
-        return TypedResults.Ok(await instruments.Unfit(await Of(db.Inspections.Where(record => asked.Contains(record.Id)), ct), ct));
+        List<string> recordIds = [.. ids ?? []];
+        return TypedResults.Ok(await instruments.FindUnfit(await LoadValues(db.Inspections.Where(record => recordIds.Contains(record.Id)), ct), ct));
     }
 
-    private static async Task<IReadOnlyList<MeasuredValue>> Of(IQueryable<Inspection> records, CancellationToken ct) =>
+    private static async Task<IReadOnlyList<MeasuredValue>> LoadValues(IQueryable<Inspection> records, CancellationToken ct) =>
         await (
             from record in records
                 .Where(each => each.State != InspectionState.Discarded)

@@ -11,14 +11,14 @@ internal static class PrintInspection
     {
         records.MapGet("/{id}/docx", Handle).Requires(Permission.ReadClues).WithSummary("下载检查笔录（Word）");
         records
-            .MapGet("/{id}/pdf", Pdf)
+            .MapGet("/{id}/pdf", DownloadPdf)
             .Requires(Permission.ReadClues)
             .Produces<string>(StatusCodes.Status200OK, "application/pdf")
             .WithSummary("下载检查笔录（PDF）");
-        records.MapGet("/{id}/text", Text).Requires(Permission.ReadClues).WithSummary("检查笔录的正文");
+        records.MapGet("/{id}/text", ShowText).Requires(Permission.ReadClues).WithSummary("检查笔录的正文");
     }
 
-    private static async Task<Outcome<ReadPaper.PaperSheet>> Text(
+    private static async Task<Outcome<ReadPaper.PaperSheet>> ShowText(
         string id,
         MattersDb db,
         PrintedRecord printed,
@@ -29,7 +29,7 @@ internal static class PrintInspection
     {
         var record = await db.Inspections.AsNoTracking().FirstOrDefaultAsync(r => r.Id == id, ct);
         if (record is not null)
-            record.Content = record.Content.For(db.Caller);
+            record.Content = record.Content.MaskFor(db.Caller);
         return record;
     }
 
@@ -41,7 +41,7 @@ internal static class PrintInspection
         CancellationToken ct
     ) => Download(id, db, printed, null, auditTrail, ct);
 
-    private static Task<Outcome<FileContentHttpResult>> Pdf(
+    private static Task<Outcome<FileContentHttpResult>> DownloadPdf(
         string id,
         MattersDb db,
         PrintedRecord printed,
@@ -63,7 +63,7 @@ internal static class PrintInspection
             return Refusal.NotFound;
         if (record.State != InspectionState.Sealed)
             return Refusal.Of("record-not-sealed", "笔录封存后才能下载文书。");
-        var paper = await printed.Docx(record, ct);
+        var paper = await printed.RenderDocx(record, ct);
         if (converter is not null && !(await converter.Convert(paper, Convert.ToHexStringLower(SHA256.HashData(paper)), ct)).Try(out paper, out var why))
             return why.WithStatus(StatusCodes.Status503ServiceUnavailable);
         await auditTrail.Record(new AuditRecord("inspection.print", "inspection", id, $"下载笔录文书 {record.Number}"), ct);

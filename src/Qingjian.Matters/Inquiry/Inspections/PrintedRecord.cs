@@ -6,37 +6,37 @@ namespace Qingjian.Matters.Inquiry.Inspections;
 internal sealed class PrintedRecord(MattersDb db, IOfficers officers, FileStore files, PublicSite site, Rulebook book)
 {
     // A photo sheet is for reading; the original stays with the evidence.
-    private const long LargestPicture = 4 << 20;
+    private const long MaxPictureBytes = 4 << 20;
 
     /// <summary>The text as it stands now, without the bytes of its pictures.</summary>
-    public Task<PaperContent> Read(Inspection record, CancellationToken ct) => Content(record, new Dictionary<string, byte[]>(), ct);
+    public Task<PaperContent> Read(Inspection record, CancellationToken ct) => BuildContent(record, new Dictionary<string, byte[]>(), ct);
 
     /// <summary>The DOCX of a sealed record: the same bytes for the same record.</summary>
-    public async Task<byte[]> Docx(Inspection record, CancellationToken ct) =>
+    public async Task<byte[]> RenderDocx(Inspection record, CancellationToken ct) =>
         PaperWriter.Write(
-            await Content(record, await Pictures(record, ct), ct),
+            await BuildContent(record, await LoadPictures(record, ct), ct),
             PaperLook.Official,
             record.SealedAt!.Value,
             site.CheckAddress(record.Number, record.Sha256!)
         );
 
-    private async Task<PaperContent> Content(Inspection record, IReadOnlyDictionary<string, byte[]> pictures, CancellationToken ct)
+    private async Task<PaperContent> BuildContent(Inspection record, IReadOnlyDictionary<string, byte[]> pictures, CancellationToken ct)
     {
-        var bureau = await officers.OrganisationFor(record.Division, OrganisationKind.Bureau, ct);
+        var bureau = await officers.FindCovering(record.Division, OrganisationKind.Bureau, ct);
         var amendments = await db.Set<InspectionAmendment>().AsNoTracking().Where(a => a.InspectionId == record.Id).OrderBy(a => a.Ordinal).ToListAsync(ct);
         var title = book.PaperOn("DOC04", BeijingTime.DayOf(record.SealedAt ?? db.Now)).Name;
-        return RecordPaper.Of(record, title, bureau?.Name ?? "生态环境局", await db.Photos(record.Id, ct), amendments, pictures);
+        return RecordPaper.Of(record, title, bureau?.Name ?? "生态环境局", await db.LoadPhotos(record.Id, ct), amendments, pictures);
     }
 
     // Signatures and photos, by file. A signature that was refused has none, and a film has no sheet.
-    private async Task<Dictionary<string, byte[]>> Pictures(Inspection record, CancellationToken ct)
+    private async Task<Dictionary<string, byte[]>> LoadPictures(Inspection record, CancellationToken ct)
     {
-        var photos = await db.Photos(record.Id, ct);
-        var wanted = record.Signatures.Select(s => s.FileId).OfType<string>().Concat(photos.Select(photo => photo.ShownFileId ?? photo.FileId)).Distinct();
+        var photos = await db.LoadPhotos(record.Id, ct);
+        var fileIds = record.Signatures.Select(s => s.FileId).OfType<string>().Concat(photos.Select(photo => photo.ShownFileId ?? photo.FileId)).Distinct();
         var found = new Dictionary<string, byte[]>();
-        foreach (var stored in await files.FindNamed([.. wanted], ct))
+        foreach (var stored in await files.FindNamed([.. fileIds], ct))
         {
-            if (stored.Type is not ("image/png" or "image/jpeg") || stored.Size > LargestPicture)
+            if (stored.Type is not ("image/png" or "image/jpeg") || stored.Size > MaxPictureBytes)
                 continue;
             await using var content = files.Open(stored);
             using var bytes = new MemoryStream();

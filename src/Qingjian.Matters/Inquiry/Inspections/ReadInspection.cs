@@ -79,7 +79,7 @@ internal static class ReadInspection
 
     private static async Task<Outcome<RecordFile>> Handle([ById<MattersDb>] Inspection r, MattersDb db, IDivisions divisions, Workflow<Inspection> workflow, CancellationToken ct)
     {
-        var photos = await db.Photos(r.Id, ct);
+        var photos = await db.LoadPhotos(r.Id, ct);
         var amendments = await db.Set<InspectionAmendment>()
             .AsNoTracking()
             .Where(a => a.InspectionId == r.Id)
@@ -93,7 +93,7 @@ internal static class ReadInspection
             .Select(c => new SourceView(c.Number, c.Content, c.OrderId, c.OrderNumber))
             .ToListAsync(ct);
         var task = await db.Tasks.AsNoTracking().Where(t => t.Id == r.TaskId).Select(t => t.Number).FirstOrDefaultAsync(ct);
-        var steps = await db.Steps.AsNoTracking().Of([r.Id]).ToListAsync(ct);
+        var steps = await db.Steps.AsNoTracking().ToHistory([r.Id]).ToListAsync(ct);
         var next = await workflow.NextActions(r, ct);
         return new RecordFile(
                 r.Id,
@@ -110,7 +110,7 @@ internal static class ReadInspection
                 r.Crew,
                 r.StartedAt,
                 r.EndedAt,
-                r.Content.For(db.Caller),
+                r.Content.MaskFor(db.Caller),
                 r.Checklist,
                 r.ChecklistSha256,
                 [.. r.Signatures.Select(s => new SignatureView(s.Role, s.PersonId, s.Name, s.FileId, s.Refused, s.Reason, s.Witness, s.At))],

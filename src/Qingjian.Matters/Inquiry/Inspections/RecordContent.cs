@@ -130,7 +130,7 @@ internal sealed record Gauging(
 )
 {
     /// <summary>Returns why a value read at this instant cannot support a finding on its own; null if it can.</summary>
-    public string? Unfit(DateTimeOffset at) =>
+    public string? CheckCalibration(DateTimeOffset at) =>
         CalibratedUntil is not { } day ? "仪器检定有效期未登记，读数仅供参考"
         : day < BeijingTime.DayOf(at) ? $"仪器检定已于{BeijingTime.InChinese(day)}到期，读数仅供参考"
         : null;
@@ -184,7 +184,7 @@ internal sealed record Signature(
 )
 {
     /// <summary>The key that identifies a signer of a record. A later signature with the same key replaces the earlier one.</summary>
-    public static (SignatureRole, string?) Signer(SignatureRole role, string? personId, string name) =>
+    public static (SignatureRole, string?) SignerKey(SignatureRole role, string? personId, string name) =>
         (role, role == SignatureRole.Interviewee ? name : personId);
 
     /// <summary>For an officer who signed on their own phone: the code that the phone returned, which contains that phone's signature on the digest.</summary>

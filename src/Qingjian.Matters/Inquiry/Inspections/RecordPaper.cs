@@ -20,44 +20,44 @@ internal static class RecordPaper
             title,
             record.Number,
             [
-                .. record.Sheet is { } sheet ? SignedSheet.Read(sheet).Blocks(record.Content) : Text(record, photos),
-                .. End(record, amendments, pictures),
-                .. Sheets(photos, pictures),
+                .. record.Sheet is { } sheet ? SignedSheet.Read(sheet).BuildBlocks(record.Content) : BuildMainText(record, photos),
+                .. BuildClosing(record, amendments, pictures),
+                .. BuildPhotoSheets(photos, pictures),
             ]
         )
         {
-            SignedOnEachPage = PartyRefused(record) ? null : "被检查人",
+            SignedOnEachPage = HasPartyRefused(record) ? null : "被检查人",
         };
 
-    private static IEnumerable<Block> Text(Inspection record, IReadOnlyList<InspectionPhoto> photos) =>
+    private static IEnumerable<Block> BuildMainText(Inspection record, IReadOnlyList<InspectionPhoto> photos) =>
         [
-            .. Head(record),
-            .. Said(record),
-            .. Attached(record, photos).SelectMany((part, at) => part.Blocks.Prepend(Heading($"附{ChineseNumber.Of(at + 1)}、{part.Title}"))),
+            .. BuildHeader(record),
+            .. BuildFindings(record),
+            .. BuildAttachments(record, photos).SelectMany((part, at) => part.Blocks.Prepend(Heading($"附{ChineseNumber.Of(at + 1)}、{part.Title}"))),
         ];
 
-    private static IEnumerable<Block> Head(Inspection record)
+    private static IEnumerable<Block> BuildHeader(Inspection record)
     {
         var c = record.Content;
         yield return new Form([
-            new([new("检查时间", $"{Clock(record.StartedAt)} 至 {(record.EndedAt is { } end ? Clock(end) : "未结束")}")]),
+            new([new("检查时间", $"{FormatTime(record.StartedAt)} 至 {(record.EndedAt is { } end ? FormatTime(end) : "未结束")}")]),
             new([new("检查地点", c.Place)], 2),
-            .. Party(c).Select(row => row.Where(cell => cell.Value.Trim().Length > 0).ToList()).Where(row => row.Count > 0).Select(row => new FormRow(row)),
+            .. BuildPartyRows(c).Select(row => row.Where(cell => cell.Value.Trim().Length > 0).ToList()).Where(row => row.Count > 0).Select(row => new FormRow(row)),
             new([new("检查人", string.Join("\n", record.Crew.Select(o => $"{o.Name}（执法证号：{o.Certificate}）{o.Unit}")))], 2),
             new([new("记录人", string.Join("、", record.Crew.Where(o => o.PersonId == (record.SealedBy ?? record.LeadPersonId)).Select(o => o.Name)))]),
         ]);
         yield return Heading("一、出示证件和告知");
         yield return Body(
-            $"{Shown(c.CertificateShownAt)}，检查人出示执法证件；{Shown(c.RightsReadAt)}，告知被检查人申请回避、陈述申辩的权利和配合检查的义务。"
+            $"{FormatOptionalTime(c.CertificateShownAt)}，检查人出示执法证件；{FormatOptionalTime(c.RightsReadAt)}，告知被检查人申请回避、陈述申辩的权利和配合检查的义务。"
                 + $"{(c.PartyConfirmed == true ? "被检查人确认看过证件、听清权利义务。" : $"被检查人没有确认：{c.ConfirmationNote}")}"
         );
         yield return Body(c.WithdrawalAsked ? $"被检查人申请回避：{c.WithdrawalNote}" : "被检查人未申请回避。");
         if (c.NoticeHandedAt is { } handed)
-            yield return Body($"{Clock(handed)}，向现场负责人{c.SiteContact}当面送达《行政检查通知书》。");
+            yield return Body($"{FormatTime(handed)}，向现场负责人{c.SiteContact}当面送达《行政检查通知书》。");
     }
 
     // Empty fields are left out, so that the record does not imply that the party has no such detail.
-    private static Field[][] Party(RecordContent c)
+    private static Field[][] BuildPartyRows(RecordContent c)
     {
         var words = PartyWords.Of(c.PartyForm);
         return
@@ -71,7 +71,7 @@ internal static class RecordPaper
         ];
     }
 
-    private static IEnumerable<Block> Said(Inspection record)
+    private static IEnumerable<Block> BuildFindings(Inspection record)
     {
         var c = record.Content;
         (string Title, string Text)[] parts =
@@ -81,29 +81,29 @@ internal static class RecordPaper
             ("四、产污和治污设施运行情况", c.Treatment),
             ("五、违法情况", c.Violation),
             ("六、采样及拍摄情况", c.Sampling),
-            ("七、现场措施", Or(c.Measures, "无")),
-            ("八、其他", Or(c.Other, "无")),
+            ("七、现场措施", TextOr(c.Measures, "无")),
+            ("八、其他", TextOr(c.Other, "无")),
         ];
         foreach (var (title, text) in parts)
         {
             yield return Heading(title);
-            yield return Body(Or(text, "未填写"));
+            yield return Body(TextOr(text, "未填写"));
         }
     }
 
     // Only the attachments that exist are numbered, because a gap would look like a missing page.
-    private static IEnumerable<(string Title, IEnumerable<Block> Blocks)> Attached(Inspection record, IReadOnlyList<InspectionPhoto> photos)
+    private static IEnumerable<(string Title, IEnumerable<Block> Blocks)> BuildAttachments(Inspection record, IReadOnlyList<InspectionPhoto> photos)
     {
         var c = record.Content;
         if (record.Checklist is { } list && c.Answers.Count > 0)
             yield return (
                 $"{list.Title}（第{list.Version}版）",
-                list.Asked(c.Answers)
+                list.ListAsked(c.Answers)
                     .Where(each => each.Answer is { Answer.Length: > 0 })
                     .Select(
                         (each, at) =>
                             Body(
-                                $"{at + 1}．{each.Question.Question}：{each.Question.Said(each.Answer!)}"
+                                $"{at + 1}．{each.Question.Question}：{each.Question.DescribeAnswer(each.Answer!)}"
                                     + (each.Answer!.Note.Length > 0 ? $"。{each.Answer.Note}" : "")
                             )
                     )
@@ -111,14 +111,14 @@ internal static class RecordPaper
         if (c.Measurements.Count > 0)
             yield return (
                 "现场测量",
-                c.Measurements.Select(m => Body($"{m.Point}，{m.Item}：{m.Value} {m.Unit}（{m.Method}，{Clock(m.At)}）{m.Gauging?.Unfit(m.At)}"))
+                c.Measurements.Select(m => Body($"{m.Point}，{m.Item}：{m.Value} {m.Unit}（{m.Method}，{FormatTime(m.At)}）{m.Gauging?.CheckCalibration(m.At)}"))
             );
         if (c.Samples is [_, ..])
-            yield return ("样品", c.Samples.Select(s => Body($"{s.Point}，{Clock(s.At)}采样，样品编号{s.Bottle}，封条号{s.Seal}，测定{s.Factors}。")));
+            yield return ("样品", c.Samples.Select(s => Body($"{s.Point}，{FormatTime(s.At)}采样，样品编号{s.Bottle}，封条号{s.Seal}，测定{s.Factors}。")));
         if (c.PutRight is [_, ..])
             yield return (
                 "当场改正",
-                c.PutRight.Select(p => Body($"{p.What.TrimEnd('。')}。{Clock(p.At)}改正，改正前后的照片摘要 {Short(p.Before)}、{Short(p.After)}。"))
+                c.PutRight.Select(p => Body($"{p.What.TrimEnd('。')}。{FormatTime(p.At)}改正，改正前后的照片摘要 {ShortenDigest(p.Before)}、{ShortenDigest(p.After)}。"))
             );
         if (photos.Count > 0)
             yield return (
@@ -126,20 +126,20 @@ internal static class RecordPaper
                 photos.Select(
                     (p, at) =>
                         Body(
-                            $"{at + 1}．{p.Subject}，证明{p.Proves.TrimEnd('。')}。{Clock(p.TakenAt)}，{p.Place}，拍摄人{p.TakenByName}，原件摘要 {p.Sha256[..16]}。"
+                            $"{at + 1}．{p.Subject}，证明{p.Proves.TrimEnd('。')}。{FormatTime(p.TakenAt)}，{p.Place}，拍摄人{p.TakenByName}，原件摘要 {p.Sha256[..16]}。"
                         )
                 )
             );
-        foreach (var talk in c.Interviews)
+        foreach (var interview in c.Interviews)
             yield return (
-                $"询问{talk.Person}（{Or(talk.Duty, "职务未登记")}）",
-                talk.Rows.Select(row => Body($"问：{row.Asked}\n答：{row.Answered}"))
-                    .Prepend(Body($"{Shown(talk.From)}至{Shown(talk.To)}，{talk.Place}。已告知权利义务。"))
+                $"询问{interview.Person}（{TextOr(interview.Duty, "职务未登记")}）",
+                interview.Rows.Select(row => Body($"问：{row.Asked}\n答：{row.Answered}"))
+                    .Prepend(Body($"{FormatOptionalTime(interview.From)}至{FormatOptionalTime(interview.To)}，{interview.Place}。已告知权利义务。"))
             );
     }
 
     // 照片页 (photo sheets), placed after the signatures. What each photo shows is stated in the signed catalogue.
-    private static IEnumerable<Block> Sheets(IReadOnlyList<InspectionPhoto> photos, IReadOnlyDictionary<string, byte[]> pictures)
+    private static IEnumerable<Block> BuildPhotoSheets(IReadOnlyList<InspectionPhoto> photos, IReadOnlyDictionary<string, byte[]> pictures)
     {
         if (photos.Count == 0)
             yield break;
@@ -151,52 +151,52 @@ internal static class RecordPaper
                 pictures.GetValueOrDefault(shown),
                 [
                     $"{index}．{(pictures.Count > 0 && !pictures.ContainsKey(shown) ? "（录像或者无法排入的照片，见原件）" : "")}{p.Subject}：{p.Proves.TrimEnd('。')}。",
-                    $"{Clock(p.TakenAt)}　{p.Place}　拍摄人{p.TakenByName}",
+                    $"{FormatTime(p.TakenAt)}　{p.Place}　拍摄人{p.TakenByName}",
                 ],
                 shown
             );
         }
     }
 
-    private static IEnumerable<Block> End(Inspection record, IReadOnlyList<InspectionAmendment> amendments, IReadOnlyDictionary<string, byte[]> pictures)
+    private static IEnumerable<Block> BuildClosing(Inspection record, IReadOnlyList<InspectionAmendment> amendments, IReadOnlyDictionary<string, byte[]> pictures)
     {
         yield return new Paragraph("（以下空白）", ParagraphKind.Flush);
         foreach (var signature in record.Signatures)
             yield return signature.FileId is { } file && pictures.TryGetValue(file, out var picture)
-                ? new SignedLine($"{Role(signature)}（签名）：{signature.Name} ", picture, $" {Clock(signature.At)}")
-                : new SignatureLines([Line(signature)]);
+                ? new SignedLine($"{DescribeRole(signature)}（签名）：{signature.Name} ", picture, $" {FormatTime(signature.At)}")
+                : new SignatureLines([FormatSignature(signature)]);
         var unsigned = record
-            .Content.Interviews.Select(talk => talk.Person.Trim())
+            .Content.Interviews.Select(interview => interview.Person.Trim())
             .Except(record.Signatures.Select(s => s.Name))
             .Where(name => name != record.Content.SiteContact.Trim());
         foreach (var name in unsigned)
             yield return new SignatureLines([$"被询问人{name}（签名）："]);
-        if (!PartyRefused(record))
+        if (!HasPartyRefused(record))
             yield return new SignatureLines(["每页均须由被检查人签名并注明日期。"]);
         if (record.Sha256 is { } digest)
             yield return new Paragraph(
-                $"本笔录于{Clock(record.SealedAt!.Value)}封存，电子签名图像与内容摘要一并存证。内容摘要（SHA-256）：\n{digest}"
+                $"本笔录于{FormatTime(record.SealedAt!.Value)}封存，电子签名图像与内容摘要一并存证。内容摘要（SHA-256）：\n{digest}"
                     + (record.SheetSha256 is { } read ? $"\n在手机上阅读并签名的文本的摘要：\n{read}" : ""),
                 ParagraphKind.Note
             );
         foreach (var a in amendments)
             yield return new Paragraph(
-                $"第{a.Ordinal}次补正（{Clock(a.At)}，{a.ByName}）：{a.Text.TrimEnd('。')}。理由：{a.Reason.TrimEnd('。')}。",
+                $"第{a.Ordinal}次补正（{FormatTime(a.At)}，{a.ByName}）：{a.Text.TrimEnd('。')}。理由：{a.Reason.TrimEnd('。')}。",
                 ParagraphKind.Note
             );
     }
 
-    private static bool PartyRefused(Inspection record) => record.Signatures.Exists(s => s is { Role: SignatureRole.Party, Refused: true });
+    private static bool HasPartyRefused(Inspection record) => record.Signatures.Exists(s => s is { Role: SignatureRole.Party, Refused: true });
 
-    internal static string Line(Signature s)
+    internal static string FormatSignature(Signature s)
     {
-        var role = Role(s);
+        var role = DescribeRole(s);
         return s.Refused
-            ? $"{role}（拒绝签名）：{s.Name}。{s.Reason}　见证：{s.Witness}　{Clock(s.At)}"
-            : $"{role}（签名）：{s.Name}（{(s.Code is null ? "已电子签名" : "已在本人手机上扫码签名")}）　{Clock(s.At)}";
+            ? $"{role}（拒绝签名）：{s.Name}。{s.Reason}　见证：{s.Witness}　{FormatTime(s.At)}"
+            : $"{role}（签名）：{s.Name}（{(s.Code is null ? "已电子签名" : "已在本人手机上扫码签名")}）　{FormatTime(s.At)}";
     }
 
-    private static string Role(Signature s) =>
+    private static string DescribeRole(Signature s) =>
         s.Role switch
         {
             SignatureRole.Officer => "检查人",
@@ -209,11 +209,11 @@ internal static class RecordPaper
 
     private static Paragraph Body(string text) => new(text);
 
-    private static string Short(string digest) => digest[..Math.Min(16, digest.Length)];
+    private static string ShortenDigest(string digest) => digest[..Math.Min(16, digest.Length)];
 
-    private static string Or(string text, string absent) => string.IsNullOrWhiteSpace(text) ? absent : text.Trim();
+    private static string TextOr(string text, string absent) => string.IsNullOrWhiteSpace(text) ? absent : text.Trim();
 
-    private static string Shown(DateTimeOffset? at) => at is { } moment ? Clock(moment) : "时间未记录";
+    private static string FormatOptionalTime(DateTimeOffset? at) => at is { } moment ? FormatTime(moment) : "时间未记录";
 
-    public static string Clock(DateTimeOffset at) => BeijingTime.ClockOf(at).ToString("yyyy年M月d日H时m分", CultureInfo.InvariantCulture);
+    public static string FormatTime(DateTimeOffset at) => BeijingTime.ClockOf(at).ToString("yyyy年M月d日H时m分", CultureInfo.InvariantCulture);
 }

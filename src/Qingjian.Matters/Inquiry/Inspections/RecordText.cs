@@ -41,15 +41,15 @@ internal static class RecordText
 
     /// <summary>Digest of what a signer signs: everything but the signatures; on a phone, the sheet that it showed.</summary>
     public static string ContentDigest(Inspection record, IEnumerable<InspectionPhoto> photos) =>
-        record.SheetSha256 ?? Digest(JsonSerializer.Serialize(Of(record, photos), StoredJson.Options));
+        record.SheetSha256 ?? Digest(JsonSerializer.Serialize(ToBody(record, photos), StoredJson.Options));
 
     /// <summary>The whole record with its signatures and its checklist, as it is sealed.</summary>
-    public static string Seal(Inspection record, IEnumerable<InspectionPhoto> photos) =>
-        JsonSerializer.Serialize(new SealedBody(Of(record, photos), record.Signatures, record.Checklist, record.Sheet), StoredJson.Options);
+    public static string SerialiseSealed(Inspection record, IEnumerable<InspectionPhoto> photos) =>
+        JsonSerializer.Serialize(new SealedBody(ToBody(record, photos), record.Signatures, record.Checklist, record.Sheet), StoredJson.Options);
 
     public static string Digest(string text) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
 
-    private static Body Of(Inspection record, IEnumerable<InspectionPhoto> photos) =>
+    private static Body ToBody(Inspection record, IEnumerable<InspectionPhoto> photos) =>
         new(
             record.Number,
             record.Target,

@@ -3,7 +3,7 @@ namespace Qingjian.Matters.Inquiry.Inspections;
 /// <inheritdoc cref="IRecordedParties"/>
 internal sealed class RecordedParties(MattersDb db) : IRecordedParties
 {
-    public async Task<IReadOnlyList<RecordedParty>> Of(IReadOnlyCollection<string> enterpriseIds, CancellationToken ct)
+    public async Task<IReadOnlyList<RecordedParty>> ListParties(IReadOnlyCollection<string> enterpriseIds, CancellationToken ct)
     {
         var records = await db
             .Inspections.AsNoTracking()

@@ -18,20 +18,20 @@ internal sealed class ReportableInspections(MattersDb db, ISources sources) : IR
         DateTimeOffset StartedAt,
         DateTimeOffset? EndedAt,
         RecordContent Content,
-        Cause? Task
+        TaskInfo? Task
     )
     {
         public SourceEnterprise? Source { get; init; }
         public IEnumerable<string> Amendments { get; init; } = [];
     }
 
-    private sealed record Cause(string Number, string Title, bool Drawn, CheckClass Class, string? OfficialCode, string? JointWith);
+    private sealed record TaskInfo(string Number, string Title, bool Drawn, CheckClass Class, string? OfficialCode, string? JointWith);
 
     private static readonly Dictionary<string, Func<Visit, object?>> Table = new()
     {
         ["笔录编号"] = visit => visit.Number,
         ["检查对象"] = visit => visit.Target,
-        ["统一社会信用代码"] = CodeOf,
+        ["统一社会信用代码"] = GetCreditCode,
         ["排污许可证编号"] = visit => visit.Source?.PermitNo,
         ["行业代码"] = visit => visit.Source?.Industry,
         ["区县代码"] = visit => visit.Division[..6],
@@ -39,8 +39,8 @@ internal sealed class ReportableInspections(MattersDb db, ISources sources) : IR
         ["经度"] = visit => visit.Content.Longitude,
         ["纬度"] = visit => visit.Content.Latitude,
         ["检查日期"] = visit => BeijingTime.DayOf(visit.StartedAt),
-        ["开始时间"] = visit => Clock(visit.StartedAt),
-        ["结束时间"] = visit => visit.EndedAt is { } end ? Clock(end) : null,
+        ["开始时间"] = visit => FormatTime(visit.StartedAt),
+        ["结束时间"] = visit => visit.EndedAt is { } end ? FormatTime(end) : null,
         ["执法单位"] = visit => string.Join('、', visit.Crew.Select(member => member.Unit).Distinct()),
         ["执法人员"] = visit => string.Join('、', visit.Crew.Select(member => member.Name)),
         ["执法证号"] = visit => string.Join('、', visit.Crew.Select(member => member.Certificate)),
@@ -64,10 +64,10 @@ internal sealed class ReportableInspections(MattersDb db, ISources sources) : IR
                 _ => null,
             },
         ["证件类型"] = visit =>
-            CodeOf(visit).Length > 0 ? "统一社会信用代码"
-            : IdentityNumber.IsRight(visit.Content.PartyIdentity ?? "") ? "身份证"
+            GetCreditCode(visit).Length > 0 ? "统一社会信用代码"
+            : IdentityNumber.IsValid(visit.Content.PartyIdentity ?? "") ? "身份证"
             : null,
-        ["证件号码"] = visit => CodeOf(visit) is { Length: > 0 } code ? code : new PersonalField(visit.Content.PartyIdentity),
+        ["证件号码"] = visit => GetCreditCode(visit) is { Length: > 0 } code ? code : new PersonalField(visit.Content.PartyIdentity),
         ["被检查人地址"] = visit =>
             visit.Content.PartyForm == PartyForm.NaturalPerson ? new PersonalField(visit.Content.PartyAddress) : visit.Content.PartyAddress,
         ["法定代表人"] = visit => visit.Content.LegalRepresentative,
@@ -91,7 +91,7 @@ internal sealed class ReportableInspections(MattersDb db, ISources sources) : IR
         var records = db.Inspections.Where(one => one.State == InspectionState.Sealed && one.StartedAt >= first);
         records = only is null ? records : records.Where(one => only.Contains(one.Id));
         var firms = only is null ? null : await records.Where(one => one.EnterpriseId != null).Select(one => one.EnterpriseId!).ToListAsync(ct);
-        var known = (await sources.Wanted(firms, ct)).ToDictionary(source => source.Id);
+        var sourcesById = (await sources.LoadSomeOrAll(firms, ct)).ToDictionary(source => source.Id);
         var amended = await db.Set<InspectionAmendment>()
             .Where(one => records.Any(record => record.Id == one.InspectionId))
             .OrderBy(one => one.Ordinal)
@@ -114,7 +114,7 @@ internal sealed class ReportableInspections(MattersDb db, ISources sources) : IR
                 one.Content,
                 task == null
                     ? null
-                    : new Cause(
+                    : new TaskInfo(
                         task.Number,
                         task.Title,
                         task.DrawId != null,
@@ -125,7 +125,7 @@ internal sealed class ReportableInspections(MattersDb db, ISources sources) : IR
             );
         await foreach (var read in visits.AsAsyncEnumerable().WithCancellation(ct))
         {
-            var visit = read with { Source = known.GetValueOrDefault(read.EnterpriseId ?? ""), Amendments = amendments[read.Id] };
+            var visit = read with { Source = sourcesById.GetValueOrDefault(read.EnterpriseId ?? ""), Amendments = amendments[read.Id] };
             var crew = visit.Crew.ConvertAll(member => member.PersonId);
             yield return new(
                 new(visit.Id, visit.Division, visit.Number, $"/inspections/{visit.Id}", Permission.Inspect, crew),
@@ -135,7 +135,7 @@ internal sealed class ReportableInspections(MattersDb db, ISources sources) : IR
         }
     }
 
-    private static string CodeOf(Visit visit) => visit.Source?.CreditCode ?? visit.Content.CreditCode;
+    private static string GetCreditCode(Visit visit) => visit.Source?.CreditCode ?? visit.Content.CreditCode;
 
-    private static string Clock(DateTimeOffset at) => BeijingTime.ClockOf(at).ToString("yyyy-MM-dd HH:mm:ss", CultureInfo.InvariantCulture);
+    private static string FormatTime(DateTimeOffset at) => BeijingTime.ClockOf(at).ToString("yyyy-MM-dd HH:mm:ss", CultureInfo.InvariantCulture);
 }

@@ -8,57 +8,57 @@ internal static class SealCheck
     /// <param name="Message">What, and what to do, in Chinese.</param>
     internal sealed record Fault(string Field, string Message);
 
-    public static IReadOnlyList<Fault> Of(Inspection record, IReadOnlyList<InspectionPhoto> photos, DateTimeOffset now)
+    public static IReadOnlyList<Fault> ListFaults(Inspection record, IReadOnlyList<InspectionPhoto> photos, DateTimeOffset now)
     {
         var c = record.Content;
         var faults = new List<Fault>();
-        Times(record, c, now, faults);
-        Need(c.Place, "content.place", "请填写检查地点。");
-        Need(c.PartyName, "content.partyName", "请填写被检查人名称。");
-        Need(c.SiteContact, "content.siteContact", "请填写现场负责人姓名。");
-        Need(c.SiteContactDuty, "content.siteContactDuty", "请填写现场负责人的职务或与被检查人的关系。");
+        CheckTimes(record, c, now, faults);
+        RequireText(c.Place, "content.place", "请填写检查地点。");
+        RequireText(c.PartyName, "content.partyName", "请填写被检查人名称。");
+        RequireText(c.SiteContact, "content.siteContact", "请填写现场负责人姓名。");
+        RequireText(c.SiteContactDuty, "content.siteContactDuty", "请填写现场负责人的职务或与被检查人的关系。");
         if (IdentityNumber.IsMistyped(c.SiteContactIdentity))
-            Say("content.siteContactIdentity", "现场负责人的身份证号码校验不对，请对照证件核对。");
+            AddFault("content.siteContactIdentity", "现场负责人的身份证号码校验不对，请对照证件核对。");
         if (c.PartyIdentity is { } number && IdentityNumber.IsMistyped(number))
-            Say("content.partyIdentity", "被检查人的身份证号码校验不对，请对照证件核对。");
+            AddFault("content.partyIdentity", "被检查人的身份证号码校验不对，请对照证件核对。");
         if (c.SiteContactPhone.Length > 0 && c.SiteContactPhone.Count(char.IsAsciiDigit) is < 7 or > 15)
-            Say("content.siteContactPhone", "现场负责人的电话位数不对，请核对。");
+            AddFault("content.siteContactPhone", "现场负责人的电话位数不对，请核对。");
         if (c.CertificateShownAt is null)
-            Say("content.certificateShownAt", "请记录出示执法证件（生态环境行政处罚办法第二十三条、第二十八条）。");
+            AddFault("content.certificateShownAt", "请记录出示执法证件（生态环境行政处罚办法第二十三条、第二十八条）。");
         if (c.RightsReadAt is null)
-            Say("content.rightsReadAt", "请记录告知回避、陈述申辩权利和配合义务。");
+            AddFault("content.rightsReadAt", "请记录告知回避、陈述申辩权利和配合义务。");
         if (c.PartyConfirmed is null)
-            Say("content.partyConfirmed", "请记录当事人是否确认看过证件、听清权利义务。");
+            AddFault("content.partyConfirmed", "请记录当事人是否确认看过证件、听清权利义务。");
         if (c.PartyConfirmed == false)
-            Need(c.ConfirmationNote, "content.confirmationNote", "当事人没有确认，请写明情况。");
+            RequireText(c.ConfirmationNote, "content.confirmationNote", "当事人没有确认，请写明情况。");
         if (c.WithdrawalAsked)
-            Need(c.WithdrawalNote, "content.withdrawalNote", "当事人申请回避，请写明申请和处理情况。");
-        Need(c.Production, "content.production", "请填写建设和生产情况。");
-        Need(c.Permits, "content.permits", "请填写环保手续情况。");
-        Need(c.Treatment, "content.treatment", "请填写产污和治污设施运行情况。");
-        Need(c.Violation, "content.violation", "请填写违法情况；没有发现的，写明“未发现违法行为”。");
-        Need(c.Sampling, "content.sampling", "请填写采样及拍摄情况；没有采样的，写明“未采样”。");
+            RequireText(c.WithdrawalNote, "content.withdrawalNote", "当事人申请回避，请写明申请和处理情况。");
+        RequireText(c.Production, "content.production", "请填写建设和生产情况。");
+        RequireText(c.Permits, "content.permits", "请填写环保手续情况。");
+        RequireText(c.Treatment, "content.treatment", "请填写产污和治污设施运行情况。");
+        RequireText(c.Violation, "content.violation", "请填写违法情况；没有发现的，写明“未发现违法行为”。");
+        RequireText(c.Sampling, "content.sampling", "请填写采样及拍摄情况；没有采样的，写明“未采样”。");
         if (c.Found is null)
-            Say("content.found", "请选择是否发现违法行为。");
+            AddFault("content.found", "请选择是否发现违法行为。");
         if (c.Found == true)
-            Need(c.Measures, "content.measures", "发现违法行为，请写明现场采取的措施或处理建议。");
+            RequireText(c.Measures, "content.measures", "发现违法行为，请写明现场采取的措施或处理建议。");
         if (c.Samples?.Any(sample => new[] { sample.Bottle, sample.Seal, sample.Point, sample.Factors }.Any(string.IsNullOrWhiteSpace)) == true)
-            Say("content.sampling", "每份样品须有编号、封条号、点位和测定项目。");
-        Items(record, photos, faults);
-        Interviews(c, record, faults);
-        Signed(record, photos, faults);
+            AddFault("content.sampling", "每份样品须有编号、封条号、点位和测定项目。");
+        CheckAnswers(record, photos, faults);
+        CheckInterviews(c, record, faults);
+        CheckSignatures(record, photos, faults);
         return faults;
 
-        void Need(string value, string field, string message)
+        void RequireText(string value, string field, string message)
         {
             if (string.IsNullOrWhiteSpace(value))
-                Say(field, message);
+                AddFault(field, message);
         }
-        void Say(string field, string message) => faults.Add(new(field, message));
+        void AddFault(string field, string message) => faults.Add(new(field, message));
     }
 
     /// <summary>Lists a fault for each interview that ends after the inspection whose record contains it.</summary>
-    public static IReadOnlyList<Fault> LateInterviews(Inspection record) =>
+    public static IReadOnlyList<Fault> CheckLateInterviews(Inspection record) =>
         [
             .. from each in record.Content.Interviews.Index()
             where each.Item.To > record.EndedAt
@@ -75,7 +75,7 @@ internal static class SealCheck
                 faults.GroupBy(f => f.Field).ToDictionary(g => g.Key, g => g.Select(f => f.Message).ToArray())
             );
 
-    private static void Times(Inspection record, RecordContent c, DateTimeOffset now, List<Fault> faults)
+    private static void CheckTimes(Inspection record, RecordContent c, DateTimeOffset now, List<Fault> faults)
     {
         if (record.EndedAt is not { } end)
             faults.Add(new("endedAt", "请填写检查结束时间。"));
@@ -83,42 +83,42 @@ internal static class SealCheck
             faults.Add(new("endedAt", "结束时间须晚于开始时间。"));
         else if (end > now)
             faults.Add(new("endedAt", "结束时间不能晚于现在。"));
-        Within(c.CertificateShownAt, "content.certificateShownAt", "出示证件的时间须在检查起止时间之内。");
-        Within(c.RightsReadAt, "content.rightsReadAt", "告知权利义务的时间须在检查起止时间之内。");
-        Within(c.NoticeHandedAt, "content.noticeHandedAt", "送达检查通知书的时间须在检查起止时间之内。");
+        RequireWithinVisit(c.CertificateShownAt, "content.certificateShownAt", "出示证件的时间须在检查起止时间之内。");
+        RequireWithinVisit(c.RightsReadAt, "content.rightsReadAt", "告知权利义务的时间须在检查起止时间之内。");
+        RequireWithinVisit(c.NoticeHandedAt, "content.noticeHandedAt", "送达检查通知书的时间须在检查起止时间之内。");
 
-        void Within(DateTimeOffset? at, string field, string message)
+        void RequireWithinVisit(DateTimeOffset? at, string field, string message)
         {
             if (at is { } moment && (moment < record.StartedAt || (record.EndedAt is { } until && moment > until)))
                 faults.Add(new(field, message));
         }
     }
 
-    private static void Items(Inspection record, IReadOnlyList<InspectionPhoto> photos, List<Fault> faults)
+    private static void CheckAnswers(Inspection record, IReadOnlyList<InspectionPhoto> photos, List<Fault> faults)
     {
         if (record.Checklist is not { } list)
             return;
-        var pictured = photos.Where(photo => photo.ItemId is not null).Select(photo => photo.ItemId!).ToHashSet();
-        faults.AddRange(list.Faults(record.Content.Answers, pictured).Select(fault => new Fault($"answers.{fault.ItemId}", fault.Message)));
+        var itemsWithPhotos = photos.Where(photo => photo.ItemId is not null).Select(photo => photo.ItemId!).ToHashSet();
+        faults.AddRange(list.ListFaults(record.Content.Answers, itemsWithPhotos).Select(fault => new Fault($"answers.{fault.ItemId}", fault.Message)));
     }
 
     // DOC05: one person at a time, with start and end and rights told.
-    private static void Interviews(RecordContent c, Inspection record, List<Fault> faults)
+    private static void CheckInterviews(RecordContent c, Inspection record, List<Fault> faults)
     {
         for (var i = 0; i < c.Interviews.Count; i++)
         {
-            var (talk, field) = (c.Interviews[i], $"interviews.{i}");
-            if (string.IsNullOrWhiteSpace(talk.Person))
+            var (interview, field) = (c.Interviews[i], $"interviews.{i}");
+            if (string.IsNullOrWhiteSpace(interview.Person))
                 faults.Add(new(field, $"第 {i + 1} 份询问没有写被询问人姓名。"));
-            if (IdentityNumber.IsMistyped(talk.Identity))
+            if (IdentityNumber.IsMistyped(interview.Identity))
                 faults.Add(new(field, $"第 {i + 1} 份询问中被询问人的身份证号码校验不对，请对照证件核对。"));
-            if (!talk.RightsTold)
+            if (!interview.RightsTold)
                 faults.Add(new(field, $"第 {i + 1} 份询问没有记录告知权利义务。"));
-            if (talk.From is not { } from || talk.To is not { } to || to <= from)
+            if (interview.From is not { } from || interview.To is not { } to || to <= from)
                 faults.Add(new(field, $"第 {i + 1} 份询问的起止时间不全或前后颠倒。"));
             else if (from < record.StartedAt)
                 faults.Add(new(field, $"第 {i + 1} 份询问早于检查开始。"));
-            if (talk.Rows.Count == 0 || talk.Rows.Any(r => string.IsNullOrWhiteSpace(r.Asked) || string.IsNullOrWhiteSpace(r.Answered)))
+            if (interview.Rows.Count == 0 || interview.Rows.Any(r => string.IsNullOrWhiteSpace(r.Asked) || string.IsNullOrWhiteSpace(r.Answered)))
                 faults.Add(new(field, $"第 {i + 1} 份询问的问答不全。"));
         }
         var timed = c.Interviews.Where(t => t is { From: not null, To: not null }).OrderBy(t => t.From).ToList();
@@ -126,7 +126,7 @@ internal static class SealCheck
             faults.Add(new("interviews", "询问应当个别进行，两份询问的时间重叠了。"));
     }
 
-    private static void Signed(Inspection record, IReadOnlyList<InspectionPhoto> photos, List<Fault> faults)
+    private static void CheckSignatures(Inspection record, IReadOnlyList<InspectionPhoto> photos, List<Fault> faults)
     {
         var digest = RecordText.ContentDigest(record, photos);
         var valid = record.Signatures.Where(s => s.ContentSha256 == digest).ToList();

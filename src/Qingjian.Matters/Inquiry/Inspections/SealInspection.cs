@@ -13,8 +13,8 @@ internal sealed class SealInspection(MattersDb db, IOfficers officers) : EntityA
 
     internal sealed record Readiness(IReadOnlyList<SealCheck.Fault> Faults);
 
-    private static readonly Rule<Inspection> Interviews = new("record-incomplete", "询问不晚于检查结束", "", record =>
-        SealCheck.AsRefusal([.. SealCheck.LateInterviews(record)])
+    private static readonly Rule<Inspection> InterviewTimesRule = new("record-incomplete", "询问不晚于检查结束", "", record =>
+        SealCheck.AsRefusal([.. SealCheck.CheckLateInterviews(record)])
     );
 
     public static void Map(RouteGroupBuilder records) => records.MapGet("/{id}/check", Check).Requires(Permission.ReadClues).WithSummary("检查笔录是否具备封存条件");
@@ -24,33 +24,33 @@ internal sealed class SealInspection(MattersDb db, IOfficers officers) : EntityA
             ? Refusal.NotFound
             : new Readiness(
                     record.State == InspectionState.Draft
-                        ? [.. SealCheck.Of(record, await db.Photos(id, ct), db.Now), .. SealCheck.LateInterviews(record)]
+                        ? [.. SealCheck.ListFaults(record, await db.LoadPhotos(id, ct), db.Now), .. SealCheck.CheckLateInterviews(record)]
                         : []
                 );
 
-    public override Refusal? StateRefusal(Inspection entity) => entity.Closed();
+    public override Refusal? StateRefusal(Inspection entity) => entity.CheckOpen();
 
-    public override async Task<Refusal?> Guard(Inspection entity, UnitOfWork work) => entity.NotOfCrew(work.Caller) ?? entity.Closed() ?? await Lacks(entity, work);
+    public override async Task<Refusal?> Guard(Inspection entity, UnitOfWork work) => entity.CheckCrewMember(work.Caller) ?? entity.CheckOpen() ?? await CheckSealable(entity, work);
 
     /// <summary>Checks the conditions for sealing that apply whoever seals the record.</summary>
-    public async Task<Refusal?> Lacks(Inspection entity, UnitOfWork work) =>
-        SealCheck.AsRefusal(SealCheck.Of(entity, await db.Photos(entity.Id, work.Cancellation), work.Now))
-        ?? await Unqualified(entity, work.Cancellation)
-        ?? await OnePlaceAtATime.Overlap(db, entity.Id, entity.LeadPersonId, entity.SecondPersonId, entity.StartedAt, entity.EndedAt!.Value, work.Cancellation);
+    public async Task<Refusal?> CheckSealable(Inspection entity, UnitOfWork work) =>
+        SealCheck.AsRefusal(SealCheck.ListFaults(entity, await db.LoadPhotos(entity.Id, work.Cancellation), work.Now))
+        ?? await CheckQualifications(entity, work.Cancellation)
+        ?? await OnePlaceAtATime.CheckNoOverlap(db, entity.Id, entity.LeadPersonId, entity.SecondPersonId, entity.StartedAt, entity.EndedAt!.Value, work.Cancellation);
 
-    public override async Task<Refusal?> Execute(Inspection entity, Request request, UnitOfWork work) => await work.Check([Interviews], entity) ?? await Seal(entity, work);
+    public override async Task<Refusal?> Execute(Inspection entity, Request request, UnitOfWork work) => await work.Check([InterviewTimesRule], entity) ?? await Seal(entity, work);
 
     /// <summary>Seals a record that has passed the checks.</summary>
     public async Task<Refusal?> Seal(Inspection entity, UnitOfWork work)
     {
-        entity.SealedText = RecordText.Seal(entity, await db.Photos(entity.Id, work.Cancellation));
+        entity.SealedText = RecordText.SerialiseSealed(entity, await db.LoadPhotos(entity.Id, work.Cancellation));
         entity.Sha256 = RecordText.Digest(entity.SealedText);
         (entity.SealedAt, entity.SealedBy) = (work.Now, work.Caller.PersonId);
         // A head who accepts a record from a phone was not on site.
-        var what = entity.Crew.Any(officer => work.Caller.Is(officer.PersonId))
+        var historyText = entity.Crew.Any(officer => work.Caller.Is(officer.PersonId))
             ? "封存现场检查笔录"
             : $"{string.Join('、', entity.Crew.Select(officer => officer.Name))}在现场签字的检查笔录入卷封存";
-        work.AddHistory(what).AttachDigest(entity.Sha256).Audit.AddEvidence("evidence.add", entity.Sha256, Encoding.UTF8.GetByteCount(entity.SealedText));
+        work.AddHistory(historyText).AttachDigest(entity.Sha256).Audit.AddEvidence("evidence.add", entity.Sha256, Encoding.UTF8.GetByteCount(entity.SealedText));
         var task = await db.Tasks.SingleAsync(task => task.Id == entity.TaskId, work.Cancellation);
         await RegisterNotice(entity, work);
         // A record that was accepted in addition to the task's own record sends no feedback to the task.
@@ -58,16 +58,16 @@ internal sealed class SealInspection(MattersDb db, IOfficers officers) : EntityA
             ? null
             : await work.RunAction<FieldTask, TakeFeedback, Visit>(
                 task,
-                new(entity.Content.Found!.Value, FoundFacts.Of(entity.Content.Violation, entity.Checklist), entity.Content.Measures)
+                new(entity.Content.Found!.Value, FoundFacts.Extract(entity.Content.Violation, entity.Checklist), entity.Content.Measures)
             );
     }
 
-    public static Task<Answer> Fixed(Inspection entity, UnitOfWork work) => Task.FromResult(new Answer(entity.Sha256!));
+    public static Task<Answer> BuildAnswer(Inspection entity, UnitOfWork work) => Task.FromResult(new Answer(entity.Sha256!));
 
     // Registers service of the notice if the record says that it was handed over. The party has signed the record, or refused to before a witness.
     private async Task RegisterNotice(Inspection record, UnitOfWork work)
     {
-        if (record.Content is not { NoticeHandedAt: { } at } said)
+        if (record.Content is not { NoticeHandedAt: { } at } content)
             return;
         var day = BeijingTime.DayOf(at);
         var notices = db.Set<Paper>().Where(paper => paper.OwnerId == record.TaskId && paper.Code == "DOC03" && paper.PrintedOn <= day);
@@ -76,8 +76,8 @@ internal sealed class SealInspection(MattersDb db, IOfficers officers) : EntityA
         var refusal = record.Signatures.Find(each => each is { Role: SignatureRole.Party, Refused: true });
         notice.Service = new(
             refusal is null ? ServiceMethod.Direct : ServiceMethod.Left,
-            said.SiteContact,
-            said.SiteContactDuty,
+            content.SiteContact,
+            content.SiteContactDuty,
             day,
             record.Crew.ConvertAll(officer => officer.Name),
             refusal?.Witness,
@@ -88,13 +88,13 @@ internal sealed class SealInspection(MattersDb db, IOfficers officers) : EntityA
             work.Caller.Name
         )
         {
-            Place = said.Place,
+            Place = content.Place,
             Through = $"《现场检查（勘察）笔录》（{record.Number}）",
         };
     }
 
     // 评查细则: a certificate that was not valid on the day of the inspection is a fatal defect.
-    private async Task<Refusal?> Unqualified(Inspection record, CancellationToken ct)
+    private async Task<Refusal?> CheckQualifications(Inspection record, CancellationToken ct)
     {
         foreach (var member in record.Crew)
             if (!(await officers.MayEnforceAt(member.PersonId, record.StartedAt, record.Division, ct)).Try(out _, out var why))

@@ -24,20 +24,20 @@ internal sealed class SignInspection(MattersDb db, FileStore files) : EntityActi
 
     internal sealed record Answer(long Version);
 
-    public override Refusal? StateRefusal(Inspection entity) => entity.Closed();
+    public override Refusal? StateRefusal(Inspection entity) => entity.CheckOpen();
 
-    public override Task<Refusal?> Guard(Inspection entity, UnitOfWork work) => Task.FromResult(entity.NotOfCrew(work.Caller) ?? entity.Closed());
+    public override Task<Refusal?> Guard(Inspection entity, UnitOfWork work) => Task.FromResult(entity.CheckCrewMember(work.Caller) ?? entity.CheckOpen());
 
     public override async Task<Refusal?> Execute(Inspection entity, Request request, UnitOfWork work)
     {
         var file = string.IsNullOrEmpty(request.FileId) ? null : (await files.Find([request.FileId], work.Cancellation)).SingleOrDefault();
-        var digest = RecordText.ContentDigest(entity, await db.Photos(entity.Id, work.Cancellation));
-        if (!Decide(entity, request, file, digest, work.Now).Try(out var signature, out var why))
+        var digest = RecordText.ContentDigest(entity, await db.LoadPhotos(entity.Id, work.Cancellation));
+        if (!BuildSignature(entity, request, file, digest, work.Now).Try(out var signature, out var why))
             return why;
         entity.Signatures =
         [
             .. entity.Signatures.Where(s =>
-                Signature.Signer(s.Role, s.PersonId, s.Name) != Signature.Signer(signature.Role, signature.PersonId, signature.Name)
+                Signature.SignerKey(s.Role, s.PersonId, s.Name) != Signature.SignerKey(signature.Role, signature.PersonId, signature.Name)
             ),
             signature,
         ];
@@ -47,13 +47,13 @@ internal sealed class SignInspection(MattersDb db, FileStore files) : EntityActi
         return null;
     }
 
-    public static Task<Answer> Signed(Inspection entity, UnitOfWork work) => Task.FromResult(new Answer(entity.Version));
+    public static Task<Answer> BuildAnswer(Inspection entity, UnitOfWork work) => Task.FromResult(new Answer(entity.Version));
 
-    internal static Outcome<Signature> Decide(Inspection record, Request request, StoredFile? file, string digest, DateTimeOffset now)
+    internal static Outcome<Signature> BuildSignature(Inspection record, Request request, StoredFile? file, string digest, DateTimeOffset now)
     {
         if (record.EndedAt is null)
             return Refusal.OfField("record-not-ended", "endedAt", "请先填写检查结束时间，再签名。");
-        if (request.Role == SignatureRole.Interviewee && record.Content.Interviews.All(talk => talk.Person.Trim() != Named(request)))
+        if (request.Role == SignatureRole.Interviewee && record.Content.Interviews.All(talk => talk.Person.Trim() != GetSignerName(request)))
             return Refusal.OfField("signer-name", "name", "笔录中没有对这个人的询问，请核对姓名。");
         if (request.Refused)
         {
@@ -66,7 +66,7 @@ internal sealed class SignInspection(MattersDb db, FileStore files) : EntityActi
             return new Signature(
                 request.Role,
                 null,
-                Named(request) ?? record.Content.SiteContact,
+                GetSignerName(request) ?? record.Content.SiteContact,
                 null,
                 true,
                 request.Reason.Trim(),
@@ -81,10 +81,10 @@ internal sealed class SignInspection(MattersDb db, FileStore files) : EntityActi
             return record.Crew.FirstOrDefault(c => c.PersonId == request.PersonId) is { } officer
                 ? new Signature(SignatureRole.Officer, officer.PersonId, officer.Name, file.Id, false, null, null, now, digest)
                 : Refusal.OfField("not-of-crew", "personId", "只有本次检查的两名执法人员能以检查人身份签名。");
-        return Named(request) is { } name
+        return GetSignerName(request) is { } name
             ? new Signature(request.Role, null, name, file.Id, false, null, null, now, digest)
             : Refusal.OfField("signer-name", "name", "请填写签名人姓名。");
     }
 
-    private static string? Named(Request request) => UserInput.Optional(request.Name);
+    private static string? GetSignerName(Request request) => UserInput.Optional(request.Name);
 }

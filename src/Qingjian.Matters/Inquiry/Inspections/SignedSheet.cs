@@ -19,7 +19,7 @@ internal sealed record SignedSheet(
 )
 {
     /// <summary>Options for reading what phones write: required members must be present, and extra members from a newer phone are ignored.</summary>
-    public static readonly JsonSerializerOptions Reading = new(StoredJson.Options)
+    public static readonly JsonSerializerOptions ReadOptions = new(StoredJson.Options)
     {
         UnmappedMemberHandling = JsonUnmappedMemberHandling.Skip,
         RespectNullableAnnotations = true,
@@ -33,31 +33,31 @@ internal sealed record SignedSheet(
     internal sealed record Part(string Title, IReadOnlyList<string> Paragraphs);
 
     /// <exception cref="JsonException">The text is not a sheet.</exception>
-    public static SignedSheet Read(string text) => JsonSerializer.Deserialize<SignedSheet>(text, Reading) ?? throw new JsonException("No sheet.");
+    public static SignedSheet Read(string text) => JsonSerializer.Deserialize<SignedSheet>(text, ReadOptions) ?? throw new JsonException("No sheet.");
 
     /// <summary>Whether every statement of fact in the content appears in the text that was read.</summary>
     public bool ShowsItsContent()
     {
-        var read = string.Join('\n', Parts.SelectMany(part => part.Paragraphs));
-        string[] said = [Content.Production, Content.Permits, Content.Treatment, Content.Violation, Content.Sampling, Content.Measures, Content.Other];
-        return said.SelectMany(text => text.Split('\n')).All(line => read.Contains(line.Trim(), StringComparison.Ordinal));
+        var sheetText = string.Join('\n', Parts.SelectMany(part => part.Paragraphs));
+        string[] factTexts = [Content.Production, Content.Permits, Content.Treatment, Content.Violation, Content.Sampling, Content.Measures, Content.Other];
+        return factTexts.SelectMany(text => text.Split('\n')).All(line => sheetText.Contains(line.Trim(), StringComparison.Ordinal));
     }
 
     /// <summary>Builds the sheet's blocks. Identity and telephone numbers appear as in <paramref name="shown"/>, where they may be masked.</summary>
-    public IEnumerable<Block> Blocks(RecordContent shown)
+    public IEnumerable<Block> BuildBlocks(RecordContent shown)
     {
-        var numbers = Numbers(Content).Zip(Numbers(shown)).Where(pair => pair.First.Length > 0 && pair.First != pair.Second).ToList();
-        yield return new Form([.. Head.Select(row => new FormRow([.. row.Select(cell => new Field(cell.Label, Masked(cell.Value)))]))]);
+        var replacements = ListPersonalNumbers(Content).Zip(ListPersonalNumbers(shown)).Where(pair => pair.First.Length > 0 && pair.First != pair.Second).ToList();
+        yield return new Form([.. Head.Select(row => new FormRow([.. row.Select(cell => new Field(cell.Label, MaskNumbers(cell.Value)))]))]);
         foreach (var part in Parts)
         {
             yield return new Paragraph(part.Title, ParagraphKind.Heading);
             foreach (var text in part.Paragraphs)
-                yield return new Paragraph(Masked(text));
+                yield return new Paragraph(MaskNumbers(text));
         }
 
-        string Masked(string text) => numbers.Aggregate(text, (each, pair) => each.Replace(pair.First, pair.Second, StringComparison.Ordinal));
+        string MaskNumbers(string text) => replacements.Aggregate(text, (each, pair) => each.Replace(pair.First, pair.Second, StringComparison.Ordinal));
     }
 
-    private static IEnumerable<string> Numbers(RecordContent content) =>
+    private static IEnumerable<string> ListPersonalNumbers(RecordContent content) =>
         [content.SiteContactIdentity, content.PartyIdentity ?? "", content.SiteContactPhone, .. content.Interviews.Select(talk => talk.Identity)];
 }

@@ -11,17 +11,17 @@ internal static class WriteInspection
 
     private static async Task<Outcome<Answer>> Handle([ById<MattersDb>(ChecksVersion = true)] Inspection record, Request request, MattersDb db, InquiryLaw law, CancellationToken ct)
     {
-        if ((record.Closed() ?? record.NotOfCrew(db.Caller)) is { } closed)
+        if ((record.CheckOpen() ?? record.CheckCrewMember(db.Caller)) is { } closed)
             return closed;
-        if (Wrong(record, request, law.Steps(BeijingTime.DayOf(record.CreatedAt)).Body.BegunBeforeArrivalHours, db.Now) is { } why)
+        if (ValidateRequest(record, request, law.Steps(BeijingTime.DayOf(record.CreatedAt)).Body.BegunBeforeArrivalHours, db.Now) is { } why)
             return why;
         if (
             request.EndedAt is { } end
-            && await OnePlaceAtATime.Overlap(db, record.Id, record.LeadPersonId, record.SecondPersonId, request.StartedAt, end, ct) is { } twice
+            && await OnePlaceAtATime.CheckNoOverlap(db, record.Id, record.LeadPersonId, record.SecondPersonId, request.StartedAt, end, ct) is { } overlap
         )
-            return twice;
+            return overlap;
         (record.StartedAt, record.EndedAt, record.Content) = (request.StartedAt, request.EndedAt, request.Content.Normalised());
-        var dropped = DraftRecord.DropStaleSignatures(record, await db.Photos(record.Id, ct));
+        var dropped = DraftRecord.DropStaleSignatures(record, await db.LoadPhotos(record.Id, ct));
         await db.Commit(
             new AuditRecord("inspection.write", "inspection", record.Id, dropped > 0 ? $"修改笔录 {record.Number}，原签名 {dropped} 个失效" : $"填写笔录 {record.Number}"),
             ct
@@ -30,14 +30,14 @@ internal static class WriteInspection
     }
 
     // Refuses only values that can never be valid; missing values are checked when the record is sealed.
-    internal static Refusal? Wrong(Inspection record, Request request, int beforeArrival, DateTimeOffset now)
+    internal static Refusal? ValidateRequest(Inspection record, Request request, int maxHoursEarly, DateTimeOffset now)
     {
         var faults = new Dictionary<string, string[]>();
         var content = request.Content;
         if (request.StartedAt > now)
             faults["startedAt"] = ["开始时间不能晚于现在。"];
-        if (request.StartedAt < record.CreatedAt.AddHours(-beforeArrival))
-            faults["startedAt"] = [$"开始时间早于到达登记 {beforeArrival} 小时以上，请核对。"];
+        if (request.StartedAt < record.CreatedAt.AddHours(-maxHoursEarly))
+            faults["startedAt"] = [$"开始时间早于到达登记 {maxHoursEarly} 小时以上，请核对。"];
         if (request.EndedAt <= request.StartedAt)
             faults["endedAt"] = ["结束时间须晚于开始时间。"];
         if (request.EndedAt > now)

@@ -16,7 +16,7 @@ internal sealed class ReadLinkage(MattersDb db, InquiryLaw law, IDivisions divis
     internal sealed record Part(string Name, int Tasks, int Ended, int Found);
 
     /// <summary>Time from the end of the exceeding hour to the task, and to arrival at the enterprise's gate.</summary>
-    internal sealed record Quick(decimal LimitHours, int Alarms, int InTime, decimal? TaskMedian, decimal? GateMedian);
+    internal sealed record AlarmResponse(decimal LimitHours, int Alarms, int InTime, decimal? TaskMedian, decimal? GateMedian);
 
     /// <summary>Imported checks are among the tasks, but have no times of their steps.</summary>
     internal sealed record Summary(
@@ -30,7 +30,7 @@ internal sealed class ReadLinkage(MattersDb db, InquiryLaw law, IDivisions divis
         int Reworked,
         int Outreach,
         IReadOnlyList<Step> Steps,
-        Quick Quick,
+        AlarmResponse Quick,
         IReadOnlyList<Part> Counties,
         IReadOnlyList<Part> Elements
     );
@@ -38,13 +38,13 @@ internal sealed class ReadLinkage(MattersDb db, InquiryLaw law, IDivisions divis
     public static void Map(RouteGroupBuilder linkage)
     {
         linkage
-            .MapGet("/", async ([AsParameters] ListQuery query, ReadLinkage read, CancellationToken ct) => TypedResults.Ok(await read.Of(query, ct)))
+            .MapGet("/", async ([AsParameters] ListQuery query, ReadLinkage read, CancellationToken ct) => TypedResults.Ok(await read.BuildSummary(query, ct)))
             .Requires(Permission.ReadClues)
             .WithSummary("三监联动的统计");
-        linkage.MapGet("/summary", Paper).Requires(Permission.ReadClues).WithSummary("下载三监联动的定期总结");
+        linkage.MapGet("/summary", DownloadPaper).Requires(Permission.ReadClues).WithSummary("下载三监联动的定期总结");
     }
 
-    private async Task<Summary> Of(ListQuery query, CancellationToken ct)
+    private async Task<Summary> BuildSummary(ListQuery query, CancellationToken ct)
     {
         var today = db.Today;
         var (from, until) = (query.From ?? today.AddDays(-30), query.To ?? today);
@@ -55,7 +55,7 @@ internal sealed class ReadLinkage(MattersDb db, InquiryLaw law, IDivisions divis
             .InDivision(query.Division)
             .Where(task => task.InitiatedAt >= since && task.InitiatedAt <= end)
             .ToListAsync(ct);
-        db.LooksAtNone();
+        db.ClearTaskReads();
         var ids = tasks.ConvertAll(task => task.Id);
         var steps = (
             await db
@@ -71,11 +71,11 @@ internal sealed class ReadLinkage(MattersDb db, InquiryLaw law, IDivisions divis
                 .ToListAsync(ct)
         ).ToLookup(step => step.ObjectId);
         var rule = law.Steps(until).Body;
-        var times = steps.SelectMany(task => StageTimes.Of(task.Select(step => (step.At, step.ToState)))).ToLookup(stage => stage.State);
-        var clues = (await db.Clues.AsNoTracking().Where(clue => clue.OrderId != null && ids.Contains(clue.TaskId!)).ToListAsync(ct))
+        var times = steps.SelectMany(task => StageTimes.Calculate(task.Select(step => (step.At, step.ToState)))).ToLookup(stage => stage.State);
+        var alarmTimes = (await db.Clues.AsNoTracking().Where(clue => clue.OrderId != null && ids.Contains(clue.TaskId!)).ToListAsync(ct))
             .GroupBy(clue => clue.TaskId!)
-            .ToDictionary(of => of.Key, of => of.Min(clue => clue.FactTo ?? clue.FoundAt));
-        var alarms = tasks.Where(task => clues.ContainsKey(task.Id)).ToList();
+            .ToDictionary(grouped => grouped.Key, grouped => grouped.Min(clue => clue.FactTo ?? clue.FoundAt));
+        var alarmTasks = tasks.Where(task => alarmTimes.ContainsKey(task.Id)).ToList();
         var names = law.Sources(until);
         return new(
             from,
@@ -102,17 +102,17 @@ internal sealed class ReadLinkage(MattersDb db, InquiryLaw law, IDivisions divis
             ],
             new(
                 rule.AlarmToTaskHours,
-                alarms.Count,
-                alarms.Count(task => (task.InitiatedAt - clues[task.Id]).TotalHours <= (double)rule.AlarmToTaskHours),
-                Median(alarms.Select(task => Hours(clues[task.Id], task.InitiatedAt))),
-                Median(alarms.Where(task => task.ArrivedAt is not null).Select(task => Hours(clues[task.Id], task.ArrivedAt!.Value)))
+                alarmTasks.Count,
+                alarmTasks.Count(task => (task.InitiatedAt - alarmTimes[task.Id]).TotalHours <= (double)rule.AlarmToTaskHours),
+                Median(alarmTasks.Select(task => HoursBetween(alarmTimes[task.Id], task.InitiatedAt))),
+                Median(alarmTasks.Where(task => task.ArrivedAt is not null).Select(task => HoursBetween(alarmTimes[task.Id], task.ArrivedAt!.Value)))
             ),
-            Parts(tasks, task => divisions.NameOf(task.Division[..Math.Min(6, task.Division.Length)])),
-            Parts(tasks, task => names.Element(task.Element))
+            SummariseBy(tasks, task => divisions.NameOf(task.Division[..Math.Min(6, task.Division.Length)])),
+            SummariseBy(tasks, task => names.DescribeElement(task.Element))
         );
     }
 
-    private static decimal Hours(DateTimeOffset from, DateTimeOffset to) => Math.Round((to - from).TotalHours.ToDecimal(), 2);
+    private static decimal HoursBetween(DateTimeOffset from, DateTimeOffset to) => Math.Round((to - from).TotalHours.ToDecimal(), 2);
 
     private static decimal? Median(IEnumerable<decimal> values)
     {
@@ -120,16 +120,16 @@ internal sealed class ReadLinkage(MattersDb db, InquiryLaw law, IDivisions divis
         return sorted.Count == 0 ? null : Math.Round((sorted[(sorted.Count - 1) / 2] + sorted[sorted.Count / 2]) / 2, 1);
     }
 
-    private static IReadOnlyList<Part> Parts(List<FieldTask> tasks, Func<FieldTask, string> name) =>
+    private static IReadOnlyList<Part> SummariseBy(List<FieldTask> tasks, Func<FieldTask, string> name) =>
         [
             .. tasks
                 .GroupBy(name)
-                .OrderByDescending(of => of.Count())
-                .ThenBy(of => of.Key, StringComparer.Ordinal)
-                .Select(of => new Part(of.Key, of.Count(), of.Count(task => TaskStateMachine.Ended.Contains(task.State)), of.Count(task => task.Found == true))),
+                .OrderByDescending(grouped => grouped.Count())
+                .ThenBy(grouped => grouped.Key, StringComparer.Ordinal)
+                .Select(grouped => new Part(grouped.Key, grouped.Count(), grouped.Count(task => TaskStateMachine.Ended.Contains(task.State)), grouped.Count(task => task.Found == true))),
         ];
 
-    private static async Task<FileContentHttpResult> Paper(
+    private static async Task<FileContentHttpResult> DownloadPaper(
         [AsParameters] ListQuery query,
         ReadLinkage read,
         MattersDb db,
@@ -139,37 +139,37 @@ internal sealed class ReadLinkage(MattersDb db, InquiryLaw law, IDivisions divis
         CancellationToken ct
     )
     {
-        var sum = await read.Of(query, ct);
-        var unit = (await officers.OrganisationFor(caller.Current.DivisionCode, OrganisationKind.Bureau, ct))?.Name ?? "生态环境局";
+        var summary = await read.BuildSummary(query, ct);
+        var unit = (await officers.FindCovering(caller.Current.DivisionCode, OrganisationKind.Bureau, ct))?.Name ?? "生态环境局";
         IReadOnlyList<Block> blocks =
         [
             new Form([
-                new([new("时间", $"{PaperWords.Of(sum.From)}至{PaperWords.Of(sum.Until)}{await db.EarlyNote(sum.From, ct)}")]),
-                new([new("任务", $"发起{sum.Tasks}件，办结{sum.Ended}件，到现场{sum.Visited}次，查实{sum.Found}件，返工{sum.Reworked}件。")]),
+                new([new("时间", $"{PaperWords.Of(summary.From)}至{PaperWords.Of(summary.Until)}{await db.DescribeEarlyDays(summary.From, ct)}")]),
+                new([new("任务", $"发起{summary.Tasks}件，办结{summary.Ended}件，到现场{summary.Visited}次，查实{summary.Found}件，返工{summary.Reworked}件。")]),
                 new([
                     new(
                         "快速反应",
-                        sum.Quick.Alarms == 0
+                        summary.Quick.Alarms == 0
                             ? "没有由自动监测报警引起的任务。"
-                            : $"报警引起任务{sum.Quick.Alarms}件，{sum.Quick.LimitHours:0.#}小时内发起{sum.Quick.InTime}件；从报警到发起任务一般{sum.Quick.TaskMedian:0.#}小时"
-                                + (sum.Quick.GateMedian is { } gate ? $"，到达现场一般{gate:0.#}小时。" : "。")
+                            : $"报警引起任务{summary.Quick.Alarms}件，{summary.Quick.LimitHours:0.#}小时内发起{summary.Quick.InTime}件；从报警到发起任务一般{summary.Quick.TaskMedian:0.#}小时"
+                                + (summary.Quick.GateMedian is { } gate ? $"，到达现场一般{gate:0.#}小时。" : "。")
                     ),
                 ]),
                 new([
                     new(
                         "各环节用时",
-                        string.Join("\n", sum.Steps.Select(step => $"{step.WaitsFor}：一般{step.Median:0.#}小时，限{step.Limit:0.#}小时，超时{step.Late}件"))
+                        string.Join("\n", summary.Steps.Select(step => $"{step.WaitsFor}：一般{step.Median:0.#}小时，限{step.Limit:0.#}小时，超时{step.Late}件"))
                     ),
                 ]),
-                new([new("各区县", string.Join("\n", sum.Counties.Select(each => $"{each.Name}：{each.Tasks}件，办结{each.Ended}件，查实{each.Found}件")))]),
-                new([new("各要素", string.Join("\n", sum.Elements.Select(each => $"{each.Name}：{each.Tasks}件，办结{each.Ended}件，查实{each.Found}件")))]),
-                new([new("普法", sum.Outreach == 0 ? "没有检查中普法的记录。" : $"检查中普法{sum.Outreach}人次。")]),
+                new([new("各区县", string.Join("\n", summary.Counties.Select(each => $"{each.Name}：{each.Tasks}件，办结{each.Ended}件，查实{each.Found}件")))]),
+                new([new("各要素", string.Join("\n", summary.Elements.Select(each => $"{each.Name}：{each.Tasks}件，办结{each.Ended}件，查实{each.Found}件")))]),
+                new([new("普法", summary.Outreach == 0 ? "没有检查中普法的记录。" : $"检查中普法{summary.Outreach}人次。")]),
             ]),
         ];
         return TypedResults.File(
             PaperWriter.Write(new PaperContent("LINKAGE", unit, "三监联动工作总结", null, blocks), PaperLook.Official, clock.GetUtcNow()),
             "application/vnd.openxmlformats-officedocument.wordprocessingml.document",
-            $"三监联动工作总结 {sum.From:yyyy-MM-dd} {sum.Until:yyyy-MM-dd}.docx"
+            $"三监联动工作总结 {summary.From:yyyy-MM-dd} {summary.Until:yyyy-MM-dd}.docx"
         );
     }
 }

@@ -11,17 +11,17 @@ internal static class StageTimes
     internal sealed record Stage(TaskState State, DateTimeOffset From, decimal Hours);
 
     /// <param name="changes">Instant of each step with the state it led to, in their order.</param>
-    public static IReadOnlyList<Stage> Of(IEnumerable<(DateTimeOffset At, string? To)> changes)
+    public static IReadOnlyList<Stage> Calculate(IEnumerable<(DateTimeOffset At, string? To)> changes)
     {
         var stages = new List<Stage>();
-        (TaskState State, DateTimeOffset At)? now = null;
+        (TaskState State, DateTimeOffset At)? current = null;
         foreach (var (at, to) in changes)
         {
-            if (!Enum.TryParse<TaskState>(to, ignoreCase: true, out var state) || now?.State == state)
+            if (!Enum.TryParse<TaskState>(to, ignoreCase: true, out var state) || current?.State == state)
                 continue;
-            if (now is { } before)
+            if (current is { } before)
                 stages.Add(new(before.State, before.At, Math.Round((at - before.At).TotalHours.ToDecimal(), 2)));
-            now = (state, at);
+            current = (state, at);
         }
         return stages;
     }

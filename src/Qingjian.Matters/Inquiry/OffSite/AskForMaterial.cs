@@ -28,11 +28,11 @@ internal static class AskForMaterial
 
     private static async Task<Outcome<Asked>> Handle([Validated] Request request, MattersDb db, ISources sources, Workflow<MaterialRequest> workflow, CancellationToken ct)
     {
-        if (await sources.Enterprise(request.EnterpriseId, ct) is not { } firm)
+        if (await sources.FindEnterprise(request.EnterpriseId, ct) is not { } firm)
             return Refusal.OfField("material-firm", "enterpriseId", "没有找到这家企业，或不在您的管辖范围内。");
-        var made = Make(firm, request.What.Trim(), request.DueOn, db);
-        await workflow.Commit(made, workflow.BeginCreate(made, "ask", "调取材料", ct));
-        return new Asked(made.Id);
+        var materialRequest = Make(firm, request.What.Trim(), request.DueOn, db);
+        await workflow.Commit(materialRequest, workflow.BeginCreate(materialRequest, "ask", "调取材料", ct));
+        return new Asked(materialRequest.Id);
     }
 }
 
@@ -43,7 +43,7 @@ internal sealed class GiveMaterial(FileStore files) : EntityAction<MaterialReque
 
     public override async Task<Refusal?> Execute(MaterialRequest entity, Request request, UnitOfWork work)
     {
-        if (await files.Lacking(request.FileIds, work.Cancellation) is { } lacking)
+        if (await files.CheckFileIds(request.FileIds, work.Cancellation) is { } lacking)
             return lacking;
         (entity.Answer, entity.FileIds, entity.GivenAt) = (request.Answer.Trim(), request.FileIds, work.Now);
         return null;

@@ -5,7 +5,7 @@ namespace Qingjian.Matters.Inquiry.OffSite;
 
 /// <summary>作出结论: what was looked at is frozen into the record; a suspicion becomes a clue.</summary>
 [Issues("REMOTE")]
-internal sealed class ConcludeRemote(MattersDb db, WhatCanBeSeen seen, ISources sources, EnterClue entry) : EntityAction<RemoteCheck, ConcludeRemote.Request>
+internal sealed class ConcludeRemote(MattersDb db, OffSiteData offSiteData, ISources sources, EnterClue entry) : EntityAction<RemoteCheck, ConcludeRemote.Request>
 {
     internal sealed record Request(
         long Version,
@@ -15,11 +15,11 @@ internal sealed class ConcludeRemote(MattersDb db, WhatCanBeSeen seen, ISources 
 
     public override async Task<Refusal?> Execute(RemoteCheck entity, Request request, UnitOfWork work)
     {
-        (entity.Seen, entity.Findings, entity.DoneBy, entity.DoneAt) = (await seen.Of(entity, work.Cancellation), request.Findings.Trim(), work.Caller.Name, work.Now);
+        (entity.Seen, entity.Findings, entity.DoneBy, entity.DoneAt) = (await offSiteData.ListLines(entity, work.Cancellation), request.Findings.Trim(), work.Caller.Name, work.Now);
         if (request.Visit)
         {
             entity.State = RemoteState.Suspect;
-            var firm = await sources.Enterprise(entity.EnterpriseId, work.Cancellation);
+            var firm = await sources.FindEnterprise(entity.EnterpriseId, work.Cancellation);
             var clue = await entry.Make(
                 new()
                 {
@@ -28,7 +28,7 @@ internal sealed class ConcludeRemote(MattersDb db, WhatCanBeSeen seen, ISources 
                     EnterpriseId = entity.EnterpriseId,
                     Target = entity.EnterpriseName,
                     Division = entity.Division,
-                    Place = Raised.Place(firm, null),
+                    Place = RaisedClues.DescribePlace(firm, null),
                     Element = "other",
                     Content = entity.Findings,
                 },

@@ -14,13 +14,13 @@ internal static class Handouts
     public static async Task<Outcome<string>> Replace(MattersDb db, string taskId, IReadOnlyList<HandedMaterial> handed, CancellationToken ct)
     {
         var ids = handed.Select(each => each.Id).Distinct().ToList();
-        var old = await db.Set<OutreachHandout>().Where(each => each.TaskId == taskId).ToListAsync(ct);
-        var known = await db.Set<OutreachMaterial>().AsNoTracking().Where(each => ids.Contains(each.Id)).ToDictionaryAsync(each => each.Id, ct);
-        if (known.Count < handed.Count || handed.Any(each => each.Copies is < 0 or > MaxCopies))
+        var oldHandouts = await db.Set<OutreachHandout>().Where(each => each.TaskId == taskId).ToListAsync(ct);
+        var materialsById = await db.Set<OutreachMaterial>().AsNoTracking().Where(each => ids.Contains(each.Id)).ToDictionaryAsync(each => each.Id, ct);
+        if (materialsById.Count < handed.Count || handed.Any(each => each.Copies is < 0 or > MaxCopies))
             return Refusal.OfField("outreach-materials", "materials", $"请从材料库中选择材料，每种一次，份数不超过{MaxCopies}。");
-        if (known.Values.FirstOrDefault(each => each.State != OutreachMaterialState.InUse && !old.Exists(one => one.MaterialId == each.Id)) is { } retired)
+        if (materialsById.Values.FirstOrDefault(each => each.State != OutreachMaterialState.InUse && !oldHandouts.Exists(one => one.MaterialId == each.Id)) is { } retired)
             return Refusal.OfField("outreach-materials", "materials", $"《{retired.Title}》已经停用，请另选材料。");
-        db.RemoveRange(old);
+        db.RemoveRange(oldHandouts);
         foreach (var each in handed)
             db.Add(
                 new OutreachHandout
@@ -31,8 +31,8 @@ internal static class Handouts
                     Copies = each.Copies,
                 }
             );
-        return string.Join('、', handed.Select(each => Words(known[each.Id].Title, each.Copies)));
+        return string.Join('、', handed.Select(each => DescribeHandout(materialsById[each.Id].Title, each.Copies)));
     }
 
-    public static string Words(string title, int copies) => copies > 0 ? $"《{title}》{copies}份" : $"《{title}》";
+    public static string DescribeHandout(string title, int copies) => copies > 0 ? $"《{title}》{copies}份" : $"《{title}》";
 }

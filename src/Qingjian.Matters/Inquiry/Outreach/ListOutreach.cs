@@ -5,7 +5,7 @@ namespace Qingjian.Matters.Inquiry.Outreach;
 /// <summary>普法记录: the visits on which the law was explained, their sums, and the correction of one, also after its task is closed.</summary>
 internal static class ListOutreach
 {
-    internal sealed record Used(string Id, string Title, int Copies);
+    internal sealed record UsedMaterial(string Id, string Title, int Copies);
 
     /// <param name="Id">The task.</param>
     internal sealed record Row(
@@ -16,7 +16,7 @@ internal static class ListOutreach
         DateTimeOffset? ArrivedAt,
         string Matter,
         int People,
-        IReadOnlyList<Used> Materials,
+        IReadOnlyList<UsedMaterial> Materials,
         string Crew,
         long Version
     );
@@ -35,7 +35,7 @@ internal static class ListOutreach
         IReadOnlyList<HandedMaterial>? Materials = null
     );
 
-    private static readonly ListDefinition<FieldTask, Row> Definition = new("普法记录", Permission.ReadClues, ("outreach.export", "list", "outreach"), Visits)
+    private static readonly ListDefinition<FieldTask, Row> Definition = new("普法记录", Permission.ReadClues, ("outreach.export", "list", "outreach"), QueryVisits)
     {
         ToRows = Rows,
         Topic = "tasks",
@@ -46,7 +46,7 @@ internal static class ListOutreach
         ["target"] = new("普法对象", 30),
         ["arrivedAt"] = new("日期") { As = CellKind.Date },
         ["matter"] = new("宣讲内容", 34),
-        ["materials"] = new("材料", row => string.Join('、', row.Materials.Select(one => Handouts.Words(one.Title, one.Copies))), 36),
+        ["materials"] = new("材料", row => string.Join('、', row.Materials.Select(one => Handouts.DescribeHandout(one.Title, one.Copies))), 36),
         ["people"] = new("人次", 8),
         ["crew"] = new("执法人员", 18),
         ["number"] = new("任务编号", 24) { Hidden = true },
@@ -55,11 +55,11 @@ internal static class ListOutreach
     public static void Map(RouteGroupBuilder outreach)
     {
         Definition.Map<Filter>(outreach).WithSummary("列出普法记录");
-        outreach.MapGet("/totals", Sum).Requires(Permission.ReadClues).WithSummary("普法的次数、对象、人次和材料份数");
+        outreach.MapGet("/totals", ShowTotals).Requires(Permission.ReadClues).WithSummary("普法的次数、对象、人次和材料份数");
         outreach.MapPost("/{id}/correct", Correct).Requires(Permission.HandleTasks).WithSummary("更正或者撤回一次检查的普法记录");
     }
 
-    private static IQueryable<FieldTask> Visits(MattersDb db, Filter filter)
+    private static IQueryable<FieldTask> QueryVisits(MattersDb db, Filter filter)
     {
         var visits = db.Tasks.AsNoTracking().Where(task => task.Outreach != null).WhereEquals(task => task.Id, filter.TaskId);
         return string.IsNullOrEmpty(filter.Material)
@@ -75,9 +75,9 @@ internal static class ListOutreach
             join material in db.Set<OutreachMaterial>() on each.MaterialId equals material.Id
             where ids.Contains(each.TaskId)
             orderby material.Title
-            select new { each.TaskId, Used = new Used(material.Id, material.Title, each.Copies) }
+            select new { each.TaskId, Used = new UsedMaterial(material.Id, material.Title, each.Copies) }
         ).ToListAsync(ct);
-        var used = handed.ToLookup(each => each.TaskId, each => each.Used);
+        var materialsByTask = handed.ToLookup(each => each.TaskId, each => each.Used);
         return tasks.ConvertAll(task => new Row(
             task.Id,
             task.Division,
@@ -86,15 +86,15 @@ internal static class ListOutreach
             task.ArrivedAt,
             task.Outreach ?? "",
             task.OutreachPeople ?? 0,
-            [.. used[task.Id]],
+            [.. materialsByTask[task.Id]],
             string.Join('、', task.Crew.Select(member => member.Name)),
             task.Version
         ));
     }
 
-    private static async Task<Ok<Totals>> Sum([AsParameters] ListQuery query, string? material, MattersDb db, IEnterpriseNames names, CancellationToken ct)
+    private static async Task<Ok<Totals>> ShowTotals([AsParameters] ListQuery query, string? material, MattersDb db, IEnterpriseNames names, CancellationToken ct)
     {
-        var visits = Definition.Narrowed(Visits(db, new(material)), await query.WithRenamed(names, ct));
+        var visits = Definition.ApplyFilters(QueryVisits(db, new(material)), await query.WithRenamed(names, ct));
         var copies = db.Set<OutreachHandout>().Where(each => visits.Any(task => task.Id == each.TaskId)).WhereEquals(each => each.MaterialId, material);
         return TypedResults.Ok(
             new Totals(
@@ -116,16 +116,16 @@ internal static class ListOutreach
     {
         if (await db.Tasks.SingleOrDefaultAsync(each => each.Id == id && each.Outreach != null, ct) is not { } task)
             return Refusal.NotFound;
-        var heads = db.Caller.May(Permission.DispatchTasks) && task.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal);
-        if ((FormFields.Validate(request) ?? (heads ? null : task.NotOfCrew(db.Caller))) is { } fault)
+        var isDispatcher = db.Caller.May(Permission.DispatchTasks) && task.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal);
+        if ((FormFields.Validate(request) ?? (isDispatcher ? null : task.NotOfCrew(db.Caller))) is { } fault)
             return fault;
-        var (stays, was) = (request.People > 0, $"{task.OutreachPeople}人次，{task.Outreach}");
-        if (!(await Handouts.Replace(db, id, stays ? request.Materials ?? [] : [], ct)).Try(out var handed, out var why))
+        var (keepsRecord, oldText) = (request.People > 0, $"{task.OutreachPeople}人次，{task.Outreach}");
+        if (!(await Handouts.Replace(db, id, keepsRecord ? request.Materials ?? [] : [], ct)).Try(out var handed, out var why))
             return why;
         db.ExpectVersion(task, request.Version);
-        task.Outreach = stays ? request.Matter.Trim() : null;
-        task.OutreachPeople = stays ? request.People : null;
-        var line = stays ? $"更正普法记录：{was} → {request.People}人次，{task.Outreach} {handed}".Trim() : $"撤回普法记录：{was}";
+        task.Outreach = keepsRecord ? request.Matter.Trim() : null;
+        task.OutreachPeople = keepsRecord ? request.People : null;
+        var line = keepsRecord ? $"更正普法记录：{oldText} → {request.People}人次，{task.Outreach} {handed}".Trim() : $"撤回普法记录：{oldText}";
         await workflow.Commit(task, workflow.BeginChange(task, "correct-outreach", line, ct).WithReason(request.Reason));
         return null;
     }

@@ -21,7 +21,7 @@ internal static class AddMaterial
         CancellationToken ct
     )
     {
-        if ((FormFields.Validate(request) ?? await files.Lacking(request.FileIds, ct)) is { } fault)
+        if ((FormFields.Validate(request) ?? await files.CheckFileIds(request.FileIds, ct)) is { } fault)
             return fault;
         var (title, area) = (request.Title.Trim(), db.Caller.DivisionCode);
         await db.ClaimUnique(["material", area, title], ct);
@@ -49,7 +49,7 @@ internal sealed class RestockMaterial : EntityAction<OutreachMaterial, RestockMa
 {
     internal sealed record Request(long Version, [FormField("入库份数", Min = 1, Max = 1_000_000)] int Copies) : IRequest;
 
-    public override Task<Refusal?> Guard(OutreachMaterial entity, UnitOfWork work) => Task.FromResult(entity.NotKeptBy(work.Caller));
+    public override Task<Refusal?> Guard(OutreachMaterial entity, UnitOfWork work) => Task.FromResult(entity.CheckMaintainer(work.Caller));
 
     public override Task<Refusal?> Execute(OutreachMaterial entity, Request request, UnitOfWork work)
     {
@@ -71,19 +71,19 @@ internal sealed class EditMaterial(FileStore files) : EntityAction<OutreachMater
         [FormField("更换文件", Optional = true, Hint = "不上传就保留原有的")] IReadOnlyList<string>? FileIds = null
     ) : IRequest;
 
-    public override Task<Refusal?> Guard(OutreachMaterial entity, UnitOfWork work) => Task.FromResult(entity.NotKeptBy(work.Caller));
+    public override Task<Refusal?> Guard(OutreachMaterial entity, UnitOfWork work) => Task.FromResult(entity.CheckMaintainer(work.Caller));
 
     public override async Task<Refusal?> Execute(OutreachMaterial entity, Request request, UnitOfWork work)
     {
-        if (await files.Lacking(request.FileIds, work.Cancellation) is { } lacking)
+        if (await files.CheckFileIds(request.FileIds, work.Cancellation) is { } lacking)
             return lacking;
-        var was = Words(entity);
+        var oldText = DescribeMaterial(entity);
         (entity.Title, entity.Kind, entity.Copies, entity.Summary) = (request.Title.Trim(), request.Kind, request.Copies, UserInput.Text(request.Summary));
         if (request.FileIds is { Count: > 0 })
             entity.FileIds = request.FileIds;
-        work.AddHistory($"修改：{was} → {Words(entity)}{(request.FileIds is { Count: > 0 } ? "；更换文件" : "")}");
+        work.AddHistory($"修改：{oldText} → {DescribeMaterial(entity)}{(request.FileIds is { Count: > 0 } ? "；更换文件" : "")}");
         return null;
     }
 
-    private static string Words(OutreachMaterial material) => $"{material.Title}，{material.Kind.InChinese()}，{material.Copies}份";
+    private static string DescribeMaterial(OutreachMaterial material) => $"{material.Title}，{material.Kind.InChinese()}，{material.Copies}份";
 }

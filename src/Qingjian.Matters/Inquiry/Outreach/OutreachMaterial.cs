@@ -46,7 +46,7 @@ internal sealed class OutreachMaterial : IStateful<OutreachMaterialState>, IInst
     public OutreachMaterialState State { get; set; }
     public long Version { get; set; }
 
-    public Refusal? NotKeptBy(Caller caller) =>
+    public Refusal? CheckMaintainer(Caller caller) =>
         Area.StartsWith(caller.Division, StringComparison.Ordinal)
             ? null
             : Refusal.OfCaller("material-foreign", "这份材料由别的单位登记，可以使用，不能更改。");
@@ -75,8 +75,8 @@ internal static class OutreachMaterialStateMachine
     )
         .UserAction<RestockMaterial, RestockMaterial.Request>("restock", "入库", Permission.HandleTasks, InUse)
         .UserAction<EditMaterial, EditMaterial.Request>("edit", "修改", Permission.HandleTasks, InUse)
-        .UserAction<ReasonRequest>("retire", "停用", Permission.HandleTasks, InUse.To(OutreachMaterialState.Retired), (material, caller) => material.NotKeptBy(caller))
+        .UserAction<ReasonRequest>("retire", "停用", Permission.HandleTasks, InUse.To(OutreachMaterialState.Retired), (material, caller) => material.CheckMaintainer(caller))
         .UserAction<ReasonRequest>("restore", "恢复使用", Permission.HandleTasks, Transition.From(OutreachMaterialState.Retired).To(OutreachMaterialState.InUse), (material, caller) =>
-            material.NotKeptBy(caller)
+            material.CheckMaintainer(caller)
         );
 }

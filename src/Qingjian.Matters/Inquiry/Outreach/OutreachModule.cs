@@ -72,8 +72,8 @@ internal static class OutreachModule
     private static async Task<List<Row>> Counted(List<OutreachMaterial> materials, MattersDb db, CancellationToken ct)
     {
         var ids = materials.ConvertAll(material => material.Id);
-        var used = await db.Set<OutreachHandout>()
-            .Where(each => ids.Contains(each.MaterialId) && !db.Withdrawals.Any(gone => gone.Id == each.TaskId))
+        var usageById = await db.Set<OutreachHandout>()
+            .Where(each => ids.Contains(each.MaterialId) && !db.Withdrawals.Any(withdrawal => withdrawal.Id == each.TaskId))
             .GroupBy(each => each.MaterialId)
             .Select(same => new
             {
@@ -84,7 +84,7 @@ internal static class OutreachModule
             .ToDictionaryAsync(same => same.Key, ct);
         return materials.ConvertAll(m =>
         {
-            var (uses, handed) = used.TryGetValue(m.Id, out var his) ? (his.Uses, his.Copies) : (0, 0);
+            var (uses, handed) = usageById.TryGetValue(m.Id, out var usage) ? (usage.Uses, usage.Copies) : (0, 0);
             int? left = m.Copies > 0 ? m.Copies - handed : null;
             return new Row(m.Id, m.Title, m.Kind, m.Summary, m.FileIds, m.Copies, uses, handed, left, m.MadeBy, m.MadeAt, m.State);
         });

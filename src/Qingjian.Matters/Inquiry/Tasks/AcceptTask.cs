@@ -6,9 +6,9 @@ internal sealed class AcceptTask(MattersDb db) : EntityAction<FieldTask, EmptyRe
     private Rule<(FieldTask Task, UnitOfWork Work)>[] Rules =>
         [
             TaskRules.OfCrew,
-            .. TaskRules.Step,
+            .. TaskRules.StepRules,
             new("officer-recused", "承办人没有对这家企业申报回避", "行政处罚法第四十三条", async it =>
-                (await db.StandingRecusals(it.Task.EnterpriseId, it.Work.Cancellation)).Against(it.Task) is { } recusal
+                (await db.ListStandingRecusals(it.Task.EnterpriseId, it.Work.Cancellation)).FindRecusedOfficer(it.Task) is { } recusal
                     ? $"{recusal.Name}已申报对这家企业回避，请派发人改派。"
                     : null
             ),

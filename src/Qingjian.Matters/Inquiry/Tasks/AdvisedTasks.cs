@@ -14,7 +14,7 @@ internal sealed class AdvisedTasks(MattersDb db) : IAdvisable
                 $"/tasks/{id}",
                 task.WaitsFor is not null,
                 [.. task.Crew.Select(member => member.PersonId)],
-                [.. (await db.Recused(task.EnterpriseId, ct)).Keys]
+                [.. (await db.LoadRecusalReasons(task.EnterpriseId, ct)).Keys]
             )
             : null;
 }

@@ -4,7 +4,7 @@ namespace Qingjian.Matters.Inquiry.Tasks;
 internal sealed class AskExtraVisit(VisitBudget budget) : EntityAction<FieldTask, ReasonRequest>
 {
     public override async Task<bool> IsOffered(FieldTask entity, UnitOfWork work) =>
-        entity.ExtraReason is null && await budget.Refuse(entity, work.Today, work.Cancellation) is not null;
+        entity.ExtraReason is null && await budget.CheckCap(entity, work.Today, work.Cancellation) is not null;
 
     private Rule<(FieldTask Task, UnitOfWork Work)>[] Rules =>
         [

@@ -16,8 +16,8 @@ internal enum CheckClass
 internal static class CheckClasses
 {
     /// <summary>The class of a task, from the ids of its origins. A task that follows a clue, a problem or a case is about that single matter.</summary>
-    public static CheckClass Of(string? campaign, string? clue, string? problem, string? file) =>
+    public static CheckClass Of(string? campaign, string? clue, string? problem, string? caseId) =>
         campaign is not null ? CheckClass.Campaign
-        : (clue ?? problem ?? file) is not null ? CheckClass.Single
+        : (clue ?? problem ?? caseId) is not null ? CheckClass.Single
         : CheckClass.Routine;
 }

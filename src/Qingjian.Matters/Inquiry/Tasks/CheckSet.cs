@@ -9,9 +9,9 @@ namespace Qingjian.Matters.Inquiry.Tasks;
 /// formula.</summary>
 internal sealed partial class CheckSet(MattersDb db, InquiryLaw law, IWorkplaces workplaces, IPenalisedCases penalised) : InspectionSet(db, law, workplaces)
 {
-    private const string Own = "；本系统的算法，没有找到官方公式";
+    private const string OwnFormulaNote = "；本系统的算法，没有找到官方公式";
 
-    private static readonly DatasetModel Described = new("checks", "行政检查", "反馈日期", Permission.ReadClues)
+    private static readonly DatasetModel Metadata = new("checks", "行政检查", "反馈日期", Permission.ReadClues)
     {
         OfEnterprises = true,
         Imported = "Inspection",
@@ -24,8 +24,8 @@ internal sealed partial class CheckSet(MattersDb db, InquiryLaw law, IWorkplaces
         Measures =
         [
             Measure.Count<Row>("count", "行政检查次数", "次", "已反馈的现场检查和已有结论的非现场检查，合并实施的算一次", _ => true),
-            Measure.Rate<Row>("off-site-rate", "非现场检查率", $"非现场检查 ÷ 行政检查{Own}", row => !row.OnSite),
-            Measure.Rate<Row>("joint-rate", "联合检查率", $"登记了联合检查部门的现场检查 ÷ 现场检查（历史导入的不计）{Own}", row => row.Joint),
+            Measure.Rate<Row>("off-site-rate", "非现场检查率", $"非现场检查 ÷ 行政检查{OwnFormulaNote}", row => !row.OnSite),
+            Measure.Rate<Row>("joint-rate", "联合检查率", $"登记了联合检查部门的现场检查 ÷ 现场检查（历史导入的不计）{OwnFormulaNote}", row => row.Joint),
             Measure.Rate<Row>("code-rate", "检查码登记率", "登记了政府检查码的现场检查 ÷ 现场检查（历史导入的不计）", row => row.Coded),
             Measure.Count<Row>("without-code", "没有检查码的现场检查", "次", "没有登记政府检查码的现场检查，历史导入的不计", row => row.Coded == false) with
             {
@@ -41,38 +41,38 @@ internal sealed partial class CheckSet(MattersDb db, InquiryLaw law, IWorkplaces
         ],
     };
 
-    private readonly IQueryable<RemoteCheck> concluded = db.Set<RemoteCheck>().Where(check => check.DoneAt != null);
+    private readonly IQueryable<RemoteCheck> concludedChecks = db.Set<RemoteCheck>().Where(check => check.DoneAt != null);
 
     private readonly IQueryable<Clue> clues = db.Clues;
     private readonly IQueryable<FieldTask> tasks = db.Tasks;
 
-    public override DatasetModel Model => Described;
+    public override DatasetModel Model => Metadata;
 
-    protected override Expression<Func<FieldTask, bool>> Counts => task => task.InspectionId != null || concluded.Any(check => check.TaskId == task.Id);
+    protected override Expression<Func<FieldTask, bool>> CountedTasks => task => task.InspectionId != null || concludedChecks.Any(check => check.TaskId == task.Id);
 
     public override async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken ct)
     {
         if (!fields.Has(nameof(Row.Penalised)))
             return await base.Read(slice, fields, ct);
         var cases = penalised.Ids;
-        var ofClues = clues
+        var taskIdsOfClues = clues
             .Where(clue => clue.TaskId != null && (clue.State == ClueState.Punished || cases.Contains(clue.CaseId!)))
             .Select(clue => clue.TaskId);
-        var paths = await tasks
+        var penalisedPaths = await tasks
             .InDivision(slice.Division)
-            .Where(task => ofClues.Contains(task.Id) || cases.Contains(task.CaseId!))
+            .Where(task => taskIdsOfClues.Contains(task.Id) || cases.Contains(task.CaseId!))
             .Select(task => "/tasks/" + (task.MergedInto ?? task.Id))
             .ToHashSetAsync(ct);
         var imported = tasks.InDivision(slice.Division).Between(slice, task => task.FeedbackAt).Where(task => task.ImportedOn != null && task.Measures != null);
         foreach (var task in await imported.Select(task => new { task.Id, task.Measures }).ToListAsync(ct))
-            if (Punishes().IsMatch(task.Measures!))
-                paths.Add($"/tasks/{task.Id}");
-        var rows = await base.Read(slice, fields.And(RowFields.Named(nameof(Row.Path))), ct);
-        return [.. rows.Select(row => paths.Contains(row.Path) ? (Row)row with { Penalised = true } : row)];
+            if (PenaltyPattern().IsMatch(task.Measures!))
+                penalisedPaths.Add($"/tasks/{task.Id}");
+        var rows = await base.Read(slice, fields.Union(RowFields.Named(nameof(Row.Path))), ct);
+        return [.. rows.Select(row => penalisedPaths.Contains(row.Path) ? (Row)row with { Penalised = true } : row)];
     }
 
     [GeneratedRegex("(?<![不未免拟]|不予|免予|免于|建议)(?<![不未免拟]立案|不予立案|建议立案)(?<![不未免拟]行政|不予行政|免予行政)(?:处罚|罚款)")]
-    private static partial Regex Punishes();
+    private static partial Regex PenaltyPattern();
 }
 
 /// <summary>What the cases module supplies to the count of checks.</summary>

@@ -8,21 +8,21 @@ internal sealed class CrewFitness(IAssignmentBars bars, IDeviceSkills skills, IP
 {
     private static readonly string[] Fields = ["lead", "second"];
 
-    private static readonly Rule<bool> OneWrites = new(
+    private static readonly Rule<bool> RecordWriterRule = new(
         "crew-cannot-write",
         "两人中有一人能够制作笔录",
         "",
         bothUnable => bothUnable,
-        $"两人都{RecordWriters.Lacking}。请更换一人，或者请管理员给其中一人加上这个岗位。"
+        $"两人都{RecordWriters.NoPostMessage}。请更换一人，或者请管理员给其中一人加上这个岗位。"
     )
     {
         Field = "second",
     };
 
-    public static string Lacks(IEnumerable<TaskDevice> devices) => $"没有{string.Join("、", devices.Select(each => each.Name))}的操作资格";
+    public static string DescribeMissingSkills(IEnumerable<TaskDevice> devices) => $"没有{string.Join("、", devices.Select(each => each.Name))}的操作资格";
 
     /// <summary>Sets the kinds of device that the task needs; null leaves them unchanged.</summary>
-    public Refusal? Need(FieldTask task, IReadOnlyList<string>? codes)
+    public Refusal? SetDevices(FieldTask task, IReadOnlyList<string>? codes)
     {
         if (codes is null)
             return null;
@@ -32,20 +32,20 @@ internal sealed class CrewFitness(IAssignmentBars bars, IDeviceSkills skills, IP
         return null;
     }
 
-    public async Task<Refusal?> Refuse(FieldTask task, IReadOnlyList<CrewMember> crew, DateOnly day, CancellationToken ct)
+    public async Task<Refusal?> CheckCrew(FieldTask task, IReadOnlyList<CrewMember> crew, DateOnly day, CancellationToken ct)
     {
         List<string> people = [.. crew.Select(member => member.PersonId)];
-        var (barred, held) = (await bars.On(day, people, ct), await skills.Held(day, people, ct));
+        var (barReasons, skillsByPerson) = (await bars.FindBars(day, people, ct), await skills.LoadQualifications(day, people, ct));
         foreach (var (field, member) in Fields.Zip(crew))
         {
-            if (barred.TryGetValue(member.PersonId, out var why))
+            if (barReasons.TryGetValue(member.PersonId, out var why))
                 return Refusal.OfField("officer-barred", field, $"{member.Name}{why}，请另选一人。");
-            if (task.Devices.Count > 0 && !task.Devices.Any(device => held[member.PersonId].Contains(device.Code)))
-                return Refusal.OfField("device-unqualified", field, $"{member.Name}{Lacks(task.Devices)}，请另选一人。");
+            if (task.Devices.Count > 0 && !task.Devices.Any(device => skillsByPerson[member.PersonId].Contains(device.Code)))
+                return Refusal.OfField("device-unqualified", field, $"{member.Name}{DescribeMissingSkills(task.Devices)}，请另选一人。");
         }
-        if (db.CheckNow([OneWrites], (await holders.UnableToWriteRecords(ct)).IsSupersetOf(people)) is { } unable)
+        if (db.CheckNow([RecordWriterRule], (await holders.ListUnableToWrite(ct)).IsSupersetOf(people)) is { } unable)
             return unable;
-        var unmanned = task.Devices.Where(device => !people.Exists(person => held[person].Contains(device.Code))).ToList();
-        return unmanned.Count == 0 ? null : Refusal.OfField("device-unqualified", "second", $"两人都{Lacks(unmanned)}，请更换一人。");
+        var uncoveredDevices = task.Devices.Where(device => !people.Exists(person => skillsByPerson[person].Contains(device.Code))).ToList();
+        return uncoveredDevices.Count == 0 ? null : Refusal.OfField("device-unqualified", "second", $"两人都{DescribeMissingSkills(uncoveredDevices)}，请更换一人。");
     }
 }

@@ -22,10 +22,10 @@ internal static class DeclareInterest
     {
         if (string.IsNullOrWhiteSpace(request.Reason))
             return Refusal.OfField("reason-missing", "reason", "请写明利害关系，例如：近亲属在该单位任职。");
-        if (await sources.Enterprise(request.EnterpriseId, ct) is not { } firm)
+        if (await sources.FindEnterprise(request.EnterpriseId, ct) is not { } firm)
             return Refusal.OfField("enterprise-unknown", "enterpriseId", "没有找到这家企业，请重新选择。");
         await db.ClaimUnique(["recusal", db.Caller.PersonId, firm.Id], ct);
-        if (db.Caller.IsAmong((await db.Recused(firm.Id, ct)).Keys))
+        if (db.Caller.IsAmong((await db.LoadRecusalReasons(firm.Id, ct)).Keys))
             return Refusal.Of("recusal-twice", $"您已经申报过对{firm.Name}回避，不用重复申报。");
         var row = new Recusal
         {

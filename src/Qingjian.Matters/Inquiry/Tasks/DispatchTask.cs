@@ -40,7 +40,7 @@ internal sealed class DispatchTask(
     private Rule<(FieldTask Task, UnitOfWork Work)>[] Rules =>
         [
             rules.NotExempt.For<(FieldTask Task, UnitOfWork Work)>(it => (it.Task.FollowsUp ? null : it.Task.EnterpriseId, it.Task.Target, it.Work.Cancellation)),
-            .. TaskRules.Step,
+            .. TaskRules.StepRules,
         ];
 
     private static readonly Rule<(FieldTask Task, Request Ask)>[] RequestRules =
@@ -57,14 +57,14 @@ internal sealed class DispatchTask(
 
     private Rule<Visit>[] VisitRules =>
         [
-            new("visit-cap", "不超过年度检查上限，或者已经批准", "", it => budget.Refuse(it.Task, it.Day, it.Stop)),
+            new("visit-cap", "不超过年度检查上限，或者已经批准", "", it => budget.CheckCap(it.Task, it.Day, it.Stop)),
             new("two-qualified-officers", "两名承办人都有执法资格，没有利害关系", "行政处罚法第四十二条", it => it.Crew.Fault()),
-            new("officer-barred", "承办人没有被暂停执法，能够操作所需装备", "", it => fitness.Refuse(it.Task, it.Crew.Result(), it.Day, it.Stop)),
-            OfTeam("lead", 0),
-            OfTeam("second", 1),
+            new("officer-barred", "承办人没有被暂停执法，能够操作所需装备", "", it => fitness.CheckCrew(it.Task, it.Crew.Result(), it.Day, it.Stop)),
+            TeamMemberRule("lead", 0),
+            TeamMemberRule("second", 1),
         ];
 
-    private Rule<Visit> OfTeam(string field, int at) =>
+    private Rule<Visit> TeamMemberRule(string field, int at) =>
         new("not-member", "保密专案的任务只派给专案组成员", "", async it =>
             it.Crew.Result()[at] is var member && await db.IsSealedFrom(it.Task.Id, member.PersonId, it.Stop)
                 ? $"这项任务属于保密的专案，请先把{member.Name}加入专案组。"
@@ -86,16 +86,16 @@ internal sealed class DispatchTask(
             UserInput.Text(request.Partners) is { Length: > 0 } others ? others : null,
             UserInput.Text(request.Samplers) is { Length: > 0 } team ? team : null
         );
-        return fitness.Need(entity, request.Devices) ?? await Send(entity, request.Lead, request.Second, request.VisitOn, request.Instruction, work);
+        return fitness.SetDevices(entity, request.Devices) ?? await AssignCrew(entity, request.Lead, request.Second, request.VisitOn, request.Instruction, work);
     }
 
     /// <summary>Names the two officers and approves their visit.</summary>
-    internal async Task<Refusal?> Send(FieldTask entity, string lead, string second, DateOnly? visitOn, string? instruction, UnitOfWork work)
+    internal async Task<Refusal?> AssignCrew(FieldTask entity, string lead, string second, DateOnly? visitOn, string? instruction, UnitOfWork work)
     {
         var day = visitOn ?? work.Today;
-        if ((work.CheckNow([rules.VisitAhead], visitOn) ?? await Follow(entity, work)) is { } unfit)
-            return unfit;
-        var chosen = await Decide(officers, db, entity, lead, second, Instant(day, work.Now), work.Cancellation);
+        if ((work.CheckNow([rules.VisitAhead], visitOn) ?? await UpdateLocation(entity, work)) is { } refusal)
+            return refusal;
+        var chosen = await ValidateCrew(officers, db, entity, lead, second, CertificateCheckTime(day, work.Now), work.Cancellation);
         if (await work.Check(VisitRules, new(entity, day, chosen, work.Cancellation)) is { } why)
             return why;
         var crew = chosen.Result();
@@ -107,22 +107,22 @@ internal sealed class DispatchTask(
         entity.VisitCode ??= NewId.Make()[..12].ToUpperInvariant();
         work.WithReason(instruction).AddHistory($"派发任务：{string.Join("、", crew.Select(member => member.Name))}");
         entity.Instruction = work.Audit.Reason ?? entity.Instruction;
-        return await Approve(entity, work);
+        return await IssueApproval(entity, work);
     }
 
     // A clue is looked into where the act was done; a planned visit goes where the enterprise is now.
-    private async Task<Refusal?> Follow(FieldTask task, UnitOfWork work)
+    private async Task<Refusal?> UpdateLocation(FieldTask task, UnitOfWork work)
     {
         if (task.FollowsUp || task.EnterpriseId is not { } id)
             return null;
-        if (await sources.Enterprise(id, work.Cancellation) is not { } source)
+        if (await sources.FindEnterprise(id, work.Cancellation) is not { } source)
             return Refusal.Of("source-moved", $"{task.Target}已经迁出您的辖区。请撤销这项任务，或者请上级机关派发。");
         if (source.Division != task.Division)
-            (task.Division, task.Place) = (source.Division, Raised.Place(source, null));
+            (task.Division, task.Place) = (source.Division, RaisedClues.DescribePlace(source, null));
         return null;
     }
 
-    private static Field[] Others(FieldTask task, string label, Joining joining, string? typed)
+    private static Field[] BuildCompanionField(FieldTask task, string label, Joining joining, string? typed)
     {
         var all = string.Join(
             "，",
@@ -132,14 +132,14 @@ internal sealed class DispatchTask(
     }
 
     // 行政检查审批表 (DOC02).
-    private async Task<Refusal?> Approve(FieldTask task, UnitOfWork work)
+    private async Task<Refusal?> IssueApproval(FieldTask task, UnitOfWork work)
     {
         var clues = await db.Clues.AsNoTracking().Where(c => c.TaskId == task.Id).OrderBy(c => c.RegisteredAt).Select(c => c.Number).ToListAsync(work.Cancellation);
         // Includes any clue that the same commit adds to the task.
         clues = [.. clues.Union(db.Clues.Local.Where(c => c.TaskId == task.Id).Select(c => c.Number))];
-        var power = VisitNotice.Power(book, task.VisitOn!.Value);
-        var basis = clues.Count == 0 ? $"任务安排；{power}" : $"案件线索{string.Join("、", clues)}；{power}、《中华人民共和国行政处罚法》第五十四条";
-        var frequency = await Frequency(task, work.Cancellation);
+        var legalPower = VisitNotice.CiteInspectionPower(book, task.VisitOn!.Value);
+        var basis = clues.Count == 0 ? $"任务安排；{legalPower}" : $"案件线索{string.Join("、", clues)}；{legalPower}、《中华人民共和国行政处罚法》第五十四条";
+        var frequency = await DescribeFrequency(task, work.Cancellation);
         var refused = await work.Issue(
             "DOC02",
             [
@@ -161,11 +161,11 @@ internal sealed class DispatchTask(
                 new("检查时间", PaperWords.Of(task.VisitOn!.Value)),
                 new("检查人员及证号", string.Join("\n", task.Crew.Select(o => $"{o.Name}（执法证号：{o.Certificate}）{o.Unit}"))),
                 .. task.Matters.Count > 0
-                    ? [new Field("事项目录", string.Join("、", law.Matters(work.Today).Body.Of(task.Matters).Select(each => each.Name)))]
+                    ? [new Field("事项目录", string.Join("、", law.Matters(work.Today).Body.ListByCodes(task.Matters).Select(each => each.Name)))]
                     : Array.Empty<Field>(),
                 .. task.Devices.Count > 0 ? [new Field("所需装备", string.Join("、", task.Devices.Select(each => each.Name)))] : Array.Empty<Field>(),
-                .. Others(task, "协同单位和人员", Joining.Partner, task.Partners),
-                .. Others(task, "采样人员", Joining.Sampler, task.Samplers),
+                .. BuildCompanionField(task, "协同单位和人员", Joining.Partner, task.Partners),
+                .. BuildCompanionField(task, "采样人员", Joining.Sampler, task.Samplers),
                 // This states only what the program has checked. The officers make their own statement when they accept the task.
                 new("资格核对", "两名检查人员的执法证件在检查当日有效，均未申报与检查对象有利害关系。"),
                 new("审批意见", "同意实施检查。", $"审批人：{work.Caller.Name}\n{PaperWords.Of(work.Today)}") { SignerId = Field.Actor },
@@ -183,20 +183,20 @@ internal sealed class DispatchTask(
             work.AskHeadToApprove(approval, BeijingTime.EndOf(task.VisitOn!.Value));
         await work.Issue(
             "DOC03",
-            head => VisitNotice.Blocks(task, power, frequency, law.Matters(work.Today).Body.Of(task.Matters).Select(each => each.Name), head),
+            head => VisitNotice.BuildBlocks(task, legalPower, frequency, law.Matters(work.Today).Body.ListByCodes(task.Matters).Select(each => each.Name), head),
             number: book.PaperOn("DOC03", work.Today).NumberWord is null ? approval.Number : null
         );
         work.AttachDigest(approval.DocxSha256);
         return null;
     }
 
-    private async Task<string> Frequency(FieldTask task, CancellationToken ct) =>
-        await budget.Of(task, task.VisitOn!.Value, ct) is not { } visits ? "不计入"
+    private async Task<string> DescribeFrequency(FieldTask task, CancellationToken ct) =>
+        await budget.CountVisits(task, task.VisitOn!.Value, ct) is not { } visits ? "不计入"
         : task.ExtraApprovedBy is null ? $"本年度第{visits.Made + 1}次，上限{visits.Cap}次"
         : $"本年度第{visits.Made + 1}次，超过上限{visits.Cap}次。理由：{task.ExtraReason}（{task.ExtraApprovedBy}批准）";
 
     /// <summary>The two officers as they are at an instant, or why they may not go.</summary>
-    internal static async Task<Outcome<IReadOnlyList<CrewMember>>> Decide(
+    internal static async Task<Outcome<IReadOnlyList<CrewMember>>> ValidateCrew(
         IOfficers officers,
         MattersDb db,
         FieldTask task,
@@ -205,14 +205,14 @@ internal sealed class DispatchTask(
         DateTimeOffset at,
         CancellationToken ct
     ) =>
-        Decide(
+        ValidateCrew(
             await officers.MayEnforceAt(lead, at, task.Division, ct),
             await officers.MayEnforceAt(second, at, task.Division, ct),
-            await db.Recused(task.EnterpriseId, ct)
+            await db.LoadRecusalReasons(task.EnterpriseId, ct)
         );
 
     // Pure: builds the crew, or a refusal, from the registry's answer for both people and the declared recusals.
-    internal static Outcome<IReadOnlyList<CrewMember>> Decide(Outcome<Officer> lead, Outcome<Officer> second, IReadOnlyDictionary<string, string> recused)
+    internal static Outcome<IReadOnlyList<CrewMember>> ValidateCrew(Outcome<Officer> lead, Outcome<Officer> second, IReadOnlyDictionary<string, string> recused)
     {
         var faults = new Dictionary<string, string[]>();
         if (!lead.Try(out var first, out var whyLead))
@@ -227,11 +227,11 @@ internal sealed class DispatchTask(
             faults["second"] = ["两名执法人员不能是同一人，请另选一人。"];
         return faults.Count > 0
             ? new Refusal("two-qualified-officers", "须由两名以上具有执法资格、且无利害关系的人员承办（行政处罚法第四十二条），请更换人员。", faults)
-            : new[] { Member(first!), Member(other!) };
+            : new[] { ToCrewMember(first!), ToCrewMember(other!) };
     }
 
-    private static CrewMember Member(Officer officer) => new(officer.PersonId, officer.Name, officer.CertificateNumber, officer.OrganisationName);
+    private static CrewMember ToCrewMember(Officer officer) => new(officer.PersonId, officer.Name, officer.CertificateNumber, officer.OrganisationName);
 
     /// <summary>An instant of the day at which certificates are looked up: now for today, else its beginning.</summary>
-    internal static DateTimeOffset Instant(DateOnly day, DateTimeOffset now) => BeijingTime.DayOf(now) == day ? now : BeijingTime.StartOf(day);
+    internal static DateTimeOffset CertificateCheckTime(DateOnly day, DateTimeOffset now) => BeijingTime.DayOf(now) == day ? now : BeijingTime.StartOf(day);
 }

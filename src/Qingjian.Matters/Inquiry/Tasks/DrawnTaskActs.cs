@@ -4,7 +4,7 @@ namespace Qingjian.Matters.Inquiry.Tasks;
 internal sealed class CallOffDrawnTask(DismissTask dismiss) : EntityAction<FieldTask, ReasonRequest>
 {
     /// <summary>States in which a visit is still to come.</summary>
-    public static readonly TaskState[] Coming = [TaskState.Triaged, TaskState.Returned, TaskState.Dispatched, TaskState.Accepted];
+    public static readonly TaskState[] BeforeVisitStates = [TaskState.Triaged, TaskState.Returned, TaskState.Dispatched, TaskState.Accepted];
 
     public override async Task<Refusal?> Execute(FieldTask entity, ReasonRequest request, UnitOfWork work)
     {

@@ -22,7 +22,7 @@ internal sealed class ExtendTask : EntityAction<FieldTask, ExtendTask.Request>
         },
         new("complaint-beyond-outer", "不晚于来源平台的期限", "", it =>
             it.Task is { OuterDueAt: { } last } entity && last > it.Now && it.Until > last
-                ? $"不能晚于{entity.OuterChannel}的期限（{OuterLimit.Moment(last)}）。请先在举报件上登记热线延期。"
+                ? $"不能晚于{entity.OuterChannel}的期限（{OuterLimit.FormatMoment(last)}）。请先在举报件上登记热线延期。"
                 : null
         )
         {

@@ -190,7 +190,7 @@ internal sealed class FieldTask : IStateful<TaskState>, INumbered, IShared, ITel
     public int Extended { get; set; }
 
     /// <summary>When the time of the present step begins to run: for a visit that is planned ahead, on the morning of its approved day.</summary>
-    public DateTimeOffset CountsFrom() =>
+    public DateTimeOffset GetClockStart() =>
         State is TaskState.Dispatched or TaskState.Accepted && VisitOn is { } day && day > BeijingTime.DayOf(StepSince)
             ? BeijingTime.InstantOf(day.ToDateTime(new TimeOnly(8, 0)))
             : StepSince;
@@ -200,20 +200,20 @@ internal sealed class FieldTask : IStateful<TaskState>, INumbered, IShared, ITel
         DrawId is not null && (State is TaskState.Triaged or TaskState.Remote || (State is TaskState.Feedback or TaskState.Verified && Found == false));
 
     // When the task gets its own inbox row. Until then, a drawn task appears as part of one row for the whole draw.
-    private DateTimeOffset? InInboxFrom() =>
+    private DateTimeOffset? GetInboxStart() =>
         DrawId is null ? null
         : WaitsWithItsDraw() ? StepDue
-        : CountsFrom() > StepSince ? BeijingTime.StartOf(VisitOn!.Value)
+        : GetClockStart() > StepSince ? BeijingTime.StartOf(VisitOn!.Value)
         : null;
 
-    string? ITellsOfTask.TaskTold() => FeedbackAt is null || State is TaskState.Accepted ? Id : null;
+    string? ITellsOfTask.RevealedTaskId() => FeedbackAt is null || State is TaskState.Accepted ? Id : null;
 
     InboxSummary IStateful.DescribeForInbox() =>
         new(
             "task",
             "任务",
             $"{Number} {Target}",
-            OuterLimit.Words(OuterChannel, OuterDueAt) ?? InitiatedUnit ?? InitiatedByName,
+            OuterLimit.DescribeDeadline(OuterChannel, OuterDueAt) ?? InitiatedUnit ?? InitiatedByName,
             State.InChinese(),
             $"/tasks/{Id}",
             [.. InboxEntries()]
@@ -228,9 +228,9 @@ internal sealed class FieldTask : IStateful<TaskState>, INumbered, IShared, ITel
                 _ => WorkGroup.Materials,
             },
             EnterpriseId = EnterpriseId,
-            Matter = TaskHeadline.Matter(this),
-            Tag = TaskHeadline.Tag(this),
-            Alike = TaskHeadline.Alike(this),
+            Matter = TaskHeadline.DescribeMatter(this),
+            Tag = TaskHeadline.GetTag(this),
+            Alike = TaskHeadline.GetBatchKey(this),
         };
 
     // The initiating side triages and verifies, the unit dispatches two officers, and they make the visit. Nobody verifies their own work.
@@ -240,7 +240,7 @@ internal sealed class FieldTask : IStateful<TaskState>, INumbered, IShared, ITel
             yield break;
         List<string> crew = [.. Crew.Select(member => member.PersonId)];
         var step = new InboxEntry(WaitsFor, StepSince) { Due = StepDue };
-        var mine = State switch
+        var ownerEntry = State switch
         {
             TaskState.Initiated => step with { Permission = Permission.TriageClues },
             TaskState.Triaged or TaskState.Returned => step with { Permission = Permission.DispatchTasks },
@@ -256,9 +256,9 @@ internal sealed class FieldTask : IStateful<TaskState>, INumbered, IShared, ITel
         {
             Roles = StepRoles,
         };
-        yield return mine with
+        yield return ownerEntry with
         {
-            ShowsFrom = InInboxFrom(),
+            ShowsFrom = GetInboxStart(),
         };
         foreach (var entry in Companions.SelectMany(each => each.InboxEntries(this, step)))
             yield return entry;
@@ -284,23 +284,23 @@ internal sealed class FieldTask : IStateful<TaskState>, INumbered, IShared, ITel
                 Except = [ExtraAskedBy!],
             };
         if (Urged > 0)
-            yield return mine with
+            yield return ownerEntry with
             {
                 Box = InboxBox.Urged,
             };
         else if (StepDue is not null)
-            yield return mine with
+            yield return ownerEntry with
             {
                 Box = InboxBox.Urged,
                 ShowsFrom = StepDue,
             };
         if (State is TaskState.Returned or TaskState.Rework)
-            yield return mine with
+            yield return ownerEntry with
             {
                 Box = InboxBox.Returned,
             };
         if (State is TaskState.Triaged && OrganisationId is not null)
-            yield return mine with
+            yield return ownerEntry with
             {
                 Box = InboxBox.Forwarded,
                 Organisation = OrganisationId,

@@ -16,11 +16,11 @@ internal sealed class FillStepForm : EntityAction<FieldTask, FillStepForm.Reques
     private static readonly Rule<(FieldTask Task, UnitOfWork Work)>[] Rules =
     [
         new("step-no-form", "这一环节有要填写的表单", "", it => it.Task.StepForm is null, "这一环节没有要填写的表单。"),
-        new("step-of-others", "由办理这一环节的人填写", "", it => LiesBefore(it.Task, it.Work.Caller) ? null : TaskRules.OfOthers(it.Task)),
+        new("step-of-others", "由办理这一环节的人填写", "", it => IsInInboxOf(it.Task, it.Work.Caller) ? null : TaskRules.RefuseOtherRole(it.Task)),
         TaskRules.OfRole,
     ];
 
-    private static bool LiesBefore(FieldTask task, Caller caller) =>
+    private static bool IsInInboxOf(FieldTask task, Caller caller) =>
         ((IStateful)task).DescribeForInbox().Entries is [{ Permission: { } permission } entry, ..]
         && caller.May(permission)
         && !caller.IsAmong(entry.Except)
@@ -33,13 +33,13 @@ internal sealed class FillStepForm : EntityAction<FieldTask, FillStepForm.Reques
         var (form, answers) = (entity.StepForm!, request.Answers.DistinctBy(each => each.ItemId).ToList());
         if (answers.Exists(each => each.Answer.Length + each.Note.Length > 2000))
             return Task.FromResult<Refusal?>(Refusal.OfField("step-form", "answers", "每题不超过2000个字。"));
-        if (form.Faults(answers, new HashSet<string>()).Select(fault => fault.Message).ToList() is [_, ..] faults)
+        if (form.ListFaults(answers, new HashSet<string>()).Select(fault => fault.Message).ToList() is [_, ..] faults)
             return Task.FromResult<Refusal?>(Refusal.OfField("step-form", "answers", string.Concat(faults)));
         List<string> lines =
         [
-            .. from each in form.Asked(answers)
+            .. from each in form.ListAsked(answers)
             where each.Answer is { Answer.Length: > 0 }
-            select $"{each.Question.Question}：{each.Question.InWords(each.Answer!.Answer)} {each.Answer.Note}".Trim(),
+            select $"{each.Question.Question}：{each.Question.FormatAnswer(each.Answer!.Answer)} {each.Answer.Note}".Trim(),
         ];
         (entity.Forms, entity.StepForm) = ([.. entity.Forms, new(form.Title, work.Caller.Name, work.Now, lines)], null);
         work.AddHistory($"填写{form.Title}").AddEvidenceDetail(lines);

@@ -4,15 +4,15 @@ namespace Qingjian.Matters.Inquiry.Tasks;
 internal static class FreeOfInterest
 {
     /// <summary>Person id and reason of every recusal that stands for the enterprise.</summary>
-    public static async Task<IReadOnlyDictionary<string, string>> Recused(this MattersDb db, string? enterpriseId, CancellationToken ct) =>
+    public static async Task<IReadOnlyDictionary<string, string>> LoadRecusalReasons(this MattersDb db, string? enterpriseId, CancellationToken ct) =>
         enterpriseId is null
             ? new Dictionary<string, string>()
-            : (await db.StandingRecusals(enterpriseId, ct)).GroupBy(r => r.PersonId).ToDictionary(g => g.Key, g => g.First().Row.Reason);
+            : (await db.ListStandingRecusals(enterpriseId, ct)).GroupBy(r => r.PersonId).ToDictionary(g => g.Key, g => g.First().Row.Reason);
 
     /// <summary>The name of an officer of the task who is recused, and the time of the declaration; null if there is none.</summary>
-    public static (string Name, DateTimeOffset DeclaredAt)? Against(this List<(string PersonId, Recusal Row)> standing, FieldTask task)
+    public static (string Name, DateTimeOffset DeclaredAt)? FindRecusedOfficer(this List<(string PersonId, Recusal Row)> recusals, FieldTask task)
     {
-        foreach (var (person, row) in standing)
+        foreach (var (person, row) in recusals)
             if (row.EnterpriseId == task.EnterpriseId && task.Crew.Find(member => member.PersonId == person) is { } officer)
                 return (officer.Name, row.DeclaredAt);
         return null;

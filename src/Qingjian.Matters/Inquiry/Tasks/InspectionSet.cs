@@ -42,7 +42,7 @@ internal class InspectionSet(MattersDb db, InquiryLaw law, IWorkplaces workplace
         public bool Penalised { get; init; }
     }
 
-    private static readonly DatasetModel Described = new("inspections", "现场检查", "反馈日期", Permission.ReadClues)
+    private static readonly DatasetModel Metadata = new("inspections", "现场检查", "反馈日期", Permission.ReadClues)
     {
         OfEnterprises = true,
         Imported = "Inspection",
@@ -66,23 +66,23 @@ internal class InspectionSet(MattersDb db, InquiryLaw law, IWorkplaces workplace
         ],
     };
 
-    public virtual DatasetModel Model => Described;
+    public virtual DatasetModel Model => Metadata;
 
     /// <summary>The tasks that count, among those that have reported back.</summary>
-    protected virtual Expression<Func<FieldTask, bool>> Counts => task => task.InspectionId != null;
+    protected virtual Expression<Func<FieldTask, bool>> CountedTasks => task => task.InspectionId != null;
 
     public virtual async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken ct)
     {
-        var words = law.Sources(db.Today);
+        var clueSources = law.Sources(db.Today);
         // The same pairs go out all year, so each crew is read once.
         var crews = new Dictionary<string, List<Member>>();
-        var units = (await workplaces.OfPeople(ct)).ToDictionary(each => each.Key, each => new Member(each.Value.Id, each.Value.Name));
-        Func<string, List<Member>> crewOf = stored => crews.GetValueOrDefault(stored) ?? (crews[stored] = Members(stored));
+        var units = (await workplaces.LoadByPerson(ct)).ToDictionary(each => each.Key, each => new Member(each.Value.Id, each.Value.Name));
+        Func<string, List<Member>> crewOf = stored => crews.GetValueOrDefault(stored) ?? (crews[stored] = ParseCrew(stored));
         Func<string, Member> unitOf = stored => crewOf(stored) is [var first, ..] ? units.GetValueOrDefault(first.Key, Member.None) : Member.None;
         return await db
             .Tasks.AsNoTracking()
             .Where(task => task.FeedbackAt != null && task.MergedInto == null)
-            .Where(Counts)
+            .Where(CountedTasks)
             .InDivision(slice.Division)
             .Between(slice, task => task.FeedbackAt)
             .Select(task => new
@@ -124,9 +124,9 @@ internal class InspectionSet(MattersDb db, InquiryLaw law, IWorkplaces workplace
                     task.Division,
                     BeijingTime.DayOf(task.FeedbackAt!.Value),
                     task.Trigger != null ? Triggers[task.Trigger]
-                        : task.Source != null ? words.Counted(task.Source)
+                        : task.Source != null ? clueSources.ToMember(task.Source)
                         : Routine,
-                    new(task.Element, words.Element(task.Element)),
+                    new(task.Element, clueSources.DescribeElement(task.Element)),
                     unitOf(task.Crew),
                     task.Found,
                     task.InTime
@@ -143,6 +143,6 @@ internal class InspectionSet(MattersDb db, InquiryLaw law, IWorkplaces workplace
             );
     }
 
-    private static List<Member> Members(string crew) =>
+    private static List<Member> ParseCrew(string crew) =>
         JsonSerializer.Deserialize<List<CrewMember>>(crew, StoredJson.Options)!.ConvertAll(one => new Member(one.PersonId, one.Name));
 }

@@ -8,16 +8,16 @@ internal sealed class InviteToTask(MattersDb db, IOfficers officers) : EntityAct
     internal sealed record Colleague(string PersonId, string Name, string Unit, string JobTitle);
 
     public static void Map(RouteGroupBuilder tasks) =>
-        tasks.MapGet("/{id}/colleagues", Offer).Requires(Permission.DispatchTasks).WithSummary("可以邀请参加任务的人员");
+        tasks.MapGet("/{id}/colleagues", ListColleagues).Requires(Permission.DispatchTasks).WithSummary("可以邀请参加任务的人员");
 
-    private static async Task<Outcome<List<Colleague>>> Offer(string id, MattersDb db, InviteToTask invite, CancellationToken ct) =>
+    private static async Task<Outcome<List<Colleague>>> ListColleagues(string id, MattersDb db, InviteToTask invite, CancellationToken ct) =>
         await db.Tasks.AsNoTracking().InDivision(db.Caller.DivisionCode).SingleOrDefaultAsync(each => each.Id == id, ct) is { } task
-            ? (await invite.Free(task, ct)).ConvertAll(each => new Colleague(each.PersonId, each.Name, each.Organisation.ShortName, each.JobTitle))
+            ? (await invite.ListInvitable(task, ct)).ConvertAll(each => new Colleague(each.PersonId, each.Name, each.Organisation.ShortName, each.JobTitle))
             : Refusal.NotFound;
 
     public override async Task<Refusal?> Execute(FieldTask entity, Request request, UnitOfWork work)
     {
-        if ((await Free(entity, work.Cancellation)).Find(each => each.PersonId == request.PersonId) is not { } person)
+        if ((await ListInvitable(entity, work.Cancellation)).Find(each => each.PersonId == request.PersonId) is not { } person)
             return Refusal.OfField("companion-unknown", "personId", "请从列表中选择：本市在岗、没有申报回避、还不在这项任务里的人员。");
         if (await db.IsSealedFrom(entity.Id, person.PersonId, work.Cancellation))
             return Refusal.OfField("not-member", "personId", $"这项任务属于保密的专案，请先把{person.Name}加入专案组。");
@@ -27,14 +27,14 @@ internal sealed class InviteToTask(MattersDb db, IOfficers officers) : EntityAct
         return null;
     }
 
-    private async Task<List<PersonCard>> Free(FieldTask task, CancellationToken ct)
+    private async Task<List<PersonCard>> ListInvitable(FieldTask task, CancellationToken ct)
     {
-        HashSet<string> taken =
+        HashSet<string> excludedIds =
         [
-            .. (await db.Recused(task.EnterpriseId, ct)).Keys,
+            .. (await db.LoadRecusalReasons(task.EnterpriseId, ct)).Keys,
             .. task.Crew.Select(each => each.PersonId),
             .. task.Companions.Select(each => each.PersonId),
         ];
-        return [.. (await officers.Colleagues(task.Division, ct)).Where(each => !taken.Contains(each.PersonId))];
+        return [.. (await officers.ListColleagues(task.Division, ct)).Where(each => !excludedIds.Contains(each.PersonId))];
     }
 }

@@ -28,7 +28,7 @@ internal static class ListMatters
         CancellationToken ct
     )
     {
-        var source = enterpriseId is null ? null : await sources.Enterprise(enterpriseId, ct);
+        var source = enterpriseId is null ? null : await sources.FindEnterprise(enterpriseId, ct);
         return TypedResults.Ok(
             law.Matters(BeijingTime.DayOf(clock.GetUtcNow()))
                 .Body.Matters.Select(each => new Row(

@@ -17,7 +17,7 @@ internal static class ListRecusals
         bool Mine
     );
 
-    private static readonly ListDefinition<Recusal, Row> Definition = new("回避申报", Permission.HandleTasks, ("recusal.export", "recusal", "list"), Rows)
+    private static readonly ListDefinition<Recusal, Row> Definition = new("回避申报", Permission.HandleTasks, ("recusal.export", "recusal", "list"), QueryRecusals)
     {
         ToRows = View,
         Texts = [r => r.Target, r => r.PersonName, r => r.Reason],
@@ -34,10 +34,10 @@ internal static class ListRecusals
 
     public static void Map(RouteGroupBuilder recusals) => Definition.Map(recusals);
 
-    private static IQueryable<Recusal> Rows(MattersDb db)
+    private static IQueryable<Recusal> QueryRecusals(MattersDb db)
     {
-        var (me, former, all) = (db.Caller.PersonId, db.Caller.FirstPersonId, db.Caller.May(Permission.DispatchTasks));
-        return db.Recusals.AsNoTracking().Where(r => all || r.PersonId == me || r.PersonId == former);
+        var (me, formerId, seesAll) = (db.Caller.PersonId, db.Caller.FirstPersonId, db.Caller.May(Permission.DispatchTasks));
+        return db.Recusals.AsNoTracking().Where(r => seesAll || r.PersonId == me || r.PersonId == formerId);
     }
 
     private static Row View(Recusal r, MattersDb db) =>

@@ -67,7 +67,7 @@ internal static class ListTasks
         public string? Materials { get; init; }
     }
 
-    private static readonly ListDefinition<FieldTask, Row> Definition = new("任务", Permission.ReadOwnReports, ("task.export", "task", "list"), Rows)
+    private static readonly ListDefinition<FieldTask, Row> Definition = new("任务", Permission.ReadOwnReports, ("task.export", "task", "list"), QueryTasks)
     {
         ToRows = Views,
         Topic = "tasks",
@@ -75,7 +75,7 @@ internal static class ListTasks
         Texts = [t => t.Target, t => t.Title],
         County = t => t.Division,
         At = t => t.InitiatedAt,
-        Tabs = new Tabs<FieldTask, TaskState>(t => t.State) { InCrowd = TaskCounts.ByState },
+        Tabs = new Tabs<FieldTask, TaskState>(t => t.State) { InCrowd = TaskCounts.CountByState },
         Sort = "-initiatedAt",
         OnlyOwnOrders = true,
         Orders =
@@ -113,11 +113,11 @@ internal static class ListTasks
     public static void Map(RouteGroupBuilder tasks)
     {
         Definition.Map<Filter>(tasks);
-        tasks.MapGet("/stages", Stages).Requires(Permission.ReadOwnReports).WithSummary("按阶段统计任务，条件与任务列表相同");
+        tasks.MapGet("/stages", CountStages).Requires(Permission.ReadOwnReports).WithSummary("按阶段统计任务，条件与任务列表相同");
     }
 
     // Counts the tasks by stage, ignoring the stage and result that the list is filtered by.
-    private static async Task<Ok<List<TaskStages.Stage>>> Stages(
+    private static async Task<Ok<List<TaskStages.Stage>>> CountStages(
         [AsParameters] ListQuery query,
         [AsParameters] Filter filter,
         MattersDb db,
@@ -125,11 +125,11 @@ internal static class ListTasks
         CancellationToken ct
     )
     {
-        var rows = Rows(db, filter with { Result = null }, query with { State = null });
-        return TypedResults.Ok(await TaskStages.Count(Definition.Narrowed(rows, await query.WithRenamed(names, ct)), db.Now, ct));
+        var rows = QueryTasks(db, filter with { Result = null }, query with { State = null });
+        return TypedResults.Ok(await TaskStages.Count(Definition.ApplyFilters(rows, await query.WithRenamed(names, ct)), db.Now, ct));
     }
 
-    private static IQueryable<FieldTask> Rows(MattersDb db, Filter filter, ListQuery query)
+    private static IQueryable<FieldTask> QueryTasks(MattersDb db, Filter filter, ListQuery query)
     {
         var rows = db
             .Tasks.AsNoTracking()
@@ -176,11 +176,11 @@ internal static class ListTasks
     private static async Task<List<Row>> Views(IReadOnlyList<FieldTask> tasks, MattersDb db, InquiryLaw law, IDivisions divisions, CancellationToken ct)
     {
         // A grid worker reads no records.
-        var official = !db.Caller.OnlyReports;
-        List<string> records = [.. tasks.Where(_ => official).Select(t => t.InspectionId).OfType<string>()];
+        var readsRecords = !db.Caller.OnlyReports;
+        List<string> recordIds = [.. tasks.Where(_ => readsRecords).Select(t => t.InspectionId).OfType<string>()];
         var photos = (
             await db.Set<InspectionPhoto>()
-                .Where(photo => records.Contains(photo.InspectionId))
+                .Where(photo => recordIds.Contains(photo.InspectionId))
                 .Select(photo => new { photo.InspectionId, Located = photo.Longitude != null })
                 .ToListAsync(ct)
         ).ToLookup(photo => photo.InspectionId, photo => photo.Located);
@@ -191,18 +191,18 @@ internal static class ListTasks
                 {
                     County = divisions.Find(t.Division.Length > 6 ? t.Division[..6] : t.Division)?.Name ?? t.Division,
                     Source = SourceOf(t),
-                    Outer = OuterLimit.Words(t.OuterChannel, t.OuterDueAt),
+                    Outer = OuterLimit.DescribeDeadline(t.OuterChannel, t.OuterDueAt),
                     Wrong =
                         t.State is TaskState.Returned or TaskState.Rework ? t.ReturnReason
                         : t.Found == true ? t.Findings
                         : null,
-                    Materials = official && t.InspectionId is { } record ? MaterialsOf([.. photos[record]]) : null,
+                    Materials = readsRecords && t.InspectionId is { } record ? DescribeMaterials([.. photos[record]]) : null,
                 }
             ),
         ];
     }
 
-    private static string MaterialsOf(List<bool> located) =>
+    private static string DescribeMaterials(List<bool> located) =>
         $"笔录、{(located.Count == 0 ? "无照片" : $"照片{located.Count}张")}{(located.Contains(true) ? "、定位" : "")}";
 
     private static TaskSource SourceOf(FieldTask t) =>
@@ -224,8 +224,8 @@ internal static class ListTasks
             t.Target,
             t.Division,
             t.Place,
-            law.Sources(day).Element(t.Element),
-            t.Priority.Raised(t.Alert),
+            law.Sources(day).DescribeElement(t.Element),
+            t.Priority.RaiseIfAlert(t.Alert),
             t.Alert,
             t.InitiatedUnit,
             t.InitiatedAt,

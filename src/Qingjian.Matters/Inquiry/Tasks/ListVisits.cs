@@ -23,7 +23,7 @@ internal static class ListVisits
 
     internal sealed record Filter(int? Year = null);
 
-    private static readonly ListDefinition<Row, Row> Definition = new("涉企检查频次", Permission.ReadClues, ("visit.export", "visit", "list"), Rows)
+    private static readonly ListDefinition<Row, Row> Definition = new("涉企检查频次", Permission.ReadClues, ("visit.export", "visit", "list"), BuildRows)
     {
         County = row => row.Division,
         FiltersItself = true,
@@ -40,7 +40,7 @@ internal static class ListVisits
 
     public static void Map(RouteGroupBuilder visits) => Definition.Map<Filter>(visits);
 
-    private static async Task<IReadOnlyList<Row>> Rows(
+    private static async Task<IReadOnlyList<Row>> BuildRows(
         ListQuery query,
         Filter filter,
         MattersDb db,
@@ -52,39 +52,39 @@ internal static class ListVisits
         var today = db.Today;
         var year = Math.Clamp(filter.Year ?? today.Year, 2000, 2100);
         var tasks = db.Tasks.Where(task => task.EnterpriseId != null).WhereContains(query, task => task.Target).InDivision(query.Division);
-        var sent = await Read(VisitBudget.In(tasks, year), isDone: false, ct);
-        var done = await Read(VisitBudget.Done(tasks, year), isDone: true, ct);
-        db.LooksAt(sent.Select(visit => visit.Id));
-        var keyUnits = await sources.KeyUnits(ct);
+        var dispatchedVisits = await LoadVisits(VisitBudget.DispatchedInYear(tasks, year), isDone: false, ct);
+        var completedVisits = await LoadVisits(VisitBudget.CompletedInYear(tasks, year), isDone: true, ct);
+        db.RecordTaskReads(dispatchedVisits.Select(visit => visit.Id));
+        var keyUnits = await sources.ListKeyUnitIds(ct);
         return
         [
-            .. sent.Concat(done)
+            .. dispatchedVisits.Concat(completedVisits)
                 .GroupBy(visit => visit.EnterpriseId)
-                .Select(of => new Row(
-                    of.Key,
-                    of.First().Target,
-                    of.First().Division,
-                    of.Count(visit => !visit.IsDone && !visit.Follows),
-                    budget.CapOf(keyUnits.Contains(of.Key), today),
-                    of.Count(visit => !visit.IsDone && visit.Follows),
-                    of.Where(visit => visit.IsDone).Max(visit => visit.SeenAt) is { } last ? BeijingTime.DayOf(last) : null,
-                    of.Where(visit => visit.SeenAt is null && visit.VisitOn >= today).Min(visit => visit.VisitOn),
-                    of.Count(visit => visit.IsDone && !visit.Follows)
+                .Select(visits => new Row(
+                    visits.Key,
+                    visits.First().Target,
+                    visits.First().Division,
+                    visits.Count(visit => !visit.IsDone && !visit.Follows),
+                    budget.CapOf(keyUnits.Contains(visits.Key), today),
+                    visits.Count(visit => !visit.IsDone && visit.Follows),
+                    visits.Where(visit => visit.IsDone).Max(visit => visit.SeenAt) is { } last ? BeijingTime.DayOf(last) : null,
+                    visits.Where(visit => visit.SeenAt is null && visit.VisitOn >= today).Min(visit => visit.VisitOn),
+                    visits.Count(visit => visit.IsDone && !visit.Follows)
                 ))
                 .OrderByDescending(row => row.Made)
                 .ThenBy(row => row.EnterpriseName, StringComparer.Ordinal),
         ];
     }
 
-    private sealed record Line(string Id, string EnterpriseId, string Target, string Division, bool Follows, DateOnly? VisitOn, DateTimeOffset? SeenAt)
+    private sealed record VisitLine(string Id, string EnterpriseId, string Target, string Division, bool Follows, DateOnly? VisitOn, DateTimeOffset? SeenAt)
     {
         public bool IsDone { get; init; }
     }
 
-    private static async Task<List<Line>> Read(IQueryable<FieldTask> tasks, bool isDone, CancellationToken ct) =>
+    private static async Task<List<VisitLine>> LoadVisits(IQueryable<FieldTask> tasks, bool isDone, CancellationToken ct) =>
         (
             await tasks
-                .Select(task => new Line(
+                .Select(task => new VisitLine(
                     task.Id,
                     task.EnterpriseId!,
                     task.Target,

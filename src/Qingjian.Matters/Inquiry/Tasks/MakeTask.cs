@@ -7,21 +7,21 @@ namespace Qingjian.Matters.Inquiry.Tasks;
 internal sealed class MakeTask(MattersDb db, IOfficers officers, InquiryLaw law, AlertsInForce alerts)
 {
     /// <summary>Creates a task to investigate a clue.</summary>
-    public Task<FieldTask> From(Clue clue, CancellationToken ct) =>
-        From(clue, $"{clue.Target}：线索现场核查（{law.Sources(clue.FilingFrom).Element(clue.Element)}）", ct);
+    public Task<FieldTask> FromClue(Clue clue, CancellationToken ct) =>
+        FromClue(clue, $"{clue.Target}：线索现场核查（{law.Sources(clue.FilingFrom).DescribeElement(clue.Element)}）", ct);
 
     /// <summary>Creates a task for a visit that two officers have already made without one. The task waits for their record.</summary>
-    public async Task<FieldTask> Afterwards(Clue clue, string id, IReadOnlyList<CrewMember> crew, DateOnly day, CancellationToken ct)
+    public async Task<FieldTask> ForPastVisit(Clue clue, string id, IReadOnlyList<CrewMember> crew, DateOnly day, CancellationToken ct)
     {
-        var task = await From(clue, $"{clue.Target}：现场发现，当场检查", ct, id);
+        var task = await FromClue(clue, $"{clue.Target}：现场发现，当场检查", ct, id);
         (task.State, task.TriagedBy, task.VisitOn) = (TaskState.Accepted, db.Caller.PersonId, day);
         (task.Crew, task.LeadPersonId, task.SecondPersonId) = ([.. crew], crew[0].PersonId, crew[1].PersonId);
         return task;
     }
 
-    private async Task<FieldTask> From(Clue clue, string title, CancellationToken ct, string? id = null)
+    private async Task<FieldTask> FromClue(Clue clue, string title, CancellationToken ct, string? id = null)
     {
-        var (number, unit) = await Begun(clue.Division, ct);
+        var (number, unit) = await TakeNumberAndUnit(clue.Division, ct);
         return new FieldTask
         {
             Id = id ?? NewId.Make(),
@@ -42,20 +42,20 @@ internal sealed class MakeTask(MattersDb db, IOfficers officers, InquiryLaw law,
             InitiatedByName = db.Caller.Name,
             InitiatedUnit = unit,
             InitiatedAt = db.Now,
-            Alert = await alerts.Holds(clue.Division, clue.EnterpriseId, clue.Element, ct),
+            Alert = await alerts.IsUnderAlert(clue.Division, clue.EnterpriseId, clue.Element, ct),
         };
     }
 
     /// <param name="DrawId">The draw (双随机) that chose a source.</param>
     /// <param name="Crew">Ids of the inspectors drawn.</param>
     /// <param name="By">Last Beijing day of the visit.</param>
-    internal sealed record Drawn(string DrawId, IReadOnlyList<string> Crew, DateOnly By);
+    internal sealed record DrawDetails(string DrawId, IReadOnlyList<string> Crew, DateOnly By);
 
     /// <summary>Creates a task to inspect a source without a clue. The initiator has already assessed it, or a draw chose it, so it skips triage and waits for
     /// officers.</summary>
-    public async Task<FieldTask> At(SourceEnterprise source, string element, string matter, CancellationToken ct, Drawn? drawn = null)
+    public async Task<FieldTask> ForSource(SourceEnterprise source, string element, string matter, CancellationToken ct, DrawDetails? drawn = null)
     {
-        var (number, unit) = await Begun(source.Division, ct);
+        var (number, unit) = await TakeNumberAndUnit(source.Division, ct);
         var id = NewId.Make();
         return new FieldTask
         {
@@ -65,7 +65,7 @@ internal sealed class MakeTask(MattersDb db, IOfficers officers, InquiryLaw law,
             State = TaskState.Triaged,
             DrawId = drawn?.DrawId,
             DrawnCrew = drawn?.Crew ?? [],
-            Matters = drawn is null ? [] : law.Matters(db.Today).Body.At(source),
+            Matters = drawn is null ? [] : law.Matters(db.Today).Body.ListCodesFor(source),
             DueAt = drawn is null ? null : BeijingTime.EndOf(drawn.By),
             Title = $"{source.Name}：{(drawn is null ? "日常检查" : "双随机抽查")}",
             Facts = matter,
@@ -73,20 +73,20 @@ internal sealed class MakeTask(MattersDb db, IOfficers officers, InquiryLaw law,
             EnterpriseId = source.Id,
             Target = source.Name,
             Division = source.Division,
-            Place = Raised.Place(source, null),
+            Place = RaisedClues.DescribePlace(source, null),
             InitiatedBy = db.Caller.PersonId,
             InitiatedByName = db.Caller.Name,
             InitiatedUnit = unit,
             InitiatedAt = db.Now,
-            Alert = await alerts.Holds(source.Division, source.Id, element, ct),
+            Alert = await alerts.IsUnderAlert(source.Division, source.Id, element, ct),
             TriagedBy = db.Caller.PersonId,
         };
     }
 
     /// <summary>Creates a task for a drawn target that has no file in the area: a service body, or a source that has moved away.</summary>
-    public async Task<FieldTask> Unfiled(string name, string division, string matter, Drawn drawn, CancellationToken ct)
+    public async Task<FieldTask> ForUnfiledTarget(string name, string division, string matter, DrawDetails drawn, CancellationToken ct)
     {
-        var (number, unit) = await Begun(division, ct);
+        var (number, unit) = await TakeNumberAndUnit(division, ct);
         var id = NewId.Make();
         return new FieldTask
         {
@@ -122,13 +122,13 @@ internal sealed class MakeTask(MattersDb db, IOfficers officers, InquiryLaw law,
     }
 
     /// <summary>Creates a task to inspect a source for a purpose. The initiator has already assessed it, so it skips triage and waits for officers.</summary>
-    public Task<FieldTask> For(SourceEnterprise source, Purpose purpose, CancellationToken ct) =>
-        For(source.Id, source.Name, source.Division, Raised.Place(source, null), purpose, ct);
+    public Task<FieldTask> ForPurpose(SourceEnterprise source, Purpose purpose, CancellationToken ct) =>
+        ForPurpose(source.Id, source.Name, source.Division, RaisedClues.DescribePlace(source, null), purpose, ct);
 
     /// <summary>Creates a task to inspect a place for a purpose. The place need not have a file.</summary>
-    public async Task<FieldTask> For(string? enterpriseId, string name, string division, string place, Purpose purpose, CancellationToken ct)
+    public async Task<FieldTask> ForPurpose(string? enterpriseId, string name, string division, string place, Purpose purpose, CancellationToken ct)
     {
-        var (number, unit) = await Begun(division, ct);
+        var (number, unit) = await TakeNumberAndUnit(division, ct);
         var id = NewId.Make();
         return new FieldTask
         {
@@ -150,23 +150,23 @@ internal sealed class MakeTask(MattersDb db, IOfficers officers, InquiryLaw law,
             InitiatedByName = db.Caller.Name,
             InitiatedUnit = unit,
             InitiatedAt = db.Now,
-            Alert = await alerts.Holds(division, enterpriseId, "other", ct),
+            Alert = await alerts.IsUnderAlert(division, enterpriseId, "other", ct),
             TriagedBy = db.Caller.PersonId,
         };
     }
 
     /// <summary>Creates a task to inspect again the site of a case's clue. The case's officers have already assessed it, so it waits for a crew.</summary>
-    public async Task<FieldTask> Again(Clue clue, string caseId, Purpose purpose, CancellationToken ct)
+    public async Task<FieldTask> ForRecheck(Clue clue, string caseId, Purpose purpose, CancellationToken ct)
     {
-        var task = await From(clue, $"{clue.Target}：{purpose.Word}", ct);
+        var task = await FromClue(clue, $"{clue.Target}：{purpose.Word}", ct);
         (task.State, task.CaseId, task.Facts, task.TriagedBy) = (TaskState.Triaged, caseId, purpose.Matter, db.Caller.PersonId);
         return task;
     }
 
-    private async Task<(string Number, string Unit)> Begun(string division, CancellationToken ct)
+    private async Task<(string Number, string Unit)> TakeNumberAndUnit(string division, CancellationToken ct)
     {
-        var bureau = await officers.OrganisationFor(division, OrganisationKind.Bureau, ct);
-        var unit = db.Caller.OrganisationId is { } mine ? await officers.Organisation(mine, ct) : null;
+        var bureau = await officers.FindCovering(division, OrganisationKind.Bureau, ct);
+        var unit = db.Caller.OrganisationId is { } organisationId ? await officers.FindOrganisation(organisationId, ct) : null;
         var year = db.Today.Year;
         var series = bureau?.Division ?? division;
         var number = await db.NextWrittenNumber<FieldTask>($"{bureau?.DocumentPrefix ?? series}任务", "task", series, year, ct);

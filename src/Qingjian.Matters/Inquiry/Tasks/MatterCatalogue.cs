@@ -8,11 +8,11 @@ internal sealed record MatterCatalogue(IReadOnlyList<int> QuarterPercents, IRead
     internal IEnumerable<EnforcementMatter> OfAllVersions { get; init; } = [];
 
     /// <summary>The matters of some codes, in the order of the catalogue.</summary>
-    public IEnumerable<EnforcementMatter> Of(IReadOnlyList<string> codes) =>
+    public IEnumerable<EnforcementMatter> ListByCodes(IReadOnlyList<string> codes) =>
         Matters.Concat(OfAllVersions).Where(matter => codes.Contains(matter.Code)).DistinctBy(matter => matter.Code);
 
     /// <summary>Codes of the matters that concern a source.</summary>
-    public IReadOnlyList<string> At(SourceEnterprise source) => [.. Matters.Where(matter => matter.Concerns(source)).Select(matter => matter.Code)];
+    public IReadOnlyList<string> ListCodesFor(SourceEnterprise source) => [.. Matters.Where(matter => matter.Concerns(source)).Select(matter => matter.Code)];
 }
 
 /// <param name="Body">Who is responsible.</param>

@@ -45,44 +45,44 @@ internal sealed class MatterSheet(InquiryLaw law, IDivisions divisions, TimeProv
     public IRuleRows Begin(string id, DateOnly from, Cells first) =>
         new Rows(law.Matters(Today).Body, Elements, law.SourceKinds(Today), [.. divisions.IndustryCodes.Where(code => char.IsAsciiDigit(code[0]))]);
 
-    private sealed class Rows(MatterCatalogue present, List<(string Word, string Value)> elements, IReadOnlyList<SourceKind> kinds, HashSet<string> industries)
+    private sealed class Rows(MatterCatalogue currentCatalogue, List<(string Word, string Value)> elements, IReadOnlyList<SourceKind> kinds, HashSet<string> industries)
         : IRuleRows
     {
         private readonly List<EnforcementMatter> matters = [];
 
-        public JsonObject Body() => JsonSerializer.SerializeToNode(new MatterCatalogue(present.QuarterPercents, matters), OwnLaw.Json)!.AsObject();
+        public JsonObject Body() => JsonSerializer.SerializeToNode(new MatterCatalogue(currentCatalogue.QuarterPercents, matters), OwnLaw.Json)!.AsObject();
 
         public void Add(Cells cells, ImportRow row)
         {
             var name = cells.RequireLine(Name, 300);
             if (name.Length > 0 && matters.Exists(each => each.Name == name))
-                cells.Fault(Name, "上面已经有这个事项。它的几项检查内容请写在同一格里。");
+                cells.AddFault(Name, "上面已经有这个事项。它的几项检查内容请写在同一格里。");
             // Tasks name their matters by code, so a matter keeps its code from version to version.
-            var before = present.Matters.FirstOrDefault(each => each.Name == name);
-            var code = before?.Code ?? Short(name);
-            var concerned = cells.Several(Kinds, [.. kinds.Select(each => each.Name)]);
+            var existingMatter = currentCatalogue.Matters.FirstOrDefault(each => each.Name == name);
+            var code = existingMatter?.Code ?? ShortHash(name);
+            var kindNames = cells.ReadChoices(Kinds, [.. kinds.Select(each => each.Name)]);
             var percent = cells.Percent(Percent, 1) ?? 0;
             if (percent is < 0 or > 100 || percent != decimal.Truncate(percent))
-                cells.Fault(Percent, "请填写0到100之间的整数。");
+                cells.AddFault(Percent, "请填写0到100之间的整数。");
             else if (percent > 0 && cells.Text(Kinds).Length == 0)
-                cells.Fault(Kinds, "填写了每年检查比例，请同时填写检查对象。");
-            var codes = Parts(UserInput.Narrow(cells.Text(Industries)), '、', ',', ';', ' ', '\n');
-            foreach (var strange in codes.Where(each => !industries.Contains(each)))
-                cells.Fault(Industries, $"没有“{strange}”这个行业代码，请填写两位到四位数字，如26、3011。");
-            var questions = Parts(cells.Text(Questions), '；', ';', '\n');
+                cells.AddFault(Kinds, "填写了每年检查比例，请同时填写检查对象。");
+            var codes = SplitValues(UserInput.ToHalfWidth(cells.Text(Industries)), '、', ',', ';', ' ', '\n');
+            foreach (var unknownCode in codes.Where(each => !industries.Contains(each)))
+                cells.AddFault(Industries, $"没有“{unknownCode}”这个行业代码，请填写两位到四位数字，如26、3011。");
+            var questions = SplitValues(cells.Text(Questions), '；', ';', '\n');
             if (questions.Count > MaxQuestions || questions.Exists(each => each.Length > 200))
-                cells.Fault(Questions, $"最多{MaxQuestions}项，每项不超过200字，请用分号隔开。");
+                cells.AddFault(Questions, $"最多{MaxQuestions}项，每项不超过200字，请用分号隔开。");
             matters.Add(
                 new(
                     code,
                     name,
                     cells.Choice(Element, elements, "other"),
                     cells.RequireLine(Responsible, 100),
-                    [.. kinds.Where(each => concerned.Contains(each.Name)).Select(each => each.Code)],
+                    [.. kinds.Where(each => kindNames.Contains(each.Name)).Select(each => each.Code)],
                     codes,
                     (int)Math.Clamp(percent, 0, 100),
                     questions.ConvertAll(text =>
-                        before?.Form.FirstOrDefault(each => each.Question == text) ?? new($"{code}-{Short(text)}", text, AnswerType.YesNoNa, Key: true)
+                        existingMatter?.Form.FirstOrDefault(each => each.Question == text) ?? new($"{code}-{ShortHash(text)}", text, AnswerType.YesNoNa, Key: true)
                     )
                 )
                 {
@@ -91,9 +91,9 @@ internal sealed class MatterSheet(InquiryLaw law, IDivisions divisions, TimeProv
             );
         }
 
-        private static List<string> Parts(string text, params char[] between) =>
-            [.. text.Split(between, StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries).Distinct()];
+        private static List<string> SplitValues(string text, params char[] separators) =>
+            [.. text.Split(separators, StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries).Distinct()];
 
-        private static string Short(string text) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)))[..10];
+        private static string ShortHash(string text) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)))[..10];
     }
 }

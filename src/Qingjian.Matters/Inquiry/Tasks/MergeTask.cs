@@ -8,14 +8,14 @@ internal sealed class MergeTask(MattersDb db) : EntityAction<FieldTask, MergeTas
 {
     internal sealed record Request(long Version, [FormField("一并检查的任务", Hint = "填任务编号；这家企业其他待派发的任务列在页面上")] string Number) : IRequest;
 
-    public override Task<bool> IsOffered(FieldTask entity, UnitOfWork work) => Others(entity).AnyAsync(work.Cancellation);
+    public override Task<bool> IsOffered(FieldTask entity, UnitOfWork work) => QueryMergeable(entity).AnyAsync(work.Cancellation);
 
     public override async Task<Refusal?> Execute(FieldTask entity, Request request, UnitOfWork work)
     {
         var number = DocumentNumber.Read(request.Number);
-        if (await Others(entity).FirstOrDefaultAsync(each => each.Number == number, work.Cancellation) is not { } other)
+        if (await QueryMergeable(entity).FirstOrDefaultAsync(each => each.Number == number, work.Cancellation) is not { } other)
             return Refusal.OfField("merge-unknown", "number", "没有这个任务：只能并入同一家企业、还没有派发的任务。");
-        if (await work.RunAction<FieldTask, JoinVisit, JoinVisit.With>(other, new(entity)) is { } why)
+        if (await work.RunAction<FieldTask, JoinVisit, JoinVisit.MainVisit>(other, new(entity)) is { } why)
             return why;
         foreach (var clue in await db.Clues.Where(clue => clue.TaskId == other.Id && clue.State == ClueState.Inspecting).ToListAsync(work.Cancellation))
             clue.TaskId = entity.Id;
@@ -26,7 +26,7 @@ internal sealed class MergeTask(MattersDb db) : EntityAction<FieldTask, MergeTas
     }
 
     /// <summary>Tasks at the same enterprise that nobody has been sent for. A sealed visit shares no record with another.</summary>
-    public IQueryable<FieldTask> Others(FieldTask entity) =>
+    public IQueryable<FieldTask> QueryMergeable(FieldTask entity) =>
         db.Tasks.Where(each =>
             each.EnterpriseId != null
             && each.EnterpriseId == entity.EnterpriseId
@@ -37,11 +37,11 @@ internal sealed class MergeTask(MattersDb db) : EntityAction<FieldTask, MergeTas
 }
 
 /// <summary>Ends the merged task; the result of the visit that it joined applies to it.</summary>
-internal sealed class JoinVisit : EntityAction<FieldTask, JoinVisit.With>
+internal sealed class JoinVisit : EntityAction<FieldTask, JoinVisit.MainVisit>
 {
-    internal sealed record With(FieldTask Task);
+    internal sealed record MainVisit(FieldTask Task);
 
-    public override Task<Refusal?> Execute(FieldTask entity, With request, UnitOfWork work)
+    public override Task<Refusal?> Execute(FieldTask entity, MainVisit request, UnitOfWork work)
     {
         (entity.MergedInto, entity.ClosedAt) = (request.Task.Id, work.Now);
         work.AddHistory($"并入{request.Task.Number}，一次检查").LinkTo($"/tasks/{request.Task.Id}");

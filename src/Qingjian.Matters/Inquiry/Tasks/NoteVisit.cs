@@ -14,7 +14,7 @@ internal sealed class NoteVisit(MattersDb db) : EntityAction<FieldTask, NoteVisi
 
     public override async Task<Refusal?> Execute(FieldTask entity, Request request, UnitOfWork work)
     {
-        var (code, joint) = (UserInput.Optional(UserInput.Narrow(UserInput.Filled(request.OfficialCode))), UserInput.Optional(UserInput.Line(UserInput.Filled(request.JointWith))));
+        var (code, joint) = (UserInput.Optional(UserInput.ToHalfWidth(UserInput.TextOrEmpty(request.OfficialCode))), UserInput.Optional(UserInput.Line(UserInput.TextOrEmpty(request.JointWith))));
         if ((code, joint) == (entity.OfficialCode, entity.JointWith))
             return Refusal.Of("visit-same", "没有改动任何一项。");
         if (code is not null)
@@ -22,9 +22,9 @@ internal sealed class NoteVisit(MattersDb db) : EntityAction<FieldTask, NoteVisi
         if (
             code is not null
             && await db.Tasks.Where(other => other.OfficialCode == code && other.Id != entity.Id).Select(other => other.Number).FirstOrDefaultAsync(work.Cancellation)
-                is { } twin
+                is { } otherTaskNumber
         )
-            return Refusal.OfField("visit-code-used", "officialCode", $"这个检查码已经登记在{twin}上，请核对。");
+            return Refusal.OfField("visit-code-used", "officialCode", $"这个检查码已经登记在{otherTaskNumber}上，请核对。");
         (entity.OfficialCode, entity.JointWith) = (code, joint);
         work.AddHistory($"检查码：{code ?? "未登记"}；联合检查：{joint ?? "无"}");
         return null;

@@ -45,23 +45,23 @@ internal static class OfferOfficers
     private static async Task<Outcome<Offers>> Handle([ById<MattersDb>] FieldTask task, MattersDb db, IOfficers officers, VisitBudget budget, IDeviceSkills skills, FreestOfficers freest, CancellationToken ct, DateOnly? on = null, string? devices = null)
     {
         var day = on ?? db.Today;
-        var at = DispatchTask.Instant(day, db.Now);
-        var qualified = await officers.Qualified(task.Division, at, ct);
-        var recused = await db.Recused(task.EnterpriseId, ct);
-        var free = qualified.Where(o => !recused.ContainsKey(o.PersonId)).ToList();
-        var held = await skills.Held(day, free.ConvertAll(o => o.PersonId), ct);
-        var needed = devices is null ? task.Devices : [.. skills.Kinds.IntersectBy(devices.Split(','), kind => kind.Code)];
-        var able = free.ToLookup(o => needed.Count == 0 || needed.Any(device => held[o.PersonId].Contains(device.Code)));
+        var at = DispatchTask.CertificateCheckTime(day, db.Now);
+        var qualified = await officers.ListQualified(task.Division, at, ct);
+        var recused = await db.LoadRecusalReasons(task.EnterpriseId, ct);
+        var notRecused = qualified.Where(o => !recused.ContainsKey(o.PersonId)).ToList();
+        var skillsByPerson = await skills.LoadQualifications(day, notRecused.ConvertAll(o => o.PersonId), ct);
+        var neededDevices = devices is null ? task.Devices : [.. skills.Kinds.IntersectBy(devices.Split(','), kind => kind.Code)];
+        var byAbility = notRecused.ToLookup(o => neededDevices.Count == 0 || neededDevices.Any(device => skillsByPerson[o.PersonId].Contains(device.Code)));
         var planned = await db
             .Tasks.AsNoTracking()
             .Where(t => t.VisitOn == day && t.Id != task.Id && !TaskStateMachine.Ended.Contains(t.State))
             .Select(t => new { t.LeadPersonId, t.SecondPersonId })
             .ToListAsync(ct);
-        bool WorkAllDevices(string lead, string second) => needed.All(device => held[lead].Contains(device.Code) || held[second].Contains(device.Code));
+        bool CanWorkAllDevices(string lead, string second) => neededDevices.All(device => skillsByPerson[lead].Contains(device.Code) || skillsByPerson[second].Contains(device.Code));
         return new Offers(
                 day,
                 [
-                    .. able[true]
+                    .. byAbility[true]
                         .Select(o => new Offer(
                             o.PersonId,
                             o.Name,
@@ -70,22 +70,22 @@ internal static class OfferOfficers
                             o.CertificateNumber,
                             o.CertificateTo,
                             planned.Count(t => t.LeadPersonId == o.PersonId || t.SecondPersonId == o.PersonId),
-                            [.. held[o.PersonId]]
+                            [.. skillsByPerson[o.PersonId]]
                         )),
                 ],
                 [
                     .. qualified.Where(o => recused.ContainsKey(o.PersonId)).Select(o => new Exclusion(o.Name, $"已申报回避：{recused[o.PersonId]}")),
-                    .. (await officers.Unfit(task.Division, at, ct)).Where(one => one.Barred).Select(one => new Exclusion(one.Name, one.Reason)),
-                    .. able[false].Select(o => new Exclusion(o.Name, CrewFitness.Lacks(needed))),
+                    .. (await officers.ListUnqualified(task.Division, at, ct)).Where(one => one.Barred).Select(one => new Exclusion(one.Name, one.Reason)),
+                    .. byAbility[false].Select(o => new Exclusion(o.Name, CrewFitness.DescribeMissingSkills(neededDevices))),
                 ],
                 task.DrawnCrew,
-                await budget.Of(task, day, ct),
+                await budget.CountVisits(task, day, ct),
                 [
                     .. skills
-                        .Kinds.Select(kind => new Device(kind.Code, kind.Name, held.Count(his => his.Contains(kind.Code))))
+                        .Kinds.Select(kind => new Device(kind.Code, kind.Name, skillsByPerson.Count(deviceCodes => deviceCodes.Contains(kind.Code))))
                         .OrderBy(kind => kind.Officers == 0),
                 ],
-                task.DrawnCrew.Count > 0 ? [] : await freest.Pair(task, [.. able[true]], day, WorkAllDevices, ct)
+                task.DrawnCrew.Count > 0 ? [] : await freest.ProposePair(task, [.. byAbility[true]], day, CanWorkAllDevices, ct)
             );
     }
 }

@@ -7,7 +7,7 @@ internal sealed class OfficersOnMap(MattersDb db) : IMapLayer
     public string Key => "officers";
     public Permission Duty => Permission.ReadCases;
 
-    public async Task<IReadOnlyList<MapMark>> Marks(CancellationToken ct)
+    public async Task<IReadOnlyList<MapMark>> ListMarks(CancellationToken ct)
     {
         var today = db.Today;
         var visits = await db.Tasks.AsNoTracking().Where(Crew.IsOutOn(today)).ToListAsync(ct);

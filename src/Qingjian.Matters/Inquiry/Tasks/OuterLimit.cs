@@ -6,16 +6,16 @@ namespace Qingjian.Matters.Inquiry.Tasks;
 internal static class OuterLimit
 {
     /// <summary>For example 12345热线，12月21日17:00到期; null without such a day.</summary>
-    public static string? Words(string? channel, DateTimeOffset? last) => last is { } at ? $"{channel}，{Moment(at)}到期" : null;
+    public static string? DescribeDeadline(string? channel, DateTimeOffset? last) => last is { } at ? $"{channel}，{FormatMoment(at)}到期" : null;
 
     /// <summary>Month and day, with the time unless it is the end of that day.</summary>
-    public static string Moment(DateTimeOffset at) =>
+    public static string FormatMoment(DateTimeOffset at) =>
         BeijingTime.ClockOf(at) is var clock && clock is { Hour: 23, Minute: 59 }
             ? clock.ToString("M月d日", CultureInfo.InvariantCulture)
             : clock.ToString("M月d日HH:mm", CultureInfo.InvariantCulture);
 
     /// <summary>When a clue joins the task, the task takes over the clue's hotline deadline if that is earlier.</summary>
-    public static void Heed(this FieldTask task, Clue clue)
+    public static void AdoptOuterDeadline(this FieldTask task, Clue clue)
     {
         if (clue.OuterDueAt is null || task.OuterDueAt <= clue.OuterDueAt)
             return;
@@ -27,12 +27,12 @@ internal static class OuterLimit
     /// is ignored, because officers cannot be late before they have the task.</summary>
     public static void CapStep(this FieldTask task)
     {
-        var (was, own) = (task.StepDue, task.UncappedDue ?? task.StepDue);
+        var (previousDue, uncappedDue) = (task.StepDue, task.UncappedDue ?? task.StepDue);
         DateTimeOffset?[] limits = [task.State is TaskState.Feedback or TaskState.Verified ? null : task.FeedbackBy, task.OuterDueAt];
         var cap = limits.Where(limit => limit > task.StepSince).Min();
-        task.StepDue = cap < own ? cap : own;
-        task.UncappedDue = cap < own ? own : null;
-        if (task.StepDue > was)
+        task.StepDue = cap < uncappedDue ? cap : uncappedDue;
+        task.UncappedDue = cap < uncappedDue ? uncappedDue : null;
+        if (task.StepDue > previousDue)
             task.Escalated = 0;
     }
 }

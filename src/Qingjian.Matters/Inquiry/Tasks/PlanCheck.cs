@@ -22,10 +22,10 @@ internal static class PlanCheck
 
     private sealed record Plan(SourceEnterprise Source, Request Ask);
 
-    private static Rule<Plan>[] Rules(TaskRules rules, ClueSources known, CancellationToken ct) =>
+    private static Rule<Plan>[] Rules(TaskRules rules, ClueSources clueSources, CancellationToken ct) =>
         [
             TaskRules.Operating.For<Plan>(it => it.Source),
-            new("check-element", "有环境要素", "", it => known.Elements.All(each => each.Code != it.Ask.Element), "请选择环境要素。") { Field = "element" },
+            new("check-element", "有环境要素", "", it => clueSources.Elements.All(each => each.Code != it.Ask.Element), "请选择环境要素。") { Field = "element" },
             rules.KnownMatters.For<Plan>(it => it.Ask.Matters),
             new("check-matter", "写明检查事项", "", it => FormFields.CheckValue(FormFieldAttribute.Of(typeof(FieldTask), nameof(FieldTask.Facts)), it.Ask.Matter, null))
             {
@@ -49,14 +49,14 @@ internal static class PlanCheck
         CancellationToken ct
     )
     {
-        if (await sources.Enterprise(request.EnterpriseId, ct) is not { } source)
+        if (await sources.FindEnterprise(request.EnterpriseId, ct) is not { } source)
             return Refusal.OfField("check-source", "enterpriseId", "没有找到这家单位，或不在您的管辖范围内。");
-        var chosen = law.Matters(db.Today).Body.Of(request.Matters ?? []).ToList();
-        var matter = UserInput.Text(request.Matter) is { Length: > 0 } typed ? typed : string.Join("、", chosen.Select(each => each.Name));
+        var chosenMatters = law.Matters(db.Today).Body.ListByCodes(request.Matters ?? []).ToList();
+        var matter = UserInput.Text(request.Matter) is { Length: > 0 } typed ? typed : string.Join("、", chosenMatters.Select(each => each.Name));
         if (await db.Check(Rules(rules, law.Sources(db.Today), ct), new(source, request with { Matter = matter })) is { } why)
             return why;
-        var task = await maker.At(source, request.Element, matter, ct);
-        task.Matters = chosen.ConvertAll(each => each.Code);
+        var task = await maker.ForSource(source, request.Element, matter, ct);
+        task.Matters = chosenMatters.ConvertAll(each => each.Code);
         if (request.OffSite)
         {
             task.State = TaskState.Remote;

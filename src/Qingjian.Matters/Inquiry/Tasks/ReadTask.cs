@@ -114,7 +114,7 @@ internal static class ReadTask
     public static void Map(RouteGroupBuilder tasks)
     {
         tasks.MapGet("/{id}", Handle).Requires(Permission.ReadOwnReports).WithSummary("任务详情");
-        tasks.MapGet("/{id}/step-clock", WhyDue).Requires(Permission.ReadOwnReports).WithSummary("任务当前环节的期限是怎样算出的");
+        tasks.MapGet("/{id}/step-clock", ExplainDeadline).Requires(Permission.ReadOwnReports).WithSummary("任务当前环节的期限是怎样算出的");
     }
 
     private static async Task<Outcome<TaskFile>> Handle(
@@ -133,18 +133,18 @@ internal static class ReadTask
             return Refusal.NotFound;
         var sources = law.Sources(BeijingTime.DayOf(t.InitiatedAt));
         var clues = await db.Clues.AsNoTracking().Where(c => c.TaskId == id).OrderBy(c => c.RegisteredAt).ToListAsync(ct);
-        var official = !db.Caller.OnlyReports;
+        var readsRecords = !db.Caller.OnlyReports;
         var records = await db
             .Inspections.AsNoTracking()
-            .Where(r => r.TaskId == id && official)
+            .Where(r => r.TaskId == id && readsRecords)
             .OrderBy(r => r.StartedAt)
             .Select(r => new RecordLine(r.Id, r.Number, r.State, r.StartedAt, r.EndedAt, r.Sha256))
             .ToListAsync(ct);
-        var steps = await db.Steps.AsNoTracking().Of([id, .. clues.Select(c => c.Id), .. records.Select(r => r.Id)]).ToListAsync(ct);
+        var steps = await db.Steps.AsNoTracking().ToHistory([id, .. clues.Select(c => c.Id), .. records.Select(r => r.Id)]).ToListAsync(ct);
         var next = await workflow.NextActions(t, ct);
         var drawn = new List<DrawnInspector>();
         foreach (var each in t.DrawnCrew)
-            if (await officers.Person(each, ct) is { } person)
+            if (await officers.FindPerson(each, ct) is { } person)
                 drawn.Add(new(each, person.Name, person.Organisation.ShortName));
         return new TaskFile(
                 t.Id,
@@ -154,7 +154,7 @@ internal static class ReadTask
                 t.WaitsFor ?? "无",
                 t.Title,
                 t.Facts,
-                sources.Element(t.Element),
+                sources.DescribeElement(t.Element),
                 t.EnterpriseId,
                 t.OutletId,
                 t.OutletName,
@@ -165,7 +165,7 @@ internal static class ReadTask
                 t.InitiatedByName,
                 t.InitiatedUnit,
                 t.InitiatedAt,
-                t.Priority.Raised(t.Alert),
+                t.Priority.RaiseIfAlert(t.Alert),
                 t.Alert,
                 t.Instruction,
                 t.OrganisationId,
@@ -193,7 +193,7 @@ internal static class ReadTask
                         c.Id,
                         c.Number,
                         c.State,
-                        sources.Words(c.SourceCode, c.SourceSubcode),
+                        sources.DescribeSource(c.SourceCode, c.SourceSubcode),
                         c.Content,
                         c.OrderId,
                         c.OrderNumber
@@ -202,9 +202,9 @@ internal static class ReadTask
                 records,
                 steps,
                 [.. next.Where(each => each.Blocked is null).Select(each => each.Act)],
-                official ? await db.Papers(id, ct) : [],
+                readsRecords ? await db.Papers(id, ct) : [],
                 next,
-                StageTimes.Of(steps.Where(step => step.ObjectId == id).Reverse().Select(step => (step.At, step.ToState))),
+                StageTimes.Calculate(steps.Where(step => step.ObjectId == id).Reverse().Select(step => (step.At, step.ToState))),
                 t.Partners,
                 t.Samplers,
                 t.Outreach,
@@ -213,9 +213,9 @@ internal static class ReadTask
                 t.RatingRemark,
                 t.VisitCode is not null && db.Caller.May(Permission.HandleTasks) && t.NotOfCrew(db.Caller) is null,
                 t.State is TaskState.Triaged or TaskState.Returned
-                    ? await merge.Others(t).OrderBy(each => each.InitiatedAt).Select(each => new OtherTask(each.Id, each.Number, each.Title)).ToListAsync(ct)
+                    ? await merge.QueryMergeable(t).OrderBy(each => each.InitiatedAt).Select(each => new OtherTask(each.Id, each.Number, each.Title)).ToListAsync(ct)
                     : [],
-                [.. law.Matters(BeijingTime.DayOf(t.InitiatedAt)).Body.Of(t.Matters).Select(each => each.Name)],
+                [.. law.Matters(BeijingTime.DayOf(t.InitiatedAt)).Body.ListByCodes(t.Matters).Select(each => each.Name)],
                 t.Companions,
                 t.StepForm,
                 t.Forms,
@@ -228,15 +228,15 @@ internal static class ReadTask
                 CheckClass = CheckClasses.Of(t.CampaignId, t.ClueId, t.ProblemId, t.CaseId),
                 OfficialCode = t.OfficialCode,
                 JointWith = t.JointWith,
-                Unsigned = official ? await approval.Awaited(t, ct) : null,
+                Unsigned = readsRecords ? await approval.DescribeAwaited(t, ct) : null,
                 OuterDueAt = t.OuterDueAt,
                 OuterChannel = t.OuterChannel,
                 FeedbackBy = t.FeedbackBy,
-                Looks = db.Caller.HeadsVisits && t.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal) ? await db.LooksOf(id, ct) : null,
+                Looks = db.Caller.HeadsVisits && t.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal) ? await db.ListLooks(id, ct) : null,
             };
     }
 
-    private static Outcome<Why> WhyDue([ById<MattersDb>] FieldTask task, InquiryLaw law)
+    private static Outcome<Why> ExplainDeadline([ById<MattersDb>] FieldTask task, InquiryLaw law)
     {
         var rule = law.Steps(BeijingTime.DayOf(task.StepSince));
         var limit = rule.Body.Steps.FirstOrDefault(s => string.Equals(s.State, task.State.ToString(), StringComparison.OrdinalIgnoreCase));
@@ -248,16 +248,16 @@ internal static class ReadTask
                 new($"优先级{task.Priority.InChinese()}{(task.Alert ? "，战时" : "")}：按系数缩短"),
                 new(task.Extended > 0 ? $"已延期 {task.Extended} 次，以最近一次批准的期限为准" : "没有延期"),
             };
-        var inputs = new List<WhyInput> { new("本环节开始", Clock(task.StepSince)) };
+        var inputs = new List<WhyInput> { new("本环节开始", FormatTime(task.StepSince)) };
         if (task.FeedbackBy is { } feedback)
-            inputs.Add(new("反馈期限", Clock(feedback)));
+            inputs.Add(new("反馈期限", FormatTime(feedback)));
         if (task.OuterDueAt is { } outer)
-            inputs.Add(new($"{task.OuterChannel}的期限，各环节不晚于它", Clock(outer)));
-        if (task.DueAt is { } whole)
-            inputs.Add(new("整个任务的期限", Clock(whole)));
+            inputs.Add(new($"{task.OuterChannel}的期限，各环节不晚于它", FormatTime(outer)));
+        if (task.DueAt is { } taskDue)
+            inputs.Add(new("整个任务的期限", FormatTime(taskDue)));
         return new Why(
                 "本环节期限",
-                task.StepDue is { } due ? $"应在{Clock(due)}前{task.WaitsFor}。" : "没有期限。",
+                task.StepDue is { } due ? $"应在{FormatTime(due)}前{task.WaitsFor}。" : "没有期限。",
                 [new WhyRule(rule.Title, rule.Document, null, rule.Trust, rule.Sha256) { Setting = rule.Setting }],
                 inputs,
                 lines,
@@ -265,5 +265,5 @@ internal static class ReadTask
             );
     }
 
-    private static string Clock(DateTimeOffset at) => $"{BeijingTime.ClockOf(at):yyyy-MM-dd HH:mm}";
+    private static string FormatTime(DateTimeOffset at) => $"{BeijingTime.ClockOf(at):yyyy-MM-dd HH:mm}";
 }

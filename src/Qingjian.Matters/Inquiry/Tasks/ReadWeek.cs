@@ -38,7 +38,7 @@ internal static class ReadWeek
     );
 
     // A projection of a task, because loading the whole task reads many times as much data.
-    private sealed record Brief(
+    private sealed record TaskBrief(
         string Id,
         string Target,
         TaskState State,
@@ -58,43 +58,43 @@ internal static class ReadWeek
         var area = division is { Length: 6 } && division.StartsWith(db.Caller.Division, StringComparison.Ordinal) ? division : db.Caller.DivisionCode;
         var (tasks, sunday) = (db.Tasks.AsNoTracking().InDivision(area), days[^1]);
         var planned = await VisitBudget
-            .Out(tasks)
+            .WhereDispatched(tasks)
             .Where(task => task.VisitOn >= monday && task.VisitOn <= sunday)
-            .Select(task => new Brief(task.Id, task.Target, task.State, task.Priority.Raised(task.Alert), task.VisitOn, task.StepDue, task.Crew))
+            .Select(task => new TaskBrief(task.Id, task.Target, task.State, task.Priority.RaiseIfAlert(task.Alert), task.VisitOn, task.StepDue, task.Crew))
             .ToListAsync(ct);
         var (start, end) = (BeijingTime.StartOf(monday), BeijingTime.StartOf(sunday.AddDays(1)));
-        var made = await (
-            from task in VisitBudget.Out(tasks)
+        var recordedVisits = await (
+            from task in VisitBudget.WhereDispatched(tasks)
             join record in db.Inspections on task.InspectionId equals record.Id
             where task.ImportedOn == null && record.StartedAt < end && (record.StartedAt >= start || record.EndedAt > start)
             orderby record.StartedAt, task.Id
             select new
             {
-                Task = new Brief(task.Id, task.Target, task.State, task.Priority.Raised(task.Alert), task.VisitOn, task.StepDue, task.Crew),
+                Task = new TaskBrief(task.Id, task.Target, task.State, task.Priority.RaiseIfAlert(task.Alert), task.VisitOn, task.StepDue, task.Crew),
                 record.StartedAt,
                 record.EndedAt,
             }
         ).ToListAsync(ct);
-        db.LooksAt(planned.Concat(made.Select(each => each.Task)).Select(task => task.Id));
+        db.RecordTaskReads(planned.Concat(recordedVisits.Select(each => each.Task)).Select(task => task.Id));
         var waiting = tasks.Where(task => task.State == TaskState.Triaged || task.State == TaskState.Returned);
         var running = await VisitBudget
-            .Out(db.Tasks)
+            .WhereDispatched(db.Tasks)
             .Where(task => task.State != TaskState.Closed)
             .Select(task => new { task.LeadPersonId, task.SecondPersonId })
             .ToListAsync(ct);
-        var load = running.SelectMany(task => new[] { task.LeadPersonId!, task.SecondPersonId! }).CountBy(person => person).ToDictionary();
+        var openTaskCounts = running.SelectMany(task => new[] { task.LeadPersonId!, task.SecondPersonId! }).CountBy(person => person).ToDictionary();
 
-        var inspecting = await holders.Holding(Permission.Inspect, ct);
-        var fit = new Dictionary<DateOnly, IReadOnlyList<Officer>>();
+        var inspecting = await holders.ListHolders(Permission.Inspect, ct);
+        var qualifiedByDay = new Dictionary<DateOnly, IReadOnlyList<Officer>>();
         foreach (var each in days)
-            fit[each] = await db.Shared($"officers of {area} on {each:O}", () => officers.Qualified(area, BeijingTime.StartOf(each), ct), ct);
+            qualifiedByDay[each] = await db.Shared($"officers of {area} on {each:O}", () => officers.ListQualified(area, BeijingTime.StartOf(each), ct), ct);
         // A county's officers also appear in the city's week once they have a visit in it; their days off are left to their county.
-        var people = fit
-            .Values.SelectMany(some => some)
+        var people = qualifiedByDay
+            .Values.SelectMany(dayOfficers => dayOfficers)
             .Select(officer => (officer.PersonId, officer.Name, Unit: officer.OrganisationName, Own: true))
             .Concat(
                 planned
-                    .Concat(made.Select(each => each.Task))
+                    .Concat(recordedVisits.Select(each => each.Task))
                     .SelectMany(task => task.Crew)
                     .Select(member => (member.PersonId, member.Name, member.Unit, Own: false))
             )
@@ -103,8 +103,8 @@ internal static class ReadWeek
                 person.PersonId,
                 person.Name,
                 person.Unit,
-                load.GetValueOrDefault(person.PersonId),
-                days.FindAll(each => person.Own && fit[each].All(officer => officer.PersonId != person.PersonId)),
+                openTaskCounts.GetValueOrDefault(person.PersonId),
+                days.FindAll(each => person.Own && qualifiedByDay[each].All(officer => officer.PersonId != person.PersonId)),
                 inspecting.ContainsKey(person.PersonId)
             ));
         return TypedResults.Ok(
@@ -114,14 +114,14 @@ internal static class ReadWeek
                 planned.ConvertAll(View),
                 (await waiting.OrderBy(task => task.StepDue).Take(MaxWaiting).ToListAsync(ct)).ConvertAll(View),
                 await waiting.CountAsync(ct),
-                made.ConvertAll(each => new Hours(View(each.Task), each.StartedAt, each.EndedAt))
+                recordedVisits.ConvertAll(each => new Hours(View(each.Task), each.StartedAt, each.EndedAt))
             )
         );
     }
 
     private static Entry View(FieldTask task) =>
-        View(new Brief(task.Id, task.Target, task.State, task.Priority.Raised(task.Alert), task.VisitOn, task.StepDue, task.Crew));
+        View(new TaskBrief(task.Id, task.Target, task.State, task.Priority.RaiseIfAlert(task.Alert), task.VisitOn, task.StepDue, task.Crew));
 
-    private static Entry View(Brief task) =>
+    private static Entry View(TaskBrief task) =>
         new(task.Id, task.Target, task.State, task.Priority, task.VisitOn, task.StepDue, [.. task.Crew.Select(member => member.PersonId)]);
 }

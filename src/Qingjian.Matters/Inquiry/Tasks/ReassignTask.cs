@@ -17,18 +17,18 @@ internal sealed class ReassignTask(DispatchTask dispatch, CrewFitness fitness, T
 
     public override async Task<Refusal?> Execute(FieldTask entity, Request request, UnitOfWork work)
     {
-        var same = entity.LeadPersonId == request.Lead && entity.SecondPersonId == request.Second;
-        if (same && (request.VisitOn ?? entity.VisitOn) == entity.VisitOn)
+        var sameCrew = entity.LeadPersonId == request.Lead && entity.SecondPersonId == request.Second;
+        if (sameCrew && (request.VisitOn ?? entity.VisitOn) == entity.VisitOn)
             return Refusal.OfField("same-officers", "second", "承办人和检查日期都没有变化，请选择要换上的人员，或者另选一天。");
-        var (before, day) = (string.Join("、", entity.Crew.Select(member => member.Name)), entity.VisitOn);
-        if ((fitness.Need(entity, request.Devices) ?? await dispatch.Send(entity, request.Lead, request.Second, request.VisitOn, null, work)) is { } why)
+        var (previousCrew, previousDay) = (string.Join("、", entity.Crew.Select(member => member.Name)), entity.VisitOn);
+        if ((fitness.SetDevices(entity, request.Devices) ?? await dispatch.AssignCrew(entity, request.Lead, request.Second, request.VisitOn, null, work)) is { } why)
             return why;
         // The state does not change, so the clock is restarted here to give the new crew, or the new day, its own time to accept.
         if (entity.State == TaskState.Dispatched)
             clock.Start(entity, work.Now);
         work.WithReason(request.Reason)
             .AddHistory(
-                $"改派任务：{string.Join("、", entity.Crew.Select(member => member.Name))}（原 {before}）{(day == entity.VisitOn ? "" : $"，检查日期由{day:M月d日}改为{entity.VisitOn:M月d日}")}"
+                $"改派任务：{string.Join("、", entity.Crew.Select(member => member.Name))}（原 {previousCrew}）{(previousDay == entity.VisitOn ? "" : $"，检查日期由{previousDay:M月d日}改为{entity.VisitOn:M月d日}")}"
             );
         return null;
     }

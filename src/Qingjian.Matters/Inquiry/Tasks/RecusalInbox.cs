@@ -12,9 +12,9 @@ internal sealed class RecusalInbox(MattersDb db) : IInboxSource
 
     public async Task<InboxSlice> Read(InboxBox box, int max, CancellationToken ct)
     {
-        if (box != InboxBox.Todo || !db.Caller.May(Permission.DispatchTasks) || await db.StandingRecusals(enterpriseId: null, ct) is not { Count: > 0 } standing)
+        if (box != InboxBox.Todo || !db.Caller.May(Permission.DispatchTasks) || await db.ListStandingRecusals(enterpriseId: null, ct) is not { Count: > 0 } recusals)
             return InboxSlice.Empty;
-        var (firms, people) = (standing.ConvertAll(each => each.Row.EnterpriseId), standing.ConvertAll(each => each.PersonId));
+        var (firms, people) = (recusals.ConvertAll(each => each.Row.EnterpriseId), recusals.ConvertAll(each => each.PersonId));
         var tasks = await db
             .Tasks.AsNoTracking()
             .Where(task => firms.Contains(task.EnterpriseId!) && task.DrawId == null)
@@ -24,7 +24,7 @@ internal sealed class RecusalInbox(MattersDb db) : IInboxSource
         List<InboxItem> lines =
         [
             .. from task in tasks
-            let recusal = standing.Against(task)
+            let recusal = recusals.FindRecusedOfficer(task)
             where recusal is not null
             orderby task.VisitOn, task.Number
             select new InboxItem(

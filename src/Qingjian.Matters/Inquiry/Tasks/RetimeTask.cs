@@ -8,8 +8,8 @@ internal sealed class RetimeTask(TaskClock clock) : EntityAction<FieldTask, Empt
         var form = entity.StepForm;
         clock.Start(entity, entity.StepSince);
         entity.StepForm = form;
-        var by = entity.WaitsWithItsDraw() ? "抽查的公开期限" : "批准的检查日期";
-        work.AddHistory($"按{by}，“{entity.State.InChinese()}”环节的期限重算为{BeijingTime.InChinese(BeijingTime.DayOf(entity.StepDue!.Value))}");
+        var basis = entity.WaitsWithItsDraw() ? "抽查的公开期限" : "批准的检查日期";
+        work.AddHistory($"按{basis}，“{entity.State.InChinese()}”环节的期限重算为{BeijingTime.InChinese(BeijingTime.DayOf(entity.StepDue!.Value))}");
         return Task.FromResult<Refusal?>(null);
     }
 }

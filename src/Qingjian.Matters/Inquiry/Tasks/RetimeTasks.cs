@@ -15,7 +15,7 @@ internal sealed class RetimeTasks(MattersDb db, TaskClock clock, Workflow<FieldT
 
     private bool IsEarly(FieldTask copy)
     {
-        if (copy.CountsFrom() == copy.StepSince && !copy.WaitsWithItsDraw())
+        if (copy.GetClockStart() == copy.StepSince && !copy.WaitsWithItsDraw())
             return false;
         var stored = copy.StepDue;
         clock.Start(copy, copy.StepSince);

@@ -5,7 +5,7 @@ namespace Qingjian.Matters.Inquiry.Tasks;
 /// <summary>退回返工: what was found is open again, and the clues wait for the second visit.</summary>
 internal sealed class SendBackTask(MattersDb db) : EntityAction<FieldTask, ReasonRequest>
 {
-    private static readonly ClueState[] Judged = [ClueState.Confirmed, ClueState.Unfounded];
+    private static readonly ClueState[] JudgedStates = [ClueState.Confirmed, ClueState.Unfounded];
 
     private Rule<(FieldTask Task, UnitOfWork Work)>[] Rules =>
         [
@@ -24,7 +24,7 @@ internal sealed class SendBackTask(MattersDb db) : EntityAction<FieldTask, Reaso
         entity.Reworks++;
         entity.ReturnReason = work.Audit.Reason;
         work.AddHistory("任务退回返工");
-        foreach (var clue in await db.Clues.Where(clue => clue.TaskId == entity.Id && Judged.Contains(clue.State)).ToListAsync(work.Cancellation))
+        foreach (var clue in await db.Clues.Where(clue => clue.TaskId == entity.Id && JudgedStates.Contains(clue.State)).ToListAsync(work.Cancellation))
             if (await work.RunAction<Clue, ReinspectClue, ReinspectClue.SentBack>(clue, new(entity.Number, request.Reason)) is { } why)
                 return why;
         return null;

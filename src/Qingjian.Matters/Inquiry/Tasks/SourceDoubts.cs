@@ -8,20 +8,20 @@ internal sealed record SourceDoubt(string Title, string Text, string Path);
 /// <summary>Provides doubts of one kind. Doubts are shown in the order in which their providers were registered.</summary>
 internal interface ISourceDoubts
 {
-    Task<IReadOnlyList<SourceDoubt>> Of(string enterpriseId, CancellationToken ct);
+    Task<IReadOnlyList<SourceDoubt>> ListDoubts(string enterpriseId, CancellationToken ct);
 }
 
 /// <summary>The open doubts of a source, the same on its file, on a task and on the phone.</summary>
-internal sealed class SourceDoubts(IEnumerable<ISourceDoubts> kinds)
+internal sealed class SourceDoubts(IEnumerable<ISourceDoubts> providers)
 {
     public static void Map(IEndpointRouteBuilder app) =>
         app.MapGroup("/api").MapGet("/source-doubts/{id}", Read).Requires(Permission.ReadClues).WithTags("tasks").WithSummary("一家企业还没有查清的数据疑点");
 
-    public async Task<List<SourceDoubt>> Of(string enterpriseId, CancellationToken ct)
+    public async Task<List<SourceDoubt>> ListAll(string enterpriseId, CancellationToken ct)
     {
         var all = new List<SourceDoubt>();
-        foreach (var kind in kinds)
-            all.AddRange(await kind.Of(enterpriseId, ct));
+        foreach (var provider in providers)
+            all.AddRange(await provider.ListDoubts(enterpriseId, ct));
         return all;
     }
 
@@ -30,5 +30,5 @@ internal sealed class SourceDoubts(IEnumerable<ISourceDoubts> kinds)
         ISources sources,
         SourceDoubts doubts,
         CancellationToken ct
-    ) => await sources.Enterprise(id, ct) is null ? Refusal.NotFound : await doubts.Of(id, ct);
+    ) => await sources.FindEnterprise(id, ct) is null ? Refusal.NotFound : await doubts.ListAll(id, ct);
 }

@@ -30,7 +30,7 @@ internal sealed class SupplementFeedback(MattersDb db) : EntityAction<FieldTask,
         var found = (await Record(entity, work))!.Content.Found == true;
         var measures = string.IsNullOrWhiteSpace(request.Measures) ? entity.Measures ?? "" : request.Measures.Trim();
         work.WithReason(request.Findings).AddHistory("补充反馈");
-        return await CarryFindings.Back(db, entity, new(found, request.Findings.Trim(), measures), work);
+        return await CarryFindings.ApplyVisit(db, entity, new(found, request.Findings.Trim(), measures), work);
     }
 
     private Task<Inspection?> Record(FieldTask task, UnitOfWork work) =>

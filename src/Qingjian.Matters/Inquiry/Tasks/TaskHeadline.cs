@@ -4,19 +4,19 @@ namespace Qingjian.Matters.Inquiry.Tasks;
 internal static class TaskHeadline
 {
     /// <summary>What is wrong: before the visit what is suspected, afterwards what was found.</summary>
-    public static string Matter(FieldTask task) =>
+    public static string DescribeMatter(FieldTask task) =>
         task switch
         {
             { State: TaskState.Feedback or TaskState.Verified or TaskState.Closed, Found: false } => "未发现问题",
-            { State: TaskState.Feedback or TaskState.Verified or TaskState.Closed, Found: true } => $"发现问题：{Headline.Of(task.Findings ?? Asked(task))}",
+            { State: TaskState.Feedback or TaskState.Verified or TaskState.Closed, Found: true } => $"发现问题：{Headline.Of(task.Findings ?? DescribeRequest(task))}",
             { State: TaskState.Returned, ReturnReason: { } why } => $"任务被退回：{Headline.Of(why)}",
-            { State: TaskState.Rework } => $"检查反馈被退回：{Asked(task)}",
-            { State: TaskState.OnSite } => $"已到现场，还没有提交反馈：{Asked(task)}",
-            _ => Asked(task),
+            { State: TaskState.Rework } => $"检查反馈被退回：{DescribeRequest(task)}",
+            { State: TaskState.OnSite } => $"已到现场，还没有提交反馈：{DescribeRequest(task)}",
+            _ => DescribeRequest(task),
         };
 
     /// <summary>Where it came from, in a word.</summary>
-    public static string Tag(FieldTask task) =>
+    public static string GetTag(FieldTask task) =>
         task.DrawId is not null ? "双随机"
         : task.CampaignId is not null ? "专项"
         : task.ProblemId is not null ? "回头看"
@@ -26,7 +26,7 @@ internal static class TaskHeadline
 
     /// <summary>A key shared by tasks that wait for the same action for the same reason. Tasks with findings, and tasks that follow a clue, are handled
     /// singly.</summary>
-    public static string? Alike(FieldTask task) =>
+    public static string? GetBatchKey(FieldTask task) =>
         task switch
         {
             { State: TaskState.Dispatched } => "accept",
@@ -37,7 +37,7 @@ internal static class TaskHeadline
             _ => null,
         };
 
-    private static string Asked(FieldTask task) =>
+    private static string DescribeRequest(FieldTask task) =>
         Headline.Of(
             task.Facts.Length == 0 || task.DrawId is not null ? task.Title
                 : task.FollowsUp ? task.Facts

@@ -6,18 +6,18 @@ internal sealed class TaskRules(MattersDb db, ISources sources, IListings listin
     public static readonly Rule<(FieldTask Task, UnitOfWork Work)> OfCrew = new("not-of-crew", "由任务的承办人办理", "", it => it.Task.NotOfCrew(it.Work.Caller));
 
     public static readonly Rule<(FieldTask Task, UnitOfWork Work)> NotOwn = new("own-task", "不由任务的承办人核验、退回、办结或者延期", "", it =>
-        it.Task.Has(it.Work.Caller) ? "您是这项任务的承办人，不能核验、退回、办结或者延长自己的任务，请由其他人员办理。" : null
+        it.Task.HasCrewMember(it.Work.Caller) ? "您是这项任务的承办人，不能核验、退回、办结或者延长自己的任务，请由其他人员办理。" : null
     )
     {
         OfCaller = true,
     };
 
     public static readonly Rule<(FieldTask Task, UnitOfWork Work)> OfRole = new("step-of-others", "由联动规则指定的岗位办理", "", it =>
-        it.Task.StepRoles.Count == 0 || it.Work.Caller.Role is not { } role || it.Task.StepRoles.Contains(role) ? null : OfOthers(it.Task)
+        it.Task.StepRoles.Count == 0 || it.Work.Caller.Role is not { } role || it.Task.StepRoles.Contains(role) ? null : RefuseOtherRole(it.Task)
     );
 
     /// <summary>What the bureau's own rule asks of the present step.</summary>
-    public static readonly Rule<(FieldTask Task, UnitOfWork Work)>[] Step =
+    public static readonly Rule<(FieldTask Task, UnitOfWork Work)>[] StepRules =
     [
         OfRole,
         new("step-form-open", "已经填写这一环节的表单", "", it => it.Task.StepForm is { } form ? $"请先填写{form.Title}。" : null),
@@ -32,7 +32,7 @@ internal sealed class TaskRules(MattersDb db, ISources sources, IListings listin
 
     public Rule<(string? Id, string Name, CancellationToken Stop)> NotExempt =>
         new("visit-exempt", "没有线索的，不对正面清单内的企业现场检查", "环办执法〔2021〕10号", async it =>
-            it.Id is not null && await listings.ExemptsFromVisit(it.Id, it.Stop) is { } list ? $"{it.Name}在{list}内，没有线索的不安排现场检查。" : null
+            it.Id is not null && await listings.FindExemptingList(it.Id, it.Stop) is { } list ? $"{it.Name}在{list}内，没有线索的不安排现场检查。" : null
         )
         {
             Advice = "请改为非现场检查。",
@@ -42,7 +42,7 @@ internal sealed class TaskRules(MattersDb db, ISources sources, IListings listin
 
     public Rule<IReadOnlyList<string>?> KnownMatters =>
         new("check-matters", "检查事项在事项目录里", "", codes =>
-            codes is not null && law.Matters(db.Today).Body.Of(codes).Count() < codes.Distinct().Count() ? "事项目录里没有所选的事项，请刷新后重新选择。" : null
+            codes is not null && law.Matters(db.Today).Body.ListByCodes(codes).Count() < codes.Distinct().Count() ? "事项目录里没有所选的事项，请刷新后重新选择。" : null
         )
         {
             Field = "matters",
@@ -50,18 +50,18 @@ internal sealed class TaskRules(MattersDb db, ISources sources, IListings listin
 
     public IEnumerable<Rule<FieldTask>> Stored =>
         [
-            Operating.For<FieldTask>(async task => task is { FollowsUp: false, EnterpriseId: { } id } ? await sources.Enterprise(id, default) : null),
+            Operating.For<FieldTask>(async task => task is { FollowsUp: false, EnterpriseId: { } id } ? await sources.FindEnterprise(id, default) : null),
             NotExempt.For<FieldTask>(task => (task.FollowsUp ? null : task.EnterpriseId, task.Target, default)) with
             {
                 Field = "enterpriseId",
                 Advice = "请撤回任务，另行安排非现场检查。",
             },
-            DueAhead("dueAt").For<FieldTask>(task => task.DueAt),
+            DueAheadRule("dueAt").For<FieldTask>(task => task.DueAt),
             VisitAhead.For<FieldTask>(task => task.VisitOn),
         ];
 
-    public static Refusal OfOthers(FieldTask task) => Refusal.OfCaller("step-of-others", $"按本单位的联动规则，{task.WaitsFor}不由您的岗位办理。");
+    public static Refusal RefuseOtherRole(FieldTask task) => Refusal.OfCaller("step-of-others", $"按本单位的联动规则，{task.WaitsFor}不由您的岗位办理。");
 
-    public Rule<DateTimeOffset?> DueAhead(string field) =>
+    public Rule<DateTimeOffset?> DueAheadRule(string field) =>
         new("task-due", "办结期限还没有过去", "", due => due <= db.Now, "办结期限已经过去，请改正。") { Field = field };
 }

@@ -40,21 +40,21 @@ internal static class TaskStages
 
     public static async Task<List<Stage>> Count(IQueryable<FieldTask> rows, DateTimeOffset now, CancellationToken ct)
     {
-        var groups = await TaskCounts.Of(rows, now, ct);
+        var groups = await TaskCounts.CountGroups(rows, now, ct);
         return
         [
             .. from stage in All
-            let own = groups.FindAll(each => stage.States.Contains(each.State))
+            let stageGroups = groups.FindAll(each => stage.States.Contains(each.State))
             select new Stage(
                 stage.Key,
                 stage.Word,
-                own.Sum(each => each.Count),
-                own.Sum(each => each.Late),
-                own.Where(each => each.Found == true).Sum(each => each.Count),
-                own.Where(each => each.Found == false).Sum(each => each.Count),
-                own.Min(each => each.Since),
-                own.Max(each => each.LastVisit),
-                [.. stage.States.Select(state => new Part(state, own.Where(each => each.State == state).Sum(each => each.Count)))]
+                stageGroups.Sum(each => each.Count),
+                stageGroups.Sum(each => each.Late),
+                stageGroups.Where(each => each.Found == true).Sum(each => each.Count),
+                stageGroups.Where(each => each.Found == false).Sum(each => each.Count),
+                stageGroups.Min(each => each.Since),
+                stageGroups.Max(each => each.LastVisit),
+                [.. stage.States.Select(state => new Part(state, stageGroups.Where(each => each.State == state).Sum(each => each.Count)))]
             ),
         ];
     }

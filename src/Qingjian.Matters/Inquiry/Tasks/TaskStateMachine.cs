@@ -64,7 +64,7 @@ internal static class TaskStateMachine
 
     /// <summary>The actions on a task. Another unit starts again at dispatch; once somebody has been on site, the task stays with those who went.</summary>
     public static readonly StateMachine<FieldTask, TaskState> Table = new StateMachine<FieldTask, TaskState>("task", "任务")
-        .Entering<TaskClock>((clock, task, now) => clock.Start(task, now))
+        .OnEnteringState<TaskClock>((clock, task, now) => clock.Start(task, now))
         .UserAction<TriageTask, TriageTask.Request>("triage", "研判", Permission.TriageClues, From(Initiated).To(Triaged))
         .UserAction<DispatchTask, DispatchTask.Request>("dispatch", "派发", Permission.DispatchTasks, From(Triaged, Returned).To(Dispatched))
         .UserAction<AskExtraVisit, ReasonRequest>("ask-extra", "申请超频次检查", Permission.DispatchTasks, From(Triaged, Returned))
@@ -74,7 +74,7 @@ internal static class TaskStateMachine
         .UserAction<CheckRemotely, EmptyRequest>("remote", "改为非现场检查", Permission.DispatchTasks, From(Triaged, Returned).To(Remote))
         .SystemAction<NoteOfGuest, Companion>("guest-note", "外地人员登记协同情况", From(Enum.GetValues<TaskState>()))
         .SystemAction<TakeRemote, Visit>("remote-result", "非现场检查结果", From(Remote).To(Feedback))
-        .SystemAction<JoinVisit, JoinVisit.With>("join-visit", "一并检查", From(Initiated, Triaged, Returned).To(Dismissed))
+        .SystemAction<JoinVisit, JoinVisit.MainVisit>("join-visit", "一并检查", From(Initiated, Triaged, Returned).To(Dismissed))
         .SystemAction<HurryTask, HurryTask.For>("hurry", "转入战时", From(Running))
         .SystemAction<ScanVisit, ScanVisit.Seen>("scan", "扫码核验", From(Dispatched, TaskState.Accepted, OnSite, Feedback, Verified, Closed))
         .SystemAction<RateVisit, RateVisit.Request>("rate", "评价", From(Feedback, Verified, Closed))
@@ -85,7 +85,7 @@ internal static class TaskStateMachine
             Permission.HandleTasks,
             From(Dispatched, TaskState.Accepted, OnSite, Feedback, Verified, Rework, Closed)
         )
-        .Singly("每次检查有自己的检查码，请逐个登记。")
+        .OneAtATime("每次检查有自己的检查码，请逐个登记。")
         .UserAction<ReassignTask, ReassignTask.Request>("reassign", "改派", Permission.DispatchTasks, From(Dispatched, TaskState.Accepted).To(Dispatched))
         .UserAction<AcceptTask, EmptyRequest>("accept", "接受", Permission.HandleTasks, From(Dispatched).To(TaskState.Accepted))
         .SystemAction<BeginInspection, BeginInspection.Request>("arrive", "到达现场", From(TaskState.Accepted, Rework).To(OnSite), Permission.Inspect)
@@ -94,12 +94,12 @@ internal static class TaskStateMachine
             "补办审批",
             From(TaskState.Accepted, OnSite, Feedback, Rework, Verified, Closed)
         )
-        .SystemAction<ArriveByPhone, ArriveByPhone.Arrival>("arrive-by-phone", "到达现场", From(ArriveByPhone.Possible).To(OnSite))
+        .SystemAction<ArriveByPhone, ArriveByPhone.Arrival>("arrive-by-phone", "到达现场", From(ArriveByPhone.PossibleStates).To(OnSite))
         .UserAction<SupplementFeedback, SupplementFeedback.Request>("giveFeedback", "补充反馈", Permission.Inspect, From(Rework).To(Feedback), path: "feedback")
-        .UserAction<VerifyTask, Remarked>("verify", "核验通过", Permission.TriageClues, From(Feedback).To(Verified))
-        .Singly("发现问题的须逐件核验。", task => task.Found == true)
+        .UserAction<VerifyTask, RemarkRequest>("verify", "核验通过", Permission.TriageClues, From(Feedback).To(Verified))
+        .OneAtATime("发现问题的须逐件核验。", task => task.Found == true)
         .Reviews()
-        .UserAction<CloseTask, Remarked>("close", "办结", Permission.TriageClues, From(Verified).To(Closed))
+        .UserAction<CloseTask, RemarkRequest>("close", "办结", Permission.TriageClues, From(Verified).To(Closed))
         .Chain("finish", "核验通过并办结", "verify", "close")
         .SystemAction<EndTaskWithCase, EndTaskWithCase.CaseClosed>("endWithCase", "随案办结", From(Feedback, Verified).To(Closed))
         .UserAction<SendBackTask, ReasonRequest>("sendBack", "退回返工", Permission.TriageClues, From(Feedback).To(Rework), path: "send-back")
@@ -115,11 +115,11 @@ internal static class TaskStateMachine
         .ForGuests()
         .SystemAction<DismissTask, ReasonRequest>("call-off", "撤销", From(Dispatched, TaskState.Accepted, Remote).To(Dismissed))
         .SystemAction<ResendTask, ResendTask.Visit>("resend", "重新派发", From(Dispatched, TaskState.Accepted).To(Dispatched).Or(Triaged))
-        .SystemAction<JoinTask, JoinTask.Further>("join", "并入线索", From(Joinable))
+        .SystemAction<JoinTask, JoinTask.FurtherClue>("join", "并入线索", From(Joinable))
         .SystemAction<TakeFeedback, Visit>("feedback", "反馈", From(OnSite).To(Feedback))
         .SystemAction<LeaveSite, LeaveSite.Discarded>("leave", "离场", From(OnSite).To(TaskState.Accepted))
         .SystemAction<RetimeTask, EmptyRequest>("retime", "重算期限", From(Running))
-        .SystemAction<CallOffDrawnTask, ReasonRequest>("call-off-drawn", "撤销", From(CallOffDrawnTask.Coming).To(Dismissed))
-        .SystemAction<RecallDrawnTask, RecallDrawnTask.Request>("recall-drawn", "收回重排", From(CallOffDrawnTask.Coming).To(Triaged))
-        .SystemAction<EscalateTask, EscalateTask.Late>("escalate", "督促", From(Running));
+        .SystemAction<CallOffDrawnTask, ReasonRequest>("call-off-drawn", "撤销", From(CallOffDrawnTask.BeforeVisitStates).To(Dismissed))
+        .SystemAction<RecallDrawnTask, RecallDrawnTask.Request>("recall-drawn", "收回重排", From(CallOffDrawnTask.BeforeVisitStates).To(Triaged))
+        .SystemAction<EscalateTask, EscalateTask.Escalation>("escalate", "督促", From(Running));
 }

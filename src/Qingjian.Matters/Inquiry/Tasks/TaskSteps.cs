@@ -21,9 +21,9 @@ internal sealed record TaskSteps(
     public int? TransferOutcomeDays { get; init; }
 
     /// <summary>When the step that began at <paramref name="since"/> is due; null for a state that waits for nothing.</summary>
-    public DateTimeOffset? Due(TaskState state, TaskPriority priority, bool alert, DateTimeOffset since)
+    public DateTimeOffset? CalculateDue(TaskState state, TaskPriority priority, bool alert, DateTimeOffset since)
     {
-        if (Of(state) is not { } step)
+        if (FindStep(state) is not { } step)
             return null;
         var factor =
             priority switch
@@ -36,10 +36,10 @@ internal sealed record TaskSteps(
     }
 
     /// <summary>What the state waits for, e.g. 接受; null for an ended task.</summary>
-    public string? WaitsFor(TaskState state) => Of(state)?.WaitsFor;
+    public string? WaitsFor(TaskState state) => FindStep(state)?.WaitsFor;
 
     /// <summary>The step that a state waits for; null for an ended task.</summary>
-    public TaskStepLimit? Of(TaskState state) => Steps.FirstOrDefault(s => string.Equals(s.State, state.ToString(), StringComparison.OrdinalIgnoreCase));
+    public TaskStepLimit? FindStep(TaskState state) => Steps.FirstOrDefault(s => string.Equals(s.State, state.ToString(), StringComparison.OrdinalIgnoreCase));
 }
 
 /// <param name="State">The state, e.g. dispatched.</param>

@@ -7,7 +7,7 @@ internal sealed class TasksOnMap(MattersDb db) : IMapLayer
 
     public Permission Duty => Permission.ReadOwnReports;
 
-    public async Task<IReadOnlyList<MapMark>> Marks(CancellationToken ct)
+    public async Task<IReadOnlyList<MapMark>> ListMarks(CancellationToken ct)
     {
         var open = await db
             .Tasks.AsNoTracking()
@@ -22,7 +22,7 @@ internal sealed class TasksOnMap(MattersDb db) : IMapLayer
                 t.State,
             })
             .ToListAsync(ct);
-        db.LooksAt(open.Select(t => t.Id));
+        db.RecordTaskReads(open.Select(t => t.Id));
         return [.. open.Select(t => new MapMark(t.EnterpriseId, $"{t.Number} {t.Target}", "任务", t.State.InChinese(), t.State.ToneOf(), $"/tasks/{t.Id}"))];
     }
 }

@@ -26,7 +26,7 @@ internal sealed class TransferTask(IOfficers officers, TaskClock clock) : Entity
 
     public override async Task<Refusal?> Execute(FieldTask entity, Request request, UnitOfWork work)
     {
-        if (await officers.Organisation(request.OrganisationId, work.Cancellation) is not { } unit)
+        if (await officers.FindOrganisation(request.OrganisationId, work.Cancellation) is not { } unit)
             return Refusal.OfField("unit-unknown", "organisationId", "没有找到这个单位，请重新选择。");
         if (work.CheckNow(Rules, (entity, unit)) is { } why)
             return why;

@@ -10,12 +10,12 @@ internal sealed class TriageTask(TaskRules rules) : EntityAction<FieldTask, Tria
     /// <param name="Instruction">What to look at.</param>
     internal sealed record Request(long Version, TaskPriority Priority, bool Alert, DateOnly? DueOn, string? Instruction) : IRequest;
 
-    public override Task<Refusal?> Guard(FieldTask entity, UnitOfWork work) => work.Check(TaskRules.Step, (entity, work));
+    public override Task<Refusal?> Guard(FieldTask entity, UnitOfWork work) => work.Check(TaskRules.StepRules, (entity, work));
 
     public override Task<Refusal?> Execute(FieldTask entity, Request request, UnitOfWork work)
     {
         DateTimeOffset? due = request.DueOn is { } last ? BeijingTime.StartOf(last.AddDays(1)) : null;
-        if (work.CheckNow([rules.DueAhead("dueOn")], due) is { } why)
+        if (work.CheckNow([rules.DueAheadRule("dueOn")], due) is { } why)
             return Task.FromResult<Refusal?>(why);
         work.WithReason(request.Instruction);
         // Triage never takes a task out of an alert.

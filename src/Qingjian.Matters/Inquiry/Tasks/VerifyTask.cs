@@ -3,14 +3,14 @@ namespace Qingjian.Matters.Inquiry.Tasks;
 /// <summary>The request of an action with an optional remark.</summary>
 /// <param name="Version">Version the page was shown.</param>
 /// <param name="Remark">Stored in the history.</param>
-internal sealed record Remarked(long Version, string? Remark) : IRequest;
+internal sealed record RemarkRequest(long Version, string? Remark) : IRequest;
 
 /// <summary>核验通过 by the side that initiated, never by the officers who went.</summary>
-internal sealed class VerifyTask : EntityAction<FieldTask, Remarked>
+internal sealed class VerifyTask : EntityAction<FieldTask, RemarkRequest>
 {
-    public override Task<Refusal?> Guard(FieldTask entity, UnitOfWork work) => work.Check([TaskRules.NotOwn, .. TaskRules.Step], (entity, work));
+    public override Task<Refusal?> Guard(FieldTask entity, UnitOfWork work) => work.Check([TaskRules.NotOwn, .. TaskRules.StepRules], (entity, work));
 
-    public override Task<Refusal?> Execute(FieldTask entity, Remarked request, UnitOfWork work)
+    public override Task<Refusal?> Execute(FieldTask entity, RemarkRequest request, UnitOfWork work)
     {
         entity.VerifiedBy = work.Caller.PersonId;
         work.WithReason(request.Remark).AddHistory("任务反馈核验通过");

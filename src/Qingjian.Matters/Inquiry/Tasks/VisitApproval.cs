@@ -14,33 +14,33 @@ internal sealed class VisitApproval(MattersDb db, IPostHolders holders, IOfficer
     ];
 
     /// <summary>Sentences on the signatures that hold the visit up; empty when none does.</summary>
-    public async Task<(string Declined, string Missing)> Unsigned(FieldTask task, CancellationToken ct)
+    public async Task<(string Declined, string Missing)> DescribeUnsigned(FieldTask task, CancellationToken ct)
     {
-        var form = await Form(task, ct);
-        var missing = await Missing(task, form, ct);
+        var form = await LoadLatestForm(task, ct);
+        var missing = await DescribeMissing(task, form, ct);
         if (missing.Length == 0)
             return ("", "");
-        var declined = await db.MissingSignatures(form, ct, awaited: false);
+        var declined = await db.DescribeMissingSignatures(form, ct, includeAwaited: false);
         return (declined, await db.IsSignedHere(form[0], ct) ? missing : declined);
     }
 
     /// <summary>Who has yet to sign or has declined, as a sentence; null when nobody has.</summary>
-    public async Task<string?> Awaited(FieldTask task, CancellationToken ct) =>
-        task.Crew.Count == 0 || task.State == TaskState.Dismissed ? null : UserInput.Optional(await Missing(task, await Form(task, ct), ct));
+    public async Task<string?> DescribeAwaited(FieldTask task, CancellationToken ct) =>
+        task.Crew.Count == 0 || task.State == TaskState.Dismissed ? null : UserInput.Optional(await DescribeMissing(task, await LoadLatestForm(task, ct), ct));
 
-    private Task<List<Paper>> Form(FieldTask task, CancellationToken ct) =>
+    private Task<List<Paper>> LoadLatestForm(FieldTask task, CancellationToken ct) =>
         db.Set<Paper>().AsNoTracking().Where(paper => paper.OwnerId == task.Id && paper.Code == "DOC02").NewestFirst().Take(1).ToListAsync(ct);
 
     // Any head may sign, so all are named.
-    private async Task<string> Missing(FieldTask task, List<Paper> form, CancellationToken ct)
+    private async Task<string> DescribeMissing(FieldTask task, List<Paper> form, CancellationToken ct)
     {
         const string anyHead = "局领导";
-        var missing = await db.MissingSignatures(form, ct);
+        var missing = await db.DescribeMissingSignatures(form, ct);
         if (!missing.Contains(anyHead, StringComparison.Ordinal))
             return missing;
         List<string> names = [];
-        foreach (var id in await holders.HoldingIn(Permission.ApproveFiling, task.Division, ct))
-            if (await officers.Person(id, ct) is { } head)
+        foreach (var id in await holders.ListHoldersIn(Permission.ApproveFiling, task.Division, ct))
+            if (await officers.FindPerson(id, ct) is { } head)
                 names.Add(head.Name);
         names.Sort(StringComparer.Ordinal);
         return names.Count == 0 ? missing : missing.Replace(anyHead, $"{anyHead}（{string.Join('或', names)}）", StringComparison.Ordinal);

@@ -17,7 +17,7 @@ internal sealed class VisitBriefs(MattersDb db, VisitBudget budget) : IPaperBrie
         {
             Title = $"检查{task.Target}",
             Why = SigningBrief.Quote(task.Facts.Length == 0 || task.DrawId is not null ? task.Title : task.Facts),
-            Tag = task.OuterChannel ?? TaskHeadline.Tag(task),
+            Tag = task.OuterChannel ?? TaskHeadline.GetTag(task),
             Routine = new("sign", "批准", paper.Title, "签后执法人员可以入企检查") { Back = "decline" },
         };
         var replaced = await db.Set<Paper>().AnyAsync(each => each.OwnerId == task.Id && each.Code == paper.Code && each.IssuedAt > paper.IssuedAt, ct);
@@ -33,40 +33,40 @@ internal sealed class VisitBriefs(MattersDb db, VisitBudget budget) : IPaperBrie
                 Rest = "。已经在纸上签过，或者不必再签的，请打开后取消网上签名。",
             };
         brief = brief with { Group = WorkGroup.Depart, NeededBy = BeijingTime.EndOf(day), Waiting = string.Join("、", task.Crew.Select(each => each.Name)) };
-        var (earlier, visits) = (await Earlier(task, ct), await budget.Of(task, day, ct));
-        var last = earlier is [var latest, ..] ? $"最近一次在{PaperWords.Of(latest.On)}，{(latest.Found ? "发现了问题" : "未发现问题")}" : null;
-        var past =
+        var (earlier, visits) = (await ListEarlierVisits(task, ct), await budget.CountVisits(task, day, ct));
+        var lastVisitText = earlier is [var latest, ..] ? $"最近一次在{PaperWords.Of(latest.On)}，{(latest.Found ? "发现了问题" : "未发现问题")}" : null;
+        var historyText =
             task.EnterpriseId is null ? "检查对象还没有污染源档案。"
-            : last is null ? $"近 {PastMonths} 个月没有检查记录。"
-            : $"近 {PastMonths} 个月检查过 {earlier.Count} 次，{last}。";
-        var count = visits is null ? "个案检查，不计入年度频次" : $"本年度连同本次已安排 {visits.Made + 1} 次，上限 {visits.Cap} 次";
+            : lastVisitText is null ? $"近 {PastMonths} 个月没有检查记录。"
+            : $"近 {PastMonths} 个月检查过 {earlier.Count} 次，{lastVisitText}。";
+        var frequencyText = visits is null ? "个案检查，不计入年度频次" : $"本年度连同本次已安排 {visits.Made + 1} 次，上限 {visits.Cap} 次";
         if (task.ExtraApprovedBy is not null)
-            return brief with { Warning = "超过年度频次", Decisive = count, Rest = $"。{SigningBrief.Quote(task.ExtraReason)}{past}" };
+            return brief with { Warning = "超过年度频次", Decisive = frequencyText, Rest = $"。{SigningBrief.Quote(task.ExtraReason)}{historyText}" };
         if (visits is not null && task.CaseId is null && earlier is [{ Found: false } clean, ..] && clean.On.AddDays(RepeatedWithinDays) >= day)
-            return brief with { Warning = "不久前刚查过", Decisive = $"{PaperWords.Of(clean.On)}已经检查，未发现问题", Rest = $"。{count}。" };
+            return brief with { Warning = "不久前刚查过", Decisive = $"{PaperWords.Of(clean.On)}已经检查，未发现问题", Rest = $"。{frequencyText}。" };
         return task.OuterDueAt is { } due
             ? brief with
             {
-                Decisive = $"{task.OuterChannel}须在{OuterLimit.Moment(due)}前答复",
-                Rest = $"。{past}",
+                Decisive = $"{task.OuterChannel}须在{OuterLimit.FormatMoment(due)}前答复",
+                Rest = $"。{historyText}",
             }
             : brief with
             {
-                Decisive = count,
-                Rest = $"。{past}",
+                Decisive = frequencyText,
+                Rest = $"。{historyText}",
             };
     }
 
     // Lists the recent visits to the enterprise, the latest first.
-    private async Task<List<(DateOnly On, bool Found)>> Earlier(FieldTask task, CancellationToken ct)
+    private async Task<List<(DateOnly On, bool Found)>> ListEarlierVisits(FieldTask task, CancellationToken ct)
     {
         if (task.EnterpriseId is not { } firm)
             return [];
         var since = db.Now.AddMonths(-PastMonths);
-        var made = await db
+        var pastVisits = await db
             .Tasks.Where(each => each.EnterpriseId == firm && each.InspectionId != null && each.MergedInto == null && each.FeedbackAt >= since)
             .Select(each => new { At = each.ArrivedAt ?? each.FeedbackAt, each.Found })
             .ToListAsync(ct);
-        return [.. made.OrderByDescending(each => each.At).Select(each => (BeijingTime.DayOf(each.At!.Value), each.Found == true))];
+        return [.. pastVisits.OrderByDescending(each => each.At).Select(each => (BeijingTime.DayOf(each.At!.Value), each.Found == true))];
     }
 }

@@ -12,19 +12,19 @@ internal sealed record VisitCaps(int KeyUnit, int Other);
 internal sealed class VisitBudget(MattersDb db, ISources sources, InquiryLaw law)
 {
     /// <summary>States in which officers are sent, or were.</summary>
-    private static readonly TaskState[] Sent = [Dispatched, TaskState.Accepted, OnSite, Feedback, Verified, Rework, Closed];
+    private static readonly TaskState[] DispatchedStates = [Dispatched, TaskState.Accepted, OnSite, Feedback, Verified, Rework, Closed];
 
     /// <param name="Made">Visits of the year, other than the one asked about.</param>
     /// <param name="Cap">The maximum number of visits in a year.</param>
     internal sealed record Visits(int Made, int Cap);
 
     /// <summary>Counts the visits to a task's enterprise in the year of a Beijing day; null if the task does not count towards the cap.</summary>
-    public async Task<Visits?> Of(FieldTask task, DateOnly day, CancellationToken ct)
+    public async Task<Visits?> CountVisits(FieldTask task, DateOnly day, CancellationToken ct)
     {
         if (task.FollowsUp || task.EnterpriseId is not { } firm)
             return null;
         // Visits count whoever made them, because the cap belongs to the enterprise.
-        var made = await In(db.Tasks.IgnoreQueryFilters(), day.Year)
+        var made = await DispatchedInYear(db.Tasks.IgnoreQueryFilters(), day.Year)
             .CountAsync(each => each.EnterpriseId == firm && each.ClueId == null && each.ProblemId == null && each.Id != task.Id, ct);
         return new(made, CapOf(await sources.IsKeyUnit(firm, ct), day));
     }
@@ -37,30 +37,30 @@ internal sealed class VisitBudget(MattersDb db, ISources sources, InquiryLaw law
     }
 
     /// <summary>The tasks of a year for which officers are sent, or were.</summary>
-    public static IQueryable<FieldTask> In(IQueryable<FieldTask> tasks, int year)
+    public static IQueryable<FieldTask> DispatchedInYear(IQueryable<FieldTask> tasks, int year)
     {
         var (first, last) = (new DateOnly(year, 1, 1), new DateOnly(year, 12, 31));
-        return Out(tasks).Where(task => task.VisitOn >= first && task.VisitOn <= last);
+        return WhereDispatched(tasks).Where(task => task.VisitOn >= first && task.VisitOn <= last);
     }
 
     /// <summary>The visits of a year that were made: officers were on site and have reported back. Statistics count the same (InspectionSet).</summary>
-    public static IQueryable<FieldTask> Done(IQueryable<FieldTask> tasks, int year)
+    public static IQueryable<FieldTask> CompletedInYear(IQueryable<FieldTask> tasks, int year)
     {
         var (first, last) = (BeijingTime.StartOf(new(year, 1, 1)), BeijingTime.EndOf(new(year, 12, 31)));
         return tasks.AsNoTracking().Where(task => task.InspectionId != null && task.MergedInto == null && task.FeedbackAt >= first && task.FeedbackAt <= last);
     }
 
     /// <summary>The tasks for which officers are sent, or were.</summary>
-    public static IQueryable<FieldTask> Out(IQueryable<FieldTask> tasks) =>
-        tasks.AsNoTracking().Where(task => Sent.Contains(task.State) && task.VisitOn != null);
+    public static IQueryable<FieldTask> WhereDispatched(IQueryable<FieldTask> tasks) =>
+        tasks.AsNoTracking().Where(task => DispatchedStates.Contains(task.State) && task.VisitOn != null);
 
     /// <summary>Returns why officers cannot be sent on a Beijing day; null if they can. A visit that already counts in that year may change its
     /// officers.</summary>
-    public async Task<Refusal?> Refuse(FieldTask task, DateOnly day, CancellationToken ct)
+    public async Task<Refusal?> CheckCap(FieldTask task, DateOnly day, CancellationToken ct)
     {
-        if (task.ExtraApprovedBy is not null || (Sent.Contains(task.State) && task.VisitOn?.Year == day.Year))
+        if (task.ExtraApprovedBy is not null || (DispatchedStates.Contains(task.State) && task.VisitOn?.Year == day.Year))
             return null;
-        return await Of(task, day, ct) is { } visits && visits.Made >= visits.Cap
+        return await CountVisits(task, day, ct) is { } visits && visits.Made >= visits.Cap
             ? Refusal.OfField(
                 "visit-cap",
                 "visitOn",

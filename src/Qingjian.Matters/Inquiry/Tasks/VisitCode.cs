@@ -18,7 +18,7 @@ internal static class VisitCode
 {
     /// <param name="On">Beijing day of the visit.</param>
     /// <param name="Approval">Number of the approval.</param>
-    internal sealed record Door(
+    internal sealed record VisitDetails(
         string Agency,
         string Target,
         string Matter,
@@ -31,11 +31,11 @@ internal static class VisitCode
 
     internal sealed record Visitor(string Name, string Certificate, string Unit);
 
-    public static void Map(RouteGroupBuilder tasks, RouteGroupBuilder open)
+    public static void Map(RouteGroupBuilder tasks, RouteGroupBuilder publicRoutes)
     {
         tasks.MapGet("/{id}/door-code", Code).Requires(Permission.HandleTasks).WithSummary("任务的入企二维码");
-        open.MapGet("/{code}", Look).Open().AtMost(300, "查询得太频繁，请过一会儿再扫。").WithSummary("扫码入企：核对执法人员和检查事由");
-        open.MapPost("/{code}/rate", Rate).Open().AtMost(60, "操作得太频繁，请过一会儿再试。").WithSummary("企业评价一次入企检查");
+        publicRoutes.MapGet("/{code}", ShowVisit).Open().LimitPerHour(300, "查询得太频繁，请过一会儿再扫。").WithSummary("扫码入企：核对执法人员和检查事由");
+        publicRoutes.MapPost("/{code}/rate", Rate).Open().LimitPerHour(60, "操作得太频繁，请过一会儿再试。").WithSummary("企业评价一次入企检查");
     }
 
     // Only the officers who make the visit may show the code.
@@ -46,7 +46,7 @@ internal static class VisitCode
         if (task.NotOfCrew(db.Caller) is { } why)
             return why;
         var address = site.AddressOnScreen($"/public/visit/{code}");
-        return TypedResults.File(PublicSite.Picture(address), "image/png");
+        return TypedResults.File(PublicSite.ToQrCode(address), "image/png");
     }
 
     private static Task<FieldTask?> Find(IServiceProvider system, string code, CancellationToken ct)
@@ -55,17 +55,17 @@ internal static class VisitCode
         return system.GetRequiredService<MattersDb>().Tasks.SingleOrDefaultAsync(task => task.VisitCode == typed && task.VisitCode != null, ct);
     }
 
-    private static async Task<Outcome<Door>> Look(string code, IServiceScopeFactory scopes, CancellationToken ct)
+    private static async Task<Outcome<VisitDetails>> ShowVisit(string code, IServiceScopeFactory scopes, CancellationToken ct)
     {
         await using var scope = scopes.AsSystem();
         var system = scope.ServiceProvider;
         if (await Find(system, code, ct) is not { } task)
             return Refusal.NotFound;
-        if (task.ScannedAt is null && await system.GetRequiredService<Workflow<FieldTask>>().Run<ScanVisit, ScanVisit.Seen>(task, new(), ct) is { } early)
-            return early;
+        if (task.ScannedAt is null && await system.GetRequiredService<Workflow<FieldTask>>().Run<ScanVisit, ScanVisit.Seen>(task, new(), ct) is { } refusal)
+            return refusal;
         var approval = (await system.GetRequiredService<MattersDb>().Papers(task.Id, ct)).LastOrDefault(paper => paper.Code == "DOC02");
-        return new Door(
-                (await system.GetRequiredService<IOfficers>().OrganisationFor(task.Division, OrganisationKind.Bureau, ct))?.Name ?? task.Crew[0].Unit,
+        return new VisitDetails(
+                (await system.GetRequiredService<IOfficers>().FindCovering(task.Division, OrganisationKind.Bureau, ct))?.Name ?? task.Crew[0].Unit,
                 task.Target,
                 task.ClueId is null && task.ProblemId is null ? "按计划检查遵守生态环境法律法规的情况" : "按线索核实生态环境问题",
                 task.VisitOn!.Value,
@@ -109,7 +109,7 @@ internal sealed class RateVisit : EntityAction<FieldTask, RateVisit.Request>
 
     public override Task<Refusal?> Execute(FieldTask entity, Request request, UnitOfWork work)
     {
-        (entity.Rating, entity.RatingRemark) = (request.Rating, UserInput.Text(request.Remark) is { Length: > 0 } said ? said : null);
+        (entity.Rating, entity.RatingRemark) = (request.Rating, UserInput.Text(request.Remark) is { Length: > 0 } remark ? remark : null);
         work.WithReason(entity.RatingRemark).AddHistory($"企业评价本次检查：{request.Rating.InChinese()}");
         return Task.FromResult<Refusal?>(null);
     }

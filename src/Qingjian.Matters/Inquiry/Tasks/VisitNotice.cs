@@ -6,20 +6,20 @@ namespace Qingjian.Matters.Inquiry.Tasks;
 internal static class VisitNotice
 {
     /// <summary>The legal basis of the power to inspect on a Beijing day.</summary>
-    public static string Power(Rulebook book, DateOnly day) =>
+    public static string CiteInspectionPower(Rulebook book, DateOnly day) =>
         book.Causes(day).All.Any(cause => cause.Regime == "code" && cause.ValidFrom <= day)
             ? "《中华人民共和国生态环境法典》第五十一条"
             : "《中华人民共和国环境保护法》第二十四条";
 
-    public static IReadOnlyList<Block> Blocks(FieldTask task, string power, string frequency, IEnumerable<string> matters, PaperHead head) =>
+    public static IReadOnlyList<Block> BuildBlocks(FieldTask task, string power, string frequency, IEnumerable<string> matters, PaperHead head) =>
         [
             // Until the officers have been there, a place may be all that is known of the party.
             Flush(task.EnterpriseId is null && task.Target == task.Place ? $"{task.Place}的生产经营者：" : $"{task.Target}："),
             Body($"我局定于{PaperWords.Of(task.VisitOn!.Value)}对你（单位）实施行政检查，现通知如下："),
             Body($"一、检查依据：{power}。"),
-            Body($"二、检查内容：{string.Join('；', matters.Concat(Checked(task.Element)))}。"),
+            Body($"二、检查内容：{string.Join('；', matters.Concat(ListCheckedTopics(task.Element)))}。"),
             Body($"三、检查人员及证号：{string.Join('、', task.Crew.Select(officer => $"{officer.Name}（{officer.Certificate}）"))}。"),
-            Body($"四、年度频次：{Ended(frequency.Split('。')[0])}"),
+            Body($"四、年度频次：{WithFullStop(frequency.Split('。')[0])}"),
             Body(
                 "五、权利义务：你（单位）有权要求检查人员出示执法证件，不出示的有权拒绝检查；有权申请回避、进行陈述和申辩。应当如实回答询问并协助检查，不得拒绝、阻挠或者弄虚作假。"
             ),
@@ -29,7 +29,7 @@ internal static class VisitNotice
         ];
 
     // The topics depend only on the element, so they reveal nothing about a clue.
-    private static string[] Checked(string element) =>
+    private static string[] ListCheckedTopics(string element) =>
         [
             "环境影响评价、竣工验收和排污许可手续",
             element switch

@@ -18,16 +18,16 @@ internal static class ReportThirdPartyFinding
     public static async Task<Outcome<Reported>> Handle(
         Request request,
         MattersDb db,
-        IThirdParties bodies,
+        IThirdParties thirdParties,
         IDivisions divisions,
         FileStore files,
         Workflow<ThirdPartyFinding> workflow,
         CancellationToken ct
     )
     {
-        if ((FormFields.Validate(request) ?? await files.Lacking(request.FileIds, ct)) is { } fault)
+        if ((FormFields.Validate(request) ?? await files.CheckFileIds(request.FileIds, ct)) is { } fault)
             return fault;
-        if (db.Caller.OrganisationId is not { } body || !(await bodies.NamesById(ct)).TryGetValue(body, out var name))
+        if (db.Caller.OrganisationId is not { } body || !(await thirdParties.NamesById(ct)).TryGetValue(body, out var name))
             return Refusal.Of("third-party-barred", "贵机构不在册或者处于禁入期，不能上报，请联系生态环境局。");
         if (divisions.Find(request.Division) is null || !request.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal))
             return Refusal.OfField("finding-division", "division", "请选择服务范围内的区县。");
@@ -36,8 +36,8 @@ internal static class ReportThirdPartyFinding
         var (target, content) = (UserInput.Line(request.Target), request.Content.Trim());
         var since = request.FoundAt.AddDays(-1);
         await db.ClaimUnique(["third party finding", target, content], ct);
-        var standing = db.Set<ThirdPartyFinding>().Where(each => each.State == ThirdPartyFindingState.Reported);
-        if (await standing.AnyAsync(each => each.Target == target && each.Content == content && each.FoundAt > since, ct))
+        var reportedFindings = db.Set<ThirdPartyFinding>().Where(each => each.State == ThirdPartyFindingState.Reported);
+        if (await reportedFindings.AnyAsync(each => each.Target == target && each.Content == content && each.FoundAt > since, ct))
             return Refusal.OfField("finding-double", "content", "这个问题已经上报过；要补充的，请打开它更正。");
         var finding = new ThirdPartyFinding
         {

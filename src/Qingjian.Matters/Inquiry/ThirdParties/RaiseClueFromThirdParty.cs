@@ -16,22 +16,22 @@ internal sealed class RaiseClueFromThirdParty(MattersDb db, ISources sources, En
     {
         var finding = await db.Set<ThirdPartyFinding>().SingleAsync(each => each.Id == message.FindingId, ct);
         if (finding.ClueId is null)
-            await Raise(finding, ct);
-        if (message.Further is not { } said || await db.Clues.FirstOrDefaultAsync(each => each.Id == finding.ClueId, ct) is not { } clue)
+            await RaiseClue(finding, ct);
+        if (message.Further is not { } furtherText || await db.Clues.FirstOrDefaultAsync(each => each.Id == finding.ClueId, ct) is not { } clue)
             return;
         // If the clue still awaits review, the addition is appended to its content so that the reviewer reads it.
         if (clue.State is ClueState.Registered or ClueState.Verified)
-            clue.Content += $"\n{finding.BodyName}{said}。";
-        await clues.Commit(clue, clues.BeginChange(clue, "third-party", finding.BodyName + said, ct).WithReason(message.Reason));
+            clue.Content += $"\n{finding.BodyName}{furtherText}。";
+        await clues.Commit(clue, clues.BeginChange(clue, "third-party", finding.BodyName + furtherText, ct).WithReason(message.Reason));
     }
 
-    private async Task Raise(ThirdPartyFinding finding, CancellationToken ct)
+    private async Task RaiseClue(ThirdPartyFinding finding, CancellationToken ct)
     {
         var key = UserInput.NameKey(finding.Target);
-        var named = (await sources.AllEnterprises(ct))
+        var matchingFirms = (await sources.AllEnterprises(ct))
             .Where(each => each.Division.StartsWith(finding.Division, StringComparison.Ordinal) && UserInput.NameKey(each.Name) == key)
             .ToList();
-        var firm = named is [var only] ? only : null;
+        var firm = matchingFirms is [var only] ? only : null;
         var clue = await entry.Make(
             new()
             {

@@ -106,18 +106,18 @@ internal static class ThirdPartyFindingsModule
     {
         var ids = findings.Select(finding => finding.ClueId).OfType<string>().ToList();
         var clues = await db.OnRecord<Clue>().Where(clue => ids.Contains(clue.Id)).ToDictionaryAsync(clue => clue.Id, ct);
-        var gone = await db.Withdrawals.Where(each => ids.Contains(each.Id)).Select(each => each.Id).ToHashSetAsync(ct);
+        var withdrawnIds = await db.Withdrawals.Where(each => ids.Contains(each.Id)).Select(each => each.Id).ToHashSetAsync(ct);
         return findings.ConvertAll(f =>
         {
             var clue = clues.GetValueOrDefault(f.ClueId ?? "");
-            var state = gone.Contains(f.ClueId ?? "") ? ClueState.Dismissed : clue?.State;
-            var fate = f.State == ThirdPartyFindingState.Withdrawn ? FindingFate.Withdrawn : FateOf(state);
+            var state = withdrawnIds.Contains(f.ClueId ?? "") ? ClueState.Dismissed : clue?.State;
+            var fate = f.State == ThirdPartyFindingState.Withdrawn ? FindingFate.Withdrawn : ToFate(state);
             var link = db.Caller.May(Permission.ReadClues) ? clue?.Id : null;
             return new Row(f.Id, f.Division, f.BodyName, f.Target, f.Content, f.FoundAt, f.ReportedBy, f.ReportedAt, fate, clue?.Reply, link);
         });
     }
 
-    private static FindingFate FateOf(ClueState? state) =>
+    private static FindingFate ToFate(ClueState? state) =>
         state switch
         {
             ClueState.Confirmed or ClueState.Filed or ClueState.Punished => FindingFate.Confirmed,

@@ -14,14 +14,14 @@ internal sealed record FieldNote(int N, string Prev, DateTimeOffset At, FieldNot
     public Arriving? Arrival { get; init; }
 
     /// <summary>In a notebook without a task: the current description of what was discovered. Place and party are written as in any record.</summary>
-    public Seen? Sighted { get; init; }
+    public SightingDetails? Sighted { get; init; }
 
     /// <summary>Fields of the record's content with their new values.</summary>
     public JsonObject? Write { get; init; }
     public FormAnswer? Answer { get; init; }
-    public Taken? Exhibit { get; init; }
-    public Captioned? Caption { get; init; }
-    public Identified? Colleague { get; init; }
+    public ExhibitFile? Exhibit { get; init; }
+    public ExhibitCaption? Caption { get; init; }
+    public ColleagueProof? Colleague { get; init; }
 
     /// <summary>The code with which the second phone reported its last note.</summary>
     public string? Tally { get; init; }
@@ -51,16 +51,16 @@ internal sealed record FieldNote(int N, string Prev, DateTimeOffset At, FieldNot
     /// <param name="Division">Code of the county; empty where the phone cannot tell.</param>
     /// <param name="SecondId">The second officer, once the two have begun to inspect.</param>
     /// <param name="Urgency">Why that could not wait.</param>
-    internal sealed record Seen(string Division, string? EnterpriseId, string Element, string Matter, string? SecondId, string Urgency, bool ByGridWorker);
+    internal sealed record SightingDetails(string Division, string? EnterpriseId, string Element, string Matter, string? SecondId, string Urgency, bool ByGridWorker);
 
     /// <param name="Size">Bytes.</param>
     /// <param name="Sha256">The digest of the whole file, computed before it was stored.</param>
     /// <param name="ItemId">Its question.</param>
     /// <param name="MadeAt">When the phone says that the file was made, by its own clock.</param>
     /// <param name="Whole">False if storing the file was cut off and only its beginning exists.</param>
-    internal sealed record Taken(
+    internal sealed record ExhibitFile(
         string FileId,
-        Carrier Medium,
+        ExhibitMedium Medium,
         string Name,
         long Size,
         int Parts,
@@ -71,10 +71,10 @@ internal sealed record FieldNote(int N, string Prev, DateTimeOffset At, FieldNot
     );
 
     /// <param name="Left">Whether the exhibit is left out of the record; it stays in the notebook.</param>
-    internal sealed record Captioned(string FileId, string Subject, string Proves, string Place, bool Left);
+    internal sealed record ExhibitCaption(string FileId, string Subject, string Proves, string Place, bool Left);
 
     /// <summary>The second officer is here: by the code of his phone, or by a photo of both showing their cards.</summary>
-    internal sealed record Identified(string? Code, string? FileId);
+    internal sealed record ColleagueProof(string? Code, string? FileId);
 
     /// <param name="Sheet">SHA-256 of the sheet that is signed.</param>
     /// <param name="FileId">Its picture.</param>
@@ -94,11 +94,11 @@ internal sealed record FieldNote(int N, string Prev, DateTimeOffset At, FieldNot
     );
 
     /// <summary>Parses a note; null for a text that this program cannot read, which is still stored.</summary>
-    public static FieldNote? Of(string text)
+    public static FieldNote? TryParse(string text)
     {
         try
         {
-            return JsonSerializer.Deserialize<FieldNote>(text, SignedSheet.Reading);
+            return JsonSerializer.Deserialize<FieldNote>(text, SignedSheet.ReadOptions);
         }
         catch (JsonException)
         {
@@ -107,7 +107,7 @@ internal sealed record FieldNote(int N, string Prev, DateTimeOffset At, FieldNot
     }
 }
 
-internal enum Carrier
+internal enum ExhibitMedium
 {
     [Label("照片")]
     Photo,

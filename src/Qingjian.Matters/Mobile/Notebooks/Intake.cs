@@ -13,18 +13,18 @@ internal sealed class Intake(MattersDb db, InstallationKeys keys, ArriveByPhone 
     /// <param name="Confirmed">The files received in full: SHA-256 by id.</param>
     /// <param name="Record">Number of its record; null while it has none.</param>
     /// <param name="Obstacle">Why the notebook will not become a record automatically.</param>
-    internal sealed record Standing(
+    internal sealed record NotebookStatus(
         NotebookState State,
         int Have,
         IReadOnlyDictionary<string, string> Confirmed,
         string? Record,
         string? Obstacle,
-        Reported? Sighting
+        SightingStatus? Sighting
     );
 
     /// <summary>What has come of a notebook that was begun without a task.</summary>
     /// <param name="Clue">Number of its clue; null while it has none that the caller may read.</param>
-    internal sealed record Reported(string Id, SightingState State, bool Withdrawn, string? RefusedFor, string? ClueId, string? Clue);
+    internal sealed record SightingStatus(string Id, SightingState State, bool Withdrawn, string? RefusedFor, string? ClueId, string? Clue);
 
     /// <summary>A notebook is sent by its own officer; a dispatcher may also import it from an export.</summary>
     public static bool MayCarry(Caller caller, string personId) => caller.Is(personId) || caller.May(Permission.DispatchTasks);
@@ -40,42 +40,42 @@ internal sealed class Intake(MattersDb db, InstallationKeys keys, ArriveByPhone 
     private async Task<bool> IsOwnPhone(string id, CancellationToken ct) =>
         db.Caller.Is(await db.Set<Phone>().Where(phone => phone.Id == id).Select(phone => phone.PersonId).FirstOrDefaultAsync(ct));
 
-    public async Task<AesGcm> KeyOf(Notebook book, CancellationToken ct) =>
-        new((await keys.Get(ct)).Unwrap(Convert.FromBase64String(book.WrappedKey))!, PhoneSeal.Tag);
+    public async Task<AesGcm> UnwrapKey(Notebook book, CancellationToken ct) =>
+        new((await keys.Get(ct)).Unwrap(Convert.FromBase64String(book.WrappedKey))!, PhoneSeal.TagBytes);
 
     /// <summary>Begins the record of a notebook that writes a record and has none yet. Tried at each call, because an earlier obstacle may have gone.</summary>
     /// <returns>The obstacle, if any.</returns>
-    public async Task<Refusal?> Arrive(Notebook book, CancellationToken ct, bool ended = false)
+    public async Task<Refusal?> BeginRecord(Notebook book, CancellationToken ct, bool ended = false)
     {
         if (!book.Writes || book is { CompleteAt: not null, State: not NotebookState.Unapproved })
             return null;
-        if (book.IsSighting() && await sightings.Follow(book, ended, ct) is not { State: SightingState.Approved })
+        if (book.IsSighting() && await sightings.SyncSighting(book, ended, ct) is not { State: SightingState.Approved })
             return null;
-        if (book.Sent.Crew.Count == 0 || await RecordOf(book, ct) is not null)
+        if (book.Sent.Crew.Count == 0 || await FindRecord(book, ct) is not null)
             return null;
         var first = await db.Set<NotebookNote>().AsNoTracking().Where(note => note.NotebookId == book.Id && note.N == 1).ToListAsync(ct);
-        if (new Noted(book, first, []).AsArrival() is not { } arrival)
+        if (new ParsedNotebook(book, first, []).AsArrival() is not { } arrival)
             return null;
         if (await db.Tasks.EvenWithheld().FirstOrDefaultAsync(task => task.Id == book.TaskId, ct) is not { } task)
             return Refusal.Of("task-moved-on", "这项任务已经转到别的辖区。");
-        return await Lost(book, ct)
-            ?? await arriving.Hindrance(task, arrival, ct)
-            ?? await db.DoneBy(book.Writer(), () => tasks.Run<ArriveByPhone, ArriveByPhone.Arrival>(task, arrival, ct));
+        return await CheckPhoneNotLost(book, ct)
+            ?? await arriving.CheckVisitCounts(task, arrival, ct)
+            ?? await db.RunAsDoneBy(book.GetWriter(), () => tasks.Run<ArriveByPhone, ArriveByPhone.Arrival>(task, arrival, ct));
     }
 
-    public async Task<Refusal?> Lost(Notebook book, CancellationToken ct) =>
+    public async Task<Refusal?> CheckPhoneNotLost(Notebook book, CancellationToken ct) =>
         await db.Set<Phone>().IgnoreQueryFilters().AnyAsync(phone => phone.Id == book.PhoneId && phone.State == PhoneState.Lost, ct)
             ? Refusal.Of("phone-lost", "这部手机已经报失，它传来的记录须由负责人核实。")
             : null;
 
-    public Task<Inspection?> RecordOf(Notebook book, CancellationToken ct) =>
+    public Task<Inspection?> FindRecord(Notebook book, CancellationToken ct) =>
         db
             .Inspections.Where(record => record.NotebookId == book.Id)
             .OrderBy(record => record.State == InspectionState.Discarded)
             .ThenByDescending(record => record.CreatedAt)
             .FirstOrDefaultAsync(ct);
 
-    public async Task<Standing> Of(Notebook book, Refusal? hindrance, CancellationToken ct) =>
+    public async Task<NotebookStatus> BuildStatus(Notebook book, Refusal? hindrance, CancellationToken ct) =>
         new(
             book.State,
             book.Count,
@@ -83,13 +83,13 @@ internal sealed class Intake(MattersDb db, InstallationKeys keys, ArriveByPhone 
                 .AsNoTracking()
                 .Where(file => file.NotebookId == book.Id && file.StoredId != null)
                 .ToDictionaryAsync(file => file.FileId, file => file.Sha256, ct),
-            (await RecordOf(book, ct))?.Number,
+            (await FindRecord(book, ct))?.Number,
             book.Obstacle ?? hindrance?.Message,
-            book.IsSighting() ? await SightingOf(book, ct) : null
+            book.IsSighting() ? await FindSightingStatus(book, ct) : null
         );
 
-    private async Task<Reported?> SightingOf(Notebook book, CancellationToken ct) =>
-        await sightings.Of(book, ct) is { } it
+    private async Task<SightingStatus?> FindSightingStatus(Notebook book, CancellationToken ct) =>
+        await sightings.FindSighting(book, ct) is { } it
             ? new(
                 it.Id,
                 it.State,

@@ -6,15 +6,15 @@ namespace Qingjian.Matters.Mobile.Notebooks;
 internal sealed class KeptNotes(MattersDb db) : IKeptEvidence
 {
     public Task Check(RowCheck check, CancellationToken ct) =>
-        check.Each(
+        check.CheckEachRow(
             "matters_notebook_note",
             db.Set<NotebookNote>().OrderBy(note => note.NotebookId).ThenBy(note => note.N),
             note => $"{note.NotebookId}/{note.N}",
             (note, place) =>
             {
                 var subject = $"notebook/{note.NotebookId}";
-                check.Digest(place, subject, "手机记录", Encoding.UTF8.GetBytes(note.Text), note.Sha256);
-                return check.Entered(place, subject, "手机记录", note.Sha256, note.NotebookId, ct);
+                check.CheckDigest(place, subject, "手机记录", Encoding.UTF8.GetBytes(note.Text), note.Sha256);
+                return check.CheckEntered(place, subject, "手机记录", note.Sha256, note.NotebookId, ct);
             },
             ct
         );

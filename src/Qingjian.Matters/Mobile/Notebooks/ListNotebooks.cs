@@ -42,12 +42,12 @@ internal static class ListNotebooks
 
     private static async Task<Outcome<Contents>> Read([ById<MattersDb>] Notebook found, MattersDb db, Intake intake, CancellationToken ct)
     {
-        var (noted, record) = (await Noted.Of(db, found, ct), await intake.RecordOf(found, ct));
-        var brief = noted.Notes.Select(note => note with { Arrival = note.Arrival is null ? null : new(null), Read = note.Read is null ? null : "" });
+        var (parsed, record) = (await ParsedNotebook.Load(db, found, ct), await intake.FindRecord(found, ct));
+        var briefNotes = parsed.Notes.Select(note => note with { Arrival = note.Arrival is null ? null : new(null), Read = note.Read is null ? null : "" });
         var sighting = await db.Set<Sighting>().AsNoTracking().FirstOrDefaultAsync(each => each.NotebookId == found.Id, ct);
         // The text of a report may reveal an informant. It is read in its clue instead, where the informant is hidden.
         if (found.IsSighting() && sighting?.SecondId is null)
-            brief = brief.Where(note => note.Sighted is null && note.Write is null);
-        return new Contents(record?.Id, record?.Number, noted.Sheet, [.. brief], sighting?.Id);
+            briefNotes = briefNotes.Where(note => note.Sighted is null && note.Write is null);
+        return new Contents(record?.Id, record?.Number, parsed.Sheet, [.. briefNotes], sighting?.Id);
     }
 }

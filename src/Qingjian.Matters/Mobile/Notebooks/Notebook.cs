@@ -75,13 +75,13 @@ internal sealed class Notebook : IStateful<NotebookState>
     public long Version { get; set; }
 
     /// <summary>The id that the task of a notebook begun without one will have. The phone works out the same, and cannot choose it.</summary>
-    public static string TaskIdAfter(string notebookId) => RecordText.Digest($"task:{notebookId}")[..32];
+    public static string DeriveTaskId(string notebookId) => RecordText.Digest($"task:{notebookId}")[..32];
 
     /// <summary>Whether it was begun without a task (现场发现).</summary>
-    public bool IsSighting() => TaskId == TaskIdAfter(Id);
+    public bool IsSighting() => TaskId == DeriveTaskId(Id);
 
     /// <summary>The notebook's officer, to whom its actions are attributed whoever imports it.</summary>
-    public OriginalActor Writer() => new(PersonId, PersonName, "执法人员");
+    public OriginalActor GetWriter() => new(PersonId, PersonName, "执法人员");
 
     public InboxSummary DescribeForInbox() =>
         new(

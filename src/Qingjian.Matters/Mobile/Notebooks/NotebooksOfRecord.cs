@@ -4,9 +4,9 @@ using Qingjian.Platform.Files.EvidenceLog;
 namespace Qingjian.Matters.Mobile.Notebooks;
 
 /// <summary>A record's bundle includes all notes and files of the phones that were on its visit, even those that the record does not list.</summary>
-internal sealed class NotebooksOfRecord(MattersDb db, ReadProgress progress) : IBesideRecord
+internal sealed class NotebooksOfRecord(MattersDb db, ReadProgress progress) : IRecordAnnexSource
 {
-    public async Task<RecordAnnex> Of(Inspection record, CancellationToken ct)
+    public async Task<RecordAnnex> LoadAnnex(Inspection record, CancellationToken ct)
     {
         var books = await db.Set<Notebook>()
             .AsNoTracking()
@@ -21,7 +21,7 @@ internal sealed class NotebooksOfRecord(MattersDb db, ReadProgress progress) : I
             .ToListAsync(ct);
         var files = await db.Set<NotebookFile>().AsNoTracking().Where(file => ids.Contains(file.NotebookId)).ToListAsync(ct);
         var task = books.Count == 0 ? null : await db.Tasks.AsNoTracking().FirstOrDefaultAsync(each => each.Id == record.TaskId, ct);
-        var exhibits = task is null ? [] : (await progress.Of(task, ct)).Exhibits;
+        var exhibits = task is null ? [] : (await progress.BuildProgress(task, ct)).Exhibits;
         return new(
             [.. ids.Select(id => new EvidenceObject("notebook", id))],
             [.. files.SelectMany(file => new[] { file.StoredId, file.ShownId }).OfType<string>()],
@@ -30,13 +30,13 @@ internal sealed class NotebooksOfRecord(MattersDb db, ReadProgress progress) : I
         {
             Notes =
             [
-                .. exhibits.Select(NoteOf),
+                .. exhibits.Select(ToBundleNote),
                 .. notes.Select(note => new BundleNote(note.Sha256, $"{books[note.NotebookId]}的第 {note.N} 条现场记录", "手机记录", [])),
             ],
         };
     }
 
-    private static BundleNote NoteOf(ReadProgress.Exhibit each) =>
+    private static BundleNote ToBundleNote(ReadProgress.Exhibit each) =>
         new(
             each.Sha256,
             each.Subject is { Length: > 0 } subject ? subject : each.Name,
@@ -44,13 +44,13 @@ internal sealed class NotebooksOfRecord(MattersDb db, ReadProgress progress) : I
             [
                 ("证明内容", each.Proves),
                 ("拍摄人", each.PersonName),
-                ("拍摄时间", Time(each.At)),
-                ("手机时钟", Time(each.Clock.Device)),
-                ("服务器收到摘要", Time(each.NotedAt)),
+                ("拍摄时间", FormatTime(each.At)),
+                ("手机时钟", FormatTime(each.Clock.Device)),
+                ("服务器收到摘要", FormatTime(each.NotedAt)),
                 ("签名", each.Covered ? "在笔录签名的范围内" : "不在笔录签名的范围内"),
                 ("标注", string.Join('；', each.Marks)),
             ]
         );
 
-    private static string Time(DateTimeOffset at) => FormattableString.Invariant($"{BeijingTime.ClockOf(at):yyyy-MM-dd HH:mm:ss}");
+    private static string FormatTime(DateTimeOffset at) => FormattableString.Invariant($"{BeijingTime.ClockOf(at):yyyy-MM-dd HH:mm:ss}");
 }

@@ -4,19 +4,19 @@ namespace Qingjian.Matters.Mobile.Notebooks;
 /// reader can.</summary>
 internal static class Oddities
 {
-    /// <param name="before">The last note before it that had a place.</param>
+    /// <param name="previousNote">The last note before it that had a place.</param>
     /// <param name="site">Where the source lies; null when that is not known.</param>
-    public static IEnumerable<string> Of(FieldNote note, DateTimeOffset receivedAt, FieldNote? before, Coordinates? site, FieldRules rules)
+    public static IEnumerable<string> ListMarks(FieldNote note, DateTimeOffset receivedAt, FieldNote? previousNote, Coordinates? site, FieldRules rules)
     {
-        var slack = TimeSpan.FromSeconds(rules.ClockSeconds);
+        var tolerance = TimeSpan.FromSeconds(rules.ClockSeconds);
         if (note.Clock.Offset is not { } offset)
             yield return "手机的时钟在上次联网后被调过";
-        else if (Math.Abs((double)offset) > slack.TotalMilliseconds)
+        else if (Math.Abs((double)offset) > tolerance.TotalMilliseconds)
             yield return $"手机的时钟{(offset > 0 ? "慢" : "快")} {Math.Abs((double)offset) / 60_000:0} 分钟，已按服务器校正";
-        if (note.At - receivedAt > slack)
+        if (note.At - receivedAt > tolerance)
             yield return "记录的时间晚于服务器收到它的时间";
         // Only photos are checked, because a film is recorded for minutes before it is stored.
-        if (note.Exhibit is { Medium: Carrier.Photo } photo && note.Clock.Device - photo.MadeAt > slack * 10)
+        if (note.Exhibit is { Medium: ExhibitMedium.Photo } photo && note.Clock.Device - photo.MadeAt > tolerance * 10)
             yield return $"文件是 {BeijingTime.ClockOf(photo.MadeAt):yyyy-MM-dd HH:mm} 生成的，不是当场拍摄";
         if (note.Exhibit is { Whole: false })
             yield return "存到一半中断，只有前一部分";
@@ -28,12 +28,12 @@ internal static class Oddities
         var here = new Coordinates(fix.Longitude, fix.Latitude);
         if (fix.Accuracy > rules.AccuracyMetres)
             yield return $"定位误差 {fix.Accuracy:0} 米";
-        if (site?.MetresTo(here) is { } away && away - fix.Accuracy > rules.SiteMetres)
-            yield return $"距检查对象 {away / 1000:0.#} 公里";
+        if (site?.MetresTo(here) is { } distance && distance - fix.Accuracy > rules.SiteMetres)
+            yield return $"距检查对象 {distance / 1000:0.#} 公里";
         if (
-            before?.Fix is { } last
+            previousNote?.Fix is { } last
             && here.MetresTo(new(last.Longitude, last.Latitude)) - fix.Accuracy - last.Accuracy
-                > rules.SpeedKmh / 3.6 * (note.At - before.At).Duration().TotalSeconds
+                > rules.SpeedKmh / 3.6 * (note.At - previousNote.At).Duration().TotalSeconds
         )
             yield return $"位置跳变，快于每小时 {rules.SpeedKmh} 公里";
     }

@@ -8,20 +8,20 @@ namespace Qingjian.Matters.Mobile.Notebooks;
 internal sealed record PhoneCode(string About, string PersonId, string NotebookId, int Notes, string Head, string PhoneId)
 {
     /// <summary>Parses a code; null if the text is not such a code.</summary>
-    public static PhoneCode? Of(string? text) =>
+    public static PhoneCode? TryParse(string? text) =>
         text?.Split(':') is ["QJ", "V", var about, var person, var notebook, var notes, _, var head, var phone, _]
         && int.TryParse(notes, CultureInfo.InvariantCulture, out var count)
             ? new(about, person, notebook, count, head, phone)
             : null;
 
     /// <summary>Whether the text is a code about the given subject, signed by an enrolled phone of this person.</summary>
-    public static async Task<bool> Holds(MattersDb db, IPostHolders holders, string text, string about, string personId, CancellationToken ct)
+    public static async Task<bool> IsValid(MattersDb db, IPostHolders holders, string text, string about, string personId, CancellationToken ct)
     {
-        if (Of(text) is not { } code || code.About != about || code.PersonId != personId)
+        if (TryParse(text) is not { } code || code.About != about || code.PersonId != personId)
             return false;
         // The second officer may belong to a different office from the user who uploads the notebook.
         var phone = await db.Set<Phone>().IgnoreQueryFilters().AsNoTracking().FirstOrDefaultAsync(each => each.Id == code.PhoneId, ct);
-        var cut = text.LastIndexOf(':');
-        return phone?.Signed(text[..cut], text[(cut + 1)..]) == true && (await phone.Owner(holders, ct)).PersonId == personId;
+        var signatureAt = text.LastIndexOf(':');
+        return phone?.HasSigned(text[..signatureAt], text[(signatureAt + 1)..]) == true && (await phone.FindOwner(holders, ct)).PersonId == personId;
     }
 }

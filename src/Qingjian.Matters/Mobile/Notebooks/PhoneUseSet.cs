@@ -7,24 +7,24 @@ internal sealed class PhoneUseSet(MattersDb db, IPersonnel personnel, IOfficerRo
 {
     private sealed record Row(string Title, string Path, string Division, bool Used) : CountedRow(Title, Path, Division, null);
 
-    private static readonly DatasetModel Described = new("mobile-use", "机构使用移动执法", "传完日期", Permission.ReadClues)
+    private static readonly DatasetModel Metadata = new("mobile-use", "机构使用移动执法", "传完日期", Permission.ReadClues)
     {
         Grain = Grain.Whole,
         Measures = [Measure.Rate<Row>("used-rate", "移动执法应用覆盖率", "这段时间有移动执法记录入卷的机构 ÷ 现有持证人员的机构", row => row.Used)],
     };
 
-    public DatasetModel Model => Described;
+    public DatasetModel Model => Metadata;
 
     public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken ct)
     {
         var (writers, area) = (
-            await NotebookSet.Filed(db, slice).Select(book => book.PersonId).Distinct().ToHashSetAsync(ct),
+            await NotebookSet.QueryFiled(db, slice).Select(book => book.PersonId).Distinct().ToHashSetAsync(ct),
             DivisionScope.Prefix(slice.Division ?? "")
         );
-        var certified = (await roll.On(db.Today, ct)).Select(officer => officer.PersonId).ToHashSet();
+        var certified = (await roll.ListOnRoll(db.Today, ct)).Select(officer => officer.PersonId).ToHashSet();
         return
         [
-            .. from unit in (await personnel.Present(ct)).GroupBy(person => (person.OrganisationId, person.Organisation, person.Division))
+            .. from unit in (await personnel.ListPresent(ct)).GroupBy(person => (person.OrganisationId, person.Organisation, person.Division))
             where unit.Key.Division.StartsWith(area, StringComparison.Ordinal) && unit.Any(person => certified.Contains(person.Id))
             select new Row(
                 unit.Key.Organisation,

@@ -12,7 +12,7 @@ internal sealed class ReadProgress(MattersDb db, ISources sources, IOfficers off
         IReadOnlyList<Book> Notebooks,
         IReadOnlyList<Exhibit> Exhibits,
         IReadOnlyList<Difference> Differences,
-        IReadOnlyList<Gauged> Readings
+        IReadOnlyList<GaugedReading> Readings
     );
 
     /// <param name="Findings">Questions answered with 否, and what was seen.</param>
@@ -39,7 +39,7 @@ internal sealed class ReadProgress(MattersDb db, ISources sources, IOfficers off
     /// <param name="Covered">The signatures of the record cover it.</param>
     internal sealed record Exhibit(
         string Key,
-        Carrier Medium,
+        ExhibitMedium Medium,
         string Name,
         long Size,
         string? FileId,
@@ -64,7 +64,7 @@ internal sealed class ReadProgress(MattersDb db, ISources sources, IOfficers off
     internal sealed record Difference(string Question, IReadOnlyList<string> Answers);
 
     /// <param name="Monitor">What the automatic monitor said in that minute; null when it said nothing.</param>
-    internal sealed record Gauged(Measurement Measured, SiteData.Moment? Monitor, IReadOnlyList<string> Marks);
+    internal sealed record GaugedReading(Measurement Measured, SiteData.Moment? Monitor, IReadOnlyList<string> Marks);
 
     public static void Map(RouteGroupBuilder field) =>
         field
@@ -74,12 +74,12 @@ internal sealed class ReadProgress(MattersDb db, ISources sources, IOfficers off
 
     private async Task<Outcome<Progress>> Handle(string taskId, CancellationToken ct) =>
         await db.Tasks.AsNoTracking().FirstOrDefaultAsync(task => task.Id == taskId, ct) is { } found
-            ? await Of(found, ct)
+            ? await BuildProgress(found, ct)
             : Refusal.NotFound;
 
-    public async Task<Progress> Of(FieldTask task, CancellationToken ct)
+    public async Task<Progress> BuildProgress(FieldTask task, CancellationToken ct)
     {
-        var all = new List<Noted>();
+        var notebooks = new List<ParsedNotebook>();
         foreach (
             var book in await db.Set<Notebook>()
                 .AsNoTracking()
@@ -88,154 +88,154 @@ internal sealed class ReadProgress(MattersDb db, ISources sources, IOfficers off
                 .ThenBy(book => book.FirstHeardAt)
                 .ToListAsync(ct)
         )
-            all.Add(await Noted.Of(db, book, ct));
-        var firm = all.Count > 0 && task.EnterpriseId is { } id ? await sources.Enterprise(id, ct) : null;
+            notebooks.Add(await ParsedNotebook.Load(db, book, ct));
+        var firm = notebooks.Count > 0 && task.EnterpriseId is { } id ? await sources.FindEnterprise(id, ct) : null;
         Coordinates? site = firm is { Longitude: { } east, Latitude: { } north } ? new(east, north) : null;
-        var sheets = all.Where(noted => noted.Signatures.Any()).Select(noted => noted.Sheet).OfType<SignedSheet>().ToList();
-        var (books, exhibits, readings) = (new List<Book>(), new List<Exhibit>(), new List<Gauged>());
-        foreach (var noted in all)
+        var sheets = notebooks.Where(parsed => parsed.Signatures.Any()).Select(parsed => parsed.Sheet).OfType<SignedSheet>().ToList();
+        var (books, exhibits, readings) = (new List<Book>(), new List<Exhibit>(), new List<GaugedReading>());
+        foreach (var parsed in notebooks)
         {
-            var card = (await officers.MayEnforceAt(noted.Book.PersonId, noted.Arrival?.At ?? db.Now, noted.Book.Division, ct)).Try(out _, out _)
+            var certificateWarning = (await officers.MayEnforceAt(parsed.Book.PersonId, parsed.Arrival?.At ?? db.Now, parsed.Book.Division, ct)).Try(out _, out _)
                 ? null
                 : "记录人当日没有有效的执法证";
-            var taken = sheets
-                .Select(sheet => PhoneCode.Of(sheet.Colleague))
-                .LastOrDefault(code => code?.NotebookId == noted.Book.Id && noted.Rows.ElementAtOrDefault(code.Notes - 1)?.Sha256 == code.Head)
+            var coveredNotes = sheets
+                .Select(sheet => PhoneCode.TryParse(sheet.Colleague))
+                .LastOrDefault(code => code?.NotebookId == parsed.Book.Id && parsed.Rows.ElementAtOrDefault(code.Notes - 1)?.Sha256 == code.Head)
                 ?.Notes
                 ?? 0;
             books.Add(
-                BookOf(
-                    noted,
-                    noted.Book.Writes || sheets.Count == 0
+                ToBook(
+                    parsed,
+                    parsed.Book.Writes || sheets.Count == 0
                         ? 0
-                        : noted.Notes.Count(note => note.N > taken && (note.Answer is not null || note.Exhibit is { Medium: not Carrier.Signature }))
+                        : parsed.Notes.Count(note => note.N > coveredNotes && (note.Answer is not null || note.Exhibit is { Medium: not ExhibitMedium.Signature }))
                 )
             );
             exhibits.AddRange(
-                await Exhibits(
-                    noted,
+                await ListExhibits(
+                    parsed,
                     site,
-                    card,
-                    note => note.N <= taken || sheets.Exists(sheet => sheet.Exhibits.Any(each => each.FileId == note.Exhibit!.FileId)),
+                    certificateWarning,
+                    note => note.N <= coveredNotes || sheets.Exists(sheet => sheet.Exhibits.Any(each => each.FileId == note.Exhibit!.FileId)),
                     ct
                 )
             );
-            foreach (var each in noted.Content().Measurements)
+            foreach (var each in parsed.BuildContent().Measurements)
             {
                 var monitor =
-                    each.Gauging is { OutletId: { } outlet, Factor: { } factor } && await sources.Outlet(outlet, ct) is not null
-                        ? data.At(outlet, factor, each.At)
+                    each.Gauging is { OutletId: { } outlet, Factor: { } factor } && await sources.FindOutlet(outlet, ct) is not null
+                        ? data.FindNearestValue(outlet, factor, each.At)
                         : null;
-                readings.Add(new(each, monitor, [.. new[] { each.Gauging?.Unfit(each.At), card }.OfType<string>()]));
+                readings.Add(new(each, monitor, [.. new[] { each.Gauging?.CheckCalibration(each.At), certificateWarning }.OfType<string>()]));
             }
         }
-        return new(books, [.. exhibits.OrderBy(each => each.At)], [.. Differences(all)], readings);
+        return new(books, [.. exhibits.OrderBy(each => each.At)], [.. ListDifferences(notebooks)], readings);
     }
 
-    private static Book BookOf(Noted noted, int uncovered)
+    private static Book ToBook(ParsedNotebook parsed, int uncovered)
     {
         var (book, asked) = (
-            noted.Book,
-            noted.Form?.Asked(noted.Answers).Where(each => each.Question.AnswerType is not (AnswerType.Photo or AnswerType.Note)).ToList() ?? []
+            parsed.Book,
+            parsed.Form?.ListAsked(parsed.Answers).Where(each => each.Question.AnswerType is not (AnswerType.Photo or AnswerType.Note)).ToList() ?? []
         );
         return new(
             book.Id,
             book.PersonName,
             book.Writes,
             book.State,
-            noted.Arrival?.At,
+            parsed.Arrival?.At,
             book.HeardAt,
             asked.Count(each => each.Answer is { Answer.Length: > 0 }),
             asked.Count,
             [
-                .. from each in noted.Form?.Findings(noted.Answers) ?? []
-                select $"{each.Question.Question}：{each.Question.InWords(each.Answer.Answer)}。{each.Answer.Note}",
+                .. from each in parsed.Form?.ListFindings(parsed.Answers) ?? []
+                select $"{each.Question.Question}：{each.Question.FormatAnswer(each.Answer.Answer)}。{each.Answer.Note}",
             ],
-            [.. noted.Signatures.Select(note => note.Signed!.Reason is null ? note.Signed.Name : $"{note.Signed.Name}（拒签）")],
+            [.. parsed.Signatures.Select(note => note.Signed!.Reason is null ? note.Signed.Name : $"{note.Signed.Name}（拒签）")],
             uncovered,
             book.Obstacle
         );
     }
 
-    private async Task<List<Exhibit>> Exhibits(Noted noted, Coordinates? site, string? card, Func<FieldNote, bool> covered, CancellationToken ct)
+    private async Task<List<Exhibit>> ListExhibits(ParsedNotebook parsed, Coordinates? site, string? certificateWarning, Func<FieldNote, bool> covered, CancellationToken ct)
     {
-        var stored = (await files.Find([.. noted.Files.Values.Select(file => file.StoredId).OfType<string>()], ct)).ToDictionary(file => file.Id);
-        var form = noted.Form;
+        var stored = (await files.Find([.. parsed.Files.Values.Select(file => file.StoredId).OfType<string>()], ct)).ToDictionary(file => file.Id);
+        var form = parsed.Form;
         return
         [
-            .. from note in noted.Exhibits
-            let taken = note.Exhibit!
-            let file = noted.Files[taken.FileId]
-            let said = noted.CaptionOf(taken.FileId)
-            let row = noted.Rows[note.N - 1]
-            let odd = Oddities.Of(
+            .. from note in parsed.Exhibits
+            let exhibit = note.Exhibit!
+            let file = parsed.Files[exhibit.FileId]
+            let caption = parsed.FindCaption(exhibit.FileId)
+            let row = parsed.Rows[note.N - 1]
+            let oddities = Oddities.ListMarks(
                 note,
                 row.ReceivedAt,
-                noted.Notes.LastOrDefault(each => each.N < note.N && each.Fix is not null),
+                parsed.Notes.LastOrDefault(each => each.N < note.N && each.Fix is not null),
                 site,
-                law.At(row.ReceivedAt)
+                law.GetRulesAt(row.ReceivedAt)
             )
             select new Exhibit(
-                taken.FileId,
-                taken.Medium,
-                taken.Name,
-                taken.Size,
+                exhibit.FileId,
+                exhibit.Medium,
+                exhibit.Name,
+                exhibit.Size,
                 file.StoredId,
                 file.ShownId,
                 file.Sha256,
                 stored.GetValueOrDefault(file.StoredId ?? "")?.Sm3,
-                said?.Subject,
-                said?.Proves,
-                form?.Find(taken.ItemId)?.Question,
-                noted.Book.PersonName,
-                noted.Book.PhoneId,
+                caption?.Subject,
+                caption?.Proves,
+                form?.Find(exhibit.ItemId)?.Question,
+                parsed.Book.PersonName,
+                parsed.Book.PhoneId,
                 note.At,
                 note.Clock,
                 note.Fix,
                 row.ReceivedAt,
                 file.ReceivedAt,
                 covered(note),
-                [.. odd.Concat(new[] { file.Fault, card, row.CarriedBy is { } carrier ? $"由{carrier}从导出文件收入" : null }.OfType<string>())]
+                [.. oddities.Concat(new[] { file.Fault, certificateWarning, row.CarriedBy is { } carrier ? $"由{carrier}从导出文件收入" : null }.OfType<string>())]
             ),
-            .. from file in noted.Files.Values
+            .. from file in parsed.Files.Values
             where file.Remnant is not null
-            let kept = stored.GetValueOrDefault(file.StoredId ?? "")
-            where kept is not null
+            let storedFile = stored.GetValueOrDefault(file.StoredId ?? "")
+            where storedFile is not null
             let remnant = file.Remnant!
             select new Exhibit(
                 file.FileId,
                 remnant.Medium,
                 remnant.Name,
-                kept.Size,
-                kept.Id,
+                storedFile.Size,
+                storedFile.Id,
                 null,
-                kept.Sha256,
-                kept.Sm3,
+                storedFile.Sha256,
+                storedFile.Sm3,
                 null,
                 null,
                 form?.Find(remnant.ItemId)?.Question,
-                noted.Book.PersonName,
-                noted.Book.PhoneId,
+                parsed.Book.PersonName,
+                parsed.Book.PhoneId,
                 remnant.MadeAt,
                 new(remnant.MadeAt, null),
                 null,
-                kept.At,
+                storedFile.At,
                 file.ReceivedAt,
                 false,
-                [.. new[] { "没有存完时手机的钥匙丢失，这是已存的部分；摘要由服务器算出，时间是文件自带的", file.Fault, card }.OfType<string>()]
+                [.. new[] { "没有存完时手机的钥匙丢失，这是已存的部分；摘要由服务器算出，时间是文件自带的", file.Fault, certificateWarning }.OfType<string>()]
             ),
         ];
     }
 
     // Where two officers' answers differ, both are kept; the time of the answers does not decide between them.
-    private static IEnumerable<Difference> Differences(List<Noted> all) =>
-        from noted in all
-        from each in noted.Form?.Asked(noted.Answers) ?? []
+    private static IEnumerable<Difference> ListDifferences(List<ParsedNotebook> notebooks) =>
+        from parsed in notebooks
+        from each in parsed.Form?.ListAsked(parsed.Answers) ?? []
         where each.Answer is { Answer.Length: > 0 }
-        group (noted.Book.PersonName, each.Question, each.Answer) by each.Question.Id into same
+        group (parsed.Book.PersonName, each.Question, each.Answer) by each.Question.Id into same
         where same.DistinctBy(each => each.Answer.Answer).Count() > 1
         select new Difference(
             same.First().Question.Question,
-            [.. same.Select(each => $"{each.PersonName}：{each.Question.Said(each.Answer)} {each.Answer.Note}".Trim())]
+            [.. same.Select(each => $"{each.PersonName}：{each.Question.DescribeAnswer(each.Answer)} {each.Answer.Note}".Trim())]
         );
 }

@@ -7,18 +7,18 @@ namespace Qingjian.Matters.Mobile.Notebooks;
 internal sealed class SketchSheets(MattersDb db, FileStore files) : IRecordSketches
 {
     /// <summary>The phone notes a sketch as the exhibit of this question.</summary>
-    private const string Item = "sketch";
+    private const string SketchItemId = "sketch";
     private const string Title = "现场勘查示意图";
-    private const long Largest = 4 << 20;
+    private const long MaxBytes = 4 << 20;
 
-    public async Task<IReadOnlyList<RecordSheet>> Of(Inspection record, string agency, CancellationToken ct)
+    public async Task<IReadOnlyList<RecordSheet>> ListSheets(Inspection record, string agency, CancellationToken ct)
     {
         if (record.Sheet is null || await db.Set<Notebook>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == record.NotebookId, ct) is not { } book)
             return [];
-        var (noted, signed, sheets) = (await Noted.Of(db, book, ct), SignedSheet.Read(record.Sheet).Exhibits, new List<RecordSheet>());
-        foreach (var note in noted.Exhibits.Where(each => each.Exhibit!.ItemId == Item && signed.Any(listed => listed.FileId == each.Exhibit.FileId)))
+        var (parsed, signedExhibits, sheets) = (await ParsedNotebook.Load(db, book, ct), SignedSheet.Read(record.Sheet).Exhibits, new List<RecordSheet>());
+        foreach (var note in parsed.Exhibits.Where(each => each.Exhibit!.ItemId == SketchItemId && signedExhibits.Any(listed => listed.FileId == each.Exhibit.FileId)))
         {
-            if (await files.FindNamed([noted.Files[note.Exhibit!.FileId].StoredId ?? ""], ct) is not [{ Type: "image/png", Size: <= Largest } stored])
+            if (await files.FindNamed([parsed.Files[note.Exhibit!.FileId].StoredId ?? ""], ct) is not [{ Type: "image/png", Size: <= MaxBytes } stored])
                 continue;
             var picture = new byte[stored.Size];
             await using (var content = files.Open(stored))

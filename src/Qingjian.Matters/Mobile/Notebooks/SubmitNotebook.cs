@@ -13,7 +13,7 @@ internal static class SubmitNotebook
 
     /// <param name="Missing">Ids of files that are not here yet.</param>
     /// <param name="Receipt">Null while something is missing, and briefly until the evidence log has the entry.</param>
-    internal sealed record Answer(Intake.Standing Standing, IReadOnlyList<string> Missing, Receipt? Receipt);
+    internal sealed record Answer(Intake.NotebookStatus Standing, IReadOnlyList<string> Missing, Receipt? Receipt);
 
     /// <param name="LogIndex">Place of the last note in the evidence log.</param>
     /// <param name="Signature">The installation's signature on <c>qingjian-receipt</c>, notebook, last, index and the time in Unix milliseconds, joined by line
@@ -48,13 +48,13 @@ internal static class SubmitNotebook
             .Where(file => file.NotebookId == id && file.StoredId == null && file.Remnant == null)
             .Select(file => file.FileId)
             .ToListAsync(ct);
-        var hindrance = await intake.Arrive(book, ct, ended: true);
+        var hindrance = await intake.BeginRecord(book, ct, ended: true);
         if (missing.Count > 0 && !book.Closed)
             await workflow.Run<CloseNotebook, CloseNotebook.Closing>(book, new(), ct);
         if (missing.Count == 0 && book.CompleteAt is null && await workflow.Run<FileNotebook, FileNotebook.Whole>(book, new(hindrance), ct) is { } why)
         {
             book = (await intake.Find(id, ct))!;
-            await workflow.Run<ParkNotebook, ParkNotebook.Unfit>(book, new(why.Message), ct);
+            await workflow.Run<ParkNotebook, ParkNotebook.ParkReason>(book, new(why.Message), ct);
         }
 
         if (book.State == NotebookState.Unapproved)
@@ -66,7 +66,7 @@ internal static class SubmitNotebook
         }
 
         Receipt? receipt = null;
-        if (book.CompleteAt is { } complete && await log.Of(id, book.Head, ct) is { } index)
+        if (book.CompleteAt is { } complete && await log.FindIndex(id, book.Head, ct) is { } index)
         {
             var at = complete.ToUnixTimeMilliseconds();
             receipt = new(
@@ -77,6 +77,6 @@ internal static class SubmitNotebook
                 (await keys.Get(ct)).Sign($"qingjian-receipt\n{id}\n{book.Head}\n{index}\n{at}")
             );
         }
-        return new Answer(await intake.Of(book, book.CompleteAt is null ? hindrance : null, ct), missing, receipt);
+        return new Answer(await intake.BuildStatus(book, book.CompleteAt is null ? hindrance : null, ct), missing, receipt);
     }
 }

@@ -15,8 +15,8 @@ internal static class TakeFile
 
     public static void Map(RouteGroupBuilder books)
     {
-        books.MapPut("/{id}/files/{file}/parts/{index}", Part).Requires(Permission.RegisterClues).WithSummary("上传现场记录文件的一个分片");
-        books.MapPut("/{id}/files/{file}", Join).Requires(Permission.RegisterClues).WithSummary("手机登记现场记录的文件并查询上传进度");
+        books.MapPut("/{id}/files/{file}/parts/{index}", ReceivePart).Requires(Permission.RegisterClues).WithSummary("上传现场记录文件的一个分片");
+        books.MapPut("/{id}/files/{file}", JoinParts).Requires(Permission.RegisterClues).WithSummary("手机登记现场记录的文件并查询上传进度");
     }
 
     private static async Task<(Notebook Book, NotebookFile File)?> Find(string id, string file, MattersDb db, Intake intake, CancellationToken ct) =>
@@ -25,7 +25,7 @@ internal static class TakeFile
             ? (book, row)
             : null;
 
-    private static async Task<Refusal?> Part(
+    private static async Task<Refusal?> ReceivePart(
         string id,
         string file,
         int index,
@@ -40,10 +40,10 @@ internal static class TakeFile
             return Refusal.NotFound;
         if (row.StoredId is not null)
             return null;
-        var locked = new byte[Math.Min(request.ContentLength ?? long.MaxValue, PartSize + PhoneSeal.Overhead)];
-        var length = await request.Body.ReadAtLeastAsync(locked, locked.Length, throwOnEndOfStream: false, ct);
-        using var key = await intake.KeyOf(book, ct);
-        if (PhoneSeal.Open(key, locked.AsSpan(0, length), $"{id}:{file}:{index}") is not { } bytes)
+        var sealedBytes = new byte[Math.Min(request.ContentLength ?? long.MaxValue, PartSize + PhoneSeal.Overhead)];
+        var length = await request.Body.ReadAtLeastAsync(sealedBytes, sealedBytes.Length, throwOnEndOfStream: false, ct);
+        using var key = await intake.UnwrapKey(book, ct);
+        if (PhoneSeal.Open(key, sealedBytes.AsSpan(0, length), $"{id}:{file}:{index}") is not { } bytes)
             return Refusal.Of("part-damaged", "文件的这一段在手机里或者途中损坏了，请再传一次。");
         await parts.Put(id + file, index, bytes, ct);
         return null;
@@ -51,41 +51,41 @@ internal static class TakeFile
 
     // Called before the first part and after the last. It runs to completion even if the connection drops, so that a film need not be read a second time.
     [Signals("notebooks")]
-    private static async Task<Outcome<Progress>> Join(string id, string file, MattersDb db, Intake intake, FileParts parts, FileStore store, MarkedCopies copies)
+    private static async Task<Outcome<Progress>> JoinParts(string id, string file, MattersDb db, Intake intake, FileParts parts, FileStore store, MarkedCopies copies)
     {
         var ct = CancellationToken.None;
         if (await Find(id, file, db, intake, ct) is not var (book, row))
             return Refusal.NotFound;
         if (row.StoredId is not null)
             return new Progress([], row.Sha256);
-        if (parts.Have(id + file) is var have && have.Count < row.Parts)
-            return new Progress(have, null);
+        if (parts.ListParts(id + file) is var storedParts && storedParts.Count < row.Parts)
+            return new Progress(storedParts, null);
 
         var notes = await db.Set<NotebookNote>().Where(each => each.NotebookId == id).OrderBy(each => each.N).Select(each => each.Text).ToListAsync(ct);
         var note = row.Remnant is null
-            ? notes.Where(text => text.Contains(file, StringComparison.Ordinal)).Select(FieldNote.Of).First(each => each?.Exhibit?.FileId == file)
+            ? notes.Where(text => text.Contains(file, StringComparison.Ordinal)).Select(FieldNote.TryParse).First(each => each?.Exhibit?.FileId == file)
             : null;
         var (name, medium) = note?.Exhibit is { } taken ? (taken.Name, taken.Medium) : (row.Remnant!.Name, row.Remnant.Medium);
-        Outcome<StoredFile> kept;
+        Outcome<StoredFile> storeResult;
         await using (var content = parts.Open(id + file, row.Parts))
-            kept = await store.Keep(content, name, book.Division, note?.Exhibit!.Sha256, ct);
-        if (!kept.Try(out var stored, out var why))
+            storeResult = await store.SaveEvidence(content, name, book.Division, note?.Exhibit!.Sha256, ct);
+        if (!storeResult.Try(out var stored, out var why))
         {
             if (why.Code == "file-digest")
-                parts.Forget(id + file);
+                parts.Delete(id + file);
             return why;
         }
         (row.StoredId, row.Sha256, row.ReceivedAt) = (stored.Id, note is null ? stored.Sha256 : row.Sha256, db.Now);
-        if (!store.Examine(stored).Try(out _, out var closed))
-            row.Fault = closed.Message;
-        else if (note is not null && medium == Carrier.Photo && (await copies.Of(stored, Marks(book, note), stored.Division, ct)).Try(out var copy, out _))
+        if (!store.Examine(stored).Try(out _, out var unreadable))
+            row.Fault = unreadable.Message;
+        else if (note is not null && medium == ExhibitMedium.Photo && (await copies.SaveMarkedCopy(stored, BuildWatermarkLines(book, note), stored.Division, ct)).Try(out var copy, out _))
             row.ShownId = copy.Id;
         await db.Commit(new AuditRecord("notebook.file", "notebook", id, $"{book.DescribeForInbox().Title} 传来{medium.InChinese()} {stored.Name}"), ct);
-        parts.Forget(id + file);
+        parts.Delete(id + file);
         return new Progress([], stored.Sha256);
     }
 
-    private static string[] Marks(Notebook book, FieldNote note) =>
+    private static string[] BuildWatermarkLines(Notebook book, FieldNote note) =>
         [
             $"{BeijingTime.ClockOf(note.At):yyyy-MM-dd HH:mm:ss}　拍摄人 {book.PersonName}",
             book.Target,

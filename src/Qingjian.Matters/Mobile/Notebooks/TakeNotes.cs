@@ -6,16 +6,16 @@ namespace Qingjian.Matters.Mobile.Notebooks;
 /// <summary>Receives a phone's notes in order and enters each in the evidence log. Sending a note twice is harmless.</summary>
 internal static class TakeNotes
 {
-    private const int MaxAtOnce = 200,
+    private const int MaxNotesPerCall = 200,
         MaxNotes = 20_000;
 
     /// <summary>The maximum number of parts of one file.</summary>
     public const int MaxParts = 50_000;
 
     /// <param name="Sealed">The note's JSON, sealed for the place <c>notebook:n</c>.</param>
-    internal sealed record Sent(int N, byte[] Sealed);
+    internal sealed record SealedNote(int N, byte[] Sealed);
 
-    internal sealed record Request(IReadOnlyList<Sent> Notes);
+    internal sealed record Request(IReadOnlyList<SealedNote> Notes);
 
     internal enum Fate
     {
@@ -31,7 +31,7 @@ internal static class TakeNotes
 
     internal sealed record Reply(int N, Fate Fate, string? Reason = null);
 
-    internal sealed record Answer(IReadOnlyList<Reply> Replies, Intake.Standing Standing);
+    internal sealed record Answer(IReadOnlyList<Reply> Replies, Intake.NotebookStatus Standing);
 
     public static void Map(RouteGroupBuilder books) => books.MapPost("/{id}/notes", Handle).Requires(Permission.RegisterClues).WithSummary("手机上传现场记录的条目");
 
@@ -46,31 +46,31 @@ internal static class TakeNotes
     {
         if (await intake.Find(id, ct) is not { } book)
             return Refusal.NotFound;
-        if (request.Notes.Count > MaxAtOnce)
-            return Refusal.OfField("notes-many", "notes", $"一次最多传 {MaxAtOnce} 条记录，请分批。");
-        using var key = await intake.KeyOf(book, ct);
+        if (request.Notes.Count > MaxNotesPerCall)
+            return Refusal.OfField("notes-many", "notes", $"一次最多传 {MaxNotesPerCall} 条记录，请分批。");
+        using var key = await intake.UnwrapKey(book, ct);
         var numbers = request.Notes.Select(note => note.N).ToList();
-        var here = await db.Set<NotebookNote>()
+        var digestsByNumber = await db.Set<NotebookNote>()
             .Where(note => note.NotebookId == id && numbers.Contains(note.N))
             .ToDictionaryAsync(note => note.N, note => note.Sha256, ct);
         var files = await db.Set<NotebookFile>().Where(file => file.NotebookId == id).Select(file => file.FileId).ToHashSetAsync(ct);
-        var (before, audit) = (book.Count, new AuditRecord("notebook.notes", "notebook", id, ""));
-        var replies = request.Notes.Select(Take).ToList();
-        if (book.Count > before)
+        var (countBefore, audit) = (book.Count, new AuditRecord("notebook.notes", "notebook", id, ""));
+        var replies = request.Notes.Select(ReceiveNote).ToList();
+        if (book.Count > countBefore)
         {
             book.HeardAt = db.Now;
-            await db.Commit(audit with { Title = $"{book.DescribeForInbox().Title} 传来第 {before + 1} 至 {book.Count} 条记录" }, ct);
+            await db.Commit(audit with { Title = $"{book.DescribeForInbox().Title} 传来第 {countBefore + 1} 至 {book.Count} 条记录" }, ct);
             live.Raise("notebooks");
         }
-        return new Answer(replies, await intake.Of(book, await intake.Arrive(book, ct), ct));
+        return new Answer(replies, await intake.BuildStatus(book, await intake.BeginRecord(book, ct), ct));
 
-        Reply Take(Sent sent)
+        Reply ReceiveNote(SealedNote sent)
         {
             if (PhoneSeal.Open(key, sent.Sealed, $"{id}:{sent.N}") is not { } bytes || !Utf8.IsValid(bytes) || bytes.Contains((byte)0))
                 return new(sent.N, Fate.Refused, "这条记录在手机里或者途中损坏了。");
             var (text, digest) = (Encoding.UTF8.GetString(bytes), Convert.ToHexStringLower(SHA256.HashData(bytes)));
             if (sent.N <= book.Count)
-                return here.GetValueOrDefault(sent.N) == digest ? new(sent.N, Fate.Have) : new(sent.N, Fate.Refused, "服务器上的这一条内容不同。");
+                return digestsByNumber.GetValueOrDefault(sent.N) == digest ? new(sent.N, Fate.Have) : new(sent.N, Fate.Refused, "服务器上的这一条内容不同。");
             if (sent.N > book.Count + 1)
                 return new(sent.N, Fate.Held);
             if (book.Closed || sent.N > MaxNotes)
@@ -88,7 +88,7 @@ internal static class TakeNotes
                     CarriedBy = db.Caller.Is(book.PersonId) ? null : db.Caller.Name,
                 }
             );
-            if (FieldNote.Of(text)?.Exhibit is { Parts: > 0 and <= MaxParts } file && OpenNotebook.IsId(file.FileId) && files.Add(file.FileId))
+            if (FieldNote.TryParse(text)?.Exhibit is { Parts: > 0 and <= MaxParts } file && OpenNotebook.IsId(file.FileId) && files.Add(file.FileId))
                 db.Add(
                     new NotebookFile
                     {
@@ -99,7 +99,7 @@ internal static class TakeNotes
                     }
                 );
             audit.AddEvidence("evidence.add", digest, bytes.Length);
-            (book.Count, book.Head, here[sent.N]) = (sent.N, digest, digest);
+            (book.Count, book.Head, digestsByNumber[sent.N]) = (sent.N, digest, digest);
             return new(sent.N, Fate.Taken);
         }
     }

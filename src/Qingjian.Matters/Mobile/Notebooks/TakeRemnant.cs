@@ -7,7 +7,7 @@ namespace Qingjian.Matters.Mobile.Notebooks;
 internal static class TakeRemnant
 {
     private const int MaxFiles = 20_000,
-        LongestAbout = 4096;
+        MaxAboutBytes = 4096;
 
     /// <param name="About">What the phone knew of the file before storing its first byte, sealed for the place <c>notebook:file:about</c>.</param>
     /// <param name="Parts">The number of parts that were stored.</param>
@@ -27,16 +27,16 @@ internal static class TakeRemnant
     {
         if (await intake.Find(id, ct) is not { } book || !OpenNotebook.IsId(file))
             return Refusal.NotFound;
-        var noted = await Noted.Of(db, book, ct);
-        if (noted.Files.ContainsKey(file))
+        var parsed = await ParsedNotebook.Load(db, book, ct);
+        if (parsed.Files.ContainsKey(file))
             return null;
-        if (noted.Notes is [.., { Closed: true }] || noted.Files.Count >= MaxFiles)
+        if (parsed.Notes is [.., { Closed: true }] || parsed.Files.Count >= MaxFiles)
             return Refusal.Of("notebook-closed", "这份记录已经结束，不能再加文件。请保留手机里的数据，并联系系统管理员。");
-        using var key = await intake.KeyOf(book, ct);
+        using var key = await intake.UnwrapKey(book, ct);
         if (
             request.Parts is < 1 or > TakeNotes.MaxParts
-            || PhoneSeal.Open(key, request.About, $"{id}:{file}:about") is not { Length: <= LongestAbout } about
-            || Remnant.Of(Encoding.UTF8.GetString(about)) is not { } remnant
+            || PhoneSeal.Open(key, request.About, $"{id}:{file}:about") is not { Length: <= MaxAboutBytes } about
+            || Remnant.TryParse(Encoding.UTF8.GetString(about)) is not { } remnant
         )
             return Refusal.Of("remnant-damaged", "这个文件在手机里损坏了，读不出来。请到相册里找原文件。");
         db.Add(

@@ -12,7 +12,7 @@ internal sealed class PreparePack(
     IOfficers officers,
     IAssignmentBars bars,
     CombinedChecklist checklists,
-    LookHere look,
+    SiteBriefing briefing,
     SiteData data,
     InstallationKeys keys,
     FieldLaw law,
@@ -25,7 +25,7 @@ internal sealed class PreparePack(
     private const int MaxTasks = 1000;
 
     // This is more than a week's work; later tasks get their data once they move up the list.
-    private const int WithData = 30;
+    private const int MaxTasksWithData = 30;
 
     /// <param name="PublicAddress">Where papers are checked; ends without a slash.</param>
     /// <param name="RecordTitle">Today's name of DOC04.</param>
@@ -80,7 +80,7 @@ internal sealed class PreparePack(
         RecordContent Known,
         string? Record,
         string? Door,
-        LookHere.Sights? Look,
+        SiteBriefing.Sights? Look,
         IReadOnlyList<SiteData.Outfall> Outlets,
         Cause? Cause,
         string? Outer,
@@ -100,28 +100,28 @@ internal sealed class PreparePack(
     public static void Map(RouteGroupBuilder field)
     {
         field
-            .MapGet("/pack", async (PreparePack pack, CancellationToken ct) => TypedResults.Ok(await pack.Make(ct)))
+            .MapGet("/pack", async (PreparePack pack, CancellationToken ct) => TypedResults.Ok(await pack.BuildPack(ct)))
             .Requires(Permission.Inspect)
             .WithSummary("手机离线办理任务所需的全部资料");
         // Open: a phone whose sign-in has expired still has to know whether it is online, and how wrong its clock is.
-        field.MapGet("/now", Now).Open().WithSummary("服务器时间，供手机对时");
+        field.MapGet("/now", ShowTime).Open().WithSummary("服务器时间，供手机对时");
     }
 
     // A phone dates its evidence by this answer.
-    private static Ok<Clock> Now(ClockHold hold, TimeProvider clock)
+    private static Ok<Clock> ShowTime(ClockHold hold, TimeProvider clock)
     {
-        hold.Demand();
+        hold.ThrowIfHeld();
         return TypedResults.Ok(new Clock(clock.GetUtcNow()));
     }
 
-    private async Task<Pack> Make(CancellationToken ct)
+    private async Task<Pack> BuildPack(CancellationToken ct)
     {
         var (me, today) = (db.Caller.PersonId, db.Today);
-        TaskState[] open = [TaskState.Dispatched, TaskState.Accepted, TaskState.OnSite, TaskState.Rework];
-        var mine = db.Tasks.AsNoTracking().Where(task => (task.LeadPersonId == me || task.SecondPersonId == me) && open.Contains(task.State));
-        var tasks = await mine.OrderBy(task => task.VisitOn).ThenBy(task => task.StepDue).ThenBy(task => task.Id).Take(MaxTasks).ToListAsync(ct);
+        TaskState[] openStates = [TaskState.Dispatched, TaskState.Accepted, TaskState.OnSite, TaskState.Rework];
+        var myTasks = db.Tasks.AsNoTracking().Where(task => (task.LeadPersonId == me || task.SecondPersonId == me) && openStates.Contains(task.State));
+        var tasks = await myTasks.OrderBy(task => task.VisitOn).ThenBy(task => task.StepDue).ThenBy(task => task.Id).Take(MaxTasks).ToListAsync(ct);
         var ids = tasks.ConvertAll(task => task.Id);
-        var firms = await sources.Enterprises([.. tasks.Select(task => task.EnterpriseId).OfType<string>().Distinct()], ct);
+        var firms = await sources.LoadEnterprises([.. tasks.Select(task => task.EnterpriseId).OfType<string>().Distinct()], ct);
         // A cross-checked patch has a position but no enterprise file. A complaint's position is not used, because it may be the informant's home.
         var patches = (
             await db
@@ -134,11 +134,11 @@ internal sealed class PreparePack(
                 })
                 .ToListAsync(ct)
         ).ToLookup(clue => clue.TaskId);
-        var hearsay = await db.Clues.Where(Clue.IsHearsay).Where(clue => ids.Contains(clue.TaskId!)).Select(clue => clue.TaskId).ToListAsync(ct);
+        var hearsayTaskIds = await db.Clues.Where(Clue.IsHearsay).Where(clue => ids.Contains(clue.TaskId!)).Select(clue => clue.TaskId).ToListAsync(ct);
         var responses = (await db.Clues.AsNoTracking().Where(clue => clue.Origin != null && ids.Contains(clue.TaskId!)).ToListAsync(ct)).ToLookup(clue =>
             clue.TaskId
         );
-        var recusals = await db.StandingRecusals(enterpriseId: null, ct);
+        var recusals = await db.ListStandingRecusals(enterpriseId: null, ct);
         var drafts = await db
             .Inspections.Where(record => ids.Contains(record.TaskId) && record.State == InspectionState.Draft)
             .ToDictionaryAsync(record => record.Id, record => record.Number, ct);
@@ -146,15 +146,15 @@ internal sealed class PreparePack(
         foreach (var task in tasks)
         {
             var firm = firms.GetValueOrDefault(task.EnterpriseId ?? "");
-            var checklist = await checklists.For(task, firm, task.VisitOn > today ? task.VisitOn.Value : today, ct);
+            var checklist = await checklists.BuildForTask(task, firm, task.VisitOn > today ? task.VisitOn.Value : today, ct);
             var text = checklist is var (form, _) ? JsonSerializer.Serialize(form, StoredJson.Options) : null;
             var digest = text is null ? null : RecordText.Digest(text);
             if (digest is not null)
                 forms[digest] = text!;
             if (!agencies.TryGetValue(task.Division, out var agency))
-                agencies[task.Division] = agency = (await officers.OrganisationFor(task.Division, OrganisationKind.Bureau, ct))?.Name ?? "生态环境局";
+                agencies[task.Division] = agency = (await officers.FindCovering(task.Division, OrganisationKind.Bureau, ct))?.Name ?? "生态环境局";
             var order = JsonSerializer.Serialize(new FieldOrder(task.Id, task.Crew, task.VisitOn!.Value, checklist?.Sha256, digest), StoredJson.Options);
-            var near = jobs.Count < WithData;
+            var includesData = jobs.Count < MaxTasksWithData;
             jobs.Add(
                 new(
                     task.Id,
@@ -170,23 +170,23 @@ internal sealed class PreparePack(
                     firm?.Latitude ?? patches[task.Id].FirstOrDefault()?.Latitude,
                     task.VisitOn.Value,
                     task.StepDue ?? task.DueAt,
-                    task.Priority.Raised(task.Alert),
+                    task.Priority.RaiseIfAlert(task.Alert),
                     agency,
                     task.Crew,
                     order,
                     installation.Sign(order),
                     digest,
-                    BeginInspection.Known(task, firm, new(0, null, null, null), hearsay.Contains(task.Id)),
+                    BeginInspection.PrefillContent(task, firm, new(0, null, null, null), hearsayTaskIds.Contains(task.Id)),
                     drafts.GetValueOrDefault(task.InspectionId ?? ""),
                     task.VisitCode is { } code ? site.AddressOnScreen($"/public/visit/{code}") : null,
-                    near && firm is not null ? await look.At(firm, ct) : null,
-                    near && firm is not null ? await data.Of(firm.Id, db.Now, ct) : [],
-                    task.ClueId is null ? null : await CauseOf(responses[task.Id].FirstOrDefault(), ct),
-                    OuterLimit.Words(task.OuterChannel, task.OuterDueAt),
-                    recusals.Against(task)?.Name
+                    includesData && firm is not null ? await briefing.BuildFor(firm, ct) : null,
+                    includesData && firm is not null ? await data.ListOutfalls(firm.Id, db.Now, ct) : [],
+                    task.ClueId is null ? null : await BuildCause(responses[task.Id].FirstOrDefault(), ct),
+                    OuterLimit.DescribeDeadline(task.OuterChannel, task.OuterDueAt),
+                    recusals.FindRecusedOfficer(task)?.Name
                 )
                 {
-                    Unsigned = near ? await approval.Awaited(task, ct) : null,
+                    Unsigned = includesData ? await approval.DescribeAwaited(task, ct) : null,
                 }
             );
         }
@@ -195,16 +195,16 @@ internal sealed class PreparePack(
             me,
             site.Address("") ?? "",
             book.PaperOn("DOC04", today).Name,
-            law.At(db.Now),
-            await Cards(tasks, ct),
+            law.GetRulesAt(db.Now),
+            await ListCards(tasks, ct),
             forms,
             jobs,
-            tasks.Count < MaxTasks ? 0 : await mine.CountAsync(ct) - MaxTasks
+            tasks.Count < MaxTasks ? 0 : await myTasks.CountAsync(ct) - MaxTasks
         );
     }
 
     // The party may see the phone, so an informant's words are never used as the headline.
-    private async Task<Cause> CauseOf(Clue? response, CancellationToken ct) =>
+    private async Task<Cause> BuildCause(Clue? response, CancellationToken ct) =>
         response is null
             ? new("有线索要核查", [])
             : new(
@@ -213,16 +213,16 @@ internal sealed class PreparePack(
             );
 
     // An officer who is away today is not in the qualified list but may be on a crew tomorrow, so crew members are added.
-    private async Task<List<Card>> Cards(List<FieldTask> tasks, CancellationToken ct)
+    private async Task<List<Card>> ListCards(List<FieldTask> tasks, CancellationToken ct)
     {
-        var all = (await officers.Qualified(db.Caller.DivisionCode, db.Now, ct)).ToDictionary(officer => officer.PersonId);
+        var officersById = (await officers.ListQualified(db.Caller.DivisionCode, db.Now, ct)).ToDictionary(officer => officer.PersonId);
         foreach (var (person, division) in tasks.SelectMany(task => task.Crew.Select(member => (member.PersonId, task.Division))).Distinct())
-            if (!all.ContainsKey(person) && (await officers.MayEnforceAt(person, db.Now, division, ct)).Try(out var officer, out _))
-                all[person] = officer;
-        var untrained = await bars.Untrained(db.Today, all.Keys, ct);
+            if (!officersById.ContainsKey(person) && (await officers.MayEnforceAt(person, db.Now, division, ct)).Try(out var officer, out _))
+                officersById[person] = officer;
+        var untrained = await bars.ListUntrained(db.Today, officersById.Keys, ct);
         return
         [
-            .. all.Values.Select(each => new Card(
+            .. officersById.Values.Select(each => new Card(
                 each.PersonId,
                 each.Name,
                 each.CertificateNumber,

@@ -8,7 +8,7 @@ internal sealed class SiteData(ISources sources, ISourceRules rules, IStations s
     private const int Hours = 72;
 
     // Minute data come every ten minutes at the latest.
-    private static readonly TimeSpan Near = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan MaxTimeGap = TimeSpan.FromMinutes(10);
 
     /// <param name="ReferenceOxygen">Per cent that gas values are converted to; null where they are not.</param>
     /// <param name="From">Beginning of the first hour.</param>
@@ -26,61 +26,61 @@ internal sealed class SiteData(ISources sources, ISourceRules rules, IStations s
     /// <param name="Flag">Its 数据标记; N is normal.</param>
     internal sealed record Moment(DateTimeOffset At, decimal Value, decimal? Converted, string Flag);
 
-    internal sealed record Beside(Moment? Monitor);
+    internal sealed record MonitorReading(Moment? Monitor);
 
     public static void Map(RouteGroupBuilder field) =>
-        field.MapGet("/outlets/{id}/minute", Minute).Requires(Permission.ReadClues).WithSummary("排放口某一分钟的在线数据，供现场比对");
+        field.MapGet("/outlets/{id}/minute", ShowMinute).Requires(Permission.ReadClues).WithSummary("排放口某一分钟的在线数据，供现场比对");
 
-    private static async Task<Outcome<Beside>> Minute(
+    private static async Task<Outcome<MonitorReading>> ShowMinute(
         string id,
         string factor,
         DateTimeOffset at,
         ISources sources,
         SiteData data,
         CancellationToken ct
-    ) => await sources.Outlet(id, ct) is null ? Refusal.NotFound : new Beside(data.At(id, factor, at));
+    ) => await sources.FindOutlet(id, ct) is null ? Refusal.NotFound : new MonitorReading(data.FindNearestValue(id, factor, at));
 
-    public async Task<IReadOnlyList<Outfall>> Of(string enterpriseId, DateTimeOffset now, CancellationToken ct)
+    public async Task<IReadOnlyList<Outfall>> ListOutfalls(string enterpriseId, DateTimeOffset now, CancellationToken ct)
     {
         var outlets = (await sources.OutletsOf(enterpriseId, ct)).Where(outlet => !outlet.Closed).ToList();
         var duties = await sources.DutiesOf([.. outlets.Select(outlet => outlet.Id)], BeijingTime.DayOf(now), ct);
         var from = DateTimeOffset.FromUnixTimeSeconds(now.ToUnixTimeSeconds() / 3600 * 3600).AddHours(-Hours);
-        return [.. outlets.Where(outlet => duties.ContainsKey(outlet.Id)).Select(outlet => Of(duties[outlet.Id], from))];
+        return [.. outlets.Where(outlet => duties.ContainsKey(outlet.Id)).Select(outlet => BuildOutfall(duties[outlet.Id], from))];
     }
 
     /// <summary>The value nearest to an instant; null when the logger sent none within ten minutes of it.</summary>
-    public Moment? At(string outletId, string factor, DateTimeOffset at) =>
+    public Moment? FindNearestValue(string outletId, string factor, DateTimeOffset at) =>
         at.Year is < 2000 or > 2200
             ? null
             : new[] { PeriodKind.Realtime, PeriodKind.Minute }
-                .SelectMany(kind => Sent(outletId, kind, at - Near, at + Near))
+                .SelectMany(kind => ListReadings(outletId, kind, at - MaxTimeGap, at + MaxTimeGap))
                 .Where(each => each.Factor.Code == factor && each.Factor.Value is not null)
                 .Select(each => new Moment(each.Time, each.Factor.Value!.Value, each.Factor.Converted, each.Factor.FlagText))
                 .MinBy(each => (each.At - at).Duration());
 
-    private Outfall Of(OutletDuties duties, DateTimeOffset from)
+    private Outfall BuildOutfall(OutletDuties duties, DateTimeOffset from)
     {
         var (outlet, limits) = (duties.Outlet, rules.LimitsOf(duties));
-        var sent = Sent(outlet.Id, PeriodKind.Hour, from, from.AddHours(Hours)).ToLookup(each => each.Factor.Code);
-        return new(outlet.Id, $"{outlet.Code} {outlet.Name}", outlet.ReferenceOxygen, from, [.. duties.Factors.Select(CurveOf)]);
+        var readingsByFactor = ListReadings(outlet.Id, PeriodKind.Hour, from, from.AddHours(Hours)).ToLookup(each => each.Factor.Code);
+        return new(outlet.Id, $"{outlet.Code} {outlet.Name}", outlet.ReferenceOxygen, from, [.. duties.Factors.Select(BuildCurve)]);
 
-        Curve CurveOf(OutletFactor factor)
+        Curve BuildCurve(OutletFactor factor)
         {
             var hours = new decimal?[Hours];
-            foreach (var (time, value) in sent[factor.Code].Where(each => each.Factor is { Flag: 'N', Suspect: false }))
+            foreach (var (time, value) in readingsByFactor[factor.Code].Where(each => each.Factor is { Flag: 'N', Suspect: false }))
                 hours[(int)(time - from).TotalHours] = (outlet.ReferenceOxygen is null ? null : value.Converted) ?? value.Value;
             var bound = limits
                 .Where(limit => limit.Code == factor.Code && limit.Binding && limit.Unit == factor.Unit)
-                .Select(BoundOf)
+                .Select(ToBound)
                 .OfType<Bound>()
                 .OrderByDescending(each => each.ByHour)
                 .ThenBy(each => each.Upper)
                 .FirstOrDefault();
-            return new(factor.Code, rules.Factor(factor.Code)?.Name ?? factor.Code, factor.Unit, bound, hours);
+            return new(factor.Code, rules.FindFactor(factor.Code)?.Name ?? factor.Code, factor.Unit, bound, hours);
         }
     }
 
-    private static Bound? BoundOf(ShownLimit limit)
+    private static Bound? ToBound(ShownLimit limit)
     {
         var ends = limit.Text.Split('-').Select(end => decimal.TryParse(end, CultureInfo.InvariantCulture, out var number) ? number : (decimal?)null).ToList();
         var period = limit.Period switch
@@ -92,8 +92,8 @@ internal sealed class SiteData(ISources sources, ISourceRules rules, IStations s
         return ends[^1] is { } upper ? new(ends.Count > 1 ? ends[0] : null, upper, period, limit.Period != LimitPeriod.Day, limit.Source) : null;
     }
 
-    private IEnumerable<(DateTimeOffset Time, FactorReading Factor)> Sent(string outletId, PeriodKind kind, DateTimeOffset since, DateTimeOffset until) =>
-        from station in stations.SpeakingFor(outletId)
+    private IEnumerable<(DateTimeOffset Time, FactorReading Factor)> ListReadings(string outletId, PeriodKind kind, DateTimeOffset since, DateTimeOffset until) =>
+        from station in stations.ListForOutlet(outletId)
         from reading in readings.Of(station.Mn, kind, since, until)
         from factor in reading.Factors
         where station.OutletOf(factor.Code, BeijingTime.DayOf(reading.Time)) is { Record: true } binding && binding.OutletId == outletId

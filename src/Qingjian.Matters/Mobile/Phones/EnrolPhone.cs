@@ -24,7 +24,7 @@ internal static class EnrolPhone
             return Refusal.Of("phone-not-needed", "只有执法人员和网格员登记手机。您的岗位联网使用即可。");
         if (FormFields.Validate(request) is { } fault)
             return fault;
-        using var key = Phone.KeyOf(request.PublicKey);
+        using var key = Phone.TryImportKey(request.PublicKey);
         if (key is null)
             return Refusal.OfField("phone-key", "publicKey", "手机生成的密钥无法识别，请换用系统自带的浏览器再登记。");
         var installation = await keys.Get(ct);

@@ -18,33 +18,33 @@ internal sealed class FieldKey
 /// unlock that phone; with the other it signs orders and receipts. The same text always gets the same signature, so a receipt need not be stored.</summary>
 internal sealed class InstallationKeys(IServiceScopeFactory scopes, SecretBox box)
 {
-    private const string Only = "house";
+    private const string SingleRowId = "house";
     private const int Bits = 3072;
-    private Pair? read;
+    private Pair? cachedPair;
 
     public async Task<Pair> Get(CancellationToken ct)
     {
-        if (read is { } known)
+        if (cachedPair is { } known)
             return known;
         await using var scope = scopes.AsSystem();
         var db = scope.ServiceProvider.GetRequiredService<MattersDb>();
-        var row = await db.Set<FieldKey>().SingleOrDefaultAsync(ct) ?? await Make(db, ct);
-        return read = new(Read(row.Opening), Read(row.Signing));
+        var row = await db.Set<FieldKey>().SingleOrDefaultAsync(ct) ?? await CreateKeys(db, ct);
+        return cachedPair = new(ImportKey(row.Opening), ImportKey(row.Signing));
     }
 
-    private async Task<FieldKey> Make(MattersDb db, CancellationToken ct)
+    private async Task<FieldKey> CreateKeys(MattersDb db, CancellationToken ct)
     {
         db.Add(
             new FieldKey
             {
-                Id = Only,
-                Opening = New(),
-                Signing = New(),
+                Id = SingleRowId,
+                Opening = GenerateSealedKey(),
+                Signing = GenerateSealedKey(),
             }
         );
         try
         {
-            await db.Commit(new AuditRecord("phone.keys", "phone", Only, "生成移动执法密钥"), ct);
+            await db.Commit(new AuditRecord("phone.keys", "phone", SingleRowId, "生成移动执法密钥"), ct);
         }
         catch (DbUpdateException)
         {
@@ -54,23 +54,23 @@ internal sealed class InstallationKeys(IServiceScopeFactory scopes, SecretBox bo
         return await db.Set<FieldKey>().SingleAsync(ct);
     }
 
-    private string New()
+    private string GenerateSealedKey()
     {
         using var key = RSA.Create(Bits);
         return box.Seal(key.ExportPkcs8PrivateKeyPem());
     }
 
-    private RSA Read(string kept)
+    private RSA ImportKey(string sealedPem)
     {
         var key = RSA.Create();
-        key.ImportFromPem(box.Open(kept));
+        key.ImportFromPem(box.Open(sealedPem));
         return key;
     }
 
     /// <summary>Public keys are SubjectPublicKeyInfo; they and signatures are base64.</summary>
     internal sealed class Pair(RSA opening, RSA signing)
     {
-        private readonly Lock one = new();
+        private readonly Lock keyLock = new();
 
         public string ForSealing { get; } = Convert.ToBase64String(opening.ExportSubjectPublicKeyInfo());
         public string ForChecking { get; } = Convert.ToBase64String(signing.ExportSubjectPublicKeyInfo());
@@ -80,7 +80,7 @@ internal sealed class InstallationKeys(IServiceScopeFactory scopes, SecretBox bo
         {
             try
             {
-                lock (one)
+                lock (keyLock)
                     return opening.Decrypt(wrapped, RSAEncryptionPadding.OaepSHA256);
             }
             catch (CryptographicException)
@@ -92,11 +92,11 @@ internal sealed class InstallationKeys(IServiceScopeFactory scopes, SecretBox bo
         /// <summary>RSASSA-PKCS1-v1_5 with SHA-256 over the text in UTF-8.</summary>
         public string Sign(string text)
         {
-            lock (one)
+            lock (keyLock)
                 return Convert.ToBase64String(signing.SignData(Encoding.UTF8.GetBytes(text), HashAlgorithmName.SHA256, RSASignaturePadding.Pkcs1));
         }
 
-        public bool Signed(string text, string signature) =>
+        public bool HasSigned(string text, string signature) =>
             CryptographicOperations.FixedTimeEquals(Encoding.UTF8.GetBytes(Sign(text)), Encoding.UTF8.GetBytes(signature));
     }
 }

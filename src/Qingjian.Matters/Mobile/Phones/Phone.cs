@@ -14,7 +14,7 @@ internal enum PhoneState
 internal sealed class Phone : IStateful<PhoneState>
 {
     public static readonly StateMachine<Phone, PhoneState> Table = new StateMachine<Phone, PhoneState>("phone", "执法手机")
-        .UserAction<ReasonRequest>("lose", "报失", Permission.HandleTasks, Transition.From(PhoneState.InUse).To(PhoneState.Lost), NotHis)
+        .UserAction<ReasonRequest>("lose", "报失", Permission.HandleTasks, Transition.From(PhoneState.InUse).To(PhoneState.Lost), CheckMayReportLoss)
         .UserAction<ReasonRequest>("find", "已找回", Permission.DispatchTasks, Transition.From(PhoneState.Lost).To(PhoneState.InUse));
 
     public required string Id { get; init; }
@@ -32,21 +32,21 @@ internal sealed class Phone : IStateful<PhoneState>
     public long Version { get; set; }
 
     /// <summary>The person who enrolled the phone, or the person to whom that account has since been joined.</summary>
-    public async Task<(string PersonId, string Name)> Owner(IPostHolders holders, CancellationToken ct) =>
-        (await holders.Joined(ct)).GetValueOrDefault(PersonId, (PersonId, PersonName));
+    public async Task<(string PersonId, string Name)> FindOwner(IPostHolders holders, CancellationToken ct) =>
+        (await holders.ListJoinedAccounts(ct)).GetValueOrDefault(PersonId, (PersonId, PersonName));
 
     public InboxSummary DescribeForInbox() => new("phone", "执法手机", $"{PersonName}的{Name}", PersonName, State.InChinese(), $"/phones/{Id}");
 
     /// <summary>Whether this phone made the signature (r and s, base64) over the text in UTF-8.</summary>
-    public bool Signed(string text, string signature)
+    public bool HasSigned(string text, string signature)
     {
         Span<byte> bytes = stackalloc byte[64];
-        using var key = KeyOf(PublicKey)!;
+        using var key = TryImportKey(PublicKey)!;
         return Convert.TryFromBase64String(signature, bytes, out _) && key.VerifyData(Encoding.UTF8.GetBytes(text), bytes, HashAlgorithmName.SHA256);
     }
 
     /// <summary>Imports a public key; null if the text is not a valid key of this kind.</summary>
-    public static ECDsa? KeyOf(string publicKey)
+    public static ECDsa? TryImportKey(string publicKey)
     {
         var key = ECDsa.Create();
         try
@@ -55,11 +55,11 @@ internal sealed class Phone : IStateful<PhoneState>
             if (key.KeySize == 256)
                 return key;
         }
-        catch (Exception unfit) when (unfit is FormatException or CryptographicException) { }
+        catch (Exception fault) when (fault is FormatException or CryptographicException) { }
         key.Dispose();
         return null;
     }
 
-    private static Refusal? NotHis(Phone phone, Caller caller) =>
+    private static Refusal? CheckMayReportLoss(Phone phone, Caller caller) =>
         caller.Is(phone.PersonId) || caller.May(Permission.DispatchTasks) ? null : Refusal.OfCaller("phone-of-other", "手机由本人或者派发任务的负责人报失。");
 }

@@ -11,20 +11,20 @@ internal sealed class ApproveOtherOfficer(MattersDb db, ApproveSighting approval
 
     public override Task<Refusal?> Guard(Sighting entity, UnitOfWork work) =>
         Task.FromResult(
-            entity.NotToDecide(work.Caller) ?? (entity.SecondChanged ? null : Refusal.Of("nothing-corrected", "检查人员与审批表相同，不需要再批准。"))
+            entity.CheckMayDecide(work.Caller) ?? (entity.SecondChanged ? null : Refusal.Of("nothing-corrected", "检查人员与审批表相同，不需要再批准。"))
         );
 
     public override async Task<Refusal?> Execute(Sighting entity, EmptyRequest request, UnitOfWork work)
     {
-        var taskId = Notebook.TaskIdAfter(entity.NotebookId);
+        var taskId = Notebook.DeriveTaskId(entity.NotebookId);
         if (
             await db.Tasks.FirstOrDefaultAsync(each => each.Id == taskId, work.Cancellation) is not { } task
             || await db.Clues.FirstOrDefaultAsync(each => each.Id == entity.ClueId, work.Cancellation) is not { } clue
         )
             return Refusal.Of("task-moved-on", "这项任务已经转到别的辖区，请由上级机关的局领导批准。");
         entity.SecondChanged = false;
-        var facts = approval.Facts(entity, clue, task, work);
-        Field corrects = new("更正说明", $"{PaperWords.Of(entity.DecidedAt!.Value)}批准的审批表所列检查人员有误，以本表为准。");
-        return await work.RunAction<FieldTask, ApproveAfterwards, ApproveAfterwards.Form>(task, new([.. facts[..^1], corrects, facts[^1]]));
+        var facts = approval.BuildApprovalFields(entity, clue, task, work);
+        Field correctionNote = new("更正说明", $"{PaperWords.Of(entity.DecidedAt!.Value)}批准的审批表所列检查人员有误，以本表为准。");
+        return await work.RunAction<FieldTask, ApproveAfterwards, ApproveAfterwards.Form>(task, new([.. facts[..^1], correctionNote, facts[^1]]));
     }
 }

@@ -5,7 +5,7 @@ internal sealed class KeepAsClue(SightedClue clues) : EntityAction<Sighting, Rea
 {
     public override async Task<Refusal?> Execute(Sighting entity, ReasonRequest request, UnitOfWork work)
     {
-        work.Create(await clues.Make(entity, work.Cancellation), "register", SightedClue.FirstLine);
+        work.Create(await clues.Make(entity, work.Cancellation), "register", SightedClue.FirstHistoryText);
         return null;
     }
 }

@@ -5,7 +5,7 @@ internal sealed class LeaveUnregistered : EntityAction<Sighting, ReasonRequest>
 {
     public override Task<bool> IsOffered(Sighting entity, UnitOfWork work) => Task.FromResult(entity is { EnterpriseId: null, NeedsNoFile: false });
 
-    public override Task<Refusal?> Guard(Sighting entity, UnitOfWork work) => Task.FromResult(entity.NotToRegister(work.Caller));
+    public override Task<Refusal?> Guard(Sighting entity, UnitOfWork work) => Task.FromResult(entity.CheckMayRegister(work.Caller));
 
     public override Task<Refusal?> Execute(Sighting entity, ReasonRequest request, UnitOfWork work)
     {

@@ -12,7 +12,7 @@ internal sealed class LinkSighted(MattersDb db, ISources sources, ICasesOfClue c
         : IRequest;
 
     public override async Task<Refusal?> Guard(Sighting entity, UnitOfWork work) =>
-        entity.NotToRegister(work.Caller)
+        entity.CheckMayRegister(work.Caller)
         ?? (
             await db.Clues.AnyAsync(clue => clue.Id == entity.ClueId && (clue.CaseId ?? clue.SpotPenaltyId) != null, work.Cancellation)
             && await cases.AnyInFile(entity.ClueId!, work.Cancellation)
@@ -22,30 +22,30 @@ internal sealed class LinkSighted(MattersDb db, ISources sources, ICasesOfClue c
 
     public override async Task<Refusal?> Execute(Sighting entity, Request request, UnitOfWork work)
     {
-        var firm = string.IsNullOrEmpty(request.EnterpriseId) ? null : await sources.Enterprise(request.EnterpriseId, work.Cancellation);
+        var firm = string.IsNullOrEmpty(request.EnterpriseId) ? null : await sources.FindEnterprise(request.EnterpriseId, work.Cancellation);
         if (firm is null && (entity.EnterpriseId is null || !string.IsNullOrEmpty(request.EnterpriseId)))
             return Refusal.OfField("source-unknown", "enterpriseId", "请选择您辖区内的一家企业。");
         work.AddHistory(firm is null ? $"取消与{entity.Target}档案的关联" : $"关联{firm.Name}的档案").Publish(new SightingLinked(entity.Id, Registered: false));
-        await Move(entity, firm?.Id, firm?.Name ?? (entity.PartyName.Length > 0 ? entity.PartyName : entity.Place), work.Cancellation);
+        await MoveToSource(entity, firm?.Id, firm?.Name ?? (entity.PartyName.Length > 0 ? entity.PartyName : entity.Place), work.Cancellation);
         return null;
     }
 
     /// <summary>Puts the sighting into the file of a source, with its clue and the visits and problems of that clue.</summary>
-    public async Task Move(Sighting sighting, string? enterpriseId, string name, CancellationToken ct)
+    public async Task MoveToSource(Sighting sighting, string? enterpriseId, string name, CancellationToken ct)
     {
         (sighting.EnterpriseId, sighting.Target, sighting.NeedsNoFile) = (enterpriseId, name, false);
         if (await db.Clues.FirstOrDefaultAsync(each => each.Id == sighting.ClueId, ct) is { } clue)
-            await Move(db, clue, enterpriseId, name, ct);
+            await MoveToSource(db, clue, enterpriseId, name, ct);
     }
 
     /// <summary>Moves a clue into the file of a source, with its visits, problems and complaints. A record keeps the name under which it was signed.</summary>
-    public static async Task Move(MattersDb db, Clue clue, string? enterpriseId, string name, CancellationToken ct)
+    public static async Task MoveToSource(MattersDb db, Clue clue, string? enterpriseId, string name, CancellationToken ct)
     {
-        var was = clue.EnterpriseId;
+        var oldEnterpriseId = clue.EnterpriseId;
         var tasks = await db
             .Tasks.EvenWithheld()
             .Where(task =>
-                task.ClueId == clue.Id || (task.EnterpriseId == was && (task.Id == clue.TaskId || (task.CaseId != null && task.CaseId == clue.CaseId)))
+                task.ClueId == clue.Id || (task.EnterpriseId == oldEnterpriseId && (task.Id == clue.TaskId || (task.CaseId != null && task.CaseId == clue.CaseId)))
             )
             .ToListAsync(ct);
         var ids = tasks.ConvertAll(task => task.Id);
@@ -61,7 +61,7 @@ internal sealed class LinkSighted(MattersDb db, ISources sources, ICasesOfClue c
             db.Entry(row).Property(nameof(clue.EnterpriseId)).CurrentValue = enterpriseId;
             db.Entry(row).Property(nameof(clue.Target)).CurrentValue = name;
         }
-        foreach (var complaint in await db.Set<Complaint>().Where(each => each.ClueId == clue.Id && each.EnterpriseId == was).ToListAsync(ct))
+        foreach (var complaint in await db.Set<Complaint>().Where(each => each.ClueId == clue.Id && each.EnterpriseId == oldEnterpriseId).ToListAsync(ct))
             (complaint.EnterpriseId, complaint.EnterpriseName) = (enterpriseId, enterpriseId is null ? null : name);
     }
 }

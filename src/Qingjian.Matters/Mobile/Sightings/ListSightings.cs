@@ -121,44 +121,44 @@ internal static class ListSightings
                 s.State
             )
         );
-        sightings.MapGet("/{id}/material", Read).Requires(Permission.ReadClues).WithSummary("现场发现的照片、笔录和可能是同一处的污染源");
+        sightings.MapGet("/{id}/material", ShowMaterial).Requires(Permission.ReadClues).WithSummary("现场发现的照片、笔录和可能是同一处的污染源");
     }
 
-    private static async Task<Outcome<Material>> Read(string id, MattersDb db, Intake intake, ISources sources, CancellationToken ct)
+    private static async Task<Outcome<Material>> ShowMaterial(string id, MattersDb db, Intake intake, ISources sources, CancellationToken ct)
     {
         if (
             await db.Set<Sighting>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } sighting
             || await db.Set<Notebook>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == sighting.NotebookId, ct) is not { } book
         )
             return Refusal.NotFound;
-        var noted = await Noted.Of(db, book, ct);
+        var parsed = await ParsedNotebook.Load(db, book, ct);
         var files = (
-            from note in noted.Exhibits
-            let said = noted.CaptionOf(note.Exhibit!.FileId)
-            where said?.Left != true
-            select (File: noted.Files[note.Exhibit!.FileId], Name: said?.Subject ?? note.Exhibit.Medium.InChinese())
+            from note in parsed.Exhibits
+            let caption = parsed.FindCaption(note.Exhibit!.FileId)
+            where caption?.Left != true
+            select (File: parsed.Files[note.Exhibit!.FileId], Name: caption?.Subject ?? note.Exhibit.Medium.InChinese())
         ).ToList();
         return new Material(
                 [.. files.Where(each => each.File.StoredId is not null).Select(each => new Shot(each.File.StoredId!, each.File.ShownId, each.Name))],
                 files.Count(each => each.File.StoredId is null),
-                noted.Signatures.Any() && noted.Abandoned is null && db.Caller.HeadsVisits ? noted.Sheet?.Parts ?? [] : [],
-                (await intake.RecordOf(book, ct))?.Id,
+                parsed.Signatures.Any() && parsed.Abandoned is null && db.Caller.HeadsVisits ? parsed.Sheet?.Parts ?? [] : [],
+                (await intake.FindRecord(book, ct))?.Id,
                 book.Obstacle,
-                sighting.EnterpriseId is null ? await Alike(sighting, sources, ct) : []
+                sighting.EnterpriseId is null ? await FindCandidates(sighting, sources, ct) : []
             );
     }
 
-    private static async Task<List<Candidate>> Alike(Sighting sighting, ISources sources, CancellationToken ct)
+    private static async Task<List<Candidate>> FindCandidates(Sighting sighting, ISources sources, CancellationToken ct)
     {
-        var alike = (await sources.PlantsOf(sighting.CreditCode, ct)).Select(each => new Candidate(each.Id, each.Name, "信用代码相同")).ToList();
+        var candidates = (await sources.PlantsOf(sighting.CreditCode, ct)).Select(each => new Candidate(each.Id, each.Name, "信用代码相同")).ToList();
         if (sighting is { Longitude: { } east, Latitude: { } north })
-            alike.AddRange(
+            candidates.AddRange(
                 from each in await sources.EnterprisesAround(new(east, north), NearMetres, ct)
                 let metres = new Coordinates(east, north).MetresTo(new(each.Longitude!.Value, each.Latitude!.Value))
                 where metres <= NearMetres
                 orderby metres
                 select new Candidate(each.Id, each.Name, $"相距 {metres:0} 米")
             );
-        return [.. alike.DistinctBy(each => each.Id).Take(8)];
+        return [.. candidates.DistinctBy(each => each.Id).Take(8)];
     }
 }

@@ -4,7 +4,7 @@ using Qingjian.Matters.Campaigns;
 namespace Qingjian.Matters.Mobile.Sightings;
 
 /// <summary>建立污染源档案 from what was noted on site. Industry and outlets are left to those who keep the register.</summary>
-internal sealed class RegisterSighted(MattersDb db, ISources sources, LinkSighted linking) : EntityAction<Sighting, RegisterSighted.Request>
+internal sealed class RegisterSighted(MattersDb db, ISources sources, LinkSighted linker) : EntityAction<Sighting, RegisterSighted.Request>
 {
     internal sealed record Request(
         long Version,
@@ -20,7 +20,7 @@ internal sealed class RegisterSighted(MattersDb db, ISources sources, LinkSighte
 
     public override Task<Refusal?> Guard(Sighting entity, UnitOfWork work) =>
         Task.FromResult(
-            entity.NotToRegister(work.Caller)
+            entity.CheckMayRegister(work.Caller)
                 ?? (entity.EnterpriseId is null ? null : Refusal.Of("sighting-registered", "已经有档案了。关联错了的，请用“关联已有档案”改正。"))
         );
 
@@ -35,21 +35,21 @@ internal sealed class RegisterSighted(MattersDb db, ISources sources, LinkSighte
         }
         var (id, name, key) = (NewId.Make(), UserInput.Line(request.Name), UserInput.NameKey(request.Name));
         // A new source reaches the register of sources a moment after its sighting refers to it.
-        var recent = await db.Set<Sighting>()
+        var linkedSightings = await db.Set<Sighting>()
             .Where(each => each.EnterpriseId != null)
             .Select(each => new { each.EnterpriseId, each.Target })
             .ToListAsync(work.Cancellation);
         var names = (await sources.AllEnterprises(work.Cancellation)).ToDictionary(each => each.Id, each => each.Name);
         if (
             names
-                .Values.Concat(recent.Where(each => !names.ContainsKey(each.EnterpriseId!)).Select(each => each.Target))
+                .Values.Concat(linkedSightings.Where(each => !names.ContainsKey(each.EnterpriseId!)).Select(each => each.Target))
                 .Any(known => UserInput.NameKey(known) == key)
         )
             return Refusal.OfField("source-known", "name", $"“{name}”已经有档案，请用“关联已有档案”；确是另一处的，请在名称里写明位置。");
-        if (code is not null && !request.AnotherPlant && await sources.AllPlantIds(code, work.Cancellation) is [var sister, ..])
+        if (code is not null && !request.AnotherPlant && await sources.AllPlantIds(code, work.Cancellation) is [var sisterPlantId, ..])
         {
-            var whose = names.TryGetValue(sister, out var other) ? $"已登记为“{other}”。是同一处的请用“关联已有档案”" : "已由其他地区登记";
-            return Refusal.OfField("source-known", "creditCode", $"这个信用代码{whose}；是它的另一个厂区的，请在下面注明。");
+            var registeredText = names.TryGetValue(sisterPlantId, out var other) ? $"已登记为“{other}”。是同一处的请用“关联已有档案”" : "已由其他地区登记";
+            return Refusal.OfField("source-known", "creditCode", $"这个信用代码{registeredText}；是它的另一个厂区的，请在下面注明。");
         }
 
         var note = $"{entity.PersonName}于{BeijingTime.InChinese(BeijingTime.DayOf(entity.FoundAt))}现场发现。";
@@ -74,7 +74,7 @@ internal sealed class RegisterSighted(MattersDb db, ISources sources, LinkSighte
                 }
             );
         work.Publish(new SightingLinked(entity.Id, Registered: true));
-        await linking.Move(entity, id, name, work.Cancellation);
+        await linker.MoveToSource(entity, id, name, work.Cancellation);
         return null;
     }
 }

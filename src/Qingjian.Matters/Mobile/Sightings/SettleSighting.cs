@@ -12,21 +12,21 @@ internal sealed class SettleSighting(MattersDb db, Intake intake, TakeSighting s
 {
     public async Task HandleEvent(SightingDecided message, CancellationToken ct)
     {
-        var book = await Read();
+        var book = await LoadNotebook();
         if (book.CompleteAt is null)
         {
-            await intake.Arrive(book, ct);
+            await intake.BeginRecord(book, ct);
             return;
         }
-        var sighting = await sightings.Follow(book, ended: true, ct);
+        var sighting = await sightings.SyncSighting(book, ended: true, ct);
         if (book.State != NotebookState.Unapproved || sighting?.State != SightingState.Approved)
             return;
-        if ((await intake.Lost(book, ct) ?? await workflow.Run<AdoptNotebook, ReasonRequest>(book, new(book.Version, "已补办审批"), ct)) is not { } why)
+        if ((await intake.CheckPhoneNotLost(book, ct) ?? await workflow.Run<AdoptNotebook, ReasonRequest>(book, new(book.Version, "已补办审批"), ct)) is not { } why)
             return;
         // With a record begun, its officers can finish it in the office pages.
-        await intake.Arrive(await Read(), ct);
-        await workflow.Run<ParkNotebook, ParkNotebook.Unfit>(await Read(), new(why.Message), ct);
+        await intake.BeginRecord(await LoadNotebook(), ct);
+        await workflow.Run<ParkNotebook, ParkNotebook.ParkReason>(await LoadNotebook(), new(why.Message), ct);
 
-        Task<Notebook> Read() => db.Set<Notebook>().SingleAsync(each => each.Id == message.NotebookId, ct);
+        Task<Notebook> LoadNotebook() => db.Set<Notebook>().SingleAsync(each => each.Id == message.NotebookId, ct);
     }
 }

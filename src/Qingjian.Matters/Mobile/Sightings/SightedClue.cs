@@ -6,7 +6,7 @@ namespace Qingjian.Matters.Mobile.Sightings;
 /// <summary>The clue of a sighting. It is registered in the name of the person who was there, and its filing clock runs from that day.</summary>
 internal sealed class SightedClue(MattersDb db, EnterClue entry, InformantMasks masks, Workflow<Clue> workflow)
 {
-    public const string FirstLine = "登记线索，来源：现场发现";
+    public const string FirstHistoryText = "登记线索，来源：现场发现";
 
     /// <summary>Makes the clue for the action that creates it.</summary>
     public async Task<Clue> Make(Sighting sighting, CancellationToken ct)
@@ -37,21 +37,21 @@ internal sealed class SightedClue(MattersDb db, EnterClue entry, InformantMasks 
     }
 
     /// <summary>Adds the files that have arrived since, in a commit of its own. The clue does not wait for a long film.</summary>
-    public async Task Attach(Sighting sighting, Noted noted, CancellationToken ct)
+    public async Task AttachNewFiles(Sighting sighting, ParsedNotebook parsed, CancellationToken ct)
     {
         // A grid worker cannot read a clue that was registered while his account was joined to the wrong person.
         if (await db.Clues.EvenWithheld().FirstOrDefaultAsync(each => each.Id == sighting.ClueId, ct) is not { } clue)
             return;
-        var more = noted
-            .Exhibits.Where(note => noted.CaptionOf(note.Exhibit!.FileId)?.Left != true)
-            .Select(note => (File: noted.Files[note.Exhibit!.FileId], note.Exhibit.Size))
+        var newFiles = parsed
+            .Exhibits.Where(note => parsed.FindCaption(note.Exhibit!.FileId)?.Left != true)
+            .Select(note => (File: parsed.Files[note.Exhibit!.FileId], note.Exhibit.Size))
             .Where(each => each.File.StoredId is { } id && !clue.FileIds.Contains(id))
             .ToList();
-        if (more.Count == 0)
+        if (newFiles.Count == 0)
             return;
-        db.Entry(clue).Property(each => each.FileIds).CurrentValue = [.. clue.FileIds, .. more.Select(each => each.File.StoredId!)];
-        var work = workflow.BeginChange(clue, "attach", $"收到现场的照片等 {more.Count} 份", ct);
-        foreach (var (file, size) in more)
+        db.Entry(clue).Property(each => each.FileIds).CurrentValue = [.. clue.FileIds, .. newFiles.Select(each => each.File.StoredId!)];
+        var work = workflow.BeginChange(clue, "attach", $"收到现场的照片等 {newFiles.Count} 份", ct);
+        foreach (var (file, size) in newFiles)
             work.Audit.AddEvidence("evidence.add", file.Sha256, size);
         await workflow.Commit(clue, work);
         await masks.SealFiles(clue, CancellationToken.None);

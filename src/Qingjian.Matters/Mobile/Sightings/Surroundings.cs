@@ -32,18 +32,18 @@ internal static class Surroundings
 
     private static async Task<Ok<Area>> Handle(MattersDb db, ISources sources, IDivisions divisions, IOfficers officers, InquiryLaw law, CancellationToken ct)
     {
-        var (inspects, counties) = (db.Caller.May(Permission.Inspect), new List<County>());
+        var (mayInspect, counties) = (db.Caller.May(Permission.Inspect), new List<County>());
         foreach (var county in divisions.Counties(db.Caller.DivisionCode))
         {
-            var agency = (await officers.OrganisationFor(county.Code, OrganisationKind.Bureau, ct))?.Name ?? "生态环境局";
-            counties.Add(new(county.Code, county.Name, agency, [.. divisions.BorderOf(county.Code).Select(Coarse)]));
+            var agency = (await officers.FindCovering(county.Code, OrganisationKind.Bureau, ct))?.Name ?? "生态环境局";
+            counties.Add(new(county.Code, county.Name, agency, [.. divisions.BorderOf(county.Code).Select(SimplifyRing)]));
         }
         var all =
             from each in await sources.AllEnterprises(ct)
-            let party = inspects ? new Owner(each.PartyName, each.CreditCode ?? "", each.LegalRepresentative, each.Address) : null
+            let party = mayInspect ? new Owner(each.PartyName, each.CreditCode ?? "", each.LegalRepresentative, each.Address) : null
             select new Source(each.Id, each.Name, each.Division, each.Longitude, each.Latitude, party);
         return TypedResults.Ok(new Area(db.Now, db.Caller.PersonId, db.Caller.OnlyReports, law.Sources(db.Today).Elements, counties, [.. all]));
     }
 
-    private static double[][] Coarse(double[][] ring) => [.. ring.Where((_, at) => at % (ring.Length / MaxCorners + 1) == 0)];
+    private static double[][] SimplifyRing(double[][] ring) => [.. ring.Where((_, at) => at % (ring.Length / MaxCorners + 1) == 0)];
 }

@@ -8,7 +8,7 @@ namespace Qingjian.Monitoring.Checking.AlarmConditions;
 internal static class AlarmRest
 {
     // An upper limit, to catch changes that no arriving data signal, such as a new logger for the outlet.
-    private static readonly TimeSpan Longest = TimeSpan.FromMinutes(30);
+    private static readonly TimeSpan MaxRest = TimeSpan.FromMinutes(30);
 
     /// <summary>The moment before which only an arriving hour or minute value can change the condition's state; null when the next evaluation may change
     /// it.</summary>
@@ -16,21 +16,21 @@ internal static class AlarmRest
     /// <param name="state">The state after this evaluation.</param>
     /// <param name="feed">The data known at this evaluation.</param>
     /// <param name="now">Beijing clock.</param>
-    public static DateTime? Until(AlarmRule rule, AlarmState state, AlarmFeed feed, DateTime now)
+    public static DateTime? CalculateRestEnd(AlarmRule rule, AlarmState state, AlarmFeed feed, DateTime now)
     {
         if (state.Level > 0 || state.HoldsSince.Any(since => since is not null))
             return null;
-        var until = now + Longest;
+        var until = now + MaxRest;
         foreach (var leaf in rule.Leaves())
         {
             if (leaf.Kind == AlarmTermKind.NoData)
             {
                 // Data that arrive meanwhile can only postpone this deadline.
-                var due = (feed.LastCame(leaf.Factor, leaf.Period, state.At) ?? state.At).AddMinutes(leaf.Minutes);
+                var due = (feed.FindLastArrival(leaf.Factor, leaf.Period, state.At) ?? state.At).AddMinutes(leaf.Minutes);
                 until = due < until ? due : until;
             }
             // Real-time values raise no arrival signal, and a value that waits for those of other factors is handled by the periodic check.
-            else if (leaf.Period == AlarmPeriod.Realtime || feed.LastCame(leaf.Factor, leaf.Period, DateTime.MaxValue) > state.At)
+            else if (leaf.Period == AlarmPeriod.Realtime || feed.FindLastArrival(leaf.Factor, leaf.Period, DateTime.MaxValue) > state.At)
                 return null;
         }
         return until > now ? until : null;
@@ -42,7 +42,7 @@ internal static class AlarmRest
     /// <param name="standing">The condition's state for the outlet.</param>
     /// <param name="newest">Start of the newest value that came, by kind.</param>
     /// <param name="now">The present.</param>
-    public static bool Outlasts(AlarmRule rule, AlarmStanding? standing, IReadOnlyDictionary<PeriodKind, DateTimeOffset> newest, DateTimeOffset now) =>
+    public static bool CanKeepResting(AlarmRule rule, AlarmStanding? standing, IReadOnlyDictionary<PeriodKind, DateTimeOffset> newest, DateTimeOffset now) =>
         standing?.RestsUntil > now
         && standing.LookedAt <= now
         && rule.Leaves()

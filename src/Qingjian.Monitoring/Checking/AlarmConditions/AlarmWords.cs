@@ -6,7 +6,7 @@ namespace Qingjian.Monitoring.Checking.AlarmConditions;
 /// <summary>Conditions in Chinese, for lists and papers.</summary>
 internal static class AlarmWords
 {
-    public static string Of(AlarmScope scope)
+    public static string Describe(AlarmScope scope)
     {
         List<string> parts = [];
         if (scope.Medium is { } medium)
@@ -20,17 +20,17 @@ internal static class AlarmWords
         return parts.Count == 0 ? "辖区内全部排放口" : string.Join("，", parts);
     }
 
-    public static string Of(AlarmRule rule) =>
+    public static string Describe(AlarmRule rule) =>
         string.Join(
             "。",
-            rule.Levels.Select(level => $"{level.Name}：{Of(level.When, top: true)}{(level.HoldMinutes > 0 ? $"，持续{level.HoldMinutes}分钟" : "")}")
+            rule.Levels.Select(level => $"{level.Name}：{Describe(level.When, top: true)}{(level.HoldMinutes > 0 ? $"，持续{level.HoldMinutes}分钟" : "")}")
         );
 
-    public static string Of(AlarmTerm term, bool top = false)
+    public static string Describe(AlarmTerm term, bool top = false)
     {
         if (term.Kind is AlarmTermKind.All or AlarmTermKind.Any)
         {
-            var joined = string.Join(term.Kind == AlarmTermKind.All ? " 且 " : " 或 ", term.Terms.Select(part => Of(part)));
+            var joined = string.Join(term.Kind == AlarmTermKind.All ? " 且 " : " 或 ", term.Terms.Select(part => Describe(part)));
             return top || term.Terms.Count == 1 ? joined : $"（{joined}）";
         }
         var name = term.Factor.Length == 0 ? "" : Pollutants.Find(term.Factor)?.NameZh ?? term.Factor;
@@ -51,17 +51,17 @@ internal static class AlarmWords
             AlarmValue.Max => "最大值",
             _ => "累计值",
         };
-        var than = term.Comparison switch
+        var comparison = term.Comparison switch
         {
             AlarmComparison.Above => "高于",
             AlarmComparison.AtLeast => "不低于",
             AlarmComparison.Below => "低于",
             _ => "不高于",
         };
-        return $"{name}{period}{value}{than}{Bound(term, term.Number)}{(term.Clear is { } clear && clear != term.Number ? $"（{Bound(term, clear)}解除）" : "")}";
+        return $"{name}{period}{value}{comparison}{FormatThreshold(term, term.Number)}{(term.Clear is { } clear && clear != term.Number ? $"（{FormatThreshold(term, clear)}解除）" : "")}";
     }
 
-    private static string Bound(AlarmTerm term, decimal number)
+    private static string FormatThreshold(AlarmTerm term, decimal number)
     {
         var text = (number / 1.0000000000000000000000000000m).ToString(CultureInfo.InvariantCulture);
         return term.Measure switch

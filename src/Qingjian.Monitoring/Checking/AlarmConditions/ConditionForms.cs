@@ -15,26 +15,26 @@ internal sealed record ConditionForm(string Name, AlarmScope Scope, AlarmRule Ru
 /// <summary>Validates the form of an alarm condition.</summary>
 internal static class ConditionForms
 {
-    public static async Task<Refusal?> Fault(ConditionForm form, string area, ISources sources, CancellationToken ct)
+    public static async Task<Refusal?> Validate(ConditionForm form, string area, ISources sources, CancellationToken ct)
     {
         if (form.Name.Trim().Length is < 2 or > 60)
             return Refusal.OfField("alarm-name", "name", "请给报警条件起一个名称，2到60个字，例如：锅炉二氧化硫逼近限值。");
         if (form.Reason.Trim().Length is 0 or > 500)
             return Refusal.OfField("reason-missing", "reason", "请写明为什么设置或者修改，不超过500字。");
-        return await Fault(form.Scope, area, sources, ct) ?? Fault(form.Rule);
+        return await Validate(form.Scope, area, sources, ct) ?? Validate(form.Rule);
     }
 
     /// <summary>Validates the rule of the condition.</summary>
-    public static Refusal? Fault(AlarmRule rule)
+    public static Refusal? Validate(AlarmRule rule)
     {
-        if (AlarmRuleFaults.Of(rule) is { } fault)
+        if (AlarmRuleFaults.Validate(rule) is { } fault)
             return fault;
         var unknown = rule.Leaves().Select(leaf => leaf.Factor).FirstOrDefault(code => code.Length > 0 && Pollutants.Find(code) is null);
         return unknown is null ? null : Refusal.OfField("alarm-factor", "levels", $"没有编码为“{unknown}”的监测因子，请从列表中选择。");
     }
 
     /// <summary>Validates the selection of outlets.</summary>
-    public static async Task<Refusal?> Fault(AlarmScope scope, string area, ISources sources, CancellationToken ct)
+    public static async Task<Refusal?> Validate(AlarmScope scope, string area, ISources sources, CancellationToken ct)
     {
         if (scope.Medium is { } medium && !Enum.IsDefined(medium))
             return Refusal.OfField("alarm-medium", "scope", "请选择废水、废气或者不限。");
@@ -44,7 +44,7 @@ internal static class ConditionForms
             return Refusal.OfField("alarm-industry", "scope", "行业填GB/T 4754代码的前几位数字，例如30、3011，最多20个。");
         if (scope.OutletIds.Count > 200)
             return Refusal.OfField("alarm-outlets", "scope", "一个条件最多点名200个排放口，更多的请按行业或者行政区设置。");
-        var found = scope.OutletIds.Count == 0 ? null : await sources.Outlets([.. scope.OutletIds.Distinct()], ct);
+        var found = scope.OutletIds.Count == 0 ? null : await sources.LoadOutlets([.. scope.OutletIds.Distinct()], ct);
         return found is null || found.Count == scope.OutletIds.Distinct().Count()
             ? null
             : Refusal.OfField("outlet-unknown", "scope", "有排放口不存在或者不在您的辖区，请从列表中选择。");

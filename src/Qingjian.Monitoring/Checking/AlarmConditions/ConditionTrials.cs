@@ -37,18 +37,18 @@ internal sealed record ConditionTrial(string Id, Caller Caller, AlarmScope Scope
 /// and show them: plain SQL, without an entry in the audit log.</summary>
 internal sealed class ConditionTrials(MonitoringDb db)
 {
-    private static readonly TimeSpan Remembered = TimeSpan.FromDays(1);
+    private static readonly TimeSpan Retention = TimeSpan.FromDays(1);
 
     private sealed record Row(int Done, int Total, string? Result, string? Fault);
 
     /// <summary>Queues a trial and cancels any unfinished earlier trial of the same person.</summary>
-    public Task Ask(ConditionTrial trial, CancellationToken ct)
+    public Task Enqueue(ConditionTrial trial, CancellationToken ct)
     {
-        var (person, now, oldest) = (trial.Caller.PersonId, db.Now.ToUnixTimeMilliseconds(), (db.Now - Remembered).ToUnixTimeMilliseconds());
+        var (person, now, oldest) = (trial.Caller.PersonId, db.Now.ToUnixTimeMilliseconds(), (db.Now - Retention).ToUnixTimeMilliseconds());
         return db.Database.ExecuteSqlAsync(
             $"""
             DELETE FROM monitoring_condition_trial WHERE asked_at < {oldest} OR person_id = {person} AND result IS NULL AND fault IS NULL;
-            INSERT INTO monitoring_condition_trial (id, person_id, asked_at, ask, done, total) VALUES ({trial.Id}, {person}, {now}, {Text(trial)}, 0, 0)
+            INSERT INTO monitoring_condition_trial (id, person_id, asked_at, ask, done, total) VALUES ({trial.Id}, {person}, {now}, {ToJson(trial)}, 0, 0)
             """,
             ct
         );
@@ -64,7 +64,7 @@ internal sealed class ConditionTrials(MonitoringDb db)
             : null;
 
     /// <summary>The oldest waiting trial.</summary>
-    public async Task<ConditionTrial?> Next(CancellationToken ct) =>
+    public async Task<ConditionTrial?> FindNextWaiting(CancellationToken ct) =>
         await db
             .Database.SqlQuery<string>(
                 $"""SELECT ask AS "Value" FROM monitoring_condition_trial WHERE result IS NULL AND fault IS NULL ORDER BY asked_at LIMIT 1"""
@@ -77,12 +77,12 @@ internal sealed class ConditionTrials(MonitoringDb db)
     /// <summary>Stores the progress of a trial. Returns false when the trial has been cancelled.</summary>
     public async Task<bool> Note(string id, TryCondition.View view, CancellationToken ct)
     {
-        var result = view.Result is null ? null : Text(view.Result);
+        var result = view.Result is null ? null : ToJson(view.Result);
         return await db.Database.ExecuteSqlAsync(
                 $"UPDATE monitoring_condition_trial SET done = {view.Done}, total = {view.Total}, result = {result}, fault = {view.Fault} WHERE id = {id}",
                 ct
             ) > 0;
     }
 
-    private static string Text<T>(T value) => JsonSerializer.Serialize(value, StoredJson.Options);
+    private static string ToJson<T>(T value) => JsonSerializer.Serialize(value, StoredJson.Options);
 }

@@ -13,20 +13,20 @@ namespace Qingjian.Monitoring.Checking.AlarmConditions;
 internal sealed class FollowConditions(MonitoringDb db, GatherFeed gather, ISources sources, Rulebook book, LiveSignals live)
 {
     // Data older than this are skipped when catching up, because an alarm about last week is of no use.
-    private static readonly TimeSpan Longest = TimeSpan.FromHours(24);
+    private static readonly TimeSpan MaxCatchUp = TimeSpan.FromHours(24);
 
     // An unchanged standing is rewritten only at this interval, since evaluating it again gives the same result.
-    private static readonly TimeSpan Freshened = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan RewriteInterval = TimeSpan.FromMinutes(10);
 
     private const int OutletsAtOnce = 1000,
-        ActsAtOnce = 50;
+        AuditsAtOnce = 50;
 
     /// <summary>Evaluates the conditions once.</summary>
     /// <param name="which">Selects the conditions to evaluate.</param>
     /// <param name="arrived">The outlets to evaluate; null for all outlets where some condition is not resting.</param>
     /// <param name="ct">Cancels.</param>
     /// <returns>Number of steps.</returns>
-    public async Task<int> Look(Func<AlarmRule, bool> which, NewestArrivals? arrived, CancellationToken ct)
+    public async Task<int> Evaluate(Func<AlarmRule, bool> which, NewestArrivals? arrived, CancellationToken ct)
     {
         var conditions = (
             await db.Set<AlarmCondition>().AsNoTracking().Where(condition => condition.Enabled).OrderBy(condition => condition.Number).ToListAsync(ct)
@@ -36,18 +36,18 @@ internal sealed class FollowConditions(MonitoringDb db, GatherFeed gather, ISour
         if (conditions.Count == 0)
             return 0;
         var steps = 0;
-        foreach (var some in (arrived?.Keys.ToList() ?? await Awake(conditions, ct)).Chunk(OutletsAtOnce))
-            steps += await Look(await Due(conditions, some, arrived, ct), ct);
+        foreach (var outletBatch in (arrived?.Keys.ToList() ?? await ListAwakeOutlets(conditions, ct)).Chunk(OutletsAtOnce))
+            steps += await Evaluate(await LoadDueOutlets(conditions, outletBatch, arrived, ct), ct);
         if (steps > 0)
             live.Raise("alarm-conditions");
         return steps;
     }
 
-    private async Task<List<string>> Awake(List<AlarmCondition> conditions, CancellationToken ct)
+    private async Task<List<string>> ListAwakeOutlets(List<AlarmCondition> conditions, CancellationToken ct)
     {
         var (now, awake) = (db.Now, new HashSet<string>(StringComparer.Ordinal));
         var outlets = await sources.MonitoredOutlets(ct);
-        var industries = await IndustriesOf(sources, conditions.Select(condition => condition.Scope), outlets, ct);
+        var industries = await LoadIndustries(sources, conditions.Select(condition => condition.Scope), outlets, ct);
         foreach (var condition in conditions)
         {
             // A rest that began under a clock that was ahead does not count.
@@ -65,14 +65,14 @@ internal sealed class FollowConditions(MonitoringDb db, GatherFeed gather, ISour
     }
 
     /// <summary>An outlet with the conditions that watch it and the state from which each continues.</summary>
-    private sealed record Watched(SourceOutlet Outlet, List<(AlarmCondition Condition, AlarmStanding? Standing, AlarmState Begin)> Conditions)
+    private sealed record WatchedOutlet(SourceOutlet Outlet, List<(AlarmCondition Condition, AlarmStanding? Standing, AlarmState Begin)> Conditions)
     {
         public DateTime From => Conditions.Min(each => each.Begin.At);
 
         public List<AlarmTerm> Leaves => field ??= [.. Conditions.SelectMany(each => each.Condition.Rule.Leaves())];
     }
 
-    private async Task<List<Watched>> Due(List<AlarmCondition> conditions, string[] outlets, NewestArrivals? arrived, CancellationToken ct)
+    private async Task<List<WatchedOutlet>> LoadDueOutlets(List<AlarmCondition> conditions, string[] outlets, NewestArrivals? arrived, CancellationToken ct)
     {
         var ids = conditions.ConvertAll(condition => condition.Id);
         var standings = await db.Set<AlarmStanding>()
@@ -80,59 +80,59 @@ internal sealed class FollowConditions(MonitoringDb db, GatherFeed gather, ISour
             .Where(standing => ids.Contains(standing.ConditionId) && outlets.Contains(standing.OutletId))
             .ToDictionaryAsync(standing => (standing.ConditionId, standing.OutletId), ct);
         var now = db.Now;
-        var awake = Array.FindAll(outlets, outlet => !conditions.TrueForAll(condition => Rests(condition, outlet)));
+        var awake = Array.FindAll(outlets, outlet => !conditions.TrueForAll(condition => IsResting(condition, outlet)));
         if (awake.Length == 0)
             return [];
-        var open = (await sources.Outlets(awake, ct)).Values.Where(outlet => !outlet.Closed).ToList();
-        var industries = await IndustriesOf(sources, conditions.Select(condition => condition.Scope), open, ct);
+        var open = (await sources.LoadOutlets(awake, ct)).Values.Where(outlet => !outlet.Closed).ToList();
+        var industries = await LoadIndustries(sources, conditions.Select(condition => condition.Scope), open, ct);
         return
         [
             .. from outlet in open
-            let mine = conditions.FindAll(condition => Watches(condition.Scope, condition.Division, outlet, industries))
-            where !mine.TrueForAll(condition => Rests(condition, outlet.Id))
-            select new Watched(outlet, mine.ConvertAll(condition => With(condition, standings.GetValueOrDefault((condition.Id, outlet.Id))))),
+            let watchingConditions = conditions.FindAll(condition => Watches(condition.Scope, condition.Division, outlet, industries))
+            where !watchingConditions.TrueForAll(condition => IsResting(condition, outlet.Id))
+            select new WatchedOutlet(outlet, watchingConditions.ConvertAll(condition => WithStartState(condition, standings.GetValueOrDefault((condition.Id, outlet.Id))))),
         ];
 
-        bool Rests(AlarmCondition condition, string outlet) =>
-            arrived is not null && AlarmRest.Outlasts(condition.Rule, standings.GetValueOrDefault((condition.Id, outlet)), arrived[outlet], now);
+        bool IsResting(AlarmCondition condition, string outlet) =>
+            arrived is not null && AlarmRest.CanKeepResting(condition.Rule, standings.GetValueOrDefault((condition.Id, outlet)), arrived[outlet], now);
 
-        (AlarmCondition, AlarmStanding?, AlarmState) With(AlarmCondition condition, AlarmStanding? standing) =>
-            (condition, standing, Begin(condition, standing, BeijingTime.ClockOf(now)));
+        (AlarmCondition, AlarmStanding?, AlarmState) WithStartState(AlarmCondition condition, AlarmStanding? standing) =>
+            (condition, standing, GetStartState(condition, standing, BeijingTime.ClockOf(now)));
     }
 
-    private async Task<int> Look(List<Watched> due, CancellationToken ct)
+    private async Task<int> Evaluate(List<WatchedOutlet> due, CancellationToken ct)
     {
         var now = BeijingTime.ClockOf(db.Now);
         var duties = new DutiesOfDays(sources, due.ConvertAll(each => each.Outlet.Id), ct);
-        gather.Expect(due.Select(each => (each.Outlet.Id, each.Leaves, each.From)), now);
-        var (steps, quiet, audits) = (0, new List<AlarmStanding>(), new List<AuditRecord>());
+        gather.Prefetch(due.Select(each => (each.Outlet.Id, each.Leaves, each.From)), now);
+        var (steps, quietStandings, audits) = (0, new List<AlarmStanding>(), new List<AuditRecord>());
         foreach (var watched in due)
         {
             var (outlet, from) = (watched.Outlet, watched.From);
             await duties.Load(DateOnly.FromDateTime(now));
             await duties.Load(DateOnly.FromDateTime(from < now ? from : now));
-            var feed = await gather.Of(outlet.Id, watched.Leaves, from, now, day => duties.Of(outlet.Id, day), ct);
+            var feed = await gather.LoadFeed(outlet.Id, watched.Leaves, from, now, day => duties.Of(outlet.Id, day), ct);
             foreach (var (condition, standing, begin) in watched.Conditions)
             {
-                var (state, events) = FollowAlarm.To(condition.Rule, begin, feed, feed.KnownUntil(condition.Rule, now), book.Calendar);
-                var row = Row(condition, standing, outlet, state, AlarmRest.Until(condition.Rule, state, feed, now));
+                var (state, events) = FollowAlarm.Advance(condition.Rule, begin, feed, feed.KnownUntil(condition.Rule, now), book.Calendar);
+                var row = Row(condition, standing, outlet, state, AlarmRest.CalculateRestEnd(condition.Rule, state, feed, now));
                 steps += events.Count;
                 if (events.Count > 0)
-                    audits.Add(ActOf(condition, row, isNew: standing is null, outlet, events));
-                else if (standing is null || !StillSays(standing, row))
-                    quiet.Add(row);
+                    audits.Add(StageEvents(condition, row, isNew: standing is null, outlet, events));
+                else if (standing is null || !IsUnchanged(standing, row))
+                    quietStandings.Add(row);
             }
-            if (audits.Count >= ActsAtOnce)
-                await Keep(audits, ct);
+            if (audits.Count >= AuditsAtOnce)
+                await CommitAudits(audits, ct);
         }
-        await Keep(audits, ct);
-        await Remember(quiet, ct);
+        await CommitAudits(audits, ct);
+        await UpsertStandings(quietStandings, ct);
         return steps;
     }
 
-    private static bool StillSays(AlarmStanding known, AlarmStanding row) =>
-        known.State.SameAs(row.State)
-        && row.State.At - known.State.At < Freshened
+    private static bool IsUnchanged(AlarmStanding known, AlarmStanding row) =>
+        known.State.IsSameAs(row.State)
+        && row.State.At - known.State.At < RewriteInterval
         && (known.RestsUntil > row.LookedAt ? row.RestsUntil >= known.RestsUntil : row.RestsUntil is null);
 
     /// <summary>Whether a condition watches an outlet.</summary>
@@ -150,18 +150,18 @@ internal sealed class FollowConditions(MonitoringDb db, GatherFeed gather, ISour
         );
 
     /// <summary>Industry of the enterprises of some outlets, where any scope asks for it.</summary>
-    public static async Task<IReadOnlyDictionary<string, string>> IndustriesOf(
+    public static async Task<IReadOnlyDictionary<string, string>> LoadIndustries(
         ISources sources,
         IEnumerable<AlarmScope> scopes,
         IEnumerable<SourceOutlet> outlets,
         CancellationToken ct
     ) =>
         scopes.Any(scope => scope.Industries.Count > 0)
-            ? (await sources.Enterprises([.. outlets.Select(outlet => outlet.EnterpriseId)], ct)).ToDictionary(each => each.Key, each => each.Value.Industry)
+            ? (await sources.LoadEnterprises([.. outlets.Select(outlet => outlet.EnterpriseId)], ct)).ToDictionary(each => each.Key, each => each.Value.Industry)
             : new Dictionary<string, string>();
 
-    private static AlarmState Begin(AlarmCondition condition, AlarmStanding? standing, DateTime now) =>
-        (standing?.State ?? AlarmState.New(BeijingTime.ClockOf(condition.StartsAt))).Resumed(now - Longest);
+    private static AlarmState GetStartState(AlarmCondition condition, AlarmStanding? standing, DateTime now) =>
+        (standing?.State ?? AlarmState.New(BeijingTime.ClockOf(condition.StartsAt))).ResumeAt(now - MaxCatchUp);
 
     private AlarmStanding Row(AlarmCondition condition, AlarmStanding? known, SourceOutlet outlet, AlarmState state, DateTime? restsUntil)
     {
@@ -187,7 +187,7 @@ internal sealed class FollowConditions(MonitoringDb db, GatherFeed gather, ISour
         };
     }
 
-    private AuditRecord ActOf(AlarmCondition condition, AlarmStanding row, bool isNew, SourceOutlet outlet, IReadOnlyList<AlarmEvent> events)
+    private AuditRecord StageEvents(AlarmCondition condition, AlarmStanding row, bool isNew, SourceOutlet outlet, IReadOnlyList<AlarmEvent> events)
     {
         db.Entry(row).State = isNew ? EntityState.Added : EntityState.Modified;
         List<object> rows = [row];
@@ -195,25 +195,25 @@ internal sealed class FollowConditions(MonitoringDb db, GatherFeed gather, ISour
             "alarm.step",
             "alarm-condition",
             condition.Id,
-            $"报警条件“{condition.Name}”：{outlet.EnterpriseName} {outlet.Code} {Word(condition, events[^1])}"
+            $"报警条件“{condition.Name}”：{outlet.EnterpriseName} {outlet.Code} {DescribeEvent(condition, events[^1])}"
         )
         {
             Rows = rows,
         };
-        rows.AddRange(events.Select(each => Put(condition, row, each, audit)));
+        rows.AddRange(events.Select(each => AddStep(condition, row, each, audit)));
         return audit;
     }
 
-    private async Task Keep(List<AuditRecord> audits, CancellationToken ct)
+    private async Task CommitAudits(List<AuditRecord> audits, CancellationToken ct)
     {
         if (audits.Count == 0)
             return;
-        await db.InTurn(() => db.CommitAll(audits, ct), ct);
+        await db.RunUnderLock(() => db.CommitAll(audits, ct), ct);
         db.ChangeTracker.Clear();
         audits.Clear();
     }
 
-    private AlarmStep Put(AlarmCondition condition, AlarmStanding row, AlarmEvent each, AuditRecord audit)
+    private AlarmStep AddStep(AlarmCondition condition, AlarmStanding row, AlarmEvent each, AuditRecord audit)
     {
         var level = each.Level == 0 ? null : condition.Rule.Levels[each.Level - 1];
         var step = new AlarmStep
@@ -248,7 +248,7 @@ internal sealed class FollowConditions(MonitoringDb db, GatherFeed gather, ISour
         return step;
     }
 
-    internal static string Word(AlarmCondition condition, AlarmEvent each) =>
+    internal static string DescribeEvent(AlarmCondition condition, AlarmEvent each) =>
         each.Kind switch
         {
             AlarmEventKind.Raised => $"触发{condition.Rule.Levels[each.Level - 1].Name}",
@@ -258,12 +258,12 @@ internal sealed class FollowConditions(MonitoringDb db, GatherFeed gather, ISour
         };
 
     // Storing a condition's state when no alarm step occurred is nobody's action: plain SQL, without an entry in the audit log.
-    private async Task Remember(List<AlarmStanding> rows, CancellationToken ct)
+    private async Task UpsertStandings(List<AlarmStanding> rows, CancellationToken ct)
     {
         if (rows.Count == 0)
             return;
         await using var transaction = await db.Database.BeginTransactionAsync(ct);
-        await db.ProveTurn(ct);
+        await db.VerifyLockHeld(ct);
         await db.Upsert(
             """
             monitoring_alarm_standing (id, condition_id, condition_name, outlet_id, outlet_name, enterprise_id, enterprise_name, division,

@@ -16,27 +16,27 @@ namespace Qingjian.Monitoring.Checking.AlarmConditions;
 internal sealed class GatherFeed(StoredReadings readings, IStations stations, Rulebook book, ReadOutages outages)
 {
     // A real-time value is valid until the next value arrives, but no longer than this.
-    private static readonly TimeSpan LongestMoment = TimeSpan.FromMinutes(5),
-        ShortestMoment = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan MaxValidity = TimeSpan.FromMinutes(5),
+        MinValidity = TimeSpan.FromMinutes(2);
 
     // A logger that has sent nothing for longer than this counts as unknown rather than silent.
     private static readonly TimeSpan LongestSilence = TimeSpan.FromDays(15);
 
     // The equivalent limit for one factor of a logger that keeps sending: at least this many hours after its silence began to count.
     private const int HoursBeyondSilence = 24;
-    private const string Sound = "NT";
+    private const string ValidFlags = "NT";
 
-    private OurFault? known;
+    private OurFault? ourFault;
 
-    private ReadAhead ahead = readings.Ahead([]);
+    private ReadAhead ahead = readings.CreateReadAhead([]);
 
-    /// <summary>Announces the next calls of <see cref="Of"/>, so that their readings are fetched together.</summary>
-    public void Expect(IEnumerable<(string OutletId, List<AlarmTerm> Leaves, DateTime From)> looks, DateTime now) =>
-        ahead = readings.Ahead(
+    /// <summary>Announces the next calls of <see cref="LoadFeed"/>, so that their readings are fetched together.</summary>
+    public void Prefetch(IEnumerable<(string OutletId, List<AlarmTerm> Leaves, DateTime From)> looks, DateTime now) =>
+        ahead = readings.CreateReadAhead(
             from look in looks
             from wanted in look.Leaves.GroupBy(leaf => leaf.Period)
             from station in StationsOf(look.OutletId)
-            from span in SpansOf(station, wanted.Key, wanted, look.From, now)
+            from span in BuildSpans(station, wanted.Key, wanted, look.From, now)
             select span
         );
 
@@ -50,7 +50,7 @@ internal sealed class GatherFeed(StoredReadings readings, IStations stations, Ru
     /// <param name="from">Beijing clock: the earliest moment from which a condition resumes.</param>
     /// <param name="now">Beijing clock.</param>
     /// <param name="duties">Returns the outlet's duties on a day; null when they are unknown for that day.</param>
-    public async Task<AlarmFeed> Of(
+    public async Task<AlarmFeed> LoadFeed(
         string outletId,
         IReadOnlyCollection<AlarmTerm> leaves,
         DateTime from,
@@ -59,30 +59,30 @@ internal sealed class GatherFeed(StoredReadings readings, IStations stations, Ru
         CancellationToken ct
     )
     {
-        var ours = leaves.Any(leaf => leaf.Kind == AlarmTermKind.NoData) ? known ??= (await outages.Excused(ct)).Ours : new([], default);
+        var ours = leaves.Any(leaf => leaf.Kind == AlarmTermKind.NoData) ? ourFault ??= (await outages.LoadExcusedHours(ct)).Ours : new([], default);
         var values = new Dictionary<(string, AlarmPeriod), SortedDictionary<DateTime, AlarmReading>>();
-        var came = new Dictionary<(string, AlarmPeriod), SortedSet<DateTime>>();
+        var arrivals = new Dictionary<(string, AlarmPeriod), SortedSet<DateTime>>();
         foreach (var period in leaves.Select(leaf => leaf.Period).Distinct())
         {
             var wanted = leaves.Where(leaf => leaf.Period == period).ToList();
             var codes = wanted.Select(leaf => leaf.Factor).ToHashSet(StringComparer.Ordinal);
-            foreach (var (station, binding, reading) in Read(outletId, period, wanted, from, now))
-                Put(station, binding, period, reading, codes, values, came);
+            foreach (var (station, binding, reading) in ListReadings(outletId, period, wanted, from, now))
+                AddReading(station, binding, period, reading, codes, values, arrivals);
             // While other factors keep arriving, the last reading does not show when a silent factor last arrived, so search further back.
             foreach (var leaf in wanted.Where(leaf => leaf is { Kind: AlarmTermKind.NoData, Factor.Length: > 0 }))
                 for (var hours = 1; hours <= 2 * (leaf.Minutes / 60 + HoursBeyondSilence) && !CameBefore(leaf); hours *= 2)
-                    foreach (var (station, binding, reading) in Read(outletId, period, [], from.AddHours(-hours), from.AddHours(-hours / 2)))
-                        Put(station, binding, period, reading, [leaf.Factor], values, came);
+                    foreach (var (station, binding, reading) in ListReadings(outletId, period, [], from.AddHours(-hours), from.AddHours(-hours / 2)))
+                        AddReading(station, binding, period, reading, [leaf.Factor], values, arrivals);
         }
         var limits = new Dictionary<(string, AlarmMeasure, DateOnly), AlarmLimit?>();
         var laws = new Dictionary<DateOnly, OutletLaw?>();
         return new()
         {
             Values = values.ToDictionary(each => each.Key, each => (IReadOnlyList<AlarmReading>)[.. each.Value.Values]),
-            Came = came.ToDictionary(each => each.Key, each => (IReadOnlyList<DateTime>)[.. each.Value]),
-            SilentAt = (since, minutes) => BeijingTime.ClockOf(ours.After(BeijingTime.InstantOf(since), TimeSpan.FromMinutes(minutes))),
+            Came = arrivals.ToDictionary(each => each.Key, each => (IReadOnlyList<DateTime>)[.. each.Value]),
+            SilentAt = (since, minutes) => BeijingTime.ClockOf(ours.AddUptime(BeijingTime.InstantOf(since), TimeSpan.FromMinutes(minutes))),
             NameOf = code => Pollutants.Find(code)?.NameZh ?? code,
-            UnitOf = code => Shown(UnitOf(duties(DateOnly.FromDateTime(now)), code)),
+            UnitOf = code => FormatUnit(UnitOf(duties(DateOnly.FromDateTime(now)), code)),
             LimitOf = (factor, measure, day) =>
             {
                 if (limits.TryGetValue((factor, measure, day), out var known))
@@ -91,14 +91,14 @@ internal sealed class GatherFeed(StoredReadings readings, IStations stations, Ru
                     laws[day] = law = duties(day) is { } duty ? OutletLaw.Of(book, duty) : null;
                 return limits[(factor, measure, day)] = law is null
                     ? null
-                    : LimitOf(law, factor, measure == AlarmMeasure.HourLimit ? LimitPeriod.Hour : LimitPeriod.Day);
+                    : FindStrictestLimit(law, factor, measure == AlarmMeasure.HourLimit ? LimitPeriod.Hour : LimitPeriod.Day);
             },
         };
 
-        bool CameBefore(AlarmTerm leaf) => came.TryGetValue((leaf.Factor, leaf.Period), out var moments) && moments.Min <= from;
+        bool CameBefore(AlarmTerm leaf) => arrivals.TryGetValue((leaf.Factor, leaf.Period), out var moments) && moments.Min <= from;
     }
 
-    private IEnumerable<(Station Station, StationBinding Binding, Reading Reading)> Read(
+    private IEnumerable<(Station Station, StationBinding Binding, Reading Reading)> ListReadings(
         string outletId,
         AlarmPeriod period,
         List<AlarmTerm> wanted,
@@ -107,15 +107,15 @@ internal sealed class GatherFeed(StoredReadings readings, IStations stations, Ru
     )
     {
         foreach (var station in StationsOf(outletId))
-        foreach (var reading in SpansOf(station, period, wanted, from, now).SelectMany(ahead.Of))
-            if (station.Bindings.FirstOrDefault(each => each.OutletId == outletId && each.Holds(BeijingTime.DayOf(reading.Time))) is { } binding)
+        foreach (var reading in BuildSpans(station, period, wanted, from, now).SelectMany(ahead.Read))
+            if (station.Bindings.FirstOrDefault(each => each.OutletId == outletId && each.IsValidOn(BeijingTime.DayOf(reading.Time))) is { } binding)
                 yield return (station, binding, reading);
     }
 
     private IEnumerable<Station> StationsOf(string outletId) =>
-        stations.SpeakingFor(outletId).OrderByDescending(station => station.Bindings.Any(binding => binding.OutletId == outletId && binding.Record));
+        stations.ListForOutlet(outletId).OrderByDescending(station => station.Bindings.Any(binding => binding.OutletId == outletId && binding.Record));
 
-    private static IEnumerable<ReadingSpan> SpansOf(Station station, AlarmPeriod period, IEnumerable<AlarmTerm> wanted, DateTime from, DateTime now)
+    private static IEnumerable<ReadingSpan> BuildSpans(Station station, AlarmPeriod period, IEnumerable<AlarmTerm> wanted, DateTime from, DateTime now)
     {
         var begin = BeginOf(period, from);
         // A silence is counted from the last reading that arrived before the span.
@@ -124,14 +124,14 @@ internal sealed class GatherFeed(StoredReadings readings, IStations stations, Ru
         yield return new(station.Mn, KindOf(period), begin, BeijingTime.InstantOf(now));
     }
 
-    private static void Put(
+    private static void AddReading(
         Station station,
         StationBinding binding,
         AlarmPeriod period,
         Reading reading,
         HashSet<string> codes,
         Dictionary<(string, AlarmPeriod), SortedDictionary<DateTime, AlarmReading>> values,
-        Dictionary<(string, AlarmPeriod), SortedSet<DateTime>> came
+        Dictionary<(string, AlarmPeriod), SortedSet<DateTime>> arrivals
     )
     {
         var from = BeijingTime.ClockOf(reading.Time);
@@ -145,10 +145,10 @@ internal sealed class GatherFeed(StoredReadings readings, IStations stations, Ru
                 AlarmPeriod.Minute => station.MinInterval,
                 _ => TimeSpan.Zero,
             };
-        var speaks = period == AlarmPeriod.Realtime ? from + Clamped(3 * station.RtdInterval) : end;
+        var validUntil = period == AlarmPeriod.Realtime ? from + ClampValidity(3 * station.RtdInterval) : end;
         if (codes.Contains(""))
         {
-            Came("");
+            RecordArrival("");
             // The values need not even be unpacked.
             if (codes.Count == 1)
                 return;
@@ -157,12 +157,12 @@ internal sealed class GatherFeed(StoredReadings readings, IStations stations, Ru
         {
             if (!codes.Contains(factor.Code) || (binding.Codes.Count > 0 && !binding.Codes.Contains(factor.Code)))
                 continue;
-            Came(factor.Code);
+            RecordArrival(factor.Code);
             if (!values.TryGetValue((factor.Code, period), out var list))
                 values[(factor.Code, period)] = list = [];
             list.TryAdd(
                 from,
-                new(from, speaks, Sound.Contains(factor.Flag, StringComparison.Ordinal) && !factor.Suspect)
+                new(from, validUntil, ValidFlags.Contains(factor.Flag, StringComparison.Ordinal) && !factor.Suspect)
                 {
                     Measured = factor.Value,
                     Converted = factor.Converted,
@@ -173,33 +173,33 @@ internal sealed class GatherFeed(StoredReadings readings, IStations stations, Ru
             );
         }
 
-        void Came(string code)
+        void RecordArrival(string code)
         {
-            if (!came.TryGetValue((code, period), out var moments))
-                came[(code, period)] = moments = [];
+            if (!arrivals.TryGetValue((code, period), out var moments))
+                arrivals[(code, period)] = moments = [];
             moments.Add(end);
         }
     }
 
     // An alarm uses the strictest limit, including a commitment. Ranges are skipped, because a percentage of a range has no meaning.
-    private static AlarmLimit? LimitOf(OutletLaw law, string factor, LimitPeriod period)
+    private static AlarmLimit? FindStrictestLimit(OutletLaw law, string factor, LimitPeriod period)
     {
-        var unit = GatherHours.UnitOf(UnitOf(law.Duties, factor));
+        var unit = GatherHours.NormaliseUnit(UnitOf(law.Duties, factor));
         return law
-            .Rules.Limits.For(factor, period)
+            .Rules.Limits.ListFor(factor, period)
             .Where(limit => limit is { ManualOnly: false, Range.Low: null })
-            .Select(limit => Units.Factor(limit.Unit, unit ?? "") is { } times ? new AlarmLimit(limit.Range.High * times, limit.Name) : null)
+            .Select(limit => Units.FindRatio(limit.Unit, unit ?? "") is { } times ? new AlarmLimit(limit.Range.High * times, limit.Name) : null)
             .OfType<AlarmLimit>()
             .MinBy(limit => limit.Bound);
     }
 
     private static string UnitOf(OutletDuties? duty, string code) => duty?.Factors.FirstOrDefault(factor => factor.Code == code)?.Unit ?? "";
 
-    private static string Shown(string unit) => unit is "无量纲" or "-" ? "" : unit.Replace("m3", "m³", StringComparison.Ordinal);
+    private static string FormatUnit(string unit) => unit is "无量纲" or "-" ? "" : unit.Replace("m3", "m³", StringComparison.Ordinal);
 
-    private static TimeSpan Clamped(TimeSpan span) =>
-        span < ShortestMoment ? ShortestMoment
-        : span > LongestMoment ? LongestMoment
+    private static TimeSpan ClampValidity(TimeSpan span) =>
+        span < MinValidity ? MinValidity
+        : span > MaxValidity ? MaxValidity
         : span;
 
     public static PeriodKind KindOf(AlarmPeriod period) =>

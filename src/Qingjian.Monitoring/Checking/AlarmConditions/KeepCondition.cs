@@ -5,24 +5,24 @@ namespace Qingjian.Monitoring.Checking.AlarmConditions;
 
 /// <summary>设置、修改、停用、启用报警条件. Each change records the previous version of the condition and resets its standings, because states reached under the old rule do
 /// not apply to the new one.</summary>
-internal sealed class KeepCondition(MonitoringDb db, ISources sources, AlarmLock turn, LiveSignals live)
+internal sealed class KeepCondition(MonitoringDb db, ISources sources, AlarmLock alarmLock, LiveSignals live)
 {
     /// <param name="Version">Version the page was shown.</param>
     /// <param name="Reason">Why.</param>
     internal sealed record Switching(long Version, string Reason);
 
-    internal sealed record Kept(string Id, long Version);
+    internal sealed record SavedCondition(string Id, long Version);
 
     public static void Map(RouteGroupBuilder conditions)
     {
         conditions
-            .MapPost("/", async Task<Outcome<Kept>> (ConditionForm form, KeepCondition act, CancellationToken ct) =>
-                (await act.Enter(form, ct))
+            .MapPost("/", async Task<Outcome<SavedCondition>> (ConditionForm form, KeepCondition act, CancellationToken ct) =>
+                (await act.Create(form, ct))
             )
             .Requires(Permission.ManageMonitors)
             .WithSummary("设置报警条件");
         conditions
-            .MapPut("/{id}", async Task<Outcome<Kept>> (string id, ConditionForm form, KeepCondition act, CancellationToken ct) =>
+            .MapPut("/{id}", async Task<Outcome<SavedCondition>> (string id, ConditionForm form, KeepCondition act, CancellationToken ct) =>
                 await act.Change(id, form, ct)
             )
             .Requires(Permission.ManageMonitors)
@@ -30,7 +30,7 @@ internal sealed class KeepCondition(MonitoringDb db, ISources sources, AlarmLock
         conditions
             .MapPost(
                 "/{id}/enable",
-                async Task<Outcome<Kept>> (string id, Switching request, KeepCondition act, CancellationToken ct) =>
+                async Task<Outcome<SavedCondition>> (string id, Switching request, KeepCondition act, CancellationToken ct) =>
                     await act.Switch(id, request, true, ct)
             )
             .Requires(Permission.ManageMonitors)
@@ -38,7 +38,7 @@ internal sealed class KeepCondition(MonitoringDb db, ISources sources, AlarmLock
         conditions
             .MapPost(
                 "/{id}/disable",
-                async Task<Outcome<Kept>> (string id, Switching request, KeepCondition act, CancellationToken ct) =>
+                async Task<Outcome<SavedCondition>> (string id, Switching request, KeepCondition act, CancellationToken ct) =>
                     await act.Switch(id, request, false, ct)
             )
             .Requires(Permission.ManageMonitors)
@@ -46,11 +46,11 @@ internal sealed class KeepCondition(MonitoringDb db, ISources sources, AlarmLock
     }
 
     /// <summary>Creates a condition, switched on.</summary>
-    public async Task<Outcome<Kept>> Enter(ConditionForm form, CancellationToken ct)
+    public async Task<Outcome<SavedCondition>> Create(ConditionForm form, CancellationToken ct)
     {
-        if (await ConditionForms.Fault(form, db.Caller.Division, sources, ct) is { } fault)
+        if (await ConditionForms.Validate(form, db.Caller.Division, sources, ct) is { } fault)
             return fault;
-        await using var mine = await turn.Take(db, ct);
+        await using var heldLock = await alarmLock.Take(db, ct);
         var condition = new AlarmCondition
         {
             Id = NewId.Make(),
@@ -68,26 +68,26 @@ internal sealed class KeepCondition(MonitoringDb db, ISources sources, AlarmLock
         };
         db.Add(condition);
         await Commit(condition, null, "alarm.make", $"设置报警条件“{condition.Name}”", form.Reason, ct);
-        return new Kept(condition.Id, condition.Version);
+        return new SavedCondition(condition.Id, condition.Version);
     }
 
-    private async Task<Outcome<Kept>> Change(string id, ConditionForm form, CancellationToken ct)
+    private async Task<Outcome<SavedCondition>> Change(string id, ConditionForm form, CancellationToken ct)
     {
-        await using var mine = await turn.Take(db, ct);
+        await using var heldLock = await alarmLock.Take(db, ct);
         if (await db.Set<AlarmCondition>().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } condition)
             return Refusal.NotFound;
         db.ExpectVersion(condition, form.Version);
-        if (await ConditionForms.Fault(form, db.Caller.Division, sources, ct) is { } fault)
+        if (await ConditionForms.Validate(form, db.Caller.Division, sources, ct) is { } fault)
             return fault;
         var before = condition.Wording;
         (condition.Name, condition.Scope, condition.Rule) = (form.Name.Trim(), form.Scope, form.Rule);
         await Commit(condition, before, "alarm.change", $"修改报警条件“{condition.Name}”", form.Reason, ct);
-        return new Kept(id, condition.Version);
+        return new SavedCondition(id, condition.Version);
     }
 
-    private async Task<Outcome<Kept>> Switch(string id, Switching request, bool on, CancellationToken ct)
+    private async Task<Outcome<SavedCondition>> Switch(string id, Switching request, bool on, CancellationToken ct)
     {
-        await using var mine = await turn.Take(db, ct);
+        await using var heldLock = await alarmLock.Take(db, ct);
         if (await db.Set<AlarmCondition>().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } condition)
             return Refusal.NotFound;
         db.ExpectVersion(condition, request.Version);
@@ -98,7 +98,7 @@ internal sealed class KeepCondition(MonitoringDb db, ISources sources, AlarmLock
         var before = condition.Wording;
         condition.Enabled = on;
         await Commit(condition, before, on ? "alarm.enable" : "alarm.disable", $"{(on ? "启用" : "停用")}报警条件“{condition.Name}”", request.Reason, ct);
-        return new Kept(id, condition.Version);
+        return new SavedCondition(id, condition.Version);
     }
 
     private async Task Commit(AlarmCondition condition, AlarmWording? before, string kind, string title, string reason, CancellationToken ct)
@@ -128,7 +128,7 @@ internal sealed class KeepCondition(MonitoringDb db, ISources sources, AlarmLock
                 change.Reason,
             }
         );
-        await db.InTurn(() => db.Commit(audit, ct), ct);
+        await db.RunUnderLock(() => db.Commit(audit, ct), ct);
         live.Raise("alarm-conditions");
     }
 }

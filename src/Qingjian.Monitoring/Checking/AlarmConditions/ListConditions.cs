@@ -20,7 +20,7 @@ internal static class ListConditions
         long Version
     );
 
-    private static readonly ListDefinition<AlarmCondition, Row> Definition = new("报警条件", Permission.ReadDuty, ("alarm.export", "list", "alarm-conditions"), Rows)
+    private static readonly ListDefinition<AlarmCondition, Row> Definition = new("报警条件", Permission.ReadDuty, ("alarm.export", "list", "alarm-conditions"), QueryConditions)
     {
         Topic = "alarm-conditions",
         ToRows = Views,
@@ -56,7 +56,7 @@ internal static class ListConditions
                 Raised = g.Count(s => s.Level > 0),
             })
             .ToDictionaryAsync(g => g.Key, ct);
-        var last = await db.Set<AlarmStep>()
+        var lastStepTimes = await db.Set<AlarmStep>()
             .Where(s => ids.Contains(s.ConditionId))
             .GroupBy(s => s.ConditionId)
             .Select(g => new { g.Key, At = g.Max(s => s.At) })
@@ -68,13 +68,13 @@ internal static class ListConditions
                 c.Number,
                 c.Name,
                 c.Division,
-                AlarmWords.Of(c.Scope),
-                AlarmWords.Of(c.Rule),
+                AlarmWords.Describe(c.Scope),
+                AlarmWords.Describe(c.Rule),
                 [.. c.Rule.Levels.Select(level => level.Name)],
                 c.Enabled,
                 watched.GetValueOrDefault(c.Id)?.Count ?? 0,
                 watched.GetValueOrDefault(c.Id)?.Raised ?? 0,
-                last.GetValueOrDefault(c.Id),
+                lastStepTimes.GetValueOrDefault(c.Id),
                 c.EditedBy,
                 c.EditedAt,
                 c.Version
@@ -82,5 +82,5 @@ internal static class ListConditions
         ];
     }
 
-    private static IQueryable<AlarmCondition> Rows(MonitoringDb db) => db.Set<AlarmCondition>().AsNoTracking();
+    private static IQueryable<AlarmCondition> QueryConditions(MonitoringDb db) => db.Set<AlarmCondition>().AsNoTracking();
 }

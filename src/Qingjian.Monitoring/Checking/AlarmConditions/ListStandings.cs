@@ -45,7 +45,7 @@ internal static class ListStandings
         "报警条件现在的状态",
         Permission.ReadDuty,
         ("alarm.export", "list", "alarm-standings"),
-        Standings
+        QueryStandings
     )
     {
         Texts = [s => s.EnterpriseName, s => s.OutletName, s => s.ConditionName],
@@ -66,7 +66,7 @@ internal static class ListStandings
         ["outletName"] = new("排放口", 26),
         ["levelName"] = new(
             "现在",
-            r => r.Level == 0 ? new ColouredLabel("正常", Tone.Good) : new ColouredLabel(r.LevelName, AlarmColours.Of(r.Colour)?.Tone ?? Tone.Plain),
+            r => r.Level == 0 ? new ColouredLabel("正常", Tone.Good) : new ColouredLabel(r.LevelName, AlarmColours.ToLabel(r.Colour)?.Tone ?? Tone.Plain),
             14
         )
         {
@@ -81,7 +81,7 @@ internal static class ListStandings
         "报警条件的触发和解除",
         Permission.ReadDuty,
         ("alarm.export", "list", "alarm-steps"),
-        StepsOf
+        QuerySteps
     )
     {
         Texts = [s => s.EnterpriseName, s => s.OutletName, s => s.ConditionName],
@@ -111,12 +111,12 @@ internal static class ListStandings
         StepRegister.Map<Filter>(conditions, "/steps");
     }
 
-    private static IQueryable<AlarmStanding> Standings(ListQuery query, Filter filter, MonitoringDb db) =>
-        Found(db.Set<AlarmStanding>(), filter).Between(query, s => s.RaisedAt);
+    private static IQueryable<AlarmStanding> QueryStandings(ListQuery query, Filter filter, MonitoringDb db) =>
+        ApplyFilter(db.Set<AlarmStanding>(), filter).Between(query, s => s.RaisedAt);
 
-    private static IQueryable<AlarmStep> StepsOf(ListQuery query, Filter filter, MonitoringDb db) =>
-        Found(db.Set<AlarmStep>(), filter).Between(query, s => s.At);
+    private static IQueryable<AlarmStep> QuerySteps(ListQuery query, Filter filter, MonitoringDb db) =>
+        ApplyFilter(db.Set<AlarmStep>(), filter).Between(query, s => s.At);
 
-    private static IQueryable<T> Found<T>(IQueryable<T> rows, Filter filter)
+    private static IQueryable<T> ApplyFilter<T>(IQueryable<T> rows, Filter filter)
         where T : AlarmAtOutlet => rows.AsNoTracking().WhereEquals(s => s.ConditionId, filter.ConditionId);
 }

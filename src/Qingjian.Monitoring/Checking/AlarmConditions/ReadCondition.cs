@@ -33,7 +33,7 @@ internal static class ReadCondition
 
     public static void Map(RouteGroupBuilder conditions)
     {
-        conditions.MapGet("/choices", ChoicesOf).Requires(Permission.ManageMonitors).WithSummary("设置报警条件时的可选项");
+        conditions.MapGet("/choices", ListChoices).Requires(Permission.ManageMonitors).WithSummary("设置报警条件时的可选项");
         conditions.MapGet("/{id}", Read).Requires(Permission.ReadDuty).WithSummary("报警条件详情");
     }
 
@@ -44,7 +44,7 @@ internal static class ReadCondition
             .Where(change => change.ConditionId == condition.Id)
             .OrderByDescending(change => change.At)
             .ToListAsync(ct);
-        var outlets = condition.Scope.OutletIds.Count == 0 ? null : await sources.Outlets([.. condition.Scope.OutletIds], ct);
+        var outlets = condition.Scope.OutletIds.Count == 0 ? null : await sources.LoadOutlets([.. condition.Scope.OutletIds], ct);
         return new File(
                 (await ListConditions.Views([condition], db, ct))[0],
                 condition.Scope,
@@ -58,17 +58,17 @@ internal static class ReadCondition
                         change.Post,
                         change.At,
                         change.Reason,
-                        change.Before is { } before ? Say(before) : null,
-                        Say(change.After)
+                        change.Before is { } before ? DescribeWording(before) : null,
+                        DescribeWording(change.After)
                     )),
                 ]
             );
     }
 
-    private static string Say(AlarmWording wording) =>
-        $"{wording.Name}（{(wording.Enabled ? "启用" : "停用")}）：{AlarmWords.Of(wording.Scope)}。{AlarmWords.Of(wording.Rule)}";
+    private static string DescribeWording(AlarmWording wording) =>
+        $"{wording.Name}（{(wording.Enabled ? "启用" : "停用")}）：{AlarmWords.Describe(wording.Scope)}。{AlarmWords.Describe(wording.Rule)}";
 
-    private static async Task<Ok<Choices>> ChoicesOf(ISources sources, MonitoringDb db, IOptions<ReadingOptions> kept, CancellationToken ct)
+    private static async Task<Ok<Choices>> ListChoices(ISources sources, MonitoringDb db, IOptions<ReadingOptions> kept, CancellationToken ct)
     {
         var duties = await sources.MonitoredDuties(Vocabulary.BeijingTime.DayOf(db.Now), ct);
         return TypedResults.Ok(

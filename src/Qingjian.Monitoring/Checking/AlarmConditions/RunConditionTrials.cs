@@ -11,18 +11,18 @@ namespace Qingjian.Monitoring.Checking.AlarmConditions;
 internal sealed class RunConditionTrials(ConditionTrials trials, IServiceScopeFactory scopes, Rulebook book) : IRecurringJob
 {
     public static readonly TimeSpan Every = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan NoteEvery = TimeSpan.FromMilliseconds(500);
-    private const int MaxShown = 500;
+    private static readonly TimeSpan ProgressInterval = TimeSpan.FromMilliseconds(500);
+    private const int MaxStepsShown = 500;
 
     public async Task Run(CancellationToken ct)
     {
-        while (await trials.Next(ct) is { } trial)
+        while (await trials.FindNextWaiting(ct) is { } trial)
         {
             await using var scope = scopes.CreateAsyncScope();
             scope.ServiceProvider.GetRequiredService<CallerContext>().Current = trial.Caller;
             try
             {
-                await Try(trial, scope.ServiceProvider.GetRequiredService<GatherFeed>(), scope.ServiceProvider.GetRequiredService<ISources>(), ct);
+                await RunTrial(trial, scope.ServiceProvider.GetRequiredService<GatherFeed>(), scope.ServiceProvider.GetRequiredService<ISources>(), ct);
             }
             catch (Exception fault) when (fault is not OperationCanceledException)
             {
@@ -32,10 +32,10 @@ internal sealed class RunConditionTrials(ConditionTrials trials, IServiceScopeFa
         }
     }
 
-    private async Task Try(ConditionTrial trial, GatherFeed gather, ISources sources, CancellationToken ct)
+    private async Task RunTrial(ConditionTrial trial, GatherFeed gather, ISources sources, CancellationToken ct)
     {
         var (rule, leaves) = (trial.Rule, trial.Rule.Leaves().ToList());
-        var industries = await FollowConditions.IndustriesOf(sources, [trial.Scope], await sources.MonitoredOutlets(ct), ct);
+        var industries = await FollowConditions.LoadIndustries(sources, [trial.Scope], await sources.MonitoredOutlets(ct), ct);
         var outlets = (await sources.MonitoredDuties(DateOnly.FromDateTime(trial.Until), ct))
             .Values.Select(duty => duty.Outlet)
             .Where(outlet => FollowConditions.Watches(trial.Scope, trial.Caller.Division, outlet, industries))
@@ -43,8 +43,8 @@ internal sealed class RunConditionTrials(ConditionTrials trials, IServiceScopeFa
             .ToList();
         var states = outlets.ToDictionary(outlet => outlet.Id, _ => AlarmState.New(trial.From));
         var (steps, withData, raised, times) = (new List<TrialStep>(), new HashSet<string>(), new HashSet<string>(), 0);
-        var stretches = Stretches(trial.From, trial.Until, DaysAtOnce(leaves)).ToList();
-        var (done, total, noted) = (0, stretches.Count * outlets.Count, 0L);
+        var stretches = SplitPeriod(trial.From, trial.Until, DaysAtOnce(leaves)).ToList();
+        var (done, total, lastProgressAt) = (0, stretches.Count * outlets.Count, 0L);
         foreach (var (from, until) in stretches)
         {
             var duties = new DutiesOfDays(sources, null, ct);
@@ -52,28 +52,28 @@ internal sealed class RunConditionTrials(ConditionTrials trials, IServiceScopeFa
                 await duties.Load(day);
             foreach (var outlet in outlets)
             {
-                if (Stopwatch.GetElapsedTime(noted) > NoteEvery)
+                if (Stopwatch.GetElapsedTime(lastProgressAt) > ProgressInterval)
                 {
                     if (!await trials.Note(trial.Id, new(done, total, null, null), ct))
                         return;
-                    noted = Stopwatch.GetTimestamp();
+                    lastProgressAt = Stopwatch.GetTimestamp();
                 }
-                var feed = await gather.Of(outlet.Id, leaves, from, until, day => duties.Of(outlet.Id, day), ct);
+                var feed = await gather.LoadFeed(outlet.Id, leaves, from, until, day => duties.Of(outlet.Id, day), ct);
                 if (feed.Came.Count > 0)
                     withData.Add(outlet.Id);
                 // Before anything came there is nothing to follow.
-                states[outlet.Id] = withData.Contains(outlet.Id) ? Follow(outlet, states[outlet.Id], feed, until) : AlarmState.New(until);
+                states[outlet.Id] = withData.Contains(outlet.Id) ? AdvanceState(outlet, states[outlet.Id], feed, until) : AlarmState.New(until);
                 done++;
             }
-            steps = [.. steps.OrderByDescending(step => step.At).Take(MaxShown)];
+            steps = [.. steps.OrderByDescending(step => step.At).Take(MaxStepsShown)];
         }
         var (first, last) = (BeijingTime.InstantOf(trial.From), BeijingTime.InstantOf(trial.Until));
         await trials.Note(trial.Id, new(done, total, new(first, last, outlets.Count, withData.Count, raised.Count, times, steps), null), ct);
 
-        AlarmState Follow(SourceOutlet outlet, AlarmState begin, AlarmFeed feed, DateTime until)
+        AlarmState AdvanceState(SourceOutlet outlet, AlarmState begin, AlarmFeed feed, DateTime until)
         {
             // A past stretch is complete up to its end; in the last stretch some values are still awaited.
-            var (state, events) = FollowAlarm.To(rule, begin, feed, until == trial.Until ? feed.KnownUntil(rule, until) : until, book.Calendar);
+            var (state, events) = FollowAlarm.Advance(rule, begin, feed, until == trial.Until ? feed.KnownUntil(rule, until) : until, book.Calendar);
             foreach (var each in events)
             {
                 if (each.Kind is AlarmEventKind.Raised or AlarmEventKind.Again)
@@ -109,7 +109,7 @@ internal sealed class RunConditionTrials(ConditionTrials trials, IServiceScopeFa
             }
         );
 
-    private static IEnumerable<(DateTime From, DateTime Until)> Stretches(DateTime from, DateTime until, int days)
+    private static IEnumerable<(DateTime From, DateTime Until)> SplitPeriod(DateTime from, DateTime until, int days)
     {
         while (from < until)
         {

@@ -11,22 +11,22 @@ internal sealed class SeedConditions(MonitoringDb db, KeepCondition keep)
     {
         if (await db.Set<AlarmCondition>().AnyAsync(ct))
             return;
-        foreach (var form in Forms())
-            if (!(await keep.Enter(form, ct)).Try(out _, out var why))
+        foreach (var form in BuildForms())
+            if (!(await keep.Create(form, ct)).Try(out _, out var why))
                 throw new InvalidDataException(why.Message);
         // The loggers also send the hours before the first start, and the demo city's conditions should cover those hours.
         var yesterday = db.Now.AddDays(-1);
         await db.Set<AlarmCondition>().ExecuteUpdateAsync(set => set.SetProperty(condition => condition.StartsAt, yesterday), ct);
     }
 
-    private static IEnumerable<ConditionForm> Forms()
+    private static IEnumerable<ConditionForm> BuildForms()
     {
         var air = new AlarmScope(Medium.Air, "", [], []);
         yield return new(
             "废气小时值逼近限值",
             air,
             new(
-                [new("提示", "blue", Any(80, 70), 0, 60), new("预警", "yellow", Any(90, 80), 0, 60), new("报警", "orange", Any(100, 95), 120, 60)],
+                [new("提示", "blue", AnyMainFactorAbove(80, 70), 0, 60), new("预警", "yellow", AnyMainFactorAbove(90, 80), 0, 60), new("报警", "orange", AnyMainFactorAbove(100, 95), 120, 60)],
                 new(360, 4),
                 null
             ),
@@ -72,7 +72,7 @@ internal sealed class SeedConditions(MonitoringDb db, KeepCondition keep)
         );
     }
 
-    private static AlarmTerm Any(decimal number, decimal clear) =>
+    private static AlarmTerm AnyMainFactorAbove(decimal number, decimal clear) =>
         new(AlarmTermKind.Any)
         {
             Terms = [.. MainFactors.Select(factor => Compare(factor, AlarmPeriod.Hour, AlarmComparison.Above, AlarmMeasure.HourLimit, number, clear))],

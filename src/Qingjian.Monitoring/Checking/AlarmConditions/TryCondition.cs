@@ -9,7 +9,7 @@ namespace Qingjian.Monitoring.Checking.AlarmConditions;
 /// reports its progress; no alarm is raised and nobody is notified.</summary>
 internal static class TryCondition
 {
-    private const int UsualDays = 7;
+    private const int DefaultDays = 7;
 
     /// <param name="Scope">Which outlets.</param>
     /// <param name="Rule">The condition as it stands in the form.</param>
@@ -26,8 +26,8 @@ internal static class TryCondition
 
     public static void Map(RouteGroupBuilder conditions)
     {
-        conditions.MapPost("/try", Ask).Requires(Permission.ManageMonitors).WithSummary("在历史数据上试算报警条件");
-        conditions.MapGet("/try/{id}", Look).Requires(Permission.ManageMonitors).WithSummary("报警条件试算的进度和结果");
+        conditions.MapPost("/try", StartTrial).Requires(Permission.ManageMonitors).WithSummary("在历史数据上试算报警条件");
+        conditions.MapGet("/try/{id}", ReadProgress).Requires(Permission.ManageMonitors).WithSummary("报警条件试算的进度和结果");
     }
 
     /// <summary>The number of days for which values of a period are stored. Hour values are stored indefinitely, but at most ten years are evaluated.</summary>
@@ -39,7 +39,7 @@ internal static class TryCondition
             _ => 3660,
         };
 
-    private static async Task<Outcome<Asked>> Ask(
+    private static async Task<Outcome<Asked>> StartTrial(
         Request request,
         MonitoringDb db,
         ISources sources,
@@ -49,12 +49,12 @@ internal static class TryCondition
         CancellationToken ct
     )
     {
-        if (await ConditionForms.Fault(request.Scope, db.Caller.Division, sources, ct) is { } scope)
-            return scope;
-        if (ConditionForms.Fault(request.Rule) is { } fault)
+        if (await ConditionForms.Validate(request.Scope, db.Caller.Division, sources, ct) is { } scopeRefusal)
+            return scopeRefusal;
+        if (ConditionForms.Validate(request.Rule) is { } fault)
             return fault;
         var now = BeijingTime.ClockOf(db.Now);
-        var from = request.From is { } day ? day.ToDateTime(TimeOnly.MinValue) : now.AddDays(-UsualDays);
+        var from = request.From is { } day ? day.ToDateTime(TimeOnly.MinValue) : now.AddDays(-DefaultDays);
         if (from >= now)
             return Refusal.OfField("try-from", "from", "起始日不能晚于今天，请选择以前的日期。");
         var shortest = request.Rule.Leaves().Select(leaf => leaf.Period).Distinct().MinBy(period => DaysKept(period, kept.Value));
@@ -64,15 +64,15 @@ internal static class TryCondition
                 .OfField(
                     "try-from",
                     "from",
-                    $"条件用到的{ReadSource.WordOf(GatherFeed.KindOf(shortest))}从{earliest:yyyy年M月d日}起才有，请选择这一天或者以后的日期。"
+                    $"条件用到的{ReadSource.DescribeKind(GatherFeed.KindOf(shortest))}从{earliest:yyyy年M月d日}起才有，请选择这一天或者以后的日期。"
                 );
         var trial = new ConditionTrial(NewId.Make(), db.Caller, request.Scope, request.Rule, from, now);
-        await trials.Ask(trial, ct);
+        await trials.Enqueue(trial, ct);
         await auditTrail.Record(new AuditRecord("alarm.try", "alarm-condition", "try", $"试算报警条件：{from:yyyy-MM-dd HH:mm}起的数据"), ct);
         return new Asked(trial.Id);
     }
 
-    private static async Task<Outcome<View>> Look(string id, MonitoringDb db, ConditionTrials trials, CancellationToken ct) =>
+    private static async Task<Outcome<View>> ReadProgress(string id, MonitoringDb db, ConditionTrials trials, CancellationToken ct) =>
         await trials.Find(id, db.Caller.PersonId, ct) is { } view
             ? view
             : Refusal.Of("trial-gone", "没有这次试算：已经过了一天，或者已经另外试了一次。请再试一次。").WithStatus(StatusCodes.Status404NotFound);

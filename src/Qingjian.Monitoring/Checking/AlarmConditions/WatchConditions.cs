@@ -26,7 +26,7 @@ internal sealed class WatchConditions(
         foreach (var change in arrivals.Changes)
         foreach (var binding in Stations.Find(change.Mn)?.Bindings ?? [])
         {
-            if (!binding.Holds(BeijingTime.DayOf(change.Time)) || !arrivals.Lanes.Carry(binding.OutletId))
+            if (!binding.IsValidOn(BeijingTime.DayOf(change.Time)) || !arrivals.Lanes.ContainsKey(binding.OutletId))
                 continue;
             if (!outlets.TryGetValue(binding.OutletId, out var newest))
                 outlets[binding.OutletId] = newest = [];
@@ -35,13 +35,13 @@ internal sealed class WatchConditions(
         }
         await services
             .GetRequiredService<FollowConditions>()
-            .Look(rule => rule.Leaves().Any(leaf => periods.Contains(GatherFeed.KindOf(leaf.Period))), outlets, ct);
+            .Evaluate(rule => rule.Leaves().Any(leaf => periods.Contains(GatherFeed.KindOf(leaf.Period))), outlets, ct);
         var db = services.GetRequiredService<MonitoringDb>();
-        await db.InTurn(
+        await db.RunUnderLock(
             async () =>
             {
                 foreach (var (key, position) in arrivals.Positions)
-                    await db.MoveTo(key, position, ct);
+                    await db.SavePosition(key, position, ct);
             },
             ct
         );
@@ -60,8 +60,8 @@ internal sealed class TickConditions(MonitoringDb db, FollowConditions follow, A
 
     public async Task Run(CancellationToken ct)
     {
-        await using var mine = await turn.Take(db, ct);
-        await follow.Look(
+        await using var heldLock = await turn.Take(db, ct);
+        await follow.Evaluate(
             rule => rule.Repeat is not null || rule.Leaves().Any(leaf => leaf.Kind == AlarmTermKind.NoData || leaf.Period == AlarmPeriod.Realtime),
             null,
             ct

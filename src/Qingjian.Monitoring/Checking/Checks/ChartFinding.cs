@@ -22,10 +22,10 @@ internal sealed class ChartFinding(
 {
     private const string DoorState = "i32001",
         DoorLog = "i31001";
-    private static readonly TimeSpan MinRoom = TimeSpan.FromDays(1),
-        MaxRoom = TimeSpan.FromDays(4),
-        Longest = TimeSpan.FromDays(16),
-        Fine = TimeSpan.FromDays(3);
+    private static readonly TimeSpan MinMargin = TimeSpan.FromDays(1),
+        MaxMargin = TimeSpan.FromDays(4),
+        MaxSpan = TimeSpan.FromDays(16),
+        MaxDetailedSpan = TimeSpan.FromDays(3);
 
     internal sealed record Point(DateTimeOffset At, decimal? Value)
     {
@@ -52,38 +52,38 @@ internal sealed class ChartFinding(
                 "/{id}/charts",
                 async Task<Outcome<IReadOnlyList<Chart>>> (string id, MonitoringDb db, ChartFinding draw, CancellationToken ct) =>
                     await db.Findings.AsNoTracking().FirstOrDefaultAsync(finding => finding.Id == id, ct) is { } finding
-                        ? await draw.Of(finding, ct)
+                        ? await draw.BuildCharts(finding, ct)
                         : Refusal.NotFound
             )
             .Requires(Permission.ReadClues)
             .WithSummary("异常发现的图表");
 
     /// <summary>Charts with data; none where the check is about the hours alone.</summary>
-    public async Task<List<Chart>> Of(CheckFinding finding, CancellationToken ct)
+    public async Task<List<Chart>> BuildCharts(CheckFinding finding, CancellationToken ct)
     {
-        var room = finding.ToAt - finding.FromAt;
-        room =
-            room < MinRoom ? MinRoom
-            : room > MaxRoom ? MaxRoom
-            : room;
-        var until = finding.ToAt + room < db.Now ? finding.ToAt + room : db.Now;
-        var from = finding.FromAt - room > until - Longest ? finding.FromAt - room : until - Longest;
+        var margin = finding.ToAt - finding.FromAt;
+        margin =
+            margin < MinMargin ? MinMargin
+            : margin > MaxMargin ? MaxMargin
+            : margin;
+        var until = finding.ToAt + margin < db.Now ? finding.ToAt + margin : db.Now;
+        var from = finding.FromAt - margin > until - MaxSpan ? finding.FromAt - margin : until - MaxSpan;
         var charts = finding.Code switch
         {
-            "P08" or "P09" or "P23" => await Power(finding, from, until, ct),
-            "P18" => Told(finding.OutletId, from, until),
-            "P24" => await Presence(finding.OutletId, from, until, ct),
-            ['L', ..] => await Presence(finding.OutletId, from, until, ct),
-            var code when Pictures.Draws(code) => await Seen(finding, ct),
+            "P08" or "P09" or "P23" => await BuildPowerCharts(finding, from, until, ct),
+            "P18" => BuildStationCharts(finding.OutletId, from, until),
+            "P24" => await BuildArrivalCharts(finding.OutletId, from, until, ct),
+            ['L', ..] => await BuildArrivalCharts(finding.OutletId, from, until, ct),
+            var code when Pictures.HasPicture(code) => await BuildModelCharts(finding, ct),
             _ => [],
         };
         return charts.FindAll(chart => chart.Lines.Any(line => line.Points.Count > 0));
     }
 
-    private async Task<List<Chart>> Seen(CheckFinding finding, CancellationToken ct)
+    private async Task<List<Chart>> BuildModelCharts(CheckFinding finding, CancellationToken ct)
     {
         await using var system = scopes.AsSystem();
-        if (await system.ServiceProvider.GetRequiredService<LookAgain>().Picture(finding, sources, ct) is not { } picture)
+        if (await system.ServiceProvider.GetRequiredService<LookAgain>().BuildPicture(finding, sources, ct) is not { } picture)
             return [];
         var duties = await sources.DutiesOf(finding.OutletId, BeijingTime.DayOf(finding.FromAt), ct);
         static DateTimeOffset At(DateTime clock) => BeijingTime.InstantOf(clock).ToOffset(BeijingTime.Offset);
@@ -108,18 +108,18 @@ internal sealed class ChartFinding(
         ];
     }
 
-    private async Task<List<Chart>> Power(CheckFinding finding, DateTimeOffset from, DateTimeOffset until, CancellationToken ct)
+    private async Task<List<Chart>> BuildPowerCharts(CheckFinding finding, DateTimeOffset from, DateTimeOffset until, CancellationToken ct)
     {
-        if (await sources.Outlet(finding.OutletId, ct) is not { } outlet || book.ElectricityOn(BeijingTime.DayOf(until)) is not { } rule)
+        if (await sources.FindOutlet(finding.OutletId, ct) is not { } outlet || book.ElectricityOn(BeijingTime.DayOf(until)) is not { } rule)
             return [];
-        var (groups, treatment) = await gather.MetersOf(outlet, ct);
+        var (groups, treatment) = await gather.LoadMeters(outlet, ct);
         // The flow and night checks compare with the power of treatment; P09 also compares with that of production.
         var production = finding.Code == "P09" ? groups.SelectMany(group => group.Production).DistinctBy(meter => meter.Id).ToList() : [];
-        var read = power.Of([.. production, .. treatment], from, until, rule);
-        return [Of(production, "production", "生产设施用电"), Of(treatment, "treatment", "治理设施、风机和水泵用电")];
+        var powerReadings = power.ReadPower([.. production, .. treatment], from, until, rule);
+        return [BuildChart(production, "production", "生产设施用电"), BuildChart(treatment, "treatment", "治理设施、风机和水泵用电")];
 
-        Chart Of(List<MeterPoint> meters, string key, string title) =>
-            until - from <= Fine
+        Chart BuildChart(List<MeterPoint> meters, string key, string title) =>
+            until - from <= MaxDetailedSpan
                 ? new(
                     key,
                     title,
@@ -128,7 +128,7 @@ internal sealed class ChartFinding(
                         meter.Id,
                         meter.Name,
                         [
-                            .. read[meter.Id]
+                            .. powerReadings[meter.Id]
                                 .Where(each => each.At >= from)
                                 .Select(each => new Point(each.At.ToOffset(BeijingTime.Offset), decimal.Round(each.Kw, 2))),
                         ]
@@ -140,24 +140,24 @@ internal sealed class ChartFinding(
                     key,
                     title,
                     "千瓦时",
-                    meters.ConvertAll(meter => new Line(meter.Id, meter.Name, Hours(read[meter.Id], rule))),
+                    meters.ConvertAll(meter => new Line(meter.Id, meter.Name, SumByHour(powerReadings[meter.Id], rule))),
                     [],
                     "由上传的有功功率按小时累计"
                 );
     }
 
-    private static List<Point> Hours(IReadOnlyList<PowerReading> read, ElectricityRule rule) =>
+    private static List<Point> SumByHour(IReadOnlyList<PowerReading> powerReadings, ElectricityRule rule) =>
         [
-            .. TogetherPower
-                .Hours([read], BeijingTime.ClockOf, rule)
+            .. CombinedPower
+                .SumHourlyEnergy([powerReadings], BeijingTime.ClockOf, rule)
                 .OrderBy(each => each.Key)
                 .Select(each => new Point(BeijingTime.InstantOf(each.Key).ToOffset(BeijingTime.Offset), decimal.Round(each.Value, 2))),
         ];
 
-    private List<Chart> Told(string outletId, DateTimeOffset from, DateTimeOffset until)
+    private List<Chart> BuildStationCharts(string outletId, DateTimeOffset from, DateTimeOffset until)
     {
         var (doors, others) = (new List<Point>(), new SortedDictionary<string, List<Point>>(StringComparer.Ordinal));
-        foreach (var reading in Of(outletId, PeriodKind.OnSite, from, until))
+        foreach (var reading in ListReadings(outletId, PeriodKind.OnSite, from, until))
         foreach (var item in reading.Factors)
         {
             var code = item.Code[(item.Code.IndexOf('.', StringComparison.Ordinal) + 1)..];
@@ -176,7 +176,7 @@ internal sealed class ChartFinding(
         }
         return
         [
-            new("door", "站房门禁", "1为开", [new(DoorState, "门禁状态", Steps(doors))], [], "数采仪上传的门禁状态和门禁日志；两次上传之间按前一次画出"),
+            new("door", "站房门禁", "1为开", [new(DoorState, "门禁状态", ToStepLine(doors))], [], "数采仪上传的门禁状态和门禁日志；两次上传之间按前一次画出"),
             new(
                 "station",
                 "站房与管路状态",
@@ -189,10 +189,10 @@ internal sealed class ChartFinding(
     }
 
     // Draws steps: each state lasts until the next is reported.
-    private static List<Point> Steps(List<Point> told)
+    private static List<Point> ToStepLine(List<Point> reportedStates)
     {
         var steps = new List<Point>();
-        foreach (var point in told.OrderBy(point => point.At))
+        foreach (var point in reportedStates.OrderBy(point => point.At))
         {
             if (steps.Count > 0 && steps[^1].Value != point.Value)
                 steps.Add(new(point.At.AddSeconds(-1), steps[^1].Value));
@@ -201,9 +201,9 @@ internal sealed class ChartFinding(
         return steps;
     }
 
-    private async Task<List<Chart>> Presence(string outletId, DateTimeOffset from, DateTimeOffset until, CancellationToken ct)
+    private async Task<List<Chart>> BuildArrivalCharts(string outletId, DateTimeOffset from, DateTimeOffset until, CancellationToken ct)
     {
-        var bucket = until - from <= Fine ? TimeSpan.FromMinutes(10) : TimeSpan.FromHours(1);
+        var bucket = until - from <= MaxDetailedSpan ? TimeSpan.FromMinutes(10) : TimeSpan.FromHours(1);
         var silences = await db
             .Silences.AsNoTracking()
             .Where(silence => silence.OutletId == outletId && silence.Since < until && (silence.EndedAt == null || silence.EndedAt > from))
@@ -211,10 +211,10 @@ internal sealed class ChartFinding(
             .ToListAsync(ct);
         var start = new DateTimeOffset(from.UtcTicks / bucket.Ticks * bucket.Ticks, TimeSpan.Zero);
         // Counts real-time values, which cannot be resent later to hide a silence.
-        var came = Of(outletId, PeriodKind.Realtime, start, until).CountBy(reading => (reading.Time.UtcTicks - start.UtcTicks) / bucket.Ticks).ToDictionary();
+        var countByBucket = ListReadings(outletId, PeriodKind.Realtime, start, until).CountBy(reading => (reading.Time.UtcTicks - start.UtcTicks) / bucket.Ticks).ToDictionary();
         var points = new List<Point>();
-        for (var at = 0L; came.Count > 0 && start + bucket * at < until; at++)
-            points.Add(new((start + bucket * at).ToOffset(BeijingTime.Offset), came.GetValueOrDefault(at)));
+        for (var at = 0L; countByBucket.Count > 0 && start + bucket * at < until; at++)
+            points.Add(new((start + bucket * at).ToOffset(BeijingTime.Offset), countByBucket.GetValueOrDefault(at)));
         return
         [
             new(
@@ -234,11 +234,11 @@ internal sealed class ChartFinding(
         ];
     }
 
-    private IEnumerable<Reading> Of(string outletId, PeriodKind kind, DateTimeOffset from, DateTimeOffset until) =>
+    private IEnumerable<Reading> ListReadings(string outletId, PeriodKind kind, DateTimeOffset from, DateTimeOffset until) =>
         from station in stations
             .All.Where(station => station.Bindings.Any(binding => binding.OutletId == outletId))
             .OrderBy(station => station.Mn, StringComparer.Ordinal)
         from reading in readings.Of(station.Mn, kind, @from, until)
-        where station.Bindings.Any(binding => binding.OutletId == outletId && binding.Holds(BeijingTime.DayOf(reading.Time)))
+        where station.Bindings.Any(binding => binding.OutletId == outletId && binding.IsValidOn(BeijingTime.DayOf(reading.Time)))
         select reading;
 }

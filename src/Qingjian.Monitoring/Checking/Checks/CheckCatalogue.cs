@@ -71,13 +71,13 @@ internal sealed record CheckEntry(
 /// gateway's reasons for refusal and the reasons of verdicts. Nothing is listed that is not checked.</summary>
 internal static class CheckCatalogue
 {
-    public static IReadOnlyList<CheckEntry> Of(Rulebook book) => [.. Patterns(book), .. Marks(book), .. Packets(), .. Refusals(), .. VerdictEntries.Of(book)];
+    public static IReadOnlyList<CheckEntry> ListEntries(Rulebook book) => [.. ListPatternChecks(book), .. ListMarkChecks(book), .. ListPacketChecks(), .. ListRefusalChecks(), .. VerdictEntries.ListEntries(book)];
 
     /// <summary>A check in the newest version that knows it.</summary>
-    public static Pattern? Newest(Rulebook book, string code) =>
+    public static Pattern? FindNewestPattern(Rulebook book, string code) =>
         book.PatternVersions.Select(version => version.Find(code)).LastOrDefault(each => each is not null);
 
-    private static IEnumerable<CheckEntry> Patterns(Rulebook book)
+    private static IEnumerable<CheckEntry> ListPatternChecks(Rulebook book)
     {
         foreach (
             var code in book
@@ -112,7 +112,7 @@ internal static class CheckCatalogue
                                 version.Rule.InForceFrom,
                                 version.Rule.Path,
                                 version.Rule.Digest,
-                                CheckWords.Thresholds(version.Find(code)!.Numbers)
+                                CheckWords.DescribeThresholds(version.Find(code)!.Numbers)
                             )
                     ),
                 ]
@@ -120,7 +120,7 @@ internal static class CheckCatalogue
         }
     }
 
-    private static IEnumerable<CheckEntry> Marks(Rulebook book)
+    private static IEnumerable<CheckEntry> ListMarkChecks(Rulebook book)
     {
         foreach (var code in book.MarkCheckVersions.SelectMany(version => version.All).Select(check => check.Code).Distinct())
         {
@@ -144,7 +144,7 @@ internal static class CheckCatalogue
                                 version.Rule.InForceFrom,
                                 version.Rule.Path,
                                 version.Rule.Digest,
-                                CheckWords.Of(version.All.First(check => check.Code == code))
+                                CheckWords.DescribeMarkCheck(version.All.First(check => check.Code == code))
                             )
                     ),
                 ]
@@ -152,11 +152,11 @@ internal static class CheckCatalogue
         }
     }
 
-    private static IEnumerable<CheckEntry> Packets() =>
+    private static IEnumerable<CheckEntry> ListPacketChecks() =>
         Findings.All.Select(entry => new CheckEntry(
             entry.Code,
             CheckGroup.Packet,
-            Short(entry.Text),
+            FirstClause(entry.Text),
             entry.Severity switch
             {
                 Hj212.Severity.Refused => Severity.Fatal,
@@ -165,14 +165,14 @@ internal static class CheckCatalogue
                 _ => Severity.Note,
             },
             null,
-            $"{entry.Text}。{Treatment(entry.Severity)}",
+            $"{entry.Text}。{DescribeHandling(entry.Severity)}",
             entry.Cure,
             "HJ 212-2017、HJ/T 212-2005",
             Trust.Text.InChinese(),
             [new(1, null, "随程序发布", null, "不设阈值")]
         ));
 
-    private static string Treatment(Hj212.Severity severity) =>
+    private static string DescribeHandling(Hj212.Severity severity) =>
         severity switch
         {
             Hj212.Severity.Refused => "报文隔离，不应答。",
@@ -181,9 +181,9 @@ internal static class CheckCatalogue
             _ => "接收，仅作记录。",
         };
 
-    private static IEnumerable<CheckEntry> Refusals() =>
+    private static IEnumerable<CheckEntry> ListRefusalChecks() =>
         RefusalReasons
-            .Own.Where(code => Findings.Find(code) is null)
+            .LoggerFaultCodes.Where(code => Findings.Find(code) is null)
             .Select(code => new CheckEntry(
                 code,
                 CheckGroup.Packet,
@@ -197,7 +197,7 @@ internal static class CheckCatalogue
                 [new(1, null, "随程序发布", null, "不设阈值")]
             ));
 
-    private static string Short(string text)
+    private static string FirstClause(string text)
     {
         var end = text.IndexOfAny(['，', '；', '（']);
         return end > 3 ? text[..end] : text;

@@ -21,7 +21,7 @@ internal sealed class LineCounts
     private readonly ConcurrentDictionary<string, Sums> before = new(StringComparer.OrdinalIgnoreCase);
 
     /// <summary>Stores the current sums and returns those of the previous hour; null on the first check.</summary>
-    public Sums? Take(string mn, Sums now)
+    public Sums? Exchange(string mn, Sums now)
     {
         var known = before.TryGetValue(mn, out var found) ? found : null;
         before[mn] = now;
@@ -29,7 +29,7 @@ internal sealed class LineCounts
     }
 
     /// <summary>When a line was last checked.</summary>
-    public DateTimeOffset? Last(string mn) => before.TryGetValue(mn, out var found) ? found.At : null;
+    public DateTimeOffset? LastCheckedAt(string mn) => before.TryGetValue(mn, out var found) ? found.At : null;
 }
 
 /// <summary>联网核查: each hour every line is checked: wrong CRC and passwords, clock, addresses, silence, labels.</summary>
@@ -57,41 +57,41 @@ internal sealed class CheckLines(
         if (book.PatternsOn(DateOnly.FromDateTime(hour)) is not { } rule)
             return;
         var silence = book.SupervisionOn(DateOnly.FromDateTime(hour));
-        var ours = await OurFault.Read(db, ct);
+        var ourFault = await OurFault.Read(db, ct);
         var active = stations.All.Where(station => station.State == MonitorState.Active).ToList();
-        var ahead = readings.Ahead(active.Select(station => Labelled(station, now)));
+        var ahead = readings.CreateReadAhead(active.Select(station => BuildLabelSpan(station, now)));
         foreach (var station in active)
         {
             if (
                 links.Find(station.Mn) is not { } link
-                || BeijingTime.ClockOf(counts.Last(station.Mn) ?? DateTimeOffset.MinValue.AddDays(1)) >= hour.AddHours(1)
+                || BeijingTime.ClockOf(counts.LastCheckedAt(station.Mn) ?? DateTimeOffset.MinValue.AddDays(1)) >= hour.AddHours(1)
             )
                 continue;
-            var view = link.Look(station, now);
+            var view = link.TakeSnapshot(station, now);
             var sums = SumsOf(view, now);
-            if (counts.Take(station.Mn, sums) is not { } before)
+            if (counts.Exchange(station.Mn, sums) is not { } before)
                 continue;
             // Another worker had this job in between: these would be the sums of several hours.
             if (node.Clustered && BeijingTime.ClockOf(before.At) < hour)
                 continue;
-            var hits = LineFaults.In(
-                Hour(station, ahead, view with { LastPacketAt = ours.Excused(view.LastPacketAt, now) }, sums, before, silence, hour, now),
+            var hits = LineFaults.FindHits(
+                BuildLineHour(station, ahead, view with { LastPacketAt = ourFault.ShiftByOutages(view.LastPacketAt, now) }, sums, before, silence, hour, now),
                 rule
             );
             if (
                 hits.Count == 0
-                || station.Bindings.FirstOrDefault(binding => binding.Record && binding.Holds(BeijingTime.DayOf(now))) is not { } binding
-                || await sources.Outlet(binding.OutletId, ct) is not { } outlet
+                || station.Bindings.FirstOrDefault(binding => binding.Record && binding.IsValidOn(BeijingTime.DayOf(now))) is not { } binding
+                || await sources.FindOutlet(binding.OutletId, ct) is not { } outlet
             )
                 continue;
-            await keep.Keep(outlet, hits, rule, null, hour.AddHours(1), _ => false, ct);
+            await keep.StoreHits(outlet, hits, rule, null, hour.AddHours(1), _ => false, ct);
         }
     }
 
-    private static ReadingSpan Labelled(Station station, DateTimeOffset at) =>
+    private static ReadingSpan BuildLabelSpan(Station station, DateTimeOffset at) =>
         new(station.Mn, PeriodKind.Hour, at.AddHours(-HoursOfLabels - 1), at.AddHours(1));
 
-    private static LineHour Hour(
+    private static LineHour BuildLineHour(
         Station station,
         ReadAhead ahead,
         LinkView view,
@@ -102,7 +102,7 @@ internal sealed class CheckLines(
         DateTimeOffset at
     )
     {
-        var sent = ahead.Of(Labelled(station, at)).Where(reading => reading.Factors.Any(factor => !factor.Late)).ToList();
+        var sent = ahead.Read(BuildLabelSpan(station, at)).Where(reading => reading.Factors.Any(factor => !factor.Late)).ToList();
         return new LineHour(hour)
         {
             Packets = now.Packets - before.Packets + (now.Crc - before.Crc),
@@ -114,7 +114,7 @@ internal sealed class CheckLines(
             ClockSeconds = view.ClockDifference?.TotalSeconds.ToDecimal(),
             TwoAddresses = view.ClonedAt >= before.At,
             SilentMinutes = view.LastPacketAt is { } last ? Math.Round((at - last).TotalMinutes.ToDecimal(), 1) : 0m,
-            SilentAfterMinutes = rule is null ? 10m : LinkSilence.At(view.LastPacketAt, at, station.RtdInterval, rule).SilentAfter.TotalMinutes.ToDecimal(),
+            SilentAfterMinutes = rule is null ? 10m : LinkSilence.Assess(view.LastPacketAt, at, station.RtdInterval, rule).SilentAfter.TotalMinutes.ToDecimal(),
             HourValues = sent.Count,
             LabelledByEnd = sent.Count(reading => reading.Factors[0].ReceivedAt >= reading.Time && reading.Factors[0].ReceivedAt < reading.Time.AddHours(1)),
         };
@@ -122,16 +122,16 @@ internal sealed class CheckLines(
 
     private static LineCounts.Sums SumsOf(LinkView view, DateTimeOffset at)
     {
-        long Refused(string code) => view.Refusals.TryGetValue(code, out var seen) ? seen.Times : 0;
-        long Noticed(Finding finding) => view.Findings.TryGetValue(finding, out var seen) ? seen.Times : 0;
+        long CountRefusals(string code) => view.Refusals.TryGetValue(code, out var seen) ? seen.Times : 0;
+        long CountFindings(Finding finding) => view.Findings.TryGetValue(finding, out var seen) ? seen.Times : 0;
         return new(
             at,
             view.Packets,
-            Refused(Hj212.Findings.Of(Finding.CrcWrong).Code),
-            Refused(RefusalReasons.WrongPassword),
-            Refused(RefusalReasons.OutsideTimeWindow),
-            Noticed(Finding.SystemMismatch),
-            Noticed(Finding.CodeUnknown)
+            CountRefusals(Hj212.Findings.Of(Finding.CrcWrong).Code),
+            CountRefusals(RefusalReasons.WrongPassword),
+            CountRefusals(RefusalReasons.OutsideTimeWindow),
+            CountFindings(Finding.SystemMismatch),
+            CountFindings(Finding.CodeUnknown)
         );
     }
 }

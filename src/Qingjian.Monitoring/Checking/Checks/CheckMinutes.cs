@@ -20,7 +20,7 @@ internal sealed class CheckMinutes(
 ) : IRecurringJob
 {
     /// <summary>Last hour checked, in hours since 1970 UTC.</summary>
-    public const string CheckedHour = "checks-minutes";
+    public const string CheckedHourKey = "checks-minutes";
 
     private const int MaxHours = 48;
     private const int LookBackHours = 3;
@@ -30,11 +30,11 @@ internal sealed class CheckMinutes(
     public async Task Run(CancellationToken ct)
     {
         var last = (clock.GetUtcNow() - AfterTheHour).ToUnixTimeSeconds() / 3600 - 1;
-        var known = await db.States.AsNoTracking().FirstOrDefaultAsync(state => state.Key == CheckedHour, ct);
+        var known = await db.States.AsNoTracking().FirstOrDefaultAsync(state => state.Key == CheckedHourKey, ct);
         for (var hour = Math.Max(known?.Value + 1 ?? last, last - MaxHours); hour <= last; hour++)
         {
             await Check(BeijingTime.ClockOf(DateTimeOffset.FromUnixTimeSeconds(hour * 3600)), ct);
-            await db.MoveTo(CheckedHour, hour, ct);
+            await db.SavePosition(CheckedHourKey, hour, ct);
         }
     }
 
@@ -44,39 +44,39 @@ internal sealed class CheckMinutes(
         var day = DateOnly.FromDateTime(hour);
         if (book.PatternsOn(day) is not { } rule)
             return;
-        foreach (var some in stations.All.Chunk(StationsAtOnce))
-            await Check(some, hour, rule, ct);
+        foreach (var stationBatch in stations.All.Chunk(StationsAtOnce))
+            await Check(stationBatch, hour, rule, ct);
     }
 
-    private async Task Check(Station[] some, DateTime hour, PatternRule rule, CancellationToken ct)
+    private async Task Check(Station[] stationBatch, DateTime hour, PatternRule rule, CancellationToken ct)
     {
-        var (day, mns) = (DateOnly.FromDateTime(hour), some.Select(station => station.Mn).ToHashSet(StringComparer.Ordinal));
+        var (day, mns) = (DateOnly.FromDateTime(hour), stationBatch.Select(station => station.Mn).ToHashSet(StringComparer.Ordinal));
         var (start, end) = (BeijingTime.InstantOf(hour.AddHours(-LookBackHours)), BeijingTime.InstantOf(hour.AddHours(1)));
-        var minutes = readings.All(PeriodKind.Minute, start, end, mns).ToLookup(reading => reading.Mn);
+        var minutes = readings.ListAll(PeriodKind.Minute, start, end, mns).ToLookup(reading => reading.Mn);
         if (minutes.Count == 0)
             return;
-        var moments = readings.All(PeriodKind.Realtime, BeijingTime.InstantOf(hour), end, mns).ToLookup(reading => reading.Mn);
-        var duties = await sources.DutiesOf([.. some.SelectMany(station => station.Bindings).Select(binding => binding.OutletId)], day, ct);
-        foreach (var station in some)
+        var realtimeReadings = readings.ListAll(PeriodKind.Realtime, BeijingTime.InstantOf(hour), end, mns).ToLookup(reading => reading.Mn);
+        var duties = await sources.DutiesOf([.. stationBatch.SelectMany(station => station.Bindings).Select(binding => binding.OutletId)], day, ct);
+        foreach (var station in stationBatch)
         {
             if (
                 minutes[station.Mn].Any()
-                && station.Bindings.FirstOrDefault(binding => binding.Record && binding.Holds(day)) is { } binding
+                && station.Bindings.FirstOrDefault(binding => binding.Record && binding.IsValidOn(day)) is { } binding
                 && duties.TryGetValue(binding.OutletId, out var duty)
                 && !duty.Outlet.Closed
             )
             {
-                var series = Series(station, binding, duty, [.. minutes[station.Mn].OrderBy(reading => reading.Time)], [.. moments[station.Mn]]);
-                var hits = MinuteValues.In(series, hour, rule);
+                var series = BuildSeries(station, binding, duty, [.. minutes[station.Mn].OrderBy(reading => reading.Time)], [.. realtimeReadings[station.Mn]]);
+                var hits = MinuteValues.FindHits(series, hour, rule);
                 if (hits.Count == 0)
                     continue;
-                await keep.Keep(duty.Outlet, hits, rule, null, hour.AddHours(1), _ => false, ct);
-                await suspect.Look(duty.Outlet, ct);
+                await keep.StoreHits(duty.Outlet, hits, rule, null, hour.AddHours(1), _ => false, ct);
+                await suspect.RaiseIfDue(duty.Outlet, ct);
             }
         }
     }
 
-    private static List<MinuteSeries> Series(Station station, StationBinding binding, OutletDuties duty, List<Reading> minutes, List<Reading> moments)
+    private static List<MinuteSeries> BuildSeries(Station station, StationBinding binding, OutletDuties duty, List<Reading> minutes, List<Reading> realtimeReadings)
     {
         var series = new List<MinuteSeries>();
         foreach (var factor in duty.Factors.Where(factor => binding.Codes.Count == 0 || binding.Codes.Contains(factor.Code)))
@@ -88,7 +88,7 @@ internal sealed class CheckMinutes(
                     continue;
                 if (sent.Value is { } value)
                     scale = Math.Max(scale, value.Scale);
-                var within = moments
+                var realtimeValues = realtimeReadings
                     .Where(moment => moment.Time >= reading.Time && moment.Time < reading.Time + station.MinInterval)
                     .Select(moment => moment.Find(factor.Code))
                     .OfType<FactorReading>()
@@ -100,8 +100,8 @@ internal sealed class CheckMinutes(
                     new(
                         BeijingTime.ClockOf(reading.Time),
                         sent.Flag is 'N' or 'T' ? sent.Value : null,
-                        within.Count > 0 ? within.Average() : null,
-                        within.Count
+                        realtimeValues.Count > 0 ? realtimeValues.Average() : null,
+                        realtimeValues.Count
                     )
                 );
             }

@@ -71,21 +71,21 @@ internal static class CheckOneself
             end = now.Date.AddHours(now.Hour);
         if (end <= start)
             return Refusal.OfField("period-future", "from", "这个时段还没有数据，请选择已经过去的日期。");
-        var (gathered, found) = await look.Over(duties, start, end, await CheckHours.StopsOf(db, [outletId], end, ct), rule, ct);
+        var (gathered, found) = await look.RunChecks(duties, start, end, await CheckHours.LoadStopMarks(db, [outletId], end, ct), rule, ct);
         var today = DateOnly.FromDateTime(now);
-        IReadOnlyList<PatternHit> hits = [.. found, .. await balances.Hits(outletId, from, to < today ? to : today.AddDays(-1), ct)];
+        IReadOnlyList<PatternHit> hits = [.. found, .. await balances.FindHits(outletId, from, to < today ? to : today.AddDays(-1), ct)];
         var hours = gathered.Factors.Count == 0 ? 0 : gathered.Factors.Max(series => series.Hours.Count(hour => hour.Start >= start && hour.Received));
-        var made = rule.Patterns.Keys.Except(LookAcross.Codes).Count();
+        var checkCount = rule.Patterns.Keys.Except(LookAcross.Codes).Count();
         var sentence =
             hours == 0 ? "这个时段没有收到任何小时数据。"
-            : hits.Count == 0 ? $"按{made}项核查检查了{hours}小时的数据，没有发现问题。"
-            : $"按{made}项核查检查了{hours}小时的数据，有{hits.Count}项需要说明或者改正。";
+            : hits.Count == 0 ? $"按{checkCount}项核查检查了{hours}小时的数据，没有发现问题。"
+            : $"按{checkCount}项核查检查了{hours}小时的数据，有{hits.Count}项需要说明或者改正。";
         return new Answer(
                 $"{duties.Outlet.Code} {duties.Outlet.Name}",
                 duties.Outlet.EnterpriseName,
                 from,
                 to,
-                made,
+                checkCount,
                 hours,
                 sentence,
                 rule.Rule.Title,
@@ -93,12 +93,12 @@ internal static class CheckOneself
                     .. hits.OrderByDescending(hit => rule.Find(hit.Code)!.Severity)
                         .ThenByDescending(hit => hit.Score)
                         .ThenBy(hit => hit.From)
-                        .Select(hit => Of(hit, rule.Find(hit.Code)!, db.Caller.KnowsThresholds)),
+                        .Select(hit => ToLine(hit, rule.Find(hit.Code)!, db.Caller.KnowsThresholds)),
                 ]
             );
     }
 
-    private static Line Of(PatternHit hit, Pattern check, bool figures) =>
+    private static Line ToLine(PatternHit hit, Pattern check, bool showFigures) =>
         new(
             hit.Code,
             check.Name,
@@ -107,10 +107,10 @@ internal static class CheckOneself
             GatherSeries.NameOf(hit.Factor),
             BeijingTime.InstantOf(hit.From),
             BeijingTime.InstantOf(hit.To),
-            figures ? Math.Round(hit.Statistic, 4) : null,
-            figures ? Math.Round(hit.Threshold, 4) : null,
-            figures ? Math.Round(hit.Score, 2) : null,
-            figures ? hit.Say : WithoutThresholds.Meaning(check.Means, check.Source),
+            showFigures ? Math.Round(hit.Statistic, 4) : null,
+            showFigures ? Math.Round(hit.Threshold, 4) : null,
+            showFigures ? Math.Round(hit.Score, 2) : null,
+            showFigures ? hit.Say : WithoutThresholds.RedactMeaning(check.Means, check.Source),
             check.Cure
         );
 }

@@ -7,9 +7,9 @@ namespace Qingjian.Monitoring.Checking.Checks;
 /// <summary>Chinese words of the catalogue of checks.</summary>
 internal static class CheckWords
 {
-    private const string Learnt = "该因子此前的小时值足够学习的，每日核查；温度、压力和湿度只作参照。";
+    private const string NeedsHistory = "该因子此前的小时值足够学习的，每日核查；温度、压力和湿度只作参照。";
 
-    private static readonly FrozenDictionary<string, string> Numbers = new Dictionary<string, string>(StringComparer.Ordinal)
+    private static readonly FrozenDictionary<string, string> SettingLabels = new Dictionary<string, string>(StringComparer.Ordinal)
     {
         ["hours"] = "小时数",
         ["hours_air"] = "废气小时数",
@@ -109,17 +109,17 @@ internal static class CheckWords
         ["P25"] = "有现场检查笔录，且此前已有几天数据的，每日核查；企业自查不含此项。",
         ["P27"] = "有维护标记（M）或者已采纳的设备标记，且此前已有几天数据的，每日核查。",
         ["P28"] = "两家以上企业的档案在“第三方服务”中登记了同一家自动监控运维单位的，每日核查；企业自查不含此项。",
-        ["P29"] = Learnt,
-        ["P30"] = Learnt + "同一排放口须有其他因子。",
-        ["P31"] = Learnt,
-        ["P32"] = Learnt,
-        ["P33"] = Learnt,
-        ["P34"] = Learnt + "同一排放口须有其他因子。",
-        ["P35"] = Learnt + "不核查烟气流量和氧含量；废水流量须有密切相关的其他因子。",
-        ["P36"] = Learnt + "须昼夜连续排放。",
-        ["P37"] = Learnt + "不核查流量和氧含量。",
-        ["P38"] = Learnt,
-        ["P39"] = Learnt,
+        ["P29"] = NeedsHistory,
+        ["P30"] = NeedsHistory + "同一排放口须有其他因子。",
+        ["P31"] = NeedsHistory,
+        ["P32"] = NeedsHistory,
+        ["P33"] = NeedsHistory,
+        ["P34"] = NeedsHistory + "同一排放口须有其他因子。",
+        ["P35"] = NeedsHistory + "不核查烟气流量和氧含量；废水流量须有密切相关的其他因子。",
+        ["P36"] = NeedsHistory + "须昼夜连续排放。",
+        ["P37"] = NeedsHistory + "不核查流量和氧含量。",
+        ["P38"] = NeedsHistory,
+        ["P39"] = NeedsHistory,
         ["K04"] = "标记占用焚烧炉豁免时长的，作标记时核查，其后有数据到达的再核查。",
     }.ToFrozenDictionary(StringComparer.Ordinal);
 
@@ -195,16 +195,16 @@ internal static class CheckWords
     }.ToFrozenDictionary(StringComparer.Ordinal);
 
     /// <summary>The Chinese label of a setting, given its name in the law file.</summary>
-    public static string OfNumber(string name) => Numbers.GetValueOrDefault(name) ?? "设置";
+    public static string DescribeSetting(string name) => SettingLabels.GetValueOrDefault(name) ?? "设置";
 
     /// <summary>Settings in words, e.g. 小时数 3；流速高于（m/s） 2.</summary>
-    public static string Thresholds(IReadOnlyDictionary<string, decimal> numbers) =>
+    public static string DescribeThresholds(IReadOnlyDictionary<string, decimal> numbers) =>
         numbers.Count == 0
             ? "不设阈值"
-            : string.Join("；", numbers.Select(number => $"{OfNumber(number.Key)} {number.Value.ToString(CultureInfo.InvariantCulture)}"));
+            : string.Join("；", numbers.Select(number => $"{DescribeSetting(number.Key)} {number.Value.ToString(CultureInfo.InvariantCulture)}"));
 
     /// <summary>Settings of a check on marks.</summary>
-    public static string Of(MarkCheck check)
+    public static string DescribeMarkCheck(MarkCheck check)
     {
         List<string> words = [];
         if (check.Threshold != 0)

@@ -24,21 +24,21 @@ internal static class EvidenceSheet
         new("规则摘要（SHA-256）", finding => finding.RuleDigest, 66),
     ];
 
-    public static Stream Write(SourceOutlet outlet, IReadOnlyList<CheckFinding> found, PatternRule rule, ScoredMatter matter, DateTimeOffset now)
+    public static Stream Write(SourceOutlet outlet, IReadOnlyList<CheckFinding> findings, PatternRule rule, ScoredMatter matter, DateTimeOffset now)
     {
-        var how = rule.Scoring is null ? "＝1－∏(1－权重×每项核查的最高得分)" : $"（{matter.Cause.Name}：{string.Join('，', matter.Reasons)}）";
+        var scoreExplanation = rule.Scoring is null ? "＝1－∏(1－权重×每项核查的最高得分)" : $"（{matter.Cause.Name}：{string.Join('，', matter.Reasons)}）";
         var file = new MemoryStream();
         SheetExport.WriteXlsx(
             file,
             new SheetHead(
                 $"异常线索证据：{outlet.EnterpriseName} {outlet.Code} {outlet.Name}",
-                $"综合得分{matter.Score:0.####}{how}，提示线索的阈值{rule.ClueFrom:0.##}；"
-                    + $"数据时段{BeijingTime.ClockOf(found.Min(finding => finding.FromAt)):yyyy-MM-dd HH:mm}至{BeijingTime.ClockOf(found.Max(finding => finding.ToAt)):yyyy-MM-dd HH:mm}",
+                $"综合得分{matter.Score:0.####}{scoreExplanation}，提示线索的阈值{rule.ClueFrom:0.##}；"
+                    + $"数据时段{BeijingTime.ClockOf(findings.Min(finding => finding.FromAt)):yyyy-MM-dd HH:mm}至{BeijingTime.ClockOf(findings.Max(finding => finding.ToAt)):yyyy-MM-dd HH:mm}",
                 "系统",
                 now
             ),
             Columns,
-            found
+            findings
         );
         file.Position = 0;
         return file;

@@ -14,20 +14,20 @@ internal static class FindingEvents
     /// <param name="finding">The finding.</param>
     /// <param name="rule">The settings of the check.</param>
     /// <param name="triggers">Maps findings to triggers.</param>
-    public static AuditRecord Found(this AuditRecord audit, CheckFinding finding, PatternRule rule, TriggerRule? triggers) =>
-        triggers?.OfFinding(finding.Code) is not { } pull
+    public static AuditRecord PublishFinding(this AuditRecord audit, CheckFinding finding, PatternRule rule, TriggerRule? triggers) =>
+        triggers?.FindForFinding(finding.Code) is not { } findingTrigger
             ? audit
             : audit.Publish(
                 new SupervisionEvent(
                     finding.Id,
-                    pull.Trigger,
+                    findingTrigger.Trigger,
                     finding.OutletId,
                     finding.Factor,
                     finding.FactorName,
                     finding.FromAt,
                     finding.ToAt,
-                    $"{FindingTitle.Of(finding.FactorName, finding.Name)}：{finding.Say}。{rule.Find(finding.Code)?.Cure}",
-                    pull.Colour,
+                    $"{FindingTitle.Format(finding.FactorName, finding.Name)}：{finding.Say}。{rule.Find(finding.Code)?.Cure}",
+                    findingTrigger.Colour,
                     rule.Rule.Trust.Word()
                 )
             );

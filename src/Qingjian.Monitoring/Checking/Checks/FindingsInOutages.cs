@@ -5,19 +5,19 @@ namespace Qingjian.Monitoring.Checking.Checks;
 /// <summary>After an outage is changed, updates the findings of missing or late data that were made before the change.</summary>
 internal sealed class FindingsInOutages(MonitoringDb db, OutageRecounts recounts, LiveSignals live)
 {
-    private const string SilentLine = "L05";
-    private static readonly string[] OfHours = ["D02", "D04", "D15", "D18", "P24"];
+    private const string SilentLineCode = "L05";
+    private static readonly string[] HourCheckCodes = ["D02", "D04", "D15", "D18", "P24"];
 
     /// <param name="check">Checks outlets again, each from its day.</param>
-    public Task Follow(Func<Dictionary<string, DateOnly>, Task> check, CancellationToken ct) =>
-        recounts.WorkOff(
+    public Task RecheckFindings(Func<Dictionary<string, DateOnly>, Task> check, CancellationToken ct) =>
+        recounts.ProcessDue(
             RecountSubject.Findings,
             async days =>
             {
                 var (from, until) = (BeijingTime.StartOf(days[0]), BeijingTime.EndOf(days[^1]));
-                var near = db.Findings.Where(finding => finding.ToAt > from && finding.FromAt <= until);
-                await EndSilences(await near.Where(finding => finding.Code == SilentLine && finding.GoneAt == null).ToListAsync(ct), ct);
-                var found = await near.Where(finding => OfHours.Contains(finding.Code))
+                var overlapping = db.Findings.Where(finding => finding.ToAt > from && finding.FromAt <= until);
+                await EndSilences(await overlapping.Where(finding => finding.Code == SilentLineCode && finding.GoneAt == null).ToListAsync(ct), ct);
+                var found = await overlapping.Where(finding => HourCheckCodes.Contains(finding.Code))
                     .Select(finding => new { finding.OutletId, finding.FromAt })
                     .ToListAsync(ct);
                 await check(found.GroupBy(each => each.OutletId).ToDictionary(own => own.Key, own => BeijingTime.DayOf(own.Min(each => each.FromAt))));
@@ -29,9 +29,9 @@ internal sealed class FindingsInOutages(MonitoringDb db, OutageRecounts recounts
     // an outage.
     private async Task EndSilences(List<CheckFinding> findings, CancellationToken ct)
     {
-        var ours = await OurFault.Read(db, ct);
+        var ourFault = await OurFault.Read(db, ct);
         var gone = findings.FindAll(each =>
-            Enumerable.Range(0, Math.Max(1, (int)(each.ToAt - each.FromAt).TotalHours)).All(hour => ours.OfHour(each.FromAt.AddHours(hour)) is not null)
+            Enumerable.Range(0, Math.Max(1, (int)(each.ToAt - each.FromAt).TotalHours)).All(hour => ourFault.FindOutageOfHour(each.FromAt.AddHours(hour)) is not null)
         );
         if (gone.Count > 0)
         {

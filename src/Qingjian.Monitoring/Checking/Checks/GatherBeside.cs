@@ -29,14 +29,14 @@ internal sealed record BesideOutlet(
 )
 {
     /// <summary>The check against manual results, whose hits come long after their hour, when the laboratory has answered.</summary>
-    public const string Manual = "P21";
+    public const string ManualCheckCode = "P21";
 
-    private const string DetectionLimit = "i13009";
+    private const string DetectionLimitCode = "i13009";
 
     /// <summary>Returns the series with the detection limit that the logger last reported.</summary>
-    public FactorSeries Beside(FactorSeries series) =>
-        Told.LastOrDefault(each => each.Code == DetectionLimit && each.Factor == series.Factor) is { } told
-        && decimal.TryParse(told.Value, NumberStyles.Number, CultureInfo.InvariantCulture, out var limit)
+    public FactorSeries WithDetectionLimit(FactorSeries series) =>
+        Told.LastOrDefault(each => each.Code == DetectionLimitCode && each.Factor == series.Factor) is { } reported
+        && decimal.TryParse(reported.Value, NumberStyles.Number, CultureInfo.InvariantCulture, out var limit)
             ? series with
             {
                 DetectionLimit = limit,
@@ -47,15 +47,15 @@ internal sealed record BesideOutlet(
     /// <param name="factors">The series of the outlet.</param>
     /// <param name="found">The hits found in the series alone.</param>
     /// <param name="rule">The settings in force.</param>
-    public IEnumerable<PatternHit> Hits(IReadOnlyList<FactorSeries> factors, IReadOnlyList<PatternHit> found, PatternRule rule) =>
+    public IEnumerable<PatternHit> FindHits(IReadOnlyList<FactorSeries> factors, IReadOnlyList<PatternHit> found, PatternRule rule) =>
         LoggerEvents
-            .Parameters(Told, Works, factor => factors.FirstOrDefault(series => series.Factor == factor)?.Limit, rule)
-            .Concat(LoggerEvents.Doors(Openings, LoggerEvents.Drops(factors, found, rule), rule))
-            .Concat(factors.SelectMany(series => LoggerEvents.LinkCuts(Silences, series, rule)))
+            .FindParameterChanges(Told, Works, factor => factors.FirstOrDefault(series => series.Factor == factor)?.Limit, rule)
+            .Concat(LoggerEvents.FindDropsAfterDoor(Openings, LoggerEvents.SelectDrops(factors, found, rule), rule))
+            .Concat(factors.SelectMany(series => LoggerEvents.FindLinkCuts(Silences, series, rule)))
             .Concat(
                 Manuals
                     .Where(each => each.Manual >= 0)
-                    .SelectMany(each => Balances.AgainstManual(each.Factor, each.Hour, each.Automatic, each.Manual, each.Unit, each.Comparison, rule))
+                    .SelectMany(each => Balances.CompareWithManual(each.Factor, each.Hour, each.Automatic, each.Manual, each.Unit, each.Comparison, rule))
             );
 }
 
@@ -66,12 +66,12 @@ internal sealed partial class GatherBeside(MonitoringDb db, IReadings readings, 
         DoorLog = "i31001",
         Open = "1";
 
-    public async Task<BesideOutlet> Of(OutletDuties duties, GatheredOutlet gathered, DateTime until, CancellationToken ct)
+    public async Task<BesideOutlet> Load(OutletDuties duties, GatheredOutlet gathered, DateTime until, CancellationToken ct)
     {
         var outlet = duties.Outlet;
         var (start, end) = (BeijingTime.InstantOf(until.AddDays(-GatherSeries.HistoryDays)), BeijingTime.InstantOf(until));
-        var mine = stations.SpeakingFor(outlet.Id);
-        var (told, openings) = Told(mine, outlet.Id, start, end);
+        var outletStations = stations.ListForOutlet(outlet.Id);
+        var (reported, openings) = ReadLoggerReports(outletStations, outlet.Id, start, end);
         var marks = await db
             .Marks.AsNoTracking()
             .Where(mark =>
@@ -85,31 +85,31 @@ internal sealed partial class GatherBeside(MonitoringDb db, IReadings readings, 
             .Select(silence => silence.Since)
             .ToListAsync(ct);
         return new(
-            told,
-            [.. marks.Select(WorkOf), .. Replacements(mine, outlet.Id)],
+            reported,
+            [.. marks.Select(ToKnownWork), .. ListReplacements(outletStations, outlet.Id)],
             openings,
             silences.ConvertAll(BeijingTime.ClockOf),
-            await Manuals(duties, gathered, start, end, ct)
+            await LoadManualValues(duties, gathered, start, end, ct)
         );
     }
 
-    private (List<DeviceParameter> Told, List<DateTime> Openings) Told(IReadOnlyList<Station> mine, string outletId, DateTimeOffset from, DateTimeOffset until)
+    private (List<DeviceParameter> Told, List<DateTime> Openings) ReadLoggerReports(IReadOnlyList<Station> outletStations, string outletId, DateTimeOffset from, DateTimeOffset until)
     {
-        var (told, openings) = (new List<DeviceParameter>(), new List<DateTime>());
-        foreach (var station in mine)
+        var (reported, openings) = (new List<DeviceParameter>(), new List<DateTime>());
+        foreach (var station in outletStations)
         {
             var closed = true;
             foreach (var reading in readings.Of(station.Mn, PeriodKind.OnSite, from, until))
             {
                 var at = BeijingTime.ClockOf(reading.Time);
-                if (!station.Bindings.Any(binding => binding.OutletId == outletId && binding.Holds(DateOnly.FromDateTime(at))))
+                if (!station.Bindings.Any(binding => binding.OutletId == outletId && binding.IsValidOn(DateOnly.FromDateTime(at))))
                     continue;
                 foreach (var item in reading.Factors)
                 {
                     var dot = item.Code.IndexOf('.', StringComparison.Ordinal);
                     var (factor, code) = dot < 0 ? ("", item.Code) : (item.Code[..dot], item.Code[(dot + 1)..]);
                     if (item.Others.TryGetValue("SN", out var serial))
-                        told.Add(new(at, code, "SN", serial));
+                        reported.Add(new(at, code, "SN", serial));
                     if (!item.Others.TryGetValue("Info", out var text))
                         continue;
                     if (code == DoorLog)
@@ -121,18 +121,18 @@ internal sealed partial class GatherBeside(MonitoringDb db, IReadings readings, 
                         closed = text != Open;
                     }
                     else
-                        told.Add(new(at, factor, code, text));
+                        reported.Add(new(at, factor, code, text));
                 }
             }
         }
-        return ([.. told.OrderBy(each => each.At)], [.. openings.Distinct().Order()]);
+        return ([.. reported.OrderBy(each => each.At)], [.. openings.Distinct().Order()]);
     }
 
-    private static KnownWork WorkOf(Mark mark) =>
+    private static KnownWork ToKnownWork(Mark mark) =>
         new(BeijingTime.ClockOf(mark.FromAt), BeijingTime.ClockOf(mark.ToAt))
         {
             Factors = mark.Factors,
-            Serial = SerialNumber().Match(mark.Note) is { Success: true } told ? told.Groups[1].Value : null,
+            Serial = SerialNumber().Match(mark.Note) is { Success: true } reported ? reported.Groups[1].Value : null,
         };
 
     // Whoever replaces a device names the new one in the reason of the mark: 更换COD分析仪，序列号为A1203.
@@ -140,14 +140,14 @@ internal sealed partial class GatherBeside(MonitoringDb db, IReadings readings, 
     private static partial Regex SerialNumber();
 
     // A replacement logger is registered with its first day, and the reported parameters may differ from that day on.
-    private static IEnumerable<KnownWork> Replacements(IReadOnlyList<Station> mine, string outletId) =>
-        from station in mine
+    private static IEnumerable<KnownWork> ListReplacements(IReadOnlyList<Station> outletStations, string outletId) =>
+        from station in outletStations
         from binding in station.Bindings
         where binding.OutletId == outletId
         let first = binding.From.ToDateTime(TimeOnly.MinValue)
         select new KnownWork(first, first.AddDays(1)) { Factors = [.. binding.Codes] };
 
-    private async Task<IReadOnlyList<ManualValue>> Manuals(
+    private async Task<IReadOnlyList<ManualValue>> LoadManualValues(
         OutletDuties duties,
         GatheredOutlet gathered,
         DateTimeOffset from,
@@ -156,7 +156,7 @@ internal sealed partial class GatherBeside(MonitoringDb db, IReadings readings, 
     )
     {
         var found = new List<ManualValue>();
-        foreach (var (factor, at, value, manualUnit) in await Reported(duties.Outlet.Id, from, until, ct))
+        foreach (var (factor, at, value, manualUnit) in await LoadLabResults(duties.Outlet.Id, from, until, ct))
         {
             var clock = BeijingTime.ClockOf(at);
             var hour = clock.Date.AddHours(clock.Hour);
@@ -173,7 +173,7 @@ internal sealed partial class GatherBeside(MonitoringDb db, IReadings readings, 
     }
 
     // Loads the results of automatic samplers and of manual samples. Results below a detection limit are skipped, because they give no figure to compare.
-    private async Task<IEnumerable<(string Factor, DateTimeOffset At, decimal Value, string? Unit)>> Reported(
+    private async Task<IEnumerable<(string Factor, DateTimeOffset At, decimal Value, string? Unit)>> LoadLabResults(
         string outletId,
         DateTimeOffset from,
         DateTimeOffset until,

@@ -22,13 +22,13 @@ internal sealed record OutletPower(IReadOnlyDictionary<DateTime, decimal> Treatm
         GasFlow = "a00000";
 
     // Convert a mean flow (L/s of water, m³/s of gas) into m³ per hour.
-    private const decimal WaterHour = 3.6m,
-        GasHour = 3600m;
+    private const decimal WaterHourFactor = 3.6m,
+        GasHourFactor = 3600m;
 
     public static OutletPower None { get; } = new(new Dictionary<DateTime, decimal>(), []);
 
     /// <summary>The series with the electricity of treatment beside each hour (P23).</summary>
-    public FactorSeries Beside(FactorSeries series) =>
+    public FactorSeries WithPower(FactorSeries series) =>
         Treatment.Count == 0
             ? series
             : series with
@@ -37,22 +37,22 @@ internal sealed record OutletPower(IReadOnlyDictionary<DateTime, decimal> Treatm
             };
 
     /// <summary>P08 and P09.</summary>
-    public IEnumerable<PatternHit> Hits(GatheredOutlet gathered, DateTime from, PatternRule rule)
+    public IEnumerable<PatternHit> FindHits(GatheredOutlet gathered, DateTime from, PatternRule rule)
     {
         var flow = gathered.Factors.FirstOrDefault(series => series.Factor is WaterFlow or GasFlow);
         var hits =
             flow is null || Treatment.Count == 0
                 ? []
                 : Electricity
-                    .FlowAgainstPower([.. flow.Hours.Select(hour => new PowerHour(hour.Start, FlowOf(flow, hour), hour.Power))], from, rule)
+                    .FindFlowPowerMismatch([.. flow.Hours.Select(hour => new PowerHour(hour.Start, HourVolume(flow, hour), hour.Power))], from, rule)
                     .Select(hit => hit with { Factor = flow.Factor });
         return hits.Concat(
-            Linked.SelectMany(linked => Electricity.ProductionWithoutTreatment(linked.Powers, linked.ProductionRated, linked.TreatmentRated, rule))
+            Linked.SelectMany(linked => Electricity.FindUntreatedProduction(linked.Powers, linked.ProductionRated, linked.TreatmentRated, rule))
         );
     }
 
-    private static decimal? FlowOf(FactorSeries flow, SeriesHour hour) =>
-        hour is not { Received: true, Flag: 'N' } ? null : hour.Total ?? hour.Measured * (flow.Factor == WaterFlow ? WaterHour : GasHour);
+    private static decimal? HourVolume(FactorSeries flow, SeriesHour hour) =>
+        hour is not { Received: true, Flag: 'N' } ? null : hour.Total ?? hour.Measured * (flow.Factor == WaterFlow ? WaterHourFactor : GasHourFactor);
 }
 
 /// <summary>Reads the meters that apply to an outlet: those registered for it, and all meters of an enterprise that has only one outlet.</summary>
@@ -61,31 +61,31 @@ internal sealed class GatherPower(MonitoringDb db, MeterPower power, ISources so
     private const int MaxDays = 31,
         BaselineDays = 31;
 
-    public async Task<OutletPower> Of(SourceOutlet outlet, DateTime from, DateTime until, CancellationToken ct)
+    public async Task<OutletPower> LoadPower(SourceOutlet outlet, DateTime from, DateTime until, CancellationToken ct)
     {
         if (book.ElectricityOn(DateOnly.FromDateTime(until)) is not { } rule)
             return OutletPower.None;
-        var (groups, treatment) = await MetersOf(outlet, ct);
+        var (groups, treatment) = await LoadMeters(outlet, ct);
         if (treatment.Count == 0)
             return OutletPower.None;
 
         var first = from > until.AddDays(-MaxDays) ? from : until.AddDays(-MaxDays);
-        var history = power.Of(treatment, BeijingTime.InstantOf(first.AddDays(-BaselineDays)), BeijingTime.InstantOf(until), rule);
-        return new(TogetherPower.Hours([.. treatment.Select(meter => history[meter.Id])], BeijingTime.ClockOf, rule), Linked(groups, first, until, rule));
+        var history = power.ReadPower(treatment, BeijingTime.InstantOf(first.AddDays(-BaselineDays)), BeijingTime.InstantOf(until), rule);
+        return new(CombinedPower.SumHourlyEnergy([.. treatment.Select(meter => history[meter.Id])], BeijingTime.ClockOf, rule), BuildLinkedPower(groups, first, until, rule));
     }
 
     /// <summary>kWh by hour of the production that belongs to an outlet; empty without such meters.</summary>
     public async Task<IReadOnlyDictionary<DateTime, decimal>> Production(SourceOutlet outlet, DateTime from, DateTime until, CancellationToken ct)
     {
-        var meters = (await MetersOf(outlet, ct)).Groups.SelectMany(group => group.Production).Distinct().ToList();
+        var meters = (await LoadMeters(outlet, ct)).Groups.SelectMany(group => group.Production).Distinct().ToList();
         if (meters.Count == 0 || book.ElectricityOn(DateOnly.FromDateTime(until)) is not { } rule)
             return new Dictionary<DateTime, decimal>();
-        var read = power.Of(meters, BeijingTime.InstantOf(from), BeijingTime.InstantOf(until), rule);
-        return TogetherPower.Hours([.. meters.Select(meter => read[meter.Id])], BeijingTime.ClockOf, rule);
+        var readingsByMeter = power.ReadPower(meters, BeijingTime.InstantOf(from), BeijingTime.InstantOf(until), rule);
+        return CombinedPower.SumHourlyEnergy([.. meters.Select(meter => readingsByMeter[meter.Id])], BeijingTime.ClockOf, rule);
     }
 
     /// <summary>The treatment meters that apply to an outlet, and the groups that link them with production meters.</summary>
-    public async Task<(List<(List<MeterPoint> Production, List<MeterPoint> Treatment)> Groups, List<MeterPoint> Treatment)> MetersOf(
+    public async Task<(List<(List<MeterPoint> Production, List<MeterPoint> Treatment)> Groups, List<MeterPoint> Treatment)> LoadMeters(
         SourceOutlet outlet,
         CancellationToken ct
     )
@@ -97,13 +97,13 @@ internal sealed class GatherPower(MonitoringDb db, MeterPower power, ISources so
             .ToListAsync(ct);
         if (meters.Count == 0)
             return ([], []);
-        var only = (await sources.OutletsOf(outlet.EnterpriseId, ct)).Count(each => !each.Closed) == 1;
-        var treatment = meters.Where(meter => meter.Kind == MeterKind.Treatment && (meter.OutletId == outlet.Id || (meter.OutletId is null && only))).ToList();
-        return (treatment.Count == 0 ? [] : await Groups(outlet, meters, treatment, ct), treatment);
+        var isOnlyOutlet = (await sources.OutletsOf(outlet.EnterpriseId, ct)).Count(each => !each.Closed) == 1;
+        var treatment = meters.Where(meter => meter.Kind == MeterKind.Treatment && (meter.OutletId == outlet.Id || (meter.OutletId is null && isOnlyOutlet))).ToList();
+        return (treatment.Count == 0 ? [] : await LoadMeterGroups(outlet, meters, treatment, ct), treatment);
     }
 
     // Groups follow the registered linkages; a plant with one outlet and no registered linkage is treated as one group.
-    private async Task<List<(List<MeterPoint> Production, List<MeterPoint> Treatment)>> Groups(
+    private async Task<List<(List<MeterPoint> Production, List<MeterPoint> Treatment)>> LoadMeterGroups(
         SourceOutlet outlet,
         List<MeterPoint> meters,
         List<MeterPoint> treatment,
@@ -116,16 +116,16 @@ internal sealed class GatherPower(MonitoringDb db, MeterPower power, ISources so
             .ToListAsync(ct);
         var groups = linkages
             .Where(linkage => linkage.Treatment.Any(id => treatment.Exists(meter => meter.Id == id)))
-            .Select(linkage => (Production: Those(linkage.Production), Treatment: Those(linkage.Treatment)))
+            .Select(linkage => (Production: FindMeters(linkage.Production), Treatment: FindMeters(linkage.Treatment)))
             .ToList();
         if (linkages.Count == 0)
             groups.Add((meters.FindAll(meter => meter.Kind == MeterKind.Production), treatment));
         return groups.FindAll(group => group.Production.Count > 0 && group.Treatment.Count > 0);
 
-        List<MeterPoint> Those(IReadOnlyList<string> ids) => meters.FindAll(meter => ids.Contains(meter.Id));
+        List<MeterPoint> FindMeters(IReadOnlyList<string> ids) => meters.FindAll(meter => ids.Contains(meter.Id));
     }
 
-    private List<LinkedPower> Linked(
+    private List<LinkedPower> BuildLinkedPower(
         List<(List<MeterPoint> Production, List<MeterPoint> Treatment)> groups,
         DateTime from,
         DateTime until,
@@ -135,10 +135,10 @@ internal sealed class GatherPower(MonitoringDb db, MeterPower power, ISources so
         var (start, end) = (BeijingTime.InstantOf(from), BeijingTime.InstantOf(until));
         return groups.ConvertAll(group =>
         {
-            var read = power.Of([.. group.Production, .. group.Treatment], start, end, rule);
-            var together = TogetherPower.Of(
-                [.. group.Production.Select(meter => read[meter.Id])],
-                [.. group.Treatment.Select(meter => read[meter.Id])],
+            var readingsByMeter = power.ReadPower([.. group.Production, .. group.Treatment], start, end, rule);
+            var together = CombinedPower.PairReadings(
+                [.. group.Production.Select(meter => readingsByMeter[meter.Id])],
+                [.. group.Treatment.Select(meter => readingsByMeter[meter.Id])],
                 BeijingTime.ClockOf,
                 rule
             );

@@ -52,23 +52,23 @@ internal sealed class GatherSeries(IReadings readings, ImportedReadings imported
     /// <param name="until">Hour after the last.</param>
     /// <param name="stops">Accepted marks that say stopped.</param>
     /// <param name="historyDays">Days before the end that are read.</param>
-    public GatheredOutlet Of(OutletDuties duties, DateTime from, DateTime until, IReadOnlyList<Mark> stops, int historyDays = HistoryDays)
+    public GatheredOutlet Load(OutletDuties duties, DateTime from, DateTime until, IReadOnlyList<Mark> stops, int historyDays = HistoryDays)
     {
         var outlet = duties.Outlet;
-        var mine = stations.SpeakingFor(outlet.Id);
-        var rows = Rows(mine, outlet.Id, until.AddDays(-historyDays), until);
+        var outletStations = stations.ListForOutlet(outlet.Id);
+        var rows = ReadHourRows(outletStations, outlet.Id, until.AddDays(-historyDays), until);
         if (rows.Count == 0)
             return new(outlet, []);
         var law = OutletLaw.Of(book, duties);
-        var minutes = MinutesOf(mine, outlet.Id, from > until.AddDays(-MinuteDays) ? from : until.AddDays(-MinuteDays), until, law);
-        var days = DaysOf(mine, outlet.Id, from.Date, until);
-        var seen = rows.Where(row => row.Key >= from).SelectMany(row => row.Value.Cells.Keys).ToHashSet(StringComparer.Ordinal);
+        var minutes = SummariseMinutes(outletStations, outlet.Id, from > until.AddDays(-MinuteDays) ? from : until.AddDays(-MinuteDays), until, law);
+        var days = ReadDayValues(outletStations, outlet.Id, from.Date, until);
+        var sentCodes = rows.Where(row => row.Key >= from).SelectMany(row => row.Value.Cells.Keys).ToHashSet(StringComparer.Ordinal);
         var registered = duties.Factors.Select(factor => factor.Code).ToHashSet(StringComparer.Ordinal);
-        var codes = duties.Factors.Select(factor => factor.Code).Concat(seen.Except(registered).Order(StringComparer.Ordinal));
-        var flowUsual = rows.Values.SelectMany(row => row.Cells.Values).Any(cell => cell.Reading.Code == Velocity);
-        var series = codes.Select(code => Series(code, registered.Contains(code), outlet, law, rows, minutes, days, stops, from, until, flowUsual));
+        var codes = duties.Factors.Select(factor => factor.Code).Concat(sentCodes.Except(registered).Order(StringComparer.Ordinal));
+        var hasVelocity = rows.Values.SelectMany(row => row.Cells.Values).Any(cell => cell.Reading.Code == Velocity);
+        var series = codes.Select(code => BuildSeries(code, registered.Contains(code), outlet, law, rows, minutes, days, stops, from, until, hasVelocity));
         // Hours missing from an imported export are not the plant's fault, so they are excused.
-        if (mine.Count == 0)
+        if (outletStations.Count == 0)
             series = series
                 .Where(one => one.Hours.Any(hour => hour.Received))
                 .Select(one => one with { Hours = [.. one.Hours.Select(hour => hour.Received ? hour : hour with { Excused = true })] });
@@ -76,16 +76,16 @@ internal sealed class GatherSeries(IReadings readings, ImportedReadings imported
     }
 
     /// <summary>The measured flow by hour, also while the plant is flagged as stopped. Hours without a valid value are left out.</summary>
-    public Dictionary<DateTime, decimal> Flow(SourceOutlet outlet, DateTime from, DateTime until)
+    public Dictionary<DateTime, decimal> ReadFlow(SourceOutlet outlet, DateTime from, DateTime until)
     {
         var (code, flow) = (outlet.Medium == Medium.Water ? WaterFlow : "a00000", new Dictionary<DateTime, decimal>());
-        foreach (var (at, row) in Rows(stations.SpeakingFor(outlet.Id), outlet.Id, from, until).OrderBy(row => row.Key))
+        foreach (var (at, row) in ReadHourRows(stations.ListForOutlet(outlet.Id), outlet.Id, from, until).OrderBy(row => row.Key))
             if (row.Cells.TryGetValue(code, out var cell) && cell.Reading is { Flag: 'N' or 'T' or 'F', Suspect: false, Value: { } value })
                 flow[at] = value;
         return flow;
     }
 
-    private FactorSeries Series(
+    private FactorSeries BuildSeries(
         string code,
         bool registered,
         SourceOutlet outlet,
@@ -99,9 +99,9 @@ internal sealed class GatherSeries(IReadings readings, ImportedReadings imported
         bool flowKnown
     )
     {
-        var limit = LimitOf(law, code);
+        var limit = FindLimit(law, code);
         var reference = limit is { ReferenceOxygen: { } oxygen, Measured: false } ? oxygen : (decimal?)null;
-        decimal? Judged(FactorReading reading) => reference is not null ? reading.Converted ?? reading.Value : reading.Value;
+        decimal? JudgedValue(FactorReading reading) => reference is not null ? reading.Converted ?? reading.Value : reading.Value;
         var (hours, scale) = (new List<SeriesHour>(), 0);
         var firstMinute = minutes.Count > 0 ? minutes.Keys.Min(key => key.Item1).AddHours(1) : DateTime.MaxValue;
         var first = rows.Keys.Min();
@@ -125,7 +125,7 @@ internal sealed class GatherSeries(IReadings readings, ImportedReadings imported
             if (reading.Value is { } measured)
                 scale = Math.Max(scale, measured.Scale);
             var valid = reading.Flag is 'N' or 'T';
-            var hour = new SeriesHour(at, valid && !stopped ? Judged(reading) : null)
+            var hour = new SeriesHour(at, valid && !stopped ? JudgedValue(reading) : null)
             {
                 Flag = reading.Flag,
                 FlagText = reading.Meaning?.Sent,
@@ -136,8 +136,8 @@ internal sealed class GatherSeries(IReadings readings, ImportedReadings imported
                 Total = reading.Total,
                 Suspect = reading.Suspect,
                 MarkedStopped = stopped || reading.Flag == 'F',
-                Oxygen = Beside(row, Oxygen, code),
-                Velocity = flowKnown ? Beside(row, Velocity, code) : null,
+                Oxygen = OtherFactorValue(row, Oxygen, code),
+                Velocity = flowKnown ? OtherFactorValue(row, Velocity, code) : null,
                 Discharge = row.Cells.TryGetValue(WaterFlow, out var flow) ? flow.Reading.Total : null,
                 Sample = reading.Others.GetValueOrDefault("SampleTime"),
                 Delay =
@@ -145,39 +145,39 @@ internal sealed class GatherSeries(IReadings readings, ImportedReadings imported
                         ? null
                         : reading.ReceivedAt - BeijingTime.InstantOf(at.AddHours(1)),
             };
-            if (minutes.TryGetValue((at, code), out var of))
+            if (minutes.TryGetValue((at, code), out var minuteStats))
                 hour = hour with
                 {
-                    Minutes = of.Valid,
-                    MinutesReceived = of.Received,
+                    Minutes = minuteStats.Valid,
+                    MinutesReceived = minuteStats.Received,
                     // An analysis gives one value per hour, and the minute values of that hour still show the previous analysis.
-                    MinuteMean = of.Count > 0 && hour.Sample is null ? of.Sum / of.Count : null,
-                    MinuteMin = hour.Sample is null ? of.Low : null,
-                    MinuteMax = hour.Sample is null ? of.High : null,
-                    MinuteTotal = hour.Sample is null ? of.Total : null,
+                    MinuteMean = minuteStats.Count > 0 && hour.Sample is null ? minuteStats.Sum / minuteStats.Count : null,
+                    MinuteMin = hour.Sample is null ? minuteStats.Low : null,
+                    MinuteMax = hour.Sample is null ? minuteStats.High : null,
+                    MinuteTotal = hour.Sample is null ? minuteStats.Total : null,
                 };
             // Before the first minute value is kept, nothing is known of minutes.
             else if (at < firstMinute)
                 hour = hour with { Minutes = 60, MinutesReceived = 60 };
-            if (cell.Revision > 0 && at >= from && Earlier(cell.Mn, at, code, hour.Value, Judged) is { } earlier)
+            if (cell.Revision > 0 && at >= from && FindEarlierMax(cell.Mn, at, code, hour.Value, JudgedValue) is { } earlier)
                 hour = hour with { Earlier = earlier };
             hours.Add(hour);
         }
-        return new FactorSeries(code, outlet.Medium, limit is { Range: { Low: null, High: var high } } ? high : null, Step(scale), hours)
+        return new FactorSeries(code, outlet.Medium, limit is { Range: { Low: null, High: var high } } ? high : null, StepOfScale(scale), hours)
         {
             ReferenceOxygen = reference,
             // An imported export contains whatever its platform shows, so imported factors count as registered.
             Registered = registered || rows.Values.All(row => !row.Cells.TryGetValue(code, out var cell) || cell.Reading.Imported),
             MinutesKept = minutes.Count > 0 && outlet.Medium == Medium.Air,
-            Days = days.Where(day => day.Key.Item2 == code && Judged(day.Value) is not null)
-                .ToDictionary(day => day.Key.Item1, day => Judged(day.Value)!.Value),
+            Days = days.Where(day => day.Key.Item2 == code && JudgedValue(day.Value) is not null)
+                .ToDictionary(day => day.Key.Item1, day => JudgedValue(day.Value)!.Value),
         };
     }
 
     // The highest value in earlier revisions of the hour, because the value first sent may have exceeded the limit.
-    private decimal? Earlier(string mn, DateTime at, string code, decimal? now, Func<FactorReading, decimal?> judged) =>
+    private decimal? FindEarlierMax(string mn, DateTime at, string code, decimal? now, Func<FactorReading, decimal?> judged) =>
         readings
-            .Revisions(mn, PeriodKind.Hour, BeijingTime.InstantOf(at))
+            .ListRevisions(mn, PeriodKind.Hour, BeijingTime.InstantOf(at))
             .Select(old => old.Find(code))
             .OfType<FactorReading>()
             .Where(old => old.Flag is 'N' or 'T')
@@ -188,20 +188,20 @@ internal sealed class GatherSeries(IReadings readings, ImportedReadings imported
             .Max();
 
     /// <summary>The limit a factor is checked against: of the hour, else of the day; the binding one.</summary>
-    public static Limit? LimitOf(OutletLaw? law, string code) =>
+    public static Limit? FindLimit(OutletLaw? law, string code) =>
         law is null
             ? null
             : new[] { LimitPeriod.Hour, LimitPeriod.Day }
-                .Select(period => law.Rules.Limits.For(code, period).Where(limit => !limit.ManualOnly && limit.IsBinding).MinBy(limit => limit.Range.High))
+                .Select(period => law.Rules.Limits.ListFor(code, period).Where(limit => !limit.ManualOnly && limit.IsBinding).MinBy(limit => limit.Range.High))
                 .FirstOrDefault(limit => limit is not null);
 
     /// <summary>Chinese name of a factor.</summary>
     public static string NameOf(string code) => code.Length == 0 ? "多个因子" : ReadSource.NameOf(code);
 
-    private Dictionary<DateTime, Row> Rows(IReadOnlyList<Station> mine, string outletId, DateTime from, DateTime until)
+    private Dictionary<DateTime, Row> ReadHourRows(IReadOnlyList<Station> outletStations, string outletId, DateTime from, DateTime until)
     {
         var rows = new Dictionary<DateTime, Row>();
-        foreach (var (station, reading, binding) in ReadingsOf(mine, outletId, PeriodKind.Hour, from, until))
+        foreach (var (station, reading, binding) in ListReadings(outletStations, outletId, PeriodKind.Hour, from, until))
         {
             var clock = BeijingTime.ClockOf(reading.Time);
             var at = clock.Date.AddHours(clock.Hour);
@@ -213,7 +213,7 @@ internal sealed class GatherSeries(IReadings readings, ImportedReadings imported
         }
         // When a file was imported says nothing of when its values were measured.
         foreach (
-            var reading in imported.Judged(outletId, BeijingTime.InstantOf(from), BeijingTime.InstantOf(until)).Where(each => each.Kind == PeriodKind.Hour)
+            var reading in imported.LoadJudged(outletId, BeijingTime.InstantOf(from), BeijingTime.InstantOf(until)).Where(each => each.Kind == PeriodKind.Hour)
         )
         {
             var at = BeijingTime.ClockOf(reading.Time);
@@ -226,25 +226,25 @@ internal sealed class GatherSeries(IReadings readings, ImportedReadings imported
     }
 
     // Loggers of record come first, so their values take precedence.
-    private IEnumerable<(Station Station, Reading Reading, StationBinding Binding)> ReadingsOf(
-        IReadOnlyList<Station> mine,
+    private IEnumerable<(Station Station, Reading Reading, StationBinding Binding)> ListReadings(
+        IReadOnlyList<Station> outletStations,
         string outletId,
         PeriodKind kind,
         DateTime from,
         DateTime until
     ) =>
-        from station in mine.OrderByDescending(station => station.Bindings.Any(binding => binding.OutletId == outletId && binding.Record))
+        from station in outletStations.OrderByDescending(station => station.Bindings.Any(binding => binding.OutletId == outletId && binding.Record))
             .ThenBy(station => station.Mn, StringComparer.Ordinal)
         from reading in readings.Of(station.Mn, kind, BeijingTime.InstantOf(@from), BeijingTime.InstantOf(until))
-        let binding = station.Bindings.FirstOrDefault(each => each.OutletId == outletId && each.Holds(BeijingTime.DayOf(reading.Time)))
+        let binding = station.Bindings.FirstOrDefault(each => each.OutletId == outletId && each.IsValidOn(BeijingTime.DayOf(reading.Time)))
         where binding != null
         select (station, reading, binding);
 
-    private Dictionary<(DateTime, string), Minutes> MinutesOf(IReadOnlyList<Station> mine, string outletId, DateTime from, DateTime until, OutletLaw? law)
+    private Dictionary<(DateTime, string), Minutes> SummariseMinutes(IReadOnlyList<Station> outletStations, string outletId, DateTime from, DateTime until, OutletLaw? law)
     {
         var all = new Dictionary<(DateTime, string), Minutes>();
-        var sound = law?.Rules.Validity.ValidFlags;
-        foreach (var (station, reading, binding) in ReadingsOf(mine, outletId, PeriodKind.Minute, from, until))
+        var validFlags = law?.Rules.Validity.ValidFlags;
+        foreach (var (station, reading, binding) in ListReadings(outletStations, outletId, PeriodKind.Minute, from, until))
         {
             var (clock, interval) = (BeijingTime.ClockOf(reading.Time), Math.Max(1, (int)station.MinInterval.TotalMinutes));
             var hour = clock.Date.AddHours(clock.Hour);
@@ -252,33 +252,33 @@ internal sealed class GatherSeries(IReadings readings, ImportedReadings imported
             {
                 if (binding.Codes.Count > 0 && !binding.Codes.Contains(factor.Code))
                     continue;
-                if (!all.TryGetValue((hour, factor.Code), out var of))
-                    all[(hour, factor.Code)] = of = new Minutes();
-                of.Received += interval;
+                if (!all.TryGetValue((hour, factor.Code), out var minuteStats))
+                    all[(hour, factor.Code)] = minuteStats = new Minutes();
+                minuteStats.Received += interval;
                 if (factor.Total is { } part)
-                    of.Total = (of.Total ?? 0m) + part;
-                var counts = sound is null ? factor.Flag is 'N' or 'T' : sound.Contains(factor.Flag.ToString());
+                    minuteStats.Total = (minuteStats.Total ?? 0m) + part;
+                var counts = validFlags is null ? factor.Flag is 'N' or 'T' : validFlags.Contains(factor.Flag.ToString());
                 if (!counts || factor.Value is not { } value)
                     continue;
-                of.Valid += interval;
-                (of.Sum, of.Count) = (of.Sum + value, of.Count + 1);
-                (of.Low, of.High) = (of.Low is { } low ? Math.Min(low, value) : value, of.High is { } high ? Math.Max(high, value) : value);
+                minuteStats.Valid += interval;
+                (minuteStats.Sum, minuteStats.Count) = (minuteStats.Sum + value, minuteStats.Count + 1);
+                (minuteStats.Low, minuteStats.High) = (minuteStats.Low is { } low ? Math.Min(low, value) : value, minuteStats.High is { } high ? Math.Max(high, value) : value);
             }
         }
         return all;
     }
 
-    private Dictionary<(DateOnly, string), FactorReading> DaysOf(IReadOnlyList<Station> mine, string outletId, DateTime from, DateTime until)
+    private Dictionary<(DateOnly, string), FactorReading> ReadDayValues(IReadOnlyList<Station> outletStations, string outletId, DateTime from, DateTime until)
     {
         var days = new Dictionary<(DateOnly, string), FactorReading>();
-        foreach (var (_, reading, binding) in ReadingsOf(mine, outletId, PeriodKind.Day, from, until))
+        foreach (var (_, reading, binding) in ListReadings(outletStations, outletId, PeriodKind.Day, from, until))
         foreach (var factor in reading.Factors)
             if (binding.Codes.Count == 0 || binding.Codes.Contains(factor.Code))
                 days.TryAdd((BeijingTime.DayOf(reading.Time), factor.Code), factor);
         return days;
     }
 
-    private static decimal? Beside(Row row, string code, string self) =>
+    private static decimal? OtherFactorValue(Row row, string code, string self) =>
         code != self && row.Cells.TryGetValue(code, out var cell) && cell.Reading.Flag is 'N' or 'T' ? cell.Reading.Value : null;
 
     private static bool IsStopped(IReadOnlyList<Mark> stops, string code, DateTime hour)
@@ -291,7 +291,7 @@ internal sealed class GatherSeries(IReadings readings, ImportedReadings imported
     }
 
     // The smallest step is learnt from the values as sent (ruling M19).
-    private static decimal Step(int scale)
+    private static decimal StepOfScale(int scale)
     {
         var step = 1m;
         for (var n = 0; n < scale; n++)

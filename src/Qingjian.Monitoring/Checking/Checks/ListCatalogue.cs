@@ -28,7 +28,7 @@ internal static class ListCatalogue
         IReadOnlyList<CheckVersion> Versions
     );
 
-    private static readonly ListDefinition<Row, Row> Definition = new("核查目录", Permission.ReadVerdicts, ("check.export", "list", "checks"), Rows)
+    private static readonly ListDefinition<Row, Row> Definition = new("核查目录", Permission.ReadVerdicts, ("check.export", "list", "checks"), ListRows)
     {
         Numbers = [r => r.Code],
         Texts = [r => r.Name, r => r.Means, r => r.Cure],
@@ -74,11 +74,11 @@ internal static class ListCatalogue
 
     public static void Map(RouteGroupBuilder checks) => Definition.Map<Filter>(checks);
 
-    private static List<Row> Rows(Filter filter, Rulebook book, CallerContext caller)
+    private static List<Row> ListRows(Filter filter, Rulebook book, CallerContext caller)
     {
         var rows = CheckCatalogue
-            .Of(book)
-            .Select(entry => entry.For(caller.Current, book))
+            .ListEntries(book)
+            .Select(entry => entry.RedactFor(caller.Current, book))
             .Select(entry => new Row(
                 entry.Code,
                 entry.Group,

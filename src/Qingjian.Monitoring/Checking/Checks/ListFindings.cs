@@ -42,7 +42,7 @@ internal static class ListFindings
         string? SetAsideReason
     );
 
-    private static readonly ListDefinition<CheckFinding, Row> Definition = new("异常发现", Permission.ReadClues, ("finding.export", "list", "findings"), Rows)
+    private static readonly ListDefinition<CheckFinding, Row> Definition = new("异常发现", Permission.ReadClues, ("finding.export", "list", "findings"), QueryFindings)
     {
         Topic = "findings",
         County = f => f.Division,
@@ -82,19 +82,19 @@ internal static class ListFindings
         ["threshold"] = new("阈值", 12),
         ["say"] = new("说明", 40),
         ["foundAt"] = new("发现时间"),
-        ["state"] = new("状态", Standing) { As = CellKind.State },
+        ["state"] = new("状态", DescribeState) { As = CellKind.State },
         ["setAsideBy"] = new("搁置人", 12) { EmptyText = "未搁置" },
         ["setAsideReason"] = new("搁置理由", 24) { EmptyText = "未搁置" },
     };
 
     public static void Map(RouteGroupBuilder findings) => Definition.Map<Filter>(findings);
 
-    private static ColouredLabel Standing(Row row) =>
+    private static ColouredLabel DescribeState(Row row) =>
         row.SetAsideAt is not null ? new("已搁置", Tone.Paused)
         : row.GoneAt is not null ? new("不再成立", Tone.Paused)
         : new("有效", Tone.Accent);
 
-    private static IQueryable<CheckFinding> Rows(MonitoringDb db, ListQuery query, Filter filter) =>
+    private static IQueryable<CheckFinding> QueryFindings(MonitoringDb db, ListQuery query, Filter filter) =>
         db
             .Findings.AsNoTracking()
             .WhereContains(query, [f => f.EnterpriseName, f => f.OutletName, f => f.Name, f => f.FactorName], exactly: f => f.Code)

@@ -25,13 +25,13 @@ internal static class ListModels
         IReadOnlyList<CheckVersion> Versions
     );
 
-    private const string OfValues = "数值本身的形态";
+    private const string DefaultFamily = "数值本身的形态";
 
     private static readonly (string Name, string[] Codes)[] Families =
     [
         ("从本排放口的历史学得", ["P29", "P30", "P31", "P32", "P33", "P34", "P35", "P36", "P37", "P38", "P39"]),
         ("对照人员到场和其他企业", ["P18", "P25", "P27", "P28"]),
-        (OfValues, []),
+        (DefaultFamily, []),
         ("对照用电、台账和手工监测", ["P08", "P09", "P19", "P21", "P23"]),
         ("数据之间和设备的记录", ["P06", "P10", "P11", "P12", "P15", "P16", "P17", "P22", "P24"]),
     ];
@@ -41,10 +41,10 @@ internal static class ListModels
     private static Ok<List<Model>> Handle(Rulebook book) =>
         TypedResults.Ok(
             (
-                from entry in CheckCatalogue.Of(book)
+                from entry in CheckCatalogue.ListEntries(book)
                 where entry.Group == CheckGroup.Pattern
-                let check = CheckCatalogue.Newest(book, entry.Code)!
-                let family = Array.Find(Families, each => each.Codes.Contains(entry.Code)).Name ?? OfValues
+                let check = CheckCatalogue.FindNewestPattern(book, entry.Code)!
+                let family = Array.Find(Families, each => each.Codes.Contains(entry.Code)).Name ?? DefaultFamily
                 orderby Array.FindIndex(Families, each => each.Name == family)
                 select new Model(
                     entry.Code,

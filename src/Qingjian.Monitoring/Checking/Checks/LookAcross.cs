@@ -11,7 +11,7 @@ internal sealed record FirmTwin(Twin Twin, string Firm, SourceOutlet Other);
 internal sealed class LookAcross(GatherSeries gather, ISources sources, IEntries entries, IThirdParties bodies, IInspectionTimes inspections)
 {
     /// <summary>The codes of these checks, which are left out of an enterprise's self-check.</summary>
-    public static readonly IReadOnlyList<string> Codes = [Visits.Inspected, Twins.Code];
+    public static readonly IReadOnlyList<string> Codes = [Visits.InspectionCode, Twins.Code];
 
     private const string Maintenance = "自动监控运维";
 
@@ -21,57 +21,57 @@ internal sealed class LookAcross(GatherSeries gather, ISources sources, IEntries
 
     private sealed record Firm(string Name, HashSet<string> Customers, IReadOnlyList<OutletDuties> Outlets);
 
-    public async Task<IReadOnlyList<PatternHit>> Over(GatheredOutlet gathered, DateTime from, DateTime until, PatternRule rule, CancellationToken ct)
+    public async Task<IReadOnlyList<PatternHit>> FindHits(GatheredOutlet gathered, DateTime from, DateTime until, PatternRule rule, CancellationToken ct)
     {
         var hits = new List<PatternHit>();
         if (gathered.Factors.Count == 0)
             return hits;
-        if (rule.Find(Visits.Inspected) is not null)
+        if (rule.Find(Visits.InspectionCode) is not null)
         {
             var (start, end) = (BeijingTime.InstantOf(until.AddDays(-GatherSeries.HistoryDays)), BeijingTime.InstantOf(until));
-            var visits = (await inspections.Of(gathered.Outlet.EnterpriseId, start, end, ct)).Select(visit =>
+            var visits = (await inspections.ListPeriods(gathered.Outlet.EnterpriseId, start, end, ct)).Select(visit =>
                 (BeijingTime.ClockOf(visit.From), visit.To is { } left ? BeijingTime.ClockOf(left) : (DateTime?)null)
             );
-            hits.AddRange(Visits.AtInspections(gathered.Factors, [.. visits], from, rule));
+            hits.AddRange(Visits.FindAtInspections(gathered.Factors, [.. visits], from, rule));
         }
         // A reader of the finding may be allowed to know only the enterprises of its county, so others are not named.
         if (rule.Find(Twins.Code) is { } pattern)
-            foreach (var (twin, firm, other) in await TwinsOf(gathered, from, until, pattern, ct))
+            foreach (var (twin, firm, other) in await FindTwins(gathered, from, until, pattern, ct))
                 hits.Add(Twins.Hit(twin, firm, other.Division == gathered.Outlet.Division ? other.EnterpriseName : "其他区县一家企业", pattern));
         return hits;
     }
 
-    public async Task<List<FirmTwin>> TwinsOf(GatheredOutlet gathered, DateTime from, DateTime until, Pattern pattern, CancellationToken ct)
+    public async Task<List<FirmTwin>> FindTwins(GatheredOutlet gathered, DateTime from, DateTime until, Pattern pattern, CancellationToken ct)
     {
-        var own = gathered.Outlet;
+        var ownOutlet = gathered.Outlet;
         var days = (int)Math.Min(Math.Ceiling((until - from.AddHours(-pattern.Count("lag_hours"))).TotalDays) + 1, GatherSeries.HistoryDays);
         var found = new List<FirmTwin>();
-        foreach (var firm in (await FirmsOn(DateOnly.FromDateTime(until.AddTicks(-1)), ct)).Where(firm => firm.Customers.Contains(own.EnterpriseId)))
+        foreach (var firm in (await LoadFirms(DateOnly.FromDateTime(until.AddTicks(-1)), ct)).Where(firm => firm.Customers.Contains(ownOutlet.EnterpriseId)))
         {
-            var others = firm.Outlets.Where(other => other.Outlet.EnterpriseId != own.EnterpriseId && other.Outlet.Medium == own.Medium).ToList();
-            foreach (var twin in Twins.Of(gathered.Factors, [.. others.SelectMany(other => CurvesOf(other, until, days))], from, pattern))
+            var others = firm.Outlets.Where(other => other.Outlet.EnterpriseId != ownOutlet.EnterpriseId && other.Outlet.Medium == ownOutlet.Medium).ToList();
+            foreach (var twin in Twins.FindMatches(gathered.Factors, [.. others.SelectMany(other => LoadCurves(other, until, days))], from, pattern))
                 found.Add(new(twin, firm.Name, others.Single(other => other.Outlet.Id == twin.Other.OutletId).Outlet));
         }
         return found;
     }
 
-    private IReadOnlyList<Curve> CurvesOf(OutletDuties duties, DateTime until, int days)
+    private IReadOnlyList<Curve> LoadCurves(OutletDuties duties, DateTime until, int days)
     {
         var id = duties.Outlet.Id;
         if (!curves.TryGetValue((id, until), out var read) || read.Days < days)
-            curves[(id, until)] = read = (days, Curve.Of(id, gather.Of(duties, until, until, [], days).Factors));
+            curves[(id, until)] = read = (days, Curve.Of(id, gather.Load(duties, until, until, [], days).Factors));
         return read.Curves;
     }
 
-    private async Task<List<Firm>> FirmsOn(DateOnly day, CancellationToken ct)
+    private async Task<List<Firm>> LoadFirms(DateOnly day, CancellationToken ct)
     {
         if (firms.TryGetValue(day, out var known))
             return known;
-        var entrusted = (await entries.Of("third-party", null, null, day, ct)).Where(entry => entry.Answers.GetValueOrDefault("service") == Maintenance);
-        var registered = await bodies.ByName(ct);
+        var maintenanceEntries = (await entries.ListValid("third-party", null, null, day, ct)).Where(entry => entry.Answers.GetValueOrDefault("service") == Maintenance);
+        var registered = await bodies.LoadIdsByName(ct);
         var outlets = (await sources.MonitoredDuties(day, ct)).Values.ToLookup(duties => duties.Outlet.EnterpriseId);
         return firms[day] = [
-            .. from entry in entrusted
+            .. from entry in maintenanceEntries
             let name = entry.Answers["name"]
             orderby entry.Id
             // A firm that took another name is the same firm.

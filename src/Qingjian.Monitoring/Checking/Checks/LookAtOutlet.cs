@@ -17,7 +17,7 @@ internal sealed class LookAtOutlet(GatherSeries gather, GatherBeside beside, Gat
     /// <param name="rule">The settings in force.</param>
     /// <param name="ct">Cancels.</param>
     /// <returns>The checked series and the hits; a fault of several factors at once is reported once.</returns>
-    public async Task<(GatheredOutlet Gathered, IReadOnlyList<PatternHit> Hits)> Over(
+    public async Task<(GatheredOutlet Gathered, IReadOnlyList<PatternHit> Hits)> RunChecks(
         OutletDuties duties,
         DateTime from,
         DateTime until,
@@ -26,19 +26,19 @@ internal sealed class LookAtOutlet(GatherSeries gather, GatherBeside beside, Gat
         CancellationToken ct
     )
     {
-        var gathered = gather.Of(duties, from, until, stops);
+        var gathered = gather.Load(duties, from, until, stops);
         if (gathered.Factors.Count == 0)
             return (gathered, []);
-        var (electricity, known) = (await power.Of(duties.Outlet, from, until, ct), await beside.Of(duties, gathered, until, ct));
-        excused ??= await outages.Excused(ct);
-        known = known with { Silences = [.. known.Silences.Where(since => !excused.Touches(since))] };
-        gathered = gathered with { Factors = [.. gathered.Factors.Select(series => excused.Mark(duties.Outlet.Id, known.Beside(electricity.Beside(series))))] };
-        var hits = FindPatterns.In(gathered.Factors, from, rule);
-        var others = known
-            .Hits(gathered.Factors, hits, rule)
-            .Concat(Visits.AfterMaintenance(gathered.Factors, known.Works, from, rule))
-            .Concat(electricity.Hits(gathered, from, rule))
-            .Where(hit => hit.To > from || hit.Code == BesideOutlet.Manual);
-        return (gathered, FindPatterns.SaidOnce([.. hits, .. others]));
+        var (electricity, besideData) = (await power.LoadPower(duties.Outlet, from, until, ct), await beside.Load(duties, gathered, until, ct));
+        excused ??= await outages.LoadExcusedHours(ct);
+        besideData = besideData with { Silences = [.. besideData.Silences.Where(since => !excused.Touches(since))] };
+        gathered = gathered with { Factors = [.. gathered.Factors.Select(series => excused.MarkExcused(duties.Outlet.Id, besideData.WithDetectionLimit(electricity.WithPower(series))))] };
+        var hits = FindPatterns.FindHits(gathered.Factors, from, rule);
+        var others = besideData
+            .FindHits(gathered.Factors, hits, rule)
+            .Concat(Visits.FindAfterMaintenance(gathered.Factors, besideData.Works, from, rule))
+            .Concat(electricity.FindHits(gathered, from, rule))
+            .Where(hit => hit.To > from || hit.Code == BesideOutlet.ManualCheckCode);
+        return (gathered, FindPatterns.MergeAcrossFactors([.. hits, .. others]));
     }
 }

@@ -8,7 +8,7 @@ namespace Qingjian.Monitoring.Checking.Checks;
 internal static class ReadFinding
 {
     /// <param name="Part">Weight × score: what it adds by itself.</param>
-    internal sealed record Beside(
+    internal sealed record OtherFinding(
         string Id,
         string Code,
         string Name,
@@ -23,7 +23,7 @@ internal static class ReadFinding
 
     /// <param name="ToldAt">When the outlet was reported to enforcement; null when it was not.</param>
     /// <param name="FileId">Table of evidence.</param>
-    internal sealed record Told(DateTimeOffset ToldAt, decimal Score, string? FileId);
+    internal sealed record ReportedClue(DateTimeOffset ToldAt, decimal Score, string? FileId);
 
     internal sealed record FindingFile(
         string Id,
@@ -59,8 +59,8 @@ internal static class ReadFinding
         decimal Combined,
         decimal ClueFrom,
         int ScoreDays,
-        IReadOnlyList<Beside> Besides,
-        Told? Clue,
+        IReadOnlyList<OtherFinding> Besides,
+        ReportedClue? Clue,
         bool MaySetAside
     )
     {
@@ -82,21 +82,21 @@ internal static class ReadFinding
 
     private static async Task<Outcome<FindingFile>> Handle([ById<MonitoringDb>] CheckFinding f, MonitoringDb db, Rulebook book, CancellationToken ct)
     {
-        var used = LookAgain.RuleOf(f, book) ?? book.PatternsOn(BeijingTime.DayOf(f.ToAt.AddTicks(-1)));
-        var check = used?.Find(f.Code);
+        var findingRule = LookAgain.FindRuleVersion(f, book) ?? book.PatternsOn(BeijingTime.DayOf(f.ToAt.AddTicks(-1)));
+        var check = findingRule?.Find(f.Code);
         // The days that counted when this window ended.
-        var (since, until) = (f.ToAt.AddDays(-(used?.ScoreDays ?? 7)), f.ToAt);
+        var (since, until) = (f.ToAt.AddDays(-(findingRule?.ScoreDays ?? 7)), f.ToAt);
         var others = await db
             .Findings.AsNoTracking()
             .Where(other => other.OutletId == f.OutletId && other.ToAt > since && other.FromAt < until)
             .OrderByDescending(other => other.ToAt)
             .ToListAsync(ct);
-        var rule = book.PatternsOn(BeijingTime.DayOf(f.LookedAt)) ?? used;
+        var rule = book.PatternsOn(BeijingTime.DayOf(f.LookedAt)) ?? findingRule;
         var counted = others.FindAll(other => other.Counts && rule?.CauseOf(other.Code) == rule?.CauseOf(f.Code));
         var matter = rule is null ? null : ScoreMatters.Of(counted.Select(other => other.AsHit()), BeijingTime.ClockOf(until), rule).SingleOrDefault();
         if (rule?.Scoring is null)
             counted = [.. counted.GroupBy(other => other.Code).Select(same => same.MaxBy(other => other.Score)!)];
-        var told = await db
+        var suspicion = await db
             .Suspicions.AsNoTracking()
             .Where(each => each.OutletId == f.OutletId && each.FromAt < f.ToAt && each.ToAt > f.FromAt)
             .OrderByDescending(each => each.ToldAt)
@@ -123,8 +123,8 @@ internal static class ReadFinding
                 check?.Means ?? "",
                 check?.Cure ?? "",
                 check?.Source ?? "",
-                check is null ? "" : CheckWords.Thresholds(check.Numbers),
-                used?.Rule.Title ?? "规则已不在库中",
+                check is null ? "" : CheckWords.DescribeThresholds(check.Numbers),
+                findingRule?.Rule.Title ?? "规则已不在库中",
                 f.RuleDigest,
                 f.FoundAt,
                 f.LookedAt,
@@ -134,12 +134,12 @@ internal static class ReadFinding
                 f.SetAsideReason,
                 matter?.Score ?? 0m,
                 rule?.ClueFrom ?? 0m,
-                used?.ScoreDays ?? 0,
+                findingRule?.ScoreDays ?? 0,
                 [
                     .. others
                         .Where(other => other.Id != f.Id)
                         .Take(50)
-                        .Select(other => new Beside(
+                        .Select(other => new OtherFinding(
                             other.Id,
                             other.Code,
                             other.Name,
@@ -152,15 +152,15 @@ internal static class ReadFinding
                             counted.Contains(other)
                         )),
                 ],
-                told is null ? null : new Told(told.ToldAt, told.Score, told.FileId),
+                suspicion is null ? null : new ReportedClue(suspicion.ToldAt, suspicion.Score, suspicion.FileId),
                 db.Caller.May(Permission.ReviewData)
             )
             {
                 Reasons = matter?.Reasons ?? [],
                 Method = check?.Method ?? "",
                 // Innocent causes are the same whichever version found it.
-                Innocent = CheckCatalogue.Newest(book, f.Code)?.Innocent ?? [],
-                RuleSince = LookAgain.RuleOf(f, book)?.Rule.InForceFrom,
+                Innocent = CheckCatalogue.FindNewestPattern(book, f.Code)?.Innocent ?? [],
+                RuleSince = LookAgain.FindRuleVersion(f, book)?.Rule.InForceFrom,
                 MayReplay = LookAgain.CanReplay(f, book),
             };
     }

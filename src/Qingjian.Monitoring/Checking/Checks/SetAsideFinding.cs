@@ -5,13 +5,13 @@ namespace Qingjian.Monitoring.Checking.Checks;
 /// <summary>搁置: an officer says why a finding does not count, or takes that back. Both are recorded; the finding stays as it was found.</summary>
 internal static class SetAsideFinding
 {
-    private const int LongestReason = 1000;
+    private const int MaxReasonLength = 1000;
 
     /// <param name="Version">Version the page was shown.</param>
     /// <param name="Reason">Why, 5 to 1000 characters.</param>
     internal sealed record Request(long Version, string Reason);
 
-    internal sealed record Many(IReadOnlyList<string> Ids, [FormField("理由", MaxLength = LongestReason)] string Reason);
+    internal sealed record BatchRequest(IReadOnlyList<string> Ids, [FormField("理由", MaxLength = MaxReasonLength)] string Reason);
 
     internal sealed record Changed(string Id, long Version, DateTimeOffset? SetAsideAt);
 
@@ -30,28 +30,28 @@ internal static class SetAsideFinding
             .Requires(Permission.ReviewData)
             .WithSummary("恢复已搁置的异常发现");
         findings
-            .MapPost("/set-aside", (Many request, MonitoringDb db, LiveSignals live, CancellationToken ct) => Each(request, true, db, live, ct))
+            .MapPost("/set-aside", (BatchRequest request, MonitoringDb db, LiveSignals live, CancellationToken ct) => HandleBatch(request, true, db, live, ct))
             .Requires(Permission.ReviewData)
             .WithSummary("搁置多项异常发现");
         findings
-            .MapPost("/take-up", (Many request, MonitoringDb db, LiveSignals live, CancellationToken ct) => Each(request, false, db, live, ct))
+            .MapPost("/take-up", (BatchRequest request, MonitoringDb db, LiveSignals live, CancellationToken ct) => HandleBatch(request, false, db, live, ct))
             .Requires(Permission.ReviewData)
             .WithSummary("恢复多项已搁置的异常发现");
     }
 
-    private static Task<Outcome<DecideEach.Answer>> Each(
-        Many request,
+    private static Task<Outcome<DecideEach.Answer>> HandleBatch(
+        BatchRequest request,
         bool aside,
         MonitoringDb db,
         LiveSignals live,
         CancellationToken ct
-    ) => DecideEach.Of(request.Ids, async id =>
+    ) => DecideEach.DecideAll(request.Ids, async id =>
         {
             if (await db.Findings.FirstOrDefaultAsync(finding => finding.Id == id, ct) is not { } finding)
                 return DecideEach.Missing;
-            if (Fault(finding, request.Reason, aside) is { } why)
+            if (Validate(finding, request.Reason, aside) is { } why)
                 return why;
-            await Keep(finding, request.Reason.Trim(), aside, db, live, ct);
+            await SaveDecision(finding, request.Reason.Trim(), aside, db, live, ct);
             return null;
         });
 
@@ -66,14 +66,14 @@ internal static class SetAsideFinding
     {
         if (await db.Findings.FirstOrDefaultAsync(finding => finding.Id == id, ct) is not { } finding)
             return Refusal.NotFound;
-        if (Fault(finding, request.Reason, aside) is { } why)
+        if (Validate(finding, request.Reason, aside) is { } why)
             return why;
         db.ExpectVersion(finding, request.Version);
-        await Keep(finding, request.Reason.Trim(), aside, db, live, ct);
+        await SaveDecision(finding, request.Reason.Trim(), aside, db, live, ct);
         return new Changed(finding.Id, finding.Version, finding.SetAsideAt);
     }
 
-    private static async Task Keep(CheckFinding finding, string reason, bool aside, MonitoringDb db, LiveSignals live, CancellationToken ct)
+    private static async Task SaveDecision(CheckFinding finding, string reason, bool aside, MonitoringDb db, LiveSignals live, CancellationToken ct)
     {
         var before = finding.SetAsideReason;
         (finding.SetAsideAt, finding.SetAsideBy, finding.SetAsideReason) = aside
@@ -84,7 +84,7 @@ internal static class SetAsideFinding
                 aside ? "finding.set-aside" : "finding.take-up",
                 "finding",
                 finding.Id,
-                $"{(aside ? "搁置" : "恢复")}异常发现 {finding.EnterpriseName} {finding.OutletName} {FindingTitle.Of(finding.FactorName, finding.Name)}"
+                $"{(aside ? "搁置" : "恢复")}异常发现 {finding.EnterpriseName} {finding.OutletName} {FindingTitle.Format(finding.FactorName, finding.Name)}"
             )
             {
                 Reason = reason,
@@ -110,7 +110,7 @@ internal static class SetAsideFinding
     }
 
     /// <summary>Validates the request without side effects. Returns null when it is valid.</summary>
-    internal static Refusal? Fault(CheckFinding finding, string? reason, bool aside)
+    internal static Refusal? Validate(CheckFinding finding, string? reason, bool aside)
     {
         if (aside && finding.SetAsideAt is not null)
             return Refusal.Of("finding-set-aside", "这项发现已经搁置，不需要再搁置。");
@@ -118,6 +118,6 @@ internal static class SetAsideFinding
             return Refusal.Of("finding-standing", "这项发现没有搁置，不需要恢复。");
         if (string.IsNullOrWhiteSpace(reason))
             return Refusal.OfField("reason-missing", "reason", "请写明理由：核对了什么，为什么不成立（或者为什么恢复）。");
-        return reason.Length > LongestReason ? Refusal.OfField("reason-too-long", "reason", $"理由不超过{LongestReason}字。") : null;
+        return reason.Length > MaxReasonLength ? Refusal.OfField("reason-too-long", "reason", $"理由不超过{MaxReasonLength}字。") : null;
     }
 }

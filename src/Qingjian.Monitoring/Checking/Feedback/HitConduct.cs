@@ -6,7 +6,7 @@ namespace Qingjian.Monitoring.Checking.Feedback;
 /// their list.</summary>
 internal sealed class HitConduct(MonitoringDb db) : IConduct
 {
-    public async Task<IReadOnlyList<Deed>> Of(string kind, IReadOnlyCollection<string>? enterpriseIds, DateOnly from, DateOnly to, CancellationToken ct)
+    public async Task<IReadOnlyList<Deed>> ListDeeds(string kind, IReadOnlyCollection<string>? enterpriseIds, DateOnly from, DateOnly to, CancellationToken ct)
     {
         if (kind != "model-hit" || !db.Caller.May(Permission.ReadClues))
             return [];

@@ -7,7 +7,7 @@ internal sealed class HitSet(MonitoringDb db) : IStoredDataset
 {
     private sealed record Row(string Title, string Path, string Division, DateOnly? Day, Member Check, bool Aside) : CountedRow(Title, Path, Division, Day);
 
-    private static readonly DatasetModel Described = new("model-hits", "模型命中", "发现日期", Permission.ReadClues)
+    private static readonly DatasetModel HitModel = new("model-hits", "模型命中", "发现日期", Permission.ReadClues)
     {
         OfEnterprises = true,
         Dimensions = [Dimension.One<Row>("model", "模型", row => row.Check)],
@@ -19,7 +19,7 @@ internal sealed class HitSet(MonitoringDb db) : IStoredDataset
         ],
     };
 
-    public DatasetModel Model => Described;
+    public DatasetModel Model => HitModel;
 
     public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken ct) =>
         db

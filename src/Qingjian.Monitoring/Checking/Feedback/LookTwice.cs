@@ -8,13 +8,13 @@ namespace Qingjian.Monitoring.Checking.Feedback;
 internal sealed class LookTwice(LookAgain again, TimeProvider clock)
 {
     // These checks pool all the days that one run covers, or judge only the end of that period.
-    private static readonly string[] Daily = ["P05", "P11", "P14", "P23", "P24"];
+    private static readonly string[] DayByDayCodes = ["P05", "P11", "P14", "P23", "P24"];
 
     /// <summary>Whether a check must be run day by day to reproduce the nightly results.</summary>
-    public static bool DayByDay(string code) => Daily.Contains(code);
+    public static bool IsDayByDay(string code) => DayByDayCodes.Contains(code);
 
     /// <summary>The monitored outlets of an area, always in the same order.</summary>
-    public static async Task<List<OutletDuties>> Outlets(ISources sources, string division, DateOnly day, CancellationToken ct) =>
+    public static async Task<List<OutletDuties>> ListOutlets(ISources sources, string division, DateOnly day, CancellationToken ct) =>
         [
             .. (await sources.MonitoredDuties(day, ct))
                 .Values.Where(duties => duties.Outlet.Division.StartsWith(DivisionScope.Prefix(division), StringComparison.Ordinal))
@@ -22,7 +22,7 @@ internal sealed class LookTwice(LookAgain again, TimeProvider clock)
         ];
 
     /// <summary>The last completed days of a period, up to the given number. First is after Last when no day is completed.</summary>
-    public (DateOnly First, DateOnly Last) Days(DateOnly from, DateOnly to, int max)
+    public (DateOnly First, DateOnly Last) LastCompletedDays(DateOnly from, DateOnly to, int max)
     {
         var last = new[] { to, BeijingTime.DayOf(clock.GetUtcNow()).AddDays(-1) }.Min();
         return (new[] { from, last.AddDays(1 - max) }.Max(), last);
@@ -30,7 +30,7 @@ internal sealed class LookTwice(LookAgain again, TimeProvider clock)
 
     /// <summary>The hits of the given checks under both rules. A hit whose window only grows or shrinks counts as kept.</summary>
     /// <returns>Null where the outlet has no values in those days.</returns>
-    public async Task<List<(PatternHit Hit, ClueFate Fate)>?> Over(
+    public async Task<List<(PatternHit Hit, ClueFate Fate)>?> CompareHits(
         OutletDuties duties,
         DateOnly first,
         DateOnly last,
@@ -41,21 +41,21 @@ internal sealed class LookTwice(LookAgain again, TimeProvider clock)
     )
     {
         var (from, until) = (first.ToDateTime(TimeOnly.MinValue), last.AddDays(1).ToDateTime(TimeOnly.MinValue));
-        if (await Under(present) is not { } was || await Under(tuned) is not { } would)
+        if (await FindHitsByRule(present) is not { } presentHits || await FindHitsByRule(tuned) is not { } tunedHits)
             return null;
         return
         [
-            .. was.Select(hit => (hit, would.Exists(other => LookAgain.Meet(hit, other)) ? ClueFate.Kept : ClueFate.Lost)),
-            .. would.Where(hit => !was.Exists(other => LookAgain.Meet(hit, other))).Select(hit => (hit, ClueFate.Added)),
+            .. presentHits.Select(hit => (hit, tunedHits.Exists(other => LookAgain.HitsOverlap(hit, other)) ? ClueFate.Kept : ClueFate.Lost)),
+            .. tunedHits.Where(hit => !presentHits.Exists(other => LookAgain.HitsOverlap(hit, other))).Select(hit => (hit, ClueFate.Added)),
         ];
 
-        async Task<List<PatternHit>?> Under(PatternRule rule)
+        async Task<List<PatternHit>?> FindHitsByRule(PatternRule rule)
         {
             List<PatternHit>? hits = null;
-            var days = codes.Any(DayByDay) ? 1 : (until - from).Days;
+            var days = codes.Any(IsDayByDay) ? 1 : (until - from).Days;
             for (var day = from; day < until; day = day.AddDays(days))
-                if (await again.Hits(duties, day, day.AddDays(days), rule, codes, ct) is { } seen)
-                    hits = [.. hits ?? [], .. seen.Where(hit => hit.To > from && hits?.Exists(earlier => LookAgain.Meet(earlier, hit)) != true)];
+                if (await again.FindHits(duties, day, day.AddDays(days), rule, codes, ct) is { } runHits)
+                    hits = [.. hits ?? [], .. runHits.Where(hit => hit.To > from && hits?.Exists(earlier => LookAgain.HitsOverlap(earlier, hit)) != true)];
             return hits;
         }
     }

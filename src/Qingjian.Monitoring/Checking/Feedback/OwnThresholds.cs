@@ -45,30 +45,30 @@ internal static class OwnThresholds
     ];
 
     /// <summary>The tunable thresholds of one check, each with its name in the law file.</summary>
-    public static IEnumerable<(string Name, ModelThreshold Threshold)> Of(Pattern check) =>
+    public static IEnumerable<(string Name, ModelThreshold Threshold)> ListThresholds(Pattern check) =>
         from kind in Kinds
         from number in kind.Numbers
         where number.Codes.Contains(check.Code, StringComparison.Ordinal) && check.Numbers.ContainsKey(number.Name)
         let key = $"{check.Code}.{number.Name}"
-        select (number.Name, new ModelThreshold(key, CheckWords.OfNumber(number.Name), check[number.Name], kind.Least, kind.Most, kind.Decimals));
+        select (number.Name, new ModelThreshold(key, CheckWords.DescribeSetting(number.Name), check[number.Name], kind.Least, kind.Most, kind.Decimals));
 
     /// <summary>The thresholds whose values differ in another version of the same checks.</summary>
-    public static IEnumerable<(Pattern Check, string Name, ModelThreshold Was, decimal Now)> Changed(PatternRule was, PatternRule tuned) =>
+    public static IEnumerable<(Pattern Check, string Name, ModelThreshold Was, decimal Now)> ListChanged(PatternRule was, PatternRule tuned) =>
         from check in was.Patterns.Values
-        from own in Of(check)
+        from own in ListThresholds(check)
         // A draft may be older than a model or a number of the version in force.
         let now = tuned.Patterns.GetValueOrDefault(check.Code)?.Numbers.GetValueOrDefault(own.Name, own.Threshold.Value) ?? own.Threshold.Value
         where now != own.Threshold.Value
         select (check, own.Name, own.Threshold, now);
 
     /// <summary>Returns the rule with the given thresholds, or a refusal if one is out of its range or unknown.</summary>
-    public static Outcome<PatternRule> Set(PatternRule rule, IReadOnlyDictionary<string, decimal>? thresholds)
+    public static Outcome<PatternRule> ApplyThresholds(PatternRule rule, IReadOnlyDictionary<string, decimal>? thresholds)
     {
         var patterns = rule.Patterns.ToDictionary(StringComparer.Ordinal);
         foreach (var (key, value) in thresholds ?? new Dictionary<string, decimal>())
         {
             var check = patterns.GetValueOrDefault(key.Split('.')[0]);
-            if (check is null || Of(check).FirstOrDefault(each => each.Threshold.Key == key) is not ({ } name, { } own))
+            if (check is null || ListThresholds(check).FirstOrDefault(each => each.Threshold.Key == key) is not ({ } name, { } own))
                 return Refusal.OfField("tuning-model", "thresholds", "现行规则中没有所选的阈值，请刷新后重新选择。");
             if (value < own.Least || value > own.Most || value != Math.Round(value, own.Decimals))
             {

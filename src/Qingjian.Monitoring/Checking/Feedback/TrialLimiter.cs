@@ -7,10 +7,10 @@ internal sealed class TrialLimiter : IDisposable
 {
     public const int MaxWaiting = 3;
 
-    private readonly ConcurrencyLimiter turns = new(new() { PermitLimit = 1, QueueLimit = MaxWaiting });
+    private readonly ConcurrencyLimiter limiter = new(new() { PermitLimit = 1, QueueLimit = MaxWaiting });
 
     /// <summary>Waits for a slot; none is acquired where too many wait already.</summary>
-    public ValueTask<RateLimitLease> Take(CancellationToken ct) => turns.AcquireAsync(1, ct);
+    public ValueTask<RateLimitLease> Take(CancellationToken ct) => limiter.AcquireAsync(1, ct);
 
-    public void Dispose() => turns.Dispose();
+    public void Dispose() => limiter.Dispose();
 }

@@ -8,7 +8,7 @@ namespace Qingjian.Monitoring.Checking.Feedback;
 
 /// <summary>Runs a model again under other thresholds: over its findings, which show what would be lost, and over a sample of all outlets, which shows what
 /// would be added. Both are selected with the caller's access, and computed with the system user's, as in the nightly run.</summary>
-internal sealed class TryThresholds(MonitoringDb db, ISources sources, Rulebook book, TrialLimiter turns, IServiceScopeFactory scopes) : IModelThresholds
+internal sealed class TryThresholds(MonitoringDb db, ISources sources, Rulebook book, TrialLimiter limiter, IServiceScopeFactory scopes) : IModelThresholds
 {
     // These limits are low because a user waits for the answer. The trial of a draft covers every outlet.
     private const int MaxFindings = 50,
@@ -16,9 +16,9 @@ internal sealed class TryThresholds(MonitoringDb db, ISources sources, Rulebook 
         MaxOutletsDayByDay = 15,
         SampleDays = 7;
 
-    public IReadOnlyList<ModelThreshold> Of(Pattern check) => [.. OwnThresholds.Of(check).Select(own => own.Threshold)];
+    public IReadOnlyList<ModelThreshold> ListThresholds(Pattern check) => [.. OwnThresholds.ListThresholds(check).Select(own => own.Threshold)];
 
-    public async Task<Outcome<ThresholdTrial>> Try(
+    public async Task<Outcome<ThresholdTrial>> RunTrial(
         string code,
         IReadOnlyDictionary<string, decimal> thresholds,
         string division,
@@ -29,41 +29,41 @@ internal sealed class TryThresholds(MonitoringDb db, ISources sources, Rulebook 
     )
     {
         var present = book.PatternVersions[^1];
-        if (!OwnThresholds.Set(present, thresholds).Try(out var tuned, out var why))
+        if (!OwnThresholds.ApplyThresholds(present, thresholds).Try(out var tuned, out var why))
             return why;
-        using var turn = await turns.Take(ct);
-        if (!turn.IsAcquired)
+        using var lease = await limiter.Take(ct);
+        if (!lease.IsAcquired)
             return Refusal.Of("tuning-busy", "已有几项试算在进行或者排队，请过一分钟再试。");
         await using var system = scopes.AsSystem();
         var (again, twice) = (system.ServiceProvider.GetRequiredService<LookAgain>(), system.ServiceProvider.GetRequiredService<LookTwice>());
 
-        var (count, findings) = await Findings(code, division, from, to, answered, ct);
-        var (outlets, past) = (await sources.Outlets([.. findings.Select(finding => finding.OutletId).Distinct()], ct), new List<TriedHit>());
+        var (count, findings) = await ChooseFindings(code, division, from, to, answered, ct);
+        var (outlets, past) = (await sources.LoadOutlets([.. findings.Select(finding => finding.OutletId).Distinct()], ct), new List<TriedHit>());
         foreach (var finding in findings.Where(finding => outlets.ContainsKey(finding.OutletId)))
         {
             // A finding that the thresholds in force no longer produce either does not count as lost under the new thresholds.
-            var fate = (await again.Hits(finding, tuned, ct)).Count > 0 ? ClueFate.Kept : ClueFate.Lost;
-            if (fate is ClueFate.Kept || (await again.Hits(finding, present, ct)).Count > 0)
+            var fate = (await again.FindHits(finding, tuned, ct)).Count > 0 ? ClueFate.Kept : ClueFate.Lost;
+            if (fate is ClueFate.Kept || (await again.FindHits(finding, present, ct)).Count > 0)
                 past.Add(new(outlets[finding.OutletId], finding.Factor, finding.FactorName, finding.FromAt, finding.Say, fate, finding.Id));
         }
 
-        var (first, last) = twice.Days(from, to, SampleDays);
-        var all = await LookTwice.Outlets(sources, division, last, ct);
-        var size = first > last ? 0 : Math.Min(LookTwice.DayByDay(code) ? MaxOutletsDayByDay : MaxOutlets, all.Count);
-        var (sampled, looked) = (new List<TriedHit>(), 0);
-        for (var at = 0; at < size; at++)
+        var (first, last) = twice.LastCompletedDays(from, to, SampleDays);
+        var all = await LookTwice.ListOutlets(sources, division, last, ct);
+        var sampleSize = first > last ? 0 : Math.Min(LookTwice.IsDayByDay(code) ? MaxOutletsDayByDay : MaxOutlets, all.Count);
+        var (sampled, checkedCount) = (new List<TriedHit>(), 0);
+        for (var at = 0; at < sampleSize; at++)
         {
-            var duties = all[at * all.Count / size];
-            if (await twice.Over(duties, first, last, present, tuned, [code], ct) is not { } hits)
+            var duties = all[at * all.Count / sampleSize];
+            if (await twice.CompareHits(duties, first, last, present, tuned, [code], ct) is not { } hits)
                 continue;
-            looked++;
+            checkedCount++;
             foreach (var (hit, fate) in hits)
                 sampled.Add(new(duties.Outlet, hit.Factor, GatherSeries.NameOf(hit.Factor), BeijingTime.InstantOf(hit.From), hit.Say, fate, null));
         }
-        return new ThresholdTrial(count, past, new(looked, all.Count, first, last), sampled);
+        return new ThresholdTrial(count, past, new(checkedCount, all.Count, first, last), sampled);
     }
 
-    private async Task<(int Count, List<CheckFinding> Chosen)> Findings(
+    private async Task<(int Count, List<CheckFinding> Chosen)> ChooseFindings(
         string code,
         string division,
         DateOnly from,

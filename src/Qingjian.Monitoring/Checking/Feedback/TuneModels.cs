@@ -10,7 +10,7 @@ namespace Qingjian.Monitoring.Checking.Feedback;
 /// writes the file, so nothing else in it can differ; the legal office tries it and puts it in force like any draft.</summary>
 internal static class TuneModels
 {
-    private static readonly JsonSerializerOptions Readable = new() { WriteIndented = true, Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
+    private static readonly JsonSerializerOptions ReadableJson = new() { WriteIndented = true, Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
     /// <param name="Weights">By code of the check; those that are not named stay.</param>
     /// <param name="Thresholds">By code of the check and name of the threshold, such as <c>P31.evidence</c>; those that are not named stay.</param>
@@ -33,22 +33,22 @@ internal static class TuneModels
         if (await db.Set<RuleDraft>().AnyAsync(draft => draft.Kind == IClueTrial.Kind && draft.State == DraftState.Draft, ct))
             return Refusal.Of("tuning-open", "已经有一份调整模型的草案。请法制人员在“规则草案”中施行或者撤回后，再起草下一份。");
         if (
-            !Budgeted(newest, request).Try(out var budgeted, out var why)
-            || !budgeted.Tuned(request.ClueFrom, request.Weights).Try(out var weighed, out why)
-            || !OwnThresholds.Set(weighed, request.Thresholds).Try(out var tuned, out why)
+            !ApplyBudget(newest, request).Try(out var budgeted, out var why)
+            || !budgeted.ApplyTuning(request.ClueFrom, request.Weights).Try(out var weighed, out why)
+            || !OwnThresholds.ApplyThresholds(weighed, request.Thresholds).Try(out var tuned, out why)
         )
             return why;
-        if (string.Join('；', Changes(newest, tuned)) is not { Length: > 0 } changes)
+        if (string.Join('；', DescribeChanges(newest, tuned)) is not { Length: > 0 } changes)
             return Refusal.Of("tuning-same", "阈值和权重都与现行规则相同，请先调整再起草。");
         // An earlier tuning may be the copy of an older file, which lacks the newer models.
         var shipped = newest.Shipped ?? newest;
-        var text = Written(law.TextOf(shipped.Rule), shipped, tuned, request.InForceFrom, changes);
-        if (!ProposeDraft.Read(text, today, law, IClueTrial.Kind).Try(out var head, out why))
+        var text = BuildRuleJson(law.TextOf(shipped.Rule), shipped, tuned, request.InForceFrom, changes);
+        if (!ProposeDraft.ValidateFile(text, today, law, IClueTrial.Kind).Try(out var head, out why))
             return why;
-        return await ProposeDraft.Keep(head, text, $"{changes}。{request.Reason.Trim()}", db, workflow, ct);
+        return await ProposeDraft.CreateDraft(head, text, $"{changes}。{request.Reason.Trim()}", db, workflow, ct);
     }
 
-    private static Outcome<PatternRule> Budgeted(PatternRule rule, Request request)
+    private static Outcome<PatternRule> ApplyBudget(PatternRule rule, Request request)
     {
         if (request.Budget is not { } budget)
             return rule;
@@ -59,7 +59,7 @@ internal static class TuneModels
         return rule with { ClueFrom = chosen.ClueFrom, Scoring = scoring with { DefaultBudget = chosen.Groundless } };
     }
 
-    private static IEnumerable<string> Changes(PatternRule was, PatternRule tuned)
+    private static IEnumerable<string> DescribeChanges(PatternRule was, PatternRule tuned)
     {
         if (tuned.Scoring?.DefaultBudget != was.Scoring?.DefaultBudget)
             yield return $"误报预算改为每100个排放口每月{tuned.Scoring?.DefaultBudget:0.##}条";
@@ -67,11 +67,11 @@ internal static class TuneModels
             yield return $"提示线索的综合得分由{was.ClueFrom:0.##}改为{tuned.ClueFrom:0.##}";
         foreach (var check in was.Patterns.Values.Where(check => tuned.Patterns[check.Code].Weight != check.Weight))
             yield return $"“{check.Name}”的权重由{check.Weight:0.##}改为{tuned.Patterns[check.Code].Weight:0.##}";
-        foreach (var (check, _, own, now) in OwnThresholds.Changed(was, tuned))
-            yield return $"“{check.Name}”的{own.Word}由{own.Value:0.###}改为{now:0.###}";
+        foreach (var (check, _, threshold, now) in OwnThresholds.ListChanged(was, tuned))
+            yield return $"“{check.Name}”的{threshold.Word}由{threshold.Value:0.###}改为{now:0.###}";
     }
 
-    private static string Written(string present, PatternRule was, PatternRule tuned, DateOnly from, string changes)
+    private static string BuildRuleJson(string present, PatternRule was, PatternRule tuned, DateOnly from, string changes)
     {
         var file = JsonNode.Parse(present)!.AsObject();
         file.Remove("corrects");
@@ -84,13 +84,13 @@ internal static class TuneModels
             file["budget"] = scoring.DefaultBudget.ToString("0.####", CultureInfo.InvariantCulture);
         foreach (var check in file["patterns"]!.AsArray())
             check!["weight"] = tuned.Patterns[check["code"]!.GetValue<string>()].Weight.ToString("0.####", CultureInfo.InvariantCulture);
-        foreach (var (check, name, own, now) in OwnThresholds.Changed(was, tuned))
+        foreach (var (check, name, threshold, now) in OwnThresholds.ListChanged(was, tuned))
         {
-            bool IsIts(JsonNode? item) => item!["code"]!.GetValue<string>() == check.Code;
-            file["patterns"]!.AsArray().Single(IsIts)![name] = own.Decimals == 0 ? (int)now : (JsonNode)now.ToString("0.###", CultureInfo.InvariantCulture);
+            bool IsOfThisCheck(JsonNode? item) => item!["code"]!.GetValue<string>() == check.Code;
+            file["patterns"]!.AsArray().Single(IsOfThisCheck)![name] = threshold.Decimals == 0 ? (int)now : (JsonNode)now.ToString("0.###", CultureInfo.InvariantCulture);
             // The check's examples were calculated for the old threshold, so they are removed.
-            file["examples"]?.AsArray().RemoveAll(IsIts);
+            file["examples"]?.AsArray().RemoveAll(IsOfThisCheck);
         }
-        return file.ToJsonString(Readable);
+        return file.ToJsonString(ReadableJson);
     }
 }

@@ -11,7 +11,7 @@ namespace Qingjian.Monitoring.Checking.Feedback;
 /// <summary>Scores, for 检查排序, the matters that have been neither followed by a visit nor decided as 属正常.</summary>
 internal sealed class UnvisitedMatters(MonitoringDb db, Rulebook book, GatherMorning gather)
 {
-    public async Task<IReadOnlyList<UnvisitedMatter>> Of(
+    public async Task<IReadOnlyList<UnvisitedMatter>> ListMatters(
         DateTimeOffset since,
         Func<string, DateTimeOffset?> lastVisit,
         string? enterpriseId,
@@ -24,32 +24,32 @@ internal sealed class UnvisitedMatters(MonitoringDb db, Rulebook book, GatherMor
         var findings = await counting.WhereEquals(f => f.EnterpriseId, enterpriseId).ToListAsync(ct);
         if (findings.Count == 0)
             return [];
-        var (spells, worse) = (await db.Spells(null, since, ct), new HashSet<string>());
+        var (spells, worsenedKeys) = (await db.LoadSpells(null, since, ct), new HashSet<string>());
         List<string?> outlets = enterpriseId is null ? [null] : [.. findings.Select(f => f.OutletId).Distinct()];
         foreach (var outlet in spells.Count == 0 ? [] : outlets)
-            worse.UnionWith((await gather.Of(outlet, ct)).Where(m => m.Normal?.Worse is not null).Select(m => m.Key));
+            worsenedKeys.UnionWith((await gather.ListMatters(outlet, ct)).Where(m => m.Normal?.Worse is not null).Select(m => m.Key));
         return
         [
             .. from finding in findings
             where lastVisit(finding.EnterpriseId!) is not { } visited || finding.ToAt > visited
             let key = GatherMorning.KeyOf(finding, rule)
-            where worse.Contains(key) || spells[key].All(spell => spell.Rest(finding.AsHit()) is not null)
+            where worsenedKeys.Contains(key) || spells[key].All(spell => spell.UnexplainedPart(finding.AsHit()) is not null)
             // A version without causes ranks by each check.
             group finding by (key, rule.Scoring is null ? finding.Code : "") into same
-            select AtItsGravest([.. same], rule),
+            select ScoreAtPeak([.. same], rule),
         ];
     }
 
     // A hit justifies a visit for longer than it counts towards a score, so the matter is scored on the day when it scored highest.
-    private static UnvisitedMatter AtItsGravest(List<CheckFinding> found, PatternRule rule)
+    private static UnvisitedMatter ScoreAtPeak(List<CheckFinding> findings, PatternRule rule)
     {
         var (score, known) = (
-            from end in found.GroupBy(f => BeijingTime.DayOf(f.ToAt), (_, same) => same.Max(f => f.ToAt))
-            let ended = found.FindAll(f => f.ToAt <= end)
+            from end in findings.GroupBy(f => BeijingTime.DayOf(f.ToAt), (_, same) => same.Max(f => f.ToAt))
+            let ended = findings.FindAll(f => f.ToAt <= end)
             let matter = ScoreMatters.Of(ended.Select(f => f.AsHit()), BeijingTime.ClockOf(end), rule)[0]
             select (Score: DailyList.Priority(matter.Score, matter.MayBeClue), ended)
         ).MaxBy(day => day.Score);
-        var leading = GatherMorning.LeadingOf(known, rule);
+        var leading = GatherMorning.FindLeading(known, rule);
         return new(leading.EnterpriseId!, leading.Id, leading.Code, leading.Name, score);
     }
 }

@@ -108,5 +108,5 @@ internal sealed record InterventionPeriod(DateTimeOffset From, DateTimeOffset Un
 
 internal static class InterventionWords
 {
-    public static string Clock(DateTimeOffset at) => $"{BeijingTime.ClockOf(at):M月d日H时}";
+    public static string FormatHour(DateTimeOffset at) => $"{BeijingTime.ClockOf(at):M月d日H时}";
 }

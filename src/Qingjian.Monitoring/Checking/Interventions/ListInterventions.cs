@@ -3,7 +3,7 @@ namespace Qingjian.Monitoring.Checking.Interventions;
 /// <summary>干预留痕: every intervention in data in one list, by risk. No action changes a trace.</summary>
 internal static class ListInterventions
 {
-    private const int UsualDays = 30;
+    private const int DefaultDays = 30;
     private const int MaxDays = 400;
 
     /// <param name="Kind">Kind of trace.</param>
@@ -34,7 +34,7 @@ internal static class ListInterventions
         string? Path
     );
 
-    private static readonly ListDefinition<Intervention, Row> Definition = new("干预留痕", Permission.ReadEvidence, ("intervention.export", "list", "interventions"), Found)
+    private static readonly ListDefinition<Intervention, Row> Definition = new("干预留痕", Permission.ReadEvidence, ("intervention.export", "list", "interventions"), ListTraces)
     {
         ToRows = View,
         Texts = [i => i.What, i => i.Person, i => i.EnterpriseName, i => i.OutletName, i => i.Reason],
@@ -73,11 +73,11 @@ internal static class ListInterventions
     internal static InterventionPeriod PeriodOf(ListQuery query, TimeProvider clock)
     {
         var until = query.Until ?? BeijingTime.StartOf(BeijingTime.DayOf(clock.GetUtcNow()).AddDays(1));
-        var from = query.Since ?? until.AddDays(-UsualDays);
+        var from = query.Since ?? until.AddDays(-DefaultDays);
         return new(from < until.AddDays(-MaxDays) ? until.AddDays(-MaxDays) : from, until);
     }
 
-    private static async Task<List<Intervention>> Found(
+    private static async Task<List<Intervention>> ListTraces(
         ListQuery query,
         Filter filter,
         GatherInterventions gather,
@@ -122,10 +122,10 @@ internal sealed class GatherInterventions(ReadReviews reviews, ReadMarkTraces ma
 {
     public async Task<IReadOnlyList<Intervention>> Of(InterventionPeriod period, CancellationToken ct) =>
         [
-            .. await reviews.Of(period, ct),
-            .. await marks.Of(period, ct),
-            .. await revisions.Of(period, ct),
-            .. await ledgers.Of(period, ct),
-            .. await acts.Of(period, ct),
+            .. await reviews.ListTraces(period, ct),
+            .. await marks.ListTraces(period, ct),
+            .. await revisions.ListTraces(period, ct),
+            .. await ledgers.ListTraces(period, ct),
+            .. await acts.ListTraces(period, ct),
         ];
 }

@@ -8,12 +8,12 @@ namespace Qingjian.Monitoring.Checking.Interventions;
 /// object.</summary>
 internal sealed class ReadActs(MonitoringDb db, VisibleStations stations, ISources sources)
 {
-    private const int Max = 50_000;
+    private const int MaxRows = 50_000;
 
     /// <summary>What an audit record is about, as far as the caller may see it.</summary>
-    private sealed record About(string? EnterpriseId, string? EnterpriseName, string Division, string? OutletId, string? OutletName, string? Path);
+    private sealed record AuditSubject(string? EnterpriseId, string? EnterpriseName, string Division, string? OutletId, string? OutletName, string? Path);
 
-    public async Task<List<Intervention>> Of(InterventionPeriod period, CancellationToken ct)
+    public async Task<List<Intervention>> ListTraces(InterventionPeriod period, CancellationToken ct)
     {
         var (from, until, kinds) = (period.From, period.Until, ActTrace.Known.Keys.ToList());
         var rows = await db.Set<AuditRow>()
@@ -21,19 +21,19 @@ internal sealed class ReadActs(MonitoringDb db, VisibleStations stations, ISourc
             .Where(row => row.At >= from && row.At < until && row.Result == "done" && kinds.Contains(row.Kind) && row.PersonId != "system")
             .OrderByDescending(row => row.At)
             .ThenByDescending(row => row.Position)
-            .Take(Max)
+            .Take(MaxRows)
             .ToListAsync(ct);
         var monitors = stations.All.ToDictionary(station => station.MonitorId);
-        List<string> Ids(string type) => [.. rows.Where(row => row.ObjectType == type).Select(row => row.ObjectId).Distinct()];
-        var outlets = await sources.Outlets(Ids("outlet"), ct);
-        var (findingIds, orderIds) = (Ids("finding"), Ids("order"));
+        List<string> ObjectIdsOf(string type) => [.. rows.Where(row => row.ObjectType == type).Select(row => row.ObjectId).Distinct()];
+        var outlets = await sources.LoadOutlets(ObjectIdsOf("outlet"), ct);
+        var (findingIds, orderIds) = (ObjectIdsOf("finding"), ObjectIdsOf("order"));
         var findings = await db.Findings.AsNoTracking().Where(finding => findingIds.Contains(finding.Id)).ToDictionaryAsync(finding => finding.Id, ct);
         var orders = await db.Orders.AsNoTracking().Where(order => orderIds.Contains(order.Id)).ToDictionaryAsync(order => order.Id, ct);
 
-        About? Find(AuditRow row) =>
+        AuditSubject? FindSubject(AuditRow row) =>
             row.ObjectType switch
             {
-                "monitor" => monitors.TryGetValue(row.ObjectId, out var station) ? Of(station) : null,
+                "monitor" => monitors.TryGetValue(row.ObjectId, out var station) ? ToSubject(station) : null,
                 "outlet" => outlets.TryGetValue(row.ObjectId, out var outlet)
                     ? new(
                         outlet.EnterpriseId,
@@ -60,7 +60,7 @@ internal sealed class ReadActs(MonitoringDb db, VisibleStations stations, ISourc
         return
         [
             .. from row in rows
-            let about = Find(row)
+            let about = FindSubject(row)
             where about is not null
             let trace = ActTrace.Known[row.Kind]
             select new Intervention(
@@ -79,8 +79,8 @@ internal sealed class ReadActs(MonitoringDb db, VisibleStations stations, ISourc
                 null,
                 row.Title,
                 row.Reason,
-                trace.Before ?? Digest(row.BeforeDigest),
-                trace.After ?? Digest(row.AfterDigest),
+                trace.Before ?? DescribeDigest(row.BeforeDigest),
+                trace.After ?? DescribeDigest(row.AfterDigest),
                 row.ObjectType,
                 row.ObjectId,
                 about.Path
@@ -88,7 +88,7 @@ internal sealed class ReadActs(MonitoringDb db, VisibleStations stations, ISourc
         ];
     }
 
-    private static About Of(Station station)
+    private static AuditSubject ToSubject(Station station)
     {
         var binding = station.Bindings.FirstOrDefault(each => each.Until is null) ?? (station.Bindings.Count > 0 ? station.Bindings[0] : null);
         return new(
@@ -102,5 +102,5 @@ internal sealed class ReadActs(MonitoringDb db, VisibleStations stations, ISourc
     }
 
     // The audit log proves what changed without holding the content.
-    private static string Digest(string? digest) => digest is null ? "没有记录" : $"登记内容摘要 {digest[..16]}…";
+    private static string DescribeDigest(string? digest) => digest is null ? "没有记录" : $"登记内容摘要 {digest[..16]}…";
 }

@@ -5,7 +5,7 @@ namespace Qingjian.Monitoring.Checking.Interventions;
 /// <summary>Corrections of ledgers: who replaced which figures, and why. A first entry replaces nothing, so it is not an intervention.</summary>
 internal sealed class ReadLedgerTraces(MonitoringDb db)
 {
-    public async Task<List<Intervention>> Of(InterventionPeriod period, CancellationToken ct)
+    public async Task<List<Intervention>> ListTraces(InterventionPeriod period, CancellationToken ct)
     {
         var (from, until) = (period.From, period.Until);
         var rows = await db.Set<LedgerDay>()
@@ -15,8 +15,8 @@ internal sealed class ReadLedgerTraces(MonitoringDb db)
             .ToListAsync(ct);
         if (rows.Count == 0)
             return [];
-        var earlier = rows.Select(row => row.Replaces).ToList();
-        var before = await db.Set<LedgerDay>().AsNoTracking().Where(row => earlier.Contains(row.Id)).ToDictionaryAsync(row => row.Id, ct);
+        var replacedIds = rows.Select(row => row.Replaces).ToList();
+        var replacedRows = await db.Set<LedgerDay>().AsNoTracking().Where(row => replacedIds.Contains(row.Id)).ToDictionaryAsync(row => row.Id, ct);
         var outlets = rows.Select(row => row.OutletId).Distinct().ToList();
         var findings = (
             await db
@@ -36,14 +36,14 @@ internal sealed class ReadLedgerTraces(MonitoringDb db)
             .. rows.Select(row =>
             {
                 // Corrected after it did not balance: the figure may have been made to fit.
-                var stood = findings[(row.OutletId, row.Day)]
+                var wasUnbalanced = findings[(row.OutletId, row.Day)]
                     .Any(finding => finding.FoundAt < row.MadeAt && (finding.GoneAt is null || finding.GoneAt >= row.MadeAt));
                 var start = BeijingTime.StartOf(row.Day);
                 return new Intervention(
                     $"ledger-{row.Id}",
                     row.MadeAt,
                     InterventionKind.Ledger,
-                    stood ? InterventionRisk.High : InterventionRisk.Medium,
+                    wasUnbalanced ? InterventionRisk.High : InterventionRisk.Medium,
                     row.MadeBy,
                     row.MadePost,
                     row.EnterpriseId,
@@ -53,9 +53,9 @@ internal sealed class ReadLedgerTraces(MonitoringDb db)
                     row.OutletName,
                     start,
                     start.AddDays(1),
-                    $"更正{row.Day:M月d日}的台账{(stood ? "，其时物料衡算不符" : "")}",
+                    $"更正{row.Day:M月d日}的台账{(wasUnbalanced ? "，其时物料衡算不符" : "")}",
                     row.Reason,
-                    before.TryGetValue(row.Replaces!, out var old) ? old.Figures.InChinese : "没有记录",
+                    replacedRows.TryGetValue(row.Replaces!, out var old) ? old.Figures.InChinese : "没有记录",
                     row.Figures.InChinese,
                     "ledger",
                     row.Id,

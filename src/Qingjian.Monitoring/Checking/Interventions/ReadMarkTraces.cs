@@ -6,7 +6,7 @@ namespace Qingjian.Monitoring.Checking.Interventions;
 /// <summary>Reads the history of marks: who marked which period, and who accepted or refused the mark.</summary>
 internal sealed class ReadMarkTraces(MonitoringDb db)
 {
-    public async Task<List<Intervention>> Of(InterventionPeriod period, CancellationToken ct)
+    public async Task<List<Intervention>> ListTraces(InterventionPeriod period, CancellationToken ct)
     {
         var (from, until) = (period.From, period.Until);
         // What the program itself notes about a mark (a doubt as data arrived) is nobody's intervention.
@@ -18,14 +18,14 @@ internal sealed class ReadMarkTraces(MonitoringDb db)
         var ids = steps.Select(step => step.ObjectId).Distinct().ToList();
         var marks = await db.Marks.AsNoTracking().Where(mark => ids.Contains(mark.Id)).ToDictionaryAsync(mark => mark.Id, ct);
         // A mark filed with the answer to an order takes effect with that answer, which is recorded in the history of the order.
-        var answered = await db
+        var marksFromAnswers = await db
             .Marks.AsNoTracking()
             .Where(mark => mark.OrderId != "" && mark.AcceptedBy != "" && mark.AcceptedAt >= from && mark.AcceptedAt < until && !ids.Contains(mark.Id))
             .ToListAsync(ct);
-        return [.. steps.Where(step => marks.ContainsKey(step.ObjectId)).Select(step => Of(step, marks[step.ObjectId])), .. answered.Select(WithAnswer)];
+        return [.. steps.Where(step => marks.ContainsKey(step.ObjectId)).Select(step => FromStep(step, marks[step.ObjectId])), .. marksFromAnswers.Select(FromAnsweredMark)];
     }
 
-    private static Intervention WithAnswer(Mark mark) =>
+    private static Intervention FromAnsweredMark(Mark mark) =>
         new(
             $"mark-{mark.Id}",
             mark.AcceptedAt,
@@ -45,18 +45,18 @@ internal sealed class ReadMarkTraces(MonitoringDb db)
             $"采纳督办反馈中的标记“{mark.Name}” {mark.Span}",
             mark.Note,
             "照常判定",
-            EffectOf(mark),
+            DescribeEffect(mark),
             "order",
             mark.OrderId,
             $"/orders/{mark.OrderId}"
         );
 
-    private static Intervention Of(Step step, Mark mark)
+    private static Intervention FromStep(Step step, Mark mark)
     {
         var (before, after) = step.Kind switch
         {
-            "mark.make" => ("没有标记", $"{mark.Name}（{EffectOf(mark)}）"),
-            "mark.accept" => ("待审核或者存疑", $"采纳，{EffectOf(mark)}"),
+            "mark.make" => ("没有标记", $"{mark.Name}（{DescribeEffect(mark)}）"),
+            "mark.accept" => ("待审核或者存疑", $"采纳，{DescribeEffect(mark)}"),
             "mark.refuse" => ("待审核或者生效", "不予采纳，照常判定"),
             "mark.change" or "mark.replaced" => (mark.Name, "由后一标记代替，原标记保留"),
             "mark.withdraw" => (mark.Name, "撤回，照常判定"),
@@ -96,7 +96,7 @@ internal sealed class ReadMarkTraces(MonitoringDb db)
         : step.Kind is "mark.make" or "mark.change" ? InterventionRisk.Medium
         : InterventionRisk.Low;
 
-    private static string EffectOf(Mark mark) =>
+    private static string DescribeEffect(Mark mark) =>
         mark.Effect switch
         {
             MarkEffect.Stopped => "停运，不作判定",

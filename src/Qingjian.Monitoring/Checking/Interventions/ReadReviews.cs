@@ -9,7 +9,7 @@ namespace Qingjian.Monitoring.Checking.Interventions;
 /// <summary>Reads the decisions of manual reviews: the earlier verdict on the hour, and what the reviewer decided.</summary>
 internal sealed class ReadReviews(MonitoringDb db, ISources sources)
 {
-    public async Task<List<Intervention>> Of(InterventionPeriod period, CancellationToken ct)
+    public async Task<List<Intervention>> ListTraces(InterventionPeriod period, CancellationToken ct)
     {
         var (from, until) = (period.From, period.Until);
         var reviews = await db
@@ -19,7 +19,7 @@ internal sealed class ReadReviews(MonitoringDb db, ISources sources)
             .ToListAsync(ct);
         if (reviews.Count == 0)
             return [];
-        var outlets = await sources.Outlets([.. reviews.Select(review => review.OutletId).Distinct()], ct);
+        var outlets = await sources.LoadOutlets([.. reviews.Select(review => review.OutletId).Distinct()], ct);
         var (first, last) = (reviews.Min(review => review.StartAt), reviews.Max(review => review.StartAt));
         var ids = reviews.Select(review => review.OutletId).Distinct().ToList();
         var verdicts = (
@@ -37,25 +37,25 @@ internal sealed class ReadReviews(MonitoringDb db, ISources sources)
                 })
                 .ToListAsync(ct)
         ).ToLookup(v => (v.OutletId, v.Factor, v.StartAt));
-        var earlier = new Dictionary<(string, string, DateTimeOffset), HourReview>();
-        var found = new List<Intervention>();
+        var lastReviewByHour = new Dictionary<(string, string, DateTimeOffset), HourReview>();
+        var traces = new List<Intervention>();
         foreach (var review in reviews)
         {
             var key = (review.OutletId, review.Factor, review.StartAt);
             var judged = verdicts[key].Where(verdict => verdict.JudgedAt <= review.At).MaxBy(verdict => verdict.JudgedAt);
             var before =
-                earlier.TryGetValue(key, out var said) ? $"人工审核{(said.Valid ? "有效" : "无效")}（{said.PersonName}）"
+                lastReviewByHour.TryGetValue(key, out var previousReview) ? $"人工审核{(previousReview.Valid ? "有效" : "无效")}（{previousReview.PersonName}）"
                 : judged is null ? "按标记和数据标志判定"
                 : $"判定为{JudgedReason.WordOf(judged.Reason)}";
-            earlier[key] = review;
+            lastReviewByHour[key] = review;
             var outlet = outlets.GetValueOrDefault(review.OutletId);
-            var hides = !review.Valid && judged?.Outcome is VerdictOutcome.Exceeded or VerdictOutcome.Warning;
-            found.Add(
+            var hidesExceedance = !review.Valid && judged?.Outcome is VerdictOutcome.Exceeded or VerdictOutcome.Warning;
+            traces.Add(
                 new(
                     $"review-{review.Position}",
                     review.At,
                     InterventionKind.Review,
-                    hides ? InterventionRisk.High : InterventionRisk.Medium,
+                    hidesExceedance ? InterventionRisk.High : InterventionRisk.Medium,
                     review.PersonName,
                     review.Post,
                     review.EnterpriseId,
@@ -65,7 +65,7 @@ internal sealed class ReadReviews(MonitoringDb db, ISources sources)
                     outlet is null ? null : $"{outlet.Code} {outlet.Name}",
                     review.StartAt,
                     review.StartAt.AddHours(1),
-                    $"{InterventionWords.Clock(review.StartAt)} {GatherSeries.NameOf(review.Factor)} 小时值人工审核",
+                    $"{InterventionWords.FormatHour(review.StartAt)} {GatherSeries.NameOf(review.Factor)} 小时值人工审核",
                     review.Reason,
                     before,
                     review.Valid ? "认定有效" : "认定无效",
@@ -75,6 +75,6 @@ internal sealed class ReadReviews(MonitoringDb db, ISources sources)
                 )
             );
         }
-        return found;
+        return traces;
     }
 }

@@ -12,15 +12,15 @@ internal sealed class ReadRevisions(MonitoringDb db, IReadings readings, Visible
 {
     /// <summary>The greatest age, in days, of data whose revisions are considered.</summary>
     private const int OldestDays = 62;
-    private const int FactorsSaid = 4;
+    private const int MaxFactorsShown = 4;
 
-    public async Task<List<Intervention>> Of(InterventionPeriod period, CancellationToken ct)
+    public async Task<List<Intervention>> ListTraces(InterventionPeriod period, CancellationToken ct)
     {
-        var old = readings.RevisedIn(PeriodKind.Hour, period.From.AddDays(-OldestDays), period.Until);
+        var old = readings.ListRevisedIn(PeriodKind.Hour, period.From.AddDays(-OldestDays), period.Until);
         if (old.Count == 0)
             return [];
         var (first, last) = (old.Min(reading => reading.Time), old.Max(reading => reading.Time));
-        var passed = (
+        var formerExceedances = (
             await db
                 .Verdicts.AsNoTracking()
                 .Where(v =>
@@ -38,25 +38,25 @@ internal sealed class ReadRevisions(MonitoringDb db, IReadings readings, Visible
                 })
                 .ToListAsync(ct)
         ).Select(v => (v.OutletId, v.Factor, v.StartAt)).ToHashSet();
-        var found = new List<Intervention>();
+        var traces = new List<Intervention>();
         foreach (var hour in old.GroupBy(reading => (reading.Mn, reading.Time)))
         {
-            if (stations.OfMn(hour.Key.Mn) is not { EnterpriseId: not Registry.Contract.Station.NoEnterprise } station)
+            if (stations.FindByMn(hour.Key.Mn) is not { EnterpriseId: not Registry.Contract.Station.NoEnterprise } station)
                 continue;
             List<Reading> states = [.. hour, .. readings.Of(hour.Key.Mn, PeriodKind.Hour, hour.Key.Time, hour.Key.Time.AddHours(1))];
             for (var at = 1; at < states.Count; at++)
-                if (Changed(station, states[at - 1], states[at], period, passed) is { } trace)
-                    found.Add(trace);
+                if (BuildTrace(station, states[at - 1], states[at], period, formerExceedances) is { } trace)
+                    traces.Add(trace);
         }
-        return found;
+        return traces;
     }
 
-    private static Intervention? Changed(
+    private static Intervention? BuildTrace(
         Registry.Contract.Station station,
         Reading before,
         Reading after,
         InterventionPeriod period,
-        HashSet<(string, string, DateTimeOffset)> passed
+        HashSet<(string, string, DateTimeOffset)> formerExceedances
     )
     {
         var pairs = before
@@ -70,14 +70,14 @@ internal sealed class ReadRevisions(MonitoringDb db, IReadings readings, Visible
             return null;
         var binding = station.OutletOf(pairs[0].Old.Code, BeijingTime.DayOf(before.Time));
         var flagOnly = pairs.All(pair => Value(pair.Old) == Value(pair.New!));
-        var hid = binding is not null && pairs.Any(pair => passed.Contains((binding.OutletId, pair.Old.Code, before.Time.ToUniversalTime())));
-        var lower = pairs.Any(pair => Value(pair.New!) < Value(pair.Old) || (pair.Old.FlagText == "N" && pair.New!.FlagText != "N"));
+        var hidExceedance = binding is not null && pairs.Any(pair => formerExceedances.Contains((binding.OutletId, pair.Old.Code, before.Time.ToUniversalTime())));
+        var wasLowered = pairs.Any(pair => Value(pair.New!) < Value(pair.Old) || (pair.Old.FlagText == "N" && pair.New!.FlagText != "N"));
         return new(
             $"revision-{station.Mn}-{before.Time:yyyyMMddHH}-{after.Revision}-{at.ToUnixTimeMilliseconds()}",
             at,
             flagOnly ? InterventionKind.Flag : InterventionKind.Revision,
-            hid ? InterventionRisk.High
-                : lower ? InterventionRisk.Medium
+            hidExceedance ? InterventionRisk.High
+                : wasLowered ? InterventionRisk.Medium
                 : InterventionRisk.Low,
             $"数采仪{station.Mn}",
             "自动上传",
@@ -88,10 +88,10 @@ internal sealed class ReadRevisions(MonitoringDb db, IReadings readings, Visible
             binding is null ? null : $"{binding.OutletCode} {binding.OutletName}",
             before.Time,
             before.Time.AddHours(1),
-            $"{InterventionWords.Clock(before.Time)}小时值重新上传，{pairs.Count}个因子与先前不同",
+            $"{InterventionWords.FormatHour(before.Time)}小时值重新上传，{pairs.Count}个因子与先前不同",
             "数采仪重新上传，没有附理由",
-            Say(pairs.Select(pair => pair.Old)),
-            Say(pairs.Select(pair => pair.New!)),
+            DescribeFactors(pairs.Select(pair => pair.Old)),
+            DescribeFactors(pairs.Select(pair => pair.New!)),
             "monitor",
             station.MonitorId,
             binding is null ? null : $"/readings?outlet={binding.OutletId}"
@@ -100,15 +100,15 @@ internal sealed class ReadRevisions(MonitoringDb db, IReadings readings, Visible
 
     private static decimal? Value(FactorReading factor) => factor.Converted ?? factor.Value;
 
-    private static string Say(IEnumerable<FactorReading> factors)
+    private static string DescribeFactors(IEnumerable<FactorReading> factors)
     {
         var all = factors.ToList();
         return string.Join(
                 "；",
-                all.Take(FactorsSaid)
+                all.Take(MaxFactorsShown)
                     .Select(factor =>
                         $"{GatherSeries.NameOf(factor.Code)} {(Value(factor) is { } value ? FormattableString.Invariant($"{value}") : "缺")}（{factor.FlagText}）"
                     )
-            ) + (all.Count > FactorsSaid ? "……" : "");
+            ) + (all.Count > MaxFactorsShown ? "……" : "");
     }
 }

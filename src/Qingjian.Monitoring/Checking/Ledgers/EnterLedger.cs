@@ -63,11 +63,11 @@ internal sealed class EnterLedger(MonitoringDb db, ISources sources, LiveSignals
     {
         if (await sources.DutiesOf(request.OutletId, request.Day, ct) is not { } duties)
             return Refusal.OfField("outlet-unknown", "outletId", "没有找到这个排放口，请从列表中选择。");
-        if (LedgerForm.Fault(duties, request.Figures, request.Note, db.Today) is { } fault)
+        if (LedgerForm.Validate(duties, request.Figures, request.Note, db.Today) is { } fault)
             return fault;
         if (await db.Set<LedgerDay>().AnyAsync(row => row.OutletId == request.OutletId && row.Day == request.Day && row.SupersededAt == null, ct))
             return Refusal.OfField("ledger-twice", "day", $"{request.Day:yyyy-MM-dd}的台账已经填报；数值有误的，请在该行点“更正”。");
-        var (row, audit) = New(duties, request.Figures, request.Note);
+        var (row, audit) = AddFirstRow(duties, request.Figures, request.Note);
         await db.Commit(audit, ct);
         live.Raise("ledgers");
         return new Entered(row.Id, row.Version, $"已填报{row.Day:M月d日}的台账，与监测数据的衡算结果稍后在“物料衡算”中查看。");
@@ -83,21 +83,21 @@ internal sealed class EnterLedger(MonitoringDb db, ISources sources, LiveSignals
             return null;
         if (before.SupersededAt is not null)
             return Refusal.Of("ledger-superseded", "这条台账已被后来的更正代替，请刷新后更正最新的一条。");
-        if (LedgerForm.Fault(duties, request.Figures, request.Note, db.Today) is { } fault)
+        if (LedgerForm.Validate(duties, request.Figures, request.Note, db.Today) is { } fault)
             return fault;
-        if (LedgerForm.ReasonFault(request.Reason) is { } unsaid)
-            return unsaid;
+        if (LedgerForm.ValidateReason(request.Reason) is { } reasonRefusal)
+            return reasonRefusal;
         if (request.Figures == before.Figures)
             return Refusal.Of("ledger-same", "各项数值与原来相同，没有更正。");
         db.ExpectVersion(before, request.Version);
-        var (row, audit) = Replacing(before, duties, request.Figures, request.Note ?? before.Note, request.Reason);
+        var (row, audit) = AddCorrection(before, duties, request.Figures, request.Note ?? before.Note, request.Reason);
         await db.Commit(audit, ct);
         live.Raise("ledgers");
         return new Entered(row.Id, row.Version, "已更正，原数值留存；该日的物料衡算随后重新进行。");
     }
 
     /// <summary>Adds the first row of a day, whose figures have already been validated. The caller commits.</summary>
-    public (LedgerDay Row, AuditRecord Act) New(OutletDuties duties, LedgerFigures figures, string? note)
+    public (LedgerDay Row, AuditRecord Act) AddFirstRow(OutletDuties duties, LedgerFigures figures, string? note)
     {
         var row = Row(duties, figures, note);
         db.Add(row);
@@ -105,13 +105,13 @@ internal sealed class EnterLedger(MonitoringDb db, ISources sources, LiveSignals
             row,
             new AuditRecord("ledger.enter", "ledger", row.Id, $"填报台账：{row.EnterpriseName} {row.OutletName} {row.Day:yyyy-MM-dd} {row.Figures.InChinese}").AddEvidence(
                 "case.step",
-                Content(row)
+                BuildEvidence(row)
             )
         );
     }
 
     /// <summary>Adds a row that takes the place of another, which is kept; the caller commits.</summary>
-    public (LedgerDay Row, AuditRecord Act) Replacing(LedgerDay before, OutletDuties duties, LedgerFigures figures, string? note, string reason)
+    public (LedgerDay Row, AuditRecord Act) AddCorrection(LedgerDay before, OutletDuties duties, LedgerFigures figures, string? note, string reason)
     {
         var row = Row(duties, figures, note, before.Id, reason.Trim());
         before.SupersededAt = db.Now;
@@ -126,7 +126,7 @@ internal sealed class EnterLedger(MonitoringDb db, ISources sources, LiveSignals
             )
             {
                 Reason = row.Reason,
-            }.AddEvidence("case.step", Content(row))
+            }.AddEvidence("case.step", BuildEvidence(row))
         );
     }
 
@@ -154,7 +154,7 @@ internal sealed class EnterLedger(MonitoringDb db, ISources sources, LiveSignals
             Replaces = replaces,
         };
 
-    private object Content(LedgerDay row) =>
+    private object BuildEvidence(LedgerDay row) =>
         new
         {
             row.Id,

@@ -6,20 +6,20 @@ using Qingjian.Registry.Contract;
 namespace Qingjian.Monitoring.Checking.Ledgers;
 
 /// <summary>A calculated balance with the hits that it produced.</summary>
-internal sealed record Weighed(SourceOutlet Outlet, BalanceDay Day, IReadOnlyList<PatternHit> Hits, PatternRule Rule);
+internal sealed record BalanceResult(SourceOutlet Outlet, BalanceDay Day, IReadOnlyList<PatternHit> Hits, PatternRule Rule);
 
 /// <summary>Makes the balances of a day from the ledger, the inlet and the amounts as they stand now.</summary>
 internal sealed class GatherBalances(MonitoringDb db, ISources sources, IReadings readings, Rulebook book)
 {
     // Converts a mean flow in L/s into m³ per hour.
-    private const decimal WaterHour = 3.6m;
-    public static readonly string[] Factors = [Balances.SulfurDioxide, Balances.Demand, Balances.WaterFlow];
+    private const decimal WaterHourFactor = 3.6m;
+    public static readonly string[] Factors = [Balances.SulfurDioxide, Balances.ChemicalOxygenDemand, Balances.WaterFlow];
 
     /// <summary>The settings of a day; null before balances were made.</summary>
     public PatternRule? RuleOn(DateOnly day) => book.PatternsOn(day) is { } rule && rule.Find(RunBalances.Code) is not null ? rule : null;
 
     /// <summary>Outlets that have neither a ledger of the day nor an inlet are left out: there is nothing to balance.</summary>
-    public async Task<List<Weighed>> Of(DateOnly day, IReadOnlyCollection<string> ids, CancellationToken ct)
+    public async Task<List<BalanceResult>> CalculateDay(DateOnly day, IReadOnlyCollection<string> ids, CancellationToken ct)
     {
         if (RuleOn(day) is not { } rule)
             return [];
@@ -32,52 +32,52 @@ internal sealed class GatherBalances(MonitoringDb db, ISources sources, IReading
         )
             .GroupBy(each => each.OutletId)
             .ToDictionary(same => same.Key, same => same.MaxBy(each => each.FromOn)!.Mn);
-        var wanted = ids.Where(id => ledgers.ContainsKey(id) || inlets.GetValueOrDefault(id) is not null).Order(StringComparer.Ordinal).ToList();
-        if (wanted.Count == 0)
+        var outletsWithData = ids.Where(id => ledgers.ContainsKey(id) || inlets.GetValueOrDefault(id) is not null).Order(StringComparer.Ordinal).ToList();
+        if (outletsWithData.Count == 0)
             return [];
-        var outlets = await sources.Outlets(wanted, ct);
+        var outlets = await sources.LoadOutlets(outletsWithData, ct);
         var amounts = (
             await db
                 .DayAmounts.AsNoTracking()
-                .Where(row => row.Day == day && row.SupersededAt == null && wanted.Contains(row.OutletId) && Factors.Contains(row.Factor))
+                .Where(row => row.Day == day && row.SupersededAt == null && outletsWithData.Contains(row.OutletId) && Factors.Contains(row.Factor))
                 .ToListAsync(ct)
         ).ToLookup(row => row.OutletId);
-        var found = new List<Weighed>();
-        foreach (var outlet in wanted.Where(outlets.ContainsKey).Select(id => outlets[id]))
+        var results = new List<BalanceResult>();
+        foreach (var outlet in outletsWithData.Where(outlets.ContainsKey).Select(id => outlets[id]))
         {
             if (book.MeansOn(outlet.Medium, day) is not { } means)
                 continue;
             var ledger = ledgers.GetValueOrDefault(outlet.Id);
-            var inlet = inlets.GetValueOrDefault(outlet.Id) is { } mn ? InletOf(mn, day) : null;
+            var inlet = inlets.GetValueOrDefault(outlet.Id) is { } mn ? ReadInletDay(mn, day) : null;
             // An inlet that sends nothing all day is a connection problem, not a matter for the balance.
             if (ledger is null && inlet is { Demand.Count: 0, Water.Count: 0 })
                 continue;
-            var (balance, missing) = WeighDay.Of(new(day, outlet.Medium, amounts[outlet.Id].ToDictionary(row => row.Factor), ledger, inlet), means);
-            var hits = Balances.Of(balance, rule);
-            found.Add(new(outlet, Row(outlet, day, balance, hits, missing, ledger, rule), hits, rule));
+            var (balance, missing) = WeighDay.BuildBalance(new(day, outlet.Medium, amounts[outlet.Id].ToDictionary(row => row.Factor), ledger, inlet), means);
+            var hits = Balances.FindHits(balance, rule);
+            results.Add(new(outlet, Row(outlet, day, balance, hits, missing, ledger, rule), hits, rule));
         }
-        return found;
+        return results;
     }
 
     /// <summary>The hits of the balances of one outlet over some days. Nothing is stored.</summary>
-    public async Task<IReadOnlyList<PatternHit>> Hits(string outletId, DateOnly from, DateOnly to, CancellationToken ct)
+    public async Task<IReadOnlyList<PatternHit>> FindHits(string outletId, DateOnly from, DateOnly to, CancellationToken ct)
     {
         var hits = new List<PatternHit>();
         for (var day = from; day <= to; day = day.AddDays(1))
-            foreach (var weighed in await Of(day, [outletId], ct))
+            foreach (var weighed in await CalculateDay(day, [outletId], ct))
                 hits.AddRange(weighed.Hits);
         return hits;
     }
 
-    private InletDay InletOf(string mn, DateOnly day)
+    private InletDay ReadInletDay(string mn, DateOnly day)
     {
         var (demand, water) = (new Dictionary<int, decimal>(), new Dictionary<int, decimal>());
         foreach (var reading in readings.Of(mn, PeriodKind.Hour, BeijingTime.StartOf(day), BeijingTime.StartOf(day.AddDays(1))))
         {
             var hour = BeijingTime.ClockOf(reading.Time).Hour;
-            if (reading.Find(Balances.Demand) is { Flag: 'N', Suspect: false, Value: { } value })
+            if (reading.Find(Balances.ChemicalOxygenDemand) is { Flag: 'N', Suspect: false, Value: { } value })
                 demand[hour] = value;
-            if (reading.Find(Balances.WaterFlow) is { Flag: 'N', Suspect: false } flow && (flow.Total ?? flow.Value * WaterHour) is { } volume)
+            if (reading.Find(Balances.WaterFlow) is { Flag: 'N', Suspect: false } flow && (flow.Total ?? flow.Value * WaterHourFactor) is { } volume)
                 water[hour] = volume;
         }
         return new(mn, demand, water);
@@ -93,7 +93,7 @@ internal sealed class GatherBalances(MonitoringDb db, ISources sources, IReading
         PatternRule rule
     )
     {
-        var working = Balances.Working(balance, rule);
+        var working = Balances.DescribeCalculation(balance, rule);
         return new BalanceDay
         {
             Id = NewId.Make(),
@@ -108,13 +108,13 @@ internal sealed class GatherBalances(MonitoringDb db, ISources sources, IReading
                 !balance.Compares ? BalanceState.Unknown
                 : hits.Count > 0 ? BalanceState.Differs
                 : BalanceState.Agrees,
-            Expected = Short(balance.ExpectedSulfurDioxide),
-            Emitted = Short(balance.SulfurDioxide),
-            DemandIn = Short(balance.DemandIn),
-            DemandOut = Short(balance.DemandOut),
-            WaterIn = Short(balance.WaterIn),
-            WaterOut = Short(balance.WaterOut),
-            Ratio = Short(balance.SulfurRatio ?? balance.WaterRatio),
+            Expected = RoundFigure(balance.ExpectedSulfurDioxide),
+            Emitted = RoundFigure(balance.SulfurDioxide),
+            DemandIn = RoundFigure(balance.DemandIn),
+            DemandOut = RoundFigure(balance.DemandOut),
+            WaterIn = RoundFigure(balance.WaterIn),
+            WaterOut = RoundFigure(balance.WaterOut),
+            Ratio = RoundFigure(balance.SulfurRatio ?? balance.WaterRatio),
             Say =
                 working
                 + (
@@ -128,5 +128,5 @@ internal sealed class GatherBalances(MonitoringDb db, ISources sources, IReading
         };
     }
 
-    private static decimal? Short(decimal? value) => value is { } known ? Math.Round(known, 4, MidpointRounding.ToEven) / 1.0000m : null;
+    private static decimal? RoundFigure(decimal? value) => value is { } known ? Math.Round(known, 4, MidpointRounding.ToEven) / 1.0000m : null;
 }

@@ -38,8 +38,8 @@ internal sealed class ImportLedgers(MonitoringDb db, ISources sources, EnterLedg
 
     public Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct) =>
         Task.FromResult<IReadOnlyList<TemplateColumn>>([
-            new(Owners.EnterpriseTitle, "本企业的可以不填。", Width: 32) { Also = [.. Owners.EnterpriseAlso, "企业"] },
-            new(Owners.OutletTitle, "已登记的排放口，编号或者名称。", Required: true, Example: "DA001", Width: 16) { Also = Owners.OutletAlso },
+            new(Owners.EnterpriseTitle, "本企业的可以不填。", Width: 32) { Also = [.. Owners.EnterpriseHeadings, "企业"] },
+            new(Owners.OutletTitle, "已登记的排放口，编号或者名称。", Required: true, Example: "DA001", Width: 16) { Also = Owners.OutletHeadings },
             new(Date, "台账所属的日期，当日结束后填报。", Required: true, Example: "2026-03-01", Width: 12) { Also = ["填报日期", "时间", "年月日"] },
             new(Coal, "废气排放口：当日燃煤量，未燃煤的填0。", Example: "500", Width: 12) { Also = ["煤耗", "用煤量", "耗煤量", "燃料消耗量"] },
             new(Sulfur, "废气排放口：入炉煤收到基全硫分。", Example: "0.8", Width: 12) { Also = ["硫分", "含硫量", "收到基硫分"] },
@@ -52,20 +52,20 @@ internal sealed class ImportLedgers(MonitoringDb db, ISources sources, EnterLedg
 
     public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
     {
-        var (owners, today) = (await sources.Owners(ct), db.Today);
+        var (owners, today) = (await sources.LoadOwners(ct), db.Today);
         var duties = new Dictionary<string, OutletDuties?>();
-        var known = (await db.Set<LedgerDay>().AsNoTracking().Where(row => row.SupersededAt == null).ToListAsync(ct)).ToDictionary(row =>
+        var storedDays = (await db.Set<LedgerDay>().AsNoTracking().Where(row => row.SupersededAt == null).ToListAsync(ct)).ToDictionary(row =>
             (row.OutletId, row.Day)
         );
-        var seen = new Dictionary<(string, DateOnly), string>();
+        var placeByDay = new Dictionary<(string, DateOnly), string>();
         return Check;
 
         async ValueTask<CheckedRow> Check(ImportRow row)
         {
             var cells = new Cells(columns, row);
-            var outlet = owners.Enterprise(cells) is { } owner ? owners.Outlet(cells, owner) : null;
+            var outlet = owners.FindEnterprise(cells) is { } owner ? owners.FindOutlet(cells, owner) : null;
             if (cells.Text(Date).Length == 0)
-                cells.Fault(Date, "请填写日期。");
+                cells.AddFault(Date, "请填写日期。");
             var figures = new LedgerFigures(
                 cells.Number(Coal),
                 cells.Percent(Sulfur, 0.05m),
@@ -74,42 +74,42 @@ internal sealed class ImportLedgers(MonitoringDb db, ISources sources, EnterLedg
                 cells.Number(Demand)
             );
             if (outlet is null || cells.Day(Date) is not { } day)
-                return cells.Close(Titles, () => Task.FromResult<AuditRecord?>(null));
-            if (!duties.TryGetValue(outlet.Id, out var held))
-                duties[outlet.Id] = held = await sources.DutiesOf(outlet.Id, today, ct);
-            var (note, reason, dutiesOfDay) = (cells.Text(Note), cells.Text(Reason), held! with { Day = day });
-            if (LedgerForm.Fault(dutiesOfDay, figures, note, today) is { } fault)
-                cells.Fault(fault);
-            if (!seen.TryAdd((outlet.Id, day), row.Place()))
-                cells.Fault(Date, $"与{seen[(outlet.Id, day)]}是同一个排放口、同一天。");
-            if (!known.TryGetValue((outlet.Id, day), out var before))
-                return cells.Close(Titles, () => Task.FromResult<AuditRecord?>(ledgers.New(dutiesOfDay, figures, note).Act));
+                return cells.ToCheckedRow(Titles, () => Task.FromResult<AuditRecord?>(null));
+            if (!duties.TryGetValue(outlet.Id, out var outletDuties))
+                duties[outlet.Id] = outletDuties = await sources.DutiesOf(outlet.Id, today, ct);
+            var (note, reason, dutiesOfDay) = (cells.Text(Note), cells.Text(Reason), outletDuties! with { Day = day });
+            if (LedgerForm.Validate(dutiesOfDay, figures, note, today) is { } fault)
+                cells.AddFault(fault);
+            if (!placeByDay.TryAdd((outlet.Id, day), row.DescribePlace()))
+                cells.AddFault(Date, $"与{placeByDay[(outlet.Id, day)]}是同一个排放口、同一天。");
+            if (!storedDays.TryGetValue((outlet.Id, day), out var before))
+                return cells.ToCheckedRow(Titles, () => Task.FromResult<AuditRecord?>(ledgers.AddFirstRow(dutiesOfDay, figures, note).Act));
             if (before.Figures == figures)
                 cells.Note(Date, "已经填报，数值相同，不再写入。");
             else if (reason.Length == 0)
-                cells.Fault(Reason, $"这一天已经填报（{before.Figures.InChinese}）；要更正，请写明理由。");
-            else if (LedgerForm.ReasonFault(reason) is { } unfit)
-                cells.Fault(unfit);
-            return cells.Close(Titles, () => Correct(before, dutiesOfDay, figures, note, reason, ct)) with
+                cells.AddFault(Reason, $"这一天已经填报（{before.Figures.InChinese}）；要更正，请写明理由。");
+            else if (LedgerForm.ValidateReason(reason) is { } reasonRefusal)
+                cells.AddFault(reasonRefusal);
+            return cells.ToCheckedRow(Titles, () => Correct(before, dutiesOfDay, figures, note, reason, ct)) with
             {
-                Changes = Differences(before.Figures, figures, columns),
+                Changes = ListChanges(before.Figures, figures, columns),
             };
         }
     }
 
-    public Task Taken(CancellationToken ct)
+    public Task OnCompleted(CancellationToken ct)
     {
         live.Raise("ledgers");
         return Task.CompletedTask;
     }
 
-    private async Task<AuditRecord?> Correct(LedgerDay known, OutletDuties duties, LedgerFigures figures, string note, string reason, CancellationToken ct)
+    private async Task<AuditRecord?> Correct(LedgerDay storedDay, OutletDuties duties, LedgerFigures figures, string note, string reason, CancellationToken ct)
     {
-        var before = await db.Set<LedgerDay>().SingleAsync(row => row.Id == known.Id, ct);
-        return ledgers.Replacing(before, duties, figures, note.Length > 0 ? note : before.Note, reason).Act;
+        var before = await db.Set<LedgerDay>().SingleAsync(row => row.Id == storedDay.Id, ct);
+        return ledgers.AddCorrection(before, duties, figures, note.Length > 0 ? note : before.Note, reason).Act;
     }
 
-    private static List<CellChange> Differences(LedgerFigures before, LedgerFigures after, IReadOnlyList<TemplateColumn> columns)
+    private static List<CellChange> ListChanges(LedgerFigures before, LedgerFigures after, IReadOnlyList<TemplateColumn> columns)
     {
         (string Title, decimal? From, decimal? To)[] pairs =
         [
@@ -123,9 +123,9 @@ internal sealed class ImportLedgers(MonitoringDb db, ISources sources, EnterLedg
         [
             .. pairs
                 .Where(pair => pair.From != pair.To)
-                .Select(pair => new CellChange(columns.Select(c => c.Title).ToList().IndexOf(pair.Title), Text(pair.From), Text(pair.To))),
+                .Select(pair => new CellChange(columns.Select(c => c.Title).ToList().IndexOf(pair.Title), FormatNumber(pair.From), FormatNumber(pair.To))),
         ];
 
-        static string Text(decimal? value) => value is { } known ? FormattableString.Invariant($"{known:0.####}") : "";
+        static string FormatNumber(decimal? value) => value is { } number ? FormattableString.Invariant($"{number:0.####}") : "";
     }
 }

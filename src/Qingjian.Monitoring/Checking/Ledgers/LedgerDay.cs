@@ -20,15 +20,15 @@ internal sealed record LedgerFigures(
             '，',
             new[]
             {
-                Say("燃煤量", CoalTonnes, " t"),
-                Say("全硫分", SulfurPercent, "%"),
-                Say("脱硫效率", EfficiencyPercent, "%"),
-                Say("进水量", WaterIn, " m³"),
-                Say("进水化学需氧量", DemandIn, " mg/L"),
+                FormatFigure("燃煤量", CoalTonnes, " t"),
+                FormatFigure("全硫分", SulfurPercent, "%"),
+                FormatFigure("脱硫效率", EfficiencyPercent, "%"),
+                FormatFigure("进水量", WaterIn, " m³"),
+                FormatFigure("进水化学需氧量", DemandIn, " mg/L"),
             }.OfType<string>()
         );
 
-    private static string? Say(string name, decimal? value, string unit) =>
+    private static string? FormatFigure(string name, decimal? value, string unit) =>
         value is { } known ? FormattableString.Invariant($"{name}{known:0.####}{unit}") : null;
 }
 
@@ -135,10 +135,10 @@ internal sealed partial class BalanceDay : IDivisionScoped, IOfEnterprise
     public bool SameAs(BalanceDay other) => (State, Say, LedgerId, Rule) == (other.State, other.Say, other.LedgerId, other.Rule);
 
     /// <summary>The calculation in words. For enterprises the permitted range is removed.</summary>
-    public string SayTo(Caller reader) => reader.KnowsThresholds ? Say : Range().Replace(Say, "");
+    public string DescribeFor(Caller reader) => reader.KnowsThresholds ? Say : RangeRegex().Replace(Say, "");
 
     [GeneratedRegex(@"，(相符范围为[\d.]+至|不应超过)[\d.]+倍")]
-    private static partial Regex Range();
+    private static partial Regex RangeRegex();
 }
 
 /// <summary>The table mapping of ledgers and balances.</summary>

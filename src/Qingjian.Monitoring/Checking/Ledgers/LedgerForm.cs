@@ -8,8 +8,8 @@ namespace Qingjian.Monitoring.Checking.Ledgers;
 internal static class LedgerForm
 {
     private const int MaxDaysBack = 400,
-        LongestNote = 500,
-        LongestReason = 500;
+        MaxNoteLength = 500,
+        MaxReasonLength = 500;
     private const decimal MaxCoal = 100_000m,
         MaxSulfur = 10m,
         MaxWater = 10_000_000m,
@@ -20,26 +20,26 @@ internal static class LedgerForm
     /// <param name="figures">What is entered.</param>
     /// <param name="note">Remarks.</param>
     /// <param name="today">Beijing day of now.</param>
-    public static Refusal? Fault(OutletDuties duties, LedgerFigures figures, string? note, DateOnly today)
+    public static Refusal? Validate(OutletDuties duties, LedgerFigures figures, string? note, DateOnly today)
     {
         if (duties.Day >= today)
             return Refusal.OfField("ledger-day", "day", "台账按日填报，请在当日结束后填写。");
         if (duties.Day < today.AddDays(-MaxDaysBack))
             return Refusal.OfField("ledger-old", "day", $"只填报最近{MaxDaysBack}天的台账。");
-        if (note?.Length > LongestNote)
-            return Refusal.OfField("ledger-note", "note", $"备注不超过{LongestNote}字。");
-        return duties.Outlet.Medium == Medium.Air ? Gas(duties, figures) : Water(duties, figures);
+        if (note?.Length > MaxNoteLength)
+            return Refusal.OfField("ledger-note", "note", $"备注不超过{MaxNoteLength}字。");
+        return duties.Outlet.Medium == Medium.Air ? ValidateGas(duties, figures) : ValidateWater(duties, figures);
     }
 
     /// <summary>Validates the reason for a correction.</summary>
-    public static Refusal? ReasonFault(string? reason) =>
+    public static Refusal? ValidateReason(string? reason) =>
         string.IsNullOrWhiteSpace(reason) ? Refusal.OfField("reason-missing", "reason", "请写明更正的理由，例如：化验室复核了入炉煤全硫分。")
-        : reason.Length > LongestReason ? Refusal.OfField("reason-too-long", "reason", $"理由不超过{LongestReason}字。")
+        : reason.Length > MaxReasonLength ? Refusal.OfField("reason-too-long", "reason", $"理由不超过{MaxReasonLength}字。")
         : null;
 
-    private static Refusal? Gas(OutletDuties duties, LedgerFigures figures)
+    private static Refusal? ValidateGas(OutletDuties duties, LedgerFigures figures)
     {
-        if (!Measures(duties, Balances.SulfurDioxide))
+        if (!HasFactor(duties, Balances.SulfurDioxide))
             return Refusal.OfField("ledger-outlet", "outletId", "该排放口不监测二氧化硫，不需要填报燃煤台账。");
         if (figures is not { WaterIn: null, DemandIn: null })
             return Refusal.OfField("ledger-medium", "waterIn", "废气排放口填报燃煤量、全硫分和脱硫效率，不填进水。");
@@ -54,9 +54,9 @@ internal static class LedgerForm
             : null;
     }
 
-    private static Refusal? Water(OutletDuties duties, LedgerFigures figures)
+    private static Refusal? ValidateWater(OutletDuties duties, LedgerFigures figures)
     {
-        if (!Measures(duties, Balances.Demand) && !Measures(duties, Balances.WaterFlow))
+        if (!HasFactor(duties, Balances.ChemicalOxygenDemand) && !HasFactor(duties, Balances.WaterFlow))
             return Refusal.OfField("ledger-outlet", "outletId", "该排放口不监测化学需氧量和流量，不需要填报进水台账。");
         if (figures is not { CoalTonnes: null, SulfurPercent: null, EfficiencyPercent: null })
             return Refusal.OfField("ledger-medium", "coalTonnes", "废水排放口填报进水量和进水化学需氧量，不填燃煤。");
@@ -67,5 +67,5 @@ internal static class LedgerForm
         return figures.DemandIn is < 0 or > MaxDemand ? Refusal.OfField("ledger-demand", "demandIn", $"进水化学需氧量在0至{MaxDemand:0} mg/L之间。") : null;
     }
 
-    private static bool Measures(OutletDuties duties, string code) => duties.Factors.Any(factor => factor.Code == code);
+    private static bool HasFactor(OutletDuties duties, string code) => duties.Factors.Any(factor => factor.Code == code);
 }

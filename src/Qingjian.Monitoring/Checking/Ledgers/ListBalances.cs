@@ -29,7 +29,7 @@ internal static class ListBalances
         DateTimeOffset CountedAt
     );
 
-    private static readonly ListDefinition<BalanceDay, Row> Definition = new("物料衡算", Permission.ReadVerdicts, ("balance.export", "balance", "list"), Rows)
+    private static readonly ListDefinition<BalanceDay, Row> Definition = new("物料衡算", Permission.ReadVerdicts, ("balance.export", "balance", "list"), QueryBalances)
     {
         ToRows = View,
         Topic = "ledgers",
@@ -79,12 +79,12 @@ internal static class ListBalances
             row.WaterIn,
             row.WaterOut,
             row.Ratio,
-            row.SayTo(caller.Current),
+            row.DescribeFor(caller.Current),
             row.Rule,
             row.CountedAt
         );
 
-    private static IQueryable<BalanceDay> Rows(MonitoringDb db, ListQuery query, Filter filter) =>
+    private static IQueryable<BalanceDay> QueryBalances(MonitoringDb db, ListQuery query, Filter filter) =>
         db.Set<BalanceDay>()
             .AsNoTracking()
             .Where(row => row.SupersededAt == null)

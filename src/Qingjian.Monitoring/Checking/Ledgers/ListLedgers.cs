@@ -32,7 +32,7 @@ internal static class ListLedgers
         string? Say
     );
 
-    private static readonly ListDefinition<LedgerDay, Row> Definition = new("生产台账", Permission.ReadReadings, ("ledger.export", "ledger", "list"), Rows)
+    private static readonly ListDefinition<LedgerDay, Row> Definition = new("生产台账", Permission.ReadReadings, ("ledger.export", "ledger", "list"), QueryLedgers)
     {
         Topic = "ledgers",
         ToRows = Views,
@@ -98,10 +98,10 @@ internal static class ListLedgers
             l.MadeAt,
             l.Reason,
             balance?.State,
-            balance?.SayTo(reader)
+            balance?.DescribeFor(reader)
         );
 
-    private static IQueryable<LedgerDay> Rows(MonitoringDb db, ListQuery query, Filter filter) =>
+    private static IQueryable<LedgerDay> QueryLedgers(MonitoringDb db, ListQuery query, Filter filter) =>
         db.Set<LedgerDay>()
             .AsNoTracking()
             .Where(row => row.SupersededAt == null)

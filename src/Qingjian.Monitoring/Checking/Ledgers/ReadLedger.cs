@@ -29,7 +29,7 @@ internal static class ReadLedger
         return TypedResults.Ok(
             new History(
                 [.. rows.Select(row => new Line(row.Id, row.Figures.InChinese, row.MadeBy, row.MadePost, row.MadeAt, row.Reason, row.SupersededAt))],
-                [.. balances.Select(row => new Balance(row.Id, row.State, row.SayTo(db.Caller), row.CountedAt, row.SupersededAt))]
+                [.. balances.Select(row => new Balance(row.Id, row.State, row.DescribeFor(db.Caller), row.CountedAt, row.SupersededAt))]
             )
         );
     }

@@ -23,10 +23,10 @@ internal sealed class RunBalances(
     public const string Code = "P19";
 
     /// <summary>When it last ran, ms since 1970.</summary>
-    public const string Ran = "balances-ran";
+    public const string LastRunKey = "balances-ran";
 
     /// <summary>Position in the list of changes, for inlets.</summary>
-    public const string Cursor = "balances-cursor";
+    public const string CursorKey = "balances-cursor";
 
     private const int ChangesAtOnce = 20_000,
         MaxDaysBack = 400;
@@ -37,33 +37,33 @@ internal sealed class RunBalances(
     public async Task Run(CancellationToken ct)
     {
         var now = clock.GetUtcNow();
-        var closed = BeijingTime.DayOf(now).AddDays(-1);
+        var lastClosedDay = BeijingTime.DayOf(now).AddDays(-1);
         var states = await db
             .States.AsNoTracking()
-            .Where(state => state.Key == Ran || state.Key == Cursor)
+            .Where(state => state.Key == LastRunKey || state.Key == CursorKey)
             .ToDictionaryAsync(state => state.Key, state => state.Value, ct);
-        var after = states.TryGetValue(Ran, out var ran) ? DateTimeOffset.FromUnixTimeMilliseconds(ran) - Overlap : DateTimeOffset.UnixEpoch;
-        var wanted = await Touched(after, closed, ct);
-        var cursor = await FromInlets(states.GetValueOrDefault(Cursor), closed, wanted, ct);
-        foreach (var (day, outlets) in wanted.OrderBy(each => each.Key))
+        var after = states.TryGetValue(LastRunKey, out var ran) ? DateTimeOffset.FromUnixTimeMilliseconds(ran) - Overlap : DateTimeOffset.UnixEpoch;
+        var outletsByDay = await FindChangedDays(after, lastClosedDay, ct);
+        var cursor = await AddInletChanges(states.GetValueOrDefault(CursorKey), lastClosedDay, outletsByDay, ct);
+        foreach (var (day, outlets) in outletsByDay.OrderBy(each => each.Key))
             try
             {
-                await Weigh(day, outlets, ct);
+                await BalanceOutlets(day, outlets, ct);
             }
             catch (DamagedBlockException)
             {
                 foreach (var outlet in outlets)
-                    await damaged.PassOver(() => Weigh(day, [outlet], ct));
+                    await damaged.RunUntilDamaged(() => BalanceOutlets(day, [outlet], ct));
             }
-        await db.MoveTo(Ran, now.ToUnixTimeMilliseconds(), ct);
-        if (cursor != states.GetValueOrDefault(Cursor))
-            await db.MoveTo(Cursor, cursor, ct);
+        await db.SavePosition(LastRunKey, now.ToUnixTimeMilliseconds(), ct);
+        if (cursor != states.GetValueOrDefault(CursorKey))
+            await db.SavePosition(CursorKey, cursor, ct);
     }
 
-    private async Task<Dictionary<DateOnly, HashSet<string>>> Touched(DateTimeOffset after, DateOnly closed, CancellationToken ct)
+    private async Task<Dictionary<DateOnly, HashSet<string>>> FindChangedDays(DateTimeOffset after, DateOnly lastClosedDay, CancellationToken ct)
     {
-        var wanted = new Dictionary<DateOnly, HashSet<string>>();
-        var first = closed.AddDays(-MaxDaysBack);
+        var outletsByDay = new Dictionary<DateOnly, HashSet<string>>();
+        var first = lastClosedDay.AddDays(-MaxDaysBack);
         // Most outlets have neither a ledger nor an inlet, and so nothing to balance.
         var balanced = db
             .DayAmounts.AsNoTracking()
@@ -74,11 +74,11 @@ internal sealed class RunBalances(
                 .Select(row => new { row.Day, row.OutletId })
                 .ToListAsync(ct)
         )
-            Put(wanted, row.Day, row.OutletId);
+            AddOutlet(outletsByDay, row.Day, row.OutletId);
         foreach (
             var row in await db.Set<LedgerDay>().AsNoTracking().Where(row => row.MadeAt > after).Select(row => new { row.Day, row.OutletId }).ToListAsync(ct)
         )
-            Put(wanted, row.Day, row.OutletId);
+            AddOutlet(outletsByDay, row.Day, row.OutletId);
         foreach (
             var inlet in await db.Set<Inlet>()
                 .AsNoTracking()
@@ -86,12 +86,12 @@ internal sealed class RunBalances(
                 .Select(each => new { each.FromOn, each.OutletId })
                 .ToListAsync(ct)
         )
-            for (var day = inlet.FromOn > first ? inlet.FromOn : first; day <= closed; day = day.AddDays(1))
-                Put(wanted, day, inlet.OutletId);
-        return wanted;
+            for (var day = inlet.FromOn > first ? inlet.FromOn : first; day <= lastClosedDay; day = day.AddDays(1))
+                AddOutlet(outletsByDay, day, inlet.OutletId);
+        return outletsByDay;
     }
 
-    private async Task<long> FromInlets(long cursor, DateOnly closed, Dictionary<DateOnly, HashSet<string>> wanted, CancellationToken ct)
+    private async Task<long> AddInletChanges(long cursor, DateOnly lastClosedDay, Dictionary<DateOnly, HashSet<string>> outletsByDay, CancellationToken ct)
     {
         var inlets = (
             await db.Set<Inlet>()
@@ -107,57 +107,57 @@ internal sealed class RunBalances(
         ).ToLookup(each => each.Mn!, StringComparer.OrdinalIgnoreCase);
         if (inlets.Count == 0)
             return cursor;
-        while (readings.Changes(cursor, ChangesAtOnce) is { Count: > 0 } changes)
+        while (readings.ListChanges(cursor, ChangesAtOnce) is { Count: > 0 } changes)
         {
             foreach (var change in changes)
-                if (change.Kind == PeriodKind.Hour && BeijingTime.DayOf(change.Time) is var day && day <= closed)
+                if (change.Kind == PeriodKind.Hour && BeijingTime.DayOf(change.Time) is var day && day <= lastClosedDay)
                     foreach (var inlet in inlets[change.Mn].Where(each => each.FromOn <= day))
-                        Put(wanted, day, inlet.OutletId);
+                        AddOutlet(outletsByDay, day, inlet.OutletId);
             cursor = changes[^1].Position;
         }
         return cursor;
     }
 
     /// <summary>Balances one day of some outlets.</summary>
-    public async Task Weigh(DateOnly day, HashSet<string> ids, CancellationToken ct)
+    public async Task BalanceOutlets(DateOnly day, HashSet<string> ids, CancellationToken ct)
     {
-        var weighed = await gather.Of(day, ids, ct);
+        var results = await gather.CalculateDay(day, ids, ct);
         var known = await db.Set<BalanceDay>()
             .Where(row => row.Day == day && row.SupersededAt == null && ids.Contains(row.OutletId))
             .ToDictionaryAsync(row => row.OutletId, ct);
         var changed = 0;
         foreach (var before in known.Values)
-            if (weighed.Find(each => each.Outlet.Id == before.OutletId) is not { } now || !before.SameAs(now.Day))
+            if (results.Find(each => each.Outlet.Id == before.OutletId) is not { } current || !before.SameAs(current.Day))
                 (before.SupersededAt, changed) = (db.Now, changed + 1);
-        foreach (var now in weighed.Where(each => !known.TryGetValue(each.Outlet.Id, out var before) || before.SupersededAt is not null))
+        foreach (var current in results.Where(each => !known.TryGetValue(each.Outlet.Id, out var before) || before.SupersededAt is not null))
         {
-            db.Add(now.Day);
+            db.Add(current.Day);
             changed++;
         }
         if (changed > 0)
         {
-            await db.Commit(new AuditRecord("balance.count", "balance", NewId.Make(), $"物料衡算 {day:yyyy-MM-dd}：{weighed.Count}个排放口，{changed}条变化"), ct);
+            await db.Commit(new AuditRecord("balance.count", "balance", NewId.Make(), $"物料衡算 {day:yyyy-MM-dd}：{results.Count}个排放口，{changed}条变化"), ct);
             live.Raise("ledgers");
         }
         db.ChangeTracker.Clear();
 
         // Updates the findings to match the stored balances, each day separately.
         var (from, until) = (day.ToDateTime(TimeOnly.MinValue), day.AddDays(1).ToDateTime(TimeOnly.MinValue));
-        var outlets = await sources.Outlets([.. weighed.Select(each => each.Outlet.Id).Union(known.Keys)], ct);
+        var outlets = await sources.LoadOutlets([.. results.Select(each => each.Outlet.Id).Union(known.Keys)], ct);
         foreach (var outlet in outlets.Values.OrderBy(each => each.Id, StringComparer.Ordinal))
         {
-            var now = weighed.Find(each => each.Outlet.Id == outlet.Id);
-            if ((now?.Rule ?? gather.RuleOn(day)) is not { } rule)
+            var current = results.Find(each => each.Outlet.Id == outlet.Id);
+            if ((current?.Rule ?? gather.RuleOn(day)) is not { } rule)
                 continue;
-            if (await keep.Keep(outlet, now?.Hits ?? [], rule, from, until, code => code == Code, ct) > 0)
-                await suspect.Look(outlet, ct);
+            if (await keep.StoreHits(outlet, current?.Hits ?? [], rule, from, until, code => code == Code, ct) > 0)
+                await suspect.RaiseIfDue(outlet, ct);
         }
     }
 
-    private static void Put(Dictionary<DateOnly, HashSet<string>> wanted, DateOnly day, string outlet)
+    private static void AddOutlet(Dictionary<DateOnly, HashSet<string>> outletsByDay, DateOnly day, string outlet)
     {
-        if (!wanted.TryGetValue(day, out var outlets))
-            wanted[day] = outlets = new(StringComparer.Ordinal);
+        if (!outletsByDay.TryGetValue(day, out var outlets))
+            outletsByDay[day] = outlets = new(StringComparer.Ordinal);
         outlets.Add(outlet);
     }
 }

@@ -10,13 +10,13 @@ namespace Qingjian.Monitoring.Checking.Ledgers;
 internal sealed class SeedLedgers(MonitoringDb db, ISources sources, IStations stations, EnterLedger enter, SetInlet inlet)
 {
     private const int Days = 14,
-        Doubtful = 4,
-        Works = 4,
-        Boilers = 5;
-    private static readonly string[] Burning = ["4411", "4430"];
+        DoubtfulDays = 4,
+        WorksCount = 4,
+        BoilerCount = 5;
+    private static readonly string[] CoalIndustries = ["4411", "4430"];
 
     /// <summary>What a firm of the city file usually emits.</summary>
-    private sealed record Usual(string CreditCode, string Outlet, Medium Medium, decimal Sulfur, decimal Demand, decimal Flow, string? InletMn);
+    private sealed record UsualEmission(string CreditCode, string Outlet, Medium Medium, decimal Sulfur, decimal Demand, decimal Flow, string? InletMn);
 
     public static async Task Run(IServiceProvider services, string file, CancellationToken ct)
     {
@@ -35,32 +35,32 @@ internal sealed class SeedLedgers(MonitoringDb db, ISources sources, IStations s
         if (await db.Set<LedgerDay>().AnyAsync(ct))
             return;
         var today = db.Today;
-        var usual = Read(await File.ReadAllBytesAsync(file, ct));
-        var stacks = usual.Where(each => each.Medium == Medium.Air).Take(Boilers).ToList();
+        var usual = ParseCityFile(await File.ReadAllBytesAsync(file, ct));
+        var stacks = usual.Where(each => each.Medium == Medium.Air).Take(BoilerCount).ToList();
         foreach (var (stack, at) in stacks.Select((stack, at) => (stack, at)))
-            await Each(
+            await EnterDays(
                 stack,
                 today,
                 at,
-                (day, ripple) => day < Doubtful && at == stacks.Count - 2 ? Stated(stack.Sulfur * 10m, ripple) : Stated(stack.Sulfur, ripple),
+                (day, ripple) => day < DoubtfulDays && at == stacks.Count - 2 ? BuildCoalFigures(stack.Sulfur * 10m, ripple) : BuildCoalFigures(stack.Sulfur, ripple),
                 ct
             );
-        foreach (var (works, at) in usual.Where(each => each.Medium == Medium.Water).Take(Works).Select((works, at) => (works, at)))
+        foreach (var (works, at) in usual.Where(each => each.Medium == Medium.Water).Take(WorksCount).Select((works, at) => (works, at)))
         {
             // A city founded before inlets were measured has none of their loggers.
-            if (works.InletMn is { } mn && stations.Find(mn) is not null && await OutletOf(works, ct) is { } outlet)
+            if (works.InletMn is { } mn && stations.Find(mn) is not null && await FindOutletId(works, ct) is { } outlet)
             {
                 if (!(await inlet.Set(new(outlet, today.AddDays(-31), mn, "进水提升泵房后在线监测"), ct)).Try(out _, out var why))
                     throw new InvalidDataException(why.Message);
                 continue;
             }
-            await Each(
+            await EnterDays(
                 works,
                 today,
                 at,
                 (day, ripple) =>
                     new(
-                        WaterIn: Math.Round(works.Flow * 86.4m * (day < Doubtful && at == 1 ? 0.68m : 1.03m) * ripple, 0),
+                        WaterIn: Math.Round(works.Flow * 86.4m * (day < DoubtfulDays && at == 1 ? 0.68m : 1.03m) * ripple, 0),
                         DemandIn: Math.Round((works.Demand * 5m + 110m) * ripple, 1)
                     ),
                 ct
@@ -69,15 +69,15 @@ internal sealed class SeedLedgers(MonitoringDb db, ISources sources, IStations s
     }
 
     // Assumes 500 tonnes of ordinary coal, and derives the efficiency from the share of its sulfur that is emitted.
-    private static LedgerFigures Stated(decimal emitted, decimal ripple)
+    private static LedgerFigures BuildCoalFigures(decimal emitted, decimal ripple)
     {
         var (coal, sulfur) = (Math.Round(500m * ripple, 1), Math.Round(0.8m * ripple, 2));
         return new(coal, sulfur, Math.Round(100m * (1m - emitted / (coal * 1000m * sulfur / 100m * 2m)), 2));
     }
 
-    private async Task Each(Usual usual, DateOnly today, int place, Func<int, decimal, LedgerFigures> figures, CancellationToken ct)
+    private async Task EnterDays(UsualEmission usual, DateOnly today, int place, Func<int, decimal, LedgerFigures> figures, CancellationToken ct)
     {
-        if (await OutletOf(usual, ct) is not { } outlet)
+        if (await FindOutletId(usual, ct) is not { } outlet)
             return;
         for (var day = Days; day >= 1; day--)
         {
@@ -104,19 +104,19 @@ internal sealed class SeedLedgers(MonitoringDb db, ISources sources, IStations s
         }
     }
 
-    private async Task<string?> OutletOf(Usual usual, CancellationToken ct) =>
+    private async Task<string?> FindOutletId(UsualEmission usual, CancellationToken ct) =>
         await sources.EnterpriseByCreditCode(usual.CreditCode, ct) is { } enterprise
             ? (await sources.OutletsOf(enterprise.Id, ct)).FirstOrDefault(each => each.Code == usual.Outlet)?.Id
             : null;
 
-    private static List<Usual> Read(byte[] bytes)
+    private static List<UsualEmission> ParseCityFile(byte[] bytes)
     {
         using var city = JsonDocument.Parse(bytes);
-        var found = new List<Usual>();
+        var found = new List<UsualEmission>();
         foreach (var firm in city.RootElement.GetProperty("enterprises").EnumerateArray())
         {
             var (code, industry) = (firm.GetProperty("creditCode").GetString()!, firm.GetProperty("industry").GetString()!);
-            if (!Burning.Contains(industry) && industry != "4620")
+            if (!CoalIndustries.Contains(industry) && industry != "4620")
                 continue;
             foreach (var outlet in firm.GetProperty("outlets").EnumerateArray())
             {
@@ -132,7 +132,7 @@ internal sealed class SeedLedgers(MonitoringDb db, ISources sources, IStations s
                         outlet.GetProperty("code").GetString()!,
                         industry == "4620" ? Medium.Water : Medium.Air,
                         sulfur,
-                        levels.GetValueOrDefault(Balances.Demand),
+                        levels.GetValueOrDefault(Balances.ChemicalOxygenDemand),
                         levels.GetValueOrDefault(Balances.WaterFlow),
                         firm.TryGetProperty("inlet", out var measured) ? measured.GetProperty("logger").GetProperty("mn").GetString() : null
                     )

@@ -54,7 +54,7 @@ internal sealed class SetInlet(MonitoringDb db, ISources sources, IStations stat
         CancellationToken ct
     )
     {
-        if (await sources.Outlet(outletId, ct) is not { } outlet)
+        if (await sources.FindOutlet(outletId, ct) is not { } outlet)
             return Refusal.NotFound;
         var lines = await db.Set<Inlet>()
             .AsNoTracking()
@@ -77,7 +77,7 @@ internal sealed class SetInlet(MonitoringDb db, ISources sources, IStations stat
                 ],
                 [
                     .. stations
-                        .All.Where(each => May(each, outlet))
+                        .All.Where(each => CanBeInlet(each, outlet))
                         .OrderBy(each => each.Mn, StringComparer.Ordinal)
                         .Select(each => new Logger(each.Mn, each.Name)),
                 ]
@@ -86,9 +86,9 @@ internal sealed class SetInlet(MonitoringDb db, ISources sources, IStations stat
 
     public async Task<Outcome<string>> Set(Request request, CancellationToken ct)
     {
-        if (await sources.Outlet(request.OutletId, ct) is not { } outlet)
+        if (await sources.FindOutlet(request.OutletId, ct) is not { } outlet)
             return Refusal.OfField("outlet-unknown", "outletId", "没有找到这个排放口。");
-        if (Fault(request, outlet, request.Mn is { } mn ? stations.Find(mn) : null, db.Today) is { } fault)
+        if (Validate(request, outlet, request.Mn is { } mn ? stations.Find(mn) : null, db.Today) is { } fault)
             return fault;
         if (
             await db.Set<Inlet>().FirstOrDefaultAsync(each => each.OutletId == outlet.Id && each.FromOn == request.FromOn && each.SupersededAt == null, ct) is
@@ -132,11 +132,11 @@ internal sealed class SetInlet(MonitoringDb db, ISources sources, IStations stat
     }
 
     // The outlet's own logger measures the outflow, so it cannot serve as the inlet.
-    private static bool May(Station station, SourceOutlet outlet) =>
+    private static bool CanBeInlet(Station station, SourceOutlet outlet) =>
         station.EnterpriseId == outlet.EnterpriseId && station.Medium == Medium.Water && station.Bindings.All(binding => binding.OutletId != outlet.Id);
 
     /// <summary>Validates the request without side effects. Returns null when it is valid.</summary>
-    internal static Refusal? Fault(Request request, SourceOutlet outlet, Station? station, DateOnly today)
+    internal static Refusal? Validate(Request request, SourceOutlet outlet, Station? station, DateOnly today)
     {
         if (outlet.Medium != Medium.Water)
             return Refusal.OfField("inlet-medium", "outletId", "只有废水排放口有进水口。");
@@ -144,7 +144,7 @@ internal sealed class SetInlet(MonitoringDb db, ISources sources, IStations stat
             return Refusal.OfField("inlet-day", "fromOn", "起始日期应在2017年以后、一年之内。");
         if (request.Mn is not null && (station is null || station.EnterpriseId != outlet.EnterpriseId))
             return Refusal.OfField("inlet-logger", "mn", "该企业没有登记这个MN的数采仪，请先在“一源一档”里登记进水口数采仪。");
-        if (station is not null && !May(station, outlet))
+        if (station is not null && !CanBeInlet(station, outlet))
             return Refusal.OfField("inlet-own", "mn", "这台数采仪监测的是本排放口的出水或者不是废水，请选择监测进水的数采仪。");
         return request.Note?.Length > 200 ? Refusal.OfField("inlet-note", "note", "依据不超过200字。") : null;
     }

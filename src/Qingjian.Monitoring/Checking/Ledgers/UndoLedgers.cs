@@ -12,7 +12,7 @@ internal sealed class UndoLedgers(MonitoringDb db, IServiceScopeFactory scopes) 
 
     public override string PathOf(ImportedRecord record) => "/ledgers";
 
-    public override async Task Hold(IReadOnlyList<ImportedRecord> records, CancellationToken ct)
+    public override async Task KeepNeededRecords(IReadOnlyList<ImportedRecord> records, CancellationToken ct)
     {
         var ids = records.Where(each => each.Made).Select(each => each.As<LedgerDay>().Id).ToList();
         var differing = await db.Set<BalanceDay>()
@@ -20,15 +20,15 @@ internal sealed class UndoLedgers(MonitoringDb db, IServiceScopeFactory scopes) 
             .Select(day => day.LedgerId)
             .ToListAsync(ct);
         foreach (var record in records.Where(each => differing.Contains(each.As<LedgerDay>().Id)))
-            record.Stays("已经用于物料衡算，结果不符；填错了的请更正这一天的台账。");
+            record.Keep("已经用于物料衡算，结果不符；填错了的请更正这一天的台账。");
     }
 
     // Rebalances here as the system user, because the enterprise may not see findings and the job covers only recently entered days.
-    public override async Task Undone(IReadOnlyList<ImportedRecord> records, CancellationToken ct)
+    public override async Task OnUndone(IReadOnlyList<ImportedRecord> records, CancellationToken ct)
     {
         await using var scope = scopes.AsSystem();
         var balances = ActivatorUtilities.CreateInstance<RunBalances>(scope.ServiceProvider);
         foreach (var day in records.Select(each => each.As<LedgerDay>()).GroupBy(each => each.Day))
-            await balances.Weigh(day.Key, [.. day.Select(each => each.OutletId)], ct);
+            await balances.BalanceOutlets(day.Key, [.. day.Select(each => each.OutletId)], ct);
     }
 }

@@ -14,20 +14,20 @@ internal sealed class CompareStop(ISources sources, GatherSeries series, GatherP
     private const decimal UnchangedPercent = 90;
     private static readonly string[] NightChecks = ["P23", "P36"];
 
-    public async Task<List<MorningCheck>> Of(GatheredMatter matter, CancellationToken ct)
+    public async Task<List<MorningCheck>> CheckAnswer(GatheredMatter matter, CancellationToken ct)
     {
         if (matter.Question is not { Stated: StatedCause.Stopped } question)
             return [];
         // The answer speaks of the hours before the question.
         var asked = BeijingTime.ClockOf(question.AskedAt);
         var hits = matter.Scored.Hits.Where(hit => hit.From < asked).Select(hit => hit.To > asked ? hit with { To = asked } : hit).ToList();
-        if (hits.Count == 0 || await sources.Outlet(matter.Leading.OutletId, ct) is not { } outlet)
+        if (hits.Count == 0 || await sources.FindOutlet(matter.Leading.OutletId, ct) is not { } outlet)
             return [];
         var (from, until) = (hits.Min(hit => hit.From).AddDays(-DaysBefore), hits.Max(hit => hit.To));
         MorningCheck?[] checks =
         [
             Compare("生产用电", await power.Production(outlet, from, until, ct), hits),
-            Compare("排放流量", series.Flow(outlet, from, until), hits),
+            Compare("排放流量", series.ReadFlow(outlet, from, until), hits),
         ];
         return [.. checks.OfType<MorningCheck>()];
     }
@@ -37,21 +37,21 @@ internal sealed class CompareStop(ISources sources, GatherSeries series, GatherP
     public static MorningCheck? Compare(string what, IReadOnlyDictionary<DateTime, decimal> hours, List<PatternHit> hits)
     {
         var within = hours.Where(hour => hits.Exists(hit => hit.From <= hour.Key && hour.Key.AddHours(1) <= hit.To)).ToList();
-        var length = FindPatterns.Joined(hits.Select(hit => hit with { Code = "", Factor = "" })).Sum(hit => (hit.To - hit.From).TotalHours);
+        var length = FindPatterns.MergeTouching(hits.Select(hit => hit with { Code = "", Factor = "" })).Sum(hit => (hit.To - hit.From).TotalHours);
         // A stopped plant may send nothing, so the measured hours must not be taken to represent long gaps.
         if (within.Count < 0.9 * length)
             return null;
         if (hits.Exists(hit => NightChecks.Contains(hit.Code)))
         {
             var atNight = within.ToLookup(hour => hour.Key.Hour is >= NightFrom or < NightUntil, hour => hour.Value);
-            return Ratio(what, $"夜间（{NightFrom}时至次日{NightUntil}时）", [.. atNight[true]], "白天", [.. atNight[false]]);
+            return CompareMeans(what, $"夜间（{NightFrom}时至次日{NightUntil}时）", [.. atNight[true]], "白天", [.. atNight[false]]);
         }
         var first = hits.Min(hit => hit.From);
         var before = hours.Where(hour => hour.Key.AddHours(1) <= first).Select(hour => hour.Value).ToList();
-        return Ratio(what, "异常时段", within.ConvertAll(hour => hour.Value), "此前", before);
+        return CompareMeans(what, "异常时段", within.ConvertAll(hour => hour.Value), "此前", before);
     }
 
-    private static MorningCheck? Ratio(string what, string period, List<decimal> values, string usualPeriod, List<decimal> usual)
+    private static MorningCheck? CompareMeans(string what, string period, List<decimal> values, string usualPeriod, List<decimal> usual)
     {
         if (values.Count == 0 || usual.Count < MinUsualHours || usual.Average() <= 0)
             return null;

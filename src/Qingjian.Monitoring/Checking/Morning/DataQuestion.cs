@@ -100,7 +100,7 @@ internal sealed class AnswerQuestion(FileStore files) : EntityAction<DataQuestio
 
     public override async Task<Refusal?> Execute(DataQuestion entity, Request request, UnitOfWork work)
     {
-        if (await files.Lacking(request.FileIds, work.Cancellation) is { } lacking)
+        if (await files.CheckFileIds(request.FileIds, work.Cancellation) is { } lacking)
             return lacking;
         (entity.Cause, entity.Answer, entity.FileIds) = (request.Cause, request.Answer.Trim(), request.FileIds ?? []);
         (entity.AnsweredBy, entity.AnsweredAt) = (work.Caller.Name, work.Now);

@@ -27,7 +27,7 @@ internal sealed class DecideMorning(
     internal sealed record Normal(
         IReadOnlyList<string> Keys,
         [FormField("理由", MaxLength = 500)] string Reason,
-        [FormField("截止日期", DaysAhead = NormalSpell.LongestDays, Hint = "只认可已经发生的，选今天")] DateOnly LastDay
+        [FormField("截止日期", DaysAhead = NormalSpell.MaxDays, Hint = "只认可已经发生的，选今天")] DateOnly LastDay
     );
 
     internal sealed record Reopen(IReadOnlyList<string> Keys, [FormField("理由", MaxLength = 500)] string Reason);
@@ -36,35 +36,35 @@ internal sealed class DecideMorning(
     {
         morning.MapGet("/", ShowMorning.Handle).Requires(Permission.ReadClues).WithSummary("今日核实：按排放口和原因归并的异常");
         morning
-            .MapPost("/ask", (Ask request, DecideMorning it, CancellationToken ct) => it.Each(request, request.Keys, it.Take, ct))
+            .MapPost("/ask", (Ask request, DecideMorning it, CancellationToken ct) => it.DecideAll(request, request.Keys, it.ApplyDecision, ct))
             .Requires(Permission.ReviewData)
             .WithSummary("就数据异常问企业");
         morning
-            .MapPost("/clue", (Clue request, DecideMorning it, CancellationToken ct) => it.Each(request, request.Keys, it.Take, ct))
+            .MapPost("/clue", (Clue request, DecideMorning it, CancellationToken ct) => it.DecideAll(request, request.Keys, it.ApplyDecision, ct))
             .Requires(Permission.ReviewData)
             .WithSummary("把数据异常转为线索");
         morning
-            .MapPost("/normal", (Normal request, DecideMorning it, CancellationToken ct) => it.Each(request, request.Keys, it.Take, ct))
+            .MapPost("/normal", (Normal request, DecideMorning it, CancellationToken ct) => it.DecideAll(request, request.Keys, it.ApplyDecision, ct))
             .Requires(Permission.ReviewData)
             .WithSummary("把数据异常定为正常");
         morning
-            .MapPost("/reopen", (Reopen request, DecideMorning it, CancellationToken ct) => it.Each(request, request.Keys, it.Take, ct))
+            .MapPost("/reopen", (Reopen request, DecideMorning it, CancellationToken ct) => it.DecideAll(request, request.Keys, it.ApplyDecision, ct))
             .Requires(Permission.ReviewData)
             .WithSummary("撤回“属正常”的结论");
     }
 
-    private async Task<Outcome<DecideEach.Answer>> Each<T>(
+    private async Task<Outcome<DecideEach.Answer>> DecideAll<T>(
         T request,
         IReadOnlyList<string> keys,
-        Func<T, GatheredMatter, SourceOutlet, CancellationToken, Task<Refusal?>> take,
+        Func<T, GatheredMatter, SourceOutlet, CancellationToken, Task<Refusal?>> applyDecision,
         CancellationToken ct
     )
         where T : class
     {
-        if (FormFields.Validate(request, db.Today) is { } unfit)
-            return unfit;
-        var (today, stored) = await MorningDay.Of(db, await gather.Of(null, ct), ct);
-        var result = await DecideEach.Of(keys, Decide);
+        if (FormFields.Validate(request, db.Today) is { } refusal)
+            return refusal;
+        var (todayList, isListStored) = await MorningDay.LoadToday(db, await gather.ListMatters(null, ct), ct);
+        var result = await DecideEach.DecideAll(keys, Decide);
         if (withoutAccount.Count > 0 && result is DecideEach.Answer answer)
             return answer with { Note = $"{string.Join('、', withoutAccount)}的负责人没有账号，请电话通知，并为其开通账号。" };
         return result;
@@ -73,26 +73,26 @@ internal sealed class DecideMorning(
         {
             // The matter is read again, because a colleague may have decided it while the earlier ones were being stored.
             if (
-                await sources.Outlet(GatheredMatter.OutletOf(key), ct) is not { } outlet
-                || (await gather.Of(outlet.Id, ct)).Find(m => m.Key == key) is not { } matter
+                await sources.FindOutlet(GatheredMatter.OutletOf(key), ct) is not { } outlet
+                || (await gather.ListMatters(outlet.Id, ct)).Find(m => m.Key == key) is not { } matter
             )
                 return DecideEach.Missing;
             if (matter.Stage == MorningStage.Clue)
                 return Refusal.Of("morning-clue", "该事项已经转为线索，请在“执法检查 › 线索核查”中办理；转错了的，打开线索，点“更正或撤回”。");
-            if (!stored)
-                db.Add(today);
-            var why = await take(request, matter, outlet, ct);
-            stored |= why is null;
+            if (!isListStored)
+                db.Add(todayList);
+            var why = await applyDecision(request, matter, outlet, ct);
+            isListStored |= why is null;
             await db.DiscardChanges();
             return why;
         }
     }
 
-    private async Task<Refusal?> Take(Ask request, GatheredMatter matter, SourceOutlet outlet, CancellationToken ct)
+    private async Task<Refusal?> ApplyDecision(Ask request, GatheredMatter matter, SourceOutlet outlet, CancellationToken ct)
     {
         if (matter.Stage == MorningStage.Normal)
             return Refusal.Of("morning-normal", "该事项已经定为正常。要问企业，请先撤回结论。");
-        if (DraftQuestion.Of(matter) is not { } drafted)
+        if (DraftQuestion.DraftText(matter) is not { } drafted)
             return Refusal.Of("morning-tampering", "疑似弄虚作假的不问企业，以免惊动对方。请转线索或者定为正常。");
         // Taking a number acts as a lock against anyone who asks at the same moment.
         await db.NextNumber("data-question", outlet.Division, db.Today.Year, ct);
@@ -124,18 +124,18 @@ internal sealed class DecideMorning(
         return null;
     }
 
-    private async Task<Refusal?> Take(Clue request, GatheredMatter matter, SourceOutlet outlet, CancellationToken ct)
+    private async Task<Refusal?> ApplyDecision(Clue request, GatheredMatter matter, SourceOutlet outlet, CancellationToken ct)
     {
-        await raise.Tell(outlet, matter, db.Caller.Name, request.Advice, ct);
+        await raise.RaiseClue(outlet, matter, db.Caller.Name, request.Advice, ct);
         return null;
     }
 
-    private async Task<Refusal?> Take(Normal request, GatheredMatter matter, SourceOutlet outlet, CancellationToken ct)
+    private async Task<Refusal?> ApplyDecision(Normal request, GatheredMatter matter, SourceOutlet outlet, CancellationToken ct)
     {
         if (request.LastDay < db.Today)
             return Refusal.OfField("morning-day", "lastDay", "日期不能早于今天，请改正。");
         // What an earlier decision accepted stays accepted when its day or reason is changed.
-        var (earlier, seen) = (await End(matter, db.Today, ct), UsualHits.Of(matter.Scored));
+        var (endedSpells, currentHits) = (await EndSpells(matter, db.Today, ct), UsualHits.Of(matter.Scored));
         var spell = new NormalSpell
         {
             Id = NewId.Make(),
@@ -147,34 +147,34 @@ internal sealed class DecideMorning(
             LastDay = request.LastDay,
             Score = matter.Scored.Score,
             FindingId = matter.Leading.Id,
-            Usual = seen with { Hits = [.. seen.Hits.Union(earlier.SelectMany(each => each.Usual.Hits))] },
+            Usual = currentHits with { Hits = [.. currentHits.Hits.Union(endedSpells.SelectMany(each => each.Usual.Hits))] },
             DecidedBy = db.Caller.Name,
             DecidedAt = db.Now,
         };
         db.Add(spell);
-        await Keep("finding.normal", matter, $"定为正常，至{spell.LastDay:yyyy年M月d日}", spell.Reason, ct);
+        await CommitDecision("finding.normal", matter, $"定为正常，至{spell.LastDay:yyyy年M月d日}", spell.Reason, ct);
         return null;
     }
 
-    private async Task<Refusal?> Take(Reopen request, GatheredMatter matter, SourceOutlet _, CancellationToken ct)
+    private async Task<Refusal?> ApplyDecision(Reopen request, GatheredMatter matter, SourceOutlet _, CancellationToken ct)
     {
-        if (await End(matter, matter.Normal?.LastDay ?? db.Today, ct) is [])
+        if (await EndSpells(matter, matter.Normal?.LastDay ?? db.Today, ct) is [])
             return Refusal.Of("morning-open", "该事项没有定为正常，不需要撤回。");
-        await Keep("finding.reopen", matter, "撤回属正常的结论", request.Reason.Trim(), ct);
+        await CommitDecision("finding.reopen", matter, "撤回属正常的结论", request.Reason.Trim(), ct);
         return null;
     }
 
-    private async Task<List<NormalSpell>> End(GatheredMatter matter, DateOnly reaching, CancellationToken ct)
+    private async Task<List<NormalSpell>> EndSpells(GatheredMatter matter, DateOnly minLastDay, CancellationToken ct)
     {
         var (outlet, cause) = (matter.Leading.OutletId, matter.Scored.Cause.Code);
         var running = await db.Set<NormalSpell>()
-            .Where(s => s.OutletId == outlet && s.Code == cause && s.EndedAt == null && s.LastDay >= reaching)
+            .Where(s => s.OutletId == outlet && s.Code == cause && s.EndedAt == null && s.LastDay >= minLastDay)
             .ToListAsync(ct);
         running.ForEach(spell => spell.EndedAt = db.Now);
         return running;
     }
 
-    private async Task Keep(string kind, GatheredMatter matter, string what, string reason, CancellationToken ct)
+    private async Task CommitDecision(string kind, GatheredMatter matter, string what, string reason, CancellationToken ct)
     {
         var leading = matter.Leading;
         var audit = new AuditRecord(kind, "finding", leading.Id, $"{leading.EnterpriseName} {leading.OutletName} {matter.Subject}：{what}") { Reason = reason };

@@ -13,7 +13,7 @@ internal sealed class DraftQuestion(MonitoringDb db, Rulebook book)
         + (matter.Scored.Cause.Kind == AnomalyKind.Maintenance ? matter.Scored.Cause.Name : "监测数据异常");
 
     /// <summary>Null for a cause that suggests tampering, because a question would warn the enterprise.</summary>
-    public static string? Of(GatheredMatter matter) =>
+    public static string? DraftText(GatheredMatter matter) =>
         matter.Scored.Cause.Kind == AnomalyKind.Tampering
             ? null
             : $"你单位{matter.Leading.OutletName}在{BeijingTime.ClockOf(matter.Findings[0].FromAt):M月d日H时}"

@@ -15,34 +15,34 @@ internal sealed class GatherMorning(MonitoringDb db, Rulebook book, IAnomalyClue
     public const int RecurrenceDays = 30;
 
     /// <summary>The matters, the most pressing first; of one outlet only, where it is named.</summary>
-    public async Task<List<GatheredMatter>> Of(string? outletId, CancellationToken ct)
+    public async Task<List<GatheredMatter>> ListMatters(string? outletId, CancellationToken ct)
     {
         if (book.PatternsOn(db.Today) is not { } rule)
             return [];
-        var (month, lately) = (db.Now.AddDays(-RecurrenceDays), db.Now.AddDays(-rule.ScoreDays));
-        var answers = await PlantAnswers.Read(db, outletId, month, ct);
-        var spells = await db.Spells(outletId, month, ct);
+        var (monthAgo, scoreSince) = (db.Now.AddDays(-RecurrenceDays), db.Now.AddDays(-rule.ScoreDays));
+        var answers = await PlantAnswers.Read(db, outletId, monthAgo, ct);
+        var spells = await db.LoadSpells(outletId, monthAgo, ct);
         var latest = spells.Select(same => same.First()).ToList();
-        var raised = await Raised((await Suspicions(outletId, rule, ct))[false], ct);
-        var (exceeded, told) = (await db.Exceeded(latest, ct), await Told(raised, rule, ct));
-        var (asked, decided) = (answers.Outlets, latest.ConvertAll(spell => spell.FindingId));
+        var raised = await LoadRaisedClues((await LoadSuspicions(outletId, rule, ct))[false], ct);
+        var (exceeded, visitTimes) = (await db.FindExceededSpells(latest, ct), await LoadVisitTimes(raised, rule, ct));
+        var (askedOutlets, decidedFindingIds) = (answers.Outlets, latest.ConvertAll(spell => spell.FindingId));
         var standing = db.Findings.AsNoTracking().Where(f => f.GoneAt == null && f.SetAsideAt == null && (outletId == null || f.OutletId == outletId));
-        var findings = await standing.Where(f => f.ToAt > month && (f.ToAt > lately || EF.Parameter(asked).Contains(f.OutletId))).ToListAsync(ct);
-        findings.AddRange(await db.Findings.AsNoTracking().Where(f => EF.Parameter(decided).Contains(f.Id)).ToListAsync(ct));
+        var findings = await standing.Where(f => f.ToAt > monthAgo && (f.ToAt > scoreSince || EF.Parameter(askedOutlets).Contains(f.OutletId))).ToListAsync(ct);
+        findings.AddRange(await db.Findings.AsNoTracking().Where(f => EF.Parameter(decidedFindingIds).Contains(f.Id)).ToListAsync(ct));
         var matters = new List<GatheredMatter>();
         foreach (var same in findings.DistinctBy(f => f.Id).OrderBy(f => f.FromAt).ThenBy(f => f.Id, StringComparer.Ordinal).GroupBy(f => KeyOf(f, rule)))
         {
             var spell = spells[same.Key].FirstOrDefault();
-            if (Gather(same, spell, spell is not null && exceeded.Contains(spell.Id), answers, rule) is not { } matter)
+            if (BuildMatter(same, spell, spell is not null && exceeded.Contains(spell.Id), answers, rule) is not { } matter)
                 continue;
             var (earlier, now) = (raised[matter.Leading.OutletId].Select(each => each.Clue).ToList(), BeijingTime.ClockOf(db.Now));
-            var ended = CluePause.Ended(earlier, matter.Scored, now, rule);
-            var held = ended is null && told[same.Key].Any(visit => visit is not { } over || !same.Any(f => f.Counts && PlantAnswers.GoesOnAfter(f, over)));
-            if ((ended ?? (!held && told.Contains(same.Key) ? "现场检查之后仍在出现" : null)) is { } reason)
+            var pauseEndReason = CluePause.DescribeException(earlier, matter.Scored, now, rule);
+            var hasOpenClue = pauseEndReason is null && visitTimes[same.Key].Any(visit => visit is not { } over || !same.Any(f => f.Counts && PlantAnswers.GoesOnAfter(f, over)));
+            if ((pauseEndReason ?? (!hasOpenClue && visitTimes.Contains(same.Key) ? "现场检查之后仍在出现" : null)) is { } reason)
                 matter = matter with { Scored = matter.Scored with { Reasons = [.. matter.Scored.Reasons, reason] } };
-            matter = matter with { Paused = CluePause.Holds(earlier, matter.Scored, now, rule) };
-            matter = matter with { Checks = [.. await stops.Of(matter, ct), .. matter.Checks] };
-            matters.Add(matter with { Stage = held ? MorningStage.Clue : StageOf(matter, answers) });
+            matter = matter with { Paused = CluePause.IsPaused(earlier, matter.Scored, now, rule) };
+            matter = matter with { Checks = [.. await stops.CheckAnswer(matter, ct), .. matter.Checks] };
+            matters.Add(matter with { Stage = hasOpenClue ? MorningStage.Clue : StageOf(matter, answers) });
         }
         return [.. matters.OrderByDescending(m => DailyList.Priority(m.Scored.Score, m.Scored.MayBeClue, m.Stage))];
     }
@@ -51,18 +51,18 @@ internal sealed class GatherMorning(MonitoringDb db, Rulebook book, IAnomalyClue
 
     /// <summary>The suspicions reported to enforcement within the days for which a clue stands, grouped by whether the clue was withdrawn as a
     /// mistake.</summary>
-    public async Task<ILookup<bool, Suspicion>> Suspicions(string? outletId, PatternRule rule, CancellationToken ct)
+    public async Task<ILookup<bool, Suspicion>> LoadSuspicions(string? outletId, PatternRule rule, CancellationToken ct)
     {
         var since = db.Now.AddDays(-rule.ClueAgainDays);
         var told = await db.Suspicions.AsNoTracking().Where(s => s.ToldAt > since && (outletId == null || s.OutletId == outletId)).ToListAsync(ct);
-        var withdrawn = told.Count == 0 ? [] : await clues.Withdrawn(since, ct);
+        var withdrawn = told.Count == 0 ? [] : await clues.ListWithdrawn(since, ct);
         return told.ToLookup(s =>
             withdrawn.Any(clue => (clue.OutletId, clue.From, clue.To) == (s.OutletId, s.FromAt, s.ToAt) && clue.RegisteredAt >= s.ToldAt)
         );
     }
 
     // The raised clues by outlet, each with the hits on which it was based.
-    private async Task<ILookup<string, (Suspicion Told, RaisedClue Clue)>> Raised(IEnumerable<Suspicion> standing, CancellationToken ct)
+    private async Task<ILookup<string, (Suspicion Told, RaisedClue Clue)>> LoadRaisedClues(IEnumerable<Suspicion> standing, CancellationToken ct)
     {
         var ids = standing.SelectMany(s => s.FindingIds).ToList();
         var hits =
@@ -76,21 +76,21 @@ internal sealed class GatherMorning(MonitoringDb db, Rulebook book, IAnomalyClue
     }
 
     // For the clues of each matter, when the visit was reported; null while it is not.
-    private async Task<ILookup<string, DateTimeOffset?>> Told(
+    private async Task<ILookup<string, DateTimeOffset?>> LoadVisitTimes(
         ILookup<string, (Suspicion Told, RaisedClue Clue)> raised,
         PatternRule rule,
         CancellationToken ct
     )
     {
         var since = db.Now.AddDays(-rule.ClueAgainDays);
-        var visited = await clues.Visited(since, ct);
-        var single = (await clues.MadeOfHits(since, ct)).Select(id => (Id: id, At: visited.FirstOrDefault(clue => clue.HitId == id)?.ReportedAt));
-        var told = raised
+        var visited = await clues.ListVisited(since, ct);
+        var singleHits = (await clues.ListHitsMadeClues(since, ct)).Select(id => (Id: id, At: visited.FirstOrDefault(clue => clue.HitId == id)?.ReportedAt));
+        var clueHits = raised
             .SelectMany(same => same)
-            .SelectMany(each => each.Told.FindingIds.Select(id => (Id: id, At: VisitOf(each.Told))))
-            .Concat(single)
+            .SelectMany(each => each.Told.FindingIds.Select(id => (Id: id, At: FindVisitTime(each.Told))))
+            .Concat(singleHits)
             .ToList();
-        var ids = told.ConvertAll(each => each.Id);
+        var ids = clueHits.ConvertAll(each => each.Id);
         var checks = await db
             .Findings.Where(f => EF.Parameter(ids).Contains(f.Id))
             .Select(f => new
@@ -101,23 +101,23 @@ internal sealed class GatherMorning(MonitoringDb db, Rulebook book, IAnomalyClue
             })
             .ToListAsync(ct);
         return checks
-            .Join(told, f => f.Id, each => each.Id, (f, each) => (Key: GatheredMatter.KeyOf(f.OutletId, rule.CauseOf(f.Code).Code), each.At))
+            .Join(clueHits, f => f.Id, each => each.Id, (f, each) => (Key: GatheredMatter.KeyOf(f.OutletId, rule.CauseOf(f.Code).Code), each.At))
             .ToLookup(each => each.Key, each => each.At);
 
-        DateTimeOffset? VisitOf(Suspicion s) =>
+        DateTimeOffset? FindVisitTime(Suspicion s) =>
             visited.FirstOrDefault(clue => (clue.OutletId, clue.From, clue.To) == (s.OutletId, s.FromAt, s.ToAt) && clue.ReportedAt >= s.ToldAt)?.ReportedAt;
     }
 
-    private GatheredMatter? Gather(IGrouping<string, CheckFinding> same, NormalSpell? spell, bool exceeded, PlantAnswers answers, PatternRule rule)
+    private GatheredMatter? BuildMatter(IGrouping<string, CheckFinding> same, NormalSpell? spell, bool exceeded, PlantAnswers answers, PatternRule rule)
     {
         // After its last day a decision still explains the hits and the questions of its time; the matter opens again with what is new.
-        var over = spell?.LastDay < db.Today && !exceeded ? spell : null;
-        var running = spell?.LastDay >= db.Today ? spell : null;
-        var asked = answers.Asked(same.Key).Where(q => over is null || q.AskedAt > over.DecidedAt).ToList();
-        var since = asked.Select(q => q.AskedAt).Append(db.Now).Min().AddDays(-rule.ScoreDays);
-        PatternHit? Unexplained(CheckFinding f) => over is null ? f.AsHit() : over.Rest(f.AsHit());
-        var found = same.Where(f => f.Counts && f.ToAt > since && Unexplained(f) is not null).ToList();
-        var outlasts = over is not null && found.Count > 0;
+        var expiredSpell = spell?.LastDay < db.Today && !exceeded ? spell : null;
+        var runningSpell = spell?.LastDay >= db.Today ? spell : null;
+        var questions = answers.ListQuestions(same.Key).Where(q => expiredSpell is null || q.AskedAt > expiredSpell.DecidedAt).ToList();
+        var since = questions.Select(q => q.AskedAt).Append(db.Now).Min().AddDays(-rule.ScoreDays);
+        PatternHit? UnexplainedPart(CheckFinding f) => expiredSpell is null ? f.AsHit() : expiredSpell.UnexplainedPart(f.AsHit());
+        var found = same.Where(f => f.Counts && f.ToAt > since && UnexplainedPart(f) is not null).ToList();
+        var outlasts = expiredSpell is not null && found.Count > 0;
         if (found.Count == 0 && !exceeded)
             found = [.. same.Where(f => f.Id == spell?.FindingId)];
         if (found.Count == 0)
@@ -125,20 +125,20 @@ internal sealed class GatherMorning(MonitoringDb db, Rulebook book, IAnomalyClue
         // A matter that only a question or a decision keeps listed shows the score of its last hit's day.
         var last = found.Max(f => f.ToAt);
         var clock = BeijingTime.ClockOf(last > db.Now.AddDays(-rule.ScoreDays) ? db.Now : last);
-        var scored = ScoreMatters.Of(found.Select(f => Unexplained(f) ?? f.AsHit()), clock, rule)[0];
-        var question = asked.Concat(answers.Ordered(found)).MaxBy(q => q.AskedAt);
-        var worse = exceeded ? "这个排放口出现了超标" : running?.Usual.Worse(scored, clock, rule);
-        return new(scored, found, LeadingOf(found, rule))
+        var scored = ScoreMatters.Of(found.Select(f => UnexplainedPart(f) ?? f.AsHit()), clock, rule)[0];
+        var question = questions.Concat(answers.ListOrderQuestions(found)).MaxBy(q => q.AskedAt);
+        var worse = exceeded ? "这个排放口出现了超标" : runningSpell?.Usual.DescribeWorsening(scored, clock, rule);
+        return new(scored, found, FindLeading(found, rule))
         {
             Question = question,
-            Checks = answers.Compare(question, found, db.Today),
-            Normal = (running ?? over) is { } shown ? new(shown.LastDay, shown.Reason, shown.DecidedBy, worse) : null,
+            Checks = answers.CheckAnswer(question, found, db.Today),
+            Normal = (runningSpell ?? expiredSpell) is { } shown ? new(shown.LastDay, shown.Reason, shown.DecidedBy, worse) : null,
             OutlastsNormal = outlasts,
         };
     }
 
     /// <summary>The gravest finding of the check and factor that score highest by themselves.</summary>
-    public static CheckFinding LeadingOf(IReadOnlyCollection<CheckFinding> found, PatternRule rule)
+    public static CheckFinding FindLeading(IReadOnlyCollection<CheckFinding> found, PatternRule rule)
     {
         var last = BeijingTime.ClockOf(found.Max(f => f.ToAt));
         return found

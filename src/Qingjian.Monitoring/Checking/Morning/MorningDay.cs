@@ -13,12 +13,12 @@ internal sealed class MorningDay
     public IReadOnlyList<string> MatterKeys { get; init; } = [];
 
     /// <summary>The caller's list of today, and whether it is stored as it is.</summary>
-    public static async Task<(MorningDay List, bool Stored)> Of(MonitoringDb db, IEnumerable<GatheredMatter> matters, CancellationToken ct)
+    public static async Task<(MorningDay List, bool Stored)> LoadToday(MonitoringDb db, IEnumerable<GatheredMatter> matters, CancellationToken ct)
     {
         var (today, area) = (db.Today, db.Caller.DivisionCode);
         var rows = await db.Set<MorningDay>().AsNoTracking().Where(row => row.Day == today && row.Area == area).OrderBy(row => row.Id).ToListAsync(ct);
-        var kept = rows.MaxBy(row => row.MatterKeys.Count)?.MatterKeys ?? [];
-        var keys = DailyList.Choose(matters.Select(m => new DailyCandidate(m.Key, m.Scored.Score, m.Scored.MayBeClue, m.Stage)), kept);
+        var storedKeys = rows.MaxBy(row => row.MatterKeys.Count)?.MatterKeys ?? [];
+        var keys = DailyList.Choose(matters.Select(m => new DailyCandidate(m.Key, m.Scored.Score, m.Scored.MayBeClue, m.Stage)), storedKeys);
         return (
             new()
             {
@@ -27,7 +27,7 @@ internal sealed class MorningDay
                 Area = area,
                 MatterKeys = keys,
             },
-            keys.Count == kept.Count
+            keys.Count == storedKeys.Count
         );
     }
 }

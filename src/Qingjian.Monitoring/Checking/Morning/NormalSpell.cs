@@ -7,7 +7,7 @@ namespace Qingjian.Monitoring.Checking.Morning;
 /// <summary>属正常: a decision that the findings of one cause at one outlet are explained, until a given day. Only the bureau reads it.</summary>
 internal sealed class NormalSpell : IDivisionScoped
 {
-    public const int LongestDays = 180;
+    public const int MaxDays = 180;
 
     public required string Id { get; init; }
     public required string Division { get; init; }
@@ -35,7 +35,7 @@ internal sealed class NormalSpell : IDivisionScoped
     public DateTimeOffset Until() => BeijingTime.StartOf(LastDay.AddDays(1));
 
     /// <summary>The part of a hit that the decision leaves unexplained: the whole hit, the hours after the last day, or null for none.</summary>
-    public PatternHit? Rest(PatternHit hit)
+    public PatternHit? UnexplainedPart(PatternHit hit)
     {
         var until = BeijingTime.ClockOf(Until());
         return hit.From >= until || !Usual.Covers(hit) ? hit
@@ -48,7 +48,7 @@ internal sealed class NormalSpell : IDivisionScoped
 internal static class NormalSpells
 {
     /// <summary>The decisions that have not been ended and reach beyond an instant, by the key of their matter, the latest first.</summary>
-    public static async Task<ILookup<string, NormalSpell>> Spells(this MonitoringDb db, string? outletId, DateTimeOffset since, CancellationToken ct)
+    public static async Task<ILookup<string, NormalSpell>> LoadSpells(this MonitoringDb db, string? outletId, DateTimeOffset since, CancellationToken ct)
     {
         var day = BeijingTime.DayOf(since);
         var spells = db.Set<NormalSpell>().AsNoTracking().Where(s => s.EndedAt == null && s.LastDay >= day && (outletId == null || s.OutletId == outletId));
@@ -56,7 +56,7 @@ internal static class NormalSpells
     }
 
     /// <summary>The ids of the decisions whose outlet exceeded a limit while they were in force.</summary>
-    public static async Task<HashSet<string>> Exceeded(this MonitoringDb db, List<NormalSpell> spells, CancellationToken ct)
+    public static async Task<HashSet<string>> FindExceededSpells(this MonitoringDb db, List<NormalSpell> spells, CancellationToken ct)
     {
         if (spells.Count == 0)
             return [];
@@ -71,7 +71,7 @@ internal static class NormalSpells
                 o.ToAt,
             })
             .ToListAsync(ct);
-        var ofOutlets = orders.ToLookup(o => o.OutletId);
-        return [.. spells.Where(s => ofOutlets[s.OutletId].Any(o => o.ToAt > s.DecidedAt && o.FromAt < s.Until())).Select(s => s.Id)];
+        var ordersByOutlet = orders.ToLookup(o => o.OutletId);
+        return [.. spells.Where(s => ordersByOutlet[s.OutletId].Any(o => o.ToAt > s.DecidedAt && o.FromAt < s.Until())).Select(s => s.Id)];
     }
 }

@@ -8,7 +8,7 @@ namespace Qingjian.Monitoring.Checking.Morning;
 /// order by themselves, which then is the question.</summary>
 internal sealed class PlantAnswers
 {
-    private readonly Dictionary<string, (MorningQuestion Question, bool Closed)> ordered = [];
+    private readonly Dictionary<string, (MorningQuestion Question, bool Closed)> ordersByFinding = [];
     private readonly ILookup<string, DataQuestion> questions;
     private readonly ILookup<string, Mark> marks;
 
@@ -31,30 +31,30 @@ internal sealed class PlantAnswers
             .Orders.AsNoTracking()
             .Where(o => (outletId == null || o.OutletId == outletId) && o.IssuedAt > since && o.FirstDueAt != null && o.State != OrderState.Withdrawn)
             .Where(o => !SupervisionOrder.VerdictTriggers.Contains(o.Trigger));
-        var read = new PlantAnswers(await asked.ToListAsync(ct), await marked.ToListAsync(ct));
+        var plantAnswers = new PlantAnswers(await asked.ToListAsync(ct), await marked.ToListAsync(ct));
         var answers = (await db.Answers.AsNoTracking().Where(a => orders.Select(o => o.Id).Contains(a.OrderId)).ToListAsync(ct)).ToLookup(a => a.OrderId);
         foreach (var order in await orders.ToListAsync(ct))
         {
-            var said = OrderStateMachine.Waiting.Contains(order.State) ? null : answers[order.Id].MaxBy(a => (a.Position, a.At));
+            var lastAnswer = OrderStateMachine.WaitingStates.Contains(order.State) ? null : answers[order.Id].MaxBy(a => (a.Position, a.At));
             var question = new MorningQuestion(
                 $"/orders/{order.Id}",
                 order.IssuedAt,
                 order.DueAt,
-                said?.At,
-                said?.PersonName,
-                said?.CauseName,
-                said?.Text,
-                said?.FileIds ?? [],
+                lastAnswer?.At,
+                lastAnswer?.PersonName,
+                lastAnswer?.CauseName,
+                lastAnswer?.Text,
+                lastAnswer?.FileIds ?? [],
                 null
             );
             foreach (var each in order.Occurrences)
-                read.ordered[each.VerdictId] = (question, order.State is OrderState.Accepted or OrderState.Upheld or OrderState.Closed);
+                plantAnswers.ordersByFinding[each.VerdictId] = (question, order.State is OrderState.Accepted or OrderState.Upheld or OrderState.Closed);
         }
-        return read;
+        return plantAnswers;
     }
 
     /// <summary>The questions that people asked about a matter.</summary>
-    public IEnumerable<MorningQuestion> Asked(string key) =>
+    public IEnumerable<MorningQuestion> ListQuestions(string key) =>
         questions[key]
             .Select(q => new MorningQuestion(
                 $"/data-questions/{q.Id}",
@@ -69,15 +69,15 @@ internal sealed class PlantAnswers
             ));
 
     /// <summary>The orders issued for the given findings, except those that were closed without an answer.</summary>
-    public IEnumerable<MorningQuestion> Ordered(IEnumerable<CheckFinding> findings) =>
+    public IEnumerable<MorningQuestion> ListOrderQuestions(IEnumerable<CheckFinding> findings) =>
         findings
-            .Select(f => ordered.GetValueOrDefault(f.Id))
+            .Select(f => ordersByFinding.GetValueOrDefault(f.Id))
             .Where(order => order.Question is not null && (!order.Closed || order.Question.AnsweredAt is not null))
             .Select(order => order.Question)
             .Distinct();
 
     /// <summary>Whether an officer has closed the order of a finding.</summary>
-    public bool IsSettled(CheckFinding finding) => ordered.GetValueOrDefault(finding.Id).Closed;
+    public bool IsSettled(CheckFinding finding) => ordersByFinding.GetValueOrDefault(finding.Id).Closed;
 
     /// <summary>Whether a finding continues after an instant. Many checks judge whole days, so a finding that ends with that day does not count as
     /// continuing.</summary>
@@ -85,15 +85,15 @@ internal sealed class PlantAnswers
         finding.FromAt > at || finding.ToAt > BeijingTime.StartOf(BeijingTime.DayOf(at).AddDays(1));
 
     /// <summary>Compares an answer with the stored data. A person decides whether the answer is true.</summary>
-    public List<MorningCheck> Compare(MorningQuestion? question, List<CheckFinding> hits, DateOnly today)
+    public List<MorningCheck> CheckAnswer(MorningQuestion? question, List<CheckFinding> hits, DateOnly today)
     {
         if (question?.AnsweredAt is not { } answeredAt)
             return [];
-        var later = hits.Count(f => GoesOnAfter(f, answeredAt));
+        var laterHitCount = hits.Count(f => GoesOnAfter(f, answeredAt));
         List<MorningCheck> checks = [];
         // The anomaly can be said to have stopped only once a whole day has passed after the answer.
-        if (later > 0 || today > BeijingTime.DayOf(answeredAt).AddDays(1))
-            checks.Add(new(later == 0 || question.Stated is StatedCause.Process, "答复之后", later == 0 ? "没有再出现" : $"仍出现{later}次"));
+        if (laterHitCount > 0 || today > BeijingTime.DayOf(answeredAt).AddDays(1))
+            checks.Add(new(laterHitCount == 0 || question.Stated is StatedCause.Process, "答复之后", laterHitCount == 0 ? "没有再出现" : $"仍出现{laterHitCount}次"));
         if (question.Stated is not (StatedCause.Stopped or StatedCause.Fault or StatedCause.Maintenance))
             return checks;
         var unmarked = hits.Count(f => f.FromAt < answeredAt && !marks[f.OutletId].Any(m => m.FromAt < f.ToAt && m.ToAt > f.FromAt));

@@ -24,10 +24,10 @@ internal static class ReadMatterHistory
             return Refusal.NotFound;
         var (since, until) = (finding.FromAt.AddDays(-GatherMorning.RecurrenceDays), finding.ToAt.AddDays(GatherMorning.RecurrenceDays));
         var (outlet, cause) = (finding.OutletId, rule.CauseOf(finding.Code).Code);
-        var around = await db.Findings.AsNoTracking().Where(f => f.OutletId == outlet && f.ToAt > since && f.FromAt < until).ToListAsync(ct);
-        var found = around.FindAll(f => (f.Counts || f.Id == id) && rule.CauseOf(f.Code).Code == cause);
+        var nearbyFindings = await db.Findings.AsNoTracking().Where(f => f.OutletId == outlet && f.ToAt > since && f.FromAt < until).ToListAsync(ct);
+        var matterFindings = nearbyFindings.FindAll(f => (f.Counts || f.Id == id) && rule.CauseOf(f.Code).Code == cause);
         var answers = await PlantAnswers.Read(db, outlet, since, ct);
-        var questions = answers.Asked(GatheredMatter.KeyOf(outlet, cause)).Concat(answers.Ordered(found));
+        var questions = answers.ListQuestions(GatheredMatter.KeyOf(outlet, cause)).Concat(answers.ListOrderQuestions(matterFindings));
         var decisions = await db.Set<NormalSpell>()
             .Where(s => s.OutletId == outlet && s.Code == cause && s.DecidedAt < until)
             .OrderByDescending(s => s.DecidedAt)
@@ -36,7 +36,7 @@ internal static class ReadMatterHistory
         return new Answer(
                 outlet,
                 GatherMorning.RecurrenceDays,
-                [.. found.OrderBy(f => f.FromAt).Select(f => new MorningHit(f.Id, f.Factor, f.FromAt, f.ToAt))],
+                [.. matterFindings.OrderBy(f => f.FromAt).Select(f => new MorningHit(f.Id, f.Factor, f.FromAt, f.ToAt))],
                 [.. questions.Where(q => q.AskedAt < until).OrderByDescending(q => q.AskedAt)],
                 decisions
             );

@@ -54,20 +54,20 @@ internal static class ShowMorning
         CancellationToken ct
     )
     {
-        var all = await gather.Of(null, ct);
-        var today = (await MorningDay.Of(db, all, ct)).List.MatterKeys;
-        var (asked, words) = (part?.Value ?? MorningPart.Today, q?.Trim() ?? "");
-        var found = In(asked)
+        var all = await gather.ListMatters(null, ct);
+        var todayKeys = (await MorningDay.LoadToday(db, all, ct)).List.MatterKeys;
+        var (requestedPart, words) = (part?.Value ?? MorningPart.Today, q?.Trim() ?? "");
+        var found = MattersIn(requestedPart)
             .Where(m =>
                 $"{m.Leading.EnterpriseName} {m.Leading.OutletName} {m.Subject} {m.Scored.Cause.Name}".Contains(words, StringComparison.OrdinalIgnoreCase)
             )
             .ToList();
         return TypedResults.Ok(
             new Answer(
-                asked,
-                [.. found.Take(DecideEach.Max).Select(matter => Shown(matter, DraftQuestion.Of(matter)))],
+                requestedPart,
+                [.. found.Take(DecideEach.MaxKeys).Select(matter => ToMorningMatter(matter, DraftQuestion.DraftText(matter)))],
                 found.Count,
-                [.. Enum.GetValues<MorningPart>().Select(each => new PartSize(each, In(each).Count()))],
+                [.. Enum.GetValues<MorningPart>().Select(each => new PartSize(each, MattersIn(each).Count()))],
                 all.Count,
                 all.Sum(m => m.Findings.Count),
                 draft.AnswerHours,
@@ -75,18 +75,18 @@ internal static class ShowMorning
             )
         );
 
-        IEnumerable<GatheredMatter> In(MorningPart which) =>
+        IEnumerable<GatheredMatter> MattersIn(MorningPart which) =>
             which switch
             {
-                MorningPart.Today => today.Join(all, key => key, m => m.Key, (_, m) => m),
-                MorningPart.Rest => all.Where(m => m.Stage.NeedsDecision() && !today.Contains(m.Key)),
+                MorningPart.Today => todayKeys.Join(all, key => key, m => m.Key, (_, m) => m),
+                MorningPart.Rest => all.Where(m => m.Stage.NeedsDecision() && !todayKeys.Contains(m.Key)),
                 MorningPart.Waiting => all.Where(m => m.Stage is MorningStage.Asked),
                 MorningPart.Normal => all.Where(m => m.Stage is MorningStage.Normal or MorningStage.Settled),
                 _ => all.Where(m => m.Stage is MorningStage.Clue),
             };
     }
 
-    private static MorningMatter Shown(GatheredMatter matter, string? draft) =>
+    private static MorningMatter ToMorningMatter(GatheredMatter matter, string? draft) =>
         new()
         {
             Key = matter.Key,

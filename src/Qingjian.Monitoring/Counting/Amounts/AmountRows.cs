@@ -52,10 +52,10 @@ internal sealed record AmountRow(
 /// <summary>Adds up amounts by factor over a year.</summary>
 internal sealed class AmountRows(MonitoringDb db, ISources sources, IDivisions divisions, Rulebook book)
 {
-    private const int Recent = 30;
+    private const int RecentDayCount = 30;
 
     /// <summary>Current results, as a query that can be narrowed. The flow is no amount of a pollutant and is left out.</summary>
-    public IQueryable<DayAmount> Days(DateOnly from, DateOnly to, string? division)
+    public IQueryable<DayAmount> QueryDays(DateOnly from, DateOnly to, string? division)
     {
         var rows = db
             .DayAmounts.AsNoTracking()
@@ -69,7 +69,7 @@ internal sealed class AmountRows(MonitoringDb db, ISources sources, IDivisions d
     }
 
     /// <summary>The last day with results in a year; null without any.</summary>
-    public async Task<DateOnly?> LastDay(int year, CancellationToken ct)
+    public async Task<DateOnly?> FindLastDay(int year, CancellationToken ct)
     {
         var (from, to) = (new DateOnly(year, 1, 1), new DateOnly(year, 12, 31));
         var rows = db.DayAmounts.AsNoTracking().Where(row => row.SupersededAt == null && row.Day >= from && row.Day <= to);
@@ -83,7 +83,7 @@ internal sealed class AmountRows(MonitoringDb db, ISources sources, IDivisions d
     /// <param name="ct">Cancels.</param>
     /// <param name="until">Last day that counts; null for the last with results.</param>
     /// <param name="enterpriseId">Narrows to an enterprise.</param>
-    public async Task<List<AmountRow>> Of(
+    public async Task<List<AmountRow>> ListRows(
         RateLevel level,
         int year,
         string? factor,
@@ -93,14 +93,14 @@ internal sealed class AmountRows(MonitoringDb db, ISources sources, IDivisions d
         string? enterpriseId = null
     )
     {
-        if (await LastDay(year, ct) is not { } last)
+        if (await FindLastDay(year, ct) is not { } last)
             return [];
         last = until < last ? until.Value : last;
-        var (first, month, recent) = (new DateOnly(year, 1, 1), new DateOnly(last.Year, last.Month, 1), last.AddDays(1 - Recent));
-        var rows = Days(first, last, division).WhereEquals(row => row.Factor, factor).WhereEquals(row => row.EnterpriseId, enterpriseId);
+        var (first, month, recent) = (new DateOnly(year, 1, 1), new DateOnly(last.Year, last.Month, 1), last.AddDays(1 - RecentDayCount));
+        var rows = QueryDays(first, last, division).WhereEquals(row => row.Factor, factor).WhereEquals(row => row.EnterpriseId, enterpriseId);
         // The recent sums are queried separately from those of the year, so that the day of each of the year's rows need not be compared four times.
         var since = month < recent ? month : recent;
-        var lately = await rows.Where(row => row.Day >= since)
+        var recentSums = await rows.Where(row => row.Day >= since)
             .GroupBy(row => new
             {
                 row.OutletId,
@@ -151,15 +151,15 @@ internal sealed class AmountRows(MonitoringDb db, ISources sources, IDivisions d
                 row.Differing,
                 row.Days,
                 row.First,
-                Lately: lately.GetValueOrDefault(row.Key)
+                Lately: recentSums.GetValueOrDefault(row.Key)
             )
         );
 
         var permits = (await sources.DutiesOf([.. sums.Select(sum => sum.OutletId).Distinct()], last, ct))
             .SelectMany(duty => duty.Value.Factors.Where(each => each.YearlyTonnes is not null).Select(each => (Key: (duty.Key, each.Code), each.YearlyTonnes)))
             .ToDictionary(each => each.Key, each => each.YearlyTonnes!.Value);
-        var outlets = await sources.Outlets([.. sums.Select(sum => sum.OutletId).Distinct()], ct);
-        var rest = new DateOnly(year, 12, 31).DayNumber - last.DayNumber;
+        var outlets = await sources.LoadOutlets([.. sums.Select(sum => sum.OutletId).Distinct()], ct);
+        var daysLeft = new DateOnly(year, 12, 31).DayNumber - last.DayNumber;
         return
         [
             .. sums.GroupBy(sum =>
@@ -176,41 +176,41 @@ internal sealed class AmountRows(MonitoringDb db, ISources sources, IDivisions d
                 )
                 .Select(group =>
                 {
-                    var one = group.First();
-                    var outlet = outlets.GetValueOrDefault(one.OutletId);
-                    var (measured, substituted) = (Kilograms(group.Sum(sum => sum.Measured)), Kilograms(group.Sum(sum => sum.Substituted)));
-                    var pace = group.Sum(sum =>
+                    var firstSum = group.First();
+                    var outlet = outlets.GetValueOrDefault(firstSum.OutletId);
+                    var (measured, substituted) = (ToKilograms(group.Sum(sum => sum.Measured)), ToKilograms(group.Sum(sum => sum.Substituted)));
+                    var dailyPace = group.Sum(sum =>
                         sum.Lately.RecentDays == 0
                             ? 0m
-                            : PerDay(sum.Lately.Recent, sum.Lately.RecentDays, sum.Lately.RecentLost)
-                                ?? PerDay(sum.Measured + sum.Substituted, sum.Days, sum.Lost - sum.SubstitutedHours)
+                            : KilogramsPerDay(sum.Lately.Recent, sum.Lately.RecentDays, sum.Lately.RecentLost)
+                                ?? KilogramsPerDay(sum.Measured + sum.Substituted, sum.Days, sum.Lost - sum.SubstitutedHours)
                                 ?? 0m
                     );
-                    var expected = measured + substituted + pace * rest;
+                    var expected = measured + substituted + dailyPace * daysLeft;
                     // A permit counts only where every outlet of the sum has one.
                     var permit = group.All(sum => permits.ContainsKey((sum.OutletId, sum.Factor)))
                         ? group.Sum(sum => permits[(sum.OutletId, sum.Factor)])
                         : (decimal?)null;
-                    var left = permit * 1000m - measured - substituted;
+                    var permitLeft = permit * 1000m - measured - substituted;
                     var (name, owner) = level switch
                     {
                         RateLevel.Outlet => (outlet is null ? "已注销的排放口" : $"{outlet.Code} {outlet.Name}", outlet?.EnterpriseName),
                         RateLevel.Enterprise => (outlet?.EnterpriseName ?? "已注销的企业", null),
                         _ => (divisions.NameOf(group.Key.Key), (string?)null),
                     };
-                    var division = level is RateLevel.County or RateLevel.City ? group.Key.Key : one.Division;
+                    var division = level is RateLevel.County or RateLevel.City ? group.Key.Key : firstSum.Division;
                     return new AmountRow(
                         $"{group.Key.Key}-{group.Key.Factor}",
                         name,
                         owner,
-                        level is RateLevel.Outlet or RateLevel.Enterprise ? one.EnterpriseId : null,
-                        level == RateLevel.Outlet ? one.OutletId : null,
+                        level is RateLevel.Outlet or RateLevel.Enterprise ? firstSum.EnterpriseId : null,
+                        level == RateLevel.Outlet ? firstSum.OutletId : null,
                         division,
                         divisions.NameOf(division),
                         group.Key.Factor,
                         book.FactorOn(group.Key.Factor, last)?.Name ?? group.Key.Factor,
-                        Kilograms(group.Sum(sum => sum.Lately.Day)),
-                        Kilograms(group.Sum(sum => sum.Lately.Month)),
+                        ToKilograms(group.Sum(sum => sum.Lately.Day)),
+                        ToKilograms(group.Sum(sum => sum.Lately.Month)),
                         measured,
                         substituted,
                         measured + substituted,
@@ -225,7 +225,7 @@ internal sealed class AmountRows(MonitoringDb db, ISources sources, IDivisions d
                         permit is > 0 ? expected / 1000m / permit : null
                     )
                     {
-                        UsedUpOn = left >= 0 && left < pace * rest ? last.AddDays((int)(left.Value / pace) + 1) : null,
+                        UsedUpOn = permitLeft >= 0 && permitLeft < dailyPace * daysLeft ? last.AddDays((int)(permitLeft.Value / dailyPace) + 1) : null,
                     };
                 })
                 .OrderBy(row => row.Owner ?? row.Name, StringComparer.Ordinal)
@@ -234,8 +234,8 @@ internal sealed class AmountRows(MonitoringDb db, ISources sources, IDivisions d
     }
 
     /// <summary>Kilograms a day. An hour that is neither measured nor substituted is unknown and left out; null if all are.</summary>
-    internal static decimal? PerDay(long milligrams, int days, int unknownHours) =>
-        days * 24 > unknownHours ? Kilograms(milligrams) * 24 / (days * 24 - unknownHours) : null;
+    internal static decimal? KilogramsPerDay(long milligrams, int days, int unknownHours) =>
+        days * 24 > unknownHours ? ToKilograms(milligrams) * 24 / (days * 24 - unknownHours) : null;
 
-    public static decimal Kilograms(long milligrams) => milligrams / DayAmount.Scale;
+    public static decimal ToKilograms(long milligrams) => milligrams / DayAmount.Scale;
 }

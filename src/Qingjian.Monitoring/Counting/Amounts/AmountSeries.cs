@@ -71,13 +71,13 @@ internal static class AmountSeries
 
     public static void Map(RouteGroupBuilder amounts)
     {
-        amounts.MapGet("/series", Series).Requires(Permission.ReadReadings).WithSummary("一种污染物逐日或逐月的排放量");
+        amounts.MapGet("/series", ReadSeries).Requires(Permission.ReadReadings).WithSummary("一种污染物逐日或逐月的排放量");
         amounts.MapGet("/series/export", Export).Requires(Permission.ReadReadings);
-        amounts.MapGet("/hours", OfDay).Requires(Permission.ReadReadings).WithSummary("一个排放口一天的逐时排放量");
+        amounts.MapGet("/hours", ReadDayHours).Requires(Permission.ReadReadings).WithSummary("一个排放口一天的逐时排放量");
     }
 
-    private static async Task<Ok<IReadOnlyList<Bar>>> Series([AsParameters] Query query, AmountRows amounts, MonitoringDb db, CancellationToken ct) =>
-        TypedResults.Ok<IReadOnlyList<Bar>>(await Bars(query, amounts, db, ct));
+    private static async Task<Ok<IReadOnlyList<Bar>>> ReadSeries([AsParameters] Query query, AmountRows amounts, MonitoringDb db, CancellationToken ct) =>
+        TypedResults.Ok<IReadOnlyList<Bar>>(await LoadBars(query, amounts, db, ct));
 
     private static async Task<FileStreamHttpResult> Export(
         [AsParameters] Query query,
@@ -88,7 +88,7 @@ internal static class AmountSeries
         CancellationToken ct
     )
     {
-        var bars = await Bars(query, amounts, db, ct);
+        var bars = await LoadBars(query, amounts, db, ct);
         return await sheet.Answer(
             $"{book.FactorOn(query.Factor, db.Today)?.Name ?? query.Factor}排放量",
             scope: null,
@@ -99,11 +99,11 @@ internal static class AmountSeries
         );
     }
 
-    private static async Task<List<Bar>> Bars(Query query, AmountRows amounts, MonitoringDb db, CancellationToken ct)
+    private static async Task<List<Bar>> LoadBars(Query query, AmountRows amounts, MonitoringDb db, CancellationToken ct)
     {
         var to = query.To ?? db.Today;
         var rows = amounts
-            .Days(query.From ?? to.AddDays(-30), to, query.Division)
+            .QueryDays(query.From ?? to.AddDays(-30), to, query.Division)
             .Where(row => row.Factor == query.Factor)
             .WhereEquals(row => row.OutletId, query.OutletId)
             .WhereEquals(row => row.EnterpriseId, query.EnterpriseId);
@@ -128,9 +128,9 @@ internal static class AmountSeries
                 .OrderBy(group => group.Key)
                 .Select(group => new Bar(
                     group.Key,
-                    AmountRows.Kilograms(group.Sum(day => day.Measured)),
-                    AmountRows.Kilograms(group.Sum(day => day.Substituted)),
-                    AmountRows.Kilograms(group.Sum(day => day.Recomputed)),
+                    AmountRows.ToKilograms(group.Sum(day => day.Measured)),
+                    AmountRows.ToKilograms(group.Sum(day => day.Substituted)),
+                    AmountRows.ToKilograms(group.Sum(day => day.Recomputed)),
                     group.Sum(day => day.Valid),
                     group.Sum(day => day.Invalid),
                     group.Sum(day => day.Missing),
@@ -141,7 +141,7 @@ internal static class AmountSeries
         ];
     }
 
-    private static async Task<Outcome<Hours>> OfDay(
+    private static async Task<Outcome<Hours>> ReadDayHours(
         string outletId,
         string factor,
         DateOnly day,
@@ -151,12 +151,12 @@ internal static class AmountSeries
         CancellationToken ct
     )
     {
-        if (await sources.Outlet(outletId, ct) is not { } outlet)
+        if (await sources.FindOutlet(outletId, ct) is not { } outlet)
             return Refusal.NotFound;
-        var passed = await PassedChecks.Of(db, outletId, ct);
-        var from = PassedChecks.HistoryFrom(CaptureRate.QuarterOf(day.ToDateTime(TimeOnly.MinValue)), passed);
+        var passedChecks = await PassedChecks.LoadTimes(db, outletId, ct);
+        var from = PassedChecks.HistoryFrom(CaptureRate.QuarterOf(day.ToDateTime(TimeOnly.MinValue)), passedChecks);
         var end = CaptureRate.QuarterOf(day.ToDateTime(TimeOnly.MinValue)).AddMonths(3);
-        var flow = MeasureAmounts.FlowOf(outlet.Medium);
+        var flow = MeasureAmounts.FlowCodeOf(outlet.Medium);
         var rows = await db
             .DayAmounts.AsNoTracking()
             .Where(row =>
@@ -164,7 +164,7 @@ internal static class AmountSeries
             )
             .OrderBy(row => row.Day)
             .ToListAsync(ct);
-        if (rows.Find(row => row.Factor == factor && row.Day == day) is not { } mine)
+        if (rows.Find(row => row.Factor == factor && row.Day == day) is not { } dayAmount)
             return Refusal.NotFound;
         var basis = await db.Set<FlowBasis>()
             .AsNoTracking()
@@ -172,8 +172,8 @@ internal static class AmountSeries
             .OrderByDescending(each => each.FromOn)
             .FirstOrDefaultAsync(ct);
         var rule = book.SubstitutionOn(outlet.Medium, day);
-        var standIns = rule is null ? [] : Substitute.Of(outlet.Medium, factor, Of(factor), Of(flow), rule, passed[factor]).ToDictionary(each => each.Start);
-        var lines = mine.Items()
+        var standIns = rule is null ? [] : Substitute.CalculateStandIns(outlet.Medium, factor, HoursOfFactor(factor), HoursOfFactor(flow), rule, passedChecks[factor]).ToDictionary(each => each.Start);
+        var lines = dayAmount.ParseHours()
             .Select(
                 (item, hour) =>
                 {
@@ -193,11 +193,11 @@ internal static class AmountSeries
                 rule?.Rule.Document ?? "",
                 rule?.Rule.Clause ?? "",
                 rule?.Rule.Trust.Word() ?? "",
-                mine.Why,
-                mine.CountedAt,
+                dayAmount.Why,
+                dayAmount.CountedAt,
                 outlet.Medium == Medium.Air ? new FlowVolumes(basis, new Dictionary<string, string>()).Word : null
             );
 
-        List<(DateOnly, IReadOnlyList<HourItem>)> Of(string code) => [.. rows.Where(row => row.Factor == code).Select(row => (row.Day, row.Items()))];
+        List<(DateOnly, IReadOnlyList<HourItem>)> HoursOfFactor(string code) => [.. rows.Where(row => row.Factor == code).Select(row => (row.Day, row.ParseHours()))];
     }
 }

@@ -19,18 +19,18 @@ internal sealed class CloseAmounts(MonitoringDb db, MeasureAmounts measure, Touc
     {
         var now = clock.GetUtcNow();
         var last = BeijingTime.DayOf(now.AddHours(-CloseHour)).AddDays(-1);
-        var found = await touched.Since(Name, last, ct);
+        var changes = await touched.FindTouched(Name, last, ct);
         var outlets = new Dictionary<string, List<MeasuredDay>>(StringComparer.Ordinal);
-        foreach (var (day, ids) in found.Days.OrderBy(each => each.Key))
-            Put(await measure.Of(day, ids, ct));
-        for (var day = found.Closed.AddDays(1); day <= last; day = day.AddDays(1))
-            Put(await measure.Of(day, null, ct));
-        foreach (var some in outlets.Chunk(OutletsAtOnce))
-            await Write(some, found.Days.Count > 0 ? "补传、更正、标记或者日结" : "日结", ct);
-        await touched.Remember(Name, found with { Closed = last > found.Closed ? last : found.Closed }, now, ct);
+        foreach (var (day, ids) in changes.Days.OrderBy(each => each.Key))
+            CollectDays(await measure.MeasureDay(day, ids, ct));
+        for (var day = changes.Closed.AddDays(1); day <= last; day = day.AddDays(1))
+            CollectDays(await measure.MeasureDay(day, null, ct));
+        foreach (var outletBatch in outlets.Chunk(OutletsAtOnce))
+            await StoreAmounts(outletBatch, changes.Days.Count > 0 ? "补传、更正、标记或者日结" : "日结", ct);
+        await touched.SaveProgress(Name, changes with { Closed = last > changes.Closed ? last : changes.Closed }, now, ct);
         await RecountFlows(ct);
 
-        void Put(List<MeasuredDay> days)
+        void CollectDays(List<MeasuredDay> days)
         {
             foreach (var day in days)
             {
@@ -45,8 +45,8 @@ internal sealed class CloseAmounts(MonitoringDb db, MeasureAmounts measure, Touc
     // A few outlets at a time, because each may have years of days.
     private async Task RecountFlows(CancellationToken ct)
     {
-        var waiting = await db.States.Select(state => state.Key).Where(key => key.StartsWith(JudgementState.FlowRecount)).ToListAsync(ct);
-        foreach (var keys in waiting.Order(StringComparer.Ordinal).Chunk(OutletsAtOnce))
+        var pendingKeys = await db.States.Select(state => state.Key).Where(key => key.StartsWith(JudgementState.FlowRecount)).ToListAsync(ct);
+        foreach (var keys in pendingKeys.Order(StringComparer.Ordinal).Chunk(OutletsAtOnce))
         {
             var ids = keys.Select(key => key.Split(' ')[1]).ToList();
             var counted = await db
@@ -55,26 +55,26 @@ internal sealed class CloseAmounts(MonitoringDb db, MeasureAmounts measure, Touc
                 .ToListAsync(ct);
             List<MeasuredDay> measured = [];
             foreach (var day in counted.GroupBy(row => row.Day, row => row.OutletId))
-                measured.AddRange(await measure.Of(day.Key, [.. day], ct));
-            await Write([.. measured.GroupBy(day => day.Outlet.Id).Select(days => KeyValuePair.Create(days.Key, days.ToList()))], "按流量基准重算", ct);
+                measured.AddRange(await measure.MeasureDay(day.Key, [.. day], ct));
+            await StoreAmounts([.. measured.GroupBy(day => day.Outlet.Id).Select(days => KeyValuePair.Create(days.Key, days.ToList()))], "按流量基准重算", ct);
             await db.States.Where(state => keys.Contains(state.Key)).ExecuteDeleteAsync(ct);
         }
     }
 
-    private async Task Write(KeyValuePair<string, List<MeasuredDay>>[] outlets, string why, CancellationToken ct)
+    private async Task StoreAmounts(KeyValuePair<string, List<MeasuredDay>>[] outlets, string why, CancellationToken ct)
     {
         var changed = 0;
         foreach (var (outlet, days) in outlets)
         {
             var quarter = CaptureRate.QuarterOf(days.Min(day => day.Day).ToDateTime(TimeOnly.MinValue));
-            var passed = await PassedChecks.Of(db, outlet, ct);
-            var from = PassedChecks.HistoryFrom(quarter, passed);
-            var known = (
+            var passedChecks = await PassedChecks.LoadTimes(db, outlet, ct);
+            var from = PassedChecks.HistoryFrom(quarter, passedChecks);
+            var storedRows = (
                 await db.DayAmounts.AsNoTracking().Where(row => row.OutletId == outlet && row.SupersededAt == null && row.Day >= from).ToListAsync(ct)
             ).ToDictionary(row => (row.Factor, row.Day));
-            foreach (var row in Rows(days, known, quarter, passed, why))
+            foreach (var row in BuildRows(days, storedRows, quarter, passedChecks, why))
             {
-                if (known.TryGetValue((row.Factor, row.Day), out var before))
+                if (storedRows.TryGetValue((row.Factor, row.Day), out var before))
                 {
                     if (before.SameAs(row))
                         continue;
@@ -93,34 +93,34 @@ internal sealed class CloseAmounts(MonitoringDb db, MeasureAmounts measure, Touc
     }
 
     /// <summary>Builds rows for the days just measured, and for days in the affected and later quarters whose substitution has changed.</summary>
-    private IEnumerable<DayAmount> Rows(
+    private IEnumerable<DayAmount> BuildRows(
         List<MeasuredDay> days,
-        Dictionary<(string Factor, DateOnly Day), DayAmount> known,
+        Dictionary<(string Factor, DateOnly Day), DayAmount> storedRows,
         DateOnly quarter,
-        ILookup<string, DateTime> passed,
+        ILookup<string, DateTime> passedChecks,
         string why
     )
     {
         var outlet = days[0].Outlet;
-        var fresh = days.ToDictionary(day => (day.Factor, day.Day));
-        var hours = known
-            .Values.Where(row => !fresh.ContainsKey((row.Factor, row.Day)))
-            .Select(row => (row.Factor, row.Day, Items: row.Items()))
+        var measuredNow = days.ToDictionary(day => (day.Factor, day.Day));
+        var hours = storedRows
+            .Values.Where(row => !measuredNow.ContainsKey((row.Factor, row.Day)))
+            .Select(row => (row.Factor, row.Day, Items: row.ParseHours()))
             .Concat(days.Select(day => (day.Factor, day.Day, Items: day.Hours)))
             .ToLookup(each => each.Factor, each => (each.Day, each.Items));
-        var flow = Ordered(hours[MeasureAmounts.FlowOf(outlet.Medium)]);
+        var flow = OrderByDay(hours[MeasureAmounts.FlowCodeOf(outlet.Medium)]);
         foreach (var factor in hours.Select(group => group.Key).Order(StringComparer.Ordinal).ToList())
         {
-            var all = Ordered(hours[factor]);
+            var all = OrderByDay(hours[factor]);
             var rule = book.SubstitutionOn(outlet.Medium, all[^1].Day);
-            IReadOnlyList<StandIn> standIns = rule is null ? [] : Substitute.Of(outlet.Medium, factor, all, flow, rule, passed[factor]);
+            IReadOnlyList<StandIn> standIns = rule is null ? [] : Substitute.CalculateStandIns(outlet.Medium, factor, all, flow, rule, passedChecks[factor]);
             var byDay = standIns.ToLookup(each => DateOnly.FromDateTime(each.Start));
             foreach (var (day, items) in all.Where(each => each.Day >= quarter))
             {
-                var measured = fresh.GetValueOrDefault((factor, day));
-                var before = known.GetValueOrDefault((factor, day));
+                var measured = measuredNow.GetValueOrDefault((factor, day));
+                var before = storedRows.GetValueOrDefault((factor, day));
                 var replaced = byDay[day].Where(each => each.Amount is not null).ToList();
-                var substituted = DayAmount.Scaled(replaced.Sum(each => each.Amount!.Value));
+                var substituted = DayAmount.ToScaled(replaced.Sum(each => each.Amount!.Value));
                 if (measured is null && before?.Substituted == substituted && before.SubstitutedHours == replaced.Count)
                     continue;
                 yield return new DayAmount
@@ -131,14 +131,14 @@ internal sealed class CloseAmounts(MonitoringDb db, MeasureAmounts measure, Touc
                     EnterpriseId = outlet.EnterpriseId,
                     Division = outlet.Division,
                     Factor = factor,
-                    Hours = HourItem.Write(items),
+                    Hours = HourItem.Format(items),
                     Valid = items.Count(item => item.State == AmountState.Valid),
                     Invalid = items.Count(item => item.State is AmountState.Invalid or AmountState.Calibration or AmountState.OutOfControl),
                     Missing = items.Count(item => item.State == AmountState.Missing),
                     Stopped = items.Count(item => item.State == AmountState.Stopped),
                     Differing = measured?.Differing ?? before?.Differing ?? 0,
-                    Measured = DayAmount.Scaled(items.Sum(item => item.Amount ?? 0m)),
-                    Recomputed = measured is null ? before?.Recomputed ?? 0 : DayAmount.Scaled(measured.Recomputed),
+                    Measured = DayAmount.ToScaled(items.Sum(item => item.Amount ?? 0m)),
+                    Recomputed = measured is null ? before?.Recomputed ?? 0 : DayAmount.ToScaled(measured.Recomputed),
                     Substituted = substituted,
                     SubstitutedHours = replaced.Count,
                     Because = replaced.Count > 0 ? replaced[^1].Because : byDay[day].LastOrDefault()?.Because ?? "",
@@ -149,6 +149,6 @@ internal sealed class CloseAmounts(MonitoringDb db, MeasureAmounts measure, Touc
         }
     }
 
-    private static List<(DateOnly Day, IReadOnlyList<HourItem> Hours)> Ordered(IEnumerable<(DateOnly Day, IReadOnlyList<HourItem> Items)> days) =>
+    private static List<(DateOnly Day, IReadOnlyList<HourItem> Hours)> OrderByDay(IEnumerable<(DateOnly Day, IReadOnlyList<HourItem> Items)> days) =>
         [.. days.OrderBy(day => day.Day).Select(day => (day.Day, day.Items))];
 }

@@ -36,7 +36,7 @@ internal sealed class DayAmount : IDivisionScoped, IOfEnterprise
     public required string Why { get; init; }
     public DateTimeOffset? SupersededAt { get; set; }
 
-    public IReadOnlyList<HourItem> Items() => HourItem.Read(Hours);
+    public IReadOnlyList<HourItem> ParseHours() => HourItem.Parse(Hours);
 
     /// <summary>Whether another result for the same day is equal. The text of the substitution is not compared, because it quotes a share that changes every
     /// day.</summary>
@@ -44,7 +44,7 @@ internal sealed class DayAmount : IDivisionScoped, IOfEnterprise
         (Hours, Differing, Recomputed, Substituted, SubstitutedHours)
         == (other.Hours, other.Differing, other.Recomputed, other.Substituted, other.SubstitutedHours);
 
-    public static long Scaled(decimal amount) => (long)Math.Round(amount * Scale, MidpointRounding.ToEven);
+    public static long ToScaled(decimal amount) => (long)Math.Round(amount * Scale, MidpointRounding.ToEven);
 }
 
 /// <summary>One hour as kept: the amount, and for water the concentration it came from; or a letter: x missing, i invalid, c calibration, o out of control, s
@@ -56,40 +56,40 @@ internal sealed record HourItem(AmountState State, decimal? Amount = null, decim
 {
     private const string Letters = "?vxiocs";
 
-    public static string Write(IEnumerable<HourItem> hours) =>
+    public static string Format(IEnumerable<HourItem> hours) =>
         string.Join(
             ',',
             hours.Select(hour =>
                 hour.State == AmountState.Valid
                     ? string.Create(
                         CultureInfo.InvariantCulture,
-                        $"{Math.Round(hour.Amount ?? 0m, 6).Normal()}{(hour.Concentration is { } value ? "@" + value.Normal().ToString(CultureInfo.InvariantCulture) : "")}"
+                        $"{Math.Round(hour.Amount ?? 0m, 6).TrimZeros()}{(hour.Concentration is { } value ? "@" + value.TrimZeros().ToString(CultureInfo.InvariantCulture) : "")}"
                     )
                     : Letters[(int)hour.State].ToString()
             )
         );
 
-    public static IReadOnlyList<HourItem> Read(string hours)
+    public static IReadOnlyList<HourItem> Parse(string hours)
     {
         var items = new List<HourItem>(24);
         foreach (var range in hours.AsSpan().Split(','))
-            items.Add(One(hours.AsSpan(range)));
+            items.Add(ParseHour(hours.AsSpan(range)));
         return items;
     }
 
-    private static HourItem One(ReadOnlySpan<char> text)
+    private static HourItem ParseHour(ReadOnlySpan<char> text)
     {
         if (text is [var letter] && Letters.IndexOf(letter, StringComparison.Ordinal) is > 1 and var state)
             return new((AmountState)state);
         var at = text.IndexOf('@');
-        return new(AmountState.Valid, Number(at < 0 ? text : text[..at]), at < 0 ? null : Number(text[(at + 1)..]));
+        return new(AmountState.Valid, ParseNumber(at < 0 ? text : text[..at]), at < 0 ? null : ParseNumber(text[(at + 1)..]));
     }
 
-    private static decimal Number(ReadOnlySpan<char> text) => decimal.Parse(text, NumberStyles.Float, CultureInfo.InvariantCulture);
+    private static decimal ParseNumber(ReadOnlySpan<char> text) => decimal.Parse(text, NumberStyles.Float, CultureInfo.InvariantCulture);
 }
 
 internal static class PlainDecimal
 {
     /// <summary>Without trailing zeros, so that equal numbers are written alike.</summary>
-    public static decimal Normal(this decimal value) => value / 1.0000000000000000000000000000m;
+    public static decimal TrimZeros(this decimal value) => value / 1.0000000000000000000000000000m;
 }

@@ -8,7 +8,7 @@ internal sealed class EmissionChanges(MonitoringDb db) : IEmissionChanges
 {
     private const int MinBaselineHours = 24;
 
-    public async Task<IReadOnlyList<EmissionChange>> Of(
+    public async Task<IReadOnlyList<EmissionChange>> ListChanges(
         IReadOnlyCollection<string> enterpriseIds,
         IReadOnlyCollection<string> factors,
         DateOnly baseline,
@@ -23,25 +23,25 @@ internal sealed class EmissionChanges(MonitoringDb db) : IEmissionChanges
             .Where(row => row.SupersededAt == null && row.Day >= baseline && row.Day <= last)
             .Where(row => enterpriseIds.Contains(row.EnterpriseId!) && factors.Contains(row.Factor))
             .ToListAsync(ct);
-        var outlets = new List<EmissionChange>();
+        var outletChanges = new List<EmissionChange>();
         foreach (var series in days.GroupBy(row => (row.EnterpriseId, row.OutletId, row.Factor)))
         {
-            var hours = series.SelectMany(Known).ToList();
+            var hours = series.SelectMany(ListKnownHours).ToList();
             var before = hours.FindAll(hour => hour.At.AddHours(1) <= from);
             var during = hours.FindAll(hour => hour.At >= from && hour.At.AddHours(1) <= until);
             if (before.Count >= MinBaselineHours && during.Count > 0)
-                outlets.Add(new(series.Key.EnterpriseId!, series.Key.Factor, before.Average(hour => hour.Kg) * during.Count, during.Sum(hour => hour.Kg)));
+                outletChanges.Add(new(series.Key.EnterpriseId!, series.Key.Factor, before.Average(hour => hour.Kg) * during.Count, during.Sum(hour => hour.Kg)));
         }
         return
         [
-            .. outlets
+            .. outletChanges
                 .GroupBy(each => (each.EnterpriseId, each.Factor))
                 .Select(same => new EmissionChange(same.Key.EnterpriseId, same.Key.Factor, same.Sum(each => each.Usual), same.Sum(each => each.Emitted))),
         ];
     }
 
-    private static IEnumerable<(DateTimeOffset At, decimal Kg)> Known(DayAmount day) =>
-        day.Items()
+    private static IEnumerable<(DateTimeOffset At, decimal Kg)> ListKnownHours(DayAmount day) =>
+        day.ParseHours()
             .Index()
             .Where(hour => hour.Item.State is AmountState.Valid or AmountState.Stopped)
             .Select(hour => (BeijingTime.StartOf(day.Day).AddHours(hour.Index), hour.Item.Amount ?? 0));

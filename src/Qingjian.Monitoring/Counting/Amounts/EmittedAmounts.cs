@@ -5,18 +5,18 @@ namespace Qingjian.Monitoring.Counting.Amounts;
 /// <summary>Adds up day amounts for other modules.</summary>
 internal sealed class EmittedAmounts(AmountRows amounts) : IEmittedAmounts
 {
-    public async Task<IReadOnlyList<EmittedSum>> ByEnterprise(EmittedSlice slice, CancellationToken ct)
+    public async Task<IReadOnlyList<EmittedSum>> SumByEnterprise(EmittedSlice slice, CancellationToken ct)
     {
-        var sums = await Of(slice)
+        var sums = await QueryKnownDays(slice)
             .GroupBy(row => new { row.EnterpriseId, row.Division })
             .Select(same => new { same.Key, Total = same.Sum(row => row.Measured + row.Substituted) })
             .ToListAsync(ct);
-        return sums.ConvertAll(sum => new EmittedSum(sum.Key.EnterpriseId ?? "", sum.Key.Division, AmountRows.Kilograms(sum.Total)));
+        return sums.ConvertAll(sum => new EmittedSum(sum.Key.EnterpriseId ?? "", sum.Key.Division, AmountRows.ToKilograms(sum.Total)));
     }
 
-    public async Task<IReadOnlyList<EmittedDay>> ByDay(EmittedSlice slice, IReadOnlyCollection<string>? enterpriseIds, CancellationToken ct)
+    public async Task<IReadOnlyList<EmittedDay>> SumByDay(EmittedSlice slice, IReadOnlyCollection<string>? enterpriseIds, CancellationToken ct)
     {
-        var rows = enterpriseIds is null ? Of(slice) : Of(slice).Where(row => enterpriseIds.Contains(row.EnterpriseId!));
+        var rows = enterpriseIds is null ? QueryKnownDays(slice) : QueryKnownDays(slice).Where(row => enterpriseIds.Contains(row.EnterpriseId!));
         var sums = await rows.GroupBy(row => row.Day)
             .OrderBy(same => same.Key)
             .Select(same => new
@@ -27,13 +27,13 @@ internal sealed class EmittedAmounts(AmountRows amounts) : IEmittedAmounts
                 Outlets = same.Count(),
             })
             .ToListAsync(ct);
-        return sums.ConvertAll(sum => new EmittedDay(sum.Key, AmountRows.Kilograms(sum.Total), AmountRows.Kilograms(sum.Substituted), sum.Outlets));
+        return sums.ConvertAll(sum => new EmittedDay(sum.Key, AmountRows.ToKilograms(sum.Total), AmountRows.ToKilograms(sum.Substituted), sum.Outlets));
     }
 
-    public async Task<IReadOnlyList<OutletSum>> ByOutlet(IReadOnlyCollection<string> enterpriseIds, DateOnly first, DateOnly last, CancellationToken ct)
+    public async Task<IReadOnlyList<OutletSum>> SumByOutlet(IReadOnlyCollection<string> enterpriseIds, DateOnly first, DateOnly last, CancellationToken ct)
     {
         var sums = await amounts
-            .Days(first, last, null)
+            .QueryDays(first, last, null)
             .Where(row => enterpriseIds.Contains(row.EnterpriseId!))
             .GroupBy(row => new { row.OutletId, row.Factor })
             .Select(same => new
@@ -48,14 +48,14 @@ internal sealed class EmittedAmounts(AmountRows amounts) : IEmittedAmounts
         return sums.ConvertAll(sum => new OutletSum(
             sum.Key.OutletId,
             sum.Key.Factor,
-            AmountRows.Kilograms(sum.Measured),
-            AmountRows.Kilograms(sum.Substituted),
+            AmountRows.ToKilograms(sum.Measured),
+            AmountRows.ToKilograms(sum.Substituted),
             sum.Valid,
             sum.Stopped
         ));
     }
 
     // Days with no known hour are left out, so that they do not appear as days without emissions.
-    private IQueryable<DayAmount> Of(EmittedSlice slice) =>
-        amounts.Days(slice.From, slice.To, slice.Division).Where(row => row.Factor == slice.Factor && row.Valid + row.Stopped + row.SubstitutedHours > 0);
+    private IQueryable<DayAmount> QueryKnownDays(EmittedSlice slice) =>
+        amounts.QueryDays(slice.From, slice.To, slice.Division).Where(row => row.Factor == slice.Factor && row.Valid + row.Stopped + row.SubstitutedHours > 0);
 }

@@ -8,10 +8,10 @@ namespace Qingjian.Monitoring.Counting.Amounts;
 internal sealed class FlowBases(MonitoringDb db, ISources sources) : IFlowBases
 {
     /// <summary>The caller's monitored outlets that have a gas flow, each with the basis that holds today.</summary>
-    public async Task<List<(SourceOutlet Outlet, FlowBasis? Basis)>> Today(CancellationToken ct)
+    public async Task<List<(SourceOutlet Outlet, FlowBasis? Basis)>> ListToday(CancellationToken ct)
     {
         var today = db.Today;
-        var bases = (await Standing.Where(basis => basis.FromOn <= today).ToListAsync(ct)).ToLookup(basis => basis.OutletId);
+        var bases = (await CurrentBases.Where(basis => basis.FromOn <= today).ToListAsync(ct)).ToLookup(basis => basis.OutletId);
         return
         [
             .. from duties in (await sources.MonitoredDuties(today, ct)).Values
@@ -20,14 +20,14 @@ internal sealed class FlowBases(MonitoringDb db, ISources sources) : IFlowBases
         ];
     }
 
-    public async Task<Func<Reading, decimal, decimal?>> ConversionOf(string outletId, CancellationToken ct)
+    public async Task<Func<Reading, decimal, decimal?>> LoadConversion(string outletId, CancellationToken ct)
     {
-        var bases = await Standing.Where(basis => basis.OutletId == outletId).ToListAsync(ct);
+        var bases = await CurrentBases.Where(basis => basis.OutletId == outletId).ToListAsync(ct);
         var duties = await sources.DutiesOf(outletId, db.Today, ct);
         var units = duties?.Factors.ToDictionary(factor => factor.Code, factor => factor.Unit) ?? [];
         return (hour, volume) =>
-            new FlowVolumes(bases.Where(basis => basis.FromOn <= BeijingTime.DayOf(hour.Time)).MaxBy(basis => basis.FromOn), units).Of(volume, hour.Find);
+            new FlowVolumes(bases.Where(basis => basis.FromOn <= BeijingTime.DayOf(hour.Time)).MaxBy(basis => basis.FromOn), units).ToDryStandard(volume, hour.Find);
     }
 
-    private IQueryable<FlowBasis> Standing => db.Set<FlowBasis>().AsNoTracking().Where(basis => basis.SupersededAt == null);
+    private IQueryable<FlowBasis> CurrentBases => db.Set<FlowBasis>().AsNoTracking().Where(basis => basis.SupersededAt == null);
 }

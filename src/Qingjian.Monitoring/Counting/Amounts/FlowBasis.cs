@@ -24,7 +24,7 @@ internal sealed class FlowBasis : IDivisionScoped, IOfEnterprise
     public DateTimeOffset SetAt { get; init; }
     public DateTimeOffset? SupersededAt { get; set; }
 
-    public static string WordOf(FlowState state) =>
+    public static string DescribeState(FlowState state) =>
         state switch
         {
             FlowState.StandardWet => "标准状态湿基",
@@ -46,27 +46,27 @@ internal sealed record FlowVolumes(FlowBasis? Basis, IReadOnlyDictionary<string,
     /// <summary>Chinese, for the page.</summary>
     public string Word =>
         Basis is { } set
-            ? $"流量{(set.FromOn == FlowBasis.Earliest ? "" : $"自{set.FromOn:yyyy-MM-dd}起")}按{FlowBasis.WordOf(set.State)}登记{(set.State == FlowState.StandardDry ? "" : "，已换算为标准状态干基")}"
+            ? $"流量{(set.FromOn == FlowBasis.Earliest ? "" : $"自{set.FromOn:yyyy-MM-dd}起")}按{FlowBasis.DescribeState(set.State)}登记{(set.State == FlowState.StandardDry ? "" : "，已换算为标准状态干基")}"
             : "未登记流量基准，不计算排气量";
 
     /// <summary>The dry standard volume of an hour; null where it cannot be calculated.</summary>
     /// <param name="volume">As the logger gives it.</param>
-    /// <param name="came">The reading of a factor in the same hour.</param>
-    public decimal? Of(decimal? volume, Func<string, FactorReading?> came) =>
+    /// <param name="readingOf">The reading of a factor in the same hour.</param>
+    public decimal? ToDryStandard(decimal? volume, Func<string, FactorReading?> readingOf) =>
         volume is not { } given || Basis is null
             ? null
-            : DryStandard.Of(
+            : DryStandard.ConvertVolume(
                 given,
                 Basis.State,
-                new(Value(Temperature, came), Pascal(Atmosphere, came) ?? Basis.AtmosphericPa, Pascal(Gauge, came), Value(Moisture, came) / 100m)
+                new(ValidValue(Temperature, readingOf), ValueInPascal(Atmosphere, readingOf) ?? Basis.AtmosphericPa, ValueInPascal(Gauge, readingOf), ValidValue(Moisture, readingOf) / 100m)
             );
 
-    private static decimal? Value(string code, Func<string, FactorReading?> came) =>
-        came(code) is { Flag: 'N' or 'T', Suspect: false } reading ? reading.Value : null;
+    private static decimal? ValidValue(string code, Func<string, FactorReading?> readingOf) =>
+        readingOf(code) is { Flag: 'N' or 'T', Suspect: false } reading ? reading.Value : null;
 
     // The formulas take Pa; the unit is that of the point, else of the table.
-    private decimal? Pascal(string code, Func<string, FactorReading?> came) =>
-        Value(code, came)
+    private decimal? ValueInPascal(string code, Func<string, FactorReading?> readingOf) =>
+        ValidValue(code, readingOf)
         * (Units.GetValueOrDefault(code) ?? Pollutants.Find(code)?.Unit) switch
         {
             "kPa" => 1000m,

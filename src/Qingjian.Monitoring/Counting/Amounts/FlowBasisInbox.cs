@@ -13,10 +13,10 @@ internal sealed class FlowBasisInbox(MonitoringDb db, FlowBases bases) : IInboxS
     {
         if (box != InboxBox.Todo || !db.Caller.May(Permission.EditSources))
             return InboxSlice.Empty;
-        var open = (await bases.Today(ct)).Count(each => each.Basis is null);
-        if (open == 0)
+        var missingCount = (await bases.ListToday(ct)).Count(each => each.Basis is null);
+        if (missingCount == 0)
             return InboxSlice.Empty;
-        var title = $"{open}个废气排放口未登记流量基准，暂不计算排气量";
+        var title = $"{missingCount}个废气排放口未登记流量基准，暂不计算排气量";
         return new(max == 0 ? [] : [new(Kind, "flow-bases", title, "登记流量基准", "自动监测", db.Now, null, "待登记", "/flow-bases?state=open")], 1);
     }
 }

@@ -13,7 +13,7 @@ internal static class ListAmounts
     /// <param name="Until">Last day of the year that counts; the last with results when absent.</param>
     internal sealed record Filter(Word<RateLevel>? Level = null, int? Year = null, string? Factor = null, string? EnterpriseId = null, DateOnly? Until = null);
 
-    private static readonly ListDefinition<AmountRow, AmountRow> Definition = new("排放量", Permission.ReadReadings, ("amount.export", "list", "amounts"), Rows)
+    private static readonly ListDefinition<AmountRow, AmountRow> Definition = new("排放量", Permission.ReadReadings, ("amount.export", "list", "amounts"), ListRows)
     {
         Topic = "amounts",
         Head = (ListQuery query, Filter filter, MonitoringDb db) => new ExportHead($"{filter.Year ?? db.Today.Year}年排放量", query.Scope),
@@ -49,27 +49,27 @@ internal static class ListAmounts
         ["month"] = new("本月（kg）", r => Round(r.Month, 3), 14) { As = CellKind.Number },
         ["measured"] = new("本年实测（kg）", r => Round(r.Measured, 3), 16) { As = CellKind.Number },
         ["substituted"] = new("本年替代（kg）", r => Round(r.Substituted, 3), 16) { As = CellKind.Number },
-        ["total"] = new("本年合计（kg）", r => Known(r, Round(r.Total, 3)), 16) { As = CellKind.Number },
+        ["total"] = new("本年合计（kg）", r => FigureIfKnown(r, Round(r.Total, 3)), 16) { As = CellKind.Number },
         ["substitutedHours"] = new("替代小时", 10),
         ["unreplaced"] = new("无法替代小时", 12),
         ["differing"] = new("复算不一致小时", 14),
         ["days"] = new("有结果的天数", 12),
         ["permitTonnes"] = new("许可年排放量（t）", 16) { EmptyText = "未登记" },
-        ["share"] = new("占许可量（%）", r => Percent(r.Share), 14) { As = CellKind.Number },
-        ["expected"] = new("预计年末（kg）", r => Known(r, Round(r.Expected, 3)), 16) { As = CellKind.Number },
-        ["expectedShare"] = new("预计占许可量（%）", r => Percent(r.ExpectedShare), 16) { As = CellKind.Number },
+        ["share"] = new("占许可量（%）", r => ToPercent(r.Share), 14) { As = CellKind.Number },
+        ["expected"] = new("预计年末（kg）", r => FigureIfKnown(r, Round(r.Expected, 3)), 16) { As = CellKind.Number },
+        ["expectedShare"] = new("预计占许可量（%）", r => ToPercent(r.ExpectedShare), 16) { As = CellKind.Number },
         ["left"] = new("剩余许可量（kg）", r => r.Left is { } left ? Round(left, 3) : null, 16) { As = CellKind.Number },
         ["usedUpOn"] = new("预计用完日期", 14),
     };
 
     // Where nothing was measured or substituted and hours are unaccounted for, the cell stays empty.
-    private static object? Known(AmountRow row, object? figure) => row is { Total: 0m, Unreplaced: > 0 } ? null : figure;
+    private static object? FigureIfKnown(AmountRow row, object? figure) => row is { Total: 0m, Unreplaced: > 0 } ? null : figure;
 
     public static void Map(RouteGroupBuilder amounts) => Definition.Map<Filter>(amounts);
 
-    private static async Task<List<AmountRow>> Rows(ListQuery query, Filter filter, AmountRows amounts, MonitoringDb db, CancellationToken ct)
+    private static async Task<List<AmountRow>> ListRows(ListQuery query, Filter filter, AmountRows amounts, MonitoringDb db, CancellationToken ct)
     {
-        var rows = await amounts.Of(
+        var rows = await amounts.ListRows(
             filter.Level ?? new Word<RateLevel>(RateLevel.Outlet),
             filter.Year ?? db.Today.Year,
             filter.Factor,
@@ -85,5 +85,5 @@ internal static class ListAmounts
 
     private static decimal Round(decimal value, int decimals) => Conversion.Round(value, decimals);
 
-    private static decimal? Percent(decimal? share) => share is { } known ? Conversion.Round(known * 100m, 2) : null;
+    private static decimal? ToPercent(decimal? share) => share is { } known ? Conversion.Round(known * 100m, 2) : null;
 }

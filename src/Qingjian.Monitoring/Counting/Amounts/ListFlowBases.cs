@@ -8,7 +8,7 @@ internal static class ListFlowBases
     /// <param name="FromOn">Null where it has always been so.</param>
     internal sealed record Row(string Id, string Name, string EnterpriseName, string Division, string? Basis, DateOnly? FromOn, string? Note, string? SetBy);
 
-    private static readonly ListDefinition<Row, Row> Definition = new("流量基准", Permission.ReadReadings, ("flow-basis.export", "list", "flow-bases"), Rows)
+    private static readonly ListDefinition<Row, Row> Definition = new("流量基准", Permission.ReadReadings, ("flow-basis.export", "list", "flow-bases"), ListRows)
     {
         Topic = "amounts",
         IsSelectable = true,
@@ -26,13 +26,13 @@ internal static class ListFlowBases
 
     public static void Map(RouteGroupBuilder bases) => Definition.Map(bases);
 
-    private static async Task<List<Row>> Rows(FlowBases bases, CancellationToken ct) =>
-        (await bases.Today(ct)).ConvertAll(each => new Row(
+    private static async Task<List<Row>> ListRows(FlowBases bases, CancellationToken ct) =>
+        (await bases.ListToday(ct)).ConvertAll(each => new Row(
             each.Outlet.Id,
             $"{each.Outlet.Code} {each.Outlet.Name}",
             each.Outlet.EnterpriseName,
             each.Outlet.Division,
-            each.Basis is null ? null : FlowBasis.WordOf(each.Basis.State),
+            each.Basis is null ? null : FlowBasis.DescribeState(each.Basis.State),
             each.Basis?.FromOn > FlowBasis.Earliest ? each.Basis.FromOn : null,
             each.Basis?.Note,
             each.Basis?.SetBy

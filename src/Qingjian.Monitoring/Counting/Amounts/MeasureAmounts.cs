@@ -29,22 +29,22 @@ internal sealed class MeasureAmounts(
     public const string GasFlow = "a00000",
         WaterFlow = "w00000";
 
-    public static string FlowOf(Medium medium) => medium == Medium.Water ? WaterFlow : GasFlow;
+    public static string FlowCodeOf(Medium medium) => medium == Medium.Water ? WaterFlow : GasFlow;
 
     /// <summary>Factors of an outlet that have an amount: the flow, and what is measured in mg/m3 or mg/L.</summary>
-    public static IEnumerable<OutletFactor> WithAmount(OutletDuties duties) =>
+    public static IEnumerable<OutletFactor> FactorsWithAmount(OutletDuties duties) =>
         duties.Factors.Where(factor =>
-            factor.Code == FlowOf(duties.Outlet.Medium) || factor.Unit.Replace("³", "3", StringComparison.Ordinal) is "mg/m3" or "mg/L"
+            factor.Code == FlowCodeOf(duties.Outlet.Medium) || factor.Unit.Replace("³", "3", StringComparison.Ordinal) is "mg/m3" or "mg/L"
         );
 
-    public async Task<List<MeasuredDay>> Of(DateOnly day, IReadOnlyCollection<string>? only, CancellationToken ct)
+    public async Task<List<MeasuredDay>> MeasureDay(DateOnly day, IReadOnlyCollection<string>? only, CancellationToken ct)
     {
         var measured = new List<MeasuredDay>();
         var duties = (only is null ? await sources.MonitoredDuties(day, ct) : await sources.DutiesOf(only, day, ct))
             .Values.OrderBy(duty => duty.Outlet.Id, StringComparer.Ordinal)
             .ToList();
         var ids = duties.ConvertAll(duty => duty.Outlet.Id);
-        var decided = await judge.DecisionsOf(ids, day, ct);
+        var decisionsOf = await judge.LoadDecisions(ids, day, ct);
         var slot = JudgedRow.SlotOf(LimitPeriod.Hour, day.ToDateTime(TimeOnly.MinValue));
         var judged = (await new JudgedRows(db).Read(LimitPeriod.Hour, only is null ? null : ids, slot, slot + 23, ct)).Values.ToLookup(row => row.OutletId);
         var bases = (
@@ -56,24 +56,24 @@ internal sealed class MeasureAmounts(
         ).ToLookup(basis => basis.OutletId);
         foreach (var duty in duties)
         {
-            var stations = gather.StationsOf(duty.Outlet.Id, day);
-            var factors = WithAmount(duty).ToList();
-            if (stations.Count == 0 || factors.Count == 0 || !book.RulesOn(OutletLaw.RequestOf(duty), day).Try(out var rules, out _))
+            var stations = gather.ListStations(duty.Outlet.Id, day);
+            var factors = FactorsWithAmount(duty).ToList();
+            if (stations.Count == 0 || factors.Count == 0 || !book.RulesOn(OutletLaw.ToLimitRequest(duty), day).Try(out var rules, out _))
                 continue;
             var rows = judged[duty.Outlet.Id].ToDictionary(row => row.Start);
-            (bool, int?, bool) Minutes(string factor, DateTime hour) =>
-                JudgeDays.MinutesOf(rows, factor, hour) is { Known: true } known ? known : (true, null, false);
+            (bool, int?, bool) MinutesOf(string factor, DateTime hour) =>
+                JudgeDays.FindValidMinutes(rows, factor, hour) is { Known: true } known ? known : (true, null, false);
             // Imported hours are ignored, because hours missing from an export would be substituted as if the plant had lost them.
-            var decisions = decided(duty.Outlet.Id) with { Imported = [] };
-            if (damaged.OrNull(() => gather.Of(new OutletLaw(duty, rules, factors), 0, 24, decisions, Minutes)) is not { } hours)
+            var decisions = decisionsOf(duty.Outlet.Id) with { Imported = [] };
+            if (damaged.ReadOrNull(() => gather.GatherByFactor(new OutletLaw(duty, rules, factors), 0, 24, decisions, MinutesOf)) is not { } hours)
                 continue;
             measured.AddRange(
-                Outlet(
+                MeasureOutlet(
                     duty,
                     factors,
                     rules,
                     hours,
-                    Came(stations, day),
+                    LoadHourReadings(stations, day),
                     decisions,
                     new FlowVolumes(bases[duty.Outlet.Id].LastOrDefault(), duty.Factors.ToDictionary(factor => factor.Code, factor => factor.Unit))
                 )
@@ -82,27 +82,27 @@ internal sealed class MeasureAmounts(
         return measured;
     }
 
-    private static IEnumerable<MeasuredDay> Outlet(
+    private static IEnumerable<MeasuredDay> MeasureOutlet(
         OutletDuties duty,
         List<OutletFactor> factors,
         DayRules rules,
         IReadOnlyDictionary<string, List<HourValue>> values,
-        Dictionary<(string, DateTime), FactorReading> came,
+        Dictionary<(string, DateTime), FactorReading> hourReadings,
         Decisions decisions,
         FlowVolumes flows
     )
     {
         var medium = duty.Outlet.Medium;
-        var flow = FlowOf(medium);
-        var states = factors.ToDictionary(factor => factor.Code, factor => Hours(factor.Code));
+        var flow = FlowCodeOf(medium);
+        var states = factors.ToDictionary(factor => factor.Code, factor => HourStatesOf(factor.Code));
         var volumes = new decimal?[24];
         for (var hour = 0; hour < 24; hour++)
-            if (states.GetValueOrDefault(flow)?[hour] == AmountState.Valid && came.TryGetValue((flow, At(hour)), out var reading))
+            if (states.GetValueOrDefault(flow)?[hour] == AmountState.Valid && hourReadings.TryGetValue((flow, HourStart(hour)), out var reading))
                 // The logger's own volume; else its mean: m3/s of gas, L/s of water.
                 volumes[hour] =
                     medium == Medium.Water
                         ? reading.Total ?? reading.Value * 3.6m
-                        : flows.Of(reading.Total ?? reading.Value * 3600m, code => came.GetValueOrDefault((code, At(hour))));
+                        : flows.ToDryStandard(reading.Total ?? reading.Value * 3600m, code => hourReadings.GetValueOrDefault((code, HourStart(hour))));
         foreach (var factor in factors)
         {
             var hours = new HourItem[24];
@@ -110,7 +110,7 @@ internal sealed class MeasureAmounts(
             for (var hour = 0; hour < 24; hour++)
             {
                 var state = states[factor.Code][hour];
-                var reading = came.GetValueOrDefault((factor.Code, At(hour)));
+                var reading = hourReadings.GetValueOrDefault((factor.Code, HourStart(hour)));
                 if (state != AmountState.Valid || reading is null)
                     hours[hour] = new(state == AmountState.Valid ? AmountState.Missing : state);
                 else if (factor.Code == flow)
@@ -128,9 +128,9 @@ internal sealed class MeasureAmounts(
             yield return new(duty.Outlet, duty.Day, factor.Code, hours, recomputed, differing);
         }
 
-        DateTime At(int hour) => duty.Day.ToDateTime(new TimeOnly(hour, 0));
+        DateTime HourStart(int hour) => duty.Day.ToDateTime(new TimeOnly(hour, 0));
 
-        AmountState[] Hours(string code)
+        AmountState[] HourStatesOf(string code)
         {
             var known = values.GetValueOrDefault(code)?.ToDictionary(value => value.Start) ?? [];
             return
@@ -139,8 +139,8 @@ internal sealed class MeasureAmounts(
                     .Range(0, 24)
                     .Select(hour =>
                         HourEmission.StateOf(
-                            known.GetValueOrDefault(At(hour))
-                                ?? new HourValue(code, At(hour)) { Received = false, Marks = decisions.Marks.Over(code, At(hour)) },
+                            known.GetValueOrDefault(HourStart(hour))
+                                ?? new HourValue(code, HourStart(hour)) { Received = false, Marks = decisions.Marks.ListHourMarks(code, HourStart(hour)) },
                             rules
                         )
                     ),
@@ -148,16 +148,16 @@ internal sealed class MeasureAmounts(
         }
     }
 
-    private Dictionary<(string, DateTime), FactorReading> Came(IReadOnlyList<Station> stations, DateOnly day)
+    private Dictionary<(string, DateTime), FactorReading> LoadHourReadings(IReadOnlyList<Station> stations, DateOnly day)
     {
-        var came = new Dictionary<(string, DateTime), FactorReading>();
+        var hourReadings = new Dictionary<(string, DateTime), FactorReading>();
         foreach (var station in stations)
         foreach (var reading in readings.Of(station.Mn, PeriodKind.Hour, BeijingTime.StartOf(day), BeijingTime.StartOf(day.AddDays(1))))
         {
             var clock = BeijingTime.ClockOf(reading.Time);
             foreach (var factor in reading.Factors)
-                came.TryAdd((factor.Code, clock.Date.AddHours(clock.Hour)), factor);
+                hourReadings.TryAdd((factor.Code, clock.Date.AddHours(clock.Hour)), factor);
         }
-        return came;
+        return hourReadings;
     }
 }

@@ -7,13 +7,13 @@ namespace Qingjian.Monitoring.Counting.Amounts;
 internal static class PassedChecks
 {
     /// <summary>2160 hours are the most that the table looks at.</summary>
-    private const int History = 90;
+    private const int HistoryDays = 90;
 
     /// <summary>A quarter may begin so long after the last check: the longest time between two.</summary>
-    private const int BetweenChecks = 92;
+    private const int MaxDaysBetweenChecks = 92;
 
     /// <summary>The times of the passed checks by factor, Beijing clock.</summary>
-    public static async Task<ILookup<string, DateTime>> Of(MonitoringDb db, string outlet, CancellationToken ct) =>
+    public static async Task<ILookup<string, DateTime>> LoadTimes(MonitoringDb db, string outlet, CancellationToken ct) =>
         (
             await db.Set<QualityCheck>()
                 .AsNoTracking()
@@ -24,5 +24,5 @@ internal static class PassedChecks
 
     /// <summary>First day whose hours may serve as history of a quarter.</summary>
     public static DateOnly HistoryFrom(DateOnly quarter, ILookup<string, DateTime> passed) =>
-        quarter.AddDays(passed.Count > 0 ? -History - BetweenChecks : -History);
+        quarter.AddDays(passed.Count > 0 ? -HistoryDays - MaxDaysBetweenChecks : -HistoryDays);
 }

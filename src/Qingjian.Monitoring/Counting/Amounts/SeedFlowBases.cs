@@ -9,7 +9,7 @@ internal static class SeedFlowBases
     {
         if (await db.Set<FlowBasis>().AnyAsync(ct))
             return;
-        foreach (var (outlet, _) in await bases.Today(ct))
+        foreach (var (outlet, _) in await bases.ListToday(ct))
             await SetFlowBasis.Record(new(outlet.Id, FlowState.StandardDry, Note: "验收报告"), outlet, db, ct);
     }
 }

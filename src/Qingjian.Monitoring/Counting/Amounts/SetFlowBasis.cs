@@ -49,7 +49,7 @@ internal static class SetFlowBasis
                 each.Id,
                 each.FromOn,
                 each.State,
-                FlowBasis.WordOf(each.State),
+                FlowBasis.DescribeState(each.State),
                 each.AtmosphericPa,
                 each.Note,
                 each.SetBy,
@@ -61,9 +61,9 @@ internal static class SetFlowBasis
     [Signals("amounts", "inbox")]
     private static async Task<Refusal?> Handle(Request request, MonitoringDb db, ISources sources, CancellationToken ct)
     {
-        if (await sources.Outlet(request.OutletId, ct) is not { } outlet)
+        if (await sources.FindOutlet(request.OutletId, ct) is not { } outlet)
             return Refusal.NotFound;
-        if (Fault(request, outlet, db.Today) is { } fault)
+        if (Validate(request, outlet, db.Today) is { } fault)
             return fault;
         await Record(request, outlet, db, ct);
         return null;
@@ -99,7 +99,7 @@ internal static class SetFlowBasis
                 "flow-basis.set",
                 "outlet",
                 outlet.Id,
-                $"登记流量基准：{outlet.EnterpriseName} {outlet.Code} {since}为{FlowBasis.WordOf(request.State)}"
+                $"登记流量基准：{outlet.EnterpriseName} {outlet.Code} {since}为{FlowBasis.DescribeState(request.State)}"
             ).AddEvidence(
                 "config",
                 new
@@ -117,7 +117,7 @@ internal static class SetFlowBasis
     }
 
     /// <summary>Validates the request without side effects. Returns null when it is valid.</summary>
-    internal static Refusal? Fault(Request request, SourceOutlet outlet, DateOnly today)
+    internal static Refusal? Validate(Request request, SourceOutlet outlet, DateOnly today)
     {
         if (outlet.Medium != Medium.Air)
             return Refusal.OfField("basis-medium", "outletId", "只有废气排放口的流量有状态之分。");

@@ -19,7 +19,7 @@ internal static class Substitute
     /// <param name="rule">The rule in force.</param>
     /// <param name="passed">Passed checks of the factor on record, Beijing clock; used for gas, where the hours before the last calibration stand for those out
     /// of control.</param>
-    public static IReadOnlyList<StandIn> Of(
+    public static IReadOnlyList<StandIn> CalculateStandIns(
         Medium medium,
         string factor,
         IReadOnlyList<(DateOnly Day, IReadOnlyList<HourItem> Hours)> days,
@@ -34,24 +34,24 @@ internal static class Substitute
                 :
                 [
                     .. SubstituteAmounts
-                        .Of(Flat(days).Select(hour => new AmountHour(hour.Start, hour.Item.State, hour.Item.Amount)), rule, passed)
+                        .Calculate(FlattenHours(days).Select(hour => new AmountHour(hour.Start, hour.Item.State, hour.Item.Amount)), rule, passed)
                         .Select(each => new StandIn(each.Start, each.Amount, each.Because)),
                 ];
-        var volumes = Fill(
+        var volumes = FillGaps(
             MeasureAmounts.WaterFlow,
-            Flat(flow).Select(hour => new WaterHour(hour.Start, hour.Item.Amount, hour.Item.State == AmountState.Stopped)),
+            FlattenHours(flow).Select(hour => new WaterHour(hour.Start, hour.Item.Amount, hour.Item.State == AmountState.Stopped)),
             rule
         );
         if (factor == MeasureAmounts.WaterFlow)
             return [.. volumes.Values.Where(each => each.Because.Length > 0).Select(each => new StandIn(each.Start, each.Value, each.Because))];
-        var concentrations = Fill(
+        var concentrations = FillGaps(
             factor,
-            Flat(days).Select(hour => new WaterHour(hour.Start, hour.Item.Concentration, hour.Item.State == AmountState.Stopped)),
+            FlattenHours(days).Select(hour => new WaterHour(hour.Start, hour.Item.Concentration, hour.Item.State == AmountState.Stopped)),
             rule
         );
         return
         [
-            .. Flat(days)
+            .. FlattenHours(days)
                 .Where(hour => hour.Item.State is not (AmountState.Valid or AmountState.Stopped))
                 .Select(hour =>
                 {
@@ -72,15 +72,15 @@ internal static class Substitute
 
     private sealed record Filled(DateTime Start, decimal? Value, string Because);
 
-    private static Dictionary<DateTime, Filled> Fill(string factor, IEnumerable<WaterHour> hours, SubstitutionRule rule)
+    private static Dictionary<DateTime, Filled> FillGaps(string factor, IEnumerable<WaterHour> hours, SubstitutionRule rule)
     {
         var all = hours.ToList();
         var found = all.Where(hour => hour.Value is not null).ToDictionary(hour => hour.Start, hour => new Filled(hour.Start, hour.Value, ""));
-        foreach (var filled in FillWater.Of(factor, all, rule))
+        foreach (var filled in FillWater.FillGaps(factor, all, rule))
             found[filled.Start] = new(filled.Start, filled.Value, filled.Because);
         return found;
     }
 
-    private static IEnumerable<(DateTime Start, HourItem Item)> Flat(IReadOnlyList<(DateOnly Day, IReadOnlyList<HourItem> Hours)> days) =>
+    private static IEnumerable<(DateTime Start, HourItem Item)> FlattenHours(IReadOnlyList<(DateOnly Day, IReadOnlyList<HourItem> Hours)> days) =>
         days.SelectMany(day => day.Hours.Select((item, hour) => (day.Day.ToDateTime(new TimeOnly(hour, 0)), item)));
 }

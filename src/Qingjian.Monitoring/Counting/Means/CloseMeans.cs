@@ -29,12 +29,12 @@ internal sealed class CloseMeans(
     {
         var now = clock.GetUtcNow();
         var last = BeijingTime.DayOf(now.AddHours(-CloseHour)).AddDays(-1);
-        var found = await touched.Since(Name, last, ct, minutes: true);
-        foreach (var (day, outlets) in found.Days.OrderBy(each => each.Key))
+        var changes = await touched.FindTouched(Name, last, ct, includeMinutes: true);
+        foreach (var (day, outlets) in changes.Days.OrderBy(each => each.Key))
             await Count(day, outlets, "补传、更正、标记或者审核", ct);
-        for (var day = found.Closed.AddDays(1); day <= last; day = day.AddDays(1))
+        for (var day = changes.Closed.AddDays(1); day <= last; day = day.AddDays(1))
             await Count(day, null, "日结", ct);
-        await touched.Remember(Name, found with { Closed = last > found.Closed ? last : found.Closed }, now, ct);
+        await touched.SaveProgress(Name, changes with { Closed = last > changes.Closed ? last : changes.Closed }, now, ct);
     }
 
     private async Task Count(DateOnly day, IReadOnlyCollection<string>? only, string why, CancellationToken ct)
@@ -42,33 +42,33 @@ internal sealed class CloseMeans(
         var duties = (only is null ? await sources.MonitoredDuties(day, ct) : await sources.DutiesOf(only, day, ct))
             .Values.OrderBy(duty => duty.Outlet.Id, StringComparer.Ordinal)
             .ToList();
-        foreach (var some in duties.Chunk(OutletsAtOnce))
+        foreach (var dutyBatch in duties.Chunk(OutletsAtOnce))
         {
-            var ids = some.Select(duty => duty.Outlet.Id).ToList();
-            var decided = await judge.DecisionsOf(ids, day, ct);
-            var known = (await db.DayMeans.Where(row => ids.Contains(row.OutletId) && row.Day == day && row.SupersededAt == null).ToListAsync(ct)).ToLookup(
+            var ids = dutyBatch.Select(duty => duty.Outlet.Id).ToList();
+            var decisionsOf = await judge.LoadDecisions(ids, day, ct);
+            var storedMeans = (await db.DayMeans.Where(row => ids.Contains(row.OutletId) && row.Day == day && row.SupersededAt == null).ToListAsync(ct)).ToLookup(
                 row => row.OutletId
             );
             var changed = 0;
-            foreach (var duty in some)
+            foreach (var duty in dutyBatch)
             {
-                if (damaged.OrNull(() => measure.Of(duty, decided(duty.Outlet.Id))) is not { } all)
+                if (damaged.ReadOrNull(() => measure.CalculateMeans(duty, decisionsOf(duty.Outlet.Id))) is not { } factorMeans)
                     continue;
-                var rows = all.Select(means => (Means: means, Row: Row(duty, means, why)))
+                var rows = factorMeans.Select(means => (Means: means, Row: Row(duty, means, why)))
                     .Where(each => each.Row.Value is not null || each.Row.Sent is not null || each.Means.Hours.Any(hour => hour.Mean is not null))
                     .ToDictionary(each => each.Row.Factor, each => each.Row);
                 // A stored mean is superseded when its values disappear, as when an import is undone.
-                foreach (var before in known[duty.Outlet.Id])
+                foreach (var before in storedMeans[duty.Outlet.Id])
                     if (rows.TryGetValue(before.Factor, out var row) && before.SameAs(row))
                         rows.Remove(before.Factor);
-                    else if (row is not null || all.Count == 0 || all.Any(means => means.Factor.Code == before.Factor))
+                    else if (row is not null || factorMeans.Count == 0 || factorMeans.Any(means => means.Factor.Code == before.Factor))
                         (before.SupersededAt, changed) = (db.Now, changed + (row is null ? 1 : 0));
                 db.DayMeans.AddRange(rows.Values);
                 changed += rows.Count;
             }
             if (changed > 0)
             {
-                await db.Commit(new AuditRecord("mean.count", "mean", NewId.Make(), $"均值计算（{why}）：{day:yyyy-MM-dd}，{some.Length}个排放口，{changed}条"), ct);
+                await db.Commit(new AuditRecord("mean.count", "mean", NewId.Make(), $"均值计算（{why}）：{day:yyyy-MM-dd}，{dutyBatch.Length}个排放口，{changed}条"), ct);
                 live.Raise("readings");
             }
             db.ChangeTracker.Clear();
@@ -84,7 +84,7 @@ internal sealed class CloseMeans(
             EnterpriseId = duty.Outlet.EnterpriseId,
             Division = duty.Outlet.Division,
             Factor = means.Factor.Code,
-            Hours = HourMean.Write(means.Hours),
+            Hours = HourMean.Format(means.Hours),
             Value = means.Day?.Value,
             Converted = means.Day?.Converted,
             Count = means.Day?.Count ?? 0,

@@ -37,7 +37,7 @@ internal sealed class DayMean : IDivisionScoped, IOfEnterprise
     public required string Why { get; init; }
     public DateTimeOffset? SupersededAt { get; set; }
 
-    public IReadOnlyList<HourMean> Items() => HourMean.Read(Hours);
+    public IReadOnlyList<HourMean> ParseHours() => HourMean.Parse(Hours);
 
     /// <summary>Whether another result for the same day is equal.</summary>
     public bool SameAs(DayMean other) =>
@@ -51,51 +51,51 @@ internal sealed class DayMean : IDivisionScoped, IOfEnterprise
 /// <param name="Differs">They do not agree.</param>
 internal sealed record HourMean(ComputedMean? Mean, decimal? Sent, bool Differs)
 {
-    public static string Write(IEnumerable<HourMean> hours) =>
+    public static string Format(IEnumerable<HourMean> hours) =>
         string.Join(
             ';',
             hours.Select(hour =>
                 hour.Mean is not { } mean
                     ? hour.Sent is { } only
-                        ? $"|||||{Text(only)}"
+                        ? $"|||||{FormatNumber(only)}"
                         : ""
                     : string.Join(
                         '|',
-                        Text(mean.Value),
-                        Text(mean.Converted),
+                        FormatNumber(mean.Value),
+                        FormatNumber(mean.Converted),
                         mean.Count.ToString(CultureInfo.InvariantCulture),
                         mean.Needed.ToString(CultureInfo.InvariantCulture),
                         $"{mean.Flag}{mean.Shown}",
-                        Text(hour.Sent),
+                        FormatNumber(hour.Sent),
                         hour.Differs ? "!" : ""
                     )
             )
         );
 
-    public static IReadOnlyList<HourMean> Read(string hours) => [.. hours.Split(';').Select(One)];
+    public static IReadOnlyList<HourMean> Parse(string hours) => [.. hours.Split(';').Select(ParseHour)];
 
-    private static HourMean One(string text)
+    private static HourMean ParseHour(string text)
     {
         if (text.Length == 0)
             return new(null, null, false);
         var parts = text.Split('|');
         if (parts[4].Length == 0)
-            return new(null, Number(parts[5]), false);
+            return new(null, ParseNumber(parts[5]), false);
         return new(
             new(
-                Number(parts[0]),
-                Number(parts[1]),
+                ParseNumber(parts[0]),
+                ParseNumber(parts[1]),
                 int.Parse(parts[2], CultureInfo.InvariantCulture),
                 int.Parse(parts[3], CultureInfo.InvariantCulture),
                 parts[4][0],
                 parts[4][1]
             ),
-            Number(parts[5]),
+            ParseNumber(parts[5]),
             parts[6] == "!"
         );
     }
 
-    private static string Text(decimal? value) => value is { } known ? known.Normal().ToString(CultureInfo.InvariantCulture) : "";
+    private static string FormatNumber(decimal? value) => value is { } known ? known.TrimZeros().ToString(CultureInfo.InvariantCulture) : "";
 
-    private static decimal? Number(string text) => text.Length == 0 ? null : decimal.Parse(text, NumberStyles.Float, CultureInfo.InvariantCulture);
+    private static decimal? ParseNumber(string text) => text.Length == 0 ? null : decimal.Parse(text, NumberStyles.Float, CultureInfo.InvariantCulture);
 }

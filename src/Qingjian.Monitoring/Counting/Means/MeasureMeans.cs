@@ -29,78 +29,78 @@ internal sealed class MeasureMeans(Rulebook book, IReadings readings, GatherHour
     /// <summary>The day of an outlet, for the factors registered for it.</summary>
     /// <param name="duty">The outlet on the day.</param>
     /// <param name="decisions">Marks and reviews of the day.</param>
-    public IReadOnlyList<FactorMeans> Of(OutletDuties duty, Decisions decisions)
+    public IReadOnlyList<FactorMeans> CalculateMeans(OutletDuties duty, Decisions decisions)
     {
         var (day, medium) = (duty.Day, duty.Outlet.Medium);
-        if (book.MeansOn(medium, day) is not { } rule || !book.RulesOn(OutletLaw.RequestOf(duty), day).Try(out var rules, out _))
+        if (book.MeansOn(medium, day) is not { } rule || !book.RulesOn(OutletLaw.ToLimitRequest(duty), day).Try(out var rules, out _))
             return [];
-        var stations = gather.StationsOf(duty.Outlet.Id, day);
+        var stations = gather.ListStations(duty.Outlet.Id, day);
         if (stations.Count == 0 && decisions.Imported.Count == 0)
             return [];
-        var (minutes, days) = (Minutes(stations, duty, rule), DaysSent(stations, duty, decisions));
-        var known = minutes
+        var (minutes, days) = (LoadMinutes(stations, duty, rule), LoadSentDayMeans(stations, duty, decisions));
+        var minutesByFactor = minutes
             .GroupBy(each => each.Key.Code)
             .ToDictionary(group => group.Key, group => group.ToDictionary(each => each.Key.Hour, each => each.Value), StringComparer.Ordinal);
-        (bool, int?, bool) Valid(string code, DateTime hour) =>
-            (true, known.GetValueOrDefault(code)?.GetValueOrDefault(hour.Hour) is { } list ? ValidMinutes(list) : null, false);
+        (bool, int?, bool) MinuteStatusOf(string code, DateTime hour) =>
+            (true, minutesByFactor.GetValueOrDefault(code)?.GetValueOrDefault(hour.Hour) is { } list ? ValidMinutes(list) : null, false);
         var sent = gather
-            .Of(new OutletLaw(duty, rules, duty.Factors), 0, 24, decisions, Valid)
+            .GatherByFactor(new OutletLaw(duty, rules, duty.Factors), 0, 24, decisions, MinuteStatusOf)
             .ToDictionary(each => each.Key, each => each.Value.Where(hour => !hour.IsDayMean).ToDictionary(hour => hour.Start.Hour), StringComparer.Ordinal);
-        var oxygen = Hours(Oxygen);
+        var oxygen = HourMeansOf(Oxygen);
         return
         [
             .. duty.Factors.Select(factor =>
             {
-                var means = Hours(factor.Code).Select((mean, hour) => Converted(mean, factor.Code, oxygen[hour], duty.Outlet.ReferenceOxygen, rules)).ToList();
-                var own = sent.GetValueOrDefault(factor.Code) ?? [];
-                var hours = means.Select((mean, hour) => Beside(Rounded(mean, factor), own.GetValueOrDefault(hour), rule)).ToList();
-                var (mean, made) = factor.Code == Acidity ? (null, 0) : Day(factor.Code, means, own);
-                var told = days.GetValueOrDefault(factor.Code);
+                var means = HourMeansOf(factor.Code).Select((mean, hour) => ConvertByOxygen(mean, factor.Code, oxygen[hour], duty.Outlet.ReferenceOxygen, rules)).ToList();
+                var sentHours = sent.GetValueOrDefault(factor.Code) ?? [];
+                var hours = means.Select((mean, hour) => CompareWithSent(RoundMean(mean, factor), sentHours.GetValueOrDefault(hour), rule)).ToList();
+                var (mean, madeHours) = factor.Code == Acidity ? (null, 0) : DayMeanOf(factor.Code, means, sentHours);
+                var sentDayMean = days.GetValueOrDefault(factor.Code);
                 return new FactorMeans(
                     factor,
                     hours,
-                    Rounded(mean, factor),
-                    made,
-                    told,
-                    mean is not null && told is { } value && mean.DiffersFrom(value, Step(value), rule)
+                    RoundMean(mean, factor),
+                    madeHours,
+                    sentDayMean,
+                    mean is not null && sentDayMean is { } value && mean.DiffersFrom(value, LastDigitStep(value), rule)
                 );
             }),
         ];
 
-        ComputedMean?[] Hours(string code) =>
+        ComputedMean?[] HourMeansOf(string code) =>
             [
                 .. Enumerable
                     .Range(0, 24)
                     .Select(hour =>
-                        known.GetValueOrDefault(code)?.GetValueOrDefault(hour) is { Count: > 0 } list
+                        minutesByFactor.GetValueOrDefault(code)?.GetValueOrDefault(hour) is { Count: > 0 } list
                             ? MeanOf.Hour([.. list.Select(each => each.Value)], list[0].Minutes, rule)
                             : null
                     ),
             ];
 
-        (ComputedMean?, int) Day(string code, List<ComputedMean?> means, Dictionary<int, HourValue> own)
+        (ComputedMean?, int) DayMeanOf(string code, List<ComputedMean?> means, Dictionary<int, HourValue> sentHours)
         {
-            var (values, made, stopped) = (new List<ShortValue>(), 0, 0);
+            var (values, madeHours, stopped) = (new List<ShortValue>(), 0, 0);
             for (var hour = 0; hour < 24; hour++)
             {
                 var at = day.ToDateTime(new TimeOnly(hour, 0));
-                var value = own.GetValueOrDefault(hour) ?? new HourValue(code, at) { Received = false, Marks = decisions.Marks.Over(code, at) };
-                var state = HourValidity.Of(value, rules);
+                var value = sentHours.GetValueOrDefault(hour) ?? new HourValue(code, at) { Received = false, Marks = decisions.Marks.ListHourMarks(code, at) };
+                var state = HourValidity.Assess(value, rules);
                 if (state == Validity.Stopped)
                     stopped++;
                 else if (state == Validity.Valid)
                     values.Add(new(value.Avg, 'N', value.ZsAvg, code == WaterFlow ? null : value.Discharge));
                 else if (state == Validity.Missing && value.Marks.Count == 0 && means[hour] is { Valid: true } mean)
                 {
-                    values.Add(new(mean.Value, 'N', mean.Converted, medium == Medium.Water && code != WaterFlow ? Volume(hour) : null));
-                    made++;
+                    values.Add(new(mean.Value, 'N', mean.Converted, medium == Medium.Water && code != WaterFlow ? HourVolume(hour) : null));
+                    madeHours++;
                 }
             }
-            return values.Count == 0 ? (null, 0) : (MeanOf.Day(values, 24 - stopped, rule), made);
+            return values.Count == 0 ? (null, 0) : (MeanOf.Day(values, 24 - stopped, rule), madeHours);
         }
 
-        decimal? Volume(int hour) =>
-            known.GetValueOrDefault(WaterFlow)?.GetValueOrDefault(hour) is { } list && list.TrueForAll(each => each.Total is not null)
+        decimal? HourVolume(int hour) =>
+            minutesByFactor.GetValueOrDefault(WaterFlow)?.GetValueOrDefault(hour) is { } list && list.TrueForAll(each => each.Total is not null)
                 ? list.Sum(each => each.Total!.Value)
                 : null;
 
@@ -112,7 +112,7 @@ internal sealed class MeasureMeans(Rulebook book, IReadings readings, GatherHour
     }
 
     // Only an hour with its own oxygen value is converted (28), and never when the oxygen is close to that of air.
-    private static ComputedMean? Converted(ComputedMean? mean, string code, ComputedMean? oxygen, decimal? reference, DayRules rules) =>
+    private static ComputedMean? ConvertByOxygen(ComputedMean? mean, string code, ComputedMean? oxygen, decimal? reference, DayRules rules) =>
         mean is { Value: { } value, Converted: null }
         && code != Oxygen
         && reference is { } at
@@ -120,15 +120,15 @@ internal sealed class MeasureMeans(Rulebook book, IReadings readings, GatherHour
         && percent < (rules.Validity.OxygenUndefinedFrom ?? 20.9m)
             ? mean with
             {
-                Converted = Conversion.ByReferenceOxygen(value, percent, at, rules.Validity.OxygenAir ?? 21m),
+                Converted = Conversion.ToReferenceOxygen(value, percent, at, rules.Validity.OxygenAir ?? 21m),
             }
             : mean;
 
-    private static HourMean Beside(ComputedMean? mean, HourValue? own, MeanRule rule) =>
-        new(mean, own?.Avg, mean is not null && own is { Avg: { } sent, IsAnalysis: false } && mean.Valid && mean.DiffersFrom(sent, Step(sent), rule));
+    private static HourMean CompareWithSent(ComputedMean? mean, HourValue? sentHours, MeanRule rule) =>
+        new(mean, sentHours?.Avg, mean is not null && sentHours is { Avg: { } sent, IsAnalysis: false } && mean.Valid && mean.DiffersFrom(sent, LastDigitStep(sent), rule));
 
     // Intermediate values keep two decimals more than are shown.
-    private static ComputedMean? Rounded(ComputedMean? mean, OutletFactor factor) =>
+    private static ComputedMean? RoundMean(ComputedMean? mean, OutletFactor factor) =>
         mean is null
             ? null
             : mean with
@@ -137,24 +137,24 @@ internal sealed class MeasureMeans(Rulebook book, IReadings readings, GatherHour
                 Converted = mean.Converted is { } converted ? Conversion.Round(converted, factor.Decimals + MoreDecimals) : null,
             };
 
-    public static decimal Step(decimal sent) => new(1, 0, 0, false, (byte)Math.Min(28, (int)sent.Scale));
+    public static decimal LastDigitStep(decimal sent) => new(1, 0, 0, false, (byte)Math.Min(28, (int)sent.Scale));
 
     // Loggers of record come first, so their values take precedence.
-    private Dictionary<(string Code, int Hour), List<MinuteRecord>> Minutes(IReadOnlyList<Station> stations, OutletDuties duty, MeanRule rule)
+    private Dictionary<(string Code, int Hour), List<MinuteRecord>> LoadMinutes(IReadOnlyList<Station> stations, OutletDuties duty, MeanRule rule)
     {
         var found = new Dictionary<(string, int), List<MinuteRecord>>();
         foreach (var station in stations)
         {
-            var binding = station.Bindings.First(each => each.OutletId == duty.Outlet.Id && each.Holds(duty.Day));
+            var binding = station.Bindings.First(each => each.OutletId == duty.Outlet.Id && each.IsValidOn(duty.Day));
             var start = duty.Day.ToDateTime(TimeOnly.MinValue);
-            foreach (var (code, records) in shorter.Of(station, binding, start, start.AddDays(1), rule))
+            foreach (var (code, records) in shorter.LoadMinutes(station, binding, start, start.AddDays(1), rule))
             foreach (var hour in records.GroupBy(record => record.Start.Hour))
                 found.TryAdd((code, hour.Key), [.. hour]);
         }
         return found;
     }
 
-    private Dictionary<string, decimal?> DaysSent(IReadOnlyList<Station> stations, OutletDuties duty, Decisions decisions)
+    private Dictionary<string, decimal?> LoadSentDayMeans(IReadOnlyList<Station> stations, OutletDuties duty, Decisions decisions)
     {
         var found = new Dictionary<string, decimal?>(StringComparer.Ordinal);
         var sent = stations.SelectMany(station =>

@@ -28,21 +28,21 @@ internal sealed class ShortValues(IReadings readings)
     /// <param name="from">Full hour, Beijing clock.</param>
     /// <param name="until">Full hour, exclusive.</param>
     /// <param name="rule">The rule in force.</param>
-    /// <param name="all">Works out every minute from its instants, sent or not.</param>
-    public Dictionary<string, List<MinuteRecord>> Of(Station station, StationBinding binding, DateTime from, DateTime until, MeanRule rule, bool all = false)
+    /// <param name="recomputeAll">Works out every minute from its instants, sent or not.</param>
+    public Dictionary<string, List<MinuteRecord>> LoadMinutes(Station station, StationBinding binding, DateTime from, DateTime until, MeanRule rule, bool recomputeAll = false)
     {
         var found = new Dictionary<string, List<MinuteRecord>>(StringComparer.Ordinal);
         var interval = Math.Clamp((int)station.MinInterval.TotalMinutes, 1, 60);
         var sent = new HashSet<(DateTime, string)>();
         var minutesByHour = new Dictionary<DateTime, int>();
-        foreach (var reading in all ? [] : readings.Of(station.Mn, PeriodKind.Minute, BeijingTime.InstantOf(from), BeijingTime.InstantOf(until)))
+        foreach (var reading in recomputeAll ? [] : readings.Of(station.Mn, PeriodKind.Minute, BeijingTime.InstantOf(from), BeijingTime.InstantOf(until)))
         {
             var at = BeijingTime.ClockOf(reading.Time);
             minutesByHour[HourOf(at)] = minutesByHour.GetValueOrDefault(HourOf(at)) + 1;
             var discharge = rule.Medium == Medium.Water ? reading.Find(WaterFlow)?.Total : null;
-            foreach (var factor in reading.Factors.Where(factor => Mine(binding, factor.Code)))
+            foreach (var factor in reading.Factors.Where(factor => CoversFactor(binding, factor.Code)))
                 if (sent.Add((at, factor.Code)))
-                    Put(
+                    AddRecord(
                         factor.Code,
                         new(at, interval, new(factor.Value, factor.Flag, factor.Converted, factor.Code == WaterFlow ? null : discharge), null)
                         {
@@ -56,7 +56,7 @@ internal sealed class ShortValues(IReadings readings)
                 continue;
             var moments = readings.Of(station.Mn, PeriodKind.Realtime, BeijingTime.InstantOf(hour), BeijingTime.InstantOf(hour.AddHours(1)));
             if (moments.Count > 0)
-                Make(station, binding, hour, interval, moments, sent, rule, all, Put);
+                BuildFromInstants(station, binding, hour, interval, moments, sent, rule, recomputeAll, AddRecord);
             // Skip ahead to the next real-time value, so that a logger silent for a day is not queried hour by hour.
             else if (
                 readings.Take(station.Mn, PeriodKind.Realtime, BeijingTime.InstantOf(hour), BeijingTime.InstantOf(until), 1, newestFirst: false) is [var next]
@@ -69,7 +69,7 @@ internal sealed class ShortValues(IReadings readings)
             list.Sort((one, other) => one.Start.CompareTo(other.Start));
         return found;
 
-        void Put(string code, MinuteRecord record)
+        void AddRecord(string code, MinuteRecord record)
         {
             if (!found.TryGetValue(code, out var list))
                 found[code] = list = [];
@@ -77,7 +77,7 @@ internal sealed class ShortValues(IReadings readings)
         }
     }
 
-    private static void Make(
+    private static void BuildFromInstants(
         Station station,
         StationBinding binding,
         DateTime hour,
@@ -85,15 +85,15 @@ internal sealed class ShortValues(IReadings readings)
         IReadOnlyList<Reading> moments,
         HashSet<(DateTime, string)> sent,
         MeanRule rule,
-        bool all,
-        Action<string, MinuteRecord> put
+        bool recomputeAll,
+        Action<string, MinuteRecord> addRecord
     )
     {
-        var due = Math.Max(1, (int)(interval * 60 / Math.Max(1, station.RtdInterval.TotalSeconds)));
+        var dueCount = Math.Max(1, (int)(interval * 60 / Math.Max(1, station.RtdInterval.TotalSeconds)));
         var slots = moments
             .SelectMany(reading =>
                 reading
-                    .Factors.Where(factor => Mine(binding, factor.Code))
+                    .Factors.Where(factor => CoversFactor(binding, factor.Code))
                     .Select(factor =>
                         (Start: hour.AddMinutes((int)(BeijingTime.ClockOf(reading.Time) - hour).TotalMinutes / interval * interval), Factor: factor)
                     )
@@ -101,14 +101,14 @@ internal sealed class ShortValues(IReadings readings)
             .GroupBy(each => (each.Start, each.Factor.Code));
         foreach (var slot in slots.Where(slot => !sent.Contains(slot.Key)))
         {
-            var mean = MeanOf.Minute([.. slot.Select(each => new ShortValue(each.Factor.Value, each.Factor.Flag, each.Factor.Converted))], interval, due, rule);
+            var mean = MeanOf.Minute([.. slot.Select(each => new ShortValue(each.Factor.Value, each.Factor.Flag, each.Factor.Converted))], interval, dueCount, rule);
             // Too few instants give no minute value, and the hour is calculated without that minute.
-            if (all || mean.Valid)
-                put(slot.Key.Code, new(slot.Key.Start, interval, new(mean.Value, mean.Flag, mean.Converted), mean));
+            if (recomputeAll || mean.Valid)
+                addRecord(slot.Key.Code, new(slot.Key.Start, interval, new(mean.Value, mean.Flag, mean.Converted), mean));
         }
     }
 
     private static DateTime HourOf(DateTime at) => at.Date.AddHours(at.Hour);
 
-    private static bool Mine(StationBinding binding, string code) => binding.Codes.Count == 0 || binding.Codes.Contains(code);
+    private static bool CoversFactor(StationBinding binding, string code) => binding.Codes.Count == 0 || binding.Codes.Contains(code);
 }

@@ -13,7 +13,7 @@ namespace Qingjian.Monitoring.Counting.Means;
 internal static class ShowMeans
 {
     private const int MaxDays = 92,
-        MaxFresh = 8,
+        MaxOpenDays = 8,
         MaxMinuteHours = 24;
 
     /// <param name="Value">Mean worked out.</param>
@@ -59,7 +59,7 @@ internal static class ShowMeans
     public static void Map(RouteGroupBuilder means)
     {
         means.MapGet("/", Handle).Requires(Permission.ReadReadings).WithSummary("排放口的计算均值与上报值");
-        means.MapGet("/history", History).Requires(Permission.ReadReadings).WithSummary("一个计算均值的历次结果");
+        means.MapGet("/history", ListHistory).Requires(Permission.ReadReadings).WithSummary("一个计算均值的历次结果");
     }
 
     private static async Task<Outcome<Answer>> Handle(
@@ -87,8 +87,8 @@ internal static class ShowMeans
             return Refusal.Of("mean-rule", "该日期没有均值计算规则。");
         var points =
             kind.Value == PeriodKind.Minute
-                ? Minutes(duty, from, to, rule, gather, shorter)
-                : await Days(duty, kind, from, to, rule, sources, db, measure, judge, ct);
+                ? BuildMinutePoints(duty, from, to, rule, gather, shorter)
+                : await LoadDayPoints(duty, kind, from, to, rule, sources, db, measure, judge, ct);
         return new Answer(
                 kind,
                 kind.Value switch
@@ -111,7 +111,7 @@ internal static class ShowMeans
     }
 
     // At most a day: instants are many and kept for half a year only.
-    private static Dictionary<string, List<Point>> Minutes(
+    private static Dictionary<string, List<Point>> BuildMinutePoints(
         OutletDuties duty,
         DateTimeOffset from,
         DateTimeOffset to,
@@ -124,11 +124,11 @@ internal static class ShowMeans
         var start = BeijingTime.ClockOf(from) is var wanted && wanted < until.AddHours(-MaxMinuteHours) ? until.AddHours(-MaxMinuteHours) : wanted;
         (start, until) = (start.Date.AddHours(start.Hour), until.Date.AddHours(until.Hour + (until.Minute > 0 ? 1 : 0)));
         var points = new Dictionary<string, List<Point>>(StringComparer.Ordinal);
-        foreach (var station in gather.StationsOf(duty.Outlet.Id, duty.Day).Take(1))
+        foreach (var station in gather.ListStations(duty.Outlet.Id, duty.Day).Take(1))
         {
-            var binding = station.Bindings.First(each => each.OutletId == duty.Outlet.Id && each.Holds(duty.Day));
+            var binding = station.Bindings.First(each => each.OutletId == duty.Outlet.Id && each.IsValidOn(duty.Day));
             var sent = shorter
-                .Of(station, binding, start, until, rule)
+                .LoadMinutes(station, binding, start, until, rule)
                 .ToDictionary(
                     each => each.Key,
                     each =>
@@ -137,21 +137,21 @@ internal static class ShowMeans
                             .ToDictionary(record => record.Start, record => record.Value.Value),
                     StringComparer.Ordinal
                 );
-            foreach (var (code, records) in shorter.Of(station, binding, start, until, rule, all: true))
+            foreach (var (code, records) in shorter.LoadMinutes(station, binding, start, until, rule, recomputeAll: true))
                 points[code] =
                 [
                     .. records
                         .Select(record => (record, told: sent.GetValueOrDefault(code)?.GetValueOrDefault(record.Start)))
                         .Select(each => new Point(
                             BeijingTime.InstantOf(each.record.Start),
-                            Short(each.record.Made!.Value),
-                            Short(each.record.Made.Converted),
+                            RoundFigure(each.record.Made!.Value),
+                            RoundFigure(each.record.Made.Converted),
                             each.record.Made.Count,
                             each.record.Made.Needed,
                             each.record.Made.Valid,
                             each.record.Made.Flag,
                             each.told,
-                            each.told is { } value && each.record.Made.Valid && each.record.Made.DiffersFrom(value, MeasureMeans.Step(value), rule),
+                            each.told is { } value && each.record.Made.Valid && each.record.Made.DiffersFrom(value, MeasureMeans.LastDigitStep(value), rule),
                             0
                         )),
                 ];
@@ -159,7 +159,7 @@ internal static class ShowMeans
         return points;
     }
 
-    private static async Task<Dictionary<string, List<Point>>> Days(
+    private static async Task<Dictionary<string, List<Point>>> LoadDayPoints(
         OutletDuties duty,
         PeriodKind kind,
         DateTimeOffset from,
@@ -181,27 +181,27 @@ internal static class ShowMeans
             .ToListAsync(ct);
         var points = new Dictionary<string, List<Point>>(StringComparer.Ordinal);
         foreach (var row in rows)
-            Put(
+            AddPoints(
                 row.Factor,
                 row.Day,
-                row.Items(),
+                row.ParseHours(),
                 row.Count == 0 ? null : new(row.Value, row.Converted, row.Count, row.Needed, 'N', 'N'),
                 row.MadeHours,
                 row.Sent,
                 row.Differs
             );
         // Days that are not closed yet are worked out as they stand now.
-        var kept = rows.Select(row => row.Day).ToHashSet();
+        var storedDays = rows.Select(row => row.Day).ToHashSet();
         var today = db.Today;
-        for (var day = first > today.AddDays(1 - MaxFresh) ? first : today.AddDays(1 - MaxFresh); day <= last && day <= today; day = day.AddDays(1))
-            if (!kept.Contains(day) && await sources.DutiesOf(duty.Outlet.Id, day, ct) is { } then)
-                foreach (var means in measure.Of(then, (await judge.DecisionsOf([duty.Outlet.Id], day, ct))(duty.Outlet.Id)))
-                    Put(means.Factor.Code, day, means.Hours, means.Day, means.MadeHours, means.Sent, means.DayDiffers);
+        for (var day = first > today.AddDays(1 - MaxOpenDays) ? first : today.AddDays(1 - MaxOpenDays); day <= last && day <= today; day = day.AddDays(1))
+            if (!storedDays.Contains(day) && await sources.DutiesOf(duty.Outlet.Id, day, ct) is { } dutyOfDay)
+                foreach (var means in measure.CalculateMeans(dutyOfDay, (await judge.LoadDecisions([duty.Outlet.Id], day, ct))(duty.Outlet.Id)))
+                    AddPoints(means.Factor.Code, day, means.Hours, means.Day, means.MadeHours, means.Sent, means.DayDiffers);
         foreach (var list in points.Values)
             list.RemoveAll(point => point.At < from && kind == PeriodKind.Hour || point.At >= to);
         return points;
 
-        void Put(string code, DateOnly day, IReadOnlyList<HourMean> hours, ComputedMean? mean, int made, decimal? sent, bool differs)
+        void AddPoints(string code, DateOnly day, IReadOnlyList<HourMean> hours, ComputedMean? mean, int made, decimal? sent, bool differs)
         {
             if (!points.TryGetValue(code, out var list))
                 points[code] = list = [];
@@ -228,7 +228,7 @@ internal static class ShowMeans
         }
     }
 
-    private static async Task<Ok<IReadOnlyList<Result>>> History(string outlet, string factor, DateOnly day, MonitoringDb db, CancellationToken ct)
+    private static async Task<Ok<IReadOnlyList<Result>>> ListHistory(string outlet, string factor, DateOnly day, MonitoringDb db, CancellationToken ct)
     {
         var rows = await db
             .DayMeans.AsNoTracking()
@@ -251,5 +251,5 @@ internal static class ShowMeans
         ]);
     }
 
-    private static decimal? Short(decimal? value) => value is { } known ? Conversion.Round(known, 4) : null;
+    private static decimal? RoundFigure(decimal? value) => value is { } known ? Conversion.Round(known, 4) : null;
 }

@@ -20,30 +20,30 @@ internal sealed class CloseTransmission(
     private const string Name = "transmission";
 
     /// <summary>Last closed day, as a day number.</summary>
-    public static readonly string ClosedDay = TouchedDays.ClosedKey(Name);
+    public static readonly string ClosedDayKey = TouchedDays.ClosedKey(Name);
 
     /// <summary>First day on which the program was receiving data.</summary>
-    public static readonly string Since = TouchedDays.FirstKey(Name);
+    public static readonly string FirstDayKey = TouchedDays.FirstKey(Name);
 
     public async Task Run(CancellationToken ct)
     {
         var now = clock.GetUtcNow();
         var last = LastToClose(now, book);
-        var found = await touched.Since(Name, last, ct);
-        foreach (var (day, outlets) in found.Days.OrderBy(each => each.Key))
-            await Write(await count.Of(day, outlets, found.First, null, ct), $"{day:yyyy-MM-dd}", "补传、更正或者标记后重新统计", ct);
-        await recounts.WorkOff(RecountSubject.Rates, days => AfterOutage(days, found.First, ct), ct);
-        var closed = found.Closed;
+        var changes = await touched.FindTouched(Name, last, ct);
+        foreach (var (day, outlets) in changes.Days.OrderBy(each => each.Key))
+            await StoreCounts(await count.CountDay(day, outlets, changes.First, null, ct), $"{day:yyyy-MM-dd}", "补传、更正或者标记后重新统计", ct);
+        await recounts.ProcessDue(RecountSubject.Rates, days => RecountAfterOutage(days, changes.First, ct), ct);
+        var closed = changes.Closed;
         for (var day = closed.AddDays(1); day <= last; day = day.AddDays(1))
         {
-            await Write(await count.Of(day, null, found.First, null, ct), $"{day:yyyy-MM-dd}", "日结", ct);
+            await StoreCounts(await count.CountDay(day, null, changes.First, null, ct), $"{day:yyyy-MM-dd}", "日结", ct);
             closed = day;
         }
-        await touched.Remember(Name, found with { Closed = closed }, now, ct);
+        await touched.SaveProgress(Name, changes with { Closed = closed }, now, ct);
     }
 
     // An outage changes nothing for an outlet whose hours all came in time.
-    private async Task AfterOutage(List<DateOnly> days, DateOnly since, CancellationToken ct)
+    private async Task RecountAfterOutage(List<DateOnly> days, DateOnly since, CancellationToken ct)
     {
         foreach (var day in days)
         {
@@ -52,7 +52,7 @@ internal sealed class CloseTransmission(
                 .Select(row => row.OutletId)
                 .ToListAsync(ct);
             if (outlets.Count > 0)
-                await Write(await count.Of(day, outlets, since, null, ct), $"{day:yyyy-MM-dd}", "按平台中断记录重新统计", ct);
+                await StoreCounts(await count.CountDay(day, outlets, since, null, ct), $"{day:yyyy-MM-dd}", "按平台中断记录重新统计", ct);
         }
     }
 
@@ -65,19 +65,19 @@ internal sealed class CloseTransmission(
         return BeijingTime.ClockOf(now).Hour >= hour ? yesterday : yesterday.AddDays(-1);
     }
 
-    private async Task Write(List<CountedDay> days, string day, string why, CancellationToken ct)
+    private async Task StoreCounts(List<CountedDay> days, string day, string why, CancellationToken ct)
     {
         if (days.Count == 0)
             return;
-        var on = days[0].Day;
+        var countedDay = days[0].Day;
         var ids = days.ConvertAll(each => each.Duties.Outlet.Id);
-        var known = await db
-            .DayTransmissions.Where(row => row.Day == on && row.SupersededAt == null && ids.Contains(row.OutletId))
+        var storedRows = await db
+            .DayTransmissions.Where(row => row.Day == countedDay && row.SupersededAt == null && ids.Contains(row.OutletId))
             .ToDictionaryAsync(row => row.OutletId, ct);
         var changed = 0;
         foreach (var row in days.Select(each => Row(each, why)))
         {
-            if (known.TryGetValue(row.OutletId, out var before))
+            if (storedRows.TryGetValue(row.OutletId, out var before))
             {
                 if (before.SameAs(row))
                     continue;
@@ -97,7 +97,7 @@ internal sealed class CloseTransmission(
     private DayTransmission Row(CountedDay counted, string why)
     {
         var total = counted.Factors.Aggregate(default(TransmissionCount), (sum, each) => sum + each.Completed);
-        var then = counted.Factors.All(each => each.InTime is not null)
+        var inTimeCount = counted.Factors.All(each => each.InTime is not null)
             ? counted.Factors.Aggregate(default(TransmissionCount), (sum, each) => sum + each.InTime!.Value)
             : (TransmissionCount?)null;
         return new DayTransmission
@@ -111,12 +111,12 @@ internal sealed class CloseTransmission(
             Due = (int)total.Due,
             Received = (int)total.Received,
             Valid = (int)total.Valid,
-            DueThen = (int?)then?.Due,
-            ReceivedThen = (int?)then?.Received,
-            ValidThen = (int?)then?.Valid,
+            DueThen = (int?)inTimeCount?.Due,
+            ReceivedThen = (int?)inTimeCount?.Received,
+            ValidThen = (int?)inTimeCount?.Valid,
             TakenOut = counted.Factors.Sum(each => each.TakenOut),
             Excused = counted.Factors.Sum(each => each.Letters.Count(letter => letter == DueCell.Outage.Letter)),
-            Cells = DayTransmission.Write(counted.Factors),
+            Cells = DayTransmission.FormatCells(counted.Factors),
             Rule = counted.Rule.Rule.Digest,
             CountedAt = db.Now,
             Why = why,

@@ -33,7 +33,7 @@ internal sealed class CountDays(
     /// <param name="since">First day on which the program was receiving data; for earlier days the arrival time of values is not checked.</param>
     /// <param name="now">Beijing clock while the day still goes on; null once it is over.</param>
     /// <param name="ct">Cancels.</param>
-    public async Task<List<CountedDay>> Of(DateOnly day, IReadOnlyCollection<string>? only, DateOnly since, DateTime? now, CancellationToken ct)
+    public async Task<List<CountedDay>> CountDay(DateOnly day, IReadOnlyCollection<string>? only, DateOnly since, DateTime? now, CancellationToken ct)
     {
         var counted = new List<CountedDay>();
         if (book.TransmissionOn(day) is not { } rule)
@@ -41,36 +41,36 @@ internal sealed class CountDays(
         var duties = only is null ? await sources.MonitoredDuties(day, ct) : await sources.DutiesOf(only, day, ct);
         var outlets = duties.Values.OrderBy(duty => duty.Outlet.Id, StringComparer.Ordinal).ToList();
         var ids = outlets.ConvertAll(duty => duty.Outlet.Id);
-        var decided = await judge.DecisionsOf(ids, day, ct);
+        var decisionsOf = await judge.LoadDecisions(ids, day, ct);
         var slot = JudgedRow.SlotOf(LimitPeriod.Hour, day.ToDateTime(TimeOnly.MinValue));
         var judged = (await new JudgedRows(db).Read(LimitPeriod.Hour, only is null ? null : ids, slot, slot + 23, ct)).Values.ToLookup(row => row.OutletId);
-        var excused = await outages.Excused(ct);
-        var idle = await sources.IdleOn([.. outlets.Select(duty => duty.Outlet.EnterpriseId).Distinct()], day, ct);
+        var excused = await outages.LoadExcusedHours(ct);
+        var idle = await sources.ListIdleOn([.. outlets.Select(duty => duty.Outlet.EnterpriseId).Distinct()], day, ct);
         foreach (var duty in outlets)
         {
-            var stations = gather.StationsOf(duty.Outlet.Id, day);
+            var stations = gather.ListStations(duty.Outlet.Id, day);
             var assessed = duty.Factors.Where(factor => rule.FactorsOf(duty.Outlet.Medium).Contains(factor.Code)).ToList();
-            if (stations.Count == 0 || assessed.Count == 0 || !book.RulesOn(OutletLaw.RequestOf(duty), day).Try(out var rules, out _))
+            if (stations.Count == 0 || assessed.Count == 0 || !book.RulesOn(OutletLaw.ToLimitRequest(duty), day).Try(out var rules, out _))
                 continue;
             var law = new OutletLaw(duty, rules, assessed);
             var rows = judged[duty.Outlet.Id].ToDictionary(row => row.Start);
-            (bool, int?, bool) Minutes(string factor, DateTime hour) =>
-                JudgeDays.MinutesOf(rows, factor, hour) is { Known: true } known ? known : (true, null, false);
-            var decisions = decided(duty.Outlet.Id) with { Imported = [] };
-            if (damaged.OrNull(() => Arrivals(law, stations)) is not { } arrivals)
+            (bool, int?, bool) MinutesOf(string factor, DateTime hour) =>
+                JudgeDays.FindValidMinutes(rows, factor, hour) is { Known: true } known ? known : (true, null, false);
+            var decisions = decisionsOf(duty.Outlet.Id) with { Imported = [] };
+            if (damaged.ReadOrNull(() => LoadArrivals(law, stations)) is not { } arrivals)
                 continue;
-            if (damaged.OrNull(() => assessed.ConvertAll(factor => excused.Of(duty.Outlet.Id, factor.Code, day))) is not { } excuses)
+            if (damaged.ReadOrNull(() => assessed.ConvertAll(factor => excused.ListHoursOfDay(duty.Outlet.Id, factor.Code, day))) is not { } excuses)
                 continue;
-            var stopped = idle.Contains(duty.Outlet.EnterpriseId) && !SignsOfProduction.On(day, stations.Select(station => station.Mn), readings);
-            var present = Join(law, gather.Of(law, 0, 24, decisions, Minutes), arrivals, decisions, null, rule, stopped);
-            var then =
+            var stopped = idle.Contains(duty.Outlet.EnterpriseId) && !SignsOfProduction.AppearOn(day, stations.Select(station => station.Mn), readings);
+            var present = JoinArrivals(law, gather.GatherByFactor(law, 0, 24, decisions, MinutesOf), arrivals, decisions, null, rule, stopped);
+            var inTime =
                 day < since
                     ? null
-                    : Join(
+                    : JoinArrivals(
                         law,
-                        gather.Of(law, 0, 24, AsOf(decisions, rule, day), Minutes),
+                        gather.GatherByFactor(law, 0, 24, DecisionsAtDeadline(decisions, rule, day), MinutesOf),
                         arrivals,
-                        AsOf(decisions, rule, day),
+                        DecisionsAtDeadline(decisions, rule, day),
                         rule.InTimeUntil(day.ToDateTime(TimeOnly.MinValue)),
                         rule,
                         stopped
@@ -85,7 +85,7 @@ internal sealed class CountDays(
                     [
                         .. assessed.Select(
                             (factor, place) =>
-                                AssessTransmission.Day(present[factor.Code], then?[factor.Code], factor.Code, day, rules, rule, pending, excuses[place])
+                                AssessTransmission.AssessDay(present[factor.Code], inTime?[factor.Code], factor.Code, day, rules, rule, pending, excuses[place])
                         ),
                     ]
                 )
@@ -95,35 +95,35 @@ internal sealed class CountDays(
     }
 
     // Removes marks and reviews made after the deadline, because they must not alter the in-time figures.
-    private static Decisions AsOf(Decisions decisions, TransmissionRule rule, DateOnly day)
+    private static Decisions DecisionsAtDeadline(Decisions decisions, TransmissionRule rule, DateOnly day)
     {
-        var cut = BeijingTime.InstantOf(rule.InTimeUntil(day.ToDateTime(TimeOnly.MinValue)));
-        return decisions.Marks.Latest <= cut && decisions.Reviews.All(review => review.At <= cut)
+        var deadline = BeijingTime.InstantOf(rule.InTimeUntil(day.ToDateTime(TimeOnly.MinValue)));
+        return decisions.Marks.Latest <= deadline && decisions.Reviews.All(review => review.At <= deadline)
             ? decisions
-            : new(decisions.Marks.AsOf(cut), [.. decisions.Reviews.Where(review => review.At <= cut)]);
+            : new(decisions.Marks.AsOf(deadline), [.. decisions.Reviews.Where(review => review.At <= deadline)]);
     }
 
     /// <summary>Every value that each hour and factor has had, with its arrival time, the oldest first.</summary>
-    private Dictionary<(string Factor, DateTime Hour), List<(DateTime At, FactorReading Value)>> Arrivals(OutletLaw law, IReadOnlyList<Station> stations)
+    private Dictionary<(string Factor, DateTime Hour), List<(DateTime At, FactorReading Value)>> LoadArrivals(OutletLaw law, IReadOnlyList<Station> stations)
     {
         var (start, end) = (BeijingTime.StartOf(law.Duties.Day), BeijingTime.StartOf(law.Duties.Day.AddDays(1)));
         var found = new Dictionary<(string, DateTime), List<(DateTime, FactorReading)>>();
         foreach (var station in stations)
         {
-            var mine = new HashSet<(string, DateTime)>();
+            var stationKeys = new HashSet<(string, DateTime)>();
             foreach (var reading in readings.Of(station.Mn, PeriodKind.Hour, start, end))
             {
                 var clock = BeijingTime.ClockOf(reading.Time);
                 clock = clock.Date.AddHours(clock.Hour);
-                IEnumerable<Reading> all = reading.Revision > 0 ? readings.Revisions(station.Mn, PeriodKind.Hour, reading.Time).Append(reading) : [reading];
+                IEnumerable<Reading> all = reading.Revision > 0 ? readings.ListRevisions(station.Mn, PeriodKind.Hour, reading.Time).Append(reading) : [reading];
                 foreach (var one in all)
                 foreach (var factor in one.Factors)
                 {
                     if (!found.TryGetValue((factor.Code, clock), out var list))
                         found[(factor.Code, clock)] = list = [];
-                    else if (!mine.Contains((factor.Code, clock)))
+                    else if (!stationKeys.Contains((factor.Code, clock)))
                         continue; // a logger of record has spoken for it
-                    mine.Add((factor.Code, clock));
+                    stationKeys.Add((factor.Code, clock));
                     list.Add((BeijingTime.ClockOf(factor.ReceivedAt), factor));
                 }
             }
@@ -133,12 +133,12 @@ internal sealed class CountDays(
         return found;
     }
 
-    private static Dictionary<string, List<HourArrival>> Join(
+    private static Dictionary<string, List<HourArrival>> JoinArrivals(
         OutletLaw law,
         IReadOnlyDictionary<string, List<HourValue>> values,
         Dictionary<(string Factor, DateTime Hour), List<(DateTime At, FactorReading Value)>> arrivals,
         Decisions decisions,
-        DateTime? cut,
+        DateTime? deadline,
         TransmissionRule rule,
         bool stopped
     )
@@ -151,13 +151,13 @@ internal sealed class CountDays(
             for (var hour = 0; hour < 24; hour++)
             {
                 var start = law.Duties.Day.ToDateTime(new TimeOnly(hour, 0));
-                var came = arrivals.GetValueOrDefault((factor.Code, start))?.Where(each => cut is null || each.At <= rule.InTimeUntil(start)).ToList() ?? [];
-                if (came.Count > 0 && known.TryGetValue(start, out var value))
-                    list.Add(new(cut is null ? value : AsThen(value, came[^1].Value), came[0].At));
+                var arrived = arrivals.GetValueOrDefault((factor.Code, start))?.Where(each => deadline is null || each.At <= rule.InTimeUntil(start)).ToList() ?? [];
+                if (arrived.Count > 0 && known.TryGetValue(start, out var value))
+                    list.Add(new(deadline is null ? value : WithEarlierValue(value, arrived[^1].Value), arrived[0].At));
                 else if (stopped)
                     list.Add(new(new HourValue(factor.Code, start) { Received = false, Marks = [new("停产", MarkEffect.Stopped, 60)] }, null));
                 else
-                    list.Add(new(new HourValue(factor.Code, start) { Received = false, Marks = decisions.Marks.Over(factor.Code, start) }, null));
+                    list.Add(new(new HourValue(factor.Code, start) { Received = false, Marks = decisions.Marks.ListHourMarks(factor.Code, start) }, null));
             }
             joined[factor.Code] = list;
         }
@@ -165,13 +165,13 @@ internal sealed class CountDays(
     }
 
     // The value as it was before a later correction.
-    private static HourValue AsThen(HourValue value, FactorReading then) =>
+    private static HourValue WithEarlierValue(HourValue value, FactorReading earlier) =>
         value with
         {
-            Avg = then.Value,
-            ZsAvg = then.Converted,
-            Flag = then.Flag,
-            Meaning = then.Meaning,
-            Suspect = then.Suspect ? value.Suspect ?? "数值超出可能的范围，按原值保存，待核" : null,
+            Avg = earlier.Value,
+            ZsAvg = earlier.Converted,
+            Flag = earlier.Flag,
+            Meaning = earlier.Meaning,
+            Suspect = earlier.Suspect ? value.Suspect ?? "数值超出可能的范围，按原值保存，待核" : null,
         };
 }

@@ -38,16 +38,16 @@ internal sealed class DayTransmission : IDivisionScoped, IOfEnterprise
     public DateTimeOffset? SupersededAt { get; set; }
 
     /// <summary>Letters by factor.</summary>
-    public IEnumerable<(string Factor, string Letters)> Factors() => Read(Cells);
+    public IEnumerable<(string Factor, string Letters)> LettersByFactor() => ParseCells(Cells);
 
-    public static IEnumerable<(string Factor, string Letters)> Read(string cells)
+    public static IEnumerable<(string Factor, string Letters)> ParseCells(string cells)
     {
         foreach (var part in cells.Split(';', StringSplitOptions.RemoveEmptyEntries))
             if (part.IndexOf('=', StringComparison.Ordinal) is > 0 and var at)
                 yield return (part[..at], part[(at + 1)..]);
     }
 
-    public static string Write(IEnumerable<TransmissionDay> factors) =>
+    public static string FormatCells(IEnumerable<TransmissionDay> factors) =>
         string.Join(';', factors.OrderBy(each => each.Factor, StringComparer.Ordinal).Select(each => $"{each.Factor}={each.Letters}"));
 
     /// <summary>Whether another count of the same outlet and day is equal.</summary>

@@ -12,9 +12,9 @@ namespace Qingjian.Monitoring.Counting.Transmission;
 internal sealed class ExplainGaps(MonitoringDb db, GatherHours gather, IReadings readings, IRawStore raw, LinkBoard links, ReadOutages outages, Rulebook book)
 {
     /// <summary>The outage for which an hour was left out; null when it was withdrawn and the day is not yet counted again.</summary>
-    public async Task<GapCause?> OfExcused(DateTime hour, CancellationToken ct) =>
-        (await outages.Excused(ct)).Ours.OfHour(BeijingTime.InstantOf(hour)) is { } outage
-            ? new("outage", $"平台中断：{outage.Times()}（{outage.Note ?? outage.Cause.InChinese()}）。不是企业的原因，补传后照常计入")
+    public async Task<GapCause?> ExplainExcusedHour(DateTime hour, CancellationToken ct) =>
+        (await outages.LoadExcusedHours(ct)).Ours.FindOutageOfHour(BeijingTime.InstantOf(hour)) is { } outage
+            ? new("outage", $"平台中断：{outage.FormatTimes()}（{outage.Note ?? outage.Cause.InChinese()}）。不是企业的原因，补传后照常计入")
             : null;
 
     /// <summary>Why an outlet has no hour values from a moment on.</summary>
@@ -22,50 +22,50 @@ internal sealed class ExplainGaps(MonitoringDb db, GatherHours gather, IReadings
     /// <param name="from">First missing hour, Beijing clock.</param>
     /// <param name="hours">How many, 1 or more.</param>
     /// <param name="ct">Cancels.</param>
-    public async Task<GapCause> Of(string outletId, DateTime from, int hours, CancellationToken ct)
+    public async Task<GapCause> FindCause(string outletId, DateTime from, int hours, CancellationToken ct)
     {
         var (start, end) = (BeijingTime.InstantOf(from), BeijingTime.InstantOf(from.AddHours(hours)));
-        var bound = gather.StationsOf(outletId, DateOnly.FromDateTime(from));
-        if (bound.Count > 0 && bound.All(station => station.State == MonitorState.Disabled))
+        var boundStations = gather.ListStations(outletId, DateOnly.FromDateTime(from));
+        if (boundStations.Count > 0 && boundStations.All(station => station.State == MonitorState.Disabled))
             return new("disabled", "数采仪处于停用状态，报文不计入数据");
-        var monitors = bound.Select(station => station.MonitorId).ToList();
+        var monitors = boundStations.Select(station => station.MonitorId).ToList();
         var silence = await db
             .Silences.AsNoTracking()
             .Where(each => monitors.Contains(each.MonitorId) && each.Since < end && (each.EndedAt == null || each.EndedAt > start))
             .OrderBy(each => each.Since)
             .FirstOrDefaultAsync(ct);
-        var (refused, word, minutes, moments) = (0, (string?)null, 0, 0);
-        foreach (var station in bound)
+        var (refused, refusalWord, minutes, moments) = (0, (string?)null, 0, 0);
+        foreach (var station in boundStations)
         {
             // Counts refused packets that arrived while the value was due, or within the following hour.
-            var held = new QuarantineQuery
+            var quarantineQuery = new QuarantineQuery
             {
                 Mn = station.Mn,
                 From = start.ToUnixTimeMilliseconds(),
                 Until = end.AddHours(1).ToUnixTimeMilliseconds(),
                 Take = 200,
             };
-            refused += raw.CountQuarantine(held);
-            word ??= raw.ListQuarantine(held).GroupBy(entry => entry.Reason).MaxBy(group => group.Count())?.Key is { } reason
+            refused += raw.CountQuarantine(quarantineQuery);
+            refusalWord ??= raw.ListQuarantine(quarantineQuery).GroupBy(entry => entry.Reason).MaxBy(group => group.Count())?.Key is { } reason
                 ? RefusalReasons.WordOf(reason)
                 : null;
             minutes += readings.Of(station.Mn, PeriodKind.Minute, start, end).Count;
             moments += minutes > 0 ? 0 : readings.Of(station.Mn, PeriodKind.Realtime, start, end).Count;
         }
         // A gap that lasts beyond the outage, or whose line was silent long enough for an order, has a cause of its own.
-        var ours = await OurFault.Read(db, ct);
-        var outage = Enumerable.Range(0, hours).All(hour => ours.OfHour(start.AddHours(hour)) is not null) ? ours.OfHour(start) : null;
-        var silentAround = outage is not null && (await outages.Excused(ct)).SentAround(outletId, from) is { Count: 0 };
+        var ourFault = await OurFault.Read(db, ct);
+        var outage = Enumerable.Range(0, hours).All(hour => ourFault.FindOutageOfHour(start.AddHours(hour)) is not null) ? ourFault.FindOutageOfHour(start) : null;
+        var silentAround = outage is not null && (await outages.LoadExcusedHours(ct)).FindFactorsSent(outletId, from) is { Count: 0 };
         var cause = GapCause.Of(
             new(
-                bound.Count > 0,
-                bound.Any(station =>
+                boundStations.Count > 0,
+                boundStations.Any(station =>
                     links.Find(station.Mn)?.LastPacketAt is not null
-                    || readings.Latest(station.Mn, PeriodKind.Hour, start.AddYears(-1), end.AddYears(1)) is not null
+                    || readings.FindLatest(station.Mn, PeriodKind.Hour, start.AddYears(-1), end.AddYears(1)) is not null
                 ),
                 minutes + moments == 0 && silence is not null ? BeijingTime.ClockOf(silence.Since) : null,
                 refused,
-                word,
+                refusalWord,
                 minutes,
                 moments
             )

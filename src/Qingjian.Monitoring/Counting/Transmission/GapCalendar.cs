@@ -70,8 +70,8 @@ internal static class GapCalendar
     public static void Map(RouteGroupBuilder transmission)
     {
         transmission.MapGet("/calendar", Handle).Requires(Permission.ReadReadings).WithSummary("一个排放口一个月的缺数日历");
-        transmission.MapGet("/hour", Hour).Requires(Permission.ReadReadings).WithSummary("缺数日历中一个小时的详情");
-        transmission.MapGet("/counts", Counts).Requires(Permission.ReadReadings).WithSummary("一个排放口一天的传输率的历次计算");
+        transmission.MapGet("/hour", ReadHour).Requires(Permission.ReadReadings).WithSummary("缺数日历中一个小时的详情");
+        transmission.MapGet("/counts", ListCounts).Requires(Permission.ReadReadings).WithSummary("一个排放口一天的传输率的历次计算");
     }
 
     private static async Task<Outcome<Calendar>> Handle(
@@ -85,25 +85,25 @@ internal static class GapCalendar
         CancellationToken ct
     )
     {
-        if (await sources.Outlet(outletId, ct) is not { } outlet)
+        if (await sources.FindOutlet(outletId, ct) is not { } outlet)
             return Refusal.NotFound;
         var first = new DateOnly(month.Year, month.Month, 1);
         var today = db.Today;
         var end = first.AddMonths(1).AddDays(-1) < today ? first.AddMonths(1).AddDays(-1) : today;
         var rows = await db.DayTransmissions.AsNoTracking().Where(row => row.OutletId == outletId && row.Day >= first && row.Day <= end).ToListAsync(ct);
         // A closed day without a count lies before the outlet's first data. The rates leave it out, and so does the calendar.
-        var closed = await db.States.Where(state => state.Key == CloseTransmission.ClosedDay).Select(state => state.Value).FirstOrDefaultAsync(ct);
+        var lastClosedDay = await db.States.Where(state => state.Key == CloseTransmission.ClosedDayKey).Select(state => state.Value).FirstOrDefaultAsync(ct);
         var days = new List<DayLine>();
         for (var day = first; day <= end; day = day.AddDays(1))
         {
-            var mine = rows.Where(row => row.Day == day).ToList();
-            if (mine.Find(row => row.SupersededAt is null) is { } row)
+            var dayRows = rows.Where(row => row.Day == day).ToList();
+            if (dayRows.Find(row => row.SupersededAt is null) is { } row)
                 days.Add(
                     new(
                         day,
-                        row.Factors().ToDictionary(each => each.Factor, each => each.Letters),
+                        row.LettersByFactor().ToDictionary(each => each.Factor, each => each.Letters),
                         true,
-                        mine.Count,
+                        dayRows.Count,
                         row.Due,
                         row.Received,
                         row.Valid,
@@ -111,13 +111,13 @@ internal static class GapCalendar
                         row.DueThen is { } due ? new TransmissionCount(due, row.ReceivedThen ?? 0, row.ValidThen ?? 0).Product : null
                     )
                 );
-            else if (day.DayNumber > closed && (await count.Of(day, [outletId], day, BeijingTime.ClockOf(db.Now), ct)).FirstOrDefault() is { } open)
+            else if (day.DayNumber > lastClosedDay && (await count.CountDay(day, [outletId], day, BeijingTime.ClockOf(db.Now), ct)).FirstOrDefault() is { } openDay)
             {
-                var sum = open.Factors.Aggregate(default(TransmissionCount), (total, each) => total + each.Completed);
+                var sum = openDay.Factors.Aggregate(default(TransmissionCount), (total, each) => total + each.Completed);
                 days.Add(
                     new(
                         day,
-                        open.Factors.ToDictionary(each => each.Factor, each => each.Letters),
+                        openDay.Factors.ToDictionary(each => each.Factor, each => each.Letters),
                         false,
                         0,
                         sum.Due,
@@ -135,7 +135,7 @@ internal static class GapCalendar
                 $"{outlet.Code} {outlet.Name}",
                 outlet.EnterpriseId,
                 outlet.EnterpriseName,
-                gather.StationsOf(outletId, end) is [var station, ..] ? station.MonitorId : null,
+                gather.ListStations(outletId, end) is [var station, ..] ? station.MonitorId : null,
                 first,
                 [.. codes.Select(code => new FactorChoice(code, book.FactorOn(code, end)?.Name ?? code))],
                 days,
@@ -143,7 +143,7 @@ internal static class GapCalendar
             );
     }
 
-    private static async Task<Outcome<HourView>> Hour(
+    private static async Task<Outcome<HourView>> ReadHour(
         string outletId,
         DateTimeOffset at,
         MonitoringDb db,
@@ -163,14 +163,14 @@ internal static class GapCalendar
         var letters = await db
             .DayTransmissions.AsNoTracking()
             .FirstOrDefaultAsync(row => row.OutletId == outletId && row.Day == day && row.SupersededAt == null, ct)
-            is { } kept
-            ? kept.Factors().ToDictionary(each => each.Factor, each => each.Letters)
-            : (await count.Of(day, [outletId], day, BeijingTime.ClockOf(db.Now), ct))
+            is { } storedCount
+            ? storedCount.LettersByFactor().ToDictionary(each => each.Factor, each => each.Letters)
+            : (await count.CountDay(day, [outletId], day, BeijingTime.ClockOf(db.Now), ct))
                 .FirstOrDefault()
                 ?.Factors.ToDictionary(each => each.Factor, each => each.Letters)
                 ?? [];
-        var stations = gather.StationsOf(outletId, day);
-        var came = stations
+        var stations = gather.ListStations(outletId, day);
+        var hourReadings = stations
             .SelectMany(station => readings.Of(station.Mn, PeriodKind.Hour, BeijingTime.InstantOf(clock), BeijingTime.InstantOf(clock.AddHours(1))))
             .ToList();
         var cells = letters
@@ -178,7 +178,7 @@ internal static class GapCalendar
             .Select(each =>
             {
                 var cell = DueCell.Of(each.Value[clock.Hour]);
-                var (reading, value) = came.Select(reading => (reading, Value: reading.Find(each.Key))).FirstOrDefault(pair => pair.Value is not null);
+                var (reading, value) = hourReadings.Select(reading => (reading, Value: reading.Find(each.Key))).FirstOrDefault(pair => pair.Value is not null);
                 return new HourCell(
                     each.Key,
                     book.FactorOn(each.Key, day)?.Name ?? each.Key,
@@ -194,8 +194,8 @@ internal static class GapCalendar
             })
             .ToList();
         var cause =
-            cells.Exists(cell => cell.State == DueState.Missing) ? await explain.Of(outletId, clock, 1, ct)
-            : cells.Exists(cell => cell.State == DueState.Outage) ? await explain.OfExcused(clock, ct)
+            cells.Exists(cell => cell.State == DueState.Missing) ? await explain.FindCause(outletId, clock, 1, ct)
+            : cells.Exists(cell => cell.State == DueState.Outage) ? await explain.ExplainExcusedHour(clock, ct)
             : null;
         return new HourView(
                 BeijingTime.InstantOf(clock),
@@ -207,7 +207,7 @@ internal static class GapCalendar
             );
     }
 
-    private static async Task<Outcome<IReadOnlyList<CountLine>>> Counts(
+    private static async Task<Outcome<IReadOnlyList<CountLine>>> ListCounts(
         string outletId,
         DateOnly day,
         MonitoringDb db,
@@ -215,7 +215,7 @@ internal static class GapCalendar
         CancellationToken ct
     )
     {
-        if (await sources.Outlet(outletId, ct) is null)
+        if (await sources.FindOutlet(outletId, ct) is null)
             return Refusal.NotFound;
         var rows = await db
             .DayTransmissions.AsNoTracking()

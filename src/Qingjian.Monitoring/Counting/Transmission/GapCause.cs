@@ -20,24 +20,24 @@ internal sealed record GapEvidence(bool Registered, bool EverHeard, DateTime? Si
 internal sealed record GapCause(string Code, string Text)
 {
     /// <summary>The first cause that explains the interval.</summary>
-    public static GapCause Of(GapEvidence known) =>
-        known switch
+    public static GapCause Of(GapEvidence evidence) =>
+        evidence switch
         {
             { Registered: false } => new("not-registered", "该排放口当日没有绑定在用的数采仪"),
             { EverHeard: false } => new("never-heard", "数采仪从未联网"),
             { Refused: > 0 } => new(
                 "refused",
-                string.Create(CultureInfo.InvariantCulture, $"期间有{known.Refused}条报文未通过校验，进入隔离区（{known.RefusedFor}）")
+                string.Create(CultureInfo.InvariantCulture, $"期间有{evidence.Refused}条报文未通过校验，进入隔离区（{evidence.RefusedFor}）")
             ),
             { OutageSince: { } since } => new("outage", $"平台中断：自{since:M月d日HH:mm}起平台收不到报文，不是企业的原因，恢复后可以补传"),
             { SilentSince: { } since } => new("line-silent", $"链路中断：自{since:M月d日HH:mm}起没有收到任何报文"),
             { Minutes: > 0 } => new(
                 "hours-not-sent",
-                string.Create(CultureInfo.InvariantCulture, $"链路正常，分钟数据已收到{known.Minutes}组，数采仪没有上报小时数据")
+                string.Create(CultureInfo.InvariantCulture, $"链路正常，分钟数据已收到{evidence.Minutes}组，数采仪没有上报小时数据")
             ),
             { Moments: > 0 } => new(
                 "hours-not-sent",
-                string.Create(CultureInfo.InvariantCulture, $"链路正常，实时数据已收到{known.Moments}组，数采仪没有上报分钟和小时数据")
+                string.Create(CultureInfo.InvariantCulture, $"链路正常，实时数据已收到{evidence.Moments}组，数采仪没有上报分钟和小时数据")
             ),
             _ => new("not-sent", "数采仪没有上报，期间没有收到任何数据"),
         };

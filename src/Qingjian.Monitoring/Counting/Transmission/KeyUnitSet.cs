@@ -9,7 +9,7 @@ internal sealed class KeyUnitSet(ISources sources, IStations stations, LinkBoard
 {
     private sealed record Row(string Title, string Path, string Division, bool Connected) : CountedRow(Title, Path, Division, null);
 
-    private static readonly DatasetModel Described = new("key-units", "重点排污单位", null, Permission.ReadReadings)
+    private static readonly DatasetModel KeyUnitModel = new("key-units", "重点排污单位", null, Permission.ReadReadings)
     {
         OfEnterprises = true,
         Measures =
@@ -19,19 +19,19 @@ internal sealed class KeyUnitSet(ISources sources, IStations stations, LinkBoard
         ],
     };
 
-    public DatasetModel Model => Described;
+    public DatasetModel Model => KeyUnitModel;
 
     /// <summary>Loggers in use that have sent data and are bound to an outlet on that day.</summary>
-    public static List<Station> Speaking(IStations stations, LinkBoard links, DateOnly day) =>
+    public static List<Station> ListConnected(IStations stations, LinkBoard links, DateOnly day) =>
         [
             .. stations.All.Where(station =>
-                station.State == MonitorState.Active && station.Bindings.Any(binding => binding.Holds(day)) && links.Find(station.Mn)?.LastPacketAt is not null
+                station.State == MonitorState.Active && station.Bindings.Any(binding => binding.IsValidOn(day)) && links.Find(station.Mn)?.LastPacketAt is not null
             ),
         ];
 
     public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken ct)
     {
-        var connected = Speaking(stations, links, db.Today).Select(station => station.EnterpriseId).ToHashSet();
+        var connected = ListConnected(stations, links, db.Today).Select(station => station.EnterpriseId).ToHashSet();
         return
         [
             .. from firm in await sources.CountKeyUnits(slice.Division, fields, connected, ct)

@@ -32,9 +32,9 @@ internal static class ListGaps
     /// <param name="EnterpriseId">One enterprise.</param>
     internal sealed record Filter(string? OutletId = null, string? EnterpriseId = null);
 
-    private sealed record Found(string OutletId, string EnterpriseId, string Division, DateTime From, int Hours, IReadOnlyList<string> Factors, bool TooLate);
+    private sealed record FoundGap(string OutletId, string EnterpriseId, string Division, DateTime From, int Hours, IReadOnlyList<string> Factors, bool TooLate);
 
-    private static readonly Orders<Found> Orders = new("-from")
+    private static readonly Orders<FoundGap> Orders = new("-from")
     {
         ["from"] = g => g.From,
         ["hours"] = g => g.Hours,
@@ -71,8 +71,8 @@ internal static class ListGaps
     {
         public async Task<Page<GapRow>> Page(ListQuery query, Filter filter, CancellationToken ct)
         {
-            var (from, to) = await ListRates.Period(query, db, ct);
-            var rows = rates.Days(from, to, query.Division).WhereEquals(row => row.OutletId, filter.OutletId).WhereEquals(row => row.EnterpriseId, filter.EnterpriseId);
+            var (from, to) = await ListRates.ResolvePeriod(query, db, ct);
+            var rows = rates.QueryDays(from, to, query.Division).WhereEquals(row => row.OutletId, filter.OutletId).WhereEquals(row => row.EnterpriseId, filter.EnterpriseId);
             // Complete days are skipped: only days with something missing are read.
             var days = await rows.Where(row => row.Received < row.Due)
                 .Select(row => new
@@ -84,10 +84,10 @@ internal static class ListGaps
                     row.Cells,
                 })
                 .ToListAsync(ct);
-            var found = days.GroupBy(day => (day.OutletId, day.EnterpriseId, day.Division))
+            var allGaps = days.GroupBy(day => (day.OutletId, day.EnterpriseId, day.Division))
                 .SelectMany(group =>
-                    Intervals(group.OrderBy(day => day.Day).Select(day => (day.Day, day.Cells)))
-                        .Select(each => new Found(
+                    FindIntervals(group.OrderBy(day => day.Day).Select(day => (day.Day, day.Cells)))
+                        .Select(each => new FoundGap(
                             group.Key.OutletId,
                             group.Key.EnterpriseId ?? "",
                             group.Key.Division,
@@ -98,16 +98,16 @@ internal static class ListGaps
                         ))
                 )
                 .ToList();
-            var outlets = await sources.Outlets([.. found.Select(gap => gap.OutletId).Distinct()], ct);
-            found.RemoveAll(gap => !query.Matches(outlets.GetValueOrDefault(gap.OutletId)?.EnterpriseName, outlets.GetValueOrDefault(gap.OutletId)?.Name));
-            var page = found.AsQueryable().Sorted(query, Orders).ToList().ToPage(query);
+            var outlets = await sources.LoadOutlets([.. allGaps.Select(gap => gap.OutletId).Distinct()], ct);
+            allGaps.RemoveAll(gap => !query.Matches(outlets.GetValueOrDefault(gap.OutletId)?.EnterpriseName, outlets.GetValueOrDefault(gap.OutletId)?.Name));
+            var page = allGaps.AsQueryable().Sorted(query, Orders).ToList().ToPage(query);
             var items = new List<GapRow>();
             foreach (var gap in page.Items)
             {
                 var outlet = outlets.GetValueOrDefault(gap.OutletId);
                 var cause = gap.TooLate
                     ? new GapCause("too-late", "数据在补传时限之后才到，不计入补全")
-                    : await explain.Of(gap.OutletId, gap.From, gap.Hours, ct);
+                    : await explain.FindCause(gap.OutletId, gap.From, gap.Hours, ct);
                 items.Add(
                     new(
                         $"{gap.OutletId}-{gap.From:yyyyMMddHH}-{gap.Factors[0]}",
@@ -131,13 +131,13 @@ internal static class ListGaps
     }
 
     /// <summary>Intervals of missing hours over some days, those of several factors joined when they are the same.</summary>
-    internal static IEnumerable<(DateTime From, int Hours, IReadOnlyList<string> Factors, bool TooLate)> Intervals(
+    internal static IEnumerable<(DateTime From, int Hours, IReadOnlyList<string> Factors, bool TooLate)> FindIntervals(
         IEnumerable<(DateOnly Day, string Cells)> days
     )
     {
         var missing = days.SelectMany(day =>
                 DayTransmission
-                    .Read(day.Cells)
+                    .ParseCells(day.Cells)
                     .SelectMany(factor =>
                         factor.Letters.Select((letter, hour) => (factor.Factor, Start: day.Day.ToDateTime(new TimeOnly(hour, 0)), DueCell.Of(letter).State))
                     )
@@ -147,7 +147,7 @@ internal static class ListGaps
             .GroupBy(cell => (cell.Factor, cell.State))
             .SelectMany(group =>
                 TransmissionRate
-                    .Gaps(group.Select(cell => new DueHour(cell.Factor, cell.Start, null, false)))
+                    .FindGaps(group.Select(cell => new DueHour(cell.Factor, cell.Start, null, false)))
                     .Select(gap => (gap.From, gap.Hours, group.Key.Factor, TooLate: group.Key.State == DueState.TooLate))
             )
             .GroupBy(gap => (gap.From, gap.Hours, gap.TooLate))

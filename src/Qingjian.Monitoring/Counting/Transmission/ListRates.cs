@@ -50,7 +50,7 @@ internal static class ListRates
         decimal? ProductThen
     );
 
-    private static readonly ListDefinition<RateRow, RateRow> Definition = new(Title, Permission.ReadReadings, ("transmission.export", "list", "transmission"), Rows)
+    private static readonly ListDefinition<RateRow, RateRow> Definition = new(Title, Permission.ReadReadings, ("transmission.export", "list", "transmission"), ListRows)
     {
         Topic = "transmission",
         Head = HeadOf(Title),
@@ -85,12 +85,12 @@ internal static class ListRates
         ["missing"] = new("缺失（组）", 17),
         ["invalid"] = new("无效（组）", 17),
         ["takenOut"] = new("剔除（组）", 12),
-        ["transmission"] = new("传输率（%，补全）", r => Percent(r.Transmission), 15) { As = CellKind.Number },
-        ["validity"] = new("有效率（%，补全）", r => Percent(r.Validity), 15) { As = CellKind.Number },
-        ["product"] = new("传输有效率（%，补全）", r => Percent(r.Product), 18) { As = CellKind.Number },
-        ["transmissionThen"] = new("传输率（%，即时）", r => Percent(r.TransmissionThen), 16) { As = CellKind.Number },
-        ["validityThen"] = new("有效率（%，即时）", r => Percent(r.ValidityThen), 16) { As = CellKind.Number },
-        ["productThen"] = new("传输有效率（%，即时）", r => Percent(r.ProductThen), 21) { As = CellKind.Number },
+        ["transmission"] = new("传输率（%，补全）", r => ToPercent(r.Transmission), 15) { As = CellKind.Number },
+        ["validity"] = new("有效率（%，补全）", r => ToPercent(r.Validity), 15) { As = CellKind.Number },
+        ["product"] = new("传输有效率（%，补全）", r => ToPercent(r.Product), 18) { As = CellKind.Number },
+        ["transmissionThen"] = new("传输率（%，即时）", r => ToPercent(r.TransmissionThen), 16) { As = CellKind.Number },
+        ["validityThen"] = new("有效率（%，即时）", r => ToPercent(r.ValidityThen), 16) { As = CellKind.Number },
+        ["productThen"] = new("传输有效率（%，即时）", r => ToPercent(r.ProductThen), 21) { As = CellKind.Number },
         ["met"] = new(
             "是否达到目标",
             r =>
@@ -111,17 +111,17 @@ internal static class ListRates
     public static void Map(RouteGroupBuilder transmission)
     {
         Definition.Map<Filter>(transmission);
-        transmission.MapGet("/summary", Total).Requires(Permission.ReadReadings).WithSummary("传输有效率的合计");
-        transmission.MapGet("/days", Days).Requires(Permission.ReadReadings).WithSummary("逐日的传输有效率");
+        transmission.MapGet("/summary", ReadSummary).Requires(Permission.ReadReadings).WithSummary("传输有效率的合计");
+        transmission.MapGet("/days", ListDayRates).Requires(Permission.ReadReadings).WithSummary("逐日的传输有效率");
     }
 
-    private static async Task<Ok<Summary>> Total([AsParameters] ListQuery query, RateRows rates, MonitoringDb db, Rulebook book, CancellationToken ct)
+    private static async Task<Ok<Summary>> ReadSummary([AsParameters] ListQuery query, RateRows rates, MonitoringDb db, Rulebook book, CancellationToken ct)
     {
-        var (from, to) = await Period(query, db, ct);
+        var (from, to) = await ResolvePeriod(query, db, ct);
         var rule = book.TransmissionOn(to);
         var states = await db
             .States.AsNoTracking()
-            .Where(state => state.Key == CloseTransmission.ClosedDay || state.Key == CloseTransmission.Since)
+            .Where(state => state.Key == CloseTransmission.ClosedDayKey || state.Key == CloseTransmission.FirstDayKey)
             .ToDictionaryAsync(state => state.Key, state => DateOnly.FromDayNumber((int)state.Value), ct);
         var division = string.IsNullOrEmpty(query.Division) ? db.Caller.Division : query.Division;
         return TypedResults.Ok(
@@ -133,14 +133,14 @@ internal static class ListRates
                     null,
                     null,
                     division.Length >= 6 ? division : division.PadRight(6, '0'),
-                    await rates.Sums(from, to, query.Division, ct),
+                    await rates.SumByOutlet(from, to, query.Division, ct),
                     rule?.Target ?? 1m
                 ),
                 rule?.Target ?? 1m,
                 from,
                 to,
-                states.TryGetValue(CloseTransmission.ClosedDay, out var last) ? last : null,
-                states.TryGetValue(CloseTransmission.Since, out var since) ? since : null,
+                states.TryGetValue(CloseTransmission.ClosedDayKey, out var last) ? last : null,
+                states.TryGetValue(CloseTransmission.FirstDayKey, out var since) ? since : null,
                 rule?.Rule.Document ?? "没有载入传输有效率规则",
                 rule?.Rule.Clause ?? "",
                 rule?.Rule.Trust.Word() ?? "",
@@ -151,7 +151,7 @@ internal static class ListRates
         );
     }
 
-    private static async Task<Ok<IReadOnlyList<DayRate>>> Days(
+    private static async Task<Ok<IReadOnlyList<DayRate>>> ListDayRates(
         [AsParameters] ListQuery query,
         [AsParameters] Filter filter,
         RateRows rates,
@@ -160,8 +160,8 @@ internal static class ListRates
         string? outletId = null
     )
     {
-        var (from, to) = await Period(query, db, ct);
-        var rows = rates.Days(from, to, query.Division).WhereEquals(row => row.EnterpriseId, filter.EnterpriseId).WhereEquals(row => row.OutletId, outletId);
+        var (from, to) = await ResolvePeriod(query, db, ct);
+        var rows = rates.QueryDays(from, to, query.Division).WhereEquals(row => row.EnterpriseId, filter.EnterpriseId).WhereEquals(row => row.OutletId, outletId);
         var days = await rows.GroupBy(row => row.Day)
             .Select(group => new
             {
@@ -180,16 +180,16 @@ internal static class ListRates
             .. days.OrderBy(day => day.Key)
                 .Select(day =>
                 {
-                    var now = new TransmissionCount(day.Due, day.Received, day.Valid);
+                    var completed = new TransmissionCount(day.Due, day.Received, day.Valid);
                     return new DayRate(
                         day.Key,
                         day.Outlets,
-                        now.Due,
-                        now.Received,
-                        now.Valid,
-                        now.Transmission,
-                        now.Validity,
-                        now.Product,
+                        completed.Due,
+                        completed.Received,
+                        completed.Valid,
+                        completed.Transmission,
+                        completed.Validity,
+                        completed.Product,
                         day.Known > 0 ? new TransmissionCount(day.DueThen ?? 0, day.ReceivedThen ?? 0, day.ValidThen ?? 0).Product : null
                     );
                 }),
@@ -197,11 +197,11 @@ internal static class ListRates
     }
 
     /// <summary>The days asked for; without any, the month of the last closed day up to that day.</summary>
-    internal static async Task<(DateOnly From, DateOnly To)> Period(ListQuery query, MonitoringDb db, CancellationToken ct)
+    internal static async Task<(DateOnly From, DateOnly To)> ResolvePeriod(ListQuery query, MonitoringDb db, CancellationToken ct)
     {
         var to = query.To
             ?? (
-                await db.States.AsNoTracking().FirstOrDefaultAsync(state => state.Key == CloseTransmission.ClosedDay, ct) is { } closed
+                await db.States.AsNoTracking().FirstOrDefaultAsync(state => state.Key == CloseTransmission.ClosedDayKey, ct) is { } closed
                     ? DateOnly.FromDayNumber((int)closed.Value)
                     : db.Today.AddDays(-1)
             );
@@ -213,19 +213,19 @@ internal static class ListRates
     internal static Delegate HeadOf(string title) =>
         async (ListQuery query, MonitoringDb db, CancellationToken ct) =>
         {
-            var (from, to) = await Period(query, db, ct);
+            var (from, to) = await ResolvePeriod(query, db, ct);
             return new ExportHead(title, (query with { From = from, To = to }).Scope);
         };
 
-    private static async Task<List<RateRow>> Rows(ListQuery query, Filter filter, RateRows rates, MonitoringDb db, CancellationToken ct)
+    private static async Task<List<RateRow>> ListRows(ListQuery query, Filter filter, RateRows rates, MonitoringDb db, CancellationToken ct)
     {
-        var (from, to) = await Period(query, db, ct);
-        var rows = await rates.Of(filter.Level ?? new Word<RateLevel>(RateLevel.County), from, to, query.Division, ct);
+        var (from, to) = await ResolvePeriod(query, db, ct);
+        var rows = await rates.ListRows(filter.Level ?? new Word<RateLevel>(RateLevel.County), from, to, query.Division, ct);
         if (!string.IsNullOrEmpty(filter.EnterpriseId))
             rows.RemoveAll(row => row.EnterpriseId != filter.EnterpriseId);
         rows.RemoveAll(row => !query.Matches(row.Name, row.Owner));
         return rows;
     }
 
-    private static decimal? Percent(decimal? share) => share is { } known ? Conversion.Round(known * 100m, 2) : null;
+    private static decimal? ToPercent(decimal? share) => share is { } known ? Conversion.Round(known * 100m, 2) : null;
 }

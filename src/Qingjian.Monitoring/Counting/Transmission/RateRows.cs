@@ -64,7 +64,7 @@ internal sealed class RateRows(MonitoringDb db, ISources sources, IDivisions div
     );
 
     /// <summary>Current counts of the days, as a query that can be narrowed.</summary>
-    public IQueryable<DayTransmission> Days(DateOnly from, DateOnly to, string? division)
+    public IQueryable<DayTransmission> QueryDays(DateOnly from, DateOnly to, string? division)
     {
         var rows = db.DayTransmissions.AsNoTracking().Where(row => row.SupersededAt == null && row.Day >= from && row.Day <= to);
         if (string.IsNullOrEmpty(division))
@@ -74,9 +74,9 @@ internal sealed class RateRows(MonitoringDb db, ISources sources, IDivisions div
     }
 
     /// <summary>One sum for each outlet.</summary>
-    public async Task<List<Sum>> Sums(DateOnly from, DateOnly to, string? division, CancellationToken ct)
+    public async Task<List<Sum>> SumByOutlet(DateOnly from, DateOnly to, string? division, CancellationToken ct)
     {
-        var found = await Days(from, to, division)
+        var found = await QueryDays(from, to, division)
             .GroupBy(row => new
             {
                 row.OutletId,
@@ -109,15 +109,15 @@ internal sealed class RateRows(MonitoringDb db, ISources sources, IDivisions div
     }
 
     /// <summary>Rows of a level, by name.</summary>
-    public async Task<List<RateRow>> Of(RateLevel level, DateOnly from, DateOnly to, string? division, CancellationToken ct)
+    public async Task<List<RateRow>> ListRows(RateLevel level, DateOnly from, DateOnly to, string? division, CancellationToken ct)
     {
-        var sums = await Sums(from, to, division, ct);
+        var sums = await SumByOutlet(from, to, division, ct);
         var target = book.TransmissionOn(to)?.Target ?? 1m;
-        var outlets = level == RateLevel.Outlet ? await sources.Outlets([.. sums.Select(sum => sum.OutletId)], ct) : null;
-        var firms = level == RateLevel.Enterprise ? await sources.Enterprises([.. sums.Select(sum => sum.EnterpriseId).Distinct()], ct) : null;
+        var outlets = level == RateLevel.Outlet ? await sources.LoadOutlets([.. sums.Select(sum => sum.OutletId)], ct) : null;
+        var firms = level == RateLevel.Enterprise ? await sources.LoadEnterprises([.. sums.Select(sum => sum.EnterpriseId).Distinct()], ct) : null;
         return
         [
-            .. sums.GroupBy(sum => Key(level, sum))
+            .. sums.GroupBy(sum => GroupKeyOf(level, sum))
                 .Select(group =>
                 {
                     var first = group.First();
@@ -147,8 +147,8 @@ internal sealed class RateRows(MonitoringDb db, ISources sources, IDivisions div
     public RateRow Row(string id, string name, string? owner, string? enterprise, string? outlet, string division, IEnumerable<Sum> sums, decimal target)
     {
         var all = sums.ToList();
-        var now = all.Aggregate(default(TransmissionCount), (sum, each) => sum + each.Now);
-        var then = all.Exists(each => each.Then is not null)
+        var completed = all.Aggregate(default(TransmissionCount), (sum, each) => sum + each.Now);
+        var inTime = all.Exists(each => each.Then is not null)
             ? all.Aggregate(default(TransmissionCount), (sum, each) => sum + (each.Then ?? default))
             : (TransmissionCount?)null;
         return new(
@@ -160,25 +160,25 @@ internal sealed class RateRows(MonitoringDb db, ISources sources, IDivisions div
             division,
             divisions.NameOf(division),
             all.Count,
-            now.Due,
-            now.Received,
-            now.Valid,
-            now.Due - now.Received,
-            now.Received - now.Valid,
+            completed.Due,
+            completed.Received,
+            completed.Valid,
+            completed.Due - completed.Received,
+            completed.Received - completed.Valid,
             all.Sum(each => each.TakenOut),
-            now.Transmission,
-            now.Validity,
-            now.Product,
-            then?.Transmission,
-            then?.Validity,
-            then?.Product,
-            now.Due == 0 ? null : (now.Product ?? 0m) >= target,
+            completed.Transmission,
+            completed.Validity,
+            completed.Product,
+            inTime?.Transmission,
+            inTime?.Validity,
+            inTime?.Product,
+            completed.Due == 0 ? null : (completed.Product ?? 0m) >= target,
             all.Sum(each => each.Excused),
-            then?.Due
+            inTime?.Due
         );
     }
 
-    private static string Key(RateLevel level, Sum sum) =>
+    private static string GroupKeyOf(RateLevel level, Sum sum) =>
         level switch
         {
             RateLevel.City => sum.Division[..4] + "00",

@@ -42,42 +42,42 @@ internal static class ShowCoverage
         Word<RateLevel>? level = null
     )
     {
-        var (from, to) = await ListRates.Period(query, db, ct);
+        var (from, to) = await ListRates.ResolvePeriod(query, db, ct);
         var firms = await sources.WorkingKeyUnits(query.Division, ct);
         var today = db.Today;
-        var speaking = KeyUnitSet.Speaking(stations, links, today);
-        var firmsSpeaking = speaking.Select(station => station.EnterpriseId).ToHashSet(StringComparer.Ordinal);
-        var outletsSpeaking = speaking
+        var connectedStations = KeyUnitSet.ListConnected(stations, links, today);
+        var connectedFirms = connectedStations.Select(station => station.EnterpriseId).ToHashSet(StringComparer.Ordinal);
+        var connectedOutlets = connectedStations
             .SelectMany(station => station.Bindings)
-            .Where(binding => binding.Holds(today))
+            .Where(binding => binding.IsValidOn(today))
             .Select(binding => binding.OutletId)
             .ToHashSet(StringComparer.Ordinal);
         var ids = firms.Select(firm => firm.Id).ToHashSet(StringComparer.Ordinal);
         var outlets = (await sources.AllOutlets(ct)).Where(outlet => ids.Contains(outlet.EnterpriseId)).ToList();
-        var sums = (await rates.Sums(from, to, query.Division, ct)).Where(sum => ids.Contains(sum.EnterpriseId)).ToList();
+        var sums = (await rates.SumByOutlet(from, to, query.Division, ct)).Where(sum => ids.Contains(sum.EnterpriseId)).ToList();
         var byCity = level is { Value: RateLevel.City };
 
-        AreaLine Line(string division, string name, Func<string, bool> holds)
+        AreaLine BuildAreaLine(string division, string name, Func<string, bool> isInArea)
         {
-            var units = firms.Where(firm => holds(firm.Division)).ToList();
-            var (mine, row) = (
-                outlets.Where(outlet => holds(outlet.Division)).ToList(),
-                rates.Row(division, name, null, null, null, division, sums.Where(sum => holds(sum.Division)), 1m)
+            var units = firms.Where(firm => isInArea(firm.Division)).ToList();
+            var (areaOutlets, row) = (
+                outlets.Where(outlet => isInArea(outlet.Division)).ToList(),
+                rates.Row(division, name, null, null, null, division, sums.Where(sum => isInArea(sum.Division)), 1m)
             );
-            var connected = units.Count(firm => firmsSpeaking.Contains(firm.Id));
+            var connected = units.Count(firm => connectedFirms.Contains(firm.Id));
             return new(
                 division,
                 name,
                 units.Count,
                 connected,
                 units.Count == 0 ? null : (decimal)connected / units.Count,
-                mine.Count,
-                mine.Count(outlet => outletsSpeaking.Contains(outlet.Id)),
+                areaOutlets.Count,
+                areaOutlets.Count(outlet => connectedOutlets.Contains(outlet.Id)),
                 row.Product,
                 row.ProductThen,
                 [
                     .. units
-                        .Where(firm => !firmsSpeaking.Contains(firm.Id))
+                        .Where(firm => !connectedFirms.Contains(firm.Id))
                         .OrderBy(firm => firm.Name, StringComparer.Ordinal)
                         .Take(50)
                         .Select(firm => new Unconnected(firm.Id, firm.Name)),
@@ -85,16 +85,16 @@ internal static class ShowCoverage
             );
         }
 
-        string Area(string division) => byCity ? division[..4] + "00" : division[..6];
+        string AreaCodeOf(string division) => byCity ? division[..4] + "00" : division[..6];
         return TypedResults.Ok(
             new Coverage(
-                Line("000000", "合计", _ => true),
+                BuildAreaLine("000000", "合计", _ => true),
                 [
                     .. firms
-                        .Select(firm => Area(firm.Division))
+                        .Select(firm => AreaCodeOf(firm.Division))
                         .Distinct()
                         .Order(StringComparer.Ordinal)
-                        .Select(area => Line(area, divisions.NameOf(area), division => Area(division) == area)),
+                        .Select(area => BuildAreaLine(area, divisions.NameOf(area), division => AreaCodeOf(division) == area)),
                 ],
                 from,
                 to,

@@ -7,10 +7,10 @@ namespace Qingjian.Monitoring.Counting.Transmission;
 internal static class SignsOfProduction
 {
     /// <summary>True if some hour has a normal value above zero and no factor flagged as stopped.</summary>
-    public static bool In(IEnumerable<Reading> hours) =>
+    public static bool AppearIn(IEnumerable<Reading> hours) =>
         hours.Any(hour => hour.Factors.Any(factor => factor is { Flag: 'N', Value: > 0 }) && hour.Factors.All(factor => factor.Flag != 'F'));
 
     /// <summary>Whether the hours of the given loggers on a Beijing day show production.</summary>
-    public static bool On(DateOnly day, IEnumerable<string> mns, IReadings readings) =>
-        In(mns.SelectMany(mn => readings.Of(mn, PeriodKind.Hour, BeijingTime.StartOf(day), BeijingTime.StartOf(day.AddDays(1)))));
+    public static bool AppearOn(DateOnly day, IEnumerable<string> mns, IReadings readings) =>
+        AppearIn(mns.SelectMany(mn => readings.Of(mn, PeriodKind.Hour, BeijingTime.StartOf(day), BeijingTime.StartOf(day.AddDays(1)))));
 }

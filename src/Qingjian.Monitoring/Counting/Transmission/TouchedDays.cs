@@ -20,7 +20,7 @@ internal sealed class TouchedDays(MonitoringDb db, GatewayDb gateway, IReadings 
     /// <param name="Closed">Last day closed before this run.</param>
     /// <param name="First">First day on which the program was receiving data.</param>
     /// <param name="Cursor">Position reached in the list of changes.</param>
-    public sealed record Found(IReadOnlyDictionary<DateOnly, HashSet<string>> Days, DateOnly Closed, DateOnly First, long Cursor);
+    public sealed record TouchedResult(IReadOnlyDictionary<DateOnly, HashSet<string>> Days, DateOnly Closed, DateOnly First, long Cursor);
 
     public static string ClosedKey(string name) => $"{name}-closed";
 
@@ -29,27 +29,27 @@ internal sealed class TouchedDays(MonitoringDb db, GatewayDb gateway, IReadings 
     /// <param name="name">Name of the count.</param>
     /// <param name="last">The last day that is to be closed now.</param>
     /// <param name="ct">Cancels.</param>
-    /// <param name="minutes">Minute, day and imported values touch a day too.</param>
-    public async Task<Found> Since(string name, DateOnly last, CancellationToken ct, bool minutes = false)
+    /// <param name="includeMinutes">Minute, day and imported values touch a day too.</param>
+    public async Task<TouchedResult> FindTouched(string name, DateOnly last, CancellationToken ct, bool includeMinutes = false)
     {
         var states = await db.States.AsNoTracking().ToDictionaryAsync(state => state.Key, state => state.Value, ct);
-        var closed = states.TryGetValue(ClosedKey(name), out var known) ? DateOnly.FromDayNumber((int)known) : await BeforeFirst(last, ct);
+        var closed = states.TryGetValue(ClosedKey(name), out var known) ? DateOnly.FromDayNumber((int)known) : await FindInitialClosedDay(last, ct);
         var first = states.TryGetValue(FirstKey(name), out var since) ? DateOnly.FromDayNumber((int)since) : db.Today;
         var days = new Dictionary<DateOnly, HashSet<string>>();
         var cursor = states.GetValueOrDefault($"{name}-cursor");
-        while (readings.Changes(cursor, ChangesAtOnce) is { Count: > 0 } changes)
+        while (readings.ListChanges(cursor, ChangesAtOnce) is { Count: > 0 } changes)
         {
             foreach (var change in changes)
             {
                 var day = BeijingTime.DayOf(change.Time);
                 if (
-                    !(change.Kind == PeriodKind.Hour || (minutes && change.Kind is PeriodKind.Minute or PeriodKind.Day))
+                    !(change.Kind == PeriodKind.Hour || (includeMinutes && change.Kind is PeriodKind.Minute or PeriodKind.Day))
                     || day > closed
                     || stations.Find(change.Mn) is not { } station
                 )
                     continue;
-                foreach (var binding in station.Bindings.Where(binding => binding.Holds(day)))
-                    Put(day, binding.OutletId);
+                foreach (var binding in station.Bindings.Where(binding => binding.IsValidOn(day)))
+                    AddOutlet(day, binding.OutletId);
             }
             cursor = changes[^1].Position;
         }
@@ -67,7 +67,7 @@ internal sealed class TouchedDays(MonitoringDb db, GatewayDb gateway, IReadings 
                 .ToListAsync(ct)
         )
             for (var day = BeijingTime.DayOf(mark.FromAt); day <= closed && BeijingTime.StartOf(day) < mark.ToAt; day = day.AddDays(1))
-                Put(day, mark.OutletId);
+                AddOutlet(day, mark.OutletId);
         foreach (
             var check in await db.Set<QualityCheck>()
                 .AsNoTracking()
@@ -81,7 +81,7 @@ internal sealed class TouchedDays(MonitoringDb db, GatewayDb gateway, IReadings 
                 .ToListAsync(ct)
         )
             for (var day = BeijingTime.DayOf(check.TouchedFrom!.Value); day <= closed && BeijingTime.StartOf(day) < check.TouchedTo; day = day.AddDays(1))
-                Put(day, check.OutletId);
+                AddOutlet(day, check.OutletId);
         // A passed check counts as the last calibration for later out-of-control hours, so it touches its day although no period changes.
         foreach (
             var check in await db.Set<QualityCheck>()
@@ -90,8 +90,8 @@ internal sealed class TouchedDays(MonitoringDb db, GatewayDb gateway, IReadings 
                 .Select(check => new { check.OutletId, check.MadeOn })
                 .ToListAsync(ct)
         )
-            if (BeijingTime.DayOf(check.MadeOn) is var made && made <= closed && made >= closed.AddDays(-MaxDaysBack))
-                Put(made, check.OutletId);
+            if (BeijingTime.DayOf(check.MadeOn) is var checkDay && checkDay <= closed && checkDay >= closed.AddDays(-MaxDaysBack))
+                AddOutlet(checkDay, check.OutletId);
         foreach (
             var review in await db
                 .Reviews.AsNoTracking()
@@ -100,20 +100,20 @@ internal sealed class TouchedDays(MonitoringDb db, GatewayDb gateway, IReadings 
                 .ToListAsync(ct)
         )
             if (BeijingTime.DayOf(review.StartAt) is var day && day <= closed)
-                Put(day, review.OutletId);
+                AddOutlet(day, review.OutletId);
         foreach (var state in states.Where(each => each.Value > after.ToUnixTimeMilliseconds()))
             if (state.Key.Split(' ') is [JudgementState.BoundLate, var outletId, var firstBound, var lastBound])
                 for (var day = DayOf(firstBound); day <= closed && day <= DayOf(lastBound); day = day.AddDays(1))
-                    Put(day, outletId);
+                    AddOutlet(day, outletId);
         // The count over all outlets skips outlets without a logger, so their imported days are included here up to the last day.
-        foreach (var span in minutes ? await gateway.ImportedSpans.AsNoTracking().Where(span => span.JudgedAt >= after).ToListAsync(ct) : [])
+        foreach (var span in includeMinutes ? await gateway.ImportedSpans.AsNoTracking().Where(span => span.JudgedAt >= after).ToListAsync(ct) : [])
             for (var day = span.FirstDay; day <= last && day <= span.LastDay; day = day.AddDays(1))
-                Put(day, span.OutletId);
+                AddOutlet(day, span.OutletId);
         return new(days, closed, first, cursor);
 
         static DateOnly DayOf(string number) => DateOnly.FromDayNumber(int.Parse(number, CultureInfo.InvariantCulture));
 
-        void Put(DateOnly day, string outlet)
+        void AddOutlet(DateOnly day, string outlet)
         {
             if (!days.TryGetValue(day, out var outlets))
                 days[day] = outlets = new(StringComparer.Ordinal);
@@ -122,7 +122,7 @@ internal sealed class TouchedDays(MonitoringDb db, GatewayDb gateway, IReadings 
     }
 
     /// <summary>Remembers how far a count came.</summary>
-    public async Task Remember(string name, Found found, DateTimeOffset decided, CancellationToken ct)
+    public async Task SaveProgress(string name, TouchedResult found, DateTimeOffset decided, CancellationToken ct)
     {
         foreach (
             var (key, value) in new[]
@@ -133,12 +133,12 @@ internal sealed class TouchedDays(MonitoringDb db, GatewayDb gateway, IReadings 
                 ($"{name}-decided", decided.ToUnixTimeMilliseconds()),
             }
         )
-            await db.MoveTo(key, value, ct);
+            await db.SavePosition(key, value, ct);
     }
 
     // The first run ever takes up the days that were judged already; there are none in an empty installation.
-    private async Task<DateOnly> BeforeFirst(DateOnly last, CancellationToken ct) =>
-        await new JudgedRows(db).First(LimitPeriod.Hour, ct) is { } slot
+    private async Task<DateOnly> FindInitialClosedDay(DateOnly last, CancellationToken ct) =>
+        await new JudgedRows(db).FindFirstSlot(LimitPeriod.Hour, ct) is { } slot
         && DateOnly.FromDateTime(JudgedRow.StartOf(LimitPeriod.Hour, slot)) is var day
         && day <= last
             ? day.AddDays(-1)

@@ -9,7 +9,7 @@ internal sealed class TransmissionSet(RateRows rates, ISources sources) : IDatas
 {
     private sealed record Row(string Title, string Path, string Division, DateOnly? Day, TransmissionCount Hours) : CountedRow(Title, Path, Division, Day);
 
-    private static readonly DatasetModel Described = new("transmission", "数据传输", "数据日期", Permission.ReadReadings)
+    private static readonly DatasetModel TransmissionModelInfo = new("transmission", "数据传输", "数据日期", Permission.ReadReadings)
     {
         OfEnterprises = true,
         Grain = Grain.Month,
@@ -27,21 +27,21 @@ internal sealed class TransmissionSet(RateRows rates, ISources sources) : IDatas
         ],
     };
 
-    public DatasetModel Model => Described;
+    public DatasetModel Model => TransmissionModelInfo;
 
     public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken ct)
     {
-        var days = rates.Days(slice.From ?? DateOnly.MinValue, slice.To ?? DateOnly.MaxValue, slice.Division).Select(row => (DateOnly?)row.Day);
-        var (found, last) = (new List<(DateOnly From, RateRows.Sum Sum)>(), await days.OrderByDescending(day => day).FirstOrDefaultAsync(ct));
-        for (var next = await days.OrderBy(day => day).FirstOrDefaultAsync(ct); next is { } from && from <= last && found.Count <= IDataset.Max; )
+        var days = rates.QueryDays(slice.From ?? DateOnly.MinValue, slice.To ?? DateOnly.MaxValue, slice.Division).Select(row => (DateOnly?)row.Day);
+        var (monthSums, last) = (new List<(DateOnly From, RateRows.Sum Sum)>(), await days.OrderByDescending(day => day).FirstOrDefaultAsync(ct));
+        for (var next = await days.OrderBy(day => day).FirstOrDefaultAsync(ct); next is { } from && from <= last && monthSums.Count <= IDataset.MaxRows; )
         {
             var end = new DateOnly(from.Year, from.Month, DateTime.DaysInMonth(from.Year, from.Month));
             var to = end < last ? end : last.Value;
-            found.AddRange((await rates.Sums(from, to, slice.Division, ct)).Select(sum => (from, sum)));
+            monthSums.AddRange((await rates.SumByOutlet(from, to, slice.Division, ct)).Select(sum => (from, sum)));
             next = to.AddDays(1);
         }
-        var outlets = await sources.Outlets([.. found.Select(each => each.Sum.OutletId).Distinct()], ct);
-        return found.ConvertAll(each => new Row(
+        var outlets = await sources.LoadOutlets([.. monthSums.Select(each => each.Sum.OutletId).Distinct()], ct);
+        return monthSums.ConvertAll(each => new Row(
             outlets.GetValueOrDefault(each.Sum.OutletId) is { } outlet ? $"{outlet.EnterpriseName} {outlet.Name}" : "已注销的排放口",
             $"/sources/{each.Sum.EnterpriseId}",
             each.Sum.Division,

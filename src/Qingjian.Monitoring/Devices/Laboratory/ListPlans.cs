@@ -6,10 +6,10 @@ namespace Qingjian.Monitoring.Devices.Laboratory;
 internal static class ListPlans
 {
     /// <summary>The most plan lines that one request processes.</summary>
-    private const int Max = 50_000;
+    private const int MaxPlanLines = 50_000;
 
     // Nobody can say whether a plan without a frequency was kept.
-    private const string Unplanned = "频次未登记";
+    private const string NoFrequencyText = "频次未登记";
 
     /// <param name="Due">Spans of the year that are over.</param>
     /// <param name="Done">The number of those spans that have a result.</param>
@@ -34,7 +34,7 @@ internal static class ListPlans
     /// <param name="EnterpriseId">One enterprise.</param>
     internal sealed record Filter(int? Year = null, string? EnterpriseId = null);
 
-    private static readonly ListDefinition<Row, Row> Definition = new("自行监测", Permission.ReadReadings, ("self-monitoring.export", "list", "self-monitoring"), Read)
+    private static readonly ListDefinition<Row, Row> Definition = new("自行监测", Permission.ReadReadings, ("self-monitoring.export", "list", "self-monitoring"), ListRows)
     {
         County = row => row.Division,
         FiltersItself = true,
@@ -42,8 +42,8 @@ internal static class ListPlans
         OnlyOwnOrders = true,
         Tabs = new()
         {
-            { "missing", "有缺少", r => r.Done < r.Due || r.Missing == Unplanned },
-            { "whole", "按计划完成", r => r.Due > 0 && r.Done >= r.Due && r.Missing != Unplanned },
+            { "missing", "有缺少", r => r.Done < r.Due || r.Missing == NoFrequencyText },
+            { "whole", "按计划完成", r => r.Due > 0 && r.Done >= r.Due && r.Missing != NoFrequencyText },
             { "all", r => true },
         },
         ["enterpriseName"] = new("企业", 30),
@@ -65,7 +65,7 @@ internal static class ListPlans
     }
 
     // Lists the plan lines, those with the most missing samples first.
-    internal static async Task<Outcome<List<Row>>> Read(
+    internal static async Task<Outcome<List<Row>>> ListRows(
         ListQuery query,
         Filter filter,
         MonitoringDb db,
@@ -78,12 +78,12 @@ internal static class ListPlans
         var today = db.Today;
         var year = Math.Clamp(filter.Year ?? today.Year, 2000, today.Year);
         var last = year == today.Year ? today : new DateOnly(year + 1, 1, 1);
-        var plans = (await entries.Of("self-monitoring", query.Division, filter.EnterpriseId, today, ct))
+        var plans = (await entries.ListValid("self-monitoring", query.Division, filter.EnterpriseId, today, ct))
             .Where(plan => plan.Answers.GetValueOrDefault("way") == "手工监测")
             .ToList();
-        if (plans.Count > Max)
+        if (plans.Count > MaxPlanLines)
             return Refusal.Of("plans-many", $"所选范围有{plans.Count}项监测计划，请先选择区县。");
-        var firms = await sources.Enterprises([.. plans.Select(plan => plan.EnterpriseId).Distinct()], ct);
+        var firms = await sources.LoadEnterprises([.. plans.Select(plan => plan.EnterpriseId).Distinct()], ct);
         var (from, until) = (BeijingTime.StartOf(new(year, 1, 1)), BeijingTime.StartOf(new(year + 1, 1, 1)));
         var results = (
             await db.Set<ManualResult>()
@@ -99,7 +99,7 @@ internal static class ListPlans
                 })
                 .ToListAsync(ct)
         ).ToLookup(result => result.EnterpriseId);
-        var spans = new Dictionary<(string, DateOnly?), IReadOnlyList<string>>();
+        var spanCache = new Dictionary<(string, DateOnly?), IReadOnlyList<string>>();
         var key = UserInput.NameKey(query.Text ?? "");
         List<Row> rows = [];
         foreach (var plan in plans)
@@ -112,15 +112,15 @@ internal static class ListPlans
             // A plan that began in a later year requires no samples in this year.
             if (plan.From?.Year > year)
                 continue;
-            if (!spans.TryGetValue((frequency, plan.From), out var due))
-                spans[(frequency, plan.From)] = due = PlanPeriods.Over(frequency, year, last, plan.From);
-            var code = words.Code(factor, Medium(outlet)).Try(out var found, out _) ? found : factor;
-            var came = results[plan.EnterpriseId]
+            if (!spanCache.TryGetValue((frequency, plan.From), out var dueSpans))
+                spanCache[(frequency, plan.From)] = dueSpans = PlanPeriods.ListEndedSpans(frequency, year, last, plan.From);
+            var code = words.Code(factor, MediumOfOutlet(outlet)).Try(out var found, out _) ? found : factor;
+            var sampleTimes = results[plan.EnterpriseId]
                 .Where(result => result.Factor == code && result.OutletName.StartsWith(outlet, StringComparison.OrdinalIgnoreCase))
                 .Select(result => result.SampledAt)
                 .ToList();
-            var done = came.Select(at => PlanPeriods.Of(frequency, BeijingTime.DayOf(at))).ToHashSet();
-            List<string> missing = [.. due.Where(span => !done.Contains(span))];
+            var sampledSpans = sampleTimes.Select(at => PlanPeriods.SpanNameOf(frequency, BeijingTime.DayOf(at))).ToHashSet();
+            List<string> missing = [.. dueSpans.Where(span => !sampledSpans.Contains(span))];
             rows.Add(
                 new(
                     plan.Id,
@@ -130,12 +130,12 @@ internal static class ListPlans
                     outlet,
                     factor,
                     frequency,
-                    due.Count,
-                    due.Count - missing.Count,
-                    PlanPeriods.Of(frequency, today) is null
-                        ? Unplanned
+                    dueSpans.Count,
+                    dueSpans.Count - missing.Count,
+                    PlanPeriods.SpanNameOf(frequency, today) is null
+                        ? NoFrequencyText
                         : string.Join('、', missing.Take(6)) + (missing.Count > 6 ? $"等{missing.Count}次" : ""),
-                    came.Count == 0 ? null : came.Max(),
+                    sampleTimes.Count == 0 ? null : sampleTimes.Max(),
                     Answer("laboratory")
                 )
             );
@@ -145,6 +145,6 @@ internal static class ListPlans
         return rows.OrderByDescending(row => row.Due - row.Done).ThenBy(row => row.EnterpriseName, StringComparer.Ordinal).ToList();
     }
 
-    private static Medium Medium(string outlet) =>
+    private static Medium MediumOfOutlet(string outlet) =>
         outlet.StartsWith("DW", StringComparison.OrdinalIgnoreCase) ? Vocabulary.Medium.Water : Vocabulary.Medium.Air;
 }

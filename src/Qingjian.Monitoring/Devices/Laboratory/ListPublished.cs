@@ -31,7 +31,7 @@ internal static class ListPublished
     /// <param name="Version">0 before the first check.</param>
     internal sealed record Sheet(string Address, string Lines, string Measured, string CheckedBy, long Version);
 
-    private static readonly ListDefinition<Row, Row> Definition = new("自行监测和公开", Permission.ReadReadings, ("self-monitoring.export", "list", "self-monitoring"), Read)
+    private static readonly ListDefinition<Row, Row> Definition = new("自行监测和公开", Permission.ReadReadings, ("self-monitoring.export", "list", "self-monitoring"), ListRows)
     {
         County = row => row.Division,
         FiltersItself = true,
@@ -45,25 +45,25 @@ internal static class ListPublished
             { "all", r => true },
         },
         ["enterpriseName"] = new("企业", 30),
-        ["differences"] = new("差异", Summary, 44) { EmptyText = "未发现" },
+        ["differences"] = new("差异", SummariseDifferences, 44) { EmptyText = "未发现" },
         ["due"] = new("应监测（次）", 14),
         ["done"] = new("按期监测（次）", 16),
         ["results"] = new("监测结果（项）", 16),
         ["published"] = new("已公开（项）", 14) { EmptyText = "未核对" },
         ["checkedOn"] = new("核对日期") { EmptyText = "未核对" },
-        ["details"] = new("差异明细", Details, 60) { Hidden = true },
+        ["details"] = new("差异明细", DescribeDifferences, 60) { Hidden = true },
     };
 
     public static void Map(RouteGroupBuilder plans)
     {
         Definition.Map<ListPlans.Filter>(plans, "/units").WithSummary("列出各企业自行监测的方案、完成和公开情况");
-        plans.MapGet("/units/{id}/published", SheetOf).Requires(Permission.CheckOrders).WithSummary("已登记的企业公开的自行监测结果");
+        plans.MapGet("/units/{id}/published", ReadSheet).Requires(Permission.CheckOrders).WithSummary("已登记的企业公开的自行监测结果");
     }
 
-    private static string Summary(Row row) =>
+    private static string SummariseDifferences(Row row) =>
         string.Join('，', row.Differences.GroupBy(one => one.Kind).Select(same => $"{same.Key.InChinese()}{same.Count()}项"));
 
-    private static string Details(Row row) =>
+    private static string DescribeDifferences(Row row) =>
         string.Join(
             '\n',
             row.Differences.Select(one =>
@@ -73,7 +73,7 @@ internal static class ListPublished
             )
         );
 
-    private static IQueryable<ManualResult> Own(MonitoringDb db, int year, string? enterpriseId)
+    private static IQueryable<ManualResult> QueryOwnResults(MonitoringDb db, int year, string? enterpriseId)
     {
         var (from, until) = (BeijingTime.StartOf(new(year, 1, 1)), BeijingTime.StartOf(new(year + 1, 1, 1)));
         return db.Set<ManualResult>()
@@ -82,7 +82,7 @@ internal static class ListPublished
             .WhereEquals(result => result.EnterpriseId, enterpriseId);
     }
 
-    private static async Task<Outcome<List<Row>>> Read(
+    private static async Task<Outcome<List<Row>>> ListRows(
         ListQuery query,
         ListPlans.Filter filter,
         MonitoringDb db,
@@ -92,32 +92,32 @@ internal static class ListPublished
         CancellationToken ct
     )
     {
-        if (!(await ListPlans.Read(query with { Q = null }, filter, db, sources, entries, words, ct)).Try(out var lines, out var why))
+        if (!(await ListPlans.ListRows(query with { Q = null }, filter, db, sources, entries, words, ct)).Try(out var lines, out var why))
             return why;
         var (year, plans) = (Math.Clamp(filter.Year ?? db.Today.Year, 2000, db.Today.Year), lines.ToLookup(line => line.EnterpriseId));
-        var results = (await Own(db, year, filter.EnterpriseId).InDivision(query.Division).ToListAsync(ct)).ToLookup(result => result.EnterpriseId!);
+        var results = (await QueryOwnResults(db, year, filter.EnterpriseId).InDivision(query.Division).ToListAsync(ct)).ToLookup(result => result.EnterpriseId!);
         var checks = await db.Set<PublicationCheck>()
             .AsNoTracking()
             .Where(check => check.Year == year)
             .InDivision(query.Division)
             .WhereEquals(check => check.EnterpriseId, filter.EnterpriseId)
             .ToDictionaryAsync(check => check.EnterpriseId!, ct);
-        var firms = await sources.Enterprises([.. plans.Select(his => his.Key).Union(results.Select(his => his.Key)).Union(checks.Keys)], ct);
+        var firms = await sources.LoadEnterprises([.. plans.Select(firmResults => firmResults.Key).Union(results.Select(firmResults => firmResults.Key)).Union(checks.Keys)], ct);
         return firms
             .Values.Where(firm => query.Matches(firm.Name))
-            .Select(RowOf)
+            .Select(BuildRow)
             .OrderByDescending(row => row.Differences.Count(one => one.Kind <= MonitoringGap.Unfounded))
             .ThenByDescending(row => row.Differences.Count)
             .ThenBy(row => row.EnterpriseName, StringComparer.Ordinal)
             .ToList();
 
-        Row RowOf(SourceEnterprise firm)
+        Row BuildRow(SourceEnterprise firm)
         {
-            var (check, his) = (checks.GetValueOrDefault(firm.Id), results[firm.Id].ToList());
+            var (check, firmResults) = (checks.GetValueOrDefault(firm.Id), results[firm.Id].ToList());
             var differences = plans[firm.Id]
                 .Where(line => line.Done < line.Due)
                 .Select(line => new MonitoringDifference(MonitoringGap.Unmeasured, line.Outlet, line.Factor, line.Missing, "", ""))
-                .Concat(check is null ? [] : ComparePublished.Differences(his, check));
+                .Concat(check is null ? [] : ComparePublished.FindDifferences(firmResults, check));
             return new(
                 firm.Id,
                 firm.Name,
@@ -125,33 +125,33 @@ internal static class ListPublished
                 year,
                 plans[firm.Id].Sum(line => line.Due),
                 plans[firm.Id].Sum(line => line.Done),
-                his.Count,
+                firmResults.Count,
                 check?.Lines.Count,
-                his.Count(result => check is null || BeijingTime.DayOf(result.SampledAt) >= check.CheckedOn),
+                firmResults.Count(result => check is null || BeijingTime.DayOf(result.SampledAt) >= check.CheckedOn),
                 check?.CheckedOn,
                 [.. differences.OrderBy(one => one.Kind)]
             );
         }
     }
 
-    private static async Task<Outcome<Sheet>> SheetOf(string id, int? year, MonitoringDb db, ISources sources, CancellationToken ct)
+    private static async Task<Outcome<Sheet>> ReadSheet(string id, int? year, MonitoringDb db, ISources sources, CancellationToken ct)
     {
-        if (await sources.Enterprise(id, ct) is null)
+        if (await sources.FindEnterprise(id, ct) is null)
             return Refusal.NotFound;
-        var asked = Math.Clamp(year ?? db.Today.Year, 2000, db.Today.Year);
-        var check = await db.Set<PublicationCheck>().AsNoTracking().SingleOrDefaultAsync(each => each.EnterpriseId == id && each.Year == asked, ct);
+        var sheetYear = Math.Clamp(year ?? db.Today.Year, 2000, db.Today.Year);
+        var check = await db.Set<PublicationCheck>().AsNoTracking().SingleOrDefaultAsync(each => each.EnterpriseId == id && each.Year == sheetYear, ct);
         var measured =
-            from result in await Own(db, asked, id).ToListAsync(ct)
+            from result in await QueryOwnResults(db, sheetYear, id).ToListAsync(ct)
             orderby result.SampledAt, result.OutletName, result.Factor
             let day = BeijingTime.DayOf(result.SampledAt)
-            select new PublishedValue(ComparePublished.OutletOf(result), result.Factor, result.FactorName, day, Written(result));
-        return new Sheet(check?.Address ?? "", Text(check?.Lines ?? []), Text(measured), check?.CheckedBy ?? "", check?.Version ?? 0);
+            select new PublishedValue(ComparePublished.OutletCodeOf(result), result.Factor, result.FactorName, day, FormatValue(result));
+        return new Sheet(check?.Address ?? "", FormatLines(check?.Lines ?? []), FormatLines(measured), check?.CheckedBy ?? "", check?.Version ?? 0);
 
-        static string Text(IEnumerable<PublishedValue> lines) => string.Join('\n', lines.Select(CheckPublished.Words));
+        static string FormatLines(IEnumerable<PublishedValue> lines) => string.Join('\n', lines.Select(CheckPublished.DescribeLine));
 
-        static string Written(ManualResult result) =>
+        static string FormatValue(ManualResult result) =>
             result is { Below: true, Value: 0 }
                 ? "未检出"
-                : (result.Below ? "<" : "") + (result.Above ? ">" : "") + UserInput.Trimmed(result.Value).ToString(CultureInfo.InvariantCulture);
+                : (result.Below ? "<" : "") + (result.Above ? ">" : "") + UserInput.TrimZeros(result.Value).ToString(CultureInfo.InvariantCulture);
     }
 }

@@ -45,7 +45,7 @@ internal static class ListResults
         "手工监测结果",
         Permission.ReadReadings,
         ("manual-result.export", "manual-result", "list"),
-        Rows
+        QueryResults
     )
     {
         Topic = "manual-results",
@@ -71,9 +71,9 @@ internal static class ListResults
         ["factorName"] = new("监测项目", 17),
         ["valueText"] = new("监测结果", row => row.Below || row.Above ? row.ValueText : row.Value, 21),
         ["convertedText"] = new("折算浓度", 13) { EmptyText = "没有" },
-        ["unit"] = new("单位", row => row.Unit.Length > 0 ? UnitText.Shown(row.Unit) : "", 10),
+        ["unit"] = new("单位", row => row.Unit.Length > 0 ? UnitText.Format(row.Unit) : "", 10),
         ["limitText"] = new("标准限值", 17) { EmptyText = "报告未列" },
-        ["exceeded"] = new("是否达标", row => new ColouredLabel(Conclusion(row.Exceeded), row.Exceeded == true ? Tone.Bad : Tone.Good), 13)
+        ["exceeded"] = new("是否达标", row => new ColouredLabel(DescribeConclusion(row.Exceeded), row.Exceeded == true ? Tone.Bad : Tone.Good), 13)
         {
             As = CellKind.State,
             EmptyText = "未评价",
@@ -87,7 +87,7 @@ internal static class ListResults
     public static void Map(RouteGroupBuilder results) => Definition.Map<Filter>(results);
 
     /// <summary>达标, 超标, or nothing where the report does not say.</summary>
-    public static string Conclusion(bool? exceeded) =>
+    public static string DescribeConclusion(bool? exceeded) =>
         exceeded switch
         {
             true => "超标",
@@ -122,7 +122,7 @@ internal static class ListResults
             r.ConvertedText
         );
 
-    private static IQueryable<ManualResult> Rows(MonitoringDb db, Filter filter)
+    private static IQueryable<ManualResult> QueryResults(MonitoringDb db, Filter filter)
     {
         var rows = db.Set<ManualResult>().AsNoTracking().WhereEquals(row => row.OutletId, filter.OutletId).WhereEquals(row => row.EnterpriseId, filter.EnterpriseId);
         return filter.Exceeded is { } exceeded ? rows.Where(row => row.Exceeded == exceeded) : rows;

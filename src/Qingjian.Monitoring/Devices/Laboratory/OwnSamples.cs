@@ -6,11 +6,11 @@ namespace Qingjian.Monitoring.Devices.Laboratory;
 /// <summary>Tells other projects when enterprises took their own samples.</summary>
 internal sealed class OwnSamples(MonitoringDb db) : IOwnSamples
 {
-    public async Task<IReadOnlyList<OwnSample>> Since(DateOnly day, SomeSources which, CancellationToken ct)
+    public async Task<IReadOnlyList<OwnSample>> ListSince(DateOnly day, SomeSources which, CancellationToken ct)
     {
         var from = BeijingTime.StartOf(day);
         return await db.Set<ManualResult>()
-            .About(result => result.EnterpriseId, which)
+            .WhereSource(result => result.EnterpriseId, which)
             .Where(result => result.Purpose == ManualPurpose.Own && result.SampledAt >= from)
             .Select(result => new OwnSample(result.EnterpriseId!, result.OutletName, result.Factor, result.SampledAt))
             .ToListAsync(ct);

@@ -4,7 +4,7 @@ namespace Qingjian.Monitoring.Devices.Laboratory;
 internal static class PlanPeriods
 {
     /// <summary>Name of the span that a Beijing day lies in; null for a frequency that people do not sample at.</summary>
-    public static string? Of(string frequency, DateOnly day) =>
+    public static string? SpanNameOf(string frequency, DateOnly day) =>
         frequency switch
         {
             "每日" => $"{day:M月d日}",
@@ -21,11 +21,11 @@ internal static class PlanPeriods
     /// <param name="year">Calendar year.</param>
     /// <param name="today">The day.</param>
     /// <param name="since">The first day of the plan: a span that ended before it requires no sample. Null for a plan without a start date.</param>
-    public static IReadOnlyList<string> Over(string frequency, int year, DateOnly today, DateOnly? since = null)
+    public static IReadOnlyList<string> ListEndedSpans(string frequency, int year, DateOnly today, DateOnly? since = null)
     {
         List<string> spans = [];
         for (var day = since is { } first && first.Year == year ? first : new DateOnly(year, 1, 1); day.Year == year && day <= today; day = day.AddDays(1))
-            if (Of(frequency, day) is { } span && Of(frequency, day.AddDays(1)) is var next && (next != span || day is { Month: 12, Day: 31 }) && day < today)
+            if (SpanNameOf(frequency, day) is { } span && SpanNameOf(frequency, day.AddDays(1)) is var next && (next != span || day is { Month: 12, Day: 31 }) && day < today)
                 spans.Add(span);
         return spans;
     }

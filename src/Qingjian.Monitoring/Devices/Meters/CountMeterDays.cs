@@ -6,14 +6,14 @@ namespace Qingjian.Monitoring.Devices.Meters;
 internal sealed class CountMeterDays(MonitoringDb db)
 {
     /// <param name="meters">The meters of one enterprise.</param>
-    /// <param name="read">Their power from the beginning of <paramref name="first"/> on.</param>
+    /// <param name="powerByMeter">Their power from the beginning of <paramref name="first"/> on.</param>
     /// <param name="first">First day.</param>
     /// <param name="now">Now; today is not counted.</param>
     /// <param name="rule">In force.</param>
     /// <param name="ct">Cancels.</param>
-    public async Task Of(
+    public async Task CountDays(
         IReadOnlyList<MeterPoint> meters,
-        IReadOnlyDictionary<string, IReadOnlyList<PowerReading>> read,
+        IReadOnlyDictionary<string, IReadOnlyList<PowerReading>> powerByMeter,
         DateOnly first,
         DateTimeOffset now,
         ElectricityRule rule,
@@ -22,7 +22,7 @@ internal sealed class CountMeterDays(MonitoringDb db)
     {
         var today = BeijingTime.DayOf(now);
         var ids = meters.Select(meter => meter.Id).ToList();
-        var known = (await db.Set<MeterDay>().Where(row => ids.Contains(row.MeterId) && row.Day >= first).ToListAsync(ct)).ToDictionary(row =>
+        var storedDays = (await db.Set<MeterDay>().Where(row => ids.Contains(row.MeterId) && row.Day >= first).ToListAsync(ct)).ToDictionary(row =>
             (row.MeterId, row.Day)
         );
         var changed = 0;
@@ -30,20 +30,20 @@ internal sealed class CountMeterDays(MonitoringDb db)
             for (var day = first; day < today; day = day.AddDays(1))
             {
                 var (from, to) = (BeijingTime.StartOf(day), BeijingTime.StartOf(day.AddDays(1)));
-                var mine = read[meter.Id].Where(each => each.At >= from - rule.Holds && each.At < to).ToList();
-                if (mine.Count == 0)
+                var dayReadings = powerByMeter[meter.Id].Where(each => each.At >= from - rule.Holds && each.At < to).ToList();
+                if (dayReadings.Count == 0)
                     continue;
-                var energy = Energy.Between(mine, from, to, rule);
-                var running = (int)
+                var energy = Energy.Between(dayReadings, from, to, rule);
+                var runningMinutes = (int)
                     MeterStates
-                        .Of(mine, meter.Thresholds, from, to, rule)
+                        .BuildSpans(dayReadings, meter.Thresholds, from, to, rule)
                         .Where(span => span.State == MeterState.Running)
                         .Sum(span => span.Length.TotalMinutes);
-                if (known.TryGetValue((meter.Id, day), out var row))
+                if (storedDays.TryGetValue((meter.Id, day), out var row))
                 {
-                    if (row.Kwh == energy.Kwh && row.Covered == energy.Covered && row.RunningMinutes == running)
+                    if (row.Kwh == energy.Kwh && row.Covered == energy.Covered && row.RunningMinutes == runningMinutes)
                         continue;
-                    (row.Kwh, row.Covered, row.RunningMinutes, row.CountedAt) = (energy.Kwh, energy.Covered, running, now);
+                    (row.Kwh, row.Covered, row.RunningMinutes, row.CountedAt) = (energy.Kwh, energy.Covered, runningMinutes, now);
                 }
                 else
                     db.Add(
@@ -56,7 +56,7 @@ internal sealed class CountMeterDays(MonitoringDb db)
                             Day = day,
                             Kwh = energy.Kwh,
                             Covered = energy.Covered,
-                            RunningMinutes = running,
+                            RunningMinutes = runningMinutes,
                             CountedAt = now,
                         }
                     );

@@ -9,7 +9,7 @@ internal sealed class LinkMeters(MonitoringDb db, ISources sources, LiveSignals 
     {
         meters
             .MapPost("/linkages", async Task<Outcome<string>> (LinkageForm form, LinkMeters act, CancellationToken ct) =>
-                (await act.Enter(form, ct))
+                (await act.Create(form, ct))
             )
             .Requires(Permission.EditSources)
             .WithSummary("新建产污与治污的用电关联规则");
@@ -18,11 +18,11 @@ internal sealed class LinkMeters(MonitoringDb db, ISources sources, LiveSignals 
     }
 
     /// <summary>Creates a linkage and returns its id.</summary>
-    public async Task<Outcome<string>> Enter(LinkageForm form, CancellationToken ct)
+    public async Task<Outcome<string>> Create(LinkageForm form, CancellationToken ct)
     {
-        if (await sources.Enterprise(form.EnterpriseId, ct) is not { } enterprise)
+        if (await sources.FindEnterprise(form.EnterpriseId, ct) is not { } enterprise)
             return Refusal.OfField("enterprise-unknown", "enterpriseId", "没有找到这家企业，请从列表中选择。");
-        if (MeterForms.Fault(form, await Meters(db, enterprise.Id, ct)) is { } fault)
+        if (MeterForms.Validate(form, await LoadMeters(db, enterprise.Id, ct)) is { } fault)
             return fault;
         var linkage = new MeterLinkage
         {
@@ -50,7 +50,7 @@ internal sealed class LinkMeters(MonitoringDb db, ISources sources, LiveSignals 
         if (await db.Set<MeterLinkage>().FirstOrDefaultAsync(each => each.Id == id && each.RetiredAt == null, ct) is not { } linkage)
             return Refusal.NotFound;
         db.ExpectVersion(linkage, form.Version);
-        if (MeterForms.Fault(form with { EnterpriseId = linkage.EnterpriseId! }, await Meters(db, linkage.EnterpriseId!, ct)) is { } fault)
+        if (MeterForms.Validate(form with { EnterpriseId = linkage.EnterpriseId! }, await LoadMeters(db, linkage.EnterpriseId!, ct)) is { } fault)
             return fault;
         (linkage.Name, linkage.Production, linkage.Treatment, linkage.Relation, linkage.LeadMinutes, linkage.LagMinutes) = (
             form.Name.Trim(),
@@ -65,7 +65,7 @@ internal sealed class LinkMeters(MonitoringDb db, ISources sources, LiveSignals 
     }
 
     [Signals("meters")]
-    private static async Task<Refusal?> Retire(string id, RegisterMeter.Ending request, MonitoringDb db, CancellationToken ct)
+    private static async Task<Refusal?> Retire(string id, RegisterMeter.RetireRequest request, MonitoringDb db, CancellationToken ct)
     {
         if (await db.Set<MeterLinkage>().FirstOrDefaultAsync(each => each.Id == id && each.RetiredAt == null, ct) is not { } linkage)
             return Refusal.NotFound;
@@ -80,6 +80,6 @@ internal sealed class LinkMeters(MonitoringDb db, ISources sources, LiveSignals 
         return null;
     }
 
-    private static Task<List<MeterPoint>> Meters(MonitoringDb db, string enterprise, CancellationToken ct) =>
+    private static Task<List<MeterPoint>> LoadMeters(MonitoringDb db, string enterprise, CancellationToken ct) =>
         db.Set<MeterPoint>().AsNoTracking().Where(each => each.EnterpriseId == enterprise && each.RetiredAt == null).ToListAsync(ct);
 }

@@ -28,11 +28,11 @@ internal static class ListMeters
         long Version
     );
 
-    private static readonly ListDefinition<MeterPoint, Row> Definition = new("用电监控点", Permission.ReadReadings, ("meter.export", "meter", "list"), Rows)
+    private static readonly ListDefinition<MeterPoint, Row> Definition = new("用电监控点", Permission.ReadReadings, ("meter.export", "meter", "list"), QueryMeters)
     {
         Topic = "meters",
         ToRows = (IReadOnlyList<MeterPoint> meters, MonitoringDb db, MeterPower power, Rulebook book) =>
-            Task.FromResult(Live(meters, db.Now, power, book, db.Caller)),
+            Task.FromResult(ToLiveRows(meters, db.Now, power, book, db.Caller)),
         Numbers = [m => m.Mn],
         Texts = [m => m.EnterpriseName, m => m.Name],
         County = m => m.Division,
@@ -60,18 +60,18 @@ internal static class ListMeters
     public static void Map(RouteGroupBuilder meters) => Definition.Map(meters);
 
     /// <summary>Meters with their present state.</summary>
-    internal static IReadOnlyList<Row> Live(IReadOnlyList<MeterPoint> meters, DateTimeOffset now, MeterPower power, Rulebook book, Caller reader)
+    internal static IReadOnlyList<Row> ToLiveRows(IReadOnlyList<MeterPoint> meters, DateTimeOffset now, MeterPower power, Rulebook book, Caller reader)
     {
         var rule = book.ElectricityOn(BeijingTime.DayOf(now));
         var from = now.AddHours(-2);
-        var read = rule is null ? null : power.Of(meters, from, now, rule);
+        var powerByMeter = rule is null ? null : power.ReadPower(meters, from, now, rule);
         return
         [
             .. meters.Select(m =>
             {
-                var mine = read?[m.Id] ?? [];
-                PowerReading? last = mine.Count > 0 ? mine[^1] : null;
-                var state = rule is null || last is null ? MeterState.Unknown : MeterStates.Of(mine, m.Thresholds, from, now, rule)[^1].State;
+                var meterReadings = powerByMeter?[m.Id] ?? [];
+                PowerReading? last = meterReadings.Count > 0 ? meterReadings[^1] : null;
+                var state = rule is null || last is null ? MeterState.Unknown : MeterStates.BuildSpans(meterReadings, m.Thresholds, from, now, rule)[^1].State;
                 return new Row(
                     m.Id,
                     m.EnterpriseId!,
@@ -94,5 +94,5 @@ internal static class ListMeters
         ];
     }
 
-    private static IQueryable<MeterPoint> Rows(MonitoringDb db) => db.Set<MeterPoint>().AsNoTracking().Where(m => m.RetiredAt == null);
+    private static IQueryable<MeterPoint> QueryMeters(MonitoringDb db) => db.Set<MeterPoint>().AsNoTracking().Where(m => m.RetiredAt == null);
 }

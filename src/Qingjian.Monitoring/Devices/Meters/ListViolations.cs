@@ -26,7 +26,7 @@ internal static class ListViolations
         "治污设施未同步运行记录",
         Permission.ReadReadings,
         ("linkage.export", "linkage", "list"),
-        Rows
+        QueryViolations
     )
     {
         Topic = "meters",
@@ -69,6 +69,6 @@ internal static class ListViolations
             v.WithdrawnAt is not null
         );
 
-    private static IQueryable<LinkageViolation> Rows(MonitoringDb db, ListQuery query) =>
+    private static IQueryable<LinkageViolation> QueryViolations(MonitoringDb db, ListQuery query) =>
         db.Set<LinkageViolation>().AsNoTracking().Where(v => v.WithdrawnAt == null).Between(query, v => v.FromAt, v => v.ToAt);
 }

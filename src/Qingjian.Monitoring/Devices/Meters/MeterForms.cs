@@ -54,7 +54,7 @@ internal sealed record LinkageForm(
 /// <summary>Validates the forms of meters and linkages.</summary>
 internal static partial class MeterForms
 {
-    public static Refusal? Fault(MeterForm form, Station? logger, IReadOnlyCollection<MeterPoint> others)
+    public static Refusal? Validate(MeterForm form, Station? logger, IReadOnlyCollection<MeterPoint> others)
     {
         if (string.IsNullOrWhiteSpace(form.Name) || form.Name.Trim().Length > 60)
             return Refusal.OfField("meter-name", "name", "请填写设备名称，不超过60个字。");
@@ -75,7 +75,7 @@ internal static partial class MeterForms
         return null;
     }
 
-    public static Refusal? Fault(LinkageForm form, IReadOnlyCollection<MeterPoint> meters)
+    public static Refusal? Validate(LinkageForm form, IReadOnlyCollection<MeterPoint> meters)
     {
         if (string.IsNullOrWhiteSpace(form.Name) || form.Name.Trim().Length > 60)
             return Refusal.OfField("linkage-name", "name", "请填写联动关系的名称，不超过60个字。");
@@ -83,11 +83,11 @@ internal static partial class MeterForms
             return Refusal.OfField("linkage-relation", "relation", "请选择全部治理设施运行或者任一台运行。");
         if (form.LeadMinutes is < 0 or > 240 || form.LagMinutes is < 0 or > 240)
             return Refusal.OfField("linkage-minutes", "leadMinutes", "提前和延后的时间在0至240分钟之间。");
-        if (!Of(form.Production, MeterKind.Production))
+        if (!AreMetersOfKind(form.Production, MeterKind.Production))
             return Refusal.OfField("linkage-production", "production", "请选择本企业至少一台生产设施。");
-        return Of(form.Treatment, MeterKind.Treatment) ? null : Refusal.OfField("linkage-treatment", "treatment", "请选择本企业至少一台治理设施。");
+        return AreMetersOfKind(form.Treatment, MeterKind.Treatment) ? null : Refusal.OfField("linkage-treatment", "treatment", "请选择本企业至少一台治理设施。");
 
-        bool Of(IReadOnlyList<string> ids, MeterKind kind) =>
+        bool AreMetersOfKind(IReadOnlyList<string> ids, MeterKind kind) =>
             ids.Count > 0
             && ids.All(id => meters.Any(meter => meter.Id == id && meter.Kind == kind && meter.EnterpriseId == form.EnterpriseId && meter.RetiredAt is null));
     }

@@ -8,7 +8,7 @@ internal sealed class MeterPower(IReadings readings)
 {
     /// <summary>The power readings by meter, in order of time, in kW on the primary side. Reaches back before <paramref name="from"/> by as long as one reading
     /// stays valid.</summary>
-    public IReadOnlyDictionary<string, IReadOnlyList<PowerReading>> Of(
+    public IReadOnlyDictionary<string, IReadOnlyList<PowerReading>> ReadPower(
         IReadOnlyCollection<MeterPoint> meters,
         DateTimeOffset from,
         DateTimeOffset until,

@@ -10,18 +10,18 @@ internal sealed class MeterQuestions(MonitoringDb db, MeterPower power, Rulebook
 {
     private IQueryable<LinkageViolation> Violations => db.Set<LinkageViolation>().AsNoTracking().Where(v => v.WithdrawnAt == null);
 
-    public async Task<IReadOnlyDictionary<string, PowerUse>> During(
+    public async Task<IReadOnlyDictionary<string, PowerUse>> LoadPowerUse(
         IReadOnlyDictionary<string, (DateTimeOffset From, DateTimeOffset Until)> hours,
         CancellationToken ct
     )
     {
-        var found = new Dictionary<string, PowerUse>();
-        var asked = hours.Keys.ToList();
-        var meters = await db.Set<MeterPoint>().AsNoTracking().Where(m => asked.Contains(m.EnterpriseId!) && m.RetiredAt == null).ToListAsync(ct);
+        var useByEnterprise = new Dictionary<string, PowerUse>();
+        var enterpriseIds = hours.Keys.ToList();
+        var meters = await db.Set<MeterPoint>().AsNoTracking().Where(m => enterpriseIds.Contains(m.EnterpriseId!) && m.RetiredAt == null).ToListAsync(ct);
         if (meters.Count == 0)
-            return found;
+            return useByEnterprise;
         var (first, last) = (hours.Values.Min(each => each.From), hours.Values.Max(each => each.Until));
-        var linkages = db.Set<MeterLinkage>().Where(linkage => asked.Contains(linkage.EnterpriseId!)).Select(linkage => linkage.Id);
+        var linkages = db.Set<MeterLinkage>().Where(linkage => enterpriseIds.Contains(linkage.EnterpriseId!)).Select(linkage => linkage.Id);
         var breaches = await Violations
             .Where(v => linkages.Contains(v.LinkageId) && v.FromAt < last && v.ToAt > first)
             .OrderBy(v => v.FromAt)
@@ -29,15 +29,15 @@ internal sealed class MeterQuestions(MonitoringDb db, MeterPower power, Rulebook
         foreach (var plant in meters.GroupBy(meter => meter.EnterpriseId!))
         {
             var (since, until) = hours[plant.Key];
-            found[plant.Key] = new(
-                Stood([.. plant.Where(meter => meter.Kind is MeterKind.Production)], since, until),
+            useByEnterprise[plant.Key] = new(
+                WasStopped([.. plant.Where(meter => meter.Kind is MeterKind.Production)], since, until),
                 [.. breaches.Where(v => v.EnterpriseId == plant.Key && v.FromAt < until && v.ToAt > since).Select(v => v.Say)]
             );
         }
-        return found;
+        return useByEnterprise;
     }
 
-    public async Task<IReadOnlyList<PowerBreach>> Breaches(ListQuery query, CancellationToken ct)
+    public async Task<IReadOnlyList<PowerBreach>> ListBreaches(ListQuery query, CancellationToken ct)
     {
         var stretches = await Violations
             .InDivision(query.Division)
@@ -68,13 +68,13 @@ internal sealed class MeterQuestions(MonitoringDb db, MeterPower power, Rulebook
         return [.. stretches.Select(each => each with { Path = $"/meters/plants/{each.EnterpriseId}?day={BeijingTime.DayOf(each.At):yyyy-MM-dd}" }), .. days];
     }
 
-    private bool Stood(List<MeterPoint> production, DateTimeOffset since, DateTimeOffset until)
+    private bool WasStopped(List<MeterPoint> production, DateTimeOffset since, DateTimeOffset until)
     {
         if (production.Count == 0 || book.ElectricityOn(BeijingTime.DayOf(since)) is not { } rule)
             return false;
-        var read = power.Of(production, since, until, rule);
+        var powerByMeter = power.ReadPower(production, since, until, rule);
         return production.TrueForAll(meter =>
-            MeterStates.Of(read[meter.Id], meter.Thresholds, since, until, rule) is { Count: > 0 } spans
+            MeterStates.BuildSpans(powerByMeter[meter.Id], meter.Thresholds, since, until, rule) is { Count: > 0 } spans
             && spans.All(span => span.State is MeterState.Off or MeterState.Idle)
         );
     }

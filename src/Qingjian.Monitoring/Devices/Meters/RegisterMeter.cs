@@ -5,13 +5,13 @@ namespace Qingjian.Monitoring.Devices.Meters;
 /// <summary>登记、修改、停用用电监控点.</summary>
 internal sealed class RegisterMeter(MonitoringDb db, ISources sources, IStations stations, LiveSignals live)
 {
-    internal sealed record Ending(long Version, string Reason);
+    internal sealed record RetireRequest(long Version, string Reason);
 
     public static void Map(RouteGroupBuilder meters)
     {
         meters
             .MapPost("/", async Task<Outcome<string>> (MeterForm form, RegisterMeter act, CancellationToken ct) =>
-                (await act.Enter(form, ct))
+                (await act.Create(form, ct))
             )
             .Requires(Permission.EditSources)
             .WithSummary("登记用电监测点");
@@ -20,15 +20,15 @@ internal sealed class RegisterMeter(MonitoringDb db, ISources sources, IStations
     }
 
     /// <summary>Registers a meter and returns its id.</summary>
-    public async Task<Outcome<string>> Enter(MeterForm form, CancellationToken ct)
+    public async Task<Outcome<string>> Create(MeterForm form, CancellationToken ct)
     {
-        if (await sources.Enterprise(form.EnterpriseId, ct) is not { } enterprise)
+        if (await sources.FindEnterprise(form.EnterpriseId, ct) is not { } enterprise)
             return Refusal.OfField("enterprise-unknown", "enterpriseId", "没有找到这家企业，请从列表中选择。");
         var others = await db.Set<MeterPoint>().Where(meter => meter.EnterpriseId == form.EnterpriseId && meter.RetiredAt == null).ToListAsync(ct);
-        if (MeterForms.Fault(form, stations.Find(form.Mn), others) is { } fault)
+        if (MeterForms.Validate(form, stations.Find(form.Mn), others) is { } fault)
             return fault;
-        if (await OutletFault(form.OutletId, enterprise.Id, sources, ct) is { } foreign)
-            return foreign;
+        if (await ValidateOutlet(form.OutletId, enterprise.Id, sources, ct) is { } outletRefusal)
+            return outletRefusal;
         var meter = new MeterPoint
         {
             Id = NewId.Make(),
@@ -62,10 +62,10 @@ internal sealed class RegisterMeter(MonitoringDb db, ISources sources, IStations
             .AsNoTracking()
             .Where(each => each.EnterpriseId == meter.EnterpriseId && each.Id != id && each.RetiredAt == null)
             .ToListAsync(ct);
-        if (MeterForms.Fault(form with { EnterpriseId = meter.EnterpriseId! }, stations.Find(form.Mn), others) is { } fault)
+        if (MeterForms.Validate(form with { EnterpriseId = meter.EnterpriseId! }, stations.Find(form.Mn), others) is { } fault)
             return fault;
-        if (await OutletFault(form.OutletId, meter.EnterpriseId!, sources, ct) is { } foreign)
-            return foreign;
+        if (await ValidateOutlet(form.OutletId, meter.EnterpriseId!, sources, ct) is { } outletRefusal)
+            return outletRefusal;
         (meter.Name, meter.RatedKw, meter.CtRatio, meter.Mn, meter.Code, meter.OffShare, meter.IdleShare, meter.OutletId) = (
             form.Name.Trim(),
             form.RatedKw,
@@ -80,13 +80,13 @@ internal sealed class RegisterMeter(MonitoringDb db, ISources sources, IStations
         return null;
     }
 
-    private static async Task<Refusal?> OutletFault(string? outlet, string enterprise, ISources sources, CancellationToken ct) =>
+    private static async Task<Refusal?> ValidateOutlet(string? outlet, string enterprise, ISources sources, CancellationToken ct) =>
         outlet is null || (await sources.OutletsOf(enterprise, ct)).Any(each => each.Id == outlet)
             ? null
             : Refusal.OfField("meter-outlet", "outletId", "该企业没有这个排放口，请从列表中选择。");
 
     [Signals("meters")]
-    private static async Task<Refusal?> Retire(string id, Ending request, MonitoringDb db, CancellationToken ct)
+    private static async Task<Refusal?> Retire(string id, RetireRequest request, MonitoringDb db, CancellationToken ct)
     {
         if (await db.Set<MeterPoint>().FirstOrDefaultAsync(each => each.Id == id && each.RetiredAt == null, ct) is not { } meter)
             return Refusal.NotFound;
@@ -97,9 +97,9 @@ internal sealed class RegisterMeter(MonitoringDb db, ISources sources, IStations
             (
                 await db.Set<MeterLinkage>().AsNoTracking().Where(each => each.EnterpriseId == meter.EnterpriseId && each.RetiredAt == null).ToListAsync(ct)
             ).Find(each => each.Production.Contains(id) || each.Treatment.Contains(id)) is
-            { } used
+            { } linkage
         )
-            return Refusal.Of("meter-linked", $"联动关系“{used.Name}”还在用这台设备，请先修改或者停用该联动关系。").WithStatus(StatusCodes.Status409Conflict);
+            return Refusal.Of("meter-linked", $"联动关系“{linkage.Name}”还在用这台设备，请先修改或者停用该联动关系。").WithStatus(StatusCodes.Status409Conflict);
         meter.RetiredAt = db.Now;
         await db.Commit(new AuditRecord("meter.retire", "meter", id, $"停用用电监控点：{meter.EnterpriseName} {meter.Name}") { Reason = request.Reason.Trim() }, ct);
         return null;

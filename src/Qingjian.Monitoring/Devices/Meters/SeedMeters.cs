@@ -30,7 +30,7 @@ internal sealed class SeedMeters(MonitoringDb db, ISources sources, RegisterMete
                 firm.TryGetProperty("electricity", out var electricity)
                 && await sources.EnterpriseByCreditCode(firm.GetProperty("creditCode").GetString()!, ct) is { } enterprise
             )
-                plants[electricity.GetProperty("habit").GetString()!] = await Plant(enterprise.Id, electricity, ct);
+                plants[electricity.GetProperty("habit").GetString()!] = await SeedPlant(enterprise.Id, electricity, ct);
         if (plants.Count == 0)
             return;
 
@@ -38,8 +38,8 @@ internal sealed class SeedMeters(MonitoringDb db, ISources sources, RegisterMete
         var yesterday = db.Today.DayNumber - 1;
         var first = DateOnly.FromDayNumber(yesterday - yesterday % 10);
         var (from, to) = (BeijingTime.StartOf(first), BeijingTime.StartOf(first.AddDays(4)));
-        Sure(
-            await issue.Enter(
+        IdOrThrow(
+            await issue.Create(
                 new(
                     ControlKind.HeavyPollution,
                     ControlLevel.Orange,
@@ -54,8 +54,8 @@ internal sealed class SeedMeters(MonitoringDb db, ISources sources, RegisterMete
                 ct
             )
         );
-        Sure(
-            await issue.Enter(
+        IdOrThrow(
+            await issue.Create(
                 new(
                     ControlKind.PeakShift,
                     null,
@@ -72,7 +72,7 @@ internal sealed class SeedMeters(MonitoringDb db, ISources sources, RegisterMete
         );
     }
 
-    private async Task<string> Plant(string enterprise, JsonElement electricity, CancellationToken ct)
+    private async Task<string> SeedPlant(string enterprise, JsonElement electricity, CancellationToken ct)
     {
         var mn = electricity.GetProperty("logger").GetProperty("mn").GetString()!;
         var ids = new Dictionary<MeterKind, List<string>> { [MeterKind.Production] = [], [MeterKind.Treatment] = [] };
@@ -81,8 +81,8 @@ internal sealed class SeedMeters(MonitoringDb db, ISources sources, RegisterMete
             var kind = Enum.Parse<MeterKind>(point.GetProperty("kind").GetString()!, ignoreCase: true);
             ids[kind]
                 .Add(
-                    Sure(
-                        await register.Enter(
+                    IdOrThrow(
+                        await register.Create(
                             new(
                                 enterprise,
                                 point.GetProperty("name").GetString()!,
@@ -97,8 +97,8 @@ internal sealed class SeedMeters(MonitoringDb db, ISources sources, RegisterMete
                     )
                 );
         }
-        Sure(
-            await link.Enter(
+        IdOrThrow(
+            await link.Create(
                 new(
                     enterprise,
                     electricity.GetProperty("linkage").GetString()!,
@@ -114,5 +114,5 @@ internal sealed class SeedMeters(MonitoringDb db, ISources sources, RegisterMete
         return enterprise;
     }
 
-    private static string Sure(Outcome<string> outcome) => outcome.Try(out var id, out var why) ? id : throw new InvalidDataException(why.Message);
+    private static string IdOrThrow(Outcome<string> outcome) => outcome.Try(out var id, out var why) ? id : throw new InvalidDataException(why.Message);
 }

@@ -64,23 +64,23 @@ internal static class ShowPlant
         var until = day is null || from.AddDays(1) > now ? now : from.AddDays(1);
         if (from >= now)
             return Refusal.OfField("day-ahead", "day", "这一天还没有到，请选择今天或者以前的日期。");
-        var on = BeijingTime.DayOf(until.AddTicks(-1));
-        if (book.ElectricityOn(on) is not { } rule)
-            return Refusal.Of("no-rule-on-day", $"{on:yyyy-MM-dd}没有施行中的用电监控设置，请另选日期。");
-        var read = power.Of(meters, from, until, rule);
-        var rows = ListMeters.Live(meters, now, power, book, db.Caller);
+        var shownDay = BeijingTime.DayOf(until.AddTicks(-1));
+        if (book.ElectricityOn(shownDay) is not { } rule)
+            return Refusal.Of("no-rule-on-day", $"{shownDay:yyyy-MM-dd}没有施行中的用电监控设置，请另选日期。");
+        var powerByMeter = power.ReadPower(meters, from, until, rule);
+        var rows = ListMeters.ToLiveRows(meters, now, power, book, db.Caller);
         var views = meters
             .Select(
                 (meter, at) =>
                 {
-                    var mine = read[meter.Id];
-                    var energy = Energy.Between(mine, from, until, rule);
+                    var meterReadings = powerByMeter[meter.Id];
+                    var energy = Energy.Between(meterReadings, from, until, rule);
                     return new MeterView(
                         rows[at],
                         energy.Kwh,
                         energy.Covered,
-                        [.. mine.Where(each => each.At >= from).Select(each => new Point(each.At, decimal.Round(each.Kw, 2)))],
-                        MeterStates.Of(mine, meter.Thresholds, from, until, rule)
+                        [.. meterReadings.Where(each => each.At >= from).Select(each => new Point(each.At, decimal.Round(each.Kw, 2)))],
+                        MeterStates.BuildSpans(meterReadings, meter.Thresholds, from, until, rule)
                     );
                 }
             )
@@ -98,7 +98,7 @@ internal static class ShowPlant
         return new Plant(
                 enterpriseId,
                 meters[0].EnterpriseName,
-                on,
+                shownDay,
                 from.ToOffset(BeijingTime.Offset),
                 until.ToOffset(BeijingTime.Offset),
                 views,
@@ -115,11 +115,11 @@ internal static class ShowPlant
                     )),
                 ],
                 [.. violations.Select(ListViolations.View)],
-                await Days(enterpriseId, meters, on, db, ct)
+                await LoadDailyEnergy(enterpriseId, meters, shownDay, db, ct)
             );
     }
 
-    private static async Task<IReadOnlyList<DayView>> Days(string enterpriseId, List<MeterPoint> meters, DateOnly last, MonitoringDb db, CancellationToken ct)
+    private static async Task<IReadOnlyList<DayView>> LoadDailyEnergy(string enterpriseId, List<MeterPoint> meters, DateOnly last, MonitoringDb db, CancellationToken ct)
     {
         var first = last.AddDays(-30);
         var kinds = meters.ToDictionary(meter => meter.Id, meter => meter.Kind);
@@ -132,9 +132,9 @@ internal static class ShowPlant
             .. days.Where(each => kinds.ContainsKey(each.MeterId))
                 .GroupBy(each => each.Day)
                 .OrderBy(group => group.Key)
-                .Select(group => new DayView(group.Key, Sum(group, MeterKind.Production), Sum(group, MeterKind.Treatment))),
+                .Select(group => new DayView(group.Key, SumKwh(group, MeterKind.Production), SumKwh(group, MeterKind.Treatment))),
         ];
 
-        decimal Sum(IEnumerable<MeterDay> group, MeterKind kind) => decimal.Round(group.Where(each => kinds[each.MeterId] == kind).Sum(each => each.Kwh), 1);
+        decimal SumKwh(IEnumerable<MeterDay> group, MeterKind kind) => decimal.Round(group.Where(each => kinds[each.MeterId] == kind).Sum(each => each.Kwh), 1);
     }
 }

@@ -10,11 +10,11 @@ namespace Qingjian.Monitoring.Devices.Meters;
 internal sealed class WatchMeters(MonitoringDb db, MeterPower power, CountMeterDays days, Rulebook book, WatchMeters.Pace pace, LiveSignals live) : IRecurringJob
 {
     public static readonly TimeSpan Every = TimeSpan.FromMinutes(2);
-    private static readonly TimeSpan Near = TimeSpan.FromHours(12),
-        Far = TimeSpan.FromDays(4),
-        New = TimeSpan.FromDays(31),
+    private static readonly TimeSpan UsualLookBack = TimeSpan.FromHours(12),
+        DeepLookBack = TimeSpan.FromDays(4),
+        NewMeterLookBack = TimeSpan.FromDays(31),
         DeepEvery = TimeSpan.FromHours(6),
-        Young = TimeSpan.FromHours(1);
+        NewMeterAge = TimeSpan.FromHours(1);
 
     /// <summary>Remembers when the last days were last rechecked.</summary>
     internal sealed class Pace
@@ -34,25 +34,25 @@ internal sealed class WatchMeters(MonitoringDb db, MeterPower power, CountMeterD
         );
         foreach (var plant in meters.GroupBy(meter => meter.EnterpriseId))
         {
-            var back =
-                now - plant.Max(meter => meter.CreatedAt) < Young ? New
-                : deep ? Far
-                : Near;
-            var from = BeijingTime.StartOf(BeijingTime.DayOf(now - back));
-            var read = power.Of([.. plant], from, now, rule);
+            var lookBack =
+                now - plant.Max(meter => meter.CreatedAt) < NewMeterAge ? NewMeterLookBack
+                : deep ? DeepLookBack
+                : UsualLookBack;
+            var from = BeijingTime.StartOf(BeijingTime.DayOf(now - lookBack));
+            var powerByMeter = power.ReadPower([.. plant], from, now, rule);
             foreach (var linkage in linkages[plant.Key])
-                await Look(linkage, [.. plant], read, from, now, rule, ct);
-            await days.Of([.. plant], read, DateOnly.FromDateTime(BeijingTime.ClockOf(from)), now, rule, ct);
+                await CheckLinkage(linkage, [.. plant], powerByMeter, from, now, rule, ct);
+            await days.CountDays([.. plant], powerByMeter, DateOnly.FromDateTime(BeijingTime.ClockOf(from)), now, rule, ct);
             db.ChangeTracker.Clear();
         }
         if (deep)
             pace.Deep = now;
     }
 
-    private async Task Look(
+    private async Task CheckLinkage(
         MeterLinkage linkage,
         List<MeterPoint> meters,
-        IReadOnlyDictionary<string, IReadOnlyList<PowerReading>> read,
+        IReadOnlyDictionary<string, IReadOnlyList<PowerReading>> powerByMeter,
         DateTimeOffset from,
         DateTimeOffset now,
         ElectricityRule rule,
@@ -62,51 +62,51 @@ internal sealed class WatchMeters(MonitoringDb db, MeterPower power, CountMeterD
         // Check only up to the newest reading, not up to now: that reading stays valid for a while, but whether a stretch has ended is not known yet.
         var newest = linkage
             .Production.Concat(linkage.Treatment)
-            .SelectMany(id => read.GetValueOrDefault(id) ?? [])
+            .SelectMany(id => powerByMeter.GetValueOrDefault(id) ?? [])
             .Select(reading => reading.At)
             .DefaultIfEmpty()
             .Max();
         if (newest <= from)
             return;
         var until = newest.AddMinutes(1) is var last && last < now ? last : now;
-        var all = Linkage.Findings(
-            States(linkage.Production),
-            States(linkage.Treatment),
+        var allFindings = Linkage.FindFaults(
+            StatesOf(linkage.Production),
+            StatesOf(linkage.Treatment),
             linkage.Relation,
             TimeSpan.FromMinutes(linkage.LeadMinutes),
             TimeSpan.FromMinutes(linkage.LagMinutes),
             rule
         );
-        var known = await db.Set<LinkageViolation>()
+        var storedViolations = await db.Set<LinkageViolation>()
             .Where(row => row.LinkageId == linkage.Id && (row.ToAt > from || row.GoingOn) && row.WithdrawnAt == null)
             .OrderBy(row => row.FromAt)
             .ToListAsync(ct);
         List<string> changes = [];
         // A violation that began before this window was found by an earlier run; this run can only find its end.
-        foreach (var old in known.Where(row => row.FromAt <= from && row.GoingOn))
+        foreach (var old in storedViolations.Where(row => row.FromAt <= from && row.GoingOn))
         {
-            var rest = all.Where(finding => finding.Fault == old.Fault && finding.From == from).Select(finding => (DateTimeOffset?)finding.To).FirstOrDefault();
-            if (rest is null)
+            var continuesUntil = allFindings.Where(finding => finding.Fault == old.Fault && finding.From == from).Select(finding => (DateTimeOffset?)finding.To).FirstOrDefault();
+            if (continuesUntil is null)
                 (old.GoingOn, old.ToAt) = (false, old.ToAt > from ? from : old.ToAt);
             else
-                (old.GoingOn, old.ToAt) = (rest >= until, rest.Value);
+                (old.GoingOn, old.ToAt) = (continuesUntil >= until, continuesUntil.Value);
             if (!old.GoingOn)
                 changes.Add($"{linkage.EnterpriseName}已结束");
         }
-        var found = all.Where(finding => finding.From > from).ToList();
-        var open = known.Where(row => row.FromAt > from).ToList();
+        var found = allFindings.Where(finding => finding.From > from).ToList();
+        var unmatchedRows = storedViolations.Where(row => row.FromAt > from).ToList();
         var audit = new AuditRecord("linkage.find", "linkage", linkage.Id, "");
         foreach (var finding in found)
         {
-            var production = linkage.Production.Sum(id => Energy.Between(read.GetValueOrDefault(id) ?? [], finding.From, finding.To, rule).Kwh);
-            var say = Say(linkage, finding, production, meters);
+            var productionKwh = linkage.Production.Sum(id => Energy.Between(powerByMeter.GetValueOrDefault(id) ?? [], finding.From, finding.To, rule).Kwh);
+            var say = DescribeFinding(linkage, finding, productionKwh, meters);
             var goingOn = finding.To >= until;
-            if (open.Find(row => row.Fault == finding.Fault && row.FromAt < finding.To && row.ToAt > finding.From) is { } before)
+            if (unmatchedRows.Find(row => row.Fault == finding.Fault && row.FromAt < finding.To && row.ToAt > finding.From) is { } before)
             {
-                open.Remove(before);
+                unmatchedRows.Remove(before);
                 if (before.FromAt == finding.From && before.ToAt == finding.To && before.GoingOn == goingOn)
                     continue;
-                (before.FromAt, before.ToAt, before.GoingOn, before.Kwh, before.Say) = (finding.From, finding.To, goingOn, production, say);
+                (before.FromAt, before.ToAt, before.GoingOn, before.Kwh, before.Say) = (finding.From, finding.To, goingOn, productionKwh, say);
                 changes.Add(goingOn ? $"{linkage.EnterpriseName}仍在继续" : $"{linkage.EnterpriseName}已结束，共{finding.Minutes:0}分钟");
                 continue;
             }
@@ -122,14 +122,14 @@ internal sealed class WatchMeters(MonitoringDb db, MeterPower power, CountMeterD
                 FromAt = finding.From,
                 ToAt = finding.To,
                 GoingOn = goingOn,
-                Kwh = production,
+                Kwh = productionKwh,
                 Say = say,
                 Rule = rule.Rule.Digest,
                 FoundAt = now,
             };
             db.Add(row);
             changes.Add(say);
-            if (finding.Fault == LinkageFault.During && await ClueDue(linkage, now, rule, ct))
+            if (finding.Fault == LinkageFault.During && await IsClueDue(linkage, now, rule, ct))
             {
                 row.ToldAt = now;
                 audit.Publish(
@@ -137,7 +137,7 @@ internal sealed class WatchMeters(MonitoringDb db, MeterPower power, CountMeterD
                 );
             }
         }
-        foreach (var gone in open)
+        foreach (var gone in unmatchedRows)
         {
             gone.WithdrawnAt = now;
             changes.Add($"{gone.EnterpriseName}：后到的数据不再支持原认定（{gone.Say}）");
@@ -147,25 +147,25 @@ internal sealed class WatchMeters(MonitoringDb db, MeterPower power, CountMeterD
         await db.Commit(audit with { Title = $"治污设施联动：{changes[0]}{(changes.Count > 1 ? $"等{changes.Count}项" : "")}" }, ct);
         live.Raise("meters");
 
-        IReadOnlyList<IReadOnlyList<MeterSpan>> States(IReadOnlyList<string> ids) =>
+        IReadOnlyList<IReadOnlyList<MeterSpan>> StatesOf(IReadOnlyList<string> ids) =>
             [
                 .. ids.Select(id => meters.Find(meter => meter.Id == id))
                     .OfType<MeterPoint>()
-                    .Select(meter => MeterStates.Of(read[meter.Id], meter.Thresholds, from, until, rule)),
+                    .Select(meter => MeterStates.BuildSpans(powerByMeter[meter.Id], meter.Thresholds, from, until, rule)),
             ];
     }
 
     // Limits how often a linkage raises a clue, so that a plant that offends every night causes one clue, not thirty.
-    private async Task<bool> ClueDue(MeterLinkage linkage, DateTimeOffset now, ElectricityRule rule, CancellationToken ct)
+    private async Task<bool> IsClueDue(MeterLinkage linkage, DateTimeOffset now, ElectricityRule rule, CancellationToken ct)
     {
         var since = now.AddDays(-rule.ClueAgainDays);
         return !await db.Set<LinkageViolation>().AnyAsync(row => row.LinkageId == linkage.Id && row.ToldAt > since, ct)
             && !db.Set<LinkageViolation>().Local.Any(row => row.LinkageId == linkage.Id && row.ToldAt > since);
     }
 
-    private static string Say(MeterLinkage linkage, LinkageFinding finding, decimal kwh, List<MeterPoint> meters)
+    private static string DescribeFinding(MeterLinkage linkage, LinkageFinding finding, decimal kwh, List<MeterPoint> meters)
     {
-        string Names(IReadOnlyList<string> ids) => string.Join('、', ids.Select(id => meters.Find(meter => meter.Id == id)?.Name).OfType<string>());
+        string JoinNames(IReadOnlyList<string> ids) => string.Join('、', ids.Select(id => meters.Find(meter => meter.Id == id)?.Name).OfType<string>());
         var when = string.Create(
             CultureInfo.InvariantCulture,
             $"{BeijingTime.ClockOf(finding.From):yyyy-MM-dd HH:mm}至{BeijingTime.ClockOf(finding.To):HH:mm}"
@@ -174,10 +174,10 @@ internal sealed class WatchMeters(MonitoringDb db, MeterPower power, CountMeterD
         return finding.Fault switch
         {
             LinkageFault.During =>
-                $"{when}，生产设施（{Names(linkage.Production)}）运行{minutes}分钟、用电{kwh.ToString("0.#", CultureInfo.InvariantCulture)}千瓦时，"
-                    + $"治理设施（{Names(linkage.Treatment)}）未同步运行",
-            LinkageFault.Lead => $"{when}，治理设施（{Names(linkage.Treatment)}）未在生产启动前{linkage.LeadMinutes}分钟运行",
-            _ => $"{when}，治理设施（{Names(linkage.Treatment)}）未在生产停止后继续运行{linkage.LagMinutes}分钟",
+                $"{when}，生产设施（{JoinNames(linkage.Production)}）运行{minutes}分钟、用电{kwh.ToString("0.#", CultureInfo.InvariantCulture)}千瓦时，"
+                    + $"治理设施（{JoinNames(linkage.Treatment)}）未同步运行",
+            LinkageFault.Lead => $"{when}，治理设施（{JoinNames(linkage.Treatment)}）未在生产启动前{linkage.LeadMinutes}分钟运行",
+            _ => $"{when}，治理设施（{JoinNames(linkage.Treatment)}）未在生产停止后继续运行{linkage.LagMinutes}分钟",
         };
     }
 }

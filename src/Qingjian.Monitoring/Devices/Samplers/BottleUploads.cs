@@ -14,14 +14,14 @@ internal sealed record BottleUpload(string Qn, int VaseNo, DateTimeOffset Sample
 /// <summary>Reads the uploads of bottles from the raw store, so that an acknowledged upload is found after a crash and by any program of a cluster.</summary>
 internal sealed class BottleUploads(IRawStore raw, ProtocolRules rules, LinkBoard links)
 {
-    private const int Max = 500;
+    private const int MaxPackets = 500;
 
     // One known logger library sends the bottle under the command number of the daily data.
-    private static readonly int[] Numbers = [3015, 2031];
+    private static readonly int[] CommandNumbers = [3015, 2031];
 
-    private static readonly TimeSpan Back = TimeSpan.FromDays(7),
-        Settles = TimeSpan.FromMinutes(1),
-        AnywayEvery = TimeSpan.FromHours(1);
+    private static readonly TimeSpan LookBack = TimeSpan.FromDays(7),
+        SettleTime = TimeSpan.FromMinutes(1),
+        FallbackInterval = TimeSpan.FromHours(1);
 
     private readonly ConcurrentDictionary<string, (long Count, DateTimeOffset Until)> watched = new();
 
@@ -29,26 +29,26 @@ internal sealed class BottleUploads(IRawStore raw, ProtocolRules rules, LinkBoar
     /// catch packets released from quarantine.</summary>
     public bool MayHaveNew(string mn, DateTimeOffset now)
     {
-        var counts = links.Find(mn)?.Look(null, now).Counts;
-        var count = Numbers.Sum(number => counts?.GetValueOrDefault(number) ?? 0);
+        var counts = links.Find(mn)?.TakeSnapshot(null, now).Counts;
+        var count = CommandNumbers.Sum(number => counts?.GetValueOrDefault(number) ?? 0);
         var known = watched.GetValueOrDefault(mn);
         if (count != known.Count)
-            watched[mn] = (count, now + Settles);
-        else if (now - known.Until >= AnywayEvery)
+            watched[mn] = (count, now + SettleTime);
+        else if (now - known.Until >= FallbackInterval)
             watched[mn] = (count, now);
         return now <= watched[mn].Until;
     }
 
     /// <summary>The uploads of the last days, in order of arrival.</summary>
-    public List<BottleUpload> Of(string mn, DateTimeOffset now)
+    public List<BottleUpload> ListRecent(string mn, DateTimeOffset now)
     {
-        var keys = Numbers.SelectMany(number =>
-            raw.List(new RawQuery(mn, Beijing.LocalMilliseconds(now - Back), Beijing.LocalMilliseconds(now.AddDays(1)), number, Max))
+        var keys = CommandNumbers.SelectMany(number =>
+            raw.List(new RawQuery(mn, Beijing.LocalMilliseconds(now - LookBack), Beijing.LocalMilliseconds(now.AddDays(1)), number, MaxPackets))
         );
-        return [.. raw.Find([.. keys.Select(key => key.Id).OrderBy(id => id.Value)]).Select(Read).OfType<BottleUpload>()];
+        return [.. raw.Find([.. keys.Select(key => key.Id).OrderBy(id => id.Value)]).Select(ParseUpload).OfType<BottleUpload>()];
     }
 
-    private BottleUpload? Read(RawPacket stored)
+    private BottleUpload? ParseUpload(RawPacket stored)
     {
         using var frames = rules.NewFrameReader();
         var input = new ReadOnlySequence<byte>(stored.Frame);

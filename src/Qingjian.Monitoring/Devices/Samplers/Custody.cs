@@ -4,7 +4,7 @@ namespace Qingjian.Monitoring.Devices.Samplers;
 internal sealed class Custody(FileStore files)
 {
     /// <summary>Adds a step to the chain of custody; refused when a photo is unknown.</summary>
-    public async Task<Refusal?> Pass(Sample sample, SampleStateMachine.Request request, UnitOfWork work)
+    public async Task<Refusal?> AddStep(Sample sample, SampleStateMachine.Request request, UnitOfWork work)
     {
         List<string> photos = [.. (request.FileIds ?? []).Distinct()];
         if ((await files.Find(photos, work.Cancellation)).Count != photos.Count)

@@ -7,6 +7,6 @@ internal sealed class DiscardSample(Custody custody) : EntityAction<Sample, Samp
     {
         if (UserInput.Optional(request.Note) is null)
             return Refusal.OfField("reason-missing", "note", "请写明弃样的原因。");
-        return await custody.Pass(entity, request, work);
+        return await custody.AddStep(entity, request, work);
     }
 }

@@ -10,6 +10,6 @@ internal sealed class EnterResult(Custody custody) : EntityAction<Sample, Sample
         if (UserInput.Optional(request.ReportNo) is not { } report)
             return Refusal.OfField("report-missing", "reportNo", "请填写检测报告编号。");
         (entity.ResultValue, entity.ResultUnit, entity.ReportNo) = (request.ResultValue, unit, report);
-        return await custody.Pass(entity, request, work);
+        return await custody.AddStep(entity, request, work);
     }
 }

@@ -37,26 +37,26 @@ internal sealed partial class FollowSampling(
         )
             if (await db.Set<Sampler>().FirstOrDefaultAsync(each => each.Id == task.SamplerId, ct) is { } sampler)
                 await (task.State == SampleTaskState.Queued ? Send(task, sampler, rule, ct) : Follow(task, sampler, rule, ct));
-        foreach (var ofLogger in (await db.Set<Sampler>().AsNoTracking().OrderBy(each => each.Id).ToListAsync(ct)).GroupBy(each => each.Mn))
-            if (uploads.MayHaveNew(ofLogger.Key, db.Now))
-                await bottles.KeepUploaded([.. ofLogger], uploads.Of(ofLogger.Key, db.Now), rule, ct);
+        foreach (var loggerSamplers in (await db.Set<Sampler>().AsNoTracking().OrderBy(each => each.Id).ToListAsync(ct)).GroupBy(each => each.Mn))
+            if (uploads.MayHaveNew(loggerSamplers.Key, db.Now))
+                await bottles.RecordUploads([.. loggerSamplers], uploads.ListRecent(loggerSamplers.Key, db.Now), rule, ct);
         await Expire(ct);
     }
 
     private async Task Send(SampleTask task, Sampler sampler, SamplingRule rule, CancellationToken ct)
     {
         // 2017: 3015 without fields; 2025 dropped it and has 3022 with the factor.
-        var modern = stations.Find(sampler.Mn)?.Edition switch
+        var isEdition2025 = stations.Find(sampler.Mn)?.Edition switch
         {
-            ProtocolEdition.Auto => links.Find(sampler.Mn)?.Look(null, db.Now).LastVersion == Hj212.ProtocolVersion.V2025,
+            ProtocolEdition.Auto => links.Find(sampler.Mn)?.TakeSnapshot(null, db.Now).LastVersion == Hj212.ProtocolVersion.V2025,
             var edition => edition == ProtocolEdition.Edition2025,
         };
-        var fields = modern ? new Dictionary<string, string> { ["PolId"] = task.Factor ?? "w01018" } : [];
-        var sent = await commands.Send(sampler.Mn, modern ? 3022 : 3015, fields, task.RequestedBy, ct);
+        var fields = isEdition2025 ? new Dictionary<string, string> { ["PolId"] = task.Factor ?? "w01018" } : [];
+        var sent = await commands.Send(sampler.Mn, isEdition2025 ? 3022 : 3015, fields, task.RequestedBy, ct);
         if (sent.Try(out var conversation, out var why))
         {
             (task.State, task.ConversationId, task.AskedAt) = (SampleTaskState.Asked, conversation, db.Now);
-            await Write(task, $"已向{sampler.EnterpriseName}的数采仪下发留样命令", ct);
+            await CommitTask(task, $"已向{sampler.EnterpriseName}的数采仪下发留样命令", ct);
         }
         // A busy logger or a lost connection is temporary, so sending is retried; after the time set by the rule it is too late to sample this water.
         else if (db.Now - task.RequestedAt >= rule.AnswerWithin)
@@ -78,7 +78,7 @@ internal sealed partial class FollowSampling(
             await Fail(task, sampler, conversation.Outcome, ct);
             return;
         }
-        var upload = conversation.Steps.Where(step => !step.Down).Select(step => Bottle().Match(step.Frame)).FirstOrDefault(match => match.Success);
+        var upload = conversation.Steps.Where(step => !step.Down).Select(step => BottleRegex().Match(step.Frame)).FirstOrDefault(match => match.Success);
         if (upload is null)
         {
             // Since 2025 the bottle comes afterwards, in an upload of its own.
@@ -87,7 +87,7 @@ internal sealed partial class FollowSampling(
             else if (task.Outcome.Length == 0)
             {
                 task.Outcome = "采样器已执行，等待上报留样瓶号";
-                await Write(task, $"{sampler.EnterpriseName}的{task.Outcome}", ct);
+                await CommitTask(task, $"{sampler.EnterpriseName}的{task.Outcome}", ct);
             }
             return;
         }
@@ -95,16 +95,16 @@ internal sealed partial class FollowSampling(
         var at = DateTime.TryParseExact(upload.Groups["time"].Value, "yyyyMMddHHmmss", CultureInfo.InvariantCulture, DateTimeStyles.None, out var local)
             ? BeijingTime.InstantOf(local)
             : conversation.EndedAt.Value;
-        await bottles.Keep(task, sampler, rule, vase, at, ct);
+        await bottles.CreateSample(task, sampler, rule, vase, at, ct);
     }
 
     private Task Fail(SampleTask task, Sampler sampler, string why, CancellationToken ct)
     {
         (task.State, task.EndedAt, task.Outcome) = (SampleTaskState.Failed, db.Now, why);
-        return Write(task, $"{sampler.EnterpriseName} {sampler.OutletName}留样失败：{why}", ct);
+        return CommitTask(task, $"{sampler.EnterpriseName} {sampler.OutletName}留样失败：{why}", ct);
     }
 
-    private async Task Write(SampleTask task, string title, CancellationToken ct)
+    private async Task CommitTask(SampleTask task, string title, CancellationToken ct)
     {
         await db.Commit(new AuditRecord("sample.follow", "sample-task", task.Id, title), ct);
         live.Raise("samplers");
@@ -118,5 +118,5 @@ internal sealed partial class FollowSampling(
     }
 
     [GeneratedRegex(@"CN=30(?:15|22);(?=(?:.*?DataTime=(?<time>[0-9]{14}))?).*?VaseNo=(?<vase>[0-9]{1,3})")]
-    private static partial Regex Bottle();
+    private static partial Regex BottleRegex();
 }

@@ -7,6 +7,6 @@ internal sealed class HandOverSample(Custody custody) : EntityAction<Sample, Sam
     {
         if (UserInput.Optional(request.To) is null)
             return Refusal.OfField("to-missing", "to", "请填写接样人的姓名和单位。");
-        return await custody.Pass(entity, request, work);
+        return await custody.AddStep(entity, request, work);
     }
 }

@@ -24,7 +24,7 @@ internal static class ListSamplers
         long Version
     );
 
-    private static readonly ListDefinition<Sampler, Row> Definition = new("自动采样器", Permission.ReadReadings, ("sampler.export", "sampler", "list"), Rows)
+    private static readonly ListDefinition<Sampler, Row> Definition = new("自动采样器", Permission.ReadReadings, ("sampler.export", "sampler", "list"), QuerySamplers)
     {
         Topic = "samplers",
         ToRows = Views,
@@ -84,5 +84,5 @@ internal static class ListSamplers
         ];
     }
 
-    private static IQueryable<Sampler> Rows(MonitoringDb db) => db.Set<Sampler>().AsNoTracking();
+    private static IQueryable<Sampler> QuerySamplers(MonitoringDb db) => db.Set<Sampler>().AsNoTracking();
 }

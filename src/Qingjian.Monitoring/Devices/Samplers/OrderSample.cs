@@ -26,8 +26,8 @@ internal static class OrderSample
             return Refusal.NotFound;
         if (string.IsNullOrWhiteSpace(request.Reason))
             return Refusal.OfField("reason-missing", "reason", "请写明留样的原因。");
-        if (await guard.Against(sampler, ct) is { } refused)
-            return refused.WithStatus(StatusCodes.Status409Conflict);
+        if (await guard.CheckCanSample(sampler, ct) is { } refusal)
+            return refusal.WithStatus(StatusCodes.Status409Conflict);
         var task = new SampleTask
         {
             Id = NewId.Make(),
@@ -77,7 +77,7 @@ internal sealed class RetainSample(MonitoringDb db, SamplingGuard guard, Ruleboo
             return;
         if (await db.Set<SampleTask>().AnyAsync(each => each.VerdictId == message.VerdictId, ct))
             return;
-        var refused = await guard.Against(sampler, ct);
+        var refusal = await guard.CheckCanSample(sampler, ct);
         db.Add(
             new SampleTask
             {
@@ -86,7 +86,7 @@ internal sealed class RetainSample(MonitoringDb db, SamplingGuard guard, Ruleboo
                 EnterpriseId = sampler.EnterpriseId,
                 Division = sampler.Division,
                 Kind = SampleKind.Exceedance,
-                State = refused is null ? SampleTaskState.Queued : SampleTaskState.Refused,
+                State = refusal is null ? SampleTaskState.Queued : SampleTaskState.Refused,
                 RequestedBy = "系统",
                 RequestedAt = db.Now,
                 Why = message.Sentence,
@@ -95,8 +95,8 @@ internal sealed class RetainSample(MonitoringDb db, SamplingGuard guard, Ruleboo
                 FactorName = message.FactorName,
                 Value = message.Value,
                 Unit = message.Unit,
-                EndedAt = refused is null ? null : db.Now,
-                Outcome = refused?.Message ?? "",
+                EndedAt = refusal is null ? null : db.Now,
+                Outcome = refusal?.Message ?? "",
             }
         );
         await db.Commit(
@@ -104,7 +104,7 @@ internal sealed class RetainSample(MonitoringDb db, SamplingGuard guard, Ruleboo
                 "sample.order",
                 "sampler",
                 sampler.Id,
-                $"超标自动留样：{sampler.EnterpriseName} {message.FactorName}{(refused is null ? "" : $"未下发（{refused.Message}）")}"
+                $"超标自动留样：{sampler.EnterpriseName} {message.FactorName}{(refusal is null ? "" : $"未下发（{refusal.Message}）")}"
             ),
             ct
         );
@@ -116,20 +116,20 @@ internal sealed class RetainSample(MonitoringDb db, SamplingGuard guard, Ruleboo
 /// <summary>The guards before every order: time since the last one, and empty bottles.</summary>
 internal sealed class SamplingGuard(MonitoringDb db, Rulebook book)
 {
-    public async Task<Refusal?> Against(Sampler sampler, CancellationToken ct)
+    public async Task<Refusal?> CheckCanSample(Sampler sampler, CancellationToken ct)
     {
         var day = db.Today;
         if (book.SamplingOn(day) is not { } rule)
             return Refusal.Of("no-rule-on-day", $"{day:yyyy-MM-dd}没有施行中的自动留样设置，请系统管理员核对服务器的日期。");
-        var last = await db.Set<SampleTask>()
+        var lastOrderAt = await db.Set<SampleTask>()
             .Where(each => each.SamplerId == sampler.Id && each.State != SampleTaskState.Refused && each.State != SampleTaskState.Failed)
             // Unordered samples are ignored; otherwise a plant could block orders by filling bottles itself.
             .Where(each => each.Kind != SampleKind.Unordered)
             .OrderByDescending(each => each.RequestedAt)
             .Select(each => (DateTimeOffset?)each.RequestedAt)
             .FirstOrDefaultAsync(ct);
-        var used = await db.Set<Sample>()
+        var usedBottles = await db.Set<Sample>()
             .CountAsync(each => each.SamplerId == sampler.Id && (each.State == SampleState.Full || each.State == SampleState.Expired), ct);
-        return rule.Against(last, sampler.Bottles - used, db.Now);
+        return rule.CheckOrder(lastOrderAt, sampler.Bottles - usedBottles, db.Now);
     }
 }

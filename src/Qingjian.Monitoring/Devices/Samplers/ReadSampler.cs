@@ -57,7 +57,7 @@ internal static class ReadSampler
     public static void Map(RouteGroupBuilder samplers)
     {
         samplers.MapGet("/{id}", Read).Requires(Permission.ReadReadings).WithSummary("自动采样器详情");
-        samplers.MapGet("/samples/of-verdict/{verdict}", OfVerdict).Requires(Permission.ReadVerdicts).WithSummary("一次超标判定的留样");
+        samplers.MapGet("/samples/of-verdict/{verdict}", ListForVerdict).Requires(Permission.ReadVerdicts).WithSummary("一次超标判定的留样");
     }
 
     private static async Task<Outcome<File>> Read([ById<MonitoringDb>] Sampler sampler, MonitoringDb db, FileStore files, Workflow<Sample> workflow, CancellationToken ct)
@@ -74,7 +74,7 @@ internal static class ReadSampler
             .OrderByDescending(each => each.RequestedAt)
             .Take(50)
             .ToListAsync(ct);
-        var inside = samples
+        var sampleByBottle = samples
             .Where(each => each.State is SampleState.Full or SampleState.Expired)
             .GroupBy(each => each.VaseNo)
             .ToDictionary(group => group.Key, group => group.First());
@@ -83,10 +83,10 @@ internal static class ReadSampler
                 [
                     .. Enumerable
                         .Range(1, sampler.Bottles)
-                        .Select(no => new BottleView(no, inside.GetValueOrDefault(no)?.State, inside.GetValueOrDefault(no)?.Id)),
+                        .Select(no => new BottleView(no, sampleByBottle.GetValueOrDefault(no)?.State, sampleByBottle.GetValueOrDefault(no)?.Id)),
                 ],
                 tasks.Exists(task => task.State is SampleTaskState.Queued or SampleTaskState.Asked),
-                await Views(samples, files, workflow, ct),
+                await ToViews(samples, files, workflow, ct),
                 tasks.ConvertAll(task => new TaskView(
                     task.Id,
                     task.Kind,
@@ -104,7 +104,7 @@ internal static class ReadSampler
             );
     }
 
-    private static async Task<Ok<IReadOnlyList<SampleView>>> OfVerdict(
+    private static async Task<Ok<IReadOnlyList<SampleView>>> ListForVerdict(
         string verdict,
         MonitoringDb db,
         FileStore files,
@@ -112,7 +112,7 @@ internal static class ReadSampler
         CancellationToken ct
     ) =>
         TypedResults.Ok(
-            await Views(
+            await ToViews(
                 await db.Set<Sample>().AsNoTracking().Where(each => each.VerdictId == verdict).OrderBy(each => each.SampledAt).ToListAsync(ct),
                 files,
                 workflow,
@@ -120,9 +120,9 @@ internal static class ReadSampler
             )
         );
 
-    private static async Task<IReadOnlyList<SampleView>> Views(List<Sample> samples, FileStore files, Workflow<Sample> workflow, CancellationToken ct)
+    private static async Task<IReadOnlyList<SampleView>> ToViews(List<Sample> samples, FileStore files, Workflow<Sample> workflow, CancellationToken ct)
     {
-        var kept = (await files.Find([.. samples.SelectMany(sample => sample.Custody).SelectMany(step => step.FileIds).Distinct()], ct)).ToDictionary(
+        var fileNames = (await files.Find([.. samples.SelectMany(sample => sample.Custody).SelectMany(step => step.FileIds).Distinct()], ct)).ToDictionary(
             file => file.Id,
             file => file.Name
         );
@@ -153,7 +153,7 @@ internal static class ReadSampler
                             step.To,
                             step.SealNo,
                             step.Note,
-                            [.. step.FileIds.Where(kept.ContainsKey).Select(id => new Photo(id, kept[id]))]
+                            [.. step.FileIds.Where(fileNames.ContainsKey).Select(id => new Photo(id, fileNames[id]))]
                         )),
                     ],
                     s.Version,

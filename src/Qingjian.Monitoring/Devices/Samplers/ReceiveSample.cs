@@ -10,6 +10,6 @@ internal sealed class ReceiveSample(Custody custody) : EntityAction<Sample, Samp
             return Refusal.OfField("seal-missing", "sealNo", "请填写接收时看到的封条号。");
         if (seal != entity.SealNo && UserInput.Optional(request.Note) is null)
             return Refusal.OfField("seal-differs", "note", $"接收时的封条号与取样时的（{entity.SealNo}）不同，请在备注中说明原因。");
-        return await custody.Pass(entity, request, work);
+        return await custody.AddStep(entity, request, work);
     }
 }

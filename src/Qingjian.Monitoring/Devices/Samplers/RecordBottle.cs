@@ -12,7 +12,7 @@ internal sealed class RecordBottle(MonitoringDb db, GatewayDb gateway, Workflow<
         AfterOrder = TimeSpan.FromHours(1);
 
     /// <summary>Records the uploads of one logger that are not recorded yet. A logger nearly always has only one sampler.</summary>
-    public async Task KeepUploaded(IReadOnlyList<Sampler> samplers, IReadOnlyList<BottleUpload> uploads, SamplingRule rule, CancellationToken ct)
+    public async Task RecordUploads(IReadOnlyList<Sampler> samplers, IReadOnlyList<BottleUpload> uploads, SamplingRule rule, CancellationToken ct)
     {
         if (uploads.Count == 0)
             return;
@@ -28,29 +28,29 @@ internal sealed class RecordBottle(MonitoringDb db, GatewayDb gateway, Workflow<
             .Where(each => ids.Contains(each.SamplerId) && each.SampledAt >= since)
             .Select(each => each.Number)
             .ToHashSetAsync(ct);
-        var clockOff = links.Find(samplers[0].Mn)?.Look(null, db.Now).ClockDifference ?? TimeSpan.Zero;
+        var clockDifference = links.Find(samplers[0].Mn)?.TakeSnapshot(null, db.Now).ClockDifference ?? TimeSpan.Zero;
         foreach (var upload in uploads.Where(each => samplers.Any(sampler => each.ReceivedAt >= sampler.CreatedAt)))
         {
-            if (!numbers.Add(NumberOf(samplers[0], upload.VaseNo, upload.SampledAt)) || tasks.Exists(each => Brought(each, upload)))
+            if (!numbers.Add(NumberOf(samplers[0], upload.VaseNo, upload.SampledAt)) || tasks.Exists(each => AlreadyRecorded(each, upload)))
                 continue;
-            var order = await OrderOf(upload, tasks, ct) ?? await OrderOf(upload with { SampledAt = upload.SampledAt - clockOff }, tasks, ct);
+            var order = await FindOrder(upload, tasks, ct) ?? await FindOrder(upload with { SampledAt = upload.SampledAt - clockDifference }, tasks, ct);
             var sampler = samplers.First(each => order is null || each.Id == order.SamplerId);
             // An impossible bottle number does not complete the order.
-            var task = order is not null && Has(sampler, upload.VaseNo) ? order : db.Add(Unordered(sampler, upload)).Entity;
+            var task = order is not null && HasBottle(sampler, upload.VaseNo) ? order : db.Add(BuildUnorderedTask(sampler, upload)).Entity;
             if (order is null && samplers.Count > 1)
                 await Reject(task, sampler, upload.VaseNo, $"数采仪上报了{upload.VaseNo}号瓶，但它接有多台采样器，分不清是哪一台，请到现场核对。", ct);
             else
-                await Keep(task, sampler, rule, upload.VaseNo, upload.SampledAt, ct);
+                await CreateSample(task, sampler, rule, upload.VaseNo, upload.SampledAt, ct);
         }
     }
 
     // Whether the task has already recorded this bottle. Within a conversation a logger may use its own QN and give no time, in which case the sample's number
     // differs.
-    private static bool Brought(SampleTask task, BottleUpload upload) =>
+    private static bool AlreadyRecorded(SampleTask task, BottleUpload upload) =>
         task.VaseNo == upload.VaseNo
         && (task.Qn == upload.Qn || task.ConversationId is not null && upload.ReceivedAt >= task.RequestedAt && upload.ReceivedAt <= task.EndedAt);
 
-    private async Task<SampleTask?> OrderOf(BottleUpload upload, List<SampleTask> tasks, CancellationToken ct)
+    private async Task<SampleTask?> FindOrder(BottleUpload upload, List<SampleTask> tasks, CancellationToken ct)
     {
         var open = tasks
             .Where(task => task.VaseNo is null && upload.ReceivedAt >= task.RequestedAt)
@@ -66,7 +66,7 @@ internal sealed class RecordBottle(MonitoringDb db, GatewayDb gateway, Workflow<
         return null;
     }
 
-    private static SampleTask Unordered(Sampler sampler, BottleUpload upload) =>
+    private static SampleTask BuildUnorderedTask(Sampler sampler, BottleUpload upload) =>
         new()
         {
             Id = NewId.Make(),
@@ -81,9 +81,9 @@ internal sealed class RecordBottle(MonitoringDb db, GatewayDb gateway, Workflow<
         };
 
     /// <summary>Ends a task with its bottle.</summary>
-    public async Task Keep(SampleTask task, Sampler sampler, SamplingRule rule, int vase, DateTimeOffset at, CancellationToken ct)
+    public async Task CreateSample(SampleTask task, Sampler sampler, SamplingRule rule, int vase, DateTimeOffset at, CancellationToken ct)
     {
-        if (!Has(sampler, vase))
+        if (!HasBottle(sampler, vase))
         {
             await Reject(task, sampler, vase, $"上报的留样瓶号{vase}不在1至{sampler.Bottles}之内，请到现场核对。", ct);
             return;
@@ -147,7 +147,7 @@ internal sealed class RecordBottle(MonitoringDb db, GatewayDb gateway, Workflow<
         live.Raise("samplers");
     }
 
-    private static bool Has(Sampler sampler, int vase) => vase >= 1 && vase <= sampler.Bottles;
+    private static bool HasBottle(Sampler sampler, int vase) => vase >= 1 && vase <= sampler.Bottles;
 
     private static string NumberOf(Sampler sampler, int vase, DateTimeOffset at) =>
         string.Create(CultureInfo.InvariantCulture, $"LY{BeijingTime.ClockOf(at):yyyyMMddHHmm}-{sampler.Mn[^Math.Min(4, sampler.Mn.Length)..]}-{vase:00}");

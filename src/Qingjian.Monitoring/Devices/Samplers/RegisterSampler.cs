@@ -18,7 +18,7 @@ internal sealed class RegisterSampler(MonitoringDb db, ISources sources, IStatio
     {
         samplers
             .MapPost("/", async Task<Outcome<string>> (Form form, RegisterSampler act, CancellationToken ct) =>
-                (await act.Enter(form, ct))
+                (await act.Create(form, ct))
             )
             .Requires(Permission.EditSources)
             .WithSummary("登记自动采样器");
@@ -26,11 +26,11 @@ internal sealed class RegisterSampler(MonitoringDb db, ISources sources, IStatio
     }
 
     /// <summary>Registers a sampler and returns its id.</summary>
-    public async Task<Outcome<string>> Enter(Form form, CancellationToken ct)
+    public async Task<Outcome<string>> Create(Form form, CancellationToken ct)
     {
-        if (await sources.Outlet(form.OutletId, ct) is not { Medium: Medium.Water } outlet)
+        if (await sources.FindOutlet(form.OutletId, ct) is not { Medium: Medium.Water } outlet)
             return Refusal.OfField("sampler-outlet", "outletId", "请选择辖区内的废水排放口，自动采样器只用于废水。");
-        if (Fault(form) is { } fault)
+        if (Validate(form) is { } fault)
             return fault;
         if (stations.Find(form.Mn) is not { } station || !station.Bindings.Any(binding => binding.OutletId == outlet.Id))
             return Refusal.OfField("sampler-logger", "mn", "这个MN的数采仪没有绑定该排放口，请填写连接采样器的数采仪。");
@@ -60,7 +60,7 @@ internal sealed class RegisterSampler(MonitoringDb db, ISources sources, IStatio
         return sampler.Id;
     }
 
-    private static Refusal? Fault(Form form)
+    private static Refusal? Validate(Form form)
     {
         if (string.IsNullOrWhiteSpace(form.Name) || form.Name.Trim().Length > 60)
             return Refusal.OfField("sampler-name", "name", "请填写采样器名称，不超过60个字。");
@@ -72,7 +72,7 @@ internal sealed class RegisterSampler(MonitoringDb db, ISources sources, IStatio
     [Signals("samplers")]
     private static async Task<Refusal?> Change([ById<MonitoringDb>(ChecksVersion = true)] Sampler sampler, Form form, MonitoringDb db, CancellationToken ct)
     {
-        if (Fault(form) is { } fault)
+        if (Validate(form) is { } fault)
             return fault;
         (sampler.Name, sampler.Bottles, sampler.VolumeMl, sampler.Automatic) = (form.Name.Trim(), form.Bottles, form.VolumeMl, form.Automatic);
         await db.Commit(

@@ -138,13 +138,13 @@ internal sealed class Sample : IStateful<SampleState>, IOfEnterprise
 
     private IEnumerable<InboxEntry> InboxEntries()
     {
-        var held = Custody is [.., var last] ? last.At : SampledAt;
+        var lastStepAt = Custody is [.., var last] ? last.At : SampledAt;
         if (State is SampleState.Full or SampleState.Expired)
             yield return new InboxEntry("取样", SampledAt) { Permission = Permission.CheckOrders, Due = KeepsUntil };
         if (State is SampleState.Taken)
-            yield return new InboxEntry("送检", held) { Permission = Permission.CheckOrders, Due = KeepsUntil };
+            yield return new InboxEntry("送检", lastStepAt) { Permission = Permission.CheckOrders, Due = KeepsUntil };
         if (State is SampleState.Received)
-            yield return new InboxEntry("登记检测结果", held) { Permission = Permission.CheckOrders };
+            yield return new InboxEntry("登记检测结果", lastStepAt) { Permission = Permission.CheckOrders };
     }
 }
 

@@ -5,7 +5,7 @@ namespace Qingjian.Monitoring.Devices.Samplers;
 /// <summary>Furnishes the demo city with samplers at a few outlets of waste water.</summary>
 internal sealed class SeedSamplers(MonitoringDb db, IStations stations, RegisterSampler register)
 {
-    private const int Max = 6;
+    private const int MaxSamplers = 6;
 
     public static async Task Run(IServiceProvider services, CancellationToken ct)
     {
@@ -29,9 +29,9 @@ internal sealed class SeedSamplers(MonitoringDb db, IStations stations, Register
                     station is { Medium: Medium.Water, Edition: not ProtocolEdition.Edition2005, Bindings.Count: > 0 } && station.Bindings[0].Record
                 )
                 .OrderBy(station => station.Mn, StringComparer.Ordinal)
-                .Take(Max)
+                .Take(MaxSamplers)
         )
-            if (!(await register.Enter(new(station.Bindings[0].OutletId, station.Mn, "总排口自动采样器", 24, 1000, true), ct)).Try(out _, out var why))
+            if (!(await register.Create(new(station.Bindings[0].OutletId, station.Mn, "总排口自动采样器", 24, 1000, true), ct)).Try(out _, out var why))
                 throw new InvalidDataException(why.Message);
     }
 }

@@ -8,6 +8,6 @@ internal sealed class TakeSample(Custody custody) : EntityAction<Sample, SampleS
         if (UserInput.Optional(request.SealNo) is not { } seal)
             return Refusal.OfField("seal-missing", "sealNo", "取样时必须加封，请填写封条号。");
         entity.SealNo = seal;
-        return await custody.Pass(entity, request, work);
+        return await custody.AddStep(entity, request, work);
     }
 }

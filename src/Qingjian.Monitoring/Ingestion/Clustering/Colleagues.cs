@@ -24,23 +24,23 @@ internal sealed class Colleagues(
 ) : ClusterLoop(node.Clustered, TimeSpan.FromSeconds(1), log)
 {
     // Equal to the time for which a lease outlives a machine that has fallen silent.
-    private static readonly TimeSpan Silent = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan SilenceTimeout = TimeSpan.FromSeconds(15);
 
     // A fail-over takes less time than this, and no logger counts as offline because of one.
     private static readonly TimeSpan LongerBreak = TimeSpan.FromMinutes(2);
 
     private readonly KeptSession session = new(database, $"qingjian {node.Name} colleagues");
-    private volatile Seen seen = new([], 0);
-    private DateTimeOffset? since;
+    private volatile Snapshot snapshot = new([], 0);
+    private DateTimeOffset? listeningSince;
     private long storingAt;
 
-    private sealed record Seen(IReadOnlyList<Colleague> Present, long At);
+    private sealed record Snapshot(IReadOnlyList<Colleague> Present, long At);
 
     /// <summary>The running programs by name, including this one. Empty while this program cannot query the database.</summary>
-    public IReadOnlyList<Colleague> Present => seen is var last && Stopwatch.GetElapsedTime(last.At) < Silent ? last.Present : [];
+    public IReadOnlyList<Colleague> Present => snapshot is var last && Stopwatch.GetElapsedTime(last.At) < SilenceTimeout ? last.Present : [];
 
     /// <summary>False in the first moment after the start.</summary>
-    public bool HasLooked => seen.At != 0;
+    public bool HasLooked => snapshot.At != 0;
 
     /// <summary>The gateways among them.</summary>
     public IReadOnlyList<Colleague> Gateways => [.. Present.Where(each => each.Gateway is not null)];
@@ -49,31 +49,31 @@ internal sealed class Colleagues(
         session.Use(
             async connection =>
             {
-                if (node.Plays(NodeRoles.Gateway | NodeRoles.Worker))
-                    await Say(connection, ct);
-                await using var ask = connection.Command($"SELECT report FROM monitoring_node WHERE seen_at > {Now} - $1", (long)Silent.TotalMilliseconds);
-                await using var rows = await ask.ExecuteReaderAsync(ct);
+                if (node.HasAnyRole(NodeRoles.Gateway | NodeRoles.Worker))
+                    await ReportSelf(connection, ct);
+                await using var query = connection.Command($"SELECT report FROM monitoring_node WHERE seen_at > {NowSql} - $1", (long)SilenceTimeout.TotalMilliseconds);
+                await using var rows = await query.ExecuteReaderAsync(ct);
                 var present = new List<Colleague>();
                 while (await rows.ReadAsync(ct))
                     present.Add(JsonSerializer.Deserialize<Colleague>(rows.GetString(0))!);
-                seen = new([.. present.OrderBy(each => each.Name, StringComparer.Ordinal)], Stopwatch.GetTimestamp());
+                snapshot = new([.. present.OrderBy(each => each.Name, StringComparer.Ordinal)], Stopwatch.GetTimestamp());
             },
             ct
         );
 
-    private async Task Say(NpgsqlConnection connection, CancellationToken ct)
+    private async Task ReportSelf(NpgsqlConnection connection, CancellationToken ct)
     {
         var report = gateway.Port == 0 ? null : GatewayReport.Of(gateway, health);
         var storing = report is { Fault: null };
-        if (since is null || Stopwatch.GetElapsedTime(storingAt) > LongerBreak)
-            since = storing ? clock.GetUtcNow() : null;
-        var me = new Colleague(node.Name, report, since, node.Plays(NodeRoles.Worker) ? [.. lanes.Mine.Numbers] : null);
-        await using var say = connection.Command(
-            $"INSERT INTO monitoring_node VALUES ($1, $2, {Now}) ON CONFLICT (name) DO UPDATE SET report = excluded.report, seen_at = excluded.seen_at",
+        if (listeningSince is null || Stopwatch.GetElapsedTime(storingAt) > LongerBreak)
+            listeningSince = storing ? clock.GetUtcNow() : null;
+        var me = new Colleague(node.Name, report, listeningSince, node.HasAnyRole(NodeRoles.Worker) ? [.. lanes.Mine.Numbers] : null);
+        await using var upsert = connection.Command(
+            $"INSERT INTO monitoring_node VALUES ($1, $2, {NowSql}) ON CONFLICT (name) DO UPDATE SET report = excluded.report, seen_at = excluded.seen_at",
             node.Name,
             JsonSerializer.Serialize(me)
         );
-        await say.ExecuteNonQueryAsync(ct);
+        await upsert.ExecuteNonQueryAsync(ct);
         if (storing)
             storingAt = Stopwatch.GetTimestamp();
     }
@@ -82,7 +82,7 @@ internal sealed class Colleagues(
     public override async Task StopAsync(CancellationToken ct)
     {
         await base.StopAsync(ct);
-        if (!Wanted || !node.Plays(NodeRoles.Gateway | NodeRoles.Worker))
+        if (!IsEnabled || !node.HasAnyRole(NodeRoles.Gateway | NodeRoles.Worker))
             return;
         try
         {
@@ -95,7 +95,7 @@ internal sealed class Colleagues(
                 ct
             );
         }
-        catch (Exception fault) when (fault.IsOfStore() || fault is OperationCanceledException)
+        catch (Exception fault) when (fault.IsStoreFault() || fault is OperationCanceledException)
         {
             log.LogDebug(fault, "The others could not be told of this end.");
         }

@@ -13,7 +13,7 @@ namespace Qingjian.Monitoring.Ingestion.Clustering;
 internal sealed class FillLanes(
     Node node,
     ClusterNotifications news,
-    OwnLanes own,
+    OwnLanes ownLanes,
     GatewayService gateway,
     IRawStore raw,
     IReadingStore readings,
@@ -25,22 +25,22 @@ internal sealed class FillLanes(
     DamagedHours damaged,
     TimeProvider clock,
     ILogger<FillLanes> log
-) : ClusterLoop(node.Clustered && node.Plays(NodeRoles.Worker), TimeSpan.FromSeconds(1), log), IShareOfFilling
+) : ClusterLoop(node.Clustered && node.HasAnyRole(NodeRoles.Worker), TimeSpan.FromSeconds(1), log), IShareOfFilling
 {
-    private const string Packets = "line.packets",
-        Periods = "line.periods";
+    private const string PacketsTopic = "line.packets",
+        PeriodsTopic = "line.periods";
 
     private FillReadings? filling;
 
-    public Lanes Mine => own.Mine;
+    public Lanes Mine => ownLanes.Mine;
 
     public void CatchUp()
     {
         try
         {
-            Task.WhenAll(stations.Reload(CancellationToken.None), suffixes.Renew(CancellationToken.None)).GetAwaiter().GetResult();
+            Task.WhenAll(stations.Reload(CancellationToken.None), suffixes.Reload(CancellationToken.None)).GetAwaiter().GetResult();
         }
-        catch (Exception fault) when (!fault.IsOfStore())
+        catch (Exception fault) when (!fault.IsStoreFault())
         {
             throw new IOException("Stations and suffixes could not be read.", fault);
         }
@@ -52,13 +52,13 @@ internal sealed class FillLanes(
             return Task.CompletedTask;
         gateway.Stored += () =>
         {
-            news.Notify(Packets);
+            news.Notify(PacketsTopic);
             Wake();
         };
-        arrivals.PeriodsArrived += () => news.Notify(Periods);
-        news.On(Packets, _ => Wake());
-        news.On(Periods, _ => arrivals.Wake());
-        filling = Wanted ? new FillReadings(raw, readings, stations, rules, links, arrivals, damaged, clock, log, this) : null;
+        arrivals.PeriodsArrived += () => news.Notify(PeriodsTopic);
+        news.On(PacketsTopic, _ => Wake());
+        news.On(PeriodsTopic, _ => arrivals.Wake());
+        filling = IsEnabled ? new FillReadings(raw, readings, stations, rules, links, arrivals, damaged, clock, log, this) : null;
         filling?.Start();
         return base.StartAsync(ct);
     }

@@ -12,7 +12,7 @@ internal sealed class ShareLinks(MainDatabase database, Node node, Colleagues co
     : ClusterLoop(node.Clustered, TimeSpan.FromSeconds(1), log)
 {
     private const int LinesASecond = 200,
-        AtOnce = 2000;
+        BatchSize = 2000;
 
     // Well within the time after which a line is shown as late.
     private const int LongestRestSeconds = 30;
@@ -20,7 +20,7 @@ internal sealed class ShareLinks(MainDatabase database, Node node, Colleagues co
     private const string NextBeat = "(SELECT coalesce(max(beat), 0) + 1 FROM monitoring_link_part WHERE node = $1)";
 
     private readonly KeptSession session = new(database, $"qingjian {node.Name} links");
-    private readonly Dictionary<Link, (long At, int Connections)> told = [];
+    private readonly Dictionary<Link, (long At, int Connections)> lastPublished = [];
     private readonly Dictionary<string, long> beats = new(StringComparer.Ordinal);
     private bool begun;
 
@@ -31,8 +31,8 @@ internal sealed class ShareLinks(MainDatabase database, Node node, Colleagues co
             await session.Use(
                 async connection =>
                 {
-                    await Tell(connection, TimeSpan.FromSeconds(Math.Min(told.Count / LinesASecond, LongestRestSeconds)), ct);
-                    await Hear(connection, ct);
+                    await PublishOwnLinks(connection, TimeSpan.FromSeconds(Math.Min(lastPublished.Count / LinesASecond, LongestRestSeconds)), ct);
+                    await ReadOtherLinks(connection, ct);
                 },
                 ct
             );
@@ -45,7 +45,7 @@ internal sealed class ShareLinks(MainDatabase database, Node node, Colleagues co
         }
     }
 
-    private async Task Tell(NpgsqlConnection connection, TimeSpan rest, CancellationToken ct)
+    private async Task PublishOwnLinks(NpgsqlConnection connection, TimeSpan minInterval, CancellationToken ct)
     {
         if (!begun)
         {
@@ -57,7 +57,7 @@ internal sealed class ShareLinks(MainDatabase database, Node node, Colleagues co
             await cut.ExecuteNonQueryAsync(ct);
             begun = true;
         }
-        foreach (var some in Due(rest).Chunk(AtOnce))
+        foreach (var some in ListDueLinks(minInterval).Chunk(BatchSize))
             try
             {
                 await using var write = connection.Command(
@@ -72,33 +72,33 @@ internal sealed class ShareLinks(MainDatabase database, Node node, Colleagues co
                 );
                 await write.ExecuteNonQueryAsync(ct);
                 foreach (var (link, _, connections) in some)
-                    told[link] = (Stopwatch.GetTimestamp(), connections);
+                    lastPublished[link] = (Stopwatch.GetTimestamp(), connections);
             }
             catch
             {
-                Array.ForEach(some, each => each.Link.Change());
+                Array.ForEach(some, each => each.Link.MarkChanged());
                 throw;
             }
     }
 
-    private IEnumerable<(Link Link, LinkMemory Memory, int Connections)> Due(TimeSpan rest)
+    private IEnumerable<(Link Link, LinkMemory Memory, int Connections)> ListDueLinks(TimeSpan minInterval)
     {
         foreach (var link in links.All)
         {
-            var (last, connections) = (told.GetValueOrDefault(link), link.Connections);
+            var (last, connections) = (lastPublished.GetValueOrDefault(link), link.Connections);
             if (connections != last.Connections)
-                link.Change();
-            else if (Stopwatch.GetElapsedTime(last.At) < rest)
+                link.MarkChanged();
+            else if (Stopwatch.GetElapsedTime(last.At) < minInterval)
                 continue;
             if (link.TakeChanged() is { } memory)
                 yield return (link, memory, connections);
         }
     }
 
-    private async Task Hear(NpgsqlConnection connection, CancellationToken ct)
+    private async Task ReadOtherLinks(NpgsqlConnection connection, CancellationToken ct)
     {
         var gateways = colleagues.Gateways.Select(each => each.Name).ToHashSet(StringComparer.Ordinal);
-        var moved = !gateways.SetEquals(links.Gateways);
+        var hasChanged = !gateways.SetEquals(links.Gateways);
         links.Gateways = gateways;
         await using var ask = connection.Command(
             """
@@ -113,11 +113,11 @@ internal sealed class ShareLinks(MainDatabase database, Node node, Colleagues co
         while (await rows.ReadAsync(ct))
         {
             var other = string.Intern(rows.GetString(0));
-            links.Of(rows.GetString(1)).Learn(other, JsonSerializer.Deserialize<LinkMemory>(rows.GetString(2))!, rows.GetInt32(3));
+            links.GetOrAdd(rows.GetString(1)).SetNodePart(other, JsonSerializer.Deserialize<LinkMemory>(rows.GetString(2))!, rows.GetInt32(3));
             beats[other] = Math.Max(beats.GetValueOrDefault(other), rows.GetInt64(4));
-            moved = true;
+            hasChanged = true;
         }
-        if (moved && node.Plays(NodeRoles.Web))
+        if (hasChanged && node.HasAnyRole(NodeRoles.Web))
             live.Raise("packets");
     }
 
@@ -127,10 +127,10 @@ internal sealed class ShareLinks(MainDatabase database, Node node, Colleagues co
         await base.StopAsync(ct);
         try
         {
-            if (Wanted && ExecuteTask is { IsCompleted: true })
-                await session.Use(connection => Tell(connection, TimeSpan.Zero, ct), ct);
+            if (IsEnabled && ExecuteTask is { IsCompleted: true })
+                await session.Use(connection => PublishOwnLinks(connection, TimeSpan.Zero, ct), ct);
         }
-        catch (Exception fault) when (fault.IsOfStore() || fault is OperationCanceledException)
+        catch (Exception fault) when (fault.IsStoreFault() || fault is OperationCanceledException)
         {
             log.LogWarning(fault, "The last counts of the lines could not be kept.");
         }

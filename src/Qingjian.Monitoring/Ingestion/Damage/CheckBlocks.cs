@@ -15,15 +15,15 @@ internal sealed class CheckBlocks(MonitoringDb db, GatewayDb gateway, StoredBloc
     public async Task Check(RowCheck check, CancellationToken ct)
     {
         await ReadPackets(check, ct);
-        var damaged = DescribeDamage.Of(stored.Packets, stored.Packets.Damaged.OrderBy(chunk => chunk.First), db.Now, ct).ToList();
+        var damaged = DescribeDamage.FromChunks(stored.Packets, stored.Packets.Damaged.OrderBy(chunk => chunk.First), db.Now, ct).ToList();
         damaged.ForEach(block => chunks.Found.Enqueue(block.Start));
-        for (var after = 0L; stored.StartAfter(after) is { } start; after = start)
+        for (var after = 0L; stored.FindNextStart(after) is { } start; after = start)
         {
             ct.ThrowIfCancellationRequested();
-            foreach (var block in stored.Hours(start).Where(block => !block.Sound).Select(block => new DamagedBlockException(block.Mn, start)))
+            foreach (var block in stored.CheckHourBlocks(start).Where(block => !block.Sound).Select(block => new DamagedBlockException(block.Mn, start)))
             {
-                hours.Met(block);
-                damaged.Add(DescribeDamage.Of(block, db.Now));
+                hours.Record(block);
+                damaged.Add(DescribeDamage.FromHourBlock(block, db.Now));
             }
         }
         var acknowledged = await db.Set<DamagedBlock>()
@@ -32,7 +32,7 @@ internal sealed class CheckBlocks(MonitoringDb db, GatewayDb gateway, StoredBloc
             .ToHashSetAsync(ct);
         foreach (var block in damaged)
         {
-            var fault = new IntegrityFault($"{block.Month} {block.Kind.InChinese()}", null, $"读不出{block.Sentence()}");
+            var fault = new IntegrityFault($"{block.Month} {block.Kind.InChinese()}", null, $"读不出{block.Describe()}");
             if (acknowledged.Contains(block.Name))
                 check.Acknowledged.Add(fault);
             else
@@ -45,7 +45,7 @@ internal sealed class CheckBlocks(MonitoringDb db, GatewayDb gateway, StoredBloc
         var (digests, last, began) = (new List<(long Id, string Digest)>(), 0L, db.Now.ToUnixTimeMilliseconds());
         var lastSealed = await gateway.RawSeals.MaxAsync(seal => (long?)seal.LastPacket, ct) ?? 0;
         // Packets that arrive during the check are not included.
-        foreach (var chunk in stored.Chunks(0).TakeWhile(chunk => chunk.ReceivedUntil <= began || chunk.First <= new RawId(lastSealed).Chunk))
+        foreach (var chunk in stored.ListChunks(0).TakeWhile(chunk => chunk.ReceivedUntil <= began || chunk.First <= new RawId(lastSealed).Chunk))
         {
             ct.ThrowIfCancellationRequested();
             if (!chunk.HasSum)
@@ -54,13 +54,13 @@ internal sealed class CheckBlocks(MonitoringDb db, GatewayDb gateway, StoredBloc
                         digests.Add((packet.Id.Value, PacketDigest.Of(packet)));
             last = chunk.Last;
             if (digests.Count >= DigestsAtOnce)
-                await Compare(digests, check, ct);
+                await CompareWithSeals(digests, check, ct);
         }
-        await Compare(digests, check, ct);
+        await CompareWithSeals(digests, check, ct);
     }
 
     // Verifies the seals whose packets are all among the digests, and keeps only the digests that come after the last such seal.
-    private async Task Compare(List<(long Id, string Digest)> digests, RowCheck check, CancellationToken ct)
+    private async Task CompareWithSeals(List<(long Id, string Digest)> digests, RowCheck check, CancellationToken ct)
     {
         if (digests is not [var (first, _), ..])
             return;
@@ -68,11 +68,11 @@ internal sealed class CheckBlocks(MonitoringDb db, GatewayDb gateway, StoredBloc
         var seals = gateway.RawSeals.AsNoTracking().Where(seal => seal.LastPacket >= first && seal.LastPacket <= last).OrderBy(seal => seal.LastPacket);
         await foreach (var seal in seals.AsAsyncEnumerable().WithCancellation(ct))
         {
-            var own = new List<string>();
+            var sealDigests = new List<string>();
             for (; at < digests.Count && digests[at].Id <= seal.LastPacket; at++)
                 if (digests[at].Id >= seal.FirstPacket)
-                    own.Add(digests[at].Digest);
-            if (own.Count == seal.Packets && BatchRoot.Of(own) is var root && root != seal.Root)
+                    sealDigests.Add(digests[at].Digest);
+            if (sealDigests.Count == seal.Packets && BatchRoot.Of(sealDigests) is var root && root != seal.Root)
                 check.Add(
                     new(
                         $"monitoring_raw_seal/{seal.Id}",

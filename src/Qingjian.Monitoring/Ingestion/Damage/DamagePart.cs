@@ -5,23 +5,23 @@ namespace Qingjian.Monitoring.Ingestion.Damage;
 /// <summary>Reports damaged blocks to the administrator. The report is an alarm until he has acknowledged every block.</summary>
 internal sealed class DamagePart(MonitoringDb db) : IHealthSource
 {
-    private const int MaxNamed = 3;
+    private const int MaxNamesShown = 3;
 
-    public async Task<IReadOnlyList<HealthPart>> Look(CancellationToken ct)
+    public async Task<IReadOnlyList<HealthPart>> CheckHealth(CancellationToken ct)
     {
         var all = await db.Set<DamagedBlock>().AsNoTracking().Where(block => block.State != DamagedBlockState.Readable).ToListAsync(ct);
         if (all.Count == 0)
             return [];
-        var named = string.Join('、', all.OrderBy(block => block.State).ThenBy(block => block.FromAt).Take(MaxNamed).Select(block => block.Sentence()));
+        var blockNames = string.Join('、', all.OrderBy(block => block.State).ThenBy(block => block.FromAt).Take(MaxNamesShown).Select(block => block.Describe()));
         return
         [
-            new HealthPart("归档数据", HealthLevel.Doubtful, $"{all.Count} 处损坏", $"读不出{named}{(all.Count > MaxNamed ? "等" : "")}。")
+            new HealthPart("归档数据", HealthLevel.Doubtful, $"{all.Count} 处损坏", $"读不出{blockNames}{(all.Count > MaxNamesShown ? "等" : "")}。")
             {
                 Advice = "都已确认。请继续保留损坏之前的备份。",
                 Path = "/damaged-blocks",
                 OfHouse = true,
                 Grave = true,
-            }.Unless(
+            }.WorsenIf(
                 all.Exists(block => block.State == DamagedBlockState.Found),
                 HealthLevel.Faulty,
                 "其他数据照常处理。请检查磁盘，把备份目录另存一份，再到“数据损坏”里确认。"

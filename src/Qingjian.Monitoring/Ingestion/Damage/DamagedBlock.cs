@@ -49,7 +49,7 @@ internal sealed class DamagedBlock : IStateful<DamagedBlockState>, IInstallation
     public DamagedBlockState State { get; set; }
     public long Version { get; set; }
 
-    public string Sentence() =>
+    public string Describe() =>
         Kind == DamagedBlockKind.Hours
             ? Name
             : $"{BeijingTime.ClockOf(FromAt):yyyy年M月d日HH:mm}至{BeijingTime.ClockOf(ToAt):M月d日HH:mm}收到的{Packets:0条}原始报文（{Name}）";
@@ -58,7 +58,7 @@ internal sealed class DamagedBlock : IStateful<DamagedBlockState>, IInstallation
         new(
             "damaged-block",
             "系统",
-            $"读不出{Sentence()}",
+            $"读不出{Describe()}",
             "系统自检",
             State.InChinese(),
             $"/damaged-blocks/{Id}",

@@ -9,10 +9,10 @@ internal static class DescribeDamage
 {
     private const int CountedAtOnce = 200;
 
-    public static IEnumerable<DamagedBlock> Of(RawBlocks blocks, IEnumerable<RawChunk> chunks, DateTimeOffset now, CancellationToken ct) =>
-        from some in chunks.Chunk(CountedAtOnce)
-        let counts = PacketsByCommit(blocks, some, ct)
-        from chunk in some
+    public static IEnumerable<DamagedBlock> FromChunks(RawBlocks blocks, IEnumerable<RawChunk> chunks, DateTimeOffset now, CancellationToken ct) =>
+        from chunkBatch in chunks.Chunk(CountedAtOnce)
+        let counts = PacketsByCommit(blocks, chunkBatch, ct)
+        from chunk in chunkBatch
         let place = blocks.PlaceOf(chunk)
         let packets = counts.Where(commit => commit.Key >= chunk.First && commit.Key <= chunk.Last).Sum(commit => commit.Value)
         let since = chunk.First == chunk.Last ? chunk.ReceivedUntil : place.ReceivedBefore ?? place.Month.StartLocal - Month.BeijingOffset
@@ -29,7 +29,7 @@ internal static class DescribeDamage
             FoundAt = now,
         };
 
-    public static DamagedBlock Of(DamagedBlockException hours, DateTimeOffset now) =>
+    public static DamagedBlock FromHourBlock(DamagedBlockException hours, DateTimeOffset now) =>
         new()
         {
             Id = NewId.Make(),

@@ -13,7 +13,7 @@ internal sealed class LookForDamage(MonitoringDb db, Workflow<DamagedBlock> work
         HourCursor = "damage-hours";
 
     // The commits of the last day are many and small, and are all read when they are packed.
-    private static readonly TimeSpan Young = TimeSpan.FromDays(1);
+    private static readonly TimeSpan MinChunkAge = TimeSpan.FromDays(1);
 
     public async Task Run(CancellationToken ct)
     {
@@ -21,12 +21,12 @@ internal sealed class LookForDamage(MonitoringDb db, Workflow<DamagedBlock> work
             .States.AsNoTracking()
             .Where(state => state.Key == PacketCursor || state.Key == HourCursor)
             .ToDictionaryAsync(state => state.Key, state => state.Value, ct);
-        await db.MoveTo(PacketCursor, ReadPackets(cursors.GetValueOrDefault(PacketCursor)), ct);
+        await db.SavePosition(PacketCursor, ReadPackets(cursors.GetValueOrDefault(PacketCursor)), ct);
 
-        var start = stored.StartAfter(cursors.GetValueOrDefault(HourCursor));
-        foreach (var (mn, _) in start is null ? [] : stored.Hours(start.Value).FindAll(block => !block.Sound))
-            hours.Met(new(mn, start!.Value));
-        await db.MoveTo(HourCursor, start ?? 0, ct);
+        var start = stored.FindNextStart(cursors.GetValueOrDefault(HourCursor));
+        foreach (var (mn, _) in start is null ? [] : stored.CheckHourBlocks(start.Value).FindAll(block => !block.Sound))
+            hours.Record(new(mn, start!.Value));
+        await db.SavePosition(HourCursor, start ?? 0, ct);
 
         // Readers do not return to blocks that they skipped, so a damage record is ended only after the administrator has acknowledged it.
         var recorded = await db.Set<DamagedBlock>().AsNoTracking().Where(block => block.State == DamagedBlockState.Acknowledged).ToListAsync(ct);
@@ -38,7 +38,7 @@ internal sealed class LookForDamage(MonitoringDb db, Workflow<DamagedBlock> work
     {
         for (var read = 0; read < ChunksAtOnce; read++)
         {
-            if (raw.Blocks.After(after) is not { } chunk || (db.Now - DateTimeOffset.FromUnixTimeMilliseconds(chunk.ReceivedUntil)).Duration() < Young)
+            if (raw.Blocks.FindAfter(after) is not { } chunk || (db.Now - DateTimeOffset.FromUnixTimeMilliseconds(chunk.ReceivedUntil)).Duration() < MinChunkAge)
                 return 0;
             after = chunk.Last;
         }
@@ -47,6 +47,6 @@ internal sealed class LookForDamage(MonitoringDb db, Workflow<DamagedBlock> work
 
     private bool IsReadable(DamagedBlock block) =>
         block.Kind == DamagedBlockKind.Packets
-            ? raw.Blocks.Holding(block.Start) is { IsDamaged: false }
-            : stored.Hours(block.Start, block.Mn) is [{ Sound: true }];
+            ? raw.Blocks.FindContaining(block.Start) is { IsDamaged: false }
+            : stored.CheckHourBlocks(block.Start, block.Mn) is [{ Sound: true }];
 }

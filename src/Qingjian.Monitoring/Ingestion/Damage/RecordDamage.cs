@@ -22,22 +22,22 @@ internal sealed class RecordDamage(
     public async Task Run(CancellationToken ct)
     {
         while (byChecks.Found.TryDequeue(out var first))
-            raw.Blocks.Holding(first);
+            raw.Blocks.FindContaining(first);
         if (!raw.Blocks.Damaged.Any() && !hours.All.Any())
             return;
         await using var lease = await leases.TryTake("monitoring.damage", ct);
         if (lease is null)
             return;
-        var known = (await Recorded.ToListAsync(ct)).Select(block => (block.Mn, block.Start)).ToHashSet();
+        var recordedKeys = (await Recorded.ToListAsync(ct)).Select(block => (block.Mn, block.Start)).ToHashSet();
         // Each block is read once more, because it may have been restored since the damage was detected.
-        var chunks = raw.Blocks.Damaged.Where(chunk => !known.Contains(("", chunk.First)) && raw.Blocks.Holding(chunk.First) is { IsDamaged: true });
-        var ofHours = hours.All.Where(block => !known.Contains((block.Mn, block.Start)) && stored.Hours(block.Start, block.Mn) is [{ Sound: false }]);
-        foreach (var block in DescribeDamage.Of(raw.Blocks, chunks, db.Now, ct).Concat(ofHours.Select(block => DescribeDamage.Of(block, db.Now))))
-            await workflow.Commit(block, workflow.BeginCreate(block, "find", $"读不出{block.Sentence()}", ct));
+        var chunks = raw.Blocks.Damaged.Where(chunk => !recordedKeys.Contains(("", chunk.First)) && raw.Blocks.FindContaining(chunk.First) is { IsDamaged: true });
+        var hourBlocks = hours.All.Where(block => !recordedKeys.Contains((block.Mn, block.Start)) && stored.CheckHourBlocks(block.Start, block.Mn) is [{ Sound: false }]);
+        foreach (var block in DescribeDamage.FromChunks(raw.Blocks, chunks, db.Now, ct).Concat(hourBlocks.Select(block => DescribeDamage.FromHourBlock(block, db.Now))))
+            await workflow.Commit(block, workflow.BeginCreate(block, "find", $"读不出{block.Describe()}", ct));
     }
 
     /// <summary>The months of raw packets that retention has to spare, because they hold damaged bytes.</summary>
-    public async Task<HashSet<Month>> Months(CancellationToken ct)
+    public async Task<HashSet<Month>> ListDamagedMonths(CancellationToken ct)
     {
         var months = raw.Blocks.Damaged.Select(chunk => raw.Blocks.PlaceOf(chunk).Month).ToHashSet();
         foreach (var block in await Recorded.Where(block => block.Kind == DamagedBlockKind.Packets).ToListAsync(ct))

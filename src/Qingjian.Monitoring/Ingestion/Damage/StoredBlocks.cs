@@ -23,30 +23,30 @@ internal sealed class StoredBlocks : IDisposable
     private bool InPostgres => database.Kind == StorageKind.Postgres;
 
     /// <summary>The chunks after a commit, in order.</summary>
-    public IEnumerable<RawChunk> Chunks(long after)
+    public IEnumerable<RawChunk> ListChunks(long after)
     {
-        if (InPostgres && !Has("monitoring.raw_chunk"))
+        if (InPostgres && !HasTable("monitoring.raw_chunk"))
             yield break;
-        for (; Packets.After(after) is { } chunk; after = Math.Max(chunk.First, chunk.Last))
+        for (; Packets.FindAfter(after) is { } chunk; after = Math.Max(chunk.First, chunk.Last))
             yield return chunk;
     }
 
     /// <summary>The next moment at which blocks of hours start; null after the last.</summary>
-    public long? StartAfter(long start)
+    public long? FindNextStart(long start)
     {
         if (!InPostgres)
             return FilesWithBlocks().Select(file => (long?)file.Scalar($"SELECT min(time) FROM block WHERE time > {start}")).FirstOrDefault(next => next > 0);
-        if (!Has("monitoring.reading_block"))
+        if (!HasTable("monitoring.reading_block"))
             return null;
         using var next = database.Postgres.CreateCommand($"SELECT min(time) FROM monitoring.reading_block WHERE time > {start}");
         return next.ExecuteScalar() as long?;
     }
 
     /// <summary>The blocks of hours with one start, of one logger or of all.</summary>
-    public List<(string Mn, bool Sound)> Hours(long start, string? mn = null)
+    public List<(string Mn, bool Sound)> CheckHourBlocks(long start, string? mn = null)
     {
         if (InPostgres)
-            return HoursInPostgres(start, mn);
+            return CheckHoursInPostgres(start, mn);
         var found = new List<(string, bool)>();
         foreach (var file in FilesWithBlocks())
         {
@@ -57,7 +57,7 @@ internal sealed class StoredBlocks : IDisposable
         return found;
     }
 
-    private List<(string Mn, bool Sound)> HoursInPostgres(long start, string? mn)
+    private List<(string Mn, bool Sound)> CheckHoursInPostgres(long start, string? mn)
     {
         const string from = "FROM monitoring.reading_block JOIN monitoring.reading_station ON no = station WHERE time = $1 AND ($2 = '' OR mn = $2)";
         using var connection = database.Postgres.OpenConnection();
@@ -93,7 +93,7 @@ internal sealed class StoredBlocks : IDisposable
     }
 
     // The stores make their tables when they are first opened.
-    private bool Has(string table)
+    private bool HasTable(string table)
     {
         using var ask = database.Postgres.CreateCommand($"SELECT to_regclass('{table}') IS NOT NULL");
         return ask.ExecuteScalar() is true;

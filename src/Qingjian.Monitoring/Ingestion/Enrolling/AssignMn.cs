@@ -12,9 +12,9 @@ internal sealed class AssignMn(MonitoringDb db, IStations stations, VisibleStati
             string? Mn = null
     ) : IRequest;
 
-    public override Task<Refusal?> Guard(LoggerEnrolment entity, UnitOfWork work) => Task.FromResult(OfOtherArea(entity, stations, visible));
+    public override Task<Refusal?> Guard(LoggerEnrolment entity, UnitOfWork work) => Task.FromResult(CheckOwnArea(entity, stations, visible));
 
-    public static Refusal? OfOtherArea(LoggerEnrolment entity, IStations stations, VisibleStations visible) =>
+    public static Refusal? CheckOwnArea(LoggerEnrolment entity, IStations stations, VisibleStations visible) =>
         entity.Mn is { } mn && stations.Find(mn) is { } station && !visible.MaySee(station)
             ? Refusal.OfCaller("enrolment-foreign", "这台数采仪已由其他地区受理，请联系该地区的工程师。")
             : null;
@@ -22,7 +22,7 @@ internal sealed class AssignMn(MonitoringDb db, IStations stations, VisibleStati
     public override async Task<Refusal?> Execute(LoggerEnrolment entity, Request request, UnitOfWork work)
     {
         var mn = string.IsNullOrWhiteSpace(request.Mn) ? entity.Mn ?? entity.ProposedMn : request.Mn.Trim();
-        if (visible.OfMn(mn) is not { State: MonitorState.Active } station)
+        if (visible.FindByMn(mn) is not { State: MonitorState.Active } station)
             return Refusal.OfField("enrolment-unregistered", "mn", $"本辖区没有 MN 为 {mn} 的在用数采仪。请先登记或者导入它，再来同意。");
         if (
             await db.Set<LoggerEnrolment>()

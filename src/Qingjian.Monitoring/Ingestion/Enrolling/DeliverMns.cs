@@ -18,7 +18,7 @@ internal sealed class DeliverMns(
 {
     private const string WrongPassword = "申请里的访问密码与登记的不一致，MN 没有下发；请改正档案或者现场的密码";
 
-    private static readonly TimeSpan Pause = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan ResendPause = TimeSpan.FromMinutes(10);
 
     /// <returns>Whether an MN was sent that is not confirmed yet.</returns>
     public async Task<bool> Run(CancellationToken ct)
@@ -29,36 +29,36 @@ internal sealed class DeliverMns(
         {
             if (stations.Find(row.Mn.AsSpan()) is not { } station)
                 continue;
-            if (row.SentAt is not null && await Confirmation(row, station, ct) is { } how)
+            if (row.SentAt is not null && await FindConfirmation(row, station, ct) is { } confirmation)
             {
-                await workflow.Run<FinishEnrolment, string>(row, how, ct);
+                await workflow.Run<FinishEnrolment, string>(row, confirmation, ct);
                 foreach (var applicant in applicants[row.ProposedMn])
                     links.Applicants.Remove(applicant);
             }
             else if (
-                applicants[row.ProposedMn].Where(each => row.SentAt is not { } sent || each.Last.At > sent && db.Now - sent >= Pause).ToList() is [_, ..] asking
+                applicants[row.ProposedMn].Where(each => row.SentAt is not { } sent || each.Last.At > sent && db.Now - sent >= ResendPause).ToList() is [_, ..] askingApplicants
             )
-                await Send(row, station, asking.Find(each => Against(each, station) is null) ?? asking[0], ct);
+                await Send(row, station, askingApplicants.Find(each => CheckApplicant(each, station) is null) ?? askingApplicants[0], ct);
         }
         return assigned.Exists(row => row is { State: LoggerEnrolmentState.Assigned, SentAt: not null });
     }
 
     // Returns why the MN must not be sent, or null. The command contains the registered password, so it goes only to an applicant that has presented it.
-    private string? Against(Applicant applicant, Station station) =>
+    private string? CheckApplicant(Applicant applicant, Station station) =>
         !CryptographicOperations.FixedTimeEquals(applicant.Last.Password, station.Password.Span) ? WrongPassword
-        : !addresses.MaySpeakTo(station, applicant.Session.Peer) ? $"来源地址 {applicant.Session.Peer} 未经核实，MN 没有下发；请在该数采仪的链路页核实这个地址"
+        : !addresses.MaySendTo(station, applicant.Session.Peer) ? $"来源地址 {applicant.Session.Peer} 未经核实，MN 没有下发；请在该数采仪的链路页核实这个地址"
         : null;
 
     private async Task Send(LoggerEnrolment row, Station station, Applicant applicant, CancellationToken ct)
     {
-        if (Against(applicant, station) is { } obstacle)
+        if (CheckApplicant(applicant, station) is { } obstacle)
         {
             await NoteTrouble(row, obstacle, ct);
             return;
         }
         (applicant.Offered, var at) = (station, db.Now);
         var fields = new Dictionary<string, string> { ["i23005-Info"] = row.LoggerNo };
-        if (!(await conversations.Send(links.Of(station.Mn).Mn, 1002, fields, Caller.System, applicant.Session, ct)).Try(out var conversation, out var why))
+        if (!(await conversations.Send(links.GetOrAdd(station.Mn).Mn, 1002, fields, Caller.System, applicant.Session, ct)).Try(out var conversation, out var why))
         {
             await NoteTrouble(row, why.Message, ct);
             return;
@@ -67,20 +67,20 @@ internal sealed class DeliverMns(
         await workflow.Commit(row, workflow.BeginChange(row, "send", $"向 {row.Peer} 下发 MN", ct));
     }
 
-    private async Task<string?> Confirmation(LoggerEnrolment row, Station station, CancellationToken ct)
+    private async Task<string?> FindConfirmation(LoggerEnrolment row, Station station, CancellationToken ct)
     {
         if (
-            links.Find(station.Mn)?.Look(station, db.Now) is { LastCommand: not (9011 or 9012) } link
+            links.Find(station.Mn)?.TakeSnapshot(station, db.Now) is { LastCommand: not (9011 or 9012) } link
             && link.Peers.Any(peer => peer.Value >= row.SentAt && peer.Key.ToString() == row.Peer)
         )
             return "数采仪已用分配的 MN 上报";
         if (row.Trouble is not null)
             return null;
-        var talk = await gateway.Conversations.AsNoTracking().FirstOrDefaultAsync(each => each.Id == row.ConversationId && each.EndedAt != null, ct);
-        if (talk is { State: ConversationState.Done })
+        var conversation = await gateway.Conversations.AsNoTracking().FirstOrDefaultAsync(each => each.Id == row.ConversationId && each.EndedAt != null, ct);
+        if (conversation is { State: ConversationState.Done })
             return "数采仪确认已设置 MN";
-        if (talk is not null)
-            await NoteTrouble(row, talk.Outcome, ct);
+        if (conversation is not null)
+            await NoteTrouble(row, conversation.Outcome, ct);
         return null;
     }
 

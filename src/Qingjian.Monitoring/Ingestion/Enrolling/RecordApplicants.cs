@@ -9,31 +9,31 @@ internal sealed class RecordApplicants(MonitoringDb db, Workflow<LoggerEnrolment
     {
         if (applicants.Count == 0)
             return;
-        var prints = applicants.Select(each => each.Hardware.Fingerprint).ToList();
-        var known = await db.Set<LoggerEnrolment>().Where(row => prints.Contains(row.ProposedMn)).ToDictionaryAsync(row => row.ProposedMn, ct);
-        var waiting = await db.Set<LoggerEnrolment>().Where(row => row.State == LoggerEnrolmentState.Waiting).Select(row => row.Peer).ToListAsync(ct);
+        var fingerprints = applicants.Select(each => each.Hardware.Fingerprint).ToList();
+        var enrolments = await db.Set<LoggerEnrolment>().Where(row => fingerprints.Contains(row.ProposedMn)).ToDictionaryAsync(row => row.ProposedMn, ct);
+        var waitingPeers = await db.Set<LoggerEnrolment>().Where(row => row.State == LoggerEnrolmentState.Waiting).Select(row => row.Peer).ToListAsync(ct);
         foreach (var applicant in applicants)
         {
-            var (row, peer) = (known.GetValueOrDefault(applicant.Hardware.Fingerprint), applicant.Session.Peer.ToString());
+            var (row, peer) = (enrolments.GetValueOrDefault(applicant.Hardware.Fingerprint), applicant.Session.Peer.ToString());
             if (row is null or { State: LoggerEnrolmentState.Enrolled })
             {
-                if (waiting.Count >= options.Value.MostEnrolments || waiting.Count(each => each == peer) >= options.Value.EnrolmentsPerAddress)
+                if (waitingPeers.Count >= options.Value.MostEnrolments || waitingPeers.Count(each => each == peer) >= options.Value.EnrolmentsPerAddress)
                 {
                     links.Applicants.Remove(applicant);
                     applicant.Session.Refuse(applicant.Last.Frame, 1001, "待审核的入网申请太多，或者来自同一地址的太多");
                     continue;
                 }
                 if (row is null)
-                    known[applicant.Hardware.Fingerprint] = await Begin(applicant, peer, ct);
+                    enrolments[applicant.Hardware.Fingerprint] = await CreateEnrolment(applicant, peer, ct);
                 else
                     await workflow.Run<ReopenEnrolment, string>(row, peer, ct);
-                waiting.Add(peer);
+                waitingPeers.Add(peer);
             }
-            applicant.Stored();
+            applicant.MarkStored();
         }
     }
 
-    private async Task<LoggerEnrolment> Begin(Applicant applicant, string peer, CancellationToken ct)
+    private async Task<LoggerEnrolment> CreateEnrolment(Applicant applicant, string peer, CancellationToken ct)
     {
         var hardware = applicant.Hardware;
         var row = new LoggerEnrolment

@@ -4,13 +4,13 @@ namespace Qingjian.Monitoring.Ingestion.Forwarding;
 internal sealed class AwaitedPackets(IServiceScopeFactory scopes, PacketScan scan)
 {
     /// <summary>The instant before which packets may be dropped: the requested one, or an earlier one.</summary>
-    public async Task<DateTimeOffset> Spare(DateTimeOffset wished, CancellationToken ct)
+    public async Task<DateTimeOffset> LimitDropTime(DateTimeOffset wishedCutoff, CancellationToken ct)
     {
         await using var scope = scopes.AsSystem();
         var db = scope.ServiceProvider.GetRequiredService<MonitoringDb>();
-        var kept = db.Set<Relay>().Where(relay => relay.State != RelayState.Ended).Select(relay => relay.Id);
-        var cursor = await db.Set<RelayProgress>().Where(row => kept.Contains(row.RelayId)).MinAsync(row => (long?)row.Position, ct);
-        var aside = await db.Set<RelayPacket>().Where(row => kept.Contains(row.RelayId)).MinAsync(row => (long?)row.Packet, ct);
-        return (aside <= cursor ? aside - 1 : cursor) is { } position && scan.ArrivalAfter(position) is { } arrival && arrival < wished ? arrival : wished;
+        var activeRelayIds = db.Set<Relay>().Where(relay => relay.State != RelayState.Ended).Select(relay => relay.Id);
+        var cursor = await db.Set<RelayProgress>().Where(row => activeRelayIds.Contains(row.RelayId)).MinAsync(row => (long?)row.Position, ct);
+        var firstSetAside = await db.Set<RelayPacket>().Where(row => activeRelayIds.Contains(row.RelayId)).MinAsync(row => (long?)row.Packet, ct);
+        return (firstSetAside <= cursor ? firstSetAside - 1 : cursor) is { } position && scan.ArrivalAfter(position) is { } arrival && arrival < wishedCutoff ? arrival : wishedCutoff;
     }
 }

@@ -6,11 +6,11 @@ namespace Qingjian.Monitoring.Ingestion.Forwarding;
 
 /// <summary>Checks whether packets may go to an address. It is called when a platform is saved and again on connecting, because the setting may have changed
 /// since.</summary>
-internal sealed class Destinations(IOptions<ForwardingOptions> options, IOptions<GatewayOptions> own, GatewayService gateway)
+internal sealed class Destinations(IOptions<ForwardingOptions> options, IOptions<GatewayOptions> gatewayOptions, GatewayService gateway)
 {
-    public Outcome<IPEndPoint> Find(string typed, int port)
+    public Outcome<IPEndPoint> Find(string addressText, int port)
     {
-        if (typed.Contains('/', StringComparison.Ordinal) || Networks.Read(typed)?.BaseAddress is not { } address)
+        if (addressText.Contains('/', StringComparison.Ordinal) || Networks.ParseNetwork(addressText)?.BaseAddress is not { } address)
             return Refusal.OfField("relay-address", "address", "请填写平台的 IP 地址，如 10.20.0.8；端口另填，不能用域名。");
         if (address.IsIPv4MappedToIPv6)
             address = address.MapToIPv4();
@@ -20,7 +20,7 @@ internal sealed class Destinations(IOptions<ForwardingOptions> options, IOptions
                 "address",
                 $"{address} 不在允许转发的网段内。报文带有数采仪的密码，请运维人员把它加入 Forwarding:Networks 后重启。"
             );
-        if ((port == gateway.Port || port == own.Value.Port) && IsOurs(address))
+        if ((port == gateway.Port || port == gatewayOptions.Value.Port) && IsOurs(address))
             return Refusal.OfField("relay-loop", "port", "这是本系统自己接收数采仪报文的端口，请填写上级平台的地址和端口。");
         return new IPEndPoint(address, port);
     }

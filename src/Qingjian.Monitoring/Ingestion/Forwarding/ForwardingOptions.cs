@@ -10,8 +10,8 @@ public sealed class ForwardingOptions
     public string Networks { get; set; } = "";
 
     /// <summary>The most open connections to a platform that needs one per monitor; beyond that, the least recently used is closed.</summary>
-    [Range(Pump.AtOnce * 2, 60_000)]
+    [Range(Pump.MaxParallel * 2, 60_000)]
     public int MostConnections { get; set; } = 5000;
 
-    internal bool IsValid => Platform.Core.Http.Networks.Split(Networks).All(text => Platform.Core.Http.Networks.Read(text) is not null);
+    internal bool IsValid => Platform.Core.Http.Networks.Split(Networks).All(text => Platform.Core.Http.Networks.ParseNetwork(text) is not null);
 }

@@ -6,17 +6,17 @@ namespace Qingjian.Monitoring.Ingestion.Forwarding;
 /// <param name="Mn">Empty where it has none.</param>
 internal readonly partial record struct PacketHead(int Command, string Qn, string Mn, bool AnswerWanted)
 {
-    private const int Longest = 256;
+    private const int MaxHeadLength = 256;
 
     public bool IsAnswer => Command is 9013 or 9014;
 
-    public static PacketHead Of(ReadOnlySpan<byte> frame)
+    public static PacketHead Parse(ReadOnlySpan<byte> frame)
     {
         string? qn = null,
             mn = null,
             cn = null,
             flag = null;
-        for (var field = Field().Match(Encoding.Latin1.GetString(frame[..Math.Min(frame.Length, Longest)])); field.Success; field = field.NextMatch())
+        for (var field = FieldRegex().Match(Encoding.Latin1.GetString(frame[..Math.Min(frame.Length, MaxHeadLength)])); field.Success; field = field.NextMatch())
         {
             var value = field.Groups[2].Value;
             _ = char.ToUpperInvariant(field.ValueSpan[0]) switch
@@ -27,15 +27,15 @@ internal readonly partial record struct PacketHead(int Command, string Qn, strin
                 _ => flag ??= value,
             };
         }
-        return new(Number(cn), qn ?? "", mn ?? "", Number(flag) % 2 == 1);
+        return new(ParseNumber(cn), qn ?? "", mn ?? "", ParseNumber(flag) % 2 == 1);
     }
 
     /// <summary>Whether this is the answer to a packet, judging by the fields that both contain.</summary>
     public bool Answers(PacketHead packet) =>
         (Mn.Length == 0 || Mn.Equals(packet.Mn, StringComparison.OrdinalIgnoreCase)) && (Qn.Length == 0 || packet.Qn.Length == 0 || Qn == packet.Qn);
 
-    private static int Number(string? text) => int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : 0;
+    private static int ParseNumber(string? text) => int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : 0;
 
     [GeneratedRegex(@"(?<![A-Za-z-])(QN|MN|CN|Flag)\s*=\s*([^;,&\s]*)", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
-    private static partial Regex Field();
+    private static partial Regex FieldRegex();
 }

@@ -12,21 +12,21 @@ internal sealed record Outbound(RawPacket Raw, PacketHead Head)
 /// <param name="Position">How far the store was read.</param>
 /// <param name="More">True when the store has more packets.</param>
 /// <param name="Damaged">Chunks that were passed over.</param>
-internal sealed record Scanned(List<Outbound> Packets, long Position, bool More, List<RawChunk> Damaged);
+internal sealed record ScanResult(List<Outbound> Packets, long Position, bool More, List<RawChunk> Damaged);
 
 /// <summary>Reads the raw store as a queue. A position is the id of the last packet that was looked at.</summary>
 internal sealed class PacketScan(IRawStore raw, IStations stations)
 {
     // Limits one scan, so that a platform that selects few packets among many still gets to record its progress.
-    private const int MaxLookedAt = 100_000;
+    private const int MaxScanned = 100_000;
 
     public long End => EndOf(raw.LastChunk);
 
-    public Scanned After(long position, PacketChoice choice, int max)
+    public ScanResult ScanAfter(long position, PacketChoice choice, int max)
     {
-        var (found, looked, meant) = (new List<Outbound>(), 0, choice.Monitors());
+        var (found, scannedCount, isSelected) = (new List<Outbound>(), 0, choice.BuildMonitorFilter());
         var damaged = new List<RawChunk>();
-        while (Next(position) is { } chunk)
+        while (NextChunk(position) is { } chunk)
         {
             if (chunk.IsDamaged)
                 damaged.Add(chunk);
@@ -34,10 +34,10 @@ internal sealed class PacketScan(IRawStore raw, IStations stations)
             {
                 if (packet.Id.Value <= position)
                     continue;
-                if (found.Count == max || looked++ == MaxLookedAt)
+                if (found.Count == max || scannedCount++ == MaxScanned)
                     return new(found, position, true, damaged);
                 position = packet.Id.Value;
-                if (IsMeant(meant, packet.Mn, packet.Marks) && PacketHead.Of(packet.Frame) is var head && choice.Commands.Contains(head.Command))
+                if (IsSelected(isSelected, packet.Mn, packet.Marks) && PacketHead.Parse(packet.Frame) is var head && choice.Commands.Contains(head.Command))
                     found.Add(new(new(packet.Id, packet.Mn, packet.ReceivedAt, packet.Marks, packet.Peer.ToArray(), packet.Frame.ToArray()), head));
             }
             position = EndOf(chunk.Last);
@@ -46,46 +46,46 @@ internal sealed class PacketScan(IRawStore raw, IStations stations)
     }
 
     /// <summary>The given packets that are still selected for the platform, and the number that are no longer in the store.</summary>
-    public (List<Outbound> Packets, int Gone) Find(IReadOnlyList<long> ids, PacketChoice choice, Func<Station?, bool> meant)
+    public (List<Outbound> Packets, int Gone) Find(IReadOnlyList<long> ids, PacketChoice choice, Func<Station?, bool> isSelected)
     {
         var found = raw.Find([.. ids.Select(id => new RawId(id))]);
         var packets =
             from packet in found
-            let head = PacketHead.Of(packet.Frame)
-            where IsMeant(meant, packet.Mn, packet.Marks) && choice.Commands.Contains(head.Command)
+            let head = PacketHead.Parse(packet.Frame)
+            where IsSelected(isSelected, packet.Mn, packet.Marks) && choice.Commands.Contains(head.Command)
             select new Outbound(packet, head);
         return ([.. packets], ids.Count - found.Count);
     }
 
     /// <summary>The first monitor of an errand after one MN, with the ids of its packets; null when there is none.</summary>
-    public (string Mn, List<long> Ids)? Of(RelayErrand errand, string afterMn, PacketChoice choice)
+    public (string Mn, List<long> Ids)? FindNextMonitor(RelayErrand errand, string afterMn, PacketChoice choice)
     {
-        var meant = choice.Monitors();
+        var isSelected = choice.BuildMonitorFilter();
         IEnumerable<Station?> all =
             errand.Mn is { } one ? [stations.Find(one)]
             : choice.Only.Count > 0 ? choice.Only.Select(mn => stations.Find(mn))
             : stations.All;
-        if (all.Where(meant).Select(station => station!.Mn).Where(mn => string.CompareOrdinal(mn, afterMn) > 0).Min(StringComparer.Ordinal) is not { } next)
+        if (all.Where(isSelected).Select(station => station!.Mn).Where(mn => string.CompareOrdinal(mn, afterMn) > 0).Min(StringComparer.Ordinal) is not { } next)
             return null;
-        var keys = raw.List(new RawQuery(next, Local(errand.From), Local(errand.Until), Take: int.MaxValue));
+        var keys = raw.List(new RawQuery(next, ToLocalMilliseconds(errand.From), ToLocalMilliseconds(errand.Until), Take: int.MaxValue));
         return (next, [.. keys.Where(key => choice.Commands.Contains(key.Cn)).Select(key => key.Id.Value)]);
     }
 
     /// <summary>When the first packet after a position arrived; null when there is none.</summary>
     public DateTimeOffset? ArrivalAfter(long position)
     {
-        for (; Next(position) is { } chunk; position = EndOf(chunk.Last))
+        for (; NextChunk(position) is { } chunk; position = EndOf(chunk.Last))
             foreach (var packet in chunk)
                 if (packet.Id.Value > position)
                     return DateTimeOffset.FromUnixTimeMilliseconds(packet.ReceivedAt);
         return null;
     }
 
-    private bool IsMeant(Func<Station?, bool> meant, string mn, RawMarks marks) => !marks.HasFlag(RawMarks.Inactive) && meant(stations.Find(mn));
+    private bool IsSelected(Func<Station?, bool> isSelected, string mn, RawMarks marks) => !marks.HasFlag(RawMarks.Inactive) && isSelected(stations.Find(mn));
 
-    private RawChunk? Next(long position) => raw.Next(Math.Max(0, new RawId(position + 1).Chunk - 1));
+    private RawChunk? NextChunk(long position) => raw.Next(Math.Max(0, new RawId(position + 1).Chunk - 1));
 
     private static long EndOf(long chunk) => new RawId(chunk, RawId.MaxPerChunk - 1).Value;
 
-    private static long Local(DateTimeOffset at) => RawEntry.LocalMilliseconds(Vocabulary.BeijingTime.ClockOf(at));
+    private static long ToLocalMilliseconds(DateTimeOffset at) => RawEntry.LocalMilliseconds(Vocabulary.BeijingTime.ClockOf(at));
 }

@@ -11,98 +11,98 @@ namespace Qingjian.Monitoring.Ingestion.Forwarding;
 internal sealed class Pump(Relay relay, RelayBook book, PacketScan scan, Uplinks? uplinks)
 {
     /// <summary>The most monitors with a packet in flight; the limit applies separately to a round and to the lanes.</summary>
-    public const int AtOnce = 256;
+    public const int MaxParallel = 256;
 
     private const int Window = 2000,
         PerStretch = 200,
         ResentAtOnce = 8;
 
-    private static readonly TimeSpan Rest = TimeSpan.FromMilliseconds(400),
-        LongestRest = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan IdleDelay = TimeSpan.FromMilliseconds(400),
+        MaxBackoff = TimeSpan.FromSeconds(30);
 
     private readonly Dictionary<string, Lane> lanes = [];
-    private readonly Func<Station?, bool> meant = relay.Choice.Monitors();
+    private readonly Func<Station?, bool> isSelected = relay.Choice.BuildMonitorFilter();
     private readonly RelayProgress progress = book.Progress;
-    private long counted,
+    private long countedPosition,
         downUntil,
         slowUntil,
         heardUntil;
-    private int downs;
+    private int unreachableCount;
 
     public async Task Run(CancellationToken ct)
     {
-        foreach (var mn in await book.Monitors())
+        foreach (var mn in await book.ListSetAsideMns())
             lanes[mn] = new();
         while (!ct.IsCancellationRequested)
         {
-            var sends = uplinks is not null && Environment.TickCount64 >= downUntil;
-            var (behind, busy) = sends && Environment.TickCount64 >= slowUntil ? await Round(uplinks!) : (true, false);
-            busy |= Count(behind);
-            Harvest();
+            var maySend = uplinks is not null && Environment.TickCount64 >= downUntil;
+            var (hasBacklog, busy) = maySend && Environment.TickCount64 >= slowUntil ? await RunRound(uplinks!) : (true, false);
+            busy |= Count(hasBacklog);
+            CollectFinished();
             await book.Write();
-            if (sends && Environment.TickCount64 >= downUntil)
+            if (maySend && Environment.TickCount64 >= downUntil)
                 await StartLanes(uplinks!);
             if (!busy)
-                await Task.WhenAny([Task.Delay(Rest, ct), .. Going()]);
+                await Task.WhenAny([Task.Delay(IdleDelay, ct), .. RunningSends()]);
         }
-        await Ended();
-        Harvest();
+        await WaitForLanes();
+        CollectFinished();
         await book.Write();
     }
 
     /// <summary>Completes when no packet is in flight any more.</summary>
-    public Task Ended() => Task.WhenAll(Going());
+    public Task WaitForLanes() => Task.WhenAll(RunningSends());
 
-    private IEnumerable<Task> Going() => lanes.Values.Select(lane => lane.Going).OfType<Task>();
+    private IEnumerable<Task> RunningSends() => lanes.Values.Select(lane => lane.Going).OfType<Task>();
 
     /// <returns>Whether packets remain after the cursor, and whether the next round should follow at once.</returns>
-    private async Task<(bool Behind, bool Busy)> Round(Uplinks links)
+    private async Task<(bool Behind, bool Busy)> RunRound(Uplinks links)
     {
-        var window = scan.After(progress.Position, relay.Choice, Window);
+        var window = scan.ScanAfter(progress.Position, relay.Choice, Window);
         var monitors = window.Packets.ToLookup(packet => packet.Raw.Mn);
-        var (went, until, down) = (new ConcurrentDictionary<string, Stretch>(), Lane.After(relay.Patience()), false);
+        var (stretchByMn, until, down) = (new ConcurrentDictionary<string, Stretch>(), Lane.TicksAfter(relay.AnswerTimeout()), false);
         await Parallel.ForEachAsync(
             [.. monitors.Where(monitor => !lanes.ContainsKey(monitor.Key))],
-            new ParallelOptions { MaxDegreeOfParallelism = AtOnce },
+            new ParallelOptions { MaxDegreeOfParallelism = MaxParallel },
             async (monitor, _) =>
             {
-                went[monitor.Key] = await Lane.InOrder(monitor, links, 1, () => down || Environment.TickCount64 > until);
-                if (went[monitor.Key].End == Delivery.Unreachable)
+                stretchByMn[monitor.Key] = await Lane.SendInOrder(monitor, links, 1, () => down || Environment.TickCount64 > until);
+                if (stretchByMn[monitor.Key].End == Delivery.Unreachable)
                     down = true;
             }
         );
-        if (!Weigh([.. went.Values]))
+        if (!RecordResults([.. stretchByMn.Values]))
             return (true, false);
         foreach (var monitor in monitors)
-            SetAside(monitor.Key, [.. monitor.Skip(went.GetValueOrDefault(monitor.Key)?.Sent.Count ?? 0).Select(packet => packet.Id)]);
+            SetAside(monitor.Key, [.. monitor.Skip(stretchByMn.GetValueOrDefault(monitor.Key)?.Sent.Count ?? 0).Select(packet => packet.Id)]);
         foreach (var chunk in window.Damaged)
             book.Note($"{chunk.Name}（收至{Beijing.FromInstant(chunk.ReceivedUntil):M月d日HH:mm}）已损坏，其中待发的报文无法转发，已跳过");
         (progress.Position, progress.Ahead) = (window.Position, Math.Max(0, progress.Ahead - window.Packets.Count));
         var busy = RunErrand() || window.More;
         // Slow down; otherwise the whole backlog of a silent platform would be set aside as fast as it can be read.
         if (busy && progress.Line == RelayLine.Silent)
-            slowUntil = Lane.After(relay.Patience());
+            slowUntil = Lane.TicksAfter(relay.AnswerTimeout());
         return (window.More, busy);
     }
 
     /// <summary>Counts what was sent and notes how the line is; false when the platform could not be reached.</summary>
-    private bool Weigh(List<Stretch> stretches)
+    private bool RecordResults(List<Stretch> stretches)
     {
         var sent = stretches.SelectMany(stretch => stretch.Sent).ToList();
         progress.Sent += sent.Count;
         var unanswered = stretches.Exists(stretch => stretch.End == Delivery.Unanswered);
         if (sent.Exists(packet => packet.Head.AnswerWanted) || (sent.Count > 0 && progress.Line != RelayLine.Silent))
         {
-            (downs, heardUntil) = (0, Lane.After(relay.Patience() * (relay.Resends + 3)));
-            book.Found(RelayLine.Flowing);
+            (unreachableCount, heardUntil) = (0, Lane.TicksAfter(relay.AnswerTimeout() * (relay.Resends + 3)));
+            book.SetLineState(RelayLine.Flowing);
         }
         else if (unanswered && Environment.TickCount64 > heardUntil)
-            book.Found(RelayLine.Silent);
+            book.SetLineState(RelayLine.Silent);
         else if (sent.Count == 0 && !unanswered && stretches.Exists(stretch => stretch.End == Delivery.Unreachable))
         {
-            downUntil = Lane.After(TimeSpan.FromSeconds(Math.Min(LongestRest.TotalSeconds, 1 << Math.Min(downs++, 10))));
+            downUntil = Lane.TicksAfter(TimeSpan.FromSeconds(Math.Min(MaxBackoff.TotalSeconds, 1 << Math.Min(unreachableCount++, 10))));
             if (!uplinks!.IsStopped)
-                book.Found(RelayLine.Unreachable);
+                book.SetLineState(RelayLine.Unreachable);
             return false;
         }
         return true;
@@ -119,9 +119,9 @@ internal sealed class Pump(Relay relay, RelayBook book, PacketScan scan, Uplinks
     /// <summary>Puts the next monitor of a span that is to be sent again into its lane; false when there is none, or no room yet.</summary>
     private bool RunErrand()
     {
-        if (!progress.IsOn(relay.Errand) || lanes.Values.Count(lane => lane.Failures == 0) >= ResentAtOnce)
+        if (!progress.IsRunning(relay.Errand) || lanes.Values.Count(lane => lane.Failures == 0) >= ResentAtOnce)
             return false;
-        var next = scan.Of(relay.Errand!, progress.ErrandId == relay.Errand!.Id ? progress.ErrandMn! : "", relay.Choice);
+        var next = scan.FindNextMonitor(relay.Errand!, progress.ErrandId == relay.Errand!.Id ? progress.ErrandMn! : "", relay.Choice);
         (progress.ErrandId, progress.ErrandMn) = (relay.Errand.Id, next?.Mn);
         if (next is var (mn, packets))
             SetAside(mn, packets);
@@ -129,18 +129,18 @@ internal sealed class Pump(Relay relay, RelayBook book, PacketScan scan, Uplinks
     }
 
     /// <summary>Continues counting the packets after the cursor; true while there are more to count.</summary>
-    private bool Count(bool behind)
+    private bool Count(bool hasBacklog)
     {
-        if (!behind || counted <= progress.Position)
-            (counted, progress.Ahead) = (progress.Position, 0);
-        if (!behind)
+        if (!hasBacklog || countedPosition <= progress.Position)
+            (countedPosition, progress.Ahead) = (progress.Position, 0);
+        if (!hasBacklog)
             return false;
-        var seen = scan.After(counted, relay.Choice, 10 * Window);
-        (counted, progress.Ahead) = (seen.Position, progress.Ahead + seen.Packets.Count);
+        var seen = scan.ScanAfter(countedPosition, relay.Choice, 10 * Window);
+        (countedPosition, progress.Ahead) = (seen.Position, progress.Ahead + seen.Packets.Count);
         return seen.More;
     }
 
-    private void Harvest()
+    private void CollectFinished()
     {
         var ended = new List<Stretch>();
         foreach (var (mn, lane) in lanes.Where(each => each.Value.Going is { IsCompleted: true }))
@@ -153,23 +153,23 @@ internal sealed class Pump(Relay relay, RelayBook book, PacketScan scan, Uplinks
             foreach (var head in stretch.GivenUp.Select(packet => packet.Head))
                 book.Note($"已放弃 {mn} 的一条报文（CN={head.Command}，QN={head.Qn}）：平台应答了它后面的报文，唯独不应答这一条");
         }
-        Weigh(ended);
+        RecordResults(ended);
     }
 
     private async Task StartLanes(Uplinks links)
     {
         var due = lanes.Where(each => each.Value.Going is null && each.Value.DueAt <= Environment.TickCount64).OrderBy(each => each.Value.DueAt);
-        foreach (var (mn, lane) in due.Take(AtOnce - Going().Count()).ToList())
+        foreach (var (mn, lane) in due.Take(MaxParallel - RunningSends().Count()).ToList())
         {
-            var ids = await book.Oldest(mn, PerStretch);
+            var ids = await book.ListOldest(mn, PerStretch);
             if (ids.Count == 0)
             {
                 lanes.Remove(mn);
                 continue;
             }
-            var (packets, gone) = scan.Find(ids, relay.Choice, meant);
-            progress.GivenUp += gone;
-            if (gone > 0)
+            var (packets, missingCount) = scan.Find(ids, relay.Choice, isSelected);
+            progress.GivenUp += missingCount;
+            if (missingCount > 0)
                 book.Note($"{mn} 有待发的报文在本系统里已经找不到或者已损坏，无法转发");
             book.Settle(mn, ids.Except(packets.Select(packet => packet.Id)));
             lane.Going = lane.Send(packets, relay, links);

@@ -45,18 +45,18 @@ internal static class ReadRelays
     internal sealed record Overview(IReadOnlyList<string> Networks, IReadOnlyList<Upload> Uploads, IReadOnlyList<Card> Platforms);
 
     /// <param name="Name">Enterprise and logger.</param>
-    internal sealed record Held(string Mn, string Name, int Packets);
+    internal sealed record HeldMonitor(string Mn, string Name, int Packets);
 
     internal sealed record Trouble(DateTimeOffset At, string Words, long Times);
 
     /// <param name="Resending">The span that is entering the queue.</param>
     /// <param name="Held">Monitors whose packets are set aside, those with most first.</param>
-    internal sealed record Queue(Figures Figures, RelayErrand? Resending, IReadOnlyList<Held> Held, IReadOnlyList<Trouble> Faults);
+    internal sealed record Queue(Figures Figures, RelayErrand? Resending, IReadOnlyList<HeldMonitor> Held, IReadOnlyList<Trouble> Faults);
 
     public static Row View(Relay relay) =>
         new(relay.Id, relay.Name, relay.Address, relay.Port, relay.PerMonitor, relay.AnswerSeconds, relay.Resends, relay.Choice, relay.State);
 
-    public static async Task<Ok<Overview>> All(
+    public static async Task<Ok<Overview>> ReadOverview(
         MonitoringDb db,
         PacketScan scan,
         IStations stations,
@@ -66,12 +66,12 @@ internal static class ReadRelays
     {
         var cards = new List<Card>();
         foreach (var relay in await db.Set<Relay>().AsNoTracking().OrderBy(row => row.State == RelayState.Ended).ThenBy(row => row.CreatedAt).ToListAsync(ct))
-            cards.Add(new(View(relay), await FiguresOf(relay, db, scan, stations, ct)));
+            cards.Add(new(View(relay), await LoadFigures(relay, db, scan, stations, ct)));
         var uploads = PacketChoice.Uploads.Select(cn => new Upload(cn, Commands.Find(cn, Direction.Up)!.NameZh.Replace("上传", "", StringComparison.Ordinal)));
         return TypedResults.Ok(new Overview(Networks.Split(options.Value.Networks), [.. uploads], cards));
     }
 
-    public static async Task<Outcome<Queue>> One([ById<MonitoringDb>] Relay relay, MonitoringDb db, PacketScan scan, IStations stations, CancellationToken ct)
+    public static async Task<Outcome<Queue>> ReadQueue([ById<MonitoringDb>] Relay relay, MonitoringDb db, PacketScan scan, IStations stations, CancellationToken ct)
     {
         var held = await db.Set<RelayPacket>()
             .Where(row => row.RelayId == relay.Id)
@@ -82,29 +82,29 @@ internal static class ReadRelays
             .ToListAsync(ct);
         var faults = db.Set<RelayFault>().Where(row => row.RelayId == relay.Id).OrderByDescending(row => row.At);
         return new Queue(
-                await FiguresOf(relay, db, scan, stations, ct),
+                await LoadFigures(relay, db, scan, stations, ct),
                 await ResendSpan.IsGoingOn(relay, db, ct) ? relay.Errand : null,
-                held.ConvertAll(each => new Held(each.Mn, stations.Find(each.Mn) is { } known ? $"{known.EnterpriseName} {known.Name}" : "", each.Packets)),
+                held.ConvertAll(each => new HeldMonitor(each.Mn, stations.Find(each.Mn) is { } known ? $"{known.EnterpriseName} {known.Name}" : "", each.Packets)),
                 await faults.Select(row => new Trouble(row.At, row.Words, row.Times)).ToListAsync(ct)
             );
     }
 
-    public static async Task<Figures> FiguresOf(Relay relay, MonitoringDb db, PacketScan scan, IStations stations, CancellationToken ct)
+    public static async Task<Figures> LoadFigures(Relay relay, MonitoringDb db, PacketScan scan, IStations stations, CancellationToken ct)
     {
         var progress = await db.Set<RelayProgress>().AsNoTracking().FirstOrDefaultAsync(row => row.RelayId == relay.Id, ct) ?? new() { RelayId = relay.Id };
-        var (aside, since) = (db.Set<RelayPacket>().Where(row => row.RelayId == relay.Id), db.Now.AddDays(-1));
-        var first = await aside.MinAsync(row => (long?)row.Packet, ct) - 1 ?? (progress.Ahead > 0 ? progress.Position : null);
+        var (setAsidePackets, since) = (db.Set<RelayPacket>().Where(row => row.RelayId == relay.Id), db.Now.AddDays(-1));
+        var first = await setAsidePackets.MinAsync(row => (long?)row.Packet, ct) - 1 ?? (progress.Ahead > 0 ? progress.Position : null);
         var curve = db.Set<RelaySlot>().Where(row => row.RelayId == relay.Id && row.At >= since).OrderBy(row => row.At);
-        var meant = relay.Choice.Monitors();
+        var isSelected = relay.Choice.BuildMonitorFilter();
         return new(
             progress.Line,
             progress.LineSince,
             db.Now - progress.SeenAt < RelayBook.Slot,
-            progress.Ahead + await aside.LongCountAsync(ct),
+            progress.Ahead + await setAsidePackets.LongCountAsync(ct),
             first is { } position ? scan.ArrivalAfter(position) : null,
             progress.Sent,
             progress.GivenUp,
-            relay.Choice.Only.Count > 0 ? relay.Choice.Only.Count(mn => meant(stations.Find(mn))) : stations.All.Count(meant),
+            relay.Choice.Only.Count > 0 ? relay.Choice.Only.Count(mn => isSelected(stations.Find(mn))) : stations.All.Count(isSelected),
             await curve.Select(row => new Point(row.At, row.Sent, row.Waiting)).ToListAsync(ct)
         );
     }

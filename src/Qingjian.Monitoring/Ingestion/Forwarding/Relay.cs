@@ -35,7 +35,7 @@ internal sealed class Relay : IStateful<RelayState>
     public RelayState State { get; set; }
     public long Version { get; set; }
 
-    public TimeSpan Patience() => TimeSpan.FromSeconds(AnswerSeconds);
+    public TimeSpan AnswerTimeout() => TimeSpan.FromSeconds(AnswerSeconds);
 
     public InboxSummary DescribeForInbox() =>
         new(
@@ -63,7 +63,7 @@ internal sealed record PacketChoice(string Area, IReadOnlyList<string> Only, IRe
     public static readonly IReadOnlyList<int> Uploads = [2011, 2051, 2061, 2031, 2021, 2041, 2013, 2052, 2062, 2081, 2111, 3020];
 
     /// <summary>Builds a predicate for whether a logger's packets are selected. It is built once, because it is called for every packet.</summary>
-    public Func<Station?, bool> Monitors()
+    public Func<Station?, bool> BuildMonitorFilter()
     {
         var (area, only, except) = (DivisionScope.Prefix(Area), Only.ToHashSet(), Except.ToHashSet());
         return station =>

@@ -9,8 +9,8 @@ internal sealed class RelayBook(MonitoringDb db, LiveSignals live, RelayProgress
         CurveKept = TimeSpan.FromDays(2);
 
     private const int FaultsKept = 50;
-    private static readonly TimeSpan Pulse = TimeSpan.FromSeconds(30),
-        Quiet = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan PulseInterval = TimeSpan.FromSeconds(30),
+        SignalInterval = TimeSpan.FromSeconds(3);
 
     private readonly string id = progress.RelayId;
     private readonly List<(string Mn, long Packet)> setAside = [],
@@ -19,18 +19,18 @@ internal sealed class RelayBook(MonitoringDb db, LiveSignals live, RelayProgress
     private RelayProgress stored = progress with { };
     private long pulseAt,
         quietUntil;
-    private bool untold;
+    private bool signalPending;
 
     public RelayProgress Progress => progress;
 
     /// <summary>Called from any thread.</summary>
-    public void Note(string words)
+    public void Note(string faultText)
     {
-        if (faults.Count < FaultsKept || faults.ContainsKey(words))
-            faults.AddOrUpdate(words, 1, (_, times) => times + 1);
+        if (faults.Count < FaultsKept || faults.ContainsKey(faultText))
+            faults.AddOrUpdate(faultText, 1, (_, times) => times + 1);
     }
 
-    public void Found(RelayLine line)
+    public void SetLineState(RelayLine line)
     {
         if (progress.Line != line)
             (progress.Line, progress.LineSince) = (line, db.Now);
@@ -40,11 +40,11 @@ internal sealed class RelayBook(MonitoringDb db, LiveSignals live, RelayProgress
 
     public void Settle(string mn, IEnumerable<long> packets) => settled.AddRange(packets.Select(packet => (mn, packet)));
 
-    public Task<List<string>> Monitors() => Aside.Select(row => row.Mn).Distinct().ToListAsync();
+    public Task<List<string>> ListSetAsideMns() => SetAsidePackets.Select(row => row.Mn).Distinct().ToListAsync();
 
-    public Task<List<long>> Oldest(string mn, int max) => Aside.Where(row => row.Mn == mn).Select(row => row.Packet).Order().Take(max).ToListAsync();
+    public Task<List<long>> ListOldest(string mn, int max) => SetAsidePackets.Where(row => row.Mn == mn).Select(row => row.Packet).Order().Take(max).ToListAsync();
 
-    private IQueryable<RelayPacket> Aside => db.Set<RelayPacket>().Where(row => row.RelayId == id);
+    private IQueryable<RelayPacket> SetAsidePackets => db.Set<RelayPacket>().Where(row => row.RelayId == id);
 
     /// <summary>Never cancelled, because what was sent must be recorded even at shutdown.</summary>
     /// <exception cref="DbUpdateConcurrencyException">Another program has moved the queue meanwhile; nothing is written.</exception>
@@ -56,12 +56,12 @@ internal sealed class RelayBook(MonitoringDb db, LiveSignals live, RelayProgress
         if (changed || now >= pulseAt || (!quiet && progress.Ahead != stored.Ahead))
         {
             await Store(pulse: now >= pulseAt || !quiet);
-            untold = true;
+            signalPending = true;
         }
-        if (untold && !quiet)
+        if (signalPending && !quiet)
         {
             live.Raise(RelayStateMachine.Table.Topic);
-            (untold, quietUntil) = (false, Lane.After(Quiet));
+            (signalPending, quietUntil) = (false, Lane.TicksAfter(SignalInterval));
         }
     }
 
@@ -70,7 +70,7 @@ internal sealed class RelayBook(MonitoringDb db, LiveSignals live, RelayProgress
         progress.SeenAt = db.Now;
         var (at, since) = (progress.SeenAt.ToUnixTimeMilliseconds(), progress.LineSince.ToUnixTimeMilliseconds());
         await using var transaction = await db.Database.BeginTransactionAsync();
-        var moved = await db.Database.ExecuteSqlAsync(
+        var updatedRows = await db.Database.ExecuteSqlAsync(
             $"""
             UPDATE monitoring_relay_progress
             SET position = {progress.Position}, ahead = {progress.Ahead}, sent = {progress.Sent}, given_up = {progress.GivenUp},
@@ -78,13 +78,13 @@ internal sealed class RelayBook(MonitoringDb db, LiveSignals live, RelayProgress
             WHERE relay_id = {id} AND position = {stored.Position} AND sent = {stored.Sent}
             """
         );
-        if (moved == 0)
+        if (updatedRows == 0)
             throw new DbUpdateConcurrencyException("Another program works on this queue.");
-        await Each(settled, "DELETE FROM monitoring_relay_packet WHERE relay_id = {0} AND mn = {1} AND packet IN (*)", "*");
-        await Each(setAside, "INSERT INTO monitoring_relay_packet (relay_id, mn, packet) VALUES * ON CONFLICT DO NOTHING", "({0}, {1}, *)");
+        await ExecuteForPackets(settled, "DELETE FROM monitoring_relay_packet WHERE relay_id = {0} AND mn = {1} AND packet IN (*)", "*");
+        await ExecuteForPackets(setAside, "INSERT INTO monitoring_relay_packet (relay_id, mn, packet) VALUES * ON CONFLICT DO NOTHING", "({0}, {1}, *)");
         await StoreFaults(at);
         var (slot, sent) = (at - at % (long)Slot.TotalMilliseconds, progress.Sent - stored.Sent);
-        var waiting = pulse ? progress.Ahead + await Aside.LongCountAsync() : progress.Ahead;
+        var waiting = pulse ? progress.Ahead + await SetAsidePackets.LongCountAsync() : progress.Ahead;
         await db.Database.ExecuteSqlAsync(
             $"""
             INSERT INTO monitoring_relay_slot (relay_id, at, sent, waiting) VALUES ({id}, {slot}, {sent}, {waiting}) ON CONFLICT (relay_id, at) DO UPDATE
@@ -94,7 +94,7 @@ internal sealed class RelayBook(MonitoringDb db, LiveSignals live, RelayProgress
         if (pulse)
         {
             await db.Database.ExecuteSqlAsync($"DELETE FROM monitoring_relay_slot WHERE relay_id = {id} AND at < {at - (long)CurveKept.TotalMilliseconds}");
-            pulseAt = Lane.After(Pulse);
+            pulseAt = Lane.TicksAfter(PulseInterval);
         }
         await transaction.CommitAsync();
         stored = progress with { };
@@ -104,11 +104,11 @@ internal sealed class RelayBook(MonitoringDb db, LiveSignals live, RelayProgress
     {
         if (faults.IsEmpty)
             return;
-        foreach (var words in faults.Keys)
-            if (faults.TryRemove(words, out var times))
+        foreach (var faultText in faults.Keys)
+            if (faults.TryRemove(faultText, out var times))
                 await db.Database.ExecuteSqlAsync(
                     $"""
-                    INSERT INTO monitoring_relay_fault (relay_id, words, at, times) VALUES ({id}, {words}, {at}, {times})
+                    INSERT INTO monitoring_relay_fault (relay_id, words, at, times) VALUES ({id}, {faultText}, {at}, {times})
                     ON CONFLICT (relay_id, words) DO UPDATE SET at = excluded.at, times = monitoring_relay_fault.times + excluded.times
                     """
                 );
@@ -121,7 +121,7 @@ internal sealed class RelayBook(MonitoringDb db, LiveSignals live, RelayProgress
     }
 
     // In the statement, the asterisk is replaced by the list of items; in an item, by the id of a packet.
-    private async Task Each(List<(string Mn, long Packet)> packets, string statement, string item)
+    private async Task ExecuteForPackets(List<(string Mn, long Packet)> packets, string statement, string item)
     {
         foreach (var monitor in packets.GroupBy(each => each.Mn, each => each.Packet.ToString(CultureInfo.InvariantCulture)))
         foreach (var some in monitor.Chunk(500))

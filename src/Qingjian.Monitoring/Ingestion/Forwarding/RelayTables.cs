@@ -44,7 +44,7 @@ internal sealed record RelayProgress
     /// <summary>The last MN whose packets the errand has put into the queue; null once the errand is finished.</summary>
     public string? ErrandMn { get; set; }
 
-    public bool IsOn(RelayErrand? errand) => errand is not null && (errand.Id != ErrandId || ErrandMn is not null);
+    public bool IsRunning(RelayErrand? errand) => errand is not null && (errand.Id != ErrandId || ErrandMn is not null);
 }
 
 /// <summary>A packet that the cursor has passed and that waits with the other packets of its monitor, so that other monitors can continue.</summary>

@@ -32,13 +32,13 @@ internal sealed class CheckTerms(Destinations destinations, VisibleStations stat
 {
     public Refusal? Apply(RelayTerms terms, Relay relay)
     {
-        var (name, address, area) = (UserInput.Line(terms.Name), UserInput.Narrow(terms.Address), terms.Area is { Length: > 0 } named ? named : relay.Division);
-        var (only, except) = (Mns(terms.Only), Mns(terms.Except));
+        var (name, address, area) = (UserInput.Line(terms.Name), UserInput.ToHalfWidth(terms.Address), terms.Area is { Length: > 0 } named ? named : relay.Division);
+        var (only, except) = (NormaliseMns(terms.Only), NormaliseMns(terms.Except));
         if (name.Length is 0 or > 50)
             return Refusal.OfField("relay-terms", "name", "请填写平台名称，不超过50个字。");
         if (terms.Port is < 1 or > 65535)
             return Refusal.OfField("relay-terms", "port", "请填写1至65535之间的端口。");
-        if (!destinations.Find(address, terms.Port).Try(out var place, out var why))
+        if (!destinations.Find(address, terms.Port).Try(out var endpoint, out var why))
             return why;
         if (area != relay.Division && (divisions.Find(area) is null || !area.StartsWith(DivisionScope.Prefix(relay.Division), StringComparison.Ordinal)))
             return Refusal.OfField("relay-terms", "area", "请选择管辖范围内的地区。");
@@ -48,17 +48,17 @@ internal sealed class CheckTerms(Destinations destinations, VisibleStations stat
             return Refusal.OfField("relay-terms", "answerSeconds", "等待应答的时间请填1至120秒。");
         if (terms.Resends is < 1 or > 10)
             return Refusal.OfField("relay-terms", "resends", "重发次数请填1至10。");
-        if ((Unknown("only", only.Except(relay.Choice.Only), area) ?? Unknown("except", except.Except(relay.Choice.Except), area)) is { } unknown)
+        if ((CheckMnsKnown("only", only.Except(relay.Choice.Only), area) ?? CheckMnsKnown("except", except.Except(relay.Choice.Except), area)) is { } unknown)
             return unknown;
-        (relay.Name, relay.Address, relay.Port, relay.PerMonitor) = (name, place.Address.ToString(), place.Port, terms.PerMonitor);
+        (relay.Name, relay.Address, relay.Port, relay.PerMonitor) = (name, endpoint.Address.ToString(), endpoint.Port, terms.PerMonitor);
         (relay.AnswerSeconds, relay.Resends, relay.Choice) = (terms.AnswerSeconds, terms.Resends, new(area, only, except, [.. terms.Commands.Distinct()]));
         return null;
     }
 
-    private static List<string> Mns(IReadOnlyList<string>? typed) => [.. (typed ?? []).Select(UserInput.NameKey).Where(mn => mn.Length > 0).Distinct()];
+    private static List<string> NormaliseMns(IReadOnlyList<string>? typed) => [.. (typed ?? []).Select(UserInput.NameKey).Where(mn => mn.Length > 0).Distinct()];
 
-    private Refusal? Unknown(string field, IEnumerable<string> mns, string area) =>
-        mns.Where(mn => stations.OfMn(mn)?.Division.StartsWith(DivisionScope.Prefix(area), StringComparison.Ordinal) != true).Take(5).ToList() is [_, ..] some
-            ? Refusal.OfField("relay-mn", field, $"所选地区没有登记这些 MN：{string.Join('、', some)}。请核对。")
+    private Refusal? CheckMnsKnown(string field, IEnumerable<string> mns, string area) =>
+        mns.Where(mn => stations.FindByMn(mn)?.Division.StartsWith(DivisionScope.Prefix(area), StringComparison.Ordinal) != true).Take(5).ToList() is [_, ..] unknownMns
+            ? Refusal.OfField("relay-mn", field, $"所选地区没有登记这些 MN：{string.Join('、', unknownMns)}。请核对。")
             : null;
 }

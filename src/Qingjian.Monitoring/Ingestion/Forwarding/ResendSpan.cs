@@ -15,21 +15,21 @@ internal sealed class ResendSpan(MonitoringDb db, IStations stations) : EntityAc
     ) : IRequest;
 
     public static async Task<bool> IsGoingOn(Relay relay, MonitoringDb db, CancellationToken ct) =>
-        (await db.Set<RelayProgress>().AsNoTracking().FirstOrDefaultAsync(row => row.RelayId == relay.Id, ct))?.IsOn(relay.Errand) == true;
+        (await db.Set<RelayProgress>().AsNoTracking().FirstOrDefaultAsync(row => row.RelayId == relay.Id, ct))?.IsRunning(relay.Errand) == true;
 
     public override async Task<Refusal?> Guard(Relay entity, UnitOfWork work) =>
         await IsGoingOn(entity, db, work.Cancellation) ? Refusal.Of("relay-resending", "上一次补发还没有全部排入队列。请等它完成，或者先停止补发。") : null;
 
-    public override Task<Refusal?> Execute(Relay entity, Request request, UnitOfWork work) => Task.FromResult(Order(entity, request, work));
+    public override Task<Refusal?> Execute(Relay entity, Request request, UnitOfWork work) => Task.FromResult(StartErrand(entity, request, work));
 
-    private Refusal? Order(Relay entity, Request request, UnitOfWork work)
+    private Refusal? StartErrand(Relay entity, Request request, UnitOfWork work)
     {
         var mn = UserInput.NameKey(request.Mn ?? "") is { Length: > 0 } typed ? typed : null;
         if (request.Until <= request.From || request.Until - request.From > TimeSpan.FromDays(MaxDays))
             return Refusal.OfField("relay-span", "until", $"结束应晚于开始，一次不超过{MaxDays}天。");
         if (request.From > work.Now || request.From < DateTimeOffset.UnixEpoch)
             return Refusal.OfField("relay-span", "from", "请选择已经过去的时间。");
-        if (mn is not null && !entity.Choice.Monitors()(stations.Find(mn)))
+        if (mn is not null && !entity.Choice.BuildMonitorFilter()(stations.Find(mn)))
             return Refusal.OfField("relay-mn", "mn", "这个平台不接收这个 MN 的报文，请核对。");
         entity.Errand = new(NewId.Make(), request.From, request.Until, mn);
         work.AddHistory($"补发 {BeijingTime.ClockOf(request.From):yyyy-MM-dd HH:mm} 至 {BeijingTime.ClockOf(request.Until):yyyy-MM-dd HH:mm} 的报文（{mn ?? "全部监控点"}）");

@@ -22,33 +22,33 @@ internal sealed class RunRelays(
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        if (!node.Plays(NodeRoles.Worker) || options.Value.Networks.Length == 0)
+        if (!node.HasAnyRole(NodeRoles.Worker) || options.Value.Networks.Length == 0)
             return;
         while (!stoppingToken.IsCancellationRequested)
         {
-            await Bear(() => Follow(stoppingToken), stoppingToken);
+            await RunAndLogFaults(() => SyncPumps(stoppingToken), stoppingToken);
             await Task.Delay(Every, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
         foreach (var id in running.Keys.ToList())
-            await End(id);
+            await StopPump(id);
     }
 
-    private async Task Follow(CancellationToken ct)
+    private async Task SyncPumps(CancellationToken ct)
     {
         await using var scope = scopes.AsSystem();
         var relays = scope.ServiceProvider.GetRequiredService<MonitoringDb>().Set<Relay>().Where(relay => relay.State != RelayState.Ended);
-        var wanted = await relays.Select(relay => new { relay.Id, relay.Version }).ToDictionaryAsync(relay => relay.Id, relay => relay.Version, ct);
-        foreach (var (id, _) in running.Where(each => each.Value.Work.IsCompleted || wanted.GetValueOrDefault(each.Key) != each.Value.Version).ToList())
-            await End(id);
-        foreach (var (id, version) in wanted.Where(each => !running.ContainsKey(each.Key)))
+        var versionById = await relays.Select(relay => new { relay.Id, relay.Version }).ToDictionaryAsync(relay => relay.Id, relay => relay.Version, ct);
+        foreach (var (id, _) in running.Where(each => each.Value.Work.IsCompleted || versionById.GetValueOrDefault(each.Key) != each.Value.Version).ToList())
+            await StopPump(id);
+        foreach (var (id, version) in versionById.Where(each => !running.ContainsKey(each.Key)))
         {
             var end = CancellationTokenSource.CreateLinkedTokenSource(ct);
-            var work = Task.Run(() => Bear(() => leases.Hold($"relay {id}", held => Work(id, held), end.Token), end.Token), CancellationToken.None);
+            var work = Task.Run(() => RunAndLogFaults(() => leases.Hold($"relay {id}", leaseToken => RunPump(id, leaseToken), end.Token), end.Token), CancellationToken.None);
             running[id] = (version, end, work);
         }
     }
 
-    private async Task End(string id)
+    private async Task StopPump(string id)
     {
         running.Remove(id, out var one);
         await one.End.CancelAsync();
@@ -56,20 +56,20 @@ internal sealed class RunRelays(
         one.End.Dispose();
     }
 
-    private async Task Work(string id, CancellationToken held)
+    private async Task RunPump(string id, CancellationToken leaseToken)
     {
         await using var scope = scopes.AsSystem();
         var db = scope.ServiceProvider.GetRequiredService<MonitoringDb>();
-        var relay = await db.Set<Relay>().AsNoTracking().SingleAsync(row => row.Id == id, held);
-        var book = new RelayBook(db, live, await db.Set<RelayProgress>().AsNoTracking().SingleAsync(row => row.RelayId == id, held));
-        var allowed = destinations.Find(relay.Address, relay.Port).Try(out var place, out var why);
+        var relay = await db.Set<Relay>().AsNoTracking().SingleAsync(row => row.Id == id, leaseToken);
+        var book = new RelayBook(db, live, await db.Set<RelayProgress>().AsNoTracking().SingleAsync(row => row.RelayId == id, leaseToken));
+        var allowed = destinations.Find(relay.Address, relay.Port).Try(out var endpoint, out var why);
         if (!allowed)
             book.Note(why.Message);
         if (!allowed || book.Progress.Line == RelayLine.Barred)
-            book.Found(allowed ? RelayLine.Untried : RelayLine.Barred);
-        using var end = CancellationTokenSource.CreateLinkedTokenSource(held);
+            book.SetLineState(allowed ? RelayLine.Untried : RelayLine.Barred);
+        using var end = CancellationTokenSource.CreateLinkedTokenSource(leaseToken);
         using var uplinks =
-            allowed && relay.State == RelayState.Running ? new Uplinks(relay, place, options.Value.MostConnections, book.Note, end.Token) : null;
+            allowed && relay.State == RelayState.Running ? new Uplinks(relay, endpoint, options.Value.MostConnections, book.Note, end.Token) : null;
         var pump = new Pump(relay, book, scan, uplinks);
         try
         {
@@ -78,12 +78,12 @@ internal sealed class RunRelays(
         finally
         {
             await end.CancelAsync();
-            await pump.Ended();
+            await pump.WaitForLanes();
         }
     }
 
     // Survives faults such as a temporary loss of the database. Stored progress remains, and the rest is sent again.
-    private async Task Bear(Func<Task> work, CancellationToken ct)
+    private async Task RunAndLogFaults(Func<Task> work, CancellationToken ct)
     {
         try
         {

@@ -9,13 +9,13 @@ namespace Qingjian.Monitoring.Ingestion.Forwarding;
 /// <summary>One connection to an upper platform. Several monitors may each have one packet on it that waits for its answer.</summary>
 internal sealed class Uplink : IDisposable
 {
-    private const int MaxUnasked = 64 * 1024;
+    private const int MaxUnexpectedBytes = 64 * 1024;
 
     // A proxy in front of a dead platform accepts the connection and then closes it. Packets that need no answer would be lost in that moment.
-    private static readonly TimeSpan Settle = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan SettleDelay = TimeSpan.FromMilliseconds(100);
 
     private readonly Socket socket;
-    private readonly Action<string> note;
+    private readonly Action<string> noteFault;
     private readonly SemaphoreSlim writing = new(1);
     private readonly List<(PacketHead Head, TaskCompletionSource<bool> Answered)> waiting = [];
     private readonly HashSet<string> monitors = [];
@@ -24,7 +24,7 @@ internal sealed class Uplink : IDisposable
     private long silentSince,
         usedAt;
 
-    private Uplink(Socket socket, Action<string> note) => (this.socket, this.note) = (socket, note);
+    private Uplink(Socket socket, Action<string> noteFault) => (this.socket, this.noteFault) = (socket, noteFault);
 
     public bool IsOpen => !closed;
 
@@ -38,27 +38,27 @@ internal sealed class Uplink : IDisposable
     public TimeSpan Silence => Interlocked.Read(ref silentSince) is > 0 and var since ? TimeSpan.FromMilliseconds(Environment.TickCount64 - since) : default;
 
     /// <summary>Null, with a note, when the platform cannot be reached.</summary>
-    public static async Task<Uplink?> Open(IPEndPoint place, TimeSpan patience, Action<string> note, CancellationToken ct)
+    public static async Task<Uplink?> Open(IPEndPoint endpoint, TimeSpan timeout, Action<string> noteFault, CancellationToken ct)
     {
         Uplink? link = null;
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(ct);
-        limit.CancelAfter(patience + TimeSpan.FromSeconds(3));
+        limit.CancelAfter(timeout + TimeSpan.FromSeconds(3));
         try
         {
-            link = new(new Socket(place.AddressFamily, SocketType.Stream, ProtocolType.Tcp) { NoDelay = true }, note);
+            link = new(new Socket(endpoint.AddressFamily, SocketType.Stream, ProtocolType.Tcp) { NoDelay = true }, noteFault);
             link.socket.SetSocketOption(SocketOptionLevel.Socket, SocketOptionName.KeepAlive, true);
             link.socket.SetSocketOption(SocketOptionLevel.Tcp, SocketOptionName.TcpKeepAliveTime, 60);
-            await link.socket.ConnectAsync(place, limit.Token);
+            await link.socket.ConnectAsync(endpoint, limit.Token);
             _ = link.Listen();
-            await Task.Delay(Settle, ct);
+            await Task.Delay(SettleDelay, ct);
             if (link.IsOpen)
                 return link;
-            note("平台接受连接后立即断开");
+            noteFault("平台接受连接后立即断开");
         }
         catch (Exception fault) when (fault is SocketException or OperationCanceledException)
         {
             if (!ct.IsCancellationRequested)
-                note(
+                noteFault(
                     (fault as SocketException)?.SocketErrorCode switch
                     {
                         SocketError.ConnectionRefused => "平台拒绝连接：对方没有在这个端口接收",
@@ -72,7 +72,7 @@ internal sealed class Uplink : IDisposable
     }
 
     /// <summary>True when the packet is written and, where it asks for that, answered in time.</summary>
-    public async Task<bool> Send(Outbound packet, TimeSpan patience, CancellationToken ct)
+    public async Task<bool> Send(Outbound packet, TimeSpan timeout, CancellationToken ct)
     {
         var awaited = (packet.Head, Answered: new TaskCompletionSource<bool>(TaskCreationOptions.RunContinuationsAsynchronously));
         Interlocked.Exchange(ref usedAt, Environment.TickCount64);
@@ -80,13 +80,13 @@ internal sealed class Uplink : IDisposable
         lock (waiting)
             monitors.Add(packet.Raw.Mn);
         if (!packet.Head.AnswerWanted)
-            return await Write(Ended(packet.Raw.Frame), patience, ct);
+            return await Write(WithLineEnd(packet.Raw.Frame), timeout, ct);
         lock (waiting)
             waiting.Add(awaited);
         try
         {
             Interlocked.CompareExchange(ref silentSince, Environment.TickCount64, 0);
-            return await Write(Ended(packet.Raw.Frame), patience, ct) && await awaited.Answered.Task.WaitAsync(patience, ct);
+            return await Write(WithLineEnd(packet.Raw.Frame), timeout, ct) && await awaited.Answered.Task.WaitAsync(timeout, ct);
         }
         catch (Exception fault) when (fault is TimeoutException or OperationCanceledException)
         {
@@ -100,16 +100,16 @@ internal sealed class Uplink : IDisposable
     }
 
     // A packet is stored as soon as its CRC has come, also without its CR LF. A platform that reads by lines would join it to the next.
-    private static byte[] Ended(byte[] frame) => frame.AsSpan().EndsWith("\r\n"u8) ? frame : [.. frame.AsSpan().TrimEnd("\r\n"u8), .. "\r\n"u8];
+    private static byte[] WithLineEnd(byte[] frame) => frame.AsSpan().EndsWith("\r\n"u8) ? frame : [.. frame.AsSpan().TrimEnd("\r\n"u8), .. "\r\n"u8];
 
     // Half a frame corrupts everything after it, so an unfinished write closes the connection, which also ends the waits of the other senders.
-    private async Task<bool> Write(byte[] frame, TimeSpan patience, CancellationToken ct)
+    private async Task<bool> Write(byte[] frame, TimeSpan timeout, CancellationToken ct)
     {
         await writing.WaitAsync(CancellationToken.None);
         try
         {
             using var limit = CancellationTokenSource.CreateLinkedTokenSource(ct);
-            limit.CancelAfter(patience);
+            limit.CancelAfter(timeout);
             for (var at = 0; at < frame.Length; )
                 at += await socket.SendAsync(frame.AsMemory(at), limit.Token);
             return true;
@@ -117,7 +117,7 @@ internal sealed class Uplink : IDisposable
         catch (Exception fault) when (fault is SocketException or ObjectDisposedException or OperationCanceledException)
         {
             if (fault is OperationCanceledException && !closed && !ct.IsCancellationRequested)
-                note("平台不再读取报文，已断开重连");
+                noteFault("平台不再读取报文，已断开重连");
             Dispose();
             return false;
         }
@@ -134,13 +134,13 @@ internal sealed class Uplink : IDisposable
         {
             using var frames = new FrameReader();
             pipe = PipeReader.Create(new NetworkStream(socket, ownsSocket: false), new StreamPipeReaderOptions(useZeroByteReads: true));
-            for (long unasked = 0; await pipe.ReadAsync() is var read; )
+            for (long unexpectedBytes = 0; await pipe.ReadAsync() is var read; )
             {
                 var rest = read.Buffer;
-                unasked = Hear(frames, ref rest) ? 0 : unasked + read.Buffer.Length - rest.Length;
-                if (unasked + rest.Length > MaxUnasked)
-                    note("平台发来大量不是应答的内容，已断开重连");
-                if (unasked + rest.Length > MaxUnasked || read.IsCompleted)
+                unexpectedBytes = ReadAnswers(frames, ref rest) ? 0 : unexpectedBytes + read.Buffer.Length - rest.Length;
+                if (unexpectedBytes + rest.Length > MaxUnexpectedBytes)
+                    noteFault("平台发来大量不是应答的内容，已断开重连");
+                if (unexpectedBytes + rest.Length > MaxUnexpectedBytes || read.IsCompleted)
                     break;
                 pipe.AdvanceTo(rest.Start, rest.End);
             }
@@ -157,20 +157,20 @@ internal sealed class Uplink : IDisposable
     }
 
     /// <summary>True when a packet got its answer.</summary>
-    private bool Hear(FrameReader frames, ref ReadOnlySequence<byte> input)
+    private bool ReadAnswers(FrameReader frames, ref ReadOnlySequence<byte> input)
     {
         var answered = false;
         while (frames.TryRead(ref input, out var frame) is var status and not FrameStatus.NeedMore)
             if (status == FrameStatus.Broken)
-                note("平台发来的报文无法读取：长度或者校验码不对");
-            else if (PacketHead.Of(frame.Segment) is var head && head.IsAnswer)
-                answered |= Settles(head);
+                noteFault("平台发来的报文无法读取：长度或者校验码不对");
+            else if (PacketHead.Parse(frame.Segment) is var head && head.IsAnswer)
+                answered |= MatchAnswer(head);
             else
-                note($"平台下发了命令 CN={head.Command}，没有执行，也没有转给数采仪");
+                noteFault($"平台下发了命令 CN={head.Command}，没有执行，也没有转给数采仪");
         return answered;
     }
 
-    private bool Settles(PacketHead answer)
+    private bool MatchAnswer(PacketHead answer)
     {
         lock (waiting)
         {
@@ -178,7 +178,7 @@ internal sealed class Uplink : IDisposable
             if (answer.Mn.Length == 0 && monitors.Count > 1)
             {
                 if (!ambiguous)
-                    note("平台的应答没有 MN，分不清答的是哪一台，已改用每个 MN 单独连接并重发。请在“修改”中打开这一项");
+                    noteFault("平台的应答没有 MN，分不清答的是哪一台，已改用每个 MN 单独连接并重发。请在“修改”中打开这一项");
                 ambiguous = true;
                 waiting.ForEach(each => each.Answered.TrySetResult(false));
                 return false;

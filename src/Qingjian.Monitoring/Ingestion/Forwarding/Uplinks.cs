@@ -10,7 +10,7 @@ internal enum Delivery
 }
 
 /// <summary>The connections to one platform: one for all monitors or one for each, opened when a packet needs it.</summary>
-internal sealed class Uplinks(Relay relay, IPEndPoint place, int max, Action<string> note, CancellationToken ct) : IDisposable
+internal sealed class Uplinks(Relay relay, IPEndPoint endpoint, int maxConnections, Action<string> noteFault, CancellationToken ct) : IDisposable
 {
     private readonly Dictionary<string, Task<Uplink?>> links = [];
     private volatile bool perMonitor = relay.PerMonitor;
@@ -22,9 +22,9 @@ internal sealed class Uplinks(Relay relay, IPEndPoint place, int max, Action<str
     {
         for (; tries > 0; tries--)
         {
-            if (ct.IsCancellationRequested || await LinkOf(perMonitor ? packet.Raw.Mn : "") is not { } link)
+            if (ct.IsCancellationRequested || await GetOrOpenLink(perMonitor ? packet.Raw.Mn : "") is not { } link)
                 return Delivery.Unreachable;
-            if (await link.Send(packet, relay.Patience(), ct))
+            if (await link.Send(packet, relay.AnswerTimeout(), ct))
                 return Delivery.Done;
             if (ct.IsCancellationRequested)
                 return Delivery.Unreachable;
@@ -34,36 +34,36 @@ internal sealed class Uplinks(Relay relay, IPEndPoint place, int max, Action<str
                 perMonitor = true;
                 return await Send(packet, tries);
             }
-            note($"{packet.Raw.Mn} 的报文（CN={packet.Head.Command}）{(link.IsOpen ? "没有应答" : "还没有应答，连接就断了")}");
+            noteFault($"{packet.Raw.Mn} 的报文（CN={packet.Head.Command}）{(link.IsOpen ? "没有应答" : "还没有应答，连接就断了")}");
             // A connection that has died silently looks exactly like this, so it is closed.
-            if (link.Silence > relay.Patience() * (relay.Resends + 3))
+            if (link.Silence > relay.AnswerTimeout() * (relay.Resends + 3))
                 link.Dispose();
         }
         return Delivery.Unanswered;
     }
 
-    private Task<Uplink?> LinkOf(string key)
+    private Task<Uplink?> GetOrOpenLink(string key)
     {
         lock (links)
         {
-            if (links.TryGetValue(key, out var known) && (!known.IsCompleted || Opened(known) is not null))
+            if (links.TryGetValue(key, out var known) && (!known.IsCompleted || LinkIfOpen(known) is not null))
                 return known;
-            if (known is null && links.Count >= max)
+            if (known is null && links.Count >= maxConnections)
             {
-                var (unused, link) = links.MinBy(each => each.Value.IsCompleted ? Opened(each.Value)?.UsedAt ?? 0 : long.MaxValue);
-                Opened(link)?.Dispose();
+                var (unused, link) = links.MinBy(each => each.Value.IsCompleted ? LinkIfOpen(each.Value)?.UsedAt ?? 0 : long.MaxValue);
+                LinkIfOpen(link)?.Dispose();
                 links.Remove(unused);
             }
-            return links[key] = Uplink.Open(place, relay.Patience(), note, ct);
+            return links[key] = Uplink.Open(endpoint, relay.AnswerTimeout(), noteFault, ct);
         }
     }
 
-    private static Uplink? Opened(Task<Uplink?> link) => link is { IsCompletedSuccessfully: true, Result: { IsOpen: true } open } ? open : null;
+    private static Uplink? LinkIfOpen(Task<Uplink?> link) => link is { IsCompletedSuccessfully: true, Result: { IsOpen: true } open } ? open : null;
 
     /// <summary>Called when nothing is being sent.</summary>
     public void Dispose()
     {
         foreach (var link in links.Values)
-            Opened(link)?.Dispose();
+            LinkIfOpen(link)?.Dispose();
     }
 }

@@ -22,7 +22,7 @@ internal static class AdmitPacket
     public static Admission Decide(in Frame frame, in Packet packet, Station? station, Rulings rulings, DateTimeOffset now, bool allowPlain = false)
     {
         if (station is null)
-            return Admission.Refuse(RefusalReasons.UnknownMn, UnknownText(frame));
+            return Admission.Refuse(RefusalReasons.UnknownMn, DescribeUnknownMn(frame));
 
         var marks = RawMarks.None;
         if (frame.Crc != CrcVariant.Hj212)
@@ -56,7 +56,7 @@ internal static class AdmitPacket
                 return Admission.Refuse(RefusalReasons.WrongPassword, "访问密码 PW 与登记的不一致;请核对数采仪设置或修改登记");
             marks |= RawMarks.WrongPassword;
         }
-        if ((station.HasKey || station.KeyLost) && !frame.WasEncrypted && IsToBeEncrypted(packet) && !CameBeforeFirstKey(station, now))
+        if ((station.HasKey || station.KeyLost) && !frame.WasEncrypted && MustBeEncrypted(packet) && !CameBeforeFirstKey(station, now))
         {
             if (!allowPlain)
                 return Admission.Refuse(RefusalReasons.Unencrypted, "该数采仪已登记密钥，报文却未加密；核实来源之前不入库、不判定");
@@ -80,9 +80,9 @@ internal static class AdmitPacket
         arrival < station.KeySince && station.KeyBefore.IsEmpty && station.FormerKeys.Count == 0;
 
     // Applies whatever edition the packet claims; otherwise a forger would claim 2017. Data shorter than one cipher block stay unencrypted under any key.
-    private static bool IsToBeEncrypted(in Packet packet) => packet.Command is >= 2000 and <= 2999 or 1014 or 3020 && packet.Area.Length >= Sm4Key.Size;
+    private static bool MustBeEncrypted(in Packet packet) => packet.Command is >= 2000 and <= 2999 or 1014 or 3020 && packet.Area.Length >= Sm4Key.Size;
 
-    private static string UnknownText(in Frame frame) =>
+    private static string DescribeUnknownMn(in Frame frame) =>
         frame.Crc switch
         {
             CrcVariant.ModbusHighFirst => "MN 未登记;校验为 Modbus CRC(高字节在前),登记时须放行",

@@ -7,7 +7,7 @@ namespace Qingjian.Monitoring.Ingestion.Gateway;
 /// <summary>The numbers by which a logger without MN names itself in 1001.</summary>
 internal sealed record Hardware(string LoggerNo, string CpuNo, string Mac1, string Mac2)
 {
-    private const int Longest = 64;
+    private const int MaxNumberLength = 64;
 
     /// <summary>24 hexadecimal digits that are the same whenever this device applies, and so suitable as its MN.</summary>
     public string Fingerprint { get; } = Convert.ToHexString(SHA256.HashData(Encoding.ASCII.GetBytes($"{LoggerNo};{CpuNo};{Mac1};{Mac2}")), 0, 12);
@@ -21,7 +21,7 @@ internal sealed record Hardware(string LoggerNo, string CpuNo, string Mac1, stri
             if (pair.Code is not [_, _, _, _, _, >= (byte)'5' and <= (byte)'8'] || !pair.Code.StartsWith("i2300"u8))
                 continue;
             var text = pair.Text;
-            if (text.Length > Longest || text.ContainsAnyExceptInRange((byte)' ', (byte)'~') || text.ContainsAny(";,&="u8) || text.IndexOf("//"u8) >= 0)
+            if (text.Length > MaxNumberLength || text.ContainsAnyExceptInRange((byte)' ', (byte)'~') || text.ContainsAny(";,&="u8) || text.IndexOf("//"u8) >= 0)
                 return null;
             numbers[pair.Code[5] - '5'] = Encoding.ASCII.GetString(text).Trim();
         }
@@ -45,26 +45,26 @@ internal sealed class Applicant(StationSession session, Hardware hardware, strin
     /// <summary>The registered logger whose MN was sent over this connection.</summary>
     public Station? Offered { get; set; }
 
-    public void Ask(Request request)
+    public void SetRequest(Request request)
     {
         lock (guard)
         {
             Last = request;
-            Answer();
+            AnswerIfStored();
         }
     }
 
     /// <summary>Called once the request is durably stored, so that it can be answered.</summary>
-    public void Stored()
+    public void MarkStored()
     {
         lock (guard)
         {
             IsStored = true;
-            Answer();
+            AnswerIfStored();
         }
     }
 
-    private void Answer()
+    private void AnswerIfStored()
     {
         if (IsStored && Last.Answer.Length > 0)
             session.Send(Last.Answer);
@@ -74,13 +74,13 @@ internal sealed class Applicant(StationSession session, Hardware hardware, strin
 /// <summary>The applicants that are connected to this program.</summary>
 internal sealed class Applicants
 {
-    private const int Max = 2000;
+    private const int MaxApplicants = 2000;
 
     private readonly ConcurrentDictionary<Applicant, bool> connected = new();
 
     public ICollection<Applicant> All => connected.Keys;
 
-    public bool TryAdd(Applicant applicant) => connected.ContainsKey(applicant) || connected.Count < Max && connected.TryAdd(applicant, true);
+    public bool TryAdd(Applicant applicant) => connected.ContainsKey(applicant) || connected.Count < MaxApplicants && connected.TryAdd(applicant, true);
 
     public void Remove(Applicant applicant) => connected.TryRemove(applicant, out _);
 }

@@ -10,39 +10,39 @@ namespace Qingjian.Monitoring.Ingestion.Gateway;
 internal sealed class CommitPackets : IDisposable
 {
     // After this long without a live packet, a commit takes all buffered packets at once.
-    private static readonly TimeSpan Quiet = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan LiveQuietTime = TimeSpan.FromSeconds(1);
 
     private readonly IRawStore store;
     private readonly GatewayOptions options;
     private readonly GatewayHealth health;
     private readonly TimeProvider clock;
     private readonly ILogger log;
-    private readonly Action<RawBatch> committed;
+    private readonly Action<RawBatch> onCommitted;
     private readonly Thread thread;
-    private readonly Lock filling = new();
+    private readonly Lock batchLock = new();
     private readonly SemaphoreSlim arrived = new(0);
-    private readonly Stack<RawBatch> spare = new();
-    private readonly KeptPackets kept = new();
+    private readonly Stack<RawBatch> spareBatches = new();
+    private readonly KeptPackets backlog = new();
     private RawBatch batch = new();
     private long lastLiveAt;
     private (int Count, long BegunAt) writing;
-    private TaskCompletionSource? room;
+    private TaskCompletionSource? roomSignal;
     private volatile bool stopping;
     private int delivering;
 
-    /// <param name="committed">Called with each durable batch, on a pool thread; the batch is reused when it returns.</param>
-    public CommitPackets(IRawStore store, GatewayOptions options, GatewayHealth health, TimeProvider clock, ILogger log, Action<RawBatch> committed)
+    /// <param name="onCommitted">Called with each durable batch, on a pool thread; the batch is reused when it returns.</param>
+    public CommitPackets(IRawStore store, GatewayOptions options, GatewayHealth health, TimeProvider clock, ILogger log, Action<RawBatch> onCommitted)
     {
-        (this.store, this.options, this.health, this.clock, this.log, this.committed) = (store, options, health, clock, log, committed);
-        thread = new Thread(Work) { IsBackground = true, Name = "raw commits" };
+        (this.store, this.options, this.health, this.clock, this.log, this.onCommitted) = (store, options, health, clock, log, onCommitted);
+        thread = new Thread(RunCommitLoop) { IsBackground = true, Name = "raw commits" };
         thread.Start();
     }
 
-    /// <summary>False when the queue is full: wait for <see cref="Room"/> before the next packet is read.</summary>
+    /// <summary>False when the queue is full: wait for <see cref="WaitForRoom"/> before the next packet is read.</summary>
     /// <param name="forKept">The sender sends packets that were stored earlier, which leave half of the queue's capacity to live ones.</param>
     public bool HasRoom(bool forKept)
     {
-        lock (filling)
+        lock (batchLock)
             return !IsFull(forKept);
     }
 
@@ -51,9 +51,9 @@ internal sealed class CommitPackets : IDisposable
     {
         get
         {
-            lock (filling)
+            lock (batchLock)
             {
-                (int Count, long BegunAt)[] parts = [writing, (batch.Count, batch.BegunAt), (kept.Count, kept.BegunAt)];
+                (int Count, long BegunAt)[] parts = [writing, (batch.Count, batch.BegunAt), (backlog.Count, backlog.BegunAt)];
                 var oldest = parts.Where(part => part.Count > 0).Select(part => Stopwatch.GetElapsedTime(part.BegunAt)).DefaultIfEmpty().Max();
                 return (parts.Sum(part => part.Count), oldest);
             }
@@ -64,11 +64,11 @@ internal sealed class CommitPackets : IDisposable
     /// packet each.</summary>
     public void Add(in RawEntry entry, ReadOnlySpan<byte> frame, ReadOnlySpan<byte> answer, bool wasKept)
     {
-        lock (filling)
+        lock (batchLock)
         {
             var first = IsEmpty;
             if (wasKept)
-                kept.Add(entry, frame, answer);
+                backlog.Add(entry, frame, answer);
             else
                 batch.Add(entry, frame, answer);
             if (first || Count == options.CommitAt)
@@ -79,7 +79,7 @@ internal sealed class CommitPackets : IDisposable
     /// <summary>Takes refused bytes. They are bounded like packets; when the queue is full they are only counted.</summary>
     public bool TryAdd(QuarantineEntry entry)
     {
-        lock (filling)
+        lock (batchLock)
         {
             if (IsFull(forKept: false) || batch.Quarantined.Count >= options.QueuedPackets / 4)
                 return false;
@@ -91,41 +91,41 @@ internal sealed class CommitPackets : IDisposable
         }
     }
 
-    private int Count => batch.Count + kept.Count;
+    private int Count => batch.Count + backlog.Count;
 
-    private bool IsEmpty => batch.IsEmpty && kept.Count == 0;
+    private bool IsEmpty => batch.IsEmpty && backlog.Count == 0;
 
     // Two batches may be under way, one filling and one being written: half the limit each.
     private bool IsFull(bool forKept)
     {
         var parts = forKept ? 4 : 2;
-        return health.IsDegraded || Count >= options.QueuedPackets / parts || batch.ByteCount + kept.ByteCount >= options.QueuedBytes / parts;
+        return health.IsDegraded || Count >= options.QueuedPackets / parts || batch.ByteCount + backlog.ByteCount >= options.QueuedBytes / parts;
     }
 
     /// <summary>Completes when the queue may have room again.</summary>
-    public Task Room(bool forKept)
+    public Task WaitForRoom(bool forKept)
     {
-        lock (filling)
+        lock (batchLock)
         {
             if (!IsFull(forKept))
                 return Task.CompletedTask;
-            room ??= new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-            return room.Task;
+            roomSignal ??= new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+            return roomSignal.Task;
         }
     }
 
-    private void Work()
+    private void RunCommitLoop()
     {
         while (true)
         {
             arrived.Wait();
             Linger();
-            var work = Take();
+            var work = TakeBatch();
             if (!work.IsEmpty)
                 Commit(work);
             else
-                Return(work);
-            lock (filling)
+                RecycleBatch(work);
+            lock (batchLock)
                 writing = default;
             if (stopping && IsEmpty)
                 return;
@@ -135,7 +135,7 @@ internal sealed class CommitPackets : IDisposable
     private void Linger()
     {
         var since = Stopwatch.GetTimestamp();
-        while (!stopping && Count < options.CommitAt && kept.Count < options.KeptPerCommit)
+        while (!stopping && Count < options.CommitAt && backlog.Count < options.KeptPerCommit)
         {
             var left = options.CommitWithin - Stopwatch.GetElapsedTime(since);
             if (left <= TimeSpan.Zero || !arrived.Wait(left))
@@ -143,20 +143,20 @@ internal sealed class CommitPackets : IDisposable
         }
     }
 
-    private RawBatch Take()
+    private RawBatch TakeBatch()
     {
-        lock (filling)
+        lock (batchLock)
         {
             var work = batch;
             if (work.Count > 0)
                 lastLiveAt = Stopwatch.GetTimestamp();
-            kept.MoveTo(work, Stopwatch.GetElapsedTime(lastLiveAt) < Quiet ? options.KeptPerCommit : kept.Count);
-            if (kept.Count > 0)
+            backlog.MoveTo(work, Stopwatch.GetElapsedTime(lastLiveAt) < LiveQuietTime ? options.KeptPerCommit : backlog.Count);
+            if (backlog.Count > 0)
                 arrived.Release();
             writing = (work.Count, work.BegunAt);
-            batch = spare.TryPop(out var empty) ? empty : new RawBatch();
-            room?.TrySetResult();
-            room = null;
+            batch = spareBatches.TryPop(out var empty) ? empty : new RawBatch();
+            roomSignal?.TrySetResult();
+            roomSignal = null;
             return work;
         }
     }
@@ -167,17 +167,17 @@ internal sealed class CommitPackets : IDisposable
         {
             var since = Stopwatch.GetTimestamp();
             store.Commit(work);
-            health.Committed(work.Count, Stopwatch.GetElapsedTime(since));
+            health.CountCommit(work.Count, Stopwatch.GetElapsedTime(since));
             Interlocked.Increment(ref delivering);
             ThreadPool.UnsafeQueueUserWorkItem(static item => item.Self.Deliver(item.Work), (Self: this, Work: work), preferLocal: false);
         }
-        catch (Exception fault) when (fault.IsOfStore())
+        catch (Exception fault) when (fault.IsStoreFault())
         {
             // Nothing of this batch is answered: the loggers keep their packets and send them again.
-            health.Unanswered("store", work.Count);
+            health.CountUnanswered("store", work.Count);
             health.Degrade(fault.Message);
             log.LogError(fault, "Raw packets could not be committed; {Count} stay unanswered.", work.Count);
-            Return(work);
+            RecycleBatch(work);
             Recover();
         }
     }
@@ -186,7 +186,7 @@ internal sealed class CommitPackets : IDisposable
     {
         try
         {
-            committed(work);
+            onCommitted(work);
         }
         catch (Exception fault)
         {
@@ -195,7 +195,7 @@ internal sealed class CommitPackets : IDisposable
         }
         finally
         {
-            Return(work);
+            RecycleBatch(work);
             Interlocked.Decrement(ref delivering);
         }
     }
@@ -209,30 +209,30 @@ internal sealed class CommitPackets : IDisposable
             try
             {
                 store.Reopen();
-                store.Prove(clock.GetUtcNow().ToUnixTimeMilliseconds());
+                store.ProveWritable(clock.GetUtcNow().ToUnixTimeMilliseconds());
                 health.Recover();
                 log.LogWarning("The raw store is back.");
-                lock (filling)
+                lock (batchLock)
                 {
-                    room?.TrySetResult();
-                    room = null;
+                    roomSignal?.TrySetResult();
+                    roomSignal = null;
                 }
                 return;
             }
-            catch (Exception fault) when (fault.IsOfStore())
+            catch (Exception fault) when (fault.IsStoreFault())
             {
                 health.Degrade(fault.Message);
             }
         }
     }
 
-    private void Return(RawBatch work)
+    private void RecycleBatch(RawBatch work)
     {
         work.Clear();
-        lock (filling)
+        lock (batchLock)
         {
-            if (spare.Count < 4)
-                spare.Push(work);
+            if (spareBatches.Count < 4)
+                spareBatches.Push(work);
         }
     }
 

@@ -8,9 +8,9 @@ internal sealed class ConnectionLimits
 {
     private readonly GatewayOptions options;
     private readonly List<IPNetwork> carriers = [];
-    private readonly ConcurrentDictionary<IPAddress, int> open = new();
-    private readonly ConcurrentDictionary<IPAddress, (DateTimeOffset Until, DateTimeOffset NextAt)> slow = new();
-    private readonly ConcurrentDictionary<IPAddress, byte> registered = new();
+    private readonly ConcurrentDictionary<IPAddress, int> openByAddress = new();
+    private readonly ConcurrentDictionary<IPAddress, (DateTimeOffset Until, DateTimeOffset NextAt)> penalties = new();
+    private readonly ConcurrentDictionary<IPAddress, byte> registeredPeers = new();
     private int total;
 
     public ConnectionLimits(GatewayOptions options)
@@ -31,23 +31,23 @@ internal sealed class ConnectionLimits
     /// <summary>Null when the connection may stay (then <see cref="Leave"/> once), else the reason to close it.</summary>
     public string? Enter(IPAddress peer, DateTimeOffset now)
     {
-        if (slow.TryGetValue(peer, out var penalty))
+        if (penalties.TryGetValue(peer, out var penalty))
         {
             // The penalty is also dropped if the clock was set back, which would otherwise block the address until the clock caught up.
             if (now >= penalty.Until || now < penalty.Until - options.SlowAcceptFor * 2)
-                slow.TryRemove(peer, out _);
+                penalties.TryRemove(peer, out _);
             else if (now < penalty.NextAt)
                 return "slow-accept";
             else
-                slow[peer] = penalty with { NextAt = now.AddSeconds(1) };
+                penalties[peer] = penalty with { NextAt = now.AddSeconds(1) };
         }
         var all = Interlocked.Increment(ref total);
-        var here = open.AddOrUpdate(peer, 1, static (_, n) => n + 1);
+        var fromPeer = openByAddress.AddOrUpdate(peer, 1, static (_, n) => n + 1);
         // A tenth of the connections is reserved for addresses from which a registered monitor has sent packets.
-        var max = registered.ContainsKey(peer) ? options.MostConnections : options.MostConnections - options.MostConnections / 10;
+        var max = registeredPeers.ContainsKey(peer) ? options.MostConnections : options.MostConnections - options.MostConnections / 10;
         var refusal =
             all > max ? "connections-all"
-            : here > options.MostPerAddress && !IsCarrier(peer) ? "connections-address"
+            : fromPeer > options.MostPerAddress && !IsCarrier(peer) ? "connections-address"
             : null;
         if (refusal is not null)
             Leave(peer);
@@ -57,17 +57,17 @@ internal sealed class ConnectionLimits
     public void Leave(IPAddress peer)
     {
         Interlocked.Decrement(ref total);
-        if (open.AddOrUpdate(peer, 0, static (_, n) => n - 1) <= 0)
-            open.TryRemove(new KeyValuePair<IPAddress, int>(peer, 0));
+        if (openByAddress.AddOrUpdate(peer, 0, static (_, n) => n - 1) <= 0)
+            openByAddress.TryRemove(new KeyValuePair<IPAddress, int>(peer, 0));
     }
 
-    public void Registered(IPAddress peer)
+    public void MarkRegistered(IPAddress peer)
     {
-        if (registered.Count < 100_000)
-            registered.TryAdd(peer, 0);
+        if (registeredPeers.Count < 100_000)
+            registeredPeers.TryAdd(peer, 0);
     }
 
-    public void SlowDown(IPAddress peer, DateTimeOffset now) => slow[peer] = (now + options.SlowAcceptFor, now.AddSeconds(1));
+    public void SlowDown(IPAddress peer, DateTimeOffset now) => penalties[peer] = (now + options.SlowAcceptFor, now.AddSeconds(1));
 
     private bool IsCarrier(IPAddress peer)
     {

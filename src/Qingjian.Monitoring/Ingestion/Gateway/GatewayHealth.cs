@@ -43,7 +43,7 @@ internal sealed class GatewayHealth : IDisposable
     /// <summary>Connections we closed or refused, by reason.</summary>
     public IReadOnlyDictionary<string, long> ClosedByReason => closed;
 
-    public void Closed(string reason) => closed.AddOrUpdate(reason, static _ => 1, static (_, old) => old + 1);
+    public void CountClosed(string reason) => closed.AddOrUpdate(reason, static _ => 1, static (_, old) => old + 1);
 
     public void Degrade(string why) => fault = why;
 
@@ -56,17 +56,17 @@ internal sealed class GatewayHealth : IDisposable
     /// <summary>Null when the store has never failed.</summary>
     public TimeSpan? SinceRecovery => Interlocked.Read(ref recoveredAt) is not 0 and var at ? Stopwatch.GetElapsedTime(at) : null;
 
-    public void Committed(int count, TimeSpan took)
+    public void CountCommit(int count, TimeSpan took)
     {
         Interlocked.Add(ref committed, count);
         Interlocked.Increment(ref commits);
         commitTime.Record(took.TotalSeconds);
     }
 
-    public void Answered(int count) => Interlocked.Add(ref answers, count);
+    public void CountAnswers(int count) => Interlocked.Add(ref answers, count);
 
     /// <summary>Once for a batch: its first packet has waited longest.</summary>
-    public void Waited(TimeSpan longest)
+    public void RecordWait(TimeSpan longest)
     {
         answerTime.Record(longest.TotalSeconds);
         for (long known; longest.Ticks > (known = Interlocked.Read(ref slowest)); )
@@ -76,7 +76,7 @@ internal sealed class GatewayHealth : IDisposable
     /// <summary>The longest wait since it was last asked; zero when nothing came.</summary>
     public TimeSpan TakeSlowest() => TimeSpan.FromTicks(Interlocked.Exchange(ref slowest, 0));
 
-    public void Unanswered(string reason, long count = 1) => unanswered.AddOrUpdate(reason, static (_, n) => n, static (_, old, n) => old + n, count);
+    public void CountUnanswered(string reason, long count = 1) => unanswered.AddOrUpdate(reason, static (_, n) => n, static (_, old, n) => old + n, count);
 
     public void Dispose() => meter.Dispose();
 }

@@ -20,47 +20,47 @@ internal sealed class GatewayMeters(
     public Task StartAsync(CancellationToken ct)
     {
         var meter = meters.Create("Qingjian.Line");
-        meter.CreateObservableGauge("qingjian.readings.backlog", () => Known(traffic.Last.Backlog), description: "Commits not yet made into readings");
-        if (!node.Plays(NodeRoles.Gateway))
+        meter.CreateObservableGauge("qingjian.readings.backlog", () => MeasureIfKnown(traffic.Last.Backlog), description: "Commits not yet made into readings");
+        if (!node.HasAnyRole(NodeRoles.Gateway))
             return Task.CompletedTask;
         meter.CreateObservableCounter("qingjian.gateway.packets", () => health.Packets, description: "Packets stored");
         meter.CreateObservableCounter("qingjian.gateway.answers", () => health.Answers, description: "Answers sent");
-        meter.CreateObservableCounter("qingjian.gateway.unanswered", () => By("reason", health.UnansweredByReason), description: "Frames refused or lost");
-        meter.CreateObservableCounter("qingjian.gateway.closed", () => By("reason", health.ClosedByReason), description: "Connections closed by us");
-        meter.CreateObservableGauge("qingjian.gateway.connections", Connections, description: "Open connections to this program");
-        meter.CreateObservableGauge("qingjian.gateway.loggers", Loggers, description: "Loggers in use, of the whole house");
+        meter.CreateObservableCounter("qingjian.gateway.unanswered", () => MeasureByTag("reason", health.UnansweredByReason), description: "Frames refused or lost");
+        meter.CreateObservableCounter("qingjian.gateway.closed", () => MeasureByTag("reason", health.ClosedByReason), description: "Connections closed by us");
+        meter.CreateObservableGauge("qingjian.gateway.connections", MeasureConnections, description: "Open connections to this program");
+        meter.CreateObservableGauge("qingjian.gateway.loggers", MeasureLoggers, description: "Loggers in use, of the whole house");
         meter.CreateObservableGauge("qingjian.gateway.queue", () => gateway.Waiting.Packets, description: "Packets not yet synced");
         meter.CreateObservableGauge("qingjian.gateway.queue.age", () => gateway.Waiting.Oldest.TotalSeconds, "s", "Age of the oldest packet not yet synced");
-        meter.CreateObservableGauge("qingjian.gateway.silence", Silence, "s", "Since the last packet from anyone");
+        meter.CreateObservableGauge("qingjian.gateway.silence", MeasureSilence, "s", "Since the last packet from anyone");
         return Task.CompletedTask;
     }
 
     // One connection may carry several loggers.
-    private IEnumerable<Measurement<long>> Connections()
+    private IEnumerable<Measurement<long>> MeasureConnections()
     {
         long all = gateway.Connections;
         var identified = Math.Min(all, links.All.Sum(link => link.Connections));
-        return By("state", [new("identified", identified), new("unidentified", all - identified)]);
+        return MeasureByTag("state", [new("identified", identified), new("unidentified", all - identified)]);
     }
 
-    private IEnumerable<Measurement<long>> Loggers()
+    private IEnumerable<Measurement<long>> MeasureLoggers()
     {
         var now = clock.GetUtcNow();
         var counts = stations
             .All.Where(station => station.State == MonitorState.Active)
             .CountBy(station => links.StateOf(links.Find(station.Mn)?.LastPacketAt, station, now))
             .ToDictionary();
-        return By(
+        return MeasureByTag(
             "state",
             Enum.GetValues<Judgement.Supervision.LinkState>().Select(state => KeyValuePair.Create($"{state}".ToLowerInvariant(), (long)counts.GetValueOrDefault(state)))
         );
     }
 
-    private IEnumerable<Measurement<long>> Silence() => Known((long?)(clock.GetUtcNow() - links.All.Max(link => link.LastPacketAt))?.TotalSeconds);
+    private IEnumerable<Measurement<long>> MeasureSilence() => MeasureIfKnown((long?)(clock.GetUtcNow() - links.All.Max(link => link.LastPacketAt))?.TotalSeconds);
 
-    private static IEnumerable<Measurement<long>> Known(long? value) => value is { } known ? [new(known)] : [];
+    private static IEnumerable<Measurement<long>> MeasureIfKnown(long? value) => value is { } known ? [new(known)] : [];
 
-    private static IEnumerable<Measurement<long>> By(string tag, IEnumerable<KeyValuePair<string, long>> counts) =>
+    private static IEnumerable<Measurement<long>> MeasureByTag(string tag, IEnumerable<KeyValuePair<string, long>> counts) =>
         counts.Select(count => new Measurement<long>(count.Value, KeyValuePair.Create<string, object?>(tag, count.Key)));
 
     public Task StopAsync(CancellationToken ct) => Task.CompletedTask;

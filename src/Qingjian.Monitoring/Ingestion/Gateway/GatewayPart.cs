@@ -8,9 +8,9 @@ internal sealed class GatewayPart(GatewayHealth health, GatewayTraffic traffic, 
 {
     private const int SlowMillis = 2000;
 
-    public Task<IReadOnlyList<HealthPart>> Look(CancellationToken ct) => Task.FromResult(node.Plays(NodeRoles.Gateway) ? Parts() : []);
+    public Task<IReadOnlyList<HealthPart>> CheckHealth(CancellationToken ct) => Task.FromResult(node.HasAnyRole(NodeRoles.Gateway) ? BuildParts() : []);
 
-    private IReadOnlyList<HealthPart> Parts()
+    private IReadOnlyList<HealthPart> BuildParts()
     {
         if (health.Fault is { } fault)
             return

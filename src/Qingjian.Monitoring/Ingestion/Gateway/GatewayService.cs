@@ -22,7 +22,7 @@ internal sealed class GatewayService(
     KnownAddresses addresses,
     ArrivedReadings arrivals,
     DamagedHours damaged,
-    IPacketListener hears,
+    IPacketListener packetListener,
     LiveSignals live,
     Node node,
     TimeProvider clock,
@@ -67,14 +67,14 @@ internal sealed class GatewayService(
     {
         if (commits is not null)
             return Task.CompletedTask;
-        raw.Prove(clock.GetUtcNow().ToUnixTimeMilliseconds());
-        commits = new CommitPackets(raw, options.Value, health, clock, log, Committed);
+        raw.ProveWritable(clock.GetUtcNow().ToUnixTimeMilliseconds());
+        commits = new CommitPackets(raw, options.Value, health, clock, log, OnCommitted);
         filling = node.Clustered ? null : new FillReadings(raw, readings, stations, rules, links, arrivals, damaged, clock, log);
         filling?.Start();
-        services = new SessionServices(options.Value, rules, stations, links, new ConnectionLimits(options.Value), health, addresses, commits, hears, clock, hold, log);
+        services = new SessionServices(options.Value, rules, stations, links, new ConnectionLimits(options.Value), health, addresses, commits, packetListener, clock, hold, log);
         arrivals.Arrived += _ => Interlocked.Exchange(ref readingsSeen, 1);
-        pulse = clock.CreateTimer(_ => Pulse(), null, TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(1));
-        if (!options.Value.Listen || !node.Plays(NodeRoles.Gateway))
+        pulse = clock.CreateTimer(_ => RaiseLiveSignals(), null, TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(1));
+        if (!options.Value.Listen || !node.HasAnyRole(NodeRoles.Gateway))
             return Task.CompletedTask;
         if (restored is { OnlyReads: true })
             _ = ListenAfter(restored.Confirmed, services);
@@ -107,19 +107,19 @@ internal sealed class GatewayService(
             }
     }
 
-    private void Committed(RawBatch batch)
+    private void OnCommitted(RawBatch batch)
     {
-        health.Answered(SendAnswers.Run(batch));
+        health.CountAnswers(SendAnswers.Run(batch));
         if (batch.Count > 0)
-            health.Waited(Stopwatch.GetElapsedTime(batch.BegunAt));
-        HearRequests(batch);
+            health.RecordWait(Stopwatch.GetElapsedTime(batch.BegunAt));
+        NoteLoggerRequests(batch);
         filling?.Look();
         Stored?.Invoke();
         Interlocked.Exchange(ref packetsSeen, 1);
     }
 
     // Runs only after the answers are sent, because the standard requires 9013 first, and the time or the key after it.
-    private static void HearRequests(RawBatch batch)
+    private static void NoteLoggerRequests(RawBatch batch)
     {
         foreach (ref readonly var entry in batch.Entries)
         {
@@ -136,7 +136,7 @@ internal sealed class GatewayService(
     }
 
     // Signals open pages to refresh, at most once a second.
-    private void Pulse()
+    private void RaiseLiveSignals()
     {
         if (Interlocked.Exchange(ref packetsSeen, 0) == 1)
             live.Raise("packets");

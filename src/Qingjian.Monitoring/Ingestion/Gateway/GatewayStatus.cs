@@ -29,9 +29,9 @@ internal static class GatewayStatus
     internal sealed record Reason(string Code, string Text, long Times);
 
     public static void Map(IEndpointRouteBuilder app) =>
-        app.MapGroup("/api").MapGet("/gateway", Look).Requires(Permission.ReadReadings).WithTags("monitors").WithSummary("数据接收网关的状态");
+        app.MapGroup("/api").MapGet("/gateway", ReadStatus).Requires(Permission.ReadReadings).WithTags("monitors").WithSummary("数据接收网关的状态");
 
-    private static Ok<View> Look(GatewayService gateway, GatewayHealth health, Node node, Colleagues colleagues, IRawStore raw, IReadingStore readings)
+    private static Ok<View> ReadStatus(GatewayService gateway, GatewayHealth health, Node node, Colleagues colleagues, IRawStore raw, IReadingStore readings)
     {
         List<GatewayReport> all = node.Clustered ? [.. colleagues.Gateways.Select(each => each.Gateway!)] : [GatewayReport.Of(gateway, health)];
         var fault =
@@ -48,15 +48,15 @@ internal static class GatewayStatus
                 all.Sum(each => each.Answers),
                 all.Sum(each => each.Commits),
                 Math.Max(0, gateway.Backlog),
-                Reasons(all.SelectMany(each => each.Unanswered), code => code == "store" ? "存储失败" : RefusalReasons.WordOf(code)),
-                Reasons(all.SelectMany(each => each.Closed), WordOf),
+                SumByReason(all.SelectMany(each => each.Unanswered), code => code == "store" ? "存储失败" : RefusalReasons.WordOf(code)),
+                SumByReason(all.SelectMany(each => each.Closed), DescribeCloseReason),
                 raw.BytesOnDisk(),
                 readings.BytesOnDisk()
             )
         );
     }
 
-    private static List<Reason> Reasons(IEnumerable<KeyValuePair<string, long>> counts, Func<string, string> wordOf) =>
+    private static List<Reason> SumByReason(IEnumerable<KeyValuePair<string, long>> counts, Func<string, string> wordOf) =>
         [
             .. counts
                 .GroupBy(each => each.Key)
@@ -64,7 +64,7 @@ internal static class GatewayStatus
                 .OrderByDescending(r => r.Times),
         ];
 
-    private static string WordOf(string reason) =>
+    private static string DescribeCloseReason(string reason) =>
         reason switch
         {
             "slow-accept" => "来源限速",

@@ -4,7 +4,7 @@ namespace Qingjian.Monitoring.Ingestion.Gateway;
 internal static class KeepDropped
 {
     // As long as the quarantine itself by default.
-    private static readonly TimeSpan Kept = TimeSpan.FromDays(180);
+    private static readonly TimeSpan Retention = TimeSpan.FromDays(180);
 
     private sealed record Row(string Mn, string Peer, long Packets, long LastAt);
 
@@ -13,7 +13,7 @@ internal static class KeepDropped
     {
         if (dropped.Count == 0)
             return;
-        var oldest = (now - Kept).ToUnixTimeMilliseconds();
+        var oldest = (now - Retention).ToUnixTimeMilliseconds();
         await db.Database.ExecuteSqlAsync($"DELETE FROM monitoring_dropped WHERE last_at < {oldest}", ct);
         foreach (var one in dropped)
         {

@@ -47,15 +47,15 @@ internal sealed class KeepLinks(IServiceScopeFactory scopes, MainDatabase databa
             row => new Row(row.GetString(0), row.GetString(1), row.GetString(2)),
             ct
         );
-        var own = node.Clustered ? node.Name : "";
+        var ownNode = node.Clustered ? node.Name : "";
         foreach (var row in rows)
         {
             if (JsonSerializer.Deserialize<LinkMemory>(row.State) is not { } memory)
                 continue;
-            if (row.Node == own)
-                links.Of(row.Mn).Recall(memory);
+            if (row.Node == ownNode)
+                links.GetOrAdd(row.Mn).AddMemory(memory);
             else
-                links.Of(row.Mn).Learn(row.Node, memory, 0);
+                links.GetOrAdd(row.Mn).SetNodePart(row.Node, memory, 0);
         }
     }
 
@@ -65,7 +65,7 @@ internal sealed class KeepLinks(IServiceScopeFactory scopes, MainDatabase databa
         try
         {
             while (await beat.WaitForNextTickAsync(stoppingToken))
-                await Keep(stoppingToken);
+                await StoreChanged(stoppingToken);
         }
         catch (OperationCanceledException) { }
     }
@@ -74,19 +74,19 @@ internal sealed class KeepLinks(IServiceScopeFactory scopes, MainDatabase databa
     public override async Task StopAsync(CancellationToken ct)
     {
         await base.StopAsync(ct);
-        await Keep(CancellationToken.None);
+        await StoreChanged(CancellationToken.None);
     }
 
     /// <summary>Writes the connections that changed. Counting is nobody's action: plain SQL, without an entry in the audit log.</summary>
-    public async Task Keep(CancellationToken ct)
+    public async Task StoreChanged(CancellationToken ct)
     {
         var changed = (node.Clustered ? [] : links.All).Select(link => (link.Mn, Memory: link.TakeChanged())).Where(one => one.Memory is not null).ToList();
-        var dropped = links.Strangers.Take();
+        var dropped = links.Strangers.TakeDropped();
         if (changed.Count == 0 && dropped.Count == 0)
             return;
         try
         {
-            await using var scope = Scope(out var db);
+            await using var scope = CreateScope(out var db);
             var now = clock.GetUtcNow().ToUnixTimeMilliseconds();
             await using var transaction = await db.Database.BeginTransactionAsync(ct);
             await KeepDropped.Add(dropped, db, clock.GetUtcNow(), ct);
@@ -99,16 +99,16 @@ internal sealed class KeepLinks(IServiceScopeFactory scopes, MainDatabase databa
                 );
             await transaction.CommitAsync(ct);
         }
-        catch (Exception fault) when (fault is DbUpdateException || fault.IsOfStore())
+        catch (Exception fault) when (fault is DbUpdateException || fault.IsStoreFault())
         {
             log.LogError(fault, "The counts of {Count} lines could not be kept; they are written again in a minute.", changed.Count);
             foreach (var (mn, _) in changed)
-                links.Of(mn).Change();
-            links.Strangers.Return(dropped);
+                links.GetOrAdd(mn).MarkChanged();
+            links.Strangers.RestoreDropped(dropped);
         }
     }
 
-    private AsyncServiceScope Scope(out GatewayDb db)
+    private AsyncServiceScope CreateScope(out GatewayDb db)
     {
         var scope = scopes.AsSystem();
         db = scope.ServiceProvider.GetRequiredService<GatewayDb>();

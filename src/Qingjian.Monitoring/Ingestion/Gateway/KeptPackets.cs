@@ -11,18 +11,18 @@ internal sealed class KeptPackets
 
     private RawBatch filling = new(),
         leaving = new();
-    private int left;
+    private int movedCount;
 
-    public int Count => filling.Count + leaving.Count - left;
+    public int Count => filling.Count + leaving.Count - movedCount;
 
-    public int ByteCount => filling.ByteCount + (left < leaving.Count ? leaving.ByteCount - leaving.Entries[left].Offset : 0);
+    public int ByteCount => filling.ByteCount + (movedCount < leaving.Count ? leaving.ByteCount - leaving.Entries[movedCount].Offset : 0);
 
     /// <summary>A lower bound for the arrival time of the oldest packet.</summary>
-    public long BegunAt => left < leaving.Count ? leaving.BegunAt : filling.BegunAt;
+    public long BegunAt => movedCount < leaving.Count ? leaving.BegunAt : filling.BegunAt;
 
     /// <summary>Whether a packet is long overdue. All parts of a split packet count as overdue; otherwise a part without a time would overtake the
     /// first.</summary>
-    public static bool WasKept(in Packet packet, DateTimeOffset now) =>
+    public static bool IsBacklog(in Packet packet, DateTimeOffset now) =>
         packet.PartCount > 0 || BeijingTime.ClockOf(now) - packet.DataTime > LongestPeriod(packet.Command) + Grace;
 
     public void Add(in RawEntry entry, ReadOnlySpan<byte> frame, ReadOnlySpan<byte> answer) => filling.Add(entry, frame, answer);
@@ -34,12 +34,12 @@ internal sealed class KeptPackets
         {
             if (leaving.Count == 0)
                 (leaving, filling) = (filling, leaving);
-            ref readonly var entry = ref leaving.Entries[left++];
+            ref readonly var entry = ref leaving.Entries[movedCount++];
             batch.Add(entry, leaving.FrameOf(entry), leaving.AnswerTo(entry));
-            if (left < leaving.Count)
+            if (movedCount < leaving.Count)
                 continue;
             leaving.Clear();
-            left = 0;
+            movedCount = 0;
         }
     }
 

@@ -9,14 +9,14 @@ namespace Qingjian.Monitoring.Ingestion.Gateway;
 /// by the session that reads, read by the pages. In a cluster each program counts for itself, and shows the sum with what the others have counted.</summary>
 internal sealed class Link(string mn, LinkBoard board)
 {
-    private const int Remembered = 64,
+    private const int MaxRecentPackets = 64,
         MaxTimeWanted = 16;
 
     // A packet that waited in the logger makes its clock look slow, so the greatest difference within this window is taken as the true one.
-    private static readonly TimeSpan ClockHolds = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan ClockWindow = TimeSpan.FromMinutes(5);
 
     // Packets from two addresses within this time may come from two different loggers.
-    private static readonly TimeSpan Together = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan CloneWindow = TimeSpan.FromMinutes(10);
 
     private readonly Lock guard = new();
     private readonly List<StationSession> sessions = [];
@@ -24,9 +24,9 @@ internal sealed class Link(string mn, LinkBoard board)
     private readonly Dictionary<Finding, (DateTimeOffset Last, long Times)> findings = [];
     private readonly Dictionary<string, (DateTimeOffset Last, long Times)> refusals = new(StringComparer.Ordinal);
     private readonly SortedDictionary<int, long> counts = [];
-    private readonly Queue<long> recent = new(Remembered);
+    private readonly Queue<long> recent = new(MaxRecentPackets);
     private readonly HashSet<string> timeWanted = new(StringComparer.Ordinal);
-    private volatile Part[] others = [];
+    private volatile Part[] otherNodeParts = [];
     private DateTimeOffset? heardAt,
         lateAt,
         unencryptedAt;
@@ -42,10 +42,10 @@ internal sealed class Link(string mn, LinkBoard board)
     public string Mn => mn;
 
     /// <summary>When the last packet arrived at any gateway.</summary>
-    public DateTimeOffset? LastPacketAt => others.Aggregate(heardAt, static (last, part) => Later(last, part.Memory.LastPacketAt));
+    public DateTimeOffset? LastPacketAt => otherNodeParts.Aggregate(heardAt, static (last, part) => Later(last, part.Memory.LastPacketAt));
 
     /// <summary>When values that came late were last stored, by whichever worker.</summary>
-    public DateTimeOffset? LateAt => others.Aggregate(lateAt, static (last, part) => Later(last, part.Memory.LateAt));
+    public DateTimeOffset? LateAt => otherNodeParts.Aggregate(lateAt, static (last, part) => Later(last, part.Memory.LateAt));
 
     /// <summary>The number of its connections to this program.</summary>
     public int Connections
@@ -59,7 +59,7 @@ internal sealed class Link(string mn, LinkBoard board)
 
     /// <summary>The other gateway that holds its newest connection; null when this program does, or nobody.</summary>
     public string? HeldBy =>
-        others.Where(IsConnected).MaxBy(part => part.Memory.LastPacketAt) is { } part && (Connections == 0 || part.Memory.LastPacketAt > heardAt)
+        otherNodeParts.Where(IsConnected).MaxBy(part => part.Memory.LastPacketAt) is { } part && (Connections == 0 || part.Memory.LastPacketAt > heardAt)
             ? part.Node
             : null;
 
@@ -88,20 +88,20 @@ internal sealed class Link(string mn, LinkBoard board)
     /// <summary>The key under which it asked for a new one (1014), until that request has been stored.</summary>
     public StationKey? AskedUnder { get; set; }
 
-    public void CameUnencrypted(DateTimeOffset at)
+    public void RecordUnencrypted(DateTimeOffset at)
     {
         lock (guard)
             unencryptedAt = at;
     }
 
     /// <summary>The newest connection that matches; null when there is none.</summary>
-    public StationSession? SessionThat(Predicate<StationSession> fits)
+    public StationSession? FindSession(Predicate<StationSession> fits)
     {
         lock (guard)
             return sessions.FindLast(fits);
     }
 
-    public void Heard(in Packet packet, FindingSet found, StationSession session, DateTimeOffset now)
+    public void RecordPacket(in Packet packet, FindingSet found, StationSession session, DateTimeOffset now)
     {
         lock (guard)
         {
@@ -111,14 +111,14 @@ internal sealed class Link(string mn, LinkBoard board)
             LastCommand = packet.Command;
             LastVersion = packet.Version;
             counts[packet.Command] = counts.GetValueOrDefault(packet.Command) + 1;
-            SeeClock(packet, now);
+            UpdateClockDifference(packet, now);
             foreach (var finding in found)
                 findings[finding] = (now, findings.GetValueOrDefault(finding).Times + 1);
             foreach (var (peer, at) in peers)
-                if (!peer.Equals(session.Peer) && now - at < Together)
+                if (!peer.Equals(session.Peer) && now - at < CloneWindow)
                     ClonedAt = now;
-            foreach (var part in others)
-                if (now - part.Memory.LastPacketAt < Together && IsAnother(part.Memory.Peers, session.Peer, now))
+            foreach (var part in otherNodeParts)
+                if (now - part.Memory.LastPacketAt < CloneWindow && HasOtherRecentPeer(part.Memory.Peers, session.Peer, now))
                     ClonedAt = now;
             peers[session.Peer] = now;
             if (peers.Count > 16)
@@ -126,33 +126,33 @@ internal sealed class Link(string mn, LinkBoard board)
         }
     }
 
-    private static bool IsAnother(IReadOnlyDictionary<string, DateTimeOffset> known, IPAddress peer, DateTimeOffset now) =>
-        known.Any(each => now - each.Value < Together && each.Key != peer.ToString());
+    private static bool HasOtherRecentPeer(IReadOnlyDictionary<string, DateTimeOffset> known, IPAddress peer, DateTimeOffset now) =>
+        known.Any(each => now - each.Value < CloneWindow && each.Key != peer.ToString());
 
     /// <summary>A packet was refused for its time alone: that too shows what the station's clock says.</summary>
-    public void HeardOutOfTime(in Packet packet, DateTimeOffset now)
+    public void RecordOutOfTime(in Packet packet, DateTimeOffset now)
     {
         lock (guard)
         {
             LastVersion = packet.Version;
             changed = true;
-            SeeClock(packet, now);
+            UpdateClockDifference(packet, now);
         }
     }
 
-    private void SeeClock(in Packet packet, DateTimeOffset now)
+    private void UpdateClockDifference(in Packet packet, DateTimeOffset now)
     {
         // An answer repeats our own QN. Old loggers send none; their realtime data say when they were sent.
-        if (packet.Command is >= 9011 and <= 9014 || (packet.QnTime ?? (packet.Command == 2011 ? packet.DataTime : null)) is not { } said)
+        if (packet.Command is >= 9011 and <= 9014 || (packet.QnTime ?? (packet.Command == 2011 ? packet.DataTime : null)) is not { } packetTime)
             return;
-        var difference = Times.ToInstant(said) - now;
-        if (ClockDifference is { } known && difference < known && now - clockSeenAt < ClockHolds)
+        var difference = Times.ToInstant(packetTime) - now;
+        if (ClockDifference is { } known && difference < known && now - clockSeenAt < ClockWindow)
             return;
         (ClockDifference, clockSeenAt) = (difference, now);
     }
 
     /// <summary>The station's clock has been set: its next packet shows it anew.</summary>
-    public void ClockSet()
+    public void MarkClockSet()
     {
         lock (guard)
             clockSeenAt = default;
@@ -178,14 +178,14 @@ internal sealed class Link(string mn, LinkBoard board)
         }
     }
 
-    public void TimeTold(string polId)
+    public void ClearTimeRequest(string polId)
     {
         lock (guard)
             timeWanted.Remove(polId);
     }
 
     /// <summary>Records a finding that no single packet shows.</summary>
-    public void Noticed(Finding finding, DateTimeOffset at)
+    public void RecordFinding(Finding finding, DateTimeOffset at)
     {
         lock (guard)
         {
@@ -194,13 +194,13 @@ internal sealed class Link(string mn, LinkBoard board)
         }
     }
 
-    public void CameLate(DateTimeOffset at)
+    public void RecordLateData(DateTimeOffset at)
     {
         lock (guard)
             (lateAt, changed) = (at, true);
     }
 
-    public void Refused(string reason, DateTimeOffset now)
+    public void RecordRefusal(string reason, DateTimeOffset now)
     {
         lock (guard)
         {
@@ -211,12 +211,12 @@ internal sealed class Link(string mn, LinkBoard board)
     }
 
     /// <summary>Remembers the ids of the newest packets, whatever time they claim.</summary>
-    public void Stored(long rawId)
+    public void RecordStored(long rawId)
     {
         lock (guard)
         {
             changed = true;
-            if (recent.Count == Remembered)
+            if (recent.Count == MaxRecentPackets)
                 recent.Dequeue();
             recent.Enqueue(rawId);
         }
@@ -258,19 +258,19 @@ internal sealed class Link(string mn, LinkBoard board)
     }
 
     /// <summary>The newest connection, the one commands go to; null when the logger is not connected.</summary>
-    public StationSession? Session => SessionFrom(static _ => true);
+    public StationSession? Session => FindSessionFrom(static _ => true);
 
     /// <summary>The newest connection from a matching address; null when there is none.</summary>
-    public StationSession? SessionFrom(Func<IPAddress, bool> address) => SessionThat(session => address(session.Peer));
+    public StationSession? FindSessionFrom(Func<IPAddress, bool> address) => FindSession(session => address(session.Peer));
 
-    public LinkView Look(Station? station, DateTimeOffset now)
+    public LinkView TakeSnapshot(Station? station, DateTimeOffset now)
     {
-        if (others is not { Length: > 0 } parts)
+        if (otherNodeParts is not { Length: > 0 } parts)
             return View(station, now, Connections);
-        var whole = new Link(mn, board);
-        foreach (var memory in parts.Select(part => part.Memory).Append(Memory()).OrderBy(memory => Later(memory.LastPacketAt, memory.LastRefusedAt)))
-            whole.Recall(memory);
-        return whole.View(station, now, Connections + parts.Where(IsConnected).Sum(part => part.Connections));
+        var merged = new Link(mn, board);
+        foreach (var memory in parts.Select(part => part.Memory).Append(ToMemory()).OrderBy(memory => Later(memory.LastPacketAt, memory.LastRefusedAt)))
+            merged.AddMemory(memory);
+        return merged.View(station, now, Connections + parts.Where(IsConnected).Sum(part => part.Connections));
     }
 
     private LinkView View(Station? station, DateTimeOffset now, int connections)
@@ -290,7 +290,7 @@ internal sealed class Link(string mn, LinkBoard board)
                 refusals.ToDictionary(),
                 peers.ToDictionary(),
                 ClonedAt,
-                [.. recent.Order().TakeLast(Remembered)],
+                [.. recent.Order().TakeLast(MaxRecentPackets)],
                 unencryptedAt
             );
     }
@@ -298,7 +298,7 @@ internal sealed class Link(string mn, LinkBoard board)
     public LinkState StateAt(Station? station, DateTimeOffset now) => board.StateOf(LastPacketAt, station, now);
 
     /// <summary>Marks the line as changed since it was last stored.</summary>
-    public void Change() => Volatile.Write(ref changed, true);
+    public void MarkChanged() => Volatile.Write(ref changed, true);
 
     /// <summary>What to keep over a restart; null when nothing changed since the last call.</summary>
     public LinkMemory? TakeChanged()
@@ -308,11 +308,11 @@ internal sealed class Link(string mn, LinkBoard board)
         lock (guard)
         {
             changed = false;
-            return Memory();
+            return ToMemory();
         }
     }
 
-    private LinkMemory Memory()
+    private LinkMemory ToMemory()
     {
         lock (guard)
             return new LinkMemory(
@@ -336,7 +336,7 @@ internal sealed class Link(string mn, LinkBoard board)
     }
 
     /// <summary>Adds what was counted before, as before a restart.</summary>
-    public void Recall(LinkMemory memory)
+    public void AddMemory(LinkMemory memory)
     {
         lock (guard)
         {
@@ -366,10 +366,10 @@ internal sealed class Link(string mn, LinkBoard board)
     }
 
     /// <summary>Takes what another program knows of this line now, in the place of what it knew before.</summary>
-    public void Learn(string node, LinkMemory memory, int connections)
+    public void SetNodePart(string node, LinkMemory memory, int connections)
     {
         lock (guard)
-            others = [.. others.Where(part => part.Node != node), new(node, memory, connections)];
+            otherNodeParts = [.. otherNodeParts.Where(part => part.Node != node), new(node, memory, connections)];
     }
 }
 

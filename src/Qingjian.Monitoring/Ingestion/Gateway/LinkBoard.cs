@@ -13,7 +13,7 @@ internal sealed class LinkBoard(Func<DateTimeOffset, SupervisionRule?> ruleAt, T
 
     private readonly ConcurrentDictionary<string, Link> links = new(StringComparer.OrdinalIgnoreCase);
 
-    public Link Of(string mn) => links.GetOrAdd(mn, static (key, board) => new Link(key, board), this);
+    public Link GetOrAdd(string mn) => links.GetOrAdd(mn, static (key, board) => new Link(key, board), this);
 
     public Link? Find(string mn) => links.GetValueOrDefault(mn);
 
@@ -36,7 +36,7 @@ internal sealed class LinkBoard(Func<DateTimeOffset, SupervisionRule?> ruleAt, T
     /// <summary>The state of a line whose last packet came at the given instant. Without rules in force, a line that has ever sent a packet counts as
     /// online.</summary>
     public LinkState StateOf(DateTimeOffset? last, Station? station, DateTimeOffset now) =>
-        ruleAt(now) is { } rule ? LinkSilence.At(last, now, station?.RtdInterval ?? UsualInterval, rule, grace).State
+        ruleAt(now) is { } rule ? LinkSilence.Assess(last, now, station?.RtdInterval ?? UsualInterval, rule, grace).State
         : last is null ? LinkState.Never
         : LinkState.Online;
 }

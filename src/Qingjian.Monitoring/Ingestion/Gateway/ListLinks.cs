@@ -58,11 +58,11 @@ internal static class ListLinks
         TimeProvider clock
     )
     {
-        var rows = Rows(query with { State = null }, stations, links, addresses, book, clock);
+        var rows = ListRows(query with { State = null }, stations, links, addresses, book, clock);
         var counts = rows.GroupBy(row => row.State).ToDictionary(group => CamelCase(group.Key), group => group.Count());
         counts["all"] = rows.Count;
         counts["warned"] = rows.Count(row => row.Warnings.Count > 0);
-        var shown = Sort(rows.Where(row => InState(row, query.State)), query.Sort).ToList();
+        var shown = Sort(rows.Where(row => IsInState(row, query.State)), query.Sort).ToList();
         return TypedResults.Ok(shown.ToPage(query, counts));
     }
 
@@ -72,7 +72,7 @@ internal static class ListLinks
         ["mn"] = new("MN", row => row.Mn, 28),
         ["enterpriseName"] = new("企业", row => row.EnterpriseName, 28),
         ["outlets"] = new("排放口", row => row.Outlets, 24),
-        ["state"] = new("链路", row => WordOf(row.State)),
+        ["state"] = new("链路", row => DescribeState(row.State)),
         ["monitorState"] = new(
             "登记状态",
             row =>
@@ -103,14 +103,14 @@ internal static class ListLinks
         CancellationToken ct
     )
     {
-        var rows = Sort(Rows(query, stations, links, addresses, book, clock).Where(row => InState(row, query.State)), query.Sort).ToList();
+        var rows = Sort(ListRows(query, stations, links, addresses, book, clock).Where(row => IsInState(row, query.State)), query.Sort).ToList();
         return await sheet.Answer("数采仪链路", query, Columns, rows, new AuditRecord("link.export", "list", "links", $"导出数采仪链路 {rows.Count} 条"), ct);
     }
 
-    private static bool InState(LinkRow row, string? state) =>
+    private static bool IsInState(LinkRow row, string? state) =>
         state is null or "all" || (state == "warned" ? row.Warnings.Count > 0 : CamelCase(row.State) == state);
 
-    internal static string WordOf(LinkState state) =>
+    internal static string DescribeState(LinkState state) =>
         state switch
         {
             LinkState.Online => "在线",
@@ -119,7 +119,7 @@ internal static class ListLinks
             _ => "从未上报",
         };
 
-    private static List<LinkRow> Rows(ListQuery query, VisibleStations stations, LinkBoard links, KnownAddresses addresses, Rulebook book, TimeProvider clock)
+    private static List<LinkRow> ListRows(ListQuery query, VisibleStations stations, LinkBoard links, KnownAddresses addresses, Rulebook book, TimeProvider clock)
     {
         var now = clock.GetUtcNow();
         var found = stations.All;
@@ -134,13 +134,13 @@ internal static class ListLinks
                 || station.Mn.Contains(text, StringComparison.OrdinalIgnoreCase)
                 || station.EnterpriseName.Contains(text, StringComparison.OrdinalIgnoreCase)
             );
-        return [.. found.Select(station => Row(station, links.Find(station.Mn)?.Look(station, now), stations, addresses, book, now))];
+        return [.. found.Select(station => Row(station, links.Find(station.Mn)?.TakeSnapshot(station, now), stations, addresses, book, now))];
     }
 
     internal static LinkRow Row(Station station, LinkView? link, VisibleStations stations, KnownAddresses addresses, Rulebook book, DateTimeOffset now)
     {
         var day = BeijingTime.DayOf(now);
-        List<string> ofLine = link is null ? [] : Warnings(station, link, addresses, book.PatternsOn(day), now);
+        List<string> lineWarnings = link is null ? [] : ListWarnings(station, link, addresses, book.PatternsOn(day), now);
         return new LinkRow(
             station.MonitorId,
             station.Mn,
@@ -148,38 +148,38 @@ internal static class ListLinks
             station.EnterpriseId,
             station.EnterpriseName,
             station.Division,
-            string.Join("、", station.Bindings.Where(binding => binding.Holds(day)).Select(binding => binding.OutletName).Distinct()),
+            string.Join("、", station.Bindings.Where(binding => binding.IsValidOn(day)).Select(binding => binding.OutletName).Distinct()),
             link?.State ?? LinkState.Never,
             station.State,
             link?.LastPacketAt,
-            link is null or { LastCommand: 0 } ? "" : NameOf(link.LastCommand),
+            link is null or { LastCommand: 0 } ? "" : CommandNameOf(link.LastCommand),
             link?.ClockDifference?.TotalSeconds,
             link?.Connections ?? 0,
             link?.Packets ?? 0,
             link?.Refusals.Values.Sum(refusal => refusal.Times) ?? 0,
-            [.. LeftOutlets(station, stations, day).Select(outlet => $"{outlet}已没有数采仪，仍需监控的请绑定"), .. ofLine]
+            [.. ListUncoveredOutlets(station, stations, day).Select(outlet => $"{outlet}已没有数采仪，仍需监控的请绑定"), .. lineWarnings]
         );
     }
 
     // The outlets whose binding to this logger has ended, and to which no logger is bound now.
-    private static IEnumerable<string> LeftOutlets(Station station, VisibleStations stations, DateOnly day) =>
+    private static IEnumerable<string> ListUncoveredOutlets(Station station, VisibleStations stations, DateOnly day) =>
         station
             .Bindings.Where(binding => !station.Idle && binding.Until < day && binding.Until >= day.AddDays(-LeftOutletDays))
-            .Where(binding => stations.SpeakersOf(binding.OutletId, day).Count == 0)
+            .Where(binding => stations.ListBindingsOn(binding.OutletId, day).Count == 0)
             .Select(binding => binding.OutletName)
             .Distinct();
 
-    internal static string NameOf(int command) => Hj212.Commands.NameOf(command) ?? string.Create(CultureInfo.InvariantCulture, $"未知命令 {command}");
+    internal static string CommandNameOf(int command) => Hj212.Commands.NameOf(command) ?? string.Create(CultureInfo.InvariantCulture, $"未知命令 {command}");
 
-    private static List<string> Warnings(Station station, LinkView link, KnownAddresses addresses, PatternRule? checks, DateTimeOffset now)
+    private static List<string> ListWarnings(Station station, LinkView link, KnownAddresses addresses, PatternRule? checks, DateTimeOffset now)
     {
         var warnings = new List<string>();
         if (link.ClonedAt is { } cloned && now - cloned < TimeSpan.FromDays(1))
             warnings.Add("同一 MN 来自两个地址，疑似克隆数采仪");
         if (link.UnencryptedWarning(now) is { } unencrypted)
             warnings.Add(unencrypted);
-        if (KeyPlan.Warning(station, now) is { } stuck)
-            warnings.Add(stuck);
+        if (KeyPlan.DescribeWarning(station, now) is { } keyWarning)
+            warnings.Add(keyWarning);
         foreach (var (peer, last) in link.Peers)
             if (now - last < TimeSpan.FromDays(1) && !addresses.Trusts(link.Mn, peer))
                 warnings.Add($"来自未核实的地址 {peer}");
@@ -187,8 +187,8 @@ internal static class ListLinks
         if (link.State == LinkState.Silent && station is { State: MonitorState.Active, Idle: false } && !unbound)
             warnings.Add("离线");
         var skew = (link.ClockDifference?.Duration().TotalSeconds ?? 0).ToDecimal();
-        if (ClockChecks.Select(code => checks?.Find(code)?["seconds"]).FirstOrDefault(max => skew > max) is { } passed)
-            warnings.Add(string.Create(CultureInfo.InvariantCulture, $"时钟偏差超过 {passed / 60:0.##} 分钟"));
+        if (ClockChecks.Select(code => checks?.Find(code)?["seconds"]).FirstOrDefault(max => skew > max) is { } exceededLimit)
+            warnings.Add(string.Create(CultureInfo.InvariantCulture, $"时钟偏差超过 {exceededLimit / 60:0.##} 分钟"));
         foreach (var (reason, (last, times)) in link.Refusals)
             if (now - last < TimeSpan.FromHours(1))
                 warnings.Add(string.Create(CultureInfo.InvariantCulture, $"{RefusalReasons.WordOf(reason)} {times} 次"));

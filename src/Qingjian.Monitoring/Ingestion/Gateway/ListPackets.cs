@@ -53,7 +53,7 @@ internal static class ListPackets
     {
         var packets = app.MapGroup("/api/packets").WithTags("packets");
         packets.MapGet("/", List).Requires(Permission.ReadReadings).WithSummary("列出原始报文");
-        packets.MapGet("/{id}", Open).Requires(Permission.ReadReadings).WithSummary("一条原始报文及其解析");
+        packets.MapGet("/{id}", ReadPacket).Requires(Permission.ReadReadings).WithSummary("一条原始报文及其解析");
         packets.MapPost("/inspect", Inspect).Requires(Permission.ReadReadings).WithSummary("解析粘贴的报文");
     }
 
@@ -93,14 +93,14 @@ internal static class ListPackets
                     key.Id.Value.ToString(CultureInfo.InvariantCulture),
                     key.QnTime == 0 ? null : Beijing.FromLocalMilliseconds(key.QnTime),
                     key.Cn,
-                    ListLinks.NameOf(key.Cn)
+                    ListLinks.CommandNameOf(key.Cn)
                 )),
         ];
         // Packets of a logger whose clock is far off fall outside the period, so its newest packets are shown instead.
         if (rows.Count + damaged.Count == 0 && before is null && from is null && links.Find(station.Mn) is { } link)
             rows =
             [
-                .. raw.Find([.. link.Look(station, now).Recent.Reverse().Take(take).Select(newest => new RawId(newest))]).Select(packet => Row(packet, [])),
+                .. raw.Find([.. link.TakeSnapshot(station, now).Recent.Reverse().Take(take).Select(newest => new RawId(newest))]).Select(packet => Row(packet, [])),
             ];
         return new PacketList(rows, found.Count == take ? found[^1].QnTime.ToString(CultureInfo.InvariantCulture) : null, damaged);
     }
@@ -113,13 +113,13 @@ internal static class ListPackets
             Beijing.FromInstant(packet.ReceivedAt),
             key is null or { QnTime: 0 } ? null : Beijing.FromLocalMilliseconds(key.QnTime),
             key?.Cn ?? 0,
-            key is null ? "" : ListLinks.NameOf(key.Cn),
-            TextOf(packet.Frame),
-            WordsOf(packet.Marks)
+            key is null ? "" : ListLinks.CommandNameOf(key.Cn),
+            ToMaskedText(packet.Frame),
+            DescribeMarks(packet.Marks)
         );
     }
 
-    private static async Task<Outcome<InspectedPacket>> Open(
+    private static async Task<Outcome<InspectedPacket>> ReadPacket(
         string id,
         IRawStore raw,
         VisibleStations stations,
@@ -131,7 +131,7 @@ internal static class ListPackets
         if (
             !long.TryParse(id, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
             || raw.Find(new RawId(number)) is not { } packet
-            || stations.OfMn(packet.Mn) is not { } station
+            || stations.FindByMn(packet.Mn) is not { } station
         )
             return raw.Blocks.IsDamaged(new RawId(number))
                 ? Vocabulary.Refusal.Of("packet-damaged", "这条报文的原文在磁盘上损坏，读不出来。需要原文的，请系统管理员按“数据损坏”页的说明从备份中查找。")
@@ -141,23 +141,23 @@ internal static class ListPackets
                 Beijing.FromInstant(packet.ReceivedAt),
                 new IPAddress(packet.Peer).ToString(),
                 station.Name,
-                TextOf(packet.Frame),
-                WordsOf(packet.Marks),
-                Masked(Inspection.All(packet.Frame, SettingsFor(rules, station))),
-                await SealOf(packet.Id, raw, db, ct)
+                ToMaskedText(packet.Frame),
+                DescribeMarks(packet.Marks),
+                MaskSecrets(Inspection.All(packet.Frame, SettingsFor(rules, station))),
+                await CheckSeal(packet.Id, raw, db, ct)
             );
     }
 
-    internal static IReadOnlyList<InspectionReport> Masked(IReadOnlyList<InspectionReport> reports) =>
+    internal static IReadOnlyList<InspectionReport> MaskSecrets(IReadOnlyList<InspectionReport> reports) =>
         [
-            .. WithoutKeys(reports)
+            .. MaskKeys(reports)
                 .Select(report =>
                     report with
                     {
                         Fields =
                         [
                             .. report.Fields.Select(field =>
-                                field.Name.Equals("PW", StringComparison.OrdinalIgnoreCase) ? field with { Raw = MaskPassword.In(field.Raw) } : field
+                                field.Name.Equals("PW", StringComparison.OrdinalIgnoreCase) ? field with { Raw = MaskPassword.Apply(field.Raw) } : field
                             ),
                         ],
                     }
@@ -165,7 +165,7 @@ internal static class ListPackets
         ];
 
     // The inspector decrypts, so it would show the key in a 1014 that somebody has copied from the line.
-    private static List<InspectionReport> WithoutKeys(IReadOnlyList<InspectionReport> reports) =>
+    private static List<InspectionReport> MaskKeys(IReadOnlyList<InspectionReport> reports) =>
         [
             .. reports.Select(report =>
                 report.Fields.Any(HoldsKey)
@@ -173,7 +173,7 @@ internal static class ListPackets
                     {
                         Fields =
                         [
-                            .. report.Fields.Select(field => HoldsKey(field) ? field with { Raw = MaskPassword.In(field.Raw), Meaning = "不显示" } : field),
+                            .. report.Fields.Select(field => HoldsKey(field) ? field with { Raw = MaskPassword.Apply(field.Raw), Meaning = "不显示" } : field),
                         ],
                         Mended = [],
                     }
@@ -183,7 +183,7 @@ internal static class ListPackets
 
     private static bool HoldsKey(InspectedField field) => field.Raw.Contains("NewSK", StringComparison.OrdinalIgnoreCase);
 
-    private static async Task<PacketSeal?> SealOf(RawId packet, IRawStore raw, GatewayDb db, CancellationToken ct)
+    private static async Task<PacketSeal?> CheckSeal(RawId packet, IRawStore raw, GatewayDb db, CancellationToken ct)
     {
         var seal = await db.RawSeals.AsNoTracking().Where(one => one.LastPacket >= packet.Value).OrderBy(one => one.LastPacket).FirstOrDefaultAsync(ct);
         if (seal is null || seal.FirstPacket > packet.Value)
@@ -201,8 +201,8 @@ internal static class ListPackets
         var settings = SettingsFor(rules, null);
         var reports = Inspection.OfText(request.Text, settings);
         // The registered medium settles what an old code means.
-        if (reports.Count > 0 && stations.OfMn(reports[0].Mn) is { } station)
-            return new InspectedPacket(null, null, null, station.Name, request.Text, [], WithoutKeys(Inspection.OfText(request.Text, SettingsFor(rules, station))));
+        if (reports.Count > 0 && stations.FindByMn(reports[0].Mn) is { } station)
+            return new InspectedPacket(null, null, null, station.Name, request.Text, [], MaskKeys(Inspection.OfText(request.Text, SettingsFor(rules, station))));
         return new InspectedPacket(null, null, null, null, request.Text, [], reports);
     }
 
@@ -220,13 +220,13 @@ internal static class ListPackets
             },
         };
 
-    internal static string TextOf(ReadOnlySpan<byte> frame)
+    internal static string ToMaskedText(ReadOnlySpan<byte> frame)
     {
-        var text = MaskPassword.In(Texts.Decode(frame).TrimEnd('\r', '\n'));
+        var text = MaskPassword.Apply(Texts.Decode(frame).TrimEnd('\r', '\n'));
         return text.Length > 4200 ? text[..4200] : text;
     }
 
-    internal static IReadOnlyList<string> WordsOf(RawMarks marks)
+    internal static IReadOnlyList<string> DescribeMarks(RawMarks marks)
     {
         var words = new List<string>();
         if (marks.HasFlag(RawMarks.Conflict))

@@ -35,7 +35,7 @@ internal sealed class Listener(SessionServices services, TimeProvider clock, ILo
         }
         Port = ((IPEndPoint)socket.LocalEndPoint!).Port;
         accepting = Accept();
-        watching = Watch();
+        watching = WatchTimeouts();
     }
 
     private async Task Accept()
@@ -68,7 +68,7 @@ internal sealed class Listener(SessionServices services, TimeProvider clock, ILo
             }
             try
             {
-                Welcome(client);
+                OpenSession(client);
             }
             catch (SocketException)
             {
@@ -77,14 +77,14 @@ internal sealed class Listener(SessionServices services, TimeProvider clock, ILo
         }
     }
 
-    private void Welcome(Socket client)
+    private void OpenSession(Socket client)
     {
         var peer = ((IPEndPoint)client.RemoteEndPoint!).Address;
         if (peer.IsIPv4MappedToIPv6)
             peer = peer.MapToIPv4();
         if (services.Doorkeeper.Enter(peer, services.Now) is { } reason)
         {
-            services.Health.Closed(reason);
+            services.Health.CountClosed(reason);
             client.Dispose();
             return;
         }
@@ -94,10 +94,10 @@ internal sealed class Listener(SessionServices services, TimeProvider clock, ILo
         client.SetSocketOption(SocketOptionLevel.Tcp, SocketOptionName.TcpKeepAliveRetryCount, 6);
         var session = new StationSession(client, peer, services);
         sessions.TryAdd(session, 0);
-        _ = Attend(session, peer);
+        _ = RunSession(session, peer);
     }
 
-    private async Task Attend(StationSession session, IPAddress peer)
+    private async Task RunSession(StationSession session, IPAddress peer)
     {
         try
         {
@@ -116,7 +116,7 @@ internal sealed class Listener(SessionServices services, TimeProvider clock, ILo
         }
     }
 
-    private async Task Watch()
+    private async Task WatchTimeouts()
     {
         using var timer = new PeriodicTimer(TimeSpan.FromSeconds(1), clock);
         try
@@ -125,7 +125,7 @@ internal sealed class Listener(SessionServices services, TimeProvider clock, ILo
             {
                 var now = services.Now;
                 foreach (var (session, _) in sessions)
-                    session.Watch(now);
+                    session.CheckTimeouts(now);
             }
         }
         catch (OperationCanceledException) { }

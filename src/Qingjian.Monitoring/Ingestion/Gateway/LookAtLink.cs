@@ -33,9 +33,9 @@ internal static class LookAtLink
     internal sealed record PeerSeen(string Address, DateTimeOffset? LastAt, bool Known, string? ConfirmedBy, DateTimeOffset? ConfirmedAt, string Note);
 
     public static void Map(IEndpointRouteBuilder app) =>
-        app.MapGroup("/api").MapGet("/links/{id}", Look).Requires(Permission.ReadReadings).WithTags("monitors").WithSummary("数采仪链路详情");
+        app.MapGroup("/api").MapGet("/links/{id}", ReadLink).Requires(Permission.ReadReadings).WithTags("monitors").WithSummary("数采仪链路详情");
 
-    private static async Task<Outcome<LinkFile>> Look(
+    private static async Task<Outcome<LinkFile>> ReadLink(
         string id,
         VisibleStations stations,
         LinkBoard links,
@@ -49,13 +49,13 @@ internal static class LookAtLink
         if (stations.Find(id) is not { } station)
             return Refusal.NotFound;
         var now = clock.GetUtcNow();
-        var link = links.Find(station.Mn)?.Look(station, now);
-        var clocks = await ClocksTold(id, db, ct);
+        var link = links.Find(station.Mn)?.TakeSnapshot(station, now);
+        var clocks = await LoadClockCommands(id, db, ct);
         return new LinkFile(
                 ListLinks.Row(station, link, stations, addresses, book, now),
-                EditionOf(link?.LastVersion ?? ProtocolVersion.Auto),
-                [.. (link?.Counts ?? new Dictionary<int, long>()).Select(count => new CommandCount(count.Key, ListLinks.NameOf(count.Key), count.Value))],
-                link is null ? [] : [.. link.Findings.Select(found => Of(found.Key, found.Value)).OrderByDescending(found => found.LastAt)],
+                DescribeEdition(link?.LastVersion ?? ProtocolVersion.Auto),
+                [.. (link?.Counts ?? new Dictionary<int, long>()).Select(count => new CommandCount(count.Key, ListLinks.CommandNameOf(count.Key), count.Value))],
+                link is null ? [] : [.. link.Findings.Select(found => ToNoticed(found.Key, found.Value)).OrderByDescending(found => found.LastAt)],
                 link is null
                     ? []
                     :
@@ -70,15 +70,15 @@ internal static class LookAtLink
                             ))
                             .OrderByDescending(refusal => refusal.LastAt),
                     ],
-                Peers(station, link, addresses, await db.ConfirmedAddresses.AsNoTracking().Where(row => row.MonitorId == id).ToListAsync(ct)),
+                ListPeers(station, link, addresses, await db.ConfirmedAddresses.AsNoTracking().Where(row => row.MonitorId == id).ToListAsync(ct)),
                 link?.ClonedAt,
-                Told(clocks.Find(row => row.State == ConversationState.Done)),
-                clocks is [{ EndedAt: not null, State: not ConversationState.Done } last, ..] ? Told(last) : null
+                ToClockTold(clocks.Find(row => row.State == ConversationState.Done)),
+                clocks is [{ EndedAt: not null, State: not ConversationState.Done } last, ..] ? ToClockTold(last) : null
             );
     }
 
     // The commands that set the logger's own clock, newest first. Those for an analyser, which has its own clock, are left out.
-    private static async Task<List<Conversation>> ClocksTold(string monitor, GatewayDb db, CancellationToken ct) =>
+    private static async Task<List<Conversation>> LoadClockCommands(string monitor, GatewayDb db, CancellationToken ct) =>
         (
             await db
                 .Conversations.AsNoTracking()
@@ -88,10 +88,10 @@ internal static class LookAtLink
                 .ToListAsync(ct)
         ).FindAll(row => row.Fields.GetValueOrDefault("PolId", "").Length == 0);
 
-    private static ClockTold? Told(Conversation? row) => row is null ? null : new(row.AskedAt, row.ClockOff / 1000.0, row.AskedBy, row.Outcome);
+    private static ClockTold? ToClockTold(Conversation? row) => row is null ? null : new(row.AskedAt, row.ClockOff / 1000.0, row.AskedBy, row.Outcome);
 
     // Confirmed addresses it has not used lately are listed too, so that they can be taken back.
-    private static List<PeerSeen> Peers(Station station, LinkView? link, KnownAddresses addresses, List<ConfirmedAddress> confirmed)
+    private static List<PeerSeen> ListPeers(Station station, LinkView? link, KnownAddresses addresses, List<ConfirmedAddress> confirmed)
     {
         var seen = (link?.Peers ?? new Dictionary<IPAddress, DateTimeOffset>()).ToDictionary(peer => peer.Key.ToString(), peer => (DateTimeOffset?)peer.Value);
         foreach (var row in confirmed)
@@ -114,13 +114,13 @@ internal static class LookAtLink
         ];
     }
 
-    private static Noticed Of(Finding finding, (DateTimeOffset Last, long Times) seen)
+    private static Noticed ToNoticed(Finding finding, (DateTimeOffset Last, long Times) seen)
     {
         var entry = Findings.Of(finding);
         return new Noticed(entry.Code, entry.Text, entry.Cure, seen.Last, seen.Times);
     }
 
-    internal static string EditionOf(ProtocolVersion version) =>
+    internal static string DescribeEdition(ProtocolVersion version) =>
         version switch
         {
             ProtocolVersion.V2005 => "HJ/T 212-2005",

@@ -4,8 +4,8 @@ namespace Qingjian.Monitoring.Ingestion.Gateway;
 internal static partial class MaskPassword
 {
     /// <summary>The text with every password and key in it replaced by six stars, however its field is spelled.</summary>
-    public static string In(string text) => Password().Replace(text, "$1******");
+    public static string Apply(string text) => SecretFieldRegex().Replace(text, "$1******");
 
     [GeneratedRegex(@"((?:PW|NewSK)\s*=)(?:(?!&&)[^;,\r\n])*", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
-    private static partial Regex Password();
+    private static partial Regex SecretFieldRegex();
 }

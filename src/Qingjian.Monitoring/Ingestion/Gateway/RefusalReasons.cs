@@ -22,7 +22,7 @@ internal static class RefusalReasons
     public const string NotEnrolled = "enrolment-refused";
 
     /// <summary>The gateway's own codes for faults of a logger.</summary>
-    public static IReadOnlyList<string> Own { get; } = [UnknownMn, WrongPassword, ModbusCrc, WrongLength, OutsideTimeWindow];
+    public static IReadOnlyList<string> LoggerFaultCodes { get; } = [UnknownMn, WrongPassword, ModbusCrc, WrongLength, OutsideTimeWindow];
 
     /// <summary>Short Chinese word of a reason; the code itself when it is unknown.</summary>
     public static string WordOf(string reason) =>

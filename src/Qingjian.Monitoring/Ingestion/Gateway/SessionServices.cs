@@ -12,13 +12,13 @@ internal sealed class SessionServices(
     ProtocolRules rules,
     IStations stations,
     LinkBoard links,
-    ConnectionLimits doorkeeper,
+    ConnectionLimits connectionLimits,
     GatewayHealth health,
     KnownAddresses addresses,
     CommitPackets commits,
-    IPacketListener hears,
+    IPacketListener packetListener,
     TimeProvider clock,
-    ClockHold? hold,
+    ClockHold? clockHold,
     ILogger log
 ) : IDisposable
 {
@@ -28,11 +28,11 @@ internal sealed class SessionServices(
     public ProtocolRules Rules => rules;
     public IStations Stations => stations;
     public LinkBoard Links => links;
-    public ConnectionLimits Doorkeeper => doorkeeper;
+    public ConnectionLimits Doorkeeper => connectionLimits;
     public GatewayHealth Health => health;
     public KnownAddresses Addresses => addresses;
     public CommitPackets Commits => commits;
-    public IPacketListener Hears => hears;
+    public IPacketListener Hears => packetListener;
     public ILogger Log => log;
 
     /// <summary>Set at shutdown: nothing more is read, and the packets already read are committed and answered.</summary>
@@ -40,11 +40,11 @@ internal sealed class SessionServices(
 
     /// <summary>While the clock is on hold for being behind, the expected time is used: retention would delete a wrongly dated packet once the clock is
     /// right.</summary>
-    public DateTimeOffset Now => hold?.Jump is { } jump && jump.Shown < jump.Expected ? jump.Expected : clock.GetUtcNow();
+    public DateTimeOffset Now => clockHold?.Jump is { } jump && jump.Shown < jump.Expected ? jump.Expected : clock.GetUtcNow();
 
     /// <summary>The rulings by which packets are admitted. While the clock is held, a data time may fit the clock or the stored time.</summary>
     public Rulings Admitting =>
-        hold?.Jump is { } jump
+        clockHold?.Jump is { } jump
             ? rules.Rulings with
             {
                 OldestDataTime = Now - rules.Rulings.OldestAt(jump.Expected),
@@ -53,7 +53,7 @@ internal sealed class SessionServices(
             : rules.Rulings;
 
     /// <summary>Builds the answer that a packet asks for, empty when it asks for none. The bytes are valid until the next call on this thread.</summary>
-    public ReadOnlySpan<byte> AnswerTo(in Packet packet)
+    public ReadOnlySpan<byte> BuildAnswer(in Packet packet)
     {
         var writer = answer.Value!;
         writer.ResetWrittenCount();
@@ -64,20 +64,20 @@ internal sealed class SessionServices(
     /// <summary>Quarantines refused bytes: all those of a registered monitor, and a limited number of packets an hour for each unregistered sender.</summary>
     public void Quarantine(StationSession session, ReadOnlySpan<byte> raw, string reason, string detail, ReadOnlySpan<byte> mn, int cn, DateTimeOffset now)
     {
-        health.Unanswered(reason);
+        health.CountUnanswered(reason);
         var station = mn.IsEmpty ? null : stations.Find(mn);
-        var name = station?.Mn ?? Printable(mn);
+        var name = station?.Mn ?? ToPrintable(mn);
         if (station is not null)
-            links.Of(station.Mn).Refused(reason, now);
-        else if (!links.Strangers.Keeps(name, session.Peer, options, now))
+            links.GetOrAdd(station.Mn).RecordRefusal(reason, now);
+        else if (!links.Strangers.TryKeep(name, session.Peer, options, now))
             return;
         var kept = commits.TryAdd(new QuarantineEntry(now.ToUnixTimeMilliseconds(), session.PeerBytes, reason, detail, name, cn, raw.ToArray()));
         if (!kept && station is null)
-            links.Strangers.Lost(name, session.Peer, now);
+            links.Strangers.CountLost(name, session.Peer, now);
     }
 
     // Turns untrusted bytes into text without control characters and no longer than an MN can be.
-    private static string Printable(ReadOnlySpan<byte> mn)
+    private static string ToPrintable(ReadOnlySpan<byte> mn)
     {
         Span<char> text = stackalloc char[32];
         var length = 0;

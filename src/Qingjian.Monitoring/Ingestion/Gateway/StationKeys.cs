@@ -16,21 +16,21 @@ internal sealed class StationKey(ReadOnlyMemory<byte> bytes)
 internal sealed class StationKeys(IStations stations)
 {
     // The present key, the one before, and one that was sent and is not confirmed.
-    private const int Accepted = 3;
+    private const int AcceptedKeyCount = 3;
 
-    private readonly ConditionalWeakTable<Station, StationKey?[]> known = [];
+    private readonly ConditionalWeakTable<Station, StationKey?[]> keysByStation = [];
 
     /// <summary>A codec for packets that ask to be admitted. Each connection has its own.</summary>
-    public Codec ForArriving() => new(this, Accepted, only: null);
+    public Codec CreateArrivalCodec() => new(this, AcceptedKeyCount, only: null);
 
     /// <summary>A codec for stored packets, which also knows all former keys.</summary>
     /// <param name="only">Limits it to one station, for people who may see that one.</param>
-    public ISegmentCodec ForStored(Station? only = null) => new Codec(this, int.MaxValue, only);
+    public ISegmentCodec CreateStoredCodec(Station? only = null) => new Codec(this, int.MaxValue, only);
 
-    private StationKey?[] Of(ReadOnlySpan<byte> mn, Station? only) =>
-        stations.Find(mn) is { } station && (only is null || only.MonitorId == station.MonitorId) ? known.GetValue(station, InOrder) : [];
+    private StationKey?[] FindKeys(ReadOnlySpan<byte> mn, Station? only) =>
+        stations.Find(mn) is { } station && (only is null || only.MonitorId == station.MonitorId) ? keysByStation.GetValue(station, ListKeysInOrder) : [];
 
-    private static StationKey?[] InOrder(Station station) =>
+    private static StationKey?[] ListKeysInOrder(Station station) =>
         [
             .. new[] { station.Key, station.KeyBefore, station.KeyNext }
                 .Concat(station.FormerKeys)
@@ -42,11 +42,11 @@ internal sealed class StationKeys(IStations stations)
         /// <summary>After a frame was opened, this is the key that opened it.</summary>
         public StationKey? LastTried { get; private set; }
 
-        public int KeyCount(ReadOnlySpan<byte> mn) => Math.Min(max, keys.Of(mn, only).Length);
+        public int KeyCount(ReadOnlySpan<byte> mn) => Math.Min(max, keys.FindKeys(mn, only).Length);
 
         public bool TryDecode(ReadOnlySpan<byte> mn, int attempt, Span<byte> area)
         {
-            var all = keys.Of(mn, only);
+            var all = keys.FindKeys(mn, only);
             if (attempt >= all.Length || all[attempt] is not { } key)
                 return false;
             key.Cipher.Decrypt(area);
@@ -56,7 +56,7 @@ internal sealed class StationKeys(IStations stations)
 
         public bool TryEncode(ReadOnlySpan<byte> mn, Span<byte> area)
         {
-            if (keys.Of(mn, only) is not [{ } key, ..])
+            if (keys.FindKeys(mn, only) is not [{ } key, ..])
                 return false;
             key.Cipher.Encrypt(area);
             return true;

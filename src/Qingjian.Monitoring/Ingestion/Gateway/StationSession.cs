@@ -16,21 +16,21 @@ internal sealed class StationSession : IDisposable
     private static readonly TimeSpan TurnTime = TimeSpan.FromMilliseconds(10);
 
     // The pause after refused bytes, which limits a connection to twenty refusals a second.
-    private static readonly TimeSpan AfterRefusal = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan RefusalPause = TimeSpan.FromMilliseconds(50);
 
     private readonly Socket socket;
     private readonly SessionServices services;
     private readonly FrameReader frames;
     private readonly StationKeys.Codec codec;
-    private readonly SendQueue sending;
-    private readonly Lock reading = new();
+    private readonly SendQueue sendQueue;
+    private readonly Lock readLock = new();
     private readonly DateTimeOffset connectedAt;
     private byte[]? buffer;
-    private int held;
+    private int bufferedBytes;
     private long frameBegunAt,
         lastHeardAt;
     private bool anyFrame,
-        sendsKept;
+        sendsBacklog;
     private int badFrames,
         strayBytes;
     private Applicant? applicant;
@@ -38,9 +38,9 @@ internal sealed class StationSession : IDisposable
     private Station? station;
     private long generation,
         addressGeneration;
-    private RawMarks source;
+    private RawMarks sourceMarks;
     private byte[] lastMn = [];
-    private volatile string? closing;
+    private volatile string? closeReason;
 
     public StationSession(Socket socket, IPAddress peer, SessionServices services)
     {
@@ -48,7 +48,7 @@ internal sealed class StationSession : IDisposable
         PeerBytes = peer.GetAddressBytes();
         codec = services.Rules.NewArrivalCodec();
         frames = new FrameReader(services.Rules.Rulings, codec);
-        sending = new SendQueue(socket, services.Options);
+        sendQueue = new SendQueue(socket, services.Options);
         connectedAt = services.Now;
         lastHeardAt = connectedAt.ToUnixTimeMilliseconds();
         socket.NoDelay = true;
@@ -72,14 +72,14 @@ internal sealed class StationSession : IDisposable
     {
         try
         {
-            while (closing is null)
+            while (closeReason is null)
             {
                 // Waits without a buffer until bytes are there.
                 await socket.ReceiveAsync(Memory<byte>.Empty, SocketFlags.None);
                 var turn = ReadOutcome.More;
-                while (turn.Kind == ReadOutcomeKind.More && closing is null)
+                while (turn.Kind == ReadOutcomeKind.More && closeReason is null)
                 {
-                    turn = Take();
+                    turn = ReceiveAndRead();
                     if (turn.Kind == ReadOutcomeKind.Closed)
                         return;
                     if (turn.Kind == ReadOutcomeKind.Pause)
@@ -87,7 +87,7 @@ internal sealed class StationSession : IDisposable
                         if (turn.For > TimeSpan.Zero)
                             await Task.Delay(turn.For);
                         else
-                            await services.Commits.Room(sendsKept);
+                            await services.Commits.WaitForRoom(sendsBacklog);
                         turn = ReadOutcome.More;
                     }
                     else if (turn.Kind == ReadOutcomeKind.More)
@@ -102,7 +102,7 @@ internal sealed class StationSession : IDisposable
             link?.Leave(this);
             if (applicant is not null)
                 services.Links.Applicants.Remove(applicant);
-            lock (reading)
+            lock (readLock)
             {
                 ReturnBuffer();
                 frames.Dispose();
@@ -127,47 +127,47 @@ internal sealed class StationSession : IDisposable
         public static ReadOutcome Closed => new(ReadOutcomeKind.Closed);
     }
 
-    private ReadOutcome Take()
+    private ReadOutcome ReceiveAndRead()
     {
-        lock (reading)
+        lock (readLock)
         {
             if (services.Stopping)
                 return ReadOutcome.Done;
             buffer ??= ArrayPool<byte>.Shared.Rent(services.Options.BufferBytes);
             var read = 0;
-            if (held < buffer.Length)
+            if (bufferedBytes < buffer.Length)
             {
-                read = socket.Receive(buffer.AsSpan(held), SocketFlags.None, out var error);
+                read = socket.Receive(buffer.AsSpan(bufferedBytes), SocketFlags.None, out var error);
                 if (error == SocketError.WouldBlock)
                     read = -1;
                 else if (error != SocketError.Success || read == 0)
                     return ReadOutcome.Closed;
                 else
                 {
-                    if (held == 0)
+                    if (bufferedBytes == 0)
                         frameBegunAt = services.Now.ToUnixTimeMilliseconds();
-                    held += read;
+                    bufferedBytes += read;
                     strayBytes += read;
                 }
             }
-            var turn = Read(final: false);
+            var turn = ReadFrames(final: false);
             if (turn.Kind != ReadOutcomeKind.Done)
                 return turn;
-            if (held == 0)
+            if (bufferedBytes == 0)
                 ReturnBuffer();
             // A full read means there may be more.
             return read > 0 && read >= services.Options.BufferBytes / 2 ? ReadOutcome.More : ReadOutcome.Done;
         }
     }
 
-    private ReadOutcome Read(bool final)
+    private ReadOutcome ReadFrames(bool final)
     {
         var since = Stopwatch.GetTimestamp();
-        var input = new ReadOnlySequence<byte>(buffer!, 0, held);
+        var input = new ReadOnlySequence<byte>(buffer!, 0, bufferedBytes);
         var turn = ReadOutcome.Done;
         for (var count = 0; ; count++)
         {
-            if (!services.Commits.HasRoom(sendsKept))
+            if (!services.Commits.HasRoom(sendsBacklog))
             {
                 turn = new ReadOutcome(ReadOutcomeKind.Pause);
                 break;
@@ -183,8 +183,8 @@ internal sealed class StationSession : IDisposable
                 break;
             if (before != input.Length || !final)
                 frameBegunAt = services.Now.ToUnixTimeMilliseconds();
-            var pause = status == FrameStatus.Complete ? Admit(frame) : Broken(frame);
-            if (closing is not null)
+            var pause = status == FrameStatus.Complete ? Admit(frame) : HandleBrokenFrame(frame);
+            if (closeReason is not null)
             {
                 turn = ReadOutcome.Closed;
                 break;
@@ -196,13 +196,13 @@ internal sealed class StationSession : IDisposable
             }
         }
         // The unread bytes are always the end of the buffered bytes.
-        var consumed = held - (int)input.Length;
-        held = (int)input.Length;
-        if (consumed > 0 && held > 0)
-            buffer.AsSpan(consumed, held).CopyTo(buffer);
+        var consumed = bufferedBytes - (int)input.Length;
+        bufferedBytes = (int)input.Length;
+        if (consumed > 0 && bufferedBytes > 0)
+            buffer.AsSpan(consumed, bufferedBytes).CopyTo(buffer);
         if (strayBytes > services.Options.MostStrayBytes && turn.Kind == ReadOutcomeKind.Done)
             CloseAsBad("stray-bytes");
-        return closing is null ? turn : ReadOutcome.Closed;
+        return closeReason is null ? turn : ReadOutcome.Closed;
     }
 
     private TimeSpan Admit(in Frame frame)
@@ -212,35 +212,35 @@ internal sealed class StationSession : IDisposable
         Volatile.Write(ref lastHeardAt, now.ToUnixTimeMilliseconds());
         var status = services.Rules.Reader.TryRead(frame.Segment, out var packet);
         if (status == PacketStatus.Refused)
-            return Refused(frame.Raw, packet.Fault, packet.Mn, packet.Command, now);
+            return QuarantineFault(frame.Raw, packet.Fault, packet.Mn, packet.Command, now);
 
         badFrames = strayBytes = 0;
         if (packet.Mn.IsEmpty)
-            return WithoutMn(frame, packet, now);
+            return HandleWithoutMn(frame, packet, now);
         FindStation(packet.Mn);
         var admission = AdmitPacket.Decide(frame, packet, station, services.Admitting, now);
         if (!admission.IsAdmitted)
         {
             if (admission.Reason == RefusalReasons.OutsideTimeWindow)
-                link!.HeardOutOfTime(packet, now);
+                link!.RecordOutOfTime(packet, now);
             else if (admission.Reason == RefusalReasons.Unencrypted)
-                link!.CameUnencrypted(now);
+                link!.RecordUnencrypted(now);
             services.Quarantine(this, frame.Raw, admission.Reason!, admission.Detail, packet.Mn, packet.Command, now);
-            return AfterRefusal;
+            return RefusalPause;
         }
-        link!.Heard(packet, frame.Findings | packet.Findings, this, now);
+        link!.RecordPacket(packet, frame.Findings | packet.Findings, this, now);
         if (frame.WasEncrypted)
             (Key, link.Key, KeyUsedAt) = (codec.LastTried, codec.LastTried, now.ToUnixTimeMilliseconds());
         services.Hears.Heard(station!, packet);
-        var entry = RawEntry.Of(packet, frame, station!, admission.Marks | source, PeerBytes, now.ToUnixTimeMilliseconds());
+        var entry = RawEntry.Of(packet, frame, station!, admission.Marks | sourceMarks, PeerBytes, now.ToUnixTimeMilliseconds());
         (entry.Owner, entry.Line) = (this, link);
-        sendsKept = KeptPackets.WasKept(packet, now);
-        services.Commits.Add(entry, frame.Raw, services.AnswerTo(packet), sendsKept);
+        sendsBacklog = KeptPackets.IsBacklog(packet, now);
+        services.Commits.Add(entry, frame.Raw, services.BuildAnswer(packet), sendsBacklog);
         return link.Throttle(services.Options.PacketsPerSecond, services.Options.PacketBurst, now.ToUnixTimeMilliseconds());
     }
 
     // Handles a packet without an MN. A connection serves one applicant, whose first request is answered once it is stored; repeats cost no query.
-    private TimeSpan WithoutMn(in Frame frame, in Packet packet, DateTimeOffset now)
+    private TimeSpan HandleWithoutMn(in Frame frame, in Packet packet, DateTimeOffset now)
     {
         if (packet.Command != 1001)
         {
@@ -256,11 +256,11 @@ internal sealed class StationSession : IDisposable
         else
         {
             applicant ??= new Applicant(this, hardware, Encoding.ASCII.GetString(packet.St));
-            applicant.Ask(new(now, packet.Pw.ToArray(), frame.Raw.ToArray(), services.AnswerTo(packet).ToArray()));
+            applicant.SetRequest(new(now, packet.Pw.ToArray(), frame.Raw.ToArray(), services.BuildAnswer(packet).ToArray()));
             if (!services.Links.Applicants.TryAdd(applicant))
                 Refuse(frame.Raw, 1001, "同时申请入网的连接太多");
         }
-        return AfterRefusal;
+        return RefusalPause;
     }
 
     /// <summary>Holds a packet without MN in the quarantine, within the bounds for strangers.</summary>
@@ -282,21 +282,21 @@ internal sealed class StationSession : IDisposable
             link = null;
             return;
         }
-        source = services.Addresses.Trusts(station.Mn, Peer) ? RawMarks.None : RawMarks.SourceUnverified;
-        link = services.Links.Of(station.Mn);
+        sourceMarks = services.Addresses.Trusts(station.Mn, Peer) ? RawMarks.None : RawMarks.SourceUnverified;
+        link = services.Links.GetOrAdd(station.Mn);
         link.Join(this, services.Options.ThirdConnectionCloses, services.Now)?.Close("third-connection");
-        services.Doorkeeper.Registered(Peer);
+        services.Doorkeeper.MarkRegistered(Peer);
     }
 
-    private TimeSpan Broken(in Frame frame)
+    private TimeSpan HandleBrokenFrame(in Frame frame)
     {
         var at = frame.Raw.IndexOf("MN="u8);
         var mn = at < 0 ? default : frame.Raw[(at + 3)..];
         var end = mn.IndexOfAny((byte)';', (byte)'&', (byte)'\r');
-        return Refused(frame.Raw, frame.Fault, end < 0 ? mn : mn[..end], 0, services.Now);
+        return QuarantineFault(frame.Raw, frame.Fault, end < 0 ? mn : mn[..end], 0, services.Now);
     }
 
-    private TimeSpan Refused(ReadOnlySpan<byte> raw, Fault fault, ReadOnlySpan<byte> mn, int cn, DateTimeOffset now)
+    private TimeSpan QuarantineFault(ReadOnlySpan<byte> raw, Fault fault, ReadOnlySpan<byte> mn, int cn, DateTimeOffset now)
     {
         var entry = fault.Entry;
         var text =
@@ -313,7 +313,7 @@ internal sealed class StationSession : IDisposable
             services.Quarantine(this, raw, entry.Code, detail, mn, cn, now);
         if (++badFrames >= services.Options.MostBadFrames)
             CloseAsBad("bad-frames");
-        return AfterRefusal;
+        return RefusalPause;
     }
 
     private void CloseAsBad(string reason)
@@ -323,7 +323,7 @@ internal sealed class StationSession : IDisposable
     }
 
     /// <summary>Returns an MN as this connection spells it: the registry uses upper case, but a logger may recognise its MN in lower case only.</summary>
-    public string SpellingOf(string mn)
+    public string GetMnSpelling(string mn)
     {
         var heard = Encoding.ASCII.GetString(lastMn);
         return string.Equals(heard, mn, StringComparison.OrdinalIgnoreCase) ? heard : mn;
@@ -333,46 +333,46 @@ internal sealed class StationSession : IDisposable
     /// <returns>False when the connection is gone or does not take what it is sent.</returns>
     public bool Send(ReadOnlySpan<byte> bytes)
     {
-        if (closing is not null)
+        if (closeReason is not null)
             return false;
-        if (sending.Send(bytes, services.Now))
+        if (sendQueue.Send(bytes, services.Now))
             return true;
         Close("unsent");
         return false;
     }
 
     /// <summary>Looks at the clocks of this connection; called once a second.</summary>
-    public void Watch(DateTimeOffset now)
+    public void CheckTimeouts(DateTimeOffset now)
     {
-        if (sending.IsStuck(now))
+        if (sendQueue.IsStuck(now))
             Close("unsent");
         else if (!anyFrame && now - connectedAt > services.Options.FirstFrameWithin)
             Close("no-frame");
         else if (now - LastHeardAt > services.Options.IdleWithin)
             Close("idle");
-        else if (held > 0 && now.ToUnixTimeMilliseconds() - Volatile.Read(ref frameBegunAt) > services.Options.FrameWithin.TotalMilliseconds)
+        else if (bufferedBytes > 0 && now.ToUnixTimeMilliseconds() - Volatile.Read(ref frameBegunAt) > services.Options.FrameWithin.TotalMilliseconds)
             GiveUpFrame();
     }
 
     private void GiveUpFrame()
     {
-        lock (reading)
+        lock (readLock)
         {
-            if (held == 0 || buffer is null)
+            if (bufferedBytes == 0 || buffer is null)
                 return;
             var before = badFrames;
-            Read(final: true);
+            ReadFrames(final: true);
             // The buffer contained no valid frame.
-            if (held == 0 && badFrames > before)
+            if (bufferedBytes == 0 && badFrames > before)
                 Close("frame-unfinished");
         }
     }
 
     public void Close(string reason)
     {
-        if (Interlocked.CompareExchange(ref closing, reason, null) is not null)
+        if (Interlocked.CompareExchange(ref closeReason, reason, null) is not null)
             return;
-        services.Health.Closed(reason);
+        services.Health.CountClosed(reason);
         if (services.Log.IsEnabled(LogLevel.Debug))
             services.Log.LogDebug("Connection from {Peer} closed: {Reason}.", Peer, reason);
         try
@@ -390,7 +390,7 @@ internal sealed class StationSession : IDisposable
             return;
         ArrayPool<byte>.Shared.Return(buffer);
         buffer = null;
-        held = 0;
+        bufferedBytes = 0;
     }
 
     public void Dispose() => Close("stop");

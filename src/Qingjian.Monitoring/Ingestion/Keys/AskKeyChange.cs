@@ -7,7 +7,7 @@ namespace Qingjian.Monitoring.Ingestion.Keys;
 /// when it next reports.</summary>
 internal static class AskKeyChange
 {
-    private const int Max = 1000;
+    private const int MaxLoggers = 1000;
 
     /// <param name="Ids">Monitors.</param>
     internal sealed record Request(IReadOnlyList<string> Ids);
@@ -16,9 +16,9 @@ internal static class AskKeyChange
     /// <param name="Shared">They send to another platform under the same key.</param>
     internal sealed record Sharing(IReadOnlyList<string> Ids, bool? Shared);
 
-    internal sealed record Answer(int Done, IReadOnlyList<LeftOut> Refused);
+    internal sealed record Answer(int Done, IReadOnlyList<RefusedLogger> Refused);
 
-    internal sealed record LeftOut(string Id, string Name, string Why);
+    internal sealed record RefusedLogger(string Id, string Name, string Why);
 
     public static void Map(RouteGroupBuilder keys)
     {
@@ -35,14 +35,14 @@ internal static class AskKeyChange
         CancellationToken ct
     )
     {
-        var obstacles = await plan.Obstacles(ct);
-        return await Each(request.Ids, stations, async station =>
-            obstacles(station) ?? (await keys.Want(station, atOnce: true, ct) ? null : "档案刚有变动，请再试一次")
+        var obstacles = await plan.LoadObstacleCheck(ct);
+        return await ApplyToEach(request.Ids, stations, async station =>
+            obstacles(station) ?? (await keys.RequestChange(station, atOnce: true, ct) ? null : "档案刚有变动，请再试一次")
         );
     }
 
     private static Task<Outcome<Answer>> Cancel(Request request, VisibleStations stations, IMonitorKeys keys, CancellationToken ct) =>
-        Each(request.Ids, stations, async station => await keys.Cancel(station, ct) ? null : "没有可以取消的更换要求");
+        ApplyToEach(request.Ids, stations, async station => await keys.Cancel(station, ct) ? null : "没有可以取消的更换要求");
 
     private static async Task<Outcome<Answer>> StateSharing(
         Sharing request,
@@ -54,24 +54,24 @@ internal static class AskKeyChange
     {
         if (request.Shared is not { } shared)
             return Refusal.OfField("keys-sharing", "shared", "请选择密钥是仅本平台使用，还是与其他平台共用。");
-        var answer = await Each(request.Ids, stations, async station => await keys.StateSharing(station, shared, ct) ? null : "档案刚有变动，请再试一次");
+        var answer = await ApplyToEach(request.Ids, stations, async station => await keys.StateSharing(station, shared, ct) ? null : "档案刚有变动，请再试一次");
         live.Raise("inbox");
         return answer;
     }
 
-    private static async Task<Outcome<Answer>> Each(
+    private static async Task<Outcome<Answer>> ApplyToEach(
         IReadOnlyList<string> monitors,
         VisibleStations stations,
         Func<Station, Task<string?>> refusalOf
     )
     {
-        if (monitors.Count is 0 or > Max)
-            return Refusal.OfField("keys-count", "ids", $"请选择1至{Max}台数采仪。");
+        if (monitors.Count is 0 or > MaxLoggers)
+            return Refusal.OfField("keys-count", "ids", $"请选择1至{MaxLoggers}台数采仪。");
         var ids = monitors.ToHashSet();
         var chosen = stations.All.Where(station => ids.Contains(station.MonitorId)).ToList();
         if (chosen.Count < ids.Count)
             return Refusal.NotFound;
-        var refused = new List<LeftOut>();
+        var refused = new List<RefusedLogger>();
         foreach (var station in chosen)
             if (await refusalOf(station) is { } why)
                 refused.Add(new(station.MonitorId, $"{station.EnterpriseName} {station.Name}", why));

@@ -19,7 +19,7 @@ internal sealed class ChangeKeys(
     Node node,
     TimeProvider clock,
     ILogger<ChangeKeys> log
-) : ClusterLoop(node.Plays(NodeRoles.Gateway), TimeSpan.FromSeconds(2), log)
+) : ClusterLoop(node.HasAnyRole(NodeRoles.Gateway), TimeSpan.FromSeconds(2), log)
 {
     public const string ByLogger = "数采仪请求",
         ByAge = "系统到期更换";
@@ -30,25 +30,25 @@ internal sealed class ChangeKeys(
     protected override async Task Step(CancellationToken ct)
     {
         Func<Station, string?>? obstacles = null;
-        foreach (var seen in stations.All)
+        foreach (var listedStation in stations.All)
         {
-            if (!seen.HasKey || links.Find(seen.Mn) is not { Key: { } used } link)
+            if (!listedStation.HasKey || links.Find(listedStation.Mn) is not { Key: { } usedKey } link)
                 continue;
-            if (used.Is(seen.KeyNext))
-                await Record(Caller.System, keys => keys.Confirm(seen, seen.KeyNext, ct));
+            if (usedKey.Is(listedStation.KeyNext))
+                await Record(Caller.System, keys => keys.Confirm(listedStation, listedStation.KeyNext, ct));
             if (link.AskedUnder is not null)
                 await NoteRequest(link, ct);
             var now = clock.GetUtcNow();
-            if (!seen.KeyBefore.IsEmpty && !(now - seen.KeySince < ChangingOver) && link.SessionThat(each => each.Key?.Is(seen.Key) == true) is not null)
-                await Record(Caller.System, keys => keys.RetireKeyBefore(seen, ct));
-            if (stations.Find(seen.Mn) is not { } station || !KeyPlan.IsWanted(station, now) || now < KeyPlan.NotBefore(station))
+            if (!listedStation.KeyBefore.IsEmpty && !(now - listedStation.KeySince < ChangingOver) && link.FindSession(each => each.Key?.Is(listedStation.Key) == true) is not null)
+                await Record(Caller.System, keys => keys.RetireKeyBefore(listedStation, ct));
+            if (stations.Find(listedStation.Mn) is not { } station || !KeyPlan.IsWanted(station, now) || now < KeyPlan.EarliestRetryAt(station))
                 continue;
             // Only to a connection that has shown the present key: 9012 is plain, and anybody who knows the password could forge it.
-            if (link.SessionThat(each => each.Key?.Is(station.Key) == true && addresses.MaySpeakTo(station, each.Peer)) is not { } session)
+            if (link.FindSession(each => each.Key?.Is(station.Key) == true && addresses.MaySendTo(station, each.Peer)) is not { } session)
                 continue;
-            obstacles ??= await plan.Obstacles(ct);
+            obstacles ??= await plan.LoadObstacleCheck(ct);
             if (obstacles(station) is null)
-                await conversations.Send(station.Mn, KeyCommand.Number, KeyCommand.FieldsFor(station, now), Named(station.KeyWantedBy ?? ByAge), session, ct);
+                await conversations.Send(station.Mn, KeyCommand.Number, KeyCommand.BuildFields(station, now), CreateCaller(station.KeyWantedBy ?? ByAge), session, ct);
         }
     }
 
@@ -58,12 +58,12 @@ internal sealed class ChangeKeys(
         if (
             stations.Find(link.Mn) is not { KeyWantedBy: null } station
             || link.AskedUnder?.Is(station.Key) != true
-            || await Record(Named(ByLogger), keys => keys.Want(station, atOnce: false, ct))
+            || await Record(CreateCaller(ByLogger), keys => keys.RequestChange(station, atOnce: false, ct))
         )
             link.AskedUnder = null;
     }
 
-    private static Caller Named(string name) => Caller.System with { Name = name };
+    private static Caller CreateCaller(string name) => Caller.System with { Name = name };
 
     private async Task<bool> Record(Caller caller, Func<IMonitorKeys, Task<bool>> step)
     {

@@ -49,7 +49,7 @@ internal static class ListLoggerKeys
         bool? Shared
     );
 
-    private static readonly ListDefinition<Row, Row> Definition = new("加密密钥", Permission.ReadReadings, ("logger-key.export", "list", "logger-keys"), Rows)
+    private static readonly ListDefinition<Row, Row> Definition = new("加密密钥", Permission.ReadReadings, ("logger-key.export", "list", "logger-keys"), LoadRows)
     {
         Topic = "links",
         IsSelectable = true,
@@ -84,7 +84,7 @@ internal static class ListLoggerKeys
 
     public static void Map(RouteGroupBuilder keys) => Definition.Map<Filter>(keys);
 
-    public static async Task<List<Row>> Rows(
+    public static async Task<List<Row>> LoadRows(
         Filter filter,
         VisibleStations stations,
         LinkBoard links,
@@ -94,14 +94,14 @@ internal static class ListLoggerKeys
         CancellationToken ct
     )
     {
-        var (now, obstacles) = (clock.GetUtcNow(), await plan.Obstacles(ct));
+        var (now, obstacles) = (clock.GetUtcNow(), await plan.LoadObstacleCheck(ct));
         var rows =
             from station in stations.All
             where
                 (station.HasKey || station.KeyLost) && (filter.Monitor is { Length: > 0 } one ? station.MonitorId == one : station.State == MonitorState.Active)
-            let link = links.Find(station.Mn)?.Look(station, now)
-            let plain = link?.UnencryptedAt is null ? 0 : raw.CountQuarantine(QuarantineQuery.PlainOf(station.Mn))
-            let standing = StandingOf(station, KeyPlan.IsWanted(station, now), obstacles(station), plain, now)
+            let link = links.Find(station.Mn)?.TakeSnapshot(station, now)
+            let plainPackets = link?.UnencryptedAt is null ? 0 : raw.CountQuarantine(QuarantineQuery.HeldUnencrypted(station.Mn))
+            let standing = DescribeState(station, KeyPlan.IsWanted(station, now), obstacles(station), plainPackets, now)
             select new Row(
                 station.MonitorId,
                 station.Division,
@@ -119,16 +119,16 @@ internal static class ListLoggerKeys
         return [.. rows];
     }
 
-    private static (LoggerKeyState State, string Note) StandingOf(Station station, bool wanted, string? obstacle, int plain, DateTimeOffset now)
+    private static (LoggerKeyState State, string Note) DescribeState(Station station, bool wanted, string? obstacle, int plainPackets, DateTimeOffset now)
     {
-        if (plain > 0)
-            return (LoggerKeyState.Unencrypted, $"{plain}条未加密的报文在隔离区，未参与判定；请核实来源后放行或忽略");
-        if (obstacle == KeyPlan.Unstated)
+        if (plainPackets > 0)
+            return (LoggerKeyState.Unencrypted, $"{plainPackets}条未加密的报文在隔离区，未参与判定；请核实来源后放行或忽略");
+        if (obstacle == KeyPlan.SharingUnstated)
             return (LoggerKeyState.Unstated, obstacle);
         if (obstacle is not null && (wanted || station.KeyLost))
             return (LoggerKeyState.Blocked, obstacle);
         var next =
-            KeyPlan.NotBefore(station) is { } at && at > now
+            KeyPlan.EarliestRetryAt(station) is { } at && at > now
                 ? $"{BeijingTime.ClockOf(at):M月d日HH:mm}以后自动下发"
                 : "数采仪从可信的地址用现用密钥上报后，自动下发";
         if (!station.KeyNext.IsEmpty)

@@ -25,29 +25,29 @@ internal static class CarryReadings
             // The time ranges have no gaps, so that no rows of a deleted file remain in the target.
             var until = month == months[^1] ? long.MaxValue : month.Next.StartLocal / 1000;
             var scope = $"time >= {from} AND time < {until}";
-            carrier.Part(Path.GetFileName(files.PathOf(month)), stamp is null ? null : $"{stamp} {scope}", () =>
-                Carry(carrier, lease.File, month, scope, stations, layouts)
+            carrier.CopyPart(Path.GetFileName(files.PathOf(month)), stamp is null ? null : $"{stamp} {scope}", () =>
+                CopyMonth(carrier, lease.File, month, scope, stations, layouts)
             );
             from = until;
         }
-        carrier.Part("数据的变化和游标", null, () =>
+        carrier.CopyPart("数据的变化和游标", null, () =>
         {
-            foreach (var tableRows in (TableRows[])[stations.Cargo, layouts.Cargo, Changes(files), Progress(files)])
-                carrier.Carry(tableRows);
+            foreach (var tableRows in (TableRows[])[stations.Cargo, layouts.Cargo, ReadChanges(files), ReadProgress(files)])
+                carrier.CopyRows(tableRows);
         });
     }
 
-    private static void Carry(ITableCopier carrier, SqliteFile file, Month month, string scope, Numbering stations, Numbering layouts)
+    private static void CopyMonth(ITableCopier carrier, SqliteFile file, Month month, string scope, Numbering stations, Numbering layouts)
     {
         foreach (var kind in Enum.GetValues<PeriodKind>().Where(kind => file.Scalar($"SELECT 1 FROM reading WHERE kind = {(int)kind} LIMIT 1") == 1))
-            carrier.Run(MovedTables.Readings((int)kind, month));
-        var station = file.Stations().ConvertAll(stations.Of);
-        var own = file.Rows("SELECT text FROM layout ORDER BY no", row => Layout.Parse(row.Blob(0))).ToList();
-        var layout = own.ToDictionary(each => each, each => layouts.Of(each.Text));
+            carrier.Run(MovedTables.ReadingPartitionSql((int)kind, month));
+        var stationNumbers = file.ReadStations().ConvertAll(stations.GetOrAssign);
+        var fileLayouts = file.ReadRows("SELECT text FROM layout ORDER BY no", row => Layout.Parse(row.Blob(0))).ToList();
+        var layoutNumbers = fileLayouts.ToDictionary(each => each, each => layouts.GetOrAssign(each.Text));
         var buffer = new ArrayBufferWriter<byte>(1024);
         foreach (var (source, target) in new[] { ("reading", "monitoring.reading"), ("revision", "monitoring.reading_revision") })
-            carrier.Carry(
-                new(target, ["time", "station", "kind", "rev", "parts"], () => file.Rows($"SELECT kind, slot, second, station, rev, parts FROM {source}", Read))
+            carrier.CopyRows(
+                new(target, ["time", "station", "kind", "rev", "parts"], () => file.ReadRows($"SELECT kind, slot, second, station, rev, parts FROM {source}", Read))
                 {
                     Scope = scope,
                     Width = 3600,
@@ -55,35 +55,35 @@ internal static class CarryReadings
             );
         // A file written only by versions without blocks lacks the table.
         if (file.Scalar("SELECT count(*) FROM sqlite_master WHERE name = 'block'") == 1)
-            carrier.Carry(
-                new("monitoring.reading_block", ["time", "station", "hours"], () => file.Rows("SELECT time, station, rowid FROM block", Block))
+            carrier.CopyRows(
+                new("monitoring.reading_block", ["time", "station", "hours"], () => file.ReadRows("SELECT time, station, rowid FROM block", ReadBlock))
                 {
                     Scope = scope,
                 }
             );
 
-        object?[] Block(SqliteStatement row) => [row.Int64(0), (long)station[row.Int32(1)], file.BlobOrEmpty(SqliteReadingFile.BlockBytes, row.Int64(2))];
+        object?[] ReadBlock(SqliteStatement row) => [row.Int64(0), (long)stationNumbers[row.Int32(1)], file.BlobOrEmpty(SqliteReadingFile.BlockBytes, row.Int64(2))];
 
         object?[] Read(SqliteStatement row)
         {
             var time = row.Int64(1) * Slot.Length((PeriodKind)row.Int32(0)) + row.Int64(2);
             buffer.ResetWrittenCount();
-            foreach (var part in PackedParts.Read(row.Blob(5), time, own))
-                PackedParts.Write(buffer, part, time, layout.GetValueOrDefault(part.Layout));
-            return [time, (long)station[row.Int32(3)], row.Int64(0), row.Int64(4), buffer.WrittenSpan.ToArray()];
+            foreach (var part in PackedParts.Read(row.Blob(5), time, fileLayouts))
+                PackedParts.Write(buffer, part, time, layoutNumbers.GetValueOrDefault(part.Layout));
+            return [time, (long)stationNumbers[row.Int32(3)], row.Int64(0), row.Int64(4), buffer.WrittenSpan.ToArray()];
         }
     }
 
-    private static TableRows Changes(MonthFiles files) =>
+    private static TableRows ReadChanges(MonthFiles files) =>
         new("monitoring.reading_change", ["position", "told", "time", "mn", "kind", "late", "revised"], () =>
-            files.Rows<object?[]>("SELECT position, told, time, mn, kind, late, revised FROM change", row =>
+            files.ReadRows<object?[]>("SELECT position, told, time, mn, kind, late, revised FROM change", row =>
                 [row.Int64(0), row.Int64(1), row.Int64(2), row.Text(3), row.Int64(4), row.Int64(5), row.Text(6)]
             )
         );
 
     // Each file records the store's progress at the time when the cursor was last written to that file.
-    private static TableRows Progress(MonthFiles files) => new("monitoring.reading_progress", ["one", "chunk", "position"], () => files
-                .Rows("SELECT chunk, position FROM progress", row => (Chunk: row.Int64(0), Position: row.Int64(1)))
+    private static TableRows ReadProgress(MonthFiles files) => new("monitoring.reading_progress", ["one", "chunk", "position"], () => files
+                .ReadRows("SELECT chunk, position FROM progress", row => (Chunk: row.Int64(0), Position: row.Int64(1)))
                 .ToList()
                 is { Count: > 0 } kept
                 ?

@@ -39,26 +39,26 @@ internal static class MovedTables
         CREATE INDEX IF NOT EXISTS reading_time ON monitoring.reading USING BRIN (time);
         """;
 
-    public static string Chunks(Month month) => Partition("raw_chunk", month, 1);
+    public static string ChunkPartitionSql(Month month) => PartitionSql("raw_chunk", month, 1);
 
     /// <summary>Keys from a clock that was far ahead may be in the default partition; they are moved to the partition of their month.</summary>
-    public static string Packets(Month month) =>
+    public static string PacketPartitionSql(Month month) =>
         $"""
             CREATE TEMP TABLE strays AS
                 WITH taken AS (DELETE FROM monitoring.raw_packet_rest WHERE qn >= {month.StartLocal} AND qn < {month.Next.StartLocal} RETURNING *)
                 SELECT * FROM taken;
-            {Partition("raw_packet", month, 1)}
+            {PartitionSql("raw_packet", month, 1)}
             INSERT INTO monitoring.raw_packet SELECT * FROM strays;
             DROP TABLE strays;
             """;
 
-    public static string Readings(int kind, Month month) =>
+    public static string ReadingPartitionSql(int kind, Month month) =>
         $"""
             CREATE TABLE IF NOT EXISTS monitoring.reading_{kind} PARTITION OF monitoring.reading FOR VALUES IN ({kind}) PARTITION BY RANGE (time);
-            {Partition($"reading_{kind}", month, 1000)}
+            {PartitionSql($"reading_{kind}", month, 1000)}
             """;
 
-    private static string Partition(string table, Month month, long divisor) =>
+    private static string PartitionSql(string table, Month month, long divisor) =>
         $"CREATE TABLE IF NOT EXISTS monitoring.{table}_{month.Year:0000}_{month.Number:00} PARTITION OF monitoring.{table} "
         + $"FOR VALUES FROM ({month.StartLocal / divisor}) TO ({month.Next.StartLocal / divisor});";
 }

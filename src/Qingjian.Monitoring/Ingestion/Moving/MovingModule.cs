@@ -4,7 +4,7 @@ namespace Qingjian.Monitoring.Ingestion.Moving;
 public static class MovingModule
 {
     /// <summary>Copies the month files of a data folder, which may be written meanwhile. Packets keep their ids, and changes keep their positions.</summary>
-    public static void CarryLine(this ITableCopier carrier, string folder)
+    public static void CopyIngestionData(this ITableCopier carrier, string folder)
     {
         ArgumentNullException.ThrowIfNull(carrier);
         carrier.Run(MovedTables.Schema);
@@ -13,7 +13,7 @@ public static class MovingModule
     }
 
     /// <summary>Drops the index that only the move needed.</summary>
-    public static void SettleLine(this ITableCopier carrier)
+    public static void DropMoveIndex(this ITableCopier carrier)
     {
         ArgumentNullException.ThrowIfNull(carrier);
         carrier.Run($"DROP INDEX monitoring.{MovedTables.PacketsById}");

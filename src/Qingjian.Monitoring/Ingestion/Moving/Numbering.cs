@@ -19,17 +19,17 @@ internal sealed class Numbering
         using var all = new NpgsqlCommand($"SELECT {column} FROM {table} ORDER BY no", carrier.Target);
         using var rows = all.ExecuteReader();
         while (rows.Read())
-            Know(rows.GetValue(0));
+            AddName(rows.GetValue(0));
     }
 
     public TableRows Cargo => new(table, ["no", column], () => names.Select((name, place) => new object?[] { (long)first + place, name }));
 
     /// <param name="name">A string, or bytes.</param>
-    public int Of(object name)
+    public int GetOrAssign(object name)
     {
         if (numbers.TryGetValue(KeyOf(name), out var number))
             return number;
-        number = Know(name);
+        number = AddName(name);
         using var insert = new NpgsqlCommand($"INSERT INTO {table} (no, {column}) VALUES ($1, $2)", carrier.Target);
         insert.Parameters.Add(new() { Value = number });
         insert.Parameters.Add(new() { Value = name });
@@ -37,7 +37,7 @@ internal sealed class Numbering
         return number;
     }
 
-    private int Know(object name)
+    private int AddName(object name)
     {
         numbers[KeyOf(name)] = first + names.Count;
         names.Add(name);

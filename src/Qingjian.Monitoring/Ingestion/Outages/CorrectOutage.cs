@@ -12,7 +12,7 @@ internal sealed class CorrectOutage(OutageGuards guards, OutageRecounts recounts
 
     public override Task<Refusal?> Guard(Outage entity, UnitOfWork work) =>
         Task.FromResult(
-            guards.OfArea()
+            guards.CheckArea()
                 ?? (entity is { Cause: not OutageCause.Entered, EndedAt: null } ? Refusal.Of("outage-lasts", "系统测得的中断仍在持续，请在恢复后修改。") : null)
         );
 
@@ -20,13 +20,13 @@ internal sealed class CorrectOutage(OutageGuards guards, OutageRecounts recounts
     {
         if (request.EndedAt is null && entity.Cause != OutageCause.Entered)
             return Refusal.OfField("outage-end", "endedAt", "这次中断已经恢复，请填写恢复时间。");
-        if (await guards.OfTimes(entity.Id, request.Since, request.EndedAt, work.Cancellation) is { } unfit)
-            return unfit;
-        var before = entity.Times();
-        recounts.Ask(entity.Since, entity.EndedAt);
+        if (await guards.CheckTimes(entity.Id, request.Since, request.EndedAt, work.Cancellation) is { } refusal)
+            return refusal;
+        var before = entity.FormatTimes();
+        recounts.Enqueue(entity.Since, entity.EndedAt);
         (entity.Since, entity.EndedAt, entity.Note, entity.Deducted) = (request.Since, request.EndedAt, request.Reason.Trim(), true);
-        recounts.Ask(entity.Since, entity.EndedAt);
-        work.AddHistory($"起止时间由“{before}”改为“{entity.Times()}”");
+        recounts.Enqueue(entity.Since, entity.EndedAt);
+        work.AddHistory($"起止时间由“{before}”改为“{entity.FormatTimes()}”");
         return null;
     }
 }

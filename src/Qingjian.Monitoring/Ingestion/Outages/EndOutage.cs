@@ -7,7 +7,7 @@ internal sealed class EndOutage(OutageRecounts recounts) : EntityAction<Outage, 
 
     public override Task<Refusal?> Execute(Outage entity, Until request, UnitOfWork work)
     {
-        recounts.Ask(entity.Since, entity.EndedAt > request.At ? entity.EndedAt : request.At);
+        recounts.Enqueue(entity.Since, entity.EndedAt > request.At ? entity.EndedAt : request.At);
         entity.EndedAt = request.At;
         work.AddHistory($"恢复，共中断{(request.At - entity.Since).TotalMinutes:0}分钟");
         return Task.FromResult<Refusal?>(null);

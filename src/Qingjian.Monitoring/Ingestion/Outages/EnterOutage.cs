@@ -20,7 +20,7 @@ internal static class EnterOutage
     )
     {
         var id = NewId.Make();
-        if ((guards.OfArea() ?? FormFields.Validate(request) ?? await guards.OfTimes(id, request.Since, request.EndedAt, ct)) is { } refusal)
+        if ((guards.CheckArea() ?? FormFields.Validate(request) ?? await guards.CheckTimes(id, request.Since, request.EndedAt, ct)) is { } refusal)
             return refusal;
         var outage = new Outage
         {
@@ -30,8 +30,8 @@ internal static class EnterOutage
             EndedAt = request.EndedAt,
             Note = request.Reason.Trim(),
         };
-        recounts.Ask(outage.Since, outage.EndedAt);
-        await workflow.Commit(outage, workflow.BeginCreate(outage, "enter", $"登记平台中断：{outage.Times()}", ct).WithReason(outage.Note));
+        recounts.Enqueue(outage.Since, outage.EndedAt);
+        await workflow.Commit(outage, workflow.BeginCreate(outage, "enter", $"登记平台中断：{outage.FormatTimes()}", ct).WithReason(outage.Note));
         return new Entered(id);
     }
 }

@@ -12,7 +12,7 @@ internal sealed class ExcusedHours(OurFault ours, Rulebook book, IStations stati
     private const string Code = "J9";
     private static readonly DateOnly ShippedFrom = new(2000, 1, 1);
 
-    private readonly Dictionary<(string OutletId, Outage Outage), HashSet<string>> sent = [];
+    private readonly Dictionary<(string OutletId, Outage Outage), HashSet<string>> factorsSent = [];
 
     public OurFault Ours => ours;
 
@@ -24,32 +24,32 @@ internal sealed class ExcusedHours(OurFault ours, Rulebook book, IStations stati
         TimeSpan.FromHours(ushort.TryParse(RulingOn(book, day)?.Setting, CultureInfo.InvariantCulture, out var hours) ? hours : 0);
 
     /// <param name="hour">Its beginning, Beijing clock.</param>
-    public bool Holds(string outletId, string factor, DateTime hour) => SentAround(outletId, hour)?.Contains(factor) == true;
+    public bool IsExcused(string outletId, string factor, DateTime hour) => FindFactorsSent(outletId, hour)?.Contains(factor) == true;
 
     /// <summary>The beginnings of the excused hours of a day.</summary>
-    public HashSet<DateTime> Of(string outletId, string factor, DateOnly day) =>
-        [.. Enumerable.Range(0, 24).Select(hour => day.ToDateTime(new TimeOnly(hour, 0))).Where(hour => Holds(outletId, factor, hour))];
+    public HashSet<DateTime> ListHoursOfDay(string outletId, string factor, DateOnly day) =>
+        [.. Enumerable.Range(0, 24).Select(hour => day.ToDateTime(new TimeOnly(hour, 0))).Where(hour => IsExcused(outletId, factor, hour))];
 
     /// <summary>The factors that an outlet sent around the outage that affects an hour; null where no outage affects it.</summary>
-    public IReadOnlySet<string>? SentAround(string outletId, DateTime hour)
+    public IReadOnlySet<string>? FindFactorsSent(string outletId, DateTime hour)
     {
-        if (ours.OfHour(BeijingTime.InstantOf(hour)) is not { } outage)
+        if (ours.FindOutageOfHour(BeijingTime.InstantOf(hour)) is not { } outage)
             return null;
-        if (!sent.TryGetValue((outletId, outage), out var factors))
-            sent[(outletId, outage)] = factors = Read(outletId, outage);
+        if (!factorsSent.TryGetValue((outletId, outage), out var factors))
+            factorsSent[(outletId, outage)] = factors = ReadFactorsSent(outletId, outage);
         return factors;
     }
 
-    private HashSet<string> Read(string outletId, Outage outage)
+    private HashSet<string> ReadFactorsSent(string outletId, Outage outage)
     {
         var margin = Margin(book, BeijingTime.DayOf(outage.Since));
-        var (start, end) = (ours.Before(outage.Since, margin), ours.After(outage.Since, margin));
+        var (start, end) = (ours.SubtractUptime(outage.Since, margin), ours.AddUptime(outage.Since, margin));
         // Values received after the end of the margin are left out, so that the result no longer changes from then on.
         return
         [
-            .. from station in stations.SpeakingFor(outletId)
+            .. from station in stations.ListForOutlet(outletId)
             from reading in readings.Of(station.Mn, PeriodKind.Hour, start, end)
-            where station.Bindings.Any(binding => binding.OutletId == outletId && binding.Holds(BeijingTime.DayOf(reading.Time)))
+            where station.Bindings.Any(binding => binding.OutletId == outletId && binding.IsValidOn(BeijingTime.DayOf(reading.Time)))
             from factor in reading.Factors
             where factor.ReceivedAt <= end || reading.Revision > 0
             select factor.Code,

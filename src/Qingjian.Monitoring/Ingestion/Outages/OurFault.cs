@@ -24,34 +24,34 @@ internal sealed class OurFault
     public static async Task<OurFault> Read(MonitoringDb db, CancellationToken ct) => new(await db.Set<Outage>().AsNoTracking().ToListAsync(ct), db.Now);
 
     /// <summary>How much of a time span falls within the outages.</summary>
-    public TimeSpan Within(DateTimeOffset from, DateTimeOffset until)
+    public TimeSpan MeasureOverlap(DateTimeOffset from, DateTimeOffset until)
     {
         var sum = TimeSpan.Zero;
-        for (var at = FirstReaching(from); from < until && at < spans.Count && spans[at].From < until; at++)
+        for (var at = FindFirstSpan(from); from < until && at < spans.Count && spans[at].From < until; at++)
             sum += (spans[at].Until < until ? spans[at].Until : until) - (spans[at].From > from ? spans[at].From : from);
         return sum;
     }
 
     /// <summary>Moves the time of a logger's last packet forward by the outages since then, so that only silence while the platform could receive
     /// counts.</summary>
-    public DateTimeOffset? Excused(DateTimeOffset? last, DateTimeOffset now) => last is { } at ? at + Within(at, now) : null;
+    public DateTimeOffset? ShiftByOutages(DateTimeOffset? last, DateTimeOffset now) => last is { } at ? at + MeasureOverlap(at, now) : null;
 
     /// <summary>The outage in which the value of an hour may have been lost, or null.</summary>
     /// <param name="hour">Its beginning.</param>
-    public Outage? OfHour(DateTimeOffset hour) =>
-        FirstReaching(hour.AddHours(1)) is var at && at < spans.Count && spans[at].From < hour + SentWithin ? spans[at].Outage : null;
+    public Outage? FindOutageOfHour(DateTimeOffset hour) =>
+        FindFirstSpan(hour.AddHours(1)) is var at && at < spans.Count && spans[at].From < hour + SentWithin ? spans[at].Outage : null;
 
     /// <summary>The moment at which the platform has been able to receive for the given time, counted from a starting moment.</summary>
-    public DateTimeOffset After(DateTimeOffset from, TimeSpan listening)
+    public DateTimeOffset AddUptime(DateTimeOffset from, TimeSpan listening)
     {
         var end = from + listening;
-        for (var at = FirstReaching(from); at < spans.Count && spans[at].From < end; at++)
+        for (var at = FindFirstSpan(from); at < spans.Count && spans[at].From < end; at++)
             end += spans[at].Until - (spans[at].From > from ? spans[at].From : from);
         return end;
     }
 
     /// <summary>The moment from which the platform was able to receive for the given time, counted back from an end moment.</summary>
-    public DateTimeOffset Before(DateTimeOffset until, TimeSpan listening)
+    public DateTimeOffset SubtractUptime(DateTimeOffset until, TimeSpan listening)
     {
         var start = until - listening;
         for (var at = spans.FindLastIndex(span => span.From < until); at >= 0 && spans[at].Until > start; at--)
@@ -60,7 +60,7 @@ internal sealed class OurFault
     }
 
     // The first span that ends at this moment or later.
-    private int FirstReaching(DateTimeOffset moment)
+    private int FindFirstSpan(DateTimeOffset moment)
     {
         var (low, high) = (0, spans.Count);
         while (low < high)

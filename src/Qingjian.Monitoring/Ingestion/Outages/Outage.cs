@@ -32,7 +32,7 @@ internal enum OutageCause
 internal sealed class Outage : IStateful<OutageState>, IInstallationWide
 {
     /// <summary>A shorter interruption does not count as an outage.</summary>
-    public static readonly TimeSpan Shortest = TimeSpan.FromMinutes(5);
+    public static readonly TimeSpan MinDuration = TimeSpan.FromMinutes(5);
 
     public required string Id { get; init; }
     public OutageCause Cause { get; init; }
@@ -48,7 +48,7 @@ internal sealed class Outage : IStateful<OutageState>, IInstallationWide
     public long Version { get; set; }
 
     /// <summary>Beginning and end as people read them.</summary>
-    public string Times() => $"{BeijingTime.ClockOf(Since):yyyy年M月d日HH:mm}{(EndedAt is { } end ? $"至{BeijingTime.ClockOf(end):M月d日HH:mm}" : "起")}";
+    public string FormatTimes() => $"{BeijingTime.ClockOf(Since):yyyy年M月d日HH:mm}{(EndedAt is { } end ? $"至{BeijingTime.ClockOf(end):M月d日HH:mm}" : "起")}";
 
     public InboxSummary DescribeForInbox() =>
         new(

@@ -6,7 +6,7 @@ namespace Qingjian.Monitoring.Ingestion.Outages;
 /// that.</summary>
 internal sealed class OutagePart(MonitoringDb db) : IHealthSource
 {
-    public async Task<IReadOnlyList<HealthPart>> Look(CancellationToken ct)
+    public async Task<IReadOnlyList<HealthPart>> CheckHealth(CancellationToken ct)
     {
         var open = db.Set<Outage>().AsNoTracking().Where(outage => outage.EndedAt == null);
         if (await open.FirstOrDefaultAsync(outage => outage.State == OutageState.Ours && outage.Cause == OutageCause.NoPackets, ct) is not { } found)

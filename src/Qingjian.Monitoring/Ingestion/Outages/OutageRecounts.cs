@@ -24,7 +24,7 @@ internal sealed class OutageRecount
 internal sealed class OutageRecounts(MonitoringDb db, Rulebook book)
 {
     /// <summary>Asks for a recount now, and for another when it is known which loggers have come back.</summary>
-    public void Ask(DateTimeOffset since, DateTimeOffset? endedAt)
+    public void Enqueue(DateTimeOffset since, DateTimeOffset? endedAt)
     {
         var (first, last) = DaysOf(since, endedAt);
         foreach (var subject in Enum.GetValues<RecountSubject>())
@@ -42,13 +42,13 @@ internal sealed class OutageRecounts(MonitoringDb db, Rulebook book)
     }
 
     /// <summary>Lists the recounts that are not done, whether due or not.</summary>
-    public Task<List<OutageRecount>> Waiting(RecountSubject subject, CancellationToken ct) =>
+    public Task<List<OutageRecount>> ListPending(RecountSubject subject, CancellationToken ct) =>
         db.Set<OutageRecount>().AsNoTracking().Where(row => row.Subject == subject).ToListAsync(ct);
 
     /// <summary>Passes the days that are due to a callback, each once and in order. They stay in the queue if the callback fails.</summary>
-    public async Task WorkOff(RecountSubject subject, Func<List<DateOnly>, Task> work, CancellationToken ct)
+    public async Task ProcessDue(RecountSubject subject, Func<List<DateOnly>, Task> work, CancellationToken ct)
     {
-        var due = (await Waiting(subject, ct)).FindAll(row => row.DueAt <= db.Now);
+        var due = (await ListPending(subject, ct)).FindAll(row => row.DueAt <= db.Now);
         if (due.Count == 0)
             return;
         var spans = due.ConvertAll(row => (First: row.FirstDay, Last: row.LastDay));
@@ -57,7 +57,7 @@ internal sealed class OutageRecounts(MonitoringDb db, Rulebook book)
         var (ours, margin) = (new OurFault(outages, db.Now), ExcusedHours.Margin(book, db.Today));
         foreach (var outage in outages)
         {
-            var (from, until) = (BeijingTime.DayOf(ours.Before(outage.Since, margin)), BeijingTime.DayOf(ours.After(outage.Since, margin)));
+            var (from, until) = (BeijingTime.DayOf(ours.SubtractUptime(outage.Since, margin)), BeijingTime.DayOf(ours.AddUptime(outage.Since, margin)));
             if (due.Exists(row => row.FirstDay <= until && row.LastDay >= from))
                 spans.Add(DaysOf(outage.Since, outage.EndedAt));
         }

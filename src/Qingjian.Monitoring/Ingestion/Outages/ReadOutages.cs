@@ -9,12 +9,12 @@ namespace Qingjian.Monitoring.Ingestion.Outages;
 /// <summary>Reads the outages that excuse missing data.</summary>
 internal sealed class ReadOutages(MonitoringDb db, Rulebook book, IStations stations, IReadings readings, ListeningSince listening, IConfiguration settings)
 {
-    public async Task<ExcusedHours> Excused(CancellationToken ct)
+    public async Task<ExcusedHours> LoadExcusedHours(CancellationToken ct)
     {
         // After a start, other jobs may run before WatchOutages has recorded the time in which nothing ran. Without a schedule it never will.
-        var listened = settings.GetValue("Schedule:Enabled", true) ? await WatchOutages.LastListened(db, ct) : null;
+        var lastListenedAt = settings.GetValue("Schedule:Enabled", true) ? await WatchOutages.FindLastListenedAt(db, ct) : null;
         var outages = await db.Set<Outage>().AsNoTracking().Where(outage => outage.Deducted).ToListAsync(ct);
-        if (listened is { } since && (listening.Storing ?? db.Now) - since >= Outage.Shortest && !outages.Exists(outage => outage.Since == since))
+        if (lastListenedAt is { } since && (listening.Storing ?? db.Now) - since >= Outage.MinDuration && !outages.Exists(outage => outage.Since == since))
             outages.Add(
                 new()
                 {

@@ -5,7 +5,7 @@ namespace Qingjian.Monitoring.Ingestion.Readings;
 /// <summary>Announces within the program that readings were stored, so that pages refresh and the judging reads the changes.</summary>
 internal sealed class ArrivedReadings
 {
-    private volatile TaskCompletionSource next = New();
+    private volatile TaskCompletionSource next = CreateSignal();
 
     /// <summary>Raised after each stored batch with what it held; handlers must be quick and must not throw.</summary>
     public event Action<IReadOnlyList<IncomingReading>>? Arrived;
@@ -13,29 +13,29 @@ internal sealed class ArrivedReadings
     /// <summary>Raised after each stored batch that contains period values.</summary>
     public event Action? PeriodsArrived;
 
-    public void Stored(IReadOnlyList<IncomingReading> batch)
+    public void NotifyStored(IReadOnlyList<IncomingReading> batch)
     {
         if (batch.Count == 0)
             return;
         Arrived?.Invoke(batch);
-        var periods = false;
+        var hasPeriodValues = false;
         foreach (var reading in batch)
             if (reading.Kind is not (PeriodKind.Realtime or PeriodKind.FacilityState))
             {
-                periods = true;
+                hasPeriodValues = true;
                 break;
             }
-        if (!periods)
+        if (!hasPeriodValues)
             return;
         Wake();
         PeriodsArrived?.Invoke();
     }
 
     /// <summary>Wakes the waiting readers, because another program may have stored period values.</summary>
-    public void Wake() => Interlocked.Exchange(ref next, New()).TrySetResult();
+    public void Wake() => Interlocked.Exchange(ref next, CreateSignal()).TrySetResult();
 
     /// <summary>Completes when a period value has been stored after this call.</summary>
     public Task NextPeriodValue => next.Task;
 
-    private static TaskCompletionSource New() => new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private static TaskCompletionSource CreateSignal() => new(TaskCreationOptions.RunContinuationsAsynchronously);
 }

@@ -12,34 +12,34 @@ internal sealed class AssembleParts(ProtocolRules rules, IStations stations, Lin
     private const long MaxBytes = 64L << 20;
 
     private readonly Joiner joiner = new(rules.Rulings, rules.Terms, MaxBytes);
-    private readonly HashSet<Origin> joined = [];
+    private readonly HashSet<Origin> joinedOrigins = [];
 
     /// <summary>Whether some message still waits for parts.</summary>
     public bool IsWaiting => joiner.Open > 0;
 
     /// <summary>Takes a stored part and puts what can be read of it into the batch.</summary>
-    public void Take(in Packet packet, PacketStatus status, Station station, Origin origin, List<IncomingReading> batch)
+    public void AddPart(in Packet packet, PacketStatus status, Station station, Origin origin, List<IncomingReading> batch)
     {
         if (status == PacketStatus.Part)
-            links.Of(station.Mn).Noticed(Finding.SplitInsideItem, Received(origin));
-        var set = joiner.Add(packet, status, Received(origin), origin);
+            links.GetOrAdd(station.Mn).RecordFinding(Finding.SplitInsideItem, ToReceivedTime(origin));
+        var set = joiner.Add(packet, status, ToReceivedTime(origin), origin);
         var readings = new List<IncomingReading>(1);
         if (set.Readable.IsEmpty || !TryRead(set, station, origin, readings))
             return;
         if (set.State is SplitState.Complete or SplitState.Joined)
-            joined.UnionWith(set.Tickets.OfType<Origin>().Where(part => part != origin));
+            joinedOrigins.UnionWith(set.Tickets.OfType<Origin>().Where(part => part != origin));
         batch.AddRange(readings);
     }
 
     /// <summary>Called once per batch. Removes the parts whose whole message is also in the batch, as they need not be stored separately.</summary>
     public void DropJoined(List<IncomingReading> batch)
     {
-        batch.RemoveAll(single => joined.Contains(single.Part.Origin));
-        joined.Clear();
+        batch.RemoveAll(single => joinedOrigins.Contains(single.Part.Origin));
+        joinedOrigins.Clear();
     }
 
     /// <summary>Remembers a part that arrived before the last shutdown, without making readings from it again.</summary>
-    public void Remember(in Packet packet, PacketStatus status, Origin origin) => joiner.Add(packet, status, Received(origin), origin);
+    public void Remember(in Packet packet, PacketStatus status, Origin origin) => joiner.Add(packet, status, ToReceivedTime(origin), origin);
 
     /// <summary>Expires the messages that have waited too long: records a finding for the link and adds the complete items of the parts received.</summary>
     public void Expire(DateTimeOffset now, List<IncomingReading> batch)
@@ -49,7 +49,7 @@ internal sealed class AssembleParts(ProtocolRules rules, IStations stations, Lin
             if (stations.Find(set.Key.Mn) is not { } station)
                 continue;
             if (set.State == SplitState.Waiting)
-                links.Of(station.Mn).Noticed(Finding.SplitIncomplete, now);
+                links.GetOrAdd(station.Mn).RecordFinding(Finding.SplitIncomplete, now);
             if (set.Tickets is [.., Origin last] && !set.Readable.IsEmpty)
                 TryRead(set, station, last, batch);
         }
@@ -64,5 +64,5 @@ internal sealed class AssembleParts(ProtocolRules rules, IStations stations, Lin
         return rules.Reader.TryRead(set.Readable.Span, out var packet) == PacketStatus.Sound && pack.TryPack(packet, station, origin, readings);
     }
 
-    private static DateTimeOffset Received(Origin origin) => DateTimeOffset.FromUnixTimeMilliseconds(origin.ReceivedAt);
+    private static DateTimeOffset ToReceivedTime(Origin origin) => DateTimeOffset.FromUnixTimeMilliseconds(origin.ReceivedAt);
 }

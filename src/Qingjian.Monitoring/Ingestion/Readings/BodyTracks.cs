@@ -20,22 +20,22 @@ internal sealed class BodyTracks(Layout layout)
         var start = HeadLength(marks);
         for (var at = 0; at < start; at++)
             head[at] = (byte)WriteChange(to, head[at], body[at], 8);
-        var (count, steady) = (0, true);
+        var (count, sameScales) = (0, true);
         for (var at = start; at < body.Length; count++)
         {
             var raw = Varint.Read(body, ref at);
             at += PackedValue.TextLength(raw);
-            steady &= count < values.Length && values[count].Scale == (int)(raw & 7);
+            sameScales &= count < values.Length && values[count].Scale == (int)(raw & 7);
         }
         counts.Write(to, count);
-        to.Write(steady ? 1UL : 0, 1);
+        to.Write(sameScales ? 1UL : 0, 1);
         Array.Resize(ref values, count);
         foreach (ref var value in values.AsSpan())
         {
             var raw = Varint.Read(body, ref start);
-            if (!steady)
+            if (!sameScales)
                 value.Scale = WriteChange(to, value.Scale, (int)(raw & 7), 3);
-            value.Digits.Write(to, Track.Signed(raw >> 3));
+            value.Digits.Write(to, Track.FromZigZag(raw >> 3));
             if (PackedValue.TextLength(raw) is not (> 0 and var length))
                 continue;
             to.Write(body.Slice(start, length));
@@ -51,14 +51,14 @@ internal sealed class BodyTracks(Layout layout)
             each = (byte)ReadChange(ref from, each, 8);
         body.Write(flags);
         Array.Resize(ref values, (int)counts.Read(ref from));
-        var steady = from.Read(1) == 1;
+        var sameScales = from.Read(1) == 1;
         foreach (ref var value in values.AsSpan())
         {
-            if (!steady)
+            if (!sameScales)
                 value.Scale = ReadChange(ref from, value.Scale, 3);
             var raw = (Varint.ZigZag(value.Digits.Read(ref from)) << 3) | (uint)value.Scale;
             var length = PackedValue.TextLength(raw);
-            var room = body.GetSpan(PackedValue.Room(length));
+            var room = body.GetSpan(PackedValue.MaxSize(length));
             var at = Varint.Write(room, raw);
             if (length > 0)
                 from.Read(room.Slice(at, length));

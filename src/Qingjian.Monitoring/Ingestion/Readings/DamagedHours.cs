@@ -11,25 +11,25 @@ internal sealed class DamagedBlockException(string mn, long start)
 
     public long Start => start;
 
-    public bool Holds(IncomingReading reading) => reading.Kind == PeriodKind.Hour && reading.Mn == mn && HourBlock.StartOf(reading.Time) == start;
+    public bool Covers(IncomingReading reading) => reading.Kind == PeriodKind.Hour && reading.Mn == mn && HourBlock.StartOf(reading.Time) == start;
 }
 
 /// <summary>The damaged blocks that work over many outlets has skipped since the program started. Their hours must not count as missing, so their verdicts and
 /// counts stay as they are.</summary>
 internal sealed class DamagedHours(ILogger<DamagedHours> log)
 {
-    private readonly ConcurrentDictionary<string, DamagedBlockException> met = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, DamagedBlockException> blocks = new(StringComparer.Ordinal);
 
-    public IEnumerable<DamagedBlockException> All => met.Select(each => each.Value);
+    public IEnumerable<DamagedBlockException> All => blocks.Select(each => each.Value);
 
-    public void Met(DamagedBlockException block)
+    public void Record(DamagedBlockException block)
     {
-        if (met.TryAdd(block.Message, block))
+        if (blocks.TryAdd(block.Message, block))
             log.LogError(block, "A block of archived hours is damaged, and passed over.");
     }
 
     /// <summary>Returns the result of a read, or null where the read needs a damaged block.</summary>
-    public T? OrNull<T>(Func<T> read)
+    public T? ReadOrNull<T>(Func<T> read)
         where T : class
     {
         try
@@ -38,13 +38,13 @@ internal sealed class DamagedHours(ILogger<DamagedHours> log)
         }
         catch (DamagedBlockException block)
         {
-            Met(block);
+            Record(block);
             return null;
         }
     }
 
     /// <summary>Runs the work and stops it where it needs a damaged block.</summary>
-    public async Task PassOver(Func<Task> work)
+    public async Task RunUntilDamaged(Func<Task> work)
     {
         try
         {
@@ -52,7 +52,7 @@ internal sealed class DamagedHours(ILogger<DamagedHours> log)
         }
         catch (DamagedBlockException block)
         {
-            Met(block);
+            Record(block);
         }
     }
 }

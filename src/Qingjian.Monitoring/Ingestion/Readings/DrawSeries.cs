@@ -9,9 +9,9 @@ namespace Qingjian.Monitoring.Ingestion.Readings;
 internal sealed class DrawSeries(ReadSource read, IReadings readings, ISources sources, ISourceRules rules, IOverlays overlays, TimeProvider clock)
 {
     // How far back to look for an earlier value; a source that was silent for over a year still counts as connected.
-    private static readonly TimeSpan LooksBack = TimeSpan.FromDays(400);
+    private static readonly TimeSpan MaxLookBack = TimeSpan.FromDays(400);
 
-    public async Task<Series> Of(ReadSource.Source source, Query query, DateTimeOffset from, DateTimeOffset until, CancellationToken ct)
+    public async Task<Series> BuildSeries(ReadSource.Source source, Query query, DateTimeOffset from, DateTimeOffset until, CancellationToken ct)
     {
         var duties = source.OutletId is { } outlet
             ? await sources.DutiesOf(outlet, DateOnly.FromDateTime(until.AddTicks(-1).ToOffset(Storage.Beijing.Offset).DateTime), ct)
@@ -20,12 +20,12 @@ internal sealed class DrawSeries(ReadSource read, IReadings readings, ISources s
         var step = source.Step(query.Period);
         // The last period is due ten minutes after its end.
         var dueBefore = clock.GetUtcNow() - step - TimeSpan.FromMinutes(query.Period == PeriodKind.Realtime ? 1 : 10);
-        var lines = new OrderedDictionary<string, SeriesOf>(CodesOf(query, [], duties).Select(code => KeyValuePair.Create(code, NewLine())));
+        var lines = new OrderedDictionary<string, SeriesBuilder>(ListCodes(query, [], duties).Select(code => KeyValuePair.Create(code, NewLine())));
         var rows = new List<(DateTimeOffset Time, string? Imported)>();
-        foreach (var (start, end) in Months(from, until))
-        foreach (var row in await read.ReadWithPast(source, query.Period, start, end, ct))
+        foreach (var (start, end) in SplitIntoMonths(from, until))
+        foreach (var row in await read.ReadWithImported(source, query.Period, start, end, ct))
         {
-            rows.Add((row.Time, row.Factors.All(factor => factor.Imported) ? Origin(row.Factors[0].From) : null));
+            rows.Add((row.Time, row.Factors.All(factor => factor.Imported) ? DescribeImport(row.Factors[0].From) : null));
             foreach (var factor in row.Factors)
             {
                 if (!lines.TryGetValue(factor.Code, out var line) && string.IsNullOrEmpty(query.Codes) && lines.Count < MaxCodes)
@@ -33,34 +33,34 @@ internal sealed class DrawSeries(ReadSource read, IReadings readings, ISources s
                 line?.Add(row, factor);
             }
         }
-        var connected = ConnectedAt(source, rows, from, step);
+        var connected = FindConnectedAt(source, rows, from, step);
         var bucket = 0;
         var factors = new List<FactorSeries>();
         foreach (var (code, line) in lines)
         {
             var (points, gaps, seconds) = line.End(connected, dueBefore);
             bucket = Math.Max(bucket, seconds);
-            var known = duties?.Factors.FirstOrDefault(factor => factor.Code == code);
+            var duty = duties?.Factors.FirstOrDefault(factor => factor.Code == code);
             factors.Add(
                 new FactorSeries(
                     code,
                     ReadSource.NameOf(code),
-                    known?.Unit ?? UnitOf(code),
-                    known?.Decimals ?? Pollutants.Find(code)?.Decimals ?? 2,
-                    [.. limits.Where(limit => limit.Code == code && Fits(limit.Period, query.Period)).Select(LimitOf)],
+                    duty?.Unit ?? UnitOf(code),
+                    duty?.Decimals ?? Pollutants.Find(code)?.Decimals ?? 2,
+                    [.. limits.Where(limit => limit.Code == code && IsLimitShown(limit.Period, query.Period)).Select(ToSeriesLimit)],
                     points,
                     gaps
                 )
             );
         }
-        IReadOnlyList<SeriesMark> marks = [.. PastOf(rows, step), .. await MarksOf(source, from, until, ct)];
-        return new Series(source.Title, query.Period, ReadSource.WordOf(query.Period), from, until, bucket, factors, marks);
+        IReadOnlyList<SeriesMark> marks = [.. MarkImportedRows(rows, step), .. await LoadMarks(source, from, until, ct)];
+        return new Series(source.Title, query.Period, ReadSource.DescribeKind(query.Period), from, until, bucket, factors, marks);
 
-        SeriesOf NewLine() => new(query.Shown, step, from, until, Math.Clamp(query.Points, 50, 5000));
+        SeriesBuilder NewLine() => new(query.Shown, step, from, until, Math.Clamp(query.Points, 50, 5000));
     }
 
     // Readings are read a month at a time, because holding a year of unpacked readings costs more in garbage collection than reading them does.
-    private static IEnumerable<(DateTimeOffset Start, DateTimeOffset End)> Months(DateTimeOffset start, DateTimeOffset until)
+    private static IEnumerable<(DateTimeOffset Start, DateTimeOffset End)> SplitIntoMonths(DateTimeOffset start, DateTimeOffset until)
     {
         while (until - start > TimeSpan.FromDays(31))
         {
@@ -71,11 +71,11 @@ internal sealed class DrawSeries(ReadSource read, IReadings readings, ISources s
         yield return (start, until);
     }
 
-    private static string Origin(ImportedFrom? from) =>
+    private static string DescribeImport(ImportedFrom? from) =>
         $"来自{(from is null ? "其他系统的清单" : $"导入的文件“{from.FileName}”")}，不是数采仪上传{(from?.Judged == true ? "" : "，不参与判定")}。";
 
     // Marks imported stretches, so that nobody mistakes another system's list for what a logger sent.
-    private static IEnumerable<SeriesMark> PastOf(List<(DateTimeOffset Time, string? Imported)> rows, TimeSpan step)
+    private static IEnumerable<SeriesMark> MarkImportedRows(List<(DateTimeOffset Time, string? Imported)> rows, TimeSpan step)
     {
         SeriesMark? stretch = null;
         foreach (var row in rows)
@@ -94,31 +94,31 @@ internal sealed class DrawSeries(ReadSource read, IReadings readings, ISources s
 
     /// <summary>When the source began to report, as far as the period shows it: not before a logger was bound to it, nor before the first value that a logger
     /// ever sent.</summary>
-    private DateTimeOffset ConnectedAt(ReadSource.Source source, List<(DateTimeOffset Time, string? Imported)> rows, DateTimeOffset from, TimeSpan step)
+    private DateTimeOffset FindConnectedAt(ReadSource.Source source, List<(DateTimeOffset Time, string? Imported)> rows, DateTimeOffset from, TimeSpan step)
     {
         if (rows.Count > 0 && rows[0].Time - from < step)
             return from;
-        var bound = source
+        var boundAt = source
             .Stations.SelectMany(station => station.Bindings)
             .Where(binding => source.OutletId is null || binding.OutletId == source.OutletId)
             .Select(binding => new DateTimeOffset(binding.From, TimeOnly.MinValue, Storage.Beijing.Offset))
             .DefaultIfEmpty(from)
             .Min();
-        var spoke = bound < from && source.Stations.Any(station => readings.Latest(station.Mn, PeriodKind.Hour, from - LooksBack, from) is not null);
-        return spoke ? from
+        var reportedBefore = boundAt < from && source.Stations.Any(station => readings.FindLatest(station.Mn, PeriodKind.Hour, from - MaxLookBack, from) is not null);
+        return reportedBefore ? from
             : rows.Count > 0 ? rows[0].Time
-            : bound > from ? bound
+            : boundAt > from ? boundAt
             : from;
     }
 
-    private async Task<IReadOnlyList<SeriesMark>> MarksOf(ReadSource.Source source, DateTimeOffset from, DateTimeOffset until, CancellationToken ct)
+    private async Task<IReadOnlyList<SeriesMark>> LoadMarks(ReadSource.Source source, DateTimeOffset from, DateTimeOffset until, CancellationToken ct)
     {
         List<string> outlets = source.OutletId is { } one
             ? [one]
             : [.. source.Stations.SelectMany(station => station.Bindings).Select(binding => binding.OutletId).Distinct()];
         return
         [
-            .. (await overlays.Between(outlets, from, until, ct))
+            .. (await overlays.ListBetween(outlets, from, until, ct))
                 .Take(500)
                 .Select(mark => new SeriesMark(
                     mark.FromAt < from ? from : mark.FromAt.ToOffset(Storage.Beijing.Offset),
@@ -134,10 +134,10 @@ internal sealed class DrawSeries(ReadSource read, IReadings readings, ISources s
     }
 
     // Hour limits are also shown beside values of shorter periods, because those values make up the hour value.
-    private static bool Fits(LimitPeriod period, PeriodKind kind) =>
+    private static bool IsLimitShown(LimitPeriod period, PeriodKind kind) =>
         kind == PeriodKind.Day ? period == LimitPeriod.Day : period is LimitPeriod.Hour or LimitPeriod.Instant or LimitPeriod.Day;
 
-    private static SeriesLimit LimitOf(ShownLimit limit)
+    private static SeriesLimit ToSeriesLimit(ShownLimit limit)
     {
         var dash = limit.Text.IndexOf('-', 1);
         var (low, high) = dash > 0 ? (limit.Text[..dash], limit.Text[(dash + 1)..]) : (null, limit.Text);
@@ -148,8 +148,8 @@ internal sealed class DrawSeries(ReadSource read, IReadings readings, ISources s
                 LimitPeriod.Day => "日限值",
                 _ => "限值",
             },
-            Number(low),
-            Number(high),
+            ParseNumber(low),
+            ParseNumber(high),
             limit.Text,
             limit.Unit,
             limit.Source,
@@ -157,5 +157,5 @@ internal sealed class DrawSeries(ReadSource read, IReadings readings, ISources s
         );
     }
 
-    private static decimal? Number(string? text) => decimal.TryParse(text, NumberStyles.Number, CultureInfo.InvariantCulture, out var number) ? number : null;
+    private static decimal? ParseNumber(string? text) => decimal.TryParse(text, NumberStyles.Number, CultureInfo.InvariantCulture, out var number) ? number : null;
 }

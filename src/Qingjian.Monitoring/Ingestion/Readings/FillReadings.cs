@@ -22,8 +22,8 @@ internal interface IShareOfFilling
 internal sealed class FillReadings : IDisposable
 {
     private const int MaxPackets = 40_000;
-    private static readonly TimeSpan Gather = TimeSpan.FromMilliseconds(100);
-    private static readonly TimeSpan LookAfterParts = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan GatherDelay = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan PartsCheckInterval = TimeSpan.FromSeconds(1);
 
     private readonly IRawStore raw;
     private readonly IReadingStore readings;
@@ -36,15 +36,15 @@ internal sealed class FillReadings : IDisposable
     private readonly ArrivedReadings arrivals;
     private readonly DamagedHours damaged;
     private readonly Thread thread;
-    private readonly ManualResetEventSlim wanted = new();
+    private readonly ManualResetEventSlim wakeSignal = new();
     private volatile bool stopping;
-    private Stretch? stretch;
+    private LaneWork? laneWork;
 
     // Chunks up to this one were stored before the last catching up.
-    private long caughtUp;
+    private long caughtUpChunk;
 
     /// <summary>The work on some lanes, with what is remembered of their packets. It begins anew when they change or a write fails.</summary>
-    private sealed record Stretch(PackPacket Pack, AssembleParts Parts)
+    private sealed record LaneWork(PackPacket Pack, AssembleParts Parts)
     {
         public required LanePlaces Places { get; set; }
     }
@@ -74,47 +74,47 @@ internal sealed class FillReadings : IDisposable
     }
 
     /// <summary>Wakes the thread, because there may be new raw packets.</summary>
-    public void Look() => wanted.Set();
+    public void Look() => wakeSignal.Set();
 
     private void Work()
     {
         while (!stopping)
         {
-            wanted.Wait(stretch is { Parts.IsWaiting: true } ? LookAfterParts : Timeout.InfiniteTimeSpan);
-            wanted.Reset();
+            wakeSignal.Wait(laneWork is { Parts.IsWaiting: true } ? PartsCheckInterval : Timeout.InfiniteTimeSpan);
+            wakeSignal.Reset();
             if (!stopping)
-                Thread.Sleep(Gather);
+                Thread.Sleep(GatherDelay);
             try
             {
                 // Other gateways go on storing when this program ends, and another worker takes over.
-                while (!(stopping && share is not null) && Present() is { } present)
-                    if (!Step(present))
+                while (!(stopping && share is not null) && GetLaneWork() is { } current)
+                    if (!FillBatch(current))
                     {
-                        ExpireParts(present);
+                        ExpireParts(current);
                         break;
                     }
             }
-            catch (Exception fault) when (fault.IsOfStore())
+            catch (Exception fault) when (fault.IsStoreFault())
             {
                 log.LogError(fault, "Readings could not be stored; raw packets are safe and will be read again.");
-                stretch = null;
+                laneWork = null;
                 Recover();
             }
         }
     }
 
-    private Stretch? Present()
+    private LaneWork? GetLaneWork()
     {
         var lanes = share?.Mine ?? Lanes.All;
-        if (stretch?.Places.Lanes == lanes)
-            return stretch;
+        if (laneWork?.Places.Lanes == lanes)
+            return laneWork;
         if (lanes.IsEmpty)
-            return stretch = null;
+            return laneWork = null;
         var pack = new PackPacket(rules.Rulings, new PlaceAnalyses(readings));
-        caughtUp = 0;
-        stretch = new(pack, new AssembleParts(rules, stations, links, pack)) { Places = readings.PlacesOf(lanes) };
-        RememberParts(stretch);
-        return stretch;
+        caughtUpChunk = 0;
+        laneWork = new(pack, new AssembleParts(rules, stations, links, pack)) { Places = readings.GetLanePlaces(lanes) };
+        RememberParts(laneWork);
+        return laneWork;
     }
 
     private void Recover()
@@ -125,10 +125,10 @@ internal sealed class FillReadings : IDisposable
             try
             {
                 readings.Reopen();
-                wanted.Set();
+                wakeSignal.Set();
                 return;
             }
-            catch (Exception fault) when (fault.IsOfStore())
+            catch (Exception fault) when (fault.IsStoreFault())
             {
                 log.LogError(fault, "The reading store is still not to be had.");
             }
@@ -136,9 +136,9 @@ internal sealed class FillReadings : IDisposable
     }
 
     /// <summary>Reads one batch; false when there was nothing to read.</summary>
-    private bool Step(Stretch present)
+    private bool FillBatch(LaneWork current)
     {
-        var (places, cursor) = (present.Places, present.Places.Least);
+        var (places, cursor) = (current.Places, current.Places.Least);
         var batch = new List<IncomingReading>();
         var packets = 0;
         while (packets < MaxPackets && raw.Next(cursor) is { } chunk)
@@ -149,21 +149,21 @@ internal sealed class FillReadings : IDisposable
                 if (packet.Id.Chunk <= places.Least)
                     continue;
                 packets++;
-                if (places.Lack(packet.Mn, packet.Id.Chunk))
-                    Read(present, packet, chunk, batch);
+                if (places.NeedsWork(packet.Mn, packet.Id.Chunk))
+                    Read(current, packet, chunk, batch);
                 else if (IsPart(places, packet))
-                    Read(present, packet, chunk, batch: null);
+                    Read(current, packet, chunk, batch: null);
             }
             cursor = chunk.Last;
         }
         if (cursor == places.Least)
             return false;
-        present.Parts.DropJoined(batch);
+        current.Parts.DropJoined(batch);
         Store(batch, places, cursor);
-        present.Places = places.Past(cursor);
+        current.Places = places.AdvanceTo(cursor);
         // Under a steady flow there is always something to read, and small batches cost more for each packet.
         if (packets < MaxPackets && !stopping && raw.LastChunk > cursor)
-            Thread.Sleep(Gather);
+            Thread.Sleep(GatherDelay);
         return true;
     }
 
@@ -173,53 +173,53 @@ internal sealed class FillReadings : IDisposable
             try
             {
                 readings.Write(batch, places, cursor, clock.GetUtcNow().ToUnixTimeMilliseconds());
-                arrivals.Stored(batch);
+                arrivals.NotifyStored(batch);
                 return;
             }
             // An hour of a damaged block cannot be recognised as new or as a correction, so it is kept only as a raw packet.
-            catch (DamagedBlockException block) when (batch.Exists(block.Holds))
+            catch (DamagedBlockException block) when (batch.Exists(block.Covers))
             {
-                damaged.Met(block);
-                batch.RemoveAll(block.Holds);
+                damaged.Record(block);
+                batch.RemoveAll(block.Covers);
             }
     }
 
     /// <summary>Writes what is left of split packets that stay incomplete.</summary>
-    private void ExpireParts(Stretch present)
+    private void ExpireParts(LaneWork current)
     {
-        if (!present.Parts.IsWaiting)
+        if (!current.Parts.IsWaiting)
             return;
         var batch = new List<IncomingReading>();
-        present.Parts.Expire(clock.GetUtcNow(), batch);
+        current.Parts.Expire(clock.GetUtcNow(), batch);
         if (batch.Count > 0)
-            Store(batch, present.Places, present.Places.Least);
+            Store(batch, current.Places, current.Places.Least);
     }
 
-    private static bool IsPart(LanePlaces places, in RawChunkReader packet) => places.Lanes.Carry(packet.Mn) && packet.Frame.IndexOf(";PNO="u8) >= 0;
+    private static bool IsPart(LanePlaces places, in RawChunkReader packet) => places.Lanes.ContainsKey(packet.Mn) && packet.Frame.IndexOf(";PNO="u8) >= 0;
 
     // Parts that arrived before the last shutdown are behind the cursor, but their message may still be waiting for the rest.
-    private void RememberParts(Stretch present)
+    private void RememberParts(LaneWork current)
     {
-        var cursor = present.Places.Least;
-        if (ReceptionOf(cursor - 1) is not { } newest)
+        var cursor = current.Places.Least;
+        if (FindReceivedAt(cursor - 1) is not { } newest)
             return;
         var oldest = newest - (long)rules.Rulings.JoinWithin.TotalMilliseconds;
         var (low, high) = (0L, cursor - 1);
         while (low < high)
         {
             var middle = low + (high - low) / 2;
-            if (ReceptionOf(middle) < oldest)
+            if (FindReceivedAt(middle) < oldest)
                 low = middle + 1;
             else
                 high = middle;
         }
         for (var at = low; at < cursor && raw.Next(at) is { } chunk && chunk.First <= cursor; at = chunk.Last)
             foreach (var packet in chunk)
-                if (packet.Id.Chunk <= cursor && packet.ReceivedAt >= oldest && IsPart(present.Places, packet))
-                    Read(present, packet, chunk, batch: null);
+                if (packet.Id.Chunk <= cursor && packet.ReceivedAt >= oldest && IsPart(current.Places, packet))
+                    Read(current, packet, chunk, batch: null);
     }
 
-    private long? ReceptionOf(long after)
+    private long? FindReceivedAt(long after)
     {
         if (raw.Next(Math.Max(0, after)) is not { } chunk)
             return null;
@@ -229,17 +229,17 @@ internal sealed class FillReadings : IDisposable
     }
 
     /// <param name="batch">Null when a part from before the last shutdown is only to be remembered.</param>
-    private void Read(Stretch present, in RawChunkReader packet, RawChunk chunk, List<IncomingReading>? batch)
+    private void Read(LaneWork current, in RawChunkReader packet, RawChunk chunk, List<IncomingReading>? batch)
     {
         var bytes = chunk.Bytes.Slice(packet.FrameStart, packet.Frame.Length);
-        if (packet.Marks.HasFlag(RawMarks.Inactive) || TryRead(present, packet, bytes, batch) || share is null || packet.Id.Chunk <= caughtUp)
+        if (packet.Marks.HasFlag(RawMarks.Inactive) || TryRead(current, packet, bytes, batch) || share is null || packet.Id.Chunk <= caughtUpChunk)
             return;
-        caughtUp = raw.LastChunk;
+        caughtUpChunk = raw.LastChunk;
         share.CatchUp();
-        TryRead(present, packet, bytes, batch);
+        TryRead(current, packet, bytes, batch);
     }
 
-    private bool TryRead(Stretch present, in RawChunkReader raw, ReadOnlyMemory<byte> bytes, List<IncomingReading>? batch)
+    private bool TryRead(LaneWork current, in RawChunkReader raw, ReadOnlyMemory<byte> bytes, List<IncomingReading>? batch)
     {
         if (stations.Find(raw.Mn) is not { } station)
             return false;
@@ -253,20 +253,20 @@ internal sealed class FillReadings : IDisposable
         var qn = packet.QnTime is { } time ? (time.Ticks - DateTime.UnixEpoch.Ticks) / TimeSpan.TicksPerMillisecond : raw.ReceivedAt + Month.BeijingOffset;
         var origin = new Origin(raw.Id, raw.ReceivedAt, qn);
         if (packet.IsSplit && batch is null)
-            present.Parts.Remember(packet, status, origin);
+            current.Parts.Remember(packet, status, origin);
         else if (packet.IsSplit)
-            present.Parts.Take(packet, status, station, origin, batch!);
+            current.Parts.AddPart(packet, status, station, origin, batch!);
         else if (batch is not null)
-            present.Pack.TryPack(packet, station, origin, batch);
+            current.Pack.TryPack(packet, station, origin, batch);
         return true;
     }
 
     public void Dispose()
     {
         stopping = true;
-        wanted.Set();
+        wakeSignal.Set();
         if (thread.IsAlive)
             thread.Join();
-        wanted.Dispose();
+        wakeSignal.Dispose();
     }
 }

@@ -12,10 +12,10 @@ namespace Qingjian.Monitoring.Ingestion.Readings;
 internal static class HourBlock
 {
     /// <summary>The number of blocks made in one transaction, during which new readings wait.</summary>
-    public const int AtOnce = 8;
+    public const int BlocksPerTransaction = 8;
 
     private const long Length = 8 * 86_400;
-    private const int Form = 1;
+    private const int FormatVersion = 1;
 
     /// <summary>Where the block of a moment begins; both in seconds of Beijing time since 1970.</summary>
     public static long StartOf(long time) => time - (time - Month.OfLocal(time * 1000).StartLocal / 1000) % Length;
@@ -24,7 +24,7 @@ internal static class HourBlock
     public static long EndOf(long start) => StartOf(start + Length);
 
     /// <summary>A block that holds this moment or a later one begins after the time returned.</summary>
-    public static long Reach(long from) => from - Length;
+    public static long StartLowerBound(long from) => from - Length;
 
     /// <summary>Combines the rows with the archived hours that have no row; oldest first, provided that the rows are.</summary>
     public static List<StoredReading> Join(List<StoredReading> rows, List<StoredReading> archived) =>
@@ -32,11 +32,11 @@ internal static class HourBlock
 
     /// <summary>Packs a block and verifies it by reading it back, so that its rows may be deleted.</summary>
     /// <param name="hours">At least one.</param>
-    public static byte[] PackSurely(IReadOnlyList<StoredReading> hours)
+    public static byte[] PackAndVerify(IReadOnlyList<StoredReading> hours)
     {
         var (block, mn, start) = (Pack(hours), hours[0].Mn, StartOf(hours[0].Time));
-        var back = Unpack(block, mn, start, start, long.MaxValue);
-        return back.Count == hours.Count && back.Zip(hours.OrderBy(hour => hour.Time), SameHour).All(same => same)
+        var unpacked = Unpack(block, mn, start, start, long.MaxValue);
+        return unpacked.Count == hours.Count && unpacked.Zip(hours.OrderBy(hour => hour.Time), SameHour).All(same => same)
             ? block
             : throw new InvalidDataException($"hours of {mn} from {start} did not survive packing");
 
@@ -52,7 +52,7 @@ internal static class HourBlock
         var (to, tracks, bodies, next) = (new BitWriter(), new Tracks(), new List<BodyTracks>(), 0L);
         // Room for the check sum.
         to.Write(0, 32);
-        to.Write(Form, 8);
+        to.Write(FormatVersion, 8);
         to.Write((ulong)hours.Count, 24);
         foreach (var hour in hours.OrderBy(hour => hour.Time))
         {
@@ -77,7 +77,7 @@ internal static class HourBlock
             }
         }
         var block = to.End();
-        BinaryPrimitives.WriteUInt32LittleEndian(block, SumOf(block));
+        BinaryPrimitives.WriteUInt32LittleEndian(block, ComputeChecksum(block));
         return block;
     }
 
@@ -127,10 +127,10 @@ internal static class HourBlock
     public static bool IsSound(ReadOnlySpan<byte> block)
     {
         var bits = new BitReader(block);
-        return block.Length >= 16 && block.Length % 8 == 0 && bits.Read(32) == SumOf(block) && bits.Read(8) == Form;
+        return block.Length >= 16 && block.Length % 8 == 0 && bits.Read(32) == ComputeChecksum(block) && bits.Read(8) == FormatVersion;
     }
 
-    private static uint SumOf(ReadOnlySpan<byte> block)
+    private static uint ComputeChecksum(ReadOnlySpan<byte> block)
     {
         var sum = BitOperations.Crc32C(uint.MaxValue, BinaryPrimitives.ReadUInt32LittleEndian(block[4..]));
         for (var at = 8; at < block.Length; at += 8)

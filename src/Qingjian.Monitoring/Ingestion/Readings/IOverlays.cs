@@ -32,5 +32,5 @@ internal interface IOverlays
     /// <param name="from">Beginning.</param>
     /// <param name="until">End, exclusive; null for no end.</param>
     /// <param name="ct">Cancels.</param>
-    Task<IReadOnlyList<Overlay>> Between(IReadOnlyCollection<string>? outletIds, DateTimeOffset from, DateTimeOffset? until, CancellationToken ct);
+    Task<IReadOnlyList<Overlay>> ListBetween(IReadOnlyCollection<string>? outletIds, DateTimeOffset from, DateTimeOffset? until, CancellationToken ct);
 }

@@ -14,7 +14,7 @@ internal sealed record StoredReading(string Mn, PeriodKind Kind, long Time, int 
     /// <summary>False where every flag is N, which is known without unpacking.</summary>
     public bool MayBeFlagged => Parts.Any(part => (part.Marks & (PartMarks.Flags | PartMarks.FactorMarks)) != 0);
 
-    public IReadOnlyList<Cell> Cells() => PackedParts.Unpack(Parts);
+    public IReadOnlyList<Cell> UnpackCells() => PackedParts.Unpack(Parts);
 }
 
 /// <summary>The readings of one logger that are asked for.</summary>
@@ -39,7 +39,7 @@ internal interface IReadingStore : IDisposable
     void Write(IReadOnlyList<IncomingReading> readings, long cursor, long now);
 
     /// <summary>The last raw chunk whose readings are stored, for each of these lanes.</summary>
-    LanePlaces PlacesOf(Lanes lanes) => new(lanes, _ => Cursor);
+    LanePlaces GetLanePlaces(Lanes lanes) => new(lanes, _ => Cursor);
 
     /// <summary>Stores a batch of some lanes, and moves their cursors on.</summary>
     /// <exception cref="StoreException">Also when the cursors are no longer at <paramref name="from"/>, because another worker has moved them.</exception>
@@ -70,16 +70,16 @@ internal interface IReadingStore : IDisposable
     IReadOnlyList<StoredReading> ReadAll(PeriodKind kind, long from, long until, IReadOnlySet<string> mns);
 
     /// <summary>The newest reading of a logger in the stretch, null when there is none.</summary>
-    StoredReading? Latest(string mn, PeriodKind kind, long from, long until);
+    StoredReading? FindLatest(string mn, PeriodKind kind, long from, long until);
 
     /// <summary>The earlier revisions of one reading, oldest first.</summary>
-    IReadOnlyList<StoredReading> Revisions(string mn, PeriodKind kind, long time);
+    IReadOnlyList<StoredReading> ReadRevisions(string mn, PeriodKind kind, long time);
 
     /// <summary>The earlier revisions of all loggers' readings in a stretch of time, by logger, time and revision.</summary>
-    IReadOnlyList<StoredReading> RevisedIn(PeriodKind kind, long from, long until);
+    IReadOnlyList<StoredReading> ReadAllRevisions(PeriodKind kind, long from, long until);
 
     /// <summary>Changes of period values (not of realtime values) after a position, in order.</summary>
-    IReadOnlyList<ReadingChange> Changes(long after, int take);
+    IReadOnlyList<ReadingChange> ReadChanges(long after, int take);
 
     /// <summary>Moves hour values into the <see cref="HourBlock"/>s that end by a given time. No query result changes. Works in short steps alongside the
     /// writing thread.</summary>

@@ -30,10 +30,10 @@ internal sealed class KeepStores(
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        if (!node.Plays(NodeRoles.Worker))
+        if (!node.HasAnyRole(NodeRoles.Worker))
             return;
-        using var hours = new PeriodicTimer(TimeSpan.FromHours(1), clock);
-        while (await hours.WaitForNextTickAsync(stoppingToken))
+        using var timer = new PeriodicTimer(TimeSpan.FromHours(1), clock);
+        while (await timer.WaitForNextTickAsync(stoppingToken))
         {
             try
             {
@@ -41,7 +41,7 @@ internal sealed class KeepStores(
                 if (lease is not null)
                     await Run(clock.GetUtcNow(), stoppingToken);
             }
-            catch (Exception fault) when (fault.IsOfStore())
+            catch (Exception fault) when (fault.IsStoreFault())
             {
                 log.LogError(fault, "The stores could not be tidied; they are tried again in an hour.");
             }
@@ -57,15 +57,15 @@ internal sealed class KeepStores(
             log.LogInformation("{Count} commits of raw packets were packed into blocks.", packed);
         await using var scope = scopes.AsSystem();
         raw.Drop(
-            (await awaited.Spare(now - gateway.Value.KeepRaw, ct)).ToUnixTimeMilliseconds(),
+            (await awaited.LimitDropTime(now - gateway.Value.KeepRaw, ct)).ToUnixTimeMilliseconds(),
             (now - gateway.Value.KeepQuarantine).ToUnixTimeMilliseconds(),
-            await scope.ServiceProvider.GetRequiredService<RecordDamage>().Months(ct)
+            await scope.ServiceProvider.GetRequiredService<RecordDamage>().ListDamagedMonths(ct)
         );
-        var changes = (now - options.Value.KeepChanges).ToUnixTimeMilliseconds();
+        var changesBefore = (now - options.Value.KeepChanges).ToUnixTimeMilliseconds();
         foreach (var kind in (PeriodKind[])[PeriodKind.Realtime, PeriodKind.FacilityState])
-            readings.Drop(kind, Beijing.LocalSeconds(now - options.Value.KeepRealtime), changes);
+            readings.Drop(kind, Beijing.LocalSeconds(now - options.Value.KeepRealtime), changesBefore);
         foreach (var kind in (PeriodKind[])[PeriodKind.Minute, PeriodKind.FiveMinute])
-            readings.Drop(kind, Beijing.LocalSeconds(now - options.Value.KeepMinutes), changes);
+            readings.Drop(kind, Beijing.LocalSeconds(now - options.Value.KeepMinutes), changesBefore);
         var archived = readings.Archive(Beijing.LocalSeconds(now - ArchiveAfter), ct);
         if (archived > 0)
             log.LogInformation("{Count} hours of readings were packed into blocks.", archived);

@@ -9,7 +9,7 @@ internal sealed class KnowDeviceFlags(MainDatabase database, FlagMeanings meanin
     : KeptInStep("line.flags", node, news, log),
         IStartsEarly
 {
-    public Task StartingAsync(CancellationToken ct) => Renew(ct);
+    public Task StartingAsync(CancellationToken ct) => Reload(ct);
 
     protected override async Task Read(CancellationToken ct)
     {

@@ -50,7 +50,7 @@ internal sealed record LayoutFactor(string Code, string[] Fields, bool HasFlag);
 /// <summary>All layouts seen, found by their bytes without allocation.</summary>
 internal sealed class Layouts
 {
-    private readonly Dictionary<byte[], Layout> known = new(BytesComparer.Instance);
+    private readonly Dictionary<byte[], Layout> layoutsByText = new(BytesComparer.Instance);
     private readonly Lock writing = new();
 
     public static Layouts Shared { get; } = new();
@@ -59,13 +59,13 @@ internal sealed class Layouts
     {
         lock (writing)
         {
-            var lookup = known.GetAlternateLookup<ReadOnlySpan<byte>>();
+            var lookup = layoutsByText.GetAlternateLookup<ReadOnlySpan<byte>>();
             if (lookup.TryGetValue(text, out var found))
                 return found;
             var layout = Layout.Parse(text);
             // A logger that invents codes must not fill the memory.
-            if (known.Count < 100_000)
-                known[layout.Text] = layout;
+            if (layoutsByText.Count < 100_000)
+                layoutsByText[layout.Text] = layout;
             return layout;
         }
     }

@@ -6,12 +6,12 @@ namespace Qingjian.Monitoring.Ingestion.Readings;
 /// <summary>风向: where the wind came from in some hours, by each logger that reports it.</summary>
 internal static class ListWinds
 {
-    private const string Direction = "a01008",
+    private const string DirectionCode = "a01008",
         Speed = "a01007";
-    private static readonly TimeSpan Longest = TimeSpan.FromHours(72);
+    private static readonly TimeSpan MaxPeriod = TimeSpan.FromHours(72);
 
     // Force 0 of GB/T 28591-2012: smoke rises straight up, whatever the vane says.
-    private const decimal Calm = 0.2m;
+    private const decimal CalmSpeed = 0.2m;
 
     /// <param name="Degrees">Clockwise from north.</param>
     /// <param name="Speed">In m/s; null when the logger does not report it.</param>
@@ -26,11 +26,11 @@ internal static class ListWinds
     /// <param name="readings">Their hours.</param>
     public static Outcome<List<Station>> Handle(DateTimeOffset from, DateTimeOffset until, VisibleStations stations, IReadings readings)
     {
-        if (until <= from || until - from > Longest)
-            return Refusal.OfField("wind-hours", "until", $"请选择不超过{Longest.TotalHours:0}小时的时段。");
+        if (until <= from || until - from > MaxPeriod)
+            return Refusal.OfField("wind-hours", "until", $"请选择不超过{MaxPeriod.TotalHours:0}小时的时段。");
         var winds = readings
-            .All(PeriodKind.Hour, from, until, stations.Mns())
-            .Select(reading => (reading.Mn, Hour: Of(reading)))
+            .ListAll(PeriodKind.Hour, from, until, stations.ListMns())
+            .Select(reading => (reading.Mn, Hour: ToWindHour(reading)))
             .Where(each => each.Hour is not null)
             .ToLookup(each => each.Mn, each => each.Hour!, StringComparer.OrdinalIgnoreCase);
         return stations
@@ -40,11 +40,11 @@ internal static class ListWinds
                 .ToList();
     }
 
-    internal static Hour? Of(Reading reading)
+    internal static Hour? ToWindHour(Reading reading)
     {
-        if (reading.Find(Direction) is not { Flag: 'N', Suspect: false, Value: { } degrees })
+        if (reading.Find(DirectionCode) is not { Flag: 'N', Suspect: false, Value: { } degrees })
             return null;
         var speed = reading.Find(Speed)?.Value;
-        return speed <= Calm ? null : new(reading.Time, degrees, speed);
+        return speed <= CalmSpeed ? null : new(reading.Time, degrees, speed);
     }
 }

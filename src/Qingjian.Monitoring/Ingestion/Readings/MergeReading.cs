@@ -1,6 +1,6 @@
 namespace Qingjian.Monitoring.Ingestion.Readings;
 
-internal enum Merged
+internal enum MergeOutcome
 {
     /// <summary>The reading was not there.</summary>
     New,
@@ -24,7 +24,7 @@ internal enum Merged
 /// <param name="Current">The parts that now count, null when the row stays as it is.</param>
 /// <param name="Earlier">What goes to the revisions; empty when nothing does.</param>
 /// <param name="ChangedCodes">Factors whose current value changed.</param>
-internal sealed record MergeResult(Merged Outcome, IReadOnlyList<Part>? Current, IReadOnlyList<Part> Earlier, IReadOnlyList<string> ChangedCodes);
+internal sealed record MergeResult(MergeOutcome Outcome, IReadOnlyList<Part>? Current, IReadOnlyList<Part> Earlier, IReadOnlyList<string> ChangedCodes);
 
 /// <summary>What a further packet of the same (logger, kind, period) does to a reading. Revisions are ordered by QN,
 /// then by arrival; equal values only move the QN forward; a late old packet never becomes current.</summary>
@@ -36,11 +36,11 @@ internal static class MergeReading
         var cells = PackedParts.Unpack(current);
         var arriving = PackedParts.Unpack([incoming]);
         if (IsReplay(cells, arriving))
-            return new(Merged.Replay, CompleteFlags(cells, arriving) ? Pack(cells) : null, [], []);
+            return new(MergeOutcome.Replay, CompleteFlags(cells, arriving) ? Pack(cells) : null, [], []);
 
         var earlier = new List<Cell>();
         var changed = new List<string>();
-        var (added, moved) = (false, false);
+        var (added, qnAdvanced) = (false, false);
         List<Cell>? superseded = null;
         foreach (var cell in arriving)
         {
@@ -53,12 +53,12 @@ internal static class MergeReading
                 cells.Add(cell);
                 added = true;
             }
-            else if (cells[at].SameAs(cell))
+            else if (cells[at].IsSameAs(cell))
             {
                 if (!cell.Origin.IsLaterThan(cells[at].Origin))
                     continue;
                 cells[at] = cells[at] with { Origin = cells[at].Origin with { QnTime = cell.Origin.QnTime } };
-                moved = true;
+                qnAdvanced = true;
             }
             else if (cell.Origin.IsLaterThan(cells[at].Origin))
             {
@@ -69,18 +69,18 @@ internal static class MergeReading
             else
             {
                 superseded ??= PackedParts.Unpack(revisions());
-                if (superseded.Exists(old => old.Code == cell.Code && old.SameAs(cell) && cell.Origin.QnTime <= old.Origin.QnTime))
+                if (superseded.Exists(old => old.Code == cell.Code && old.IsSameAs(cell) && cell.Origin.QnTime <= old.Origin.QnTime))
                     continue;
                 earlier.Add(cell);
             }
         }
 
         var outcome =
-            changed.Count > 0 ? Merged.Revised
-            : added ? Merged.Extended
-            : earlier.Count > 0 ? Merged.Superseded
-            : Merged.Repeat;
-        return new(outcome, added || moved || changed.Count > 0 ? Pack(cells) : null, Pack(earlier), changed);
+            changed.Count > 0 ? MergeOutcome.Revised
+            : added ? MergeOutcome.Extended
+            : earlier.Count > 0 ? MergeOutcome.Superseded
+            : MergeOutcome.Repeat;
+        return new(outcome, added || qnAdvanced || changed.Count > 0 ? Pack(cells) : null, Pack(earlier), changed);
     }
 
     // Whether the same packet was applied before and brings nothing new. (The rest of a split packet arrives under the number of a part that is already stored,
@@ -99,9 +99,9 @@ internal static class MergeReading
             var known = cells[at];
             if (
                 known.FlagIsIncomplete
-                && arriving.Find(cell => cell.Code == known.Code && cell.Origin.Raw == known.Origin.Raw) is { HasFlag: true, FlagIsIncomplete: false } whole
+                && arriving.Find(cell => cell.Code == known.Code && cell.Origin.Raw == known.Origin.Raw) is { HasFlag: true, FlagIsIncomplete: false } completeCell
             )
-                (cells[at], any) = (known.WithFlagOf(whole), true);
+                (cells[at], any) = (known.WithFlagOf(completeCell), true);
         }
         return any;
     }
@@ -115,7 +115,7 @@ internal static class MergeReading
         {
             packer.Begin();
             foreach (var cell in group)
-                packer.Cell(cell);
+                packer.AddCell(cell);
             parts.Add(packer.End(group.Key.Origin, group.Key.Late));
         }
         return parts;

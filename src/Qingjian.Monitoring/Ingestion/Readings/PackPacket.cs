@@ -52,47 +52,47 @@ internal sealed class PackPacket(Rulings rulings, PlaceAnalyses analyses)
         var time = SecondsOf(local);
         var age = DateTimeOffset.FromUnixTimeMilliseconds(origin.ReceivedAt) - Times.ToInstant(local);
         var late = age > length * rulings.LateAfterIntervals;
-        var sampled = kind == PeriodKind.Hour && medium == Medium.Water ? SampledHours(packet, station.Mn, time) : null;
-        var before = readings.Count;
+        var sampledAt = kind == PeriodKind.Hour && medium == Medium.Water ? FindSampleHours(packet, station.Mn, time) : null;
+        var countBefore = readings.Count;
         packer.Begin();
         scoped var state = ReadOnlySpan<byte>.Empty;
         if (kind == PeriodKind.OnSite)
             PackOnSite(packet);
         else
-            state = Pack(packet, medium, sampled, time, time);
+            state = PackFactors(packet, medium, sampledAt, time, time);
         if (!packer.IsEmpty)
             readings.Add(new IncomingReading(station.Mn, kind, time, packer.End(origin, late)));
         // The operating state is also stored among the few facility states, so that judging finds it without reading every logger's realtime values.
         if (kind == PeriodKind.Realtime && state is not ([] or [(byte)'N']))
         {
             packer.Begin();
-            packer.Factor(StateBytes);
-            packer.Value("Rtd"u8, state);
+            packer.OpenFactor(StateBytes);
+            packer.AddValue("Rtd"u8, state);
             readings.Add(new IncomingReading(station.Mn, PeriodKind.FacilityState, time, packer.End(origin, late)));
         }
-        foreach (var hour in sampled?.Values.Distinct() ?? [])
+        foreach (var hour in sampledAt?.Values.Distinct() ?? [])
         {
             packer.Begin();
-            Pack(packet, medium, sampled, time, hour);
+            PackFactors(packet, medium, sampledAt, time, hour);
             readings.Add(new IncomingReading(station.Mn, kind, hour, packer.End(origin, late)));
         }
-        return readings.Count > before;
+        return readings.Count > countBefore;
     }
 
     /// <summary>Seconds of Beijing time since 1970.</summary>
     internal static long SecondsOf(DateTime local) => (local.Ticks - DateTime.UnixEpoch.Ticks) / TimeSpan.TicksPerSecond;
 
     /// <summary>The hours of the factors that were sampled in an hour other than the packet's; null when all belong to the packet's hour.</summary>
-    private Dictionary<string, long>? SampledHours(in Packet packet, string mn, long time)
+    private Dictionary<string, long>? FindSampleHours(in Packet packet, string mn, long time)
     {
         Dictionary<string, long>? found = null;
-        Span<byte> room = stackalloc byte[16];
+        Span<byte> buffer = stackalloc byte[16];
         foreach (var factor in packet.Factors)
         {
-            if (factor.Time(Suffix.SampleTime) is not { } sampled)
+            if (factor.Time(Suffix.SampleTime) is not { } sampledAt)
                 continue;
-            var code = Encoding.ASCII.GetString(CodeOf(factor.Code, Medium.Water, room, factor.Pollutant, out _));
-            if (analyses.HourOf(mn, code, time, SecondsOf(sampled)) is var hour && hour != time)
+            var code = Encoding.ASCII.GetString(NormaliseCode(factor.Code, Medium.Water, buffer, factor.Pollutant, out _));
+            if (analyses.FindHour(mn, code, time, SecondsOf(sampledAt)) is var hour && hour != time)
                 (found ??= [])[code] = hour;
         }
         return found;
@@ -109,28 +109,28 @@ internal sealed class PackPacket(Rulings rulings, PlaceAnalyses analyses)
             _ => TimeSpan.FromHours(1),
         };
 
-    /// <param name="sampled">The hours of the factors that belong to an hour other than <paramref name="time"/>.</param>
+    /// <param name="sampledAt">The hours of the factors that belong to an hour other than <paramref name="time"/>.</param>
     /// <param name="hour">Only factors of this hour are taken.</param>
     /// <returns>The operating state that the packet reports; empty for none.</returns>
-    private ReadOnlySpan<byte> Pack(in Packet packet, Medium medium, Dictionary<string, long>? sampled, long time, long hour)
+    private ReadOnlySpan<byte> PackFactors(in Packet packet, Medium medium, Dictionary<string, long>? sampledAt, long time, long hour)
     {
         var suspect = false;
         var state = ReadOnlySpan<byte>.Empty;
-        Span<byte> room = stackalloc byte[16];
+        Span<byte> buffer = stackalloc byte[16];
         foreach (var pair in packet.Pairs)
         {
             if (pair.Suffix == Suffix.None)
                 continue;
-            var code = CodeOf(pair.Code, medium, room, pair.Pollutant, out var known);
-            if (sampled is not null && sampled.GetValueOrDefault(Encoding.ASCII.GetString(code), time) != hour)
+            var code = NormaliseCode(pair.Code, medium, buffer, pair.Pollutant, out var pollutant);
+            if (sampledAt is not null && sampledAt.GetValueOrDefault(Encoding.ASCII.GetString(code), time) != hour)
                 continue;
-            if (packer.Factor(code))
+            if (packer.OpenFactor(code))
             {
                 suspect = false;
-                if (known is null)
-                    packer.Mark(FactorMarks.UnknownCode);
+                if (pollutant is null)
+                    packer.AddMark(FactorMarks.UnknownCode);
                 if (hour != time)
-                    packer.Mark(FactorMarks.SentLater);
+                    packer.AddMark(FactorMarks.SentLater);
             }
             var value = pair.Value;
             if (pair.Suffix == Suffix.Flag && value.Length > 0)
@@ -138,13 +138,13 @@ internal sealed class PackPacket(Rulings rulings, PlaceAnalyses analyses)
                 PackFlag(value, packet.Version);
                 continue;
             }
-            packer.Value(pair.SuffixText, value);
-            if (known is null && pair.Suffix == Suffix.Rtd && code.SequenceEqual(StateBytes))
+            packer.AddValue(pair.SuffixText, value);
+            if (pollutant is null && pair.Suffix == Suffix.Rtd && code.SequenceEqual(StateBytes))
                 state = value;
-            if (!suspect && known is not null && IsMeasured(pair.Suffix) && pair.TryGetNumber(out var number) && known.IsSuspect(number))
+            if (!suspect && pollutant is not null && IsMeasured(pair.Suffix) && pair.TryGetNumber(out var number) && pollutant.IsSuspect(number))
             {
                 suspect = true;
-                packer.Mark(FactorMarks.Suspect);
+                packer.AddMark(FactorMarks.Suspect);
             }
         }
         return state;
@@ -159,53 +159,53 @@ internal sealed class PackPacket(Rulings rulings, PlaceAnalyses analyses)
         else
             packer.Flag(letter);
         if (letter != 'N' && version == ProtocolVersion.V2025)
-            packer.Mark(FactorMarks.Flag2025);
+            packer.AddMark(FactorMarks.Flag2025);
     }
 
     // Today's code as the standard writes it. Old codes mean different things in water and gas: the registered medium decides.
-    private ReadOnlySpan<byte> CodeOf(ReadOnlySpan<byte> code, Medium medium, Span<byte> room, Pollutant? read, out Pollutant? known)
+    private ReadOnlySpan<byte> NormaliseCode(ReadOnlySpan<byte> code, Medium medium, Span<byte> buffer, Pollutant? read, out Pollutant? pollutant)
     {
-        known = read;
+        pollutant = read;
         if (code.Length > 3)
-            return Pollutants.Spell(code, room);
+            return Pollutants.Spell(code, buffer);
         if (Pollutants.Find(code, medium) is not { } old)
             return code;
-        known = old;
-        return known.Code.Length > 0 ? BytesOf(known) : code;
+        pollutant = old;
+        return pollutant.Code.Length > 0 ? BytesOf(pollutant) : code;
     }
 
     // Two factors can have the same parameters, so the factor (PolId) is prefixed to the item's code.
     private void PackOnSite(in Packet packet)
     {
         Span<byte> name = stackalloc byte[LongestOnSiteName];
-        Span<byte> room = stackalloc byte[16];
+        Span<byte> buffer = stackalloc byte[16];
         scoped var factor = ReadOnlySpan<byte>.Empty;
         foreach (var pair in packet.Pairs)
         {
             if (pair.Suffix == Suffix.None && pair.Name.SequenceEqual("PolId"u8))
-                factor = Pollutants.Spell(pair.Value, room);
+                factor = Pollutants.Spell(pair.Value, buffer);
             if (pair.Suffix is not (Suffix.Info or Suffix.SN) || pair.Text.Length is 0 or > LongestOnSiteText)
                 continue;
-            var before = pair.Suffix == Suffix.Info ? factor : default;
-            var length = before.Length + (before.Length > 0 ? 1 : 0) + pair.Code.Length;
+            var prefix = pair.Suffix == Suffix.Info ? factor : default;
+            var length = prefix.Length + (prefix.Length > 0 ? 1 : 0) + pair.Code.Length;
             if (length > LongestOnSiteName)
                 continue;
-            before.CopyTo(name);
-            if (before.Length > 0)
-                name[before.Length] = (byte)'.';
+            prefix.CopyTo(name);
+            if (prefix.Length > 0)
+                name[prefix.Length] = (byte)'.';
             pair.Code.CopyTo(name[(length - pair.Code.Length)..]);
-            packer.Factor(name[..length]);
-            packer.Value(pair.SuffixText, pair.Text);
+            packer.OpenFactor(name[..length]);
+            packer.AddValue(pair.SuffixText, pair.Text);
         }
     }
 
     private static bool IsMeasured(Suffix suffix) =>
         suffix is Suffix.Rtd or Suffix.Min or Suffix.Avg or Suffix.Max or Suffix.ZsRtd or Suffix.ZsMin or Suffix.ZsAvg or Suffix.ZsMax;
 
-    private byte[] BytesOf(Pollutant known)
+    private byte[] BytesOf(Pollutant pollutant)
     {
-        if (!codes.TryGetValue(known, out var bytes))
-            codes[known] = bytes = Encoding.ASCII.GetBytes(known.Code);
+        if (!codes.TryGetValue(pollutant, out var bytes))
+            codes[pollutant] = bytes = Encoding.ASCII.GetBytes(pollutant.Code);
         return bytes;
     }
 }

@@ -6,7 +6,7 @@ namespace Qingjian.Monitoring.Ingestion.Readings;
 /// <summary>The factors of a reading, unpacked when they are first looked at.</summary>
 internal sealed class PackedFactors(StoredReading stored, StoredReadings readings) : IReadOnlyList<FactorReading>
 {
-    private IReadOnlyList<FactorReading> Factors => field ??= readings.Show(stored).Factors;
+    private IReadOnlyList<FactorReading> Factors => field ??= readings.ToReading(stored).Factors;
 
     public int Count => Factors.Count;
 

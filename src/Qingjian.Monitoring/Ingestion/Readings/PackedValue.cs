@@ -6,21 +6,21 @@ namespace Qingjian.Monitoring.Ingestion.Readings;
 /// <c>35.10</c> stays 35.10. What is no number keeps its text.</summary>
 internal static class PackedValue
 {
-    private const int Special = 7;
+    private const int TextScale = 7;
     private const int MaxScale = 6;
     private const ulong MissingMark = 0;
 
     /// <summary>Most bytes one value can take.</summary>
-    public static int Room(int textLength) => Varint.MaxLength + textLength;
+    public static int MaxSize(int textLength) => Varint.MaxLength + textLength;
 
     /// <summary>Bytes of text behind the number with which a value begins.</summary>
-    public static int TextLength(ulong raw) => (raw & 7) == Special ? Math.Max(0, (int)(raw >> 3) - 1) : 0;
+    public static int TextLength(ulong raw) => (raw & 7) == TextScale ? Math.Max(0, (int)(raw >> 3) - 1) : 0;
 
     public static int Write(Span<byte> to, ReadOnlySpan<byte> text)
     {
         if (IsMissing(text))
-            return Varint.Write(to, (MissingMark << 3) | Special);
-        if (TryDigits(text, out var mantissa, out var scale))
+            return Varint.Write(to, (MissingMark << 3) | TextScale);
+        if (TryParseDigits(text, out var mantissa, out var scale))
             return Varint.Write(to, (Varint.ZigZag(mantissa) << 3) | (uint)scale);
         return WriteText(to, text);
     }
@@ -28,7 +28,7 @@ internal static class PackedValue
     /// <summary>Keeps a text as it is, also where it looks like a number.</summary>
     public static int WriteText(Span<byte> to, ReadOnlySpan<byte> text)
     {
-        var length = Varint.Write(to, ((ulong)(text.Length + 1) << 3) | Special);
+        var length = Varint.Write(to, ((ulong)(text.Length + 1) << 3) | TextScale);
         text.CopyTo(to[length..]);
         return length + text.Length;
     }
@@ -41,11 +41,11 @@ internal static class PackedValue
     {
         var raw = Varint.Read(from, ref at);
         var scale = (int)(raw & 7);
-        if (scale != Special)
+        if (scale != TextScale)
         {
             var zigzag = raw >> 3;
             var mantissa = (long)(zigzag >> 1) ^ -(long)(zigzag & 1);
-            return (Scaled(mantissa, scale), null);
+            return (ToDecimal(mantissa, scale), null);
         }
         var length = (int)(raw >> 3) - 1;
         if (length < 0)
@@ -63,7 +63,7 @@ internal static class PackedValue
         return Encoding.UTF8.GetString(from.Slice(at - length, length));
     }
 
-    private static decimal Scaled(long mantissa, int scale)
+    private static decimal ToDecimal(long mantissa, int scale)
     {
         var size = (ulong)Math.Abs(mantissa);
         return new decimal((int)size, (int)(size >> 32), 0, mantissa < 0, (byte)scale);
@@ -80,7 +80,7 @@ internal static class PackedValue
             _ => false,
         };
 
-    private static bool TryDigits(ReadOnlySpan<byte> text, out long mantissa, out int scale)
+    private static bool TryParseDigits(ReadOnlySpan<byte> text, out long mantissa, out int scale)
     {
         mantissa = 0;
         scale = 0;

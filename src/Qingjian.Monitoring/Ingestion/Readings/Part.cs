@@ -82,7 +82,7 @@ internal sealed record Cell(string Code, char Flag, bool HasFlag, FactorMarks Ma
             Marks = (Marks & ~FactorMarks.CutFlag) | (other.Marks & (FactorMarks.CutFlag | FactorMarks.Flag2025)),
         };
 
-    public bool SameAs(Cell other)
+    public bool IsSameAs(Cell other)
     {
         if (Flag != other.Flag || FlagText != other.FlagText || Values.Length != other.Values.Length)
             return false;

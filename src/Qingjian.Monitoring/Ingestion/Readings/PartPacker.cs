@@ -29,7 +29,7 @@ internal sealed class PartPacker
     public bool IsEmpty => factors == 0;
 
     /// <summary>Opens a factor; its values follow. False when it is the one already open.</summary>
-    public bool Factor(ReadOnlySpan<byte> name)
+    public bool OpenFactor(ReadOnlySpan<byte> name)
     {
         if (codeLength >= 0 && name.SequenceEqual(code.AsSpan(0, codeLength)))
             return false;
@@ -43,54 +43,54 @@ internal sealed class PartPacker
             Array.Resize(ref marks, factors * 2);
         }
         if (factors > 0)
-            Key(";"u8);
-        Key(name);
-        Key(":"u8);
+            AppendKey(";"u8);
+        AppendKey(name);
+        AppendKey(":"u8);
         flags[factors] = (byte)'N';
         marks[factors++] = 0;
         return true;
     }
 
-    public void Value(ReadOnlySpan<byte> field, ReadOnlySpan<byte> text)
+    public void AddValue(ReadOnlySpan<byte> field, ReadOnlySpan<byte> text)
     {
-        KeyField(field);
-        valuesLength += PackedValue.Write(RoomFor(text), text);
+        AppendKeyField(field);
+        valuesLength += PackedValue.Write(ReserveValueSpace(text), text);
     }
 
     /// <summary>Sets a flag that is not a letter of the 2017 edition.</summary>
     public void Flag(ReadOnlySpan<byte> text)
     {
-        KeyField(FlagTextField);
-        valuesLength += PackedValue.WriteText(RoomFor(text), text);
+        AppendKeyField(FlagTextField);
+        valuesLength += PackedValue.WriteText(ReserveValueSpace(text), text);
         Flag(FlagMeaning.NoLetter);
     }
 
     public void Flag(char flag)
     {
-        KeyField("Flag"u8);
+        AppendKeyField("Flag"u8);
         flags[factors - 1] = (byte)flag;
         flagsDiffer |= flag != 'N';
     }
 
-    public void Mark(FactorMarks mark)
+    public void AddMark(FactorMarks mark)
     {
         marks[factors - 1] |= (byte)mark;
         anyMark |= mark != 0;
     }
 
-    public void Cell(Cell cell)
+    public void AddCell(Cell cell)
     {
-        Factor(Encoding.UTF8.GetBytes(cell.Code));
+        OpenFactor(Encoding.UTF8.GetBytes(cell.Code));
         foreach (var value in cell.Values)
         {
             var text = value.Text ?? value.Number?.ToString(System.Globalization.CultureInfo.InvariantCulture) ?? "";
-            Value(Encoding.UTF8.GetBytes(value.Field), Encoding.UTF8.GetBytes(text));
+            AddValue(Encoding.UTF8.GetBytes(value.Field), Encoding.UTF8.GetBytes(text));
         }
         if (cell.FlagText is { } flag)
             Flag(Encoding.UTF8.GetBytes(flag));
         else if (cell.HasFlag)
             Flag(cell.Flag);
-        Mark(cell.Marks);
+        AddMark(cell.Marks);
     }
 
     public Part End(Origin origin, bool late)
@@ -114,21 +114,21 @@ internal sealed class PartPacker
         return new Part(Layouts.Shared.Get(key.AsSpan(0, keyLength)), origin, partMarks, body);
     }
 
-    private Span<byte> RoomFor(ReadOnlySpan<byte> text)
+    private Span<byte> ReserveValueSpace(ReadOnlySpan<byte> text)
     {
-        if (valuesLength + PackedValue.Room(text.Length) > values.Length)
+        if (valuesLength + PackedValue.MaxSize(text.Length) > values.Length)
             Array.Resize(ref values, values.Length * 2 + text.Length);
         return values.AsSpan(valuesLength);
     }
 
-    private void KeyField(ReadOnlySpan<byte> field)
+    private void AppendKeyField(ReadOnlySpan<byte> field)
     {
         if (key[keyLength - 1] != ':')
-            Key(","u8);
-        Key(field);
+            AppendKey(","u8);
+        AppendKey(field);
     }
 
-    private void Key(ReadOnlySpan<byte> text)
+    private void AppendKey(ReadOnlySpan<byte> text)
     {
         if (keyLength + text.Length > key.Length)
             Array.Resize(ref key, key.Length * 2 + text.Length);

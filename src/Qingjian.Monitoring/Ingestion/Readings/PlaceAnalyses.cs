@@ -14,28 +14,28 @@ internal sealed class PlaceAnalyses(IReadingStore store)
     private const int MaxHours = 24;
 
     // The last sample of each factor with the hour it was first sent for: it may not be stored yet.
-    private readonly Dictionary<(string Mn, string Code), (long Sampled, long Sent)> last = [];
+    private readonly Dictionary<(string Mn, string Code), (long Sampled, long Sent)> lastSamples = [];
 
     /// <summary>The hour a value belongs to; all times are seconds of Beijing time since 1970.</summary>
     /// <param name="sent">Start of the hour the logger sent it for.</param>
     /// <param name="sampled">Its sampling time.</param>
-    public long HourOf(string mn, string code, long sent, long sampled)
+    public long FindHour(string mn, string code, long sent, long sampled)
     {
-        var (own, hour) = (sampled - sampled % Hour, sent - sent % Hour);
-        if (own > hour || hour - own > MaxHours * Hour)
+        var (sampleHour, hour) = (sampled - sampled % Hour, sent - sent % Hour);
+        if (sampleHour > hour || hour - sampleHour > MaxHours * Hour)
             return sent;
-        if (!last.TryGetValue((mn, code), out var known) || known.Sampled != sampled)
-            known = (sampled, own == hour ? hour : FirstSent(mn, code, own, sampled) ?? hour);
-        last[(mn, code)] = known;
-        var place = own + Math.Max(0, hour - known.Sent);
-        return place == hour ? sent : place;
+        if (!lastSamples.TryGetValue((mn, code), out var lastSample) || lastSample.Sampled != sampled)
+            lastSample = (sampled, sampleHour == hour ? hour : FindFirstSentHour(mn, code, sampleHour, sampled) ?? hour);
+        lastSamples[(mn, code)] = lastSample;
+        var placedHour = sampleHour + Math.Max(0, hour - lastSample.Sent);
+        return placedHour == hour ? sent : placedHour;
     }
 
-    private long? FirstSent(string mn, string code, long own, long sampled)
+    private long? FindFirstSentHour(string mn, string code, long sampleHour, long sampled)
     {
-        foreach (var cell in store.Latest(mn, PeriodKind.Hour, own, own + 1)?.Cells() ?? [])
+        foreach (var cell in store.FindLatest(mn, PeriodKind.Hour, sampleHour, sampleHour + 1)?.UnpackCells() ?? [])
             if (cell.Code == code && cell.Values.Any(value => value.Field == nameof(Suffix.SampleTime) && SecondsOf(value) == sampled))
-                return cell.Marks.HasFlag(FactorMarks.SentLater) ? own + Hour : own;
+                return cell.Marks.HasFlag(FactorMarks.SentLater) ? sampleHour + Hour : sampleHour;
         return null;
     }
 

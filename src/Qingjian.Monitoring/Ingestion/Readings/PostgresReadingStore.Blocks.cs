@@ -16,15 +16,15 @@ internal sealed partial class PostgresReadingStore
     public long Archive(long before, CancellationToken ct)
     {
         var hours = 0L;
-        foreach (var (start, waiting) in Waiting(HourBlock.StartOf(before), ct))
-        foreach (var some in waiting.Order().Chunk(HourBlock.AtOnce).TakeWhile(_ => !ct.IsCancellationRequested))
-            hours += ArchiveSound(start, some);
+        foreach (var (start, waiting) in ListPendingStations(HourBlock.StartOf(before), ct))
+        foreach (var stationNumbers in waiting.Order().Chunk(HourBlock.BlocksPerTransaction).TakeWhile(_ => !ct.IsCancellationRequested))
+            hours += ArchiveUndamaged(start, stationNumbers);
         ShrinkIndexes();
         return hours;
     }
 
     // The stations that have rows, by the start of their blocks.
-    private SortedDictionary<long, HashSet<int>> Waiting(long before, CancellationToken ct)
+    private SortedDictionary<long, HashSet<int>> ListPendingStations(long before, CancellationToken ct)
     {
         using var connection = source.OpenConnection();
         using var command = connection.Command($"SELECT DISTINCT time / 86400, station FROM {HourRows} WHERE time < $1", before);
@@ -36,52 +36,52 @@ internal sealed partial class PostgresReadingStore
         while (rows.Read())
         {
             var start = HourBlock.StartOf(rows.GetInt64(0) * 86_400);
-            if (!waiting.TryGetValue(start, out var some))
-                waiting[start] = some = [];
-            some.Add(rows.GetInt32(1));
+            if (!waiting.TryGetValue(start, out var stationNumbers))
+                waiting[start] = stationNumbers = [];
+            stationNumbers.Add(rows.GetInt32(1));
         }
         return waiting;
     }
 
     // A damaged block is not written over, and the rows that belong in it stay rows.
-    private int ArchiveSound(long start, int[] some)
+    private int ArchiveUndamaged(long start, int[] stationNumbers)
     {
         try
         {
-            return Archive(start, some);
+            return Archive(start, stationNumbers);
         }
         catch (DamagedBlockException)
         {
-            return some.Length == 1 ? 0 : some.Sum(station => ArchiveSound(start, [station]));
+            return stationNumbers.Length == 1 ? 0 : stationNumbers.Sum(station => ArchiveUndamaged(start, [station]));
         }
     }
 
-    private int Archive(long start, int[] some)
+    private int Archive(long start, int[] stationNumbers)
     {
-        using var turn = writing.Enter();
+        using var turn = writeLock.Enter();
         if (writer is null)
             throw new StoreException("PostgreSQL: not connected", 0);
         // With these locks held, no worker is between reading a row and changing it.
-        using var transaction = writer.Begin(TurnsOf(Lanes.All));
+        using var transaction = writer.Begin(ListLaneLocks(Lanes.All));
         var end = HourBlock.EndOf(start);
         using var take = writer.Command(
             $"""
             WITH taken AS (DELETE FROM {HourRows} WHERE station = ANY($1) AND time >= $2 AND time < $3 RETURNING time, station, rev, parts)
             SELECT * FROM taken UNION ALL SELECT time, station, NULL, hours FROM monitoring.reading_block WHERE station = ANY($1) AND time = $2
             """,
-            some,
+            stationNumbers,
             start,
             end
         );
         var found = Fetch(take);
-        foreach (var own in found.GroupBy(row => row.Station))
+        foreach (var stationRows in found.GroupBy(row => row.Station))
             writer.Run(
                 "INSERT INTO monitoring.reading_block VALUES ($1, $2, $3) ON CONFLICT (station, time) DO UPDATE SET hours = excluded.hours",
                 start,
-                own.Key,
-                HourBlock.PackSurely(Unpack(own, PeriodKind.Hour, start, end))
+                stationRows.Key,
+                HourBlock.PackAndVerify(Unpack(stationRows, PeriodKind.Hour, start, end))
             );
-        transaction.CommitSurely(wrote: found.Count > 0);
+        transaction.CommitDurably(wrote: found.Count > 0);
         return found.Count(row => !row.IsBlock);
     }
 
@@ -105,11 +105,11 @@ internal sealed partial class PostgresReadingStore
     }
 
     // Archived hours that the batch reports become rows again, and are then merged like any other.
-    private bool Revive(IReadOnlyList<IncomingReading> readings)
+    private bool RestoreArchivedHours(IReadOnlyList<IncomingReading> readings)
     {
         var wanted = readings
             .Where(reading => reading.Kind == PeriodKind.Hour)
-            .ToLookup(reading => (Station: stations.Known(reading.Mn)!.Value, Start: HourBlock.StartOf(reading.Time)), reading => reading.Time);
+            .ToLookup(reading => (Station: stations.FindCached(reading.Mn)!.Value, Start: HourBlock.StartOf(reading.Time)), reading => reading.Time);
         if (wanted.Count == 0)
             return false;
         using var find = writer!.Command(

@@ -8,14 +8,14 @@ namespace Qingjian.Monitoring.Ingestion.Readings;
 internal sealed partial class PostgresReadingStore
 {
     /// <summary>A row, or a block, which has no revision.</summary>
-    private readonly record struct Found(long Time, int Station, int? Revision, byte[] Bytes)
+    private readonly record struct FetchedRow(long Time, int Station, int? Revision, byte[] Bytes)
     {
         public bool IsBlock => Revision is null;
     }
 
-    private static List<Found> Fetch(NpgsqlCommand command)
+    private static List<FetchedRow> Fetch(NpgsqlCommand command)
     {
-        var found = new List<Found>();
+        var found = new List<FetchedRow>();
         using var rows = command.ExecuteReader();
         while (rows.Read())
             found.Add(new(rows.GetInt64(0), rows.GetInt32(1), rows.GetFieldValue<int?>(2), rows.GetFieldValue<byte[]>(3)));
@@ -23,14 +23,14 @@ internal sealed partial class PostgresReadingStore
     }
 
     // Releases its connection before anything is unpacked, because an unknown name is fetched over another connection of the same pool.
-    private List<Found> Fetch(string sql, params object[] values)
+    private List<FetchedRow> Fetch(string sql, params object[] values)
     {
         using var connection = source.OpenConnection();
         using var command = connection.Command(sql, values);
         return Fetch(command);
     }
 
-    private List<StoredReading> Unpack(IEnumerable<Found> found, PeriodKind kind, long from, long until)
+    private List<StoredReading> Unpack(IEnumerable<FetchedRow> found, PeriodKind kind, long from, long until)
     {
         List<StoredReading> rows = [],
             archived = [];
@@ -43,32 +43,32 @@ internal sealed partial class PostgresReadingStore
     }
 
     // Rows and blocks in one statement, so that an hour which is just being archived is seen once.
-    private List<Found> Current(PeriodKind kind, long from, long until, string whose, object who, string limit = "", string ofBlock = "hours")
+    private List<FetchedRow> Current(PeriodKind kind, long from, long until, string stationFilter, object filterValue, string limit = "", string blockColumn = "hours")
     {
-        var rows = $"SELECT time, station, rev, parts FROM monitoring.reading WHERE kind = $1 AND time >= $2 AND time < $3 AND {whose} {limit}";
+        var rows = $"SELECT time, station, rev, parts FROM monitoring.reading WHERE kind = $1 AND time >= $2 AND time < $3 AND {stationFilter} {limit}";
         if (kind != PeriodKind.Hour)
-            return Fetch(rows, (short)kind, from, until, who);
-        var blocks = $"SELECT time, station, NULL, {ofBlock} FROM monitoring.reading_block WHERE time > $5 AND time < $3 AND {whose}";
-        return Fetch($"({rows}) UNION ALL {blocks}", (short)kind, from, until, who, HourBlock.Reach(from));
+            return Fetch(rows, (short)kind, from, until, filterValue);
+        var blocks = $"SELECT time, station, NULL, {blockColumn} FROM monitoring.reading_block WHERE time > $5 AND time < $3 AND {stationFilter}";
+        return Fetch($"({rows}) UNION ALL {blocks}", (short)kind, from, until, filterValue, HourBlock.StartLowerBound(from));
     }
 
-    private int StationOf(string mn) => stations.Find(mn) ?? -1;
+    private int FindStationNumber(string mn) => stations.Find(mn) ?? -1;
 
     public IReadOnlyList<StoredReading> Read(string mn, PeriodKind kind, long from, long until) =>
-        Unpack(Current(kind, from, until, "station = $4", StationOf(mn)).OrderBy(row => row.Time), kind, from, until);
+        Unpack(Current(kind, from, until, "station = $4", FindStationNumber(mn)).OrderBy(row => row.Time), kind, from, until);
 
     public IReadOnlyList<StoredReading> Take(string mn, PeriodKind kind, long from, long until, int max, bool newestFirst)
     {
-        var (way, limit) = (newestFirst ? -1 : 1, $"ORDER BY time {(newestFirst ? "DESC" : "ASC")} LIMIT {max}");
+        var (direction, limit) = (newestFirst ? -1 : 1, $"ORDER BY time {(newestFirst ? "DESC" : "ASC")} LIMIT {max}");
         // Blocks are listed without their bytes, and read only as far as they are needed.
-        var found = Current(kind, from, until, "station = $4", StationOf(mn), limit, "''::bytea").OrderBy(row => way * row.Time).ToLookup(row => row.IsBlock);
+        var found = Current(kind, from, until, "station = $4", FindStationNumber(mn), limit, "''::bytea").OrderBy(row => direction * row.Time).ToLookup(row => row.IsBlock);
         var taken = Unpack(found[false], kind, from, until);
         foreach (var block in found[true])
         {
             var (start, end) = (Math.Max(from, block.Time), Math.Min(until, HourBlock.EndOf(block.Time)));
             if (taken.Count(hour => newestFirst ? hour.Time >= end : hour.Time < start) == max)
                 break;
-            taken = [.. Read(mn, kind, start, end).UnionBy(taken, hour => hour.Time).OrderBy(hour => way * hour.Time).Take(max)];
+            taken = [.. Read(mn, kind, start, end).UnionBy(taken, hour => hour.Time).OrderBy(hour => direction * hour.Time).Take(max)];
         }
         return taken;
     }
@@ -76,18 +76,18 @@ internal sealed partial class PostgresReadingStore
     public IReadOnlyList<StoredReading> ReadAll(PeriodKind kind, long from, long until) => Unpack(Current(kind, from, until, "$4", true), kind, from, until);
 
     public IReadOnlyList<StoredReading> ReadAll(PeriodKind kind, long from, long until, IReadOnlySet<string> mns) =>
-        Unpack(OfSome(kind, from, until, stations.Find(mns)), kind, from, until);
+        Unpack(FetchForStations(kind, from, until, stations.Find(mns)), kind, from, until);
 
-    public StoredReading? Latest(string mn, PeriodKind kind, long from, long until) =>
+    public StoredReading? FindLatest(string mn, PeriodKind kind, long from, long until) =>
         Take(mn, kind, from, until, 1, newestFirst: true) is [var latest] ? latest : null;
 
-    public IReadOnlyList<StoredReading> Revisions(string mn, PeriodKind kind, long time)
+    public IReadOnlyList<StoredReading> ReadRevisions(string mn, PeriodKind kind, long time)
     {
         const string sql = "SELECT time, station, rev, parts FROM monitoring.reading_revision WHERE station = $1 AND kind = $2 AND time = $3 ORDER BY rev";
-        return Unpack(Fetch(sql, StationOf(mn), (short)kind, time), kind, time, time + 1);
+        return Unpack(Fetch(sql, FindStationNumber(mn), (short)kind, time), kind, time, time + 1);
     }
 
-    public IReadOnlyList<StoredReading> RevisedIn(PeriodKind kind, long from, long until)
+    public IReadOnlyList<StoredReading> ReadAllRevisions(PeriodKind kind, long from, long until)
     {
         const string sql = "SELECT time, station, rev, parts FROM monitoring.reading_revision WHERE kind = $1 AND time >= $2 AND time < $3";
         return
@@ -99,15 +99,15 @@ internal sealed partial class PostgresReadingStore
         ];
     }
 
-    public IReadOnlyList<ReadingChange> Changes(long after, int take)
+    public IReadOnlyList<ReadingChange> ReadChanges(long after, int take)
     {
         using var connection = source.OpenConnection();
         var changes = Changes(connection, after, take);
         // Subscribers store their position, so they are given no change that a fail-over could roll back and renumber.
-        if (cluster is not null && changes is [.., var last] && last.Position > Interlocked.Read(ref surePosition))
+        if (cluster is not null && changes is [.., var last] && last.Position > Interlocked.Read(ref durablePosition))
         {
-            connection.Confirm();
-            Interlocked.Exchange(ref surePosition, last.Position);
+            connection.ConfirmDurable();
+            Interlocked.Exchange(ref durablePosition, last.Position);
         }
         return changes;
     }

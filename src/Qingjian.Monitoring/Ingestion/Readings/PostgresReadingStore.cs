@@ -33,19 +33,19 @@ internal sealed partial class PostgresReadingStore : IReadingStore
 
     // After rows were wrongly assumed to be new, this many batches check for existing rows first, because a logger that resends old data tends to go on doing
     // so.
-    private const int WaryBatches = 50;
-    private int wary;
+    private const int CheckedBatches = 50;
+    private int checkedBatchesLeft;
 
     private readonly PostgresServers source;
     private readonly MainDatabase? cluster;
-    private readonly FairLock writing = new();
+    private readonly FairLock writeLock = new();
     private readonly PostgresNames<string> stations;
     private readonly PostgresNames<Layout> layouts;
     private readonly HighWater<(int Station, PeriodKind Kind)> newest = new();
     private PostgresWriter? writer;
 
     // The last change that is known to outlive a fail-over.
-    private long surePosition,
+    private long durablePosition,
         cursor;
 
     /// <param name="source">The servers to read from.</param>
@@ -58,11 +58,11 @@ internal sealed partial class PostgresReadingStore : IReadingStore
         Reopen();
     }
 
-    public long Cursor => cluster is null ? Interlocked.Read(ref cursor) : PlacesOf(Lanes.All).Least;
+    public long Cursor => cluster is null ? Interlocked.Read(ref cursor) : GetLanePlaces(Lanes.All).Least;
 
     public void Reopen()
     {
-        using (writing.Enter())
+        using (writeLock.Enter())
         {
             writer?.Dispose();
             writer = null;
@@ -74,7 +74,7 @@ internal sealed partial class PostgresReadingStore : IReadingStore
             var tables = kinds.Select(kind =>
                 $"CREATE TABLE IF NOT EXISTS {kind.Table} PARTITION OF monitoring.reading FOR VALUES IN ({kind.Number}) PARTITION BY RANGE (time);"
             );
-            writer.Lay(
+            writer.EnsureTables(
                 Schema + BlockSchema + string.Concat(tables),
                 ["monitoring.reading_lane", "monitoring.reading_block", .. kinds.Select(kind => kind.Table)]
             );
@@ -83,11 +83,11 @@ internal sealed partial class PostgresReadingStore : IReadingStore
                     + "BYTEA NOT NULL) ON COMMIT DELETE ROWS"
             );
             Interlocked.Exchange(ref cursor, PlacesOf(Lanes.All, writer.Connection).Least);
-            Interlocked.Exchange(ref surePosition, 0);
+            Interlocked.Exchange(ref durablePosition, 0);
         }
     }
 
-    public LanePlaces PlacesOf(Lanes lanes)
+    public LanePlaces GetLanePlaces(Lanes lanes)
     {
         using var connection = source.OpenConnection();
         return PlacesOf(lanes, connection);
@@ -106,7 +106,7 @@ internal sealed partial class PostgresReadingStore : IReadingStore
         return new(lanes, lane => chunks[lane]);
     }
 
-    public void Write(IReadOnlyList<IncomingReading> readings, long cursor, long now) => Write(readings, PlacesOf(Lanes.All), cursor, now);
+    public void Write(IReadOnlyList<IncomingReading> readings, long cursor, long now) => Write(readings, GetLanePlaces(Lanes.All), cursor, now);
 
     public void Write(IReadOnlyList<IncomingReading> readings, LanePlaces from, long cursor, long now) => Store(readings, from, cursor, now);
 
@@ -115,50 +115,50 @@ internal sealed partial class PostgresReadingStore : IReadingStore
     // Stores a batch. When no lane places are given, no cursor moves.
     private void Store(IReadOnlyList<IncomingReading> readings, LanePlaces? from, long cursor, long now)
     {
-        using (writing.Enter())
+        using (writeLock.Enter())
         {
             if (writer is null)
                 throw new StoreException("PostgreSQL: not connected", 0);
             foreach (var (kind, month) in readings.Select(reading => (reading.Kind, Month.OfLocal(reading.Time * 1000))).Distinct())
-                writer.Partition($"monitoring.reading_{(int)kind}", month, 1000);
-            Number(readings);
+                writer.EnsurePartition($"monitoring.reading_{(int)kind}", month, 1000);
+            AssignNumbers(readings);
             try
             {
-                Commit(readings, from, cursor, now, guess: from is not null && (wary = Math.Max(0, wary - 1)) == 0);
+                Commit(readings, from, cursor, now, assumeNew: from is not null && (checkedBatchesLeft = Math.Max(0, checkedBatchesLeft - 1)) == 0);
             }
-            catch (PostgresException known) when (known.SqlState == PostgresErrorCodes.UniqueViolation)
+            catch (PostgresException duplicate) when (duplicate.SqlState == PostgresErrorCodes.UniqueViolation)
             {
-                wary = WaryBatches;
-                Commit(readings, from, cursor, now, guess: false);
+                checkedBatchesLeft = CheckedBatches;
+                Commit(readings, from, cursor, now, assumeNew: false);
             }
         }
     }
 
-    private void Commit(IReadOnlyList<IncomingReading> readings, LanePlaces? from, long cursor, long now, bool guess)
+    private void Commit(IReadOnlyList<IncomingReading> readings, LanePlaces? from, long cursor, long now, bool assumeNew)
     {
-        using var transaction = writer!.Begin(TurnsOf(from?.Lanes ?? Lanes.All));
+        using var transaction = writer!.Begin(ListLaneLocks(from?.Lanes ?? Lanes.All));
         if (from is null)
             cursor = PlacesOf(Lanes.All, writer.Connection).Least;
-        else if (cluster is not null && !PlacesOf(from.Lanes, writer.Connection).SameAs(from))
+        else if (cluster is not null && !PlacesOf(from.Lanes, writer.Connection).IsSameAs(from))
             throw new StoreException("another worker has filled these lanes meanwhile", 0);
-        var revived = Revive(readings);
-        var results = Merge(readings, guess && !revived);
-        writer.Take(writer.Turn);
-        var told = Tell(readings, results, now);
+        var revived = RestoreArchivedHours(readings);
+        var results = Merge(readings, assumeNew && !revived);
+        writer.TakeLocks(writer.Turn);
+        var told = WriteChanges(readings, results, now);
         writer.Run(
             """
             INSERT INTO monitoring.reading_progress VALUES (1, $1, $2)
             ON CONFLICT (one) DO UPDATE SET chunk = excluded.chunk, position = excluded.position
             """,
-            cluster is null || from is null ? cursor : MoveLanes(from.Behind(cursor), cursor),
+            cluster is null || from is null ? cursor : MoveLanes(from.LanesBehind(cursor), cursor),
             told
         );
-        transaction.CommitSurely(wrote: true);
-        Interlocked.Exchange(ref surePosition, told);
+        transaction.CommitDurably(wrote: true);
+        Interlocked.Exchange(ref durablePosition, told);
         Interlocked.Exchange(ref this.cursor, cursor);
     }
 
-    private string[] TurnsOf(Lanes lanes) => [.. lanes.Numbers.Select(lane => $"{writer!.Turn}.{lane}")];
+    private string[] ListLaneLocks(Lanes lanes) => [.. lanes.Numbers.Select(lane => $"{writer!.Turn}.{lane}")];
 
     /// <returns>The chunk that all lanes have then reached.</returns>
     private long MoveLanes(Lanes lanes, long chunk)
@@ -171,21 +171,21 @@ internal sealed partial class PostgresReadingStore : IReadingStore
         return PlacesOf(Lanes.All, writer.Connection).Least;
     }
 
-    private void Number(IReadOnlyList<IncomingReading> readings)
+    private void AssignNumbers(IReadOnlyList<IncomingReading> readings)
     {
-        stations.Enter(writer!, readings.Select(reading => reading.Mn).Where(mn => stations.Known(mn) is null).Distinct().ToArray());
-        var unknown = readings.Select(reading => reading.Part.Layout).Where(layout => layouts.Known(layout) is null).Distinct();
-        layouts.Enter(writer!, unknown.Take(MaxLayouts - layouts.Count).Select(layout => layout.Text).ToArray());
+        stations.AssignNumbers(writer!, readings.Select(reading => reading.Mn).Where(mn => stations.FindCached(mn) is null).Distinct().ToArray());
+        var unknown = readings.Select(reading => reading.Part.Layout).Where(layout => layouts.FindCached(layout) is null).Distinct();
+        layouts.AssignNumbers(writer!, unknown.Take(MaxLayouts - layouts.Count).Select(layout => layout.Text).ToArray());
     }
 
-    private Dictionary<int, MergeResult> Merge(IReadOnlyList<IncomingReading> readings, bool guess)
+    private Dictionary<int, MergeResult> Merge(IReadOnlyList<IncomingReading> readings, bool assumeNew)
     {
-        var (next, doubtful) = (new List<int>(readings.Count), new List<int>());
+        var (newRows, stagedRows) = (new List<int>(readings.Count), new List<int>());
         for (var n = 0; n < readings.Count; n++)
-            (newest.IsNew((stations.Known(readings[n].Mn)!.Value, readings[n].Kind), readings[n].Time) && guess ? next : doubtful).Add(n);
-        Copy("monitoring.reading (rev, kind, time, station, parts)", readings, next, _ => 0);
-        Copy("staged (n, kind, time, station, parts)", readings, doubtful, n => n);
-        if (doubtful.Count == 0)
+            (newest.IsNew((stations.FindCached(readings[n].Mn)!.Value, readings[n].Kind), readings[n].Time) && assumeNew ? newRows : stagedRows).Add(n);
+        Copy("monitoring.reading (rev, kind, time, station, parts)", readings, newRows, _ => 0);
+        Copy("staged (n, kind, time, station, parts)", readings, stagedRows, n => n);
+        if (stagedRows.Count == 0)
             return [];
         var inserted = writer!.Run(
             """
@@ -193,7 +193,7 @@ internal sealed partial class PostgresReadingStore : IReadingStore
             ON CONFLICT DO NOTHING
             """
         );
-        return inserted == doubtful.Count ? [] : MergeRest(readings);
+        return inserted == stagedRows.Count ? [] : MergeDiffering(readings);
     }
 
     private void Copy(string into, IReadOnlyList<IncomingReading> readings, List<int> which, Func<int, int> firstColumn)
@@ -206,12 +206,12 @@ internal sealed partial class PostgresReadingStore : IReadingStore
         {
             var reading = readings[n];
             buffer.ResetWrittenCount();
-            PackedParts.Write(buffer, reading.Part, reading.Time, layouts.Known(reading.Part.Layout) ?? 0);
+            PackedParts.Write(buffer, reading.Part, reading.Time, layouts.FindCached(reading.Part.Layout) ?? 0);
             copy.StartRow();
             copy.Write(firstColumn(n), NpgsqlDbType.Integer);
             copy.Write((short)reading.Kind, NpgsqlDbType.Smallint);
             copy.Write(reading.Time, NpgsqlDbType.Bigint);
-            copy.Write(stations.Known(reading.Mn)!.Value, NpgsqlDbType.Integer);
+            copy.Write(stations.FindCached(reading.Mn)!.Value, NpgsqlDbType.Integer);
             copy.Write(buffer.WrittenMemory, NpgsqlDbType.Bytea);
         }
         copy.Complete();
@@ -219,7 +219,7 @@ internal sealed partial class PostgresReadingStore : IReadingStore
 
     // Merges the staged readings that differ from the stored row: the row existed before, or the reading came twice in the batch. An equal reading was just
     // inserted, or is being repeated after a crash.
-    private Dictionary<int, MergeResult> MergeRest(IReadOnlyList<IncomingReading> readings)
+    private Dictionary<int, MergeResult> MergeDiffering(IReadOnlyList<IncomingReading> readings)
     {
         var rest = new List<(int N, int Revision, byte[] Parts)>();
         // LIMIT makes it one index lookup per row: for a plain join of a large batch the planner scans every month.
@@ -241,25 +241,25 @@ internal sealed partial class PostgresReadingStore : IReadingStore
         foreach (var (n, revision, bytes) in rest)
         {
             var incoming = readings[n];
-            var station = stations.Known(incoming.Mn)!.Value;
+            var station = stations.FindCached(incoming.Mn)!.Value;
             var key = (station, incoming.Kind, incoming.Time);
-            if (!changed.TryGetValue(key, out var now))
-                now = (revision, PackedParts.Read(bytes, incoming.Time, layouts));
-            var result = MergeReading.Merge(now.Parts, incoming.Part, () => RevisionParts(incoming.Kind, incoming.Time, station));
+            if (!changed.TryGetValue(key, out var current))
+                current = (revision, PackedParts.Read(bytes, incoming.Time, layouts));
+            var result = MergeReading.Merge(current.Parts, incoming.Part, () => LoadRevisionParts(incoming.Kind, incoming.Time, station));
             if (result.Earlier.Count > 0)
             {
-                now.Revision++;
+                current.Revision++;
                 writer.Run(
                     "INSERT INTO monitoring.reading_revision (time, station, rev, kind, parts) VALUES ($1, $2, $3, $4, $5)",
                     incoming.Time,
                     station,
-                    now.Revision,
+                    current.Revision,
                     (short)incoming.Kind,
                     Pack(result.Earlier, incoming.Time)
                 );
             }
             if (result.Current is not null || result.Earlier.Count > 0)
-                changed[key] = (now.Revision, result.Current ?? now.Parts);
+                changed[key] = (current.Revision, result.Current ?? current.Parts);
             results[n] = result;
         }
         // In one statement: a logger with many factors splits every period, so this is no rare path.
@@ -278,7 +278,7 @@ internal sealed partial class PostgresReadingStore : IReadingStore
         return results;
     }
 
-    private List<Part> RevisionParts(PeriodKind kind, long time, int station)
+    private List<Part> LoadRevisionParts(PeriodKind kind, long time, int station)
     {
         using var find = new NpgsqlCommand(
             "SELECT parts FROM monitoring.reading_revision WHERE station = $1 AND kind = $2 AND time = $3 ORDER BY rev",
@@ -303,21 +303,21 @@ internal sealed partial class PostgresReadingStore : IReadingStore
     {
         var buffer = new ArrayBufferWriter<byte>(512);
         foreach (var part in parts)
-            PackedParts.Write(buffer, part, time, layouts.Known(part.Layout) ?? 0);
+            PackedParts.Write(buffer, part, time, layouts.FindCached(part.Layout) ?? 0);
         return buffer.WrittenSpan.ToArray();
     }
 
-    private long Tell(IReadOnlyList<IncomingReading> readings, Dictionary<int, MergeResult> results, long now)
+    private long WriteChanges(IReadOnlyList<IncomingReading> readings, Dictionary<int, MergeResult> results, long now)
     {
         var told = (long)writer!.Scalar("SELECT coalesce(max(position), 0) FROM monitoring.reading_progress")!;
-        if (!readings.Any(IsTold))
+        if (!readings.Any(IsPublished))
             return told;
         using var copy = writer.Copy("COPY monitoring.reading_change (position, told, time, mn, kind, late, revised) FROM STDIN (FORMAT BINARY)");
         for (var n = 0; n < readings.Count; n++)
         {
             var reading = readings[n];
             var result = results.GetValueOrDefault(n);
-            if (!IsTold(reading) || result?.Outcome is Merged.Repeat or Merged.Superseded)
+            if (!IsPublished(reading) || result?.Outcome is MergeOutcome.Repeat or MergeOutcome.Superseded)
                 continue;
             copy.StartRow();
             copy.Write(++told, NpgsqlDbType.Bigint);
@@ -331,7 +331,7 @@ internal sealed partial class PostgresReadingStore : IReadingStore
         copy.Complete();
         return told;
 
-        static bool IsTold(IncomingReading reading) => reading.Kind is not (PeriodKind.Realtime or PeriodKind.FacilityState or PeriodKind.OnSite);
+        static bool IsPublished(IncomingReading reading) => reading.Kind is not (PeriodKind.Realtime or PeriodKind.FacilityState or PeriodKind.OnSite);
     }
 
     public void Drop(PeriodKind kind, long before, long changesBefore)
@@ -365,11 +365,11 @@ internal sealed partial class PostgresReadingStore : IReadingStore
         }
     }
 
-    public long BytesOnDisk() => PostgresSize.Of(source, "reading_");
+    public long BytesOnDisk() => PostgresSize.SumTableBytes(source, "reading_");
 
     public void Dispose()
     {
-        using (writing.Enter())
+        using (writeLock.Enter())
             writer?.Dispose();
     }
 }

@@ -9,7 +9,7 @@ namespace Qingjian.Monitoring.Ingestion.Readings;
 internal static class QueryReadings
 {
     internal const int MaxCodes = 60;
-    private const int MaxTogether = 12;
+    private const int MaxOutletsCompared = 12;
 
     internal sealed record FactorSeries(
         string Code,
@@ -123,16 +123,16 @@ internal static class QueryReadings
     public static void Map(IEndpointRouteBuilder app)
     {
         var readings = app.MapGroup("/api/readings").WithTags("readings");
-        readings.MapGet("/sources", Sources).Requires(Permission.ReadReadings).WithSummary("可以查询数据的企业和排放口");
-        readings.MapGet("/series", OfSeries).Requires(Permission.ReadReadings).WithSummary("监测数据的曲线");
-        readings.MapGet("/together", OfSeveral).Requires(Permission.ReadReadings).WithSummary("多个排放口的曲线对比");
-        readings.MapGet("/", OfTable).Requires(Permission.ReadReadings).WithSummary("查询监测数据");
+        readings.MapGet("/sources", ListSources).Requires(Permission.ReadReadings).WithSummary("可以查询数据的企业和排放口");
+        readings.MapGet("/series", GetSeries).Requires(Permission.ReadReadings).WithSummary("监测数据的曲线");
+        readings.MapGet("/together", CompareOutlets).Requires(Permission.ReadReadings).WithSummary("多个排放口的曲线对比");
+        readings.MapGet("/", GetTable).Requires(Permission.ReadReadings).WithSummary("查询监测数据");
         readings.MapGet("/export", Export).Requires(Permission.ReadReadings);
-        readings.MapGet("/revisions", Revisions).Requires(Permission.ReadReadings).WithSummary("监测数据的修订记录");
+        readings.MapGet("/revisions", ListRevisions).Requires(Permission.ReadReadings).WithSummary("监测数据的修订记录");
         readings.MapGet("/winds", ListWinds.Handle).Requires(Permission.ReadReadings).WithSummary("各站点的风向");
     }
 
-    private static async Task<Ok<IReadOnlyList<SourceChoice>>> Sources(
+    private static async Task<Ok<IReadOnlyList<SourceChoice>>> ListSources(
         string? q,
         VisibleStations stations,
         GatewayDb db,
@@ -144,7 +144,7 @@ internal static class QueryReadings
         var day = DateOnly.FromDateTime(clock.GetUtcNow().ToOffset(Storage.Beijing.Offset).DateTime);
         var choices = stations.All.SelectMany(station =>
             station
-                .Bindings.Where(binding => binding.Holds(day))
+                .Bindings.Where(binding => binding.IsValidOn(day))
                 .Select(binding => new SourceChoice(
                     binding.OutletId,
                     binding.OutletName,
@@ -173,7 +173,7 @@ internal static class QueryReadings
         ]);
     }
 
-    private static async Task<Outcome<Series>> OfSeries(
+    private static async Task<Outcome<Series>> GetSeries(
         [AsParameters] Query query,
         ReadSource read,
         DrawSeries draw,
@@ -184,11 +184,11 @@ internal static class QueryReadings
         if (!Period(query, clock).Try(out var period, out var why))
             return why;
         return await read.FindAny(query.Outlet, query.Monitor, ct) is { } source
-            ? await draw.Of(source, query, period.From, period.Until, ct)
+            ? await draw.BuildSeries(source, query, period.From, period.Until, ct)
             : Refusal.NotFound;
     }
 
-    private static async Task<Outcome<IReadOnlyList<OutletSeries>>> OfSeveral(
+    private static async Task<Outcome<IReadOnlyList<OutletSeries>>> CompareOutlets(
         string outlets,
         [AsParameters] Query query,
         ReadSource read,
@@ -199,11 +199,11 @@ internal static class QueryReadings
     {
         if (!Period(query, clock).Try(out var period, out var why))
             return why;
-        var asked = outlets.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries).Distinct().ToList();
-        if (asked.Count > MaxTogether)
-            return Refusal.OfField("outlets-many", "outlets", $"一张图最多放{MaxTogether}个排放口，请去掉几个。");
+        var outletIds = outlets.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries).Distinct().ToList();
+        if (outletIds.Count > MaxOutletsCompared)
+            return Refusal.OfField("outlets-many", "outlets", $"一张图最多放{MaxOutletsCompared}个排放口，请去掉几个。");
         var drawn = new List<OutletSeries>();
-        foreach (var outlet in asked)
+        foreach (var outlet in outletIds)
             if (await read.FindAny(outlet, null, ct) is { } source)
                 drawn.Add(
                     new(
@@ -211,13 +211,13 @@ internal static class QueryReadings
                         source.EnterpriseId,
                         source.EnterpriseName,
                         source.Outlets[0].Name,
-                        await draw.Of(source, query, period.From, period.Until, ct)
+                        await draw.BuildSeries(source, query, period.From, period.Until, ct)
                     )
                 );
         return drawn;
     }
 
-    private static async Task<Outcome<Table>> OfTable(
+    private static async Task<Outcome<Table>> GetTable(
         [AsParameters] Query query,
         ReadSource read,
         TimeProvider clock,
@@ -228,13 +228,13 @@ internal static class QueryReadings
             return why;
         if (await read.FindAny(query.Outlet, query.Monitor, ct) is not { } source)
             return Refusal.NotFound;
-        var rows = await read.ReadWithPast(source, query.Period, period.From, period.Until, ct);
+        var rows = await read.ReadWithImported(source, query.Period, period.From, period.Until, ct);
         rows.Reverse();
         var size = Math.Clamp(query.Size, 1, 200);
         var page = Math.Max(1, query.Page);
-        var columns = CodesOf(query, rows, null).Select(code => new Column(code, ReadSource.NameOf(code), UnitOf(code))).ToList();
-        var asked = query.Codes is { Length: > 0 } ? columns.ConvertAll(column => column.Code) : null;
-        return new Table(source.Title, columns, [.. rows.Skip((page - 1) * size).Take(size).Select(row => Row(row, asked))], rows.Count, page, size);
+        var columns = ListCodes(query, rows, null).Select(code => new Column(code, ReadSource.NameOf(code), UnitOf(code))).ToList();
+        var askedCodes = query.Codes is { Length: > 0 } ? columns.ConvertAll(column => column.Code) : null;
+        return new Table(source.Title, columns, [.. rows.Skip((page - 1) * size).Take(size).Select(row => Row(row, askedCodes))], rows.Count, page, size);
     }
 
     private static async Task<Outcome<FileStreamHttpResult>> Export(
@@ -250,9 +250,9 @@ internal static class QueryReadings
             return why;
         if (await read.FindAny(query.Outlet, query.Monitor, ct) is not { } source)
             return Refusal.NotFound;
-        var rows = await read.ReadWithPast(source, query.Period, period.From, period.Until, ct);
+        var rows = await read.ReadWithImported(source, query.Period, period.From, period.Until, ct);
         List<SheetColumn<Reading>> columns = [new("数据时间", row => row.Time, 20)];
-        foreach (var code in CodesOf(query, rows, null))
+        foreach (var code in ListCodes(query, rows, null))
         {
             var (name, unit) = (ReadSource.NameOf(code), UnitOf(code));
             var head = unit.Length > 0 ? $"{name}（{unit}）" : name;
@@ -269,12 +269,12 @@ internal static class QueryReadings
         columns.AddRange(
             new("企业名称", _ => source.EnterpriseName, 30),
             new("排放口编号", _ => outlet, 12),
-            new("数据类型", _ => ReadSource.WordOf(query.Period), 10)
+            new("数据类型", _ => ReadSource.DescribeKind(query.Period), 10)
         );
         return SheetExport.Answer(
             format,
             new SheetHead(
-                $"{source.Title}{ReadSource.WordOf(query.Period)}",
+                $"{source.Title}{ReadSource.DescribeKind(query.Period)}",
                 $"{period.From.ToOffset(Storage.Beijing.Offset):yyyy-MM-dd HH:mm} 至 {period.Until.ToOffset(Storage.Beijing.Offset):yyyy-MM-dd HH:mm}",
                 caller.Current.PostTitle,
                 clock.GetUtcNow()
@@ -284,7 +284,7 @@ internal static class QueryReadings
         );
     }
 
-    private static Outcome<IReadOnlyList<RevisionView>> Revisions(
+    private static Outcome<IReadOnlyList<RevisionView>> ListRevisions(
         string monitor,
         Word<PeriodKind> kind,
         DateTimeOffset time,
@@ -296,21 +296,21 @@ internal static class QueryReadings
             return Refusal.NotFound;
         return (IReadOnlyList<RevisionView>)[
             .. readings
-                .Revisions(station.Mn, kind, time)
-                .Select(old => new RevisionView(old.Revision, old.Factors[0].ReceivedAt, [.. old.Factors.Select(Cell)])),
+                .ListRevisions(station.Mn, kind, time)
+                .Select(old => new RevisionView(old.Revision, old.Factors[0].ReceivedAt, [.. old.Factors.Select(ToCellView)])),
         ];
     }
 
-    private static RowView Row(Reading row, List<string>? asked) =>
+    private static RowView Row(Reading row, List<string>? askedCodes) =>
         new(
             row.Time,
             row.Factors.Max(factor => factor.ReceivedAt).ToOffset(Storage.Beijing.Offset),
             row.Revision,
             row.Factors.Any(factor => factor.Late),
-            [.. row.Factors.Where(factor => asked?.Contains(factor.Code) != false).Select(Cell)]
+            [.. row.Factors.Where(factor => askedCodes?.Contains(factor.Code) != false).Select(ToCellView)]
         );
 
-    private static CellView Cell(FactorReading factor) =>
+    private static CellView ToCellView(FactorReading factor) =>
         new(
             factor.Code,
             factor.Value,
@@ -320,7 +320,7 @@ internal static class QueryReadings
             factor.Total,
             factor.Flag,
             factor.FlagName,
-            SeriesOf.IsValid(factor.Flag),
+            SeriesBuilder.IsValid(factor.Flag),
             factor.Suspect,
             factor.Late,
             factor.Imported ? "" : factor.RawPacketId.ToString(CultureInfo.InvariantCulture),
@@ -329,7 +329,7 @@ internal static class QueryReadings
             factor.Text
         );
 
-    internal static List<string> CodesOf(Query query, List<Reading> rows, OutletDuties? duties)
+    internal static List<string> ListCodes(Query query, List<Reading> rows, OutletDuties? duties)
     {
         if (query.Codes is { Length: > 0 } codes)
             return [.. codes.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries).Distinct().Take(MaxCodes)];
@@ -368,7 +368,7 @@ internal static class QueryReadings
             return Refusal.OfField(
                 "period-long",
                 "from",
-                $"{ReadSource.WordOf(query.Period)}一次最多查询 {longest.TotalDays:0} 天，请缩短时段或改看更长周期的数据"
+                $"{ReadSource.DescribeKind(query.Period)}一次最多查询 {longest.TotalDays:0} 天，请缩短时段或改看更长周期的数据"
             );
         return (from.ToOffset(Storage.Beijing.Offset), until.ToOffset(Storage.Beijing.Offset));
     }

@@ -8,23 +8,23 @@ namespace Qingjian.Monitoring.Ingestion.Readings;
 internal sealed class ReadAhead
 {
     // Bounds the memory of one query.
-    private const int SlotsAtOnce = 10_000;
+    private const int MaxSlotsPerQuery = 10_000;
 
     private readonly IReadingStore store;
-    private readonly Func<StoredReading, Reading> show;
+    private readonly Func<StoredReading, Reading> toReading;
     private readonly Dictionary<ReadingSpan, (List<ReadingSpan> Group, int Place)> places = [];
     private readonly Dictionary<(PeriodKind, bool), (List<ReadingSpan> Group, Func<int, IReadOnlyList<StoredReading>>? At)> fetched = [];
 
     /// <param name="spans">In the order in which they will be asked for.</param>
-    public ReadAhead(IReadingStore store, Func<StoredReading, Reading> show, IEnumerable<ReadingSpan> spans)
+    public ReadAhead(IReadingStore store, Func<StoredReading, Reading> toReading, IEnumerable<ReadingSpan> spans)
     {
-        (this.store, this.show) = (store, show);
-        foreach (var alike in spans.Distinct().GroupBy(span => (span.Kind, span.LastOnly)))
+        (this.store, this.toReading) = (store, toReading);
+        foreach (var sameKind in spans.Distinct().GroupBy(span => (span.Kind, span.LastOnly)))
         {
             var (group, slots) = (new List<ReadingSpan>(), 0L);
-            foreach (var span in alike)
+            foreach (var span in sameKind)
             {
-                if (slots >= SlotsAtOnce)
+                if (slots >= MaxSlotsPerQuery)
                     (group, slots) = ([], 0);
                 places[span] = (group, group.Count);
                 group.Add(span);
@@ -34,9 +34,9 @@ internal sealed class ReadAhead
     }
 
     /// <summary>Oldest first.</summary>
-    public IReadOnlyList<Reading> Of(ReadingSpan span) => [.. (Announced(span) ?? Alone(span)).Select(show)];
+    public IReadOnlyList<Reading> Read(ReadingSpan span) => [.. (ReadAnnounced(span) ?? ReadSingly(span)).Select(toReading)];
 
-    private IReadOnlyList<StoredReading>? Announced(ReadingSpan span)
+    private IReadOnlyList<StoredReading>? ReadAnnounced(ReadingSpan span)
     {
         // The span is removed, so that a logger of several outlets does not have its whole group fetched again.
         if (!places.Remove(span, out var known))
@@ -46,8 +46,8 @@ internal sealed class ReadAhead
         return last.At?.Invoke(known.Place);
     }
 
-    private IReadOnlyList<StoredReading> Alone(ReadingSpan span) =>
+    private IReadOnlyList<StoredReading> ReadSingly(ReadingSpan span) =>
         !span.LastOnly ? store.Read(span.Mn, span.Kind, span.From, span.Until)
-        : store.Latest(span.Mn, span.Kind, span.From, span.Until) is { } last ? [last]
+        : store.FindLatest(span.Mn, span.Kind, span.From, span.Until) is { } last ? [last]
         : [];
 }

@@ -33,7 +33,7 @@ internal sealed class ReadSource(VisibleStations stations, IReadings readings, I
     public async Task<Source?> FindAny(string? outlet, string? monitor, CancellationToken ct) =>
         Find(outlet, monitor)
         ?? (
-            string.IsNullOrEmpty(monitor) && !string.IsNullOrEmpty(outlet) && await sources.Outlet(outlet, ct) is { } found
+            string.IsNullOrEmpty(monitor) && !string.IsNullOrEmpty(outlet) && await sources.FindOutlet(outlet, ct) is { } found
                 ? new($"{found.EnterpriseName} {found.Name}", [], outlet, found.EnterpriseId, found.EnterpriseName, [(found.Code, found.Name)])
                 : null
         );
@@ -42,13 +42,13 @@ internal sealed class ReadSource(VisibleStations stations, IReadings readings, I
     public Source? Find(string? outlet, string? monitor)
     {
         if (monitor is { Length: > 0 })
-            return stations.Find(monitor) is { } one ? Of(one.Name, [one], null) : null;
+            return stations.Find(monitor) is { } one ? CreateSource(one.Name, [one], null) : null;
         if (outlet is not { Length: > 0 })
             return null;
-        var found = stations.SpeakingFor(outlet).OrderByDescending(station => station.State == MonitorState.Active).ToList();
-        return found.Count == 0 ? null : Of(found[0].Bindings.First(binding => binding.OutletId == outlet).OutletName, found, outlet);
+        var found = stations.ListForOutlet(outlet).OrderByDescending(station => station.State == MonitorState.Active).ToList();
+        return found.Count == 0 ? null : CreateSource(found[0].Bindings.First(binding => binding.OutletId == outlet).OutletName, found, outlet);
 
-        static Source Of(string name, List<Station> all, string? outletId) =>
+        static Source CreateSource(string name, List<Station> all, string? outletId) =>
             new(
                 $"{all[0].EnterpriseName} {name}",
                 all,
@@ -64,33 +64,33 @@ internal sealed class ReadSource(VisibleStations stations, IReadings readings, I
     {
         var all = new Dictionary<DateTimeOffset, Reading>();
         foreach (var station in source.Stations)
-        foreach (var reading in Mine(readings.Of(station.Mn, kind, from, until), station, source.OutletId))
+        foreach (var reading in FilterByOutlet(readings.Of(station.Mn, kind, from, until), station, source.OutletId))
             all[reading.Time] = all.TryGetValue(reading.Time, out var before) ? Join(before, reading) : reading;
         return [.. all.Values.Where(reading => reading.Factors.Count > 0).OrderBy(reading => reading.Time.UtcTicks)];
     }
 
     /// <summary>Reads the loggers' readings and adds imported values for the times and factors that no logger reported.</summary>
-    public async Task<List<Reading>> ReadWithPast(Source source, PeriodKind kind, DateTimeOffset from, DateTimeOffset until, CancellationToken ct)
+    public async Task<List<Reading>> ReadWithImported(Source source, PeriodKind kind, DateTimeOffset from, DateTimeOffset until, CancellationToken ct)
     {
-        var own = Read(source, kind, from, until);
+        var loggerReadings = Read(source, kind, from, until);
         if (source.OutletId is not { } outlet)
-            return own;
-        var past = await imported.Of(outlet, kind, from, until, ct);
-        if (past.Count == 0)
-            return own;
-        var all = new SortedDictionary<DateTimeOffset, Reading>(own.ToDictionary(reading => reading.Time));
-        foreach (var reading in past)
+            return loggerReadings;
+        var importedReadings = await imported.LoadReadings(outlet, kind, from, until, ct);
+        if (importedReadings.Count == 0)
+            return loggerReadings;
+        var all = new SortedDictionary<DateTimeOffset, Reading>(loggerReadings.ToDictionary(reading => reading.Time));
+        foreach (var reading in importedReadings)
             all[reading.Time] = all.TryGetValue(reading.Time, out var sent) ? Join(sent, reading) : reading;
         return [.. all.Values];
     }
 
     // Most loggers report all their factors for one outlet; the outlet of each factor then need not be looked up.
-    private static IEnumerable<Reading> Mine(IReadOnlyList<Reading> sent, Station station, string? outlet)
+    private static IEnumerable<Reading> FilterByOutlet(IReadOnlyList<Reading> sent, Station station, string? outlet)
     {
         foreach (var reading in sent)
         {
             var day = DateOnly.FromDateTime(reading.Time.DateTime);
-            yield return outlet is null || (station.Bindings is [{ Codes.Count: 0 } only] && only.OutletId == outlet && only.Holds(day))
+            yield return outlet is null || (station.Bindings is [{ Codes.Count: 0 } only] && only.OutletId == outlet && only.IsValidOn(day))
                 ? reading
                 : reading with
                 {
@@ -110,7 +110,7 @@ internal sealed class ReadSource(VisibleStations stations, IReadings readings, I
 
     public static string NameOf(string code) => Pollutants.NameOf(code) ?? (code == PackPacket.StateCode ? "生产工况" : $"未知因子 {code}");
 
-    public static string WordOf(PeriodKind kind) =>
+    public static string DescribeKind(PeriodKind kind) =>
         kind switch
         {
             PeriodKind.Realtime => "实时值",

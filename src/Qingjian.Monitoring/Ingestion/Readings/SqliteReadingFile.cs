@@ -29,7 +29,7 @@ internal sealed class SqliteReadingFile : IDisposable
 
     // The days on which a station reported at all, so that a search for its latest reading steps from day to day, not from slot to slot. Only a new file gets
     // this table, so it is complete where it exists; files without it are read slot by slot.
-    private const string Heard = """
+    private const string HeardSchema = """
         CREATE TABLE IF NOT EXISTS heard (
             kind INTEGER NOT NULL, station INTEGER NOT NULL, day INTEGER NOT NULL, PRIMARY KEY (kind, station, day)) WITHOUT ROWID;
         """;
@@ -50,7 +50,7 @@ internal sealed class SqliteReadingFile : IDisposable
     private readonly SqliteStatement? insertHeard;
 
     // The day last recorded for each series, which avoids nearly all inserts into the table.
-    private readonly Dictionary<(PeriodKind, int), long> heard = [];
+    private readonly Dictionary<(PeriodKind, int), long> lastHeardDays = [];
     private readonly Dictionary<string, int> stations = new(StringComparer.Ordinal);
     private readonly Dictionary<Layout, int> layoutNumbers = [];
     private readonly List<Layout> layouts = [];
@@ -61,8 +61,8 @@ internal sealed class SqliteReadingFile : IDisposable
     {
         file = SqliteFile.OpenForWriting(path);
         var isNew = file.Scalar("SELECT count(*) FROM sqlite_master WHERE name = 'reading'") == 0;
-        file.Run($"BEGIN; {(isNew ? Heard : "")} {Schema} COMMIT");
-        if (HasHeard(file))
+        file.Run($"BEGIN; {(isNew ? HeardSchema : "")} {Schema} COMMIT");
+        if (HasHeardTable(file))
             insertHeard = file.Prepare("INSERT INTO heard VALUES (?1,?2,?3) ON CONFLICT DO NOTHING");
         insert = file.Prepare("INSERT INTO reading VALUES (?1,?2,?3,?4,0,?5) ON CONFLICT DO NOTHING");
         find = file.Prepare("SELECT rev, parts FROM reading WHERE kind=?1 AND slot=?2 AND station=?3 AND second=?4");
@@ -79,19 +79,19 @@ internal sealed class SqliteReadingFile : IDisposable
                 stations[all.Text(1)] = all.Int32(0);
         using (var all = file.Prepare("SELECT text FROM layout ORDER BY no"))
             while (all.Step())
-                Know(Layouts.Shared.Get(all.Blob(0)));
+                AddLayout(Layouts.Shared.Get(all.Blob(0)));
         wal = new WalKeeper(file);
     }
 
     /// <summary>Whether a file records the days on which each station reported.</summary>
-    public static bool HasHeard(SqliteFile file) => file.Scalar("SELECT count(*) FROM sqlite_master WHERE name = 'heard'") == 1;
+    public static bool HasHeardTable(SqliteFile file) => file.Scalar("SELECT count(*) FROM sqlite_master WHERE name = 'heard'") == 1;
 
     public void Begin() => file.Run("BEGIN IMMEDIATE");
 
     public void Commit()
     {
         file.Run("COMMIT");
-        wal.Committed();
+        wal.OnCommitted();
     }
 
     public MergeResult Write(in IncomingReading incoming)
@@ -101,33 +101,33 @@ internal sealed class SqliteReadingFile : IDisposable
         var second = incoming.Time - slot * Slot.Length(incoming.Kind);
         buffer.ResetWrittenCount();
         PackedParts.Write(buffer, incoming.Part, incoming.Time, LayoutNumber(incoming.Part.Layout));
-        Key(insert, incoming.Kind, slot, station, second).Bind(5, buffer.WrittenSpan).Execute();
+        BindKey(insert, incoming.Kind, slot, station, second).Bind(5, buffer.WrittenSpan).Execute();
         if (file.Changes == 1)
         {
-            Hear(incoming.Kind, station, Slot.DayOf(incoming.Kind, slot));
-            if (incoming.Kind != PeriodKind.Hour || Archived(station, incoming.Time, incoming.Time + 1) is not [var archived])
-                return New;
+            RecordHeardDay(incoming.Kind, station, Slot.DayOf(incoming.Kind, slot));
+            if (incoming.Kind != PeriodKind.Hour || ReadArchived(station, incoming.Time, incoming.Time + 1) is not [var archived])
+                return NewResult;
             // The hour is not new: it becomes a row again, and is merged like any other.
-            Key(update, incoming.Kind, slot, station, second).Bind(5, archived.Revision).Bind(6, Pack(archived.Parts, archived.Time)).Execute();
+            BindKey(update, incoming.Kind, slot, station, second).Bind(5, archived.Revision).Bind(6, Pack(archived.Parts, archived.Time)).Execute();
         }
 
-        Key(find, incoming.Kind, slot, station, second);
+        BindKey(find, incoming.Kind, slot, station, second);
         find.Step();
         var revision = find.Int32(0);
         var current = PackedParts.Read(find.Blob(1), incoming.Time, layouts);
         find.Reset();
         var (kind, time) = (incoming.Kind, incoming.Time);
-        var result = MergeReading.Merge(current, incoming.Part, () => Revisions(kind, slot, station, second, time));
+        var result = MergeReading.Merge(current, incoming.Part, () => ReadRevisionParts(kind, slot, station, second, time));
         if (result.Earlier.Count > 0)
-            Key(insertRevision, kind, slot, station, second).Bind(5, ++revision).Bind(6, Pack(result.Earlier, time)).Execute();
+            BindKey(insertRevision, kind, slot, station, second).Bind(5, ++revision).Bind(6, Pack(result.Earlier, time)).Execute();
         if (result.Current is not null || result.Earlier.Count > 0)
-            Key(update, kind, slot, station, second).Bind(5, revision).Bind(6, Pack(result.Current ?? current, time)).Execute();
+            BindKey(update, kind, slot, station, second).Bind(5, revision).Bind(6, Pack(result.Current ?? current, time)).Execute();
         return result;
     }
 
-    private static readonly MergeResult New = new(Merged.New, null, [], []);
+    private static readonly MergeResult NewResult = new(MergeOutcome.New, null, [], []);
 
-    public void Tell(ReadingChange change, long time, long now) =>
+    public void WriteChange(ReadingChange change, long time, long now) =>
         insertChange
             .Bind(1, change.Position)
             .Bind(2, now)
@@ -138,12 +138,12 @@ internal sealed class SqliteReadingFile : IDisposable
             .Bind(7, string.Join(',', change.Revised))
             .Execute();
 
-    public void Progress(long cursor, long position) => progress.Bind(1, cursor).Bind(2, position).Execute();
+    public void WriteProgress(long cursor, long position) => progress.Bind(1, cursor).Bind(2, position).Execute();
 
-    private List<Part> Revisions(PeriodKind kind, long slot, int station, long second, long time)
+    private List<Part> ReadRevisionParts(PeriodKind kind, long slot, int station, long second, long time)
     {
         var parts = new List<Part>();
-        Key(findRevisions, kind, slot, station, second);
+        BindKey(findRevisions, kind, slot, station, second);
         while (findRevisions.Step())
             parts.AddRange(PackedParts.Read(findRevisions.Blob(0), time, layouts));
         findRevisions.Reset();
@@ -158,7 +158,7 @@ internal sealed class SqliteReadingFile : IDisposable
         return buffer.WrittenSpan;
     }
 
-    private static SqliteStatement Key(SqliteStatement statement, PeriodKind kind, long slot, int station, long second) =>
+    private static SqliteStatement BindKey(SqliteStatement statement, PeriodKind kind, long slot, int station, long second) =>
         statement.Bind(1, (int)kind).Bind(2, slot).Bind(3, station).Bind(4, second);
 
     private int StationNumber(string mn)
@@ -178,25 +178,25 @@ internal sealed class SqliteReadingFile : IDisposable
         if (layouts.Count >= MaxLayouts)
             return 0;
         insertLayout.Bind(1, layouts.Count + 1).Bind(2, layout.Text).Execute();
-        return Know(layout);
+        return AddLayout(layout);
     }
 
-    private int Know(Layout layout)
+    private int AddLayout(Layout layout)
     {
         layouts.Add(layout);
         return layoutNumbers[layout] = layouts.Count;
     }
 
-    private void Hear(PeriodKind kind, int station, long day)
+    private void RecordHeardDay(PeriodKind kind, int station, long day)
     {
-        if (insertHeard is null || (heard.TryGetValue((kind, station), out var last) && last == day))
+        if (insertHeard is null || (lastHeardDays.TryGetValue((kind, station), out var last) && last == day))
             return;
         insertHeard.Bind(1, (int)kind).Bind(2, station).Bind(3, day).Execute();
-        heard[(kind, station)] = day;
+        lastHeardDays[(kind, station)] = day;
     }
 
     // Reads the archived hours of a stretch that is within one block.
-    private List<StoredReading> Archived(int station, long from, long until)
+    private List<StoredReading> ReadArchived(int station, long from, long until)
     {
         try
         {
@@ -220,16 +220,16 @@ internal sealed class SqliteReadingFile : IDisposable
     public int Archive(long start, int first, string except)
     {
         var (end, rows) = (HourBlock.EndOf(start), new List<StoredReading>());
-        var these = $"""
-            kind = {(int)PeriodKind.Hour} AND station >= {first} AND station < {first + HourBlock.AtOnce}{except}
+        var rowFilter = $"""
+            kind = {(int)PeriodKind.Hour} AND station >= {first} AND station < {first + HourBlock.BlocksPerTransaction}{except}
             AND slot IN (WITH RECURSIVE s(n) AS (SELECT {start / 3600} UNION ALL SELECT n + 1 FROM s WHERE n + 1 < {end / 3600}) SELECT n FROM s)
             """;
-        using (var row = file.Prepare($"SELECT mn, slot * 3600 + second, rev, parts FROM reading CROSS JOIN station ON no = station WHERE {these}"))
+        using (var row = file.Prepare($"SELECT mn, slot * 3600 + second, rev, parts FROM reading CROSS JOIN station ON no = station WHERE {rowFilter}"))
             while (row.Step())
                 rows.Add(new(row.Text(0), PeriodKind.Hour, row.Int64(1), row.Int32(2), PackedParts.Read(row.Blob(3), row.Int64(1), layouts)));
-        Delete("reading", these);
-        foreach (var own in rows.GroupBy(hour => hour.Mn))
-            WriteBlock(HourBlock.Join([.. own], Archived(stations[own.Key], start, end)));
+        Delete("reading", rowFilter);
+        foreach (var stationHours in rows.GroupBy(hour => hour.Mn))
+            WriteBlock(HourBlock.Join([.. stationHours], ReadArchived(stations[stationHours.Key], start, end)));
         return rows.Count;
     }
 
@@ -238,9 +238,9 @@ internal sealed class SqliteReadingFile : IDisposable
     {
         var station = StationNumber(hours[0].Mn);
         using var put = file.Prepare("INSERT OR REPLACE INTO block VALUES (?1,?2,?3)");
-        put.Bind(1, HourBlock.StartOf(hours[0].Time)).Bind(2, station).Bind(3, HourBlock.PackSurely(hours)).Execute();
+        put.Bind(1, HourBlock.StartOf(hours[0].Time)).Bind(2, station).Bind(3, HourBlock.PackAndVerify(hours)).Execute();
         foreach (var hour in hours)
-            Hear(hour.Kind, station, hour.Time / 86_400);
+            RecordHeardDay(hour.Kind, station, hour.Time / 86_400);
     }
 
     public void Delete(string table, string condition) => file.Run($"DELETE FROM {table} WHERE {condition}");

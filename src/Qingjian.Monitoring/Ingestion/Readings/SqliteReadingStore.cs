@@ -7,7 +7,7 @@ namespace Qingjian.Monitoring.Ingestion.Readings;
 /// is written last and carries cursor and changes; what a crash leaves in an older file is found equal when the batch is done again.</summary>
 internal sealed partial class SqliteReadingStore : IReadingStore
 {
-    private const int MaxOpen = 3;
+    private const int MaxOpenFiles = 3;
 
     // For a quarter of all stations and more, reading every row is cheaper than a step into the index for each of theirs.
     private const int ScanBeatsSteps = 4;
@@ -15,10 +15,10 @@ internal sealed partial class SqliteReadingStore : IReadingStore
     private const long FewMonths = 100L * 86_400;
 
     private readonly MonthFiles files;
-    private readonly SortedDictionary<Month, SqliteReadingFile> open = [];
+    private readonly SortedDictionary<Month, SqliteReadingFile> openFiles = [];
     private readonly Dictionary<Month, Names> names = [];
     private readonly Lock reading = new();
-    private readonly FairLock writing = new();
+    private readonly FairLock writeLock = new();
     private long cursor,
         position;
 
@@ -33,14 +33,14 @@ internal sealed partial class SqliteReadingStore : IReadingStore
 
     public void Reopen()
     {
-        using (writing.Enter())
+        using (writeLock.Enter())
         {
             // Readers stay open: on a full disk a file that nobody holds cannot be opened again.
             Close();
             (cursor, position) = (0, 0);
             foreach (var month in files.List())
             {
-                Use(month);
+                OpenWriter(month);
                 using var lease = files.Rent(month)!;
                 using var progress = lease.File.Prepare("SELECT chunk, position FROM progress");
                 if (!progress.Step())
@@ -57,7 +57,7 @@ internal sealed partial class SqliteReadingStore : IReadingStore
 
     private void Store(IReadOnlyList<IncomingReading> readings, long? reached, long now)
     {
-        using (writing.Enter())
+        using (writeLock.Enter())
         {
             var cursor = reached ?? Cursor;
             var byMonth = new SortedDictionary<Month, List<IncomingReading>>();
@@ -68,21 +68,21 @@ internal sealed partial class SqliteReadingStore : IReadingStore
                     byMonth[month] = list = [];
                 list.Add(incoming);
             }
-            var carrier = Month.OfInstant(now);
-            if (byMonth.Count > 0 && byMonth.Keys.Last().CompareTo(carrier) > 0)
-                carrier = byMonth.Keys.Last();
-            byMonth.TryAdd(carrier, []);
+            var cursorMonth = Month.OfInstant(now);
+            if (byMonth.Count > 0 && byMonth.Keys.Last().CompareTo(cursorMonth) > 0)
+                cursorMonth = byMonth.Keys.Last();
+            byMonth.TryAdd(cursorMonth, []);
 
             var changes = new List<(ReadingChange Change, long Time)>();
             foreach (var (month, list) in byMonth)
-                Write(month, list, changes, month == carrier, cursor, now);
+                Write(month, list, changes, month == cursorMonth, cursor, now);
             Interlocked.Exchange(ref this.cursor, cursor);
         }
     }
 
-    private void Write(Month month, List<IncomingReading> readings, List<(ReadingChange, long)> changes, bool carrier, long cursor, long now)
+    private void Write(Month month, List<IncomingReading> readings, List<(ReadingChange, long)> changes, bool holdsCursor, long cursor, long now)
     {
-        var file = Use(month);
+        var file = OpenWriter(month);
         file.Begin();
         try
         {
@@ -91,7 +91,7 @@ internal sealed partial class SqliteReadingStore : IReadingStore
                 var result = file.Write(incoming);
                 if (
                     incoming.Kind is PeriodKind.Realtime or PeriodKind.FacilityState or PeriodKind.OnSite
-                    || result.Outcome is Merged.Repeat or Merged.Superseded
+                    || result.Outcome is MergeOutcome.Repeat or MergeOutcome.Superseded
                 )
                     continue;
                 changes.Add(
@@ -108,11 +108,11 @@ internal sealed partial class SqliteReadingStore : IReadingStore
                     )
                 );
             }
-            if (carrier)
+            if (holdsCursor)
             {
                 foreach (var (change, time) in changes)
-                    file.Tell(change with { Position = ++position }, time, now);
-                file.Progress(cursor, position);
+                    file.WriteChange(change with { Position = ++position }, time, now);
+                file.WriteProgress(cursor, position);
             }
             file.Commit();
         }
@@ -126,36 +126,36 @@ internal sealed partial class SqliteReadingStore : IReadingStore
     // Closing the file rolls back the rest of the transaction and discards the numbers that it assigned to stations and layouts.
     private void Abandon(Month month)
     {
-        if (open.Remove(month, out var file))
+        if (openFiles.Remove(month, out var file))
             file.Dispose();
     }
 
-    private SqliteReadingFile Use(Month month)
+    private SqliteReadingFile OpenWriter(Month month)
     {
-        if (open.TryGetValue(month, out var file))
+        if (openFiles.TryGetValue(month, out var file))
             return file;
-        while (open.Count >= MaxOpen)
+        while (openFiles.Count >= MaxOpenFiles)
         {
-            var oldest = open.First();
-            open.Remove(oldest.Key);
+            var oldest = openFiles.First();
+            openFiles.Remove(oldest.Key);
             oldest.Value.Dispose();
         }
-        return open[month] = new SqliteReadingFile(files.PathOf(month));
+        return openFiles[month] = new SqliteReadingFile(files.PathOf(month));
     }
 
     public IReadOnlyList<StoredReading> Read(string mn, PeriodKind kind, long from, long until)
     {
         List<StoredReading> found = [],
             archived = [];
-        foreach (var month in MonthsOf(from, until))
+        foreach (var month in ListMonths(from, until))
         {
             using var lease = files.Rent(month);
             if (lease is null)
                 continue;
-            var known = NamesOf(month, lease.File);
-            if (!known.Numbers.TryGetValue(mn, out var station))
+            var fileNames = LoadNames(month, lease.File);
+            if (!fileNames.Numbers.TryGetValue(mn, out var station))
                 continue;
-            archived.AddRange(Archived(lease.File, known, BlocksOf(kind, month, from, until), station, from, until));
+            archived.AddRange(ReadArchived(lease.File, fileNames, ListBlockStarts(kind, month, from, until), station, from, until));
             // One step into the index for each slot: other stations' rows in between are not read.
             using var list = lease.File.Prepare(
                 """
@@ -171,7 +171,7 @@ internal sealed partial class SqliteReadingStore : IReadingStore
             {
                 var time = list.Int64(0) * Slot.Length(kind) + list.Int64(1);
                 if (time >= from && time < until)
-                    found.Add(new StoredReading(mn, kind, time, list.Int32(2), PackedParts.Read(list.Blob(3), time, known.Layouts)));
+                    found.Add(new StoredReading(mn, kind, time, list.Int32(2), PackedParts.Read(list.Blob(3), time, fileNames.Layouts)));
             }
         }
         return HourBlock.Join(found, archived);
@@ -181,8 +181,8 @@ internal sealed partial class SqliteReadingStore : IReadingStore
     {
         return
         [
-            .. InOrder(MonthsOf(from, until))
-                .SelectMany(month => InOrder(SpokenIn(month, mn, kind, from, until)))
+            .. InOrder(ListMonths(from, until))
+                .SelectMany(month => InOrder(ListSlotRanges(month, mn, kind, from, until)))
                 .SelectMany(day => InOrder(Read(mn, kind, Math.Max(from, day.Low * Slot.Length(kind)), Math.Min(until, (day.High + 1) * Slot.Length(kind)))))
                 .Take(max),
         ];
@@ -191,36 +191,36 @@ internal sealed partial class SqliteReadingStore : IReadingStore
     }
 
     // The slot ranges of a month that may hold readings of the logger, oldest first.
-    private List<(long Low, long High)> SpokenIn(Month month, string mn, PeriodKind kind, long from, long until)
+    private List<(long Low, long High)> ListSlotRanges(Month month, string mn, PeriodKind kind, long from, long until)
     {
         using var lease = files.Rent(month);
         if (lease is null)
             return [];
-        var known = NamesOf(month, lease.File);
-        if (!known.Numbers.TryGetValue(mn, out var station))
+        var fileNames = LoadNames(month, lease.File);
+        if (!fileNames.Numbers.TryGetValue(mn, out var station))
             return [];
         var (first, last) = (Math.Max(from, month.StartLocal / 1000), Math.Min(until, month.Next.StartLocal / 1000) - 1);
-        return [.. Spoken(lease.File, known, kind, station, Slot.Of(kind, first), Slot.Of(kind, last)).Order()];
+        return [.. ReadSlotRanges(lease.File, fileNames, kind, station, Slot.Of(kind, first), Slot.Of(kind, last)).Order()];
     }
 
     public IReadOnlyList<StoredReading> ReadAll(PeriodKind kind, long from, long until)
     {
         List<StoredReading> found = [],
             archived = [];
-        foreach (var month in MonthsOf(from, until))
+        foreach (var month in ListMonths(from, until))
         {
             using var lease = files.Rent(month);
             if (lease is null)
                 continue;
-            var known = NamesOf(month, lease.File);
-            archived.AddRange(Archived(lease.File, known, BlocksOf(kind, month, from, until), null, from, until));
+            var fileNames = LoadNames(month, lease.File);
+            archived.AddRange(ReadArchived(lease.File, fileNames, ListBlockStarts(kind, month, from, until), null, from, until));
             using var list = lease.File.Prepare("SELECT slot, second, rev, parts, station FROM reading WHERE kind = ?1 AND slot BETWEEN ?2 AND ?3");
             list.Bind(1, (int)kind).Bind(2, Slot.Of(kind, from)).Bind(3, Slot.Of(kind, until - 1));
             while (list.Step())
             {
                 var time = list.Int64(0) * Slot.Length(kind) + list.Int64(1);
                 if (time >= from && time < until)
-                    found.Add(new StoredReading(known.Stations[list.Int32(4)], kind, time, list.Int32(2), PackedParts.Read(list.Blob(3), time, known.Layouts)));
+                    found.Add(new StoredReading(fileNames.Stations[list.Int32(4)], kind, time, list.Int32(2), PackedParts.Read(list.Blob(3), time, fileNames.Layouts)));
             }
         }
         return HourBlock.Join(found, archived);
@@ -228,31 +228,31 @@ internal sealed partial class SqliteReadingStore : IReadingStore
 
     public IReadOnlyList<StoredReading> ReadAll(PeriodKind kind, long from, long until, IReadOnlySet<string> mns)
     {
-        var all = MonthsOf(from, until).Select(StationsOf).ToList();
+        var all = ListMonths(from, until).Select(ListStations).ToList();
         return mns.Count * ScanBeatsSteps < all.Select(month => month.Count).DefaultIfEmpty().Max()
             ? [.. all.SelectMany(month => month).Where(mns.Contains).Distinct().SelectMany(mn => Read(mn, kind, from, until))]
             : [.. ReadAll(kind, from, until).Where(reading => mns.Contains(reading.Mn))];
     }
 
-    private IReadOnlyList<string> StationsOf(Month month)
+    private IReadOnlyList<string> ListStations(Month month)
     {
         using var lease = files.Rent(month);
-        return lease is null ? [] : NamesOf(month, lease.File).Stations;
+        return lease is null ? [] : LoadNames(month, lease.File).Stations;
     }
 
-    public StoredReading? Latest(string mn, PeriodKind kind, long from, long until)
+    public StoredReading? FindLatest(string mn, PeriodKind kind, long from, long until)
     {
-        foreach (var month in MonthsOf(from, until).AsEnumerable().Reverse())
+        foreach (var month in ListMonths(from, until).AsEnumerable().Reverse())
         {
             using var lease = files.Rent(month);
             if (lease is null)
                 continue;
-            var known = NamesOf(month, lease.File);
-            if (!known.Numbers.TryGetValue(mn, out var station))
+            var fileNames = LoadNames(month, lease.File);
+            if (!fileNames.Numbers.TryGetValue(mn, out var station))
                 continue;
-            var archived = BlocksOf(kind, month, from, until)
+            var archived = ListBlockStarts(kind, month, from, until)
                 .Reverse()
-                .Select(start => Archived(lease.File, known, [start], station, from, until).LastOrDefault())
+                .Select(start => ReadArchived(lease.File, fileNames, [start], station, from, until).LastOrDefault())
                 .FirstOrDefault(hour => hour is not null);
             // Only a row of the same hour or a later one takes precedence over the archived hour.
             from = archived?.Time ?? from;
@@ -264,7 +264,7 @@ internal sealed partial class SqliteReadingStore : IReadingStore
                 SELECT r.slot, r.second, r.rev, r.parts FROM s CROSS JOIN reading r ON r.kind = ?1 AND r.slot = s.slot AND r.station = ?4
                 """
             );
-            foreach (var (low, high) in Spoken(lease.File, known, kind, station, first, last))
+            foreach (var (low, high) in ReadSlotRanges(lease.File, fileNames, kind, station, first, last))
             {
                 list.Reset();
                 list.Bind(1, (int)kind).Bind(2, low).Bind(3, high).Bind(4, station);
@@ -276,7 +276,7 @@ internal sealed partial class SqliteReadingStore : IReadingStore
                     if (latest is not null && Slot.Of(kind, latest.Time) != list.Int64(0))
                         break;
                     if (time >= from && time < until)
-                        latest = new StoredReading(mn, kind, time, list.Int32(2), PackedParts.Read(list.Blob(3), time, known.Layouts));
+                        latest = new StoredReading(mn, kind, time, list.Int32(2), PackedParts.Read(list.Blob(3), time, fileNames.Layouts));
                 }
                 if (latest is not null)
                     return latest;
@@ -288,7 +288,7 @@ internal sealed partial class SqliteReadingStore : IReadingStore
     }
 
     // The starts of a month's blocks that touch a stretch.
-    private static IEnumerable<long> BlocksOf(PeriodKind kind, Month month, long from, long until)
+    private static IEnumerable<long> ListBlockStarts(PeriodKind kind, Month month, long from, long until)
     {
         if (kind != PeriodKind.Hour)
             yield break;
@@ -298,7 +298,7 @@ internal sealed partial class SqliteReadingStore : IReadingStore
     }
 
     // Reads the archived hours of one station, or of all.
-    private static List<StoredReading> Archived(SqliteFile file, Names known, IEnumerable<long> starts, int? station, long from, long until)
+    private static List<StoredReading> ReadArchived(SqliteFile file, Names fileNames, IEnumerable<long> starts, int? station, long from, long until)
     {
         var found = new List<StoredReading>();
         foreach (var start in starts)
@@ -307,16 +307,16 @@ internal sealed partial class SqliteReadingStore : IReadingStore
             list.Bind(1, start).Bind(2, station ?? 0).Bind(3, station ?? int.MaxValue);
             while (list.Step())
                 found.AddRange(
-                    HourBlock.Unpack(file.BlobOrEmpty(SqliteReadingFile.BlockBytes, list.Int64(0)), known.Stations[list.Int32(1)], start, from, until)
+                    HourBlock.Unpack(file.BlobOrEmpty(SqliteReadingFile.BlockBytes, list.Int64(0)), fileNames.Stations[list.Int32(1)], start, from, until)
                 );
         }
         return found;
     }
 
     // The slots to search, newest day first: those of the days on which the station reported, or all slots where the file does not record these days.
-    private static List<(long Low, long High)> Spoken(SqliteFile file, Names known, PeriodKind kind, int station, long first, long last)
+    private static List<(long Low, long High)> ReadSlotRanges(SqliteFile file, Names fileNames, PeriodKind kind, int station, long first, long last)
     {
-        if (!known.Heard)
+        if (!fileNames.Heard)
             return [(first, last)];
         var perDay = 86_400 / Slot.Length(kind);
         var found = new List<(long, long)>();
@@ -327,46 +327,46 @@ internal sealed partial class SqliteReadingStore : IReadingStore
         return found;
     }
 
-    public IReadOnlyList<StoredReading> Revisions(string mn, PeriodKind kind, long time)
+    public IReadOnlyList<StoredReading> ReadRevisions(string mn, PeriodKind kind, long time)
     {
         using var lease = files.Rent(Month.OfLocal(time * 1000));
         if (lease is null)
             return [];
-        var known = NamesOf(Month.OfLocal(time * 1000), lease.File);
-        if (!known.Numbers.TryGetValue(mn, out var station))
+        var fileNames = LoadNames(Month.OfLocal(time * 1000), lease.File);
+        if (!fileNames.Numbers.TryGetValue(mn, out var station))
             return [];
         using var list = lease.File.Prepare("SELECT rev, parts FROM revision WHERE kind=?1 AND slot=?2 AND station=?3 AND second=?4 ORDER BY rev");
         var slot = Slot.Of(kind, time);
         list.Bind(1, (int)kind).Bind(2, slot).Bind(3, station).Bind(4, time - slot * Slot.Length(kind));
         var found = new List<StoredReading>();
         while (list.Step())
-            found.Add(new StoredReading(mn, kind, time, list.Int32(0), PackedParts.Read(list.Blob(1), time, known.Layouts)));
+            found.Add(new StoredReading(mn, kind, time, list.Int32(0), PackedParts.Read(list.Blob(1), time, fileNames.Layouts)));
         return found;
     }
 
-    public IReadOnlyList<StoredReading> RevisedIn(PeriodKind kind, long from, long until)
+    public IReadOnlyList<StoredReading> ReadAllRevisions(PeriodKind kind, long from, long until)
     {
         var found = new List<StoredReading>();
-        foreach (var month in MonthsOf(from, until))
+        foreach (var month in ListMonths(from, until))
         {
             using var lease = files.Rent(month);
             if (lease is null)
                 continue;
-            var known = NamesOf(month, lease.File);
-            var names = known.Numbers.ToDictionary(each => each.Value, each => each.Key);
+            var fileNames = LoadNames(month, lease.File);
+            var names = fileNames.Numbers.ToDictionary(each => each.Value, each => each.Key);
             using var list = lease.File.Prepare("SELECT slot, second, station, rev, parts FROM revision WHERE kind = ?1 AND slot BETWEEN ?2 AND ?3");
             list.Bind(1, (int)kind).Bind(2, Slot.Of(kind, from)).Bind(3, Slot.Of(kind, until - 1));
             while (list.Step())
             {
                 var time = list.Int64(0) * Slot.Length(kind) + list.Int64(1);
                 if (time >= from && time < until)
-                    found.Add(new StoredReading(names[list.Int32(2)], kind, time, list.Int32(3), PackedParts.Read(list.Blob(4), time, known.Layouts)));
+                    found.Add(new StoredReading(names[list.Int32(2)], kind, time, list.Int32(3), PackedParts.Read(list.Blob(4), time, fileNames.Layouts)));
             }
         }
         return [.. found.OrderBy(reading => reading.Mn, StringComparer.Ordinal).ThenBy(reading => reading.Time).ThenBy(reading => reading.Revision)];
     }
 
-    public IReadOnlyList<ReadingChange> Changes(long after, int take)
+    public IReadOnlyList<ReadingChange> ReadChanges(long after, int take)
     {
         var found = new List<ReadingChange>();
         foreach (var month in files.List())
@@ -395,7 +395,7 @@ internal sealed partial class SqliteReadingStore : IReadingStore
     public long BytesOnDisk() => files.BytesOnDisk();
 
     // For a stretch of a few months the file names are calculated; the folder is listed only for longer stretches. A month without a file has no lease.
-    private List<Month> MonthsOf(long from, long until)
+    private List<Month> ListMonths(long from, long until)
     {
         if (until - from > FewMonths)
             return [.. files.List().Where(month => month.StartLocal / 1000 < until && month.Next.StartLocal / 1000 > from)];
@@ -405,27 +405,27 @@ internal sealed partial class SqliteReadingStore : IReadingStore
         return months;
     }
 
-    private Names NamesOf(Month month, SqliteFile file)
+    private Names LoadNames(Month month, SqliteFile file)
     {
         lock (reading)
         {
             var stamp = file.Scalar("SELECT coalesce((SELECT max(no) FROM station), -1) * 1000000 + coalesce((SELECT max(no) FROM layout), -1)");
-            if (names.TryGetValue(month, out var known) && known.Stamp == stamp)
-                return known;
+            if (names.TryGetValue(month, out var fileNames) && fileNames.Stamp == stamp)
+                return fileNames;
             return names[month] = Names.Load(file, stamp);
         }
     }
 
     private void Close()
     {
-        foreach (var file in open.Values)
+        foreach (var file in openFiles.Values)
             file.Dispose();
-        open.Clear();
+        openFiles.Clear();
     }
 
     public void Dispose()
     {
-        using (writing.Enter())
+        using (writeLock.Enter())
             Close();
         files.Dispose();
     }
@@ -446,7 +446,7 @@ internal sealed partial class SqliteReadingStore : IReadingStore
             using (var all = file.Prepare("SELECT text FROM layout ORDER BY no"))
                 while (all.Step())
                     layouts.Add(Readings.Layouts.Shared.Get(all.Blob(0)));
-            return new Names(stamp, stations, numbers, layouts, SqliteReadingFile.HasHeard(file));
+            return new Names(stamp, stations, numbers, layouts, SqliteReadingFile.HasHeardTable(file));
         }
     }
 }

@@ -45,21 +45,21 @@ internal enum StandardFlag
 internal static class StandardFlags
 {
     /// <summary>The edition and flag under which it is listed in <c>law/data-flags</c>.</summary>
-    public static (string Edition, string Flag) InStandard(this StandardFlag flag) =>
+    public static (string Edition, string Flag) ToEditionAndFlag(this StandardFlag flag) =>
         flag switch
         {
-            StandardFlag.Normal => (FlagTable.Of2017, "N"),
-            StandardFlag.OverRange => (FlagTable.Of2017, "T"),
-            StandardFlag.Maintenance => (FlagTable.Of2017, "M"),
-            StandardFlag.Calibration => (FlagTable.Of2017, "C"),
-            StandardFlag.Fault => (FlagTable.Of2017, "D"),
-            StandardFlag.LinkFault => (FlagTable.Of2017, "B"),
-            StandardFlag.Typed => (FlagTable.Of2017, "S"),
-            StandardFlag.Stopped => (FlagTable.Of2017, "F"),
-            StandardFlag.ParameterFault => (FlagTable.Of2025, "Td"),
-            StandardFlag.StartUp => (FlagTable.Of2025, "St"),
-            StandardFlag.ShutDown => (FlagTable.Of2025, "Sd"),
-            StandardFlag.Accident => (FlagTable.Of2025, "Sr"),
+            StandardFlag.Normal => (FlagTable.Edition2017, "N"),
+            StandardFlag.OverRange => (FlagTable.Edition2017, "T"),
+            StandardFlag.Maintenance => (FlagTable.Edition2017, "M"),
+            StandardFlag.Calibration => (FlagTable.Edition2017, "C"),
+            StandardFlag.Fault => (FlagTable.Edition2017, "D"),
+            StandardFlag.LinkFault => (FlagTable.Edition2017, "B"),
+            StandardFlag.Typed => (FlagTable.Edition2017, "S"),
+            StandardFlag.Stopped => (FlagTable.Edition2017, "F"),
+            StandardFlag.ParameterFault => (FlagTable.Edition2025, "Td"),
+            StandardFlag.StartUp => (FlagTable.Edition2025, "St"),
+            StandardFlag.ShutDown => (FlagTable.Edition2025, "Sd"),
+            StandardFlag.Accident => (FlagTable.Edition2025, "Sr"),
             _ => throw new ArgumentOutOfRangeException(nameof(flag)),
         };
 }

@@ -8,60 +8,60 @@ namespace Qingjian.Monitoring.Ingestion.Readings;
 internal sealed class StoredReadings(IReadingStore store, ArrivedReadings arrivals, FlagMeanings meanings) : IReadings
 {
     public IReadOnlyList<Reading> Of(string mn, PeriodKind kind, DateTimeOffset from, DateTimeOffset until) =>
-        [.. store.Read(mn, kind, Beijing.LocalSeconds(from), Beijing.LocalSeconds(until)).Select(Packed)];
+        [.. store.Read(mn, kind, Beijing.LocalSeconds(from), Beijing.LocalSeconds(until)).Select(ToLazyReading)];
 
     public IReadOnlyList<Reading> Take(string mn, PeriodKind kind, DateTimeOffset from, DateTimeOffset until, int max, bool newestFirst) =>
-        [.. store.Take(mn, kind, Beijing.LocalSeconds(from), Beijing.LocalSeconds(until), max, newestFirst).Select(Show)];
+        [.. store.Take(mn, kind, Beijing.LocalSeconds(from), Beijing.LocalSeconds(until), max, newestFirst).Select(ToReading)];
 
-    public IReadOnlyList<Reading> All(PeriodKind kind, DateTimeOffset from, DateTimeOffset until) =>
-        [.. store.ReadAll(kind, Beijing.LocalSeconds(from), Beijing.LocalSeconds(until)).Select(Show)];
+    public IReadOnlyList<Reading> ListAll(PeriodKind kind, DateTimeOffset from, DateTimeOffset until) =>
+        [.. store.ReadAll(kind, Beijing.LocalSeconds(from), Beijing.LocalSeconds(until)).Select(ToReading)];
 
-    public IReadOnlyList<Reading> All(PeriodKind kind, DateTimeOffset from, DateTimeOffset until, IReadOnlySet<string> mns) =>
-        [.. store.ReadAll(kind, Beijing.LocalSeconds(from), Beijing.LocalSeconds(until), mns).Select(Packed)];
+    public IReadOnlyList<Reading> ListAll(PeriodKind kind, DateTimeOffset from, DateTimeOffset until, IReadOnlySet<string> mns) =>
+        [.. store.ReadAll(kind, Beijing.LocalSeconds(from), Beijing.LocalSeconds(until), mns).Select(ToLazyReading)];
 
-    public Reading? Latest(string mn, PeriodKind kind, DateTimeOffset from, DateTimeOffset until) =>
-        store.Latest(mn, kind, Beijing.LocalSeconds(from), Beijing.LocalSeconds(until)) is { } found ? Show(found) : null;
+    public Reading? FindLatest(string mn, PeriodKind kind, DateTimeOffset from, DateTimeOffset until) =>
+        store.FindLatest(mn, kind, Beijing.LocalSeconds(from), Beijing.LocalSeconds(until)) is { } found ? ToReading(found) : null;
 
-    public IReadOnlyList<Reading> Revisions(string mn, PeriodKind kind, DateTimeOffset time) =>
-        [.. store.Revisions(mn, kind, Beijing.LocalSeconds(time)).Select(Show)];
+    public IReadOnlyList<Reading> ListRevisions(string mn, PeriodKind kind, DateTimeOffset time) =>
+        [.. store.ReadRevisions(mn, kind, Beijing.LocalSeconds(time)).Select(ToReading)];
 
-    public IReadOnlyList<Reading> RevisedIn(PeriodKind kind, DateTimeOffset from, DateTimeOffset until) =>
-        [.. store.RevisedIn(kind, Beijing.LocalSeconds(from), Beijing.LocalSeconds(until)).Select(Show)];
+    public IReadOnlyList<Reading> ListRevisedIn(PeriodKind kind, DateTimeOffset from, DateTimeOffset until) =>
+        [.. store.ReadAllRevisions(kind, Beijing.LocalSeconds(from), Beijing.LocalSeconds(until)).Select(ToReading)];
 
-    public IReadOnlyList<ReadingChange> Changes(long after, int take) => store.Changes(after, take);
+    public IReadOnlyList<ReadingChange> ListChanges(long after, int take) => store.ReadChanges(after, take);
 
     public Task NextPeriodValue => arrivals.NextPeriodValue;
 
     /// <summary>For a loop that will ask for these spans, in this order.</summary>
-    public ReadAhead Ahead(IEnumerable<ReadingSpan> spans) => new(store, Packed, spans);
+    public ReadAhead CreateReadAhead(IEnumerable<ReadingSpan> spans) => new(store, ToLazyReading, spans);
 
     // Leaves the factors packed, because many callers only ask which periods arrived.
-    private Reading Packed(StoredReading stored) =>
+    private Reading ToLazyReading(StoredReading stored) =>
         new(stored.Mn, stored.Kind, Beijing.FromLocalSeconds(stored.Time), stored.Revision, new PackedFactors(stored, this));
 
-    public Reading Show(StoredReading stored)
+    public Reading ToReading(StoredReading stored)
     {
         var factors = new List<FactorReading>(stored.Parts[0].Layout.Factors.Count);
         foreach (var part in stored.Parts)
         {
             // The same code may have come in two parts of a split packet, or in two places of one.
-            var (repeats, next) = (factors.Count > 0 || part.Layout.RepeatsCodes, part.ValuesAt);
+            var (repeats, offset) = (factors.Count > 0 || part.Layout.RepeatsCodes, part.ValuesAt);
             for (var n = 0; n < part.Layout.Factors.Count; n++)
             {
                 var at = repeats ? factors.Count - 1 : -1;
                 while (at >= 0 && factors[at].Code != part.Layout.Factors[n].Code)
                     at--;
                 if (at < 0)
-                    factors.Add(Fill(stored, null, part, n, ref next));
+                    factors.Add(ReadFactor(stored, null, part, n, ref offset));
                 else
-                    factors[at] = Fill(stored, factors[at], part, n, ref next);
+                    factors[at] = ReadFactor(stored, factors[at], part, n, ref offset);
             }
         }
         return new Reading(stored.Mn, stored.Kind, Beijing.FromLocalSeconds(stored.Time), stored.Revision, factors);
     }
 
     // One object for a factor, not one for each of its values: years of readings pass through here.
-    private FactorReading Fill(StoredReading stored, FactorReading? earlier, in Part part, int place, ref int next)
+    private FactorReading ReadFactor(StoredReading stored, FactorReading? earlier, in Part part, int place, ref int offset)
     {
         var (value, min, max, converted, convertedMin, convertedMax, total) = (
             earlier?.Value,
@@ -80,10 +80,10 @@ internal sealed class StoredReadings(IReadingStore store, ArrivedReadings arriva
         {
             if (field == Layout.FlagTextField)
             {
-                flagText = PackedValue.ReadText(body, ref next);
+                flagText = PackedValue.ReadText(body, ref offset);
                 continue;
             }
-            var (number, text) = PackedValue.Read(body, ref next);
+            var (number, text) = PackedValue.Read(body, ref offset);
             switch (field)
             {
                 case "Avg" or "Rtd":
@@ -115,7 +115,7 @@ internal sealed class StoredReadings(IReadingStore store, ArrivedReadings arriva
         }
         var (letter, meaning) =
             hasFlag || earlier is null
-                ? (part.FlagOf(place), meanings.Of(stored, part.FlagOf(place), flagText, part.MarksOf(place)))
+                ? (part.FlagOf(place), meanings.FindMeaning(stored, part.FlagOf(place), flagText, part.MarksOf(place)))
                 : (earlier.Flag, earlier.Meaning);
         return new FactorReading(code, meaning?.ReadAs ?? letter)
         {

@@ -14,31 +14,31 @@ internal struct Track
     private long last;
 
     // Four times the running mean of the steps' bits.
-    private int usual;
+    private int usualBits;
 
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public void Write(BitWriter to, long value)
     {
-        var (step, width) = (Varint.ZigZag(value - last), usual >> 2);
+        var (step, width) = (Varint.ZigZag(value - last), usualBits >> 2);
         var bits = 64 - BitOperations.LeadingZeroCount(step);
-        to.Unary(Math.Max(0, bits - width));
+        to.WriteUnary(Math.Max(0, bits - width));
         // Where the length is written out, the top bit is implied.
         to.Write(step, Math.Max(width, bits - 1));
-        (last, usual) = (value, usual + bits - width);
+        (last, usualBits) = (value, usualBits + bits - width);
     }
 
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public long Read(ref BitReader from)
     {
-        var (more, width) = (from.Unary(), usual >> 2);
+        var (more, width) = (from.ReadUnary(), usualBits >> 2);
         var top = Math.Min(more, 1);
         var step = from.Read(width + more - top) | ((ulong)top << (width + more - 1));
-        usual += 64 - BitOperations.LeadingZeroCount(step) - width;
-        return last += Signed(step);
+        usualBits += 64 - BitOperations.LeadingZeroCount(step) - width;
+        return last += FromZigZag(step);
     }
 
     /// <summary>The inverse of <see cref="Varint.ZigZag"/>.</summary>
-    public static long Signed(ulong zigzag) => (long)(zigzag >> 1) ^ -(long)(zigzag & 1);
+    public static long FromZigZag(ulong zigzag) => (long)(zigzag >> 1) ^ -(long)(zigzag & 1);
 }
 
 /// <summary>Bits one after the other, low bit first.</summary>
@@ -69,7 +69,7 @@ internal sealed class BitWriter
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public void Unary(int zeros)
+    public void WriteUnary(int zeros)
     {
         Write(0, zeros);
         Write(1, 1);
@@ -87,12 +87,12 @@ internal sealed class BitWriter
 /// <summary>Reads what a <see cref="BitWriter"/> wrote.</summary>
 internal ref struct BitReader(ReadOnlySpan<byte> bytes)
 {
-    private const int Sure = 56;
+    private const int MaxBitsPerPeek = 56;
     private readonly ReadOnlySpan<byte> bytes = bytes;
     private long at;
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public ulong Read(int bits) => bits <= Sure ? Take(bits) : Take(Sure) | (Take(bits - Sure) << Sure);
+    public ulong Read(int bits) => bits <= MaxBitsPerPeek ? Take(bits) : Take(MaxBitsPerPeek) | (Take(bits - MaxBitsPerPeek) << MaxBitsPerPeek);
 
     [SuppressMessage("Maintainability", "CA1517", Justification = "The text is written through a reference.")]
     public void Read(Span<byte> text)
@@ -102,12 +102,12 @@ internal ref struct BitReader(ReadOnlySpan<byte> bytes)
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public int Unary()
+    public int ReadUnary()
     {
         var first = at;
         ulong word;
         while ((word = Peek()) == 0)
-            at += Sure;
+            at += MaxBitsPerPeek;
         at += BitOperations.TrailingZeroCount(word) + 1;
         return (int)(at - first - 1);
     }

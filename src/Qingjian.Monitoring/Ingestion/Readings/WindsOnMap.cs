@@ -10,12 +10,12 @@ internal sealed class WindsOnMap(VisibleStations stations, IReadings readings, T
     public string Key => "winds";
     public Permission Duty => Permission.ReadReadings;
 
-    public Task<IReadOnlyList<MapMark>> Marks(CancellationToken ct)
+    public Task<IReadOnlyList<MapMark>> ListMarks(CancellationToken ct)
     {
         var now = clock.GetUtcNow();
         var winds = readings
-            .All(PeriodKind.Hour, now.AddHours(-3), now, stations.Mns())
-            .ToLookup(reading => reading.Mn, ListWinds.Of, StringComparer.OrdinalIgnoreCase);
+            .ListAll(PeriodKind.Hour, now.AddHours(-3), now, stations.ListMns())
+            .ToLookup(reading => reading.Mn, ListWinds.ToWindHour, StringComparer.OrdinalIgnoreCase);
         return Task.FromResult<IReadOnlyList<MapMark>>([
             .. from station in stations.All
             let wind = winds[station.Mn].MaxBy(hour => hour?.At)
@@ -24,7 +24,7 @@ internal sealed class WindsOnMap(VisibleStations stations, IReadings readings, T
                 station.EnterpriseId,
                 $"{station.EnterpriseName} {wind.At.ToOffset(BeijingTime.Offset):H时}",
                 "风",
-                $"{Compass.Word((double)wind.Degrees)}风{wind.Speed: 0.# m/s}",
+                $"{Compass.ToWord((double)wind.Degrees)}风{wind.Speed: 0.# m/s}",
                 Tone.Blue,
                 $"/sources/{station.EnterpriseId}"
             ),

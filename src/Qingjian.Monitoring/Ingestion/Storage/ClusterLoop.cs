@@ -4,31 +4,31 @@ using Microsoft.Extensions.Hosting;
 namespace Qingjian.Monitoring.Ingestion.Storage;
 
 /// <summary>Work that keeps a program in step with the others of its cluster. It runs repeatedly, sooner when woken, and continues after any failure.</summary>
-/// <param name="wanted">Whether this program runs the loop.</param>
+/// <param name="enabled">Whether this program runs the loop.</param>
 /// <param name="every">The longest pause between two steps.</param>
 /// <param name="log">Gets a warning for the first of consecutive failures.</param>
-internal abstract class ClusterLoop(bool wanted, TimeSpan every, ILogger log) : BackgroundService
+internal abstract class ClusterLoop(bool enabled, TimeSpan every, ILogger log) : BackgroundService
 {
     /// <summary>The clock of the database in Unix milliseconds: the one that all programs have in common.</summary>
-    public const string Now = "(extract(epoch FROM clock_timestamp()) * 1000)::bigint";
+    public const string NowSql = "(extract(epoch FROM clock_timestamp()) * 1000)::bigint";
 
-    private static readonly TimeSpan AfterFault = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(1);
 
-    private readonly Channel<bool> woken = Channel.CreateBounded<bool>(1);
+    private readonly Channel<bool> wakeSignals = Channel.CreateBounded<bool>(1);
 
-    protected bool Wanted => wanted;
+    protected bool IsEnabled => enabled;
 
-    public void Wake() => woken.Writer.TryWrite(true);
+    public void Wake() => wakeSignals.Writer.TryWrite(true);
 
     protected abstract Task Step(CancellationToken ct);
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        if (!wanted)
+        if (!enabled)
             return;
-        await using var beat = new Timer(_ => Wake(), null, TimeSpan.Zero, every);
+        await using var timer = new Timer(_ => Wake(), null, TimeSpan.Zero, every);
         var failing = false;
-        while (await woken.Reader.ReadAsync(stoppingToken))
+        while (await wakeSignals.Reader.ReadAsync(stoppingToken))
             try
             {
                 await Step(stoppingToken);
@@ -38,7 +38,7 @@ internal abstract class ClusterLoop(bool wanted, TimeSpan every, ILogger log) : 
             {
                 log.Log(failing ? LogLevel.Debug : LogLevel.Warning, fault, "{Work} failed; it is tried again.", GetType().Name);
                 failing = true;
-                await Task.Delay(AfterFault, stoppingToken);
+                await Task.Delay(RetryDelay, stoppingToken);
                 Wake();
             }
     }

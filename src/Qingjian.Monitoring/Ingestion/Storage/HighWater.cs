@@ -8,12 +8,12 @@ namespace Qingjian.Monitoring.Ingestion.Storage;
 internal sealed class HighWater<TSeries>
     where TSeries : notnull
 {
-    private readonly Dictionary<TSeries, (long Earliest, long Latest, long GapFrom, long GapUntil)> met = [];
+    private readonly Dictionary<TSeries, (long Earliest, long Latest, long GapFrom, long GapUntil)> marksBySeries = [];
 
     /// <summary>Notes a time; true when the series is known and the time is surely not among those noted.</summary>
     public bool IsNew(TSeries series, long time)
     {
-        ref var marks = ref CollectionsMarshal.GetValueRefOrAddDefault(met, series, out var known);
+        ref var marks = ref CollectionsMarshal.GetValueRefOrAddDefault(marksBySeries, series, out var known);
         if (!known)
             marks = (time, time, time, time);
         else if (time > marks.Latest)
@@ -34,5 +34,5 @@ internal sealed class HighWater<TSeries>
         return false;
     }
 
-    public void Forget() => met.Clear();
+    public void Forget() => marksBySeries.Clear();
 }

@@ -11,7 +11,7 @@ internal sealed class KeptSession(MainDatabase database, string name) : IDisposa
     {
         try
         {
-            await work(session ??= await database.OwnSession(name, "", ct));
+            await work(session ??= await database.OpenOwnSession(name, "", ct));
         }
         catch
         {

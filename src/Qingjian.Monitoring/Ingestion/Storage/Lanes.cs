@@ -17,7 +17,7 @@ internal readonly record struct Lanes(int Bits)
     public static Lanes From(IEnumerable<int> numbers) => new(numbers.Aggregate(0, (bits, lane) => bits | (1 << lane)));
 
     /// <summary>The lane of an MN, or of the id of an outlet: FNV-1a, and its bits mixed into the upper four.</summary>
-    public static int Of(string key)
+    public static int LaneOf(string key)
     {
         var hash = 2166136261;
         foreach (var letter in key)
@@ -27,7 +27,7 @@ internal readonly record struct Lanes(int Bits)
 
     public bool Has(int lane) => (Bits & (1 << lane)) != 0;
 
-    public bool Carry(string key) => Has(Of(key));
+    public bool ContainsKey(string key) => Has(LaneOf(key));
 }
 
 /// <summary>How far some lanes have come in a numbered list: raw chunks, or changes of readings.</summary>
@@ -50,13 +50,13 @@ internal sealed class LanePlaces
     public long Least { get; }
 
     /// <summary>Whether the key belongs to one of these lanes and that lane has not processed the number yet.</summary>
-    public bool Lack(string key, long number) => places[Lanes.Of(key)] < number;
+    public bool NeedsWork(string key, long number) => places[Lanes.LaneOf(key)] < number;
 
     /// <summary>The lanes that have not processed the number yet.</summary>
-    public Lanes Behind(long number) => Lanes.From(Lanes.Numbers.Where(lane => places[lane] < number));
+    public Lanes LanesBehind(long number) => Lanes.From(Lanes.Numbers.Where(lane => places[lane] < number));
 
     /// <summary>The positions after everything up to the number has been processed.</summary>
-    public LanePlaces Past(long number) => new(Lanes, lane => Math.Max(places[lane], number));
+    public LanePlaces AdvanceTo(long number) => new(Lanes, lane => Math.Max(places[lane], number));
 
-    public bool SameAs(LanePlaces other) => places.AsSpan().SequenceEqual(other.places);
+    public bool IsSameAs(LanePlaces other) => places.AsSpan().SequenceEqual(other.places);
 }

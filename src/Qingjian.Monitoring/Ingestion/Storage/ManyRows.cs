@@ -4,8 +4,8 @@ namespace Qingjian.Monitoring.Ingestion.Storage;
 internal static class ManyRows
 {
     // SQLite looks each parameter up by its name, so a longer statement costs more a row.
-    private const int ValuesOfSqlite = 150,
-        ValuesOfPostgres = 800;
+    private const int MaxSqliteValues = 150,
+        MaxPostgresValues = 800;
 
     /// <summary>Writes the rows with few statements. Call it inside a transaction, or each waits for the disk.</summary>
     /// <param name="db">The installation.</param>
@@ -18,11 +18,11 @@ internal static class ManyRows
         if (rows.Count == 0)
             return;
         var width = rows[0].Length;
-        foreach (var some in rows.Chunk((db.Database.IsSqlite() ? ValuesOfSqlite : ValuesOfPostgres) / width))
+        foreach (var batch in rows.Chunk((db.Database.IsSqlite() ? MaxSqliteValues : MaxPostgresValues) / width))
         {
-            var places = some.Select((_, row) => $"({string.Join(',', Enumerable.Range(row * width, width).Select(at => $"{{{at}}}"))})");
-            var sql = $"INSERT INTO {into} VALUES {string.Join(',', places)} ON CONFLICT {onConflict}";
-            await db.Database.ExecuteSqlRawAsync(sql, some.SelectMany(row => row).Select(value => value!), ct);
+            var placeholders = batch.Select((_, row) => $"({string.Join(',', Enumerable.Range(row * width, width).Select(at => $"{{{at}}}"))})");
+            var sql = $"INSERT INTO {into} VALUES {string.Join(',', placeholders)} ON CONFLICT {onConflict}";
+            await db.Database.ExecuteSqlRawAsync(sql, batch.SelectMany(row => row).Select(value => value!), ct);
         }
     }
 }

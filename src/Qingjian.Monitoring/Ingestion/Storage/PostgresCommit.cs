@@ -11,27 +11,27 @@ internal static class PostgresCommit
     /// <param name="wrote">Whether the transaction is sure to have changed a row. One that changed nothing would not wait for the standbys, so a message is
     /// written to the server's write-ahead log.</param>
     /// <exception cref="StoreException">The server stopped waiting for its standbys.</exception>
-    public static void CommitSurely(this NpgsqlTransaction transaction, bool wrote)
+    public static void CommitDurably(this NpgsqlTransaction transaction, bool wrote)
     {
         var connection = transaction.Connection!;
         if (!wrote)
             using (var mark = new NpgsqlCommand("SET LOCAL client_min_messages = warning; SELECT pg_logical_emit_message(true, 'qingjian', '')", connection))
                 mark.ExecuteNonQuery();
         string? warning = null;
-        connection.Notice += Hear;
+        connection.Notice += OnNotice;
         try
         {
             transaction.Commit();
         }
         finally
         {
-            connection.Notice -= Hear;
+            connection.Notice -= OnNotice;
         }
         if (warning is not null)
             throw new StoreException($"PostgreSQL: {warning}", 0);
 
         // Only the severity is checked: the text is in the server's language, and a successful commit has no warning.
-        void Hear(object sender, NpgsqlNoticeEventArgs said)
+        void OnNotice(object sender, NpgsqlNoticeEventArgs said)
         {
             if (said.Notice.InvariantSeverity == "WARNING")
                 warning = said.Notice.MessageText;
@@ -39,10 +39,10 @@ internal static class PostgresCommit
     }
 
     /// <summary>Returns when all that was read over this connection will also be there after a fail-over.</summary>
-    public static void Confirm(this NpgsqlConnection connection)
+    public static void ConfirmDurable(this NpgsqlConnection connection)
     {
         using var transaction = connection.BeginTransaction();
-        transaction.CommitSurely(wrote: false);
+        transaction.CommitDurably(wrote: false);
     }
 
     /// <summary>A command with its parameters by position.</summary>

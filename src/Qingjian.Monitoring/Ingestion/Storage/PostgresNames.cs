@@ -15,17 +15,17 @@ namespace Qingjian.Monitoring.Ingestion.Storage;
 internal sealed class PostgresNames<T>(PostgresServers source, string table, string column, int first, Func<NpgsqlDataReader, T> read) : IReadOnlyList<T>
     where T : notnull
 {
-    private readonly Lock learning = new();
+    private readonly Lock cacheLock = new();
     private readonly ConcurrentDictionary<T, int> numbers = new();
-    private volatile T[] all = [];
+    private volatile T[] cachedNames = [];
 
-    public int Count => all.Length;
+    public int Count => cachedNames.Length;
 
     public T this[int index]
     {
         get
         {
-            var known = all;
+            var known = cachedNames;
             if (index >= known.Length)
                 known = Fetch();
             return index < known.Length ? known[index] : throw new InvalidDataException($"{table} has no number {index + first}");
@@ -33,23 +33,23 @@ internal sealed class PostgresNames<T>(PostgresServers source, string table, str
     }
 
     /// <summary>The number of a name if it is cached.</summary>
-    public int? Known(T name) => numbers.TryGetValue(name, out var number) ? number : null;
+    public int? FindCached(T name) => numbers.TryGetValue(name, out var number) ? number : null;
 
     /// <summary>The number of a name, whichever program assigned it; null when it has none.</summary>
     public int? Find(T name)
     {
         if (!numbers.ContainsKey(name))
             Fetch();
-        return Known(name);
+        return FindCached(name);
     }
 
     /// <summary>The numbers of those names that have one, whichever program assigned it.</summary>
     public int[] Find(IReadOnlySet<T> names) => [.. Fetch().Index().Where(each => names.Contains(each.Item)).Select(each => each.Index + first)];
 
-    /// <summary>Numbers the names that have no number yet, in a transaction of its own. Afterwards <see cref="Known"/> finds them all.</summary>
+    /// <summary>Numbers the names that have no number yet, in a transaction of its own. Afterwards <see cref="FindCached"/> finds them all.</summary>
     /// <param name="writer">The store's writer, outside a transaction.</param>
     /// <param name="names">As the column holds them, each once.</param>
-    public void Enter(PostgresWriter writer, Array names)
+    public void AssignNumbers(PostgresWriter writer, Array names)
     {
         if (names.Length == 0)
             return;
@@ -61,17 +61,17 @@ internal sealed class PostgresNames<T>(PostgresServers source, string table, str
             """,
             names
         );
-        var more = Beyond(writer.Connection);
-        transaction.CommitSurely(wrote: entered > 0);
-        Learn(more);
+        var newNames = ReadNewNames(writer.Connection);
+        transaction.CommitDurably(wrote: entered > 0);
+        AddToCache(newNames);
     }
 
     /// <summary>Clears the cache, because the server may be a different one now.</summary>
     public void Forget()
     {
-        lock (learning)
+        lock (cacheLock)
         {
-            all = [];
+            cachedNames = [];
             numbers.Clear();
         }
     }
@@ -79,15 +79,15 @@ internal sealed class PostgresNames<T>(PostgresServers source, string table, str
     private T[] Fetch()
     {
         using var connection = source.OpenConnection();
-        var more = Beyond(connection);
-        if (more.Names.Count > 0)
-            connection.Confirm();
-        return Learn(more);
+        var newNames = ReadNewNames(connection);
+        if (newNames.Names.Count > 0)
+            connection.ConfirmDurable();
+        return AddToCache(newNames);
     }
 
-    private (T[] Before, List<T> Names) Beyond(NpgsqlConnection connection)
+    private (T[] Before, List<T> Names) ReadNewNames(NpgsqlConnection connection)
     {
-        var (before, names) = (all, new List<T>());
+        var (before, names) = (cachedNames, new List<T>());
         using var command = connection.Command($"SELECT {column} FROM {table} WHERE no >= $1 ORDER BY no", before.Length + first);
         using var rows = command.ExecuteReader();
         while (rows.Read())
@@ -95,21 +95,21 @@ internal sealed class PostgresNames<T>(PostgresServers source, string table, str
         return (before, names);
     }
 
-    private T[] Learn((T[] Before, List<T> Names) more)
+    private T[] AddToCache((T[] Before, List<T> Names) newNames)
     {
-        lock (learning)
+        lock (cacheLock)
         {
-            var known = all.Length;
-            if (more.Before.Length + more.Names.Count <= known)
-                return all;
-            T[] longer = [.. more.Before, .. more.Names];
+            var known = cachedNames.Length;
+            if (newNames.Before.Length + newNames.Names.Count <= known)
+                return cachedNames;
+            T[] longer = [.. newNames.Before, .. newNames.Names];
             for (var index = known; index < longer.Length; index++)
                 numbers.TryAdd(longer[index], index + first);
-            return all = longer;
+            return cachedNames = longer;
         }
     }
 
-    public IEnumerator<T> GetEnumerator() => ((IEnumerable<T>)all).GetEnumerator();
+    public IEnumerator<T> GetEnumerator() => ((IEnumerable<T>)cachedNames).GetEnumerator();
 
     IEnumerator IEnumerable.GetEnumerator() => GetEnumerator();
 }

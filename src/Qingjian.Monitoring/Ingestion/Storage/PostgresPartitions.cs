@@ -10,9 +10,9 @@ internal static class PostgresPartitions
     /// <param name="beforeLocal">Milliseconds of Beijing time since 1970.</param>
     /// <returns>Names of the partitions dropped.</returns>
     /// <exception cref="PostgresException">Somebody reads one of them.</exception>
-    public static IReadOnlyList<string> DropBefore(PostgresServers source, string table, long beforeLocal, IReadOnlySet<Month>? spared = null)
+    public static IReadOnlyList<string> DropBefore(PostgresServers source, string table, long beforeLocal, IReadOnlySet<Month>? sparedMonths = null)
     {
-        var past = new List<string>();
+        var expiredNames = new List<string>();
         using (
             var command = source.CreateCommand("SELECT c.relname FROM pg_inherits i JOIN pg_class c ON c.oid = i.inhrelid WHERE i.inhparent = to_regclass($1)")
         )
@@ -20,13 +20,13 @@ internal static class PostgresPartitions
             command.Parameters.Add(new() { Value = table });
             using var rows = command.ExecuteReader();
             while (rows.Read())
-                if (MonthOf(rows.GetString(0)) is { } month && month.Next.StartLocal <= beforeLocal && spared?.Contains(month) != true)
-                    past.Add(rows.GetString(0));
+                if (ParseMonth(rows.GetString(0)) is { } month && month.Next.StartLocal <= beforeLocal && sparedMonths?.Contains(month) != true)
+                    expiredNames.Add(rows.GetString(0));
         }
-        if (past.Count == 0)
-            return past;
+        if (expiredNames.Count == 0)
+            return expiredNames;
         using var connection = source.OpenConnection();
-        foreach (var name in past)
+        foreach (var name in expiredNames)
         {
             // A drop that waits, for example for a backup, blocks everybody else who needs the table. So it times out and is tried again in an hour.
             using var transaction = connection.BeginTransaction();
@@ -34,11 +34,11 @@ internal static class PostgresPartitions
             drop.ExecuteNonQuery();
             transaction.Commit();
         }
-        return past;
+        return expiredNames;
     }
 
     // Reads the month from a partition name such as raw_chunk_2026_07.
-    private static Month? MonthOf(string name) =>
+    private static Month? ParseMonth(string name) =>
         name.Length > 8
         && int.TryParse(name.AsSpan(name.Length - 7, 4), NumberStyles.None, CultureInfo.InvariantCulture, out var year)
         && name[^3] == '_'

@@ -4,7 +4,7 @@ namespace Qingjian.Monitoring.Ingestion.Storage;
 internal static class PostgresSize
 {
     /// <param name="prefix">Beginning of the tables' names in schema monitoring.</param>
-    public static long Of(PostgresServers source, string prefix)
+    public static long SumTableBytes(PostgresServers source, string prefix)
     {
         using var command = source.CreateCommand(
             """

@@ -10,17 +10,17 @@ internal sealed class PostgresWriter : IDisposable
     public const string Raw = "raw",
         Readings = "readings";
 
-    private const string SchemaTurn = "qingjian.schema";
+    private const string SchemaLock = "qingjian.schema";
 
     // Command time-outs in seconds. When a command takes longer, the server is assumed to be frozen.
-    private const int RawWithin = 5,
-        OthersWithin = 30;
+    private const int RawTimeout = 5,
+        DefaultTimeout = 30;
 
     // Keep-alive settings, so that the server notices within a minute when a program's machine loses power.
-    private const string WatchTheLine = "-c tcp_keepalives_idle=30 -c tcp_keepalives_interval=10 -c tcp_keepalives_count=3 -c tcp_user_timeout=60000";
+    private const string KeepAliveOptions = "-c tcp_keepalives_idle=30 -c tcp_keepalives_interval=10 -c tcp_keepalives_count=3 -c tcp_user_timeout=60000";
 
     // No server time-out ends a session whose program froze in the middle of a COPY or a message, so a program that waits for its lock ends the session.
-    private const string EndFrozen = """
+    private const string EndFrozenSql = """
         SELECT pg_terminate_backend(a.pid) FROM pg_locks l JOIN pg_stat_activity a ON a.pid = l.pid
         WHERE l.locktype = 'advisory' AND l.granted AND l.objsubid = 1 AND a.datname = current_database()
             AND ((l.classid::bigint << 32) | l.objid::bigint) IN (SELECT hashtextextended(turn, 0) FROM unnest($1) turn)
@@ -31,7 +31,7 @@ internal sealed class PostgresWriter : IDisposable
 
     private readonly ConcurrentDictionary<string, bool> partitions = new(StringComparer.Ordinal);
     private readonly bool shared;
-    private readonly int within;
+    private readonly int timeoutSeconds;
     private long tryAgainAt;
 
     /// <param name="store"><see cref="Raw"/> or <see cref="Readings"/>.</param>
@@ -39,15 +39,15 @@ internal sealed class PostgresWriter : IDisposable
     /// <exception cref="UnfitStoreException">A setting would weaken what an answer promises, or a program writes that does not take turns with this one.</exception>
     public PostgresWriter(PostgresServers source, string store, MainDatabase? cluster = null)
     {
-        (shared, Turn, within) = (cluster is not null, $"qingjian.{store}.turn", cluster is not null && store == Raw ? RawWithin : OthersWithin);
-        Connection = cluster?.OwnSession($"qingjian {store}", WatchTheLine, CancellationToken.None).GetAwaiter().GetResult() ?? source.OpenConnection();
+        (shared, Turn, timeoutSeconds) = (cluster is not null, $"qingjian.{store}.turn", cluster is not null && store == Raw ? RawTimeout : DefaultTimeout);
+        Connection = cluster?.OpenOwnSession($"qingjian {store}", KeepAliveOptions, CancellationToken.None).GetAwaiter().GetResult() ?? source.OpenConnection();
         try
         {
-            PostgresFitness.Demand(Connection);
+            PostgresFitness.EnsureFit(Connection);
             Run("SET client_min_messages = warning");
             var key = KeyOf(Connection, store);
             if (!(shared ? Scalar("SELECT pg_try_advisory_lock_shared($1)", key) is true : PostgresLock.TryTake(Connection, key)))
-                throw PostgresLock.Refusal(Connection, key);
+                throw PostgresLock.BuildLockError(Connection, key);
         }
         catch
         {
@@ -69,16 +69,16 @@ internal sealed class PostgresWriter : IDisposable
         long[] keys = [KeyOf(connection, Raw), KeyOf(connection, Readings)];
         if (!shared)
         {
-            await PostgresLock.WaitUntilFree(connection, keys, PostgresLock.Patience, say, ct);
+            await PostgresLock.WaitUntilFree(connection, keys, PostgresLock.MaxWait, say, ct);
             return;
         }
         await using var join = connection.Command("SELECT min(key) FROM unnest($1) key WHERE NOT pg_try_advisory_xact_lock_shared(key)", keys);
-        for (var waited = 0; await join.ExecuteScalarAsync(ct) is long held; waited++)
+        for (var waited = 0; await join.ExecuteScalarAsync(ct) is long heldKey; waited++)
         {
-            if (waited >= PostgresLock.Patience.TotalSeconds)
-                throw PostgresLock.Refusal(connection, held);
+            if (waited >= PostgresLock.MaxWait.TotalSeconds)
+                throw PostgresLock.BuildLockError(connection, heldKey);
             if (waited == 0)
-                say($"数据库正由一个单独运行的清鉴写入。请先停止它，再按集群启动；最多等待 {PostgresLock.Patience.TotalSeconds:0} 秒。");
+                say($"数据库正由一个单独运行的清鉴写入。请先停止它，再按集群启动；最多等待 {PostgresLock.MaxWait.TotalSeconds:0} 秒。");
             await Task.Delay(TimeSpan.FromSeconds(1), ct);
         }
     }
@@ -93,7 +93,7 @@ internal sealed class PostgresWriter : IDisposable
     {
         var command = Connection.Command(sql, values);
         if (shared)
-            command.CommandTimeout = within;
+            command.CommandTimeout = timeoutSeconds;
         return command;
     }
 
@@ -114,17 +114,17 @@ internal sealed class PostgresWriter : IDisposable
     {
         var copy = Connection.BeginBinaryImport(sql);
         if (shared)
-            copy.Timeout = TimeSpan.FromSeconds(within);
+            copy.Timeout = TimeSpan.FromSeconds(timeoutSeconds);
         return copy;
     }
 
     /// <summary>Begins a transaction that holds these locks until it ends.</summary>
-    public NpgsqlTransaction Begin(params string[] turns)
+    public NpgsqlTransaction Begin(params string[] lockNames)
     {
         var transaction = Connection.BeginTransaction();
         try
         {
-            Take(turns);
+            TakeLocks(lockNames);
             return transaction;
         }
         catch
@@ -136,7 +136,7 @@ internal sealed class PostgresWriter : IDisposable
 
     /// <summary>Within a transaction: waits for these locks, in their order. A standalone program holds all of them.</summary>
     /// <exception cref="StoreException">The holder of the locks is waiting too, for example for standbys that are all gone.</exception>
-    public void Take(params string[] turns)
+    public void TakeLocks(params string[] lockNames)
     {
         if (!shared)
             return;
@@ -149,7 +149,7 @@ internal sealed class PostgresWriter : IDisposable
                     {
                         new("SAVEPOINT turn"),
                         new("SET LOCAL lock_timeout = '1s'"),
-                        new("SELECT pg_advisory_xact_lock(hashtextextended(turn, 0)) FROM unnest($1) turn") { Parameters = { new() { Value = turns } } },
+                        new("SELECT pg_advisory_xact_lock(hashtextextended(turn, 0)) FROM unnest($1) turn") { Parameters = { new() { Value = lockNames } } },
                         new("SET LOCAL lock_timeout = 0"),
                         new("RELEASE turn"),
                     },
@@ -160,7 +160,7 @@ internal sealed class PostgresWriter : IDisposable
             catch (PostgresException busy) when (busy.SqlState == PostgresErrorCodes.LockNotAvailable)
             {
                 Run("ROLLBACK TO turn; RELEASE turn; SELECT pg_stat_clear_snapshot()");
-                Run(EndFrozen, [turns]);
+                Run(EndFrozenSql, [lockNames]);
             }
         throw new StoreException("PostgreSQL: another program does not come to the end of its commit", 0);
     }
@@ -169,11 +169,11 @@ internal sealed class PostgresWriter : IDisposable
     /// waits for the other writers and makes them wait.</summary>
     /// <param name="sql">Creates whatever is missing.</param>
     /// <param name="tables">The tables most recently added to that SQL.</param>
-    public void Lay(string sql, IEnumerable<string> tables)
+    public void EnsureTables(string sql, IEnumerable<string> tables)
     {
         if (shared && tables.All(Exists))
             return;
-        using var transaction = Begin(SchemaTurn);
+        using var transaction = Begin(SchemaLock);
         if (!shared || !tables.All(Exists))
             Run(sql);
         transaction.Commit();
@@ -183,19 +183,19 @@ internal sealed class PostgresWriter : IDisposable
     /// a backup reads for hours.</summary>
     /// <param name="table">Partitioned by range over Beijing time since 1970.</param>
     /// <param name="divisor">1 where the table counts milliseconds, 1000 where it counts seconds.</param>
-    public void Partition(string table, Month month, long divisor)
+    public void EnsurePartition(string table, Month month, long divisor)
     {
         var name = NameOf(table, month);
         if (partitions.TryAdd(name, true) && !Exists(name))
-            Attach(table, name, Range(month, divisor), "");
+            Attach(table, name, FormatRange(month, divisor), "");
     }
 
-    /// <summary>As <see cref="Partition(string, Month, long)"/> for a table with a default partition: the month's rows in the default partition move into the
+    /// <summary>As <see cref="EnsurePartition(string, Month, long)"/> for a table with a default partition: the month's rows in the default partition move into the
     /// new one, because PostgreSQL refuses a partition whose rows are stored elsewhere. While the default partition is being read the new one cannot be
     /// created; the rows stay there and it is tried again in a minute.</summary>
     /// <param name="rest">The default partition.</param>
     /// <param name="column">By which the table is partitioned, in milliseconds.</param>
-    public void Partition(string table, Month month, string rest, string column)
+    public void EnsurePartition(string table, Month month, string rest, string column)
     {
         var name = NameOf(table, month);
         if (Environment.TickCount64 < tryAgainAt || !partitions.TryAdd(name, true) || Exists(name))
@@ -205,7 +205,7 @@ internal sealed class PostgresWriter : IDisposable
             Attach(
                 table,
                 name,
-                Range(month, 1),
+                FormatRange(month, 1),
                 $"""
                 SET LOCAL lock_timeout = '200ms';
                 LOCK TABLE {rest} IN ACCESS EXCLUSIVE MODE;
@@ -225,20 +225,20 @@ internal sealed class PostgresWriter : IDisposable
     private bool Exists(string name) =>
         Scalar("SELECT EXISTS (SELECT FROM pg_class WHERE relname = $1::name AND relnamespace = to_regnamespace('monitoring'))", name.Split('.')[1]) is true;
 
-    private void Attach(string table, string name, string range, string fill)
+    private void Attach(string table, string name, string range, string fillSql)
     {
         using var transaction = Begin(Turn);
         if (shared && Exists(name))
             return;
-        using var attach = Command($"CREATE TABLE {name} (LIKE {table} INCLUDING ALL); {fill} ALTER TABLE {table} ATTACH PARTITION {name} FOR VALUES {range};");
-        attach.CommandTimeout = OthersWithin;
+        using var attach = Command($"CREATE TABLE {name} (LIKE {table} INCLUDING ALL); {fillSql} ALTER TABLE {table} ATTACH PARTITION {name} FOR VALUES {range};");
+        attach.CommandTimeout = DefaultTimeout;
         attach.ExecuteNonQuery();
         transaction.Commit();
     }
 
     private static string NameOf(string table, Month month) => $"{table}_{month.Year:0000}_{month.Number:00}";
 
-    private static string Range(Month month, long divisor) => $"FROM ({month.StartLocal / divisor}) TO ({month.Next.StartLocal / divisor})";
+    private static string FormatRange(Month month, long divisor) => $"FROM ({month.StartLocal / divisor}) TO ({month.Next.StartLocal / divisor})";
 
     /// <summary>After partitions were dropped: they are made anew when late data ask for them. Called from any thread.</summary>
     public void Forget(IReadOnlyList<string> dropped)

@@ -12,37 +12,37 @@ internal sealed class WalKeeper : IDisposable
     private const int MaxPagesForWriter = 2000;
 
     private readonly SqliteFile writer;
-    private readonly SqliteFile own;
+    private readonly SqliteFile ownConnection;
     private readonly Thread thread;
-    private readonly ManualResetEventSlim wanted = new();
+    private readonly ManualResetEventSlim wakeSignal = new();
     private readonly CancellationTokenSource cancellation = new();
-    private long written;
-    private long next = BytesBeforeCheckpoint;
+    private long bytesWritten;
+    private long nextCheckpointAt = BytesBeforeCheckpoint;
     private int state; // 0 idle, 1 bulk under way, 2 rest is the writer's
 
     public WalKeeper(SqliteFile writer)
     {
         this.writer = writer;
-        own = SqliteFile.OpenForWriting(writer.Path);
+        ownConnection = SqliteFile.OpenForWriting(writer.Path);
         thread = new Thread(Work) { IsBackground = true, Name = "wal " + Path.GetFileName(writer.Path) };
         thread.Start();
     }
 
     /// <summary>Called by the writer after each commit.</summary>
-    public void Committed()
+    public void OnCommitted()
     {
-        written += writer.TakeBytesWritten();
+        bytesWritten += writer.TakeBytesWritten();
         if (Volatile.Read(ref state) == 2)
         {
             if (writer.RestartLog())
-                (written, next) = (0, BytesBeforeCheckpoint);
+                (bytesWritten, nextCheckpointAt) = (0, BytesBeforeCheckpoint);
             Volatile.Write(ref state, 0);
         }
-        else if (written >= next && Volatile.Read(ref state) == 0)
+        else if (bytesWritten >= nextCheckpointAt && Volatile.Read(ref state) == 0)
         {
-            next = written + BytesBeforeNextTry;
+            nextCheckpointAt = bytesWritten + BytesBeforeNextTry;
             Volatile.Write(ref state, 1);
-            wanted.Set();
+            wakeSignal.Set();
         }
     }
 
@@ -50,13 +50,13 @@ internal sealed class WalKeeper : IDisposable
     {
         while (!cancellation.IsCancellationRequested)
         {
-            var left = 0;
+            var pagesLeft = 0;
             try
             {
-                wanted.Wait(cancellation.Token);
-                wanted.Reset();
-                var (inLog, moved) = own.CheckpointPassive();
-                left = inLog - moved;
+                wakeSignal.Wait(cancellation.Token);
+                wakeSignal.Reset();
+                var (inLog, moved) = ownConnection.CheckpointPassive();
+                pagesLeft = inLog - moved;
             }
             catch (OperationCanceledException)
             {
@@ -67,7 +67,7 @@ internal sealed class WalKeeper : IDisposable
                 // The writer meets the same fault at its next commit and reports it there.
             }
             // Many pages are left when a reader blocks the checkpoint. After the reader has gone, moving them is again this thread's work and not the writer's.
-            Volatile.Write(ref state, left > MaxPagesForWriter ? 0 : 2);
+            Volatile.Write(ref state, pagesLeft > MaxPagesForWriter ? 0 : 2);
         }
     }
 
@@ -78,13 +78,13 @@ internal sealed class WalKeeper : IDisposable
         thread.Join();
         try
         {
-            own.EmptyLog();
+            ownConnection.EmptyLog();
         }
         catch (StoreException)
         { /* The log keeps what it has, and the next to open the file goes on from it. */
         }
-        own.Dispose();
-        wanted.Dispose();
+        ownConnection.Dispose();
+        wakeSignal.Dispose();
         cancellation.Dispose();
     }
 }

@@ -4,7 +4,7 @@ namespace Qingjian.Monitoring.Judging.Exceedance;
 internal static class AlarmColours
 {
     /// <summary>Word and tone of a colour; null for any other text.</summary>
-    public static ColouredLabel? Of(string? colour) =>
+    public static ColouredLabel? ToLabel(string? colour) =>
         colour switch
         {
             "red" => new("红色", Tone.Bad),

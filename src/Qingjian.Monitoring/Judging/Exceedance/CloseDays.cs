@@ -22,21 +22,21 @@ internal sealed class CloseDays(MonitoringDb db, JudgeDays judge, WriteVerdicts 
 {
     public async Task Run(CancellationToken ct)
     {
-        await using var mine = await judgingLock.Take(db, ct);
-        var last = BeijingTime.DayOf(clock.GetUtcNow() - options.Value.CloseDayAfter).AddDays(-1);
-        var known = await db.States.AsNoTracking().FirstOrDefaultAsync(state => state.Key == JudgementState.ClosedDay, ct);
-        var first =
-            known is not null ? DateOnly.FromDayNumber((int)known.Value).AddDays(1)
-            : await new JudgedRows(db).First(LimitPeriod.Hour, ct) is { } slot ? DateOnly.FromDateTime(JudgedRow.StartOf(LimitPeriod.Hour, slot))
-            : last.AddDays(1);
-        if (known is null && first > last)
+        await using var heldLock = await judgingLock.Take(db, ct);
+        var lastDay = BeijingTime.DayOf(clock.GetUtcNow() - options.Value.CloseDayAfter).AddDays(-1);
+        var closedState = await db.States.AsNoTracking().FirstOrDefaultAsync(state => state.Key == JudgementState.ClosedDay, ct);
+        var firstDay =
+            closedState is not null ? DateOnly.FromDayNumber((int)closedState.Value).AddDays(1)
+            : await new JudgedRows(db).FindFirstSlot(LimitPeriod.Hour, ct) is { } slot ? DateOnly.FromDateTime(JudgedRow.StartOf(LimitPeriod.Hour, slot))
+            : lastDay.AddDays(1);
+        if (closedState is null && firstDay > lastDay)
         {
-            await write.Write([], "日终判定", [(JudgementState.ClosedDay, last.DayNumber)], ct);
+            await write.Write([], "日终判定", [(JudgementState.ClosedDay, lastDay.DayNumber)], ct);
             return;
         }
-        for (var day = first; day <= last; day = day.AddDays(1))
+        for (var day = firstDay; day <= lastDay; day = day.AddDays(1))
         {
-            await foreach (var judged in judge.OfAll(day, ct))
+            await foreach (var judged in judge.JudgeAllOutlets(day, ct))
                 await write.Write(judged, "日终判定", [], ct);
             await write.Write([], "日终判定", [(JudgementState.ClosedDay, day.DayNumber)], ct);
         }

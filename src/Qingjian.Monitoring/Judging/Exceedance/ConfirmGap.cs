@@ -14,7 +14,7 @@ internal sealed record GapFound(VerdictReached Reached, string? Before);
 internal sealed class ConfirmGap(MonitoringDb db) : IHandle<GapFound>
 {
     /// <summary>How long a gap must stay unchanged before anybody is notified.</summary>
-    public static readonly TimeSpan Wait = TimeSpan.FromMinutes(10);
+    public static readonly TimeSpan ConfirmDelay = TimeSpan.FromMinutes(10);
 
     public async Task HandleEvent(GapFound message, CancellationToken ct)
     {

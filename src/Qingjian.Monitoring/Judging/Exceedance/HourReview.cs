@@ -37,7 +37,7 @@ internal sealed record Decisions(LaidMarks Marks, IReadOnlyList<HourReview> Revi
     /// <summary>The decision about an hour; null where nobody decided.</summary>
     /// <param name="factor">HJ 212 code.</param>
     /// <param name="hour">Beginning of the hour.</param>
-    public ManualDecision? Of(string factor, DateTimeOffset hour)
+    public ManualDecision? FindDecision(string factor, DateTimeOffset hour)
     {
         foreach (var review in Reviews)
             if (review.StartAt == hour && review.Factor == factor)
@@ -50,7 +50,7 @@ internal sealed record Decisions(LaidMarks Marks, IReadOnlyList<HourReview> Revi
 internal static class ReviewNeeded
 {
     /// <summary>The verdict rests on, or left out, an hour that is suspect or over the measuring range, and nobody has decided about it.</summary>
-    public static bool By(Verdict verdict) =>
+    public static bool IsNeededFor(Verdict verdict) =>
         verdict.Reason is "suspect" or "over-range" or "insufficient" or "exceeded"
         && verdict.Hours.Any(hour => IsDoubtful(hour) && (verdict.Period == LimitPeriod.Hour || hour.Marks.Count == 0));
 

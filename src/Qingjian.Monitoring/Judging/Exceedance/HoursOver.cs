@@ -11,17 +11,17 @@ internal static class HoursOver
     private static readonly string[] Reasons = ["exceeded", "water-hour", "incinerator-hour"];
 
     /// <summary>The condition as a database filter.</summary>
-    public static readonly Expression<Func<VerdictRecord, bool>> Is = v => v.Period == LimitPeriod.Hour && v.SupersededAt == null && Reasons.Contains(v.Reason);
+    public static readonly Expression<Func<VerdictRecord, bool>> IsOverLimit = v => v.Period == LimitPeriod.Hour && v.SupersededAt == null && Reasons.Contains(v.Reason);
 
     /// <summary>A count of these hours, with a link to exactly their verdicts.</summary>
     /// <param name="value">The count.</param>
-    /// <param name="asked">The further filters of the link, e.g. <c>from=2026-11-01</c>.</param>
-    public static Figure Figure(int value, string asked) =>
+    /// <param name="query">The further filters of the link, e.g. <c>from=2026-11-01</c>.</param>
+    public static Figure BuildFigure(int value, string query) =>
         new(
             "超限小时",
             value,
             "次",
             "小时值超过限值的次数，每个排放口每项因子每小时计一次；废水和焚烧炉的小时值只作预警，不单独认定超标",
-            $"/verdicts?over=true&{asked}"
+            $"/verdicts?over=true&{query}"
         );
 }

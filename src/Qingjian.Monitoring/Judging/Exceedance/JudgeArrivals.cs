@@ -19,16 +19,16 @@ internal sealed class JudgeArrivals(
     ILogger<JudgeArrivals> log
 ) : FollowArrivals(JudgementState.Cursor, TimeSpan.FromMilliseconds(200), judgingLock, scopes, readings, stations, own, clock, log)
 {
-    private const int ChangesAtOnce = 4_000;
+    private const int ChangesPerBatch = 4_000;
 
     /// <summary>A minute value is skipped when a later value of the same logger and hour is waiting, so a backfilled hour is judged once and not seven
     /// times.</summary>
-    internal override IReadOnlyList<ReadingChange> Stretch(IReadOnlyList<ReadingChange> waiting)
+    internal override IReadOnlyList<ReadingChange> SelectBatch(IReadOnlyList<ReadingChange> waiting)
     {
-        var last = new Dictionary<(string, long), long>();
+        var lastPositions = new Dictionary<(string, long), long>();
         foreach (var change in waiting.Where(change => change.Kind is PeriodKind.Hour or PeriodKind.Minute))
-            last[HourOf(change)] = change.Position;
-        return [.. waiting.Where(change => change.Kind != PeriodKind.Minute || last[HourOf(change)] == change.Position).Take(ChangesAtOnce)];
+            lastPositions[HourOf(change)] = change.Position;
+        return [.. waiting.Where(change => change.Kind != PeriodKind.Minute || lastPositions[HourOf(change)] == change.Position).Take(ChangesPerBatch)];
 
         static (string, long) HourOf(ReadingChange change) => (change.Mn, change.Time.UtcTicks / TimeSpan.TicksPerHour);
     }
@@ -36,12 +36,12 @@ internal sealed class JudgeArrivals(
     protected override async Task Work(Arrivals arrivals, IServiceProvider services, CancellationToken ct)
     {
         var changes = arrivals.Changes;
-        var closed = arrivals.States.TryGetValue(JudgementState.ClosedDay, out var day) ? DateOnly.FromDayNumber((int)day) : DateOnly.MinValue;
-        var touched = Wanted(changes, closed);
-        await services.GetRequiredService<NoticeFlags>().In(touched.Where(each => arrivals.Lanes.Carry(each.OutletId)), ct);
-        var wanted = await services.GetRequiredService<LaterDays>().With(touched, changes, closed, ct);
+        var lastClosedDay = arrivals.States.TryGetValue(JudgementState.ClosedDay, out var day) ? DateOnly.FromDayNumber((int)day) : DateOnly.MinValue;
+        var touched = ListTouchedHours(changes, lastClosedDay);
+        await services.GetRequiredService<NoticeFlags>().InspectFlags(touched.Where(each => arrivals.Lanes.ContainsKey(each.OutletId)), ct);
+        var wanted = await services.GetRequiredService<LaterDays>().AddLaterDays(touched, changes, lastClosedDay, ct);
         List<UnjudgedDay> unjudged = [];
-        var judged = await services.GetRequiredService<JudgeDays>().Judge(wanted.FindAll(each => arrivals.Lanes.Carry(each.OutletId)), unjudged, ct);
+        var judged = await services.GetRequiredService<JudgeDays>().Judge(wanted.FindAll(each => arrivals.Lanes.ContainsKey(each.OutletId)), unjudged, ct);
         // Noted before the position moves on, so that none is forgotten.
         if (arrivals.Unbound.Count > 0)
             await services.GetRequiredService<NoteUnjudged>().WriteUnbound(arrivals.Unbound, ct);
@@ -54,7 +54,7 @@ internal sealed class JudgeArrivals(
     }
 
     /// <summary>Which hours of which outlets the changes touch. A minute value counts only where it may alter an hour: one with the hour.</summary>
-    internal List<JudgeDays.Wanted> Wanted(IReadOnlyList<ReadingChange> changes, DateOnly closed)
+    internal List<JudgeDays.DayToJudge> ListTouchedHours(IReadOnlyList<ReadingChange> changes, DateOnly lastClosedDay)
     {
         var hours = new Dictionary<(string Outlet, DateOnly Day), HashSet<int>>();
         foreach (var change in changes)
@@ -67,9 +67,9 @@ internal sealed class JudgeArrivals(
             if (change.Kind == PeriodKind.Minute && Clock.GetUtcNow() < BeijingTime.InstantOf(at.Date.AddHours(at.Hour + 1)))
                 continue;
             // A furnace temperature alters no hour; of a day that is closed it may alter the count of low slots.
-            if (change.Kind == PeriodKind.FiveMinute && day > closed)
+            if (change.Kind == PeriodKind.FiveMinute && day > lastClosedDay)
                 continue;
-            foreach (var binding in station.Bindings.Where(binding => binding.Holds(day)))
+            foreach (var binding in station.Bindings.Where(binding => binding.IsValidOn(day)))
             {
                 if (!hours.TryGetValue((binding.OutletId, day), out var list))
                     hours[(binding.OutletId, day)] = list = [];
@@ -77,6 +77,6 @@ internal sealed class JudgeArrivals(
                     list.Add(at.Hour);
             }
         }
-        return [.. hours.Select(each => new JudgeDays.Wanted(each.Key.Outlet, each.Key.Day, each.Value, each.Key.Day <= closed) { ByMinutes = true })];
+        return [.. hours.Select(each => new JudgeDays.DayToJudge(each.Key.Outlet, each.Key.Day, each.Value, each.Key.Day <= lastClosedDay) { ByMinutes = true })];
     }
 }

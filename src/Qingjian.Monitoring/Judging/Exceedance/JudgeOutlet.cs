@@ -17,7 +17,7 @@ internal sealed record JudgedNow(JudgedRow Row, IReadOnlyList<Verdict> Verdicts,
     /// <param name="verdicts">Hours: with their valid minutes (null: unknown). Days: with their valid hours.</param>
     public static JudgedNow Of(OutletLaw law, LimitPeriod period, DateTime start, IReadOnlyList<(Verdict Verdict, int? Count)> verdicts)
     {
-        var digests = verdicts.Select(each => each.Verdict.Digest()).ToList();
+        var digests = verdicts.Select(each => each.Verdict.ComputeDigest()).ToList();
         return new(JudgedRow.Of(law.Duties.Outlet.Id, period, start, verdicts, digests), [.. verdicts.Select(each => each.Verdict)], digests, law);
     }
 }
@@ -26,9 +26,9 @@ internal sealed record JudgedNow(JudgedRow Row, IReadOnlyList<Verdict> Verdicts,
 internal static class JudgeOutlet
 {
     /// <summary>Judges each hour that has values, with all its factors in one row.</summary>
-    public static IEnumerable<JudgedNow> Hours(OutletLaw law, IReadOnlyDictionary<string, List<HourValue>> hours)
+    public static IEnumerable<JudgedNow> JudgeHours(OutletLaw law, IReadOnlyDictionary<string, List<HourValue>> hours)
     {
-        foreach (var group in OnlyHours(hours).GroupBy(hour => hour.Start).OrderBy(group => group.Key))
+        foreach (var group in ExcludeDayMeans(hours).GroupBy(hour => hour.Start).OrderBy(group => group.Key))
         {
             yield return JudgedNow.Of(
                 law,
@@ -44,16 +44,16 @@ internal static class JudgeOutlet
     }
 
     /// <summary>The result of every hour and of the day, without the explanatory text, for judging years of data again.</summary>
-    public static Dictionary<(LimitPeriod Period, DateTime Start, string Factor), Brief> Brief(
+    public static Dictionary<(LimitPeriod Period, DateTime Start, string Factor), Brief> JudgeBriefly(
         OutletLaw law,
         IReadOnlyDictionary<string, List<HourValue>> hours
     )
     {
         var briefs = new Dictionary<(LimitPeriod, DateTime, string), Brief>();
-        foreach (var hour in OnlyHours(hours))
+        foreach (var hour in ExcludeDayMeans(hours))
             briefs[(LimitPeriod.Hour, hour.Start, hour.Pollutant)] = Judge.BriefHour(hour, law.Rules);
-        foreach (var factor in DayFactors(law))
-            briefs[(LimitPeriod.Day, law.Duties.Day.ToDateTime(TimeOnly.MinValue), factor)] = Judge.BriefDay(DayOf(law, hours, factor), law.Rules);
+        foreach (var factor in ListDayFactors(law))
+            briefs[(LimitPeriod.Day, law.Duties.Day.ToDateTime(TimeOnly.MinValue), factor)] = Judge.BriefDay(BuildDayValue(law, hours, factor), law.Rules);
         return briefs;
     }
 
@@ -61,25 +61,25 @@ internal static class JudgeOutlet
     /// then it returns an empty row.</summary>
     /// <param name="law">The law of the outlet and day.</param>
     /// <param name="hours">Hours by factor.</param>
-    /// <param name="known">A row of the day is stored.</param>
-    /// <param name="beside">The day's verdicts besides those on its factors: on the outlet's furnace and on its marking.</param>
-    public static JudgedNow? Day(OutletLaw law, IReadOnlyDictionary<string, List<HourValue>> hours, bool known, IReadOnlyList<Verdict> beside)
+    /// <param name="isStored">A row of the day is stored.</param>
+    /// <param name="otherVerdicts">The day's verdicts besides those on its factors: on the outlet's furnace and on its marking.</param>
+    public static JudgedNow? JudgeDay(OutletLaw law, IReadOnlyDictionary<string, List<HourValue>> hours, bool isStored, IReadOnlyList<Verdict> otherVerdicts)
     {
-        var verdicts = DayFactors(law).Select(factor => Judge.Day(law.Duties.Outlet.Id, DayOf(law, hours, factor), law.Rules)).Concat(beside).ToList();
-        if (verdicts.Count == 0 && !known)
+        var verdicts = ListDayFactors(law).Select(factor => Judge.Day(law.Duties.Outlet.Id, BuildDayValue(law, hours, factor), law.Rules)).Concat(otherVerdicts).ToList();
+        if (verdicts.Count == 0 && !isStored)
             return null;
         return JudgedNow.Of(law, LimitPeriod.Day, law.Duties.Day.ToDateTime(TimeOnly.MinValue), [.. verdicts.Select(verdict => (verdict, verdict.ValidHours))]);
     }
 
-    public static IEnumerable<HourValue> OnlyHours(IReadOnlyDictionary<string, List<HourValue>> hours) =>
+    public static IEnumerable<HourValue> ExcludeDayMeans(IReadOnlyDictionary<string, List<HourValue>> hours) =>
         hours.Values.SelectMany(list => list).Where(hour => !hour.IsDayMean);
 
-    public static IEnumerable<string> DayFactors(OutletLaw law) =>
+    public static IEnumerable<string> ListDayFactors(OutletLaw law) =>
         law
             .Factors.Select(factor => factor.Code)
             .Order(StringComparer.Ordinal)
-            .Where(factor => law.Rules.Limits.For(factor, LimitPeriod.Day).Any(limit => !limit.ManualOnly));
+            .Where(factor => law.Rules.Limits.ListFor(factor, LimitPeriod.Day).Any(limit => !limit.ManualOnly));
 
-    public static DayValue DayOf(OutletLaw law, IReadOnlyDictionary<string, List<HourValue>> hours, string factor) =>
+    public static DayValue BuildDayValue(OutletLaw law, IReadOnlyDictionary<string, List<HourValue>> hours, string factor) =>
         new(factor, law.Duties.Day, hours.GetValueOrDefault(factor) ?? []);
 }

@@ -18,10 +18,10 @@ internal readonly record struct JudgedFactor(string Factor, JudgedReason Reason,
 /// <param name="Factors">In the order of the layout.</param>
 internal sealed record JudgedRow(string OutletId, LimitPeriod Period, DateTime Start, ulong Digest, IReadOnlyList<JudgedFactor> Factors)
 {
-    private const byte Unknown = 255;
+    private const byte UnknownCount = 255;
 
     // Added to the valid minutes of an hour, which are at most 60.
-    private const byte InDoubt = 128;
+    private const byte InDoubtOffset = 128;
     private static readonly DateTime Epoch = DateTime.UnixEpoch;
 
     /// <summary>Hours or days of Beijing time since 1970.</summary>
@@ -59,14 +59,14 @@ internal sealed record JudgedRow(string OutletId, LimitPeriod Period, DateTime S
         );
     }
 
-    public byte[] Body()
+    public byte[] ToBytes()
     {
         var body = new byte[8 + Factors.Count * 2];
         BitConverter.TryWriteBytes(body, Digest);
         for (var at = 0; at < Factors.Count; at++)
         {
             body[8 + at * 2] = Factors[at].Reason.Number;
-            body[9 + at * 2] = Factors[at].Count is { } count ? (byte)Math.Clamp(count + (Factors[at].MinutesInDoubt ? InDoubt : 0), 0, 254) : Unknown;
+            body[9 + at * 2] = Factors[at].Count is { } count ? (byte)Math.Clamp(count + (Factors[at].MinutesInDoubt ? InDoubtOffset : 0), 0, 254) : UnknownCount;
         }
         return body;
     }
@@ -77,9 +77,9 @@ internal sealed record JudgedRow(string OutletId, LimitPeriod Period, DateTime S
         var factors = new JudgedFactor[codes.Length];
         for (var at = 0; at < codes.Length; at++)
         {
-            int? count = body[9 + at * 2] == Unknown ? null : body[9 + at * 2];
-            var inDoubt = period == LimitPeriod.Hour && count >= InDoubt;
-            factors[at] = new(codes[at], JudgedReason.ByNumber(body[8 + at * 2]), inDoubt ? count - InDoubt : count, inDoubt);
+            int? count = body[9 + at * 2] == UnknownCount ? null : body[9 + at * 2];
+            var inDoubt = period == LimitPeriod.Hour && count >= InDoubtOffset;
+            factors[at] = new(codes[at], JudgedReason.ByNumber(body[8 + at * 2]), inDoubt ? count - InDoubtOffset : count, inDoubt);
         }
         return new(outletId, period, StartOf(period, slot), BitConverter.ToUInt64(body), factors);
     }

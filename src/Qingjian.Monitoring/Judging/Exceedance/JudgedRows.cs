@@ -23,19 +23,19 @@ internal sealed class JudgedRows(MonitoringDb db)
         CancellationToken ct
     )
     {
-        ModuleDb.ReadsPlainly("monitoring_judged");
+        ModuleDb.NotePlainRead("monitoring_judged");
         var found = new Dictionary<(string, int), JudgedRow>();
         if (outlets is { Count: 0 } || through < from)
             return found;
-        await using var command = await Command("", ct);
+        await using var command = await CreateCommand("", ct);
         // Rows are stored by slot. When the slots are listed, the rows of other outlets in between are not read; SQLite keeps the order of a cross join.
-        var named = outlets is not null && (long)through - from < MaxSlotsNamed;
+        var listsSlots = outlets is not null && (long)through - from < MaxSlotsNamed;
         command.CommandText = $"""
             SELECT o.outlet_id, j.slot, l.codes, j.body
-            FROM {(named ? "monitoring_judged_outlet o CROSS JOIN monitoring_judged j" : "monitoring_judged j CROSS JOIN monitoring_judged_outlet o")}
+            FROM {(listsSlots ? "monitoring_judged_outlet o CROSS JOIN monitoring_judged j" : "monitoring_judged j CROSS JOIN monitoring_judged_outlet o")}
             CROSS JOIN monitoring_judged_layout l WHERE o.no = j.outlet AND l.no = j.layout AND j.period = @period
-            AND j.slot {(named ? $"IN ({string.Join(',', Enumerable.Range(from, through - from + 1))})" : "BETWEEN @from AND @through")}
-            {(outlets is null ? "" : $"AND o.outlet_id {Among(command, outlets)}")}
+            AND j.slot {(listsSlots ? $"IN ({string.Join(',', Enumerable.Range(from, through - from + 1))})" : "BETWEEN @from AND @through")}
+            {(outlets is null ? "" : $"AND o.outlet_id {BuildInClause(command, outlets)}")}
             """;
         Add(command, "@period", (int)period);
         Add(command, "@from", from);
@@ -50,13 +50,13 @@ internal sealed class JudgedRows(MonitoringDb db)
     }
 
     /// <summary>Ids of the outlets that were ever judged.</summary>
-    public Task<List<string>> Outlets(CancellationToken ct) =>
+    public Task<List<string>> ListOutlets(CancellationToken ct) =>
         db.Database.SqlQuery<string>($"SELECT outlet_id AS \"Value\" FROM monitoring_judged_outlet").ToListAsync(ct);
 
     /// <summary>The first slot that has a row, or null.</summary>
-    public async Task<int?> First(LimitPeriod period, CancellationToken ct)
+    public async Task<int?> FindFirstSlot(LimitPeriod period, CancellationToken ct)
     {
-        await using var command = await Command("SELECT min(slot) FROM monitoring_judged WHERE period = @period", ct);
+        await using var command = await CreateCommand("SELECT min(slot) FROM monitoring_judged WHERE period = @period", ct);
         Add(command, "@period", (int)period);
         return await command.ExecuteScalarAsync(ct) is { } value and not DBNull
             ? Convert.ToInt32(value, System.Globalization.CultureInfo.InvariantCulture)
@@ -74,23 +74,23 @@ internal sealed class JudgedRows(MonitoringDb db)
     {
         if (rows.Count == 0)
             return;
-        var outlets = await Numbers("monitoring_judged_outlet", "outlet_id", rows.Select(row => row.OutletId), ct);
-        var layouts = await Numbers("monitoring_judged_layout", "codes", rows.Select(row => row.Layout), ct);
-        var number = await Batch(batch, book, root, verdicts, ct);
-        db.WrotePlainly("monitoring_judged");
-        foreach (var some in rows.Chunk(RowsAtOnce))
+        var outlets = await EnsureNumbers("monitoring_judged_outlet", "outlet_id", rows.Select(row => row.OutletId), ct);
+        var layouts = await EnsureNumbers("monitoring_judged_layout", "codes", rows.Select(row => row.Layout), ct);
+        var number = await InsertBatch(batch, book, root, verdicts, ct);
+        db.NotePlainWrite("monitoring_judged");
+        foreach (var rowChunk in rows.Chunk(RowsAtOnce))
         {
-            await using var command = await Command("", ct);
+            await using var command = await CreateCommand("", ct);
             var sql = new StringBuilder("INSERT INTO monitoring_judged (period, slot, outlet, layout, batch, body) VALUES ");
-            for (var at = 0; at < some.Length; at++)
+            for (var at = 0; at < rowChunk.Length; at++)
             {
                 if (at > 0)
                     sql.Append(',');
                 sql.Append(
                     System.Globalization.CultureInfo.InvariantCulture,
-                    $"({(int)some[at].Period},{some[at].Slot},{outlets[some[at].OutletId]},{layouts[some[at].Layout]},{number},@b{at})"
+                    $"({(int)rowChunk[at].Period},{rowChunk[at].Slot},{outlets[rowChunk[at].OutletId]},{layouts[rowChunk[at].Layout]},{number},@b{at})"
                 );
-                Add(command, $"@b{at}", some[at].Body());
+                Add(command, $"@b{at}", rowChunk[at].ToBytes());
             }
             sql.Append(" ON CONFLICT (period, slot, outlet) DO UPDATE SET layout = excluded.layout, batch = excluded.batch, body = excluded.body");
             command.CommandText = sql.ToString();
@@ -101,23 +101,23 @@ internal sealed class JudgedRows(MonitoringDb db)
     /// <summary>Removes rows. Call inside a transaction.</summary>
     public async Task Remove(IReadOnlyList<JudgedRow> rows, CancellationToken ct)
     {
-        var outlets = await Numbers("monitoring_judged_outlet", "outlet_id", rows.Select(row => row.OutletId), ct);
-        db.WrotePlainly("monitoring_judged");
-        foreach (var same in rows.GroupBy(row => (row.Period, row.OutletId)))
+        var outlets = await EnsureNumbers("monitoring_judged_outlet", "outlet_id", rows.Select(row => row.OutletId), ct);
+        db.NotePlainWrite("monitoring_judged");
+        foreach (var outletRows in rows.GroupBy(row => (row.Period, row.OutletId)))
         {
-            await using var command = await Command(
-                $"DELETE FROM monitoring_judged WHERE period = @period AND outlet = @outlet AND slot IN ({string.Join(',', same.Select(row => row.Slot))})",
+            await using var command = await CreateCommand(
+                $"DELETE FROM monitoring_judged WHERE period = @period AND outlet = @outlet AND slot IN ({string.Join(',', outletRows.Select(row => row.Slot))})",
                 ct
             );
-            Add(command, "@period", (int)same.Key.Period);
-            Add(command, "@outlet", outlets[same.Key.OutletId]);
+            Add(command, "@period", (int)outletRows.Key.Period);
+            Add(command, "@outlet", outlets[outletRows.Key.OutletId]);
             await command.ExecuteNonQueryAsync(ct);
         }
     }
 
-    private async Task<int> Batch(string batch, string book, string root, int verdicts, CancellationToken ct)
+    private async Task<int> InsertBatch(string batch, string book, string root, int verdicts, CancellationToken ct)
     {
-        await using var command = await Command(
+        await using var command = await CreateCommand(
             "INSERT INTO monitoring_judged_batch (object_id, book, root, verdicts, judged_at) VALUES (@id, @book, @root, @verdicts, @at) RETURNING no",
             ct
         );
@@ -136,7 +136,7 @@ internal sealed class JudgedRows(MonitoringDb db)
     }
 
     // Only values without a number are inserted: in PostgreSQL even an insert that does nothing uses up a number, and the numbers would run out.
-    private async Task<Dictionary<string, int>> Numbers(string table, string column, IEnumerable<string> values, CancellationToken ct)
+    private async Task<Dictionary<string, int>> EnsureNumbers(string table, string column, IEnumerable<string> values, CancellationToken ct)
     {
         var (numbers, wanted) = (new Dictionary<string, int>(StringComparer.Ordinal), values.Distinct().ToList());
         await Fetch();
@@ -149,8 +149,8 @@ internal sealed class JudgedRows(MonitoringDb db)
 
         async Task Fetch()
         {
-            await using var select = await Command("", ct);
-            select.CommandText = $"SELECT {column}, no FROM {table} WHERE {column} {Among(select, wanted)}";
+            await using var select = await CreateCommand("", ct);
+            select.CommandText = $"SELECT {column}, no FROM {table} WHERE {column} {BuildInClause(select, wanted)}";
             await using var rows = await select.ExecuteReaderAsync(ct);
             while (await rows.ReadAsync(ct))
                 numbers[rows.GetString(0)] = rows.GetInt32(1);
@@ -158,14 +158,14 @@ internal sealed class JudgedRows(MonitoringDb db)
     }
 
     // Uses one parameter however many values there are, because both engines limit the number of parameters.
-    private static string Among(DbCommand command, IReadOnlyCollection<string> values)
+    private static string BuildInClause(DbCommand command, IReadOnlyCollection<string> values)
     {
         var postgres = command is NpgsqlCommand;
         Add(command, "@among", postgres ? values.ToArray() : JsonSerializer.Serialize(values));
         return postgres ? "= ANY(@among)" : "IN (SELECT value FROM json_each(@among))";
     }
 
-    private async Task<DbCommand> Command(string sql, CancellationToken ct)
+    private async Task<DbCommand> CreateCommand(string sql, CancellationToken ct)
     {
         if (db.Database.GetDbConnection().State != System.Data.ConnectionState.Open)
             await db.Database.OpenConnectionAsync(ct);

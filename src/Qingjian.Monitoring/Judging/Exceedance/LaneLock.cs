@@ -8,9 +8,9 @@ namespace Qingjian.Monitoring.Judging.Exceedance;
 internal abstract class LaneLock(string name, Node node, Leases leases) : IDisposable
 {
     /// <summary>How often a waiting worker requests the lease again.</summary>
-    public static readonly TimeSpan AskEvery = TimeSpan.FromMilliseconds(25);
+    public static readonly TimeSpan RetryInterval = TimeSpan.FromMilliseconds(25);
 
-    private readonly SemaphoreSlim one = new(1, 1);
+    private readonly SemaphoreSlim semaphore = new(1, 1);
 
     /// <summary>Waits for the lock on all outlets; it is released when the result is disposed of.</summary>
     /// <param name="db">The context that writes under this lock.</param>
@@ -22,16 +22,16 @@ internal abstract class LaneLock(string name, Node node, Leases leases) : IDispo
     {
         if (!node.Clustered)
         {
-            await one.WaitAsync(ct);
-            return new Alone(one);
+            await semaphore.WaitAsync(ct);
+            return new StandaloneLock(semaphore);
         }
-        var mine = new Leased(db);
+        var heldLock = new LeasedLock(db);
         try
         {
             // Leases are always taken in the same order, so that two workers cannot deadlock.
             foreach (var lane in lanes.Numbers)
-                mine.Leases.Add(await leases.Await($"{name}-turn-{lane}", ct));
-            var keys = mine.Leases.Select(lease => lease.Name).ToArray();
+                heldLock.Leases.Add(await leases.WaitForLease($"{name}-turn-{lane}", ct));
+            var keys = heldLock.Leases.Select(lease => lease.Name).ToArray();
             var numbers = await db
                 .Database.SqlQuery<long>(
                     $"""
@@ -41,27 +41,27 @@ internal abstract class LaneLock(string name, Node node, Leases leases) : IDispo
                 )
                 .ToListAsync(ct);
             db.Turn = (keys, numbers.Sum());
-            return mine;
+            return heldLock;
         }
         catch
         {
-            await mine.DisposeAsync();
+            await heldLock.DisposeAsync();
             throw;
         }
     }
 
-    public void Dispose() => one.Dispose();
+    public void Dispose() => semaphore.Dispose();
 
-    private sealed class Alone(SemaphoreSlim one) : IAsyncDisposable
+    private sealed class StandaloneLock(SemaphoreSlim semaphore) : IAsyncDisposable
     {
         public ValueTask DisposeAsync()
         {
-            one.Release();
+            semaphore.Release();
             return ValueTask.CompletedTask;
         }
     }
 
-    private sealed class Leased(MonitoringDb db) : IAsyncDisposable
+    private sealed class LeasedLock(MonitoringDb db) : IAsyncDisposable
     {
         public List<Lease> Leases { get; } = [];
 
@@ -78,19 +78,19 @@ internal abstract class LaneLock(string name, Node node, Leases leases) : IDispo
 internal static class LaneLocks
 {
     /// <summary>Waits for a lease.</summary>
-    public static async Task<Lease> Await(this Leases leases, string name, CancellationToken ct)
+    public static async Task<Lease> WaitForLease(this Leases leases, string name, CancellationToken ct)
     {
         while (true)
         {
             if (await leases.TryTake(name, ct) is { } lease)
                 return lease;
-            await Task.Delay(LaneLock.AskEvery, ct);
+            await Task.Delay(LaneLock.RetryInterval, ct);
         }
     }
 
     /// <summary>Within a transaction: nobody can take the lock until the transaction ends.</summary>
     /// <exception cref="DbUpdateConcurrencyException">Somebody has taken it.</exception>
-    public static async Task ProveTurn(this MonitoringDb db, CancellationToken ct)
+    public static async Task VerifyLockHeld(this MonitoringDb db, CancellationToken ct)
     {
         if (db.Turn is not var (keys, sum))
             return;
@@ -104,10 +104,10 @@ internal static class LaneLocks
     }
 
     /// <summary>Runs a write that has no transaction of its own, if the lock is still held.</summary>
-    public static async Task InTurn(this MonitoringDb db, Func<Task> write, CancellationToken ct)
+    public static async Task RunUnderLock(this MonitoringDb db, Func<Task> write, CancellationToken ct)
     {
         await using var transaction = db.Turn is null ? null : await db.Database.BeginTransactionAsync(ct);
-        await db.ProveTurn(ct);
+        await db.VerifyLockHeld(ct);
         await write();
         if (transaction is not null)
             await transaction.CommitAsync(ct);

@@ -14,27 +14,27 @@ internal sealed class LaterDays(MonitoringDb db, FurnaceSpread furnaces, IStatio
     /// <summary>Returns the hours and days that the changes touch directly, together with the later ones that they affect.</summary>
     /// <param name="wanted">Hours and days that the changes touch.</param>
     /// <param name="changes">The changes.</param>
-    /// <param name="closed">Last day closed.</param>
+    /// <param name="lastClosedDay">Last day closed.</param>
     /// <param name="ct">Cancels.</param>
-    public async Task<List<JudgeDays.Wanted>> With(List<JudgeDays.Wanted> wanted, IReadOnlyList<ReadingChange> changes, DateOnly closed, CancellationToken ct)
+    public async Task<List<JudgeDays.DayToJudge>> AddLaterDays(List<JudgeDays.DayToJudge> wanted, IReadOnlyList<ReadingChange> changes, DateOnly lastClosedDay, CancellationToken ct)
     {
-        var late = LateHours(changes);
-        if (late.Count == 0)
+        var lateHours = CollectLateHours(changes);
+        if (lateHours.Count == 0)
             return wanted;
-        var more = new List<JudgeDays.Wanted>();
-        foreach (var (outlet, days) in await furnaces.After(late, BeijingTime.DayOf(clock.GetUtcNow()), ct))
-            more.AddRange(
-                days.Where(day => day.Value.Count > 0 || day.Key <= closed).Select(day => new JudgeDays.Wanted(outlet, day.Key, day.Value, day.Key <= closed))
+        var laterDays = new List<JudgeDays.DayToJudge>();
+        foreach (var (outlet, days) in await furnaces.FindDaysForLateHours(lateHours, BeijingTime.DayOf(clock.GetUtcNow()), ct))
+            laterDays.AddRange(
+                days.Where(day => day.Value.Count > 0 || day.Key <= lastClosedDay).Select(day => new JudgeDays.DayToJudge(outlet, day.Key, day.Value, day.Key <= lastClosedDay))
             );
-        more.AddRange(await Silent(late, closed, ct));
-        return more.Count == 0
+        laterDays.AddRange(await FindSilentDays(lateHours, lastClosedDay, ct));
+        return laterDays.Count == 0
             ? wanted
             :
             [
                 .. wanted
-                    .Concat(more)
+                    .Concat(laterDays)
                     .GroupBy(each => (each.OutletId, each.Day))
-                    .Select(same => new JudgeDays.Wanted(
+                    .Select(same => new JudgeDays.DayToJudge(
                         same.Key.OutletId,
                         same.Key.Day,
                         [.. same.SelectMany(each => each.Hours).Distinct()],
@@ -44,32 +44,32 @@ internal sealed class LaterDays(MonitoringDb db, FurnaceSpread furnaces, IStatio
     }
 
     // An hour that arrives on time is left out, because nothing after it has been judged yet.
-    private Dictionary<string, SortedSet<DateTime>> LateHours(IReadOnlyList<ReadingChange> changes)
+    private Dictionary<string, SortedSet<DateTime>> CollectLateHours(IReadOnlyList<ReadingChange> changes)
     {
         var now = BeijingTime.ClockOf(clock.GetUtcNow());
         var newest = now.Date.AddHours(now.Hour - 1);
-        var late = new Dictionary<string, SortedSet<DateTime>>(StringComparer.Ordinal);
+        var lateHours = new Dictionary<string, SortedSet<DateTime>>(StringComparer.Ordinal);
         foreach (var change in changes)
         {
             if (change.Kind != PeriodKind.Hour || BeijingTime.ClockOf(change.Time) is var at && at >= newest || stations.Find(change.Mn) is not { } station)
                 continue;
-            foreach (var binding in station.Bindings.Where(binding => binding.Holds(DateOnly.FromDateTime(at))))
-                (late.TryGetValue(binding.OutletId, out var hours) ? hours : late[binding.OutletId] = []).Add(at.Date.AddHours(at.Hour));
+            foreach (var binding in station.Bindings.Where(binding => binding.IsValidOn(DateOnly.FromDateTime(at))))
+                (lateHours.TryGetValue(binding.OutletId, out var hours) ? hours : lateHours[binding.OutletId] = []).Add(at.Date.AddHours(at.Hour));
         }
-        return late;
+        return lateHours;
     }
 
     // A day without any value has gaps to be marked where the outlet sent something in the days before it.
-    private async Task<List<JudgeDays.Wanted>> Silent(Dictionary<string, SortedSet<DateTime>> late, DateOnly closed, CancellationToken ct)
+    private async Task<List<JudgeDays.DayToJudge>> FindSilentDays(Dictionary<string, SortedSet<DateTime>> lateHours, DateOnly lastClosedDay, CancellationToken ct)
     {
-        var silent = new List<JudgeDays.Wanted>();
-        foreach (var (outlet, hours) in late)
+        var silent = new List<JudgeDays.DayToJudge>();
+        foreach (var (outlet, hours) in lateHours)
         {
             var days = hours
                 .Select(DateOnly.FromDateTime)
                 .Distinct()
                 .SelectMany(day => Enumerable.Range(1, JudgeMarking.ConnectedDays).Select(day.AddDays))
-                .Where(day => day <= closed)
+                .Where(day => day <= lastClosedDay)
                 .Distinct()
                 .Order()
                 .ToList();
@@ -83,8 +83,8 @@ internal sealed class LaterDays(MonitoringDb db, FurnaceSpread furnaces, IStatio
                 JudgedRow.SlotOf(LimitPeriod.Hour, until),
                 ct
             );
-            var sent = judged.Values.Select(row => DateOnly.FromDateTime(row.Start)).ToHashSet();
-            silent.AddRange(days.Where(day => !sent.Contains(day)).Select(day => new JudgeDays.Wanted(outlet, day, [], true)));
+            var daysWithValues = judged.Values.Select(row => DateOnly.FromDateTime(row.Start)).ToHashSet();
+            silent.AddRange(days.Where(day => !daysWithValues.Contains(day)).Select(day => new JudgeDays.DayToJudge(outlet, day, [], true)));
         }
         return silent;
     }

@@ -50,7 +50,7 @@ internal static class ListVerdicts
         bool AwaitsReview
     );
 
-    private static readonly ListDefinition<VerdictRecord, Row> Definition = new("超标判定", Permission.ReadVerdicts, ("verdict.export", "verdict", "list"), Rows)
+    private static readonly ListDefinition<VerdictRecord, Row> Definition = new("超标判定", Permission.ReadVerdicts, ("verdict.export", "verdict", "list"), QueryRows)
     {
         Topic = "verdicts",
         Texts = [v => v.EnterpriseName, v => v.OutletName, v => v.FactorName],
@@ -76,11 +76,11 @@ internal static class ListVerdicts
         ["startAt"] = new("数据时间", 20),
         ["period"] = new("均值", r => r.Period == LimitPeriod.Day ? "日均值" : "小时均值", 13),
         ["outcome"] = new("结论") { As = CellKind.State },
-        ["value"] = new("数值", r => ExportedValue.Of(r.Value), 12) { As = CellKind.Number },
-        ["limit"] = new("限值", r => NumberOr(r.Limit), 14) { As = CellKind.Number },
+        ["value"] = new("数值", r => ExportedValue.Round(r.Value), 12) { As = CellKind.Number },
+        ["limit"] = new("限值", r => ToNumberOrText(r.Limit), 14) { As = CellKind.Number },
         ["unit"] = new("单位", 13),
         ["multiple"] = new("超标倍数", 10) { EmptyText = "不适用" },
-        ["colour"] = new("级别", r => AlarmColours.Of(r.Colour) ?? new ColouredLabel(""), 13) { As = CellKind.State },
+        ["colour"] = new("级别", r => AlarmColours.ToLabel(r.Colour) ?? new ColouredLabel(""), 13) { As = CellKind.State },
         ["judgedAt"] = new("判定时间"),
         ["limitName"] = new("依据", 37),
         ["sentence"] = new("说明", 70),
@@ -91,7 +91,7 @@ internal static class ListVerdicts
 
     public static void Map(RouteGroupBuilder verdicts) => Definition.Map<Filter>(verdicts);
 
-    private static IQueryable<VerdictRecord> Rows(MonitoringDb db, Filter filter)
+    private static IQueryable<VerdictRecord> QueryRows(MonitoringDb db, Filter filter)
     {
         var rows = db.Verdicts.AsNoTracking();
         if (!filter.Superseded)
@@ -99,7 +99,7 @@ internal static class ListVerdicts
         if (filter.Single)
             rows = rows.Where(VerdictRecord.IsSingle);
         if (filter.Over)
-            rows = rows.Where(HoursOver.Is);
+            rows = rows.Where(HoursOver.IsOverLimit);
         return rows.WhereEquals(v => v.Period, filter.Period)
             .WhereEquals(v => v.Factor, filter.Factor)
             .WhereEquals(v => v.EnterpriseId, filter.EnterpriseId)
@@ -107,6 +107,6 @@ internal static class ListVerdicts
     }
 
     // A range such as 6-9 stays text.
-    private static object? NumberOr(string? text) =>
+    private static object? ToNumberOrText(string? text) =>
         decimal.TryParse(text, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var number) ? number : text;
 }

@@ -20,14 +20,14 @@ internal sealed record OutletLaw(OutletDuties Duties, DayRules Rules, IReadOnlyL
     /// <summary>Null when no rule of data validity holds on the day, or nothing of the outlet is limited.</summary>
     public static OutletLaw? Of(Rulebook book, OutletDuties duties, DateOnly? rulesOf = null)
     {
-        if (!book.RulesOn(RequestOf(duties), rulesOf ?? duties.Day).Try(out var rules, out _))
+        if (!book.RulesOn(ToLimitRequest(duties), rulesOf ?? duties.Day).Try(out var rules, out _))
             return null;
         var factors = duties.Factors.Where(factor => rules.Limits.Limits.Any(limit => limit.Pollutant == factor.Code && !limit.ManualOnly)).ToList();
         return factors.Count == 0 ? null : new(duties, rules, factors);
     }
 
     /// <summary>Converts Registry's data on the outlet into the request that the rulebook takes.</summary>
-    public static LimitRequest RequestOf(OutletDuties duties) =>
+    public static LimitRequest ToLimitRequest(OutletDuties duties) =>
         new(
             duties.Outlet.Medium,
             [
@@ -47,18 +47,18 @@ internal sealed record OutletLaw(OutletDuties Duties, DayRules Rules, IReadOnlyL
                 .. duties.OwnLimits.Select(limit => new PermitLimit(
                     limit.Reference,
                     limit.Code,
-                    PeriodOf(limit.Period),
-                    TextOf(limit),
+                    ToJudgementPeriod(limit.Period),
+                    FormatLimit(limit),
                     limit.Unit,
                     limit.From,
                     limit.Until,
                     duties.Outlet.Medium == Medium.Air ? duties.Outlet.ReferenceOxygen : null,
-                    AuthorityOf(limit.Basis)
+                    ToAuthority(limit.Basis)
                 )),
             ],
         };
 
-    private static Judgement.Limits.LimitPeriod PeriodOf(Registry.Contract.LimitPeriod period) =>
+    private static Judgement.Limits.LimitPeriod ToJudgementPeriod(Registry.Contract.LimitPeriod period) =>
         period switch
         {
             Registry.Contract.LimitPeriod.Hour => Judgement.Limits.LimitPeriod.Hour,
@@ -66,7 +66,7 @@ internal sealed record OutletLaw(OutletDuties Duties, DayRules Rules, IReadOnlyL
             _ => Judgement.Limits.LimitPeriod.Instant,
         };
 
-    private static LimitAuthority AuthorityOf(LimitBasis basis) =>
+    private static LimitAuthority ToAuthority(LimitBasis basis) =>
         basis switch
         {
             LimitBasis.Permit => LimitAuthority.Permit,
@@ -75,7 +75,7 @@ internal sealed record OutletLaw(OutletDuties Duties, DayRules Rules, IReadOnlyL
         };
 
     /// <summary>The bound as a permit writes it: 50, or 6-9.</summary>
-    public static string TextOf(OwnLimit limit) =>
+    public static string FormatLimit(OwnLimit limit) =>
         limit.Lower is { } low
             ? string.Create(CultureInfo.InvariantCulture, $"{low}-{limit.Upper}")
             : (limit.Upper ?? 0).ToString(CultureInfo.InvariantCulture);

@@ -7,7 +7,7 @@ namespace Qingjian.Monitoring.Judging.Exceedance;
 /// <summary>Puts on paper what the page of a verdict shows.</summary>
 internal sealed class PrintedVerdicts(MonitoringDb db, Rulebook book) : IPrintedVerdicts
 {
-    public async Task<IReadOnlyList<IReadOnlyList<Block>>> Of(IReadOnlyList<string> ids, CancellationToken ct)
+    public async Task<IReadOnlyList<IReadOnlyList<Block>>> BuildBlocks(IReadOnlyList<string> ids, CancellationToken ct)
     {
         var found = await db
             .Verdicts.AsNoTracking()
@@ -34,12 +34,12 @@ internal sealed class PrintedVerdicts(MonitoringDb db, Rulebook book) : IPrinted
                 ],
                 3
             );
-        foreach (var line in why.Rules.Select(Basis).Concat(why.Lines.Select(each => each.Text)))
+        foreach (var line in why.Rules.Select(DescribeBasis).Concat(why.Lines.Select(each => each.Text)))
             yield return new Paragraph(line, ParagraphKind.Note);
         yield return new Paragraph($"{PaperWords.Of(record.JudgedAt)}判定，摘要（SHA-256）：{record.Digest}", ParagraphKind.Note);
     }
 
-    private static string Basis(VerdictWhy.RuleLine rule) =>
+    private static string DescribeBasis(VerdictWhy.RuleLine rule) =>
         rule.Clause == "全部" ? $"依据：{rule.Name}（{rule.Source}）" : $"依据：{rule.Source} {rule.Clause}";
 
     private static IReadOnlyList<string> Row(VerdictWhy.InputLine hour) => [hour.Label, $"{hour.Value} {hour.Unit}".Trim(), hour.Note ?? ""];

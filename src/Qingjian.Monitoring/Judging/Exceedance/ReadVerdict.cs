@@ -54,8 +54,8 @@ internal static class ReadVerdict
     public static void Map(RouteGroupBuilder verdicts)
     {
         verdicts.MapGet("/{id}", Handle).Requires(Permission.ReadVerdicts).WithSummary("超标判定详情");
-        verdicts.MapGet("/{id}/why", Why).Requires(Permission.ReadVerdicts).WithSummary("这项判定是怎样得出的");
-        verdicts.MapGet("/why", WhyOf).Requires(Permission.ReadVerdicts).WithSummary("一个时段的判定是怎样得出的");
+        verdicts.MapGet("/{id}/why", ExplainStored).Requires(Permission.ReadVerdicts).WithSummary("这项判定是怎样得出的");
+        verdicts.MapGet("/why", ExplainPeriod).Requires(Permission.ReadVerdicts).WithSummary("一个时段的判定是怎样得出的");
     }
 
     private static async Task<Outcome<VerdictFile>> Handle([ById<MonitoringDb>] VerdictRecord v, MonitoringDb db, Rulebook book, Replay replay, SpanVerdicts spans, RuleConfirmations confirmations, FileStore files, CancellationToken ct)
@@ -94,7 +94,7 @@ internal static class ReadVerdict
                 order?.Id,
                 order?.Number,
                 v is { AwaitsReview: true, SupersededAt: null },
-                await Kept(v, book, replay, spans, confirmations, ct)
+                await BuildStoredWhy(v, book, replay, spans, confirmations, ct)
             )
             {
                 Files =
@@ -104,7 +104,7 @@ internal static class ReadVerdict
             };
     }
 
-    private static async Task<Outcome<VerdictWhy>> Why(
+    private static async Task<Outcome<VerdictWhy>> ExplainStored(
         string id,
         MonitoringDb db,
         Rulebook book,
@@ -114,10 +114,10 @@ internal static class ReadVerdict
         CancellationToken ct
     ) =>
         await db.Verdicts.AsNoTracking().FirstOrDefaultAsync(v => v.Id == id, ct) is { } found
-            ? await Kept(found, book, replay, spans, confirmations, ct)
+            ? await BuildStoredWhy(found, book, replay, spans, confirmations, ct)
             : Refusal.NotFound;
 
-    private static async Task<Outcome<VerdictWhy>> WhyOf(
+    private static async Task<Outcome<VerdictWhy>> ExplainPeriod(
         string outletId,
         string factor,
         Word<LimitPeriod> period,
@@ -131,7 +131,7 @@ internal static class ReadVerdict
         if (period.Value is var kind && kind == LimitPeriod.Instant)
             return Refusal.OfField("period-unknown", "period", "均值只有 hour（小时）和 day（日）两种，请核对。");
         var clock = BeijingTime.ClockOf(start);
-        if (await replay.Day(outletId, DateOnly.FromDateTime(clock), null, ct) is not { } result)
+        if (await replay.RejudgeDay(outletId, DateOnly.FromDateTime(clock), null, ct) is not { } result)
             return Refusal.NotFound;
         var at = kind == LimitPeriod.Day ? clock.Date : clock.Date.AddHours(clock.Hour);
         var row = result.Now.FirstOrDefault(each => each.Row.Period == kind && each.Row.Start == at);
@@ -139,10 +139,10 @@ internal static class ReadVerdict
         if (row is null || verdict is null)
             return Refusal.Of("no-verdict", "这个时段没有收到该因子的数据，没有作出判定。").WithStatus(StatusCodes.Status404NotFound);
         var stored = result.Stored.GetValueOrDefault((kind, at));
-        return VerdictWhy.Of(verdict, row.Law, book, await confirmations.All(ct), [Same(stored?.Digest == row.Row.Digest, stored is not null)]);
+        return VerdictWhy.Of(verdict, row.Law, book, await confirmations.LoadAll(ct), [DescribeComparison(stored?.Digest == row.Row.Digest, stored is not null)]);
     }
 
-    private static async Task<VerdictWhy> Kept(
+    private static async Task<VerdictWhy> BuildStoredWhy(
         VerdictRecord record,
         Rulebook book,
         Replay replay,
@@ -154,26 +154,26 @@ internal static class ReadVerdict
         var notes = new List<string>();
         if (record.SupersededAt is { } superseded)
             notes.Add($"此判定已于{BeijingTime.ClockOf(superseded):yyyy-MM-dd HH:mm}被新的判定取代（{record.SupersededWhy}），原判定保留备查。");
-        else if (SpanVerdict.Is(record.Factor))
+        else if (SpanVerdict.IsSpanCode(record.Factor))
         {
             var day = BeijingTime.DayOf(record.StartAt);
-            var again = (await spans.Of(day, day, record.EnterpriseId, SpanKinds.All, ct)).FirstOrDefault(each =>
+            var rejudged = (await spans.JudgeDays(day, day, record.EnterpriseId, SpanKinds.All, ct)).FirstOrDefault(each =>
                 each.Verdict.Subject == record.OutletId && each.Verdict.Pollutant == record.Factor
             );
-            notes.Add(Same(again?.Verdict.Digest() == record.Digest, true));
+            notes.Add(DescribeComparison(rejudged?.Verdict.ComputeDigest() == record.Digest, true));
         }
-        else if (await replay.Day(record.OutletId, BeijingTime.DayOf(record.StartAt), null, ct) is { } result)
+        else if (await replay.RejudgeDay(record.OutletId, BeijingTime.DayOf(record.StartAt), null, ct) is { } result)
         {
-            var again = result
+            var rejudged = result
                 .Now.Where(each => each.Row.Period == record.Period && each.Row.Start == BeijingTime.ClockOf(record.StartAt))
                 .SelectMany(each => each.Verdicts)
                 .FirstOrDefault(verdict => verdict.Pollutant == record.Factor);
-            notes.Add(Same(again?.Digest() == record.Digest, true));
+            notes.Add(DescribeComparison(rejudged?.ComputeDigest() == record.Digest, true));
         }
-        return VerdictWhy.Of(record, book, await confirmations.All(ct), notes);
+        return VerdictWhy.Of(record, book, await confirmations.LoadAll(ct), notes);
     }
 
-    private static string Same(bool same, bool stored) =>
+    private static string DescribeComparison(bool same, bool stored) =>
         !stored ? "该时段尚未存储判定结果，以下为按当日施行的规则即时计算。"
         : same ? "已按数据当日施行的规则重新计算，与存储的判定逐字节一致。"
         : "重新计算的结果与存储的判定不一致：数据、标记或者规则文件在判定之后有变化，请重新判定或者查看数据的修订。";

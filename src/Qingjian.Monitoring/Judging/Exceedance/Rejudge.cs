@@ -41,7 +41,7 @@ internal static class Rejudge
         CancellationToken ct
     )
     {
-        if (await replay.Day(request.OutletId, request.Day, request.RulesOf, ct) is not { } result)
+        if (await replay.RejudgeDay(request.OutletId, request.Day, request.RulesOf, ct) is not { } result)
             return Refusal.NotFound;
         var groups = new List<Group>();
         var lines = new List<Line>();
@@ -60,15 +60,15 @@ internal static class Rejudge
                     JudgedReason.Of(verdict).Word,
                     stored?.Factors.Where(each => each.Factor == verdict.Pollutant).Select(each => each.Reason.Word).FirstOrDefault(),
                     verdict.Sentence,
-                    verdict.Digest()
+                    verdict.ComputeDigest()
                 ))
             );
         }
         if (request.RulesOf is null)
         {
-            var (more, same) = await spans.Day(request.OutletId, request.Day, ct);
-            lines.AddRange(more);
-            if (more.Count > 0)
+            var (spanLines, same) = await spans.RejudgeDay(request.OutletId, request.Day, ct);
+            lines.AddRange(spanLines);
+            if (spanLines.Count > 0)
                 groups.Add(new(LimitPeriod.Day, BeijingTime.StartOf(request.Day), true, same));
         }
         var compared = groups.Where(group => group.Stored).ToList();

@@ -15,49 +15,49 @@ internal sealed class RejudgeDecided(MonitoringDb db, JudgeDays judge, WriteVerd
     public Task HandleEvent(MarkAccepted message, CancellationToken ct)
     {
         ArgumentNullException.ThrowIfNull(message);
-        return Again(message.MarkId, message.OutletId, message.From, message.To, "标记采纳后重新判定", ct);
+        return JudgeAgain(message.MarkId, message.OutletId, message.From, message.To, "标记采纳后重新判定", ct);
     }
 
     public Task HandleEvent(MarkEnded message, CancellationToken ct)
     {
         ArgumentNullException.ThrowIfNull(message);
-        return Again(message.MarkId, message.OutletId, message.From, message.To, "标记失效后重新判定", ct);
+        return JudgeAgain(message.MarkId, message.OutletId, message.From, message.To, "标记失效后重新判定", ct);
     }
 
     public Task HandleEvent(HoursReviewed message, CancellationToken ct)
     {
         ArgumentNullException.ThrowIfNull(message);
-        return Again(null, message.OutletId, message.From, message.To, "人工审核后重新判定", ct);
+        return JudgeAgain(null, message.OutletId, message.From, message.To, "人工审核后重新判定", ct);
     }
 
     public Task HandleEvent(OutOfControlChanged message, CancellationToken ct)
     {
         ArgumentNullException.ThrowIfNull(message);
-        return Again(null, message.OutletId, message.From, message.To, "质控记录变更后重新判定", ct);
+        return JudgeAgain(null, message.OutletId, message.From, message.To, "质控记录变更后重新判定", ct);
     }
 
-    private async Task Again(string? markId, string outletId, DateTimeOffset fromAt, DateTimeOffset toAt, string why, CancellationToken ct)
+    private async Task JudgeAgain(string? markId, string outletId, DateTimeOffset fromAt, DateTimeOffset toAt, string why, CancellationToken ct)
     {
-        await using var mine = await judgingLock.Take(db, ct);
+        await using var heldLock = await judgingLock.Take(db, ct);
         // A day that still goes on has no mean yet: it is judged with the others when it is over.
-        var closed = await db.States.AsNoTracking().FirstOrDefaultAsync(state => state.Key == JudgementState.ClosedDay, ct) is { } known
+        var lastClosedDay = await db.States.AsNoTracking().FirstOrDefaultAsync(state => state.Key == JudgementState.ClosedDay, ct) is { } known
             ? DateOnly.FromDayNumber((int)known.Value)
             : DateOnly.MinValue;
-        var wanted = new List<JudgeDays.Wanted>();
+        var wanted = new List<JudgeDays.DayToJudge>();
         var (from, to) = (BeijingTime.ClockOf(fromAt), BeijingTime.ClockOf(toAt));
         for (var day = DateOnly.FromDateTime(from); day.ToDateTime(TimeOnly.MinValue) < to; day = day.AddDays(1))
         {
             var midnight = day.ToDateTime(TimeOnly.MinValue);
             var hours = Enumerable.Range(0, 24).Where(hour => midnight.AddHours(hour) < to && midnight.AddHours(hour + 1) > from).ToList();
-            wanted.Add(new(outletId, day, hours, day <= closed));
+            wanted.Add(new(outletId, day, hours, day <= lastClosedDay));
         }
-        if (markId is not null && await spread.Of(markId, db.Today, ct) is { Count: > 0 } further)
+        if (markId is not null && await spread.FindDaysForMark(markId, db.Today, ct) is { Count: > 0 } laterHours)
             wanted =
             [
-                .. wanted.Select(each => further.TryGetValue(each.Day, out var hours) ? each with { Hours = [.. each.Hours.Union(hours)] } : each),
-                .. further
-                    .Where(each => wanted.TrueForAll(known => known.Day != each.Key) && (each.Value.Count > 0 || each.Key <= closed))
-                    .Select(each => new JudgeDays.Wanted(outletId, each.Key, each.Value, each.Key <= closed)),
+                .. wanted.Select(each => laterHours.TryGetValue(each.Day, out var hours) ? each with { Hours = [.. each.Hours.Union(hours)] } : each),
+                .. laterHours
+                    .Where(each => wanted.TrueForAll(known => known.Day != each.Key) && (each.Value.Count > 0 || each.Key <= lastClosedDay))
+                    .Select(each => new JudgeDays.DayToJudge(outletId, each.Key, each.Value, each.Key <= lastClosedDay)),
             ];
         await write.Write(await judge.Judge(wanted, ct), why, [], ct);
     }

@@ -18,26 +18,26 @@ internal sealed class RejudgeOutages(
     JudgingLock judgingLock
 ) : IRecurringJob
 {
-    public const string Why = "按平台中断记录重新判定";
+    public const string Reason = "按平台中断记录重新判定";
 
-    public Task Run(CancellationToken ct) => recounts.WorkOff(RecountSubject.Verdicts, days => Again(days, ct), ct);
+    public Task Run(CancellationToken ct) => recounts.ProcessDue(RecountSubject.Verdicts, days => JudgeAgain(days, ct), ct);
 
-    private async Task Again(List<DateOnly> days, CancellationToken ct)
+    private async Task JudgeAgain(List<DateOnly> days, CancellationToken ct)
     {
         for (var day = days[0]; QuarterOf(day) <= days[^1]; day = day.AddDays(1))
         {
             // The lock is taken for each day, so that arriving hours are judged in between.
-            await using var mine = await judgingLock.Take(db, ct);
+            await using var heldLock = await judgingLock.Take(db, ct);
             if (day.DayNumber > await db.States.Where(state => state.Key == JudgementState.ClosedDay).Select(state => state.Value).FirstOrDefaultAsync(ct))
                 return;
             if (days.Contains(day))
             {
-                await foreach (var judged in judge.OfAll(day, ct))
-                    await write.Write(judged, Why, [], ct);
+                await foreach (var judged in judge.JudgeAllOutlets(day, ct))
+                    await write.Write(judged, Reason, [], ct);
                 continue;
             }
             var furnaces = await sources.OutletsUnder(standard => book.MarksOn([standard], day)?.Incineration is not null, ct);
-            await write.Write(await judge.Judge([.. furnaces.Select(outlet => new JudgeDays.Wanted(outlet, day, [], true))], ct), Why, [], ct);
+            await write.Write(await judge.Judge([.. furnaces.Select(outlet => new JudgeDays.DayToJudge(outlet, day, [], true))], ct), Reason, [], ct);
         }
     }
 

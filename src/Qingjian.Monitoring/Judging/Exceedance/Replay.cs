@@ -18,7 +18,7 @@ internal sealed class Replay(MonitoringDb db, Rulebook book, ISources sources, G
     /// <param name="day">Day of the data.</param>
     /// <param name="rulesOf">Judge by the rules of another day instead, to see what their result would have been.</param>
     /// <param name="ct">Cancels.</param>
-    public async Task<Result?> Day(string outletId, DateOnly day, DateOnly? rulesOf, CancellationToken ct)
+    public async Task<Result?> RejudgeDay(string outletId, DateOnly day, DateOnly? rulesOf, CancellationToken ct)
     {
         if (await sources.DutiesOf(outletId, day, ct) is not { } duties || OutletLaw.Of(book, duties, rulesOf) is not { } law)
             return null;
@@ -26,15 +26,15 @@ internal sealed class Replay(MonitoringDb db, Rulebook book, ISources sources, G
         var first = JudgedRow.SlotOf(LimitPeriod.Hour, day.ToDateTime(TimeOnly.MinValue));
         var hours = (await rows.Read(LimitPeriod.Hour, [outletId], first, first + 23, ct)).Values.ToDictionary(row => row.Start);
         var slot = JudgedRow.SlotOf(LimitPeriod.Day, day.ToDateTime(TimeOnly.MinValue));
-        var whole = await rows.Read(LimitPeriod.Day, [outletId], slot, slot, ct);
-        var stored = hours.Values.Concat(whole.Values).ToDictionary(row => (row.Period, row.Start));
+        var dayRows = await rows.Read(LimitPeriod.Day, [outletId], slot, slot, ct);
+        var stored = hours.Values.Concat(dayRows.Values).ToDictionary(row => (row.Period, row.Start));
 
-        var decided = (await days.DecisionsOf([outletId], day, ct))(outletId);
-        var values = gather.Of(law, 0, 24, decided, (factor, hour) => JudgeDays.MinutesOf(hours, factor, hour));
-        var now = JudgeOutlet.Hours(law, values).ToList();
-        var marked = (await marking.Over([outletId], day, ct))(law, values);
-        if (JudgeOutlet.Day(law, values, whole.Count > 0, [.. await furnaces.Of(law, ct), .. marked]) is { } judged)
-            now.Add(judged);
-        return new(stored, now);
+        var decisions = (await days.LoadDecisions([outletId], day, ct))(outletId);
+        var values = gather.GatherByFactor(law, 0, 24, decisions, (factor, hour) => JudgeDays.FindValidMinutes(hours, factor, hour));
+        var judgedNow = JudgeOutlet.JudgeHours(law, values).ToList();
+        var markingVerdicts = (await marking.LoadDayJudge([outletId], day, ct))(law, values);
+        if (JudgeOutlet.JudgeDay(law, values, dayRows.Count > 0, [.. await furnaces.JudgeDay(law, ct), .. markingVerdicts]) is { } judged)
+            judgedNow.Add(judged);
+        return new(stored, judgedNow);
     }
 }

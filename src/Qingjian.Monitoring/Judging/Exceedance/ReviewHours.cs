@@ -9,7 +9,7 @@ namespace Qingjian.Monitoring.Judging.Exceedance;
 /// day are then judged anew; the earlier verdicts are kept.</summary>
 internal static class ReviewHours
 {
-    private const int LongestReason = 1000;
+    private const int MaxReasonLength = 1000;
 
     internal sealed record Hour(
         int Clock,
@@ -86,10 +86,10 @@ internal static class ReviewHours
         CancellationToken ct
     )
     {
-        if (await replay.Day(outletId, day, null, ct) is not { } result || HoursOf(result, factor) is not { Count: > 0 } hours)
+        if (await replay.RejudgeDay(outletId, day, null, ct) is not { } result || ListHours(result, factor) is not { Count: > 0 } hours)
             return Refusal.NotFound;
-        var made = await days.AllReviews(outletId, factor, day, ct);
-        var kept = (await files.Find([.. made.SelectMany(each => each.FileIds).Distinct()], ct)).ToDictionary(file => file.Id);
+        var reviews = await days.ListAllReviews(outletId, factor, day, ct);
+        var filesById = (await files.Find([.. reviews.SelectMany(each => each.FileIds).Distinct()], ct)).ToDictionary(file => file.Id);
         var outlet = result.Now[0].Law.Duties.Outlet;
         return new Sheet(
                 outletId,
@@ -98,9 +98,9 @@ internal static class ReviewHours
                 factor,
                 result.Now[0].Law.Rules.Factors(factor)?.Name ?? factor,
                 day,
-                [.. hours.Select(each => Line(each.Verdict, each.Value))],
+                [.. hours.Select(each => ToHour(each.Verdict, each.Value))],
                 [
-                    .. made.OrderByDescending(each => each.Position)
+                    .. reviews.OrderByDescending(each => each.Position)
                         .Select(each => new Decided(
                             each.Id,
                             BeijingTime.ClockOf(each.StartAt).Hour,
@@ -109,7 +109,7 @@ internal static class ReviewHours
                             each.PersonName,
                             each.Post,
                             each.At,
-                            [.. each.FileIds.Where(kept.ContainsKey).Select(id => new FileLine(id, kept[id].Name))]
+                            [.. each.FileIds.Where(filesById.ContainsKey).Select(id => new FileLine(id, filesById[id].Name))]
                         )),
                 ]
             );
@@ -125,27 +125,27 @@ internal static class ReviewHours
         CancellationToken ct
     )
     {
-        if (await replay.Day(request.OutletId, request.Day, null, ct) is not { } result || HoursOf(result, request.Factor) is not { Count: > 0 } hours)
+        if (await replay.RejudgeDay(request.OutletId, request.Day, null, ct) is not { } result || ListHours(result, request.Factor) is not { Count: > 0 } hours)
             return Refusal.NotFound;
-        if (Fault(request, [.. hours.Select(each => each.Value.Start.Hour)]) is { } why)
+        if (Validate(request, [.. hours.Select(each => each.Value.Start.Hour)]) is { } why)
             return why;
         var attached = (request.FileIds ?? []).Distinct().ToList();
         if ((await files.Find(attached, ct)).Count != attached.Count)
             return Refusal.OfField("file-missing", "fileIds", "有附件没有找到，请重新上传后再提交。");
 
         var (law, reason) = (result.Now[0].Law, request.Reason.Trim());
-        var clocks = request.Hours.Distinct().Order().ToList();
+        var hourNumbers = request.Hours.Distinct().Order().ToList();
         var name = law.Rules.Factors(request.Factor)?.Name ?? request.Factor;
         var audit = new AuditRecord(
             "verdict.review",
             "outlet",
             request.OutletId,
-            $"人工审核 {request.Day:yyyy-MM-dd} {string.Join('、', clocks)}时 {name}：认定{(request.Valid ? "有效" : "无效")}"
+            $"人工审核 {request.Day:yyyy-MM-dd} {string.Join('、', hourNumbers)}时 {name}：认定{(request.Valid ? "有效" : "无效")}"
         )
         {
             Reason = reason,
         };
-        foreach (var clock in clocks)
+        foreach (var clock in hourNumbers)
         {
             var review = new HourReview
             {
@@ -181,14 +181,14 @@ internal static class ReviewHours
             );
         }
         var start = BeijingTime.StartOf(request.Day);
-        audit.Publish(new HoursReviewed(request.OutletId, start.AddHours(clocks[0]), start.AddHours(clocks[^1] + 1)));
+        audit.Publish(new HoursReviewed(request.OutletId, start.AddHours(hourNumbers[0]), start.AddHours(hourNumbers[^1] + 1)));
         await db.Commit(audit, ct);
         live.Raise("inbox");
         return await Show(request.OutletId, request.Factor, request.Day, db, replay, days, files, ct);
     }
 
     /// <summary>Pure: what is wrong with a decision; null when nothing is.</summary>
-    internal static Refusal? Fault(Request request, IReadOnlyCollection<int> received)
+    internal static Refusal? Validate(Request request, IReadOnlyCollection<int> received)
     {
         if (request.Hours.Count == 0)
             return Refusal.OfField("hours-missing", "hours", "请选择要审核的小时。");
@@ -196,12 +196,12 @@ internal static class ReviewHours
             return Refusal.OfField("hour-not-received", "hours", $"{string.Join('、', absent)}时没有收到数据，没有可审核的值；缺失的数据请要求企业补传。");
         if (string.IsNullOrWhiteSpace(request.Reason))
             return Refusal.OfField("reason-missing", "reason", "请写明认定的理由：核对了什么材料，依据是什么。");
-        return request.Reason.Length > LongestReason
-            ? Refusal.OfField("reason-too-long", "reason", $"理由不超过{LongestReason}字，详细材料请作为附件上传。")
+        return request.Reason.Length > MaxReasonLength
+            ? Refusal.OfField("reason-too-long", "reason", $"理由不超过{MaxReasonLength}字，详细材料请作为附件上传。")
             : null;
     }
 
-    private static List<(Verdict Verdict, HourValue Value)> HoursOf(Replay.Result result, string factor) =>
+    private static List<(Verdict Verdict, HourValue Value)> ListHours(Replay.Result result, string factor) =>
         [
             .. result
                 .Now.Where(row => row.Row.Period == LimitPeriod.Hour)
@@ -211,7 +211,7 @@ internal static class ReviewHours
                 .Select(verdict => (verdict, verdict.Hours[0])),
         ];
 
-    private static Hour Line(Verdict verdict, HourValue hour) =>
+    private static Hour ToHour(Verdict verdict, HourValue hour) =>
         new(
             hour.Start.Hour,
             BeijingTime.InstantOf(hour.Start),

@@ -9,18 +9,18 @@ internal sealed class UndoLimits(MonitoringDb db) : UndoRule
 {
     public override string Table => "registry_outlet_limit";
 
-    public override async Task Hold(IReadOnlyList<ImportedRecord> records, CancellationToken ct)
+    public override async Task KeepNeededRecords(IReadOnlyList<ImportedRecord> records, CancellationToken ct)
     {
-        var (outlets, since) = (records.Select(each => each.Text("OutletId")!).Distinct().ToList(), records[0].At);
+        var (outlets, since) = (records.Select(each => each.GetText("OutletId")!).Distinct().ToList(), records[0].At);
         var exceeded = await db.Set<VerdictRecord>()
             .Where(each => outlets.Contains(each.OutletId) && each.JudgedAt >= since && each.SupersededAt == null && each.Outcome == VerdictOutcome.Exceeded)
             .Select(each => new { each.OutletId, each.Factor })
             .Distinct()
             .ToListAsync(ct);
-        foreach (var record in records.Where(one => exceeded.Exists(each => (each.OutletId, each.Factor) == (one.Text("OutletId"), one.Text("Code")))))
-            record.Stays(
+        foreach (var record in records.Where(one => exceeded.Exists(each => (each.OutletId, each.Factor) == (one.GetText("OutletId"), one.GetText("Code")))))
+            record.Keep(
                 "导入以后这个因子已有超标判定；限值有误的，请在排放口的档案里更正，系统随后自动重新判定。",
-                $"/verdicts?outletId={record.Text("OutletId")}"
+                $"/verdicts?outletId={record.GetText("OutletId")}"
             );
     }
 }

@@ -71,7 +71,7 @@ internal sealed class VerdictRecord : IDivisionScoped, IOfEnterprise
     }
 
     /// <summary>Digests of the rules that a canonical form cites.</summary>
-    public static List<string> RuleDigests(string canonical)
+    public static List<string> ReadRuleDigests(string canonical)
     {
         using var json = JsonDocument.Parse(canonical);
         return [.. json.RootElement.GetProperty("rules").EnumerateArray().Select(rule => rule.GetProperty("digest").GetString()!)];
@@ -79,7 +79,7 @@ internal sealed class VerdictRecord : IDivisionScoped, IOfEnterprise
 
     /// <summary>The event that announces this verdict.</summary>
     /// <param name="trigger">Word of the supervision rule that answers it.</param>
-    public VerdictReached Reached(string trigger) =>
+    public VerdictReached ToEvent(string trigger) =>
         new(
             Id,
             OutletId,
@@ -142,9 +142,9 @@ internal sealed class VerdictRecord : IDivisionScoped, IOfEnterprise
             Sentence = verdict.Sentence,
             Trust = verdict.Trust,
             Digest = digest,
-            Canonical = Encoding.UTF8.GetString(verdict.Canonical()),
+            Canonical = Encoding.UTF8.GetString(verdict.ToCanonicalJson()),
             Book = book.Digest,
             JudgedAt = now,
-            AwaitsReview = ReviewNeeded.By(verdict),
+            AwaitsReview = ReviewNeeded.IsNeededFor(verdict),
         };
 }

@@ -32,7 +32,7 @@ internal static class VerdictTable
             return Refusal.OfField("period-unknown", "period", "均值只有 hour（小时）和 day（日）两种，请核对。");
         if (to < from || to.DayNumber - from.DayNumber >= MaxDays)
             return Refusal.OfField("period-too-long", "to", $"一次最多查看{MaxDays}天，请缩短时段。");
-        if (await sources.Outlet(outletId, ct) is null)
+        if (await sources.FindOutlet(outletId, ct) is null)
             return Refusal.NotFound;
         var (first, last) = (from.ToDateTime(TimeOnly.MinValue), to.ToDateTime(new TimeOnly(23, 0)));
         var rows = await new JudgedRows(db).Read(kind, [outletId], JudgedRow.SlotOf(kind, first), JudgedRow.SlotOf(kind, last), ct);

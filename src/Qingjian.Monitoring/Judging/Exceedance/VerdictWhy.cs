@@ -52,13 +52,13 @@ internal sealed record VerdictWhy(
         var name = law.NameOf(verdict.Pollutant);
         var when = verdict.Period == LimitPeriod.Day ? BeijingTime.InChinese(verdict.Day) : BeijingTime.HourInChinese(verdict.Start);
         return new(
-            $"{law.Duties.Outlet.EnterpriseName} {law.Duties.Outlet.Code} {law.Duties.Outlet.Name} {name}{MeanOf(verdict.Pollutant, verdict.Period)}（{when}）",
+            $"{law.Duties.Outlet.EnterpriseName} {law.Duties.Outlet.Code} {law.Duties.Outlet.Name} {name}{DescribeMean(verdict.Pollutant, verdict.Period)}（{when}）",
             verdict.Sentence,
-            [.. verdict.Rules.Select(rule => Line(rule, book, confirmations))],
-            InputsOf(verdict),
+            [.. verdict.Rules.Select(rule => ToRuleLine(rule, book, confirmations))],
+            ListInputs(verdict),
             [.. verdict.Working.Select(line => new WorkLine(line))],
             notes,
-            verdict.Digest()
+            verdict.ComputeDigest()
         );
     }
 
@@ -70,19 +70,19 @@ internal sealed record VerdictWhy(
         var rules = root.GetProperty("rules")
             .EnumerateArray()
             .Select(rule => new RuleCitation(
-                Text(rule, "path"),
-                Text(rule, "digest"),
-                Text(rule, "document"),
-                Text(rule, "clause"),
-                TrustWords.Read(Text(rule, "trust"))
+                ReadText(rule, "path"),
+                ReadText(rule, "digest"),
+                ReadText(rule, "document"),
+                ReadText(rule, "clause"),
+                TrustWords.Read(ReadText(rule, "trust"))
             ))
             .ToList();
         var inputs = root.GetProperty("hours")
             .EnumerateArray()
             .Select(hour => new InputLine(
-                hour.TryGetProperty("day_mean", out _) ? "全天" : $"{Text(hour, "start")[11..13]}时",
-                Optional(hour, "zs_avg") ?? Optional(hour, "avg") ?? "缺失",
-                Shown(record.Unit),
+                hour.TryGetProperty("day_mean", out _) ? "全天" : $"{ReadText(hour, "start")[11..13]}时",
+                ReadOptional(hour, "zs_avg") ?? ReadOptional(hour, "avg") ?? "缺失",
+                FormatUnit(record.Unit),
                 Note(hour)
             ))
             .ToList();
@@ -91,9 +91,9 @@ internal sealed record VerdictWhy(
                 ? BeijingTime.InChinese(BeijingTime.DayOf(record.StartAt))
                 : BeijingTime.HourInChinese(BeijingTime.ClockOf(record.StartAt));
         return new(
-            $"{record.EnterpriseName} {record.OutletName} {record.FactorName}{MeanOf(record.Factor, record.Period)}（{when}）",
+            $"{record.EnterpriseName} {record.OutletName} {record.FactorName}{DescribeMean(record.Factor, record.Period)}（{when}）",
             record.Sentence,
-            [.. rules.Select(rule => Line(rule, book, confirmations))],
+            [.. rules.Select(rule => ToRuleLine(rule, book, confirmations))],
             inputs,
             [.. root.GetProperty("working").EnumerateArray().Select(line => new WorkLine(line.GetString()!))],
             notes,
@@ -102,20 +102,20 @@ internal sealed record VerdictWhy(
     }
 
     // A count of the furnace or of a span is no mean.
-    private static string MeanOf(string code, LimitPeriod period) =>
-        SpanVerdict.Is(code) || DayFinding.NameOf(code) is not null ? ""
+    private static string DescribeMean(string code, LimitPeriod period) =>
+        SpanVerdict.IsSpanCode(code) || DayFinding.NameOf(code) is not null ? ""
         : period == LimitPeriod.Day ? "日均值"
         : "小时均值";
 
-    private static List<InputLine> InputsOf(Verdict verdict) =>
+    private static List<InputLine> ListInputs(Verdict verdict) =>
         [
             .. verdict.Hours.Select(hour => new InputLine(
                 hour.IsDayMean ? "全天" : $"{hour.Start:HH}时",
                 (hour.ZsAvg ?? hour.Avg)?.ToString(CultureInfo.InvariantCulture) ?? "缺失",
-                Shown(hour.Unit),
+                FormatUnit(hour.Unit),
                 string.Join(
                     "，",
-                    HourNotes(
+                    ListHourNotes(
                         hour.Meaning?.Sent ?? hour.Flag.ToString(),
                         hour.Meaning?.Name,
                         hour.Avg,
@@ -134,24 +134,24 @@ internal sealed record VerdictWhy(
     private static string Note(JsonElement hour) =>
         string.Join(
             "，",
-            HourNotes(
-                Text(hour, "flag"),
-                Optional(hour, "flag_name"),
-                Number(hour, "avg"),
-                Number(hour, "zs_avg"),
-                Number(hour, "oxygen"),
-                Number(hour, "discharge"),
+            ListHourNotes(
+                ReadText(hour, "flag"),
+                ReadOptional(hour, "flag_name"),
+                ReadNumber(hour, "avg"),
+                ReadNumber(hour, "zs_avg"),
+                ReadNumber(hour, "oxygen"),
+                ReadNumber(hour, "discharge"),
                 hour.TryGetProperty("valid_minutes", out var minutes) ? minutes.GetInt32() : null,
-                Optional(hour, "origin"),
+                ReadOptional(hour, "origin"),
                 hour.EnumerateObject()
                     .Where(each => each.NameEquals("mark"))
                     .Select(each => each.Value.GetString()!.Split('|'))
                     .Select(mark => $"{mark[0]}{mark[2]}分钟"),
-                Optional(hour, "manual") is { } manual ? manual.StartsWith("True", StringComparison.Ordinal) : null
+                ReadOptional(hour, "manual") is { } manual ? manual.StartsWith("True", StringComparison.Ordinal) : null
             )
         );
 
-    private static IEnumerable<string> HourNotes(
+    private static IEnumerable<string> ListHourNotes(
         string flag,
         string? flagName,
         decimal? avg,
@@ -181,9 +181,9 @@ internal sealed record VerdictWhy(
             yield return origin;
     }
 
-    private static string? Shown(string? unit) => unit?.Replace("m3", "m³", StringComparison.Ordinal).Replace("ug", "μg", StringComparison.Ordinal);
+    private static string? FormatUnit(string? unit) => unit?.Replace("m3", "m³", StringComparison.Ordinal).Replace("ug", "μg", StringComparison.Ordinal);
 
-    private static RuleLine Line(RuleCitation cited, Rulebook book, IReadOnlyDictionary<string, RuleConfirmation> confirmations)
+    private static RuleLine ToRuleLine(RuleCitation cited, Rulebook book, IReadOnlyDictionary<string, RuleConfirmation> confirmations)
     {
         var rule = book.Find(cited.Digest);
         var confirmed = confirmations.GetValueOrDefault(cited.Digest);
@@ -205,10 +205,10 @@ internal sealed record VerdictWhy(
         };
     }
 
-    private static string Text(JsonElement element, string name) => element.GetProperty(name).GetString()!;
+    private static string ReadText(JsonElement element, string name) => element.GetProperty(name).GetString()!;
 
-    private static string? Optional(JsonElement element, string name) => element.TryGetProperty(name, out var found) ? found.GetString() : null;
+    private static string? ReadOptional(JsonElement element, string name) => element.TryGetProperty(name, out var found) ? found.GetString() : null;
 
-    private static decimal? Number(JsonElement element, string name) =>
-        Optional(element, name) is { } text ? decimal.Parse(text, CultureInfo.InvariantCulture) : null;
+    private static decimal? ReadNumber(JsonElement element, string name) =>
+        ReadOptional(element, name) is { } text ? decimal.Parse(text, CultureInfo.InvariantCulture) : null;
 }

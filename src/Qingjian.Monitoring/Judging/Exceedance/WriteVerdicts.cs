@@ -18,7 +18,7 @@ internal sealed class WriteVerdicts(MonitoringDb db, Rulebook book, LiveSignals 
     /// <returns>Number of rows that changed.</returns>
     public async Task<int> Write(IReadOnlyList<JudgedNow> judged, string why, IReadOnlyList<(string Key, long Value)> state, CancellationToken ct)
     {
-        var changed = await Changed(judged, ct);
+        var changed = await FindChanged(judged, ct);
         foreach (var (key, value) in state)
         {
             if (await db.States.FindAsync([key], ct) is { } known)
@@ -31,19 +31,19 @@ internal sealed class WriteVerdicts(MonitoringDb db, Rulebook book, LiveSignals 
         var root = BatchRoot.Of(digests);
         if (changed.Count > 0)
         {
-            await Records(changed, why, audit, ct);
+            await UpdateRecords(changed, why, audit, ct);
             audit.AddEvidence("reading.batch", root, digests.Count);
         }
         else if (state.Count == 0)
             return 0;
 
         await using var transaction = await db.Database.BeginTransactionAsync(ct);
-        await db.ProveTurn(ct);
+        await db.VerifyLockHeld(ct);
         await new JudgedRows(db).Write([.. changed.Select(each => each.Row)], audit.ObjectId, book.Digest, root, digests.Count, ct);
         if (changed.Count > 0)
             await db.Commit(audit, ct);
         else
-            await Remember(state, ct);
+            await SavePositions(state, ct);
         await transaction.CommitAsync(ct);
         db.ChangeTracker.Clear();
         if (changed.Count > 0)
@@ -59,20 +59,20 @@ internal sealed class WriteVerdicts(MonitoringDb db, Rulebook book, LiveSignals 
     {
         if (rows.Count == 0)
             return;
-        var (outlets, from, to) = (rows.Select(row => row.OutletId).Distinct().ToList(), rows.Min(Instant), rows.Max(Instant));
-        var gone = rows.Select(row => (row.OutletId, row.Period, Instant(row))).ToHashSet();
+        var (outlets, from, to) = (rows.Select(row => row.OutletId).Distinct().ToList(), rows.Min(StartInstantOf), rows.Max(StartInstantOf));
+        var withdrawnPeriods = rows.Select(row => (row.OutletId, row.Period, StartInstantOf(row))).ToHashSet();
         var audit = new AuditRecord("verdict.judge", "verdict", NewId.Make(), $"{why}：撤回{rows.Count}组判定");
         var records = db
             .Verdicts.Where(VerdictRecord.IsSingle)
             .Where(v => v.SupersededAt == null && outlets.Contains(v.OutletId) && v.StartAt >= from && v.StartAt <= to);
-        foreach (var known in (await records.ToListAsync(ct)).Where(v => gone.Contains((v.OutletId, v.Period, v.StartAt))))
+        foreach (var known in (await records.ToListAsync(ct)).Where(v => withdrawnPeriods.Contains((v.OutletId, v.Period, v.StartAt))))
         {
             (known.SupersededAt, known.SupersededWhy) = (db.Now, why);
             if (known.Outcome is VerdictOutcome.Exceeded or VerdictOutcome.Warning)
                 audit.Publish(new ExceedanceEnded(known.OutletId, known.Factor, known.StartAt, $"{why}，这个时段不再有数据。", known.Id));
         }
         await using var transaction = await db.Database.BeginTransactionAsync(ct);
-        await db.ProveTurn(ct);
+        await db.VerifyLockHeld(ct);
         await new JudgedRows(db).Remove(rows, ct);
         await db.Commit(audit, ct);
         await transaction.CommitAsync(ct);
@@ -80,18 +80,18 @@ internal sealed class WriteVerdicts(MonitoringDb db, Rulebook book, LiveSignals 
         live.Raise("verdicts");
     }
 
-    private async Task Remember(IReadOnlyList<(string Key, long Value)> state, CancellationToken ct)
+    private async Task SavePositions(IReadOnlyList<(string Key, long Value)> state, CancellationToken ct)
     {
         foreach (var (key, value) in state)
-            await db.MoveTo(key, value, ct);
+            await db.SavePosition(key, value, ct);
     }
 
-    private async Task<List<JudgedNow>> Changed(IReadOnlyList<JudgedNow> judged, CancellationToken ct)
+    private async Task<List<JudgedNow>> FindChanged(IReadOnlyList<JudgedNow> judged, CancellationToken ct)
     {
         var changed = new List<JudgedNow>();
         foreach (var period in judged.GroupBy(each => each.Row.Period))
         {
-            var known = await new JudgedRows(db).Read(
+            var storedRows = await new JudgedRows(db).Read(
                 period.Key,
                 [.. period.Select(each => each.Row.OutletId).Distinct()],
                 period.Min(each => each.Row.Slot),
@@ -100,38 +100,38 @@ internal sealed class WriteVerdicts(MonitoringDb db, Rulebook book, LiveSignals 
             );
             changed.AddRange(
                 period.Where(each =>
-                    !known.TryGetValue((each.Row.OutletId, each.Row.Slot), out var row) || row.Digest != each.Row.Digest || row.Layout != each.Row.Layout
+                    !storedRows.TryGetValue((each.Row.OutletId, each.Row.Slot), out var row) || row.Digest != each.Row.Digest || row.Layout != each.Row.Layout
                 )
             );
         }
         return changed;
     }
 
-    private async Task Records(List<JudgedNow> changed, string why, AuditRecord audit, CancellationToken ct)
+    private async Task UpdateRecords(List<JudgedNow> changed, string why, AuditRecord audit, CancellationToken ct)
     {
         var now = db.Now;
         var outlets = changed.Select(each => each.Row.OutletId).Distinct().ToList();
-        var (from, to) = (changed.Min(each => Instant(each.Row)), changed.Max(each => Instant(each.Row)));
+        var (from, to) = (changed.Min(each => StartInstantOf(each.Row)), changed.Max(each => StartInstantOf(each.Row)));
         var current = (
             await db
                 .Verdicts.Where(v => v.SupersededAt == null && outlets.Contains(v.OutletId) && v.StartAt >= from.AddHours(-24) && v.StartAt <= to)
                 .ToListAsync(ct)
         ).ToDictionary(v => (v.OutletId, v.Factor, v.Period, v.StartAt));
         var before = current.Values.ToLookup(v => (v.OutletId, v.Period, v.StartAt));
-        var after = await HoursAfter(changed, ct);
+        var compliantNextHours = await FindCompliantNextHours(changed, ct);
         foreach (var each in changed.OrderBy(each => each.Row.Start))
         {
-            Gone(each, before[(each.Row.OutletId, each.Row.Period, Instant(each.Row))], current, why, audit, now);
+            SupersedeObsolete(each, before[(each.Row.OutletId, each.Row.Period, StartInstantOf(each.Row))], current, why, audit, now);
             foreach (var (verdict, digest) in each.Verdicts.Zip(each.Digests))
             {
-                var at = Instant(each.Row);
-                var known = current.GetValueOrDefault((verdict.Subject, verdict.Pollutant, verdict.Period, at));
-                if (known?.Digest == digest)
+                var at = StartInstantOf(each.Row);
+                var previous = current.GetValueOrDefault((verdict.Subject, verdict.Pollutant, verdict.Period, at));
+                if (previous?.Digest == digest)
                     continue;
-                var record = NeedsRecord(verdict) ? Record(verdict, digest, each.Law, at, HoursInWindow(current, verdict, at), now) : null;
-                if (known is not null)
+                var record = NeedsRecord(verdict) ? Record(verdict, digest, each.Law, at, CountHoursInWindow(current, verdict, at), now) : null;
+                if (previous is not null)
                 {
-                    (known.SupersededAt, known.SupersededBy, known.SupersededWhy) = (now, record?.Id, why);
+                    (previous.SupersededAt, previous.SupersededBy, previous.SupersededWhy) = (now, record?.Id, why);
                     current.Remove((verdict.Subject, verdict.Pollutant, verdict.Period, at));
                 }
                 if (record is not null)
@@ -139,24 +139,24 @@ internal sealed class WriteVerdicts(MonitoringDb db, Rulebook book, LiveSignals 
                     db.Verdicts.Add(record);
                     current[(record.OutletId, record.Factor, record.Period, record.StartAt)] = record;
                 }
-                Tell(audit, verdict, record, known, at, wasOver: current.ContainsKey((verdict.Subject, verdict.Pollutant, LimitPeriod.Hour, at.AddHours(-1))));
-                if (record is not null && verdict.Period == LimitPeriod.Hour && after.Contains((verdict.Subject, verdict.Pollutant, each.Row.Slot + 1)))
+                PublishEvents(audit, verdict, record, previous, at, wasOver: current.ContainsKey((verdict.Subject, verdict.Pollutant, LimitPeriod.Hour, at.AddHours(-1))));
+                if (record is not null && verdict.Period == LimitPeriod.Hour && compliantNextHours.Contains((verdict.Subject, verdict.Pollutant, each.Row.Slot + 1)))
                     audit.Publish(new ExceedanceEnded(verdict.Subject, verdict.Pollutant, at.AddHours(1), "后一小时此前已判定达标。", null));
             }
         }
     }
 
     // An hour that arrives late may precede one that is already known to be within the limit; its exceedance has then ended as soon as it is announced.
-    private async Task<HashSet<(string OutletId, string Factor, int Slot)>> HoursAfter(List<JudgedNow> changed, CancellationToken ct)
+    private async Task<HashSet<(string OutletId, string Factor, int Slot)>> FindCompliantNextHours(List<JudgedNow> changed, CancellationToken ct)
     {
-        var over = changed.Where(each => each.Row.Period == LimitPeriod.Hour && each.Verdicts.Any(NeedsRecord)).Select(each => each.Row).ToList();
-        if (over.Count == 0)
+        var flaggedRows = changed.Where(each => each.Row.Period == LimitPeriod.Hour && each.Verdicts.Any(NeedsRecord)).Select(each => each.Row).ToList();
+        if (flaggedRows.Count == 0)
             return [];
         var rows = await new JudgedRows(db).Read(
             LimitPeriod.Hour,
-            [.. over.Select(row => row.OutletId).Distinct()],
-            over.Min(row => row.Slot) + 1,
-            over.Max(row => row.Slot) + 1,
+            [.. flaggedRows.Select(row => row.OutletId).Distinct()],
+            flaggedRows.Min(row => row.Slot) + 1,
+            flaggedRows.Max(row => row.Slot) + 1,
             ct
         );
         return
@@ -168,7 +168,7 @@ internal sealed class WriteVerdicts(MonitoringDb db, Rulebook book, LiveSignals 
     }
 
     // Supersedes the records of a period that have no verdict any more, for example after a gap was filled or a mark was withdrawn.
-    private static void Gone(
+    private static void SupersedeObsolete(
         JudgedNow each,
         IEnumerable<VerdictRecord> before,
         Dictionary<(string, string, LimitPeriod, DateTimeOffset), VerdictRecord> current,
@@ -187,21 +187,21 @@ internal sealed class WriteVerdicts(MonitoringDb db, Rulebook book, LiveSignals 
     }
 
     // Publishes the events for a verdict. wasOver means that the hour before has a record, so a compliant hour now ends that exceedance.
-    private void Tell(AuditRecord audit, Verdict verdict, VerdictRecord? record, VerdictRecord? known, DateTimeOffset at, bool wasOver)
+    private void PublishEvents(AuditRecord audit, Verdict verdict, VerdictRecord? record, VerdictRecord? previous, DateTimeOffset at, bool wasOver)
     {
         if (record is not null && book.SupervisionOn(db.Today)?.TriggerOf(verdict) is { } trigger)
         {
             // A warning goes into another order than the exceedance that it replaces.
-            if (known is { Outcome: VerdictOutcome.Exceeded } && record.Outcome != VerdictOutcome.Exceeded)
-                audit.Publish(new ExceedanceEnded(verdict.Subject, verdict.Pollutant, at, verdict.Sentence, known.Id));
-            var reached = record.Reached(trigger);
-            if (record.Factor == MarkVerdict.Unmarked)
-                audit.Publish(new GapFound(reached, known?.Id), db.Now + ConfirmGap.Wait);
+            if (previous is { Outcome: VerdictOutcome.Exceeded } && record.Outcome != VerdictOutcome.Exceeded)
+                audit.Publish(new ExceedanceEnded(verdict.Subject, verdict.Pollutant, at, verdict.Sentence, previous.Id));
+            var reached = record.ToEvent(trigger);
+            if (record.Factor == MarkVerdict.UnmarkedCode)
+                audit.Publish(new GapFound(reached, previous?.Id), db.Now + ConfirmGap.ConfirmDelay);
             else
                 audit.Publish(reached);
         }
-        else if (known is not null && known.Outcome is VerdictOutcome.Exceeded or VerdictOutcome.Warning)
-            audit.Publish(new ExceedanceEnded(verdict.Subject, verdict.Pollutant, at, verdict.Sentence, known.Id));
+        else if (previous is not null && previous.Outcome is VerdictOutcome.Exceeded or VerdictOutcome.Warning)
+            audit.Publish(new ExceedanceEnded(verdict.Subject, verdict.Pollutant, at, verdict.Sentence, previous.Id));
         else if (wasOver && verdict is { Period: LimitPeriod.Hour, Outcome: VerdictOutcome.Compliant })
             audit.Publish(new ExceedanceEnded(verdict.Subject, verdict.Pollutant, at, verdict.Sentence, null));
     }
@@ -221,7 +221,7 @@ internal sealed class WriteVerdicts(MonitoringDb db, Rulebook book, LiveSignals 
         );
     }
 
-    private static int HoursInWindow(Dictionary<(string, string, LimitPeriod, DateTimeOffset), VerdictRecord> current, Verdict verdict, DateTimeOffset at) =>
+    private static int CountHoursInWindow(Dictionary<(string, string, LimitPeriod, DateTimeOffset), VerdictRecord> current, Verdict verdict, DateTimeOffset at) =>
         1
         + Enumerable
             .Range(1, 23)
@@ -235,7 +235,7 @@ internal sealed class WriteVerdicts(MonitoringDb db, Rulebook book, LiveSignals 
     private static bool NeedsRecord(Verdict verdict) =>
         verdict.Outcome is VerdictOutcome.Exceeded or VerdictOutcome.Warning
         || (verdict.Period == LimitPeriod.Day && verdict.Reason is "insufficient" or "over-range")
-        || ReviewNeeded.By(verdict);
+        || ReviewNeeded.IsNeededFor(verdict);
 
-    private static DateTimeOffset Instant(JudgedRow row) => BeijingTime.InstantOf(row.Start);
+    private static DateTimeOffset StartInstantOf(JudgedRow row) => BeijingTime.InstantOf(row.Start);
 }

@@ -10,19 +10,19 @@ internal static class AddDeviceFlag
 {
     internal sealed record Request(
         [FormField("数采仪MN", MaxLength = 32)] string Mn,
-        [FormField("标记", MaxLength = FlagMeaning.Longest, Hint = "照报文填写，区分大小写")] string Flag
+        [FormField("标记", MaxLength = FlagMeaning.MaxLength, Hint = "照报文填写，区分大小写")] string Flag
     );
 
     internal sealed record Added(string Id);
 
     public static async Task<Outcome<Added>> Handle([Validated] Request request, MonitoringDb db, VisibleStations stations, Rulebook book, Workflow<DeviceFlag> workflow, CancellationToken ct)
     {
-        if (stations.OfMn(UserInput.Text(request.Mn)) is not { } station)
+        if (stations.FindByMn(UserInput.Text(request.Mn)) is not { } station)
             return Refusal.OfField("flag-logger", "mn", "本辖区没有这个MN的数采仪，请核对。");
         var flag = UserInput.Text(request.Flag);
         if (flag is [var letter])
             flag = DataFlags.Capital(letter).ToString();
-        if (NameIn(FlagTable.Of2017) is { } name && name == NameIn(FlagTable.Of2025))
+        if (FindFlagName(FlagTable.Edition2017) is { } name && name == FindFlagName(FlagTable.Edition2025))
             return Refusal.OfField("flag-standard", "flag", $"“{flag}”在各版标准里都是“{name}”，不能另作登记；设备用错的，请要求企业改正。");
         if (await db.Set<DeviceFlag>().IgnoreQueryFilters().AnyAsync(each => each.Mn == station.Mn && each.Flag == flag, ct))
             return Refusal.OfField("flag-twice", "flag", "这台数采仪的这个标记已经在列表里，请打开它登记含义。");
@@ -30,6 +30,6 @@ internal static class AddDeviceFlag
         await workflow.Commit(row, workflow.BeginCreate(row, "add", $"添加标记“{flag}”", ct));
         return new Added(row.Id);
 
-        string? NameIn(string edition) => book.FlagsOn(edition, db.Today)?.Flags.GetValueOrDefault(flag)?.Name;
+        string? FindFlagName(string edition) => book.FlagsOn(edition, db.Today)?.Flags.GetValueOrDefault(flag)?.Name;
     }
 }

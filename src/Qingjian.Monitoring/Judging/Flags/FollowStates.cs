@@ -17,16 +17,16 @@ internal sealed class FollowStates(MonitoringDb db, IReadingStore store, IStatio
 
     public async Task Run(CancellationToken ct)
     {
-        var running = Beijing.LocalSeconds(db.Now) / Hour * Hour;
-        for (var hour = running - HoursBack * Hour; hour < running; hour += Hour)
+        var currentHour = Beijing.LocalSeconds(db.Now) / Hour * Hour;
+        for (var hour = currentHour - HoursBack * Hour; hour < currentHour; hour += Hour)
         {
             var start = Beijing.FromLocalSeconds(hour);
             var mns = store.ReadAll(PeriodKind.FacilityState, hour, hour + Hour).Where(NoticeFlags.ReportsState).Select(reading => reading.Mn).Distinct();
             foreach (var station in mns.Select(mn => stations.Find(mn)).OfType<Station>())
             {
-                await using var mine = await judgingLock.Take(db, ct);
-                foreach (var binding in station.Bindings.Where(each => each.Holds(BeijingTime.DayOf(start))))
-                    await states.Of(station, binding.OutletId, start, start.AddHours(1), ct);
+                await using var heldLock = await judgingLock.Take(db, ct);
+                foreach (var binding in station.Bindings.Where(each => each.IsValidOn(BeijingTime.DayOf(start))))
+                    await states.MarkStates(station, binding.OutletId, start, start.AddHours(1), ct);
                 db.ChangeTracker.Clear();
             }
         }

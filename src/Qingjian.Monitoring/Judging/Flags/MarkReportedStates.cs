@@ -14,26 +14,26 @@ internal sealed class MarkReportedStates(MonitoringDb db, ReportedStates reporte
     public const string Maker = "数采仪自动标记";
 
     /// <summary>Makes the marks for some whole hours of one day. Repeating the call adds nothing.</summary>
-    public async Task Of(Station station, string outletId, DateTimeOffset start, DateTimeOffset end, CancellationToken ct)
+    public async Task MarkStates(Station station, string outletId, DateTimeOffset start, DateTimeOffset end, CancellationToken ct)
     {
         var day = BeijingTime.DayOf(start);
         if (await outlets.Find(outletId, null, day, ct) is not { } outlet || outlet.Catalogue.Marks.All(kind => kind.Level != MarkLevel.Source))
             return;
-        var minutes = reported.Of(station, outletId, start, end);
+        var minutes = reported.ReadByMinute(station, outletId, start, end);
         // What people have marked, withdrawn or refused is not marked again.
-        var known = await db
+        var existingMarks = await db
             .Marks.Where(mark => mark.OutletId == outletId && mark.Level == MarkLevel.Source && mark.FromAt < end && mark.ToAt >= start)
             .ToListAsync(ct);
         for (var at = 0; at < minutes.Length; at++)
         {
             var time = start.AddMinutes(at);
-            if (time >= db.Now || known.Exists(mark => mark.FromAt <= time && time < mark.ToAt))
+            if (time >= db.Now || existingMarks.Exists(mark => mark.FromAt <= time && time < mark.ToAt))
                 minutes[at] = null;
         }
         var due = BeijingTime.InstantOf(outlet.Catalogue.DueFor(day));
         for (var (first, next) = (0, 1); first < minutes.Length; first = next++)
         {
-            while (next < minutes.Length && Alike(minutes[next]) == Alike(minutes[first]))
+            while (next < minutes.Length && RunKeyOf(minutes[next]) == RunKeyOf(minutes[first]))
                 next++;
             if (
                 minutes[first] is not { } state
@@ -41,30 +41,30 @@ internal sealed class MarkReportedStates(MonitoringDb db, ReportedStates reporte
             )
                 continue;
             var mark = Row(station, outlet, kind, state, (start.AddMinutes(first), start.AddMinutes(next)), due);
-            var before = known.Find(each => each.MadeBy == Maker && each.Kind == mark.Kind && each.ToAt == mark.FromAt);
-            mark.Doubts = await outlets.Doubts(mark, outlet, ct);
+            var previousMark = existingMarks.Find(each => each.MadeBy == Maker && each.Kind == mark.Kind && each.ToAt == mark.FromAt);
+            mark.Doubts = await outlets.FindDoubts(mark, outlet, ct);
             mark.Doubtful = mark.Doubts.Any(doubt => doubt.Doubtful);
             var disputed =
-                mark.Doubtful || state.OneOfSeveral || before is { State: MarkState.Refused or MarkState.Withdrawn } or { WantsReview: true, Late: false };
+                mark.Doubtful || state.OneOfSeveral || previousMark is { State: MarkState.Refused or MarkState.Withdrawn } or { WantsReview: true, Late: false };
             mark.State =
-                mark.Late || kind.ReviewNeeded || kind.ProofNeeded || disputed || await RenewsAllowance(mark, before, kind, ct)
+                mark.Late || kind.ReviewNeeded || kind.ProofNeeded || disputed || await RenewsAllowance(mark, previousMark, kind, ct)
                     ? MarkState.Waiting
                     : MarkState.Standing;
             if (
-                before is { ReviewedAt: null }
-                && (before.State, before.Late) == (mark.State, mark.Late)
-                && (mark.ToAt - before.FromAt).TotalDays <= outlet.Catalogue.LongestDays
+                previousMark is { ReviewedAt: null }
+                && (previousMark.State, previousMark.Late) == (mark.State, mark.Late)
+                && (mark.ToAt - previousMark.FromAt).TotalDays <= outlet.Catalogue.LongestDays
             )
             {
-                (before.ToAt, before.DueAt) = (mark.ToAt, due);
-                await Keep(before, mark.FromAt, workflow.BeginChange(before, "extend", $"数采仪继续上报，延长为{before.Span}", ct), outlet);
+                (previousMark.ToAt, previousMark.DueAt) = (mark.ToAt, due);
+                await CommitMark(previousMark, mark.FromAt, workflow.BeginChange(previousMark, "extend", $"数采仪继续上报，延长为{previousMark.Span}", ct), outlet);
                 continue;
             }
-            known.Add(mark);
-            await Keep(mark, mark.FromAt, workflow.BeginCreate(mark, "make", $"标记“{mark.Name}” {mark.Span}{MakeMark.Said(mark)}", ct).WithReason(mark.Note), outlet);
+            existingMarks.Add(mark);
+            await CommitMark(mark, mark.FromAt, workflow.BeginCreate(mark, "make", $"标记“{mark.Name}” {mark.Span}{MakeMark.DescribePending(mark)}", ct).WithReason(mark.Note), outlet);
         }
 
-        (string?, bool, bool?) Alike(ReportedState? state) => (state?.Meaning.Standard, state?.Value.ReceivedAt > due, state?.OneOfSeveral);
+        (string?, bool, bool?) RunKeyOf(ReportedState? state) => (state?.Meaning.Standard, state?.Value.ReceivedAt > due, state?.OneOfSeveral);
     }
 
     /// <summary>Withdraws the marks that came of a logger's flag under another meaning than its present one, unless an officer has accepted them.</summary>
@@ -81,23 +81,23 @@ internal sealed class MarkReportedStates(MonitoringDb db, ReportedStates reporte
 
     // The longest allowed event duration applies to each mark. A state that flickers, or whose hours arrive out of order, must not get that allowance several
     // times.
-    private async Task<bool> RenewsAllowance(Mark mark, Mark? before, MarkDefinition kind, CancellationToken ct)
+    private async Task<bool> RenewsAllowance(Mark mark, Mark? previousMark, MarkDefinition kind, CancellationToken ct)
     {
         if (kind is not { EndsAtEventHours: true, EventHours: { } longest })
             return false;
-        var near = await outlets.OfSameEvent(mark, longest, ct);
-        return near.Exists(each => each != before || each.ReviewedAt is not null)
-            && near.Append(mark).Sum(each => (each.ToAt - each.FromAt).TotalHours) > longest;
+        var sameEventMarks = await outlets.ListOfSameEvent(mark, longest, ct);
+        return sameEventMarks.Exists(each => each != previousMark || each.ReviewedAt is not null)
+            && sameEventMarks.Append(mark).Sum(each => (each.ToAt - each.FromAt).TotalHours) > longest;
     }
 
-    private Task Keep(Mark mark, DateTimeOffset newFrom, UnitOfWork work, MarkedOutlet outlet)
+    private Task CommitMark(Mark mark, DateTimeOffset newFrom, UnitOfWork work, MarkedOutlet outlet)
     {
         if (mark.State == MarkState.Standing)
             work.Publish(new MarkAccepted(mark.Id, mark.OutletId, newFrom, mark.ToAt));
         // The protocol has no flag for some conditions, such as 烘炉, so a note on their order alone warns nobody.
         if (mark.WantsReview && db.Now - mark.ToAt <= options.Value.OrderWithin)
             outlets.Events(work.Audit, mark, outlet);
-        return workflow.Commit(mark, work.AddEvidenceDetail(mark.Kept()));
+        return workflow.Commit(mark, work.AddEvidenceDetail(mark.ToEvidence()));
     }
 
     // The enterprise made its statement when the packet arrived, however much later it is read.

@@ -13,16 +13,16 @@ internal sealed class NoticeFlags(
     IReadingStore store,
     IStations stations,
     FlagMeanings meanings,
-    KnowDeviceFlags registered,
+    KnowDeviceFlags deviceFlags,
     MarkReportedStates states,
     DamagedHours damaged,
     Workflow<DeviceFlag> workflow
 )
 {
     // A logger that sends garbage must not fill the inbox.
-    private const int MaxOfLogger = 20;
+    private const int MaxFlagsPerLogger = 20;
 
-    public async Task In(IEnumerable<JudgeDays.Wanted> wanted, CancellationToken ct)
+    public async Task InspectFlags(IEnumerable<JudgeDays.DayToJudge> wanted, CancellationToken ct)
     {
         var stretches = wanted
             .Where(each => each.Hours.Count > 0)
@@ -30,37 +30,37 @@ internal sealed class NoticeFlags(
         foreach (var outlets in stretches.OrderBy(each => each.Key))
         {
             var midnight = BeijingTime.StartOf(outlets.Key.Day);
-            await In([.. outlets], midnight.AddHours(outlets.Key.First), midnight.AddHours(outlets.Key.Last + 1), ct);
+            await InspectFlags([.. outlets], midnight.AddHours(outlets.Key.First), midnight.AddHours(outlets.Key.Last + 1), ct);
         }
     }
 
     public static bool ReportsState(StoredReading reading) => reading.Parts.Any(part => part.Layout.Factors.Any(factor => factor.Code == PackPacket.StateCode));
 
-    private async Task In(List<string> outlets, DateTimeOffset start, DateTimeOffset end, CancellationToken ct)
+    private async Task InspectFlags(List<string> outlets, DateTimeOffset start, DateTimeOffset end, CancellationToken ct)
     {
-        var mns = outlets.SelectMany(stations.SpeakingFor).Select(station => station.Mn).ToHashSet(StringComparer.Ordinal);
-        var reporting = Read(PeriodKind.FacilityState).Where(ReportsState).Select(reading => reading.Mn).ToHashSet();
+        var mns = outlets.SelectMany(stations.ListForOutlet).Select(station => station.Mn).ToHashSet(StringComparer.Ordinal);
+        var reportingMns = Read(PeriodKind.FacilityState).Where(ReportsState).Select(reading => reading.Mn).ToHashSet();
         var flagged = Read(PeriodKind.Hour).Concat(Read(PeriodKind.Minute)).Where(reading => reading.MayBeFlagged).ToList();
         // Another process may have registered a meaning a moment ago.
         if (flagged.Count > 0)
-            await registered.Renew(ct);
+            await deviceFlags.Reload(ct);
         var unknown = new HashSet<(string Mn, string Flag)>();
         foreach (var reading in flagged)
-        foreach (var cell in reading.Cells().Where(cell => !cell.Marks.HasFlag(FactorMarks.CutFlag)))
+        foreach (var cell in reading.UnpackCells().Where(cell => !cell.Marks.HasFlag(FactorMarks.CutFlag)))
         {
-            var meaning = meanings.Of(reading, cell.Flag, cell.FlagText, cell.Marks);
+            var meaning = meanings.FindMeaning(reading, cell.Flag, cell.FlagText, cell.Marks);
             if (meaning is { Standard: null } && meaning.Sent == (cell.FlagText ?? cell.Flag.ToString()))
                 unknown.Add((reading.Mn, meaning.Sent));
             else if (meaning is { StateMarks.Count: > 0 })
-                reporting.Add(reading.Mn);
+                reportingMns.Add(reading.Mn);
         }
         await AskEngineers(unknown, ct);
         foreach (var outlet in outlets)
-        foreach (var station in stations.SpeakingFor(outlet).Where(station => reporting.Contains(station.Mn)))
-            await damaged.PassOver(() => states.Of(station, outlet, start, end, ct));
+        foreach (var station in stations.ListForOutlet(outlet).Where(station => reportingMns.Contains(station.Mn)))
+            await damaged.RunUntilDamaged(() => states.MarkStates(station, outlet, start, end, ct));
 
         IReadOnlyList<StoredReading> Read(PeriodKind kind) =>
-            damaged.OrNull(() => store.ReadAll(kind, Beijing.LocalSeconds(start), Beijing.LocalSeconds(end), mns)) ?? [];
+            damaged.ReadOrNull(() => store.ReadAll(kind, Beijing.LocalSeconds(start), Beijing.LocalSeconds(end), mns)) ?? [];
     }
 
     private async Task AskEngineers(HashSet<(string Mn, string Flag)> unknown, CancellationToken ct)
@@ -69,8 +69,8 @@ internal sealed class NoticeFlags(
         {
             if (stations.Find(flags.Key) is not { } station)
                 continue;
-            var known = await db.Set<DeviceFlag>().Where(each => each.Mn == station.Mn).Select(each => each.Flag).ToListAsync(ct);
-            foreach (var row in flags.Except(known).Take(MaxOfLogger - known.Count).Select(flag => DeviceFlag.Of(station, flag, db.Now)))
+            var knownFlags = await db.Set<DeviceFlag>().Where(each => each.Mn == station.Mn).Select(each => each.Flag).ToListAsync(ct);
+            foreach (var row in flags.Except(knownFlags).Take(MaxFlagsPerLogger - knownFlags.Count).Select(flag => DeviceFlag.Of(station, flag, db.Now)))
                 await workflow.Commit(row, workflow.BeginCreate(row, "find", $"收到标准以外的标记“{row.Flag}”，登记含义之前按存疑处理", ct));
         }
     }

@@ -9,10 +9,10 @@ namespace Qingjian.Monitoring.Judging.Incineration;
 internal sealed class ExceedanceDays(MonitoringDb db, ISources sources, JudgeFurnace furnaces)
 {
     /// <summary>Counts the days from the first of the month to the end of <paramref name="day"/>.</summary>
-    public async Task<int> Through(string enterpriseId, DateOnly day, CancellationToken ct) => (await In(enterpriseId, day, ct)).Count;
+    public async Task<int> CountThrough(string enterpriseId, DateOnly day, CancellationToken ct) => (await ListThrough(enterpriseId, day, ct)).Count;
 
     /// <summary>Lists the days from the first of the month to the given day.</summary>
-    public async Task<List<DateOnly>> In(string enterpriseId, DateOnly day, CancellationToken ct)
+    public async Task<List<DateOnly>> ListThrough(string enterpriseId, DateOnly day, CancellationToken ct)
     {
         var (from, to) = (BeijingTime.StartOf(new(day.Year, day.Month, 1)), BeijingTime.StartOf(day.AddDays(1)));
         var exceeded = await db
@@ -39,7 +39,7 @@ internal sealed class ExceedanceDays(MonitoringDb db, ISources sources, JudgeFur
             var duties = await sources.DutiesOf([.. outlets.Select(verdict => verdict.OutletId).Distinct()], outlets.Key, ct);
             if (
                 outlets.Any(verdict =>
-                    duties.TryGetValue(verdict.OutletId, out var duty) && furnaces.RuleOf(duty)?.Rule.DayFactors.Contains(verdict.Factor) == true
+                    duties.TryGetValue(verdict.OutletId, out var duty) && furnaces.FindRule(duty)?.Rule.DayFactors.Contains(verdict.Factor) == true
                 )
             )
                 days.Add(outlets.Key);

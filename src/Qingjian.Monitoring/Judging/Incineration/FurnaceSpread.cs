@@ -14,19 +14,19 @@ internal sealed class FurnaceSpread(MonitoringDb db, ISources sources, JudgeFurn
     /// <param name="markId">A mark that began or ceased to hold.</param>
     /// <param name="last">Last day that was judged.</param>
     /// <param name="ct">Cancels.</param>
-    public async Task<IReadOnlyDictionary<DateOnly, HashSet<int>>> Of(string markId, DateOnly last, CancellationToken ct)
+    public async Task<IReadOnlyDictionary<DateOnly, HashSet<int>>> FindDaysForMark(string markId, DateOnly last, CancellationToken ct)
     {
         var days = new SortedDictionary<DateOnly, HashSet<int>>();
         if (await db.Marks.AsNoTracking().FirstOrDefaultAsync(mark => mark.Id == markId, ct) is not { } mark)
             return days;
         var first = BeijingTime.DayOf(mark.FromAt);
-        if (await sources.DutiesOf(mark.OutletId, first, ct) is not { } duties || furnaces.RuleOf(duties) is not var (catalogue, rule))
+        if (await sources.DutiesOf(mark.OutletId, first, ct) is not { } duties || furnaces.FindRule(duties) is not var (catalogue, rule))
             return days;
         for (var year = first.Year; year <= BeijingTime.DayOf(mark.ToAt.AddTicks(-1)).Year; year++)
         {
             var end = last.Year > year ? new(year, 12, 31) : last;
             if (end.Year == year)
-                foreach (var hour in await Differing(mark, catalogue, rule, end, ct))
+                foreach (var hour in await FindDifferingHours(mark, catalogue, rule, end, ct))
                     Add(days, hour, end);
         }
         return days;
@@ -37,7 +37,7 @@ internal sealed class FurnaceSpread(MonitoringDb db, ISources sources, JudgeFurn
     /// <param name="late">Hours by outlet, Beijing clock.</param>
     /// <param name="last">Last day that was judged.</param>
     /// <param name="ct">Cancels.</param>
-    public async Task<IReadOnlyDictionary<string, IReadOnlyDictionary<DateOnly, HashSet<int>>>> After(
+    public async Task<IReadOnlyDictionary<string, IReadOnlyDictionary<DateOnly, HashSet<int>>>> FindDaysForLateHours(
         IReadOnlyDictionary<string, SortedSet<DateTime>> late,
         DateOnly last,
         CancellationToken ct
@@ -49,7 +49,7 @@ internal sealed class FurnaceSpread(MonitoringDb db, ISources sources, JudgeFurn
             var all = await sources.DutiesOf([.. outlets.Select(each => each.Key)], outlets.Key, ct);
             foreach (var (outlet, hours) in outlets)
             {
-                if (!all.TryGetValue(outlet, out var duties) || furnaces.RuleOf(duties) is not var (catalogue, rule))
+                if (!all.TryGetValue(outlet, out var duties) || furnaces.FindRule(duties) is not var (catalogue, rule))
                     continue;
                 var days = new SortedDictionary<DateOnly, HashSet<int>>();
                 foreach (var year in hours.GroupBy(hour => hour.Year))
@@ -57,7 +57,7 @@ internal sealed class FurnaceSpread(MonitoringDb db, ISources sources, JudgeFurn
                     var end = last.Year > year.Key ? new(year.Key, 12, 31) : last;
                     foreach (var day in year.Select(DateOnly.FromDateTime).Distinct())
                         AddDays(days, day, end);
-                    foreach (var hour in await Dependent(outlet, [.. year], catalogue, rule, end, ct))
+                    foreach (var hour in await FindDependentHours(outlet, [.. year], catalogue, rule, end, ct))
                         Add(days, hour, end);
                 }
                 found[outlet] = days;
@@ -67,7 +67,7 @@ internal sealed class FurnaceSpread(MonitoringDb db, ISources sources, JudgeFurn
     }
 
     // Whether an hour uses an account depends on its particulate value, so a change may alter the account's balance for every marked hour after it.
-    private async Task<List<DateTime>> Dependent(
+    private async Task<List<DateTime>> FindDependentHours(
         string outlet,
         List<DateTime> changed,
         MarkCatalogue catalogue,
@@ -78,7 +78,7 @@ internal sealed class FurnaceSpread(MonitoringDb db, ISources sources, JudgeFurn
     {
         if (!rule.Accounts.Any(account => account.ParticulateThrough is not null))
             return [];
-        var marked = (await years.Of(outlet, catalogue, rule, end, ct))
+        var marked = (await years.CalculateYear(outlet, catalogue, rule, end, ct))
             .Hours.Values.Where(hour => hour.Kind != FurnaceHourKind.Stopped)
             .Select(hour => hour.Start)
             .ToList();
@@ -86,18 +86,18 @@ internal sealed class FurnaceSpread(MonitoringDb db, ISources sources, JudgeFurn
         return first == default ? [] : marked.FindAll(hour => hour > first);
     }
 
-    private async Task<List<DateTime>> Differing(Mark mark, MarkCatalogue catalogue, IncinerationRule rule, DateOnly end, CancellationToken ct)
+    private async Task<List<DateTime>> FindDifferingHours(Mark mark, MarkCatalogue catalogue, IncinerationRule rule, DateOnly end, CancellationToken ct)
     {
         var (from, to) = (BeijingTime.StartOf(new(end.Year, 1, 1)), BeijingTime.StartOf(end.AddDays(1)));
-        var near = await db.Marks.AsNoTracking().Where(each => each.OutletId == mark.OutletId && each.FromAt < to && each.ToAt > from).ToListAsync(ct);
-        var now = near.FindAll(each => each.State == MarkState.Standing);
+        var marksOfYear = await db.Marks.AsNoTracking().Where(each => each.OutletId == mark.OutletId && each.FromAt < to && each.ToAt > from).ToListAsync(ct);
+        var standingMarks = marksOfYear.FindAll(each => each.State == MarkState.Standing);
         // A change ends one mark and begins another at once: before the change only the earlier mark was in force.
-        var before =
+        var earlierMarks =
             mark.State == MarkState.Standing
-                ? now.FindAll(each => each.Id != mark.Id).Concat(near.FindAll(each => each.Id == mark.Replaces && each.State == MarkState.Replaced))
-                : now.FindAll(each => each.Replaces != mark.Id).Append(mark);
-        var (was, shall) = (years.Of(mark.OutletId, before, catalogue, rule, end).Hours, years.Of(mark.OutletId, now, catalogue, rule, end).Hours);
-        return [.. was.Keys.Union(shall.Keys).Where(hour => was.GetValueOrDefault(hour) != shall.GetValueOrDefault(hour)).Order()];
+                ? standingMarks.FindAll(each => each.Id != mark.Id).Concat(marksOfYear.FindAll(each => each.Id == mark.Replaces && each.State == MarkState.Replaced))
+                : standingMarks.FindAll(each => each.Replaces != mark.Id).Append(mark);
+        var (hoursBefore, hoursAfter) = (years.CalculateYear(mark.OutletId, earlierMarks, catalogue, rule, end).Hours, years.CalculateYear(mark.OutletId, standingMarks, catalogue, rule, end).Hours);
+        return [.. hoursBefore.Keys.Union(hoursAfter.Keys).Where(hour => hoursBefore.GetValueOrDefault(hour) != hoursAfter.GetValueOrDefault(hour)).Order()];
     }
 
     private static void Add(SortedDictionary<DateOnly, HashSet<int>> days, DateTime hour, DateOnly last)

@@ -16,56 +16,56 @@ namespace Qingjian.Monitoring.Judging.Incineration;
 internal sealed class JudgeFurnace(MonitoringDb db, Rulebook book, FurnaceYears years, FurnaceSlots slots, ReadSource read, ReadOutages outages)
 {
     /// <summary>The rule of the furnace behind an outlet, with its marks; null when there is none.</summary>
-    public (MarkCatalogue Catalogue, IncinerationRule Rule)? RuleOf(OutletDuties duties) => RuleOf(duties, book, duties.Day);
+    public (MarkCatalogue Catalogue, IncinerationRule Rule)? FindRule(OutletDuties duties) => FindRule(duties, book, duties.Day);
 
     /// <summary>Finds the rule of the furnace in another book, as in force on another day.</summary>
-    public static (MarkCatalogue Catalogue, IncinerationRule Rule)? RuleOf(OutletDuties duties, Rulebook by, DateOnly rulesOf) =>
-        by.MarksOn([.. duties.Standards.Select(standard => standard.StandardNo)], rulesOf) is { Incineration: { } kind } catalogue
-        && by.IncinerationOn(kind, rulesOf) is { } rule
+    public static (MarkCatalogue Catalogue, IncinerationRule Rule)? FindRule(OutletDuties duties, Rulebook rulebook, DateOnly rulesOf) =>
+        rulebook.MarksOn([.. duties.Standards.Select(standard => standard.StandardNo)], rulesOf) is { Incineration: { } kind } catalogue
+        && rulebook.IncinerationOn(kind, rulesOf) is { } rule
             ? (catalogue, rule)
             : null;
 
     /// <summary>The verdicts of a day; none for an outlet without furnace.</summary>
-    public Task<IReadOnlyList<Verdict>> Of(OutletLaw law, CancellationToken ct) => Of(law, RuleOf(law.Duties), ct);
+    public Task<IReadOnlyList<Verdict>> JudgeDay(OutletLaw law, CancellationToken ct) => JudgeDay(law, FindRule(law.Duties), ct);
 
     /// <summary>The verdicts of a day by a rule.</summary>
-    public async Task<IReadOnlyList<Verdict>> Of(OutletLaw law, (MarkCatalogue Catalogue, IncinerationRule Rule)? rules, CancellationToken ct)
+    public async Task<IReadOnlyList<Verdict>> JudgeDay(OutletLaw law, (MarkCatalogue Catalogue, IncinerationRule Rule)? rules, CancellationToken ct)
     {
         if (rules is not var (catalogue, rule))
             return [];
         var (outlet, day) = (law.Duties.Outlet.Id, law.Duties.Day);
-        var year = await years.Of(outlet, catalogue, rule, day, ct);
+        var year = await years.CalculateYear(outlet, catalogue, rule, day, ct);
         var verdicts = new List<Verdict>
         {
-            FurnaceVerdict.Of(outlet, FurnaceTemperature.Judge(day, slots.Of(outlet, day, await Spare(outlet, ct)), year, rule), rule),
+            FurnaceVerdict.BuildVerdict(outlet, FurnaceTemperature.Judge(day, slots.ReadMeans(outlet, day, await LoadSpareProbes(outlet, ct)), year, rule), rule),
         };
-        if (Upkeep(law, year, rule, await outages.Excused(ct)) is { } upkeep)
-            verdicts.Add(FurnaceVerdict.Of(outlet, upkeep, rule));
+        if (CalculateUpkeep(law, year, rule, await outages.LoadExcusedHours(ct)) is { } upkeep)
+            verdicts.Add(FurnaceVerdict.BuildVerdict(outlet, upkeep, rule));
         return verdicts;
     }
 
     /// <summary>Probes of a furnace that are not used.</summary>
-    public async Task<IReadOnlyCollection<string>> Spare(string outlet, CancellationToken ct) =>
+    public async Task<IReadOnlyCollection<string>> LoadSpareProbes(string outlet, CancellationToken ct) =>
         (await db.Furnaces.AsNoTracking().FirstOrDefaultAsync(furnace => furnace.OutletId == outlet, ct))?.SpareProbes ?? [];
 
     /// <summary>Hours of the quarter without valid data up to the end of the day; null where the rule has no such allowance, or nothing came yet.</summary>
-    private CemsUpkeep? Upkeep(OutletLaw law, FurnaceYear year, IncinerationRule rule, ExcusedHours excused)
+    private CemsUpkeep? CalculateUpkeep(OutletLaw law, FurnaceYear year, IncinerationRule rule, ExcusedHours excused)
     {
         var day = law.Duties.Day;
         var quarter = CaptureRate.QuarterOf(day.ToDateTime(TimeOnly.MinValue));
         if (read.Find(law.Duties.Outlet.Id, null) is not { } source)
             return null;
-        var judged = law.Factors.Where(factor => rule.DayFactors.Contains(factor.Code)).Select(factor => factor.Code).ToList();
-        var valid = new Dictionary<DateTime, bool>();
+        var judgedCodes = law.Factors.Where(factor => rule.DayFactors.Contains(factor.Code)).Select(factor => factor.Code).ToList();
+        var validByHour = new Dictionary<DateTime, bool>();
         foreach (var row in read.Read(source, PeriodKind.Hour, BeijingTime.StartOf(quarter), BeijingTime.StartOf(day.AddDays(1))))
         {
             var clock = BeijingTime.ClockOf(row.Time);
-            valid[clock.Date.AddHours(clock.Hour)] = judged.TrueForAll(code => row.Find(code) is { Flag: 'N' or 'T' });
+            validByHour[clock.Date.AddHours(clock.Hour)] = judgedCodes.TrueForAll(code => row.Find(code) is { Flag: 'N' or 'T' });
         }
         // A plant that joined within the quarter answers for its own hours only.
-        return valid.Count == 0 ? null : CemsUpkeep.Of(day, valid.Keys.Min(), year, ValidOrExcused, rule);
+        return validByHour.Count == 0 ? null : CemsUpkeep.Calculate(day, validByHour.Keys.Min(), year, IsValidOrExcused, rule);
 
-        bool ValidOrExcused(DateTime hour) =>
-            valid.TryGetValue(hour, out var sound) ? sound : excused.SentAround(law.Duties.Outlet.Id, hour)?.IsSupersetOf(judged) == true;
+        bool IsValidOrExcused(DateTime hour) =>
+            validByHour.TryGetValue(hour, out var sound) ? sound : excused.FindFactorsSent(law.Duties.Outlet.Id, hour)?.IsSupersetOf(judgedCodes) == true;
     }
 }

@@ -12,13 +12,13 @@ internal static class KeepGuidance
     /// <param name="DataCount">How many data were looked through.</param>
     internal sealed record Request(
         [FormField("日期")] DateOnly Day,
-        [FormField("事项", MaxLength = 2000, Code = Unfit, Example = "例如：炉温波动、活性炭投加")] string Topic,
-        [FormField("发现的问题", MaxLength = 2000, Code = Unfit)] string Found,
-        [FormField("指导意见", MaxLength = 2000, Code = Unfit)] string Advice,
+        [FormField("事项", MaxLength = 2000, Code = TextRefusalCode, Example = "例如：炉温波动、活性炭投加")] string Topic,
+        [FormField("发现的问题", MaxLength = 2000, Code = TextRefusalCode)] string Found,
+        [FormField("指导意见", MaxLength = 2000, Code = TextRefusalCode)] string Advice,
         [FormField("核查数据条数", Optional = true, Max = 10_000_000, Code = "guidance-count")] int DataCount = 0
     );
 
-    private const string Unfit = "guidance-text";
+    private const string TextRefusalCode = "guidance-text";
 
     internal sealed record Line(
         string Id,
@@ -43,7 +43,7 @@ internal static class KeepGuidance
     }
 
     private static async Task<Outcome<Log>> Read(string enterpriseId, MonitoringDb db, ISources sources, CancellationToken ct) =>
-        await sources.Enterprise(enterpriseId, ct) is null ? Refusal.NotFound : await LogOf(enterpriseId, db, ct);
+        await sources.FindEnterprise(enterpriseId, ct) is null ? Refusal.NotFound : await LoadLog(enterpriseId, db, ct);
 
     private static async Task<Outcome<Log>> Add(
         string enterpriseId,
@@ -53,12 +53,12 @@ internal static class KeepGuidance
         CancellationToken ct
     )
     {
-        if (await sources.Enterprise(enterpriseId, ct) is not { } firm)
+        if (await sources.FindEnterprise(enterpriseId, ct) is not { } firm)
             return Refusal.NotFound;
         if (request.Day > db.Today)
             return Refusal.OfField("guidance-future", "day", "帮扶日期不能晚于今天。");
-        if (FormFields.Validate(request) is { } unfit)
-            return unfit;
+        if (FormFields.Validate(request) is { } refusal)
+            return refusal;
         var line = new Guidance
         {
             Id = NewId.Make(),
@@ -77,10 +77,10 @@ internal static class KeepGuidance
         };
         db.Guidances.Add(line);
         await db.Commit(new AuditRecord("guidance.add", "guidance", line.Id, $"云端帮扶 {firm.Name} {line.Day:yyyy-MM-dd}：{line.Topic}"), ct);
-        return await LogOf(enterpriseId, db, ct);
+        return await LoadLog(enterpriseId, db, ct);
     }
 
-    private static async Task<Log> LogOf(string enterpriseId, MonitoringDb db, CancellationToken ct)
+    private static async Task<Log> LoadLog(string enterpriseId, MonitoringDb db, CancellationToken ct)
     {
         var lines = await db
             .Guidances.AsNoTracking()

@@ -24,7 +24,7 @@ internal static class ListPlants
         SourceCondition? Condition
     );
 
-    private static readonly ListDefinition<Row, Row> Definition = new("焚烧厂", Permission.ReadReadings, ("incineration.export", "plant", "list"), Found)
+    private static readonly ListDefinition<Row, Row> Definition = new("焚烧厂", Permission.ReadReadings, ("incineration.export", "plant", "list"), LoadPage)
     {
         County = row => row.Division,
         FiltersItself = true,
@@ -57,10 +57,10 @@ internal static class ListPlants
     public static void Map(RouteGroupBuilder incineration) => Definition.Map(incineration, "/plants");
 
     // Does its own paging, because plants with equal values are ordered by their conditions, then by their names.
-    private static async Task<Page<Row>> Found(
+    private static async Task<Page<Row>> LoadPage(
         ListQuery query,
         WatchPlant watch,
-        IEnumerable<ISourceConditions> rooms,
+        IEnumerable<ISourceConditions> sourceConditions,
         ISources sources,
         Rulebook book,
         MonitoringDb db,
@@ -78,9 +78,9 @@ internal static class ListPlants
             .Select(duty => duty.Outlet.EnterpriseId)
             .Distinct()
             .ToList();
-        var (rows, conditions) = (new List<Row>(), await rooms.Worst(plants, ct));
+        var (rows, conditions) = (new List<Row>(), await sourceConditions.FindWorst(plants, ct));
         foreach (var plant in plants)
-            if (await watch.Of(plant, day, ct) is { } view)
+            if (await watch.BuildPlantView(plant, day, ct) is { } view)
                 rows.Add(
                     new(
                         view.EnterpriseId,

@@ -36,16 +36,16 @@ internal sealed class PublicDisplay(IServiceScopeFactory scopes, TimeProvider cl
 
     public static void Map(RouteGroupBuilder incineration)
     {
-        incineration.MapGet("/", (PublicDisplay display, CancellationToken ct) => display.Names(ct)).Open().WithSummary("列出公开数据的垃圾焚烧厂");
+        incineration.MapGet("/", (PublicDisplay display, CancellationToken ct) => display.ListNames(ct)).Open().WithSummary("列出公开数据的垃圾焚烧厂");
         incineration
-            .MapGet("/{id}", (string id, PublicDisplay display, CancellationToken ct) => display.Plant(id, ct))
+            .MapGet("/{id}", (string id, PublicDisplay display, CancellationToken ct) => display.GetPlant(id, ct))
             .Open()
             .WithSummary("垃圾焚烧厂的公开数据");
     }
 
-    private async Task<Ok<IReadOnlyList<PublicName>>> Names(CancellationToken ct) => TypedResults.Ok(await names.Of(() => Gather(ct), ct));
+    private async Task<Ok<IReadOnlyList<PublicName>>> ListNames(CancellationToken ct) => TypedResults.Ok(await names.GetOrCompute(() => LoadNames(ct), ct));
 
-    private async Task<IReadOnlyList<PublicName>> Gather(CancellationToken ct)
+    private async Task<IReadOnlyList<PublicName>> LoadNames(CancellationToken ct)
     {
         await using var scope = scopes.AsSystem();
         var (sources, book, divisions) = (
@@ -65,19 +65,19 @@ internal sealed class PublicDisplay(IServiceScopeFactory scopes, TimeProvider cl
     }
 
     // Only plants on the list are looked up and cached, so any other id costs nothing.
-    private async Task<Outcome<PublicPlant>> Plant(string id, CancellationToken ct) =>
-        (await names.Of(() => Gather(ct), ct)).Any(name => name.Id == id) && await plants.Of(id, () => Look(id, clock.GetUtcNow(), ct), ct) is { } plant
+    private async Task<Outcome<PublicPlant>> GetPlant(string id, CancellationToken ct) =>
+        (await names.GetOrCompute(() => LoadNames(ct), ct)).Any(name => name.Id == id) && await plants.GetOrCompute(id, () => LoadPlant(id, clock.GetUtcNow(), ct), ct) is { } plant
             ? plant
             : Refusal.NotFound;
 
-    private async Task<PublicPlant?> Look(string id, DateTimeOffset now, CancellationToken ct)
+    private async Task<PublicPlant?> LoadPlant(string id, DateTimeOffset now, CancellationToken ct)
     {
         await using var scope = scopes.AsSystem();
         var watch = scope.ServiceProvider.GetRequiredService<WatchPlant>();
         var day = BeijingTime.DayOf(now);
-        if (await watch.Of(id, day, ct) is not { } today)
+        if (await watch.BuildPlantView(id, day, ct) is not { } today)
             return null;
-        var before = await watch.Of(id, day.AddDays(-1), ct);
+        var yesterday = await watch.BuildPlantView(id, day.AddDays(-1), ct);
         return new(
             today.EnterpriseId,
             today.EnterpriseName,
@@ -100,7 +100,7 @@ internal sealed class PublicDisplay(IServiceScopeFactory scopes, TimeProvider cl
                                 factor.HourAt,
                                 factor.HourLimit,
                                 factor.DayMean,
-                                before
+                                yesterday
                                     ?.Furnaces.FirstOrDefault(other => other.OutletId == furnace.OutletId)
                                     ?.Pollutants.FirstOrDefault(other => other.Code == factor.Code)
                                     ?.DayMean,

@@ -17,13 +17,13 @@ internal static class SetFurnace
     [Signals("marks")]
     private static async Task<Refusal?> Handle(string outletId, Request request, MonitoringDb db, ISources sources, JudgeFurnace furnaces, CancellationToken ct)
     {
-        if (await sources.DutiesOf(outletId, db.Today, ct) is not { } duties || furnaces.RuleOf(duties) is null)
+        if (await sources.DutiesOf(outletId, db.Today, ct) is not { } duties || furnaces.FindRule(duties) is null)
             return Refusal.NotFound;
         if (string.IsNullOrWhiteSpace(request.Name) || request.Name.Trim().Length > 40)
             return Refusal.OfField("furnace-name", "name", "请填写焚烧炉名称，不超过40字，例如：1号焚烧炉。");
         var spare = request.SpareProbes.Select(code => code.Trim()).Where(code => code.Length > 0).Distinct().Order(StringComparer.Ordinal).ToList();
-        if (spare.Find(code => code.Length != 6 || !code.StartsWith("i333", StringComparison.Ordinal)) is { } strange)
-            return Refusal.OfField("furnace-probe", "spareProbes", $"“{strange}”不是炉温测点的编码，应为 i3331x（上部）或者 i3332x（中部）。");
+        if (spare.Find(code => code.Length != 6 || !code.StartsWith("i333", StringComparison.Ordinal)) is { } invalidCode)
+            return Refusal.OfField("furnace-probe", "spareProbes", $"“{invalidCode}”不是炉温测点的编码，应为 i3331x（上部）或者 i3332x（中部）。");
         var row = await db.Furnaces.FirstOrDefaultAsync(furnace => furnace.OutletId == outletId, ct);
         if (row is null)
             db.Furnaces.Add(

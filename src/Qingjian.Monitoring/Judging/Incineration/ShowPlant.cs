@@ -12,5 +12,5 @@ internal static class ShowPlant
         TimeProvider clock,
         CancellationToken ct,
         DateOnly? day = null
-    ) => await watch.Of(enterpriseId, day ?? BeijingTime.DayOf(clock.GetUtcNow()), ct) is { } plant ? plant : Refusal.NotFound;
+    ) => await watch.BuildPlantView(enterpriseId, day ?? BeijingTime.DayOf(clock.GetUtcNow()), ct) is { } plant ? plant : Refusal.NotFound;
 }

@@ -28,18 +28,18 @@ internal sealed class WatchPlant(
     Workflow<Mark> workflow
 )
 {
-    private static readonly TimeSpan Lately = TimeSpan.FromMinutes(30);
+    private static readonly TimeSpan RecentWindow = TimeSpan.FromMinutes(30);
 
     /// <summary>Null when the enterprise is unknown to the caller or has no furnace.</summary>
-    public async Task<PlantView?> Of(string enterpriseId, DateOnly day, CancellationToken ct)
+    public async Task<PlantView?> BuildPlantView(string enterpriseId, DateOnly day, CancellationToken ct)
     {
-        if (await sources.Enterprise(enterpriseId, ct) is not { } firm)
+        if (await sources.FindEnterprise(enterpriseId, ct) is not { } firm)
             return null;
         var found = new List<PlantView.FurnaceView>();
         int? limit = null;
         foreach (var outlet in (await sources.OutletsOf(enterpriseId, ct)).Where(outlet => !outlet.Closed))
         {
-            if (await sources.DutiesOf(outlet.Id, day, ct) is not { } duties || furnaces.RuleOf(duties) is not var (catalogue, rule))
+            if (await sources.DutiesOf(outlet.Id, day, ct) is not { } duties || furnaces.FindRule(duties) is not var (catalogue, rule))
                 continue;
             limit ??= rule.ExceedanceDaysAMonth;
             found.Add(await View(duties, catalogue, rule, ct));
@@ -53,7 +53,7 @@ internal sealed class WatchPlant(
                 divisions.NameOf(firm.Division),
                 firm.Address,
                 db.Now,
-                await exceedances.Through(enterpriseId, day, ct),
+                await exceedances.CountThrough(enterpriseId, day, ct),
                 limit,
                 found
             );
@@ -62,9 +62,9 @@ internal sealed class WatchPlant(
     private async Task<PlantView.FurnaceView> View(OutletDuties duties, MarkCatalogue catalogue, IncinerationRule rule, CancellationToken ct)
     {
         var (outlet, day) = (duties.Outlet, duties.Day);
-        var set = await db.Furnaces.AsNoTracking().FirstOrDefaultAsync(furnace => furnace.OutletId == outlet.Id, ct);
-        var year = await years.Of(outlet.Id, catalogue, rule, day, ct);
-        var means = slots.Of(outlet.Id, day, set?.SpareProbes ?? []);
+        var settings = await db.Furnaces.AsNoTracking().FirstOrDefaultAsync(furnace => furnace.OutletId == outlet.Id, ct);
+        var year = await years.CalculateYear(outlet.Id, catalogue, rule, day, ct);
+        var means = slots.ReadMeans(outlet.Id, day, settings?.SpareProbes ?? []);
         var low = FurnaceTemperature.Judge(day, means, year, rule);
         var (from, to) = (BeijingTime.StartOf(day), BeijingTime.StartOf(day.AddDays(1)));
         var marks = await db
@@ -78,41 +78,41 @@ internal sealed class WatchPlant(
             .MaxBy(mark => mark.MadeAt)
             ?.Name
             ?? "正常运行";
-        var latest = Latest(outlet.Id, set?.SpareProbes ?? []);
+        var latest = FindLatestTemperature(outlet.Id, settings?.SpareProbes ?? []);
         var law = OutletLaw.Of(book, duties);
         return new(
             outlet.Id,
-            set?.Name ?? Furnace.NameOf(outlet.Name),
+            settings?.Name ?? Furnace.NameOf(outlet.Name),
             $"{outlet.Code} {outlet.Name}",
             catalogue.Name,
             rule.FurnaceCelsius,
             day,
             latest?.Celsius,
             latest?.At,
-            [.. Slots(day).Select(slot => means.TryGetValue(slot, out var mean) ? Math.Round(mean, 1) : (decimal?)null)],
-            Letters(day, means, low, rule),
+            [.. ListSlots(day).Select(slot => means.TryGetValue(slot, out var mean) ? Math.Round(mean, 1) : (decimal?)null)],
+            FormatSlotLetters(day, means, low, rule),
             low.Low.Count,
             low.Free,
-            Slots(day).Count(slot => slot.AddMinutes(5) <= BeijingTime.ClockOf(now) && !means.ContainsKey(slot)),
+            ListSlots(day).Count(slot => slot.AddMinutes(5) <= BeijingTime.ClockOf(now) && !means.ContainsKey(slot)),
             rule.LowSlotsAllowed,
             low.Outcome,
             low.Because,
             condition,
-            law is null ? [] : await Pollutants(law, rule, ct),
-            Accounts(year, rule, day),
+            law is null ? [] : await ListPollutants(law, rule, ct),
+            ListAccounts(year, rule, day),
             await MarkView.Of(marks, workflow, ct),
-            set?.Shown ?? true,
-            set?.SpareProbes ?? [],
-            set?.Version ?? 0
+            settings?.Shown ?? true,
+            settings?.SpareProbes ?? [],
+            settings?.Version ?? 0
         );
     }
 
-    private static IEnumerable<DateTime> Slots(DateOnly day) => Enumerable.Range(0, 288).Select(slot => day.ToDateTime(TimeOnly.MinValue).AddMinutes(5 * slot));
+    private static IEnumerable<DateTime> ListSlots(DateOnly day) => Enumerable.Range(0, 288).Select(slot => day.ToDateTime(TimeOnly.MinValue).AddMinutes(5 * slot));
 
-    private string Letters(DateOnly day, Dictionary<DateTime, decimal> means, LowTemperatureDay low, IncinerationRule rule)
+    private string FormatSlotLetters(DateOnly day, Dictionary<DateTime, decimal> means, LowTemperatureDay low, IncinerationRule rule)
     {
         var (letters, counted, now) = (new StringBuilder(288), low.Low.ToHashSet(), BeijingTime.ClockOf(db.Now));
-        foreach (var slot in Slots(day))
+        foreach (var slot in ListSlots(day))
             letters.Append(
                 means.TryGetValue(slot, out var mean)
                     ? mean >= rule.FurnaceCelsius
@@ -127,25 +127,25 @@ internal sealed class WatchPlant(
         return letters.ToString();
     }
 
-    private (decimal Celsius, DateTimeOffset At)? Latest(string outletId, IReadOnlyCollection<string> spare)
+    private (decimal Celsius, DateTimeOffset At)? FindLatestTemperature(string outletId, IReadOnlyCollection<string> spare)
     {
         if (read.Find(outletId, null) is not { } source)
             return null;
         foreach (var kind in (PeriodKind[])[PeriodKind.Realtime, PeriodKind.FiveMinute, PeriodKind.Minute])
-        foreach (var row in read.Read(source, kind, db.Now - Lately, db.Now.AddMinutes(10)).AsEnumerable().Reverse())
-            if (FurnaceSlots.Of(row, spare) is { } celsius)
+        foreach (var row in read.Read(source, kind, db.Now - RecentWindow, db.Now.AddMinutes(10)).AsEnumerable().Reverse())
+            if (FurnaceSlots.TemperatureOf(row, spare) is { } celsius)
                 return (Math.Round(celsius, 1), row.Time);
         return null;
     }
 
-    private async Task<List<PlantView.Pollutant>> Pollutants(OutletLaw law, IncinerationRule rule, CancellationToken ct)
+    private async Task<List<PlantView.Pollutant>> ListPollutants(OutletLaw law, IncinerationRule rule, CancellationToken ct)
     {
         var (outlet, day) = (law.Duties.Outlet.Id, law.Duties.Day);
         if (read.Find(outlet, null) is not { } source)
             return [];
-        var live = read.Read(source, PeriodKind.Realtime, db.Now - Lately, db.Now.AddMinutes(10)) is [.., var newest] ? newest : null;
+        var live = read.Read(source, PeriodKind.Realtime, db.Now - RecentWindow, db.Now.AddMinutes(10)) is [.., var newest] ? newest : null;
         var hours = read.Read(source, PeriodKind.Hour, BeijingTime.StartOf(day), BeijingTime.StartOf(day.AddDays(1)));
-        var laid = (await lay.Over([outlet], day, ct)).GetValueOrDefault(outlet) ?? LaidMarks.None;
+        var laidMarks = (await lay.LoadForDay([outlet], day, ct)).GetValueOrDefault(outlet) ?? LaidMarks.None;
         var found = new List<PlantView.Pollutant>();
         foreach (var factor in law.Factors.Where(factor => rule.DayFactors.Contains(factor.Code)))
         {
@@ -153,14 +153,14 @@ internal sealed class WatchPlant(
             var counted = hours
                 .Where(row =>
                     row.Find(factor.Code) is { Flag: 'N' or 'T', Suspect: false }
-                    && !laid.Over(factor.Code, Clock(row)).Any(mark => mark.Effect != MarkEffect.Spent && mark.Minutes > rule.ExemptMinutes)
+                    && !laidMarks.ListHourMarks(factor.Code, HourStartOf(row)).Any(mark => mark.Effect != MarkEffect.Spent && mark.Minutes > rule.ExemptMinutes)
                 )
                 .Select(row => row.Find(factor.Code)!)
                 .Select(cell => cell.Converted ?? cell.Value)
                 .OfType<decimal>()
                 .ToList();
             var last = hours.LastOrDefault(row => row.Find(factor.Code) is not null);
-            var (hour, whole) = (Bound(law, factor.Code, LimitPeriod.Hour), Bound(law, factor.Code, LimitPeriod.Day));
+            var (hourLimit, dayLimit) = (FindStrictestLimit(law, factor.Code, LimitPeriod.Hour), FindStrictestLimit(law, factor.Code, LimitPeriod.Day));
             var mean = counted.Count > 0 ? Math.Round(counted.Average(), 2) : (decimal?)null;
             var (now, cell) = (live?.Find(factor.Code), last?.Find(factor.Code));
             found.Add(
@@ -172,27 +172,27 @@ internal sealed class WatchPlant(
                     now is null ? null : live!.Time,
                     cell?.Converted ?? cell?.Value,
                     last?.Time,
-                    hour?.Text,
+                    hourLimit?.Text,
                     mean,
                     counted.Count,
-                    whole?.Text,
-                    mean > whole?.Range.High
+                    dayLimit?.Text,
+                    mean > dayLimit?.Range.High
                 )
             );
         }
         return found;
     }
 
-    private static DateTime Clock(Reading row)
+    private static DateTime HourStartOf(Reading row)
     {
         var clock = BeijingTime.ClockOf(row.Time);
         return clock.Date.AddHours(clock.Hour);
     }
 
-    private static Limit? Bound(OutletLaw law, string code, LimitPeriod period) =>
-        law.Rules.Limits.For(code, period).Where(limit => limit is { IsBinding: true, ManualOnly: false }).MinBy(limit => limit.Range.High);
+    private static Limit? FindStrictestLimit(OutletLaw law, string code, LimitPeriod period) =>
+        law.Rules.Limits.ListFor(code, period).Where(limit => limit is { IsBinding: true, ManualOnly: false }).MinBy(limit => limit.Range.High);
 
-    private static List<PlantView.Account> Accounts(FurnaceYear year, IncinerationRule rule, DateOnly day) =>
+    private static List<PlantView.Account> ListAccounts(FurnaceYear year, IncinerationRule rule, DateOnly day) =>
         [
             .. rule.Accounts.Select(account =>
             {

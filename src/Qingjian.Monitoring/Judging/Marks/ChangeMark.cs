@@ -20,37 +20,37 @@ internal sealed class ChangeMark(OutletMarks outlets, PlaceMark place) : EntityA
         [SignerLabel("附件")] IReadOnlyList<string>? FileIds = null
     ) : IRequest, IHasReason;
 
-    public override Task<Refusal?> Guard(Mark entity, UnitOfWork work) => MarkStateMachine.NotOfOrder(entity);
+    public override Task<Refusal?> Guard(Mark entity, UnitOfWork work) => MarkStateMachine.CheckNotOfOrder(entity);
 
     public override async Task<Refusal?> Execute(Mark entity, Request request, UnitOfWork work)
     {
         var wish = new MarkWish(request.Kind, request.From, request.To, request.Factors, request.Reason, request.FileIds);
         if (await outlets.Find(entity.OutletId, null, DateOnly.FromDateTime(wish.Wanted.From), work.Cancellation) is not { } outlet)
             return Refusal.OfField("outlet-not-marked", "from", "排放口在这一天没有绑定监测设备，不能标记；请核对日期。");
-        if (!(await place.Rows(outlet, wish, null, entity, work.Cancellation)).Try(out var rows, out var why))
+        if (!(await place.CreateMarks(outlet, wish, null, entity, work.Cancellation)).Try(out var rows, out var why))
             return why;
 
-        var now = rows[0];
-        var (before, after) = ($"“{entity.Name}” {entity.Span}", $"“{now.Name}” {now.Span}");
-        work.AddEvidenceDetail(entity.Kept()).Create(now, "make", $"由{before}修改为{after}{MakeMark.Said(now)}", now.Kept());
-        if (now.State == MarkState.Standing)
-            work.Stands(now);
-        outlets.Events(work.Audit, now, outlet);
+        var newMark = rows[0];
+        var (before, after) = ($"“{entity.Name}” {entity.Span}", $"“{newMark.Name}” {newMark.Span}");
+        work.AddEvidenceDetail(entity.ToEvidence()).Create(newMark, "make", $"由{before}修改为{after}{MakeMark.DescribePending(newMark)}", newMark.ToEvidence());
+        if (newMark.State == MarkState.Standing)
+            work.PublishAccepted(newMark);
+        outlets.Events(work.Audit, newMark, outlet);
         // A mark without effect yet is replaced at once; a mark in effect is replaced only by one that takes effect.
-        if (entity.State == MarkState.Standing && now.State != MarkState.Standing)
+        if (entity.State == MarkState.Standing && newMark.State != MarkState.Standing)
             work.AddHistory($"修改为{after}待审核，审核前原标记继续有效");
         else
         {
-            work.AddHistory($"由{after}代替").Ends(entity);
+            work.AddHistory($"由{after}代替").EndMark(entity);
             entity.State = MarkState.Replaced;
         }
         return null;
     }
 
     /// <summary>Returns the new mark that stands or waits in place of the changed one.</summary>
-    public static async Task<MakeMark.Made> Answer(Mark entity, UnitOfWork work)
+    public static async Task<MakeMark.Made> BuildAnswer(Mark entity, UnitOfWork work)
     {
-        var now = work.Created.OfType<Mark>().Single();
-        return new([MarkView.Of(now, await work.NextActions(now))], MakeMark.Sentence([now]), false);
+        var newMark = work.Created.OfType<Mark>().Single();
+        return new([MarkView.Of(newMark, await work.NextActions(newMark))], MakeMark.DescribeResult([newMark]), false);
     }
 }

@@ -11,11 +11,11 @@ internal sealed class CloseMarking(MonitoringDb db, Rulebook book, JudgeDays jud
     /// <summary>Last day whose limit is over, as a day number.</summary>
     public const string MarkedDay = "marked-day";
 
-    private const int DaysAtOnce = 7;
+    private const int MaxDaysPerRun = 7;
 
     public async Task Run(CancellationToken ct)
     {
-        await using var mine = await judgingLock.Take(db, ct);
+        await using var heldLock = await judgingLock.Take(db, ct);
         var states = await db
             .States.AsNoTracking()
             .Where(state => state.Key == MarkedDay || state.Key == JudgementState.ClosedDay)
@@ -25,16 +25,16 @@ internal sealed class CloseMarking(MonitoringDb db, Rulebook book, JudgeDays jud
         while (book.CataloguesOn(last).Any(catalogue => now <= catalogue.DueFor(last)))
             last = last.AddDays(-1);
         // A day has to be over and judged before it is judged with its marks.
-        if (!states.TryGetValue(JudgementState.ClosedDay, out var closed))
+        if (!states.TryGetValue(JudgementState.ClosedDay, out var lastClosedDay))
             return;
-        if (last > closed)
-            last = closed;
+        if (last > lastClosedDay)
+            last = lastClosedDay;
         var first = states.TryGetValue(MarkedDay, out var done) ? done.AddDays(1) : last;
-        if (first < last.AddDays(1 - DaysAtOnce))
-            first = last.AddDays(1 - DaysAtOnce);
+        if (first < last.AddDays(1 - MaxDaysPerRun))
+            first = last.AddDays(1 - MaxDaysPerRun);
         for (var day = first; day <= last; day = day.AddDays(1))
         {
-            await foreach (var judged in judge.OfAll(day, ct))
+            await foreach (var judged in judge.JudgeAllOutlets(day, ct))
                 await write.Write(judged, "标记时限届满", [], ct);
             await write.Write([], "标记时限届满", [(MarkedDay, day.DayNumber)], ct);
         }

@@ -16,7 +16,7 @@ internal sealed class JudgeMarking(MonitoringDb db, Rulebook book, GatherHours g
     public const int ConnectedDays = 7;
 
     /// <summary>Loads the marks of some outlets for a day in one query, and returns a function that judges one outlet.</summary>
-    public async Task<Func<OutletLaw, IReadOnlyDictionary<string, List<HourValue>>, IReadOnlyList<Verdict>>> Over(
+    public async Task<Func<OutletLaw, IReadOnlyDictionary<string, List<HourValue>>, IReadOnlyList<Verdict>>> LoadDayJudge(
         IReadOnlyCollection<string> outlets,
         DateOnly day,
         CancellationToken ct
@@ -34,11 +34,11 @@ internal sealed class JudgeMarking(MonitoringDb db, Rulebook book, GatherHours g
                 )
                 .ToListAsync(ct)
         ).ToLookup(mark => mark.OutletId);
-        var excused = await outages.Excused(ct);
-        return (law, hours) => Of(law, hours, marks[law.Duties.Outlet.Id], excused);
+        var excused = await outages.LoadExcusedHours(ct);
+        return (law, hours) => JudgeDay(law, hours, marks[law.Duties.Outlet.Id], excused);
     }
 
-    private IReadOnlyList<Verdict> Of(OutletLaw law, IReadOnlyDictionary<string, List<HourValue>> hours, IEnumerable<Mark> marks, ExcusedHours excused)
+    private IReadOnlyList<Verdict> JudgeDay(OutletLaw law, IReadOnlyDictionary<string, List<HourValue>> hours, IEnumerable<Mark> marks, ExcusedHours excused)
     {
         var (outlet, day) = (law.Duties.Outlet.Id, law.Duties.Day);
         if (
@@ -47,7 +47,7 @@ internal sealed class JudgeMarking(MonitoringDb db, Rulebook book, GatherHours g
         )
             return [];
         // Hours missing from an imported export file are not gaps of the plant.
-        var gaps = hours.Values.Any(list => list.Exists(hour => hour.File is null)) || Connected(outlet, day) ? Gaps(law, hours, excused) : [];
+        var gaps = hours.Values.Any(list => list.Exists(hour => hour.File is null)) || IsConnected(outlet, day) ? FindGaps(law, hours, excused) : [];
         var timed = marks.Select(mark => new TimedMark(
             mark.Name,
             BeijingTime.ClockOf(mark.FromAt),
@@ -55,28 +55,28 @@ internal sealed class JudgeMarking(MonitoringDb db, Rulebook book, GatherHours g
             BeijingTime.ClockOf(mark.MadeAt),
             mark.Factors
         ));
-        return MarkVerdict.Of(outlet, MarkTimeliness.Of(day, gaps, timed, catalogue), catalogue.Rule);
+        return MarkVerdict.BuildVerdicts(outlet, MarkTimeliness.Evaluate(day, gaps, timed, catalogue), catalogue.Rule);
     }
 
-    private bool Connected(string outlet, DateOnly day) =>
+    private bool IsConnected(string outlet, DateOnly day) =>
         gather
-            .StationsOf(outlet, day)
+            .ListStations(outlet, day)
             .Any(station =>
-                readings.Latest(station.Mn, PeriodKind.Hour, BeijingTime.StartOf(day.AddDays(-ConnectedDays)), BeijingTime.StartOf(day.AddDays(1))) is not null
+                readings.FindLatest(station.Mn, PeriodKind.Hour, BeijingTime.StartOf(day.AddDays(-ConnectedDays)), BeijingTime.StartOf(day.AddDays(1))) is not null
             );
 
-    private static IEnumerable<MarkGap> Gaps(OutletLaw law, IReadOnlyDictionary<string, List<HourValue>> hours, ExcusedHours excused)
+    private static IEnumerable<MarkGap> FindGaps(OutletLaw law, IReadOnlyDictionary<string, List<HourValue>> hours, ExcusedHours excused)
     {
         var midnight = law.Duties.Day.ToDateTime(TimeOnly.MinValue);
-        var known = law.Factors.ToDictionary(
+        var hoursByFactor = law.Factors.ToDictionary(
             factor => factor.Code,
             factor => (hours.GetValueOrDefault(factor.Code) ?? []).Where(hour => !hour.IsDayMean).ToDictionary(hour => hour.Start)
         );
         for (var hour = midnight; hour < midnight.AddDays(1); hour = hour.AddHours(1))
             if (
                 law
-                    .Factors.Where(factor => NeedsMark(known[factor.Code].GetValueOrDefault(hour), law.Rules.Validity))
-                    .Where(factor => known[factor.Code].ContainsKey(hour) || !excused.Holds(law.Duties.Outlet.Id, factor.Code, hour))
+                    .Factors.Where(factor => NeedsMark(hoursByFactor[factor.Code].GetValueOrDefault(hour), law.Rules.Validity))
+                    .Where(factor => hoursByFactor[factor.Code].ContainsKey(hour) || !excused.IsExcused(law.Duties.Outlet.Id, factor.Code, hour))
                     .Select(factor => factor.Code)
                     .ToList() is
                 { Count: > 0 } factors
@@ -89,7 +89,7 @@ internal sealed class JudgeMarking(MonitoringDb db, Rulebook book, GatherHours g
         {
             null => true,
             { Manual: not null } or { FlagDoubt: not null } => false,
-            { Flag: var flag } when MarkTimeliness.SelfMarked.Contains(flag, StringComparison.Ordinal) => false,
+            { Flag: var flag } when MarkTimeliness.SelfMarkingFlags.Contains(flag, StringComparison.Ordinal) => false,
             { Avg: null, ZsAvg: null } => true,
             _ => !rule.ValidFlags.Contains(hour.Flag.ToString()) || (hour.ValidMinutes < rule.HourValidMinutes && !hour.MinutesInDoubt),
         };

@@ -31,13 +31,13 @@ internal sealed record LaidMarks(
     public static LaidMarks None { get; } = new([], null, [], DateTimeOffset.MinValue, static _ => None!);
 
     /// <summary>The marks that cover one hour of one factor.</summary>
-    public IReadOnlyList<HourMark> Over(string factor, DateTime hour)
+    public IReadOnlyList<HourMark> ListHourMarks(string factor, DateTime hour)
     {
         if (Marks.Count == 0 && Furnace is null)
             return [];
         var found = Marks
             .Where(mark => mark.Covers(factor))
-            .Select(mark => (mark, Minutes: Minutes(mark.Mark, hour)))
+            .Select(mark => (mark, Minutes: OverlapMinutes(mark.Mark, hour)))
             .Where(each => each.Minutes > 0)
             .Select(each => new HourMark(each.mark.Name, each.mark.Effect, each.Minutes))
             .ToList();
@@ -50,17 +50,17 @@ internal sealed record LaidMarks(
                 case FurnaceHourKind.Exempt:
                     found.Add(new(furnace.Names, MarkEffect.Exempt, furnace.Minutes));
                     break;
-                case FurnaceHourKind.LeftOut when LeftOut.Any(mark => mark.Covers(factor) && Minutes(mark, hour) > 0):
+                case FurnaceHourKind.LeftOut when LeftOut.Any(mark => mark.Covers(factor) && OverlapMinutes(mark, hour) > 0):
                     found.Add(new(furnace.Names, MarkEffect.Invalid, furnace.Minutes));
                     break;
-                case FurnaceHourKind.Judged when furnace.Because is { } vain:
-                    found.Add(new($"{furnace.Names}（{vain}）", MarkEffect.Spent, furnace.Minutes));
+                case FurnaceHourKind.Judged when furnace.Because is { } reason:
+                    found.Add(new($"{furnace.Names}（{reason}）", MarkEffect.Spent, furnace.Minutes));
                     break;
             }
         return found;
     }
 
-    private static int Minutes(PlacedMark mark, DateTime hour)
+    private static int OverlapMinutes(PlacedMark mark, DateTime hour)
     {
         var (begin, end) = (mark.From > hour ? mark.From : hour, mark.To < hour.AddHours(1) ? mark.To : hour.AddHours(1));
         return end > begin ? (int)(end - begin).TotalMinutes : 0;

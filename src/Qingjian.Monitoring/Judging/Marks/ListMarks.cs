@@ -57,10 +57,10 @@ internal static class ListMarks
     internal sealed record IndustryWord(string Code, string Name, IReadOnlyList<KindWord> Kinds);
 
     /// <summary>Marks that wait for an officer.</summary>
-    internal static readonly Expression<Func<Mark, bool>> Wanting = mark =>
+    internal static readonly Expression<Func<Mark, bool>> AwaitsReview = mark =>
         mark.State == MarkState.Waiting || (mark.State == MarkState.Standing && mark.Doubtful && mark.ReviewedAt == null);
 
-    private static readonly ListDefinition<Mark, Row> Definition = new("自动监测数据标记", Permission.ReadReadings, ("mark.export", "mark", "list"), Rows)
+    private static readonly ListDefinition<Mark, Row> Definition = new("自动监测数据标记", Permission.ReadReadings, ("mark.export", "mark", "list"), QueryRows)
     {
         Topic = "marks",
         ToRows = View,
@@ -75,7 +75,7 @@ internal static class ListMarks
             ["enterpriseName"] = mark => mark.EnterpriseName,
             ["name"] = mark => mark.Name,
         },
-        Tabs = new Tabs<Mark, MarkState>(mark => mark.State) { { "review", "待局里核实", Wanting } },
+        Tabs = new Tabs<Mark, MarkState>(mark => mark.State) { { "review", "待局里核实", AwaitsReview } },
         ["enterpriseName"] = new("企业", 29),
         ["outletName"] = new("排放口", 21),
         ["name"] = new("标记", 20),
@@ -107,17 +107,17 @@ internal static class ListMarks
     public static void Map(RouteGroupBuilder marks)
     {
         Definition.Map<Filter>(marks);
-        marks.MapGet("/words", Words).Requires(Permission.ReadReadings).WithSummary("各行业可用的标记");
+        marks.MapGet("/words", ListIndustryKinds).Requires(Permission.ReadReadings).WithSummary("各行业可用的标记");
     }
 
-    private static Ok<List<IndustryWord>> Words(Rulebook book, TimeProvider clock) =>
+    private static Ok<List<IndustryWord>> ListIndustryKinds(Rulebook book, TimeProvider clock) =>
         TypedResults.Ok(
             book.CataloguesOn(BeijingTime.DayOf(clock.GetUtcNow()))
                 .Select(each => new IndustryWord(each.Industry, each.Name, [.. each.Marks.Select(mark => new KindWord(mark.Code, mark.Name, mark.Level))]))
                 .ToList()
         );
 
-    private static IQueryable<Mark> Rows(MonitoringDb db, ListQuery query, Filter filter)
+    private static IQueryable<Mark> QueryRows(MonitoringDb db, ListQuery query, Filter filter)
     {
         var rows = db
             .Marks.AsNoTracking()

@@ -49,43 +49,43 @@ internal static class MakeMark
         var key = UserInput.Optional(request.Key);
         if (key?.Length > 64)
             return Refusal.OfField("mark-key", "key", "key 不超过64个字符。");
-        if (key is not null && await Known(key, outlet, db, ct) is { Count: > 0 } known)
+        if (key is not null && await FindByClientKey(key, outlet, db, ct) is { Count: > 0 } earlierMarks)
             return
-                known[0].Kind == request.Kind
-                && known.Min(mark => mark.FromAt) == BeijingTime.InstantOf(wish.Wanted.From)
-                && known.Max(mark => mark.ToAt) == BeijingTime.InstantOf(wish.Wanted.To)
-                ? new Made(await MarkView.Of(known, workflow, ct), "这次请求此前已经收到，没有重复标记。", true)
+                earlierMarks[0].Kind == request.Kind
+                && earlierMarks.Min(mark => mark.FromAt) == BeijingTime.InstantOf(wish.Wanted.From)
+                && earlierMarks.Max(mark => mark.ToAt) == BeijingTime.InstantOf(wish.Wanted.To)
+                ? new Made(await MarkView.Of(earlierMarks, workflow, ct), "这次请求此前已经收到，没有重复标记。", true)
                 : Refusal.OfField("mark-key-used", "key", "同一个 key 已经用于另一项标记；每项标记请用不同的 key。");
 
-        if (!(await place.Rows(outlet, wish, key, null, ct)).Try(out var rows, out var why))
+        if (!(await place.CreateMarks(outlet, wish, key, null, ct)).Try(out var rows, out var why))
             return why;
         db.NameForSigner(rows[0].OutletId, rows[0].OutletName);
-        var work = workflow.BeginCreate(rows[0], "make", Line(rows[0]), ct).WithReason(rows[0].Note).AddEvidenceDetail(rows[0].Kept());
+        var work = workflow.BeginCreate(rows[0], "make", DescribeMark(rows[0]), ct).WithReason(rows[0].Note).AddEvidenceDetail(rows[0].ToEvidence());
         foreach (var row in rows.Skip(1))
-            work.Create(row, "make", Line(row), row.Kept());
+            work.Create(row, "make", DescribeMark(row), row.ToEvidence());
         foreach (var row in rows.Where(row => row.State == MarkState.Standing))
-            work.Stands(row);
+            work.PublishAccepted(row);
         foreach (var row in rows)
             outlets.Events(work.Audit, row, outlet);
         await workflow.Commit(rows[0], work);
-        return new Made(await MarkView.Of(rows, workflow, ct), Sentence(rows), false);
+        return new Made(await MarkView.Of(rows, workflow, ct), DescribeResult(rows), false);
     }
 
-    private static Task<List<Mark>> Known(string key, MarkedOutlet outlet, MonitoringDb db, CancellationToken ct) =>
+    private static Task<List<Mark>> FindByClientKey(string key, MarkedOutlet outlet, MonitoringDb db, CancellationToken ct) =>
         db
             .Marks.AsNoTracking()
             .Where(mark => mark.ClientKey == key && mark.OutletId == outlet.Outlet.Id && mark.Replaces == null)
             .OrderBy(mark => mark.FromAt)
             .ToListAsync(ct);
 
-    private static string Line(Mark mark) => $"标记“{mark.Name}” {mark.Span}{Said(mark)}";
+    private static string DescribeMark(Mark mark) => $"标记“{mark.Name}” {mark.Span}{DescribePending(mark)}";
 
-    internal static string Said(Mark mark) =>
+    internal static string DescribePending(Mark mark) =>
         mark.State == MarkState.Standing ? ""
         : mark.Late ? "（逾期，待审核）"
         : "（待审核）";
 
-    internal static string Sentence(IReadOnlyList<Mark> rows)
+    internal static string DescribeResult(IReadOnlyList<Mark> rows)
     {
         var words = rows.Select(row =>
             row switch

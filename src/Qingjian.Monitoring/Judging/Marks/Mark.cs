@@ -86,14 +86,14 @@ internal sealed class Mark : IStateful<MarkState>, IOfEnterprise, ISequenced
     public string Span => $"{BeijingTime.ClockOf(FromAt):M月d日HH:mm}至{BeijingTime.ClockOf(ToAt):M月d日HH:mm}";
 
     InboxSummary IStateful.DescribeForInbox() =>
-        new("mark", "标记", $"{EnterpriseName} {Name}", $"{OutletName} {Span}", Word, $"/marks/{Id}", [.. InboxEntries()])
+        new("mark", "标记", $"{EnterpriseName} {Name}", $"{OutletName} {Span}", StateLabel, $"/marks/{Id}", [.. InboxEntries()])
         {
             Group = WorkGroup.Monitoring,
-            Matter = $"“{Name}”标记：{Word}",
-            Alike = $"{OutletId} {Kind} {Word}",
+            Matter = $"“{Name}”标记：{StateLabel}",
+            Alike = $"{OutletId} {Kind} {StateLabel}",
         };
 
-    private string Word =>
+    private string StateLabel =>
         WantsReview && State == MarkState.Standing ? "与数据不符"
         : WantsReview && Late ? "逾期补标"
         : State.InChinese();

@@ -9,22 +9,22 @@ namespace Qingjian.Monitoring.Judging.Marks;
 internal static class MarkEvents
 {
     /// <summary>Kinds whose length the supervision rules warn of (事故、故障时长).</summary>
-    private static readonly string[] Faults = ["fault", "accident", "device-fault"];
+    private static readonly string[] FaultKinds = ["fault", "accident", "device-fault"];
 
     /// <summary>Publishes each doubt about a mark once: for example, burning while the fire is marked as out, a fault at the very moment of a forecast, or
     /// maintenance that ends as values fall.</summary>
-    public static AuditRecord Doubted(this AuditRecord audit, Mark mark, IEnumerable<MarkDoubt> doubts, DateTimeOffset now, Trust trust, TriggerRule? triggers)
+    public static AuditRecord PublishDoubts(this AuditRecord audit, Mark mark, IEnumerable<MarkDoubt> doubts, DateTimeOffset now, Trust trust, TriggerRule? triggers)
     {
         foreach (var doubt in doubts)
-            if (triggers?.OfDoubt(doubt.Key, mark.Effect) is { } pull)
+            if (triggers?.FindForDoubt(doubt.Key, mark.Effect) is { } triggerRule)
                 audit.Publish(
-                    Event(
+                    BuildEvent(
                         $"mark-{mark.Id}-{doubt.Code}",
-                        pull.Trigger,
+                        triggerRule.Trigger,
                         mark,
                         now,
                         trust,
-                        pull.Colour,
+                        triggerRule.Colour,
                         $"{mark.Span}的标记“{mark.Name}”与数据或者其他标记不符：{doubt.Say}。请核对现场记录后更正标记，属实的提供证明材料。"
                     )
                 );
@@ -38,20 +38,20 @@ internal static class MarkEvents
     /// <param name="share">Share of it from which the plant is warned.</param>
     /// <param name="now">Now.</param>
     /// <param name="trust">Trust of the rule.</param>
-    public static AuditRecord Lasting(this AuditRecord audit, Mark mark, decimal? longest, decimal share, DateTimeOffset now, Trust trust)
+    public static AuditRecord PublishLongFault(this AuditRecord audit, Mark mark, decimal? longest, decimal share, DateTimeOffset now, Trust trust)
     {
         var hours = Math.Round((mark.ToAt - mark.FromAt).TotalHours.ToDecimal(), 1);
-        if (!Faults.Contains(mark.Kind) || longest is not { } max || hours < share * max)
+        if (!FaultKinds.Contains(mark.Kind) || longest is not { } max || hours < share * max)
             return audit;
         var sentence = string.Create(
             CultureInfo.InvariantCulture,
             $"{mark.Span}标记“{mark.Name}”，已持续{hours:0.#}小时，单次不应超过{max:0.#}小时。请尽快排除，恢复正常运行；不能恢复的请按规定停运。"
         );
-        var lasting = Event($"mark-{mark.Id}-long", "fault_duration", mark, now, trust, hours > max ? "yellow" : "blue", sentence);
+        var lasting = BuildEvent($"mark-{mark.Id}-long", "fault_duration", mark, now, trust, hours > max ? "yellow" : "blue", sentence);
         return audit.Publish(lasting with { Value = hours, Limit = max.ToString("0.#", CultureInfo.InvariantCulture), Unit = "小时" });
     }
 
     // The event has the day of the mark, and lasts at least until now, because the problem was found now.
-    private static SupervisionEvent Event(string id, string trigger, Mark mark, DateTimeOffset now, Trust trust, string colour, string sentence) =>
+    private static SupervisionEvent BuildEvent(string id, string trigger, Mark mark, DateTimeOffset now, Trust trust, string colour, string sentence) =>
         new(id, trigger, mark.OutletId, "", "标记", mark.FromAt, now > mark.ToAt ? now : mark.ToAt, sentence, colour, trust.Word());
 }

@@ -5,7 +5,7 @@ namespace Qingjian.Monitoring.Judging.Marks;
 /// <summary>Marks in effect, for curves and for asking loggers for missing data.</summary>
 internal sealed class MarkOverlays(MonitoringDb db) : IOverlays
 {
-    public async Task<IReadOnlyList<Overlay>> Between(
+    public async Task<IReadOnlyList<Overlay>> ListBetween(
         IReadOnlyCollection<string>? outletIds,
         DateTimeOffset from,
         DateTimeOffset? until,

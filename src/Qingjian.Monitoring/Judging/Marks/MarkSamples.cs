@@ -12,22 +12,22 @@ namespace Qingjian.Monitoring.Judging.Marks;
 /// <summary>What an outlet sent around a mark, in the form the checks ask for.</summary>
 internal sealed class MarkSamples(ReadSource read, Rulebook book)
 {
-    private const string Oxygen = "a19001",
-        Furnace = "a01901";
-    private static readonly string[] Flows = ["a00000", "w00000"];
+    private const string OxygenCode = "a19001",
+        FurnaceCode = "a01901";
+    private static readonly string[] FlowCodes = ["a00000", "w00000"];
 
     /// <summary>Finds the doubts about one mark by comparing it with the data received so far.</summary>
-    public IReadOnlyList<MarkDoubt> Against(Mark mark, MarkDefinition kind, OutletDuties duties, MarkChecks checks)
+    public IReadOnlyList<MarkDoubt> FindDoubts(Mark mark, MarkDefinition kind, OutletDuties duties, MarkChecks checks)
     {
         if (read.Find(mark.OutletId, null) is not { } source)
             return [];
         var placed = mark.Placed;
-        var factors = OutletLaw.Of(book, duties) is { } law ? Factors(law, source, placed) : [];
-        return Contradictions.Of(placed, kind, Samples(source, mark.FromAt, mark.ToAt), UsualFlow(source, mark.FromAt, checks.UsualDays), factors, checks);
+        var factors = OutletLaw.Of(book, duties) is { } law ? ReadMarkedFactors(law, source, placed) : [];
+        return Contradictions.FindDoubts(placed, kind, ReadSamples(source, mark.FromAt, mark.ToAt), ReadUsualFlow(source, mark.FromAt, checks.UsualDays), factors, checks);
     }
 
     // Uses minute values where there are any, otherwise hour values.
-    private List<MarkSample> Samples(ReadSource.Source source, DateTimeOffset from, DateTimeOffset to)
+    private List<MarkSample> ReadSamples(ReadSource.Source source, DateTimeOffset from, DateTimeOffset to)
     {
         foreach (var kind in (PeriodKind[])[PeriodKind.Minute, PeriodKind.Hour])
         {
@@ -35,14 +35,14 @@ internal sealed class MarkSamples(ReadSource read, Rulebook book)
             if (rows.Count == 0)
                 continue;
             var minutes = (int)source.Step(kind).TotalMinutes;
-            var hot = read.Read(source, PeriodKind.FiveMinute, from, to).ToDictionary(row => row.Time, row => Good(row, Furnace));
+            var furnaceTemperatures = read.Read(source, PeriodKind.FiveMinute, from, to).ToDictionary(row => row.Time, row => FindValidValue(row, FurnaceCode));
             return
             [
                 .. rows.Select(row => new MarkSample(BeijingTime.ClockOf(row.Time), minutes)
                 {
-                    Oxygen = Good(row, Oxygen),
-                    Flow = Flows.Select(code => Good(row, code)).FirstOrDefault(value => value is not null),
-                    Furnace = Good(row, Furnace) ?? hot.GetValueOrDefault(row.Time),
+                    Oxygen = FindValidValue(row, OxygenCode),
+                    Flow = FlowCodes.Select(code => FindValidValue(row, code)).FirstOrDefault(value => value is not null),
+                    Furnace = FindValidValue(row, FurnaceCode) ?? furnaceTemperatures.GetValueOrDefault(row.Time),
                     Flagged = row.Factors.Any(factor => factor.Flag is 'M' or 'C' or 'D'),
                 }),
             ];
@@ -50,23 +50,23 @@ internal sealed class MarkSamples(ReadSource read, Rulebook book)
         return [];
     }
 
-    private decimal? UsualFlow(ReadSource.Source source, DateTimeOffset before, int days)
+    private decimal? ReadUsualFlow(ReadSource.Source source, DateTimeOffset before, int days)
     {
         var flows = read.Read(source, PeriodKind.Hour, before.AddDays(-days), before)
-            .Select(row => Flows.Select(code => Good(row, code)).FirstOrDefault(value => value is not null))
+            .Select(row => FlowCodes.Select(code => FindValidValue(row, code)).FirstOrDefault(value => value is not null))
             .OfType<decimal>()
             .ToList();
         return flows.Count == 0 ? null : flows.Average();
     }
 
-    private List<MarkedFactor> Factors(OutletLaw law, ReadSource.Source source, PlacedMark mark)
+    private List<MarkedFactor> ReadMarkedFactors(OutletLaw law, ReadSource.Source source, PlacedMark mark)
     {
         var hours = read.Read(source, PeriodKind.Hour, BeijingTime.InstantOf(mark.From.Date), BeijingTime.InstantOf(mark.To.AddHours(2)));
         var found = new List<MarkedFactor>();
         foreach (var factor in law.Factors)
             if (
                 law
-                    .Rules.Limits.For(factor.Code, LimitPeriod.Day)
+                    .Rules.Limits.ListFor(factor.Code, LimitPeriod.Day)
                     .Where(limit => limit is { IsBinding: true, ManualOnly: false })
                     .MinBy(limit => limit.Range.High) is
                 { } limit
@@ -86,5 +86,5 @@ internal sealed class MarkSamples(ReadSource read, Rulebook book)
     }
 
     // A value that is itself flagged says nothing of the plant.
-    private static decimal? Good(Reading row, string code) => row.Find(code) is { Flag: 'N' or 'T' or 'F', Suspect: false } factor ? factor.Value : null;
+    private static decimal? FindValidValue(Reading row, string code) => row.Find(code) is { Flag: 'N' or 'T' or 'F', Suspect: false } factor ? factor.Value : null;
 }

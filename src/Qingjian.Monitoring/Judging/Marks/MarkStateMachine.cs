@@ -32,20 +32,20 @@ internal static class MarkStateMachine
 {
     /// <summary>The actions on a mark.</summary>
     public static readonly StateMachine<Mark, MarkState> Table = new StateMachine<Mark, MarkState>("mark", "标记", refusal: "mark-act-not-allowed")
-        .UserAction<ChangeMark, ChangeMark.Request, MakeMark.Made>("change", "修改", Permission.MarkData, From(MarkState.Standing, Waiting).Or(Replaced), ChangeMark.Answer)
+        .UserAction<ChangeMark, ChangeMark.Request, MakeMark.Made>("change", "修改", Permission.MarkData, From(MarkState.Standing, Waiting).Or(Replaced), ChangeMark.BuildAnswer)
         .UserAction<WithdrawMark, ReasonRequest>("withdraw", "撤回", Permission.MarkData, From(MarkState.Standing, Waiting).To(Withdrawn))
         .UserAction<AcceptMark, ReasonRequest>("accept", "采纳", Permission.ReviewData, From(MarkState.Standing, Waiting).To(MarkState.Standing))
         .UserAction<RefuseMark, ReasonRequest>("refuse", "不予采纳", Permission.ReviewData, From(MarkState.Standing, Waiting).To(Refused))
         .SystemAction<GiveWay, GiveWay.To>("replaced", "代替", From(MarkState.Standing).To(Replaced));
 
     /// <summary>Why the enterprise may not change what an officer accepted with its answer.</summary>
-    public static Task<Refusal?> NotOfOrder(Mark mark) =>
+    public static Task<Refusal?> CheckNotOfOrder(Mark mark) =>
         Task.FromResult(
             mark.OrderId.Length == 0 ? null : Refusal.Of("mark-of-order", "这项标记是随督办反馈作出并经核查采纳的，不能自行修改；有异议请联系核查人员。")
         );
 
     /// <summary>The details of the mark that the evidence log stores with each entry.</summary>
-    public static object Kept(this Mark mark) =>
+    public static object ToEvidence(this Mark mark) =>
         new
         {
             mark.OutletId,
@@ -57,10 +57,10 @@ internal static class MarkStateMachine
         };
 
     /// <summary>Publishes that the mark takes effect from now on.</summary>
-    public static UnitOfWork Stands(this UnitOfWork work, Mark mark) => work.Publish(new MarkAccepted(mark.Id, mark.OutletId, mark.FromAt, mark.ToAt));
+    public static UnitOfWork PublishAccepted(this UnitOfWork work, Mark mark) => work.Publish(new MarkAccepted(mark.Id, mark.OutletId, mark.FromAt, mark.ToAt));
 
     /// <summary>Ends the mark now; if it was in effect, its hours are judged anew.</summary>
-    public static UnitOfWork Ends(this UnitOfWork work, Mark mark)
+    public static UnitOfWork EndMark(this UnitOfWork work, Mark mark)
     {
         mark.EndedAt = work.Now;
         return mark.State == MarkState.Standing ? work.Publish(new MarkEnded(mark.Id, mark.OutletId, mark.FromAt, mark.ToAt)) : work;

@@ -24,17 +24,17 @@ internal sealed class OutletMarks(MonitoringDb db, Rulebook book, ISources sourc
     public async Task<MarkedOutlet?> Find(string? outletId, string? mn, DateOnly day, CancellationToken ct)
     {
         if (string.IsNullOrEmpty(outletId) && !string.IsNullOrEmpty(mn))
-            outletId = stations.OfMn(mn)?.Bindings.FirstOrDefault(binding => binding.Holds(day))?.OutletId;
+            outletId = stations.FindByMn(mn)?.Bindings.FirstOrDefault(binding => binding.IsValidOn(day))?.OutletId;
         if (string.IsNullOrEmpty(outletId) || await sources.DutiesOf(outletId, day, ct) is not { } duties)
             return null;
-        return Of(duties) is { } catalogue ? new(duties, catalogue) : null;
+        return FindCatalogue(duties) is { } catalogue ? new(duties, catalogue) : null;
     }
 
     /// <summary>The catalogue of marks that an outlet may be given on the day of the given monitoring duties.</summary>
-    public MarkCatalogue? Of(OutletDuties duties) => book.MarksOn([.. duties.Standards.Select(standard => standard.StandardNo)], duties.Day);
+    public MarkCatalogue? FindCatalogue(OutletDuties duties) => book.MarksOn([.. duties.Standards.Select(standard => standard.StandardNo)], duties.Day);
 
     /// <summary>The marks in effect that overlap a stretch of time.</summary>
-    public Task<List<Mark>> Standing(string outletId, DateTimeOffset from, DateTimeOffset to, CancellationToken ct) =>
+    public Task<List<Mark>> ListStanding(string outletId, DateTimeOffset from, DateTimeOffset to, CancellationToken ct) =>
         db
             .Marks.Where(mark => mark.OutletId == outletId && mark.State == MarkState.Standing && mark.FromAt < to && mark.ToAt > from)
             .OrderBy(mark => mark.FromAt)
@@ -42,42 +42,42 @@ internal sealed class OutletMarks(MonitoringDb db, Rulebook book, ISources sourc
             .ToListAsync(ct);
 
     /// <summary>Standing marks of the same kind that lie within its longest duration of a mark, and so may be of the same start or stop.</summary>
-    public async Task<List<Mark>> OfSameEvent(Mark mark, int longest, CancellationToken ct) =>
-        (await Standing(mark.OutletId, mark.FromAt.AddHours(-longest), mark.ToAt.AddHours(longest), ct)).FindAll(each =>
+    public async Task<List<Mark>> ListOfSameEvent(Mark mark, int longest, CancellationToken ct) =>
+        (await ListStanding(mark.OutletId, mark.FromAt.AddHours(-longest), mark.ToAt.AddHours(longest), ct)).FindAll(each =>
             each.Kind == mark.Kind && each.Id != mark.Replaces
         );
 
     /// <summary>Finds the doubts about a mark by comparing it with the other marks and with the data received.</summary>
-    public async Task<IReadOnlyList<MarkDoubt>> Doubts(Mark mark, MarkedOutlet outlet, CancellationToken ct)
+    public async Task<IReadOnlyList<MarkDoubt>> FindDoubts(Mark mark, MarkedOutlet outlet, CancellationToken ct)
     {
         if (book.MarkChecksOn(BeijingTime.DayOf(mark.FromAt)) is not { } checks || outlet.Catalogue.Find(mark.Kind) is not { } kind)
             return [];
-        var near = (await Standing(mark.OutletId, mark.FromAt.AddDays(-10), mark.ToAt.AddDays(10), ct))
+        var nearbyMarks = (await ListStanding(mark.OutletId, mark.FromAt.AddDays(-10), mark.ToAt.AddDays(10), ct))
             .Where(other => other.Id != mark.Replaces)
             .Select(other => other.Placed);
         return
         [
-            .. MarkOrder.Doubts(mark.Placed, near, outlet.Catalogue, checks, BeijingTime.ClockOf(db.Now)),
-            .. samples.Against(mark, kind, outlet.Duties, checks),
-            .. await Quota(mark, outlet, checks, ct),
+            .. MarkOrder.FindDoubts(mark.Placed, nearbyMarks, outlet.Catalogue, checks, BeijingTime.ClockOf(db.Now)),
+            .. samples.FindDoubts(mark, kind, outlet.Duties, checks),
+            .. await FindQuotaDoubts(mark, outlet, checks, ct),
         ];
     }
 
-    private async Task<IReadOnlyList<MarkDoubt>> Quota(Mark mark, MarkedOutlet outlet, MarkChecks checks, CancellationToken ct)
+    private async Task<IReadOnlyList<MarkDoubt>> FindQuotaDoubts(Mark mark, MarkedOutlet outlet, MarkChecks checks, CancellationToken ct)
     {
         var day = BeijingTime.DayOf(mark.ToAt.AddTicks(-1));
         if (
             outlet.Catalogue.Incineration is not { } kind
             || book.IncinerationOn(kind, day) is not { } rule
             || FurnaceYears.CodeOf(outlet.Catalogue, mark.Kind) is not { } code
-            || rule.Kind(code)?.Account is null
+            || rule.FindKind(code)?.Account is null
         )
             return [];
-        var others = (await Standing(mark.OutletId, BeijingTime.StartOf(new(day.Year, 1, 1)), BeijingTime.StartOf(day.AddDays(1)), ct))
+        var others = (await ListStanding(mark.OutletId, BeijingTime.StartOf(new(day.Year, 1, 1)), BeijingTime.StartOf(day.AddDays(1)), ct))
             .Where(other => other.Id != mark.Id && other.Id != mark.Replaces)
             .ToList();
-        FurnaceYear Year(IEnumerable<Mark> marks) => furnaces.Of(mark.OutletId, marks, outlet.Catalogue, rule, day);
-        return FullQuota.Of(mark.Placed, Year(others), Year([.. others, mark]), checks) is { } doubt ? [doubt] : [];
+        FurnaceYear CalculateYear(IEnumerable<Mark> marks) => furnaces.CalculateYear(mark.OutletId, marks, outlet.Catalogue, rule, day);
+        return FullQuota.FindDoubt(mark.Placed, CalculateYear(others), CalculateYear([.. others, mark]), checks) is { } doubt ? [doubt] : [];
     }
 
     /// <summary>Publishes the supervision events for a mark that was just made or changed.</summary>
@@ -87,7 +87,7 @@ internal sealed class OutletMarks(MonitoringDb db, Rulebook book, ISources sourc
         var longest = kind?.EventHours
             ?? (mark.Kind == "device-fault" ? book.MarkChecksOn(BeijingTime.DayOf(mark.FromAt))?.Find("device-long")?.Threshold : null);
         var shares = outlet.Catalogue.Incineration is { } rule ? book.IncinerationOn(rule, BeijingTime.DayOf(mark.FromAt))?.QuotaWarn : null;
-        return audit.Doubted(mark, mark.Doubts, db.Now, outlet.Catalogue.Rule.Trust, book.TriggersOn(db.Today))
-            .Lasting(mark, longest, shares?.Where(share => share < 1).DefaultIfEmpty(1).Max() ?? 1, db.Now, outlet.Catalogue.Rule.Trust);
+        return audit.PublishDoubts(mark, mark.Doubts, db.Now, outlet.Catalogue.Rule.Trust, book.TriggersOn(db.Today))
+            .PublishLongFault(mark, longest, shares?.Where(share => share < 1).DefaultIfEmpty(1).Max() ?? 1, db.Now, outlet.Catalogue.Rule.Trust);
     }
 }

@@ -19,9 +19,9 @@ internal sealed record MarkWish(
     IReadOnlyList<string>? FileIds
 )
 {
-    public WantedMark Wanted => new(Kind ?? "", Minute(From), Minute(To), [.. (Factors ?? []).Distinct()], Reason ?? "", (FileIds ?? []).Distinct().Count());
+    public WantedMark Wanted => new(Kind ?? "", TruncateToMinute(From), TruncateToMinute(To), [.. (Factors ?? []).Distinct()], Reason ?? "", (FileIds ?? []).Distinct().Count());
 
-    private static DateTime Minute(DateTimeOffset at)
+    private static DateTime TruncateToMinute(DateTimeOffset at)
     {
         var clock = BeijingTime.ClockOf(at);
         return clock.AddTicks(-(clock.Ticks % TimeSpan.TicksPerMinute));
@@ -36,9 +36,9 @@ internal sealed class PlaceMark(MonitoringDb db, Rulebook book, OutletMarks mark
     /// <param name="outlet">The outlet to be marked.</param>
     /// <param name="wish">What is asked for.</param>
     /// <param name="clientKey">The plant system's own id.</param>
-    /// <param name="before">The mark this one is to stand in place of.</param>
+    /// <param name="replacedMark">The mark this one is to stand in place of.</param>
     /// <param name="ct">Cancels.</param>
-    public async Task<Outcome<IReadOnlyList<Mark>>> Rows(MarkedOutlet outlet, MarkWish wish, string? clientKey, Mark? before, CancellationToken ct)
+    public async Task<Outcome<IReadOnlyList<Mark>>> CreateMarks(MarkedOutlet outlet, MarkWish wish, string? clientKey, Mark? replacedMark, CancellationToken ct)
     {
         var (wanted, now) = (wish.Wanted, BeijingTime.ClockOf(db.Now));
         if (!StateMark.Check(wanted, outlet.Catalogue, outlet.Factors, now).Try(out var kind, out var why))
@@ -48,7 +48,7 @@ internal sealed class PlaceMark(MonitoringDb db, Rulebook book, OutletMarks mark
             return Refusal.OfField("file-missing", "fileIds", "有附件没有找到，请重新上传后再提交。");
         var (from, to) = (BeijingTime.InstantOf(wanted.From), BeijingTime.InstantOf(wanted.To));
         await db.ClaimUnique(["mark", outlet.Outlet.Id, kind.Code, $"{from:O}"], ct);
-        var same = await db
+        var duplicates = await db
             .Marks.AsNoTracking()
             .Where(mark =>
                 mark.OutletId == outlet.Outlet.Id
@@ -58,22 +58,22 @@ internal sealed class PlaceMark(MonitoringDb db, Rulebook book, OutletMarks mark
                 && (mark.State == MarkState.Standing || mark.State == MarkState.Waiting)
             )
             .ToListAsync(ct);
-        if (same.Exists(mark => mark.Id != before?.Id && mark.Factors.Order().SequenceEqual(wanted.Factors.Order())))
+        if (duplicates.Exists(mark => mark.Id != replacedMark?.Id && mark.Factors.Order().SequenceEqual(wanted.Factors.Order())))
             return Refusal.OfField("mark-twice", "from", $"这段时间已经标记为“{kind.Name}”，不用重复标记；要改起止时间，请在原标记上“修改”。");
 
-        var parts = StateMark.Parts(wanted.From, wanted.To, now, outlet.Catalogue);
-        if (before is not null && parts.Count > 1)
+        var parts = StateMark.SplitByDeadline(wanted.From, wanted.To, now, outlet.Catalogue);
+        if (replacedMark is not null && parts.Count > 1)
             parts = [parts[^1] with { From = wanted.From, Late = true }];
         var rows = new List<Mark>();
         foreach (var part in parts)
         {
-            var mark = Row(outlet, kind, wish, wanted, part, attached, clientKey, before);
-            mark.Doubts = await marks.Doubts(mark, outlet, ct);
+            var mark = Row(outlet, kind, wish, wanted, part, attached, clientKey, replacedMark);
+            mark.Doubts = await marks.FindDoubts(mark, outlet, ct);
             mark.Doubtful = mark.Doubts.Any(doubt => doubt.Doubtful);
             mark.State = part.Late || kind.ReviewNeeded || mark.Doubtful ? MarkState.Waiting : MarkState.Standing;
-            if (await RenewsAllowance(mark, kind, outlet, ct) is { } renewed)
+            if (await FindAllowanceDoubt(mark, kind, outlet, ct) is { } allowanceDoubt)
             {
-                mark.Doubts = [.. mark.Doubts.Where(doubt => doubt.Code != renewed.Code), renewed];
+                mark.Doubts = [.. mark.Doubts.Where(doubt => doubt.Code != allowanceDoubt.Code), allowanceDoubt];
                 (mark.Doubtful, mark.State) = (true, MarkState.Waiting);
             }
             rows.Add(mark);
@@ -83,15 +83,15 @@ internal sealed class PlaceMark(MonitoringDb db, Rulebook book, OutletMarks mark
     }
 
     // Judging gives each mark the longest duration anew. Whether marks close together are one event or several is for an officer to say.
-    private async Task<MarkDoubt?> RenewsAllowance(Mark mark, MarkDefinition kind, MarkedOutlet outlet, CancellationToken ct)
+    private async Task<MarkDoubt?> FindAllowanceDoubt(Mark mark, MarkDefinition kind, MarkedOutlet outlet, CancellationToken ct)
     {
         if (
             kind is not { EndsAtEventHours: true, EventHours: { } longest }
             || book.MarkChecksOn(BeijingTime.DayOf(mark.FromAt))?.Find("event-long") is not { } check
         )
             return null;
-        var pieces = MarksInForce.Of((await marks.OfSameEvent(mark, longest, ct)).Append(mark).Select(each => each.Placed), outlet.Catalogue);
-        if (MarksInForce.Granted(pieces, outlet.Catalogue).Sum(piece => (piece.To - piece.From).TotalMinutes) <= longest * 60)
+        var pieces = MarksInForce.ResolveOverlaps((await marks.ListOfSameEvent(mark, longest, ct)).Append(mark).Select(each => each.Placed), outlet.Catalogue);
+        if (MarksInForce.ApplyAllowances(pieces, outlet.Catalogue).Sum(piece => (piece.To - piece.From).TotalMinutes) <= longest * 60)
             return null;
         return new(check.Code, check.Key, true, mark.Placed.From, $"与前后的“{kind.Name}”标记合计超过单次允许的{longest}小时，属于同一次的应在原标记上修改");
     }
@@ -102,9 +102,9 @@ internal sealed class PlaceMark(MonitoringDb db, Rulebook book, OutletMarks mark
         MarkWish wish,
         WantedMark wanted,
         MarkPart part,
-        List<string> attached,
+        List<string> fileIds,
         string? clientKey,
-        Mark? before
+        Mark? replacedMark
     ) =>
         new()
         {
@@ -123,8 +123,8 @@ internal sealed class PlaceMark(MonitoringDb db, Rulebook book, OutletMarks mark
             FromAt = BeijingTime.InstantOf(part.From),
             ToAt = BeijingTime.InstantOf(part.To),
             Note = wish.Reason.Trim(),
-            FileIds = attached,
-            Replaces = before?.Id,
+            FileIds = fileIds,
+            Replaces = replacedMark?.Id,
             ClientKey = clientKey,
             MadeBy = db.Caller.Name,
             MadeAt = db.Now,

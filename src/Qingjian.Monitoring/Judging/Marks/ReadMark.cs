@@ -24,7 +24,7 @@ internal static class ReadMark
             earlier = await db.Marks.AsNoTracking().Where(each => each.Id == earlier).Select(each => each.Replaces).FirstOrDefaultAsync(ct);
         }
         var steps = await db.Steps.AsNoTracking().Where(step => chain.Contains(step.ObjectId)).OrderByDescending(step => step.Position).ToListAsync(ct);
-        var later = await db
+        var replacedById = await db
             .Marks.AsNoTracking()
             .Where(each => each.Replaces == mark.Id && each.State != MarkState.Refused && each.State != MarkState.Withdrawn)
             .OrderByDescending(each => each.Position)
@@ -35,7 +35,7 @@ internal static class ReadMark
                 MarkView.Of(mark, await workflow.NextActions(mark, ct)),
                 [.. (await files.Find([.. mark.FileIds], ct)).Select(file => new FileLine(file.Id, file.Name, file.Type, file.Size))],
                 [.. steps.Select(step => new StepView(step.Id, step.At, step.PersonName, step.Post, step.Kind, step.Title, step.Reason))],
-                later
+                replacedById
             );
     }
 }

@@ -6,7 +6,7 @@ internal sealed class RefuseMark : EntityAction<Mark, ReasonRequest>
     public override Task<Refusal?> Execute(Mark entity, ReasonRequest request, UnitOfWork work)
     {
         (entity.ReviewedAt, entity.ReviewReason, entity.AcceptedBy) = (work.Now, work.Audit.Reason, work.Caller.Name);
-        work.AddHistory($"不予采纳标记“{entity.Name}” {entity.Span}").AddEvidenceDetail(entity.Kept()).Ends(entity);
+        work.AddHistory($"不予采纳标记“{entity.Name}” {entity.Span}").AddEvidenceDetail(entity.ToEvidence()).EndMark(entity);
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -59,10 +59,10 @@ internal static class ShowDesk
     public static void Map(RouteGroupBuilder marks)
     {
         marks.MapGet("/desk", Handle).Requires(Permission.ReadReadings).WithSummary("标记台：一个排放口一天可标记和已标记的时段");
-        marks.MapGet("/outlets", Outlets).Requires(Permission.ReadReadings).WithSummary("可以标记的排放口");
+        marks.MapGet("/outlets", ListOutlets).Requires(Permission.ReadReadings).WithSummary("可以标记的排放口");
     }
 
-    private static Ok<List<OutletChoice>> Outlets(VisibleStations stations, TimeProvider clock, string? q = null)
+    private static Ok<List<OutletChoice>> ListOutlets(VisibleStations stations, TimeProvider clock, string? q = null)
     {
         var day = BeijingTime.DayOf(clock.GetUtcNow());
         var words = q?.Trim() ?? "";
@@ -70,7 +70,7 @@ internal static class ShowDesk
             stations
                 .All.SelectMany(station =>
                     station
-                        .Bindings.Where(binding => binding.Holds(day))
+                        .Bindings.Where(binding => binding.IsValidOn(day))
                         .Select(binding => new OutletChoice(
                             binding.OutletId,
                             $"{binding.OutletCode} {binding.OutletName}",

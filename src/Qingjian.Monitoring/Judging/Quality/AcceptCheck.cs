@@ -6,7 +6,7 @@ internal sealed class AcceptCheck(QualityEffect effect) : EntityAction<QualityCh
     public override async Task<Refusal?> Execute(QualityCheck entity, ReasonRequest request, UnitOfWork work)
     {
         (entity.AcceptedAt, entity.ReviewedBy, entity.ReviewReason) = (work.Now, work.Caller.Name, work.Audit.Reason);
-        await effect.Tell(work.Audit, entity, work.Cancellation);
+        await effect.PublishChange(work.Audit, entity, work.Cancellation);
         return null;
     }
 }

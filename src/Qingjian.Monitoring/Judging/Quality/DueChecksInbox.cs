@@ -13,7 +13,7 @@ internal sealed class DueChecksInbox(MonitoringDb db, Rulebook book, ISources so
     private const string Kind = "质控到期";
 
     // A line appears for the last seventh of the interval, which is one day for a weekly check.
-    private const int PartAhead = 7;
+    private const int NoticeDivisor = 7;
 
     public IReadOnlyList<string> Kinds { get; } = [Kind];
 
@@ -23,14 +23,14 @@ internal sealed class DueChecksInbox(MonitoringDb db, Rulebook book, ISources so
             return InboxSlice.Empty;
         var since = db.Now.AddDays(-LayOutOfControl.HistoryDays);
         var entered = db.Set<QualityCheck>().AsNoTracking().Where(check => check.State != QualityState.Refused && check.MadeOn > since);
-        var latest = await MayBeDue(entered)
+        var latest = await FilterPossiblyDue(entered)
             .Where(a => !entered.Any(b => b.OutletId == a.OutletId && b.Factor == a.Factor && b.Kind == a.Kind && b.MadeOn > a.MadeOn))
             .ToListAsync(ct);
-        var due = latest.Select(ItemOf).OfType<InboxItem>().OrderBy(item => item.DueAt).ThenBy(item => item.Path, StringComparer.Ordinal).ToList();
+        var due = latest.Select(ToInboxItem).OfType<InboxItem>().OrderBy(item => item.DueAt).ThenBy(item => item.Path, StringComparer.Ordinal).ToList();
         if (due.Count == 0)
             return InboxSlice.Empty;
-        var outlets = await sources.Outlets([.. due.Select(item => item.Id).Distinct()], ct);
-        var firms = await sources.Enterprises([.. outlets.Values.Select(outlet => outlet.EnterpriseId).Distinct()], ct);
+        var outlets = await sources.LoadOutlets([.. due.Select(item => item.Id).Distinct()], ct);
+        var firms = await sources.LoadEnterprises([.. outlets.Values.Select(outlet => outlet.EnterpriseId).Distinct()], ct);
         var items = due.GroupBy(item => item.Id)
             .Where(same =>
                 outlets.GetValueOrDefault(same.Key) is { Closed: false } open && firms.GetValueOrDefault(open.EnterpriseId)?.State == EnterpriseState.Operating
@@ -41,45 +41,45 @@ internal sealed class DueChecksInbox(MonitoringDb db, Rulebook book, ISources so
     }
 
     // Filters out, in the database, the passed checks for which today's rule sets no interval, or whose line is not to appear yet.
-    private IQueryable<QualityCheck> MayBeDue(IQueryable<QualityCheck> checks)
+    private IQueryable<QualityCheck> FilterPossiblyDue(IQueryable<QualityCheck> checks)
     {
         foreach (var medium in new[] { Medium.Water, Medium.Air })
         foreach (var kind in Enum.GetValues<InstrumentCheckKind>())
         {
             var water = medium == Medium.Water;
             var dues = book.InstrumentsOn(medium, db.Today)?.Dues.Where(due => due.Kind == kind).ToList() ?? [];
-            var until = ShownUntil(dues.Count == 0 ? null : dues.Min(due => due.Days));
+            var until = MadeOnCutoff(dues.Count == 0 ? null : dues.Min(due => due.Days));
             checks = checks.Where(c =>
                 c.Result != InstrumentCheckResult.Passed || c.Kind != kind || EF.Functions.Like(c.Factor, "w%") != water || c.MadeOn <= until
             );
             foreach (var due in dues.Where(due => due.Factors.Count > 0))
             {
-                var (factors, own) = (due.Factors.ToList(), ShownUntil(due.Days));
-                checks = checks.Where(c => c.Result != InstrumentCheckResult.Passed || c.Kind != kind || !factors.Contains(c.Factor) || c.MadeOn <= own);
+                var (factors, factorCutoff) = (due.Factors.ToList(), MadeOnCutoff(due.Days));
+                checks = checks.Where(c => c.Result != InstrumentCheckResult.Passed || c.Kind != kind || !factors.Contains(c.Factor) || c.MadeOn <= factorCutoff);
             }
         }
         return checks;
 
-        DateTimeOffset ShownUntil(int? interval) =>
-            interval is { } days ? db.Now.AddDays(-days) + TimeSpan.FromDays(days) / PartAhead : DateTimeOffset.UnixEpoch;
+        DateTimeOffset MadeOnCutoff(int? interval) =>
+            interval is { } days ? db.Now.AddDays(-days) + TimeSpan.FromDays(days) / NoticeDivisor : DateTimeOffset.UnixEpoch;
     }
 
-    private InboxItem? ItemOf(QualityCheck check)
+    private InboxItem? ToInboxItem(QualityCheck check)
     {
         var failed = check.Result != InstrumentCheckResult.Passed;
-        if ((failed ? check.MadeOn : check.NextDue(book)) is not { } due)
+        if ((failed ? check.MadeOn : check.FindNextDue(book)) is not { } due)
             return null;
-        var shown = due - (due - check.MadeOn) / PartAhead;
-        if (db.Now < shown)
+        var shownFrom = due - (due - check.MadeOn) / NoticeDivisor;
+        if (db.Now < shownFrom)
             return null;
         var state =
             failed ? "不合格"
             : due < db.Now ? "已逾期"
             : "即将到期";
-        var unjudged = check.State == QualityState.Standing && (check.Result == InstrumentCheckResult.Out || check.NextDue(book) < db.Now);
-        var word = ListQualityChecks.WordOf(check.Kind, LayOutOfControl.MediumOf(check.Factor));
+        var unjudged = check.State == QualityState.Standing && (check.Result == InstrumentCheckResult.Out || check.FindNextDue(book) < db.Now);
+        var word = ListQualityChecks.DescribeKind(check.Kind, LayOutOfControl.MediumOf(check.Factor));
         var path = $"/quality-checks?q={Uri.EscapeDataString(check.EnterpriseName)}";
-        return new(Kind, check.OutletId, $"{check.EnterpriseName} {check.OutletName}", "登记记录", "自动监测", shown, due, state, path)
+        return new(Kind, check.OutletId, $"{check.EnterpriseName} {check.OutletName}", "登记记录", "自动监测", shownFrom, due, state, path)
         {
             Group = WorkGroup.Monitoring,
             EnterpriseId = check.EnterpriseId,

@@ -52,8 +52,8 @@ internal sealed class EnterCheck(MonitoringDb db, ISources sources, Rulebook boo
             return Refusal.OfField("outlet-unknown", "outletId", "没有找到这个排放口，请从列表中选择。");
         if (book.InstrumentsOn(duties.Outlet.Medium, day) is not { } rule)
             return Refusal.Of("control-rule", "该日期没有校准校验规则，不能登记。");
-        var figures = QualityCheck.Figures(request.ZeroDrift, request.SpanDrift, request.RelativeError);
-        if (Fault(request, duties, rule, figures, db.Now) is { } fault)
+        var figures = QualityCheck.CollectFigures(request.ZeroDrift, request.SpanDrift, request.RelativeError);
+        if (Validate(request, duties, rule, figures, db.Now) is { } fault)
             return fault;
         var attached = (request.FileIds ?? []).Distinct().ToList();
         if ((await files.Find(attached, ct)).Count != attached.Count)
@@ -71,8 +71,8 @@ internal sealed class EnterCheck(MonitoringDb db, ISources sources, Rulebook boo
                 )
         )
             return Refusal.OfField("check-twice", "madeOn", "这个因子在同一时间的同类记录已经登记，不用重复登记。");
-        var own = db.Caller.EnterpriseId is not null;
-        var (result, say) = rule.ResultOf(new("", request.Kind, request.Factor, BeijingTime.ClockOf(request.MadeOn), figures));
+        var byEnterprise = db.Caller.EnterpriseId is not null;
+        var (result, say) = rule.EvaluateCheck(new("", request.Kind, request.Factor, BeijingTime.ClockOf(request.MadeOn), figures));
         var check = new QualityCheck
         {
             Id = NewId.Make(),
@@ -94,14 +94,14 @@ internal sealed class EnterCheck(MonitoringDb db, ISources sources, Rulebook boo
             Result = result,
             Say = say,
             Rule = rule.Rule.Digest,
-            State = own ? QualityState.Waiting : QualityState.Standing,
+            State = byEnterprise ? QualityState.Waiting : QualityState.Standing,
             MadeBy = db.Caller.Name,
             MadeAt = db.Now,
-            AcceptedAt = own ? null : db.Now,
+            AcceptedAt = byEnterprise ? null : db.Now,
         };
         db.NameForSigner(check.OutletId, check.OutletName);
         db.NameForSigner(check.Factor, check.FactorName);
-        db.NameForSigner(check.Kind.ToString(), ListQualityChecks.WordOf(check.Kind, duties.Outlet.Medium));
+        db.NameForSigner(check.Kind.ToString(), ListQualityChecks.DescribeKind(check.Kind, duties.Outlet.Medium));
         db.Add(check);
         var work = workflow.BeginCreate(check, "enter", $"登记质控记录：{say}", ct)
             .AddEvidenceDetail(
@@ -118,21 +118,21 @@ internal sealed class EnterCheck(MonitoringDb db, ISources sources, Rulebook boo
                     check.Rule,
                 }
             );
-        if (!own)
-            await effect.Tell(work.Audit, check, ct);
+        if (!byEnterprise)
+            await effect.PublishChange(work.Audit, check, ct);
         await workflow.Commit(check, work);
         return new Entered(
             check.Id,
             check.State,
             result,
-            own ? $"{say}。已提交，经审核采纳后生效。"
+            byEnterprise ? $"{say}。已提交，经审核采纳后生效。"
                 : result == InstrumentCheckResult.Out ? $"{say}。自该时刻起至下次合格为失控时段，数据不参与判定。"
                 : $"{say}。"
         );
     }
 
     /// <summary>Pure: returns what is wrong with the request, or null.</summary>
-    internal static Refusal? Fault(
+    internal static Refusal? Validate(
         Request request,
         OutletDuties duties,
         InstrumentRule rule,
@@ -154,9 +154,9 @@ internal sealed class EnterCheck(MonitoringDb db, ISources sources, Rulebook boo
             return Refusal.OfField("check-note", "note", "备注不超过500字。");
         if (figures.Values.Any(figure => Math.Abs(figure) > 100m))
             return Refusal.OfField("check-figure", "zeroDrift", "漂移和误差以百分数填写，在-100至100之间。");
-        var wanted = rule.LimitsOf(request.Kind, request.Factor);
-        return wanted.Any(limit => figures.ContainsKey(limit.Measure))
+        var limits = rule.LimitsOf(request.Kind, request.Factor);
+        return limits.Any(limit => figures.ContainsKey(limit.Measure))
             ? null
-            : Refusal.OfField("check-empty", "zeroDrift", $"请填写{string.Join('、', wanted.Select(limit => limit.Name))}中的至少一项。");
+            : Refusal.OfField("check-empty", "zeroDrift", $"请填写{string.Join('、', limits.Select(limit => limit.Name))}中的至少一项。");
     }
 }

@@ -17,11 +17,11 @@ internal sealed class LayOutOfControl(MonitoringDb db, Rulebook book)
     public const int HistoryDays = 400;
 
     /// <summary>Adds the periods of a day to the marks that cover it, by the rules of a book as in force on a given day.</summary>
-    public async Task Over(
+    public async Task AddPeriods(
         Dictionary<string, LaidMarks> laid,
         IReadOnlyCollection<string> outlets,
         DateOnly day,
-        Rulebook by,
+        Rulebook rulebook,
         DateOnly rulesOf,
         CancellationToken ct
     )
@@ -35,26 +35,26 @@ internal sealed class LayOutOfControl(MonitoringDb db, Rulebook book)
             )
             .ToListAsync(ct);
         foreach (var group in checks.GroupBy(check => check.OutletId))
-            if (RuleOf([.. group], by, rulesOf) is { } rule)
-                laid[group.Key] = With(laid.GetValueOrDefault(group.Key), [.. group], rule, day);
+            if (FindRule([.. group], rulebook, rulesOf) is { } rule)
+                laid[group.Key] = MergePeriods(laid.GetValueOrDefault(group.Key), [.. group], rule, day);
     }
 
     /// <summary>The periods of an outlet up to a moment.</summary>
-    public IReadOnlyList<OutOfControlPeriod> PeriodsOf(IReadOnlyCollection<QualityCheck> checks, DateTime until) =>
-        RuleOf(checks, book, DateOnly.FromDateTime(until)) is { } rule ? OutOfControlPeriods.Of(checks.Select(check => check.Check), until, rule) : [];
+    public IReadOnlyList<OutOfControlPeriod> ListPeriods(IReadOnlyCollection<QualityCheck> checks, DateTime until) =>
+        FindRule(checks, book, DateOnly.FromDateTime(until)) is { } rule ? OutOfControlPeriods.FindPeriods(checks.Select(check => check.Check), until, rule) : [];
 
-    private static InstrumentRule? RuleOf(IReadOnlyCollection<QualityCheck> checks, Rulebook by, DateOnly day) =>
-        checks.Count == 0 ? null : by.InstrumentsOn(MediumOf(checks.First().Factor), day);
+    private static InstrumentRule? FindRule(IReadOnlyCollection<QualityCheck> checks, Rulebook rulebook, DateOnly day) =>
+        checks.Count == 0 ? null : rulebook.InstrumentsOn(MediumOf(checks.First().Factor), day);
 
     public static Medium MediumOf(string factor) => factor.StartsWith('w') ? Medium.Water : Medium.Air;
 
-    private static LaidMarks With(LaidMarks? before, List<QualityCheck> checks, InstrumentRule rule, DateOnly day)
+    private static LaidMarks MergePeriods(LaidMarks? before, List<QualityCheck> checks, InstrumentRule rule, DateOnly day)
     {
         var (start, end) = (day.ToDateTime(TimeOnly.MinValue), day.AddDays(1).ToDateTime(TimeOnly.MinValue));
         // A check made after the day may reach back over it; a check that was due and missed is known when the day ends.
         var until = checks.Max(check => check.Check.At) is var last && last > end ? last : end;
         var pieces = OutOfControlPeriods
-            .Of(checks.Select(check => check.Check), until, rule)
+            .FindPeriods(checks.Select(check => check.Check), until, rule)
             .Where(period => period.From < end && (period.To ?? until) > start)
             .Select(period => new LaidMark(
                 new PlacedMark(period.CheckId, "out-of-control", period.From, period.To ?? end, period.From) { Factors = [period.Factor] },
@@ -69,10 +69,10 @@ internal sealed class LayOutOfControl(MonitoringDb db, Rulebook book)
             before?.Furnace,
             before?.LeftOut ?? [],
             before is { } known && known.Latest > latest ? known.Latest : latest,
-            cut =>
-                checks.FindAll(check => check.AcceptedAt <= cut) is { Count: > 0 } then
-                    ? With(before?.AsOf(cut), then, rule, day)
-                    : before?.AsOf(cut) ?? LaidMarks.None
+            asOf =>
+                checks.FindAll(check => check.AcceptedAt <= asOf) is { Count: > 0 } acceptedChecks
+                    ? MergePeriods(before?.AsOf(asOf), acceptedChecks, rule, day)
+                    : before?.AsOf(asOf) ?? LaidMarks.None
         );
     }
 }

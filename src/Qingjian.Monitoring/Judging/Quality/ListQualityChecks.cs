@@ -70,10 +70,10 @@ internal static class ListQualityChecks
         string Trust
     );
 
-    private static readonly ListDefinition<QualityCheck, Row> Definition = new("质控记录", Permission.ReadReadings, ("quality.export", "quality-check", "list"), Rows)
+    private static readonly ListDefinition<QualityCheck, Row> Definition = new("质控记录", Permission.ReadReadings, ("quality.export", "quality-check", "list"), QueryRows)
     {
         Topic = "quality",
-        ToRows = WithNextActs,
+        ToRows = ToRowsWithActions,
         Texts = [check => check.EnterpriseName, check => check.OutletName, check => check.FactorName, check => check.Worker],
         County = check => check.Division,
         At = check => check.MadeOn,
@@ -106,11 +106,11 @@ internal static class ListQualityChecks
     public static void Map(RouteGroupBuilder checks)
     {
         Definition.Map<Filter>(checks);
-        checks.MapGet("/outlets/{outletId}", OfOutlet).Requires(Permission.ReadReadings).WithSummary("排放口的质控情况和失控时段");
+        checks.MapGet("/outlets/{outletId}", GetOutletQuality).Requires(Permission.ReadReadings).WithSummary("排放口的质控情况和失控时段");
         checks.MapDetails<QualityCheck, Row>(Permission.ReadReadings, View);
     }
 
-    private static async Task<List<Row>> WithNextActs(
+    private static async Task<List<Row>> ToRowsWithActions(
         IReadOnlyList<QualityCheck> checks,
         ListQuery query,
         Workflow<QualityCheck> workflow,
@@ -120,11 +120,11 @@ internal static class ListQualityChecks
     {
         var rows = new List<Row>();
         foreach (var check in checks)
-            rows.Add(View(check) with { NextDue = check.NextDue(book), Next = query.Whole ? [] : await workflow.NextActions(check, ct) });
+            rows.Add(View(check) with { NextDue = check.FindNextDue(book), Next = query.Whole ? [] : await workflow.NextActions(check, ct) });
         return rows;
     }
 
-    private static async Task<Outcome<OutletQuality>> OfOutlet(
+    private static async Task<Outcome<OutletQuality>> GetOutletQuality(
         string outletId,
         MonitoringDb db,
         ISources sources,
@@ -142,7 +142,7 @@ internal static class ListQualityChecks
             .AsNoTracking()
             .Where(check => check.OutletId == outletId && check.State == QualityState.Standing)
             .ToListAsync(ct);
-        var periods = lay.PeriodsOf(checks, BeijingTime.ClockOf(db.Now))
+        var periods = lay.ListPeriods(checks, BeijingTime.ClockOf(db.Now))
             .OrderByDescending(period => period.From)
             .Select(period => new Period(
                 period.Factor,
@@ -170,7 +170,7 @@ internal static class ListQualityChecks
             );
     }
 
-    private static IQueryable<QualityCheck> Rows(MonitoringDb db, Filter filter) =>
+    private static IQueryable<QualityCheck> QueryRows(MonitoringDb db, Filter filter) =>
         db.Set<QualityCheck>()
             .AsNoTracking()
             .WhereEquals(check => check.Kind, filter.Kind)
@@ -189,7 +189,7 @@ internal static class ListQualityChecks
             c.Factor,
             c.FactorName,
             c.Kind,
-            WordOf(c.Kind, LayOutOfControl.MediumOf(c.Factor)),
+            DescribeKind(c.Kind, LayOutOfControl.MediumOf(c.Factor)),
             c.MadeOn,
             c.ZeroDrift,
             c.SpanDrift,
@@ -208,7 +208,7 @@ internal static class ListQualityChecks
             []
         );
 
-    internal static string WordOf(InstrumentCheckKind kind, Medium medium) =>
+    internal static string DescribeKind(InstrumentCheckKind kind, Medium medium) =>
         (kind, medium) switch
         {
             (InstrumentCheckKind.Calibration, Medium.Water) => "标样核查",

@@ -75,23 +75,23 @@ internal sealed class QualityCheck : IStateful<QualityState>, IOfEnterprise
         };
 
     /// <summary>When the next check of its kind is due; null where the rule sets no interval, or the record was refused.</summary>
-    public DateTimeOffset? NextDue(Rulebook book) =>
-        State != QualityState.Refused && book.InstrumentsOn(LayOutOfControl.MediumOf(Factor), BeijingTime.DayOf(MadeOn))?.DueDays(Kind, Factor) is { } days
+    public DateTimeOffset? FindNextDue(Rulebook book) =>
+        State != QualityState.Refused && book.InstrumentsOn(LayOutOfControl.MediumOf(Factor), BeijingTime.DayOf(MadeOn))?.GetIntervalDays(Kind, Factor) is { } days
             ? MadeOn.AddDays(days)
             : null;
 
     /// <summary>As the rule reads it.</summary>
-    public InstrumentCheck Check => new(Id, Kind, Factor, BeijingTime.ClockOf(MadeOn), Figures(ZeroDrift, SpanDrift, RelativeError));
+    public InstrumentCheck Check => new(Id, Kind, Factor, BeijingTime.ClockOf(MadeOn), CollectFigures(ZeroDrift, SpanDrift, RelativeError));
 
-    public static IReadOnlyDictionary<InstrumentFigure, decimal> Figures(decimal? zero, decimal? span, decimal? error)
+    public static IReadOnlyDictionary<InstrumentFigure, decimal> CollectFigures(decimal? zero, decimal? span, decimal? error)
     {
         var figures = new Dictionary<InstrumentFigure, decimal>();
         if (zero is { } drift)
             figures[InstrumentFigure.ZeroDrift] = drift;
-        if (span is { } wide)
-            figures[InstrumentFigure.SpanDrift] = wide;
-        if (error is { } off)
-            figures[InstrumentFigure.RelativeError] = off;
+        if (span is { } spanDrift)
+            figures[InstrumentFigure.SpanDrift] = spanDrift;
+        if (error is { } relativeError)
+            figures[InstrumentFigure.RelativeError] = relativeError;
         return figures;
     }
 }

@@ -7,7 +7,7 @@ namespace Qingjian.Monitoring.Judging.Quality;
 internal sealed class QualityEffect(MonitoringDb db, LayOutOfControl lay)
 {
     /// <summary>Records on the check which stretch it changed, and publishes that so that the hours are judged anew.</summary>
-    public async Task Tell(AuditRecord audit, QualityCheck check, CancellationToken ct)
+    public async Task PublishChange(AuditRecord audit, QualityCheck check, CancellationToken ct)
     {
         var now = BeijingTime.ClockOf(db.Now);
         var others = await db.Set<QualityCheck>()
@@ -20,14 +20,14 @@ internal sealed class QualityEffect(MonitoringDb db, LayOutOfControl lay)
                 && each.Id != check.Id
             )
             .ToListAsync(ct);
-        if (Changed(lay.PeriodsOf(others, now), lay.PeriodsOf([.. others, check], now), now) is not var (from, to))
+        if (FindChangedSpan(lay.ListPeriods(others, now), lay.ListPeriods([.. others, check], now), now) is not var (from, to))
             return;
         (check.TouchedFrom, check.TouchedTo) = (BeijingTime.InstantOf(from), BeijingTime.InstantOf(to));
         audit.Publish(new OutOfControlChanged(check.Id, check.OutletId, check.TouchedFrom.Value, check.TouchedTo.Value));
     }
 
     /// <summary>From the first to the last moment at which two sets of periods differ; null when they agree.</summary>
-    internal static (DateTime From, DateTime To)? Changed(IReadOnlyList<OutOfControlPeriod> before, IReadOnlyList<OutOfControlPeriod> after, DateTime now)
+    internal static (DateTime From, DateTime To)? FindChangedSpan(IReadOnlyList<OutOfControlPeriod> before, IReadOnlyList<OutOfControlPeriod> after, DateTime now)
     {
         var (one, other) = (
             before.Select(period => (period.From, To: period.To ?? now)).ToHashSet(),

@@ -26,7 +26,7 @@ internal static class QualityStateMachine
         "质控记录",
         refusal: "check-decided",
         topic: "quality",
-        trail: "quality"
+        auditPrefix: "quality"
     )
         .UserAction<AcceptCheck, ReasonRequest>("accept", "采纳", Permission.ReviewData, From(QualityState.Waiting).To(QualityState.Standing))
         .UserAction<RefuseCheck, ReasonRequest>("refuse", "不予采纳", Permission.ReviewData, From(QualityState.Waiting, QualityState.Standing).To(QualityState.Refused));

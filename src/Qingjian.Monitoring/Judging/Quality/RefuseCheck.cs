@@ -7,7 +7,7 @@ internal sealed class RefuseCheck(QualityEffect effect) : EntityAction<QualityCh
     {
         (entity.EndedAt, entity.ReviewedBy, entity.ReviewReason) = (work.Now, work.Caller.Name, work.Audit.Reason);
         if (entity.State == QualityState.Standing)
-            await effect.Tell(work.Audit, entity, work.Cancellation);
+            await effect.PublishChange(work.Audit, entity, work.Cancellation);
         return null;
     }
 }

@@ -8,7 +8,7 @@ namespace Qingjian.Monitoring.Judging.Quality;
 /// users take. No calibrations: nobody would go on entering them, and all would be overdue after a week.</summary>
 internal sealed class SeedQuality(MonitoringDb db, ISources sources, EnterCheck enter)
 {
-    private const int Max = 4;
+    private const int MaxOutlets = 4;
 
     public static async Task Run(IServiceProvider services, CancellationToken ct)
     {
@@ -29,7 +29,7 @@ internal sealed class SeedQuality(MonitoringDb db, ISources sources, EnterCheck 
         var outlets = (await sources.MonitoredDuties(today, ct))
             .Values.Where(duty => duty.Outlet.Medium == Medium.Air && duty.Factors.Any(factor => factor.Code == "a21002"))
             .OrderBy(duty => duty.Outlet.Id, StringComparer.Ordinal)
-            .Take(Max)
+            .Take(MaxOutlets)
             .ToList();
         foreach (var (duty, at) in outlets.Select((duty, at) => (duty, at)))
         {

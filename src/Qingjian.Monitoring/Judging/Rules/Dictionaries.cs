@@ -27,9 +27,9 @@ internal sealed class Dictionaries(LawInForce law, IDivisions divisions, CallerC
     /// <param name="Kind">Kind of law file.</param>
     /// <param name="Field">The list in it.</param>
     /// <param name="Note">The field of an entry that gives more detail.</param>
-    private sealed record InLaw(string Name, CodeKeeper Keeper, string Kind, string Field, string Note = "");
+    private sealed record LawList(string Name, CodeKeeper Keeper, string Kind, string Field, string Note = "");
 
-    private static readonly InLaw[] Lists =
+    private static readonly LawList[] Lists =
     [
         new("污染因子", CodeKeeper.Nation, "factors", "factors", "unit"),
         new("装备种类", CodeKeeper.Nation, "equipment-standard", "equipment", "category"),
@@ -47,16 +47,16 @@ internal sealed class Dictionaries(LawInForce law, IDivisions divisions, CallerC
 
     private DateOnly Today => BeijingTime.DayOf(clock.GetUtcNow());
 
-    public List<CodeList> All()
+    public List<CodeList> ListAll()
     {
         var editions = new LawEditions(law.Book, Today);
-        return [Areas(), Industries(), Causes(), .. Lists.Select(list => Read(list, [.. editions.InForce(list.Kind)])).OfType<CodeList>()];
+        return [BuildAreaList(), BuildIndustryList(), BuildCauseList(), .. Lists.Select(list => Read(list, [.. editions.ListInForce(list.Kind)])).OfType<CodeList>()];
     }
 
-    private CodeList Areas()
+    private CodeList BuildAreaList()
     {
-        var own = divisions.Find(caller.Current.DivisionCode);
-        var areas = own is null ? divisions.Below(null).SelectMany(Within) : Within(own);
+        var ownDivision = divisions.Find(caller.Current.DivisionCode);
+        var areas = ownDivision is null ? divisions.ListChildren(null).SelectMany(ListSubtree) : ListSubtree(ownDivision);
         return new(
             "divisions",
             "行政区划",
@@ -68,9 +68,9 @@ internal sealed class Dictionaries(LawInForce law, IDivisions divisions, CallerC
         );
     }
 
-    private IEnumerable<Division> Within(Division area) => divisions.Below(area.Code).SelectMany(Within).Prepend(area);
+    private IEnumerable<Division> ListSubtree(Division area) => divisions.ListChildren(area.Code).SelectMany(ListSubtree).Prepend(area);
 
-    private CodeList Industries() =>
+    private CodeList BuildIndustryList() =>
         new(
             "industries",
             "行业类别",
@@ -81,9 +81,9 @@ internal sealed class Dictionaries(LawInForce law, IDivisions divisions, CallerC
             [.. divisions.IndustryCodes.Select(code => new CodeWord(code, divisions.IndustryName(code), null))]
         );
 
-    private CodeList Causes()
+    private CodeList BuildCauseList()
     {
-        var rows = law.Book.Causes(Today).For(Today);
+        var rows = law.Book.Causes(Today).ListInForce(Today);
         return new(
             "causes-causes",
             "违法行为",
@@ -95,7 +95,7 @@ internal sealed class Dictionaries(LawInForce law, IDivisions divisions, CallerC
         );
     }
 
-    private CodeList? Read(InLaw list, List<Rule> files)
+    private CodeList? Read(LawList list, List<Rule> files)
     {
         if (files is not [.., var newest])
             return null;
@@ -103,15 +103,15 @@ internal sealed class Dictionaries(LawInForce law, IDivisions divisions, CallerC
             .SelectMany(file => JsonNode.Parse(law.TextOf(file))![list.Field]?.AsArray() ?? [])
             .Select(line => new CodeWord($"{line!["code"]}", $"{line["name_zh"] ?? line["name"]}", line[list.Note]?.ToString()))
             .GroupBy(word => word.Code, (_, same) => same.Last());
-        var how = $"照现行的规则文件写一份施行日期更晚的，放入本地规则目录（设置 Law:LocalFolder）的 {list.Kind}/ 下，重启后生效。已经用过的代码不要删除。";
+        var changeAdvice = $"照现行的规则文件写一份施行日期更晚的，放入本地规则目录（设置 Law:LocalFolder）的 {list.Kind}/ 下，重启后生效。已经用过的代码不要删除。";
         return new(
             $"{list.Kind}-{list.Field}",
             list.Name,
             list.Keeper,
             files.Count > 1 ? $"{files.Count} 份规则文件，各条的出处见说明" : $"{newest.Title}（{newest.Document}）；{newest.TrustInChinese()}",
             list.Kind == "enforcement-matters" ? "在“系统管理 › 法规和规则 › 本地规则”用表格导入本单位的目录，经另一人核对后生效。"
-                : list.Keeper == CodeKeeper.Bureau ? how
-                : $"随程序升级。国家调整而程序尚未升级时，{how}",
+                : list.Keeper == CodeKeeper.Bureau ? changeAdvice
+                : $"随程序升级。国家调整而程序尚未升级时，{changeAdvice}",
             newest.Digest,
             [.. words]
         );

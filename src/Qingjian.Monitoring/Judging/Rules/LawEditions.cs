@@ -29,7 +29,7 @@ internal enum LawStanding
 /// <summary>The files of a rulebook as editions of their rules.</summary>
 internal sealed class LawEditions(Rulebook book, DateOnly today)
 {
-    private readonly HashSet<string?> corrected = [.. book.Rules.Select(rule => rule.Corrects)];
+    private readonly HashSet<string?> correctedPaths = [.. book.Rules.Select(rule => rule.Corrects)];
     private readonly ILookup<(string Kind, string Id), Rule> editions = book
         .Rules.OrderBy(rule => rule.InForceFrom)
         .ThenBy(rule => rule.Path, StringComparer.Ordinal)
@@ -39,17 +39,17 @@ internal sealed class LawEditions(Rulebook book, DateOnly today)
     public int NumberOf(Rule rule) => editions[(rule.Kind, rule.Id)].TakeWhile(each => each != rule).Count() + 1;
 
     public LawStanding StandingOf(Rule rule) =>
-        corrected.Contains(rule.Path) ? LawStanding.Corrected
+        correctedPaths.Contains(rule.Path) ? LawStanding.Corrected
         : rule.InForceFrom > today ? LawStanding.Coming
         : !rule.HoldsOn(today) ? LawStanding.Lapsed
-        : !OwnLaw.Has(rule.Path) && book.Rules.Any(own => own.Kind == rule.Kind && own.Id == IRuleSheet.OnlyId && Holds(own)) ? LawStanding.Replaced
+        : !OwnLaw.IsUploaded(rule.Path) && book.Rules.Any(own => own.Kind == rule.Kind && own.Id == IRuleSheet.OnlyId && IsInEffect(own)) ? LawStanding.Replaced
         // A file of papers adds to those before it.
-        : rule.Kind != "documents" && editions[(rule.Kind, rule.Id)].Any(later => later.InForceFrom > rule.InForceFrom && Holds(later)) ? LawStanding.Replaced
+        : rule.Kind != "documents" && editions[(rule.Kind, rule.Id)].Any(later => later.InForceFrom > rule.InForceFrom && IsInEffect(later)) ? LawStanding.Replaced
         : LawStanding.InForce;
 
     /// <summary>The files of a kind that are in force, oldest first.</summary>
-    public IEnumerable<Rule> InForce(string kind) =>
+    public IEnumerable<Rule> ListInForce(string kind) =>
         book.Rules.Where(rule => rule.Kind == kind && StandingOf(rule) == LawStanding.InForce).OrderBy(rule => rule.InForceFrom);
 
-    private bool Holds(Rule rule) => rule.HoldsOn(today) && !corrected.Contains(rule.Path);
+    private bool IsInEffect(Rule rule) => rule.HoldsOn(today) && !correctedPaths.Contains(rule.Path);
 }

@@ -10,7 +10,7 @@ internal static class ListDictionaries
 
     internal sealed record Row(string Key, string Name, string Code, string Dictionary, string? Note);
 
-    private static readonly ListDefinition<Row, Row> Definition = new("数据字典", Permission.ReadSettings, ("dictionary.export", "list", "dictionaries"), Found)
+    private static readonly ListDefinition<Row, Row> Definition = new("数据字典", Permission.ReadSettings, ("dictionary.export", "list", "dictionaries"), ListRows)
     {
         Numbers = [row => row.Code],
         Texts = [row => row.Name, row => row.Note],
@@ -24,16 +24,16 @@ internal static class ListDictionaries
     public static void Map(IEndpointRouteBuilder app)
     {
         var lists = app.MapGroup("/api/dictionaries").WithTags("rules");
-        lists.MapGet("/", Heads).Requires(Permission.ReadSettings).WithSummary("列出数据字典");
+        lists.MapGet("/", ListHeads).Requires(Permission.ReadSettings).WithSummary("列出数据字典");
         Definition.Map<Filter>(lists, "/entries");
     }
 
-    private static Ok<List<Head>> Heads(Dictionaries lists) =>
-        TypedResults.Ok(lists.All().ConvertAll(list => new Head(list.Key, list.Name, list.Keeper, list.Origin, list.Change, list.Digest, list.Words.Count)));
+    private static Ok<List<Head>> ListHeads(Dictionaries lists) =>
+        TypedResults.Ok(lists.ListAll().ConvertAll(list => new Head(list.Key, list.Name, list.Keeper, list.Origin, list.Change, list.Digest, list.Words.Count)));
 
-    private static List<Row> Found(Filter filter, Dictionaries lists) =>
+    private static List<Row> ListRows(Filter filter, Dictionaries lists) =>
         [
-            .. from list in lists.All()
+            .. from list in lists.ListAll()
             where string.IsNullOrEmpty(filter.Dictionary) || list.Key == filter.Dictionary
             from word in list.Words
             select new Row($"{list.Key} {word.Code}", word.Name, word.Code, list.Name, word.Note),

@@ -65,30 +65,30 @@ internal static class ListTimeLimits
 
     private static Page<Row> List(ListQuery query, LawInForce law, TimeProvider clock)
     {
-        var rows = Found(query, law, clock);
-        return Under(rows, query).ToPage(query, rows.CountBy(TabOf).ToDictionary());
+        var rows = ListRows(query, law, clock);
+        return FilterByTab(rows, query).ToPage(query, rows.CountBy(TabOf).ToDictionary());
     }
 
     private static string TabOf(Row row) => new Word<LimitOwner>(row.Owner).ToString();
 
-    private static List<Row> Under(List<Row> rows, ListQuery query) => rows.FindAll(row => string.IsNullOrEmpty(query.State) || TabOf(row) == query.State);
+    private static List<Row> FilterByTab(List<Row> rows, ListQuery query) => rows.FindAll(row => string.IsNullOrEmpty(query.State) || TabOf(row) == query.State);
 
-    private static List<Row> Found(ListQuery query, LawInForce law, TimeProvider clock)
+    private static List<Row> ListRows(ListQuery query, LawInForce law, TimeProvider clock)
     {
         var today = BeijingTime.DayOf(clock.GetUtcNow());
         var (table, editions) = (law.Book.DeadlinesOn(today), new LawEditions(law.Book, today));
         IEnumerable<Row> rows =
         [
-            .. table?.All.Select(limit => Statutory(limit, table.Rule)) ?? [],
-            .. Own("supervision", Orders),
-            .. Own("task-steps", Tasks),
-            .. Own("problem-steps", Problems),
-            .. Own("emergency-steps", Emergencies),
+            .. table?.All.Select(limit => ToStatutoryRow(limit, table.Rule)) ?? [],
+            .. ReadWorkLimits("supervision", ReadOrderLimits),
+            .. ReadWorkLimits("task-steps", ReadTaskLimits),
+            .. ReadWorkLimits("problem-steps", ReadProblemLimits),
+            .. ReadWorkLimits("emergency-steps", ReadEmergencyLimits),
         ];
         return [.. rows.Where(row => query.Matches(row.Name, row.From, row.Source, row.Limit))];
 
-        IEnumerable<Row> Own(string kind, Func<JsonNode, IEnumerable<(string Name, string Limit, string From)>> read) =>
-            from file in editions.InForce(kind).TakeLast(1)
+        IEnumerable<Row> ReadWorkLimits(string kind, Func<JsonNode, IEnumerable<(string Name, string Limit, string From)>> read) =>
+            from file in editions.ListInForce(kind).TakeLast(1)
             from line in read(JsonNode.Parse(law.TextOf(file))!)
             select new Row(line.Name, line.Name, LimitOwner.Work, line.Limit, line.From, file.Document, file.Trust, file.Digest, null, null, [])
             {
@@ -97,7 +97,7 @@ internal static class ListTimeLimits
             };
     }
 
-    private static Row Statutory(DeadlineRule limit, Rule file) =>
+    private static Row ToStatutoryRow(DeadlineRule limit, Rule file) =>
         new(
             limit.Key,
             limit.Name,
@@ -109,10 +109,10 @@ internal static class ListTimeLimits
             file.Digest,
             limit.EventTo,
             limit.OnExpiry,
-            [.. limit.Extensions.Select(Lengthening), .. limit.Pauses.Select(pause => $"{pause.Name}不计入（{pause.Source}）")]
+            [.. limit.Extensions.Select(DescribeExtension), .. limit.Pauses.Select(pause => $"{pause.Name}不计入（{pause.Source}）")]
         );
 
-    private static string Lengthening(ExtensionRule rule)
+    private static string DescribeExtension(ExtensionRule rule)
     {
         var how = rule.Kind switch
         {
@@ -123,19 +123,19 @@ internal static class ListTimeLimits
         return $"{rule.Condition}：{(rule.Approver.Length > 0 ? $"经{rule.Approver}同意，" : "")}{how}{rule.LimitInChinese}（{rule.Source}）";
     }
 
-    private static IEnumerable<(string, string, string)> Orders(JsonNode file) =>
+    private static IEnumerable<(string, string, string)> ReadOrderLimits(JsonNode file) =>
         from line in file["classes"]!.AsArray()
         where (line["answer_hours"] ?? line["answer_working_days"]) is not null
         select ($"电子督办：{line["name"]}的反馈", line["answer_hours"] is { } hours ? $"{hours}小时" : $"{line["answer_working_days"]}个工作日", "下发督办单");
 
-    private static IEnumerable<(string, string, string)> Tasks(JsonNode file) =>
+    private static IEnumerable<(string, string, string)> ReadTaskLimits(JsonNode file) =>
         file["steps"]!.AsArray().Select(line => ($"任务：{line!["waits_for"]}", $"{line["hours"]}小时", "上一环节完成；紧急任务按比例缩短"));
 
-    private static IEnumerable<(string, string, string)> Problems(JsonNode file) =>
+    private static IEnumerable<(string, string, string)> ReadProblemLimits(JsonNode file) =>
         new[] { (Word: "督办", Field: "urge_after"), (Word: "约谈", Field: "summon_after"), (Word: "移交", Field: "hand_over_after") }.Select(step =>
             ($"问题清单：逾期{step.Word}", $"{file[step.Field]}日", "整改期限届满")
         );
 
-    private static IEnumerable<(string, string, string)> Emergencies(JsonNode file) =>
+    private static IEnumerable<(string, string, string)> ReadEmergencyLimits(JsonNode file) =>
         file["steps"]!.AsArray().Select(line => ($"应急：{line!["name"]}", $"{line["minutes"]}分钟", $"接报；重大事件为{line["major_minutes"]}分钟"));
 }

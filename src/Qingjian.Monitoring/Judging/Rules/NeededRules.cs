@@ -13,17 +13,17 @@ namespace Qingjian.Monitoring.Judging.Rules;
 internal sealed class NeededRules(MonitoringDb db, Rulebook book, ISources sources, IRuleConfirmations confirmations, IOffice office) : IOpeningSource
 {
     /// <summary>The needed rules that require a confirmation, whether they have it or not.</summary>
-    public async Task<IReadOnlyList<Rule>> All(CancellationToken ct)
+    public async Task<IReadOnlyList<Rule>> ListAll(CancellationToken ct)
     {
-        var awaited = (await db.Set<HeldOrder>().AsNoTracking().ToListAsync(ct)).SelectMany(held => held.Standards).ToHashSet();
-        return [.. book.Rules.Where(rule => awaited.Contains(rule.Digest)).Union(await OfOutlets(ct))];
+        var awaitedDigests = (await db.Set<HeldOrder>().AsNoTracking().ToListAsync(ct)).SelectMany(held => held.Standards).ToHashSet();
+        return [.. book.Rules.Where(rule => awaitedDigests.Contains(rule.Digest)).Union(await ListForOutlets(ct))];
     }
 
-    private async Task<IReadOnlyList<Rule>> OfOutlets(CancellationToken ct)
+    private async Task<IReadOnlyList<Rule>> ListForOutlets(CancellationToken ct)
     {
         if (await office.HasNoLoggers(ct))
             return [];
-        var (monitored, standards) = await sources.MonitoredUnder(db.Today, ct);
+        var (monitored, standards) = await sources.ListMonitoredScope(db.Today, ct);
         // Before the first logger is connected, the first case may be of either medium.
         string[] media = monitored.Count == 0 ? ["water", "air"] : [.. monitored.Select(medium => medium == Medium.Water ? "water" : "air")];
         var burnsWaste = standards.Any(number => number.StartsWith("GB 18485", StringComparison.Ordinal));
@@ -44,8 +44,8 @@ internal sealed class NeededRules(MonitoringDb db, Rulebook book, ISources sourc
 
     public async Task<IReadOnlyList<OpeningPart>> Read(CancellationToken ct)
     {
-        var needed = await All(ct);
-        var waiting = await confirmations.Missing([.. needed.Select(rule => rule.Digest)], ct);
+        var needed = await ListAll(ct);
+        var waiting = await confirmations.ListUnconfirmed([.. needed.Select(rule => rule.Digest)], ct);
         List<OpeningLack> lacks = [];
         if (waiting.Count > 0)
             lacks.Add(

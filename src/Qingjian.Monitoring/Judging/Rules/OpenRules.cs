@@ -8,7 +8,7 @@ namespace Qingjian.Monitoring.Judging.Rules;
 internal static class OpenRules
 {
     // A kind that is not named here is the bureau's own.
-    private static readonly FrozenSet<string> Kinds = """
+    private static readonly FrozenSet<string> OpenKinds = """
         limits standard-changes factors validity means marks comparison control substitution transmission totals persistence incineration supervision cards
         texts causes violation-elements discretion leniency hearing summary-procedure measures transfers crime-triggers deadlines documents rulings
         calendar provisional-calendar issuing-powers enforcement-matters visit-caps complaint-rewards pollution-warnings forecast-evaluation water-evaluation
@@ -16,5 +16,5 @@ internal static class OpenRules
         air-index air-limits water-classes site-factors noise-limits groundwater-classes soil-farmland soil-building-land ecology-classes quality-evaluation
         """.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries).ToFrozenSet(StringComparer.Ordinal);
 
-    public static bool Reads(this Caller caller, Rule rule) => caller.KnowsThresholds || Kinds.Contains(rule.Kind);
+    public static bool CanRead(this Caller caller, Rule rule) => caller.KnowsThresholds || OpenKinds.Contains(rule.Kind);
 }

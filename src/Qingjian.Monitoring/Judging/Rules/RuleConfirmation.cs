@@ -46,20 +46,20 @@ internal sealed class RuleConfirmation
 /// <summary>Answers whether rules were confirmed.</summary>
 internal sealed class RuleConfirmations(MonitoringDb db, Rulebook book) : IRuleConfirmations
 {
-    public async Task<bool> IsConfirmed(string digest, CancellationToken ct) => (await All(ct)).ContainsKey(digest);
+    public async Task<bool> IsConfirmed(string digest, CancellationToken ct) => (await LoadAll(ct)).ContainsKey(digest);
 
-    public async Task<IReadOnlyList<UnconfirmedRule>> Missing(IReadOnlyCollection<string> digests, CancellationToken ct)
+    public async Task<IReadOnlyList<UnconfirmedRule>> ListUnconfirmed(IReadOnlyCollection<string> digests, CancellationToken ct)
     {
-        var weak = book.Rules.Where(rule => rule.NeedsConfirming && digests.Contains(rule.Digest)).ToList();
-        var known = await All(ct);
+        var needConfirming = book.Rules.Where(rule => rule.NeedsConfirming && digests.Contains(rule.Digest)).ToList();
+        var confirmations = await LoadAll(ct);
         return
         [
-            .. weak.Where(rule => !known.ContainsKey(rule.Digest))
+            .. needConfirming.Where(rule => !confirmations.ContainsKey(rule.Digest))
                 .OrderBy(rule => rule.Path, StringComparer.Ordinal)
                 .Select(rule => new UnconfirmedRule(rule.Digest, rule.Path, rule.Title, rule.Document)),
         ];
     }
 
-    public async Task<IReadOnlyDictionary<string, RuleConfirmation>> All(CancellationToken ct) =>
+    public async Task<IReadOnlyDictionary<string, RuleConfirmation>> LoadAll(CancellationToken ct) =>
         (await db.Confirmations.AsNoTracking().ToListAsync(ct)).Where(c => !c.HasLapsed(book)).ToDictionary(c => c.Digest);
 }

@@ -95,15 +95,15 @@ internal static class RuleEndpoints
         Definition.Map<Filter>(rules);
         rules
             .MapGet("/kinds", (Rulebook book, CallerContext caller) =>
-                TypedResults.Ok(book.Rules.Where(caller.Current.Reads).Select(rule => KindWord(rule.Kind)).Distinct().ToList())
+                TypedResults.Ok(book.Rules.Where(caller.Current.CanRead).Select(rule => KindWord(rule.Kind)).Distinct().ToList())
             )
             .Requires(Permission.SignedIn)
             .WithSummary("规则的种类");
         ListOwnRules.Map(rules);
-        rules.MapGet("/needed", Needed).Requires(Permission.ReadSettings).WithSummary("第一件超标案件需要确认的规则");
-        rules.MapGet("/checked", LastCheck).Requires(Permission.SignedIn).WithSummary("法规核对到哪一天，已知缺少什么");
-        rules.MapGet("/area", Area).Requires(Permission.ReadSettings).WithSummary("当前岗位的管辖范围能否导入和施行规则");
-        rules.MapGet("/uploaded", Uploaded).Requires(Permission.ReadSettings).WithSummary("本单位用表格导入的规则");
+        rules.MapGet("/needed", ListNeeded).Requires(Permission.ReadSettings).WithSummary("第一件超标案件需要确认的规则");
+        rules.MapGet("/checked", GetLastCheck).Requires(Permission.SignedIn).WithSummary("法规核对到哪一天，已知缺少什么");
+        rules.MapGet("/area", CheckArea).Requires(Permission.ReadSettings).WithSummary("当前岗位的管辖范围能否导入和施行规则");
+        rules.MapGet("/uploaded", ListUploaded).Requires(Permission.ReadSettings).WithSummary("本单位用表格导入的规则");
         rules.MapGet("/{digest}", Read).Requires(Permission.SignedIn).WithSummary("规则详情");
         rules.MapPost("/{digest}/confirm", Confirm).Requires(Permission.ConfirmRules).WithSummary("法制确认规则");
     }
@@ -118,14 +118,14 @@ internal static class RuleEndpoints
         CancellationToken ct
     )
     {
-        var rows = Found(query, filter, db, book, await confirmations.All(ct));
-        return InState(rows, query).ToPage(query, rows.CountBy(row => row.State).ToDictionary());
+        var rows = FilterRows(query, filter, db, book, await confirmations.LoadAll(ct));
+        return FilterByState(rows, query).ToPage(query, rows.CountBy(row => row.State).ToDictionary());
     }
 
-    private static Outcome<LawCheck> LastCheck(Rulebook book) =>
+    private static Outcome<LawCheck> GetLastCheck(Rulebook book) =>
         book.LastCheck is { } check ? check : Refusal.NotFound;
 
-    private static async Task<Ok<List<RuleRow>>> Needed(
+    private static async Task<Ok<List<RuleRow>>> ListNeeded(
         MonitoringDb db,
         Rulebook book,
         NeededRules needed,
@@ -133,25 +133,25 @@ internal static class RuleEndpoints
         CancellationToken ct
     )
     {
-        var (known, editions) = (await confirmations.All(ct), Editions(db, book));
-        return TypedResults.Ok((await needed.All(ct)).Select(rule => Row(rule, known, editions)).ToList());
+        var (confirmedByDigest, editions) = (await confirmations.LoadAll(ct), CreateEditions(db, book));
+        return TypedResults.Ok((await needed.ListAll(ct)).Select(rule => Row(rule, confirmedByDigest, editions)).ToList());
     }
 
-    private static async Task<Ok<Drafts.RuleArea.Answer>> Area(Drafts.RuleArea area, CancellationToken ct) =>
-        TypedResults.Ok(new Drafts.RuleArea.Answer((await area.NotCovered(ct))?.Message));
+    private static async Task<Ok<Drafts.RuleArea.Answer>> CheckArea(Drafts.RuleArea area, CancellationToken ct) =>
+        TypedResults.Ok(new Drafts.RuleArea.Answer((await area.CheckCovered(ct))?.Message));
 
-    private static async Task<Ok<List<RuleRow>>> Uploaded(MonitoringDb db, Rulebook book, RuleConfirmations confirmations, CancellationToken ct)
+    private static async Task<Ok<List<RuleRow>>> ListUploaded(MonitoringDb db, Rulebook book, RuleConfirmations confirmations, CancellationToken ct)
     {
-        var (known, editions) = (await confirmations.All(ct), Editions(db, book));
-        return TypedResults.Ok(book.Rules.Where(rule => OwnLaw.Has(rule.Path)).Select(rule => Row(rule, known, editions)).ToList());
+        var (confirmedByDigest, editions) = (await confirmations.LoadAll(ct), CreateEditions(db, book));
+        return TypedResults.Ok(book.Rules.Where(rule => OwnLaw.IsUploaded(rule.Path)).Select(rule => Row(rule, confirmedByDigest, editions)).ToList());
     }
 
-    private static List<RuleRow> Found(ListQuery query, Filter filter, MonitoringDb db, Rulebook book, IReadOnlyDictionary<string, RuleConfirmation> known)
+    private static List<RuleRow> FilterRows(ListQuery query, Filter filter, MonitoringDb db, Rulebook book, IReadOnlyDictionary<string, RuleConfirmation> confirmedByDigest)
     {
-        var editions = Editions(db, book);
+        var editions = CreateEditions(db, book);
         var rows = book
-            .Rules.Where(db.Caller.Reads)
-            .Select(rule => Row(rule, known, editions))
+            .Rules.Where(db.Caller.CanRead)
+            .Select(rule => Row(rule, confirmedByDigest, editions))
             .Where(row => string.IsNullOrEmpty(filter.KindWord) || row.KindWord == filter.KindWord)
             .Where(row => filter.Trust is not { Value: var trust } || row.Trust == trust)
             .Where(row => filter.Provenance is not { Value: var provenance } || row.Provenance == provenance)
@@ -168,7 +168,7 @@ internal static class RuleEndpoints
         return [.. rows.OrderByDescending(row => row.State == "waiting").ThenBy(row => row.Path, StringComparer.Ordinal)];
     }
 
-    private static List<RuleRow> InState(List<RuleRow> rows, ListQuery query) =>
+    private static List<RuleRow> FilterByState(List<RuleRow> rows, ListQuery query) =>
         string.IsNullOrEmpty(query.State) ? rows : [.. rows.Where(row => row.State == query.State)];
 
     private static async Task<Outcome<RuleFile>> Read(
@@ -179,10 +179,10 @@ internal static class RuleEndpoints
         RuleConfirmations confirmations,
         CancellationToken ct
     ) =>
-        book.Find(digest) is { } rule && db.Caller.Reads(rule)
-            ? new RuleFile(Row(rule, await confirmations.All(ct), Editions(db, book)), rule.Origin, rule.Note, law.TextOf(rule))
+        book.Find(digest) is { } rule && db.Caller.CanRead(rule)
+            ? new RuleFile(Row(rule, await confirmations.LoadAll(ct), CreateEditions(db, book)), rule.Origin, rule.Note, law.TextOf(rule))
                 {
-                    Changed = book.ChangedInWords(rule),
+                    Changed = book.DescribeChanges(rule),
                     Checked = rule.Checked,
                 }
             : Refusal.NotFound;
@@ -230,14 +230,14 @@ internal static class RuleEndpoints
         );
         live.Raise("rules");
         live.Raise("inbox");
-        return Row(rule, await confirmations.All(ct), Editions(db, book));
+        return Row(rule, await confirmations.LoadAll(ct), CreateEditions(db, book));
     }
 
-    private static LawEditions Editions(MonitoringDb db, Rulebook book) => new(book, db.Today);
+    private static LawEditions CreateEditions(MonitoringDb db, Rulebook book) => new(book, db.Today);
 
-    private static RuleRow Row(Rule rule, IReadOnlyDictionary<string, RuleConfirmation> known, LawEditions editions)
+    private static RuleRow Row(Rule rule, IReadOnlyDictionary<string, RuleConfirmation> confirmedByDigest, LawEditions editions)
     {
-        var confirmed = known.GetValueOrDefault(rule.Digest);
+        var confirmed = confirmedByDigest.GetValueOrDefault(rule.Digest);
         var state =
             confirmed is not null ? "confirmed"
             : rule.NeedsConfirming ? "waiting"

@@ -13,7 +13,7 @@ internal sealed class RuleInbox(MonitoringDb db, NeededRules needed, RuleConfirm
     {
         if (box != InboxBox.Todo || !db.Caller.May(Permission.ConfirmRules))
             return InboxSlice.Empty;
-        var waiting = await confirmations.Missing([.. (await needed.All(ct)).Select(rule => rule.Digest)], ct);
+        var waiting = await confirmations.ListUnconfirmed([.. (await needed.ListAll(ct)).Select(rule => rule.Digest)], ct);
         if (waiting.Count == 0)
             return InboxSlice.Empty;
         // The line describes the current situation, so it is dated now; without a due day it comes after what is due.

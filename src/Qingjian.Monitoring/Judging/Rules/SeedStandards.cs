@@ -8,7 +8,7 @@ internal static class SeedStandards
 {
     public static async Task Run(MonitoringDb db, Rulebook book, ISources sources, CancellationToken ct)
     {
-        var (_, standards) = await sources.MonitoredUnder(db.Today, ct);
+        var (_, standards) = await sources.ListMonitoredScope(db.Today, ct);
         var confirmed = await db.Confirmations.Select(each => each.Digest).ToHashSetAsync(ct);
         var rules = standards.SelectMany(number => book.Rules.Where(rule => rule.Id == number).Concat(book.SupplementsOf(number)));
         foreach (var rule in rules.Where(rule => rule.IsShippedStandard && !confirmed.Contains(rule.Digest)))

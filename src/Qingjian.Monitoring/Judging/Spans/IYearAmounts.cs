@@ -12,8 +12,8 @@ internal sealed record CountedAmount(string OutletId, string Factor, DateOnly Da
 internal interface IYearAmounts
 {
     /// <summary>Sums of a stretch, one for each outlet and factor.</summary>
-    Task<IReadOnlyList<CountedAmount>> Sums(DateOnly first, DateOnly last, string? enterpriseId, CancellationToken ct);
+    Task<IReadOnlyList<CountedAmount>> ListSums(DateOnly first, DateOnly last, string? enterpriseId, CancellationToken ct);
 
     /// <summary>The days of one outlet and factor, in order.</summary>
-    Task<IReadOnlyList<CountedAmount>> Days(string outletId, string factor, DateOnly first, DateOnly last, CancellationToken ct);
+    Task<IReadOnlyList<CountedAmount>> ListDays(string outletId, string factor, DateOnly first, DateOnly last, CancellationToken ct);
 }

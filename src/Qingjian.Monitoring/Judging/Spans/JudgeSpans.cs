@@ -16,13 +16,13 @@ internal sealed class JudgeSpans(MonitoringDb db, SpanVerdicts spans, SpansDue d
 
     /// <summary>The moment up to which changes were followed (Unix milliseconds), the last day that was closed then, and the rules by which it was judged
     /// (first bytes of their digest).</summary>
-    private const string Followed = "span-followed",
-        Closed = "span-day",
+    private const string FollowedKey = "span-followed",
+        ClosedDayKey = "span-day",
         Rules = "span-rules";
 
     /// <summary>A change is written a moment after its timestamp, so each run looks back this much further.</summary>
     private static readonly TimeSpan Overlap = TimeSpan.FromMinutes(10);
-    private const int DaysAtOnce = 31;
+    private const int DaysPerBatch = 31;
 
     public async Task Run(CancellationToken ct)
     {
@@ -30,51 +30,51 @@ internal sealed class JudgeSpans(MonitoringDb db, SpanVerdicts spans, SpansDue d
         if (!states.TryGetValue(JudgementState.ClosedDay, out var closed))
             return;
         var (now, last, rules) = (db.Now, DateOnly.FromDayNumber((int)closed), BitConverter.ToInt64(Convert.FromHexString(book.Digest)));
-        var followed =
-            states.TryGetValue(Followed, out var at) && states.ContainsKey(Closed) && states.GetValueOrDefault(Rules) == rules
+        var followedUntil =
+            states.TryGetValue(FollowedKey, out var at) && states.ContainsKey(ClosedDayKey) && states.GetValueOrDefault(Rules) == rules
                 ? DateTimeOffset.FromUnixTimeMilliseconds(at)
                 : (DateTimeOffset?)null;
-        if (followed is { } since)
+        if (followedUntil is { } since)
         {
             // Days closed since then end spans of their own. The year is then also compared with the permits as they are now, because permits carry no date of
             // their own.
-            if (DateOnly.FromDayNumber((int)states[Closed]).AddDays(1) is var next && next <= last)
+            if (DateOnly.FromDayNumber((int)states[ClosedDayKey]).AddDays(1) is var next && next <= last)
             {
                 await Judge(new(null, next, last, SpanKinds.Persistence | SpanKinds.Stops), ct);
                 await Judge(new(null, new(last.Year, 1, 1), last, SpanKinds.Totals), ct);
             }
-            foreach (var each in await due.Since((since < now ? since : now) - Overlap, last, ct))
+            foreach (var each in await due.ListDueSince((since < now ? since : now) - Overlap, last, ct))
                 await Judge(each, ct);
         }
         // New rules may affect any day.
-        else if (await due.First(ct) is { } first)
+        else if (await due.FindFirstDay(ct) is { } first)
         {
             await Judge(new(null, first, last, SpanKinds.Persistence | SpanKinds.Stops), ct);
             for (var year = first.Year; year <= last.Year; year++)
                 await Judge(new(null, year == first.Year ? first : new(year, 1, 1), year == last.Year ? last : new(year, 12, 31), SpanKinds.Totals), ct);
         }
-        foreach (var (key, value) in new[] { (Followed, now.ToUnixTimeMilliseconds()), (Closed, closed), (Rules, rules) })
-            await db.MoveTo(key, value, ct);
+        foreach (var (key, value) in new[] { (FollowedKey, now.ToUnixTimeMilliseconds()), (ClosedDayKey, closed), (Rules, rules) })
+            await db.SavePosition(key, value, ct);
     }
 
     private async Task Judge(SpansDue.Due each, CancellationToken ct)
     {
         // Amounts are summed from the beginning of the year anyway.
-        var days = each.Kinds == SpanKinds.Totals ? each.To.DayNumber - each.From.DayNumber + 1 : DaysAtOnce;
+        var days = each.Kinds == SpanKinds.Totals ? each.To.DayNumber - each.From.DayNumber + 1 : DaysPerBatch;
         for (var from = each.From; from <= each.To; from = from.AddDays(days))
         {
             var to = from.AddDays(days - 1) < each.To ? from.AddDays(days - 1) : each.To;
             // New rules are applied to all years, so the lock is taken for each stretch and arriving values are judged in between.
-            await using var mine = await judgingLock.Take(db, ct);
-            await Compare(each with { From = from, To = to }, await spans.Of(from, to, each.EnterpriseId, each.Kinds, ct), ct);
+            await using var heldLock = await judgingLock.Take(db, ct);
+            await SyncVerdicts(each with { From = from, To = to }, await spans.JudgeDays(from, to, each.EnterpriseId, each.Kinds, ct), ct);
         }
     }
 
-    private async Task Compare(SpansDue.Due due, List<SpanJudged> judged, CancellationToken ct)
+    private async Task SyncVerdicts(SpansDue.Due due, List<SpanJudged> judged, CancellationToken ct)
     {
         var (since, until, enterprise) = (BeijingTime.StartOf(due.From), BeijingTime.StartOf(due.To.AddDays(1)), due.EnterpriseId);
         var reasons = SpanVerdict.Reasons.Where(reason => due.Kinds.HasFlag(KindOf(reason))).ToList();
-        var known = (
+        var storedVerdicts = (
             await db
                 .Verdicts.Where(v =>
                     v.SupersededAt == null
@@ -86,12 +86,12 @@ internal sealed class JudgeSpans(MonitoringDb db, SpanVerdicts spans, SpansDue d
                 .ToListAsync(ct)
         ).ToDictionary(v => (v.OutletId, v.Factor, v.StartAt));
         var (audit, supervision) = (new AuditRecord("verdict.judge", "verdict", NewId.Make(), ""), book.SupervisionOn(db.Today));
-        var (digests, gone) = (new List<string>(), 0);
+        var (digests, supersededCount) = (new List<string>(), 0);
         foreach (var each in judged)
         {
             var at = BeijingTime.InstantOf(each.Verdict.Start);
-            known.Remove((each.Outlet.Id, each.Verdict.Pollutant, at), out var before);
-            if (before?.Digest == each.Verdict.Digest())
+            storedVerdicts.Remove((each.Outlet.Id, each.Verdict.Pollutant, at), out var before);
+            if (before?.Digest == each.Verdict.ComputeDigest())
                 continue;
             var record = Record(each, at);
             if (before is not null)
@@ -99,19 +99,19 @@ internal sealed class JudgeSpans(MonitoringDb db, SpanVerdicts spans, SpansDue d
             db.Verdicts.Add(record);
             digests.Add(record.Digest);
             if (supervision?.TriggerOf(each.Verdict) is { } trigger)
-                audit.Publish(record.Reached(trigger));
+                audit.Publish(record.ToEvent(trigger));
         }
-        foreach (var before in known.Values)
+        foreach (var before in storedVerdicts.Values)
         {
             (before.SupersededAt, before.SupersededWhy) = (db.Now, "数据、标记或者判定有变化，重新统计后不再达到");
             audit.Publish(new ExceedanceEnded(before.OutletId, before.Factor, before.StartAt, "重新统计后不再达到", before.Id));
-            gone++;
+            supersededCount++;
         }
-        if (digests.Count + gone == 0)
+        if (digests.Count + supersededCount == 0)
             return;
         if (digests.Count > 0)
             audit.AddEvidence("reading.batch", BatchRoot.Of(digests), digests.Count);
-        await db.InTurn(() => db.Commit(audit with { Title = $"累计判定：{digests.Count}项" + (gone > 0 ? $"，{gone}项不再达到" : "") }, ct), ct);
+        await db.RunUnderLock(() => db.Commit(audit with { Title = $"累计判定：{digests.Count}项" + (supersededCount > 0 ? $"，{supersededCount}项不再达到" : "") }, ct), ct);
         db.ChangeTracker.Clear();
         live.Raise("verdicts");
     }
@@ -127,7 +127,7 @@ internal sealed class JudgeSpans(MonitoringDb db, SpanVerdicts spans, SpansDue d
     private VerdictRecord Record(SpanJudged each, DateTimeOffset at) =>
         VerdictRecord.Of(
             each.Verdict,
-            each.Verdict.Digest(),
+            each.Verdict.ComputeDigest(),
             each.Outlet,
             each.Name,
             at,

@@ -24,7 +24,7 @@ internal static class PersistentSpans
     /// <param name="outlets">Outlets by id; exceedances of others do not count.</param>
     /// <param name="standards">Numbers of the standards that an outlet is under on a day.</param>
     /// <param name="law">The rules.</param>
-    public static List<SpanJudged> Of(
+    public static List<SpanJudged> JudgeAll(
         IReadOnlyCollection<SpanExceedance> found,
         DateOnly from,
         DateOnly to,
@@ -37,23 +37,23 @@ internal static class PersistentSpans
         var days = found.Select(each => each.Day).Distinct().Where(day => day >= from && day <= to).Order().ToList();
         foreach (var row in days.SelectMany(law.Persistence).Distinct())
         {
-            var mine = found.Where(each =>
+            var matching = found.Where(each =>
                 each.Period == row.Period
                 && outlets.ContainsKey(each.OutletId)
                 && (row.Standards.Count == 0 || row.Standards.Any(standards(each.OutletId, each.Day).Contains))
             );
             foreach (
-                var group in mine.GroupBy(each => row.CountedBy == PersistenceSubject.Factor ? (each.OutletId, each.Counted.Factor) : (each.EnterpriseId, ""))
+                var group in matching.GroupBy(each => row.CountedBy == PersistenceSubject.Factor ? (each.OutletId, each.Counted.Factor) : (each.EnterpriseId, ""))
             )
             {
                 var counted = group.Select(each => each.Counted).ToList();
                 foreach (var day in group.Select(each => each.Day).Distinct().Where(day => day >= from && day <= to && law.Persistence(day).Contains(row)))
                 {
                     // When counted over a whole plant, the verdict is attached to the first of its outlets that exceeded on the day.
-                    var at = group.Where(each => each.Day == day).MinBy(each => (each.Counted.OutletName, each.OutletId))!;
-                    var name = row.CountedBy == PersistenceSubject.Factor ? at.Counted.FactorName : "全厂各焚烧炉";
-                    if (JudgePersistence.Of(at.OutletId, group.Key.Item2, name, day, counted, row) is { } verdict)
-                        judged.Add(new(verdict, outlets[at.OutletId], $"{(row.CountedBy == PersistenceSubject.Factor ? name : "全厂")}多次超标"));
+                    var firstExceedance = group.Where(each => each.Day == day).MinBy(each => (each.Counted.OutletName, each.OutletId))!;
+                    var name = row.CountedBy == PersistenceSubject.Factor ? firstExceedance.Counted.FactorName : "全厂各焚烧炉";
+                    if (JudgePersistence.Judge(firstExceedance.OutletId, group.Key.Item2, name, day, counted, row) is { } verdict)
+                        judged.Add(new(verdict, outlets[firstExceedance.OutletId], $"{(row.CountedBy == PersistenceSubject.Factor ? name : "全厂")}多次超标"));
                 }
             }
         }

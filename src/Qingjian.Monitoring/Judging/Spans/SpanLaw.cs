@@ -24,17 +24,17 @@ internal sealed record SpanLaw(
     }
 
     /// <summary>All days by the rules as they stand on one day: for trials.</summary>
-    public static SpanLaw As(Rulebook book, DateOnly rulesOf)
+    public static SpanLaw AsOfDay(Rulebook book, DateOnly rulesOf)
     {
         var (rows, totals, electricity) = (book.PersistenceOn(rulesOf), book.TotalsOn(rulesOf), book.ElectricityOn(rulesOf));
         return new(_ => rows, _ => totals, _ => electricity, true);
     }
 
     /// <summary>The first day that a span ending on a day looks at.</summary>
-    public DateOnly BackFrom(DateOnly day) => Persistence(day).Select(row => row.WindowOf(day)).Append(day).Min();
+    public DateOnly FindWindowStart(DateOnly day) => Persistence(day).Select(row => row.WindowStart(day)).Append(day).Min();
 
     /// <summary>The last day whose spans look at a day.</summary>
-    public DateOnly ReachOf(DateOnly day) =>
+    public DateOnly FindLastAffectedDay(DateOnly day) =>
         Persistence(day)
             .Select(row => row.WindowDays is { } days ? day.AddDays(days - 1) : new(day.Year, day.Month, DateTime.DaysInMonth(day.Year, day.Month)))
             .Append(day)

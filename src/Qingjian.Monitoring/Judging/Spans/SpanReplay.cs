@@ -9,27 +9,27 @@ namespace Qingjian.Monitoring.Judging.Spans;
 internal sealed class SpanReplay(MonitoringDb db, SpanVerdicts spans, ISources sources)
 {
     /// <summary>Returns the lines for the answer of 重新判定, and whether all match the stored verdicts.</summary>
-    public async Task<(IReadOnlyList<Rejudge.Line> Lines, bool Same)> Day(string outletId, DateOnly day, CancellationToken ct)
+    public async Task<(IReadOnlyList<Rejudge.Line> Lines, bool Same)> RejudgeDay(string outletId, DateOnly day, CancellationToken ct)
     {
-        if (await sources.Outlet(outletId, ct) is not { } outlet)
+        if (await sources.FindOutlet(outletId, ct) is not { } outlet)
             return ([], true);
         var (at, reasons) = (BeijingTime.StartOf(day), SpanVerdict.Reasons);
-        var kept = await db
+        var storedVerdicts = await db
             .Verdicts.AsNoTracking()
             .Where(v => v.OutletId == outletId && v.SupersededAt == null && v.StartAt == at && reasons.Contains(v.Reason))
             .ToListAsync(ct);
-        var now = (await spans.Of(day, day, outlet.EnterpriseId, SpanKinds.All, ct)).Where(each => each.Outlet.Id == outletId).ToList();
-        var lines = now.ConvertAll(each => new Rejudge.Line(
+        var judgedNow = (await spans.JudgeDays(day, day, outlet.EnterpriseId, SpanKinds.All, ct)).Where(each => each.Outlet.Id == outletId).ToList();
+        var lines = judgedNow.ConvertAll(each => new Rejudge.Line(
             LimitPeriod.Day,
             at,
             each.Verdict.Pollutant,
             each.Name,
             each.Verdict.Outcome,
             JudgedReason.WordOf(each.Verdict.Reason),
-            kept.Where(v => v.Factor == each.Verdict.Pollutant).Select(v => JudgedReason.WordOf(v.Reason)).FirstOrDefault(),
+            storedVerdicts.Where(v => v.Factor == each.Verdict.Pollutant).Select(v => JudgedReason.WordOf(v.Reason)).FirstOrDefault(),
             each.Verdict.Sentence,
-            each.Verdict.Digest()
+            each.Verdict.ComputeDigest()
         ));
-        return (lines, kept.Select(v => v.Digest).Order(StringComparer.Ordinal).SequenceEqual(lines.Select(line => line.Digest).Order(StringComparer.Ordinal)));
+        return (lines, storedVerdicts.Select(v => v.Digest).Order(StringComparer.Ordinal).SequenceEqual(lines.Select(line => line.Digest).Order(StringComparer.Ordinal)));
     }
 }

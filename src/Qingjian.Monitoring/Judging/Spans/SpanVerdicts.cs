@@ -20,17 +20,17 @@ internal sealed class SpanVerdicts(MonitoringDb db, Rulebook book, ISources sour
     /// <param name="enterpriseId">One enterprise; null for all.</param>
     /// <param name="kinds">Which.</param>
     /// <param name="ct">Cancels.</param>
-    public async Task<List<SpanJudged>> Of(DateOnly from, DateOnly to, string? enterpriseId, SpanKinds kinds, CancellationToken ct)
+    public async Task<List<SpanJudged>> JudgeDays(DateOnly from, DateOnly to, string? enterpriseId, SpanKinds kinds, CancellationToken ct)
     {
         if (to < from)
             return [];
         var (law, judged) = (SpanLaw.Of(book), new List<SpanJudged>());
         if (kinds.HasFlag(SpanKinds.Persistence))
-            judged.AddRange(await Persistent(from, to, enterpriseId, law, ct));
+            judged.AddRange(await JudgePersistent(from, to, enterpriseId, law, ct));
         if (kinds.HasFlag(SpanKinds.Totals))
-            judged.AddRange(await totals.Of(from, to, enterpriseId, law, ct));
+            judged.AddRange(await totals.JudgeDays(from, to, enterpriseId, law, ct));
         if (kinds.HasFlag(SpanKinds.Stops))
-            judged.AddRange(await stops.Of(from, to, enterpriseId, law, ct));
+            judged.AddRange(await stops.JudgeDays(from, to, enterpriseId, law, ct));
         return
         [
             .. judged
@@ -40,10 +40,10 @@ internal sealed class SpanVerdicts(MonitoringDb db, Rulebook book, ISources sour
         ];
     }
 
-    private async Task<List<SpanJudged>> Persistent(DateOnly from, DateOnly to, string? enterpriseId, SpanLaw law, CancellationToken ct)
+    private async Task<List<SpanJudged>> JudgePersistent(DateOnly from, DateOnly to, string? enterpriseId, SpanLaw law, CancellationToken ct)
     {
         var (since, until) = (
-            BeijingTime.StartOf(Enumerable.Range(0, to.DayNumber - from.DayNumber + 1).Min(n => law.BackFrom(from.AddDays(n)))),
+            BeijingTime.StartOf(Enumerable.Range(0, to.DayNumber - from.DayNumber + 1).Min(n => law.FindWindowStart(from.AddDays(n)))),
             BeijingTime.StartOf(to.AddDays(1))
         );
         var found = (
@@ -80,13 +80,13 @@ internal sealed class SpanVerdicts(MonitoringDb db, Rulebook book, ISources sour
         ));
         if (found.Count == 0)
             return [];
-        var outlets = await sources.Outlets([.. found.Select(each => each.OutletId).Distinct()], ct);
-        var standards = await Standards(found, from, to, law, ct);
-        return PersistentSpans.Of(found, from, to, outlets, (outlet, day) => standards.GetValueOrDefault((outlet, day)) ?? [], law);
+        var outlets = await sources.LoadOutlets([.. found.Select(each => each.OutletId).Distinct()], ct);
+        var standards = await LoadStandards(found, from, to, law, ct);
+        return PersistentSpans.JudgeAll(found, from, to, outlets, (outlet, day) => standards.GetValueOrDefault((outlet, day)) ?? [], law);
     }
 
     // Loads standards only where a rule applies to certain standards alone, and only for the days that have such an exceedance.
-    private async Task<Dictionary<(string, DateOnly), IReadOnlyCollection<string>>> Standards(
+    private async Task<Dictionary<(string, DateOnly), IReadOnlyCollection<string>>> LoadStandards(
         List<SpanExceedance> found,
         DateOnly from,
         DateOnly to,

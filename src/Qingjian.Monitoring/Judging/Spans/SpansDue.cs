@@ -9,7 +9,7 @@ namespace Qingjian.Monitoring.Judging.Spans;
 internal sealed class SpansDue(MonitoringDb db, Rulebook book)
 {
     /// <summary>Beyond this number of enterprises, all are judged together.</summary>
-    private const int OneByOne = 20;
+    private const int MaxSingleEnterprises = 20;
 
     /// <summary>Spans to judge anew.</summary>
     /// <param name="EnterpriseId">Of one enterprise; null for all.</param>
@@ -21,7 +21,7 @@ internal sealed class SpansDue(MonitoringDb db, Rulebook book)
     private sealed record Touched(string EnterpriseId, DateOnly From, DateOnly To);
 
     /// <summary>What changed since a moment, on days up to the last closed one.</summary>
-    public async Task<List<Due>> Since(DateTimeOffset since, DateOnly last, CancellationToken ct)
+    public async Task<List<Due>> ListDueSince(DateTimeOffset since, DateOnly last, CancellationToken ct)
     {
         var (law, until) = (SpanLaw.Of(book), BeijingTime.StartOf(last.AddDays(1)));
         // Filters by the moment of the change alone: with a further condition, or with distinct rows, the database would scan all years.
@@ -46,22 +46,22 @@ internal sealed class SpansDue(MonitoringDb db, Rulebook book)
             .ToListAsync(ct);
         return
         [
-            .. Joined(
+            .. MergeByEnterprise(
                 verdicts
                     .Select(v => (v.EnterpriseId, Day: BeijingTime.DayOf(v.StartAt)))
                     .Distinct()
-                    .Select(v => new Touched(v.EnterpriseId!, v.Day, ReachOf(v.Day, law, last))),
+                    .Select(v => new Touched(v.EnterpriseId!, v.Day, FindLastAffectedDay(v.Day, law, last))),
                 last,
                 SpanKinds.Persistence
             ),
             // A day's amount counts on every later day of its year.
-            .. Joined(amounts.Select(row => new Touched(row.EnterpriseId!, row.Day, new(row.Day.Year, 12, 31))), last, SpanKinds.Totals),
-            .. Joined(days.Select(day => new Touched(day.EnterpriseId!, day.Day, day.Day)), last, SpanKinds.Stops),
+            .. MergeByEnterprise(amounts.Select(row => new Touched(row.EnterpriseId!, row.Day, new(row.Day.Year, 12, 31))), last, SpanKinds.Totals),
+            .. MergeByEnterprise(days.Select(day => new Touched(day.EnterpriseId!, day.Day, day.Day)), last, SpanKinds.Stops),
         ];
     }
 
     /// <summary>The first day with any stored data that spans are made of; null for none.</summary>
-    public async Task<DateOnly?> First(CancellationToken ct)
+    public async Task<DateOnly?> FindFirstDay(CancellationToken ct)
     {
         var days = new List<DateOnly>();
         if (
@@ -81,9 +81,9 @@ internal sealed class SpansDue(MonitoringDb db, Rulebook book)
     }
 
     // A longer window may have come into force while the span ran.
-    private static DateOnly ReachOf(DateOnly day, SpanLaw law, DateOnly last)
+    private static DateOnly FindLastAffectedDay(DateOnly day, SpanLaw law, DateOnly last)
     {
-        var reach = law.ReachOf(day);
+        var reach = law.FindLastAffectedDay(day);
         for (var each = day.AddDays(1); each <= reach && each <= last; each = each.AddDays(1))
             foreach (var row in law.Persistence(each))
                 if (row.WindowDays is { } days && day.AddDays(days - 1) > reach)
@@ -91,13 +91,13 @@ internal sealed class SpansDue(MonitoringDb db, Rulebook book)
         return reach;
     }
 
-    private static List<Due> Joined(IEnumerable<Touched> touched, DateOnly last, SpanKinds kinds)
+    private static List<Due> MergeByEnterprise(IEnumerable<Touched> touched, DateOnly last, SpanKinds kinds)
     {
         var each = touched
             .GroupBy(one => one.EnterpriseId)
             .Select(group => new Due(group.Key, group.Min(one => one.From), Earlier(group.Max(one => one.To), last), kinds))
             .ToList();
-        return each.Count <= OneByOne ? each : [new(null, each.Min(due => due.From), each.Max(due => due.To), kinds)];
+        return each.Count <= MaxSingleEnterprises ? each : [new(null, each.Min(due => due.From), each.Max(due => due.To), kinds)];
     }
 
     private static DateOnly Earlier(DateOnly one, DateOnly other) => one < other ? one : other;

@@ -15,7 +15,7 @@ internal sealed class StopSpans(MonitoringDb db, ISources sources)
     /// <param name="enterpriseId">One enterprise; null for all.</param>
     /// <param name="law">The rules.</param>
     /// <param name="ct">Cancels.</param>
-    public async Task<List<SpanJudged>> Of(DateOnly from, DateOnly to, string? enterpriseId, SpanLaw law, CancellationToken ct)
+    public async Task<List<SpanJudged>> JudgeDays(DateOnly from, DateOnly to, string? enterpriseId, SpanLaw law, CancellationToken ct)
     {
         var days = await db.Set<ControlDay>()
             .AsNoTracking()
@@ -37,12 +37,12 @@ internal sealed class StopSpans(MonitoringDb db, ISources sources)
             var target = await db.Set<ControlTarget>().AsNoTracking().SingleAsync(each => each.Id == group.Key.TargetId, ct);
             if (law.Electricity(BeijingTime.DayOf(order.FromAt)) is not { } rule)
                 continue;
-            var measure = ControlWords.Measure(order.Measure, order.LimitShare);
+            var measure = ControlWords.DescribeMeasure(order.Measure, order.LimitShare);
             foreach (var day in group)
             {
                 var (result, allowed, say) = (day.Result, day.AllowedKwh, day.Say);
                 if (law.Anew)
-                    (result, allowed, say) = AssessControl.Day(order.Measure, order.LimitShare, target.BaselineKwh, new(day.Kwh, day.Covered), day.Hours, rule);
+                    (result, allowed, say) = AssessControl.AssessDay(order.Measure, order.LimitShare, target.BaselineKwh, new(day.Kwh, day.Covered), day.Hours, rule);
                 var found = new StopDay(
                     day.Day,
                     order.Number,
@@ -56,7 +56,7 @@ internal sealed class StopSpans(MonitoringDb db, ISources sources)
                     say,
                     target.BaselineSay ?? ""
                 );
-                if (JudgeStop.Of(outlet.Id, order.Id, found, rule) is { } verdict)
+                if (JudgeStop.Judge(outlet.Id, order.Id, found, rule) is { } verdict)
                     judged.Add(new(verdict, outlet, "停限产期间用电"));
             }
         }

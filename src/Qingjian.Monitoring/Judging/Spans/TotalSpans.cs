@@ -13,7 +13,7 @@ internal sealed class TotalSpans(IYearAmounts amounts, ISources sources)
     /// <param name="enterpriseId">One enterprise; null for all.</param>
     /// <param name="law">The rules.</param>
     /// <param name="ct">Cancels.</param>
-    public async Task<List<SpanJudged>> Of(DateOnly from, DateOnly to, string? enterpriseId, SpanLaw law, CancellationToken ct)
+    public async Task<List<SpanJudged>> JudgeDays(DateOnly from, DateOnly to, string? enterpriseId, SpanLaw law, CancellationToken ct)
     {
         var judged = new List<SpanJudged>();
         for (var year = from.Year; year <= to.Year; year++)
@@ -22,8 +22,8 @@ internal sealed class TotalSpans(IYearAmounts amounts, ISources sources)
             var rules = new[] { law.Totals(first), law.Totals(last) }.OfType<TotalRule>().ToList();
             if (rules.Count == 0)
                 continue;
-            var min = rules.Min(rule => rule.WarnShares.Append(1m).Min());
-            var sums = await amounts.Sums(first, last, enterpriseId, ct);
+            var lowestShare = rules.Min(rule => rule.WarnShares.Append(1m).Min());
+            var sums = await amounts.ListSums(first, last, enterpriseId, ct);
             // An outlet that is closed by now keeps what was judged of it.
             var duties = await sources.DutiesOf([.. sums.Select(sum => sum.OutletId).Distinct()], last, ct);
             foreach (var sum in sums)
@@ -34,18 +34,18 @@ internal sealed class TotalSpans(IYearAmounts amounts, ISources sources)
                     || permit <= 0
                 )
                     continue;
-                if (sum.Measured + sum.Substituted <= min * permit * 1000m)
+                if (sum.Measured + sum.Substituted <= lowestShare * permit * 1000m)
                     continue;
                 var name = Pollutants.Find(sum.Factor)?.NameZh ?? sum.Factor;
                 var (measured, substituted) = (0m, 0m);
-                foreach (var row in await amounts.Days(sum.OutletId, sum.Factor, first, last, ct))
+                foreach (var row in await amounts.ListDays(sum.OutletId, sum.Factor, first, last, ct))
                 {
                     var before = measured + substituted;
                     (measured, substituted) = (measured + row.Measured, substituted + row.Substituted);
                     if (
                         row.Day < from
                         || law.Totals(row.Day) is not { } rule
-                        || JudgeTotal.Of(duty.Outlet.Id, sum.Factor, name, new(row.Day, before, measured, substituted, permit), rule) is not { } verdict
+                        || JudgeTotal.Judge(duty.Outlet.Id, sum.Factor, name, new(row.Day, before, measured, substituted, permit), rule) is not { } verdict
                     )
                         continue;
                     judged.Add(new(verdict, duty.Outlet, $"{name}年排放量"));

@@ -32,29 +32,29 @@ internal sealed record UnjudgedSubject(
 internal sealed class FindUnjudged(MonitoringDb db, ISources sources, VisibleStations stations, Rulebook book, IEnumerable<IInletLoggers> inlets)
 {
     /// <summary>The subjects of an area that wait for somebody to act.</summary>
-    public async Task<List<UnjudgedSubject>> Open(string? division, CancellationToken ct)
+    public async Task<List<UnjudgedSubject>> ListOpen(string? division, CancellationToken ct)
     {
         var area = DivisionScope.Prefix(division ?? "");
-        return (await Of(null, ct)).FindAll(one => one.IsOpen && one.Division.StartsWith(area, StringComparison.Ordinal));
+        return (await ListSubjects(null, ct)).FindAll(one => one.IsOpen && one.Division.StartsWith(area, StringComparison.Ordinal));
     }
 
     /// <param name="ids">Outlets or loggers; null for all.</param>
     /// <param name="ct">Cancels.</param>
-    public async Task<List<UnjudgedSubject>> Of(IReadOnlyCollection<string>? ids, CancellationToken ct)
+    public async Task<List<UnjudgedSubject>> ListSubjects(IReadOnlyCollection<string>? ids, CancellationToken ct)
     {
         var stored = db.Set<UnjudgedFactor>().AsNoTracking();
         var rows = await (ids is null ? stored : stored.Where(row => ids.Contains(row.SubjectId))).ToListAsync(ct);
         if (rows.Count == 0)
             return [];
         var today = await sources.DutiesOf([.. rows.Select(row => row.SubjectId).Distinct()], db.Today, ct);
-        var then = new Dictionary<DateOnly, IReadOnlyDictionary<string, OutletDuties>> { [db.Today] = today };
-        foreach (var day in rows.Where(row => today.ContainsKey(row.SubjectId)).GroupBy(row => row.LastDay).Where(day => !then.ContainsKey(day.Key)))
-            then[day.Key] = await sources.DutiesOf([.. day.Select(row => row.SubjectId).Distinct()], day.Key, ct);
-        var loggers = rows.TrueForAll(row => today.ContainsKey(row.SubjectId)) ? [] : (await Loggers(ct)).ToDictionary(station => station.MonitorId);
+        var dutiesByDay = new Dictionary<DateOnly, IReadOnlyDictionary<string, OutletDuties>> { [db.Today] = today };
+        foreach (var day in rows.Where(row => today.ContainsKey(row.SubjectId)).GroupBy(row => row.LastDay).Where(day => !dutiesByDay.ContainsKey(day.Key)))
+            dutiesByDay[day.Key] = await sources.DutiesOf([.. day.Select(row => row.SubjectId).Distinct()], day.Key, ct);
+        var loggers = rows.TrueForAll(row => today.ContainsKey(row.SubjectId)) ? [] : (await ListLoggers(ct)).ToDictionary(station => station.MonitorId);
 
         List<UnjudgedSubject> found = [];
-        foreach (var same in rows.OrderBy(row => row.Code, StringComparer.Ordinal).GroupBy(row => row.SubjectId))
-            if (today.GetValueOrDefault(same.Key) is { Outlet: { Closed: false } outlet } now)
+        foreach (var subjectRows in rows.OrderBy(row => row.Code, StringComparer.Ordinal).GroupBy(row => row.SubjectId))
+            if (today.GetValueOrDefault(subjectRows.Key) is { Outlet: { Closed: false } outlet } dutiesNow)
                 found.Add(
                     new(
                         outlet.Id,
@@ -63,10 +63,10 @@ internal sealed class FindUnjudged(MonitoringDb db, ISources sources, VisibleSta
                         outlet.EnterpriseName,
                         outlet.Division,
                         outlet.Medium,
-                        [.. same.Select(row => (row, ReasonOf(row.Code, then[row.LastDay][outlet.Id], now)))]
+                        [.. subjectRows.Select(row => (row, FindReason(row.Code, dutiesByDay[row.LastDay][outlet.Id], dutiesNow)))]
                     )
                 );
-            else if (loggers.GetValueOrDefault(same.Key) is { } logger)
+            else if (loggers.GetValueOrDefault(subjectRows.Key) is { } logger)
                 found.Add(
                     new(
                         logger.MonitorId,
@@ -75,27 +75,27 @@ internal sealed class FindUnjudged(MonitoringDb db, ISources sources, VisibleSta
                         logger.EnterpriseName,
                         logger.Division,
                         logger.Medium,
-                        [.. same.Select(row => (row, logger.OutletOf(row.Code, row.LastDay) is null ? UnjudgedReason.NoOutlet : UnjudgedReason.Waiting))]
+                        [.. subjectRows.Select(row => (row, logger.OutletOf(row.Code, row.LastDay) is null ? UnjudgedReason.NoOutlet : UnjudgedReason.Waiting))]
                     )
                 );
         return found;
     }
 
     /// <summary>The loggers in use whose values belong to an outlet, or should.</summary>
-    public async Task<List<Station>> Loggers(CancellationToken ct)
+    public async Task<List<Station>> ListLoggers(CancellationToken ct)
     {
-        var others = new HashSet<string>(StringComparer.OrdinalIgnoreCase);
+        var inletMns = new HashSet<string>(StringComparer.OrdinalIgnoreCase);
         foreach (var some in inlets)
-            others.UnionWith(await some.Mns(ct));
-        return [.. stations.All.Where(station => station.State == MonitorState.Active && !others.Contains(station.Mn))];
+            inletMns.UnionWith(await some.ListMns(ct));
+        return [.. stations.All.Where(station => station.State == MonitorState.Active && !inletMns.Contains(station.Mn))];
     }
 
-    private UnjudgedReason ReasonOf(string code, OutletDuties then, OutletDuties now) =>
-        OutletLaw.Of(book, then)?.Judges(code) == true ? UnjudgedReason.Waiting
-        : IsLimited(then, code) && then.Factors.All(factor => factor.Code != code) ? UnjudgedReason.NoFactor
-        : then.Day < now.Day && IsLimited(now, code) ? UnjudgedReason.StartsLater
-        : then.Standards.Count == 0 ? UnjudgedReason.NoStandard
+    private UnjudgedReason FindReason(string code, OutletDuties dutiesThen, OutletDuties dutiesNow) =>
+        OutletLaw.Of(book, dutiesThen)?.Judges(code) == true ? UnjudgedReason.Waiting
+        : IsLimited(dutiesThen, code) && dutiesThen.Factors.All(factor => factor.Code != code) ? UnjudgedReason.NoFactor
+        : dutiesThen.Day < dutiesNow.Day && IsLimited(dutiesNow, code) ? UnjudgedReason.StartsLater
+        : dutiesThen.Standards.Count == 0 ? UnjudgedReason.NoStandard
         : UnjudgedReason.NoLimit;
 
-    private bool IsLimited(OutletDuties duties, string code) => UnjudgedFactor.IsLimited(book.LimitsFor(OutletLaw.RequestOf(duties), duties.Day), code);
+    private bool IsLimited(OutletDuties duties, string code) => UnjudgedFactor.IsLimited(book.LimitsFor(OutletLaw.ToLimitRequest(duties), duties.Day), code);
 }

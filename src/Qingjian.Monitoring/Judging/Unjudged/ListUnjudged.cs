@@ -32,7 +32,7 @@ internal static class ListUnjudged
     /// <param name="EnterpriseId">Only of this enterprise.</param>
     internal sealed record Filter([Offered("原因")] Word<UnjudgedReason>? Reason = null, string? EnterpriseId = null);
 
-    private static readonly ListDefinition<Row, Row> Definition = new("未判定的数据", Permission.ReadReadings, ("verdict.unjudged-export", "list", "unjudged"), Found)
+    private static readonly ListDefinition<Row, Row> Definition = new("未判定的数据", Permission.ReadReadings, ("verdict.unjudged-export", "list", "unjudged"), ListRows)
     {
         Topic = "verdicts",
         Texts = [r => r.EnterpriseName, r => r.Name, r => r.Factors],
@@ -60,11 +60,11 @@ internal static class ListUnjudged
     /// <summary>The number of open rows, as a figure.</summary>
     /// <param name="count">How many.</param>
     /// <param name="area">The rest of the query: empty, or <c>&amp;division=…</c>.</param>
-    public static Figure Figure(int count, string area) =>
+    public static Figure BuildFigure(int count, string area) =>
         new("未判定", count, "个", "收到了小时值，因为缺少因子、标准或者限值而没有判定的排放口", OpenPath + area);
 
     /// <summary>Converts a subject to its row.</summary>
-    public static Row Show(UnjudgedSubject one)
+    public static Row ToRow(UnjudgedSubject one)
     {
         var (shown, reason) = (one.Shown.ToList(), one.Reason);
         var names = shown.Select(each => ReadSource.NameOf(each.Row.Code) + (each.Reason == reason ? "" : $"（{each.Reason.InChinese()}）"));
@@ -84,6 +84,6 @@ internal static class ListUnjudged
         );
     }
 
-    private static async Task<List<Row>> Found(Filter filter, FindUnjudged find, CancellationToken ct) =>
-        [.. (await find.Of(null, ct)).Select(Show).AsQueryable().WhereEquals(row => row.Reason, filter.Reason).WhereEquals(row => row.EnterpriseId, filter.EnterpriseId)];
+    private static async Task<List<Row>> ListRows(Filter filter, FindUnjudged find, CancellationToken ct) =>
+        [.. (await find.ListSubjects(null, ct)).Select(ToRow).AsQueryable().WhereEquals(row => row.Reason, filter.Reason).WhereEquals(row => row.EnterpriseId, filter.EnterpriseId)];
 }

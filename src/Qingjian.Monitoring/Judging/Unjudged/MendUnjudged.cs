@@ -5,7 +5,7 @@ namespace Qingjian.Monitoring.Judging.Unjudged;
 /// <summary>登记因子, 不需判定 and 恢复, each for many rows of 未判定的数据 at once.</summary>
 internal static class MendUnjudged
 {
-    private const int Max = 500;
+    private const int MaxRows = 500;
 
     /// <param name="Ids">Rows of the list.</param>
     internal sealed record Chosen(IReadOnlyList<string> Ids);
@@ -27,9 +27,9 @@ internal static class MendUnjudged
     [Signals("verdicts")]
     private static async Task<Outcome<Mended>> Register(Chosen request, FindUnjudged find, TakeFactors take, CancellationToken ct)
     {
-        if (!(await Found(request.Ids, find, ct)).Try(out var subjects, out var why))
+        if (!(await LoadSubjects(request.Ids, find, ct)).Try(out var subjects, out var why))
             return why;
-        if (await take.Of(subjects, confirmed: true, ct) is not (> 0 and var outlets))
+        if (await take.Register(subjects, confirmed: true, ct) is not (> 0 and var outlets))
             return Refusal.Of("unjudged-no-factor", "所选排放口没有已有限值、等待登记的因子；请先指定执行标准或者登记限值。");
         return new Mended(outlets);
     }
@@ -40,7 +40,7 @@ internal static class MendUnjudged
         MonitoringDb db,
         LiveSignals live,
         CancellationToken ct
-    ) => FormFields.Validate(request) is { } fault ? fault : await Set(request.Ids, request.Reason.Trim(), find, db, live, ct);
+    ) => FormFields.Validate(request) is { } fault ? fault : await SetWaiver(request.Ids, request.Reason.Trim(), find, db, live, ct);
 
     private static Task<Outcome<Mended>> Resume(
         Chosen request,
@@ -48,10 +48,10 @@ internal static class MendUnjudged
         MonitoringDb db,
         LiveSignals live,
         CancellationToken ct
-    ) => Set(request.Ids, null, find, db, live, ct);
+    ) => SetWaiver(request.Ids, null, find, db, live, ct);
 
     // With a reason the factors that wait are waived; without one those that were waived wait again.
-    private static async Task<Outcome<Mended>> Set(
+    private static async Task<Outcome<Mended>> SetWaiver(
         IReadOnlyList<string> ids,
         string? reason,
         FindUnjudged find,
@@ -60,27 +60,27 @@ internal static class MendUnjudged
         CancellationToken ct
     )
     {
-        if (!(await Found(ids, find, ct)).Try(out var subjects, out var why))
+        if (!(await LoadSubjects(ids, find, ct)).Try(out var subjects, out var why))
             return why;
         var rows = await db.Set<UnjudgedFactor>().Where(row => ids.Contains(row.SubjectId)).ToDictionaryAsync(row => (row.SubjectId, row.Code), ct);
         List<AuditRecord> audits = [];
         foreach (var one in subjects)
         {
-            var moved = one.Factors.Where(each => (each.Row.WaivedBy is null) == (reason is not null) && rows.ContainsKey((one.Id, each.Row.Code))).ToList();
-            foreach (var (shown, cause) in moved)
+            var changedFactors = one.Factors.Where(each => (each.Row.WaivedBy is null) == (reason is not null) && rows.ContainsKey((one.Id, each.Row.Code))).ToList();
+            foreach (var (shown, cause) in changedFactors)
             {
                 var row = rows[(one.Id, shown.Code)];
                 (row.WaivedBy, row.WaivedWhy) = (reason is null ? null : db.Caller.Name, reason);
                 row.PastOnly = reason is not null && (cause == UnjudgedReason.StartsLater || row.LastDay < db.Today.AddDays(-1));
             }
-            if (moved.Count == 0)
+            if (changedFactors.Count == 0)
                 continue;
-            var what = $"{one.Name}的{string.Join('、', moved.Select(each => ReadSource.NameOf(each.Row.Code)))}";
+            var description = $"{one.Name}的{string.Join('、', changedFactors.Select(each => ReadSource.NameOf(each.Row.Code)))}";
             var type = one.Reason == UnjudgedReason.NoOutlet ? "monitor" : "outlet";
             audits.Add(
                 reason is null
-                    ? new AuditRecord("outlet.resume", type, one.Id, $"恢复提醒：{what}没有判定")
-                    : new AuditRecord("outlet.waive", type, one.Id, $"确认{what}不需判定") { Reason = reason }
+                    ? new AuditRecord("outlet.resume", type, one.Id, $"恢复提醒：{description}没有判定")
+                    : new AuditRecord("outlet.waive", type, one.Id, $"确认{description}不需判定") { Reason = reason }
             );
         }
         if (audits.Count == 0)
@@ -90,8 +90,8 @@ internal static class MendUnjudged
         return new Mended(audits.Count);
     }
 
-    private static async Task<Outcome<List<UnjudgedSubject>>> Found(IReadOnlyList<string> ids, FindUnjudged find, CancellationToken ct) =>
-        ids.Count is 0 or > Max ? Refusal.OfField("unjudged-count", "ids", $"请选择1至{Max}行。")
-        : await find.Of(ids, ct) is [_, ..] found ? found
+    private static async Task<Outcome<List<UnjudgedSubject>>> LoadSubjects(IReadOnlyList<string> ids, FindUnjudged find, CancellationToken ct) =>
+        ids.Count is 0 or > MaxRows ? Refusal.OfField("unjudged-count", "ids", $"请选择1至{MaxRows}行。")
+        : await find.ListSubjects(ids, ct) is [_, ..] found ? found
         : Refusal.Of("unjudged-gone", "所选的行已经不在未判定的数据里，请刷新页面。");
 }

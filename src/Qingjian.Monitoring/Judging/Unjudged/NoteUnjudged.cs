@@ -16,15 +16,15 @@ internal sealed class NoteUnjudged(MonitoringDb db, FindUnjudged find, IStations
 
     /// <summary>Of the codes that an outlet sent on a day and that were not judged, those that somebody has to look at. One that is limited only for
     /// manual samples is not among them.</summary>
-    public static IEnumerable<UnjudgedDay> Among(IEnumerable<string> sent, OutletDuties duties, OutletLaw? law, Rulebook book)
+    public static IEnumerable<UnjudgedDay> FindUnjudgedCodes(IEnumerable<string> sent, OutletDuties duties, OutletLaw? law, Rulebook book)
     {
         var limits = law?.Rules.Limits;
         foreach (var code in sent)
         {
             if (law?.Judges(code) == true || UnjudgedFactor.IsParameter(code))
                 continue;
-            limits ??= book.LimitsFor(OutletLaw.RequestOf(duties), duties.Day);
-            if (limits.Names(code) ? UnjudgedFactor.IsLimited(limits, code) : UnjudgedFactor.IsPollutant(code))
+            limits ??= book.LimitsFor(OutletLaw.ToLimitRequest(duties), duties.Day);
+            if (limits.HasLimitFor(code) ? UnjudgedFactor.IsLimited(limits, code) : UnjudgedFactor.IsPollutant(code))
                 yield return new(duties.Outlet.Id, code, duties.Day);
         }
     }
@@ -36,20 +36,20 @@ internal sealed class NoteUnjudged(MonitoringDb db, FindUnjudged find, IStations
         if (found.Count == 0)
             return [];
         var subjects = found.Select(each => each.SubjectId).Distinct().ToList();
-        var known = await db.Set<UnjudgedFactor>().Where(row => subjects.Contains(row.SubjectId)).ToDictionaryAsync(row => (row.SubjectId, row.Code), ct);
+        var storedRows = await db.Set<UnjudgedFactor>().Where(row => subjects.Contains(row.SubjectId)).ToDictionaryAsync(row => (row.SubjectId, row.Code), ct);
         HashSet<string> changed = [];
         var factors = found.GroupBy(each => (each.SubjectId, each.Code), each => each.Day).ToList();
-        var ahead = readings.Ahead(
-            from same in factors
-            where !known.ContainsKey(same.Key)
-            from station in stations.SpeakingFor(same.Key.SubjectId)
-            select Before(station, same.Min())
+        var ahead = readings.CreateReadAhead(
+            from factorDays in factors
+            where !storedRows.ContainsKey(factorDays.Key)
+            from station in stations.ListForOutlet(factorDays.Key.SubjectId)
+            select LookBackSpan(station, factorDays.Min())
         );
-        foreach (var same in factors)
+        foreach (var factorDays in factors)
         {
-            var (subject, code, first, last) = (same.Key.SubjectId, same.Key.Code, same.Min(), same.Max());
-            var row = known.GetValueOrDefault(same.Key);
-            if (Widen(row, subject, code, row is null ? await FirstDay(subject, code, first, ahead, ct) : first, last))
+            var (subject, code, first, last) = (factorDays.Key.SubjectId, factorDays.Key.Code, factorDays.Min(), factorDays.Max());
+            var row = storedRows.GetValueOrDefault(factorDays.Key);
+            if (ExtendDays(row, subject, code, row is null ? await FindFirstDay(subject, code, first, ahead, ct) : first, last))
                 changed.Add(subject);
         }
         if (changed.Count > 0)
@@ -67,12 +67,12 @@ internal sealed class NoteUnjudged(MonitoringDb db, FindUnjudged find, IStations
         var hours = arrived.Where(each => each.Change.Kind == PeriodKind.Hour).ToList();
         if (hours.Count == 0)
             return;
-        var inUse = (await find.Loggers(ct)).Select(logger => logger.MonitorId).ToHashSet();
+        var inUse = (await find.ListLoggers(ct)).Select(logger => logger.MonitorId).ToHashSet();
         var days =
             from each in hours.Select(hour => (hour.Logger, Day: BeijingTime.DayOf(hour.Change.Time))).DistinctBy(one => (one.Logger.MonitorId, one.Day))
             where inUse.Contains(each.Logger.MonitorId)
             let start = BeijingTime.StartOf(each.Day)
-            from reading in damaged.OrNull(() => readings.Of(each.Logger.Mn, PeriodKind.Hour, start, start.AddDays(1))) ?? []
+            from reading in damaged.ReadOrNull(() => readings.Of(each.Logger.Mn, PeriodKind.Hour, start, start.AddDays(1))) ?? []
             from factor in reading.Factors
             where UnjudgedFactor.IsPollutant(factor.Code) && each.Logger.OutletOf(factor.Code, each.Day) is null
             select new UnjudgedDay(each.Logger.MonitorId, factor.Code, each.Day);
@@ -80,7 +80,7 @@ internal sealed class NoteUnjudged(MonitoringDb db, FindUnjudged find, IStations
     }
 
     /// <summary>Extends a row to cover some days, or adds the row; the caller commits. Returns false when the row already covered them.</summary>
-    public bool Widen(UnjudgedFactor? row, string subject, string code, DateOnly first, DateOnly last)
+    public bool ExtendDays(UnjudgedFactor? row, string subject, string code, DateOnly first, DateOnly last)
     {
         if (row is null)
             db.Add(
@@ -104,16 +104,16 @@ internal sealed class NoteUnjudged(MonitoringDb db, FindUnjudged find, IStations
         return true;
     }
 
-    private static ReadingSpan Before(Station station, DateOnly day) =>
+    private static ReadingSpan LookBackSpan(Station station, DateOnly day) =>
         new(station.Mn, PeriodKind.Hour, BeijingTime.StartOf(day.AddDays(-DaysBack)), BeijingTime.StartOf(day));
 
     // Values may have come before anybody looked: since the last hour that was judged, or for a month.
-    private async Task<DateOnly> FirstDay(string subject, string code, DateOnly seen, ReadAhead ahead, CancellationToken ct)
+    private async Task<DateOnly> FindFirstDay(string subject, string code, DateOnly firstSeen, ReadAhead ahead, CancellationToken ct)
     {
-        var loggers = stations.SpeakingFor(subject) is [_, ..] bound ? bound : [.. stations.All.Where(station => station.MonitorId == subject)];
-        if (loggers.All(station => damaged.OrNull(() => ahead.Of(Before(station, seen)))?.All(reading => reading.Find(code) is null) == true))
-            return seen;
-        var (since, until) = (seen.AddDays(-DaysBack).ToDateTime(TimeOnly.MinValue), seen.ToDateTime(TimeOnly.MinValue));
+        var loggers = stations.ListForOutlet(subject) is [_, ..] bound ? bound : [.. stations.All.Where(station => station.MonitorId == subject)];
+        if (loggers.All(station => damaged.ReadOrNull(() => ahead.Read(LookBackSpan(station, firstSeen)))?.All(reading => reading.Find(code) is null) == true))
+            return firstSeen;
+        var (since, until) = (firstSeen.AddDays(-DaysBack).ToDateTime(TimeOnly.MinValue), firstSeen.ToDateTime(TimeOnly.MinValue));
         var judged = await new JudgedRows(db).Read(
             LimitPeriod.Hour,
             [subject],
@@ -125,10 +125,10 @@ internal sealed class NoteUnjudged(MonitoringDb db, FindUnjudged find, IStations
             since = latest.Start.Date.AddDays(1);
         var days =
             from station in loggers
-            from reading in damaged.OrNull(() => readings.Of(station.Mn, PeriodKind.Hour, BeijingTime.InstantOf(since), BeijingTime.InstantOf(until))) ?? []
+            from reading in damaged.ReadOrNull(() => readings.Of(station.Mn, PeriodKind.Hour, BeijingTime.InstantOf(since), BeijingTime.InstantOf(until))) ?? []
             let day = BeijingTime.DayOf(reading.Time)
             where reading.Find(code) is not null && (station.OutletOf(code, day)?.OutletId ?? station.MonitorId) == subject
             select day;
-        return days.Append(seen).Min();
+        return days.Append(firstSeen).Min();
     }
 }

@@ -12,14 +12,14 @@ internal sealed class OutletsOpening(ISources sources, IStations stations, IRead
         var now = clock.GetUtcNow();
         var (today, since) = (BeijingTime.DayOf(now), now.AddDays(-Marks.JudgeMarking.ConnectedDays));
         var loggers = (await sources.MonitoredOutlets(ct))
-            .Select(outlet => (outlet.Id, Loggers: InUse(outlet.Id)))
+            .Select(outlet => (outlet.Id, Loggers: ListActiveLoggers(outlet.Id)))
             .Where(each => each.Loggers.Count > 0)
             .ToList();
-        var connected = loggers.Where(each => each.Loggers.Exists(Sends)).Select(each => each.Id).ToHashSet();
-        var unjudged = await find.Open(null, ct);
+        var connected = loggers.Where(each => each.Loggers.Exists(HasRecentHours)).Select(each => each.Id).ToHashSet();
+        var unjudged = await find.ListOpen(null, ct);
         var judged = connected.Except(unjudged.Select(one => one.Id)).Count();
 
-        List<OpeningLack> lacks = [.. unjudged.CountBy(one => one.Reason).OrderBy(each => each.Key).Select(each => Lack(each.Key, each.Value))];
+        List<OpeningLack> lacks = [.. unjudged.CountBy(one => one.Reason).OrderBy(each => each.Key).Select(each => DescribeLack(each.Key, each.Value))];
         if (loggers.Count == 0)
             lacks.Add(
                 (await sources.AllOutlets(ct)).Count == 0
@@ -40,13 +40,13 @@ internal sealed class OutletsOpening(ISources sources, IStations stations, IRead
         var path = loggers.Count == 0 ? "/sources/import?kind=outlets" : "/readings/latest";
         return [new(OpeningStep.Outlets, judged, loggers.Count, "个排放口", summary, path, Permission.EditSources, lacks)];
 
-        List<Station> InUse(string outlet) =>
-            [.. stations.SpeakingFor(outlet).Where(one => one.State == MonitorState.Active && one.Bindings.Any(b => b.OutletId == outlet && b.Holds(today)))];
+        List<Station> ListActiveLoggers(string outlet) =>
+            [.. stations.ListForOutlet(outlet).Where(one => one.State == MonitorState.Active && one.Bindings.Any(b => b.OutletId == outlet && b.IsValidOn(today)))];
 
-        bool Sends(Station logger) => readings.Latest(logger.Mn, PeriodKind.Hour, since, now) is not null;
+        bool HasRecentHours(Station logger) => readings.FindLatest(logger.Mn, PeriodKind.Hour, since, now) is not null;
     }
 
-    private static OpeningLack Lack(UnjudgedReason reason, int count) =>
+    private static OpeningLack DescribeLack(UnjudgedReason reason, int count) =>
         new(
             $"{count} 个排放口的数据没有判定：{reason.InChinese()}",
             "没有判定的数据即使超标也不会下发督办；补齐以后，已经收到的小时值会自动补判。",

@@ -30,7 +30,7 @@ internal enum UnjudgedReason
 internal sealed class UnjudgedFactor
 {
     // Flow, oxygen, temperature and the like, and the parts of NOx that are sent beside it: no standard is expected to limit them.
-    private static readonly string[] Parameters = ["w00000", "w01003", "w01009", "w01010", "w01014", "a00000", "a05001", "a19001", "a21003", "a21004"];
+    private static readonly string[] ParameterCodes = ["w00000", "w01003", "w01009", "w01010", "w01014", "a00000", "a05001", "a19001", "a21003", "a21004"];
     private const string Blackness = "a01010";
 
     /// <summary>The outlet; or the logger, where it is bound to no outlet.</summary>
@@ -53,7 +53,7 @@ internal sealed class UnjudgedFactor
     public static bool IsPollutant(string code) => !IsParameter(code) && Pollutants.Find(code)?.Medium is Hj212.Medium.Water or Hj212.Medium.Air;
 
     /// <summary>Whether a code describes the state of the discharge.</summary>
-    public static bool IsParameter(string code) => Parameters.Contains(code) || (code.StartsWith("a01", StringComparison.Ordinal) && code != Blackness);
+    public static bool IsParameter(string code) => ParameterCodes.Contains(code) || (code.StartsWith("a01", StringComparison.Ordinal) && code != Blackness);
 
     /// <summary>Whether there is a limit for automatic data of a code.</summary>
     public static bool IsLimited(LimitSet limits, string code) => limits.Limits.Any(limit => limit.Pollutant == code && !limit.ManualOnly);
@@ -66,5 +66,5 @@ internal readonly record struct UnjudgedDay(string SubjectId, string Code, DateO
 internal interface IInletLoggers
 {
     /// <summary>Their MNs.</summary>
-    Task<List<string>> Mns(CancellationToken ct);
+    Task<List<string>> ListMns(CancellationToken ct);
 }

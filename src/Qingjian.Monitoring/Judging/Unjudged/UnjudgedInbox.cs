@@ -23,7 +23,7 @@ internal sealed class UnjudgedInbox(MonitoringDb db, FindUnjudged find) : IInbox
     {
         if (box != InboxBox.Todo || !db.Caller.May(Permission.EditSources))
             return InboxSlice.Empty;
-        var waiting = (await find.Open(null, ct)).FindAll(one => one.Reason != UnjudgedReason.Waiting);
+        var waiting = (await find.ListOpen(null, ct)).FindAll(one => one.Reason != UnjudgedReason.Waiting);
         var items = waiting.Select(one => new InboxItem(
             Kind,
             one.Id,

@@ -4,17 +4,17 @@ namespace Qingjian.Monitoring.Judging.Unjudged;
 /// anew, so where there are very many they take turns.</summary>
 internal sealed class WaitingRound
 {
-    public const int Max = 1000;
+    public const int MaxPerRound = 1000;
 
-    private string last = "";
+    private string lastId = "";
 
     /// <summary>Picks the waiting subjects for the next round; null means all of them.</summary>
-    public List<string>? Next(IReadOnlyCollection<string> waiting)
+    public List<string>? PickNext(IReadOnlyCollection<string> waiting)
     {
-        if (waiting.Count <= Max)
+        if (waiting.Count <= MaxPerRound)
             return null;
-        var next = waiting.OrderBy(id => string.CompareOrdinal(id, last) <= 0).ThenBy(id => id, StringComparer.Ordinal).Take(Max).ToList();
-        last = next[^1];
+        var next = waiting.OrderBy(id => string.CompareOrdinal(id, lastId) <= 0).ThenBy(id => id, StringComparer.Ordinal).Take(MaxPerRound).ToList();
+        lastId = next[^1];
         return next;
     }
 }

@@ -43,12 +43,12 @@ internal static class CardStateMachine
 
     /// <summary>The actions on a card.</summary>
     public static readonly StateMachine<Card, CardState> Table = new StateMachine<Card, CardState>("card", "黄红牌", refusal: "card-moved")
-        .UserAction<Request>("approve", "审定", Permission.DecideCases, From(Candidate).To(Approved), guard: (card, _) => card.Running())
+        .UserAction<Request>("approve", "审定", Permission.DecideCases, From(Candidate).To(Approved), guard: (card, _) => card.CheckNotPreview())
         .UserAction<Request>("drop", "不列入", Permission.DecideCases, From(Candidate).To(Dropped))
         .UserAction<PublishCard, Request>("publish", "公布", Permission.Publish, From(Approved).To(Published))
         .UserAction<OrderCorrection, Request>("order-correction", "责令整改", Permission.CheckOrders, From(Approved, Published))
         .UserAction<VerifyCorrection, Request>("verify", "核查解除", Permission.CheckOrders, From(Published).To(Released));
 
-    private static Refusal? Running(this Card card) =>
+    private static Refusal? CheckNotPreview(this Card card) =>
         card.Preview ? Refusal.Of("card-preview", "季度还没有结束，预测算的结果只供查看；季度结束后请重新测算再审定。") : null;
 }

@@ -19,7 +19,7 @@ internal sealed class CountQuarter(MonitoringDb db, ISources sources, Rulebook b
     /// <param name="last">Last day looked at.</param>
     /// <param name="rule">Says which pollutants are main ones.</param>
     /// <param name="ct">Cancels.</param>
-    public async Task<IReadOnlyList<Unit>> Of(DateOnly first, DateOnly last, CardRule rule, CancellationToken ct)
+    public async Task<IReadOnlyList<Unit>> ListUnits(DateOnly first, DateOnly last, CardRule rule, CancellationToken ct)
     {
         var outlets = (await sources.MonitoredOutlets(ct)).ToDictionary(outlet => outlet.Id);
         var rows = await new JudgedRows(db).Read(LimitPeriod.Day, null, Slot(first), Slot(last), ct);
@@ -28,12 +28,12 @@ internal sealed class CountQuarter(MonitoringDb db, ISources sources, Rulebook b
         {
             if (!outlets.TryGetValue(row.OutletId, out var outlet))
                 continue;
-            var main = rule.FactorsOf(outlet.Medium);
+            var mainFactors = rule.FactorsOf(outlet.Medium);
             if (!days.TryGetValue(outlet.EnterpriseId, out var list))
                 days[outlet.EnterpriseId] = list = [];
             var day = DateOnly.FromDateTime(row.Start);
             list.AddRange(
-                row.Factors.Where(factor => main.Contains(factor.Factor))
+                row.Factors.Where(factor => mainFactors.Contains(factor.Factor))
                     .Select(factor => new CardDay(
                         day,
                         outlet.Id,
@@ -46,8 +46,8 @@ internal sealed class CountQuarter(MonitoringDb db, ISources sources, Rulebook b
             );
         }
         // A unit that sends nothing any more is looked at too: it may have been ordered to correct.
-        var keyUnits = await sources.KeyUnits(ct);
-        var enterprises = await sources.Enterprises([.. outlets.Values.Select(outlet => outlet.EnterpriseId).Distinct()], ct);
+        var keyUnits = await sources.ListKeyUnitIds(ct);
+        var enterprises = await sources.LoadEnterprises([.. outlets.Values.Select(outlet => outlet.EnterpriseId).Distinct()], ct);
         return
         [
             .. enterprises

@@ -43,7 +43,7 @@ internal static class ListCards
 
     internal sealed record Restriction(string Id, string Number, string Say, DateTimeOffset ToAt, DateTimeOffset? LiftedAt);
 
-    private static readonly ListDefinition<Card, Row> Definition = new("黄红牌", Permission.ReadVerdicts, ("card.export", "card", "list"), Rows)
+    private static readonly ListDefinition<Card, Row> Definition = new("黄红牌", Permission.ReadVerdicts, ("card.export", "card", "list"), QueryVisible)
     {
         Topic = "cards",
         ToRows = View,
@@ -78,11 +78,11 @@ internal static class ListCards
     public static void Map(RouteGroupBuilder cards)
     {
         Definition.Map(cards);
-        cards.MapGet("/runs", Runs).Requires(Permission.ReadDrafts).WithSummary("列出黄红牌的季度测算");
+        cards.MapGet("/runs", ListRuns).Requires(Permission.ReadDrafts).WithSummary("列出黄红牌的季度测算");
         cards.MapGet("/{id}", Read).Requires(Permission.ReadVerdicts).WithSummary("黄红牌详情");
     }
 
-    private static async Task<Ok<List<CardRun>>> Runs(MonitoringDb db, CancellationToken ct)
+    private static async Task<Ok<List<CardRun>>> ListRuns(MonitoringDb db, CancellationToken ct)
     {
         var division = db.Caller.Division;
         return TypedResults.Ok(
@@ -92,12 +92,12 @@ internal static class ListCards
 
     private static async Task<Outcome<File>> Read(string id, MonitoringDb db, Workflow<Card> workflow, CancellationToken ct)
     {
-        if (await Rows(db).FirstOrDefaultAsync(c => c.Id == id, ct) is not { } card)
+        if (await QueryVisible(db).FirstOrDefaultAsync(c => c.Id == id, ct) is not { } card)
             return Refusal.NotFound;
         var control = await db.Set<ControlOrder>().AsNoTracking().FirstOrDefaultAsync(order => order.CardId == id, ct);
         var restriction = control is null
             ? null
-            : new Restriction(control.Id, control.Number, ControlWords.Measure(control.Measure, control.LimitShare), control.ToAt, control.LiftedAt);
+            : new Restriction(control.Id, control.Number, ControlWords.DescribeMeasure(control.Measure, control.LimitShare), control.ToAt, control.LiftedAt);
         var steps = await db.Steps.AsNoTracking().Where(step => step.ObjectId == id).OrderBy(step => step.Position).ToListAsync(ct);
         return new File(
                 View(card),
@@ -140,7 +140,7 @@ internal static class ListCards
         );
 
     // An enterprise sees its card once it is decided.
-    private static IQueryable<Card> Rows(MonitoringDb db)
+    private static IQueryable<Card> QueryVisible(MonitoringDb db)
     {
         var rows = db.Set<Card>().AsNoTracking();
         if (db.Caller.EnterpriseId is not null)

@@ -7,15 +7,15 @@ namespace Qingjian.Monitoring.Supervision.Cards;
 /// <summary>责令限期整改, where need be with a stop or limit of production until that day.</summary>
 internal sealed class OrderCorrection(Rulebook book) : EntityAction<Card, CardStateMachine.Request>
 {
-    public override Task<Refusal?> Execute(Card entity, CardStateMachine.Request request, UnitOfWork work) => Task.FromResult(Order(entity, request, work));
+    public override Task<Refusal?> Execute(Card entity, CardStateMachine.Request request, UnitOfWork work) => Task.FromResult(ApplyOrder(entity, request, work));
 
-    private Refusal? Order(Card card, CardStateMachine.Request request, UnitOfWork work)
+    private Refusal? ApplyOrder(Card card, CardStateMachine.Request request, UnitOfWork work)
     {
         if ((request.Due ?? (book.CardsOn(work.Today) is { } rule ? work.Today.AddDays(rule.CorrectionDays) : null)) is not { } due)
             return Refusal.OfField("due-missing", "due", "当日没有施行中的黄红牌规则，请填写整改期限。");
         if (due <= work.Today)
             return Refusal.OfField("due-passed", "due", "整改期限要晚于今天。");
-        if (request.Restrict is { } measure && Restrict(card, measure, request.LimitShare, due, work) is { } refused)
+        if (request.Restrict is { } measure && ApplyRestriction(card, measure, request.LimitShare, due, work) is { } refused)
             return refused;
         (card.Measure, card.CorrectionDue) = (work.Audit.Reason, due);
         work.AddEvidenceDetail(
@@ -30,7 +30,7 @@ internal sealed class OrderCorrection(Rulebook book) : EntityAction<Card, CardSt
         return null;
     }
 
-    private Refusal? Restrict(Card card, ControlMeasure measure, decimal? share, DateOnly due, UnitOfWork work)
+    private Refusal? ApplyRestriction(Card card, ControlMeasure measure, decimal? share, DateOnly due, UnitOfWork work)
     {
         if (card.Restricted)
             return Refusal.OfField("card-restricted", "restrict", "已经随这张牌下达过停限产指令；要调整请先解除原指令，再在停限产页面另行下达。");

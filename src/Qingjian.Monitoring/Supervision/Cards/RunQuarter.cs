@@ -9,7 +9,7 @@ namespace Qingjian.Monitoring.Supervision.Cards;
 /// <summary>季度测算: finds the yellow and red candidates of a quarter. The numbers of every candidate are kept with every day they come from.</summary>
 internal static class RunQuarter
 {
-    private const string LostHours = "本年有小时数据因平台中断而缺失，不是企业的原因；有效日均值可能因此偏少，年排放量可能含替代值，审定前请核对";
+    private const string LostHoursNote = "本年有小时数据因平台中断而缺失，不是企业的原因；有效日均值可能因此偏少，年排放量可能含替代值，审定前请核对";
 
     /// <param name="Year">Year.</param>
     /// <param name="Quarter">1 to 4.</param>
@@ -29,29 +29,29 @@ internal static class RunQuarter
         var end = first.AddMonths(3).AddDays(-1);
         if (first > today)
             return Refusal.OfField("quarter-ahead", "quarter", "这个季度还没有开始，没有可测算的数据。");
-        if (book.CardsOn(end, LawPlaces.HoldsIn(db.Caller.DivisionCode)) is not { } rule)
+        if (book.CardsOn(end, LawPlaces.AppliesIn(db.Caller.DivisionCode)) is not { } rule)
             return Refusal
                 .Of("no-rule-on-day", $"{end:yyyy-MM-dd}本地没有施行中的黄红牌办法。本地有这项制度的，请到“系统管理 › 法规和规则 › 本地规则”导入。");
-        var earlier = await db.Set<Card>().Where(card => card.Year == request.Year && card.Quarter == request.Quarter).ToListAsync(ct);
-        if (earlier.Any(card => card.State is CardState.Approved or CardState.Published or CardState.Released))
+        var earlierCards = await db.Set<Card>().Where(card => card.Year == request.Year && card.Quarter == request.Quarter).ToListAsync(ct);
+        if (earlierCards.Any(card => card.State is CardState.Approved or CardState.Published or CardState.Released))
             return Refusal
                 .Of("quarter-decided", $"{request.Year}年第{request.Quarter}季度已有审定或公布的名单，不能再测算。")
                 .WithStatus(StatusCodes.Status409Conflict);
 
         var (year, quarter) = request.Quarter == 1 ? (request.Year - 1, 4) : (request.Year, request.Quarter - 1);
-        var listed = (
+        var previousCards = (
             await db.Set<Card>()
                 .AsNoTracking()
                 .Where(card => card.Year == year && card.Quarter == quarter && (card.State == CardState.Published || card.State == CardState.Released))
                 .ToListAsync(ct)
         ).ToDictionary(card => card.EnterpriseId!);
-        var units = await count.Of(first, end < today ? end : today, rule, ct);
-        var main = rule.AirFactors.Concat(rule.WaterFactors).ToHashSet();
-        var emitted = (await amounts.Of(RateLevel.Enterprise, request.Year, null, db.Caller.Division, ct, until: end))
-            .Where(row => row.PermitTonnes is not null && main.Contains(row.Factor))
+        var units = await count.ListUnits(first, end < today ? end : today, rule, ct);
+        var mainFactors = rule.AirFactors.Concat(rule.WaterFactors).ToHashSet();
+        var yearAmounts = (await amounts.ListRows(RateLevel.Enterprise, request.Year, null, db.Caller.Division, ct, until: end))
+            .Where(row => row.PermitTonnes is not null && mainFactors.Contains(row.Factor))
             .ToLookup(row => row.EnterpriseId!, row => new YearAmount(row.FactorName, row.Total / 1000m, row.PermitTonnes!.Value));
         var january = new DateOnly(request.Year, 1, 1);
-        var excused = await db
+        var excusedEnterprises = await db
             .DayTransmissions.Where(row => row.Excused > 0 && row.SupersededAt == null && row.Day >= january && row.Day <= end)
             .Select(row => row.EnterpriseId)
             .Distinct()
@@ -63,18 +63,18 @@ internal static class RunQuarter
                     run,
                     request,
                     unit,
-                    [.. emitted[unit.Enterprise.Id]],
-                    listed.GetValueOrDefault(unit.Enterprise.Id),
+                    [.. yearAmounts[unit.Enterprise.Id]],
+                    previousCards.GetValueOrDefault(unit.Enterprise.Id),
                     rule,
                     today,
                     end >= today,
-                    excused.Contains(unit.Enterprise.Id),
+                    excusedEnterprises.Contains(unit.Enterprise.Id),
                     db
                 )
             )
             .OfType<Card>()
             .ToList();
-        db.RemoveRange(earlier);
+        db.RemoveRange(earlierCards);
         foreach (var card in found)
             workflow.AddNew(
                 card,
@@ -137,8 +137,8 @@ internal static class RunQuarter
         string run,
         Request quarter,
         CountQuarter.Unit unit,
-        IReadOnlyList<YearAmount> emitted,
-        Card? before,
+        IReadOnlyList<YearAmount> yearAmounts,
+        Card? previousCard,
         CardRule rule,
         DateOnly today,
         bool preview,
@@ -147,8 +147,8 @@ internal static class RunQuarter
     )
     {
         var (valid, exceeding) = (unit.Days.Count(day => day.Valid), unit.Days.Count(day => day.Exceeding));
-        var facts = new CardFacts(valid, exceeding, emitted, before is not null, before?.CorrectionDue, before?.CorrectedOn);
-        var finding = JudgeCard.Of(facts, rule, today);
+        var facts = new CardFacts(valid, exceeding, yearAmounts, previousCard is not null, previousCard?.CorrectionDue, previousCard?.CorrectedOn);
+        var finding = JudgeCard.Judge(facts, rule, today);
         return finding.Colour is not { } colour
             ? null
             : new Card
@@ -164,7 +164,7 @@ internal static class RunQuarter
                 Valid = valid,
                 Exceeding = exceeding,
                 Share = finding.Share,
-                Working = lostHours ? [.. finding.Working, LostHours] : finding.Working,
+                Working = lostHours ? [.. finding.Working, LostHoursNote] : finding.Working,
                 Days = unit.Days,
                 Preview = preview,
                 CreatedAt = db.Now,

@@ -5,13 +5,13 @@ namespace Qingjian.Monitoring.Supervision.DutyDesk;
 /// <summary>警情: the board, and what the person on duty did about each.</summary>
 internal static class AnswerAlarm
 {
-    private const int MaxTogether = 200;
+    private const int MaxBatch = 200;
 
     /// <param name="Note">What was done: who was called, what was said.</param>
     internal sealed record Request(string Note);
 
     /// <param name="Ids">Alarms answered by one note.</param>
-    internal sealed record Together(IReadOnlyList<string> Ids, string Note);
+    internal sealed record BatchRequest(IReadOnlyList<string> Ids, string Note);
 
     /// <param name="Answered">How many were answered.</param>
     /// <param name="Refused">Why others were not, each reason once.</param>
@@ -56,7 +56,7 @@ internal static class AnswerAlarm
         ["enterpriseName"] = new("企业", 29),
         ["title"] = new("警情", 27),
         ["times"] = new("次数", 11),
-        ["colour"] = new("级别", r => AlarmColours.Of(r.Colour) ?? new ColouredLabel("蓝色", Tone.Blue), 11) { As = CellKind.State },
+        ["colour"] = new("级别", r => AlarmColours.ToLabel(r.Colour) ?? new ColouredLabel("蓝色", Tone.Blue), 11) { As = CellKind.State },
         ["sentence"] = new("说明", 60),
         ["at"] = new("时间"),
         ["acknowledgedAt"] = new("处置时间") { EmptyText = "未处置" },
@@ -68,60 +68,60 @@ internal static class AnswerAlarm
     {
         Definition.Map(alarms);
         alarms.MapPost("/{id}/acknowledge", Handle).Requires(Permission.StandDuty).WithSummary("处置一条警情");
-        alarms.MapPost("/acknowledge", Several).Requires(Permission.StandDuty).WithSummary("批量处置警情");
+        alarms.MapPost("/acknowledge", HandleMany).Requires(Permission.StandDuty).WithSummary("批量处置警情");
     }
 
     [Signals("duty")]
     private static async Task<Refusal?> Handle([ById<MonitoringDb>] DutyAlarm alarm, Request request, MonitoringDb db, CancellationToken ct)
     {
-        if (await Answer(alarm, request.Note, db, ct) is { } why)
+        if (await Acknowledge(alarm, request.Note, db, ct) is { } why)
             return why;
         return null;
     }
 
     [Signals("duty")]
-    private static async Task<Outcome<Outcomes>> Several(Together request, MonitoringDb db, CancellationToken ct)
+    private static async Task<Outcome<Outcomes>> HandleMany(BatchRequest request, MonitoringDb db, CancellationToken ct)
     {
-        if (request.Ids.Count is 0 or > MaxTogether)
-            return Refusal.OfField("alarms-chosen", "ids", $"请选择要处置的警情，一次最多{MaxTogether}条。");
-        if (IsWritten(request.Note) is { } missing)
+        if (request.Ids.Count is 0 or > MaxBatch)
+            return Refusal.OfField("alarms-chosen", "ids", $"请选择要处置的警情，一次最多{MaxBatch}条。");
+        if (ValidateNote(request.Note) is { } missing)
             return missing;
         var refused = new List<string>();
         var alarms = await db.Alarms.Where(a => request.Ids.Contains(a.Id)).OrderBy(a => a.Position).ToListAsync(ct);
         foreach (var alarm in alarms)
-            refused.AddRange(await Answer(alarm, request.Note, db, ct) is { } why ? [why.Message] : []);
+            refused.AddRange(await Acknowledge(alarm, request.Note, db, ct) is { } why ? [why.Message] : []);
         return new Outcomes(alarms.Count - refused.Count, [.. refused.Distinct()]);
     }
 
-    private static async Task<Refusal?> Answer(DutyAlarm alarm, string note, MonitoringDb db, CancellationToken ct)
+    private static async Task<Refusal?> Acknowledge(DutyAlarm alarm, string note, MonitoringDb db, CancellationToken ct)
     {
         var (now, me) = (db.Now, db.Caller.PersonId);
-        var on = await db.Shifts.AsNoTracking().Where(s => s.FromAt <= now && s.ToAt > now).ToListAsync(ct);
-        if ((Decide(alarm, on, me) ?? IsWritten(note)) is { } why)
+        var currentShifts = await db.Shifts.AsNoTracking().Where(s => s.FromAt <= now && s.ToAt > now).ToListAsync(ct);
+        if ((CheckCanAnswer(alarm, currentShifts, me) ?? ValidateNote(note)) is { } why)
             return why;
         (alarm.AcknowledgedAt, alarm.AcknowledgedById, alarm.AcknowledgedBy, alarm.Note) = (now, me, db.Caller.Name, note.Trim());
         await db.Commit(new AuditRecord("duty.acknowledge", "duty-alarm", alarm.Id, $"处置警情：{alarm.EnterpriseName} {alarm.Title}") { Reason = alarm.Note }, ct);
         return null;
     }
 
-    private static Refusal? IsWritten(string note) =>
+    private static Refusal? ValidateNote(string note) =>
         note.Trim().Length is 0 or > 1000
             ? Refusal.OfField("note-missing", "note", "请写明怎么处置的，不超过1000字，例如：已电话通知企业核实，正在检修。")
             : null;
 
     /// <summary>Pure: returns why this person cannot answer the alarm now, or null.</summary>
-    internal static Refusal? Decide(DutyAlarm alarm, IReadOnlyList<DutyShift> on, string personId)
+    internal static Refusal? CheckCanAnswer(DutyAlarm alarm, IReadOnlyList<DutyShift> currentShifts, string personId)
     {
         if (alarm.AcknowledgedAt is not null)
             return Refusal.Of("alarm-answered", $"这条警情已由{alarm.AcknowledgedBy}处置。");
-        var desks = on.Where(shift => alarm.Division.StartsWith(shift.Area, StringComparison.Ordinal)).ToList();
-        if (desks.Any(shift => shift.Has(personId)))
+        var areaShifts = currentShifts.Where(shift => alarm.Division.StartsWith(shift.Area, StringComparison.Ordinal)).ToList();
+        if (areaShifts.Any(shift => shift.Has(personId)))
             return null;
         return Refusal.Of(
             "not-on-duty",
-            desks.Count == 0
+            areaShifts.Count == 0
                 ? "现在没有排班，警情由值班人员处置；请先在值班表里排班。"
-                : $"警情由在班人员处置，现在在班的是{string.Join("、", desks.SelectMany(shift => shift.People).Select(each => each.Name).Distinct())}。"
+                : $"警情由在班人员处置，现在在班的是{string.Join("、", areaShifts.SelectMany(shift => shift.People).Select(each => each.Name).Distinct())}。"
         );
     }
 

@@ -10,13 +10,13 @@ internal sealed class DemoRoster(MonitoringDb db, IOfficers officers)
 
     public async Task Run(string division, CancellationToken ct)
     {
-        if (await db.Shifts.AnyAsync(ct) || await officers.OrganisationFor(division, OrganisationKind.Bureau, ct) is not { } bureau)
+        if (await db.Shifts.AnyAsync(ct) || await officers.FindCovering(division, OrganisationKind.Bureau, ct) is not { } bureau)
             return;
-        var people = (await officers.Qualified(division, db.Now, ct)).Select(officer => new OnDuty(officer.PersonId, officer.Name)).Take(6).ToList();
+        var people = (await officers.ListQualified(division, db.Now, ct)).Select(officer => new OnDuty(officer.PersonId, officer.Name)).Take(6).ToList();
         var today = db.Today;
-        if (!PlanShifts.Of(today.AddDays(-7), today.AddDays(30), Turns, people, people.Count >= 4 ? 2 : 1).Try(out var planned, out _))
+        if (!PlanShifts.Plan(today.AddDays(-7), today.AddDays(30), Turns, people, people.Count >= 4 ? 2 : 1).Try(out var planned, out _))
             return;
-        db.Shifts.AddRange(planned.Select(shift => RosterActions.Shift(bureau, shift, db.Caller.Name, db.Now)));
+        db.Shifts.AddRange(planned.Select(shift => RosterActions.ToDutyShift(bureau, shift, db.Caller.Name, db.Now)));
         await db.Commit(new AuditRecord("duty.roster", "organisation", bureau.Id, $"{bureau.ShortName}演示排班{planned.Count}班"), ct);
     }
 }

@@ -9,13 +9,13 @@ internal sealed class EndAlarms(MonitoringDb db, LiveSignals live) : IHandle<Ord
     public async Task HandleEvent(OrderDecided message, CancellationToken ct)
     {
         ArgumentNullException.ThrowIfNull(message);
-        var open = await db
+        var openAlarms = await db
             .Alarms.Where(a => a.OutletId == message.OutletId && a.AcknowledgedAt == null && a.AwaitedOrders != null)
             .OrderBy(a => a.Position)
             .ToListAsync(ct);
         var key = DutyAlarm.OrderKey(message.Trigger, message.Factor, message.Day);
         var audits = new List<AuditRecord>();
-        foreach (var alarm in open)
+        foreach (var alarm in openAlarms)
         {
             var awaited = alarm.AwaitedOrders!.Split('\n', StringSplitOptions.RemoveEmptyEntries).ToList();
             if (awaited.RemoveAll(each => each == key || each == message.OrderId) == 0)
@@ -23,8 +23,8 @@ internal sealed class EndAlarms(MonitoringDb db, LiveSignals live) : IHandle<Ord
             alarm.AwaitedOrders = string.Join('\n', awaited);
             if (awaited.Count == 0)
                 (alarm.AcknowledgedAt, alarm.AcknowledgedBy, alarm.Note) = (db.Now, "系统", $"{message.Sentence}，警情随之结束。");
-            var said = awaited.Count == 0 ? "警情随督办单结束" : "警情的部分督办单已处理";
-            audits.Add(new("duty.alarm.decided", "duty-alarm", alarm.Id, $"{said}：{alarm.EnterpriseName} {alarm.Title}") { Rows = [alarm] });
+            var title = awaited.Count == 0 ? "警情随督办单结束" : "警情的部分督办单已处理";
+            audits.Add(new("duty.alarm.decided", "duty-alarm", alarm.Id, $"{title}：{alarm.EnterpriseName} {alarm.Title}") { Rows = [alarm] });
         }
         if (audits.Count == 0)
             return;

@@ -35,7 +35,7 @@ internal static class HandOver
     private static readonly ListDefinition<DutyHandover, View> Definition = new("交接班记录", Permission.ReadDuty, ("duty.handover.export", "list", "duty"), Rows)
     {
         Topic = "duty",
-        ToRows = Show,
+        ToRows = ToView,
         Texts = [h => h.OrganisationName, h => h.GivenBy, h => h.Note],
         Sort = "-givenAt",
         Tabs = new() { { "waiting", "待接班", h => h.TakenAt == null }, { "taken", "已接班", h => h.TakenAt != null } },
@@ -65,7 +65,7 @@ internal static class HandOver
     {
         if (await db.Shifts.AsNoTracking().FirstOrDefaultAsync(s => s.Id == request.ShiftId, ct) is not { } shift)
             return Refusal.NotFound;
-        if (MayGive(shift, db.Caller.PersonId, db.Now, await db.Handovers.AnyAsync(h => h.ShiftId == shift.Id, ct)) is { } why)
+        if (CheckCanGive(shift, db.Caller.PersonId, db.Now, await db.Handovers.AnyAsync(h => h.ShiftId == shift.Id, ct)) is { } why)
             return why;
         if (request.Note.Trim().Length is 0 or > 4000)
             return Refusal.OfField("note-missing", "note", "请写明本班情况，不超过4000字；没有特别情况也请写“无异常”。");
@@ -80,7 +80,7 @@ internal static class HandOver
             FromAt = shift.FromAt,
             ToAt = shift.ToAt,
             Note = request.Note.Trim(),
-            OpenItems = await Open(db, shift, ct),
+            OpenItems = await ListOpenItems(db, shift, ct),
             Handled = await db.Alarms.CountAsync(
                 a => a.Division.StartsWith(shift.Area) && a.AcknowledgedAt >= shift.FromAt && a.AcknowledgedAt <= db.Now,
                 ct
@@ -121,7 +121,7 @@ internal static class HandOver
             .Where(s => s.OrganisationId == handover.OrganisationId && s.FromAt >= handover.ToAt)
             .OrderBy(s => s.FromAt)
             .FirstOrDefaultAsync(ct);
-        if (MayTake(handover, next, db.Caller.PersonId) is { } why)
+        if (CheckCanTake(handover, next, db.Caller.PersonId) is { } why)
             return why;
         db.Entry(handover).Property(h => h.Version).OriginalValue = request.Version;
         (handover.TakenById, handover.TakenBy, handover.TakenAt, handover.TakenNote) = (db.Caller.PersonId, db.Caller.Name, db.Now, request.Note.Trim());
@@ -147,7 +147,7 @@ internal static class HandOver
     }
 
     /// <summary>Pure: why a shift cannot be handed over now by this person; null when it can.</summary>
-    internal static Refusal? MayGive(DutyShift shift, string personId, DateTimeOffset now, bool given)
+    internal static Refusal? CheckCanGive(DutyShift shift, string personId, DateTimeOffset now, bool given)
     {
         if (given)
             return Refusal.Of("handed-over", "本班已经交班，等待接班人签收。");
@@ -157,7 +157,7 @@ internal static class HandOver
     }
 
     /// <summary>Pure: returns why this person cannot take over, or null. The person who handed over cannot also take over.</summary>
-    internal static Refusal? MayTake(DutyHandover handover, DutyShift? next, string personId)
+    internal static Refusal? CheckCanTake(DutyHandover handover, DutyShift? next, string personId)
     {
         if (handover.TakenAt is not null)
             return Refusal.Of("taken-over", $"已由{handover.TakenBy}接班。");
@@ -173,7 +173,7 @@ internal static class HandOver
             );
     }
 
-    private static async Task<List<OpenItem>> Open(MonitoringDb db, DutyShift shift, CancellationToken ct)
+    private static async Task<List<OpenItem>> ListOpenItems(MonitoringDb db, DutyShift shift, CancellationToken ct)
     {
         var now = db.Now;
         var alarms = await db
@@ -184,7 +184,7 @@ internal static class HandOver
             .ToListAsync(ct);
         var orders = await db
             .Orders.AsNoTracking()
-            .Where(o => o.Division.StartsWith(shift.Area) && OrderStateMachine.Waiting.Contains(o.State) && o.DueAt < now)
+            .Where(o => o.Division.StartsWith(shift.Area) && OrderStateMachine.WaitingStates.Contains(o.State) && o.DueAt < now)
             .OrderBy(o => o.DueAt)
             .Take(200)
             .ToListAsync(ct);
@@ -198,7 +198,7 @@ internal static class HandOver
     // It takes the query, so that the chosen county does not narrow the list.
     private static IQueryable<DutyHandover> Rows(MonitoringDb db, ListQuery query) => db.Handovers.AsNoTracking().Between(query, h => h.GivenAt);
 
-    public static View Show(DutyHandover h) =>
+    public static View ToView(DutyHandover h) =>
         new(
             h.Id,
             h.Version,

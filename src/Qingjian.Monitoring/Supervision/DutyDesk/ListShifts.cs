@@ -34,7 +34,7 @@ internal static class ListShifts
         Texts = [s => s.OrganisationName, s => s.Name],
         County = s => s.Division,
         Topic = "duty",
-        ToRows = (DutyShift s, MonitoringDb db) => Show(s, db.Now, db.Caller.PersonId),
+        ToRows = (DutyShift s, MonitoringDb db) => ToRow(s, db.Now, db.Caller.PersonId),
         Sort = "fromAt",
         OnlyOwnOrders = true,
         Orders = { ["fromAt"] = s => s.FromAt, ["organisationName"] = s => s.OrganisationName },
@@ -53,40 +53,40 @@ internal static class ListShifts
 
     public static void Map(RouteGroupBuilder duty)
     {
-        duty.MapGet("/now", OnNow).Requires(Permission.ReadDuty).WithSummary("当前的值班情况");
+        duty.MapGet("/now", GetCurrentDuty).Requires(Permission.ReadDuty).WithSummary("当前的值班情况");
         Definition.Map(duty, "/shifts");
     }
 
-    private static Tabbed<DutyShift> WithTabs(MonitoringDb db, ListQuery query) => new(Rows(db, query), Tabs(db.Now));
+    private static Tabbed<DutyShift> WithTabs(MonitoringDb db, ListQuery query) => new(Rows(db, query), BuildTabs(db.Now));
 
-    private static async Task<Ok<Now>> OnNow(MonitoringDb db, CancellationToken ct)
+    private static async Task<Ok<Now>> GetCurrentDuty(MonitoringDb db, CancellationToken ct)
     {
         var (now, me) = (db.Now, db.Caller.PersonId);
-        var near = await db
+        var nearbyShifts = await db
             .Shifts.AsNoTracking()
             .Where(s => s.ToAt > now.AddHours(-2) && s.FromAt < now.AddHours(24))
             .OrderBy(s => s.Area)
             .ThenBy(s => s.FromAt)
             .ToListAsync(ct);
-        var on = near.FindAll(s => s.FromAt <= now && s.ToAt > now);
-        var next = on.Select(s => near.Find(other => other.OrganisationId == s.OrganisationId && other.FromAt >= s.ToAt)).OfType<DutyShift>();
-        var mine = on.Find(s => s.Has(me));
-        if (near.Find(s => s.Has(me) && s.ToAt <= now) is { } ended && !await db.Handovers.AnyAsync(h => h.ShiftId == ended.Id, ct))
-            mine = ended;
-        var takes = near.Where(s => s.Has(me)).Select(s => s.OrganisationId).ToList();
+        var currentShifts = nearbyShifts.FindAll(s => s.FromAt <= now && s.ToAt > now);
+        var next = currentShifts.Select(s => nearbyShifts.Find(other => other.OrganisationId == s.OrganisationId && other.FromAt >= s.ToAt)).OfType<DutyShift>();
+        var myShift = currentShifts.Find(s => s.Has(me));
+        if (nearbyShifts.Find(s => s.Has(me) && s.ToAt <= now) is { } ended && !await db.Handovers.AnyAsync(h => h.ShiftId == ended.Id, ct))
+            myShift = ended;
+        var myOrganisations = nearbyShifts.Where(s => s.Has(me)).Select(s => s.OrganisationId).ToList();
         var waiting = (
             await db
                 .Handovers.AsNoTracking()
-                .Where(h => h.TakenAt == null && takes.Contains(h.OrganisationId) && h.GivenById != me)
+                .Where(h => h.TakenAt == null && myOrganisations.Contains(h.OrganisationId) && h.GivenById != me)
                 .OrderBy(h => h.GivenAt)
                 .ToListAsync(ct)
         ).FirstOrDefault();
         return TypedResults.Ok(
             new Now(
-                [.. on.Select(s => Show(s, now, me))],
-                [.. next.Select(s => Show(s, now, me))],
-                mine is null ? null : Show(mine, now, me),
-                waiting is null ? null : HandOver.Show(waiting),
+                [.. currentShifts.Select(s => ToRow(s, now, me))],
+                [.. next.Select(s => ToRow(s, now, me))],
+                myShift is null ? null : ToRow(myShift, now, me),
+                waiting is null ? null : HandOver.ToView(waiting),
                 await db.Alarms.CountAsync(a => a.AcknowledgedAt == null, ct)
             )
         );
@@ -94,7 +94,7 @@ internal static class ListShifts
 
     private static IQueryable<DutyShift> Rows(MonitoringDb db, ListQuery query) => db.Shifts.AsNoTracking().Between(query, s => s.FromAt, s => s.ToAt);
 
-    private static Tabs<DutyShift> Tabs(DateTimeOffset now) =>
+    private static Tabs<DutyShift> BuildTabs(DateTimeOffset now) =>
         new()
         {
             ["now"] = s => s.FromAt <= now && s.ToAt > now,
@@ -102,7 +102,7 @@ internal static class ListShifts
             ["past"] = s => s.ToAt <= now,
         };
 
-    private static Row Show(DutyShift s, DateTimeOffset now, string me) =>
+    private static Row ToRow(DutyShift s, DateTimeOffset now, string me) =>
         new(
             s.Id,
             s.Version,

@@ -14,7 +14,7 @@ internal static class PlanShifts
 
     /// <summary>The shifts in order. Refused unless the shift patterns follow one another through 24 hours and everybody has a rest between two
     /// shifts.</summary>
-    public static Outcome<IReadOnlyList<Planned>> Of(DateOnly from, DateOnly to, IReadOnlyList<ShiftPattern> turns, IReadOnlyList<OnDuty> people, int perShift)
+    public static Outcome<IReadOnlyList<Planned>> Plan(DateOnly from, DateOnly to, IReadOnlyList<ShiftPattern> turns, IReadOnlyList<OnDuty> people, int perShift)
     {
         if (to < from || to.DayNumber - from.DayNumber >= MaxDays)
             return Refusal.OfField("roster-days", "to", $"起止日期须先后正确，一次最多排{MaxDays}天。");
@@ -40,7 +40,7 @@ internal static class PlanShifts
             return Refusal.OfField("roster-rest", "people", $"连续两班不能是同一人，至少要{2 * perShift}人轮换。");
 
         var planned = new List<Planned>();
-        var turn0 = 0;
+        var nextPerson = 0;
         for (var day = from; day <= to; day = day.AddDays(1))
             foreach (var turn in turns)
             {
@@ -50,10 +50,10 @@ internal static class PlanShifts
                         turn.Name.Trim(),
                         begin,
                         begin.AddHours(turn.Hours),
-                        [.. Enumerable.Range(0, perShift).Select(each => people[(turn0 + each) % people.Count])]
+                        [.. Enumerable.Range(0, perShift).Select(each => people[(nextPerson + each) % people.Count])]
                     )
                 );
-                turn0 += perShift;
+                nextPerson += perShift;
             }
         return planned;
     }

@@ -22,7 +22,7 @@ internal sealed class RaiseAlarm(
 ) : IHandle<VerdictReached>, IHandle<LinkSilent>, IHandle<SupervisionEvent>, IHandle<OrderUnanswered>, IHandleMany<AlarmConditionRaised>
 {
     private const int MaxSentences = 5;
-    private static readonly string[] OfValues = ["verdict", "condition"];
+    private static readonly string[] ValueKinds = ["verdict", "condition"];
 
     /// <summary>What an alarm is raised for.</summary>
     private sealed record Cause(string SourceId, string Title, string? Factor, string OutletId, string Colour, string Sentence, string Path)
@@ -127,25 +127,25 @@ internal sealed class RaiseAlarm(
         CancellationToken ct
     )
     {
-        if (book.SupervisionOn(db.Today)?.Answer(trigger) is not var (known, orderClass) || db.Now - until > options.Value.OrderWithin)
+        if (book.SupervisionOn(db.Today)?.FindTrigger(trigger) is not var (triggerRule, orderClass) || db.Now - until > options.Value.OrderWithin)
             return;
-        var title = SupervisionOrder.VerdictTriggers.Contains(trigger) || trigger == "trend" ? factor.Name + known.Name : known.Name;
+        var title = SupervisionOrder.VerdictTriggers.Contains(trigger) || trigger == "trend" ? factor.Name + triggerRule.Name : triggerRule.Name;
         var order = orderClass.NeedsAnswer ? DutyAlarm.OrderKey(trigger, factor.Code, BeijingTime.DayOf(since)) : "";
-        var again =
+        var judgedAgain =
             kind == "verdict"
             && await db
                 .Verdicts.Where(v => v.OutletId == outlet && v.Factor == factor.Code && v.StartAt == since && v.SupersededBy == source)
                 .AnyAsync(v => v.Outcome == VerdictOutcome.Exceeded || v.Outcome == VerdictOutcome.Warning, ct);
         var cause = new Cause(source, title, factor.Code.Length > 0 ? factor.Code : null, outlet, colour, sentence, path);
-        await Add(kind, [cause with { Order = order, JudgedAgain = again }], ct);
+        await Add(kind, [cause with { Order = order, JudgedAgain = judgedAgain }], ct);
     }
 
     private async Task Add(string kind, List<Cause> causes, CancellationToken ct)
     {
         var (ids, outletIds) = (causes.ConvertAll(cause => cause.SourceId), causes.Select(cause => cause.OutletId).Distinct().ToList());
-        var known = await db.Alarms.Where(a => a.Kind == kind && ids.Contains(a.SourceId)).Select(a => a.SourceId).ToHashSetAsync(ct);
-        var outlets = await sources.Outlets(outletIds, ct);
-        causes.RemoveAll(cause => !known.Add(cause.SourceId) || !outlets.ContainsKey(cause.OutletId));
+        var knownSources = await db.Alarms.Where(a => a.Kind == kind && ids.Contains(a.SourceId)).Select(a => a.SourceId).ToHashSetAsync(ct);
+        var outlets = await sources.LoadOutlets(outletIds, ct);
+        causes.RemoveAll(cause => !knownSources.Add(cause.SourceId) || !outlets.ContainsKey(cause.OutletId));
         if (causes.Count == 0)
             return;
         var today = BeijingTime.StartOf(db.Today);
@@ -153,19 +153,19 @@ internal sealed class RaiseAlarm(
             .Alarms.Where(a => outletIds.Contains(a.OutletId) && a.AcknowledgedAt == null && a.At >= today)
             .OrderBy(a => a.Position)
             .ToListAsync(ct);
-        var before = open.Count;
+        var countBefore = open.Count;
         await using (var transaction = await db.Database.BeginTransactionAsync(ct))
         {
             // The first cause of every outlet, then the second: each audit record digests the alarm as its own cause left it.
             foreach (var round in causes.GroupBy(cause => cause.OutletId).SelectMany(own => own.Index()).GroupBy(each => each.Index, each => each.Item))
-                await db.CommitAll([.. round.Select(cause => Put(kind, cause, outlets[cause.OutletId], open))], ct);
+                await db.CommitAll([.. round.Select(cause => AddOrExtendAlarm(kind, cause, outlets[cause.OutletId], open))], ct);
             await transaction.CommitAsync(ct);
         }
         live.Raise("duty");
-        foreach (var alarm in open.Skip(before))
+        foreach (var alarm in open.Skip(countBefore))
             try
             {
-                await cameras.Want(alarm.Id, alarm.OutletId, ct);
+                await cameras.RequestPictures(alarm.Id, alarm.OutletId, ct);
             }
             // The receipts are stored, so the later alarms would get no second chance.
             catch (Exception fault) when (!ct.IsCancellationRequested)
@@ -176,13 +176,13 @@ internal sealed class RaiseAlarm(
 
     // Alarms about values, by the law and by the bureau's own conditions, are one event of the outlet while nobody has answered it: warned, then exceeded.
     // Other alarms are the same event when they have the same title.
-    private AuditRecord Put(string kind, Cause cause, SourceOutlet outlet, List<DutyAlarm> open)
+    private AuditRecord AddOrExtendAlarm(string kind, Cause cause, SourceOutlet outlet, List<DutyAlarm> open)
     {
-        if (open.Find(a => a.OutletId == outlet.Id && (OfValues.Contains(kind) ? OfValues.Contains(a.Kind) : a.Title == cause.Title)) is { } same)
+        if (open.Find(a => a.OutletId == outlet.Id && (ValueKinds.Contains(kind) ? ValueKinds.Contains(a.Kind) : a.Title == cause.Title)) is { } sameEvent)
         {
-            Grow(same, cause);
-            var said = cause.JudgedAgain ? "警情的数据已重新判定" : $"警情再次发生（第{same.Times}次）";
-            return new("duty.alarm.again", "duty-alarm", same.Id, $"{said}：{outlet.EnterpriseName} {cause.Title}") { Rows = [same] };
+            ExtendAlarm(sameEvent, cause);
+            var title = cause.JudgedAgain ? "警情的数据已重新判定" : $"警情再次发生（第{sameEvent.Times}次）";
+            return new("duty.alarm.again", "duty-alarm", sameEvent.Id, $"{title}：{outlet.EnterpriseName} {cause.Title}") { Rows = [sameEvent] };
         }
         var alarm = new DutyAlarm
         {
@@ -206,7 +206,7 @@ internal sealed class RaiseAlarm(
         return new("duty.alarm", "duty-alarm", alarm.Id, $"警情：{outlet.EnterpriseName} {cause.Title}") { Rows = [alarm] };
     }
 
-    private static void Grow(DutyAlarm open, Cause cause)
+    private static void ExtendAlarm(DutyAlarm open, Cause cause)
     {
         if (!cause.JudgedAgain)
             open.Times++;
@@ -225,10 +225,10 @@ internal sealed class TellUnattended(MonitoringDb db, IOptions<DutyOptions> opti
 {
     public async Task Run(CancellationToken ct)
     {
-        var before = db.Now.AddMinutes(-options.Value.UnattendedMinutes);
+        var countBefore = db.Now.AddMinutes(-options.Value.UnattendedMinutes);
         foreach (
             var alarm in await db
-                .Alarms.Where(a => a.AcknowledgedAt == null && a.ToldAt == null && a.At < before)
+                .Alarms.Where(a => a.AcknowledgedAt == null && a.ToldAt == null && a.At < countBefore)
                 .OrderBy(a => a.Position)
                 .Take(100)
                 .ToListAsync(ct)

@@ -43,12 +43,12 @@ internal static class RosterActions
     [Signals("duty")]
     private static async Task<Outcome<Made>> Generate(Request request, MonitoringDb db, IOfficers officers, CancellationToken ct)
     {
-        if (await officers.Organisation(request.OrganisationId, ct) is not { } organisation)
+        if (await officers.FindOrganisation(request.OrganisationId, ct) is not { } organisation)
             return Refusal.OfField("organisation-unknown", "organisationId", "请选择值班单位。");
         var area = DivisionScope.Prefix(organisation.Division);
         if (!area.StartsWith(db.Caller.Division, StringComparison.Ordinal))
             return Refusal.OfField("organisation-outside", "organisationId", "只能为本岗位管辖范围内的单位排班。");
-        if (!(await People(request.PersonIds, request.To, officers, ct)).Try(out var people, out var why))
+        if (!(await LoadPeople(request.PersonIds, request.To, officers, ct)).Try(out var people, out var why))
             return why;
         var turns = new List<PlanShifts.ShiftPattern>();
         foreach (var turn in request.Turns)
@@ -58,7 +58,7 @@ internal static class RosterActions
                 return Refusal.OfField("roster-turns", "turns", "班次的开始时间请写成 08:00 这样的时间。");
             turns.Add(new(turn.Name, start, turn.Hours));
         }
-        if (!PlanShifts.Of(request.From, request.To, turns, people, request.PerShift).Try(out var planned, out why))
+        if (!PlanShifts.Plan(request.From, request.To, turns, people, request.PerShift).Try(out var planned, out why))
             return why;
         var (first, last) = (planned.Min(shift => shift.From), planned.Max(shift => shift.To));
         if (
@@ -66,15 +66,15 @@ internal static class RosterActions
                 .Shifts.Where(s => s.OrganisationId == organisation.Id && s.FromAt < last && s.ToAt > first)
                 .OrderBy(s => s.FromAt)
                 .FirstOrDefaultAsync(ct) is
-            { } there
+            { } overlapping
         )
             return Refusal
                 .OfField(
                     "roster-overlap",
                     "from",
-                    $"{BeijingTime.ClockOf(there.FromAt):M月d日HH:mm}起已有班次（{there.Name}），请从没有排班的日子开始，或者逐班修改。"
+                    $"{BeijingTime.ClockOf(overlapping.FromAt):M月d日HH:mm}起已有班次（{overlapping.Name}），请从没有排班的日子开始，或者逐班修改。"
                 );
-        db.Shifts.AddRange(planned.Select(shift => Shift(organisation, shift, db.Caller.Name, db.Now)));
+        db.Shifts.AddRange(planned.Select(shift => ToDutyShift(organisation, shift, db.Caller.Name, db.Now)));
         await db.Commit(
             new AuditRecord(
                 "duty.roster",
@@ -88,7 +88,7 @@ internal static class RosterActions
     }
 
     /// <summary>The row of a planned shift.</summary>
-    public static DutyShift Shift(OrganisationCard organisation, PlanShifts.Planned shift, string by, DateTimeOffset now) =>
+    public static DutyShift ToDutyShift(OrganisationCard organisation, PlanShifts.Planned shift, string by, DateTimeOffset now) =>
         new()
         {
             Id = NewId.Make(),
@@ -113,7 +113,7 @@ internal static class RosterActions
             return Refusal.Of("shift-over", "这个班次已经结束，不能再改。");
         if (request.PersonIds.Count == 0)
             return Refusal.OfField("roster-people", "personIds", "班次至少要有一人。");
-        if (!(await People(request.PersonIds, BeijingTime.DayOf(shift.FromAt), officers, ct)).Try(out var people, out var why))
+        if (!(await LoadPeople(request.PersonIds, BeijingTime.DayOf(shift.FromAt), officers, ct)).Try(out var people, out var why))
             return why;
         db.Entry(shift).Property(s => s.Version).OriginalValue = request.Version;
         var before = string.Join("、", shift.People.Select(each => each.Name));
@@ -133,12 +133,12 @@ internal static class RosterActions
         return new Changed(shift.Id, shift.Version);
     }
 
-    private static async Task<Outcome<IReadOnlyList<OnDuty>>> People(IReadOnlyList<string> ids, DateOnly last, IOfficers officers, CancellationToken ct)
+    private static async Task<Outcome<IReadOnlyList<OnDuty>>> LoadPeople(IReadOnlyList<string> ids, DateOnly last, IOfficers officers, CancellationToken ct)
     {
         var people = new List<OnDuty>();
         foreach (var id in ids)
         {
-            if (await officers.Person(id, ct) is not { } person)
+            if (await officers.FindPerson(id, ct) is not { } person)
                 return Refusal.OfField("person-unknown", "personIds", "值班人员里有不在册的人，请重新选择。");
             if (person.LeftOn is { } left && left < last)
                 return Refusal.OfField("person-left", "personIds", $"{person.Name}的离岗日期是{BeijingTime.InChinese(left)}，此后不能排班，请另选人员。");

@@ -15,9 +15,9 @@ namespace Qingjian.Monitoring.Supervision.Latest;
 /// <summary>Selects from the readings and verdicts what the public may see: no device, no order, no person.</summary>
 internal sealed class FiguresForPublic(GatherLatest latest, AmountRows amounts, MonitoringDb db, ISources sources) : IPublicFigures
 {
-    private const int Back = 30;
-    private static readonly string[] Stopped = ["stopped", "flag-F", "no-discharge"];
-    private static readonly string[] Exceeded = ["hour_exceeded", "hour_dispatch", "day_exceeded"];
+    private const int DaysShown = 30;
+    private static readonly string[] StoppedReasons = ["stopped", "flag-F", "no-discharge"];
+    private static readonly string[] ExceededTriggers = ["hour_exceeded", "hour_dispatch", "day_exceeded"];
 
     private sealed record Excess(
         string EnterpriseId,
@@ -29,26 +29,26 @@ internal sealed class FiguresForPublic(GatherLatest latest, AmountRows amounts, 
         string? Unit
     );
 
-    public async Task<IReadOnlyDictionary<string, string>> Standing(CancellationToken ct)
+    public async Task<IReadOnlyDictionary<string, string>> LoadStates(CancellationToken ct)
     {
-        var worst = (await latest.Of(PeriodKind.Hour, null, ct)).DistinctBy(row => row.EnterpriseId).ToList();
-        var idle = await sources.Enterprises([.. worst.Where(row => row.State == LatestState.Stopped).Select(row => row.EnterpriseId)], ct);
+        var worst = (await latest.ListRows(PeriodKind.Hour, null, ct)).DistinctBy(row => row.EnterpriseId).ToList();
+        var stoppedEnterprises = await sources.LoadEnterprises([.. worst.Where(row => row.State == LatestState.Stopped).Select(row => row.EnterpriseId)], ct);
         return worst.ToDictionary(
             row => row.EnterpriseId,
             row =>
                 row.State == LatestState.Over ? "高于限值"
-                : idle.GetValueOrDefault(row.EnterpriseId) is { State: EnterpriseState.Closed } ? "关闭"
+                : stoppedEnterprises.GetValueOrDefault(row.EnterpriseId) is { State: EnterpriseState.Closed } ? "关闭"
                 : row.State.InChinese()
         );
     }
 
-    public async Task<PublicFigures> Of(string enterpriseId, CancellationToken ct)
+    public async Task<PublicFigures> LoadFigures(string enterpriseId, CancellationToken ct)
     {
-        var rows = await latest.Of(PeriodKind.Hour, null, ct, enterpriseId);
+        var rows = await latest.ListRows(PeriodKind.Hour, null, ct, enterpriseId);
         var duties = await sources.DutiesOf(rows.ConvertAll(row => row.Id), db.Today, ct);
-        var closed = await sources.Enterprise(enterpriseId, ct) is { State: EnterpriseState.Closed };
+        var closed = await sources.FindEnterprise(enterpriseId, ct) is { State: EnterpriseState.Closed };
         var year = db.Today.Year;
-        var sums = await amounts.Of(RateLevel.Enterprise, year, null, null, ct, enterpriseId: enterpriseId);
+        var sums = await amounts.ListRows(RateLevel.Enterprise, year, null, null, ct, enterpriseId: enterpriseId);
         sums.RemoveAll(row => row.PermitTonnes is not > 0);
         return new(
             [
@@ -79,24 +79,24 @@ internal sealed class FiguresForPublic(GatherLatest latest, AmountRows amounts, 
                         ]
                     )),
             ],
-            await Days(enterpriseId, rows, ct),
+            await ListDays(enterpriseId, rows, ct),
             [
                 .. sums.Select(row => new PublicAmount(row.FactorName, decimal.Round(row.Total / 1000m, 3), row.PermitTonnes!.Value)
                 {
                     Incomplete = row.Unreplaced > 0,
                 }),
             ],
-            sums.Count == 0 ? null : await amounts.LastDay(year, ct)
+            sums.Count == 0 ? null : await amounts.FindLastDay(year, ct)
         );
     }
 
-    public async Task<IReadOnlyList<PublicExceedance>> Exceeding(DateOnly from, DateOnly until, CancellationToken ct)
+    public async Task<IReadOnlyList<PublicExceedance>> ListExceedances(DateOnly from, DateOnly until, CancellationToken ct)
     {
         var (since, end) = (BeijingTime.StartOf(from), BeijingTime.StartOf(until.AddDays(1)));
-        var over = await Over(db.Verdicts.Where(v => v.StartAt >= since && v.StartAt < end && !v.AwaitsReview), ct);
+        var exceedances = await Over(db.Verdicts.Where(v => v.StartAt >= since && v.StartAt < end && !v.AwaitsReview), ct);
         var orders = (
             await db
-                .Orders.Where(order => order.Day >= from && order.Day <= until && Exceeded.Contains(order.Trigger) && order.State != OrderState.Withdrawn)
+                .Orders.Where(order => order.Day >= from && order.Day <= until && ExceededTriggers.Contains(order.Trigger) && order.State != OrderState.Withdrawn)
                 .Where(order => !db.CaseSeals.Any(seal => seal.ObjectId == order.Id))
                 .Select(order => new
                 {
@@ -108,11 +108,11 @@ internal sealed class FiguresForPublic(GatherLatest latest, AmountRows amounts, 
         ).ToLookup(order => order.EnterpriseId);
         return
         [
-            .. over.GroupBy(v => v.EnterpriseId)
+            .. exceedances.GroupBy(v => v.EnterpriseId)
                 .Select(same => new PublicExceedance(
                     same.Key,
                     [.. same.Select(v => BeijingTime.DayOf(v.StartAt)).Distinct().Order()],
-                    Highest(same),
+                    DescribeHighest(same),
                     orders[same.Key].Count(),
                     orders[same.Key].Count(order => order.Answered),
                     orders[same.Key].Count(order => order.Closed)
@@ -120,45 +120,45 @@ internal sealed class FiguresForPublic(GatherLatest latest, AmountRows amounts, 
         ];
     }
 
-    private async Task<IReadOnlyList<PublicDay>> Days(string enterpriseId, List<LatestRow> shown, CancellationToken ct)
+    private async Task<IReadOnlyList<PublicDay>> ListDays(string enterpriseId, List<LatestRow> shown, CancellationToken ct)
     {
         var outlets = shown.ConvertAll(row => row.Id);
         var today = db.Today;
-        var from = today.AddDays(-Back);
+        var from = today.AddDays(-DaysShown);
         var since = BeijingTime.StartOf(from);
-        var over = (await Over(db.Verdicts.Where(v => v.EnterpriseId == enterpriseId && v.StartAt >= since), ct)).ToLookup(v => BeijingTime.DayOf(v.StartAt));
-        var days = await Judged(LimitPeriod.Day, outlets, from, ct);
-        var hours = await Judged(LimitPeriod.Hour, [.. shown.Where(row => row.Medium == Medium.Air).Select(row => row.Id)], from, ct);
+        var exceedances = (await Over(db.Verdicts.Where(v => v.EnterpriseId == enterpriseId && v.StartAt >= since), ct)).ToLookup(v => BeijingTime.DayOf(v.StartAt));
+        var days = await LoadReasonsByDay(LimitPeriod.Day, outlets, from, ct);
+        var hours = await LoadReasonsByDay(LimitPeriod.Hour, [.. shown.Where(row => row.Medium == Medium.Air).Select(row => row.Id)], from, ct);
         var unjudged = await db.Set<UnjudgedFactor>().AsNoTracking().Where(row => outlets.Contains(row.SubjectId) && row.WaivedBy == null).ToListAsync(ct);
-        return [.. Enumerable.Range(0, Back).Select(at => Day(from.AddDays(at)))];
+        return [.. Enumerable.Range(0, DaysShown).Select(at => BuildDay(from.AddDays(at)))];
 
-        PublicDay Day(DateOnly day)
+        PublicDay BuildDay(DateOnly day)
         {
-            if (over[day].Any())
-                return new(day, "over", Highest(over[day]));
+            if (exceedances[day].Any())
+                return new(day, "over", DescribeHighest(exceedances[day]));
             if (unjudged.Exists(row => row.FirstDay <= day && day <= row.LastDay))
                 return new(day, "none", "有的监测数据还没有判定");
             // Most waste gas has hourly limits only, and so no verdict on its day.
-            var ofDay = days[day].Select(each => (each.OutletId, each.Factor)).ToHashSet();
-            var factors = days[day].Concat(hours[day].Where(each => !ofDay.Contains((each.OutletId, each.Factor)))).ToList();
-            var lacking = factors
+            var dayJudged = days[day].Select(each => (each.OutletId, each.Factor)).ToHashSet();
+            var factors = days[day].Concat(hours[day].Where(each => !dayJudged.Contains((each.OutletId, each.Factor)))).ToList();
+            var lackingFactors = factors
                 .Where(each => UnjudgedFactor.IsPollutant(each.Factor))
                 .GroupBy(each => (each.OutletId, each.Factor), each => each.Reason)
-                .Where(same => same.All(why => why is { Outcome: VerdictOutcome.NotJudged, Code: not ("no-limit" or "exempt") } && !Stopped.Contains(why.Code)))
+                .Where(same => same.All(why => why is { Outcome: VerdictOutcome.NotJudged, Code: not ("no-limit" or "exempt") } && !StoppedReasons.Contains(why.Code)))
                 .Select(same => $"{shown.First(row => row.Id == same.Key.OutletId).Code}{ReadSource.NameOf(same.Key.Factor)}")
                 .Order(StringComparer.Ordinal)
                 .ToList();
             return new(
                 day,
                 factors.Exists(each => each.Reason.Outcome == VerdictOutcome.Compliant) ? "good"
-                    : factors.Count > 0 && factors.TrueForAll(each => Stopped.Contains(each.Reason.Code)) ? "stopped"
+                    : factors.Count > 0 && factors.TrueForAll(each => StoppedReasons.Contains(each.Reason.Code)) ? "stopped"
                     : "none",
-                lacking.Count == 0 ? "" : $"{string.Join('、', lacking)}没有有效数据"
+                lackingFactors.Count == 0 ? "" : $"{string.Join('、', lackingFactors)}没有有效数据"
             );
         }
     }
 
-    private async Task<ILookup<DateOnly, (string OutletId, string Factor, JudgedReason Reason)>> Judged(
+    private async Task<ILookup<DateOnly, (string OutletId, string Factor, JudgedReason Reason)>> LoadReasonsByDay(
         LimitPeriod period,
         List<string> outlets,
         DateOnly first,
@@ -166,7 +166,7 @@ internal sealed class FiguresForPublic(GatherLatest latest, AmountRows amounts, 
     )
     {
         var start = first.ToDateTime(TimeOnly.MinValue);
-        var rows = await new JudgedRows(db).Read(period, outlets, JudgedRow.SlotOf(period, start), JudgedRow.SlotOf(period, start.AddDays(Back)), ct);
+        var rows = await new JudgedRows(db).Read(period, outlets, JudgedRow.SlotOf(period, start), JudgedRow.SlotOf(period, start.AddDays(DaysShown)), ct);
         return rows
             .Values.SelectMany(row => row.Factors.Select(each => (row.Start, Verdict: (row.OutletId, each.Factor, each.Reason))))
             .ToLookup(each => DateOnly.FromDateTime(each.Start), each => each.Verdict);
@@ -182,16 +182,16 @@ internal sealed class FiguresForPublic(GatherLatest latest, AmountRows amounts, 
     // Between the usual bounds of 6 and 9.
     private const decimal MiddlePh = 7.5m;
 
-    private static string Highest(IEnumerable<Excess> over) =>
+    private static string DescribeHighest(IEnumerable<Excess> exceedances) =>
         string.Join(
             '；',
-            from same in over.GroupBy(v => v.FactorName)
+            from same in exceedances.GroupBy(v => v.FactorName)
             let acidity = same.Key.StartsWith("pH", StringComparison.Ordinal)
             let worst = same.MaxBy(v => acidity ? Math.Abs((v.Value ?? MiddlePh) - MiddlePh) : v.Value)!
             let which = worst.Period == LimitPeriod.Day ? "日均值"
             : acidity && worst.Value < MiddlePh ? "最低"
             : "最高"
-            let unit = string.IsNullOrEmpty(worst.Unit) ? "" : UnitText.Shown(worst.Unit)
+            let unit = string.IsNullOrEmpty(worst.Unit) ? "" : UnitText.Format(worst.Unit)
             select worst.Value is null ? same.Key : $"{same.Key}{which}{worst.Value:0.###}，限值{worst.Limit}{unit}"
         );
 }

@@ -24,10 +24,10 @@ internal sealed class GatherLatest(
     LinkBoard links
 )
 {
-    private const decimal NearFrom = 0.8m;
+    private const decimal NearShare = 0.8m;
     private static readonly TimeSpan MomentsBack = TimeSpan.FromMinutes(15),
         ClockMayBeAhead = TimeSpan.FromMinutes(5);
-    private static readonly string[] StopWords = ["stopped", "flag-F", "no-discharge"];
+    private static readonly string[] StoppedReasons = ["stopped", "flag-F", "no-discharge"];
 
     /// <summary>The data that are loaded once for all outlets.</summary>
     /// <param name="Came">Readings of the span, by MN.</param>
@@ -53,7 +53,7 @@ internal sealed class GatherLatest(
     /// <param name="division">Narrows to a division; null or empty for all the caller may see.</param>
     /// <param name="ct">Cancels.</param>
     /// <param name="enterpriseId">Narrows to an enterprise.</param>
-    public async Task<List<LatestRow>> Of(PeriodKind kind, string? division, CancellationToken ct, string? enterpriseId = null) =>
+    public async Task<List<LatestRow>> ListRows(PeriodKind kind, string? division, CancellationToken ct, string? enterpriseId = null) =>
         // Real-time values are not cached: they arrive all the time, and in no table whose writes are tracked.
         kind == PeriodKind.Realtime
         || enterpriseId is not null
@@ -68,25 +68,25 @@ internal sealed class GatherLatest(
         var outlets = enterpriseId is null ? await sources.MonitoredOutlets(ct) : await sources.OutletsOf(enterpriseId, ct);
         var wanted = outlets.Where(outlet => !outlet.Closed && outlet.Division.StartsWith(area, StringComparison.Ordinal)).Select(outlet => outlet.Id);
         var duties = (await sources.DutiesOf([.. wanted], today, ct)).Values.ToList();
-        var mns = duties.SelectMany(duty => stations.SpeakingFor(duty.Outlet.Id)).Select(station => station.Mn).ToHashSet(StringComparer.OrdinalIgnoreCase);
-        var enterprises = await sources.Enterprises(duties.ConvertAll(duty => duty.Outlet.EnterpriseId), ct);
+        var mns = duties.SelectMany(duty => stations.ListForOutlet(duty.Outlet.Id)).Select(station => station.Mn).ToHashSet(StringComparer.OrdinalIgnoreCase);
+        var enterprises = await sources.LoadEnterprises(duties.ConvertAll(duty => duty.Outlet.EnterpriseId), ct);
         // The page of one enterprise also shows values that are older than the period that is due, and needs their verdicts.
-        var known = await Learn(kind, span, enterpriseId is null ? span.Due : span.First, now, duties.ConvertAll(duty => duty.Outlet.Id), mns, ct);
+        var shared = await LoadSharedData(kind, span, enterpriseId is null ? span.Due : span.First, now, duties.ConvertAll(duty => duty.Outlet.Id), mns, ct);
         var rows = new List<LatestRow>(duties.Count);
         foreach (var duty in duties)
-            if (enterprises.GetValueOrDefault(duty.Outlet.EnterpriseId) is { } enterprise && Speakers(duty.Outlet.Id, today) is { Count: > 0 } speakers)
-                rows.Add(Row(duty, enterprise, speakers, known));
+            if (enterprises.GetValueOrDefault(duty.Outlet.EnterpriseId) is { } enterprise && ListActiveLoggers(duty.Outlet.Id, today) is { Count: > 0 } loggers)
+                rows.Add(Row(duty, enterprise, loggers, shared));
         return
         [
             .. rows.OrderBy(row => row.State == LatestState.Unjudged ? (LatestState.Near, 1) : (row.State, 0))
-                .ThenByDescending(row => row.Of(row.Worst)?.Share ?? 0)
+                .ThenByDescending(row => row.FindValue(row.Worst)?.Share ?? 0)
                 .ThenBy(row => row.At)
                 .ThenBy(row => row.EnterpriseName, StringComparer.Ordinal)
                 .ThenBy(row => row.Code, StringComparer.Ordinal),
         ];
     }
 
-    private async Task<Known> Learn(
+    private async Task<Known> LoadSharedData(
         PeriodKind kind,
         LatestSpan span,
         DateTime judgedFrom,
@@ -107,60 +107,60 @@ internal sealed class GatherLatest(
             now,
             span,
             readings
-                .All(span.Kind, BeijingTime.InstantOf(span.First), BeijingTime.InstantOf(span.Last + span.Step), mns)
+                .ListAll(span.Kind, BeijingTime.InstantOf(span.First), BeijingTime.InstantOf(span.Last + span.Step), mns)
                 .ToLookup(reading => reading.Mn, StringComparer.OrdinalIgnoreCase),
             kind != PeriodKind.Realtime
                 ? null
                 : readings
-                    .All(PeriodKind.Realtime, now - MomentsBack, now + ClockMayBeAhead, mns)
+                    .ListAll(PeriodKind.Realtime, now - MomentsBack, now + ClockMayBeAhead, mns)
                     .GroupBy(reading => reading.Mn, StringComparer.OrdinalIgnoreCase)
                     .ToDictionary(group => group.Key, group => group.MaxBy(reading => reading.Time)!, StringComparer.OrdinalIgnoreCase),
             judged,
             open.GroupBy(order => order.OutletId).ToDictionary(group => group.Key, group => group.MaxBy(order => order.IssuedAt)!),
-            (await overlays.Between(null, now, null, ct)).Where(mark => mark.FromAt <= now).ToLookup(mark => mark.OutletId, mark => mark.Name),
+            (await overlays.ListBetween(null, now, null, ct)).Where(mark => mark.FromAt <= now).ToLookup(mark => mark.OutletId, mark => mark.Name),
             (await db.Set<UnjudgedFactor>().AsNoTracking().Where(row => row.WaivedBy == null).ToListAsync(ct)).ToLookup(row => row.SubjectId)
         );
     }
 
-    private List<(Station Station, StationBinding Binding)> Speakers(string outletId, DateOnly today) =>
-        stations.SpeakersOf(outletId, today).FindAll(each => each.Station.State == MonitorState.Active);
+    private List<(Station Station, StationBinding Binding)> ListActiveLoggers(string outletId, DateOnly today) =>
+        stations.ListBindingsOn(outletId, today).FindAll(each => each.Station.State == MonitorState.Active);
 
-    private LatestRow Row(OutletDuties duty, SourceEnterprise enterprise, List<(Station Station, StationBinding Binding)> speakers, Known known)
+    private LatestRow Row(OutletDuties duty, SourceEnterprise enterprise, List<(Station Station, StationBinding Binding)> loggers, Known shared)
     {
-        var (span, outlet) = (known.Span, duty.Outlet);
-        var hold = new HoldValues(duty, book.LimitsFor(OutletLaw.RequestOf(duty), duty.Day), span.Kind == PeriodKind.Day);
+        var (span, outlet) = (shared.Span, duty.Outlet);
+        var comparer = new CompareValues(duty, book.LimitsFor(OutletLaw.ToLimitRequest(duty), duty.Day), span.Kind == PeriodKind.Day);
         var periods = new List<(Reading Reading, StationBinding Binding)>?[span.Count];
         var moment = (At: (DateTimeOffset?)null, Cells: new Dictionary<string, FactorReading>(StringComparer.Ordinal));
-        foreach (var (station, binding) in speakers)
+        foreach (var (station, binding) in loggers)
         {
-            foreach (var reading in known.Came[station.Mn])
+            foreach (var reading in shared.Came[station.Mn])
                 if (span.IndexOf(BeijingTime.ClockOf(reading.Time)) is var at && at >= 0 && at < periods.Length)
                     (periods[at] ??= new(1)).Add((reading, binding));
-            if (known.Moments?.GetValueOrDefault(station.Mn) is not { } newest)
+            if (shared.Moments?.GetValueOrDefault(station.Mn) is not { } newest)
                 continue;
-            Take(newest, binding, moment.Cells);
+            AddCells(newest, binding, moment.Cells);
             moment.At = moment.At > newest.Time ? moment.At : newest.Time;
         }
 
-        var last = Array.FindLastIndex(periods, period => Cells(period).Count > 0);
-        var missing = known.Moments is null ? last < span.IndexOf(span.Due) : moment.At is null;
+        var last = Array.FindLastIndex(periods, period => MergeCells(period).Count > 0);
+        var missing = shared.Moments is null ? last < span.IndexOf(span.Due) : moment.At is null;
         var newestAt = moment.At ?? (last < 0 ? (DateTimeOffset?)null : BeijingTime.InstantOf(span.First + span.Step * last));
         var cells =
             moment.At is not null ? moment.Cells
             : last < 0 ? null
-            : Cells(periods[last]);
-        var judged = known.Moments is null && last >= 0 ? JudgedAt(outlet.Id, span, last, known) : null;
-        var values = hold
-            .Shown.Select(code => hold.Of(code, cells?.GetValueOrDefault(code), judged?.GetValueOrDefault(code)))
+            : MergeCells(periods[last]);
+        var judged = shared.Moments is null && last >= 0 ? FindJudgedReasons(outlet.Id, span, last, shared) : null;
+        var values = comparer
+            .Shown.Select(code => comparer.Compare(code, cells?.GetValueOrDefault(code), judged?.GetValueOrDefault(code)))
             .Where(value => value.Value is not null || value.Limit is not null)
             .ToList();
-        var worst = values.Where(value => value.Limit is not null).MaxBy(value => value.Share ?? -1)?.Code ?? hold.Shown.FirstOrDefault();
-        var open = known.Open.GetValueOrDefault(outlet.Id);
+        var worst = values.Where(value => value.Limit is not null).MaxBy(value => value.Share ?? -1)?.Code ?? comparer.Shown.FirstOrDefault();
+        var open = shared.Open.GetValueOrDefault(outlet.Id);
         var state = StateOf(enterprise.State != EnterpriseState.Operating, values, missing ? null : judged, missing);
         if (
             state is not (LatestState.Over or LatestState.Missing or LatestState.Stopped)
             && newestAt is { } newestCame
-            && known.Unjudged[outlet.Id].Any(row => row.LastDay >= BeijingTime.DayOf(newestCame))
+            && shared.Unjudged[outlet.Id].Any(row => row.LastDay >= BeijingTime.DayOf(newestCame))
         )
             state = LatestState.Unjudged;
         return new(
@@ -177,74 +177,74 @@ internal sealed class GatherLatest(
             worst,
             missing ? [] : values,
             Curve(worst),
-            missing ? WhyMissing(speakers, known, outlet.Id, open) : null,
+            missing ? DescribeMissing(loggers, shared, outlet.Id, open) : null,
             open?.Id
         )
         {
-            Came = [.. periods.Select(period => period?.Exists(each => each.Binding.Codes.Count == 0) == true || Cells(period).Count > 0)],
+            Came = [.. periods.Select(period => period?.Exists(each => each.Binding.Codes.Count == 0) == true || MergeCells(period).Count > 0)],
             Newest = newestAt is null ? [] : values,
             Longitude = outlet.Longitude,
             Latitude = outlet.Latitude,
-            Follow = code => (missing ? null : hold.Of(code, cells?.GetValueOrDefault(code), judged?.GetValueOrDefault(code)), Curve(code)),
+            Follow = code => (missing ? null : comparer.Compare(code, cells?.GetValueOrDefault(code), judged?.GetValueOrDefault(code)), Curve(code)),
         };
 
         // The curve is calculated lazily, because few of the thousands of rows are shown.
         IEnumerable<decimal?> Curve(string? code) =>
-            periods.Select(period => code is not null && Cells(period).GetValueOrDefault(code) is { Flag: 'N' or 'T' } factor ? hold.NumberOf(factor) : null);
+            periods.Select(period => code is not null && MergeCells(period).GetValueOrDefault(code) is { Flag: 'N' or 'T' } factor ? comparer.NumberOf(factor) : null);
     }
 
-    private static Dictionary<string, FactorReading> Cells(List<(Reading Reading, StationBinding Binding)>? period)
+    private static Dictionary<string, FactorReading> MergeCells(List<(Reading Reading, StationBinding Binding)>? period)
     {
         var cells = new Dictionary<string, FactorReading>(StringComparer.Ordinal);
         foreach (var (reading, binding) in period ?? [])
-            Take(reading, binding, cells);
+            AddCells(reading, binding, cells);
         return cells;
     }
 
-    internal static void Take(Reading reading, StationBinding binding, Dictionary<string, FactorReading> cells)
+    internal static void AddCells(Reading reading, StationBinding binding, Dictionary<string, FactorReading> cells)
     {
         foreach (var factor in reading.Factors)
             if (binding.Codes.Count == 0 || binding.Codes.Contains(factor.Code))
                 cells.TryAdd(factor.Code, factor);
     }
 
-    private static Dictionary<string, JudgedReason>? JudgedAt(string outletId, LatestSpan span, int index, Known known)
+    private static Dictionary<string, JudgedReason>? FindJudgedReasons(string outletId, LatestSpan span, int index, Known shared)
     {
         var period = span.Kind == PeriodKind.Day ? LimitPeriod.Day : LimitPeriod.Hour;
-        return known
+        return shared
             .Judged.GetValueOrDefault((outletId, JudgedRow.SlotOf(period, span.First + span.Step * index)))
             ?.Factors.ToDictionary(each => each.Factor, each => each.Reason);
     }
 
-    /// <param name="stands">The plant stands still.</param>
+    /// <param name="plantStopped">The plant stands still.</param>
     /// <param name="values">Of the newest period.</param>
     /// <param name="judged">What the verdict on it came to.</param>
     /// <param name="missing">The values that were due have not arrived.</param>
-    internal static LatestState StateOf(bool stands, List<LatestValue> values, Dictionary<string, JudgedReason>? judged, bool missing)
+    internal static LatestState StateOf(bool plantStopped, List<LatestValue> values, Dictionary<string, JudgedReason>? judged, bool missing)
     {
-        var held = values.Where(value => value.Limit is not null).ToList();
-        if (stands || (held.Count > 0 && held.TrueForAll(value => judged?.GetValueOrDefault(value.Code) is { } reason && StopWords.Contains(reason.Code))))
+        var limitedValues = values.Where(value => value.Limit is not null).ToList();
+        if (plantStopped || (limitedValues.Count > 0 && limitedValues.TrueForAll(value => judged?.GetValueOrDefault(value.Code) is { } reason && StoppedReasons.Contains(reason.Code))))
             return LatestState.Stopped;
         if (missing)
             return LatestState.Missing;
-        if (held.Count == 0)
+        if (limitedValues.Count == 0)
             return LatestState.NoLimit;
-        return held.Max(value => value.Share) switch
+        return limitedValues.Max(value => value.Share) switch
         {
             > 1m => LatestState.Over,
-            >= NearFrom => LatestState.Near,
-            _ => held.Exists(value => value.Word is not null) ? LatestState.Marked : LatestState.Normal,
+            >= NearShare => LatestState.Near,
+            _ => limitedValues.Exists(value => value.Word is not null) ? LatestState.Marked : LatestState.Normal,
         };
     }
 
-    private string WhyMissing(List<(Station Station, StationBinding Binding)> speakers, Known known, string outletId, OpenOrder? open)
+    private string DescribeMissing(List<(Station Station, StationBinding Binding)> loggers, Known shared, string outletId, OpenOrder? open)
     {
-        var states = speakers.ConvertAll(each => links.Find(each.Station.Mn)?.StateAt(each.Station, known.Now) ?? LinkState.Never);
+        var states = loggers.ConvertAll(each => links.Find(each.Station.Mn)?.StateAt(each.Station, shared.Now) ?? LinkState.Never);
         var line =
             states.TrueForAll(state => state == LinkState.Never) ? "数采仪从未联网"
             : states.TrueForAll(state => state is LinkState.Silent or LinkState.Never) ? "数采仪离线"
             : "数采仪在线，没有上传";
-        if (known.Marks[outletId].FirstOrDefault() is { } mark)
+        if (shared.Marks[outletId].FirstOrDefault() is { } mark)
             return $"{line}，企业已标记{mark}";
         return open?.Trigger is "silence" or "data_missing" or "unmarked_gap" ? $"{line}，已下发督办单" : line;
     }

@@ -95,5 +95,5 @@ internal sealed record LatestRow(
     public bool IsWithin => State is LatestState.Normal or LatestState.Near;
 
     /// <summary>The value of a factor, or null.</summary>
-    public LatestValue? Of(string? code) => Values.FirstOrDefault(value => value.Code == code);
+    public LatestValue? FindValue(string? code) => Values.FirstOrDefault(value => value.Code == code);
 }

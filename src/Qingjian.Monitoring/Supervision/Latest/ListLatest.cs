@@ -50,20 +50,20 @@ internal static class ListLatest
         ["state"] = new("状态", r => r.State.InChinese(), 8),
         ["at"] = new("数据时间", r => r.At, 20),
         ["worst"] = new("离限值最近的因子", r => r.Worst is null ? null : ReadSource.NameOf(r.Worst), 18),
-        ["value"] = new("数值", r => r.Of(r.Worst)?.Value, 12),
-        ["limit"] = new("限值", r => r.Of(r.Worst)?.Limit, 12),
-        ["share"] = new("占限值（%）", r => r.Of(r.Worst)?.Share is { } share ? decimal.Round(share * 100, 1) : null, 12),
-        ["a34013"] = Factor("a34013"),
-        ["a21026"] = Factor("a21026"),
-        ["a21002"] = Factor("a21002"),
-        ["a19001"] = Factor("a19001"),
-        ["a00000"] = Factor("a00000"),
-        ["w01018"] = Factor("w01018"),
-        ["w21003"] = Factor("w21003"),
-        ["w21011"] = Factor("w21011"),
-        ["w21001"] = Factor("w21001"),
-        ["w01001"] = Factor("w01001"),
-        ["w00000"] = Factor("w00000"),
+        ["value"] = new("数值", r => r.FindValue(r.Worst)?.Value, 12),
+        ["limit"] = new("限值", r => r.FindValue(r.Worst)?.Limit, 12),
+        ["share"] = new("占限值（%）", r => r.FindValue(r.Worst)?.Share is { } share ? decimal.Round(share * 100, 1) : null, 12),
+        ["a34013"] = FactorColumn("a34013"),
+        ["a21026"] = FactorColumn("a21026"),
+        ["a21002"] = FactorColumn("a21002"),
+        ["a19001"] = FactorColumn("a19001"),
+        ["a00000"] = FactorColumn("a00000"),
+        ["w01018"] = FactorColumn("w01018"),
+        ["w21003"] = FactorColumn("w21003"),
+        ["w21011"] = FactorColumn("w21011"),
+        ["w21001"] = FactorColumn("w21001"),
+        ["w01001"] = FactorColumn("w01001"),
+        ["w00000"] = FactorColumn("w00000"),
         ["note"] = new("没有数据的原因", r => r.Note, 34),
     };
 
@@ -77,9 +77,9 @@ internal static class ListLatest
 
     private static async Task<Ok<Answer>> Handle([AsParameters] Query query, GatherLatest gather, TimeProvider clock, CancellationToken ct)
     {
-        var rows = Found(await gather.Of(query.Period, query.Division, ct, query.EnterpriseId), query);
+        var rows = ApplyFilters(await gather.ListRows(query.Period, query.Division, ct, query.EnterpriseId), query);
         var counts = rows.CountBy(row => row.State).ToDictionary(each => new Word<LatestState>(each.Key).ToString(), each => each.Value);
-        var shown = InState(rows, query.State);
+        var shown = FilterByState(rows, query.State);
         var span = LatestSpan.Of(query.Period == PeriodKind.Day, BeijingTime.ClockOf(clock.GetUtcNow()));
         var newest = rows.Max(row => row.At);
         return TypedResults.Ok(
@@ -106,9 +106,9 @@ internal static class ListLatest
         CancellationToken ct
     )
     {
-        var rows = InState(Found(await gather.Of(query.Period, query.Division, ct, query.EnterpriseId), query), query.State);
+        var rows = FilterByState(ApplyFilters(await gather.ListRows(query.Period, query.Division, ct, query.EnterpriseId), query), query.State);
         return await sheet.Answer(
-            $"最新数据（{ReadSource.WordOf(query.Period)}）",
+            $"最新数据（{ReadSource.DescribeKind(query.Period)}）",
             scope: null,
             Sheet,
             rows,
@@ -117,22 +117,22 @@ internal static class ListLatest
         );
     }
 
-    private static List<LatestRow> Found(List<LatestRow> rows, Query query)
+    private static List<LatestRow> ApplyFilters(List<LatestRow> rows, Query query)
     {
-        var asked = new ListQuery(Q: query.Q);
+        var search = new ListQuery(Q: query.Q);
         return rows.FindAll(row =>
-            (query.Medium is not { } medium || row.Medium == medium.Value) && asked.Matches(row.EnterpriseName, row.Name, row.Code, row.IndustryName)
+            (query.Medium is not { } medium || row.Medium == medium.Value) && search.Matches(row.EnterpriseName, row.Name, row.Code, row.IndustryName)
         );
     }
 
-    private static List<LatestRow> InState(List<LatestRow> rows, string? state) =>
+    private static List<LatestRow> FilterByState(List<LatestRow> rows, string? state) =>
         state == "within" ? rows.FindAll(row => row.IsWithin)
         : Word<LatestState>.TryParse(state, null, out var word) ? rows.FindAll(row => row.State == word.Value)
         : rows;
 
-    private static SheetColumn<LatestRow> Factor(string code)
+    private static SheetColumn<LatestRow> FactorColumn(string code)
     {
         var unit = QueryReadings.UnitOf(code);
-        return new(unit.Length > 0 ? $"{ReadSource.NameOf(code)}（{unit}）" : ReadSource.NameOf(code), r => r.Of(code)?.Value, 16);
+        return new(unit.Length > 0 ? $"{ReadSource.NameOf(code)}（{unit}）" : ReadSource.NameOf(code), r => r.FindValue(code)?.Value, 16);
     }
 }

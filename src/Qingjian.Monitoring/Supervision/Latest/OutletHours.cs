@@ -32,23 +32,23 @@ internal sealed class OutletHours(VisibleStations stations, IReadings readings, 
     /// <param name="hours">Does the work.</param>
     /// <param name="ct">Cancels.</param>
     public static async Task<Ok<Answer>> Handle(DateOnly? day, string? division, OutletHours hours, CancellationToken ct) =>
-        TypedResults.Ok(await hours.Of(day, division, ct));
+        TypedResults.Ok(await hours.LoadDay(day, division, ct));
 
-    private async Task<Answer> Of(DateOnly? asked, string? division, CancellationToken ct)
+    private async Task<Answer> LoadDay(DateOnly? askedDay, string? division, CancellationToken ct)
     {
         var span = LatestSpan.Of(false, BeijingTime.ClockOf(db.Now));
-        var day = asked ?? DateOnly.FromDateTime(span.Due);
+        var day = askedDay ?? DateOnly.FromDateTime(span.Due);
         var first = day.ToDateTime(TimeOnly.MinValue);
-        var (over, due) = (HoursTo(span.Last), HoursTo(span.Due));
+        var (endedHours, dueHours) = (CountHoursTo(span.Last), CountHoursTo(span.Due));
         var area = string.IsNullOrEmpty(division) ? "" : DivisionScope.Prefix(division);
         var duties = (await sources.MonitoredDuties(day, ct)).Values.Where(duty => duty.Outlet.Division.StartsWith(area, StringComparison.Ordinal)).ToList();
-        var mns = duties.SelectMany(duty => stations.SpeakingFor(duty.Outlet.Id)).Select(station => station.Mn).ToHashSet(StringComparer.OrdinalIgnoreCase);
-        var came = readings
-            .All(PeriodKind.Hour, BeijingTime.StartOf(day), BeijingTime.StartOf(day.AddDays(1)), mns)
+        var mns = duties.SelectMany(duty => stations.ListForOutlet(duty.Outlet.Id)).Select(station => station.Mn).ToHashSet(StringComparer.OrdinalIgnoreCase);
+        var readingsByMn = readings
+            .ListAll(PeriodKind.Hour, BeijingTime.StartOf(day), BeijingTime.StartOf(day.AddDays(1)), mns)
             .ToLookup(reading => reading.Mn, StringComparer.OrdinalIgnoreCase);
         var slot = JudgedRow.SlotOf(LimitPeriod.Hour, first);
         var judged = await new JudgedRows(db).Read(LimitPeriod.Hour, duties.ConvertAll(duty => duty.Outlet.Id), slot, slot + 23, ct);
-        var firms = await sources.Enterprises(duties.ConvertAll(duty => duty.Outlet.EnterpriseId), ct);
+        var firms = await sources.LoadEnterprises(duties.ConvertAll(duty => duty.Outlet.EnterpriseId), ct);
         var operating = firms.Values.Where(each => each.State == EnterpriseState.Operating).Select(each => each.Id).ToHashSet();
         var outlets = new List<Outlet>();
         foreach (var duty in duties)
@@ -56,15 +56,15 @@ internal sealed class OutletHours(VisibleStations stations, IReadings readings, 
             var outlet = duty.Outlet;
             if (outlet is not { Longitude: { } longitude, Latitude: { } latitude })
                 continue;
-            if (stations.SpeakersOf(outlet.Id, day) is not { Count: > 0 } speakers)
+            if (stations.ListBindingsOn(outlet.Id, day) is not { Count: > 0 } loggers)
                 continue;
-            var hold = new HoldValues(duty, book.LimitsFor(OutletLaw.RequestOf(duty), day), days: false);
+            var comparer = new CompareValues(duty, book.LimitsFor(OutletLaw.ToLimitRequest(duty), day), forDays: false);
             var cells = new Dictionary<string, FactorReading>?[24];
-            foreach (var (station, binding) in speakers)
-            foreach (var reading in came[station.Mn])
-                GatherLatest.Take(reading, binding, cells[BeijingTime.ClockOf(reading.Time).Hour] ??= new(StringComparer.Ordinal));
+            foreach (var (station, binding) in loggers)
+            foreach (var reading in readingsByMn[station.Mn])
+                GatherLatest.AddCells(reading, binding, cells[BeijingTime.ClockOf(reading.Time).Hour] ??= new(StringComparer.Ordinal));
             // The hour that has just ended counts once its values have arrived.
-            var count = over > due && cells[over - 1] is null ? due : over;
+            var count = endedHours > dueHours && cells[endedHours - 1] is null ? dueHours : endedHours;
             outlets.Add(
                 new(
                     outlet.Id,
@@ -79,7 +79,7 @@ internal sealed class OutletHours(VisibleStations stations, IReadings readings, 
                         .. Enumerable
                             .Range(0, count)
                             .Select(hour =>
-                                StateOf(hold, cells[hour], judged.GetValueOrDefault((outlet.Id, slot + hour)), !operating.Contains(outlet.EnterpriseId))
+                                StateOf(comparer, cells[hour], judged.GetValueOrDefault((outlet.Id, slot + hour)), !operating.Contains(outlet.EnterpriseId))
                             ),
                     ]
                 )
@@ -87,14 +87,14 @@ internal sealed class OutletHours(VisibleStations stations, IReadings readings, 
         }
         return new(day, outlets);
 
-        int HoursTo(DateTime last) => Math.Clamp((int)(last - first).TotalHours + 1, 0, 24);
+        int CountHoursTo(DateTime last) => Math.Clamp((int)(last - first).TotalHours + 1, 0, 24);
     }
 
     // Whether a plant is stopped today is ignored for an hour that has values.
-    private static LatestState StateOf(HoldValues hold, Dictionary<string, FactorReading>? cells, JudgedRow? judged, bool stands)
+    private static LatestState StateOf(CompareValues comparer, Dictionary<string, FactorReading>? cells, JudgedRow? judged, bool plantStopped)
     {
         var reasons = judged?.Factors.ToDictionary(each => each.Factor, each => each.Reason);
-        var values = hold.Shown.Select(code => hold.Of(code, cells?.GetValueOrDefault(code), reasons?.GetValueOrDefault(code))).ToList();
-        return GatherLatest.StateOf(stands && cells is null, values, reasons, cells is null);
+        var values = comparer.Shown.Select(code => comparer.Compare(code, cells?.GetValueOrDefault(code), reasons?.GetValueOrDefault(code))).ToList();
+        return GatherLatest.StateOf(plantStopped && cells is null, values, reasons, cells is null);
     }
 }

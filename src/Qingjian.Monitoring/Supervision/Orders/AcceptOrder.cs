@@ -10,22 +10,22 @@ internal sealed class AcceptOrder(MonitoringDb db, Rulebook book) : EntityAction
 {
     public override async Task<Refusal?> Execute(SupervisionOrder entity, CheckOrder.Request request, UnitOfWork work)
     {
-        var answer = await db.Settle(entity, "accepted", work);
+        var answer = await db.RecordCheck(entity, "accepted", work);
         (entity.ClosedAt, entity.CloseNote) = (work.Now, work.Audit.Reason);
         var marks = request.AcceptMarks && answer is not null ? answer.Marks : [];
         work.AddHistory("采纳企业说明，办结" + (marks.Count > 0 ? $"；采纳标记{marks.Count}项" : ""));
         var kinds = book.SupervisionOn(work.Today)?.Marks ?? [];
-        foreach (var stated in marks)
+        foreach (var statedMark in marks)
         {
-            var mark = MarkOf(entity, answer!, stated, kinds.FirstOrDefault(kind => kind.Code == stated.Kind)?.Effect, work);
-            work.Create(mark, "make", $"随督办反馈标记“{mark.Name}” {mark.Span}", mark.Kept());
+            var mark = BuildMark(entity, answer!, statedMark, kinds.FirstOrDefault(kind => kind.Code == statedMark.Kind)?.Effect, work);
+            work.Create(mark, "make", $"随督办反馈标记“{mark.Name}” {mark.Span}", mark.ToEvidence());
             if (mark.Effect is not null)
                 work.Publish(new MarkAccepted(mark.Id, mark.OutletId, mark.FromAt, mark.ToAt));
         }
         return null;
     }
 
-    private static Mark MarkOf(SupervisionOrder order, OrderAnswer answer, StatedMark stated, MarkEffect? effect, UnitOfWork work) =>
+    private static Mark BuildMark(SupervisionOrder order, OrderAnswer answer, StatedMark statedMark, MarkEffect? effect, UnitOfWork work) =>
         new()
         {
             Id = NewId.Make(),
@@ -38,12 +38,12 @@ internal sealed class AcceptOrder(MonitoringDb db, Rulebook book) : EntityAction
             ReviewedAt = work.Now,
             ReviewReason = work.Audit.Reason,
             Factors = order.Factor.Length > 0 ? [order.Factor] : [],
-            Kind = stated.Kind,
-            Name = stated.Name,
+            Kind = statedMark.Kind,
+            Name = statedMark.Name,
             Effect = effect,
-            FromAt = stated.From,
-            ToAt = stated.To,
-            Note = stated.Note,
+            FromAt = statedMark.From,
+            ToAt = statedMark.To,
+            Note = statedMark.Note,
             OrderId = order.Id,
             MadeBy = answer.PersonName,
             MadeAt = answer.At,

@@ -44,7 +44,7 @@ internal sealed class AnswerOrder(MonitoringDb db, Rulebook book, FileStore file
     public override async Task<Refusal?> Execute(SupervisionOrder entity, Request request, UnitOfWork work)
     {
         var rule = book.SupervisionOn(work.Today)!;
-        if (!Decide(entity, request, rule, work.Now).Try(out var marks, out var why))
+        if (!ValidateAnswer(entity, request, rule, work.Now).Try(out var marks, out var why))
             return why;
         foreach (var mark in marks)
             db.NameForSigner(mark.Kind, mark.Name);
@@ -80,7 +80,7 @@ internal sealed class AnswerOrder(MonitoringDb db, Rulebook book, FileStore file
     }
 
     /// <summary>Pure: validates an answer, and returns its marks with their names or a refusal.</summary>
-    internal static Outcome<IReadOnlyList<StatedMark>> Decide(SupervisionOrder order, Request request, SupervisionRule rule, DateTimeOffset now)
+    internal static Outcome<IReadOnlyList<StatedMark>> ValidateAnswer(SupervisionOrder order, Request request, SupervisionRule rule, DateTimeOffset now)
     {
         if (rule.Causes.All(cause => cause.Code != request.Cause))
             return Refusal.OfField("cause-unknown", "cause", "请从列表中选择原因。");

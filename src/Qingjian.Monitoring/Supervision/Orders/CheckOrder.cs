@@ -12,7 +12,7 @@ internal static class CheckOrder
 
     /// <summary>Records who checked the order, and stores the outcome with the open answer.</summary>
     /// <returns>The answer that was open; null when there was none.</returns>
-    public static async Task<OrderAnswer?> Settle(this MonitoringDb db, SupervisionOrder order, string outcome, UnitOfWork work)
+    public static async Task<OrderAnswer?> RecordCheck(this MonitoringDb db, SupervisionOrder order, string outcome, UnitOfWork work)
     {
         (order.CheckedAt, order.CheckedBy) = (work.Now, work.Caller.Name);
         if (outcome != "sentBack")

@@ -18,7 +18,7 @@ internal sealed class CountForReports(
     IReadings readings
 ) : ISupervisionFigures
 {
-    public async Task<SupervisionFigures> Of(string division, DateOnly from, DateOnly to, CancellationToken ct)
+    public async Task<SupervisionFigures> Count(string division, DateOnly from, DateOnly to, CancellationToken ct)
     {
         var (area, since, until) = (DivisionScope.Prefix(division), BeijingTime.StartOf(from), BeijingTime.StartOf(to.AddDays(1)));
         var verdicts = await db
@@ -41,7 +41,7 @@ internal sealed class CountForReports(
             .ToListAsync(ct);
         var issued = await db
             .Orders.AsNoTracking()
-            .Where(OrderMeasures.Of["issued"].Counts)
+            .Where(OrderMeasures.ByKey["issued"].Counts)
             .Where(o => o.Division.StartsWith(area) && o.IssuedAt >= since && o.IssuedAt < until)
             .Select(o => o.IssuedAt)
             .ToListAsync(ct);
@@ -50,33 +50,33 @@ internal sealed class CountForReports(
             .Where(a => a.Division.StartsWith(area) && a.At >= since && a.At < until)
             .Select(a => new { a.At, a.AcknowledgedAt })
             .ToListAsync(ct);
-        var waits = alarms.Where(a => a.AcknowledgedAt is not null).Select(a => (a.AcknowledgedAt!.Value - a.At).TotalMinutes.ToDecimal()).Order().ToList();
+        var waitMinutes = alarms.Where(a => a.AcknowledgedAt is not null).Select(a => (a.AcknowledgedAt!.Value - a.At).TotalMinutes.ToDecimal()).Order().ToList();
 
         var query = new ListQuery(Division: division, From: from, To: to);
         var byClass = await OrderStatistics.Read(query, StatisticsBy.Class, db, book, divisions, ct);
-        var silent = await silences.Of(query, ct);
+        var silentLoggers = await silences.ListRows(query, ct);
         // Future days must not be shown as days without exceedance.
         var today = db.Today;
-        var received = await db
+        var daysReceived = await db
             .DayTransmissions.Where(day => day.SupersededAt == null && day.Division.StartsWith(area) && day.Day >= from && day.Day <= to && day.Received > 0)
             .Select(day => day.Day)
             .Distinct()
             .ToListAsync(ct);
-        var empty = await DaysWithoutData(area, received, from, to < today ? to : today, ct);
+        var daysWithoutData = await FindDaysWithoutData(area, daysReceived, from, to < today ? to : today, ct);
         var days = Enumerable
             .Range(0, Math.Max(0, (to < today ? to : today).DayNumber - from.DayNumber + 1))
             .Select(at => from.AddDays(at))
             .Select(day =>
             {
-                var mine = verdicts.Where(v => BeijingTime.DayOf(v.StartAt) == day).ToList();
-                return new DayFigures(day, mine.Count, mine.Select(v => v.EnterpriseId).Distinct().Count(), issued.Count(at => BeijingTime.DayOf(at) == day))
+                var dayVerdicts = verdicts.Where(v => BeijingTime.DayOf(v.StartAt) == day).ToList();
+                return new DayFigures(day, dayVerdicts.Count, dayVerdicts.Select(v => v.EnterpriseId).Distinct().Count(), issued.Count(at => BeijingTime.DayOf(at) == day))
                 {
-                    NothingArrived = empty.Contains(day),
+                    NothingArrived = daysWithoutData.Contains(day),
                 };
             });
         return new(
-            byClass.Sum.Counts(),
-            [.. byClass.Rows.Select(row => row.Counts())],
+            byClass.Sum.ToFigures(),
+            [.. byClass.Rows.Select(row => row.ToFigures())],
             await Table(query, StatisticsBy.Trigger, ct),
             await Table(query, StatisticsBy.County, ct),
             [.. days],
@@ -107,22 +107,22 @@ internal sealed class CountForReports(
             ],
             verdicts.Count(v => v.Period != Judgement.Limits.LimitPeriod.Day),
             verdicts.Count(v => v.Period == Judgement.Limits.LimitPeriod.Day),
-            silent.Count,
-            silent.Sum(logger => logger.Hours),
+            silentLoggers.Count,
+            silentLoggers.Sum(logger => logger.Hours),
             alarms.Count,
-            waits.Count,
-            waits.Count == 0 ? null : Math.Round(waits[waits.Count / 2], 1)
+            waitMinutes.Count,
+            waitMinutes.Count == 0 ? null : Math.Round(waitMinutes[waitMinutes.Count / 2], 1)
         )
         {
-            Unjudged = (await unjudged.Open(division, ct)).Count(one => one.Shown.Any(each => each.Row.FirstDay <= to && each.Row.LastDay >= from)),
-            NothingArrived = verdicts.Count == 0 && !await Arrived(area, from, to, ct),
+            Unjudged = (await unjudged.ListOpen(division, ct)).Count(one => one.Shown.Any(each => each.Row.FirstDay <= to && each.Row.LastDay >= from)),
+            NothingArrived = verdicts.Count == 0 && !await HasData(area, from, to, ct),
         };
     }
 
-    public CountedFigures Behind(SupervisionFigures figures, string division, DateOnly from, DateOnly to)
+    public CountedFigures ExplainCounts(SupervisionFigures figures, string division, DateOnly from, DateOnly to)
     {
         var query = new ListQuery(Division: division, From: from, To: to);
-        var days = OrderStatistics.Asked(query, default, "");
+        var days = OrderStatistics.BuildListQuery(query, default, "");
         // A report made by an earlier version has no counts for the last two columns.
         var columns = figures.Orders is { AnswerNotDue: 0, CloseNotDue: 0 } ? ..^2 : Range.All;
         return new(
@@ -161,7 +161,7 @@ internal sealed class CountForReports(
                         ("closeNotDue", group.CloseNotDue),
                     }
                         .Take(columns)
-                        .Select(each => OrderMeasures.Figure(each.Item1, each.Item2, OrderStatistics.Asked(query, by, group.Key))),
+                        .Select(each => OrderMeasures.BuildFigure(each.Item1, each.Item2, OrderStatistics.BuildListQuery(query, by, group.Key))),
                 ],
                 group.AnsweredRate,
                 group.OnTimeRate,
@@ -170,31 +170,31 @@ internal sealed class CountForReports(
     }
 
     // Halving the period finds a long gap with few queries.
-    private async Task<List<DateOnly>> DaysWithoutData(string area, List<DateOnly> received, DateOnly from, DateOnly to, CancellationToken ct)
+    private async Task<List<DateOnly>> FindDaysWithoutData(string area, List<DateOnly> daysReceived, DateOnly from, DateOnly to, CancellationToken ct)
     {
         var count = Math.Max(0, to.DayNumber - from.DayNumber + 1);
-        if (count == 0 || !(received.Exists(day => day >= from && day <= to) || await Arrived(area, from, to, ct)))
+        if (count == 0 || !(daysReceived.Exists(day => day >= from && day <= to) || await HasData(area, from, to, ct)))
             return [.. Enumerable.Range(0, count).Select(at => from.AddDays(at))];
         if (count == 1)
             return [];
         var middle = from.AddDays(count / 2);
-        var earlier = await DaysWithoutData(area, received, from, middle.AddDays(-1), ct);
-        earlier.AddRange(await DaysWithoutData(area, received, middle, to, ct));
+        var earlier = await FindDaysWithoutData(area, daysReceived, from, middle.AddDays(-1), ct);
+        earlier.AddRange(await FindDaysWithoutData(area, daysReceived, middle, to, ct));
         return earlier;
     }
 
     // Checks several sources, because days are counted only when they have ended, and readings are not kept for ever.
-    private async Task<bool> Arrived(string area, DateOnly from, DateOnly to, CancellationToken ct)
+    private async Task<bool> HasData(string area, DateOnly from, DateOnly to, CancellationToken ct)
     {
         var (since, until) = (BeijingTime.StartOf(from), BeijingTime.StartOf(to.AddDays(1)));
         PeriodKind[] kinds = [PeriodKind.Hour, PeriodKind.Day, PeriodKind.Minute];
         return await db.DayTransmissions.AnyAsync(day => day.Division.StartsWith(area) && day.Day >= from && day.Day <= to && day.Received > 0, ct)
             || await db.Verdicts.AnyAsync(v => v.Division.StartsWith(area) && v.StartAt >= since && v.StartAt < until, ct)
             || stations.All.Any(station =>
-                station.Division.StartsWith(area, StringComparison.Ordinal) && kinds.Any(kind => readings.Latest(station.Mn, kind, since, until) is not null)
+                station.Division.StartsWith(area, StringComparison.Ordinal) && kinds.Any(kind => readings.FindLatest(station.Mn, kind, since, until) is not null)
             );
     }
 
     private async Task<List<OrderFigures>> Table(ListQuery query, StatisticsBy by, CancellationToken ct) =>
-        [.. (await OrderStatistics.Read(query, by, db, book, divisions, ct)).Rows.Select(row => row.Counts())];
+        [.. (await OrderStatistics.Read(query, by, db, book, divisions, ct)).Rows.Select(row => row.ToFigures())];
 }

@@ -6,15 +6,15 @@ namespace Qingjian.Monitoring.Supervision.Orders;
 /// <summary>Delivers an order to the enterprise's account and to the levels that the rules name, and later to the levels that it is escalated to.</summary>
 internal sealed class DeliverOrder(MonitoringDb db, IOfficers officers, IOfficials officials)
 {
-    public async Task To(SupervisionOrder order, SourceOutlet outlet, IReadOnlyList<string> levels, CancellationToken ct)
+    public async Task DeliverTo(SupervisionOrder order, SourceOutlet outlet, IReadOnlyList<string> levels, CancellationToken ct)
     {
         Add(order, "enterprise", outlet.EnterpriseName, null);
         foreach (var level in levels.Where(each => each != "enterprise").Distinct())
-            await Climb(order, level, ct);
+            await DeliverToLevel(order, level, ct);
     }
 
     /// <summary>Delivers to the bureau of a level (county, city); a level without an organisation in the registry is named in general words.</summary>
-    public async Task Climb(SupervisionOrder order, string level, CancellationToken ct)
+    public async Task DeliverToLevel(SupervisionOrder order, string level, CancellationToken ct)
     {
         var (division, word) = level switch
         {
@@ -25,7 +25,7 @@ internal sealed class DeliverOrder(MonitoringDb db, IOfficers officers, IOfficia
         };
         var kinds = level == "county" ? new[] { OrganisationKind.Branch, OrganisationKind.Bureau } : [OrganisationKind.Bureau];
         foreach (var kind in kinds)
-            if (await officers.OrganisationFor(division, kind, ct) is { } found && (level == "county" || found.Division == division))
+            if (await officers.FindCovering(division, kind, ct) is { } found && (level == "county" || found.Division == division))
             {
                 Add(order, level, found.Name, found.Id);
                 return;
@@ -34,7 +34,7 @@ internal sealed class DeliverOrder(MonitoringDb db, IOfficers officers, IOfficia
     }
 
     /// <summary>Whether the addressee has anybody who can see the order in this system. If not, nothing may claim that the order was sent to them.</summary>
-    public async Task<bool> Reaches(SupervisionOrder order, OrderDelivery to, CancellationToken ct)
+    public async Task<bool> CanReach(SupervisionOrder order, OrderDelivery to, CancellationToken ct)
     {
         if (to.ReceivedAt is not null)
             return true;
@@ -44,8 +44,8 @@ internal sealed class DeliverOrder(MonitoringDb db, IOfficers officers, IOfficia
     }
 
     /// <summary>Whether the order can reach a level to which it has just been escalated.</summary>
-    public async Task<bool> Reaches(SupervisionOrder order, string? level, CancellationToken ct) =>
-        db.Deliveries.Local.FirstOrDefault(each => each.OrderId == order.Id && each.To == level) is { } to && await Reaches(order, to, ct);
+    public async Task<bool> CanReach(SupervisionOrder order, string? level, CancellationToken ct) =>
+        db.Deliveries.Local.FirstOrDefault(each => each.OrderId == order.Id && each.To == level) is { } to && await CanReach(order, to, ct);
 
     private void Add(SupervisionOrder order, string to, string name, string? organisation)
     {

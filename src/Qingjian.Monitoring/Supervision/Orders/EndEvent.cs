@@ -15,9 +15,9 @@ internal sealed class EndEvent(MonitoringDb db, Rulebook book, Workflow<Supervis
     public async Task HandleEvent(ExceedanceEnded message, CancellationToken ct)
     {
         ArgumentNullException.ThrowIfNull(message);
-        var (today, before) = (BeijingTime.DayOf(message.At), BeijingTime.DayOf(message.At).AddDays(-1));
+        var (today, dayBefore) = (BeijingTime.DayOf(message.At), BeijingTime.DayOf(message.At).AddDays(-1));
         var orders = await db
-            .Orders.Where(o => o.OutletId == message.OutletId && o.Factor == message.Factor && (o.Day == today || o.Day == before))
+            .Orders.Where(o => o.OutletId == message.OutletId && o.Factor == message.Factor && (o.Day == today || o.Day == dayBefore))
             .ToListAsync(ct);
         foreach (var order in orders)
         {
@@ -26,16 +26,16 @@ internal sealed class EndEvent(MonitoringDb db, Rulebook book, Workflow<Supervis
                 if (order.Occurrences.All(each => each.VerdictId != verdict || each.Withdrawn is not null))
                     continue;
                 order.Occurrences = [.. order.Occurrences.Select(each => each.VerdictId == verdict ? each with { Withdrawn = message.Sentence } : each)];
-                await db.Restate(order, ct);
-                if (book.SupervisionOn(BeijingTime.DayOf(order.IssuedAt))?.Answer(order.Trigger) is var (trigger, _))
-                    order.Title = IssueOrder.TitleOf(order.FactorName, trigger, order.Standing.Count);
+                await db.UpdateSummary(order, ct);
+                if (book.SupervisionOn(BeijingTime.DayOf(order.IssuedAt))?.FindTrigger(order.Trigger) is var (trigger, _))
+                    order.Title = IssueOrder.FormatTitle(order.FactorName, trigger, order.Standing.Count);
                 if (order.Standing.Count == 0)
                     order.Ongoing = false;
-                var groundless = order.Standing.Count == 0 && !OrderStateMachine.Done.Contains(order.State) && await WasImported(verdict, ct);
-                var rest = order.Standing.Count == 0 && !groundless ? "；原判定均已变更，请核查人员撤销或者办结本单" : "";
-                await workflow.Commit(order, workflow.BeginChange(order, "rejudged", $"数据或者标记变更后重新判定：{message.Sentence}{rest}", ct));
+                var groundless = order.Standing.Count == 0 && !OrderStateMachine.DoneStates.Contains(order.State) && await WasImported(verdict, ct);
+                var reviewNote = order.Standing.Count == 0 && !groundless ? "；原判定均已变更，请核查人员撤销或者办结本单" : "";
+                await workflow.Commit(order, workflow.BeginChange(order, "rejudged", $"数据或者标记变更后重新判定：{message.Sentence}{reviewNote}", ct));
                 if (groundless)
-                    await workflow.Run<WithdrawOrder, CheckOrder.Request>(order, new(order.Version, ReissueOrder.Groundless), ct);
+                    await workflow.Run<WithdrawOrder, CheckOrder.Request>(order, new(order.Version, ReissueOrder.GroundlessReason), ct);
             }
             else
             {
@@ -43,7 +43,7 @@ internal sealed class EndEvent(MonitoringDb db, Rulebook book, Workflow<Supervis
                 if (!order.Ongoing || order.Trigger == "day_exceeded" || (order.OfVerdicts && order.ToAt > message.At))
                     continue;
                 order.Ongoing = false;
-                await Ended(order, $"数值已恢复：{message.Sentence}", ct);
+                await RecordEnd(order, $"数值已恢复：{message.Sentence}", ct);
             }
         }
     }
@@ -57,7 +57,7 @@ internal sealed class EndEvent(MonitoringDb db, Rulebook book, Workflow<Supervis
         foreach (var order in orders)
         {
             order.Ongoing = false;
-            await Ended(order, message.Sentence, ct);
+            await RecordEnd(order, message.Sentence, ct);
         }
     }
 
@@ -65,7 +65,7 @@ internal sealed class EndEvent(MonitoringDb db, Rulebook book, Workflow<Supervis
         await db.Verdicts.AsNoTracking().FirstOrDefaultAsync(v => v.Id == verdictId, ct) is { } verdict && verdict.FileIds().Count > 0;
 
     // A warning has done its work when what it warned of is over; an order still has to be explained.
-    private Task Ended(SupervisionOrder order, string title, CancellationToken ct) =>
+    private Task RecordEnd(SupervisionOrder order, string title, CancellationToken ct) =>
         order.State == OrderState.Reminded
             ? workflow.Run<CloseOrder, CloseOrder.Result>(order, new(title, $"预警事项结束，自动办结：{title}"), ct)
             : workflow.Commit(order, workflow.BeginChange(order, "ended", title, ct));

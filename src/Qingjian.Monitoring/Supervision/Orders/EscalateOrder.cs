@@ -15,14 +15,14 @@ internal sealed class EscalateOrder(MonitoringDb db, DeliverOrder deliver) : Ent
     {
         await db.Deliveries.Where(delivery => delivery.OrderId == entity.Id).LoadAsync(work.Cancellation);
         for (var step = entity.Level + 1; step <= request.Level.Level; step++)
-            if (WordOf(step) is { } word)
-                await deliver.Climb(entity, word, work.Cancellation);
+            if (LevelWordOf(step) is { } word)
+                await deliver.DeliverToLevel(entity, word, work.Cancellation);
         (entity.Level, entity.UnansweredTold) = (request.Level.Level, request.Last);
-        var reached = await deliver.Reaches(entity, WordOf(request.Level.Level), work.Cancellation);
+        var reached = await deliver.CanReach(entity, LevelWordOf(request.Level.Level), work.Cancellation);
         work.AddHistory(reached ? $"逾期未反馈，升级至{request.Level.Name}" : $"逾期未反馈；{request.Level.Name}没有人使用本系统，需要时请另行报告")
             .WithReason($"应于{BeijingTime.ClockOf(entity.DueAt):M月d日HH:mm}前反馈")
-            .Inform("order.overdue", entity, "enterprise", WordOf(request.Level.Level) ?? "county");
-        var outcome = await deliver.Reaches(entity, "enterprise", work.Cancellation)
+            .Inform("order.overdue", entity, "enterprise", LevelWordOf(request.Level.Level) ?? "county");
+        var outcome = await deliver.CanReach(entity, "enterprise", work.Cancellation)
             ? $"应于{BeijingTime.ClockOf(entity.DueAt):yyyy年M月d日HH:mm}前反馈，逐级升级后仍未反馈"
             : "至今没有反馈。该企业没有账号，督办单未能在系统中送达";
         if (request.Last && entity.Standing.Count > 0)
@@ -33,7 +33,7 @@ internal sealed class EscalateOrder(MonitoringDb db, DeliverOrder deliver) : Ent
                     entity.OutletId,
                     entity.EnterpriseId!,
                     entity.Division,
-                    $"督办单{entity.Number}（{entity.Title}）{outcome}。{entity.Summary}{Recovery(entity)}",
+                    $"督办单{entity.Number}（{entity.Title}）{outcome}。{entity.Summary}{DescribeRecovery(entity)}",
                     entity.DueAt,
                     [.. entity.Standing.Select(each => each.VerdictId)]
                 )
@@ -42,19 +42,19 @@ internal sealed class EscalateOrder(MonitoringDb db, DeliverOrder deliver) : Ent
     }
 
     /// <summary>The level to which a late order is to be escalated now; null when it is already there.</summary>
-    internal static Late? Due(SupervisionOrder order, DateTimeOffset now, SupervisionRule rule)
+    internal static Late? FindDueEscalation(SupervisionOrder order, DateTimeOffset now, SupervisionRule rule)
     {
-        if (!OrderStateMachine.Waiting.Contains(order.State) || now < order.DueAt)
+        if (!OrderStateMachine.WaitingStates.Contains(order.State) || now < order.DueAt)
             return null;
         var level = rule.LevelAt(now - order.DueAt);
         return level.Level > order.Level ? new(level, level.Level == rule.Levels.Max(each => each.Level)) : null;
     }
 
     /// <summary>The summary of an order tells only how a silence began. This sentence tells its end; empty while there is none.</summary>
-    internal static string Recovery(SupervisionOrder order) =>
+    internal static string DescribeRecovery(SupervisionOrder order) =>
         order is { Trigger: "silence", Ongoing: false } ? $"数据传输已于{BeijingTime.ClockOf(order.ToAt):yyyy年M月d日HH:mm}恢复。" : "";
 
-    internal static string? WordOf(int level) =>
+    internal static string? LevelWordOf(int level) =>
         level switch
         {
             1 => "county",

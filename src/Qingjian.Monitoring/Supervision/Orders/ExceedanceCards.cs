@@ -7,7 +7,7 @@ namespace Qingjian.Monitoring.Supervision.Orders;
 /// <inheritdoc cref="IExceedances"/>
 internal sealed class ExceedanceCards(MonitoringDb db) : IExceedances
 {
-    public async Task<IReadOnlyList<ExceedanceCard>> Of(IReadOnlyCollection<string> verdictIds, CancellationToken ct)
+    public async Task<IReadOnlyList<ExceedanceCard>> ListCards(IReadOnlyCollection<string> verdictIds, CancellationToken ct)
     {
         var found = await db.Verdicts.AsNoTracking().Where(v => verdictIds.Contains(v.Id)).OrderBy(v => v.StartAt).ThenBy(v => v.Id).ToListAsync(ct);
         var (outlets, days) = (found.Select(v => v.OutletId).Distinct().ToList(), found.Select(v => BeijingTime.DayOf(v.StartAt)).Distinct().ToList());
@@ -44,7 +44,7 @@ internal sealed class ExceedanceCards(MonitoringDb db) : IExceedances
             v.StartAt,
             v.StartAt.AddHours(v.Period == LimitPeriod.Day ? 24 : 1),
             v.Value,
-            OrderSummary.Bound(v.Limit),
+            OrderSummary.ParseUpperBound(v.Limit),
             v is { Reason: "exceeded", AwaitsReview: false },
             v.SupersededAt is null,
             standing[(v.OutletId, v.Factor, v.Period, v.StartAt)].FirstOrDefault(),

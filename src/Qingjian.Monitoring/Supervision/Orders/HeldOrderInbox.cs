@@ -13,15 +13,15 @@ internal sealed class HeldOrderInbox(MonitoringDb db) : IInboxSource
 
     public async Task<InboxSlice> Read(InboxBox box, int max, CancellationToken ct)
     {
-        var confirms = db.Caller.May(Permission.ConfirmRules);
-        if (box != InboxBox.Todo || !(confirms || db.Caller.May(Permission.ReviewData)))
+        var mayConfirm = db.Caller.May(Permission.ConfirmRules);
+        if (box != InboxBox.Todo || !(mayConfirm || db.Caller.May(Permission.ReviewData)))
             return InboxSlice.Empty;
         var ids = db.Set<HeldOrder>().Select(held => held.Id);
-        var judged = await db.Verdicts.Where(verdict => ids.Contains(verdict.Id)).Select(verdict => verdict.JudgedAt).ToListAsync(ct);
-        if (judged.Count == 0)
+        var judgedTimes = await db.Verdicts.Where(verdict => ids.Contains(verdict.Id)).Select(verdict => verdict.JudgedAt).ToListAsync(ct);
+        if (judgedTimes.Count == 0)
             return InboxSlice.Empty;
-        var title = $"排放标准尚未确认，{judged.Count}次超标暂未下发督办单";
-        var step = confirms ? "核对并确认" : "请法制审核人员确认";
+        var title = $"排放标准尚未确认，{judgedTimes.Count}次超标暂未下发督办单";
+        var step = mayConfirm ? "核对并确认" : "请法制审核人员确认";
         // It is due at once, because the enterprise has not been told.
         var item = new InboxItem(
             Kind,
@@ -29,8 +29,8 @@ internal sealed class HeldOrderInbox(MonitoringDb db) : IInboxSource
             title,
             step,
             "自动监测",
-            judged.Min(),
-            BeijingTime.EndOf(BeijingTime.DayOf(judged.Min())),
+            judgedTimes.Min(),
+            BeijingTime.EndOf(BeijingTime.DayOf(judgedTimes.Min())),
             "待法制确认",
             "/rules/needed"
         );

@@ -9,11 +9,11 @@ namespace Qingjian.Monitoring.Supervision.Orders;
 internal sealed class HoldOrders(MonitoringDb db, Rulebook book, IRuleConfirmations confirmations, LiveSignals live)
 {
     /// <summary>Whether the order for a verdict has to wait. If so, it is noted for <see cref="ReleaseHeldOrders"/>.</summary>
-    public async Task<bool> Holds(string verdictId, string trigger, CancellationToken ct)
+    public async Task<bool> HoldIfUnconfirmed(string verdictId, string trigger, CancellationToken ct)
     {
         if (await db.Verdicts.AsNoTracking().FirstOrDefaultAsync(each => each.Id == verdictId, ct) is not { } verdict)
             return false;
-        var missing = await confirmations.Missing(await Grounds(verdict, ct), ct);
+        var missing = await confirmations.ListUnconfirmed(await ListRuleDigests(verdict, ct), ct);
         var standards = missing.Where(rule => book.Find(rule.Digest)!.IsShippedStandard).ToList();
         if (standards.Count == 0)
             return false;
@@ -34,11 +34,11 @@ internal sealed class HoldOrders(MonitoringDb db, Rulebook book, IRuleConfirmati
     }
 
     // A verdict of repeated exceedance cites only its own rule, but it counts the enterprise's exceedances whose orders are held, so their standards apply.
-    private async Task<List<string>> Grounds(VerdictRecord verdict, CancellationToken ct)
+    private async Task<List<string>> ListRuleDigests(VerdictRecord verdict, CancellationToken ct)
     {
         if (verdict.Reason != "persistent")
-            return VerdictRecord.RuleDigests(verdict.Canonical);
-        var counted = db.Set<HeldOrder>().Where(held => db.Verdicts.Any(each => each.Id == held.Id && each.EnterpriseId == verdict.EnterpriseId));
-        return [.. (await counted.AsNoTracking().ToListAsync(ct)).SelectMany(held => held.Standards).Distinct()];
+            return VerdictRecord.ReadRuleDigests(verdict.Canonical);
+        var heldOrders = db.Set<HeldOrder>().Where(held => db.Verdicts.Any(each => each.Id == held.Id && each.EnterpriseId == verdict.EnterpriseId));
+        return [.. (await heldOrders.AsNoTracking().ToListAsync(ct)).SelectMany(held => held.Standards).Distinct()];
     }
 }

@@ -58,17 +58,17 @@ internal sealed class IssueOrder(
     public Task HandleEvent(VerdictReached message, CancellationToken ct)
     {
         ArgumentNullException.ThrowIfNull(message);
-        return Issue(CauseOf(message), ct);
+        return Issue(ToCause(message), ct);
     }
 
     /// <summary>Issues the order that waited for the confirmation of its standard.</summary>
     public Task Release(VerdictReached fact, CancellationToken ct)
     {
-        var cause = CauseOf(fact);
+        var cause = ToCause(fact);
         return Issue(cause with { WasHeld = true, IsPast = db.Now - cause.Occurrence.To > TimeSpan.FromHours(1) }, ct);
     }
 
-    private static Cause CauseOf(VerdictReached fact)
+    private static Cause ToCause(VerdictReached fact)
     {
         var end = fact.Period == "day" ? fact.Start.AddDays(1) : fact.Start.AddHours(1);
         return new(
@@ -131,51 +131,51 @@ internal sealed class IssueOrder(
     {
         var now = db.Now;
         var day = BeijingTime.DayOf(cause.Occurrence.From);
-        if (book.SupervisionOn(BeijingTime.DayOf(now)) is not { } rule || rule.Answer(cause.Trigger) is not var (trigger, kind))
+        if (book.SupervisionOn(BeijingTime.DayOf(now)) is not { } rule || rule.FindTrigger(cause.Trigger) is not var (trigger, orderClass))
             return;
-        var known = await db.Orders.FirstOrDefaultAsync(
+        var existingOrder = await db.Orders.FirstOrDefaultAsync(
             o => o.OutletId == cause.OutletId && o.Factor == cause.Factor && o.Trigger == cause.Trigger && o.Day == day,
             ct
         );
         // Back-filled history is judged and shown, but nobody can act on it any more. An open order still follows the verdicts that it has.
         if (!cause.WasHeld && now - cause.Occurrence.To > options.Value.OrderWithin)
         {
-            if (known is { OfVerdicts: true } && !OrderStateMachine.Done.Contains(known.State) && known.Standing.Any(each => each.From == cause.Occurrence.From))
-                await Join(known, cause with { IsPast = true }, trigger, ct);
+            if (existingOrder is { OfVerdicts: true } && !OrderStateMachine.DoneStates.Contains(existingOrder.State) && existingOrder.Standing.Any(each => each.From == cause.Occurrence.From))
+                await AddOccurrence(existingOrder, cause with { IsPast = true }, trigger, ct);
             return;
         }
         // An early warning asks nothing of the enterprise and accuses it of nothing.
-        if (kind.NeedsAnswer && !cause.WasHeld && await hold.Holds(cause.Occurrence.VerdictId, cause.Trigger, ct))
+        if (orderClass.NeedsAnswer && !cause.WasHeld && await hold.HoldIfUnconfirmed(cause.Occurrence.VerdictId, cause.Trigger, ct))
             return;
-        string[] levels = ["enterprise", kind.Recipient, .. kind.CopyTo, .. trigger.CopyTo];
-        if (known is not null)
+        string[] levels = ["enterprise", orderClass.Recipient, .. orderClass.CopyTo, .. trigger.CopyTo];
+        if (existingOrder is not null)
         {
-            await Join(known, cause, trigger, ct);
-            if (known is { State: OrderState.Withdrawn, CloseNote: ReissueOrder.Groundless, Standing.Count: > 0 })
-                await workflow.Run<ReissueOrder, ReissueOrder.Again>(known, new(kind, DueAfter(now, trigger, kind, rule), [.. levels.Distinct()]), ct);
+            await AddOccurrence(existingOrder, cause, trigger, ct);
+            if (existingOrder is { State: OrderState.Withdrawn, CloseNote: ReissueOrder.GroundlessReason, Standing.Count: > 0 })
+                await workflow.Run<ReissueOrder, ReissueOrder.Again>(existingOrder, new(orderClass, DueAfter(now, trigger, orderClass, rule), [.. levels.Distinct()]), ct);
             return;
         }
-        if (await sources.Outlet(cause.OutletId, ct) is not { } outlet)
+        if (await sources.FindOutlet(cause.OutletId, ct) is not { } outlet)
             return;
         if (
             cause.Trigger == "unmarked_gap"
-            && (await sources.IdleOn([outlet.EnterpriseId], day, ct)).Count > 0
-            && !SignsOfProduction.On(day, gather.StationsOf(outlet.Id, day).Select(station => station.Mn), readings)
+            && (await sources.ListIdleOn([outlet.EnterpriseId], day, ct)).Count > 0
+            && !SignsOfProduction.AppearOn(day, gather.ListStations(outlet.Id, day).Select(station => station.Mn), readings)
         )
             return;
 
-        var order = Order(cause, outlet, trigger, kind, rule, $"督〔{day.Year}〕{await db.NextNumber("order", "", day.Year, ct):D5}号", day, now);
+        var order = BuildOrder(cause, outlet, trigger, orderClass, rule, $"督〔{day.Year}〕{await db.NextNumber("order", "", day.Year, ct):D5}号", day, now);
         db.Orders.Add(order);
-        await deliver.To(order, outlet, levels, ct);
+        await deliver.DeliverTo(order, outlet, levels, ct);
         await workflow.Commit(
             order,
-            workflow.BeginCreate(order, "issue", $"下发{kind.Name}：{order.Title}", ct)
+            workflow.BeginCreate(order, "issue", $"下发{orderClass.Name}：{order.Title}", ct)
                 .WithReason(cause.Occurrence.Sentence)
-                .Inform(kind.NeedsAnswer ? "order.issued" : "order.warning", order, levels.Distinct().ToList())
+                .Inform(orderClass.NeedsAnswer ? "order.issued" : "order.warning", order, levels.Distinct().ToList())
         );
     }
 
-    private async Task Join(SupervisionOrder order, Cause cause, OrderTrigger trigger, CancellationToken ct)
+    private async Task AddOccurrence(SupervisionOrder order, Cause cause, OrderTrigger trigger, CancellationToken ct)
     {
         if (order.Occurrences.Any(each => each.VerdictId == cause.Occurrence.VerdictId))
             return;
@@ -189,40 +189,40 @@ internal sealed class IssueOrder(
                 cause.Occurrence.Sentence,
                 cause.Occurrence.Value,
                 cause.Occurrence.Multiple,
-                OrderSummary.Bound(cause.Limit),
+                OrderSummary.ParseUpperBound(cause.Limit),
                 cause.LimitName,
                 cause.Unit
             );
-        await db.Restate(order, ct);
+        await db.UpdateSummary(order, ct);
         if (MessageLevel.Rank(cause.Colour) > MessageLevel.Rank(order.Colour))
             order.Colour = cause.Colour;
         (order.FromAt, order.ToAt) = (order.Occurrences.Min(each => each.From), order.Occurrences.Max(each => each.To));
         order.Ongoing |= !cause.IsPast;
-        order.Title = TitleOf(cause.FactorName, trigger, order.Standing.Count);
+        order.Title = FormatTitle(cause.FactorName, trigger, order.Standing.Count);
         var title = replaced
             ? $"{(order.OfVerdicts ? "重新判定" : "情况更新")}：{cause.Occurrence.Sentence}"
             : $"再次发生（第{order.Standing.Count}次）：{cause.Occurrence.Sentence}";
         await workflow.Commit(order, workflow.BeginChange(order, replaced ? "rejudged" : "again", title, ct));
     }
 
-    private SupervisionOrder Order(
+    private SupervisionOrder BuildOrder(
         Cause cause,
         SourceOutlet outlet,
         OrderTrigger trigger,
-        OrderClass kind,
+        OrderClass orderClass,
         SupervisionRule rule,
         string number,
         DateOnly day,
         DateTimeOffset now
     )
     {
-        var due = DueAfter(now, trigger, kind, rule);
+        var due = DueAfter(now, trigger, orderClass, rule);
         var order = new SupervisionOrder
         {
             Id = NewId.Make(),
             Number = number,
-            State = kind.NeedsAnswer ? OrderState.Issued : OrderState.Reminded,
-            Class = kind.Code,
+            State = orderClass.NeedsAnswer ? OrderState.Issued : OrderState.Reminded,
+            Class = orderClass.Code,
             Trigger = trigger.Verdict,
             Colour = cause.Colour,
             EnterpriseId = outlet.EnterpriseId,
@@ -233,11 +233,11 @@ internal sealed class IssueOrder(
             Factor = cause.Factor,
             FactorName = cause.FactorName,
             Day = day,
-            Title = TitleOf(cause.FactorName, trigger, 1),
+            Title = FormatTitle(cause.FactorName, trigger, 1),
             Summary = cause.Occurrence.Sentence,
             LimitName = cause.LimitName,
             Value = cause.Occurrence.Value,
-            Limit = OrderSummary.Bound(cause.Limit),
+            Limit = OrderSummary.ParseUpperBound(cause.Limit),
             Unit = cause.Unit,
             Multiple = cause.Occurrence.Multiple,
             Trust = cause.Trust,
@@ -247,7 +247,7 @@ internal sealed class IssueOrder(
             Ongoing = !cause.IsPast,
             IssuedAt = now,
             DueAt = due,
-            FirstDueAt = kind.NeedsAnswer ? due : null,
+            FirstDueAt = orderClass.NeedsAnswer ? due : null,
             Rulebook = book.Digest,
             RuleDigest = rule.Rule.Digest,
         };
@@ -255,8 +255,8 @@ internal sealed class IssueOrder(
         return order;
     }
 
-    private static DateTimeOffset DueAfter(DateTimeOffset now, OrderTrigger trigger, OrderClass kind, SupervisionRule rule) =>
-        now.AddHours(trigger.AnswerHours ?? kind.AnswerHours ?? rule.EnterpriseAnswerHours);
+    private static DateTimeOffset DueAfter(DateTimeOffset now, OrderTrigger trigger, OrderClass orderClass, SupervisionRule rule) =>
+        now.AddHours(trigger.AnswerHours ?? orderClass.AnswerHours ?? rule.EnterpriseAnswerHours);
 
     /// <summary>The midnight, Beijing time, by which the bureau has to check, where the rule of the order's day sets working days for its class.</summary>
     public static void SetCheckDue(SupervisionOrder order, Rulebook book)
@@ -269,7 +269,7 @@ internal sealed class IssueOrder(
     }
 
     /// <summary>The title of an order with the given number of standing occurrences.</summary>
-    public static string TitleOf(string factorName, OrderTrigger trigger, int times) =>
+    public static string FormatTitle(string factorName, OrderTrigger trigger, int times) =>
         trigger.Verdict switch
         {
             "day_exceeded" => $"{factorName}日均值超标",

@@ -88,7 +88,7 @@ internal static class ListOrders
             o.Unit,
             o.Multiple,
             o.Ongoing,
-            SupervisionOrder.GoesOn(o.Trigger, o.Ongoing, o.ToAt, db.Now),
+            SupervisionOrder.IsGoingOn(o.Trigger, o.Ongoing, o.ToAt, db.Now),
             o.Level,
             o.IssuedAt,
             o.DueAt,
@@ -156,7 +156,7 @@ internal static class ListOrders
         ["outletName"] = new("排放口", 22),
         ["title"] = new("事项", 36),
         ["summary"] = new("说明", 70),
-        ["value"] = new("数值", r => ExportedValue.Of(r.Value), 17) { As = CellKind.Number },
+        ["value"] = new("数值", r => ExportedValue.Round(r.Value), 17) { As = CellKind.Number },
         ["limit"] = new("限值", 10),
         ["multiple"] = new("超标倍数", 10) { EmptyText = "不适用" },
         ["colour"] = new(
@@ -184,7 +184,7 @@ internal static class ListOrders
             14
         ),
         ["issuedAt"] = new("下发时间", 18),
-        ["dueAt"] = new("反馈期限", r => r.Class == "warning" ? "不需反馈" : (object)r.DueAt) { IsRunning = r => OrderStateMachine.Waiting.Contains(r.State) },
+        ["dueAt"] = new("反馈期限", r => r.Class == "warning" ? "不需反馈" : (object)r.DueAt) { IsRunning = r => OrderStateMachine.WaitingStates.Contains(r.State) },
         ["answeredAt"] = new("反馈时间", 18) { EmptyText = "未反馈" },
         ["closedAt"] = new("办结时间", 18) { EmptyText = "未办结" },
         ["returns"] = new("退回次数", 10),
@@ -194,21 +194,21 @@ internal static class ListOrders
     public static void Map(RouteGroupBuilder orders)
     {
         Definition.Map<Filter>(orders);
-        orders.MapGet("/words", RuleWords).Requires(Permission.ReadOrders).WithSummary("督办单的类别和用语");
+        orders.MapGet("/words", GetRuleWords).Requires(Permission.ReadOrders).WithSummary("督办单的类别和用语");
     }
 
-    private static Tabbed<SupervisionOrder> WithTabs(MonitoringDb db, ListQuery query, Filter filter) => new(Rows(db, query, filter), Tabs(db.Now));
+    private static Tabbed<SupervisionOrder> WithTabs(MonitoringDb db, ListQuery query, Filter filter) => new(QueryRows(db, query, filter), BuildTabs(db.Now));
 
-    private static Outcome<Words> RuleWords(Rulebook book, TimeProvider clock) =>
+    private static Outcome<Words> GetRuleWords(Rulebook book, TimeProvider clock) =>
         book.SupervisionOn(BeijingTime.DayOf(clock.GetUtcNow())) is { } rule
             ? new Words(rule.Causes, rule.Marks, rule.Levels, rule.Classes)
             : Refusal.Of("no-supervision-rule", "没有载入电子督办规则，请联系系统管理员。");
 
-    internal static Expression<Func<SupervisionOrder, bool>> Overdue(DateTimeOffset now) => o => OrderStateMachine.Waiting.Contains(o.State) && o.DueAt < now;
+    internal static Expression<Func<SupervisionOrder, bool>> IsOverdueAt(DateTimeOffset now) => o => OrderStateMachine.WaitingStates.Contains(o.State) && o.DueAt < now;
 
-    private static Tabs<SupervisionOrder> Tabs(DateTimeOffset now) => new Tabs<SupervisionOrder, OrderState>(o => o.State) { ["overdue"] = Overdue(now) };
+    private static Tabs<SupervisionOrder> BuildTabs(DateTimeOffset now) => new Tabs<SupervisionOrder, OrderState>(o => o.State) { ["overdue"] = IsOverdueAt(now) };
 
-    private static IQueryable<SupervisionOrder> Rows(MonitoringDb db, ListQuery query, Filter filter)
+    private static IQueryable<SupervisionOrder> QueryRows(MonitoringDb db, ListQuery query, Filter filter)
     {
         var rows = db
             .Orders.AsNoTracking()
@@ -219,8 +219,8 @@ internal static class ListOrders
             .WhereEquals(o => o.EnterpriseId, filter.EnterpriseId)
             .WhereEquals(o => o.OutletId, filter.OutletId)
             .WhereEquals(o => o.Trigger, filter.Trigger);
-        if (filter.Measure is { Length: > 0 } measure && OrderMeasures.At(db.Now).TryGetValue(measure, out var counts))
+        if (filter.Measure is { Length: > 0 } measure && OrderMeasures.ListAt(db.Now).TryGetValue(measure, out var counts))
             rows = rows.Where(counts.Counts);
-        return filter.Overdue ? rows.Where(Overdue(db.Now)) : rows;
+        return filter.Overdue ? rows.Where(IsOverdueAt(db.Now)) : rows;
     }
 }

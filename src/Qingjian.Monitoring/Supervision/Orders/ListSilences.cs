@@ -27,7 +27,7 @@ internal sealed class ListSilences(MonitoringDb db, IStations stations)
         "断线记录",
         Permission.ReadReadings,
         ("link.silences-export", "list", "silences"),
-        (ListQuery query, ListSilences silences, CancellationToken ct) => silences.Of(query, ct)
+        (ListQuery query, ListSilences silences, CancellationToken ct) => silences.ListRows(query, ct)
     )
     {
         County = r => r.Division,
@@ -59,7 +59,7 @@ internal sealed class ListSilences(MonitoringDb db, IStations stations)
     }
 
     /// <summary>The loggers of the query's area and days, those that were silent longest first.</summary>
-    public async Task<IReadOnlyList<Row>> Of(ListQuery query, CancellationToken ct)
+    public async Task<IReadOnlyList<Row>> ListRows(ListQuery query, CancellationToken ct)
     {
         var since = query.From is { } first ? BeijingTime.StartOf(first) : DateTimeOffset.MinValue;
         var until = query.To is { } last && BeijingTime.StartOf(last.AddDays(1)) is var end && end < db.Now ? end : db.Now;
@@ -68,14 +68,14 @@ internal sealed class ListSilences(MonitoringDb db, IStations stations)
             .InDivision(query.Division)
             .Where(s => s.Since < until && (s.EndedAt == null || s.EndedAt > since))
             .ToListAsync(ct);
-        var ours = await OurFault.Read(db, ct);
-        var names = stations.All.ToDictionary(station => station.MonitorId);
+        var outages = await OurFault.Read(db, ct);
+        var stationsById = stations.All.ToDictionary(station => station.MonitorId);
         var rows = found
             .GroupBy(silence => silence.MonitorId)
             .Select(group =>
             {
-                var (latest, station) = (group.MaxBy(silence => silence.Since)!, names.GetValueOrDefault(group.Key));
-                var hours = group.Sum(silence => Own(Later(silence.Since, since), Earlier(silence.EndedAt ?? until, until)).TotalHours);
+                var (latest, station) = (group.MaxBy(silence => silence.Since)!, stationsById.GetValueOrDefault(group.Key));
+                var hours = group.Sum(silence => TimeWithoutOutages(Later(silence.Since, since), Earlier(silence.EndedAt ?? until, until)).TotalHours);
                 return new Row(
                     group.Key,
                     latest.Mn,
@@ -90,7 +90,7 @@ internal sealed class ListSilences(MonitoringDb db, IStations stations)
             });
         return [.. rows.OrderByDescending(row => row.Hours).ThenBy(row => row.Id, StringComparer.Ordinal)];
 
-        TimeSpan Own(DateTimeOffset from, DateTimeOffset to) => to - from - ours.Within(from, to);
+        TimeSpan TimeWithoutOutages(DateTimeOffset from, DateTimeOffset to) => to - from - outages.MeasureOverlap(from, to);
         static DateTimeOffset Earlier(DateTimeOffset one, DateTimeOffset other) => one < other ? one : other;
         static DateTimeOffset Later(DateTimeOffset one, DateTimeOffset other) => one > other ? one : other;
     }

@@ -13,7 +13,7 @@ internal sealed class OrderSearch(MonitoringDb db, IIndexedIds index) : ISourceS
     {
         if (!db.Caller.May(Permission.ReadOrders))
             return [];
-        var ids = await index.Of<SupervisionOrder>(text, ct);
+        var ids = await index.FindIds<SupervisionOrder>(text, ct);
         var numbered = db.Orders.AsNoTracking().Where(o => ids.Contains(o.Id)).WhereContains(new ListQuery(text), o => o.Number);
         var found = await numbered.OrderByDescending(o => o.IssuedAt).Take(max).ToListAsync(ct);
         return [.. found.Select(o => new SearchHit("督办单", o.Id, o.Number, $"{o.EnterpriseName} {o.Title}（{o.State.InChinese()}）", $"/orders/{o.Id}"))];

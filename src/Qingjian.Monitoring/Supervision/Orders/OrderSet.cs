@@ -19,9 +19,9 @@ internal sealed class OrderSet(MonitoringDb db, Rulebook book) : IStoredDataset
         bool? InTime
     ) : CountedRow(Title, Path, Division, Day);
 
-    private static readonly HashSet<string> Exceedances = ["hour_exceeded", "hour_dispatch", "day_exceeded"];
+    private static readonly HashSet<string> ExceedanceTriggers = ["hour_exceeded", "hour_dispatch", "day_exceeded"];
 
-    private static readonly DatasetModel Described = new("orders", "电子督办", "下发日期", Permission.ReadOrders)
+    private static readonly DatasetModel OrdersModel = new("orders", "电子督办", "下发日期", Permission.ReadOrders)
     {
         OfEnterprises = true,
         Dimensions =
@@ -33,14 +33,14 @@ internal sealed class OrderSet(MonitoringDb db, Rulebook book) : IStoredDataset
         ],
         Measures =
         [
-            Measure.Count<Row>("count", "督办单数", "件", OrderMeasures.Of["issued"].Definition, _ => true),
-            Measure.Count<Row>("exceedances", "超标督办单", "件", "因小时均值或者日均值超标下发的督办单", row => Exceedances.Contains(row.Trigger.Key)),
+            Measure.Count<Row>("count", "督办单数", "件", OrderMeasures.ByKey["issued"].Definition, _ => true),
+            Measure.Count<Row>("exceedances", "超标督办单", "件", "因小时均值或者日均值超标下发的督办单", row => ExceedanceTriggers.Contains(row.Trigger.Key)),
             Measure.Rate<Row>("in-time-rate", "督办按期反馈率", "首次反馈在首次期限内的督办单 ÷ 已反馈或者首次期限已过的督办单", row => row.InTime),
             Measure.Rate<Row>("closed-rate", "电子督办处理率", "已采纳、已核实或者已办结的督办单 ÷ 下发的督办单，办理未到期的不计", row => row.Settled),
         ],
     };
 
-    public DatasetModel Model => Described;
+    public DatasetModel Model => OrdersModel;
 
     public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken ct)
     {
@@ -49,7 +49,7 @@ internal sealed class OrderSet(MonitoringDb db, Rulebook book) : IStoredDataset
             triggerOf = code => new(code, rule?.Triggers.FirstOrDefault(each => each.Verdict == code)?.Name ?? "其他");
         return db
             .Orders.AsNoTracking()
-            .Where(OrderMeasures.Of["issued"].Counts)
+            .Where(OrderMeasures.ByKey["issued"].Counts)
             .InDivision(slice.Division)
             .Between(slice, o => o.IssuedAt)
             .Select(o => new
@@ -78,7 +78,7 @@ internal sealed class OrderSet(MonitoringDb db, Rulebook book) : IStoredDataset
                     triggerOf(o.Trigger),
                     o.FactorName,
                     o.State,
-                    OrderMeasures.Settled.Contains(o.State) ? true
+                    OrderMeasures.SettledStates.Contains(o.State) ? true
                         : o.State == OrderState.Reminded || o.Running ? null
                         : false,
                     o.InTime

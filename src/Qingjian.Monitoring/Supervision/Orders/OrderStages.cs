@@ -11,28 +11,28 @@ internal sealed class OrderStages(MonitoringDb db) : IStageSource
         var orders = await db
             .Orders.AsNoTracking()
             .InDivision(division)
-            .Where(OrderMeasures.Of["needed"].Counts)
+            .Where(OrderMeasures.ByKey["needed"].Counts)
             .Where(o => o.IssuedAt >= since)
             .Select(o => new { o.IssuedAt, o.FirstAnsweredAt })
             .ToListAsync(ct);
-        var mine = orders.FindAll(o => o.IssuedAt >= from);
-        var answered = mine.FindAll(o => o.FirstAnsweredAt is not null);
+        var periodOrders = orders.FindAll(o => o.IssuedAt >= from);
+        var answered = periodOrders.FindAll(o => o.FirstAnsweredAt is not null);
         var now = db.Now;
         var all = db.Orders.AsNoTracking().InDivision(division);
         return
         [
             new(
                 10,
-                OrderMeasures.Figure("needed", mine.Count, span.Asked(division)) with
+                OrderMeasures.BuildFigure("needed", periodOrders.Count, span.ToQueryString(division)) with
                 {
                     Title = "须反馈督办",
                 },
                 [
-                    Waits("待反馈", "已下发、企业还没有反馈的督办单", await all.CountAsync(o => o.State == OrderState.Issued, ct), "state=issued"),
-                    Waits(
+                    WaitingFigure("待反馈", "已下发、企业还没有反馈的督办单", await all.CountAsync(o => o.State == OrderState.Issued, ct), "state=issued"),
+                    WaitingFigure(
                         "逾期",
                         "反馈期限已过、还在等反馈的督办单",
-                        await all.CountAsync(o => OrderStateMachine.Waiting.Contains(o.State) && o.DueAt < now, ct),
+                        await all.CountAsync(o => OrderStateMachine.WaitingStates.Contains(o.State) && o.DueAt < now, ct),
                         "overdue=true"
                     ),
                 ],
@@ -42,18 +42,18 @@ internal sealed class OrderStages(MonitoringDb db) : IStageSource
             ),
             new(
                 20,
-                OrderMeasures.Figure("answered", answered.Count, span.Asked(division)) with
+                OrderMeasures.BuildFigure("answered", answered.Count, span.ToQueryString(division)) with
                 {
                     Title = "企业反馈",
                 },
-                [Waits("待核查", "已反馈、还没有核查的督办单", await all.CountAsync(o => o.State == OrderState.Answered, ct), "state=answered")],
+                [WaitingFigure("待核查", "已反馈、还没有核查的督办单", await all.CountAsync(o => o.State == OrderState.Answered, ct), "state=answered")],
                 StageSpan.Median(answered.Select(o => o.FirstAnsweredAt!.Value - o.IssuedAt)),
                 StageSpan.Median(orders.Where(o => o.IssuedAt < from && o.FirstAnsweredAt is not null).Select(o => o.FirstAnsweredAt!.Value - o.IssuedAt)),
                 Permission.ReadOrders
             ),
         ];
 
-        Figure Waits(string title, string definition, int value, string asked) =>
-            new(title, value, "件", definition, $"/orders?{asked}{StageSpan.Area('&', division)}");
+        Figure WaitingFigure(string title, string definition, int value, string asked) =>
+            new(title, value, "件", definition, $"/orders?{asked}{StageSpan.FormatDivisionQuery('&', division)}");
     }
 }

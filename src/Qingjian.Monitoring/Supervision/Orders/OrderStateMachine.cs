@@ -52,7 +52,7 @@ internal static class OrderStateMachine
         .UserAction<AcceptOrder, CheckOrder.Request>("accept", "采纳", Permission.CheckOrders, From(Answered).To(OrderState.Accepted))
         .UserAction<SendBackOrder, CheckOrder.Request>("send-back", "退回", Permission.CheckOrders, From(Answered).To(SentBack))
         .UserAction<UpholdOrder, CheckOrder.Request>("uphold", "核实为超标", Permission.CheckOrders, From(OrderState.Issued, SentBack, Answered).To(Upheld))
-        .UserAction<UrgeOrder, UrgeOrder.Request>("urge", "催办", Permission.CheckOrders, From(OrderState.Issued, SentBack, Answered), closed: "nothing-to-urge")
+        .UserAction<UrgeOrder, UrgeOrder.Request>("urge", "催办", Permission.CheckOrders, From(OrderState.Issued, SentBack, Answered), refusalCode: "nothing-to-urge")
         .UserAction<WithdrawOrder, CheckOrder.Request>("withdraw", "撤销", Permission.CheckOrders, From(Reminded, OrderState.Issued, SentBack, Answered).To(Withdrawn))
         .SystemAction<EscalateOrder, EscalateOrder.Late>("escalate", "升级", From(OrderState.Issued, SentBack))
         .SystemAction<UrgeCheck, UrgeCheck.Late>("urge", "催办核查", From(Answered))
@@ -60,8 +60,8 @@ internal static class OrderStateMachine
         .SystemAction<CloseOrder, CloseOrder.Result>("close", "办结", From(Reminded, Upheld, Closed).To(Closed));
 
     /// <summary>States that wait for the enterprise.</summary>
-    public static readonly OrderState[] Waiting = [OrderState.Issued, SentBack];
+    public static readonly OrderState[] WaitingStates = [OrderState.Issued, SentBack];
 
     /// <summary>States in which nothing more is to be done by monitoring.</summary>
-    public static readonly OrderState[] Done = [OrderState.Accepted, Upheld, Closed, Withdrawn];
+    public static readonly OrderState[] DoneStates = [OrderState.Accepted, Upheld, Closed, Withdrawn];
 }

@@ -56,15 +56,15 @@ internal static class OrderStatistics
     )
     {
         /// <summary>反馈率, percent: answered / those that are answered or overdue; null for none.</summary>
-        public decimal? AnsweredRate => Counts().AnsweredRate;
+        public decimal? AnsweredRate => ToFigures().AnsweredRate;
 
         /// <summary>按期率, percent: on time / the same.</summary>
-        public decimal? OnTimeRate => Counts().OnTimeRate;
+        public decimal? OnTimeRate => ToFigures().OnTimeRate;
 
         /// <summary>处理率, percent: closed / those that are closed or overdue.</summary>
-        public decimal? ClosedRate => Counts().ClosedRate;
+        public decimal? ClosedRate => ToFigures().ClosedRate;
 
-        public OrderFigures Counts() => new(Key, Name, Issued, Needed, Answered, OnTime, Closed) { AnswerNotDue = AnswerNotDue, CloseNotDue = CloseNotDue };
+        public OrderFigures ToFigures() => new(Key, Name, Issued, Needed, Answered, OnTime, Closed) { AnswerNotDue = AnswerNotDue, CloseNotDue = CloseNotDue };
     }
 
     /// <param name="AsOf">When it was counted.</param>
@@ -114,7 +114,7 @@ internal static class OrderStatistics
         var table = await Read(query, by ?? default, db, book, divisions, ct);
         return await sheet.Answer(
             "电子督办统计",
-            query.Scope + await db.EarlyNote(query.From, ct),
+            query.Scope + await db.DescribeEarlyDays(query.From, ct),
             Columns,
             table.Rows.Append(table.Sum),
             new AuditRecord("order.statistics.export", "order", "statistics", "导出督办统计"),
@@ -128,7 +128,7 @@ internal static class OrderStatistics
         var rows = db.Orders.AsNoTracking().InDivision(query.Division).Between(query, o => o.IssuedAt);
 
         var counts = new Dictionary<string, Dictionary<string, int>>();
-        foreach (var (measure, counted) in OrderMeasures.At(db.Now))
+        foreach (var (measure, counted) in OrderMeasures.ListAt(db.Now))
             counts[measure] = await Count(rows.Where(counted.Counts), by, ct);
         var rule = book.SupervisionOn(db.Today);
         var keys = counts["issued"].Keys.Order(StringComparer.Ordinal).ToList();
@@ -157,7 +157,7 @@ internal static class OrderStatistics
                 count("closed"),
                 count("answerNotDue"),
                 count("closeNotDue"),
-                [.. counts.Keys.Select(measure => OrderMeasures.Figure(measure, count(measure), Asked(query, by, key)))]
+                [.. counts.Keys.Select(measure => OrderMeasures.BuildFigure(measure, count(measure), BuildListQuery(query, by, key)))]
             );
     }
 
@@ -190,7 +190,7 @@ internal static class OrderStatistics
     /// <param name="query">Days of issue and area of the whole table.</param>
     /// <param name="by">What a row stands for.</param>
     /// <param name="key">The row; empty for the sum.</param>
-    internal static string Asked(ListQuery query, StatisticsBy by, string key)
+    internal static string BuildListQuery(ListQuery query, StatisticsBy by, string key)
     {
         var (from, to, division) = (query.From, query.To, query.Division);
         if (key.Length > 0 && by == StatisticsBy.Month)

@@ -6,7 +6,7 @@ namespace Qingjian.Monitoring.Supervision.Orders;
 internal static class OrderSummary
 {
     /// <summary>Chooses that verdict anew, if the one that the order leads with was withdrawn or replaced.</summary>
-    public static async Task Restate(this MonitoringDb db, SupervisionOrder order, CancellationToken ct)
+    public static async Task UpdateSummary(this MonitoringDb db, SupervisionOrder order, CancellationToken ct)
     {
         if (order.Standing.Any(each => each.Sentence == order.Summary))
             return;
@@ -17,9 +17,9 @@ internal static class OrderSummary
         }
         (order.Summary, order.Value, order.Multiple) = (gravest.Sentence, gravest.Value, gravest.Multiple);
         if (await db.Verdicts.AsNoTracking().SingleOrDefaultAsync(each => each.Id == gravest.VerdictId, ct) is { } verdict)
-            (order.Limit, order.LimitName, order.Unit) = (Bound(verdict.Limit), verdict.LimitName, verdict.Unit);
+            (order.Limit, order.LimitName, order.Unit) = (ParseUpperBound(verdict.Limit), verdict.LimitName, verdict.Unit);
     }
 
     /// <summary>The upper end of a limit as it is written.</summary>
-    public static decimal? Bound(string? limit) => limit is not null && LimitRange.TryRead(limit, out var range) ? range.High : null;
+    public static decimal? ParseUpperBound(string? limit) => limit is not null && LimitRange.TryRead(limit, out var range) ? range.High : null;
 }

@@ -7,7 +7,7 @@ namespace Qingjian.Monitoring.Supervision.Orders;
 internal sealed class Orders(MonitoringDb db, Workflow<SupervisionOrder> workflow) : IOrders
 {
     public async Task<OrderCard?> Find(string orderId, CancellationToken ct) =>
-        await db.Orders.AsNoTracking().FirstOrDefaultAsync(o => o.Id == orderId, ct) is { } order ? await Card(order, ct) : null;
+        await db.Orders.AsNoTracking().FirstOrDefaultAsync(o => o.Id == orderId, ct) is { } order ? await BuildCard(order, ct) : null;
 
     public async Task<Outcome<OrderCard>> CloseOrder(string orderId, string result, string path, bool established, CancellationToken ct)
     {
@@ -15,17 +15,17 @@ internal sealed class Orders(MonitoringDb db, Workflow<SupervisionOrder> workflo
             return Refusal.Of("order-not-found", "没有找到这张督办单。");
         // A closed order is updated only when the penalty has been overturned, or stands once more.
         if (order.State == OrderState.Closed && order.Established == established)
-            return await Card(order, ct);
+            return await BuildCard(order, ct);
         return await workflow.Run<CloseOrder, CloseOrder.Result>(order, new(result, $"办结：{result}", path, established), ct) is { } why
             ? why
-            : await Card(order, ct);
+            : await BuildCard(order, ct);
     }
 
-    private async Task<OrderCard> Card(SupervisionOrder order, CancellationToken ct)
+    private async Task<OrderCard> BuildCard(SupervisionOrder order, CancellationToken ct)
     {
         var ids = order.Standing.Select(each => each.VerdictId).ToList();
         var canonical = await db.Verdicts.AsNoTracking().Where(v => ids.Contains(v.Id)).Select(v => v.Canonical).ToListAsync(ct);
-        var digests = canonical.SelectMany(VerdictRecord.RuleDigests).Distinct().ToList();
+        var digests = canonical.SelectMany(VerdictRecord.ReadRuleDigests).Distinct().ToList();
         return new(order.Id, order.Number, order.State.InChinese(), order.Title, order.Summary, order.IssuedAt, ids, digests);
     }
 }

@@ -113,13 +113,13 @@ internal static class ReadOrder
             .ToListAsync(ct);
         var deliveries = await db.Deliveries.AsNoTracking().Where(d => d.OrderId == o.Id).OrderBy(d => d.At).ToListAsync(ct);
         var steps = await db.Steps.AsNoTracking().Where(s => s.ObjectId == o.Id).OrderByDescending(s => s.Position).ToListAsync(ct);
-        var kept = (await files.Find([.. answers.SelectMany(a => a.FileIds).Distinct()], ct)).ToDictionary(f => f.Id);
+        var filesById = (await files.Find([.. answers.SelectMany(a => a.FileIds).Distinct()], ct)).ToDictionary(f => f.Id);
         var rule = book.SupervisionOn(BeijingTime.DayOf(o.IssuedAt));
-        var reached = new HashSet<string?>();
+        var reachedLevels = new HashSet<string?>();
         foreach (var delivery in deliveries)
-            if (await deliver.Reaches(o, delivery, ct))
-                reached.Add(delivery.To);
-        var level = rule?.Levels.Where(l => l.Level == 0 || (l.Level <= o.Level && reached.Contains(EscalateOrder.WordOf(l.Level)))).MaxBy(l => l.Level);
+            if (await deliver.CanReach(o, delivery, ct))
+                reachedLevels.Add(delivery.To);
+        var level = rule?.Levels.Where(l => l.Level == 0 || (l.Level <= o.Level && reachedLevels.Contains(EscalateOrder.LevelWordOf(l.Level)))).MaxBy(l => l.Level);
         var next = await workflow.NextActions(o, ct);
         return new OrderFile(
                 o.Id,
@@ -152,7 +152,7 @@ internal static class ReadOrder
                 o.FromAt,
                 o.ToAt,
                 o.Ongoing,
-                SupervisionOrder.GoesOn(o.Trigger, o.Ongoing, o.ToAt, db.Now),
+                SupervisionOrder.IsGoingOn(o.Trigger, o.Ongoing, o.ToAt, db.Now),
                 o.IssuedAt,
                 o.DueAt,
                 o.CheckDueAt,
@@ -168,7 +168,7 @@ internal static class ReadOrder
                 o.Returns,
                 o.Urged,
                 o.OfVerdicts,
-                await DaysIn30(db, o, ct),
+                await CountExceededDays(db, o, ct),
                 [
                     .. answers.Select(a => new AnswerView(
                         a.Id,
@@ -180,7 +180,7 @@ internal static class ReadOrder
                         a.Text,
                         a.Measures,
                         a.Marks,
-                        [.. a.FileIds.Where(kept.ContainsKey).Select(f => new FileLine(f, kept[f].Name, kept[f].Type, kept[f].Size))],
+                        [.. a.FileIds.Where(filesById.ContainsKey).Select(f => new FileLine(f, filesById[f].Name, filesById[f].Type, filesById[f].Size))],
                         a.Late,
                         a.Outcome,
                         a.OutcomeReason,
@@ -188,7 +188,7 @@ internal static class ReadOrder
                         a.OutcomeBy
                     )),
                 ],
-                [.. deliveries.Select(d => new DeliveryView(d.To, d.Name, d.At, d.ReceivedAt, d.ReceivedBy, reached.Contains(d.To)))],
+                [.. deliveries.Select(d => new DeliveryView(d.To, d.Name, d.At, d.ReceivedAt, d.ReceivedBy, reachedLevels.Contains(d.To)))],
                 [
                     .. steps.Select(s => new StepView(
                         s.Id,
@@ -198,19 +198,19 @@ internal static class ReadOrder
                         s.Kind,
                         s.Title,
                         s.Reason,
-                        Read(s.FromState),
-                        Read(s.ToState),
+                        ParseState(s.FromState),
+                        ParseState(s.ToState),
                         db.Caller.EnterpriseId is null ? s.Path : null
                     )),
                 ],
                 [.. next.Where(each => each.Blocked is null).Select(each => each.Act)],
                 next,
-                await ImportedFiles(db, o, ct)
+                await ListImportedFiles(db, o, ct)
             );
     }
 
     // Imported files are not shown to an enterprise, because they may hold the values of other firms.
-    private static async Task<List<string>> ImportedFiles(MonitoringDb db, SupervisionOrder order, CancellationToken ct)
+    private static async Task<List<string>> ListImportedFiles(MonitoringDb db, SupervisionOrder order, CancellationToken ct)
     {
         if (db.Caller.EnterpriseId is not null || !order.OfVerdicts)
             return [];
@@ -220,7 +220,7 @@ internal static class ReadOrder
     }
 
     // The last 30 days include today (ruling M45).
-    private static async Task<int> DaysIn30(MonitoringDb db, SupervisionOrder order, CancellationToken ct)
+    private static async Task<int> CountExceededDays(MonitoringDb db, SupervisionOrder order, CancellationToken ct)
     {
         var from = BeijingTime.StartOf(order.Day.AddDays(-29));
         var to = BeijingTime.StartOf(order.Day.AddDays(1));
@@ -239,5 +239,5 @@ internal static class ReadOrder
             );
     }
 
-    private static OrderState? Read(string? state) => Enum.TryParse<OrderState>(state, out var read) ? read : null;
+    private static OrderState? ParseState(string? state) => Enum.TryParse<OrderState>(state, out var read) ? read : null;
 }

@@ -3,7 +3,7 @@ namespace Qingjian.Monitoring.Supervision.Orders;
 /// <summary>签收: records the first opening by the enterprise or by a bureau. Doing it again changes nothing.</summary>
 internal static class ReceiveOrder
 {
-    private const int Tries = 5;
+    private const int MaxAttempts = 5;
 
     public static void Map(RouteGroupBuilder orders) => orders.MapPost("/{id}/receive", Handle).Requires(Permission.ReadOrders).WithSummary("企业签收督办单");
 
@@ -15,7 +15,7 @@ internal static class ReceiveOrder
             {
                 return await Receive(id, db, workflow, ct);
             }
-            catch (DbUpdateConcurrencyException) when (tried < Tries)
+            catch (DbUpdateConcurrencyException) when (tried < MaxAttempts)
             {
                 await db.DiscardChanges();
             }
@@ -27,16 +27,16 @@ internal static class ReceiveOrder
             return Refusal.NotFound;
         var caller = db.Caller;
         var deliveries = await db.Deliveries.Where(delivery => delivery.OrderId == id && delivery.ReceivedAt == null).ToListAsync(ct);
-        var mine = caller.EnterpriseId is not null
+        var ownDeliveries = caller.EnterpriseId is not null
             ? deliveries.Where(delivery => delivery.To == "enterprise").ToList()
             : deliveries.Where(delivery => delivery.OrganisationId is { } organisation && organisation == caller.OrganisationId).ToList();
-        if (mine.Count == 0)
+        if (ownDeliveries.Count == 0)
             return null;
-        foreach (var delivery in mine)
+        foreach (var delivery in ownDeliveries)
             (delivery.ReceivedAt, delivery.ReceivedBy) = (db.Now, caller.Name);
         if (caller.EnterpriseId is not null)
             (order.ReceivedAt, order.ReceivedBy) = (db.Now, caller.Name);
-        await workflow.Commit(order, workflow.BeginChange(order, "receive", $"{mine[0].Name}签收", ct));
+        await workflow.Commit(order, workflow.BeginChange(order, "receive", $"{ownDeliveries[0].Name}签收", ct));
         return null;
     }
 }

@@ -8,7 +8,7 @@ namespace Qingjian.Monitoring.Supervision.Orders;
 internal sealed class ReissueOrder(Rulebook book) : EntityAction<SupervisionOrder, ReissueOrder.Again>
 {
     /// <summary>The reason recorded for such a withdrawal. An order that a person withdrew stays withdrawn.</summary>
-    public const string Groundless = "所依据的导入数据已经更正或者撤销，不再超标";
+    public const string GroundlessReason = "所依据的导入数据已经更正或者撤销，不再超标";
 
     internal sealed record Again(OrderClass Kind, DateTimeOffset DueAt, List<string> Levels);
 

@@ -5,13 +5,13 @@ internal sealed class RestateOpenOrders(MonitoringDb db, Workflow<SupervisionOrd
 {
     public async Task<bool> Run(CancellationToken ct)
     {
-        var open = await db.Orders.AsNoTracking().Where(order => !OrderStateMachine.Done.Contains(order.State)).ToListAsync(ct);
+        var open = await db.Orders.AsNoTracking().Where(order => !OrderStateMachine.DoneStates.Contains(order.State)).ToListAsync(ct);
         foreach (
             var stale in open.Where(order => order is { OfVerdicts: true, Standing.Count: > 0 } && order.Standing.All(each => each.Sentence != order.Summary))
         )
         {
             var order = await db.Orders.SingleAsync(each => each.Id == stale.Id, ct);
-            await db.Restate(order, ct);
+            await db.UpdateSummary(order, ct);
             await workflow.Commit(order, workflow.BeginChange(order, "rejudged", "原判定已经变更，本单的数值改按仍然有效的判定", ct));
         }
         return true;

@@ -61,7 +61,7 @@ internal sealed class SupervisionOrder : IStateful<OrderState>, INumbered, IOfEn
     public DateTimeOffset FromAt { get; set; }
     public DateTimeOffset ToAt { get; set; }
 
-    /// <summary>No end of the event was published. Some events have no end, so people are shown <see cref="GoesOn"/>.</summary>
+    /// <summary>No end of the event was published. Some events have no end, so people are shown <see cref="IsGoingOn"/>.</summary>
     public bool Ongoing { get; set; }
     public DateTimeOffset IssuedAt { get; set; }
 
@@ -114,7 +114,7 @@ internal sealed class SupervisionOrder : IStateful<OrderState>, INumbered, IOfEn
     public static readonly string[] VerdictTriggers = ["hour_exceeded", "hour_dispatch", "hour_warning", "day_exceeded", "day_warning"];
 
     /// <summary>持续中: the event is known to go on. That is never so for what is over, such as a day's mean, or where nothing watches for the end.</summary>
-    public static bool GoesOn(string trigger, bool ongoing, DateTimeOffset toAt, DateTimeOffset now) =>
+    public static bool IsGoingOn(string trigger, bool ongoing, DateTimeOffset toAt, DateTimeOffset now) =>
         ongoing
         && trigger switch
         {

@@ -35,7 +35,7 @@ internal sealed class SupervisionOverview(MonitoringDb db) : IOverviewSource
                 "/verdicts?state=review",
                 Permission.ReviewData
             ),
-            Card(
+            OrderCountCard(
                     "orders-issued",
                     "待企业反馈",
                     "已下发、企业还没有反馈的督办单",
@@ -43,11 +43,11 @@ internal sealed class SupervisionOverview(MonitoringDb db) : IOverviewSource
                     "/orders?state=issued"
                 )
                 .NearAboveZero(),
-            Card(
+            OrderCountCard(
                     "orders-overdue",
                     "反馈逾期",
                     "反馈期限已过、还在等反馈的督办单",
-                    await orders.CountAsync(o => OrderStateMachine.Waiting.Contains(o.State) && o.DueAt < now, ct),
+                    await orders.CountAsync(o => OrderStateMachine.WaitingStates.Contains(o.State) && o.DueAt < now, ct),
                     "/orders?overdue=true"
                 )
                 .BadAboveZero(),
@@ -61,7 +61,7 @@ internal sealed class SupervisionOverview(MonitoringDb db) : IOverviewSource
                 "/duty/alarms?state=open",
                 Permission.ReadDuty
             ).NearAboveZero(),
-            Card(
+            OrderCountCard(
                     "orders-answered",
                     "待核查",
                     "已反馈、还没有核查的督办单",
@@ -71,7 +71,7 @@ internal sealed class SupervisionOverview(MonitoringDb db) : IOverviewSource
                 .NearAboveZero(),
         ];
 
-        static OverviewCard Card(string key, string title, string definition, int value, string path) =>
+        static OverviewCard OrderCountCard(string key, string title, string definition, int value, string path) =>
             new(key, "督办", title, value, "件", definition, path, Permission.ReadOrders);
     }
 }

@@ -8,7 +8,7 @@ internal sealed class UpholdOrder(MonitoringDb db) : EntityAction<SupervisionOrd
 {
     public override async Task<Refusal?> Guard(SupervisionOrder entity, UnitOfWork work)
     {
-        if (Blocked(entity, work.Now) is { } why)
+        if (CheckOrderState(entity, work.Now) is { } why)
             return why;
         // A furnace is ordered to act before its day is over and judged.
         var standing = entity.Standing.Select(each => each.VerdictId).ToList();
@@ -19,7 +19,7 @@ internal sealed class UpholdOrder(MonitoringDb db) : EntityAction<SupervisionOrd
 
     public override async Task<Refusal?> Execute(SupervisionOrder entity, CheckOrder.Request request, UnitOfWork work)
     {
-        await db.Settle(entity, "upheld", work);
+        await db.RecordCheck(entity, "upheld", work);
         var standing = entity.Standing;
         work.AddHistory("核实为超标，转为线索")
             .Publish(
@@ -30,7 +30,7 @@ internal sealed class UpholdOrder(MonitoringDb db) : EntityAction<SupervisionOrd
                     entity.EnterpriseId!,
                     entity.Division,
                     entity.Factor,
-                    Exceedances.Together(standing.OrderBy(each => each.From).Select(each => each.Sentence)),
+                    Exceedances.JoinSentences(standing.OrderBy(each => each.From).Select(each => each.Sentence)),
                     standing.Min(each => each.From),
                     standing.Max(each => each.To),
                     entity.Value ?? 0,
@@ -42,14 +42,14 @@ internal sealed class UpholdOrder(MonitoringDb db) : EntityAction<SupervisionOrd
     }
 
     /// <summary>Pure: the refusal that follows from the order alone, or null.</summary>
-    internal static Refusal? Blocked(SupervisionOrder order, DateTimeOffset now) =>
+    internal static Refusal? CheckOrderState(SupervisionOrder order, DateTimeOffset now) =>
         !order.OfVerdicts
             ? Refusal.Of(
                 order.Trigger is "silence" ? "silence-not-upheld" : "no-exceedance",
                 "本单没有超标数值，不能核实为超标；需要查处的请登记线索，核查后采纳或者退回。"
             )
         : order.Standing.Count == 0 ? Refusal.Of("verdicts-gone", "重新判定后原判定均已变更，没有可核实的超标，请撤销本单。")
-        : OrderStateMachine.Waiting.Contains(order.State) && now <= order.DueAt
+        : OrderStateMachine.WaitingStates.Contains(order.State) && now <= order.DueAt
             ? Refusal.Of("answer-still-open", $"企业反馈期限至{BeijingTime.ClockOf(order.DueAt):M月d日HH:mm}，期限届满前或者收到反馈前不能核实。")
         : null;
 }

@@ -14,8 +14,8 @@ internal sealed class UrgeCheck(MonitoringDb db, DeliverOrder deliver) : EntityA
         (entity.Urged, entity.UrgedAt) = (entity.Urged + 1, work.Now);
         await db.Deliveries.Where(delivery => delivery.OrderId == entity.Id).LoadAsync(work.Cancellation);
         var to = request.Level.Level >= 3 ? "province" : "city";
-        await deliver.Climb(entity, to, work.Cancellation);
-        var reached = await deliver.Reaches(entity, to, work.Cancellation);
+        await deliver.DeliverToLevel(entity, to, work.Cancellation);
+        var reached = await deliver.CanReach(entity, to, work.Cancellation);
         work.AddHistory(reached ? $"核查逾期，由{request.Level.Name}催办" : "核查逾期，系统自动催办")
             .WithReason($"应于{BeijingTime.ClockOf(entity.CheckDueAt!.Value):M月d日HH:mm}前核查")
             .Inform("order.urged", entity, "county", to);
@@ -24,14 +24,14 @@ internal sealed class UrgeCheck(MonitoringDb db, DeliverOrder deliver) : EntityA
 
     /// <summary>The level that urges now; null when it has urged already. The city urges at once, the province as much later as it takes over from the
     /// city.</summary>
-    internal static Late? Due(SupervisionOrder order, DateTimeOffset now, SupervisionRule rule)
+    internal static Late? FindDueUrge(SupervisionOrder order, DateTimeOffset now, SupervisionRule rule)
     {
         if (order.CheckDueAt is not { } due || now < due)
             return null;
-        var above = rule.Levels.Where(level => level.Level >= 2).OrderBy(level => level.Level).ToList();
-        if (above.Count == 0)
+        var higherLevels = rule.Levels.Where(level => level.Level >= 2).OrderBy(level => level.Level).ToList();
+        if (higherLevels.Count == 0)
             return null;
-        var level = above.Last(each => now - due >= TimeSpan.FromHours(each.AfterHours - above[0].AfterHours));
+        var level = higherLevels.Last(each => now - due >= TimeSpan.FromHours(each.AfterHours - higherLevels[0].AfterHours));
         return level.Level > order.Level ? new(level) : null;
     }
 }

@@ -11,7 +11,7 @@ namespace Qingjian.Monitoring.Supervision.Orders;
 /// <summary>校准、校验逾期: publishes an event for an instrument whose next check was due and has not been entered, and its end when the check is made up. A record
 /// that an officer has still to accept counts as made here, although it has no effect on the data until then.</summary>
 [Job("校准、校验逾期提醒")]
-internal sealed class WatchChecksDue(MonitoringDb db, Rulebook book, TellEvents tell) : IRecurringJob
+internal sealed class WatchChecksDue(MonitoringDb db, Rulebook book, PublishEvents tell) : IRecurringJob
 {
     public static readonly TimeSpan Every = TimeSpan.FromMinutes(30);
     private const int HistoryDays = 400;
@@ -22,25 +22,25 @@ internal sealed class WatchChecksDue(MonitoringDb db, Rulebook book, TellEvents 
         var today = DateOnly.FromDateTime(now);
         if (book.TriggersOn(today) is not { } triggers || book.SupervisionOn(today) is not { } supervision)
             return;
-        var words = triggers.Missed.Values.Select(pull => pull.Trigger).Where(word => supervision.Answer(word) is not null).ToList();
-        if (words.Count == 0)
+        var triggerWords = triggers.Missed.Values.Select(pull => pull.Trigger).Where(word => supervision.FindTrigger(word) is not null).ToList();
+        if (triggerWords.Count == 0)
             return;
         var checks = await db.Set<QualityCheck>().AsNoTracking().Where(check => check.State != QualityState.Refused && check.MadeOn > since).ToListAsync(ct);
-        var told = new HashSet<(string Outlet, string Factor)>();
+        var overdueFactors = new HashSet<(string Outlet, string Factor)>();
         foreach (var outlet in checks.GroupBy(check => (check.OutletId, Medium: LayOutOfControl.MediumOf(check.Factor))))
         {
             if (book.InstrumentsOn(outlet.Key.Medium, today) is not { } rule)
                 continue;
-            foreach (var missed in MissedChecks.Of(outlet.Select(check => check.Check), now, rule))
-                if (triggers.OfMissed(missed.Kind) is { } pull)
+            foreach (var missed in MissedChecks.Find(outlet.Select(check => check.Check), now, rule))
+                if (triggers.FindForMissedCheck(missed.Kind) is { } triggerRule)
                 {
-                    told.Add((outlet.Key.OutletId, missed.Factor));
-                    await tell.Tell(Event(outlet.Key.OutletId, outlet.First(check => check.Factor == missed.Factor).FactorName, missed, pull, rule), ct);
+                    overdueFactors.Add((outlet.Key.OutletId, missed.Factor));
+                    await tell.PublishOnce(BuildEvent(outlet.Key.OutletId, outlet.First(check => check.Factor == missed.Factor).FactorName, missed, triggerRule, rule), ct);
                 }
         }
         var open = await db
             .Orders.AsNoTracking()
-            .Where(order => words.Contains(order.Trigger) && order.Ongoing)
+            .Where(order => triggerWords.Contains(order.Trigger) && order.Ongoing)
             .Select(order => new
             {
                 order.Trigger,
@@ -48,27 +48,27 @@ internal sealed class WatchChecksDue(MonitoringDb db, Rulebook book, TellEvents 
                 order.Factor,
             })
             .ToListAsync(ct);
-        foreach (var order in open.Distinct().Where(order => !told.Contains((order.OutletId, order.Factor))))
-            await tell.End(order.Trigger, order.OutletId, order.Factor, "已登记新的校准、校验记录", ct);
+        foreach (var order in open.Distinct().Where(order => !overdueFactors.Contains((order.OutletId, order.Factor))))
+            await tell.PublishEnd(order.Trigger, order.OutletId, order.Factor, "已登记新的校准、校验记录", ct);
     }
 
-    private SupervisionEvent Event(string outletId, string factorName, MissedCheck missed, FindingPull pull, InstrumentRule rule)
+    private SupervisionEvent BuildEvent(string outletId, string factorName, MissedCheck missed, FindingTrigger triggerRule, InstrumentRule rule)
     {
-        var word = Word(missed.Kind, rule.Medium);
+        var word = DescribeKind(missed.Kind, rule.Medium);
         var sentence = string.Create(
             CultureInfo.InvariantCulture,
             $"{factorName}{word}应当每{missed.Days}天至少1次，上次为{missed.Last:yyyy年M月d日HH:mm}，至{missed.Due:M月d日HH:mm}没有登记新的记录。逾期期间的数据按失控处理，不作为有效数据；请立即{word}并登记质控记录。"
         );
         return new(
             $"due-{outletId}-{missed.Factor}-{missed.Kind}-{missed.Due:yyyyMMddHHmm}",
-            pull.Trigger,
+            triggerRule.Trigger,
             outletId,
             missed.Factor,
             factorName,
             BeijingTime.InstantOf(missed.Due),
             db.Now,
             sentence,
-            pull.Colour,
+            triggerRule.Colour,
             rule.Rule.Trust.Word()
         )
         {
@@ -78,7 +78,7 @@ internal sealed class WatchChecksDue(MonitoringDb db, Rulebook book, TellEvents 
         };
     }
 
-    private static string Word(InstrumentCheckKind kind, Medium medium) =>
+    private static string DescribeKind(InstrumentCheckKind kind, Medium medium) =>
         (kind, medium) switch
         {
             (InstrumentCheckKind.Calibration, Medium.Water) => "标样核查",

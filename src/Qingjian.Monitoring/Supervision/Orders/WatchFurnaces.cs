@@ -18,7 +18,7 @@ internal sealed class WatchFurnaces(
     JudgeFurnace furnaces,
     FurnaceYears years,
     FurnaceSlots slots,
-    TellEvents tell,
+    PublishEvents tell,
     TimeProvider clock
 ) : IRecurringJob
 {
@@ -28,64 +28,64 @@ internal sealed class WatchFurnaces(
         var day = BeijingTime.DayOf(now);
         if (book.SupervisionOn(day) is null)
             return;
-        var burning = await sources.OutletsUnder(standard => book.MarksOn([standard], day)?.Incineration is not null, ct);
-        foreach (var duties in (await sources.DutiesOf([.. burning.Where(outlet => stations.SpeakingFor(outlet).Count > 0)], day, ct)).Values)
+        var furnaceOutlets = await sources.OutletsUnder(standard => book.MarksOn([standard], day)?.Incineration is not null, ct);
+        foreach (var duties in (await sources.DutiesOf([.. furnaceOutlets.Where(outlet => stations.ListForOutlet(outlet).Count > 0)], day, ct)).Values)
         {
-            if (furnaces.RuleOf(duties) is not var (catalogue, rule))
+            if (furnaces.FindRule(duties) is not var (catalogue, rule))
                 continue;
-            var year = await years.Of(duties.Outlet.Id, catalogue, rule, day, ct);
-            await Temperatures(duties.Outlet, day, year, rule, ct);
+            var year = await years.CalculateYear(duties.Outlet.Id, catalogue, rule, day, ct);
+            await WatchTemperatures(duties.Outlet, day, year, rule, ct);
             foreach (var use in year.Accounts.Where(use => use.Period == use.Account.PeriodOf(day.ToDateTime(TimeOnly.MinValue))))
-                await Account(duties.Outlet, use, rule, now, ct);
+                await WatchAccount(duties.Outlet, use, rule, now, ct);
         }
     }
 
-    private async Task Temperatures(SourceOutlet outlet, DateOnly day, FurnaceYear year, IncinerationRule rule, CancellationToken ct)
+    private async Task WatchTemperatures(SourceOutlet outlet, DateOnly day, FurnaceYear year, IncinerationRule rule, CancellationToken ct)
     {
-        var low = FurnaceTemperature.Judge(day, slots.Of(outlet.Id, day, await furnaces.Spare(outlet.Id, ct)), year, rule);
+        var low = FurnaceTemperature.Judge(day, slots.ReadMeans(outlet.Id, day, await furnaces.LoadSpareProbes(outlet.Id, ct)), year, rule);
         var begin = BeijingTime.StartOf(day);
-        var said = $"{BeijingTime.InChinese(day)}，焚烧炉炉膛温度5分钟均值低于{rule.FurnaceCelsius:0.##}℃的已有{low.Low.Count}个";
+        var summary = $"{BeijingTime.InChinese(day)}，焚烧炉炉膛温度5分钟均值低于{rule.FurnaceCelsius:0.##}℃的已有{low.Low.Count}个";
         if (low.Outcome == LowTemperatureOutcome.Clue)
-            await tell.Tell(
-                Event(
+            await tell.PublishOnce(
+                BuildEvent(
                     $"low-{outlet.Id}-{day:yyyyMMdd}-beyond",
                     "low_temperature_day",
-                    $"{said}，超过一日内允许的{rule.LowSlotsAllowed}个（第十一条）。请立即查明原因，使炉温恢复；属于启停炉、故障等情形的请在规定时限内标记。",
+                    $"{summary}，超过一日内允许的{rule.LowSlotsAllowed}个（第十一条）。请立即查明原因，使炉温恢复；属于启停炉、故障等情形的请在规定时限内标记。",
                     "orange"
                 ),
                 ct
             );
         else
         {
-            await tell.End(
+            await tell.PublishEnd(
                 "low_temperature_day",
                 outlet.Id,
-                FurnaceVerdict.Temperature,
+                FurnaceVerdict.TemperatureCode,
                 $"标记后当日计入的低温5分钟均值为{low.Low.Count}个，在允许次数之内",
                 ct
             );
             if (rule.LowSlotsWarn.Where(count => low.Low.Count >= count).DefaultIfEmpty(0).Max() is > 0 and var step)
-                await tell.Tell(
-                    Event(
+                await tell.PublishOnce(
+                    BuildEvent(
                         $"low-{outlet.Id}-{day:yyyyMMdd}-{step}",
                         "low_temperature",
-                        $"{said}，一日内允许不超过{rule.LowSlotsAllowed}个。请立即调整工况，使炉温恢复。",
+                        $"{summary}，一日内允许不超过{rule.LowSlotsAllowed}个。请立即调整工况，使炉温恢复。",
                         "yellow"
                     ),
                     ct
                 );
             else
-                await tell.End("low_temperature", outlet.Id, FurnaceVerdict.Temperature, "标记后当日计入的低温5分钟均值在提醒次数之内", ct);
+                await tell.PublishEnd("low_temperature", outlet.Id, FurnaceVerdict.TemperatureCode, "标记后当日计入的低温5分钟均值在提醒次数之内", ct);
         }
 
         // The event starts at midnight, like the verdict of the day, so that the verdict later replaces it.
-        SupervisionEvent Event(string id, string trigger, string sentence, string colour) =>
+        SupervisionEvent BuildEvent(string id, string trigger, string sentence, string colour) =>
             new(
                 id,
                 trigger,
                 outlet.Id,
-                FurnaceVerdict.Temperature,
-                FurnaceVerdict.NameOf(FurnaceVerdict.Temperature)!,
+                FurnaceVerdict.TemperatureCode,
+                FurnaceVerdict.NameOf(FurnaceVerdict.TemperatureCode)!,
                 begin,
                 BeijingTime.InstantOf(low.Low[^1].AddMinutes(5)),
                 sentence,
@@ -101,20 +101,20 @@ internal sealed class WatchFurnaces(
     }
 
     // What is left out of means has its own verdict (article 12); these are the accounts of article 10.
-    private async Task Account(SourceOutlet outlet, AccountUse use, IncinerationRule rule, DateTimeOffset now, CancellationToken ct)
+    private async Task WatchAccount(SourceOutlet outlet, AccountUse use, IncinerationRule rule, DateTimeOffset now, CancellationToken ct)
     {
         if (rule.Marks.Any(mark => mark.Account == use.Account && mark.Effect == FurnaceEffect.LeftOut))
             return;
         var (hours, factor) = (use.Account.Minutes / 60, $"account-{use.Account.Code}");
-        var said =
+        var summary =
             $"“{use.Account.Name}”{(use.Account.Period == AccountPeriod.Year ? $"{use.Period.Year}年" : "本季度")}已用{use.Used / 60m:0.#}小时，允许{hours}小时";
         if (use.Beyond > 0)
         {
-            await tell.Tell(
-                Event(
+            await tell.PublishOnce(
+                BuildEvent(
                     $"beyond-{outlet.Id}-{use.Account.Code}-{use.Period:yyyyMMdd}",
                     "quota_exceeded",
-                    $"{said}，另有{use.Beyond / 60m:0.#}小时的标记超出，超出部分照常判定（第十条）。",
+                    $"{summary}，另有{use.Beyond / 60m:0.#}小时的标记超出，超出部分照常判定（第十条）。",
                     "orange"
                 ),
                 ct
@@ -122,17 +122,17 @@ internal sealed class WatchFurnaces(
             return;
         }
         if (rule.QuotaWarn.Where(share => use.Share >= share).DefaultIfEmpty(0).Max() is > 0 and var passed)
-            await tell.Tell(
-                Event(
+            await tell.PublishOnce(
+                BuildEvent(
                     FormattableString.Invariant($"quota-{outlet.Id}-{use.Account.Code}-{use.Period:yyyyMMdd}-{passed * 100:0}"),
                     "quota_running_out",
-                    $"{said}，已达到{passed * 100:0}%。用完之后的时段照常判定，请合理安排检修和启停炉。",
+                    $"{summary}，已达到{passed * 100:0}%。用完之后的时段照常判定，请合理安排检修和启停炉。",
                     passed >= 1 ? "yellow" : "blue"
                 ),
                 ct
             );
 
-        SupervisionEvent Event(string id, string trigger, string sentence, string colour) =>
+        SupervisionEvent BuildEvent(string id, string trigger, string sentence, string colour) =>
             new(id, trigger, outlet.Id, factor, use.Account.Name, now, now, sentence, colour, rule.Rule.Trust.Word())
             {
                 Value = Math.Round((use.Used + use.Beyond) / 60m, 1),

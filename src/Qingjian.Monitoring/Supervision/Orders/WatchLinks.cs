@@ -24,11 +24,11 @@ internal sealed class WatchLinks(
     IReadings readings,
     DamagedHours damaged,
     ListeningSince listening,
-    TellEvents tell,
+    PublishEvents tell,
     TimeProvider clock
 ) : IRecurringJob
 {
-    private const string Abnormal = "link_abnormal";
+    private const string AbnormalTrigger = "link_abnormal";
     private static readonly TimeSpan LookBack = TimeSpan.FromDays(7);
 
     public async Task Run(CancellationToken ct)
@@ -37,32 +37,32 @@ internal sealed class WatchLinks(
         var today = BeijingTime.DayOf(now);
         if (book.SupervisionOn(today) is not { } rule)
             return;
-        var warned = (
+        var warnedOutlets = (
             await db
                 .Orders.AsNoTracking()
-                .Where(order => order.Trigger == Abnormal && order.Ongoing && order.Factor == "")
+                .Where(order => order.Trigger == AbnormalTrigger && order.Ongoing && order.Factor == "")
                 .Select(order => order.OutletId)
                 .ToListAsync(ct)
         ).ToHashSet();
-        var open = await db.Silences.AsNoTracking().Where(silence => silence.EndedAt == null).ToDictionaryAsync(silence => silence.MonitorId, ct);
-        var ours = await OurFault.Read(db, ct);
+        var openSilences = await db.Silences.AsNoTracking().Where(silence => silence.EndedAt == null).ToDictionaryAsync(silence => silence.MonitorId, ct);
+        var outages = await OurFault.Read(db, ct);
         foreach (var station in stations.All)
         {
-            var last = LastHeard(station, now);
-            var link = LinkSilence.At(last, now, station.RtdInterval, rule);
-            var blamed = LinkSilence.At(ours.Excused(last, now), now, station.RtdInterval, rule);
+            var last = FindLastHeard(station, now);
+            var link = LinkSilence.Assess(last, now, station.RtdInterval, rule);
+            var linkWithoutOutages = LinkSilence.Assess(outages.ShiftByOutages(last, now), now, station.RtdInterval, rule);
             // A link that is silent only through the platform's fault is neither warned of nor reported as restored.
-            if (blamed.State == Judgement.Supervision.LinkState.Silent || link.State != Judgement.Supervision.LinkState.Silent)
-                await Warn(station, last, blamed, rule, warned, now, ct);
-            if (open.TryGetValue(station.MonitorId, out var silence))
+            if (linkWithoutOutages.State == Judgement.Supervision.LinkState.Silent || link.State != Judgement.Supervision.LinkState.Silent)
+                await Warn(station, last, linkWithoutOutages, rule, warnedOutlets, now, ct);
+            if (openSilences.TryGetValue(station.MonitorId, out var silence))
             {
-                var back = last > silence.Since && link.State != Judgement.Supervision.LinkState.Silent ? last : TakenOver(station, silence, now);
-                if (back is null)
+                var backAt = last > silence.Since && link.State != Judgement.Supervision.LinkState.Silent ? last : FindTakeoverTime(station, silence, now);
+                if (backAt is null)
                     continue;
-                db.Attach(silence).Entity.EndedAt = back;
+                db.Attach(silence).Entity.EndedAt = backAt;
                 await db.Commit(
                     new AuditRecord("link.back", "monitor", station.MonitorId, $"{station.Name} 恢复通讯").Publish(
-                        new LinkBack(silence.Id, silence.OutletId, silence.Since, back.Value)
+                        new LinkBack(silence.Id, silence.OutletId, silence.Since, backAt.Value)
                     ),
                     ct
                 );
@@ -71,10 +71,10 @@ internal sealed class WatchLinks(
             }
             else if (
                 station.State == MonitorState.Active
-                && blamed.OrderDue
+                && linkWithoutOutages.OrderDue
                 && now - listening.At >= rule.SilenceOrderAfter
-                && station.Bindings.FirstOrDefault(binding => binding.Record && binding.Holds(today)) is { } binding
-                && (!station.Idle || await Resumed(station, last!.Value, now, ct))
+                && station.Bindings.FirstOrDefault(binding => binding.Record && binding.IsValidOn(today)) is { } binding
+                && (!station.Idle || await HasResumed(station, last!.Value, now, ct))
             )
             {
                 var found = new Silence
@@ -100,27 +100,27 @@ internal sealed class WatchLinks(
     }
 
     // A logger that was replaced never reports again. Its silence ended when the first hour of the outlet's present logger arrived.
-    private DateTimeOffset? TakenOver(Station silent, Silence silence, DateTimeOffset now)
+    private DateTimeOffset? FindTakeoverTime(Station silent, Silence silence, DateTimeOffset now)
     {
-        if (OfRecord(silent))
+        if (IsOfRecord(silent))
             return null;
         var arrivals =
-            from next in stations.SpeakingFor(silence.OutletId).Where(OfRecord)
-            from hour in damaged.OrNull(() => readings.Take(next.Mn, PeriodKind.Hour, silence.Since, now, 1, newestFirst: false)) ?? []
+            from next in stations.ListForOutlet(silence.OutletId).Where(IsOfRecord)
+            from hour in damaged.ReadOrNull(() => readings.Take(next.Mn, PeriodKind.Hour, silence.Since, now, 1, newestFirst: false)) ?? []
             from factor in hour.Factors
             select (DateTimeOffset?)factor.ReceivedAt;
         return arrivals.Min();
 
-        bool OfRecord(Station logger) =>
-            logger.Bindings.Any(binding => binding.OutletId == silence.OutletId && binding.Record && binding.Holds(BeijingTime.DayOf(now)));
+        bool IsOfRecord(Station logger) =>
+            logger.Bindings.Any(binding => binding.OutletId == silence.OutletId && binding.Record && binding.IsValidOn(BeijingTime.DayOf(now)));
     }
 
     // Whether the last hour shows production, although the enterprise's file already said 停产 or 关闭 on the day before.
-    private async Task<bool> Resumed(Station station, DateTimeOffset last, DateTimeOffset now, CancellationToken ct) =>
+    private async Task<bool> HasResumed(Station station, DateTimeOffset last, DateTimeOffset now, CancellationToken ct) =>
         now - last < LookBack
-        && readings.Latest(station.Mn, PeriodKind.Hour, last.AddDays(-1), last) is { } hour
-        && SignsOfProduction.In([hour])
-        && (await sources.IdleOn([station.EnterpriseId], BeijingTime.DayOf(hour.Time).AddDays(-1), ct)).Count > 0;
+        && readings.FindLatest(station.Mn, PeriodKind.Hour, last.AddDays(-1), last) is { } hour
+        && SignsOfProduction.AppearIn([hour])
+        && (await sources.ListIdleOn([station.EnterpriseId], BeijingTime.DayOf(hour.Time).AddDays(-1), ct)).Count > 0;
 
     // Warns the plant before an order is due, and ends the warning when the logger reports again.
     private async Task Warn(
@@ -128,24 +128,24 @@ internal sealed class WatchLinks(
         DateTimeOffset? last,
         LinkSilence link,
         SupervisionRule rule,
-        HashSet<string> warned,
+        HashSet<string> warnedOutlets,
         DateTimeOffset now,
         CancellationToken ct
     )
     {
-        if (station.Bindings.FirstOrDefault(binding => binding.Record && binding.Holds(BeijingTime.DayOf(now))) is not { } binding)
+        if (station.Bindings.FirstOrDefault(binding => binding.Record && binding.IsValidOn(BeijingTime.DayOf(now))) is not { } binding)
             return;
         if (
             link.State == Judgement.Supervision.LinkState.Silent
             && !link.OrderDue
-            && !warned.Contains(binding.OutletId)
+            && !warnedOutlets.Contains(binding.OutletId)
             && station is { State: MonitorState.Active, Idle: false }
             && now - listening.At >= rule.SilenceMinimum
         )
-            await tell.Tell(
+            await tell.PublishOnce(
                 new SupervisionEvent(
                     $"link-{station.Mn}-{last:yyyyMMddHHmmss}",
-                    Abnormal,
+                    AbnormalTrigger,
                     binding.OutletId,
                     "",
                     "数据传输",
@@ -158,13 +158,13 @@ internal sealed class WatchLinks(
                 ),
                 ct
             );
-        else if (link.State is Judgement.Supervision.LinkState.Online or Judgement.Supervision.LinkState.Late && warned.Contains(binding.OutletId))
-            await tell.End(Abnormal, binding.OutletId, "", $"数采仪{station.Mn}已恢复通讯", ct);
+        else if (link.State is Judgement.Supervision.LinkState.Online or Judgement.Supervision.LinkState.Late && warnedOutlets.Contains(binding.OutletId))
+            await tell.PublishEnd(AbnormalTrigger, binding.OutletId, "", $"数采仪{station.Mn}已恢复通讯", ct);
     }
 
     // After a restart the link board is empty, so the newest reading shows when the logger last reported.
-    private DateTimeOffset? LastHeard(Station station, DateTimeOffset now) =>
+    private DateTimeOffset? FindLastHeard(Station station, DateTimeOffset now) =>
         links.Find(station.Mn)?.LastPacketAt
-        ?? readings.Latest(station.Mn, PeriodKind.Realtime, now - LookBack, now.AddHours(1))?.Factors.Max(factor => factor.ReceivedAt)
-        ?? readings.Latest(station.Mn, PeriodKind.Hour, now - LookBack, now.AddHours(1))?.Factors.Max(factor => factor.ReceivedAt);
+        ?? readings.FindLatest(station.Mn, PeriodKind.Realtime, now - LookBack, now.AddHours(1))?.Factors.Max(factor => factor.ReceivedAt)
+        ?? readings.FindLatest(station.Mn, PeriodKind.Hour, now - LookBack, now.AddHours(1))?.Factors.Max(factor => factor.ReceivedAt);
 }

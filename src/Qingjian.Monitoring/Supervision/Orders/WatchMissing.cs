@@ -14,7 +14,7 @@ internal sealed class WatchMissing(MonitoringDb db, Rulebook book, IStations sta
     : IRecurringJob
 {
     // An hour may come until the hour after it is over.
-    private static readonly TimeSpan Settling = TimeSpan.FromHours(1);
+    private static readonly TimeSpan LateGrace = TimeSpan.FromHours(1);
 
     public async Task Run(CancellationToken ct)
     {
@@ -22,35 +22,35 @@ internal sealed class WatchMissing(MonitoringDb db, Rulebook book, IStations sta
         var today = BeijingTime.DayOf(now);
         if (book.SupervisionOn(today) is not { MissingHours: { } min, MissingWithinHours: var within })
             return;
-        var wall = BeijingTime.ClockOf(now - Settling);
+        var wall = BeijingTime.ClockOf(now - LateGrace);
         var until = BeijingTime.InstantOf(wall.Date.AddHours(wall.Hour));
         var from = until.AddHours(-within);
         // Data missed while the program was down may still be sent again: nobody is warned about them.
-        if (now - listening.At < Settling + Settling)
+        if (now - listening.At < LateGrace + LateGrace)
             return;
-        var silent = await db.Silences.Where(silence => silence.EndedAt == null).Select(silence => silence.MonitorId).ToHashSetAsync(ct);
-        var known = await db
+        var silentMonitors = await db.Silences.Where(silence => silence.EndedAt == null).Select(silence => silence.MonitorId).ToHashSetAsync(ct);
+        var openWarnings = await db
             .Orders.AsNoTracking()
             .Where(o => o.Trigger == "data_missing" && o.State == OrderState.Reminded)
             .ToDictionaryAsync(o => (o.OutletId, o.Day), o => o, ct);
-        var warned = known.Keys.Select(key => key.OutletId).ToHashSet();
-        var ours = await OurFault.Read(db, ct);
-        var due = Enumerable.Range(0, within).Select(at => from.AddHours(at)).Where(at => ours.OfHour(at) is null).ToList();
-        var speaking = stations.All.Where(station => station.State == MonitorState.Active && !silent.Contains(station.MonitorId)).ToList();
-        var ahead = readings.Ahead(speaking.Select(station => new ReadingSpan(station.Mn, PeriodKind.Hour, from, until)));
-        foreach (var station in speaking)
+        var warnedOutlets = openWarnings.Keys.Select(key => key.OutletId).ToHashSet();
+        var outages = await OurFault.Read(db, ct);
+        var dueHours = Enumerable.Range(0, within).Select(at => from.AddHours(at)).Where(at => outages.FindOutageOfHour(at) is null).ToList();
+        var reportingStations = stations.All.Where(station => station.State == MonitorState.Active && !silentMonitors.Contains(station.MonitorId)).ToList();
+        var ahead = readings.CreateReadAhead(reportingStations.Select(station => new ReadingSpan(station.Mn, PeriodKind.Hour, from, until)));
+        foreach (var station in reportingStations)
         {
-            if (station.Bindings.FirstOrDefault(binding => binding.Record && binding.Holds(today)) is not { } binding)
+            if (station.Bindings.FirstOrDefault(binding => binding.Record && binding.IsValidOn(today)) is not { } binding)
                 continue;
-            var hours = ahead.Of(new(station.Mn, PeriodKind.Hour, from, until));
+            var hours = ahead.Read(new(station.Mn, PeriodKind.Hour, from, until));
             // Nothing at all in that time is a logger that is not connected yet.
-            if (hours.Count == 0 || (station.Idle && !SignsOfProduction.In(hours)))
+            if (hours.Count == 0 || (station.Idle && !SignsOfProduction.AppearIn(hours)))
                 continue;
             var first = hours.Min(hour => hour.Time);
-            var have = hours.Select(hour => hour.Time).ToHashSet();
-            var missing = due.FindAll(at => at > first && !have.Contains(at));
-            if (missing.Count >= min && !known.ContainsKey((binding.OutletId, BeijingTime.DayOf(missing[0]))))
-                await Tell(
+            var receivedHours = hours.Select(hour => hour.Time).ToHashSet();
+            var missing = dueHours.FindAll(at => at > first && !receivedHours.Contains(at));
+            if (missing.Count >= min && !openWarnings.ContainsKey((binding.OutletId, BeijingTime.DayOf(missing[0]))))
+                await Publish(
                     station.Mn,
                     new SupervisionEvent(
                         $"missing-{station.Mn}-{missing[0]:yyyyMMddHH}",
@@ -70,8 +70,8 @@ internal sealed class WatchMissing(MonitoringDb db, Rulebook book, IStations sta
                     },
                     ct
                 );
-            else if (missing.Count < min && warned.Contains(binding.OutletId))
-                await Tell(
+            else if (missing.Count < min && warnedOutlets.Contains(binding.OutletId))
+                await Publish(
                     station.Mn,
                     new SupervisionEventEnded("data_missing", binding.OutletId, "", now, $"缺失的小时数据已补齐到{missing.Count}个以内"),
                     ct
@@ -79,6 +79,6 @@ internal sealed class WatchMissing(MonitoringDb db, Rulebook book, IStations sta
         }
     }
 
-    private Task Tell(string mn, object message, CancellationToken ct) =>
+    private Task Publish(string mn, object message, CancellationToken ct) =>
         db.Commit(new AuditRecord("supervision.missing", "monitor", mn, message is SupervisionEvent ? "小时数据缺失" : "小时数据补齐").Publish(message), ct);
 }

@@ -14,22 +14,22 @@ internal sealed class WatchOrders(MonitoringDb db, Rulebook book, Workflow<Super
             return;
 
         // An enterprise cannot answer while the platform is down, so that time does not count against it.
-        var ours = (await outages.Excused(ct)).Ours;
-        EscalateOrder.Late? Late(SupervisionOrder order) => EscalateOrder.Due(order, now - ours.Within(order.IssuedAt, now), rule);
-        var unanswered = await Climbing(
-            db.Orders.Where(o => OrderStateMachine.Waiting.Contains(o.State) && o.DueAt < now && !o.UnansweredTold).OrderBy(o => o.DueAt),
-            order => Late(order) is not null,
+        var platformOutages = (await outages.LoadExcusedHours(ct)).Ours;
+        EscalateOrder.Late? FindEscalation(SupervisionOrder order) => EscalateOrder.FindDueEscalation(order, now - platformOutages.MeasureOverlap(order.IssuedAt, now), rule);
+        var unanswered = await ListDueIds(
+            db.Orders.Where(o => OrderStateMachine.WaitingStates.Contains(o.State) && o.DueAt < now && !o.UnansweredTold).OrderBy(o => o.DueAt),
+            order => FindEscalation(order) is not null,
             ct
         );
-        await workflow.RunOnEach<EscalateOrder, EscalateOrder.Late>(unanswered, Late, ct);
+        await workflow.RunOnEach<EscalateOrder, EscalateOrder.Late>(unanswered, FindEscalation, ct);
 
         var highest = rule.Levels.Max(each => each.Level);
-        var answered = await Climbing(
+        var answered = await ListDueIds(
             db.Orders.Where(o => o.State == OrderState.Answered && o.CheckDueAt < now && o.Level < highest).OrderBy(o => o.CheckDueAt),
-            order => UrgeCheck.Due(order, now, rule) is not null,
+            order => UrgeCheck.FindDueUrge(order, now, rule) is not null,
             ct
         );
-        await workflow.RunOnEach<UrgeCheck, UrgeCheck.Late>(answered, order => UrgeCheck.Due(order, now, rule), ct);
+        await workflow.RunOnEach<UrgeCheck, UrgeCheck.Late>(answered, order => UrgeCheck.FindDueUrge(order, now, rule), ct);
 
         var until = now.AddHours(-rule.WarningClosesAfterHours);
         var warnings = await db.Orders.Where(o => o.State == OrderState.Reminded && o.IssuedAt < until).Select(o => o.Id).ToListAsync(ct);
@@ -37,6 +37,6 @@ internal sealed class WatchOrders(MonitoringDb db, Rulebook book, Workflow<Super
     }
 
     // Most late orders are between two levels and need no action, so they are read together instead of one by one.
-    private static ValueTask<List<string>> Climbing(IQueryable<SupervisionOrder> late, Func<SupervisionOrder, bool> due, CancellationToken ct) =>
+    private static ValueTask<List<string>> ListDueIds(IQueryable<SupervisionOrder> late, Func<SupervisionOrder, bool> due, CancellationToken ct) =>
         late.AsNoTracking().AsAsyncEnumerable().Where(due).Select(order => order.Id).ToListAsync(ct);
 }

@@ -16,17 +16,17 @@ internal sealed class WithdrawExcused(MonitoringDb db, Rulebook book, IStations 
 
     public async Task Run(CancellationToken ct)
     {
-        if (await recounts.Waiting(RecountSubject.Verdicts, ct) is not [_, ..] waiting)
+        if (await recounts.ListPending(RecountSubject.Verdicts, ct) is not [_, ..] waiting)
             return;
         var (first, last) = (waiting.Min(row => row.FirstDay), waiting.Max(row => row.LastDay));
-        var ours = await OurFault.Read(db, ct);
-        var silences = await ExcusedSilences(ours, BeijingTime.StartOf(first), BeijingTime.EndOf(last), ct);
+        var outages = await OurFault.Read(db, ct);
+        var silences = await FindExcusedSilences(outages, BeijingTime.StartOf(first), BeijingTime.EndOf(last), ct);
         var open = await db
             .Orders.AsNoTracking()
-            .Where(o => (o.Trigger == "silence" || o.Trigger == "unmarked_gap") && o.Day >= first && o.Day <= last && !OrderStateMachine.Done.Contains(o.State))
+            .Where(o => (o.Trigger == "silence" || o.Trigger == "unmarked_gap") && o.Day >= first && o.Day <= last && !OrderStateMachine.DoneStates.Contains(o.State))
             .ToListAsync(ct);
-        var grounds = open.Where(order => order.Standing.Count == 0).SelectMany(order => order.Occurrences).Select(each => each.VerdictId).ToList();
-        var gaps = await db.Verdicts.Where(v => grounds.Contains(v.Id) && v.SupersededWhy == RejudgeOutages.Why).Select(v => v.Id).ToHashSetAsync(ct);
+        var verdictIds = open.Where(order => order.Standing.Count == 0).SelectMany(order => order.Occurrences).Select(each => each.VerdictId).ToList();
+        var rejudgedGaps = await db.Verdicts.Where(v => verdictIds.Contains(v.Id) && v.SupersededWhy == RejudgeOutages.Reason).Select(v => v.Id).ToHashSetAsync(ct);
         await workflow.RunOnEach<WithdrawOrder, CheckOrder.Request>(
             open.Where(IsExcused).Select(order => order.Id),
             order => IsExcused(order) ? new(order.Version, Reason) : null,
@@ -36,11 +36,11 @@ internal sealed class WithdrawExcused(MonitoringDb db, Rulebook book, IStations 
         bool IsExcused(SupervisionOrder order) =>
             order.Trigger == "silence"
                 ? order.Occurrences.All(each => silences.Contains(each.VerdictId))
-                : order.Standing.Count == 0 && order.Occurrences.Any(each => gaps.Contains(each.VerdictId));
+                : order.Standing.Count == 0 && order.Occurrences.Any(each => rejudgedGaps.Contains(each.VerdictId));
     }
 
     // Only ended silences count, because one that continues may still become the plant's fault.
-    private async Task<HashSet<string>> ExcusedSilences(OurFault ours, DateTimeOffset start, DateTimeOffset end, CancellationToken ct) =>
+    private async Task<HashSet<string>> FindExcusedSilences(OurFault outages, DateTimeOffset start, DateTimeOffset end, CancellationToken ct) =>
         [
             .. from silence in await db
                 .Silences.AsNoTracking()
@@ -48,10 +48,10 @@ internal sealed class WithdrawExcused(MonitoringDb db, Rulebook book, IStations 
                 .ToListAsync(ct)
             let back = silence.EndedAt!.Value
             where
-                ours.Within(silence.Since, back) > TimeSpan.Zero
+                outages.MeasureOverlap(silence.Since, back) > TimeSpan.Zero
                 && stations.Find(silence.Mn) is { } station
                 && book.SupervisionOn(BeijingTime.DayOf(back)) is { } rule
-                && !LinkSilence.At(ours.Excused(silence.Since, back), back, station.RtdInterval, rule).OrderDue
+                && !LinkSilence.Assess(outages.ShiftByOutages(silence.Since, back), back, station.RtdInterval, rule).OrderDue
             select silence.Id,
         ];
 }

@@ -5,7 +5,7 @@ internal sealed class WithdrawOrder(MonitoringDb db) : EntityAction<SupervisionO
 {
     public override async Task<Refusal?> Execute(SupervisionOrder entity, CheckOrder.Request request, UnitOfWork work)
     {
-        await db.Settle(entity, "withdrawn", work);
+        await db.RecordCheck(entity, "withdrawn", work);
         (entity.ClosedAt, entity.CloseNote) = (work.Now, work.Audit.Reason);
         work.AddHistory("撤销督办单");
         return null;

@@ -26,11 +26,11 @@ internal sealed class CompareVerdicts(
     }
 
     /// <summary>Saves the present verdicts of a day, unless an interrupted run has saved earlier ones.</summary>
-    public async Task Remember(string outletId, DateOnly day, IEnumerable<int> hours, int lost, string cause, CancellationToken ct)
+    public async Task SaveSnapshot(string outletId, DateOnly day, IEnumerable<int> hours, int lostValues, string cause, CancellationToken ct)
     {
         // A day that is done twice reports its lost packets once.
-        if (lost > 0 && await db.Set<VerdictChange>().AnyAsync(each => each.OutletId == outletId && each.Day == day && each.Lost > 0, ct))
-            lost = 0;
+        if (lostValues > 0 && await db.Set<VerdictChange>().AnyAsync(each => each.OutletId == outletId && each.Day == day && each.Lost > 0, ct))
+            lostValues = 0;
         var row = await db.Set<RereadDay>().SingleOrDefaultAsync(each => each.OutletId == outletId && each.Day == day, ct);
         if (row is null)
             db.Add(
@@ -40,8 +40,8 @@ internal sealed class CompareVerdicts(
                     OutletId = outletId,
                     Day = day,
                     Cause = cause,
-                    Lost = lost,
-                    Earlier = await Stored(outletId, day, ct),
+                    Lost = lostValues,
+                    Earlier = await LoadStoredVerdicts(outletId, day, ct),
                 }
             );
         row.Hours = [.. row.Hours.Union(hours)];
@@ -50,7 +50,7 @@ internal sealed class CompareVerdicts(
     }
 
     /// <summary>Judges the saved hours of a day again, for one outlet or for all, and compares the result with the saved verdicts.</summary>
-    public async Task Settle(DateOnly day, CancellationToken ct, string? outletId = null)
+    public async Task JudgeAndCompare(DateOnly day, CancellationToken ct, string? outletId = null)
     {
         foreach (
             var row in await db.Set<RereadDay>()
@@ -59,13 +59,13 @@ internal sealed class CompareVerdicts(
                 .ToListAsync(ct)
         )
         {
-            await using var mine = await judgingLock.Take(db, ct);
+            await using var heldLock = await judgingLock.Take(db, ct);
             var closed = await db.States.AnyAsync(state => state.Key == JudgementState.ClosedDay && state.Value >= day.DayNumber, ct);
-            JudgeDays.Wanted[] wanted = [new(row.OutletId, day, row.Hours, closed)];
-            await notice.In(wanted, ct);
+            JudgeDays.DayToJudge[] wanted = [new(row.OutletId, day, row.Hours, closed)];
+            await notice.InspectFlags(wanted, ct);
             await write.Write(await judge.Judge(wanted, ct), row.Cause, [], ct);
             db.Remove(row);
-            if (await ChangeOf(row, ct) is { } change)
+            if (await BuildChange(row, ct) is { } change)
                 await workflow.Commit(
                     change,
                     workflow.BeginCreate(change, "find", $"{row.Cause}：{change.Summary}", ct)
@@ -84,9 +84,9 @@ internal sealed class CompareVerdicts(
         }
     }
 
-    private async Task<VerdictChange?> ChangeOf(RereadDay row, CancellationToken ct)
+    private async Task<VerdictChange?> BuildChange(RereadDay row, CancellationToken ct)
     {
-        var (before, after) = (ByPeriod(row.Earlier), ByPeriod(await Stored(row.OutletId, row.Day, ct)));
+        var (before, after) = (ByPeriod(row.Earlier), ByPeriod(await LoadStoredVerdicts(row.OutletId, row.Day, ct)));
         // A period that is judged for the first time has not changed.
         var periods = row.Earlier.Select(each => each.Hour).ToHashSet();
         var changed = before
@@ -97,7 +97,7 @@ internal sealed class CompareVerdicts(
             .ToList();
         if ((changed.Count == 0 && row.Lost == 0) || await sources.DutiesOf(row.OutletId, row.Day, ct) is not { } duties)
             return null;
-        var orders = await OrdersOn(row, changed, ct);
+        var orders = await FindAffectedOrders(row, changed, ct);
         var (law, outlet) = (OutletLaw.Of(book, duties), duties.Outlet);
         return new()
         {
@@ -109,27 +109,27 @@ internal sealed class CompareVerdicts(
             OutletName = $"{outlet.Code} {outlet.Name}",
             Day = row.Day,
             Cause = row.Cause,
-            Summary = Summary(changed, row.Lost),
+            Summary = Summarise(changed, row.Lost),
             Lost = row.Lost,
             Lines =
             [
                 .. changed.Select(each => new ChangedVerdict(
                     each.Hour is { } hour ? $"{hour}时" : "全天",
                     law?.NameOf(each.Factor) ?? ReadSource.NameOf(each.Factor),
-                    Word(each.Before) + (each.OfLimit ? $"（限值{each.Before!.Limit}）" : ""),
-                    Word(each.After) + (each.OfLimit ? $"（限值{each.After!.Limit}）" : "")
+                    DescribeVerdict(each.Before) + (each.OfLimit ? $"（限值{each.Before!.Limit}）" : ""),
+                    DescribeVerdict(each.After) + (each.OfLimit ? $"（限值{each.After!.Limit}）" : "")
                 )),
             ],
             Orders = orders,
             FoundAt = db.Now,
-            State = changed.Exists(each => Accuses(each.Before) || Accuses(each.After)) ? VerdictChangeState.Open : VerdictChangeState.Minor,
+            State = changed.Exists(each => IsExceededOrWarning(each.Before) || IsExceededOrWarning(each.After)) ? VerdictChangeState.Open : VerdictChangeState.Minor,
         };
     }
 
     // By factor and not by verdict, because an order may name an earlier verdict of the same period.
-    private async Task<List<AffectedOrder>> OrdersOn(RereadDay row, List<Difference> changed, CancellationToken ct)
+    private async Task<List<AffectedOrder>> FindAffectedOrders(RereadDay row, List<Difference> changed, CancellationToken ct)
     {
-        var factors = changed.Where(each => Accuses(each.Before)).Select(each => each.Factor).Distinct().ToList();
+        var factors = changed.Where(each => IsExceededOrWarning(each.Before)).Select(each => each.Factor).Distinct().ToList();
         return await db
             .Orders.Where(order => order.OutletId == row.OutletId && order.Day == row.Day && factors.Contains(order.Factor))
             .OrderBy(order => order.Id)
@@ -137,7 +137,7 @@ internal sealed class CompareVerdicts(
             .ToListAsync(ct);
     }
 
-    private async Task<List<BriefVerdict>> Stored(string outletId, DateOnly day, CancellationToken ct)
+    private async Task<List<BriefVerdict>> LoadStoredVerdicts(string outletId, DateOnly day, CancellationToken ct)
     {
         var (start, end) = (BeijingTime.StartOf(day), BeijingTime.StartOf(day.AddDays(1)));
         var records = await db
@@ -170,16 +170,16 @@ internal sealed class CompareVerdicts(
     private static Dictionary<(int? Hour, string Factor), BriefVerdict> ByPeriod(IEnumerable<BriefVerdict> verdicts) =>
         verdicts.ToDictionary(each => (each.Hour, each.Factor));
 
-    private static bool Accuses(BriefVerdict? verdict) =>
+    private static bool IsExceededOrWarning(BriefVerdict? verdict) =>
         verdict is not null && JudgedReason.ByNumber(verdict.Reason).Outcome is VerdictOutcome.Exceeded or VerdictOutcome.Warning;
 
-    private static string Word(BriefVerdict? verdict) =>
+    private static string DescribeVerdict(BriefVerdict? verdict) =>
         verdict is null ? "无" : FormattableString.Invariant($"{JudgedReason.ByNumber(verdict.Reason).Word} {verdict.Value:0.####} {verdict.Unit}").TrimEnd();
 
-    private static string Summary(List<Difference> changed, int lost)
+    private static string Summarise(List<Difference> changed, int lostValues)
     {
         var kinds = changed.CountBy(each =>
-            (Accuses(each.Before), Accuses(each.After)) switch
+            (IsExceededOrWarning(each.Before), IsExceededOrWarning(each.After)) switch
             {
                 (true, false) => "不再超标或预警",
                 (false, true) => "改判超标或预警",
@@ -187,6 +187,6 @@ internal sealed class CompareVerdicts(
                 _ => "其他变化",
             }
         );
-        return string.Join('，', kinds.Select(kind => $"{kind.Value}项{kind.Key}").Concat(lost > 0 ? [$"{lost}个值读不到原始报文"] : []));
+        return string.Join('，', kinds.Select(kind => $"{kind.Value}项{kind.Key}").Concat(lostValues > 0 ? [$"{lostValues}个值读不到原始报文"] : []));
     }
 }

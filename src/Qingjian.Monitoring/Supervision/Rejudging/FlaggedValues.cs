@@ -11,7 +11,7 @@ internal sealed class FlaggedValues(MonitoringDb db, IReadingStore store, Compar
     public static readonly PeriodKind[] Periods = [PeriodKind.Hour, PeriodKind.Minute, PeriodKind.FiveMinute, PeriodKind.Day];
 
     public DateOnly? FirstDayOf(Station station) =>
-        damaged.OrNull(() => store.Take(station.Mn, PeriodKind.Hour, 0, Beijing.LocalSeconds(db.Now), 1, newestFirst: false)) switch
+        damaged.ReadOrNull(() => store.Take(station.Mn, PeriodKind.Hour, 0, Beijing.LocalSeconds(db.Now), 1, newestFirst: false)) switch
         {
             [var first] => BeijingTime.DayOf(Beijing.FromLocalSeconds(first.Time)),
             null => station.Bindings.Min(binding => (DateOnly?)binding.From),
@@ -24,7 +24,7 @@ internal sealed class FlaggedValues(MonitoringDb db, IReadingStore store, Compar
         return
         [
             .. from kind in kinds
-            from reading in damaged.OrNull(() => store.Read(station.Mn, kind, midnight, midnight + 86_400)) ?? []
+            from reading in damaged.ReadOrNull(() => store.Read(station.Mn, kind, midnight, midnight + 86_400)) ?? []
             where reading.MayBeFlagged
             from part in MergeReading.Pack(cells(reading))
             select new IncomingReading(station.Mn, kind, reading.Time, part),
@@ -36,13 +36,13 @@ internal sealed class FlaggedValues(MonitoringDb db, IReadingStore store, Compar
     {
         var hours = found.Where(each => each.Kind is PeriodKind.Hour or PeriodKind.Minute).Select(each => Beijing.FromLocalSeconds(each.Time).Hour).ToHashSet();
         var lost = PackedParts.Unpack(found.Select(each => each.Part)).FindAll(cell => cell.Marks.HasFlag(FactorMarks.CutFlag));
-        foreach (var binding in station.Bindings.Where(each => each.Holds(day)))
-            await compare.Remember(binding.OutletId, day, hours, lost.Count(cell => station.OutletOf(cell.Code, day) == binding), cause, ct);
+        foreach (var binding in station.Bindings.Where(each => each.IsValidOn(day)))
+            await compare.SaveSnapshot(binding.OutletId, day, hours, lost.Count(cell => station.OutletOf(cell.Code, day) == binding), cause, ct);
         try
         {
             store.WriteAgain(found, db.Now.ToUnixTimeMilliseconds());
         }
-        catch (Exception fault) when (fault.IsOfStore())
+        catch (Exception fault) when (fault.IsStoreFault())
         {
             store.Reopen();
             throw;

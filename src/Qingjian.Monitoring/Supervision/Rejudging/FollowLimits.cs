@@ -19,36 +19,36 @@ internal sealed class FollowLimits(MonitoringDb db, Rulebook book, ISources sour
     public async Task Run(CancellationToken ct)
     {
         var rows = new JudgedRows(db);
-        var (hour, day) = (await rows.First(LimitPeriod.Hour, ct), await rows.First(LimitPeriod.Day, ct));
+        var (hour, day) = (await rows.FindFirstSlot(LimitPeriod.Hour, ct), await rows.FindFirstSlot(LimitPeriod.Day, ct));
         if (new[] { DayOf(LimitPeriod.Hour, hour), DayOf(LimitPeriod.Day, day) }.Min() is not { } first)
             return;
         // Without its minute values an hour could come out differently for that reason alone.
-        var kept = BeijingTime.DayOf(db.Now - options.Value.KeepMinutes).AddDays(1);
-        var days = Enumerable.Range(0, Math.Max(0, db.Today.DayNumber - first.DayNumber + 1)).Select(first.AddDays).Where(each => each >= kept).ToList();
-        var done = 0;
-        foreach (var (outletId, known, spans) in (await Changed(rows, ct)).OrderBy(each => each.Known is null))
+        var firstKeptDay = BeijingTime.DayOf(db.Now - options.Value.KeepMinutes).AddDays(1);
+        var days = Enumerable.Range(0, Math.Max(0, db.Today.DayNumber - first.DayNumber + 1)).Select(first.AddDays).Where(each => each >= firstKeptDay).ToList();
+        var daysJudged = 0;
+        foreach (var (outletId, judgedLimits, spans) in (await FindChangedOutlets(rows, ct)).OrderBy(each => each.Known is null))
         {
-            done += await rejudge.Days(outletId, known is null ? days : days.FindAll(each => known.DifferOn(each, spans)), known is not null, ct);
-            db.Entry(new JudgedLimits { Id = outletId, Spans = spans }).State = known is null ? EntityState.Added : EntityState.Modified;
+            daysJudged += await rejudge.RejudgeDays(outletId, judgedLimits is null ? days : days.FindAll(each => judgedLimits.DiffersOn(each, spans)), judgedLimits is not null, ct);
+            db.Entry(new JudgedLimits { Id = outletId, Spans = spans }).State = judgedLimits is null ? EntityState.Added : EntityState.Modified;
             await db.Commit(new AuditRecord("verdict.limits", "outlet", outletId, "核对已有判定所用的限值"), ct);
             db.ChangeTracker.Clear();
-            if (done >= DaysInOneRun)
+            if (daysJudged >= DaysInOneRun)
                 return;
         }
     }
 
-    private async Task<List<(string OutletId, JudgedLimits? Known, List<LimitSpan> Spans)>> Changed(JudgedRows rows, CancellationToken ct)
+    private async Task<List<(string OutletId, JudgedLimits? Known, List<LimitSpan> Spans)>> FindChangedOutlets(JudgedRows rows, CancellationToken ct)
     {
         List<(string, JudgedLimits?, List<LimitSpan>)> changed = [];
-        var daysOfStandards = JudgedLimits.DaysOfStandards(book);
-        foreach (var ids in (await rows.Outlets(ct)).Chunk(OutletsAtOnce))
+        var daysOfStandards = JudgedLimits.ListStandardDays(book);
+        foreach (var ids in (await rows.ListOutlets(ct)).Chunk(OutletsAtOnce))
         {
-            var known = await db.Set<JudgedLimits>().AsNoTracking().Where(each => ids.Contains(each.Id)).ToDictionaryAsync(each => each.Id, ct);
+            var judgedLimits = await db.Set<JudgedLimits>().AsNoTracking().Where(each => ids.Contains(each.Id)).ToDictionaryAsync(each => each.Id, ct);
             changed.AddRange(
                 from outlet in await sources.DutiesOverTime(ids, ct)
                 where !outlet.Value[0].Outlet.Closed
-                let spans = JudgedLimits.SpansOf(outlet.Value, book, daysOfStandards)
-                let before = known.GetValueOrDefault(outlet.Key)
+                let spans = JudgedLimits.BuildSpans(outlet.Value, book, daysOfStandards)
+                let before = judgedLimits.GetValueOrDefault(outlet.Key)
                 where before?.Spans.SequenceEqual(spans) != true
                 select (outlet.Key, before, spans)
             );

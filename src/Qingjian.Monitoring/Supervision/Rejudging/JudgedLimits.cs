@@ -16,11 +16,11 @@ internal sealed class JudgedLimits
     public IReadOnlyList<LimitSpan> Spans { get; set; } = [];
 
     /// <summary>Whether other spans have other limits on a day.</summary>
-    public bool DifferOn(DateOnly day, IReadOnlyList<LimitSpan> others) =>
+    public bool DiffersOn(DateOnly day, IReadOnlyList<LimitSpan> others) =>
         Spans.Last(span => span.From <= day).Digest != others.Last(span => span.From <= day).Digest;
 
     /// <summary>The days on which a version of a standard begins, begins for some sources, is amended or has ended, by its number.</summary>
-    public static ILookup<string, DateOnly> DaysOfStandards(Rulebook book) =>
+    public static ILookup<string, DateOnly> ListStandardDays(Rulebook book) =>
         (
             from rule in book.Rules
             where rule.Kind == "limits"
@@ -32,13 +32,13 @@ internal sealed class JudgedLimits
         ).ToLookup(each => each.Id, each => each.Day);
 
     /// <summary>The spans of an outlet as its file and the law have them now.</summary>
-    public static List<LimitSpan> SpansOf(List<OutletDuties> history, Rulebook book, ILookup<string, DateOnly> daysOfStandards)
+    public static List<LimitSpan> BuildSpans(List<OutletDuties> history, Rulebook book, ILookup<string, DateOnly> daysOfStandards)
     {
-        var ofLaw = history.SelectMany(duties => duties.Standards).SelectMany(standard => daysOfStandards[standard.StandardNo]);
+        var standardDays = history.SelectMany(duties => duties.Standards).SelectMany(standard => daysOfStandards[standard.StandardNo]);
         List<LimitSpan> spans = [];
-        foreach (var day in history.Select(duties => duties.Day).Union(ofLaw).Order())
+        foreach (var day in history.Select(duties => duties.Day).Union(standardDays).Order())
         {
-            var digest = DigestOf(book.LimitsFor(OutletLaw.RequestOf(history.Last(duties => duties.Day <= day)), day));
+            var digest = DigestOf(book.LimitsFor(OutletLaw.ToLimitRequest(history.Last(duties => duties.Day <= day)), day));
             if (spans.Count == 0 || spans[^1].Digest != digest)
                 spans.Add(new(day, digest));
         }

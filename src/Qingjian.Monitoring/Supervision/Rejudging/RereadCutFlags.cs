@@ -32,10 +32,10 @@ internal sealed class RereadCutFlags(MonitoringDb db, IStations stations, Flagge
                         ct
                     );
 
-                IEnumerable<Cell> Recovered(StoredReading reading) => recover.Of(station, reading);
+                IEnumerable<Cell> Recovered(StoredReading reading) => recover.RecoverCells(station, reading);
             }
-            await compare.Settle(day, ct);
-            await db.MoveTo(RereadProgress.NextKey, day.DayNumber + 1, ct);
+            await compare.JudgeAndCompare(day, ct);
+            await db.SavePosition(RereadProgress.NextKey, day.DayNumber + 1, ct);
             live.Raise("verdict-changes");
         }
         return day > progress.Last;
@@ -45,9 +45,9 @@ internal sealed class RereadCutFlags(MonitoringDb db, IStations stations, Flagge
     {
         await stations.Refresh(ct);
         var (first, last) = (Loggers.Min(values.FirstDayOf) ?? db.Today, db.Today);
-        await db.MoveTo(RereadProgress.FirstKey, first.DayNumber, ct);
-        await db.MoveTo(RereadProgress.LastKey, last.DayNumber, ct);
-        await db.MoveTo(RereadProgress.NextKey, first.DayNumber, ct);
+        await db.SavePosition(RereadProgress.FirstKey, first.DayNumber, ct);
+        await db.SavePosition(RereadProgress.LastKey, last.DayNumber, ct);
+        await db.SavePosition(RereadProgress.NextKey, first.DayNumber, ct);
         return new(first, last, first);
     }
 }

@@ -23,27 +23,27 @@ internal sealed class RereadFlags(
     public async Task Run(CancellationToken ct)
     {
         foreach (var flag in await db.Set<DeviceFlag>().AsNoTracking().Where(each => each.Rejudging).ToListAsync(ct))
-            await ByNewMeaning(flag, ct);
+            await ApplyNewMeaning(flag, ct);
     }
 
-    private async Task ByNewMeaning(DeviceFlag flag, CancellationToken ct)
+    private async Task ApplyNewMeaning(DeviceFlag flag, CancellationToken ct)
     {
-        await registered.Changed(ct);
+        await registered.AnnounceChange(ct);
         List<DateOnly> days = [];
         if (stations.Find(flag.Mn) is { } station)
             for (var day = values.FirstDayOf(station) ?? db.Today; day <= db.Today; day = day.AddDays(1))
             {
                 var found = values.Find(station, day, FlaggedValues.Periods, reading =>
-                    reading.Cells().Where(cell => !cell.Marks.HasFlag(FactorMarks.CutFlag) && (cell.FlagText ?? cell.Flag.ToString()) == flag.Flag)
+                    reading.UnpackCells().Where(cell => !cell.Marks.HasFlag(FactorMarks.CutFlag) && (cell.FlagText ?? cell.Flag.ToString()) == flag.Flag)
                 );
                 if (found.Count == 0)
                     continue;
                 await values.Apply(station, day, found, $"设备自定标记“{flag.Flag}”的含义变更", ct);
                 days.Add(day);
             }
-        await states.WithdrawOutdated(flag.Mn, meanings.Of(flag.Mn, flag.Flag, FlagTable.Of2025, db.Today), ct);
+        await states.WithdrawOutdated(flag.Mn, meanings.FindMeaning(flag.Mn, flag.Flag, FlagTable.Edition2025, db.Today), ct);
         foreach (var day in days)
-            await compare.Settle(day, ct);
+            await compare.JudgeAndCompare(day, ct);
         // A meaning that was changed again meanwhile still waits.
         await db.Set<DeviceFlag>()
             .Where(each => each.Id == flag.Id && each.Version == flag.Version)

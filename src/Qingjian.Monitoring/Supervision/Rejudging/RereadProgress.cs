@@ -24,7 +24,7 @@ internal sealed record RereadProgress(DateOnly First, DateOnly Last, DateOnly Ne
         return days.TryGetValue(NextKey, out var next) ? new(days[FirstKey], days[LastKey], next) : null;
     }
 
-    public static async Task<Shown> Show(MonitoringDb db, CancellationToken ct) =>
+    public static async Task<Shown> LoadView(MonitoringDb db, CancellationToken ct) =>
         await Read(db, ct) is var (first, last, next)
             ? new(last.DayNumber - first.DayNumber + 1, next.DayNumber - first.DayNumber, await db.Set<VerdictChange>().SumAsync(each => each.Lost, ct))
             : new(null, 0, 0);

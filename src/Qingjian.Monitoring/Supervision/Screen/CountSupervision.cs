@@ -14,10 +14,10 @@ internal static class CountSupervision
     private static async Task<Ok<Answer>> Handle(MonitoringDb db, CancellationToken ct)
     {
         var (now, month) = (db.Now, StageSpan.MonthTo(db.Today));
-        var (from, asked, issued) = (BeijingTime.StartOf(month.From), month.Asked(null), OrderMeasures.Of["issued"]);
+        var (from, monthQuery, issued) = (BeijingTime.StartOf(month.From), month.ToQueryString(null), OrderMeasures.ByKey["issued"]);
         return TypedResults.Ok(
             new Answer(
-                new("警情", "条", "本月的值守警情", $"/duty/alarms?{asked}", await Tally.Count(db.Alarms.Where(a => a.At >= from), ct)),
+                new("警情", "条", "本月的值守警情", $"/duty/alarms?{monthQuery}", await Tally.Count(db.Alarms.Where(a => a.At >= from), ct)),
                 new(
                     "未处置",
                     "条",
@@ -29,7 +29,7 @@ internal static class CountSupervision
                     "督办单",
                     "件",
                     $"本月{issued.Definition}",
-                    $"/orders?measure=issued&{asked}",
+                    $"/orders?measure=issued&{monthQuery}",
                     await Tally.Count(db.Orders.Where(issued.Counts).Where(o => o.IssuedAt >= from), ct)
                 ),
                 new(
@@ -44,13 +44,13 @@ internal static class CountSupervision
                     "件",
                     "反馈期限已过、还在等反馈的督办单",
                     "/orders?overdue=true",
-                    await Tally.Count(db.Orders.Where(ListOrders.Overdue(now)), ct)
+                    await Tally.Count(db.Orders.Where(ListOrders.IsOverdueAt(now)), ct)
                 ),
-                new("黄红牌", "张", "已公布、还没有解除的黄牌和红牌", "/cards?state=published", await Cards(CardState.Published)),
-                new("待公布", "张", "已审定、还没有公布的黄牌和红牌", "/cards?state=approved", await Cards(CardState.Approved))
+                new("黄红牌", "张", "已公布、还没有解除的黄牌和红牌", "/cards?state=published", await CountCards(CardState.Published)),
+                new("待公布", "张", "已审定、还没有公布的黄牌和红牌", "/cards?state=approved", await CountCards(CardState.Approved))
             )
         );
 
-        Task<IReadOnlyDictionary<string, int>> Cards(CardState state) => Tally.Count(db.Set<Card>().Where(card => card.State == state), ct);
+        Task<IReadOnlyDictionary<string, int>> CountCards(CardState state) => Tally.Count(db.Set<Card>().Where(card => card.State == state), ct);
     }
 }

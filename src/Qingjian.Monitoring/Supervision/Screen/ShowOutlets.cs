@@ -64,19 +64,19 @@ internal static class ShowOutlets
     {
         var now = db.Now;
         var span = LatestSpan.Of(days: false, BeijingTime.ClockOf(now));
-        var rows = await gather.Of(PeriodKind.Hour, null, ct);
+        var rows = await gather.ListRows(PeriodKind.Hour, null, ct);
         var loggers = stations.All.ToLookup(station => links.Find(station.Mn)?.StateAt(station, now) ?? LinkState.Never);
         return TypedResults.Ok(
             new Answer(
                 rows.Max(row => row.At)?.AddHours(1),
-                Of(rows.FindAll(row => row.Medium == Medium.Air), "air", "废气"),
-                Of(rows.FindAll(row => row.Medium == Medium.Water), "water", "废水"),
+                CountDischarge(rows.FindAll(row => row.Medium == Medium.Air), "air", "废气"),
+                CountDischarge(rows.FindAll(row => row.Medium == Medium.Water), "water", "废水"),
                 Count(rows.Where(row => row.State == LatestState.Missing), "缺失", "该到的小时值还没有到的排放口，停产的不计", "state=missing"),
-                Loggers(LinkState.Silent, "数采仪离线", "超过离线时限没有上报的"),
+                CountLoggers(LinkState.Silent, "数采仪离线", "超过离线时限没有上报的"),
                 [
                     .. rows.Where(row => row.State != LatestState.Stopped)
                         .GroupBy(row => row.Division)
-                        .Select(running => Arrived(running, span.IndexOf(span.Due))),
+                        .Select(running => CountArrivals(running, span.IndexOf(span.Due))),
                 ],
                 [
                     .. from row in rows
@@ -84,16 +84,16 @@ internal static class ShowOutlets
                     select new Dot(row.Longitude!.Value.RoundTo(4), row.Latitude!.Value.RoundTo(4), row.State),
                 ],
                 BeijingTime.InstantOf(span.First),
-                await curves.Of(rows, ct),
+                await curves.BuildCurves(rows, ct),
                 new(
-                    Loggers(LinkState.Online, "在线", "按时上报的"),
-                    Loggers(LinkState.Late, "迟报", "超过上报间隔、还没有到离线时限的"),
-                    Loggers(LinkState.Never, "未联网", "登记后从未上报的")
+                    CountLoggers(LinkState.Online, "在线", "按时上报的"),
+                    CountLoggers(LinkState.Late, "迟报", "超过上报间隔、还没有到离线时限的"),
+                    CountLoggers(LinkState.Never, "未联网", "登记后从未上报的")
                 )
             )
         );
 
-        Tally Loggers(LinkState state, string title, string which) =>
+        Tally CountLoggers(LinkState state, string title, string which) =>
             new(
                 title,
                 "台",
@@ -104,31 +104,31 @@ internal static class ShowOutlets
     }
 
     // An outlet that has sent a later hour does not count as missing in the last hour that is due, as on the overview.
-    private static Arrivals Arrived(IGrouping<string, LatestRow> running, int due) =>
+    private static Arrivals CountArrivals(IGrouping<string, LatestRow> running, int due) =>
         new(
             running.Key,
             running.Count(),
             [.. Enumerable.Range(0, due + 1).Select(hour => running.Count(row => hour == due ? row.State != LatestState.Missing : row.Came[hour]))]
         );
 
-    private static Discharge Of(List<LatestRow> rows, string medium, string word)
+    private static Discharge CountDischarge(List<LatestRow> rows, string medium, string word)
     {
         return new(
             Count(rows, $"{word}排放口", $"有数采仪的{word}排放口", $"medium={medium}"),
             Count(rows.Where(row => row.IsWithin), "未超限", $"最近一小时的数值有效、没有超过限值的{word}排放口", $"medium={medium}&state=within"),
-            In(LatestState.Near, "最近一小时的数值达到限值八成的"),
-            In(LatestState.Over, "最近一小时的数值超过限值的"),
-            In(LatestState.Missing, "该到的小时值还没有到的"),
-            In(LatestState.Marked, "最近一小时有数值带标记或者无效、不计入的"),
-            In(LatestState.NoLimit, "小时值没有可比较的限值的"),
-            In(LatestState.Stopped, "停产或者没有排放的"),
-            In(LatestState.Unjudged, "有数据因为缺少因子、标准或者限值而没有判定的")
+            CountInState(LatestState.Near, "最近一小时的数值达到限值八成的"),
+            CountInState(LatestState.Over, "最近一小时的数值超过限值的"),
+            CountInState(LatestState.Missing, "该到的小时值还没有到的"),
+            CountInState(LatestState.Marked, "最近一小时有数值带标记或者无效、不计入的"),
+            CountInState(LatestState.NoLimit, "小时值没有可比较的限值的"),
+            CountInState(LatestState.Stopped, "停产或者没有排放的"),
+            CountInState(LatestState.Unjudged, "有数据因为缺少因子、标准或者限值而没有判定的")
         );
 
-        Tally In(LatestState state, string which) =>
-            Count(rows.Where(row => row.State == state), state.InChinese(), $"{which}{word}排放口", $"medium={medium}&state={new Word<LatestState>(state)}");
+        Tally CountInState(LatestState state, string description) =>
+            Count(rows.Where(row => row.State == state), state.InChinese(), $"{description}{word}排放口", $"medium={medium}&state={new Word<LatestState>(state)}");
     }
 
-    private static Tally Count(IEnumerable<LatestRow> rows, string title, string definition, string asked) =>
-        new(title, "个", definition, $"/readings/latest?{asked}", rows.CountBy(row => row.Division).ToDictionary());
+    private static Tally Count(IEnumerable<LatestRow> rows, string title, string definition, string query) =>
+        new(title, "个", definition, $"/readings/latest?{query}", rows.CountBy(row => row.Division).ToDictionary());
 }

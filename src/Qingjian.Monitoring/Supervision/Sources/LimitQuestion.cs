@@ -9,7 +9,7 @@ namespace Qingjian.Monitoring.Supervision.Sources;
 internal static class LimitQuestion
 {
     /// <summary>Builds the request for the standards of one age, together with the permit's limits.</summary>
-    public static LimitRequest Of(OutletDuties duties, IEnumerable<AppliedStandard> standards)
+    public static LimitRequest BuildRequest(OutletDuties duties, IEnumerable<AppliedStandard> standards)
     {
         var chosen = standards.ToList();
         return new LimitRequest(duties.Outlet.Medium, [.. chosen.Select(s => new LimitSetName(s.StandardNo, s.Category))])
@@ -26,7 +26,7 @@ internal static class LimitQuestion
                         l.Reference,
                         l.Code,
                         (LimitPeriod)((int)l.Period + 1),
-                        OutletLaw.TextOf(l),
+                        OutletLaw.FormatLimit(l),
                         l.Unit,
                         l.From,
                         l.Until,

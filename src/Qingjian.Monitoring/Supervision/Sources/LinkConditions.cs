@@ -11,7 +11,7 @@ internal sealed class LinkConditions(IStations stations, LinkBoard links, TimePr
         Late = new("迟报", "near", 40),
         Silent = new("离线", "orange", 60);
 
-    public Task<IReadOnlyDictionary<string, SourceCondition>> Of(IReadOnlyCollection<string> enterpriseIds, CancellationToken ct)
+    public Task<IReadOnlyDictionary<string, SourceCondition>> LoadConditions(IReadOnlyCollection<string> enterpriseIds, CancellationToken ct)
     {
         var wanted = enterpriseIds.ToHashSet();
         var now = clock.GetUtcNow();
@@ -21,15 +21,15 @@ internal sealed class LinkConditions(IStations stations, LinkBoard links, TimePr
             if (station.State != MonitorState.Active || !wanted.Contains(station.EnterpriseId))
                 continue;
             // A logger that has never sent gives no condition: the source is 未联网 until its first packet.
-            var said = (links.Find(station.Mn)?.StateAt(station, now) ?? LinkState.Never) switch
+            var condition = (links.Find(station.Mn)?.StateAt(station, now) ?? LinkState.Never) switch
             {
                 LinkState.Online => Online,
                 LinkState.Late => Late,
                 LinkState.Silent => Silent,
                 _ => null,
             };
-            if (said is not null && (!worst.TryGetValue(station.EnterpriseId, out var before) || said.Weight > before.Weight))
-                worst[station.EnterpriseId] = said;
+            if (condition is not null && (!worst.TryGetValue(station.EnterpriseId, out var before) || condition.Weight > before.Weight))
+                worst[station.EnterpriseId] = condition;
         }
         return Task.FromResult<IReadOnlyDictionary<string, SourceCondition>>(worst);
     }

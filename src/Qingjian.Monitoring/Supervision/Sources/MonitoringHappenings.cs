@@ -13,7 +13,7 @@ internal sealed class MonitoringHappenings(MonitoringDb db) : ISourceHappenings
 
     public IReadOnlyDictionary<string, Permission> Stepwise { get; } = new Dictionary<string, Permission> { ["card"] = Permission.ReadOrders };
 
-    public async Task<IReadOnlyList<SourceHappening>> Of(string enterpriseId, DateTimeOffset? until, int max, CancellationToken ct)
+    public async Task<IReadOnlyList<SourceHappening>> ListHappenings(string enterpriseId, DateTimeOffset? until, int max, CancellationToken ct)
     {
         var found = new List<SourceHappening>();
         if (db.Caller.May(Permission.ReadOrders))
@@ -36,7 +36,7 @@ internal sealed class MonitoringHappenings(MonitoringDb db) : ISourceHappenings
                         order.OutletName,
                         null,
                         path,
-                        OrderStateMachine.Done.Contains(order.State) ? "paused" : "near"
+                        OrderStateMachine.DoneStates.Contains(order.State) ? "paused" : "near"
                     )
                 );
                 if (order.ClosedAt is { } closed && (until is null || closed <= until))
@@ -46,14 +46,14 @@ internal sealed class MonitoringHappenings(MonitoringDb db) : ISourceHappenings
             }
         }
         if (db.Caller.May(Permission.ReadVerdicts))
-            found.AddRange(await Days(enterpriseId, until, max, ct));
+            found.AddRange(await ListExceededDays(enterpriseId, until, max, ct));
         if (db.Caller.May(Permission.ReadReadings))
-            found.AddRange(await Samples(enterpriseId, until, max, ct));
+            found.AddRange(await ListSamples(enterpriseId, until, max, ct));
         return [.. found.OrderByDescending(each => each.At).Take(max)];
     }
 
     // One line for an outlet and day of sampling.
-    private async Task<IEnumerable<SourceHappening>> Samples(string enterpriseId, DateTimeOffset? until, int max, CancellationToken ct)
+    private async Task<IEnumerable<SourceHappening>> ListSamples(string enterpriseId, DateTimeOffset? until, int max, CancellationToken ct)
     {
         var results = await db.Set<ManualResult>()
             .AsNoTracking()
@@ -65,22 +65,22 @@ internal sealed class MonitoringHappenings(MonitoringDb db) : ISourceHappenings
             .GroupBy(r => (r.OutletId, r.Purpose, Day: BeijingTime.DayOf(r.SampledAt)))
             .Select(group =>
             {
-                var (one, over) = (group.First(), group.Where(r => r.Exceeded == true).Select(r => r.FactorName).ToList());
+                var (one, exceededFactors) = (group.First(), group.Where(r => r.Exceeded == true).Select(r => r.FactorName).ToList());
                 return new SourceHappening(
                     one.Id,
                     "监测",
                     one.SampledAt,
-                    $"{group.Key.Purpose.InChinese()}{group.Count()}项{(over.Count > 0 ? $"，超标{over.Count}项：{string.Join('、', over)}" : "")}",
+                    $"{group.Key.Purpose.InChinese()}{group.Count()}项{(exceededFactors.Count > 0 ? $"，超标{exceededFactors.Count}项：{string.Join('、', exceededFactors)}" : "")}",
                     one.OutletName,
                     one.ReportNo.Length > 0 ? $"{one.Laboratory} {one.ReportNo}".Trim() : null,
                     $"/manual-results?outletId={one.OutletId}",
-                    over.Count > 0 ? "bad" : null
+                    exceededFactors.Count > 0 ? "bad" : null
                 );
             });
     }
 
     // One line for an outlet, factor and day; it opens the gravest verdict.
-    private async Task<IEnumerable<SourceHappening>> Days(string enterpriseId, DateTimeOffset? until, int max, CancellationToken ct)
+    private async Task<IEnumerable<SourceHappening>> ListExceededDays(string enterpriseId, DateTimeOffset? until, int max, CancellationToken ct)
     {
         var verdicts = await db
             .Verdicts.AsNoTracking()

@@ -11,7 +11,7 @@ internal sealed class OrderConditions(MonitoringDb db, TimeProvider clock) : ISo
         Overdue = new("督办逾期", "bad", 80),
         Open = new("督办中", "near", 50);
 
-    public async Task<IReadOnlyDictionary<string, SourceCondition>> Of(IReadOnlyCollection<string> enterpriseIds, CancellationToken ct)
+    public async Task<IReadOnlyDictionary<string, SourceCondition>> LoadConditions(IReadOnlyCollection<string> enterpriseIds, CancellationToken ct)
     {
         var now = clock.GetUtcNow();
         var wanted = enterpriseIds.ToHashSet();
@@ -33,12 +33,12 @@ internal sealed class OrderConditions(MonitoringDb db, TimeProvider clock) : ISo
         {
             if (order.EnterpriseId is not { } id || !wanted.Contains(id))
                 continue;
-            var said =
-                order.Trigger == "hour_exceeded" && SupervisionOrder.GoesOn(order.Trigger, order.Ongoing, order.ToAt, now) ? Exceeding
+            var condition =
+                order.Trigger == "hour_exceeded" && SupervisionOrder.IsGoingOn(order.Trigger, order.Ongoing, order.ToAt, now) ? Exceeding
                 : order.State != OrderState.Answered && order.DueAt < now ? Overdue
                 : Open;
-            if (!worst.TryGetValue(id, out var before) || said.Weight > before.Weight)
-                worst[id] = said;
+            if (!worst.TryGetValue(id, out var before) || condition.Weight > before.Weight)
+                worst[id] = condition;
         }
         return worst;
     }

@@ -23,12 +23,12 @@ internal sealed class SourceRules(ILawInForce law) : ISourceRules
 
     public IReadOnlyList<KnownFactor> Factors => factors;
 
-    public KnownFactor? Factor(string code) =>
+    public KnownFactor? FindFactor(string code) =>
         Pollutants.Find(code) is { } found
             ? new(code, found.NameZh, MediumOf(found.Medium), found.Unit == "degC" ? "℃" : found.Unit, found.Decimals ?? 2)
             : null;
 
-    public bool AreComparable(string unit, string other) => Units.Factor(Spelling(unit), Spelling(other)) is not null;
+    public bool AreComparable(string unit, string other) => Units.FindRatio(NormaliseUnit(unit), NormaliseUnit(other)) is not null;
 
     public IReadOnlyList<KnownStandard> StandardsOn(DateOnly day) =>
         [
@@ -53,7 +53,7 @@ internal sealed class SourceRules(ILawInForce law) : ISourceRules
                     ]
                 )
                 {
-                    Changed = law.Book.ChangedInWords(s.Rule),
+                    Changed = law.Book.DescribeChanges(s.Rule),
                     Replaced = law.Book.ChangesSince(s.Rule).Any(change => change.Replaced),
                 }),
         ];
@@ -63,8 +63,8 @@ internal sealed class SourceRules(ILawInForce law) : ISourceRules
         ArgumentNullException.ThrowIfNull(duties);
         var limits = duties
             .Standards.GroupBy(s => s.Units)
-            .SelectMany(group => law.Book.LimitsFor(LimitQuestion.Of(duties, group), duties.Day).Limits)
-            .Concat(law.Book.LimitsFor(LimitQuestion.Of(duties, []), duties.Day).Limits)
+            .SelectMany(group => law.Book.LimitsFor(LimitQuestion.BuildRequest(duties, group), duties.Day).Limits)
+            .Concat(law.Book.LimitsFor(LimitQuestion.BuildRequest(duties, []), duties.Day).Limits)
             .Where(limit => limit.Authority != LimitAuthority.Permit)
             .Select(limit => new ShownLimit(
                 limit.Pollutant,
@@ -75,19 +75,19 @@ internal sealed class SourceRules(ILawInForce law) : ISourceRules
                 limit.IsBinding,
                 limit.Rule?.Trust.Word()
             ));
-        var own = duties.OwnLimits.Select(limit => new ShownLimit(
+        var ownLimits = duties.OwnLimits.Select(limit => new ShownLimit(
             limit.Code,
             limit.Period,
-            OutletLaw.TextOf(limit),
+            OutletLaw.FormatLimit(limit),
             limit.Unit,
             limit.Reference,
             limit.Basis != LimitBasis.Commitment,
             null
         ));
-        return [.. own.Concat(limits).OrderBy(l => l.Code, StringComparer.Ordinal).ThenBy(l => l.Period)];
+        return [.. ownLimits.Concat(limits).OrderBy(l => l.Code, StringComparer.Ordinal).ThenBy(l => l.Period)];
     }
 
-    private static string Spelling(string unit) => unit is "℃" or "degC" ? "degC" : unit;
+    private static string NormaliseUnit(string unit) => unit is "℃" or "degC" ? "degC" : unit;
 
     private static Medium? MediumOf(Hj212.Medium medium) =>
         medium switch

@@ -10,16 +10,16 @@ internal sealed class SupervisionConduct(MonitoringDb db) : IConduct
 {
     private sealed record OrderTimes(string Id, string? EnterpriseId, string Number, DateTimeOffset? CheckedAt, DateTimeOffset? FirstDueAt);
 
-    public async Task<IReadOnlyList<Deed>> Of(string kind, IReadOnlyCollection<string>? enterpriseIds, DateOnly from, DateOnly to, CancellationToken ct)
+    public async Task<IReadOnlyList<Deed>> ListDeeds(string kind, IReadOnlyCollection<string>? enterpriseIds, DateOnly from, DateOnly to, CancellationToken ct)
     {
         var (begin, end, now) = (BeijingTime.StartOf(from), BeijingTime.EndOf(to), db.Now);
         return kind switch
         {
-            "exceedance" => await Orders(
+            "exceedance" => await ListOrderDeeds(
                 o => o.CheckedAt,
                 db.OnRecord<SupervisionOrder>().Where(o => (o.State == OrderState.Upheld || o.Established) && o.CheckedAt >= begin && o.CheckedAt <= end)
             ),
-            "late-answer" => await Orders(
+            "late-answer" => await ListOrderDeeds(
                 o => o.FirstDueAt,
                 db.OnRecord<SupervisionOrder>()
                     .Where(o =>
@@ -27,15 +27,15 @@ internal sealed class SupervisionConduct(MonitoringDb db) : IConduct
                         && o.CloseNote != WithdrawExcused.Reason
                         && o.FirstDueAt >= begin
                         && o.FirstDueAt <= end
-                        && (o.FirstAnsweredAt > o.FirstDueAt || o.FirstAnsweredAt == null && o.FirstDueAt < now && OrderStateMachine.Waiting.Contains(o.State))
+                        && (o.FirstAnsweredAt > o.FirstDueAt || o.FirstAnsweredAt == null && o.FirstDueAt < now && OrderStateMachine.WaitingStates.Contains(o.State))
                     )
             ),
-            "yellow-card" => await Published(CardColour.Yellow),
-            "red-card" => await Published(CardColour.Red),
+            "yellow-card" => await ListCardDeeds(CardColour.Yellow),
+            "red-card" => await ListCardDeeds(CardColour.Red),
             _ => [],
         };
 
-        async Task<IReadOnlyList<Deed>> Orders(Func<OrderTimes, DateTimeOffset?> at, IQueryable<SupervisionOrder> orders) =>
+        async Task<IReadOnlyList<Deed>> ListOrderDeeds(Func<OrderTimes, DateTimeOffset?> at, IQueryable<SupervisionOrder> orders) =>
             [
                 .. (
                     await orders
@@ -48,7 +48,7 @@ internal sealed class SupervisionConduct(MonitoringDb db) : IConduct
                     .Select(o => new Deed(o.EnterpriseId!, BeijingTime.DayOf(at(o)!.Value), $"督办单{o.Number}", $"/orders/{o.Id}")),
             ];
 
-        async Task<IReadOnlyList<Deed>> Published(CardColour colour) =>
+        async Task<IReadOnlyList<Deed>> ListCardDeeds(CardColour colour) =>
             [
                 .. (
                     await db.OnRecord<Card>()

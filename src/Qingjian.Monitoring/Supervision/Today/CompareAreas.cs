@@ -59,14 +59,14 @@ internal static class CompareAreas
         var hours = await db
             .Verdicts.AsNoTracking()
             .InDivision(division)
-            .Where(HoursOver.Is)
+            .Where(HoursOver.IsOverLimit)
             .Where(v => v.StartAt >= before)
             .Select(v => new { Place = new Place(v.Division, v.EnterpriseId, v.OutletId), Now = v.StartAt >= from })
             .ToListAsync(ct);
         var orders = await db
             .Orders.AsNoTracking()
             .InDivision(division)
-            .Where(OrderMeasures.Of["needed"].Counts)
+            .Where(OrderMeasures.ByKey["needed"].Counts)
             .Where(o => o.IssuedAt >= from)
             .Select(o => new
             {
@@ -75,13 +75,13 @@ internal static class CompareAreas
                 OnTime = o.FirstAnsweredAt == null && o.FirstDueAt >= now ? (bool?)null : o.FirstAnsweredAt != null && o.FirstAnsweredAt <= o.FirstDueAt,
             })
             .ToListAsync(ct);
-        var counted = (await rates.Sums(span.From, span.To, division, ct)).ToLookup(
-            sum => Key(new(sum.Division, sum.EnterpriseId, sum.OutletId)),
+        var transmissionSums = (await rates.SumByOutlet(span.From, span.To, division, ct)).ToLookup(
+            sum => KeyOf(new(sum.Division, sum.EnterpriseId, sum.OutletId)),
             sum => sum.Now
         );
-        var (over, needed) = (hours.ToLookup(each => Key(each.Place), each => each.Now), orders.ToLookup(each => Key(each.Place), each => each.OnTime));
+        var (over, needed) = (hours.ToLookup(each => KeyOf(each.Place), each => each.Now), orders.ToLookup(each => KeyOf(each.Place), each => each.OnTime));
         var comparable = await db.DayTransmissions.AsNoTracking().InDivision(division).AnyAsync(row => row.SupersededAt == null && row.Day <= span.Before, ct);
-        var names = await Names();
+        var names = await LoadNames();
         return TypedResults.Ok(
             new Areas(
                 part,
@@ -96,7 +96,7 @@ internal static class CompareAreas
             )
         );
 
-        string Key(Place place) =>
+        string KeyOf(Place place) =>
             part switch
             {
                 Part.Outlet => place.OutletId,
@@ -104,43 +104,43 @@ internal static class CompareAreas
                 _ => place.Division[..Math.Min(6, area.Length + 2)].PadRight(6, '0'),
             };
 
-        async Task<Dictionary<string, string>> Names()
+        async Task<Dictionary<string, string>> LoadNames()
         {
             if (part == Part.Division)
-                return divisions.Below(area.Length == 0 ? null : area.PadRight(6, '0')).ToDictionary(each => each.Code, each => each.Name);
-            var known = counted
+                return divisions.ListChildren(area.Length == 0 ? null : area.PadRight(6, '0')).ToDictionary(each => each.Code, each => each.Name);
+            var rowKeys = transmissionSums
                 .Select(group => group.Key)
                 .Concat(over.Select(group => group.Key))
                 .Concat(needed.Select(group => group.Key))
                 .Distinct()
                 .ToList();
             return part == Part.Enterprise
-                ? (await sources.Enterprises(known, ct)).ToDictionary(each => each.Key, each => each.Value.Name)
-                : (await sources.Outlets(known, ct)).ToDictionary(each => each.Key, each => each.Value.Name);
+                ? (await sources.LoadEnterprises(rowKeys, ct)).ToDictionary(each => each.Key, each => each.Value.Name)
+                : (await sources.LoadOutlets(rowKeys, ct)).ToDictionary(each => each.Key, each => each.Value.Name);
         }
 
         Row Row(string key, string name)
         {
-            var sum = counted[key].Aggregate(default(TransmissionCount), (one, other) => one + other);
-            var narrow = part switch
+            var sum = transmissionSums[key].Aggregate(default(TransmissionCount), (one, other) => one + other);
+            var areaFilter = part switch
             {
                 Part.Division => $"&division={key}",
                 Part.Enterprise => $"&enterpriseId={key}",
                 _ => $"&outletId={key}",
             };
-            var (asked, due) = (span.Asked(null) + narrow, needed[key].OfType<bool>().ToList());
+            var (query, due) = (span.ToQueryString(null) + areaFilter, needed[key].OfType<bool>().ToList());
             return new(
                 key,
                 name,
-                HoursOver.Figure(over[key].Count(now => now), asked),
+                HoursOver.BuildFigure(over[key].Count(now => now), query),
                 comparable ? over[key].Count(now => !now) : null,
                 sum.Transmission is { } share ? decimal.Round(share * 100, 1) : null,
                 string.Create(
                     CultureInfo.InvariantCulture,
-                    $"/rates?level=outlet&from={span.From:yyyy-MM-dd}&to={span.To:yyyy-MM-dd}{(part == Part.Outlet ? "" : narrow)}"
+                    $"/rates?level=outlet&from={span.From:yyyy-MM-dd}&to={span.To:yyyy-MM-dd}{(part == Part.Outlet ? "" : areaFilter)}"
                 ),
                 due.Count > 0 ? decimal.Round(100m * due.Count(inTime => inTime) / due.Count, 0) : null,
-                OrderMeasures.Figure("needed", needed[key].Count(), asked)
+                OrderMeasures.BuildFigure("needed", needed[key].Count(), query)
             );
         }
     }

@@ -58,36 +58,36 @@ internal static class CompareToday
     private static async Task<Ok<Today>> Read(MonitoringDb db, GatherLatest gather, FindUnjudged unjudged, string? division, CancellationToken ct)
     {
         var (now, today) = (db.Now, db.Today);
-        var before = UsualDay.Before(today).ToList();
-        var since = BeijingTime.StartOf(before[^1]);
-        var counted = (
+        var sameWeekdays = UsualDay.ListSameWeekdays(today).ToList();
+        var since = BeijingTime.StartOf(sameWeekdays[^1]);
+        var cellsByDay = (
             await db
                 .DayTransmissions.AsNoTracking()
                 .InDivision(division)
-                .Where(row => row.SupersededAt == null && before.Contains(row.Day))
+                .Where(row => row.SupersededAt == null && sameWeekdays.Contains(row.Day))
                 .Select(row => new { row.Day, row.Cells })
                 .ToListAsync(ct)
         ).ToLookup(row => row.Day, row => row.Cells);
         // A weekday without any data must not count as a day without exceedance.
-        var days = before.Where(counted.Contains).ToList();
+        var days = sameWeekdays.Where(cellsByDay.Contains).ToList();
         var over = await UsualDay.Count(
-            db.Verdicts.AsNoTracking().InDivision(division).Where(HoursOver.Is).Where(v => v.StartAt >= since).Select(v => v.StartAt),
+            db.Verdicts.AsNoTracking().InDivision(division).Where(HoursOver.IsOverLimit).Where(v => v.StartAt >= since).Select(v => v.StartAt),
             days.Append(today),
             ct
         );
         var issued = await UsualDay.Count(
-            db.Orders.AsNoTracking().InDivision(division).Where(OrderMeasures.Of["issued"].Counts).Where(o => o.IssuedAt >= since).Select(o => o.IssuedAt),
+            db.Orders.AsNoTracking().InDivision(division).Where(OrderMeasures.ByKey["issued"].Counts).Where(o => o.IssuedAt >= since).Select(o => o.IssuedAt),
             days.Append(today),
             ct
         );
         // Likewise, days before the installation issued its first order do not count as quiet days.
         var first = await db.Orders.AsNoTracking().MinAsync(order => (DateTimeOffset?)order.IssuedAt, ct);
-        var issuing = days.FindAll(day => first is { } began && day >= BeijingTime.DayOf(began));
-        var overdue = await db.Orders.AsNoTracking().InDivision(division).CountAsync(o => OrderStateMachine.Waiting.Contains(o.State) && o.DueAt < now, ct);
-        var latest = await gather.Of(PeriodKind.Hour, division, ct);
+        var daysWithOrders = days.FindAll(day => first is { } began && day >= BeijingTime.DayOf(began));
+        var overdue = await db.Orders.AsNoTracking().InDivision(division).CountAsync(o => OrderStateMachine.WaitingStates.Contains(o.State) && o.DueAt < now, ct);
+        var latest = await gather.ListRows(PeriodKind.Hour, division, ct);
 
-        var area = StageSpan.Area('&', division);
-        var asked = string.Create(CultureInfo.InvariantCulture, $"from={today:yyyy-MM-dd}&to={today:yyyy-MM-dd}{area}");
+        var area = StageSpan.FormatDivisionQuery('&', division);
+        var query = string.Create(CultureInfo.InvariantCulture, $"from={today:yyyy-MM-dd}&to={today:yyyy-MM-dd}{area}");
         return TypedResults.Ok(
             new Today(
                 new(
@@ -102,24 +102,24 @@ internal static class CompareToday
                 latest.Select(row => row.EnterpriseId).Distinct().Count(),
                 latest.Max(row => row.At)?.AddHours(1),
                 [
-                    Counted("over", "超限小时", "次", over, days, HoursOver.Figure((int)over[today][^1], asked)),
-                    Online(latest, [.. days.Select(day => UsualDay.Online(counted[day]))], BeijingTime.ClockOf(now), area),
-                    Counted("issued", "下发督办", "件", issued, issuing, OrderMeasures.Figure("issued", (int)issued[today][^1], asked)),
+                    BuildCountMeasure("over", "超限小时", "次", over, days, HoursOver.BuildFigure((int)over[today][^1], query)),
+                    BuildOnlineMeasure(latest, [.. days.Select(day => UsualDay.CalculateArrivalRates(cellsByDay[day]))], BeijingTime.ClockOf(now), area),
+                    BuildCountMeasure("issued", "下发督办", "件", issued, daysWithOrders, OrderMeasures.BuildFigure("issued", (int)issued[today][^1], query)),
                 ],
                 days,
-                ListUnjudged.Figure((await unjudged.Open(division, ct)).Count, area),
+                ListUnjudged.BuildFigure((await unjudged.ListOpen(division, ct)).Count, area),
                 latest.Count(row => row.State != LatestState.Stopped && row.Values.Any(value => value.Share is not null))
             )
         );
 
-        Measure Counted(string key, string title, string unit, Dictionary<DateOnly, decimal[]> counts, List<DateOnly> usual, Figure behind)
+        Measure BuildCountMeasure(string key, string title, string unit, Dictionary<DateOnly, decimal[]> counts, List<DateOnly> usual, Figure behind)
         {
-            var (low, high) = UsualDay.Of([.. usual.Select(day => counts[day])]);
+            var (low, high) = UsualDay.CalculateRange([.. usual.Select(day => counts[day])]);
             return new(key, title, behind.Value, unit, [.. counts[today].Take(BeijingTime.ClockOf(now).Hour)], low, high, behind);
         }
     }
 
-    private static Measure Online(List<LatestRow> latest, List<decimal[]> usual, DateTime clock, string area)
+    private static Measure BuildOnlineMeasure(List<LatestRow> latest, List<decimal[]> usual, DateTime clock, string area)
     {
         var running = latest.FindAll(row => row.State != LatestState.Stopped);
         var missing = running.Count(row => row.State == LatestState.Missing);
@@ -128,7 +128,7 @@ internal static class CompareToday
         var line = new List<decimal>();
         for (var hour = clock.Date; share is not null && hour <= span.Due; hour = hour.AddHours(1))
             line.Add(hour == span.Due ? share.Value : decimal.Round(100m * running.Count(row => row.Came[span.IndexOf(hour)]) / running.Count, 1));
-        var (low, high) = UsualDay.Of(usual);
+        var (low, high) = UsualDay.CalculateRange(usual);
         return new(
             "online",
             "数据到达率",

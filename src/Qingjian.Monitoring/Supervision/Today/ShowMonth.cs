@@ -32,7 +32,7 @@ internal static class ShowMonth
         var hours = await db
             .Verdicts.AsNoTracking()
             .InDivision(division)
-            .Where(HoursOver.Is)
+            .Where(HoursOver.IsOverLimit)
             .Where(v => v.StartAt >= since)
             .Select(v => new { v.StartAt, v.Factor })
             .ToListAsync(ct);
@@ -45,27 +45,27 @@ internal static class ShowMonth
             .FirstOrDefaultAsync(ct)
             ?? today.AddDays(-1);
         var byDay = hours.ToLookup(hour => BeijingTime.DayOf(hour.StartAt), hour => hour.Factor.StartsWith('w'));
-        var days = Enumerable.Range(0, Length).Select(at => Day(from.AddDays(at))).ToList();
-        var over = days.Where(day => day.Behind is not null && day.Day < today).ToList();
+        var days = Enumerable.Range(0, Length).Select(at => BuildDay(from.AddDays(at))).ToList();
+        var endedDays = days.Where(day => day.Behind is not null && day.Day < today).ToList();
         return TypedResults.Ok(
-            new Month(days, over.Count == 0 ? null : decimal.Round(over.Average(day => day.Behind!.Value!.Value), 1), await Warnings(db, since, ct))
+            new Month(days, endedDays.Count == 0 ? null : decimal.Round(endedDays.Average(day => day.Behind!.Value!.Value), 1), await ListWarnings(db, since, ct))
         );
 
-        DayHours Day(DateOnly day)
+        DayHours BuildDay(DateOnly day)
         {
             var water = byDay[day].Count(isWater => isWater);
             var all = byDay[day].Count();
-            var asked = string.Create(CultureInfo.InvariantCulture, $"from={day:yyyy-MM-dd}&to={day:yyyy-MM-dd}{StageSpan.Area('&', division)}");
-            return new(day, all - water, water, day < first && all == 0 ? null : HoursOver.Figure(all, asked));
+            var query = string.Create(CultureInfo.InvariantCulture, $"from={day:yyyy-MM-dd}&to={day:yyyy-MM-dd}{StageSpan.FormatDivisionQuery('&', division)}");
+            return new(day, all - water, water, day < first && all == 0 ? null : HoursOver.BuildFigure(all, query));
         }
     }
 
-    private static async Task<List<Warning>> Warnings(MonitoringDb db, DateTimeOffset since, CancellationToken ct)
+    private static async Task<List<Warning>> ListWarnings(MonitoringDb db, DateTimeOffset since, CancellationToken ct)
     {
         var now = db.Now;
         return (
             await ReadControl
-                .Visible(db)
+                .QueryVisible(db)
                 .AsNoTracking()
                 .Where(order => order.Kind == ControlKind.HeavyPollution && order.ToAt > since && order.FromAt <= now)
                 .OrderBy(order => order.FromAt)
@@ -73,7 +73,7 @@ internal static class ShowMonth
         ).ConvertAll(order => new Warning(
             BeijingTime.DayOf(order.FromAt),
             BeijingTime.DayOf(order.ToAt.AddTicks(-1)),
-            ControlWords.Of(order.Level),
+            ControlWords.Describe(order.Level),
             $"/control-orders/{order.Id}"
         ));
     }

@@ -11,16 +11,16 @@ internal static class UsualDay
         MinToTrim = 4;
 
     /// <summary>The same weekdays before a day, the latest first.</summary>
-    public static IEnumerable<DateOnly> Before(DateOnly day) => Enumerable.Range(1, Weeks).Select(week => day.AddDays(-7 * week));
+    public static IEnumerable<DateOnly> ListSameWeekdays(DateOnly day) => Enumerable.Range(1, Weeks).Select(week => day.AddDays(-7 * week));
 
     /// <summary>Least and greatest number at each hour; empty without days. With fewer than four days none is left out.</summary>
-    public static (IReadOnlyList<decimal> Low, IReadOnlyList<decimal> High) Of(IReadOnlyList<decimal[]> days)
+    public static (IReadOnlyList<decimal> Low, IReadOnlyList<decimal> High) CalculateRange(IReadOnlyList<decimal[]> days)
     {
         if (days.Count == 0)
             return ([], []);
-        var left = days.Count >= MinToTrim ? 1 : 0;
+        var trimmed = days.Count >= MinToTrim ? 1 : 0;
         var sorted = Enumerable.Range(0, Hours).Select(hour => days.Select(day => day[hour]).Order().ToList()).ToList();
-        return ([.. sorted.Select(hour => hour[left])], [.. sorted.Select(hour => hour[^(1 + left)])]);
+        return ([.. sorted.Select(hour => hour[trimmed])], [.. sorted.Select(hour => hour[^(1 + trimmed)])]);
     }
 
     /// <summary>Counts instants of some days: how many there were by the end of each hour.</summary>
@@ -38,10 +38,10 @@ internal static class UsualDay
 
     /// <summary>For each hour of a counted day, the percentage of the outlets with data due that sent any data.</summary>
     /// <param name="cells">One for each outlet, as <see cref="DayTransmission.Cells"/> keeps them.</param>
-    public static decimal[] Online(IEnumerable<string> cells)
+    public static decimal[] CalculateArrivalRates(IEnumerable<string> cells)
     {
         var (due, came) = (new int[Hours], new int[Hours]);
-        foreach (var factors in cells.Select(outlet => DayTransmission.Read(outlet).Select(factor => factor.Letters).ToList()))
+        foreach (var factors in cells.Select(outlet => DayTransmission.ParseCells(outlet).Select(factor => factor.Letters).ToList()))
             for (var hour = 0; hour < Hours; hour++)
             {
                 var states = factors.Select(letters => DueCell.Of(letters[hour]).State).ToList();

@@ -45,7 +45,7 @@ public sealed record Caller(
     /// <summary>Whether any of some stored ids names this person.</summary>
     public bool IsAmong(IEnumerable<string?> personIds) => personIds.Contains(PersonId) || (FormerPersonId is not null && personIds.Contains(FormerPersonId));
 
-    private static readonly FrozenSet<Permission> None = FrozenSet<Permission>.Empty;
+    private static readonly FrozenSet<Permission> NoPermissions = FrozenSet<Permission>.Empty;
 
     /// <summary>The same person in each of their enterprise posts, while viewing all of them together; empty in a single post. The combined caller represents
     /// no enterprise, so <see cref="EnterpriseId"/> is empty then.</summary>
@@ -58,11 +58,11 @@ public sealed record Caller(
     /// alone.</summary>
     public IReadOnlyList<JoinedPost> Posts { get; init; } = [];
 
-    private FrozenSet<Permission>? OfAllPosts { get; init; }
+    private FrozenSet<Permission>? AllPostsDuties { get; init; }
 
     /// <summary>The same person with the permissions of all his <see cref="Posts"/>. Only for reading: every write is made in one post.</summary>
     public Caller InAllPosts() =>
-        Posts.Count == 0 || OfAllPosts is not null ? this : this with { OfAllPosts = Posts.SelectMany(post => Access.Permissions.Of(post.Role)).ToFrozenSet() };
+        Posts.Count == 0 || AllPostsDuties is not null ? this : this with { AllPostsDuties = Posts.SelectMany(post => Access.Permissions.Of(post.Role)).ToFrozenSet() };
 
     /// <summary>The same person in each of his <see cref="Posts"/> by itself, this one first.</summary>
     public IEnumerable<Caller> InEachPost() =>
@@ -77,7 +77,7 @@ public sealed record Caller(
                         PostTitle = post.Title,
                         Role = post.Role,
                         OrganisationId = post.OrganisationId,
-                        OfAllPosts = null,
+                        AllPostsDuties = null,
                     }
                 );
 
@@ -89,10 +89,10 @@ public sealed record Caller(
 
     /// <summary>Permissions of the current post.</summary>
     public FrozenSet<Permission> Duties =>
-        (Granted ?? OfAllPosts) is { } given ? given
+        (Granted ?? AllPostsDuties) is { } given ? given
         : Together.Count > 0 ? Together.SelectMany(each => each.Duties).ToFrozenSet()
         : Role is { } role ? Access.Permissions.Of(role)
-        : None;
+        : NoPermissions;
 
     /// <summary>A post of another authority or of a third party, which sees no more than the bureau hands to it.</summary>
     public bool IsOutside => Role is Access.Role.Police or Access.Role.Prosecutor or Access.Role.ThirdParty or Access.Role.GuestOfficer;
@@ -113,7 +113,7 @@ public sealed record Caller(
     public bool Sees(string? enterpriseId) => EnterpriseId is null || EnterpriseId == enterpriseId || Together.Any(each => each.EnterpriseId == enterpriseId);
 
     /// <summary>The enterprise that a form is about: the caller's own, or the one named where the caller has no single enterprise.</summary>
-    public string? SpeaksFor(string? named) => string.IsNullOrEmpty(EnterpriseId) ? named : EnterpriseId;
+    public string? ResolveEnterprise(string? named) => string.IsNullOrEmpty(EnterpriseId) ? named : EnterpriseId;
 
     /// <summary>The caller in their post with the given enterprise, in which any action on that enterprise's data is taken.</summary>
     public Caller For(string? enterpriseId) => Together.FirstOrDefault(each => each.EnterpriseId == enterpriseId) ?? this;
@@ -138,7 +138,7 @@ public sealed record Caller(
 public sealed record JoinedPost(string Id, string Title, Role Role, string? OrganisationId)
 {
     /// <summary>Whether posts of a role are joined: only those of the bureau's own work. Administrators, readers and people from outside switch.</summary>
-    public static bool Joins(Role role) =>
+    public static bool CanJoin(Role role) =>
         role
             is Role.BureauLeader
                 or Role.EnforcementLead

@@ -6,5 +6,5 @@ public interface IEndedPosts
 {
     /// <summary>Returns those of the given posts in which nobody can work today: the term is over, the holder has left, or the holder's account is
     /// disabled.</summary>
-    Task<IReadOnlySet<string>> Among(IReadOnlyList<string> postIds, CancellationToken ct);
+    Task<IReadOnlySet<string>> FindEnded(IReadOnlyList<string> postIds, CancellationToken ct);
 }

@@ -7,5 +7,5 @@ public interface IInstallationArea
     /// <param name="what">What is to be changed, in Chinese, e.g. 这项设置.</param>
     /// <param name="who">Who does it instead, in Chinese, e.g. 系统管理员办理.</param>
     /// <param name="ct">Cancels.</param>
-    Task<Refusal?> NotCovered(string what, string who, CancellationToken ct);
+    Task<Refusal?> CheckCovered(string what, string who, CancellationToken ct);
 }

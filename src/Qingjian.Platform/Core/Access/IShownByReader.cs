@@ -10,5 +10,5 @@ public interface IShownByReader<out TRow>
 
 internal static class ShownByReader
 {
-    public static TRow Shown<TRow>(this CallerContext caller, TRow row) => row is IShownByReader<TRow> own ? own.ShownTo(caller.Current) : row;
+    public static TRow ShowToCaller<TRow>(this CallerContext caller, TRow row) => row is IShownByReader<TRow> own ? own.ShownTo(caller.Current) : row;
 }

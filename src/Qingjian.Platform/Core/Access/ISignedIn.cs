@@ -7,8 +7,8 @@ public interface ISignedIn
     string? SessionName { get; }
 
     /// <summary>Returns those of the given sessions that have not ended.</summary>
-    Task<IReadOnlySet<string>> Lasting(IReadOnlyList<string> sessionNames, CancellationToken ct);
+    Task<IReadOnlySet<string>> FindActive(IReadOnlyList<string> sessionNames, CancellationToken ct);
 
     /// <summary>The callers for the given people in each post that they hold today, including as deputies.</summary>
-    Task<IReadOnlyList<Caller>> PostsOf(IReadOnlyList<string> personIds, CancellationToken ct);
+    Task<IReadOnlyList<Caller>> ListPosts(IReadOnlyList<string> personIds, CancellationToken ct);
 }

@@ -4,5 +4,5 @@ namespace Qingjian.Platform.Core.Access;
 public interface ISuperiors
 {
     /// <summary>Whether an account in use holds this role today for an area that is wider than the caller's and contains it.</summary>
-    Task<bool> Hold(Role role, CancellationToken ct);
+    Task<bool> HasHolder(Role role, CancellationToken ct);
 }

@@ -125,7 +125,7 @@ public enum Permission
 /// <summary>Which role holds which permission. The separation of handling, review and decision is in this table and, per case, in the actions.</summary>
 public static class Permissions
 {
-    private static readonly Permission[] Reading =
+    private static readonly Permission[] ReadPermissions =
     [
         Permission.SignedIn,
         Permission.ReadSources,
@@ -143,9 +143,9 @@ public static class Permissions
         Permission.ReadSettings,
     ];
 
-    private static readonly Permission[] Stating = [Permission.AnswerOrders, Permission.MarkData, Permission.StateDefence];
+    private static readonly Permission[] StatingPermissions = [Permission.AnswerOrders, Permission.MarkData, Permission.StateDefence];
 
-    private static readonly Permission[] OfEnterprise =
+    private static readonly Permission[] EnterprisePermissions =
     [
         Permission.SignedIn,
         Permission.ReadSources,
@@ -153,13 +153,13 @@ public static class Permissions
         Permission.ReadVerdicts,
         Permission.ReadOrders,
         Permission.TakeLessons,
-        .. Stating,
+        .. StatingPermissions,
     ];
 
     private static readonly FrozenDictionary<Role, FrozenSet<Permission>> Table = new Dictionary<Role, FrozenSet<Permission>>
     {
         [Role.BureauLeader] = Set([
-            .. Reading,
+            .. ReadPermissions,
             Permission.ApproveFiling,
             Permission.ManageSeals,
             Permission.DecideCases,
@@ -171,7 +171,7 @@ public static class Permissions
             Permission.KeepStaffFiles,
         ]),
         [Role.EnforcementLead] = Set([
-            .. Reading,
+            .. ReadPermissions,
             Permission.CheckOrders,
             Permission.RegisterClues,
             Permission.TriageClues,
@@ -196,7 +196,7 @@ public static class Permissions
             Permission.MendReturns,
         ]),
         [Role.EnforcementOfficer] = Set([
-            .. Reading,
+            .. ReadPermissions,
             Permission.CheckOrders,
             Permission.RegisterClues,
             Permission.HandleTasks,
@@ -212,7 +212,7 @@ public static class Permissions
             Permission.MendReturns,
         ]),
         [Role.LegalReviewer] = Set([
-            .. Reading,
+            .. ReadPermissions,
             Permission.LegalReview,
             Permission.ConfirmRules,
             Permission.Publish,
@@ -224,9 +224,9 @@ public static class Permissions
             Permission.ReportUpward,
             Permission.MendReturns,
         ]),
-        [Role.CaseReviewer] = Set([.. Reading, Permission.ReviewCases, Permission.ScoreFiles, Permission.CheckPapers]),
+        [Role.CaseReviewer] = Set([.. ReadPermissions, Permission.ReviewCases, Permission.ScoreFiles, Permission.CheckPapers]),
         [Role.MonitoringEngineer] = Set([
-            .. Reading,
+            .. ReadPermissions,
             Permission.EditSources,
             Permission.ManageMonitors,
             Permission.SendCommands,
@@ -242,7 +242,7 @@ public static class Permissions
             Permission.MendReturns,
         ]),
         [Role.SupervisionOfficer] = Set([
-            .. Reading,
+            .. ReadPermissions,
             Permission.EditSources,
             Permission.CheckOrders,
             Permission.RegisterClues,
@@ -255,13 +255,13 @@ public static class Permissions
             Permission.ReportUpward,
             Permission.MendReturns,
         ]),
-        [Role.SuperiorReader] = Set(Reading),
+        [Role.SuperiorReader] = Set(ReadPermissions),
         [Role.SystemAdministrator] = Set(Permission.SignedIn, Permission.ReadSettings, Permission.ManageSettings, Permission.ReadApiKeys),
         [Role.SecurityAdministrator] = Set(Permission.SignedIn, Permission.ReadSettings, Permission.ReadPeople, Permission.ManagePeople, Permission.ReadApiKeys),
         [Role.AuditAdministrator] = Set(Permission.SignedIn, Permission.ReadSettings, Permission.ReadAudit, Permission.ReadEvidence),
         [Role.GridWorker] = Set(Permission.SignedIn, Permission.FindSources, Permission.ReadOwnReports, Permission.RegisterClues),
-        [Role.Enterprise] = Set([.. OfEnterprise, Permission.SignStatements]),
-        [Role.EnterpriseClerk] = Set(OfEnterprise),
+        [Role.Enterprise] = Set([.. EnterprisePermissions, Permission.SignStatements]),
+        [Role.EnterpriseClerk] = Set(EnterprisePermissions),
         [Role.ThirdParty] = Set(Permission.SignedIn, Permission.ReportFindings, Permission.ReadFindings),
         [Role.GuestOfficer] = Set(Permission.SignedIn, Permission.JoinCampaigns),
         [Role.Police] = Set(Permission.SignedIn, Permission.ReadTransfers, Permission.AnswerTransfers),
@@ -284,7 +284,7 @@ public static class Permissions
             .ToFrozenSet();
 
     /// <summary>Whether an enterprise uses the permission to make a statement, which has to be signed for.</summary>
-    internal static bool IsStating(Permission permission) => Stating.Contains(permission);
+    internal static bool IsStating(Permission permission) => StatingPermissions.Contains(permission);
 
     /// <summary>The permissions of a role.</summary>
     public static FrozenSet<Permission> Of(Role role) => Table[role];

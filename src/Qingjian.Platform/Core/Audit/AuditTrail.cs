@@ -13,8 +13,8 @@ public sealed class AuditTrail
     public Task Record(AuditRecord audit, CancellationToken ct) => db.Commit(audit, ct);
 
     /// <summary>Records a look at planned visits that are normally withheld from the caller but are shown in this case.</summary>
-    public Task ShownVisits(IReadOnlyList<string> taskIds) => VisitLooks.Note(db, db.ComingVisits.Where(visit => taskIds.Contains(visit.ObjectId)));
+    public Task RecordVisitsShown(IReadOnlyList<string> taskIds) => VisitLooks.Note(db, db.ComingVisits.Where(visit => taskIds.Contains(visit.ObjectId)));
 
     /// <summary>Records a refusal. <paramref name="why"/> is the code and message told to the person.</summary>
-    public async Task RecordRefusal(AuditRecord audit, string why, CancellationToken ct) => await db.Refuse(audit, why, ct);
+    public async Task RecordRefusal(AuditRecord audit, string why, CancellationToken ct) => await db.RecordRefusal(audit, why, ct);
 }

@@ -15,7 +15,7 @@ public static class VisitLooks
     private const string Kind = "task.look";
 
     /// <summary>The looks at a task, the latest first.</summary>
-    public static async Task<IReadOnlyList<VisitLook>> LooksOf(this ModuleDb db, string taskId, CancellationToken ct)
+    public static async Task<IReadOnlyList<VisitLook>> ListLooks(this ModuleDb db, string taskId, CancellationToken ct)
     {
         ArgumentNullException.ThrowIfNull(db);
         var rows = await db.Set<AuditRow>()
@@ -36,19 +36,19 @@ public static class VisitLooks
             await next(http);
             return;
         }
-        var read = context.TasksRead = [];
-        http.Response.OnStarting(() => Write(http, reader, read));
+        var taskIds = context.TasksRead = [];
+        http.Response.OnStarting(() => Write(http, reader, taskIds));
         await next(http);
         // Covers an answer that is streamed while its rows are still being read.
-        await Write(http, reader, read);
+        await Write(http, reader, taskIds);
     }
 
-    private static async Task Write(HttpContext http, Caller reader, HashSet<string> read)
+    private static async Task Write(HttpContext http, Caller reader, HashSet<string> taskIds)
     {
-        if (read.Count == 0 || http.Response.StatusCode >= StatusCodes.Status400BadRequest)
+        if (taskIds.Count == 0 || http.Response.StatusCode >= StatusCodes.Status400BadRequest)
             return;
-        List<string> ids = [.. read];
-        read.Clear();
+        List<string> ids = [.. taskIds];
+        taskIds.Clear();
         await using var scope = http.RequestServices.CreateAsyncScope();
         scope.ServiceProvider.GetRequiredService<CallerContext>().Current = reader;
         var db = scope.ServiceProvider.GetRequiredService<PlatformDb>();
@@ -60,15 +60,15 @@ public static class VisitLooks
     internal static async Task Note(PlatformDb db, IQueryable<ComingVisit> visits)
     {
         var (person, since) = (db.Caller.PersonId, BeijingTime.StartOf(db.Today));
-        var first = await visits.Select(visit => new { visit.ObjectId, visit.Number }).ToListAsync();
-        if (first.Count == 0)
+        var newLooks = await visits.Select(visit => new { visit.ObjectId, visit.Number }).ToListAsync();
+        if (newLooks.Count == 0)
             return;
         // Queried by the ids alone: given the day, PostgreSQL may read all of today's audit log.
-        var ids = first.ConvertAll(visit => visit.ObjectId);
+        var ids = newLooks.ConvertAll(visit => visit.ObjectId);
         var looks = db.Audit.Where(row => ids.Contains(row.ObjectId) && row.Kind == Kind && row.PersonId == person).GroupBy(row => row.ObjectId);
-        var today = await looks.Where(same => same.Max(row => row.At) >= since).Select(same => same.Key).ToHashSetAsync();
-        first.RemoveAll(visit => today.Contains(visit.ObjectId));
-        if (first.Count > 0)
-            await db.CommitAll(first.ConvertAll(visit => new AuditRecord(Kind, "task", visit.ObjectId, $"查看尚未实施的任务 {visit.Number}")), CancellationToken.None);
+        var seenToday = await looks.Where(same => same.Max(row => row.At) >= since).Select(same => same.Key).ToHashSetAsync();
+        newLooks.RemoveAll(visit => seenToday.Contains(visit.ObjectId));
+        if (newLooks.Count > 0)
+            await db.CommitAll(newLooks.ConvertAll(visit => new AuditRecord(Kind, "task", visit.ObjectId, $"查看尚未实施的任务 {visit.Number}")), CancellationToken.None);
     }
 }

@@ -17,7 +17,7 @@ internal sealed class ActionRoutes(EndpointDataSource endpoints)
     );
 
     /// <summary>The route pattern with <c>{id}</c> at which this caller takes the action; null where the action has no such route.</summary>
-    public string? Of(object row, Caller caller) =>
+    public string? FindRoute(object row, Caller caller) =>
         routes
             .Value[row]
             .OrderByDescending(endpoint => endpoint.Metadata.GetMetadata<AccessRule>()?.Permission is { } permission && caller.May(permission))

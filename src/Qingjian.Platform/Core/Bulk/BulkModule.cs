@@ -16,7 +16,7 @@ public sealed class BulkOptions
 internal static class BulkModule
 {
     private const string Section = "ManyActs";
-    private const int MaxRead = 20;
+    private const int MaxReadFirst = 20;
     private static readonly SettingGroup Group = new("many-acts", "批量审核", Section);
 
     internal sealed record View(SettingState State, int ReadFirst);
@@ -44,12 +44,12 @@ internal static class BulkModule
     }
 
     private static async Task<Ok<View>> Show(SettingsStore settingsStore, IOptions<BulkOptions> options, CancellationToken ct) =>
-        TypedResults.Ok(new View(await settingsStore.StateOf(Group, ct), options.Value.ReadFirst));
+        TypedResults.Ok(new View(await settingsStore.LoadState(Group, ct), options.Value.ReadFirst));
 
     private static async Task<Refusal?> Set(Choice choice, SettingsStore settingsStore, CancellationToken ct)
     {
-        if (choice.ReadFirst is < 0 or > MaxRead)
-            return Refusal.OfField("many-acts", "readFirst", $"请填写 0 至 {MaxRead} 之间的整数；填 0 表示不抽看。");
+        if (choice.ReadFirst is < 0 or > MaxReadFirst)
+            return Refusal.OfField("many-acts", "readFirst", $"请填写 0 至 {MaxReadFirst} 之间的整数；填 0 表示不抽看。");
         var change = new SettingChange(choice.Version, $"随机抽看 {choice.ReadFirst} 件")
         {
             Values = { [$"{Section}:{nameof(BulkOptions.ReadFirst)}"] = $"{choice.ReadFirst}" },

@@ -8,7 +8,7 @@ namespace Qingjian.Platform.Core.Bulk;
 /// <summary>For a set of entities of any types, says which actions the caller can take on which of them, and why not on the others. Changes nothing.</summary>
 internal static class CheckBulkAction
 {
-    public const int Max = 1000;
+    public const int MaxIds = 1000;
 
     internal sealed record Request(IReadOnlyList<string> Ids);
 
@@ -43,29 +43,29 @@ internal static class CheckBulkAction
 
     public static async Task<Outcome<Answer>> Handle(Request request, HttpContext http, PlatformDb db, CancellationToken ct)
     {
-        if (request.Ids.Count > Max)
-            return TooMany(Max, request.Ids.Count);
+        if (request.Ids.Count > MaxIds)
+            return TooMany(MaxIds, request.Ids.Count);
         db.Caller = db.Caller.InAllPosts();
         var (services, ids) = (http.RequestServices, request.Ids.Distinct().ToList());
         var types = await db.Set<TurnRow>().Where(row => ids.Contains(row.ObjectId)).Select(row => row.ObjectType).Distinct().ToListAsync(ct);
-        var (routes, read) = (services.GetRequiredService<ActionRoutes>(), services.GetRequiredService<IOptions<BulkOptions>>().Value.ReadFirst);
+        var (routes, readFirstCount) = (services.GetRequiredService<ActionRoutes>(), services.GetRequiredService<IOptions<BulkOptions>>().Value.ReadFirst);
         var (versions, offers) = (new Dictionary<string, long>(), new List<Offer>());
         foreach (var kind in services.GetServices<IBulkActions>().Where(each => types.Contains(each.StateMachine.Type)))
         {
             var found = await kind.Check(services, ids, ct);
             foreach (var (id, version) in found.Versions)
                 versions[id] = version;
-            var warned = found.Acts.Count == 0 ? [] : await services.Warned(kind.StateMachine.Type, [.. found.Versions.Keys], ct);
+            var warnings = found.Acts.Count == 0 ? [] : await services.FindWarningRefusals(kind.StateMachine.Type, [.. found.Versions.Keys], ct);
             foreach (var act in found.Acts)
             {
-                foreach (var ((id, _), why) in warned.Where(each => each.Key.Act == act.Name))
+                foreach (var ((id, _), why) in warnings.Where(each => each.Key.Act == act.Name))
                     act.Barred[id] ??= why;
-                var (asks, text) = Asked(act.Request);
-                var own = ids.FindAll(act.Barred.ContainsKey);
-                var can = own.FindAll(id => act.Barred[id] is null);
-                List<NotDone> cannot = [.. own.Except(can).Select(id => NotDone.Of(id, act.Barred[id]!))];
-                List<string> first = act.Reviews && can.Count > 1 ? [.. can.OrderBy(id => Lot(db, id), StringComparer.Ordinal).Take(read)] : [];
-                offers.Add(new(kind.StateMachine.Type, act.Name, act.Word, act.Usual, routes.Of(act.Row, db.Caller), asks, text, can, cannot, first));
+                var (asks, text) = DescribeInput(act.Request);
+                var actIds = ids.FindAll(act.Barred.ContainsKey);
+                var can = actIds.FindAll(id => act.Barred[id] is null);
+                List<NotDone> cannot = [.. actIds.Except(can).Select(id => NotDone.Of(id, act.Barred[id]!))];
+                List<string> readFirstIds = act.Reviews && can.Count > 1 ? [.. can.OrderBy(id => DrawKey(db, id), StringComparer.Ordinal).Take(readFirstCount)] : [];
+                offers.Add(new(kind.StateMachine.Type, act.Name, act.Word, act.Usual, routes.FindRoute(act.Row, db.Caller), asks, text, can, cannot, readFirstIds));
             }
         }
         return new Answer(versions, offers);
@@ -74,10 +74,10 @@ internal static class CheckBulkAction
     public static Refusal TooMany(int max, int asked) => Refusal.Of("too-many-things", $"一次最多{max}项，现在是{asked}项。请缩小范围，分几次办理。");
 
     // A stable random sort key, so that ticking one more row, or asking again, does not draw a different sample.
-    private static string Lot(PlatformDb db, string id) =>
+    private static string DrawKey(PlatformDb db, string id) =>
         Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes($"{db.Caller.PersonId} {db.Today.DayNumber} {id}")));
 
-    private static (InputKind, TextField?) Asked(Type request) =>
+    private static (InputKind, TextField?) DescribeInput(Type request) =>
         request.GetConstructors().Take(1).SelectMany(each => each.GetParameters()).Where(each => each.Name != nameof(IRequest.Version)).ToList() switch
         {
             [] => (InputKind.Nothing, null),

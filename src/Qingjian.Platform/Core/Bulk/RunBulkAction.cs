@@ -8,7 +8,7 @@ namespace Qingjian.Platform.Core.Bulk;
 /// and a refusal for one leaves the others unaffected.</summary>
 internal static class RunBulkAction
 {
-    public const int Max = 200;
+    public const int MaxEntities = 200;
 
     /// <param name="Type">Entity type.</param>
     /// <param name="Act">Name of the action or chain, as the check gives it.</param>
@@ -26,17 +26,17 @@ internal static class RunBulkAction
 
     public static async Task<Outcome<Answer>> Handle(Request request, HttpContext http, CallerContext caller, CancellationToken ct)
     {
-        if (request.Things.Count > Max)
-            return CheckBulkAction.TooMany(Max, request.Things.Count);
+        if (request.Things.Count > MaxEntities)
+            return CheckBulkAction.TooMany(MaxEntities, request.Things.Count);
         // This handler writes nothing itself: the route of each action finds the post that allows the action.
         caller.Current = caller.Current.InAllPosts();
         var kind = http.RequestServices.GetServices<IBulkActions>().FirstOrDefault(each => each.StateMachine.Type == request.Type);
-        if (kind?.Suits(request.Act, caller.Current) is not { } suits)
+        if (kind?.IsPermittedFor(request.Act, caller.Current) is not { } allowed)
             return Refusal.OfField("act-unknown", "act", "这类事项没有这个步骤，请刷新页面后再试。");
-        if (!suits)
+        if (!allowed)
             return await AccessRules.Deny(http, caller.Current, $"无权批量办理 {request.Type}.{request.Act}");
         var answer = new Answer([], [], [], []);
-        var warned = await http.RequestServices.Warned(request.Type, [.. request.Things.Select(each => each.Id)], ct);
+        var warnings = await http.RequestServices.FindWarningRefusals(request.Type, [.. request.Things.Select(each => each.Id)], ct);
         foreach (var entity in request.Things.DistinctBy(each => each.Id))
         {
             if (answer.Untried.Count > 0)
@@ -44,9 +44,9 @@ internal static class RunBulkAction
                 answer.Untried.Add(entity.Id);
                 continue;
             }
-            var (status, why) = warned.TryGetValue((entity.Id, request.Act), out var warning)
+            var (status, why) = warnings.TryGetValue((entity.Id, request.Act), out var warning)
                 ? (StatusCodes.Status422UnprocessableEntity, warning)
-                : await One(kind, request, entity, http, ct);
+                : await RunOnEntity(kind, request, entity, http, ct);
             if (why is null)
                 (status == StatusCodes.Status202Accepted ? answer.Kept : answer.Done).Add(entity.Id);
             else if (status is not (StatusCodes.Status400BadRequest or StatusCodes.Status401Unauthorized or StatusCodes.Status428PreconditionRequired))
@@ -60,32 +60,32 @@ internal static class RunBulkAction
         return answer;
     }
 
-    private static async Task<(int Status, Refusal? Why)> One(IBulkActions kind, Request request, Target entity, HttpContext http, CancellationToken ct)
+    private static async Task<(int Status, Refusal? Why)> RunOnEntity(IBulkActions kind, Request request, Target entity, HttpContext http, CancellationToken ct)
     {
         var services = http.RequestServices;
         var (routes, caller) = (services.GetRequiredService<ActionRoutes>(), services.GetRequiredService<CallerContext>().Current);
-        var (done, left) = ("", int.MaxValue);
+        var (doneSteps, stepsLeft) = ("", int.MaxValue);
         while (true)
         {
-            var next = await kind.Next(services, entity.Id, request.Act, left, ct);
-            if (next.Row is null || routes.Of(next.Row, caller) is not { } route)
-                return Partly(next.Why ?? Refusal.Of("taken-singly", $"“{next.Word}”须打开后逐件办理。"));
+            var next = await kind.FindNextAction(services, entity.Id, request.Act, stepsLeft, ct);
+            if (next.Row is null || routes.FindRoute(next.Row, caller) is not { } route)
+                return FailWithProgress(next.Why ?? Refusal.Of("taken-singly", $"“{next.Word}”须打开后逐件办理。"));
             var body = (request.Body ?? new Dictionary<string, JsonElement>())
                 .Where(field => !field.Key.Equals("version", StringComparison.OrdinalIgnoreCase))
                 .ToDictionary(field => field.Key, object (field) => field.Value);
-            body["version"] = done.Length == 0 ? entity.Version : next.Version;
+            body["version"] = doneSteps.Length == 0 ? entity.Version : next.Version;
             var (status, problem) = await services
                 .GetRequiredService<InnerCalls>()
                 .Post(http, route.Replace("{id}", entity.Id, StringComparison.Ordinal), JsonSerializer.SerializeToUtf8Bytes(body));
             if (problem is not null)
-                return Partly(new(problem.Code, problem.Title, problem.Errors) { Path = problem.Path }, status);
+                return FailWithProgress(new(problem.Code, problem.Title, problem.Errors) { Path = problem.Path }, status);
             if (next.Left == 0 || status == StatusCodes.Status202Accepted)
                 return (status, null);
             // A chain that has begun is not broken off because the caller went away.
-            (done, left, ct) = ($"{done}已{next.Word}，", next.Left, CancellationToken.None);
+            (doneSteps, stepsLeft, ct) = ($"{doneSteps}已{next.Word}，", next.Left, CancellationToken.None);
         }
 
-        (int, Refusal?) Partly(Refusal why, int status = StatusCodes.Status422UnprocessableEntity) =>
-            done.Length == 0 ? (status, why) : (StatusCodes.Status422UnprocessableEntity, why with { Message = $"{done}下一步没有办成：{why.Message}" });
+        (int, Refusal?) FailWithProgress(Refusal why, int status = StatusCodes.Status422UnprocessableEntity) =>
+            doneSteps.Length == 0 ? (status, why) : (StatusCodes.Status422UnprocessableEntity, why with { Message = $"{doneSteps}下一步没有办成：{why.Message}" });
     }
 }

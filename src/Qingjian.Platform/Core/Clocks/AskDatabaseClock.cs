@@ -13,12 +13,12 @@ internal sealed class AskDatabaseClock(MainDatabase database, MachineClock clock
 
     public async Task Run(CancellationToken ct)
     {
-        if (await Time(database, ct) is { } time)
-            clock.Hear("数据库服务器", time);
+        if (await ReadTime(database, ct) is { } time)
+            clock.RecordWitness("数据库服务器", time);
     }
 
     /// <summary>Null where the database is on this machine.</summary>
-    public static async Task<DateTimeOffset?> Time(MainDatabase database, CancellationToken ct)
+    public static async Task<DateTimeOffset?> ReadTime(MainDatabase database, CancellationToken ct)
     {
         if (database.Kind != StorageKind.Postgres)
             return null;

@@ -50,10 +50,10 @@ public static class ClockHoldModule
     private static async Task<Refusal?> Confirm(DateConfirmation request, PlatformDb db, WatchClockHold watch, CancellationToken ct)
     {
         // A hold that began less than a second ago is recorded before its confirmation.
-        await watch.Look(ct);
+        await watch.CheckHold(ct);
         if (await StoredTime.Confirm(db, request.Today, "", ct) is { } why)
             return why;
-        await watch.Look(ct);
+        await watch.CheckHold(ct);
         return null;
     }
 }

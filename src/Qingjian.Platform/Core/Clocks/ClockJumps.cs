@@ -21,35 +21,35 @@ internal sealed partial class ClockJumps(
     /// <summary>Type and id of the object of these records.</summary>
     public const string Subject = "clock";
 
-    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan Tolerance = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan Every = TimeSpan.FromSeconds(1);
-    private readonly Queue<AuditRecord> unwritten = [];
+    private readonly Queue<AuditRecord> pendingRecords = [];
     private (DateTimeOffset Time, long Timer) last = (clock.GetUtcNow(), clock.GetTimestamp());
 
     /// <summary>Checks the clock once. A jump that cannot be recorded now is recorded at a later check.</summary>
-    public async Task Look(CancellationToken ct)
+    public async Task CheckForJump(CancellationToken ct)
     {
         var (timer, now) = (clock.GetTimestamp(), clock.GetUtcNow());
         // A program that was held up between the two readings would see a jump.
         if (clock.GetElapsedTime(timer) > Every)
             return;
-        var due = last.Time + clock.GetElapsedTime(last.Timer, timer);
+        var expected = last.Time + clock.GetElapsedTime(last.Timer, timer);
         last = (now, timer);
-        if ((now - due).Duration() > Limit)
+        if ((now - expected).Duration() > Tolerance)
         {
-            var title = $"服务器 {node.Name} 的时钟被{(now > due ? "拨快" : "拨慢")}了{MachineClock.Words((now - due).Duration())}";
-            unwritten.Enqueue(new AuditRecord("clock.jump", Subject, Subject, title) { Reason = $"从 {Told(due)} 跳到 {Told(now)}" });
-            Jumped(log, due, now);
-            jobs.AskAll(jobs.Kinds);
+            var title = $"服务器 {node.Name} 的时钟被{(now > expected ? "拨快" : "拨慢")}了{MachineClock.FormatDuration((now - expected).Duration())}";
+            pendingRecords.Enqueue(new AuditRecord("clock.jump", Subject, Subject, title) { Reason = $"从 {FormatTime(expected)} 跳到 {FormatTime(now)}" });
+            LogJump(log, expected, now);
+            jobs.RequestAll(jobs.Kinds);
         }
-        for (; unwritten.TryPeek(out var audit); unwritten.Dequeue())
+        for (; pendingRecords.TryPeek(out var audit); pendingRecords.Dequeue())
         {
             await using var scope = scopes.AsSystem();
             await scope.ServiceProvider.GetRequiredService<AuditTrail>().Record(audit, ct);
         }
     }
 
-    private static string Told(DateTimeOffset time) => FormattableString.Invariant($"{time.ToOffset(BeijingTime.Offset):yyyy-MM-dd HH:mm:ss}");
+    private static string FormatTime(DateTimeOffset time) => FormattableString.Invariant($"{time.ToOffset(BeijingTime.Offset):yyyy-MM-dd HH:mm:ss}");
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
@@ -58,23 +58,23 @@ internal sealed partial class ClockJumps(
             await hold.Released.WaitAsync(stoppingToken);
             last = (clock.GetUtcNow(), clock.GetTimestamp());
         }
-        using var beat = new PeriodicTimer(Every, clock);
-        while (await beat.WaitForNextTickAsync(stoppingToken))
+        using var ticker = new PeriodicTimer(Every, clock);
+        while (await ticker.WaitForNextTickAsync(stoppingToken))
         {
             try
             {
-                await Look(stoppingToken);
+                await CheckForJump(stoppingToken);
             }
             catch (Exception fault) when (!stoppingToken.IsCancellationRequested)
             {
-                Failed(log, fault);
+                LogFailure(log, fault);
             }
         }
     }
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "The clock of this machine jumped from {From:O} to {To:O}.")]
-    private static partial void Jumped(ILogger log, DateTimeOffset from, DateTimeOffset to);
+    private static partial void LogJump(ILogger log, DateTimeOffset from, DateTimeOffset to);
 
     [LoggerMessage(Level = LogLevel.Error, Message = "A jump of the clock could not be recorded; it is tried again.")]
-    private static partial void Failed(ILogger log, Exception fault);
+    private static partial void LogFailure(ILogger log, Exception fault);
 }

@@ -7,5 +7,5 @@ public interface IClockHoldListener
     /// <summary>Reacts to the beginning or the end of the hold.</summary>
     /// <param name="held">False when the clock is trusted again.</param>
     /// <param name="ct">Cancels.</param>
-    Task Changed(bool held, CancellationToken ct);
+    Task OnHoldChanged(bool held, CancellationToken ct);
 }

@@ -9,18 +9,18 @@ namespace Qingjian.Platform.Core.Clocks;
 public sealed class MachineClock(TimeProvider clock, Func<bool>? synchronized = null)
 {
     /// <summary>How long the time reported by a witness is taken into account.</summary>
-    private static readonly TimeSpan Remembered = TimeSpan.FromHours(12);
+    private static readonly TimeSpan WitnessLifetime = TimeSpan.FromHours(12);
 
     private readonly ConcurrentDictionary<string, (DateTimeOffset At, TimeSpan Off)> _witnesses = new();
-    private readonly Func<bool> _synchronized = synchronized ?? SetByTimeServer;
+    private readonly Func<bool> _synchronized = synchronized ?? IsSetByTimeServer;
 
     /// <summary>Differences up to this are no fault.</summary>
-    public static readonly TimeSpan Limit = TimeSpan.FromMinutes(1);
+    public static readonly TimeSpan Tolerance = TimeSpan.FromMinutes(1);
 
     /// <summary>Records the time that a witness reports.</summary>
     /// <param name="witness">The witness's Chinese name, as shown to people.</param>
     /// <param name="time">The present moment by its clock.</param>
-    public void Hear(string witness, DateTimeOffset time)
+    public void RecordWitness(string witness, DateTimeOffset time)
     {
         var now = clock.GetUtcNow();
         _witnesses[witness] = (now, time - now);
@@ -31,15 +31,15 @@ public sealed class MachineClock(TimeProvider clock, Func<bool>? synchronized = 
 
     /// <summary>Returns which witnesses say that this clock is wrong, and by how much; null while it counts as right. The clock is right if a time server sets
     /// it, or if at least as many witnesses confirm it as contradict it.</summary>
-    public Doubt? Doubted()
+    public Doubt? FindDoubt()
     {
         var now = clock.GetUtcNow();
-        var heard = _witnesses.Where(witness => now - witness.Value.At < Remembered).ToList();
-        var against = heard.Where(witness => witness.Value.Off.Duration() > Limit).OrderBy(witness => witness.Value.Off).ToList();
-        if (against.Count * 2 <= heard.Count || _synchronized())
+        var recentWitnesses = _witnesses.Where(witness => now - witness.Value.At < WitnessLifetime).ToList();
+        var disagreeing = recentWitnesses.Where(witness => witness.Value.Off.Duration() > Tolerance).OrderBy(witness => witness.Value.Off).ToList();
+        if (disagreeing.Count * 2 <= recentWitnesses.Count || _synchronized())
             return null;
-        var middle = against[against.Count / 2].Value;
-        return new([.. against.Select(witness => witness.Key)], -middle.Off, middle.At);
+        var median = disagreeing[disagreeing.Count / 2].Value;
+        return new([.. disagreeing.Select(witness => witness.Key)], -median.Off, median.At);
     }
 
     /// <param name="Witnesses">Who says so.</param>
@@ -49,17 +49,17 @@ public sealed class MachineClock(TimeProvider clock, Func<bool>? synchronized = 
     {
         /// <summary>Chinese, for people.</summary>
         public override string ToString() =>
-            $"本机时钟可能{(Ahead > TimeSpan.Zero ? "快" : "慢")}了{Words(Ahead.Duration())}（{string.Join("、", Witnesses)}的时间与本机不同）";
+            $"本机时钟可能{(Ahead > TimeSpan.Zero ? "快" : "慢")}了{FormatDuration(Ahead.Duration())}（{string.Join("、", Witnesses)}的时间与本机不同）";
     }
 
-    internal static string Words(TimeSpan off) =>
+    internal static string FormatDuration(TimeSpan off) =>
         off.TotalDays >= 2 ? $"{off.TotalDays:0}天"
         : off.TotalHours >= 2 ? $"{off.TotalHours:0}小时"
         : off.TotalMinutes >= 1 ? $"{off.TotalMinutes:0}分钟"
         : $"{off.TotalSeconds:0}秒";
 
     // The call only reads as long as the first field, the settings to change, is zero. The result 5 means that nothing sets the clock.
-    private static bool SetByTimeServer()
+    private static bool IsSetByTimeServer()
     {
         if (!OperatingSystem.IsLinux())
             return false;

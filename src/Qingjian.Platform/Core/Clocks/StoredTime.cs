@@ -39,15 +39,15 @@ internal sealed record StoredTime(DateTimeOffset At, long Confirmations, string?
         database.Execute("UPDATE platform_clock SET held_by = NULL, notice = NULL WHERE held_by = @p0", ct, program);
 
     /// <summary>A person confirms which day it is. If the clock shows that day, its time becomes the stored time; otherwise a refusal is returned.</summary>
-    /// <param name="how">Added to the audit record, e.g. （命令行）.</param>
-    public static async Task<Refusal?> Confirm(PlatformDb db, DateOnly today, string how, CancellationToken ct)
+    /// <param name="auditSuffix">Added to the audit record, e.g. （命令行）.</param>
+    public static async Task<Refusal?> Confirm(PlatformDb db, DateOnly today, string auditSuffix, CancellationToken ct)
     {
         var now = db.Now;
-        if (BeijingTime.DayOf(now) is var shown && shown != today)
+        if (BeijingTime.DayOf(now) is var clockDay && clockDay != today)
             return Refusal.OfField(
                 "clock-differs",
                 "today",
-                $"所填日期与服务器的日期（{BeijingTime.InChinese(shown)}）不一致。如所填无误，请校正服务器的时钟。"
+                $"所填日期与服务器的日期（{BeijingTime.InChinese(clockDay)}）不一致。如所填无误，请校正服务器的时钟。"
             );
         await db.BeginTransaction(ct);
         await db.Database.ExecuteSqlAsync(
@@ -57,7 +57,7 @@ internal sealed record StoredTime(DateTimeOffset At, long Confirmations, string?
             """,
             ct
         );
-        await db.Commit(new AuditRecord("clock.confirm", ClockJumps.Subject, ClockJumps.Subject, $"确认今天是{BeijingTime.InChinese(today)}{how}"), ct);
+        await db.Commit(new AuditRecord("clock.confirm", ClockJumps.Subject, ClockJumps.Subject, $"确认今天是{BeijingTime.InChinese(today)}{auditSuffix}"), ct);
         return null;
     }
 }

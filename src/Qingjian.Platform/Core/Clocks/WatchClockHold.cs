@@ -35,7 +35,7 @@ internal sealed partial class WatchClockHold(
     /// <summary>What is wrong with the clock of this program, in Chinese; null while it is trusted.</summary>
     public string? Notice =>
         hold.Jump is var (expected, shown)
-            ? $"服务器 {node.Name} 的时间是{Told(shown)}，比系统记录的时间（{Told(expected)}）{(shown > expected ? "快" : "慢")}{MachineClock.Words((shown - expected).Duration())}"
+            ? $"服务器 {node.Name} 的时间是{FormatTime(shown)}，比系统记录的时间（{FormatTime(expected)}）{(shown > expected ? "快" : "慢")}{MachineClock.FormatDuration((shown - expected).Duration())}"
             : null;
 
     /// <summary>Reads the time that the clock is compared with, unless that was done. It writes nothing.</summary>
@@ -57,7 +57,7 @@ internal sealed partial class WatchClockHold(
     }
 
     /// <summary>Checks the clock once. Whatever cannot be written now is written at a later check.</summary>
-    public async Task Look(CancellationToken ct)
+    public async Task CheckHold(CancellationToken ct)
     {
         await mutex.WaitAsync(ct);
         try
@@ -65,7 +65,7 @@ internal sealed partial class WatchClockHold(
             await Begin(ct);
             if (!hold.HasBegun)
                 return;
-            var time = hold.Follow();
+            var time = hold.AdvanceTrustedTime();
             if (storedAt is not { } last || clock.GetElapsedTime(last) >= StoreEvery)
             {
                 storedAt = clock.GetTimestamp();
@@ -74,7 +74,7 @@ internal sealed partial class WatchClockHold(
             else if (!hold.IsHeld && !holdIsRecorded)
                 return;
             if (await StoredTime.Read(database, ct) is { } stored)
-                await Agree(stored, ct);
+                await SyncWithStored(stored, ct);
         }
         finally
         {
@@ -82,7 +82,7 @@ internal sealed partial class WatchClockHold(
         }
     }
 
-    private async Task Agree(StoredTime stored, CancellationToken ct)
+    private async Task SyncWithStored(StoredTime stored, CancellationToken ct)
     {
         var confirmed = stored.Confirmations != confirmations;
         if (confirmed)
@@ -100,13 +100,13 @@ internal sealed partial class WatchClockHold(
 
         if (notice is not null)
         {
-            Held(log, notice);
+            LogHold(log, notice);
             await Record(held: true, "服务器日期待确认，暂停办理和定时任务", notice, ct);
         }
         else
         {
             await Record(held: false, $"服务器 {node.Name} 恢复办理和定时任务", confirmed ? "日期已确认" : "时钟已校正", ct);
-            jobs.AskSkipped();
+            jobs.RequestSkipped();
         }
         holdIsRecorded = notice is not null;
         live.Raise("clock");
@@ -116,12 +116,12 @@ internal sealed partial class WatchClockHold(
     {
         await using var scope = scopes.AsSystem();
         foreach (var listener in scope.ServiceProvider.GetServices<IClockHoldListener>())
-            await listener.Changed(held, ct);
+            await listener.OnHoldChanged(held, ct);
         var audit = new AuditRecord(held ? "clock.hold" : "clock.release", ClockJumps.Subject, ClockJumps.Subject, title) { Reason = reason };
         await scope.ServiceProvider.GetRequiredService<AuditTrail>().Record(audit, ct);
     }
 
-    private static string Told(DateTimeOffset time) =>
+    private static string FormatTime(DateTimeOffset time) =>
         FormattableString.Invariant($"{BeijingTime.InChinese(BeijingTime.DayOf(time))}{BeijingTime.ClockOf(time):HH:mm}");
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
@@ -131,18 +131,18 @@ internal sealed partial class WatchClockHold(
         {
             try
             {
-                await Look(stoppingToken);
+                await CheckHold(stoppingToken);
             }
             catch (Exception fault) when (!stoppingToken.IsCancellationRequested)
             {
-                Failed(log, fault);
+                LogFailure(log, fault);
             }
         }
     }
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "Jobs and numbering wait until the date is confirmed or the clock is put right: {Notice}")]
-    private static partial void Held(ILogger log, string notice);
+    private static partial void LogHold(ILogger log, string notice);
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "The clock could not be compared with the stored time; it is tried again.")]
-    private static partial void Failed(ILogger log, Exception fault);
+    private static partial void LogFailure(ILogger log, Exception fault);
 }

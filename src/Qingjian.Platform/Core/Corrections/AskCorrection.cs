@@ -15,7 +15,7 @@ internal sealed class AskCorrection(
     IServiceProvider services
 )
 {
-    private const int LongestReason = 500,
+    private const int MaxReasonLength = 500,
         MaxValues = 50;
 
     /// <param name="ObjectId">Id of the entity.</param>
@@ -58,11 +58,11 @@ internal sealed class AskCorrection(
         input.Run<Previewed>(
             request,
             preview: true,
-            (_, tried, approval) => Task.FromResult(new Previewed(tried.Run.Changes, Sorted(tried), tried.Line, approval.Why, approval.Names)),
+            (_, tried, approval) => Task.FromResult(new Previewed(tried.Run.Changes, SortConsequences(tried), tried.Line, approval.Why, approval.Names)),
             ct
         );
 
-    public static Task<Outcome<Asked>> Handle(Request request, AskCorrection input, CancellationToken ct) => input.Make(request, ct);
+    public static Task<Outcome<Asked>> Handle(Request request, AskCorrection input, CancellationToken ct) => input.Submit(request, ct);
 
     /// <summary>Adds each entity's entry to its history, as a part of the action that makes the correction.</summary>
     public static void Note(Correction correction, TriedCorrection tried, UnitOfWork work)
@@ -73,35 +73,35 @@ internal sealed class AskCorrection(
     }
 
     // A request is approved in the asker's bureau or above it: a county does not approve for the city.
-    private static string Level(TriedCorrection tried, Caller caller) =>
+    private static string FindApprovalDivision(TriedCorrection tried, Caller caller) =>
         tried.Division.Length == 0 || (caller.Division.Length > 0 && tried.Division.StartsWith(caller.Division, StringComparison.Ordinal))
             ? caller.DivisionCode
             : tried.Division;
 
-    private static List<CorrectionConsequence> Sorted(TriedCorrection tried) =>
+    private static List<CorrectionConsequence> SortConsequences(TriedCorrection tried) =>
         [.. tried.Run.Consequences.OrderBy(each => each.Kind != ConsequenceKind.Unlawful).ThenBy(each => each.Kind)];
 
-    private async Task<Outcome<Asked>> Make(Request request, CancellationToken ct)
+    private async Task<Outcome<Asked>> Submit(Request request, CancellationToken ct)
     {
         if (UserInput.Text(request.Reason).Length == 0)
             return Refusal.OfField("reason-missing", "reason", $"请写明{request.Purpose.InChinese()}的理由，理由会留在办理记录里。");
-        if (await files.Lacking(request.FileIds, ct) is { } lacking)
+        if (await files.CheckFileIds(request.FileIds, ct) is { } lacking)
             return lacking;
         // A refusal leaves no record, so it must not depend on what the mask hides. The preview, which does not mask, refuses first.
-        var masked = await kinds.OfEntity(request.ObjectId, ct) is { StateMachine: { } stateMachine } && KeptLines.Types.Contains(stateMachine.Type);
+        var masked = await kinds.OfEntity(request.ObjectId, ct) is { StateMachine: { } stateMachine } && KeptLines.InformantTypes.Contains(stateMachine.Type);
         if (masked && (await Preview(request, this, ct)).Fault() is { } refused)
             return refused;
-        return await Run<Asked>(request, preview: false, (workflow, tried, approval) => Keep(request, workflow, tried, approval, ct), ct);
+        return await Run<Asked>(request, preview: false, (workflow, tried, approval) => SaveCorrection(request, workflow, tried, approval, ct), ct);
     }
 
-    private static async Task<Asked> Keep(Request request, Workflow<Correction> workflow, TriedCorrection tried, Approval approval, CancellationToken ct)
+    private static async Task<Asked> SaveCorrection(Request request, Workflow<Correction> workflow, TriedCorrection tried, Approval approval, CancellationToken ct)
     {
-        var (db, run, waits) = (workflow.Db, tried.Run, approval.Names.Count > 0);
+        var (db, run, needsApproval) = (workflow.Db, tried.Run, approval.Names.Count > 0);
         var labels = string.Join("、", run.Changes.Where(change => change.Key.Length > 0).Select(change => change.Label));
         var correction = new Correction
         {
             Id = run.Id,
-            Division = waits || tried.Division.Length == 0 ? Level(tried, db.Caller) : tried.Division,
+            Division = needsApproval || tried.Division.Length == 0 ? FindApprovalDivision(tried, db.Caller) : tried.Division,
             ObjectType = tried.Standing.ObjectType,
             ObjectId = request.ObjectId,
             Kind = run.Word,
@@ -111,7 +111,7 @@ internal sealed class AskCorrection(
             Summary = request.Purpose == CorrectionPurpose.Withdraw ? $"撤回{run.Word}" : $"更正{labels}",
             ObjectState = tried.State,
             Changes = run.Changes,
-            Consequences = Sorted(tried),
+            Consequences = SortConsequences(tried),
             Touches = run.Touches,
             Cause = request.Cause,
             Reason = run.Reason,
@@ -119,17 +119,17 @@ internal sealed class AskCorrection(
             AskedById = db.Caller.PersonId,
             AskedBy = db.Caller.Name,
             AskedAt = db.Now,
-            Approver = waits ? approval.Duties[0] : Permission.ApproveFiling,
+            Approver = needsApproval ? approval.Duties[0] : Permission.ApproveFiling,
             OtherApprover = approval.Duties.Count > 1 ? approval.Duties[1] : null,
             ApprovalWhy = approval.Why,
-            DecidedAt = waits ? null : db.Now,
-            State = waits ? CorrectionState.Waiting : CorrectionState.Done,
+            DecidedAt = needsApproval ? null : db.Now,
+            State = needsApproval ? CorrectionState.Waiting : CorrectionState.Done,
         };
-        if (waits)
+        if (needsApproval)
             await db.DiscardChanges();
-        var work = workflow.BeginCreate(correction, "ask", waits ? $"申请{request.Purpose.InChinese()}" : $"{request.Purpose.InChinese()}，当即生效", ct)
+        var work = workflow.BeginCreate(correction, "ask", needsApproval ? $"申请{request.Purpose.InChinese()}" : $"{request.Purpose.InChinese()}，当即生效", ct)
             .WithReason(run.Reason);
-        if (!waits)
+        if (!needsApproval)
             Note(correction, tried, work);
         await workflow.Commit(correction, work);
         return new(correction.Id, correction.State);
@@ -142,25 +142,25 @@ internal sealed class AskCorrection(
         CancellationToken ct
     )
     {
-        if (request.Reason?.Length > LongestReason || request.Values?.Count > MaxValues)
-            return Refusal.OfField("field-unfit", "reason", $"理由不超过{LongestReason}个字，一次更正不超过{MaxValues}项。");
+        if (request.Reason?.Length > MaxReasonLength || request.Values?.Count > MaxValues)
+            return Refusal.OfField("field-unfit", "reason", $"理由不超过{MaxReasonLength}个字，一次更正不超过{MaxValues}项。");
         if (await kinds.OfEntity(request.ObjectId, ct) is not { } kind)
             return Refusal.NotFound;
-        var workflow = kind.DeskOf(services);
+        var workflow = kind.GetWorkflow(services);
         try
         {
             var wish = new CorrectionWish(request.ObjectId, request.Purpose, request.Values ?? [], request.Declined ?? [], request.Reason ?? "");
             if (!(await kind.Try(services, NewId.Make(), wish with { IsPreview = preview }, approved: false, ct)).Try(out var tried, out var why))
-                return why.Code == CorrectionsModule.Missing ? Refusal.NotFound : why;
+                return why.Code == CorrectionsModule.NotFoundCode ? Refusal.NotFound : why;
             if (tried.Version != request.Version)
                 return Refusal.ChangedByOther;
-            var waiting = workflow
+            var pendingRequests = workflow
                 .Db.Set<Correction>()
                 .IgnoreQueryFilters()
                 .Where(each => each.ObjectId == request.ObjectId && each.State == CorrectionState.Waiting);
-            if (await waiting.Select(each => each.AskedBy).FirstOrDefaultAsync(ct) is { } asker)
+            if (await pendingRequests.Select(each => each.AskedBy).FirstOrDefaultAsync(ct) is { } asker)
                 return Refusal.Of("correction-waiting", $"{asker}的申请还在等待批准。请等它办完，或者由申请人取消后再提。");
-            return await finish(workflow, tried, await ApprovalOf(tried, workflow.Db.Caller, ct));
+            return await finish(workflow, tried, await FindApprovers(tried, workflow.Db.Caller, ct));
         }
         finally
         {
@@ -170,17 +170,17 @@ internal sealed class AskCorrection(
 
     // In a small team the only head may be the requester; a colleague is then the second person. Where there is nobody at all, the correction takes effect at
     // once.
-    private async Task<Approval> ApprovalOf(TriedCorrection tried, Caller caller, CancellationToken ct)
+    private async Task<Approval> FindApprovers(TriedCorrection tried, Caller caller, CancellationToken ct)
     {
         // A secret needs no approval, because there is nowhere to store it while the request would wait.
         if (tried.Secret || tried.Run.Reliances.Count == 0 || options.Value.Approver == CorrectionApprover.Nobody)
             return new(null, [], []);
-        var division = Level(tried, caller);
-        foreach (var permissions in CorrectionSettings.Ladder(options.Value.Approver))
+        var division = FindApprovalDivision(tried, caller);
+        foreach (var permissions in CorrectionSettings.ListApproverLevels(options.Value.Approver))
         {
             var names = new List<string>();
             foreach (var permission in permissions)
-                names.AddRange(await lookups.Others(permission, division, ct));
+                names.AddRange(await lookups.ListOtherHolders(permission, division, ct));
             if (names.Count > 0)
                 return new(tried.Run.Reliances[0], permissions, [.. names.Distinct()]);
         }

@@ -53,53 +53,53 @@ internal sealed class CorrectedField<T>(string name, PropertyInfo? property, For
 
     public bool IsOpen(T entity, Caller caller) => Conditions.TrueForAll(holds => holds(entity, caller));
 
-    public string ValueOf(T entity) => Written(Part?.Value ?? property?.GetValue(entity));
+    public string ValueOf(T entity) => FormatValue(Part?.Value ?? property?.GetValue(entity));
 
-    public async Task<IReadOnlyList<CorrectionChoice>?> Choices(IServiceProvider services, T entity, CancellationToken ct)
+    public async Task<IReadOnlyList<CorrectionChoice>?> ListChoices(IServiceProvider services, T entity, CancellationToken ct)
     {
         if (Options is not null)
             return [.. await Options(services, entity, ct)];
         if (!Type.IsEnum)
             return Part?.Choices;
-        return [.. EnumLabels.Of(Type).Select(each => new CorrectionChoice(JsonNamingPolicy.CamelCase.ConvertName(each.Key), each.Value.Word))];
+        return [.. EnumLabels.ListLabels(Type).Select(each => new CorrectionChoice(JsonNamingPolicy.CamelCase.ConvertName(each.Key), each.Value.Word))];
     }
 
     /// <summary>The value as people read it.</summary>
-    public string Shown(T entity, IReadOnlyList<CorrectionChoice>? choices, ICorrectionLookups lookups) =>
+    public string FormatForDisplay(T entity, IReadOnlyList<CorrectionChoice>? choices, ICorrectionLookups lookups) =>
         (Part?.Value ?? property?.GetValue(entity)) switch
         {
             _ when IsSecret => "已封存",
             null or "" => Control == "firm" ? "未认定" : "未填写",
             _ when Name?.GetValue(entity) is string named => named,
-            string code when Control == "county" => lookups.County(code) ?? code,
+            string code when Control == "county" => lookups.FindCountyName(code) ?? code,
             _ when choices is not null => choices.FirstOrDefault(each => each.Key == ValueOf(entity))?.Word ?? "原来的选项",
             DateOnly day => BeijingTime.InChinese(day),
             DateTimeOffset at => BeijingTime.ClockOf(at).ToString("yyyy年M月d日 HH:mm", CultureInfo.InvariantCulture),
             bool flag => flag ? "是" : "否",
-            var other => Written(other),
+            var other => FormatValue(other),
         };
 
     /// <summary>Parses the value that was sent, and validates it by the rules of the entry form.</summary>
     public Refusal? Read(string sent, IReadOnlyList<CorrectionChoice>? choices, DateOnly today, out object? value)
     {
         var text = UserInput.Text(sent);
-        value = text.Length == 0 ? null : Parsed(text, choices);
+        value = text.Length == 0 ? null : Parse(text, choices);
         if (text.Length > 0 && value is null)
-            return Fault(choices is null ? $"{Label}的写法无法识别，请改正。" : $"请从列表中选择{Label}。");
+            return Refuse(choices is null ? $"{Label}的写法无法识别，请改正。" : $"请从列表中选择{Label}。");
         if (FormFields.CheckValue(formField, value, today) is { } why)
-            return Fault(why);
+            return Refuse(why);
         if (value is null && property is not null && new NullabilityInfoContext().Create(property).ReadState == NullabilityState.NotNull)
         {
             if (Type != typeof(string))
-                return Fault($"请填写{Label}。");
+                return Refuse($"请填写{Label}。");
             value = "";
         }
         return null;
     }
 
-    public Refusal Fault(string message) => Refusal.OfField("correction-value", Key, message);
+    public Refusal Refuse(string message) => Refusal.OfField("correction-value", Key, message);
 
-    public static string Written(object? value) =>
+    public static string FormatValue(object? value) =>
         value switch
         {
             null => "",
@@ -108,12 +108,12 @@ internal sealed class CorrectedField<T>(string name, PropertyInfo? property, For
             DateOnly day => day.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture),
             DateTimeOffset at => at.ToOffset(BeijingTime.Offset).ToString("yyyy-MM-ddTHH:mm:ss.FFFzzz", CultureInfo.InvariantCulture),
             bool flag => flag ? "true" : "false",
-            Money money => Written(money.Yuan),
-            decimal number => UserInput.Trimmed(number).ToString(CultureInfo.InvariantCulture),
+            Money money => FormatValue(money.Yuan),
+            decimal number => UserInput.TrimZeros(number).ToString(CultureInfo.InvariantCulture),
             _ => Convert.ToString(value, CultureInfo.InvariantCulture) ?? "",
         };
 
-    private object? Parsed(string text, IReadOnlyList<CorrectionChoice>? choices)
+    private object? Parse(string text, IReadOnlyList<CorrectionChoice>? choices)
     {
         if (choices is not null)
             return choices.All(each => each.Key != text) ? null
@@ -124,18 +124,18 @@ internal sealed class CorrectedField<T>(string name, PropertyInfo? property, For
         if (Type == typeof(bool))
             return bool.TryParse(text, out var flag) ? flag : null;
         if (Type == typeof(DateOnly))
-            return DateOnly.TryParseExact(text, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var day) && IsLikely(day.Year)
+            return DateOnly.TryParseExact(text, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var day) && IsPlausibleYear(day.Year)
                 ? day
                 : null;
         if (Type == typeof(DateTimeOffset))
-            return DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var at) && IsLikely(at.Year) ? at : null;
+            return DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var at) && IsPlausibleYear(at.Year) ? at : null;
         if (!decimal.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number) || Math.Abs(number) > int.MaxValue)
             return null;
         if (Type == typeof(Money))
             return number >= 0 && new Money(number).IsWholeFen ? new Money(number) : null;
-        var counts = Type == typeof(int) || Type == typeof(long);
-        return counts && (number < 0 || !decimal.IsInteger(number)) ? null : Convert.ChangeType(number, Type, CultureInfo.InvariantCulture);
+        var isInteger = Type == typeof(int) || Type == typeof(long);
+        return isInteger && (number < 0 || !decimal.IsInteger(number)) ? null : Convert.ChangeType(number, Type, CultureInfo.InvariantCulture);
     }
 
-    private static bool IsLikely(int year) => year is >= 1950 and <= 2200;
+    private static bool IsPlausibleYear(int year) => year is >= 1950 and <= 2200;
 }

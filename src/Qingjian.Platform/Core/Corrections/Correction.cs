@@ -128,7 +128,7 @@ internal sealed class Correction : IStateful<CorrectionState>
 
     public bool IsAskedBy(Caller caller) => caller.Is(AskedById);
 
-    public bool LiesBefore(Caller caller) => !IsAskedBy(caller) && Approvers().Any(caller.May);
+    public bool CanBeApprovedBy(Caller caller) => !IsAskedBy(caller) && Approvers().Any(caller.May);
 
     public InboxSummary DescribeForInbox() =>
         new(

@@ -32,18 +32,18 @@ internal sealed class CorrectionRun(string id, IServiceProvider services, IReadO
 public sealed class CorrectionContext<T>
     where T : class, IStateful
 {
-    private const int Context = 8,
-        Longest = 60;
+    private const int ContextChars = 8,
+        MaxShownLength = 60;
     private readonly CorrectionRun run;
     private readonly Workflow<T> workflow;
-    private readonly bool first;
+    private readonly bool isPrimary;
     private readonly Dictionary<string, object?> before;
-    private readonly List<(CorrectedValue Value, bool Guarded)> told = [];
+    private readonly List<(CorrectedValue Value, bool Guarded)> historyValues = [];
     private bool withdrawn;
 
     internal CorrectionContext(CorrectionRun run, T entity)
     {
-        (this.run, Entity, first) = (run, entity, run.Parts.Count == 0);
+        (this.run, Entity, isPrimary) = (run, entity, run.Parts.Count == 0);
         workflow = run.Services.GetRequiredService<Workflow<T>>();
         Work = workflow.BeginChange(entity, "correction", "更正", run.Stop).WithReason(run.Reason);
         var entry = workflow.Db.Entry(entity);
@@ -101,7 +101,7 @@ public sealed class CorrectionContext<T>
     public CorrectionContext<T> Set<TValue>(Expression<Func<T, TValue>> property, TValue value, string? label = null, bool guarded = false)
     {
         var entry = workflow.Db.Entry(Entity).Property(property);
-        var (old, now) = (CorrectedField<T>.Written(entry.CurrentValue), CorrectedField<T>.Written(value));
+        var (old, now) = (CorrectedField<T>.FormatValue(entry.CurrentValue), CorrectedField<T>.FormatValue(value));
         entry.CurrentValue = value;
         return label is null || old == now ? this : AddHistory(label, old, now, guarded);
     }
@@ -109,7 +109,7 @@ public sealed class CorrectionContext<T>
     /// <summary>Adds an old and a new value to the entity's history.</summary>
     public CorrectionContext<T> AddHistory(string label, string old, string now, bool guarded = false)
     {
-        told.Add((new("", label, old, now), guarded));
+        historyValues.Add((new("", label, old, now), guarded));
         return this;
     }
 
@@ -134,7 +134,7 @@ public sealed class CorrectionContext<T>
     public void NoteConsequence(string subject, string text) => Add(new(ConsequenceKind.Follows, subject, text));
 
     /// <summary>Notes what was done against the law if the new values are true, and what to do about it. The correction is still made.</summary>
-    public void Unlawful(string subject, string text) => Add(new(ConsequenceKind.Unlawful, subject, text));
+    public void NoteUnlawful(string subject, string text) => Add(new(ConsequenceKind.Unlawful, subject, text));
 
     /// <summary>Says what stays as it is.</summary>
     public void NoteUnchanged(string subject, string text) => Add(new(ConsequenceKind.Unchanged, subject, text));
@@ -151,27 +151,27 @@ public sealed class CorrectionContext<T>
     public void ReliedOn(string why) => run.Reliances.Add(why);
 
     /// <summary>The parts of two texts in which they differ, with a few characters around them.</summary>
-    internal static string Difference(string old, string now)
+    internal static string DescribeDifference(string old, string now)
     {
-        if (old.Length <= Longest && now.Length <= Longest)
+        if (old.Length <= MaxShownLength && now.Length <= MaxShownLength)
             return $"{old} → {now}";
         var head = old.AsSpan().CommonPrefixLength(now);
         var tail = Enumerable.Range(1, Math.Min(old.Length, now.Length) - head).TakeWhile(back => old[^back] == now[^back]).Count();
-        return $"{Part(old)} → {Part(now)}";
+        return $"{Excerpt(old)} → {Excerpt(now)}";
 
-        string Part(string text)
+        string Excerpt(string text)
         {
-            var from = Math.Max(0, head - Context);
-            var to = Math.Min(Math.Min(text.Length, text.Length - tail + Context), from + Longest);
+            var from = Math.Max(0, head - ContextChars);
+            var to = Math.Min(Math.Min(text.Length, text.Length - tail + ContextChars), from + MaxShownLength);
             return $"{(from > 0 ? "…" : "")}{text[from..to]}{(to < text.Length ? "…" : "")}";
         }
     }
 
     /// <summary>The entry that the entity's history gets.</summary>
-    internal string Line()
+    internal string DescribeChange()
     {
-        var values = told.Select(each => each.Value.Label + (each.Guarded ? "（前后内容见更正记录）" : $"：{Difference(each.Value.Old, each.Value.New)}"));
-        return (first ? "" : $"随{run.Word}") + (withdrawn ? "撤回" : "更正" + string.Join("；", values));
+        var values = historyValues.Select(each => each.Value.Label + (each.Guarded ? "（前后内容见更正记录）" : $"：{DescribeDifference(each.Value.Old, each.Value.New)}"));
+        return (isPrimary ? "" : $"随{run.Word}") + (withdrawn ? "撤回" : "更正" + string.Join("；", values));
     }
 
     private void Add(CorrectionConsequence consequence)
@@ -182,13 +182,13 @@ public sealed class CorrectionContext<T>
 
     private void Note(UnitOfWork with, string reason)
     {
-        var values = told.Select(each => new
+        var values = historyValues.Select(each => new
         {
             each.Value.Label,
             Old = each.Guarded ? Digest(each.Value.Old) : each.Value.Old,
             New = each.Guarded ? Digest(each.Value.New) : each.Value.New,
         });
-        Work.AddHistory(Line())
+        Work.AddHistory(DescribeChange())
             .WithReason(reason)
             .LinkTo($"/corrections/{run.Id}")
             .AddEvidenceDetail(

@@ -37,18 +37,18 @@ internal interface ICorrectionKind
     /// <summary>Null where this installation does not have the kind.</summary>
     IStateMachine? StateMachine { get; }
 
-    bool Suits(Caller caller);
+    bool IsAllowedFor(Caller caller);
 
     /// <summary>Whether the text of a field may quote an informant.</summary>
-    bool Quotes(string key);
+    bool MayQuoteInformant(string key);
 
     /// <summary>The correction workflow on the entity's database context, so that correction and entity commit together.</summary>
-    Workflow<Correction> DeskOf(IServiceProvider services);
+    Workflow<Correction> GetWorkflow(IServiceProvider services);
 
-    Task<CorrectionOffer?> Offer(IServiceProvider services, string id, bool withFields, CancellationToken ct);
+    Task<CorrectionOffer?> BuildOffer(IServiceProvider services, string id, bool withFields, CancellationToken ct);
 
     /// <summary>Why a waiting request no longer fits its entity; null while it does.</summary>
-    Task<string?> Stale(IServiceProvider services, Correction request, CancellationToken ct);
+    Task<string?> CheckStale(IServiceProvider services, Correction request, CancellationToken ct);
 
     /// <summary>Changes the tracked rows. The caller commits or forgets them.</summary>
     Task<Outcome<TriedCorrection>> Try(IServiceProvider services, string id, CorrectionWish wish, bool approved, CancellationToken ct);
@@ -74,68 +74,68 @@ internal sealed class CorrectionKind<T>(IEnumerable<StateMachine<T>> stateMachin
     public IStateMachine? StateMachine => stateMachine;
     public CorrectionRules<T> Rules => rules.Value;
 
-    public bool Suits(Caller caller) => caller is { EnterpriseId: null, IsOutside: false } && Rules.Permissions.Exists(caller.May);
+    public bool IsAllowedFor(Caller caller) => caller is { EnterpriseId: null, IsOutside: false } && Rules.Permissions.Exists(caller.May);
 
-    public bool Quotes(string key) => stateMachine is not null && KeptLines.Types.Contains(stateMachine.Type) && Rules.Fields.Exists(each => each.Key == key && each.Guarded);
+    public bool MayQuoteInformant(string key) => stateMachine is not null && KeptLines.InformantTypes.Contains(stateMachine.Type) && Rules.Fields.Exists(each => each.Key == key && each.Guarded);
 
-    public Workflow<Correction> DeskOf(IServiceProvider services) => services.GetRequiredService<Workflow<T>>().For(CorrectionStateMachine.Table);
+    public Workflow<Correction> GetWorkflow(IServiceProvider services) => services.GetRequiredService<Workflow<T>>().For(CorrectionStateMachine.Table);
 
-    public async Task<CorrectionOffer?> Offer(IServiceProvider services, string id, bool withFields, CancellationToken ct)
+    public async Task<CorrectionOffer?> BuildOffer(IServiceProvider services, string id, bool withFields, CancellationToken ct)
     {
         var (db, lookups) = (services.GetRequiredService<Workflow<T>>().Db, services.GetRequiredService<ICorrectionLookups>());
         if (await db.Set<T>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } entity)
             return null;
         var withdrawn = entity is IWithdrawable && await db.Withdrawals.AnyAsync(mark => mark.Id == id, ct);
-        var suits = !withdrawn && Suits(db.Caller) && IsOwn(entity, db.Caller);
-        var bar = suits ? Bar(entity, db.Caller) : null;
-        var open = suits && bar is null ? (await FieldsOf(services, entity, ct)).FindAll(field => field.IsOpen(entity, db.Caller)) : [];
-        var kept = suits && bar is null ? Kept(entity) : null;
-        var offer = new CorrectionOffer(withdrawn, open.Count > 0, suits && Rules.CanWithdraw && bar is null && kept is null)
+        var allowed = !withdrawn && IsAllowedFor(db.Caller) && IsOwn(entity, db.Caller);
+        var bar = allowed ? CheckBars(entity, db.Caller) : null;
+        var openFields = allowed && bar is null ? (await ListFields(services, entity, ct)).FindAll(field => field.IsOpen(entity, db.Caller)) : [];
+        var withdrawalBar = allowed && bar is null ? CheckWithdrawalBars(entity) : null;
+        var offer = new CorrectionOffer(withdrawn, openFields.Count > 0, allowed && Rules.CanWithdraw && bar is null && withdrawalBar is null)
         {
-            Advice = withdrawn || !db.Caller.May(Permission.ReadCases) ? [] : [.. new[] { bar, kept }.Concat(Advice()).OfType<string>()],
+            Advice = withdrawn || !db.Caller.May(Permission.ReadCases) ? [] : [.. new[] { bar, withdrawalBar }.Concat(ListAdvice()).OfType<string>()],
         };
-        if (!withFields || !suits)
+        if (!withFields || !allowed)
             return offer;
         var fields = new List<CorrectionOffer.Input>();
-        foreach (var field in open)
+        foreach (var field in openFields)
         {
-            var choices = await field.Choices(services, entity, ct);
-            var shown = await Shown(field, entity, choices, lookups, ct);
+            var choices = await field.ListChoices(services, entity, ct);
+            var shown = await FormatForDisplay(field, entity, choices, lookups, ct);
             var (value, formField) = (field.ValueOf(entity), field.Asks);
             fields.Add(new(field.Key, field.Label, field.Input, value, shown, !formField.Optional, formField.MaxLength, choices, formField.Picker) { Of = field.Part?.Of });
         }
-        var begun = await db.Set<Step>().AsNoTracking().Where(step => step.ObjectId == id).OrderBy(step => step.Position).FirstOrDefaultAsync(ct);
+        var firstStep = await db.Set<Step>().AsNoTracking().Where(step => step.ObjectId == id).OrderBy(step => step.Position).FirstOrDefaultAsync(ct);
         var summary = entity.DescribeForInbox();
-        return offer with { Thing = new(stateMachine!.Label, summary.Title, summary.State, summary.Path, entity.Version, begun?.PersonName, begun?.At, fields) };
+        return offer with { Thing = new(stateMachine!.Label, summary.Title, summary.State, summary.Path, entity.Version, firstStep?.PersonName, firstStep?.At, fields) };
     }
 
-    public async Task<string?> Stale(IServiceProvider services, Correction request, CancellationToken ct)
+    public async Task<string?> CheckStale(IServiceProvider services, Correction request, CancellationToken ct)
     {
         if (await services.GetRequiredService<Workflow<T>>().All.FirstOrDefaultAsync(each => each.Id == request.ObjectId, ct) is not { } entity)
             return $"这个{stateMachine!.Label}已经撤回，或者不在您的管辖范围内";
         if (request.Purpose == CorrectionPurpose.Withdraw)
             return $"{stateMachine!.StateOf(entity)}" == request.ObjectState ? null : $"申请之后{stateMachine.Label}又往下办了，现在是“{stateMachine.StateLabelOf(entity)}”";
-        var fields = await FieldsOf(services, entity, ct);
-        var moved = request.Changes.FirstOrDefault(change =>
+        var fields = await ListFields(services, entity, ct);
+        var changedSince = request.Changes.FirstOrDefault(change =>
             change.Key.Length > 0 && fields.Find(field => field.Key == change.Key)?.ValueOf(entity) != change.OldValue
         );
-        return moved is null ? null : $"申请之后，{moved.Label}已经被改过";
+        return changedSince is null ? null : $"申请之后，{changedSince.Label}已经被改过";
     }
 
     public async Task<Outcome<TriedCorrection>> Try(IServiceProvider services, string id, CorrectionWish wish, bool approved, CancellationToken ct)
     {
         var workflow = services.GetRequiredService<Workflow<T>>();
         if (!approved)
-            workflow.Db.StandInPostThat(Suits);
+            workflow.Db.SwitchToPostThat(IsAllowedFor);
         var (db, caller) = (workflow.Db, workflow.Db.Caller);
         // A caller who may not correct this kind may not be allowed to read it either, so the answer does not reveal what the id names.
-        if (await db.Set<T>().FirstOrDefaultAsync(each => each.Id == wish.ObjectId, ct) is not { } entity || !(approved || Suits(caller)))
-            return Refusal.Of(CorrectionsModule.Missing, "没有找到这条记录，它可能已经撤回，或不在您的管辖范围内。");
+        if (await db.Set<T>().FirstOrDefaultAsync(each => each.Id == wish.ObjectId, ct) is not { } entity || !(approved || IsAllowedFor(caller)))
+            return Refusal.Of(CorrectionsModule.NotFoundCode, "没有找到这条记录，它可能已经撤回，或不在您的管辖范围内。");
         if (!approved && !IsOwn(entity, caller))
             return Refusal.OfCaller("correction-others", $"这个{stateMachine!.Label}不由您的岗位或单位登记，请找登记它的人{wish.Purpose.InChinese()}。");
         // The checks that depend on the person were already made for the requester.
         var asker = approved ? Caller.System : caller;
-        if (Bar(entity, asker) is { } bar)
+        if (CheckBars(entity, asker) is { } bar)
             return Refusal.Of("correction-barred", bar);
         var (summary, division, state, version) = (entity.DescribeForInbox(), entity.Division, $"{stateMachine!.StateOf(entity)}", entity.Version);
         var run = new CorrectionRun(id, services, wish.Declined, ct)
@@ -145,24 +145,24 @@ internal sealed class CorrectionKind<T>(IEnumerable<StateMachine<T>> stateMachin
             IsPreview = wish.IsPreview,
             IsApproved = approved,
         };
-        if (KeptLines.Types.Contains(stateMachine.Type) && InformantMask.IsNeededFor(run.Reason))
+        if (KeptLines.InformantTypes.Contains(stateMachine.Type) && InformantMask.IsNeededFor(run.Reason))
             run.Reason = InformantMask.Plain.Hide(run.Reason);
         run.Reliances.AddRange(Rules.Reliances.Select(why => why(entity)).OfType<string>());
         var correction = new CorrectionContext<T>(run, entity);
         var withdraws = wish.Purpose == CorrectionPurpose.Withdraw;
         if ((withdraws ? await Withdraw(correction, run) : await Correct(correction, run, wish, asker)) is { } refused)
             return refused;
-        if (!approved && await Others(db, entity.Id, withdraws, ct) is { } others)
-            run.Reliances.Add(others);
+        if (!approved && await FindApprovalReason(db, entity.Id, withdraws, ct) is { } approvalReason)
+            run.Reliances.Add(approvalReason);
         var papers = await db.Set<Paper>().CountAsync(paper => paper.OwnerId == entity.Id, ct);
         if (papers > 0)
             correction.NoteUnchanged("已出具的文书", $"{papers}份文书保持原样，不会改写");
         correction.NoteUnchanged("编号和办理记录", withdraws ? "编号不再使用；原记录保留，随时可查" : "编号照旧；原来的内容留在办理记录里");
-        return new TriedCorrection(run, summary, division, state, version, correction.Line(), correction.Secrets.Count > 0);
+        return new TriedCorrection(run, summary, division, state, version, correction.DescribeChange(), correction.Secrets.Count > 0);
     }
 
     // The parts are made anew each time, so each may hold its new value.
-    private async Task<List<CorrectedField<T>>> FieldsOf(IServiceProvider services, T entity, CancellationToken ct)
+    private async Task<List<CorrectedField<T>>> ListFields(IServiceProvider services, T entity, CancellationToken ct)
     {
         List<CorrectedField<T>> fields = [.. Rules.Fields];
         foreach (var parts in Rules.PartSources)
@@ -173,10 +173,10 @@ internal sealed class CorrectionKind<T>(IEnumerable<StateMachine<T>> stateMachin
     private async Task<Refusal?> Withdraw(CorrectionContext<T> correction, CorrectionRun run)
     {
         if (!Rules.CanWithdraw)
-            return Refusal.Of("correction-barred", $"{stateMachine!.Label}不在这里撤回。{string.Concat(Advice())}");
-        if (Kept(correction.Entity) is { } kept)
-            return Refusal.Of("correction-barred", kept);
-        await Screen(correction, run);
+            return Refusal.Of("correction-barred", $"{stateMachine!.Label}不在这里撤回。{string.Concat(ListAdvice())}");
+        if (CheckWithdrawalBars(correction.Entity) is { } withdrawalBar)
+            return Refusal.Of("correction-barred", withdrawalBar);
+        await RunAfterAction(correction, run);
         foreach (var follow in Rules.AfterWithdrawal)
             if (await follow(correction) is { } why)
                 return why;
@@ -189,52 +189,52 @@ internal sealed class CorrectionKind<T>(IEnumerable<StateMachine<T>> stateMachin
     private async Task<Refusal?> Correct(CorrectionContext<T> correction, CorrectionRun run, CorrectionWish wish, Caller asker)
     {
         var (entity, lookups) = (correction.Entity, run.Services.GetRequiredService<ICorrectionLookups>());
-        var asked = new List<(CorrectedField<T> Field, IReadOnlyList<CorrectionChoice>? Choices, object? Value, string Old, string OldValue)>();
-        var fields = await FieldsOf(run.Services, entity, run.Stop);
+        var requested = new List<(CorrectedField<T> Field, IReadOnlyList<CorrectionChoice>? Choices, object? Value, string Old, string OldValue)>();
+        var fields = await ListFields(run.Services, entity, run.Stop);
         // All values are read against the entity as it was, before any is set.
         foreach (var entry in wish.Values.DistinctBy(each => each.Key))
         {
             if (fields.Find(each => each.Key == entry.Key) is not { } field || !field.IsOpen(entity, asker))
                 return Refusal.Of("correction-field", $"{stateMachine!.Label}现在是“{stateMachine.StateLabelOf(entity)}”，有一项不能在这里更正。请刷新后重新选择。");
-            var choices = await field.Choices(run.Services, entity, run.Stop);
+            var choices = await field.ListChoices(run.Services, entity, run.Stop);
             if (!field.IsSecret && entry.Value == field.ValueOf(entity))
                 continue;
-            if (field.Read(entry.Value, choices, correction.Work.Today, out var value) is { } unfit)
-                return unfit;
-            asked.Add((field, choices, value, await Shown(field, entity, choices, lookups, run.Stop), field.ValueOf(entity)));
+            if (field.Read(entry.Value, choices, correction.Work.Today, out var value) is { } invalid)
+                return invalid;
+            requested.Add((field, choices, value, await FormatForDisplay(field, entity, choices, lookups, run.Stop), field.ValueOf(entity)));
         }
-        var binding = new List<Rule<T>>();
+        var bindingRules = new List<Rule<T>>();
         foreach (var rule in Rules.RuleLists.SelectMany(list => list(correction)))
-            if (asked.Exists(each => each.Field.Key == rule.Field) || await rule.Why(entity) is null)
-                binding.Add(rule);
+            if (requested.Exists(each => each.Field.Key == rule.Field) || await rule.Check(entity) is null)
+                bindingRules.Add(rule);
         // The enterprise comes last: its name and county replace what was typed.
-        foreach (var each in asked.OrderBy(each => each.Field.Control == "firm"))
-            if (await Put(correction, run, each.Field, each.Value, lookups) is { } why)
+        foreach (var each in requested.OrderBy(each => each.Field.Control == "firm"))
+            if (await SetField(correction, run, each.Field, each.Value, lookups) is { } why)
                 return why;
         // Compared before masking: "nothing has changed" would confirm a name that was typed in place of its mask.
-        asked.RemoveAll(each => !each.Field.IsSecret && each.Field.ValueOf(entity) == each.OldValue);
-        if (await correction.Work.Check(binding, entity) is { } broken)
+        requested.RemoveAll(each => !each.Field.IsSecret && each.Field.ValueOf(entity) == each.OldValue);
+        if (await correction.Work.Check(bindingRules, entity) is { } broken)
             return broken;
-        await Screen(correction, run);
-        foreach (var field in asked.Select(each => each.Field).Where(each => each.Part is not null))
+        await RunAfterAction(correction, run);
+        foreach (var field in requested.Select(each => each.Field).Where(each => each.Part is not null))
             correction.Entered[field.Key] = field.Part!.Value;
-        if (asked.Count == 0)
+        if (requested.Count == 0)
             return Refusal.Of("correction-same", "还没有改动任何一项。");
-        if (correction.Secrets.Count > 0 && correction.Secrets.Count < asked.Count)
+        if (correction.Secrets.Count > 0 && correction.Secrets.Count < requested.Count)
             return Refusal.Of("correction-secret", "封存的信息请单独更正，不和其他内容一起提交。");
         foreach (var follow in Rules.AfterCorrection)
             if (await follow(correction) is { } why)
                 return why;
-        foreach (var (at, (field, choices, _, old, oldValue)) in asked.Index())
+        foreach (var (at, (field, choices, _, old, oldValue)) in requested.Index())
         {
-            var now = field.IsSecret ? "已重新封存" : await Shown(field, entity, choices, lookups, run.Stop);
+            var now = field.IsSecret ? "已重新封存" : await FormatForDisplay(field, entity, choices, lookups, run.Stop);
             run.Changes.Insert(at, new(field.Key, field.Label, old, now, oldValue, field.ValueOf(entity)));
             correction.AddHistory(field.Label, old, now, field.Guarded);
         }
         return null;
     }
 
-    private async Task<Refusal?> Put(CorrectionContext<T> correction, CorrectionRun run, CorrectedField<T> field, object? value, ICorrectionLookups lookups)
+    private async Task<Refusal?> SetField(CorrectionContext<T> correction, CorrectionRun run, CorrectedField<T> field, object? value, ICorrectionLookups lookups)
     {
         if (field.Part is { } part)
         {
@@ -248,14 +248,14 @@ internal sealed class CorrectionKind<T>(IEnumerable<StateMachine<T>> stateMachin
         }
         var row = correction.Work.Db.Entry(correction.Entity);
         if (field.Control == "county" && value is string code)
-            if (lookups.County(code) is null || !code.StartsWith(correction.Work.Caller.Division, StringComparison.Ordinal))
-                return field.Fault("请选择管辖范围内的区县。");
+            if (lookups.FindCountyName(code) is null || !code.StartsWith(correction.Work.Caller.Division, StringComparison.Ordinal))
+                return field.Refuse("请选择管辖范围内的区县。");
         if (field.Control == "firm")
         {
-            var old = field.ValueOf(correction.Entity) is { Length: > 0 } was ? await lookups.Firm(was, run.Stop) : null;
-            var firm = value is string id ? await lookups.Firm(id, run.Stop) : null;
+            var old = field.ValueOf(correction.Entity) is { Length: > 0 } was ? await lookups.FindFirm(was, run.Stop) : null;
+            var firm = value is string id ? await lookups.FindFirm(id, run.Stop) : null;
             if (value is string { Length: > 0 } && firm is null)
-                return field.Fault("没有找到这家企业，或不在您的管辖范围内。");
+                return field.Refuse("没有找到这家企业，或不在您的管辖范围内。");
             if (firm is not null)
             {
                 value = firm.Id;
@@ -273,7 +273,7 @@ internal sealed class CorrectionKind<T>(IEnumerable<StateMachine<T>> stateMachin
     }
 
     // What applies to every action on the entity applies here too: a complaint hides its informant in the new texts and in the reason.
-    private static async Task Screen(CorrectionContext<T> correction, CorrectionRun run)
+    private static async Task RunAfterAction(CorrectionContext<T> correction, CorrectionRun run)
     {
         if (run.IsPreview || run.Services.GetService<IAfterEachAction<T>>() is not { } after)
             return;
@@ -281,7 +281,7 @@ internal sealed class CorrectionKind<T>(IEnumerable<StateMachine<T>> stateMachin
         run.Reason = correction.Work.Audit.Reason ?? "";
     }
 
-    private static async Task<string> Shown(
+    private static async Task<string> FormatForDisplay(
         CorrectedField<T> field,
         T entity,
         IReadOnlyList<CorrectionChoice>? choices,
@@ -289,12 +289,12 @@ internal sealed class CorrectionKind<T>(IEnumerable<StateMachine<T>> stateMachin
         CancellationToken ct
     ) =>
         field is { Control: "firm", Name: null } && field.ValueOf(entity) is { Length: > 0 } id
-            ? (await lookups.Firm(id, ct))?.Name ?? "辖区以外的企业"
-            : field.Shown(entity, choices, lookups);
+            ? (await lookups.FindFirm(id, ct))?.Name ?? "辖区以外的企业"
+            : field.FormatForDisplay(entity, choices, lookups);
 
     // A user's own entry mistake is corrected at once, as long as nobody has relied on the entry. A head may also correct what others entered, but not withdraw
     // it alone.
-    private async Task<string?> Others(ModuleDb db, string id, bool withdraws, CancellationToken ct)
+    private async Task<string?> FindApprovalReason(ModuleDb db, string id, bool withdraws, CancellationToken ct)
     {
         var steps = await db.Set<Step>()
             .Where(step => step.ObjectId == id)
@@ -310,17 +310,17 @@ internal sealed class CorrectionKind<T>(IEnumerable<StateMachine<T>> stateMachin
     // Guests of a shared entity may only view it.
     private static bool IsOwn(T entity, Caller caller) => entity is IInstallationWide || entity.Division.StartsWith(caller.Division, StringComparison.Ordinal);
 
-    private string? Bar(T entity, Caller caller) => Rules.Bars.Select(why => why(entity, caller)).FirstOrDefault(why => why is not null);
+    private string? CheckBars(T entity, Caller caller) => Rules.Bars.Select(why => why(entity, caller)).FirstOrDefault(why => why is not null);
 
-    private string? Kept(T entity) => Rules.WithdrawalBars.Select(why => why(entity)).FirstOrDefault(why => why is not null);
+    private string? CheckWithdrawalBars(T entity) => Rules.WithdrawalBars.Select(why => why(entity)).FirstOrDefault(why => why is not null);
 
-    private IEnumerable<string?> Advice()
+    private IEnumerable<string?> ListAdvice()
     {
-        yield return Rules.CorrectingActs.Count == 0 ? null : $"填错了可以用：{Words(Rules.CorrectingActs)}。";
+        yield return Rules.CorrectingActs.Count == 0 ? null : $"填错了可以用：{DescribeActs(Rules.CorrectingActs)}。";
         yield return Rules.WhyNotCorrected;
-        yield return Rules.WithdrawingActs.Count == 0 ? null : $"不该办的可以用：{Words(Rules.WithdrawingActs)}。";
+        yield return Rules.WithdrawingActs.Count == 0 ? null : $"不该办的可以用：{DescribeActs(Rules.WithdrawingActs)}。";
         yield return Rules.WhyNotWithdrawn;
     }
 
-    private string Words(List<string> acts) => string.Join("、", stateMachine!.Actions.Where(row => acts.Contains(row.Name)).Select(row => row.Label).Distinct());
+    private string DescribeActs(List<string> acts) => string.Join("、", stateMachine!.Actions.Where(row => acts.Contains(row.Name)).Select(row => row.Label).Distinct());
 }

@@ -59,12 +59,12 @@ internal sealed record CorrectionOffer(bool Withdrawn, bool Corrects, bool Withd
     // The page asks about whatever it shows: nothing is offered for an entity that has no state machine, or that the caller may not see.
     public static async Task<Ok<CorrectionOffer>> Read(string id, bool? fields, CorrectionKinds kinds, PlatformDb db, HttpContext http, CancellationToken ct)
     {
-        if (await kinds.OfEntity(id, ct) is not { } kind || await kind.Offer(http.RequestServices, id, fields == true, ct) is not { } offer)
+        if (await kinds.OfEntity(id, ct) is not { } kind || await kind.BuildOffer(http.RequestServices, id, fields == true, ct) is not { } offer)
             return TypedResults.Ok(new CorrectionOffer(false, false, false));
-        var named = NameList.Of([id]);
+        var idToken = NameList.Of([id]);
         var earlier = await ListCorrections
-            .Rows(db, kinds)
-            .Where(each => each.ObjectId == id || each.Touches.Contains(named))
+            .QueryVisible(db, kinds)
+            .Where(each => each.ObjectId == id || each.Touches.Contains(idToken))
             .OrderByDescending(each => each.AskedAt)
             .Select(each => new Earlier(each.Id, each.Summary, each.State, each.AskedBy, each.AskedAt))
             .ToListAsync(ct);

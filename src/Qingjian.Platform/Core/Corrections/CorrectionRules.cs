@@ -62,7 +62,7 @@ public sealed class CorrectionRules<T>
     }
 
     /// <summary>A division of the caller's area.</summary>
-    public CorrectionRules<T> County(Expression<Func<T, string>> property) => Field(property).Picked("county");
+    public CorrectionRules<T> County(Expression<Func<T, string>> property) => Field(property).WithControl("county");
 
     /// <summary>A text that is kept elsewhere and never shown, such as an informant's telephone. <see cref="AfterChange"/> stores it.</summary>
     public CorrectionRules<T> Secret(string name, string label, int max, bool phone = false) =>
@@ -77,14 +77,14 @@ public sealed class CorrectionRules<T>
         With(() => PartSources.Add((services, entity, ct) => parts(ActivatorUtilities.GetServiceOrCreateInstance<TFinder>(services), entity, ct)));
 
     /// <summary>The preceding field is chosen from a list.</summary>
-    public CorrectionRules<T> Among(Func<IServiceProvider, T, CancellationToken, Task<IEnumerable<CorrectionChoice>>> options) =>
+    public CorrectionRules<T> ChosenFrom(Func<IServiceProvider, T, CancellationToken, Task<IEnumerable<CorrectionChoice>>> options) =>
         With(() => Fields[^1].Options = options);
 
     /// <summary>The preceding field is filled in with another control of the pages, named as <c>AskedInput</c> names it.</summary>
-    public CorrectionRules<T> Picked(string control) => With(() => Fields[^1].Control = control);
+    public CorrectionRules<T> WithControl(string control) => With(() => Fields[^1].Control = control);
 
     /// <summary>The preceding field can be corrected only while a condition holds.</summary>
-    public CorrectionRules<T> While(Func<T, bool> holds) => With(() => Fields[^1].Conditions.Add((entity, _) => holds(entity)));
+    public CorrectionRules<T> While(Func<T, bool> condition) => With(() => Fields[^1].Conditions.Add((entity, _) => condition(entity)));
 
     /// <summary>The preceding field is only for callers with a further permission.</summary>
     public CorrectionRules<T> Only(Permission permission) => With(() => Fields[^1].Conditions.Add((_, caller) => caller.May(permission)));
@@ -93,15 +93,15 @@ public sealed class CorrectionRules<T>
     public CorrectionRules<T> Guarded() => With(() => Fields[^1].Guarded = true);
 
     /// <summary>Nothing is corrected or withdrawn here while something holds. The sentence says why, and what to do instead.</summary>
-    public CorrectionRules<T> NotWhen(Func<T, bool> holds, string why) => With(() => Bars.Add((entity, _) => holds(entity) ? why : null));
+    public CorrectionRules<T> NotWhen(Func<T, bool> condition, string why) => With(() => Bars.Add((entity, _) => condition(entity) ? why : null));
 
     /// <summary>Nothing is corrected or withdrawn here by the callers for whom a condition holds.</summary>
-    public CorrectionRules<T> NotFor(Func<T, Caller, bool> holds, string why) =>
-        With(() => Bars.Add((entity, caller) => caller != Caller.System && holds(entity, caller) ? why : null));
+    public CorrectionRules<T> NotFor(Func<T, Caller, bool> condition, string why) =>
+        With(() => Bars.Add((entity, caller) => caller != Caller.System && condition(entity, caller) ? why : null));
 
     /// <summary>Others rely on the entity while this condition holds, so a second person approves. They also rely on it once somebody else has acted on
     /// it.</summary>
-    public CorrectionRules<T> ReliedOn(Func<T, bool> holds, string why) => With(() => Reliances.Add(entity => holds(entity) ? why : null));
+    public CorrectionRules<T> ReliedOn(Func<T, bool> condition, string why) => With(() => Reliances.Add(entity => condition(entity) ? why : null));
 
     /// <summary>Rules that the corrected entity has to meet. A rule that it already broke blocks the correction only when that rule's field is
     /// corrected.</summary>
@@ -125,7 +125,7 @@ public sealed class CorrectionRules<T>
     }
 
     /// <summary>It is not withdrawn while something holds. The sentence says why, and what to do instead.</summary>
-    public CorrectionRules<T> KeptWhen(Func<T, bool> holds, string why) => With(() => WithdrawalBars.Add(entity => holds(entity) ? why : null));
+    public CorrectionRules<T> NotWithdrawnWhen(Func<T, bool> condition, string why) => With(() => WithdrawalBars.Add(entity => condition(entity) ? why : null));
 
     /// <summary>These actions of its state machine correct the entity.</summary>
     public CorrectionRules<T> CorrectedBy(params string[] acts) => With(() => CorrectingActs.AddRange(acts));

@@ -44,7 +44,7 @@ internal static class CorrectionSettings
     internal sealed record Choice(long Version, CorrectionApprover Approver);
 
     /// <summary>The permissions that may approve; each further level applies where nobody but the requester holds a permission of the level before.</summary>
-    public static IEnumerable<Permission[]> Ladder(CorrectionApprover approver)
+    public static IEnumerable<Permission[]> ListApproverLevels(CorrectionApprover approver)
     {
         if (approver == CorrectionApprover.Leader)
             yield return [Permission.ApproveFiling];
@@ -61,7 +61,7 @@ internal static class CorrectionSettings
     }
 
     private static async Task<Ok<View>> Show(SettingsStore settingsStore, IOptions<CorrectionOptions> options, CancellationToken ct) =>
-        TypedResults.Ok(new View(await settingsStore.StateOf(Group, ct), options.Value.Approver));
+        TypedResults.Ok(new View(await settingsStore.LoadState(Group, ct), options.Value.Approver));
 
     private static async Task<Refusal?> Set(Choice choice, SettingsStore settingsStore, CancellationToken ct)
     {

@@ -16,14 +16,14 @@ internal static class CorrectionStateMachine
             request.IsAskedBy(caller) ? null : Refusal.OfCaller("correction-asker", "申请由申请人取消；不同意的请选不予批准。")
         );
 
-    public static Refusal? NotBefore(Correction request, Caller caller) =>
-        request.LiesBefore(caller) ? null : Refusal.OfCaller("correction-approver", "这项申请不由您批准；申请人不能自己批准。");
+    public static Refusal? CheckApprover(Correction request, Caller caller) =>
+        request.CanBeApprovedBy(caller) ? null : Refusal.OfCaller("correction-approver", "这项申请不由您批准；申请人不能自己批准。");
 }
 
 /// <summary>不予批准: nothing changes.</summary>
 internal sealed class RefuseCorrection : EntityAction<Correction, ReasonRequest>
 {
-    public override Task<Refusal?> Guard(Correction entity, UnitOfWork work) => Task.FromResult(CorrectionStateMachine.NotBefore(entity, work.Caller));
+    public override Task<Refusal?> Guard(Correction entity, UnitOfWork work) => Task.FromResult(CorrectionStateMachine.CheckApprover(entity, work.Caller));
 
     public override Task<Refusal?> Execute(Correction entity, ReasonRequest request, UnitOfWork work)
     {
@@ -44,19 +44,19 @@ internal sealed class ApproveCorrection(CorrectionKinds kinds, IServiceProvider 
         CancellationToken ct
     )
     {
-        if (kinds.Of(await db.Set<Correction>().Where(each => each.Id == id).Select(each => each.ObjectType).FirstOrDefaultAsync(ct)) is not { } kind)
+        if (kinds.FindByType(await db.Set<Correction>().Where(each => each.Id == id).Select(each => each.ObjectType).FirstOrDefaultAsync(ct)) is not { } kind)
             return Refusal.NotFound;
-        var answer = await kind.DeskOf(http.RequestServices).RunForUser<ApproveCorrection, EmptyRequest>(id, request, ct);
+        var answer = await kind.GetWorkflow(http.RequestServices).RunForUser<ApproveCorrection, EmptyRequest>(id, request, ct);
         return answer.Try(out _, out var problem) ? null : problem;
     }
 
     public override async Task<Refusal?> Guard(Correction entity, UnitOfWork work) =>
-        CorrectionStateMachine.NotBefore(entity, work.Caller)
-        ?? (kinds.Of(entity.ObjectType) is { } kind && await kind.Stale(services, entity, work.Cancellation) is { } why ? Stale(why) : null);
+        CorrectionStateMachine.CheckApprover(entity, work.Caller)
+        ?? (kinds.FindByType(entity.ObjectType) is { } kind && await kind.CheckStale(services, entity, work.Cancellation) is { } why ? RefuseAsStale(why) : null);
 
     public override async Task<Refusal?> Execute(Correction entity, EmptyRequest request, UnitOfWork work)
     {
-        if (kinds.Of(entity.ObjectType) is not { } kind || kind.DeskOf(services).Db != work.Db)
+        if (kinds.FindByType(entity.ObjectType) is not { } kind || kind.GetWorkflow(services).Db != work.Db)
             return Refusal.Of("correction-singly", "请打开这项申请，看过牵动的事项后逐件批准。");
         var wish = new CorrectionWish(
             entity.ObjectId,
@@ -66,9 +66,9 @@ internal sealed class ApproveCorrection(CorrectionKinds kinds, IServiceProvider 
             entity.Reason
         );
         if (!(await kind.Try(services, entity.Id, wish, approved: true, work.Cancellation)).Try(out var tried, out var why))
-            return Stale($"现在已经不能这样{entity.Purpose.InChinese()}：{why.Message.TrimEnd('。')}");
+            return RefuseAsStale($"现在已经不能这样{entity.Purpose.InChinese()}：{why.Message.TrimEnd('。')}");
         if (tried.Run.Touches != entity.Touches)
-            return Stale("申请之后，牵动的事项有了变化");
+            return RefuseAsStale("申请之后，牵动的事项有了变化");
         (entity.DecidedBy, entity.DecidedAt) = (work.Caller.Name, work.Now);
         if (tried.Division.Length > 0)
             entity.Division = tried.Division;
@@ -76,5 +76,5 @@ internal sealed class ApproveCorrection(CorrectionKinds kinds, IServiceProvider 
         return null;
     }
 
-    private static Refusal Stale(string why) => Refusal.Of("correction-stale", $"{why}。请不予批准，由申请人按现在的情况重新申请。");
+    private static Refusal RefuseAsStale(string why) => Refusal.Of("correction-stale", $"{why}。请不予批准，由申请人按现在的情况重新申请。");
 }

@@ -13,7 +13,7 @@ namespace Qingjian.Platform.Core.Corrections;
 /// <summary>更正 and 撤回 of entities with a state machine.</summary>
 public static class CorrectionsModule
 {
-    internal const string Missing = "not-found";
+    internal const string NotFoundCode = "not-found";
 
     /// <summary>Declares how entry mistakes in an entity type are corrected. Several declarations for one type add up.</summary>
     public static IServiceCollection Corrects<T>(this IServiceCollection services, Action<CorrectionRules<T>> declare)
@@ -27,13 +27,13 @@ public static class CorrectionsModule
     public static Task<bool> AwaitsCorrection(this ModuleDb db, string id, CancellationToken ct)
     {
         ArgumentNullException.ThrowIfNull(db);
-        var named = NameList.Of([id]);
-        return db.Set<Correction>().IgnoreQueryFilters().AnyAsync(each => each.State == CorrectionState.Waiting && each.Touches.Contains(named), ct);
+        var idToken = NameList.Of([id]);
+        return db.Set<Correction>().IgnoreQueryFilters().AnyAsync(each => each.State == CorrectionState.Waiting && each.Touches.Contains(idToken), ct);
     }
 
     /// <summary>Ids of the corrections of some entities, whoever may read them. Corrections reveal the same as their entities, and are sealed with
     /// them.</summary>
-    public static Task<List<string>> CorrectionIds(this ModuleDb db, IReadOnlyList<string> entities, CancellationToken ct)
+    public static Task<List<string>> ListCorrectionIds(this ModuleDb db, IReadOnlyList<string> entities, CancellationToken ct)
     {
         ArgumentNullException.ThrowIfNull(db);
         return db.Set<Correction>().IgnoreQueryFilters().Where(each => entities.Contains(each.ObjectId)).Select(each => each.Id).ToListAsync(ct);
@@ -58,7 +58,7 @@ public static class CorrectionsModule
         var corrections = app.MapGroup("/api/corrections").WithTags("更正和撤回");
         corrections.MapList(CorrectionStateMachine.Table, ListCorrections.Definition);
         corrections.MapGet("/of/{id}", CorrectionOffer.Read).Requires(Permission.SignedIn).WithSummary("一个事项能否更正、撤回，以及它的更正记录");
-        corrections.MapGet("/{id}", ListCorrections.One).Requires(Permission.SignedIn).WithSummary("更正申请：详情、办理记录和可办的事");
+        corrections.MapGet("/{id}", ListCorrections.ReadDetails).Requires(Permission.SignedIn).WithSummary("更正申请：详情、办理记录和可办的事");
         corrections.MapPost("/", AskCorrection.Handle).Requires(Permission.SignedIn).WithSummary("更正或撤回一个事项，或者申请批准");
         corrections.MapPost("/preview", AskCorrection.Preview).Requires(Permission.SignedIn).WithSummary("预览更正或撤回会牵动什么");
         corrections.MapPost("/{id}/approve", ApproveCorrection.Handle).Requires(Permission.ReadCases).WithSummary("更正申请：批准");

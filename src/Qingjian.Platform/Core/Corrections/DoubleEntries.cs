@@ -31,31 +31,31 @@ public sealed record DoubleSource(string Type, Permission Reads, Func<IServicePr
 /// <summary>Notices that a matter is entered twice. It is a hint: nothing is refused.</summary>
 internal static class DoubleEntries
 {
-    private const int Max = 5,
-        Longest = 500;
-    private const double Alike = 0.5,
-        Same = 0.85;
+    private const int MaxResults = 5,
+        MaxTextLength = 500;
+    private const double SimilarThreshold = 0.5,
+        SameThreshold = 0.85;
 
     internal sealed record Request(string Type, EnteredMatter Matter);
 
     /// <summary>A matter with the pairs of characters of its texts.</summary>
-    internal sealed class Compared(EnteredMatter matter)
+    internal sealed class ComparableMatter(EnteredMatter matter)
     {
         private readonly EnteredMatter matter = matter;
-        private readonly HashSet<(char, char)> place = Pairs(matter.Place),
-            text = Pairs(matter.Text);
+        private readonly HashSet<(char, char)> place = ToCharPairs(matter.Place),
+            text = ToCharPairs(matter.Text);
 
         /// <summary>Whether two matters have similar texts about one enterprise or place, or nearly identical texts in one county without naming different
         /// enterprises or places.</summary>
-        public bool IsLike(Compared other)
+        public bool IsLike(ComparableMatter other)
         {
             if (!string.IsNullOrEmpty(matter.EnterpriseId) && !string.IsNullOrEmpty(other.matter.EnterpriseId))
-                return matter.EnterpriseId == other.matter.EnterpriseId && Likeness(text, other.text) >= Alike;
+                return matter.EnterpriseId == other.matter.EnterpriseId && Likeness(text, other.text) >= SimilarThreshold;
             if (!string.IsNullOrEmpty(matter.Division) && matter.Division != other.matter.Division)
                 return false;
             return place.Count == 0 || other.place.Count == 0
-                ? Likeness(text, other.text) >= Same
-                : Likeness(place, other.place) >= Alike && Likeness(text, other.text) >= Alike;
+                ? Likeness(text, other.text) >= SameThreshold
+                : Likeness(place, other.place) >= SimilarThreshold && Likeness(text, other.text) >= SimilarThreshold;
         }
     }
 
@@ -65,19 +65,19 @@ internal static class DoubleEntries
         var sources = http.RequestServices.GetServices<DoubleSource>();
         if (sources.FirstOrDefault(each => each.Type == request.Type) is not { } source || !caller.Current.May(source.Reads))
             return TypedResults.Ok(new List<LikelyDouble>());
-        var near = await source.Near(http.RequestServices, request.Matter, ct);
-        var firm = source.FirmSuffices && !string.IsNullOrEmpty(request.Matter.EnterpriseId);
-        var entered = new Compared(request.Matter);
-        return TypedResults.Ok(near.Where(each => firm || entered.IsLike(new(each.Matter))).Take(Max).ToList());
+        var candidates = await source.Near(http.RequestServices, request.Matter, ct);
+        var firmSuffices = source.FirmSuffices && !string.IsNullOrEmpty(request.Matter.EnterpriseId);
+        var entered = new ComparableMatter(request.Matter);
+        return TypedResults.Ok(candidates.Where(each => firmSuffices || entered.IsLike(new(each.Matter))).Take(MaxResults).ToList());
     }
 
     // The share of pairs of neighbouring characters that two texts have in common (Dice).
     private static double Likeness(HashSet<(char, char)> first, HashSet<(char, char)> second) =>
         first.Count == 0 || second.Count == 0 ? 0 : 2.0 * first.Count(second.Contains) / (first.Count + second.Count);
 
-    private static HashSet<(char, char)> Pairs(string? text)
+    private static HashSet<(char, char)> ToCharPairs(string? text)
     {
-        var letters = UserInput.NameKey(text is { Length: > Longest } ? text[..Longest] : text ?? "").Where(char.IsLetterOrDigit).ToList();
+        var letters = UserInput.NameKey(text is { Length: > MaxTextLength } ? text[..MaxTextLength] : text ?? "").Where(char.IsLetterOrDigit).ToList();
         return [.. letters.Zip(letters.Skip(1))];
     }
 }

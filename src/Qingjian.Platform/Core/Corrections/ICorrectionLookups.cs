@@ -13,11 +13,11 @@ public sealed record CorrectedFirm(string Id, string Name, string Division, IRea
 public interface ICorrectionLookups
 {
     /// <summary>An enterprise of the caller's area; null for any other.</summary>
-    Task<CorrectedFirm?> Firm(string id, CancellationToken ct);
+    Task<CorrectedFirm?> FindFirm(string id, CancellationToken ct);
 
     /// <summary>Name of a division; null where there is none of this code.</summary>
-    string? County(string code);
+    string? FindCountyName(string code);
 
     /// <summary>Names of those besides the caller who hold a permission in a division, the nearest posts first.</summary>
-    Task<IReadOnlyList<string>> Others(Permission permission, string division, CancellationToken ct);
+    Task<IReadOnlyList<string>> ListOtherHolders(Permission permission, string division, CancellationToken ct);
 }

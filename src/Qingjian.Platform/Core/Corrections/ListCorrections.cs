@@ -8,7 +8,7 @@ namespace Qingjian.Platform.Core.Corrections;
 /// <summary>更正和撤回记录: the list, which also leads to withdrawn entities, and the page of one correction.</summary>
 internal static class ListCorrections
 {
-    private const string Sealed = "（有权查看举报人的人员可见）";
+    private const string SealedText = "（有权查看举报人的人员可见）";
 
     internal sealed record Row(
         string Id,
@@ -36,7 +36,7 @@ internal static class ListCorrections
 
     public static readonly ListDefinition<Correction, Row> Definition = new("更正和撤回记录", Permission.ReadCases, each => each.AskedAt)
     {
-        Source = Rows,
+        Source = QueryVisible,
         ["summary"] = new("事项", 24),
         ["kind"] = new("类别", 12),
         ["title"] = new("编号和对象", 40),
@@ -49,18 +49,18 @@ internal static class ListCorrections
     };
 
     /// <summary>Heads see all corrections of their area; others see those that they requested, have to approve, or could have requested.</summary>
-    public static IQueryable<Correction> Rows(PlatformDb db, CorrectionKinds kinds)
+    public static IQueryable<Correction> QueryVisible(PlatformDb db, CorrectionKinds kinds)
     {
         var (rows, caller) = (db.Set<Correction>().AsNoTracking(), db.Caller);
         if (caller.HeadsVisits)
             return rows;
-        var (person, reads) = (caller.PersonId, caller.May(Permission.ReadCases));
-        var types = reads ? kinds.Own() : [];
-        var seconds = reads && caller.May(CorrectionSettings.Colleague);
-        return rows.Where(each => each.AskedById == person || types.Contains(each.ObjectType) || (seconds && each.Approver == CorrectionSettings.Colleague));
+        var (person, readsCases) = (caller.PersonId, caller.May(Permission.ReadCases));
+        var types = readsCases ? kinds.ListAllowedTypes() : [];
+        var approvesAsColleague = readsCases && caller.May(CorrectionSettings.Colleague);
+        return rows.Where(each => each.AskedById == person || types.Contains(each.ObjectType) || (approvesAsColleague && each.Approver == CorrectionSettings.Colleague));
     }
 
-    public static async Task<Outcome<EntityDetails<View>>> One(
+    public static async Task<Outcome<EntityDetails<View>>> ReadDetails(
         string id,
         PlatformDb db,
         CorrectionKinds kinds,
@@ -68,17 +68,17 @@ internal static class ListCorrections
         CancellationToken ct
     )
     {
-        if (await Rows(db, kinds).FirstOrDefaultAsync(each => each.Id == id, ct) is not { } one)
+        if (await QueryVisible(db, kinds).FirstOrDefaultAsync(each => each.Id == id, ct) is not { } correction)
             return Refusal.NotFound;
-        var row = new Row(one.Id, one.Division, one.Summary, one.Kind, one.Title, one.Cause, one.Reason, one.State, one.AskedBy, one.AskedAt, one.DecidedBy);
+        var row = new Row(correction.Id, correction.Division, correction.Summary, correction.Kind, correction.Title, correction.Cause, correction.Reason, correction.State, correction.AskedBy, correction.AskedAt, correction.DecidedBy);
         // A correction may have removed a name that the mask had missed. While the correction waits, the old text is still on the entity's page.
-        var kind = one.State == CorrectionState.Waiting || db.Caller.May(Permission.TriageClues) ? null : kinds.Of(one.ObjectType);
-        var changes = one.Changes.Select(each => kind?.Quotes(each.Key) == true ? new CorrectedValue(each.Key, each.Label, Sealed, Sealed) : each).ToList();
-        var view = new View(row, one.Purpose, one.Path, changes, one.Consequences, one.FileIds, one.ApprovalWhy);
+        var kind = correction.State == CorrectionState.Waiting || db.Caller.May(Permission.TriageClues) ? null : kinds.FindByType(correction.ObjectType);
+        var changes = correction.Changes.Select(each => kind?.MayQuoteInformant(each.Key) == true ? new CorrectedValue(each.Key, each.Label, SealedText, SealedText) : each).ToList();
+        var view = new View(row, correction.Purpose, correction.Path, changes, correction.Consequences, correction.FileIds, correction.ApprovalWhy);
         // The consequences would reveal how far a withheld planned visit has come, so they are hidden.
-        var touched = one.Touches.Split('|', StringSplitOptions.RemoveEmptyEntries).ToList();
+        var touched = correction.Touches.Split('|', StringSplitOptions.RemoveEmptyEntries).ToList();
         if (await db.WithheldVisits().AnyAsync(visit => touched.Contains(visit.ObjectId), ct))
             view = view with { Consequences = [], ApprovalWhy = null };
-        return new EntityDetails<View>(view, one.Version, await workflow.ReadHistory(one, ct), await workflow.NextActions(one, ct), []);
+        return new EntityDetails<View>(view, correction.Version, await workflow.ReadHistory(correction, ct), await workflow.NextActions(correction, ct), []);
     }
 }

@@ -39,7 +39,7 @@ public sealed record Dimension(string Key, string Title, Func<CountedRow, IReadO
         where TRow : CountedRow
     {
         var member = new RowExpression<TRow, Member>(of);
-        return new(key, title, row => [member.Of(row)], false, member.Reads);
+        return new(key, title, row => [member.Evaluate(row)], false, member.Reads);
     }
 
     /// <summary>Creates a dimension in which a row has any number of members; a row with none counts under <see cref="Member.None"/>.</summary>
@@ -47,6 +47,6 @@ public sealed record Dimension(string Key, string Title, Func<CountedRow, IReadO
         where TRow : CountedRow
     {
         var members = new RowExpression<TRow, IEnumerable<Member>>(of);
-        return new(key, title, row => [.. members.Of(row).DistinctBy(member => member.Key).DefaultIfEmpty(Member.None)], true, members.Reads);
+        return new(key, title, row => [.. members.Evaluate(row).DistinctBy(member => member.Key).DefaultIfEmpty(Member.None)], true, members.Reads);
     }
 }

@@ -8,7 +8,7 @@ namespace Qingjian.Platform.Core.Datasets;
 public interface IDataset
 {
     /// <summary>The most rows for one query. Reading stops at one more, and the query is refused.</summary>
-    const int Max = 300_000;
+    const int MaxRows = 300_000;
 
     /// <summary>What its rows can be grouped by, and what can be worked out of them.</summary>
     DatasetModel Model { get; }

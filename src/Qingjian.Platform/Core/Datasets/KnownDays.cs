@@ -7,47 +7,47 @@ namespace Qingjian.Platform.Core.Datasets;
 /// <param name="Earlier">The known stretches before it, in their order and apart from one another. Both ends belong to them.</param>
 public sealed record KnownDays(DateOnly Opened, IReadOnlyList<(DateOnly From, DateOnly To)> Earlier)
 {
-    private const int MaxNamed = 3;
+    private const int MaxStretchesNamed = 3;
 
     /// <summary>The days since the opening, with some stretches that may overlap.</summary>
     public static KnownDays Of(DateOnly opened, IEnumerable<(DateOnly From, DateOnly To)> stretches)
     {
-        var (merged, eve) = (new List<(DateOnly From, DateOnly To)>(), opened.AddDays(-1));
+        var (merged, dayBeforeOpening) = (new List<(DateOnly From, DateOnly To)>(), opened.AddDays(-1));
         foreach (var (from, to) in stretches.Where(each => each.From < opened).Order())
             if (merged is [.., var last] && from.DayNumber <= last.To.DayNumber + 1)
-                merged[^1] = (last.From, Min(Max(last.To, to), eve));
+                merged[^1] = (last.From, Min(Max(last.To, to), dayBeforeOpening));
             else
-                merged.Add((from, Min(to, eve)));
+                merged.Add((from, Min(to, dayBeforeOpening)));
         return new(opened, merged);
     }
 
     /// <summary>How many of some days are known.</summary>
-    public int Among(DateOnly from, DateOnly to) => Within(from, to).Sum(each => each.To.DayNumber - each.From.DayNumber + 1);
+    public int CountKnown(DateOnly from, DateOnly to) => ListKnownWithin(from, to).Sum(each => each.To.DayNumber - each.From.DayNumber + 1);
 
     /// <summary>Whether nine tenths of the given days are known. With fewer, their figures are not compared with others.</summary>
-    public bool Covers(DateOnly from, DateOnly to) => Among(from, to) * 10 >= (to.DayNumber - from.DayNumber + 1) * 9;
+    public bool Covers(DateOnly from, DateOnly to) => CountKnown(from, to) * 10 >= (to.DayNumber - from.DayNumber + 1) * 9;
 
     /// <summary>Which of some days are known, e.g. 只有2027年1月5日以来的数据; null where all are.</summary>
-    public string? Brief(DateOnly from, DateOnly to) =>
-        Among(from, to) > to.DayNumber - from.DayNumber
+    public string? DescribeKnown(DateOnly from, DateOnly to) =>
+        CountKnown(from, to) > to.DayNumber - from.DayNumber
             ? null
-            : Within(from, to).ToList() switch
+            : ListKnownWithin(from, to).ToList() switch
             {
                 [] => "没有数据",
-                { Count: > MaxNamed } => "只有部分月份的数据",
-                var some => $"只有{string.Join('、', some.Select(Said))}的数据",
+                { Count: > MaxStretchesNamed } => "只有部分月份的数据",
+                var some => $"只有{string.Join('、', some.Select(FormatStretch))}的数据",
             };
 
     /// <summary>Turns such a description into the note shown beside the figures.</summary>
-    public string Note(string brief) => $"{FirstDays.InWords(Opened)}，{brief}。没有数据的时间不算作0。";
+    public string Note(string brief) => $"{FirstDays.DescribeOpening(Opened)}，{brief}。没有数据的时间不算作0。";
 
-    private IEnumerable<(DateOnly From, DateOnly To)> Within(DateOnly from, DateOnly to) =>
+    private IEnumerable<(DateOnly From, DateOnly To)> ListKnownWithin(DateOnly from, DateOnly to) =>
         Earlier
             .Append((From: Opened, To: DateOnly.MaxValue))
             .Select(each => (From: Max(each.From, from), To: Min(each.To, to)))
             .Where(each => each.From <= each.To);
 
-    private string Said((DateOnly From, DateOnly To) days) =>
+    private string FormatStretch((DateOnly From, DateOnly To) days) =>
         BeijingTime.InChinese(days.From)
         + (
             days.To >= Opened ? "以来"
@@ -68,5 +68,5 @@ public interface IKnownDays
     /// <param name="asked">Area and days.</param>
     /// <param name="daysOf">Gives the days of the rows in an area and some days.</param>
     /// <param name="ct">Cancels.</param>
-    Task<KnownDays?> Of(string? imported, ListQuery asked, Func<ListQuery, Task<IEnumerable<DateOnly>>> daysOf, CancellationToken ct);
+    Task<KnownDays?> Find(string? imported, ListQuery asked, Func<ListQuery, Task<IEnumerable<DateOnly>>> daysOf, CancellationToken ct);
 }

@@ -47,8 +47,8 @@ public sealed record Measure(string Key, string Title, string Unit, string Defin
     public static Measure Count<TRow>(string key, string title, string unit, string definition, Expression<Func<TRow, bool>> counts)
         where TRow : CountedRow
     {
-        var met = new RowExpression<TRow, bool>(counts);
-        return new(key, title, unit, definition, Aggregate.Count, row => met.Of(row) ? 1 : null, met.Reads);
+        var condition = new RowExpression<TRow, bool>(counts);
+        return new(key, title, unit, definition, Aggregate.Count, row => condition.Evaluate(row) ? 1 : null, condition.Reads);
     }
 
     /// <summary>Adds up, or takes the mean, median or ninth decile of a value.</summary>
@@ -56,22 +56,22 @@ public sealed record Measure(string Key, string Title, string Unit, string Defin
         where TRow : CountedRow
     {
         var number = new RowExpression<TRow, decimal?>(value);
-        return new(key, title, unit, definition, how, number.Of, number.Reads);
+        return new(key, title, unit, definition, how, number.Evaluate, number.Reads);
     }
 
     /// <summary>Percent of the rows of which something holds, among those of which it is known.</summary>
     public static Measure Rate<TRow>(string key, string title, string definition, Expression<Func<TRow, bool?>> holds)
         where TRow : CountedRow
     {
-        var met = new RowExpression<TRow, bool?>(holds);
-        return new(key, title, "%", definition, Aggregate.Rate, row => met.Of(row) is { } known ? (known ? 1 : 0) : null, met.Reads);
+        var condition = new RowExpression<TRow, bool?>(holds);
+        return new(key, title, "%", definition, Aggregate.Rate, row => condition.Evaluate(row) is { } known ? (known ? 1 : 0) : null, condition.Reads);
     }
 
     /// <summary>Percent that one sum is of another, over the rows whose whole is above nought.</summary>
     public static Measure Ratio<TRow>(string key, string title, string definition, Expression<Func<TRow, decimal>> part, Expression<Func<TRow, decimal>> whole)
         where TRow : CountedRow
     {
-        var (some, all) = (new RowExpression<TRow, decimal>(part), new RowExpression<TRow, decimal>(whole));
-        return new(key, title, "%", definition, Aggregate.Ratio, row => all.Of(row) > 0 ? some.Of(row) : null, some.Reads.And(all.Reads)) { Whole = all.Of };
+        var (partValue, wholeValue) = (new RowExpression<TRow, decimal>(part), new RowExpression<TRow, decimal>(whole));
+        return new(key, title, "%", definition, Aggregate.Ratio, row => wholeValue.Evaluate(row) > 0 ? partValue.Evaluate(row) : null, partValue.Reads.Union(wholeValue.Reads)) { Whole = wholeValue.Evaluate };
     }
 }

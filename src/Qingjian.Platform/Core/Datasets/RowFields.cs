@@ -29,7 +29,7 @@ public sealed class RowFields
     }
 
     /// <summary>These and some others.</summary>
-    public RowFields And(RowFields more) => names is null || more.names is null ? All : new(names.Union(more.names));
+    public RowFields Union(RowFields more) => names is null || more.names is null ? All : new(names.Union(more.names));
 
     /// <summary>Whether each of some fields is among these.</summary>
     public bool Covers(RowFields other) => names is null || (other.names is not null && names.IsSupersetOf(other.names));
@@ -45,7 +45,7 @@ public sealed class RowFields
         {
             if (node.Expression != row || node.Member is not PropertyInfo { CanWrite: true })
                 return base.VisitMember(node);
-            Found = Found.And(Named(node.Member.Name));
+            Found = Found.Union(Named(node.Member.Name));
             return node;
         }
 
@@ -58,12 +58,12 @@ public sealed class RowFields
 }
 
 /// <summary>An expression over the rows of one dataset. It is compiled when it is first used.</summary>
-internal sealed class RowExpression<TRow, TValue>(Expression<Func<TRow, TValue>> written)
+internal sealed class RowExpression<TRow, TValue>(Expression<Func<TRow, TValue>> expression)
     where TRow : CountedRow
 {
     private Func<TRow, TValue>? compiled;
 
-    public RowFields Reads { get; } = RowFields.ReadBy(written);
+    public RowFields Reads { get; } = RowFields.ReadBy(expression);
 
-    public TValue Of(CountedRow row) => (compiled ??= written.Compile())((TRow)row);
+    public TValue Evaluate(CountedRow row) => (compiled ??= expression.Compile())((TRow)row);
 }

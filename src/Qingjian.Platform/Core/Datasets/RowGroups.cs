@@ -13,16 +13,16 @@ internal sealed class RowGroups
 
     public RowGroups(LambdaExpression counted, RowFields fields)
     {
-        var (stored, whole) = (counted.Parameters[0], counted.Body as MemberInitExpression);
-        var (made, times) = (whole?.NewExpression ?? (NewExpression)counted.Body, Expression.Parameter(typeof(int)));
-        var arguments = made.Constructor!.GetParameters().Zip(made.Arguments, (field, value) => Wanted(field.Name!) ? value : Expression.Default(value.Type));
-        var bindings = (whole?.Bindings ?? []).Where(field => Wanted(field.Member.Name));
-        var counting = Expression.Bind(typeof(CountedRow).GetProperty(nameof(CountedRow.Times))!, times);
+        var (stored, initialiser) = (counted.Parameters[0], counted.Body as MemberInitExpression);
+        var (construction, times) = (initialiser?.NewExpression ?? (NewExpression)counted.Body, Expression.Parameter(typeof(int)));
+        var arguments = construction.Constructor!.GetParameters().Zip(construction.Arguments, (field, value) => IsWanted(field.Name!) ? value : Expression.Default(value.Type));
+        var bindings = (initialiser?.Bindings ?? []).Where(field => IsWanted(field.Member.Name));
+        var timesBinding = Expression.Bind(typeof(CountedRow).GetProperty(nameof(CountedRow.Times))!, times);
         var finder = new ColumnFinder(stored);
-        var row = finder.Visit(Expression.MemberInit(made.Update(arguments), bindings.Append(counting)));
+        var row = finder.Visit(Expression.MemberInit(construction.Update(arguments), bindings.Append(timesBinding)));
 
         var columns = finder.Columns.Values.ToList();
-        Key = Expression.Lambda(columns.Select(column => column.Value).Reverse().Aggregate(Paired), stored);
+        Key = Expression.Lambda(columns.Select(column => column.Value).Reverse().Aggregate(MakePair), stored);
         var key = Expression.Parameter(Key.ReturnType);
         var (steps, rest) = (new List<Expression>(), (Expression)key);
         foreach (var (variable, _) in columns[..^1])
@@ -34,7 +34,7 @@ internal sealed class RowGroups
         Row = Expression.Lambda(Expression.Block(typeof(CountedRow), columns.Select(column => column.Variable), steps), key, times);
 
         // A query needs something to group by, and every row has an area.
-        bool Wanted(string field) => field == nameof(CountedRow.Division) || fields.Has(field);
+        bool IsWanted(string field) => field == nameof(CountedRow.Division) || fields.Has(field);
     }
 
     /// <summary>Maps a stored row to the key that the database groups it by.</summary>
@@ -43,7 +43,7 @@ internal sealed class RowGroups
     /// <summary>Maps a group's key and size to the counted row.</summary>
     public LambdaExpression Row { get; }
 
-    private static Expression Paired(Expression rest, Expression first)
+    private static Expression MakePair(Expression rest, Expression first)
     {
         var pair = typeof(Pair<,>).MakeGenericType(first.Type, rest.Type);
         return Expression.MemberInit(
@@ -53,7 +53,7 @@ internal sealed class RowGroups
         );
     }
 
-    private static DateOnly? DayNumbered(long? number) => number is { } known ? DateOnly.FromDayNumber((int)known) : null;
+    private static DateOnly? FromDayNumber(long? number) => number is { } known ? DateOnly.FromDayNumber((int)known) : null;
 
     // Nested, it holds any number of columns.
     private sealed class Pair<TFirst, TRest>
@@ -67,7 +67,7 @@ internal sealed class RowGroups
     {
         public OrderedDictionary<string, (ParameterExpression Variable, Expression Value)> Columns { get; } = [];
 
-        protected override Expression VisitMember(MemberExpression node) => node.Expression == stored ? Column(node.Member.Name, node) : base.VisitMember(node);
+        protected override Expression VisitMember(MemberExpression node) => node.Expression == stored ? GetColumnVariable(node.Member.Name, node) : base.VisitMember(node);
 
         protected override Expression VisitMethodCall(MethodCallExpression node)
         {
@@ -78,11 +78,11 @@ internal sealed class RowGroups
                 return base.VisitMethodCall(node);
             var millis = Expression.Convert(Expression.Convert(column, typeof(object)), typeof(long));
             var number = Expression.Divide(Expression.Add(millis, Expression.Constant(SinceFirstDay)), Expression.Constant(DayMillis));
-            var day = Column($"day of {column.Member.Name}", Expression.Convert(number, typeof(long?)));
-            return Expression.Convert(Expression.Call(((Delegate)DayNumbered).Method, day), node.Type);
+            var day = GetColumnVariable($"day of {column.Member.Name}", Expression.Convert(number, typeof(long?)));
+            return Expression.Convert(Expression.Call(((Delegate)FromDayNumber).Method, day), node.Type);
         }
 
-        private ParameterExpression Column(string name, Expression value)
+        private ParameterExpression GetColumnVariable(string name, Expression value)
         {
             Columns.TryAdd(name, (Expression.Variable(value.Type), value));
             return Columns[name].Variable;

@@ -9,7 +9,7 @@ namespace Qingjian.Platform.Core.Duplicates;
 internal sealed class OldDuplicateInbox(PlatformDb db, MainDatabase database) : IInboxSource
 {
     private const string Kind = "系统";
-    private static readonly TimeSpan Shown = TimeSpan.FromDays(30);
+    private static readonly TimeSpan ShownFor = TimeSpan.FromDays(30);
 
     private const string Sql = """
         SELECT found.id, found.title, found.path, migration.applied_at
@@ -25,7 +25,7 @@ internal sealed class OldDuplicateInbox(PlatformDb db, MainDatabase database) : 
     {
         if (box != InboxBox.Todo || !db.Caller.May(Permission.DispatchTasks))
             return InboxSlice.Empty;
-        var lines = await database.Rows(Sql, ReadItem, ct, $"{db.Caller.Division}%", (db.Now - Shown).ToUnixTimeMilliseconds());
+        var lines = await database.Rows(Sql, ReadItem, ct, $"{db.Caller.Division}%", (db.Now - ShownFor).ToUnixTimeMilliseconds());
         return new([.. lines.Take(max)], lines.Count);
     }
 

@@ -12,9 +12,9 @@ public static class RepeatedRequests
     /// <summary>The header that carries the key.</summary>
     public const string Header = "Idempotency-Key";
 
-    private const int ShortestKey = 16,
-        LargestAnswer = 4 << 20;
-    private static readonly TimeSpan Remembered = TimeSpan.FromDays(1);
+    private const int MinKeyLength = 16,
+        MaxAnswerBytes = 4 << 20;
+    private static readonly TimeSpan Retention = TimeSpan.FromDays(1);
 
     internal static Task Run(HttpContext http, RequestDelegate next)
     {
@@ -25,8 +25,8 @@ public static class RepeatedRequests
         // Signing in answers with a cookie, which cannot be given a second time.
         if (isRefused || http.Request.Path.StartsWithSegments("/api/session"))
             return next(http);
-        return key.Length < ShortestKey
-            ? BodyLimits.Refuse(http, Refusal.Of("bad-request", $"{Header} 应是至少{ShortestKey}个随机字符，例如一个 UUID。").WithStatus(400))
+        return key.Length < MinKeyLength
+            ? BodyLimits.Refuse(http, Refusal.Of("bad-request", $"{Header} 应是至少{MinKeyLength}个随机字符，例如一个 UUID。").WithStatus(400))
             : RunOnce(http, next, $"{caller.PersonId}\n{key}");
     }
 
@@ -44,7 +44,7 @@ public static class RepeatedRequests
         }
         using var pending = PendingRequest.Begin(id);
         var answer = await RunToItsEnd(http, next, pending);
-        if (pending.HasWritten && answer.Body.Length <= LargestAnswer)
+        if (pending.HasWritten && answer.Body.Length <= MaxAnswerBytes)
             await Remember(services, id, answer.Encrypt(secret));
         await answer.Send(http.Response, ct);
     }
@@ -56,7 +56,7 @@ public static class RepeatedRequests
         var content = $"{request.ContentLength}";
         if (request.HasJsonContentType())
         {
-            request.EnableBuffering(LargestAnswer);
+            request.EnableBuffering(MaxAnswerBytes);
             content = Convert.ToHexString(await SHA256.HashDataAsync(request.Body, ct));
             request.Body.Position = 0;
         }
@@ -90,11 +90,11 @@ public static class RepeatedRequests
     private static async Task Remember(IServiceProvider services, string id, string answer)
     {
         var database = services.GetRequiredService<MainDatabase>();
-        var forgotten = services.GetRequiredService<TimeProvider>().GetUtcNow() - Remembered;
+        var expiredBefore = services.GetRequiredService<TimeProvider>().GetUtcNow() - Retention;
         try
         {
             await database.Execute("UPDATE platform_sent_request SET answer = @p1 WHERE id = @p0", CancellationToken.None, id, answer);
-            await database.Execute("DELETE FROM platform_sent_request WHERE at < @p0", CancellationToken.None, forgotten.ToUnixTimeMilliseconds());
+            await database.Execute("DELETE FROM platform_sent_request WHERE at < @p0", CancellationToken.None, expiredBefore.ToUnixTimeMilliseconds());
         }
         // The work is done, so the sender must still get the answer.
         catch (Exception fault) when (fault.IsDiskFull() || fault.IsStoreAway())

@@ -25,22 +25,22 @@ internal sealed class Dispatcher(
     private const double LongestPauseSeconds = 300;
 
     // A commit wakes the dispatcher; events that failed before or were held back are found by polling at this interval.
-    private static readonly TimeSpan LookAgain = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(5);
 
     // Two deliveries at once would both handle an event; the slower one's transaction then fails on the receipt.
-    private readonly SemaphoreSlim oneTeller = new(1, 1);
-    private readonly ILookup<string, Subscription> subscribed = subscriptions.ToLookup(s => StoredNameAttribute.Of(s.EventType));
+    private readonly SemaphoreSlim deliveryLock = new(1, 1);
+    private readonly ILookup<string, Subscription> subscriptionsByType = subscriptions.ToLookup(s => StoredNameAttribute.Of(s.EventType));
 
     // The events that this program declares, whether or not they have a handler. A name that is neither declared nor subscribed to was written by another
     // program.
-    private readonly Lazy<HashSet<string>> declared = new(() =>
+    private readonly Lazy<HashSet<string>> declaredEvents = new(() =>
         [.. modules.SelectMany(m => m.Assembly.GetTypes()).Where(type => type.IsDefined(typeof(StoredNameAttribute), false)).Select(StoredNameAttribute.Of)]
     );
 
     protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
-        node.Plays(NodeRoles.Worker) ? leases.Hold("facts", KeepTelling, stoppingToken) : Task.CompletedTask;
+        node.HasAnyRole(NodeRoles.Worker) ? leases.Hold("facts", DeliverContinuously, stoppingToken) : Task.CompletedTask;
 
-    private async Task KeepTelling(CancellationToken ct)
+    private async Task DeliverContinuously(CancellationToken ct)
     {
         hold.WatchThisWork();
         while (!ct.IsCancellationRequested)
@@ -48,7 +48,7 @@ internal sealed class Dispatcher(
             try
             {
                 if (hold.IsHeld || await DeliverPending(ct) == 0)
-                    await database.Committed.Facts.Wait(LookAgain, ct);
+                    await database.Committed.Facts.Wait(PollInterval, ct);
             }
             catch (OperationCanceledException) when (ct.IsCancellationRequested)
             {
@@ -65,21 +65,21 @@ internal sealed class Dispatcher(
     /// <summary>Delivers the events that are pending now, and returns how many were tried.</summary>
     public async Task<int> DeliverPending(CancellationToken ct)
     {
-        await oneTeller.WaitAsync(ct);
+        await deliveryLock.WaitAsync(ct);
         try
         {
             return await DeliverNow(ct);
         }
         finally
         {
-            oneTeller.Release();
+            deliveryLock.Release();
         }
     }
 
     /// <inheritdoc />
     public override void Dispose()
     {
-        oneTeller.Dispose();
+        deliveryLock.Dispose();
         base.Dispose();
     }
 
@@ -97,27 +97,27 @@ internal sealed class Dispatcher(
             .ToListAsync(ct);
         pending.AddRange(await waiting.Where(row => row.Attempts > 0 && row.NextAt <= now).OrderBy(row => row.NextAt).Take(1).ToListAsync(ct));
         // A large import publishes one event for each row, so events without a handler are marked as delivered all at once.
-        var unheard = pending.Where(row => row.Attempts == 0 && !subscribed.Contains(row.Type) && declared.Value.Contains(row.Type)).ToList();
-        if (unheard.Count > 0)
-            await MarkTold(db, unheard, ct);
-        var heard = pending.Except(unheard).ToList();
-        for (var at = 0; at < heard.Count; )
+        var unsubscribed = pending.Where(row => row.Attempts == 0 && !subscriptionsByType.Contains(row.Type) && declaredEvents.Value.Contains(row.Type)).ToList();
+        if (unsubscribed.Count > 0)
+            await MarkDelivered(db, unsubscribed, ct);
+        var toDeliver = pending.Except(unsubscribed).ToList();
+        for (var at = 0; at < toDeliver.Count; )
         {
-            var run = heard.Skip(at).TakeWhile(GoesWithOthers).DefaultIfEmpty(heard[at]).ToList();
-            foreach (var alike in run.GroupBy(row => row.Type, (_, rows) => rows.ToList()))
-                if (alike.Count > 1 && await DeliverTogether(db, alike, ct))
-                    await MarkTold(db, alike, ct);
+            var run = toDeliver.Skip(at).TakeWhile(CanBeBatched).DefaultIfEmpty(toDeliver[at]).ToList();
+            foreach (var sameType in run.GroupBy(row => row.Type, (_, rows) => rows.ToList()))
+                if (sameType.Count > 1 && await DeliverTogether(db, sameType, ct))
+                    await MarkDelivered(db, sameType, ct);
                 else
-                    foreach (var row in alike)
+                    foreach (var row in sameType)
                         await Deliver(db, row, ct);
             at += run.Count;
         }
         return pending.Count;
     }
 
-    private bool GoesWithOthers(OutboxRow row) => row.Attempts == 0 && subscribed.Contains(row.Type) && subscribed[row.Type].All(listener => listener.Many);
+    private bool CanBeBatched(OutboxRow row) => row.Attempts == 0 && subscriptionsByType.Contains(row.Type) && subscriptionsByType[row.Type].All(listener => listener.Many);
 
-    private Task<int> MarkTold(PlatformDb db, List<OutboxRow> rows, CancellationToken ct)
+    private Task<int> MarkDelivered(PlatformDb db, List<OutboxRow> rows, CancellationToken ct)
     {
         var (positions, now) = (rows.ConvertAll(row => row.Position), clock.GetUtcNow());
         return db
@@ -130,8 +130,8 @@ internal sealed class Dispatcher(
     {
         try
         {
-            foreach (var (listener, open) in await NotHeard(db, rows, ct))
-                await Deliver(open, listener, ct);
+            foreach (var (listener, unhandledRows) in await ListUnhandled(db, rows, ct))
+                await Deliver(unhandledRows, listener, ct);
             return true;
         }
         catch (Exception fault) when (!ct.IsCancellationRequested)
@@ -143,14 +143,14 @@ internal sealed class Dispatcher(
 
     private async Task Deliver(PlatformDb db, OutboxRow row, CancellationToken ct)
     {
-        var known = subscribed.Contains(row.Type) || declared.Value.Contains(row.Type);
+        var known = subscriptionsByType.Contains(row.Type) || declaredEvents.Value.Contains(row.Type);
         List<string> failed = [],
             faults = known ? [] : ["本程序不认识这种事项，可能由其他版本写入。它会一直保留，等认识它的版本来处理。"];
-        foreach (var (listener, open) in await NotHeard(db, [row], ct))
+        foreach (var (listener, unhandledRows) in await ListUnhandled(db, [row], ct))
         {
             try
             {
-                await Deliver(open, listener, ct);
+                await Deliver(unhandledRows, listener, ct);
             }
             catch (OperationCanceledException) when (ct.IsCancellationRequested)
             {
@@ -164,14 +164,14 @@ internal sealed class Dispatcher(
             }
         }
         var now = clock.GetUtcNow();
-        var told = faults.Count == 0 ? now : (DateTimeOffset?)null;
+        var deliveredAt = faults.Count == 0 ? now : (DateTimeOffset?)null;
         var (listeners, fault) = (failed.Count == 0 ? null : string.Join(' ', failed), faults.Count == 0 ? null : string.Join('\n', faults));
         var next = now.AddSeconds(Math.Min(LongestPauseSeconds, Math.Pow(2, row.Attempts)));
         await db
             .Outbox.Where(r => r.Position == row.Position)
             .ExecuteUpdateAsync(
                 set =>
-                    set.SetProperty(r => r.ToldAt, told)
+                    set.SetProperty(r => r.ToldAt, deliveredAt)
                         .SetProperty(r => r.Attempts, row.Attempts + 1)
                         .SetProperty(r => r.NextAt, next)
                         .SetProperty(r => r.Listener, listeners)
@@ -183,9 +183,9 @@ internal sealed class Dispatcher(
     }
 
     // For each handler, the events of one type for which it has no receipt.
-    private async Task<List<(Subscription Listener, List<OutboxRow> Open)>> NotHeard(PlatformDb db, List<OutboxRow> rows, CancellationToken ct)
+    private async Task<List<(Subscription Listener, List<OutboxRow> Open)>> ListUnhandled(PlatformDb db, List<OutboxRow> rows, CancellationToken ct)
     {
-        var listeners = subscribed[rows[0].Type].ToList();
+        var listeners = subscriptionsByType[rows[0].Type].ToList();
         var (names, positions) = (listeners.ConvertAll(each => StoredNameAttribute.Of(each.HandlerType)), rows.ConvertAll(row => row.Position));
         var receipts = await db.Inbox.AsNoTracking().Where(r => names.Contains(r.Listener) && positions.Contains(r.FactId)).ToListAsync(ct);
         var done = receipts.Select(r => (r.Listener, r.FactId)).ToHashSet();
@@ -193,15 +193,15 @@ internal sealed class Dispatcher(
         return [.. all.Where(each => each.Open.Count > 0)];
     }
 
-    private async Task Deliver(List<OutboxRow> open, Subscription listener, CancellationToken ct)
+    private async Task Deliver(List<OutboxRow> unhandledRows, Subscription listener, CancellationToken ct)
     {
         await using var scope = scopes.CreateAsyncScope();
         var caller = scope.ServiceProvider.GetRequiredService<CallerContext>();
         caller.Current = Caller.System;
         foreach (var preparation in preparations.Where(each => each.Fact == listener.EventType))
             await preparation.Run(scope.ServiceProvider, ct);
-        caller.Receipt = new Receipt(StoredNameAttribute.Of(listener.HandlerType), open.ConvertAll(row => row.Position));
-        await listener.Deliver(scope.ServiceProvider, open.ConvertAll(row => JsonSerializer.Deserialize(row.Content, listener.EventType, StoredJson.Options)!), ct);
+        caller.Receipt = new Receipt(StoredNameAttribute.Of(listener.HandlerType), unhandledRows.ConvertAll(row => row.Position));
+        await listener.Deliver(scope.ServiceProvider, unhandledRows.ConvertAll(row => JsonSerializer.Deserialize(row.Content, listener.EventType, StoredJson.Options)!), ct);
         caller.Receipt = null;
     }
 }

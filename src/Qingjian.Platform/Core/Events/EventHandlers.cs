@@ -43,9 +43,9 @@ public static class EventHandlers
         where THandler : class, IHandle<TEvent>
     {
         services.AddScoped<THandler>();
-        return services.AddSingleton(new Subscription(typeof(TEvent), typeof(THandler), typeof(THandler).IsAssignableTo(typeof(IHandleMany<TEvent>)), Tell));
+        return services.AddSingleton(new Subscription(typeof(TEvent), typeof(THandler), typeof(THandler).IsAssignableTo(typeof(IHandleMany<TEvent>)), Deliver));
 
-        static Task Tell(IServiceProvider scope, IEnumerable<object> messages, CancellationToken ct)
+        static Task Deliver(IServiceProvider scope, IEnumerable<object> messages, CancellationToken ct)
         {
             var listener = scope.GetRequiredService<THandler>();
             return listener is IHandleMany<TEvent> many ? many.HandleEvents([.. messages.Cast<TEvent>()], ct) : listener.HandleEvent((TEvent)messages.Single(), ct);

@@ -54,7 +54,7 @@ internal static class PendingEvents
         if (message.ToldAt is not null)
             return Refusal.Of("fact-done", "这项处理已经完成，不需要再试。");
         message.NextAt = db.Now;
-        await db.Commit(new AuditRecord("fact.retry", "fact", $"{id}", $"立即重试：{Show(message, Titles(subscriptions)).Undone}"), ct);
+        await db.Commit(new AuditRecord("fact.retry", "fact", $"{id}", $"立即重试：{ToRow(message, MapHandlerTitles(subscriptions)).Undone}"), ct);
         return null;
     }
 
@@ -62,14 +62,14 @@ internal static class PendingEvents
 
     private static Task<List<Row>> ShowAll(List<OutboxRow> rows, IEnumerable<Subscription> subscriptions)
     {
-        var titles = Titles(subscriptions);
-        return Task.FromResult(rows.ConvertAll(row => Show(row, titles)));
+        var titles = MapHandlerTitles(subscriptions);
+        return Task.FromResult(rows.ConvertAll(row => ToRow(row, titles)));
     }
 
-    private static Dictionary<string, string> Titles(IEnumerable<Subscription> subscriptions) =>
+    private static Dictionary<string, string> MapHandlerTitles(IEnumerable<Subscription> subscriptions) =>
         subscriptions.Select(each => each.HandlerType).Distinct().ToDictionary(StoredNameAttribute.Of, StoredNameAttribute.TitleOf);
 
-    private static Row Show(OutboxRow row, Dictionary<string, string> titles) =>
+    private static Row ToRow(OutboxRow row, Dictionary<string, string> titles) =>
         new(
             row.Position,
             row.Listener is { } names ? string.Join('、', names.Split(' ').Select(name => titles.GetValueOrDefault(name, name))) : "不认识的事项",

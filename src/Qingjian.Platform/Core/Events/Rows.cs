@@ -24,11 +24,11 @@ internal sealed class OutboxRow
     public static OutboxRow Of(object message, DateTimeOffset now)
     {
         var held = message as HeldFact;
-        var told = held?.Fact ?? message;
+        var fact = held?.Fact ?? message;
         return new()
         {
-            Type = StoredNameAttribute.Of(told.GetType()),
-            Content = JsonSerializer.Serialize(told, told.GetType(), StoredJson.Options),
+            Type = StoredNameAttribute.Of(fact.GetType()),
+            Content = JsonSerializer.Serialize(fact, fact.GetType(), StoredJson.Options),
             At = now,
             NextAt = held?.NotBefore,
         };

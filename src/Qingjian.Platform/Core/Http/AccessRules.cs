@@ -54,11 +54,11 @@ public static class AccessRules
             if (
                 !HttpMethods.IsGet(http.Request.Method)
                 && http.GetEndpoint()!.Metadata.GetMetadata<WholeInstallation>() is not null
-                && await http.RequestServices.GetRequiredService<IInstallationArea>().NotCovered("这项设置", "系统管理员办理", http.RequestAborted)
-                    is { } narrow
+                && await http.RequestServices.GetRequiredService<IInstallationArea>().CheckCovered("这项设置", "系统管理员办理", http.RequestAborted)
+                    is { } areaRefusal
             )
             {
-                await Refusal.Of(narrow.Code, narrow.Message).WithStatus(403).ExecuteAsync(http);
+                await Refusal.Of(areaRefusal.Code, areaRefusal.Message).WithStatus(403).ExecuteAsync(http);
                 return;
             }
             if (HttpMethods.IsGet(http.Request.Method))

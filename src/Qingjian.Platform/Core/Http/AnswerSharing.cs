@@ -5,40 +5,40 @@ namespace Qingjian.Platform.Core.Http;
 
 /// <summary>Decides which requests share their answers: what the pages of officials read, while many pages are open. Actions, background work and other
 /// programs always read the database, and so does everybody in a small bureau.</summary>
-internal sealed class AnswerSharing(KeptAnswers kept, IConfiguration settings)
+internal sealed class AnswerSharing(KeptAnswers keptAnswers, IConfiguration settings)
 {
     /// <summary>The setting for the number of open pages from which a process shares answers.</summary>
     public const string Setting = "Web:ShareAnswersFrom";
 
-    private static readonly AsyncLocal<Request?> Running = new();
-    private readonly int min = settings.GetValue(Setting, 20);
-    private int pages;
+    private static readonly AsyncLocal<Request?> CurrentRequest = new();
+    private readonly int minOpenPages = settings.GetValue(Setting, 20);
+    private int openPages;
 
     /// <summary>The present request, where it shares answers.</summary>
-    public static Request? Current => Running.Value is { Ended: false } request ? request : null;
+    public static Request? Current => CurrentRequest.Value is { Ended: false } request ? request : null;
 
     public async Task Run(HttpContext http, RequestDelegate next)
     {
-        var listens = http.Request.Path == "/api/live" ? 1 : 0;
-        var request = Running.Value = Interlocked.Add(ref pages, listens) >= min && listens == 0 ? Of(http) : null;
+        var liveDelta = http.Request.Path == "/api/live" ? 1 : 0;
+        var request = CurrentRequest.Value = Interlocked.Add(ref openPages, liveDelta) >= minOpenPages && liveDelta == 0 ? CreateRequest(http) : null;
         try
         {
             await next(http);
         }
         finally
         {
-            Interlocked.Add(ref pages, -listens);
+            Interlocked.Add(ref openPages, -liveDelta);
             // Work that the request has started may outlast it.
             request?.Ended = true;
         }
     }
 
-    private Request? Of(HttpContext http) =>
+    private Request? CreateRequest(HttpContext http) =>
         HttpMethods.IsGet(http.Request.Method)
         && http.Request.Headers.Authorization.Count == 0
         && http.RequestServices.GetRequiredService<CallerContext>()
             is { Segment: null, OpenedId: null, Current: { Role: not null, Granted: null, EnterpriseId: null, IsOutside: false, OnlyReports: false } caller }
-            ? new(kept, caller, http.RequestServices)
+            ? new(keptAnswers, caller, http.RequestServices)
             : null;
 
     internal sealed record Request(KeptAnswers Kept, Caller Caller, IServiceProvider Services)

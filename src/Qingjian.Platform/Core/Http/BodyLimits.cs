@@ -11,7 +11,7 @@ public static class BodyLimits
     /// <summary>Enough for the longest complaint as a browser sends it, with three bytes to a character.</summary>
     public const int Open = 16 << 10;
 
-    private const int LongestAddress = 8 << 10;
+    private const int MaxAddressLength = 8 << 10;
 
     /// <summary>An open route for programs that have a key of their own: with it they may send as much as somebody who is signed in.</summary>
     /// <param name="endpoint">The route.</param>
@@ -23,7 +23,7 @@ public static class BodyLimits
 
     /// <summary>Whether the small limit applies to anonymous senders. A request that matches none of our routes, such as the answer of an identity service,
     /// counts as open too.</summary>
-    internal static bool IsSmall(Endpoint? endpoint) =>
+    internal static bool HasSmallLimit(Endpoint? endpoint) =>
         endpoint?.Metadata.GetMetadata<AccessRule>()?.Permission is null && endpoint?.Metadata.GetMetadata<IRequestSizeLimitMetadata>() is null;
 
     /// <summary>The refusal, which names the limit.</summary>
@@ -47,7 +47,7 @@ public static class BodyLimits
     }
 
     internal static Task GuardAddress(HttpContext http, RequestDelegate next) =>
-        (http.Request.Path.Value?.Length ?? 0) + (http.Request.QueryString.Value?.Length ?? 0) > LongestAddress
+        (http.Request.Path.Value?.Length ?? 0) + (http.Request.QueryString.Value?.Length ?? 0) > MaxAddressLength
             ? Refuse(http, Refusal.Of("address-too-long", "搜索词或者筛选条件太长，请缩短后再试。").WithStatus(414))
             : next(http);
 
@@ -59,9 +59,9 @@ public static class BodyLimits
             return;
         }
         var endpoint = http.GetEndpoint();
-        var small = IsSmall(endpoint) && !(endpoint?.Metadata.GetMetadata<KeyHolders>() is { } holders && await holders.HasKey(http));
-        var max = small ? Open : http.Features.Get<IHttpMaxRequestBodySizeFeature>()?.MaxRequestBodySize;
-        if (http.Request.ContentLength > max || (small && http.Request.ContentLength is null && !await Fits(http)))
+        var hasSmallLimit = HasSmallLimit(endpoint) && !(endpoint?.Metadata.GetMetadata<KeyHolders>() is { } holders && await holders.HasKey(http));
+        var max = hasSmallLimit ? Open : http.Features.Get<IHttpMaxRequestBodySizeFeature>()?.MaxRequestBodySize;
+        if (http.Request.ContentLength > max || (hasSmallLimit && http.Request.ContentLength is null && !await FitsOpenLimit(http)))
         {
             await Refuse(http, TooLarge(http, max));
             return;
@@ -72,7 +72,7 @@ public static class BodyLimits
             await TooLarge(http, max).ExecuteAsync(http);
     }
 
-    private static async Task<bool> Fits(HttpContext http)
+    private static async Task<bool> FitsOpenLimit(HttpContext http)
     {
         var bytes = new byte[Open + 1];
         var read = await http.Request.Body.ReadAtLeastAsync(bytes, bytes.Length, throwOnEndOfStream: false, http.RequestAborted);

@@ -5,11 +5,11 @@ namespace Qingjian.Platform.Core.Http;
 internal sealed class CheckedJson(Stream body) : ReadOnlyStream
 {
     private bool escaped,
-        halfOpen;
+        afterHighSurrogate;
     private int digitsLeft,
         code;
 
-    public override int Read(byte[] buffer, int offset, int count) => Checked(buffer.AsSpan(offset, body.Read(buffer, offset, count)));
+    public override int Read(byte[] buffer, int offset, int count) => CheckBytes(buffer.AsSpan(offset, body.Read(buffer, offset, count)));
 
     public override Task<int> ReadAsync(byte[] buffer, int offset, int count, CancellationToken ct) =>
         ReadAsync(buffer.AsMemory(offset, count), ct).AsTask();
@@ -17,35 +17,35 @@ internal sealed class CheckedJson(Stream body) : ReadOnlyStream
     public override async ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken ct = default)
     {
         var count = await body.ReadAsync(buffer, ct);
-        return Checked(buffer.Span[..count]);
+        return CheckBytes(buffer.Span[..count]);
     }
 
-    private int Checked(ReadOnlySpan<byte> bytes)
+    private int CheckBytes(ReadOnlySpan<byte> bytes)
     {
-        foreach (var sign in bytes)
+        foreach (var character in bytes)
             if (digitsLeft > 0)
             {
                 // A character that is not a hexadecimal digit is refused by the JSON reader.
-                code = (code << 4) | ((sign <= '9' ? sign - '0' : sign + 9) & 0xF);
+                code = (code << 4) | ((character <= '9' ? character - '0' : character + 9) & 0xF);
                 if (--digitsLeft == 0)
-                    Take((char)code);
+                    CheckCodeUnit((char)code);
             }
-            else if (escaped && sign == 'u')
+            else if (escaped && character == 'u')
                 (escaped, digitsLeft, code) = (false, 4, 0);
-            else if (!escaped && sign == '\\')
+            else if (!escaped && character == '\\')
                 escaped = true;
             else
             {
                 escaped = false;
-                Take((char)sign);
+                CheckCodeUnit((char)character);
             }
         return bytes.Length;
     }
 
-    private void Take(char unit)
+    private void CheckCodeUnit(char unit)
     {
-        if (unit == '\0' || halfOpen != char.IsLowSurrogate(unit))
+        if (unit == '\0' || afterHighSurrogate != char.IsLowSurrogate(unit))
             throw new UnfitTextException();
-        halfOpen = char.IsHighSurrogate(unit);
+        afterHighSurrogate = char.IsHighSurrogate(unit);
     }
 }

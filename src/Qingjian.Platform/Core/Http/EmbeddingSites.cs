@@ -22,16 +22,16 @@ internal static partial class EmbeddingSites
             return "*";
         if (sites is ["none"])
             return "'none'";
-        var wrong = sites.FindAll(site => !Site().IsMatch(site));
-        return wrong.Count == 0
+        var invalidSites = sites.FindAll(site => !SitePattern().IsMatch(site));
+        return invalidSites.Count == 0
             ? string.Join(' ', sites)
             : throw new OptionsValidationException(
                 Setting,
                 typeof(string),
-                wrong.Select(site => $"{Setting} 里的“{site}”不能用。请写网站的地址，不带路径，例如 https://www.example.gov.cn；不许任何网站嵌入的，只写 none")
+                invalidSites.Select(site => $"{Setting} 里的“{site}”不能用。请写网站的地址，不带路径，例如 https://www.example.gov.cn；不许任何网站嵌入的，只写 none")
             );
     }
 
     [GeneratedRegex(@"^https?://(\*\.)?[A-Za-z0-9-]+(\.[A-Za-z0-9-]+)*(:[0-9]{1,5})?\z")]
-    private static partial Regex Site();
+    private static partial Regex SitePattern();
 }

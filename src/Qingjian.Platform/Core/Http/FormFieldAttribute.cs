@@ -38,7 +38,7 @@ public class FormFieldAttribute(string label) : Attribute
     /// <summary>A day from today, in Beijing, up to so many days later. Without it and <see cref="NotFuture"/> any is taken.</summary>
     public int DaysAhead { get; set; }
 
-    /// <summary>Must be a telephone, as <see cref="UserInput.Phone"/> reads it.</summary>
+    /// <summary>Must be a telephone, as <see cref="UserInput.ReadPhone"/> reads it.</summary>
     public bool Phone { get; set; }
 
     /// <summary>The register from which it is chosen.</summary>
@@ -58,9 +58,9 @@ public class FormFieldAttribute(string label) : Attribute
     public static FormFieldAttribute Of(Type entity, string property) =>
         entity?.GetProperty(property)?.GetCustomAttribute<FormFieldAttribute>() ?? throw new InvalidOperationException($"{entity}.{property} has no [Asks].");
 
-    internal virtual FormFieldAttribute For(string property) => this;
+    internal virtual FormFieldAttribute ResolveFor(string property) => this;
 
-    private protected FormFieldAttribute Like(FormFieldAttribute stored)
+    private protected FormFieldAttribute CopyLimitsFrom(FormFieldAttribute stored)
     {
         (Label, MaxLength, Min, Max) = (Label.Length > 0 ? Label : stored.Label, stored.MaxLength, stored.Min, stored.Max);
         (NotFuture, DaysAhead, Phone, Picker) = (stored.NotFuture, stored.DaysAhead, stored.Phone, Picker == Picker.None ? stored.Picker : Picker);
@@ -78,25 +78,25 @@ public sealed class FormFieldAttribute<TEntity>(string label = "") : FormFieldAt
     /// <summary>The entity's property, where it has another name.</summary>
     public string? Property { get; set; }
 
-    internal override FormFieldAttribute For(string property) => Like(Of(typeof(TEntity), Property ?? property));
+    internal override FormFieldAttribute ResolveFor(string property) => CopyLimitsFrom(Of(typeof(TEntity), Property ?? property));
 }
 
 /// <summary>Validates a request against its <see cref="FormFieldAttribute"/>s.</summary>
 public static class FormFields
 {
-    private static readonly ConcurrentDictionary<Type, IReadOnlyList<(FormFieldAttribute Asks, PropertyInfo Property)>> Known = new();
+    private static readonly ConcurrentDictionary<Type, IReadOnlyList<(FormFieldAttribute Asks, PropertyInfo Property)>> FieldsByType = new();
     private static readonly MethodInfo Clone = typeof(object).GetMethod(nameof(MemberwiseClone), BindingFlags.Instance | BindingFlags.NonPublic)!;
 
     /// <summary>The fields of a request type, in their order; empty when it asks for none.</summary>
-    public static IReadOnlyList<(FormFieldAttribute Asks, PropertyInfo Property)> Of(Type request) => Known.GetOrAdd(request, type => [
+    public static IReadOnlyList<(FormFieldAttribute Asks, PropertyInfo Property)> ListFields(Type request) => FieldsByType.GetOrAdd(request, type => [
                 .. type.GetConstructors()
                     .SelectMany(constructor => constructor.GetParameters())
                     .Where(parameter => parameter.IsDefined(typeof(FormFieldAttribute)))
-                    .Select(parameter => (parameter.GetCustomAttribute<FormFieldAttribute>()!.For(parameter.Name!), type.GetProperty(parameter.Name!)!)),
+                    .Select(parameter => (parameter.GetCustomAttribute<FormFieldAttribute>()!.ResolveFor(parameter.Name!), type.GetProperty(parameter.Name!)!)),
                 // The properties of an entity say what its fields are, but an entity is no request.
                 .. type.GetProperties()
                     .Where(property => property.IsDefined(typeof(FormFieldAttribute)) && !type.IsAssignableTo(typeof(IVersioned)))
-                    .Select(property => (property.GetCustomAttribute<FormFieldAttribute>()!.For(property.Name), property)),
+                    .Select(property => (property.GetCustomAttribute<FormFieldAttribute>()!.ResolveFor(property.Name), property)),
             ]);
 
     /// <summary>What is missing, too long or out of bounds, each beside its field; null when nothing is.</summary>
@@ -107,7 +107,7 @@ public static class FormFields
     {
         ArgumentNullException.ThrowIfNull(request);
         List<Refusal> faults = [];
-        foreach (var (formField, property) in Of(request.GetType()))
+        foreach (var (formField, property) in ListFields(request.GetType()))
             if (CheckValue(formField, property.GetValue(request), today) is { } why)
                 faults.Add(Refusal.OfField(formField.Code, NameField(property.Name), why));
         return faults.Join();
@@ -120,7 +120,7 @@ public static class FormFields
         where T : class
     {
         var copy = (T)Clone.Invoke(request, null)!;
-        foreach (var (formField, property) in Of(typeof(T)))
+        foreach (var (formField, property) in ListFields(typeof(T)))
         {
             var (field, value) = (at + NameField(property.Name), property.GetValue(request));
             if (property.PropertyType == typeof(string) && (value is not null || !formField.Optional))
@@ -140,8 +140,8 @@ public static class FormFields
     {
         if (formField.Phone)
         {
-            var number = UserInput.Filled(typed);
-            if (UserInput.Phone(number).Try(out var phone, out var unread))
+            var number = UserInput.TextOrEmpty(typed);
+            if (UserInput.ReadPhone(number).Try(out var phone, out var unread))
                 return phone;
             if (number.Length > 0 || !formField.Optional)
                 faults.Add(field, formField.Label + unread.Message);
@@ -159,28 +159,28 @@ public static class FormFields
     private static string NameField(string property) => char.ToLowerInvariant(property[0]) + property[1..];
 
     /// <summary>The length limit of an entity's text as a rule, for input that does not come as a request with declared fields.</summary>
-    public static Rule<T> Limit<TEntity, T>(string property, Func<T, string?> text)
+    public static Rule<T> BuildLengthRule<TEntity, T>(string property, Func<T, string?> text)
     {
         var formField = FormFieldAttribute.Of(typeof(TEntity), property);
         var field = NameField(property);
-        return new(Refusals.Unfit, $"{formField.Label}不超过{formField.MaxLength}个字", "", it => Beyond(formField, text(it))) { Field = field };
+        return new(Refusals.Unfit, $"{formField.Label}不超过{formField.MaxLength}个字", "", it => CheckLength(formField, text(it))) { Field = field };
     }
 
-    private static string? Beyond(FormFieldAttribute formField, object? value) =>
+    private static string? CheckLength(FormFieldAttribute formField, object? value) =>
         value is string text && UserInput.Text(text).Length is var length && length > formField.MaxLength ? $"{formField.Label}不超过{formField.MaxLength}个字，现为{length}个字。" : null;
 
     /// <summary>An earlier year was typed with too few digits.</summary>
     public const int FirstYear = 1900;
 
     /// <summary>The message for a day before <see cref="FirstYear"/>.</summary>
-    public static string WrongYear(string label) => $"{label}的年份不对，请写全四位数字。";
+    public static string DescribeWrongYear(string label) => $"{label}的年份不对，请写全四位数字。";
 
     /// <summary>Why a value does not fit a field, or null.</summary>
     public static string? CheckValue(FormFieldAttribute formField, object? value, DateOnly? today) =>
         value switch
         {
-            string text when UserInput.Text(text) is { Length: > 0 } typed => Beyond(formField, text)
-                ?? (formField.Phone && !PersonalText.IsMasked(typed) && !UserInput.Phone(typed).Try(out _, out var why) ? formField.Label + why.Message : null),
+            string text when UserInput.Text(text) is { Length: > 0 } typed => CheckLength(formField, text)
+                ?? (formField.Phone && !PersonalText.IsMasked(typed) && !UserInput.ReadPhone(typed).Try(out _, out var why) ? formField.Label + why.Message : null),
             null or string or ICollection { Count: 0 } => formField.Optional ? null : $"请填写{formField.Label}。",
             int or long or decimal or double when !double.IsNaN(formField.Max) => Convert.ToDouble(value, CultureInfo.InvariantCulture) is var number
             && number >= formField.Min
@@ -188,12 +188,12 @@ public static class FormFields
                 ? null
                 : $"{formField.Label}应在{formField.Min}到{formField.Max}之间，请改正。",
             // A day that was left out is in the year 1.
-            DateOnly { Year: > 1 and < FirstYear } or DateTimeOffset { Year: > 1 and < FirstYear } => WrongYear(formField.Label),
-            DateOnly day when formField.NotFuture || formField.DaysAhead > 0 => OutOfBounds(formField, day, today ?? throw new ArgumentNullException(nameof(today))),
+            DateOnly { Year: > 1 and < FirstYear } or DateTimeOffset { Year: > 1 and < FirstYear } => DescribeWrongYear(formField.Label),
+            DateOnly day when formField.NotFuture || formField.DaysAhead > 0 => CheckDayBounds(formField, day, today ?? throw new ArgumentNullException(nameof(today))),
             _ => null,
         };
 
-    private static string? OutOfBounds(FormFieldAttribute formField, DateOnly day, DateOnly today)
+    private static string? CheckDayBounds(FormFieldAttribute formField, DateOnly day, DateOnly today)
     {
         if (formField.NotFuture)
             return day > today ? $"{formField.Label}不能晚于今天，请改正。" : null;

@@ -9,7 +9,7 @@ internal sealed class HandlerSteps
 {
     private readonly HandlerResults results;
     private readonly RowLoader? loader;
-    private readonly int? validated;
+    private readonly int? validatedPosition;
     private readonly IReadOnlyList<string> topics;
 
     public HandlerSteps(MethodInfo handler, HandlerResults results)
@@ -18,7 +18,7 @@ internal sealed class HandlerSteps
         this.results = results;
         if (parameters.SingleOrDefault(each => each.IsDefined(typeof(ByIdAttribute))) is { } row)
             loader = (RowLoader)Activator.CreateInstance(typeof(RowLoader<>).MakeGenericType(row.ParameterType), row)!;
-        validated = parameters.SingleOrDefault(each => each.IsDefined(typeof(ValidatedAttribute)))?.Position;
+        validatedPosition = parameters.SingleOrDefault(each => each.IsDefined(typeof(ValidatedAttribute)))?.Position;
         topics = handler.GetCustomAttribute<SignalsAttribute>()?.Topics ?? [];
     }
 
@@ -31,8 +31,8 @@ internal sealed class HandlerSteps
         if (call.HttpContext.Response.StatusCode >= StatusCodes.Status400BadRequest)
             return await handler(call);
         var services = call.HttpContext.RequestServices;
-        if (validated is { } body && FormFields.Validate(call.Arguments[body]!, BeijingTime.DayOf(services.GetRequiredService<TimeProvider>().GetUtcNow())) is { } unfit)
-            return unfit.ToProblem();
+        if (validatedPosition is { } body && FormFields.Validate(call.Arguments[body]!, BeijingTime.DayOf(services.GetRequiredService<TimeProvider>().GetUtcNow())) is { } refusal)
+            return refusal.ToProblem();
         loader?.ExpectVersion(call);
         var result = results.Convert(await handler(call));
         if (result is not ProblemHttpResult)

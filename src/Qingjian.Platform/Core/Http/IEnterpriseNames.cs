@@ -4,8 +4,8 @@ namespace Qingjian.Platform.Core.Http;
 public interface IEnterpriseNames
 {
     /// <summary>Name of an enterprise, or null.</summary>
-    Task<string?> Of(string enterpriseId, CancellationToken ct);
+    Task<string?> FindName(string enterpriseId, CancellationToken ct);
 
     /// <summary>Ids of the renamed or merged enterprises whose present name holds a text that their former names do not.</summary>
-    Task<IReadOnlyList<string>> RenamedTo(string text, CancellationToken ct);
+    Task<IReadOnlyList<string>> FindRenamedTo(string text, CancellationToken ct);
 }

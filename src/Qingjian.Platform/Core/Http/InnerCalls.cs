@@ -20,7 +20,7 @@ public sealed class InnerCalls
     {
         await using var scope = outer.RequestServices.CreateAsyncScope();
         using var answer = new MemoryStream();
-        var http = For(outer, HttpMethods.Post, new PathString(path), scope.ServiceProvider);
+        var http = CreateContext(outer, HttpMethods.Post, new PathString(path), scope.ServiceProvider);
         var request = http.Request;
         (request.Body, request.ContentLength, request.ContentType) = (new MemoryStream(body), body.Length, "application/json; charset=utf-8");
         http.Response.Body = answer;
@@ -32,7 +32,7 @@ public sealed class InnerCalls
     }
 
     /// <summary>Creates a request with the credentials of the outer request. The new request does not depend on the outer one afterwards.</summary>
-    internal static HttpContext For(HttpContext outer, string method, PathString path, IServiceProvider services)
+    internal static HttpContext CreateContext(HttpContext outer, string method, PathString path, IServiceProvider services)
     {
         var http = new DefaultHttpContext { RequestServices = services, TraceIdentifier = outer.TraceIdentifier };
         var request = http.Request;

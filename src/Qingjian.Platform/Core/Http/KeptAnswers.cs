@@ -8,10 +8,10 @@ namespace Qingjian.Platform.Core.Http;
 internal sealed class KeptAnswers(TableWrites writes, IEnumerable<ViewOver> views, TimeProvider clock) : IDisposable
 {
     // Each person has a slot for every source of the inbox, and nearly all of those slots are empty.
-    private const int Max = 50_000;
+    private const int MaxSlots = 50_000;
 
-    private readonly Dictionary<string, string[]> behind = views.ToDictionary(view => view.View, view => view.Tables);
-    private readonly MemoryCache slots = new(new MemoryCacheOptions { SizeLimit = Max });
+    private readonly Dictionary<string, string[]> tablesByView = views.ToDictionary(view => view.View, view => view.Tables);
+    private readonly MemoryCache slots = new(new MemoryCacheOptions { SizeLimit = MaxSlots });
 
     /// <param name="Value">The cached value, which nobody may modify.</param>
     /// <param name="Moment">The moment of the write tracker just before the value was read.</param>
@@ -33,29 +33,29 @@ internal sealed class KeptAnswers(TableWrites writes, IEnumerable<ViewOver> view
     }
 
     /// <summary>Returns the table names, with each view replaced by its underlying tables.</summary>
-    public IEnumerable<string> Tables(IEnumerable<string> read) => read.SelectMany(name => behind.GetValueOrDefault(name) ?? [name]);
+    public IEnumerable<string> ExpandViews(IEnumerable<string> read) => read.SelectMany(name => tablesByView.GetValueOrDefault(name) ?? [name]);
 
-    public async Task<T> Of<T>(Question<T> asked, CancellationToken ct)
+    public async Task<T> GetOrCompute<T>(Question<T> question, CancellationToken ct)
     {
-        var (outer, arrived, slot) = (TableReads.Current, writes.Moment, SlotOf($"{typeof(T)}\n{asked.Key}", asked.Longest));
+        var (outerReads, arrivalMoment, slot) = (TableReads.Current, writes.Moment, GetSlot($"{typeof(T)}\n{question.Key}", question.Longest));
         await slot.Turn.WaitAsync(ct);
         try
         {
             var (moment, now) = (writes.Moment, clock.GetUtcNow());
-            var kept = slot.Answer is { } last && (now - last.At).Duration() < asked.Longest ? last : null;
+            var cached = slot.Answer is { } last && (now - last.At).Duration() < question.Longest ? last : null;
             // An answer whose computation began after the caller arrived is fresh enough, whatever was written since.
-            var changed = kept is null || kept.Moment >= arrived ? [] : Array.FindAll(kept.Tables, table => writes.Since(kept.Moment, table));
-            TableReads.Current = asked.Reads;
-            if (kept is { Moment: var then } && changed is [var only] && only == asked.Table && asked.Mend is { } mend)
-                kept = kept with { Value = await mend((T)kept.Value!, state => writes.Since(then, only, state)), Moment = moment };
-            else if (kept is null || changed.Length > 0)
-                kept = new(await asked.Work(), moment, now, [.. Tables(asked.Reads.Tables).Distinct()]);
-            outer?.Add(kept.Tables);
-            if (asked.Reads.Personal)
-                outer?.Personal = true;
+            var changedTables = cached is null || cached.Moment >= arrivalMoment ? [] : Array.FindAll(cached.Tables, table => writes.WasWrittenSince(cached.Moment, table));
+            TableReads.Current = question.Reads;
+            if (cached is { Moment: var then } && changedTables is [var only] && only == question.Table && question.Mend is { } mend)
+                cached = cached with { Value = await mend((T)cached.Value!, state => writes.WasWrittenSince(then, only, state)), Moment = moment };
+            else if (cached is null || changedTables.Length > 0)
+                cached = new(await question.Work(), moment, now, [.. ExpandViews(question.Reads.Tables).Distinct()]);
+            outerReads?.Add(cached.Tables);
+            if (question.Reads.Personal)
+                outerReads?.Personal = true;
             else
-                slot.Answer = kept;
-            return (T)kept.Value!;
+                slot.Answer = cached;
+            return (T)cached.Value!;
         }
         finally
         {
@@ -65,10 +65,10 @@ internal sealed class KeptAnswers(TableWrites writes, IEnumerable<ViewOver> view
 
     public void Dispose() => slots.Dispose();
 
-    private Slot SlotOf(string key, TimeSpan longest)
+    private Slot GetSlot(string key, TimeSpan maxAge)
     {
-        lock (behind)
-            return slots.GetOrCreate(key, _ => new Slot(new(1)), new() { Size = 1, SlidingExpiration = longest })!;
+        lock (tablesByView)
+            return slots.GetOrCreate(key, _ => new Slot(new(1)), new() { Size = 1, SlidingExpiration = maxAge })!;
     }
 
     private sealed record Slot(SemaphoreSlim Turn)

@@ -26,39 +26,39 @@ public static class ListFilters
             return rows;
         // The search ignores case. SQLite's LIKE does so by itself, PostgreSQL's does not.
         text = text.ToLowerInvariant();
-        var said = SearchedText.Readings(text).SelectMany(reading => Having(reading, fields, exactly));
+        var conditions = SearchedText.ListReadings(text).SelectMany(reading => BuildTextConditions(reading, fields, exactly));
         if (query.Renamed is { Count: > 0 } renamed && HasEnterprise<T>())
         {
             var row = Expression.Parameter(typeof(T));
             var enterprise = Expression.Lambda<Func<T, string>>(Expression.Property(row, nameof(IOfEnterprise.EnterpriseId)), row);
-            said = said.Append(enterprise.Is(id => renamed.Contains(id)));
+            conditions = conditions.Append(enterprise.Is(id => renamed.Contains(id)));
         }
         else if (SearchIndex.Covers<T>(exactly is null ? fields : [.. fields, exactly]))
             rows = rows.BySearchIndex(text);
         return rows.Where(
-            said.Aggregate((one, other) => Expression.Lambda<Func<T, bool>>(Expression.OrElse(one.Body, other.On(one.Parameters[0])), one.Parameters))
+            conditions.Aggregate((one, other) => Expression.Lambda<Func<T, bool>>(Expression.OrElse(one.Body, other.ApplyTo(one.Parameters[0])), one.Parameters))
         );
     }
 
-    private static IEnumerable<Expression<Func<T, bool>>> Having<T>(string text, Expression<Func<T, string?>>[] fields, Expression<Func<T, string?>>? exactly)
+    private static IEnumerable<Expression<Func<T, bool>>> BuildTextConditions<T>(string text, Expression<Func<T, string?>>[] fields, Expression<Func<T, string?>>? exactly)
     {
         var pattern = Listing.ContainsAsTyped(text);
 #pragma warning disable CA1304, CA1311, CA1862 // The database does it, and knows no cultures.
-        var said = fields.Select(field =>
+        var conditions = fields.Select(field =>
             text.Any(char.IsLower)
                 ? field.Is(value => EF.Functions.Like(value!.ToLower(), pattern, "\\"))
                 : field.Is(value => EF.Functions.Like(value!, pattern, "\\"))
         );
         // A row must not be found through the hidden part of its text.
-        var (within, whole) = StoredQuotes.MetBy(Parts(text));
-        if (within.Count + whole.Count > 0)
-            said = said.Zip(fields.Select(field => field.Is(value => !within.Any(words => value!.Contains(words)) && !whole.Contains(value!))), (says, open) =>
-                Expression.Lambda<Func<T, bool>>(Expression.AndAlso(says.Body, open.On(says.Parameters[0])), says.Parameters)
+        var (hiddenWords, hiddenTexts) = StoredQuotes.FindHiddenMatches(SplitWords(text));
+        if (hiddenWords.Count + hiddenTexts.Count > 0)
+            conditions = conditions.Zip(fields.Select(field => field.Is(value => !hiddenWords.Any(words => value!.Contains(words)) && !hiddenTexts.Contains(value!))), (matches, notHidden) =>
+                Expression.Lambda<Func<T, bool>>(Expression.AndAlso(matches.Body, notHidden.ApplyTo(matches.Parameters[0])), matches.Parameters)
             );
         if (exactly is not null)
-            said = said.Append(text.Any(char.IsLower) ? exactly.Is(value => value!.ToLower() == text) : exactly.Is(value => value == text));
+            conditions = conditions.Append(text.Any(char.IsLower) ? exactly.Is(value => value!.ToLower() == text) : exactly.Is(value => value == text));
 #pragma warning restore CA1304, CA1311, CA1862
-        return said;
+        return conditions;
     }
 
     /// <summary>Whether such rows store the id of their enterprise.</summary>
@@ -70,14 +70,14 @@ public static class ListFilters
     /// condition.</summary>
     public static IQueryable<T> BySearchIndex<T>(this IQueryable<T> rows, string text)
     {
-        var readings = SearchedText.Readings(text);
+        var readings = SearchedText.ListReadings(text);
         // Whichever reading of the text a row matches, the row contains the character pairs that all readings share.
-        return rows.WithPairsOf(readings.Select(PairsOf).Aggregate(Enumerable.Intersect));
+        return rows.WithPairsOf(readings.Select(ListCharacterPairs).Aggregate(Enumerable.Intersect));
     }
 
     /// <summary>The pairs of neighbouring characters that any value containing the text must contain too. No pair spans a blank or a bracket.</summary>
-    internal static IEnumerable<string> PairsOf(string text) =>
-        text.Split((char[]?)null).SelectMany(Parts).SelectMany(word => word.EnumerateRunes().Zip(word.EnumerateRunes().Skip(1), (one, next) => $"{one}{next}"));
+    internal static IEnumerable<string> ListCharacterPairs(string text) =>
+        text.Split((char[]?)null).SelectMany(SplitWords).SelectMany(word => word.EnumerateRunes().Zip(word.EnumerateRunes().Skip(1), (one, next) => $"{one}{next}"));
 
     /// <summary>Rows of a division and of all divisions below it.</summary>
     public static IQueryable<T> InDivision<T>(this IQueryable<T> rows, string? division)
@@ -127,24 +127,24 @@ public static class ListFilters
 
     /// <summary>Rows with this value in a field.</summary>
     public static IQueryable<T> WhereEquals<T, TEnum>(this IQueryable<T> rows, Expression<Func<T, TEnum>> field, Word<TEnum>? word)
-        where TEnum : struct, Enum => word is { Value: var value } ? rows.Where(field.Equal(value)) : rows;
+        where TEnum : struct, Enum => word is { Value: var value } ? rows.Where(field.BuildEquality(value)) : rows;
 
     /// <summary>For a list in memory: whether the free text is part of one of the words, ignoring case.</summary>
     public static bool Matches(this ListQuery query, params ReadOnlySpan<string?> words)
     {
         if (query.Text is not { } text)
             return true;
-        foreach (var parts in SearchedText.Readings(text).Select(Parts))
+        foreach (var parts in SearchedText.ListReadings(text).Select(SplitWords))
         foreach (var word in words)
-            if (word is not null && Holds(word, parts))
+            if (word is not null && ContainsInOrder(word, parts))
                 return true;
         return false;
     }
 
-    private static string[] Parts(string text) => text.Split([' ', '\u3000', '\t', .. Listing.Brackets], StringSplitOptions.RemoveEmptyEntries);
+    private static string[] SplitWords(string text) => text.Split([' ', '\u3000', '\t', .. Listing.Brackets], StringSplitOptions.RemoveEmptyEntries);
 
     // The parts must occur in their order, as Listing.Contains requires in the database.
-    private static bool Holds(ReadOnlySpan<char> word, string[] parts)
+    private static bool ContainsInOrder(ReadOnlySpan<char> word, string[] parts)
     {
         foreach (var part in parts)
         {
@@ -157,15 +157,15 @@ public static class ListFilters
     }
 
     /// <summary>Builds the condition that a field equals the value. The value stays a parameter of the query.</summary>
-    internal static Expression<Func<T, bool>> Equal<T, TValue>(this Expression<Func<T, TValue>> field, TValue value)
+    internal static Expression<Func<T, bool>> BuildEquality<T, TValue>(this Expression<Func<T, TValue>> field, TValue value)
     {
         Expression<Func<TValue>> wanted = () => value;
         return Expression.Lambda<Func<T, bool>>(Expression.Equal(field.Body, wanted.Body), field.Parameters);
     }
 
     public static Expression<Func<T, bool>> Is<T, TValue>(this Expression<Func<T, TValue>> field, Expression<Func<TValue, bool>> condition) =>
-        Expression.Lambda<Func<T, bool>>(condition.On(field.Body), field.Parameters);
+        Expression.Lambda<Func<T, bool>>(condition.ApplyTo(field.Body), field.Parameters);
 
-    private static Expression On<TIn, TOut>(this Expression<Func<TIn, TOut>> condition, Expression value) =>
+    private static Expression ApplyTo<TIn, TOut>(this Expression<Func<TIn, TOut>> condition, Expression value) =>
         ReplacingExpressionVisitor.Replace(condition.Parameters[0], value, condition.Body);
 }

@@ -39,7 +39,7 @@ public sealed record ListQuery(
 
     /// <summary>Lets the free text find what an enterprise did under its former name.</summary>
     public async Task<ListQuery> WithRenamed(IEnterpriseNames names, CancellationToken ct) =>
-        Text is { } text ? this with { Renamed = [.. await names.RenamedTo(text, ct)] } : this;
+        Text is { } text ? this with { Renamed = [.. await names.FindRenamedTo(text, ct)] } : this;
 
     internal int Skip => Whole ? 0 : (Math.Clamp(Page, 1, 1_000_000) - 1) * Take;
     internal int Take => Whole ? ExportLimit : Math.Clamp(Size, 1, 200);
@@ -106,10 +106,10 @@ public sealed record Page<T>(
 public sealed record RowCells(IReadOnlyDictionary<string, object?> Values, IReadOnlyList<string> Running);
 
 /// <summary>Orders by name: the only fields a list may be sorted by.</summary>
-/// <param name="unasked">The order of a list nobody has sorted, <c>-</c> in front for descending; the first entry when null.</param>
-public sealed class Orders<T>(string? unasked = null) : Dictionary<string, Expression<Func<T, object?>>>
+/// <param name="defaultOrder">The order of a list nobody has sorted, <c>-</c> in front for descending; the first entry when null.</param>
+public sealed class Orders<T>(string? defaultOrder = null) : Dictionary<string, Expression<Func<T, object?>>>
 {
-    internal string? Unasked => unasked;
+    internal string? Unasked => defaultOrder;
 }
 
 /// <summary>Cuts queries into pages.</summary>
@@ -123,7 +123,7 @@ public static class Listing
         Expression<Func<T, TView>> view,
         CancellationToken ct,
         IReadOnlyDictionary<string, int>? counts = null
-    ) => await rows.PageOf(await rows.SharedCount(ct), query, orders, view, counts, ct);
+    ) => await rows.LoadPage(await rows.SharedCount(ct), query, orders, view, counts, ct);
 
     /// <summary>Returns a page of the unprojected rows, for a list that builds its views outside the database.</summary>
     public static Task<Page<T>> ToPage<T>(this IQueryable<T> rows, ListQuery query, Orders<T> orders, CancellationToken ct) =>
@@ -140,28 +140,28 @@ public static class Listing
     )
     {
         if (query.Text is not null)
-            rows = await rows.Searched(ct);
-        var (counts, under) = (await tabs.Counts(rows, ct), rows.Under(tabs, query.State));
-        var total = tabs.Total(counts, query.State) ?? await under.SharedCount(ct);
-        return await under.PageOf(total, query, orders, view, counts, ct);
+            rows = await rows.NarrowToFoundIds(ct);
+        var (counts, tabRows) = (await tabs.CountRows(rows, ct), rows.WhereInTab(tabs, query.State));
+        var total = tabs.FindTotal(counts, query.State) ?? await tabRows.SharedCount(ct);
+        return await tabRows.LoadPage(total, query, orders, view, counts, ct);
     }
 
     // If a search finds few rows, the counts and the page query only these rows, by id.
-    private static async Task<IQueryable<T>> Searched<T>(this IQueryable<T> rows, CancellationToken ct)
+    private static async Task<IQueryable<T>> NarrowToFoundIds<T>(this IQueryable<T> rows, CancellationToken ct)
     {
         const int few = 1_000;
-        if (Ties<T>.TextId is not { } id)
+        if (TieBreaker<T>.TextId is not { } id)
             return rows;
         var found = await rows.Select(id).Take(few).ToListAsync(ct);
         return found.Count < few ? rows.WithoutSearchIndex().Where(id.Is(each => EF.Parameter(found).Contains(each))) : rows;
     }
 
     // If a search finds very many rows, a page is found fastest by reading the list in its order, without the search index.
-    private static IQueryable<T> ForPage<T>(this IQueryable<T> rows, int total, ListQuery query) =>
+    private static IQueryable<T> DropIndexIfMany<T>(this IQueryable<T> rows, int total, ListQuery query) =>
         query.Text is not null && total > 10_000 ? rows.WithoutSearchIndex() : rows;
 
     /// <summary>Loads the page of rows that have already been counted.</summary>
-    internal static async Task<Page<TView>> PageOf<T, TView>(
+    internal static async Task<Page<TView>> LoadPage<T, TView>(
         this IQueryable<T> rows,
         int total,
         ListQuery query,
@@ -175,7 +175,7 @@ public static class Listing
         var items =
             total == 0 && SharedAnswers.Asker is null
                 ? []
-                : await rows.ForPage(total, query).Sorted(query, orders).Skip(query.Skip).Take(query.Take).Select(view).ToListAsync(ct);
+                : await rows.DropIndexIfMany(total, query).Sorted(query, orders).Skip(query.Skip).Take(query.Take).Select(view).ToListAsync(ct);
         return new(items, Math.Max(total, items.Count), Math.Max(1, query.Page), query.Take, counts);
     }
 
@@ -202,31 +202,31 @@ public static class Listing
         var name = sort.TrimStart('-');
         if (!orders.TryGetValue(name, out var order))
             order = orders.Values.First();
-        var filled = Lacking(order) is { } lacking ? rows.OrderBy(lacking) : null;
+        var nullsLast = BuildNullTest(order) is { } isNull ? rows.OrderBy(isNull) : null;
         // The default order of a list stays the order of its index.
-        var chosen = orders.ContainsKey(name) && name != orders.Unasked?.TrimStart('-');
-        var numbered = name.EndsWith("number", StringComparison.OrdinalIgnoreCase);
-        var keys = chosen && numbered ? SeriesAndLength(order) : [];
-        keys.Add((chosen && !numbered) || name.EndsWith("name", StringComparison.OrdinalIgnoreCase) ? PinyinOrder.Of(AsNumber(order)) : AsNumber(order));
-        var sorted = descending ? filled?.ThenByDescending(keys[0]) ?? rows.OrderByDescending(keys[0]) : filled?.ThenBy(keys[0]) ?? rows.OrderBy(keys[0]);
+        var isChosenOrder = orders.ContainsKey(name) && name != orders.Unasked?.TrimStart('-');
+        var isByNumber = name.EndsWith("number", StringComparison.OrdinalIgnoreCase);
+        var keys = isChosenOrder && isByNumber ? BuildNumberKeys(order) : [];
+        keys.Add((isChosenOrder && !isByNumber) || name.EndsWith("name", StringComparison.OrdinalIgnoreCase) ? PinyinOrder.ApplyTo(AsNumber(order)) : AsNumber(order));
+        var sorted = descending ? nullsLast?.ThenByDescending(keys[0]) ?? rows.OrderByDescending(keys[0]) : nullsLast?.ThenBy(keys[0]) ?? rows.OrderBy(keys[0]);
         foreach (var key in keys.Skip(1))
             sorted = descending ? sorted.ThenByDescending(key) : sorted.ThenBy(key);
-        return Ties<T>.ById is { } id ? sorted.ThenBy(id) : sorted;
+        return TieBreaker<T>.ById is { } id ? sorted.ThenBy(id) : sorted;
     }
 
     // Sorted as text, 〔2026〕10号 comes before 〔2026〕9号. These keys put the shorter number first within a series; numbers of other forms still sort as text.
-    private static List<Expression<Func<T, object?>>> SeriesAndLength<T>(Expression<Func<T, object?>> order)
+    private static List<Expression<Func<T, object?>>> BuildNumberKeys<T>(Expression<Func<T, object?>> order)
     {
         var key = order.Body is UnaryExpression { NodeType: ExpressionType.Convert } widened ? widened.Operand : order.Body;
         if (key.Type != typeof(string))
             return [];
-        var filled = Expression.Coalesce(key, Expression.Constant(""));
+        var textOrEmpty = Expression.Coalesce(key, Expression.Constant(""));
 #pragma warning disable CA1307, CA1310, CA1847, CA1866 // Both databases translate these overloads.
-        return [Of(text => text.Substring(0, text.IndexOf("〕") + 1)), Of(text => text.Contains("〕") ? text.Length : 0)];
+        return [BuildKey(text => text.Substring(0, text.IndexOf("〕") + 1)), BuildKey(text => text.Contains("〕") ? text.Length : 0)];
 #pragma warning restore CA1307, CA1310, CA1847, CA1866
 
-        Expression<Func<T, object?>> Of(Expression<Func<string, object?>> part) =>
-            Expression.Lambda<Func<T, object?>>(ReplacingExpressionVisitor.Replace(part.Parameters[0], filled, part.Body), order.Parameters);
+        Expression<Func<T, object?>> BuildKey(Expression<Func<string, object?>> part) =>
+            Expression.Lambda<Func<T, object?>>(ReplacingExpressionVisitor.Replace(part.Parameters[0], textOrEmpty, part.Body), order.Parameters);
     }
 
     // A decimal is stored as text, where 10.5 sorts before 9.2, so it is converted to a number.
@@ -237,26 +237,26 @@ public static class Listing
 
     // SQLite sorts null first and PostgreSQL sorts it last, so nulls need a sort key of their own. A non-nullable field gets none, so that its index is still
     // used.
-    private static Expression<Func<T, bool>>? Lacking<T>(Expression<Func<T, object?>> order)
+    private static Expression<Func<T, bool>>? BuildNullTest<T>(Expression<Func<T, object?>> order)
     {
         var key = order.Body;
         while (key is UnaryExpression { NodeType: ExpressionType.Convert } widened)
             key = widened.Operand;
-        var mayLack = key is MemberExpression { Member: PropertyInfo field }
+        var isNullable = key is MemberExpression { Member: PropertyInfo field }
             ? new NullabilityInfoContext().Create(field).ReadState == NullabilityState.Nullable
             : Nullable.GetUnderlyingType(key.Type) is not null;
-        return mayLack ? Expression.Lambda<Func<T, bool>>(Expression.Equal(key, Expression.Constant(null, key.Type)), order.Parameters) : null;
+        return isNullable ? Expression.Lambda<Func<T, bool>>(Expression.Equal(key, Expression.Constant(null, key.Type)), order.Parameters) : null;
     }
 
     // Orders equal rows by id. Otherwise a row could appear on two pages or on none.
-    internal static class Ties<T>
+    internal static class TieBreaker<T>
     {
-        public static readonly Expression<Func<T, object?>>? ById = Make();
+        public static readonly Expression<Func<T, object?>>? ById = BuildIdKey();
 
         public static readonly Expression<Func<T, string>>? TextId =
             ById?.Body is UnaryExpression { Operand: var id } && id.Type == typeof(string) ? Expression.Lambda<Func<T, string>>(id, ById.Parameters) : null;
 
-        private static Expression<Func<T, object?>>? Make()
+        private static Expression<Func<T, object?>>? BuildIdKey()
         {
             if (typeof(T).GetProperty("Id") is not { } id)
                 return null;
@@ -269,14 +269,14 @@ public static class Listing
     internal const string Brackets = "()（）[]［］【】〔〕﹝﹞﹙﹚〖〗〘〙〈〉<>＜＞《》{}｛｝「」『』❲❳";
 
     /// <summary>A LIKE pattern, escaped by a backslash, for any value that contains the words of a text in their order.</summary>
-    public static string Contains(string text) => ContainsAsTyped(SearchedText.Plain(text));
+    public static string Contains(string text) => ContainsAsTyped(SearchedText.Normalise(text));
 
-    /// <summary>The LIKE pattern without <see cref="SearchedText.Plain"/>, for values that may be stored in full width.</summary>
+    /// <summary>The LIKE pattern without <see cref="SearchedText.Normalise"/>, for values that may be stored in full width.</summary>
     public static string ContainsAsTyped(string text) =>
-        $"%{string.Join('%', text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries).Select(Pattern))}%";
+        $"%{string.Join('%', text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries).Select(EscapePattern))}%";
 
     /// <summary>Escapes a text for use in a LIKE pattern. A bracket matches any kind of bracket.</summary>
-    public static string Pattern(string text)
+    public static string EscapePattern(string text)
     {
         var escaped = text.Replace("\\", "\\\\", StringComparison.Ordinal)
             .Replace("%", "\\%", StringComparison.Ordinal)

@@ -7,25 +7,25 @@ namespace Qingjian.Platform.Core.Http;
 /// <param name="clock">Tells the age of an answer.</param>
 public sealed class MinuteCache<T>(TimeProvider clock)
 {
-    private static readonly TimeSpan Fresh = TimeSpan.FromMinutes(1);
-    private readonly ConcurrentDictionary<string, SemaphoreSlim> turns = new();
-    private readonly ConcurrentDictionary<string, (DateTimeOffset At, T Answer)> kept = new();
+    private static readonly TimeSpan MaxAge = TimeSpan.FromMinutes(1);
+    private readonly ConcurrentDictionary<string, SemaphoreSlim> mutexes = new();
+    private readonly ConcurrentDictionary<string, (DateTimeOffset At, T Answer)> answers = new();
 
     /// <summary>Returns the answer of a cache that needs no keys.</summary>
-    public Task<T> Of(Func<Task<T>> work, CancellationToken ct) => Of("", work, ct);
+    public Task<T> GetOrCompute(Func<Task<T>> work, CancellationToken ct) => GetOrCompute("", work, ct);
 
     /// <summary>Returns the answer for a key. If the work fails or its caller cancels, the next caller starts it again.</summary>
-    public async Task<T> Of(string key, Func<Task<T>> work, CancellationToken ct)
+    public async Task<T> GetOrCompute(string key, Func<Task<T>> work, CancellationToken ct)
     {
         ArgumentNullException.ThrowIfNull(work);
-        var mutex = turns.GetOrAdd(key, _ => new(1));
+        var mutex = mutexes.GetOrAdd(key, _ => new(1));
         await mutex.WaitAsync(ct);
         try
         {
             var now = clock.GetUtcNow();
-            if (!kept.TryGetValue(key, out var known) || (now - known.At).Duration() >= Fresh)
-                kept[key] = known = (now, await work());
-            return known.Answer;
+            if (!answers.TryGetValue(key, out var entry) || (now - entry.At).Duration() >= MaxAge)
+                answers[key] = entry = (now, await work());
+            return entry.Answer;
         }
         finally
         {

@@ -9,7 +9,7 @@ namespace Qingjian.Platform.Core.Http;
 public static class Networks
 {
     // The machine itself, link-local addresses, and the metadata addresses at which clouds give out the secrets of their machines.
-    private static readonly IPNetwork[] Inner =
+    private static readonly IPNetwork[] InnerNetworks =
     [
         .. new[] { "0.0.0.0/8", "127.0.0.0/8", "169.254.0.0/16", "100.100.100.200/32", "::/127", "fe80::/10", "fd00:ec2::254/128" }.Select(IPNetwork.Parse),
     ];
@@ -18,16 +18,16 @@ public static class Networks
     /// enough.</summary>
     public static bool Allow(string setting, IPAddress address)
     {
-        var inner = Inner.Where(network => network.Contains(address)).ToList();
+        var inner = InnerNetworks.Where(network => network.Contains(address)).ToList();
         return Split(setting)
-            .Select(text => Read(text)!.Value)
+            .Select(text => ParseNetwork(text)!.Value)
             .Any(listed =>
                 listed.Contains(address) && inner.TrueForAll(network => network.Contains(listed.BaseAddress) && listed.PrefixLength >= network.PrefixLength)
             );
     }
 
     /// <summary>Whether an address is one of the inner ones, which a setting on a page must not open.</summary>
-    public static bool IsInner(IPAddress address) => address.IsIPv4MappedToIPv6 || Array.Exists(Inner, network => network.Contains(address));
+    public static bool IsInner(IPAddress address) => address.IsIPv4MappedToIPv6 || Array.Exists(InnerNetworks, network => network.Contains(address));
 
     /// <summary>Whether a host is written as <c>localhost</c> or as a loopback address. No name is looked up.</summary>
     public static bool IsLoopback(string host) =>
@@ -37,7 +37,7 @@ public static class Networks
     public static bool IsLoopback(IPAddress address) => IPAddress.IsLoopback(address.IsIPv4MappedToIPv6 ? address.MapToIPv4() : address);
 
     /// <summary>10.0.0.5 or 10.0.0.0/24; null for anything else, also for a network of all addresses.</summary>
-    public static IPNetwork? Read(string text)
+    public static IPNetwork? ParseNetwork(string text)
     {
         ArgumentNullException.ThrowIfNull(text);
         if (text.Contains('/', StringComparison.Ordinal))
@@ -49,7 +49,7 @@ public static class Networks
     }
 
     /// <summary>Whether each part of a setting is an address or a network.</summary>
-    public static bool AreReadable(string setting) => Split(setting).All(text => Read(text) is not null);
+    public static bool AreReadable(string setting) => Split(setting).All(text => ParseNetwork(text) is not null);
 
     /// <summary>Splits a comma-separated setting into its entries.</summary>
     public static IReadOnlyList<string> Split(string setting) =>

@@ -18,7 +18,7 @@ public sealed class OutboundConnection(string networks)
     /// <param name="host">Name or address.</param>
     /// <param name="listedOnly">Public addresses are refused too.</param>
     public bool Refuses(string host, bool listedOnly) =>
-        Literal(host) is { } address ? !Allows(Plain(address), listedOnly) : listedOnly && Networks.Split(networks).Count == 0;
+        ParseLiteral(host) is { } address ? !Allows(UnmapIPv4(address), listedOnly) : listedOnly && Networks.Split(networks).Count == 0;
 
     /// <summary>A connection to the first address of the host that may be called and answers.</summary>
     /// <param name="host">Name or address.</param>
@@ -29,8 +29,8 @@ public sealed class OutboundConnection(string networks)
     /// <exception cref="SocketException">The name is unknown, or nobody answers.</exception>
     public async Task<Stream> Connect(string host, int port, bool listedOnly, CancellationToken ct)
     {
-        var found = Literal(host) is { } literal ? [literal] : await Resolve(host, ct);
-        var allowed = found.Select(Plain).Where(address => Allows(address, listedOnly)).ToList();
+        var found = ParseLiteral(host) is { } literal ? [literal] : await Resolve(host, ct);
+        var allowed = found.Select(UnmapIPv4).Where(address => Allows(address, listedOnly)).ToList();
         if (allowed.Count == 0)
             throw new RefusedAddressException();
         foreach (var address in allowed[..^1])
@@ -59,16 +59,16 @@ public sealed class OutboundConnection(string networks)
 
     private bool Allows(IPAddress address, bool listedOnly) => Networks.Allow(networks, address) || (!listedOnly && PublicAddress.Is(address));
 
-    private static IPAddress? Literal(string host) => IPAddress.TryParse(host, out var address) ? address : null;
+    private static IPAddress? ParseLiteral(string host) => IPAddress.TryParse(host, out var address) ? address : null;
 
-    private static IPAddress Plain(IPAddress address) => address.IsIPv4MappedToIPv6 ? address.MapToIPv4() : address;
+    private static IPAddress UnmapIPv4(IPAddress address) => address.IsIPv4MappedToIPv6 ? address.MapToIPv4() : address;
 
-    private static async Task<Stream> Open(IPEndPoint where, CancellationToken ct)
+    private static async Task<Stream> Open(IPEndPoint endpoint, CancellationToken ct)
     {
-        var socket = new Socket(where.AddressFamily, SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
+        var socket = new Socket(endpoint.AddressFamily, SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
         try
         {
-            await socket.ConnectAsync(where, ct);
+            await socket.ConnectAsync(endpoint, ct);
             return new NetworkStream(socket, ownsSocket: true);
         }
         catch

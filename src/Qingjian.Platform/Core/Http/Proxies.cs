@@ -11,14 +11,14 @@ public static class Proxies
     private const string Setting = "Proxy:TrustedNetworks";
 
     // Marks a request whose trusted proxy does not report the scheme that the client used.
-    private static readonly object SchemeUntold = new();
+    private static readonly object SchemeUnknown = new();
 
     /// <summary>Whether the settings name a proxy.</summary>
-    public static bool AreNamed(IConfiguration configuration) => Trusted(configuration.GetSection(Setting)).Count > 0;
+    public static bool AreConfigured(IConfiguration configuration) => ReadTrustedNetworks(configuration.GetSection(Setting)).Count > 0;
 
     /// <summary>Whether a request came from another machine without TLS, directly or through a proxy that says so.</summary>
     public static bool CameUnencrypted(HttpContext http) =>
-        !http.Request.IsHttps && http.Connection.RemoteIpAddress is { } from && !Networks.IsLoopback(from) && !http.Items.ContainsKey(SchemeUntold);
+        !http.Request.IsHttps && http.Connection.RemoteIpAddress is { } from && !Networks.IsLoopback(from) && !http.Items.ContainsKey(SchemeUnknown);
 
     /// <summary>Reads <c>X-Forwarded-For</c> and <c>X-Forwarded-Proto</c> sent by the machine itself and by the configured proxies. Must run before any
     /// middleware that uses the scheme or address.</summary>
@@ -26,14 +26,14 @@ public static class Proxies
     {
         // Only one hop is followed. More hops would trust a client within the trusted network, whose own header the proxy forwards.
         var options = new ForwardedHeadersOptions { ForwardedHeaders = ForwardedHeaders.XForwardedFor | ForwardedHeaders.XForwardedProto, ForwardLimit = 1 };
-        foreach (var network in Trusted(app.ApplicationServices.GetRequiredService<IConfiguration>().GetSection(Setting)))
+        foreach (var network in ReadTrustedNetworks(app.ApplicationServices.GetRequiredService<IConfiguration>().GetSection(Setting)))
             options.KnownIPNetworks.Add(network);
         app.Use(
             (http, next) =>
             {
                 if (http.Connection.RemoteIpAddress is { } peer && !http.Request.Headers.ContainsKey(options.ForwardedProtoHeaderName))
                     if (Networks.IsLoopback(peer) || options.KnownIPNetworks.Any(network => network.Contains(peer)))
-                        http.Items[SchemeUntold] = true;
+                        http.Items[SchemeUnknown] = true;
                 return next(http);
             }
         );
@@ -42,13 +42,13 @@ public static class Proxies
 
     /// <summary>The networks of the setting: a list, or one text with commas.</summary>
     /// <exception cref="OptionsValidationException">An entry is neither an address nor a network, or would trust everybody.</exception>
-    internal static List<IPNetwork> Trusted(IConfigurationSection setting)
+    internal static List<IPNetwork> ReadTrustedNetworks(IConfigurationSection setting)
     {
         var listed = (setting.Value ?? "").Split(',', StringSplitOptions.RemoveEmptyEntries);
         var texts = setting.GetChildren().Select(each => each.Value ?? "").Concat(listed).Select(text => text.Trim()).ToList();
-        var wrong = texts.Where(text => Networks.Read(text) is null).ToList();
+        var wrong = texts.Where(text => Networks.ParseNetwork(text) is null).ToList();
         if (wrong.Count == 0)
-            return texts.ConvertAll(text => Networks.Read(text)!.Value);
+            return texts.ConvertAll(text => Networks.ParseNetwork(text)!.Value);
         throw new OptionsValidationException(
             Setting,
             typeof(IPNetwork),

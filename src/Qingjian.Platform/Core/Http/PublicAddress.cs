@@ -6,10 +6,10 @@ namespace Qingjian.Platform.Core.Http;
 /// <summary>Distinguishes public internet addresses from private and unroutable ones.</summary>
 internal static class PublicAddress
 {
-    private static readonly IPNetwork Global = IPNetwork.Parse("2000::/3"),
+    private static readonly IPNetwork GlobalUnicast = IPNetwork.Parse("2000::/3"),
         Nat64 = IPNetwork.Parse("64:ff9b::/96");
 
-    private static readonly IPNetwork[] Special =
+    private static readonly IPNetwork[] SpecialNetworks =
     [
         .. new[]
         {
@@ -41,6 +41,6 @@ internal static class PublicAddress
     {
         if (address.IsIPv4MappedToIPv6 || Nat64.Contains(address))
             address = new(address.GetAddressBytes().AsSpan(12));
-        return (address.AddressFamily == AddressFamily.InterNetwork || Global.Contains(address)) && !Array.Exists(Special, each => each.Contains(address));
+        return (address.AddressFamily == AddressFamily.InterNetwork || GlobalUnicast.Contains(address)) && !Array.Exists(SpecialNetworks, each => each.Contains(address));
     }
 }

@@ -9,8 +9,8 @@ public static class RateLimits
     /// <summary>Answers 429 beyond so many calls an hour from one address.</summary>
     /// <param name="endpoint">Endpoint.</param>
     /// <param name="times">Calls an hour.</param>
-    /// <param name="words">The message for the caller, in Chinese.</param>
-    public static RouteHandlerBuilder AtMost(this RouteHandlerBuilder endpoint, int times, string words)
+    /// <param name="message">The message for the caller, in Chinese.</param>
+    public static RouteHandlerBuilder LimitPerHour(this RouteHandlerBuilder endpoint, int times, string message)
     {
         var limiter = PartitionedRateLimiter.Create<HttpContext, IPAddress>(http =>
             RateLimitPartition.GetSlidingWindowLimiter(http.Connection.RemoteIpAddress ?? IPAddress.None, _ => new()
@@ -24,7 +24,7 @@ public static class RateLimits
             async (context, next) =>
             {
                 using var lease = limiter.AttemptAcquire(context.HttpContext);
-                return lease.IsAcquired ? await next(context) : Refusal.Of("too-many", words).WithStatus(429).ToProblem();
+                return lease.IsAcquired ? await next(context) : Refusal.Of("too-many", message).WithStatus(429).ToProblem();
             }
         );
     }

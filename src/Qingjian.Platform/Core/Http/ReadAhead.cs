@@ -5,25 +5,25 @@ namespace Qingjian.Platform.Core.Http;
 /// <summary>Reads rows on one thread while another thread writes them out. The reader never gets far ahead of the writer.</summary>
 internal static class ReadAhead
 {
-    private const int Batch = 250,
+    private const int BatchSize = 250,
         MaxBatches = 4;
 
     /// <summary>Yields the same rows. An exception from reading is thrown after the last row, and reading has stopped once the enumerator is disposed
     /// of.</summary>
     public static IEnumerable<T> Of<T>(IAsyncEnumerable<T> rows, CancellationToken ct)
     {
-        using var left = CancellationTokenSource.CreateLinkedTokenSource(ct);
-        using var ready = new BlockingCollection<T[]>(MaxBatches);
+        using var cancellation = CancellationTokenSource.CreateLinkedTokenSource(ct);
+        using var batches = new BlockingCollection<T[]>(MaxBatches);
         var reading = Task.Run(Read, CancellationToken.None);
         try
         {
-            foreach (var row in ready.GetConsumingEnumerable(ct).SelectMany(some => some))
+            foreach (var row in batches.GetConsumingEnumerable(ct).SelectMany(batch => batch))
                 yield return row;
             reading.GetAwaiter().GetResult();
         }
         finally
         {
-            left.Cancel();
+            cancellation.Cancel();
             reading.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing).GetAwaiter().GetResult();
         }
 
@@ -31,12 +31,12 @@ internal static class ReadAhead
         {
             try
             {
-                await foreach (var some in rows.Chunk(Batch).WithCancellation(left.Token))
-                    ready.Add(some, left.Token);
+                await foreach (var batch in rows.Chunk(BatchSize).WithCancellation(cancellation.Token))
+                    batches.Add(batch, cancellation.Token);
             }
             finally
             {
-                ready.CompleteAdding();
+                batches.CompleteAdding();
             }
         }
     }

@@ -6,18 +6,18 @@ namespace Qingjian.Platform.Core.Http;
 /// that pages send automatically share fewer slots still. Each process counts for itself: the limit only reduces load, nothing depends on it.</summary>
 internal sealed class ReadLimiter : IDisposable
 {
-    private readonly ConcurrencyLimiter asked,
-        unasked;
+    private readonly ConcurrencyLimiter userSlots,
+        refreshSlots;
 
     public ReadLimiter(int cores)
     {
         // After an action dozens of pages send requests at once. Half of the cores stay free for people.
-        (asked, unasked) = (AtOnce(2 * cores), AtOnce(Math.Max(1, cores / 2)));
+        (userSlots, refreshSlots) = (CreateLimiter(2 * cores), CreateLimiter(Math.Max(1, cores / 2)));
         // A SQLite query blocks its thread, and above its minimum size the pool adds only two threads a second.
         ThreadPool.GetMinThreads(out var workers, out var ports);
         ThreadPool.SetMinThreads(Math.Max(workers, 4 * cores + 12), ports);
 
-        static ConcurrencyLimiter AtOnce(int max) => new(new() { PermitLimit = max, QueueLimit = int.MaxValue });
+        static ConcurrencyLimiter CreateLimiter(int max) => new(new() { PermitLimit = max, QueueLimit = int.MaxValue });
     }
 
     /// <summary>A slot is released after this time, and its request goes on alongside the next: nobody waits for an export.</summary>
@@ -26,7 +26,7 @@ internal sealed class ReadLimiter : IDisposable
     /// <summary>How long an automatic refresh holds its slot. It is short, so that one slow query does not delay a colleague's change on every page.</summary>
     internal TimeSpan LongestUnasked { get; init; } = TimeSpan.FromMilliseconds(100);
 
-    public async Task Take(HttpContext http, RequestDelegate next)
+    public async Task RunInSlot(HttpContext http, RequestDelegate next)
     {
         if (
             !HttpMethods.IsGet(http.Request.Method)
@@ -37,18 +37,18 @@ internal sealed class ReadLimiter : IDisposable
             await next(http);
             return;
         }
-        var (turns, longest) = http.Request.Headers.ContainsKey(AutomaticRefresh.Header) ? (unasked, LongestUnasked) : (asked, Longest);
-        using var turn = await turns.AcquireAsync(1, http.RequestAborted);
+        var (slots, maxHold) = http.Request.Headers.ContainsKey(AutomaticRefresh.Header) ? (refreshSlots, LongestUnasked) : (userSlots, Longest);
+        using var slot = await slots.AcquireAsync(1, http.RequestAborted);
         // An automatic refresh queues behind the people who are waiting, but holds none of their slots.
-        if (turns == unasked)
-            (await asked.AcquireAsync(1, http.RequestAborted)).Dispose();
-        await using var over = new Timer(_ => turn.Dispose(), null, longest, Timeout.InfiniteTimeSpan);
+        if (slots == refreshSlots)
+            (await userSlots.AcquireAsync(1, http.RequestAborted)).Dispose();
+        await using var releaseTimer = new Timer(_ => slot.Dispose(), null, maxHold, Timeout.InfiniteTimeSpan);
         await next(http);
     }
 
     public void Dispose()
     {
-        asked.Dispose();
-        unasked.Dispose();
+        userSlots.Dispose();
+        refreshSlots.Dispose();
     }
 }

@@ -4,28 +4,28 @@ namespace Qingjian.Platform.Core.Http;
 public static partial class SearchedText
 {
     /// <summary>Converts letters and digits to half width, and splits 怀远热力公司 into two words, so that it finds 怀远热力有限公司.</summary>
-    public static string Plain(string text) =>
-        Company().Replace(string.Concat(text.Select(sign => Wide().IsMatch([sign]) ? CodeText.Narrow(sign) : sign)), "${limited} 公司");
+    public static string Normalise(string text) =>
+        CompanySuffix().Replace(string.Concat(text.Select(sign => FullWidthSign().IsMatch([sign]) ? CodeText.ToHalfWidth(sign) : sign)), "${limited} 公司");
 
     /// <summary>With letters and digits in full width.</summary>
     internal static string InFullWidth(string text) => string.Concat(text.Select(sign => char.IsAsciiLetterOrDigit(sign) ? (char)(sign + 'Ａ' - 'A') : sign));
 
     /// <summary>The text as typed, normalised, and written as a paper's number: 环罚〔2026〕8号 for 环罚字[2026]第08号. Often all three are the same.</summary>
-    internal static List<string> Readings(string text) => [.. new[] { text, Plain(text), AsNumber(text) }.Distinct()];
+    internal static List<string> ListReadings(string text) => [.. new[] { text, Normalise(text), ToPaperNumber(text) }.Distinct()];
 
     /// <summary>The ending of the number that is searched for, without its 号. Leading zeros typed before the serial number are kept.</summary>
-    internal static string Ending(string word) => (Padded().IsMatch(Plain(word)) ? Plain(word) : AsNumber(word)).TrimEnd('号').ToLowerInvariant();
+    internal static string GetNumberEnding(string word) => (ZeroPaddedCount().IsMatch(Normalise(word)) ? Normalise(word) : ToPaperNumber(word)).TrimEnd('号').ToLowerInvariant();
 
-    private static string AsNumber(string text) => Customary().Replace(YearAndCount().Replace(Plain(text), "〔${year}〕${count}"), "");
+    private static string ToPaperNumber(string text) => OptionalFiller().Replace(YearAndCount().Replace(Normalise(text), "〔${year}〕${count}"), "");
 
     [GeneratedRegex("(?<![0-9])0[0-9]+号?$")]
-    private static partial Regex Padded();
+    private static partial Regex ZeroPaddedCount();
 
     [GeneratedRegex("[０-９Ａ-Ｚａ-ｚ－＃．／＿]")]
-    private static partial Regex Wide();
+    private static partial Regex FullWidthSign();
 
     [GeneratedRegex(@"(?<=\w{2}|[)）])(?<!有限|责任)(?:(?<limited>有限)(?:责任)?)?公司")]
-    private static partial Regex Company();
+    private static partial Regex CompanySuffix();
 
     // A number without brackets is recognised by its 号, or by the word before it.
     [GeneratedRegex(
@@ -36,5 +36,5 @@ public static partial class SearchedText
     private static partial Regex YearAndCount();
 
     [GeneratedRegex(@"第(?=[0-9]+号$)|(?<=〕[0-9]+)\s+(?=号)|(?<=环\w{1,4})字(?=$|[^\w\s](?:19|20)[0-9]{2})")]
-    private static partial Regex Customary();
+    private static partial Regex OptionalFiller();
 }

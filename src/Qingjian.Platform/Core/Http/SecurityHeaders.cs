@@ -10,25 +10,25 @@ internal static class SecurityHeaders
         + "media-src 'self' blob:; manifest-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'; require-trusted-types-for 'script'";
 
     // Public pages that other sites may embed. Nobody is signed in there and no action is possible.
-    private const string Embedded = "/public/embed";
+    private const string EmbedPath = "/public/embed";
 
     /// <exception cref="Microsoft.Extensions.Options.OptionsValidationException">A site that may embed is written wrongly.</exception>
     public static void UseSecurityHeaders(this IApplicationBuilder app)
     {
         var sites = EmbeddingSites.Read(app.ApplicationServices.GetRequiredService<IConfiguration>().GetSection(EmbeddingSites.Setting));
-        var embeddable = Policy.Replace("frame-ancestors 'none'", $"frame-ancestors {sites}", StringComparison.Ordinal);
+        var embedPolicy = Policy.Replace("frame-ancestors 'none'", $"frame-ancestors {sites}", StringComparison.Ordinal);
         app.Use(
             (http, next) =>
             {
-                Put(http);
-                if (http.Request.Path.StartsWithSegments(Embedded, StringComparison.OrdinalIgnoreCase))
-                    (http.Response.Headers.ContentSecurityPolicy, http.Response.Headers["Cross-Origin-Resource-Policy"]) = (embeddable, "cross-origin");
+                SetHeaders(http);
+                if (http.Request.Path.StartsWithSegments(EmbedPath, StringComparison.OrdinalIgnoreCase))
+                    (http.Response.Headers.ContentSecurityPolicy, http.Response.Headers["Cross-Origin-Resource-Policy"]) = (embedPolicy, "cross-origin");
                 return next(http);
             }
         );
     }
 
-    public static void Put(HttpContext http)
+    public static void SetHeaders(HttpContext http)
     {
         var headers = http.Response.Headers;
         headers.ContentSecurityPolicy = Policy;
@@ -53,8 +53,8 @@ internal static class SecurityHeaders
             return next(http);
         var origin = request.Headers.Origin.ToString();
         var foreign = origin.Length > 0 && origin != $"{request.Scheme}://{request.Host}";
-        var unmarked = request.Headers.Authorization.Count == 0 && request.Headers["X-Requested-With"] != "qingjian";
-        if (!foreign && !unmarked)
+        var lacksPageHeader = request.Headers.Authorization.Count == 0 && request.Headers["X-Requested-With"] != "qingjian";
+        if (!foreign && !lacksPageHeader)
             return next(http);
         var advice = foreign
             ? "请刷新页面再试；一直这样的，请系统管理员检查代理服务器的设置。"

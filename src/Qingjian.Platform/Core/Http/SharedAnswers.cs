@@ -12,7 +12,7 @@ public static class SharedAnswers
 {
     private static readonly TimeSpan QueryAge = TimeSpan.FromMinutes(10),
         WorkAge = TimeSpan.FromMinutes(1);
-    private static readonly string Nobody = NewId.Make();
+    private static readonly string UnusedId = NewId.Make();
 
     /// <summary>The caller, if the current request shares answers; otherwise null.</summary>
     public static Caller? Asker => AnswerSharing.Current?.Caller;
@@ -20,19 +20,19 @@ public static class SharedAnswers
     /// <summary>The rows of a query, shared with all callers whose query has the same SQL and values. The query selects figures or fields, not whole entities,
     /// and does nothing to them outside the database.</summary>
     public static Task<IReadOnlyList<T>> Shared<T>(this IQueryable<T> query, CancellationToken ct) =>
-        Query<IReadOnlyList<T>>(query, async () => await query.ToListAsync(ct), null, false, ct);
+        RunShared<IReadOnlyList<T>>(query, async () => await query.ToListAsync(ct), null, false, ct);
 
     /// <summary>The number of rows of a query, shared with all callers whose query has the same SQL and values.</summary>
     public static Task<int> SharedCount<T>(this IQueryable<T> rows, CancellationToken ct) =>
-        Query(rows.Select(row => 1), () => rows.CountAsync(ct), null, false, ct);
+        RunShared(rows.Select(row => 1), () => rows.CountAsync(ct), null, false, ct);
 
     /// <summary>Shares a query that takes only rows in one state and within the caller's own area, where guest access makes no difference. Writes to rows in
     /// other states do not invalidate the answer.</summary>
     public static Task<IReadOnlyList<T>> SharedInOwnArea<T>(this IQueryable<T> query, Enum state, CancellationToken ct) =>
-        Query<IReadOnlyList<T>>(
+        RunShared<IReadOnlyList<T>>(
             query,
             async () => await query.ToListAsync(ct),
-            async (former, written) => written($"{state}") ? await query.ToListAsync(ct) : former,
+            async (former, wasWritten) => wasWritten($"{state}") ? await query.ToListAsync(ct) : former,
             true,
             ct
         );
@@ -47,21 +47,21 @@ public static class SharedAnswers
     {
         if (AnswerSharing.Current is not { Caller: var caller } request || db.Caller != caller)
             return await work();
-        var reads = await Reads(request, false, ct);
+        var reads = await CreateTableReads(request, false, ct);
         var key = $"{RolesOf(caller)} {caller.Division} {(reads.WithoutSeals ? "" : caller.PersonId)} {BeijingTime.ClockOf(db.Now).Hour} {question}";
-        return await request.Kept.Of<T>(new(key, reads, WorkAge, work), ct);
+        return await request.Kept.GetOrCompute<T>(new(key, reads, WorkAge, work), ct);
     }
 
-    /// <summary>Caches an answer that is personal to the caller and is requested repeatedly. With <paramref name="lasting"/> it is cached as long as the answer
+    /// <summary>Caches an answer that is personal to the caller and is requested repeatedly. With <paramref name="longLived"/> it is cached as long as the answer
     /// of a query.</summary>
-    internal static Task<T> KeptForAsker<T>(this ModuleDb db, string question, Func<Task<T>> work, CancellationToken ct, bool lasting = false) =>
+    internal static Task<T> CacheForAsker<T>(this ModuleDb db, string question, Func<Task<T>> work, CancellationToken ct, bool longLived = false) =>
         AnswerSharing.Current is { Caller: var caller } request && db.Caller == caller
-            ? request.Kept.Of<T>(
+            ? request.Kept.GetOrCompute<T>(
                 new(
                     $"{caller.PersonId} {caller.PostId} {RolesOf(caller)} {caller.Division} {caller.OrganisationId} {db.Today:O} {question}",
                     // These queries may name the caller, so the read tracker watches for an id that nobody has.
-                    new(Nobody),
-                    lasting ? QueryAge : WorkAge,
+                    new(UnusedId),
+                    longLived ? QueryAge : WorkAge,
                     work
                 ),
                 ct
@@ -76,33 +76,33 @@ public static class SharedAnswers
     )
         where TState : struct, Enum
     {
-        var stored = state.Body is MemberExpression { Member.Name: TableWrites.StateProperty, Expression: ParameterExpression };
-        return Query(Grouped(rows), () => Count(rows), stored && Root(rows.Expression)?.ElementType == typeof(T) ? Mend : null, false, ct);
+        var isStateColumn = state.Body is MemberExpression { Member.Name: TableWrites.StateProperty, Expression: ParameterExpression };
+        return RunShared(GroupByState(rows), () => Count(rows), isStateColumn && FindQueryRoot(rows.Expression)?.ElementType == typeof(T) ? RecountTouched : null, false, ct);
 
-        IQueryable<KeyValuePair<TState, int>> Grouped(IQueryable<T> some) =>
-            some.GroupBy(state).Select(group => new KeyValuePair<TState, int>(group.Key, group.Count()));
+        IQueryable<KeyValuePair<TState, int>> GroupByState(IQueryable<T> subset) =>
+            subset.GroupBy(state).Select(group => new KeyValuePair<TState, int>(group.Key, group.Count()));
 
-        async Task<IReadOnlyDictionary<TState, int>> Count(IQueryable<T> some) => (await Grouped(some).ToListAsync(ct)).ToDictionary();
+        async Task<IReadOnlyDictionary<TState, int>> Count(IQueryable<T> subset) => (await GroupByState(subset).ToListAsync(ct)).ToDictionary();
 
-        async Task<IReadOnlyDictionary<TState, int>> Mend(IReadOnlyDictionary<TState, int> former, Func<string, bool> written)
+        async Task<IReadOnlyDictionary<TState, int>> RecountTouched(IReadOnlyDictionary<TState, int> former, Func<string, bool> wasWritten)
         {
-            var touched = Enum.GetValues<TState>().Where(each => written($"{each}")).ToList();
-            var again = await Count(rows.Where(state.Is(each => touched.Contains(each))));
-            return former.Where(each => !touched.Contains(each.Key)).Concat(again).ToDictionary();
+            var touched = Enum.GetValues<TState>().Where(each => wasWritten($"{each}")).ToList();
+            var recounted = await Count(rows.Where(state.Is(each => touched.Contains(each))));
+            return former.Where(each => !touched.Contains(each.Key)).Concat(recounted).ToDictionary();
         }
     }
 
-    private static async Task<T> Query<T>(
+    private static async Task<T> RunShared<T>(
         IQueryable query,
         Func<Task<T>> work,
-        Func<T, Func<string, bool>, Task<T>>? mend,
+        Func<T, Func<string, bool>, Task<T>>? update,
         bool withoutGuests,
         CancellationToken ct
     )
     {
         if (AnswerSharing.Current is not { } request)
             return await work();
-        var (outer, reads) = (TableReads.Current, await Reads(request, withoutGuests, ct));
+        var (outer, reads) = (TableReads.Current, await CreateTableReads(request, withoutGuests, ct));
         TableReads.Current = reads;
         await using var command = query.CreateDbCommand();
         TableReads.Current = outer;
@@ -111,18 +111,18 @@ public static class SharedAnswers
         var values = command.Parameters.Cast<DbParameter>().Select(each => each.Value is DBNull ? null : each.Value).Prepend(command.CommandText);
         var key = Convert.ToHexString(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(values)));
         // If a query reads its table twice, a row in one state may affect the result for a row in another state.
-        var table = Root(query.Expression)?.EntityType.GetTableName();
-        var once = request.Kept.Tables(TableReads.In(command.CommandText)).Count(each => each == table) == 1;
-        return await request.Kept.Of<T>(new(key, reads, QueryAge, work) { Table = once ? table : null, Mend = mend }, ct);
+        var table = FindQueryRoot(query.Expression)?.EntityType.GetTableName();
+        var readsTableOnce = request.Kept.ExpandViews(TableReads.FindTableNames(command.CommandText)).Count(each => each == table) == 1;
+        return await request.Kept.GetOrCompute<T>(new(key, reads, QueryAge, work) { Table = readsTableOnce ? table : null, Mend = update }, ct);
     }
 
     private static string RolesOf(Caller caller) => string.Join('+', caller.InEachPost().Select(post => post.Role));
 
     // Most people read no sealed case. Their queries are the same once the filter of seals names nobody.
-    private static async Task<TableReads> Reads(AnswerSharing.Request request, bool withoutGuests, CancellationToken ct)
+    private static async Task<TableReads> CreateTableReads(AnswerSharing.Request request, bool withoutGuests, CancellationToken ct)
     {
         var person = request.Caller.PersonId;
-        var teams = await request.Kept.Of<List<string>>(
+        var teams = await request.Kept.GetOrCompute<List<string>>(
             new("readers of seals", new(person), QueryAge, () =>
                 request.Services.GetRequiredService<PlatformDb>().CaseSeals.Select(seal => seal.Readers).Distinct().ToListAsync(ct)
             ),
@@ -131,6 +131,6 @@ public static class SharedAnswers
         return new(person) { WithoutSeals = !teams.Exists(team => team.Contains($"|{person}|", StringComparison.Ordinal)), WithoutGuests = withoutGuests };
     }
 
-    private static EntityQueryRootExpression? Root(Expression query) =>
-        query is MethodCallExpression { Arguments: [var source, ..] } ? Root(source) : query as EntityQueryRootExpression;
+    private static EntityQueryRootExpression? FindQueryRoot(Expression query) =>
+        query is MethodCallExpression { Arguments: [var source, ..] } ? FindQueryRoot(source) : query as EntityQueryRootExpression;
 }

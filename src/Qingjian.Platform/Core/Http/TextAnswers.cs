@@ -2,17 +2,17 @@ namespace Qingjian.Platform.Core.Http;
 
 /// <summary>Converts the responses of an outside service to UTF-8, so that libraries can also read a service that answers in GBK.</summary>
 /// <param name="inner">The handler that calls the service.</param>
-/// <param name="largest">The maximum size of a response in bytes.</param>
-public sealed class TextAnswers(HttpMessageHandler inner, int largest) : DelegatingHandler(inner)
+/// <param name="maxBytes">The maximum size of a response in bytes.</param>
+public sealed class TextAnswers(HttpMessageHandler inner, int maxBytes) : DelegatingHandler(inner)
 {
     /// <inheritdoc/>
     protected override async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken ct)
     {
         var answer = await base.SendAsync(request, ct);
-        using var sent = answer.Content;
-        await sent.LoadIntoBufferAsync(largest, ct);
-        var type = sent.Headers.ContentType;
-        var text = EncodedText.OfAnswer(await sent.ReadAsByteArrayAsync(ct), type?.CharSet);
+        using var originalContent = answer.Content;
+        await originalContent.LoadIntoBufferAsync(maxBytes, ct);
+        var type = originalContent.Headers.ContentType;
+        var text = EncodedText.ReadResponse(await originalContent.ReadAsByteArrayAsync(ct), type?.CharSet);
         answer.Content = new StringContent(text, Encoding.UTF8, type?.MediaType ?? "text/plain");
         return answer;
     }

@@ -15,7 +15,7 @@ internal static class TextGuard
         var request = http.Request;
         if (request.QueryString.Value?.Contains("%00", StringComparison.Ordinal) == true)
             throw new UnfitTextException();
-        if (request.HasJsonContentType() && !IsWide(request))
+        if (request.HasJsonContentType() && !HasWideEncoding(request))
             request.Body = new CheckedJson(request.Body);
         else if (request.HasFormContentType)
             http.Features.Set<IFormFeature>(new CheckedForm(http.Features.GetRequiredFeature<IFormFeature>()));
@@ -23,7 +23,7 @@ internal static class TextGuard
     }
 
     // In UTF-16 and UTF-32 valid text contains zero bytes. Invalid characters in such a body are replaced when it is stored.
-    private static bool IsWide(HttpRequest request) => request.GetTypedHeaders().ContentType?.Encoding is UnicodeEncoding or UTF32Encoding;
+    private static bool HasWideEncoding(HttpRequest request) => request.GetTypedHeaders().ContentType?.Encoding is UnicodeEncoding or UTF32Encoding;
 
     // The form is read when its endpoint asks for it, and no sooner.
     private sealed class CheckedForm(IFormFeature inner) : IFormFeature
@@ -36,11 +36,11 @@ internal static class TextGuard
             set => inner.Form = value;
         }
 
-        public IFormCollection ReadForm() => Checked(inner.ReadForm());
+        public IFormCollection ReadForm() => EnsureStorable(inner.ReadForm());
 
-        public async Task<IFormCollection> ReadFormAsync(CancellationToken ct) => Checked(await inner.ReadFormAsync(ct));
+        public async Task<IFormCollection> ReadFormAsync(CancellationToken ct) => EnsureStorable(await inner.ReadFormAsync(ct));
 
-        private static IFormCollection Checked(IFormCollection form) =>
-            form.SelectMany(field => field.Value).Any(text => text is not null && StoredText.Mended(text) != text) ? throw new UnfitTextException() : form;
+        private static IFormCollection EnsureStorable(IFormCollection form) =>
+            form.SelectMany(field => field.Value).Any(text => text is not null && StoredText.Sanitise(text) != text) ? throw new UnfitTextException() : form;
     }
 }

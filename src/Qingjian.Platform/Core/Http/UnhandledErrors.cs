@@ -16,7 +16,7 @@ internal sealed class UnhandledErrors(ILogger<UnhandledErrors> log) : IException
 
     public async ValueTask<bool> TryHandleAsync(HttpContext httpContext, Exception exception, CancellationToken ct)
     {
-        if (SqliteInterrupts.Ended(exception) && httpContext.RequestAborted.IsCancellationRequested)
+        if (SqliteInterrupts.IsInterrupt(exception) && httpContext.RequestAborted.IsCancellationRequested)
             return true;
         var answer = exception switch
         {
@@ -37,13 +37,13 @@ internal sealed class UnhandledErrors(ILogger<UnhandledErrors> log) : IException
             BadHttpRequestException bad when Where(bad) is { } field => new Refusal("bad-request", $"提交的内容无法读懂：请检查必填项、数字和日期的写法（{field}）。", new Dictionary<string, string[]> { [field] = ["没有填写、写法不对，或者不该有这一项。"] }).WithStatus(bad.StatusCode),
             BadHttpRequestException bad => Refusal.Of("bad-request", "提交的内容无法读懂：请检查必填项、数字和日期的写法。").WithStatus(bad.StatusCode),
             // The first and the last day of the calendar can be typed, and date calculations on them overflow.
-            ArgumentOutOfRangeException { TargetSite: { } thrower } when IsOfCalendar(thrower) => Refusal.Of("bad-request",
+            ArgumentOutOfRangeException { TargetSite: { } thrower } when IsCalendarMethod(thrower) => Refusal.Of("bad-request",
                 "日期太早或者太晚，无法计算。请核对年份。").WithStatus(400),
             _ when httpContext.RequestServices.GetService<MainDatabase>() is { Damage.IsFound: true } => DatabaseDamage.Refusal.WithStatus(503),
             // The exception's own message is not shown, because it may name a logger of another area.
             DamagedDataException => Refusal.Of("data-damaged",
                 $"这段时间有数据在磁盘上损坏，不能读取。请改查其他时段，并请系统管理员从备份恢复（编号 {httpContext.TraceIdentifier}）。").WithStatus(500),
-            _ when LostKeyException.Caused(exception) => Refusal.Of("key-lost",
+            _ when LostKeyException.IsCauseOf(exception) => Refusal.Of("key-lost",
                 "服务器上的密封密钥丢失，加密保存的内容暂时读不出来，数据本身还在。请系统管理员打开“系统健康”，按提示从备份放回密钥。").WithStatus(503),
             DiskReserveException => Problems.DiskReserved,
             _ when exception.IsDiskFull() => Refusal.Of("disk-full", "服务器的磁盘已满，这次没有保存。请保留原件，告诉系统管理员腾出空间后再试。").WithStatus(507),
@@ -56,7 +56,7 @@ internal sealed class UnhandledErrors(ILogger<UnhandledErrors> log) : IException
         if (answer.Status >= 500 && exception is not ClockHeldException)
             log.LogError(exception, "Request {TraceIdentifier} broke.", httpContext.TraceIdentifier);
         // The framework has cleared the response, including its headers.
-        SecurityHeaders.Put(httpContext);
+        SecurityHeaders.SetHeaders(httpContext);
         if (answer.Status == StatusCodes.Status503ServiceUnavailable)
             httpContext.Response.Headers.RetryAfter = SecondsUntilRetry;
         await answer.ExecuteAsync(httpContext);
@@ -64,7 +64,7 @@ internal sealed class UnhandledErrors(ILogger<UnhandledErrors> log) : IException
     }
 
     // An out-of-range year is thrown by a helper method outside the date types.
-    private static bool IsOfCalendar(MethodBase thrower) =>
+    private static bool IsCalendarMethod(MethodBase thrower) =>
         thrower.DeclaringType?.FullName is "System.DateOnly" or "System.DateTime" or "System.DateTimeOffset"
         || thrower.Name is "ThrowArgumentOutOfRange_BadYearMonthDay" or "ThrowArgumentOutOfRange_Year";
 

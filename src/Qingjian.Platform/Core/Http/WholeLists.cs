@@ -10,11 +10,11 @@ namespace Qingjian.Platform.Core.Http;
 /// </summary>
 public static class WholeLists
 {
-    private const int AtOnce = 500;
+    private const int BatchSize = 500;
 
     /// <summary>All rows of a query that is already sorted. While they are enumerated, the context cannot run another query.</summary>
     public static async Task<IReadOnlyCollection<T>> ToAll<T>(this IQueryable<T> sorted, CancellationToken ct) =>
-        new Counted<T>(Allowed(await sorted.CountAsync(ct)), sorted.AsAsyncEnumerable(), ct);
+        new CountedRows<T>(EnsureWithinLimit(await sorted.CountAsync(ct)), sorted.AsAsyncEnumerable(), ct);
 
     /// <summary>All rows, projected by the database.</summary>
     public static Task<IReadOnlyCollection<TView>> ToAll<T, TView>(
@@ -37,53 +37,53 @@ public static class WholeLists
         Tabs<T> tabs,
         Expression<Func<T, TView>> view,
         CancellationToken ct
-    ) => rows.Under(tabs, query.State).ToAll(query, orders, view, ct);
+    ) => rows.WhereInTab(tabs, query.State).ToAll(query, orders, view, ct);
 
     /// <summary>All rows of the requested tab, unprojected.</summary>
     public static Task<IReadOnlyCollection<T>> ToAll<T>(this IQueryable<T> rows, ListQuery query, Orders<T> orders, Tabs<T> tabs, CancellationToken ct) =>
-        rows.Under(tabs, query.State).ToAll(query, orders, ct);
+        rows.WhereInTab(tabs, query.State).ToAll(query, orders, ct);
 
-    /// <summary>For rows with a text id whose views need further queries. <paramref name="dress"/> is given a few hundred rows at a time.</summary>
-    public static Task<IReadOnlyCollection<TView>> ToAllDressed<T, TView>(
+    /// <summary>For rows with a text id whose views need further queries. <paramref name="buildViews"/> is given a few hundred rows at a time.</summary>
+    public static Task<IReadOnlyCollection<TView>> ToAllInBatches<T, TView>(
         this IQueryable<T> rows,
         ListQuery query,
         Orders<T> orders,
         Tabs<T> tabs,
-        Func<IReadOnlyList<T>, Task<List<TView>>> dress,
+        Func<IReadOnlyList<T>, Task<List<TView>>> buildViews,
         CancellationToken ct
-    ) => rows.Under(tabs, query.State).ToAllDressed(query, orders, row => row, dress, ct);
+    ) => rows.WhereInTab(tabs, query.State).ToAllInBatches(query, orders, row => row, buildViews, ct);
 
-    /// <summary>Builds the views in batches, reading only a <paramref name="part"/> of each row.</summary>
-    internal static async Task<IReadOnlyCollection<TView>> ToAllDressed<T, TView>(
+    /// <summary>Builds the views in batches, reading only a <paramref name="projection"/> of each row.</summary>
+    internal static async Task<IReadOnlyCollection<TView>> ToAllInBatches<T, TView>(
         this IQueryable<T> rows,
         ListQuery query,
         Orders<T> orders,
-        Expression<Func<T, T>> part,
-        Func<IReadOnlyList<T>, Task<List<TView>>> dress,
+        Expression<Func<T, T>> projection,
+        Func<IReadOnlyList<T>, Task<List<TView>>> buildViews,
         CancellationToken ct
     )
     {
-        var id = Listing.Ties<T>.TextId ?? throw new InvalidOperationException($"{typeof(T).Name} has no text as id.");
+        var id = Listing.TieBreaker<T>.TextId ?? throw new InvalidOperationException($"{typeof(T).Name} has no text as id.");
         var ids = await rows.Sorted(query, orders).Select(id).Take(ListQuery.ExportLimit + 1).ToListAsync(ct);
         if (ids.Count > ListQuery.ExportLimit)
-            throw TooMany(await rows.CountAsync(ct));
+            throw TooManyRows(await rows.CountAsync(ct));
         var table = WithoutConditions(rows.Expression) is { } bare ? rows.Provider.CreateQuery<T>(bare) : rows;
-        return new Counted<TView>(ids.Count, Dressed(), ct);
+        return new CountedRows<TView>(ids.Count, BuildViews(), ct);
 
-        async IAsyncEnumerable<TView> Dressed()
+        async IAsyncEnumerable<TView> BuildViews()
         {
             var idOf = id.Compile();
-            foreach (var some in ids.Chunk(AtOnce))
+            foreach (var batchIds in ids.Chunk(BatchSize))
             {
-                var found = (await table.Where(id.Is(each => EF.Parameter(some).Contains(each))).Select(part).ToListAsync(ct)).ToDictionary(idOf);
-                foreach (var row in await dress([.. some.Where(found.ContainsKey).Select(each => found[each])]))
+                var found = (await table.Where(id.Is(each => EF.Parameter(batchIds).Contains(each))).Select(projection).ToListAsync(ct)).ToDictionary(idOf);
+                foreach (var row in await buildViews([.. batchIds.Where(found.ContainsKey).Select(each => found[each])]))
                     yield return row;
             }
         }
     }
 
     /// <summary>The rows of a page that was cut for a <see cref="ListQuery.Whole"/> query.</summary>
-    internal static IReadOnlyList<T> ToAll<T>(this Page<T> whole) => Allowed(whole.Total) > 0 ? whole.Items : [];
+    internal static IReadOnlyList<T> ToAll<T>(this Page<T> exportPage) => EnsureWithinLimit(exportPage.Total) > 0 ? exportPage.Items : [];
 
     // Strips the conditions, which have already found the ids. If they were repeated with each batch, the database could prefer their index to the key and read
     // all rows every time. The filters of what the caller may see stay. Returns null for a query that is more than one table with conditions.
@@ -97,12 +97,12 @@ public static class WholeLists
             _ => null,
         };
 
-    private static int Allowed(int count) => count <= ListQuery.ExportLimit ? count : throw TooMany(count);
+    private static int EnsureWithinLimit(int count) => count <= ListQuery.ExportLimit ? count : throw TooManyRows(count);
 
-    private static RefusedException TooMany(int count) =>
+    private static RefusedException TooManyRows(int count) =>
         new(Refusal.Of("too-many-rows", $"符合条件的有 {count} 条，一次最多导出 {ListQuery.ExportLimit} 条。请按日期或行政区分批导出。"));
 
-    private sealed class Counted<T>(int count, IAsyncEnumerable<T> rows, CancellationToken ct) : IReadOnlyCollection<T>
+    private sealed class CountedRows<T>(int count, IAsyncEnumerable<T> rows, CancellationToken ct) : IReadOnlyCollection<T>
     {
         public int Count => count;
 

@@ -12,10 +12,10 @@ internal static class WireJson
     {
         StoredJson.Apply(options);
         options.RespectNullableAnnotations = true;
-        options.TypeInfoResolver = new DefaultJsonTypeInfoResolver().WithAddedModifier(RequireWhatCannotBeNull).WithAddedModifier(NoteWhatHasNoMeaning);
+        options.TypeInfoResolver = new DefaultJsonTypeInfoResolver().WithAddedModifier(RequireNonNullables).WithAddedModifier(NoteInvalidValues);
     }
 
-    private static void RequireWhatCannotBeNull(JsonTypeInfo type)
+    private static void RequireNonNullables(JsonTypeInfo type)
     {
         foreach (var property in type.Properties)
             if (
@@ -26,7 +26,7 @@ internal static class WireJson
     }
 
     // The JSON reader accepts null within a list, any number for an enum, and 1e999 as infinity.
-    private static void NoteWhatHasNoMeaning(JsonTypeInfo type)
+    private static void NoteInvalidValues(JsonTypeInfo type)
     {
         if (type.Kind != JsonTypeInfoKind.Object)
             return;
@@ -39,21 +39,21 @@ internal static class WireJson
         );
         type.OnDeserialized += read =>
         {
-            foreach (var (field, shape) in fields.Value)
-                if (field.Get!(read) is { } value && !Means(value, shape))
+            foreach (var (field, nullability) in fields.Value)
+                if (field.Get!(read) is { } value && !IsMeaningful(value, nullability))
                     UnfitBody.Note(new("A null or a number that stands for nothing.", $"$.{field.Name}", null, null));
         };
     }
 
-    private static bool Means(object? value, NullabilityInfo? shape) =>
+    private static bool IsMeaningful(object? value, NullabilityInfo? nullability) =>
         value switch
         {
-            null => shape?.ReadState != NullabilityState.NotNull,
+            null => nullability?.ReadState != NullabilityState.NotNull,
             Enum choice => Enum.IsDefined(choice.GetType(), choice) || choice.GetType().IsDefined(typeof(FlagsAttribute)),
             double number => double.IsFinite(number),
             string or byte[] => true,
-            IDictionary named => named.Values.Cast<object?>().All(each => Means(each, shape?.GenericTypeArguments.LastOrDefault())),
-            IList list => list.Cast<object?>().All(each => Means(each, shape?.ElementType ?? shape?.GenericTypeArguments.FirstOrDefault())),
+            IDictionary dictionary => dictionary.Values.Cast<object?>().All(each => IsMeaningful(each, nullability?.GenericTypeArguments.LastOrDefault())),
+            IList list => list.Cast<object?>().All(each => IsMeaningful(each, nullability?.ElementType ?? nullability?.GenericTypeArguments.FirstOrDefault())),
             _ => true,
         };
 }

@@ -6,14 +6,14 @@ namespace Qingjian.Platform.Core.Http;
 public readonly record struct Word<TEnum>(TEnum Value)
     where TEnum : struct, Enum
 {
-    private static readonly Dictionary<string, TEnum> Known = Enum.GetValues<TEnum>()
+    private static readonly Dictionary<string, TEnum> ValuesByWord = Enum.GetValues<TEnum>()
         .ToDictionary(value => JsonNamingPolicy.CamelCase.ConvertName(value.ToString()), StringComparer.OrdinalIgnoreCase);
 
 #pragma warning disable CA1000 // The framework looks for this very member on the type of the parameter.
     /// <summary>Parses a word, ignoring case. Numbers are not accepted.</summary>
     public static bool TryParse(string? text, IFormatProvider? provider, out Word<TEnum> word)
     {
-        var found = Known.TryGetValue(text ?? "", out var value);
+        var found = ValuesByWord.TryGetValue(text ?? "", out var value);
         word = new(value);
         return found;
     }

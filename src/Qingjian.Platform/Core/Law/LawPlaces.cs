@@ -3,7 +3,7 @@ namespace Qingjian.Platform.Core.Law;
 /// <summary>Some shipped files are the plan or the rule of one province. They apply only in that province.</summary>
 public static class LawPlaces
 {
-    private static readonly Dictionary<string, string> Provinces = new(StringComparer.Ordinal)
+    private static readonly Dictionary<string, string> ProvinceByPath = new(StringComparer.Ordinal)
     {
         ["plan-indicators/2016-01-01.json"] = "50",
         ["plan-indicators/2021-01-01.json"] = "50",
@@ -14,6 +14,6 @@ public static class LawPlaces
     };
 
     /// <summary>Returns a test of whether the law file at a path applies in a division.</summary>
-    public static Func<string, bool> HoldsIn(string division) =>
-        path => !Provinces.TryGetValue(path, out var province) || division.StartsWith(province, StringComparison.Ordinal);
+    public static Func<string, bool> AppliesIn(string division) =>
+        path => !ProvinceByPath.TryGetValue(path, out var province) || division.StartsWith(province, StringComparison.Ordinal);
 }

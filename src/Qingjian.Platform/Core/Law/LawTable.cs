@@ -7,64 +7,64 @@ namespace Qingjian.Platform.Core.Law;
 /// <typeparam name="T">The body of the table; fields are written in snake_case.</typeparam>
 public sealed class LawTable<T>
 {
-    private readonly List<LawVersion<T>> inFolders = [];
-    private readonly string uploads;
-    private readonly OwnLaw? own;
-    private volatile Versions? read;
+    private readonly List<LawVersion<T>> folderVersions = [];
+    private readonly string uploadPrefix;
+    private readonly OwnLaw? ownLaw;
+    private volatile Versions? cachedVersions;
 
     /// <param name="storage">Says where the law files are stored.</param>
     /// <param name="kind">Folder of the table, e.g. <c>clue-sources</c>.</param>
-    /// <param name="own">Given for a table that the bureau may upload as a sheet.</param>
+    /// <param name="ownLaw">Given for a table that the bureau may upload as a sheet.</param>
     /// <exception cref="InvalidOperationException">The table is missing or cannot be read; the message says which file.</exception>
-    public LawTable(StorageOptions storage, string kind, OwnLaw? own = null)
+    public LawTable(StorageOptions storage, string kind, OwnLaw? ownLaw = null)
     {
         ArgumentNullException.ThrowIfNull(storage);
-        (this.own, uploads) = (own, $"{OwnLaw.Folder}{kind}/");
+        (this.ownLaw, uploadPrefix) = (ownLaw, $"{OwnLaw.Folder}{kind}/");
         var folder = Directory.Exists(storage.LawFolder) ? storage.LawFolder : Path.Combine(AppContext.BaseDirectory, "law");
         var path = Path.Combine(folder, kind);
         if (!Directory.Exists(path))
             throw new InvalidOperationException($"法规数据缺少目录 {kind}（在 {folder} 下），请补齐后再启动。");
         string[] roots = storage.LocalLawFolder is { Length: > 0 } local && Directory.Exists(Path.Combine(local, kind)) ? [folder, local] : [folder];
-        var restated = Restated(Path.Combine(folder, "trust"));
+        var trustUpdates = ReadTrustUpdates(Path.Combine(folder, "trust"));
         foreach (var root in roots)
         foreach (var file in Directory.EnumerateFiles(Path.Combine(root, kind), "*.json", SearchOption.AllDirectories).Order(StringComparer.Ordinal))
         {
-            var version = Read(Path.GetRelativePath(root, file).Replace('\\', '/'), File.ReadAllBytes(file));
-            inFolders.Add(restated[version.Path].Aggregate(version, Trusted));
+            var version = ParseVersion(Path.GetRelativePath(root, file).Replace('\\', '/'), File.ReadAllBytes(file));
+            folderVersions.Add(trustUpdates[version.Path].Aggregate(version, WithTrust));
         }
         if (All.Count == 0)
             throw new InvalidOperationException($"法规数据目录 {kind} 是空的（在 {folder} 下），请补齐后再启动。");
     }
 
     /// <summary>Every version that was not corrected, by path.</summary>
-    public IReadOnlyList<LawVersion<T>> All => Present.Standing;
+    public IReadOnlyList<LawVersion<T>> All => CurrentVersions.Standing;
 
     /// <summary>Every version, including those that were corrected.</summary>
-    public IReadOnlyList<LawVersion<T>> Ever => Present.Ever;
+    public IReadOnlyList<LawVersion<T>> Ever => CurrentVersions.Ever;
 
     /// <summary>The version in force on a Beijing day, or the first version for an earlier day. A version that the bureau uploaded takes precedence over any
     /// other.</summary>
     public LawVersion<T> On(DateOnly day) =>
-        All.Where(version => version.From <= day).MaxBy(version => (OwnLaw.Has(version.Path), version.From)) ?? All.MinBy(version => version.From)!;
+        All.Where(version => version.From <= day).MaxBy(version => (OwnLaw.IsUploaded(version.Path), version.From)) ?? All.MinBy(version => version.From)!;
 
-    private Versions Present
+    private Versions CurrentVersions
     {
         get
         {
-            var files = own?.Files;
-            if (read is { } known && ReferenceEquals(known.Of, files))
+            var files = ownLaw?.Files;
+            if (cachedVersions is { } known && ReferenceEquals(known.Of, files))
                 return known;
-            List<LawVersion<T>> ever =
+            List<LawVersion<T>> allVersions =
             [
-                .. inFolders,
-                .. (files ?? []).Where(file => file.Path.StartsWith(uploads, StringComparison.Ordinal)).Select(file => Read(file.Path, file.Bytes.Span)),
+                .. folderVersions,
+                .. (files ?? []).Where(file => file.Path.StartsWith(uploadPrefix, StringComparison.Ordinal)).Select(file => ParseVersion(file.Path, file.Bytes.Span)),
             ];
-            var corrected = ever.Select(version => version.Corrects).ToHashSet();
-            return read = new(files, ever, ever.FindAll(version => !corrected.Contains(version.Path)));
+            var corrected = allVersions.Select(version => version.Corrects).ToHashSet();
+            return cachedVersions = new(files, allVersions, allVersions.FindAll(version => !corrected.Contains(version.Path)));
         }
     }
 
-    private static LawVersion<T> Read(string path, ReadOnlySpan<byte> bytes)
+    private static LawVersion<T> ParseVersion(string path, ReadOnlySpan<byte> bytes)
     {
         try
         {
@@ -74,7 +74,7 @@ public sealed class LawTable<T>
                 Path = path,
                 Corrects = head.Corrects,
             };
-            return Trusted(version, head.Trust);
+            return WithTrust(version, head.Trust);
         }
         catch (JsonException fault)
         {
@@ -82,21 +82,21 @@ public sealed class LawTable<T>
         }
     }
 
-    private static LawVersion<T> Trusted(LawVersion<T> version, string word) =>
+    private static LawVersion<T> WithTrust(LawVersion<T> version, string word) =>
         word == "setting" ? version with { Setting = true } : version with { Trust = word, Setting = false };
 
     // The trust levels that later reviews gave to published files, by path, oldest first.
-    private static ILookup<string, string> Restated(string folder) =>
+    private static ILookup<string, string> ReadTrustUpdates(string folder) =>
         (
             from file in Directory.Exists(folder) ? Directory.GetFiles(folder, "*.json") : []
             orderby file
-            from finding in JsonSerializer.Deserialize<Check>(File.ReadAllBytes(file), OwnLaw.Json)!.Restated
+            from finding in JsonSerializer.Deserialize<TrustReview>(File.ReadAllBytes(file), OwnLaw.Json)!.Restated
             where finding.Trust is not null
             from path in finding.Paths
             select (path, finding.Trust)
         ).ToLookup(each => each.path, each => each.Trust!, StringComparer.Ordinal);
 
-    private sealed record Check(IReadOnlyList<Finding> Restated);
+    private sealed record TrustReview(IReadOnlyList<Finding> Restated);
 
     private sealed record Finding(IReadOnlyList<string> Paths, string? Trust = null);
 

@@ -30,5 +30,5 @@ public sealed class OwnLaw
     }
 
     /// <summary>Whether a path is that of an uploaded file.</summary>
-    public static bool Has(string? path) => path?.StartsWith(Folder, StringComparison.Ordinal) == true;
+    public static bool IsUploaded(string? path) => path?.StartsWith(Folder, StringComparison.Ordinal) == true;
 }

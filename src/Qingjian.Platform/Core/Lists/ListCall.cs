@@ -11,7 +11,7 @@ internal sealed class ListCall(ListQuery query, object filter, IServiceProvider 
     public ListQuery Query { get; private set; } = query;
     public CancellationToken Stop => ct;
 
-    public async Task FindRenamed()
+    public async Task AddRenamedIds()
     {
         if (Query.Text is not null && services.GetService<IEnterpriseNames>() is { } names)
             Query = await Query.WithRenamed(names, ct);
@@ -30,24 +30,24 @@ internal sealed class ListCall(ListQuery query, object filter, IServiceProvider 
     }
 
     /// <summary>Binds all arguments of a method except the one of the given type, so that the method can be called once per row.</summary>
-    public Func<object?, object?> Bind(Delegate method, Type? given)
+    public Func<object?, object?> Bind(Delegate method, Type? openType)
     {
         var parameters = method.Method.GetParameters();
-        var open = given is null ? -1 : Array.FindIndex(parameters, parameter => parameter.ParameterType.IsAssignableFrom(given));
-        object?[] arguments = [.. parameters.Select((parameter, at) => at == open ? null : Argument(parameter.ParameterType))];
+        var openPosition = openType is null ? -1 : Array.FindIndex(parameters, parameter => parameter.ParameterType.IsAssignableFrom(openType));
+        object?[] arguments = [.. parameters.Select((parameter, at) => at == openPosition ? null : ResolveArgument(parameter.ParameterType))];
         var invoker = MethodInvoker.Create(method.Method);
         return first =>
         {
-            if (open >= 0)
-                arguments[open] = first;
+            if (openPosition >= 0)
+                arguments[openPosition] = first;
             return invoker.Invoke(method.Target, arguments.AsSpan());
         };
     }
 
     /// <summary>The value of an <see cref="Outcome{T}"/> or its refusal; anything else as it is.</summary>
-    public static object? Opened(object? result) => result is IUnion outcome ? outcome.Value : result;
+    public static object? UnwrapOutcome(object? result) => result is IUnion outcome ? outcome.Value : result;
 
-    private object Argument(Type type) =>
+    private object ResolveArgument(Type type) =>
         type == typeof(ListQuery) ? Query
         : type == typeof(CancellationToken) ? ct
         : type == filter.GetType() ? filter

@@ -12,18 +12,18 @@ internal sealed class ListColumns<TRow> : OrderedDictionary<string, ListColumn<T
     private const double UsualWidth = 18,
         ParagraphWidth = 40;
 
-    private static readonly ConcurrentDictionary<Enum, ColouredLabel> Words = [];
+    private static readonly ConcurrentDictionary<Enum, ColouredLabel> LabelCache = [];
 
     /// <exception cref="ArgumentException">A column has no value of its own, and the row no field of its name.</exception>
-    public SheetColumns<TRow> ForSheet()
+    public SheetColumns<TRow> ToSheetColumns()
     {
         var sheet = new SheetColumns<TRow>();
         foreach (var (key, column) in this)
         {
-            var value = ValueOf(key, column);
+            var value = GetValueReader(key, column);
             sheet[key] = new(
                 column.Title,
-                row => Plain(value(row)) is var cell && cell is ColouredLabel toned ? toned.Word : cell,
+                row => ToCellValue(value(row)) is var cell && cell is ColouredLabel coloured ? coloured.Word : cell,
                 column.Width > 0 ? Math.Max(column.Width, column.As == CellKind.Time ? UsualWidth : 0)
                     : column.Paragraph ? ParagraphWidth
                     : UsualWidth
@@ -33,26 +33,26 @@ internal sealed class ListColumns<TRow> : OrderedDictionary<string, ListColumn<T
     }
 
     /// <summary>Returns the computed cells and the running deadlines of each row.</summary>
-    public List<RowCells> CellsOf(IEnumerable<TRow> rows)
+    public List<RowCells> BuildCells(IEnumerable<TRow> rows)
     {
-        var worked = this.Where(each => IsWorkedOut(each.Key, each.Value)).Select(each => (each.Key, Value: ValueOf(each.Key, each.Value))).ToList();
+        var computedColumns = this.Where(each => IsComputed(each.Key, each.Value)).Select(each => (each.Key, Value: GetValueReader(each.Key, each.Value))).ToList();
         return
         [
             .. rows.Select(row => new RowCells(
-                worked.ToDictionary(each => each.Key, each => Plain(each.Value(row))),
+                computedColumns.ToDictionary(each => each.Key, each => ToCellValue(each.Value(row))),
                 [.. this.Where(each => each.Value.IsRunning?.Invoke(row) == true).Select(each => each.Key)]
             )),
         ];
     }
 
     /// <summary>The non-empty cells that a page shows by default, as text.</summary>
-    public List<ListedFact> FactsOf(TRow row) =>
+    public List<ListedFact> BuildFacts(TRow row) =>
         [
             .. from each in this
             where !each.Value.Hidden
-            let text = Plain(ValueOf(each.Key, each.Value)(row)) switch
+            let text = ToCellValue(GetValueReader(each.Key, each.Value)(row)) switch
             {
-                ColouredLabel toned => toned.Word,
+                ColouredLabel coloured => coloured.Word,
                 bool yes => yes ? "是" : "否",
                 DateOnly day => day.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture),
                 DateTimeOffset at => BeijingTime
@@ -65,56 +65,56 @@ internal sealed class ListColumns<TRow> : OrderedDictionary<string, ListColumn<T
         ];
 
     /// <summary>Describes the columns for the pages, in the API description.</summary>
-    public List<ShownColumn> Described(Func<string, bool> sorts) =>
+    public List<ShownColumn> DescribeColumns(Func<string, bool> isSortable) =>
         [
             .. from each in this
             let column = each.Value
             let order = column.SortsBy ?? each.Key
-            let workedOut = IsWorkedOut(each.Key, column)
-            let type = workedOut ? null : Readable(Field(each.Key))
-            select new ShownColumn(each.Key, column.Title, workedOut, column.As ?? (type == typeof(Money) ? CellKind.Money : null))
+            let isComputed = IsComputed(each.Key, column)
+            let type = isComputed ? null : RequireReadableType(GetRowField(each.Key))
+            select new ShownColumn(each.Key, column.Title, isComputed, column.As ?? (type == typeof(Money) ? CellKind.Money : null))
             {
                 Width = column.Width,
                 Due = column.IsRunning is not null,
                 Paragraph = column.Paragraph,
                 Hidden = column.Hidden,
                 None = column.EmptyText,
-                Sort = sorts(order) ? order : null,
+                Sort = isSortable(order) ? order : null,
             },
         ];
 
     // A page cannot show a list in a cell, so a list of names counts as computed and is joined here.
-    private static bool IsWorkedOut(string key, ListColumn<TRow> column) =>
-        column.Value is not null || typeof(IEnumerable<string>).IsAssignableFrom(Field(key).PropertyType);
+    private static bool IsComputed(string key, ListColumn<TRow> column) =>
+        column.Value is not null || typeof(IEnumerable<string>).IsAssignableFrom(GetRowField(key).PropertyType);
 
-    private static Func<TRow, object?> ValueOf(string key, ListColumn<TRow> column)
+    private static Func<TRow, object?> GetValueReader(string key, ListColumn<TRow> column)
     {
-        if (column.Value is { } own)
-            return own;
-        var field = Field(key);
+        if (column.Value is { } declaredValue)
+            return declaredValue;
+        var field = GetRowField(key);
         return row => field.GetValue(row);
     }
 
-    private static Type Readable(PropertyInfo field) =>
+    private static Type RequireReadableType(PropertyInfo field) =>
         (Nullable.GetUnderlyingType(field.PropertyType) ?? field.PropertyType) is var type
-        && (type.IsEnum ? EnumLabels.Of(type).Count > 0 : type.IsValueType || type == typeof(string))
+        && (type.IsEnum ? EnumLabels.ListLabels(type).Count > 0 : type.IsValueType || type == typeof(string))
             ? type
             : throw new ArgumentException($"People cannot read {field.Name} of {typeof(TRow).FullName} as it is. Give the column a value.");
 
-    private static PropertyInfo Field(string key) =>
+    private static PropertyInfo GetRowField(string key) =>
         typeof(TRow).GetProperty(key, BindingFlags.Public | BindingFlags.Instance | BindingFlags.IgnoreCase)
         ?? throw new ArgumentException($"{typeof(TRow).FullName} has no field {key}. Give the column a value.");
 
-    private static ColouredLabel WordOf(Enum value)
+    private static ColouredLabel ToColouredLabel(Enum value)
     {
-        var said = EnumLabels.Of(value.GetType())[value.ToString()];
-        return new(said.Word, said.Tone);
+        var label = EnumLabels.ListLabels(value.GetType())[value.ToString()];
+        return new(label.Word, label.Tone);
     }
 
-    private static object? Plain(object? value) =>
+    private static object? ToCellValue(object? value) =>
         value switch
         {
-            Enum word => Words.GetOrAdd(word, WordOf),
+            Enum word => LabelCache.GetOrAdd(word, ToColouredLabel),
             Money amount => amount.Yuan,
             IEnumerable<string> names => string.Join('、', names),
             _ => value,

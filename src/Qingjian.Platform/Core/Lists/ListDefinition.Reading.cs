@@ -7,87 +7,87 @@ namespace Qingjian.Platform.Core.Lists;
 // Reads a page of the list.
 public sealed partial class ListDefinition<T, TRow>
 {
-    private readonly ConcurrentDictionary<LambdaExpression, Delegate> compiled = [];
-    private Expression<Func<T, string?>>[]? searched;
+    private readonly ConcurrentDictionary<LambdaExpression, Delegate> compiledFields = [];
+    private Expression<Func<T, string?>>[]? searchFields;
 
-    private bool ShowsMany => ToRows is not null && typeof(Task).IsAssignableFrom(ToRows.Method.ReturnType);
+    private bool ConvertsInBatches => ToRows is not null && typeof(Task).IsAssignableFrom(ToRows.Method.ReturnType);
 
-    private async Task<Outcome<Page<TRow>>> ReadPage(Delegate from, Tabs<T> declared, ListCall call)
+    private async Task<Outcome<Page<TRow>>> ReadPage(Delegate from, Tabs<T> declaredTabs, ListCall call)
     {
-        var (found, tabs, query) = await Find(from, declared, call);
+        var (found, tabs, query) = await CallSource(from, declaredTabs, call);
         var ct = call.Stop;
         switch (found)
         {
             case Refusal why:
                 return why;
-            case Page<T> cut:
-                return cut.As(await Shown(cut.Items, call));
+            case Page<T> ownPage:
+                return ownPage.As(await BuildRows(ownPage.Items, call));
             case IQueryable<T> rows when ToRows is null:
                 return await (
                     tabs.IsEmpty
-                        ? Narrowed(rows, query).ToPage(query, OrdersOf(query), View, ct)
-                        : Narrowed(rows, query).ToPage(query, OrdersOf(query), tabs, View, ct)
+                        ? ApplyFilters(rows, query).ToPage(query, GetOrders(query), View, ct)
+                        : ApplyFilters(rows, query).ToPage(query, GetOrders(query), tabs, View, ct)
                 );
             case IQueryable<T> rows:
                 var entities = await (
-                    tabs.IsEmpty ? Narrowed(rows, query).ToPage(query, OrdersOf(query), ct) : Narrowed(rows, query).ToPage(query, OrdersOf(query), tabs, ct)
+                    tabs.IsEmpty ? ApplyFilters(rows, query).ToPage(query, GetOrders(query), ct) : ApplyFilters(rows, query).ToPage(query, GetOrders(query), tabs, ct)
                 );
-                return entities.As(await Shown(entities.Items, call));
+                return entities.As(await BuildRows(entities.Items, call));
             default:
-                var all = Narrowed((IEnumerable<T>)found!, query);
-                var page = Under(all, tabs, query).ToPage(query, tabs.IsEmpty ? null : tabs.CountsOf(all));
-                return page.As(await Shown(page.Items, call));
+                var all = ApplyFilters((IEnumerable<T>)found!, query);
+                var page = ApplyTabAndSort(all, tabs, query).ToPage(query, tabs.IsEmpty ? null : tabs.CountInMemory(all));
+                return page.As(await BuildRows(page.Items, call));
         }
     }
 
-    private static async Task<(object? Found, Tabs<T> Tabs, ListQuery Query)> Find(Delegate from, Tabs<T> declared, ListCall call)
+    private static async Task<(object? Found, Tabs<T> Tabs, ListQuery Query)> CallSource(Delegate from, Tabs<T> declaredTabs, ListCall call)
     {
         if (ListFilters.HasEnterprise<T>())
-            await call.FindRenamed();
-        var found = ListCall.Opened(await call.Call(from));
-        return found is Tabbed<T> own ? (own.Rows, own.Tabs, call.Query with { State = own.Under ?? call.Query.State }) : (found, declared, call.Query);
+            await call.AddRenamedIds();
+        var found = ListCall.UnwrapOutcome(await call.Call(from));
+        return found is Tabbed<T> tabbed ? (tabbed.Rows, tabbed.Tabs, call.Query with { State = tabbed.Under ?? call.Query.State }) : (found, declaredTabs, call.Query);
     }
 
     // A list without a default order keeps the order of its source until the user sorts it.
-    private Orders<T> OrdersOf(ListQuery query) => Unasked is null && !orders.Value.ContainsKey(query.Sort?.TrimStart('-') ?? "") ? [] : orders.Value;
+    private Orders<T> GetOrders(ListQuery query) => DefaultOrder is null && !orders.Value.ContainsKey(query.Sort?.TrimStart('-') ?? "") ? [] : orders.Value;
 
     /// <summary>Applies the declared search, county and days: for a total or another endpoint that must find the same entities as the list.</summary>
-    public IQueryable<T> Narrowed(IQueryable<T> rows, ListQuery query)
+    public IQueryable<T> ApplyFilters(IQueryable<T> rows, ListQuery query)
     {
         if (!FiltersItself)
-            rows = rows.WhereContains(query, searched ??= Searched);
-        if (!FiltersItself && !string.IsNullOrEmpty(query.Division) && Area is { } area)
+            rows = rows.WhereContains(query, searchFields ??= SearchFields);
+        if (!FiltersItself && !string.IsNullOrEmpty(query.Division) && CountyField is { } area)
             rows = rows.InDivision(query.Division, area);
         return At is null ? rows : rows.Between(query, At);
     }
 
-    private List<T> Narrowed(IEnumerable<T> entities, ListQuery query)
+    private List<T> ApplyFilters(IEnumerable<T> entities, ListQuery query)
     {
-        if (!FiltersItself && query.Text is not null && (searched ??= Searched).Select(Compiled).ToList() is [_, ..] texts)
+        if (!FiltersItself && query.Text is not null && (searchFields ??= SearchFields).Select(GetCompiled).ToList() is [_, ..] texts)
             entities = entities.Where(entity => query.Matches([.. texts.Select(text => text(entity))]));
-        if (!FiltersItself && !string.IsNullOrEmpty(query.Division) && Area is { } area)
+        if (!FiltersItself && !string.IsNullOrEmpty(query.Division) && CountyField is { } area)
             entities = entities.AsQueryable().InDivision(query.Division, area);
         return [.. At is null ? entities : entities.AsQueryable().Between(query, At)];
     }
 
-    private List<T> Under(List<T> entities, Tabs<T> tabs, ListQuery query)
+    private List<T> ApplyTabAndSort(List<T> entities, Tabs<T> tabs, ListQuery query)
     {
-        var under = tabs.Of(query.State) is { } condition ? entities.FindAll(condition.CompileFor(entities.Count).Invoke) : entities;
-        return OrdersOf(query) is { Count: > 0 } known ? [.. under.AsQueryable().Sorted(query, known)] : under;
+        var tabRows = tabs.FindCondition(query.State) is { } condition ? entities.FindAll(condition.CompileFor(entities.Count).Invoke) : entities;
+        return GetOrders(query) is { Count: > 0 } sortOrders ? [.. tabRows.AsQueryable().Sorted(query, sortOrders)] : tabRows;
     }
 
-    private async Task<IReadOnlyList<TRow>> Shown(IReadOnlyList<T> entities, ListCall call) =>
-        ShowsMany ? [.. (IEnumerable<TRow>)(await call.Call(ToRows!, entities.ToList()))!] : [.. entities.Select(Each(call))];
+    private async Task<IReadOnlyList<TRow>> BuildRows(IReadOnlyList<T> entities, ListCall call) =>
+        ConvertsInBatches ? [.. (IEnumerable<TRow>)(await call.Call(ToRows!, entities.ToList()))!] : [.. entities.Select(GetRowConverter(call))];
 
-    private Func<T, TRow> Each(ListCall call)
+    private Func<T, TRow> GetRowConverter(ListCall call)
     {
         if (ToRows is null)
-            return Compiled(View);
-        var show = call.Bind(ToRows, typeof(T));
-        return entity => (TRow)show(entity)!;
+            return GetCompiled(View);
+        var convert = call.Bind(ToRows, typeof(T));
+        return entity => (TRow)convert(entity)!;
     }
 
-    private Func<T, TValue> Compiled<TValue>(Expression<Func<T, TValue>> field) => (Func<T, TValue>)compiled.GetOrAdd(field, static each => each.Compile());
+    private Func<T, TValue> GetCompiled<TValue>(Expression<Func<T, TValue>> field) => (Func<T, TValue>)compiledFields.GetOrAdd(field, static each => each.Compile());
 }
 
 /// <summary>The result of a list's source whose tabs depend on the request, e.g. on the current time.</summary>

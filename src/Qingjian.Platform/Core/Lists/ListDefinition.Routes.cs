@@ -17,7 +17,7 @@ public sealed partial class ListDefinition<T, TRow>
     /// <returns>The endpoint of the list.</returns>
     public RouteHandlerBuilder Map<TFilter>(RouteGroupBuilder group, string path = "/")
         where TFilter : notnull =>
-        Map<TFilter>(group, path, Source ?? throw new InvalidOperationException($"The list {Title} needs From."), Tabs ?? [], Topic, Exported);
+        Map<TFilter>(group, path, Source ?? throw new InvalidOperationException($"The list {Title} needs From."), Tabs ?? [], Topic, ExportAudit);
 
     /// <summary>Maps the list and its export, for a list without filters of its own.</summary>
     public RouteHandlerBuilder Map(RouteGroupBuilder group, string path = "/") => Map<NoFilter>(group, path);
@@ -49,7 +49,7 @@ public sealed partial class ListDefinition<T, TRow>
                     sheet.Progress.Title = Title;
                     if (!(await ReadAll(from, tabs, ticked, call)).Try(out var all, out var why))
                         return why;
-                    all = Among(all, ticked);
+                    all = KeepTicked(all, ticked);
                     sheet.Progress.Total = all.Count;
                     var head = Head is null ? new(Title, query.Scope) : (ExportHead)(await call.Call(Head))!;
                     var audit = new AuditRecord(kind, type, head.ObjectId ?? id, $"导出{head.Title} {all.Count} 条");
@@ -67,61 +67,61 @@ public sealed partial class ListDefinition<T, TRow>
                     CallerContext caller,
                     HttpContext http
                 ) =>
-                    (await ColumnCipher.ForList(() => ReadPage(from, tabs, new(query, filter, http.RequestServices, http.RequestAborted)))).Try(
+                    (await ColumnCipher.ReadForList(() => ReadPage(from, tabs, new(query, filter, http.RequestServices, http.RequestAborted)))).Try(
                         out var page,
                         out var why
                     )
                         ? page with
                             {
-                                Items = [.. page.Items.Select(caller.Shown)],
-                                Cells = cells == true ? columns.CellsOf(page.Items) : page.Cells,
+                                Items = [.. page.Items.Select(caller.ShowToCaller)],
+                                Cells = cells == true ? columns.BuildCells(page.Items) : page.Cells,
                             }
                         : why
             )
             .Requires(Reads)
             .WithSummary($"列出{Title}")
-            .WithMetadata(new Searchable(() => ForSearch(typeof(TFilter), from, tabs)))
+            .WithMetadata(new Searchable(() => ToSearchedList(typeof(TFilter), from, tabs)))
             .WithMetadata(
                 new DeclaredList(
-                    services => Described(typeof(TFilter), tabs, topic) with { Many = ManyDuties(services) },
-                    () => new(typeof(TRow), [.. NumberFields], Area is not null)
+                    services => DescribeList(typeof(TFilter), tabs, topic) with { Many = FindBulkPermissions(services) },
+                    () => new(typeof(TRow), [.. NumberFields], CountyField is not null)
                 )
             );
     }
 
-    private List<Permission>? ManyDuties(IServiceProvider services)
+    private List<Permission>? FindBulkPermissions(IServiceProvider services)
     {
-        var acts = services.GetServices<RowActions>().FirstOrDefault(each => each.Thing == (RowsOf ?? typeof(T)));
-        return RowId is not null && acts?.Duties.Distinct().ToList() is [_, ..] permissions ? permissions : null;
+        var rowActions = services.GetServices<RowActions>().FirstOrDefault(each => each.Thing == (RowsOf ?? typeof(T)));
+        return RowId is not null && rowActions?.Duties.Distinct().ToList() is [_, ..] permissions ? permissions : null;
     }
 
-    private ShownList Described(Type filter, Tabs<T> tabs, string? topic)
+    private ShownList DescribeList(Type filter, Tabs<T> tabs, string? topic)
     {
         // The build writes the API description, so an inconsistent declaration fails the build.
-        _ = ExportedPart();
+        _ = BuildExportSelector();
         if (ToRows is null)
             _ = View;
         else if (
-            ToRows.Method.ReturnType is var made
-            && !(ShowsMany ? typeof(IEnumerable<TRow>).IsAssignableFrom(made.GenericTypeArguments[0]) : made == typeof(TRow))
+            ToRows.Method.ReturnType is var returnType
+            && !(ConvertsInBatches ? typeof(IEnumerable<TRow>).IsAssignableFrom(returnType.GenericTypeArguments[0]) : returnType == typeof(TRow))
         )
             throw new InvalidOperationException($"Show of the list {Title} makes no {typeof(TRow).Name}.");
         return new(
             topic,
-            Unasked,
-            columns.Described(orders.Value.ContainsKey),
-            [.. tabs.Shown()],
-            [.. filter.GetConstructors().SelectMany(each => each.GetParameters()).Where(each => each.IsDefined(typeof(OfferedAttribute))).Select(Offered)],
+            DefaultOrder,
+            columns.DescribeColumns(orders.Value.ContainsKey),
+            [.. tabs.ListShownTabs()],
+            [.. filter.GetConstructors().SelectMany(each => each.GetParameters()).Where(each => each.IsDefined(typeof(OfferedAttribute))).Select(ToShownFilter)],
             IsSelectable
         );
     }
 
-    private static ShownFilter Offered(ParameterInfo field) =>
+    private static ShownFilter ToShownFilter(ParameterInfo field) =>
         new(
             JsonNamingPolicy.CamelCase.ConvertName(field.Name!),
             field.GetCustomAttribute<OfferedAttribute>()!.Label,
-            (Nullable.GetUnderlyingType(field.ParameterType) ?? field.ParameterType).GenericTypeArguments is [var words]
-                ? EnumLabels.Of(words).ToDictionary(each => JsonNamingPolicy.CamelCase.ConvertName(each.Key), each => each.Value.Word)
+            (Nullable.GetUnderlyingType(field.ParameterType) ?? field.ParameterType).GenericTypeArguments is [var enumType]
+                ? EnumLabels.ListLabels(enumType).ToDictionary(each => JsonNamingPolicy.CamelCase.ConvertName(each.Key), each => each.Value.Word)
                 : null
         );
 }

@@ -12,40 +12,40 @@ public sealed partial class ListDefinition<T, TRow>
     /// <summary>The list's rows carry the ids of entities that other lists show, and further numbers by which the global search finds those entities.</summary>
     public bool HasOtherNumbers { get; init; }
 
-    private static Expression<Func<T, string>> IdField => Listing.Ties<T>.TextId!;
+    private static Expression<Func<T, string>> IdField => Listing.TieBreaker<T>.TextId!;
 
     // A list that needs a parameter, such as the parts of one entity, is not searched.
-    private SearchedList? ForSearch(Type filterType, Delegate from, Tabs<T> tabs)
+    private SearchedList? ToSearchedList(Type filterType, Delegate from, Tabs<T> tabs)
     {
-        if (Listing.Ties<T>.TextId is null || filterType.GetConstructors() is not [var make] || !make.GetParameters().All(each => each.HasDefaultValue))
+        if (Listing.TieBreaker<T>.TextId is null || filterType.GetConstructors() is not [var constructor] || !constructor.GetParameters().All(each => each.HasDefaultValue))
             return null;
-        var filter = make.Invoke([.. make.GetParameters().Select(each => each.DefaultValue)]);
+        var filter = constructor.Invoke([.. constructor.GetParameters().Select(each => each.DefaultValue)]);
         return new(
             typeof(T),
             HasOtherNumbers,
             // A list without searched fields would let every row through.
             async (ids, word, services, ct) =>
-                (word is null || FiltersItself || (searched ??= Searched).Length > 0) && await Rows(new(new(word), filter, services, ct)) is { } rows
+                (word is null || FiltersItself || (searchFields ??= SearchFields).Length > 0) && await QueryRows(new(new(word), filter, services, ct)) is { } rows
                     ? await rows.WithoutSearchIndex().Where(IdField.Is(id => ids.Contains(id))).Select(IdField).ToListAsync(ct)
                     : [],
-            Searched,
+            SearchFields,
             async (ids, services, ct) =>
             {
                 var call = new ListCall(new(), filter, services, ct);
-                return await Rows(call) is { } rows ? await ColumnCipher.ForList(() => Describe(rows, ids, call, services)) : [];
+                return await QueryRows(call) is { } rows ? await ColumnCipher.ReadForList(() => Describe(rows, ids, call, services)) : [];
             }
         );
 
-        async Task<IQueryable<T>?> Rows(ListCall call) => (await Find(from, tabs, call)).Found is IQueryable<T> rows ? Narrowed(rows, call.Query) : null;
+        async Task<IQueryable<T>?> QueryRows(ListCall call) => (await CallSource(from, tabs, call)).Found is IQueryable<T> rows ? ApplyFilters(rows, call.Query) : null;
     }
 
     private async Task<IReadOnlyList<DescribedRow>> Describe(IQueryable<T> rows, IReadOnlyList<string> ids, ListCall call, IServiceProvider services)
     {
-        var some = rows.Where(IdField.Is(id => ids.Contains(id))).OrderBy(IdField);
-        var entities = await some.ToListAsync(call.Stop);
+        var matches = rows.Where(IdField.Is(id => ids.Contains(id))).OrderBy(IdField);
+        var entities = await matches.ToListAsync(call.Stop);
         if (entities.Count == 0)
             return [];
-        var shown = ToRows is null ? await some.Select(View).ToListAsync(call.Stop) : await Shown(entities, call);
+        var listRows = ToRows is null ? await matches.Select(View).ToListAsync(call.Stop) : await BuildRows(entities, call);
         var caller = services.GetRequiredService<CallerContext>();
         // The two query results are paired row by row. If a row was added or removed between the queries, no facts are returned.
         return
@@ -53,9 +53,9 @@ public sealed partial class ListDefinition<T, TRow>
             .. entities.Select(
                 (entity, at) =>
                     new DescribedRow(
-                        Compiled(IdField)(entity),
-                        [.. Numbers.Select(number => Compiled(number)(entity)).OfType<string>().Where(number => number.Length > 0).Distinct()],
-                        shown.Count == entities.Count ? columns.FactsOf(caller.Shown(shown[at])) : []
+                        GetCompiled(IdField)(entity),
+                        [.. Numbers.Select(number => GetCompiled(number)(entity)).OfType<string>().Where(number => number.Length > 0).Distinct()],
+                        listRows.Count == entities.Count ? columns.BuildFacts(caller.ShowToCaller(listRows[at])) : []
                     )
             ),
         ];

@@ -16,13 +16,13 @@ namespace Qingjian.Platform.Core.Lists;
 public sealed partial class ListDefinition<T, TRow>
     where T : class
 {
-    private const string Latest = "latest";
-    private static readonly ParameterExpression Thing = Expression.Parameter(typeof(T));
+    private const string LatestOrder = "latest";
+    private static readonly ParameterExpression EntityParameter = Expression.Parameter(typeof(T));
 
     private readonly ListColumns<TRow> columns = [];
     private readonly Lazy<Expression<Func<T, TRow>>> view;
     private readonly Lazy<Orders<T>> orders;
-    private readonly Lazy<List<MemberExpression>> shared = new(SharedFields);
+    private readonly Lazy<List<MemberExpression>> sharedFields = new(FindSharedFields);
 
     /// <summary>The list of an entity type with a state machine, with a tab for each state.</summary>
     /// <param name="title">Title of the export, e.g. 规则草案.</param>
@@ -33,8 +33,8 @@ public sealed partial class ListDefinition<T, TRow>
     public ListDefinition(string title, Permission reads, Expression<Func<T, DateTimeOffset?>>? at, Expression<Func<T, TRow>>? view = null)
     {
         (Title, Reads, At) = (title, reads, at);
-        this.view = new(() => view ?? ByNames());
-        orders = new(AllOrders);
+        this.view = new(() => view ?? BuildDefaultView());
+        orders = new(BuildOrders);
     }
 
     /// <summary>Any other list.</summary>
@@ -45,7 +45,7 @@ public sealed partial class ListDefinition<T, TRow>
     /// <param name="view">Makes the row within the query. Without it or <see cref="ToRows"/>, each field is copied from the entity's field of the same
     /// name.</param>
     public ListDefinition(string title, Permission reads, (string Kind, string Type, string Id) exported, Delegate from, Expression<Func<T, TRow>>? view = null)
-        : this(title, reads, null, view) => (Exported, Source) = (exported, from);
+        : this(title, reads, null, view) => (ExportAudit, Source) = (exported, from);
 
     /// <summary>Finds the entities. The delegate's parameters are supplied by their types: <see cref="ListQuery"/>, the filter, the cancellation token,
     /// services. It returns an <see cref="IQueryable{T}"/>, a <see cref="Tabbed{T}"/>, entities in memory, or a <see cref="Page{T}"/> that it has cut itself;
@@ -109,11 +109,11 @@ public sealed partial class ListDefinition<T, TRow>
     public Expression<Func<T, TRow>> View => view.Value;
 
     /// <summary>The columns as an export writes them.</summary>
-    public SheetColumns<TRow> Sheet => columns.ForSheet();
+    public SheetColumns<TRow> Sheet => columns.ToSheetColumns();
 
     internal string Title { get; }
     internal Permission Reads { get; }
-    private (string Kind, string Type, string Id) Exported { get; }
+    private (string Kind, string Type, string Id) ExportAudit { get; }
 
     /// <summary>A column.</summary>
     /// <param name="key">Its name for the page and in an export's <c>columns</c>.</param>
@@ -124,71 +124,71 @@ public sealed partial class ListDefinition<T, TRow>
     }
 
     /// <summary>Whether a deadline of the row is running; null for a list that shows none.</summary>
-    public bool? Runs(TRow row) =>
+    public bool? HasRunningDeadline(TRow row) =>
         columns.Values.Any(column => column.IsRunning is not null) ? columns.Values.Any(column => column.IsRunning?.Invoke(row) == true) : null;
 
     private IEnumerable<string> NumberFields => Numbers.Select(number => number.Body).OfType<MemberExpression>().Select(each => each.Member.Name);
 
-    private bool NarrowsItself => Source?.Method.GetParameters().Any(parameter => parameter.ParameterType == typeof(ListQuery)) == true;
+    private bool SourceTakesQuery => Source?.Method.GetParameters().Any(parameter => parameter.ParameterType == typeof(ListQuery)) == true;
 
-    private Expression<Func<T, string?>>[] Searched =>
+    private Expression<Func<T, string?>>[] SearchFields =>
         [
             .. Numbers,
             .. Texts
-                ?? (NarrowsItself ? [] : shared.Value)
+                ?? (SourceTakesQuery ? [] : sharedFields.Value)
                     .Where(each => each.Type == typeof(string) && !each.Member.Name.EndsWith("Id", StringComparison.Ordinal) && !IsCounty(each))
                     .ExceptBy(NumberFields, each => each.Member.Name)
-                    .Select(each => Expression.Lambda<Func<T, string?>>(each, Thing)),
+                    .Select(each => Expression.Lambda<Func<T, string?>>(each, EntityParameter)),
         ];
 
     // What belongs to the whole installation shows no area and is not filtered by one.
-    private Expression<Func<T, string>>? Area =>
-        County ?? (!NarrowsItself && shared.Value.Find(IsCounty) is { } county ? Expression.Lambda<Func<T, string>>(county, Thing) : null);
+    private Expression<Func<T, string>>? CountyField =>
+        County ?? (!SourceTakesQuery && sharedFields.Value.Find(IsCounty) is { } county ? Expression.Lambda<Func<T, string>>(county, EntityParameter) : null);
 
-    private string? Unasked => Sort ?? (At is null ? null : "-" + Latest);
+    private string? DefaultOrder => Sort ?? (At is null ? null : "-" + LatestOrder);
 
     private static bool IsCounty(MemberExpression field) => field.Member.Name == nameof(IDivisionScoped.Division);
 
-    private static List<MemberExpression> SharedFields() =>
+    private static List<MemberExpression> FindSharedFields() =>
         [
-            .. from shown in typeof(TRow).GetProperties()
-            let field = typeof(T).GetProperty(shown.Name)
-            where field is not null && field.PropertyType == shown.PropertyType
-            select Expression.Property(Thing, field),
+            .. from rowField in typeof(TRow).GetProperties()
+            let field = typeof(T).GetProperty(rowField.Name)
+            where field is not null && field.PropertyType == rowField.PropertyType
+            select Expression.Property(EntityParameter, field),
         ];
 
-    private static Expression<Func<T, TRow>> ByNames()
+    private static Expression<Func<T, TRow>> BuildDefaultView()
     {
         if (typeof(T) == typeof(TRow))
-            return Expression.Lambda<Func<T, TRow>>(Thing, Thing);
+            return Expression.Lambda<Func<T, TRow>>(EntityParameter, EntityParameter);
         var row = typeof(TRow).GetConstructors().Single();
         var fields = row.GetParameters()
-            .Select(shown =>
-                typeof(T).GetProperty(shown.Name!) is { } field && shown.ParameterType.IsAssignableFrom(field.PropertyType)
-                    ? Expression.Property(Thing, field)
-                    : throw new ArgumentException($"{typeof(T).Name} has no {shown.Name} of the row's type. Give the register a view that makes the row.")
+            .Select(rowField =>
+                typeof(T).GetProperty(rowField.Name!) is { } field && rowField.ParameterType.IsAssignableFrom(field.PropertyType)
+                    ? Expression.Property(EntityParameter, field)
+                    : throw new ArgumentException($"{typeof(T).Name} has no {rowField.Name} of the row's type. Give the register a view that makes the row.")
             );
-        return Expression.Lambda<Func<T, TRow>>(Expression.New(row, fields), Thing);
+        return Expression.Lambda<Func<T, TRow>>(Expression.New(row, fields), EntityParameter);
     }
 
     // An unknown sort name falls back to the first order, so the default order is put first.
-    private Orders<T> AllOrders()
+    private Orders<T> BuildOrders()
     {
         Dictionary<string, Expression<Func<T, object?>>> all = [];
         if (At is not null)
-            all[Latest] = Expression.Lambda<Func<T, object?>>(Expression.Convert(At.Body, typeof(object)), At.Parameters);
-        foreach (var field in OnlyOwnOrders ? [] : shared.Value.Where(each => each.Type.IsValueType || each.Type == typeof(string)))
+            all[LatestOrder] = Expression.Lambda<Func<T, object?>>(Expression.Convert(At.Body, typeof(object)), At.Parameters);
+        foreach (var field in OnlyOwnOrders ? [] : sharedFields.Value.Where(each => each.Type.IsValueType || each.Type == typeof(string)))
             all[JsonNamingPolicy.CamelCase.ConvertName(field.Member.Name)] = Expression.Lambda<Func<T, object?>>(
                 Expression.Convert(field, typeof(object)),
-                Thing
+                EntityParameter
             );
         foreach (var (name, order) in Orders)
             all[name] = order;
-        var (known, first) = (new Orders<T>(Unasked), Unasked?.TrimStart('-'));
-        if (first is not null)
-            known[first] = all.GetValueOrDefault(first) ?? throw new InvalidOperationException($"The list {Title} has no order {first}.");
+        var (sortOrders, defaultName) = (new Orders<T>(DefaultOrder), DefaultOrder?.TrimStart('-'));
+        if (defaultName is not null)
+            sortOrders[defaultName] = all.GetValueOrDefault(defaultName) ?? throw new InvalidOperationException($"The list {Title} has no order {defaultName}.");
         foreach (var (name, order) in all)
-            known[name] = order;
-        return known;
+            sortOrders[name] = order;
+        return sortOrders;
     }
 }

@@ -45,11 +45,11 @@ internal static class MenuModule
 {
     private const string OffKey = "Menu:PartsOff";
     private const int MaxFavourites = 20,
-        LongestPath = 100;
+        MaxPathLength = 100;
 
     public static readonly SettingGroup Parts = new("parts", "停用的功能", OffKey);
 
-    private static readonly Part[] OfLoggers = [Part.Monitoring, Part.Power, Part.Incineration, Part.Watch];
+    private static readonly Part[] LoggerParts = [Part.Monitoring, Part.Power, Part.Incineration, Part.Watch];
 
     internal sealed record NewFavourites(IReadOnlyList<string> Paths);
 
@@ -60,19 +60,19 @@ internal static class MenuModule
     public static void Map(IEndpointRouteBuilder app)
     {
         var menu = app.MapGroup("/api/menu").WithTags("菜单");
-        menu.MapGet("/", Show).Requires(Permission.SignedIn).WithSummary("本人的常用功能和本局停用的功能");
-        menu.MapPut("/favourites", Keep).Requires(Permission.SignedIn).WithSummary("保存本人的常用功能");
+        menu.MapGet("/", ShowMenu).Requires(Permission.SignedIn).WithSummary("本人的常用功能和本局停用的功能");
+        menu.MapPut("/favourites", SaveFavourites).Requires(Permission.SignedIn).WithSummary("保存本人的常用功能");
         app.SettingRoutes().MapGet("/parts", ShowParts).Requires(Permission.ManageSettings).WithSummary("查看停用的功能");
         app.SettingRoutes().MapPut("/parts", SetParts).Requires(Permission.ManageSettings).WithSummary("停用或者启用功能");
     }
 
-    private static List<Part> Off(IConfiguration now)
+    private static List<Part> ReadPartsOff(IConfiguration settings)
     {
-        var named = (now[OffKey] ?? "").Split(',', StringSplitOptions.TrimEntries);
-        return [.. Enum.GetValues<Part>().Where(part => named.Contains(part.ToString(), StringComparer.OrdinalIgnoreCase))];
+        var partNames = (settings[OffKey] ?? "").Split(',', StringSplitOptions.TrimEntries);
+        return [.. Enum.GetValues<Part>().Where(part => partNames.Contains(part.ToString(), StringComparer.OrdinalIgnoreCase))];
     }
 
-    private static async Task<Ok<MenuChoices>> Show(
+    private static async Task<Ok<MenuChoices>> ShowMenu(
         PlatformDb db,
         IConfiguration now,
         IInstallationArea area,
@@ -82,29 +82,29 @@ internal static class MenuModule
     )
     {
         var (person, administers) = (db.Caller.PersonId, db.Caller.May(Permission.ReadSettings));
-        var kept = await db.Set<Favourites>().AsNoTracking().FirstOrDefaultAsync(row => row.Id == person, ct);
+        var favourites = await db.Set<Favourites>().AsNoTracking().FirstOrDefaultAsync(row => row.Id == person, ct);
         var noLoggers = await office.HasNoLoggers(ct);
         return TypedResults.Ok(
             new MenuChoices(
-                kept?.Paths ?? [],
-                [.. Off(now).Union(noLoggers ? OfLoggers : [])],
+                favourites?.Paths ?? [],
+                [.. ReadPartsOff(now).Union(noLoggers ? LoggerParts : [])],
                 [.. Enum.GetValues<Role>().Select(role => new PermissionsOfRole(role, [.. Permissions.Of(role).Order()]))],
-                administers && await area.NotCovered("", "", ct) is null,
+                administers && await area.CheckCovered("", "", ct) is null,
                 assistant.Value.IsOn(),
                 assistant.Value.IsOn() || (db.Caller.May(Permission.ReadAudit) && await db.Set<ModelCall>().AnyAsync(ct)),
                 noLoggers,
                 administers && await office.IsSmall(ct),
-                await db.FirstDay(ct) ?? db.Today
+                await db.FindFirstDay(ct) ?? db.Today
             )
         );
     }
 
-    private static async Task<Refusal?> Keep(NewFavourites request, PlatformDb db, CancellationToken ct)
+    private static async Task<Refusal?> SaveFavourites(NewFavourites request, PlatformDb db, CancellationToken ct)
     {
         List<string> paths = [.. request.Paths.Distinct()];
         if (paths.Count > MaxFavourites)
             return Refusal.OfField("favourites-many", "paths", $"常用功能最多{MaxFavourites}项，请先移出不常用的。");
-        if (paths.Exists(path => path is not ['/', ..] || path.Length > LongestPath))
+        if (paths.Exists(path => path is not ['/', ..] || path.Length > MaxPathLength))
             return Refusal.OfField("favourites-path", "paths", "常用功能须是本系统的页面，请在“全部功能”中选择。");
         var person = db.Caller.PersonId;
         if (await db.Set<Favourites>().FirstOrDefaultAsync(row => row.Id == person, ct) is not { } kept)
@@ -115,12 +115,12 @@ internal static class MenuModule
     }
 
     private static async Task<Ok<PartsView>> ShowParts(SettingsStore settingsStore, IConfiguration now, CancellationToken ct) =>
-        TypedResults.Ok(new PartsView(await settingsStore.StateOf(Parts, ct), Off(now)));
+        TypedResults.Ok(new PartsView(await settingsStore.LoadState(Parts, ct), ReadPartsOff(now)));
 
     private static Task<Refusal?> SetParts(NewParts request, SettingsStore settingsStore, CancellationToken ct)
     {
         var off = Enum.GetValues<Part>().Intersect(request.Off).ToList();
-        var said = off.Count == 0 ? "全部启用" : string.Join("、", off.Select(part => part.InChinese()));
-        return settingsStore.Save(Parts, new(request.Version, said) { Values = { [OffKey] = string.Join(',', off) } }, ct);
+        var summary = off.Count == 0 ? "全部启用" : string.Join("、", off.Select(part => part.InChinese()));
+        return settingsStore.Save(Parts, new(request.Version, summary) { Values = { [OffKey] = string.Join(',', off) } }, ct);
     }
 }

@@ -36,17 +36,17 @@ public sealed record StageSpan(DateOnly From, DateOnly To)
     public DateOnly Before => From.AddDays(-Length);
 
     /// <summary>The days and the area as the query string of a list.</summary>
-    public string Asked(string? division) => string.Create(CultureInfo.InvariantCulture, $"from={From:yyyy-MM-dd}&to={To:yyyy-MM-dd}{Area('&', division)}");
+    public string ToQueryString(string? division) => string.Create(CultureInfo.InvariantCulture, $"from={From:yyyy-MM-dd}&to={To:yyyy-MM-dd}{FormatDivisionQuery('&', division)}");
 
     /// <summary>The area as a query parameter, to append to a URL.</summary>
-    /// <param name="before">? or &amp;.</param>
+    /// <param name="separator">? or &amp;.</param>
     /// <param name="division">Division code; null or empty for none.</param>
-    public static string Area(char before, string? division) => string.IsNullOrEmpty(division) ? "" : $"{before}division={division}";
+    public static string FormatDivisionQuery(char separator, string? division) => string.IsNullOrEmpty(division) ? "" : $"{separator}division={division}";
 
     /// <summary>The median of some durations in days, to one decimal; null for none. Negative durations are left out.</summary>
-    public static decimal? Median(IEnumerable<TimeSpan> took)
+    public static decimal? Median(IEnumerable<TimeSpan> durations)
     {
-        var sorted = took.Where(each => each >= TimeSpan.Zero).Order().ToList();
+        var sorted = durations.Where(each => each >= TimeSpan.Zero).Order().ToList();
         if (sorted.Count == 0)
             return null;
         var middle = (sorted[(sorted.Count - 1) / 2] + sorted[sorted.Count / 2]) / 2;

@@ -39,7 +39,7 @@ public abstract partial record RuleHeading
     private static partial Regex AnyArticle { get; }
 
     // The first sentence of a message says what is wrong, so the article goes there.
-    private protected Refusal Worded(Refusal why)
+    private protected Refusal CompleteMessage(Refusal why)
     {
         var (message, end) = (why.Message, why.Message.IndexOf('。', StringComparison.Ordinal));
         if (Article.Length > 0 && end >= 0 && !AnyArticle.IsMatch(message) && !message.Contains(Article, StringComparison.Ordinal))
@@ -88,12 +88,12 @@ public sealed record Rule<T> : RuleHeading
         : base(heading) => this.test = test;
 
     /// <summary>Returns the refusal if the rule is broken, or null when it holds.</summary>
-    public async ValueTask<Refusal?> Why(T subject) => await test(subject) is { } why ? Worded(why) : null;
+    public async ValueTask<Refusal?> Check(T subject) => await test(subject) is { } why ? CompleteMessage(why) : null;
 
     /// <summary>Checks a rule that reads no database, synchronously.</summary>
     /// <exception cref="InvalidOperationException">The rule reads the database and has to be awaited.</exception>
-    public Refusal? WhyNow(T subject) =>
-        Why(subject).AsTask() is { IsCompleted: true } done
+    public Refusal? CheckNow(T subject) =>
+        Check(subject).AsTask() is { IsCompleted: true } done
             ? done.GetAwaiter().GetResult()
             : throw new InvalidOperationException($"The rule {Code} has to be awaited.");
 

@@ -11,22 +11,22 @@ public static class RuleChecks
         ArgumentNullException.ThrowIfNull(db);
         ArgumentNullException.ThrowIfNull(rules);
         foreach (var rule in rules)
-            if (await rule.Why(subject) is { } why)
+            if (await rule.Check(subject) is { } why)
                 return why;
         return null;
     }
 
     /// <summary>The refusal of the first broken rule, or null, for rules that read no database.</summary>
-    public static Refusal? CheckNow<T>(this ModuleDb db, IEnumerable<Rule<T>> rules, T subject) => rules.WhyNow(subject);
+    public static Refusal? CheckNow<T>(this ModuleDb db, IEnumerable<Rule<T>> rules, T subject) => rules.FindFirstRefusal(subject);
 
     /// <summary>The refusals of all broken rules, for a form or a row that shows every fault at once.</summary>
     public static List<Refusal> CheckEach<T>(this ModuleDb db, IEnumerable<Rule<T>> rules, T subject) =>
         [.. rules.Select(rule => db.CheckNow([rule], subject)).OfType<Refusal>()];
 
     /// <summary>The first broken rule among rules that read no database; null when all hold.</summary>
-    public static Rule<T>? FirstBroken<T>(this IEnumerable<Rule<T>> rules, T subject) => rules.FirstOrDefault(rule => rule.WhyNow(subject) is not null);
+    public static Rule<T>? FindFirstBroken<T>(this IEnumerable<Rule<T>> rules, T subject) => rules.FirstOrDefault(rule => rule.CheckNow(subject) is not null);
 
     /// <summary>The refusal of the first broken rule among rules that read no database; null when all hold.</summary>
-    public static Refusal? WhyNow<T>(this IEnumerable<Rule<T>> rules, T subject) =>
-        rules.Select(rule => rule.WhyNow(subject)).FirstOrDefault(why => why is not null);
+    public static Refusal? FindFirstRefusal<T>(this IEnumerable<Rule<T>> rules, T subject) =>
+        rules.Select(rule => rule.CheckNow(subject)).FirstOrDefault(why => why is not null);
 }

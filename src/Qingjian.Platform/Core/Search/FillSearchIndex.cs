@@ -8,8 +8,8 @@ namespace Qingjian.Platform.Core.Search;
 /// seconds.</summary>
 internal sealed class FillSearchIndex(MainDatabase database, IServiceProvider scope) : IDataMigration
 {
-    private const int AtOnce = 200;
-    private const string Titled = "JOIN platform_turn turn ON turn.object_id = thing.id AND turn.ordinal = 0";
+    private const int BatchSize = 200;
+    private const string TitleJoin = "JOIN platform_turn turn ON turn.object_id = thing.id AND turn.ordinal = 0";
 
     private sealed record Table(IEntityType Type, string From, string At, bool HasTitle);
 
@@ -20,9 +20,9 @@ internal sealed class FillSearchIndex(MainDatabase database, IServiceProvider sc
             .. scope.GetServices<EntityStore>().Select(life => TableOf(life.EntityType, life.Db, "turn.since", true)),
             .. scope.GetServices<SearchedTable>().Select(other => TableOf(other.Thing, other.Db, $"thing.{other.At}", false)),
         ];
-        var lacking = new List<(Table Table, string Id, long At)>();
+        var unindexed = new List<(Table Table, string Id, long At)>();
         foreach (var table in tables)
-            lacking.AddRange(
+            unindexed.AddRange(
                 await database.Rows(
                     $"SELECT thing.id, {table.At} FROM {table.From} "
                         + "WHERE NOT EXISTS (SELECT 1 FROM platform_search s WHERE s.thing_id = thing.id AND s.thing = @p0)",
@@ -31,19 +31,19 @@ internal sealed class FillSearchIndex(MainDatabase database, IServiceProvider sc
                     table.Type.ClrType.Name
                 )
             );
-        foreach (var some in lacking.OrderBy(each => each.At).Chunk(AtOnce))
+        foreach (var batch in unindexed.OrderBy(each => each.At).Chunk(BatchSize))
         {
-            var read = new Dictionary<(Table, string), SearchRow>();
-            foreach (var same in some.GroupBy(each => each.Table, each => (object)each.Id))
-            foreach (var row in await Read(same.Key, [.. same], ct))
-                read[(same.Key, row.ThingId)] = row;
-            var rows = some.Select(each => read.GetValueOrDefault((each.Table, each.Id))).OfType<SearchRow>().ToList();
+            var rowsByKey = new Dictionary<(Table, string), SearchRow>();
+            foreach (var tableIds in batch.GroupBy(each => each.Table, each => (object)each.Id))
+            foreach (var row in await LoadSearchRows(tableIds.Key, [.. tableIds], ct))
+                rowsByKey[(tableIds.Key, row.ThingId)] = row;
+            var rows = batch.Select(each => rowsByKey.GetValueOrDefault((each.Table, each.Id))).OfType<SearchRow>().ToList();
             if (rows.Count > 0)
                 await database.Execute(
                     "INSERT INTO platform_search (thing, thing_id, area, words) VALUES "
                         + string.Join(", ", rows.Select((_, at) => $"(@p{4 * at}, @p{4 * at + 1}, @p{4 * at + 2}, @p{4 * at + 3})")),
                     ct,
-                    [.. rows.SelectMany(row => new[] { row.Thing, row.ThingId, row.Area, StoredText.Mended(row.Words) })]
+                    [.. rows.SelectMany(row => new[] { row.Thing, row.ThingId, row.Area, StoredText.Sanitise(row.Words) })]
                 );
         }
         return true;
@@ -51,25 +51,25 @@ internal sealed class FillSearchIndex(MainDatabase database, IServiceProvider sc
         Table TableOf(Type entity, Func<IServiceProvider, ModuleDb> context, string at, bool hasTitle)
         {
             var type = context(scope).Model.FindEntityType(entity)!;
-            return new(type, $"{type.GetTableName()} thing {(hasTitle ? Titled : "")}", at, hasTitle);
+            return new(type, $"{type.GetTableName()} thing {(hasTitle ? TitleJoin : "")}", at, hasTitle);
         }
     }
 
-    private Task<List<SearchRow>> Read(Table table, object[] ids, CancellationToken ct)
+    private Task<List<SearchRow>> LoadSearchRows(Table table, object[] ids, CancellationToken ct)
     {
         var entity = table.Type.ClrType;
         string[] columns =
         [
             "thing.id",
-            Stored(nameof(IDivisionScoped.Division)),
-            Stored(nameof(IShared.Guests)),
-            .. SearchRow.FieldsOf(table.Type).Select(field => Stored(field.Name)),
+            ColumnSql(nameof(IDivisionScoped.Division)),
+            ColumnSql(nameof(IShared.Guests)),
+            .. SearchRow.FieldsOf(table.Type).Select(field => ColumnSql(field.Name)),
             .. table.HasTitle ? ["turn.title", "turn.matter", "turn.from_whom", "turn.tag", "turn.kind"] : Array.Empty<string>(),
         ];
         return database.Rows(
             $"SELECT {string.Join(", ", columns)} FROM {table.From} WHERE thing.id IN ({string.Join(", ", ids.Select((_, at) => $"@p{at}"))})",
             row =>
-                new SearchRow { Thing = entity.Name, ThingId = row.GetString(0) }.Saying(
+                new SearchRow { Thing = entity.Name, ThingId = row.GetString(0) }.WithTexts(
                     entity,
                     row.TextOrNull(1) ?? "",
                     row.TextOrNull(2) ?? "",
@@ -79,6 +79,6 @@ internal sealed class FillSearchIndex(MainDatabase database, IServiceProvider sc
             ids
         );
 
-        string Stored(string field) => table.Type.FindProperty(field) is { } property ? $"thing.\"{property.GetColumnName()}\"" : "''";
+        string ColumnSql(string field) => table.Type.FindProperty(field) is { } property ? $"thing.\"{property.GetColumnName()}\"" : "''";
     }
 }

@@ -5,5 +5,5 @@ public interface IIndexedIds
 {
     /// <summary>The newest entities in the caller's area that contain all words of a text somewhere. The caller's own query decides which of them he may
     /// see.</summary>
-    Task<List<string>> Of<T>(string text, CancellationToken ct);
+    Task<List<string>> FindIds<T>(string text, CancellationToken ct);
 }

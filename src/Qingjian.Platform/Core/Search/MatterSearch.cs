@@ -19,82 +19,82 @@ internal sealed class MatterSearch(
 )
 {
     private const int MaxWords = 4,
-        LongestText = 60,
+        MaxTextLength = 60,
         MaxRelated = 20,
         MaxSources = 3,
         MaxCounted = 200;
 
     // Inbox titles and the bureau's next steps are shown only to the bureau's own staff.
-    private bool Official => db.Caller is { EnterpriseId: null, OnlyReports: false, IsOutside: false };
+    private bool IsOfficial => db.Caller is { EnterpriseId: null, OnlyReports: false, IsOutside: false };
 
     public async Task<FoundMatters> Find(string? typed, int max, CancellationToken ct)
     {
         var text = UserInput.Text(typed);
-        text = text[..Math.Min(text.Length, LongestText)];
+        text = text[..Math.Min(text.Length, MaxTextLength)];
         var found = await Find(text, max, MaxCounted, ct);
         // Texts are stored as they were written, and some keyboards write letters and digits in full width.
         return found.Total == 0 && SearchedText.InFullWidth(text) is var wide && wide != text ? await Find(wide, max, MaxCounted, ct) : found;
     }
 
-    private async Task<FoundMatters> Find(string text, int max, int looked, CancellationToken ct)
+    private async Task<FoundMatters> Find(string text, int max, int scanLimit, CancellationToken ct)
     {
         string[] words = [.. text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries).Distinct().Take(MaxWords)];
         if (words.Sum(word => word.Length) < 2)
             return new([], 0, [], [], []);
-        var ending = words is [var one] && one.Any(char.IsDigit) ? SearchedText.Ending(one) : null;
-        var readable = kinds.For(db.Caller).ToDictionary(kind => kind.List.Thing.Name);
-        var (candidates, cut) = await CandidatesFor(words, ending, [.. readable.Keys, nameof(Paper)], looked, ct);
+        var ending = words is [var one] && one.Any(char.IsDigit) ? SearchedText.GetNumberEnding(one) : null;
+        var readable = kinds.ListReadable(db.Caller).ToDictionary(kind => kind.List.Thing.Name);
+        var (candidates, truncated) = await FindCandidates(words, ending, [.. readable.Keys, nameof(Paper)], scanLimit, ct);
         var byKind = candidates.ToLookup(each => each.Thing, each => each.Id);
-        var entries = await Turns([.. candidates.Where(each => each.Thing != nameof(Paper)).Select(each => each.Id).Distinct()], ct);
+        var entries = await LoadTurnRows([.. candidates.Where(each => each.Thing != nameof(Paper)).Select(each => each.Id).Distinct()], ct);
         var found = new HashSet<string>();
-        foreach (var some in byKind.Where(some => readable.ContainsKey(some.Key)))
-            found.UnionWith(await Confirmed(readable[some.Key], [.. some], words, entries, ct));
+        foreach (var ofKind in byKind.Where(ofKind => readable.ContainsKey(ofKind.Key)))
+            found.UnionWith(await ConfirmMatches(readable[ofKind.Key], [.. ofKind], words, entries, ct));
 
-        var fit = candidates.GroupBy(each => each.Id).ToDictionary(same => same.Key, same => Fit(same.SelectMany(each => each.Words.Split('\n')), ending));
+        var scores = candidates.GroupBy(each => each.Id).ToDictionary(same => same.Key, same => ScoreNumbers(same.SelectMany(each => each.Words.Split('\n')), ending));
         var entities = entries.Where(rows => found.Contains(rows.Key) && readable.Values.Any(kind => kind.Life?.Type == rows.First().ObjectType)).ToList();
-        var first = entities
-            .OrderByDescending(rows => fit[rows.Key])
+        var topEntities = entities
+            .OrderByDescending(rows => scores[rows.Key])
             .ThenByDescending(rows => rows.Any(row => row.Box == InboxBox.Todo))
             .ThenByDescending(rows => rows.FirstOrDefault(row => row.Ordinal == 0)?.Since)
             .ThenBy(rows => rows.Key, StringComparer.Ordinal)
             .Take(max);
-        var papers = await Papers([.. byKind[nameof(Paper)]], ct);
+        var papers = await FindPaperHits([.. byKind[nameof(Paper)]], ct);
         // A word such as 举报 occurs in many rows in fields that no list searches. Those rows must not crowd out the older hits.
-        if (cut && looked == MaxCounted && entities.Count + papers.Count < MaxCounted / 10)
+        if (truncated && scanLimit == MaxCounted && entities.Count + papers.Count < MaxCounted / 10)
             return await Find(text, max, 10 * MaxCounted, ct);
-        var numbered = byKind.Where(some => readable.GetValueOrDefault(some.Key)?.List.OtherNumbers == true).SelectMany(some => some).ToHashSet();
+        var otherNumberIds = byKind.Where(ofKind => readable.GetValueOrDefault(ofKind.Key)?.List.OtherNumbers == true).SelectMany(ofKind => ofKind).ToHashSet();
         List<MatterHit> hits =
         [
-            .. (await Hits(first, ct))
+            .. (await BuildHits(topEntities, ct))
                 .Concat(papers)
-                .Select(hit => (Hit: hit, Fit: numbered.Contains(hit.Id) ? fit[hit.Id] : Fit(hit.Numbers, ending)))
+                .Select(hit => (Hit: hit, Fit: otherNumberIds.Contains(hit.Id) ? scores[hit.Id] : ScoreNumbers(hit.Numbers, ending)))
                 .OrderByDescending(each => each.Fit)
                 .Take(max)
                 .Select(each => each.Hit with { ByNumber = each.Fit > 0 }),
         ];
         var counted = entities.CountBy(rows => readable.Values.First(kind => kind.Life?.Type == rows.First().ObjectType).Life!.Word);
-        var (total, related) = (entities.Count + papers.Count, await Related(hits, ending, ct));
+        var (total, related) = (entities.Count + papers.Count, await FindRelated(hits, ending, ct));
         return new(
             hits,
             hits.Count < max ? hits.Count : total,
             related,
             [.. counted.OrderByDescending(each => each.Value).Select(each => new KindFound(each.Key, each.Value))],
-            await Sources(hits.UnionBy(related, hit => hit.Id), ct)
+            await ListTopSources(hits.UnionBy(related, hit => hit.Id), ct)
         )
         {
             // Further hits are announced only if the caller may see most of the candidates.
-            More = cut && total >= MaxCounted / 2,
+            More = truncated && total >= MaxCounted / 2,
         };
     }
 
-    private async Task<(List<Candidate> All, bool Cut)> CandidatesFor(string[] words, string? ending, List<string> entities, int looked, CancellationToken ct)
+    private async Task<(List<Candidate> All, bool Cut)> FindCandidates(string[] words, string? ending, List<string> entities, int scanLimit, CancellationToken ct)
     {
-        var all = await index.Having(entities, words.Select(word => SearchedText.Readings(word.ToLowerInvariant())), looked, ct);
-        var cut = all.Count == looked;
+        var all = await index.FindByWords(entities, words.Select(word => SearchedText.ListReadings(word.ToLowerInvariant())), scanLimit, ct);
+        var truncated = all.Count == scanLimit;
         // The entity whose number has this ending may be older than all candidates found so far.
-        if (cut && ending is not null)
+        if (truncated && ending is not null)
             all.AddRange(
-                await index.Having(
+                await index.FindByWords(
                     entities,
                     [
                         [$"{ending}\n", $"{ending}号\n"],
@@ -104,107 +104,107 @@ internal sealed class MatterSearch(
                 )
             );
         foreach (var word in words)
-            all.AddRange(await index.OfRenamed(entities.FindAll(thing => thing != nameof(Paper)), word, MaxCounted, ct));
-        return ([.. all.Distinct()], cut);
+            all.AddRange(await index.FindByNewName(entities.FindAll(thing => thing != nameof(Paper)), word, MaxCounted, ct));
+        return ([.. all.Distinct()], truncated);
     }
 
     // Keeps the ids for which each word occurs in a field that the list searches, or in the title. A search of several words, such as 12345 扬尘, also matches
     // where a matter came from; for a single word that would find every matter of a kind.
-    private async Task<List<string>> Confirmed(SearchedKind kind, List<string> ids, string[] words, ILookup<string, TurnRow> entries, CancellationToken ct)
+    private async Task<List<string>> ConfirmMatches(SearchedKind kind, List<string> ids, string[] words, ILookup<string, TurnRow> entries, CancellationToken ct)
     {
-        var asked = false;
+        var checkedByList = false;
         foreach (var word in words)
         {
-            var titled = ids.FindAll(id =>
-                Official
+            var titleMatches = ids.FindAll(id =>
+                IsOfficial
                 && kind.Life is not null
-                && entries[id].Any(row => row.Ordinal == 0 && new ListQuery(word).Matches(words.Length > 1 ? row.Texts() : row.Texts()[..2]))
+                && entries[id].Any(row => row.Ordinal == 0 && new ListQuery(word).Matches(words.Length > 1 ? row.GetSearchTexts() : row.GetSearchTexts()[..2]))
             );
-            asked |= titled.Count == 0;
-            ids = titled.Count == ids.Count ? ids : [.. titled, .. await kind.List.Among([.. ids.Except(titled)], word, services, ct)];
+            checkedByList |= titleMatches.Count == 0;
+            ids = titleMatches.Count == ids.Count ? ids : [.. titleMatches, .. await kind.List.Among([.. ids.Except(titleMatches)], word, services, ct)];
         }
-        return asked ? ids : await kind.List.Among(ids, null, services, ct);
+        return checkedByList ? ids : await kind.List.Among(ids, null, services, ct);
     }
 
-    private async Task<List<MatterHit>> Papers(List<string> ids, CancellationToken ct) =>
-        ids.Count == 0 ? [] : await PaperHits(NumberedPapers().Where(paper => ids.Contains(paper.Id)), ids.Count, ct);
+    private async Task<List<MatterHit>> FindPaperHits(List<string> ids, CancellationToken ct) =>
+        ids.Count == 0 ? [] : await LoadPaperHits(NumberedPapers().Where(paper => ids.Contains(paper.Id)), ids.Count, ct);
 
-    private async Task<List<ConcernedSource>> Sources(IEnumerable<MatterHit> hits, CancellationToken ct)
+    private async Task<List<ConcernedSource>> ListTopSources(IEnumerable<MatterHit> hits, CancellationToken ct)
     {
         var sources = new List<ConcernedSource>();
         var counted = hits.Select(hit => hit.EnterpriseId).OfType<string>().CountBy(id => id);
         foreach (var (id, count) in counted.OrderByDescending(each => each.Value).Take(MaxSources))
-            if (await names.Of(id, ct) is { } name)
+            if (await names.FindName(id, ct) is { } name)
                 sources.Add(new(id, name, count));
         return sources;
     }
 
     // Scores 2 if one of the numbers ends in exactly this number, and 1 if it only ends in these digits, as 1412 ends in 412.
-    private static int Fit(IEnumerable<string> numbers, string? end) =>
+    private static int ScoreNumbers(IEnumerable<string> numbers, string? end) =>
         numbers
-            .Select(number => Plain(number).TrimEnd('号'))
+            .Select(number => UnifyBrackets(number).TrimEnd('号'))
             .Select(number =>
-                end is null || !number.EndsWith(Plain(end), StringComparison.OrdinalIgnoreCase) ? 0
+                end is null || !number.EndsWith(UnifyBrackets(end), StringComparison.OrdinalIgnoreCase) ? 0
                 : number.Length > end.Length && char.IsAsciiDigit(number[^(end.Length + 1)]) ? 1
                 : 2
             )
             .DefaultIfEmpty()
             .Max();
 
-    private static string Plain(string number) => string.Concat(number.Select(sign => Listing.Brackets.Contains(sign, StringComparison.Ordinal) ? '|' : sign));
+    private static string UnifyBrackets(string number) => string.Concat(number.Select(sign => Listing.Brackets.Contains(sign, StringComparison.Ordinal) ? '|' : sign));
 
     // Related matters are listed only if the number leaves no doubt which matter is meant.
-    private async Task<List<MatterHit>> Related(List<MatterHit> hits, string? end, CancellationToken ct)
+    private async Task<List<MatterHit>> FindRelated(List<MatterHit> hits, string? end, CancellationToken ct)
     {
-        var meant = hits.FindAll(hit => hit.ByNumber && Fit(hit.Numbers, end) == Fit(hits[0].Numbers, end));
-        if (!Official || meant.Count == 0)
+        var bestHits = hits.FindAll(hit => hit.ByNumber && ScoreNumbers(hit.Numbers, end) == ScoreNumbers(hits[0].Numbers, end));
+        if (!IsOfficial || bestHits.Count == 0)
             return [];
-        var start = meant[0].OwnerId ?? meant[0].Id;
+        var start = bestHits[0].OwnerId ?? bestHits[0].Id;
         var ids = new HashSet<string> { start };
         foreach (var relation in relations)
-            ids.UnionWith(await relation.Of(start, ct));
-        if (!meant.TrueForAll(hit => ids.Contains(hit.OwnerId ?? hit.Id)))
+            ids.UnionWith(await relation.FindRelatedIds(start, ct));
+        if (!bestHits.TrueForAll(hit => ids.Contains(hit.OwnerId ?? hit.Id)))
             return [];
-        var entities = await Hits((await Turns([.. ids], ct)).OrderBy(rows => rows.Key, StringComparer.Ordinal).Take(MaxRelated), ct);
+        var entities = await BuildHits((await LoadTurnRows([.. ids], ct)).OrderBy(rows => rows.Key, StringComparer.Ordinal).Take(MaxRelated), ct);
         var owners = entities.ConvertAll(entity => entity.Id);
-        var papers = await PaperHits(NumberedPapers().Where(paper => paper.ForParty && owners.Contains(paper.OwnerId)), MaxRelated, ct);
-        return [.. entities.Concat(papers).Where(each => !meant.Exists(hit => hit.Id == each.Id))];
+        var papers = await LoadPaperHits(NumberedPapers().Where(paper => paper.ForParty && owners.Contains(paper.OwnerId)), MaxRelated, ct);
+        return [.. entities.Concat(papers).Where(each => !bestHits.Exists(hit => hit.Id == each.Id))];
     }
 
-    private async Task<ILookup<string, TurnRow>> Turns(List<string> ids, CancellationToken ct) =>
+    private async Task<ILookup<string, TurnRow>> LoadTurnRows(List<string> ids, CancellationToken ct) =>
         (ids.Count == 0 ? [] : await db.Set<TurnRow>().AsNoTracking().Where(row => ids.Contains(row.ObjectId)).ToListAsync(ct)).ToLookup(row => row.ObjectId);
 
     // Builds the hits in the order of the entities, without those that no list shows the caller.
-    private async Task<List<MatterHit>> Hits(IEnumerable<IGrouping<string, TurnRow>> entities, CancellationToken ct)
+    private async Task<List<MatterHit>> BuildHits(IEnumerable<IGrouping<string, TurnRow>> entities, CancellationToken ct)
     {
         var (all, hits) = (entities.Where(rows => rows.Any(row => row.Ordinal == 0)).ToList(), new Dictionary<string, MatterHit>());
-        foreach (var kind in kinds.For(db.Caller))
+        foreach (var kind in kinds.ListReadable(db.Caller))
         {
-            var some = all.Where(rows => rows.First().ObjectType == kind.Life?.Type).ToDictionary(rows => rows.Key);
-            foreach (var row in some.Count == 0 ? [] : await kind.List.Describe([.. some.Keys], services, ct))
-                hits[row.Id] = Hit(kind, row, some[row.Id]);
+            var ofKind = all.Where(rows => rows.First().ObjectType == kind.Life?.Type).ToDictionary(rows => rows.Key);
+            foreach (var row in ofKind.Count == 0 ? [] : await kind.List.Describe([.. ofKind.Keys], services, ct))
+                hits[row.Id] = BuildHit(kind, row, ofKind[row.Id]);
         }
         return [.. all.Select(rows => hits.GetValueOrDefault(rows.Key)).OfType<MatterHit>()];
     }
 
-    private MatterHit Hit(SearchedKind kind, DescribedRow row, IGrouping<string, TurnRow> entries)
+    private MatterHit BuildHit(SearchedKind kind, DescribedRow row, IGrouping<string, TurnRow> entries)
     {
         var entity = entries.First(entry => entry.Ordinal == 0);
-        var his = entries.Where(entry => entry.Ordinal != 0 && entry.IsFor(db.Caller)).MinBy(entry => entry.Ordinal);
-        var next = entries.Where(entry => entry.Box == InboxBox.Todo && (Official || entry.IsFor(db.Caller))).MinBy(entry => entry.Ordinal);
-        var title = Official ? entity.Title : string.Join(' ', row.Facts.Take(3).Select(fact => fact.Text));
-        return new(row.Id, kind.Life!.Word, title, row.Numbers, entity.State, (Official ? null : his?.Path) ?? entity.Path, row.Facts)
+        var callerEntry = entries.Where(entry => entry.Ordinal != 0 && entry.IsFor(db.Caller)).MinBy(entry => entry.Ordinal);
+        var nextTodo = entries.Where(entry => entry.Box == InboxBox.Todo && (IsOfficial || entry.IsFor(db.Caller))).MinBy(entry => entry.Ordinal);
+        var title = IsOfficial ? entity.Title : string.Join(' ', row.Facts.Take(3).Select(fact => fact.Text));
+        return new(row.Id, kind.Life!.Word, title, row.Numbers, entity.State, (IsOfficial ? null : callerEntry?.Path) ?? entity.Path, row.Facts)
         {
-            Matter = Official ? entity.MatterFor(db.Caller) : null,
-            DueAt = next?.DueAt,
-            EnterpriseId = Official && db.Caller.May(Permission.ReadSources) ? entity.EnterpriseId : null,
+            Matter = IsOfficial ? entity.MatterFor(db.Caller) : null,
+            DueAt = nextTodo?.DueAt,
+            EnterpriseId = IsOfficial && db.Caller.May(Permission.ReadSources) ? entity.EnterpriseId : null,
             FilePath = kind.HasFile ? $"{kind.Path}/{row.Id}" : null,
         };
     }
 
     private IQueryable<Paper> NumberedPapers() => db.Set<Paper>().AsNoTracking().Where(paper => paper.Number != null);
 
-    private async Task<List<MatterHit>> PaperHits(IQueryable<Paper> papers, int max, CancellationToken ct) =>
+    private async Task<List<MatterHit>> LoadPaperHits(IQueryable<Paper> papers, int max, CancellationToken ct) =>
         !db.Caller.May(ReadPaper.Reads)
             ? []
             : (

@@ -11,7 +11,7 @@ namespace Qingjian.Platform.Core.Search;
 public interface IRelatedMatters
 {
     /// <summary>Ids of the matters related to the given one. The search shows only those that the caller's lists show.</summary>
-    Task<IReadOnlyList<string>> Of(string id, CancellationToken ct);
+    Task<IReadOnlyList<string>> FindRelatedIds(string id, CancellationToken ct);
 }
 
 /// <param name="Hits">First the matters whose number ends as typed, then the open ones, the latest first.</param>
@@ -76,8 +76,8 @@ internal sealed record MatterHit(
 /// <summary>The global search over matters.</summary>
 public static class SearchModule
 {
-    private const int Usual = 12,
-        Max = 100;
+    private const int DefaultHits = 12,
+        MaxHits = 100;
 
     internal static IServiceCollection AddMatterSearch(this IServiceCollection services) =>
         services
@@ -90,7 +90,7 @@ public static class SearchModule
 
     internal static void MapMatterSearch(this IEndpointRouteBuilder app) =>
         app.MapGroup("/api").MapGet("/search/matters", (string? q, int? max, MatterSearch search, CancellationToken ct) =>
-                search.Find(q, Math.Clamp(max ?? Usual, 1, Max), ct)
+                search.Find(q, Math.Clamp(max ?? DefaultHits, 1, MaxHits), ct)
             )
             .Requires(Permission.SignedIn)
             .WithTags("search")

@@ -18,36 +18,36 @@ internal sealed record SearchedKind(EntityStore? Life, string Path, Permission R
 }
 
 /// <summary>The lists of entities with a state machine, as found in the routes.</summary>
-internal sealed class SearchedKinds(EndpointDataSource endpoints, IEnumerable<EntityStore> lives)
+internal sealed class SearchedKinds(EndpointDataSource endpoints, IEnumerable<EntityStore> stores)
 {
-    private readonly Lazy<List<SearchedKind>> all = new(() => Read(endpoints, lives));
+    private readonly Lazy<List<SearchedKind>> all = new(() => ReadFromRoutes(endpoints, stores));
 
     public IReadOnlyList<SearchedKind> All => all.Value;
 
     /// <summary>For each entity type, the main list among those that the caller may read: the list below whose route single entities are read.</summary>
-    public IEnumerable<SearchedKind> For(Caller caller) => All.Where(kind => caller.May(kind.Reads)).DistinctBy(kind => kind.List.Thing);
+    public IEnumerable<SearchedKind> ListReadable(Caller caller) => All.Where(kind => caller.May(kind.Reads)).DistinctBy(kind => kind.List.Thing);
 
-    private static List<SearchedKind> Read(EndpointDataSource endpoints, IEnumerable<EntityStore> lives)
+    private static List<SearchedKind> ReadFromRoutes(EndpointDataSource endpoints, IEnumerable<EntityStore> stores)
     {
-        var reads = (
+        var getRoutes = (
             from endpoint in endpoints.Endpoints.OfType<RouteEndpoint>()
             where endpoint.Metadata.GetMetadata<IHttpMethodMetadata>()?.HttpMethods.Contains(HttpMethods.Get) == true
             let duty = endpoint.Metadata.GetMetadata<AccessRule>()?.Permission
             where duty is not null
             select (Path: endpoint.RoutePattern.RawText!.TrimEnd('/'), Duty: duty.Value, endpoint.Metadata)
         ).ToList();
-        var known = reads.Select(read => (read.Path, read.Duty)).ToHashSet();
+        var knownRoutes = getRoutes.Select(route => (route.Path, route.Duty)).ToHashSet();
         List<SearchedKind> kinds =
         [
-            .. from read in reads
-            let list = read.Metadata.GetMetadata<Searchable>()?.Make()
-            let path = read.Path.Replace("/{id}", "", StringComparison.Ordinal)
-            where list is not null && !path.Contains('{', StringComparison.Ordinal) && (path == read.Path || read.Path == $"{path}/{{id}}")
-            let life = lives.FirstOrDefault(life => life.EntityType == list.Thing)
-            where life is not null || list.OtherNumbers
-            let hasFile = known.Contains(($"{path}/{{id}}", read.Duty))
-            orderby hasFile descending, read.Path.Length
-            select new SearchedKind(life, path, read.Duty, list, hasFile) { ByTitle = path != read.Path },
+            .. from route in getRoutes
+            let list = route.Metadata.GetMetadata<Searchable>()?.Make()
+            let path = route.Path.Replace("/{id}", "", StringComparison.Ordinal)
+            where list is not null && !path.Contains('{', StringComparison.Ordinal) && (path == route.Path || route.Path == $"{path}/{{id}}")
+            let store = stores.FirstOrDefault(store => store.EntityType == list.Thing)
+            where store is not null || list.OtherNumbers
+            let hasFile = knownRoutes.Contains(($"{path}/{{id}}", route.Duty))
+            orderby hasFile descending, route.Path.Length
+            select new SearchedKind(store, path, route.Duty, list, hasFile) { ByTitle = path != route.Path },
         ];
         return kinds.FindAll(kind => !kind.ByTitle || !kinds.Exists(other => !other.ByTitle && other.List.Thing == kind.List.Thing));
     }

@@ -22,11 +22,11 @@ public static class SettingsModule
         services.AddSingleton<IOptions<TOptions>, CurrentOptions<TOptions>>().AddSingleton<IAsyncStartupValidator, StartupValidator<TOptions>>();
 
     /// <summary>Applies the stored settings, at start-up and in commands. A database without the settings table has none.</summary>
-    public static async Task RecallSettings(this IServiceProvider services, CancellationToken ct)
+    public static async Task LoadStoredSettings(this IServiceProvider services, CancellationToken ct)
     {
         var database = services.GetRequiredService<MainDatabase>();
         if (await database.HasTable("platform_setting", ct))
-            await SettingsStore.Recall(database, services.GetRequiredService<StoredSettings>(), services.GetRequiredService<Operations.Secrets.SecretBox>(), ct);
+            await SettingsStore.Reload(database, services.GetRequiredService<StoredSettings>(), services.GetRequiredService<Operations.Secrets.SecretBox>(), ct);
     }
 
     internal static IServiceCollection AddSettings(this IServiceCollection services)
@@ -49,9 +49,9 @@ public static class SettingsModule
         return Background.Wanted ? services.AddHostedService<FollowOtherPrograms>() : services;
     }
 
-    private sealed class FollowOtherPrograms(Operations.Cluster.ClusterNotifications news, IServiceProvider services) : BackgroundService
+    private sealed class FollowOtherPrograms(Operations.Cluster.ClusterNotifications notifications, IServiceProvider services) : BackgroundService
     {
-        protected override Task ExecuteAsync(CancellationToken stoppingToken) => news.Follow(StoredSettings.Topic, services.RecallSettings, stoppingToken);
+        protected override Task ExecuteAsync(CancellationToken stoppingToken) => notifications.Follow(StoredSettings.Topic, services.LoadStoredSettings, stoppingToken);
     }
 
     private sealed class StartupValidator<TOptions>(IOptions<TOptions> options) : IAsyncStartupValidator

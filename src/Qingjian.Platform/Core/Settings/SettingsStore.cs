@@ -24,26 +24,26 @@ public sealed class SettingsStore
     private readonly MainDatabase database;
     private readonly StoredSettings stored;
     private readonly SecretBox box;
-    private readonly ClusterNotifications news;
+    private readonly ClusterNotifications notifications;
     private readonly LiveSignals live;
 
-    internal SettingsStore(PlatformDb db, MainDatabase database, StoredSettings stored, SecretBox box, ClusterNotifications news, LiveSignals live) =>
-        (this.db, this.database, this.stored, this.box, this.news, this.live) = (db, database, stored, box, news, live);
+    internal SettingsStore(PlatformDb db, MainDatabase database, StoredSettings stored, SecretBox box, ClusterNotifications notifications, LiveSignals live) =>
+        (this.db, this.database, this.stored, this.box, this.notifications, this.live) = (db, database, stored, box, notifications, live);
 
     /// <summary>Reads the state from the database, so that a form never starts from values that another program has just replaced. Read the options after
     /// calling this.</summary>
-    public async Task<SettingState> StateOf(SettingGroup group, CancellationToken ct)
+    public async Task<SettingState> LoadState(SettingGroup group, CancellationToken ct)
     {
-        await Recall(database, stored, box, ct);
+        await Reload(database, stored, box, ct);
         return stored.StateOf(group);
     }
 
     /// <summary>The file, variable or flag that gives a key, in words; null for none.</summary>
-    public string? FixedBy(string key) => stored.FixedBy([key]);
+    public string? FindFixingSource(string key) => stored.FindFixingSource([key]);
 
     /// <summary>Why a change would not be stored whatever its values; for a form that does costly work first.</summary>
-    public async Task<Refusal?> Barred(SettingGroup group, long version, CancellationToken ct) =>
-        await StateOf(group, ct) switch
+    public async Task<Refusal?> CheckChangeable(SettingGroup group, long version, CancellationToken ct) =>
+        await LoadState(group, ct) switch
         {
             { FixedBy: { } source } => Refusal
                 .Of("setting-fixed", $"{group.Title}已由{source} 指定，不能在页面上修改。请在那里修改，或者删去它并重启。"),
@@ -54,8 +54,8 @@ public sealed class SettingsStore
     /// <summary>Stores a change as one audited action.</summary>
     public async Task<Refusal?> Save(SettingGroup group, SettingChange change, CancellationToken ct)
     {
-        if (await Barred(group, change.Version, ct) is { } barred)
-            return barred;
+        if (await CheckChangeable(group, change.Version, ct) is { } refusal)
+            return refusal;
         if (await db.Set<SettingRow>().SingleOrDefaultAsync(each => each.Id == group.Id, ct) is { } row)
             db.ExpectVersion(row, change.Version);
         else
@@ -64,14 +64,14 @@ public sealed class SettingsStore
         row.SealedSecrets = change.Secrets.Count == 0 ? null : box.Seal(JsonSerializer.Serialize(change.Secrets));
         (row.ChangedBy, row.ChangedAt) = (db.Caller.Name, db.Now);
         await db.Commit(new AuditRecord("setting.change", "setting", group.Id, $"修改系统设置“{group.Title}”：{change.Said}"), ct);
-        stored.Take([Open(row, box)]);
-        news.Notify(StoredSettings.Topic);
+        stored.Apply([DecryptRow(row, box)]);
+        notifications.Notify(StoredSettings.Topic);
         live.Raise(StoredSettings.Topic);
         return null;
     }
 
     /// <summary>Loads the stored settings and applies them in this program.</summary>
-    internal static async Task Recall(MainDatabase database, StoredSettings stored, SecretBox box, CancellationToken ct)
+    internal static async Task Reload(MainDatabase database, StoredSettings stored, SecretBox box, CancellationToken ct)
     {
         var rows = await database.Rows(
             "SELECT id, plain, sealed_secrets, changed_by, changed_at, version FROM platform_setting",
@@ -86,15 +86,15 @@ public sealed class SettingsStore
             },
             ct
         );
-        stored.Take(rows.ConvertAll(row => Open(row, box)));
+        stored.Apply(rows.ConvertAll(row => DecryptRow(row, box)));
     }
 
-    private static StoredSettings.Opened Open(SettingRow row, SecretBox box)
+    private static StoredSettings.DecryptedRow DecryptRow(SettingRow row, SecretBox box)
     {
-        var (values, unreadable) = (Read(row.Plain), false);
+        var (values, unreadable) = (ParseValues(row.Plain), false);
         try
         {
-            foreach (var (key, secret) in Read(row.SealedSecrets is null ? "{}" : box.Open(row.SealedSecrets)))
+            foreach (var (key, secret) in ParseValues(row.SealedSecrets is null ? "{}" : box.Open(row.SealedSecrets)))
                 values[key] = secret;
         }
         // The sealing key is gone, or a command runs without the master key. The other settings still apply.
@@ -104,6 +104,6 @@ public sealed class SettingsStore
         }
         return new(row.Id, new(row.Version, null, row.ChangedBy, row.ChangedAt, unreadable), values);
 
-        static Dictionary<string, string> Read(string json) => JsonSerializer.Deserialize<Dictionary<string, string>>(json)!;
+        static Dictionary<string, string> ParseValues(string json) => JsonSerializer.Deserialize<Dictionary<string, string>>(json)!;
     }
 }

@@ -12,11 +12,11 @@ internal sealed class StoredSettings(IConfigurationRoot configuration, IEnumerab
     public const string Topic = "settings";
 
     private readonly Lock gate = new();
-    private readonly Dictionary<string, Opened> known = [];
+    private readonly Dictionary<string, DecryptedRow> rowsById = [];
     private long edition;
 
     /// <summary>A row with its secrets decrypted.</summary>
-    internal sealed record Opened(string Id, SettingState State, IReadOnlyDictionary<string, string> Values);
+    internal sealed record DecryptedRow(string Id, SettingState State, IReadOnlyDictionary<string, string> Values);
 
     /// <summary>Grows with each change.</summary>
     public long Edition => Interlocked.Read(ref edition);
@@ -27,22 +27,22 @@ internal sealed class StoredSettings(IConfigurationRoot configuration, IEnumerab
     public override void Set(string key, string? value) { }
 
     /// <summary>Applies the rows. If two reads overtake each other, the later version wins.</summary>
-    public void Take(IEnumerable<Opened> rows)
+    public void Apply(IEnumerable<DecryptedRow> rows)
     {
         lock (gate)
         {
-            var news = rows.Where(row =>
-                    !known.TryGetValue(row.Id, out var old)
+            var newerRows = rows.Where(row =>
+                    !rowsById.TryGetValue(row.Id, out var old)
                     || row.State.Version > old.State.Version
                     || (row.State.Version == old.State.Version && old.State.Unreadable && !row.State.Unreadable)
                 )
                 .ToList();
-            if (news.Count == 0)
+            if (newerRows.Count == 0)
                 return;
-            news.ForEach(row => known[row.Id] = row);
+            newerRows.ForEach(row => rowsById[row.Id] = row);
             Data = groups
-                .Where(group => known.ContainsKey(group.Id) && FixedBy(group.Keys) is null)
-                .SelectMany(group => known[group.Id].Values)
+                .Where(group => rowsById.ContainsKey(group.Id) && FindFixingSource(group.Keys) is null)
+                .SelectMany(group => rowsById[group.Id].Values)
                 .ToDictionary(pair => pair.Key, string? (pair) => pair.Value, StringComparer.OrdinalIgnoreCase);
             Interlocked.Increment(ref edition);
         }
@@ -52,17 +52,17 @@ internal sealed class StoredSettings(IConfigurationRoot configuration, IEnumerab
     public SettingState StateOf(SettingGroup group)
     {
         lock (gate)
-            return (known.GetValueOrDefault(group.Id)?.State ?? new(0, null, null, null, false)) with { FixedBy = FixedBy(group.Keys) };
+            return (rowsById.GetValueOrDefault(group.Id)?.State ?? new(0, null, null, null, false)) with { FixedBy = FindFixingSource(group.Keys) };
     }
 
     /// <summary>The other source that gives one of the keys, in words; null for none. In a file an empty text is a blank left to be filled in; as a flag
     /// or a variable it turns the setting off.</summary>
-    public string? FixedBy(IReadOnlyList<string> keys) =>
+    public string? FindFixingSource(IReadOnlyList<string> keys) =>
         (
             from source in configuration.Providers.Reverse()
             where source != this
             from key in keys
-            where Gives(source, key)
+            where ProvidesKey(source, key)
             select source switch
             {
                 FileConfigurationProvider file => $"配置文件 {PathOf(file.Source)} 中的 {key}",
@@ -72,9 +72,9 @@ internal sealed class StoredSettings(IConfigurationRoot configuration, IEnumerab
             }
         ).FirstOrDefault();
 
-    private static bool Gives(IConfigurationProvider source, string key) =>
+    private static bool ProvidesKey(IConfigurationProvider source, string key) =>
         (source.TryGet(key, out var value) && value is not null && (value.Length > 0 || source is not FileConfigurationProvider))
-        || source.GetChildKeys([], key).Any(child => Gives(source, ConfigurationPath.Combine(key, child)));
+        || source.GetChildKeys([], key).Any(child => ProvidesKey(source, ConfigurationPath.Combine(key, child)));
 
     // In the package the file beside the program is a link to the one that people edit.
     private static string? PathOf(FileConfigurationSource file) =>

@@ -7,7 +7,7 @@ namespace Qingjian.Platform.Core.Storage;
 /// it.</summary>
 internal sealed class AnalystViews(DbConnection connection, IEnumerable<MigrationSource> sources)
 {
-    private const string DropAll = """
+    private const string DropAllSql = """
         DO $$ DECLARE name text; BEGIN
           FOR name IN SELECT viewname FROM pg_views WHERE schemaname = 'analytics' AND viewowner = current_user LOOP
             EXECUTE format('DROP VIEW IF EXISTS analytics.%I CASCADE', name);
@@ -16,29 +16,29 @@ internal sealed class AnalystViews(DbConnection connection, IEnumerable<Migratio
         END $$;
         """;
 
-    public Task Drop(CancellationToken ct) => Ask(DropAll, ct);
+    public Task Drop(CancellationToken ct) => ExecuteScalar(DropAllSql, ct);
 
     /// <summary>Creates the views if they are missing or their SQL has changed. An ordinary start touches no view, and so waits for no reader.</summary>
     public async Task Renew(CancellationToken ct)
     {
-        var views = string.Join('\n', sources.Select(TextOf));
+        var views = string.Join('\n', sources.Select(ReadViewsSql));
         var comment = $"清鉴的只读视图，版本 {Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(views)))[..12]}";
-        if (comment.Equals(await Ask("SELECT obj_description(to_regnamespace('analytics'), 'pg_namespace')", ct)))
+        if (comment.Equals(await ExecuteScalar("SELECT obj_description(to_regnamespace('analytics'), 'pg_namespace')", ct)))
             return;
         await using var transaction = await connection.BeginTransactionAsync(ct);
-        await Ask("CREATE SCHEMA IF NOT EXISTS analytics", ct);
+        await ExecuteScalar("CREATE SCHEMA IF NOT EXISTS analytics", ct);
         await Drop(ct);
-        await Ask($"{views}\nCOMMENT ON SCHEMA analytics IS '{comment}';", ct);
+        await ExecuteScalar($"{views}\nCOMMENT ON SCHEMA analytics IS '{comment}';", ct);
         await transaction.CommitAsync(ct);
     }
 
-    private static string TextOf(MigrationSource source)
+    private static string ReadViewsSql(MigrationSource source)
     {
         using var reader = new StreamReader(source.Assembly.GetManifestResourceStream("Views.sql") ?? Stream.Null, Encoding.UTF8);
         return reader.ReadToEnd();
     }
 
-    private async Task<object?> Ask(string sql, CancellationToken ct)
+    private async Task<object?> ExecuteScalar(string sql, CancellationToken ct)
     {
         await using var command = connection.CreateCommand();
         (command.CommandText, command.CommandTimeout) = (sql, 0);

@@ -10,9 +10,9 @@ namespace Qingjian.Platform.Core.Storage;
 /// <see cref="UnderSealAttribute"/>.</summary>
 public sealed class CaseSeal
 {
-    private const string NamesCase = nameof(CaseId);
+    private const string CaseIdProperty = nameof(CaseId);
 
-    private static readonly ConcurrentDictionary<Type, string[]> Links = new();
+    private static readonly ConcurrentDictionary<Type, string[]> LinksByType = new();
 
     /// <summary>The case.</summary>
     public required string CaseId { get; init; }
@@ -24,18 +24,18 @@ public sealed class CaseSeal
     public required string Readers { get; set; }
 
     /// <summary>The property by which rows of a type refer to something that may be sealed; null if they have none.</summary>
-    internal static string? KeyOf(IReadOnlyEntityType type) =>
+    internal static string? FindSealKey(IReadOnlyEntityType type) =>
         type.ClrType == typeof(CaseSeal)
             ? null
-            : type.ClrType.GetProperties().FirstOrDefault(each => each.IsDefined(typeof(UnderSealAttribute)))?.Name ?? (IsOfCase(type) ? NamesCase : null);
+            : type.ClrType.GetProperties().FirstOrDefault(each => each.IsDefined(typeof(UnderSealAttribute)))?.Name ?? (BelongsToCase(type) ? CaseIdProperty : null);
 
     /// <summary>Builds seals for whatever the pending change attaches to a sealed entity, and in turn for whatever it attaches to those.</summary>
-    internal static async Task<IReadOnlyList<CaseSeal>> Spread(ModuleDb db, IReadOnlyList<AuditRecord> audits, CancellationToken ct)
+    internal static async Task<IReadOnlyList<CaseSeal>> BuildInheritedSeals(ModuleDb db, IReadOnlyList<AuditRecord> audits, CancellationToken ct)
     {
-        var brought = (
+        var attachedIds = (
             from entry in db.ChangeTracker.Entries()
             where entry.State is EntityState.Added or EntityState.Modified && entry.Entity is IStateful or IHoldsFiles
-            from link in LinksOf(entry.Metadata).Select(name => entry.Property(name))
+            from link in GetSealLinks(entry.Metadata).Select(name => entry.Property(name))
             where link.CurrentValue is not null
             let joins = entry.State == EntityState.Added || link.IsModified
             from id in ((entry.Entity as IHoldsFiles)?.Files() ?? []).Concat(joins && entry.Entity is IStateful entity ? [entity.Id] : [])
@@ -43,13 +43,13 @@ public sealed class CaseSeal
         )
             .Concat(audits.SelectMany(audit => audit.Files))
             .ToLookup(each => each.To, each => each.Id);
-        if (brought.Count == 0)
+        if (attachedIds.Count == 0)
             return [];
-        var named = brought.SelectMany(ids => ids.Append(ids.Key)).Distinct().ToList();
-        var seals = await db.Set<CaseSeal>().AsNoTracking().Where(seal => named.Contains(seal.ObjectId)).ToListAsync(ct);
-        var (stored, known) = (seals.Count, seals.Select(seal => (seal.CaseId, seal.ObjectId)).ToHashSet());
+        var involvedIds = attachedIds.SelectMany(ids => ids.Append(ids.Key)).Distinct().ToList();
+        var seals = await db.Set<CaseSeal>().AsNoTracking().Where(seal => involvedIds.Contains(seal.ObjectId)).ToListAsync(ct);
+        var (storedCount, known) = (seals.Count, seals.Select(seal => (seal.CaseId, seal.ObjectId)).ToHashSet());
         for (var at = 0; at < seals.Count; at++)
-            foreach (var id in brought[seals[at].ObjectId])
+            foreach (var id in attachedIds[seals[at].ObjectId])
                 if (known.Add((seals[at].CaseId, id)))
                     seals.Add(
                         new CaseSeal
@@ -59,23 +59,23 @@ public sealed class CaseSeal
                             Readers = seals[at].Readers,
                         }
                     );
-        return seals[stored..];
+        return seals[storedCount..];
     }
 
     // The properties by which a row refers to the entities whose seal it inherits.
-    private static string[] LinksOf(IReadOnlyEntityType type) =>
-        Links.GetOrAdd(
+    private static string[] GetSealLinks(IReadOnlyEntityType type) =>
+        LinksByType.GetOrAdd(
             type.ClrType,
             static (row, ofCase) =>
                 [
                     .. from property in row.GetProperties()
-                    where property.IsDefined(typeof(SealedWithAttribute)) || (ofCase && property.Name == NamesCase)
+                    where property.IsDefined(typeof(SealedWithAttribute)) || (ofCase && property.Name == CaseIdProperty)
                     select property.Name,
                 ],
-            IsOfCase(type)
+            BelongsToCase(type)
         );
 
-    private static bool IsOfCase(IReadOnlyEntityType type) => type.FindProperty(NamesCase) is { IsNullable: false };
+    private static bool BelongsToCase(IReadOnlyEntityType type) => type.FindProperty(CaseIdProperty) is { IsNullable: false };
 }
 
 /// <summary>The id in this property may be that of something under a <see cref="CaseSeal"/>; the row is hidden with it.</summary>

@@ -7,7 +7,7 @@ public sealed class CaughtUp(MainDatabase database, IEnumerable<MigrationSource>
     /// <param name="law">Changes whenever the law in force does.</param>
     /// <param name="work">May be interrupted, and may run twice.</param>
     /// <param name="ct">Cancels.</param>
-    public async Task Once(string law, Func<Task> work, CancellationToken ct)
+    public async Task RunOnce(string law, Func<Task> work, CancellationToken ct)
     {
         var builds = modules.Select(module => module.Assembly.ManifestModule.ModuleVersionId.ToString());
         var mark = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"{string.Join(' ', builds)} {law}")));
@@ -31,6 +31,6 @@ public sealed class CaughtUp(MainDatabase database, IEnumerable<MigrationSource>
     }
 
     /// <summary>When the work last completed; null while it is still to be done.</summary>
-    internal async Task<DateTimeOffset?> EndedAt(CancellationToken ct) =>
+    internal async Task<DateTimeOffset?> FindEndTime(CancellationToken ct) =>
         await database.Rows("SELECT ended_at FROM platform_caught_up", row => row.Instant(0), ct) is [var at] ? at : null;
 }

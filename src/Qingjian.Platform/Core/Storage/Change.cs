@@ -60,7 +60,7 @@ internal sealed class Change
             if (property.Name == nameof(IDivisionScoped.Division))
                 Areas.Add(value);
             else if (property.Name == nameof(IShared.Guests))
-                Ids.UnionWith(NameList.In(value));
+                Ids.UnionWith(NameList.Split(value));
             else if (value.Length > 0 && (property.Name.EndsWith("Id", StringComparison.Ordinal) || LooksLikeId(value)))
                 Ids.Add(value);
     }
@@ -70,11 +70,11 @@ internal sealed class Change
     /// <summary>The conditions of an inbox entry that decide to whom it is shown.</summary>
     internal sealed record Addressee(string Division, string? EnterpriseId, Permission? Duty, string People, string Roles, string? OrganisationId)
     {
-        public bool Fits(Caller post) =>
+        public bool MatchesPost(Caller post) =>
             (Division.Length == 0 || Division.StartsWith(post.Division, StringComparison.Ordinal))
             && post.Sees(EnterpriseId)
             && (Duty is not { } permission || post.May(permission))
-            && (People.Length == 0 || post.IsAmong(NameList.In(People)))
+            && (People.Length == 0 || post.IsAmong(NameList.Split(People)))
             && (Roles.Length == 0 || Roles.Contains($"|{post.Role}|", StringComparison.Ordinal))
             && (OrganisationId is null || OrganisationId == post.OrganisationId);
     }

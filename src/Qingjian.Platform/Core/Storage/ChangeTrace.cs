@@ -44,27 +44,27 @@ public sealed class ChangeTrace : IVersioned
         return
         [
             .. changes
-                .GroupBy(each => Whole(each.Entry, each.From))
-                .Select(same =>
+                .GroupBy(each => FindOwningRow(each.Entry, each.From))
+                .Select(rowChanges =>
                 {
-                    var from = same.Key as FileRowName;
+                    var from = rowChanges.Key as FileRowName;
                     // An entity that the row created has its own name, so the trace need not store text from the file.
-                    var made = same.Any(each => each is { Change.Way: TraceWay.Added, Entry.Entity: Workflows.IStateful });
-                    return (Order: from?.Order ?? 0, Row: new TracedFileRow(from?.Place, made ? null : from?.Label, [.. same.Select(each => each.Change)]));
+                    var createsEntity = rowChanges.Any(each => each is { Change.Way: TraceWay.Added, Entry.Entity: Workflows.IStateful });
+                    return (Order: from?.Order ?? 0, Row: new TracedFileRow(from?.Place, createsEntity ? null : from?.Label, [.. rowChanges.Select(each => each.Change)]));
                 })
                 .OrderBy(each => each.Order)
                 .Select(each => each.Row),
         ];
 
-        object Whole(EntityEntry entry, FileRowName? from)
+        object FindOwningRow(EntityEntry entry, FileRowName? from)
         {
             foreach (var key in entry.Metadata.GetForeignKeys())
                 if (
                     entry.CurrentValues[key.Properties[0]] is string id
-                    && byKey[(key.PrincipalEntityType.GetTableName()!, id)].ToList() is [var whole]
-                    && whole.Entry.Metadata != entry.Metadata
+                    && byKey[(key.PrincipalEntityType.GetTableName()!, id)].ToList() is [var parent]
+                    && parent.Entry.Metadata != entry.Metadata
                 )
-                    return Whole(whole.Entry, whole.From);
+                    return FindOwningRow(parent.Entry, parent.From);
             return from ?? entry.Entity;
         }
     }
@@ -121,37 +121,37 @@ public sealed record TracedChange(
     {
         ArgumentNullException.ThrowIfNull(entry);
         var (type, now) = (entry.Metadata, entry.CurrentValues);
-        var former = before
-            ?.Properties.Where(column => way == TraceWay.Removed || (!IsStamp(column) && Text(column, before) != Text(column, now)))
-            .ToDictionary(column => column.GetColumnName(), column => Text(column, before));
-        if (former is { Count: 0 })
+        var formerValues = before
+            ?.Properties.Where(column => way == TraceWay.Removed || (!IsStamp(column) && FormatValue(column, before) != FormatValue(column, now)))
+            .ToDictionary(column => column.GetColumnName(), column => FormatValue(column, before));
+        if (formerValues is { Count: 0 })
             return null;
         return new(
             type.GetTableName()!,
-            [.. type.FindPrimaryKey()!.Properties.Select(column => Text(column, now)!)],
+            [.. type.FindPrimaryKey()!.Properties.Select(column => FormatValue(column, now)!)],
             way,
             (entry.Entity as IVersioned)?.Version,
             DigestOf(now, null),
-            way == TraceWay.Changed ? DigestOf(now, former) : null,
-            former
+            way == TraceWay.Changed ? DigestOf(now, formerValues) : null,
+            formerValues
         );
     }
 
     /// <summary>Whether the record is still as the commit left it. A record that a later import changed, and that was then restored, counts as
     /// unchanged.</summary>
-    internal bool IsStill(EntityEntry entry) =>
+    internal bool IsUnchanged(EntityEntry entry) =>
         (Version is not null && Version == (entry.Entity as IVersioned)?.Version) || Digest == DigestOf(entry.CurrentValues, null);
 
     /// <summary>Whether the columns that the commit changed still have the values that it wrote.</summary>
-    internal bool IsStillWritten(EntityEntry entry) => Way == TraceWay.Added || Written == DigestOf(entry.CurrentValues, Before);
+    internal bool HasWrittenValues(EntityEntry entry) => Way == TraceWay.Added || Written == DigestOf(entry.CurrentValues, Before);
 
-    internal object?[] KeyIn(IEntityType type) => [.. type.FindPrimaryKey()!.Properties.Zip(Key, Value)];
+    internal object?[] ParseKey(IEntityType type) => [.. type.FindPrimaryKey()!.Properties.Zip(Key, ParseValue)];
 
-    internal void PutBack(EntityEntry entry)
+    internal void RestoreValues(EntityEntry entry)
     {
         foreach (var column in entry.Metadata.GetProperties())
             if (Before!.TryGetValue(column.GetColumnName(), out var text))
-                entry.Property(column).CurrentValue = Value(column, text);
+                entry.Property(column).CurrentValue = ParseValue(column, text);
     }
 
     // Every commit sets these columns automatically.
@@ -167,25 +167,25 @@ public sealed record TracedChange(
             from column in values.Properties
             where !IsStamp(column) && !column.Name.EndsWith(nameof(IVersioned.Version), StringComparison.Ordinal)
             where only?.ContainsKey(column.GetColumnName()) != false
-            let text = Text(column, values)
+            let text = FormatValue(column, values)
             where !string.IsNullOrEmpty(text)
             select $"{column.GetColumnName()}={text.Length}:{text}";
         return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Concat(columns.Order(StringComparer.Ordinal)))).AsSpan(0, 12));
     }
 
-    private static string? Text(IProperty column, PropertyValues values) =>
-        ColumnCipher.ClearOfValue(column, values[column]) switch
+    private static string? FormatValue(IProperty column, PropertyValues values) =>
+        ColumnCipher.ToClearColumnValue(column, values[column]) switch
         {
             null => null,
             byte[] bytes => Convert.ToBase64String(bytes),
             var stored => Convert.ToString(stored, CultureInfo.InvariantCulture),
         };
 
-    private static object? Value(IProperty column, string? text)
+    private static object? ParseValue(IProperty column, string? text)
     {
         if (text is null)
             return null;
-        var converter = ColumnCipher.ClearConverter(column);
+        var converter = ColumnCipher.FindClearConverter(column);
         var type = converter?.ProviderClrType ?? column.ClrType;
         var stored =
             type == typeof(byte[])

@@ -8,11 +8,11 @@ namespace Qingjian.Platform.Core.Storage;
 internal sealed record ChangedEntity(string Id, string Type, string Division, string? EnterpriseId, bool IsSecret, IReadOnlyList<string> Handlers)
 {
     /// <summary>Those of the given ids that are under a seal or would reveal a planned visit.</summary>
-    public static IQueryable<string> Secret(ModuleDb db, List<string> ids) =>
+    public static IQueryable<string> QuerySecretIds(ModuleDb db, List<string> ids) =>
         db.CaseSeals.Select(seal => seal.ObjectId).Concat(db.ComingVisits.Select(visit => visit.ObjectId)).Where(id => ids.Contains(id));
 
     /// <summary>Finds the entities with a state machine among the given ids. Call it as the system user.</summary>
-    public static async Task<List<ChangedEntity>> Among(ModuleDb db, List<string> ids, CancellationToken ct)
+    public static async Task<List<ChangedEntity>> FindAmong(ModuleDb db, List<string> ids, CancellationToken ct)
     {
         var entities = await db.Set<TurnRow>()
             .Where(row => ids.Contains(row.ObjectId) && row.Ordinal == 0)
@@ -24,16 +24,16 @@ internal sealed record ChangedEntity(string Id, string Type, string Division, st
                 row.EnterpriseId,
             })
             .ToListAsync(ct);
-        var found = entities.ConvertAll(entity => entity.ObjectId);
-        var secret = await Secret(db, found).ToHashSetAsync(ct);
-        var steps = db.Set<Step>().Where(step => found.Contains(step.ObjectId)).Select(step => new { step.ObjectId, step.PersonId }).Distinct();
+        var foundIds = entities.ConvertAll(entity => entity.ObjectId);
+        var secretIds = await QuerySecretIds(db, foundIds).ToHashSetAsync(ct);
+        var steps = db.Set<Step>().Where(step => foundIds.Contains(step.ObjectId)).Select(step => new { step.ObjectId, step.PersonId }).Distinct();
         var handlers = (await steps.ToListAsync(ct)).ToLookup(step => step.ObjectId, step => step.PersonId);
         return entities.ConvertAll(row => new ChangedEntity(
             row.ObjectId,
             row.ObjectType,
             row.Division,
             row.EnterpriseId,
-            secret.Contains(row.ObjectId),
+            secretIds.Contains(row.ObjectId),
             [.. handlers[row.ObjectId]]
         ));
     }

@@ -10,48 +10,48 @@ public sealed class ClockHold(TimeProvider clock)
     /// <summary>No pause explains a step back, but a step up to this size counts as a clock correction.</summary>
     public static readonly TimeSpan MaxBack = TimeSpan.FromHours(1);
 
-    private static readonly AsyncLocal<ClockHold?> Watching = new();
-    private volatile Trusted? trusted;
+    private static readonly AsyncLocal<ClockHold?> CurrentWatcher = new();
+    private volatile ClockReading? lastTrusted;
 
-    private sealed record Trusted(DateTimeOffset Time, long Timer);
+    private sealed record ClockReading(DateTimeOffset Time, long Timer);
 
     /// <summary>The jump that nobody has confirmed; null while the clock is trusted.</summary>
-    public ClockJump? Jump => trusted is { } last ? Compare(last, new(clock.GetUtcNow(), clock.GetTimestamp())) : null;
+    public ClockJump? Jump => lastTrusted is { } last ? DetectJump(last, new(clock.GetUtcNow(), clock.GetTimestamp())) : null;
 
     /// <summary>Whether there is such a jump.</summary>
     public bool IsHeld => Jump is not null;
 
-    internal bool HasBegun => trusted is not null;
+    internal bool HasBegun => lastTrusted is not null;
 
     /// <summary>Refuses the request while the clock is held.</summary>
     /// <exception cref="ClockHeldException">The clock is held.</exception>
-    public void Demand()
+    public void ThrowIfHeld()
     {
         if (IsHeld)
             throw new ClockHeldException();
     }
 
     /// <summary>Until the calling method ends, a jump also stops the work that it has begun: no module reads the time or commits any more.</summary>
-    internal void WatchThisWork() => Watching.Value = this;
+    internal void WatchThisWork() => CurrentWatcher.Value = this;
 
     /// <exception cref="ClockHeldException">The running work is watched, and the clock is held.</exception>
-    internal static void DemandForWatchedWork() => Watching.Value?.Demand();
+    internal static void ThrowIfWorkHeld() => CurrentWatcher.Value?.ThrowIfHeld();
 
     /// <summary>Compares the clock with this time from now on.</summary>
-    internal void Expect(DateTimeOffset time) => trusted = new(time, clock.GetTimestamp());
+    internal void Expect(DateTimeOffset time) => lastTrusted = new(time, clock.GetTimestamp());
 
     /// <summary>Trusts the present time unless the clock is held.</summary>
     /// <returns>The time to store: the present one, or the expected one while the clock is held.</returns>
-    internal DateTimeOffset Follow()
+    internal DateTimeOffset AdvanceTrustedTime()
     {
-        var now = new Trusted(clock.GetUtcNow(), clock.GetTimestamp());
-        if (trusted is { } last && Compare(last, now) is { } jump)
+        var now = new ClockReading(clock.GetUtcNow(), clock.GetTimestamp());
+        if (lastTrusted is { } last && DetectJump(last, now) is { } jump)
             return jump.Expected;
-        trusted = now;
+        lastTrusted = now;
         return now.Time;
     }
 
-    private ClockJump? Compare(Trusted last, Trusted now)
+    private ClockJump? DetectJump(ClockReading last, ClockReading now)
     {
         var expected = last.Time + clock.GetElapsedTime(last.Timer, now.Timer);
         return now.Time - expected > MaxAhead || expected - now.Time > MaxBack ? new(expected, now.Time) : null;

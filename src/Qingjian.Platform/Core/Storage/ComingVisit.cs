@@ -32,5 +32,5 @@ public sealed class NamesVisitAttribute : Attribute;
 public interface ITellsOfTask
 {
     /// <summary>Id of the task; null if this row reveals none.</summary>
-    string? TaskTold();
+    string? RevealedTaskId();
 }

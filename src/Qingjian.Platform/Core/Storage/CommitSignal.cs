@@ -19,15 +19,15 @@ internal sealed class CommitSignal : DbTransactionInterceptor
     /// <summary>Raised after each commit of this program.</summary>
     public event Action? Own;
 
-    public override void TransactionCommitted(DbTransaction transaction, TransactionEndEventData eventData) => RingOwn();
+    public override void TransactionCommitted(DbTransaction transaction, TransactionEndEventData eventData) => RingAfterCommit();
 
     public override Task TransactionCommittedAsync(DbTransaction transaction, TransactionEndEventData eventData, CancellationToken ct = default)
     {
-        RingOwn();
+        RingAfterCommit();
         return Task.CompletedTask;
     }
 
-    private void RingOwn()
+    private void RingAfterCommit()
     {
         Ring();
         Own?.Invoke();
@@ -44,19 +44,19 @@ internal sealed class CommitSignal : DbTransactionInterceptor
 /// <summary>A signal with one waiter. If raised while nobody waits, it ends the next wait; if raised many times, it counts once.</summary>
 internal sealed class WakeSignal
 {
-    private TaskCompletionSource next = New();
+    private TaskCompletionSource nextRing = NewCompletion();
 
-    public void Ring() => Volatile.Read(ref next).TrySetResult();
+    public void Ring() => Volatile.Read(ref nextRing).TrySetResult();
 
     /// <summary>Waits for a ring or until the timeout. After the wait the caller must look for everything that was committed before it ended.</summary>
-    public async Task Wait(TimeSpan longest, CancellationToken ct)
+    public async Task Wait(TimeSpan timeout, CancellationToken ct)
     {
-        using var over = CancellationTokenSource.CreateLinkedTokenSource(ct);
-        await Task.WhenAny(Volatile.Read(ref next).Task, Task.Delay(longest, over.Token));
-        await over.CancelAsync();
+        using var delayCancellation = CancellationTokenSource.CreateLinkedTokenSource(ct);
+        await Task.WhenAny(Volatile.Read(ref nextRing).Task, Task.Delay(timeout, delayCancellation.Token));
+        await delayCancellation.CancelAsync();
         ct.ThrowIfCancellationRequested();
-        Volatile.Write(ref next, New());
+        Volatile.Write(ref nextRing, NewCompletion());
     }
 
-    private static TaskCompletionSource New() => new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private static TaskCompletionSource NewCompletion() => new(TaskCreationOptions.RunContinuationsAsynchronously);
 }

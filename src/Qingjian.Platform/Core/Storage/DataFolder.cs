@@ -13,9 +13,9 @@ internal sealed class DataFolder : IDisposable
     public const int WouldBlock = 11;
     private const int NoSpace = 28,
         ReadOnlyDisk = 30;
-    private readonly FileStream held;
+    private readonly FileStream lockFile;
 
-    private DataFolder(FileStream held) => this.held = held;
+    private DataFolder(FileStream lockFile) => this.lockFile = lockFile;
 
     /// <summary>Makes the folder when it is not there.</summary>
     /// <exception cref="DataFolderException">It cannot be made.</exception>
@@ -27,7 +27,7 @@ internal sealed class DataFolder : IDisposable
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {
-            throw Said(folder, fault);
+            throw ToFolderException(folder, fault);
         }
     }
 
@@ -35,27 +35,27 @@ internal sealed class DataFolder : IDisposable
     /// <exception cref="DataFolderException">Another program holds it, or it cannot be written.</exception>
     public static DataFolder Hold(string folder)
     {
-        FileStream? held = null;
+        FileStream? lockFile = null;
         try
         {
-            if (File.Exists(Path.Combine(folder, MainDatabase.Restoring)))
+            if (File.Exists(Path.Combine(folder, MainDatabase.RestoringFileName)))
                 throw new DataFolderException($"数据目录 {folder} 里的恢复没有做完。请清空这个目录，再恢复一次。");
-            held = new FileStream(Path.Combine(folder, "in-use"), FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None, 0);
+            lockFile = new FileStream(Path.Combine(folder, "in-use"), FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None, 0);
             // The process id records who holds the lock, and writing it proves that the folder is writable.
-            held.Write(Encoding.ASCII.GetBytes($"{Environment.ProcessId, -20}\n"));
-            return new DataFolder(held);
+            lockFile.Write(Encoding.ASCII.GetBytes($"{Environment.ProcessId, -20}\n"));
+            return new DataFolder(lockFile);
         }
         catch (Exception fault) when (fault is (IOException or UnauthorizedAccessException) and not DataFolderException)
         {
-            held?.Dispose();
-            throw Said(folder, fault);
+            lockFile?.Dispose();
+            throw ToFolderException(folder, fault);
         }
     }
 
     /// <inheritdoc />
-    public void Dispose() => held.Dispose();
+    public void Dispose() => lockFile.Dispose();
 
-    private static DataFolderException Said(string folder, Exception fault) =>
+    private static DataFolderException ToFolderException(string folder, Exception fault) =>
         new(
             (fault, fault.HResult & 0xFFFF) switch
             {

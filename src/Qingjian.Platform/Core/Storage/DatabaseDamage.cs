@@ -8,7 +8,7 @@ namespace Qingjian.Platform.Core.Storage;
 public sealed class DatabaseDamage(string folder)
 {
     /// <summary>Name of the mark file. It contains the database's error message.</summary>
-    public const string Mark = "damaged";
+    public const string MarkFileName = "damaged";
 
     private const int Corrupt = 11,
         NotADatabase = 26;
@@ -26,7 +26,7 @@ public sealed class DatabaseDamage(string folder)
 
     /// <summary>What SQLite finds wrong when it reads a whole file; null for nothing.</summary>
     /// <exception cref="SqliteException">The file cannot be read for another reason.</exception>
-    public static string? InFile(string file)
+    public static string? CheckFile(string file)
     {
         try
         {
@@ -39,9 +39,9 @@ public sealed class DatabaseDamage(string folder)
             };
             using var connection = new SqliteConnection(settings.ToString());
             connection.Open();
-            using var ask = connection.CreateCommand();
-            ask.CommandText = "PRAGMA quick_check(1)";
-            return ask.ExecuteScalar() is string said and not "ok" ? said : null;
+            using var command = connection.CreateCommand();
+            command.CommandText = "PRAGMA quick_check(1)";
+            return command.ExecuteScalar() is string finding and not "ok" ? finding : null;
         }
         catch (SqliteException fault) when (IsDamage(fault))
         {
@@ -51,15 +51,15 @@ public sealed class DatabaseDamage(string folder)
 
     /// <summary>Looks for the mark, and with SQLite reads the whole database.</summary>
     /// <returns>Whether it is damaged.</returns>
-    public bool Check(StorageKind kind)
+    public bool DetectDamage(StorageKind kind)
     {
         var file = Path.Combine(folder, "house.db");
         try
         {
-            if (File.Exists(Path.Combine(folder, Mark)))
+            if (File.Exists(Path.Combine(folder, MarkFileName)))
                 found.TrySetResult();
-            else if (kind == StorageKind.Embedded && File.Exists(file) && InFile(file) is { } said)
-                Record(said);
+            else if (kind == StorageKind.Embedded && File.Exists(file) && CheckFile(file) is { } finding)
+                Record(finding);
         }
         catch (SqliteException)
         {
@@ -75,7 +75,7 @@ public sealed class DatabaseDamage(string folder)
     public bool IsMarkedBy(Exception fault)
     {
         Notice(fault);
-        return IsDamage(fault) && File.Exists(Path.Combine(folder, Mark));
+        return IsDamage(fault) && File.Exists(Path.Combine(folder, MarkFileName));
     }
 
     /// <summary>Called for every failed query and commit of the modules.</summary>
@@ -91,13 +91,13 @@ public sealed class DatabaseDamage(string folder)
                 or PostgresException { SqlState: PostgresErrorCodes.DataCorrupted or PostgresErrorCodes.IndexCorrupted }
         || (fault is not null && IsDamage(fault.InnerException));
 
-    private void Record(string said)
+    private void Record(string finding)
     {
         if (!found.TrySetResult())
             return;
         try
         {
-            File.WriteAllText(Path.Combine(folder, Mark), said + "\n");
+            File.WriteAllText(Path.Combine(folder, MarkFileName), finding + "\n");
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {

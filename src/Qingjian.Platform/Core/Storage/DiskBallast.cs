@@ -6,21 +6,21 @@ namespace Qingjian.Platform.Core.Storage;
 /// name, so no backup includes it, and the space is free again when the program ends.</summary>
 internal sealed class DiskBallast(MainDatabase database, ILogger<DiskBallast> log) : BackgroundService
 {
-    private static readonly TimeSpan Every = TimeSpan.FromSeconds(1);
-    private FileStream? held;
+    private static readonly TimeSpan CheckInterval = TimeSpan.FromSeconds(1);
+    private FileStream? ballastFile;
 
     public override void Dispose()
     {
-        held?.Dispose();
+        ballastFile?.Dispose();
         base.Dispose();
     }
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        using var timer = new PeriodicTimer(Every);
+        using var timer = new PeriodicTimer(CheckInterval);
         do try
         {
-            Look(new DriveInfo(Path.GetFullPath(database.Folder)));
+            AdjustBallast(new DriveInfo(Path.GetFullPath(database.Folder)));
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException or ArgumentException)
         {
@@ -29,16 +29,16 @@ internal sealed class DiskBallast(MainDatabase database, ILogger<DiskBallast> lo
         while (await timer.WaitForNextTickAsync(stoppingToken));
     }
 
-    private void Look(DriveInfo disk)
+    private void AdjustBallast(DriveInfo disk)
     {
-        var (free, size) = (disk.AvailableFreeSpace, DiskReserve.BallastOf(disk));
-        if (held is not null && free < size / 2)
+        var (free, size) = (disk.AvailableFreeSpace, DiskReserve.GetBallastBytes(disk));
+        if (ballastFile is not null && free < size / 2)
         {
-            held.Dispose();
-            held = null;
+            ballastFile.Dispose();
+            ballastFile = null;
             log.LogWarning("The disk is full; {Bytes} bytes that were set aside are given up.", size);
         }
-        else if (held is null && free > DiskReserve.Of(disk) + size)
-            held = TemporaryFile.Taking(Path.Combine(database.Folder, "tmp"), size);
+        else if (ballastFile is null && free > DiskReserve.GetReserveBytes(disk) + size)
+            ballastFile = TemporaryFile.CreateBallast(Path.Combine(database.Folder, "tmp"), size);
     }
 }

@@ -9,29 +9,29 @@ public static class DiskReserve
     /// <summary>Uploads from strangers stop when only this multiple of the reserve is free.</summary>
     public const int TimesForStrangers = 2;
 
-    private const long Usual = 2L << 30,
-        LargestBallast = 64L << 20;
+    private const long DefaultBytes = 2L << 30,
+        MaxBallast = 64L << 20;
     private const int ShareOfSmallDisk = 20;
 
     // A process has one data folder, and temporary files are opened where no service is at hand.
-    private static (string Folder, long Bytes)? chosen;
+    private static (string Folder, long Bytes)? configuredReserve;
 
     /// <summary>Bytes that are kept free on a disk: 2 GB, or a twentieth of a small one, unless the setting <c>Storage:ReserveMegabytes</c> says otherwise
     /// for that of the data folder.</summary>
-    public static long Of(DriveInfo disk) =>
-        chosen is var (folder, bytes) && Directory.Exists(folder) && new DriveInfo(folder).TotalSize == disk.TotalSize
+    public static long GetReserveBytes(DriveInfo disk) =>
+        configuredReserve is var (folder, bytes) && Directory.Exists(folder) && new DriveInfo(folder).TotalSize == disk.TotalSize
             ? bytes
-            : Math.Min(Usual, disk.TotalSize / ShareOfSmallDisk);
+            : Math.Min(DefaultBytes, disk.TotalSize / ShareOfSmallDisk);
 
     /// <summary>Whether the given number of bytes can be written in a folder without using the reserve.</summary>
     /// <param name="folder">An existing folder.</param>
     /// <param name="bytes">To be written.</param>
     /// <param name="reserves">How many times the reserve has to stay free.</param>
     public static bool HasRoom(string folder, long bytes, int reserves = 1) =>
-        new DriveInfo(Path.GetFullPath(folder)) is var disk && disk.AvailableFreeSpace - bytes >= reserves * Of(disk);
+        new DriveInfo(Path.GetFullPath(folder)) is var disk && disk.AvailableFreeSpace - bytes >= reserves * GetReserveBytes(disk);
 
     /// <exception cref="DiskReserveException">Writing this many bytes would use the reserve.</exception>
-    public static void Demand(string folder, long bytes)
+    public static void EnsureRoom(string folder, long bytes)
     {
         if (!HasRoom(folder, bytes))
             throw new DiskReserveException();
@@ -39,29 +39,29 @@ public static class DiskReserve
 
     /// <summary>Packets of loggers may use the reserve, but not its last part. The loggers keep the packets that are not acknowledged.</summary>
     /// <exception cref="DiskReserveException">Only the last part of the reserve is left.</exception>
-    public static void DemandForPackets(string folder)
+    public static void EnsureRoomForPackets(string folder)
     {
-        if (new DriveInfo(Path.GetFullPath(folder)) is var disk && disk.AvailableFreeSpace < 2 * BallastOf(disk))
+        if (new DriveInfo(Path.GetFullPath(folder)) is var disk && disk.AvailableFreeSpace < 2 * GetBallastBytes(disk))
             throw new DiskReserveException();
     }
 
-    internal static long BallastOf(DriveInfo disk) => Math.Min(LargestBallast, Of(disk) / 4);
+    internal static long GetBallastBytes(DriveInfo disk) => Math.Min(MaxBallast, GetReserveBytes(disk) / 4);
 
-    internal static void Choose(string folder, long megabytes) => chosen = (Path.GetFullPath(folder), megabytes << 20);
+    internal static void Configure(string folder, long megabytes) => configuredReserve = (Path.GetFullPath(folder), megabytes << 20);
 
     /// <summary>Checks the disk at intervals while a file of unknown length is written.</summary>
     internal sealed class Watch(string folder)
     {
-        private const int Every = 1 << 20;
-        private long left;
+        private const int BytesPerCheck = 1 << 20;
+        private long bytesUntilCheck;
 
         /// <exception cref="DiskReserveException">The next bytes would take from the reserve.</exception>
-        public void Before(int bytes)
+        public void BeforeWrite(int bytes)
         {
-            if ((left -= bytes) > 0)
+            if ((bytesUntilCheck -= bytes) > 0)
                 return;
-            Demand(folder, bytes);
-            left = Every;
+            EnsureRoom(folder, bytes);
+            bytesUntilCheck = BytesPerCheck;
         }
     }
 }

@@ -35,13 +35,13 @@ internal sealed class FormerRow
     public required string Row { get; init; }
 
     /// <summary>Timestamps all rows of a commit that keep history, and returns the previous states of the changed and removed ones.</summary>
-    public static IReadOnlyList<FormerRow> Of(ChangeTracker changes, DateTimeOffset now)
+    public static IReadOnlyList<FormerRow> CaptureStates(ChangeTracker changes, DateTimeOffset now)
     {
         var former = new List<FormerRow>();
         foreach (var entry in changes.Entries<IKeepsHistory>())
         {
-            if (entry.State == EntityState.Deleted || (entry.State == EntityState.Modified && IsOther(entry)))
-                former.Add(Of(entry, now));
+            if (entry.State == EntityState.Deleted || (entry.State == EntityState.Modified && HasRealChange(entry)))
+                former.Add(FromEntry(entry, now));
             // A new row that already has an earlier time keeps it.
             else if (entry.State != EntityState.Added || entry.Entity.Since != default)
                 continue;
@@ -54,7 +54,7 @@ internal sealed class FormerRow
 
     public object Read(Type type) => JsonSerializer.Deserialize(Row, type, StoredJson.Options)!;
 
-    private static FormerRow Of(EntityEntry<IKeepsHistory> entry, DateTimeOffset now)
+    private static FormerRow FromEntry(EntityEntry<IKeepsHistory> entry, DateTimeOffset now)
     {
         var row = (IKeepsHistory)entry.OriginalValues.ToObject();
         return new()
@@ -70,7 +70,7 @@ internal sealed class FormerRow
     }
 
     // An edit that changes nothing still marks the whole row as modified.
-    private static bool IsOther(EntityEntry entry) =>
+    private static bool HasRealChange(EntityEntry entry) =>
         entry.Properties.Any(property =>
             property.Metadata.Name is not nameof(IVersioned.Version) and not nameof(IKeepsHistory.Since)
             && !property.Metadata.GetValueComparer().Equals(property.OriginalValue, property.CurrentValue)

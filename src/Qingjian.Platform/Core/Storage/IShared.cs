@@ -15,5 +15,5 @@ public static class NameList
     public static string Of(IEnumerable<string> names) => string.Join('|', names.Distinct()) is { Length: > 0 } all ? $"|{all}|" : "";
 
     /// <summary>Splits a name list into its names.</summary>
-    public static string[] In(string list) => list.Split('|', StringSplitOptions.RemoveEmptyEntries);
+    public static string[] Split(string list) => list.Split('|', StringSplitOptions.RemoveEmptyEntries);
 }

@@ -8,8 +8,8 @@ public sealed class ImportTracing : IDisposable
 {
     private readonly ModuleDb db;
     private readonly string importId;
-    private readonly Dictionary<object, FileRowName> rowOf = new(ReferenceEqualityComparer.Instance);
-    private FileRowName? row;
+    private readonly Dictionary<object, FileRowName> fileRowByEntity = new(ReferenceEqualityComparer.Instance);
+    private FileRowName? currentRow;
 
     /// <summary>Begins to trace.</summary>
     public ImportTracing(ModuleDb db, string importId)
@@ -17,20 +17,20 @@ public sealed class ImportTracing : IDisposable
         ArgumentNullException.ThrowIfNull(db);
         (this.db, this.importId) = (db, importId);
         db.Tracing = this;
-        db.ChangeTracker.Tracked += Tracked;
+        db.ChangeTracker.Tracked += OnTracked;
     }
 
     /// <summary>The records that the context starts tracking from now on belong to this row of the file.</summary>
-    public void NextRow(string place, string label) => row = new((row?.Order ?? 0) + 1, place, label);
+    public void NextRow(string place, string label) => currentRow = new((currentRow?.Order ?? 0) + 1, place, label);
 
     /// <inheritdoc />
     public void Dispose()
     {
         db.Tracing = null;
-        db.ChangeTracker.Tracked -= Tracked;
+        db.ChangeTracker.Tracked -= OnTracked;
     }
 
-    internal async Task<ChangeTrace?> Of(IEnumerable<EntityEntry> changed, IEnumerable<string> kinds, DateTimeOffset now, CancellationToken ct)
+    internal async Task<ChangeTrace?> BuildTrace(IEnumerable<EntityEntry> changed, IEnumerable<string> kinds, DateTimeOffset now, CancellationToken ct)
     {
         List<(EntityEntry, TracedChange, FileRowName?)> changes = [];
         // History entries, receipts and papers are evidence, and the inbox is derived from the entities.
@@ -40,10 +40,10 @@ public sealed class ImportTracing : IDisposable
             {
                 EntityState.Added => TracedChange.Of(entry, TraceWay.Added, null),
                 EntityState.Deleted => TracedChange.Of(entry, TraceWay.Removed, entry.OriginalValues),
-                _ => TracedChange.Of(entry, TraceWay.Changed, await Before(entry, ct)),
+                _ => TracedChange.Of(entry, TraceWay.Changed, await LoadFormerValues(entry, ct)),
             };
             if (change is not null)
-                changes.Add((entry, change, rowOf.GetValueOrDefault(entry.Entity)));
+                changes.Add((entry, change, fileRowByEntity.GetValueOrDefault(entry.Entity)));
         }
         var rows = ChangeTrace.Group(changes);
         return rows.Count == 0
@@ -62,12 +62,12 @@ public sealed class ImportTracing : IDisposable
     }
 
     // A record that was attached with all properties modified has no true original values, so they are read from the database.
-    private static async Task<PropertyValues> Before(EntityEntry entry, CancellationToken ct) =>
+    private static async Task<PropertyValues> LoadFormerValues(EntityEntry entry, CancellationToken ct) =>
         (entry.Properties.All(each => each.IsModified || each.Metadata.IsKey()) ? await entry.GetDatabaseValuesAsync(ct) : null) ?? entry.OriginalValues;
 
-    private void Tracked(object? sender, EntityTrackedEventArgs tracked)
+    private void OnTracked(object? sender, EntityTrackedEventArgs tracked)
     {
-        if (row is not null)
-            rowOf.TryAdd(tracked.Entry.Entity, row);
+        if (currentRow is not null)
+            fileRowByEntity.TryAdd(tracked.Entry.Entity, currentRow);
     }
 }

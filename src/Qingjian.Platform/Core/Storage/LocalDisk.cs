@@ -11,7 +11,7 @@ public sealed class NetworkDiskException(string folder, string fileSystem)
 /// <summary>Checks that a folder is on this machine's own disk: SQLite's locks and syncs mean nothing over a network.</summary>
 public static class LocalDisk
 {
-    private static readonly HashSet<string> Networked = new(StringComparer.Ordinal)
+    private static readonly HashSet<string> NetworkFileSystems = new(StringComparer.Ordinal)
     {
         "nfs",
         "nfs3",
@@ -41,7 +41,7 @@ public static class LocalDisk
 
     /// <summary>Refuses a folder on a network disk.</summary>
     /// <exception cref="NetworkDiskException">The folder is on a network disk.</exception>
-    public static void Demand(string folder, string mountsFile = "/proc/mounts")
+    public static void EnsureLocal(string folder, string mountsFile = "/proc/mounts")
     {
         string mounts;
         try
@@ -53,7 +53,7 @@ public static class LocalDisk
         {
             return;
         }
-        if (NetworkFileSystemOf(Followed(Path.GetFullPath(folder)), mounts) is { } found)
+        if (NetworkFileSystemOf(ResolveLinks(Path.GetFullPath(folder)), mounts) is { } found)
             throw new NetworkDiskException(folder, found);
     }
 
@@ -68,31 +68,31 @@ public static class LocalDisk
             var fields = line.Split(' ');
             if (fields.Length < 3)
                 continue;
-            var at = Plain(fields[1]);
+            var mountPoint = Unescape(fields[1]);
             // The last mount on a point is the one that is seen.
-            if (at.Length >= longest && Holds(at, path))
-                (longest, type) = (at.Length, fields[2]);
+            if (mountPoint.Length >= longest && IsUnderMount(mountPoint, path))
+                (longest, type) = (mountPoint.Length, fields[2]);
         }
-        return Networked.Contains(type) || type.StartsWith("fuse.", StringComparison.Ordinal) && !LocalFuse.Contains(type) ? type : null;
+        return NetworkFileSystems.Contains(type) || type.StartsWith("fuse.", StringComparison.Ordinal) && !LocalFuse.Contains(type) ? type : null;
     }
 
     // A link on a local disk may lead to a shared one.
-    private static string Followed(string path)
+    private static string ResolveLinks(string path)
     {
-        var at = Path.GetPathRoot(path)!;
-        foreach (var name in path[at.Length..].Split(Path.DirectorySeparatorChar, StringSplitOptions.RemoveEmptyEntries))
+        var resolvedPath = Path.GetPathRoot(path)!;
+        foreach (var name in path[resolvedPath.Length..].Split(Path.DirectorySeparatorChar, StringSplitOptions.RemoveEmptyEntries))
         {
-            at = Path.Combine(at, name);
-            if (Directory.Exists(at) && Directory.ResolveLinkTarget(at, returnFinalTarget: true) is { } target)
-                at = Followed(target.FullName);
+            resolvedPath = Path.Combine(resolvedPath, name);
+            if (Directory.Exists(resolvedPath) && Directory.ResolveLinkTarget(resolvedPath, returnFinalTarget: true) is { } target)
+                resolvedPath = ResolveLinks(target.FullName);
         }
-        return at;
+        return resolvedPath;
     }
 
-    private static bool Holds(string mount, string path) => mount == "/" || path == mount || path.StartsWith(mount + "/", StringComparison.Ordinal);
+    private static bool IsUnderMount(string mount, string path) => mount == "/" || path == mount || path.StartsWith(mount + "/", StringComparison.Ordinal);
 
     // Blanks and backslashes are written as octal escapes.
-    private static string Plain(string field)
+    private static string Unescape(string field)
     {
         if (!field.Contains('\\', StringComparison.Ordinal))
             return field;

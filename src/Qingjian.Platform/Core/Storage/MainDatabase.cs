@@ -13,13 +13,13 @@ public sealed class MainDatabase : IDisposable
 {
     // By default Entity Framework caches 1,000 compiled queries. The pages use more than that, and beyond the limit every query is compiled again. Each query
     // counts 10 towards the size limit.
-    internal static readonly Dictionary<StorageKind, MemoryCache> Queries = Enum.GetValues<StorageKind>()
+    internal static readonly Dictionary<StorageKind, MemoryCache> QueryCaches = Enum.GetValues<StorageKind>()
         .ToDictionary(kind => kind, _ => new MemoryCache(new MemoryCacheOptions { SizeLimit = 100_000 }));
 
     private readonly StorageOptions options;
     private readonly PostgresServers? postgres;
     private DataFolder? folder;
-    private bool? shared;
+    private bool? isShared;
 
     /// <summary>Reads the settings; opens nothing yet.</summary>
     public MainDatabase(IOptions<StorageOptions> options)
@@ -28,7 +28,7 @@ public sealed class MainDatabase : IDisposable
         Damage = new(this.options.Folder);
         DataFolder.Make(this.options.Folder);
         if (this.options.ReserveMegabytes is { } reserve)
-            DiskReserve.Choose(this.options.Folder, reserve);
+            DiskReserve.Configure(this.options.Folder, reserve);
         if (Kind == StorageKind.Postgres)
             postgres = Connect(this.options.ConnectionString);
     }
@@ -36,17 +36,17 @@ public sealed class MainDatabase : IDisposable
     private static PostgresServers Connect(string? address)
     {
         if (string.IsNullOrWhiteSpace(address))
-            throw Wrong("使用 PostgreSQL 时要写 Storage:ConnectionString，例如 Host=127.0.0.1;Database=qingjian;Username=qingjian;Password=…");
+            throw InvalidSetting("使用 PostgreSQL 时要写 Storage:ConnectionString，例如 Host=127.0.0.1;Database=qingjian;Username=qingjian;Password=…");
         try
         {
             return new(address);
         }
         catch (ArgumentException fault)
         {
-            throw Wrong($"Storage:ConnectionString 写得不对（{fault.Message}）");
+            throw InvalidSetting($"Storage:ConnectionString 写得不对（{fault.Message}）");
         }
 
-        static OptionsValidationException Wrong(string sentence) => new("Storage", typeof(StorageOptions), [sentence]);
+        static OptionsValidationException InvalidSetting(string sentence) => new("Storage", typeof(StorageOptions), [sentence]);
     }
 
     /// <summary>The engine in use.</summary>
@@ -66,26 +66,26 @@ public sealed class MainDatabase : IDisposable
 
     /// <summary>A file of this name exists in a data folder while a backup is restored into it, so that no program starts on a half-restored
     /// installation.</summary>
-    public const string Restoring = "restoring";
+    public const string RestoringFileName = "restoring";
 
     /// <summary>Name of the key that the first program of a cluster leaves in the database.</summary>
     internal const string ClusterMark = "cluster";
 
     /// <summary>Whether the installation was a cluster at the last check: then files, evidence log and keys are in the database and not in the data folder,
     /// also for a command that has no cluster role.</summary>
-    public bool Shared => shared ?? LookIfShared();
+    public bool Shared => isShared ?? RefreshShared();
 
     /// <summary>Queries the database again to see whether the installation is a cluster.</summary>
-    public bool LookIfShared()
+    public bool RefreshShared()
     {
-        shared =
-            Kind == StorageKind.Postgres && Finds("WHERE to_regclass('platform_key') IS NOT NULL") && Finds($"FROM platform_key WHERE name = '{ClusterMark}'");
-        return shared.Value;
+        isShared =
+            Kind == StorageKind.Postgres && HasRow("WHERE to_regclass('platform_key') IS NOT NULL") && HasRow($"FROM platform_key WHERE name = '{ClusterMark}'");
+        return isShared.Value;
 
-        bool Finds(string rows)
+        bool HasRow(string sqlTail)
         {
-            using var ask = Postgres.CreateCommand($"SELECT true {rows}");
-            return ask.ExecuteScalar() is true;
+            using var command = Postgres.CreateCommand($"SELECT true {sqlTail}");
+            return command.ExecuteScalar() is true;
         }
     }
 
@@ -123,16 +123,16 @@ public sealed class MainDatabase : IDisposable
                 .UseNpgsql(Postgres, postgres =>
                     postgres.SetPostgresVersion(PostgresFitness.OldestMajor, 0).ExecutionStrategy(strategy => new RetryReads(strategy, Postgres))
                 )
-                .AddInterceptors(PreparedQueries.Prepare.Instance);
-        builder.UseMemoryCache(Queries[Kind]).AddInterceptors(Writes, Committed, TableReads.Collect.Instance);
+                .AddInterceptors(PreparedQueries.PrepareInterceptor.Instance);
+        builder.UseMemoryCache(QueryCaches[Kind]).AddInterceptors(Writes, Committed, TableReads.ReadInterceptor.Instance);
         // No interceptor sees a fault that comes while rows are being read.
         builder.LogTo((_, level) => level == LogLevel.Error, NoticeDamage);
         builder.ReplaceService<IStructuralTypeMaterializerSource, ModuleDb.NoteTasksRead>();
     }
 
-    private void NoticeDamage(EventData happened)
+    private void NoticeDamage(EventData eventData)
     {
-        if (happened is IErrorEventData failed)
+        if (eventData is IErrorEventData failed)
             Damage.Notice(failed.Exception);
     }
 
@@ -142,22 +142,22 @@ public sealed class MainDatabase : IDisposable
     /// <exception cref="SqliteException">The SQLite file cannot be written.</exception>
     /// <exception cref="NpgsqlException">The server cannot be reached or refuses.</exception>
     /// <exception cref="UnfitStoreException">The SQLite library may damage the database, or PostgreSQL is too old or has a needed setting off.</exception>
-    public async Task Prove(CancellationToken ct)
+    public async Task VerifyUsable(CancellationToken ct)
     {
         if (Kind == StorageKind.Postgres)
         {
             await using var server = await Postgres.OpenConnectionAsync(ct);
-            PostgresFitness.Demand(server);
-            PostgresFitness.DemandPrivateSchema(server);
-            MoveMarks.DemandWhole(server);
+            PostgresFitness.EnsureFit(server);
+            PostgresFitness.EnsurePrivateSchema(server);
+            MoveMarks.EnsureMoveComplete(server);
             return;
         }
-        MoveMarks.DemandInhabited(Folder);
+        MoveMarks.EnsureNotMoved(Folder);
         await using var connection = new SqliteConnection(
             new SqliteConnectionStringBuilder(SqliteConnectionString) { DefaultTimeout = 3, Pooling = false }.ToString()
         );
         await connection.OpenAsync(ct);
-        SqliteLibrary.Demand(connection.ServerVersion);
+        SqliteLibrary.EnsureFixed(connection.ServerVersion);
         await using var command = connection.CreateCommand();
         command.CommandText = "BEGIN IMMEDIATE; ROLLBACK;";
         await command.ExecuteNonQueryAsync(ct);
@@ -177,7 +177,7 @@ public sealed class MainDatabase : IDisposable
     /// <param name="name">Shown in <c>pg_stat_activity</c>.</param>
     /// <param name="settings">Settings of the session, as <c>-c name=value</c>.</param>
     /// <param name="ct">Cancels.</param>
-    public async Task<NpgsqlConnection> OwnSession(string name, string settings, CancellationToken ct)
+    public async Task<NpgsqlConnection> OpenOwnSession(string name, string settings, CancellationToken ct)
     {
         var address = new NpgsqlConnectionStringBuilder(Postgres.ConnectionString)
         {
@@ -200,17 +200,17 @@ public sealed class MainDatabase : IDisposable
         if (Kind == StorageKind.Embedded && !File.Exists(Path.Combine(Folder, "house.db")))
             return false;
         await using var connection = await Open(ct);
-        await using var ask = connection.CreateCommand();
-        ask.CommandText = Kind == StorageKind.Embedded ? "SELECT count(*) FROM sqlite_master WHERE name = @name" : "SELECT count(to_regclass(@name))";
-        var parameter = ask.CreateParameter();
+        await using var command = connection.CreateCommand();
+        command.CommandText = Kind == StorageKind.Embedded ? "SELECT count(*) FROM sqlite_master WHERE name = @name" : "SELECT count(to_regclass(@name))";
+        var parameter = command.CreateParameter();
         (parameter.ParameterName, parameter.Value) = ("@name", name);
-        ask.Parameters.Add(parameter);
-        return await ask.ExecuteScalarAsync(ct) is 1L;
+        command.Parameters.Add(parameter);
+        return await command.ExecuteScalarAsync(ct) is 1L;
     }
 
     /// <summary>Locks the data folder for this program until it ends.</summary>
     /// <exception cref="DataFolderException">Another program has locked the folder, the folder cannot be written, or a restore did not finish.</exception>
-    public void Hold() => folder ??= DataFolder.Hold(options.Folder);
+    public void LockFolder() => folder ??= DataFolder.Hold(options.Folder);
 
     /// <inheritdoc />
     public void Dispose()

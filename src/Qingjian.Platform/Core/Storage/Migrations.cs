@@ -11,11 +11,11 @@ namespace Qingjian.Platform.Core.Storage;
 /// </summary>
 public sealed partial class Migrations(MainDatabase database, IEnumerable<MigrationSource> sources, TimeProvider clock, ILogger<Migrations> log)
 {
-    private const long Turn = 0x716A_6D69_6772; // "qjmigr"
+    private const long LockKey = 0x716A_6D69_6772; // "qjmigr"
 
     // An index named …_counted begins with a state. SQLite assumes that every index finds ten rows per value, and would prefer this index to the one that
     // really does. Fixed statistics tell it otherwise, so a query has the same plan in a test as in a ten-year-old database.
-    private const string FewValues = """
+    private const string FixedStatisticsSql = """
         ANALYZE sqlite_master;
         INSERT INTO sqlite_stat1
           SELECT tbl_name, name, '1000000 50000 50000 50000' FROM sqlite_master
@@ -34,7 +34,7 @@ public sealed partial class Migrations(MainDatabase database, IEnumerable<Migrat
             return;
         }
         // The session of a start that was killed continues its statement, and may still commit it.
-        while (!PostgresLock.TryTake(postgres, Turn))
+        while (!PostgresLock.TryTake(postgres, LockKey))
             await Task.Delay(TimeSpan.FromMilliseconds(200), ct);
         try
         {
@@ -44,7 +44,7 @@ public sealed partial class Migrations(MainDatabase database, IEnumerable<Migrat
         }
         finally
         {
-            await using var release = new NpgsqlCommand($"SELECT pg_advisory_unlock({Turn})", postgres);
+            await using var release = new NpgsqlCommand($"SELECT pg_advisory_unlock({LockKey})", postgres);
             if (postgres.State == ConnectionState.Open)
                 await release.ExecuteNonQueryAsync(CancellationToken.None);
         }
@@ -57,14 +57,14 @@ public sealed partial class Migrations(MainDatabase database, IEnumerable<Migrat
                 + "applied_at BIGINT NOT NULL, PRIMARY KEY (module, number))"
         );
         var views = database.Kind == StorageKind.Postgres ? new AnalystViews(connection, sources.DistinctBy(s => s.Module)) : null;
-        var modules = sources.DistinctBy(s => s.Module).Select(source => (Source: source, Files: Read(source))).ToList();
+        var modules = sources.DistinctBy(s => s.Module).Select(source => (Source: source, Files: ReadFiles(source))).ToList();
         var known = modules.SelectMany(module => module.Files.Select(file => (module.Source.Module, file.Number))).ToHashSet();
         // Checked before anything is changed. It also catches a newer module that this program does not know at all.
-        if ((await Ran(ct)).Where(ran => !known.Contains(ran.Key)).Select(ran => ran.Key.Module).FirstOrDefault() is { } newer)
-            throw new UnfitStoreException($"数据由更新版本的程序写成（{newer}），请使用新版本启动。");
+        if ((await LoadApplied(ct)).Where(ran => !known.Contains(ran.Key)).Select(ran => ran.Key.Module).FirstOrDefault() is { } newerModule)
+            throw new UnfitStoreException($"数据由更新版本的程序写成（{newerModule}），请使用新版本启动。");
         foreach (var (source, files) in modules)
         {
-            var applied = await Applied(source.Module);
+            var applied = await LoadDigests(source.Module);
             foreach (var file in files)
             {
                 if (applied.TryGetValue(file.Number, out var digest))
@@ -76,7 +76,7 @@ public sealed partial class Migrations(MainDatabase database, IEnumerable<Migrat
                 await using var transaction = await connection.BeginTransactionAsync(ct);
                 if (views is not null)
                     await views.Drop(ct);
-                await Execute(ForServer(file.Sql, connection));
+                await Execute(AdaptToServer(file.Sql, connection));
                 await using (var command = connection.CreateCommand())
                 {
                     command.CommandText = "INSERT INTO platform_migration (module, number, name, digest, applied_at) VALUES (@m, @n, @f, @d, @t)";
@@ -101,7 +101,7 @@ public sealed partial class Migrations(MainDatabase database, IEnumerable<Migrat
                 log.LogInformation("Migrated {Module} {Name}.", source.Module, file.Name);
             }
         }
-        await (views is null ? Execute(FewValues) : views.Renew(ct));
+        await (views is null ? Execute(FixedStatisticsSql) : views.Renew(ct));
 
         async Task Execute(string sql)
         {
@@ -111,7 +111,7 @@ public sealed partial class Migrations(MainDatabase database, IEnumerable<Migrat
             await command.ExecuteNonQueryAsync(ct);
         }
 
-        async Task<Dictionary<int, string>> Applied(string module)
+        async Task<Dictionary<int, string>> LoadDigests(string module)
         {
             await using var command = connection.CreateCommand();
             command.CommandText = $"SELECT number, digest FROM platform_migration WHERE module = '{module}'";
@@ -124,18 +124,18 @@ public sealed partial class Migrations(MainDatabase database, IEnumerable<Migrat
     }
 
     // Two released files make ids with a function that came with PostgreSQL 13. Their digests stay those of the files.
-    private static string ForServer(string sql, DbConnection connection) =>
+    private static string AdaptToServer(string sql, DbConnection connection) =>
         connection is NpgsqlConnection { PostgreSqlVersion.Major: < 13 }
             ? sql.Replace("gen_random_uuid()", "md5(random()::text || clock_timestamp()::text)::uuid", StringComparison.Ordinal)
             : sql;
 
     /// <summary>Compares the migrations of the data with those of this program; changes nothing.</summary>
-    public async Task<MigrationState> Look(CancellationToken ct)
+    public async Task<MigrationState> LoadState(CancellationToken ct)
     {
-        var applied = await database.HasTable("platform_migration", ct) ? await Ran(ct) : [];
+        var applied = await database.HasTable("platform_migration", ct) ? await LoadApplied(ct) : [];
         var known = sources
             .DistinctBy(source => source.Module)
-            .SelectMany(source => Read(source).Select(file => (source.Module, file.Number, file.Name)))
+            .SelectMany(source => ReadFiles(source).Select(file => (source.Module, file.Number, file.Name)))
             .ToDictionary(file => (file.Module, file.Number), file => file.Name);
         return new MigrationState(
             [.. known.Where(file => applied.All(ran => ran.Key != file.Key)).Select(file => $"{file.Key.Module}/{file.Value}")],
@@ -144,7 +144,7 @@ public sealed partial class Migrations(MainDatabase database, IEnumerable<Migrat
         );
     }
 
-    private async Task<List<((string Module, int Number) Key, string Name, DateTimeOffset At)>> Ran(CancellationToken ct)
+    private async Task<List<((string Module, int Number) Key, string Name, DateTimeOffset At)>> LoadApplied(CancellationToken ct)
     {
         await using var connection = await database.Open(ct);
         await using var command = connection.CreateCommand();
@@ -156,23 +156,23 @@ public sealed partial class Migrations(MainDatabase database, IEnumerable<Migrat
         return rows;
     }
 
-    private List<MigrationFile> Read(MigrationSource source)
+    private List<MigrationFile> ReadFiles(MigrationSource source)
     {
-        var mine = database.Kind == StorageKind.Embedded ? ".sqlite.sql" : ".postgres.sql";
-        var other = database.Kind == StorageKind.Embedded ? ".postgres.sql" : ".sqlite.sql";
+        var ownSuffix = database.Kind == StorageKind.Embedded ? ".sqlite.sql" : ".postgres.sql";
+        var otherSuffix = database.Kind == StorageKind.Embedded ? ".postgres.sql" : ".sqlite.sql";
         var serial = database.Kind == StorageKind.Embedded ? "INTEGER PRIMARY KEY AUTOINCREMENT" : "BIGINT GENERATED BY DEFAULT AS IDENTITY PRIMARY KEY";
         var files = new List<MigrationFile>();
         foreach (
             var resource in source
                 .Assembly.GetManifestResourceNames()
-                .Where(n => n.EndsWith(".sql", StringComparison.Ordinal) && !n.EndsWith(other, StringComparison.Ordinal))
+                .Where(n => n.EndsWith(".sql", StringComparison.Ordinal) && !n.EndsWith(otherSuffix, StringComparison.Ordinal))
         )
         {
-            if (Numbered().Match(resource) is not { Success: true } match)
+            if (MigrationName().Match(resource) is not { Success: true } match)
                 continue;
             using var reader = new StreamReader(source.Assembly.GetManifestResourceStream(resource)!, Encoding.UTF8);
             var text = reader.ReadToEnd();
-            var name = match.Groups["name"].Value.Replace(mine, "", StringComparison.Ordinal);
+            var name = match.Groups["name"].Value.Replace(ownSuffix, "", StringComparison.Ordinal);
             files.Add(
                 new(
                     int.Parse(match.Groups["number"].ValueSpan, System.Globalization.CultureInfo.InvariantCulture),
@@ -191,7 +191,7 @@ public sealed partial class Migrations(MainDatabase database, IEnumerable<Migrat
     private sealed record MigrationFile(int Number, string Name, string Sql, string Digest);
 
     [GeneratedRegex(@"Migrations\.(?<name>(?<number>\d{4})-.+)$")]
-    private static partial Regex Numbered();
+    private static partial Regex MigrationName();
 }
 
 /// <summary>What the migrations say about data and program.</summary>

@@ -9,10 +9,10 @@ public static class ModelConventions
 {
     internal static void Apply(ModelConfigurationBuilder builder)
     {
-        builder.Properties<DateTimeOffset>().HaveConversion<Instants>();
-        builder.Properties<DateOnly>().HaveConversion<Dates>();
-        builder.Properties<decimal>().HaveConversion<Decimals>();
-        builder.Properties<Money>().HaveConversion<Fens>();
+        builder.Properties<DateTimeOffset>().HaveConversion<InstantConverter>();
+        builder.Properties<DateOnly>().HaveConversion<DateConverter>();
+        builder.Properties<decimal>().HaveConversion<DecimalConverter>();
+        builder.Properties<Money>().HaveConversion<MoneyConverter>();
         builder.Properties<Enum>().HaveConversion<string>();
     }
 
@@ -35,7 +35,7 @@ public static class ModelConventions
     public static PropertyBuilder<Money?> AsYuanText(this PropertyBuilder<Money?> property) => property.HasConversion<YuanTexts>();
 
     /// <summary>CreditCode becomes credit_code.</summary>
-    public static string Snake(string name)
+    public static string ToSnakeCase(string name)
     {
         var text = new StringBuilder();
         foreach (var c in name)
@@ -47,21 +47,21 @@ public static class ModelConventions
         return text.ToString();
     }
 
-    private sealed class Instants() : ValueConverter<DateTimeOffset, long>(v => v.ToUnixTimeMilliseconds(), v => DateTimeOffset.FromUnixTimeMilliseconds(v));
+    private sealed class InstantConverter() : ValueConverter<DateTimeOffset, long>(v => v.ToUnixTimeMilliseconds(), v => DateTimeOffset.FromUnixTimeMilliseconds(v));
 
-    private sealed class Dates()
+    private sealed class DateConverter()
         : ValueConverter<DateOnly, string>(
             v => v.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture),
             v => DateOnly.ParseExact(v, "yyyy-MM-dd", CultureInfo.InvariantCulture)
         );
 
-    private sealed class Decimals()
+    private sealed class DecimalConverter()
         : ValueConverter<decimal, string>(
             v => v.ToString(CultureInfo.InvariantCulture),
             v => decimal.Parse(v, NumberStyles.Float, CultureInfo.InvariantCulture)
         );
 
-    private sealed class Fens() : ValueConverter<Money, long>(v => v.Fen, v => Money.FromFen(v));
+    private sealed class MoneyConverter() : ValueConverter<Money, long>(v => v.Fen, v => Money.FromFen(v));
 
     private sealed class YuanTexts()
         : ValueConverter<Money, string>(

@@ -26,10 +26,10 @@ public abstract partial class ModuleDb
     public async Task CommitAll(IReadOnlyList<AuditRecord> audits, CancellationToken ct)
     {
         ArgumentNullException.ThrowIfNull(audits);
-        UnfitBody.BarCommit();
+        UnfitBody.ThrowIfUnfit();
         if (caller.OnlyReads)
             throw new InvalidOperationException($"{audits[0].Kind} would be written by a caller who only reads.");
-        await Signed(audits[0], ct);
+        await RequireSignature(audits[0], ct);
         ChangeTracker.DetectChanges();
         // From here on entities are changed only through their entries, because each further change detection would cost as much as the commit.
         ChangeTracker.AutoDetectChangesEnabled = false;
@@ -44,65 +44,65 @@ public abstract partial class ModuleDb
     }
 
     // An enterprise's statement is written only once somebody signs it. Everything has been checked by now, so what is stored for signing is valid.
-    private async Task Signed(AuditRecord audit, CancellationToken ct)
+    private async Task RequireSignature(AuditRecord audit, CancellationToken ct)
     {
         if (caller.Statement is not { } statement)
             return;
-        var (division, enterprise) = AreaOf(audit.ObjectId);
+        var (division, enterprise) = FindArea(audit.ObjectId);
         caller.Current = caller.Current.For(enterprise);
         if (!caller.Current.Signs)
         {
             await DiscardChanges();
             throw new UnsignedException(audit, division, enterprise ?? caller.Current.EnterpriseId);
         }
-        await statement.Give(this, audit, division, enterprise ?? caller.Current.EnterpriseId, ct);
+        await statement.IssueReceipt(this, audit, division, enterprise ?? caller.Current.EnterpriseId, ct);
     }
 
     private async Task Write(IReadOnlyList<AuditRecord> audits, CancellationToken ct)
     {
         // Texts are repaired before any digest is taken.
         foreach (var entry in ChangeTracker.Entries().ToList())
-            StoredText.Mend(entry);
+            StoredText.SanitiseRow(entry);
         var steps = ChangeTracker.Entries<Step>().Where(e => e.State == EntityState.Added).Select(e => e.Entity).ToList();
         // The date of a step starts deadlines and enters the evidence log for good. Jobs are stopped when they read the time.
         if (steps.Count > 0 && caller.Current != Access.Caller.System)
-            DemandTrustedClock();
-        var stateful = WorkflowRecords.Moved(ChangeTracker, steps);
+            EnsureTrustedClock();
+        var stateful = WorkflowRecords.CollectChanged(ChangeTracker, steps);
         if (audits.Count != 1 && steps.Count > 0)
             throw new InvalidOperationException("A step belongs to one act.");
         var changed = ChangeTracker
             .Entries()
             .Where(e => e.State is EntityState.Added or EntityState.Modified or EntityState.Deleted && e.Entity is not (Step or Claim))
             .ToList();
-        await Sequence(changed, ct);
+        await AssignPositions(changed, ct);
         // With several audit records, each digests its own entity and that entity's dependent rows.
-        var own =
-            audits.Count == 1 ? null : changed.SelectMany(e => RowDigests.Ids(e).Distinct().Select(id => (id, e))).ToLookup(pair => pair.id, pair => pair.e);
-        var digests = audits.Select(audit => RowDigests.Of(own is null ? changed : audit.Rows?.Select(row => Entry(row)) ?? own[audit.ObjectId])).ToList();
+        var changesById =
+            audits.Count == 1 ? null : changed.SelectMany(e => RowDigests.ListRelatedIds(e).Distinct().Select(id => (id, e))).ToLookup(pair => pair.id, pair => pair.e);
+        var digests = audits.Select(audit => RowDigests.Compute(changesById is null ? changed : audit.Rows?.Select(row => Entry(row)) ?? changesById[audit.ObjectId])).ToList();
         var now = Now;
-        List<object> lines = [.. FormerRow.Of(ChangeTracker, now)];
+        List<object> newRows = [.. FormerRow.CaptureStates(ChangeTracker, now)];
         foreach (var entry in ChangeTracker.Entries<IVersioned>().Where(e => e.State is EntityState.Added or EntityState.Modified))
             entry.Property(row => row.Version).CurrentValue++;
-        if (Tracing is not null && await Tracing.Of(changed, audits.Select(audit => audit.Kind).Concat(steps.Select(step => step.Kind)), now, ct) is { } trace)
-            lines.Add(trace);
+        if (Tracing is not null && await Tracing.BuildTrace(changed, audits.Select(audit => audit.Kind).Concat(steps.Select(step => step.Kind)), now, ct) is { } trace)
+            newRows.Add(trace);
 
         foreach (var (audit, (before, after)) in audits.Zip(digests))
         {
-            lines.Add(AuditRow.Of(audit, caller.Current, now, "done", before, after));
+            newRows.Add(AuditRow.Of(audit, caller.Current, now, "done", before, after));
             foreach (var item in audit.Evidence)
-                lines.Add(EntryOf(item, item.ObjectType ?? audit.ObjectType, item.ObjectId ?? audit.ObjectId, now, audit.Area));
+                newRows.Add(BuildEvidenceRow(item, item.ObjectType ?? audit.ObjectType, item.ObjectId ?? audit.ObjectId, now, audit.Area));
         }
         foreach (var row in changed)
-            if (TamperEvidentTable.Of(row.Metadata)?.Written(row) is { } item)
-                lines.Add(EntryOf(item, item.ObjectType!, item.ObjectId!, now, row.Entity is IDivisionScoped scoped ? AreaOf(scoped) : null));
+            if (TamperEvidentTable.Of(row.Metadata)?.BuildEvidence(row) is { } item)
+                newRows.Add(BuildEvidenceRow(item, item.ObjectType!, item.ObjectId!, now, row.Entity is IDivisionScoped scoped ? FindArea(scoped) : null));
         foreach (var step in steps)
         {
-            var entry = EntryOf(WorkflowRecords.EvidenceOf(step), step.ObjectType, step.ObjectId, now);
+            var entry = BuildEvidenceRow(WorkflowRecords.EvidenceOf(step), step.ObjectType, step.ObjectId, now);
             step.EntryId = entry.Id;
-            lines.Add(entry);
+            newRows.Add(entry);
             // Each transition that accompanies the action gets its own audit record, so that a search for its entity finds it.
             if (step.ObjectId != audits[0].ObjectId || step.Kind != audits[0].Kind)
-                lines.Add(
+                newRows.Add(
                     AuditRow.Of(
                         new AuditRecord(step.Kind, step.ObjectType, step.ObjectId, step.TrailTitle) { Reason = step.Reason },
                         caller.Current,
@@ -113,10 +113,10 @@ public abstract partial class ModuleDb
                     )
                 );
         }
-        lines.AddRange(audits.SelectMany(audit => audit.Events).Select(message => OutboxRow.Of(message, now)));
+        newRows.AddRange(audits.SelectMany(audit => audit.Events).Select(message => OutboxRow.Of(message, now)));
         if (caller.Receipt is { } receipt)
         {
-            lines.AddRange(
+            newRows.AddRange(
                 receipt.FactIds.Select(id => new InboxRow
                 {
                     Listener = receipt.Listener,
@@ -126,22 +126,22 @@ public abstract partial class ModuleDb
             );
             caller.Receipt = null;
         }
-        lines.AddRange(steps);
-        lines.AddRange(await CaseSeal.Spread(this, audits, ct));
-        var entries = await WorkflowRecords.Turns(this, stateful, now, ct);
-        lines.AddRange(entries);
-        lines.AddRange(await SearchRow.Of(this, changed, entries, ct));
+        newRows.AddRange(steps);
+        newRows.AddRange(await CaseSeal.BuildInheritedSeals(this, audits, ct));
+        var entries = await WorkflowRecords.BuildTurnRows(this, stateful, now, ct);
+        newRows.AddRange(entries);
+        newRows.AddRange(await SearchRow.BuildChanges(this, changed, entries, ct));
         (change ??= new()).Add(this, changed, audits.Select(audit => audit.ObjectId).Concat(steps.Select(step => step.ObjectId)), entries);
-        await AppendWithRequest(lines, now, ct);
+        await AppendWithRequest(newRows, now, ct);
     }
 
     // Records the request as done in the same transaction as its first change, even if the program ends before it answers.
-    private async Task AppendWithRequest(List<object> lines, DateTimeOffset now, CancellationToken ct)
+    private async Task AppendWithRequest(List<object> newRows, DateTimeOffset now, CancellationToken ct)
     {
         var request = PendingRequest.TakeRow(now);
         try
         {
-            await Append(request is null ? lines : [.. lines, request], ct);
+            await Append(request is null ? newRows : [.. newRows, request], ct);
         }
         catch when (request is not null)
         {
@@ -151,7 +151,7 @@ public abstract partial class ModuleDb
     }
 
     // The rows of one commit share a position, and so may the rows of concurrent commits. None of these counts as later than another.
-    private async Task Sequence(List<EntityEntry> changed, CancellationToken ct)
+    private async Task AssignPositions(List<EntityEntry> changed, CancellationToken ct)
     {
         var added = changed.Where(entry => entry is { State: EntityState.Added, Entity: ISequenced { Position: ISequenced.Pending } });
         foreach (var table in added.GroupBy(entry => entry.Metadata.GetTableName()))
@@ -167,12 +167,12 @@ public abstract partial class ModuleDb
     internal Change? TakeChange() => Interlocked.Exchange(ref change, null) is { IsKnown: true } known ? known : null;
 
     /// <summary>Writes the inbox entries of entities from before such entries were stored; this is not an action, so it has no audit record.</summary>
-    internal async Task WriteTurns(IReadOnlyList<IStateful> entities, CancellationToken ct) =>
-        await Append([.. await WorkflowRecords.Turns(this, entities, Now, ct)], ct);
+    internal async Task BackfillTurns(IReadOnlyList<IStateful> entities, CancellationToken ct) =>
+        await Append([.. await WorkflowRecords.BuildTurnRows(this, entities, Now, ct)], ct);
 
-    private EvidenceRow EntryOf(EvidenceItem item, string objectType, string objectId, DateTimeOffset now, (string, string?)? area = null)
+    private EvidenceRow BuildEvidenceRow(EvidenceItem item, string objectType, string objectId, DateTimeOffset now, (string, string?)? area = null)
     {
-        var (division, enterprise) = item.Area ?? area ?? AreaOf(objectId);
+        var (division, enterprise) = item.Area ?? area ?? FindArea(objectId);
         return new EvidenceRow
         {
             Type = item.Type,
@@ -192,20 +192,20 @@ public abstract partial class ModuleDb
         };
     }
 
-    internal Task Refuse(AuditRecord audit, string why, CancellationToken ct) =>
+    internal Task RecordRefusal(AuditRecord audit, string why, CancellationToken ct) =>
         Append([AuditRow.Of(audit with { Reason = why }, caller.Current, Now, "refused", null, null)], ct);
 
     // Appended rows are written once and then detached. If they stayed tracked, they would be scanned at each later commit of the same context.
-    private async Task Append(List<object> lines, CancellationToken ct)
+    private async Task Append(List<object> newRows, CancellationToken ct)
     {
-        AddRange(lines.Where(line => Entry(line).State == EntityState.Detached));
-        lines.ForEach(line => StoredText.Mend(Entry(line)));
+        AddRange(newRows.Where(newRow => Entry(newRow).State == EntityState.Detached));
+        newRows.ForEach(newRow => StoredText.SanitiseRow(Entry(newRow)));
         committing = true;
-        var transaction = numbering;
-        numbering = null;
+        var transaction = openTransaction;
+        openTransaction = null;
         try
         {
-            await Encrypting(() => base.SaveChangesAsync(true, ct));
+            await RunWithEncryption(() => base.SaveChangesAsync(true, ct));
             if (transaction is not null)
                 await transaction.CommitAsync(ct);
         }
@@ -217,8 +217,8 @@ public abstract partial class ModuleDb
         finally
         {
             committing = false;
-            foreach (var line in lines)
-                Entry(line).State = EntityState.Detached;
+            foreach (var newRow in newRows)
+                Entry(newRow).State = EntityState.Detached;
             if (transaction is not null)
                 await transaction.DisposeAsync();
         }
@@ -234,13 +234,13 @@ public abstract partial class ModuleDb
     public override int SaveChanges(bool acceptAllChangesOnSuccess) => throw new InvalidOperationException("Write through Commit(act): no audit, no action.");
 
     // The area of the object, if its row is tracked; otherwise the area of another tracked row, or of the caller.
-    private (string Division, string? EnterpriseId) AreaOf(string objectId)
+    private (string Division, string? EnterpriseId) FindArea(string objectId)
     {
         var rows = ChangeTracker.Entries<IDivisionScoped>().ToList();
         var row = rows.Find(e => e.Metadata.FindPrimaryKey()!.Properties is [var key] && e.CurrentValues[key] is string id && id == objectId)
             ?? rows.FirstOrDefault();
-        return row is null or { Entity: IInstallationWide } ? (caller.Current.Division, caller.Current.EnterpriseId) : AreaOf(row.Entity);
+        return row is null or { Entity: IInstallationWide } ? (caller.Current.Division, caller.Current.EnterpriseId) : FindArea(row.Entity);
     }
 
-    private static (string Division, string? EnterpriseId) AreaOf(IDivisionScoped row) => (row.Division, (row as IOfEnterprise)?.EnterpriseId);
+    private static (string Division, string? EnterpriseId) FindArea(IDivisionScoped row) => (row.Division, (row as IOfEnterprise)?.EnterpriseId);
 }

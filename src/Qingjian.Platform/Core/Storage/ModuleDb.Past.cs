@@ -6,7 +6,7 @@ namespace Qingjian.Platform.Core.Storage;
 public abstract partial class ModuleDb
 {
     /// <summary>The state of a row before it was changed between two moments; null if it was not changed then.</summary>
-    public async Task<T?> Before<T>(T row, DateTimeOffset from, DateTimeOffset until, CancellationToken ct)
+    public async Task<T?> FindStateBefore<T>(T row, DateTimeOffset from, DateTimeOffset until, CancellationToken ct)
         where T : class, IKeepsHistory
     {
         ArgumentNullException.ThrowIfNull(row);
@@ -19,7 +19,7 @@ public abstract partial class ModuleDb
     }
 
     /// <summary>The states that a row had before the given one, oldest first.</summary>
-    public async Task<List<T>> EarlierStates<T>(T row, CancellationToken ct)
+    public async Task<List<T>> ListEarlierStates<T>(T row, CancellationToken ct)
         where T : class, IKeepsHistory
     {
         ArgumentNullException.ThrowIfNull(row);
@@ -39,15 +39,15 @@ public abstract partial class ModuleDb
         if (moment is not { } then)
             return await rows.AsNoTracking().ToListAsync(ct);
         var kind = StoredNameAttribute.Of(typeof(T));
-        var standing = await rows.AsNoTracking().Where(row => row.Since <= then).ToListAsync(ct);
+        var unchangedRows = await rows.AsNoTracking().Where(row => row.Since <= then).ToListAsync(ct);
         var former = await Set<FormerRow>()
             .AsNoTracking()
             .Where(row => (files == null || files.Contains(row.FileId)) && row.Kind == kind && row.Since <= then && row.Until > then)
             .ToListAsync(ct);
-        return [.. standing, .. former.Select(row => row.Read<T>()).Where(IsSeen)];
+        return [.. unchangedRows, .. former.Select(row => row.Read<T>()).Where(IsVisible)];
 
         // A caller who may see a file sees all of it, even from the time when it belonged elsewhere. When all files are read, an enterprise sees only its own.
-        bool IsSeen(T row) =>
+        bool IsVisible(T row) =>
             files is not null
             || (
                 (row is not IDivisionScoped scoped || scoped.Division.StartsWith(ScopeDivision, StringComparison.Ordinal))

@@ -14,14 +14,14 @@ public abstract partial class ModuleDb
     internal IReadOnlyList<string> ScopeEnterprises => ScopeEnterprise is { } own ? [own, .. caller.Current.Enterprises] : [];
     internal string ScopeArea => $"|{caller.Current.DivisionCode}|";
     internal string ScopePerson => $"|{caller.Current.PersonId}|";
-    internal string ScopeGuest => Sharing is { WithoutGuests: true } ? Nameless : ScopePerson;
+    internal string ScopeGuest => SharedReads is { WithoutGuests: true } ? NoPerson : ScopePerson;
     internal string? ScopeOutside => caller.Current.IsOutside ? $"|{caller.Current.Role}|" : null;
 
     // A seal applies to the officials of this installation. The party still sees what was served on it, the police what was handed to them, the public what was
     // published.
     internal string? ScopeReader =>
         caller.Current is not { Role: not null, EnterpriseId: null, IsOutside: false } ? null
-        : Sharing is { WithoutSeals: true } ? Nameless
+        : SharedReads is { WithoutSeals: true } ? NoPerson
         : ScopePerson;
 
     /// <summary>What belongs to sealed cases.</summary>
@@ -30,8 +30,8 @@ public abstract partial class ModuleDb
     /// <summary>Whether an entity is under a seal that hides it from a person.</summary>
     public Task<bool> IsSealedFrom(string objectId, string personId, CancellationToken ct)
     {
-        var named = NameList.Of([personId]);
-        return CaseSeals.AnyAsync(seal => seal.ObjectId == objectId && !seal.Readers.Contains(named), ct);
+        var readerEntry = NameList.Of([personId]);
+        return CaseSeals.AnyAsync(seal => seal.ObjectId == objectId && !seal.Readers.Contains(readerEntry), ct);
     }
 
     /// <summary>The rows that a score, count or rule must see to be the same for every reader: those of all areas, and none that is sealed. Joined rows are not
@@ -56,21 +56,21 @@ public abstract partial class ModuleDb
     private static void MapIsAbsent(ModelBuilder model) =>
         model.HasDbFunction(() => IsAbsent(null)).HasTranslation(scope => new SqlUnaryExpression(ExpressionType.Equal, scope[0], typeof(bool), null));
 
-    private LambdaExpression? Filter(IReadOnlyEntityType type)
+    private LambdaExpression? BuildScopeFilter(IReadOnlyEntityType type)
     {
         var entity = type.ClrType;
-        var scoped = typeof(IDivisionScoped).IsAssignableFrom(entity) && !typeof(IInstallationWide).IsAssignableFrom(entity);
-        var owned = typeof(IOfEnterprise).IsAssignableFrom(entity);
+        var hasDivision = typeof(IDivisionScoped).IsAssignableFrom(entity) && !typeof(IInstallationWide).IsAssignableFrom(entity);
+        var hasEnterprise = typeof(IOfEnterprise).IsAssignableFrom(entity);
         // Every row about an enterprise refers to it by this property, even rows that enterprises do not see; the platform's own rows are for all.
-        var chosen =
+        var hasSegmentFilter =
             type.FindProperty(nameof(IOfEnterprise.EnterpriseId)) is not null && type.GetTableName()?.StartsWith("platform_", StringComparison.Ordinal) != true;
-        var sealable = CaseSeal.KeyOf(type);
-        if (!scoped && !owned && !chosen && sealable is null)
+        var sealKey = CaseSeal.FindSealKey(type);
+        if (!hasDivision && !hasEnterprise && !hasSegmentFilter && sealKey is null)
             return null;
         var row = Expression.Parameter(entity, "row");
         var self = Expression.Constant(this);
         Expression? body = null;
-        if (scoped)
+        if (hasDivision)
             body = Expression.Call(
                 Expression.Property(row, nameof(IDivisionScoped.Division)),
                 nameof(string.StartsWith),
@@ -82,37 +82,37 @@ public abstract partial class ModuleDb
             );
         if (typeof(IShared).IsAssignableFrom(entity))
         {
-            Expression<Func<string, bool>> invited = guests => guests != "" && (guests.Contains(ScopeArea) || guests.Contains(ScopeGuest));
+            Expression<Func<string, bool>> isGuest = guests => guests != "" && (guests.Contains(ScopeArea) || guests.Contains(ScopeGuest));
             body = Expression.OrElse(
                 body!,
-                ReplacingExpressionVisitor.Replace(invited.Parameters[0], Expression.Property(row, nameof(IShared.Guests)), invited.Body)
+                ReplacingExpressionVisitor.Replace(isGuest.Parameters[0], Expression.Property(row, nameof(IShared.Guests)), isGuest.Body)
             );
         }
-        if (owned)
+        if (hasEnterprise)
         {
-            Expression<Func<string, bool>> his = id => IsAbsent(ScopeEnterprise) || ScopeEnterprises.Contains(id);
-            var own = ReplacingExpressionVisitor.Replace(his.Parameters[0], Expression.Property(row, nameof(IOfEnterprise.EnterpriseId)), his.Body);
-            body = body is null ? own : Expression.AndAlso(body, own);
+            Expression<Func<string, bool>> isCallersEnterprise = id => IsAbsent(ScopeEnterprise) || ScopeEnterprises.Contains(id);
+            var enterpriseCondition = ReplacingExpressionVisitor.Replace(isCallersEnterprise.Parameters[0], Expression.Property(row, nameof(IOfEnterprise.EnterpriseId)), isCallersEnterprise.Body);
+            body = body is null ? enterpriseCondition : Expression.AndAlso(body, enterpriseCondition);
         }
-        if (chosen)
+        if (hasSegmentFilter)
         {
-            Expression<Func<string?, bool>> bears = id => IsAbsent(Segment) || Segments.Any(m => m.Name == Segment && m.EnterpriseId == id);
+            Expression<Func<string?, bool>> hasLabel = id => IsAbsent(Segment) || Segments.Any(m => m.Name == Segment && m.EnterpriseId == id);
             var enterprise = Expression.Property(row, nameof(IOfEnterprise.EnterpriseId));
-            var within = ReplacingExpressionVisitor.Replace(bears.Parameters[0], enterprise, bears.Body);
-            body = body is null ? within : Expression.AndAlso(body, within);
+            var segmentCondition = ReplacingExpressionVisitor.Replace(hasLabel.Parameters[0], enterprise, hasLabel.Body);
+            body = body is null ? segmentCondition : Expression.AndAlso(body, segmentCondition);
         }
         if (typeof(IHandedOut).IsAssignableFrom(entity))
         {
-            Expression<Func<string, string, bool>> handed = (roles, area) =>
+            Expression<Func<string, string, bool>> isAddressed = (roles, area) =>
                 IsAbsent(ScopeOutside) || (roles.Contains(ScopeOutside!) && area.StartsWith(ScopeDivision));
             Expression[] fields = [Expression.Property(row, nameof(IHandedOut.Recipients)), Expression.Property(row, nameof(IHandedOut.AddressedTo))];
-            body = Expression.AndAlso(body!, new ReplacingExpressionVisitor(handed.Parameters, fields).Visit(handed.Body));
+            body = Expression.AndAlso(body!, new ReplacingExpressionVisitor(isAddressed.Parameters, fields).Visit(isAddressed.Body));
         }
-        if (sealable is not null)
+        if (sealKey is not null)
         {
-            Expression<Func<string, bool>> open = id =>
+            Expression<Func<string, bool>> isUnsealed = id =>
                 IsAbsent(ScopeReader) || !CaseSeals.Where(seal => !seal.Readers.Contains(ScopeReader!)).Select(seal => seal.ObjectId).Contains(id);
-            var unsealed = ReplacingExpressionVisitor.Replace(open.Parameters[0], Expression.Property(row, sealable), open.Body);
+            var unsealed = ReplacingExpressionVisitor.Replace(isUnsealed.Parameters[0], Expression.Property(row, sealKey), isUnsealed.Body);
             body = body is null ? unsealed : Expression.AndAlso(body, unsealed);
         }
         return Expression.Lambda(body!, row);

@@ -29,14 +29,14 @@ public abstract partial class ModuleDb
     public DbSet<Withdrawal> Withdrawals => Set<Withdrawal>();
 
     // The page of a withdrawn entity also finds what was withdrawn with it.
-    private LambdaExpression? Unwithdrawn(Type entity, LambdaExpression? scope)
+    private LambdaExpression? ExcludeWithdrawn(Type entity, LambdaExpression? scope)
     {
         if (!typeof(IWithdrawable).IsAssignableFrom(entity))
             return scope;
-        Expression<Func<string, bool>> stands = id =>
+        Expression<Func<string, bool>> isVisible = id =>
             !Withdrawals.Select(mark => mark.Id).Contains(id) || (!IsAbsent(OpenedId) && Withdrawals.Any(mark => mark.Id == OpenedId));
         var row = scope?.Parameters[0] ?? Expression.Parameter(entity, "row");
-        var body = ReplacingExpressionVisitor.Replace(stands.Parameters[0], Expression.Property(row, nameof(Withdrawal.Id)), stands.Body);
+        var body = ReplacingExpressionVisitor.Replace(isVisible.Parameters[0], Expression.Property(row, nameof(Withdrawal.Id)), isVisible.Body);
         return Expression.Lambda(scope is null ? body : Expression.AndAlso(scope.Body, body), row);
     }
 }

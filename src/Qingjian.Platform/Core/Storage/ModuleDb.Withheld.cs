@@ -25,13 +25,13 @@ public abstract partial class ModuleDb
     public IQueryable<ComingVisit> WithheldVisits() => ComingVisits.Where(IsWithheld());
 
     /// <summary>Records that these tasks were viewed, where they are planned visits. Needed only if a query selects single fields of them.</summary>
-    public void LooksAt(IEnumerable<string> taskIds) => caller.TasksRead?.UnionWith(taskIds);
+    public void RecordTaskReads(IEnumerable<string> taskIds) => caller.TasksRead?.UnionWith(taskIds);
 
     /// <summary>Forgets the tasks read so far. They feed only figures, which does not count as viewing any of them.</summary>
-    public void LooksAtNone() => caller.TasksRead?.Clear();
+    public void ClearTaskReads() => caller.TasksRead?.Clear();
 
     /// <summary>A module's own condition on rows of a kind that not everybody in their area may know of; null for none.</summary>
-    protected virtual LambdaExpression? Known(Type entity) => null;
+    protected virtual LambdaExpression? GetModuleFilter(Type entity) => null;
 
     private Expression<Func<ComingVisit, bool>> IsWithheld() =>
         visit =>
@@ -41,38 +41,38 @@ public abstract partial class ModuleDb
 
     private void MapFilters(ModelBuilder model, Type entity, LambdaExpression? scope)
     {
-        if (KnownFilter(entity) is not { } known)
+        if (BuildWithheldFilter(entity) is not { } withheldFilter)
         {
             if (scope is not null)
                 model.Entity(entity).HasQueryFilter(scope);
             return;
         }
-        model.Entity(entity).HasQueryFilter(WithheldFilter, known);
+        model.Entity(entity).HasQueryFilter(WithheldFilter, withheldFilter);
         if (scope is not null)
             model.Entity(entity).HasQueryFilter(ScopeFilter, scope);
     }
 
-    private LambdaExpression? KnownFilter(Type entity)
+    private LambdaExpression? BuildWithheldFilter(Type entity)
     {
         var row = Expression.Parameter(entity, "row");
-        Expression<Func<string, Expression<Func<ComingVisit, bool>>, bool>> open = (id, withheld) =>
+        Expression<Func<string, Expression<Func<ComingVisit, bool>>, bool>> isNotWithheld = (id, withheld) =>
             IsAbsent(VisitReader) || !ComingVisits.Where(withheld).Select(visit => visit.ObjectId).Contains(id);
         List<Expression> conditions =
         [
             .. from property in entity.GetProperties()
             where property.IsDefined(typeof(NamesVisitAttribute), false)
-            select Applied(open, Expression.Property(row, property), Expression.Quote(IsWithheld())),
+            select Substitute(isNotWithheld, Expression.Property(row, property), Expression.Quote(IsWithheld())),
         ];
         if (conditions.Count > 0 && typeof(IShared).IsAssignableFrom(entity))
         {
-            Expression<Func<string, bool>> invited = guests => guests.Contains(ScopePerson);
-            conditions = [Expression.OrElse(conditions.Aggregate(Expression.AndAlso), Applied(invited, Expression.Property(row, nameof(IShared.Guests))))];
+            Expression<Func<string, bool>> isGuest = guests => guests.Contains(ScopePerson);
+            conditions = [Expression.OrElse(conditions.Aggregate(Expression.AndAlso), Substitute(isGuest, Expression.Property(row, nameof(IShared.Guests))))];
         }
-        if (Known(entity) is { } own)
-            conditions.Add(Applied(own, row));
+        if (GetModuleFilter(entity) is { } moduleFilter)
+            conditions.Add(Substitute(moduleFilter, row));
         return conditions.Count == 0 ? null : Expression.Lambda(conditions.Aggregate(Expression.AndAlso), row);
 
-        static Expression Applied(LambdaExpression condition, params Expression[] values) =>
+        static Expression Substitute(LambdaExpression condition, params Expression[] values) =>
             new ReplacingExpressionVisitor(condition.Parameters, values).Visit(condition.Body);
     }
 
@@ -87,18 +87,18 @@ public abstract partial class ModuleDb
             Expression materializationExpression
         )
         {
-            var made = CreateMaterializeExpression(parameters, materializationExpression);
+            var materialised = CreateMaterializeExpression(parameters, materializationExpression);
             if (!typeof(ITellsOfTask).IsAssignableFrom(parameters.StructuralType.ClrType))
-                return made;
-            var row = Expression.Variable(made.Type, "row");
+                return materialised;
+            var row = Expression.Variable(materialised.Type, "row");
             var context = Expression.Property(materializationExpression, nameof(MaterializationContext.Context));
-            return Expression.Block([row], Expression.Assign(row, made), Expression.Call(((Delegate)Note).Method, row, context), row);
+            return Expression.Block([row], Expression.Assign(row, materialised), Expression.Call(((Delegate)Note).Method, row, context), row);
         }
 
         private static void Note(ITellsOfTask row, DbContext context)
         {
-            if (context is ModuleDb { caller.TasksRead: { } read } && row.TaskTold() is { } task)
-                read.Add(task);
+            if (context is ModuleDb { caller.TasksRead: { } tasksRead } && row.RevealedTaskId() is { } task)
+                tasksRead.Add(task);
         }
     }
 #pragma warning restore EF1001

@@ -11,7 +11,7 @@ namespace Qingjian.Platform.Core.Storage;
 public abstract partial class ModuleDb(DbContextOptions options, CallerContext caller, TimeProvider clock) : DbContext(options)
 {
     private readonly CallerContext caller = caller;
-    private IDbContextTransaction? numbering;
+    private IDbContextTransaction? openTransaction;
 
     /// <summary>Prefix of the module's tables, e.g. <c>matters</c>.</summary>
     protected abstract string Prefix { get; }
@@ -29,11 +29,11 @@ public abstract partial class ModuleDb(DbContextOptions options, CallerContext c
     internal Workflows.OriginalActor? Doer { get; set; }
 
     /// <summary>A caller who views several enterprises acts on an entity of one of them in his post at that enterprise.</summary>
-    internal void StandFor(object entity) => Caller = Caller.For((entity as IOfEnterprise)?.EnterpriseId);
+    internal void SwitchToEnterpriseOf(object entity) => Caller = Caller.For((entity as IOfEnterprise)?.EnterpriseId);
 
     /// <summary>A caller with several posts continues in the post that meets a condition. For a route whose required permission depends on the
     /// request.</summary>
-    public void StandInPostThat(Func<Caller, bool> may) => Caller = Caller.InPostThat(may);
+    public void SwitchToPostThat(Func<Caller, bool> condition) => Caller = Caller.InPostThat(condition);
 
     /// <summary>The present instant.</summary>
     /// <exception cref="ClockHeldException">The clock has jumped while a job was running.</exception>
@@ -42,7 +42,7 @@ public abstract partial class ModuleDb(DbContextOptions options, CallerContext c
         get
         {
             var now = clock.GetUtcNow();
-            ClockHold.DemandForWatchedWork();
+            ClockHold.ThrowIfWorkHeld();
             return now;
         }
     }
@@ -72,15 +72,15 @@ public abstract partial class ModuleDb(DbContextOptions options, CallerContext c
     /// <param name="ct">Cancels.</param>
     public Task<int> NextNumber(string series, string division, int year, CancellationToken ct) => TakeNumber(null, series, division, year, ct);
 
-    /// <summary>The next number of a series whose numbers up to <paramref name="used"/> were issued elsewhere. A restore leaves no gap in it.</summary>
-    public Task<int> NextNumberAbove(int used, string series, string division, int year, CancellationToken ct) =>
-        TakeNumber(used, series, division, year, ct);
+    /// <summary>The next number of a series whose numbers up to <paramref name="lastUsed"/> were issued elsewhere. A restore leaves no gap in it.</summary>
+    public Task<int> NextNumberAbove(int lastUsed, string series, string division, int year, CancellationToken ct) =>
+        TakeNumber(lastUsed, series, division, year, ct);
 
-    private void DemandTrustedClock() => this.GetService<ClockHold>().Demand();
+    private void EnsureTrustedClock() => this.GetService<ClockHold>().ThrowIfHeld();
 
-    private async Task<int> TakeNumber(int? used, string series, string division, int year, CancellationToken ct)
+    private async Task<int> TakeNumber(int? lastUsed, string series, string division, int year, CancellationToken ct)
     {
-        DemandTrustedClock();
+        EnsureTrustedClock();
         if (this.GetService<RestoredCopy>().OnlyReads)
             throw new RefusedException(RestoredCopy.Refusal);
         await BeginTransaction(ct);
@@ -88,8 +88,8 @@ public abstract partial class ModuleDb(DbContextOptions options, CallerContext c
             await Database
                 .SqlQuery<int>(
                     $"""
-                    INSERT INTO platform_counter (series, division, year, last) VALUES ({series}, {division}, {year}, 1 + CASE WHEN {used.HasValue}
-                      THEN {used ?? 0} ELSE (SELECT COALESCE(max(last), 0) FROM platform_counter WHERE series = {SerialFloor.Series} AND year = {year}) END)
+                    INSERT INTO platform_counter (series, division, year, last) VALUES ({series}, {division}, {year}, 1 + CASE WHEN {lastUsed.HasValue}
+                      THEN {lastUsed ?? 0} ELSE (SELECT COALESCE(max(last), 0) FROM platform_counter WHERE series = {SerialFloor.Series} AND year = {year}) END)
                     ON CONFLICT (series, division, year) DO UPDATE
                     SET last = CASE WHEN platform_counter.last < excluded.last THEN excluded.last ELSE platform_counter.last + 1 END RETURNING last AS "Value"
                     """
@@ -101,43 +101,43 @@ public abstract partial class ModuleDb(DbContextOptions options, CallerContext c
     /// <summary>The next number as it is written, e.g. 演环任务〔2026〕12号, which no other row has. Each division has its own counter, but divisions that write the
     /// same words before the year continue above each other's numbers.</summary>
     /// <typeparam name="T">The numbered entity, which stores the number in its property <c>Number</c>.</typeparam>
-    /// <param name="lead">The words before the year, e.g. 演环任务.</param>
+    /// <param name="prefixWords">The words before the year, e.g. 演环任务.</param>
     /// <param name="series">What is counted, e.g. <c>task</c>.</param>
     /// <param name="division">The division that has its own counter.</param>
     /// <param name="year">Year of the series.</param>
     /// <param name="ct">Cancels.</param>
-    public async Task<string> NextWrittenNumber<T>(string lead, string series, string division, int year, CancellationToken ct)
+    public async Task<string> NextWrittenNumber<T>(string prefixWords, string series, string division, int year, CancellationToken ct)
         where T : class
     {
-        var head = $"{lead}〔{year}〕";
+        var numberPrefix = $"{prefixWords}〔{year}〕";
         // The prefix has a counter too. Divisions that share the prefix wait for each other on it, and it covers numbers that are not committed yet.
-        var ordinal = await NextNumberAbove(await NextNumber(series, head, year, ct) - 1, series, division, year, ct);
+        var ordinal = await NextNumberAbove(await NextNumber(series, numberPrefix, year, ct) - 1, series, division, year, ct);
         // That counter does not cover numbers that were imported or issued by an older version.
-        var stored = Set<T>().IgnoreQueryFilters().Select(row => EF.Property<string>(row, "Number"));
-        var wanted = $"{head}{ordinal}号";
-        if (await stored.AnyAsync(number => number == wanted, ct))
+        var storedNumbers = Set<T>().IgnoreQueryFilters().Select(row => EF.Property<string>(row, "Number"));
+        var wanted = $"{numberPrefix}{ordinal}号";
+        if (await storedNumbers.AnyAsync(number => number == wanted, ct))
         {
-            var alike = await stored.Where(number => number.Contains(head)).ToListAsync(ct);
-            ordinal = await NextNumberAbove(alike.Max(OrdinalOf), series, division, year, ct);
+            var samePrefix = await storedNumbers.Where(number => number.Contains(numberPrefix)).ToListAsync(ct);
+            ordinal = await NextNumberAbove(samePrefix.Max(ParseOrdinal), series, division, year, ct);
         }
-        await GoOnAfter(series, head, year, ordinal, ct);
-        return $"{head}{ordinal}号";
+        await ContinueAfter(series, numberPrefix, year, ordinal, ct);
+        return $"{numberPrefix}{ordinal}号";
 
-        int OrdinalOf(string number) =>
-            number.StartsWith(head, StringComparison.Ordinal)
-            && number[head.Length..].TrimEnd('号') is { Length: <= 6 } digits
+        int ParseOrdinal(string number) =>
+            number.StartsWith(numberPrefix, StringComparison.Ordinal)
+            && number[numberPrefix.Length..].TrimEnd('号') is { Length: <= 6 } digits
             && int.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out var read)
                 ? read
                 : 0;
     }
 
     /// <summary>A number of a series was used outside the program: from the next commit on, <see cref="NextNumber"/> gives higher ones.</summary>
-    public async Task GoOnAfter(string series, string division, int year, int used, CancellationToken ct)
+    public async Task ContinueAfter(string series, string division, int year, int lastUsed, CancellationToken ct)
     {
         await BeginTransaction(ct);
         await Database.ExecuteSqlAsync(
             $"""
-            INSERT INTO platform_counter (series, division, year, last) VALUES ({series}, {division}, {year}, {used})
+            INSERT INTO platform_counter (series, division, year, last) VALUES ({series}, {division}, {year}, {lastUsed})
             ON CONFLICT (series, division, year) DO UPDATE SET last = excluded.last WHERE excluded.last > platform_counter.last
             """,
             ct
@@ -145,20 +145,20 @@ public abstract partial class ModuleDb(DbContextOptions options, CallerContext c
     }
 
     /// <summary>Runs an <c>ExecuteUpdate</c> that sets a column with <see cref="EncryptedAttribute"/>.</summary>
-    public Task<int> Encrypting(Func<Task<int>> update) => ColumnCipher.Writing(this, update);
+    public Task<int> RunWithEncryption(Func<Task<int>> update) => ColumnCipher.WriteEncrypted(this, update);
 
     /// <summary>Forgets all pending changes and gives numbers back that were taken for them.</summary>
     public async Task DiscardChanges()
     {
         ChangeTracker.Clear();
-        if (numbering is not { } open)
+        if (openTransaction is not { } open)
             return;
-        numbering = null;
+        openTransaction = null;
         await open.DisposeAsync();
     }
 
     /// <summary>From here on, statements that change rows directly take effect only with the next commit.</summary>
-    public async Task BeginTransaction(CancellationToken ct) => numbering ??= await Database.BeginTransactionAsync(ct);
+    public async Task BeginTransaction(CancellationToken ct) => openTransaction ??= await Database.BeginTransactionAsync(ct);
 
     /// <inheritdoc />
     protected override void ConfigureConventions(ModelConfigurationBuilder configurationBuilder) => ModelConventions.Apply(configurationBuilder);
@@ -175,15 +175,15 @@ public abstract partial class ModuleDb(DbContextOptions options, CallerContext c
             if (type.IsOwned() || type.BaseType is not null)
                 continue;
             if (type.GetTableName()?.StartsWith("platform_", StringComparison.Ordinal) != true)
-                type.SetTableName($"{Prefix}_{ModelConventions.Snake(type.ClrType.Name)}");
+                type.SetTableName($"{Prefix}_{ModelConventions.ToSnakeCase(type.ClrType.Name)}");
             foreach (var property in type.GetProperties())
             {
-                property.SetColumnName(ModelConventions.Snake(property.GetColumnName()));
+                property.SetColumnName(ModelConventions.ToSnakeCase(property.GetColumnName()));
                 ColumnCipher.Map(property);
             }
             if (typeof(IVersioned).IsAssignableFrom(type.ClrType))
                 type.FindProperty(nameof(IVersioned.Version))!.IsConcurrencyToken = true;
-            MapFilters(modelBuilder, type.ClrType, Unwithdrawn(type.ClrType, Filter(type)));
+            MapFilters(modelBuilder, type.ClrType, ExcludeWithdrawn(type.ClrType, BuildScopeFilter(type)));
         }
     }
 }

@@ -10,27 +10,27 @@ public static class MoveMarks
     public const string Schema = "qingjian_moving";
 
     /// <summary>A file of this name exists in the data folder once its SQLite files are no longer used.</summary>
-    public const string Moved = "moved";
+    public const string MovedFileName = "moved";
 
     /// <summary>Whether a move into this database has begun and not ended.</summary>
     public static bool IsUnderWay(NpgsqlConnection database)
     {
-        using var ask = new NpgsqlCommand($"SELECT to_regnamespace('{Schema}') IS NOT NULL", database);
-        return ask.ExecuteScalar() is true;
+        using var command = new NpgsqlCommand($"SELECT to_regnamespace('{Schema}') IS NOT NULL", database);
+        return command.ExecuteScalar() is true;
     }
 
     /// <summary>Refuses a folder whose installation has moved.</summary>
     /// <exception cref="UnfitStoreException">The installation has moved to PostgreSQL.</exception>
-    public static void DemandInhabited(string folder)
+    public static void EnsureNotMoved(string folder)
     {
-        if (Path.Combine(folder, Moved) is var mark && File.Exists(mark))
+        if (Path.Combine(folder, MovedFileName) is var mark && File.Exists(mark))
             throw new UnfitStoreException(
                 $"数据目录 {folder} 里的 SQLite 数据已经迁到 PostgreSQL（{File.ReadAllText(mark).Trim()}），不能再用。"
                     + "请设置 Storage:Kind=Postgres 和 Storage:ConnectionString，数据目录不变。"
             );
     }
 
-    internal static void DemandWhole(NpgsqlConnection database)
+    internal static void EnsureMoveComplete(NpgsqlConnection database)
     {
         if (IsUnderWay(database))
             throw new UnfitStoreException("这个 PostgreSQL 数据库还在迁入，数据不全。请停止原来的系统，再运行一次 qingjian move，它说“迁移完成”之后再启动。");

@@ -14,20 +14,20 @@ public static class PlainRows
     /// <summary>The rows of a query.</summary>
     public static async Task<List<T>> Rows<T>(this MainDatabase database, string sql, Func<DbDataReader, T> read, CancellationToken ct, params object[] values)
     {
-        for (var tried = 0; ; tried++)
+        for (var attempt = 0; ; attempt++)
             try
             {
                 await using var connection = await database.Open(ct);
-                await using var command = Command(connection, sql, values);
+                await using var command = CreateCommand(connection, sql, values);
                 await using var reader = await command.ExecuteReaderAsync(ct);
                 List<T> rows = [];
                 while (await reader.ReadAsync(ct))
                     rows.Add(read(reader));
                 return rows;
             }
-            catch (NpgsqlException lost) when (lost.IsTransient && tried < Retries)
+            catch (NpgsqlException lost) when (lost.IsTransient && attempt < Retries)
             {
-                await Task.Delay(PauseAfter(tried, database), ct);
+                await Task.Delay(PrepareRetry(attempt, database), ct);
             }
     }
 
@@ -42,7 +42,7 @@ public static class PlainRows
     public static string? TextOrNull(this DbDataReader row, int column) => row.IsDBNull(column) ? null : row.GetString(column);
 
     /// <summary>A member of an enumeration, as <see cref="ModelConventions"/> stores it.</summary>
-    public static T Member<T>(this DbDataReader row, int column)
+    public static T ReadEnum<T>(this DbDataReader row, int column)
         where T : struct, Enum => Enum.Parse<T>(row.GetString(column), ignoreCase: true);
 
     /// <summary>An instant, as <see cref="ModelConventions"/> stores it.</summary>
@@ -53,35 +53,35 @@ public static class PlainRows
         row.TextOrNull(column) is { } day ? DateOnly.ParseExact(day, "yyyy-MM-dd", CultureInfo.InvariantCulture) : null;
 
     /// <summary>The rows of a query, for a caller that cannot await.</summary>
-    internal static List<T> RowsNow<T>(this MainDatabase database, string sql, Func<DbDataReader, T> read)
+    internal static List<T> RowsSync<T>(this MainDatabase database, string sql, Func<DbDataReader, T> read)
     {
-        for (var tried = 0; ; tried++)
+        for (var attempt = 0; ; attempt++)
             try
             {
                 using DbConnection connection =
                     database.Kind == StorageKind.Embedded ? new SqliteConnection(database.SqliteConnectionString) : database.Postgres.CreateConnection();
                 connection.Open();
-                using var command = Command(connection, sql, []);
+                using var command = CreateCommand(connection, sql, []);
                 using var reader = command.ExecuteReader();
                 List<T> rows = [];
                 while (reader.Read())
                     rows.Add(read(reader));
                 return rows;
             }
-            catch (NpgsqlException lost) when (lost.IsTransient && tried < Retries)
+            catch (NpgsqlException lost) when (lost.IsTransient && attempt < Retries)
             {
-                Thread.Sleep(PauseAfter(tried, database));
+                Thread.Sleep(PrepareRetry(attempt, database));
             }
     }
 
     // After a restart of the server every pooled connection is dead, so the pool is cleared.
-    private static TimeSpan PauseAfter(int tried, MainDatabase database)
+    private static TimeSpan PrepareRetry(int attempt, MainDatabase database)
     {
         database.Postgres.Clear();
-        return TimeSpan.FromSeconds(Math.Min(tried, 1));
+        return TimeSpan.FromSeconds(Math.Min(attempt, 1));
     }
 
-    private static DbCommand Command(DbConnection connection, string sql, object[] values)
+    private static DbCommand CreateCommand(DbConnection connection, string sql, object[] values)
     {
         var command = connection.CreateCommand();
         command.CommandText = sql;

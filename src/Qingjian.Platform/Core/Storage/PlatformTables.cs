@@ -166,12 +166,12 @@ internal sealed class PlatformDb(DbContextOptions<PlatformDb> options, CallerCon
     public DbSet<OutsideMessage> Messages => Set<OutsideMessage>();
 
     // Read by the query filter at each query: somebody from outside the bureau knows only the corrections that he asked for.
-    private string? Outsider => Caller.EnterpriseId is not null || Caller.IsOutside || Caller.Role == Role.ThirdParty ? Caller.PersonId : null;
+    private string? OutsiderId => Caller.EnterpriseId is not null || Caller.IsOutside || Caller.Role == Role.ThirdParty ? Caller.PersonId : null;
 
-    protected override LambdaExpression? Known(Type entity)
+    protected override LambdaExpression? GetModuleFilter(Type entity)
     {
-        Expression<Func<Corrections.Correction, bool>> own = request => IsAbsent(Outsider) || request.AskedById == Outsider;
-        return entity == typeof(Corrections.Correction) ? own : null;
+        Expression<Func<Corrections.Correction, bool>> isOwnRequest = request => IsAbsent(OutsiderId) || request.AskedById == OutsiderId;
+        return entity == typeof(Corrections.Correction) ? isOwnRequest : null;
     }
 
     protected override void OnModelCreating(ModelBuilder modelBuilder)

@@ -8,7 +8,7 @@ namespace Qingjian.Platform.Core.Storage;
 /// an unresponsive server a command therefore waits for its own timeout and that of the cancellation, and a command without a timeout waits for ever.</summary>
 internal sealed class PostgresConnections
 {
-    private const string Connector = "Npgsql.Internal.NpgsqlConnector, Npgsql";
+    private const string ConnectorTypeName = "Npgsql.Internal.NpgsqlConnector, Npgsql";
 
     private readonly ConditionalWeakTable<Socket, PostgresConnections> sockets = [];
 
@@ -16,7 +16,7 @@ internal sealed class PostgresConnections
     public void Add(NpgsqlConnection connection) => sockets.TryAdd(SocketOf(ConnectorOf(connection)), this);
 
     /// <summary>Shuts down all sockets. Any command waiting on one gets an <see cref="NpgsqlException"/> at once.</summary>
-    public void Cut()
+    public void ShutDownAll()
     {
         foreach (var (socket, _) in sockets)
         {
@@ -30,9 +30,9 @@ internal sealed class PostgresConnections
     }
 
     [UnsafeAccessor(UnsafeAccessorKind.Method, Name = "get_Connector")]
-    [return: UnsafeAccessorType(Connector)]
+    [return: UnsafeAccessorType(ConnectorTypeName)]
     private static extern object ConnectorOf(NpgsqlConnection connection);
 
     [UnsafeAccessor(UnsafeAccessorKind.Field, Name = "_socket")]
-    private static extern ref Socket SocketOf([UnsafeAccessorType(Connector)] object connector);
+    private static extern ref Socket SocketOf([UnsafeAccessorType(ConnectorTypeName)] object connector);
 }

@@ -12,14 +12,14 @@ public static class PostgresFitness
     private const int RecommendedMajor = 15;
 
     /// <summary>The warning for the administrator about a version that works but is not recommended; otherwise null.</summary>
-    public static string? Warning(Version version) =>
+    public static string? DescribeOldVersion(Version version) =>
         version.Major < RecommendedMajor
             ? $"PostgreSQL {version} 版本较旧：可以单机使用，但只做过部分测试，也不能组成集群。建议升级到 {RecommendedMajor} 或更新的版本。"
             : null;
 
     /// <summary>Refuses an old server for a cluster, whose leases end by <c>idle_session_timeout</c>. Fail-over was never tried below 15.</summary>
     /// <exception cref="UnfitStoreException">The server is too old.</exception>
-    public static void DemandForCluster(Version version)
+    public static void EnsureFitForCluster(Version version)
     {
         if (version.Major < RecommendedMajor)
             throw new UnfitStoreException(
@@ -30,11 +30,11 @@ public static class PostgresFitness
     /// <summary>Before version 15 every user may create functions beside ours, which the program would then call with its own rights.
     /// The owner of the database cannot forbid that himself.</summary>
     /// <exception cref="UnfitStoreException">Nobody has forbidden it yet.</exception>
-    public static void DemandPrivateSchema(NpgsqlConnection connection)
+    public static void EnsurePrivateSchema(NpgsqlConnection connection)
     {
-        const string open = "SELECT quote_ident(current_user) FROM pg_namespace WHERE nspname = 'public' AND has_schema_privilege('public', oid, 'CREATE')";
-        using var ask = new NpgsqlCommand(open, connection);
-        if (connection.PostgreSqlVersion.Major < 15 && ask.ExecuteScalar() is string user)
+        const string openSchemaSql = "SELECT quote_ident(current_user) FROM pg_namespace WHERE nspname = 'public' AND has_schema_privilege('public', oid, 'CREATE')";
+        using var command = new NpgsqlCommand(openSchemaSql, connection);
+        if (connection.PostgreSqlVersion.Major < 15 && command.ExecuteScalar() is string user)
             throw new UnfitStoreException(
                 $"这个版本的 PostgreSQL 默认允许任何数据库用户在清鉴的库里建表和函数。请以数据库管理员（postgres）连接到库 {connection.Database}，"
                     + $"执行 REVOKE CREATE ON SCHEMA public FROM PUBLIC; GRANT CREATE ON SCHEMA public TO {user}; 然后再试。"
@@ -44,7 +44,7 @@ public static class PostgresFitness
     /// <summary>Refuses a server that cannot guarantee that committed data survive.</summary>
     /// <param name="connection">Open; settings of its role and database count.</param>
     /// <exception cref="UnfitStoreException">The server is too old, or a setting is off.</exception>
-    public static void Demand(NpgsqlConnection connection)
+    public static void EnsureFit(NpgsqlConnection connection)
     {
         if (connection.PostgreSqlVersion.Major < OldestMajor)
             throw new UnfitStoreException($"PostgreSQL 的版本是 {connection.PostgreSqlVersion}，需要 {OldestMajor} 或更新的版本。请先升级数据库。");

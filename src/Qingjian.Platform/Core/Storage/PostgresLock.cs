@@ -7,11 +7,11 @@ namespace Qingjian.Platform.Core.Storage;
 public static class PostgresLock
 {
     /// <summary>How long a start waits for the lock of a session that may be dead: longer than the server takes to notice.</summary>
-    public static readonly TimeSpan Patience = TimeSpan.FromSeconds(80);
+    public static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(80);
 
     // Without these settings the server keeps the session of a machine that lost power for two hours. Keepalives end an idle dead connection after a minute;
     // the last setting ends one that died while the server was sending. The settings may stay on a pooled session, where they do no harm.
-    private const string WatchTheLine = """
+    private const string KeepAliveSql = """
         SET tcp_keepalives_idle = 30; SET tcp_keepalives_interval = 10; SET tcp_keepalives_count = 3; SET tcp_user_timeout = 60000;
         """;
 
@@ -20,7 +20,7 @@ public static class PostgresLock
     /// <param name="key">Number of the lock.</param>
     public static bool TryTake(NpgsqlConnection connection, long key)
     {
-        using (var watch = new NpgsqlCommand(WatchTheLine, connection))
+        using (var watch = new NpgsqlCommand(KeepAliveSql, connection))
             watch.ExecuteNonQuery();
         using var take = new NpgsqlCommand("SELECT pg_try_advisory_lock($1)", connection) { Parameters = { new() { Value = key } } };
         return take.ExecuteScalar() is true;
@@ -29,36 +29,36 @@ public static class PostgresLock
     /// <summary>Waits until nobody holds any of the locks.</summary>
     /// <param name="connection">An open connection for the queries.</param>
     /// <param name="keys">Numbers of the locks.</param>
-    /// <param name="longest">How long to wait before giving up.</param>
-    /// <param name="say">Called once with a Chinese message that says which session is being waited for.</param>
+    /// <param name="timeout">How long to wait before giving up.</param>
+    /// <param name="notify">Called once with a Chinese message that says which session is being waited for.</param>
     /// <param name="ct">Cancels.</param>
     /// <exception cref="UnfitStoreException">A lock is still held after the timeout.</exception>
-    public static async Task WaitUntilFree(NpgsqlConnection connection, long[] keys, TimeSpan longest, Action<string> say, CancellationToken ct)
+    public static async Task WaitUntilFree(NpgsqlConnection connection, long[] keys, TimeSpan timeout, Action<string> notify, CancellationToken ct)
     {
         var since = Stopwatch.GetTimestamp();
-        var told = false;
-        while (HolderOf(connection, keys) is { } holder)
+        var notified = false;
+        while (FindHolder(connection, keys) is { } holder)
         {
-            if (Stopwatch.GetElapsedTime(since) >= longest)
-                throw Held(holder);
-            if (!told)
-                say($"数据库正由另一个会话写入（{holder}）。它可能是断电前留下的，PostgreSQL 会在一分钟左右把它清除；最多等待 {longest.TotalSeconds:0} 秒。");
-            told = true;
+            if (Stopwatch.GetElapsedTime(since) >= timeout)
+                throw LockHeldError(holder);
+            if (!notified)
+                notify($"数据库正由另一个会话写入（{holder}）。它可能是断电前留下的，PostgreSQL 会在一分钟左右把它清除；最多等待 {timeout.TotalSeconds:0} 秒。");
+            notified = true;
             await Task.Delay(TimeSpan.FromSeconds(1), ct);
         }
     }
 
     /// <summary>The refusal when a lock could not be taken, with who holds it and what to do.</summary>
-    public static UnfitStoreException Refusal(NpgsqlConnection connection, long key) =>
-        HolderOf(connection, [key]) is { } holder ? Held(holder) : new("另一个清鉴刚才还在写这个 PostgreSQL 数据库，现在已经放开。请再启动一次。");
+    public static UnfitStoreException BuildLockError(NpgsqlConnection connection, long key) =>
+        FindHolder(connection, [key]) is { } holder ? LockHeldError(holder) : new("另一个清鉴刚才还在写这个 PostgreSQL 数据库，现在已经放开。请再启动一次。");
 
-    private static UnfitStoreException Held(Holder holder) =>
+    private static UnfitStoreException LockHeldError(Holder holder) =>
         new(
             $"另一个清鉴正在写这个 PostgreSQL 数据库（{holder}）。请先停止它。"
                 + $"如果它的机器已经断电或断网，请在数据库里执行 SELECT pg_terminate_backend({holder.Pid}); 再启动。"
         );
 
-    private static Holder? HolderOf(NpgsqlConnection connection, long[] keys)
+    private static Holder? FindHolder(NpgsqlConnection connection, long[] keys)
     {
         // A lock of one number shows as its two halves, with objsubid 1.
         using var find = new NpgsqlCommand(

@@ -8,7 +8,7 @@ internal static class PostgresPlanner
     // The access filters make queries look so costly that PostgreSQL JIT-compiles them, which takes longer than running them. Its default cost for a random
     // page is that of a spinning disk with nothing cached, and makes it read whole tables. With 4 MB of working memory a search loses track of which rows its
     // index has found, and rechecks whole pages.
-    private const string Unchosen = """
+    private const string DefaultsToChangeSql = """
         SELECT string_agg(format('ALTER ROLE SESSION_USER IN DATABASE %I SET %s = %s', current_database(), name, wanted), ';')
         FROM pg_settings JOIN (VALUES ('jit', 'off'), ('random_page_cost', '1.5'), ('work_mem', '32768')) own (name, wanted) USING (name)
         WHERE source = 'default'
@@ -17,10 +17,10 @@ internal static class PostgresPlanner
     /// <summary>Returns whether any setting was changed. The change applies to sessions that begin afterwards.</summary>
     public static async Task<bool> Tune(NpgsqlConnection connection, CancellationToken ct)
     {
-        await using var command = new NpgsqlCommand(Unchosen, connection);
-        if (await command.ExecuteScalarAsync(ct) is not string change)
+        await using var command = new NpgsqlCommand(DefaultsToChangeSql, connection);
+        if (await command.ExecuteScalarAsync(ct) is not string alterSql)
             return false;
-        command.CommandText = change;
+        command.CommandText = alterSql;
         try
         {
             await command.ExecuteNonQueryAsync(ct);

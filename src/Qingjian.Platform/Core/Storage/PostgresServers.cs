@@ -11,16 +11,16 @@ public sealed class PostgresServers : DbDataSource
 {
     // PostgreSQL's timeline id counts promotions: a primary that was replaced and does not know it yet has a lower id. A synchronous standby counts for more,
     // because a promotion that no standby has followed may be given up.
-    private const long Followed = 1L << 32;
-    private const string Rank = """
+    private const long StandbyBonus = 1L << 32;
+    private const string RankSql = """
         SELECT CASE WHEN NOT pg_is_in_recovery() THEN ('x' || left(pg_walfile_name(pg_current_wal_lsn()), 8))::bit(32)::bigint
             + ((EXISTS (SELECT FROM pg_stat_replication WHERE sync_state IN ('sync', 'quorum')))::int::bigint << 32) END
         """;
 
     private readonly Server[] servers;
-    private readonly CancellationTokenSource ending = new();
-    private readonly TaskCompletionSource looked = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private readonly Lock choosing = new();
+    private readonly CancellationTokenSource shutdown = new();
+    private readonly TaskCompletionSource firstPollDone = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly Lock primaryLock = new();
     private volatile Server? primary;
     private long primaryRank;
 
@@ -29,7 +29,7 @@ public sealed class PostgresServers : DbDataSource
     /// <exception cref="ArgumentException">The connection string cannot be parsed, or names no server.</exception>
     public PostgresServers(string address)
     {
-        var settings = Settings(address);
+        var settings = ParseSettings(address);
         var hosts = (settings.Host ?? "").Split(',', StringSplitOptions.TrimEntries);
         // With keepalives a dead connection is noticed while it is idle, and not by the next commit.
         if (settings.KeepAlive == 0)
@@ -59,22 +59,22 @@ public sealed class PostgresServers : DbDataSource
         {
             if (primary is { } known)
                 return known;
-            looked.Task.Wait();
-            return primary ?? throw Absence();
+            firstPollDone.Task.Wait();
+            return primary ?? throw BuildNoPrimaryError();
         }
     }
 
     /// <summary>Reads a connection string that the bureau gave. GSS encryption is off unless it is asked for: the driver would try it first,
     /// which logs errors or hangs on a machine without Kerberos. A server on another machine has to prove who it is, whatever the string says.</summary>
     /// <exception cref="ArgumentException">The connection string cannot be parsed.</exception>
-    public static NpgsqlConnectionStringBuilder Settings(string address)
+    public static NpgsqlConnectionStringBuilder ParseSettings(string address)
     {
         var settings = new NpgsqlConnectionStringBuilder(address);
         // ContainsKey is true of every key that the driver knows.
         if (!settings.ShouldSerialize("GSS Encryption Mode") && string.IsNullOrEmpty(Environment.GetEnvironmentVariable("PGGSSENCMODE")))
             settings.GssEncryptionMode = GssEncryptionMode.Disable;
         // Kerberos authenticates the server by itself.
-        if (Servers(settings).All(server => IsThisMachine(server.Host)) || settings.GssEncryptionMode == GssEncryptionMode.Require)
+        if (ListServers(settings).All(server => IsThisMachine(server.Host)) || settings.GssEncryptionMode == GssEncryptionMode.Require)
             return settings;
         // With channel binding the server proves that it knows the password and holds the key of its certificate. Only SCRAM can do that.
         if (settings.ChannelBinding == ChannelBinding.Require)
@@ -87,7 +87,7 @@ public sealed class PostgresServers : DbDataSource
     }
 
     /// <summary>The servers of a connection string. A cluster names several, each perhaps with a port of its own: <c>a:5432,[::1]:5433</c>.</summary>
-    public static IEnumerable<(string Host, string Port)> Servers(NpgsqlConnectionStringBuilder settings) =>
+    public static IEnumerable<(string Host, string Port)> ListServers(NpgsqlConnectionStringBuilder settings) =>
         from server in (settings.Host ?? "").Split(',', StringSplitOptions.TrimEntries)
         let colon = server.LastIndexOf(':')
         select colon > 0 && (server[colon - 1] == ']' || colon == server.IndexOf(':', StringComparison.Ordinal))
@@ -132,8 +132,8 @@ public sealed class PostgresServers : DbDataSource
     /// <inheritdoc />
     protected override void Dispose(bool disposing)
     {
-        ending.Cancel();
-        looked.TrySetResult();
+        shutdown.Cancel();
+        firstPollDone.TrySetResult();
         Array.ForEach(servers, server => server.Pool.Dispose());
         base.Dispose(disposing);
     }
@@ -147,56 +147,56 @@ public sealed class PostgresServers : DbDataSource
 
     private async Task Watch(Server server)
     {
-        var hasty = new NpgsqlConnectionStringBuilder(server.Address)
+        var pollSettings = new NpgsqlConnectionStringBuilder(server.Address)
         {
             Timeout = 10,
             CommandTimeout = 10,
             MinPoolSize = 0,
             ApplicationName = "qingjian watch",
         };
-        await using var asking = NpgsqlDataSource.Create(hasty);
-        while (!ending.IsCancellationRequested)
+        await using var pollSource = NpgsqlDataSource.Create(pollSettings);
+        while (!shutdown.IsCancellationRequested)
         {
             try
             {
-                await using var ask = asking.CreateCommand(Rank);
-                Hear(server, await ask.ExecuteScalarAsync(CancellationToken.None) as long?, null);
+                await using var command = pollSource.CreateCommand(RankSql);
+                RecordPollResult(server, await command.ExecuteScalarAsync(CancellationToken.None) as long?, null);
             }
             // Polling must continue whatever went wrong. The fault is reported to callers that ask for a connection.
             catch (Exception fault)
             {
-                Hear(server, null, fault);
+                RecordPollResult(server, null, fault);
             }
-            await Task.Delay(TimeSpan.FromSeconds(1), ending.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await Task.Delay(TimeSpan.FromSeconds(1), shutdown.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 
     // A primary that does not answer stays the primary until another server takes over, because it may only be busy.
-    private void Hear(Server server, long? rank, Exception? fault)
+    private void RecordPollResult(Server server, long? rank, Exception? fault)
     {
-        lock (choosing)
+        lock (primaryLock)
         {
             (server.Asked, server.Fault) = (true, fault);
-            if (primary == server && rank % Followed == primaryRank % Followed)
+            if (primary == server && rank % StandbyBonus == primaryRank % StandbyBonus)
                 primaryRank = rank!.Value;
-            else if (rank > primaryRank || (rank >= primaryRank % Followed && primary is null or { Fault: not null }))
+            else if (rank > primaryRank || (rank >= primaryRank % StandbyBonus && primary is null or { Fault: not null }))
             {
-                var former = primary;
+                var formerPrimary = primary;
                 (primary, primaryRank) = (server, rank.Value);
-                if (former != server)
-                    former?.Lines.Cut();
-                if (!ending.IsCancellationRequested)
+                if (formerPrimary != server)
+                    formerPrimary?.Lines.ShutDownAll();
+                if (!shutdown.IsCancellationRequested)
                     Clear();
             }
             else if (primary == server && rank is null && fault is null)
                 primary = null;
             if (primary is not null || servers.All(each => each.Asked))
-                looked.TrySetResult();
+                firstPollDone.TrySetResult();
         }
     }
 
     // A rejection, such as a wrong password, is more informative than an unreachable server.
-    private Exception Absence()
+    private Exception BuildNoPrimaryError()
     {
         var faults = servers.Select(server => server.Fault).OfType<Exception>().ToList();
         return faults.Find(fault => fault is PostgresException { IsTransient: false } || IsUnverified(fault))

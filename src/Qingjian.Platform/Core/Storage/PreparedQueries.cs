@@ -12,9 +12,9 @@ public static class PreparedQueries
     /// depend on the values.</summary>
     public static IQueryable<T> Prepared<T>(this IQueryable<T> query) => query.TagWith(Tag);
 
-    internal sealed class Prepare : DbCommandInterceptor
+    internal sealed class PrepareInterceptor : DbCommandInterceptor
     {
-        public static Prepare Instance { get; } = new();
+        public static PrepareInterceptor Instance { get; } = new();
 
         public override async ValueTask<InterceptionResult<DbDataReader>> ReaderExecutingAsync(
             DbCommand command,

@@ -6,7 +6,7 @@ namespace Qingjian.Platform.Core.Storage;
 internal static class RowDigests
 {
     /// <summary>The row's own id, and the ids of the rows that it refers to.</summary>
-    public static IEnumerable<string> Ids(EntityEntry entry) =>
+    public static IEnumerable<string> ListRelatedIds(EntityEntry entry) =>
         entry
             .Metadata.GetKeys()
             .SelectMany(key => key.Properties)
@@ -15,19 +15,19 @@ internal static class RowDigests
             .OfType<string>();
 
     /// <summary>SHA-256 of the rows before and after; null where there were none, or are none left.</summary>
-    public static (string? Before, string? After) Of(IEnumerable<EntityEntry> changed)
+    public static (string? Before, string? After) Compute(IEnumerable<EntityEntry> changed)
     {
         using var before = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
         using var after = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
-        var (had, has) = (false, false);
+        var (hadRows, hasRows) = (false, false);
         foreach (var entry in changed)
         {
             if (entry.State != EntityState.Added)
-                had = Append(before, entry, entry.OriginalValues);
+                hadRows = Append(before, entry, entry.OriginalValues);
             if (entry.State != EntityState.Deleted)
-                has = Append(after, entry, entry.CurrentValues);
+                hasRows = Append(after, entry, entry.CurrentValues);
         }
-        return (had ? Convert.ToHexStringLower(before.GetHashAndReset()) : null, has ? Convert.ToHexStringLower(after.GetHashAndReset()) : null);
+        return (hadRows ? Convert.ToHexStringLower(before.GetHashAndReset()) : null, hasRows ? Convert.ToHexStringLower(after.GetHashAndReset()) : null);
 
         static bool Append(IncrementalHash hash, EntityEntry entry, PropertyValues values)
         {

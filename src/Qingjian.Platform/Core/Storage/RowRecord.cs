@@ -11,10 +11,10 @@ internal sealed record RowRecord(string Row, IReadOnlyDictionary<string, string>
     /// <summary>Object type of these entries. Their object id is that of the row's owner, so they are sealed with it and stay out of its bundle.</summary>
     public const string ObjectType = "row";
 
-    public EvidenceItem AsItem(string owner) => EvidenceItem.Of(EntryTypes.EvidenceAdded, this) with { ObjectType = ObjectType, ObjectId = owner };
+    public EvidenceItem ToEvidenceItem(string owner) => EvidenceItem.Of(EntryTypes.EvidenceAdded, this) with { ObjectType = ObjectType, ObjectId = owner };
 
     /// <summary>How the text of each record of a row begins.</summary>
-    public static string Opening(string row) => $"{{\"row\":\"{row}\",";
+    public static string FormatPrefix(string row) => $"{{\"row\":\"{row}\",";
 
     /// <summary>Returns null for a damaged record. The damage is reported where the record's digest is checked.</summary>
     public static RowRecord? Read(string? content)

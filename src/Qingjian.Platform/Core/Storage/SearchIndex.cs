@@ -18,58 +18,58 @@ public sealed class SearchIndexAttribute(params string[] fields) : Attribute
 /// too, so they never change a result. On SQLite they are left out of the SQL.</summary>
 internal static class SearchIndex
 {
-    private static readonly MethodInfo PairsMethod = ((Delegate)Pairs).Method;
+    private static readonly MethodInfo PairsMethod = ((Delegate)AppendPairs).Method;
 
     /// <summary>Whether all these fields are in the index of their table.</summary>
     public static bool Covers<T>(IEnumerable<Expression<Func<T, string?>>> fields) =>
-        fields.All(field => field.Body is MemberExpression { Expression: ParameterExpression, Member.Name: var name } && Of<T>.Fields.Contains(name));
+        fields.All(field => field.Body is MemberExpression { Expression: ParameterExpression, Member.Name: var name } && IndexedFields<T>.Fields.Contains(name));
 
     /// <summary>Rows whose indexed fields have every pair of characters of the words.</summary>
     public static IQueryable<T> WithPairsOf<T>(this IQueryable<T> rows, IEnumerable<string> words)
     {
-        var paired = string.Join(' ', words.Where(word => word.EnumerateRunes().Count() > 1));
-        if (paired.Length == 0 || Of<T>.Fields.Count == 0)
+        var pairableWords = string.Join(' ', words.Where(word => word.EnumerateRunes().Count() > 1));
+        if (pairableWords.Length == 0 || IndexedFields<T>.Fields.Count == 0)
             return rows;
         var row = Expression.Parameter(typeof(T), "row");
         Expression pairs = Expression.Constant("");
-        foreach (var field in Of<T>.Fields)
+        foreach (var field in IndexedFields<T>.Fields)
             pairs = Expression.Call(PairsMethod, pairs, Expression.Property(row, field));
-        Expression<Func<string>> parameter = () => paired;
-        return rows.Where(Expression.Lambda<Func<T, bool>>(Expression.Call(((Delegate)Holds).Method, pairs, parameter.Body), row));
+        Expression<Func<string>> parameter = () => pairableWords;
+        return rows.Where(Expression.Lambda<Func<T, bool>>(Expression.Call(((Delegate)ContainsPairs).Method, pairs, parameter.Body), row));
     }
 
     /// <summary>The same rows without the search index, which reads all matches before it returns the first. If the matches are many, or their ids are known,
     /// another index is quicker.</summary>
-    public static IQueryable<T> WithoutSearchIndex<T>(this IQueryable<T> rows) => rows.Provider.CreateQuery<T>(new Remover().Visit(rows.Expression));
+    public static IQueryable<T> WithoutSearchIndex<T>(this IQueryable<T> rows) => rows.Provider.CreateQuery<T>(new IndexConditionRemover().Visit(rows.Expression));
 
     public static void Map(ModelBuilder model, bool postgres)
     {
         // A mapped method has a fixed number of arguments, so nested calls add one field each to the one call in SQL.
         model
             .HasDbFunction(PairsMethod)
-            .HasTranslation(given =>
-                Function("search_pairs", [.. (given[0] as SqlFunctionExpression)?.Arguments ?? [], given[1]], typeof(string), given[0].TypeMapping)
+            .HasTranslation(arguments =>
+                CreateSqlFunction("search_pairs", [.. (arguments[0] as SqlFunctionExpression)?.Arguments ?? [], arguments[1]], typeof(string), arguments[0].TypeMapping)
             );
         model
-            .HasDbFunction(((Delegate)Holds).Method)
-            .HasTranslation(given => postgres ? Function("search_holds", given, typeof(bool), null) : new SqlConstantExpression(true, BoolTypeMapping.Default));
+            .HasDbFunction(((Delegate)ContainsPairs).Method)
+            .HasTranslation(arguments => postgres ? CreateSqlFunction("search_holds", arguments, typeof(bool), null) : new SqlConstantExpression(true, BoolTypeMapping.Default));
     }
 
-    private static SqlFunctionExpression Function(string name, IReadOnlyList<SqlExpression> arguments, Type type, RelationalTypeMapping? mapping) =>
+    private static SqlFunctionExpression CreateSqlFunction(string name, IReadOnlyList<SqlExpression> arguments, Type type, RelationalTypeMapping? mapping) =>
         new(name, arguments, nullable: false, arguments.Select(_ => false), type, mapping);
 
-    private static string Pairs(string earlier, string? field) => throw OnlyInQueries();
+    private static string AppendPairs(string earlier, string? field) => throw OnlyInQueries();
 
-    private static bool Holds(string pairs, string words) => throw OnlyInQueries();
+    private static bool ContainsPairs(string pairs, string words) => throw OnlyInQueries();
 
     private static NotSupportedException OnlyInQueries() => new("Only the database can answer this.");
 
-    private static class Of<T>
+    private static class IndexedFields<T>
     {
         public static readonly IReadOnlyList<string> Fields = typeof(T).GetCustomAttribute<SearchIndexAttribute>()?.Fields ?? [];
     }
 
-    private sealed class Remover : ExpressionVisitor
+    private sealed class IndexConditionRemover : ExpressionVisitor
     {
         protected override Expression VisitMethodCall(MethodCallExpression node) =>
             node.Arguments is [var rows, UnaryExpression { Operand: LambdaExpression { Body: MethodCallExpression condition } }]

@@ -26,9 +26,9 @@ public sealed record SearchedTable(Type Thing, string At, Func<IServiceProvider,
 internal sealed class SearchRow
 {
     // The time that SQLite's trigger takes grows with the square of the length.
-    private const int Longest = 6_000;
-    private static readonly ConcurrentDictionary<IEntityType, IProperty[]> Searched = [];
-    private static readonly string[] OfTurn = [nameof(TurnRow.Title), nameof(TurnRow.Matter), nameof(TurnRow.FromWhom), nameof(TurnRow.Tag)];
+    private const int MaxWordsLength = 6_000;
+    private static readonly ConcurrentDictionary<IEntityType, IProperty[]> FieldsByType = [];
+    private static readonly string[] TurnTextFields = [nameof(TurnRow.Title), nameof(TurnRow.Matter), nameof(TurnRow.FromWhom), nameof(TurnRow.Tag)];
 
     /// <summary>The order in which entities were created.</summary>
     public long Position { get; init; }
@@ -45,7 +45,7 @@ internal sealed class SearchRow
 
     /// <summary>The fields of its <see cref="SearchIndexAttribute"/>, else all texts that are not encrypted and name no other row.</summary>
     public static IProperty[] FieldsOf(IEntityType type) =>
-        Searched.GetOrAdd(type, static type =>
+        FieldsByType.GetOrAdd(type, static type =>
             type.ClrType.GetCustomAttribute<SearchIndexAttribute>() is { } declared
                 ? [.. declared.Fields.Select(name => type.FindProperty(name)!)]
                 :
@@ -57,56 +57,56 @@ internal sealed class SearchRow
                 ]
         );
 
-    public SearchRow Saying(Type entity, string division, string guests, IEnumerable<string?> texts)
+    public SearchRow WithTexts(Type entity, string division, string guests, IEnumerable<string?> texts)
     {
         // The short texts come first, because they are the entity's numbers and names.
         var lines = texts.Where(text => !string.IsNullOrEmpty(text)).Distinct().OrderBy(text => text!.Length).Select(text => $"{text}\n");
         var words = string.Concat(lines).ToLowerInvariant();
-        (Area, Words) = (guests.Length > 0 || entity.IsAssignableTo(typeof(IInstallationWide)) ? "" : division, words[..Math.Min(words.Length, Longest)]);
+        (Area, Words) = (guests.Length > 0 || entity.IsAssignableTo(typeof(IInstallationWide)) ? "" : division, words[..Math.Min(words.Length, MaxWordsLength)]);
         return this;
     }
 
     /// <summary>The index rows that a commit adds, changes or removes. Most actions change no indexed word and cost no query.</summary>
-    public static async Task<List<SearchRow>> Of(ModuleDb db, IEnumerable<EntityEntry> changed, IReadOnlyList<TurnRow> entries, CancellationToken ct)
+    public static async Task<List<SearchRow>> BuildChanges(ModuleDb db, IEnumerable<EntityEntry> changed, IReadOnlyList<TurnRow> entries, CancellationToken ct)
     {
-        var titled = entries.Where(inboxEntry => inboxEntry.Ordinal == 0).ToLookup(inboxEntry => inboxEntry.ObjectId);
-        var touched = changed.Where(entry => entry.Entity is IStateful or ISearched && Differs(entry)).ToList();
+        var titleEntries = entries.Where(inboxEntry => inboxEntry.Ordinal == 0).ToLookup(inboxEntry => inboxEntry.ObjectId);
+        var touched = changed.Where(entry => entry.Entity is IStateful or ISearched && AffectsIndex(entry)).ToList();
         var ids = touched.Where(entry => entry.State != EntityState.Added).Select(IdOf).ToList();
-        var known = ids.Count == 0 ? [] : await db.Set<SearchRow>().Where(row => ids.Contains(row.ThingId)).ToListAsync(ct);
-        var (stored, rows) = (known.ToLookup(row => (row.Thing, row.ThingId)), new List<SearchRow>(known));
+        var storedRows = ids.Count == 0 ? [] : await db.Set<SearchRow>().Where(row => ids.Contains(row.ThingId)).ToListAsync(ct);
+        var (storedByKey, rows) = (storedRows.ToLookup(row => (row.Thing, row.ThingId)), new List<SearchRow>(storedRows));
         foreach (var entry in touched)
         {
             var (type, id) = (entry.Metadata.ClrType, IdOf(entry));
-            var own = stored[(type.Name, id)].ToList();
+            var entityRows = storedByKey[(type.Name, id)].ToList();
             if (entry.State == EntityState.Deleted)
             {
-                db.RemoveRange(own);
+                db.RemoveRange(entityRows);
                 continue;
             }
             var texts = FieldsOf(entry.Metadata).Select(field => (string?)entry.CurrentValues[field]);
-            var row = new SearchRow { Thing = type.Name, ThingId = id }.Saying(
+            var row = new SearchRow { Thing = type.Name, ThingId = id }.WithTexts(
                 type,
                 ((IDivisionScoped)entry.Entity).Division,
                 (entry.Entity as IShared)?.Guests ?? "",
-                texts.Concat(Titles(entry).SelectMany(inboxEntry => inboxEntry.Texts()))
+                texts.Concat(GetTitleEntries(entry).SelectMany(inboxEntry => inboxEntry.GetSearchTexts()))
             );
-            if (own.Count == 0)
+            if (entityRows.Count == 0)
                 rows.Add(row);
-            foreach (var old in own.Select(db.Entry))
+            foreach (var old in entityRows.Select(db.Entry))
                 (old.Property(each => each.Area).CurrentValue, old.Property(each => each.Words).CurrentValue) = (row.Area, row.Words);
         }
         return rows;
 
         static string IdOf(EntityEntry entry) => (entry.Entity as IStateful)?.Id ?? ((ISearched)entry.Entity).Id;
 
-        IEnumerable<TurnRow> Titles(EntityEntry entry) => entry.Entity is IStateful entity ? titled[entity.Id] : [];
+        IEnumerable<TurnRow> GetTitleEntries(EntityEntry entry) => entry.Entity is IStateful entity ? titleEntries[entity.Id] : [];
 
-        bool Differs(EntityEntry entry) =>
+        bool AffectsIndex(EntityEntry entry) =>
             entry.State != EntityState.Modified
             || entry.Properties.Any(field =>
                 field.IsModified
                 && (field.Metadata.Name is nameof(IDivisionScoped.Division) or nameof(IShared.Guests) || FieldsOf(entry.Metadata).Contains(field.Metadata))
             )
-            || Titles(entry).Select(db.Entry).Any(turn => turn.State == EntityState.Detached || OfTurn.Any(name => turn.Property(name).IsModified));
+            || GetTitleEntries(entry).Select(db.Entry).Any(turn => turn.State == EntityState.Detached || TurnTextFields.Any(name => turn.Property(name).IsModified));
     }
 }

@@ -8,7 +8,7 @@ public static class SerialFloor
     internal const string Series = "restore-floor";
 
     // Above what a series reaches in a year, and low enough for six digits until the year ends.
-    private const int Min = 100_000;
+    private const int BaseNumber = 100_000;
 
     // An order is numbered in the year of the day that was judged, so January still takes numbers of the year before.
     private const int DaysBack = 31;
@@ -32,7 +32,7 @@ public static class SerialFloor
                 ct,
                 Series,
                 year,
-                Min + (int)(now - new DateTimeOffset(since, 1, 1, 0, 0, 0, BeijingTime.Offset)).TotalMinutes
+                BaseNumber + (int)(now - new DateTimeOffset(since, 1, 1, 0, 0, 0, BeijingTime.Offset)).TotalMinutes
             );
     }
 }

@@ -10,11 +10,11 @@ public static class SettingChecks
     public static OptionsBuilder<T> BindChecked<T>(this OptionsBuilder<T> options, string section)
         where T : class
     {
-        options.BindConfiguration(section).Services.AddSingleton<IValidateOptions<T>>(new Check<T>(section));
+        options.BindConfiguration(section).Services.AddSingleton<IValidateOptions<T>>(new AnnotationValidator<T>(section));
         return options;
     }
 
-    private static string Sentence(string key, ValidationAttribute rule) =>
+    private static string DescribeFault(string key, ValidationAttribute rule) =>
         rule.ErrorMessage
         ?? rule switch
         {
@@ -24,7 +24,7 @@ public static class SettingChecks
             _ => $"{key} 的值不能用，请对照运维手册改正",
         };
 
-    private sealed class Check<T>(string section) : IValidateOptions<T>
+    private sealed class AnnotationValidator<T>(string section) : IValidateOptions<T>
         where T : class
     {
         public ValidateOptionsResult Validate(string? name, T options)
@@ -34,7 +34,7 @@ public static class SettingChecks
                 .. from property in typeof(T).GetProperties()
                 from rule in property.GetCustomAttributes<ValidationAttribute>()
                 where !rule.IsValid(property.GetValue(options))
-                select Sentence($"{section}:{property.Name}", rule),
+                select DescribeFault($"{section}:{property.Name}", rule),
                 .. (options as IValidatableObject)?.Validate(new(options)).Select(fault => fault.ErrorMessage!) ?? [],
             ];
             return faults.Count == 0 ? ValidateOptionsResult.Success : ValidateOptionsResult.Fail(faults);

@@ -9,26 +9,26 @@ namespace Qingjian.Platform.Core.Storage;
 internal sealed class SqliteDurability : DbConnectionInterceptor
 {
     // The pool hands out the same native connection for query after query, and the settings stay on it.
-    private static readonly ConditionalWeakTable<object, object?> Configured = [];
+    private static readonly ConditionalWeakTable<object, object?> ConfiguredHandles = [];
 
     public static SqliteDurability Instance { get; } = new();
 
     public static void Apply(SqliteConnection connection)
     {
-        if (Configured.TryGetValue(connection.Handle!, out _))
+        if (ConfiguredHandles.TryGetValue(connection.Handle!, out _))
             return;
         using var command = connection.CreateCommand();
         command.CommandText =
             "PRAGMA journal_mode=WAL; PRAGMA synchronous=FULL; PRAGMA busy_timeout=30000; PRAGMA journal_size_limit=33554432; PRAGMA synchronous;";
         using var reader = command.ExecuteReader();
-        string? last = null;
+        string? lastValue = null;
         do while (reader.Read())
-            last = reader.GetValue(0).ToString();
+            lastValue = reader.GetValue(0).ToString();
         while (reader.NextResult());
-        if (last != "2")
-            throw new InvalidOperationException($"SQLite synchronous is {last}, FULL (2) is required.");
+        if (lastValue != "2")
+            throw new InvalidOperationException($"SQLite synchronous is {lastValue}, FULL (2) is required.");
         PinyinOrder.AddTo(connection);
-        Configured.AddOrUpdate(connection.Handle!, null);
+        ConfiguredHandles.AddOrUpdate(connection.Handle!, null);
     }
 
     public override void ConnectionOpened(DbConnection connection, ConnectionEndEventData eventData) => Apply((SqliteConnection)connection);

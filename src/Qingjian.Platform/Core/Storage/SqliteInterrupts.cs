@@ -11,7 +11,7 @@ namespace Qingjian.Platform.Core.Storage;
 /// more query.</summary>
 internal sealed class SqliteInterrupts : DbCommandInterceptor
 {
-    private readonly ConcurrentDictionary<Guid, CancellationTokenRegistration> reading = new();
+    private readonly ConcurrentDictionary<Guid, CancellationTokenRegistration> registrations = new();
 
     public static SqliteInterrupts Instance { get; } = new();
 
@@ -24,43 +24,43 @@ internal sealed class SqliteInterrupts : DbCommandInterceptor
     {
         if (
             eventData is { CommandSource: CommandSource.LinqQuery, Context: ModuleDb { Caller.Role: not null } }
-            && command is { Transaction: null, Connection: SqliteConnection line }
+            && command is { Transaction: null, Connection: SqliteConnection connection }
         )
-            reading[eventData.CommandId] = ct.Register(() => raw.sqlite3_interrupt(line.Handle));
+            registrations[eventData.CommandId] = ct.Register(() => raw.sqlite3_interrupt(connection.Handle));
         return new(result);
     }
 
     public override InterceptionResult DataReaderDisposing(DbCommand command, DataReaderDisposingEventData eventData, InterceptionResult result)
     {
-        End(eventData.CommandId);
+        Unregister(eventData.CommandId);
         return result;
     }
 
     public override Task CommandFailedAsync(DbCommand command, CommandErrorEventData eventData, CancellationToken ct = default)
     {
-        End(eventData.CommandId);
+        Unregister(eventData.CommandId);
         return Task.CompletedTask;
     }
 
     public override Task CommandCanceledAsync(DbCommand command, CommandEndEventData eventData, CancellationToken ct = default)
     {
-        End(eventData.CommandId);
+        Unregister(eventData.CommandId);
         return Task.CompletedTask;
     }
 
     /// <summary>Whether an exception comes from an interrupted query.</summary>
-    public static bool Ended(Exception fault) => fault is SqliteException { SqliteErrorCode: raw.SQLITE_INTERRUPT };
+    public static bool IsInterrupt(Exception fault) => fault is SqliteException { SqliteErrorCode: raw.SQLITE_INTERRUPT };
 
-    private void End(Guid command)
+    private void Unregister(Guid command)
     {
-        if (reading.TryRemove(command, out var watch))
-            watch.Dispose();
+        if (registrations.TryRemove(command, out var registration))
+            registration.Dispose();
     }
 
     /// <summary>Keeps interrupted queries out of the error log.</summary>
     internal sealed class Detector : IExceptionDetector
     {
         public bool IsCancellation(Exception exception, CancellationToken ct = default) =>
-            exception is OperationCanceledException || Ended(exception);
+            exception is OperationCanceledException || IsInterrupt(exception);
     }
 }

@@ -4,16 +4,16 @@ namespace Qingjian.Platform.Core.Storage;
 /// "The WAL-Reset Bug"), which our writers do; 3.50.7 and 3.44.6 have the fix as well.</summary>
 internal static class SqliteLibrary
 {
-    private static readonly Version Mended = new(3, 51, 3);
+    private static readonly Version FirstFixed = new(3, 51, 3);
     private static readonly Version[] BackPorts = [new(3, 50, 7), new(3, 44, 6)];
 
     /// <summary>Refuses a library with the fault.</summary>
     /// <param name="version">As the library reports it, e.g. <c>3.53.4</c>.</param>
     /// <exception cref="UnfitStoreException">The library has the bug.</exception>
-    public static void Demand(string version)
+    public static void EnsureFixed(string version)
     {
         var found = Version.Parse(version);
-        if (found >= Mended || BackPorts.Any(port => found.Major == port.Major && found.Minor == port.Minor && found >= port))
+        if (found >= FirstFixed || BackPorts.Any(port => found.Major == port.Major && found.Minor == port.Minor && found >= port))
             return;
         throw new UnfitStoreException(
             $"SQLite 库的版本是 {version}，这个版本有一个会损坏数据库的错误（WAL-reset）。"

@@ -31,7 +31,7 @@ public static class StoreTrouble
         {
             SqliteException sqlite => sqlite.SqliteErrorCode is Busy or ReadOnly or DiskError or CannotOpen,
             // Class 08 covers connection errors, and 57P a server that is stopping or starting.
-            PostgresException said => said.SqlState
+            PostgresException postgres => postgres.SqlState
                 is ['0', '8', ..]
                     or ['5', '7', 'P', ..]
                     or PostgresErrorCodes.TooManyConnections

@@ -9,13 +9,13 @@ namespace Qingjian.Platform.Core.Storage;
 internal static class StoredText
 {
     /// <summary>Replaces unstorable characters. Text that both engines can store is returned unchanged.</summary>
-    public static string Mended(string text) =>
+    public static string Sanitise(string text) =>
         text.Contains('\0', StringComparison.Ordinal) || text.AsSpan().ContainsAnyInRange('\uD800', '\uDFFF')
             ? string.Concat(text.EnumerateRunes().Select(sign => sign.Value == 0 ? Rune.ReplacementChar : sign))
             : text;
 
     /// <summary>Sanitises the texts of a row that are about to be written. Texts that are encrypted first do not need it.</summary>
-    public static void Mend(EntityEntry row)
+    public static void SanitiseRow(EntityEntry row)
     {
         if (row.State is not (EntityState.Added or EntityState.Modified))
             return;
@@ -25,9 +25,9 @@ internal static class StoredText
                 && QuotingColumns.IsWrittenAsItIs(column)
                 && row.Property(column) is { CurrentValue: string text } value
                 && (row.State == EntityState.Added || value.IsModified)
-                && Mended(text) is var mended
-                && mended != text
+                && Sanitise(text) is var cleanText
+                && cleanText != text
             )
-                value.CurrentValue = mended;
+                value.CurrentValue = cleanText;
     }
 }

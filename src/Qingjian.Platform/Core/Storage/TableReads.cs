@@ -7,14 +7,14 @@ namespace Qingjian.Platform.Core.Storage;
 /// <param name="personId">Who asks.</param>
 internal sealed partial class TableReads(string personId)
 {
-    private static readonly AsyncLocal<TableReads?> Running = new();
+    private static readonly AsyncLocal<TableReads?> CurrentReads = new();
     private readonly HashSet<string> tables = new(StringComparer.Ordinal);
 
     /// <summary>The collector of the answer that is being computed. It lasts until the asynchronous method that sets it ends.</summary>
     public static TableReads? Current
     {
-        get => Running.Value;
-        set => Running.Value = value;
+        get => CurrentReads.Value;
+        set => CurrentReads.Value = value;
     }
 
     public string PersonId => personId;
@@ -31,7 +31,7 @@ internal sealed partial class TableReads(string personId)
     public IReadOnlyCollection<string> Tables => tables;
 
     /// <summary>The tables and views of a query, each as often as it is read.</summary>
-    public static IEnumerable<string> In(string sql) => Read().Matches(sql).Select(read => read.Groups[1].Value);
+    public static IEnumerable<string> FindTableNames(string sql) => TableNamePattern().Matches(sql).Select(read => read.Groups[1].Value);
 
     public void Add(IEnumerable<string> more)
     {
@@ -40,26 +40,26 @@ internal sealed partial class TableReads(string personId)
     }
 
     /// <summary>Whether the text or a value of a command holds the id of the person.</summary>
-    public bool IsNamedBy(DbCommand command) => Names(command.CommandText) || command.Parameters.Cast<DbParameter>().Any(each => Names(each.Value));
+    public bool IsNamedBy(DbCommand command) => MentionsPerson(command.CommandText) || command.Parameters.Cast<DbParameter>().Any(each => MentionsPerson(each.Value));
 
-    private bool Names(object? value) =>
+    private bool MentionsPerson(object? value) =>
         value is string text
             ? text.Replace("\\", "", StringComparison.Ordinal).Contains(personId, StringComparison.OrdinalIgnoreCase)
-            : value is IEnumerable<string?> many && many.Any(Names);
+            : value is IEnumerable<string?> many && many.Any(MentionsPerson);
 
     [GeneratedRegex("""\b(?:FROM|JOIN)\s+"?([a-z]\w+)""")]
-    private static partial Regex Read();
+    private static partial Regex TableNamePattern();
 
     /// <summary>Adds what each query of a module reads.</summary>
-    internal sealed class Collect : IDbCommandInterceptor
+    internal sealed class ReadInterceptor : IDbCommandInterceptor
     {
-        public static Collect Instance { get; } = new();
+        public static ReadInterceptor Instance { get; } = new();
 
         public DbCommand CommandInitialized(CommandEndEventData eventData, DbCommand result)
         {
             if (Current is { } reads)
             {
-                reads.Add(In(result.CommandText));
+                reads.Add(FindTableNames(result.CommandText));
                 if (reads.IsNamedBy(result))
                     reads.Personal = true;
             }

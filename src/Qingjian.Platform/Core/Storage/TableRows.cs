@@ -30,12 +30,12 @@ public interface ITableCopier
     /// <summary>Copies one part of the installation's data in one transaction.</summary>
     /// <param name="name">The name of the part, shown to the operator.</param>
     /// <param name="stamp">If the part was already copied under this stamp, it is skipped. Null for a part that may have changed.</param>
-    /// <param name="carry">Calls <see cref="Carry"/> for each of its tables.</param>
-    void Part(string name, string? stamp, Action carry);
+    /// <param name="carry">Calls <see cref="CopyRows"/> for each of its tables.</param>
+    void CopyPart(string name, string? stamp, Action carry);
 
     /// <summary>Makes the table hold these rows, writing only slices that differ, and reads back what it wrote.</summary>
     /// <exception cref="UnfitStoreException">A value does not fit the target table, or was read back changed.</exception>
-    void Carry(TableRows tableRows);
+    void CopyRows(TableRows tableRows);
 
     /// <summary>Runs statements in the new database.</summary>
     void Run(string sql);

@@ -11,16 +11,16 @@ internal sealed partial class TableWrites : IDbCommandInterceptor, IDbTransactio
     /// <summary>The property by which writes to one table are told apart.</summary>
     public const string StateProperty = "State";
 
-    private const string Any = "*";
+    private const string Wildcard = "*";
 
     // Writes to inbox entries are distinguished by their entity, and the latest of them are remembered.
-    private const string Turns = "platform_turn";
-    private const string TurnsOfThing = $"{Turns}:#";
+    private const string TurnTable = "platform_turn";
+    private const string TurnWritePrefix = $"{TurnTable}:#";
     private const int MaxTurns = 10_000;
 
-    private readonly ConcurrentDictionary<string, long> written = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, long> lastWrites = new(StringComparer.Ordinal);
     private readonly ConditionalWeakTable<DbContext, HashSet<string>> uncommitted = [];
-    private readonly Queue<(long Moment, string Id)> turns = [];
+    private readonly Queue<(long Moment, string Id)> turnWrites = [];
     private long moment;
 
     /// <summary>Raised for each write of this program, with the text that <see cref="Note"/> takes in the other programs.</summary>
@@ -30,43 +30,43 @@ internal sealed partial class TableWrites : IDbCommandInterceptor, IDbTransactio
     public long Moment => Interlocked.Read(ref moment);
 
     /// <summary>Whether a table was written after a moment. With a state: whether a row that was or now is in that state may have been written.</summary>
-    public bool Since(long then, string table, string? state = null) =>
-        Last(Any) > then || (state is null ? Last(table) : Math.Max(Last($"{table}:{state}"), Last($"{table}:{Any}"))) > then;
+    public bool WasWrittenSince(long then, string table, string? state = null) =>
+        LastWriteOf(Wildcard) > then || (state is null ? LastWriteOf(table) : Math.Max(LastWriteOf($"{table}:{state}"), LastWriteOf($"{table}:{Wildcard}"))) > then;
 
     /// <param name="write">Table and state with a colon between them; null when anything may have been written.</param>
     public void Note(string? write)
     {
-        lock (turns)
+        lock (turnWrites)
         {
             var now = moment + 1;
-            written[write?.Split(':')[0] ?? Any] = now;
-            if (write?.StartsWith(TurnsOfThing, StringComparison.Ordinal) == true)
-                turns.Enqueue((now, write[TurnsOfThing.Length..]));
+            lastWrites[write?.Split(':')[0] ?? Wildcard] = now;
+            if (write?.StartsWith(TurnWritePrefix, StringComparison.Ordinal) == true)
+                turnWrites.Enqueue((now, write[TurnWritePrefix.Length..]));
             else if (write is not null)
-                written[write] = now;
-            if (turns.Count > MaxTurns)
-                written[$"{Turns}:{Any}"] = Math.Max(Last($"{Turns}:{Any}"), turns.Dequeue().Moment);
+                lastWrites[write] = now;
+            if (turnWrites.Count > MaxTurns)
+                lastWrites[$"{TurnTable}:{Wildcard}"] = Math.Max(LastWriteOf($"{TurnTable}:{Wildcard}"), turnWrites.Dequeue().Moment);
             // The moment is published last, so that whoever sees it also sees what was written at it.
             Interlocked.Exchange(ref moment, now);
         }
     }
 
     /// <summary>The present moment, and the entities whose inbox entries were written after an earlier moment; null when it may have been any entity.</summary>
-    public (long Moment, List<string>? Ids) TurnsSince(long then)
+    public (long Moment, List<string>? Ids) ListTurnsSince(long then)
     {
-        lock (turns)
+        lock (turnWrites)
             return (
                 Moment,
-                !Since(then, Turns) ? []
-                : Since(then, Turns, Any) ? null
-                : [.. turns.Where(each => each.Moment > then).Select(each => each.Id).Distinct()]
+                !WasWrittenSince(then, TurnTable) ? []
+                : WasWrittenSince(then, TurnTable, Wildcard) ? null
+                : [.. turnWrites.Where(each => each.Moment > then).Select(each => each.Id).Distinct()]
             );
     }
 
     /// <summary>Records that a context has written rows of a table, in unknown states.</summary>
-    public void Wrote(DbContext db, string table)
+    public void RecordWrite(DbContext db, string table)
     {
-        uncommitted.GetOrCreateValue(db).Add($"{table}:{Any}");
+        uncommitted.GetOrCreateValue(db).Add($"{table}:{Wildcard}");
         AfterStatement(db);
     }
 
@@ -84,7 +84,7 @@ internal sealed partial class TableWrites : IDbCommandInterceptor, IDbTransactio
             if (row.Entity is IVersioned && row.Metadata.FindProperty(StateProperty) is { } state)
                 writes.UnionWith([$"{table}:{row.OriginalValues[state]}", $"{table}:{row.CurrentValues[state]}"]);
             else
-                writes.Add(row.Entity is Workflows.TurnRow entry ? TurnsOfThing + entry.ObjectId : $"{table}:{Any}");
+                writes.Add(row.Entity is Workflows.TurnRow entry ? TurnWritePrefix + entry.ObjectId : $"{table}:{Wildcard}");
         }
         return new(result);
     }
@@ -98,8 +98,8 @@ internal sealed partial class TableWrites : IDbCommandInterceptor, IDbTransactio
     public int NonQueryExecuted(DbCommand command, CommandExecutedEventData eventData, int result)
     {
         if (result != 0 && eventData.Context is { } db)
-            foreach (Match write in Write().Matches(command.CommandText))
-                Wrote(db, write.Groups[1].Value);
+            foreach (Match write in WritePattern().Matches(command.CommandText))
+                RecordWrite(db, write.Groups[1].Value);
         return result;
     }
 
@@ -122,7 +122,7 @@ internal sealed partial class TableWrites : IDbCommandInterceptor, IDbTransactio
     public Task TransactionFailedAsync(DbTransaction transaction, TransactionErrorEventData eventData, CancellationToken ct = default) =>
         TransactionCommittedAsync(transaction, eventData, ct);
 
-    private long Last(string name) => written.GetValueOrDefault(name);
+    private long LastWriteOf(string name) => lastWrites.GetValueOrDefault(name);
 
     private void AfterStatement(DbContext db)
     {
@@ -143,5 +143,5 @@ internal sealed partial class TableWrites : IDbCommandInterceptor, IDbTransactio
     }
 
     [GeneratedRegex("""\b(?:INSERT INTO|UPDATE|DELETE FROM)\s+"?([a-z]\w+)""")]
-    private static partial Regex Write();
+    private static partial Regex WritePattern();
 }

@@ -9,17 +9,17 @@ public static class TemporaryFile
     /// <exception cref="IOException">The disk is full or cannot be written.</exception>
     public static FileStream Open(string? folder = null)
     {
-        var path = PathIn(folder);
-        DiskReserve.Demand(Path.GetDirectoryName(path)!, 0);
-        var file = new Bounded(path);
+        var path = NewPathIn(folder);
+        DiskReserve.EnsureRoom(Path.GetDirectoryName(path)!, 0);
+        var file = new ReserveAwareStream(path);
         File.Delete(path);
         return file;
     }
 
     /// <summary>Creates an unlinked file that only occupies space.</summary>
-    internal static FileStream Taking(string folder, long bytes)
+    internal static FileStream CreateBallast(string folder, long bytes)
     {
-        var path = PathIn(folder);
+        var path = NewPathIn(folder);
         var file = new FileStream(
             path,
             new FileStreamOptions
@@ -34,34 +34,34 @@ public static class TemporaryFile
         return file;
     }
 
-    private static string PathIn(string? folder) =>
+    private static string NewPathIn(string? folder) =>
         Path.Combine(folder is null ? Path.GetTempPath() : Directory.CreateDirectory(folder).FullName, "qj-" + Path.GetRandomFileName());
 
-    private sealed class Bounded(string path) : FileStream(path, FileMode.CreateNew, FileAccess.ReadWrite, FileShare.Delete, 1 << 16, FileOptions.Asynchronous)
+    private sealed class ReserveAwareStream(string path) : FileStream(path, FileMode.CreateNew, FileAccess.ReadWrite, FileShare.Delete, 1 << 16, FileOptions.Asynchronous)
     {
-        private readonly DiskReserve.Watch room = new(Path.GetDirectoryName(path)!);
+        private readonly DiskReserve.Watch reserveWatch = new(Path.GetDirectoryName(path)!);
 
         public override void Write(byte[] buffer, int offset, int count)
         {
-            room.Before(count);
+            reserveWatch.BeforeWrite(count);
             base.Write(buffer, offset, count);
         }
 
         public override void Write(ReadOnlySpan<byte> buffer)
         {
-            room.Before(buffer.Length);
+            reserveWatch.BeforeWrite(buffer.Length);
             base.Write(buffer);
         }
 
         public override Task WriteAsync(byte[] buffer, int offset, int count, CancellationToken ct)
         {
-            room.Before(count);
+            reserveWatch.BeforeWrite(count);
             return base.WriteAsync(buffer, offset, count, ct);
         }
 
         public override ValueTask WriteAsync(ReadOnlyMemory<byte> buffer, CancellationToken ct = default)
         {
-            room.Before(buffer.Length);
+            reserveWatch.BeforeWrite(buffer.Length);
             return base.WriteAsync(buffer, ct);
         }
     }

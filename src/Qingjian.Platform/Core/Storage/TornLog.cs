@@ -12,7 +12,7 @@ public sealed record TornLog(string Path, long Offset)
         FrameHeaderBytes = 24;
 
     /// <summary>Finds the torn logs of a data folder, which nobody may have open. A log that was cut exactly between two commits looks complete.</summary>
-    public static IReadOnlyList<TornLog> In(string folder) => [.. Directory.EnumerateFiles(folder, "*.db-wal").Select(Find).OfType<TornLog>()];
+    public static IReadOnlyList<TornLog> FindAll(string folder) => [.. Directory.EnumerateFiles(folder, "*.db-wal").Select(TryRead).OfType<TornLog>()];
 
     /// <summary>Chinese, for the operator.</summary>
     public override string ToString() =>
@@ -20,7 +20,7 @@ public sealed record TornLog(string Path, long Offset)
         + "断电、磁盘写满或程序被强行结束后出现一次是正常的；否则请检查磁盘，并请审计管理员做全面核验。";
 
     // Read errors are ignored: the last command to close the database deletes its log, and a failing disk is reported when the store is opened.
-    private static TornLog? Find(string path)
+    private static TornLog? TryRead(string path)
     {
         try
         {
@@ -42,24 +42,24 @@ public sealed record TornLog(string Path, long Offset)
         var sum = new Checksum(bigEndian: (header[3] & 1) == 1);
         sum.Add(header[..24]);
         var pageBytes = BinaryPrimitives.ReadInt32BigEndian(header[8..]);
-        if (read < HeaderBytes || !sum.Is(header[24..]) || pageBytes is < 512 or > 65_536)
+        if (read < HeaderBytes || !sum.Matches(header[24..]) || pageBytes is < 512 or > 65_536)
             return new(path, 0);
 
         Span<byte> frame = new byte[FrameHeaderBytes + pageBytes];
-        long committed = HeaderBytes;
-        var (sound, more) = (true, false);
+        long committedLength = HeaderBytes;
+        var (intact, hasTail) = (true, false);
         while ((read = file.ReadAtLeast(frame, frame.Length, throwOnEndOfStream: false)) >= 16)
         {
             // SQLite reuses a log from its start, so frames with another salt are leftovers.
-            var ours = frame[8..16].SequenceEqual(header[16..24]);
-            more |= ours;
+            var isCurrentFrame = frame[8..16].SequenceEqual(header[16..24]);
+            hasTail |= isCurrentFrame;
             sum.Add(frame[..8]);
             sum.Add(frame[FrameHeaderBytes..]);
-            sound &= ours && read == frame.Length && sum.Is(frame[16..]);
-            if (sound && BinaryPrimitives.ReadUInt32BigEndian(frame[4..]) != 0)
-                (committed, more) = (file.Position, false);
+            intact &= isCurrentFrame && read == frame.Length && sum.Matches(frame[16..]);
+            if (intact && BinaryPrimitives.ReadUInt32BigEndian(frame[4..]) != 0)
+                (committedLength, hasTail) = (file.Position, false);
         }
-        return more ? new(path, committed) : null;
+        return hasTail ? new(path, committedLength) : null;
     }
 
     // The checksum is cumulative, from the header through all frames.
@@ -72,14 +72,14 @@ public sealed record TornLog(string Path, long Offset)
         {
             for (var at = 0; at < bytes.Length; at += 8)
             {
-                first += Word(bytes[at..]) + second;
-                second += Word(bytes[(at + 4)..]) + first;
+                first += ReadWord(bytes[at..]) + second;
+                second += ReadWord(bytes[(at + 4)..]) + first;
             }
         }
 
-        public bool Is(ReadOnlySpan<byte> written) =>
+        public bool Matches(ReadOnlySpan<byte> written) =>
             first == BinaryPrimitives.ReadUInt32BigEndian(written) && second == BinaryPrimitives.ReadUInt32BigEndian(written[4..]);
 
-        private uint Word(ReadOnlySpan<byte> bytes) => bigEndian ? BinaryPrimitives.ReadUInt32BigEndian(bytes) : BinaryPrimitives.ReadUInt32LittleEndian(bytes);
+        private uint ReadWord(ReadOnlySpan<byte> bytes) => bigEndian ? BinaryPrimitives.ReadUInt32BigEndian(bytes) : BinaryPrimitives.ReadUInt32LittleEndian(bytes);
     }
 }

@@ -4,20 +4,20 @@ namespace Qingjian.Platform.Core.Storage;
 /// request commits nothing, in any scope: where the action would accept it, or fails on it, the response is 400.</summary>
 internal sealed class UnfitBody
 {
-    private static readonly AsyncLocal<UnfitBody?> Present = new();
+    private static readonly AsyncLocal<UnfitBody?> Current = new();
     private JsonException? fault;
 
     /// <summary>Middleware that wraps each request.</summary>
     public static async Task Watch(HttpContext http, RequestDelegate next)
     {
-        var body = Present.Value = new();
+        var body = Current.Value = new();
         try
         {
             await next(http);
         }
         catch (Exception broken) when (body.fault is not null && broken is not (BadHttpRequestException or OperationCanceledException))
         {
-            throw body.Refusal();
+            throw body.ToBadRequest();
         }
         finally
         {
@@ -27,14 +27,14 @@ internal sealed class UnfitBody
     }
 
     /// <exception cref="JsonException">There is no current request in which to record the fault.</exception>
-    public static void Note(JsonException found) => (Present.Value ?? throw found).fault ??= found;
+    public static void Note(JsonException found) => (Current.Value ?? throw found).fault ??= found;
 
     /// <exception cref="BadHttpRequestException">The current request's body holds a meaningless value.</exception>
-    public static void BarCommit()
+    public static void ThrowIfUnfit()
     {
-        if (Present.Value is { fault: not null } body)
-            throw body.Refusal();
+        if (Current.Value is { fault: not null } body)
+            throw body.ToBadRequest();
     }
 
-    private BadHttpRequestException Refusal() => new(fault!.Message, fault);
+    private BadHttpRequestException ToBadRequest() => new(fault!.Message, fault);
 }

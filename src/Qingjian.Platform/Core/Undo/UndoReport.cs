@@ -13,29 +13,29 @@ public sealed record UndoLine(string? Place, string Name, string? Path = null, s
 /// <param name="max">How many rows are listed.</param>
 public sealed class UndoLines(int max)
 {
-    private readonly List<UndoLine> named = [];
+    private readonly List<UndoLine> listedLines = [];
 
     /// <summary>The number of all rows, listed or not.</summary>
     public int Count { get; private set; }
 
     /// <summary>The listed rows: those that come first in the file.</summary>
-    public IReadOnlyList<UndoLine> Named => named;
+    public IReadOnlyList<UndoLine> Named => listedLines;
 
     /// <summary>An import is undone from its end, so each new row is inserted before the others.</summary>
     public void Add(UndoLine line)
     {
         Count++;
-        named.Insert(0, line);
-        if (named.Count > max)
-            named.RemoveAt(max);
+        listedLines.Insert(0, line);
+        if (listedLines.Count > max)
+            listedLines.RemoveAt(max);
     }
 }
 
 /// <summary>What undoing an import does, or would do.</summary>
 public sealed class UndoReport
 {
-    private const int MaxNamed = 200,
-        MaxStayingNamed = 5_000;
+    private const int MaxListed = 200,
+        MaxKeptListed = 5_000;
 
     /// <summary>Stored records that the import had made; one row of the file may have made several.</summary>
     public int Removed { get; private set; }
@@ -47,13 +47,13 @@ public sealed class UndoReport
     public int Kept { get; private set; }
 
     /// <summary>Rows of the file that created something new, which is removed.</summary>
-    public UndoLines RemovedRows { get; } = new(MaxNamed);
+    public UndoLines RemovedRows { get; } = new(MaxListed);
 
     /// <summary>Rows that changed something, which is restored.</summary>
-    public UndoLines RestoredRows { get; } = new(MaxNamed);
+    public UndoLines RestoredRows { get; } = new(MaxListed);
 
     /// <summary>Rows that were worked on since.</summary>
-    public UndoLines KeptRows { get; } = new(MaxStayingNamed);
+    public UndoLines KeptRows { get; } = new(MaxKeptListed);
 
     /// <summary>Rows that this call did not reach.</summary>
     public int Left { get; internal set; }
@@ -62,14 +62,14 @@ public sealed class UndoReport
     public long? Next { get; internal set; }
 
     /// <summary>Adds a row that is undone, with the numbers of its removed and restored records.</summary>
-    public void Goes(UndoLine line, int removed, int restored)
+    public void AddUndone(UndoLine line, int removed, int restored)
     {
         (Removed, Restored) = (Removed + removed, Restored + restored);
         (restored > 0 ? RestoredRows : RemovedRows).Add(line);
     }
 
     /// <summary>Adds a row that is kept, with the number of its records.</summary>
-    public void Stays(UndoLine line, int records = 1)
+    public void AddKept(UndoLine line, int records = 1)
     {
         Kept += records;
         KeptRows.Add(line);

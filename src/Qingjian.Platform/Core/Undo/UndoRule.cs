@@ -22,14 +22,14 @@ public abstract class UndoRule
     /// <summary>Console address of a record without a state machine.</summary>
     public virtual string? PathOf(ImportedRecord record) => null;
 
-    /// <summary>Calls <see cref="ImportedRecord.Stays"/> on the records that something depends on. It changes nothing else.</summary>
-    public virtual Task Hold(IReadOnlyList<ImportedRecord> records, CancellationToken ct) => Task.CompletedTask;
+    /// <summary>Calls <see cref="ImportedRecord.Keep"/> on the records that something depends on. It changes nothing else.</summary>
+    public virtual Task KeepNeededRecords(IReadOnlyList<ImportedRecord> records, CancellationToken ct) => Task.CompletedTask;
 
     /// <summary>Called when the records are marked for removal or have their former values again. Whatever is changed here goes into the same commit.</summary>
-    public virtual Task Undoing(IReadOnlyList<ImportedRecord> records, CancellationToken ct) => Task.CompletedTask;
+    public virtual Task OnUndoing(IReadOnlyList<ImportedRecord> records, CancellationToken ct) => Task.CompletedTask;
 
     /// <summary>Called after the commit that undid the records.</summary>
-    public virtual Task Undone(IReadOnlyList<ImportedRecord> records, CancellationToken ct) => Task.CompletedTask;
+    public virtual Task OnUndone(IReadOnlyList<ImportedRecord> records, CancellationToken ct) => Task.CompletedTask;
 }
 
 /// <summary>A column that refers to records of another table.</summary>
@@ -76,10 +76,10 @@ public sealed class ImportedRecord
     public T As<T>() => (T)Entry.Entity;
 
     /// <summary>A text property of the record, for a module that does not know the record's type.</summary>
-    public string? Text(string property) => Entry.Property(property).CurrentValue as string;
+    public string? GetText(string property) => Entry.Property(property).CurrentValue as string;
 
     /// <summary>Keeps the record, and its row of the file. Only the first reason is reported.</summary>
     /// <param name="why">In Chinese, with what to do instead.</param>
     /// <param name="path">Console address of what depends on the record.</param>
-    public void Stays(string why, string? path = null) => Reason ??= new(null, "", path, why);
+    public void Keep(string why, string? path = null) => Reason ??= new(null, "", path, why);
 }

@@ -40,10 +40,10 @@ public sealed class UndoTraces
     /// <param name="importId">The import.</param>
     /// <param name="from">The <see cref="UndoReport.Next"/> of the call before; null to begin.</param>
     /// <param name="max">The call ends with the trace in which it reaches this many rows.</param>
-    /// <param name="record">Creates the audit record of each commit; null for a preview.</param>
+    /// <param name="createAudit">Creates the audit record of each commit; null for a preview.</param>
     /// <param name="report">Gets what became of each row.</param>
     /// <param name="ct">Cancels between commits.</param>
-    public async Task Run(string importId, long? from, int max, Func<AuditRecord>? record, UndoReport report, CancellationToken ct)
+    public async Task Run(string importId, long? from, int max, Func<AuditRecord>? createAudit, UndoReport report, CancellationToken ct)
     {
         ArgumentNullException.ThrowIfNull(report);
         var first = from ?? long.MaxValue;
@@ -57,10 +57,10 @@ public sealed class UndoTraces
         {
             if (reached >= max)
                 (report.Next, report.Left) = (report.Next ?? trace.Position, report.Left + trace.Count);
-            else if (record is not null)
-                await TakeBack(trace.Position, record, report, ct);
-            else if (await db.Set<ChangeTrace>().AsNoTracking().SingleOrDefaultAsync(each => each.Position == trace.Position, ct) is { } whole)
-                await Preview(whole, report, ct);
+            else if (createAudit is not null)
+                await UndoTrace(trace.Position, createAudit, report, ct);
+            else if (await db.Set<ChangeTrace>().AsNoTracking().SingleOrDefaultAsync(each => each.Position == trace.Position, ct) is { } fullTrace)
+                await Preview(fullTrace, report, ct);
             reached += trace.Count;
         }
     }
@@ -71,7 +71,7 @@ public sealed class UndoTraces
         db.ChangeTracker.AutoDetectChangesEnabled = false;
         try
         {
-            Tell(await Prepare(trace, trace.Rows, ct), report);
+            AddToReport(await DecideRows(trace, trace.Rows, ct), report);
         }
         finally
         {
@@ -79,47 +79,47 @@ public sealed class UndoTraces
         }
     }
 
-    private async Task TakeBack(long position, Func<AuditRecord> record, UndoReport report, CancellationToken ct)
+    private async Task UndoTrace(long position, Func<AuditRecord> createAudit, UndoReport report, CancellationToken ct)
     {
-        if (await Commit(position, null, record, report, ct))
+        if (await TryCommitUndo(position, null, createAudit, report, ct))
             return;
         // One row made the whole commit fail, so each row is now undone separately. This starts from the end, so that a removal does not shift the rows before
         // it.
         var rows = (await db.Set<ChangeTrace>().AsNoTracking().SingleOrDefaultAsync(each => each.Position == position, ct))?.Rows ?? [];
         for (var at = rows.Count - 1; at >= 0; at--)
-            if (!await Commit(position, at, record, report, ct))
+            if (!await TryCommitUndo(position, at, createAudit, report, ct))
             {
                 var why = "刚有人改动过，或者恢复后与现有的记录重复。请核对后再撤销一次。";
-                report.Stays(new(rows[at].Place, "", null, why), rows[at].Changes.Count);
+                report.AddKept(new(rows[at].Place, "", null, why), rows[at].Changes.Count);
             }
     }
 
     // The trace changes in the same transaction, with a version check. If two people undo it at once, one fails and then finds what is left.
-    private async Task<bool> Commit(long position, int? only, Func<AuditRecord> record, UndoReport report, CancellationToken ct)
+    private async Task<bool> TryCommitUndo(long position, int? onlyRow, Func<AuditRecord> createAudit, UndoReport report, CancellationToken ct)
     {
         try
         {
-            if (await db.Set<ChangeTrace>().SingleOrDefaultAsync(each => each.Position == position, ct) is not { } trace || only >= trace.Rows.Count)
+            if (await db.Set<ChangeTrace>().SingleOrDefaultAsync(each => each.Position == position, ct) is not { } trace || onlyRow >= trace.Rows.Count)
                 return true;
-            var (first, end) = (only ?? 0, only + 1 ?? trace.Rows.Count);
-            var rows = await Prepare(trace, [.. trace.Rows.Take(first..end)], ct);
+            var (first, end) = (onlyRow ?? 0, onlyRow + 1 ?? trace.Rows.Count);
+            var rows = await DecideRows(trace, [.. trace.Rows.Take(first..end)], ct);
             if (trace.Version == 1 || rows.Exists(row => row.Reason is null))
             {
-                var audit = record();
-                var going = rows.Where(row => row.Reason is null).SelectMany(row => row.Records).ToList();
-                var ruled = going.SelectMany(each => rules[each.Change.Table].Select(rule => (rule, each))).ToLookup(pair => pair.rule, pair => pair.each);
+                var audit = createAudit();
+                var undoneRecords = rows.Where(row => row.Reason is null).SelectMany(row => row.Records).ToList();
+                var recordsByRule = undoneRecords.SelectMany(each => rules[each.Change.Table].Select(rule => (rule, each))).ToLookup(pair => pair.rule, pair => pair.each);
                 NoteSteps(rows, audit);
-                await referrers.RemoveDerived(going, ct);
-                foreach (var same in ruled)
-                    await same.Key.Undoing([.. same], ct);
-                var staying = rows.Where(row => row.Reason is not null).Reverse().Select(row => row.Traced);
-                Shrink(trace, [.. trace.Rows.Take(first), .. staying, .. trace.Rows.Skip(end)]);
+                await referrers.RemoveDerived(undoneRecords, ct);
+                foreach (var same in recordsByRule)
+                    await same.Key.OnUndoing([.. same], ct);
+                var keptRows = rows.Where(row => row.Reason is not null).Reverse().Select(row => row.Traced);
+                Shrink(trace, [.. trace.Rows.Take(first), .. keptRows, .. trace.Rows.Skip(end)]);
                 await db.Commit(audit, ct);
                 Wrote = true;
-                foreach (var same in ruled)
-                    await same.Key.Undone([.. same], CancellationToken.None);
+                foreach (var same in recordsByRule)
+                    await same.Key.OnUndone([.. same], CancellationToken.None);
             }
-            Tell(rows, report);
+            AddToReport(rows, report);
             return true;
         }
         catch (DbUpdateException)
@@ -128,14 +128,14 @@ public sealed class UndoTraces
         }
         finally
         {
-            referrers.Forget();
+            referrers.ClearRemovals();
             await db.DiscardChanges();
         }
     }
 
-    private void Shrink(ChangeTrace trace, List<TracedFileRow> left)
+    private void Shrink(ChangeTrace trace, List<TracedFileRow> remainingRows)
     {
-        (trace.Rows, trace.Count) = (left, left.Count(row => !row.Changes.All(IsShared)));
+        (trace.Rows, trace.Count) = (remainingRows, remainingRows.Count(row => !row.Changes.All(IsShared)));
         if (trace.Count == 0)
             db.Remove(trace);
         else
@@ -145,7 +145,7 @@ public sealed class UndoTraces
     private bool IsShared(TracedChange change) => rules[change.Table].Any(rule => rule.Shared);
 
     // Decides each row, the last first, and marks in the context what is undone. Shared records come after all rows that may need them.
-    private async Task<List<Row>> Prepare(ChangeTrace trace, IReadOnlyList<TracedFileRow> traced, CancellationToken ct)
+    private async Task<List<Row>> DecideRows(ChangeTrace trace, IReadOnlyList<TracedFileRow> traced, CancellationToken ct)
     {
         List<Row> rows =
         [
@@ -156,20 +156,20 @@ public sealed class UndoTraces
         foreach (var row in rows)
             await Load(row, trace.At, ct);
         var records = rows.SelectMany(row => row.Records).ToList();
-        await LaterWork.Hold(db, trace, records, ct);
+        await LaterWork.KeepWorkedOnRecords(db, trace, records, ct);
         foreach (var same in records.GroupBy(each => each.Change.Table))
         foreach (var rule in rules[same.Key])
-            await rule.Hold([.. same], ct);
-        await referrers.Read(records, ct);
+            await rule.KeepNeededRecords([.. same], ct);
+        await referrers.CountReferences(records, ct);
         foreach (var row in rows)
         {
-            referrers.Hold(row.Records);
-            row.Line = LineOf(row);
+            referrers.KeepReferenced(row.Records);
+            row.Line = BuildLine(row);
             row.Reason ??= row.Records.OrderBy(each => each.Reason?.By is null).Select(each => each.Reason).FirstOrDefault(reason => reason is not null);
             if (row.Shared && row.Records.Exists(each => !each.Made))
                 row.Reason ??= rows.Find(other => !other.Shared && other.Reason is not null)?.Reason;
             if (row.Reason is null)
-                Apply(row);
+                RevertRow(row);
         }
         return rows;
     }
@@ -183,7 +183,7 @@ public sealed class UndoTraces
                 row.Reason ??= new(null, "", null, "这类记录的存放方式已经改变，请在它的页面上更正。");
                 continue;
             }
-            var key = change.KeyIn(type);
+            var key = change.ParseKey(type);
             var entry = await db.FindAsync(type.ClrType, key, ct) is { } found ? db.Entry(found) : null;
             if (entry is null && await IsHidden(type, key, ct))
                 (row.Hidden, row.Reason) = (true, new(null, "", null, "已经不在您可以查看的范围内，请主管它的人员撤销。"));
@@ -191,7 +191,7 @@ public sealed class UndoTraces
             {
                 row.Records.Add(new(change, entry, at));
                 if (change.Way == TraceWay.Removed)
-                    row.Records[^1].Stays("导入以后改动过。");
+                    row.Records[^1].Keep("导入以后改动过。");
             }
             else if (change.Way == TraceWay.Removed)
                 row.Returning.Add((change, entry ?? db.Entry(Activator.CreateInstance(type.ClrType, nonPublic: true)!)));
@@ -215,28 +215,28 @@ public sealed class UndoTraces
             .Properties.Zip(key, (column, value) =>
             {
                 // Read from a closure, the value becomes a parameter and the query is compiled once.
-                Expression<Func<object?>> held = () => value;
-                return Expression.Equal(Expression.Property(row, column.Name), Expression.Convert(held.Body, column.ClrType));
+                Expression<Func<object?>> parameter = () => value;
+                return Expression.Equal(Expression.Property(row, column.Name), Expression.Convert(parameter.Body, column.ClrType));
             })
             .Aggregate(Expression.AndAlso);
         return db.Set<T>().IgnoreQueryFilters().AnyAsync(Expression.Lambda<Func<T, bool>>(same, row), ct);
     }
 
-    private void Apply(Row row)
+    private void RevertRow(Row row)
     {
         foreach (var record in row.Records)
             if (record.Made)
             {
-                referrers.Leaves(record);
+                referrers.NoteRemoval(record);
                 record.Entry.State = record.Entry.State == EntityState.Added ? EntityState.Detached : EntityState.Deleted;
             }
             else
-                record.Change.PutBack(record.Entry);
+                record.Change.RestoreValues(record.Entry);
         foreach (var (change, entry) in row.Returning)
         {
             if (entry.State == EntityState.Deleted)
                 entry.State = EntityState.Modified;
-            change.PutBack(entry);
+            change.RestoreValues(entry);
             if (entry.State == EntityState.Detached)
                 entry.State = EntityState.Added;
         }
@@ -267,29 +267,29 @@ public sealed class UndoTraces
         }
     }
 
-    private UndoLine LineOf(Row row)
+    private UndoLine BuildLine(Row row)
     {
-        var own = row.Records.SelectMany(record => rules[record.Change.Table].Select(rule => (Rule: rule, Record: record))).ToList();
+        var ruledRecords = row.Records.SelectMany(record => rules[record.Change.Table].Select(rule => (Rule: rule, Record: record))).ToList();
         if (row.Hidden)
             return new(row.Traced.Place, "");
         if (row.Records.Select(each => each.Entry.Entity).OfType<IStateful>().FirstOrDefault()?.DescribeForInbox() is { } summary)
             return new(row.Traced.Place, $"{summary.Title} {row.Traced.Label}".Trim(), summary.Path);
-        var path = own.Select(each => each.Rule.PathOf(each.Record)).FirstOrDefault(each => each is not null)
+        var path = ruledRecords.Select(each => each.Rule.PathOf(each.Record)).FirstOrDefault(each => each is not null)
             ?? row.Records.Select(each => (each.Entry.Entity as IOfEnterprise)?.EnterpriseId).OfType<string>().Select(id => $"/sources/{id}").FirstOrDefault();
         var name = row.Traced.Label ?? row.Records.Select(NameOf).FirstOrDefault(each => each is not null);
-        return new(row.Traced.Place, own.Exists(each => each.Rule.Secret) ? "" : name ?? "", path);
+        return new(row.Traced.Place, ruledRecords.Exists(each => each.Rule.Secret) ? "" : name ?? "", path);
 
         static string? NameOf(ImportedRecord record) =>
-            ((string[])["Name", "Plate", "Code"]).Where(each => record.Entry.Metadata.FindProperty(each) is not null).Select(record.Text).FirstOrDefault();
+            ((string[])["Name", "Plate", "Code"]).Where(each => record.Entry.Metadata.FindProperty(each) is not null).Select(record.GetText).FirstOrDefault();
     }
 
-    private static void Tell(List<Row> rows, UndoReport report)
+    private static void AddToReport(List<Row> rows, UndoReport report)
     {
         foreach (var row in rows.Where(row => !row.Shared))
             if (row.Reason is { } reason)
-                report.Stays(reason with { Place = row.Line.Place, Name = row.Line.Name, Path = reason.Path ?? row.Line.Path }, row.Traced.Changes.Count);
+                report.AddKept(reason with { Place = row.Line.Place, Name = row.Line.Name, Path = reason.Path ?? row.Line.Path }, row.Traced.Changes.Count);
             else if (row.Records.Count + row.Returning.Count > 0)
-                report.Goes(row.Line, row.Records.Count(each => each.Made), row.Records.Count(each => !each.Made) + row.Returning.Count);
+                report.AddUndone(row.Line, row.Records.Count(each => each.Made), row.Records.Count(each => !each.Made) + row.Returning.Count);
     }
 
     private sealed class Row(TracedFileRow traced, bool shared)

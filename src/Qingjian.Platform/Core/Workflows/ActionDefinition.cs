@@ -64,7 +64,7 @@ internal abstract class ActionDefinition<T>(Type act, string name, string word, 
     public abstract InputKind Asks { get; }
 
     /// <summary>Whether the caller's post has a permission for the action.</summary>
-    public bool Suits(Caller caller) => (Permission is { } permission && caller.May(permission)) || (Also is { } also && caller.May(also));
+    public bool IsPermittedFor(Caller caller) => (Permission is { } permission && caller.May(permission)) || (Also is { } also && caller.May(also));
 
     /// <summary>The states that allow the action.</summary>
     public abstract IEnumerable<object> Starts { get; }
@@ -73,13 +73,13 @@ internal abstract class ActionDefinition<T>(Type act, string name, string word, 
     public abstract bool IsAllowedFor(T entity);
 
     /// <summary>The action's own refusal in a state that does not allow it; null for the state machine's message.</summary>
-    public abstract Vocabulary.Refusal? Closed(IServiceProvider services, T entity);
+    public abstract Vocabulary.Refusal? FindStateRefusal(IServiceProvider services, T entity);
 
     /// <summary>Moves the entity to the action's target state, unless the action itself chose one of its other targets.</summary>
-    public abstract void Lead(T entity, object was);
+    public abstract void MoveToTarget(T entity, object previousState);
 
     /// <summary>Whether the action has anything to work on.</summary>
-    public abstract Task<bool> Useful(IServiceProvider services, T entity, UnitOfWork work);
+    public abstract Task<bool> IsOffered(IServiceProvider services, T entity, UnitOfWork work);
 
     /// <summary>Why the action cannot be taken although the state allows it; null if it can.</summary>
     public abstract Task<Vocabulary.Refusal?> Guard(IServiceProvider services, T entity, UnitOfWork work);
@@ -89,7 +89,7 @@ internal abstract class ActionDefinition<T>(Type act, string name, string word, 
 
     /// <summary>Reads the request from a body whose action is known only by name.</summary>
     /// <exception cref="BadHttpRequestException">The body is not the request that the action expects.</exception>
-    public abstract object Read(JsonElement body, JsonSerializerOptions options);
+    public abstract object ReadRequest(JsonElement body, JsonSerializerOptions options);
 
     public abstract void Register(IServiceCollection services);
 
@@ -115,20 +115,20 @@ internal class ActionDefinition<T, TState, TAction, TRequest>(string name, strin
 
     public override IEnumerable<object> Starts => transition.Starts.Cast<object>();
 
-    public override bool IsAllowedFor(T entity) => transition.Starts.Contains(entity.State) || AlsoWhile.Exists(holds => holds(entity));
+    public override bool IsAllowedFor(T entity) => transition.Starts.Contains(entity.State) || AlsoWhile.Exists(condition => condition(entity));
 
-    public override Vocabulary.Refusal? Closed(IServiceProvider services, T entity) => services.GetRequiredService<TAction>().StateRefusal(entity);
+    public override Vocabulary.Refusal? FindStateRefusal(IServiceProvider services, T entity) => services.GetRequiredService<TAction>().StateRefusal(entity);
 
-    public override void Lead(T entity, object was)
+    public override void MoveToTarget(T entity, object previousState)
     {
         var chosen = entity.State;
-        if (chosen.Equals((TState)was))
+        if (chosen.Equals((TState)previousState))
             entity.State = transition.Leads ?? chosen;
         else if (!transition.Else.Contains(chosen) && !chosen.Equals(transition.Leads))
             throw new InvalidOperationException($"{Act.Name} leads to {chosen}, which its way does not name.");
     }
 
-    public override Task<bool> Useful(IServiceProvider services, T entity, UnitOfWork work) => services.GetRequiredService<TAction>().IsOffered(entity, work);
+    public override Task<bool> IsOffered(IServiceProvider services, T entity, UnitOfWork work) => services.GetRequiredService<TAction>().IsOffered(entity, work);
 
     public override Task<Vocabulary.Refusal?> Guard(IServiceProvider services, T entity, UnitOfWork work) =>
         Blocks is null ? services.GetRequiredService<TAction>().Guard(entity, work) : Task.FromResult(Blocks(entity, work.Caller));
@@ -136,7 +136,7 @@ internal class ActionDefinition<T, TState, TAction, TRequest>(string name, strin
     public override Task<Vocabulary.Refusal?> Execute(IServiceProvider services, T entity, object request, UnitOfWork work) =>
         services.GetRequiredService<TAction>().Execute(entity, (TRequest)request, work);
 
-    public override object Read(JsonElement body, JsonSerializerOptions options)
+    public override object ReadRequest(JsonElement body, JsonSerializerOptions options)
     {
         try
         {
@@ -163,9 +163,9 @@ internal class UserActionDefinition<T, TState, TAction, TRequest>(StateMachine<T
 
     public override bool Previews => Act.IsDefined(typeof(IssuesAttribute), inherit: false);
 
-    public override void Map<TAnswer>(RouteGroupBuilder group, Permission? permission, Func<T, UnitOfWork, Task<TAnswer>>? answer) => Route(group, permission!.Value, answer);
+    public override void Map<TAnswer>(RouteGroupBuilder group, Permission? permission, Func<T, UnitOfWork, Task<TAnswer>>? answer) => MapRoute(group, permission!.Value, answer);
 
-    protected void Route<TAnswer>(RouteGroupBuilder group, Permission permission, Func<T, UnitOfWork, Task<TAnswer>>? answer)
+    protected void MapRoute<TAnswer>(RouteGroupBuilder group, Permission permission, Func<T, UnitOfWork, Task<TAnswer>>? answer)
     {
         // An action without a path of its own edits the entity itself.
         var (method, pattern) = path.Length == 0 ? (HttpMethods.Put, "/{id}") : (HttpMethods.Post, $"/{{id}}/{path}");
@@ -200,7 +200,7 @@ internal sealed class AnsweringActionDefinition<T, TState, TAction, TRequest, TO
     Permission permission,
     Transition<TState> transition,
     string path,
-    Func<T, UnitOfWork, Task<TOwn>> own
+    Func<T, UnitOfWork, Task<TOwn>> ownAnswer
 ) : UserActionDefinition<T, TState, TAction, TRequest>(stateMachine, name, word, permission, transition, path)
     where T : class, IStateful<TState>
     where TState : struct, Enum
@@ -210,7 +210,7 @@ internal sealed class AnsweringActionDefinition<T, TState, TAction, TRequest, TO
     // In a bulk action the response would be lost.
     public override bool IsPosted => false;
 
-    public override void Map<TAnswer>(RouteGroupBuilder group, Permission? permission, Func<T, UnitOfWork, Task<TAnswer>>? answer) => Route(group, permission!.Value, own);
+    public override void Map<TAnswer>(RouteGroupBuilder group, Permission? permission, Func<T, UnitOfWork, Task<TAnswer>>? answer) => MapRoute(group, permission!.Value, ownAnswer);
 }
 
 /// <summary>Metadata on an action's endpoint, by which a bulk action finds that endpoint.</summary>

@@ -65,20 +65,20 @@ public static class AllEntities
     }
 
     /// <summary>The steps in the caller's area that are assigned by name to one of the given people, earliest due first.</summary>
-    public static async Task<IReadOnlyList<NamedInboxEntry>> WaitingFor(this ModuleDb db, IReadOnlyList<string> people, CancellationToken ct)
+    public static async Task<IReadOnlyList<NamedInboxEntry>> ListStepsWaitingFor(this ModuleDb db, IReadOnlyList<string> people, CancellationToken ct)
     {
         ArgumentNullException.ThrowIfNull(db);
-        var (area, marks) = (db.Caller.Division, people.Select(person => NameList.Of([person])).ToList());
+        var (area, personMarks) = (db.Caller.Division, people.Select(person => NameList.Of([person])).ToList());
         var rows = await db.Set<TurnRow>()
             .AsNoTracking()
-            .Where(row => row.Box == InboxBox.Todo && row.People != "" && row.Division.StartsWith(area) && marks.Any(mark => row.People.Contains(mark)))
+            .Where(row => row.Box == InboxBox.Todo && row.People != "" && row.Division.StartsWith(area) && personMarks.Any(mark => row.People.Contains(mark)))
             .ToListAsync(ct);
         return
         [
             .. rows.OrderBy(row => row.DueAt ?? DateTimeOffset.MaxValue)
                 .ThenBy(row => row.ObjectId, StringComparer.Ordinal)
                 .DistinctBy(row => row.ObjectId)
-                .Select(row => new NamedInboxEntry(row.ObjectId, row.Kind, row.Title, row.Step, row.Since, row.DueAt, row.Path, NameList.In(row.People))),
+                .Select(row => new NamedInboxEntry(row.ObjectId, row.Kind, row.Title, row.Step, row.Since, row.DueAt, row.Path, NameList.Split(row.People))),
         ];
     }
 
@@ -96,11 +96,11 @@ public static class AllEntities
     public static IQueryable<EntityLine> OwnEntities(this ModuleDb db)
     {
         ArgumentNullException.ThrowIfNull(db);
-        var (person, named) = (db.Caller.PersonId, $"|{db.Caller.PersonId}|");
+        var (person, personMark) = (db.Caller.PersonId, $"|{db.Caller.PersonId}|");
         return db.EachEntity()
             .Where(entity =>
                 db.Set<Step>().Any(step => step.ObjectId == entity.Id && step.PersonId == person)
-                || db.Set<TurnRow>().Any(row => row.ObjectId == entity.Id && row.People.Contains(named))
+                || db.Set<TurnRow>().Any(row => row.ObjectId == entity.Id && row.People.Contains(personMark))
             );
     }
 }

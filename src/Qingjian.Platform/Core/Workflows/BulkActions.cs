@@ -9,23 +9,23 @@ public static class BulkRules
     /// <summary>The preceding action is taken on one entity at a time.</summary>
     /// <param name="stateMachine">The state machine.</param>
     /// <param name="why">A Chinese sentence.</param>
-    /// <param name="holds">Only for the entities that meet this condition; null for all.</param>
-    public static StateMachine<T, TState> Singly<T, TState>(this StateMachine<T, TState> stateMachine, string why, Func<T, bool>? holds = null)
+    /// <param name="condition">Only for the entities that meet this condition; null for all.</param>
+    public static StateMachine<T, TState> OneAtATime<T, TState>(this StateMachine<T, TState> stateMachine, string why, Func<T, bool>? condition = null)
         where T : class, IStateful<TState>
         where TState : struct, Enum
     {
         ArgumentNullException.ThrowIfNull(stateMachine);
-        stateMachine.Actions[^1].Singly = entity => holds is null || holds(entity) ? why : null;
+        stateMachine.Actions[^1].Singly = entity => condition is null || condition(entity) ? why : null;
         return stateMachine;
     }
 
     /// <summary>The preceding action may be taken in bulk although it issues papers, requires reauthentication or records facts.</summary>
-    public static StateMachine<T, TState> Together<T, TState>(this StateMachine<T, TState> stateMachine)
+    public static StateMachine<T, TState> AllowInBulk<T, TState>(this StateMachine<T, TState> stateMachine)
         where T : class, IStateful<TState>
-        where TState : struct, Enum => stateMachine.Singly("", _ => false);
+        where TState : struct, Enum => stateMachine.OneAtATime("", _ => false);
 
     /// <summary>Every action of this state machine is taken on one entity at a time, unless it is declared otherwise.</summary>
-    public static StateMachine<T, TState> AllSingly<T, TState>(this StateMachine<T, TState> stateMachine, string why)
+    public static StateMachine<T, TState> AllOneAtATime<T, TState>(this StateMachine<T, TState> stateMachine, string why)
         where T : class, IStateful<TState>
         where TState : struct, Enum
     {
@@ -92,28 +92,28 @@ internal interface IBulkActions
     );
 
     /// <summary>Whether the caller may take the user action of this name; null where there is no such action.</summary>
-    bool? Suits(string act, Caller caller);
+    bool? IsPermittedFor(string act, Caller caller);
 
     /// <param name="scope">The services of the request.</param>
     /// <param name="id">Id of the entity.</param>
     /// <param name="act">Name of the action or chain.</param>
     /// <param name="left">Only this many actions at the end of a chain are still to be taken.</param>
     /// <param name="ct">Cancels.</param>
-    Task<NextBulkAction> Next(IServiceProvider scope, string id, string act, int left, CancellationToken ct);
+    Task<NextBulkAction> FindNextAction(IServiceProvider scope, string id, string act, int left, CancellationToken ct);
 }
 
 internal sealed class BulkActions<T>(StateMachine<T> stateMachine) : IBulkActions
     where T : class, IStateful
 {
-    private static readonly Refusal Missing = Refusal.Of("not-found", "没有找到这条记录，它可能已被移除，或不在您的管辖范围内。");
+    private static readonly Refusal NotFound = Refusal.Of("not-found", "没有找到这条记录，它可能已被移除，或不在您的管辖范围内。");
 
     public IStateMachine StateMachine => stateMachine;
 
     /// <summary>A holder of one of these permissions can take some action in bulk.</summary>
     public IEnumerable<Permission> Duties =>
-        stateMachine.Actions.Where(row => !row.OfPart && (row.Singly is not null || Always(row) is null)).SelectMany(row => new[] { row.Permission, row.Also }).OfType<Permission>();
+        stateMachine.Actions.Where(row => !row.OfPart && (row.Singly is not null || DescribeWhySingly(row) is null)).SelectMany(row => new[] { row.Permission, row.Also }).OfType<Permission>();
 
-    public bool? Suits(string act, Caller caller) => All().Find(each => each.Name == act).Rows?.Exists(row => row.Suits(caller));
+    public bool? IsPermittedFor(string act, Caller caller) => ListActions().Find(each => each.Name == act).Rows?.Exists(row => row.IsPermittedFor(caller));
 
     public async Task<(Dictionary<string, long> Versions, List<BulkAction> Acts)> Check(
         IServiceProvider scope,
@@ -123,72 +123,72 @@ internal sealed class BulkActions<T>(StateMachine<T> stateMachine) : IBulkAction
     )
     {
         var (workflow, caller) = (scope.GetRequiredService<Workflow<T>>(), scope.GetRequiredService<CallerContext>().Current);
-        var his = All().FindAll(each => each.Chain ? each.Rows.TrueForAll(row => row.Suits(caller)) : each.Rows.Exists(row => row.Suits(caller)));
-        his.RemoveAll(each => only is not null && each.Name != only);
-        var entities = his.Count == 0 ? [] : await Found(workflow, ids, ct);
+        var callerActions = ListActions().FindAll(each => each.Chain ? each.Rows.TrueForAll(row => row.IsPermittedFor(caller)) : each.Rows.Exists(row => row.IsPermittedFor(caller)));
+        callerActions.RemoveAll(each => only is not null && each.Name != only);
+        var entities = callerActions.Count == 0 ? [] : await LoadVisible(workflow, ids, ct);
         var acts = new List<BulkAction>();
-        foreach (var (name, word, rows, chain) in his)
+        foreach (var (name, word, rows, chain) in callerActions)
         {
-            var (barred, open) = (new Dictionary<string, Refusal?>(), false);
+            var (refusals, offeredOnAny) = (new Dictionary<string, Refusal?>(), false);
             foreach (var entity in entities)
             {
-                var row = rows.Find(each => each.IsAllowedFor(entity) && each.Suits(caller));
-                var (useful, why) = row is null ? (false, null) : await workflow.CheckGuard(row, entity, ct);
-                barred[entity.Id] = useful ? why ?? Singly(chain ? rows.SkipWhile(each => each != row) : [row!], entity) : Closed(entity, word);
-                open |= useful;
+                var row = rows.Find(each => each.IsAllowedFor(entity) && each.IsPermittedFor(caller));
+                var (offered, why) = row is null ? (false, null) : await workflow.CheckGuard(row, entity, ct);
+                refusals[entity.Id] = offered ? why ?? CheckBulkAllowed(chain ? rows.SkipWhile(each => each != row) : [row!], entity) : RefuseForState(entity, word);
+                offeredOnAny |= offered;
             }
-            var first = rows.Find(row => row.Suits(caller))!;
-            if (open)
-                acts.Add(new(name, word, first, first.Request, IsUsual(first), rows.Exists(row => row.Reviews), barred));
+            var first = rows.Find(row => row.IsPermittedFor(caller))!;
+            if (offeredOnAny)
+                acts.Add(new(name, word, first, first.Request, IsUsual(first), rows.Exists(row => row.Reviews), refusals));
         }
         return (entities.ToDictionary(entity => entity.Id, entity => entity.Version), acts);
     }
 
-    public async Task<NextBulkAction> Next(IServiceProvider scope, string id, string act, int left, CancellationToken ct)
+    public async Task<NextBulkAction> FindNextAction(IServiceProvider scope, string id, string act, int left, CancellationToken ct)
     {
-        var (_, word, rows, chain) = All().Find(each => each.Name == act);
+        var (_, word, rows, chain) = ListActions().Find(each => each.Name == act);
         var caller = scope.GetRequiredService<CallerContext>().Current;
-        if (await Found(scope.GetRequiredService<Workflow<T>>(), [id], ct) is not [var entity])
-            return new(null, word, 0, 0, Missing);
-        var rest = rows.TakeLast(left).SkipWhile(row => !row.IsAllowedFor(entity) || !(chain || row.Suits(caller))).Take(chain ? left : 1).ToList();
-        var why = rest.Count == 0 ? Closed(entity, word) : Singly(rest, entity);
-        return why is null ? new(rest[0], rest[0].Label, entity.Version, rest.Count - 1, null) : new(null, word, entity.Version, 0, why);
+        if (await LoadVisible(scope.GetRequiredService<Workflow<T>>(), [id], ct) is not [var entity])
+            return new(null, word, 0, 0, NotFound);
+        var remaining = rows.TakeLast(left).SkipWhile(row => !row.IsAllowedFor(entity) || !(chain || row.IsPermittedFor(caller))).Take(chain ? left : 1).ToList();
+        var why = remaining.Count == 0 ? RefuseForState(entity, word) : CheckBulkAllowed(remaining, entity);
+        return why is null ? new(remaining[0], remaining[0].Label, entity.Version, remaining.Count - 1, null) : new(null, word, entity.Version, 0, why);
     }
 
     // An enterprise may not have been notified of its case yet. It finds only what it has acted on, or can act on now.
-    private async Task<List<T>> Found(Workflow<T> workflow, List<string> ids, CancellationToken ct)
+    private async Task<List<T>> LoadVisible(Workflow<T> workflow, List<string> ids, CancellationToken ct)
     {
         var (caller, entities) = (workflow.Db.Caller, await workflow.All.Where(entity => ids.Contains(entity.Id)).ToListAsync(ct));
         if (caller.EnterpriseId is null)
             return entities;
-        var known = await workflow.Db.OwnEntities().Select(entity => entity.Id).Where(id => ids.Contains(id)).ToHashSetAsync(ct);
+        var visibleIds = await workflow.Db.OwnEntities().Select(entity => entity.Id).Where(id => ids.Contains(id)).ToHashSetAsync(ct);
         foreach (var entity in entities)
-        foreach (var row in stateMachine.Actions.Where(row => !row.OfPart && row.Suits(caller) && row.IsAllowedFor(entity)))
-            if (!known.Contains(entity.Id) && await workflow.CheckGuard(row, entity, ct) is (true, null))
-                known.Add(entity.Id);
-        return entities.FindAll(entity => known.Contains(entity.Id));
+        foreach (var row in stateMachine.Actions.Where(row => !row.OfPart && row.IsPermittedFor(caller) && row.IsAllowedFor(entity)))
+            if (!visibleIds.Contains(entity.Id) && await workflow.CheckGuard(row, entity, ct) is (true, null))
+                visibleIds.Add(entity.Id);
+        return entities.FindAll(entity => visibleIds.Contains(entity.Id));
     }
 
     private static bool IsUsual(ActionDefinition<T> row) => row.MovesOn && !typeof(IHasReason).IsAssignableFrom(row.Request);
 
     // Chains first. Definitions with the same name are one action, which is available in the states of all of them.
-    private List<(string Name, string Word, List<ActionDefinition<T>> Rows, bool Chain)> All() =>
+    private List<(string Name, string Word, List<ActionDefinition<T>> Rows, bool Chain)> ListActions() =>
         [
-            .. stateMachine.Chains.Select(chain => (Workflow<T>.Camel(chain.Name), chain.Word, chain.Rows, true)),
+            .. stateMachine.Chains.Select(chain => (Workflow<T>.ToCamelCase(chain.Name), chain.Word, chain.Rows, true)),
             .. stateMachine
                 .Actions.Where(row => row is { OfPart: false, Permission: not null })
-                .GroupBy(row => Workflow<T>.Camel(row.Name))
+                .GroupBy(row => Workflow<T>.ToCamelCase(row.Name))
                 .Select(rows => (rows.Key, rows.First().Label, rows.ToList(), false)),
         ];
 
-    private Refusal Closed(T entity, string word) => Refusal.Of(stateMachine.Refusal, $"现在是“{stateMachine.StateLabelOf(entity)}”，不能{word}。");
+    private Refusal RefuseForState(T entity, string word) => Refusal.Of(stateMachine.Refusal, $"现在是“{stateMachine.StateLabelOf(entity)}”，不能{word}。");
 
-    private Refusal? Singly(IEnumerable<ActionDefinition<T>> rows, T entity) =>
-        rows.Select(row => row is { Singly: { } own, IsPosted: true } ? own(entity) : Always(row)).FirstOrDefault(why => why is not null) is { } said
-            ? Refusal.Of("taken-singly", said)
+    private Refusal? CheckBulkAllowed(IEnumerable<ActionDefinition<T>> rows, T entity) =>
+        rows.Select(row => row is { Singly: { } whySingly, IsPosted: true } ? whySingly(entity) : DescribeWhySingly(row)).FirstOrDefault(why => why is not null) is { } reason
+            ? Refusal.Of("taken-singly", reason)
             : null;
 
-    private string? Always(ActionDefinition<T> row) =>
+    private string? DescribeWhySingly(ActionDefinition<T> row) =>
         stateMachine.Singly
         ?? (
             row.RequiresReauthentication ? $"“{row.Label}”等同于签字，须逐件办理。"

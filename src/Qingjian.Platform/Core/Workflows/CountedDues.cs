@@ -11,24 +11,24 @@ public static class CountedDues
     /// <typeparam name="TBy">The service that calculates the deadline, usually the rulebook.</typeparam>
     /// <param name="services">The module's services.</param>
     /// <param name="name">Chinese name, e.g. 答复期限.</param>
-    /// <param name="runs">The entities whose deadline is still to be met.</param>
+    /// <param name="isRunning">The entities whose deadline is still to be met.</param>
     /// <param name="due">The last instant of the deadline, as stored in the row.</param>
-    /// <param name="count">Sets the deadline from the start that the row records. Changes nothing but the row.</param>
+    /// <param name="recalculate">Sets the deadline from the start that the row records. Changes nothing but the row.</param>
     /// <param name="caveat">Text appended to an uncertain day, e.g. （暂定）. A change of this text counts as a change of the deadline.</param>
     public static IServiceCollection AddDue<T, TBy>(
         this IServiceCollection services,
         string name,
-        Expression<Func<T, bool>> runs,
+        Expression<Func<T, bool>> isRunning,
         Func<T, DateTimeOffset?> due,
-        Action<T, TBy> count,
+        Action<T, TBy> recalculate,
         Func<T, string>? caveat = null
     )
         where T : class, IStateful
         where TBy : notnull =>
         services.AddSingleton(
-            new Kind(
+            new DueRecounter(
                 (scope, ct) =>
-                    scope.GetRequiredService<Workflow<T>>().RecountDue(name, runs, due, entity => count(entity, scope.GetRequiredService<TBy>()), caveat, ct)
+                    scope.GetRequiredService<Workflow<T>>().RecountDue(name, isRunning, due, entity => recalculate(entity, scope.GetRequiredService<TBy>()), caveat, ct)
             )
         );
 
@@ -37,9 +37,9 @@ public static class CountedDues
     public static async Task<bool> RecountDue<T>(
         this Workflow<T> workflow,
         string name,
-        Expression<Func<T, bool>> runs,
+        Expression<Func<T, bool>> isRunning,
         Func<T, DateTimeOffset?> due,
-        Action<T> count,
+        Action<T> recalculate,
         Func<T, string>? caveat,
         CancellationToken ct
     )
@@ -47,25 +47,25 @@ public static class CountedDues
     {
         ArgumentNullException.ThrowIfNull(workflow);
         // It is tried on copies first, because hardly any deadline moves.
-        var moving = (await workflow.All.Where(runs).ToListAsync(ct)).Where(copy => Move(copy) is not null).Select(copy => copy.Id).ToList();
-        return await workflow.Amend(moving, runs, "recount", Move, ct) == moving.Count;
+        var moving = (await workflow.All.Where(isRunning).ToListAsync(ct)).Where(copy => RecalculateDue(copy) is not null).Select(copy => copy.Id).ToList();
+        return await workflow.AmendEach(moving, isRunning, "recount", RecalculateDue, ct) == moving.Count;
 
-        string? Move(T entity)
+        string? RecalculateDue(T entity)
         {
-            var was = Day(entity);
-            count(entity);
-            return Day(entity) is var now && now != was ? $"按现行工作日历，{name}由{was}重算为{now}" : null;
+            var formerDay = FormatDueDay(entity);
+            recalculate(entity);
+            return FormatDueDay(entity) is var now && now != formerDay ? $"按现行工作日历，{name}由{formerDay}重算为{now}" : null;
         }
 
-        string Day(T entity) => due(entity) is { } last ? BeijingTime.InChinese(BeijingTime.DayOf(last)) + caveat?.Invoke(entity) : "不能确定";
+        string FormatDueDay(T entity) => due(entity) is { } last ? BeijingTime.InChinese(BeijingTime.DayOf(last)) + caveat?.Invoke(entity) : "不能确定";
     }
 
     /// <summary>Recalculates what was registered here; call it in a scope of the system user. Each entity that changes has its own commit.</summary>
     public static async Task Recount(IServiceProvider scope, CancellationToken ct)
     {
-        foreach (var kind in scope.GetServices<Kind>())
+        foreach (var kind in scope.GetServices<DueRecounter>())
             await kind.Recount(scope, ct);
     }
 
-    private sealed record Kind(Func<IServiceProvider, CancellationToken, Task> Recount);
+    private sealed record DueRecounter(Func<IServiceProvider, CancellationToken, Task> Recount);
 }

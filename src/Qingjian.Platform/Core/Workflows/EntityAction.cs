@@ -63,7 +63,7 @@ public sealed class UnitOfWork
 {
     private readonly IServiceProvider services;
     private readonly IStateful entity;
-    private readonly List<object> born = [];
+    private readonly List<object> created = [];
 
     internal UnitOfWork(ModuleDb db, IServiceProvider services, IStateful entity, AuditRecord audit, CancellationToken ct) =>
         (Db, this.services, this.entity, Audit, Cancellation) = (db, services, entity, audit, ct);
@@ -157,12 +157,12 @@ public sealed class UnitOfWork
     public Dictionary<string, string> Names { get; } = [];
 
     /// <summary>The entities and other results that the action created, for the response of its route.</summary>
-    public IReadOnlyList<object> Created => born;
+    public IReadOnlyList<object> Created => created;
 
     /// <summary>The action created something that has no state machine of its own, e.g. a paper.</summary>
-    public UnitOfWork AddResult(object made)
+    public UnitOfWork AddResult(object result)
     {
-        born.Add(made);
+        created.Add(result);
         return this;
     }
 
@@ -174,9 +174,9 @@ public sealed class UnitOfWork
     /// <returns>Which facts are missing that the law asks for; null when the paper is issued.</returns>
     public async Task<Refusal?> Issue(string code, IReadOnlyList<Field> facts, string? number = null)
     {
-        if (FactForm.Missing(services.GetRequiredService<PaperIssuer>().KindOf(code, Today), facts) is { } why)
+        if (FactForm.CheckRequiredFacts(services.GetRequiredService<PaperIssuer>().KindOf(code, Today), facts) is { } why)
             return why;
-        await Issue(code, head => FactForm.Blocks(head, facts), number: number);
+        await Issue(code, head => FactForm.BuildBlocks(head, facts), number: number);
         return null;
     }
 
@@ -252,7 +252,7 @@ public sealed class UnitOfWork
         where TOther : class, IStateful
     {
         Topics.UnionWith(services.GetRequiredService<Workflow<TOther>>().AddNew(other, name, title, detail, Audit.Reason));
-        born.Add(other);
+        created.Add(other);
         return this;
     }
 

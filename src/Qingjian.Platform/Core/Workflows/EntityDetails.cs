@@ -16,7 +16,7 @@ public sealed record EntityDetails<TRow>(TRow Thing, long Version, IReadOnlyList
     /// waits.</summary>
     public bool Running { get; init; }
 
-    internal static void Map<T>(RouteGroupBuilder group, Permission reads, Func<T, TRow> view, Func<T, bool?>? runs)
+    internal static void Map<T>(RouteGroupBuilder group, Permission reads, Func<T, TRow> view, Func<T, bool?>? isRunning)
         where T : class, IStateful =>
         group
             .MapGet(
@@ -24,14 +24,14 @@ public sealed record EntityDetails<TRow>(TRow Thing, long Version, IReadOnlyList
                 async Task<Outcome<EntityDetails<TRow>>> (string id, Workflow<T> workflow, CallerContext caller, CancellationToken ct) =>
                     await workflow.All.FirstOrDefaultAsync(entity => entity.Id == id, ct) is { } entity
                         ? new EntityDetails<TRow>(
-                                caller.Shown(view(entity)),
+                                caller.ShowToCaller(view(entity)),
                                 entity.Version,
                                 await workflow.ReadHistory(entity, ct),
                                 await workflow.NextActions(entity, ct),
-                                await workflow.Papers(entity, ct)
+                                await workflow.LoadPapers(entity, ct)
                             )
                             {
-                                Running = runs?.Invoke(entity) ?? entity.DescribeForInbox().Entries.Any(entry => entry.Due is not null),
+                                Running = isRunning?.Invoke(entity) ?? entity.DescribeForInbox().Entries.Any(entry => entry.Due is not null),
                             }
                         : Refusal.NotFound
             )

@@ -28,5 +28,5 @@ public interface IStateful<TState> : IStateful
 public interface IAccompanied
 {
     /// <summary>The ids of the accompanying entities.</summary>
-    IEnumerable<string> Companions();
+    IEnumerable<string> GetCompanionIds();
 }

@@ -130,12 +130,12 @@ internal sealed class TurnRow : ITellsOfTask
     public DateTimeOffset? ShowsFrom { get; set; }
     public DateTimeOffset? ShowsUntil { get; set; }
 
-    public string? TaskTold() => ObjectType == "task" ? ObjectId : null;
+    public string? RevealedTaskId() => ObjectType == "task" ? ObjectId : null;
 
     /// <summary>The texts that say what the entity is about, followed by those that say where it came from.</summary>
-    public string?[] Texts() => [Title, Matter, FromWhom, Tag, Kind];
+    public string?[] GetSearchTexts() => [Title, Matter, FromWhom, Tag, Kind];
 
-    public static IEnumerable<TurnRow> Of(IStateful entity, DateTimeOffset now)
+    public static IEnumerable<TurnRow> BuildRows(IStateful entity, DateTimeOffset now)
     {
         var summary = entity.DescribeForInbox();
         var enterprise = summary.EnterpriseId ?? (entity as IOfEnterprise)?.EnterpriseId;
@@ -186,17 +186,17 @@ internal sealed class TurnRow : ITellsOfTask
     /// <summary>Whether this entry is addressed to the caller, by the same test as the inbox query.</summary>
     public bool IsFor(Caller caller) =>
         (Duty is not { } permission || caller.May(permission))
-        && (People.Length == 0 || caller.IsAmong(NameList.In(People)))
-        && !caller.IsAmong(NameList.In(NotPeople))
-        && ((Roles.Length == 0 && OrganisationId is null) || caller.InEachPost().Any(NamesPost));
+        && (People.Length == 0 || caller.IsAmong(NameList.Split(People)))
+        && !caller.IsAmong(NameList.Split(NotPeople))
+        && ((Roles.Length == 0 && OrganisationId is null) || caller.InEachPost().Any(MatchesPost));
 
     /// <summary>The entry's section of the workbench. What only a head may do is an approval, unless the entry says otherwise.</summary>
-    public WorkGroup Section() =>
+    public WorkGroup GetSection() =>
         Duty is not (Access.Permission.ApproveFiling or Access.Permission.DecideCases or Access.Permission.ManageSeals or Access.Permission.ApproveReports) ? WorkGroup
         : WorkGroup is WorkGroup.Depart or WorkGroup.Approve or WorkGroup.Seal or WorkGroup.Watch ? WorkGroup
         : WorkGroup == WorkGroup.Cases ? WorkGroup.Approve
         : WorkGroup.Consent;
 
-    private bool NamesPost(Caller post) =>
+    private bool MatchesPost(Caller post) =>
         (Roles.Length == 0 || Roles.Contains($"|{post.Role}|", StringComparison.Ordinal)) && (OrganisationId is null || OrganisationId == post.OrganisationId);
 }

@@ -10,23 +10,23 @@ namespace Qingjian.Platform.Core.Workflows;
 internal sealed class KeptSteps(PlatformDb db) : IKeptEvidence
 {
     // History entries from before they had evidence records of their own point at their action's evidence entry, whose content is different.
-    public const string OfLine = "\"enteredLate\":";
+    public const string StepRecordMarker = "\"enteredLate\":";
 
     public async Task Check(RowCheck check, CancellationToken ct)
     {
         var lines = db.Set<Step>()
             .LeftJoin(db.Evidence, step => step.EntryId, entry => entry.Id, (step, entry) => new { Step = step, Entry = entry })
             .OrderBy(line => line.Step.Position);
-        await check.Each("platform_step", lines, line => line.Step.Position, (line, place) => Look(check, line.Step, line.Entry, place), ct);
+        await check.CheckEachRow("platform_step", lines, line => line.Step.Position, (line, place) => CheckStep(check, line.Step, line.Entry, place), ct);
 
-        var lost = db.Evidence.Where(row =>
+        var orphanedEntries = db.Evidence.Where(row =>
             row.Type == EntryTypes.CaseStep
-            && row.Content!.Contains(OfLine)
+            && row.Content!.Contains(StepRecordMarker)
             && !db.Set<Step>().Any(step => step.ObjectId == row.ObjectId && step.EntryId == row.Id)
         );
-        await check.Each(
+        await check.CheckEachRow(
             "platform_evidence",
-            lost.OrderBy(row => row.Position),
+            orphanedEntries.OrderBy(row => row.Position),
             row => row.Position,
             (row, place) =>
             {
@@ -37,33 +37,33 @@ internal sealed class KeptSteps(PlatformDb db) : IKeptEvidence
         );
     }
 
-    private static Task Look(RowCheck check, Step step, EvidenceRow? entry, string place)
+    private static Task CheckStep(RowCheck check, Step step, EvidenceRow? entry, string place)
     {
-        if (Fault(step, entry) is { } fault)
+        if (FindFault(step, entry) is { } fault)
             check.Add(new IntegrityFault(place, $"{step.ObjectType}/{step.ObjectId}", fault));
         return Task.CompletedTask;
     }
 
     /// <summary>How a history entry differs from the record in its evidence entry; null if it does not.</summary>
-    public static string? Fault(Step step, EvidenceRow? entry)
+    public static string? FindFault(Step step, EvidenceRow? entry)
     {
         if (entry is null || entry.ObjectId != step.ObjectId)
             return "办理步骤没有存证条目";
-        if (RecordOf(entry) is not { } entered)
+        if (ParseRecord(entry) is not { } storedRecord)
             return null;
-        var today = JsonSerializer.SerializeToNode(WorkflowRecords.RecordOf(step), StoredJson.Options)!.AsObject();
-        today.Remove("detail");
-        today.Remove("enteredLate");
-        var fields = string.Join('、', RowCheck.Differences(entered, JsonNode.Parse(today.ToJsonString())));
+        var currentRecord = JsonSerializer.SerializeToNode(WorkflowRecords.RecordOf(step), StoredJson.Options)!.AsObject();
+        currentRecord.Remove("detail");
+        currentRecord.Remove("enteredLate");
+        var fields = string.Join('、', RowCheck.FindDifferences(storedRecord, JsonNode.Parse(currentRecord.ToJsonString())));
         return fields.Length > 0 ? $"办理步骤与存证时不同：{fields}" : null;
     }
 
     // A record that is itself damaged is reported where its digest is checked.
-    private static JsonNode? RecordOf(EvidenceRow entry)
+    private static JsonNode? ParseRecord(EvidenceRow entry)
     {
         try
         {
-            return entry.Content?.Contains(OfLine, StringComparison.Ordinal) == true
+            return entry.Content?.Contains(StepRecordMarker, StringComparison.Ordinal) == true
                 ? JsonNode.Parse(entry.Content, documentOptions: new JsonDocumentOptions { AllowDuplicateProperties = false })
                 : null;
         }

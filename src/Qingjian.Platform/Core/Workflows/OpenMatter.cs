@@ -38,7 +38,7 @@ public static class OpenMatters
     /// <param name="types">Entity types that the caller may read, as in their history entries.</param>
     /// <param name="moment">A past moment; null for now.</param>
     /// <param name="ct">Cancels.</param>
-    public static async Task<IReadOnlyList<OpenMatter>> OpenOf(
+    public static async Task<IReadOnlyList<OpenMatter>> ListOpenMatters(
         this ModuleDb db,
         string enterpriseId,
         IReadOnlyCollection<string> types,
@@ -48,11 +48,11 @@ public static class OpenMatters
     {
         ArgumentNullException.ThrowIfNull(db);
         var rows = await db.Set<TurnRow>().AsNoTracking().Where(row => row.EnterpriseId == enterpriseId && types.Contains(row.ObjectType)).ToListAsync(ct);
-        var waiting = rows.Where(row => row.Box == InboxBox.Todo && row.Ordinal > 0).GroupBy(row => row.ObjectId).ToDictionary(group => group.Key);
+        var todosById = rows.Where(row => row.Box == InboxBox.Todo && row.Ordinal > 0).GroupBy(row => row.ObjectId).ToDictionary(group => group.Key);
         if (moment is null)
             return
             [
-                .. waiting
+                .. todosById
                     .Values.Select(entries => entries.OrderByDescending(row => row.IsFor(db.Caller)).ThenBy(row => row.Ordinal).First())
                     .OrderBy(row => row.DueAt ?? DateTimeOffset.MaxValue)
                     .ThenBy(row => row.Since)
@@ -79,14 +79,14 @@ public static class OpenMatters
         [
             .. entities
                 .Values.Select(row => (Row: row, Last: steps[row.ObjectId].Where(step => step.At <= moment).MaxBy(step => step.Position)))
-                .Where(each => each.Last is not null && (waiting.ContainsKey(each.Row.ObjectId) || steps[each.Row.ObjectId].Any(step => step.At > moment)))
+                .Where(each => each.Last is not null && (todosById.ContainsKey(each.Row.ObjectId) || steps[each.Row.ObjectId].Any(step => step.At > moment)))
                 .OrderBy(each => each.Last!.At)
                 .Select(each => new OpenMatter(
                     each.Row.ObjectId,
                     each.Row.Kind,
                     each.Row.Title,
                     each.Row.FromWhom,
-                    KeptLines.Shown(each.Last!.ObjectType, each.Last.Kind, each.Last.Title),
+                    KeptLines.MaskForDisplay(each.Last!.ObjectType, each.Last.Kind, each.Last.Title),
                     each.Last.At,
                     null,
                     each.Row.Path,

@@ -8,12 +8,12 @@ namespace Qingjian.Platform.Core.Workflows;
 internal static class PreviewAction
 {
     /// <summary>How the workflow of one entity type is called, with the entity's id, the action's name and the request body.</summary>
-    internal sealed record Kind(
+    internal sealed record Previewer(
         string Type,
         Func<HttpContext, string, string, JsonElement, Task<Outcome<IReadOnlyList<ReadPaper.PaperSheet>>>> Ask
     );
 
-    public static Kind Of<T>(StateMachine<T> stateMachine)
+    public static Previewer CreatePreviewer<T>(StateMachine<T> stateMachine)
         where T : class, IStateful =>
         new(stateMachine.Type, (http, id, act, body) =>
             http
@@ -33,7 +33,7 @@ internal static class PreviewAction
         JsonElement body,
         HttpContext http
     ) =>
-        http.RequestServices.GetServices<Kind>().FirstOrDefault(kind => kind.Type == type) is { } found
+        http.RequestServices.GetServices<Previewer>().FirstOrDefault(kind => kind.Type == type) is { } found
             ? await found.Ask(http, id, act, body)
             : Refusal.NotFound;
 }

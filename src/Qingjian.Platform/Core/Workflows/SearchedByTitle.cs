@@ -8,18 +8,18 @@ internal static class SearchedByTitle
     public static Searchable Of<T>()
         where T : class, IStateful =>
         new(() =>
-            new(typeof(T), OtherNumbers: false, Among<T>, [], async (ids, services, ct) =>
-                await All<T>(services)
+            new(typeof(T), OtherNumbers: false, FilterVisibleIds<T>, [], async (ids, services, ct) =>
+                await QueryAll<T>(services)
                     .Where(entity => ids.Contains(entity.Id))
                     .Select(entity => new DescribedRow(entity.Id, Array.Empty<string>(), Array.Empty<ListedFact>()))
                     .ToListAsync(ct)
             )
         );
 
-    private static IQueryable<T> All<T>(IServiceProvider services)
+    private static IQueryable<T> QueryAll<T>(IServiceProvider services)
         where T : class, IStateful => services.GetRequiredService<Workflow<T>>().All;
 
-    private static async Task<List<string>> Among<T>(IReadOnlyList<string> ids, string? word, IServiceProvider services, CancellationToken ct)
+    private static async Task<List<string>> FilterVisibleIds<T>(IReadOnlyList<string> ids, string? word, IServiceProvider services, CancellationToken ct)
         where T : class, IStateful =>
-        word is null ? await All<T>(services).Where(entity => ids.Contains(entity.Id)).Select(entity => entity.Id).ToListAsync(ct) : [];
+        word is null ? await QueryAll<T>(services).Where(entity => ids.Contains(entity.Id)).Select(entity => entity.Id).ToListAsync(ct) : [];
 }

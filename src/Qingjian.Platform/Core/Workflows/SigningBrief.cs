@@ -12,7 +12,7 @@ namespace Qingjian.Platform.Core.Workflows;
 /// <param name="Rest">The end of the paragraph.</param>
 public sealed record SigningBrief(string Id, long Version, string Title, string Why, string Decisive, string Rest)
 {
-    private const int LongestQuote = 110;
+    private const int MaxQuoteLength = 110;
 
     /// <summary>Names of those who wait.</summary>
     public string? Waiting { get; init; }
@@ -38,9 +38,9 @@ public sealed record SigningBrief(string Id, long Version, string Title, string 
         var line = string.Join(' ', (text ?? "").Split(['\n', '\r'], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries))
             .TrimEnd('。', '；', '，');
         return line.Length == 0 ? ""
-            : line.Length <= LongestQuote ? $"{line}。"
-            : line.LastIndexOf('。', LongestQuote) is > LongestQuote / 4 and var end ? $"{line[..end]}……"
-            : $"{line[..(char.IsHighSurrogate(line[LongestQuote - 1]) ? LongestQuote - 1 : LongestQuote)]}……";
+            : line.Length <= MaxQuoteLength ? $"{line}。"
+            : line.LastIndexOf('。', MaxQuoteLength) is > MaxQuoteLength / 4 and var end ? $"{line[..end]}……"
+            : $"{line[..(char.IsHighSurrogate(line[MaxQuoteLength - 1]) ? MaxQuoteLength - 1 : MaxQuoteLength)]}……";
     }
 }
 
@@ -65,7 +65,7 @@ public interface IBriefs
     string Type { get; }
 
     /// <summary>The briefs of those given entities that the caller sees and that wait for a signature.</summary>
-    Task<IReadOnlyList<SigningBrief>> Of(IReadOnlyList<string> ids, CancellationToken ct);
+    Task<IReadOnlyList<SigningBrief>> BuildBriefs(IReadOnlyList<string> ids, CancellationToken ct);
 }
 
 internal static class Briefs
@@ -75,22 +75,22 @@ internal static class Briefs
         new("taken-singly", "带提示的事项单独签批", "", brief => brief.Warning is { } warning ? $"{warning}，须打开后单独签批。" : null),
     ];
 
-    public static async Task<IReadOnlyList<SigningBrief>> BriefsOf(
+    public static async Task<IReadOnlyList<SigningBrief>> LoadBriefs(
         this IServiceProvider scope,
         string type,
         IReadOnlyList<string> ids,
         CancellationToken ct
-    ) => scope.GetServices<IBriefs>().FirstOrDefault(each => each.Type == type) is { } briefs ? await briefs.Of(ids, ct) : [];
+    ) => scope.GetServices<IBriefs>().FirstOrDefault(each => each.Type == type) is { } briefs ? await briefs.BuildBriefs(ids, ct) : [];
 
     /// <summary>By id and action, why an entity with a warning is left out of a bulk action.</summary>
-    public static async Task<Dictionary<(string Id, string Act), Refusal>> Warned(
+    public static async Task<Dictionary<(string Id, string Act), Refusal>> FindWarningRefusals(
         this IServiceProvider scope,
         string type,
         IReadOnlyList<string> ids,
         CancellationToken ct
     ) =>
         (
-            from brief in await scope.BriefsOf(type, ids, ct)
+            from brief in await scope.LoadBriefs(type, ids, ct)
             where brief.Routine is not null
             let why = scope.GetRequiredService<PlatformDb>().CheckNow(Rules, brief)
             where why is not null

@@ -59,8 +59,8 @@ public interface IStateMachine
 public abstract class StateMachine<T> : IStateMachine
     where T : class, IStateful
 {
-    private protected StateMachine(string type, string word, string refusal, string topic, string trail) =>
-        (Type, Label, Refusal, Topic, AuditPrefix) = (type, word, refusal, topic, trail);
+    private protected StateMachine(string type, string word, string refusal, string topic, string auditPrefix) =>
+        (Type, Label, Refusal, Topic, AuditPrefix) = (type, word, refusal, topic, auditPrefix);
 
     /// <summary>Entity type in the audit log and the evidence log, e.g. <c>order</c>.</summary>
     public string Type { get; }
@@ -91,7 +91,7 @@ public abstract class StateMachine<T> : IStateMachine
     internal Action<IServiceProvider, T, DateTimeOffset>? Entered { get; private protected set; }
 
     // Builds a sentence on why an action that is allowed in these states cannot be taken now.
-    private protected Func<T, IEnumerable<object>, string>? Order { get; set; }
+    private protected Func<T, IEnumerable<object>, string>? DescribeOrder { get; set; }
 
     internal abstract string StateLabelOf(T entity);
     internal abstract object StateOf(T entity);
@@ -106,14 +106,14 @@ public abstract class StateMachine<T> : IStateMachine
     }
 
     // The refusal for an action that the state does not allow, with the labels of what the caller may do instead.
-    internal Refusal StateRefusal(ActionDefinition<T> row, T entity, IReadOnlyList<string> open) =>
+    internal Refusal StateRefusal(ActionDefinition<T> row, T entity, IReadOnlyList<string> availableLabels) =>
         Vocabulary.Refusal.Of(
             row.Refusal ?? Refusal,
             $"{Label}现在是“{StateLabelOf(entity)}”，"
                 + (Actions.Exists(each => each.IsAllowedFor(entity)) ? "" : "不再变动，")
                 + $"不能{row.Label}{(row.Article is null ? "" : $"（{row.Article}）")}。"
-                + Order?.Invoke(entity, row.Starts)
-                + (open.Count == 0 ? "" : $"您现在可以：{string.Join("、", open)}。")
+                + DescribeOrder?.Invoke(entity, row.Starts)
+                + (availableLabels.Count == 0 ? "" : $"您现在可以：{string.Join("、", availableLabels)}。")
         );
 }
 
@@ -128,11 +128,11 @@ public sealed class StateMachine<T, TState> : StateMachine<T>
     /// <param name="word">Chinese label of the entity type, for refusals.</param>
     /// <param name="refusal">Refusal code for an action that the state does not allow.</param>
     /// <param name="topic">Topic of live signals; the type's plural when null.</param>
-    /// <param name="trail">Prefix of the action names; the type when null.</param>
-    public StateMachine(string type, string word, string refusal = "act-not-allowed", string? topic = null, string? trail = null)
-        : base(type, word, refusal, topic ?? Plural(type), trail ?? type) { }
+    /// <param name="auditPrefix">Prefix of the action names; the type when null.</param>
+    public StateMachine(string type, string word, string refusal = "act-not-allowed", string? topic = null, string? auditPrefix = null)
+        : base(type, word, refusal, topic ?? Pluralise(type), auditPrefix ?? type) { }
 
-    private static string Plural(string type) =>
+    private static string Pluralise(string type) =>
         type switch
         {
             [.., 's' or 'x'] or [.., 'c' or 's', 'h'] => type + "es",
@@ -146,13 +146,13 @@ public sealed class StateMachine<T, TState> : StateMachine<T>
     /// <param name="permission">Permission needed for the action.</param>
     /// <param name="transition">From where to where.</param>
     /// <param name="path">Last part of the route, where it is not the name; empty for <c>PUT /{id}</c>, which edits the entity itself.</param>
-    /// <param name="closed">Refusal code in other states, if it differs from the state machine's.</param>
+    /// <param name="refusalCode">Refusal code in other states, if it differs from the state machine's.</param>
     /// <param name="also">A further permission that also allows the action, on the route that <see cref="WorkflowsModule"/> maps for that permission.</param>
-    public StateMachine<T, TState> UserAction<TAction, TRequest>(string name, string word, Permission permission, Transition<TState> transition, string? path = null, string? closed = null, Permission? also = null)
+    public StateMachine<T, TState> UserAction<TAction, TRequest>(string name, string word, Permission permission, Transition<TState> transition, string? path = null, string? refusalCode = null, Permission? also = null)
         where TAction : EntityAction<T, TRequest>
         where TRequest : IRequest
     {
-        Actions.Add(new UserActionDefinition<T, TState, TAction, TRequest>(this, name, word, permission, transition, path ?? name) { Refusal = closed, Also = also });
+        Actions.Add(new UserActionDefinition<T, TState, TAction, TRequest>(this, name, word, permission, transition, path ?? name) { Refusal = refusalCode, Also = also });
         return this;
     }
 
@@ -232,27 +232,27 @@ public sealed class StateMachine<T, TState> : StateMachine<T>
     }
 
     /// <summary>Some actions that do not change the state are available in other states too, while the entity meets a condition.</summary>
-    /// <param name="holds">The condition, which reads only the entity's row.</param>
+    /// <param name="condition">The condition, which reads only the entity's row.</param>
     /// <param name="names">Names of actions that are already declared.</param>
-    public StateMachine<T, TState> AlsoWhile(Func<T, bool> holds, params IEnumerable<string> names)
+    public StateMachine<T, TState> AlsoWhile(Func<T, bool> condition, params IEnumerable<string> names)
     {
         foreach (var name in names)
-            Actions.Single(row => row.Name == name).AlsoWhile.Add(holds);
+            Actions.Single(row => row.Name == name).AlsoWhile.Add(condition);
         return this;
     }
 
     /// <summary>Adds a sentence to every refusal that comes from the state: which steps were left out, and which rule asks for them.</summary>
     /// <param name="why">Receives the entity and the states that allow the action.</param>
-    public StateMachine<T, TState> InOrder(Func<T, IReadOnlyList<TState>, string> why)
+    public StateMachine<T, TState> ExplainOrder(Func<T, IReadOnlyList<TState>, string> why)
     {
-        Order = (entity, starts) => why(entity, [.. starts.Cast<TState>()]);
+        DescribeOrder = (entity, starts) => why(entity, [.. starts.Cast<TState>()]);
         return this;
     }
 
     /// <summary>What starts whenever the entity enters a state, including the initial state: the deadline of that step.</summary>
     /// <typeparam name="TService">The service that starts the deadline.</typeparam>
     /// <param name="start">Changes the entity, which is already in the new state.</param>
-    public StateMachine<T, TState> Entering<TService>(Action<TService, T, DateTimeOffset> start)
+    public StateMachine<T, TState> OnEnteringState<TService>(Action<TService, T, DateTimeOffset> start)
         where TService : notnull
     {
         Entered = (services, entity, now) => start(services.GetRequiredService<TService>(), entity, now);

@@ -82,10 +82,10 @@ public sealed record StepView(
 )
 {
     /// <summary>The title, with any informant masked.</summary>
-    public string Title { get; init; } = KeptLines.Shown(ObjectType, Kind, Title);
+    public string Title { get; init; } = KeptLines.MaskForDisplay(ObjectType, Kind, Title);
 
     /// <summary>The reason, with any informant masked.</summary>
-    public string? Reason { get; init; } = KeptLines.Shown(ObjectType, Kind, Reason);
+    public string? Reason { get; init; } = KeptLines.MaskForDisplay(ObjectType, Kind, Reason);
 }
 
 /// <summary>The person who took an action earlier and elsewhere, which the caller now enters.</summary>
@@ -102,12 +102,12 @@ public static class EntityHistory
 
     /// <summary>The history entries of these actions name the original actor and, after their text, who entered them. Permissions, the audit log and the
     /// evidence entries still use the caller.</summary>
-    public static async Task<T> DoneBy<T>(this ModuleDb db, OriginalActor doer, Func<Task<T>> acts)
+    public static async Task<T> RunAsDoneBy<T>(this ModuleDb db, OriginalActor doer, Func<Task<T>> acts)
     {
         ArgumentNullException.ThrowIfNull(db);
         ArgumentNullException.ThrowIfNull(doer);
         ArgumentNullException.ThrowIfNull(acts);
-        var before = db.Doer;
+        var formerDoer = db.Doer;
         db.Doer = db.Caller.Is(doer.PersonId) ? null : doer;
         try
         {
@@ -115,7 +115,7 @@ public static class EntityHistory
         }
         finally
         {
-            db.Doer = before;
+            db.Doer = formerDoer;
         }
     }
 
@@ -144,16 +144,16 @@ public static class EntityHistory
     {
         ArgumentNullException.ThrowIfNull(db);
         ArgumentNullException.ThrowIfNull(audit);
-        var who = db.Doer ?? new(db.Caller.PersonId, db.Caller.Name, db.Caller.PostTitle);
+        var actor = db.Doer ?? new(db.Caller.PersonId, db.Caller.Name, db.Caller.PostTitle);
         var step = new Step
         {
             Id = NewId.Make(),
             ObjectType = audit.ObjectType,
             ObjectId = audit.ObjectId,
             At = db.Now,
-            PersonId = who.PersonId,
-            PersonName = who.Name,
-            Post = who.Post,
+            PersonId = actor.PersonId,
+            PersonName = actor.Name,
+            Post = actor.Post,
             Kind = audit.Kind,
             Title = (line ?? audit.Title) + (db.Doer is null ? "" : $"，由{db.Caller.Name}{EnteredForAnother}"),
             TrailTitle = audit.Title,
@@ -186,7 +186,7 @@ public static class EntityHistory
     }
 
     /// <summary>The history of the given objects, newest first.</summary>
-    public static IQueryable<StepView> Of(this IQueryable<Step> steps, IReadOnlyCollection<string> objectIds) =>
+    public static IQueryable<StepView> ToHistory(this IQueryable<Step> steps, IReadOnlyCollection<string> objectIds) =>
         steps
             .Where(s => objectIds.Contains(s.ObjectId))
             .OrderByDescending(s => s.Position)

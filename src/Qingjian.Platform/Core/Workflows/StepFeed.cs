@@ -35,7 +35,7 @@ public sealed class StepFeed
     /// <param name="until">Exclusive.</param>
     /// <param name="types">Entity types that the caller may read.</param>
     /// <param name="ct">Cancels.</param>
-    public Task<List<EntityMoved>> Between(long from, long until, IReadOnlyCollection<string> types, CancellationToken ct)
+    public Task<List<EntityMoved>> ListBetween(long from, long until, IReadOnlyCollection<string> types, CancellationToken ct)
     {
         var (area, first) = (db.Caller.Division, from);
         return (

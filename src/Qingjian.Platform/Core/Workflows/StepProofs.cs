@@ -53,14 +53,14 @@ public sealed class StepProofs
     /// <param name="objects">The objects.</param>
     /// <param name="sign">Has a checkpoint signed first if the last one does not cover the entries; for a proof that is printed.</param>
     /// <param name="ct">Cancels.</param>
-    public async Task<ProvedLine> Of(IReadOnlyCollection<EvidenceObject> objects, bool sign, CancellationToken ct)
+    public async Task<ProvedLine> VerifyHistory(IReadOnlyCollection<EvidenceObject> objects, bool sign, CancellationToken ct)
     {
         if (sign)
             await sequencer.CatchUp(ct);
         var (types, ids) = (objects.Select(each => each.Type).Distinct().ToList(), objects.Select(each => each.Id).ToList());
         // Entries first: a step that is taken meanwhile must not look lost.
         var entries = db.Evidence.AsNoTracking().Where(row => types.Contains(row.ObjectType) && ids.Contains(row.ObjectId));
-        var known = await entries.Where(row => row.Content!.Contains(KeptSteps.OfLine)).Select(row => row.Id).ToListAsync(ct);
+        var stepEntryIds = await entries.Where(row => row.Content!.Contains(KeptSteps.StepRecordMarker)).Select(row => row.Id).ToListAsync(ct);
         var steps = await db.Set<Step>().AsNoTracking().Where(step => ids.Contains(step.ObjectId)).OrderBy(step => step.Position).ToListAsync(ct);
         var rows = await entries.ToDictionaryAsync(row => row.Id, ct);
         if (sign && rows.Values.Max(row => row.LogIndex) is { } last)
@@ -73,7 +73,7 @@ public sealed class StepProofs
                     ? new ProvedStep(step, row.LogIndex, row.Sha256, Prove(step, row, log, head))
                     : new(step, null, null, StepProof.Differs)
             ),
-            known.Except(steps.Select(step => step.EntryId)).Count(),
+            stepEntryIds.Except(steps.Select(step => step.EntryId)).Count(),
             head?.Size,
             head?.Root.ToHex()
         );
@@ -84,12 +84,12 @@ public sealed class StepProofs
         if (
             row.Content is not { } record
             || SaltedDigest.Of(Encoding.UTF8.GetBytes(record), row.Salt).ToHex() != row.Sha256
-            || KeptSteps.Fault(step, row) is not null
+            || KeptSteps.FindFault(step, row) is not null
         )
             return StepProof.Differs;
         if (row.LogIndex is not { } index || log is null)
             return StepProof.Waiting;
-        var entry = LogEntries.Of(row).ToBytes();
+        var entry = LogEntries.ToEntry(row).ToBytes();
         if (index < 0 || index >= log.Size || !log.Entry(index).AsSpan().SequenceEqual(entry))
             return StepProof.Differs;
         if (head is null || index >= head.Size)

@@ -19,7 +19,7 @@ public static class StepsAbout
     /// <param name="until">Nothing after this moment; null for all.</param>
     /// <param name="max">Steps wanted.</param>
     /// <param name="ct">Cancels.</param>
-    public static Task<List<StepAbout>> StepsOf(
+    public static Task<List<StepAbout>> ListStepsAbout(
         this ModuleDb db,
         string enterpriseId,
         IReadOnlyCollection<string> types,

@@ -8,35 +8,35 @@ public sealed partial class Workflow<T>
     /// <summary>Whether an action that the state allows has anything to work on, and what blocks the caller from taking it.</summary>
     internal async Task<(bool Useful, Refusal? Why)> CheckGuard(ActionDefinition<T> row, T entity, CancellationToken ct)
     {
-        var looking = db.Caller;
-        db.StandFor(entity);
+        var originalCaller = db.Caller;
+        db.SwitchToEnterpriseOf(entity);
         try
         {
-            if (OnlyWatches(row, entity))
-                return (true, Watches(row));
-            var (_, useful, why) = await BestPost(row, entity, null, ct);
+            if (IsViewOnlyGuest(row, entity))
+                return (true, RefuseGuest(row));
+            var (_, useful, why) = await FindBestPost(row, entity, null, ct);
             return (useful, why);
         }
         finally
         {
-            db.Caller = looking;
+            db.Caller = originalCaller;
         }
     }
 
     // Runs the guard in each of the caller's posts that has the permission, until one allows the action. A refusal that concerns the person applies in every
     // post.
-    private async Task<Prospect> BestPost(ActionDefinition<T> row, T entity, object? part, CancellationToken ct)
+    private async Task<PostCandidate> FindBestPost(ActionDefinition<T> row, T entity, object? part, CancellationToken ct)
     {
-        var (looking, best) = (db.Caller, (Prospect?)null);
+        var (originalCaller, best) = (db.Caller, (PostCandidate?)null);
         try
         {
-            foreach (var post in looking.InEachPost().Where(row.Suits).DefaultIfEmpty(looking))
+            foreach (var post in originalCaller.InEachPost().Where(row.IsPermittedFor).DefaultIfEmpty(originalCaller))
             {
                 db.Caller = post;
-                var work = WorkOn(entity, row.Name, row.Label, ct, part);
-                Prospect tried = await row.Useful(services, entity, work) ? new(post, true, await row.Guard(services, entity, work)) : new(post, false, null);
-                if (best is null || tried.Distance < best.Distance)
-                    best = tried;
+                var work = CreateWork(entity, row.Name, row.Label, ct, part);
+                PostCandidate candidate = await row.IsOffered(services, entity, work) ? new(post, true, await row.Guard(services, entity, work)) : new(post, false, null);
+                if (best is null || candidate.Distance < best.Distance)
+                    best = candidate;
                 if (best.Distance == 0)
                     break;
             }
@@ -44,11 +44,11 @@ public sealed partial class Workflow<T>
         }
         finally
         {
-            db.Caller = looking;
+            db.Caller = originalCaller;
         }
     }
 
-    private sealed record Prospect(Caller Post, bool Useful, Refusal? Why)
+    private sealed record PostCandidate(Caller Post, bool Useful, Refusal? Why)
     {
         public int Distance =>
             !Useful ? 3
@@ -57,9 +57,9 @@ public sealed partial class Workflow<T>
             : 1;
     }
 
-    private async Task TakePost(ActionDefinition<T> row, T entity, object? part, CancellationToken ct)
+    private async Task SwitchToBestPost(ActionDefinition<T> row, T entity, object? part, CancellationToken ct)
     {
         if (db.Caller.Posts.Count > 0 && row.IsAllowedFor(entity))
-            db.Caller = (await BestPost(row, entity, part, ct)).Post;
+            db.Caller = (await FindBestPost(row, entity, part, ct)).Post;
     }
 }

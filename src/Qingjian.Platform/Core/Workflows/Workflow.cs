@@ -64,7 +64,7 @@ public sealed partial class Workflow<T>
     /// <summary>Checks the state only: says why it does not allow the action, or null when it does. Call it before storing something that the action
     /// needs.</summary>
     public async Task<Refusal?> StateRefusal<TAction>(T entity, CancellationToken ct) =>
-        stateMachine.FindAction(typeof(TAction), entity) is var row && row.IsAllowedFor(entity) ? null : await Closed(row, entity, ct);
+        stateMachine.FindAction(typeof(TAction), entity) is var row && row.IsAllowedFor(entity) ? null : await RefuseForState(row, entity, ct);
 
     /// <summary>Runs one action on many entities, each in its own commit. Entities that another process handled meanwhile, or for which the action is refused,
     /// are skipped.</summary>
@@ -83,19 +83,19 @@ public sealed partial class Workflow<T>
     {
         ArgumentNullException.ThrowIfNull(ids);
         ArgumentNullException.ThrowIfNull(request);
-        return OneByOne(ids, async id =>
+        return ProcessEach(ids, async id =>
             await among.FirstOrDefaultAsync(each => each.Id == id, ct) is { } entity
-            && request(entity) is { } asked
-            && await Run<TAction, TRequest>(entity, asked, ct) is null
+            && request(entity) is { } actionRequest
+            && await Run<TAction, TRequest>(entity, actionRequest, ct) is null
         );
     }
 
-    /// <summary>Applies a change that leaves the state as it is to many entities, each in its own commit, if they meet <paramref name="still"/>. The change
+    /// <summary>Applies a change that leaves the state as it is to many entities, each in its own commit, if they meet <paramref name="stillApplies"/>. The change
     /// returns its history text, or null if nothing changed.</summary>
-    internal Task<int> Amend(IEnumerable<string> ids, Expression<Func<T, bool>> still, string name, Func<T, string?> change, CancellationToken ct) =>
-        OneByOne(ids, async id =>
+    internal Task<int> AmendEach(IEnumerable<string> ids, Expression<Func<T, bool>> stillApplies, string name, Func<T, string?> change, CancellationToken ct) =>
+        ProcessEach(ids, async id =>
         {
-            if (await db.Set<T>().Where(still).FirstOrDefaultAsync(entity => entity.Id == id, ct) is not { } entity || change(entity) is not { } line)
+            if (await db.Set<T>().Where(stillApplies).FirstOrDefaultAsync(entity => entity.Id == id, ct) is not { } entity || change(entity) is not { } line)
             {
                 await db.DiscardChanges();
                 return false;
@@ -104,14 +104,14 @@ public sealed partial class Workflow<T>
             return true;
         });
 
-    private async Task<int> OneByOne(IEnumerable<string> ids, Func<string, Task<bool>> did)
+    private async Task<int> ProcessEach(IEnumerable<string> ids, Func<string, Task<bool>> process)
     {
-        var (done, held) = (0, db.ChangeTracker.Entries().Select(entry => entry.Entity).ToHashSet(ReferenceEqualityComparer.Instance));
+        var (done, trackedBefore) = (0, db.ChangeTracker.Entries().Select(entry => entry.Entity).ToHashSet(ReferenceEqualityComparer.Instance));
         foreach (var id in ids)
         {
             try
             {
-                if (await did(id))
+                if (await process(id))
                     done++;
             }
             catch (DbUpdateConcurrencyException)
@@ -119,8 +119,8 @@ public sealed partial class Workflow<T>
                 await db.DiscardChanges();
             }
             // A commit scans everything that the context tracks. Without detaching, the thousandth entity would pay for all those before it.
-            foreach (var written in db.ChangeTracker.Entries().Where(entry => entry.State == EntityState.Unchanged && !held.Contains(entry.Entity)).ToList())
-                written.State = EntityState.Detached;
+            foreach (var newlyTracked in db.ChangeTracker.Entries().Where(entry => entry.State == EntityState.Unchanged && !trackedBefore.Contains(entry.Entity)).ToList())
+                newlyTracked.State = EntityState.Detached;
         }
         return done;
     }
@@ -134,12 +134,12 @@ public sealed partial class Workflow<T>
     {
         if (db.Entry(entity).State == EntityState.Detached)
             db.Add(entity);
-        db.StandFor(entity);
-        return WorkOn(entity, name, title, ct);
+        db.SwitchToEnterpriseOf(entity);
+        return CreateWork(entity, name, title, ct);
     }
 
     /// <summary>Starts a change that leaves the state as it is and has its own history entry. <see cref="Commit"/> commits it.</summary>
-    public UnitOfWork BeginChange(T entity, string name, string title, CancellationToken ct) => WorkOn(entity, name, title, ct);
+    public UnitOfWork BeginChange(T entity, string name, string title, CancellationToken ct) => CreateWork(entity, name, title, ct);
 
     /// <summary>Commits what <see cref="BeginCreate"/> or <see cref="BeginChange"/> started.</summary>
     public async Task Commit(T entity, UnitOfWork work)
@@ -159,19 +159,19 @@ public sealed partial class Workflow<T>
         var next = new List<NextAction>();
         if (entity is IWithdrawable && db.OpenedId == entity.Id && await db.Withdrawals.AnyAsync(mark => mark.Id == entity.Id, ct))
             return next;
-        var looking = db.Caller;
-        db.StandFor(entity);
+        var originalCaller = db.Caller;
+        db.SwitchToEnterpriseOf(entity);
         db.Caller = db.Caller.InAllPosts();
         try
         {
             foreach (
-                var row in stateMachine.Actions.Where(row => row.OfPart == (part is not null) && row.Suits(db.Caller) && row.IsAllowedFor(entity) && !OnlyWatches(row, entity))
+                var row in stateMachine.Actions.Where(row => row.OfPart == (part is not null) && row.IsPermittedFor(db.Caller) && row.IsAllowedFor(entity) && !IsViewOnlyGuest(row, entity))
             )
             {
-                var (_, useful, blocked) = await BestPost(row, entity, part, ct);
+                var (_, useful, blocked) = await FindBestPost(row, entity, part, ct);
                 if (useful && blocked?.OfPerson != true)
                     next.Add(
-                        new(Camel(row.Name), row.Label, blocked?.Message, row.Asks)
+                        new(ToCamelCase(row.Name), row.Label, blocked?.Message, row.Asks)
                         {
                             Previews = row.Previews,
                             PreviewPath = PreviewPath(row, entity),
@@ -182,7 +182,7 @@ public sealed partial class Workflow<T>
         }
         finally
         {
-            db.Caller = looking;
+            db.Caller = originalCaller;
         }
         return next;
     }
@@ -205,14 +205,14 @@ public sealed partial class Workflow<T>
 
     private async Task<Outcome<(T Entity, UnitOfWork Work)>> RunForUser(ActionDefinition<T> row, T entity, object? part, object request, CancellationToken ct)
     {
-        db.StandFor(entity);
-        var shown = db.IsSigning ? entity.Version : (request as IRequest)?.Version ?? entity.Version;
+        db.SwitchToEnterpriseOf(entity);
+        var shownVersion = db.IsSigning ? entity.Version : (request as IRequest)?.Version ?? entity.Version;
         if (!row.IsAllowedFor(entity))
-            return await Closed(row, entity, ct);
-        if (entity.Version != shown)
+            return await RefuseForState(row, entity, ct);
+        if (entity.Version != shownVersion)
             return Refusal.ChangedByOther;
-        db.ExpectVersion(entity, shown);
-        await TakePost(row, entity, part, ct);
+        db.ExpectVersion(entity, shownVersion);
+        await SwitchToBestPost(row, entity, part, ct);
         var (work, refused) = await RunAndCommit(row, entity, part, request, ct);
         return refused is null ? (entity, work) : refused;
     }
@@ -231,14 +231,14 @@ public sealed partial class Workflow<T>
         CancellationToken ct
     )
     {
-        var rows = stateMachine.Actions.Where(row => row.Previews && Camel(row.Name) == act && row.Suits(db.Caller.InAllPosts())).ToList();
+        var rows = stateMachine.Actions.Where(row => row.Previews && ToCamelCase(row.Name) == act && row.IsPermittedFor(db.Caller.InAllPosts())).ToList();
         if (await Find(id, ct) is not { } entity || (rows.Find(row => row.IsAllowedFor(entity)) ?? rows.FirstOrDefault()) is not { } row)
             return Refusal.NotFound;
-        await TakePost(row, entity, null, ct);
-        var work = WorkOn(entity, row.Name, row.Label, ct);
+        await SwitchToBestPost(row, entity, null, ct);
+        var work = CreateWork(entity, row.Name, row.Label, ct);
         try
         {
-            return await Try(row, entity, row.Read(body, json), work) is { } why
+            return await TryExecute(row, entity, row.ReadRequest(body, json), work) is { } why
                 ? why
                 : (IReadOnlyList<ReadPaper.PaperSheet>)[
                     .. work.Papers.Select(paper =>
@@ -258,25 +258,25 @@ public sealed partial class Workflow<T>
     }
 
     /// <summary>Runs an action on an entity as part of another entity's action, whose commit writes it.</summary>
-    internal async Task<Refusal?> Join<TAction, TRequest>(UnitOfWork with, T entity, TRequest request, object? part = null)
+    internal async Task<Refusal?> Join<TAction, TRequest>(UnitOfWork outerWork, T entity, TRequest request, object? part = null)
         where TAction : EntityAction<T, TRequest>
     {
         var row = stateMachine.FindAction(typeof(TAction), entity);
-        var work = WorkOn(entity, row.Name, row.Label, with.Cancellation, part);
-        if (await Try(row, entity, request!, work) is { } why)
+        var work = CreateWork(entity, row.Name, row.Label, outerWork.Cancellation, part);
+        if (await TryExecute(row, entity, request!, work) is { } why)
             return why;
-        with.Topics.UnionWith(work.Topics);
-        with.Audit.Merge(work.Audit);
-        with.Papers.AddRange(work.Papers);
+        outerWork.Topics.UnionWith(work.Topics);
+        outerWork.Audit.Merge(work.Audit);
+        outerWork.Papers.AddRange(work.Papers);
         return null;
     }
 
     /// <summary>Writes the history entry of a change that <see cref="BeginChange"/> started, as part of another entity's action.</summary>
-    internal void AddChange(UnitOfWork with, T entity, UnitOfWork work)
+    internal void AddChange(UnitOfWork outerWork, T entity, UnitOfWork work)
     {
         Note(entity, work, stateMachine.StateOf(entity), stateMachine.StateOf(entity));
-        with.Topics.UnionWith(work.Topics);
-        with.Audit.Merge(work.Audit);
+        outerWork.Topics.UnionWith(work.Topics);
+        outerWork.Audit.Merge(work.Audit);
     }
 
     /// <summary>The workflow of another entity type on this workflow's database context.</summary>
@@ -296,7 +296,7 @@ public sealed partial class Workflow<T>
     {
         if (db.Entry(entity).State == EntityState.Detached)
             db.Add(entity);
-        var work = WorkOn(entity, name, title, default).WithReason(reason);
+        var work = CreateWork(entity, name, title, default).WithReason(reason);
         if (detail is not null)
             work.AddEvidenceDetail(detail);
         Note(entity, work, null, stateMachine.StateOf(entity));
@@ -305,8 +305,8 @@ public sealed partial class Workflow<T>
 
     private async Task<(UnitOfWork Work, Refusal? Refused)> RunAndCommit(ActionDefinition<T> row, T entity, object? part, object request, CancellationToken ct)
     {
-        var work = WorkOn(entity, row.Name, row.Label, ct, part);
-        if (await Try(row, entity, request, work) is { } why)
+        var work = CreateWork(entity, row.Name, row.Label, ct, part);
+        if (await TryExecute(row, entity, request, work) is { } why)
         {
             await db.DiscardChanges();
             if (why.OfPerson)
@@ -317,12 +317,12 @@ public sealed partial class Workflow<T>
         return (work, null);
     }
 
-    private async Task<Refusal?> Try(ActionDefinition<T> row, T entity, object request, UnitOfWork work)
+    private async Task<Refusal?> TryExecute(ActionDefinition<T> row, T entity, object request, UnitOfWork work)
     {
         if (!row.IsAllowedFor(entity))
-            return await Closed(row, entity, work.Cancellation);
-        if (OnlyWatches(row, entity))
-            return Watches(row);
+            return await RefuseForState(row, entity, work.Cancellation);
+        if (IsViewOnlyGuest(row, entity))
+            return RefuseGuest(row);
         if (request is IHasReason { Reason: var reason })
         {
             if (string.IsNullOrWhiteSpace(reason))
@@ -331,28 +331,28 @@ public sealed partial class Workflow<T>
         }
         if (await row.Guard(services, entity, work) is { } blocked)
             return blocked;
-        if (FormFields.Validate(request, work.Today) is { } unfit)
-            return unfit;
-        var was = stateMachine.StateOf(entity);
+        if (FormFields.Validate(request, work.Today) is { } invalid)
+            return invalid;
+        var previousState = stateMachine.StateOf(entity);
         if (await row.Execute(services, entity, request, work) is { } refused)
             return refused;
         if (services.GetService<IAfterEachAction<T>>() is { } after)
             await after.Run(entity, work);
-        row.Lead(entity, was);
-        Note(entity, work, was, stateMachine.StateOf(entity));
+        row.MoveToTarget(entity, previousState);
+        Note(entity, work, previousState, stateMachine.StateOf(entity));
         return null;
     }
 
     private string? PreviewPath(ActionDefinition<T> row, T entity) =>
-        row.Previews && db.Caller.May(ReadPaper.Reads) ? PreviewAction.PathOf(stateMachine.Type, entity.Id, Camel(row.Name)) : null;
+        row.Previews && db.Caller.May(ReadPaper.Reads) ? PreviewAction.PathOf(stateMachine.Type, entity.Id, ToCamelCase(row.Name)) : null;
 
-    private Refusal Watches(ActionDefinition<T> row) => Refusal.OfCaller("guest-watches", $"这个{stateMachine.Label}由其他单位主办，您可以查看，不能{row.Label}。");
+    private Refusal RefuseGuest(ActionDefinition<T> row) => Refusal.OfCaller("guest-watches", $"这个{stateMachine.Label}由其他单位主办，您可以查看，不能{row.Label}。");
 
-    private bool OnlyWatches(ActionDefinition<T> row, T entity) =>
+    private bool IsViewOnlyGuest(ActionDefinition<T> row, T entity) =>
         entity is IShared && !row.ForGuests && !entity.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal);
 
-    private async Task<Refusal> Closed(ActionDefinition<T> row, T entity, CancellationToken ct) =>
-        row.Closed(services, entity)
+    private async Task<Refusal> RefuseForState(ActionDefinition<T> row, T entity, CancellationToken ct) =>
+        row.FindStateRefusal(services, entity)
         ?? stateMachine.StateRefusal(row, entity, [.. (await NextActions(entity, ct)).Where(next => next.Blocked is null).Select(next => next.Word).Distinct()]);
 
     private void Note(T entity, UnitOfWork work, object? from, object to)
@@ -371,21 +371,21 @@ public sealed partial class Workflow<T>
         live.RaiseFor(db, work.Topics);
     }
 
-    private UnitOfWork WorkOn(T entity, string name, string title, CancellationToken ct, object? part = null) =>
+    private UnitOfWork CreateWork(T entity, string name, string title, CancellationToken ct, object? part = null) =>
         new(db, services, entity, new AuditRecord($"{stateMachine.AuditPrefix}.{name}", stateMachine.Type, entity.Id, title), ct) { Topics = { stateMachine.Topic }, Part = part };
 
     /// <summary>The entities in the caller's area, read-only.</summary>
     internal IQueryable<T> All => db.Set<T>().AsNoTracking();
 
-    internal async Task<IReadOnlyList<PaperLink>> Papers(T entity, CancellationToken ct) =>
+    internal async Task<IReadOnlyList<PaperLink>> LoadPapers(T entity, CancellationToken ct) =>
         db.Caller.May(ReadPaper.Reads) ? await db.Papers(entity.Id, ct) : [];
 
     internal async Task<List<StepView>> ReadHistory(T entity, CancellationToken ct)
     {
-        var steps = await db.KnownSteps().Of([entity.Id, .. (entity as IAccompanied)?.Companions() ?? []]).ToListAsync(ct);
+        var steps = await db.KnownSteps().ToHistory([entity.Id, .. (entity as IAccompanied)?.GetCompanionIds() ?? []]).ToListAsync(ct);
         // An action that changes both the entity and a companion is listed once.
-        var own = steps.Where(step => step.ObjectId == entity.Id).Select(step => step.Title).ToHashSet();
-        return steps.FindAll(step => step.ObjectId == entity.Id || !own.Contains(step.Title));
+        var ownTitles = steps.Where(step => step.ObjectId == entity.Id).Select(step => step.Title).ToHashSet();
+        return steps.FindAll(step => step.ObjectId == entity.Id || !ownTitles.Contains(step.Title));
     }
 
     // Searches in all of the caller's posts, because one post may know of a planned visit that another does not.
@@ -403,6 +403,6 @@ public sealed partial class Workflow<T>
         }
     }
 
-    internal static string Camel(string name) =>
+    internal static string ToCamelCase(string name) =>
         string.Concat(name.Split('-').Select((part, at) => at == 0 ? part : char.ToUpperInvariant(part[0]) + part[1..]));
 }

@@ -9,9 +9,9 @@ internal static class WorkflowRecords
 {
     /// <summary>The entities with a state machine that the commit touches.</summary>
     /// <exception cref="InvalidOperationException">One of them begins or changes its state without a declared step.</exception>
-    public static IReadOnlyList<IStateful> Moved(ChangeTracker changes, IReadOnlyList<Step> steps)
+    public static IReadOnlyList<IStateful> CollectChanged(ChangeTracker changes, IReadOnlyList<Step> steps)
     {
-        var moved = new List<IStateful>();
+        var changed = new List<IStateful>();
         foreach (var entry in changes.Entries<IStateful>().Where(e => e.State is EntityState.Added or EntityState.Modified or EntityState.Deleted))
         {
             var state = entry.Property(nameof(IStateful<>.State));
@@ -23,9 +23,9 @@ internal static class WorkflowRecords
                     $"{entry.Metadata.ClrType.Name} became {state.CurrentValue} beside its table of acts. Declare the act in its life and take it through the "
                         + $"desk."
                 );
-            moved.Add(entry.Entity);
+            changed.Add(entry.Entity);
         }
-        return moved;
+        return changed;
     }
 
     /// <summary>The history entry as the evidence log stores it.</summary>
@@ -55,17 +55,17 @@ internal static class WorkflowRecords
         );
 
     /// <summary>The rows that say whose turn it is, added, changed or marked for deletion; to be saved with the commit.</summary>
-    public static async Task<IReadOnlyList<TurnRow>> Turns(ModuleDb db, IReadOnlyList<IStateful> entities, DateTimeOffset now, CancellationToken ct)
+    public static async Task<IReadOnlyList<TurnRow>> BuildTurnRows(ModuleDb db, IReadOnlyList<IStateful> entities, DateTimeOffset now, CancellationToken ct)
     {
         if (entities.Count == 0)
             return [];
         var ids = entities.Select(entity => entity.Id).ToList();
-        var known = (await db.Set<TurnRow>().IgnoreQueryFilters().Where(row => ids.Contains(row.ObjectId)).ToListAsync(ct)).ToDictionary(row =>
+        var storedRows = (await db.Set<TurnRow>().IgnoreQueryFilters().Where(row => ids.Contains(row.ObjectId)).ToListAsync(ct)).ToDictionary(row =>
             (row.ObjectType, row.ObjectId, row.Ordinal)
         );
-        var all = new List<TurnRow>(known.Values);
+        var all = new List<TurnRow>(storedRows.Values);
         var withdrawn = db.ChangeTracker.Entries<Withdrawal>().Select(mark => mark.Entity.Id).ToHashSet();
-        foreach (var row in entities.Where(entity => db.Entry(entity).State != EntityState.Deleted).SelectMany(entity => TurnRow.Of(entity, now)))
+        foreach (var row in entities.Where(entity => db.Entry(entity).State != EntityState.Deleted).SelectMany(entity => TurnRow.BuildRows(entity, now)))
         {
             // A withdrawn entity waits for nobody, and appears in no enterprise's file.
             if (withdrawn.Contains(row.ObjectId))
@@ -74,13 +74,13 @@ internal static class WorkflowRecords
                     continue;
                 (row.State, row.EnterpriseId) = (Withdrawal.Word, null);
             }
-            if (known.Remove((row.ObjectType, row.ObjectId, row.Ordinal), out var old))
-                db.Entry(old).CurrentValues.SetValues(row);
+            if (storedRows.Remove((row.ObjectType, row.ObjectId, row.Ordinal), out var storedRow))
+                db.Entry(storedRow).CurrentValues.SetValues(row);
             else
                 all.Add(row);
         }
-        foreach (var over in known.Values)
-            db.Remove(over);
+        foreach (var obsoleteRow in storedRows.Values)
+            db.Remove(obsoleteRow);
         return all;
     }
 

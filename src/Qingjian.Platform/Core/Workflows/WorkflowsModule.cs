@@ -28,7 +28,7 @@ public static class WorkflowsModule
             .AddSingleton<IStateMachine>(stateMachine)
             .AddSingleton(new EntityStore(typeof(T), stateMachine.Type, stateMachine.Label, scope => scope.GetRequiredService<TDb>()))
             .AddSingleton(new KindWord(stateMachine.Type, stateMachine.Label))
-            .AddSingleton(PreviewAction.Of(stateMachine))
+            .AddSingleton(PreviewAction.CreatePreviewer(stateMachine))
             .AddSingleton(EntityLookup.CreateFor(stateMachine))
             .AddSingleton<IBulkActions>(new BulkActions<T>(stateMachine))
             .AddSingleton(new RowActions(typeof(T), new BulkActions<T>(stateMachine).Duties))
@@ -77,7 +77,7 @@ public static class WorkflowsModule
         group.MapList(stateMachine, definition);
         // The view is compiled when the first entity is opened. Otherwise start-up would pay for every entity type.
         var view = new Lazy<Func<T, TRow>>(definition.View.Compile);
-        group.MapDetails(definition.Reads, (T entity) => view.Value(entity), entity => definition.Runs(view.Value(entity)));
+        group.MapDetails(definition.Reads, (T entity) => view.Value(entity), entity => definition.HasRunningDeadline(view.Value(entity)));
         group.MapWorkflow(stateMachine);
     }
 
@@ -100,9 +100,9 @@ public static class WorkflowsModule
     /// <param name="group">Route group of the entities.</param>
     /// <param name="reads">Permission needed to view the list.</param>
     /// <param name="view">What the page shows of the entity.</param>
-    /// <param name="runs">Whether the entity's deadline is running, according to its list. Without it the waiting steps decide.</param>
-    public static void MapDetails<T, TRow>(this RouteGroupBuilder group, Permission reads, Func<T, TRow> view, Func<T, bool?>? runs = null)
-        where T : class, IStateful => EntityDetails<TRow>.Map(group, reads, view, runs);
+    /// <param name="isRunning">Whether the entity's deadline is running, according to its list. Without it the waiting steps decide.</param>
+    public static void MapDetails<T, TRow>(this RouteGroupBuilder group, Permission reads, Func<T, TRow> view, Func<T, bool?>? isRunning = null)
+        where T : class, IStateful => EntityDetails<TRow>.Map(group, reads, view, isRunning);
 
     /// <summary>Maps the actions that a further permission also allows, on a route of their own: e.g. for the party on its own cases.</summary>
     public static void MapWorkflow<T, TAnswer>(this RouteGroupBuilder group, StateMachine<T> stateMachine, Permission also, Func<T, UnitOfWork, Task<TAnswer>> answer)

@@ -34,7 +34,7 @@ internal sealed class WriteMissingTurns(IEnumerable<InboxEntriesOf> kinds, IServ
             // A row that the context does not show would be lacked for ever.
             if (some.Count == 0)
                 return;
-            await db.WriteTurns(some, ct);
+            await db.BackfillTurns(some, ct);
         }
     }
 
@@ -61,7 +61,7 @@ internal sealed class WriteMissingTurns(IEnumerable<InboxEntriesOf> kinds, IServ
             var ids = some.Keys.ToList();
             foreach (var row in await db.Set<TurnRow>().Where(row => ids.Contains(row.ObjectId)).ToListAsync(ct))
                 (row.Matter, row.Tag, row.Alike) = (some[row.ObjectId].Matter ?? "", some[row.ObjectId].Tag, some[row.ObjectId].Alike);
-            await db.WriteTurns([], ct);
+            await db.BackfillTurns([], ct);
             db.ChangeTracker.Clear();
         }
     }

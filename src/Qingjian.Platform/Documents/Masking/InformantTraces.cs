@@ -9,7 +9,7 @@ internal static partial class InformantTraces
         Door = "门牌",
         Landline = "电话号码";
 
-    private static readonly string[] Personal = ["手机号", Landline, "身份证件号", "证件号码", "电子邮箱", "网络账号", "银行账号", "出生日期"];
+    private static readonly string[] PersonalKinds = ["手机号", Landline, "身份证件号", "证件号码", "电子邮箱", "网络账号", "银行账号", "出生日期"];
 
     /// <summary>Finds the pieces that identify the informant. Some may overlap.</summary>
     public static List<Piece> Find(PlainText plain)
@@ -18,48 +18,48 @@ internal static partial class InformantTraces
         var text = BracketedLabel().Replace(plain.Text, ";$1:");
         List<Piece> found =
         [
-            .. PersonalNumbers.Find(plain.Digits).Where(piece => piece.Doubt is null && Personal.Contains(piece.Kind)),
-            .. Pieces(Mobile(), plain.Digits, "手机号"),
-            .. Pieces(Nickname(), text, "网络账号"),
-            .. Pieces(Homes(), text, Home),
-            .. Pieces(OwnDoor(), text, Door),
-            .. Pieces(DoorNearby(), text, Door),
-            .. Pieces(Signature(), text, Name).Where(piece => IsName(text[piece.Start..piece.End], told: false)),
+            .. PersonalNumbers.Find(plain.Digits).Where(piece => piece.Doubt is null && PersonalKinds.Contains(piece.Kind)),
+            .. MatchPieces(Mobile(), plain.Digits, "手机号"),
+            .. MatchPieces(Nickname(), text, "网络账号"),
+            .. MatchPieces(Homes(), text, Home),
+            .. MatchPieces(OwnDoor(), text, Door),
+            .. MatchPieces(DoorNearby(), text, Door),
+            .. MatchPieces(Signature(), text, Name).Where(piece => IsName(text[piece.Start..piece.End], afterLabel: false)),
         ];
-        if (found.Count > 0 || MayName().IsMatch(text))
-            found.AddRange(Names(text, found.FindAll(piece => piece.Kind is "手机号" or Landline or "身份证件号" or "证件号码")));
+        if (found.Count > 0 || NameHints().IsMatch(text))
+            found.AddRange(FindNames(text, found.FindAll(piece => piece.Kind is "手机号" or Landline or "身份证件号" or "证件号码")));
         return found;
     }
 
     /// <summary>Whether a text mentions somebody who complains.</summary>
-    public static bool SpeaksOfOne(string text) => Complains().IsMatch(text);
+    public static bool MentionsComplainant(string text) => ComplaintWords().IsMatch(text);
 
     /// <summary>The part of a home address from the first house number on; empty if it has none.</summary>
-    public static string DoorOf(string home) => DoorPart().Match(home).Value;
+    public static string ExtractDoor(string home) => DoorPart().Match(home).Value;
 
-    private static IEnumerable<Piece> Pieces(Regex pattern, string text, string kind) =>
+    private static IEnumerable<Piece> MatchPieces(Regex pattern, string text, string kind) =>
         pattern.Matches(text).Select(found => new Piece(found.Index, found.Index + found.Length, kind));
 
-    private static IEnumerable<Piece> Names(string text, List<Piece> numbers)
+    private static IEnumerable<Piece> FindNames(string text, List<Piece> numbers)
     {
-        var people = PersonNames.Find(text, []).Where(piece => piece.Hidden).Concat(Pieces(HalfName(), text, Name)).Concat(LatinNames.Find(text));
+        var people = PersonNames.Find(text, []).Where(piece => piece.Hidden).Concat(MatchPieces(HalfName(), text, Name)).Concat(LatinNames.Find(text));
         foreach (var person in people)
         {
             var (before, after) = (text[Math.Max(0, person.Start - 12)..person.Start], text[person.End..Math.Min(text.Length, person.End + 24)]);
-            var numbered = numbers.Exists(number => number.Start >= person.End && BeforeNumber().IsMatch(text[person.End..number.Start]));
-            if (!Accused().IsMatch(before) && (Introduced().IsMatch(before) || Speaks().IsMatch(after) || numbered))
+            var precedesNumber = numbers.Exists(number => number.Start >= person.End && BeforeNumber().IsMatch(text[person.End..number.Start]));
+            if (!AccusedLabel().IsMatch(before) && (IntroducingLabel().IsMatch(before) || SpeakingVerb().IsMatch(after) || precedesNumber))
                 yield return person with
                 {
                     Kind = Name,
                 };
         }
         // Whatever follows such a label is a name, however unusual it is.
-        foreach (Match found in Labelled().Matches(text))
+        foreach (Match found in LabelledName().Matches(text))
             if (IsName(found.Value, found.Groups["told"].Success))
                 yield return new(found.Index, found.Index + found.Length, Name);
         // The words before 反映 or a telephone are a name too, even if the given name is an ordinary word.
         foreach (Match found in Speaker().Matches(text))
-            if (MayBeName(found.Value) && !Accused().IsMatch(text[Math.Max(0, found.Index - 12)..found.Index]))
+            if (MayBeName(found.Value) && !AccusedLabel().IsMatch(text[Math.Max(0, found.Index - 12)..found.Index]))
                 yield return new(found.Index, found.Index + found.Length, Name);
     }
 
@@ -67,22 +67,22 @@ internal static partial class InformantTraces
     private const double RareWord = 13;
 
     private static bool MayBeName(string words) =>
-        Vocabulary.Shipped is var known
-        && known.Surname(words[..1]) is not null
-        && known.Word(words) is null or > RareWord
-        && known.Word(words[..2]) is null
+        Vocabulary.Shipped is var vocabulary
+        && vocabulary.SurnameCost(words[..1]) is not null
+        && vocabulary.WordCost(words) is null or > RareWord
+        && vocabulary.WordCost(words[..2]) is null
         && !NoName().IsMatch(words)
         && !NoSpeaker().IsMatch(words);
 
-    private static bool IsName(string words, bool told)
+    private static bool IsName(string words, bool afterLabel)
     {
-        var known = Vocabulary.Shipped;
+        var vocabulary = Vocabulary.Shipped;
         if (NoName().IsMatch(words))
             return false;
-        var surname = known.Surname(words[..1]) ?? known.Surname(words[..2]);
-        return told
-            ? surname is not null || known.Word(words) is null
-            : surname is not null && words.Length <= 3 && known.Word(words) is null && known.Word(words[..2]) is null && known.Word(words[^2..]) is null;
+        var surname = vocabulary.SurnameCost(words[..1]) ?? vocabulary.SurnameCost(words[..2]);
+        return afterLabel
+            ? surname is not null || vocabulary.WordCost(words) is null
+            : surname is not null && words.Length <= 3 && vocabulary.WordCost(words) is null && vocabulary.WordCost(words[..2]) is null && vocabulary.WordCost(words[^2..]) is null;
     }
 
     private const string Label = "(?<!被)(?:来电人|举报人|投诉人|信访人|反映人|诉求人|来信人|来访人|报料人|爆料人|留言人|写信人|检举人|求助人|服务对象)";
@@ -90,10 +90,10 @@ internal static partial class InformantTraces
     private const string Speaking = "反映|反应|举报|投诉|来电|致电|来信|来访|留言|诉称|求助|家住|现住|要求保密";
 
     [GeneratedRegex("举报|投诉|来电|致电|信访|诉求|反映|家住|市民|来信|写信|来访|检举|[报爆]料人|匿名|(?:要求|为其|为他|为她)保密")]
-    private static partial Regex Complains();
+    private static partial Regex ComplaintWords();
 
     [GeneratedRegex("人|民|告知|转告|回[复电访]|答复|电话|群众|网友|我叫|我是|姓名|署名|落款|" + Speaking)]
-    private static partial Regex MayName();
+    private static partial Regex NameHints();
 
     [GeneratedRegex("【([\u4e00-\u9fff]{0,4}(?:人|姓名|电话|手机|方式|号码?|[地住]址|地点|内容|时间|[问标主]题|诉求|描述|类型|事项))】")]
     private static partial Regex BracketedLabel();
@@ -114,13 +114,13 @@ internal static partial class InformantTraces
             + Label
             + "|联系人|(?<!举报|投诉|反映)(?:市民|群众|网民|网友)|本人|我叫|我是|姓名|署名|落款)(?:姓名)?(?:为|是|系|叫|名叫)?[: (]{0,3}(?:[\u4e00-\u9fff]{2,4}[、和])*$"
     )]
-    private static partial Regex Introduced();
+    private static partial Regex IntroducingLabel();
 
     [GeneratedRegex("(?:被举报人|被投诉人|被反映人|老板|负责人|法人|代表人|厂长|经理|店主|经营者|承包人)(?:为|是|叫)?[: (]{0,3}$")]
-    private static partial Regex Accused();
+    private static partial Regex AccusedLabel();
 
     [GeneratedRegex(@"^(?:\([^()]{0,20}\))?[, ]?(?:等人|等\d+人)?(?:再次|多次|实名)?(?:向[^,。;]{1,8})?(?:" + Speaking + ")")]
-    private static partial Regex Speaks();
+    private static partial Regex SpeakingVerb();
 
     [GeneratedRegex("^[,(: ]{0,3}(?:[男女][, ])?(?:联系电话|联系方式|电话|手机|身份证)?(?:号码?)?[为是: ]{0,2}$")]
     private static partial Regex BeforeNumber();
@@ -136,7 +136,7 @@ internal static partial class InformantTraces
             + Speaking
             + ")"
     )]
-    private static partial Regex Labelled();
+    private static partial Regex LabelledName();
 
     [GeneratedRegex(
         "匿名|保密|不详|不愿|未[留提知]|[没不]有|拒绝|要求|希望|表示|认为|本人|电话|手机|联系|身份|信息|姓名|住址|评价|请求|满意|[的了已未不]|" + Speaking
@@ -155,7 +155,7 @@ internal static partial class InformantTraces
     private const string InHome =
         @"(?:(?!附近|旁边|周边|对面|隔壁|楼下|楼上|电话|手机|联系|身份证|每天|每晚|最近|反映|举报|投诉|来电|多年)[^,。;、()的 *\r\n]| (?=\d))";
 
-    private const string Rest = @"(?:[,(]\d+(?:号楼|[栋幢]|单元)" + InHome + @"{0,16})?";
+    private const string TrailingBuilding = @"(?:[,(]\d+(?:号楼|[栋幢]|单元)" + InHome + @"{0,16})?";
 
     // 家住水泥厂附近 names the place that is complained of.
     private const string NoPlant = "(?!(?<=[厂场矿店站]|公司|工地|企业)(?:附近|旁边|周边|对面|隔壁))";
@@ -169,7 +169,7 @@ internal static partial class InformantTraces
             + InHome
             + "{2,60})"
             + NoPlant
-            + Rest
+            + TrailingBuilding
             + "|(?<=(?:(?:^|[,;。()、 ]|本人|我们?|其|人|市民|某|先生|女士)(?:现|就|目前|一直|长期)?(?:居住|租住|暂住|住)|我家(?:就?在|位于|是))(?:在|于)?[: ]?)"
             + "(?![在于: 址地户宅宿院房建得着了]|这|那|此|该)"
             + Dwelling
@@ -177,7 +177,7 @@ internal static partial class InformantTraces
             + InHome
             + "{2,60})"
             + NoPlant
-            + Rest
+            + TrailingBuilding
             + @"|(?<=(?:我|本人|其|市民|我叫[^,。]{2,4},|"
             + Label
             + ")(?:是|系|为))"

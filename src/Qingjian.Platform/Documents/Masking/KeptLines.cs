@@ -7,7 +7,7 @@ namespace Qingjian.Platform.Documents.Masking;
 public static partial class KeptLines
 {
     /// <summary>Entity types whose history and audit entries may mention an informant.</summary>
-    internal static readonly string[] Types = [Complaint, "clue", "task"];
+    internal static readonly string[] InformantTypes = [Complaint, "clue", "task"];
 
     private const string Complaint = "complaint";
 
@@ -16,10 +16,10 @@ public static partial class KeptLines
     /// <param name="kind">The action, e.g. <c>clue.add</c>.</param>
     /// <param name="text">As it is stored.</param>
     [return: NotNullIfNotNull(nameof(text))]
-    public static string? Shown(string objectType, string kind, string? text) => text is null ? null : Masked(objectType, kind, StoredQuotes.Hide(text));
+    public static string? MaskForDisplay(string objectType, string kind, string? text) => text is null ? null : MaskInformant(objectType, kind, StoredQuotes.Hide(text));
 
-    private static string Masked(string objectType, string kind, string text) =>
-        !Types.Contains(objectType) ? text
+    private static string MaskInformant(string objectType, string kind, string text) =>
+        !InformantTypes.Contains(objectType) ? text
         : objectType == Complaint ? InformantMask.Plain.Hide(Place().Replace(text, " "))
         : kind == "clue.add" || InformantMask.IsNeededFor(text) ? InformantMask.Plain.Hide(text)
         : text;

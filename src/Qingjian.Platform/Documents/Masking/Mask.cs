@@ -36,34 +36,34 @@ public sealed record Masked(string Before, string After, IReadOnlyList<MaskHit> 
 public static class Mask
 {
     /// <summary>Masks one text. Never refuses one.</summary>
-    public static Masked Text(string text, MaskRules rules)
+    public static Masked MaskText(string text, MaskRules rules)
     {
         var plain = PlainText.Of(text);
-        var taken = new List<(int Start, int End)>();
+        var takenRanges = new List<(int Start, int End)>();
         foreach (var keep in rules.Keep.Select(each => PlainText.Of(each).Text).Where(each => each.Length > 1).OrderByDescending(each => each.Length))
-            for (var at = Next(keep, 0); at >= 0; at = Next(keep, at + keep.Length))
-                taken.Add((at, at + keep.Length));
+            for (var at = FindNext(keep, 0); at >= 0; at = FindNext(keep, at + keep.Length))
+                takenRanges.Add((at, at + keep.Length));
 
         var hits = new List<MaskHit>();
         var labels = new Dictionary<string, string>();
-        foreach (var piece in Pieces(plain, rules))
+        foreach (var piece in FindPieces(plain, rules))
         {
-            if (taken.Exists(each => piece.Start < each.End && piece.End > each.Start))
+            if (takenRanges.Exists(each => piece.Start < each.End && piece.End > each.Start))
                 continue;
-            taken.Add((piece.Start, piece.End));
-            var (start, length) = plain.Typed(piece.Start, piece.End);
+            takenRanges.Add((piece.Start, piece.End));
+            var (start, length) = plain.ToTypedRange(piece.Start, piece.End);
             var words = text.Substring(start, length);
             var mayStay = piece.MayStay || piece.Doubt is not null;
             var decided = !mayStay ? null : rules.Decided.LastOrDefault(each => each.Words == words);
-            var by = decided?.Hidden ?? piece.Hidden ? StandIn(piece, plain.Text[piece.Start..piece.End]) : words;
-            hits.Add(new(start, length, by, piece.Kind, piece.Doubt, mayStay, decided is not null));
+            var replacement = decided?.Hidden ?? piece.Hidden ? GetReplacement(piece, plain.Text[piece.Start..piece.End]) : words;
+            hits.Add(new(start, length, replacement, piece.Kind, piece.Doubt, mayStay, decided is not null));
         }
         hits.Sort(static (one, other) => one.Start.CompareTo(other.Start));
         return new Masked(text, Apply(text, hits), hits);
 
-        int Next(string keep, int from) => plain.Text.IndexOf(keep, from, StringComparison.Ordinal);
+        int FindNext(string keep, int from) => plain.Text.IndexOf(keep, from, StringComparison.Ordinal);
 
-        string StandIn(Piece piece, string words) =>
+        string GetReplacement(Piece piece, string words) =>
             piece.Kind switch
             {
                 "姓名" => Label(words),
@@ -84,35 +84,35 @@ public static class Mask
     }
 
     // The most certain pieces come first: where two overlap, the first one wins.
-    private static IEnumerable<Piece> Pieces(PlainText plain, MaskRules rules)
+    private static IEnumerable<Piece> FindPieces(PlainText plain, MaskRules rules)
     {
         var numbers = DocumentNumbers.Find(plain.Text);
         return rules
-            .Unnamed.SelectMany(name => Places(plain.Text, PlainText.Of(name).Text))
+            .Unnamed.SelectMany(name => FindOccurrences(plain.Text, PlainText.Of(name).Text))
             .Concat(NameBeforeNumber.Find(plain.Text, numbers, [.. rules.Persons.Select(each => PlainText.Of(each).Text)]))
-            .Concat(Personal(plain, rules).SelectMany(piece => Outside(piece, numbers)));
+            .Concat(FindPersonalData(plain, rules).SelectMany(piece => TrimAroundNumbers(piece, numbers)));
     }
 
     // A piece that overlaps a document number is hidden only outside that number. A few characters before the number count as part of the office's name.
-    private static IEnumerable<Piece> Outside(Piece piece, List<(int Start, int End)> numbers)
+    private static IEnumerable<Piece> TrimAroundNumbers(Piece piece, List<(int Start, int End)> numbers)
     {
         const int longestPrefix = 3;
-        var met = numbers.FindAll(number => piece.Start < number.End && piece.End > number.Start);
-        if (met.Count == 0)
+        var overlapping = numbers.FindAll(number => piece.Start < number.End && piece.End > number.Start);
+        if (overlapping.Count == 0)
             yield return piece;
-        if (met.Count > 0 && met[0].Start - piece.Start > longestPrefix)
+        if (overlapping.Count > 0 && overlapping[0].Start - piece.Start > longestPrefix)
             yield return piece with
             {
-                End = met[0].Start,
+                End = overlapping[0].Start,
             };
-        if (met.Count > 0 && piece.End - met[^1].End > 1)
+        if (overlapping.Count > 0 && piece.End - overlapping[^1].End > 1)
             yield return piece with
             {
-                Start = met[^1].End,
+                Start = overlapping[^1].End,
             };
     }
 
-    private static IEnumerable<Piece> Personal(PlainText plain, MaskRules rules) =>
+    private static IEnumerable<Piece> FindPersonalData(PlainText plain, MaskRules rules) =>
         PersonalNumbers
             .Find(plain.Digits)
             .Concat(Addresses.Find(plain.Text))
@@ -120,7 +120,7 @@ public static class Mask
             .Concat(LatinNames.Find(plain.Text))
             .Concat(Sensitive.Find(plain.Text));
 
-    private static IEnumerable<Piece> Places(string text, string name)
+    private static IEnumerable<Piece> FindOccurrences(string text, string name)
     {
         for (var at = 0; name.Length > 1 && (at = text.IndexOf(name, at, StringComparison.Ordinal)) >= 0; at += name.Length)
             yield return new(at, at + name.Length, "当事人");

@@ -5,12 +5,12 @@ namespace Qingjian.Platform.Documents.Masking;
 internal sealed class PersonNames
 {
     // How rare a name is among words, in nats, before anything is known of it.
-    private const double Rarity = -1.5;
+    private const double NameBaseCost = -1.5;
 
     // The margin by which the segmentation with a name must be likelier than the one without it.
-    private const double Certain = 6;
-    private const double Likely = 3;
-    private const double Possible = 1.5;
+    private const double CertainMargin = 6;
+    private const double LikelyMargin = 3;
+    private const double PossibleMargin = 1.5;
 
     private static readonly string[] Titles =
     [
@@ -58,14 +58,14 @@ internal sealed class PersonNames
     {
         for (var start = 0; start < _text.Length; start++)
         {
-            if (!InName(_text[start]))
+            if (!IsNameCharacter(_text[start]))
                 continue;
             var end = start + 1;
-            while (end < _text.Length && InName(_text[end]))
+            while (end < _text.Length && IsNameCharacter(_text[end]))
                 end++;
-            var (cost, cuts) = Read(start, end, without: null);
+            var (cost, cuts) = Segment(start, end, without: null);
             foreach (var cut in cuts.Where(cut => cut.Token != Token.Word && !_text.AsSpan(cut.Start, cut.End - cut.Start).Contains('某')))
-                if (Say(cut, Math.Min(Read(start, end, without: cut).Cost - cost, IsEntity(cut) ? Possible : double.PositiveInfinity)) is { } piece)
+                if (ToPiece(cut, Math.Min(Segment(start, end, without: cut).Cost - cost, IsEntity(cut) ? PossibleMargin : double.PositiveInfinity)) is { } piece)
                     yield return piece;
             start = end;
         }
@@ -77,46 +77,46 @@ internal sealed class PersonNames
         const string things = "树木苗草菜粱稻麦瓜果谷牛羊猪鸡鸭鱼群车船管道库房屋楼墙窗灶棚册卡服帽班",
             places = "地田园塘池井场棚舍区内里间边旁";
         const double unusual = 11;
-        if (cut.Token != Token.Name || !_context.MayBeOwned(cut.Start, cut.End))
+        if (cut.Token != Token.Name || !_context.MayBePossession(cut.Start, cut.End))
             return false;
         var name = _text[cut.Start..cut.End];
-        if (_words.Word(name) is not null && (things + places).Contains(name[^1], StringComparison.Ordinal))
+        if (_words.WordCost(name) is not null && (things + places).Contains(name[^1], StringComparison.Ordinal))
             return true;
         return name.Length == 3
-            && _words.Word(name[..2]) is not null
-            && !_context.ActsAt(cut.Start + 2)
-            && (places.Contains(name[2], StringComparison.Ordinal) || (things.Contains(name[1], StringComparison.Ordinal) && _words.Given(name[2]) > unusual));
+            && _words.WordCost(name[..2]) is not null
+            && !_context.HasActionAt(cut.Start + 2)
+            && (places.Contains(name[2], StringComparison.Ordinal) || (things.Contains(name[1], StringComparison.Ordinal) && _words.GivenNameCost(name[2]) > unusual));
     }
 
-    private static Piece? Say(Cut cut, double margin) =>
+    private static Piece? ToPiece(Cut cut, double margin) =>
         cut.Token switch
         {
             Token.Address => new Piece(cut.Start, cut.End, "称呼", "只有姓和称呼，连同上下文也许能认出是谁"),
-            Token.KnownName when margin < Certain => new Piece(cut.Start, cut.End, "姓名", "案卷中有人叫这个名字，这里也可能是别的意思", margin >= 0),
-            _ when margin >= Certain => new Piece(cut.Start, cut.End, "姓名", MayStay: cut.Token == Token.Name),
-            _ when margin >= Likely => new Piece(cut.Start, cut.End, "姓名", "像人名，也可能是别的词"),
-            _ when margin >= Possible => new Piece(cut.Start, cut.End, "姓名", "可能是人名，更像别的词", Hidden: false),
+            Token.KnownName when margin < CertainMargin => new Piece(cut.Start, cut.End, "姓名", "案卷中有人叫这个名字，这里也可能是别的意思", margin >= 0),
+            _ when margin >= CertainMargin => new Piece(cut.Start, cut.End, "姓名", MayStay: cut.Token == Token.Name),
+            _ when margin >= LikelyMargin => new Piece(cut.Start, cut.End, "姓名", "像人名，也可能是别的词"),
+            _ when margin >= PossibleMargin => new Piece(cut.Start, cut.End, "姓名", "可能是人名，更像别的词", Hidden: false),
             _ => null,
         };
 
     // The cheapest way to cut a stretch into tokens. Only plain words may overlap the cut that is excluded.
-    private (double Cost, List<Cut> Cuts) Read(int from, int to, Cut? without)
+    private (double Cost, List<Cut> Cuts) Segment(int from, int to, Cut? without)
     {
         var best = new double[to - from + 1];
         Array.Fill(best, double.PositiveInfinity, 1, to - from);
-        var last = new Cut[to - from + 1];
+        var lastCuts = new Cut[to - from + 1];
         for (var start = from; start < to; start++)
             foreach (var (cut, cost) in TokensAt(start, to))
             {
-                if (cut.Token != Token.Word && without is { } left && cut.Start < left.End && cut.End > left.Start)
+                if (cut.Token != Token.Word && without is { } excluded && cut.Start < excluded.End && cut.End > excluded.Start)
                     continue;
-                var whole = best[start - from] + cost;
-                if (whole < best[cut.End - from])
-                    (best[cut.End - from], last[cut.End - from]) = (whole, cut);
+                var totalCost = best[start - from] + cost;
+                if (totalCost < best[cut.End - from])
+                    (best[cut.End - from], lastCuts[cut.End - from]) = (totalCost, cut);
             }
         var cuts = new List<Cut>();
         for (var end = to; end > from; end = cuts[^1].Start)
-            cuts.Add(last[end - from]);
+            cuts.Add(lastCuts[end - from]);
         cuts.Reverse();
         return (best[^1], cuts);
     }
@@ -125,37 +125,37 @@ internal sealed class PersonNames
 
     private List<(Cut Cut, double Cost)> TokensAt(int start, int to)
     {
-        if (_tokens.TryGetValue((start, to), out var kept))
-            return kept;
-        var found = new List<(Cut, double)> { (new(start, start + 1, Token.Word), _words.Word(_text[start].ToString()) ?? Vocabulary.Unknown) };
+        if (_tokens.TryGetValue((start, to), out var cached))
+            return cached;
+        var found = new List<(Cut, double)> { (new(start, start + 1, Token.Word), _words.WordCost(_text[start].ToString()) ?? Vocabulary.UnknownCost) };
         for (var end = start + 2; end <= Math.Min(to, start + 6); end++)
-            if (_words.Word(_text[start..end]) is { } cost)
+            if (_words.WordCost(_text[start..end]) is { } cost)
                 found.Add((new(start, end, Token.Word), cost));
         foreach (var name in _known.Where(name => start + name.Length <= to && string.CompareOrdinal(_text, start, name, 0, name.Length) == 0))
-            found.Add((new(start, start + name.Length, Token.KnownName), 8 - _context.Of(start, start + name.Length)));
+            found.Add((new(start, start + name.Length, Token.KnownName), 8 - _context.Score(start, start + name.Length)));
         for (var end = start + 2; end <= Math.Min(to, start + 4); end++)
-            if (Chinese(start, end) is { } cost)
+            if (CostChineseName(start, end) is { } cost)
                 found.Add((new(start, end, Token.Name), cost));
-        found.AddRange(Foreign(start, to).Select(name => (new Cut(start, name.End, Token.Name), name.Cost)));
-        found.AddRange(Address(start, to).Select(name => (new Cut(start, name.End, Token.Address), name.Cost)));
+        found.AddRange(FindForeignNames(start, to).Select(name => (new Cut(start, name.End, Token.Name), name.Cost)));
+        found.AddRange(FindAddressForms(start, to).Select(name => (new Cut(start, name.End, Token.Address), name.Cost)));
         return _tokens[(start, to)] = found;
     }
 
     // A surname of one or two characters and a given name of one or two.
-    private double? Chinese(int start, int end)
+    private double? CostChineseName(int start, int end)
     {
         var name = _text[start..end];
         if (NoNames.Contains(name) || IsOrdinary(start, end))
             return null;
         var cheapest = double.PositiveInfinity;
-        if (name.Length <= 3 && _words.Surname(name[..1]) is { } one)
-            cheapest = one + name.Skip(1).Sum(_words.Given) + (name.Length == 2 ? 2 : 0.2);
-        if (name.Length >= 3 && _words.Surname(name[..2]) is { } two)
-            cheapest = Math.Min(cheapest, two + name.Skip(2).Sum(_words.Given) + (name.Length == 3 ? 1.5 : 0.7));
+        if (name.Length <= 3 && _words.SurnameCost(name[..1]) is { } shortSurnameCost)
+            cheapest = shortSurnameCost + name.Skip(1).Sum(_words.GivenNameCost) + (name.Length == 2 ? 2 : 0.2);
+        if (name.Length >= 3 && _words.SurnameCost(name[..2]) is { } longSurnameCost)
+            cheapest = Math.Min(cheapest, longSurnameCost + name.Skip(2).Sum(_words.GivenNameCost) + (name.Length == 3 ? 1.5 : 0.7));
         if (double.IsInfinity(cheapest))
             return null;
         // Where the context allows only a name, the name may consist of any word: 证人高兴说.
-        var context = _context.Of(start, end);
+        var context = _context.Score(start, end);
         cheapest = context switch
         {
             >= 10 => Math.Min(cheapest, name.Length == 2 ? 15 : 19),
@@ -164,9 +164,9 @@ internal sealed class PersonNames
         };
         // 甘甜 正在, not 甘甜正 在.
         const double common = 10;
-        if (name.Length > 2 && end < _text.Length && _words.Word(_text[(end - 1)..(end + 1)]) < common)
+        if (name.Length > 2 && end < _text.Length && _words.WordCost(_text[(end - 1)..(end + 1)]) < common)
             cheapest += 3;
-        return Math.Max(Rarity + cheapest - context, 3);
+        return Math.Max(NameBaseCost + cheapest - context, 3);
     }
 
     // 方面, 高度重(视), 王家沟: an everyday word that ends in a character which few names have, or a hamlet.
@@ -182,22 +182,22 @@ internal sealed class PersonNames
             return true;
         var (first, rest) = (_text.Substring(start, 2), _text[(start + 1)..end]);
         // 曾多次, 于昨日.
-        if (rest.Length == 2 && "曾于向常时都应和从连经".Contains(first[0], StringComparison.Ordinal) && _words.Word(rest) is not null)
-            return rest.Max(_words.Given) > 11;
-        if (!(_words.Word(first) < everyday) || _words.Given(first[1]) < rareInNames || _words.Surname(first) is not null)
+        if (rest.Length == 2 && "曾于向常时都应和从连经".Contains(first[0], StringComparison.Ordinal) && _words.WordCost(rest) is not null)
+            return rest.Max(_words.GivenNameCost) > 11;
+        if (!(_words.WordCost(first) < everyday) || _words.GivenNameCost(first[1]) < rareInNames || _words.SurnameCost(first) is not null)
             return false;
         // 邻居万里作证.
         if (end - start == 2)
-            return !_context.ActsAt(end);
+            return !_context.HasActionAt(end);
         // 周围军 is a name, unless its last character begins the next word or is a common word itself.
-        return end - start != 3 || _words.Given(_text[end - 1]) >= rareInNames || (end < _text.Length && _words.Word(_text.Substring(end - 1, 2)) < everyday);
+        return end - start != 3 || _words.GivenNameCost(_text[end - 1]) >= rareInNames || (end < _text.Length && _words.WordCost(_text.Substring(end - 1, 2)) < everyday);
     }
 
     // Transliterated names such as 阿卜杜拉·热西提 and 哈维尔. A dot makes them nearly certain.
-    private IEnumerable<(int End, double Cost)> Foreign(int start, int to)
+    private IEnumerable<(int End, double Cost)> FindForeignNames(int start, int to)
     {
         const double behindDot = 2.5;
-        var (cost, dots) = (Rarity + 4.5, 0);
+        var (cost, dots) = (NameBaseCost + 4.5, 0);
         var dotted = _text.AsSpan(start, Math.Min(7, to - start)).Contains('·');
         for (var end = start + 1; end <= Math.Min(to, start + 14); end++)
         {
@@ -207,25 +207,25 @@ internal sealed class PersonNames
                 dots++;
                 continue;
             }
-            var known = _words.Foreign(sign);
+            var known = _words.ForeignNameCost(sign);
             if (sign == '·' || known is null && (!dotted || "和与及的在由是把对向系".Contains(sign, StringComparison.Ordinal)))
                 break;
             cost += known is { } usual ? usual - (dots > 0 || dotted ? behindDot : 0) : 12;
             if (end - start >= 3)
-                yield return (end, Math.Max(cost - _context.Of(start, end), 3));
+                yield return (end, Math.Max(cost - _context.Score(start, end), 3));
         }
     }
 
     // 王师傅, 刘总, 老李.
-    private IEnumerable<(int End, double Cost)> Address(int start, int to)
+    private IEnumerable<(int End, double Cost)> FindAddressForms(int start, int to)
     {
         const double commonSurname = 7.8;
-        if (_words.Surname(_text[start..(start + 1)]) is { } surname and < commonSurname)
+        if (_words.SurnameCost(_text[start..(start + 1)]) is { } surname and < commonSurname)
             foreach (var title in Titles.Where(title => start + 1 + title.Length <= to && string.CompareOrdinal(_text, start + 1, title, 0, title.Length) == 0))
-                yield return (start + 1 + title.Length, Rarity + 6 + surname - _context.Of(start, start + 1 + title.Length));
-        if (_text[start] is '老' or '小' && start + 2 <= to && _words.Surname(_text[(start + 1)..(start + 2)]) is { } called and < commonSurname)
-            yield return (start + 2, Rarity + 7 + called - _context.Of(start, start + 2));
+                yield return (start + 1 + title.Length, NameBaseCost + 6 + surname - _context.Score(start, start + 1 + title.Length));
+        if (_text[start] is '老' or '小' && start + 2 <= to && _words.SurnameCost(_text[(start + 1)..(start + 2)]) is { } surnameCost and < commonSurname)
+            yield return (start + 2, NameBaseCost + 7 + surnameCost - _context.Score(start, start + 2));
     }
 
-    private static bool InName(char sign) => sign is >= '\u4e00' and <= '\u9fff' or '·';
+    private static bool IsNameCharacter(char sign) => sign is >= '\u4e00' and <= '\u9fff' or '·';
 }

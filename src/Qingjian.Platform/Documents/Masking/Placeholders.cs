@@ -10,40 +10,40 @@ internal sealed partial class Placeholders
     private readonly Dictionary<string, string> kinds = [],
         labels = [],
         originals = [];
-    private readonly Dictionary<string, List<Piece>> found = [];
+    private readonly Dictionary<string, List<Piece>> piecesByText = [];
 
     /// <param name="texts">All texts that will be masked.</param>
     /// <param name="rules">What is known of the file.</param>
     public Placeholders(IEnumerable<string> texts, MaskRules rules)
     {
         foreach (var text in texts.Distinct())
-        foreach (var piece in found[text] = [.. Find(text, rules)])
+        foreach (var piece in piecesByText[text] = [.. Find(text, rules)])
             // A year of birth or the last digits of a card may mean something else in another place.
             if (piece.Kind is Name or "称呼" || piece.End - piece.Start > 6)
-                kinds.TryAdd(Key(text[piece.Start..piece.End]), piece.Kind);
+                kinds.TryAdd(ToKey(text[piece.Start..piece.End]), piece.Kind);
         foreach (var person in rules.Persons)
-            kinds.TryAdd(Key(person), Name);
+            kinds.TryAdd(ToKey(person), Name);
     }
 
     public string Hide(string text)
     {
         var plain = PlainText.Of(text);
-        var again = kinds
+        var repeats = kinds
             .Where(known => known.Key.Length > 1)
-            .SelectMany(known => Places(plain, new Regex(string.Join(@"[\s-]{0,3}", known.Key.Select(sign => Regex.Escape($"{sign}")))), known.Value));
+            .SelectMany(known => MatchPieces(plain, new Regex(string.Join(@"[\s-]{0,3}", known.Key.Select(sign => Regex.Escape($"{sign}")))), known.Value));
         List<Piece> joined = [];
-        foreach (var piece in found[text].Concat(again).OrderBy(each => each.Start).ThenByDescending(each => each.End))
+        foreach (var piece in piecesByText[text].Concat(repeats).OrderBy(each => each.Start).ThenByDescending(each => each.End))
             if (joined is [.., var last] && piece.Start < last.End)
                 joined[^1] = last with { End = Math.Max(last.End, piece.End) };
             else
                 joined.Add(piece);
-        var (shown, done) = (new StringBuilder(), 0);
+        var (shown, copiedUpTo) = (new StringBuilder(), 0);
         foreach (var piece in joined)
         {
-            shown.Append(text, done, piece.Start - done).Append('[').Append(Label(text[piece.Start..piece.End], piece.Kind)).Append(']');
-            done = piece.End;
+            shown.Append(text, copiedUpTo, piece.Start - copiedUpTo).Append('[').Append(Label(text[piece.Start..piece.End], piece.Kind)).Append(']');
+            copiedUpTo = piece.End;
         }
-        return shown.Append(text, done, text.Length - done).ToString();
+        return shown.Append(text, copiedUpTo, text.Length - copiedUpTo).ToString();
     }
 
     /// <summary>Puts the words back, also where a model has changed the brackets. Placeholders that were never given stay, and are listed.</summary>
@@ -53,7 +53,7 @@ internal sealed partial class Placeholders
         var text = Placeholder()
             .Replace(answer, match =>
             {
-                if (originals.TryGetValue(Key(match.Groups["label"].Value), out var words))
+                if (originals.TryGetValue(ToKey(match.Groups["label"].Value), out var words))
                     return words;
                 unknown.Add(match.Value);
                 return match.Value;
@@ -63,36 +63,36 @@ internal sealed partial class Placeholders
 
     private string Label(string words, string kind)
     {
-        if (labels.TryGetValue(Key(words), out var label))
+        if (labels.TryGetValue(ToKey(words), out var label))
             return label;
         kind = Kinds.Split('|').Contains(kind) ? kind : "隐去";
         label = $"{kind}{originals.Keys.Count(each => each.StartsWith(kind, StringComparison.Ordinal)) + 1}";
         originals[label] = words;
-        return labels[Key(words)] = label;
+        return labels[ToKey(words)] = label;
     }
 
     // The positions refer to the text as it was typed.
     private static IEnumerable<Piece> Find(string text, MaskRules rules)
     {
         var plain = PlainText.Of(text);
-        var hits = Mask.Text(text, rules).Hits.Where(hit => hit.Kind == "健康" || hit.By != text.Substring(hit.Start, hit.Length));
-        return Places(plain, Identity(), "身份证件号")
-            .Concat(Places(plain, Mobile(), "手机号"))
-            .Concat(Places(plain, Plate(), "车牌号"))
-            .Concat(hits.Select(hit => new Piece(hit.Start, End(hit), hit.Kind)))
+        var hits = Mask.MaskText(text, rules).Hits.Where(hit => hit.Kind == "健康" || hit.By != text.Substring(hit.Start, hit.Length));
+        return MatchPieces(plain, Identity(), "身份证件号")
+            .Concat(MatchPieces(plain, Mobile(), "手机号"))
+            .Concat(MatchPieces(plain, Plate(), "车牌号"))
+            .Concat(hits.Select(hit => new Piece(hit.Start, GetHitEnd(hit), hit.Kind)))
             // A placeholder that somebody typed must not be restored as another person's name.
-            .Concat(Places(plain, Placeholder(), "隐去"));
+            .Concat(MatchPieces(plain, Placeholder(), "隐去"));
 
         // A publication keeps the number in 工业路8号厂房, which may be that of a hall.
-        int End(MaskHit hit) => hit.Start + hit.Length + (hit.Kind == "详细地址" ? HouseNumber().Match(text, hit.Start + hit.Length).Length : 0);
+        int GetHitEnd(MaskHit hit) => hit.Start + hit.Length + (hit.Kind == "详细地址" ? HouseNumber().Match(text, hit.Start + hit.Length).Length : 0);
     }
 
-    private static IEnumerable<Piece> Places(PlainText plain, Regex pattern, string kind) =>
+    private static IEnumerable<Piece> MatchPieces(PlainText plain, Regex pattern, string kind) =>
         from match in pattern.Matches(plain.Digits)
-        let typed = plain.Typed(match.Index, match.Index + match.Length)
+        let typed = plain.ToTypedRange(match.Index, match.Index + match.Length)
         select new Piece(typed.Start, typed.Start + typed.Length, kind);
 
-    private static string Key(string words) => string.Concat(PlainText.Of(words).Digits.Where(sign => sign != '-' && !char.IsWhiteSpace(sign)));
+    private static string ToKey(string words) => string.Concat(PlainText.Of(words).Digits.Where(sign => sign != '-' && !char.IsWhiteSpace(sign)));
 
     [GeneratedRegex($@"\\?[\[【［〔] ?(?<label>(?:{Kinds}) ?\d{{1,4}}) ?\\?[\]】］〕]|(?<label>{Name}\d{{1,2}})(?!\d)")]
     private static partial Regex Placeholder();

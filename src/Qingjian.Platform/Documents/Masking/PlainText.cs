@@ -19,28 +19,28 @@ public sealed partial class PlainText
 
     public static PlainText Of(string text)
     {
-        var (plain, at) = (new StringBuilder(text.Length), new List<int>(text.Length));
+        var (plain, positions) = (new StringBuilder(text.Length), new List<int>(text.Length));
         for (var i = 0; i < text.Length; i++)
         {
-            if (One(text, i) is not { } sign)
+            if (NormaliseSign(text, i) is not { } sign)
                 continue;
             plain.Append(sign);
-            at.Add(i);
+            positions.Add(i);
         }
         var signs = plain.ToString();
         // A full stop between two Chinese characters is the dot of a name; a gap between them is layout.
         signs = DotInside().Replace(signs, "·");
         var gaps = GapInside().Matches(signs);
         foreach (var gap in gaps.Reverse())
-            at.RemoveRange(gap.Index, gap.Length);
-        return new(GapInside().Replace(signs, ""), [.. at]);
+            positions.RemoveRange(gap.Index, gap.Length);
+        return new(GapInside().Replace(signs, ""), [.. positions]);
     }
 
     /// <summary>Where a piece of <see cref="Text"/> stands in the text as typed.</summary>
-    public (int Start, int Length) Typed(int start, int end) => (_at[start], _at[end - 1] + 1 - _at[start]);
+    public (int Start, int Length) ToTypedRange(int start, int end) => (_at[start], _at[end - 1] + 1 - _at[start]);
 
     // Returns null for invisible characters.
-    private static char? One(string text, int at) =>
+    private static char? NormaliseSign(string text, int at) =>
         text[at] switch
         {
             >= '\uFF01' and <= '\uFF5E' => (char)(text[at] - 0xFEE0),

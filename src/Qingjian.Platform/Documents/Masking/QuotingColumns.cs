@@ -7,7 +7,7 @@ namespace Qingjian.Platform.Documents.Masking;
 /// new papers all get the masked text. Never name a column whose bytes are compared with a digest.</summary>
 public static class QuotingColumns
 {
-    private sealed class Masked(bool keepLength) : ValueConverter<string, string>(text => text, stored => StoredQuotes.Hide(stored, keepLength));
+    private sealed class MaskingConverter(bool keepLength) : ValueConverter<string, string>(text => text, stored => StoredQuotes.Hide(stored, keepLength));
 
     /// <summary>Declares such text and JSON columns. Call it after they have their own conversion.</summary>
     /// <param name="model">The model of a module.</param>
@@ -23,7 +23,7 @@ public static class QuotingColumns
             select property;
         foreach (var column in columns)
             if (column.ClrType == typeof(string))
-                column.SetValueConverter(new Masked(keepLength));
+                column.SetValueConverter(new MaskingConverter(keepLength));
             else if (!column.ClrType.IsValueType && column.GetValueConverter() is { } json && json.ProviderClrType == typeof(string))
                 column.SetValueConverter(
                     json.ComposeWith(new ValueConverter<string, string>(text => text, stored => StoredQuotes.HideInJson(stored, keepLength)))
@@ -31,5 +31,5 @@ public static class QuotingColumns
     }
 
     /// <summary>Whether a text is written into its column as it is.</summary>
-    internal static bool IsWrittenAsItIs(IProperty column) => column.GetValueConverter() is null or Masked;
+    internal static bool IsWrittenAsItIs(IProperty column) => column.GetValueConverter() is null or MaskingConverter;
 }

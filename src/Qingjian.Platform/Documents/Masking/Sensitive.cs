@@ -9,12 +9,12 @@ internal static partial class Sensitive
         Words()
             .Matches(text)
             .Select(found =>
-                found.Groups["health"].Success ? Of(found, "健康", "个人的健康情况不公开")
-                : found.Groups["minor"].Success ? Of(found, "未成年人", "未成年人的信息不公开")
-                : Of(found, "商业秘密", "可能是商业秘密")
+                found.Groups["health"].Success ? ToPiece(found, "健康", "个人的健康情况不公开")
+                : found.Groups["minor"].Success ? ToPiece(found, "未成年人", "未成年人的信息不公开")
+                : ToPiece(found, "商业秘密", "可能是商业秘密")
             );
 
-    private static Piece Of(Match found, string kind, string doubt) => new(found.Index, found.Index + found.Length, kind, doubt, Hidden: false);
+    private static Piece ToPiece(Match found, string kind, string doubt) => new(found.Index, found.Index + found.Length, kind, doubt, Hidden: false);
 
     [GeneratedRegex(
         "(?<health>患(?!者)[^,。;、 ]{0,8}?[病症癌炎]|残疾|怀孕|精神病|艾滋病)|(?<minor>未成年(?:人|子女)?|(?<!\\d)(?:\\d|1[0-7])岁)|(?<secret>配方|客户名单|商业秘密|采购单价)"

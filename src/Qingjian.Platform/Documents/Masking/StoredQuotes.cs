@@ -34,7 +34,7 @@ public static partial class StoredQuotes
     {
         public Index(HashSet<Quote> quotes)
         {
-            var forms = quotes.SelectMany(FormsOf).Distinct().ToList();
+            var forms = quotes.SelectMany(BuildForms).Distinct().ToList();
             Quotes = quotes;
             Forms = forms.GroupBy(form => form.Words).ToFrozenDictionary(same => same.Key, same => same.ToArray(), StringComparer.Ordinal);
             Lengths = [.. Forms.Keys.Select(words => words.Length).Distinct().Order()];
@@ -47,23 +47,23 @@ public static partial class StoredQuotes
         public SearchValues<string> Any { get; }
     }
 
-    private static readonly Lock Adding = new();
+    private static readonly Lock AddLock = new();
     private static readonly AsyncLocal<bool> Unmasked = new();
-    private static volatile Index? known;
+    private static volatile Index? quoteIndex;
 
     /// <summary>Adds quotes that are hidden from now on.</summary>
     public static void Add(IEnumerable<Quote> quotes)
     {
-        lock (Adding)
+        lock (AddLock)
         {
-            HashSet<Quote> all = [.. known?.Quotes ?? [], .. quotes];
-            if (all.Count > (known?.Quotes.Count ?? 0))
-                known = new(all);
+            HashSet<Quote> all = [.. quoteIndex?.Quotes ?? [], .. quotes];
+            if (all.Count > (quoteIndex?.Quotes.Count ?? 0))
+                quoteIndex = new(all);
         }
     }
 
     /// <summary>Runs reads that get the texts as stored, unmasked. Nothing of what they read may be shown.</summary>
-    public static async Task AsStored(Func<Task> read)
+    public static async Task ReadUnmasked(Func<Task> read)
     {
         ArgumentNullException.ThrowIfNull(read);
         Unmasked.Value = true;
@@ -76,7 +76,7 @@ public static partial class StoredQuotes
     public static string Hide(string text, bool keepLength = false)
     {
         ArgumentNullException.ThrowIfNull(text);
-        if (known is not { } index || !text.AsSpan().ContainsAny(index.Any) || Unmasked.Value)
+        if (quoteIndex is not { } index || !text.AsSpan().ContainsAny(index.Any) || Unmasked.Value)
             return text;
         var (forms, pieces) = (index.Forms.GetAlternateLookup<ReadOnlySpan<char>>(), new List<(int, int)>());
         for (var at = 0; text.AsSpan(at).IndexOfAny(index.Any) is >= 0 and var ahead; at++)
@@ -88,12 +88,12 @@ public static partial class StoredQuotes
                         if (!form.Whole || text.TrimEnd('。') == form.Words)
                             pieces.Add((at + form.Start, form.Length));
         }
-        return InformantMask.Without(text, pieces, keepLength);
+        return InformantMask.ReplaceWithStars(text, pieces, keepLength);
     }
 
     /// <summary>Hides the quoted words in each string of a JSON document.</summary>
     public static string HideInJson(string json, bool keepLength = false) =>
-        known is null
+        quoteIndex is null
             ? json
             : JsonText()
                 .Replace(json, literal =>
@@ -103,14 +103,14 @@ public static partial class StoredQuotes
                 );
 
     /// <summary>The passages, and the whole values, in which a search for these words could match something hidden.</summary>
-    internal static (List<string> Within, List<string> Whole) MetBy(string[] searched)
+    internal static (List<string> Within, List<string> Whole) FindHiddenMatches(string[] searched)
     {
-        var forms = (known?.Quotes ?? []).Where(quote => searched.Any(words => Meets(words, quote))).SelectMany(FormsOf).ToLookup(form => form.Whole);
+        var forms = (quoteIndex?.Quotes ?? []).Where(quote => searched.Any(words => OverlapsHidden(words, quote))).SelectMany(BuildForms).ToLookup(form => form.Whole);
         return ([.. forms[false].Select(form => form.Words).Distinct()], [.. forms[true].Select(form => form.Words).Distinct()]);
     }
 
     // The words may reach beyond the quote on either side.
-    private static bool Meets(string words, Quote quote)
+    private static bool OverlapsHidden(string words, Quote quote)
     {
         var all = quote.Before + quote.Hidden + quote.After;
         for (var at = quote.Before.Length - words.Length + 1; at < quote.Before.Length + quote.Hidden.Length; at++)
@@ -123,7 +123,7 @@ public static partial class StoredQuotes
     }
 
     // One side is enough: a copy may have been cut or reworded on the other.
-    private static IEnumerable<Form> FormsOf(Quote quote)
+    private static IEnumerable<Form> BuildForms(Quote quote)
     {
         var (before, hidden, after) = quote;
         if (before.Length >= MinSide)

@@ -19,41 +19,41 @@ internal sealed class CompositeGlyphFilter : IFilter, IFilterProvider
 
     public bool IsSupported => true;
 
-    public IReadOnlyList<IFilter> GetFilters(DictionaryToken dictionary) => InPlaceOfFlate(DefaultFilterProvider.Instance.GetFilters(dictionary));
+    public IReadOnlyList<IFilter> GetFilters(DictionaryToken dictionary) => ReplaceFlate(DefaultFilterProvider.Instance.GetFilters(dictionary));
 
-    public IReadOnlyList<IFilter> GetNamedFilters(IReadOnlyList<NameToken> names) => InPlaceOfFlate(DefaultFilterProvider.Instance.GetNamedFilters(names));
+    public IReadOnlyList<IFilter> GetNamedFilters(IReadOnlyList<NameToken> names) => ReplaceFlate(DefaultFilterProvider.Instance.GetNamedFilters(names));
 
-    public IReadOnlyList<IFilter> GetAllFilters() => InPlaceOfFlate(DefaultFilterProvider.Instance.GetAllFilters());
+    public IReadOnlyList<IFilter> GetAllFilters() => ReplaceFlate(DefaultFilterProvider.Instance.GetAllFilters());
 
     public Memory<byte> Decode(Memory<byte> input, DictionaryToken streamDictionary, IFilterProvider filterProvider, int filterIndex)
     {
         var plain = new FlateFilter().Decode(input, streamDictionary, filterProvider, filterIndex);
         var isFont = streamDictionary.ContainsKey(NameToken.Length1) && (plain.Span is [0, 1, 0, 0, ..] || plain.Span.StartsWith("true"u8));
-        return isFont ? Widened(plain.ToArray()) : plain;
+        return isFont ? WidenOffsets(plain.ToArray()) : plain;
     }
 
-    private List<IFilter> InPlaceOfFlate(IEnumerable<IFilter> filters) => [.. filters.Select(filter => filter is FlateFilter ? this : filter)];
+    private List<IFilter> ReplaceFlate(IEnumerable<IFilter> filters) => [.. filters.Select(filter => filter is FlateFilter ? this : filter)];
 
     // The new glyphs and their index are appended, and the directory of tables is pointed at them.
-    private static byte[] Widened(byte[] font)
+    private static byte[] WidenOffsets(byte[] font)
     {
-        var (glyf, loca, head, count) = (Table("glyf"u8), Table("loca"u8), Table("head"u8), Two(Table("maxp"u8) + 4));
+        var (glyf, loca, head, count) = (Table("glyf"u8), Table("loca"u8), Table("head"u8), ReadUInt16(Table("maxp"u8) + 4));
         var (glyphs, index) = (new List<byte>(), new byte[4 * (count + 1)]);
         for (var at = 0; at < count; at++)
         {
-            Append(glyphs, font.AsSpan(Start(at)..Start(at + 1)));
+            Append(glyphs, font.AsSpan(GlyphOffset(at)..GlyphOffset(at + 1)));
             BinaryPrimitives.WriteInt32BigEndian(index.AsSpan(4 * (at + 1)), glyphs.Count);
         }
         font[head + 51] = 1;
-        Point("loca"u8, font.Length, index.Length);
-        Point("glyf"u8, font.Length + index.Length, glyphs.Count);
+        SetTableLocation("loca"u8, font.Length, index.Length);
+        SetTableLocation("glyf"u8, font.Length + index.Length, glyphs.Count);
         return [.. font, .. index, .. glyphs];
 
-        int Two(int at) => BinaryPrimitives.ReadUInt16BigEndian(font.AsSpan(at));
-        int Four(int at) => BinaryPrimitives.ReadInt32BigEndian(font.AsSpan(at));
-        int Table(ReadOnlySpan<byte> tag) => Four(font.AsSpan().IndexOf(tag) + 8);
-        int Start(int glyph) => glyf + (Two(head + 50) == 0 ? 2 * Two(loca + 2 * glyph) : Four(loca + 4 * glyph));
-        void Point(ReadOnlySpan<byte> tag, long offset, long length) =>
+        int ReadUInt16(int at) => BinaryPrimitives.ReadUInt16BigEndian(font.AsSpan(at));
+        int ReadInt32(int at) => BinaryPrimitives.ReadInt32BigEndian(font.AsSpan(at));
+        int Table(ReadOnlySpan<byte> tag) => ReadInt32(font.AsSpan().IndexOf(tag) + 8);
+        int GlyphOffset(int glyph) => glyf + (ReadUInt16(head + 50) == 0 ? 2 * ReadUInt16(loca + 2 * glyph) : ReadInt32(loca + 4 * glyph));
+        void SetTableLocation(ReadOnlySpan<byte> tag, long offset, long length) =>
             BinaryPrimitives.WriteInt64BigEndian(font.AsSpan(font.AsSpan().IndexOf(tag) + 8), (offset << 32) | length);
     }
 
@@ -75,12 +75,12 @@ internal sealed class CompositeGlyphFilter : IFilter, IFilterProvider
                     : 0
             );
             glyphs.AddRange(glyph[at], (byte)(flags | WideOffsets), glyph[at + 2], glyph[at + 3]);
-            glyphs.AddRange(offsets is [var x, var y] ? [Sign(x), x, Sign(y), y] : offsets);
+            glyphs.AddRange(offsets is [var x, var y] ? [SignByte(x), x, SignByte(y), y] : offsets);
             glyphs.AddRange(scales);
             (at, more) = (at + 4 + offsets.Length + scales.Length, (flags & MoreParts) != 0);
         }
         glyphs.AddRange(glyph[at..]);
 
-        static byte Sign(byte offset) => offset < 0x80 ? byte.MinValue : byte.MaxValue;
+        static byte SignByte(byte offset) => offset < 0x80 ? byte.MinValue : byte.MaxValue;
     }
 }

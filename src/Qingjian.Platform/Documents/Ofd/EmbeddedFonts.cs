@@ -9,14 +9,14 @@ internal sealed class EmbeddedFonts(string tag)
 
     private readonly List<(string Source, string Name, SortedDictionary<int, Glyph> Glyphs)> fonts = [];
 
-    public IEnumerable<(string Name, byte[] File)> Files => fonts.Select(font => (font.Name, TrueTypeFile.Of(font.Name, font.Glyphs)));
+    public IEnumerable<(string Name, byte[] File)> Files => fonts.Select(font => (font.Name, TrueTypeFile.Build(font.Name, font.Glyphs)));
 
     /// <summary>The name of the font that now has this letter.</summary>
     public string Add(PageLetter letter)
     {
         var (code, glyph) = (char.ConvertToUtf32(letter.Text, 0), letter.Glyph);
         foreach (var (source, name, glyphs) in fonts)
-            if (source == glyph.Font && (glyphs.TryGetValue(code, out var there) ? there == glyph : glyphs.Count < MaxGlyphs && glyphs.TryAdd(code, glyph)))
+            if (source == glyph.Font && (glyphs.TryGetValue(code, out var existing) ? existing == glyph : glyphs.Count < MaxGlyphs && glyphs.TryAdd(code, glyph)))
                 return name;
         // Windows allows a name 31 characters.
         var family = string.Concat(glyph.Font.Where(char.IsAsciiLetter).DefaultIfEmpty('F').Take(20));

@@ -63,16 +63,16 @@ internal sealed class PdfPageReader(PdfPages file, int number, CropBox crop, Use
             throw UnsupportedContentException.InTemplate("隐藏文字或者艺术字");
         var characters = (actualText ?? unicode).EnumerateRunes().Where(IsPrinted).Select(rune => rune.ToString()).ToList();
         actualText = actualText is null ? null : "";
-        var glyph = file.Glyphs.Of(font, code, string.Concat(characters), characterBoundingBox.Width);
+        var glyph = file.Glyphs.GetGlyph(font, code, string.Concat(characters), characterBoundingBox.Width);
         var matrix = renderingMatrix.Multiply(textMatrix).Multiply(transformationMatrix);
         var (filled, stroked) = (mode != TextRenderingMode.Stroke, mode != TextRenderingMode.Fill);
         // Not every reader can render a ligature such as fi, or the rare character of a name. These become shapes, over invisible text that a search finds.
-        var plain = filled && characters is [[var single]] && char.GetUnicodeCategory(single) != UnicodeCategory.PrivateUse;
+        var drawnAsText = filled && characters is [[var single]] && char.GetUnicodeCategory(single) != UnicodeCategory.PrivateUse;
         foreach (var character in characters)
-            Add(new PageLetter(glyph.Box.Through(matrix), clip, character, plain ? glyph : glyph with { Outline = [] }, matrix, plain ? FillInk() : default));
+            Add(new PageLetter(glyph.Box.Transform(matrix), clip, character, drawnAsText ? glyph : glyph with { Outline = [] }, matrix, drawnAsText ? FillInk() : default));
         // A font without a bold weight, such as 仿宋, is made bold by a line around each glyph.
-        if (stroked || !plain)
-            AddShape([.. glyph.Outline.Select(step => step.Through(matrix))], filled && !plain ? FillingRule.NonZeroWinding : null, stroked);
+        if (stroked || !drawnAsText)
+            AddShape([.. glyph.Outline.Select(step => step.Transform(matrix))], filled && !drawnAsText ? FillingRule.NonZeroWinding : null, stroked);
     }
 
     public override void BeginMarkedContent(NameToken name, NameToken? propertyDictionaryName, DictionaryToken? properties) =>
@@ -124,11 +124,11 @@ internal sealed class PdfPageReader(PdfPages file, int number, CropBox crop, Use
         var area = corners.Zip(corners.Skip(1).Concat(corners.Take(1)), (from, to) => from.X * to.Y - to.X * from.Y).Sum() / 2;
         if (path.Skip(1).Any(step => step.Kind is 'B' or 'M') || Math.Abs(area) < box.Area * 0.995)
             throw UnsupportedContentException.InTemplate("裁成特殊形状的图片或者渐变图形");
-        clip = clip.Within(box);
+        clip = clip.Intersect(box);
     }
 
     protected override void ClipToRectangle(PdfRectangle rectangle, FillingRule clippingRule) =>
-        clip = clip.Within(PageBox.Around([rectangle.BottomLeft, rectangle.TopRight]).Through(CurrentTransformationMatrix));
+        clip = clip.Intersect(PageBox.Around([rectangle.BottomLeft, rectangle.TopRight]).Transform(CurrentTransformationMatrix));
 
     public override void BeginSubpath() { }
 
@@ -167,7 +167,7 @@ internal sealed class PdfPageReader(PdfPages file, int number, CropBox crop, Use
 
     private void Extend(char kind, params PdfPoint[] points)
     {
-        path.Add(new PathStep(kind, points).Through(CurrentTransformationMatrix));
+        path.Add(new PathStep(kind, points).Transform(CurrentTransformationMatrix));
         CurrentPosition = points[^1];
     }
 
@@ -184,21 +184,21 @@ internal sealed class PdfPageReader(PdfPages file, int number, CropBox crop, Use
         if (steps.TrueForAll(step => step.Kind is 'M' or 'C'))
             return;
         var pen = stroked ? CurrentPen() : null;
-        var box = PageBox.Around(steps.SelectMany(step => step.Points)).Grown(2 * (pen?.Width ?? Hairline));
+        var box = PageBox.Around(steps.SelectMany(step => step.Points)).Inflate(2 * (pen?.Width ?? Hairline));
         Add(new PageShape(box, clip, steps, fill is null ? null : FillInk(), fill == FillingRule.EvenOdd, pen));
     }
 
     private void AddPicture(IPdfImage image)
     {
         var matrix = TransformationMatrix.FromValues(1, 0, 0, -1, 0, 1).Multiply(CurrentTransformationMatrix);
-        var alpha = Level(GetCurrentState().AlphaConstantNonStroking * groupOpacity);
-        Add(new PagePicture(new PageBox(0, 0, 1, 1).Through(matrix), clip, file.Pictures.Of(image), matrix, alpha));
+        var alpha = ToByte(GetCurrentState().AlphaConstantNonStroking * groupOpacity);
+        Add(new PagePicture(new PageBox(0, 0, 1, 1).Transform(matrix), clip, file.Pictures.GetFile(image), matrix, alpha));
     }
 
     // An item entirely outside the clip does not show in the PDF either.
     private void Add(PageItem item)
     {
-        if (item.Box.Within(clip).Area > 0)
+        if (item.Box.Intersect(clip).Area > 0)
             items.Add(item);
     }
 
@@ -224,10 +224,10 @@ internal sealed class PdfPageReader(PdfPages file, int number, CropBox crop, Use
         if (colour?.ColorSpace == ColorSpace.Pattern)
             throw UnsupportedContentException.InTemplate("渐变或者图案填充");
         var (red, green, blue) = colour?.ToRGBValues() ?? (0, 0, 0);
-        return new(Level(red), Level(green), Level(blue), Level(opacity * groupOpacity));
+        return new(ToByte(red), ToByte(green), ToByte(blue), ToByte(opacity * groupOpacity));
     }
 
-    private static byte Level(double share) => (byte)Math.Round(Math.Clamp(share, 0, 1) * 255);
+    private static byte ToByte(double share) => (byte)Math.Round(Math.Clamp(share, 0, 1) * 255);
 
     // The word joiners that hold lines together for LibreOffice would keep a search from finding the words.
     private static bool IsPrinted(Rune rune) => Rune.GetUnicodeCategory(rune) is not (UnicodeCategory.Control or UnicodeCategory.Format);

@@ -8,15 +8,15 @@ namespace Qingjian.Platform.Documents.Ofd;
 /// <summary>The pictures of a PDF as JPEG or PNG files. A picture that appears on every page is read once.</summary>
 internal sealed class PdfPictures
 {
-    private readonly Dictionary<(string Entries, string Digest), byte[]> known = [];
+    private readonly Dictionary<(string Entries, string Digest), byte[]> cache = [];
 
     public static bool IsJpeg(ReadOnlySpan<byte> bytes) => bytes is [0xFF, 0xD8, 0xFF, ..];
 
     /// <exception cref="UnsupportedContentException">The picture is of a kind that LibreOffice does not write, or is in CMYK.</exception>
-    public byte[] Of(IPdfImage image)
+    public byte[] GetFile(IPdfImage image)
     {
         var key = (image.ImageDictionary.ToString(), Convert.ToHexString(SHA256.HashData(image.RawBytes)));
-        return known.TryGetValue(key, out var file) ? file : known[key] = Read(image);
+        return cache.TryGetValue(key, out var file) ? file : cache[key] = Read(image);
     }
 
     private static byte[] Read(IPdfImage image)
@@ -29,7 +29,7 @@ internal sealed class PdfPictures
         if (image.Decode is [not 0, ..] || (image.MaskImage is null && image.ImageDictionary.ContainsKey(NameToken.Mask)))
             throw Unsupported();
         var jpeg = image.RawBytes.ToArray();
-        if (image.MaskImage is null && !IsTurned(jpeg))
+        if (image.MaskImage is null && !HasExifRotation(jpeg))
             return jpeg;
         return Photo.Decode(new MemoryStream(jpeg), "image/jpeg", int.MaxValue, (picture, _) =>
         {
@@ -37,7 +37,7 @@ internal sealed class PdfPictures
             picture.Orientation = Orientation.Undefined;
             if (image.MaskImage is not { } mask)
                 return picture.ToByteArray(MagickFormat.Jpeg);
-            using var alpha = Alpha(mask);
+            using var alpha = ReadAlphaMask(mask);
             alpha.Resize(new MagickGeometry(picture.Width, picture.Height) { IgnoreAspectRatio = true });
             picture.Alpha(AlphaAction.Set);
             picture.Composite(alpha, CompositeOperator.CopyAlpha);
@@ -46,7 +46,7 @@ internal sealed class PdfPictures
     }
 
     // A PDF ignores the EXIF orientation, whereas an OFD reader may follow it.
-    private static bool IsTurned(byte[] jpeg)
+    private static bool HasExifRotation(byte[] jpeg)
     {
         if (jpeg.AsSpan().IndexOf("Exif\0\0"u8) < 0)
             return false;
@@ -55,7 +55,7 @@ internal sealed class PdfPictures
         return head.Orientation > Orientation.TopLeft;
     }
 
-    private static MagickImage Alpha(IPdfImage mask)
+    private static MagickImage ReadAlphaMask(IPdfImage mask)
     {
         if (!mask.TryGetBytesAsMemory(out var samples))
             throw Unsupported();

@@ -35,7 +35,7 @@ internal sealed record Pen(Ink Ink, double Width, string Cap, string Join, IRead
 /// <summary>One step of a path, by its letter in OFD: M moves, L draws a line, Q a quadratic and B a cubic curve, and C closes.</summary>
 internal sealed record PathStep(char Kind, params PdfPoint[] Points)
 {
-    public PathStep Through(TransformationMatrix matrix) => new(Kind, Array.ConvertAll(Points, point => matrix.Transform(point)));
+    public PathStep Transform(TransformationMatrix matrix) => new(Kind, Array.ConvertAll(Points, point => matrix.Transform(point)));
 }
 
 internal readonly record struct PageBox(double Left, double Top, double Right, double Bottom)
@@ -50,11 +50,11 @@ internal readonly record struct PageBox(double Left, double Top, double Right, d
     public static PageBox Around(IEnumerable<PageBox> boxes) =>
         boxes.Aggregate((a, b) => new(Math.Min(a.Left, b.Left), Math.Min(a.Top, b.Top), Math.Max(a.Right, b.Right), Math.Max(a.Bottom, b.Bottom)));
 
-    public PageBox Within(PageBox other) =>
+    public PageBox Intersect(PageBox other) =>
         new(Math.Max(Left, other.Left), Math.Max(Top, other.Top), Math.Min(Right, other.Right), Math.Min(Bottom, other.Bottom));
 
-    public PageBox Grown(double by) => new(Left - by, Top - by, Right + by, Bottom + by);
+    public PageBox Inflate(double by) => new(Left - by, Top - by, Right + by, Bottom + by);
 
-    public PageBox Through(TransformationMatrix matrix) =>
+    public PageBox Transform(TransformationMatrix matrix) =>
         Around(new PdfPoint[] { new(Left, Top), new(Right, Top), new(Right, Bottom), new(Left, Bottom) }.Select(corner => matrix.Transform(corner)));
 }

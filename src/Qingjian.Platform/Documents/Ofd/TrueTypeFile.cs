@@ -18,7 +18,7 @@ internal static class TrueTypeFile
 
     /// <param name="name">In ASCII.</param>
     /// <param name="glyphs">By code point.</param>
-    public static byte[] Of(string name, SortedDictionary<int, Glyph> glyphs)
+    public static byte[] Build(string name, SortedDictionary<int, Glyph> glyphs)
     {
         // Glyph 0 stands for missing characters, and is empty.
         List<byte> outlines = [],
@@ -27,33 +27,33 @@ internal static class TrueTypeFile
         var (left, low, right, high, widest, maxPoints, maxContours) = (0, -Descent, Em, Ascent, Em, 0, 0);
         foreach (var glyph in glyphs.Values)
         {
-            var contours = Contours(glyph.Outline);
+            var contours = ToContours(glyph.Outline);
             var points = contours.SelectMany(contour => contour).ToList();
             int[] box = points.Count == 0 ? [0, 0, 0, 0] : [points.Min(p => p.X), points.Min(p => p.Y), points.Max(p => p.X), points.Max(p => p.Y)];
             if (points.Count > 0)
-                outlines.AddRange(Padded(Outline(contours, points, box)));
+                outlines.AddRange(PadToFourBytes(EncodeOutline(contours, points, box)));
             offsets.AddRange(Longs(outlines.Count));
-            metrics.AddRange(Shorts(Units(glyph.Advance), box[0]));
+            metrics.AddRange(Shorts(ToFontUnits(glyph.Advance), box[0]));
             (left, low, right, high) = (Math.Min(left, box[0]), Math.Min(low, box[1]), Math.Max(right, box[2]), Math.Max(high, box[3]));
-            widest = Math.Max(widest, Units(glyph.Advance));
+            widest = Math.Max(widest, ToFontUnits(glyph.Advance));
             (maxPoints, maxContours) = (Math.Max(maxPoints, points.Count), Math.Max(maxContours, contours.Count));
         }
         var (codes, count) = (glyphs.Keys.ToList(), glyphs.Count + 1);
-        return Joined([
-            ("OS/2", WindowsMetrics(codes, high, -low)),
-            ("cmap", CharacterMap(codes)),
+        return AssembleFile([
+            ("OS/2", BuildWindowsMetrics(codes, high, -low)),
+            ("cmap", BuildCharacterMap(codes)),
             ("glyf", [.. outlines, .. Longs(0)]),
             ("head", [.. Longs(0x10000, 0x10000, 0, 0x5F0F3CF5), .. Shorts(3, Em), .. new byte[16], .. Shorts(left, low, right, high, 0, 8, 2, 1, 0)]),
             ("hhea", Shorts(1, 0, Ascent, -Descent, 0, widest, left, 0, right, 1, 0, 0, 0, 0, 0, 0, 0, count)),
             ("hmtx", [.. metrics]),
             ("loca", [.. offsets]),
             ("maxp", [.. Shorts(1, 0, count, maxPoints, maxContours, 0, 0, 1), .. new byte[16]]),
-            ("name", Names(name)),
+            ("name", BuildNameTable(name)),
             ("post", [.. Longs(0x30000), .. new byte[28]]),
         ]);
     }
 
-    private static List<List<Point>> Contours(IReadOnlyList<PathStep> outline)
+    private static List<List<Point>> ToContours(IReadOnlyList<PathStep> outline)
     {
         List<List<Point>> contours =
         [
@@ -65,10 +65,10 @@ internal static class TrueTypeFile
             if (kind == 'M')
                 contours.Add([]);
             if (kind == 'B')
-                AddCubic(contours[^1], Scaled(from), Scaled(to[0]), Scaled(to[1]), Scaled(to[2]));
+                AddCubic(contours[^1], ScaleToEm(from), ScaleToEm(to[0]), ScaleToEm(to[1]), ScaleToEm(to[2]));
             else
                 for (var at = 0; at < to.Length; at++)
-                    contours[^1].Add(Rounded(Scaled(to[at]), at == to.Length - 1));
+                    contours[^1].Add(RoundPoint(ScaleToEm(to[at]), at == to.Length - 1));
             from = to.Length > 0 ? to[^1] : from;
         }
         return contours.FindAll(contour => contour.Count > 2);
@@ -84,10 +84,10 @@ internal static class TrueTypeFile
             AddCubic(contour, middle, (b + 2 * c + d) / 4, (c + d) / 2, d);
         }
         else
-            contour.AddRange(Rounded((3 * (b + c) - a - d) / 4, false), Rounded(d, true));
+            contour.AddRange(RoundPoint((3 * (b + c) - a - d) / 4, false), RoundPoint(d, true));
     }
 
-    private static byte[] Outline(List<List<Point>> contours, List<Point> points, int[] box)
+    private static byte[] EncodeOutline(List<List<Point>> contours, List<Point> points, int[] box)
     {
         var last = -1;
         return
@@ -100,28 +100,28 @@ internal static class TrueTypeFile
     }
 
     // Format 4, which every reader knows, and format 12, which also holds the rare characters above U+FFFF. Each character is a range of its own.
-    private static byte[] CharacterMap(List<int> codes)
+    private static byte[] BuildCharacterMap(List<int> codes)
     {
         int[] basic = [.. codes.Where(code => code < 0xFFFF), 0xFFFF];
         var toGlyph = basic.Select((code, at) => code == 0xFFFF ? 1 : at + 1 - code);
-        var four = Shorts([
+        var format4 = Shorts([
             4,
             16 + 8 * basic.Length,
             0,
             2 * basic.Length,
-            .. Search(basic.Length, 2),
+            .. BuildSearchFields(basic.Length, 2),
             .. basic,
             0,
             .. basic,
             .. toGlyph,
             .. new int[basic.Length],
         ]);
-        var twelve = Longs([12 << 16, 16 + 12 * codes.Count, 0, codes.Count, .. codes.SelectMany((code, at) => new[] { code, code, at + 1 })]);
-        return [.. Shorts(0, 2, 3, 1), .. Longs(20), .. Shorts(3, 10), .. Longs(20 + four.Length), .. four, .. twelve];
+        var format12 = Longs([12 << 16, 16 + 12 * codes.Count, 0, codes.Count, .. codes.SelectMany((code, at) => new[] { code, code, at + 1 })]);
+        return [.. Shorts(0, 2, 3, 1), .. Longs(20), .. Shorts(3, 10), .. Longs(20 + format4.Length), .. format4, .. format12];
     }
 
     // A regular weight that may be embedded for viewing and printing, and that covers Latin and simplified Chinese.
-    private static byte[] WindowsMetrics(List<int> codes, int above, int below) =>
+    private static byte[] BuildWindowsMetrics(List<int> codes, int above, int below) =>
         [
             .. Shorts(1, Em, 400, 5, 4, Em / 2, Em / 2, 0, Em / 8, Em / 2, Em / 2, 0, Em / 2, Em / 20, Em / 4, 0),
             .. new byte[10],
@@ -132,21 +132,21 @@ internal static class TrueTypeFile
         ];
 
     // Names 1 to 6: family, style, identifier, full name, version and PostScript name.
-    private static byte[] Names(string name)
+    private static byte[] BuildNameTable(string name)
     {
         string[] names = [name, "Regular", name, name, "Version 1.0", name];
         var records = names.SelectMany((text, at) => new[] { 3, 1, 0x409, at + 1, 2 * text.Length, 2 * names[..at].Sum(before => before.Length) });
         return [.. Shorts([0, names.Length, 6 + 12 * names.Length, .. records]), .. Encoding.BigEndianUnicode.GetBytes(string.Concat(names))];
     }
 
-    private static byte[] Joined((string Tag, byte[] Bytes)[] tables)
+    private static byte[] AssembleFile((string Tag, byte[] Bytes)[] tables)
     {
-        List<byte> directory = [.. Shorts([1, 0, tables.Length, .. Search(tables.Length, 16)])],
+        List<byte> directory = [.. Shorts([1, 0, tables.Length, .. BuildSearchFields(tables.Length, 16)])],
             body = [];
         var head = 0;
         foreach (var (tag, bytes) in tables)
         {
-            var (offset, padded) = (12 + 16 * tables.Length + body.Count, Padded(bytes));
+            var (offset, padded) = (12 + 16 * tables.Length + body.Count, PadToFourBytes(bytes));
             head = tag == "head" ? offset : head;
             directory.AddRange([.. Encoding.ASCII.GetBytes(tag), .. Longs(Checksum(padded), offset, bytes.Length)]);
             body.AddRange(padded);
@@ -157,7 +157,7 @@ internal static class TrueTypeFile
     }
 
     // The three fields that prepare a binary search.
-    private static int[] Search(int count, int size) => [size << int.Log2(count), int.Log2(count), size * count - (size << int.Log2(count))];
+    private static int[] BuildSearchFields(int count, int size) => [size << int.Log2(count), int.Log2(count), size * count - (size << int.Log2(count))];
 
     private static int Checksum(byte[] bytes)
     {
@@ -177,11 +177,11 @@ internal static class TrueTypeFile
 
     private static byte[] Longs(params int[] values) => Shorts([.. values.SelectMany(value => new[] { value >> 16, value })]);
 
-    private static byte[] Padded(byte[] bytes) => [.. bytes, .. new byte[-bytes.Length & 3]];
+    private static byte[] PadToFourBytes(byte[] bytes) => [.. bytes, .. new byte[-bytes.Length & 3]];
 
-    private static int Units(double length) => (int)Math.Round(length * Em);
+    private static int ToFontUnits(double length) => (int)Math.Round(length * Em);
 
-    private static Vector2 Scaled(PdfPoint point) => new((float)point.X * Em, (float)point.Y * Em);
+    private static Vector2 ScaleToEm(PdfPoint point) => new((float)point.X * Em, (float)point.Y * Em);
 
-    private static Point Rounded(Vector2 point, bool onCurve) => new((int)MathF.Round(point.X), (int)MathF.Round(point.Y), onCurve);
+    private static Point RoundPoint(Vector2 point, bool onCurve) => new((int)MathF.Round(point.X), (int)MathF.Round(point.Y), onCurve);
 }

@@ -13,13 +13,13 @@ namespace Qingjian.Platform.Documents.OfficialSeals;
 /// such a file shows the check code anyway.</summary>
 internal static class CheckSealedFile
 {
-    public const int Largest = 20 << 20;
-    public const int AnHour = 60;
+    public const int MaxBytes = 20 << 20;
+    public const int CallsPerHour = 60;
 
     private static readonly TimeSpan LongestUpload = TimeSpan.FromMinutes(2);
 
     // Bounds the memory that the files of strangers take in this process.
-    private static readonly SemaphoreSlim Places = new(8);
+    private static readonly SemaphoreSlim UploadSlots = new(8);
 
     /// <param name="Paper">What the check by code answers. It also counts as cancelled when it was issued anew or its matter was withdrawn.</param>
     /// <param name="Annulled">This use of the seal was annulled.</param>
@@ -36,13 +36,13 @@ internal static class CheckSealedFile
         papers
             .MapPost("/check-file", Handle)
             .Open()
-            .WithMetadata(new RequestSizeLimitAttribute(Largest))
-            .AtMost(AnHour, "核验文件的次数太多，请过一小时再试，或者改用文书上的核验码。")
+            .WithMetadata(new RequestSizeLimitAttribute(MaxBytes))
+            .LimitPerHour(CallsPerHour, "核验文件的次数太多，请过一小时再试，或者改用文书上的核验码。")
             .WithSummary("核验盖有电子印章的文件，请求体为 PDF 或者 OFD 文件本身");
 
     private static async Task<Outcome<Answer>> Handle(HttpRequest request, PlatformDb db, SigningKeys keys, CancellationToken ct)
     {
-        if (!await Places.WaitAsync(0, ct))
+        if (!await UploadSlots.WaitAsync(0, ct))
             return Refusal.TooMany;
         try
         {
@@ -58,7 +58,7 @@ internal static class CheckSealedFile
         }
         finally
         {
-            Places.Release();
+            UploadSlots.Release();
         }
     }
 
@@ -69,14 +69,14 @@ internal static class CheckSealedFile
             return Unconfirmed(check.Verdict, check.Message);
         // A key can also be used outside this program, so its signature alone does not prove an approved use of the seal.
         if (
-            await db.StampedWithDigest(Convert.ToHexStringLower(SHA256.HashData(file)), ct) is not { } stamped
+            await db.FindStampedByDigest(Convert.ToHexStringLower(SHA256.HashData(file)), ct) is not { } stamped
             || await db.Set<Paper>().IgnoreQueryFilters().AsNoTracking().FirstOrDefaultAsync(each => each.Id == stamped.PaperId, ct) is not { } paper
         )
             return Unconfirmed(
                 SignatureVerdict.Foreign,
                 "文件完整，用的也是本机关的证书，但系统里没有它的用印记录。印章的样张就是这样；不是样张的，请向文书上写明的机关核实。"
             );
-        var head = await CheckPaper.Of(db, await IssuedPapers.Of(db, paper, ct), ct);
+        var head = await CheckPaper.BuildResult(db, await IssuedPapers.ToIssued(db, paper, ct), ct);
         var origin = stamped.SealName.Contains(AgencySeals.SelfMadeMark, StringComparison.Ordinal) ? "所盖的是本机关自制的印章，不是制章单位制发的。" : "";
         return new(check.Verdict, check.Message + origin, check.Signer, check.SignedAt, head, stamped.AnnulledReason is not null);
     }

@@ -50,7 +50,7 @@ internal static class OfficialSealsModule
             .AddHandler<StampDue, AskForStamp>()
             .AddHandler<StampingChanged, WatchStampRequests>()
             .AddHandler<SignatureDue, AskToCountersign>()
-            .AddRecurring<WatchStampRequests>(WatchStampRequests.Every);
+            .AddRecurring<WatchStampRequests>(WatchStampRequests.Interval);
 
     public static void MapOfficialSeals(this IEndpointRouteBuilder app)
     {
@@ -64,11 +64,11 @@ internal static class OfficialSealsModule
             .Requires(Permission.ManageSeals)
             .WithSummary("登记电子印章");
         seals
-            .MapGet("/choices", (RegisterOfficialSeal register, CancellationToken ct) => register.Choices(ct))
+            .MapGet("/choices", (RegisterOfficialSeal register, CancellationToken ct) => register.ListChoices(ct))
             .Requires(Permission.ManageSeals)
             .WithSummary("可以登记印章的机关及其人员");
-        seals.MapGet("/{id}/condition", ReadOfficialSeals.ConditionOf).Requires(Permission.ReadCases).WithSummary("印章的证书、图样和须处理的问题");
-        seals.MapGet("/{id}/sample", ReadOfficialSeals.Sample).Requires(Permission.ReadCases).WithSummary("下载试盖的样张");
+        seals.MapGet("/{id}/condition", ReadOfficialSeals.ReadCondition).Requires(Permission.ReadCases).WithSummary("印章的证书、图样和须处理的问题");
+        seals.MapGet("/{id}/sample", ReadOfficialSeals.DownloadSample).Requires(Permission.ReadCases).WithSummary("下载试盖的样张");
 
         var requests = app.MapGroup("/api/stamp-requests").WithTags("电子印章");
         requests.MapList(StampRequestStateMachine.Table, ReadStampRequests.Definition);
@@ -78,7 +78,7 @@ internal static class OfficialSealsModule
             .MapPost("/", (AskForStamp.Request request, AskForStamp input, CancellationToken ct) => input.Handle(request, ct))
             .Requires(Permission.ReadCases)
             .WithSummary("为一份文书申请用印");
-        requests.MapGet("/of-papers", ReadStampRequests.OfPapers).Requires(Permission.ReadCases).WithSummary("一批文书的用印进展");
+        requests.MapGet("/of-papers", ReadStampRequests.ListForPapers).Requires(Permission.ReadCases).WithSummary("一批文书的用印进展");
 
         var signatures = app.MapGroup("/api/countersignatures").WithTags("文书签名");
         signatures.MapWorkflow(CountersignatureStateMachine.Table, ReadCountersignatures.Definition);
@@ -87,13 +87,13 @@ internal static class OfficialSealsModule
             .Requires(Permission.ReadCases)
             .WithSummary("请同事在文书上签名");
 
-        var own = app.MapGroup("/api/my/signature").WithTags("文书签名");
-        own.MapGet("/", OwnSignature.Read).Requires(Permission.ReadCases).WithSummary("本人的手写签名");
-        own.MapPut("/", OwnSignature.Save).Requires(Permission.ReadCases).WithMetadata(Reauthentication.ByPolicy).WithSummary("保存本人的手写签名");
-        own.MapDelete("/", OwnSignature.Remove).Requires(Permission.ReadCases).WithSummary("删除本人的手写签名");
+        var mySignature = app.MapGroup("/api/my/signature").WithTags("文书签名");
+        mySignature.MapGet("/", OwnSignature.Read).Requires(Permission.ReadCases).WithSummary("本人的手写签名");
+        mySignature.MapPut("/", OwnSignature.Save).Requires(Permission.ReadCases).WithMetadata(Reauthentication.ByPolicy).WithSummary("保存本人的手写签名");
+        mySignature.MapDelete("/", OwnSignature.Remove).Requires(Permission.ReadCases).WithSummary("删除本人的手写签名");
 
         var papers = app.MapGroup("/api/papers").WithTags("papers");
-        papers.MapGet("/{id}/readers", ReadStampRequests.Readers).Requires(Permission.ReadCases).WithSummary("可以为文书签名或者代为盖章的人员");
-        papers.MapGet("/{id}/signatures", ReadCountersignatures.Sheet).Requires(Permission.ReadCases).WithSummary("文书的签名页");
+        papers.MapGet("/{id}/readers", ReadStampRequests.ListReaders).Requires(Permission.ReadCases).WithSummary("可以为文书签名或者代为盖章的人员");
+        papers.MapGet("/{id}/signatures", ReadCountersignatures.ReadSheet).Requires(Permission.ReadCases).WithSummary("文书的签名页");
     }
 }

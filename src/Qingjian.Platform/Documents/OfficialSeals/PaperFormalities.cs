@@ -13,14 +13,14 @@ public static class PaperFormalities
     public static bool WantsSeal(this Paper paper) => AskForStamp.TakesSeal(paper);
 
     /// <summary>Ids of those papers on which a requested signature is still awaited, was declined, or is to be written by hand.</summary>
-    public static Task<List<string>> UnsignedAmong(this ModuleDb db, IReadOnlyList<string> papers, CancellationToken ct) =>
+    public static Task<List<string>> FindUnsignedIds(this ModuleDb db, IReadOnlyList<string> papers, CancellationToken ct) =>
         db.Set<Countersignature>()
             .Where(each => papers.Contains(each.PaperId) && each.State != CountersignatureState.Signed)
             .Select(each => each.PaperId)
             .ToListAsync(ct);
 
     /// <summary>The requests whose entries in the evidence log prove who approved, stamped and signed the papers.</summary>
-    public static async Task<List<EvidenceObject>> RequestsOn(this ModuleDb db, IReadOnlyList<string> papers, CancellationToken ct) =>
+    public static async Task<List<EvidenceObject>> ListRequestsOn(this ModuleDb db, IReadOnlyList<string> papers, CancellationToken ct) =>
         [
             .. await db.Set<StampRequest>()
                 .Where(each => papers.Contains(each.PaperId))

@@ -7,7 +7,7 @@ namespace Qingjian.Platform.Documents.OfficialSeals;
 internal static class PaperParty
 {
     /// <summary>Null where the paper does not say. Only a paper for a party is read for its addressee: other letters may go to an informant.</summary>
-    public static string? Of(Paper paper)
+    public static string? FindName(Paper paper)
     {
         var blocks = PaperContent.FromJson(paper.Content).Blocks;
         var fields = blocks.OfType<Form>().SelectMany(form => form.Rows).SelectMany(row => row.Fields);

@@ -8,7 +8,7 @@ namespace Qingjian.Platform.Documents.PaperFonts;
 [Job("检查中文字体", InEach = NodeRoles.Web | NodeRoles.Worker, StoresNothing = true)]
 internal sealed class LookAtFonts(PaperFaces faces) : IRecurringJob
 {
-    public static readonly TimeSpan Every = TimeSpan.FromHours(1);
+    public static readonly TimeSpan Interval = TimeSpan.FromHours(1);
 
-    public Task Run(CancellationToken ct) => PdfConverter.Program() is null ? Task.CompletedTask : faces.Look(ct);
+    public Task Run(CancellationToken ct) => PdfConverter.FindLibreOffice() is null ? Task.CompletedTask : faces.Refresh(ct);
 }

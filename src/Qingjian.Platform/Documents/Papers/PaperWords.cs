@@ -14,10 +14,10 @@ public static class PaperWords
     }
 
     /// <summary>390000元（大写：叁拾玖万元整）.</summary>
-    public static string Of(Money amount) => $"{Figures(amount)}元（大写：人民币{amount.InCapitals()}）";
+    public static string Of(Money amount) => $"{FormatFigures(amount)}元（大写：人民币{amount.InCapitals()}）";
 
     /// <summary>390000 or 390000.50: no separators, as papers write it.</summary>
-    public static string Figures(Money amount) =>
+    public static string FormatFigures(Money amount) =>
         amount.Yuan == decimal.Truncate(amount.Yuan)
             ? amount.Yuan.ToString("0", CultureInfo.InvariantCulture)
             : amount.Yuan.ToString("0.00", CultureInfo.InvariantCulture);

@@ -16,5 +16,5 @@ public static class Passages
     public static Paragraph Ending(string text) => new(text) { Ends = true };
 
     /// <summary>With exactly one full stop at the end.</summary>
-    public static string Ended(string text) => text.Trim().TrimEnd('。', '；', '.', ';') + "。";
+    public static string WithFullStop(string text) => text.Trim().TrimEnd('。', '；', '.', ';') + "。";
 }

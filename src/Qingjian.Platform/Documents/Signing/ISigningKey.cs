@@ -16,7 +16,7 @@ internal delegate Task<Outcome<byte[]>> SignMessage(SignerCertificate certificat
 /// <summary>Returns only signatures that verify against the certificate.</summary>
 internal sealed class VerifiedKey(SignerCertificate certificate, SignMessage sign) : ISigningKey
 {
-    public static readonly Refusal Wrong = Refusal.Of(
+    public static readonly Refusal WrongSignature = Refusal.Of(
         "signing-wrong",
         "得到的签名没有通过验证，没有使用。设备或者签章服务里的密钥可能已经更换，请在“签名密钥”中导入与它对应的证书。"
     );
@@ -28,6 +28,6 @@ internal sealed class VerifiedKey(SignerCertificate certificate, SignMessage sig
         if (!(await sign(certificate, message, ct)).Try(out var signature, out var why))
             return why;
         signature = KeyAlgorithms.AsDer(signature);
-        return certificate.Verifies(message, signature) ? signature : Wrong;
+        return certificate.Verifies(message, signature) ? signature : WrongSignature;
     }
 }

@@ -29,7 +29,7 @@ public enum KeyAlgorithm
 internal static class KeyAlgorithms
 {
     /// <summary>Null for any other key. The size is checked before any arithmetic, because the key may be a stranger's.</summary>
-    public static KeyAlgorithm? Of(SubjectPublicKeyInfo key)
+    public static KeyAlgorithm? Detect(SubjectPublicKeyInfo key)
     {
         if (PkcsObjectIdentifiers.RsaEncryption.Equals(key.Algorithm.Algorithm))
             return RsaPublicKeyStructure.GetInstance(key.ParsePublicKey()).Modulus.BitLength is >= 2047 and <= 4096 ? KeyAlgorithm.Rsa : null;

@@ -23,10 +23,10 @@ public sealed class SignerCertificate
     internal SignerCertificate(IReadOnlyList<X509Certificate> chain)
     {
         Chain = chain;
-        Algorithm = KeyAlgorithms.Of(Own.SubjectPublicKeyInfo) ?? throw new CryptographicException("The algorithm of the key is not supported.");
+        Algorithm = KeyAlgorithms.Detect(Own.SubjectPublicKeyInfo) ?? throw new CryptographicException("The algorithm of the key is not supported.");
         View = new(
-            Common(Own.SubjectDN),
-            Common(Own.IssuerDN),
+            GetCommonName(Own.SubjectDN),
+            GetCommonName(Own.IssuerDN),
             Own.SerialNumber.ToString(16).ToUpperInvariant(),
             new(Own.NotBefore.Ticks, TimeSpan.Zero),
             new(Own.NotAfter.Ticks, TimeSpan.Zero),
@@ -45,11 +45,11 @@ public sealed class SignerCertificate
     internal X509Certificate Own => Chain[0];
 
     /// <summary>Why nothing may be signed with the certificate at that instant; null when it is valid.</summary>
-    public Refusal? FaultAt(DateTimeOffset at) =>
+    public Refusal? CheckValidAt(DateTimeOffset at) =>
         at > View.NotAfter
-            ? Refusal.Of("certificate-expired", $"证书已于{Minute(View.NotAfter)}到期，不能盖章。请向电子认证机构办理续期，再在“签名密钥”中导入新证书。")
+            ? Refusal.Of("certificate-expired", $"证书已于{FormatMinute(View.NotAfter)}到期，不能盖章。请向电子认证机构办理续期，再在“签名密钥”中导入新证书。")
         : at < View.NotBefore
-            ? Refusal.Of("certificate-early", $"证书从{Minute(View.NotBefore)}起才有效，现在不能使用。请届时再办；已过这个时间的，请核对服务器的时钟。")
+            ? Refusal.Of("certificate-early", $"证书从{FormatMinute(View.NotBefore)}起才有效，现在不能使用。请届时再办；已过这个时间的，请核对服务器的时钟。")
         : null;
 
     internal static SignerCertificate FromText(string text) => new([.. text.Split(' ').Select(each => new X509Certificate(Convert.FromBase64String(each)))]);
@@ -83,7 +83,7 @@ public sealed class SignerCertificate
         return KeyAlgorithms.Sm3([.. identity, .. message]);
     }
 
-    private static string Common(X509Name name) => name.GetValueList(X509Name.CN).LastOrDefault() ?? name.ToString();
+    private static string GetCommonName(X509Name name) => name.GetValueList(X509Name.CN).LastOrDefault() ?? name.ToString();
 
-    internal static string Minute(DateTimeOffset at) => BeijingTime.ClockOf(at).ToString("yyyy年M月d日H时mm分", CultureInfo.InvariantCulture);
+    internal static string FormatMinute(DateTimeOffset at) => BeijingTime.ClockOf(at).ToString("yyyy年M月d日H时mm分", CultureInfo.InvariantCulture);
 }

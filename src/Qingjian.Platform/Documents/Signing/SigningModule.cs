@@ -8,7 +8,7 @@ namespace Qingjian.Platform.Documents.Signing;
 /// <summary>Signing keys and their certificates.</summary>
 internal static class SigningModule
 {
-    public const Permission Manages = Permission.ManageSeals;
+    public const Permission ManagePermission = Permission.ManageSeals;
 
     public static IServiceCollection AddSigning(this IServiceCollection services, IConfiguration configuration)
     {

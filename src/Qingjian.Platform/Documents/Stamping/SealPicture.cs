@@ -6,21 +6,21 @@ namespace Qingjian.Platform.Documents.Stamping;
 
 /// <summary>The imprint of a seal: ink on a transparent background.</summary>
 /// <param name="Millimetres">Its width on the page; the height follows from the picture.</param>
-public sealed record SealPicture(byte[] Png, int Millimetres = SealPicture.Usual)
+public sealed record SealPicture(byte[] Png, int Millimetres = SealPicture.UsualWidth)
 {
     /// <summary>Widths in millimetres.</summary>
-    public const int Usual = 42,
-        Min = 15,
-        Max = 60;
+    public const int UsualWidth = 42,
+        MinWidth = 15,
+        MaxWidth = 60;
 
     // 300 dpi at the usual width.
     private const uint Pixels = 496;
 
-    internal static Refusal? RefuseWidth(int millimetres) =>
-        millimetres is < Min or > Max ? Refusal.OfField("seal-size", "millimetres", $"印章的直径应在 {Min} 到 {Max} 毫米之间，请按实物印章填写。") : null;
+    internal static Refusal? CheckWidth(int millimetres) =>
+        millimetres is < MinWidth or > MaxWidth ? Refusal.OfField("seal-size", "millimetres", $"印章的直径应在 {MinWidth} 到 {MaxWidth} 毫米之间，请按实物印章填写。") : null;
 
     /// <param name="ink">White where the seal prints, black elsewhere.</param>
-    internal static SealPicture Of(MagickImage ink, int millimetres)
+    internal static SealPicture FromInk(MagickImage ink, int millimetres)
     {
         ink.Resize(Pixels, Pixels);
         using var pixels = ink.GetPixels();
@@ -33,19 +33,19 @@ public sealed record SealPicture(byte[] Png, int Millimetres = SealPicture.Usual
     }
 
     /// <summary>The picture of an issued seal in its own colour and shape. Null where it is no raster picture.</summary>
-    internal static SealPicture? Of(IssuedSeal seal, int millimetres)
+    internal static SealPicture? FromIssuedSeal(IssuedSeal seal, int millimetres)
     {
         try
         {
-            var type = FileKinds.Of(seal.Picture.AsSpan(0, Math.Min(seal.Picture.Length, FileKinds.Head)), "") ?? FileKinds.Unknown;
-            return new(Photo.Decode(new MemoryStream(seal.Picture), type, (int)Pixels, (picture, _) => WithoutGround(picture)), millimetres);
+            var type = FileKinds.DetectType(seal.Picture.AsSpan(0, Math.Min(seal.Picture.Length, FileKinds.HeadBytes)), "") ?? FileKinds.Unknown;
+            return new(Photo.Decode(new MemoryStream(seal.Picture), type, (int)Pixels, (picture, _) => RemoveBackground(picture)), millimetres);
         }
         catch (UnopenableException)
         {
             return null;
         }
 
-        byte[] WithoutGround(MagickImage picture)
+        byte[] RemoveBackground(MagickImage picture)
         {
             Photo.Flatten(picture);
             picture.Resize(HasSize(seal) ? new MagickGeometry($"{Pixels}x{Pixels * seal.Height / seal.Width}!") : new MagickGeometry(Pixels, Pixels));
@@ -58,17 +58,17 @@ public sealed record SealPicture(byte[] Png, int Millimetres = SealPicture.Usual
     }
 
     /// <summary>Whether the size that an issued seal states is plausible in millimetres.</summary>
-    internal static bool HasSize(IssuedSeal seal) => seal is { Width: >= Min and <= Max, Height: >= Min and <= Max };
+    internal static bool HasSize(IssuedSeal seal) => seal is { Width: >= MinWidth and <= MaxWidth, Height: >= MinWidth and <= MaxWidth };
 
-    private static byte[] AsPng(byte[] rgba, MagickImage size)
+    private static byte[] AsPng(byte[] rgba, MagickImage sizeSource)
     {
         using var picture = new MagickImage(
             rgba,
             new MagickReadSettings
             {
                 Format = MagickFormat.Rgba,
-                Width = size.Width,
-                Height = size.Height,
+                Width = sizeSource.Width,
+                Height = sizeSource.Height,
                 Depth = 8,
             }
         );

@@ -12,62 +12,62 @@ public static class SealScan
         MinSide = 140;
 
     // On a scale to 255. Anything less red counts as paper.
-    private const int Faint = 36;
+    private const int MinRedness = 36;
 
     /// <summary>The largest imprint in the picture, or what to do to get a better one.</summary>
-    public static Outcome<SealPicture> Read(byte[] upload, int millimetres = SealPicture.Usual)
+    public static Outcome<SealPicture> Read(byte[] upload, int millimetres = SealPicture.UsualWidth)
     {
-        if (SealPicture.RefuseWidth(millimetres) is { } why)
+        if (SealPicture.CheckWidth(millimetres) is { } why)
             return why;
-        var type = FileKinds.Of(upload.AsSpan(0, Math.Min(upload.Length, FileKinds.Head)), "");
-        if (type is null || !FileKinds.IsShown(type))
-            return Refused("seal-picture-kind", "印模须是 JPG、PNG、TIFF、WebP 或者 HEIC 图片。扫描仪存成 PDF 或者 BMP 的，请改存为 JPG。");
+        var type = FileKinds.DetectType(upload.AsSpan(0, Math.Min(upload.Length, FileKinds.HeadBytes)), "");
+        if (type is null || !FileKinds.IsInlineImage(type))
+            return RefuseFile("seal-picture-kind", "印模须是 JPG、PNG、TIFF、WebP 或者 HEIC 图片。扫描仪存成 PDF 或者 BMP 的，请改存为 JPG。");
         try
         {
-            return Photo.Decode(new MemoryStream(upload), type, LongestSide * 2 / 3, (picture, _) => Cut(picture, millimetres));
+            return Photo.Decode(new MemoryStream(upload), type, LongestSide * 2 / 3, (picture, _) => ExtractImprint(picture, millimetres));
         }
         catch (UnopenableException fault)
         {
-            return Refused(fault.Refusal.Code, fault.Message);
+            return RefuseFile(fault.Refusal.Code, fault.Message);
         }
     }
 
-    private static Outcome<SealPicture> Cut(MagickImage picture, int millimetres)
+    private static Outcome<SealPicture> ExtractImprint(MagickImage picture, int millimetres)
     {
         picture.Scale(new MagickGeometry(LongestSide, LongestSide) { Greater = true });
         Photo.Flatten(picture);
-        var (redness, across) = (Redness(picture), (int)picture.Width);
-        var patches = Patches(redness, across);
+        var (redness, rowWidth) = (ComputeRedness(picture), (int)picture.Width);
+        var patches = FindPatches(redness, rowWidth);
         if (patches.Count == 0)
-            return Refused("seal-picture-no-red", "图片里找不到红色的印章。请用红色印泥盖在白纸上，彩色扫描或者拍照后上传。");
+            return RefuseFile("seal-picture-no-red", "图片里找不到红色的印章。请用红色印泥盖在白纸上，彩色扫描或者拍照后上传。");
         // Where the rim has gaps, its parts still reach into each other's boxes.
         var box = patches.MaxBy(patch => patch.Area);
         for (PageBox before = default; box != before; )
         {
             before = box;
-            box = PageBox.Around(patches.Where(patch => patch.Within(before).Area > 0));
+            box = PageBox.Around(patches.Where(patch => patch.Intersect(before).Area > 0));
         }
         var (width, height) = ((int)box.Width, (int)box.Height);
         if (Math.Max(width, height) < MinSide)
-            return Refused("seal-picture-small", "图片里的印章太小，盖出来看不清。请用 300 dpi 扫描，或者靠近一些拍照。");
+            return RefuseFile("seal-picture-small", "图片里的印章太小，盖出来看不清。请用 300 dpi 扫描，或者靠近一些拍照。");
         var levels = new byte[width * height];
         for (var row = 0; row < height; row++)
-            Array.Copy(redness, ((int)box.Top + row) * across + (int)box.Left, levels, row * width, width);
-        var inked = Array.FindAll(levels, level => level > Faint);
+            Array.Copy(redness, ((int)box.Top + row) * rowWidth + (int)box.Left, levels, row * width, width);
+        var inked = Array.FindAll(levels, level => level > MinRedness);
         // An agency's seal is round or oval. Red in the corners of its box is a mat or a table.
         var corners = Enumerable
             .Range(0, levels.Length)
-            .Count(at => levels[at] > Faint && double.Hypot(at % width / box.Width - 0.5, at / width / box.Height - 0.5) > 0.56);
+            .Count(at => levels[at] > MinRedness && double.Hypot(at % width / box.Width - 0.5, at / width / box.Height - 0.5) > 0.56);
         if (Math.Max(width, height) > 1.7 * Math.Min(width, height) || inked.Length > levels.Length * 0.7 || corners > inked.Length / 20)
-            return Refused(
+            return RefuseFile(
                 "seal-picture-shape",
                 "图片里的红色部分不像一枚圆形或者椭圆形的印章。请在白纸上只盖一枚，正对着拍照或者扫描，不要拍进红色的桌面或者垫板。"
             );
 
         // A pale imprint comes out as strong as a fresh one.
-        var full = inked.Average(level => (double)level);
-        var paper = Math.Max(Faint, full * 0.4);
-        levels = Array.ConvertAll(levels, level => (byte)Math.Clamp((level - paper) * 255 / (full - paper), 0, 255));
+        var meanInkLevel = inked.Average(level => (double)level);
+        var paperLevel = Math.Max(MinRedness, meanInkLevel * 0.4);
+        levels = Array.ConvertAll(levels, level => (byte)Math.Clamp((level - paperLevel) * 255 / (meanInkLevel - paperLevel), 0, 255));
         using var ink = new MagickImage(
             levels,
             new MagickReadSettings
@@ -78,11 +78,11 @@ public static class SealScan
                 Depth = 8,
             }
         );
-        return SealPicture.Of(ink, millimetres);
+        return SealPicture.FromInk(ink, millimetres);
     }
 
     // Red above green as a share of the brightness, which a shadow does not change. Yellow counts against it, for lamplight and wood.
-    private static byte[] Redness(MagickImage picture)
+    private static byte[] ComputeRedness(MagickImage picture)
     {
         using var pixels = picture.GetPixels();
         var rgb = pixels.ToByteArray("RGB")!;
@@ -96,14 +96,14 @@ public static class SealScan
     }
 
     // The box of each patch of red. Patches are joined on a coarse grid, which bridges small gaps and overlooks single pixels.
-    private static List<PageBox> Patches(byte[] redness, int across)
+    private static List<PageBox> FindPatches(byte[] redness, int rowWidth)
     {
-        var side = Math.Max(4, Math.Max(across, redness.Length / across) / 150);
+        var side = Math.Max(4, Math.Max(rowWidth, redness.Length / rowWidth) / 150);
         var cells = new Dictionary<(int X, int Y), PageBox>();
-        for (var at = 0; at < redness.Length - across - 1; at++)
-            if (redness[at] > Faint && redness[at + 1] > Faint && redness[at + across] > Faint && at % across < across - 1)
+        for (var at = 0; at < redness.Length - rowWidth - 1; at++)
+            if (redness[at] > MinRedness && redness[at + 1] > MinRedness && redness[at + rowWidth] > MinRedness && at % rowWidth < rowWidth - 1)
             {
-                var (y, x) = Math.DivRem(at, across);
+                var (y, x) = Math.DivRem(at, rowWidth);
                 var box = cells.GetValueOrDefault((x / side, y / side), new(x, y, x, y));
                 cells[(x / side, y / side)] = new(Math.Min(box.Left, x), box.Top, Math.Max(box.Right, x + 2), y + 2);
             }
@@ -123,5 +123,5 @@ public static class SealScan
         return patches;
     }
 
-    private static Refusal Refused(string code, string message) => Refusal.OfField(code, "file", message);
+    private static Refusal RefuseFile(string code, string message) => Refusal.OfField(code, "file", message);
 }

@@ -11,21 +11,21 @@ namespace Qingjian.Platform.Documents.Submissions;
 internal sealed record FilledIn(string Label, string Value, IReadOnlyList<string> Files)
 {
     /// <summary>The fields of a request that have a label and are not empty.</summary>
-    public static IReadOnlyList<FilledIn> Of(object request, IReadOnlyDictionary<string, string> names) =>
+    public static IReadOnlyList<FilledIn> ListFields(object request, IReadOnlyDictionary<string, string> names) =>
         [
             .. from parameter in request.GetType().GetConstructors().SelectMany(each => each.GetParameters())
             let label = parameter.GetCustomAttribute<SignerLabelAttribute>()?.Label
-                ?? parameter.GetCustomAttribute<FormFieldAttribute>()?.For(parameter.Name!).Label
+                ?? parameter.GetCustomAttribute<FormFieldAttribute>()?.ResolveFor(parameter.Name!).Label
                 ?? (parameter.Name == nameof(Core.Workflows.IHasReason.Reason) ? "理由" : null)
             let value = request.GetType().GetProperty(parameter.Name!)?.GetValue(request)
             where label is not null
             let files = parameter.Name is "FileIds" or "Files" ? (value as IEnumerable<string> ?? []).ToList() : []
-            let said = files.Count > 0 ? $"{files.Count}个" : Say(value, names)
-            where said.Length > 0
-            select new FilledIn(label, said, files),
+            let formatted = files.Count > 0 ? $"{files.Count}个" : FormatValue(value, names)
+            where formatted.Length > 0
+            select new FilledIn(label, formatted, files),
         ];
 
-    private static string Say(object? value, IReadOnlyDictionary<string, string> names) =>
+    private static string FormatValue(object? value, IReadOnlyDictionary<string, string> names) =>
         value switch
         {
             null => "",
@@ -33,9 +33,9 @@ internal sealed record FilledIn(string Label, string Value, IReadOnlyList<string
             bool yes => yes ? "是" : "否",
             DateTimeOffset at => $"{BeijingTime.ClockOf(at):yyyy-MM-dd HH:mm}",
             DateOnly day => $"{day:yyyy-MM-dd}",
-            Enum word => names.GetValueOrDefault(word.ToString()) ?? EnumLabels.Of(word.GetType()).GetValueOrDefault(word.ToString())?.Word ?? "",
-            IEnumerable several => string.Join('\n', several.Cast<object>().Select(each => Say(each, names)).Where(said => said.Length > 0)),
-            _ when Of(value, names) is { Count: > 0 } parts => string.Join("，", parts.Select(part => $"{part.Label}{part.Value}")),
+            Enum word => names.GetValueOrDefault(word.ToString()) ?? EnumLabels.ListLabels(word.GetType()).GetValueOrDefault(word.ToString())?.Word ?? "",
+            IEnumerable items => string.Join('\n', items.Cast<object>().Select(each => FormatValue(each, names)).Where(formatted => formatted.Length > 0)),
+            _ when ListFields(value, names) is { Count: > 0 } parts => string.Join("，", parts.Select(part => $"{part.Label}{part.Value}")),
             _ => $"{value}",
         };
 }

@@ -7,15 +7,15 @@ namespace Qingjian.Platform.Documents.Submissions;
 internal sealed class KeptReceipts(PlatformDb db) : IKeptEvidence
 {
     public Task Check(RowCheck check, CancellationToken ct) =>
-        check.Each(
+        check.CheckEachRow(
             "platform_receipt",
             db.Set<Receipt>().OrderBy(receipt => receipt.Id),
             receipt => receipt.Id,
             (receipt, place) =>
             {
                 var subject = $"receipt/{receipt.Id}";
-                check.Digest(place, subject, "回执", Encoding.UTF8.GetBytes(receipt.Content), receipt.ContentSha256);
-                return check.Entered(place, subject, "回执", receipt.ContentSha256, null, ct);
+                check.CheckDigest(place, subject, "回执", Encoding.UTF8.GetBytes(receipt.Content), receipt.ContentSha256);
+                return check.CheckEntered(place, subject, "回执", receipt.ContentSha256, null, ct);
             },
             ct
         );

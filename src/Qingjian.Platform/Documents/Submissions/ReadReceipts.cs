@@ -38,7 +38,7 @@ internal static class ReadReceipts
     {
         Definition.Map(receipts);
         receipts.MapGet("/{id}", Read).Requires(Permission.ReadOrders).WithSummary("报送回执详情");
-        receipts.MapGet("/{id}/docx", Docx).Requires(Permission.ReadOrders).WithSummary("下载报送回执（Word）");
+        receipts.MapGet("/{id}/docx", DownloadDocx).Requires(Permission.ReadOrders).WithSummary("下载报送回执（Word）");
     }
 
     private static async Task<Outcome<View>> Read(string id, PlatformDb db, PublicSite site, CancellationToken ct) =>
@@ -52,7 +52,7 @@ internal static class ReadReceipts
             : Refusal.NotFound;
 
     // The DOCX is generated on request. What counts is the text, whose digest is in the check code.
-    private static async Task<Outcome<FileContentHttpResult>> Docx(string id, PlatformDb db, PublicSite site, CancellationToken ct) =>
+    private static async Task<Outcome<FileContentHttpResult>> DownloadDocx(string id, PlatformDb db, PublicSite site, CancellationToken ct) =>
         await Find(id, db, ct) is { } receipt
             ? TypedResults.File(
                 PaperWriter.Write(

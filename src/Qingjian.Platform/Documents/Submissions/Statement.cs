@@ -13,7 +13,7 @@ namespace Qingjian.Platform.Documents.Submissions;
 /// <param name="enterprises">Finds the name of the enterprise that makes it.</param>
 internal sealed class Statement(string bodySha256, IAgencies agencies, IEnterpriseNames enterprises)
 {
-    private bool given;
+    private bool receiptIssued;
 
     /// <summary>Id of the submission that the request signs; null when it is stated for the first time.</summary>
     public string? Signs { get; init; }
@@ -23,26 +23,26 @@ internal sealed class Statement(string bodySha256, IAgencies agencies, IEnterpri
 
     /// <summary>Called when the caller may sign. The same commit ends the submission and issues the receipt. A request that commits more than once gets one
     /// receipt.</summary>
-    public async Task Give(ModuleDb db, AuditRecord audit, string division, string? enterpriseId, CancellationToken ct)
+    public async Task IssueReceipt(ModuleDb db, AuditRecord audit, string division, string? enterpriseId, CancellationToken ct)
     {
-        if (given)
+        if (receiptIssued)
             return;
-        given = true;
+        receiptIssued = true;
         var submission = Signs is null ? null : await db.Set<Submission>().SingleAsync(each => each.Id == Signs, ct);
         if (submission is not null)
-            End(db, submission);
+            MarkSigned(db, submission);
         var today = db.Today;
-        var agency = await agencies.For(division, ct);
+        var agency = await agencies.FindForDivision(division, ct);
         var number = $"{agency?.DocumentPrefix}回执〔{today.Year}〕{await db.NextNumber("receipt", agency?.Division ?? "", today.Year, ct)}号";
         var content = new PaperContent(
             "RECEIPT",
             agency?.Name ?? "生态环境局",
             "报送回执",
             number,
-            FactForm.Blocks(
+            FactForm.BuildBlocks(
                 new PaperHead(agency ?? new("", "生态环境局", "", division, "", "", ""), number, today),
                 [
-                    new("报送单位", enterpriseId is null ? "" : await enterprises.Of(enterpriseId, ct) ?? ""),
+                    new("报送单位", enterpriseId is null ? "" : await enterprises.FindName(enterpriseId, ct) ?? ""),
                     new("事项", audit.Title),
                     new("收到时间", $"{BeijingTime.ClockOf(db.Now):yyyy-MM-dd HH:mm:ss}"),
                     new("签署人", db.Caller.Name),
@@ -72,7 +72,7 @@ internal sealed class Statement(string bodySha256, IAgencies agencies, IEnterpri
         audit.AddEvidence(EntryTypes.EvidenceAdded, digest, bytes.Length);
     }
 
-    private static void End(ModuleDb db, Submission submission)
+    private static void MarkSigned(ModuleDb db, Submission submission)
     {
         (submission.State, submission.SignedBy, submission.DecidedAt) = (SubmissionState.Signed, db.Caller.Name, db.Now);
         db.Note(

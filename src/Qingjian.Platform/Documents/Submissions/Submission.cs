@@ -23,7 +23,7 @@ internal enum SubmissionState
 /// it.</summary>
 internal sealed class Submission : IStateful<SubmissionState>, IOfEnterprise
 {
-    private static readonly TimeSpan Remembered = TimeSpan.FromDays(10);
+    private static readonly TimeSpan ReturnNoticeTime = TimeSpan.FromDays(10);
 
     public required string Id { get; init; }
     public required string Division { get; init; }
@@ -82,7 +82,7 @@ internal sealed class Submission : IStateful<SubmissionState>, IOfEnterprise
                     {
                         Box = InboxBox.Returned,
                         People = [FilledById],
-                        ShowsUntil = (DecidedAt ?? FilledAt) + Remembered,
+                        ShowsUntil = (DecidedAt ?? FilledAt) + ReturnNoticeTime,
                     },
                 ],
                 _ => [],

@@ -29,7 +29,7 @@ internal static class TakeStatements
         }
         if (endpoint.Metadata.GetMetadata<SignsSubmission>() is not null && context.Current.May(Permission.SignStatements))
         {
-            if (await Recall(http, context) is { } problem)
+            if (await ReplayStoredRequest(http, context) is { } problem)
                 await problem.ExecuteAsync(http);
             else
             {
@@ -46,7 +46,7 @@ internal static class TakeStatements
         http.Request.EnableBuffering();
         var digest = await SHA256.HashDataAsync(http.Request.Body, http.RequestAborted);
         http.Request.Body.Position = 0;
-        var statement = Make(http, digest);
+        var statement = CreateStatement(http, digest);
         context.Statement = statement;
         try
         {
@@ -55,15 +55,15 @@ internal static class TakeStatements
         catch (UnsignedException unsigned)
         {
             context.Statement = null;
-            await (await Keep(http, endpoint, unsigned, statement)).ExecuteAsync(http);
+            await (await StoreSubmission(http, endpoint, unsigned, statement)).ExecuteAsync(http);
         }
     }
 
     // Replaces the current request with the stored one.
-    private static async Task<Refusal?> Recall(HttpContext http, CallerContext context)
+    private static async Task<Refusal?> ReplayStoredRequest(HttpContext http, CallerContext context)
     {
         var ct = http.RequestAborted;
-        var asked = await http.Request.ReadFromJsonAsync<EmptyRequest>(Json(http), ct);
+        var signRequest = await http.Request.ReadFromJsonAsync<EmptyRequest>(GetJsonOptions(http), ct);
         var id = (string)http.Request.RouteValues["id"]!;
         var db = http.RequestServices.GetRequiredService<PlatformDb>();
         if (await db.Set<Submission>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } kept)
@@ -71,7 +71,7 @@ internal static class TakeStatements
         context.Current = context.Current.For(kept.EnterpriseId);
         if (kept.State != SubmissionState.Waiting)
             return Refusal.Of("act-not-allowed", $"报送件现在是“{kept.State.InChinese()}”，不再变动，不能签署。");
-        if (kept.Version != asked?.Version)
+        if (kept.Version != signRequest?.Version)
             return Refusal.ChangedByOther;
         var endpoint = http
             .RequestServices.GetRequiredService<EndpointDataSource>()
@@ -86,11 +86,11 @@ internal static class TakeStatements
         http.Request.RouteValues = new RouteValueDictionary(kept.Route.ToDictionary(value => value.Key, object? (value) => value.Value));
         (http.Request.Body, http.Request.ContentLength, http.Request.ContentType) = (new MemoryStream(body), body.Length, "application/json; charset=utf-8");
         http.SetEndpoint(endpoint);
-        context.Statement = Make(http, SHA256.HashData(body), id);
+        context.Statement = CreateStatement(http, SHA256.HashData(body), id);
         return null;
     }
 
-    private static async Task<IResult> Keep(HttpContext http, RouteEndpoint endpoint, UnsignedException unsigned, Statement statement)
+    private static async Task<IResult> StoreSubmission(HttpContext http, RouteEndpoint endpoint, UnsignedException unsigned, Statement statement)
     {
         var ct = http.RequestAborted;
         http.Request.Body.Position = 0;
@@ -98,15 +98,15 @@ internal static class TakeStatements
         var body = await reader.ReadToEndAsync(ct);
         var type = endpoint.Metadata.GetMetadata<IAcceptsMetadata>()?.RequestType;
         var db = http.RequestServices.GetRequiredService<PlatformDb>();
-        var about = unsigned.Act.ObjectId;
+        var aboutId = unsigned.Act.ObjectId;
         var submission = new Submission
         {
             Id = NewId.Make(),
             Division = unsigned.Division,
             EnterpriseId = unsigned.EnterpriseId,
             Title = unsigned.Act.Title,
-            Content = type is null || body.Length == 0 ? [] : FilledIn.Of(JsonSerializer.Deserialize(body, type, Json(http))!, statement.Names),
-            AboutId = about,
+            Content = type is null || body.Length == 0 ? [] : FilledIn.ListFields(JsonSerializer.Deserialize(body, type, GetJsonOptions(http))!, statement.Names),
+            AboutId = aboutId,
             Method = http.Request.Method,
             Pattern = endpoint.RoutePattern.RawText!,
             Route = http.Request.RouteValues.ToDictionary(value => value.Key, value => $"{value.Value}"),
@@ -114,18 +114,18 @@ internal static class TakeStatements
             FilledById = db.Caller.PersonId,
             FilledBy = db.Caller.Name,
             FilledAt = db.Now,
-            DueAt = await db.Set<TurnRow>().Where(row => row.ObjectId == about && row.Box == InboxBox.Todo).MinAsync(row => row.DueAt, ct),
+            DueAt = await db.Set<TurnRow>().Where(row => row.ObjectId == aboutId && row.Box == InboxBox.Todo).MinAsync(row => row.DueAt, ct),
         };
         var workflow = http.RequestServices.GetRequiredService<Workflow<Submission>>();
         await workflow.Commit(submission, workflow.BeginCreate(submission, "fill", "填报", ct));
-        return TypedResults.Json(new Kept(submission.Id, "已填好，等企业负责人签署；签署后才算报送。"), Json(http), statusCode: StatusCodes.Status202Accepted);
+        return TypedResults.Json(new Kept(submission.Id, "已填好，等企业负责人签署；签署后才算报送。"), GetJsonOptions(http), statusCode: StatusCodes.Status202Accepted);
     }
 
-    private static Statement Make(HttpContext http, byte[] digest, string? signs = null) =>
+    private static Statement CreateStatement(HttpContext http, byte[] digest, string? signs = null) =>
         new(Convert.ToHexStringLower(digest), http.RequestServices.GetRequiredService<IAgencies>(), http.RequestServices.GetRequiredService<IEnterpriseNames>())
         {
             Signs = signs,
         };
 
-    private static JsonSerializerOptions Json(HttpContext http) => http.RequestServices.GetRequiredService<IOptions<JsonOptions>>().Value.SerializerOptions;
+    private static JsonSerializerOptions GetJsonOptions(HttpContext http) => http.RequestServices.GetRequiredService<IOptions<JsonOptions>>().Value.SerializerOptions;
 }

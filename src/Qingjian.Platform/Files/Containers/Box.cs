@@ -4,35 +4,35 @@ namespace Qingjian.Platform.Files.Containers;
 internal sealed record Box(ChunkedReader Tape, string Name, long Start, long End)
 {
     /// <summary>Reads the box that begins at an offset, with the length that it declares; null if no box can begin there.</summary>
-    public static Box? At(ChunkedReader reader, long at, long end)
+    public static Box? ReadAt(ChunkedReader reader, long at, long end)
     {
         if (end - at < 8)
             return null;
-        var (size, head) = reader.Big(at, 4) switch
+        var (size, head) = reader.ReadBigEndian(at, 4) switch
         {
             0 => (end - at, 8),
-            1 => (reader.Big(at + 8, 8), 16),
-            var told => (told, 8),
+            1 => (reader.ReadBigEndian(at + 8, 8), 16),
+            var declaredSize => (declaredSize, 8),
         };
-        return size < head || size > long.MaxValue - at ? null : new Box(reader, reader.Tag(at + 4), at + head, at + size);
+        return size < head || size > long.MaxValue - at ? null : new Box(reader, reader.ReadTag(at + 4), at + head, at + size);
     }
 
     /// <param name="skipped">The number of the box's own bytes before its first child.</param>
-    public IEnumerable<Box> Within(int skipped = 0)
+    public IEnumerable<Box> Children(int skipped = 0)
     {
-        for (var box = At(Tape, Start + skipped, End); box is not null && box.End <= End; box = At(Tape, box.End, End))
+        for (var box = ReadAt(Tape, Start + skipped, End); box is not null && box.End <= End; box = ReadAt(Tape, box.End, End))
             yield return box;
     }
 
-    public Box? Find(string name) => Within().FirstOrDefault(box => box.Name == name);
+    public Box? Find(string name) => Children().FirstOrDefault(box => box.Name == name);
 
-    public Box Need(string name) => Find(name) ?? throw UnopenableException.Damaged();
+    public Box Require(string name) => Find(name) ?? throw UnopenableException.Damaged();
 
     /// <summary>Whether its times and durations have 64 bits.</summary>
-    public bool IsWide => Number(0, 1) == 1;
+    public bool IsWide => ReadNumber(0, 1) == 1;
 
-    public long Number(long offset, int bytes = 4) =>
-        offset >= 0 && offset + bytes <= End - Start ? Tape.Big(Start + offset, bytes) : throw UnopenableException.Damaged();
+    public long ReadNumber(long offset, int bytes = 4) =>
+        offset >= 0 && offset + bytes <= End - Start ? Tape.ReadBigEndian(Start + offset, bytes) : throw UnopenableException.Damaged();
 
-    public string Text(int skipped) => Tape.Text(Math.Min(Start + skipped, End), End);
+    public string ReadText(int skipped) => Tape.ReadText(Math.Min(Start + skipped, End), End);
 }

@@ -14,25 +14,25 @@ internal static class Exif
     {
         if (block is null)
             return MediaFacts.None;
-        var found = new ExifReader().Extract(new ByteArrayReader(block.AsSpan().StartsWith("Exif\0\0"u8) ? block[6..] : block));
-        var camera = found.OfType<ExifIfd0Directory>().FirstOrDefault();
-        var shot = found.OfType<ExifSubIfdDirectory>().FirstOrDefault();
-        var place = found.OfType<GpsDirectory>().FirstOrDefault();
+        var directories = new ExifReader().Extract(new ByteArrayReader(block.AsSpan().StartsWith("Exif\0\0"u8) ? block[6..] : block));
+        var camera = directories.OfType<ExifIfd0Directory>().FirstOrDefault();
+        var shot = directories.OfType<ExifSubIfdDirectory>().FirstOrDefault();
+        var place = directories.OfType<GpsDirectory>().FirstOrDefault();
         return MediaFacts.None with
         {
-            MadeAt = TimeOf(shot?.GetString(ExifDirectoryBase.TagDateTimeOriginal), shot?.GetString(OffsetTimeOriginal)),
-            Longitude = Degrees(place, GpsDirectory.TagLongitude, GpsDirectory.TagLongitudeRef, "W"),
-            Latitude = Degrees(place, GpsDirectory.TagLatitude, GpsDirectory.TagLatitudeRef, "S"),
-            Device = MediaFacts.DeviceOf(camera?.GetString(ExifDirectoryBase.TagMake), camera?.GetString(ExifDirectoryBase.TagModel)),
+            MadeAt = ParseTime(shot?.GetString(ExifDirectoryBase.TagDateTimeOriginal), shot?.GetString(OffsetTimeOriginal)),
+            Longitude = ReadDegrees(place, GpsDirectory.TagLongitude, GpsDirectory.TagLongitudeRef, "W"),
+            Latitude = ReadDegrees(place, GpsDirectory.TagLatitude, GpsDirectory.TagLatitudeRef, "S"),
+            Device = MediaFacts.FormatDevice(camera?.GetString(ExifDirectoryBase.TagMake), camera?.GetString(ExifDirectoryBase.TagModel)),
         };
     }
 
-    private static double? Degrees(GpsDirectory? place, int value, int side, string negative) =>
+    private static double? ReadDegrees(GpsDirectory? place, int value, int side, string negative) =>
         place?.GetRationalArray(value) is [var degrees, var minutes, var seconds]
             ? GeoLocation.DegreesMinutesSecondsToDecimal(degrees, minutes, seconds, place.GetString(side) == negative)
             : null;
 
-    private static DateTimeOffset? TimeOf(string? clock, string? zone) =>
+    private static DateTimeOffset? ParseTime(string? clock, string? zone) =>
         DateTimeOffset.TryParseExact($"{clock}{zone}", "yyyy:MM:dd HH:mm:sszzz", CultureInfo.InvariantCulture, DateTimeStyles.None, out var zoned) ? zoned
         : DateTime.TryParseExact(clock, "yyyy:MM:dd HH:mm:ss", CultureInfo.InvariantCulture, DateTimeStyles.None, out var bare) && bare.Year > 1
             ? BeijingTime.InstantOf(bare)

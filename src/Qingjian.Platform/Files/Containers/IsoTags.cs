@@ -8,44 +8,44 @@ internal static partial class IsoTags
 
     public static MediaFacts Read(Box movie, TimeSpan length)
     {
-        var user = movie.Find("udta");
-        var tags = Plain(user).Concat(Listed(movie.Find("meta"))).Concat(Listed(user?.Find("meta"))).Take(MaxTags).ToList();
-        string? Tag(params string[] names) => names.Select(name => tags.Find(tag => tag.Name == name).Value).FirstOrDefault(static text => text?.Length > 0);
+        var userData = movie.Find("udta");
+        var tags = ReadUserTags(userData).Concat(ReadMetaTags(movie.Find("meta"))).Concat(ReadMetaTags(userData?.Find("meta"))).Take(MaxTags).ToList();
+        string? FindTag(params string[] names) => names.Select(name => tags.Find(tag => tag.Name == name).Value).FirstOrDefault(static text => text?.Length > 0);
 
-        var (longitude, latitude) = PlaceOf(Tag("com.apple.quicktime.location.ISO6709", "©xyz", "location")) ?? PlaceOf(user?.Find("loci")) ?? (0, 0);
+        var (longitude, latitude) = PlaceOf(FindTag("com.apple.quicktime.location.ISO6709", "©xyz", "location")) ?? PlaceOf(userData?.Find("loci")) ?? (0, 0);
         return MediaFacts.None with
         {
             // Android notes the time when it closes the file.
-            MadeAt = TimeOf(Tag("com.apple.quicktime.creationdate"))
-                ?? (TimeOf(movie.Need("mvhd")) - (Tag("com.android.version") is null ? TimeSpan.Zero : length)),
+            MadeAt = TimeOf(FindTag("com.apple.quicktime.creationdate"))
+                ?? (TimeOf(movie.Require("mvhd")) - (FindTag("com.android.version") is null ? TimeSpan.Zero : length)),
             Longitude = longitude,
             Latitude = latitude,
-            Device = MediaFacts.DeviceOf(
-                Tag("com.apple.quicktime.make", "com.android.manufacturer", "©mak", "make"),
-                Tag("com.apple.quicktime.model", "com.android.model", "©mod", "©mdl", "model")
+            Device = MediaFacts.FormatDevice(
+                FindTag("com.apple.quicktime.make", "com.android.manufacturer", "©mak", "make"),
+                FindTag("com.apple.quicktime.model", "com.android.model", "©mod", "©mdl", "model")
                     // Drones of DJI name themselves as the encoder.
-                    ?? (Tag("©too") is ['D', 'J', 'I', ..] drone ? drone : null)
+                    ?? (FindTag("©too") is ['D', 'J', 'I', ..] drone ? drone : null)
             ),
         };
     }
 
-    private static IEnumerable<(string Name, string Value)> Plain(Box? user) =>
-        (user?.Within() ?? []).Where(static box => box.Name[0] == '©').Select(static box => (box.Name, box.Text(4)));
+    private static IEnumerable<(string Name, string Value)> ReadUserTags(Box? userData) =>
+        (userData?.Children() ?? []).Where(static box => box.Name[0] == '©').Select(static box => (box.Name, box.ReadText(4)));
 
-    private static IEnumerable<(string Name, string Value)> Listed(Box? meta)
+    private static IEnumerable<(string Name, string Value)> ReadMetaTags(Box? meta)
     {
         if (meta is null || meta.End - meta.Start < 8)
             yield break;
         // In MP4 the meta box begins with a version, in MOV directly with a box.
-        var parts = meta.Within(meta.Number(0) == 0 ? 4 : 0).Take(MaxTags).ToList();
-        var keys = parts.Find(static box => box.Name == "keys")?.Within(8).Take(MaxTags).Select(static key => key.Text(0)).ToList() ?? [];
-        foreach (var item in parts.Find(static box => box.Name == "ilst")?.Within() ?? [])
+        var parts = meta.Children(meta.ReadNumber(0) == 0 ? 4 : 0).Take(MaxTags).ToList();
+        var keys = parts.Find(static box => box.Name == "keys")?.Children(8).Take(MaxTags).Select(static key => key.ReadText(0)).ToList() ?? [];
+        foreach (var item in parts.Find(static box => box.Name == "ilst")?.Children() ?? [])
             if (item.Find("data") is { } data)
-                yield return (item.Name[0] == 0 ? keys.ElementAtOrDefault(item.Name[3] - 1) ?? "" : item.Name, data.Text(8));
+                yield return (item.Name[0] == 0 ? keys.ElementAtOrDefault(item.Name[3] - 1) ?? "" : item.Name, data.ReadText(8));
     }
 
     private static DateTimeOffset? TimeOf(Box head) =>
-        head.Number(4, head.IsWide ? 8 : 4) is > 0 and < 1L << 34 and var seconds ? Epoch.AddSeconds(seconds) : null;
+        head.ReadNumber(4, head.IsWide ? 8 : 4) is > 0 and < 1L << 34 and var seconds ? Epoch.AddSeconds(seconds) : null;
 
     private static DateTimeOffset? TimeOf(string? text) =>
         DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var time) ? time : null;
@@ -60,8 +60,8 @@ internal static partial class IsoTags
     {
         if (place is null || place.End - place.Start < 16)
             return null;
-        var at = 6 + place.Tape.Bytes(place.Start + 6, (int)Math.Min(place.End - place.Start - 6, 256)).IndexOf((byte)0) + 2;
-        return at + 8 > place.End - place.Start ? null : ((int)place.Number(at) / 65536.0, (int)place.Number(at + 4) / 65536.0);
+        var at = 6 + place.Tape.ReadBytes(place.Start + 6, (int)Math.Min(place.End - place.Start - 6, 256)).IndexOf((byte)0) + 2;
+        return at + 8 > place.End - place.Start ? null : ((int)place.ReadNumber(at) / 65536.0, (int)place.ReadNumber(at + 4) / 65536.0);
     }
 
     [GeneratedRegex(@"^([+-][0-9]+(?:\.[0-9]+)?)([+-][0-9]+(?:\.[0-9]+)?)")]

@@ -24,65 +24,65 @@ internal static class Matroska
     public static MediaFacts Walk(ChunkedReader reader)
     {
         var facts = MediaFacts.None;
-        var (codec, nanoseconds, cluster, told, first, last) = ("", 1e6, 0.0, 0.0, double.MaxValue, double.MinValue);
+        var (codec, nanosPerTick, clusterTime, declaredDuration, first, last) = ("", 1e6, 0.0, 0.0, double.MaxValue, double.MinValue);
         for (long at = 0, end = reader.Length; at < end; )
         {
-            var id = Number(reader, ref at, out _);
-            var size = Number(reader, ref at, out var bits) & ((1L << bits) - 1);
-            var isOpen = size == (1L << bits) - 1 && id is Segment or Cluster;
-            if (!isOpen)
-                reader.Demand(at, size);
-            if (id == Segment && !isOpen)
+            var id = ReadVarInt(reader, ref at, out _);
+            var size = ReadVarInt(reader, ref at, out var bits) & ((1L << bits) - 1);
+            var hasUnknownSize = size == (1L << bits) - 1 && id is Segment or Cluster;
+            if (!hasUnknownSize)
+                reader.EnsureRange(at, size);
+            if (id == Segment && !hasUnknownSize)
                 end = at + size;
             if (id is Segment or Info or Tracks or TrackEntry or Video or Cluster or BlockGroup)
                 continue;
-            long Value() => size <= 8 ? reader.Big(at, (int)size) : throw UnopenableException.Damaged();
+            long ReadValue() => size <= 8 ? reader.ReadBigEndian(at, (int)size) : throw UnopenableException.Damaged();
             switch (id)
             {
                 case TimestampScale:
-                    nanoseconds = Value();
+                    nanosPerTick = ReadValue();
                     break;
                 case Duration:
-                    told = size == 4 ? BitConverter.Int32BitsToSingle((int)Value()) : BitConverter.Int64BitsToDouble(Value());
+                    declaredDuration = size == 4 ? BitConverter.Int32BitsToSingle((int)ReadValue()) : BitConverter.Int64BitsToDouble(ReadValue());
                     break;
                 case DateUtc:
-                    facts = facts with { MadeAt = Epoch.AddTicks(Value() / 100) };
+                    facts = facts with { MadeAt = Epoch.AddTicks(ReadValue() / 100) };
                     break;
-                case CodecId when reader.Text(at, at + size) is ['V' or 'A', '_', ..] named && (codec == "" || (codec[0], named[0]) is ('A', 'V')):
-                    codec = named;
+                case CodecId when reader.ReadText(at, at + size) is ['V' or 'A', '_', ..] codecId && (codec == "" || (codec[0], codecId[0]) is ('A', 'V')):
+                    codec = codecId;
                     break;
                 case PixelWidth:
-                    facts = facts with { Width = (int)Value() };
+                    facts = facts with { Width = (int)ReadValue() };
                     break;
                 case PixelHeight:
-                    facts = facts with { Height = (int)Value() };
+                    facts = facts with { Height = (int)ReadValue() };
                     break;
                 case Timestamp:
-                    cluster = Value();
+                    clusterTime = ReadValue();
                     break;
                 case SimpleBlock or Block:
                     var afterTrack = at;
-                    Number(reader, ref afterTrack, out _);
-                    var time = cluster + (short)reader.Big(afterTrack, 2);
+                    ReadVarInt(reader, ref afterTrack, out _);
+                    var time = clusterTime + (short)reader.ReadBigEndian(afterTrack, 2);
                     (first, last) = (Math.Min(first, time), Math.Max(last, time));
                     break;
             }
             at += size;
         }
         if (codec == "" || last < first)
-            throw UnopenableException.Hollow();
-        return facts with { Codec = CodecOf(codec), Length = ChunkedReader.Lasting(Math.Max(told, last - first) * nanoseconds / 1e9) };
+            throw UnopenableException.NoTracks();
+        return facts with { Codec = CodecOf(codec), Length = ChunkedReader.ToDuration(Math.Max(declaredDuration, last - first) * nanosPerTick / 1e9) };
     }
 
     // The zero bits before the first one bit say how many bytes follow.
-    private static long Number(ChunkedReader reader, ref long at, out int bits)
+    private static long ReadVarInt(ChunkedReader reader, ref long at, out int bits)
     {
-        var bytes = byte.LeadingZeroCount((byte)reader.Big(at, 1)) + 1;
+        var bytes = byte.LeadingZeroCount((byte)reader.ReadBigEndian(at, 1)) + 1;
         if (bytes > 8)
             throw UnopenableException.Damaged();
         bits = bytes * 7;
         at += bytes;
-        return reader.Big(at - bytes, bytes);
+        return reader.ReadBigEndian(at - bytes, bytes);
     }
 
     private static string CodecOf(string id) =>

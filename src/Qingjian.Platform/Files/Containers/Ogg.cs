@@ -5,24 +5,24 @@ internal static class Ogg
 {
     public static MediaFacts Walk(ChunkedReader reader)
     {
-        var head = 27 + reader.Big(26, 1);
+        var head = 27 + reader.ReadBigEndian(26, 1);
         var (codec, rate, skipped) =
-            reader.Has(head, "OpusHead"u8) ? ("Opus", 48_000.0, reader.Little(head + 10, 2))
-            : reader.Has(head + 1, "vorbis"u8) ? ("Vorbis", reader.Little(head + 12, 4), 0)
-            : throw UnopenableException.Hollow();
+            reader.Has(head, "OpusHead"u8) ? ("Opus", 48_000.0, reader.ReadLittleEndian(head + 10, 2))
+            : reader.Has(head + 1, "vorbis"u8) ? ("Vorbis", reader.ReadLittleEndian(head + 12, 4), 0)
+            : throw UnopenableException.NoTracks();
         var samples = skipped;
         for (var at = 0L; at < reader.Length; )
         {
-            if (reader.Tag(at) != "OggS")
+            if (reader.ReadTag(at) != "OggS")
                 throw UnopenableException.Damaged();
-            samples = Math.Max(samples, reader.Little(at + 6, 8));
-            var pieces = (int)reader.Big(at + 26, 1);
+            samples = Math.Max(samples, reader.ReadLittleEndian(at + 6, 8));
+            var pieces = (int)reader.ReadBigEndian(at + 26, 1);
             var size = 27 + pieces;
-            foreach (var piece in reader.Bytes(at + 27, pieces))
+            foreach (var piece in reader.ReadBytes(at + 27, pieces))
                 size += piece;
-            reader.Demand(at, size);
+            reader.EnsureRange(at, size);
             at += size;
         }
-        return MediaFacts.None with { Codec = codec, Length = ChunkedReader.Lasting((samples - skipped) / rate) };
+        return MediaFacts.None with { Codec = codec, Length = ChunkedReader.ToDuration((samples - skipped) / rate) };
     }
 }

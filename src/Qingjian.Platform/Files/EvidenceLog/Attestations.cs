@@ -36,10 +36,10 @@ public sealed class Attestations
     internal Attestations(PlatformDb db, LocalEvidenceLog evidenceLog, Sequencer sequencer) => (this.db, this.evidenceLog, this.sequencer) = (db, evidenceLog, sequencer);
 
     /// <summary>The public keys by which others check this installation's attestations, one per line; empty while the log is not open.</summary>
-    public string Keys => Checkable(evidenceLog.Keys);
+    public string Keys => FilterUsableKeys(evidenceLog.Keys);
 
     /// <summary>The keys of a list that can be used for checking, one per line; empty when there is none or a line is not a key.</summary>
-    public static string Checkable(string keys)
+    public static string FilterUsableKeys(string keys)
     {
         ArgumentNullException.ThrowIfNull(keys);
         var lines = string.Join('\n', keys.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
@@ -58,14 +58,14 @@ public sealed class Attestations
     }
 
     /// <summary>Attests what an action on an object has entered; a checkpoint is signed if need be. Refused while the entry has not reached the log.</summary>
-    public async Task<Outcome<Attestation>> Of(EvidenceObject about, string sha256, CancellationToken ct)
+    public async Task<Outcome<Attestation>> Attest(EvidenceObject about, string sha256, CancellationToken ct)
     {
         await sequencer.CatchUp(ct);
-        var entered = await db
+        var logIndex = await db
             .Evidence.Where(row => row.ObjectType == about.Type && row.ObjectId == about.Id && row.Sha256 == sha256)
             .Select(row => row.LogIndex)
             .FirstOrDefaultAsync(ct);
-        if (entered is not { } index || await sequencer.SignUpTo(index, ct) is not { } head || evidenceLog.Current is not { } log)
+        if (logIndex is not { } index || await sequencer.SignUpTo(index, ct) is not { } head || evidenceLog.Current is not { } log)
             return Refusal.Of("evidence-waiting", "存证条目正在写入日志，请几秒后再试。");
         return new Attestation(
             head.Note.ToArray(),

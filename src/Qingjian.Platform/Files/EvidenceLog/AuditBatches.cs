@@ -10,26 +10,26 @@ namespace Qingjian.Platform.Files.EvidenceLog;
 [Job("审计记录存证")]
 internal sealed class AuditBatches(PlatformDb db, TimeProvider clock) : IRecurringJob
 {
-    private const int Max = 1000;
+    private const int BatchSize = 1000;
 
     // PostgreSQL may commit a lower position after a higher one. A record is late by far fewer positions than this.
-    private const long LateBy = 10_000;
+    private const long MaxLateness = 10_000;
 
     public async Task Run(CancellationToken ct)
     {
-        while (await Next(ct) == Max) { }
+        while (await EnterNextBatch(ct) == BatchSize) { }
     }
 
     /// <summary>Enters the next batch; returns how many records it holds.</summary>
-    public async Task<int> Next(CancellationToken ct)
+    public async Task<int> EnterNextBatch(CancellationToken ct)
     {
-        var low = await db.Database.SqlQuery<long>($"SELECT COALESCE(MAX(row_position), 0) AS \"Value\" FROM platform_audit_batch").SingleAsync(ct) - LateBy;
-        var batched = db.Database.SqlQuery<long>($"SELECT row_position AS \"Value\" FROM platform_audit_batch WHERE row_position > {low}");
+        var minPosition = await db.Database.SqlQuery<long>($"SELECT COALESCE(MAX(row_position), 0) AS \"Value\" FROM platform_audit_batch").SingleAsync(ct) - MaxLateness;
+        var batched = db.Database.SqlQuery<long>($"SELECT row_position AS \"Value\" FROM platform_audit_batch WHERE row_position > {minPosition}");
         var rows = await db
             .Audit.AsNoTracking()
-            .Where(r => r.Position > low && !batched.Contains(r.Position))
+            .Where(r => r.Position > minPosition && !batched.Contains(r.Position))
             .OrderBy(r => r.Position)
-            .Take(Max)
+            .Take(BatchSize)
             .ToListAsync(ct);
         if (rows.Count == 0)
             return 0;
@@ -38,11 +38,11 @@ internal sealed class AuditBatches(PlatformDb db, TimeProvider clock) : IRecurri
         var digests = rows.ConvertAll(DigestOf);
         var root = BatchRoot.Of(digests);
         var now = clock.GetUtcNow().ToUnixTimeMilliseconds();
-        var places = string.Join(
+        var valuesSql = string.Join(
             ',',
             rows.Select((row, place) => string.Create(CultureInfo.InvariantCulture, $"({row.Position},'{batch}',{place},'{digests[place]}')"))
         );
-        var insert = "INSERT INTO platform_audit_batch (row_position, batch, place, sha256) VALUES " + places; // numbers, digests and an id of our own
+        var insert = "INSERT INTO platform_audit_batch (row_position, batch, place, sha256) VALUES " + valuesSql; // numbers, digests and an id of our own
         await using var transaction = await db.Database.BeginTransactionAsync(ct);
         await db.Database.ExecuteSqlAsync(
             $"INSERT INTO platform_evidence (id, type, object_type, object_id, actor, at, sha256, size, salt, division) VALUES ({NewId.Make()}, {EntryTypes.AuditBatch}, 'audit', {batch}, 'system', {now}, {root}, {rows.Count}, '', '')",

@@ -12,11 +12,11 @@ internal sealed class Custody(PlatformDb db, ObjectWords words)
     private sealed record Trace(string ObjectId, string PersonId, string PersonName, string Post, string Kind, string Title, DateTimeOffset At);
 
     /// <summary>A person as a bundle names him.</summary>
-    public static string Who(string name, string post) => post.Length == 0 ? name : $"{name}（{post}）";
+    public static string FormatPerson(string name, string post) => post.Length == 0 ? name : $"{name}（{post}）";
 
     /// <param name="entries">Rows that are in the log, each with the path of its content in the bundle.</param>
     /// <param name="ct">Cancels.</param>
-    public async Task<List<CustodyStep>> Of(IReadOnlyList<(EvidenceRow Row, string? File)> entries, CancellationToken ct)
+    public async Task<List<CustodyStep>> DescribeEntries(IReadOnlyList<(EvidenceRow Row, string? File)> entries, CancellationToken ct)
     {
         var traces = new List<Trace>();
         foreach (var group in entries.GroupBy(static each => each.Row.ObjectType, static each => each.Row.ObjectId))
@@ -28,37 +28,37 @@ internal sealed class Custody(PlatformDb db, ObjectWords words)
                     .ToListAsync(ct)
             );
         var byPerson = traces.ToLookup(static trace => (trace.ObjectId, trace.PersonId));
-        return [.. entries.Select(each => Step(each.Row, each.File, byPerson[(each.Row.ObjectId, each.Row.Actor)]))];
+        return [.. entries.Select(each => DescribeEntry(each.Row, each.File, byPerson[(each.Row.ObjectId, each.Row.Actor)]))];
     }
 
-    private CustodyStep Step(EvidenceRow row, string? file, IEnumerable<Trace> traces)
+    private CustodyStep DescribeEntry(EvidenceRow row, string? file, IEnumerable<Trace> traces)
     {
-        var said = TextsOf(row.Content);
-        var trace = traces.OrderBy(each => (each.At - row.At).Duration()).ThenBy(each => each.Kind != said.GetValueOrDefault("kind")).FirstOrDefault();
+        var recordTexts = ReadTextFields(row.Content);
+        var trace = traces.OrderBy(each => (each.At - row.At).Duration()).ThenBy(each => each.Kind != recordTexts.GetValueOrDefault("kind")).FirstOrDefault();
         var who =
-            said.TryGetValue("personName", out var name) && said.TryGetValue("post", out var post) ? Who(name, post)
-            : trace is not null ? Who(trace.PersonName, trace.Post)
+            recordTexts.TryGetValue("personName", out var name) && recordTexts.TryGetValue("post", out var post) ? FormatPerson(name, post)
+            : trace is not null ? FormatPerson(trace.PersonName, trace.Post)
             : row.Actor == Caller.System.PersonId ? Caller.System.Name
             : $"人员 {row.Actor}";
-        var kind = words.Of(row.ObjectType);
+        var kind = words.GetLabel(row.ObjectType);
         var what =
             row.Salt.Length == 0 ? (row.ObjectType == "file" ? "存入系统" : $"收入{kind}")
-            : said.GetValueOrDefault("format") == Handout.CurrentFormat ? $"导出{kind}的证据包"
-            : $"{kind}：{KeptLines.Shown(row.ObjectType, trace?.Kind ?? "", said.GetValueOrDefault("title") ?? trace?.Title) ?? "办理"}";
+            : recordTexts.GetValueOrDefault("format") == Handout.CurrentFormat ? $"导出{kind}的证据包"
+            : $"{kind}：{KeptLines.MaskForDisplay(row.ObjectType, trace?.Kind ?? "", recordTexts.GetValueOrDefault("title") ?? trace?.Title) ?? "办理"}";
         return new CustodyStep(row.LogIndex!.Value, row.At.ToOffset(BeijingTime.Offset), who, what, file, OfAll: row.Salt.Length > 0);
     }
 
     /// <summary>Whether the record of an entry holds words that lead to an informant. A bundle then proves the entry and leaves the record out.</summary>
     public static bool NamesInformant(EvidenceRow row)
     {
-        var said = KeptLines.Types.Contains(row.ObjectType) ? TextsOf(row.Content) : [];
-        return said.Any(field =>
-            field.Key is "title" or "reason" && KeptLines.Shown(row.ObjectType, said.GetValueOrDefault("kind", ""), field.Value) != field.Value
+        var recordTexts = KeptLines.InformantTypes.Contains(row.ObjectType) ? ReadTextFields(row.Content) : [];
+        return recordTexts.Any(field =>
+            field.Key is "title" or "reason" && KeptLines.MaskForDisplay(row.ObjectType, recordTexts.GetValueOrDefault("kind", ""), field.Value) != field.Value
         );
     }
 
     // A damaged record goes into the bundle as it is, and the verifier reports it there.
-    private static Dictionary<string, string> TextsOf(string? content)
+    private static Dictionary<string, string> ReadTextFields(string? content)
     {
         try
         {

@@ -74,7 +74,7 @@ internal static class EvidenceEndpoints
         CallerContext caller,
         LocalEvidenceLog evidenceLog,
         CancellationToken ct
-    ) => TypedResults.Ok(await Found(query, type, objectType, objectId, db, caller).ToPage(query, Sorting, Tabs(Signed(evidenceLog)), View(db), ct));
+    ) => TypedResults.Ok(await QueryEntries(query, type, objectType, objectId, db, caller).ToPage(query, Sorting, BuildTabs(CountSigned(evidenceLog)), View(db), ct));
 
     internal static readonly Orders<EvidenceRow> Sorting = new("-position")
     {
@@ -86,7 +86,7 @@ internal static class EvidenceEndpoints
     };
 
     /// <summary>How many entries the newest checkpoint signs.</summary>
-    internal static long Signed(LocalEvidenceLog evidenceLog) => evidenceLog.Current?.Head()?.Checkpoint.Size ?? 0;
+    internal static long CountSigned(LocalEvidenceLog evidenceLog) => evidenceLog.Current?.Head()?.Checkpoint.Size ?? 0;
 
     internal static Expression<Func<EvidenceRow, EntryView>> View(PlatformDb db) =>
         r => new EntryView(
@@ -104,14 +104,14 @@ internal static class EvidenceEndpoints
             r.Salt != ""
         );
 
-    internal static Tabs<EvidenceRow> Tabs(long signed) =>
+    internal static Tabs<EvidenceRow> BuildTabs(long signed) =>
         new() { ["signed"] = r => r.LogIndex < signed, ["waiting"] = r => r.LogIndex == null || r.LogIndex >= signed };
 
-    internal static IQueryable<EvidenceRow> Found(ListQuery query, string? type, string? objectType, string? objectId, PlatformDb db, CallerContext caller)
+    internal static IQueryable<EvidenceRow> QueryEntries(ListQuery query, string? type, string? objectType, string? objectId, PlatformDb db, CallerContext caller)
     {
         var rows = db
             .Evidence.AsNoTracking()
-            .Where(Seen(caller.Current))
+            .Where(VisibleTo(caller.Current))
             .WhereEquals(r => r.Type, type)
             .WhereEquals(r => r.ObjectType, objectType)
             .WhereEquals(r => r.ObjectId, objectId);
@@ -158,7 +158,7 @@ internal static class EvidenceEndpoints
         CancellationToken ct
     )
     {
-        if (await Asked(objectType, objectId, db, caller.Current, sources, files, ct) is not { } request)
+        if (await BuildBundleRequest(objectType, objectId, db, caller.Current, sources, files, ct) is not { } request)
             return Refusal.NotFound;
         // A bundle may be many gigabytes: it is built on the installation's disk.
         var zip = TemporaryFile.Open(Path.Combine(database.Folder, "tmp"));
@@ -184,7 +184,7 @@ internal static class EvidenceEndpoints
     {
         if (evidenceLog.Current is null || evidenceLog.KeyIsLost)
             return Refusal.Of("log-closed", "存证日志暂时不可用，不能更换密钥，请稍后再试。");
-        var key = evidenceLog.NextKey();
+        var key = evidenceLog.CreateNextKey();
         var id = key.Id.ToString("x8", System.Globalization.CultureInfo.InvariantCulture);
         await db.Commit(new AuditRecord("evidence.key", "log-key", id, "更换存证签名密钥").AddEvidence(EntryTypes.Key, new { Key = key.ToString() }), ct);
         await sequencer.Reopen(ct);
@@ -192,7 +192,7 @@ internal static class EvidenceEndpoints
     }
 
     // A module that knows more of the object says what belongs to it; otherwise it is the object alone, if it may be seen.
-    private static async Task<BundleRequest?> Asked(
+    private static async Task<BundleRequest?> BuildBundleRequest(
         string objectType,
         string objectId,
         PlatformDb db,
@@ -205,13 +205,13 @@ internal static class EvidenceEndpoints
         // The auditor gets the entries with their proofs, and no papers or files. A key that reads evidence was given it for whole bundles.
         if ((caller.May(Permission.ReadCases) || caller.Granted is not null) && sources.FirstOrDefault(s => s.ObjectType == objectType) is { } source)
             return await source.Gather(objectId, ct);
-        var seen = await db.Evidence.AsNoTracking().Where(Seen(caller)).AnyAsync(r => r.ObjectType == objectType && r.ObjectId == objectId, ct);
-        var opens = objectType == "file" && await files.Find(objectId, ct) is not null;
-        return seen ? new BundleRequest(new EvidenceObject(objectType, objectId), [], opens ? [objectId] : [], []) : null;
+        var isVisible = await db.Evidence.AsNoTracking().Where(VisibleTo(caller)).AnyAsync(r => r.ObjectType == objectType && r.ObjectId == objectId, ct);
+        var mayOpenFile = objectType == "file" && await files.Find(objectId, ct) is not null;
+        return isVisible ? new BundleRequest(new EvidenceObject(objectType, objectId), [], mayOpenFile ? [objectId] : [], []) : null;
     }
 
     // Everybody who reads evidence may see the entries of an object without an area (a batch, a key, a setting).
-    private static Expression<Func<EvidenceRow, bool>> Seen(Caller caller)
+    private static Expression<Func<EvidenceRow, bool>> VisibleTo(Caller caller)
     {
         var (division, enterprise) = (caller.Division, caller.EnterpriseId);
         return row => (row.Division == "" || row.Division.StartsWith(division)) && (enterprise == null || row.EnterpriseId == enterprise);

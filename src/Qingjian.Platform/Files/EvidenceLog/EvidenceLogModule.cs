@@ -25,7 +25,7 @@ internal static class EvidenceLogModule
             all.GetRequiredService<CheckShared>(),
             all.GetRequiredService<IServiceScopeFactory>()
         ));
-        services.AddScoped<IKeptEvidence, KeptFiles>().AddScoped<IKeptEvidence, KeptAudit>().AddRecurring<RunHouseChecks>(RunHouseChecks.Every);
+        services.AddScoped<IKeptEvidence, KeptFiles>().AddScoped<IKeptEvidence, KeptAudit>().AddRecurring<RunHouseChecks>(RunHouseChecks.Interval);
         services.AddScoped<IKeptEvidence, KeptRows>();
         services.AddScoped(all => new LogPlaces(all.GetRequiredService<PlatformDb>()));
         services.AddScoped(all => new Attestations(

@@ -14,7 +14,7 @@ internal static class ExportEvidence
     {
         ["object"] = new("对象", r => $"{r.Kind} {r.Entry.ObjectId}", 46),
         ["index"] = new("日志序号", r => r.Entry.Index, 12),
-        ["type"] = new("类型", r => TypeWord(r.Entry.Type), 16),
+        ["type"] = new("类型", r => DescribeType(r.Entry.Type), 16),
         ["at"] = new("时间", r => r.Entry.At, 20),
         ["actor"] = new("经办", r => r.Entry.Actor == "system" ? "系统" : r.Entry.ActorName, 14),
         ["sha256"] = new("摘要（SHA-256）", r => r.Entry.Sha256, 66),
@@ -42,21 +42,21 @@ internal static class ExportEvidence
         CancellationToken ct
     )
     {
-        var signed = EvidenceEndpoints.Signed(evidenceLog);
+        var signed = EvidenceEndpoints.CountSigned(evidenceLog);
         var rows = await EvidenceEndpoints
-            .Found(query, type, objectType, objectId, db, caller)
-            .ToAll(query, EvidenceEndpoints.Sorting, EvidenceEndpoints.Tabs(signed), EvidenceEndpoints.View(db), ct);
+            .QueryEntries(query, type, objectType, objectId, db, caller)
+            .ToAll(query, EvidenceEndpoints.Sorting, EvidenceEndpoints.BuildTabs(signed), EvidenceEndpoints.View(db), ct);
         return await sheet.Answer(
             "存证条目",
             query,
             Columns,
-            rows.Select(r => new Line(r, words.Of(r.ObjectType), r.Index < signed)),
+            rows.Select(r => new Line(r, words.GetLabel(r.ObjectType), r.Index < signed)),
             new AuditRecord("evidence.export", "list", "evidence", $"导出存证条目 {rows.Count} 条"),
             ct
         );
     }
 
-    private static string TypeWord(string type) =>
+    private static string DescribeType(string type) =>
         type switch
         {
             "evidence.add" => "证据入库",

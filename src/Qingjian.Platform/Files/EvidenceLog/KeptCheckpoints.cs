@@ -17,7 +17,7 @@ internal sealed class KeptCheckpoint
 /// <summary>The first checkpoint of each hour stays published. Storing it is nobody's action, so it leaves no audit record.</summary>
 internal static class KeptCheckpoints
 {
-    private const int AtOnce = 24;
+    private const int PageSize = 24;
 
     /// <param name="Size">Entries that it signs.</param>
     /// <param name="At">When it was signed.</param>
@@ -34,7 +34,7 @@ internal static class KeptCheckpoints
 
     public static long HourOf(DateTimeOffset at) => at.ToUnixTimeSeconds() / 3600;
 
-    public static Task Keep(PlatformDb db, SignedCheckpoint signed, DateTimeOffset at, CancellationToken ct)
+    public static Task Store(PlatformDb db, SignedCheckpoint signed, DateTimeOffset at, CancellationToken ct)
     {
         var note = Encoding.UTF8.GetString(signed.Note.Span);
         return db.Database.ExecuteSqlAsync(
@@ -52,9 +52,9 @@ internal static class KeptCheckpoints
         var found = await db.Set<KeptCheckpoint>()
             .Where(kept => kept.Hour < hour)
             .OrderByDescending(kept => kept.Hour)
-            .Take(AtOnce + 1)
+            .Take(PageSize + 1)
             .Select(kept => new Published(kept.Size, kept.At, kept.Note))
             .ToListAsync(ct);
-        return TypedResults.Ok(new Earlier([.. found.Take(AtOnce)], found.Count > AtOnce));
+        return TypedResults.Ok(new Earlier([.. found.Take(PageSize)], found.Count > PageSize));
     }
 }

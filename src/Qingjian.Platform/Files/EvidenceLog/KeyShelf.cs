@@ -15,18 +15,18 @@ internal interface IKeyShelf
 /// <summary>Files in <c>keys/evidence</c>, the secret ones readable by their owner alone.</summary>
 internal sealed class FolderShelf(string dataFolder) : IKeyShelf
 {
-    private const UnixFileMode OwnerAlone = UnixFileMode.UserRead | UnixFileMode.UserWrite;
-    private readonly string _folder = In(dataFolder);
+    private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite;
+    private readonly string _folder = PathIn(dataFolder);
 
     public IEnumerable<string> Names => Directory.CreateDirectory(_folder).EnumerateFiles().Select(static file => file.Name);
 
-    public static string In(string dataFolder) => Path.Combine(dataFolder, "keys", "evidence");
+    public static string PathIn(string dataFolder) => Path.Combine(dataFolder, "keys", "evidence");
 
     /// <exception cref="UnauthorizedAccessException">Others may read a key file.</exception>
     public string Read(string name)
     {
         var path = Path.Combine(_folder, name);
-        if (IsSecret(name) && !OperatingSystem.IsWindows() && (File.GetUnixFileMode(path) & ~OwnerAlone) != 0)
+        if (IsSecret(name) && !OperatingSystem.IsWindows() && (File.GetUnixFileMode(path) & ~OwnerOnly) != 0)
             throw new UnauthorizedAccessException($"存证密钥 {path} 可被其他用户读取。请执行 chmod 600 后再启动。");
         return File.ReadAllText(path);
     }
@@ -35,7 +35,7 @@ internal sealed class FolderShelf(string dataFolder) : IKeyShelf
     {
         var options = new FileStreamOptions { Mode = IsSecret(name) ? FileMode.CreateNew : FileMode.Create, Access = FileAccess.Write };
         if (IsSecret(name) && !OperatingSystem.IsWindows())
-            options.UnixCreateMode = OwnerAlone;
+            options.UnixCreateMode = OwnerOnly;
         using var file = new FileStream(Path.Combine(_folder, name), options);
         file.Write(Encoding.ASCII.GetBytes(text));
         file.Flush(flushToDisk: true);
@@ -48,7 +48,7 @@ internal sealed class FolderShelf(string dataFolder) : IKeyShelf
 internal sealed class SharedShelf(SharedKeys keys) : IKeyShelf
 {
     public const string Prefix = "evidence/";
-    private readonly Dictionary<string, string> _texts = keys.Below(Prefix);
+    private readonly Dictionary<string, string> _texts = keys.LoadByPrefix(Prefix);
 
     public IEnumerable<string> Names => _texts.Keys;
 

@@ -77,19 +77,19 @@ internal sealed class LocalEvidenceLog(MainDatabase database, SharedLog shared, 
         var now = clock.GetUtcNow();
         try
         {
-            if (!HoldDatabase())
+            if (!TryTakeWriterLock())
                 return false;
             // A cluster may have taken over the installation while this program was on standby.
-            if (database.LookIfShared())
+            if (database.RefreshShared())
             {
-                ReleaseDatabase();
+                ReleaseWriterLock();
                 return false;
             }
             // A new key would have the name of the lost one, and could not continue its log.
             if (_keys.AreMissing && new[] { Folder, SecondPlace }.Any(place => File.Exists(Path.Combine(place, "checkpoint"))))
-                throw KeyLost();
-            _trees = _keys.Trees(options.Value.Origin, options.Value.Sm3, now);
-            _bothUntil = _keys.BothUntil(now);
+                throw MarkKeyLost();
+            _trees = _keys.BuildTrees(options.Value.Origin, options.Value.Sm3, now);
+            _bothUntil = _keys.FindOverlapEnd(now);
             var opened = TransparencyLog.Open(
                 new EvidenceLogSettings
                 {
@@ -107,16 +107,16 @@ internal sealed class LocalEvidenceLog(MainDatabase database, SharedLog shared, 
         }
         catch (EvidenceLogInUseException)
         {
-            Wait();
+            MarkWaiting();
             return false;
         }
         catch (EvidenceLogBrokenException) when (!_keyLost && LacksPublishedKey())
         {
-            throw KeyLost();
+            throw MarkKeyLost();
         }
     }
 
-    private EvidenceLogBrokenException KeyLost()
+    private EvidenceLogBrokenException MarkKeyLost()
     {
         _keyLost = true;
         return new("存证密钥丢失，日志不能续写。请把备份中的 keys/evidence 放回数据目录，再重新启动。");
@@ -138,7 +138,7 @@ internal sealed class LocalEvidenceLog(MainDatabase database, SharedLog shared, 
     public bool OldKeyIsDone => _bothUntil is { } until && clock.GetUtcNow() >= until;
 
     /// <summary>Makes the next signing key; it signs once the log is opened anew.</summary>
-    public NoteKey NextKey() => database.Shared ? shared.NextKey() : _keys.Next(options.Value.Origin, clock.GetUtcNow());
+    public NoteKey CreateNextKey() => database.Shared ? shared.CreateNextKey() : _keys.CreateNextKey(options.Value.Origin, clock.GetUtcNow());
 
     /// <summary>Signs the log as it is.</summary>
     public SignedCheckpoint Sign()
@@ -149,7 +149,7 @@ internal sealed class LocalEvidenceLog(MainDatabase database, SharedLog shared, 
     }
 
     /// <summary>True when the log grew and its last checkpoint is old enough.</summary>
-    public bool IsDue()
+    public bool IsCheckpointDue()
     {
         var age = clock.GetUtcNow() - (_signedAt ?? DateTimeOffset.MinValue);
         return InFolder is { } log && log.Size > (log.Head()?.Checkpoint.Size ?? 0) && (age >= options.Value.CheckpointEvery || age < TimeSpan.Zero);
@@ -157,14 +157,14 @@ internal sealed class LocalEvidenceLog(MainDatabase database, SharedLog shared, 
 
     /// <summary>Asks the database whether this program may still write. A restart or failover of the server, or a broken connection, ends the session and its
     /// lock. The log is then closed and may be opened again.</summary>
-    public void LetGoWhenLost()
+    public void CloseIfLockLost()
     {
         if (_writer is null)
             return;
         try
         {
-            using var ask = new NpgsqlCommand("SELECT 1", _writer);
-            ask.ExecuteScalar();
+            using var command = new NpgsqlCommand("SELECT 1", _writer);
+            command.ExecuteScalar();
         }
         catch (Exception e) when (e is NpgsqlException or InvalidOperationException)
         {
@@ -179,11 +179,11 @@ internal sealed class LocalEvidenceLog(MainDatabase database, SharedLog shared, 
         var log = Interlocked.Exchange(ref _log, null);
         (_state, _why) = why is null ? (LogState.Waiting, null) : (LogState.Broken, why);
         log?.Dispose();
-        ReleaseDatabase();
+        ReleaseWriterLock();
     }
 
     // With PostgreSQL several programs may share the rows, each with a folder of its own: the database says who writes.
-    private bool HoldDatabase()
+    private bool TryTakeWriterLock()
     {
         if (database.Kind != StorageKind.Postgres || _writer is not null)
             return true;
@@ -194,12 +194,12 @@ internal sealed class LocalEvidenceLog(MainDatabase database, SharedLog shared, 
             return true;
         }
         connection.Dispose();
-        Wait();
+        MarkWaiting();
         return false;
     }
 
     // The lock is released explicitly, because a pooled connection keeps its session, and the session keeps the lock.
-    private void ReleaseDatabase()
+    private void ReleaseWriterLock()
     {
         using var connection = Interlocked.Exchange(ref _writer, null);
         if (connection is null)
@@ -215,7 +215,7 @@ internal sealed class LocalEvidenceLog(MainDatabase database, SharedLog shared, 
         }
     }
 
-    private void Wait() => (_state, _why) = (LogState.Waiting, "另一个程序正在写这份日志");
+    private void MarkWaiting() => (_state, _why) = (LogState.Waiting, "另一个程序正在写这份日志");
 
     public void Dispose() => Close(null);
 }

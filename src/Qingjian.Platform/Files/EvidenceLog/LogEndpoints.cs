@@ -28,38 +28,38 @@ internal static class LogEndpoints
     }
 
     private static Outcome<ContentHttpResult> Checkpoint(LocalEvidenceLog evidenceLog, string? tree = null) =>
-        Head(evidenceLog, tree, out var head) is { } problem ? problem : TypedResults.Text(Encoding.UTF8.GetString(head!.Note.Span), "text/plain; charset=utf-8");
+        CheckHead(evidenceLog, tree, out var head) is { } problem ? problem : TypedResults.Text(Encoding.UTF8.GetString(head!.Note.Span), "text/plain; charset=utf-8");
 
     private static ContentHttpResult Keys(LocalEvidenceLog evidenceLog) => TypedResults.Text(evidenceLog.Keys, "text/plain; charset=utf-8");
 
     private static Outcome<ContentHttpResult> Entry(long index, LocalEvidenceLog evidenceLog)
     {
-        if (Head(evidenceLog, null, out var head) is { } problem)
+        if (CheckHead(evidenceLog, null, out var head) is { } problem)
             return problem;
         if (index < 0 || index >= head!.Checkpoint.Size)
-            return NoSuchPlace(head!);
+            return NoSuchPosition(head!);
         return TypedResults.Text(Encoding.UTF8.GetString(evidenceLog.Current!.Entry(index)), "application/json; charset=utf-8");
     }
 
     private static Outcome<InclusionView> Inclusion(long index, long size, LocalEvidenceLog evidenceLog, string? tree = null)
     {
-        if (Head(evidenceLog, tree, out var head) is { } problem)
+        if (CheckHead(evidenceLog, tree, out var head) is { } problem)
             return problem;
         if (index < 0 || index >= size || size > head!.Checkpoint.Size)
-            return NoSuchPlace(head!);
+            return NoSuchPosition(head!);
         return new InclusionView(index, size, [.. evidenceLog.Current!.Inclusion(index, size, tree).Select(static h => h.ToBase64())]);
     }
 
     private static Outcome<ConsistencyView> Consistency(long old, long @new, LocalEvidenceLog evidenceLog, string? tree = null)
     {
-        if (Head(evidenceLog, tree, out var head) is { } problem)
+        if (CheckHead(evidenceLog, tree, out var head) is { } problem)
             return problem;
         if (old < 0 || old > @new || @new > head!.Checkpoint.Size)
-            return NoSuchPlace(head!);
+            return NoSuchPosition(head!);
         return new ConsistencyView(old, @new, [.. evidenceLog.Current!.Consistency(old, @new, tree).Select(static h => h.ToBase64())]);
     }
 
-    private static Refusal? Head(LocalEvidenceLog evidenceLog, string? tree, out SignedCheckpoint? head)
+    private static Refusal? CheckHead(LocalEvidenceLog evidenceLog, string? tree, out SignedCheckpoint? head)
     {
         head = null;
         if (tree is not (null or "sha256" or "sm3"))
@@ -69,6 +69,6 @@ internal static class LogEndpoints
         return head is null ? Refusal.Of("log-closed", "存证日志暂时不可用，请稍后再试。").WithStatus(StatusCodes.Status503ServiceUnavailable) : null;
     }
 
-    private static Refusal NoSuchPlace(SignedCheckpoint head) =>
+    private static Refusal NoSuchPosition(SignedCheckpoint head) =>
         Refusal.Of("log-place", $"没有这个位置：日志最新检查点共 {head.Checkpoint.Size} 条，序号从 0 起。").WithStatus(StatusCodes.Status404NotFound);
 }

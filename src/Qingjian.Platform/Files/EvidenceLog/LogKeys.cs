@@ -11,35 +11,35 @@ namespace Qingjian.Platform.Files.EvidenceLog;
 internal sealed class LogKeys(IKeyShelf shelf)
 {
     private const int SeedBytes = 32;
-    private static readonly TimeSpan BothSign = TimeSpan.FromDays(1);
+    private static readonly TimeSpan KeyOverlap = TimeSpan.FromDays(1);
 
     /// <summary>The trees of the log, each with the keys that sign now and all keys that ever did.</summary>
     /// <exception cref="UnauthorizedAccessException">Others may read a key file.</exception>
     /// <exception cref="CryptographicException">A key file is damaged.</exception>
-    public IReadOnlyList<LogTree> Trees(string origin, bool sm3, DateTimeOffset now)
+    public IReadOnlyList<LogTree> BuildTrees(string origin, bool sm3, DateTimeOffset now)
     {
-        var own = Origin(origin);
-        if (Numbers().Count == 0)
-            Make(1, now);
-        var trees = new List<LogTree> { Tree(Sha256TreeHash.Instance, own, now) };
+        var storedOrigin = ResolveOrigin(origin);
+        if (ListKeyNumbers().Count == 0)
+            CreateKey(1, now);
+        var trees = new List<LogTree> { BuildTree(Sha256TreeHash.Instance, storedOrigin, now) };
         if (sm3)
-            trees.Add(Tree(Sm3TreeHash.Instance, own + "/sm3", now));
+            trees.Add(BuildTree(Sm3TreeHash.Instance, storedOrigin + "/sm3", now));
         return trees;
     }
 
     /// <summary>Whether there is no key at all.</summary>
-    public bool AreMissing => Numbers().Count == 0;
+    public bool AreMissing => ListKeyNumbers().Count == 0;
 
     /// <summary>The time until which the old and the new key both sign; null when only one key signs.</summary>
-    public DateTimeOffset? BothUntil(DateTimeOffset now) =>
-        Numbers() is { Count: > 1 } numbers && Since(numbers.Max()) + BothSign is var until && until > now ? until : null;
+    public DateTimeOffset? FindOverlapEnd(DateTimeOffset now) =>
+        ListKeyNumbers() is { Count: > 1 } numbers && ReadCreationTime(numbers.Max()) + KeyOverlap is var until && until > now ? until : null;
 
     /// <summary>Makes the next key and returns its public half. It signs once the log is opened anew.</summary>
-    public NoteKey Next(string origin, DateTimeOffset now)
+    public NoteKey CreateNextKey(string origin, DateTimeOffset now)
     {
-        var number = Numbers().Max() + 1;
-        Make(number, now);
-        using var signer = EcdsaP256Signer.FromPem(Origin(origin), shelf.Read(NameOf(number)));
+        var number = ListKeyNumbers().Max() + 1;
+        CreateKey(number, now);
+        using var signer = EcdsaP256Signer.FromPem(ResolveOrigin(origin), shelf.Read(NameOf(number)));
         return signer.Key;
     }
 
@@ -47,34 +47,34 @@ internal sealed class LogKeys(IKeyShelf shelf)
     public static INoteVerifier? VerifierOf(NoteKey key) => EcdsaP256Verifier.For(key) ?? (INoteVerifier?)Ed25519Verifier.For(key) ?? Sm2Verifier.For(key);
 
     // The name that a log was created with is stored beside its keys, so that a later change of the setting does not look like another log.
-    private string Origin(string wished)
+    private string ResolveOrigin(string configured)
     {
         if (!shelf.Names.Contains("origin"))
-            shelf.Add("origin", wished);
+            shelf.Add("origin", configured);
         return shelf.Read("origin").Trim();
     }
 
-    private LogTree Tree(ITreeHash hash, string origin, DateTimeOffset now)
+    private LogTree BuildTree(ITreeHash hash, string origin, DateTimeOffset now)
     {
-        var pems = Numbers().Order().Select(number => shelf.Read(NameOf(number))).ToList();
+        var pems = ListKeyNumbers().Order().Select(number => shelf.Read(NameOf(number))).ToList();
         List<List<INoteSigner>> suites =
         [
             [.. pems.Select(pem => EcdsaP256Signer.FromPem(origin, pem))],
-            [.. pems.Select(pem => new Ed25519Signer(origin, Seed(pem, "ed25519")))],
+            [.. pems.Select(pem => new Ed25519Signer(origin, DeriveSeed(pem, "ed25519")))],
         ];
         if (hash is Sm3TreeHash)
-            suites.Add([.. pems.Select(pem => Sm2Signer.FromSeed(origin, Seed(pem, "sm2")))]);
-        var signing = BothUntil(now) is null ? 1 : 2;
+            suites.Add([.. pems.Select(pem => Sm2Signer.FromSeed(origin, DeriveSeed(pem, "sm2")))]);
+        var signerCount = FindOverlapEnd(now) is null ? 1 : 2;
         return new LogTree(
             hash,
             origin,
-            [.. suites.SelectMany(keys => keys.TakeLast(signing))],
+            [.. suites.SelectMany(keys => keys.TakeLast(signerCount))],
             [.. suites.SelectMany(static keys => keys).Select(static key => VerifierOf(key.Key)!)]
         );
     }
 
     // The further keys are derived from the first: one file holds all, and older installations have them too.
-    private static byte[] Seed(string pem, string suite)
+    private static byte[] DeriveSeed(string pem, string suite)
     {
         using var key = ECDsa.Create();
         key.ImportFromPem(pem);
@@ -82,17 +82,17 @@ internal sealed class LogKeys(IKeyShelf shelf)
         return HKDF.DeriveKey(HashAlgorithmName.SHA256, secret, SeedBytes, info: Encoding.ASCII.GetBytes($"qingjian evidence log {suite}"));
     }
 
-    private void Make(int number, DateTimeOffset now)
+    private void CreateKey(int number, DateTimeOffset now)
     {
         shelf.Add(NameOf(number, "since"), now.ToString("O", CultureInfo.InvariantCulture));
         using var signer = EcdsaP256Signer.Create("new");
         shelf.Add(NameOf(number), signer.ExportPem());
     }
 
-    private List<int> Numbers() =>
+    private List<int> ListKeyNumbers() =>
         [.. from name in shelf.Names where name.Length == 8 && name[4..] == ".pem" select int.Parse(name.AsSpan(0, 4), CultureInfo.InvariantCulture)];
 
-    private DateTimeOffset Since(int number) =>
+    private DateTimeOffset ReadCreationTime(int number) =>
         DateTimeOffset.Parse(shelf.Read(NameOf(number, "since")), CultureInfo.InvariantCulture, DateTimeStyles.RoundtripKind);
 
     private static string NameOf(int number, string ending = "pem") => string.Create(CultureInfo.InvariantCulture, $"{number:0000}.{ending}");

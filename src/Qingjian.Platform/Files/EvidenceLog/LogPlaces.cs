@@ -14,6 +14,6 @@ public sealed class LogPlaces
     /// <param name="sha256">Lower-case hexadecimal SHA-256 of the content.</param>
     /// <param name="ct">Cancels.</param>
     /// <returns>Null while the sequencer has not taken the entry, and when there is none.</returns>
-    public Task<long?> Of(string objectId, string sha256, CancellationToken ct) =>
+    public Task<long?> FindIndex(string objectId, string sha256, CancellationToken ct) =>
         db.Evidence.Where(row => row.Sha256 == sha256 && row.ObjectId == objectId && row.Salt == "").MinAsync(row => row.LogIndex, ct);
 }

@@ -8,7 +8,7 @@ namespace Qingjian.Platform.Files.EvidenceLog;
 /// by <see cref="Reconcile"/>, which recognises an entry by its id.</summary>
 internal sealed partial class MoveEntries(PlatformDb db, LocalEvidenceLog evidenceLog, ILogger<MoveEntries> log)
 {
-    public const int Batch = 1000;
+    public const int BatchSize = 1000;
 
     /// <summary>Reconciles the rows with the log after a start.</summary>
     public async Task Reconcile(CancellationToken ct)
@@ -17,23 +17,23 @@ internal sealed partial class MoveEntries(PlatformDb db, LocalEvidenceLog eviden
         if (current.Opening.CutBytes > 0)
         {
             var entries = new FileInfo(Path.Combine(evidenceLog.Folder, LogLayout.Entries));
-            Torn(log, entries.FullName, entries.Length, current.Opening.CutBytes);
+            LogTorn(log, entries.FullName, entries.Length, current.Opening.CutBytes);
         }
         await Rebuild(current, ct);
 
         // Entries that no row refers to were written just before a crash.
-        var known = await db.Evidence.MaxAsync(r => r.LogIndex, ct) ?? -1;
-        for (var from = known + 1; from < current.Size; from += Batch)
+        var lastMarkedIndex = await db.Evidence.MaxAsync(r => r.LogIndex, ct) ?? -1;
+        for (var from = lastMarkedIndex + 1; from < current.Size; from += BatchSize)
         {
             var found = new Dictionary<string, long>(StringComparer.Ordinal);
-            for (var i = from; i < Math.Min(from + Batch, current.Size); i++)
+            for (var i = from; i < Math.Min(from + BatchSize, current.Size); i++)
                 if (EntryReader.TryRead(current.Entry(i), out var entry, out _))
                     found.Add(entry!.Id, i);
             var ids = found.Keys.ToList();
             var rows = await db.Evidence.AsNoTracking().Where(r => ids.Contains(r.Id)).Select(r => new { r.Position, r.Id }).ToListAsync(ct);
-            await Mark([.. rows.Select(r => (r.Position, found[r.Id]))], ct);
+            await MarkRows([.. rows.Select(r => (r.Position, found[r.Id]))], ct);
             if (rows.Count < found.Count)
-                Unclaimed(log, found.Count - rows.Count, from);
+                LogUnclaimed(log, found.Count - rows.Count, from);
         }
     }
 
@@ -43,36 +43,36 @@ internal sealed partial class MoveEntries(PlatformDb db, LocalEvidenceLog eviden
     {
         while (true)
         {
-            var rows = await db.Evidence.AsNoTracking().Where(r => r.LogIndex >= current.Size).OrderBy(r => r.LogIndex).Take(Batch).ToListAsync(ct);
-            var whole = rows.TakeWhile((row, i) => row.LogIndex == current.Size + i).ToList();
-            if (whole.Count == 0)
+            var rows = await db.Evidence.AsNoTracking().Where(r => r.LogIndex >= current.Size).OrderBy(r => r.LogIndex).Take(BatchSize).ToListAsync(ct);
+            var contiguous = rows.TakeWhile((row, i) => row.LogIndex == current.Size + i).ToList();
+            if (contiguous.Count == 0)
             {
                 if (rows.Count == 0)
                     return;
-                var again = await db
+                var requeuedCount = await db
                     .Evidence.Where(r => r.LogIndex >= current.Size)
                     .ExecuteUpdateAsync(set => set.SetProperty(r => r.LogIndex, (long?)null), ct);
-                Requeued(log, again);
+                LogRequeued(log, requeuedCount);
                 return;
             }
-            current.Append([.. whole.Select(LogEntries.Of)]);
-            Rebuilt(log, whole.Count);
+            current.Append([.. contiguous.Select(LogEntries.ToEntry)]);
+            LogRebuilt(log, contiguous.Count);
         }
     }
 
     /// <summary>Moves up to one batch of waiting rows. Returns how many were moved, and whether a decision was among them.</summary>
     public async Task<(int Moved, bool Decision)> MoveWaiting(CancellationToken ct)
     {
-        var rows = await db.Evidence.AsNoTracking().Where(r => r.LogIndex == null).OrderBy(r => r.Position).Take(Batch).ToListAsync(ct);
+        var rows = await db.Evidence.AsNoTracking().Where(r => r.LogIndex == null).OrderBy(r => r.Position).Take(BatchSize).ToListAsync(ct);
         if (rows.Count == 0)
             return (0, false);
-        var first = evidenceLog.InFolder!.Append([.. rows.Select(LogEntries.Of)]);
-        await Mark([.. rows.Select((row, i) => (row.Position, first + i))], ct);
+        var first = evidenceLog.InFolder!.Append([.. rows.Select(LogEntries.ToEntry)]);
+        await MarkRows([.. rows.Select((row, i) => (row.Position, first + i))], ct);
         return (rows.Count, rows.Exists(r => r.Type == EntryTypes.Decision));
     }
 
     // One statement for a whole batch, understood by both engines; the values are numbers of our own.
-    private async Task Mark(IReadOnlyList<(long Position, long Index)> places, CancellationToken ct)
+    private async Task MarkRows(IReadOnlyList<(long Position, long Index)> places, CancellationToken ct)
     {
         if (places.Count == 0)
             return;
@@ -87,17 +87,17 @@ internal sealed partial class MoveEntries(PlatformDb db, LocalEvidenceLog eviden
     }
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "{File} was torn at offset {Offset}; {Bytes} bytes that no checkpoint covers were cut.")]
-    private static partial void Torn(ILogger log, string file, long offset, long bytes);
+    private static partial void LogTorn(ILogger log, string file, long offset, long bytes);
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "{Rows} entries were written into the evidence log again from their rows.")]
-    private static partial void Rebuilt(ILogger log, int rows);
+    private static partial void LogRebuilt(ILogger log, int rows);
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "{Rows} rows claimed a place behind the end of the evidence log; they enter again.")]
-    private static partial void Requeued(ILogger log, int rows);
+    private static partial void LogRequeued(ILogger log, int rows);
 
     [LoggerMessage(
         Level = LogLevel.Warning,
         Message = "{Entries} entries of the evidence log from index {From} on have no row: the database is older than the log."
     )]
-    private static partial void Unclaimed(ILogger log, int entries, long from);
+    private static partial void LogUnclaimed(ILogger log, int entries, long from);
 }

@@ -2,9 +2,9 @@ namespace Qingjian.Platform.Files.EvidenceLog;
 
 /// <summary>Labels of entity types, for places where all types appear together: a type with a state machine brings its own label, the others are listed
 /// here.</summary>
-public sealed class ObjectWords(IEnumerable<KindWord> living)
+public sealed class ObjectWords(IEnumerable<KindWord> workflowKinds)
 {
-    private static readonly Dictionary<string, string> Lifeless = new()
+    private static readonly Dictionary<string, string> OtherLabels = new()
     {
         ["account"] = "账号",
         ["sign-in-policy"] = "登录策略",
@@ -54,10 +54,10 @@ public sealed class ObjectWords(IEnumerable<KindWord> living)
 
     /// <summary>Every kind with its word.</summary>
     public IReadOnlyDictionary<string, string> All { get; } =
-        living.Select(kind => KeyValuePair.Create(kind.Type, kind.Word)).Concat(Lifeless).OrderBy(kind => kind.Key, StringComparer.Ordinal).ToDictionary();
+        workflowKinds.Select(kind => KeyValuePair.Create(kind.Type, kind.Word)).Concat(OtherLabels).OrderBy(kind => kind.Key, StringComparer.Ordinal).ToDictionary();
 
     /// <summary>The word of a kind, 其他 for one that is not on the list.</summary>
-    public string Of(string type) => All.GetValueOrDefault(type, "其他");
+    public string GetLabel(string type) => All.GetValueOrDefault(type, "其他");
 }
 
 /// <summary>The label of an entity type that has a state machine.</summary>

@@ -19,8 +19,8 @@ internal sealed partial class Sequencer(
 ) : BackgroundService
 {
     // A commit of this program wakes the sequencer. Commits of other programs, and checkpoints that fall due, are found by polling.
-    private static readonly TimeSpan LookAgain = TimeSpan.FromSeconds(5);
-    private static readonly TimeSpan AfterFault = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(5);
     private readonly SemaphoreSlim _rounds = new(1);
     private long? _keptHour;
 
@@ -32,18 +32,18 @@ internal sealed partial class Sequencer(
         try
         {
             if (evidenceLog.TryOpen())
-                await Step(m => m.Reconcile(ct));
+                await RunInScope(m => m.Reconcile(ct));
         }
         catch (EvidenceLogBrokenException fault)
         {
-            Broken(log, fault);
+            LogBroken(log, fault);
             evidenceLog.Close(fault.Message);
         }
         await base.StartAsync(ct);
     }
 
     /// <summary>One round: moves up to a batch and signs when due. True when there may be more at once.</summary>
-    public async Task<bool> Round(CancellationToken ct)
+    public async Task<bool> RunRound(CancellationToken ct)
     {
         await _rounds.WaitAsync(ct);
         try
@@ -60,30 +60,30 @@ internal sealed partial class Sequencer(
     {
         if (evidenceLog.OldKeyIsDone || evidenceLog.SecondPlaceChanged)
             evidenceLog.Close(null);
-        evidenceLog.LetGoWhenLost();
+        evidenceLog.CloseIfLockLost();
         if (evidenceLog.InFolder is null)
         {
             if (evidenceLog.State == LogState.Broken || !evidenceLog.TryOpen())
                 return false;
-            await Step(m => m.Reconcile(ct));
+            await RunInScope(m => m.Reconcile(ct));
         }
         var (moved, decision) = (0, false);
-        await Step(async m => (moved, decision) = await m.MoveWaiting(ct));
-        var due = decision || evidenceLog.IsDue();
+        await RunInScope(async m => (moved, decision) = await m.MoveWaiting(ct));
+        var due = decision || evidenceLog.IsCheckpointDue();
         if (due)
             evidenceLog.Sign();
-        await KeepCheckpoint(ct);
+        await StoreHourlyCheckpoint(ct);
         if (moved > 0 || due)
             live.Raise("evidence");
         return moved > 0;
     }
 
-    private async Task KeepCheckpoint(CancellationToken ct)
+    private async Task StoreHourlyCheckpoint(CancellationToken ct)
     {
         if (evidenceLog.InFolder?.Head() is not { Checkpoint.Size: > 0 } head || evidenceLog.SignedAt is not { } at || KeptCheckpoints.HourOf(at) == _keptHour)
             return;
         await using var scope = scopes.CreateAsyncScope();
-        await KeptCheckpoints.Keep(scope.ServiceProvider.GetRequiredService<PlatformDb>(), head, at, ct);
+        await KeptCheckpoints.Store(scope.ServiceProvider.GetRequiredService<PlatformDb>(), head, at, ct);
         _keptHour = KeptCheckpoints.HourOf(at);
     }
 
@@ -95,8 +95,8 @@ internal sealed partial class Sequencer(
             await shared.CatchUp(ct);
             return;
         }
-        for (var before = evidenceLog.InFolder?.Size; await Round(ct) && evidenceLog.InFolder?.Size - before >= MoveEntries.Batch; )
-            before = evidenceLog.InFolder?.Size;
+        for (var sizeBefore = evidenceLog.InFolder?.Size; await RunRound(ct) && evidenceLog.InFolder?.Size - sizeBefore >= MoveEntries.BatchSize; )
+            sizeBefore = evidenceLog.InFolder?.Size;
     }
 
     /// <summary>A checkpoint that covers an index, made now if need be; null when the entry has not entered the log yet.</summary>
@@ -152,12 +152,12 @@ internal sealed partial class Sequencer(
         {
             try
             {
-                if (await Round(stoppingToken))
+                if (await RunRound(stoppingToken))
                     continue;
                 if (evidenceLog.State == LogState.Open)
-                    await store.Committed.Evidence.Wait(LookAgain, stoppingToken);
+                    await store.Committed.Evidence.Wait(PollInterval, stoppingToken);
                 else
-                    await Task.Delay(AfterFault, stoppingToken);
+                    await Task.Delay(RetryDelay, stoppingToken);
             }
             catch (OperationCanceledException) when (stoppingToken.IsCancellationRequested)
             {
@@ -165,15 +165,15 @@ internal sealed partial class Sequencer(
             }
             catch (EvidenceLogBrokenException fault)
             {
-                Broken(log, fault);
+                LogBroken(log, fault);
                 evidenceLog.Close(fault.Message);
             }
             catch (Exception fault)
             {
                 // The disk or the database failed, so nothing is assumed to be written. The log is reopened and reconciled.
-                Failed(log, fault);
+                LogFailed(log, fault);
                 evidenceLog.Close(null);
-                await Task.Delay(AfterFault, CancellationToken.None);
+                await Task.Delay(RetryDelay, CancellationToken.None);
             }
         }
         if (evidenceLog.InFolder is { } current && current.Size > (current.Head()?.Checkpoint.Size ?? 0))
@@ -187,15 +187,15 @@ internal sealed partial class Sequencer(
         base.Dispose();
     }
 
-    private async Task Step(Func<MoveEntries, Task> step)
+    private async Task RunInScope(Func<MoveEntries, Task> step)
     {
         await using var scope = scopes.CreateAsyncScope();
         await step(scope.ServiceProvider.GetRequiredService<MoveEntries>());
     }
 
     [LoggerMessage(Level = LogLevel.Critical, Message = "The evidence log contradicts what was signed. Nothing enters it until somebody has looked.")]
-    private static partial void Broken(ILogger log, Exception fault);
+    private static partial void LogBroken(ILogger log, Exception fault);
 
     [LoggerMessage(Level = LogLevel.Error, Message = "The evidence log could not go on; it is opened anew.")]
-    private static partial void Failed(ILogger log, Exception fault);
+    private static partial void LogFailed(ILogger log, Exception fault);
 }

@@ -10,7 +10,7 @@ namespace Qingjian.Platform.Files.EvidenceLog;
 /// zip.</summary>
 internal sealed class WriteBundle(PlatformDb db, FileStore files, LocalEvidenceLog evidenceLog, Sequencer sequencer, Custody custody, ObjectWords words) : IEvidenceBundles
 {
-    private static readonly Refusal Waiting = Refusal.Of("evidence-waiting", "存证条目正在写入日志，请几秒后再试。");
+    private static readonly Refusal EntriesWaiting = Refusal.Of("evidence-waiting", "存证条目正在写入日志，请几秒后再试。");
 
     private sealed record Content(BundleFile File, BundleNote Note);
 
@@ -18,50 +18,50 @@ internal sealed class WriteBundle(PlatformDb db, FileStore files, LocalEvidenceL
     {
         if (evidenceLog.Current is null)
             return Refusal.Of("log-closed", "存证日志暂时不可用，请稍后再试；如长时间如此，请联系系统管理员。");
-        var rows = await EnteredRows([request.About, .. request.Further, .. request.Files.Select(static id => new EvidenceObject("file", id))], ct);
+        var rows = await LoadEnteredRows([request.About, .. request.Further, .. request.Files.Select(static id => new EvidenceObject("file", id))], ct);
         rows.RemoveAll(row => request.Withheld.Contains(row.Id) || request.Withheld.Contains(row.Sha256));
         if (rows.Count == 0)
             return Refusal.Of("no-evidence", "这个对象还没有存证条目，无法生成证据包。");
         if (rows.Exists(static row => row.LogIndex is null))
-            return Waiting;
+            return EntriesWaiting;
 
-        var contents = await Contents(request, ct);
-        var entries = rows.ConvertAll(row => (Row: row, File: RecordOf(row) ?? (row.Salt.Length == 0 ? contents.GetValueOrDefault(row.Sha256)?.File : null)));
+        var contents = await CollectContents(request, ct);
+        var entries = rows.ConvertAll(row => (Row: row, File: ToRecordFile(row) ?? (row.Salt.Length == 0 ? contents.GetValueOrDefault(row.Sha256)?.File : null)));
         var keys = evidenceLog.Keys;
         // The entry takes the area of the object. In the area of a caller who sees all areas, it would open the object to everybody.
-        var beside = rows.FindLast(row => row.ObjectId == request.About.Id) ?? rows[^1];
-        var audit = new AuditRecord("evidence.bundle", request.About.Type, request.About.Id, "下载证据包") { Area = (beside.Division, beside.EnterpriseId) };
-        entries.AddRange(await HandOut(audit, await Describe(request, entries, contents, ct), keys, ct));
+        var areaRow = rows.FindLast(row => row.ObjectId == request.About.Id) ?? rows[^1];
+        var audit = new AuditRecord("evidence.bundle", request.About.Type, request.About.Id, "下载证据包") { Area = (areaRow.Division, areaRow.EnterpriseId) };
+        entries.AddRange(await RecordHandout(audit, await Describe(request, entries, contents, ct), keys, ct));
         if (await sequencer.SignUpTo(entries.Max(static each => each.Row.LogIndex ?? long.MaxValue), ct) is not { } head || evidenceLog.Current is not { } log)
-            return Waiting;
+            return EntriesWaiting;
         await BundleWriter.Write(
             new BundleContent
             {
                 Subject = LogEntries.SubjectOf(request.About.Type, request.About.Id),
-                Checkpoint = Checkable(head, keys),
+                Checkpoint = KeepCheckableSignatures(head, keys),
                 Keys = keys,
-                Entries = entries.ConvertAll(each => Entry(each.Row.LogIndex!.Value, each.File)),
+                Entries = entries.ConvertAll(each => BuildEntry(each.Row.LogIndex!.Value, each.File)),
             },
             zip,
             ct
         );
         return entries.Count;
 
-        BundleEntry Entry(long index, BundleFile? file) => new(index, log.Entry(index), log.Inclusion(index, head.Checkpoint.Size), file);
+        BundleEntry BuildEntry(long index, BundleFile? file) => new(index, log.Entry(index), log.Inclusion(index, head.Checkpoint.Size), file);
     }
 
     // The bundle holds the entries that exist when it is asked for. It does not wait for those that colleagues or background work add meanwhile.
-    private async Task<List<EvidenceRow>> EnteredRows(List<EvidenceObject> objects, CancellationToken ct)
+    private async Task<List<EvidenceRow>> LoadEnteredRows(List<EvidenceObject> objects, CancellationToken ct)
     {
-        var rows = await Rows(objects, ct);
+        var rows = await LoadRows(objects, ct);
         if (rows.TrueForAll(static row => row.LogIndex is not null))
             return rows;
         await sequencer.CatchUp(ct);
-        var asked = rows.Select(static row => row.Id).ToHashSet();
-        return (await Rows(objects, ct)).FindAll(row => asked.Contains(row.Id));
+        var requestedIds = rows.Select(static row => row.Id).ToHashSet();
+        return (await LoadRows(objects, ct)).FindAll(row => requestedIds.Contains(row.Id));
     }
 
-    private async Task<List<EvidenceRow>> Rows(IEnumerable<EvidenceObject> objects, CancellationToken ct)
+    private async Task<List<EvidenceRow>> LoadRows(IEnumerable<EvidenceObject> objects, CancellationToken ct)
     {
         var rows = new List<EvidenceRow>();
         foreach (var group in objects.Distinct().GroupBy(static o => o.Type, static o => o.Id))
@@ -71,7 +71,7 @@ internal sealed class WriteBundle(PlatformDb db, FileStore files, LocalEvidenceL
     }
 
     // The contents are keyed by digest: besides the file's own entry, the entry of the action that attached the file refers to the same bytes.
-    private async Task<Dictionary<string, Content>> Contents(BundleRequest request, CancellationToken ct)
+    private async Task<Dictionary<string, Content>> CollectContents(BundleRequest request, CancellationToken ct)
     {
         var contents = new Dictionary<string, Content>(StringComparer.Ordinal);
         foreach (var placed in request.Placed)
@@ -81,7 +81,7 @@ internal sealed class WriteBundle(PlatformDb db, FileStore files, LocalEvidenceL
         }
         foreach (var file in await files.FindNamed([.. request.Files], ct))
             // The original of an informant's photo reveals where he stood. It is handed out only once a case has taken it in.
-            if (request.About.Type != "file" || InformantFile.BlanksOf(db, file.Id).Count == 0)
+            if (request.About.Type != "file" || InformantFile.LoadBlanks(db, file.Id).Count == 0)
                 contents.TryAdd(
                     file.Sha256,
                     new(new BundleFile(file.Name, () => files.Open(file)), new BundleNote(file.Sha256, file.Name, KindOf(file.Type), []))
@@ -101,32 +101,32 @@ internal sealed class WriteBundle(PlatformDb db, FileStore files, LocalEvidenceL
         CancellationToken ct
     )
     {
-        var firsts = entries.Where(static each => each.File is not null).DistinctBy(static each => each.File).ToList();
-        var paths = firsts.ToDictionary(static each => each.File!, static each => BundleWriter.PathOf(each.Row.LogIndex!.Value, each.File!));
+        var firstEntries = entries.Where(static each => each.File is not null).DistinctBy(static each => each.File).ToList();
+        var paths = firstEntries.ToDictionary(static each => each.File!, static each => BundleWriter.PathOf(each.Row.LogIndex!.Value, each.File!));
         var notes = request.Notes.ToLookup(static note => note.Sha256);
         // In the order in which the module describes them: the record before its exhibits.
-        var places = notes.Index().ToDictionary(static each => each.Item.Key, static each => each.Index);
+        var noteOrder = notes.Index().ToDictionary(static each => each.Item.Key, static each => each.Index);
         return new BundleDescription(
-            request.Title ?? $"{words.Of(request.About.Type)} {request.About.Id}",
-            Custody.Who(db.Caller.Name, db.Caller.PostTitle),
+            request.Title ?? $"{words.GetLabel(request.About.Type)} {request.About.Id}",
+            Custody.FormatPerson(db.Caller.Name, db.Caller.PostTitle),
             db.Now.ToOffset(BeijingTime.Offset),
             [
-                .. firsts
+                .. firstEntries
                     .Where(static each => each.Row.Salt.Length == 0)
-                    .OrderBy(each => places.GetValueOrDefault(each.Row.Sha256, int.MaxValue))
-                    .Select(each => Item(each.Row, paths[each.File!])),
+                    .OrderBy(each => noteOrder.GetValueOrDefault(each.Row.Sha256, int.MaxValue))
+                    .Select(each => DescribeItem(each.Row, paths[each.File!])),
             ],
-            await custody.Of(entries.ConvertAll(each => (each.Row, each.File is null ? null : paths[each.File])), ct),
+            await custody.DescribeEntries(entries.ConvertAll(each => (each.Row, each.File is null ? null : paths[each.File])), ct),
             [.. contents.Values.Where(content => !paths.ContainsKey(content.File)).Select(static content => content.Note.Name)]
         );
 
-        DescribedItem Item(EvidenceRow row, string path)
+        DescribedItem DescribeItem(EvidenceRow row, string path)
         {
-            List<BundleNote> said = [.. notes[row.Sha256], contents[row.Sha256].Note];
-            var facts = said.SelectMany(static note => note.Facts).Where(static fact => !string.IsNullOrWhiteSpace(fact.Text)).Distinct();
+            List<BundleNote> itemNotes = [.. notes[row.Sha256], contents[row.Sha256].Note];
+            var facts = itemNotes.SelectMany(static note => note.Facts).Where(static fact => !string.IsNullOrWhiteSpace(fact.Text)).Distinct();
             return new DescribedItem(
-                said[0].Name,
-                said[0].Kind,
+                itemNotes[0].Name,
+                itemNotes[0].Kind,
                 path,
                 row.Sha256,
                 row.Size,
@@ -136,28 +136,28 @@ internal sealed class WriteBundle(PlatformDb db, FileStore files, LocalEvidenceL
     }
 
     // Description and index are entered under an object of their own, so that later bundles mention this export and need not carry them.
-    private async Task<List<(EvidenceRow, BundleFile?)>> HandOut(AuditRecord audit, BundleDescription description, string keys, CancellationToken ct)
+    private async Task<List<(EvidenceRow, BundleFile?)>> RecordHandout(AuditRecord audit, BundleDescription description, string keys, CancellationToken ct)
     {
-        var (said, index) = (description.ToBytes(), BundleIndex.Of(description));
-        var handout = Handout.Of(description.HandedOutBy, said, index, keys);
-        var own = new AuditRecord("evidence.bundle", "bundle", NewId.Make(), "证据包")
-            .AddEvidence(EntryTypes.EvidenceAdded, handout.Members[BundleDescription.FileName], said.Length)
+        var (descriptionBytes, index) = (description.ToBytes(), BundleIndex.Of(description));
+        var handout = Handout.Of(description.HandedOutBy, descriptionBytes, index, keys);
+        var bundleAudit = new AuditRecord("evidence.bundle", "bundle", NewId.Make(), "证据包")
+            .AddEvidence(EntryTypes.EvidenceAdded, handout.Members[BundleDescription.FileName], descriptionBytes.Length)
             .AddEvidence(EntryTypes.EvidenceAdded, handout.Members[BundleIndex.FileName], index.Length);
-        audit.AddEvidence(EntryTypes.CaseStep, handout).Merge(own);
+        audit.AddEvidence(EntryTypes.CaseStep, handout).Merge(bundleAudit);
         await db.Commit(audit, ct);
         await sequencer.CatchUp(ct);
 
         var digests = audit.Evidence.ConvertAll(static item => item.Sha256);
         var rows = await db
             .Evidence.AsNoTracking()
-            .Where(row => digests.Contains(row.Sha256) && (row.ObjectId == audit.ObjectId || row.ObjectId == own.ObjectId))
+            .Where(row => digests.Contains(row.Sha256) && (row.ObjectId == audit.ObjectId || row.ObjectId == bundleAudit.ObjectId))
             .OrderBy(row => row.LogIndex)
             .ToListAsync(ct);
         return rows.ConvertAll<(EvidenceRow, BundleFile?)>(row =>
             (
                 row,
-                RecordOf(row)
-                    ?? (row.Sha256 == digests[1] ? InMemory(BundleDescription.FileName, said) : InMemory(BundleIndex.FileName, index)) with
+                ToRecordFile(row)
+                    ?? (row.Sha256 == digests[1] ? InMemory(BundleDescription.FileName, descriptionBytes) : InMemory(BundleIndex.FileName, index)) with
                     {
                         AtTop = true,
                     }
@@ -166,7 +166,7 @@ internal sealed class WriteBundle(PlatformDb db, FileStore files, LocalEvidenceL
     }
 
     // Leaves out signatures that neither verifier can check, because they could be changed unnoticed. They stay in the published checkpoint.
-    private static byte[] Checkable(SignedCheckpoint head, string keys)
+    private static byte[] KeepCheckableSignatures(SignedCheckpoint head, string keys)
     {
         var known = KeyRing.Read(keys)!;
         var text = head.Checkpoint.Text() + "\n";
@@ -178,7 +178,7 @@ internal sealed class WriteBundle(PlatformDb db, FileStore files, LocalEvidenceL
         return Encoding.UTF8.GetBytes(text + string.Concat(checkable));
     }
 
-    private static BundleFile? RecordOf(EvidenceRow row) =>
+    private static BundleFile? ToRecordFile(EvidenceRow row) =>
         row.Content is { } text && !Custody.NamesInformant(row) ? InMemory($"{row.ObjectType}-{row.Type}.json", Encoding.UTF8.GetBytes(text)) : null;
 
     private static BundleFile InMemory(string name, byte[] bytes) => new(name, () => new MemoryStream(bytes));

@@ -17,7 +17,7 @@ internal sealed class ExportCall : IAsyncDisposable
     public ExportCall(HttpContext outer, string post, RequestDelegate answer)
     {
         scope = outer.RequestServices.CreateAsyncScope();
-        var inner = InnerCalls.For(outer, HttpMethods.Get, outer.Request.Path, scope.ServiceProvider);
+        var inner = InnerCalls.CreateContext(outer, HttpMethods.Get, outer.Request.Path, scope.ServiceProvider);
         (inner.Request.QueryString, inner.Response.Body, inner.RequestAborted) = (outer.Request.QueryString, file, cancellation.Token);
         inner.Features.Set(this);
         (Post, Response, Progress) = (post, inner.Response, scope.ServiceProvider.GetRequiredService<ExportProgress>());
@@ -38,7 +38,7 @@ internal sealed class ExportCall : IAsyncDisposable
     }
 
     /// <summary>Why the response is not a file, in Chinese; null if it is one.</summary>
-    public async Task<string?> Failure()
+    public async Task<string?> ReadFailure()
     {
         await Answered;
         if (Response.StatusCode == StatusCodes.Status200OK)

@@ -12,7 +12,7 @@ internal sealed class ExportFiles(FileParts parts, DataKeys keys)
     {
         var key = keys.Newest ?? throw new InvalidOperationException("The installation has no data key.");
         file.Position = 0;
-        for (var index = 0; index < PartsOf(file.Length); index++)
+        for (var index = 0; index < CountParts(file.Length); index++)
         {
             var clear = new byte[Math.Min(PartSize, file.Length - file.Position)];
             await file.ReadExactlyAsync(clear, ct);
@@ -21,20 +21,20 @@ internal sealed class ExportFiles(FileParts parts, DataKeys keys)
     }
 
     /// <summary>False before the export is finished, and after a restore, which brings back only the row.</summary>
-    public bool Has(KeptExport export) => export.Size is { } size && parts.Have(export.StoredAs).Count == PartsOf(size);
+    public bool Has(KeptExport export) => export.Size is { } size && parts.ListParts(export.StoredAs).Count == CountParts(size);
 
     public Stream Open(KeptExport export) =>
-        new JoinedFiles(Enumerable.Range(0, PartsOf(export.Size!.Value)).Select<int, Func<Stream>>(index => () => Decrypted(export, index)));
+        new JoinedFiles(Enumerable.Range(0, CountParts(export.Size!.Value)).Select<int, Func<Stream>>(index => () => DecryptPart(export, index)));
 
-    public void Forget(KeptExport export) => parts.Forget(export.StoredAs);
+    public void Delete(KeptExport export) => parts.Delete(export.StoredAs);
 
-    private static int PartsOf(long size) => (int)((size + PartSize - 1) / PartSize);
+    private static int CountParts(long size) => (int)((size + PartSize - 1) / PartSize);
 
-    private MemoryStream Decrypted(KeptExport export, int index)
+    private MemoryStream DecryptPart(KeptExport export, int index)
     {
         using var part = parts.OpenPart(export.StoredAs, index);
         var stored = new byte[part.Length];
         part.ReadExactly(stored);
-        return new(keys.Of(DataKey.HeadOf(stored) ?? throw new IOException($"Part {index} of the export {export.Id} is damaged.")).Decrypt(stored));
+        return new(keys.FindByHead(DataKey.HeadOf(stored) ?? throw new IOException($"Part {index} of the export {export.Id} is damaged.")).Decrypt(stored));
     }
 }

@@ -14,11 +14,11 @@ internal static class ExportsModule
 
     private const string Interrupted = "导出因服务器重启或故障而中断，请回到列表重新导出。",
         RightsChanged = "导出以后数据的查看权限有过调整，请回到列表重新导出。",
-        Gone = "文件已不在服务器上，请回到列表重新导出。";
+        FileGone = "文件已不在服务器上，请回到列表重新导出。";
 
     public static void AddExports(this IServiceCollection services)
     {
-        services.AddScoped<ExportProgress>().AddSingleton<ExportFiles>().AddSingleton<RunningExports>().AddRecurring<ForgetExports>(ForgetExports.Every);
+        services.AddScoped<ExportProgress>().AddSingleton<ExportFiles>().AddSingleton<RunningExports>().AddRecurring<ForgetExports>(ForgetExports.Interval);
         if (Background.Wanted)
             services.AddHostedService(all => all.GetRequiredService<RunningExports>());
     }
@@ -32,37 +32,37 @@ internal static class ExportsModule
     }
 
     /// <summary>The exports that the caller began in the current post and that have not expired.</summary>
-    public static IQueryable<KeptExport> OwnExports(this PlatformDb db)
+    public static IQueryable<KeptExport> QueryOwnExports(this PlatformDb db)
     {
-        var (person, post, since) = (db.Caller.PersonId, KeptExport.PostOf(db.Caller), db.Now - KeptExport.KeptFor);
+        var (person, post, since) = (db.Caller.PersonId, KeptExport.PostOf(db.Caller), db.Now - KeptExport.Retention);
         return db.Set<KeptExport>().AsNoTracking().Where(each => each.PersonId == person && each.Post == post && each.BegunAt > since);
     }
 
     /// <summary>Ids of the confidential cases that the caller may not see.</summary>
-    public static async Task<List<string>> SealedFromCaller(this PlatformDb db, CancellationToken ct) =>
+    public static async Task<List<string>> ListCasesSealedFromCaller(this PlatformDb db, CancellationToken ct) =>
         db.ScopeReader is { } reader
             ? await db.CaseSeals.Where(seal => !seal.Readers.Contains(reader)).Select(seal => seal.CaseId).Distinct().ToListAsync(ct)
             : [];
 
     private static async Task<Ok<List<ExportView>>> List(PlatformDb db, Leases leases, ExportFiles files, CancellationToken ct)
     {
-        var own = db.OwnExports().OrderByDescending(each => each.BegunAt).ThenBy(each => each.Id);
-        var exports = await own.ToListAsync(ct);
-        HashSet<string> unheld = [];
+        var ownExports = db.QueryOwnExports().OrderByDescending(each => each.BegunAt).ThenBy(each => each.Id);
+        var exports = await ownExports.ToListAsync(ct);
+        HashSet<string> idsWithoutLease = [];
         foreach (var export in exports)
             if (export is { Size: null, Failure: null } && !await leases.IsHeld(KeptExport.LeaseOf(export.Id), ct))
-                unheld.Add(export.Id);
+                idsWithoutLease.Add(export.Id);
         // An export may have released its lease because it has just ended, so the rows are read again.
-        if (unheld.Count > 0)
-            exports = await own.ToListAsync(ct);
-        var hidden = exports.Count == 0 ? [] : await db.SealedFromCaller(ct);
-        return TypedResults.Ok(exports.ConvertAll(export => export.View(Lost(export))));
+        if (idsWithoutLease.Count > 0)
+            exports = await ownExports.ToListAsync(ct);
+        var sealedCases = exports.Count == 0 ? [] : await db.ListCasesSealedFromCaller(ct);
+        return TypedResults.Ok(exports.ConvertAll(export => export.View(FindLossReason(export))));
 
-        string? Lost(KeptExport export) =>
-            export.Size is null ? (unheld.Contains(export.Id) ? Interrupted : null)
-            : export.MayShow(hidden) ? RightsChanged
+        string? FindLossReason(KeptExport export) =>
+            export.Size is null ? (idsWithoutLease.Contains(export.Id) ? Interrupted : null)
+            : export.MayShow(sealedCases) ? RightsChanged
             : files.Has(export) ? null
-            : Gone;
+            : FileGone;
     }
 
     private static async Task<Outcome<FileStreamHttpResult>> Fetch(
@@ -73,11 +73,11 @@ internal static class ExportsModule
         CancellationToken ct
     )
     {
-        if (await db.OwnExports().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } export)
+        if (await db.QueryOwnExports().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } export)
             return Refusal.NotFound;
         if (!files.Has(export))
-            return Refusal.Of("export-no-file", export.Failure ?? (export.Size is null ? "这份导出没有完成，请在“我的导出”中查看进度。" : Gone)).WithStatus(422);
-        if (export.MayShow(await db.SealedFromCaller(ct)))
+            return Refusal.Of("export-no-file", export.Failure ?? (export.Size is null ? "这份导出没有完成，请在“我的导出”中查看进度。" : FileGone)).WithStatus(422);
+        if (export.MayShow(await db.ListCasesSealedFromCaller(ct)))
             return Refusal.Of("export-no-file", RightsChanged).WithStatus(422);
         await db.Commit(new AuditRecord("export.fetch", "list", id, $"下载导出的文件 {export.FileName}"), ct);
         response.ContentLength = export.Size;
@@ -86,11 +86,11 @@ internal static class ExportsModule
 
     private static async Task<Refusal?> Delete(string id, PlatformDb db, ExportFiles files, CancellationToken ct)
     {
-        if (await db.OwnExports().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } export)
+        if (await db.QueryOwnExports().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } export)
             return Refusal.NotFound;
         db.Remove(export);
         await db.Commit(new AuditRecord("export.delete", "list", id, export.Size is null ? $"取消导出{export.Title}" : $"删除导出的文件 {export.FileName}"), ct);
-        files.Forget(export);
+        files.Delete(export);
         return null;
     }
 }

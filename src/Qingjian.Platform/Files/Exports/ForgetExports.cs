@@ -7,14 +7,14 @@ namespace Qingjian.Platform.Files.Exports;
 [Job("清除过期的导出文件")]
 internal sealed class ForgetExports(PlatformDb db, ExportFiles files) : IRecurringJob
 {
-    public static readonly TimeSpan Every = TimeSpan.FromHours(1);
+    public static readonly TimeSpan Interval = TimeSpan.FromHours(1);
 
     public async Task Run(CancellationToken ct)
     {
-        var before = db.Now - KeptExport.KeptFor;
-        foreach (var export in await db.Set<KeptExport>().AsNoTracking().Where(each => each.BegunAt <= before).ToListAsync(ct))
+        var cutoff = db.Now - KeptExport.Retention;
+        foreach (var export in await db.Set<KeptExport>().AsNoTracking().Where(each => each.BegunAt <= cutoff).ToListAsync(ct))
         {
-            files.Forget(export);
+            files.Delete(export);
             await db.Set<KeptExport>().Where(each => each.Id == export.Id).ExecuteDeleteAsync(ct);
         }
     }

@@ -6,7 +6,7 @@ namespace Qingjian.Platform.Files.Exports;
 internal sealed class KeptExport
 {
     /// <summary>How long after its start an export can be downloaded.</summary>
-    public static readonly TimeSpan KeptFor = TimeSpan.FromHours(24);
+    public static readonly TimeSpan Retention = TimeSpan.FromHours(24);
 
     public required string Id { get; init; }
     public required string PersonId { get; init; }
@@ -44,21 +44,21 @@ internal sealed class KeptExport
     /// <summary>The name of the lease held by the process that works on an export.</summary>
     public static string LeaseOf(string id) => $"export {id}";
 
-    /// <param name="lost">Why the export will give no file, although no failure is stored.</param>
-    public ExportView View(string? lost = null) =>
+    /// <param name="lossReason">Why the export will give no file, although no failure is stored.</param>
+    public ExportView View(string? lossReason = null) =>
         new(
             Id,
             Title ?? FileName ?? "表格",
             Scope,
-            (Failure ?? lost) is not null ? ExportState.Failed
+            (Failure ?? lossReason) is not null ? ExportState.Failed
                 : Size is null ? ExportState.Running
                 : ExportState.Ready,
             Done,
             Total,
             BegunAt,
-            BegunAt + KeptFor,
+            BegunAt + Retention,
             Size,
-            Failure ?? lost
+            Failure ?? lossReason
         );
 }
 

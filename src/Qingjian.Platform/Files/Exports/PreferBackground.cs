@@ -9,12 +9,12 @@ namespace Qingjian.Platform.Files.Exports;
 internal static class PreferBackground
 {
     private const string Preference = "respond-async";
-    private const int UsualSeconds = 3,
+    private const int DefaultSeconds = 3,
         MaxSeconds = 60;
 
     public static Task Run(HttpContext http, RequestDelegate next)
     {
-        if (WaitOf(http.Request) is not { } wait)
+        if (ReadPreferredWait(http.Request) is not { } wait)
             return next(http);
         var caller = http.RequestServices.GetRequiredService<CallerContext>().Current;
         // The session may have changed its post between the outer request and the inner one.
@@ -46,16 +46,16 @@ internal static class PreferBackground
     }
 
     // Null unless the request is an export that prefers an asynchronous response.
-    private static TimeSpan? WaitOf(HttpRequest request)
+    private static TimeSpan? ReadPreferredWait(HttpRequest request)
     {
         if (!HttpMethods.IsGet(request.Method) || request.Path.Value?.EndsWith("/export", StringComparison.OrdinalIgnoreCase) != true)
             return null;
         var preferences = request.Headers.GetCommaSeparatedValues("Prefer");
         if (!preferences.Contains(Preference, StringComparer.OrdinalIgnoreCase))
             return null;
-        var asked = Array.Find(preferences, each => each.StartsWith("wait=", StringComparison.OrdinalIgnoreCase))?["wait=".Length..];
+        var waitText = Array.Find(preferences, each => each.StartsWith("wait=", StringComparison.OrdinalIgnoreCase))?["wait=".Length..];
         return TimeSpan.FromSeconds(
-            int.TryParse(asked, NumberStyles.None, CultureInfo.InvariantCulture, out var seconds) ? Math.Min(seconds, MaxSeconds) : UsualSeconds
+            int.TryParse(waitText, NumberStyles.None, CultureInfo.InvariantCulture, out var seconds) ? Math.Min(seconds, MaxSeconds) : DefaultSeconds
         );
     }
 }

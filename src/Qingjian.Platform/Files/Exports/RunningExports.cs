@@ -11,7 +11,7 @@ internal sealed class RunningExports(
     Leases leases,
     ExportFiles files,
     IServiceScopeFactory scopes,
-    IHostApplicationLifetime program,
+    IHostApplicationLifetime lifetime,
     ILogger<RunningExports> log
 ) : IHostedService
 {
@@ -33,8 +33,8 @@ internal sealed class RunningExports(
     /// <summary>Lets a call go on in the background, or ends it where a limit is reached. Either way it is disposed of here.</summary>
     public async Task<Outcome<KeptExport>> TakeOver(ExportCall call, PlatformDb db)
     {
-        List<Lease> held = [];
-        var taken = false;
+        List<Lease> heldLeases = [];
+        var takenOver = false;
         try
         {
             var export = new KeptExport
@@ -42,7 +42,7 @@ internal sealed class RunningExports(
                 Id = NewId.Make(),
                 PersonId = db.Caller.PersonId,
                 Post = call.Post,
-                SealedCases = string.Join(',', await db.SealedFromCaller(CancellationToken.None)),
+                SealedCases = string.Join(',', await db.ListCasesSealedFromCaller(CancellationToken.None)),
                 Title = call.Progress.Title,
                 Scope = call.Progress.Scope,
                 Done = call.Progress.Done,
@@ -50,38 +50,38 @@ internal sealed class RunningExports(
                 BegunAt = db.Now,
                 StoredAs = NewId.Make(),
             };
-            if (await db.OwnExports().CountAsync() >= MaxKept)
+            if (await db.QueryOwnExports().CountAsync() >= MaxKept)
                 return Refusal.Of("exports-kept", $"“我的导出”最多保留{MaxKept}份。请在页面顶部打开它，删除不再需要的，再重新导出。");
-            if (!await HoldOne(Enumerable.Range(0, MaxOfPerson).Select(place => $"export place {place} of {export.PersonId}")))
+            if (!await TryHoldAny(Enumerable.Range(0, MaxOfPerson).Select(place => $"export place {place} of {export.PersonId}")))
                 return Refusal.Of("exports-running", $"您已有{MaxOfPerson}份表格正在导出。请等它们完成，或者在页面顶部的“我的导出”中取消一份。");
-            if (!await HoldOne(Enumerable.Range(0, MaxInAll).Select(place => $"export place {place}")) || !await HoldOne([KeptExport.LeaseOf(export.Id)]))
+            if (!await TryHoldAny(Enumerable.Range(0, MaxInAll).Select(place => $"export place {place}")) || !await TryHoldAny([KeptExport.LeaseOf(export.Id)]))
                 return Refusal.Of("exports-busy", $"系统最多同时导出{MaxInAll}份大表，现在已满。请稍后再试，或者缩小筛选范围。");
             db.Add(export);
             await db.Commit(new AuditRecord("export.background", "list", export.Id, $"转入后台导出{export.Title}"), CancellationToken.None);
-            var work = running[export.Id] = Task.Run(() => Follow(export, call, held));
-            taken = true;
+            var work = running[export.Id] = Task.Run(() => Supervise(export, call, heldLeases));
+            takenOver = true;
             _ = work.ContinueWith(ended => running.TryRemove(KeyValuePair.Create(export.Id, ended)), TaskScheduler.Default);
             return export;
         }
         finally
         {
-            if (!taken)
-                await Release(call, held);
+            if (!takenOver)
+                await Release(call, heldLeases);
         }
 
-        async Task<bool> HoldOne(IEnumerable<string> names)
+        async Task<bool> TryHoldAny(IEnumerable<string> names)
         {
             foreach (var name in names)
                 if (await leases.TryTake(name, CancellationToken.None, forReading: true) is { } lease)
                 {
-                    held.Add(lease);
+                    heldLeases.Add(lease);
                     return true;
                 }
             return false;
         }
     }
 
-    private static async Task Release(ExportCall call, List<Lease> held)
+    private static async Task Release(ExportCall call, List<Lease> heldLeases)
     {
         try
         {
@@ -89,15 +89,15 @@ internal sealed class RunningExports(
         }
         finally
         {
-            foreach (var lease in held)
+            foreach (var lease in heldLeases)
                 await lease.DisposeAsync();
         }
     }
 
     // A row that has neither ended nor has a lease is shown as interrupted.
-    private async Task Follow(KeptExport export, ExportCall call, List<Lease> held)
+    private async Task Supervise(KeptExport export, ExportCall call, List<Lease> heldLeases)
     {
-        using var cancellation = CancellationTokenSource.CreateLinkedTokenSource(program.ApplicationStopping, held[^1].Lost);
+        using var cancellation = CancellationTokenSource.CreateLinkedTokenSource(lifetime.ApplicationStopping, heldLeases[^1].Lost);
         try
         {
             await using var scope = scopes.AsSystem();
@@ -108,7 +108,7 @@ internal sealed class RunningExports(
                 // Cancelling an export, in whatever process, deletes its row.
                 try
                 {
-                    if (await Report(row, call, cancellation.Token) == 0)
+                    if (await StoreProgress(row, call, cancellation.Token) == 0)
                         return;
                 }
                 catch (Exception fault) when (!ended && fault is not OperationCanceledException)
@@ -116,7 +116,7 @@ internal sealed class RunningExports(
                     log.LogWarning(fault, "The progress of export {Id} was not stored; it goes on.", export.Id);
                 }
             }
-            if ((await call.Failure() ?? await Store(export, row, call.Response, cancellation.Token)) is { } failure)
+            if ((await call.ReadFailure() ?? await Store(export, row, call.Response, cancellation.Token)) is { } failure)
                 await row.ExecuteUpdateAsync(set => set.SetProperty(each => each.Failure, failure), cancellation.Token);
         }
         catch (Exception fault) when (!cancellation.IsCancellationRequested)
@@ -125,11 +125,11 @@ internal sealed class RunningExports(
         }
         finally
         {
-            await Release(call, held);
+            await Release(call, heldLeases);
         }
     }
 
-    private static Task<int> Report(IQueryable<KeptExport> row, ExportCall call, CancellationToken ct)
+    private static Task<int> StoreProgress(IQueryable<KeptExport> row, ExportCall call, CancellationToken ct)
     {
         var (title, scope, done, total) = (call.Progress.Title, call.Progress.Scope, call.Progress.Done, call.Progress.Total);
         return row.ExecuteUpdateAsync(
@@ -146,11 +146,11 @@ internal sealed class RunningExports(
     private async Task<string?> Store(KeptExport export, IQueryable<KeptExport> row, HttpResponse answer, CancellationToken ct)
     {
         var (name, type, size) = (answer.GetTypedHeaders().ContentDisposition?.FileNameStar.Value, answer.ContentType, (long?)answer.Body.Length);
-        var stored = 0;
+        var updatedRows = 0;
         try
         {
             await files.Put(export, answer.Body, ct);
-            stored = await row.ExecuteUpdateAsync(
+            updatedRows = await row.ExecuteUpdateAsync(
                 set => set.SetProperty(each => each.FileName, name).SetProperty(each => each.MediaType, type).SetProperty(each => each.Size, size),
                 ct
             );
@@ -162,8 +162,8 @@ internal sealed class RunningExports(
         }
         finally
         {
-            if (stored == 0)
-                files.Forget(export);
+            if (updatedRows == 0)
+                files.Delete(export);
         }
     }
 }

@@ -12,10 +12,10 @@ internal sealed class EraseCallRecordings(MediaProcess process, TimeProvider clo
     private const long MaxBytes = 20L << 30;
 
     // Call recordings are deleted for space after camera recordings, and before uploads and backups are refused.
-    private const int Reserves = 2;
+    private const int ReserveMultiple = 2;
 
     // The clip of a fresh mark has yet to be cut from these minutes.
-    private static readonly TimeSpan Spared = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan MinAge = TimeSpan.FromMinutes(5);
 
     public Task Run(CancellationToken ct)
     {
@@ -24,10 +24,10 @@ internal sealed class EraseCallRecordings(MediaProcess process, TimeProvider clo
             foreach (var call in recordings.GetDirectories("call-*").Where(call => call.LastWriteTimeUtc < clock.GetUtcNow().AddDays(-1)))
                 call.Delete(recursive: true);
         if (recordings.Exists)
-            Trim(recordings.FullName, clock.GetUtcNow(), MaxBytes, () => DiskReserve.HasRoom(recordings.FullName, 0, Reserves));
+            Trim(recordings.FullName, clock.GetUtcNow(), MaxBytes, () => DiskReserve.HasRoom(recordings.FullName, 0, ReserveMultiple));
         return Task.CompletedTask;
     }
 
     internal static void Trim(string folder, DateTimeOffset now, long maxBytes, Func<bool> diskHasRoom) =>
-        RecordingFiles.Trim(folder, "call-", (written, total) => now - written < Spared || (total <= maxBytes && diskHasRoom()));
+        RecordingFiles.Trim(folder, "call-", (written, total) => now - written < MinAge || (total <= maxBytes && diskHasRoom()));
 }

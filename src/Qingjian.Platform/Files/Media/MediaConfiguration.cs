@@ -9,21 +9,21 @@ internal static class MediaConfiguration
 
     /// <summary>The environment variables that switch the other protocols off. MediaMTX refuses a file that names a protocol it lacks, but ignores such a
     /// variable. The version number is no guide, because some builds report 0.0.0.</summary>
-    public static readonly string[] Unused = ["MTX_RTSP", "MTX_RTMP", "MTX_HLS", "MTX_SRT", "MTX_MOQ"];
+    public static readonly string[] UnusedProtocols = ["MTX_RTSP", "MTX_RTMP", "MTX_HLS", "MTX_SRT", "MTX_MOQ"];
 
     /// <summary>Servers that are on and not used, with their addresses. Each has a switch, and addresses that begin with its name.</summary>
     /// <param name="running">The global settings as the media server reports them.</param>
-    public static IEnumerable<string> Unwanted(Dictionary<string, JsonElement> running) =>
+    public static IEnumerable<string> ListUnwantedServers(Dictionary<string, JsonElement> running) =>
         from server in running
         where server is { Value.ValueKind: JsonValueKind.True, Key: not ("api" or "playback" or "webrtc") }
         from address in running
         where address.Key.StartsWith(server.Key, StringComparison.Ordinal) && address.Key.EndsWith("Address", StringComparison.Ordinal)
         select $"{server.Key} {address.Value}";
 
-    public static string Of(MediaOptions options, string password)
+    public static string BuildYaml(MediaOptions options, string password)
     {
         var bound = options.Listen.Length > 0 && IPAddress.Parse(options.Listen).GetAddressBytes().Any(part => part != 0);
-        var media = Quoted(bound ? $"{new IPEndPoint(IPAddress.Parse(options.Listen), options.Port)}" : $":{options.Port}");
+        var media = Quote(bound ? $"{new IPEndPoint(IPAddress.Parse(options.Listen), options.Port)}" : $":{options.Port}");
         return $$"""
             # Qingjian writes this file at each start of the media server. Change the settings in Qingjian instead.
             logLevel: warn
@@ -42,7 +42,7 @@ internal static class MediaConfiguration
             webrtcLocalUDPAddress: {{media}}
             webrtcLocalTCPAddress: {{media}}
             webrtcIPsFromInterfaces: {{(bound ? "false" : "true")}}
-            webrtcAdditionalHosts: [{{string.Join(", ", (bound ? [options.Listen, .. options.HostList] : options.HostList).Select(Quoted))}}]
+            webrtcAdditionalHosts: [{{string.Join(", ", (bound ? [options.Listen, .. options.HostList] : options.HostList).Select(Quote))}}]
             webrtcICEServers2: []
             # On a slow phone the first picture follows the first sound by seconds.
             webrtcTrackGatherTimeout: 8s
@@ -61,5 +61,5 @@ internal static class MediaConfiguration
             """;
     }
 
-    private static string Quoted(string text) => $"'{text.Replace("'", "''", StringComparison.Ordinal)}'";
+    private static string Quote(string text) => $"'{text.Replace("'", "''", StringComparison.Ordinal)}'";
 }

@@ -8,8 +8,8 @@ public sealed class MediaServerException(string sentence, Exception? reason = nu
 /// <summary>HTTP requests to the media server, with the password that never leaves the server side.</summary>
 internal sealed class MediaConnection(IOptions<MediaOptions> options) : IDisposable
 {
-    public const string Off = "还没有启用视频服务，不能看实时画面、视频连线和留存录像片段；其他功能不受影响。系统管理员可以在“系统设置 › 视频服务”中启用。",
-        Silent = "视频服务没有应答，暂时不能看实时画面和视频连线。请稍后再试；一直这样的，请系统管理员查看“系统健康”。";
+    public const string DisabledMessage = "还没有启用视频服务，不能看实时画面、视频连线和留存录像片段；其他功能不受影响。系统管理员可以在“系统设置 › 视频服务”中启用。",
+        NoAnswerMessage = "视频服务没有应答，暂时不能看实时画面和视频连线。请稍后再试；一直这样的，请系统管理员查看“系统健康”。";
 
     private readonly string ownPassword = NewPassword();
     private readonly HttpClient http = new(
@@ -40,7 +40,7 @@ internal sealed class MediaConnection(IOptions<MediaOptions> options) : IDisposa
     )
     {
         if (!options.Value.Enabled)
-            throw new MediaServerException(Off);
+            throw new MediaServerException(DisabledMessage);
         using var request = new HttpRequestMessage(method, $"http://{options.Value.AddressOf(port)}/{path}") { Content = body };
         request.Headers.Authorization = new("Basic", Convert.ToBase64String(Encoding.UTF8.GetBytes($"{MediaConfiguration.User}:{Password}")));
         try
@@ -49,40 +49,40 @@ internal sealed class MediaConnection(IOptions<MediaOptions> options) : IDisposa
         }
         catch (Exception fault) when (fault is HttpRequestException or OperationCanceledException && !ct.IsCancellationRequested)
         {
-            throw new MediaServerException(Silent, fault);
+            throw new MediaServerException(NoAnswerMessage, fault);
         }
     }
 
     /// <summary>Calls the control interface; false if what the path names does not exist.</summary>
-    public async Task<bool> Control(HttpMethod method, string path, object? body, CancellationToken ct)
+    public async Task<bool> CallControl(HttpMethod method, string path, object? body, CancellationToken ct)
     {
         using var answer = await Send(MediaPort.Control, method, $"v3/{path}", body is null ? null : JsonContent.Create(body), ct);
-        return answer.IsSuccessStatusCode || (answer.StatusCode == HttpStatusCode.NotFound ? false : throw Refused(answer));
+        return answer.IsSuccessStatusCode || (answer.StatusCode == HttpStatusCode.NotFound ? false : throw ToException(answer));
     }
 
     /// <summary>A whole list of the control interface.</summary>
     public async Task<IReadOnlyList<T>> List<T>(string what, CancellationToken ct)
     {
         using var answer = await Send(MediaPort.Control, HttpMethod.Get, $"v3/{what}/list?itemsPerPage=100000", null, ct);
-        return (await Read<Listed<T>>(answer, ct)).Items ?? [];
+        return (await Read<ListResponse<T>>(answer, ct)).Items ?? [];
     }
 
     public static async Task<T> Read<T>(HttpResponseMessage answer, CancellationToken ct)
     {
         try
         {
-            return (answer.IsSuccessStatusCode ? await answer.Content.ReadFromJsonAsync<T>(ct) : default) ?? throw Refused(answer);
+            return (answer.IsSuccessStatusCode ? await answer.Content.ReadFromJsonAsync<T>(ct) : default) ?? throw ToException(answer);
         }
         catch (JsonException fault)
         {
-            throw new MediaServerException(Silent, fault);
+            throw new MediaServerException(NoAnswerMessage, fault);
         }
     }
 
-    public static MediaServerException Refused(HttpResponseMessage answer) =>
+    public static MediaServerException ToException(HttpResponseMessage answer) =>
         new($"视频服务拒绝了请求（{(int)answer.StatusCode}）。请系统管理员查看“系统健康”。");
 
     public void Dispose() => http.Dispose();
 
-    private sealed record Listed<T>(List<T>? Items);
+    private sealed record ListResponse<T>(List<T>? Items);
 }

@@ -9,11 +9,11 @@ internal sealed class MediaHealth(IOptions<MediaOptions> options, MediaServer se
 {
     public const string NotInstalled = "服务器上没有安装 MediaMTX。请机房人员把 1.17 版的 mediamtx 文件放到 /usr/local/bin，不用重启。";
 
-    public async Task<IReadOnlyList<HealthPart>> Look(CancellationToken ct)
+    public async Task<IReadOnlyList<HealthPart>> CheckHealth(CancellationToken ct)
     {
-        if (!server.Enabled || !node.Plays(NodeRoles.Web | NodeRoles.Worker))
+        if (!server.Enabled || !node.HasAnyRole(NodeRoles.Web | NodeRoles.Worker))
             return [];
-        var advice = await Advice(ct);
+        var advice = await GetAdvice(ct);
         var part = new HealthPart(
             "视频服务",
             HealthLevel.Sound,
@@ -24,11 +24,11 @@ internal sealed class MediaHealth(IOptions<MediaOptions> options, MediaServer se
             Path = "/settings?open=media",
         };
         if (advice is not null)
-            return [part.Unless(true, HealthLevel.Faulty, advice)];
-        var ports = await UnwantedPorts(ct);
+            return [part.WorsenIf(true, HealthLevel.Faulty, advice)];
+        var ports = await ListUnwantedPorts(ct);
         return
         [
-            part.Unless(
+            part.WorsenIf(
                 ports.Length > 0,
                 HealthLevel.Doubtful,
                 $"这一版 MediaMTX 另外开放了用不到的端口（{ports}）。请机房人员换用 1.17 版，或者用防火墙挡住它们。"
@@ -36,12 +36,12 @@ internal sealed class MediaHealth(IOptions<MediaOptions> options, MediaServer se
         ];
     }
 
-    private async Task<string> UnwantedPorts(CancellationToken ct)
+    private async Task<string> ListUnwantedPorts(CancellationToken ct)
     {
         try
         {
             using var answer = await connection.Send(MediaPort.Control, HttpMethod.Get, "v3/config/global/get", null, ct);
-            return string.Join('、', MediaConfiguration.Unwanted(await MediaConnection.Read<Dictionary<string, JsonElement>>(answer, ct)).Distinct());
+            return string.Join('、', MediaConfiguration.ListUnwantedServers(await MediaConnection.Read<Dictionary<string, JsonElement>>(answer, ct)).Distinct());
         }
         catch (MediaServerException)
         {
@@ -51,20 +51,20 @@ internal sealed class MediaHealth(IOptions<MediaOptions> options, MediaServer se
     }
 
     /// <summary>What the administrator has to do; null while the media server runs or is switched off.</summary>
-    public async Task<string?> Advice(CancellationToken ct)
+    public async Task<string?> GetAdvice(CancellationToken ct)
     {
-        var set = options.Value;
-        if (!set.Enabled || await server.Missing(ct) is null)
+        var settings = options.Value;
+        if (!settings.Enabled || await server.CheckAvailable(ct) is null)
             return null;
-        if (node.Clustered && set.Password.Length == 0)
+        if (node.Clustered && settings.Password.Length == 0)
             return "各个程序没有共同的视频服务口令。请重新保存一次本项设置；写在配置文件里的，请加上 Media:Password。";
-        if (!MediaProcess.IsThisMachine(set.Machine))
-            return $"连不上 {set.Machine} 的 {set.ControlPort} 至 {set.ControlPort + 2} 端口。请检查那台服务器上的清鉴、MediaMTX 和防火墙。";
+        if (!MediaProcess.IsThisMachine(settings.Machine))
+            return $"连不上 {settings.Machine} 的 {settings.ControlPort} 至 {settings.ControlPort + 2} 端口。请检查那台服务器上的清鉴、MediaMTX 和防火墙。";
         return process switch
         {
             { Installed: null } => NotInstalled,
-            { Failure: { } said } when said.Contains("already in use", StringComparison.Ordinal) => $"端口被别的程序占用，请换一个端口或者停掉那个程序：{said}",
-            { Failure: { } said } => $"MediaMTX 没能启动，请核对它是 1.17 版、可以执行：{said}",
+            { Failure: { } failure } when failure.Contains("already in use", StringComparison.Ordinal) => $"端口被别的程序占用，请换一个端口或者停掉那个程序：{failure}",
+            { Failure: { } failure } => $"MediaMTX 没能启动，请核对它是 1.17 版、可以执行：{failure}",
             _ => node.Clustered ? "正在启动，请稍候。有多台服务器的，请填写运行视频服务的那一台的内网地址。" : "正在启动，请稍候。",
         };
     }

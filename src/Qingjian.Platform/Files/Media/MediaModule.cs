@@ -44,5 +44,5 @@ internal static class MediaModule
     }
 
     private static async Task<Ok<Availability>> Show(MediaServer server, CancellationToken ct) =>
-        TypedResults.Ok(new Availability(await server.Missing(ct)));
+        TypedResults.Ok(new Availability(await server.CheckAvailable(ct)));
 }

@@ -49,9 +49,9 @@ internal sealed partial class MediaProcess(
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        if (!node.Plays(NodeRoles.Web | NodeRoles.Worker))
+        if (!node.HasAnyRole(NodeRoles.Web | NodeRoles.Worker))
             return;
-        await lifetime.Started(stoppingToken);
+        await lifetime.WaitUntilStarted(stoppingToken);
         while (true)
         {
             try
@@ -72,7 +72,7 @@ internal sealed partial class MediaProcess(
     private async Task Run(string program, MediaOptions wanted, Lease lease, CancellationToken ct)
     {
         DataFolder.Make(Folder);
-        await File.WriteAllTextAsync(Path.Combine(Folder, "mediamtx.yml"), MediaConfiguration.Of(wanted, connection.Password), ct);
+        await File.WriteAllTextAsync(Path.Combine(Folder, "mediamtx.yml"), MediaConfiguration.BuildYaml(wanted, connection.Password), ct);
         var start = new ProcessStartInfo(program, ["mediamtx.yml"])
         {
             WorkingDirectory = Folder,
@@ -84,18 +84,18 @@ internal sealed partial class MediaProcess(
         // The media server needs none of this process's secrets, and a variable MTX_… would override the file. Recordings are named by the time.
         start.Environment.Clear();
         start.Environment["TZ"] = "UTC";
-        foreach (var protocol in MediaConfiguration.Unused)
+        foreach (var protocol in MediaConfiguration.UnusedProtocols)
             start.Environment[protocol] = "no";
         using var child = Process.Start(start)!;
         var ended = ReadLog(child);
         Runs = true;
         try
         {
-            for (var silent = 0; silent < SilentSweepsAllowed && options.Value == wanted && !lease.Lost.IsCancellationRequested; )
+            for (var silentSweeps = 0; silentSweeps < SilentSweepsAllowed && options.Value == wanted && !lease.Lost.IsCancellationRequested; )
             {
                 if (await Task.WhenAny(ended, Task.Delay(MediaSessions.SweepEvery, ct)) == ended || ct.IsCancellationRequested)
                     return;
-                silent = await Sweep(ct) ? 0 : silent + 1;
+                silentSweeps = await Sweep(ct) ? 0 : silentSweeps + 1;
             }
         }
         finally

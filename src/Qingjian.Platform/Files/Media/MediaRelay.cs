@@ -29,22 +29,22 @@ public sealed class MediaRelay
     internal MediaRelay(MediaConnection connection, MediaSessions sessions, CallerContext caller, AuditTrail auditTrail) =>
         (this.connection, this.sessions, this.caller, this.auditTrail) = (connection, sessions, caller, auditTrail);
 
-    private static Refusal Unreadable => Refusal.Of("media-offer", "没能建立视频连接。请刷新页面再试，或者换用新版浏览器。");
+    private static Refusal UnreadableOffer => Refusal.Of("media-offer", "没能建立视频连接。请刷新页面再试，或者换用新版浏览器。");
 
     /// <summary>Lets the caller receive a stream. The action is audited when a session opens, and not at its renewals.</summary>
     public Task<Outcome<MediaAnswer>> Watch(string path, MediaOffer offer, AuditRecord audit, CancellationToken ct) =>
-        Pass("whep", path, offer, audit, ct);
+        RelayOffer("whep", path, offer, audit, ct);
 
     /// <summary>Lets the caller send a stream, whose path begins with <c>call-</c>. It is recorded for a day if the path ends in <c>-field</c>.</summary>
     public Task<Outcome<MediaAnswer>> Publish(string path, MediaOffer offer, AuditRecord audit, CancellationToken ct) =>
-        Pass("whip", path, offer, audit, ct);
+        RelayOffer("whip", path, offer, audit, ct);
 
     /// <summary>Disconnects one person, or with null everybody, from these paths now, if the media server can be reached.</summary>
     public async Task Disconnect(IReadOnlyCollection<string> paths, string? personId, CancellationToken ct)
     {
         try
         {
-            foreach (var session in (await sessions.All(ct)).Where(session => paths.Contains(session.Path)))
+            foreach (var session in (await sessions.ListOpen(ct)).Where(session => paths.Contains(session.Path)))
                 if (personId is null || session.Query == QueryOf(personId))
                     await sessions.Disconnect(session, ct);
         }
@@ -54,7 +54,7 @@ public sealed class MediaRelay
         }
     }
 
-    private async Task<Outcome<MediaAnswer>> Pass(string protocol, string path, MediaOffer offer, AuditRecord audit, CancellationToken ct)
+    private async Task<Outcome<MediaAnswer>> RelayOffer(string protocol, string path, MediaOffer offer, AuditRecord audit, CancellationToken ct)
     {
         var query = QueryOf(caller.Current.PersonId);
         try
@@ -64,17 +64,17 @@ public sealed class MediaRelay
                     ? new MediaAnswer(session, null)
                     : Refusal.Of("media-interrupted", "画面中断了，正在重新连接。");
             if (offer.Sdp is not { Length: > 0 and <= LongestOffer } sdp)
-                return Unreadable;
+                return UnreadableOffer;
             // The browser calls the media server, never the other way round: an offer must not make it send packets to addresses of the sender's choice.
             var lines = sdp.Split(['\r', '\n'], StringSplitOptions.RemoveEmptyEntries)
                 .Where(line => !line.Contains("candidate", StringComparison.OrdinalIgnoreCase));
             using var body = new StringContent(string.Concat(lines.Select(line => line + "\r\n")), new MediaTypeHeaderValue("application/sdp"));
             using var answer = await connection.Send(MediaPort.Signalling, HttpMethod.Post, $"{Uri.EscapeDataString(path)}/{protocol}?{query}", body, ct);
-            var said = await answer.Content.ReadAsStringAsync(ct);
+            var responseText = await answer.Content.ReadAsStringAsync(ct);
             if (answer.StatusCode != HttpStatusCode.Created || !answer.Headers.TryGetValues("ID", out var ids))
-                return Why(answer, said);
+                return ToRefusal(answer, responseText);
             await auditTrail.Record(audit, ct);
-            return new MediaAnswer(ids.First(), said);
+            return new MediaAnswer(ids.First(), responseText);
         }
         catch (MediaServerException fault)
         {
@@ -84,11 +84,11 @@ public sealed class MediaRelay
 
     private static string QueryOf(string personId) => $"by={Uri.EscapeDataString(personId)}";
 
-    private static Refusal Why(HttpResponseMessage answer, string said) =>
-        answer.StatusCode == HttpStatusCode.NotFound || said.Contains("timed out", StringComparison.Ordinal)
+    private static Refusal ToRefusal(HttpResponseMessage answer, string responseText) =>
+        answer.StatusCode == HttpStatusCode.NotFound || responseText.Contains("timed out", StringComparison.Ordinal)
             ? Refusal.Of("media-waiting", "还没有收到画面，正在等待。")
-        : said.Contains("codec", StringComparison.Ordinal)
+        : responseText.Contains("codec", StringComparison.Ordinal)
             ? Refusal.Of("media-codec", "这个浏览器不支持该视频的编码。请换用新版浏览器；是摄像机的，请把它的编码改为 H.264。")
-        : answer.StatusCode == HttpStatusCode.BadRequest ? Unreadable
-        : throw MediaConnection.Refused(answer);
+        : answer.StatusCode == HttpStatusCode.BadRequest ? UnreadableOffer
+        : throw MediaConnection.ToException(answer);
 }

@@ -18,7 +18,7 @@ public sealed record MediaStream(string Name, bool Ready, IReadOnlyList<string> 
 /// <summary>A time that is recorded without a break, by the clock of the media server's machine.</summary>
 public sealed record RecordedSpan(DateTimeOffset From, DateTimeOffset To);
 
-/// <summary>The control and playback interfaces of MediaMTX. All calls but <see cref="Missing"/> may throw <see cref="MediaServerException"/>.</summary>
+/// <summary>The control and playback interfaces of MediaMTX. All calls but <see cref="CheckAvailable"/> may throw <see cref="MediaServerException"/>.</summary>
 public sealed class MediaServer
 {
     private readonly IOptions<MediaOptions> options;
@@ -35,11 +35,11 @@ public sealed class MediaServer
     public string? RecordingFolder => process.Runs ? Path.Combine(process.Folder, "recordings") : null;
 
     /// <summary>What a page says in place of live video; null while the media server answers.</summary>
-    public async Task<string?> Missing(CancellationToken ct)
+    public async Task<string?> CheckAvailable(CancellationToken ct)
     {
         try
         {
-            return await connection.Control(HttpMethod.Get, "info", null, ct) ? null : MediaConnection.Silent;
+            return await connection.CallControl(HttpMethod.Get, "info", null, ct) ? null : MediaConnection.NoAnswerMessage;
         }
         catch (MediaServerException fault)
         {
@@ -57,30 +57,30 @@ public sealed class MediaServer
             record = stream.RecordFor is not null,
             recordDeleteAfter = $"{(long)Math.Max(60, (stream.RecordFor ?? TimeSpan.FromHours(1)).TotalSeconds)}s",
         };
-        await connection.Control(HttpMethod.Post, $"config/paths/replace/{Uri.EscapeDataString(path)}", settings, ct);
+        await connection.CallControl(HttpMethod.Post, $"config/paths/replace/{Uri.EscapeDataString(path)}", settings, ct);
         // The media server answers before it has applied the change.
-        for (var tries = 0; tries < 20 && !await connection.Control(HttpMethod.Get, $"paths/get/{Uri.EscapeDataString(path)}", null, ct); tries++)
+        for (var tries = 0; tries < 20 && !await connection.CallControl(HttpMethod.Get, $"paths/get/{Uri.EscapeDataString(path)}", null, ct); tries++)
             await Task.Delay(25, ct);
     }
 
     /// <summary>Stops fetching a stream, and disconnects those who watch it.</summary>
     public Task Drop(string path, CancellationToken ct) =>
-        connection.Control(HttpMethod.Delete, $"config/paths/delete/{Uri.EscapeDataString(path)}", null, ct);
+        connection.CallControl(HttpMethod.Delete, $"config/paths/delete/{Uri.EscapeDataString(path)}", null, ct);
 
     /// <summary>The paths that the media server is configured to fetch.</summary>
-    public async Task<IReadOnlyList<string>> Pulled(CancellationToken ct) =>
-        [.. (await connection.List<Configured>("config/paths", ct)).Where(path => path.Source != "publisher").Select(path => path.Name)];
+    public async Task<IReadOnlyList<string>> ListPulledPaths(CancellationToken ct) =>
+        [.. (await connection.List<ConfiguredPath>("config/paths", ct)).Where(path => path.Source != "publisher").Select(path => path.Name)];
 
     /// <summary>All streams that the media server fetches or receives.</summary>
-    public Task<IReadOnlyList<MediaStream>> Streams(CancellationToken ct) => connection.List<MediaStream>("paths", ct);
+    public Task<IReadOnlyList<MediaStream>> ListStreams(CancellationToken ct) => connection.List<MediaStream>("paths", ct);
 
     /// <summary>The last error that the media server logged for a path, in English. Known only in the process that runs the server.</summary>
     public string? LastFault(string path) => process.LastFault(path);
 
     /// <summary>What is recorded of a path between two instants.</summary>
-    public async Task<IReadOnlyList<RecordedSpan>> Recorded(string path, DateTimeOffset from, DateTimeOffset to, CancellationToken ct)
+    public async Task<IReadOnlyList<RecordedSpan>> ListRecordedSpans(string path, DateTimeOffset from, DateTimeOffset to, CancellationToken ct)
     {
-        var query = $"list?path={Uri.EscapeDataString(path)}&start={Instant(from)}&end={Instant(to)}";
+        var query = $"list?path={Uri.EscapeDataString(path)}&start={FormatInstant(from)}&end={FormatInstant(to)}";
         using var answer = await connection.Send(MediaPort.Playback, HttpMethod.Get, query, null, ct);
         if (await HasNothing(answer, ct))
             return [];
@@ -88,11 +88,11 @@ public sealed class MediaServer
         return [.. entries.Where(entry => entry.Duration > 0).Select(entry => new RecordedSpan(entry.Start, entry.Start.AddSeconds(entry.Duration)))];
     }
 
-    /// <summary>Writes a span that <see cref="Recorded"/> gave as an MP4 file, without encoding it anew; false if nothing of it is there.</summary>
-    public async Task<bool> Clip(string path, RecordedSpan span, Stream into, CancellationToken ct)
+    /// <summary>Writes a span that <see cref="ListRecordedSpans"/> gave as an MP4 file, without encoding it anew; false if nothing of it is there.</summary>
+    public async Task<bool> WriteClip(string path, RecordedSpan span, Stream into, CancellationToken ct)
     {
         var seconds = (span.To - span.From).TotalSeconds.ToString("0.###", CultureInfo.InvariantCulture);
-        var query = $"get?path={Uri.EscapeDataString(path)}&start={Instant(span.From)}&duration={seconds}&format=mp4";
+        var query = $"get?path={Uri.EscapeDataString(path)}&start={FormatInstant(span.From)}&duration={seconds}&format=mp4";
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(ct);
         limit.CancelAfter(TimeSpan.FromMinutes(2));
         try
@@ -100,12 +100,12 @@ public sealed class MediaServer
             using var answer = await connection.Send(MediaPort.Playback, HttpMethod.Get, query, null, limit.Token, streamed: true);
             if (await HasNothing(answer, limit.Token))
                 return false;
-            await (answer.IsSuccessStatusCode ? answer.Content.CopyToAsync(into, limit.Token) : throw MediaConnection.Refused(answer));
+            await (answer.IsSuccessStatusCode ? answer.Content.CopyToAsync(into, limit.Token) : throw MediaConnection.ToException(answer));
             return true;
         }
         catch (Exception fault) when (fault is HttpRequestException or HttpIOException or OperationCanceledException && !ct.IsCancellationRequested)
         {
-            throw new MediaServerException(MediaConnection.Silent, fault);
+            throw new MediaServerException(MediaConnection.NoAnswerMessage, fault);
         }
     }
 
@@ -116,9 +116,9 @@ public sealed class MediaServer
             answer.StatusCode == HttpStatusCode.BadRequest && (await answer.Content.ReadAsStringAsync(ct)).Contains("no such file", StringComparison.Ordinal)
         );
 
-    private static string Instant(DateTimeOffset at) => at.UtcDateTime.ToString("O", CultureInfo.InvariantCulture);
+    private static string FormatInstant(DateTimeOffset at) => at.UtcDateTime.ToString("O", CultureInfo.InvariantCulture);
 
-    private sealed record Configured(string Name, string Source);
+    private sealed record ConfiguredPath(string Name, string Source);
 
     private sealed record Entry(DateTimeOffset Start, double Duration);
 }

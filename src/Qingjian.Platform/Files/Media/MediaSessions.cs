@@ -15,34 +15,34 @@ internal sealed class MediaSessions
 
     private readonly ConcurrentDictionary<string, int> sweepsSinceRenewal = new(StringComparer.Ordinal);
     private readonly MediaConnection connection;
-    private readonly ClusterNotifications news;
+    private readonly ClusterNotifications notifications;
 
-    public MediaSessions(MediaConnection connection, ClusterNotifications news)
+    public MediaSessions(MediaConnection connection, ClusterNotifications notifications)
     {
-        (this.connection, this.news) = (connection, news);
-        news.On(Topic, Renewed);
+        (this.connection, this.notifications) = (connection, notifications);
+        notifications.On(Topic, MarkRenewed);
     }
 
     /// <summary>A session as the media server lists it. <c>Query</c> names the person who opened it.</summary>
     internal sealed record Session(string Id, string Path, string Query);
 
-    public Task<IReadOnlyList<Session>> All(CancellationToken ct) => connection.List<Session>("webrtcsessions", ct);
+    public Task<IReadOnlyList<Session>> ListOpen(CancellationToken ct) => connection.List<Session>("webrtcsessions", ct);
 
     /// <summary>False unless the session is open, on this path and for this person.</summary>
     public async Task<bool> Renew(Session session, CancellationToken ct)
     {
-        if (!(await All(ct)).Contains(session))
+        if (!(await ListOpen(ct)).Contains(session))
             return false;
-        Renewed(session.Id);
-        news.Notify(Topic + session.Id);
+        MarkRenewed(session.Id);
+        notifications.Notify(Topic + session.Id);
         return true;
     }
 
-    public Task Disconnect(Session session, CancellationToken ct) => connection.Control(HttpMethod.Post, $"webrtcsessions/kick/{session.Id}", null, ct);
+    public Task Disconnect(Session session, CancellationToken ct) => connection.CallControl(HttpMethod.Post, $"webrtcsessions/kick/{session.Id}", null, ct);
 
     public async Task Sweep(CancellationToken ct)
     {
-        var open = await All(ct);
+        var open = await ListOpen(ct);
         foreach (var gone in sweepsSinceRenewal.Keys.Except(open.Select(session => session.Id)))
             sweepsSinceRenewal.TryRemove(gone, out _);
         foreach (var session in open)
@@ -50,7 +50,7 @@ internal sealed class MediaSessions
                 await Disconnect(session, ct);
     }
 
-    private void Renewed(string? id)
+    private void MarkRenewed(string? id)
     {
         if (id is not null)
             sweepsSinceRenewal.TryRemove(id, out _);

@@ -27,8 +27,8 @@ internal static class MediaSettings
 
     private static async Task<Ok<View>> Show(SettingsStore settingsStore, IOptions<MediaOptions> options, MediaHealth health, Node node, CancellationToken ct)
     {
-        var (state, set) = (await settingsStore.StateOf(Group, ct), options.Value);
-        return TypedResults.Ok(new View(state, set.Enabled, set.Port, set.Hosts, node.Clustered ? set.Machine : null, await health.Advice(ct)));
+        var (state, set) = (await settingsStore.LoadState(Group, ct), options.Value);
+        return TypedResults.Ok(new View(state, set.Enabled, set.Port, set.Hosts, node.Clustered ? set.Machine : null, await health.GetAdvice(ct)));
     }
 
     private static async Task<Refusal?> Set(
@@ -40,13 +40,13 @@ internal static class MediaSettings
     )
     {
         if (request.Port is < 1024 or > 65535 || request.Port - options.Value.ControlPort is >= 0 and <= 2)
-            return Wrong("port", "请填写 1024 至 65535 之间没有被占用的端口，一般用 8189。");
+            return RefuseField("port", "请填写 1024 至 65535 之间没有被占用的端口，一般用 8189。");
         var hosts = UserInput.Text(request.Hosts).Replace('。', '.').Split([',', '，', '、', ';', '；', ' '], StringSplitOptions.RemoveEmptyEntries);
         if (hosts.Length > 8 || Array.Exists(hosts, host => Uri.CheckHostName(host) == UriHostNameType.Unknown))
-            return Wrong("hosts", "请只填域名或者 IP 地址，不带 https:// 和端口；最多 8 个，用逗号隔开。");
+            return RefuseField("hosts", "请只填域名或者 IP 地址，不带 https:// 和端口；最多 8 个，用逗号隔开。");
         var machine = IPAddress.Loopback;
-        if (node.Clustered && request.Machine is { Length: > 0 } typed && !(IPAddress.TryParse(UserInput.Text(typed), out machine) && IsOfMachine(machine)))
-            return Wrong("machine", "请填写集群中一台服务器的内网 IP 地址，例如 10.0.0.11。");
+        if (node.Clustered && request.Machine is { Length: > 0 } typed && !(IPAddress.TryParse(UserInput.Text(typed), out machine) && IsHostAddress(machine)))
+            return RefuseField("machine", "请填写集群中一台服务器的内网 IP 地址，例如 10.0.0.11。");
         var change = new SettingChange(
             request.Version,
             request.Enabled ? $"启用，{machine}，端口 {request.Port} {string.Join('、', hosts)}".TrimEnd() : "不启用"
@@ -64,7 +64,7 @@ internal static class MediaSettings
         };
         return await settingsStore.Save(Group, change, ct);
 
-        static Refusal Wrong(string field, string why) => Refusal.OfField("media-setting", field, why);
-        static bool IsOfMachine(IPAddress address) => address.GetAddressBytes() is not ([0, ..] or [169, 254, _, _] or [>= 224, _, _, _]);
+        static Refusal RefuseField(string field, string why) => Refusal.OfField("media-setting", field, why);
+        static bool IsHostAddress(IPAddress address) => address.GetAddressBytes() is not ([0, ..] or [169, 254, _, _] or [>= 224, _, _, _]);
     }
 }

@@ -8,29 +8,29 @@ namespace Qingjian.Platform.Files.PublicUpload;
 /// them.</summary>
 internal sealed class PublicUploadBudget(MainDatabase database, IOptions<PublicUploadOptions> options, TimeProvider clock)
 {
-    private const string All = "all";
+    private const string TotalKey = "all";
 
     /// <summary>Bytes reserved for an upload in progress.</summary>
     public sealed record Claim(string Day, string Network, long Bytes);
 
     private string Day => BeijingTime.DayOf(clock.GetUtcNow()).ToString("O", CultureInfo.InvariantCulture);
 
-    public Task<long> Today(CancellationToken ct) => Used(Day, All, ct);
+    public Task<long> CountToday(CancellationToken ct) => CountUsedBytes(Day, TotalKey, ct);
 
     /// <summary>Reserves bytes for an upload; null when the day's budget is insufficient.</summary>
     /// <param name="address">The sender's address.</param>
     /// <param name="bytes">Length of the upload; null if unknown, which claims the remaining budget.</param>
     /// <param name="max">The size limit of the route.</param>
     /// <param name="ct">Cancels.</param>
-    public async Task<Claim?> Take(IPAddress? address, long? bytes, long max, CancellationToken ct)
+    public async Task<Claim?> TryClaim(IPAddress? address, long? bytes, long max, CancellationToken ct)
     {
-        var (day, own, all) = (Day, (long)options.Value.AddressMegabytes << 20, (long)options.Value.DailyMegabytes << 20);
+        var (day, addressLimit, dailyLimit) = (Day, (long)options.Value.AddressMegabytes << 20, (long)options.Value.DailyMegabytes << 20);
         var network = NetworkOf(address ?? IPAddress.None, day);
-        var wanted = bytes ?? Math.Min(max, Math.Min(own - await Used(day, network, ct), all - await Used(day, All, ct)));
+        var wanted = bytes ?? Math.Min(max, Math.Min(addressLimit - await CountUsedBytes(day, network, ct), dailyLimit - await CountUsedBytes(day, TotalKey, ct)));
         await database.Execute("DELETE FROM platform_stranger_budget WHERE day < @p0", ct, day);
-        if (wanted <= 0 || !await Add(day, network, wanted, own))
+        if (wanted <= 0 || !await Add(day, network, wanted, addressLimit))
             return null;
-        if (await Add(day, All, wanted, all))
+        if (await Add(day, TotalKey, wanted, dailyLimit))
             return new(day, network, wanted);
         await Subtract(day, network, wanted);
         return null;
@@ -40,7 +40,7 @@ internal sealed class PublicUploadBudget(MainDatabase database, IOptions<PublicU
     public async Task Settle(Claim claim, long kept)
     {
         await Subtract(claim.Day, claim.Network, claim.Bytes - kept);
-        await Subtract(claim.Day, All, claim.Bytes - kept);
+        await Subtract(claim.Day, TotalKey, claim.Bytes - kept);
     }
 
     // One subscriber has a whole /64. Two bytes of a digest tell senders apart for a day, and are too few to lead back to an informant.
@@ -51,7 +51,7 @@ internal sealed class PublicUploadBudget(MainDatabase database, IOptions<PublicU
         return Convert.ToHexStringLower(SHA256.HashData([.. bytes, .. Encoding.ASCII.GetBytes(day)]).AsSpan(0, 2));
     }
 
-    private async Task<long> Used(string day, string network, CancellationToken ct) =>
+    private async Task<long> CountUsedBytes(string day, string network, CancellationToken ct) =>
         (await database.Rows("SELECT bytes FROM platform_stranger_budget WHERE day = @p0 AND network = @p1", row => row.GetInt64(0), ct, day, network)).Sum();
 
     // One statement, so that two processes never both get the last bytes.

@@ -33,7 +33,7 @@ internal static class PublicUploadSettings
 
     internal sealed record Choice(long Version, int AddressMegabytes, int DailyMegabytes, int DeclinedDays);
 
-    public static void AddStrangers(this IServiceCollection services)
+    public static void AddPublicUploads(this IServiceCollection services)
     {
         services.AddOptions<PublicUploadOptions>().BindConfiguration(Section);
         services.AddSetting<PublicUploadOptions>(Group).AddSingleton<PublicUploadBudget>().AddScoped(scope => new PublicUploads(scope));
@@ -54,9 +54,9 @@ internal static class PublicUploadSettings
         CancellationToken ct
     )
     {
-        var (state, now) = (await settingsStore.StateOf(Group, ct), options.Value);
+        var (state, settings) = (await settingsStore.LoadState(Group, ct), options.Value);
         var room = DiskReserve.HasRoom(database.Folder, 0, DiskReserve.TimesForStrangers);
-        return TypedResults.Ok(new View(state, now.AddressMegabytes, now.DailyMegabytes, now.DeclinedDays, await budget.Today(ct), room));
+        return TypedResults.Ok(new View(state, settings.AddressMegabytes, settings.DailyMegabytes, settings.DeclinedDays, await budget.CountToday(ct), room));
     }
 
     private static async Task<Refusal?> Set(Choice choice, SettingsStore settingsStore, CancellationToken ct)
@@ -67,8 +67,8 @@ internal static class PublicUploadSettings
             return Refusal.OfField("public-uploads", "addressMegabytes", $"请填写 1 至 {MaxMegabytes} 之间的整数。");
         if (choice.DeclinedDays is < 1 or > MaxDays)
             return Refusal.OfField("public-uploads", "declinedDays", $"请填写 1 至 {MaxDays} 之间的天数。");
-        var said = $"每天共 {choice.DailyMegabytes} MB，每个网络地址 {choice.AddressMegabytes} MB，不予受理的保留 {choice.DeclinedDays} 天";
-        var change = new SettingChange(choice.Version, said)
+        var summary = $"每天共 {choice.DailyMegabytes} MB，每个网络地址 {choice.AddressMegabytes} MB，不予受理的保留 {choice.DeclinedDays} 天";
+        var change = new SettingChange(choice.Version, summary)
         {
             Values =
             {

@@ -8,7 +8,7 @@ namespace Qingjian.Platform.Files.PublicUpload;
 public sealed class PublicUploads
 {
     // A backup copies log and rows first and contents last, so a content outlasts its row by longer than any backup takes.
-    private static readonly TimeSpan Outlasts = TimeSpan.FromDays(2);
+    private static readonly TimeSpan ContentGracePeriod = TimeSpan.FromDays(2);
 
     private readonly IServiceProvider scope;
     private readonly MainDatabase database;
@@ -28,7 +28,7 @@ public sealed class PublicUploads
     }
 
     /// <summary>Lists which of the given files may be removed: an anonymous user sent them, and they have not been entered as evidence.</summary>
-    public async Task<List<string>> Removable(IEnumerable<string> ids, CancellationToken ct)
+    public async Task<List<string>> ListRemovable(IEnumerable<string> ids, CancellationToken ct)
     {
         var found = new List<string>();
         foreach (var id in ids)
@@ -38,7 +38,7 @@ public sealed class PublicUploads
     }
 
     /// <summary>Marks files for removal by the next <see cref="Sweep"/>, unless something refers to them by then.</summary>
-    public async Task GiveUp(IEnumerable<string> ids, CancellationToken ct)
+    public async Task MarkForRemoval(IEnumerable<string> ids, CancellationToken ct)
     {
         foreach (var id in ids)
             await database.Execute("UPDATE platform_stranger_file SET unwanted = 1 WHERE id = @p0", ct, id);
@@ -47,12 +47,12 @@ public sealed class PublicUploads
     /// <summary>Removes abandoned uploads; call it in a scope of the system user. It may be interrupted anywhere, and continues the next time.</summary>
     public async Task Sweep(CancellationToken ct)
     {
-        const string unwanted = "SELECT id, sha256 FROM platform_stranger_file WHERE unwanted = 1";
-        foreach (var (id, sha256) in await database.Rows(unwanted, row => (row.GetString(0), row.GetString(1)), ct))
+        const string unwantedSql = "SELECT id, sha256 FROM platform_stranger_file WHERE unwanted = 1";
+        foreach (var (id, sha256) in await database.Rows(unwantedSql, row => (row.GetString(0), row.GetString(1)), ct))
         {
             if (await db.Files.SingleOrDefaultAsync(each => each.Id == id, ct) is { } file)
             {
-                if (await IsEvidence(id, ct) || await IsNamed(id, ct))
+                if (await IsEvidence(id, ct) || await IsReferenced(id, ct))
                 {
                     await database.Execute("UPDATE platform_stranger_file SET unwanted = 0 WHERE id = @p0", ct, id);
                     continue;
@@ -78,7 +78,7 @@ public sealed class PublicUploads
             ct
         );
 
-    private async Task<bool> IsNamed(string id, CancellationToken ct)
+    private async Task<bool> IsReferenced(string id, CancellationToken ct)
     {
         foreach (var kind in scope.GetServices<AttachedTo>())
             if (await kind.Names(scope, id, ct))
@@ -93,7 +93,7 @@ public sealed class PublicUploads
         var removal = db.Evidence.Where(entry => entry.ObjectType == "file" && entry.ObjectId == id && entry.Type == EntryTypes.CaseStep && entry.Salt == "");
         return await removal.MaxAsync(entry => entry.LogIndex, ct) is { } index
             && await sequencer.SignUpTo(index, ct) is not null
-            && await removal.MaxAsync(entry => entry.At, ct) + Outlasts <= db.Now;
+            && await removal.MaxAsync(entry => entry.At, ct) + ContentGracePeriod <= db.Now;
     }
 
     private async Task DropContent(string sha256, CancellationToken ct)

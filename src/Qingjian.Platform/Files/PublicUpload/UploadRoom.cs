@@ -9,7 +9,7 @@ namespace Qingjian.Platform.Files.PublicUpload;
 /// budget.</summary>
 internal static class UploadRoom
 {
-    private const string Stands = "投诉已经收到，照常办理。请保留原件，";
+    private const string ComplaintReceivedText = "投诉已经收到，照常办理。请保留原件，";
 
     /// <summary>Whether a route takes files.</summary>
     public static bool TakesFiles(Endpoint? endpoint) =>
@@ -22,27 +22,27 @@ internal static class UploadRoom
             await next(http);
             return;
         }
-        var stranger = http.GetEndpoint()!.Metadata.GetMetadata<AccessRule>()?.Permission is null;
-        var (length, reserves) = (http.Request.ContentLength ?? 0, stranger ? DiskReserve.TimesForStrangers : 1);
+        var isAnonymous = http.GetEndpoint()!.Metadata.GetMetadata<AccessRule>()?.Permission is null;
+        var (length, reserves) = (http.Request.ContentLength ?? 0, isAnonymous ? DiskReserve.TimesForStrangers : 1);
         // The form is buffered in a temporary file until it is stored.
-        var room =
+        var hasRoom =
             DiskReserve.HasRoom(http.RequestServices.GetRequiredService<MainDatabase>().Folder, length, reserves)
             && DiskReserve.HasRoom(Path.GetTempPath(), length);
-        if (!room)
-            await BodyLimits.Refuse(http, stranger ? NoRoom() : Problems.DiskReserved);
-        else if (stranger)
-            await WithinBudget(http, next);
+        if (!hasRoom)
+            await BodyLimits.Refuse(http, isAnonymous ? RefuseDiskFull() : Problems.DiskReserved);
+        else if (isAnonymous)
+            await RunWithinBudget(http, next);
         else
             await next(http);
     }
 
-    private static async Task WithinBudget(HttpContext http, RequestDelegate next)
+    private static async Task RunWithinBudget(HttpContext http, RequestDelegate next)
     {
         var (budget, limit) = (http.RequestServices.GetRequiredService<PublicUploadBudget>(), http.Features.GetRequiredFeature<IHttpMaxRequestBodySizeFeature>());
-        var max = limit.MaxRequestBodySize ?? FileKinds.Max;
-        if (await budget.Take(http.Connection.RemoteIpAddress, http.Request.ContentLength, max, http.RequestAborted) is not { } claim)
+        var max = limit.MaxRequestBodySize ?? FileKinds.MaxBytes;
+        if (await budget.TryClaim(http.Connection.RemoteIpAddress, http.Request.ContentLength, max, http.RequestAborted) is not { } claim)
         {
-            await BodyLimits.Refuse(http, Spent());
+            await BodyLimits.Refuse(http, RefuseOverBudget());
             return;
         }
         try
@@ -50,7 +50,7 @@ internal static class UploadRoom
             limit.MaxRequestBodySize = claim.Bytes;
             await next(http);
             if (http.Response is { StatusCode: StatusCodes.Status413PayloadTooLarge, HasStarted: false } && claim.Bytes < max)
-                await Spent().ExecuteAsync(http);
+                await RefuseOverBudget().ExecuteAsync(http);
         }
         finally
         {
@@ -58,8 +58,8 @@ internal static class UploadRoom
         }
     }
 
-    private static Refusal Spent() =>
-        Refusal.Of("upload-budget", $"今天能收的照片和录像已经到了上限，这个文件没有收下。{Stands}明天凭查询码补传。").WithStatus(429);
+    private static Refusal RefuseOverBudget() =>
+        Refusal.Of("upload-budget", $"今天能收的照片和录像已经到了上限，这个文件没有收下。{ComplaintReceivedText}明天凭查询码补传。").WithStatus(429);
 
-    private static Refusal NoRoom() => Refusal.Of("disk-full", $"现在不能接收照片和录像，这个文件没有收下。{Stands}过几天凭查询码补传。").WithStatus(507);
+    private static Refusal RefuseDiskFull() => Refusal.Of("disk-full", $"现在不能接收照片和录像，这个文件没有收下。{ComplaintReceivedText}过几天凭查询码补传。").WithStatus(507);
 }

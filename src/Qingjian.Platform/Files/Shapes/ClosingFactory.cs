@@ -18,7 +18,7 @@ internal sealed class ClosingFactory : GeometryFactory
     }
 
     /// <summary>One broken feature does not spoil its file: it is left without a geometry.</summary>
-    public static Geometry? OrNone(Func<Geometry?> read)
+    public static Geometry? ReadOrNull(Func<Geometry?> read)
     {
         try
         {

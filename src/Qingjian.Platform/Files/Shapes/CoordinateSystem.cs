@@ -16,27 +16,27 @@ internal sealed partial record CoordinateSystem(string Words, bool DatumIsKnown,
     private const string Advice = "请向提供文件的单位（一般是自然资源部门）要一份2000国家大地坐标系（CGCS2000）的。";
 
     public static CoordinateSystem Undeclared { get; } = new("", false);
-    private static readonly CoordinateSystem Other = new("其他经纬度", false);
+    private static readonly CoordinateSystem OtherSystem = new("其他经纬度", false);
     private static readonly CoordinateSystem Cgcs2000 = new("CGCS2000经纬度", true);
     private static readonly CoordinateSystem Wgs84 = new("WGS-84经纬度", false);
     private static readonly CoordinateSystem WebMercator = new("Web墨卡托投影", false, Projections.FromWebMercator);
 
     /// <summary>Finds the system by a name that ends in its EPSG number, such as <c>urn:ogc:def:crs:EPSG::4490</c>.</summary>
-    public static CoordinateSystem Named(string name) =>
+    public static CoordinateSystem FromName(string name) =>
         (LastNumber().Match(name) is { Success: true } found ? int.Parse(found.ValueSpan, CultureInfo.InvariantCulture) : 0) switch
         {
             4490 => Cgcs2000,
             4326 or 84 => Wgs84,
             3857 or 3785 or 900913 or 102100 => WebMercator,
             // Zones of six degrees and of three, each with and without the number of the zone before the easting.
-            >= 4491 and <= 4501 and var code => Gauss(75 + (6 * (code - 4491)), ((13 + code - 4491) * 1e6) + 500_000),
-            >= 4502 and <= 4512 and var code => Gauss(75 + (6 * (code - 4502)), 500_000),
-            >= 4513 and <= 4533 and var code => Gauss(75 + (3 * (code - 4513)), ((25 + code - 4513) * 1e6) + 500_000),
-            >= 4534 and <= 4554 and var code => Gauss(75 + (3 * (code - 4534)), 500_000),
+            >= 4491 and <= 4501 and var code => CreateGaussKruger(75 + (6 * (code - 4491)), ((13 + code - 4491) * 1e6) + 500_000),
+            >= 4502 and <= 4512 and var code => CreateGaussKruger(75 + (6 * (code - 4502)), 500_000),
+            >= 4513 and <= 4533 and var code => CreateGaussKruger(75 + (3 * (code - 4513)), ((25 + code - 4513) * 1e6) + 500_000),
+            >= 4534 and <= 4554 and var code => CreateGaussKruger(75 + (3 * (code - 4534)), 500_000),
             4214 or (>= 2401 and <= 2442) or (>= 21413 and <= 21483) => throw OtherDatum(Beijing54),
             4610 or (>= 2327 and <= 2390) => throw OtherDatum(Xian80),
             0 => Undeclared,
-            _ => Other,
+            _ => OtherSystem,
         };
 
     /// <summary>Finds the system from the well-known text of a .prj. The ellipsoid identifies the datum, since programs spell the datum's name in many
@@ -47,10 +47,10 @@ internal sealed partial record CoordinateSystem(string Words, bool DatumIsKnown,
             return Undeclared;
         var numbers = NamedNumber()
             .Matches(text)
-            .Select(found => (Kind: found.Groups[1].Value.ToUpperInvariant(), Name: Key(found.Groups[2].Value), Text: found.Groups[3].Value))
+            .Select(found => (Kind: found.Groups[1].Value.ToUpperInvariant(), Name: ToKey(found.Groups[2].Value), Text: found.Groups[3].Value))
             .Select(found => (found.Kind, found.Name, Value: double.Parse(found.Text, CultureInfo.InvariantCulture)))
             .ToList();
-        var key = Key(text);
+        var key = ToKey(text);
         switch (numbers.Find(each => each.Kind is "SPHEROID" or "ELLIPSOID").Value)
         {
             case 6_378_245:
@@ -60,19 +60,19 @@ internal sealed partial record CoordinateSystem(string Words, bool DatumIsKnown,
             case not Projections.EquatorRadius:
                 throw OtherDatum("本系统不认识的坐标系");
         }
-        if (!Says("PROJCS", "PROJCRS"))
-            return Says("CGCS", "CHINA2000", "SYSTEM2000") ? Cgcs2000 : Wgs84;
-        if (Says("AUXILIARYSPHERE", "PSEUDOMERCATOR"))
+        if (!ContainsAny("PROJCS", "PROJCRS"))
+            return ContainsAny("CGCS", "CHINA2000", "SYSTEM2000") ? Cgcs2000 : Wgs84;
+        if (ContainsAny("AUXILIARYSPHERE", "PSEUDOMERCATOR"))
             return WebMercator;
         return
-            Says("GAUSSKRUGER", "TRANSVERSEMERCATOR")
+            ContainsAny("GAUSSKRUGER", "TRANSVERSEMERCATOR")
             && numbers.FindLast(each => each.Kind is "UNIT" or "LENGTHUNIT").Value == 1
             && Parameter("LATITUDEOF") is null or 0
             && (Parameter("CENTRALMERIDIAN") ?? Parameter("LONGITUDEOF")) is { } meridian
-            ? Gauss(meridian, Parameter("FALSEEASTING") ?? 0, Parameter("FALSENORTHING") ?? 0, Parameter("SCALEFACTOR") ?? 1)
+            ? CreateGaussKruger(meridian, Parameter("FALSEEASTING") ?? 0, Parameter("FALSENORTHING") ?? 0, Parameter("SCALEFACTOR") ?? 1)
             : throw OtherProjection();
 
-        bool Says(params string[] words) => words.Any(word => key.Contains(word, StringComparison.Ordinal));
+        bool ContainsAny(params string[] words) => words.Any(word => key.Contains(word, StringComparison.Ordinal));
 
         double? Parameter(string name) =>
             numbers
@@ -84,17 +84,17 @@ internal sealed partial record CoordinateSystem(string Words, bool DatumIsKnown,
     /// <summary>The shapes in degrees.</summary>
     public ShapeLayer ToDegrees(List<Shape> shapes)
     {
-        var drawn = shapes.Select(shape => shape.Geometry).OfType<Geometry>().ToList();
-        var metres = drawn.Count > 0 && drawn.TrueForAll(geometry => Math.Abs(geometry.Coordinate.X) > 360);
-        if (metres && Unproject is null)
-            return this == Other ? throw OtherProjection() : new(shapes, "", false) { InMetres = true };
+        var geometries = shapes.Select(shape => shape.Geometry).OfType<Geometry>().ToList();
+        var inMetres = geometries.Count > 0 && geometries.TrueForAll(geometry => Math.Abs(geometry.Coordinate.X) > 360);
+        if (inMetres && Unproject is null)
+            return this == OtherSystem ? throw OtherProjection() : new(shapes, "", false) { InMetres = true };
         // Exporters that convert to degrees sometimes leave the old declaration.
-        if (!metres && Unproject is not null)
+        if (!inMetres && Unproject is not null)
             return new(shapes, "", false);
-        return new(Unproject is null ? shapes : shapes.ConvertAll(shape => shape with { Geometry = shape.Geometry?.Moved(Unproject) }), Words, DatumIsKnown);
+        return new(Unproject is null ? shapes : shapes.ConvertAll(shape => shape with { Geometry = shape.Geometry?.ConvertCorners(Unproject) }), Words, DatumIsKnown);
     }
 
-    private static CoordinateSystem Gauss(double meridian, double east, double north = 0, double scale = 1) =>
+    private static CoordinateSystem CreateGaussKruger(double meridian, double east, double north = 0, double scale = 1) =>
         new(string.Create(CultureInfo.InvariantCulture, $"CGCS2000高斯-克吕格投影（中央经线{meridian:0.####}°）"), true, (x, y) =>
             Projections.FromGaussKruger((x - east) / scale, (y - north) / scale, meridian)
         );
@@ -105,7 +105,7 @@ internal sealed partial record CoordinateSystem(string Words, bool DatumIsKnown,
     public static ShapeException OtherDatum(string name) =>
         new(Refusal.Of("shape-datum", $"文件用的是{name}，直接使用会偏差几十米到上百米，换算又需要当地的转换参数。{Advice}"));
 
-    private static string Key(string name) => string.Concat(name.Where(char.IsAsciiLetterOrDigit)).ToUpperInvariant();
+    private static string ToKey(string name) => string.Concat(name.Where(char.IsAsciiLetterOrDigit)).ToUpperInvariant();
 
     [GeneratedRegex("[0-9]{1,6}$")]
     private static partial Regex LastNumber();

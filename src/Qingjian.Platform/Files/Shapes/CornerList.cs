@@ -14,19 +14,19 @@ internal static partial class CornerList
 
     public static Geometry Read(string text, bool area)
     {
-        List<Coordinate[]> parts = [.. Gap().Split(Label().Replace(text, " ")).SelectMany(Parts).Select(Corners)];
+        List<Coordinate[]> parts = [.. Gap().Split(Label().Replace(text, " ")).SelectMany(SplitParts).Select(ToCorners)];
         if (area)
-            parts = [.. parts.SelectMany(Rings)];
+            parts = [.. parts.SelectMany(SplitRings)];
         if (parts.Count == 0 || parts.Exists(part => part.Length < (area ? 3 : 2)))
             throw new ShapeException(
                 Refusal.Of("shape-few", $"{(area ? "每圈至少要有3个点" : "一条线至少要有2个点")}，每点先经度后纬度，如110.1 33.8, 110.2 33.8, 110.2 33.7。")
             );
-        return area ? Outlines.Nested(parts) : ClosingFactory.Instance.BuildGeometry(parts.Select(ClosingFactory.Instance.CreateLineString));
+        return area ? Outlines.NestRings(parts) : ClosingFactory.Instance.BuildGeometry(parts.Select(ClosingFactory.Instance.CreateLineString));
     }
 
-    private static List<List<double>> Parts(string text)
+    private static List<List<double>> SplitParts(string text)
     {
-        var parts = text.Split(';', ')', ']').Select(Numbers).Where(numbers => numbers.Count > 0).ToList();
+        var parts = text.Split(';', ')', ']').Select(ParseNumbers).Where(numbers => numbers.Count > 0).ToList();
         var areCorners = parts.TrueForAll(numbers => numbers.Count < 4 || (numbers.Count == 4 && !IsPlace(numbers[0], numbers[1])));
         return areCorners && parts.Count > 0
             ?
@@ -36,7 +36,7 @@ internal static partial class CornerList
             : parts;
     }
 
-    private static List<double> Numbers(string text)
+    private static List<double> ParseNumbers(string text)
     {
         var found = Number().Matches(text);
         List<double> numbers = [.. found.Select(number => Value(number.Groups["number"].Value))];
@@ -48,21 +48,21 @@ internal static partial class CornerList
 
         static double Value(string number) =>
             double.TryParse(number, NumberStyles.Float, CultureInfo.InvariantCulture, out var plain) ? plain
-            : UserInput.Degrees(number).Try(out var degrees, out var why) ? degrees
+            : UserInput.ReadDegrees(number).Try(out var degrees, out var why) ? degrees
             : throw new ShapeException(why);
     }
 
     // A longitude of China is never one of its latitudes, so that a wrong layout does not fit.
-    private static Coordinate[] Corners(List<double> numbers)
+    private static Coordinate[] ToCorners(List<double> numbers)
     {
         if (numbers.Count > 4 * Outlines.MaxCorners)
             throw new ShapeException(Outlines.TooLarge);
-        foreach (var (size, counted) in Layouts.Where(layout => numbers.Count % layout.Size == 0))
+        foreach (var (size, hasOrdinal) in Layouts.Where(layout => numbers.Count % layout.Size == 0))
         {
-            var (groups, first) = (numbers.Chunk(size).ToList(), counted ? 1 : 0);
-            var highs = size > first + 2 ? groups.Select(group => Math.Abs(group[^1])) : [];
-            var fits = groups.TrueForAll(group => IsPlace(group[first], group[first + 1]) && (!counted || double.IsInteger(group[0])));
-            if (fits && highs.All(height => height < HighestMetres))
+            var (groups, first) = (numbers.Chunk(size).ToList(), hasOrdinal ? 1 : 0);
+            var heights = size > first + 2 ? groups.Select(group => Math.Abs(group[^1])) : [];
+            var fits = groups.TrueForAll(group => IsPlace(group[first], group[first + 1]) && (!hasOrdinal || double.IsInteger(group[0])));
+            if (fits && heights.All(height => height < HighestMetres))
                 return [.. groups.Select(group => new Coordinate(group[first], group[first + 1]))];
         }
         if (numbers.Count % 2 == 1)
@@ -75,7 +75,7 @@ internal static partial class CornerList
         new Coordinates(one, other).AreInChina || ShapeText.AreMetres(one, other) || ShapeText.AreMetres(other, one);
 
     // A ring ends where it comes back to its first corner.
-    private static IEnumerable<Coordinate[]> Rings(Coordinate[] corners)
+    private static IEnumerable<Coordinate[]> SplitRings(Coordinate[] corners)
     {
         List<Coordinate> ring = [];
         foreach (var corner in corners.Where((each, at) => at < 3 || !each.Equals2D(corners[0]) || !each.Equals2D(corners[at - 1])))

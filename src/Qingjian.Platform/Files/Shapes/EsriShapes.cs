@@ -8,7 +8,7 @@ namespace Qingjian.Platform.Files.Shapes;
 /// <summary>One Shapefile: geometries in the .shp, attributes in the .dbf, the coordinate system in the .prj.</summary>
 internal static class EsriShapes
 {
-    private const int ShpHead = 100;
+    private const int ShpHeaderBytes = 100;
     private static readonly Encoding Gbk = CodePagesEncodingProvider.Instance.GetEncoding("GB18030")!;
 
     public static ShapeLayer Read(byte[] shp, byte[]? dbf, byte[]? prj)
@@ -49,29 +49,29 @@ internal static class EsriShapes
     // The library reserves memory for whatever a record claims to hold.
     private static void CheckCounts(byte[] shp)
     {
-        var (kind, records) = (Number(32), 0);
+        var (kind, records) = (ReadInt32(32), 0);
         var end = 2L * BinaryPrimitives.ReadInt32BigEndian(shp.AsSpan(24));
-        for (var at = ShpHead; at < end - 1; records++)
+        for (var at = ShpHeaderBytes; at < end - 1; records++)
         {
             var length = 2L * BinaryPrimitives.ReadInt32BigEndian(shp.AsSpan(at + 4));
             var content = at + 8;
-            if (length < 4 || content + length > shp.Length || (Number(content) is var own && own != 0 && own != kind))
+            if (length < 4 || content + length > shp.Length || (ReadInt32(content) is var recordKind && recordKind != 0 && recordKind != kind))
                 throw new ShapeException(Refusal.Of("shape-broken", "Shapefile 的 .shp 文件不完整或者已损坏，请重新导出后再压缩。"));
             // Lines and polygons count their parts and their points, sets of points only their points.
-            var counts = (own % 10) switch
+            var counts = (recordKind % 10) switch
             {
-                3 or 5 => 2L + (uint)Number(content + 36),
+                3 or 5 => 2L + (uint)ReadInt32(content + 36),
                 8 => 1,
                 _ => 0,
             };
             for (var count = 0; count < counts; count++)
-                if (36 + (4L * count) >= length || (uint)Number(content + 36 + (4 * count)) > length / 16)
+                if (36 + (4L * count) >= length || (uint)ReadInt32(content + 36 + (4 * count)) > length / 16)
                     throw new ShapeException(ShapeReader.Unreadable);
             at = content + (int)length;
         }
         if (records > ShapeReader.MaxShapes || shp.Length / 16 > ShapeReader.MaxCorners)
             throw new ShapeException(ShapeReader.TooLarge);
 
-        int Number(int at) => BinaryPrimitives.ReadInt32LittleEndian(shp.AsSpan(at));
+        int ReadInt32(int at) => BinaryPrimitives.ReadInt32LittleEndian(shp.AsSpan(at));
     }
 }

@@ -11,25 +11,25 @@ internal static class GpxShapes
         var entities = root.Elements().Where(each => each.Name.LocalName is "trk" or "rte" or "wpt").ToList();
         return entities.Count > ShapeReader.MaxShapes
             ? throw new ShapeException(ShapeReader.TooLarge)
-            : CoordinateSystem.Undeclared.ToDegrees(entities.ConvertAll(entity => new Shape(Properties(entity), ClosingFactory.OrNone(() => GeometryOf(entity)))));
+            : CoordinateSystem.Undeclared.ToDegrees(entities.ConvertAll(entity => new Shape(Properties(entity), ClosingFactory.ReadOrNull(() => GeometryOf(entity)))));
     }
 
-    private static IEnumerable<XElement> Named(XElement outer, string name) => outer.Elements().Where(each => each.Name.LocalName == name);
+    private static IEnumerable<XElement> FindChildren(XElement outer, string name) => outer.Elements().Where(each => each.Name.LocalName == name);
 
-    private static Dictionary<string, string> Properties(XElement entity) => Named(entity, "name").Take(1).ToDictionary(_ => "name", name => name.Value.Trim());
+    private static Dictionary<string, string> Properties(XElement entity) => FindChildren(entity, "name").Take(1).ToDictionary(_ => "name", name => name.Value.Trim());
 
     // Between two segments of a track the receiver was off.
     private static Geometry GeometryOf(XElement entity) =>
         entity.Name.LocalName switch
         {
-            "wpt" => ClosingFactory.Instance.CreatePoint(Corner(entity)),
-            "rte" => Line(Named(entity, "rtept")),
+            "wpt" => ClosingFactory.Instance.CreatePoint(ToCorner(entity)),
+            "rte" => ToLine(FindChildren(entity, "rtept")),
             _ => ClosingFactory.Instance.BuildGeometry(
-                Named(entity, "trkseg").Select(segment => Named(segment, "trkpt").ToList()).Where(points => points.Count > 1).Select(Line)
+                FindChildren(entity, "trkseg").Select(segment => FindChildren(segment, "trkpt").ToList()).Where(points => points.Count > 1).Select(ToLine)
             ),
         };
 
-    private static LineString Line(IEnumerable<XElement> points) => ClosingFactory.Instance.CreateLineString([.. points.Select(Corner)]);
+    private static LineString ToLine(IEnumerable<XElement> points) => ClosingFactory.Instance.CreateLineString([.. points.Select(ToCorner)]);
 
-    private static Coordinate Corner(XElement point) => new((double)point.Attribute("lon")!, (double)point.Attribute("lat")!);
+    private static Coordinate ToCorner(XElement point) => new((double)point.Attribute("lon")!, (double)point.Attribute("lat")!);
 }

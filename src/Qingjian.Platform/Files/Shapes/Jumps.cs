@@ -7,23 +7,23 @@ public static class Jumps
     /// not spoil all others; from there each point must be reachable from the last point kept.</summary>
     /// <param name="count">Points, in order of time.</param>
     /// <param name="reaches">Whether a journey leads from an earlier point to a later one.</param>
-    public static HashSet<int> Of(int count, Func<int, int, bool> reaches)
+    public static HashSet<int> Find(int count, Func<int, int, bool> reaches)
     {
         ArgumentNullException.ThrowIfNull(reaches);
-        var (trusted, longest, from) = (0, 0, 0);
+        var (trustedStart, longest, from) = (0, 0, 0);
         for (var at = 1; at <= count; at++)
         {
             if (at < count && reaches(at - 1, at))
                 continue;
             if (at - from > longest)
-                (trusted, longest) = (from, at - from);
+                (trustedStart, longest) = (from, at - from);
             from = at;
         }
         HashSet<int> jumps = [];
         foreach (var step in (int[])[1, -1])
-            for (int kept = trusted, at = trusted + step; at >= 0 && at < count; at += step)
-                if (reaches(Math.Min(kept, at), Math.Max(kept, at)))
-                    kept = at;
+            for (int lastKept = trustedStart, at = trustedStart + step; at >= 0 && at < count; at += step)
+                if (reaches(Math.Min(lastKept, at), Math.Max(lastKept, at)))
+                    lastKept = at;
                 else
                     jumps.Add(at);
         return jumps;

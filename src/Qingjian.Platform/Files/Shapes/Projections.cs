@@ -17,7 +17,7 @@ public static class Projections
     private static readonly double[] Delta = [(2 * N) - (2 * N * N / 3) - (2 * N * N * N), (7 * N * N / 3) - (8 * N * N * N / 5), 56 * N * N * N / 15];
 
     /// <summary>A copy of a geometry with each corner converted, and rounded to about a centimetre.</summary>
-    public static Geometry Moved(this Geometry geometry, Func<double, double, Coordinates> convert) =>
+    public static Geometry ConvertCorners(this Geometry geometry, Func<double, double, Coordinates> convert) =>
         new GeometryEditor().Edit(
             geometry,
             new GeometryEditor.CoordinateSequenceOperation(

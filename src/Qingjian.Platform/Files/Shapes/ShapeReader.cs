@@ -29,18 +29,18 @@ public static class ShapeReader
             "文件里的坐标以米为单位，但没有写明投影，无法换算。Shapefile 请把同名的 .prj 一起压进去；其他格式请导出为CGCS2000经纬度。"
         );
 
-    private static Refusal Database =>
+    private static Refusal DatabaseRefusal =>
         Refusal.Of("shape-database", "这是地理数据库或者别的数据库文件，本系统不能读取。请把要用的图层导出为 Shapefile 或者 KML。");
 
     /// <summary>The features of a file, or why it cannot be read.</summary>
-    public static Outcome<ShapeLayer> Read(byte[] file) => InDegrees(ReadAsDrawn(file));
+    public static Outcome<ShapeLayer> Read(byte[] file) => RequireDegrees(ReadAllowingMetres(file));
 
     /// <summary>Reads the features of GeoJSON or TopoJSON that came within a request.</summary>
-    public static Outcome<ShapeLayer> Read(JsonElement json) => InDegrees(Guarded(() => JsonShapes.Read(json)));
+    public static Outcome<ShapeLayer> Read(JsonElement json) => RequireDegrees(CatchReadErrors(() => JsonShapes.Read(json)));
 
     /// <summary>Reads the features of a file, but leaves metres without a declared projection unconverted.</summary>
-    internal static Outcome<ShapeLayer> ReadAsDrawn(byte[] file) =>
-        Guarded(() =>
+    internal static Outcome<ShapeLayer> ReadAllowingMetres(byte[] file) =>
+        CatchReadErrors(() =>
             file switch
             {
                 { Length: > LargestFile } => throw new ShapeException(
@@ -50,12 +50,12 @@ public static class ShapeReader
                 [(byte)'R', (byte)'a', (byte)'r', (byte)'!', ..] or [(byte)'7', (byte)'z', 0xBC, 0xAF, ..] => throw new ShapeException(
                     Refusal.Of("shape-archive", "rar 和 7z 压缩包打不开。请解压后重新压成 zip。")
                 ),
-                _ => OtherMap(file) is { } why ? throw new ShapeException(why) : FromText(EncodedText.Read(file) ?? ""),
+                _ => CheckUnsupportedFormat(file) is { } why ? throw new ShapeException(why) : FromText(EncodedText.Read(file) ?? ""),
             }
         );
 
-    /// <summary>As <see cref="ReadAsDrawn"/>, for the text of a cell.</summary>
-    internal static Outcome<ShapeLayer> Read(string text) => Guarded(() => FromText(text));
+    /// <summary>As <see cref="ReadAllowingMetres"/>, for the text of a cell.</summary>
+    internal static Outcome<ShapeLayer> Read(string text) => CatchReadErrors(() => FromText(text));
 
     /// <summary>Whether a text that begins with a tag is KML or GPX.</summary>
     internal static bool IsXmlMap(string text) =>
@@ -63,18 +63,18 @@ public static class ShapeReader
         && (head.Contains("<kml", StringComparison.Ordinal) || head.Contains("<gpx", StringComparison.Ordinal));
 
     /// <summary>Refuses a map file whose first bytes show an unsupported format; null otherwise.</summary>
-    internal static Refusal? OtherMap(ReadOnlySpan<byte> head) =>
+    internal static Refusal? CheckUnsupportedFormat(ReadOnlySpan<byte> head) =>
         head is [0, 0, 0x27, 0x0A, ..] ? Refusal.Of("shape-incomplete", "Shapefile 由几个文件组成。请把同名的 .shp、.dbf 和 .prj 一起压成一个 zip 再选择。")
-        : head.StartsWith("SQLite format 3"u8) ? Database
+        : head.StartsWith("SQLite format 3"u8) ? DatabaseRefusal
         : (head.StartsWith("AC10"u8) && head is [_, _, _, _, _, _, 0, ..]) || IsDxf(head.TrimStart(" "u8))
             ? Refusal.Of("shape-drawing", "这是 CAD 图纸，本系统不能读取。请让制图单位导出 Shapefile、KML，或者拐点坐标表。")
         : null;
 
     private static bool IsDxf(ReadOnlySpan<byte> head) => head.StartsWith("0\r\nSECTION"u8) || head.StartsWith("0\nSECTION"u8);
 
-    private static Outcome<ShapeLayer> InDegrees(Outcome<ShapeLayer> read) => read.Try(out var layer, out _) && layer.InMetres ? NoSystem : read;
+    private static Outcome<ShapeLayer> RequireDegrees(Outcome<ShapeLayer> read) => read.Try(out var layer, out _) && layer.InMetres ? NoSystem : read;
 
-    private static Outcome<ShapeLayer> Guarded(Func<ShapeLayer> read)
+    private static Outcome<ShapeLayer> CatchReadErrors(Func<ShapeLayer> read)
     {
         try
         {
@@ -104,16 +104,16 @@ public static class ShapeReader
         using var zip = new ZipArchive(new MemoryStream(file), ZipArchiveMode.Read);
         // macOS adds a second entry of the same ending for each file.
         var entries = zip.Entries.Where(entry => !entry.Name.StartsWith("._", StringComparison.Ordinal)).ToList();
-        var room = Math.Min(MaxUnpacked, (8L << 20) + (100L * file.Length));
+        var bytesLeft = Math.Min(MaxUnpacked, (8L << 20) + (100L * file.Length));
         var (ending, found) = Endings
             .Select(end => (End: end, Found: entries.FindAll(entry => entry.Name.EndsWith(end, StringComparison.OrdinalIgnoreCase))))
             .FirstOrDefault(each => each.Found.Count > 0);
         if (found is null)
-            throw new ShapeException(entries.Exists(entry => entry.Name.EndsWith(".gdbtable", StringComparison.OrdinalIgnoreCase)) ? Database : Unreadable);
+            throw new ShapeException(entries.Exists(entry => entry.Name.EndsWith(".gdbtable", StringComparison.OrdinalIgnoreCase)) ? DatabaseRefusal : Unreadable);
         if (found.Count > MaxLayers)
             throw new ShapeException(Refusal.Of("shape-layers", $"压缩包里有{found.Count}个图层，一次最多{MaxLayers}个。请只把要用的图层压在一起。"));
         var layers = found.ConvertAll(entry =>
-            ending == ".shp" ? EsriShapes.Read(Unpack(entry), Beside(entry, ".dbf"), Beside(entry, ".prj")) : FromText(EncodedText.Read(Unpack(entry)) ?? "")
+            ending == ".shp" ? EsriShapes.Read(Unpack(entry), UnpackSibling(entry, ".dbf"), UnpackSibling(entry, ".prj")) : FromText(EncodedText.Read(Unpack(entry)) ?? "")
         );
         return layers.Sum(layer => layer.Shapes.Count) > MaxShapes
             ? throw new ShapeException(TooLarge)
@@ -126,12 +126,12 @@ public static class ShapeReader
                 InMetres = layers.Exists(layer => layer.InMetres),
             };
 
-        byte[]? Beside(ZipArchiveEntry shp, string end) =>
+        byte[]? UnpackSibling(ZipArchiveEntry shp, string end) =>
             entries.Find(entry => entry.FullName.Equals(shp.FullName[..^4] + end, StringComparison.OrdinalIgnoreCase)) is { } other ? Unpack(other) : null;
 
         byte[] Unpack(ZipArchiveEntry entry)
         {
-            if (entry.Length < 0 || (room -= entry.Length) < 0)
+            if (entry.Length < 0 || (bytesLeft -= entry.Length) < 0)
                 throw new ShapeException(TooLarge);
             var bytes = new byte[entry.Length];
             using var content = entry.Open();

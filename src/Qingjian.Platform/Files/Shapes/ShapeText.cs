@@ -11,10 +11,10 @@ namespace Qingjian.Platform.Files.Shapes;
 public sealed partial record ShapeText(Geometry Geometry, string How)
 {
     /// <summary>Stands between the texts of several rows that make one shape.</summary>
-    public const string Plus = " + ";
+    public const string RowSeparator = " + ";
 
     private const int LongestOfficeCell = 32_767,
-        Deepest = 12;
+        MaxDepth = 12;
 
     private const double FalseEasting = 500_000;
 
@@ -25,9 +25,9 @@ public sealed partial record ShapeText(Geometry Geometry, string How)
     public bool WasProjected { get; private init; }
 
     /// <summary>Converts the shape to degrees, using a central meridian that the caller has determined.</summary>
-    public ShapeText Around(double meridian) =>
+    public ShapeText ToDegrees(double meridian) =>
         new(
-            Geometry.Moved((east, north) => Projections.FromGaussKruger((east % 1e6) - FalseEasting, north, meridian)),
+            Geometry.ConvertCorners((east, north) => Projections.FromGaussKruger((east % 1e6) - FalseEasting, north, meridian)),
             string.Create(
                 CultureInfo.InvariantCulture,
                 $"{How}平面坐标已按CGCS2000高斯-克吕格投影（中央经线{meridian:0.####}°）换算；西安80、北京54的坐标不能这样用，会偏差几十米以上。"
@@ -38,10 +38,10 @@ public sealed partial record ShapeText(Geometry Geometry, string How)
         };
 
     /// <summary>The words of a title or a heading that name a coordinate system, as <see cref="Read"/> understands them before the corners.</summary>
-    public static string SystemIn(string words) => string.Join(' ', SystemWords().Matches(UserInput.Narrow(words)).Select(found => found.Value).Distinct());
+    public static string ExtractSystemWords(string words) => string.Join(' ', SystemWords().Matches(UserInput.ToHalfWidth(words)).Select(found => found.Value).Distinct());
 
     /// <summary>Whether some words name a datum that cannot be converted.</summary>
-    public static bool NamesOldDatum(string words) => SystemWords().Matches(UserInput.Narrow(words)).Any(found => found.Groups["old"].Success);
+    public static bool NamesOldDatum(string words) => SystemWords().Matches(UserInput.ToHalfWidth(words)).Any(found => found.Groups["old"].Success);
 
     /// <summary>A geometry as well-known text, without heights.</summary>
     public static string Write(Geometry geometry) => new WKTWriter(2).Write(geometry);
@@ -56,7 +56,7 @@ public sealed partial record ShapeText(Geometry Geometry, string How)
             return Refusal.Of("shape-cut", $"表格软件的一格最多{LongestOfficeCell}个字，后面的点已被截掉。请上传原来的地图文件，或者每个拐点写一行。");
         try
         {
-            var pieces = UserInput.Narrow(typed).Split(Plus).Select(piece => Piece(piece, area)).ToList();
+            var pieces = UserInput.ToHalfWidth(typed).Split(RowSeparator).Select(piece => ParsePiece(piece, area)).ToList();
             if (pieces.DistinctBy(piece => piece.LacksMeridian).Count() > 1)
                 return Refusal.Of("shape-mixed", "经纬度和没有带号的平面坐标混在一起，请统一。");
             return pieces[0] with
@@ -72,37 +72,37 @@ public sealed partial record ShapeText(Geometry Geometry, string How)
         // The library may throw any kind of exception for a broken text.
         catch (Exception fault) when (fault is not OutOfMemoryException)
         {
-            return Broken;
+            return BrokenText;
         }
     }
 
-    private static Refusal Broken => Refusal.Of("shape-unreadable", "坐标文本不完整或者写法不对：括号没有配对、缺少数字，或者含有圆弧。请重新导出。");
+    private static Refusal BrokenText => Refusal.Of("shape-unreadable", "坐标文本不完整或者写法不对：括号没有配对、缺少数字，或者含有圆弧。请重新导出。");
 
-    private static ShapeText Piece(string text, bool area)
+    private static ShapeText ParsePiece(string text, bool area)
     {
         if (text.TrimStart() is ['{', ..])
         {
             if (!ShapeReader.Read(text).Try(out var layer, out var why) || layer.Shapes.Count == 0 || layer.Shapes.Any(shape => shape.Geometry is null))
-                throw new ShapeException(why is null || why == ShapeReader.Unreadable ? Broken : why);
+                throw new ShapeException(why is null || why == ShapeReader.Unreadable ? BrokenText : why);
             var all = ClosingFactory.Instance.BuildGeometry(layer.Shapes.Select(shape => shape.Geometry!));
-            return layer.InMetres ? OfMetres(all, null) : new(all, "");
+            return layer.InMetres ? FromMetres(all, null) : new(all, "");
         }
-        var said = SystemWords().Matches(text);
-        if (Said("old") is { } old)
+        var systemMatches = SystemWords().Matches(text);
+        if (FindGroup("old") is { } old)
             throw CoordinateSystem.OtherDatum(old.Contains("54", StringComparison.Ordinal) ? CoordinateSystem.Beijing54 : CoordinateSystem.Xian80);
-        var bare = SystemWords().Replace(text, " ");
-        var geometry = Keyword().IsMatch(bare) ? WellKnown(bare) : CornerList.Read(bare, area);
+        var coordinateText = SystemWords().Replace(text, " ");
+        var geometry = Keyword().IsMatch(coordinateText) ? ParseWkt(coordinateText) : CornerList.Read(coordinateText, area);
         if (geometry.IsEmpty)
             throw new ShapeException(Refusal.Of("shape-empty", "图形是空的，没有坐标。"));
-        if (Said("srid") is { } srid && CoordinateSystem.Named(srid).ToDegrees([new(new Dictionary<string, string>(), geometry)]) is { InMetres: false } moved)
+        if (FindGroup("srid") is { } srid && CoordinateSystem.FromName(srid).ToDegrees([new(new Dictionary<string, string>(), geometry)]) is { InMetres: false } moved)
             return new(moved.Shapes[0].Geometry!, geometry.Coordinate.X > 360 ? $"已由{moved.System}换算。" : "");
         if (geometry.Coordinates.All(corner => Math.Min(corner.X, corner.Y) > 360))
-            return OfMetres(geometry, Said("meridian") is { } meridian ? double.Parse(meridian, CultureInfo.InvariantCulture) : null);
-        return Said("gcj") is not null ? new(geometry.Moved(Coordinates.FromGcj02), "已由GCJ-02换算为CGCS2000。")
-            : Said("bd") is not null ? new(geometry.Moved(Coordinates.FromBd09), "已由BD-09换算为CGCS2000。")
+            return FromMetres(geometry, FindGroup("meridian") is { } meridian ? double.Parse(meridian, CultureInfo.InvariantCulture) : null);
+        return FindGroup("gcj") is not null ? new(geometry.ConvertCorners(Coordinates.FromGcj02), "已由GCJ-02换算为CGCS2000。")
+            : FindGroup("bd") is not null ? new(geometry.ConvertCorners(Coordinates.FromBd09), "已由BD-09换算为CGCS2000。")
             : new(geometry, "");
 
-        string? Said(string group) => said.Select(found => found.Groups[group]).FirstOrDefault(found => found.Success)?.Value;
+        string? FindGroup(string group) => systemMatches.Select(found => found.Groups[group]).FirstOrDefault(found => found.Success)?.Value;
     }
 
     /// <summary>Whether two numbers can be metres east and north in China, with or without the number of the zone.</summary>
@@ -110,40 +110,40 @@ public sealed partial record ShapeText(Geometry Geometry, string How)
         north is > 1_000_000 and < 6_100_000 && east % 1e6 is > 100_000 and < 900_000 && Math.Floor(east / 1e6) is 0 or (>= 13 and <= 23) or (>= 25 and <= 45);
 
     // Surveyors write north first, map programs east.
-    private static ShapeText OfMetres(Geometry geometry, double? meridian)
+    private static ShapeText FromMetres(Geometry geometry, double? meridian)
     {
         var first = geometry.Coordinate;
-        var plane = AreMetres(first.X, first.Y) ? geometry : geometry.Moved((north, east) => new(east, north));
+        var plane = AreMetres(first.X, first.Y) ? geometry : geometry.ConvertCorners((north, east) => new(east, north));
         var zone = Math.Floor(plane.Coordinate.X / 1e6);
-        if (plane.Coordinates.FirstOrDefault(corner => !AreMetres(corner.X, corner.Y) || Math.Floor(corner.X / 1e6) != zone) is { } strange)
+        if (plane.Coordinates.FirstOrDefault(corner => !AreMetres(corner.X, corner.Y) || Math.Floor(corner.X / 1e6) != zone) is { } badCorner)
             throw new ShapeException(
                 Refusal.Of(
                     "shape-projection",
                     string.Create(
                         CultureInfo.InvariantCulture,
-                        $"坐标（{strange.X:0.###}，{strange.Y:0.###}）不是经纬度，也不是同一个带的高斯-克吕格坐标。请核对位数；地方坐标系请先换算为CGCS2000。"
+                        $"坐标（{badCorner.X:0.###}，{badCorner.Y:0.###}）不是经纬度，也不是同一个带的高斯-克吕格坐标。请核对位数；地方坐标系请先换算为CGCS2000。"
                     )
                 )
             );
         var read = new ShapeText(plane, "");
-        return zone > 0 ? read.Around(zone < 24 ? (6 * zone) - 3 : 3 * zone)
-            : meridian is { } named ? read.Around(named)
+        return zone > 0 ? read.ToDegrees(zone < 24 ? (6 * zone) - 3 : 3 * zone)
+            : meridian is { } named ? read.ToDegrees(named)
             : read with { LacksMeridian = true };
     }
 
     // Splits the text first, because the library stops after the first geometry and does not limit the nesting of brackets.
-    private static Geometry WellKnown(string text)
+    private static Geometry ParseWkt(string text)
     {
         var (reader, found, depth, from) = (new WKTReader { FixStructure = true }, new List<Geometry>(), 0, 0);
         for (var at = 0; at < text.Length; at++)
-            if (text[at] == '(' && ++depth > Deepest)
-                throw new ShapeException(Broken);
+            if (text[at] == '(' && ++depth > MaxDepth)
+                throw new ShapeException(BrokenText);
             else if (text[at] == ')' && --depth == 0)
             {
                 found.Add(reader.Read(text[from..(at + 1)].TrimStart(' ', ',', ';', ':', '\r', '\n', '"')));
                 from = at + 1;
             }
-        return depth != 0 || text[from..].Any(char.IsAsciiDigit) ? throw new ShapeException(Broken) : ClosingFactory.Instance.BuildGeometry(found);
+        return depth != 0 || text[from..].Any(char.IsAsciiDigit) ? throw new ShapeException(BrokenText) : ClosingFactory.Instance.BuildGeometry(found);
     }
 
     [GeneratedRegex("POLYGON|LINESTRING|POINT|GEOMETRYCOLLECTION|CURVE|CIRCULAR|SURFACE", RegexOptions.IgnoreCase)]

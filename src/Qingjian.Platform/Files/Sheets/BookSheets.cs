@@ -33,17 +33,17 @@ internal static class BookSheets
                     $"文件解开后超过{SheetBudget.MaxUnpacked >> 20} MB，或者部件多于{MaxParts}个。请删去图片和用不到的工作表，或者分成几个文件上传。"
                 );
             if (unpacked > budget.Most)
-                return SheetBudget.Spent;
-            var parts = Parts(zip).ToList();
+                return SheetBudget.Exceeded;
+            var parts = ListSheetParts(zip).ToList();
             if (parts.DistinctBy(each => each.Part).Count() < parts.Count)
                 throw new InvalidDataException("Sheets share a part.");
-            surveys = parts.ToDictionary(each => each.Name, each => Surveyed(each.Part));
+            surveys = parts.ToDictionary(each => each.Name, each => SurveySheet(each.Part));
             from1904 =
                 zip.GetEntry("xl/workbook.xml") is { } workbook
                 && Load(workbook).Descendants().Any(element => (string?)element.Attribute("date1904") is "1" or "true");
         }
         else
-            from1904 = SaysFrom1904(content);
+            from1904 = UsesDate1904(content);
         content.Position = 0;
         try
         {
@@ -58,10 +58,10 @@ internal static class BookSheets
                 cells += (long)survey.Rows * Math.Clamp(book.FieldCount, 1, SheetReader.MaxColumns);
                 if (survey.Rows > LastRow || book.FieldCount > LastColumn || cells > MaxCells)
                     return Refusal.Of("sheet-too-large", "表格的范围太大，多半是很远的地方还有单元格。请只把有内容的部分复制到新的工作簿，再上传。");
-                if (!Rows(book, survey, new(from1904), budget).Try(out var rows, out var why))
+                if (!ReadRows(book, survey, new(from1904), budget).Try(out var rows, out var why))
                     return why;
                 if (rows.Count > 0)
-                    tables.Add(new(book.Name ?? "", rows) { Merged = MergedAtTop(book.MergeCells ?? []) });
+                    tables.Add(new(book.Name ?? "", rows) { Merged = ListTopMerges(book.MergeCells ?? []) });
             } while (book.NextResult());
             return tables;
         }
@@ -76,7 +76,7 @@ internal static class BookSheets
     /// this reader finds nothing.</param>
     private sealed record Survey(int Rows, Dictionary<(int Row, int Column), string> Spoilt);
 
-    private static Outcome<List<SheetRow>> Rows(IExcelDataReader book, Survey survey, ShownCell shown, SheetBudget budget)
+    private static Outcome<List<SheetRow>> ReadRows(IExcelDataReader book, Survey survey, ShownCell shown, SheetBudget budget)
     {
         var (rows, cells) = (new List<SheetRow>(), new List<string>());
         var columns = Math.Min(book.FieldCount, SheetReader.MaxColumns);
@@ -84,20 +84,20 @@ internal static class BookSheets
         {
             cells.Clear();
             for (var column = 0; column < columns; column++)
-                cells.Add(survey.Spoilt.TryGetValue((row, column), out var error) ? error : SheetText.Read(budget.Text(shown.Of(book, column))));
+                cells.Add(survey.Spoilt.TryGetValue((row, column), out var error) ? error : SheetText.Read(budget.CountText(shown.FormatValue(book, column))));
             var filled = cells.FindLastIndex(static cell => cell.Length > 0) + 1;
-            budget.Cells(filled);
+            budget.CountCells(filled);
             if (filled > 0)
                 rows.Add(new(row + 1, cells[..filled]) { Hidden = book.RowHeight == 0 });
             if (rows.Count > SheetReader.MaxLines)
                 return SheetReader.TooLarge();
         }
-        Spread(rows, book.MergeCells ?? [], budget);
+        FillMergedRows(rows, book.MergeCells ?? [], budget);
         return rows;
     }
 
     // The merged ranges of the top rows, where titles and headings are.
-    private static List<MergedCells> MergedAtTop(CellRange[] merged) =>
+    private static List<MergedCells> ListTopMerges(CellRange[] merged) =>
         [
             .. merged
                 .Where(range => range.FromRow < 20 && range.FromColumn < SheetReader.MaxColumns)
@@ -107,7 +107,7 @@ internal static class BookSheets
 
     // The library does not report the date system. Near the start of an xls is the record Date1904, here with its flag set, followed by CalcPrecision ([MS-XLS]
     // 2.4).
-    private static bool SaysFrom1904(Stream content)
+    private static bool UsesDate1904(Stream content)
     {
         var start = new byte[Math.Min(content.Length, 1 << 16)];
         content.Position = 0;
@@ -116,38 +116,38 @@ internal static class BookSheets
     }
 
     // Copies the value of a cell that is merged over several rows into each of those rows.
-    private static void Spread(List<SheetRow> rows, CellRange[] merged, SheetBudget budget)
+    private static void FillMergedRows(List<SheetRow> rows, CellRange[] merged, SheetBudget budget)
     {
-        var tall = merged.Where(range => range.ToRow > range.FromRow && range.FromColumn < SheetReader.MaxColumns).ToList();
-        if (tall.Count == 0)
+        var multiRowRanges = merged.Where(range => range.ToRow > range.FromRow && range.FromColumn < SheetReader.MaxColumns).ToList();
+        if (multiRowRanges.Count == 0)
             return;
         var places = rows.Select((row, at) => (row.Number, at)).ToDictionary(row => row.Number - 1, row => row.at);
-        var reached = new Dictionary<int, int>();
-        foreach (var range in tall.OrderBy(range => range.FromRow).ThenByDescending(range => range.FromColumn))
+        var lastMergedRows = new Dictionary<int, int>();
+        foreach (var range in multiRowRanges.OrderBy(range => range.FromRow).ThenByDescending(range => range.FromColumn))
         {
             // Ranges that overlap would have the same rows written again and again.
-            if (range.FromRow <= reached.GetValueOrDefault(range.FromColumn, -1))
+            if (range.FromRow <= lastMergedRows.GetValueOrDefault(range.FromColumn, -1))
                 continue;
-            reached[range.FromColumn] = range.ToRow;
+            lastMergedRows[range.FromColumn] = range.ToRow;
             if (!places.TryGetValue(range.FromRow, out var first) || rows[first].Cell(range.FromColumn) is not { Length: > 0 } text)
                 continue;
             for (var at = first + 1; at < rows.Count && rows[at].Number - 1 <= range.ToRow; at++)
             {
                 var cells = (List<string>)rows[at].Cells;
-                budget.Cells(Math.Max(0, range.FromColumn + 1 - cells.Count));
+                budget.CountCells(Math.Max(0, range.FromColumn + 1 - cells.Count));
                 cells.EnsureCapacity(range.FromColumn + 1);
                 while (cells.Count <= range.FromColumn)
                     cells.Add("");
-                cells[range.FromColumn] = budget.Text(text);
+                cells[range.FromColumn] = budget.CountText(text);
             }
         }
     }
 
-    private static Survey Surveyed(ZipArchiveEntry part)
+    private static Survey SurveySheet(ZipArchiveEntry part)
     {
         using var xml = XmlReader.Create(part.Open(), PlainXml.Settings);
-        var spoilt = new Dictionary<(int, int), string>();
-        var (row, last, cell, failed, open) = (0, 0, "", false, false);
+        var errorCells = new Dictionary<(int, int), string>();
+        var (row, last, cell, failed, formulaLacksValue) = (0, 0, "", false, false);
         while (xml.Read())
         {
             if (xml.Depth > PlainXml.MaxDepth)
@@ -170,22 +170,22 @@ internal static class BookSheets
                 (cell, failed) = (xml.GetAttribute("r") ?? "", xml.GetAttribute("t") == "e");
             }
             if (xml.LocalName is "c" or "f" or "v")
-                open = xml.LocalName == "f";
-            if (failed && xml.LocalName == "v" && Place(cell) is { } place)
-                spoilt[place] = xml.ReadString();
+                formulaLacksValue = xml.LocalName == "f";
+            if (failed && xml.LocalName == "v" && ParseCellName(cell) is { } place)
+                errorCells[place] = xml.ReadString();
         }
         Close();
-        return new(last, spoilt);
+        return new(last, errorCells);
 
         void Close()
         {
-            if (open && Place(cell) is { } place)
-                spoilt[place] = SheetText.Uncomputed;
+            if (formulaLacksValue && ParseCellName(cell) is { } place)
+                errorCells[place] = SheetText.Uncomputed;
         }
     }
 
     // The sheets by their names, with the parts of the file that hold them.
-    private static IEnumerable<(string Name, ZipArchiveEntry Part)> Parts(ZipArchive zip)
+    private static IEnumerable<(string Name, ZipArchiveEntry Part)> ListSheetParts(ZipArchive zip)
     {
         if (zip.GetEntry("xl/workbook.xml") is not { } book || zip.GetEntry("xl/_rels/workbook.xml.rels") is not { } links)
             yield break;
@@ -201,12 +201,12 @@ internal static class BookSheets
 
     private static XDocument Load(ZipArchiveEntry entry)
     {
-        PlainXml.Demand(XmlReader.Create(entry.Open(), PlainXml.Settings));
+        PlainXml.Validate(XmlReader.Create(entry.Open(), PlainXml.Settings));
         using var xml = XmlReader.Create(entry.Open(), PlainXml.Settings);
         return XDocument.Load(xml);
     }
 
-    private static (int Row, int Column)? Place(string name)
+    private static (int Row, int Column)? ParseCellName(string name)
     {
         var letters = name.TakeWhile(char.IsAsciiLetterUpper).ToList();
         return letters.Count is > 0 and < 4 && int.TryParse(name.AsSpan(letters.Count), out var row)

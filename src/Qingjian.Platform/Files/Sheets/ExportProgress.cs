@@ -23,7 +23,7 @@ public sealed class ExportProgress
     }
 
     /// <summary>Passes the rows through and counts them as they are enumerated.</summary>
-    internal IEnumerable<T> Counting<T>(IEnumerable<T> rows, CancellationToken ct)
+    internal IEnumerable<T> TrackRows<T>(IEnumerable<T> rows, CancellationToken ct)
     {
         Total ??= (rows as IReadOnlyCollection<T>)?.Count;
         foreach (var row in rows)

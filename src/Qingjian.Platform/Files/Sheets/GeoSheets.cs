@@ -10,10 +10,10 @@ namespace Qingjian.Platform.Files.Sheets;
 public static class GeoSheets
 {
     /// <summary>Heading of the column that holds a line.</summary>
-    public const string Line = "坐标串";
+    public const string LineHeading = "坐标串";
 
     /// <summary>Heading of the column that holds an area.</summary>
-    public const string Border = "边界";
+    public const string BorderHeading = "边界";
 
     private const string Longitude = "经度",
         Latitude = "纬度";
@@ -26,12 +26,12 @@ public static class GeoSheets
         content.Position = 0;
         var length = content.ReadAtLeast(head, head.Length, throwOnEndOfStream: false);
         if (!SheetKind.IsZip(content))
-            return ShapeReader.OtherMap(head.AsSpan(0, length)) is not null;
+            return ShapeReader.CheckUnsupportedFormat(head.AsSpan(0, length)) is not null;
         using var zip = new ZipArchive(content, ZipArchiveMode.Read, leaveOpen: true);
         return zip.Entries.Any(entry => Path.GetExtension(entry.Name).ToUpperInvariant() is ".SHP" or ".KML" or ".GPX" or ".GEOJSON" or ".GDBTABLE");
     }
 
-    internal static Outcome<List<SheetTable>> Of(Outcome<ShapeLayer> read)
+    internal static Outcome<List<SheetTable>> ToTables(Outcome<ShapeLayer> read)
     {
         if (!read.Try(out var layer, out var why))
             return why == ShapeReader.Unreadable ? Refuse()
@@ -42,7 +42,7 @@ public static class GeoSheets
             return ShapeReader.NoSystem;
         var rows = layer.Shapes.Select(Row).ToList();
         List<string> heads = [.. rows.SelectMany(row => row.Keys).Distinct().Take(SheetReader.MaxColumns)];
-        if (rows.TrueForAll(row => !row.ContainsKey(Line) && !row.ContainsKey(Border) && !row.ContainsKey(Longitude)))
+        if (rows.TrueForAll(row => !row.ContainsKey(LineHeading) && !row.ContainsKey(BorderHeading) && !row.ContainsKey(Longitude)))
             return Refuse();
         return new List<SheetTable>
         {
@@ -59,9 +59,9 @@ public static class GeoSheets
         if (shape.Geometry is not { } geometry)
             return row;
         if (PolygonExtracter.GetPolygons(geometry) is { Count: > 0 } polygons)
-            row[Border] = ShapeText.Write(geometry.Factory.BuildGeometry(polygons));
+            row[BorderHeading] = ShapeText.Write(geometry.Factory.BuildGeometry(polygons));
         if (LineStringExtracter.GetLines(geometry) is { Count: > 0 } lines)
-            row[Line] = ShapeText.Write(geometry.Factory.BuildGeometry(lines));
+            row[LineHeading] = ShapeText.Write(geometry.Factory.BuildGeometry(lines));
         if (geometry.Coordinates is [var point])
             (row[Longitude], row[Latitude]) = (point.X.ToString(CultureInfo.InvariantCulture), point.Y.ToString(CultureInfo.InvariantCulture));
         return row;

@@ -8,9 +8,9 @@ internal sealed class HtmlTable(SheetBudget budget)
     private readonly StringBuilder text = new();
 
     // Cells that span several rows, by column: the text applies to every row up to the last.
-    private readonly Dictionary<int, (string Text, int Last)> hanging = [];
+    private readonly Dictionary<int, (string Text, int Last)> rowSpans = [];
     private (int Across, int Down)? cell;
-    private int number;
+    private int rowNumber;
     private bool inRow;
 
     public bool InCell => cell is not null;
@@ -18,7 +18,7 @@ internal sealed class HtmlTable(SheetBudget budget)
     public void BeginRow()
     {
         EndRow();
-        (inRow, number) = (true, number + 1);
+        (inRow, rowNumber) = (true, rowNumber + 1);
     }
 
     public void BeginCell(int across, int down)
@@ -44,17 +44,17 @@ internal sealed class HtmlTable(SheetBudget budget)
     {
         if (cell is not var (across, down))
             return;
-        Hang();
+        FillRowSpans();
         if (cells.Count < SheetReader.MaxColumns)
         {
-            var shown = SheetText.Read(budget.Text(text.ToString()));
+            var cellText = SheetText.Read(budget.CountText(text.ToString()));
             if (down > 1)
-                hanging[cells.Count] = (shown, number + down - 1);
-            cells.Add(shown);
+                rowSpans[cells.Count] = (cellText, rowNumber + down - 1);
+            cells.Add(cellText);
             for (; across > 1 && cells.Count < SheetReader.MaxColumns; across--)
             {
                 if (down > 1)
-                    hanging[cells.Count] = ("", number + down - 1);
+                    rowSpans[cells.Count] = ("", rowNumber + down - 1);
                 cells.Add("");
             }
         }
@@ -67,10 +67,10 @@ internal sealed class HtmlTable(SheetBudget budget)
         EndCell();
         if (!inRow)
             return;
-        Hang();
-        budget.Cells(cells.Count);
+        FillRowSpans();
+        budget.CountCells(cells.Count);
         if (rows.Count <= SheetReader.MaxLines && cells.Exists(static each => each.Length > 0))
-            rows.Add(new(number, [.. cells]));
+            rows.Add(new(rowNumber, [.. cells]));
         cells.Clear();
         inRow = false;
     }
@@ -82,9 +82,9 @@ internal sealed class HtmlTable(SheetBudget budget)
         return rows;
     }
 
-    private void Hang()
+    private void FillRowSpans()
     {
-        while (hanging.TryGetValue(cells.Count, out var above) && above.Last >= number)
-            cells.Add(budget.Text(above.Text));
+        while (rowSpans.TryGetValue(cells.Count, out var above) && above.Last >= rowNumber)
+            cells.Add(budget.CountText(above.Text));
     }
 }

@@ -11,16 +11,16 @@ namespace Qingjian.Platform.Files.Sheets;
 /// <summary>Reads tables of web pages and of XML workbooks, which monitoring systems export under the name of an xls.</summary>
 internal static class PageSheets
 {
-    private static readonly XNamespace Book = "urn:schemas-microsoft-com:office:spreadsheet";
+    private static readonly XNamespace BookNamespace = "urn:schemas-microsoft-com:office:spreadsheet";
 
     /// <summary>Tables with more than one row; the innermost where pages nest them.</summary>
     public static List<SheetTable> Read(string text, SheetBudget budget) =>
-        text.Contains(Book.NamespaceName, StringComparison.Ordinal) ? OfBook(text, budget) : OfPage(text, budget);
+        text.Contains(BookNamespace.NamespaceName, StringComparison.Ordinal) ? ReadXmlBook(text, budget) : ReadHtml(text, budget);
 
     // Reads tag by tag: a tree of the page would be hundreds of times the size of the file, since a browser repeats all open formatting in every paragraph.
-    private static List<SheetTable> OfPage(string text, SheetBudget budget)
+    private static List<SheetTable> ReadHtml(string text, SheetBudget budget)
     {
-        var (tables, seen) = (new List<SheetTable>(), 0);
+        var (tables, tableCount) = (new List<SheetTable>(), 0);
         HtmlTable? table = null;
         using var tokens = new HtmlTokenizer(new TextSource(text), (IEntityProvider)HtmlEntityProvider.Resolver);
         for (var token = tokens.Get(); token.Type != HtmlTokenType.EndOfFile; token = tokens.Get())
@@ -42,7 +42,7 @@ internal static class PageSheets
                     table?.BeginRow();
                     break;
                 case (HtmlTokenType.StartTag, "td" or "th"):
-                    table?.BeginCell(Span(token.AsTag(), "colspan"), Span(token.AsTag(), "rowspan"));
+                    table?.BeginCell(ReadSpan(token.AsTag(), "colspan"), ReadSpan(token.AsTag(), "rowspan"));
                     break;
                 case (HtmlTokenType.EndTag, "td" or "th"):
                     table?.EndCell();
@@ -61,47 +61,47 @@ internal static class PageSheets
         {
             if (table is null)
                 return;
-            seen++;
+            tableCount++;
             if (table.End() is { Count: > 1 } rows)
-                tables.Add(new($"表{seen}", rows));
+                tables.Add(new($"表{tableCount}", rows));
             table = null;
         }
     }
 
-    private static int Span(HtmlTagToken cell, string name) =>
+    private static int ReadSpan(HtmlTagToken cell, string name) =>
         int.TryParse(cell.GetAttribute(name), out var span) ? Math.Clamp(span, 1, SheetReader.MaxRows) : 1;
 
-    private static List<SheetTable> OfBook(string text, SheetBudget budget)
+    private static List<SheetTable> ReadXmlBook(string text, SheetBudget budget)
     {
-        PlainXml.Demand(XmlReader.Create(new StringReader(text), PlainXml.Settings));
+        PlainXml.Validate(XmlReader.Create(new StringReader(text), PlainXml.Settings));
         return
         [
             .. XDocument
                 .Parse(text)
-                .Descendants(Book + "Worksheet")
-                .Select(sheet => new SheetTable((string?)sheet.Attribute(Book + "Name") ?? "", [.. Numbered(sheet, budget).Where(row => !row.IsEmpty)]))
+                .Descendants(BookNamespace + "Worksheet")
+                .Select(sheet => new SheetTable((string?)sheet.Attribute(BookNamespace + "Name") ?? "", [.. ReadRows(sheet, budget).Where(row => !row.IsEmpty)]))
                 .Where(table => table.Rows.Count > 0),
         ];
     }
 
-    private static IEnumerable<SheetRow> Numbered(XElement sheet, SheetBudget budget)
+    private static IEnumerable<SheetRow> ReadRows(XElement sheet, SheetBudget budget)
     {
         var (number, cells) = (0, new List<string>());
-        foreach (var line in sheet.Descendants(Book + "Row").Take(SheetReader.MaxRows + 1))
+        foreach (var line in sheet.Descendants(BookNamespace + "Row").Take(SheetReader.MaxRows + 1))
         {
-            number = (int?)line.Attribute(Book + "Index") ?? number + 1;
+            number = (int?)line.Attribute(BookNamespace + "Index") ?? number + 1;
             cells.Clear();
-            foreach (var cell in line.Elements(Book + "Cell").TakeWhile(_ => cells.Count < SheetReader.MaxColumns))
+            foreach (var cell in line.Elements(BookNamespace + "Cell").TakeWhile(_ => cells.Count < SheetReader.MaxColumns))
             {
-                for (var place = (int?)cell.Attribute(Book + "Index") ?? 0; cells.Count < place - 1 && cells.Count < SheetReader.MaxColumns; )
+                for (var place = (int?)cell.Attribute(BookNamespace + "Index") ?? 0; cells.Count < place - 1 && cells.Count < SheetReader.MaxColumns; )
                     cells.Add("");
-                var data = cell.Element(Book + "Data");
-                var value = budget.Text(data?.Value ?? "");
+                var data = cell.Element(BookNamespace + "Data");
+                var value = budget.CountText(data?.Value ?? "");
                 cells.Add(
-                    SheetText.Read((string?)data?.Attribute(Book + "Type") == "DateTime" ? value.Replace("T00:00:00.000", "", StringComparison.Ordinal) : value)
+                    SheetText.Read((string?)data?.Attribute(BookNamespace + "Type") == "DateTime" ? value.Replace("T00:00:00.000", "", StringComparison.Ordinal) : value)
                 );
             }
-            budget.Cells(cells.Count);
+            budget.CountCells(cells.Count);
             yield return new(number, [.. cells]);
         }
     }

@@ -13,7 +13,7 @@ internal static class PlainXml
 
     /// <summary>Reads the XML to its end and closes the reader.</summary>
     /// <exception cref="XmlException">The XML is malformed or breaks these limits.</exception>
-    public static void Demand(XmlReader xml)
+    public static void Validate(XmlReader xml)
     {
         using (xml)
             while (xml.Read())

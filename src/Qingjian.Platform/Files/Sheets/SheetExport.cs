@@ -78,19 +78,19 @@ public static class SheetExport
         ArgumentNullException.ThrowIfNull(columns);
         ArgumentNullException.ThrowIfNull(rows);
         using var csv = CsvWriter.Create(target, CsvOptions, leaveOpen: true);
-        csv.WriteRecord(columns.Select(c => Text(c.Title)).ToArray());
+        csv.WriteRecord(columns.Select(c => FormatCell(c.Title)).ToArray());
         foreach (var row in rows)
-            csv.WriteRecord(columns.Select(c => Text(c.Value(row))).ToArray());
+            csv.WriteRecord(columns.Select(c => FormatCell(c.Value(row))).ToArray());
     }
 
-    private static string Text(object? value) =>
+    private static string FormatCell(object? value) =>
         value switch
         {
             null => "",
             bool yes => yes ? "是" : "否",
             DateOnly day => day.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture),
             DateTimeOffset at => at.ToOffset(BeijingTime.Offset).ToString("yyyy-MM-dd HH:mm:ss", CultureInfo.InvariantCulture),
-            string text => SheetText.Safe(text),
+            string text => SheetText.ToCsvText(text),
             _ => Convert.ToString(value, CultureInfo.InvariantCulture) ?? "",
         };
 }

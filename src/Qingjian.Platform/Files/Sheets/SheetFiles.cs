@@ -11,10 +11,10 @@ public sealed record SheetFile(string Name, Outcome<byte[]> Content);
 public static class SheetFiles
 {
     /// <summary>Most bytes of one table.</summary>
-    public const int Largest = 32 << 20;
+    public const int MaxFileBytes = 32 << 20;
 
     /// <summary>Most files of one import.</summary>
-    public const int Max = 5_000;
+    public const int MaxFiles = 5_000;
 
     // A table as text packs about 10 to 1.
     private const int Ratio = 100;
@@ -22,31 +22,31 @@ public static class SheetFiles
     private static readonly string[] Endings = [".xlsx", ".xls", ".xlsm", ".xlsb", ".et", ".csv", ".txt", ".htm", ".html"];
 
     /// <summary>Whether a path is one of the files that operating systems and office programs leave in folders and nobody means to send.</summary>
-    public static bool IsLitter(string path) =>
+    public static bool IsJunkFile(string path) =>
         path.Split('/', '\\').Any(part => part is "__MACOSX" or "Thumbs.db" or "desktop.ini" or ['.', not '.', ..] or ['~', '$', ..]);
 
     /// <summary>The files in a zip of tables; any other file as it is, be it a workbook or a zip of map files. The stream must be able to seek.</summary>
-    public static IEnumerable<SheetFile> In(Stream content, string name)
+    public static IEnumerable<SheetFile> Unpack(Stream content, string name)
     {
         ArgumentNullException.ThrowIfNull(content);
-        using var zip = ZipOfTables(content);
+        using var zip = TryOpenTableZip(content);
         if (zip is null)
         {
             content.Position = 0;
-            yield return new(name, Bytes(() => content, content.Length));
+            yield return new(name, ReadBytes(() => content, content.Length));
             yield break;
         }
-        var entries = zip.Entries.Where(entry => entry.Name.Length > 0 && !IsLitter(entry.FullName)).ToList();
-        if (entries.Count > Max)
-            yield return new(name, Refusal.Of("sheet-too-large", $"压缩包里有{entries.Count}个文件，一次最多{Max}个，请分开压缩。"));
-        else if (entries.Sum(entry => (double)entry.Length) > Largest + ((double)Ratio * content.Length))
-            yield return new(name, SheetBudget.Spent);
+        var entries = zip.Entries.Where(entry => entry.Name.Length > 0 && !IsJunkFile(entry.FullName)).ToList();
+        if (entries.Count > MaxFiles)
+            yield return new(name, Refusal.Of("sheet-too-large", $"压缩包里有{entries.Count}个文件，一次最多{MaxFiles}个，请分开压缩。"));
+        else if (entries.Sum(entry => (double)entry.Length) > MaxFileBytes + ((double)Ratio * content.Length))
+            yield return new(name, SheetBudget.Exceeded);
         else
             foreach (var entry in entries.OrderBy(entry => entry.FullName, StringComparer.Ordinal))
-                yield return new(NameOf(entry), Bytes(entry.Open, entry.Length));
+                yield return new(DecodeName(entry), ReadBytes(entry.Open, entry.Length));
     }
 
-    private static ZipArchive? ZipOfTables(Stream content)
+    private static ZipArchive? TryOpenTableZip(Stream content)
     {
         if (!SheetKind.IsZip(content))
             return null;
@@ -68,13 +68,13 @@ public static class SheetFiles
     }
 
     // Windows packs names in GBK and macOS in UTF-8, and neither says so. A name that is marked as UTF-8 comes decoded.
-    private static string NameOf(ZipArchiveEntry entry) =>
+    private static string DecodeName(ZipArchiveEntry entry) =>
         (entry.FullName.All(sign => sign <= byte.MaxValue) ? EncodedText.Read(Encoding.Latin1.GetBytes(entry.FullName)) : null) ?? entry.FullName;
 
-    private static Outcome<byte[]> Bytes(Func<Stream> open, long length)
+    private static Outcome<byte[]> ReadBytes(Func<Stream> open, long length)
     {
-        if (length > Largest)
-            return Refusal.Of("sheet-too-large", $"文件超过{Largest >> 20} MB，请分成几个文件。");
+        if (length > MaxFileBytes)
+            return Refusal.Of("sheet-too-large", $"文件超过{MaxFileBytes >> 20} MB，请分成几个文件。");
         try
         {
             var (bytes, content) = (new byte[length], open());

@@ -5,7 +5,7 @@ namespace Qingjian.Platform.Files.Sheets;
 /// <summary>Detects the kind of an uploaded file from its first bytes, whatever its name says.</summary>
 internal static class SheetKind
 {
-    private static readonly (byte[] Head, string What)[] Others =
+    private static readonly (byte[] Head, string What)[] OtherFormats =
     [
         ("%PDF"u8.ToArray(), "PDF文件"),
         ([0xFF, 0xD8, 0xFF], "图片"),
@@ -19,32 +19,32 @@ internal static class SheetKind
 
     private static readonly byte[] OldOffice = [0xD0, 0xCF, 0x11, 0xE0, 0xA1, 0xB1, 0x1A, 0xE1];
 
-    public static bool IsZip(Stream content) => Head(content) is [(byte)'P', (byte)'K', 3, 4, ..];
+    public static bool IsZip(Stream content) => ReadHead(content) is [(byte)'P', (byte)'K', 3, 4, ..];
 
-    public static bool IsBook(Stream content) => IsZip(content) || Head(content).AsSpan().StartsWith(OldOffice);
+    public static bool IsBook(Stream content) => IsZip(content) || ReadHead(content).AsSpan().StartsWith(OldOffice);
 
     /// <summary>Refuses a file that is not a table; null when its first bytes show no other format.</summary>
-    public static Refusal? Strange(Stream content)
+    public static Refusal? CheckIsTable(Stream content)
     {
-        var head = Head(content);
-        if (Others.FirstOrDefault(other => head.AsSpan().StartsWith(other.Head)).What is { } what)
-            return Named(what);
+        var head = ReadHead(content);
+        if (OtherFormats.FirstOrDefault(other => head.AsSpan().StartsWith(other.Head)).What is { } kindName)
+            return RefuseKind(kindName);
         if (!IsZip(content))
             return null;
         content.Position = 0;
         using var zip = new ZipArchive(content, ZipArchiveMode.Read, leaveOpen: true);
         var names = zip.Entries.Select(entry => entry.FullName).ToHashSet();
         return names.Contains("xl/workbook.xml") || names.Contains("xl/workbook.bin") ? null
-            : names.Contains("word/document.xml") ? Named("Word文档")
-            : names.Contains("content.xml") ? Named("ods表格（LibreOffice）")
-            : names.Any(name => name.StartsWith("Index/", StringComparison.Ordinal)) ? Named("Numbers表格")
+            : names.Contains("word/document.xml") ? RefuseKind("Word文档")
+            : names.Contains("content.xml") ? RefuseKind("ods表格（LibreOffice）")
+            : names.Any(name => name.StartsWith("Index/", StringComparison.Ordinal)) ? RefuseKind("Numbers表格")
             : names.Count == 0 ? Refusal.Of("sheet-unreadable", "文件是空的压缩包，请重新保存表格后再上传。")
-            : Named("压缩包，请先解压");
+            : RefuseKind("压缩包，请先解压");
     }
 
-    private static Refusal Named(string what) => Refusal.Of("sheet-unreadable", $"这个文件是{what}，不是表格。请用Excel或WPS另存为xlsx后再上传。");
+    private static Refusal RefuseKind(string kindName) => Refusal.Of("sheet-unreadable", $"这个文件是{kindName}，不是表格。请用Excel或WPS另存为xlsx后再上传。");
 
-    private static byte[] Head(Stream content)
+    private static byte[] ReadHead(Stream content)
     {
         content.Position = 0;
         var head = new byte[16];

@@ -124,7 +124,7 @@ public class SheetColumns<T> : Dictionary<string, SheetColumn<T>>
 {
     /// <summary>The columns a page shows, in its order (<c>columns=name,state</c>); all of them when nothing known is asked. Unknown keys are left
     /// out.</summary>
-    public IReadOnlyList<SheetColumn<T>> Chosen(string? keys)
+    public IReadOnlyList<SheetColumn<T>> SelectColumns(string? keys)
     {
         var asked = (keys ?? "").Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
         List<SheetColumn<T>> chosen = [.. asked.Where(ContainsKey).Distinct().Select(key => this[key])];

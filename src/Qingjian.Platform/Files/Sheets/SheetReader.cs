@@ -32,9 +32,9 @@ public static class SheetReader
         try
         {
             if (GeoSheets.IsMap(content))
-                return GeoSheets.Of(ShapeReader.ReadAsDrawn(Whole(content)));
-            if (SheetKind.Strange(content) is { } strange)
-                return strange;
+                return GeoSheets.ToTables(ShapeReader.ReadAllowingMetres(ReadAllBytes(content)));
+            if (SheetKind.CheckIsTable(content) is { } kindRefusal)
+                return kindRefusal;
             var budget = new SheetBudget(content.Length);
             if (!(SheetKind.IsBook(content) ? BookSheets.Read(content, budget) : ReadText(content, budget)).Try(out var tables, out var why))
                 return why;
@@ -42,7 +42,7 @@ public static class SheetReader
         }
         catch (SheetBudget.SpentException)
         {
-            return SheetBudget.Spent;
+            return SheetBudget.Exceeded;
         }
         catch (SheetBudget.CellTooLongException)
         {
@@ -59,7 +59,7 @@ public static class SheetReader
     {
         if (content.Length > MaxText)
             return TooLarge();
-        var bytes = Whole(content);
+        var bytes = ReadAllBytes(content);
         if (EncodedText.Read(bytes) is not { } text || text.Contains('\0', StringComparison.Ordinal))
             return Refusal.Of(
                 "sheet-unreadable",
@@ -68,7 +68,7 @@ public static class SheetReader
         if (text.AsSpan().TrimStart() is ['<', ..])
         {
             if (ShapeReader.IsXmlMap(text))
-                return GeoSheets.Of(ShapeReader.ReadAsDrawn(bytes));
+                return GeoSheets.ToTables(ShapeReader.ReadAllowingMetres(bytes));
             if (PageSheets.Read(text, budget) is { Count: > 0 } tables)
                 return tables;
             if (text.Contains("<html", StringComparison.OrdinalIgnoreCase))
@@ -77,7 +77,7 @@ public static class SheetReader
                 return Refusal.Of("sheet-unreadable", "这个文件是XML，里面没有可以读取的表格。请用Excel或WPS打开，另存为xlsx后再上传。");
         }
         if (text.AsSpan().TrimStart() is ['{', ..])
-            return GeoSheets.Of(ShapeReader.ReadAsDrawn(bytes));
+            return GeoSheets.ToTables(ShapeReader.ReadAllowingMetres(bytes));
         if (!CsvRows.Read(text, MaxLines).Try(out var rows, out var why))
             return why;
         if (rows.Count == 0)
@@ -85,7 +85,7 @@ public static class SheetReader
         return rows.Count > MaxLines ? TooLarge() : new List<SheetTable> { new("", rows) };
     }
 
-    private static byte[] Whole(Stream content)
+    private static byte[] ReadAllBytes(Stream content)
     {
         var bytes = new byte[content.Length];
         content.Position = 0;

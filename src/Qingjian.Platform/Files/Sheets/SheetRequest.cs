@@ -47,8 +47,8 @@ public sealed record SheetRequest(
         return SheetExport.Answer(
             Format,
             new SheetHead(title, scope, $"{who.PostTitle} {who.Name}".Trim(), Clock.GetUtcNow()),
-            columns.Chosen(Columns),
-            Progress.Counting(rows, ct)
+            columns.SelectColumns(Columns),
+            Progress.TrackRows(rows, ct)
         );
     }
 }

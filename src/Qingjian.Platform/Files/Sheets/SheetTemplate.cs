@@ -61,7 +61,7 @@ public static class SheetTemplate
                 (column, at) =>
                 {
                     var list = lists.FindIndex(l => l.at == at);
-                    var letter = XlsxBook.Column(Math.Max(0, list));
+                    var letter = XlsxBook.ToColumnLetters(Math.Max(0, list));
                     return new CellRule(at, 2, list < 0 ? null : $"选项!${letter}$1:${letter}${column.Listed.Count}", column.Hint)
                     {
                         Open = column.Choices is null,

@@ -14,7 +14,7 @@ public static partial class SheetText
     public static bool IsError(string text) => text is ['#', ..] && (text == Uncomputed || Errors().IsMatch(text));
 
     /// <summary>Explains why a cell holds no usable text and how to fix it; null for a valid cell.</summary>
-    public static string? Fault(string text) =>
+    public static string? CheckCell(string text) =>
         text == Uncomputed ? "这一格的公式没有计算结果。请用Excel或WPS打开文件，保存一次后再上传。"
         : IsError(text) ? $"这一格是公式错误{text}，请改正公式或者直接填写内容。"
         : text.Contains("DISPIMG(\"", StringComparison.Ordinal) ? "这一格是嵌在单元格里的图片，图片不能导入，请改写成文字。"
@@ -22,12 +22,12 @@ public static partial class SheetText
         : null;
 
     /// <summary>Text for a csv file, whose cells have no type: what an office program could take for a formula gets a leading apostrophe.</summary>
-    public static string Safe(string text) => Printable(text) is var clean && StartsLikeFormula(clean) ? Fitting("'" + clean) : Fitting(clean);
+    public static string ToCsvText(string text) => ToPrintable(text) is var clean && StartsLikeFormula(clean) ? ToCellText("'" + clean) : ToCellText(clean);
 
     /// <summary>Text for a cell of a workbook: control characters that XML cannot carry are dropped, and longer text than a cell holds is cut.</summary>
-    internal static string Fitting(string text)
+    internal static string ToCellText(string text)
     {
-        var clean = Printable(text);
+        var clean = ToPrintable(text);
         return clean.Length <= LongestCell ? clean : clean[..(char.IsHighSurrogate(clean[LongestCell - 1]) ? LongestCell - 1 : LongestCell)];
     }
 
@@ -36,10 +36,10 @@ public static partial class SheetText
     public static string Read(string text)
     {
         // Old systems pad their fields with U+0000, which no office program shows.
-        var seen = UserInput.Text(StoredText.Mended(text.Replace("\0", "", StringComparison.Ordinal)));
-        if (seen.Length > 3 && seen.StartsWith("=\"", StringComparison.Ordinal) && seen[^1] == '"' && !seen.AsSpan(2, seen.Length - 3).Contains('"'))
-            seen = seen[2..^1];
-        return seen.Length > 1 && seen[0] == '\'' && (char.IsAsciiLetterOrDigit(seen[1]) || StartsLikeFormula(seen.AsSpan(1))) ? seen[1..] : seen;
+        var visibleText = UserInput.Text(StoredText.Sanitise(text.Replace("\0", "", StringComparison.Ordinal)));
+        if (visibleText.Length > 3 && visibleText.StartsWith("=\"", StringComparison.Ordinal) && visibleText[^1] == '"' && !visibleText.AsSpan(2, visibleText.Length - 3).Contains('"'))
+            visibleText = visibleText[2..^1];
+        return visibleText.Length > 1 && visibleText[0] == '\'' && (char.IsAsciiLetterOrDigit(visibleText[1]) || StartsLikeFormula(visibleText.AsSpan(1))) ? visibleText[1..] : visibleText;
     }
 
     internal static bool StartsLikeFormula(ReadOnlySpan<char> text)
@@ -48,7 +48,7 @@ public static partial class SheetText
         return start.Length > 0 && start[0] is '=' or '+' or '-' or '@' or '\t' or '\r' or '\n' or '＝' or '＋' or '－' or '＠';
     }
 
-    private static string Printable(string text)
+    private static string ToPrintable(string text)
     {
         if (
             !text.AsSpan().ContainsAnyInRange('\0', '\u001F')

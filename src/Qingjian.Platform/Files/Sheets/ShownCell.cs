@@ -6,27 +6,27 @@ namespace Qingjian.Platform.Files.Sheets;
 /// <param name="from1904">The workbook counts its days from 1904.</param>
 internal sealed partial class ShownCell(bool from1904)
 {
-    private readonly Dictionary<string, ShownNumber> numbers = [];
-    private readonly HashSet<int> beginAtMidnight = [];
+    private readonly Dictionary<string, ShownNumber> numberFormats = [];
+    private readonly HashSet<int> midnightColumns = [];
 
-    public string Of(IExcelDataReader reader, int column) =>
+    public string FormatValue(IExcelDataReader reader, int column) =>
         reader.GetValue(column) switch
         {
             null => "",
             string text => text,
             bool yes => yes ? "是" : "否",
-            DateTime at => Of(at, Format(reader, column) ?? "yyyy-mm-dd", column),
-            TimeSpan time => Of(time),
-            IConvertible number => Of(number.ToDouble(CultureInfo.InvariantCulture), Format(reader, column) ?? "", column),
+            DateTime at => FormatValue(at, FindFormat(reader, column) ?? "yyyy-mm-dd", column),
+            TimeSpan time => FormatValue(time),
+            IConvertible number => FormatValue(number.ToDouble(CultureInfo.InvariantCulture), FindFormat(reader, column) ?? "", column),
             var other => other.ToString() ?? "",
         };
 
     // The format is searched for every cell that uses it, so its length is limited; no office program writes a longer one.
-    private static string? Format(IExcelDataReader reader, int column) =>
-        reader.GetNumberFormatString(column) is { Length: > 0 and <= 255 } format ? format : BuiltIn(reader.GetNumberFormatIndex(column));
+    private static string? FindFormat(IExcelDataReader reader, int column) =>
+        reader.GetNumberFormatString(column) is { Length: > 0 and <= 255 } format ? format : FindBuiltInFormat(reader.GetNumberFormatIndex(column));
 
     // Chinese Excel and WPS identify these formats by number alone (ECMA-376 part 1, 18.8.30, zh-cn). Only which date parts they show matters here.
-    private static string? BuiltIn(int id) =>
+    private static string? FindBuiltInFormat(int id) =>
         id switch
         {
             27 or 36 or 50 or 52 or 57 => "yyyy-m",
@@ -37,23 +37,23 @@ internal sealed partial class ShownCell(bool from1904)
         };
 
     // The library returns dates as numbers when it does not know their format.
-    private string Of(double number, string format, int column)
+    private string FormatValue(double number, string format, int column)
     {
-        if (!numbers.TryGetValue(format, out var shown))
-            numbers[format] = shown = new(format);
-        if (!shown.IsDate || number is < 0 or > 2_900_000)
-            return shown.Of(number);
+        if (!numberFormats.TryGetValue(format, out var numberFormat))
+            numberFormats[format] = numberFormat = new(format);
+        if (!numberFormat.IsDate || number is < 0 or > 2_900_000)
+            return numberFormat.FormatNumber(number);
         // Office programs count a 29 February 1900.
-        var nought = from1904 ? new DateTime(1904, 1, 1) : new DateTime(1899, 12, number < 60 ? 31 : 30);
-        return Of(nought.AddDays(number), format, column);
+        var dayZero = from1904 ? new DateTime(1904, 1, 1) : new DateTime(1899, 12, number < 60 ? 31 : 30);
+        return FormatValue(dayZero.AddDays(number), format, column);
     }
 
     // Writes a date in one standard form, whatever the cell's format. A year or day that the cell does not show is left out, since the user may not have typed
     // it.
-    private string Of(DateTime exact, string format, int column)
+    private string FormatValue(DateTime exact, string format, int column)
     {
         // Hours created by fill-down are a few milliseconds early.
-        var at = exact.Year < 9999 ? new DateTime(Seconds(exact.Ticks) * TimeSpan.TicksPerSecond) : exact;
+        var at = exact.Year < 9999 ? new DateTime(RoundToSeconds(exact.Ticks) * TimeSpan.TicksPerSecond) : exact;
         var plain = Quoted().Replace(format, "").ToLowerInvariant();
         bool Shows(char part) => plain.Contains(part, StringComparison.Ordinal);
         var form = (Shows('y') || Shows('e'), Shows('d')) switch
@@ -73,17 +73,17 @@ internal sealed partial class ShownCell(bool from1904)
     {
         var days = (at - (from1904 ? new DateTime(1904, 1, 1) : new DateTime(1899, 12, 31))).TotalDays;
         if (days <= 0)
-            beginAtMidnight.Add(column);
-        return at.TimeOfDay == TimeSpan.Zero && days < 1_000 && !beginAtMidnight.Contains(column);
+            midnightColumns.Add(column);
+        return at.TimeOfDay == TimeSpan.Zero && days < 1_000 && !midnightColumns.Contains(column);
     }
 
-    private static string Of(TimeSpan time)
+    private static string FormatValue(TimeSpan time)
     {
-        var seconds = Seconds(Math.Abs(time.Ticks));
+        var seconds = RoundToSeconds(Math.Abs(time.Ticks));
         return FormattableString.Invariant($"{(time < TimeSpan.Zero ? "-" : "")}{seconds / 3600:00}:{seconds / 60 % 60:00}:{seconds % 60:00}");
     }
 
-    private static long Seconds(long ticks) => (ticks + TimeSpan.TicksPerSecond / 2) / TimeSpan.TicksPerSecond;
+    private static long RoundToSeconds(long ticks) => (ticks + TimeSpan.TicksPerSecond / 2) / TimeSpan.TicksPerSecond;
 
     [GeneratedRegex("\"[^\"]*\"|\\\\.|\\[[^\\]]*\\]")]
     private static partial Regex Quoted();

@@ -18,7 +18,7 @@ internal sealed partial class ShownNumber
                 tokens.Add(token);
             else
             {
-                sections.Add(Read(tokens));
+                sections.Add(ParseSection(tokens));
                 IsDate |= sections.Count == 1 && tokens.Exists(IsDatePart) && !tokens.Exists(IsDigit);
                 tokens = [];
             }
@@ -33,23 +33,23 @@ internal sealed partial class ShownNumber
     /// <param name="IsCode">Whether the section pads with zeros or puts characters between the digits.</param>
     private sealed record Section(Match Condition, string Before, string Behind, int Power, bool Digits, bool IsCode);
 
-    public string Of(double number)
+    public string FormatNumber(double number)
     {
         // A number of sixteen or more digits has lost its last digits, so it is never shown as if it were exact.
         if (Math.Abs(number) >= 1e15)
             return number.ToString("0.#####E+00", CultureInfo.InvariantCulture);
         var section = SectionOf(number);
         if (!section.Digits)
-            return section.Before.Any(char.IsLetter) ? section.Before : Plain(number, 0);
+            return section.Before.Any(char.IsLetter) ? section.Before : FormatPlain(number, 0);
         return section.IsCode
             ? new NumberFormat(format).Format(number, CultureInfo.InvariantCulture)
-            : section.Before + Plain(number, section.Power) + section.Behind;
+            : section.Before + FormatPlain(number, section.Power) + section.Behind;
     }
 
     private Section SectionOf(double number)
     {
         if (sections[0].Condition.Success)
-            return sections.Find(section => !section.Condition.Success || Holds(section.Condition, number)) ?? Read([]);
+            return sections.Find(section => !section.Condition.Success || MeetsCondition(section.Condition, number)) ?? ParseSection([]);
         return sections.ElementAtOrDefault(
             number < 0 ? 1
             : number == 0 ? 2
@@ -57,7 +57,7 @@ internal sealed partial class ShownNumber
         ) ?? sections[0];
     }
 
-    private static bool Holds(Match condition, double number) =>
+    private static bool MeetsCondition(Match condition, double number) =>
         condition
             .Groups["sign"]
             .Value.Contains(
@@ -70,34 +70,34 @@ internal sealed partial class ShownNumber
                 StringComparison.Ordinal
             );
 
-    private static Section Read(List<string> tokens)
+    private static Section ParseSection(List<string> tokens)
     {
         var condition = Comparison().Match(string.Concat(tokens.Where(token => token[0] == '[')));
         var (first, last) = (tokens.FindIndex(IsDigit), tokens.FindLastIndex(IsDigit));
         if (first < 0)
-            return new(condition, Words(tokens), "", 0, false, false);
+            return new(condition, JoinLiterals(tokens), "", 0, false, false);
         var inner = tokens[first..(last + 1)];
-        var (before, between, behind) = (Words(tokens[..first]), Words(inner), Words(tokens[(last + 1)..]));
+        var (before, between, behind) = (JoinLiterals(tokens[..first]), JoinLiterals(inner), JoinLiterals(tokens[(last + 1)..]));
         // Each comma behind the digits divides by a thousand, and a point that is only drawn, as in 0!.0,"万", by ten for each digit behind it.
         var power = 2 * tokens.Count(token => token == "%") - 3 * tokens.Skip(last + 1).TakeWhile(token => token == ",").Count();
         if (between == ".")
-            power -= inner.SkipWhile(token => Word(token) != ".").Count(IsDigit);
+            power -= inner.SkipWhile(token => ToLiteral(token) != ".").Count(IsDigit);
         // Accounting formats put negative numbers in brackets, or after their own minus sign.
         if (before.Contains('(', StringComparison.Ordinal))
             behind = behind.TrimEnd(')');
         before = before.Trim(' ', '(', '-', '+', '¥', '￥');
         var padded = inner.Count > 1 && inner.TrueForAll(token => token == "0") && power == 0;
-        var code = (between is not ("" or ".") && !inner.Contains("/")) || padded || (before.Any(char.IsAsciiLetterOrDigit) && !inner.Contains("."));
-        return new(condition, before, behind, Math.Clamp(power, -12, 4), true, code);
+        var isCode = (between is not ("" or ".") && !inner.Contains("/")) || padded || (before.Any(char.IsAsciiLetterOrDigit) && !inner.Contains("."));
+        return new(condition, before, behind, Math.Clamp(power, -12, 4), true, isCode);
     }
 
     private static bool IsDigit(string token) => token is "0" or "#" or "?" or "G/通用格式" || token.Equals("General", StringComparison.OrdinalIgnoreCase);
 
     private static bool IsDatePart(string token) => token is "y" or "Y" or "d" or "D" or "h" or "H" or "m" or "M";
 
-    private static string Words(IEnumerable<string> tokens) => string.Concat(tokens.Select(Word)).TrimEnd();
+    private static string JoinLiterals(IEnumerable<string> tokens) => string.Concat(tokens.Select(ToLiteral)).TrimEnd();
 
-    private static string Word(string token) =>
+    private static string ToLiteral(string token) =>
         token switch
         {
             ['"', .. var quoted, '"'] => quoted,
@@ -107,7 +107,7 @@ internal sealed partial class ShownNumber
         };
 
     // 0.1 is 0.1, although the file says 0.10000000000000001.
-    private static string Plain(double number, int power) =>
+    private static string FormatPlain(double number, int power) =>
         Math.Abs(number) is < 1e-12 and > 0
             ? (number * Math.Pow(10, power)).ToString("R", CultureInfo.InvariantCulture)
             : Math.Round(number.ToDecimal() * Math.Pow(10, power).ToDecimal(), 12).ToString("0.############", CultureInfo.InvariantCulture);

@@ -24,7 +24,7 @@ public sealed class XlsxBook : IDisposable
     {
         // Write access only: a package opened for reading too (which SpreadsheetDocument asks for) would hold every sheet in memory until the end.
         package = Package.Open(target, FileMode.Create, FileAccess.Write);
-        Part("styles.xml", "styles+xml", writer => Write(writer, XlsxStyles.Sheet()));
+        WritePart("styles.xml", "styles+xml", writer => Write(writer, XlsxStyles.BuildStylesheet()));
     }
 
     /// <summary>Writes one sheet.</summary>
@@ -33,13 +33,13 @@ public sealed class XlsxBook : IDisposable
         ArgumentNullException.ThrowIfNull(plan);
         ArgumentNullException.ThrowIfNull(rows);
         sheets.Add(plan);
-        Part($"worksheets/sheet{sheets.Count}.xml", "worksheet+xml", writer =>
+        WritePart($"worksheets/sheet{sheets.Count}.xml", "worksheet+xml", writer =>
         {
             Open(writer, new Worksheet());
             if (plan.OnePageWide)
                 Write(writer, new SheetProperties(new PageSetupProperties { FitToPage = true }));
             if (plan.FrozenRows > 0 || plan.FrozenColumns > 0)
-                Write(writer, Frozen(plan));
+                Write(writer, BuildFrozenPanes(plan));
             Write(
                 writer,
                 new Columns(
@@ -56,14 +56,14 @@ public sealed class XlsxBook : IDisposable
                 )
             );
             Open(writer, new SheetData());
-            var written = new XlsxRows(writer);
+            var rowWriter = new XlsxRows(writer);
             foreach (var row in rows)
-                written.Write(row);
+                rowWriter.Write(row);
             writer.WriteEndElement();
             if (plan.FilterRow is { } heads)
-                Write(writer, new AutoFilter { Reference = $"A{heads}:{Column(plan.Widths.Count - 1)}{Math.Max(heads, written.Count)}" });
+                Write(writer, new AutoFilter { Reference = $"A{heads}:{ToColumnLetters(plan.Widths.Count - 1)}{Math.Max(heads, rowWriter.Count)}" });
             if (plan.WideRows.Count > 0 && plan.Widths.Count > 1)
-                Write(writer, new MergeCells(plan.WideRows.Select(row => new MergeCell { Reference = $"A{row}:{Column(plan.Widths.Count - 1)}{row}" })));
+                Write(writer, new MergeCells(plan.WideRows.Select(row => new MergeCell { Reference = $"A{row}:{ToColumnLetters(plan.Widths.Count - 1)}{row}" })));
             if (plan.Rules.Count > 0)
                 Write(writer, Rules(plan));
             if (plan.OnePageWide)
@@ -82,11 +82,11 @@ public sealed class XlsxBook : IDisposable
             writer.WriteEndElement();
         });
         if (plan.Chart is { } chart)
-            Draw(chart, plan.Widths.Count + 1);
+            DrawChart(chart, plan.Widths.Count + 1);
     }
 
     /// <summary>A, B, … Z, AA: the letters of a column from 0.</summary>
-    public static string Column(int index)
+    public static string ToColumnLetters(int index)
     {
         var letters = "";
         for (var rest = index + 1; rest > 0; rest = (rest - 1) / 26)
@@ -97,7 +97,7 @@ public sealed class XlsxBook : IDisposable
     /// <summary>Writes the list of sheets and closes the file.</summary>
     public void Dispose()
     {
-        Part("workbook.xml", "sheet.main+xml", writer =>
+        WritePart("workbook.xml", "sheet.main+xml", writer =>
         {
             Open(writer, new Workbook());
             Write(
@@ -131,7 +131,7 @@ public sealed class XlsxBook : IDisposable
         package.Close();
     }
 
-    private void Part(string name, string kind, Action<XmlWriter> write)
+    private void WritePart(string name, string kind, Action<XmlWriter> write)
     {
         var part = package.CreatePart(new Uri("/xl/" + name, UriKind.Relative), Main + kind, CompressionOption.Fast);
         parts[name] = part;
@@ -140,7 +140,7 @@ public sealed class XlsxBook : IDisposable
         write(writer);
     }
 
-    private void Draw(SheetChart chart, int column)
+    private void DrawChart(SheetChart chart, int column)
     {
         const string schemas = "http://schemas.openxmlformats.org/drawingml/2006/";
         var frame = $"""
@@ -150,17 +150,17 @@ public sealed class XlsxBook : IDisposable
             <xfrm><a:off x="0" y="0"/><a:ext cx="0" cy="0"/></xfrm>
             <a:graphic><a:graphicData uri="{schemas}chart"><c:chart r:id="rId1"/></a:graphicData></a:graphic></graphicFrame><clientData/></oneCellAnchor></wsDr>
             """;
-        Hang(Hang(parts[$"worksheets/sheet{sheets.Count}.xml"], "drawing", "drawing", Encoding.UTF8.GetBytes(frame)), "chart", "drawingml.chart", chart.Xml);
+        AddChildPart(AddChildPart(parts[$"worksheets/sheet{sheets.Count}.xml"], "drawing", "drawing", Encoding.UTF8.GetBytes(frame)), "chart", "drawingml.chart", chart.Xml);
     }
 
     // Adds a part as the only child of its kind under another part.
-    private PackagePart Hang(PackagePart above, string name, string kind, byte[] xml)
+    private PackagePart AddChildPart(PackagePart parent, string name, string kind, byte[] xml)
     {
         var address = new Uri($"/xl/{name}s/{name}{sheets.Count}.xml", UriKind.Relative);
         var part = package.CreatePart(address, $"application/vnd.openxmlformats-officedocument.{kind}+xml", CompressionOption.Fast);
         using (var content = part.GetStream(FileMode.Create, FileAccess.Write))
             content.Write(xml);
-        above.CreateRelationship(PackUriHelper.GetRelativeUri(above.Uri, address), TargetMode.Internal, Relation + name, "rId1");
+        parent.CreateRelationship(PackUriHelper.GetRelativeUri(parent.Uri, address), TargetMode.Internal, Relation + name, "rId1");
         return part;
     }
 
@@ -168,14 +168,14 @@ public sealed class XlsxBook : IDisposable
 
     private static void Write(XmlWriter writer, OpenXmlElement element) => element.WriteTo(writer);
 
-    private static SheetViews Frozen(SheetPlan plan) =>
+    private static SheetViews BuildFrozenPanes(SheetPlan plan) =>
         new(
             new SheetView(
                 new Pane
                 {
                     VerticalSplit = plan.FrozenRows > 0 ? plan.FrozenRows : null,
                     HorizontalSplit = plan.FrozenColumns > 0 ? plan.FrozenColumns : null,
-                    TopLeftCell = Column(plan.FrozenColumns) + (plan.FrozenRows + 1).ToString(CultureInfo.InvariantCulture),
+                    TopLeftCell = ToColumnLetters(plan.FrozenColumns) + (plan.FrozenRows + 1).ToString(CultureInfo.InvariantCulture),
                     ActivePane =
                         plan.FrozenColumns == 0 ? PaneValues.BottomLeft
                         : plan.FrozenRows == 0 ? PaneValues.TopRight
@@ -192,8 +192,8 @@ public sealed class XlsxBook : IDisposable
         new(
             plan.Rules.Select(rule =>
             {
-                var range = $"{Column(rule.Column)}{rule.FirstRow}:{Column(rule.Column)}{50_000}";
-                var made = new DataValidation
+                var range = $"{ToColumnLetters(rule.Column)}{rule.FirstRow}:{ToColumnLetters(rule.Column)}{50_000}";
+                var validation = new DataValidation
                 {
                     SequenceOfReferences = new ListValue<StringValue> { InnerText = range },
                     AllowBlank = true,
@@ -202,15 +202,15 @@ public sealed class XlsxBook : IDisposable
                 };
                 if (rule.Choices is not null)
                 {
-                    (made.Type, made.ShowErrorMessage, made.ErrorTitle, made.Error) = (
+                    (validation.Type, validation.ShowErrorMessage, validation.ErrorTitle, validation.Error) = (
                         DataValidationValues.List,
                         !rule.Open,
                         "不在选项中",
                         "请从下拉列表中选择。"
                     );
-                    made.Append(new Formula1(rule.Choices));
+                    validation.Append(new Formula1(rule.Choices));
                 }
-                return made;
+                return validation;
             })
         );
 }

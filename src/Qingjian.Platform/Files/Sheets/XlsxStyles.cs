@@ -11,9 +11,9 @@ internal static class XlsxStyles
     /// <summary>Text that begins like a formula. It shows as it is, and stays text when somebody edits the cell.</summary>
     public const int Quoted = 8;
 
-    public static int Of(CellLook look) => (int)look;
+    public static int ToStyleIndex(CellLook look) => (int)look;
 
-    public static Stylesheet Sheet() =>
+    public static Stylesheet BuildStylesheet() =>
         new(
             new NumberingFormats(
                 new NumberingFormat { NumberFormatId = 164, FormatCode = "yyyy-mm-dd" },
@@ -29,10 +29,10 @@ internal static class XlsxStyles
             new Fills(
                 new Fill(new PatternFill { PatternType = PatternValues.None }),
                 new Fill(new PatternFill { PatternType = PatternValues.Gray125 }),
-                Ground("FFE8F0ED"),
-                Ground("FFF8D7D3")
+                BuildSolidFill("FFE8F0ED"),
+                BuildSolidFill("FFF8D7D3")
             ),
-            new Borders(new Border(), Thin()),
+            new Borders(new Border(), BuildThinBorder()),
             new CellStyleFormats(new CellFormat()),
             // In the order of CellLook, then date, time and quoted text.
             new CellFormats(
@@ -57,9 +57,9 @@ internal static class XlsxStyles
         return font;
     }
 
-    private static Fill Ground(string colour) => new(new PatternFill(new ForegroundColor { Rgb = colour }) { PatternType = PatternValues.Solid });
+    private static Fill BuildSolidFill(string colour) => new(new PatternFill(new ForegroundColor { Rgb = colour }) { PatternType = PatternValues.Solid });
 
-    private static Border Thin()
+    private static Border BuildThinBorder()
     {
         Color Line() => new() { Rgb = "FFB9C4BF" };
         return new Border(

@@ -32,7 +32,7 @@ internal sealed record AssistantOptions
     /// <summary>The address up to <c>/chat/completions</c>, with <c>/v1</c> where that was left out; null where it is no usable address.</summary>
     public Uri? Endpoint()
     {
-        if (!Uri.TryCreate(UserInput.Narrow(Address).Trim(), UriKind.Absolute, out var typed))
+        if (!Uri.TryCreate(UserInput.ToHalfWidth(Address).Trim(), UriKind.Absolute, out var typed))
             return null;
         if (typed is not { Scheme: "http" or "https", UserInfo: "", Query: "", Fragment: "", Port: > 0 })
             return null;

@@ -41,8 +41,8 @@ internal static class AssistantSettings
 
     private static async Task<Ok<View>> Show(SettingsStore settingsStore, IOptions<AssistantOptions> options, CancellationToken ct)
     {
-        var (state, set) = (await settingsStore.StateOf(Group, ct), options.Value);
-        return TypedResults.Ok(new View(state, set.IsOn(), set.Address, set.Model, set.Key != "", set.WaitSeconds, set.AtOnce, set.MaxTokens));
+        var (state, settings) = (await settingsStore.LoadState(Group, ct), options.Value);
+        return TypedResults.Ok(new View(state, settings.IsOn(), settings.Address, settings.Model, settings.Key != "", settings.WaitSeconds, settings.AtOnce, settings.MaxTokens));
     }
 
     private static async Task<Refusal?> Set(
@@ -52,26 +52,26 @@ internal static class AssistantSettings
         CancellationToken ct
     )
     {
-        if (await settingsStore.Barred(Group, request.Version, ct) is { } barred)
-            return barred;
+        if (await settingsStore.CheckChangeable(Group, request.Version, ct) is { } refusal)
+            return refusal;
         if (!request.Enabled && request.Address.Trim() == "")
             return await settingsStore.Save(Group, new(request.Version, "不启用"), ct);
-        if (!Read(request, options.Value).Try(out var set, out var why))
+        if (!ParseSettings(request, options.Value).Try(out var settings, out var why))
             return why;
-        var change = new SettingChange(request.Version, set.Enabled ? $"启用，{set}" : "不启用")
+        var change = new SettingChange(request.Version, settings.Enabled ? $"启用，{settings}" : "不启用")
         {
             Values =
             {
-                ["Assistant:Enabled"] = $"{set.Enabled}",
-                ["Assistant:Address"] = set.Address,
-                ["Assistant:Model"] = set.Model,
-                ["Assistant:WaitSeconds"] = $"{set.WaitSeconds}",
-                ["Assistant:AtOnce"] = $"{set.AtOnce}",
-                ["Assistant:MaxTokens"] = $"{set.MaxTokens}",
+                ["Assistant:Enabled"] = $"{settings.Enabled}",
+                ["Assistant:Address"] = settings.Address,
+                ["Assistant:Model"] = settings.Model,
+                ["Assistant:WaitSeconds"] = $"{settings.WaitSeconds}",
+                ["Assistant:AtOnce"] = $"{settings.AtOnce}",
+                ["Assistant:MaxTokens"] = $"{settings.MaxTokens}",
             },
         };
-        if (set.Key != "")
-            change.Secrets["Assistant:Key"] = set.Key;
+        if (settings.Key != "")
+            change.Secrets["Assistant:Key"] = settings.Key;
         return await settingsStore.Save(Group, change, ct);
     }
 
@@ -83,49 +83,49 @@ internal static class AssistantSettings
         CancellationToken ct
     )
     {
-        var (state, set) = (await settingsStore.StateOf(Group, ct), options.Value);
+        var (state, settings) = (await settingsStore.LoadState(Group, ct), options.Value);
         // If the operator has fixed the settings, only that service may be called.
-        if (state.FixedBy is null && !Read(request with { Enabled = true }, set).Try(out set, out var unfit))
-            return unfit;
-        if (!set.IsOn())
+        if (state.FixedBy is null && !ParseSettings(request with { Enabled = true }, settings).Try(out settings, out var refusal))
+            return refusal;
+        if (!settings.IsOn())
             return ModelRefusals.Off;
         return model.Answer<Tested>(async cancel =>
-            (await model.Test(set, request.Longest, cancel)).Try(out var answer, out var why)
+            (await model.Test(settings, request.Longest, cancel)).Try(out var answer, out var why)
                 ? new Tested(string.Concat(answer.Text.EnumerateRunes().Take(60)))
                 : why
         );
     }
 
-    private static Outcome<AssistantOptions> Read(Request request, AssistantOptions stored)
+    private static Outcome<AssistantOptions> ParseSettings(Request request, AssistantOptions stored)
     {
-        var set = stored with
+        var settings = stored with
         {
             Enabled = request.Enabled,
-            Address = UserInput.Narrow(request.Address).Trim(),
-            Model = UserInput.Narrow(request.Model).Trim(),
+            Address = UserInput.ToHalfWidth(request.Address).Trim(),
+            Model = UserInput.ToHalfWidth(request.Model).Trim(),
             Key = request.Key?.Replace("Bearer ", "", StringComparison.OrdinalIgnoreCase).Trim() ?? stored.Key,
             WaitSeconds = request.WaitSeconds,
             AtOnce = request.AtOnce,
             MaxTokens = request.MaxTokens,
         };
-        if (set.Address.Length > 300 || set.Endpoint() is not { } endpoint)
-            return Wrong("address", "请填写以 https:// 或者 http:// 开头的服务地址，不带账号、密钥和问号后面的内容。");
-        if (set.Enabled && new OutboundConnection(set.Networks).Refuses(endpoint.DnsSafeHost, listedOnly: endpoint.Scheme == Uri.UriSchemeHttp))
-            return Wrong("address", ModelRefusals.Address.Message);
-        if (set.Model.Length is 0 or > 200)
-            return Wrong("model", "请照提供服务的单位所给的写法填写模型名称。");
-        if (request.Key is null && stored.Key != "" && set.Origin() != stored.Origin())
-            return Wrong("key", "服务地址换了，请重新填写密钥。原来的密钥不会发给新的地址。");
-        if (set.Key.Length > 2000 || set.Key.Any(sign => sign is <= ' ' or > '~'))
-            return Wrong("key", "密钥里不应有空格、汉字和全角字符，请重新复制。");
-        return set switch
+        if (settings.Address.Length > 300 || settings.Endpoint() is not { } endpoint)
+            return RefuseField("address", "请填写以 https:// 或者 http:// 开头的服务地址，不带账号、密钥和问号后面的内容。");
+        if (settings.Enabled && new OutboundConnection(settings.Networks).Refuses(endpoint.DnsSafeHost, listedOnly: endpoint.Scheme == Uri.UriSchemeHttp))
+            return RefuseField("address", ModelRefusals.Address.Message);
+        if (settings.Model.Length is 0 or > 200)
+            return RefuseField("model", "请照提供服务的单位所给的写法填写模型名称。");
+        if (request.Key is null && stored.Key != "" && settings.Origin() != stored.Origin())
+            return RefuseField("key", "服务地址换了，请重新填写密钥。原来的密钥不会发给新的地址。");
+        if (settings.Key.Length > 2000 || settings.Key.Any(sign => sign is <= ' ' or > '~'))
+            return RefuseField("key", "密钥里不应有空格、汉字和全角字符，请重新复制。");
+        return settings switch
         {
-            { WaitSeconds: < 1 or > 600 } => Wrong("waitSeconds", "最长等待应在 1 至 600 秒之间。"),
-            { AtOnce: < 1 or > 50 } => Wrong("atOnce", "同时调用数应在 1 至 50 之间。"),
-            { MaxTokens: < 256 or > 65536 } => Wrong("maxTokens", "回答长度上限应在 256 至 65536 之间，也可以不填。"),
-            _ => set,
+            { WaitSeconds: < 1 or > 600 } => RefuseField("waitSeconds", "最长等待应在 1 至 600 秒之间。"),
+            { AtOnce: < 1 or > 50 } => RefuseField("atOnce", "同时调用数应在 1 至 50 之间。"),
+            { MaxTokens: < 256 or > 65536 } => RefuseField("maxTokens", "回答长度上限应在 256 至 65536 之间，也可以不填。"),
+            _ => settings,
         };
 
-        static Refusal Wrong(string field, string why) => Refusal.OfField("assistant-setting", field, why);
+        static Refusal RefuseField(string field, string why) => Refusal.OfField("assistant-setting", field, why);
     }
 }

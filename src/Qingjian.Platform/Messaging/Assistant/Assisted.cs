@@ -17,7 +17,7 @@ internal sealed record AssistantProgress(string Stage, int Letters)
 /// each second and then the result. The lines also keep a proxy from timing out. Closing the connection cancels the call.</summary>
 public sealed class Assisted<T> : IResult, IEndpointMetadataProvider
 {
-    private const string Lines = "application/x-ndjson";
+    private const string NdjsonType = "application/x-ndjson";
     private readonly Func<CancellationToken, Task<Outcome<T>>> work;
     private readonly Func<AssistantProgress> progress;
 
@@ -31,13 +31,13 @@ public sealed class Assisted<T> : IResult, IEndpointMetadataProvider
     {
         var (response, ct) = (httpContext.Response, httpContext.RequestAborted);
         var running = work(ct);
-        if (!httpContext.Request.Headers.Accept.ToString().Contains(Lines, StringComparison.Ordinal))
+        if (!httpContext.Request.Headers.Accept.ToString().Contains(NdjsonType, StringComparison.Ordinal))
         {
             await ((await running).Try(out var done, out var refusal) ? TypedResults.Ok(done).ExecuteAsync(httpContext) : refusal.ExecuteAsync(httpContext));
             return;
         }
         var json = httpContext.RequestServices.GetRequiredService<IOptions<JsonOptions>>().Value.SerializerOptions;
-        response.ContentType = Lines;
+        response.ContentType = NdjsonType;
         response.Headers["X-Accel-Buffering"] = "no";
         // The work is always awaited: it still writes its log when the caller has gone.
         while (await Task.WhenAny(running, Task.Delay(TimeSpan.FromSeconds(1), CancellationToken.None)) != running)

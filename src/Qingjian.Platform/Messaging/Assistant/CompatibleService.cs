@@ -10,26 +10,26 @@ namespace Qingjian.Platform.Messaging.Assistant;
 internal sealed class CompatibleService(HttpMessageHandler inner, bool hasKey, CancellationToken ct) : DelegatingHandler(inner)
 {
     private const int LongestEvent = 1_000_000;
-    private const string Limit = "max_completion_tokens",
-        OlderLimit = "max_tokens",
-        Usage = "stream_options",
+    private const string LimitField = "max_completion_tokens",
+        OldLimitField = "max_tokens",
+        UsageField = "stream_options",
         Temperature = "temperature",
         TopP = "top_p";
 
     protected override async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken)
     {
         var body = JsonNode.Parse(await request.Content!.ReadAsStringAsync(ct))!.AsObject();
-        Rename(body, Limit, OlderLimit);
+        Rename(body, LimitField, OldLimitField);
         // Without temperature and top_p, Ollama uses 1.0 for both. Much lower values make reasoning models repeat themselves.
         (body[Temperature], body[TopP]) = (0.6, 0.95);
         while (true)
         {
-            using var sent = new HttpRequestMessage(HttpMethod.Post, request.RequestUri);
-            sent.Content = new StringContent(body.ToJsonString(), new System.Net.Http.Headers.MediaTypeHeaderValue("application/json"));
-            sent.Headers.Authorization = hasKey ? request.Headers.Authorization : null;
-            sent.Headers.Add("Accept", "application/json, text/event-stream");
-            sent.Headers.Add("User-Agent", "Qingjian");
-            var answer = await base.SendAsync(sent, ct);
+            using var outgoing = new HttpRequestMessage(HttpMethod.Post, request.RequestUri);
+            outgoing.Content = new StringContent(body.ToJsonString(), new System.Net.Http.Headers.MediaTypeHeaderValue("application/json"));
+            outgoing.Headers.Authorization = hasKey ? request.Headers.Authorization : null;
+            outgoing.Headers.Add("Accept", "application/json, text/event-stream");
+            outgoing.Headers.Add("User-Agent", "Qingjian");
+            var answer = await base.SendAsync(outgoing, ct);
             if (answer.IsSuccessStatusCode)
             {
                 var pipe = new Pipe();
@@ -38,16 +38,16 @@ internal sealed class CompatibleService(HttpMessageHandler inner, bool hasKey, C
             }
             using (answer)
             {
-                var (status, said) = ((int)answer.StatusCode, ErrorOf(await Events(answer, ct).Select(each => Parse(each.Json)).FirstOrDefaultAsync(ct)));
+                var (status, errorText) = ((int)answer.StatusCode, ExtractError(await Events(answer, ct).Select(each => Parse(each.Json)).FirstOrDefaultAsync(ct)));
                 // Each change can be made only once.
                 if (
                     status is not (400 or 422)
-                    || !(Drops(Usage) || Drops(TopP) || Drops(Temperature) || (Names("unsupported") && Rename(body, OlderLimit, Limit)))
+                    || !(TryDropField(UsageField) || TryDropField(TopP) || TryDropField(Temperature) || (ErrorMentions("unsupported") && Rename(body, OldLimitField, LimitField)))
                 )
-                    throw new ModelServiceException(ModelRefusals.OfService(status, said), $"HTTP {status} {said}".Trim());
+                    throw new ModelServiceException(ModelRefusals.FromServiceError(status, errorText), $"HTTP {status} {errorText}".Trim());
 
-                bool Drops(string field) => Names(field) && body.Remove(field);
-                bool Names(string word) => said.Contains(word, StringComparison.OrdinalIgnoreCase);
+                bool TryDropField(string field) => ErrorMentions(field) && body.Remove(field);
+                bool ErrorMentions(string word) => errorText.Contains(word, StringComparison.OrdinalIgnoreCase);
             }
         }
     }
@@ -63,9 +63,9 @@ internal sealed class CompatibleService(HttpMessageHandler inner, bool hasKey, C
                 var begun = false;
                 await foreach (var (json, streamed) in Events(answer, ct).TakeWhile(each => each.Json != "[DONE]"))
                 {
-                    var read = Parse(json) ?? throw new ModelServiceException(begun || json[0] == '{' ? ModelRefusals.Cut : ModelRefusals.Unreadable);
+                    var payload = Parse(json) ?? throw new ModelServiceException(begun || json[0] == '{' ? ModelRefusals.Cut : ModelRefusals.Unreadable);
                     begun = true;
-                    await writer.WriteAsync(Encoding.UTF8.GetBytes($"data: {Chunk(read, streamed)}\n\n"), ct);
+                    await writer.WriteAsync(Encoding.UTF8.GetBytes($"data: {BuildChunk(payload, streamed)}\n\n"), ct);
                 }
                 await writer.CompleteAsync();
             }
@@ -88,7 +88,7 @@ internal sealed class CompatibleService(HttpMessageHandler inner, bool hasKey, C
             count = await reader.ReadAsync(buffer, ct);
             var lines = (rest + (count == 0 ? "\n" : new string(buffer, 0, count))).Split('\n', '\r');
             rest = lines[^1];
-            foreach (var line in lines[..^1].Select(Decoded))
+            foreach (var line in lines[..^1].Select(DecodeLine))
                 if (line.Split(':', 2, StringSplitOptions.TrimEntries) is var parts && parts is ["data", { Length: > 0 } data])
                     yield return (data, true);
                 else if (parts[0] is not ("" or "data" or "event" or "id" or "retry"))
@@ -100,25 +100,25 @@ internal sealed class CompatibleService(HttpMessageHandler inner, bool hasKey, C
             yield return (plain.ToString(), false);
 
         // A line holds few characters, which may fit both encodings, so the earlier lines count too.
-        string Decoded(string line)
+        string DecodeLine(string line)
         {
             var bytes = Encoding.Latin1.GetBytes(line);
             charset = System.Text.Unicode.Utf8.IsValid(bytes) ? charset : "GBK";
-            return EncodedText.OfAnswer(bytes, charset);
+            return EncodedText.ReadResponse(bytes, charset);
         }
     }
 
-    private static string Chunk(JsonObject read, bool streamed)
+    private static string BuildChunk(JsonObject payload, bool streamed)
     {
-        var choice = (read["choices"] as JsonArray)?.FirstOrDefault();
-        if ((read["error"] is JsonObject || choice is null) && ErrorOf(read) is { Length: > 0 } said && read["usage"] is null)
-            throw new ModelServiceException(ModelRefusals.OfService(200, said), said);
+        var choice = (payload["choices"] as JsonArray)?.FirstOrDefault();
+        if ((payload["error"] is JsonObject || choice is null) && ExtractError(payload) is { Length: > 0 } errorText && payload["usage"] is null)
+            throw new ModelServiceException(ModelRefusals.FromServiceError(200, errorText), errorText);
         if (choice is null && !streamed)
             throw new ModelServiceException(ModelRefusals.Unreadable);
-        var part = Field(choice, "delta") ?? Field(choice, "message");
-        if (Text(part, "refusal") is { } refusal)
+        var part = FindField(choice, "delta") ?? FindField(choice, "message");
+        if (FindText(part, "refusal") is { } refusal)
             throw new ModelServiceException(ModelRefusals.Declined, refusal);
-        var finish = Text(choice, "finish_reason") switch
+        var finish = FindText(choice, "finish_reason") switch
         {
             null or "null" => streamed ? null : "stop",
             "stop" or "eos" or "eos_token" => "stop",
@@ -126,29 +126,29 @@ internal sealed class CompatibleService(HttpMessageHandler inner, bool hasKey, C
             "content_filter" or "sensitive" => "content_filter",
             var other => throw new ModelServiceException(ModelRefusals.Cut, $"finish_reason {other}"),
         };
-        var delta = new JsonObject { ["content"] = Text(part, "content") ?? "" };
-        if ((Text(part, "reasoning_content") ?? Text(part, "reasoning")) is { } reasoning)
+        var delta = new JsonObject { ["content"] = FindText(part, "content") ?? "" };
+        if ((FindText(part, "reasoning_content") ?? FindText(part, "reasoning")) is { } reasoning)
             delta["reasoning_content"] = reasoning;
         var chunk = new JsonObject { ["choices"] = new JsonArray(new JsonObject { ["delta"] = delta, ["finish_reason"] = finish }) };
         if (Count("prompt_tokens") is { } input && Count("completion_tokens") is { } output)
             chunk["usage"] = new JsonObject { ["prompt_tokens"] = input, ["completion_tokens"] = output };
         return chunk.ToJsonString();
 
-        int? Count(string name) => Field(read["usage"], name) is JsonValue value && value.TryGetValue(out int count) ? count : null;
+        int? Count(string name) => FindField(payload["usage"], name) is JsonValue value && value.TryGetValue(out int count) ? count : null;
     }
 
     // OpenAI nests the error, older vLLM does not, and some send a bare text.
-    private static string ErrorOf(JsonObject? read)
+    private static string ExtractError(JsonObject? payload)
     {
-        var error = read?["error"] as JsonObject ?? read;
-        var said = $"{Text(error, "code")} {Text(error, "message") ?? Text(error, "msg") ?? Text(error, "error") ?? error?["detail"]?.ToString()}".Trim();
-        return said[..Math.Min(said.Length, 4000)];
+        var error = payload?["error"] as JsonObject ?? payload;
+        var errorText = $"{FindText(error, "code")} {FindText(error, "message") ?? FindText(error, "msg") ?? FindText(error, "error") ?? error?["detail"]?.ToString()}".Trim();
+        return errorText[..Math.Min(errorText.Length, 4000)];
     }
 
-    private static JsonNode? Field(JsonNode? node, string name) => (node as JsonObject)?[name];
+    private static JsonNode? FindField(JsonNode? node, string name) => (node as JsonObject)?[name];
 
-    private static string? Text(JsonNode? node, string name) =>
-        Field(node, name) is JsonValue value && value.TryGetValue(out string? text) && text.Length > 0 ? text : null;
+    private static string? FindText(JsonNode? node, string name) =>
+        FindField(node, name) is JsonValue value && value.TryGetValue(out string? text) && text.Length > 0 ? text : null;
 
     private static JsonObject? Parse(string json)
     {

@@ -24,7 +24,7 @@ internal static class ListModelCalls
         string Service
     );
 
-    internal sealed record Texts(string Instruction, string? Sent, string? Received);
+    internal sealed record CallTexts(string Instruction, string? Sent, string? Received);
 
     private static readonly ListDefinition<ModelCall, Row> Definition = new(
         "智能助手调用记录",
@@ -69,14 +69,14 @@ internal static class ListModelCalls
             : calls.Where(call => call.PersonId == person);
     }
 
-    private static async Task<Outcome<Texts>> Read(string id, PlatformDb db, CancellationToken ct)
+    private static async Task<Outcome<CallTexts>> Read(string id, PlatformDb db, CancellationToken ct)
     {
         if (await Rows(db).FirstOrDefaultAsync(each => each.Id == id, ct) is not { } call)
             return Refusal.NotFound;
         // A case may have become confidential since.
-        foreach (var quoted in call.About)
-            if (await db.IsSealedFrom(quoted, db.Caller.PersonId, ct))
+        foreach (var objectId in call.About)
+            if (await db.IsSealedFrom(objectId, db.Caller.PersonId, ct))
                 return Refusal.NotFound;
-        return new Texts(call.Instruction, call.Sent, call.Received);
+        return new CallTexts(call.Instruction, call.Sent, call.Received);
     }
 }

@@ -18,7 +18,7 @@ internal sealed class ModelExchange(AssistantOptions service, TimeProvider clock
 
     private readonly StringBuilder content = new();
     private ChatFinishReason? finish;
-    private int reasoned;
+    private int reasoningLength;
     private bool thinksInContent;
 
     public UsageDetails? Usage { get; private set; }
@@ -39,32 +39,32 @@ internal sealed class ModelExchange(AssistantOptions service, TimeProvider clock
         using var silence = new CancellationTokenSource(wait, clock);
         using var overall = new CancellationTokenSource(LongestCall, clock);
         using var any = CancellationTokenSource.CreateLinkedTokenSource(ct, silence.Token, overall.Token);
-        var line = new SocketsHttpHandler
+        var handler = new SocketsHttpHandler
         {
             ActivityHeadersPropagator = null,
             ConnectTimeout = TimeSpan.FromSeconds(15),
             MaxResponseDrainSize = 0,
         };
-        using var http = new HttpClient(new CompatibleService(new OutboundConnection(service.Networks).Guard(line, httpsOnly: true), service.Key != "", any.Token));
+        using var http = new HttpClient(new CompatibleService(new OutboundConnection(service.Networks).Guard(handler, httpsOnly: true), service.Key != "", any.Token));
         http.Timeout = Timeout.InfiniteTimeSpan;
-        using var client = Client(http);
+        using var client = CreateClient(http);
         try
         {
             ChatMessage[] messages = [new(ChatRole.System, instruction), new(ChatRole.User, materials)];
             await foreach (var update in client.GetStreamingResponseAsync(messages, new() { MaxOutputTokens = service.MaxTokens }, any.Token))
             {
                 // Comments and empty chunks keep a connection open for ever; only text counts.
-                if (Take(update))
+                if (AppendUpdate(update))
                     silence.CancelAfter(wait);
-                if (content.Length + reasoned > LongestAnswer + LongestReasoning)
+                if (content.Length + reasoningLength > LongestAnswer + LongestReasoning)
                     return ModelRefusals.Endless;
             }
         }
         catch (Exception fault) when (RefusalOf(fault) is { } why)
         {
             ct.ThrowIfCancellationRequested();
-            if (fault is ModelServiceException { Message: { Length: > 0 } said })
-                Said = string.Concat((service.Key == "" ? said : said.Replace(service.Key, "***", StringComparison.Ordinal)).EnumerateRunes().Take(300));
+            if (fault is ModelServiceException { Message: { Length: > 0 } serviceError })
+                Said = string.Concat((service.Key == "" ? serviceError : serviceError.Replace(service.Key, "***", StringComparison.Ordinal)).EnumerateRunes().Take(300));
             return overall.IsCancellationRequested ? ModelRefusals.Endless
                 : silence.IsCancellationRequested ? ModelRefusals.Stalled
                 : why;
@@ -92,7 +92,7 @@ internal sealed class ModelExchange(AssistantOptions service, TimeProvider clock
     private bool WasShortened(string sent) =>
         Usage?.InputTokenCount is { } read and >= SmallestContext && read * MaxLettersInToken < sent.Count(sign => sign is >= '一' and <= '\u9FFF');
 
-    private IChatClient Client(HttpClient http) =>
+    private IChatClient CreateClient(HttpClient http) =>
         new OpenAI.Chat.ChatClient(
             service.Model,
             new ApiKeyCredential(service.Key == "" ? "none" : service.Key),
@@ -106,18 +106,18 @@ internal sealed class ModelExchange(AssistantOptions service, TimeProvider clock
             }
         ).AsIChatClient();
 
-    private bool Take(ChatResponseUpdate update)
+    private bool AppendUpdate(ChatResponseUpdate update)
     {
-        var (text, thought) = (update.Text, update.Contents.OfType<TextReasoningContent>().Sum(each => each.Text.Length));
+        var (text, thoughtLength) = (update.Text, update.Contents.OfType<TextReasoningContent>().Sum(each => each.Text.Length));
         content.Append(text);
-        reasoned += thought;
+        reasoningLength += thoughtLength;
         finish ??= update.FinishReason;
         Usage = update.Contents.OfType<UsageContent>().LastOrDefault()?.Details ?? Usage;
-        if (text.Length + thought == 0)
+        if (text.Length + thoughtLength == 0)
             return false;
         thinksInContent = (thinksInContent || text.Contains(Think, StringComparison.Ordinal)) && !text.Contains(ThinkEnd, StringComparison.Ordinal);
         var stage = thinksInContent || text.Length == 0 ? "thinking" : "writing";
-        Progress = new(stage, (stage == Progress.Stage ? Progress.Letters : 0) + text.Length + thought);
+        Progress = new(stage, (stage == Progress.Stage ? Progress.Letters : 0) + text.Length + thoughtLength);
         return true;
     }
 

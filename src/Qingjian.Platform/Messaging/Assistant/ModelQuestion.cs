@@ -53,5 +53,5 @@ public sealed record ModelAnswer(string CallId, string Text, IReadOnlyList<strin
 public interface IQuestionInformants
 {
     /// <summary>Finds the informants of the objects that a question is about, or refuses to send the question.</summary>
-    Task<Outcome<InformantMask[]>> Of(ModelQuestion question, CancellationToken ct);
+    Task<Outcome<InformantMask[]>> FindInformants(ModelQuestion question, CancellationToken ct);
 }

@@ -14,13 +14,13 @@ internal static class InboxEndpoints
     {
         var inbox = app.MapGroup("/api/inbox").WithTags("inbox");
         inbox.MapGet("/", List).Requires(Permission.SignedIn).WithSummary("列出待办、已办和督办");
-        inbox.MapGet("/counts", Counts).Requires(Permission.SignedIn).WithSummary("待办各栏的数量");
-        inbox.MapGet("/open", Open).Requires(Permission.SignedIn).WithSummary("还没有办完的各栏的数量");
-        inbox.MapGet("/kinds", Kinds).Requires(Permission.SignedIn).WithSummary("待办一栏中各类事项的数量");
+        inbox.MapGet("/counts", CountAll).Requires(Permission.SignedIn).WithSummary("待办各栏的数量");
+        inbox.MapGet("/open", CountOpen).Requires(Permission.SignedIn).WithSummary("还没有办完的各栏的数量");
+        inbox.MapGet("/kinds", ListKinds).Requires(Permission.SignedIn).WithSummary("待办一栏中各类事项的数量");
         var workbench = app.MapGroup("/api/workbench").WithTags("工作台");
-        workbench.MapGet("/box", Box).Requires(Permission.SignedIn).WithSummary("工作台上的一栏，不分页");
+        workbench.MapGet("/box", ShowBox).Requires(Permission.SignedIn).WithSummary("工作台上的一栏，不分页");
         workbench.MapGet("/signing", ListSigning.Handle).Requires(Permission.ReadCases).WithSummary("等本人签批的事项，各附一段据以决定的摘要");
-        workbench.MapGet("/team", Team).Requires(Permission.ReadCases).WithSummary("辖区内在办的信访、线索、任务、问题和案件");
+        workbench.MapGet("/team", ShowTeam).Requires(Permission.ReadCases).WithSummary("辖区内在办的信访、线索、任务、问题和案件");
     }
 
     private static async Task<Ok<Page<InboxItem>>> List(
@@ -38,19 +38,19 @@ internal static class InboxEndpoints
         return TypedResults.Ok(new Page<InboxItem>([.. first.Items.Skip((page - 1) * size)], first.Total, page, size));
     }
 
-    private static async Task<Ok<List<InboxKind>>> Kinds(WholeInbox inbox, CancellationToken ct, [FromQuery(Name = "box")] Word<InboxBox>? named = null) =>
-        TypedResults.Ok(await inbox.Kinds(named?.Value ?? InboxBox.Todo, ct));
+    private static async Task<Ok<List<InboxKind>>> ListKinds(WholeInbox inbox, CancellationToken ct, [FromQuery(Name = "box")] Word<InboxBox>? named = null) =>
+        TypedResults.Ok(await inbox.CountByKind(named?.Value ?? InboxBox.Todo, ct));
 
-    private static async Task<Ok<InboxSlice>> Box(WholeInbox inbox, CancellationToken ct, [FromQuery(Name = "box")] Word<InboxBox>? named = null) =>
+    private static async Task<Ok<InboxSlice>> ShowBox(WholeInbox inbox, CancellationToken ct, [FromQuery(Name = "box")] Word<InboxBox>? named = null) =>
         TypedResults.Ok(await inbox.Read(named?.Value ?? InboxBox.Todo, null, MaxOnWorkbench, ct));
 
-    private static async Task<Ok<InboxSlice>> Team(StoredInbox turns, CancellationToken ct, string? step = null) =>
-        TypedResults.Ok(await turns.OfTeam(step, MaxOnWorkbench, ct));
+    private static async Task<Ok<InboxSlice>> ShowTeam(StoredInbox turns, CancellationToken ct, string? step = null) =>
+        TypedResults.Ok(await turns.ListTeamWork(step, MaxOnWorkbench, ct));
 
     // The notification bell of every page calls this, so it leaves out handled items: those span years and are counted only when the user opens them.
-    private static async Task<Ok<OpenCounts>> Open(WholeInbox inbox, CancellationToken ct)
+    private static async Task<Ok<OpenCounts>> CountOpen(WholeInbox inbox, CancellationToken ct)
     {
-        var (open, ofOthers) = await inbox.Counts(ct);
+        var (open, ofOthers) = await inbox.CountByBox(ct);
         return TypedResults.Ok(
             new OpenCounts(
                 open[InboxBox.Todo],
@@ -65,25 +65,25 @@ internal static class InboxEndpoints
         );
     }
 
-    private static async Task<Ok<InboxCounts>> Counts(WholeInbox inbox, CancellationToken ct, bool whole = false)
+    private static async Task<Ok<InboxCounts>> CountAll(WholeInbox inbox, CancellationToken ct, bool whole = false)
     {
-        var (open, _) = await inbox.Counts(ct);
+        var (open, _) = await inbox.CountByBox(ct);
         return TypedResults.Ok(
             new InboxCounts(
                 open[InboxBox.Todo],
-                await Total(InboxBox.Done),
+                await CountLines(InboxBox.Done),
                 open[InboxBox.Urged],
                 open[InboxBox.Returned],
                 open[InboxBox.Forwarded],
                 open[InboxBox.Extended],
                 open[InboxBox.Copied],
-                whole ? await Total(InboxBox.Started) : null,
-                whole ? await Total(InboxBox.Waiting) : null,
+                whole ? await CountLines(InboxBox.Started) : null,
+                whole ? await CountLines(InboxBox.Waiting) : null,
                 whole ? open[InboxBox.Overdue] : null
             )
         );
 
-        async Task<int> Total(InboxBox box) => (await inbox.Read(box, null, 0, ct)).Total;
+        async Task<int> CountLines(InboxBox box) => (await inbox.Read(box, null, 0, ct)).Total;
     }
 
     /// <summary>Lines in each box that holds open work.</summary>

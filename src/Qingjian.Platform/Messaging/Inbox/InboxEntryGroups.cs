@@ -28,48 +28,48 @@ internal sealed class InboxEntryGroups
     private const string Anybody = "";
 
     private readonly Dictionary<string, TurnRow[]> entities = [];
-    private readonly Dictionary<Address, Pile> piles = [];
-    private readonly Dictionary<string, HashSet<Pile>> ofPerson = [];
+    private readonly Dictionary<Address, EntryGroup> groups = [];
+    private readonly Dictionary<string, HashSet<EntryGroup>> groupsByPerson = [];
 
     private sealed record Address(InboxBox Box, string Type, string Kind, string Division, Permission? Duty, string People, string Not, string Roles, string? Unit);
 
     /// <summary>The times are copied beside the row, so that counting need not dereference the row.</summary>
     /// <param name="Earlier">The earlier inbox entries of the same entity in the same box; null for none.</param>
-    private readonly record struct Line(TurnRow Row, Pile Pile, long From, long Until, long Due, Line[]? Earlier);
+    private readonly record struct Line(TurnRow Row, EntryGroup Pile, long From, long Until, long Due, Line[]? Earlier);
 
     public IEnumerable<string> Ids => entities.Keys;
 
     /// <summary>The order of every box of open work.</summary>
-    public static IOrderedEnumerable<TurnRow> Sorted(IEnumerable<TurnRow> rows) =>
+    public static IOrderedEnumerable<TurnRow> SortByDue(IEnumerable<TurnRow> rows) =>
         rows.OrderBy(DueOf).ThenBy(row => row.Since.UtcTicks).ThenBy(row => row.ObjectId, StringComparer.Ordinal);
 
-    public TurnRow[] Of(string id) => entities.GetValueOrDefault(id, []);
+    public TurnRow[] GetEntries(string id) => entities.GetValueOrDefault(id, []);
 
     /// <summary>One result for each group that has matching inbox entries, without those of the given hidden entities.</summary>
-    public List<FoundInboxEntries> Find(InboxEntryQuery asked, HashSet<string> hidden)
+    public List<FoundInboxEntries> Find(InboxEntryQuery query, HashSet<string> hidden)
     {
-        var candidates = asked.PersonIds is { } people ? people.Prepend(Anybody).Distinct().SelectMany(PilesOf) : piles.Values;
-        var chosen = candidates.Where(pile => asked.Addressed(pile.Sample)).ToHashSet();
-        var typesHidden = hidden.SelectMany(Of).Select(row => row.ObjectType).ToHashSet();
-        var now = asked.Now.UtcTicks;
-        Predicate<Line> fits = line => Shows(line) && chosen.Contains(line.Pile);
-        return [.. chosen.Select(In).Where(found => found.Count > 0)];
+        var candidates = query.PersonIds is { } people ? people.Prepend(Anybody).Distinct().SelectMany(GroupsOf) : groups.Values;
+        var chosen = candidates.Where(entryGroup => query.Addressed(entryGroup.Sample)).ToHashSet();
+        var typesHidden = hidden.SelectMany(GetEntries).Select(row => row.ObjectType).ToHashSet();
+        var now = query.Now.UtcTicks;
+        Predicate<Line> fits = line => IsVisible(line) && chosen.Contains(line.Pile);
+        return [.. chosen.Select(FindInGroup).Where(found => found.Count > 0)];
 
-        bool Shows(in Line line) => line.From <= now && (asked.EvenLapsed || line.Until > now);
+        bool IsVisible(in Line line) => line.From <= now && (query.EvenLapsed || line.Until > now);
 
-        FoundInboxEntries In(Pile pile)
+        FoundInboxEntries FindInGroup(EntryGroup entryGroup)
         {
-            var (count, first, hides) = (0, new List<TurnRow>(), typesHidden.Contains(pile.Sample.ObjectType));
-            foreach (ref readonly var line in (pile.Lines ??= [.. Sorted(pile.Rows).Select(LineOf)]).AsSpan())
+            var (count, first, mayBeHidden) = (0, new List<TurnRow>(), typesHidden.Contains(entryGroup.Sample.ObjectType));
+            foreach (ref readonly var line in (entryGroup.Lines ??= [.. SortByDue(entryGroup.Rows).Select(LineOf)]).AsSpan())
             {
-                if (asked.OnlyOverdue && line.Due >= now)
+                if (query.OnlyOverdue && line.Due >= now)
                     break;
-                if (!Shows(line) || (line.Earlier is { } earlier && Array.Exists(earlier, fits)) || (hides && hidden.Contains(line.Row.ObjectId)))
+                if (!IsVisible(line) || (line.Earlier is { } earlier && Array.Exists(earlier, fits)) || (mayBeHidden && hidden.Contains(line.Row.ObjectId)))
                     continue;
-                if (count++ < asked.Most)
+                if (count++ < query.Most)
                     first.Add(line.Row);
             }
-            return new(pile.Sample.Box, pile.Sample.Kind, count, first);
+            return new(entryGroup.Sample.Box, entryGroup.Sample.Kind, count, first);
         }
     }
 
@@ -79,14 +79,14 @@ internal sealed class InboxEntryGroups
         entities.Add(entries[0].ObjectId, entries);
         foreach (var row in entries)
         {
-            if (!piles.TryGetValue(AddressOf(row), out var pile))
+            if (!groups.TryGetValue(AddressOf(row), out var entryGroup))
             {
-                pile = piles[AddressOf(row)] = new(row);
+                entryGroup = groups[AddressOf(row)] = new(row);
                 foreach (var person in PeopleOf(row))
-                    PilesOf(person).Add(pile);
+                    GroupsOf(person).Add(entryGroup);
             }
-            pile.Rows.Add(row);
-            pile.Lines = null;
+            entryGroup.Rows.Add(row);
+            entryGroup.Lines = null;
         }
     }
 
@@ -95,14 +95,14 @@ internal sealed class InboxEntryGroups
         entities.Remove(id, out var entries);
         foreach (var row in entries ?? [])
         {
-            var pile = piles[AddressOf(row)];
-            pile.Rows.Remove(row);
-            pile.Lines = null;
-            if (pile.Rows.Count > 0)
+            var entryGroup = groups[AddressOf(row)];
+            entryGroup.Rows.Remove(row);
+            entryGroup.Lines = null;
+            if (entryGroup.Rows.Count > 0)
                 continue;
-            piles.Remove(AddressOf(row));
+            groups.Remove(AddressOf(row));
             foreach (var person in PeopleOf(row))
-                PilesOf(person).Remove(pile);
+                GroupsOf(person).Remove(entryGroup);
         }
     }
 
@@ -113,17 +113,17 @@ internal sealed class InboxEntryGroups
     private static Address AddressOf(TurnRow row) =>
         new(row.Box, row.ObjectType, row.Kind, row.Division, row.Duty, row.People, row.NotPeople, row.Roles, row.OrganisationId);
 
-    private HashSet<Pile> PilesOf(string person) => ofPerson.TryGetValue(person, out var own) ? own : ofPerson[person] = [];
+    private HashSet<EntryGroup> GroupsOf(string person) => groupsByPerson.TryGetValue(person, out var own) ? own : groupsByPerson[person] = [];
 
     private Line LineOf(TurnRow row)
     {
         var earlier = Array.FindAll(entities[row.ObjectId], other => other.ObjectType == row.ObjectType && other.Box == row.Box && other.Ordinal < row.Ordinal);
-        return Alone(row) with { Earlier = earlier.Length == 0 ? null : Array.ConvertAll(earlier, Alone) };
+        return CreateLine(row) with { Earlier = earlier.Length == 0 ? null : Array.ConvertAll(earlier, CreateLine) };
 
-        Line Alone(TurnRow one) => new(one, piles[AddressOf(one)], one.ShowsFrom?.UtcTicks ?? 0, one.ShowsUntil?.UtcTicks ?? long.MaxValue, DueOf(one), null);
+        Line CreateLine(TurnRow one) => new(one, groups[AddressOf(one)], one.ShowsFrom?.UtcTicks ?? 0, one.ShowsUntil?.UtcTicks ?? long.MaxValue, DueOf(one), null);
     }
 
-    private sealed class Pile(TurnRow sample)
+    private sealed class EntryGroup(TurnRow sample)
     {
         public TurnRow Sample => sample;
         public HashSet<TurnRow> Rows { get; } = [];

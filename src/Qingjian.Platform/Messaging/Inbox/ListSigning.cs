@@ -6,7 +6,7 @@ namespace Qingjian.Platform.Messaging.Inbox;
 internal static class ListSigning
 {
     private const int MaxBriefs = 100;
-    private static readonly WorkGroup[] Order = [WorkGroup.Depart, WorkGroup.Approve, WorkGroup.Seal, WorkGroup.Consent];
+    private static readonly WorkGroup[] GroupOrder = [WorkGroup.Depart, WorkGroup.Approve, WorkGroup.Seal, WorkGroup.Consent];
 
     /// <param name="Item">Its line of the inbox.</param>
     /// <param name="Brief">Null for a kind that has none, and beyond the first hundred rows.</param>
@@ -20,30 +20,30 @@ internal static class ListSigning
     public static async Task<Ok<Answer>> Handle(WholeInbox inbox, HttpContext http, CancellationToken ct)
     {
         var (services, todo) = (http.RequestServices, await inbox.Read(InboxBox.Todo, null, InboxEndpoints.MaxOnWorkbench, ct));
-        var signed = todo.Items.ToLookup(item => !item.OfAnotherPost && Order.Contains(item.Group));
-        var (briefs, barred) = (new Dictionary<string, SigningBrief>(), new Dictionary<string, string?>());
-        foreach (var kind in signed[true].OrderBy(Place).Take(MaxBriefs).Where(item => item.Type is not null).GroupBy(item => item.Type!))
+        var byNeedsSigning = todo.Items.ToLookup(item => !item.OfAnotherPost && GroupOrder.Contains(item.Group));
+        var (briefs, blockReasons) = (new Dictionary<string, SigningBrief>(), new Dictionary<string, string?>());
+        foreach (var kind in byNeedsSigning[true].OrderBy(GetRank).Take(MaxBriefs).Where(item => item.Type is not null).GroupBy(item => item.Type!))
         {
-            var some = await services.BriefsOf(kind.Key, [.. kind.Select(item => item.Id)], ct);
-            foreach (var brief in some)
+            var kindBriefs = await services.LoadBriefs(kind.Key, [.. kind.Select(item => item.Id)], ct);
+            foreach (var brief in kindBriefs)
                 briefs[brief.Id] = brief;
-            foreach (var routine in some.Where(brief => brief is { Routine: not null, Warning: null }).GroupBy(brief => brief.Routine!.Act, brief => brief.Id))
+            foreach (var routine in kindBriefs.Where(brief => brief is { Routine: not null, Warning: null }).GroupBy(brief => brief.Routine!.Act, brief => brief.Id))
             {
                 var acts = services.GetServices<IBulkActions>().First(each => each.StateMachine.Type == kind.Key);
-                var open = (await acts.Check(services, [.. routine], ct, routine.Key)).Acts.FirstOrDefault();
+                var actCheck = (await acts.Check(services, [.. routine], ct, routine.Key)).Acts.FirstOrDefault();
                 foreach (var id in routine)
-                    barred[id] = open?.Barred.TryGetValue(id, out var why) == true ? why?.Message : "这一步须打开后办理。";
+                    blockReasons[id] = actCheck?.Barred.TryGetValue(id, out var why) == true ? why?.Message : "这一步须打开后办理。";
             }
         }
         var rows =
-            from item in signed[true]
+            from item in byNeedsSigning[true]
             let brief = briefs.GetValueOrDefault(item.Id)
-            let placed = brief?.Group is { } section ? item with { Group = section, DueAt = brief.NeededBy } : item
-            orderby Place(placed), placed.DueAt ?? DateTimeOffset.MaxValue, placed.ArrivedAt
-            select new Row(placed, brief, barred.GetValueOrDefault(item.Id));
-        return TypedResults.Ok(new Answer([.. rows], new([.. signed[false]], todo.Total - signed[true].Count())));
+            let regrouped = brief?.Group is { } section ? item with { Group = section, DueAt = brief.NeededBy } : item
+            orderby GetRank(regrouped), regrouped.DueAt ?? DateTimeOffset.MaxValue, regrouped.ArrivedAt
+            select new Row(regrouped, brief, blockReasons.GetValueOrDefault(item.Id));
+        return TypedResults.Ok(new Answer([.. rows], new([.. byNeedsSigning[false]], todo.Total - byNeedsSigning[true].Count())));
     }
 
     // Another approval that has a deadline comes before the seals.
-    private static int Place(InboxItem item) => item is { Group: WorkGroup.Consent, DueAt: not null } ? 3 : 2 * Array.IndexOf(Order, item.Group);
+    private static int GetRank(InboxItem item) => item is { Group: WorkGroup.Consent, DueAt: not null } ? 3 : 2 * Array.IndexOf(GroupOrder, item.Group);
 }

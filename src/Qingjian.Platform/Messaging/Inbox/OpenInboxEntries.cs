@@ -10,22 +10,22 @@ namespace Qingjian.Platform.Messaging.Inbox;
 internal sealed class OpenInboxEntries(MainDatabase database, IServiceScopeFactory scopes, TimeProvider clock, ILogger<OpenInboxEntries> log)
 {
     // Limits the age of the cache, so that writes made outside the program are seen.
-    private static readonly TimeSpan Longest = TimeSpan.FromHours(1);
+    private static readonly TimeSpan MaxAge = TimeSpan.FromHours(1);
 
     // From this age on, all entries are reloaded in the background, so that no request waits for the reload.
-    private static readonly TimeSpan Ageing = TimeSpan.FromMinutes(45);
-    private static readonly TimeSpan AfterFault = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan RefreshAge = TimeSpan.FromMinutes(45);
+    private static readonly TimeSpan PauseAfterFault = TimeSpan.FromSeconds(30);
 
     private readonly Lock gate = new();
-    private readonly InboxEntryGroups piles = new();
+    private readonly InboxEntryGroups groups = new();
     private Task reading = Task.CompletedTask;
-    private Task<Whole>? next;
+    private Task<Snapshot>? nextSnapshot;
     private long? failedAt;
     private long moment;
     private DateTimeOffset readAt;
 
     /// <summary>All open inbox entries, with the moment of the writes and the time before they were read.</summary>
-    private sealed record Whole(List<TurnRow> Rows, long Moment, DateTimeOffset At);
+    private sealed record Snapshot(List<TurnRow> Rows, long Moment, DateTimeOffset At);
 
     /// <summary>Increases whenever inbox entries of a secret entity may have been read. They can arrive before the notification of the write that hides
     /// them.</summary>
@@ -35,40 +35,40 @@ internal sealed class OpenInboxEntries(MainDatabase database, IServiceScopeFacto
     public List<FoundInboxEntries> Find(InboxEntryQuery asked, HashSet<string> hidden)
     {
         lock (gate)
-            return piles.Find(asked, hidden);
+            return groups.Find(asked, hidden);
     }
 
     /// <summary>Those of the given entities whose open inbox entries meet a condition.</summary>
-    public List<string> Among(IEnumerable<string> ids, Func<TurnRow[], bool> condition)
+    public List<string> FilterIds(IEnumerable<string> ids, Func<TurnRow[], bool> condition)
     {
         lock (gate)
-            return [.. ids.Where(id => condition(piles.Of(id)))];
+            return [.. ids.Where(id => condition(groups.GetEntries(id)))];
     }
 
     /// <summary>Loads the writes made until now. Returns false if that failed; the caller must then query the database. A slow load is awaited, because
     /// hundreds of pages querying the database meanwhile would keep it from finishing.</summary>
     public async Task<bool> CatchUp(CancellationToken ct)
     {
-        var arrived = database.Writes.Moment;
+        var requestMoment = database.Writes.Moment;
         while (true)
         {
             Task awaited;
             lock (gate)
             {
                 var age = (clock.GetUtcNow() - readAt).Duration();
-                if (failedAt is { } at && Stopwatch.GetElapsedTime(at) < AfterFault)
+                if (failedAt is { } at && Stopwatch.GetElapsedTime(at) < PauseAfterFault)
                     return false;
-                if (age >= Ageing)
-                    next ??= Task.Run(ReadWhole, CancellationToken.None);
-                var fresh = age < Longest && next is not { IsCompleted: true };
-                if (fresh && moment >= arrived)
+                if (age >= RefreshAge)
+                    nextSnapshot ??= Task.Run(LoadSnapshot, CancellationToken.None);
+                var fresh = age < MaxAge && nextSnapshot is not { IsCompleted: true };
+                if (fresh && moment >= requestMoment)
                     return true;
                 if (reading.IsCompleted)
                 {
-                    if (fresh && database.Writes.TurnsSince(moment).Ids is [])
+                    if (fresh && database.Writes.ListTurnsSince(moment).Ids is [])
                         return true;
-                    var whole = fresh ? null : next;
-                    reading = Task.Run(() => Renew(whole), CancellationToken.None);
+                    var snapshot = fresh ? null : nextSnapshot;
+                    reading = Task.Run(() => Renew(snapshot), CancellationToken.None);
                 }
                 awaited = reading;
             }
@@ -77,26 +77,26 @@ internal sealed class OpenInboxEntries(MainDatabase database, IServiceScopeFacto
     }
 
     // Other requests wait for this refresh, so it continues when the request that started it is cancelled.
-    private async Task Renew(Task<Whole>? begun)
+    private async Task Renew(Task<Snapshot>? pendingSnapshot)
     {
         try
         {
-            var whole = begun is null ? null : await begun;
-            var (until, ids) = database.Writes.TurnsSince(whole?.Moment ?? moment);
+            var snapshot = pendingSnapshot is null ? null : await pendingSnapshot;
+            var (until, ids) = database.Writes.ListTurnsSince(snapshot?.Moment ?? moment);
             if (ids is null)
             {
-                whole = await ReadWhole();
-                (until, ids) = (whole.Moment, []);
+                snapshot = await LoadSnapshot();
+                (until, ids) = (snapshot.Moment, []);
             }
-            var written = ids is [] ? [] : await Read(ids);
+            var changedRows = ids is [] ? [] : await Read(ids);
             lock (gate)
             {
-                if (whole is not null)
+                if (snapshot is not null)
                 {
-                    Replace([.. piles.Ids], whole.Rows);
-                    (readAt, next) = (whole.At, null);
+                    Replace([.. groups.Ids], snapshot.Rows);
+                    (readAt, nextSnapshot) = (snapshot.At, null);
                 }
-                Replace(ids, written);
+                Replace(ids, changedRows);
                 moment = until;
             }
         }
@@ -104,18 +104,18 @@ internal sealed class OpenInboxEntries(MainDatabase database, IServiceScopeFacto
         {
             log.LogWarning(fault, "The open turns could not be read; inboxes ask the database meanwhile.");
             lock (gate)
-                (failedAt, next) = (Stopwatch.GetTimestamp(), null);
+                (failedAt, nextSnapshot) = (Stopwatch.GetTimestamp(), null);
         }
     }
 
     private void Replace(List<string> ids, List<TurnRow> rows)
     {
-        ids.ForEach(piles.Remove);
+        ids.ForEach(groups.Remove);
         foreach (var entries in rows.GroupBy(row => row.ObjectId))
-            piles.Add([.. entries]);
+            groups.Add([.. entries]);
     }
 
-    private async Task<Whole> ReadWhole()
+    private async Task<Snapshot> LoadSnapshot()
     {
         var (before, at) = (database.Writes.Moment, clock.GetUtcNow());
         return new(await Read(null), before, at);
@@ -127,18 +127,18 @@ internal sealed class OpenInboxEntries(MainDatabase database, IServiceScopeFacto
         var db = scope.ServiceProvider.GetRequiredService<PlatformDb>();
         var open = db.Set<TurnRow>().AsNoTracking().Where(row => row.Box != InboxBox.Done);
         var rows = await (ids is null ? open : open.Where(row => ids.Contains(row.ObjectId))).ToListAsync();
-        if (ids is null || await ChangedEntity.Secret(db, ids).AnyAsync())
+        if (ids is null || await ChangedEntity.QuerySecretIds(db, ids).AnyAsync())
             lock (gate)
                 Secrets++;
         // The inbox entries of one entity, and the entities of one type, have most of their texts in common.
         Dictionary<string, string> texts = [];
         foreach (var row in rows)
         {
-            (row.Division, row.Kind, row.Title, row.FromWhom) = (One(row.Division), One(row.Kind), One(row.Title), One(row.FromWhom));
-            (row.State, row.Path, row.Step, row.People) = (One(row.State), One(row.Path), One(row.Step), One(row.People));
+            (row.Division, row.Kind, row.Title, row.FromWhom) = (Intern(row.Division), Intern(row.Kind), Intern(row.Title), Intern(row.FromWhom));
+            (row.State, row.Path, row.Step, row.People) = (Intern(row.State), Intern(row.Path), Intern(row.Step), Intern(row.People));
         }
         return rows;
 
-        string One(string text) => texts.TryAdd(text, text) ? text : texts[text];
+        string Intern(string text) => texts.TryAdd(text, text) ? text : texts[text];
     }
 }

@@ -7,10 +7,10 @@ using Qingjian.Platform.Core.Workflows;
 namespace Qingjian.Platform.Messaging.Inbox;
 
 /// <summary>The inbox of all entities with a state machine: one table says who has to act next, so one query fills a box and one counts all boxes.</summary>
-internal sealed class StoredInbox(PlatformDb db, KeptInbox kept)
+internal sealed class StoredInbox(PlatformDb db, CachedInbox cache)
 {
     private static readonly InboxBox[] Boxes = Enum.GetValues<InboxBox>();
-    private static readonly string[] Teamwork = ["complaint", "clue", "task", "problem", "case"];
+    private static readonly string[] TeamworkTypes = ["complaint", "clue", "task", "problem", "case"];
 
     // Matches entries that name no person and usually fall to another post: the daily work, the equipment and the staff files of a team are for whoever
     // dispatches that team. The reader has the permission so that he can act in the other's absence.
@@ -20,29 +20,29 @@ internal sealed class StoredInbox(PlatformDb db, KeptInbox kept)
         && row.Roles == ""
         && row.Duty != null
         && (
-            (!dispatches && (row.Duty == Permission.TriageClues || row.Duty == Permission.CheckOrders) && Teamwork.Contains(row.ObjectType))
+            (!dispatches && (row.Duty == Permission.TriageClues || row.Duty == Permission.CheckOrders) && TeamworkTypes.Contains(row.ObjectType))
             || ((row.Duty == Permission.KeepEquipment || row.Duty == Permission.KeepStaffFiles) && (!dispatches || (row.Division != area && row.Division != "")))
         );
     private static readonly Func<TurnRow, bool, string, bool> IsOfAnotherPost = OfAnotherPost.Compile();
-    private HashSet<string>? handled;
+    private HashSet<string>? handledIds;
 
     private bool MayActForOthers => db.Caller.May(Permission.TriageClues) || db.Caller.May(Permission.CheckOrders);
 
     private bool IsOfOthers(TurnRow row) => IsOfAnotherPost(row, db.Caller.May(Permission.DispatchTasks), db.Caller.DivisionCode);
 
-    private Expression<Func<TurnRow, bool>> OfOthers()
+    private Expression<Func<TurnRow, bool>> BuildOtherPostFilter()
     {
         var (dispatches, area) = (db.Caller.May(Permission.DispatchTasks), db.Caller.DivisionCode);
         Expression<Func<Tuple<bool, string>>> values = () => new(dispatches, area);
-        var given = new ReplacingExpressionVisitor([.. OfAnotherPost.Parameters.Skip(1)], ((NewExpression)values.Body).Arguments);
-        return Expression.Lambda<Func<TurnRow, bool>>(given.Visit(OfAnotherPost.Body), OfAnotherPost.Parameters[0]);
+        var substitution = new ReplacingExpressionVisitor([.. OfAnotherPost.Parameters.Skip(1)], ((NewExpression)values.Body).Arguments);
+        return Expression.Lambda<Func<TurnRow, bool>>(substitution.Visit(OfAnotherPost.Body), OfAnotherPost.Parameters[0]);
     }
 
     /// <summary>Counts the lines of the caller's 待办 that usually fall to another post.</summary>
     public async Task<int> CountOfOthers(CancellationToken ct) =>
         !MayActForOthers ? 0
-        : await Kept(InboxBox.Todo, null, 1, ct) is { } piles ? piles.Where(pile => IsOfOthers(pile.First[0])).Sum(pile => pile.Count)
-        : await In(InboxBox.Todo).CountAsync(OfOthers(), ct);
+        : await FindCached(InboxBox.Todo, null, 1, ct) is { } groups ? groups.Where(pile => IsOfOthers(pile.First[0])).Sum(pile => pile.Count)
+        : await QueryBox(InboxBox.Todo).CountAsync(BuildOtherPostFilter(), ct);
 
     /// <summary>At most <paramref name="max"/> lines of a box: those of his own post and due first, for 已办 the latest; and how many there are.</summary>
     /// <param name="box">The box.</param>
@@ -51,24 +51,24 @@ internal sealed class StoredInbox(PlatformDb db, KeptInbox kept)
     /// <param name="ct">Cancels.</param>
     public async Task<InboxSlice> Read(InboxBox box, string? kind, int max, CancellationToken ct)
     {
-        if (await Kept(box, kind, max, ct) is { } mine)
-            return First(mine, max, MayActForOthers);
-        var rows = (await In(box, ct)).Where(row => string.IsNullOrEmpty(kind) || row.Kind == kind);
+        if (await FindCached(box, kind, max, ct) is { } mine)
+            return BuildSlice(mine, max, MayActForOthers);
+        var rows = (await QueryBox(box, ct)).Where(row => string.IsNullOrEmpty(kind) || row.Kind == kind);
         var total = await (box is InboxBox.Done or InboxBox.Started && string.IsNullOrEmpty(kind) ? CountHandled(box, ct) : rows.CountAsync(ct));
         if (total == 0 || max == 0)
             return new([], total);
-        var sorted = LooksBack(box) ? rows.OrderByDescending(row => row.Since) : DueFirst(rows, MayActForOthers && (box is InboxBox.Todo or InboxBox.Overdue));
-        var some = await sorted.ThenBy(row => row.ObjectId).Take(max).ToListAsync(ct);
+        var sorted = IsHistoryBox(box) ? rows.OrderByDescending(row => row.Since) : OrderByDue(rows, MayActForOthers && (box is InboxBox.Todo or InboxBox.Overdue));
+        var firstRows = await sorted.ThenBy(row => row.ObjectId).Take(max).ToListAsync(ct);
         // Enterprises and grid workers are not shown the bureau's next step or its deadline here.
         if (box is InboxBox.Waiting or InboxBox.Started && db.Caller is { EnterpriseId: null, OnlyReports: false })
-            await NameNextSteps(some, ct);
-        return new(some.ConvertAll(row => ItemOf(row, box)), total);
+            await NameNextSteps(firstRows, ct);
+        return new(firstRows.ConvertAll(row => ToItem(row, box)), total);
     }
 
     /// <summary>How many lines of each kind a box has.</summary>
-    public async Task<Dictionary<string, int>> Kinds(InboxBox box, CancellationToken ct) =>
-        (await Kept(box, null, 0, ct))?.AggregateBy(some => some.Kind, 0, (sum, some) => sum + some.Count).ToDictionary()
-        ?? await (await In(box, ct))
+    public async Task<Dictionary<string, int>> CountByKind(InboxBox box, CancellationToken ct) =>
+        (await FindCached(box, null, 0, ct))?.AggregateBy(some => some.Kind, 0, (sum, some) => sum + some.Count).ToDictionary()
+        ?? await (await QueryBox(box, ct))
             .GroupBy(row => row.Kind)
             .Select(group => new { group.Key, Count = group.Count() })
             .ToDictionaryAsync(group => group.Key, group => group.Count, ct);
@@ -77,47 +77,47 @@ internal sealed class StoredInbox(PlatformDb db, KeptInbox kept)
     /// <param name="step">Only those with a step that has this word in it, also one whose day has not come, and orders made on site; null for all.</param>
     /// <param name="max">Lines wanted.</param>
     /// <param name="ct">Cancels.</param>
-    public async Task<InboxSlice> OfTeam(string? step, int max, CancellationToken ct)
+    public async Task<InboxSlice> ListTeamWork(string? step, int max, CancellationToken ct)
     {
         var (area, now) = (db.Caller.Division, db.Now);
-        if (string.IsNullOrEmpty(step) && await kept.Serves(ct))
-            return First(await kept.Seen(new(Waits, now, max) { EvenLapsed = true }, ct), max);
-        List<string> types = string.IsNullOrEmpty(step) ? [.. Teamwork] : [.. Teamwork, "site-order"];
+        if (string.IsNullOrEmpty(step) && await cache.CanServe(ct))
+            return BuildSlice(await cache.FindVisible(new(IsTeamTodo, now, max) { EvenLapsed = true }, ct), max);
+        List<string> types = string.IsNullOrEmpty(step) ? [.. TeamworkTypes] : [.. TeamworkTypes, "site-order"];
         var open = db.Set<TurnRow>()
             .AsNoTracking()
             .Where(row => row.Box == InboxBox.Todo && row.Division.StartsWith(area) && types.Contains(row.ObjectType) && row.Duty != Permission.StateDefence);
-        var rows = Once(
+        var rows = FirstPerEntity(
             string.IsNullOrEmpty(step)
                 ? open.Where(row => row.ShowsFrom == null || row.ShowsFrom <= now)
                 : open.Where(row => row.Step.Contains(step) || row.Tag == step),
             first: 1
         );
-        var some = await DueFirst(rows).ThenBy(row => row.ObjectId).Take(max).ToListAsync(ct);
-        return new(some.ConvertAll(row => ItemOf(row, InboxBox.Todo)), await rows.CountAsync(ct));
+        var firstRows = await OrderByDue(rows).ThenBy(row => row.ObjectId).Take(max).ToListAsync(ct);
+        return new(firstRows.ConvertAll(row => ToItem(row, InboxBox.Todo)), await rows.CountAsync(ct));
 
-        bool Waits(TurnRow row) =>
+        bool IsTeamTodo(TurnRow row) =>
             row is { Box: InboxBox.Todo, Duty: not Permission.StateDefence }
             && row.Division.StartsWith(area, StringComparison.Ordinal)
-            && Teamwork.Contains(row.ObjectType);
+            && TeamworkTypes.Contains(row.ObjectType);
     }
 
-    private IOrderedQueryable<TurnRow> DueFirst(IQueryable<TurnRow> rows, bool ownFirst = false) =>
-        (ownFirst ? rows.OrderBy(OfOthers()).ThenBy(row => row.DueAt == null) : rows.OrderBy(row => row.DueAt == null))
+    private IOrderedQueryable<TurnRow> OrderByDue(IQueryable<TurnRow> rows, bool ownFirst = false) =>
+        (ownFirst ? rows.OrderBy(BuildOtherPostFilter()).ThenBy(row => row.DueAt == null) : rows.OrderBy(row => row.DueAt == null))
             .ThenBy(row => row.DueAt)
             .ThenBy(row => row.Since);
 
     // Reads a box from the cache; null if the database must be queried instead.
-    private async Task<List<FoundInboxEntries>?> Kept(InboxBox box, string? kind, int max, CancellationToken ct) =>
-        LooksBack(box) || !await kept.Serves(ct) ? null : await kept.Mine(box, kind, max, ct);
+    private async Task<List<FoundInboxEntries>?> FindCached(InboxBox box, string? kind, int max, CancellationToken ct) =>
+        IsHistoryBox(box) || !await cache.CanServe(ct) ? null : await cache.FindMine(box, kind, max, ct);
 
-    private InboxSlice First(List<FoundInboxEntries> found, int max, bool ownFirst = false)
+    private InboxSlice BuildSlice(List<FoundInboxEntries> found, int max, bool ownFirst = false)
     {
-        var some = InboxEntryGroups.Sorted(found.SelectMany(each => each.First)).OrderBy(row => ownFirst && IsOfOthers(row)).Take(max).ToList();
-        db.LooksAt(some.Select(row => row.TaskTold()).OfType<string>());
-        return new(some.ConvertAll(row => ItemOf(row, row.Box)), found.Sum(each => each.Count));
+        var firstRows = InboxEntryGroups.SortByDue(found.SelectMany(each => each.First)).OrderBy(row => ownFirst && IsOfOthers(row)).Take(max).ToList();
+        db.RecordTaskReads(firstRows.Select(row => row.RevealedTaskId()).OfType<string>());
+        return new(firstRows.ConvertAll(row => ToItem(row, row.Box)), found.Sum(each => each.Count));
     }
 
-    private InboxItem ItemOf(TurnRow row, InboxBox box) =>
+    private InboxItem ToItem(TurnRow row, InboxBox box) =>
         new(
             row.Kind,
             row.ObjectId,
@@ -136,35 +136,35 @@ internal sealed class StoredInbox(PlatformDb db, KeptInbox kept)
             Matter = row.MatterFor(db.Caller),
             Tag = db.Caller.EnterpriseId is null ? row.Tag : null,
             Alike = db.Caller.EnterpriseId is null ? row.Alike : null,
-            Group = row.Section(),
+            Group = row.GetSection(),
             Type = row.ObjectType,
             OfAnotherPost = MayActForOthers && IsOfOthers(row),
         };
 
     /// <summary>Whether a box holds what the caller has handled, the latest first.</summary>
-    public static bool LooksBack(InboxBox box) => box is InboxBox.Done or InboxBox.Started or InboxBox.Waiting;
+    public static bool IsHistoryBox(InboxBox box) => box is InboxBox.Done or InboxBox.Started or InboxBox.Waiting;
 
-    private async Task<IQueryable<TurnRow>> In(InboxBox box, CancellationToken ct)
+    private async Task<IQueryable<TurnRow>> QueryBox(InboxBox box, CancellationToken ct)
     {
-        if (box != InboxBox.Waiting || !await kept.Serves(ct))
-            return In(box);
-        var ids = kept.WithOthers(await ActedOn(db.Set<Step>().IgnoreQueryFilters()).Distinct().ToListAsync(ct));
-        return Once(Seen().Where(row => row.Box == InboxBox.Done), first: -1).Where(row => ids.Contains(row.ObjectId));
+        if (box != InboxBox.Waiting || !await cache.CanServe(ct))
+            return QueryBox(box);
+        var ids = cache.ListWaitingForOthers(await QueryActedOnIds(db.Set<Step>().IgnoreQueryFilters()).Distinct().ToListAsync(ct));
+        return FirstPerEntity(QueryVisible().Where(row => row.Box == InboxBox.Done), first: -1).Where(row => ids.Contains(row.ObjectId));
     }
 
-    private IQueryable<TurnRow> In(InboxBox box)
+    private IQueryable<TurnRow> QueryBox(InboxBox box)
     {
-        var (lying, his) = (box == InboxBox.Overdue ? InboxBox.Todo : box, Handled(box));
+        var (storedBox, actedOnIds) = (box == InboxBox.Overdue ? InboxBox.Todo : box, QueryHandledIds(box));
         // What the caller has handled is found from his history entries: every entity that ever existed has a row in that box.
-        var rows = LooksBack(box)
-            ? Once(Seen().Where(row => row.Box == InboxBox.Done), first: -1).Where(row => his.Contains(row.ObjectId))
-            : Once(Open(), first: 1).Where(row => row.Box == lying);
-        var (fitting, all, now) = (Open(), db.Set<TurnRow>(), db.Now);
+        var rows = IsHistoryBox(box)
+            ? FirstPerEntity(QueryVisible().Where(row => row.Box == InboxBox.Done), first: -1).Where(row => actedOnIds.Contains(row.ObjectId))
+            : FirstPerEntity(QueryOpen(), first: 1).Where(row => row.Box == storedBox);
+        var (matching, all, now) = (QueryOpen(), db.Set<TurnRow>(), db.Now);
         return box switch
         {
             InboxBox.Waiting => rows.Where(row =>
                 all.Any(next => next.ObjectType == row.ObjectType && next.ObjectId == row.ObjectId && next.Box == InboxBox.Todo)
-                && !fitting.Any(next => next.ObjectType == row.ObjectType && next.ObjectId == row.ObjectId && next.Box == InboxBox.Todo)
+                && !matching.Any(next => next.ObjectType == row.ObjectType && next.ObjectId == row.ObjectId && next.Box == InboxBox.Todo)
             ),
             InboxBox.Overdue => rows.Where(row => row.DueAt < now),
             _ => rows,
@@ -181,12 +181,12 @@ internal sealed class StoredInbox(PlatformDb db, KeptInbox kept)
     }
 
     /// <summary>Number of rows in each box of open inbox entries; an empty box may be left out.</summary>
-    public async Task<IReadOnlyDictionary<InboxBox, int>> Counts(CancellationToken ct)
+    public async Task<IReadOnlyDictionary<InboxBox, int>> CountByBox(CancellationToken ct)
     {
-        if (await kept.Serves(ct))
-            return (await kept.Mine(null, null, 0, ct)).AggregateBy(some => some.Box, 0, (sum, some) => sum + some.Count).ToDictionary();
+        if (await cache.CanServe(ct))
+            return (await cache.FindMine(null, null, 0, ct)).AggregateBy(some => some.Box, 0, (sum, some) => sum + some.Count).ToDictionary();
         // Every open page calls this. The query names each box and gives the area as a range, so that the database scans only the caller's area.
-        var (area, last, open) = (db.Caller.Division, $"{db.Caller.Division}999999", Open().Where(row => Boxes.Contains(row.Box)));
+        var (area, last, open) = (db.Caller.Division, $"{db.Caller.Division}999999", QueryOpen().Where(row => Boxes.Contains(row.Box)));
         return await open.Where(row => row.Division.CompareTo(area) >= 0 && row.Division.CompareTo(last) <= 0)
             .Select(row => new { row.Box, row.ObjectId })
             .Concat(open.Where(row => row.Division == "").Select(row => new { row.Box, row.ObjectId }))
@@ -196,10 +196,10 @@ internal sealed class StoredInbox(PlatformDb db, KeptInbox kept)
     }
 
     // A user who matches two inbox entries of one entity sees it once in a box. A row with the first ordinal needs no search for an earlier entry.
-    private static IQueryable<TurnRow> Once(IQueryable<TurnRow> fitting, int first) =>
-        fitting.Where(row =>
+    private static IQueryable<TurnRow> FirstPerEntity(IQueryable<TurnRow> matching, int first) =>
+        matching.Where(row =>
             row.Ordinal == first
-            || !fitting.Any(other =>
+            || !matching.Any(other =>
                 other.ObjectType == row.ObjectType && other.ObjectId == row.ObjectId && other.Box == row.Box && other.Ordinal < row.Ordinal
             )
         );
@@ -207,19 +207,19 @@ internal sealed class StoredInbox(PlatformDb db, KeptInbox kept)
     // The entities that the caller started are among those he handled, and the tabs ask for both counts.
     private async Task<int> CountHandled(InboxBox box, CancellationToken ct)
     {
-        if (handled is null)
+        if (handledIds is null)
         {
             // With the caller's history entries as a subquery, PostgreSQL reads all inbox entries for somebody who has done much.
-            var his = await Handled(InboxBox.Done).Distinct().ToListAsync(ct);
-            handled = await Seen().Where(row => row.Box == InboxBox.Done && his.Contains(row.ObjectId)).Select(row => row.ObjectId).ToHashSetAsync(ct);
+            var actedOnIds = await QueryHandledIds(InboxBox.Done).Distinct().ToListAsync(ct);
+            handledIds = await QueryVisible().Where(row => row.Box == InboxBox.Done && actedOnIds.Contains(row.ObjectId)).Select(row => row.ObjectId).ToHashSetAsync(ct);
         }
-        return box == InboxBox.Done ? handled.Count : (await Handled(box).ToHashSetAsync(ct)).Count(handled.Contains);
+        return box == InboxBox.Done ? handledIds.Count : (await QueryHandledIds(box).ToHashSetAsync(ct)).Count(handledIds.Contains);
     }
 
-    private IQueryable<string> Handled(InboxBox box) =>
-        ActedOn(box == InboxBox.Started ? db.Set<Step>().Where(step => step.FromState == null && step.ToState != null) : db.Set<Step>());
+    private IQueryable<string> QueryHandledIds(InboxBox box) =>
+        QueryActedOnIds(box == InboxBox.Started ? db.Set<Step>().Where(step => step.FromState == null && step.ToState != null) : db.Set<Step>());
 
-    private IQueryable<string> ActedOn(IQueryable<Step> steps)
+    private IQueryable<string> QueryActedOnIds(IQueryable<Step> steps)
     {
         // Guests match no steps, because their history would otherwise stay visible here after their campaign.
         var (person, former) = db.Caller.Role == Role.GuestOfficer ? ("-", "-") : (db.Caller.PersonId, db.Caller.FirstPersonId);
@@ -228,11 +228,11 @@ internal sealed class StoredInbox(PlatformDb db, KeptInbox kept)
         ).Select(step => step.ObjectId);
     }
 
-    private IQueryable<TurnRow> Open()
+    private IQueryable<TurnRow> QueryOpen()
     {
         var (me, now) = (db.Caller, db.Now);
         var (mark, former) = ($"|{me.PersonId}|", $"|{me.FirstPersonId}|");
-        return Seen()
+        return QueryVisible()
             .Where(row =>
                 row.Box != InboxBox.Done
                 && (row.ShowsFrom == null || row.ShowsFrom <= now)
@@ -241,9 +241,9 @@ internal sealed class StoredInbox(PlatformDb db, KeptInbox kept)
                 && !row.NotPeople.Contains(mark)
                 && !row.NotPeople.Contains(former)
             )
-            .Where(me.InEachPost().Select(NamesPost).Aggregate(Either));
+            .Where(me.InEachPost().Select(BuildPostFilter).Aggregate(Either));
 
-        static Expression<Func<TurnRow, bool>> NamesPost(Caller post)
+        static Expression<Func<TurnRow, bool>> BuildPostFilter(Caller post)
         {
             var (role, organisation) = ($"|{post.Role}|", post.OrganisationId);
             return row => (row.Roles == "" || row.Roles.Contains(role)) && (row.OrganisationId == null || row.OrganisationId == organisation);
@@ -253,7 +253,7 @@ internal sealed class StoredInbox(PlatformDb db, KeptInbox kept)
             one.Update(Expression.OrElse(one.Body, ReplacingExpressionVisitor.Replace(other.Parameters[0], one.Parameters[0], other.Body)), one.Parameters);
     }
 
-    private IQueryable<TurnRow> Seen()
+    private IQueryable<TurnRow> QueryVisible()
     {
         var me = db.Caller;
         var (area, permissions) = (me.Division, me.Duties.ToList());
@@ -263,7 +263,7 @@ internal sealed class StoredInbox(PlatformDb db, KeptInbox kept)
         if (me.EnterpriseId is null)
             return rows;
         // A user of several enterprises may sign for only some of them.
-        var (own, unsigned) = (db.ScopeEnterprises, me.Together.Where(each => !each.Signs).Select(each => each.EnterpriseId).ToList());
-        return rows.Where(row => own.Contains(row.EnterpriseId!) && (row.Duty != Permission.SignStatements || !unsigned.Contains(row.EnterpriseId)));
+        var (enterpriseIds, unsigned) = (db.ScopeEnterprises, me.Together.Where(each => !each.Signs).Select(each => each.EnterpriseId).ToList());
+        return rows.Where(row => enterpriseIds.Contains(row.EnterpriseId!) && (row.Duty != Permission.SignStatements || !unsigned.Contains(row.EnterpriseId)));
     }
 }

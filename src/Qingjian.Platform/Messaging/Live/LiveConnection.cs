@@ -7,7 +7,7 @@ namespace Qingjian.Platform.Messaging.Live;
 
 /// <summary>One event of the stream.</summary>
 /// <param name="Ids">The entities that changed and those that they belong to; null when it may be any entity of the topic.</param>
-internal sealed record Look(string Topic, [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] IReadOnlyCollection<string>? Ids = null);
+internal sealed record LiveEvent(string Topic, [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] IReadOnlyCollection<string>? Ids = null);
 
 /// <summary>The pending notifications of one open page. Signals of one topic are merged, so a slow reader loses none and delays nobody.</summary>
 internal sealed class LiveConnection(Caller reader, string? session)
@@ -19,12 +19,12 @@ internal sealed class LiveConnection(Caller reader, string? session)
     private const int BeatsPerInbox = 12;
 
     // Even without ids, these topics would reveal to outsiders when the bureau plans its visits.
-    private static readonly string[] Planning = ["tasks", "draws", "target-lists", "campaigns", "outings", "notebooks", "video-calls", "sightings"];
-    private static readonly TimeSpan Gather = TimeSpan.FromMilliseconds(100);
+    private static readonly string[] PlanningTopics = ["tasks", "draws", "target-lists", "campaigns", "outings", "notebooks", "video-calls", "sightings"];
+    private static readonly TimeSpan BatchDelay = TimeSpan.FromMilliseconds(100);
 
     private readonly Lock gate = new();
-    private readonly Dictionary<string, HashSet<string>?> untold = [];
-    private readonly Channel<bool> bell = Channel.CreateBounded<bool>(1);
+    private readonly Dictionary<string, HashSet<string>?> pendingIds = [];
+    private readonly Channel<bool> wakeUp = Channel.CreateBounded<bool>(1);
 
     public Caller Reader => reader;
     public string? Session => session;
@@ -37,50 +37,50 @@ internal sealed class LiveConnection(Caller reader, string? session)
 
     public TimeSpan HeartbeatEvery { get; init; } = Timeout.InfiniteTimeSpan;
 
-    public void Tell(IEnumerable<string> topics, Audience? audience = null) =>
-        Tell(
+    public void Notify(IEnumerable<string> topics, Audience? audience = null) =>
+        Notify(
             from topic in topics
-            where audience is null || Posts is null || audience.Hears(reader, topic) || Posts.Any(post => audience.Hears(post, topic))
-            select new Look(topic, SignedIn ? audience?.IdsFor(reader, topic)?.ToList() : null)
+            where audience is null || Posts is null || audience.ShouldNotify(reader, topic) || Posts.Any(post => audience.ShouldNotify(post, topic))
+            select new LiveEvent(topic, SignedIn ? audience?.IdsFor(reader, topic)?.ToList() : null)
         );
 
-    public void Tell(IEnumerable<Look> looks)
+    public void Notify(IEnumerable<LiveEvent> events)
     {
         lock (gate)
         {
-            foreach (var (topic, ids) in looks.Where(look => reader.May(Permission.ReadClues) || !Planning.Contains(look.Topic)))
+            foreach (var (topic, ids) in events.Where(look => reader.May(Permission.ReadClues) || !PlanningTopics.Contains(look.Topic)))
             {
-                var all = ids is null ? null : untold.GetValueOrDefault(topic, []);
+                var all = ids is null ? null : pendingIds.GetValueOrDefault(topic, []);
                 all?.UnionWith(ids!);
-                untold[topic] = all?.Count <= MaxIds ? all : null;
+                pendingIds[topic] = all?.Count <= MaxIds ? all : null;
             }
-            if (untold.Count > 0)
-                bell.Writer.TryWrite(true);
+            if (pendingIds.Count > 0)
+                wakeUp.Writer.TryWrite(true);
         }
     }
 
-    public void End() => bell.Writer.TryComplete();
+    public void End() => wakeUp.Writer.TryComplete();
 
     /// <summary>Yields the pending events whenever there are any, until the connection ends.</summary>
-    public async IAsyncEnumerable<List<Look>> Listen([EnumeratorCancellation] CancellationToken ct)
+    public async IAsyncEnumerable<List<LiveEvent>> Listen([EnumeratorCancellation] CancellationToken ct)
     {
         var beats = 0;
         await using var beat = new Timer(
-            _ => Tell(++beats % BeatsPerInbox == 0 ? [LiveTopics.Heartbeat, LiveTopics.Inbox] : new[] { LiveTopics.Heartbeat }),
+            _ => Notify(++beats % BeatsPerInbox == 0 ? [LiveTopics.Heartbeat, LiveTopics.Inbox] : new[] { LiveTopics.Heartbeat }),
             null,
             HeartbeatEvery,
             HeartbeatEvery
         );
-        await foreach (var _ in bell.Reader.ReadAllAsync(ct))
+        await foreach (var _ in wakeUp.Reader.ReadAllAsync(ct))
         {
-            List<Look> looks;
+            List<LiveEvent> events;
             lock (gate)
             {
-                looks = [.. untold.Select(each => new Look(each.Key, each.Value))];
-                untold.Clear();
+                events = [.. pendingIds.Select(each => new LiveEvent(each.Key, each.Value))];
+                pendingIds.Clear();
             }
-            yield return looks;
-            await Task.Delay(Gather, ct);
+            yield return events;
+            await Task.Delay(BatchDelay, ct);
         }
     }
 }

@@ -11,38 +11,38 @@ internal sealed class LiveConnections(LiveSignals signals, IServiceScopeFactory 
     private const int MaxWaiting = 1000;
 
     // Machines raise these topics all day long. They are sent in batches, at a pace that a person can follow.
-    private static readonly string[] Frequent = ["readings", "packets", "verdicts", "evidence"];
+    private static readonly string[] FrequentTopics = ["readings", "packets", "verdicts", "evidence"];
     private static readonly TimeSpan Pace = TimeSpan.FromSeconds(2);
-    private static readonly TimeSpan Gather = TimeSpan.FromMilliseconds(200);
+    private static readonly TimeSpan BatchDelay = TimeSpan.FromMilliseconds(200);
     private static readonly TimeSpan LongestLookUp = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan CheckEvery = TimeSpan.FromSeconds(25);
 
-    private readonly ConcurrentDictionary<LiveConnection, bool> lines = new();
-    private readonly ConcurrentDictionary<string, bool> paced = new();
-    private readonly ConcurrentQueue<LiveSignals.Signal> waiting = new();
-    private readonly WakeSignal raised = new(),
-        changed = new(),
-        people = new();
+    private readonly ConcurrentDictionary<LiveConnection, bool> connections = new();
+    private readonly ConcurrentDictionary<string, bool> pacedTopics = new();
+    private readonly ConcurrentQueue<LiveSignals.Signal> pendingChanges = new();
+    private readonly WakeSignal pacedSignal = new(),
+        changeSignal = new(),
+        peopleSignal = new();
 
     /// <summary>Applies to connections opened from now on. Proxies close a connection that is silent for a minute.</summary>
     public TimeSpan HeartbeatEvery { get; set; } = TimeSpan.FromSeconds(25);
 
-    public void Add(LiveConnection line) => lines[line] = true;
+    public void Add(LiveConnection connection) => connections[connection] = true;
 
-    public void Remove(LiveConnection line) => lines.TryRemove(line, out _);
+    public void Remove(LiveConnection connection) => connections.TryRemove(connection, out _);
 
     public override Task StartAsync(CancellationToken ct)
     {
-        signals.Raised += Take;
+        signals.Raised += OnSignal;
         return base.StartAsync(ct);
     }
 
     protected override Task ExecuteAsync(CancellationToken stoppingToken)
     {
         return Task.WhenAll(
-            Repeat(raised, Timeout.InfiniteTimeSpan, Pace, TellPaced),
-            Repeat(changed, Timeout.InfiniteTimeSpan, Gather, () => TellChanges(stoppingToken)),
-            Repeat(people, CheckEvery, Pace, () => Ask((services, limit) => Check([.. lines.Keys], services, limit), stoppingToken))
+            Repeat(pacedSignal, Timeout.InfiniteTimeSpan, Pace, NotifyPaced),
+            Repeat(changeSignal, Timeout.InfiniteTimeSpan, BatchDelay, () => NotifyChanges(stoppingToken)),
+            Repeat(peopleSignal, CheckEvery, Pace, () => TryQuery((services, limit) => RefreshReaders([.. connections.Keys], services, limit), stoppingToken))
         );
 
         async Task Repeat(WakeSignal signal, TimeSpan longest, TimeSpan rest, Func<Task> work)
@@ -59,80 +59,80 @@ internal sealed class LiveConnections(LiveSignals signals, IServiceScopeFactory 
     private static string[] TopicsOf(LiveSignals.Signal signal) =>
         signal.Topics.Contains(LiveTopics.Inbox) ? [.. signal.Topics, LiveTopics.Turns] : [.. signal.Topics];
 
-    private void Take(LiveSignals.Signal signal)
+    private void OnSignal(LiveSignals.Signal signal)
     {
-        if (lines.IsEmpty)
+        if (connections.IsEmpty)
             return;
         if (signal.Topics.Contains("people"))
-            people.Ring();
-        if (signal.Change is not null && waiting.Count < MaxWaiting)
+            peopleSignal.Ring();
+        if (signal.Change is not null && pendingChanges.Count < MaxWaiting)
         {
-            waiting.Enqueue(signal);
-            changed.Ring();
+            pendingChanges.Enqueue(signal);
+            changeSignal.Ring();
         }
-        else if (signal.Topics is [var topic] && Frequent.Contains(topic))
+        else if (signal.Topics is [var topic] && FrequentTopics.Contains(topic))
         {
-            paced[topic] = true;
-            raised.Ring();
+            pacedTopics[topic] = true;
+            pacedSignal.Ring();
         }
         else
-            Tell(TopicsOf(signal), null);
+            NotifyAll(TopicsOf(signal), null);
     }
 
-    private void Tell(string[] topics, Audience? audience)
+    private void NotifyAll(string[] topics, Audience? audience)
     {
-        foreach (var (line, _) in lines)
-            line.Tell(topics, audience);
+        foreach (var (connection, _) in connections)
+            connection.Notify(topics, audience);
     }
 
-    private Task TellPaced()
+    private Task NotifyPaced()
     {
-        Tell([.. paced.Keys.Where(topic => paced.TryRemove(topic, out _))], null);
+        NotifyAll([.. pacedTopics.Keys.Where(topic => pacedTopics.TryRemove(topic, out _))], null);
         return Task.CompletedTask;
     }
 
-    private async Task TellChanges(CancellationToken ct)
+    private async Task NotifyChanges(CancellationToken ct)
     {
-        List<LiveSignals.Signal> some = [];
-        while (waiting.TryDequeue(out var signal))
-            some.Add(signal);
-        if (some.Count > 0 && !await Ask(TellConcerned, ct))
-            Tell([.. some.SelectMany(TopicsOf).Distinct()], null);
+        List<LiveSignals.Signal> batch = [];
+        while (pendingChanges.TryDequeue(out var signal))
+            batch.Add(signal);
+        if (batch.Count > 0 && !await TryQuery(NotifyConcerned, ct))
+            NotifyAll([.. batch.SelectMany(TopicsOf).Distinct()], null);
 
-        async Task TellConcerned(IServiceProvider services, CancellationToken limit)
+        async Task NotifyConcerned(IServiceProvider services, CancellationToken limit)
         {
-            await Check([.. lines.Keys.Where(line => line.Posts is null)], services, limit);
-            var entities = await ChangedEntity.Among(services.GetRequiredService<PlatformDb>(), [.. some.SelectMany(each => each.Change!.Ids).Distinct()], limit);
-            foreach (var each in some)
-                Tell(TopicsOf(each), new(each.Topics, each.Change!, entities.FindAll(entity => each.Change!.Ids.Contains(entity.Id))));
+            await RefreshReaders([.. connections.Keys.Where(connection => connection.Posts is null)], services, limit);
+            var entities = await ChangedEntity.FindAmong(services.GetRequiredService<PlatformDb>(), [.. batch.SelectMany(each => each.Change!.Ids).Distinct()], limit);
+            foreach (var each in batch)
+                NotifyAll(TopicsOf(each), new(each.Topics, each.Change!, entities.FindAll(entity => each.Change!.Ids.Contains(entity.Id))));
         }
     }
 
-    private static async Task Check(List<LiveConnection> some, IServiceProvider services, CancellationToken ct)
+    private static async Task RefreshReaders(List<LiveConnection> toRefresh, IServiceProvider services, CancellationToken ct)
     {
-        if (some.Count == 0)
+        if (toRefresh.Count == 0)
             return;
         var signedIn = services.GetRequiredService<ISignedIn>();
-        var ended = await services.GetRequiredService<IEndedPosts>().Among(some.ConvertAll(line => line.Reader.PostId), ct);
-        var lasting = await signedIn.Lasting([.. some.Select(line => line.Session).OfType<string>()], ct);
-        var posts = (await signedIn.PostsOf(some.ConvertAll(line => line.Reader.PersonId), ct)).ToLookup(post => post.PersonId);
-        foreach (var line in some)
+        var endedPosts = await services.GetRequiredService<IEndedPosts>().FindEnded(toRefresh.ConvertAll(connection => connection.Reader.PostId), ct);
+        var validSessions = await signedIn.FindActive([.. toRefresh.Select(connection => connection.Session).OfType<string>()], ct);
+        var posts = (await signedIn.ListPosts(toRefresh.ConvertAll(connection => connection.Reader.PersonId), ct)).ToLookup(post => post.PersonId);
+        foreach (var connection in toRefresh)
         {
-            (line.SignedIn, line.Posts) = (lasting.Contains(line.Session ?? "") && !ended.Contains(line.Reader.PostId), [.. posts[line.Reader.PersonId]]);
-            if (ended.Contains(line.Reader.PostId))
-                line.End();
+            (connection.SignedIn, connection.Posts) = (validSessions.Contains(connection.Session ?? "") && !endedPosts.Contains(connection.Reader.PostId), [.. posts[connection.Reader.PersonId]]);
+            if (endedPosts.Contains(connection.Reader.PostId))
+                connection.End();
         }
     }
 
     // False when the database did not answer.
-    private async Task<bool> Ask(Func<IServiceProvider, CancellationToken, Task> ask, CancellationToken ct)
+    private async Task<bool> TryQuery(Func<IServiceProvider, CancellationToken, Task> query, CancellationToken ct)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(ct);
         limit.CancelAfter(LongestLookUp);
         try
         {
             await using var scope = scopes.AsSystem();
-            await ask(scope.ServiceProvider, limit.Token);
+            await query(scope.ServiceProvider, limit.Token);
             return true;
         }
         catch (Exception fault)

@@ -24,15 +24,15 @@ internal static class LiveEndpoint
         // nginx would else keep the events back until it has a full buffer.
         response.Headers["X-Accel-Buffering"] = "no";
         response.HttpContext.Features.GetRequiredFeature<IHttpResponseBodyFeature>().DisableBuffering();
-        var line = new LiveConnection(caller.Current, signedIn.SessionName) { HeartbeatEvery = lines.HeartbeatEvery };
+        var connection = new LiveConnection(caller.Current, signedIn.SessionName) { HeartbeatEvery = lines.HeartbeatEvery };
         // An open connection is a running request, for which the web server would wait until its shutdown timeout.
-        await using var end = program.ApplicationStopping.Register(line.End);
-        lines.Add(line);
+        await using var end = program.ApplicationStopping.Register(connection.End);
+        lines.Add(connection);
         try
         {
-            await response.WriteAsync(Event(new("connected")), ct);
-            await foreach (var looks in line.Listen(ct))
-                await response.WriteAsync(string.Concat(looks.Select(Event)), ct);
+            await response.WriteAsync(FormatEvent(new("connected")), ct);
+            await foreach (var events in connection.Listen(ct))
+                await response.WriteAsync(string.Concat(events.Select(FormatEvent)), ct);
         }
         catch (OperationCanceledException) when (ct.IsCancellationRequested)
         {
@@ -40,11 +40,11 @@ internal static class LiveEndpoint
         }
         finally
         {
-            lines.Remove(line);
+            lines.Remove(connection);
         }
     }
 
     // A named event is not delivered to the page as a message; it only keeps the connection open.
-    private static string Event(Look look) =>
-        $"{(look.Topic == LiveTopics.Heartbeat ? $"event: {look.Topic}\n" : "")}data: {JsonSerializer.Serialize(look, JsonSerializerOptions.Web)}\n\n";
+    private static string FormatEvent(LiveEvent liveEvent) =>
+        $"{(liveEvent.Topic == LiveTopics.Heartbeat ? $"event: {liveEvent.Topic}\n" : "")}data: {JsonSerializer.Serialize(liveEvent, JsonSerializerOptions.Web)}\n\n";
 }

@@ -7,17 +7,17 @@ namespace Qingjian.Platform.Messaging.Live;
 /// <summary>Notifies the open pages of all processes that a topic changed, so that they reload it.</summary>
 public sealed class LiveSignals : IPageSignals
 {
-    private const string TopicNews = "live.";
-    private const string ChangeNews = "live-change.";
+    private const string TopicPrefix = "live.";
+    private const string ChangePrefix = "live-change.";
 
-    private readonly ClusterNotifications? news;
+    private readonly ClusterNotifications? notifications;
 
-    /// <param name="news">Carries the signals to the pages of other programs; null where there are none.</param>
-    public LiveSignals(ClusterNotifications? news = null)
+    /// <param name="notifications">Carries the signals to the pages of other programs; null where there are none.</param>
+    public LiveSignals(ClusterNotifications? notifications = null)
     {
-        this.news = news;
-        news?.On(TopicNews, topic => Raised?.Invoke(new([topic ?? LiveTopics.Everything], null)));
-        news?.On(ChangeNews, text =>
+        this.notifications = notifications;
+        notifications?.On(TopicPrefix, topic => Raised?.Invoke(new([topic ?? LiveTopics.Everything], null)));
+        notifications?.On(ChangePrefix, text =>
         {
             if (text is not null)
                 Raised?.Invoke(JsonSerializer.Deserialize<Signal>(text)!);
@@ -31,7 +31,7 @@ public sealed class LiveSignals : IPageSignals
     public void Raise(string topic)
     {
         Raised?.Invoke(new([topic], null));
-        news?.Notify(TopicNews + topic);
+        notifications?.Notify(TopicPrefix + topic);
     }
 
     /// <summary>Tells only those who are concerned by what a context has committed since the last such call. Rows written by plain SQL are not seen.</summary>
@@ -40,11 +40,11 @@ public sealed class LiveSignals : IPageSignals
         ArgumentNullException.ThrowIfNull(db);
         var signal = new Signal([.. topics], db.TakeChange());
         Raised?.Invoke(signal);
-        if (JsonSerializer.Serialize(signal) is { Length: < ClusterNotifications.Longest } text)
-            news?.Notify(ChangeNews + text);
+        if (JsonSerializer.Serialize(signal) is { Length: < ClusterNotifications.MaxPayloadBytes } text)
+            notifications?.Notify(ChangePrefix + text);
         else
             foreach (var topic in signal.Topics)
-                news?.Notify(TopicNews + topic);
+                notifications?.Notify(TopicPrefix + topic);
     }
 
     /// <param name="Change">Null where nothing is known but the topics.</param>

@@ -48,10 +48,10 @@ internal static class AliyunSms
         }
     );
 
-    public static HttpRequestMessage Make(ChannelSettings settings, string secret, OutsideMessage message, DateTimeOffset now)
+    public static HttpRequestMessage BuildRequest(ChannelSettings settings, string secret, OutsideMessage message, DateTimeOffset now)
     {
         var values = TemplateParameters.Read(message.Text).DistinctBy(each => each.Name).ToDictionary(each => each.Name, each => each.Value);
-        var query = Query([
+        var query = BuildQuery([
             ("OutId", message.Id),
             ("PhoneNumbers", message.Address),
             ("SignName", settings.Signature),
@@ -93,10 +93,10 @@ internal static class AliyunSms
     {
         if (!answer.TryGetProperty("Code", out var code))
             return null;
-        return code.ValueEquals("OK") ? DeliveryResult.Taken with { Reference = answer.GetProperty("BizId").GetString() } : Refusals.Of(answer);
+        return code.ValueEquals("OK") ? DeliveryResult.Accepted with { Reference = answer.GetProperty("BizId").GetString() } : Refusals.ToResult(answer);
     }
 
-    private static string Query(IEnumerable<(string Name, string Value)> values) =>
+    private static string BuildQuery(IEnumerable<(string Name, string Value)> values) =>
         string.Join('&', values.Select(each => $"{each.Name}={Uri.EscapeDataString(each.Value)}"));
 
     private static string Hash(string text) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)));

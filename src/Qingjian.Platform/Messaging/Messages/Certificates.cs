@@ -8,32 +8,32 @@ namespace Qingjian.Platform.Messaging.Messages;
 internal sealed class Certificates(TimeProvider clock)
 {
     /// <summary>A certificate with less time left than this causes a warning.</summary>
-    public static readonly TimeSpan Warning = TimeSpan.FromDays(21);
+    public static readonly TimeSpan WarningPeriod = TimeSpan.FromDays(21);
 
-    private readonly ConcurrentDictionary<string, Seen> _seen = new(StringComparer.OrdinalIgnoreCase);
+    private readonly ConcurrentDictionary<string, SeenCertificate> _seen = new(StringComparer.OrdinalIgnoreCase);
 
     /// <param name="Until">The end of its validity.</param>
     /// <param name="Fault">Why it was refused; null when it was good.</param>
-    internal sealed record Seen(DateTimeOffset Until, string? Fault);
+    internal sealed record SeenCertificate(DateTimeOffset Until, string? Fault);
 
     /// <summary>The certificate that a host last presented; null if none was seen yet.</summary>
-    public Seen? Of(string host) => _seen.GetValueOrDefault(host);
+    public SeenCertificate? Find(string host) => _seen.GetValueOrDefault(host);
 
     /// <summary>A warning about the host's certificate that needs action; null while all is well.</summary>
-    public string? WarningOf(string host) =>
-        Of(host) switch
+    public string? DescribeWarning(string host) =>
+        Find(host) switch
         {
             null => null,
             { Fault: { } fault } => $"{host} 的证书{fault}",
-            { Until: var until } when until - clock.GetUtcNow() < Warning =>
+            { Until: var until } when until - clock.GetUtcNow() < WarningPeriod =>
                 $"{host} 的证书将于 {BeijingTime.DayOf(until):yyyy-MM-dd} 到期，到期后消息发不出去。请提醒对方更换",
             _ => null,
         };
 
     /// <summary>Checks and records the certificate of a host while a connection to it is opened.</summary>
-    public bool Accept(string host, X509Certificate? shown, SslPolicyErrors errors)
+    public bool Accept(string host, X509Certificate? presented, SslPolicyErrors errors)
     {
-        if (shown is not X509Certificate2 certificate)
+        if (presented is not X509Certificate2 certificate)
             return false;
         var (from, until, now) = (certificate.NotBefore.ToUniversalTime(), new DateTimeOffset(certificate.NotAfter.ToUniversalTime()), clock.GetUtcNow());
         _seen[host] = new(

@@ -106,7 +106,7 @@ internal static class ChannelActions
                 c.Id,
                 c.Version,
                 c.Kind,
-                MessageChannel.WordOf(c.Kind),
+                MessageChannel.DescribeKind(c.Kind),
                 c.Name,
                 c.Enabled,
                 c.Settings,
@@ -119,12 +119,12 @@ internal static class ChannelActions
                 c.ChangedAt,
                 Count(c, MessageState.Waiting, MessageState.Held, MessageState.Retrying),
                 Count(c, MessageState.Dead),
-                MessageChannel.MissingOf(c.Kind, c.Settings),
-                certificates.Of(c.Host)?.Until,
-                certificates.WarningOf(c.Host),
+                MessageChannel.DescribeMissingSetting(c.Kind, c.Settings),
+                certificates.Find(c.Host)?.Until,
+                certificates.DescribeWarning(c.Host),
                 Receipts.PathOf(c, box),
                 Count(c, MessageState.Undelivered),
-                TemplateParameters.TooLong(c.Kind, c.Settings, kinds)
+                TemplateParameters.DescribeOverlong(c.Kind, c.Settings, kinds)
             ))
         );
 
@@ -140,11 +140,11 @@ internal static class ChannelActions
         CancellationToken ct
     )
     {
-        if (Wrong(request) is { } why)
+        if (ValidateChannel(request) is { } why)
             return why;
-        var tooLong = TemplateParameters.TooLong(request.Kind, request.Settings, kinds);
-        if (db.CheckNow([ShortEnough], tooLong) is { } longer)
-            return longer;
+        var tooLong = TemplateParameters.DescribeOverlong(request.Kind, request.Settings, kinds);
+        if (db.CheckNow([VariableLengthRule], tooLong) is { } lengthRefusal)
+            return lengthRefusal;
         var channel = new MessageChannel
         {
             Id = NewId.Make(),
@@ -161,12 +161,12 @@ internal static class ChannelActions
     {
         if (request.Kind != channel.Kind)
             return Refusal.OfField("channel-kind", "kind", "通道的类别不能改，请停用它另建一个。");
-        if (Wrong(request) is { } why)
+        if (ValidateChannel(request) is { } why)
             return why;
-        var tooLong = TemplateParameters.TooLong(request.Kind, request.Settings, kinds);
+        var tooLong = TemplateParameters.DescribeOverlong(request.Kind, request.Settings, kinds);
         // A channel that is already stored with overlong variables can still be switched off or given a new key.
-        if (tooLong != TemplateParameters.TooLong(channel.Kind, channel.Settings, kinds) && db.CheckNow([ShortEnough], tooLong) is { } longer)
-            return longer;
+        if (tooLong != TemplateParameters.DescribeOverlong(channel.Kind, channel.Settings, kinds) && db.CheckNow([VariableLengthRule], tooLong) is { } lengthRefusal)
+            return lengthRefusal;
         db.Entry(channel).Property(c => c.Version).OriginalValue = request.Version;
         return await Write(channel, request, db, box, tooLong, "message.channel.edit", "修改消息通道", ct);
     }
@@ -188,10 +188,10 @@ internal static class ChannelActions
         if (key is not null)
             request = request with { Token = key, Settings = request.Settings with { Url = url } };
         // Whoever changes where a key is sent must enter the key again; otherwise he could have it sent to himself.
-        var dropped = false;
+        var keyDropped = false;
         if (channel.WouldMoveKey(request.Settings))
         {
-            dropped = (channel.SealedToken is not null && request.Token is null) || (channel.SealedSigningKey is not null && request.SigningKey is null);
+            keyDropped = (channel.SealedToken is not null && request.Token is null) || (channel.SealedSigningKey is not null && request.SigningKey is null);
             (channel.SealedToken, channel.SealedSigningKey) = (null, null);
         }
         (channel.Name, channel.Enabled, channel.Settings) = (request.Name.Trim(), request.Enabled, request.Settings);
@@ -205,9 +205,9 @@ internal static class ChannelActions
         if (MessageChannel.IsText(channel.Kind) && Receipts.PathOf(channel, box) is null)
             channel.SealedReceiptKey = box.Seal(Receipts.NewKey());
         (channel.ChangedBy, channel.ChangedAt) = (db.Caller.Name, db.Now);
-        var audit = new AuditRecord(kind, "message-channel", channel.Id, $"{title}“{channel.Name}”（{MessageChannel.WordOf(channel.Kind)}）");
-        await db.Commit(audit with { Reason = dropped ? "地址改变，原来的密钥已清除" : null }, ct);
-        return new Changed(channel.Id, channel.Version, dropped, tooLong);
+        var audit = new AuditRecord(kind, "message-channel", channel.Id, $"{title}“{channel.Name}”（{MessageChannel.DescribeKind(channel.Kind)}）");
+        await db.Commit(audit with { Reason = keyDropped ? "地址改变，原来的密钥已清除" : null }, ct);
+        return new Changed(channel.Id, channel.Version, keyDropped, tooLong);
     }
 
     // Resends all of a channel's recently failed messages, for use after its fault is fixed.
@@ -230,7 +230,7 @@ internal static class ChannelActions
     }
 
     /// <summary>Validates a channel without side effects; null when it can be saved.</summary>
-    internal static Refusal? Wrong(Request request)
+    internal static Refusal? ValidateChannel(Request request)
     {
         var settings = request.Settings;
         if (request.Name.Trim().Length is 0 or > 50)
@@ -239,7 +239,7 @@ internal static class ChannelActions
             return Refusal.OfField("channel-passes", "quietPasses", "请选择静默时段仍然发送的级别。");
         if (UserInput.Optional(request.QuietFrom) is null != (UserInput.Optional(request.QuietTo) is null))
             return Refusal.OfField("channel-quiet", "quietTo", "静默时段的起止时间须一起填写，或者都不填。");
-        if (UserInput.Optional(request.QuietFrom) is not null && (QuietHours.Read(request.QuietFrom) is null || QuietHours.Read(request.QuietTo) is null))
+        if (UserInput.Optional(request.QuietFrom) is not null && (QuietHours.ParseTime(request.QuietFrom) is null || QuietHours.ParseTime(request.QuietTo) is null))
             return Refusal.OfField("channel-quiet", "quietFrom", "静默时段请写成 22:00 这样的时间。");
         if (request.Kind == ChannelKind.Email)
         {
@@ -249,10 +249,10 @@ internal static class ChannelActions
                 return Refusal.OfField("channel-port", "settings.port", "端口须在1到65535之间。");
             return MailAddress.TryCreate(settings.From, out _) ? null : Refusal.OfField("channel-from", "settings.from", "请填写发件人邮箱。");
         }
-        if (MessageChannel.HasTemplate(request.Kind) && WrongTemplate(request.Kind, settings) is { } why)
+        if (MessageChannel.HasTemplate(request.Kind) && ValidateTemplate(request.Kind, settings) is { } why)
             return why;
-        if (request.Kind == ChannelKind.WeComApp && WrongApplication(settings) is { } unfit)
-            return unfit;
+        if (request.Kind == ChannelKind.WeComApp && ValidateApplication(settings) is { } refusal)
+            return refusal;
         if ((MessageChannel.HasTemplate(request.Kind) || request.Kind == ChannelKind.WeComApp) && settings.Url.Length == 0)
             return null;
         if (!Uri.TryCreate(settings.Url, UriKind.Absolute, out var url) || url.Scheme is not ("http" or "https"))
@@ -268,19 +268,19 @@ internal static class ChannelActions
             || !(settings.Url + settings.Body).Contains("{内容}", StringComparison.Ordinal)
         )
             return Refusal.OfField("channel-places", "settings.body", "地址或者正文里须有{手机}和{内容}，发送时填入。");
-        if (settings.Body.Length > 0 && GatewayCall.TypeOf(settings.ContentType) is null)
+        if (settings.Body.Length > 0 && GatewayCall.ParseContentType(settings.ContentType) is null)
             return Refusal.OfField("channel-type", "settings.contentType", "请填写正文类型，例如 application/json；字符集只能是 utf-8 或者 gbk。");
-        return request.Enabled && MessageChannel.MissingOf(request.Kind, settings) is { } missing
+        return request.Enabled && MessageChannel.DescribeMissingSetting(request.Kind, settings) is { } missing
             ? Refusal.OfField("channel-success", "settings.success", missing)
             : null;
     }
 
-    private static Refusal? WrongApplication(ChannelSettings settings) =>
+    private static Refusal? ValidateApplication(ChannelSettings settings) =>
         settings.UserName.Trim().Length == 0 ? Refusal.OfField("channel-account", "settings.userName", "请填写企业 ID，在企业微信管理后台的“我的企业”中。")
         : !long.TryParse(settings.Application, out _) ? Refusal.OfField("channel-application", "settings.application", "请填写应用的 AgentId，它是一个数字。")
         : null;
 
-    private static Refusal? WrongTemplate(ChannelKind kind, ChannelSettings settings)
+    private static Refusal? ValidateTemplate(ChannelKind kind, ChannelSettings settings)
     {
         if (settings.UserName.Trim().Length == 0)
             return Refusal.OfField("channel-account", "settings.userName", kind == ChannelKind.AliyunSms ? "请填写 AccessKey ID。" : "请填写 SecretId。");
@@ -292,10 +292,10 @@ internal static class ChannelActions
             return Refusal.OfField("channel-application", "settings.application", "请填写应用编号（SdkAppId），在腾讯云短信的“应用管理”中。");
         if (settings.LongestVariable is < 0 or > 500)
             return Refusal.OfField("channel-parameters", "settings.longestVariable", "变量字数上限应在1到500之间，没有另行约定的不填。");
-        return TemplateParameters.Wrong(settings.Parameters, named: kind == ChannelKind.AliyunSms);
+        return TemplateParameters.Validate(settings.Parameters, named: kind == ChannelKind.AliyunSms);
     }
 
-    private static readonly Rule<string?> ShortEnough = new("channel-length", "模板变量不超过服务商的字数限制", "", string? (tooLong) => tooLong)
+    private static readonly Rule<string?> VariableLengthRule = new("channel-length", "模板变量不超过服务商的字数限制", "", string? (tooLong) => tooLong)
     {
         Field = "settings.parameters",
     };

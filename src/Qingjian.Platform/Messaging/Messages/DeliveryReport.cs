@@ -34,33 +34,33 @@ internal sealed record DeliveryReport(IReadOnlyList<string> Names, bool Arrived,
     /// configured.</summary>
     /// <param name="body">The request body as received.</param>
     /// <param name="kind">Kind of the channel.</param>
-    /// <param name="delivered">Words that only a report of arrival holds; the two services with templates have their own.</param>
-    public static IReadOnlyList<DeliveryReport> Read(string body, ChannelKind kind, string delivered)
+    /// <param name="deliveredMarker">Words that only a report of arrival holds; the two services with templates have their own.</param>
+    public static IReadOnlyList<DeliveryReport> Read(string body, ChannelKind kind, string deliveredMarker)
     {
-        if (kind == ChannelKind.Sms && delivered.Length == 0)
+        if (kind == ChannelKind.Sms && deliveredMarker.Length == 0)
             return [];
         try
         {
             using var json = JsonDocument.Parse(body);
-            return [.. Items(json.RootElement).Select(item => Of(item, kind, delivered))];
+            return [.. ListItems(json.RootElement).Select(item => ParseReport(item, kind, deliveredMarker))];
         }
         catch (JsonException)
         {
             var form = HttpUtility.ParseQueryString(body);
             var values = form.AllKeys.SelectMany(key => form.GetValues(key) ?? []).ToList();
-            var says = string.Join(' ', values);
-            return [new(values, says.Contains(delivered, StringComparison.Ordinal), says)];
+            var reportText = string.Join(' ', values);
+            return [new(values, reportText.Contains(deliveredMarker, StringComparison.Ordinal), reportText)];
         }
     }
 
-    private static DeliveryReport Of(JsonElement item, ChannelKind kind, string delivered)
+    private static DeliveryReport ParseReport(JsonElement item, ChannelKind kind, string deliveredMarker)
     {
-        var names = Values(item).ToList();
+        var names = FlattenValues(item).ToList();
         return kind switch
         {
             ChannelKind.AliyunSms => new(names, Field(item, "success") == "True", $"{Field(item, "err_msg")}（{Field(item, "err_code")}）"),
             ChannelKind.TencentSms => new(names, Field(item, "report_status") == "SUCCESS", $"{Field(item, "description")}（{Field(item, "errmsg")}）"),
-            _ => new(names, names.Any(name => name.Contains(delivered, StringComparison.Ordinal)), string.Join(' ', names)),
+            _ => new(names, names.Any(name => name.Contains(deliveredMarker, StringComparison.Ordinal)), string.Join(' ', names)),
         };
     }
 
@@ -68,7 +68,7 @@ internal sealed record DeliveryReport(IReadOnlyList<string> Names, bool Arrived,
         item.ValueKind == JsonValueKind.Object && item.TryGetProperty(name, out var value) ? value.ToString() : "";
 
     // Some gateways put the list into a field of an object.
-    private static IEnumerable<JsonElement> Items(JsonElement root) =>
+    private static IEnumerable<JsonElement> ListItems(JsonElement root) =>
         root.ValueKind switch
         {
             JsonValueKind.Array => root.EnumerateArray(),
@@ -78,11 +78,11 @@ internal sealed record DeliveryReport(IReadOnlyList<string> Names, bool Arrived,
             _ => [root],
         };
 
-    private static IEnumerable<string> Values(JsonElement item) =>
+    private static IEnumerable<string> FlattenValues(JsonElement item) =>
         item.ValueKind switch
         {
-            JsonValueKind.Object => item.EnumerateObject().SelectMany(field => Values(field.Value)),
-            JsonValueKind.Array => item.EnumerateArray().SelectMany(Values),
+            JsonValueKind.Object => item.EnumerateObject().SelectMany(field => FlattenValues(field.Value)),
+            JsonValueKind.Array => item.EnumerateArray().SelectMany(FlattenValues),
             _ => [item.ToString()],
         };
 }

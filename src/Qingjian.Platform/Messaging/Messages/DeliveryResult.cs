@@ -7,5 +7,5 @@ namespace Qingjian.Platform.Messaging.Messages;
 /// <param name="Reference">Identifies the message in the receiver's later reports; null if there is no reference.</param>
 internal sealed record DeliveryResult(string? Fault, TimeSpan? Pause = null, bool Over = false, string? Reference = null)
 {
-    public static readonly DeliveryResult Taken = new((string?)null);
+    public static readonly DeliveryResult Accepted = new((string?)null);
 }

@@ -6,14 +6,14 @@ namespace Qingjian.Platform.Messaging.Messages;
 /// <summary>Builds the request that hands a text message to a gateway; each placeholder is filled in with the escaping of the body's media type.</summary>
 internal static class GatewayCall
 {
-    /// <exception cref="FormatException">The media type is none that <see cref="TypeOf"/> knows.</exception>
-    public static HttpRequestMessage Make(ChannelSettings settings, string token, OutsideMessage message)
+    /// <exception cref="FormatException">The media type is none that <see cref="ParseContentType"/> knows.</exception>
+    public static HttpRequestMessage BuildRequest(ChannelSettings settings, string token, OutsideMessage message)
     {
-        var url = Fill(settings.Url, text => Percent(text, Encoding.UTF8));
+        var url = Fill(settings.Url, text => PercentEncode(text, Encoding.UTF8));
         if (settings.Body.Length == 0)
             return new(HttpMethod.Get, url);
-        var (type, encoding) = TypeOf(settings.ContentType) ?? throw new FormatException("不认识正文类型或者它的字符集");
-        var body = encoding.GetBytes(Fill(settings.Body, Escape(type.MediaType!, encoding)));
+        var (type, encoding) = ParseContentType(settings.ContentType) ?? throw new FormatException("不认识正文类型或者它的字符集");
+        var body = encoding.GetBytes(Fill(settings.Body, GetEscaper(type.MediaType!, encoding)));
         return new(HttpMethod.Post, url) { Content = new ByteArrayContent(body) { Headers = { ContentType = type } } };
 
         string Fill(string text, Func<string, string> escape) =>
@@ -25,7 +25,7 @@ internal static class GatewayCall
 
     /// <summary>The media type as it is sent, and its encoding: UTF-8 unless it says GBK, GB 2312 or GB 18030. Null for an invalid media type or another
     /// encoding.</summary>
-    public static (MediaTypeHeaderValue Type, Encoding Encoding)? TypeOf(string text)
+    public static (MediaTypeHeaderValue Type, Encoding Encoding)? ParseContentType(string text)
     {
         if (!MediaTypeHeaderValue.TryParse(text, out var type))
             return null;
@@ -38,16 +38,16 @@ internal static class GatewayCall
         };
     }
 
-    private static Func<string, string> Escape(string type, Encoding encoding) =>
+    private static Func<string, string> GetEscaper(string type, Encoding encoding) =>
         type.ToUpperInvariant() switch
         {
             var json when json.Contains("JSON", StringComparison.Ordinal) => text => JsonEncodedText.Encode(text).ToString(),
             var xml when xml.Contains("XML", StringComparison.Ordinal) => text => SecurityElement.Escape(text),
             "TEXT/PLAIN" => text => text,
-            _ => text => Percent(text, encoding),
+            _ => text => PercentEncode(text, encoding),
         };
 
-    private static string Percent(string text, Encoding encoding) =>
+    private static string PercentEncode(string text, Encoding encoding) =>
         string.Concat(
             encoding
                 .GetBytes(text)

@@ -4,7 +4,7 @@ namespace Qingjian.Platform.Messaging.Messages;
 public interface IEnterpriseContacts
 {
     /// <summary>Lists the enterprise's people who gave their <see cref="WeComAccount"/>.</summary>
-    Task<IReadOnlyList<EnterpriseContact>> Of(string enterpriseId, CancellationToken ct);
+    Task<IReadOnlyList<EnterpriseContact>> ListContacts(string enterpriseId, CancellationToken ct);
 }
 
 /// <param name="Name">The person and the post.</param>

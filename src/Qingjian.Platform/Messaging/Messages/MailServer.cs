@@ -29,14 +29,14 @@ internal sealed class MailServer(Certificates certificates, IOptions<MessageOpti
         // A 5xx reply is permanent (RFC 5321, 4.2.1): no such mailbox, no right to send.
         catch (SmtpCommandException refusal)
         {
-            return new($"邮件服务器没有收下：{Said(refusal)}", Over: (int)refusal.StatusCode >= 500);
+            return new($"邮件服务器没有收下：{DescribeRefusal(refusal)}", Over: (int)refusal.StatusCode >= 500);
         }
         await Close(server, ct);
-        return DeliveryResult.Taken;
+        return DeliveryResult.Accepted;
     }
 
     /// <summary>Opens a connection and closes it again, to see the certificate.</summary>
-    public async Task Look(ChannelSettings settings, CancellationToken ct)
+    public async Task ProbeCertificate(ChannelSettings settings, CancellationToken ct)
     {
         using var server = await Connect(settings, ct);
         await Close(server, ct);
@@ -94,9 +94,9 @@ internal sealed class MailServer(Certificates certificates, IOptions<MessageOpti
         }
     }
 
-    private static string Said(SmtpCommandException refusal) =>
-        string.Create(CultureInfo.InvariantCulture, $"{(int)refusal.StatusCode} {Legible(refusal.Message)}").Trim();
+    private static string DescribeRefusal(SmtpCommandException refusal) =>
+        string.Create(CultureInfo.InvariantCulture, $"{(int)refusal.StatusCode} {FixEncoding(refusal.Message)}").Trim();
 
     // The library reads a reply that is not UTF-8 as Latin-1.
-    private static string Legible(string said) => said.All(sign => sign <= byte.MaxValue) ? EncodedText.OfAnswer(Encoding.Latin1.GetBytes(said)) : said;
+    private static string FixEncoding(string reply) => reply.All(sign => sign <= byte.MaxValue) ? EncodedText.ReadResponse(Encoding.Latin1.GetBytes(reply)) : reply;
 }

@@ -135,7 +135,7 @@ internal sealed class MessageChannel : IVersioned
 
     /// <summary>The minimum time between two messages. WeCom and DingTalk accept 20 a minute, Feishu 100 a minute and 5 a second; above that they block the
     /// robot. A member of WeCom gets 30 a minute from an application; further messages are dropped silently.</summary>
-    public static TimeSpan PaceOf(ChannelKind kind) =>
+    public static TimeSpan GetMinInterval(ChannelKind kind) =>
         kind switch
         {
             ChannelKind.WeCom or ChannelKind.DingTalk => TimeSpan.FromSeconds(4),
@@ -145,12 +145,12 @@ internal sealed class MessageChannel : IVersioned
         };
 
     /// <summary>What has to be added before the channel can say whether a message arrived; null when nothing.</summary>
-    public static string? MissingOf(ChannelKind kind, ChannelSettings settings) =>
+    public static string? DescribeMissingSetting(ChannelKind kind, ChannelSettings settings) =>
         kind == ChannelKind.Sms && string.IsNullOrWhiteSpace(settings.Success)
             ? "请填写“成功的标志”：网关收下短信时答复里才有的文字，例如 \"code\":0。没有它就分不清收下和拒绝。"
             : null;
 
-    public static string WordOf(ChannelKind kind) =>
+    public static string DescribeKind(ChannelKind kind) =>
         kind switch
         {
             ChannelKind.Email => "邮件",

@@ -6,14 +6,14 @@ namespace Qingjian.Platform.Messaging.Messages;
 /// <summary>Sending of outside messages (configuration section <c>Messages</c>).</summary>
 public sealed class MessageOptions
 {
-    private static readonly int[] Usual = [30, 120, 600, 1800, 7200, 21600, 43200];
+    private static readonly int[] DefaultRetrySeconds = [30, 120, 600, 1800, 7200, 21600, 43200];
 
     /// <summary>Seconds to wait after each failed attempt; after the last one the message is dead until somebody sends it again. Empty for the
     /// usual ones: 30 s, 2 min, 10 min, 30 min, 2 h, 6 h, 12 h.</summary>
     public int[] RetrySeconds { get; set; } = [];
 
     // The configuration binder appends to an existing array, so the defaults are kept separately.
-    internal int[] Waits => RetrySeconds.Length > 0 ? RetrySeconds : Usual;
+    internal int[] Waits => RetrySeconds.Length > 0 ? RetrySeconds : DefaultRetrySeconds;
 
     /// <summary>Seconds a receiver has to answer.</summary>
     [Range(1, 300)]

@@ -55,7 +55,7 @@ internal static class MessageRecords
         ["number"] = new("编号", 24),
         ["state"] = new("状态"),
         ["kindWord"] = new("类别", 17),
-        ["level"] = new("级别", r => new ColouredLabel(MessageLevel.WordOf(r.Level), ToneOf(r.Level)), 11) { As = CellKind.State },
+        ["level"] = new("级别", r => new ColouredLabel(MessageLevel.Describe(r.Level), ToneOf(r.Level)), 11) { As = CellKind.State },
         ["channelName"] = new("通道", 19),
         ["contact"] = new("收件人", 24),
         ["address"] = new("地址", 20) { EmptyText = "整个群" },
@@ -89,7 +89,7 @@ internal static class MessageRecords
     }
 
     /// <summary>Masks an address, leaving enough to recognise it.</summary>
-    public static string Masked(string address)
+    public static string MaskAddress(string address)
     {
         var at = address.IndexOf('@', StringComparison.Ordinal);
         if (at > 0)
@@ -115,13 +115,13 @@ internal static class MessageRecords
             m.Id,
             m.Division,
             m.ChannelName,
-            MessageChannel.WordOf(m.ChannelKind),
+            MessageChannel.DescribeKind(m.ChannelKind),
             m.Kind,
             kinds.FirstOrDefault(kind => kind.Code == m.Kind)?.Name ?? "通道测试",
             m.Level,
             m.Number,
             m.Contact,
-            Masked(m.Address),
+            MaskAddress(m.Address),
             m.Text,
             m.Test,
             m.State,

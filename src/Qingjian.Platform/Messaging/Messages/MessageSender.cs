@@ -48,15 +48,15 @@ internal sealed partial class MessageSender : IDisposable
         limit.CancelAfter(TimeSpan.FromSeconds(options.Value.AnswerSeconds));
         try
         {
-            var (token, key) = (Open(channel.SealedToken), Open(channel.SealedSigningKey));
+            var (token, key) = (OpenSecret(channel.SealedToken), OpenSecret(channel.SealedSigningKey));
             return channel.Kind switch
             {
                 ChannelKind.Email => await mail.Deliver(channel.Settings, token, message, limit.Token),
-                ChannelKind.Sms => await Text(channel.Settings, token, message, limit.Token),
-                ChannelKind.AliyunSms => await Service(AliyunSms.Make(channel.Settings, token, message, clock.GetUtcNow()), AliyunSms.Read, limit.Token),
-                ChannelKind.TencentSms => await Service(TencentSms.Make(channel.Settings, token, message, clock.GetUtcNow()), TencentSms.Read, limit.Token),
-                ChannelKind.WeComApp => await weCom.Deliver(channel, token, message, (call, read) => Service(call, read, limit.Token, "企业微信")),
-                _ => await Robot(channel, token, key, message, limit.Token),
+                ChannelKind.Sms => await SendToGateway(channel.Settings, token, message, limit.Token),
+                ChannelKind.AliyunSms => await SendToService(AliyunSms.BuildRequest(channel.Settings, token, message, clock.GetUtcNow()), AliyunSms.Read, limit.Token),
+                ChannelKind.TencentSms => await SendToService(TencentSms.BuildRequest(channel.Settings, token, message, clock.GetUtcNow()), TencentSms.Read, limit.Token),
+                ChannelKind.WeComApp => await weCom.Deliver(channel, token, message, (call, read) => SendToService(call, read, limit.Token, "企业微信")),
+                _ => await SendToRobot(channel, token, key, message, limit.Token),
             };
         }
         catch (OperationCanceledException) when (!ct.IsCancellationRequested)
@@ -73,7 +73,7 @@ internal sealed partial class MessageSender : IDisposable
         }
         catch (Exception fault)
             when ((fault is MailKit.Security.SslHandshakeException or HttpRequestException { InnerException: AuthenticationException })
-                && Untrusted(channel) is { } why
+                && DescribeCertificateFault(channel) is { } why
             )
         {
             return new(why);
@@ -87,70 +87,70 @@ internal sealed partial class MessageSender : IDisposable
 
     /// <summary>Opens a connection to the server of a channel and closes it again, so that the server's certificate and clock are known before a message needs
     /// them. A channel that sends in plain text has neither.</summary>
-    public async Task Look(MessageChannel channel, CancellationToken ct)
+    public async Task ProbeServer(MessageChannel channel, CancellationToken ct)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(ct);
         limit.CancelAfter(TimeSpan.FromSeconds(options.Value.AnswerSeconds));
         if (channel.Kind == ChannelKind.Email)
         {
             if (MailServer.IsEncrypted(channel.Settings))
-                await mail.Look(channel.Settings, limit.Token);
+                await mail.ProbeCertificate(channel.Settings, limit.Token);
             return;
         }
         if (Uri.TryCreate(channel.Address, UriKind.Absolute, out var url) && url.Scheme == Uri.UriSchemeHttps)
         {
             using var request = new HttpRequestMessage(HttpMethod.Head, new Uri(url, "/"));
             using var answer = await http.SendAsync(request, limit.Token);
-            HearTime(answer);
+            RecordServerTime(answer);
         }
     }
 
     public void Dispose() => http.Dispose();
 
-    private string? Untrusted(MessageChannel channel) =>
-        channel.Host is { Length: > 0 } host && certificates.Of(host)?.Fault is { } fault ? $"{host} 的证书{fault}" : null;
+    private string? DescribeCertificateFault(MessageChannel channel) =>
+        channel.Host is { Length: > 0 } host && certificates.Find(host)?.Fault is { } fault ? $"{host} 的证书{fault}" : null;
 
     // Only a server that presented a valid certificate is trusted for the time.
-    private void HearTime(HttpResponseMessage answer)
+    private void RecordServerTime(HttpResponseMessage answer)
     {
         if (answer.RequestMessage?.RequestUri is { Scheme: "https" } url && answer.Headers.Date is { } time)
-            machineClock.Hear(url.Host, time);
+            machineClock.RecordWitness(url.Host, time);
     }
 
-    private string Open(string? secret) => secret is null ? "" : box.Open(secret);
+    private string OpenSecret(string? secret) => secret is null ? "" : box.Open(secret);
 
-    private async Task<DeliveryResult> Text(ChannelSettings settings, string token, OutsideMessage message, CancellationToken ct)
+    private async Task<DeliveryResult> SendToGateway(ChannelSettings settings, string token, OutsideMessage message, CancellationToken ct)
     {
-        using var request = GatewayCall.Make(settings, token, message);
+        using var request = GatewayCall.BuildRequest(settings, token, message);
         using var answer = await http.SendAsync(request, ct);
-        HearTime(answer);
-        var said = await answer.Content.ReadAsStringAsync(ct);
-        if (Refused(answer, "短信网关") is { } refused)
+        RecordServerTime(answer);
+        var responseText = await answer.Content.ReadAsStringAsync(ct);
+        if (CheckStatus(answer, "短信网关") is { } refused)
             return refused;
-        if (MessageChannel.MissingOf(ChannelKind.Sms, settings) is { } missing)
-            return new($"不能确定对方是否收下，网关答复：{Short(said)}。{missing}", Over: true);
-        return Says(settings.Success)
-            ? DeliveryResult.Taken with
+        if (MessageChannel.DescribeMissingSetting(ChannelKind.Sms, settings) is { } missing)
+            return new($"不能确定对方是否收下，网关答复：{Shorten(responseText)}。{missing}", Over: true);
+        return ResponseContains(settings.Success)
+            ? DeliveryResult.Accepted with
             {
-                Reference = said.Length > LongestReference ? said[..LongestReference] : said,
+                Reference = responseText.Length > LongestReference ? responseText[..LongestReference] : responseText,
             }
-            : new($"短信网关没有确认：{Short(said)}", Over: settings.Final.Split('|', StringSplitOptions.RemoveEmptyEntries).Any(Says));
+            : new($"短信网关没有确认：{Shorten(responseText)}", Over: settings.Final.Split('|', StringSplitOptions.RemoveEmptyEntries).Any(ResponseContains));
 
-        bool Says(string words) => said.Contains(words, StringComparison.Ordinal) || Unescaped(said).Contains(words, StringComparison.Ordinal);
+        bool ResponseContains(string words) => responseText.Contains(words, StringComparison.Ordinal) || UnescapeUnicode(responseText).Contains(words, StringComparison.Ordinal);
     }
 
     // The codes of a service say more than its status, also with a status of refusal.
-    private async Task<DeliveryResult> Service(HttpRequestMessage call, Func<JsonElement, DeliveryResult?> read, CancellationToken ct, string who = "短信服务")
+    private async Task<DeliveryResult> SendToService(HttpRequestMessage call, Func<JsonElement, DeliveryResult?> read, CancellationToken ct, string receiverName = "短信服务")
     {
         using var request = call;
         using var answer = await http.SendAsync(request, ct);
-        HearTime(answer);
-        var said = await answer.Content.ReadAsStringAsync(ct);
-        using var json = Json(said);
-        return (json is null ? null : read(json.RootElement)) ?? Refused(answer, who) ?? new($"{who}没有说明是否收下，可能已经发出：{Short(said)}", Over: true);
+        RecordServerTime(answer);
+        var responseText = await answer.Content.ReadAsStringAsync(ct);
+        using var json = TryParseObject(responseText);
+        return (json is null ? null : read(json.RootElement)) ?? CheckStatus(answer, receiverName) ?? new($"{receiverName}没有说明是否收下，可能已经发出：{Shorten(responseText)}", Over: true);
     }
 
-    private async Task<DeliveryResult> Robot(MessageChannel channel, string token, string key, OutsideMessage message, CancellationToken ct)
+    private async Task<DeliveryResult> SendToRobot(MessageChannel channel, string token, string key, OutsideMessage message, CancellationToken ct)
     {
         var now = clock.GetUtcNow();
         var url = channel.Settings.Url.Replace("{密钥}", Uri.EscapeDataString(token), StringComparison.Ordinal);
@@ -177,47 +177,47 @@ internal sealed partial class MessageSender : IDisposable
         }
         using var content = new StringContent(JsonSerializer.Serialize(body, StoredJson.Options), Encoding.UTF8, "application/json");
         using var answer = await http.PostAsync(url, content, ct);
-        HearTime(answer);
-        var said = await answer.Content.ReadAsStringAsync(ct);
-        var codes = CodesIn(said);
+        RecordServerTime(answer);
+        var responseText = await answer.Content.ReadAsStringAsync(ct);
+        var codes = ReadRobotCodes(responseText);
         if (codes.Select(code => PauseOf(channel.Kind, code)).FirstOrDefault(pause => pause is not null) is { } pause)
-            return new($"机器人说发得太快：{Short(said)}", pause);
-        if (Refused(answer, "机器人") is { } refused)
+            return new($"机器人说发得太快：{Shorten(responseText)}", pause);
+        if (CheckStatus(answer, "机器人") is { } refused)
             return refused;
-        return codes.Contains(0) ? DeliveryResult.Taken
-            : codes.Count == 0 ? new($"机器人没有说明是否收下，可能已经送达：{Short(said)}", Over: true)
+        return codes.Contains(0) ? DeliveryResult.Accepted
+            : codes.Count == 0 ? new($"机器人没有说明是否收下，可能已经送达：{Shorten(responseText)}", Over: true)
             // -1 is "busy". Any other code names a fault in the address, the key, the keyword or the text, which lasts until somebody fixes it.
-            : new($"机器人没有收下：{Short(said)}", Over: !codes.Contains(-1));
+            : new($"机器人没有收下：{Shorten(responseText)}", Over: !codes.Contains(-1));
     }
 
-    private DeliveryResult? Refused(HttpResponseMessage answer, string who)
+    private DeliveryResult? CheckStatus(HttpResponseMessage answer, string receiverName)
     {
         var status = (int)answer.StatusCode;
         if (
             answer.StatusCode == HttpStatusCode.TooManyRequests
             || answer.StatusCode == HttpStatusCode.ServiceUnavailable && answer.Headers.RetryAfter is not null
         )
-            return new($"{who}说发得太快", PauseOf(answer));
+            return new($"{receiverName}说发得太快", PauseOf(answer));
         return status switch
         {
             < 300 => null,
-            < 400 => new($"{who}答复 {status}，要转到{answer.Headers.Location?.Host ?? "别处"}。请把通道的地址改成最终的地址", Over: true),
+            < 400 => new($"{receiverName}答复 {status}，要转到{answer.Headers.Location?.Host ?? "别处"}。请把通道的地址改成最终的地址", Over: true),
             // A time-out or "too early" is temporary. Other 4xx refusals are the same each time (RFC 9110, 15.5).
-            408 or 425 or >= 500 => new($"{who}答复 {status}"),
-            _ => new($"{who}答复 {status}", Over: true),
+            408 or 425 or >= 500 => new($"{receiverName}答复 {status}"),
+            _ => new($"{receiverName}答复 {status}", Over: true),
         };
     }
 
     // WeCom and DingTalk say errcode, Feishu code (older ones StatusCode); 0 when the message was taken.
-    private static List<long> CodesIn(string answer)
+    private static List<long> ReadRobotCodes(string answer)
     {
-        using var json = Json(answer);
-        var said = json?.RootElement.EnumerateObject().Where(field => RobotCodes.Contains(field.Name) && field.Value.ValueKind == JsonValueKind.Number);
-        return [.. (said ?? []).Select(field => field.Value.TryGetInt64(out var code) ? code : -1)];
+        using var json = TryParseObject(answer);
+        var codeFields = json?.RootElement.EnumerateObject().Where(field => RobotCodes.Contains(field.Name) && field.Value.ValueKind == JsonValueKind.Number);
+        return [.. (codeFields ?? []).Select(field => field.Value.TryGetInt64(out var code) ? code : -1)];
     }
 
     // Null when the answer is no JSON object.
-    private static JsonDocument? Json(string answer)
+    private static JsonDocument? TryParseObject(string answer)
     {
         try
         {
@@ -242,7 +242,7 @@ internal sealed partial class MessageSender : IDisposable
     private TimeSpan PauseOf(HttpResponseMessage answer)
     {
         // Feishu says in a header of its own how many seconds are left.
-        var asked = answer.Headers.RetryAfter?.Delta
+        var requestedPause = answer.Headers.RetryAfter?.Delta
             ?? answer.Headers.RetryAfter?.Date - clock.GetUtcNow()
             ?? (
                 answer.Headers.TryGetValues("x-ogw-ratelimit-reset", out var left)
@@ -250,20 +250,20 @@ internal sealed partial class MessageSender : IDisposable
                     ? TimeSpan.FromSeconds(Math.Clamp(seconds, 0, LongestPause.TotalSeconds))
                     : UsualPause
             );
-        return asked < TimeSpan.FromSeconds(1) ? UsualPause
-            : asked < LongestPause ? asked
+        return requestedPause < TimeSpan.FromSeconds(1) ? UsualPause
+            : requestedPause < LongestPause ? requestedPause
             : LongestPause;
     }
 
     // JSON may write 成功 as \u6210\u529f.
-    private static string Unescaped(string said) => Escaped().Replace(said, found => ((char)Convert.ToInt32(found.Groups[1].Value, 16)).ToString());
+    private static string UnescapeUnicode(string text) => Escaped().Replace(text, found => ((char)Convert.ToInt32(found.Groups[1].Value, 16)).ToString());
 
-    private static string Short(string said) =>
-        said.Length switch
+    private static string Shorten(string text) =>
+        text.Length switch
         {
             0 => "（空）",
-            > 200 => said[..200],
-            _ => said,
+            > 200 => text[..200],
+            _ => text,
         };
 
     [GeneratedRegex(@"\\u([0-9a-fA-F]{4})")]
@@ -275,11 +275,11 @@ internal static class RobotSignature
 {
     /// <summary>DingTalk: HMAC-SHA256 over "timestamp LF key" with the key, Base64. The timestamp is in milliseconds.</summary>
     public static string DingTalk(long milliseconds, string key) =>
-        Convert.ToBase64String(HMACSHA256.HashData(Encoding.UTF8.GetBytes(key), Encoding.UTF8.GetBytes(Said(milliseconds, key))));
+        Convert.ToBase64String(HMACSHA256.HashData(Encoding.UTF8.GetBytes(key), Encoding.UTF8.GetBytes(BuildStringToSign(milliseconds, key))));
 
     /// <summary>Feishu: HMAC-SHA256 over nothing with "timestamp LF key" as the key, Base64. The timestamp is in seconds.</summary>
     public static string Feishu(long seconds, string key) =>
-        Convert.ToBase64String(HMACSHA256.HashData(Encoding.UTF8.GetBytes(Said(seconds, key)), ReadOnlySpan<byte>.Empty));
+        Convert.ToBase64String(HMACSHA256.HashData(Encoding.UTF8.GetBytes(BuildStringToSign(seconds, key)), ReadOnlySpan<byte>.Empty));
 
-    private static string Said(long time, string key) => string.Create(CultureInfo.InvariantCulture, $"{time}\n{key}");
+    private static string BuildStringToSign(long time, string key) => string.Create(CultureInfo.InvariantCulture, $"{time}\n{key}");
 }

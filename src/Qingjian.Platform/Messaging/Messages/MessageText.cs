@@ -4,17 +4,17 @@ namespace Qingjian.Platform.Messaging.Messages;
 internal static partial class MessageText
 {
     /// <summary>Longest template, so that it stays within three text messages.</summary>
-    public const int Longest = 160;
+    public const int MaxTemplateLength = 160;
 
     /// <summary>Most characters of 简称, 序号, 日期 and 时刻.</summary>
-    public const int Short = 6;
+    public const int MaxShortLength = 6;
 
     /// <summary>Stands for a number where a matter has none and the text needs one.</summary>
     public const string NoNumber = "无";
 
-    public const string Usual = "【清鉴】{类别}（{级别}）{编号}，{时间}。请登录平台查看办理。";
+    public const string DefaultTemplate = "【清鉴】{类别}（{级别}）{编号}，{时间}。请登录平台查看办理。";
 
-    private static readonly string[] Places = ["类别", "级别", "编号", "时间", "简称", "序号", "日期", "时刻"];
+    private static readonly string[] Placeholders = ["类别", "级别", "编号", "时间", "简称", "序号", "日期", "时刻"];
 
     public static string Fill(string template, MessageKind kind, OutsideNotice notice, DateTimeOffset at) =>
         Place()
@@ -22,10 +22,10 @@ internal static partial class MessageText
                 {
                     "类别" => kind.Name,
                     "简称" => kind.ShortNameOf(notice),
-                    "序号" => Serial(notice.Number),
+                    "序号" => ToSerial(notice.Number),
                     "日期" => BeijingTime.ClockOf(at).ToString("M月d日", CultureInfo.InvariantCulture),
                     "时刻" => BeijingTime.ClockOf(at).ToString("HH:mm", CultureInfo.InvariantCulture),
-                    "级别" => MessageLevel.WordOf(notice.Level),
+                    "级别" => MessageLevel.Describe(notice.Level),
                     "编号" => notice.Number,
                     "时间" => BeijingTime.ClockOf(at).ToString("M月d日HH:mm", CultureInfo.InvariantCulture),
                     _ => place.Value,
@@ -33,16 +33,16 @@ internal static partial class MessageText
 
     /// <summary>The end of a number, by which the search finds the matter: 00023 of 督〔2026〕00023号. A number that does not end in digits is used whole if it is
     /// short.</summary>
-    public static string Serial(string number) =>
+    public static string ToSerial(string number) =>
         Ending().Match(number) is { Success: true } ending ? (ending.Groups[1].Length > 1 ? ending.Groups[1].Value : ending.Value)
-        : number.Length is > 0 and <= Short ? number
+        : number.Length is > 0 and <= MaxShortLength ? number
         : NoNumber;
 
     /// <summary>An example notice, with a number in the form that orders have.</summary>
-    public static OutsideNotice Example(string kind, DateTimeOffset at) => new(kind, "yellow", $"督〔{BeijingTime.DayOf(at).Year}〕00001号", "", null, []);
+    public static OutsideNotice CreateExample(string kind, DateTimeOffset at) => new(kind, "yellow", $"督〔{BeijingTime.DayOf(at).Year}〕00001号", "", null, []);
 
     /// <summary>Builds what a channel sends: the text with the channel's signature, or the values for its template.</summary>
-    public static string For(MessageChannel channel, string template, MessageKind kind, OutsideNotice notice, DateTimeOffset at) =>
+    public static string BuildForChannel(MessageChannel channel, string template, MessageKind kind, OutsideNotice notice, DateTimeOffset at) =>
         MessageChannel.HasTemplate(channel.Kind)
             ? TemplateParameters.Fill(channel.Settings.Parameters, kind, notice, at)
             : Sign(Fill(template, kind, notice, at), channel.Settings.Signature);
@@ -51,24 +51,24 @@ internal static partial class MessageText
     public static string Sign(string text, string signature) => signature.Length == 0 ? text : $"【{signature}】{Signature().Replace(text, "", 1)}";
 
     /// <summary>The valid placeholders, as users write them.</summary>
-    public static string Known => string.Join("、", Places.Select(place => $"{{{place}}}"));
+    public static string KnownPlaceholders => string.Join("、", Placeholders.Select(place => $"{{{place}}}"));
 
     /// <summary>Lists the placeholders in a text that are not valid.</summary>
-    public static IReadOnlyList<string> Unknown(string text) =>
-        [.. Place().Matches(text).Where(place => !Places.Contains(place.Groups[1].Value)).Select(place => place.Value).Distinct()];
+    public static IReadOnlyList<string> FindUnknownPlaceholders(string text) =>
+        [.. Place().Matches(text).Where(place => !Placeholders.Contains(place.Groups[1].Value)).Select(place => place.Value).Distinct()];
 
     /// <summary>What is wrong with a template, or the template trimmed.</summary>
     public static Outcome<string> Check(string text)
     {
         var trimmed = text.Trim();
-        if (trimmed.Length is 0 or > Longest)
-            return Refusal.OfField("template-length", "text", $"模板须为1到{Longest}个字。");
-        var unknown = Unknown(trimmed);
+        if (trimmed.Length is 0 or > MaxTemplateLength)
+            return Refusal.OfField("template-length", "text", $"模板须为1到{MaxTemplateLength}个字。");
+        var unknown = FindUnknownPlaceholders(trimmed);
         if (unknown.Count > 0)
             return Refusal.OfField(
                 "template-place",
                 "text",
-                $"模板里只能用{Known}；不认识{string.Join("、", unknown)}。外发消息不带案情、" + $"企业名称和数值。"
+                $"模板里只能用{KnownPlaceholders}；不认识{string.Join("、", unknown)}。外发消息不带案情、" + $"企业名称和数值。"
             );
         if (!trimmed.Contains("登录", StringComparison.Ordinal))
             return Refusal.OfField("template-sign-in", "text", "模板须请收件人登录平台查看，例如“请登录平台查看办理”。");

@@ -85,7 +85,7 @@ public static class MessageLevel
             _ => 0,
         };
 
-    public static string WordOf(string level) =>
+    public static string Describe(string level) =>
         level switch
         {
             "blue" => "蓝色",

@@ -35,21 +35,21 @@ public sealed record MessageKind(string Code, string Name)
     /// <summary>The permission needed to choose this kind; null for everybody.</summary>
     internal Permission? Only { get; init; }
 
-    /// <summary>Its name in at most <see cref="MessageText.Short"/> characters, for text services that allow a variable no more.</summary>
-    internal string ShortName { get; init; } = Name[..Math.Min(Name.Length, MessageText.Short)];
+    /// <summary>Its name in at most <see cref="MessageText.MaxShortLength"/> characters, for text services that allow a variable no more.</summary>
+    internal string ShortName { get; init; } = Name[..Math.Min(Name.Length, MessageText.MaxShortLength)];
 
     /// <summary>The kind of the alarms about the installation itself, which are sent even while the clock is held.</summary>
     internal const string SystemAlarm = "system.alarm";
 
     /// <summary>What the number of a notice ends in when its matter is over. A short variable has no room for it, so the short name says it.</summary>
-    internal const string Ended = "已解除";
+    internal const string EndedSuffix = "已解除";
 
     /// <summary>The short name of a notice whose matter has ended; null for a kind that has none.</summary>
     internal string? ShortNameWhenEnded { get; init; }
 
-    internal string ShortNameOf(OutsideNotice notice) => notice.Number.EndsWith(Ended, StringComparison.Ordinal) ? ShortNameWhenEnded ?? ShortName : ShortName;
+    internal string ShortNameOf(OutsideNotice notice) => notice.Number.EndsWith(EndedSuffix, StringComparison.Ordinal) ? ShortNameWhenEnded ?? ShortName : ShortName;
 
-    internal static MessageKind Among(IEnumerable<MessageKind> kinds, string code) => kinds.FirstOrDefault(kind => kind.Code == code) ?? new(code, "提醒");
+    internal static MessageKind FindByCode(IEnumerable<MessageKind> kinds, string code) => kinds.FirstOrDefault(kind => kind.Code == code) ?? new(code, "提醒");
 
     internal bool IsFor(Caller caller) => Only is not { } permission || caller.May(permission);
 }

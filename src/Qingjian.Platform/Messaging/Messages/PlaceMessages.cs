@@ -27,7 +27,7 @@ internal sealed class PlaceMessages(
         var subscriptions = (await db.Subscriptions.AsNoTracking().ToListAsync(ct)).FindAll(each => channels.ContainsKey(each.ChannelId));
         List<AuditRecord> audits = [];
         foreach (var fact in messages)
-            if (await Place(fact, channels, subscriptions.FindAll(each => each.Wants(fact)), ct) is { } audit)
+            if (await QueueMessages(fact, channels, subscriptions.FindAll(each => each.Wants(fact)), ct) is { } audit)
                 audits.Add(audit);
         if (audits.Count == 0)
             return;
@@ -35,37 +35,37 @@ internal sealed class PlaceMessages(
         live.Raise("messages");
     }
 
-    private async Task<AuditRecord?> Place(
+    private async Task<AuditRecord?> QueueMessages(
         OutsideNotice fact,
         Dictionary<string, MessageChannel> channels,
         List<MessageSubscription> subscribed,
         CancellationToken ct
     )
     {
-        var ended = await posts.Among([.. subscribed.Select(each => each.PostId).OfType<string>()], ct);
-        var wanted = subscribed
-            .Where(each => each.PostId is null || !ended.Contains(each.PostId))
+        var endedPosts = await posts.FindEnded([.. subscribed.Select(each => each.PostId).OfType<string>()], ct);
+        var recipients = subscribed
+            .Where(each => each.PostId is null || !endedPosts.Contains(each.PostId))
             .Select(each => (Channel: channels[each.ChannelId], each.Contact, each.Address, Subscription: (string?)each.Id))
-            .Concat(await Named(fact, channels.Values, ct))
+            .Concat(await ListEnterpriseRecipients(fact, channels.Values, ct))
             .DistinctBy(each => (each.Channel.Id, each.Address))
             .ToList();
-        if (wanted.Count == 0)
+        if (recipients.Count == 0)
             return null;
-        var kind = MessageKind.Among(kinds, fact.Kind);
-        var template = (await db.Templates.AsNoTracking().FirstOrDefaultAsync(each => each.Kind == fact.Kind, ct))?.Text ?? MessageText.Usual;
+        var kind = MessageKind.FindByCode(kinds, fact.Kind);
+        var template = (await db.Templates.AsNoTracking().FirstOrDefaultAsync(each => each.Kind == fact.Kind, ct))?.Text ?? MessageText.DefaultTemplate;
         List<object> messages = [];
-        foreach (var (channel, contact, address, subscription) in wanted)
+        foreach (var (channel, contact, address, subscription) in recipients)
         {
-            var linked = channel.Kind == ChannelKind.WeComApp || (channel.Kind == ChannelKind.Email && fact.PostId is not null);
-            var text = MessageText.For(channel, template, kind, fact, db.Now) + (linked ? LinkTo(fact) : "");
-            messages.Add(New(channel, contact, address, fact, text, db.Now, subscription));
+            var withLink = channel.Kind == ChannelKind.WeComApp || (channel.Kind == ChannelKind.Email && fact.PostId is not null);
+            var text = MessageText.BuildForChannel(channel, template, kind, fact, db.Now) + (withLink ? LinkTo(fact) : "");
+            messages.Add(CreateMessage(channel, contact, address, fact, text, db.Now, subscription));
         }
         db.AddRange(messages);
-        return new("message.place", "message", fact.Number, $"{kind.Name}{fact.Number}：外发消息{wanted.Count}条待发") { Rows = messages };
+        return new("message.place", "message", fact.Number, $"{kind.Name}{fact.Number}：外发消息{recipients.Count}条待发") { Rows = messages };
     }
 
     // The people of the enterprise itself need no subscription.
-    private async Task<IEnumerable<(MessageChannel Channel, string Contact, string Address, string? Subscription)>> Named(
+    private async Task<IEnumerable<(MessageChannel Channel, string Contact, string Address, string? Subscription)>> ListEnterpriseRecipients(
         OutsideNotice notice,
         IEnumerable<MessageChannel> channels,
         CancellationToken ct
@@ -74,7 +74,7 @@ internal sealed class PlaceMessages(
         var applications = channels.Where(channel => channel.Kind == ChannelKind.WeComApp).ToList();
         if (applications.Count == 0 || notice.EnterpriseId is not { } enterprise || !notice.To.Contains("enterprise"))
             return [];
-        var people = await contacts.Of(enterprise, ct);
+        var people = await contacts.ListContacts(enterprise, ct);
         return applications.SelectMany(channel => people.Select(person => (channel, person.Name, person.WeCom, (string?)null)));
     }
 
@@ -83,7 +83,7 @@ internal sealed class PlaceMessages(
             ? $"\n{site.TrimEnd('/')}{path}"
             : "";
 
-    public static OutsideMessage New(
+    public static OutsideMessage CreateMessage(
         MessageChannel channel,
         string contact,
         string address,
@@ -94,7 +94,7 @@ internal sealed class PlaceMessages(
         bool test = false
     )
     {
-        var leave = test ? now : QuietHours.Leave(now, channel, notice.Level);
+        var sendAt = test ? now : QuietHours.GetSendTime(now, channel, notice.Level);
         return new OutsideMessage
         {
             Id = NewId.Make(),
@@ -111,9 +111,9 @@ internal sealed class PlaceMessages(
             Address = address,
             Text = text,
             Test = test,
-            State = leave > now ? MessageState.Held : MessageState.Waiting,
+            State = sendAt > now ? MessageState.Held : MessageState.Waiting,
             MadeAt = now,
-            NextAt = leave,
+            NextAt = sendAt,
         };
     }
 }

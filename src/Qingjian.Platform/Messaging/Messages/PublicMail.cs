@@ -26,10 +26,10 @@ public sealed class PublicMail
     internal PublicMail(PlatformDb db, MessageSender sender) => (this.db, this.sender) = (db, sender);
 
     /// <summary>Whether somebody has set up a mail channel and switched it on.</summary>
-    public Task<bool> IsThere(CancellationToken ct) => db.Channels.AnyAsync(channel => channel.Enabled && channel.Kind == ChannelKind.Email, ct);
+    public Task<bool> IsAvailable(CancellationToken ct) => db.Channels.AnyAsync(channel => channel.Enabled && channel.Kind == ChannelKind.Email, ct);
 
     /// <summary>The mail address that somebody typed, or null.</summary>
-    public static string? Read(string? typed) =>
+    public static string? ParseAddress(string? typed) =>
         MailboxAddress.TryParse(typed?.Trim() ?? "", out var box)
         && box.Address is { Length: <= 200 } address
         && address.IndexOf('@') is > 0 and var at
@@ -38,7 +38,7 @@ public sealed class PublicMail
             : null;
 
     /// <summary>Sends one mail now.</summary>
-    /// <param name="address">As <see cref="Read"/> gave it.</param>
+    /// <param name="address">As <see cref="ParseAddress"/> gave it.</param>
     /// <param name="subject">Stands in the subject.</param>
     /// <param name="text">Plain text.</param>
     /// <param name="ct">Cancels.</param>
@@ -46,7 +46,7 @@ public sealed class PublicMail
     {
         if (await db.Channels.AsNoTracking().FirstOrDefaultAsync(each => each.Enabled && each.Kind == ChannelKind.Email, ct) is not { } channel)
             return Posted.Later;
-        var mail = PlaceMessages.New(channel, "", address, new("public", "", subject, "", null, []), text, db.Now, null, test: true);
+        var mail = PlaceMessages.CreateMessage(channel, "", address, new("public", "", subject, "", null, []), text, db.Now, null, test: true);
         var answer = await sender.Deliver(channel, mail, ct);
         return answer.Fault is null ? Posted.Taken
             : answer.Over ? Posted.Never

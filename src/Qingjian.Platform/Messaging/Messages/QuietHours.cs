@@ -4,9 +4,9 @@ namespace Qingjian.Platform.Messaging.Messages;
 internal static class QuietHours
 {
     /// <summary>When a message may be sent: the given instant itself if it is outside the quiet hours or the level is exempt.</summary>
-    public static DateTimeOffset Leave(DateTimeOffset at, MessageChannel channel, string level)
+    public static DateTimeOffset GetSendTime(DateTimeOffset at, MessageChannel channel, string level)
     {
-        if (Read(channel.QuietFrom) is not { } from || Read(channel.QuietTo) is not { } to || from == to)
+        if (ParseTime(channel.QuietFrom) is not { } from || ParseTime(channel.QuietTo) is not { } to || from == to)
             return at;
         if (channel.QuietPasses != "none" && MessageLevel.Rank(level) >= MessageLevel.Rank(channel.QuietPasses))
             return at;
@@ -19,6 +19,6 @@ internal static class QuietHours
     }
 
     /// <summary>HH:mm, or null.</summary>
-    public static TimeOnly? Read(string? text) =>
+    public static TimeOnly? ParseTime(string? text) =>
         TimeOnly.TryParseExact(text, "HH:mm", CultureInfo.InvariantCulture, DateTimeStyles.None, out var time) ? time : null;
 }

@@ -12,7 +12,7 @@ internal static class Receipts
     private const int LongestBody = 1 << 20;
 
     // Carriers report within 72 hours.
-    private static readonly TimeSpan Latest = TimeSpan.FromDays(4);
+    private static readonly TimeSpan ReportWindow = TimeSpan.FromDays(4);
 
     /// <summary>The acknowledgement that the services expect: Aliyun a number in code, Tencent a 0 in result.</summary>
     [StableSchema("ReceiptAnswer")]
@@ -30,7 +30,7 @@ internal static class Receipts
 
     /// <summary>The address that the administrator enters at the gateway, relative to the installation's address; null when the channel has no key that can be
     /// decrypted.</summary>
-    public static string? PathOf(MessageChannel channel, SecretBox box) => KeyOf(channel, box) is { } key ? $"/api/messages/receipts/{channel.Id}/{key}" : null;
+    public static string? PathOf(MessageChannel channel, SecretBox box) => DecryptKey(channel, box) is { } key ? $"/api/messages/receipts/{channel.Id}/{key}" : null;
 
     [Signals("messages")]
     private static async Task<Outcome<Heard>> Handle(string channelId, string key, HttpRequest request, PlatformDb db, CallerContext caller, SecretBox box, CancellationToken ct)
@@ -39,15 +39,15 @@ internal static class Receipts
         var channel = await db.Channels.AsNoTracking().FirstOrDefaultAsync(c => c.Id == channelId, ct);
         if (
             channel is null
-            || KeyOf(channel, box) is not { } own
-            || !CryptographicOperations.FixedTimeEquals(Encoding.UTF8.GetBytes(own), Encoding.UTF8.GetBytes(key))
+            || DecryptKey(channel, box) is not { } storedKey
+            || !CryptographicOperations.FixedTimeEquals(Encoding.UTF8.GetBytes(storedKey), Encoding.UTF8.GetBytes(key))
         )
             return Refusal.NotFound;
         using var body = new MemoryStream();
         await request.Body.CopyToAsync(body, ct);
         var reports = DeliveryReport.Read(EncodedText.Read(body.ToArray()) ?? "", channel.Kind, channel.Settings.Delivered);
 
-        var since = db.Now - Latest;
+        var since = db.Now - ReportWindow;
         var sent = await db.Messages.Where(m => m.ChannelId == channelId && m.State == MessageState.Sent && m.SentAt > since).ToListAsync(ct);
         foreach (var report in reports)
             // A report about a message that is already settled, or that another program sent, matches nothing. It is still acknowledged, so that the gateway
@@ -71,7 +71,7 @@ internal static class Receipts
         return new AuditRecord("message.undelivered", "message", message.Id, $"{message.Number} 经{message.ChannelName}没有送达手机") { Reason = message.Fault };
     }
 
-    private static string? KeyOf(MessageChannel channel, SecretBox box)
+    private static string? DecryptKey(MessageChannel channel, SecretBox box)
     {
         try
         {

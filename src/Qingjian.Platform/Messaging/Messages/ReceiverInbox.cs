@@ -15,7 +15,7 @@ internal sealed class ReceiverInbox(PlatformDb db, Certificates certificates, Ti
         if (box != InboxBox.Todo || !db.Caller.May(Permission.ManageSettings))
             return InboxSlice.Empty;
         var lines = (await db.Channels.AsNoTracking().Where(channel => channel.Enabled).ToListAsync(ct))
-            .Select(channel => (Channel: channel, Warning: certificates.WarningOf(channel.Host)))
+            .Select(channel => (Channel: channel, Warning: certificates.DescribeWarning(channel.Host)))
             .Where(each => each.Warning is not null)
             .DistinctBy(each => each.Channel.Host)
             .Select(each => new InboxItem(
@@ -25,7 +25,7 @@ internal sealed class ReceiverInbox(PlatformDb db, Certificates certificates, Ti
                 "更换证书或者地址",
                 each.Channel.Name,
                 clock.GetUtcNow(),
-                certificates.Of(each.Channel.Host)!.Until,
+                certificates.Find(each.Channel.Host)!.Until,
                 "待处理",
                 "/messages/channels"
             ))

@@ -3,7 +3,7 @@ namespace Qingjian.Platform.Messaging.Messages;
 /// <summary>Providers issue a robot's address with its key inside, and whoever has it can write to the group. So the key is cut out and sealed.</summary>
 internal static partial class RobotAddress
 {
-    private const string Place = "{密钥}";
+    private const string KeyPlaceholder = "{密钥}";
 
     /// <summary>Returns the address with a placeholder for the key, and the key; the key is null if the address contains none.</summary>
     public static (string Url, string? Key) Split(ChannelKind kind, string url)
@@ -16,13 +16,13 @@ internal static partial class RobotAddress
             _ => null,
         };
         return pattern?.Match(url) is { Success: true } key
-            ? (string.Concat(url.AsSpan(0, key.Index), Place, url.AsSpan(key.Index + key.Length)), Uri.UnescapeDataString(key.Value))
+            ? (string.Concat(url.AsSpan(0, key.Index), KeyPlaceholder, url.AsSpan(key.Index + key.Length)), Uri.UnescapeDataString(key.Value))
             : (url, null);
     }
 
     /// <summary>Whether a provider's address lacks both the key and a placeholder for it.</summary>
     public static bool LacksKey(ChannelKind kind, string url) =>
-        Makers().IsMatch(url) && !url.Contains(Place, StringComparison.Ordinal) && Split(kind, url).Key is null;
+        ProviderAddress().IsMatch(url) && !url.Contains(KeyPlaceholder, StringComparison.Ordinal) && Split(kind, url).Key is null;
 
     [GeneratedRegex("(?<=[?&]key=)[^&{}]+")]
     private static partial Regex WeCom();
@@ -34,5 +34,5 @@ internal static partial class RobotAddress
     private static partial Regex Feishu();
 
     [GeneratedRegex("^https://(?:qyapi\\.weixin\\.qq\\.com|oapi\\.dingtalk\\.com|open\\.feishu\\.cn)/")]
-    private static partial Regex Makers();
+    private static partial Regex ProviderAddress();
 }

@@ -22,15 +22,15 @@ internal sealed class SendMessages(
 ) : BackgroundService
 {
     /// <summary>The name of this service's lease.</summary>
-    public const string Work = "messages";
-    private static readonly TimeSpan LookAgain = TimeSpan.FromSeconds(5);
-    private readonly SemaphoreSlim one = new(1, 1);
+    public const string LeaseName = "messages";
+    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(5);
+    private readonly SemaphoreSlim gate = new(1, 1);
 
     // Each channel sends one message at a time, and all channels run in parallel, so a slow receiver delays nobody else.
-    private readonly Dictionary<string, Task> underWay = [];
+    private readonly Dictionary<string, Task> sendingByChannel = [];
 
     protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
-        node.Plays(NodeRoles.Worker) ? leases.Hold(Work, KeepSending, stoppingToken) : Task.CompletedTask;
+        node.HasAnyRole(NodeRoles.Worker) ? leases.Hold(LeaseName, KeepSending, stoppingToken) : Task.CompletedTask;
 
     private async Task KeepSending(CancellationToken ct)
     {
@@ -38,8 +38,8 @@ internal sealed class SendMessages(
         {
             try
             {
-                await Begin(ct);
-                await database.Committed.Messages.Wait(LookAgain, ct);
+                await StartDueSends(ct);
+                await database.Committed.Messages.Wait(PollInterval, ct);
             }
             catch (OperationCanceledException) when (ct.IsCancellationRequested)
             {
@@ -48,23 +48,23 @@ internal sealed class SendMessages(
             catch (Exception fault)
             {
                 log.LogError(fault, "Messages could not be sent; trying again.");
-                await Task.Delay(LookAgain, ct).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+                await Task.Delay(PollInterval, ct).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             }
         }
-        await Task.WhenAll(underWay.Values);
+        await Task.WhenAll(sendingByChannel.Values);
     }
 
     /// <summary>Tries every message that is due now, and returns when all attempts have finished.</summary>
     public async Task Step(CancellationToken ct)
     {
-        while (await Begin(ct) is { Count: > 0 } sending)
+        while (await StartDueSends(ct) is { Count: > 0 } sending)
             await Task.WhenAll(sending);
     }
 
     // Starts the next message of each free channel, and returns all sends in progress.
-    private async Task<List<Task>> Begin(CancellationToken ct)
+    private async Task<List<Task>> StartDueSends(CancellationToken ct)
     {
-        await one.WaitAsync(ct);
+        await gate.WaitAsync(ct);
         try
         {
             await using var scope = scopes.AsSystem();
@@ -73,40 +73,40 @@ internal sealed class SendMessages(
             var due = db.Messages.AsNoTracking().Where(message => message.NextAt != null && message.NextAt <= now);
             if (hold.IsHeld)
                 due = due.Where(message => message.Kind == MessageKind.SystemAlarm);
-            var waiting = await due.Select(message => message.ChannelId).Distinct().ToListAsync(ct);
-            waiting.RemoveAll(channel => underWay.TryGetValue(channel, out var sending) && !sending.IsCompleted);
-            var free = waiting.Count == 0 ? [] : await Free(db, now).Where(channel => waiting.Contains(channel.Id)).AsNoTracking().ToListAsync(ct);
-            foreach (var channel in free)
+            var waitingChannelIds = await due.Select(message => message.ChannelId).Distinct().ToListAsync(ct);
+            waitingChannelIds.RemoveAll(channel => sendingByChannel.TryGetValue(channel, out var sending) && !sending.IsCompleted);
+            var freeChannels = waitingChannelIds.Count == 0 ? [] : await QueryFreeChannels(db, now).Where(channel => waitingChannelIds.Contains(channel.Id)).AsNoTracking().ToListAsync(ct);
+            foreach (var channel in freeChannels)
             {
                 // In a long queue the most urgent message goes first.
                 var row = due.Where(message => message.ChannelId == channel.Id).OrderByDescending(message => message.Level == "red");
                 if (await row.ThenBy(message => message.NextAt).Select(message => message.Id).FirstOrDefaultAsync(ct) is { } next)
-                    _ = LookAfter(underWay[channel.Id] = Carry(channel, next, ct), MessageChannel.PaceOf(channel.Kind));
+                    _ = WakeAfterSend(sendingByChannel[channel.Id] = TrySend(channel, next, ct), MessageChannel.GetMinInterval(channel.Kind));
             }
-            return [.. underWay.Values.Where(sending => !sending.IsCompleted)];
+            return [.. sendingByChannel.Values.Where(sending => !sending.IsCompleted)];
         }
         finally
         {
-            one.Release();
+            gate.Release();
         }
     }
 
-    private static IQueryable<MessageChannel> Free(PlatformDb db, DateTimeOffset now)
+    private static IQueryable<MessageChannel> QueryFreeChannels(PlatformDb db, DateTimeOffset now)
     {
         // No pause is that long, so the clock was ahead when it began.
-        var impossible = now + 2 * MessageSender.LongestPause;
-        return db.Channels.Where(channel => channel.FreeAt == null || channel.FreeAt <= now || channel.FreeAt > impossible);
+        var latestPlausible = now + 2 * MessageSender.LongestPause;
+        return db.Channels.Where(channel => channel.FreeAt == null || channel.FreeAt <= now || channel.FreeAt > latestPlausible);
     }
 
     // Wakes the sending loop once the channel is free again, since it may have more messages.
-    private async Task LookAfter(Task sending, TimeSpan pace)
+    private async Task WakeAfterSend(Task sending, TimeSpan pace)
     {
         await sending;
         await Task.Delay(pace);
         database.Committed.Messages.Ring();
     }
 
-    private async Task Carry(MessageChannel channel, string id, CancellationToken ct)
+    private async Task TrySend(MessageChannel channel, string id, CancellationToken ct)
     {
         try
         {
@@ -119,7 +119,7 @@ internal sealed class SendMessages(
         catch (Exception fault)
         {
             log.LogError(fault, "What came of a message could not be written; it is taken again after its lease.");
-            await Task.Delay(LookAgain, ct).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await Task.Delay(PollInterval, ct).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 
@@ -130,8 +130,8 @@ internal sealed class SendMessages(
         var now = clock.GetUtcNow();
         // Another program of the same installation may be sending too: the first to advance the robot's next sending time and the message's lease gets the
         // message.
-        DateTimeOffset? free = now + MessageChannel.PaceOf(channel.Kind);
-        if (free > now && await Free(db, now).Where(c => c.Id == channel.Id).ExecuteUpdateAsync(set => set.SetProperty(c => c.FreeAt, free), ct) == 0)
+        DateTimeOffset? freeAt = now + MessageChannel.GetMinInterval(channel.Kind);
+        if (freeAt > now && await QueryFreeChannels(db, now).Where(c => c.Id == channel.Id).ExecuteUpdateAsync(set => set.SetProperty(c => c.FreeAt, freeAt), ct) == 0)
             return;
         DateTimeOffset? lease = now.AddSeconds(options.Value.AnswerSeconds * 3);
         if (
@@ -141,59 +141,59 @@ internal sealed class SendMessages(
         )
             return;
         var message = await db.Messages.SingleAsync(m => m.Id == id, ct);
-        var came =
-            await ReceiverLeft(message, db, scope.ServiceProvider, ct) ? new DeliveryResult("接收人已经不在这个岗位，或者换了接收账号，不再发送", Over: true)
+        var result =
+            await HasReceiverLeft(message, db, scope.ServiceProvider, ct) ? new DeliveryResult("接收人已经不在这个岗位，或者换了接收账号，不再发送", Over: true)
             : channel.Enabled ? await sender.Deliver(channel, message, ct)
             : new DeliveryResult("通道已停用");
         now = clock.GetUtcNow();
-        if (came.Pause is { } pause)
+        if (result.Pause is { } pause)
         {
-            free = now + pause;
-            await db.Channels.Where(c => c.Id == channel.Id).ExecuteUpdateAsync(set => set.SetProperty(c => c.FreeAt, free), ct);
+            freeAt = now + pause;
+            await db.Channels.Where(c => c.Id == channel.Id).ExecuteUpdateAsync(set => set.SetProperty(c => c.FreeAt, freeAt), ct);
         }
-        await db.Commit(Settle(message, channel, came, now, options.Value.Waits), ct);
+        await db.Commit(Settle(message, channel, result, now, options.Value.Waits), ct);
     }
 
     // The recipient's last day may have passed while the message waited for the quiet hours to end or for another attempt.
-    private static async Task<bool> ReceiverLeft(OutsideMessage message, PlatformDb db, IServiceProvider services, CancellationToken ct)
+    private static async Task<bool> HasReceiverLeft(OutsideMessage message, PlatformDb db, IServiceProvider services, CancellationToken ct)
     {
         if (message.Test)
             return false;
         if (message.SubscriptionId is { } id)
             return await db.Subscriptions.Where(each => each.Id == id).Select(each => each.PostId).FirstOrDefaultAsync(ct) is { } post
-                && (await services.GetRequiredService<IEndedPosts>().Among([post], ct)).Count > 0;
+                && (await services.GetRequiredService<IEndedPosts>().FindEnded([post], ct)).Count > 0;
         return message is { ChannelKind: ChannelKind.WeComApp, EnterpriseId: { } firm }
-            && (await services.GetRequiredService<IEnterpriseContacts>().Of(firm, ct)).All(contact => contact.WeCom != message.Address);
+            && (await services.GetRequiredService<IEnterpriseContacts>().ListContacts(firm, ct)).All(contact => contact.WeCom != message.Address);
     }
 
     /// <summary>What an attempt leads to: sent, tried again later, or dead.</summary>
-    internal static AuditRecord Settle(OutsideMessage message, MessageChannel channel, DeliveryResult came, DateTimeOffset now, int[] waits)
+    internal static AuditRecord Settle(OutsideMessage message, MessageChannel channel, DeliveryResult result, DateTimeOffset now, int[] waits)
     {
-        message.Fault = came.Fault;
-        if (came.Pause is { } pause && !message.Test)
+        message.Fault = result.Fault;
+        if (result.Pause is { } pause && !message.Test)
         {
-            (message.State, message.NextAt) = (MessageState.Retrying, QuietHours.Leave(now + pause, channel, message.Level));
-            return new AuditRecord("message.pause", "message", message.Id, $"{message.Number} 经{message.ChannelName}暂缓，对方限制发送速度") { Reason = came.Fault };
+            (message.State, message.NextAt) = (MessageState.Retrying, QuietHours.GetSendTime(now + pause, channel, message.Level));
+            return new AuditRecord("message.pause", "message", message.Id, $"{message.Number} 经{message.ChannelName}暂缓，对方限制发送速度") { Reason = result.Fault };
         }
         message.Attempts++;
-        if (came.Fault is null)
+        if (result.Fault is null)
         {
-            (message.State, message.SentAt, message.NextAt, message.Reference) = (MessageState.Sent, now, null, came.Reference);
+            (message.State, message.SentAt, message.NextAt, message.Reference) = (MessageState.Sent, now, null, result.Reference);
             return new AuditRecord("message.send", "message", message.Id, $"{message.Number} 经{message.ChannelName}发出");
         }
-        if (message.Test || came.Over || message.Attempts > waits.Length)
+        if (message.Test || result.Over || message.Attempts > waits.Length)
         {
             (message.State, message.NextAt) = (MessageState.Dead, null);
-            return new AuditRecord("message.dead", "message", message.Id, $"{message.Number} 经{message.ChannelName}发送失败") { Reason = came.Fault };
+            return new AuditRecord("message.dead", "message", message.Id, $"{message.Number} 经{message.ChannelName}发送失败") { Reason = result.Fault };
         }
-        (message.State, message.NextAt) = (MessageState.Retrying, QuietHours.Leave(now.AddSeconds(waits[message.Attempts - 1]), channel, message.Level));
-        return new AuditRecord("message.retry", "message", message.Id, $"{message.Number} 经{message.ChannelName}第{message.Attempts}次未送达") { Reason = came.Fault };
+        (message.State, message.NextAt) = (MessageState.Retrying, QuietHours.GetSendTime(now.AddSeconds(waits[message.Attempts - 1]), channel, message.Level));
+        return new AuditRecord("message.retry", "message", message.Id, $"{message.Number} 经{message.ChannelName}第{message.Attempts}次未送达") { Reason = result.Fault };
     }
 
     /// <inheritdoc />
     public override void Dispose()
     {
-        one.Dispose();
+        gate.Dispose();
         base.Dispose();
     }
 }

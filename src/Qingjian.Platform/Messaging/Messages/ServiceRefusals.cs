@@ -17,16 +17,16 @@ internal enum RefusalSort
 /// dot.</summary>
 internal sealed class ServiceRefusals(IReadOnlyDictionary<string, (string Says, RefusalSort Sort)> known)
 {
-    private static readonly TimeSpan Rest = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan RatePause = TimeSpan.FromMinutes(1);
 
     /// <param name="answer">Has the refusal in <c>Code</c> and <c>Message</c>, as both services write it.</param>
-    public DeliveryResult Of(JsonElement answer) => Of(answer.GetProperty("Code").GetString() ?? "", $"{answer.GetProperty("Message")}");
+    public DeliveryResult ToResult(JsonElement answer) => ToResult(answer.GetProperty("Code").GetString() ?? "", $"{answer.GetProperty("Message")}");
 
-    public DeliveryResult Of(string code, string message)
+    public DeliveryResult ToResult(string code, string message)
     {
         for (var name = code; name.Length > 0; name = name[..Math.Max(0, name.LastIndexOf('.'))])
             if (known.TryGetValue(name, out var refusal))
-                return new($"{refusal.Says}（{code}）", refusal.Sort == RefusalSort.Rate ? Rest : null, refusal.Sort == RefusalSort.Final);
+                return new($"{refusal.Says}（{code}）", refusal.Sort == RefusalSort.Rate ? RatePause : null, refusal.Sort == RefusalSort.Final);
         return new($"对方没有收下：{message}（{code}）", Over: true);
     }
 }

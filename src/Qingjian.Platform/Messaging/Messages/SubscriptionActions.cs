@@ -54,10 +54,10 @@ internal static partial class SubscriptionActions
     private static async Task<Ok<Choices>> List(PlatformDb db, IEnumerable<MessageKind> kinds, CancellationToken ct)
     {
         var channels = await db.Channels.AsNoTracking().OrderBy(c => c.Name).ToListAsync(ct);
-        var found = (await db.Subscriptions.AsNoTracking().OrderBy(s => s.MadeAt).ToListAsync(ct)).Where(s => Visible(s, db.Caller));
+        var found = (await db.Subscriptions.AsNoTracking().OrderBy(s => s.MadeAt).ToListAsync(ct)).Where(s => IsVisibleTo(s, db.Caller));
         return TypedResults.Ok(
             new Choices(
-                [.. channels.Select(c => new Choice(c.Id, c.Name, c.Kind, MessageChannel.WordOf(c.Kind), c.Enabled, c.IsRobot))],
+                [.. channels.Select(c => new Choice(c.Id, c.Name, c.Kind, MessageChannel.DescribeKind(c.Kind), c.Enabled, c.IsRobot))],
                 [.. kinds.Where(kind => kind.IsFor(db.Caller))],
                 [
                     .. found
@@ -67,17 +67,17 @@ internal static partial class SubscriptionActions
                             s.Row.Id,
                             s.Row.ChannelId,
                             s.Channel!.Name,
-                            MessageChannel.WordOf(s.Channel.Kind),
+                            MessageChannel.DescribeKind(s.Channel.Kind),
                             s.Channel.Enabled,
                             s.Row.Level,
-                            LevelWord(s.Row.Level),
+                            DescribeLevel(s.Row.Level),
                             s.Row.Contact,
-                            Mine(s.Row, db.Caller) ? s.Row.Address : MessageRecords.Masked(s.Row.Address),
+                            IsOwnedBy(s.Row, db.Caller) ? s.Row.Address : MessageRecords.MaskAddress(s.Row.Address),
                             s.Row.Division,
                             s.Row.Kinds,
                             s.Row.LeastLevel,
                             s.Row.MadeAt,
-                            Mine(s.Row, db.Caller)
+                            IsOwnedBy(s.Row, db.Caller)
                         )),
                 ]
             )
@@ -101,8 +101,8 @@ internal static partial class SubscriptionActions
             return Refusal.OfField("kind-unknown", "kinds", "请从列表中选择消息类别。");
         if (request.LeastLevel.Length > 0 && MessageLevel.Rank(request.LeastLevel) == 0)
             return Refusal.OfField("level-unknown", "leastLevel", "请从列表中选择级别。");
-        if (AddressFor(channel.Kind, request.Address) is not { } address)
-            return NoAddress(channel.Kind);
+        if (ParseAddress(channel.Kind, request.Address) is not { } address)
+            return RefuseAddress(channel.Kind);
         var caller = db.Caller;
         var group = request.Group?.Trim() is { Length: > 0 and <= 50 } named ? named : null;
         if (group is null && channel.IsRobot)
@@ -135,7 +135,7 @@ internal static partial class SubscriptionActions
 
     private static async Task<Refusal?> Remove(string id, PlatformDb db, CancellationToken ct)
     {
-        if (await db.Subscriptions.FirstOrDefaultAsync(s => s.Id == id, ct) is not { } found || !Visible(found, db.Caller))
+        if (await db.Subscriptions.FirstOrDefaultAsync(s => s.Id == id, ct) is not { } found || !IsVisibleTo(found, db.Caller))
             return Refusal.NotFound;
         db.Subscriptions.Remove(found);
         await db.Commit(new AuditRecord("message.unsubscribe", "message-subscription", id, $"取消消息订阅：{found.Contact}"), ct);
@@ -143,31 +143,31 @@ internal static partial class SubscriptionActions
     }
 
     /// <summary>The address as it will be used; empty for a robot, null when it is missing or wrong.</summary>
-    public static string? AddressFor(ChannelKind kind, string? address)
+    public static string? ParseAddress(ChannelKind kind, string? address)
     {
         var text = (address ?? "").Trim();
         return kind switch
         {
             ChannelKind.Email => MailAddress.TryCreate(text, out var mail) && mail.Address == text ? text : null,
-            ChannelKind.WeComApp => WeComAccount.Read(text),
-            _ when MessageChannel.IsText(kind) => string.Concat(UserInput.Narrow(text).Split(' ', '-')) is var number && Phone().IsMatch(number) ? number : null,
+            ChannelKind.WeComApp => WeComAccount.Parse(text),
+            _ when MessageChannel.IsText(kind) => string.Concat(UserInput.ToHalfWidth(text).Split(' ', '-')) is var number && Phone().IsMatch(number) ? number : null,
             _ => "",
         };
     }
 
-    public static Refusal NoAddress(ChannelKind kind) =>
+    public static Refusal RefuseAddress(ChannelKind kind) =>
         Refusal.OfField(
             "address-wrong",
             "address",
             kind switch
             {
                 ChannelKind.Email => "请填写邮箱，例如 zhiban@example.gov.cn。",
-                ChannelKind.WeComApp => WeComAccount.Wanted,
+                ChannelKind.WeComApp => WeComAccount.InvalidMessage,
                 _ => "请填写手机号码，只含数字。",
             }
         );
 
-    public static string LevelWord(string level) =>
+    public static string DescribeLevel(string level) =>
         level switch
         {
             "enterprise" => "企业",
@@ -178,10 +178,10 @@ internal static partial class SubscriptionActions
             _ => "工作群",
         };
 
-    private static bool Mine(MessageSubscription subscription, Caller caller) =>
+    private static bool IsOwnedBy(MessageSubscription subscription, Caller caller) =>
         subscription.PostId is { Length: > 0 } post && post == caller.PostId && caller.Is(subscription.PersonId);
 
-    private static bool Visible(MessageSubscription subscription, Caller caller) => Mine(subscription, caller) || caller.May(Permission.ManageSettings);
+    private static bool IsVisibleTo(MessageSubscription subscription, Caller caller) => IsOwnedBy(subscription, caller) || caller.May(Permission.ManageSettings);
 
     [GeneratedRegex(@"^\+?[0-9]{6,20}$")]
     private static partial Regex Phone();

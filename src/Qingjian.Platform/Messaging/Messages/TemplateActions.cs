@@ -21,13 +21,13 @@ internal static class TemplateActions
 
     private static async Task<Ok<List<View>>> List(PlatformDb db, IEnumerable<MessageKind> kinds, CancellationToken ct)
     {
-        var own = await db.Templates.AsNoTracking().ToDictionaryAsync(t => t.Kind, ct);
+        var customTemplates = await db.Templates.AsNoTracking().ToDictionaryAsync(t => t.Kind, ct);
         return TypedResults.Ok(
             kinds
                 .Select(kind =>
-                    own.TryGetValue(kind.Code, out var changed)
+                    customTemplates.TryGetValue(kind.Code, out var changed)
                         ? Show(kind, changed.Version, changed.Text, changed.ChangedBy, changed.ChangedAt)
-                        : Show(kind, 0, MessageText.Usual, null, null)
+                        : Show(kind, 0, MessageText.DefaultTemplate, null, null)
                 )
                 .ToList()
         );

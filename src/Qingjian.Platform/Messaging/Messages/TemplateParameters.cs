@@ -4,31 +4,31 @@ namespace Qingjian.Platform.Messaging.Messages;
 /// without names if the service takes them by position.</summary>
 internal static class TemplateParameters
 {
-    private static readonly char[] Between = [',', '，', ';', '；', '、', '\n'];
+    private static readonly char[] Separators = [',', '，', ';', '；', '、', '\n'];
 
     // An instant whose formatted date has the greatest possible length.
     private static readonly DateTimeOffset LongestDate = new(2026, 12, 28, 10, 30, 0, TimeSpan.FromHours(8));
 
     /// <summary>The values of one message. None is empty: the services refuse that, and Tencent's would move up by one.</summary>
     public static string Fill(string parameters, MessageKind kind, OutsideNotice notice, DateTimeOffset at) =>
-        MessageText.Fill(Lines(parameters), kind, notice.Number.Length == 0 ? notice with { Number = MessageText.NoNumber } : notice, at);
+        MessageText.Fill(ToLines(parameters), kind, notice.Number.Length == 0 ? notice with { Number = MessageText.NoNumber } : notice, at);
 
     /// <summary>Says which variable can get longer than the service allows, and what to write instead; null when all fit.</summary>
-    public static string? TooLong(ChannelKind channel, ChannelSettings settings, IEnumerable<MessageKind> kinds)
+    public static string? DescribeOverlong(ChannelKind channel, ChannelSettings settings, IEnumerable<MessageKind> kinds)
     {
         if (!MessageChannel.HasTemplate(channel))
             return null;
         var usual = channel == ChannelKind.TencentSms ? TencentSms.LongestVariable : AliyunSms.LongestVariable;
         var max = settings.LongestVariable > 0 ? settings.LongestVariable : usual;
-        var over = (
-            from parameter in Read(Lines(settings.Parameters))
-            let longest = kinds.Select(kind => Fill(parameter.Value, kind, MessageText.Example(kind.Code, LongestDate), LongestDate)).MaxBy(text => text.Length)
+        var overlong = (
+            from parameter in Read(ToLines(settings.Parameters))
+            let longest = kinds.Select(kind => Fill(parameter.Value, kind, MessageText.CreateExample(kind.Code, LongestDate), LongestDate)).MaxBy(text => text.Length)
             where longest?.Length > max
             select $"{parameter.Value}可达{longest.Length}个字（{longest}）"
         ).ToList();
-        return over.Count == 0
+        return overlong.Count == 0
             ? null
-            : $"{MessageChannel.WordOf(channel)}的每个变量最多{max}个字，而{string.Join("，", over)}，这样的短信会被拒收。"
+            : $"{MessageChannel.DescribeKind(channel)}的每个变量最多{max}个字，而{string.Join("，", overlong)}，这样的短信会被拒收。"
                 + "请改用{简称}、{序号}、{日期}、{时刻}，每个变量只放一项；服务方已为本单位放宽的，请填写“变量字数上限”。";
     }
 
@@ -37,11 +37,11 @@ internal static class TemplateParameters
     {
         var notice = new OutsideNotice(message.Kind, message.Level, message.Number, message.Division, message.EnterpriseId, []);
         if (MessageChannel.HasTemplate(channel.Kind))
-            message.Text = Fill(channel.Settings.Parameters, MessageKind.Among(kinds, message.Kind), notice, message.MadeAt);
+            message.Text = Fill(channel.Settings.Parameters, MessageKind.FindByCode(kinds, message.Kind), notice, message.MadeAt);
     }
 
     /// <summary>Puts one parameter on each line, the form in which they are filled in and stored with the message; the values contain no line ends.</summary>
-    public static string Lines(string parameters) => string.Join('\n', Split(parameters, Between));
+    public static string ToLines(string parameters) => string.Join('\n', Split(parameters, Separators));
 
     /// <summary>Names and values of a filled text; a name is empty where none was written.</summary>
     public static IReadOnlyList<(string Name, string Value)> Read(string filled) =>
@@ -53,12 +53,12 @@ internal static class TemplateParameters
     /// <summary>Validates the parameters; null when they are valid.</summary>
     /// <param name="parameters">As the administrator wrote them.</param>
     /// <param name="named">Whether the service asks for names.</param>
-    public static Refusal? Wrong(string parameters, bool named)
+    public static Refusal? Validate(string parameters, bool named)
     {
-        var unknown = MessageText.Unknown(parameters);
+        var unknown = MessageText.FindUnknownPlaceholders(parameters);
         if (unknown.Count > 0)
-            return Refusal.OfField("channel-parameters", "settings.parameters", $"模板参数里只能用{MessageText.Known}，不认识{string.Join("、", unknown)}。");
-        return named && Read(Lines(parameters)).Any(each => each.Name.Length == 0)
+            return Refusal.OfField("channel-parameters", "settings.parameters", $"模板参数里只能用{MessageText.KnownPlaceholders}，不认识{string.Join("、", unknown)}。");
+        return named && Read(ToLines(parameters)).Any(each => each.Name.Length == 0)
             ? Refusal.OfField("channel-parameters", "settings.parameters", "每个模板参数都要写明变量名，例如 kind={简称}，number={序号}。")
             : null;
     }

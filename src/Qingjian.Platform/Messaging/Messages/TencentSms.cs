@@ -42,7 +42,7 @@ internal static class TencentSms
         }
     );
 
-    public static HttpRequestMessage Make(ChannelSettings settings, string secret, OutsideMessage message, DateTimeOffset now)
+    public static HttpRequestMessage BuildRequest(ChannelSettings settings, string secret, OutsideMessage message, DateTimeOffset now)
     {
         var body = JsonSerializer.Serialize(
             new
@@ -54,7 +54,7 @@ internal static class TencentSms
                 TemplateParamSet = TemplateParameters.Read(message.Text).Select(each => each.Value),
                 SessionContext = message.Id,
             },
-            AsWritten
+            OriginalCaseJson
         );
         var url = new Uri(settings.Url.Length > 0 ? settings.Url : Url);
         var request = new HttpRequestMessage(HttpMethod.Post, url)
@@ -97,19 +97,19 @@ internal static class TencentSms
         if (!answer.TryGetProperty("Response", out var response))
             return null;
         if (response.TryGetProperty("Error", out var error))
-            return Refusals.Of(error);
+            return Refusals.ToResult(error);
         if (!response.TryGetProperty("SendStatusSet", out var each) || each.ValueKind != JsonValueKind.Array || each.GetArrayLength() == 0)
             return null;
         return each[0].GetProperty("Code").ValueEquals("Ok")
-            ? DeliveryResult.Taken with
+            ? DeliveryResult.Accepted with
             {
                 Reference = each[0].GetProperty("SerialNo").GetString(),
             }
-            : Refusals.Of(each[0]);
+            : Refusals.ToResult(each[0]);
     }
 
     // The service names its fields in capitals.
-    private static readonly JsonSerializerOptions AsWritten = new() { Encoder = StoredJson.Options.Encoder };
+    private static readonly JsonSerializerOptions OriginalCaseJson = new() { Encoder = StoredJson.Options.Encoder };
 
     private static byte[] Mac(byte[] key, string text) => HMACSHA256.HashData(key, Encoding.UTF8.GetBytes(text));
 

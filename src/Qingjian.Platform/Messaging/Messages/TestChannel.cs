@@ -7,7 +7,7 @@ namespace Qingjian.Platform.Messaging.Messages;
 /// <summary>The test button: one message at once, also in quiet hours and over a channel that is still switched off; tried once.</summary>
 internal static class TestChannel
 {
-    private const string UsualKind = "order.overdue";
+    private const string DefaultKind = "order.overdue";
 
     /// <param name="Address">Mail address or number to send to; not asked of a robot.</param>
     /// <param name="Kind">The kind of message whose text is tested: a robot may require a keyword that an edited template lacks. Null for the default
@@ -26,34 +26,34 @@ internal static class TestChannel
     {
         if (await db.Channels.AsNoTracking().FirstOrDefaultAsync(c => c.Id == id, ct) is not { } channel)
             return Refusal.NotFound;
-        if (SubscriptionActions.AddressFor(channel.Kind, request.Address) is not { } address)
-            return SubscriptionActions.NoAddress(channel.Kind);
+        if (SubscriptionActions.ParseAddress(channel.Kind, request.Address) is not { } address)
+            return SubscriptionActions.RefuseAddress(channel.Kind);
         var template = request.Kind is { } kind ? (await db.Templates.AsNoTracking().FirstOrDefaultAsync(t => t.Kind == kind, ct))?.Text : null;
         var notice = new OutsideNotice("test", "", "测试", db.Caller.Division, null, []);
         // A text service validates each value, so only the values of a real message prove anything.
-        var (named, said) = MessageChannel.IsText(channel.Kind)
-            ? (MessageKind.Among(kinds, request.Kind ?? UsualKind), await Latest(request.Kind ?? UsualKind, db, ct))
+        var (testKind, sampleNotice) = MessageChannel.IsText(channel.Kind)
+            ? (MessageKind.FindByCode(kinds, request.Kind ?? DefaultKind), await LoadSampleNotice(request.Kind ?? DefaultKind, db, ct))
             : (new MessageKind("test", "通道测试"), notice);
-        var message = PlaceMessages.New(
+        var message = PlaceMessages.CreateMessage(
             channel,
             db.Caller.Name,
             address,
             notice,
-            MessageText.For(channel, template ?? MessageText.Usual, named, said, db.Now),
+            MessageText.BuildForChannel(channel, template ?? MessageText.DefaultTemplate, testKind, sampleNotice, db.Now),
             db.Now,
             null,
             test: true
         );
-        var came = await sender.Deliver(channel, message, ct);
-        SendMessages.Settle(message, channel, came, db.Now, []);
+        var result = await sender.Deliver(channel, message, ct);
+        SendMessages.Settle(message, channel, result, db.Now, []);
         db.Messages.Add(message);
-        var title = $"测试消息通道“{channel.Name}”：{(came.Fault is null ? "已发出" : "没有发出")}";
-        await db.Commit(new AuditRecord("message.test", "message-channel", channel.Id, title) { Reason = came.Fault }, ct);
-        return new Result(came.Fault is null, came.Fault, message.Text);
+        var title = $"测试消息通道“{channel.Name}”：{(result.Fault is null ? "已发出" : "没有发出")}";
+        await db.Commit(new AuditRecord("message.test", "message-channel", channel.Id, title) { Reason = result.Fault }, ct);
+        return new Result(result.Fault is null, result.Fault, message.Text);
     }
 
-    private static async Task<OutsideNotice> Latest(string kind, PlatformDb db, CancellationToken ct) =>
+    private static async Task<OutsideNotice> LoadSampleNotice(string kind, PlatformDb db, CancellationToken ct) =>
         await db.Messages.AsNoTracking().Where(m => m.Kind == kind).OrderByDescending(m => m.Position).FirstOrDefaultAsync(ct) is { } latest
             ? new(kind, latest.Level, latest.Number, latest.Division, null, [])
-            : MessageText.Example(kind, db.Now);
+            : MessageText.CreateExample(kind, db.Now);
 }

@@ -15,7 +15,7 @@ internal sealed class WatchReceivers(PlatformDb db, MessageSender sender, ILogge
         foreach (var channel in await db.Channels.AsNoTracking().Where(channel => channel.Enabled).ToListAsync(ct))
             try
             {
-                await sender.Look(channel, ct);
+                await sender.ProbeServer(channel, ct);
             }
             // A receiver that cannot be reached now is reported when a message fails.
             catch (Exception fault) when (!ct.IsCancellationRequested)

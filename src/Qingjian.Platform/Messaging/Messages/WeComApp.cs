@@ -11,7 +11,7 @@ internal sealed class WeComApp(TimeProvider clock)
     public const string Url = "https://qyapi.weixin.qq.com";
 
     /// <summary>Error codes for a token that has expired or was never valid.</summary>
-    private static readonly string[] Stale = ["40014", "42001"];
+    private static readonly string[] StaleTokenCodes = ["40014", "42001"];
 
     private static readonly ServiceRefusals Refusals = new(
         new Dictionary<string, (string, RefusalSort)>
@@ -28,12 +28,12 @@ internal sealed class WeComApp(TimeProvider clock)
             ["45033"] = ("企业微信说发得太快", Rate),
             ["60020"] = ("本机的出口地址不在应用的“企业可信IP”中，请在企业微信管理后台添加", Final),
             ["60111"] = ("企业微信中没有这个账号，请本人核对", Final),
-            ["81013"] = (Unseen, Final),
+            ["81013"] = (UnknownUserMessage, Final),
         }
     );
-    private const string Unseen = "企业微信中没有这个账号，或者他不在应用的可见范围内";
+    private const string UnknownUserMessage = "企业微信中没有这个账号，或者他不在应用的可见范围内";
 
-    private readonly ConcurrentDictionary<(string Corporation, string Secret), (string Token, DateTimeOffset Until)> held = new();
+    private readonly ConcurrentDictionary<(string Corporation, string Secret), (string Token, DateTimeOffset Until)> tokens = new();
 
     /// <param name="channel">The application.</param>
     /// <param name="secret">Its secret.</param>
@@ -46,36 +46,36 @@ internal sealed class WeComApp(TimeProvider clock)
         Func<HttpRequestMessage, Func<JsonElement, DeliveryResult?>, Task<DeliveryResult>> call
     )
     {
-        var (home, settings) = (channel.Address.TrimEnd('/'), channel.Settings);
+        var (baseUrl, settings) = (channel.Address.TrimEnd('/'), channel.Settings);
         var key = (settings.UserName, secret);
-        for (var again = false; ; again = true)
+        for (var isRetry = false; ; isRetry = true)
         {
             // WeCom blocks a client that requests tokens too often.
-            var token = held.TryGetValue(key, out var pass) && pass.Until > clock.GetUtcNow() ? pass.Token : null;
+            var token = tokens.TryGetValue(key, out var cachedToken) && cachedToken.Until > clock.GetUtcNow() ? cachedToken.Token : null;
             if (token is null)
             {
                 var query = $"corpid={Uri.EscapeDataString(settings.UserName)}&corpsecret={Uri.EscapeDataString(secret)}";
-                var given = await call(new(HttpMethod.Get, $"{home}/cgi-bin/gettoken?{query}"), answer => Read(answer, () => token = Keep(key, answer)));
+                var tokenResult = await call(new(HttpMethod.Get, $"{baseUrl}/cgi-bin/gettoken?{query}"), answer => Read(answer, () => token = CacheToken(key, answer)));
                 if (token is null)
-                    return given;
+                    return tokenResult;
             }
             var stale = false;
-            var came = await call(
-                new(HttpMethod.Post, $"{home}/cgi-bin/message/send?access_token={Uri.EscapeDataString(token)}") { Content = Body(settings, message) },
+            var result = await call(
+                new(HttpMethod.Post, $"{baseUrl}/cgi-bin/message/send?access_token={Uri.EscapeDataString(token)}") { Content = BuildBody(settings, message) },
                 answer =>
                 {
-                    stale = Stale.Contains(CodeOf(answer));
+                    stale = StaleTokenCodes.Contains(CodeOf(answer));
                     return Read(answer, () => { });
                 }
             );
-            if (!stale || again)
-                return came;
-            held.TryRemove(key, out _);
+            if (!stale || isRetry)
+                return result;
+            tokens.TryRemove(key, out _);
         }
     }
 
     // At most 2048 bytes are taken; the words of a template and the link have less than half.
-    private static StringContent Body(ChannelSettings settings, OutsideMessage message)
+    private static StringContent BuildBody(ChannelSettings settings, OutsideMessage message)
     {
         var body = new
         {
@@ -89,29 +89,29 @@ internal sealed class WeComApp(TimeProvider clock)
         return new(JsonSerializer.Serialize(body, StoredJson.Options), Encoding.UTF8, "application/json");
     }
 
-    private static DeliveryResult? Read(JsonElement answer, Action taken)
+    private static DeliveryResult? Read(JsonElement answer, Action onAccepted)
     {
         if (CodeOf(answer) is not { } code)
             return null;
         if (code != "0")
-            return Refusals.Of(code, answer.TryGetProperty("errmsg", out var message) ? $"{message}" : "");
-        if (Names(answer, "invaliduser") || Names(answer, "unlicenseduser"))
-            return new(Unseen, Over: true);
-        taken();
-        return DeliveryResult.Taken;
+            return Refusals.ToResult(code, answer.TryGetProperty("errmsg", out var message) ? $"{message}" : "");
+        if (HasValue(answer, "invaliduser") || HasValue(answer, "unlicenseduser"))
+            return new(UnknownUserMessage, Over: true);
+        onAccepted();
+        return DeliveryResult.Accepted;
     }
 
-    private string? Keep((string, string) key, JsonElement answer)
+    private string? CacheToken((string, string) key, JsonElement answer)
     {
         if (!answer.TryGetProperty("access_token", out var token) || token.GetString() is not { Length: > 0 } text)
             return null;
-        var seconds = answer.TryGetProperty("expires_in", out var left) && left.TryGetInt32(out var told) ? told : 0;
+        var seconds = answer.TryGetProperty("expires_in", out var left) && left.TryGetInt32(out var validSeconds) ? validSeconds : 0;
         // The token is discarded a little early, because it could expire during a request.
-        held[key] = (text, clock.GetUtcNow().AddSeconds(seconds - 60));
+        tokens[key] = (text, clock.GetUtcNow().AddSeconds(seconds - 60));
         return text;
     }
 
     private static string? CodeOf(JsonElement answer) => answer.TryGetProperty("errcode", out var code) ? $"{code}" : null;
 
-    private static bool Names(JsonElement answer, string field) => answer.TryGetProperty(field, out var names) && $"{names}".Length > 0;
+    private static bool HasValue(JsonElement answer, string field) => answer.TryGetProperty(field, out var names) && $"{names}".Length > 0;
 }

@@ -11,13 +11,13 @@ public sealed record Partner(string Area, string Name);
 public interface IPartnerRows
 {
     /// <summary>Most bytes of the attachments of one parcel.</summary>
-    const int MaxAttached = 25 << 20;
+    const int MaxAttachedBytes = 25 << 20;
 
     /// <summary>What the caller's area has to send to the partner: the clues it handed over, and the status of those it received.</summary>
-    IReportable For(Partner partner);
+    IReportable GetReportable(Partner partner);
 
     /// <summary>Finds the outcome of a received row.</summary>
-    Task<TakenRow> Taken(PartnerRow row, CancellationToken ct);
+    Task<TakenRow> FindOutcome(PartnerRow row, CancellationToken ct);
 }
 
 /// <summary>A row received from a partner. It is published once its parcel has passed every check.</summary>

@@ -6,7 +6,7 @@ namespace Qingjian.Platform.Messaging.Upward;
 public interface ISentRows
 {
     /// <summary>The forms in which the rows are sent.</summary>
-    Task<IReadOnlyList<SentForm>> Forms(CancellationToken ct);
+    Task<IReadOnlyList<SentForm>> ListForms(CancellationToken ct);
 
     /// <summary>The rows sent in the form of this name; for each matter, the earliest row first.</summary>
     Task<IReadOnlyList<SentRow>> Read(string form, CancellationToken ct);

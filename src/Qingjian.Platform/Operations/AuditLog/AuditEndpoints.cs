@@ -26,8 +26,8 @@ internal static class AuditEndpoints
         string? Reason
     )
     {
-        public string Title { get; init; } = KeptLines.Shown(ObjectType, Kind, Title);
-        public string? Reason { get; init; } = KeptLines.Shown(ObjectType, Kind, Reason);
+        public string Title { get; init; } = KeptLines.MaskForDisplay(ObjectType, Kind, Title);
+        public string? Reason { get; init; } = KeptLines.MaskForDisplay(ObjectType, Kind, Reason);
     }
 
     /// <param name="Person">Part of a name.</param>
@@ -53,8 +53,8 @@ internal static class AuditEndpoints
             r.Kind,
             r.ObjectType,
             r.ObjectId,
-            r.Kind == FileStore.Stored && db.Set<InformantFile>().Any(file => file.Id == r.ObjectId)
-                ? FileStore.StoredLine + db.Set<InformantFile>().Where(file => file.Id == r.ObjectId).Select(file => file.Name).First()
+            r.Kind == FileStore.StoreAction && db.Set<InformantFile>().Any(file => file.Id == r.ObjectId)
+                ? FileStore.StoreLinePrefix + db.Set<InformantFile>().Where(file => file.Id == r.ObjectId).Select(file => file.Name).First()
                 : r.Title,
             r.Result,
             r.Reason
@@ -94,7 +94,7 @@ internal static class AuditEndpoints
     {
         // Exports only the records that existed at the request, because the export itself adds a record.
         var last = await db.Audit.MaxAsync(r => (long?)r.Position, ct);
-        var rows = await (await Rows(db, await superiors.Hold(Role.AuditAdministrator, ct), query, filter, ct))
+        var rows = await (await Rows(db, await superiors.HasHolder(Role.AuditAdministrator, ct), query, filter, ct))
             .Where(r => r.Position <= last)
             .WhereEquals(r => r.Result, query.State)
             .ToAll(query, Orders, Row(db), ct);
@@ -109,10 +109,10 @@ internal static class AuditEndpoints
         CancellationToken ct
     )
     {
-        var rows = await Rows(db, await superiors.Hold(Role.AuditAdministrator, ct), query, filter, ct);
+        var rows = await Rows(db, await superiors.HasHolder(Role.AuditAdministrator, ct), query, filter, ct);
         var counts = await rows.GroupBy(r => r.Result).Select(g => new { g.Key, Count = g.Count() }).ToDictionaryAsync(g => g.Key, g => g.Count, ct);
         var total = string.IsNullOrEmpty(query.State) ? counts.Values.Sum() : counts.GetValueOrDefault(query.State);
-        return TypedResults.Ok(await rows.WhereEquals(r => r.Result, query.State).PageOf(total, query, Orders, Row(db), counts, ct));
+        return TypedResults.Ok(await rows.WhereEquals(r => r.Result, query.State).LoadPage(total, query, Orders, Row(db), counts, ct));
     }
 
     // Records of the system's own actions and of anonymous attempts have no area and may name anybody.
@@ -127,7 +127,7 @@ internal static class AuditEndpoints
             .WhereEquals(r => r.ObjectType, filter.ObjectType)
             .WhereEquals(r => r.ObjectId, filter.ObjectId)
             .WhereEquals(r => r.Kind, filter.Kind)
-            .Between(Bounded(query, filter.Days, db.Today), r => r.At);
+            .Between(BoundDates(query, filter.Days, db.Today), r => r.At);
         if (query.Text is not { } text)
             return rows;
         // A search index would slow down every action, so the records of the requested days are scanned, and where few match, only once.
@@ -135,18 +135,18 @@ internal static class AuditEndpoints
         if (found.Count < FewMatches)
             rows = db.Audit.AsNoTracking().Where(r => found.Contains(r.Position));
         // A search must not match the text that is masked in a record.
-        var masked = await rows.Where(r => KeptLines.Types.Contains(r.ObjectType) || db.Set<InformantFile>().Any(file => file.Id == r.ObjectId))
+        var masked = await rows.Where(r => KeptLines.InformantTypes.Contains(r.ObjectType) || db.Set<InformantFile>().Any(file => file.Id == r.ObjectId))
             .Select(Row(db))
             .ToListAsync(ct);
-        var hidden = masked
+        var hiddenMatches = masked
             .Where(r => r.ObjectId != text && !new[] { r.Person, r.Title, r.Kind }.Any(shown => shown.Contains(text, StringComparison.OrdinalIgnoreCase)))
             .Select(r => r.Position)
             .ToList();
-        return hidden.Count == 0 ? rows : rows.Where(r => !hidden.Contains(r.Position));
+        return hiddenMatches.Count == 0 ? rows : rows.Where(r => !hiddenMatches.Contains(r.Position));
     }
 
     // SQLite uses the time index only for a range with both ends; with one end it reads every record.
-    private static ListQuery Bounded(ListQuery query, int? days, DateOnly today)
+    private static ListQuery BoundDates(ListQuery query, int? days, DateOnly today)
     {
         var from = query is { From: null, To: null } && days is > 0 and <= MaxDays ? today.AddDays(1 - days.Value) : query.From;
         return from is null ? query : query with { From = from, To = query.To ?? today.AddDays(MaxDays) };

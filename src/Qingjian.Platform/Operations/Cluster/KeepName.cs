@@ -8,16 +8,16 @@ namespace Qingjian.Platform.Operations.Cluster;
 internal sealed class KeepName(Node node, Leases leases) : BackgroundService
 {
     // Longer than the lease of a machine that stopped responding, because the same program may be restarting.
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(20);
 
-    private string Work => $"program {node.Name}";
+    private string LeaseName => $"program {node.Name}";
 
     public override async Task StartAsync(CancellationToken ct)
     {
         if (!node.Clustered)
             return;
         for (var since = Stopwatch.GetTimestamp(); !await IsFree(ct); await Task.Delay(TimeSpan.FromSeconds(1), ct))
-            if (Stopwatch.GetElapsedTime(since) > Patience)
+            if (Stopwatch.GetElapsedTime(since) > MaxWait)
                 throw new UnfitStoreException(
                     $"集群里已经有一个叫“{node.Name}”的程序在运行，或者数据库暂时连不上。请用 Cluster:Name 给每个程序起不同的名字，并检查数据库。"
                 );
@@ -25,11 +25,11 @@ internal sealed class KeepName(Node node, Leases leases) : BackgroundService
     }
 
     protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
-        leases.Hold(Work, held => Task.Delay(Timeout.Infinite, held), stoppingToken, forReading: true);
+        leases.Hold(LeaseName, held => Task.Delay(Timeout.Infinite, held), stoppingToken, forReading: true);
 
     private async Task<bool> IsFree(CancellationToken ct)
     {
-        await using var lease = await leases.TryTake(Work, ct, forReading: true);
+        await using var lease = await leases.TryTake(LeaseName, ct, forReading: true);
         return lease is not null;
     }
 }

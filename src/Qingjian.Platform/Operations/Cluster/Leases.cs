@@ -9,12 +9,12 @@ namespace Qingjian.Platform.Operations.Cluster;
 /// transaction that does it.</summary>
 public sealed class Leases(MainDatabase database, Node node) : IAsyncDisposable
 {
-    private static readonly TimeSpan Renewal = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan RenewalInterval = TimeSpan.FromSeconds(3);
 
     private readonly SemaphoreSlim mutex = new(1);
-    private readonly ConcurrentDictionary<string, Lease> held = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, Lease> heldLeases = new(StringComparer.Ordinal);
     private NpgsqlConnection? session;
-    private Timer? renewing;
+    private Timer? renewalTimer;
 
     /// <summary>Takes the lease; null when somebody holds it, in this program or another, or when the database cannot be reached. A <see cref="RestoredCopy"/>
     /// gets only leases that are taken <paramref name="forReading"/>, so it publishes no events and sends nothing.</summary>
@@ -25,9 +25,9 @@ public sealed class Leases(MainDatabase database, Node node) : IAsyncDisposable
         await mutex.WaitAsync(ct);
         try
         {
-            if (held.ContainsKey(name) || (node.Clustered && !await Ask("SELECT pg_try_advisory_lock(hashtextextended($1, 0))", name)))
+            if (heldLeases.ContainsKey(name) || (node.Clustered && !await QueryFlag("SELECT pg_try_advisory_lock(hashtextextended($1, 0))", name)))
                 return null;
-            return held[name] = new Lease(name, Release);
+            return heldLeases[name] = new Lease(name, Release);
         }
         finally
         {
@@ -49,7 +49,7 @@ public sealed class Leases(MainDatabase database, Node node) : IAsyncDisposable
     /// <summary>Whether somebody holds a lease, in this program or another; false also when the database cannot be asked.</summary>
     public async Task<bool> IsHeld(string name, CancellationToken ct)
     {
-        const string anybody = """
+        const string isLockedSql = """
             SELECT EXISTS (SELECT FROM pg_locks WHERE locktype = 'advisory' AND granted AND objsubid = 1
                 AND database = (SELECT oid FROM pg_database WHERE datname = current_database())
                 AND ((classid::bigint << 32) | objid::bigint) = hashtextextended($1, 0))
@@ -57,7 +57,7 @@ public sealed class Leases(MainDatabase database, Node node) : IAsyncDisposable
         await mutex.WaitAsync(ct);
         try
         {
-            return held.ContainsKey(name) || (node.Clustered && await Ask(anybody, name));
+            return heldLeases.ContainsKey(name) || (node.Clustered && await QueryFlag(isLockedSql, name));
         }
         finally
         {
@@ -93,8 +93,8 @@ public sealed class Leases(MainDatabase database, Node node) : IAsyncDisposable
         try
         {
             // A lost lease stays registered here until its release, so that its work has ended before the same work starts again.
-            if (held.TryRemove(KeyValuePair.Create(lease.Name, lease)) && node.Clustered && !lease.Lost.IsCancellationRequested)
-                await Ask("SELECT pg_advisory_unlock(hashtextextended($1, 0))", lease.Name);
+            if (heldLeases.TryRemove(KeyValuePair.Create(lease.Name, lease)) && node.Clustered && !lease.Lost.IsCancellationRequested)
+                await QueryFlag("SELECT pg_advisory_unlock(hashtextextended($1, 0))", lease.Name);
         }
         finally
         {
@@ -109,7 +109,7 @@ public sealed class Leases(MainDatabase database, Node node) : IAsyncDisposable
         try
         {
             if (session is not null)
-                await Ask("SELECT $1 = ''", "");
+                await QueryFlag("SELECT $1 = ''", "");
         }
         finally
         {
@@ -118,14 +118,14 @@ public sealed class Leases(MainDatabase database, Node node) : IAsyncDisposable
     }
 
     // Never cancelled: an interrupted query may still have taken the lock.
-    private async Task<bool> Ask(string sql, string name)
+    private async Task<bool> QueryFlag(string sql, string name)
     {
         try
         {
-            session ??= await database.OwnSession($"qingjian {node.Name} leases", "-c idle_session_timeout=15s", CancellationToken.None);
-            renewing ??= new Timer(_ => _ = Renew(), null, Renewal, Renewal);
-            await using var ask = new NpgsqlCommand(sql, session) { Parameters = { new() { Value = name } } };
-            return await ask.ExecuteScalarAsync() is true;
+            session ??= await database.OpenOwnSession($"qingjian {node.Name} leases", "-c idle_session_timeout=15s", CancellationToken.None);
+            renewalTimer ??= new Timer(_ => _ = Renew(), null, RenewalInterval, RenewalInterval);
+            await using var command = new NpgsqlCommand(sql, session) { Parameters = { new() { Value = name } } };
+            return await command.ExecuteScalarAsync() is true;
         }
         catch (Exception fault) when (fault is NpgsqlException or InvalidOperationException or TimeoutException)
         {
@@ -136,7 +136,7 @@ public sealed class Leases(MainDatabase database, Node node) : IAsyncDisposable
 
     private async Task LoseAll()
     {
-        foreach (var lease in held.Values)
+        foreach (var lease in heldLeases.Values)
             lease.Lose();
         if (Interlocked.Exchange(ref session, null) is { } ended)
             await ended.DisposeAsync();
@@ -146,7 +146,7 @@ public sealed class Leases(MainDatabase database, Node node) : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         await mutex.WaitAsync();
-        renewing?.Dispose();
+        renewalTimer?.Dispose();
         await LoseAll();
         mutex.Release();
     }

@@ -17,7 +17,7 @@ public sealed class MasterKey(IOptions<StorageOptions> options)
 
     /// <summary>Writes a new key file that only its owner can access.</summary>
     /// <exception cref="DataFolderException">The file is there already, or its folder is not.</exception>
-    public static void Make(string path)
+    public static void Create(string path)
     {
         if (Path.Exists(path))
             throw new DataFolderException($"{path} 已经存在，不会被覆盖：用它加密的数据只能用它打开。请换一个文件名。");
@@ -38,47 +38,47 @@ public sealed class MasterKey(IOptions<StorageOptions> options)
     internal string Wrap(string name, string secret)
     {
         var plain = Encoding.UTF8.GetBytes(secret);
-        var (nonce, tag, hidden) = (RandomNumberGenerator.GetBytes(NonceLength), new byte[TagLength], new byte[plain.Length]);
-        using var cipher = Cipher();
-        cipher.Encrypt(nonce, plain, hidden, tag, Encoding.UTF8.GetBytes(name));
-        return Convert.ToBase64String([.. nonce, .. tag, .. hidden]);
+        var (nonce, tag, ciphertext) = (RandomNumberGenerator.GetBytes(NonceLength), new byte[TagLength], new byte[plain.Length]);
+        using var cipher = CreateCipher();
+        cipher.Encrypt(nonce, plain, ciphertext, tag, Encoding.UTF8.GetBytes(name));
+        return Convert.ToBase64String([.. nonce, .. tag, .. ciphertext]);
     }
 
     internal string Unwrap(string name, string wrapped)
     {
-        using var cipher = Cipher();
+        using var cipher = CreateCipher();
         try
         {
             var bytes = Convert.FromBase64String(wrapped).AsSpan();
-            var hidden = bytes[(NonceLength + TagLength)..];
-            var plain = new byte[hidden.Length];
-            cipher.Decrypt(bytes[..NonceLength], hidden, bytes.Slice(NonceLength, TagLength), plain, Encoding.UTF8.GetBytes(name));
+            var ciphertext = bytes[(NonceLength + TagLength)..];
+            var plain = new byte[ciphertext.Length];
+            cipher.Decrypt(bytes[..NonceLength], ciphertext, bytes.Slice(NonceLength, TagLength), plain, Encoding.UTF8.GetBytes(name));
             return Encoding.UTF8.GetString(plain);
         }
         catch (Exception fault) when (fault is CryptographicException or FormatException or ArgumentOutOfRangeException)
         {
-            throw Wrong($"主密钥 {options.Value.MasterKey} 打不开数据库里的密钥。请从这个集群的其他机器复制主密钥文件，不要另行生成");
+            throw ToConfigError($"主密钥 {options.Value.MasterKey} 打不开数据库里的密钥。请从这个集群的其他机器复制主密钥文件，不要另行生成");
         }
     }
 
     /// <summary>Reads the file now.</summary>
-    internal void Demand() => _ = key.Value;
+    internal void EnsureLoaded() => _ = key.Value;
 
-    private AesGcm Cipher() => new(Derive("keys"), TagLength);
+    private AesGcm CreateCipher() => new(Derive("keys"), TagLength);
 
     private static byte[] Read(string? path)
     {
         if (string.IsNullOrEmpty(path))
-            throw Wrong("集群需要主密钥文件 Storage:MasterKey。新的集群请用命令 new-key 生成一个，再复制到每台机器；已有的集群请从其他机器复制");
+            throw ToConfigError("集群需要主密钥文件 Storage:MasterKey。新的集群请用命令 new-key 生成一个，再复制到每台机器；已有的集群请从其他机器复制");
         if (!File.Exists(path))
-            throw Wrong($"没有找到主密钥文件 {path}（Storage:MasterKey）。请从这个集群的其他机器复制；新的集群请用命令 new-key 生成");
+            throw ToConfigError($"没有找到主密钥文件 {path}（Storage:MasterKey）。请从这个集群的其他机器复制；新的集群请用命令 new-key 生成");
         if (!OperatingSystem.IsWindows() && (File.GetUnixFileMode(path) & ~(OwnerAlone | UnixFileMode.UserExecute)) != 0)
-            throw Wrong($"主密钥文件 {path} 可被其他用户读取。请把它交给运行清鉴的用户，并执行 chmod 600");
+            throw ToConfigError($"主密钥文件 {path} 可被其他用户读取。请把它交给运行清鉴的用户，并执行 chmod 600");
         var bytes = new byte[Length];
         return new FileInfo(path).Length < 4 * Length && Convert.TryFromBase64String(File.ReadAllText(path), bytes, out var length) && length == Length
             ? bytes
-            : throw Wrong($"{path} 不是主密钥文件：里面应当是一行 44 个字符。请重新复制");
+            : throw ToConfigError($"{path} 不是主密钥文件：里面应当是一行 44 个字符。请重新复制");
     }
 
-    private static OptionsValidationException Wrong(string sentence) => new("Storage", typeof(StorageOptions), [sentence]);
+    private static OptionsValidationException ToConfigError(string sentence) => new("Storage", typeof(StorageOptions), [sentence]);
 }

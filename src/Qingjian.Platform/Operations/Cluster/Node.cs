@@ -7,7 +7,7 @@ public sealed class Node(IOptions<ClusterOptions> options)
     public const NodeRoles AnyRole = NodeRoles.Gateway | NodeRoles.Worker | NodeRoles.Web | NodeRoles.Public;
 
     /// <summary>Its roles as the setting names them; none for a program that serves alone.</summary>
-    public IReadOnlyList<string> Roles => [.. Enum.GetValues<NodeRoles>().Where(role => Clustered && Plays(role)).Select(role => $"{role}".ToLowerInvariant())];
+    public IReadOnlyList<string> Roles => [.. Enum.GetValues<NodeRoles>().Where(role => Clustered && HasAnyRole(role)).Select(role => $"{role}".ToLowerInvariant())];
 
     /// <summary>Whether other programs may serve the installation alongside this program.</summary>
     public bool Clustered => options.Value.Roles is not null;
@@ -16,5 +16,5 @@ public sealed class Node(IOptions<ClusterOptions> options)
     public string Name => options.Value.Name is { Length: > 0 } name ? name : Environment.MachineName;
 
     /// <summary>Whether it does any of these kinds of work. A program that serves alone does all.</summary>
-    public bool Plays(NodeRoles roles) => options.Value.Roles is not { } own || (own & roles) != 0;
+    public bool HasAnyRole(NodeRoles roles) => options.Value.Roles is not { } own || (own & roles) != 0;
 }

@@ -7,7 +7,7 @@ namespace Qingjian.Platform.Operations.Cluster;
 internal sealed class SharedKeys(MainDatabase database, MasterKey master)
 {
     /// <summary>Loads all keys with a prefix, keyed by the rest of their names.</summary>
-    public Dictionary<string, string> Below(string prefix) =>
+    public Dictionary<string, string> LoadByPrefix(string prefix) =>
         database
             .Postgres.Sql("SELECT name, wrapped FROM platform_key WHERE starts_with(name, $1)", prefix)
             .Rows(row => (Name: row.GetString(0), Wrapped: row.GetString(1)))
@@ -15,5 +15,5 @@ internal sealed class SharedKeys(MainDatabase database, MasterKey master)
 
     /// <summary>Stores a key; a name is never used twice.</summary>
     public void Add(string name, string secret) =>
-        database.Postgres.Sql("INSERT INTO platform_key (name, wrapped) VALUES ($1, $2)", name, master.Wrap(name, secret)).Value();
+        database.Postgres.Sql("INSERT INTO platform_key (name, wrapped) VALUES ($1, $2)", name, master.Wrap(name, secret)).ReadValue();
 }

@@ -12,40 +12,40 @@ namespace Qingjian.Platform.Operations.ClusterSetup;
 
 /// <summary>The first start of a cluster: copies keys, evidence log and files of a standalone installation from its folder into the database, or begins a new
 /// log there. The cluster mark is written last, so an interrupted start begins again, and the folder stays as it was until then.</summary>
-internal sealed class FoundCluster(MainDatabase database, SharedKeys keys, LocalEvidenceLog own, SharedLog shared, SharedContents contents, IServiceScopeFactory scopes)
+internal sealed class FoundCluster(MainDatabase database, SharedKeys keys, LocalEvidenceLog localLog, SharedLog sharedLog, SharedContents contents, IServiceScopeFactory scopes)
 {
     public async Task Run(Action<string> say, CancellationToken ct)
     {
-        var hasLog = File.Exists(Path.Combine(own.Folder, LogLayout.Entries));
-        var isUsed = database.Postgres.Sql("SELECT EXISTS (SELECT FROM platform_evidence WHERE log_index IS NOT NULL)").Value() is true;
+        var hasLog = File.Exists(Path.Combine(localLog.Folder, LogLayout.Entries));
+        var isUsed = database.Postgres.Sql("SELECT EXISTS (SELECT FROM platform_evidence WHERE log_index IS NOT NULL)").ReadValue() is true;
         if (isUsed && !hasLog)
             throw new DataFolderException(
                 $"这个数据库原来由单个程序使用，它的文件、存证日志和密钥不在数据目录 {database.Folder} 里。"
                     + "请先在原来的机器上，用原来的数据目录启动集群的第一个程序，再启动其他程序。"
             );
-        await SealingFolder.Demand(database, ct);
+        await SealingFolder.EnsureKeysPresent(database, ct);
         await database.Postgres.Sql("TRUNCATE platform_key, platform_log_entry, platform_log_tile, platform_log_head").Run(ct);
         try
         {
             if (hasLog)
-                await Carry(say, ct);
+                await CopyToDatabase(say, ct);
             else
-                await shared.Sign(ct);
+                await sharedLog.Sign(ct);
             if (Directory.Exists(database.SealingKeys))
-                CarryKeys(Directory.EnumerateFiles(database.SealingKeys, "*.xml"), SharedRing.Prefix);
+                CopyKeys(Directory.EnumerateFiles(database.SealingKeys, "*.xml"), SharedRing.Prefix);
             keys.Add(MainDatabase.ClusterMark, "");
         }
         finally
         {
-            own.Close(null);
+            localLog.Close(null);
         }
-        database.LookIfShared();
+        database.RefreshShared();
     }
 
-    private async Task Carry(Action<string> say, CancellationToken ct)
+    private async Task CopyToDatabase(Action<string> say, CancellationToken ct)
     {
-        var log = await Settle(ct);
-        var digests = database.Postgres.Sql("SELECT DISTINCT sha256 FROM platform_file").Patient().Rows(row => row.GetString(0));
+        var log = await PrepareLocalLog(ct);
+        var digests = database.Postgres.Sql("SELECT DISTINCT sha256 FROM platform_file").WithoutTimeout().Rows(row => row.GetString(0));
         say($"第一次作为集群启动：正在把 {log.Size} 条存证、{digests.Count} 个文件和密钥从数据目录搬入数据库。");
         var missing = 0;
         foreach (var (done, digest) in digests.Index())
@@ -57,8 +57,8 @@ internal sealed class FoundCluster(MainDatabase database, SharedKeys keys, Local
             if ((done + 1) % 10_000 == 0)
                 say($"已搬入 {done + 1} / {digests.Count} 个文件。");
         }
-        CarryKeys(Directory.EnumerateFiles(FolderShelf.In(database.Folder)), SharedShelf.Prefix);
-        await shared.Import(log, ct);
+        CopyKeys(Directory.EnumerateFiles(FolderShelf.PathIn(database.Folder)), SharedShelf.Prefix);
+        await sharedLog.Import(log, ct);
         say(
             "搬入完成。数据目录里的 files、evidence、keys/evidence 和 keys/sealing 不再使用，全面核验相符并备份之后可以删除。"
                 + (missing > 0 ? $"有 {missing} 个文件在数据目录里没有找到，全面核验会列出它们。" : "")
@@ -66,13 +66,13 @@ internal sealed class FoundCluster(MainDatabase database, SharedKeys keys, Local
     }
 
     // Brings the log into the state in which the standalone program would leave it: open under its lock, consistent with the rows, and signed.
-    private async Task<TransparencyLog> Settle(CancellationToken ct)
+    private async Task<TransparencyLog> PrepareLocalLog(CancellationToken ct)
     {
         try
         {
-            if (!own.TryOpen())
+            if (!localLog.TryOpen())
                 throw new UnfitStoreException("原来的程序还在使用这个数据库。请先停止它，再启动集群。");
-            var log = own.InFolder!;
+            var log = localLog.InFolder!;
             if (log.Size > 0 && !HasRow(log.Entry(0)))
                 throw new DataFolderException($"数据目录 {database.Folder} 里的存证日志不属于这个数据库。请核对 Storage:Folder 和 Storage:ConnectionString。");
             await using var scope = scopes.AsSystem();
@@ -86,10 +86,10 @@ internal sealed class FoundCluster(MainDatabase database, SharedKeys keys, Local
         }
     }
 
-    private bool HasRow(byte[] entered) =>
-        EntryReader.TryRead(entered, out var entry, out _) && database.Postgres.Sql("SELECT true FROM platform_evidence WHERE id = $1", entry!.Id).Value() is true;
+    private bool HasRow(byte[] entryBytes) =>
+        EntryReader.TryRead(entryBytes, out var entry, out _) && database.Postgres.Sql("SELECT true FROM platform_evidence WHERE id = $1", entry!.Id).ReadValue() is true;
 
-    private void CarryKeys(IEnumerable<string> files, string prefix)
+    private void CopyKeys(IEnumerable<string> files, string prefix)
     {
         foreach (var file in files)
             keys.Add(prefix + Path.GetFileName(file), File.ReadAllText(file));

@@ -23,14 +23,14 @@ public static class JoinCluster
                         + "只运行一个程序时写 Cluster:Roles=gateway,worker,web,public。"
                 )
                 : null;
-        services.GetRequiredService<MasterKey>().Demand();
-        PostgresFitness.DemandForCluster(await database.Postgres.ServerVersion(ct));
-        var session = await database.OwnSession($"qingjian {node.Name} start", "", ct);
+        services.GetRequiredService<MasterKey>().EnsureLoaded();
+        PostgresFitness.EnsureFitForCluster(await database.Postgres.ServerVersion(ct));
+        var session = await database.OpenOwnSession($"qingjian {node.Name} start", "", ct);
         try
         {
-            await Wait(session, say, ct);
-            if (database.LookIfShared())
-                services.GetRequiredService<SharedKeys>().Below(MainDatabase.ClusterMark);
+            await WaitForStartLock(session, say, ct);
+            if (database.RefreshShared())
+                services.GetRequiredService<SharedKeys>().LoadByPrefix(MainDatabase.ClusterMark);
             return session;
         }
         catch
@@ -48,11 +48,11 @@ public static class JoinCluster
         if (!services.GetRequiredService<Node>().Clustered)
             return;
         // Each program has its name in the session of its leases.
-        const string running = """
+        const string runningProgramsSql = """
             SELECT regexp_replace(application_name, '^qingjian | leases$', '', 'g') FROM pg_stat_activity
             WHERE datname = current_database() AND application_name LIKE 'qingjian % leases' ORDER BY 1
             """;
-        if (services.GetRequiredService<MainDatabase>().Postgres.Sql(running).Rows(row => row.GetString(0)) is [_, ..] names)
+        if (services.GetRequiredService<MainDatabase>().Postgres.Sql(runningProgramsSql).Rows(row => row.GetString(0)) is [_, ..] names)
             throw new UnfitStoreException(
                 $"这个版本要升级数据，而集群里还有旧版本的程序在运行（{string.Join("、", names)}）。请先全部停止，都装好新版本再启动。"
             );
@@ -66,10 +66,10 @@ public static class JoinCluster
         if (!services.GetRequiredService<MainDatabase>().Shared)
             await ActivatorUtilities.CreateInstance<FoundCluster>(services).Run(say, ct);
         // The first sealing key is made now: else each program would make one of its own.
-        services.GetRequiredService<SecretBox>().UseRing();
+        services.GetRequiredService<SecretBox>().LoadRing();
     }
 
-    private static async Task Wait(NpgsqlConnection session, Action<string> say, CancellationToken ct)
+    private static async Task WaitForStartLock(NpgsqlConnection session, Action<string> say, CancellationToken ct)
     {
         if (PostgresLock.TryTake(session, StartLock))
             return;

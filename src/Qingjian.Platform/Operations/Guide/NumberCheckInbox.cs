@@ -19,17 +19,17 @@ internal sealed class NumberCheckInbox(PlatformDb db, IOfficials officials) : II
     {
         if (box != InboxBox.Todo || !db.Caller.May(Permission.ManagePeople))
             return InboxSlice.Empty;
-        var open = await db.Set<NumberCheck>().AsNoTracking().ToListAsync(ct);
-        if (open.Count == 0)
+        var pendingChecks = await db.Set<NumberCheck>().AsNoTracking().ToListAsync(ct);
+        if (pendingChecks.Count == 0)
             return InboxSlice.Empty;
-        var mine = (await officials.Agencies(ct)).Where(agency => agency.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal));
-        var lines = mine.Join(open, agency => agency.Id, check => check.Id, Line).ToList();
+        var ownAgencies = (await officials.ListAgencies(ct)).Where(agency => agency.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal));
+        var lines = ownAgencies.Join(pendingChecks, agency => agency.Id, check => check.Id, ToInboxItem).ToList();
         return new([.. lines.Take(max)], lines.Count);
     }
 
-    private static InboxItem Line(Agency agency, NumberCheck check) =>
-        new(Kind, $"numbers-{agency.Id}", $"{agency.Name}的文书暂停编号", "核对已用的文号", "恢复备份", check.RestoredAt, null, "待核对", check.Page())
+    private static InboxItem ToInboxItem(Agency agency, NumberCheck check) =>
+        new(Kind, $"numbers-{agency.Id}", $"{agency.Name}的文书暂停编号", "核对已用的文号", "恢复备份", check.RestoredAt, null, "待核对", check.GetPagePath())
         {
-            Matter = check.Cause(),
+            Matter = check.DescribeCause(),
         };
 }

@@ -9,48 +9,48 @@ namespace Qingjian.Platform.Operations.Health;
 internal sealed class BacklogHealth(PlatformDb db, MainDatabase database) : IHealthSource
 {
     // Events and evidence entries are normally processed within seconds.
-    private static readonly TimeSpan Stuck = TimeSpan.FromMinutes(10),
+    private static readonly TimeSpan StuckAfter = TimeSpan.FromMinutes(10),
         LogLag = TimeSpan.FromMinutes(5);
 
-    public async Task<IReadOnlyList<HealthPart>> Look(CancellationToken ct)
+    public async Task<IReadOnlyList<HealthPart>> CheckHealth(CancellationToken ct)
     {
-        HealthPart[] parts = [await Store(ct), await Facts(ct), await Entries(ct), .. await Check(ct), await Messages(ct)];
+        HealthPart[] parts = [await CheckDatabase(ct), await CheckEvents(ct), await Entries(ct), .. await ReportLastCheck(ct), await CheckMessages(ct)];
         return [.. parts.Select(part => part with { OfHouse = true })];
     }
 
-    private async Task<HealthPart> Store(CancellationToken ct)
+    private async Task<HealthPart> CheckDatabase(CancellationToken ct)
     {
         if (database.Kind == StorageKind.Postgres)
         {
-            await using var ask = database.Postgres.CreateCommand("SELECT pg_database_size(current_database())");
-            var size = HealthPart.Size((long)(await ask.ExecuteScalarAsync(ct))!);
+            await using var sizeQuery = database.Postgres.CreateCommand("SELECT pg_database_size(current_database())");
+            var size = HealthPart.FormatSize((long)(await sizeQuery.ExecuteScalarAsync(ct))!);
             var part = new HealthPart("数据库", Sound, size, "PostgreSQL。它所在的磁盘这里看不到，请在数据库服务器上监视。");
-            return PostgresFitness.Warning(await database.Postgres.ServerVersion(ct)) is { } warning ? part with { State = Doubtful, Advice = warning } : part;
+            return PostgresFitness.DescribeOldVersion(await database.Postgres.ServerVersion(ct)) is { } warning ? part with { State = Doubtful, Advice = warning } : part;
         }
         var files = new DirectoryInfo(database.Folder).GetFiles("*.db*");
-        var (all, own) = (
+        var (totalBytes, businessBytes) = (
             files.Sum(file => file.Length),
             files.Where(file => file.Name.StartsWith("house.", StringComparison.Ordinal)).Sum(file => file.Length)
         );
         var detail =
-            $"内置 SQLite，实测可供 7000 家污染源、300 人同时使用，规模更大的请用 qingjian move 迁到 PostgreSQL。业务数据 {HealthPart.Size(own)}，报文和监测数据 {HealthPart.Size(all - own)}。";
+            $"内置 SQLite，实测可供 7000 家污染源、300 人同时使用，规模更大的请用 qingjian move 迁到 PostgreSQL。业务数据 {HealthPart.FormatSize(businessBytes)}，报文和监测数据 {HealthPart.FormatSize(totalBytes - businessBytes)}。";
         // The benchmark of that size has 4 GB of business data.
-        return new HealthPart("数据库", Sound, HealthPart.Size(all), detail).Unless(
-            own > 5L << 30,
+        return new HealthPart("数据库", Sound, HealthPart.FormatSize(totalBytes), detail).WorsenIf(
+            businessBytes > 5L << 30,
             Doubtful,
             "业务数据已超过实测的规模。页面变慢的，请用 qingjian move 迁到 PostgreSQL。"
         );
     }
 
-    private async Task<HealthPart> Facts(CancellationToken ct)
+    private async Task<HealthPart> CheckEvents(CancellationToken ct)
     {
         var (now, open) = (db.Now, db.Outbox.Where(row => row.ToldAt == null));
         var (failed, due) = (open.Where(row => row.Attempts > 0), open.Where(row => row.Attempts == 0 && (row.NextAt == null || row.NextAt <= now)));
-        var (failures, waiting, since) = (await failed.CountAsync(ct), await due.CountAsync(ct), now - Stuck);
+        var (failures, waiting, since) = (await failed.CountAsync(ct), await due.CountAsync(ct), now - StuckAfter);
         return new HealthPart("后台处理", Sound, $"{failures + waiting} 项未完成", $"排队 {waiting} 项，失败待重试 {failures} 项。") { Path = "/facts" }
-            .Unless(failures > 0, Doubtful, "失败的事项会自动重试。请打开后台处理查看原因。")
-            .Unless(await failed.AnyAsync(row => row.At < since, ct), Faulty, "有督办单、线索或者消息一直没有生成。请打开后台处理，排除原因后点“立即重试”。")
-            .Unless(
+            .WorsenIf(failures > 0, Doubtful, "失败的事项会自动重试。请打开后台处理查看原因。")
+            .WorsenIf(await failed.AnyAsync(row => row.At < since, ct), Faulty, "有督办单、线索或者消息一直没有生成。请打开后台处理，排除原因后点“立即重试”。")
+            .WorsenIf(
                 await due.AnyAsync(row => (row.NextAt ?? row.At) < since, ct),
                 Faulty,
                 "有事项排队已久。请查看服务器是否过忙；数量一直不减少的，重启程序。"
@@ -62,7 +62,7 @@ internal sealed class BacklogHealth(PlatformDb db, MainDatabase database) : IHea
         var waiting = db.Evidence.Where(row => row.LogIndex == null);
         var first = await waiting.OrderBy(row => row.Position).Select(row => (DateTimeOffset?)row.At).FirstOrDefaultAsync(ct);
         var entered = await db.Evidence.MaxAsync(row => row.LogIndex, ct) + 1 ?? 0;
-        return new HealthPart("存证", Sound, $"{await waiting.CountAsync(ct)} 条等候", $"已写入日志 {entered} 条。").Unless(
+        return new HealthPart("存证", Sound, $"{await waiting.CountAsync(ct)} 条等候", $"已写入日志 {entered} 条。").WorsenIf(
             first < db.Now - LogLag,
             Faulty,
             "存证等候已久，没有程序在写日志。请查看各程序的“存证日志”一项。"
@@ -70,7 +70,7 @@ internal sealed class BacklogHealth(PlatformDb db, MainDatabase database) : IHea
     }
 
     // What the check found is for the audit administrator alone.
-    private async Task<HealthPart[]> Check(CancellationToken ct)
+    private async Task<HealthPart[]> ReportLastCheck(CancellationToken ct)
     {
         var ended = HouseCheck.NewestFirst(db).Where(check => check.EndedAt != null);
         if (await ended.FirstOrDefaultAsync(ct) is not { EndedAt: { } at, Result.FaultCount: var faults })
@@ -78,7 +78,7 @@ internal sealed class BacklogHealth(PlatformDb db, MainDatabase database) : IHea
         var detail = $"最近一次全面核验结束于{BeijingTime.ClockOf(at):yyyy-MM-dd HH:mm}。";
         return
         [
-            new HealthPart("存证核验", Sound, faults == 0 ? "全部相符" : $"{faults} 处不符", detail) { Grave = true }.Unless(
+            new HealthPart("存证核验", Sound, faults == 0 ? "全部相符" : $"{faults} 处不符", detail) { Grave = true }.WorsenIf(
                 faults > 0,
                 Faulty,
                 "数据可能被改动或者损坏。请不要改动数据目录，保留现有备份，立即请审计管理员查看核验结果。"
@@ -86,7 +86,7 @@ internal sealed class BacklogHealth(PlatformDb db, MainDatabase database) : IHea
         ];
     }
 
-    private async Task<HealthPart> Messages(CancellationToken ct)
+    private async Task<HealthPart> CheckMessages(CancellationToken ct)
     {
         var since = db.Now.AddDays(-1);
         var counts = await db
@@ -94,14 +94,14 @@ internal sealed class BacklogHealth(PlatformDb db, MainDatabase database) : IHea
             .GroupBy(message => message.State)
             .Select(same => new { same.Key, Count = same.Count() })
             .ToDictionaryAsync(same => same.Key, same => same.Count, ct);
-        var (sent, lost) = (Of(MessageState.Sent, MessageState.Delivered), Of(MessageState.Dead, MessageState.Undelivered));
-        var waiting = Of(MessageState.Waiting, MessageState.Held, MessageState.Retrying);
+        var (sent, lost) = (CountIn(MessageState.Sent, MessageState.Delivered), CountIn(MessageState.Dead, MessageState.Undelivered));
+        var waiting = CountIn(MessageState.Waiting, MessageState.Held, MessageState.Retrying);
         if (counts.Count == 0 && !await db.Channels.AnyAsync(channel => channel.Enabled, ct))
             return new("外发消息", Sound, "未启用", "没有启用的消息通道，提醒只在待办里。") { Path = "/messages/channels" };
         return new HealthPart("外发消息", Sound, $"{sent} 条已发", $"近24小时另有等候 {waiting} 条，失败或者未送达 {lost} 条。") { Path = "/messages/records" }
-            .Unless(lost + Of(MessageState.Retrying) > 0, Doubtful, "请在发送记录里查看原因，改正后在消息通道点“重发”。")
-            .Unless(sent == 0 && Of(MessageState.Dead) > 0, Faulty, "近24小时没有一条发出。请在消息通道点“测试”，改正后点“重发”。");
+            .WorsenIf(lost + CountIn(MessageState.Retrying) > 0, Doubtful, "请在发送记录里查看原因，改正后在消息通道点“重发”。")
+            .WorsenIf(sent == 0 && CountIn(MessageState.Dead) > 0, Faulty, "近24小时没有一条发出。请在消息通道点“测试”，改正后点“重发”。");
 
-        int Of(params MessageState[] states) => states.Sum(state => counts.GetValueOrDefault(state));
+        int CountIn(params MessageState[] states) => states.Sum(state => counts.GetValueOrDefault(state));
     }
 }

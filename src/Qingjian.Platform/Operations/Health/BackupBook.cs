@@ -60,19 +60,19 @@ public sealed class BackupBook
         db.Set<BackupNote>().AsNoTracking().OrderByDescending(note => note.Position).ThenByDescending(note => note.At).ThenByDescending(note => note.Id);
 
     /// <summary>Lists the latest backups, newest first.</summary>
-    public Task<List<BackupNote>> Latest(int max, CancellationToken ct) => Newest.Take(max).ToListAsync(ct);
+    public Task<List<BackupNote>> ListLatest(int max, CancellationToken ct) => Newest.Take(max).ToListAsync(ct);
 
     /// <summary>The newest backup that completed and was not found damaged; null if there is none.</summary>
-    public Task<BackupNote?> LastGood(CancellationToken ct) => Newest.FirstOrDefaultAsync(note => note.Fault == null && note.Mismatch == null, ct);
+    public Task<BackupNote?> FindLastGood(CancellationToken ct) => Newest.FirstOrDefaultAsync(note => note.Fault == null && note.Mismatch == null, ct);
 
     /// <summary>The line of the last scheduled backup; null for none.</summary>
-    public Task<BackupNote?> LastScheduled(CancellationToken ct) => Newest.FirstOrDefaultAsync(note => note.Runs != null, ct);
+    public Task<BackupNote?> FindLastScheduled(CancellationToken ct) => Newest.FirstOrDefaultAsync(note => note.Runs != null, ct);
 
     /// <summary>The time of the oldest line; null for none.</summary>
-    public async Task<DateTimeOffset?> FirstAt(CancellationToken ct) => (await Newest.Reverse().FirstOrDefaultAsync(ct))?.At;
+    public async Task<DateTimeOffset?> FindFirstTime(CancellationToken ct) => (await Newest.Reverse().FirstOrDefaultAsync(ct))?.At;
 
     /// <summary>The newest drills, newest first.</summary>
-    public Task<List<DrillNote>> Drills(int max, CancellationToken ct) =>
+    public Task<List<DrillNote>> ListDrills(int max, CancellationToken ct) =>
         db.Set<DrillNote>()
             .AsNoTracking()
             .OrderByDescending(note => note.Position)
@@ -94,7 +94,7 @@ public sealed class BackupBook
     }
 
     /// <summary>Counts a scheduled backup into the row of its day, whose audit record covers this backup too.</summary>
-    public async Task Repeat(string id, BackupNote next, CancellationToken ct)
+    public async Task AddRun(string id, BackupNote next, CancellationToken ct)
     {
         var position = await NextPosition(ct);
         await db.Set<BackupNote>()
@@ -125,7 +125,7 @@ public sealed class BackupBook
     }
 
     /// <summary>Enters what a check found.</summary>
-    public async Task Checked(string id, string? mismatch, CancellationToken ct)
+    public async Task RecordCheck(string id, string? mismatch, CancellationToken ct)
     {
         var note = await db.Set<BackupNote>().SingleAsync(each => each.Id == id, ct);
         (note.CheckedAt, note.Mismatch) = (db.Now, mismatch);

@@ -5,7 +5,7 @@ namespace Qingjian.Platform.Operations.Health;
 /// <summary>What a program measured of itself in one minute. Not business data: it is written and deleted without an audit record.</summary>
 internal sealed class Beat
 {
-    public static readonly TimeSpan Kept = TimeSpan.FromDays(7);
+    public static readonly TimeSpan Retention = TimeSpan.FromDays(7);
 
     public required string Program { get; init; }
 
@@ -27,8 +27,8 @@ internal sealed class Beat
     public long? AnswerMillis { get; init; }
     public long? Backlog { get; init; }
 
-    /// <summary>Saves this beat, and deletes its program's beats that are older than <see cref="Kept"/>.</summary>
-    public async Task Keep(PlatformDb db, CancellationToken ct)
+    /// <summary>Saves this beat, and deletes its program's beats that are older than <see cref="Retention"/>.</summary>
+    public async Task Save(PlatformDb db, CancellationToken ct)
     {
         await db.Database.ExecuteSqlAsync(
             $"""
@@ -38,7 +38,7 @@ internal sealed class Beat
             """,
             ct
         );
-        var (program, oldest) = (Program, At - (long)Kept.TotalMilliseconds);
+        var (program, oldest) = (Program, At - (long)Retention.TotalMilliseconds);
         await db.Set<Beat>().Where(beat => beat.Program == program && beat.At < oldest).ExecuteDeleteAsync(ct);
     }
 }

@@ -9,7 +9,7 @@ internal static class ForgetProgram
 
     public static async Task<Refusal?> Handle(Request request, ProcessHealth processHealth, PlatformDb db, CancellationToken ct)
     {
-        if ((await processHealth.Others(db, ct)).Find(report => report.Id == request.Id) is not { } gone)
+        if ((await processHealth.LoadOthers(db, ct)).Find(report => report.Id == request.Id) is not { } gone)
             return Refusal.NotFound;
         if (!gone.IsSilent(db.Now))
             return Refusal.Of("program-running", "这个程序还在报告运行状况。请先停止它，五分钟后再试。");

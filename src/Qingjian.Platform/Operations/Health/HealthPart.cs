@@ -39,10 +39,10 @@ public sealed record HealthPart(string Name, HealthLevel State, string Figure, s
     public bool Grave { get; init; }
 
     /// <summary>Returns the part with the given state and advice if the condition holds; the worst state applied wins.</summary>
-    public HealthPart Unless(bool holds, HealthLevel state, string advice) => holds && state > State ? this with { State = state, Advice = advice } : this;
+    public HealthPart WorsenIf(bool condition, HealthLevel state, string advice) => condition && state > State ? this with { State = state, Advice = advice } : this;
 
     /// <summary>Formats a size for users.</summary>
-    public static string Size(long bytes) => bytes >= 1L << 30 ? $"{bytes / (double)(1L << 30):0.#} GB" : $"{bytes / (double)(1 << 20):0.#} MB";
+    public static string FormatSize(long bytes) => bytes >= 1L << 30 ? $"{bytes / (double)(1L << 30):0.#} GB" : $"{bytes / (double)(1 << 20):0.#} MB";
 }
 
 /// <summary>A module reports the health of its part of the installation. Called each minute as the system user: it answers quickly, and names no matter or
@@ -50,5 +50,5 @@ public sealed record HealthPart(string Name, HealthLevel State, string Figure, s
 public interface IHealthSource
 {
     /// <summary>Checks the module's parts and returns their health.</summary>
-    Task<IReadOnlyList<HealthPart>> Look(CancellationToken ct);
+    Task<IReadOnlyList<HealthPart>> CheckHealth(CancellationToken ct);
 }

@@ -41,7 +41,7 @@ internal static class JobEndpoints
         string? Machine
     );
 
-    private static readonly ListDefinition<Row, Row> Definition = new ListDefinition<Row, Row>("定时任务", Permission.ManageSettings, ("job.export", "list", "jobs"), Found)
+    private static readonly ListDefinition<Row, Row> Definition = new ListDefinition<Row, Row>("定时任务", Permission.ManageSettings, ("job.export", "list", "jobs"), ListRows)
     {
         Tabs = new Tabs<Row, JobState>(row => row.State),
         OnlyOwnOrders = true,
@@ -76,15 +76,15 @@ internal static class JobEndpoints
         return null;
     }
 
-    private static async Task<List<Row>> Found(ListQuery query, Jobs jobs, ProcessHealth processHealth, PlatformDb db, CancellationToken ct)
+    private static async Task<List<Row>> ListRows(ListQuery query, Jobs jobs, ProcessHealth processHealth, PlatformDb db, CancellationToken ct)
     {
-        var others = (await processHealth.Others(db, ct)).FindAll(report => report.At >= db.Now - ProcessHealth.Silent);
+        var others = (await processHealth.LoadOthers(db, ct)).FindAll(report => report.At >= db.Now - ProcessHealth.SilentAfter);
         var runs = jobs
             .Runs.Select(run => (Run: run, Machine: processHealth.Name))
             .Concat(others.SelectMany(report => report.Jobs.Select(run => (Run: run, report.Machine))))
             .ToLookup(each => each.Run.Key);
         // Without a requested order, failing jobs come first and the others keep their places.
-        var unasked = !Definition.Orders.ContainsKey(query.Sort?.TrimStart('-') ?? "");
+        var usesDefaultOrder = !Definition.Orders.ContainsKey(query.Sort?.TrimStart('-') ?? "");
         return
         [
             .. from kind in jobs.Kinds
@@ -92,7 +92,7 @@ internal static class JobEndpoints
             let last = runs[kind.Key].MaxBy(each => (each.Run.Failing > 0, each.Run.StartedAt))
             let fault = all.MaxBy(run => run.FaultAt)!
             where query.Matches(kind.Title, kind.Key, fault.Fault)
-            orderby unasked && StateOf(last.Run) != JobState.Failed
+            orderby usesDefaultOrder && StateOf(last.Run) != JobState.Failed
             select new Row(
                 kind.Key,
                 kind.Title,

@@ -8,17 +8,17 @@ namespace Qingjian.Platform.Operations.Health;
 /// <summary>Checks for the keys that are needed to decrypt stored data and to sign the evidence log.</summary>
 internal sealed class KeyHealth(DataKeys keys, LocalEvidenceLog log, MainDatabase database) : IHealthSource
 {
-    private const string Manual = "/manual/backup";
+    private const string ManualPath = "/manual/backup";
 
-    public Task<IReadOnlyList<HealthPart>> Look(CancellationToken ct) => Task.FromResult<IReadOnlyList<HealthPart>>([Sealing(), Signing()]);
+    public Task<IReadOnlyList<HealthPart>> CheckHealth(CancellationToken ct) => Task.FromResult<IReadOnlyList<HealthPart>>([CheckSealingKeys(), CheckSigningKey()]);
 
-    private HealthPart Sealing()
+    private HealthPart CheckSealingKeys()
     {
         const string name = "密封密钥";
-        var lost = keys.Read().Where(row => !keys.Opens(row)).Select(row => row.Number).ToList();
+        var lost = keys.Read().Where(row => !keys.CanOpen(row)).Select(row => row.Number).ToList();
         if (lost.Count == 0 && !SealingFolder.IsEmpty(database))
             return new(name, Sound, "齐全", "加密保存的笔录、文书和密码都能打开。") { Grave = true };
-        return Lost(
+        return BuildLostPart(
             name,
             lost.Count == 0
                 ? "密钥目录里没有密钥文件。程序还在用内存里的密钥，重启之后笔录、文书和密码就读不出来。"
@@ -29,20 +29,20 @@ internal sealed class KeyHealth(DataKeys keys, LocalEvidenceLog log, MainDatabas
         );
     }
 
-    private HealthPart Signing() =>
+    private HealthPart CheckSigningKey() =>
         log.KeyIsLost
-            ? Lost(
+            ? BuildLostPart(
                 "存证密钥",
                 "给存证日志签名的密钥不见了，系统不会另造一把顶替。业务照常，日志停写后新的存证在数据库里等候。",
-                $"请用备份中的 keys/evidence 替换 {FolderShelf.In(database.Folder)}，再重启。日志目录不要改动。"
+                $"请用备份中的 keys/evidence 替换 {FolderShelf.PathIn(database.Folder)}，再重启。日志目录不要改动。"
             )
             : new("存证密钥", Sound, "齐全", "给存证日志签名的密钥在。") { Grave = true };
 
-    private static HealthPart Lost(string name, string detail, string advice) =>
+    private static HealthPart BuildLostPart(string name, string detail, string advice) =>
         new(name, Faulty, "已丢失", detail)
         {
             Advice = advice,
-            Path = Manual,
+            Path = ManualPath,
             Grave = true,
         };
 }

@@ -12,16 +12,16 @@ internal sealed class MachineHealth(PlatformDb db, ProcessHealth processHealth, 
     // A job that fails once is tried again, and the retry usually succeeds.
     private const int FailuresInRow = 3;
 
-    public async Task<IReadOnlyList<HealthPart>> Look(CancellationToken ct) => [await Disk(ct), Log(), Schedule()];
+    public async Task<IReadOnlyList<HealthPart>> CheckHealth(CancellationToken ct) => [await CheckDisk(ct), CheckEvidenceLog(), CheckSchedule()];
 
-    private async Task<HealthPart> Disk(CancellationToken ct)
+    private async Task<HealthPart> CheckDisk(CancellationToken ct)
     {
-        var (disk, id, since) = (processHealth.Disk, processHealth.Id, (db.Now - DiskRoom.Watched).ToUnixTimeMilliseconds());
+        var (disk, id, since) = (processHealth.Disk, processHealth.Id, (db.Now - DiskRoom.TrendWindow).ToUnixTimeMilliseconds());
         var beats = await db.Set<Beat>().AsNoTracking().Where(beat => beat.Program == id && beat.At >= since).OrderBy(beat => beat.At).ToListAsync(ct);
-        return DiskRoom.Part(disk.AvailableFreeSpace, disk.TotalSize - disk.TotalFreeSpace, beats, DiskReserve.Of(disk));
+        return DiskRoom.BuildPart(disk.AvailableFreeSpace, disk.TotalSize - disk.TotalFreeSpace, beats, DiskReserve.GetReserveBytes(disk));
     }
 
-    private HealthPart Log() =>
+    private HealthPart CheckEvidenceLog() =>
         log.State switch
         {
             LogState.Open when log.IsWritten => new("存证日志", Sound, "正在写入", "存证由这个程序写入日志并签名。"),
@@ -34,23 +34,23 @@ internal sealed class MachineHealth(PlatformDb db, ProcessHealth processHealth, 
             },
         };
 
-    private HealthPart Schedule()
+    private HealthPart CheckSchedule()
     {
         var runs = jobs.Runs;
         var failing = runs.FindAll(run => run.Failing > 0);
-        var on = settings.GetValue("Schedule:Enabled", true);
+        var scheduleEnabled = settings.GetValue("Schedule:Enabled", true);
         var figure = failing.Count > 0 ? $"{failing.Count} 项失败" : $"{runs.Count} 项";
         return new HealthPart(
             "定时任务",
             Sound,
-            on ? figure : "已关闭",
+            scheduleEnabled ? figure : "已关闭",
             $"启动以来运行 {runs.Sum(run => run.Runs)} 次，失败 {runs.Sum(run => run.Failures)} 次。"
         )
         {
             Path = "/jobs",
         }
-            .Unless(!on, Doubtful, "这个程序不做日终判定和逾期提醒。正式运行的系统，至少要有一个程序开启设置 Schedule:Enabled。")
-            .Unless(failing.Count > 0, Doubtful, "失败的任务到时会再运行。请打开定时任务查看原因。")
-            .Unless(failing.Exists(run => run.Failing >= FailuresInRow), Faulty, "有任务连续失败。请打开定时任务查看原因，排除后点“立即运行”。");
+            .WorsenIf(!scheduleEnabled, Doubtful, "这个程序不做日终判定和逾期提醒。正式运行的系统，至少要有一个程序开启设置 Schedule:Enabled。")
+            .WorsenIf(failing.Count > 0, Doubtful, "失败的任务到时会再运行。请打开定时任务查看原因。")
+            .WorsenIf(failing.Exists(run => run.Failing >= FailuresInRow), Faulty, "有任务连续失败。请打开定时任务查看原因，排除后点“立即运行”。");
     }
 }

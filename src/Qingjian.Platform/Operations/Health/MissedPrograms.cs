@@ -5,17 +5,17 @@ namespace Qingjian.Platform.Operations.Health;
 /// <summary>A program that has died cannot report, so the other programs of its cluster report it as missing.</summary>
 internal sealed class MissedPrograms(ProcessHealth processHealth, PlatformDb db) : IHealthSource
 {
-    public async Task<IReadOnlyList<HealthPart>> Look(CancellationToken ct) =>
+    public async Task<IReadOnlyList<HealthPart>> CheckHealth(CancellationToken ct) =>
         [
-            .. from report in await processHealth.Others(db, ct)
+            .. from report in await processHealth.LoadOthers(db, ct)
             where report.Roles.Count > 0 && report.IsSilent(db.Now)
-            select Part($"程序 {report.Machine}", HealthLevel.Faulty, report) with
+            select BuildSilentPart($"程序 {report.Machine}", HealthLevel.Faulty, report) with
             {
                 OfHouse = true,
             },
         ];
 
-    public static HealthPart Part(string name, HealthLevel state, ProgramReport last) =>
+    public static HealthPart BuildSilentPart(string name, HealthLevel state, ProgramReport last) =>
         new(name, state, "没有音讯", $"它最后一次报告运行状况是在{BeijingTime.ClockOf(last.At):yyyy-MM-dd HH:mm}。")
         {
             Advice = "请登录这台服务器查看程序是否在运行。有意停掉的，请在系统健康里点“不再使用”。",

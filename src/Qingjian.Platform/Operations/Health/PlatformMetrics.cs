@@ -30,8 +30,8 @@ internal sealed class PlatformMetrics(IMeterFactory meters, ProcessHealth proces
     public Task StartAsync(CancellationToken ct)
     {
         var meter = meters.Create("Qingjian.House");
-        meter.CreateObservableCounter("qingjian.audit.failures", () => ErrorCounters.Records, description: "Acts that could not be written with their record");
-        meter.CreateObservableCounter("qingjian.sign_in.failures", () => ErrorCounters.SignIns, description: "Attempts to sign in that failed");
+        meter.CreateObservableCounter("qingjian.audit.failures", () => ErrorCounters.AuditFailures, description: "Acts that could not be written with their record");
+        meter.CreateObservableCounter("qingjian.sign_in.failures", () => ErrorCounters.SignInFailures, description: "Attempts to sign in that failed");
         Gauge("disk.free", "By", "Free on the disk of the data folder", () => processHealth.Disk.AvailableFreeSpace);
         Gauge("report.age", "s", "Since this program last wrote its report into the database", () => Age(processHealth.Last?.At ?? startedAt));
         Gauge("facts.waiting", null, "Facts not yet heard", () => Last?.Facts);
@@ -81,7 +81,7 @@ internal sealed class MeasureHouse(PlatformMetrics meters, PlatformDb db, LocalE
             await db.Outbox.CountAsync(row => row.ToldAt == null && (row.Attempts > 0 || row.NextAt == null || row.NextAt <= now), ct),
             now - (oldest ?? now),
             log.SignedAt,
-            (await backups.LastGood(ct))?.At,
+            (await backups.FindLastGood(ct))?.At,
             await db.Set<SystemAlarm>().CountAsync(alarm => alarm.EndedAt == null, ct),
             await standbys.Read(ct)
         );

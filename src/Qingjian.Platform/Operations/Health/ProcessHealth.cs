@@ -27,7 +27,7 @@ internal sealed record ProgramReport(
 )
 {
     /// <summary>The name of the part that reports that other parts could not be checked.</summary>
-    public const string Blind = "自检";
+    public const string SelfCheckPart = "自检";
 
     /// <summary>Empty for a standalone program.</summary>
     public IReadOnlyList<string> Roles { get; init; } = [];
@@ -35,21 +35,21 @@ internal sealed record ProgramReport(
     /// <summary>The parts that are worth an alarm: faulty at two beats in a row, and not yet well at two in a row.</summary>
     public IReadOnlyList<HealthPart> Lasting { get; init; } = [];
 
-    public bool IsSilent(DateTimeOffset now) => At < now - ProcessHealth.Silent;
+    public bool IsSilent(DateTimeOffset now) => At < now - ProcessHealth.SilentAfter;
 
     /// <summary>Returns this report with its lasting faults calculated from the previous report.</summary>
-    public ProgramReport After(ProgramReport? earlier)
+    public ProgramReport CarryOverFaults(ProgramReport? earlier)
     {
         if (earlier is null)
             return this;
-        var begun = Faulty().Where(part => earlier.Faulty().Concat(earlier.Lasting).Any(before => before.Name == part.Name));
+        var confirmedFaults = ListFaulty().Where(part => earlier.ListFaulty().Concat(earlier.Lasting).Any(before => before.Name == part.Name));
         // A part that could not be checked does not count as healthy.
-        var unseen = earlier.Lasting.Where(part => Parts.Any(each => each.Name == Blind) && Parts.All(each => each.Name != part.Name));
-        var fading = earlier.Lasting.Where(part => earlier.Faulty().Any(before => before.Name == part.Name)).Concat(unseen);
-        return this with { Lasting = [.. begun.Concat(fading).DistinctBy(part => part.Name)] };
+        var uncheckedFaults = earlier.Lasting.Where(part => Parts.Any(each => each.Name == SelfCheckPart) && Parts.All(each => each.Name != part.Name));
+        var recentFaults = earlier.Lasting.Where(part => earlier.ListFaulty().Any(before => before.Name == part.Name)).Concat(uncheckedFaults);
+        return this with { Lasting = [.. confirmedFaults.Concat(recentFaults).DistinctBy(part => part.Name)] };
     }
 
-    private IEnumerable<HealthPart> Faulty() => Parts.Where(part => part.State == HealthLevel.Faulty);
+    private IEnumerable<HealthPart> ListFaulty() => Parts.Where(part => part.State == HealthLevel.Faulty);
 }
 
 /// <summary>The health of this program, and the last reports of the others.</summary>
@@ -57,13 +57,13 @@ internal sealed class ProcessHealth(
     MainDatabase database,
     Node node,
     Jobs jobs,
-    IEnumerable<ITrafficSource> lines,
+    IEnumerable<ITrafficSource> trafficSources,
     IServiceScopeFactory scopes,
     TimeProvider clock,
     ILogger<ProcessHealth> log
 )
 {
-    public static readonly TimeSpan Silent = TimeSpan.FromMinutes(5);
+    public static readonly TimeSpan SilentAfter = TimeSpan.FromMinutes(5);
     public static readonly string Version = Assembly.GetEntryAssembly()!.GetCustomAttribute<AssemblyInformationalVersionAttribute>()!.InformationalVersion;
 
     private readonly DateTimeOffset startedAt = clock.GetUtcNow();
@@ -83,24 +83,24 @@ internal sealed class ProcessHealth(
     /// <summary>This program's report at the last beat; null before the first.</summary>
     public ProgramReport? Last { get; private set; }
 
-    public async Task<ProgramReport> Look(CancellationToken ct)
+    public async Task<ProgramReport> BuildReport(CancellationToken ct)
     {
         await using var scope = scopes.AsSystem();
-        var (parts, broken) = (new List<HealthPart>(), 0);
+        var (parts, failedSources) = (new List<HealthPart>(), 0);
         foreach (var source in scope.ServiceProvider.GetServices<IHealthSource>())
             try
             {
-                parts.AddRange(await source.Look(ct));
+                parts.AddRange(await source.CheckHealth(ct));
             }
             // A failing source must not stop the others from reporting.
             catch (Exception fault) when (!ct.IsCancellationRequested)
             {
                 log.LogError(fault, "{Source} could not say how it is.", source.GetType().Name);
-                broken++;
+                failedSources++;
             }
-        if (broken > 0)
+        if (failedSources > 0)
             parts.Add(
-                new(ProgramReport.Blind, HealthLevel.Faulty, $"{broken} 项查不了", "这些部分的状况现在不明。")
+                new(ProgramReport.SelfCheckPart, HealthLevel.Faulty, $"{failedSources} 项查不了", "这些部分的状况现在不明。")
                 {
                     Advice = "请查看这个程序的日志，或者联系技术支持。",
                 }
@@ -108,34 +108,34 @@ internal sealed class ProcessHealth(
         return new(Id, Name, Version, startedAt, clock.GetUtcNow(), parts, jobs.Runs) { Roles = node.Roles };
     }
 
-    public async Task<List<ProgramReport>> Others(PlatformDb db, CancellationToken ct) => (await Stored(db, ct)).FindAll(report => report.Id != Id);
+    public async Task<List<ProgramReport>> LoadOthers(PlatformDb db, CancellationToken ct) => (await LoadReports(db, ct)).FindAll(report => report.Id != Id);
 
     /// <summary>The runs that this program last reported. Those from before an upgrade, a restore or a change of law do not count.</summary>
-    public async Task<List<JobRun>> EarlierRuns(CancellationToken ct)
+    public async Task<List<JobRun>> LoadEarlierRuns(CancellationToken ct)
     {
         await using var scope = scopes.AsSystem();
-        var since = await scope.ServiceProvider.GetRequiredService<CaughtUp>().EndedAt(ct);
-        var stored = await Stored(scope.ServiceProvider.GetRequiredService<PlatformDb>(), ct);
+        var since = await scope.ServiceProvider.GetRequiredService<CaughtUp>().FindEndTime(ct);
+        var stored = await LoadReports(scope.ServiceProvider.GetRequiredService<PlatformDb>(), ct);
         return [.. stored.Where(report => report.Id == Id).SelectMany(report => report.Jobs).Where(run => run.StartedAt > since)];
     }
 
-    public async Task Tell(PlatformDb db, CancellationToken ct)
+    public async Task SaveReport(PlatformDb db, CancellationToken ct)
     {
-        var stored = await Stored(db, ct);
+        var stored = await LoadReports(db, ct);
         var earlier = Last ?? stored.Find(report => report.Id == Id);
         if (Last is null && earlier is not null)
-            jobs.Recall(earlier.Jobs);
-        await (await Measure(db, ct)).Keep(db, ct);
-        var own = (await Look(ct)).After(earlier);
-        foreach (var part in own.Lasting.Where(part => node.Clustered && Last?.Lasting.Any(before => before.Name == part.Name) != true))
+            jobs.RestoreFaults(earlier.Jobs);
+        await (await Measure(db, ct)).Save(db, ct);
+        var ownReport = (await BuildReport(ct)).CarryOverFaults(earlier);
+        foreach (var part in ownReport.Lasting.Where(part => node.Clustered && Last?.Lasting.Any(before => before.Name == part.Name) != true))
             log.LogWarning("{Part}需处理：{Advice}", part.Name, part.Advice);
-        var text = JsonSerializer.Serialize(own, JsonSerializerOptions.Web);
+        var text = JsonSerializer.Serialize(ownReport, JsonSerializerOptions.Web);
         await db.Database.ExecuteSqlAsync(
             $"INSERT INTO platform_program (id, report) VALUES ({Id}, {text}) ON CONFLICT (id) DO UPDATE SET report = excluded.report",
             ct
         );
-        Last = own;
-        foreach (var gone in stored.Where(report => report.Id != Id && report.At < own.At - Beat.Kept))
+        Last = ownReport;
+        foreach (var gone in stored.Where(report => report.Id != Id && report.At < ownReport.At - Beat.Retention))
         {
             await db.Set<Beat>().Where(beat => beat.Program == gone.Id).ExecuteDeleteAsync(ct);
             await db.Set<ProgramRow>().Where(row => row.Id == gone.Id).ExecuteDeleteAsync(ct);
@@ -149,7 +149,7 @@ internal sealed class ProcessHealth(
         before = now;
         await db.Database.ExecuteSqlAsync($"SELECT count(*) FROM platform_program", ct);
         var took = Stopwatch.GetElapsedTime(now.At).TotalMilliseconds.RoundTo(1);
-        var traffic = lines.FirstOrDefault()?.Take();
+        var traffic = trafficSources.FirstOrDefault()?.Take();
         return new()
         {
             Program = Id,
@@ -165,7 +165,7 @@ internal sealed class ProcessHealth(
     }
 
     /// <summary>The last reports of all programs.</summary>
-    public static async Task<List<ProgramReport>> Stored(PlatformDb db, CancellationToken ct) =>
+    public static async Task<List<ProgramReport>> LoadReports(PlatformDb db, CancellationToken ct) =>
         (await db.Set<ProgramRow>().OrderBy(row => row.Id).Select(row => row.Report).ToListAsync(ct)).ConvertAll(text =>
             JsonSerializer.Deserialize<ProgramReport>(text, JsonSerializerOptions.Web)!
         );
@@ -175,5 +175,5 @@ internal sealed class ProcessHealth(
 [Job("记录运行状况", InEach = Node.AnyRole)]
 internal sealed class TellPulse(ProcessHealth processHealth, PlatformDb db) : IRecurringJob
 {
-    public Task Run(CancellationToken ct) => processHealth.Tell(db, ct);
+    public Task Run(CancellationToken ct) => processHealth.SaveReport(db, ct);
 }

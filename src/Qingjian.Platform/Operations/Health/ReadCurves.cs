@@ -28,25 +28,25 @@ internal static class ReadCurves
     /// <param name="hours">How far back, from 1 to 168.</param>
     public static async Task<Ok<View>> Handle(int? hours, PlatformDb db, CancellationToken ct)
     {
-        var (now, span) = (db.Now, TimeSpan.FromHours(Math.Clamp(hours ?? UsualHours, 1, (int)Beat.Kept.TotalHours)));
+        var (now, span) = (db.Now, TimeSpan.FromHours(Math.Clamp(hours ?? UsualHours, 1, (int)Beat.Retention.TotalHours)));
         var minutes = (int)Math.Ceiling(span.TotalMinutes / MaxSteps);
         var (since, step) = ((now - span).ToUnixTimeMilliseconds(), minutes * 60_000L);
         List<Curve> curves = [];
-        foreach (var program in await ProcessHealth.Stored(db, ct))
+        foreach (var program in await ProcessHealth.LoadReports(db, ct))
         {
             var points = await db.Set<Beat>()
                 .Where(beat => beat.Program == program.Id && beat.At >= since)
                 .GroupBy(beat => beat.At / step)
-                .OrderBy(same => same.Key)
-                .Select(same => new Point(
-                    DateTimeOffset.FromUnixTimeMilliseconds(same.Max(beat => beat.At)),
-                    same.Average(beat => (double?)beat.Packets),
-                    same.Max(beat => beat.AnswerMillis),
-                    same.Max(beat => beat.Backlog),
-                    same.Min(beat => beat.FreeBytes),
-                    same.Max(beat => beat.MemoryBytes),
-                    same.Average(beat => (double)beat.Cpu),
-                    same.Max(beat => beat.StoreMillis)
+                .OrderBy(stepBeats => stepBeats.Key)
+                .Select(stepBeats => new Point(
+                    DateTimeOffset.FromUnixTimeMilliseconds(stepBeats.Max(beat => beat.At)),
+                    stepBeats.Average(beat => (double?)beat.Packets),
+                    stepBeats.Max(beat => beat.AnswerMillis),
+                    stepBeats.Max(beat => beat.Backlog),
+                    stepBeats.Min(beat => beat.FreeBytes),
+                    stepBeats.Max(beat => beat.MemoryBytes),
+                    stepBeats.Average(beat => (double)beat.Cpu),
+                    stepBeats.Max(beat => beat.StoreMillis)
                 ))
                 .ToListAsync(ct);
             curves.Add(new(program.Id, program.Machine, points));

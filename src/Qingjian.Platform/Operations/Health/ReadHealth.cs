@@ -30,42 +30,42 @@ internal static class ReadHealth
         IReadOnlyList<string> Roles
     );
 
-    public static async Task<Ok<View>> Handle(ProcessHealth processHealth, Standbys standbys, StandbyWatch watch, TellAlarm tell, PlatformDb db, CancellationToken ct)
+    public static async Task<Ok<View>> Handle(ProcessHealth processHealth, Standbys standbys, StandbyWatch watch, AlarmNotifier notifier, PlatformDb db, CancellationToken ct)
     {
-        var own = await processHealth.Look(ct);
+        var ownReport = await processHealth.BuildReport(ct);
         List<Process> programs =
         [
-            .. (await processHealth.Others(db, ct))
-                .Prepend(own)
+            .. (await processHealth.LoadOthers(db, ct))
+                .Prepend(ownReport)
                 .Select(report => new Process(
                     report.Id,
                     report.Machine,
-                    Short(report.Version),
+                    ShortenVersion(report.Version),
                     report.StartedAt,
                     report.At,
-                    Shown(PartsOf(report, own)),
-                    report.IsSilent(own.At),
+                    OrderForDisplay(PartsOf(report, ownReport)),
+                    report.IsSilent(ownReport.At),
                     report.Roles
                 )),
         ];
-        var shared = Shown([.. own.Parts.Where(part => part.OfHouse)]);
+        var shared = OrderForDisplay([.. ownReport.Parts.Where(part => part.OfHouse)]);
         var worst = programs.SelectMany(each => each.Parts).Concat(shared).Max(part => part.State);
-        return TypedResults.Ok(new View(worst, own.At, shared, programs, await standbys.Read(ct), (await tell.Hearers(ct)).Count > 0));
+        return TypedResults.Ok(new View(worst, ownReport.At, shared, programs, await standbys.Read(ct), (await notifier.ListSubscribers(ct)).Count > 0));
 
-        List<HealthPart> Shown(List<HealthPart> parts) => watch.CannotCommit ? Standbys.CauseFirst(parts) : parts;
+        List<HealthPart> OrderForDisplay(List<HealthPart> parts) => watch.CannotCommit ? Standbys.PutCauseFirst(parts) : parts;
     }
 
     // What a silent program last reported about itself no longer applies. In a cluster it is shown as missing among the installation-wide parts.
-    private static List<HealthPart> PartsOf(ProgramReport report, ProgramReport own)
+    private static List<HealthPart> PartsOf(ProgramReport report, ProgramReport ownReport)
     {
-        if (report.IsSilent(own.At))
-            return report.Roles.Count > 0 ? [] : [MissedPrograms.Part("程序", HealthLevel.Doubtful, report)];
+        if (report.IsSilent(ownReport.At))
+            return report.Roles.Count > 0 ? [] : [MissedPrograms.BuildSilentPart("程序", HealthLevel.Doubtful, report)];
         List<HealthPart> parts = [.. report.Parts.Where(part => !part.OfHouse)];
-        if (report.Version != own.Version)
+        if (report.Version != ownReport.Version)
             parts.Add(new("版本", HealthLevel.Doubtful, "不一致", "它与正在回答的程序不是同一版本。") { Advice = "请把所有程序升级到同一版本。" });
         return parts;
     }
 
     // The commit hash follows the plus sign; its first characters are enough.
-    private static string Short(string version) => version.Split('+') is [var number, { Length: > 8 } commit] ? $"{number}+{commit[..8]}" : version;
+    private static string ShortenVersion(string version) => version.Split('+') is [var number, { Length: > 8 } commit] ? $"{number}+{commit[..8]}" : version;
 }

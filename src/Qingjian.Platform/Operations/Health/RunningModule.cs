@@ -17,11 +17,11 @@ internal static class RunningModule
         services.AddScoped<IHealthSource, ClockHealth>().AddScoped<IHealthSource, MissedPrograms>();
         services.AddScoped<IHealthSource, KeyHealth>().AddScoped<IHealthSource, DatabaseStopHealth>();
         services.AddScoped<Standbys>().AddScoped<IHealthSource, Standbys>().AddSingleton<StandbyWatch>();
-        services.AddWorkflow<PlatformDb, SystemAlarm>(SystemAlarmStateMachine.Table).AddScoped<TellAlarm>().AddRecurring<RaiseAlarms>(RaiseAlarms.Every);
-        services.AddSingleton(TellAlarm.Message).AddScoped<Core.Clocks.IClockHoldListener, TellClockHold>();
+        services.AddWorkflow<PlatformDb, SystemAlarm>(SystemAlarmStateMachine.Table).AddScoped<AlarmNotifier>().AddRecurring<RaiseAlarms>(RaiseAlarms.Every);
+        services.AddSingleton(AlarmNotifier.Message).AddScoped<Core.Clocks.IClockHoldListener, ClockHoldNotifier>();
         services.AddSingleton<PlatformMetrics>().AddRecurring<MeasureHouse>(TimeSpan.FromMinutes(1));
         services.AddScoped(all => new BackupBook(all.GetRequiredService<PlatformDb>()));
-        services.AddSingleton(new JobsReport(typeof(TellPulse))).AddSingleton(all => new EarlierRuns(all.GetRequiredService<ProcessHealth>().EarlierRuns));
+        services.AddSingleton(new JobsReport(typeof(TellPulse))).AddSingleton(all => new EarlierRuns(all.GetRequiredService<ProcessHealth>().LoadEarlierRuns));
         if (Background.Wanted)
             services
                 .AddHostedService(all => all.GetRequiredService<Jobs>())

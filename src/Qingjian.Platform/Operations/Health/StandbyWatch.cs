@@ -9,10 +9,10 @@ namespace Qingjian.Platform.Operations.Health;
 /// can be written. So this only reads, apart from the jobs, and keeps its finding in memory for the log, the metrics and the banner of the pages.</summary>
 public sealed class StandbyWatch(MainDatabase database, Node node, TimeProvider clock, ILogger<StandbyWatch> log) : BackgroundService
 {
-    private const int LooksPerMinute = 12;
+    private const int ChecksPerMinute = 12;
 
     // An account that may not see the states of the standbys gets no count.
-    private const string Question = """
+    private const string StandbySql = """
         SELECT CASE WHEN count(*) = count(state) THEN count(*) FILTER (WHERE sync_state IN ('sync', 'quorum')) END::int,
             current_setting('synchronous_standby_names') <> ''
         FROM pg_stat_replication
@@ -20,13 +20,13 @@ public sealed class StandbyWatch(MainDatabase database, Node node, TimeProvider 
 
     // Not from the pool, which waiting commits or a crowd may have emptied.
     private NpgsqlConnection? session;
-    private int looksWithout;
+    private int failedChecks;
 
     /// <summary>Standbys that can confirm a commit; null outside a cluster, and while it is not known.</summary>
     public int? Synchronous { get; private set; }
 
     /// <summary>True if, at two checks in a row, there was no primary, or the primary needed a standby and had none.</summary>
-    public bool CannotCommit => looksWithout > 1;
+    public bool CannotCommit => failedChecks > 1;
 
     /// <summary>The latest stop that this program has seen, which may still be going on.</summary>
     public DatabaseStop? LastStop { get; private set; }
@@ -37,20 +37,20 @@ public sealed class StandbyWatch(MainDatabase database, Node node, TimeProvider 
         var committedAt = clock.GetUtcNow();
         while (node.Clustered && !stoppingToken.IsCancellationRequested)
         {
-            var commits = await Commits(stoppingToken);
+            var canCommit = await CheckCanCommit(stoppingToken);
             var now = clock.GetUtcNow();
-            if (CannotCommit && now - committedAt >= DatabaseStop.Shortest)
+            if (CannotCommit && now - committedAt >= DatabaseStop.MinDuration)
                 LastStop = new(committedAt, now);
-            if (commits)
+            if (canCommit)
                 committedAt = now;
-            if (commits && CannotCommit)
+            if (canCommit && CannotCommit)
                 log.LogWarning("数据库又可以写入了。");
-            if (Synchronous is not > 0 && (!commits || database.Postgres.Several))
+            if (Synchronous is not > 0 && (!canCommit || database.Postgres.Several))
                 await Disconnect();
-            looksWithout = commits ? 0 : looksWithout + 1;
-            if (looksWithout % LooksPerMinute == 2)
+            failedChecks = canCommit ? 0 : failedChecks + 1;
+            if (failedChecks % ChecksPerMinute == 2)
                 log.LogError("数据库没有同步备库或者连不上主库，现在不能写入，数采仪得不到应答。请恢复停止的数据库服务器。");
-            await Task.Delay(TimeSpan.FromMinutes(1) / LooksPerMinute, clock, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await Task.Delay(TimeSpan.FromMinutes(1) / ChecksPerMinute, clock, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
         await Disconnect();
     }
@@ -58,13 +58,13 @@ public sealed class StandbyWatch(MainDatabase database, Node node, TimeProvider 
     // The next check then connects to whichever server is the primary by that time.
     private ValueTask Disconnect() => Interlocked.Exchange(ref session, null)?.DisposeAsync() ?? ValueTask.CompletedTask;
 
-    private async Task<bool> Commits(CancellationToken ct)
+    private async Task<bool> CheckCanCommit(CancellationToken ct)
     {
         try
         {
-            session ??= await database.OwnSession("qingjian standby watch", "", ct);
-            await using var ask = new NpgsqlCommand(Question, session);
-            await using var row = await ask.ExecuteReaderAsync(ct);
+            session ??= await database.OpenOwnSession("qingjian standby watch", "", ct);
+            await using var query = new NpgsqlCommand(StandbySql, session);
+            await using var row = await query.ExecuteReaderAsync(ct);
             await row.ReadAsync(ct);
             Synchronous = row[0] as int?;
             return Synchronous != 0 || !row.GetBoolean(1);

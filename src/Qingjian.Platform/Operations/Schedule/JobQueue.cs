@@ -44,7 +44,7 @@ internal sealed class JobQueue(string name, ModuleDb db)
         );
 
     /// <summary>The newest first, so that today's work does not wait behind a large import.</summary>
-    public Task<List<Item>> Due(int max, CancellationToken ct) =>
+    public Task<List<Item>> ListDue(int max, CancellationToken ct) =>
         db
             .Database.SqlQuery<Item>(
                 $"""
@@ -55,17 +55,17 @@ internal sealed class JobQueue(string name, ModuleDb db)
             .ToListAsync(ct);
 
     /// <summary>Failed items stay due, but behind all others and behind earlier failures: their due time becomes the negated present instant.</summary>
-    public Task Failed(IEnumerable<Item> items, CancellationToken ct)
+    public Task MarkFailed(IEnumerable<Item> items, CancellationToken ct)
     {
-        var update = $"UPDATE platform_job_item SET due_at = -{db.Now.ToUnixTimeMilliseconds()} WHERE {These(items)}";
+        var update = $"UPDATE platform_job_item SET due_at = -{db.Now.ToUnixTimeMilliseconds()} WHERE {BuildItemFilter(items)}";
         return db.Database.ExecuteSqlRawAsync(update, ct);
     }
 
     public Task Remove(IEnumerable<Item> items, CancellationToken ct)
     {
-        var delete = $"DELETE FROM platform_job_item WHERE {These(items)}";
+        var delete = $"DELETE FROM platform_job_item WHERE {BuildItemFilter(items)}";
         return db.Database.ExecuteSqlRawAsync(delete, ct);
     }
 
-    private static string These(IEnumerable<Item> items) => $"position IN ({string.Join(',', items.Select(item => item.Position))})";
+    private static string BuildItemFilter(IEnumerable<Item> items) => $"position IN ({string.Join(',', items.Select(item => item.Position))})";
 }

@@ -51,21 +51,21 @@ public sealed class Jobs : BackgroundService
 {
     // A job with a backlog rests so many times as long as its last portion took.
     private const int RestAfterPortion = 4;
-    private const int LongestFault = 500;
-    private const string News = "job.";
+    private const int MaxFaultLength = 500;
+    private const string TopicPrefix = "job.";
     private static readonly ActivitySource Traces = new("Qingjian.Jobs");
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan StartGap = TimeSpan.FromSeconds(1);
 
     // A job that failed because the database was down does not wait for its next interval, which may be a day. The wait doubles with each failure.
-    private static readonly TimeSpan UntilRetry = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan FirstRetryDelay = TimeSpan.FromSeconds(30);
     private readonly Dictionary<Type, Slot> slots;
-    private readonly Channel<Func<CancellationToken, Task>> asked = Channel.CreateUnbounded<Func<CancellationToken, Task>>();
+    private readonly Channel<Func<CancellationToken, Task>> requestedRuns = Channel.CreateUnbounded<Func<CancellationToken, Task>>();
     private readonly IServiceProvider services;
     private readonly Node? node;
     private readonly IServiceScopeFactory scopes;
     private readonly TimeProvider clock;
     private readonly ILogger<Jobs> log;
-    private volatile StrongBox<CancellationToken>? leading;
+    private volatile StrongBox<CancellationToken>? leadToken;
 
     internal Jobs(IServiceProvider services)
     {
@@ -83,11 +83,11 @@ public sealed class Jobs : BackgroundService
     internal List<JobRun> Runs => [.. slots.Values.Select(slot => slot.Last)];
 
     /// <summary>Has a job run in this program as soon as it is free, whether the schedule is on or not.</summary>
-    public void Ask(Type job) => asked.Writer.TryWrite(ct => Run(job, null, ct));
+    public void RequestRun(Type job) => requestedRuns.Writer.TryWrite(ct => Run(job, null, ct));
 
     /// <summary>Refuses a user's request for a job that would be skipped because the clock is held.</summary>
     /// <exception cref="ClockHeldException">The clock is held.</exception>
-    public void DemandTrustedClock() => services.GetService<ClockHold>()?.Demand();
+    public void DemandTrustedClock() => services.GetService<ClockHold>()?.ThrowIfHeld();
 
     /// <summary>Requests a run of a job in the programs that are responsible for it.</summary>
     public void AskInstallation(Type job) => AskInstallation(slots[job].Kind);
@@ -95,42 +95,42 @@ public sealed class Jobs : BackgroundService
     internal void AskInstallation(JobKind job)
     {
         if (node is null)
-            Ask(job.Type);
+            RequestRun(job.Type);
         else
         {
-            Hear(job.Key);
-            services.GetRequiredService<ClusterNotifications>().Notify(News + job.Key);
+            OnJobRequested(job.Key);
+            services.GetRequiredService<ClusterNotifications>().Notify(TopicPrefix + job.Key);
         }
     }
 
     /// <summary>Requests runs of the jobs one after the other, as far as this program is responsible for them.</summary>
-    internal void AskAll(IEnumerable<JobKind> jobs) =>
-        asked.Writer.TryWrite(async ct => await Task.WhenAll(await OneAfterAnother(jobs, job => Task.Run(() => RunDue(job.Type, null, ct), ct), ct)));
+    internal void RequestAll(IEnumerable<JobKind> jobs) =>
+        requestedRuns.Writer.TryWrite(async ct => await Task.WhenAll(await StartInSequence(jobs, job => Task.Run(() => RunDue(job.Type, null, ct), ct), ct)));
 
     /// <summary>Has the jobs run that were left out while the clock was held.</summary>
-    internal void AskSkipped() => AskAll([.. slots.Values.Where(slot => slot.Skipped).Select(slot => slot.Kind)]);
+    internal void RequestSkipped() => RequestAll([.. slots.Values.Where(slot => slot.Skipped).Select(slot => slot.Kind)]);
 
     /// <summary>Starts jobs, the most frequent first, each when the previous one has ended. A long job continues alongside the next, so that a backup delays no
     /// deadline.</summary>
     /// <returns>The runs that were begun; fewer after a stop.</returns>
-    internal static async Task<List<Task>> OneAfterAnother(IEnumerable<JobKind> jobs, Func<JobKind, Task> begin, CancellationToken ct)
+    internal static async Task<List<Task>> StartInSequence(IEnumerable<JobKind> jobs, Func<JobKind, Task> begin, CancellationToken ct)
     {
         List<Task> begun = [];
         foreach (var job in jobs.OrderBy(job => job.InEach == 0).ThenBy(job => job.Every).TakeWhile(_ => !ct.IsCancellationRequested))
         {
             begun.Add(begin(job));
-            await begun[^1].WaitAsync(Patience, ct).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await begun[^1].WaitAsync(StartGap, ct).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
         return begun;
     }
 
     /// <summary>Takes over the last run of a job that is not due after a restart.</summary>
-    internal void Continue(JobKind job, JobRun last) =>
+    internal void RestoreLastRun(JobKind job, JobRun last) =>
         slots[job.Type]
             .Change(run => run.StartedAt is null ? run with { StartedAt = last.StartedAt, Millis = last.Millis, NextAt = last.StartedAt + job.Every } : run);
 
     /// <summary>Takes over the last faults from before a restart.</summary>
-    internal void Recall(IEnumerable<JobRun> earlier)
+    internal void RestoreFaults(IEnumerable<JobRun> earlier)
     {
         foreach (var (slot, old) in slots.Values.Join(earlier, slot => slot.Kind.Key, run => run.Key, (slot, run) => (slot, run)))
             slot.Change(run => run.Fault is null ? run with { Fault = old.Fault, FaultAt = old.FaultAt } : run);
@@ -140,11 +140,11 @@ public sealed class Jobs : BackgroundService
     internal async Task<bool> RunDue(Type job, DateTimeOffset? next, CancellationToken ct)
     {
         var each = slots[job].Kind.InEach;
-        if (node is null || node.Plays(each))
+        if (node is null || node.HasAnyRole(each))
             await Run(job, next, ct);
-        else if (each == 0 && leading is { Value: var held })
+        else if (each == 0 && leadToken is { Value: var leaseToken })
         {
-            using var either = CancellationTokenSource.CreateLinkedTokenSource(ct, held);
+            using var either = CancellationTokenSource.CreateLinkedTokenSource(ct, leaseToken);
             await Run(job, next, either.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
         else
@@ -184,21 +184,21 @@ public sealed class Jobs : BackgroundService
         }
         catch (Exception fault) when (fault is not OperationCanceledException || !ct.IsCancellationRequested)
         {
-            var away = fault.IsStoreAway();
-            if (away && UntilRetry.TotalSeconds * Math.Pow(2, slot.Last.Failing) is var seconds && seconds < slot.Kind.Every.TotalSeconds)
+            var storeIsDown = fault.IsStoreAway();
+            if (storeIsDown && FirstRetryDelay.TotalSeconds * Math.Pow(2, slot.Last.Failing) is var seconds && seconds < slot.Kind.Every.TotalSeconds)
                 retry = TimeSpan.FromSeconds(seconds);
             // All jobs fail in this way again and again, which would fill the log.
-            log.LogError(away && slot.Last.Failing > 0 ? null : fault, "{Job} failed; it runs again.", job.Name);
+            log.LogError(storeIsDown && slot.Last.Failing > 0 ? null : fault, "{Job} failed; it runs again.", job.Name);
             trace?.SetStatus(ActivityStatusCode.Error).SetTag("error.type", fault.GetType().FullName);
-            var said = fault.GetBaseException().Message;
-            said = said[..Math.Min(said.Length, LongestFault)];
-            slot.Change(run => run with { Failures = run.Failures + 1, Failing = run.Failing + 1, FaultAt = clock.GetUtcNow(), Fault = said });
+            var faultMessage = fault.GetBaseException().Message;
+            faultMessage = faultMessage[..Math.Min(faultMessage.Length, MaxFaultLength)];
+            slot.Change(run => run with { Failures = run.Failures + 1, Failing = run.Failing + 1, FaultAt = clock.GetUtcNow(), Fault = faultMessage });
         }
         finally
         {
             if (retry > TimeSpan.Zero || work is QueuedJob { HasBacklog: true })
                 slot.EarlyRun = clock.CreateTimer(
-                    _ => asked.Writer.TryWrite(until => RunDue(job, null, until)),
+                    _ => requestedRuns.Writer.TryWrite(until => RunDue(job, null, until)),
                     null,
                     RestAfterPortion * Stopwatch.GetElapsedTime(began) + retry,
                     Timeout.InfiniteTimeSpan
@@ -210,28 +210,28 @@ public sealed class Jobs : BackgroundService
 
     /// <inheritdoc />
     protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
-        Task.WhenAll(RunAsked(stoppingToken), node is null ? Task.CompletedTask : TakePart(node, stoppingToken));
+        Task.WhenAll(RunRequested(stoppingToken), node is null ? Task.CompletedTask : JoinCluster(node, stoppingToken));
 
-    private async Task TakePart(Node own, CancellationToken ct)
+    private async Task JoinCluster(Node clusterNode, CancellationToken ct)
     {
-        services.GetRequiredService<ClusterNotifications>().On(News, Hear);
-        if (!own.Plays(NodeRoles.Worker) || !services.GetRequiredService<IConfiguration>().GetValue("Schedule:Enabled", true))
+        services.GetRequiredService<ClusterNotifications>().On(TopicPrefix, OnJobRequested);
+        if (!clusterNode.HasAnyRole(NodeRoles.Worker) || !services.GetRequiredService<IConfiguration>().GetValue("Schedule:Enabled", true))
             return;
         // Jobs rely on everything that start-up loads.
-        await services.GetRequiredService<IHostApplicationLifetime>().Started(ct);
+        await services.GetRequiredService<IHostApplicationLifetime>().WaitUntilStarted(ct);
         await services.GetRequiredService<Leases>().Hold("schedule", Lead, ct);
     }
 
-    private async Task Lead(CancellationToken held)
+    private async Task Lead(CancellationToken leaseToken)
     {
-        var ofHouse = slots.Values.Where(slot => slot.Kind.InEach == 0).ToList();
-        leading = new(held);
+        var installationSlots = slots.Values.Where(slot => slot.Kind.InEach == 0).ToList();
+        leadToken = new(leaseToken);
         // Runs all jobs, as after a start: the previous worker may have died in the middle of any of them, or with a requested run still pending.
-        AskAll(ofHouse.Select(slot => slot.Kind));
-        await Task.Delay(Timeout.Infinite, held).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        leading = null;
+        RequestAll(installationSlots.Select(slot => slot.Kind));
+        await Task.Delay(Timeout.Infinite, leaseToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        leadToken = null;
         // The lease is released once the jobs have ended; the next worker then reports their state.
-        foreach (var slot in ofHouse)
+        foreach (var slot in installationSlots)
         {
             await slot.Turn.WaitAsync(CancellationToken.None);
             slot.Change(run => run with { Failing = 0, NextAt = null });
@@ -239,19 +239,19 @@ public sealed class Jobs : BackgroundService
         }
     }
 
-    private void Hear(string? key)
+    private void OnJobRequested(string? key)
     {
         if (Kinds.FirstOrDefault(kind => kind.Key == key) is { } job)
-            asked.Writer.TryWrite(async ct =>
+            requestedRuns.Writer.TryWrite(async ct =>
             {
                 if (await RunDue(job.Type, null, ct) && services.GetService<JobsReport>() is { } report)
                     await Run(report.Job, null, ct);
             });
     }
 
-    private Task RunAsked(CancellationToken ct) =>
+    private Task RunRequested(CancellationToken ct) =>
         Parallel.ForEachAsync(
-            asked.Reader.ReadAllAsync(ct),
+            requestedRuns.Reader.ReadAllAsync(ct),
             new ParallelOptions { MaxDegreeOfParallelism = slots.Count, CancellationToken = ct },
             async (run, until) => await run(until)
         );

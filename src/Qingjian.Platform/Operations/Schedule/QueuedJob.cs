@@ -9,10 +9,10 @@ namespace Qingjian.Platform.Operations.Schedule;
 public abstract class QueuedJob(string queueName) : IRecurringJob
 {
     private const int MaxRead = 20_000,
-        AtOnce = 500,
-        Looks = 40;
+        BatchSize = 500,
+        MaxPolls = 40;
 
-    private static readonly TimeSpan BetweenLooks = TimeSpan.FromMilliseconds(40);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(40);
 
     private ExceptionDispatchInfo? firstFault;
 
@@ -39,16 +39,16 @@ public abstract class QueuedJob(string queueName) : IRecurringJob
         ArgumentNullException.ThrowIfNull(jobs);
         if (!await Queue.HasBegun(Pass, ct))
             return false;
-        var waiting = await Queue.Due(AtOnce + 1, ct);
-        if (waiting.Count > AtOnce || waiting.Exists(item => item.HasFailed()))
+        var waiting = await Queue.ListDue(BatchSize + 1, ct);
+        if (waiting.Count > BatchSize || waiting.Exists(item => item.HasFailed()))
             return false;
         if (waiting.Count > 0)
             jobs.AskInstallation(GetType());
         // Changes that arrive meanwhile are not awaited.
-        for (var look = 0; waiting.Count > 0 && look < Looks; look++)
+        for (var poll = 0; waiting.Count > 0 && poll < MaxPolls; poll++)
         {
-            await Task.Delay(BetweenLooks, ct);
-            waiting = [.. waiting.Intersect(await Queue.Due(MaxRead, ct))];
+            await Task.Delay(PollInterval, ct);
+            waiting = [.. waiting.Intersect(await Queue.ListDue(MaxRead, ct))];
         }
         return waiting.Count == 0;
     }
@@ -60,18 +60,18 @@ public abstract class QueuedJob(string queueName) : IRecurringJob
         var pass = Pass;
         if (!await Queue.HasBegun(pass, ct))
             await Queue.Begin(pass, await Find(null, ct), ct);
-        var due = await Queue.Due(MaxRead, ct);
-        var (worked, more) = (0, due.Count == MaxRead && !due[^1].HasFailed());
-        foreach (var batch in due.GroupBy(item => item.SubjectId).Chunk(Math.Min(AtOnce, Portion)))
+        var due = await Queue.ListDue(MaxRead, ct);
+        var (processedCount, hasMore) = (0, due.Count == MaxRead && !due[^1].HasFailed());
+        foreach (var batch in due.GroupBy(item => item.SubjectId).Chunk(Math.Min(BatchSize, Portion)))
         {
-            if (worked >= Portion)
+            if (processedCount >= Portion)
             {
-                more = !batch[0].First().HasFailed();
+                hasMore = !batch[0].First().HasFailed();
                 break;
             }
-            worked += await WorkOff(batch, ct);
+            processedCount += await ProcessBatch(batch, ct);
         }
-        HasBacklog = more;
+        HasBacklog = hasMore;
         firstFault?.Throw();
     }
 
@@ -84,14 +84,14 @@ public abstract class QueuedJob(string queueName) : IRecurringJob
     protected abstract Task WorkOn(List<string> ids, CancellationToken ct);
 
     /// <summary>Queues an id for the moment at which time alone changes its result.</summary>
-    protected Task LookAgain(string id, DateTimeOffset at, CancellationToken ct) => Queue.Add(id, at, ct);
+    protected Task ScheduleRecheck(string id, DateTimeOffset at, CancellationToken ct) => Queue.Add(id, at, ct);
 
     /// <summary>The ids of a query that are among the changed ones; all of them for null.</summary>
-    protected static Task<List<string>> Among(IQueryable<string> ids, string[]? changed, CancellationToken ct) =>
+    protected static Task<List<string>> FilterChanged(IQueryable<string> ids, string[]? changed, CancellationToken ct) =>
         (changed is null ? ids : ids.Where(id => changed.Contains(id))).ToListAsync(ct);
 
     // A batch that fails is halved until the failing id stands alone. That one goes to the end of the queue.
-    private async Task<int> WorkOff(IGrouping<string, JobQueue.Item>[] batch, CancellationToken ct)
+    private async Task<int> ProcessBatch(IGrouping<string, JobQueue.Item>[] batch, CancellationToken ct)
     {
         var ids = await Find([.. batch.Select(same => same.Key)], ct);
         try
@@ -103,11 +103,11 @@ public abstract class QueuedJob(string queueName) : IRecurringJob
         {
             await Db.DiscardChanges();
             if (batch.Length > 1)
-                return await WorkOff(batch[..(batch.Length / 2)], ct) + await WorkOff(batch[(batch.Length / 2)..], ct);
+                return await ProcessBatch(batch[..(batch.Length / 2)], ct) + await ProcessBatch(batch[(batch.Length / 2)..], ct);
             // Somebody else wrote the row meanwhile, which is no fault.
             if (fault is not DbUpdateConcurrencyException)
                 firstFault ??= ExceptionDispatchInfo.Capture(fault);
-            await Queue.Failed(batch[0], ct);
+            await Queue.MarkFailed(batch[0], ct);
             return ids.Count;
         }
         await Db.DiscardChanges();

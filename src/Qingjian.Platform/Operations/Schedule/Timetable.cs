@@ -12,7 +12,7 @@ internal sealed class Timetable(
     IHostApplicationLifetime lifetime,
     TimeProvider clock,
     ILogger<Timetable> log,
-    EarlierRuns? earlier = null,
+    EarlierRuns? earlierRuns = null,
     ScheduleHold? hold = null
 ) : BackgroundService
 {
@@ -28,19 +28,19 @@ internal sealed class Timetable(
 
     private async Task Run(CancellationToken ct)
     {
-        await lifetime.Started(ct);
+        await lifetime.WaitUntilStarted(ct);
         if (hold is not null)
             await hold.Released.WaitAsync(ct);
         await Task.Delay(Pause, clock, ct);
-        var runs = await Earlier(ct);
+        var runs = await LoadEarlierRuns(ct);
         List<Task> repeating = [];
         List<JobKind> due = [];
         foreach (var job in jobs.Kinds)
-            if (Rest(job, runs.Find(run => run.Key == job.Key)) is { } rest)
-                repeating.Add(Repeat(job, After(rest, job, ct), ct));
+            if (GetRemainingWait(job, runs.Find(run => run.Key == job.Key)) is { } wait)
+                repeating.Add(Repeat(job, BeginAfter(wait, job, ct), ct));
             else
                 due.Add(job);
-        await Jobs.OneAfterAnother(
+        await Jobs.StartInSequence(
             due,
             job =>
             {
@@ -53,11 +53,11 @@ internal sealed class Timetable(
         await Task.WhenAll(repeating);
     }
 
-    private async Task<List<JobRun>> Earlier(CancellationToken ct)
+    private async Task<List<JobRun>> LoadEarlierRuns(CancellationToken ct)
     {
         try
         {
-            return earlier is null ? [] : await earlier.Read(ct);
+            return earlierRuns is null ? [] : await earlierRuns.Read(ct);
         }
         catch (Exception fault) when (!ct.IsCancellationRequested)
         {
@@ -67,7 +67,7 @@ internal sealed class Timetable(
     }
 
     /// <summary>How long a job has to wait; null when it is due.</summary>
-    private TimeSpan? Rest(JobKind job, JobRun? last)
+    private TimeSpan? GetRemainingWait(JobKind job, JobRun? last)
     {
         // What is done for a program's own machine or memory is needed again by each new process.
         if (job.InEach != 0)
@@ -78,13 +78,13 @@ internal sealed class Timetable(
         var now = clock.GetUtcNow();
         if (last is not { StartedAt: { } began, Running: false, Failing: 0 } || began > now || began + job.Every <= now)
             return null;
-        jobs.Continue(job, last);
+        jobs.RestoreLastRun(job, last);
         return began + job.Every - now;
     }
 
-    private async Task<Task> After(TimeSpan rest, JobKind job, CancellationToken ct)
+    private async Task<Task> BeginAfter(TimeSpan wait, JobKind job, CancellationToken ct)
     {
-        await Task.Delay(rest, clock, ct);
+        await Task.Delay(wait, clock, ct);
         return Begin(job);
     }
 

@@ -8,10 +8,10 @@ public static class WaitingRows
 {
     /// <summary>Works on each row that still waits when its turn comes; rows have a text <c>Id</c>. What a failing row left unsaved is dropped. The first
     /// fault is thrown after the last row, so that the administrator sees it.</summary>
-    public static async Task WorkOff<T>(this ModuleDb db, IOrderedQueryable<T> waiting, Func<T, CancellationToken, Task> work, CancellationToken ct)
+    public static async Task ProcessEach<T>(this ModuleDb db, IOrderedQueryable<T> waiting, Func<T, CancellationToken, Task> work, CancellationToken ct)
         where T : class
     {
-        ExceptionDispatchInfo? first = null;
+        ExceptionDispatchInfo? firstFault = null;
         foreach (var id in await waiting.Select(row => EF.Property<string>(row, "Id")).ToListAsync(ct))
             try
             {
@@ -20,9 +20,9 @@ public static class WaitingRows
             }
             catch (Exception fault) when (!ct.IsCancellationRequested)
             {
-                first ??= ExceptionDispatchInfo.Capture(fault);
+                firstFault ??= ExceptionDispatchInfo.Capture(fault);
                 await db.DiscardChanges();
             }
-        first?.Throw();
+        firstFault?.Throw();
     }
 }

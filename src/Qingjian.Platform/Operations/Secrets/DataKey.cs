@@ -23,7 +23,7 @@ public enum CipherSuite
 internal sealed class DataKey(CipherSuite suite, string id, byte[] secret)
 {
     public const int HeadLength = 25;
-    private const string Mark = "qj1.";
+    private const string HeadPrefix = "qj1.";
     private const int NonceLength = 12,
         TagLength = 16;
 
@@ -35,11 +35,11 @@ internal sealed class DataKey(CipherSuite suite, string id, byte[] secret)
 
     public static byte[] NewSecret(CipherSuite suite) => RandomNumberGenerator.GetBytes(suite == CipherSuite.Sm4 ? 16 : 32);
 
-    public static string HeadOf(CipherSuite suite, string id) => $"{Mark}{(suite == CipherSuite.Sm4 ? "sm4" : "aes")}.{id}.";
+    public static string HeadOf(CipherSuite suite, string id) => $"{HeadPrefix}{(suite == CipherSuite.Sm4 ? "sm4" : "aes")}.{id}.";
 
     /// <summary>The head of a stored text; null for one that no data key encrypted.</summary>
     public static string? HeadOf(string stored) =>
-        stored.Length >= HeadLength && stored.StartsWith(Mark, StringComparison.Ordinal) ? stored[..HeadLength] : null;
+        stored.Length >= HeadLength && stored.StartsWith(HeadPrefix, StringComparison.Ordinal) ? stored[..HeadLength] : null;
 
     public static string? HeadOf(byte[] stored) => stored.Length >= HeadLength ? HeadOf(Encoding.ASCII.GetString(stored, 0, HeadLength)) : null;
 
@@ -53,7 +53,7 @@ internal sealed class DataKey(CipherSuite suite, string id, byte[] secret)
         var rest = stored.AsSpan(HeadLength + NonceLength);
         RandomNumberGenerator.Fill(nonce);
         if (suite == CipherSuite.Sm4)
-            Sm4(encrypt: true, nonce, clear, rest);
+            RunSm4(encrypt: true, nonce, clear, rest);
         else
         {
             using var aes = new AesGcm(secret, TagLength);
@@ -67,7 +67,7 @@ internal sealed class DataKey(CipherSuite suite, string id, byte[] secret)
     {
         try
         {
-            return Encoding.UTF8.GetString(Open(Base64Url.DecodeFromChars(stored.AsSpan(HeadLength))));
+            return Encoding.UTF8.GetString(DecryptBody(Base64Url.DecodeFromChars(stored.AsSpan(HeadLength))));
         }
         catch (FormatException)
         {
@@ -76,15 +76,15 @@ internal sealed class DataKey(CipherSuite suite, string id, byte[] secret)
     }
 
     /// <exception cref="CryptographicException">The stored value was altered.</exception>
-    public byte[] Decrypt(byte[] stored) => Open(stored.AsSpan(HeadLength));
+    public byte[] Decrypt(byte[] stored) => DecryptBody(stored.AsSpan(HeadLength));
 
-    private byte[] Open(ReadOnlySpan<byte> body)
+    private byte[] DecryptBody(ReadOnlySpan<byte> body)
     {
         if (body.Length < NonceLength + TagLength)
             throw new AuthenticationTagMismatchException();
         var clear = new byte[body.Length - NonceLength - TagLength];
         if (suite == CipherSuite.Sm4)
-            Sm4(encrypt: false, body[..NonceLength], body[NonceLength..], clear);
+            RunSm4(encrypt: false, body[..NonceLength], body[NonceLength..], clear);
         else
         {
             using var aes = new AesGcm(secret, TagLength);
@@ -93,7 +93,7 @@ internal sealed class DataKey(CipherSuite suite, string id, byte[] secret)
         return clear;
     }
 
-    private void Sm4(bool encrypt, ReadOnlySpan<byte> nonce, ReadOnlySpan<byte> from, Span<byte> to)
+    private void RunSm4(bool encrypt, ReadOnlySpan<byte> nonce, ReadOnlySpan<byte> from, Span<byte> to)
     {
         var cipher = new GcmBlockCipher(new SM4Engine());
         cipher.Init(encrypt, new AeadParameters(new KeyParameter(secret), 8 * TagLength, nonce.ToArray(), head));

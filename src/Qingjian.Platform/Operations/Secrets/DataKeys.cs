@@ -25,17 +25,17 @@ internal sealed class DataKeyRow
 internal sealed class DataKeys(IServiceScopeFactory scopes, IDataProtectionProvider ring, TimeProvider clock) : IDisposable
 {
     /// <summary>The longest time for which a program still writes under a former key.</summary>
-    public static readonly TimeSpan Remembered = TimeSpan.FromSeconds(5);
+    public static readonly TimeSpan CacheLifetime = TimeSpan.FromSeconds(5);
 
     // Entity Framework shares a model among all installations in a process, so the code that reads a column finds the installation by the key that the value
     // names.
-    private static readonly ConcurrentDictionary<DataKeys, bool> Houses = new();
+    private static readonly ConcurrentDictionary<DataKeys, bool> Installations = new();
 
-    private readonly ConcurrentDictionary<string, DataKey> opened = new(StringComparer.Ordinal);
-    private readonly Lock asking = new();
-    private volatile Seen? seen;
+    private readonly ConcurrentDictionary<string, DataKey> keysByHead = new(StringComparer.Ordinal);
+    private readonly Lock reloadLock = new();
+    private volatile Snapshot? snapshot;
 
-    private sealed record Seen(DataKey? Newest, DateTimeOffset At);
+    private sealed record Snapshot(DataKey? Newest, DateTimeOffset At);
 
     /// <summary>The key to write under; null before the first start has made one.</summary>
     public DataKey? Newest
@@ -44,37 +44,37 @@ internal sealed class DataKeys(IServiceScopeFactory scopes, IDataProtectionProvi
         {
             // Writers read this while they hold a connection; the lock lets only one of them open a second connection.
             if (IsStale)
-                lock (asking)
+                lock (reloadLock)
                     if (IsStale)
                         Read();
-            return seen!.Newest;
+            return snapshot!.Newest;
         }
     }
 
-    private bool IsStale => seen is null || (clock.GetUtcNow() - seen.At).Duration() >= Remembered;
+    private bool IsStale => snapshot is null || (clock.GetUtcNow() - snapshot.At).Duration() >= CacheLifetime;
 
     /// <summary>The key that a stored value names.</summary>
     /// <exception cref="CryptographicException">There is none, or it does not open.</exception>
-    public static DataKey Named(string head)
+    public static DataKey FindAnywhere(string head)
     {
-        foreach (var (installation, _) in Houses)
-            if (installation.opened.TryGetValue(head, out var key))
+        foreach (var (installation, _) in Installations)
+            if (installation.keysByHead.TryGetValue(head, out var key))
                 return key;
-        return Houses.Keys.Select(installation => installation.Learn(head)).FirstOrDefault(key => key is not null) ?? throw new LostKeyException();
+        return Installations.Keys.Select(installation => installation.ReloadAndFind(head)).FirstOrDefault(key => key is not null) ?? throw new LostKeyException();
     }
 
     /// <summary>The key that a stored value names, looked up in this installation only.</summary>
-    public DataKey Of(string head)
+    public DataKey FindByHead(string head)
     {
-        if (!opened.ContainsKey(head))
+        if (!keysByHead.ContainsKey(head))
             Read();
-        return opened.GetValueOrDefault(head) ?? throw new LostKeyException();
+        return keysByHead.GetValueOrDefault(head) ?? throw new LostKeyException();
     }
 
-    public bool Opens(DataKeyRow row) => opened.ContainsKey(row.Head);
+    public bool CanOpen(DataKeyRow row) => keysByHead.ContainsKey(row.Head);
 
     /// <summary>Whether any installation in this process has the key: in a drill, the live installation lends its keys to the copy.</summary>
-    public static bool OpensAnywhere(DataKeyRow row) => Houses.Keys.Any(installation => installation.Opens(row));
+    public static bool CanOpenAnywhere(DataKeyRow row) => Installations.Keys.Any(installation => installation.CanOpen(row));
 
     /// <summary>Reloads the keys from the database; oldest first.</summary>
     public List<DataKeyRow> Read()
@@ -83,31 +83,31 @@ internal sealed class DataKeys(IServiceScopeFactory scopes, IDataProtectionProvi
         using var scope = scopes.CreateScope();
         var rows = scope
             .ServiceProvider.GetRequiredService<MainDatabase>()
-            .RowsNow("SELECT number, id, suite, wrapped, made_at, made_by FROM platform_data_key ORDER BY number", row => new DataKeyRow
+            .RowsSync("SELECT number, id, suite, wrapped, made_at, made_by FROM platform_data_key ORDER BY number", row => new DataKeyRow
             {
                 Number = row.GetInt32(0),
                 Id = row.GetString(1),
-                Suite = row.Member<CipherSuite>(2),
+                Suite = row.ReadEnum<CipherSuite>(2),
                 Wrapped = row.GetString(3),
                 MadeAt = row.Instant(4),
                 MadeBy = row.GetString(5),
             });
-        foreach (var row in rows.Where(row => !Opens(row)))
+        foreach (var row in rows.Where(row => !CanOpen(row)))
             try
             {
-                opened[row.Head] = new(row.Suite, row.Id, Convert.FromHexString(Wrapping(row.Head).Unprotect(row.Wrapped)));
+                keysByHead[row.Head] = new(row.Suite, row.Id, Convert.FromHexString(CreateProtector(row.Head).Unprotect(row.Wrapped)));
             }
             catch (CryptographicException)
             {
                 // The row's sealing key is missing; start-up, the check and the page report this.
             }
-        seen = new(rows.FindLast(Opens) is { } newest ? opened[newest.Head] : null, at);
-        Houses.TryAdd(this, true);
+        snapshot = new(rows.FindLast(CanOpen) is { } newest ? keysByHead[newest.Head] : null, at);
+        Installations.TryAdd(this, true);
         return rows;
     }
 
     /// <summary>Creates a new key, which takes effect once its row is committed.</summary>
-    public DataKeyRow Make(int number, CipherSuite suite, string by)
+    public DataKeyRow CreateRow(int number, CipherSuite suite, string by)
     {
         var id = DataKey.NewId();
         return new()
@@ -115,26 +115,26 @@ internal sealed class DataKeys(IServiceScopeFactory scopes, IDataProtectionProvi
             Number = number,
             Id = id,
             Suite = suite,
-            Wrapped = Wrapping(DataKey.HeadOf(suite, id)).Protect(Convert.ToHexString(DataKey.NewSecret(suite))),
+            Wrapped = CreateProtector(DataKey.HeadOf(suite, id)).Protect(Convert.ToHexString(DataKey.NewSecret(suite))),
             MadeAt = clock.GetUtcNow(),
             MadeBy = by,
         };
     }
 
-    public void Dispose() => Houses.TryRemove(this, out _);
+    public void Dispose() => Installations.TryRemove(this, out _);
 
-    private IDataProtector Wrapping(string head) => ring.CreateProtector("qingjian.data-key.1", head);
+    private IDataProtector CreateProtector(string head) => ring.CreateProtector("qingjian.data-key.1", head);
 
-    private DataKey? Learn(string head)
+    private DataKey? ReloadAndFind(string head)
     {
         try
         {
             Read();
         }
-        catch (Exception fault) when (Houses.Count > 1 && fault is DbException or InvalidOperationException)
+        catch (Exception fault) when (Installations.Count > 1 && fault is DbException or InvalidOperationException)
         {
             // Another installation in this process is shutting down.
         }
-        return opened.GetValueOrDefault(head);
+        return keysByHead.GetValueOrDefault(head);
     }
 }

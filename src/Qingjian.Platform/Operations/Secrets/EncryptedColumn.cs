@@ -12,18 +12,18 @@ internal sealed class EncryptedColumn(IEntityType type, IProperty property)
 
     /// <summary>Table and column, e.g. <c>platform_paper.content</c>.</summary>
     public string Name => $"{table}.{property.GetColumnName()}";
-    public EncryptedAttribute Declared => ColumnCipher.Of(property)!;
+    public EncryptedAttribute Declared => ColumnCipher.FindAttribute(property)!;
 
-    private string Outside => $"FROM {table} WHERE substr({column}, 1, {DataKey.HeadLength}) <> @p0 AND length(substr({column}, 1, 1)) > 0";
+    private string OutsideKeySql => $"FROM {table} WHERE substr({column}, 1, {DataKey.HeadLength}) <> @p0 AND length(substr({column}, 1, 1)) > 0";
 
     /// <summary>Lists the encrypted columns of all modules.</summary>
-    public static List<EncryptedColumn> All(IServiceProvider scope) =>
+    public static List<EncryptedColumn> ListAll(IServiceProvider scope) =>
         [
             .. (
                 from tables in scope.GetServices<TablesOf>()
                 from type in tables.Learn(scope).GetEntityTypes()
                 from property in type.GetProperties()
-                where ColumnCipher.Of(property) is not null
+                where ColumnCipher.FindAttribute(property) is not null
                 select new EncryptedColumn(type, property)
             ).DistinctBy(each => each.Name),
         ];
@@ -31,17 +31,17 @@ internal sealed class EncryptedColumn(IEntityType type, IProperty property)
     /// <summary>Counts the values that are not encrypted with this key.</summary>
     public async Task<long> CountOutside(DbConnection store, DataKey key, CancellationToken ct)
     {
-        await using var count = Command(store, $"SELECT count(*) {Outside}", [HeadOf(key)]);
+        await using var count = Command(store, $"SELECT count(*) {OutsideKeySql}", [HeadOf(key)]);
         return Convert.ToInt64(await count.ExecuteScalarAsync(ct), CultureInfo.InvariantCulture);
     }
 
     /// <summary>Reads the next values that are not encrypted with this key, in row order.</summary>
     /// <param name="after">Key of the last row that was seen; empty at the beginning.</param>
-    public async Task<List<(object[] Row, object Value)>> NextOutside(DbConnection store, DataKey key, object[] after, int max, CancellationToken ct)
+    public async Task<List<(object[] Row, object Value)>> ReadNextOutside(DbConnection store, DataKey key, object[] after, int max, CancellationToken ct)
     {
         var row = string.Join(", ", keys);
-        var behind = after.Length == 0 ? "" : $" AND ({row}) > ({Places(1)})";
-        await using var select = Command(store, $"SELECT {row}, {column} {Outside}{behind} ORDER BY {row} LIMIT {max}", [HeadOf(key), .. after]);
+        var afterClause = after.Length == 0 ? "" : $" AND ({row}) > ({BuildPlaceholders(1)})";
+        await using var select = Command(store, $"SELECT {row}, {column} {OutsideKeySql}{afterClause} ORDER BY {row} LIMIT {max}", [HeadOf(key), .. after]);
         await using var reader = await select.ExecuteReaderAsync(ct);
         List<(object[], object)> found = [];
         while (await reader.ReadAsync(ct))
@@ -50,16 +50,16 @@ internal sealed class EncryptedColumn(IEntityType type, IProperty property)
     }
 
     /// <summary>Replaces a value, unless somebody has written another meanwhile. The row's version is unchanged, because its content is the same.</summary>
-    public async Task<bool> Exchange(DbConnection store, object[] row, object was, object now, CancellationToken ct)
+    public async Task<bool> TryReplace(DbConnection store, object[] row, object oldValue, object newValue, CancellationToken ct)
     {
-        var text = $"UPDATE {table} SET {column} = @p0 WHERE {column} = @p1 AND ({string.Join(", ", keys)}) = ({Places(2)})";
-        await using var update = Command(store, text, [now, was, .. row]);
+        var text = $"UPDATE {table} SET {column} = @p0 WHERE {column} = @p1 AND ({string.Join(", ", keys)}) = ({BuildPlaceholders(2)})";
+        await using var update = Command(store, text, [newValue, oldValue, .. row]);
         return await update.ExecuteNonQueryAsync(ct) == 1;
     }
 
     private object HeadOf(DataKey key) => property.ClrType == typeof(byte[]) ? Encoding.ASCII.GetBytes(key.Head) : key.Head;
 
-    private string Places(int first) => string.Join(", ", keys.Select((_, place) => $"@p{first + place}"));
+    private string BuildPlaceholders(int first) => string.Join(", ", keys.Select((_, place) => $"@p{first + place}"));
 
     private static DbCommand Command(DbConnection store, string text, object[] values)
     {

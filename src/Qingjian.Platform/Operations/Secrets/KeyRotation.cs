@@ -28,19 +28,19 @@ public sealed class KeyRotation
     public sealed record Part(string Title, long Total, long Done, long Unreadable, bool Finished);
 
     /// <summary>At the start, after the migrations: makes a key where there is none that opens.</summary>
-    public static async Task Begin(IServiceProvider services, Action<string> say, CancellationToken ct)
+    public static async Task EnsureKey(IServiceProvider services, Action<string> say, CancellationToken ct)
     {
         var keys = services.GetRequiredService<DataKeys>();
         var rows = keys.Read();
-        foreach (var row in rows.Where(row => !keys.Opens(row)))
+        foreach (var row in rows.Where(row => !keys.CanOpen(row)))
             say($"第{row.Number}把数据密钥打不开，用它加密的笔录、文书和密码读不出来。请把备份中 keys/sealing 里的文件放回密钥目录，再重新启动。");
-        if (rows is not [.., var newest] || !keys.Opens(newest))
+        if (rows is not [.., var newest] || !keys.CanOpen(newest))
         {
             await using var system = services.AsSystem();
             await new KeyRotation(system.ServiceProvider).Add(rows.Count + 1, rows.LastOrDefault()?.Suite ?? CipherSuite.Aes, ct);
         }
         // Keys that were missing may be back: what did not decrypt is tried again.
-        else if (rows.TrueForAll(keys.Opens))
+        else if (rows.TrueForAll(keys.CanOpen))
             await services.GetRequiredService<MainDatabase>().Execute("DELETE FROM platform_key_walk WHERE finished AND unreadable > 0", ct);
     }
 
@@ -51,16 +51,16 @@ public sealed class KeyRotation
         var number = rows[^1].Number;
         var walks = await db.Set<KeyWalk>().AsNoTracking().Where(walk => walk.KeyNumber == number).ToDictionaryAsync(walk => walk.Name, ct);
         return new(
-            [.. rows.OrderByDescending(row => row.Number).Select(row => new Key(row.Number, row.Suite, row.MadeAt, row.MadeBy, keys.Opens(row)))],
+            [.. rows.OrderByDescending(row => row.Number).Select(row => new Key(row.Number, row.Suite, row.MadeAt, row.MadeBy, keys.CanOpen(row)))],
             [
-                .. from column in EncryptedColumn.All(scope)
-                group walks.GetValueOrDefault(column.Name) by column.Declared.Title into same
+                .. from column in EncryptedColumn.ListAll(scope)
+                group walks.GetValueOrDefault(column.Name) by column.Declared.Title into columnWalks
                 select new Part(
-                    same.Key,
-                    same.Sum(walk => walk?.Total ?? 0),
-                    same.Sum(walk => walk?.Done ?? 0),
-                    same.Sum(walk => walk?.Unreadable ?? 0),
-                    same.All(walk => walk is { Finished: true })
+                    columnWalks.Key,
+                    columnWalks.Sum(walk => walk?.Total ?? 0),
+                    columnWalks.Sum(walk => walk?.Done ?? 0),
+                    columnWalks.Sum(walk => walk?.Unreadable ?? 0),
+                    columnWalks.All(walk => walk is { Finished: true })
                 ),
             ]
         );
@@ -79,7 +79,7 @@ public sealed class KeyRotation
 
     private async Task Add(int number, CipherSuite suite, CancellationToken ct)
     {
-        var row = keys.Make(number, suite, db.Caller.Name);
+        var row = keys.CreateRow(number, suite, db.Caller.Name);
         SealingFolder.Sync(scope.GetRequiredService<MainDatabase>());
         db.Add(row);
         var audit = new AuditRecord("data-key.make", "data-key", row.Id, $"生成第{number}把数据密钥（{(suite == CipherSuite.Sm4 ? "SM4" : "AES-256")}）");

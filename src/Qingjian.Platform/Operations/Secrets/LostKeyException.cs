@@ -5,5 +5,5 @@ namespace Qingjian.Platform.Operations.Secrets;
 public sealed class LostKeyException(Exception? inner = null) : CryptographicException("A value depends on a sealing key that is missing.", inner)
 {
     /// <summary>Whether a fault is this one, or was caused by it.</summary>
-    public static bool Caused(Exception? fault) => fault is not null && (fault is LostKeyException || Caused(fault.InnerException));
+    public static bool IsCauseOf(Exception? fault) => fault is not null && (fault is LostKeyException || IsCauseOf(fault.InnerException));
 }

@@ -19,43 +19,43 @@ internal sealed record KeyWalk(int KeyNumber, string Name, long Total, long Done
 [Job("敏感数据加密和换钥")]
 internal sealed class Reencrypt(PlatformDb db, MainDatabase store, DataKeys keys, SecretBox box, TimeProvider clock, IServiceProvider scope) : IRecurringJob
 {
-    public const int AtOnce = 100;
-    private const string Beginning = "[]";
+    public const int BatchSize = 100;
+    private const string NoLastRow = "[]";
 
     public static readonly TimeSpan Every = TimeSpan.FromSeconds(15);
 
     /// <summary>This long after a key was created, no program writes under the previous key any more.</summary>
-    public static readonly TimeSpan Settled = 3 * DataKeys.Remembered;
+    public static readonly TimeSpan SettleTime = 3 * DataKeys.CacheLifetime;
 
-    private static readonly TimeSpan Longest = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan MaxRunTime = TimeSpan.FromSeconds(10);
 
     private List<EncryptedColumn>? columns;
 
     public async Task Run(CancellationToken ct)
     {
         var began = clock.GetTimestamp();
-        while (await Step(ct) && clock.GetElapsedTime(began) < Longest) { }
+        while (await Step(ct) && clock.GetElapsedTime(began) < MaxRunTime) { }
     }
 
     /// <summary>Takes the next values of one column; false when there was nothing to do.</summary>
     public async Task<bool> Step(CancellationToken ct)
     {
-        if (keys.Read() is not [.., var newest] || !keys.Opens(newest) || (db.Now - newest.MadeAt).Duration() < Settled)
+        if (keys.Read() is not [.., var newest] || !keys.CanOpen(newest) || (db.Now - newest.MadeAt).Duration() < SettleTime)
             return false;
         var walks = await db.Set<KeyWalk>().AsNoTracking().Where(each => each.KeyNumber == newest.Number).ToDictionaryAsync(each => each.Name, ct);
-        var open = (columns ??= EncryptedColumn.All(scope)).FindAll(each => walks.GetValueOrDefault(each.Name) is not { Finished: true });
-        if (open.Count == 0)
+        var unfinishedColumns = (columns ??= EncryptedColumn.ListAll(scope)).FindAll(each => walks.GetValueOrDefault(each.Name) is not { Finished: true });
+        if (unfinishedColumns.Count == 0)
             return false;
 
         // All columns are counted before the first is changed, so that the page can show the share that is done.
-        var column = open.Find(each => !walks.ContainsKey(each.Name)) ?? open[0];
-        var key = keys.Of(newest.Head);
+        var column = unfinishedColumns.Find(each => !walks.ContainsKey(each.Name)) ?? unfinishedColumns[0];
+        var key = keys.FindByHead(newest.Head);
         await using var connection = await store.Open(ct);
-        var walk = walks[column.Name] = walks.TryGetValue(column.Name, out var begun)
-            ? await Advance(begun, column, key, connection, ct)
-            : Counted(new(newest.Number, column.Name, 0, 0, 0, Beginning, false), await column.CountOutside(connection, key, ct));
+        var walk = walks[column.Name] = walks.TryGetValue(column.Name, out var existingWalk)
+            ? await Advance(existingWalk, column, key, connection, ct)
+            : ApplyCount(new(newest.Number, column.Name, 0, 0, 0, NoLastRow, false), await column.CountOutside(connection, key, ct));
         var (done, unreadable) = (walks.Values.Sum(each => each.Done), walks.Values.Sum(each => each.Unreadable));
-        if (walk.Finished && open.Count == 1 && done + unreadable > 0)
+        if (walk.Finished && unfinishedColumns.Count == 1 && done + unreadable > 0)
         {
             var title = $"已换用第{newest.Number}把数据密钥：重新加密{done}项{(unreadable > 0 ? $"，{unreadable}项打不开" : "")}";
             await db.Commit(new AuditRecord("data-key.done", "data-key", newest.Id, title), ct);
@@ -74,40 +74,40 @@ internal sealed class Reencrypt(PlatformDb db, MainDatabase store, DataKeys keys
 
     private async Task<KeyWalk> Advance(KeyWalk walk, EncryptedColumn column, DataKey key, DbConnection connection, CancellationToken ct)
     {
-        object[] after = [.. JsonElement.Parse(walk.LastRow).EnumerateArray().Select(Part)];
-        var found = await column.NextOutside(connection, key, after, AtOnce, ct);
+        object[] after = [.. JsonElement.Parse(walk.LastRow).EnumerateArray().Select(ToKeyPart)];
+        var found = await column.ReadNextOutside(connection, key, after, BatchSize, ct);
         foreach (var (row, value) in found)
-            if (Anew(value, column, key) is not { } now)
+            if (TryReencrypt(value, column, key) is not { } newValue)
                 walk = walk with { Unreadable = walk.Unreadable + 1 };
-            else if (await column.Exchange(connection, row, value, now, ct))
+            else if (await column.TryReplace(connection, row, value, newValue, ct))
                 walk = walk with { Done = walk.Done + 1 };
-        return found.Count == AtOnce
+        return found.Count == BatchSize
             ? walk with
             {
                 LastRow = JsonSerializer.Serialize(found[^1].Row),
             }
-            : Counted(walk, await column.CountOutside(connection, key, ct));
+            : ApplyCount(walk, await column.CountOutside(connection, key, ct));
 
-        static object Part(JsonElement part) => part.ValueKind == JsonValueKind.Number ? part.GetInt64() : part.GetString()!;
+        static object ToKeyPart(JsonElement part) => part.ValueKind == JsonValueKind.Number ? part.GetInt64() : part.GetString()!;
     }
 
     // The walk starts again if values were written under a former key in rows that it had already passed.
-    private static KeyWalk Counted(KeyWalk walk, long outside) =>
+    private static KeyWalk ApplyCount(KeyWalk walk, long remaining) =>
         walk with
         {
-            Total = walk.Done + outside,
-            Unreadable = outside <= walk.Unreadable ? outside : 0,
-            LastRow = Beginning,
-            Finished = outside <= walk.Unreadable,
+            Total = walk.Done + remaining,
+            Unreadable = remaining <= walk.Unreadable ? remaining : 0,
+            LastRow = NoLastRow,
+            Finished = remaining <= walk.Unreadable,
         };
 
-    private object? Anew(object value, EncryptedColumn column, DataKey key)
+    private object? TryReencrypt(object value, EncryptedColumn column, DataKey key)
     {
         try
         {
             return value is byte[] bytes
-                ? key.Encrypt(ColumnCipher.Clear(bytes))
-                : key.Encrypt(column.Declared.ByBox ? box.Open((string)value) : ColumnCipher.Clear((string)value));
+                ? key.Encrypt(ColumnCipher.Decrypt(bytes))
+                : key.Encrypt(column.Declared.ByBox ? box.Open((string)value) : ColumnCipher.Decrypt((string)value));
         }
         catch (CryptographicException)
         {

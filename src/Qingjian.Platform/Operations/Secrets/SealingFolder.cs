@@ -8,14 +8,14 @@ public static class SealingFolder
 {
     /// <summary>Call before the installation is copied or moved elsewhere.</summary>
     /// <exception cref="DataFolderException">The installation has data keys, but the folder holds no sealing key.</exception>
-    public static async Task Demand(MainDatabase database, CancellationToken ct)
+    public static async Task EnsureKeysPresent(MainDatabase database, CancellationToken ct)
     {
         if (database.Shared || Files(database).Length > 0 || !await database.HasTable("platform_data_key", ct))
             return;
         await using var connection = await database.Open(ct);
-        await using var ask = connection.CreateCommand();
-        ask.CommandText = "SELECT count(*) FROM platform_data_key";
-        if (await ask.ExecuteScalarAsync(ct) is not 0L)
+        await using var countQuery = connection.CreateCommand();
+        countQuery.CommandText = "SELECT count(*) FROM platform_data_key";
+        if (await countQuery.ExecuteScalarAsync(ct) is not 0L)
             throw new DataFolderException(
                 $"{database.SealingKeys} 里没有密封密钥，缺了它们，笔录和文书读不出来。请用 Storage:SealingKeys 指出系统原来使用的密钥目录。"
             );

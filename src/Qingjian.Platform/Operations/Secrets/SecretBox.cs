@@ -21,7 +21,7 @@ public sealed class SecretBox
     public string Open(string sealedSecret)
     {
         if (DataKey.HeadOf(sealedSecret) is { } head)
-            return keys.Of(head).Decrypt(sealedSecret);
+            return keys.FindByHead(head).Decrypt(sealedSecret);
         try
         {
             return ring.Unprotect(sealedSecret);
@@ -33,5 +33,5 @@ public sealed class SecretBox
     }
 
     /// <summary>Loads the sealing keys, and creates the first if there is none.</summary>
-    internal void UseRing() => ring.Protect("");
+    internal void LoadRing() => ring.Protect("");
 }

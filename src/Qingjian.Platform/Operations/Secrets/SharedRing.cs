@@ -6,7 +6,7 @@ using Qingjian.Platform.Operations.Cluster;
 namespace Qingjian.Platform.Operations.Secrets;
 
 /// <summary>The key ring of a cluster. It is stored in the database, and the other programs are notified of each change.</summary>
-internal sealed class SharedRing(SharedKeys keys, ClusterNotifications news) : IXmlRepository
+internal sealed class SharedRing(SharedKeys keys, ClusterNotifications notifications) : IXmlRepository
 {
     public const string Prefix = "sealing/";
     public const string Topic = "sealing-keys";
@@ -14,15 +14,15 @@ internal sealed class SharedRing(SharedKeys keys, ClusterNotifications news) : I
     /// <summary>Revoking it changes nothing.</summary>
     public static readonly Guid NoKey = Guid.Empty;
 
-    private volatile int read;
+    private volatile int lastReadCount;
 
     /// <summary>Whether there are more keys than this program last read.</summary>
-    public bool HasGrown => keys.Below(Prefix).Count != read;
+    public bool HasGrown => keys.LoadByPrefix(Prefix).Count != lastReadCount;
 
     public IReadOnlyCollection<XElement> GetAllElements()
     {
-        var all = keys.Below(Prefix);
-        read = all.Count;
+        var all = keys.LoadByPrefix(Prefix);
+        lastReadCount = all.Count;
         return [.. all.Values.Select(XElement.Parse)];
     }
 
@@ -31,6 +31,6 @@ internal sealed class SharedRing(SharedKeys keys, ClusterNotifications news) : I
         if (element.Element("key")?.Attribute("id")?.Value == $"{NoKey}")
             return;
         keys.Add($"{Prefix}{NewId.Make()}.xml", element.ToString());
-        news.Notify(Topic);
+        notifications.Notify(Topic);
     }
 }

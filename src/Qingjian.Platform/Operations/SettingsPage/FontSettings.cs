@@ -39,7 +39,7 @@ internal static class FontSettings
             .MapPost("/fonts/files", Upload)
             .Requires(Permission.ManageSettings)
             .DisableAntiforgery()
-            .WithMetadata(new FileSizeLimit(LargestFont, Margin: FileKinds.Max - LargestFont))
+            .WithMetadata(new FileSizeLimit(LargestFont, Margin: FileKinds.MaxBytes - LargestFont))
             .WithSummary("上传字体文件");
         settings
             .MapGet("/fonts/sample", Sample)
@@ -48,24 +48,24 @@ internal static class FontSettings
             .WithSummary("下载字体样张");
     }
 
-    public static async Task<View> Look(SettingsStore settingsStore, PaperFaces faces, IOptions<FontOptions> options, CancellationToken ct)
+    public static async Task<View> BuildView(SettingsStore settingsStore, PaperFaces faces, IOptions<FontOptions> options, CancellationToken ct)
     {
-        var state = await settingsStore.StateOf(Group, ct);
-        var (table, now) = (await faces.Look(ct), options.Value);
-        var files = now.Files.ConvertAll(file => new FileRow(file.Id, file.Name, file.Family()));
+        var state = await settingsStore.LoadState(Group, ct);
+        var (table, current) = (await faces.Refresh(ct), options.Value);
+        var files = current.Files.ConvertAll(file => new FileRow(file.Id, file.Name, file.GetDisplayName()));
         return new(
             state,
-            PdfConverter.Program() is null ? "服务器没有安装 LibreOffice，文书只能下载 Word 文件或者用浏览器打印，不能生成 PDF。请按安装手册安装。"
+            PdfConverter.FindLibreOffice() is null ? "服务器没有安装 LibreOffice，文书只能下载 Word 文件或者用浏览器打印，不能生成 PDF。请按安装手册安装。"
                 : faces.NoneInstalled ? "服务器上没有中文字体，不能生成 PDF。请上传字体文件。"
                 : null,
-            [.. table.Select(each => new FaceRow(each.Face.Name, each.Face.Use, now.Faces.GetValueOrDefault(each.Face.Name), each.By, each.Alike))],
+            [.. table.Select(each => new FaceRow(each.Face.Name, each.Face.Use, current.Faces.GetValueOrDefault(each.Face.Name), each.By, each.Alike))],
             files,
-            [.. files.Select(file => file.Family).Union((await FontFiles.Chinese(ct)).Order(StringComparer.Ordinal))]
+            [.. files.Select(file => file.Family).Union((await FontFiles.ListChinese(ct)).Order(StringComparer.Ordinal))]
         );
     }
 
     private static async Task<Ok<View>> Show(SettingsStore settingsStore, PaperFaces faces, IOptions<FontOptions> options, CancellationToken ct) =>
-        TypedResults.Ok(await Look(settingsStore, faces, options, ct));
+        TypedResults.Ok(await BuildView(settingsStore, faces, options, ct));
 
     private static async Task<Refusal?> Choose(
         Choices request,
@@ -75,16 +75,16 @@ internal static class FontSettings
         CancellationToken ct
     )
     {
-        var view = await Look(settingsStore, faces, options, ct);
+        var view = await BuildView(settingsStore, faces, options, ct);
         if (request.Faces.Any(pair => view.Faces.All(face => face.Name != pair.Key) || !view.Families.Contains(pair.Value)))
             return Refusal.OfField("font-unknown", "faces", "所选的字体已不在服务器上，请刷新后重新选择。");
         var removed = options.Value.Files.FindAll(file => request.Remove?.Contains(file.Id) == true);
-        var kept = options.Value.Files.Except(removed).ToList();
-        var gone = removed.Select(file => file.Family()).Except(kept.Select(file => file.Family())).ToList();
-        var chosen = request.Faces.Where(pair => !gone.Contains(pair.Value)).ToDictionary();
-        string[] said = [.. chosen.Select(pair => $"{pair.Key}用{pair.Value}"), .. removed.Select(file => $"移除{file.Name}")];
-        var saved = await settingsStore.Save(Group, Change(request.Version, said.Length > 0 ? string.Join("，", said) : "自动选用", chosen, kept), ct);
-        await faces.Look(ct);
+        var remainingFiles = options.Value.Files.Except(removed).ToList();
+        var removedFamilies = removed.Select(file => file.GetDisplayName()).Except(remainingFiles.Select(file => file.GetDisplayName())).ToList();
+        var chosen = request.Faces.Where(pair => !removedFamilies.Contains(pair.Value)).ToDictionary();
+        string[] summary = [.. chosen.Select(pair => $"{pair.Key}用{pair.Value}"), .. removed.Select(file => $"移除{file.Name}")];
+        var saved = await settingsStore.Save(Group, BuildChange(request.Version, summary.Length > 0 ? string.Join("，", summary) : "自动选用", chosen, remainingFiles), ct);
+        await faces.Refresh(ct);
         return saved;
     }
 
@@ -98,25 +98,25 @@ internal static class FontSettings
         CancellationToken ct
     )
     {
-        var version = (await settingsStore.StateOf(Group, ct)).Version;
-        if (await settingsStore.Barred(Group, version, ct) is { } barred)
-            return barred;
-        var now = options.Value;
+        var version = (await settingsStore.LoadState(Group, ct)).Version;
+        if (await settingsStore.CheckChangeable(Group, version, ct) is { } refusal)
+            return refusal;
+        var current = options.Value;
         if (file.Length > LargestFont)
             return Refusal.OfField("font-too-large", "file", $"字体文件不能超过 {LargestFont >> 20} MB。请上传只含一种字体的文件。");
-        if (now.Files.Count >= MaxFiles)
+        if (current.Files.Count >= MaxFiles)
             return Refusal.OfField("font-too-many", "file", $"最多保存 {MaxFiles} 个字体文件。请先移除不用的。");
         await using var content = file.OpenReadStream();
         if (!(await FontFiles.Examine(content, ct)).Try(out var font, out var why))
             return why;
-        if (now.Files.Exists(each => each.Sha256 == font.Sha256))
-            return Refusal.OfField("font-twice", "file", $"这个字体文件（{font.Family()}）已经上传过了。");
+        if (current.Files.Exists(each => each.Sha256 == font.Sha256))
+            return Refusal.OfField("font-twice", "file", $"这个字体文件（{font.GetDisplayName()}）已经上传过了。");
         content.Position = 0;
-        if (!(await store.Keep(content, file.FileName, caller.Current.DivisionCode, font.Sha256, ct)).Try(out var kept, out why))
+        if (!(await store.SaveEvidence(content, file.FileName, caller.Current.DivisionCode, font.Sha256, ct)).Try(out var storedFile, out why))
             return why;
-        (font.Id, font.Name) = (kept.Id, kept.Name);
-        var saved = await settingsStore.Save(Group, Change(version, $"上传{font.Name}", now.Faces, [.. now.Files, font]), ct);
-        await faces.Look(ct);
+        (font.Id, font.Name) = (storedFile.Id, storedFile.Name);
+        var saved = await settingsStore.Save(Group, BuildChange(version, $"上传{font.Name}", current.Faces, [.. current.Files, font]), ct);
+        await faces.Refresh(ct);
         return saved;
     }
 
@@ -128,8 +128,8 @@ internal static class FontSettings
     )
     {
         // A PDF is cached by the digest of its text, so the text has to change with the fonts.
-        var version = (await settingsStore.StateOf(Group, ct)).Version;
-        var lines = (await faces.Look(ct)).Select(each => new Paragraph($"{each.Face.Use}应为{each.Face.Name}，现用{each.By}。"));
+        var version = (await settingsStore.LoadState(Group, ct)).Version;
+        var lines = (await faces.Refresh(ct)).Select(each => new Paragraph($"{each.Face.Use}应为{each.Face.Name}，现用{each.By}。"));
         var paper = new PaperContent(
             "SAMPLE",
             "生态环境局",
@@ -137,14 +137,14 @@ internal static class FontSettings
             null,
             [new Paragraph("一、字体对照", ParagraphKind.Heading), .. lines, new Paragraph($"本样张按第{version}次保存的设置生成，不是执法文书。")]
         );
-        return (await converter.Convert([PaperWriter.Write(paper, PaperLook.Official, DateTimeOffset.UnixEpoch)], ct)).Try(out var made, out var why)
-            ? TypedResults.File(made[0], "application/pdf", "文书字体样张.pdf")
+        return (await converter.Convert([PaperWriter.Write(paper, PaperLook.Official, DateTimeOffset.UnixEpoch)], ct)).Try(out var pdfs, out var why)
+            ? TypedResults.File(pdfs[0], "application/pdf", "文书字体样张.pdf")
             : why;
     }
 
-    private static SettingChange Change(long version, string said, Dictionary<string, string> faces, List<UploadedFont> files)
+    private static SettingChange BuildChange(long version, string summary, Dictionary<string, string> faces, List<UploadedFont> files)
     {
-        var change = new SettingChange(version, said);
+        var change = new SettingChange(version, summary);
         foreach (var (face, family) in faces)
             change.Values[$"Fonts:Faces:{face}"] = family;
         foreach (var (at, file) in files.Index())

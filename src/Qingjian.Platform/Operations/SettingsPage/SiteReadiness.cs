@@ -9,24 +9,24 @@ namespace Qingjian.Platform.Operations.SettingsPage;
 
 /// <summary>Checks the platform's settings for the opening guide; each check returns null if nothing is lacking. A decision to do without counts as
 /// done.</summary>
-public sealed class SiteReadiness(SettingsStore settingsStore, IConfiguration now, IServiceProvider scope)
+public sealed class SiteReadiness(SettingsStore settingsStore, IConfiguration configuration, IServiceProvider scope)
 {
-    public OpeningLack? Address() =>
-        now[SiteSettings.AddressKey] is { Length: > 0 }
+    public OpeningLack? CheckAddress() =>
+        configuration[SiteSettings.AddressKey] is { Length: > 0 }
             ? null
-            : Lack("没有对外地址", "文书上不印核验二维码，企业的口令条上没有网址。", "填写对外地址", "address");
+            : CreateLack("没有对外地址", "文书上不印核验二维码，企业的口令条上没有网址。", "填写对外地址", "address");
 
-    public async Task<OpeningLack?> Messages(CancellationToken ct) =>
-        await SiteSettings.Messages(settingsStore, scope.GetRequiredService<PlatformDb>(), now, ct) is { Channels: 0, NotUsed: false }
-            ? Lack("没有消息通道", "超标和逾期只在系统里提醒，不会发到手机或者邮箱。", "设置消息通道", "messages")
+    public async Task<OpeningLack?> CheckMessages(CancellationToken ct) =>
+        await SiteSettings.BuildMessagesView(settingsStore, scope.GetRequiredService<PlatformDb>(), configuration, ct) is { Channels: 0, NotUsed: false }
+            ? CreateLack("没有消息通道", "超标和逾期只在系统里提醒，不会发到手机或者邮箱。", "设置消息通道", "messages")
             : null;
 
-    public async Task<OpeningLack?> Fonts(CancellationToken ct) =>
-        await FontSettings.Look(settingsStore, scope.GetRequiredService<PaperFaces>(), scope.GetRequiredService<IOptions<FontOptions>>(), ct) switch
+    public async Task<OpeningLack?> CheckFonts(CancellationToken ct) =>
+        await FontSettings.BuildView(settingsStore, scope.GetRequiredService<PaperFaces>(), scope.GetRequiredService<IOptions<FontOptions>>(), ct) switch
         {
             var view when view.State.IsDecided() => null,
-            { Fault: { } fault } => Lack("文书不能生成 PDF", fault, "查看文书字体", "fonts"),
-            var view when view.Faces.Where(face => !face.Alike).Select(face => face.Name).ToList() is [_, ..] missing => Lack(
+            { Fault: { } fault } => CreateLack("文书不能生成 PDF", fault, "查看文书字体", "fonts"),
+            var view when view.Faces.Where(face => !face.Alike).Select(face => face.Name).ToList() is [_, ..] missing => CreateLack(
                 "缺少公文字体",
                 $"PDF 文书中的{string.Join("、", missing)}会用别的字体代替。",
                 "上传或者确认字体",
@@ -36,6 +36,6 @@ public sealed class SiteReadiness(SettingsStore settingsStore, IConfiguration no
         };
 
     /// <param name="form">The form on the settings page that fixes the lack.</param>
-    public static OpeningLack Lack(string title, string detail, string action, string form) =>
+    public static OpeningLack CreateLack(string title, string detail, string action, string form) =>
         new(title, detail, action, $"/settings?open={form}", Permission.ManageSettings);
 }

@@ -36,11 +36,11 @@ internal static class SiteSettings
         settings.MapPut("/messages", SetMessages).Requires(Permission.ManageSettings).WithSummary("登记暂不使用消息通道");
     }
 
-    public static async Task<MessagesView> Messages(SettingsStore settingsStore, PlatformDb db, IConfiguration now, CancellationToken ct) =>
-        new(await settingsStore.StateOf(NoChannel, ct), await db.Channels.CountAsync(channel => channel.Enabled, ct), now.GetValue<bool>(NoChannelKey));
+    public static async Task<MessagesView> BuildMessagesView(SettingsStore settingsStore, PlatformDb db, IConfiguration configuration, CancellationToken ct) =>
+        new(await settingsStore.LoadState(NoChannel, ct), await db.Channels.CountAsync(channel => channel.Enabled, ct), configuration.GetValue<bool>(NoChannelKey));
 
-    private static async Task<Ok<AddressView>> ShowAddress(SettingsStore settingsStore, IConfiguration now, CancellationToken ct) =>
-        TypedResults.Ok(new AddressView(await settingsStore.StateOf(Address, ct), now[AddressKey] ?? ""));
+    private static async Task<Ok<AddressView>> ShowAddress(SettingsStore settingsStore, IConfiguration configuration, CancellationToken ct) =>
+        TypedResults.Ok(new AddressView(await settingsStore.LoadState(Address, ct), configuration[AddressKey] ?? ""));
 
     private static async Task<Refusal?> SetAddress(NewAddress request, SettingsStore settingsStore, CancellationToken ct)
     {
@@ -53,20 +53,20 @@ internal static class SiteSettings
             || uri.Scheme != Uri.UriSchemeHttps
             || uri.UserInfo.Length > 0
         )
-            return Wrong("请填写以 https:// 开头的网址，例如 https://sthjj.example.gov.cn。");
+            return RefuseAddress("请填写以 https:// 开头的网址，例如 https://sthjj.example.gov.cn。");
         if (uri.IsLoopback || uri.Host is "0.0.0.0" or "[::]")
-            return Wrong("这个地址只有服务器自己能打开。请填写企业和群众在自己的手机上能打开的网址。");
+            return RefuseAddress("这个地址只有服务器自己能打开。请填写企业和群众在自己的手机上能打开的网址。");
         // An address copied from the public site includes that page's path.
         if (uri.AbsolutePath != "/" && !new PathString(uri.AbsolutePath).StartsWithSegments("/public", StringComparison.Ordinal))
-            return Wrong($"系统不能放在网站的子目录下。请只填到域名和端口，例如 {uri.GetLeftPart(UriPartial.Authority)}。");
+            return RefuseAddress($"系统不能放在网站的子目录下。请只填到域名和端口，例如 {uri.GetLeftPart(UriPartial.Authority)}。");
         var address = uri.GetLeftPart(UriPartial.Authority);
         return await settingsStore.Save(Address, new(request.Version, address) { Values = { [AddressKey] = address } }, ct);
 
-        static Refusal Wrong(string why) => Refusal.OfField("public-address", "address", why);
+        static Refusal RefuseAddress(string why) => Refusal.OfField("public-address", "address", why);
     }
 
-    private static async Task<Ok<MessagesView>> ShowMessages(SettingsStore settingsStore, PlatformDb db, IConfiguration now, CancellationToken ct) =>
-        TypedResults.Ok(await Messages(settingsStore, db, now, ct));
+    private static async Task<Ok<MessagesView>> ShowMessages(SettingsStore settingsStore, PlatformDb db, IConfiguration configuration, CancellationToken ct) =>
+        TypedResults.Ok(await BuildMessagesView(settingsStore, db, configuration, ct));
 
     private static Task<Refusal?> SetMessages(NewMessages request, SettingsStore settingsStore, CancellationToken ct) =>
         settingsStore.Save(NoChannel, new(request.Version, request.NotUsed ? "暂不使用" : "需要使用") { Values = { [NoChannelKey] = $"{request.NotUsed}" } }, ct);

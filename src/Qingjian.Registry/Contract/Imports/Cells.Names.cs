@@ -10,23 +10,23 @@ public sealed partial class Cells
     private const int MaxCandidates = 12;
 
     /// <summary>Says what is stored for a cell that was left empty; nothing where it is filled in. Without a reason it is the column's default.</summary>
-    public void Fills(string title, string? value, string? why = null, bool byDefault = false)
+    public void ReportFilled(string title, string? value, string? why = null, bool byDefault = false)
     {
         if (!string.IsNullOrEmpty(value) && IsEmpty(title))
-            Stores(title, value, why ?? "没有填写，取默认值。", byDefault || why is null);
+            ReportStored(title, value, why ?? "没有填写，取默认值。", byDefault || why is null);
     }
 
     /// <summary>Reports the day that is stored for a cell that was left empty.</summary>
-    public void Fills(string title, DateOnly? day, string why) => Fills(title, day?.ToString("O", CultureInfo.InvariantCulture), why);
+    public void ReportFilled(string title, DateOnly? day, string why) => ReportFilled(title, day?.ToString("O", CultureInfo.InvariantCulture), why);
 
     /// <summary>Reports which registered entity a cell was matched to, unless the cell has that entity's name, alone or after a code as in a drop-down
     /// list.</summary>
-    public void Names(string title, string name, string? why = null)
+    public void ReportMatch(string title, string name, string? why = null)
     {
-        var (text, key) = (UserInput.Text(row.Cells[Column(title)]), UserInput.NameKey(name));
-        var behindCode = text.Split([' ', '　'], 2) is [[var first, ..], var rest] && char.IsAsciiLetterOrDigit(first) ? rest : text;
-        if (UserInput.NameKey(text) != key && UserInput.NameKey(behindCode) != key)
-            Stores(title, name, why);
+        var (text, key) = (UserInput.Text(row.Cells[GetColumnIndex(title)]), UserInput.NameKey(name));
+        var afterCode = text.Split([' ', '　'], 2) is [[var first, ..], var rest] && char.IsAsciiLetterOrDigit(first) ? rest : text;
+        if (UserInput.NameKey(text) != key && UserInput.NameKey(afterCode) != key)
+            ReportStored(title, name, why);
     }
 
     /// <summary>Says in which division the row is stored, unless the cell ends with its name.</summary>
@@ -34,13 +34,13 @@ public sealed partial class Cells
     /// <param name="divisions">Names.</param>
     /// <param name="code">The division.</param>
     /// <param name="why">Where it comes from, if not from the cell.</param>
-    /// <param name="byDefault">As in <see cref="Stores"/>.</param>
-    public void LiesIn(string title, IDivisions divisions, string code, string? why = null, bool byDefault = false)
+    /// <param name="byDefault">As in <see cref="ReportStored"/>.</param>
+    public void ReportDivision(string title, IDivisions divisions, string code, string? why = null, bool byDefault = false)
     {
         ArgumentNullException.ThrowIfNull(divisions);
-        var before = why is null ? stored.GetValueOrDefault(Column(title)) : null;
-        if (divisions.Find(code) is { } division && !UserInput.NameKey(row.Cells[Column(title)]).EndsWith(UserInput.NameKey(division.Name), StringComparison.Ordinal))
-            Stores(title, divisions.NameOf(code), why ?? before?.Why, before?.ByDefault ?? byDefault);
+        var before = why is null ? storedValues.GetValueOrDefault(GetColumnIndex(title)) : null;
+        if (divisions.Find(code) is { } division && !UserInput.NameKey(row.Cells[GetColumnIndex(title)]).EndsWith(UserInput.NameKey(division.Name), StringComparison.Ordinal))
+            ReportStored(title, divisions.NameOf(code), why ?? before?.Why, before?.ByDefault ?? byDefault);
     }
 
     /// <summary>Asks which of several registered entities a cell means. Null, with a fault on the cell, while none is chosen.</summary>
@@ -49,19 +49,19 @@ public sealed partial class Cells
     /// <param name="label">Tells a candidate from the others.</param>
     /// <param name="why">One short sentence that says why it is not clear.</param>
     /// <param name="fault">How to fix the cell in the file.</param>
-    public T? Which<T>(string title, IEnumerable<T> candidates, Func<T, string> label, string why, string fault, string? typed = null)
+    public T? AskWhich<T>(string title, IEnumerable<T> candidates, Func<T, string> label, string why, string fault, string? typed = null)
         where T : class
     {
-        var named = candidates.Select(one => (Label: label(one), Thing: one)).OrderBy(one => one.Label, StringComparer.Ordinal).ToList();
-        if (named.Count is > 0 and <= MaxCandidates && named.DistinctBy(one => one.Label).Count() == named.Count)
+        var labelled = candidates.Select(one => (Label: label(one), Thing: one)).OrderBy(one => one.Label, StringComparer.Ordinal).ToList();
+        if (labelled.Count is > 0 and <= MaxCandidates && labelled.DistinctBy(one => one.Label).Count() == labelled.Count)
         {
-            var chosen = Ask(title, typed ?? UserInput.Text(row.Cells[Column(title)]), [.. named.Select(one => one.Label), NoneOfThem], why, fault);
-            if (named.Find(one => one.Label == chosen).Thing is { } meant)
+            var chosen = Ask(title, typed ?? UserInput.Text(row.Cells[GetColumnIndex(title)]), [.. labelled.Select(one => one.Label), NoneOfThem], why, fault);
+            if (labelled.Find(one => one.Label == chosen).Thing is { } meant)
                 return meant;
         }
-        Fault(title, fault);
+        AddFault(title, fault);
         return null;
     }
 
-    private bool IsEmpty(string title) => UserInput.Filled(row.Cells[Column(title)]).Length == 0;
+    private bool IsEmpty(string title) => UserInput.TextOrEmpty(row.Cells[GetColumnIndex(title)]).Length == 0;
 }

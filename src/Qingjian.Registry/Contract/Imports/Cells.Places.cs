@@ -15,14 +15,14 @@ public sealed partial class Cells
     /// <summary>Begins the cell of a shape one of whose corners could not be read; the cause follows.</summary>
     internal const string UnreadCorner = "读不出拐点：";
 
-    private DrawnRow? drawn;
+    private DrawnRow? drawnRow;
 
     /// <summary>The code of the division that a cell names, see <see cref="IDivisions.Read"/>. Empty for an empty cell; the text where the row is handed back
     /// or waits.</summary>
     /// <param name="title">Column.</param>
     /// <param name="divisions">Names and codes.</param>
     /// <param name="scope">Leading digits of the caller's area.</param>
-    public string County(string title, IDivisions divisions, string scope)
+    public string ReadDivision(string title, IDivisions divisions, string scope)
     {
         ArgumentNullException.ThrowIfNull(divisions);
         if (Optional(title) is not { } text)
@@ -30,65 +30,65 @@ public sealed partial class Cells
         var read = divisions.Read(text, scope);
         var names = read.Fitting.Select(one => divisions.NameOf(one.Code)).ToList();
         if (names.Count == 0)
-            Spoilt(title, read.Why!);
-        if ((names.Count > 1 ? Doubt(title, text, names, read.Why!) : names.FirstOrDefault()) is not { } name)
+            MarkUnreadable(title, read.Why!);
+        if ((names.Count > 1 ? AskMeaning(title, text, names, read.Why!) : names.FirstOrDefault()) is not { } name)
             return text;
-        var meant = read.Fitting[names.IndexOf(name)];
-        if (names.Count == 1 && text != meant.Name && text != $"{meant.Code} {name}" && text != $"{meant.Code} {meant.Name}")
-            Stores(title, name, read.Why);
-        return meant.Code;
+        var division = read.Fitting[names.IndexOf(name)];
+        if (names.Count == 1 && text != division.Name && text != $"{division.Code} {name}" && text != $"{division.Code} {division.Name}")
+            ReportStored(title, name, read.Why);
+        return division.Code;
     }
 
     /// <summary>Puts the row on the map of the check page.</summary>
     /// <param name="name">What the map calls it.</param>
     /// <param name="longitude">Degrees CGCS2000, as it will be stored; null where the row has no place.</param>
     /// <param name="latitude">Degrees CGCS2000, as it will be stored; null where the row has no place.</param>
-    public void LiesAt(string name, double? longitude, double? latitude) =>
-        drawn = (longitude, latitude) is ({ } east, { } north) && new Coordinates(east, north).AreInChina ? new(name, new Point(east, north)) : null;
+    public void PlaceOnMap(string name, double? longitude, double? latitude) =>
+        drawnRow = (longitude, latitude) is ({ } east, { } north) && new Coordinates(east, north).AreInChina ? new(name, new Point(east, north)) : null;
 
     /// <summary>The area or the line of a cell as it will be stored, see <see cref="ShapeText"/>; null where the row is handed back or waits.</summary>
-    internal Geometry? Shape(string title, string name, bool area, IDivisions divisions, string scope)
+    internal Geometry? ReadShape(string title, string name, bool area, IDivisions divisions, string scope)
     {
         var text = Text(title);
         if (text.Length == 0 || text.StartsWith(UnreadCorner, StringComparison.Ordinal))
-            return Refused(text.Length > 0 ? text : $"这一行没有{(area ? "面" : "线")}。请填写{title}；地图文件请核对图形的种类，以及是否损坏。");
+            return Refuse(text.Length > 0 ? text : $"这一行没有{(area ? "面" : "线")}。请填写{title}；地图文件请核对图形的种类，以及是否损坏。");
         if (!ShapeText.Read(text, area).Try(out var read, out var why))
-            return Refused(why.Message);
-        var own = scope.PadRight(6, '0');
+            return Refuse(why.Message);
+        var callerDivision = scope.PadRight(6, '0');
         if (read.LacksMeridian)
         {
             // The central meridians of the 3° zones include those of the 6° zones.
             var corner = read with { Geometry = new Point(read.Geometry.Coordinate) };
             var meridians = Enumerable.Range(25, 21).Select(zone => 3 * zone).ToList();
-            if (meridians.FindAll(meridian => !LiesOutside(corner.Around(meridian).Geometry)) is { Count: > 0 } fitting)
-                meridians = fitting;
+            if (meridians.FindAll(meridian => !LiesOutside(corner.ToDegrees(meridian).Geometry)) is { Count: > 0 } fittingMeridians)
+                meridians = fittingMeridians;
             var words = meridians.ConvertAll(meridian => string.Create(CultureInfo.InvariantCulture, $"中央经线{meridian}°"));
-            if ((words.Count == 1 ? words[0] : Doubt(title, "没有带号的平面坐标", words, "看不出中央经线，它一般写在坐标表的说明里。")) is not { } chosen)
+            if ((words.Count == 1 ? words[0] : AskMeaning(title, "没有带号的平面坐标", words, "看不出中央经线，它一般写在坐标表的说明里。")) is not { } chosen)
                 return null;
-            read = read.Around(meridians[words.IndexOf(chosen)]);
+            read = read.ToDegrees(meridians[words.IndexOf(chosen)]);
         }
-        if (!(area ? Outlines.Area(read.Geometry) : Outlines.Line(read.Geometry)).Try(out var shape, out why))
-            return Refused(why.Message);
-        drawn = new(name, shape);
+        if (!(area ? Outlines.BuildArea(read.Geometry) : Outlines.BuildLine(read.Geometry)).Try(out var shape, out why))
+            return Refuse(why.Message);
+        drawnRow = new(name, shape);
         var outside = LiesOutside(shape);
         if (outside && read.WasProjected)
-            return Refused($"平面坐标换算后不在{divisions.NameOf(own)}，请核对带号、中央经线和坐标系。");
+            return Refuse($"平面坐标换算后不在{divisions.NameOf(callerDivision)}，请核对带号、中央经线和坐标系。");
         if (outside)
-            Note(title, $"图形不在{divisions.NameOf(own)}，请核对坐标。");
+            Note(title, $"图形不在{divisions.NameOf(callerDivision)}，请核对坐标。");
         var parts = read.Geometry.NumGeometries;
-        var joined = parts > shape.NumGeometries ? (area ? $"{parts}块中重叠或者相连的已合并。" : $"{parts}段已在端点相接处连成一条。") : "";
-        var mended = area && joined.Length == 0 && !read.Geometry.IsValid ? "边界与自己相交或者重合的地方已修整。" : "";
-        Stores(title, Outlines.InWords(shape), $"{read.How}{joined}{mended}" is { Length: > 0 } how ? how : null);
+        var joinedNote = parts > shape.NumGeometries ? (area ? $"{parts}块中重叠或者相连的已合并。" : $"{parts}段已在端点相接处连成一条。") : "";
+        var repairedNote = area && joinedNote.Length == 0 && !read.Geometry.IsValid ? "边界与自己相交或者重合的地方已修整。" : "";
+        ReportStored(title, Outlines.Describe(shape), $"{read.How}{joinedNote}{repairedNote}" is { Length: > 0 } how ? how : null);
         return shape;
 
-        Geometry? Refused(string message)
+        Geometry? Refuse(string message)
         {
-            Spoilt(title, message);
+            MarkUnreadable(title, message);
             return null;
         }
 
         // A sample of the corners is enough to decide.
         bool LiesOutside(Geometry geometry) =>
-            geometry.Coordinates.Chunk((geometry.NumPoints / 8) + 1).All(some => divisions.IsOutside(own, some[0].X, some[0].Y));
+            geometry.Coordinates.Chunk((geometry.NumPoints / 8) + 1).All(some => divisions.IsOutside(callerDivision, some[0].X, some[0].Y));
     }
 }

@@ -12,27 +12,27 @@ public sealed partial class Cells
     {
         if (Optional(title) is not { } text)
             return null;
-        if (!UserInput.Degrees(text).Try(out var degrees, out var why))
+        if (!UserInput.ReadDegrees(text).Try(out var degrees, out var why))
         {
-            Spoilt(title, why.Message);
+            MarkUnreadable(title, why.Message);
             return null;
         }
-        Shows(title, degrees.ToString(CultureInfo.InvariantCulture));
+        ReportFigure(title, degrees.ToString(CultureInfo.InvariantCulture));
         return degrees;
     }
 
-    /// <summary>A number, see <see cref="UserInput.Number"/>, in the unit that the title of the column names; null when the cell is empty or wrong.</summary>
+    /// <summary>A number, see <see cref="UserInput.ReadNumber"/>, in the unit that the title of the column names; null when the cell is empty or wrong.</summary>
     public decimal? Number(string title)
     {
         if (Optional(title) is not { } text)
             return null;
-        var unit = Amounts.UnitOf(title);
-        if (!(unit.Length > 0 ? Amounts.Read(text, unit) : UserInput.Number(Uncounted(title, text))).Try(out var number, out var why))
+        var unit = Amounts.ExtractUnit(title);
+        if (!(unit.Length > 0 ? Amounts.Read(text, unit) : UserInput.ReadNumber(StripCounter(title, text))).Try(out var number, out var why))
         {
-            Spoilt(title, why.Message);
+            MarkUnreadable(title, why.Message);
             return null;
         }
-        Shows(title, Plain(number), unit);
+        ReportFigure(title, FormatPlain(number), unit);
         return number;
     }
 
@@ -44,7 +44,7 @@ public sealed partial class Cells
         if (Number(title) is not { } number)
             return null;
         if (number > 0 && number < min && !Text(title).Contains('%', StringComparison.Ordinal))
-            Fault(title, $"“{Text(title)}”不到{min}%，可能是表格软件去掉了百分号，请核对是否应为{UserInput.Trimmed(number * 100)}。");
+            AddFault(title, $"“{Text(title)}”不到{min}%，可能是表格软件去掉了百分号，请核对是否应为{UserInput.TrimZeros(number * 100)}。");
         return number;
     }
 
@@ -53,49 +53,49 @@ public sealed partial class Cells
     {
         if (Optional(title) is not { } text)
             return null;
-        if (TwoLimits().Match(UserInput.Narrow(text)) is { Success: true } two)
+        if (TwoLimits().Match(UserInput.ToHalfWidth(text)) is { Success: true } two)
         {
             var both = two.Groups["limit"].Captures.Select(limit => two.Groups["sign"].Value + limit.Value + two.Groups["unit"].Value).ToList();
-            if (Doubt(title, text, both, "有两个限值，括号里的另有适用条件，如水温不高于12℃。") is not { } chosen)
+            if (AskMeaning(title, text, both, "有两个限值，括号里的另有适用条件，如水温不高于12℃。") is not { } chosen)
                 return null;
             text = chosen;
         }
-        if (!UserInput.Bounds(text).Try(out var bounds, out var why))
+        if (!UserInput.ReadBounds(text).Try(out var bounds, out var why))
         {
-            Spoilt(title, why.Message);
+            MarkUnreadable(title, why.Message);
             return null;
         }
-        Shows(title, bounds.InFigures(), bounds.Unit);
+        ReportFigure(title, bounds.FormatFigures(), bounds.Unit);
         return bounds;
     }
 
     /// <summary>A whole number below a million.</summary>
-    public int? Whole(string title)
+    public int? ReadInteger(string title)
     {
         if (Number(title) is not { } number)
             return null;
         if (number == decimal.Truncate(number) && Math.Abs(number) < 1_000_000)
             return (int)number;
-        Fault(title, $"“{Text(title)}”应为整数。");
+        AddFault(title, $"“{Text(title)}”应为整数。");
         return null;
     }
 
-    /// <summary>A day, see <see cref="UserInput.Day"/>.</summary>
+    /// <summary>A day, see <see cref="UserInput.ReadDay"/>.</summary>
     public DateOnly? Day(string title)
     {
         if (Optional(title) is not { } text)
             return null;
-        if (!UserInput.Day(text).Try(out var day, out var why))
+        if (!UserInput.ReadDay(text).Try(out var day, out var why))
         {
-            Spoilt(title, why.Message);
+            MarkUnreadable(title, why.Message);
             return null;
         }
-        ShowsTime(title, text, day.ToDateTime(TimeOnly.MinValue), withClock: false);
+        ReportTime(title, text, day.ToDateTime(TimeOnly.MinValue), withClock: false);
         return day;
     }
 
-    /// <summary>A moment of Beijing's clock, see <see cref="UserInput.Moment(string)"/>.</summary>
-    public DateTime? Moment(string title) => Optional(title) is { } text ? Moment(title, text, UserInput.Moment(text), UserInput.HasClock(text)) : null;
+    /// <summary>A moment of Beijing's clock, see <see cref="UserInput.ReadMoment(string)"/>.</summary>
+    public DateTime? Moment(string title) => Optional(title) is { } text ? Moment(title, text, UserInput.ReadMoment(text), UserInput.HasTimeOfDay(text)) : null;
 
     /// <summary>A moment whose day and time may stand in two columns, in either order; an hour may stand there alone.</summary>
     /// <param name="title">Column of the day, or of both.</param>
@@ -103,7 +103,7 @@ public sealed partial class Cells
     public DateTime? Moment(string title, string beside)
     {
         var (one, other) = (Text(title), Text(beside));
-        return other.Length == 0 ? Moment(title) : Moment(title, $"{one} {other}", UserInput.Moment(one, other), withClock: true);
+        return other.Length == 0 ? Moment(title) : Moment(title, $"{one} {other}", UserInput.ReadMoment(one, other), withClock: true);
     }
 
     /// <summary>A moment whose day was put together from several columns.</summary>
@@ -112,41 +112,41 @@ public sealed partial class Cells
     /// <param name="beside">Column of the time; may be empty.</param>
     public DateTime? MomentOn(string title, string day, string beside) =>
         Optional(beside) is { } time
-            ? Moment(title, Text(title), UserInput.Moment(day, time), withClock: true)
-            : Moment(title, Text(title), UserInput.Moment(day), withClock: false);
+            ? Moment(title, Text(title), UserInput.ReadMoment(day, time), withClock: true)
+            : Moment(title, Text(title), UserInput.ReadMoment(day), withClock: false);
 
     /// <summary>A last day; words meaning “indefinitely” give null.</summary>
-    public DateOnly? LastDay(string title, DateOnly? first = null) => IsForGood(Term(title)?.Last ?? Text(title)) ? null : EndOfTerm(title, first);
+    public DateOnly? LastDay(string title, DateOnly? first = null) => IsForGood(ParseTerm(title)?.Last ?? Text(title)) ? null : EndOfTerm(title, first);
 
     /// <summary>The first day of a term that stands whole in one cell, such as 2023-06-30至2028-06-29; null for any other cell.</summary>
-    public DateOnly? StartOfTerm(string title) => Term(title)?.First;
+    public DateOnly? StartOfTerm(string title) => ParseTerm(title)?.First;
 
     /// <summary>The day by which something is to be done: as <see cref="EndOfTerm"/>, also 2023年6月底前, 2023年底 or 30日内.</summary>
     /// <param name="title">Column.</param>
-    /// <param name="set">Day on which the term was set, where the row has one.</param>
-    /// <param name="wordsWillDo">A term that names no day, such as 立行立改, gives null without a fault.</param>
-    public DateOnly? Deadline(string title, DateOnly? set, bool wordsWillDo = false)
+    /// <param name="setOn">Day on which the term was set, where the row has one.</param>
+    /// <param name="allowsWords">A term that names no day, such as 立行立改, gives null without a fault.</param>
+    public DateOnly? Deadline(string title, DateOnly? setOn, bool allowsWords = false)
     {
-        var text = UserInput.Narrow(Text(title));
-        if (text.Length == 0 || UserInput.Day(text).Try(out _, out _))
+        var text = UserInput.ToHalfWidth(Text(title));
+        if (text.Length == 0 || UserInput.ReadDay(text).Try(out _, out _))
             return Day(title);
-        var said = Due().Match(text).Groups;
-        var (when, count) = (said["when"].Value, said["count"].Success ? (int?)ChineseNumber.Read(said["count"].Value) : null);
-        count ??= int.TryParse(said["count"].Value, CultureInfo.InvariantCulture, out var figure) ? figure : null;
+        var dueGroups = Due().Match(text).Groups;
+        var (when, count) = (dueGroups["when"].Value, dueGroups["count"].Success ? (int?)ChineseNumber.Read(dueGroups["count"].Value) : null);
+        count ??= int.TryParse(dueGroups["count"].Value, CultureInfo.InvariantCulture, out var figure) ? figure : null;
         var due =
-            UserInput.Day(when).Try(out var day, out _) ? day
-            : UserInput.EndOfMonth(said["year"].Success ? $"{said["year"].Value}年12月" : when) is { } end ? end
-            : set is not { Year: < 9000 } start ? null
+            UserInput.ReadDay(when).Try(out var day, out _) ? day
+            : UserInput.ReadEndOfMonth(dueGroups["year"].Success ? $"{dueGroups["year"].Value}年12月" : when) is { } end ? end
+            : setOn is not { Year: < 9000 } start ? null
             : count is { } days ? start.AddDays(days)
-            : UserInput.Months(when) is { } months ? start.AddMonths(months)
-            : Term(title) is { } term && UserInput.Day(term.Last).Try(out day, out _) ? day
+            : UserInput.ReadMonths(when) is { } months ? start.AddMonths(months)
+            : ParseTerm(title) is { } term && UserInput.ReadDay(term.Last).Try(out day, out _) ? day
             : (DateOnly?)null;
         if (due is { } last)
-            Stores(title, last.ToString("O", CultureInfo.InvariantCulture), "按期限的最后一天。");
+            ReportStored(title, last.ToString("O", CultureInfo.InvariantCulture), "按期限的最后一天。");
         else if (!InWords().IsMatch(text))
             return Day(title);
-        else if (!wordsWillDo)
-            Spoilt(title, $"“{Text(title)}”没有写明是哪一天，请填写最后一天，如2026-06-30。");
+        else if (!allowsWords)
+            MarkUnreadable(title, $"“{Text(title)}”没有写明是哪一天，请填写最后一天，如2026-06-30。");
         return due;
     }
 
@@ -156,24 +156,24 @@ public sealed partial class Cells
     public DateOnly? EndOfTerm(string title, DateOnly? first)
     {
         var text = Text(title);
-        if (Term(title) is { } term && UserInput.Day(term.Last).Try(out var last, out _))
+        if (ParseTerm(title) is { } term && UserInput.ReadDay(term.Last).Try(out var last, out _))
         {
             if (last < term.First)
-                Spoilt(title, $"“{text}”的止日早于起日，请核对。");
-            return Reckoned(last, "取这段期间的最后一天。");
+                MarkUnreadable(title, $"“{text}”的止日早于起日，请核对。");
+            return ReportDay(last, "取这段期间的最后一天。");
         }
-        if (UserInput.EndOfMonth(text) is { } end)
-            return Reckoned(end, "只写到月，按这个月的最后一天。");
-        if (UserInput.Months(text) is not { } months)
+        if (UserInput.ReadEndOfMonth(text) is { } end)
+            return ReportDay(end, "只写到月，按这个月的最后一天。");
+        if (UserInput.ReadMonths(text) is not { } months)
             return Day(title);
         if (first is { Year: < 9000 } start)
-            return Reckoned(start.AddMonths(months).AddDays(-1), $"从起始日期算{text}。");
-        Spoilt(title, $"没有起始日期，算不出“{text}”到哪一天。请填写起始日期，或者写成2026-01-31。");
+            return ReportDay(start.AddMonths(months).AddDays(-1), $"从起始日期算{text}。");
+        MarkUnreadable(title, $"没有起始日期，算不出“{text}”到哪一天。请填写起始日期，或者写成2026-01-31。");
         return null;
 
-        DateOnly Reckoned(DateOnly day, string why)
+        DateOnly ReportDay(DateOnly day, string why)
         {
-            Stores(title, day.ToString("O", CultureInfo.InvariantCulture), why);
+            ReportStored(title, day.ToString("O", CultureInfo.InvariantCulture), why);
             return day;
         }
     }
@@ -185,58 +185,58 @@ public sealed partial class Cells
         if (text.Length == 0)
             return false;
         if (UserInput.Flag(text, title) is not { } yes)
-            return Asked(title, text, YesNo, "看不出是“是”还是“否”。") == "是";
-        Stores(title, yes ? "是" : "否");
+            return AskChoice(title, text, YesNo, "看不出是“是”还是“否”。") == "是";
+        ReportStored(title, yes ? "是" : "否");
         return yes;
     }
 
-    /// <summary>One of the named choices, see <see cref="UserInput.Choice{T}"/>; the default when empty. The sender is asked about an unclear word. Of several
+    /// <summary>One of the named choices, see <see cref="UserInput.MatchChoice{T}"/>; the default when empty. The sender is asked about an unclear word. Of several
     /// words for one value, the first is the one that the pages show.</summary>
     public T Choice<T>(string title, IReadOnlyList<(string Word, T Value)> choices, T otherwise)
     {
         ArgumentNullException.ThrowIfNull(choices);
         // 无 may be a choice.
-        var text = Optional(title) ?? choices.Select(choice => choice.Word).FirstOrDefault(word => word == UserInput.Text(row.Cells[Column(title)]));
-        if (text is null || Meant(title, text, choices) is not (>= 0 and var at))
+        var text = Optional(title) ?? choices.Select(choice => choice.Word).FirstOrDefault(word => word == UserInput.Text(row.Cells[GetColumnIndex(title)]));
+        if (text is null || MatchChoice(title, text, choices) is not (>= 0 and var at))
             return otherwise;
         var shown = choices.First(choice => EqualityComparer<T>.Default.Equals(choice.Value, choices[at].Value)).Word;
         if (UserInput.NameKey(shown) != UserInput.NameKey(text))
-            Stores(title, shown);
+            ReportStored(title, shown);
         return choices[at].Value;
     }
 
     /// <summary>Some of the named choices, with 、 between them; each is read as <see cref="Choice{T}"/> reads one.</summary>
-    public IReadOnlyList<string> Several(string title, IReadOnlyList<string> choices) => Several(title, [.. choices.Select(choice => (choice, choice))]);
+    public IReadOnlyList<string> ReadChoices(string title, IReadOnlyList<string> choices) => ReadChoices(title, [.. choices.Select(choice => (choice, choice))]);
 
     /// <summary>Reads several choices, where more than one word may mean the same choice.</summary>
-    public IReadOnlyList<string> Several(string title, IReadOnlyList<(string Word, string Value)> words)
+    public IReadOnlyList<string> ReadChoices(string title, IReadOnlyList<(string Word, string Value)> words)
     {
         var choices = words.Select(each => each.Word);
         // A choice may have 、 in its own name.
-        var whole = choices.Where(choice => Separators.Any(choice.Contains) && Text(title).Contains(choice, StringComparison.Ordinal)).ToList();
-        var typed = whole
+        var choicesWithSeparator = choices.Where(choice => Separators.Any(choice.Contains) && Text(title).Contains(choice, StringComparison.Ordinal)).ToList();
+        var typed = choicesWithSeparator
             .Aggregate(Text(title), (rest, choice) => rest.Replace(choice, "、", StringComparison.Ordinal))
             .Split(Separators, StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
-            .Concat(whole)
+            .Concat(choicesWithSeparator)
             .ToList();
-        var places = typed.ConvertAll(text => Meant(title, text, words));
+        var places = typed.ConvertAll(text => MatchChoice(title, text, words));
         List<string> chosen = [.. places.Where(at => at >= 0).Select(at => words[at].Value).Distinct()];
         if (!places.Contains(-1) && !chosen.SequenceEqual(typed))
-            Stores(title, string.Join('、', chosen));
+            ReportStored(title, string.Join('、', chosen));
         return chosen;
     }
 
-    /// <summary>A measured value as it was reported, see <see cref="UserInput.Reading"/>; null when the cell is empty or wrong.</summary>
+    /// <summary>A measured value as it was reported, see <see cref="UserInput.ReadMeasuredValue"/>; null when the cell is empty or wrong.</summary>
     public MeasuredValue? Reading(string title)
     {
         if (Optional(title) is not { } text)
             return null;
-        if (!UserInput.Reading(text).Try(out var read, out var why))
+        if (!UserInput.ReadMeasuredValue(text).Try(out var read, out var why))
         {
-            Spoilt(title, why.Message);
+            MarkUnreadable(title, why.Message);
             return null;
         }
-        Shows(title, read.InChinese(), read.Unit);
+        ReportFigure(title, read.InChinese(), read.Unit);
         return read;
     }
 
@@ -246,37 +246,37 @@ public sealed partial class Cells
     /// <param name="unit">Unit wanted.</param>
     /// <param name="ratio">What a value in the first unit is multiplied by to be in the second; null when the two cannot be compared.</param>
     /// <param name="beside">Unit of a value that stands without one.</param>
-    public decimal? Measured(string title, string unit, Func<string, string, decimal?> ratio, string beside = "")
+    public decimal? ReadMeasured(string title, string unit, Func<string, string, decimal?> ratio, string beside = "")
     {
         ArgumentNullException.ThrowIfNull(ratio);
         if (Reading(title) is not { } read)
             return null;
         if (read.Value is not { } number)
         {
-            Stores(title, "没有数值", $"{read.InChinese()}不参与计算。");
+            ReportStored(title, "没有数值", $"{read.InChinese()}不参与计算。");
             return null;
         }
         var typed = UnitText.Normalise(read.Unit.Length > 0 ? read.Unit : beside);
-        if ((typed.Length == 0 || typed == unit ? 1 : ratio(typed, unit)) is not { } times || Math.Abs(number) > Absurd)
+        if ((typed.Length == 0 || typed == unit ? 1 : ratio(typed, unit)) is not { } factor || Math.Abs(number) > MaxPlausible)
         {
-            Spoilt(
+            MarkUnreadable(
                 title,
-                Math.Abs(number) > Absurd ? "数值太大，请核对。" : $"单位{UnitText.Shown(typed)}不能换算为该因子的单位{UnitText.Shown(unit)}，请核对。"
+                Math.Abs(number) > MaxPlausible ? "数值太大，请核对。" : $"单位{UnitText.Format(typed)}不能换算为该因子的单位{UnitText.Format(unit)}，请核对。"
             );
             return null;
         }
-        var value = times == 1 && read.Bound != Bound.Below ? number : UserInput.Trimmed(number * times / (read.Bound == Bound.Below ? 2 : 1));
-        Shows(
+        var value = factor == 1 && read.Bound != Bound.Below ? number : UserInput.TrimZeros(number * factor / (read.Bound == Bound.Below ? 2 : 1));
+        ReportFigure(
             title,
-            Plain(times != 1 && Math.Abs(value) > 0.001m ? decimal.Round(value, 9) : value),
-            unit.Length > 0 ? UnitText.Shown(unit) : "",
-            WhyCounted(read.Bound)
+            FormatPlain(factor != 1 && Math.Abs(value) > 0.001m ? decimal.Round(value, 9) : value),
+            unit.Length > 0 ? UnitText.Format(unit) : "",
+            DescribeBound(read.Bound)
         );
         return value;
     }
 
     /// <summary>How a value below the detection limit or above the range becomes one number; null for any other.</summary>
-    public static string? WhyCounted(Bound bound) =>
+    public static string? DescribeBound(Bound bound) =>
         bound switch
         {
             Bound.Below => "低于检出限，按一半记。",
@@ -284,34 +284,34 @@ public sealed partial class Cells
             _ => null,
         };
 
-    /// <summary><see cref="Stores"/> for a figure, unless the cell is the same figure in another notation: 1,200.0 or 1200 t for 1200.</summary>
+    /// <summary><see cref="ReportStored"/> for a figure, unless the cell is the same figure in another notation: 1,200.0 or 1200 t for 1200.</summary>
     /// <param name="title">Column.</param>
     /// <param name="figure">As the pages will show it.</param>
     /// <param name="unit">Its unit, or empty.</param>
     /// <param name="why">One short sentence, where the step is not plain.</param>
-    public void Shows(string title, string figure, string unit = "", string? why = null)
+    public void ReportFigure(string title, string figure, string unit = "", string? why = null)
     {
-        var cell = UserInput.Text(row.Cells[Column(title)]);
+        var cell = UserInput.Text(row.Cells[GetColumnIndex(title)]);
         var same =
             cell == figure
             || (
                 Printed().Match(cell) is { Success: true } printed
-                && UserInput.Number(printed.Groups["number"].Value).Try(out var number, out _)
-                && Plain(number) == figure
+                && UserInput.ReadNumber(printed.Groups["number"].Value).Try(out var number, out _)
+                && FormatPlain(number) == figure
             );
-        Stores(title, same && why is null ? cell : $"{figure} {unit}".Trim(), why);
+        ReportStored(title, same && why is null ? cell : $"{figure} {unit}".Trim(), why);
     }
 
-    private const decimal Absurd = 1_000_000_000_000_000m;
+    private const decimal MaxPlausible = 1_000_000_000_000_000m;
     private const int LongestWord = 30;
     private const int MaxButtons = 8;
 
     private static readonly char[] Separators = ['、', ',', '，', ';', '；', '/', '\n'];
 
-    private static string Plain(decimal number) => UserInput.Trimmed(number).ToString(CultureInfo.InvariantCulture);
+    private static string FormatPlain(decimal number) => UserInput.TrimZeros(number).ToString(CultureInfo.InvariantCulture);
 
     // Removes the counting word from a number: 5台 in the column 数量, and 30天 in the column 天数.
-    private static string Uncounted(string title, string text) =>
+    private static string StripCounter(string title, string text) =>
         Counted().Match(text) is { Success: true } counted
         && (counted.Groups["piece"].Success || title.Contains(counted.Groups["word"].Value, StringComparison.Ordinal))
             ? counted.Groups["number"].Value
@@ -319,51 +319,51 @@ public sealed partial class Cells
 
     private static bool IsForGood(string text) => text is "长期" or "永久" or "长期有效" or "无固定期限" or "至今" or "今";
 
-    private (DateOnly First, string Last)? Term(string title)
+    private (DateOnly First, string Last)? ParseTerm(string title)
     {
-        var text = UserInput.Narrow(Text(title)).TrimStart('自', '从').TrimEnd('。', '止');
+        var text = UserInput.ToHalfWidth(Text(title)).TrimStart('自', '从').TrimEnd('。', '止');
         for (var at = 6; at < Math.Min(text.Length, 30); at++)
             if (
                 text[at] is '至' or '到' or '~' or '〜' or '—' or '–' or '-'
-                && UserInput.Day(text[..at].TrimEnd(' ', '起', ',')).Try(out var first, out _)
+                && UserInput.ReadDay(text[..at].TrimEnd(' ', '起', ',')).Try(out var first, out _)
                 && text[(at + 1)..].Trim('—', '-', ' ') is var last
-                && (IsForGood(last) || UserInput.Day(last).Try(out _, out _))
+                && (IsForGood(last) || UserInput.ReadDay(last).Try(out _, out _))
             )
                 return (first, last);
         return null;
     }
 
-    private bool LostDigits(string title, string text) =>
-        CodeText.BecameNumber(text, isCode: true) && !columns[Column(title)].Measured && CodeText.BecameNumber(text, CodeTitle().IsMatch(title));
+    private bool HasLostDigits(string title, string text) =>
+        CodeText.IsInExponentForm(text, isCode: true) && !columns[GetColumnIndex(title)].Measured && CodeText.IsInExponentForm(text, CodeTitle().IsMatch(title));
 
     private DateTime? Moment(string title, string text, Outcome<DateTime> read, bool withClock)
     {
         if (!read.Try(out var at, out var why))
         {
-            Spoilt(title, why.Message);
+            MarkUnreadable(title, why.Message);
             return null;
         }
-        ShowsTime(title, text, at, withClock);
+        ReportTime(title, text, at, withClock);
         return at;
     }
 
     // Reports the stored time unless only the notation differs: 2026/3/1 9:00 equals 2026-03-01 09:00, but 24:00, 下午3点 and 46082 are reported.
-    private void ShowsTime(string title, string text, DateTime at, bool withClock)
+    private void ReportTime(string title, string text, DateTime at, bool withClock)
     {
         var form =
             at.Second > 0 ? "yyyy-MM-dd HH:mm:ss"
             : withClock ? "yyyy-MM-dd HH:mm"
             : "yyyy-MM-dd";
         var shown = at.ToString(form, CultureInfo.InvariantCulture);
-        if (Figures(text) != Figures(shown))
-            Stores(title, shown);
+        if (ToDigits(text) != ToDigits(shown))
+            ReportStored(title, shown);
 
-        static string Figures(string time) => string.Concat(Digits().Matches(time).Select(run => run.Value.PadLeft(2, '0'))).PadRight(14, '0');
+        static string ToDigits(string time) => string.Concat(Digits().Matches(time).Select(run => run.Value.PadLeft(2, '0'))).PadRight(14, '0');
     }
 
-    private int Meant<T>(string title, string text, IReadOnlyList<(string Word, T Value)> choices)
+    private int MatchChoice<T>(string title, string text, IReadOnlyList<(string Word, T Value)> choices)
     {
-        var match = UserInput.Choice(text, choices);
+        var match = UserInput.MatchChoice(text, choices);
         if (match.At >= 0)
             return match.At;
         var near = match.Near.Select(at => choices[at]).ToList();
@@ -380,15 +380,15 @@ public sealed partial class Cells
             near.Count == 0 ? "不在选项中。"
             : match.Turned ? $"与“{near[0].Word}”差在否定或者限定的字上。"
             : $"与{string.Concat(near.Take(3).Select(one => $"“{one.Word}”"))}相近，但不相同。";
-        return Asked(title, text, options, why) is { } chosen ? choices.Select(choice => choice.Word).ToList().IndexOf(chosen) : -1;
+        return AskChoice(title, text, options, why) is { } chosen ? choices.Select(choice => choice.Word).ToList().IndexOf(chosen) : -1;
     }
 
     // A whole sentence is in the wrong column, so it is a fault and not a word to settle for all rows.
-    private string? Asked(string title, string text, IReadOnlyList<string> options, string why)
+    private string? AskChoice(string title, string text, IReadOnlyList<string> options, string why)
     {
         if (text.Length <= LongestWord && options.Count > 0)
-            return Doubt(title, text, options, why);
-        Spoilt(title, $"“{text}”不在选项中，应为{string.Join('、', options)}之一。");
+            return AskMeaning(title, text, options, why);
+        MarkUnreadable(title, $"“{text}”不在选项中，应为{string.Join('、', options)}之一。");
         return null;
     }
 

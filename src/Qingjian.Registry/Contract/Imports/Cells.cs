@@ -6,11 +6,11 @@ public sealed partial class Cells(IReadOnlyList<TemplateColumn> columns, ImportR
     // A list that has waited through an upgrade lacks the columns that its kind has gained at the end.
     private readonly ImportRow row =
         row.Cells.Count < columns.Count ? row with { Cells = [.. row.Cells, .. Enumerable.Repeat("", columns.Count - row.Cells.Count)] } : row;
-    private readonly HashSet<string> unreadable = [];
-    private readonly Dictionary<int, CellValue> stored = [];
+    private readonly HashSet<string> unreadableTitles = [];
+    private readonly Dictionary<int, CellValue> storedValues = [];
     private readonly List<CellDoubt> doubts = [];
-    private readonly HashSet<int> emptied = [];
-    private readonly HashSet<int> verbatim = [];
+    private readonly HashSet<int> emptiedColumns = [];
+    private readonly HashSet<int> verbatimColumns = [];
     private bool isKnown;
 
     /// <summary>What stops the row so far, by column title or by field of the form that checks the row.</summary>
@@ -29,13 +29,13 @@ public sealed partial class Cells(IReadOnlyList<TemplateColumn> columns, ImportR
     /// it.</summary>
     public string Text(string title)
     {
-        var text = UserInput.Filled(row.Cells[Column(title)]);
-        if (text.Length == 0 && row.Cells[Column(title)].Any(char.IsLetter))
-            emptied.Add(Column(title));
-        if (SheetText.Fault(text) is { } fault)
-            Spoilt(title, fault);
-        else if (LostDigits(title, text))
-            Spoilt(title, $"表格软件把这一格写成了{text}，末几位已经丢失。请把该列设为文本格式，按原件重新填写。");
+        var text = UserInput.TextOrEmpty(row.Cells[GetColumnIndex(title)]);
+        if (text.Length == 0 && row.Cells[GetColumnIndex(title)].Any(char.IsLetter))
+            emptiedColumns.Add(GetColumnIndex(title));
+        if (SheetText.CheckCell(text) is { } fault)
+            MarkUnreadable(title, fault);
+        else if (HasLostDigits(title, text))
+            MarkUnreadable(title, $"表格软件把这一格写成了{text}，末几位已经丢失。请把该列设为文本格式，按原件重新填写。");
         else
             return text;
         return "";
@@ -44,8 +44,8 @@ public sealed partial class Cells(IReadOnlyList<TemplateColumn> columns, ImportR
     /// <summary>The text as typed, including placeholders for "nothing".</summary>
     public string AsTyped(string title)
     {
-        verbatim.Add(Column(title));
-        return UserInput.Text(row.Cells[Column(title)]);
+        verbatimColumns.Add(GetColumnIndex(title));
+        return UserInput.Text(row.Cells[GetColumnIndex(title)]);
     }
 
     /// <summary>The text, or null when there is none.</summary>
@@ -56,13 +56,13 @@ public sealed partial class Cells(IReadOnlyList<TemplateColumn> columns, ImportR
     /// <param name="value">As the pages will show it.</param>
     /// <param name="why">One short sentence, where the step from cell to value is not plain.</param>
     /// <param name="byDefault">It is what the column promises for an empty cell, and needs no check.</param>
-    public void Stores(string title, string value, string? why = null, bool byDefault = false)
+    public void ReportStored(string title, string value, string? why = null, bool byDefault = false)
     {
-        var column = Column(title);
+        var column = GetColumnIndex(title);
         if (value == UserInput.Text(row.Cells[column]))
-            stored.Remove(column);
+            storedValues.Remove(column);
         else
-            stored[column] = new(column, value, why) { ByDefault = byDefault };
+            storedValues[column] = new(column, value, why) { ByDefault = byDefault };
     }
 
     /// <summary>Asks what a word means. It is settled once for all rows that have it in this column; until then the row waits.</summary>
@@ -71,7 +71,7 @@ public sealed partial class Cells(IReadOnlyList<TemplateColumn> columns, ImportR
     /// <param name="options">What it may mean.</param>
     /// <param name="why">One short sentence that says why it is not clear.</param>
     /// <returns>The option that was chosen, or null while none is.</returns>
-    public string? Doubt(string title, string typed, IReadOnlyList<string> options, string why) =>
+    public string? AskMeaning(string title, string typed, IReadOnlyList<string> options, string why) =>
         Ask(title, typed, options, why, (typed.Length == 0 ? "" : $"“{typed}”") + $"{why}请选定其中一个：{string.Join('、', options)}。");
 
     /// <summary>The row with the options that were chosen in place of its doubtful words, for a kind that keeps cells and reads them again.</summary>
@@ -82,63 +82,63 @@ public sealed partial class Cells(IReadOnlyList<TemplateColumn> columns, ImportR
         };
 
     /// <summary>Leaves the row out because its entity is already stored, and this import does not change it.</summary>
-    public void Known(string title, string message)
+    public void MarkKnown(string title, string message)
     {
         isKnown = true;
-        Fault(title, message);
+        AddFault(title, message);
     }
 
     /// <summary>Hands the row back because of this cell.</summary>
-    public void Fault(string title, string message) => Faults.Add(title, message);
+    public void AddFault(string title, string message) => Faults.Add(title, message);
 
     /// <summary>Remarks on a cell without stopping the row.</summary>
     public void Note(string title, string message) => Notes.Add(new(title, message));
 
     /// <summary>Hands the row back for what a form said of it: by its fields, else as a whole.</summary>
-    public void Fault(Refusal why)
+    public void AddFault(Refusal why)
     {
         ArgumentNullException.ThrowIfNull(why);
         if (why.Fields is not { Count: > 0 } fields)
-            Fault("", why.Message);
+            AddFault("", why.Message);
         else
             foreach (var (field, messages) in fields)
             foreach (var message in messages)
-                Fault(field, message);
+                AddFault(field, message);
     }
 
     /// <summary>Hands the row back for the rules that it breaks, each in the column of its field.</summary>
-    public void Fault(IEnumerable<Refusal> broken, params (string Field, string Title)[] titles)
+    public void AddFault(IEnumerable<Refusal> brokenRules, params (string Field, string Title)[] titles)
     {
-        foreach (var why in broken)
-            Fault(titles.FirstOrDefault(each => why.Fields?.ContainsKey(each.Field) == true).Title ?? "", why.Message);
+        foreach (var why in brokenRules)
+            AddFault(titles.FirstOrDefault(each => why.Fields?.ContainsKey(each.Field) == true).Title ?? "", why.Message);
     }
 
     /// <summary>The row with faults and notes by column; field names of forms are turned into columns by <paramref name="titles"/>.</summary>
     /// <param name="titles">Columns by the names of the form's fields.</param>
     /// <param name="take">Prepares the change of a good row.</param>
-    public CheckedRow Close(IReadOnlyDictionary<string, string> titles, Func<Task<AuditRecord?>> take)
+    public CheckedRow ToCheckedRow(IReadOnlyDictionary<string, string> titles, Func<Task<AuditRecord?>> take)
     {
         // If the cell itself is unreadable, the form's message about an empty field would only confuse.
         List<CellRemark> faults =
         [
             .. Faults
                 .GroupByField()
-                .Select(f => (Title: titles.GetValueOrDefault(f.Key, f.Key), Own: unreadable.Contains(f.Key), Messages: f.Value))
-                .Where(f => f.Own || !unreadable.Contains(f.Title))
-                .SelectMany(f => f.Messages.Take(f.Own ? 1 : int.MaxValue).Select(message => new CellRemark(Place(f.Title), message))),
+                .Select(f => (Title: titles.GetValueOrDefault(f.Key, f.Key), Own: unreadableTitles.Contains(f.Key), Messages: f.Value))
+                .Where(f => f.Own || !unreadableTitles.Contains(f.Title))
+                .SelectMany(f => f.Messages.Take(f.Own ? 1 : int.MaxValue).Select(message => new CellRemark(FindColumn(f.Title), message))),
         ];
-        List<CellRemark> notes = [.. Notes.Distinct().Select(n => new CellRemark(Place(titles.GetValueOrDefault(n.Field, n.Field)), n.Message))];
-        var values = stored.Values.Concat(emptied.Except(verbatim).Except(stored.Keys).Select(column => new CellValue(column, "", null)));
+        List<CellRemark> notes = [.. Notes.Distinct().Select(n => new CellRemark(FindColumn(titles.GetValueOrDefault(n.Field, n.Field)), n.Message))];
+        var values = storedValues.Values.Concat(emptiedColumns.Except(verbatimColumns).Except(storedValues.Keys).Select(column => new CellValue(column, "", null)));
         return new(row, faults, notes, faults.Count == 0 ? take : null)
         {
             Stored = [.. values.Where(value => !faults.Exists(fault => fault.Column == value.Column)).OrderBy(value => value.Column)],
             Doubts = doubts,
             IsKnown = isKnown,
             Effect = Effect,
-            Drawn = drawn,
+            Drawn = drawnRow,
         };
 
-        int Place(string title)
+        int FindColumn(string title)
         {
             for (var at = 0; at < columns.Count; at++)
                 if (columns[at].Title == title)
@@ -149,24 +149,24 @@ public sealed partial class Cells(IReadOnlyList<TemplateColumn> columns, ImportR
 
     private string? Ask(string title, string typed, IReadOnlyList<string> options, string why, string fault)
     {
-        var column = Column(title);
+        var column = GetColumnIndex(title);
         var chosen = row.Settled?.LastOrDefault(word => word.Column == column && word.Typed == typed && options.Contains(word.Chosen))?.Chosen;
         if (!doubts.Exists(doubt => doubt.Column == column && doubt.Typed == typed))
             doubts.Add(new(column, typed, options, why, chosen));
         if (chosen is null)
-            Spoilt(title, fault);
+            MarkUnreadable(title, fault);
         else if (typed == UserInput.Text(row.Cells[column]))
-            Stores(title, chosen, AsChosen);
+            ReportStored(title, chosen, AsChosen);
         return chosen;
     }
 
-    private void Spoilt(string title, string message)
+    private void MarkUnreadable(string title, string message)
     {
-        if (unreadable.Add(title))
-            Fault(title, message);
+        if (unreadableTitles.Add(title))
+            AddFault(title, message);
     }
 
-    private int Column(string title)
+    private int GetColumnIndex(string title)
     {
         for (var at = 0; at < columns.Count; at++)
             if (columns[at].Title == title)

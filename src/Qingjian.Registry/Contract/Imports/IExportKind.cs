@@ -25,12 +25,12 @@ public interface IExportKind : IUndoingKind
     Task Judge(string importId, CancellationToken ct);
 
     /// <summary>How far the judging of an import has come.</summary>
-    Task<ImportJudging> Judging(string importId, CancellationToken ct);
+    Task<ImportJudging> GetJudgingProgress(string importId, CancellationToken ct);
 
     /// <summary>What earlier versions may have stored wrongly.</summary>
     /// <param name="chosen">The headings that the bureau has assigned to columns, each with its column.</param>
     /// <param name="ct">Cancels.</param>
-    Task<IReadOnlyList<SuspectRows>> Suspects(IReadOnlyList<(string Heading, string Column)> chosen, CancellationToken ct);
+    Task<IReadOnlyList<SuspectRows>> ListSuspects(IReadOnlyList<(string Heading, string Column)> chosen, CancellationToken ct);
 }
 
 /// <param name="Id">In the store of files; null for rows that were typed.</param>

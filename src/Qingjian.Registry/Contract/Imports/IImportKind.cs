@@ -26,7 +26,7 @@ public sealed record ImportRow(int Number, IReadOnlyList<string> Cells, string? 
     public bool AwaitsColumn() => Unread?.Any(heading => Settled?.Any(word => word.Typed == heading) != true) == true;
 
     /// <summary>第3行, 工作表“大气环境”第3行.</summary>
-    public string Place() => Sheet is null ? $"第{Number}行" : $"工作表“{Sheet}”第{Number}行";
+    public string DescribePlace() => Sheet is null ? $"第{Number}行" : $"工作表“{Sheet}”第{Number}行";
 }
 
 /// <summary>One wrong or remarkable cell.</summary>
@@ -132,5 +132,5 @@ public interface IImportKind
     Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct);
 
     /// <summary>Called once all rows of a file are in.</summary>
-    Task Taken(CancellationToken ct) => Task.CompletedTask;
+    Task OnCompleted(CancellationToken ct) => Task.CompletedTask;
 }

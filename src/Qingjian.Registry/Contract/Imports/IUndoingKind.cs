@@ -10,10 +10,10 @@ public interface IUndoingKind : IImportKind
     string ImportId { get; set; }
 
     /// <summary>Receives the file name of that import.</summary>
-    void Reads(string fileName) { }
+    void SetFileName(string fileName) { }
 
     /// <summary>Whether any row is still as the import left it.</summary>
-    Task<bool> Holds(string importId, CancellationToken ct);
+    Task<bool> HasRowsToUndo(string importId, CancellationToken ct);
 
     /// <summary>Removes what the import made and restores what it changed; what somebody has worked with since is kept.</summary>
     /// <param name="importId">The import.</param>

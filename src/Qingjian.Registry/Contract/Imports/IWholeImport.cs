@@ -7,5 +7,5 @@ public interface IWholeImport : IImportKind
     /// <param name="fileName">As uploaded.</param>
     /// <param name="ct">Cancels.</param>
     /// <returns>Console address of what was made.</returns>
-    Task<Outcome<string>> Take(string fileName, CancellationToken ct);
+    Task<Outcome<string>> StoreAll(string fileName, CancellationToken ct);
 }

@@ -1,6 +1,6 @@
 namespace Qingjian.Registry.Contract.Imports;
 
-/// <summary>Finds the enterprise and outlet that a row refers to: by credit code, permit or full name. Created by <see cref="ISources.Owners"/>.</summary>
+/// <summary>Finds the enterprise and outlet that a row refers to: by credit code, permit or full name. Created by <see cref="ISources.LoadOwners"/>.</summary>
 public sealed class Owners
 {
     /// <summary>Usual title of the column that names the enterprise.</summary>
@@ -10,21 +10,21 @@ public sealed class Owners
     public const string OutletTitle = "排放口编号";
 
     /// <summary>What other lists call the column of the enterprise.</summary>
-    public static IReadOnlyList<string> EnterpriseAlso { get; } = ["企业名称", "单位名称", "统一社会信用代码", "污染源名称", "信用代码"];
+    public static IReadOnlyList<string> EnterpriseHeadings { get; } = ["企业名称", "单位名称", "统一社会信用代码", "污染源名称", "信用代码"];
 
     /// <summary>What other lists call the column of the outlet.</summary>
-    public static IReadOnlyList<string> OutletAlso { get; } =
+    public static IReadOnlyList<string> OutletHeadings { get; } =
     ["排口编号", "排污口编号", "排放口代码", "监测点编号", "排口", "排放口名称", "排放口", "监测点位", "点位名称"];
 
     // Each unknown name is compared with all registered names; a file with more unknown names than this is the wrong file.
     private const int MaxSearched = 5_000;
     private const int ShortestStem = 4;
-    private const int MaxAlike = 5;
+    private const int MaxSimilar = 5;
     private static readonly string[] LegalForms = ["股份有限公司", "有限责任公司", "有限公司", "公司"];
 
-    private readonly Dictionary<string, List<SourceEnterprise>> alike = [];
+    private readonly Dictionary<string, List<SourceEnterprise>> similarByStem = [];
     private readonly Lazy<List<(string Stem, SourceEnterprise Source)>> stems;
-    private readonly SourceEnterprise? only;
+    private readonly SourceEnterprise? onlyEnterprise;
     private readonly ILookup<string?, SourceEnterprise> byCode;
     private readonly ILookup<string?, SourceEnterprise> byPermit;
     private readonly ILookup<string, SourceEnterprise> byLegalName;
@@ -32,15 +32,15 @@ public sealed class Owners
     private readonly ILookup<string, SourceOutlet> outlets;
 
     /// <param name="enterprises">All that may be named.</param>
-    /// <param name="mouths">Their outlets.</param>
+    /// <param name="allOutlets">Their outlets.</param>
     /// <param name="merged">Names of merged files, with the enterprise that each means now.</param>
     internal Owners(
         IReadOnlyCollection<SourceEnterprise> enterprises,
-        IEnumerable<SourceOutlet> mouths,
+        IEnumerable<SourceOutlet> allOutlets,
         IEnumerable<(string Name, SourceEnterprise Now)> merged
     )
     {
-        only = enterprises.Count == 1 ? enterprises.First() : null;
+        onlyEnterprise = enterprises.Count == 1 ? enterprises.First() : null;
         byCode = enterprises.ToLookup(e => e.CreditCode);
         byPermit = enterprises.ToLookup(e => e.PermitNo);
         byLegalName = enterprises.Where(e => e.LegalName.Length > 0).ToLookup(e => UserInput.NameKey(e.LegalName));
@@ -50,80 +50,80 @@ public sealed class Owners
             .Select(e => (Key: UserInput.NameKey(e.Name), e.Now))
             .Distinct()
             .ToLookup(e => e.Key, e => e.Now);
-        outlets = mouths.ToLookup(o => o.EnterpriseId);
+        outlets = allOutlets.ToLookup(o => o.EnterpriseId);
         stems = new(() => [.. enterprises.Select(e => (Stem(e.Name), e))]);
     }
 
     /// <summary>The enterprise of a row, or null with a fault on its cell. A caller who may see only one enterprise need not name it.</summary>
-    public SourceEnterprise? Enterprise(Cells cells, string title = EnterpriseTitle)
+    public SourceEnterprise? FindEnterprise(Cells cells, string title = EnterpriseTitle)
     {
         ArgumentNullException.ThrowIfNull(cells);
         var text = cells.Text(title);
-        if (text.Length == 0 && only is not null)
+        if (text.Length == 0 && onlyEnterprise is not null)
         {
-            cells.Fills(title, only.Name, "没有填写，取唯一的一家。");
-            return only;
+            cells.ReportFilled(title, onlyEnterprise.Name, "没有填写，取唯一的一家。");
+            return onlyEnterprise;
         }
         if (text.Length == 0)
         {
-            cells.Fault(title, "请填写企业的统一社会信用代码或者全称。");
+            cells.AddFault(title, "请填写企业的统一社会信用代码或者全称。");
             return null;
         }
-        var named = Named(text);
-        if (named.Count == 1 || (named.Count > 1 && named.All(e => e.CreditCode is not null && e.CreditCode == named[0].CreditCode)))
-            return Pick(named, text, cells, title);
-        return named.Count > 1
-            ? cells.Which(title, named, Label, $"有{named.Count}家企业叫这个名称。", $"有{named.Count}家企业叫“{text}”，请改填统一社会信用代码。")
-            : cells.Which(title, Alike(text), Label, "没有登记这个名称，只有相近的。", $"管辖范围内没有登记“{text}”，请先登记企业，或者核对代码和名称。");
+        var matches = FindByText(text);
+        if (matches.Count == 1 || (matches.Count > 1 && matches.All(e => e.CreditCode is not null && e.CreditCode == matches[0].CreditCode)))
+            return Pick(matches, text, cells, title);
+        return matches.Count > 1
+            ? cells.AskWhich(title, matches, Label, $"有{matches.Count}家企业叫这个名称。", $"有{matches.Count}家企业叫“{text}”，请改填统一社会信用代码。")
+            : cells.AskWhich(title, FindSimilar(text), Label, "没有登记这个名称，只有相近的。", $"管辖范围内没有登记“{text}”，请先登记企业，或者核对代码和名称。");
     }
 
     /// <summary>The enterprise of a row that has separate columns for code and name. The code decides; the name chooses among the code's plants, and is used
     /// alone if there is no code.</summary>
-    public SourceEnterprise? Enterprise(Cells cells, string codeTitle, string nameTitle)
+    public SourceEnterprise? FindEnterprise(Cells cells, string codeTitle, string nameTitle)
     {
         ArgumentNullException.ThrowIfNull(cells);
-        var code = Plants.CodeOf(cells.Text(codeTitle));
+        var code = Plants.NormaliseCode(cells.Text(codeTitle));
         if (byCode[code].ToList() is [_, ..] plants)
             return Pick(plants, cells.Text(nameTitle), cells, nameTitle);
-        var named = Enterprise(cells, cells.Text(nameTitle).Length > 0 ? nameTitle : codeTitle);
-        if (named?.CreditCode is not { } registered || !code.Any(char.IsAsciiDigit) || code.Length == 1 || code == named.PermitNo)
-            return named;
-        cells.Fault(codeTitle, $"“{named.Name}”登记的信用代码是{registered}，与这里的{code}不同，请核对。");
+        var matches = FindEnterprise(cells, cells.Text(nameTitle).Length > 0 ? nameTitle : codeTitle);
+        if (matches?.CreditCode is not { } registered || !code.Any(char.IsAsciiDigit) || code.Length == 1 || code == matches.PermitNo)
+            return matches;
+        cells.AddFault(codeTitle, $"“{matches.Name}”登记的信用代码是{registered}，与这里的{code}不同，请核对。");
         return null;
     }
 
     /// <summary>For a table that also holds unregistered firms: asks the sender whether a similar name means a registered source, and returns that source. Null
     /// if the name or code is registered as written, if nothing is similar, if he chooses none of them, and while the row waits for his answer.</summary>
-    public SourceEnterprise? Meant(Cells cells, string title, string code)
+    public SourceEnterprise? AskAboutSimilar(Cells cells, string title, string code)
     {
         ArgumentNullException.ThrowIfNull(cells);
         var name = cells.Text(title);
-        if (Named(name).Count > 0 || (!string.IsNullOrEmpty(code) && Named(code).Count > 0))
+        if (FindByText(name).Count > 0 || (!string.IsNullOrEmpty(code) && FindByText(code).Count > 0))
             return null;
-        var similar = Alike(name).Where(each => string.IsNullOrEmpty(code) || each.CreditCode is null).DistinctBy(Label).ToList();
+        var similar = FindSimilar(name).Where(each => string.IsNullOrEmpty(code) || each.CreditCode is null).DistinctBy(Label).ToList();
         if (similar.Count == 0)
             return null;
-        var chosen = cells.Doubt(title, name, [.. similar.Select(Label).Order(StringComparer.Ordinal), Cells.NoneOfThem], "没有登记这个名称，只有相近的。");
+        var chosen = cells.AskMeaning(title, name, [.. similar.Select(Label).Order(StringComparer.Ordinal), Cells.NoneOfThem], "没有登记这个名称，只有相近的。");
         if (chosen == Cells.NoneOfThem)
-            cells.Stores(title, name);
+            cells.ReportStored(title, name);
         return similar.Find(each => Label(each) == chosen);
     }
 
     /// <summary>The sources that a text may mean: those of this credit code, else of this permit, name, or name on the business licence.</summary>
-    public IReadOnlyList<SourceEnterprise> Named(string text)
+    public IReadOnlyList<SourceEnterprise> FindByText(string text)
     {
-        var (code, name) = (Plants.CodeOf(text), UserInput.NameKey(text));
+        var (code, name) = (Plants.NormaliseCode(text), UserInput.NameKey(text));
         return [.. new[] { byCode[code], byPermit[code], byName[name], byLegalName[name] }.FirstOrDefault(found => found.Any()) ?? []];
     }
 
     /// <summary>The name of the only registered enterprise that a text contains, such as the name of a file. A name that appears without its legal form is
     /// returned without it, so that the import asks.</summary>
-    public string? NameIn(string text)
+    public string? ExtractName(string text)
     {
         var key = UserInput.NameKey(text);
-        var held = stems.Value.Where(e => e.Stem.Length >= ShortestStem && key.Contains(e.Stem, StringComparison.Ordinal)).ToList();
+        var containedStems = stems.Value.Where(e => e.Stem.Length >= ShortestStem && key.Contains(e.Stem, StringComparison.Ordinal)).ToList();
         // The name of a plant contains the name of its company.
-        return held.Where(e => !held.Exists(other => other.Stem != e.Stem && other.Stem.Contains(e.Stem, StringComparison.Ordinal)))
+        return containedStems.Where(e => !containedStems.Exists(other => other.Stem != e.Stem && other.Stem.Contains(e.Stem, StringComparison.Ordinal)))
                 .Select(e => key.Contains(UserInput.NameKey(e.Source.Name), StringComparison.Ordinal) ? e.Source.Name : e.Stem)
                 .Distinct()
                 .ToList()
@@ -138,9 +138,9 @@ public sealed class Owners
     private static SourceEnterprise? Pick(IReadOnlyList<SourceEnterprise> plants, string text, Cells cells, string title)
     {
         if (!Plants.Pick(plants, text, text).Try(out var plant, out var why))
-            return cells.Which(title, plants, Label, $"这个单位有{plants.Count}个厂区。", why.Message);
-        var code = Plants.CodeOf(text);
-        cells.Names(
+            return cells.AskWhich(title, plants, Label, $"这个单位有{plants.Count}个厂区。", why.Message);
+        var code = Plants.NormaliseCode(text);
+        cells.ReportMatch(
             title,
             plant.Name,
             text.Length == 0 || code == plant.CreditCode || code == plant.PermitNo ? null
@@ -154,54 +154,54 @@ public sealed class Owners
         $"{source.Name}（{source.DivisionName}{((source.PermitNo ?? source.CreditCode) is { } code ? $"，{code}" : "")}）";
 
     /// <summary>The enterprises whose name contains the text or is contained in it, ignoring the legal form.</summary>
-    public IReadOnlyList<SourceEnterprise> Alike(string text)
+    public IReadOnlyList<SourceEnterprise> FindSimilar(string text)
     {
         var stem = Stem(text);
-        if (stem.Length >= ShortestStem && alike.Count < MaxSearched && !alike.ContainsKey(stem))
-            alike[stem] =
+        if (stem.Length >= ShortestStem && similarByStem.Count < MaxSearched && !similarByStem.ContainsKey(stem))
+            similarByStem[stem] =
             [
                 .. stems
                     .Value.Where(e =>
                         e.Stem.Contains(stem, StringComparison.Ordinal) || (e.Stem.Length >= ShortestStem && stem.Contains(e.Stem, StringComparison.Ordinal))
                     )
                     .Select(e => e.Source)
-                    .Take(MaxAlike + 1),
+                    .Take(MaxSimilar + 1),
             ];
-        return alike.GetValueOrDefault(stem) is { Count: <= MaxAlike } found ? found : [];
+        return similarByStem.GetValueOrDefault(stem) is { Count: <= MaxSimilar } found ? found : [];
     }
 
     /// <summary>A name without its legal form.</summary>
     public static string Stem(string name) => LegalForms.Aggregate(UserInput.NameKey(name), (rest, form) => rest.Replace(form, "", StringComparison.Ordinal));
 
     /// <summary>The outlet of a row, by code or by name, or null with a fault of its cell.</summary>
-    public SourceOutlet? Outlet(Cells cells, SourceEnterprise owner, string title = OutletTitle)
+    public SourceOutlet? FindOutlet(Cells cells, SourceEnterprise owner, string title = OutletTitle)
     {
         ArgumentNullException.ThrowIfNull(cells);
         ArgumentNullException.ThrowIfNull(owner);
         var text = cells.Text(title);
         if (text.Length == 0)
         {
-            cells.Fault(title, "请填写排放口编号。");
+            cells.AddFault(title, "请填写排放口编号。");
             return null;
         }
         var (code, name) = (CodeText.Normalise(text, out _), UserInput.NameKey(text));
         if (outlets[owner.Id].FirstOrDefault(o => o.Code == code) is { } found)
         {
-            cells.Stores(title, found.Code);
+            cells.ReportStored(title, found.Code);
             return found;
         }
-        var named = outlets[owner.Id].Where(o => UserInput.NameKey(o.Name) == name || UserInput.NameKey(o.Code + o.Name) == name).ToList();
-        if (named is [var one])
+        var matches = outlets[owner.Id].Where(o => UserInput.NameKey(o.Name) == name || UserInput.NameKey(o.Code + o.Name) == name).ToList();
+        if (matches is [var one])
         {
-            cells.Names(title, Both(one), "按排放口名称找到。");
+            cells.ReportMatch(title, FormatCodeAndName(one), "按排放口名称找到。");
             return one;
         }
-        if (named.Count > 1)
-            return cells.Which(title, named, Both, "有几个排放口叫这个名称。", $"“{owner.Name}”有{named.Count}个排放口叫“{text}”，请改填排放口编号。");
-        cells.Fault(title, $"“{owner.Name}”没有编号为{code}的排放口，请先登记排放口。");
+        if (matches.Count > 1)
+            return cells.AskWhich(title, matches, FormatCodeAndName, "有几个排放口叫这个名称。", $"“{owner.Name}”有{matches.Count}个排放口叫“{text}”，请改填排放口编号。");
+        cells.AddFault(title, $"“{owner.Name}”没有编号为{code}的排放口，请先登记排放口。");
         return null;
 
-        static string Both(SourceOutlet outlet) => $"{outlet.Code} {outlet.Name}";
+        static string FormatCodeAndName(SourceOutlet outlet) => $"{outlet.Code} {outlet.Name}";
     }
 
     /// <summary>The outlets of an enterprise, closed ones too.</summary>

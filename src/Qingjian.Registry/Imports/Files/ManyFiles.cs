@@ -40,12 +40,12 @@ internal static class ManyFiles
             .MapPost("/{kind}/files", Add)
             .Requires(Permission.SignedIn)
             .DisableAntiforgery()
-            .WithMetadata(new FileSizeLimit(FileKinds.Max))
+            .WithMetadata(new FileSizeLimit(FileKinds.MaxBytes))
             .WithSummary("把一个文件或者压缩包加进一批");
         imports.MapGet("/batches/{id}/files", Show).Requires(Permission.SignedIn).WithSummary("一批文件的进度和检查结果");
         imports.MapGet("/batches/{id}/files/{number:int}", Download).Requires(Permission.SignedIn).WithSummary("下载导入的原表");
         imports.MapPost("/batches/{id}/files/check", Check).Requires(Permission.SignedIn).WithSummary("回答一批文件的问题并检查");
-        imports.MapPost("/batches/{id}/files/{number:int}/leave", Leave).Requires(Permission.SignedIn).WithSummary("一个文件其余的行不再导入");
+        imports.MapPost("/batches/{id}/files/{number:int}/leave", SkipRest).Requires(Permission.SignedIn).WithSummary("一个文件其余的行不再导入");
         imports.MapPost("/batches/{id}/files/take", Take).Requires(Permission.SignedIn).WithSummary("导入一批文件");
     }
 
@@ -62,12 +62,12 @@ internal static class ManyFiles
         CancellationToken ct
     )
     {
-        if (kinds.Named(kind) is not IExportKind export)
+        if (kinds.FindByKey(kind) is not IExportKind export)
             return Refusal.NotFound;
-        if (!kinds.Allowed(kind)!.Value.Try(out _, out var why))
+        if (!kinds.FindAllowed(kind)!.Value.Try(out _, out var why))
             return why.WithStatus(403);
         var name = path is { Length: > 0 } ? path : file.FileName;
-        var batch = batchId is null ? await Begin(export, SentName.Kept(name.Split('/')[0]), db, ct) : await ImportBatch.Mine(batchId, db, ct);
+        var batch = batchId is null ? await Begin(export, SentName.Sanitise(name.Split('/')[0]), db, ct) : await ImportBatch.FindOwn(batchId, db, ct);
         if (batch is null || batch.Kind != kind || await db.Set<ImportFile>().AnyAsync(each => each.ImportId == batch.Id && each.Number == 0, ct))
             return Refusal.NotFound;
         if (!await ImportBatch.Claim(batch.Id, db, ct))
@@ -83,20 +83,20 @@ internal static class ManyFiles
             await ImportBatch.Release(batch.Id, db);
         }
         // A page sends hundreds of files one after the other, and requests the full view only after the last.
-        var count = await ImportFile.Many(db, batch.Id).CountAsync(ct);
+        var count = await ImportFile.QueryMany(db, batch.Id).CountAsync(ct);
         return new View(batch.Id, batch.FileName, false, batch.Taken, count, count, 0, new(), []);
     }
 
     public static async Task<ImportBatch> Begin(IExportKind kind, string name, RegistryDb db, CancellationToken ct)
     {
-        var batch = await UploadImport.Begin(kind, name, changes: true, [], db, ct);
+        var batch = await UploadImport.AddBatch(kind, name, changes: true, [], db, ct);
         await db.Commit(new AuditRecord("import.upload", "import", batch.Id, $"开始上传一批{kind.Name}：{name}"), ct);
         db.ChangeTracker.Clear();
         return batch;
     }
 
     private static async Task<Outcome<View>> Show(string id, ImportKinds kinds, RegistryDb db, CancellationToken ct) =>
-        await Find(id, kinds, db, ct) is null ? Refusal.NotFound : await ViewOf(id, db, ct);
+        await FindKind(id, kinds, db, ct) is null ? Refusal.NotFound : await BuildView(id, db, ct);
 
     private static async Task<Outcome<FileStreamHttpResult>> Download(
         string id,
@@ -107,7 +107,7 @@ internal static class ManyFiles
         HttpContext http,
         CancellationToken ct
     ) =>
-        await PastImports.OfColleagues(db, kinds).AnyAsync(b => b.Id == id, ct)
+        await PastImports.QueryVisible(db, kinds).AnyAsync(b => b.Id == id, ct)
         && await db.Set<ImportFile>().Where(file => file.ImportId == id && file.Number == number).Select(file => file.FileId).SingleOrDefaultAsync(ct)
             is { } fileId
             ? await store.ShowNamed(fileId, http, ct)
@@ -119,29 +119,29 @@ internal static class ManyFiles
         Request request,
         ImportKinds kinds,
         RegistryDb db,
-        TakeImports line,
+        TakeImports importQueue,
         CancellationToken ct
     )
     {
-        if (await Find(id, kinds, db, ct) is not { } kind)
+        if (await FindKind(id, kinds, db, ct) is not { } kind)
             return Refusal.NotFound;
-        if (!kinds.Allowed(kind.Key)!.Value.Try(out _, out var why))
+        if (!kinds.FindAllowed(kind.Key)!.Value.Try(out _, out var why))
             return why.WithStatus(403);
-        var (columns, open) = (await kind.Columns(ct), (await ViewOf(id, db, ct)).Sum.Doubts);
-        var (titles, memory) = (columns.Select(column => column.Title).ToList(), await WordMemory.Of(db, kind.Key, columns, ct));
-        foreach (var answer in request.Answers.DistinctBy(each => (each?.Title, each?.Typed, ImportWord.Joined(each?.Options ?? []))))
+        var (columns, openDoubts) = (await kind.Columns(ct), (await BuildView(id, db, ct)).Sum.Doubts);
+        var (titles, memory) = (columns.Select(column => column.Title).ToList(), await WordMemory.Load(db, kind.Key, columns, ct));
+        foreach (var answer in request.Answers.DistinctBy(each => (each?.Title, each?.Typed, ImportWord.JoinOptions(each?.Options ?? []))))
             if (
                 answer is not null
-                && open.FirstOrDefault(doubt => (doubt.Title, doubt.Typed) == (answer.Title, answer.Typed) && doubt.Options.SequenceEqual(answer.Options))
+                && openDoubts.FirstOrDefault(doubt => (doubt.Title, doubt.Typed) == (answer.Title, answer.Typed) && doubt.Options.SequenceEqual(answer.Options))
                     is { } doubt
                 && doubt.Options.Contains(answer.Chosen)
             )
-                memory.Keep(new(titles.IndexOf(doubt.Title), doubt.Typed, doubt.Options, "", null, 0, 0, false), answer.Chosen);
+                memory.Remember(new(titles.IndexOf(doubt.Title), doubt.Typed, doubt.Options, "", null, 0, 0, false), answer.Chosen);
             else
                 return Refusal.OfField("import-answer", "answers", "请从列出的选项中选择。");
         if (db.ChangeTracker.HasChanges())
             await db.Commit(new AuditRecord("import.remember", "import", id, $"记住导入{kind.Name}时选定的写法"), ct);
-        return await Start(id, kind, FileStep.Check, file => file.Waits || file.Check.Remarks.Count > 0 || file.Step != FileStep.None, false, db, line, ct);
+        return await Start(id, kind, FileStep.Check, file => file.Waits || file.Check.Remarks.Count > 0 || file.Step != FileStep.None, false, db, importQueue, ct);
     }
 
     private static async Task<Outcome<View>> Take(
@@ -149,60 +149,60 @@ internal static class ManyFiles
         bool? judge,
         ImportKinds kinds,
         RegistryDb db,
-        TakeImports line,
+        TakeImports importQueue,
         CancellationToken ct
     ) =>
-        await Find(id, kinds, db, ct) is not { } kind ? Refusal.NotFound
-        : !kinds.Allowed(kind.Key)!.Value.Try(out _, out var why) ? why.WithStatus(403)
-        : await Start(id, kind, FileStep.Take, file => file.Check.Good > 0 || file.Step != FileStep.None, judge == true, db, line, ct);
+        await FindKind(id, kinds, db, ct) is not { } kind ? Refusal.NotFound
+        : !kinds.FindAllowed(kind.Key)!.Value.Try(out _, out var why) ? why.WithStatus(403)
+        : await Start(id, kind, FileStep.Take, file => file.Check.Good > 0 || file.Step != FileStep.None, judge == true, db, importQueue, ct);
 
     /// <summary>Abandons the rows of a file that are waiting. Its good rows can still be imported.</summary>
-    private static async Task<Outcome<View>> Leave(string id, int number, ImportKinds kinds, RegistryDb db, CancellationToken ct)
+    private static async Task<Outcome<View>> SkipRest(string id, int number, ImportKinds kinds, RegistryDb db, CancellationToken ct)
     {
         if (
-            await Find(id, kinds, db, ct) is not { } kind
-            || await ImportFile.Many(db, id).SingleOrDefaultAsync(each => each.Number == number, ct) is not { } file
+            await FindKind(id, kinds, db, ct) is not { } kind
+            || await ImportFile.QueryMany(db, id).SingleOrDefaultAsync(each => each.Number == number, ct) is not { } file
         )
             return Refusal.NotFound;
-        if (!kinds.Allowed(kind.Key)!.Value.Try(out _, out var why))
+        if (!kinds.FindAllowed(kind.Key)!.Value.Try(out _, out var why))
             return why.WithStatus(403);
         (file.Waits, file.Check) = (false, file.Check with { Waiting = 0, Refused = 0, Doubts = [], Problem = "其余的行不再导入。" });
         await db.Commit(new AuditRecord("import.file", "import", id, $"“{file.Name}”其余的行不再导入"), ct);
-        return await ViewOf(id, db, ct);
+        return await BuildView(id, db, ct);
     }
 
     private static async Task<Outcome<View>> Start(
         string id,
         IExportKind kind,
         FileStep step,
-        Func<ImportFile, bool> wanted,
+        Func<ImportFile, bool> shouldProcess,
         bool judge,
         RegistryDb db,
-        TakeImports line,
+        TakeImports importQueue,
         CancellationToken ct
     )
     {
         if (!await ImportBatch.Claim(id, db, ct))
             return ImportBatch.Busy;
-        var kept = ImportFile.Many(db, id).Where(file => file.FileId != null);
-        var (numbers, key) = ((await kept.AsNoTracking().ToListAsync(ct)).Where(wanted).Select(file => file.Number).ToList(), kind.Key);
-        await kept.Where(file => numbers.Contains(file.Number)).ExecuteUpdateAsync(set => set.SetProperty(file => file.Step, step), ct);
-        line.Add(id, db.Caller, (services, end) =>
-            services.GetRequiredService<ReadFiles>().Run(id, (IExportKind)services.GetRequiredService<ImportKinds>().Named(key)!, judge, end)
+        var storedFiles = ImportFile.QueryMany(db, id).Where(file => file.FileId != null);
+        var (numbers, key) = ((await storedFiles.AsNoTracking().ToListAsync(ct)).Where(shouldProcess).Select(file => file.Number).ToList(), kind.Key);
+        await storedFiles.Where(file => numbers.Contains(file.Number)).ExecuteUpdateAsync(set => set.SetProperty(file => file.Step, step), ct);
+        importQueue.Add(id, db.Caller, (services, end) =>
+            services.GetRequiredService<ReadFiles>().Run(id, (IExportKind)services.GetRequiredService<ImportKinds>().FindByKey(key)!, judge, end)
         );
-        return await ViewOf(id, db, ct);
+        return await BuildView(id, db, ct);
     }
 
     // Colleagues' batches are found too, so that a batch that arrived automatically at night can be finished by whoever is there in the morning.
-    private static async Task<IExportKind?> Find(string id, ImportKinds kinds, RegistryDb db, CancellationToken ct) =>
-        await PastImports.OfColleagues(db, kinds).SingleOrDefaultAsync(b => b.Id == id, ct) is { } batch && await ImportFile.Many(db, id).AnyAsync(ct)
-            ? kinds.Named(batch.Kind) as IExportKind
+    private static async Task<IExportKind?> FindKind(string id, ImportKinds kinds, RegistryDb db, CancellationToken ct) =>
+        await PastImports.QueryVisible(db, kinds).SingleOrDefaultAsync(b => b.Id == id, ct) is { } batch && await ImportFile.QueryMany(db, id).AnyAsync(ct)
+            ? kinds.FindByKey(batch.Kind) as IExportKind
             : null;
 
-    private static async Task<View> ViewOf(string id, RegistryDb db, CancellationToken ct)
+    private static async Task<View> BuildView(string id, RegistryDb db, CancellationToken ct)
     {
         var batch = await db.Imports.AsNoTracking().SingleAsync(b => b.Id == id, ct);
-        var files = await ImportFile.Many(db, id).AsNoTracking().OrderBy(file => file.Number).ToListAsync(ct);
+        var files = await ImportFile.QueryMany(db, id).AsNoTracking().OrderBy(file => file.Number).ToListAsync(ct);
         var checks = files.ConvertAll(file => file.Check);
         var sum = new FileCheck
         {
@@ -216,7 +216,7 @@ internal static class ManyFiles
             [
                 .. checks
                     .SelectMany(each => each.Doubts)
-                    .GroupBy(doubt => (doubt.Title, doubt.Typed, ImportWord.Joined(doubt.Options)))
+                    .GroupBy(doubt => (doubt.Title, doubt.Typed, ImportWord.JoinOptions(doubt.Options)))
                     .Select(same => same.First() with { Rows = same.Sum(doubt => doubt.Rows) })
                     .Take(MaxShown),
             ],

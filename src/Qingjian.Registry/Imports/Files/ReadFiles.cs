@@ -15,31 +15,31 @@ internal sealed class ReadFiles(RegistryDb db, ISources sources, FileStore store
     /// <summary>Stores a file, or each table in a zip, as further files of a claimed batch.</summary>
     public async Task<Refusal?> Add(string id, Stream content, string name, FileStep step, CancellationToken ct)
     {
-        var number = await ImportFile.Many(db, id).CountAsync(ct);
-        foreach (var one in SheetFiles.In(content, name))
+        var number = await ImportFile.QueryMany(db, id).CountAsync(ct);
+        foreach (var one in SheetFiles.Unpack(content, name))
         {
-            if (++number > SheetFiles.Max)
-                return Refusal.Of("import-too-many", $"一批最多{SheetFiles.Max}个文件，其余的请另作一批上传。");
-            var path = string.Join('/', one.Name.Split('/', '\\').TakeLast(3).Select(part => SentName.Kept(part)));
-            StoredFile? kept = null;
-            var read =
+            if (++number > SheetFiles.MaxFiles)
+                return Refusal.Of("import-too-many", $"一批最多{SheetFiles.MaxFiles}个文件，其余的请另作一批上传。");
+            var path = string.Join('/', one.Name.Split('/', '\\').TakeLast(3).Select(part => SentName.Sanitise(part)));
+            StoredFile? storedFile = null;
+            var isStored =
                 one.Content.Try(out var bytes, out var why)
-                && (await store.Keep(new MemoryStream(bytes), path.Replace('/', '_'), db.Caller.DivisionCode, null, ct)).Try(out kept, out why);
+                && (await store.SaveEvidence(new MemoryStream(bytes), path.Replace('/', '_'), db.Caller.DivisionCode, null, ct)).Try(out storedFile, out why);
             db.Add(
                 new ImportFile
                 {
                     ImportId = id,
                     Number = number,
-                    FileId = kept?.Id,
+                    FileId = storedFile?.Id,
                     Name = path,
-                    Step = read ? step : FileStep.None,
-                    Waits = !read,
+                    Step = isStored ? step : FileStep.None,
+                    Waits = !isStored,
                     Check = new() { Problem = why?.Message },
                 }
             );
             await db.Commit(new AuditRecord("import.upload", "import", id, $"上传第{number}个文件：{path}"), ct);
             db.ChangeTracker.Clear();
-            await GoesOn(id, ct);
+            await ExtendClaim(id, ct);
         }
         return null;
     }
@@ -50,29 +50,29 @@ internal sealed class ReadFiles(RegistryDb db, ISources sources, FileStore store
     {
         await using var lease = await take.WaitForTurn(kind, ct);
         var columns = await kind.Columns(ct);
-        var sheets = await ImportSheets.For(kind, columns, db, sources, ct);
-        var memory = await WordMemory.Of(db, kind.Key, columns, ct);
+        var sheets = await ImportSheets.Create(kind, columns, db, sources, ct);
+        var memory = await WordMemory.Load(db, kind.Key, columns, ct);
         var (taken, files) = (0, 0);
         kind.ImportId = id;
         foreach (
             var number in await ImportFile
-                .Many(db, id)
+                .QueryMany(db, id)
                 .Where(file => file.Step != FileStep.None)
                 .OrderBy(file => file.Number)
                 .Select(file => file.Number)
                 .ToListAsync(ct)
         )
         {
-            var file = await ImportFile.Many(db, id).SingleAsync(each => each.Number == number, ct);
-            var (takes, before) = (file.Step == FileStep.Take, taken);
+            var file = await ImportFile.QueryMany(db, id).SingleAsync(each => each.Number == number, ct);
+            var (isTaking, takenBefore) = (file.Step == FileStep.Take, taken);
             kind.File = new(file.FileId, file.Name);
-            if (!(await Rows(file)).Try(out var table, out var why))
+            if (!(await ReadTable(file)).Try(out var table, out var why))
                 file.Check = new() { Problem = why.Message };
             else
             {
-                var (good, found) = await Checked(table.Rows, kind, columns, memory, ct);
-                file.Check = Summary(found, table) with { Verdicts = file.Check.Verdicts };
-                if (!takes || file.Check.Verdicts == new VerdictCounts())
+                var (good, found) = await CheckRows(table.Rows, kind, columns, memory, ct);
+                file.Check = Summarise(found, table) with { Verdicts = file.Check.Verdicts };
+                if (!isTaking || file.Check.Verdicts == new VerdictCounts())
                     file.Check = await kind.Verdicts(ct) is var verdicts
                         ? file.Check with
                         {
@@ -80,26 +80,26 @@ internal sealed class ReadFiles(RegistryDb db, ISources sources, FileStore store
                             Remarks = verdicts.Remarks,
                         }
                         : file.Check;
-                if (takes && file.Check.Good > 0)
+                if (isTaking && file.Check.Good > 0)
                 {
                     // Rows that were good a moment ago but were not imported have clashed with another import. They stay good, and are imported the next time.
-                    var lost = await Take(id, kind, columns, good, ct);
-                    taken += file.Check.Good - lost;
-                    file.Check = file.Check with { Good = lost, Known = file.Check.Known + file.Check.Good - lost };
+                    var notTakenCount = await ImportRows(id, kind, columns, good, ct);
+                    taken += file.Check.Good - notTakenCount;
+                    file.Check = file.Check with { Good = notTakenCount, Known = file.Check.Known + file.Check.Good - notTakenCount };
                 }
             }
-            (file.Step, file.Waits, files) = (FileStep.None, file.Check.Problem is not null || file.Check.Waiting > 0, files + (takes ? 1 : 0));
-            await db.Commit(new AuditRecord("import.file", "import", id, takes ? $"导入“{file.Name}”：收下{taken - before}行" : $"检查“{file.Name}”"), ct);
+            (file.Step, file.Waits, files) = (FileStep.None, file.Check.Problem is not null || file.Check.Waiting > 0, files + (isTaking ? 1 : 0));
+            await db.Commit(new AuditRecord("import.file", "import", id, isTaking ? $"导入“{file.Name}”：收下{taken - takenBefore}行" : $"检查“{file.Name}”"), ct);
             db.ChangeTracker.Clear();
-            await GoesOn(id, ct);
+            await ExtendClaim(id, ct);
         }
         if (files > 0)
-            await take.End(id, kind, judge, $"{files}个文件，收下{taken}行", ct);
+            await take.FinishBatch(id, kind, judge, $"{files}个文件，收下{taken}行", ct);
         else
             await ImportBatch.Release(id, db);
         live.Raise("imports");
 
-        async Task<Outcome<ImportTable>> Rows(ImportFile file)
+        async Task<Outcome<ImportTable>> ReadTable(ImportFile file)
         {
             using var content = new MemoryStream();
             await using (var stored = store.Open((await store.FindNamed([file.FileId!], ct))[0]))
@@ -110,7 +110,7 @@ internal sealed class ReadFiles(RegistryDb db, ISources sources, FileStore store
         }
     }
 
-    private static async Task<(List<CheckedRow> Good, CheckedImport Found)> Checked(
+    private static async Task<(List<CheckedRow> Good, CheckedImport Found)> CheckRows(
         IReadOnlyList<ImportRow> rows,
         IExportKind kind,
         IReadOnlyList<TemplateColumn> columns,
@@ -120,7 +120,7 @@ internal sealed class ReadFiles(RegistryDb db, ISources sources, FileStore store
     {
         for (var round = 0; ; round++)
         {
-            var (check, tally, settled) = ((await kind.Begin(columns, changes: true, ct)).WithUnread(), new ImportTally(), new List<ImportRow>());
+            var (check, tally, settled) = ((await kind.Begin(columns, changes: true, ct)).WithUnreadColumnCheck(), new ImportTally(), new List<ImportRow>());
             var good = new List<CheckedRow>();
             foreach (var row in rows)
             {
@@ -130,18 +130,18 @@ internal sealed class ReadFiles(RegistryDb db, ISources sources, FileStore store
                 tally.Add(one with { Take = null });
                 settled.Add(
                     one.Doubts.Where(doubt => doubt.Chosen is null)
-                        .Select(doubt => doubt with { Chosen = memory.Answer(new(doubt.Column, doubt.Typed, doubt.Options, "", null, 0, 0, false)) })
+                        .Select(doubt => doubt with { Chosen = memory.FindAnswer(new(doubt.Column, doubt.Typed, doubt.Options, "", null, 0, 0, false)) })
                         .Where(doubt => doubt.Chosen is not null)
-                        .Aggregate(row, SettleImport.Settled)
+                        .Aggregate(row, SettleImport.ApplyAnswer)
                 );
             }
             if (round == MaxRounds || settled.SequenceEqual(rows, ReferenceEqualityComparer.Instance))
-                return (good, tally.Result(columns));
+                return (good, tally.BuildResult(columns));
             rows = settled;
         }
     }
 
-    private static FileCheck Summary(CheckedImport found, ImportTable table) =>
+    private static FileCheck Summarise(CheckedImport found, ImportTable table) =>
         new()
         {
             Good = found.Counts.Added + found.Counts.Changed,
@@ -149,7 +149,7 @@ internal sealed class ReadFiles(RegistryDb db, ISources sources, FileStore store
             Waiting = found.Counts.Waiting,
             Refused = found.Counts.Refused,
             Problem = found.Rows.FirstOrDefault(row => ImportTally.OutcomeOf(row) == RowOutcome.Refused) is { } bad
-                ? $"{bad.Row.Place()}：{bad.Faults[0].Message}"
+                ? $"{bad.Row.DescribePlace()}：{bad.Faults[0].Message}"
                 : table
                     .Left.Where(what => what.StartsWith("工作表", StringComparison.Ordinal) && !what.Contains("填写说明", StringComparison.Ordinal))
                     .Select(what => $"没有读{what}。")
@@ -170,21 +170,21 @@ internal sealed class ReadFiles(RegistryDb db, ISources sources, FileStore store
         };
 
     // Imports the rows and returns how many were not imported.
-    private async Task<int> Take(string id, IExportKind kind, IReadOnlyList<TemplateColumn> columns, List<CheckedRow> rows, CancellationToken ct)
+    private async Task<int> ImportRows(string id, IExportKind kind, IReadOnlyList<TemplateColumn> columns, List<CheckedRow> rows, CancellationToken ct)
     {
-        var left = 0;
-        foreach (var (at, some) in rows.Chunk(ImportPart.Max).Index())
+        var notTakenCount = 0;
+        foreach (var (at, chunk) in rows.Chunk(ImportPart.MaxRows).Index())
         {
-            left += (await TakeImport.Good(kind, columns, id, [.. some], ct)).Count;
+            notTakenCount += (await TakeImport.CommitGoodRows(kind, columns, id, [.. chunk], ct)).Count;
             if (at % 25 == 24)
-                await GoesOn(id, ct);
+                await ExtendClaim(id, ct);
         }
-        return left;
+        return notTakenCount;
     }
 
-    private async Task GoesOn(string id, CancellationToken ct)
+    private async Task ExtendClaim(string id, CancellationToken ct)
     {
-        var until = db.Now + TakeImport.Patience;
+        var until = db.Now + TakeImport.ClaimDuration;
         await db.Imports.Where(b => b.Id == id).ExecuteUpdateAsync(set => set.SetProperty(b => b.WorkingUntil, until), ct);
         live.Raise("imports");
     }

@@ -13,10 +13,10 @@ internal sealed class WatchFolders(RegistryDb db, IPostHolders holders, IService
     public static readonly TimeSpan Every = TimeSpan.FromMinutes(2);
 
     // A file that was written a moment ago may still be growing.
-    private static readonly TimeSpan Rest = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan MinFileAge = TimeSpan.FromMinutes(1);
 
     // Links are skipped, because a link could lead anywhere on the server.
-    private static readonly EnumerationOptions Inside = new()
+    private static readonly EnumerationOptions ScanOptions = new()
     {
         RecurseSubdirectories = true,
         MaxRecursionDepth = 3,
@@ -52,29 +52,29 @@ internal sealed class WatchFolders(RegistryDb db, IPostHolders holders, IService
 
     private async Task<string?> Import(WatchedFolder folder, string path, CancellationToken ct)
     {
-        var gone = $"{folder.PersonName}已经不在可以导入的岗位上，自动导入停了。请由现在负责的人重新开启。";
-        if (await holders.Of(folder.PostId, ct) is not { } caller)
-            return gone;
+        var postEndedFault = $"{folder.PersonName}已经不在可以导入的岗位上，自动导入停了。请由现在负责的人重新开启。";
+        if (await holders.FindCaller(folder.PostId, ct) is not { } caller)
+            return postEndedFault;
         await using var scope = scopes.CreateAsyncScope();
         var services = scope.ServiceProvider;
         services.GetRequiredService<CallerContext>().Current = caller;
         if (
-            services.GetRequiredService<ImportKinds>().Allowed(folder.Kind) is not { } allowed
+            services.GetRequiredService<ImportKinds>().FindAllowed(folder.Kind) is not { } allowed
             || !allowed.Try(out var found, out _)
             || found is not IExportKind kind
         )
-            return gone;
-        var before = (db.Now - Rest).UtcDateTime;
+            return postEndedFault;
+        var writtenBefore = (db.Now - MinFileAge).UtcDateTime;
         var files = new DirectoryInfo(path)
-            .EnumerateFiles("*", Inside)
-            .Where(file => file.Length > 0 && file.LastWriteTimeUtc < before && !SheetFiles.IsLitter(file.Name))
+            .EnumerateFiles("*", ScanOptions)
+            .Where(file => file.Length > 0 && file.LastWriteTimeUtc < writtenBefore && !SheetFiles.IsJunkFile(file.Name))
             .OrderBy(file => file.LastWriteTimeUtc)
             .ThenBy(file => file.FullName, StringComparer.Ordinal)
-            .Take(SheetFiles.Max)
+            .Take(SheetFiles.MaxFiles)
             .ToList();
         if (files.Count == 0)
             return null;
-        var (own, read) = (services.GetRequiredService<RegistryDb>(), services.GetRequiredService<ReadFiles>());
+        var (callerDb, fileReader) = (services.GetRequiredService<RegistryDb>(), services.GetRequiredService<ReadFiles>());
         ImportBatch? batch = null;
         string? fault = null;
         foreach (var file in files)
@@ -84,18 +84,18 @@ internal sealed class WatchFolders(RegistryDb db, IPostHolders holders, IService
                 await using (var content = file.Open(FileMode.Open, FileAccess.ReadWrite, FileShare.None))
                 {
                     File.Create(Path.Combine(file.DirectoryName!, $".{NewId.Make()}"), 1, FileOptions.DeleteOnClose).Dispose();
-                    batch ??= await ManyFiles.Begin(kind, $"自动导入 {BeijingTime.ClockOf(db.Now):yyyy-MM-dd HH:mm}", own, ct);
-                    if (await read.Add(batch.Id, content, Path.GetRelativePath(path, file.FullName), FileStep.Take, ct) is not null)
+                    batch ??= await ManyFiles.Begin(kind, $"自动导入 {BeijingTime.ClockOf(db.Now):yyyy-MM-dd HH:mm}", callerDb, ct);
+                    if (await fileReader.Add(batch.Id, content, Path.GetRelativePath(path, file.FullName), FileStep.Take, ct) is not null)
                         break;
                 }
                 file.Delete();
             }
             catch (Exception failed) when (failed is IOException or UnauthorizedAccessException)
             {
-                fault = $"“{SentName.Kept(file.Name)}”读不了或者移不走，请系统管理员让运行清鉴的用户可以读写文件夹 {path} 和其中的文件。";
+                fault = $"“{SentName.Sanitise(file.Name)}”读不了或者移不走，请系统管理员让运行清鉴的用户可以读写文件夹 {path} 和其中的文件。";
             }
         if (batch is not null)
-            await read.Run(batch.Id, kind, folder.Judges, ct);
+            await fileReader.Run(batch.Id, kind, folder.Judges, ct);
         return fault;
     }
 }
@@ -111,14 +111,14 @@ internal sealed class WaitingFilesInbox(RegistryDb db, IServiceProvider services
 
     public async Task<InboxSlice> Read(InboxBox box, int max, CancellationToken ct)
     {
-        var own = db.Caller.DivisionCode;
+        var division = db.Caller.DivisionCode;
         if (
             box != InboxBox.Todo
             || !db.Caller.May(Permission.EditSources)
-            || await db.Set<WatchedFolder>().AsNoTracking().FirstOrDefaultAsync(each => each.Division == own, ct) is not { } folder
+            || await db.Set<WatchedFolder>().AsNoTracking().FirstOrDefaultAsync(each => each.Division == division, ct) is not { } folder
         )
             return InboxSlice.Empty;
-        var items = (await WatchedFolder.OpenBatches(db, services.GetRequiredService<ImportKinds>(), ct)).ConvertAll(batch => new InboxItem(
+        var items = (await WatchedFolder.ListOpenBatches(db, services.GetRequiredService<ImportKinds>(), ct)).ConvertAll(batch => new InboxItem(
             Kind,
             batch.Id,
             batch.Name,
@@ -133,7 +133,7 @@ internal sealed class WaitingFilesInbox(RegistryDb db, IServiceProvider services
             Matter = $"{batch.Files}个文件没有导完",
         });
         if (folder.Fault is { } fault)
-            items.Insert(0, new(Kind, own, "自动导入", "查看", "自动监测", folder.At, null, "有故障", Page) { Matter = fault });
+            items.Insert(0, new(Kind, division, "自动导入", "查看", "自动监测", folder.At, null, "有故障", Page) { Matter = fault });
         return new([.. items.Take(max)], items.Count);
     }
 }

@@ -39,12 +39,12 @@ internal sealed class WatchedFolder : IDivisionScoped, IVersioned
         Path.GetFullPath(Path.Combine(options.Folder ?? Path.Combine(database.Folder, "incoming"), division));
 
     /// <summary>Batches of the last week with files that need a person or were not taken.</summary>
-    public static Task<List<OpenBatch>> OpenBatches(RegistryDb db, ImportKinds kinds, CancellationToken ct)
+    public static Task<List<OpenBatch>> ListOpenBatches(RegistryDb db, ImportKinds kinds, CancellationToken ct)
     {
-        var (since, own, files) = (db.Now.AddDays(-7), db.Caller.DivisionCode, db.Set<ImportFile>());
+        var (since, division, files) = (db.Now.AddDays(-7), db.Caller.DivisionCode, db.Set<ImportFile>());
         return PastImports
-            .OfColleagues(db, kinds)
-            .Where(b => b.At > since && b.Division == own && files.Any(file => file.ImportId == b.Id && file.Number > 0 && (file.Waits || b.TakenAt == null)))
+            .QueryVisible(db, kinds)
+            .Where(b => b.At > since && b.Division == division && files.Any(file => file.ImportId == b.Id && file.Number > 0 && (file.Waits || b.TakenAt == null)))
             .OrderByDescending(b => b.At)
             .ThenBy(b => b.Id)
             .Take(20)
@@ -67,13 +67,13 @@ internal sealed class WatchedFolder : IDivisionScoped, IVersioned
         CancellationToken ct
     )
     {
-        if (kinds.Named(kind) is not IExportKind)
+        if (kinds.FindByKey(kind) is not IExportKind)
             return Refusal.NotFound;
-        if (!kinds.Allowed(kind)!.Value.Try(out _, out var why))
+        if (!kinds.FindAllowed(kind)!.Value.Try(out _, out var why))
             return why.WithStatus(403);
-        var own = db.Caller.DivisionCode;
-        var folder = await db.Set<WatchedFolder>().AsNoTracking().SingleOrDefaultAsync(each => each.Division == own && each.Kind == kind, ct);
-        return new View(PathOf(own, options.Value, database), folder?.PersonName, folder?.Judges ?? true, folder?.Fault, await OpenBatches(db, kinds, ct));
+        var division = db.Caller.DivisionCode;
+        var folder = await db.Set<WatchedFolder>().AsNoTracking().SingleOrDefaultAsync(each => each.Division == division && each.Kind == kind, ct);
+        return new View(PathOf(division, options.Value, database), folder?.PersonName, folder?.Judges ?? true, folder?.Fault, await ListOpenBatches(db, kinds, ct));
     }
 
     private static async Task<Outcome<View>> Set(
@@ -86,30 +86,30 @@ internal sealed class WatchedFolder : IDivisionScoped, IVersioned
         CancellationToken ct
     )
     {
-        if (kinds.Named(kind) is not IExportKind export)
+        if (kinds.FindByKey(kind) is not IExportKind export)
             return Refusal.NotFound;
-        if (!kinds.Allowed(kind)!.Value.Try(out _, out var why))
+        if (!kinds.FindAllowed(kind)!.Value.Try(out _, out var why))
             return why.WithStatus(403);
-        var (own, caller) = (db.Caller.DivisionCode, db.Caller);
-        var folder = await db.Set<WatchedFolder>().SingleOrDefaultAsync(each => each.Division == own && each.Kind == kind, ct);
+        var (division, caller) = (db.Caller.DivisionCode, db.Caller);
+        var folder = await db.Set<WatchedFolder>().SingleOrDefaultAsync(each => each.Division == division && each.Kind == kind, ct);
         if (request.Watched)
         {
             folder ??= db.Add(
                 new WatchedFolder
                 {
-                    Division = own,
+                    Division = division,
                     Kind = kind,
                     PostId = "",
                     PersonName = "",
                 }
             ).Entity;
             (folder.PostId, folder.PersonName, folder.Judges, folder.At) = (caller.PostId, caller.Name, request.Judges, db.Now);
-            folder.Fault = WatchFolders.Prepare(PathOf(own, options.Value, database));
+            folder.Fault = WatchFolders.Prepare(PathOf(division, options.Value, database));
         }
         else if (folder is not null)
             db.Remove(folder);
         var title = request.Watched ? $"自动导入{export.Name}，{(request.Judges ? "导入后判定" : "不判定")}" : $"停止自动导入{export.Name}";
-        await db.Commit(new AuditRecord("import.watch", "import", $"{kind} {own}", title), ct);
+        await db.Commit(new AuditRecord("import.watch", "import", $"{kind} {division}", title), ct);
         return await Show(kind, kinds, db, options, database, ct);
     }
 }

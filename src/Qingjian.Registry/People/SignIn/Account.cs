@@ -59,7 +59,7 @@ internal sealed class Post
     public void AwaitApproval() => (AskedFrom, Since) = (Since, DateOnly.MaxValue);
 
     /// <summary>The title for the audit log.</summary>
-    public string Said() => AskedFrom is null ? Title : $"{Title}（待局领导批准）";
+    public string DescribeForAudit() => AskedFrom is null ? Title : $"{Title}（待局领导批准）";
 }
 
 /// <summary>What sign-in reads of a registered person: his name and his last day. It is never written from here.</summary>
@@ -94,8 +94,8 @@ internal sealed class Session
     /// <summary>Opened by the identity service, without the password.</summary>
     public bool Outside { get; init; }
 
-    public bool PasswordDue(Account account, SignInPolicy policy, DateTimeOffset now) =>
-        Kind == Sessions.Browser && !Outside && policy.PasswordDue(account, now);
+    public bool IsPasswordDue(Account account, SignInPolicy policy, DateTimeOffset now) =>
+        Kind == Sessions.Browser && !Outside && policy.IsPasswordDue(account, now);
 
     /// <summary>Whether the session was opened a moment ago with the password from a slip, which is then not asked again for the first change.</summary>
     public bool CameWithSlip(Account account, DateTimeOffset now) =>
@@ -103,6 +103,6 @@ internal sealed class Session
 
     /// <summary>Whether the user must still set up a second factor. An account that has one cannot open a session without it, so only accounts without one are
     /// affected.</summary>
-    public bool FactorDue(Account account, SignInPolicy policy, Caller caller) =>
-        Kind == Sessions.Browser && !account.TwoFactorEnabled && caller.Together.Append(caller).Any(post => policy.WantsFactor(post.Role!.Value, post.Address));
+    public bool IsFactorDue(Account account, SignInPolicy policy, Caller caller) =>
+        Kind == Sessions.Browser && !account.TwoFactorEnabled && caller.Together.Append(caller).Any(post => policy.RequiresFactor(post.Role!.Value, post.Address));
 }

@@ -71,7 +71,7 @@ internal static class AccountEndpoints
 
     internal sealed record NewPassword(string Password);
 
-    private static readonly ListDefinition<Account, AccountView> Definition = new("账号与岗位", Permission.ManagePeople, ("account.export", "list", "accounts"), Found)
+    private static readonly ListDefinition<Account, AccountView> Definition = new("账号与岗位", Permission.ManagePeople, ("account.export", "list", "accounts"), QueryAccounts)
     {
         ToRows = Rows,
         Head = () => new ExportHead("账号与岗位", null),
@@ -112,7 +112,7 @@ internal static class AccountEndpoints
         var accounts = app.MapGroup("/api/accounts").WithTags("accounts");
         Definition.Map(accounts);
         accounts.MapPost("/", Create).Requires(Permission.ManagePeople).WithMetadata(Reauthentication.ByPolicy).WithSummary("新建账号");
-        accounts.MapPost("/{id}/posts", Give).Requires(Permission.ManagePeople).WithMetadata(Reauthentication.ByPolicy).WithSummary("给账号增加岗位");
+        accounts.MapPost("/{id}/posts", GivePost).Requires(Permission.ManagePeople).WithMetadata(Reauthentication.ByPolicy).WithSummary("给账号增加岗位");
         accounts.MapPost("/{id}/posts/{postId}/end", EndPost).Requires(Permission.ManagePeople).WithMetadata(Reauthentication.ByPolicy).WithSummary("结束账号的一个岗位");
         accounts.MapPost("/{id}/disabled", Disable).Requires(Permission.ManagePeople).WithMetadata(Reauthentication.ByPolicy).WithSummary("停用或启用账号");
         accounts.MapPost("/{id}/password", SetPassword).Requires(Permission.ManagePeople).WithMetadata(Reauthentication.ByPolicy).WithSummary("重设账号的口令");
@@ -126,51 +126,51 @@ internal static class AccountEndpoints
 
     // The accounts that the caller may manage. An administrator of a city sees and gives only posts within the city, and cannot change an account with any post
     // outside it.
-    internal static IQueryable<Account> Mine(SignInDb db)
+    internal static IQueryable<Account> QueryManageable(SignInDb db)
     {
         var scope = db.ScopeOfCaller;
         return db.Accounts.Where(a => !db.Posts.Any(p => p.PersonId == a.PersonId && !p.Division.StartsWith(scope)));
     }
 
     // The ids of all registered people, and of unregistered people who hold a post that needs a registered person.
-    private static async Task<(HashSet<string> Registered, List<string> Loose)> Owners(SignInDb db, RegistryDb registry, CancellationToken ct)
+    private static async Task<(HashSet<string> Registered, List<string> Loose)> LoadOwnerIds(SignInDb db, RegistryDb registry, CancellationToken ct)
     {
         var registered = await registry.People.IgnoreQueryFilters().Select(p => p.Id).ToHashSetAsync(ct);
-        var (today, roles) = (db.Today, Accounts.OfPeople.ToList());
-        var working = await db.Posts.Where(p => roles.Contains(p.Role) && (p.Until == null || p.Until >= today)).Select(p => p.PersonId).ToListAsync(ct);
-        return (registered, working.Except(registered).ToList());
+        var (today, roles) = (db.Today, Accounts.RolesNeedingPerson.ToList());
+        var postHolderIds = await db.Posts.Where(p => roles.Contains(p.Role) && (p.Until == null || p.Until >= today)).Select(p => p.PersonId).ToListAsync(ct);
+        return (registered, postHolderIds.Except(registered).ToList());
     }
 
-    private static async Task<Tabbed<Account>> Found(ListQuery query, SignInDb db, RegistryDb registry, CancellationToken ct)
+    private static async Task<Tabbed<Account>> QueryAccounts(ListQuery query, SignInDb db, RegistryDb registry, CancellationToken ct)
     {
-        var (_, loose) = await Owners(db, registry, ct);
+        var (_, unregisteredIds) = await LoadOwnerIds(db, registry, ct);
         var tabs = new Tabs<Account>
         {
             ["all"] = a => true,
             ["unused"] = a => a.MustChange && !a.Disabled,
-            ["loose"] = a => !a.Disabled && EF.Parameter(loose).Contains(a.PersonId),
+            ["loose"] = a => !a.Disabled && EF.Parameter(unregisteredIds).Contains(a.PersonId),
         };
-        return new(Mine(db).AsNoTracking().WhereContains(query, a => a.DisplayName, a => a.UserName), tabs);
+        return new(QueryManageable(db).AsNoTracking().WhereContains(query, a => a.DisplayName, a => a.UserName), tabs);
     }
 
     private static async Task<List<AccountView>> Rows(
         IReadOnlyList<Account> accounts,
         SignInDb db,
         RegistryDb registry,
-        CredentialChecker door,
-        IOptions<IdentityServiceOptions> outside,
+        CredentialChecker credentials,
+        IOptions<IdentityServiceOptions> identityOptions,
         CancellationToken ct
     )
     {
-        var (registered, loose) = await Owners(db, registry, ct);
+        var (registered, unregisteredIds) = await LoadOwnerIds(db, registry, ct);
         var people = accounts.Select(a => a.PersonId).ToList();
         var posts = (await db.Posts.AsNoTracking().Where(p => people.Contains(p.PersonId)).ToListAsync(ct)).ToLookup(p => p.PersonId);
         var (ids, today) = (accounts.Select(a => a.Id).ToList(), db.Today);
-        var left = await db.Tenures.Where(p => people.Contains(p.Id) && p.LeftOn < today).Select(p => p.Id).ToHashSetAsync(ct);
-        var provider = outside.Value.Service?.Key;
+        var leaverIds = await db.Tenures.Where(p => people.Contains(p.Id) && p.LeftOn < today).Select(p => p.Id).ToHashSetAsync(ct);
+        var provider = identityOptions.Value.Service?.Key;
         var bindings = db.Bindings.AsNoTracking().Where(b => ids.Contains(b.UserId) && (provider == null || b.LoginProvider == provider));
         var subjects = (await bindings.ToListAsync(ct)).ToLookup(b => b.UserId, b => b.ProviderKey);
-        var locked = await door.Locked([.. accounts.Select(a => Tallies.SubjectOf(a.UserName!))], ct);
+        var locked = await credentials.ListLocked([.. accounts.Select(a => Tallies.NormaliseName(a.UserName!))], ct);
         return
         [
             .. accounts.Select(a => new AccountView(
@@ -178,7 +178,7 @@ internal static class AccountEndpoints
                 a.UserName!,
                 a.DisplayName,
                 a.Disabled,
-                locked.Contains(Tallies.SubjectOf(a.UserName!)),
+                locked.Contains(Tallies.NormaliseName(a.UserName!)),
                 [.. posts[a.PersonId].Select(View)]
             )
             {
@@ -186,10 +186,10 @@ internal static class AccountEndpoints
                 HasFactor = a.TwoFactorEnabled,
                 Subject = subjects[a.Id].FirstOrDefault(),
                 PersonId = registered.Contains(a.PersonId) ? a.PersonId : null,
-                Loose = loose.Contains(a.PersonId),
+                Loose = unregisteredIds.Contains(a.PersonId),
                 Joined = a.FormerPersonId is not null,
                 Unused = a.MustChange,
-                Left = left.Contains(a.PersonId),
+                Left = leaverIds.Contains(a.PersonId),
                 Held = [.. posts[a.PersonId].Where(p => p.Until is null || p.Until >= db.Today).Select(View)],
             }),
         ];
@@ -208,20 +208,20 @@ internal static class AccountEndpoints
         var person = request.PersonId ?? NewId.Make();
         if (!(await accounts.Create(request.UserName, request.Password, person, request.Name.Trim())).Try(out var account, out var why))
             return why;
-        if (!(await accounts.Give(await PostOf(request.Post, person, registry, clock, ct), ct)).Try(out var post, out why))
+        if (!(await accounts.GivePost(await BuildPost(request.Post, person, registry, clock, ct), ct)).Try(out var post, out why))
             return why;
-        if (Bodiless(post) is { } bodiless)
-            return bodiless;
+        if (CheckThirdPartyChosen(post) is { } refusal)
+            return refusal;
         if (!post.Division.StartsWith(db.ScopeOfCaller, StringComparison.Ordinal))
             return Refusal.NotFound;
-        if (PasswordRules.Faults(await policies.InForce(ct), account, [post], request.Password) is { } weak)
-            return Vocabulary.Refusal.OfField("weak-password", "password", weak);
+        if (PasswordRules.CheckPassword(await policies.GetCurrent(ct), account, [post], request.Password) is { } passwordFault)
+            return Vocabulary.Refusal.OfField("weak-password", "password", passwordFault);
         (account.MustChange, account.PasswordSince) = (true, clock.GetUtcNow());
-        await db.Commit(new AuditRecord("account.create", "account", account.Id, $"新建账号 {account.UserName}（{account.DisplayName}），岗位：{post.Said()}"), ct);
+        await db.Commit(new AuditRecord("account.create", "account", account.Id, $"新建账号 {account.UserName}（{account.DisplayName}），岗位：{post.DescribeForAudit()}"), ct);
         return account.Id;
     }
 
-    private static async Task<Outcome<string>> Give(
+    private static async Task<Outcome<string>> GivePost(
         string id,
         NewPost request,
         SignInDb db,
@@ -231,31 +231,31 @@ internal static class AccountEndpoints
         CancellationToken ct
     )
     {
-        var account = await Mine(db).FirstOrDefaultAsync(a => a.Id == id, ct);
+        var account = await QueryManageable(db).FirstOrDefaultAsync(a => a.Id == id, ct);
         if (account is null || !request.Division.StartsWith(db.ScopeOfCaller, StringComparison.Ordinal))
             return Refusal.NotFound;
-        if (!(await accounts.Give(await PostOf(request, account.PersonId, registry, clock, ct), ct)).Try(out var post, out var why))
+        if (!(await accounts.GivePost(await BuildPost(request, account.PersonId, registry, clock, ct), ct)).Try(out var post, out var why))
             return why;
-        if (Bodiless(post) is { } bodiless)
-            return bodiless;
-        await db.Commit(new AuditRecord("post.give", "account", account.Id, $"授予岗位 {post.Said()}"), ct);
+        if (CheckThirdPartyChosen(post) is { } refusal)
+            return refusal;
+        await db.Commit(new AuditRecord("post.give", "account", account.Id, $"授予岗位 {post.DescribeForAudit()}"), ct);
         return post.Id;
     }
 
     private static async Task<Refusal?> EndPost(string id, string postId, SignInDb db, CancellationToken ct)
     {
-        var account = await Mine(db).FirstOrDefaultAsync(a => a.Id == id, ct);
+        var account = await QueryManageable(db).FirstOrDefaultAsync(a => a.Id == id, ct);
         var post = account is null ? null : await db.Posts.FirstOrDefaultAsync(p => p.Id == postId && p.PersonId == account.PersonId, ct);
         if (post is null)
             return Refusal.NotFound;
-        if (LastAdministrator.Refuse(await LastAdministrator.Lasting(db, ct), each => each.Id == postId) is { } why)
+        if (LastAdministrator.CheckMayEnd(await LastAdministrator.ListPermanentPosts(db, ct), each => each.Id == postId) is { } why)
             return why;
-        await db.Commit(await End(post, id, db, ct), ct);
+        await db.Commit(await EndPostAndSessions(post, id, db, ct), ct);
         return null;
     }
 
     /// <summary>Ends a post with its sessions and tokens; the caller commits.</summary>
-    internal static async Task<AuditRecord> End(Post post, string accountId, SignInDb db, CancellationToken ct)
+    internal static async Task<AuditRecord> EndPostAndSessions(Post post, string accountId, SignInDb db, CancellationToken ct)
     {
         post.Until = db.Today.AddDays(-1);
         db.Sessions.RemoveRange(await db.Sessions.Where(s => s.PostId == post.Id).ToListAsync(ct));
@@ -273,7 +273,7 @@ internal static class AccountEndpoints
 
     private static async Task<Refusal?> Disable(string id, Disabling request, SignInDb db, CancellationToken ct)
     {
-        if (await Mine(db).FirstOrDefaultAsync(a => a.Id == id, ct) is not { } account)
+        if (await QueryManageable(db).FirstOrDefaultAsync(a => a.Id == id, ct) is not { } account)
             return Refusal.NotFound;
         if (db.Caller.Is(account.PersonId))
             return Vocabulary.Refusal.Of("own-account", "不能停用或启用自己的账号，请由另一位安全管理员办理。");
@@ -287,31 +287,31 @@ internal static class AccountEndpoints
         SignInDb db,
         UserManager<Account> users,
         Policies policies,
-        CredentialChecker door,
+        CredentialChecker credentials,
         CancellationToken ct
     )
     {
-        if (await Mine(db).FirstOrDefaultAsync(a => a.Id == id, ct) is not { } account)
+        if (await QueryManageable(db).FirstOrDefaultAsync(a => a.Id == id, ct) is not { } account)
             return Refusal.NotFound;
         if (db.Caller.Is(account.PersonId))
             return Vocabulary.Refusal.Of("own-account", "自己的口令请在右上角菜单“修改口令”中修改。");
         var posts = await db.Posts.AsNoTracking().Where(p => p.PersonId == account.PersonId).ToListAsync(ct);
-        if (PasswordRules.Faults(await policies.InForce(ct), account, posts, request.Password) is { } why)
+        if (PasswordRules.CheckPassword(await policies.GetCurrent(ct), account, posts, request.Password) is { } why)
             return Vocabulary.Refusal.OfField("weak-password", "password", why);
-        ChangePassword.Set(account, request.Password, mustChange: true, db, users);
+        ChangePassword.SetPassword(account, request.Password, mustChange: true, db, users);
         db.Sessions.RemoveRange(await db.Sessions.Where(s => s.AccountId == id).ToListAsync(ct));
         await db.Commit(new AuditRecord("account.password", "account", id, "重设口令"), ct);
-        await door.Unlock(account);
+        await credentials.Unlock(account);
         return null;
     }
 
-    private static Vocabulary.Refusal? Bodiless(Post post) =>
+    private static Vocabulary.Refusal? CheckThirdPartyChosen(Post post) =>
         post is { Role: Role.ThirdParty, OrganisationId: null }
             ? Vocabulary.Refusal.OfField("post-third-party", "organisation", "请选择已登记的第三方机构；还没有登记的，先在“第三方机构”中登记。")
             : null;
 
     // Links the post to a registered organisation that the request gives only by name, because a post without one cannot act for its office.
-    private static async Task<Post> PostOf(NewPost request, string person, RegistryDb registry, TimeProvider clock, CancellationToken ct) =>
+    private static async Task<Post> BuildPost(NewPost request, string person, RegistryDb registry, TimeProvider clock, CancellationToken ct) =>
         new()
         {
             Id = NewId.Make(),

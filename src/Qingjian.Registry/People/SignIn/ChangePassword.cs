@@ -14,7 +14,7 @@ internal static class ChangePassword
         Request request,
         SignInDb db,
         UserManager<Account> users,
-        CredentialChecker door,
+        CredentialChecker credentials,
         Policies policies,
         Sessions sessions,
         HttpContext http,
@@ -24,33 +24,33 @@ internal static class ChangePassword
         using var turn = await HashingLine.Enter(ct);
         if (turn is null)
             return Refusal.TooMany;
-        var me = db.Caller.PersonId;
-        var account = await sessions.Owner(ct);
+        var personId = db.Caller.PersonId;
+        var account = await sessions.LoadAccount(ct);
         if (request.Current.Length == 0 && !sessions.InUse.CameWithSlip(account, db.Now))
             return Refusal.OfField("password-current", "current", "请填写原口令。");
-        if ((request.Current.Length == 0 ? true : await door.Knows(account, request.Current)) is not { } right)
+        if ((request.Current.Length == 0 ? true : await credentials.VerifyPassword(account, request.Current)) is not { } isCorrect)
             return Refusal.OfField("password-locked", "current", "原口令连续输错，已暂时锁定，请稍后再试；忘记口令请联系安全管理员。");
-        if (!right)
+        if (!isCorrect)
         {
             await db.Commit(new AuditRecord("account.password-fail", "account", account.Id, "修改口令时原口令不对"), ct);
             return Refusal.OfField("password-current", "current", "原口令不对，请重新输入；连续输错会暂时锁定。");
         }
-        var policy = await policies.InForce(ct);
-        var posts = await db.Posts.AsNoTracking().Where(p => p.PersonId == me).ToListAsync(ct);
-        if (PasswordRules.Faults(policy, account, posts, request.Password) is { } why)
+        var policy = await policies.GetCurrent(ct);
+        var posts = await db.Posts.AsNoTracking().Where(p => p.PersonId == personId).ToListAsync(ct);
+        if (PasswordRules.CheckPassword(policy, account, posts, request.Password) is { } why)
             return Refusal.OfField("weak-password", "password", why);
         if (await WasUsed(account, request.Password, policy.Remembered, db, users, ct))
             return Refusal.OfField("password-reused", "password", $"新口令不能与现在的或最近 {policy.Remembered} 次用过的口令相同。");
 
-        Set(account, request.Password, mustChange: false, db, users);
-        var mine = Sessions.HashOf(Sessions.SecretOf(http.Request)!);
-        db.Sessions.RemoveRange(await db.Sessions.Where(s => s.AccountId == account.Id && s.Hash != mine).ToListAsync(ct));
+        SetPassword(account, request.Password, mustChange: false, db, users);
+        var currentHash = Sessions.HashOf(Sessions.ReadSecret(http.Request)!);
+        db.Sessions.RemoveRange(await db.Sessions.Where(s => s.AccountId == account.Id && s.Hash != currentHash).ToListAsync(ct));
         await db.Commit(new AuditRecord("account.own-password", "account", account.Id, "修改本人口令"), ct);
         return null;
     }
 
     /// <summary>Sets a new password and stores the hash of the former one; the caller commits.</summary>
-    internal static void Set(Account account, string password, bool mustChange, SignInDb db, UserManager<Account> users)
+    internal static void SetPassword(Account account, string password, bool mustChange, SignInDb db, UserManager<Account> users)
     {
         if (account.PasswordHash is { } former)
             db.OldPasswords.Add(
@@ -69,14 +69,14 @@ internal static class ChangePassword
 
     private static async Task<bool> WasUsed(Account account, string password, int remembered, SignInDb db, UserManager<Account> users, CancellationToken ct)
     {
-        var former = await db
+        var formerHashes = await db
             .OldPasswords.AsNoTracking()
             .Where(o => o.AccountId == account.Id)
             .OrderByDescending(o => o.Until)
             .Take(remembered)
             .Select(o => o.Hash)
             .ToListAsync(ct);
-        return former
+        return formerHashes
             .Append(account.PasswordHash!)
             .Any(hash => users.PasswordHasher.VerifyHashedPassword(account, hash, password) != PasswordVerificationResult.Failed);
     }

@@ -28,7 +28,7 @@ internal static class DemoAccounts
                 post.Since,
             }
         ).ToListAsync(ct);
-        var firsts = rows.GroupBy(r => r.UserName).Select(g => g.OrderBy(r => r.Since).First()).OrderBy(r => r.Role).ThenBy(r => r.UserName);
-        return firsts.Select(r => new View(r.UserName!, Password, r.Title, r.Role, r.DisplayName)).ToList();
+        var firstPosts = rows.GroupBy(r => r.UserName).Select(g => g.OrderBy(r => r.Since).First()).OrderBy(r => r.Role).ThenBy(r => r.UserName);
+        return firstPosts.Select(r => new View(r.UserName!, Password, r.Title, r.Role, r.DisplayName)).ToList();
     }
 }

@@ -6,11 +6,11 @@ namespace Qingjian.Registry.People.SignIn;
 /// from the wrong time.</summary>
 internal sealed class EndFutureSessions(SignInDb db) : IClockHoldListener
 {
-    public async Task Changed(bool held, CancellationToken ct)
+    public async Task OnHoldChanged(bool held, CancellationToken ct)
     {
         if (held)
             return;
-        var future = db.Now + MachineClock.Limit;
+        var future = db.Now + MachineClock.Tolerance;
         await db.Sessions.Where(session => session.Kind == Sessions.Browser && session.SeenAt > future).ExecuteDeleteAsync(ct);
     }
 }

@@ -33,8 +33,8 @@ internal static class FirstAdministrator
         CancellationToken ct
     )
     {
-        var right = CryptographicOperations.FixedTimeEquals(System.Text.Encoding.UTF8.GetBytes(request.Code), System.Text.Encoding.UTF8.GetBytes(code.Value));
-        if (!right || await db.Accounts.AnyAsync(ct))
+        var isCodeCorrect = CryptographicOperations.FixedTimeEquals(System.Text.Encoding.UTF8.GetBytes(request.Code), System.Text.Encoding.UTF8.GetBytes(code.Value));
+        if (!isCodeCorrect || await db.Accounts.AnyAsync(ct))
             return Refusal
                 .Of("setup-code", "链接无效或已经用过。清鉴每次启动都会换一个链接，请在服务器上执行 sudo qingjian address 查看；已有管理员时请直接登录。");
         caller.Current = Caller.System;
@@ -59,9 +59,9 @@ internal static class FirstAdministrator
         ];
         db.Posts.AddRange(posts);
         db.Office.Add(new() { Small = request.SmallOffice, NoLoggers = request.NoLoggers });
-        var policy = db.Policies.Add(new() { Rules = PolicyLines.AtLevelThree(SignInPolicy.Initial) }).Entity.Rules;
-        if (PasswordRules.Faults(policy, account, posts, request.Password) is { } weak)
-            return Refusal.OfField("weak-password", "password", weak);
+        var policy = db.Policies.Add(new() { Rules = PolicyLines.RaiseToLevelThree(SignInPolicy.Initial) }).Entity.Rules;
+        if (PasswordRules.CheckPassword(policy, account, posts, request.Password) is { } passwordFault)
+            return Refusal.OfField("weak-password", "password", passwordFault);
         account.PasswordSince = clock.GetUtcNow();
         db.Add(new OpeningMark { BegunAt = clock.GetUtcNow() });
         await db.Commit(
@@ -73,7 +73,7 @@ internal static class FirstAdministrator
             ),
             ct
         );
-        await policies.Read(ct);
+        await policies.Reload(ct);
         return null;
     }
 }

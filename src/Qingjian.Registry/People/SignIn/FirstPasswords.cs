@@ -13,23 +13,23 @@ internal sealed record PasswordSlip(string AccountId, string Name, string Unit, 
 internal sealed class FirstPasswords(SignInDb db, UserManager<Account> users, Policies policies, PublicSite site)
 {
     /// <summary>The most passwords in one call: each takes a tenth of a second of one core while the user waits.</summary>
-    public const int Max = 200;
+    public const int MaxPerCall = 200;
 
     // Leaves out characters that are confused on paper: 0 O o, 1 I l, 2 Z, 5 S, 8 B.
     private const string Symbols = "ACDEFGHJKLMNPQRTUVWXYabcdefghjkmnpqrtuvwxy34679";
-    private const int Group = 4;
+    private const int GroupLength = 4;
 
     /// <summary>Generates and sets a new first password; the caller commits.</summary>
-    public async Task<PasswordSlip> Draw(Account account, IReadOnlyList<Post> posts, CancellationToken ct)
+    public async Task<PasswordSlip> IssuePassword(Account account, IReadOnlyList<Post> posts, CancellationToken ct)
     {
         ct.ThrowIfCancellationRequested();
-        var policy = await policies.InForce(ct);
+        var policy = await policies.GetCurrent(ct);
         // Three groups make 14 characters.
-        var groups = Math.Max(3, (Math.Max(policy.LeastLength, policy.LeastLengthOfAdministrators) + Group + 1) / (Group + 1));
+        var groups = Math.Max(3, (Math.Max(policy.LeastLength, policy.LeastLengthOfAdministrators) + GroupLength + 1) / (GroupLength + 1));
         string password;
-        do password = string.Join('-', Enumerable.Range(0, groups).Select(_ => RandomNumberGenerator.GetString(Symbols, Group)));
-        while (PasswordRules.Faults(policy, account, posts, password) is not null);
-        ChangePassword.Set(account, password, mustChange: true, db, users);
+        do password = string.Join('-', Enumerable.Range(0, groups).Select(_ => RandomNumberGenerator.GetString(Symbols, GroupLength)));
+        while (PasswordRules.CheckPassword(policy, account, posts, password) is not null);
+        ChangePassword.SetPassword(account, password, mustChange: true, db, users);
         var unit = string.Join('、', posts.Select(post => post.OrganisationName).Distinct());
         return new(
             account.Id,
@@ -52,34 +52,34 @@ internal static class ReissuePasswords
         Request request,
         SignInDb db,
         FirstPasswords passwords,
-        CredentialChecker door,
+        CredentialChecker credentials,
         CancellationToken ct
     )
     {
         var ids = request.AccountIds.Distinct().ToList();
-        if (ids.Count is 0 or > FirstPasswords.Max)
-            return Refusal.OfField("slips-count", "accountIds", $"请选择1至{FirstPasswords.Max}个账号。");
-        var accounts = await AccountEndpoints.Mine(db).Where(a => ids.Contains(a.Id)).OrderBy(a => a.UserName).ToListAsync(ct);
+        if (ids.Count is 0 or > FirstPasswords.MaxPerCall)
+            return Refusal.OfField("slips-count", "accountIds", $"请选择1至{FirstPasswords.MaxPerCall}个账号。");
+        var accounts = await AccountEndpoints.QueryManageable(db).Where(a => ids.Contains(a.Id)).OrderBy(a => a.UserName).ToListAsync(ct);
         if (accounts.Count < ids.Count)
             return Refusal.NotFound;
         if (accounts.Exists(account => db.Caller.Is(account.PersonId)))
             return Refusal.Of("own-account", "自己的口令请在右上角菜单“修改口令”中修改。");
-        if (!request.Forgotten && accounts.Find(account => !account.MustChange) is { } used)
+        if (!request.Forgotten && accounts.Find(account => !account.MustChange) is { } accountInUse)
             return Refusal
-                .Of("password-chosen", $"{used.DisplayName}已经设了自己的口令，不再重发。请刷新后重新选择；本人忘记口令的，打开其账号“重设口令”。");
+                .Of("password-chosen", $"{accountInUse.DisplayName}已经设了自己的口令，不再重发。请刷新后重新选择；本人忘记口令的，打开其账号“重设口令”。");
         using var turn = await HashingLine.Enter(ct);
         if (turn is null)
             return Refusal.TooMany;
         var people = accounts.ConvertAll(account => account.PersonId);
-        var posts = (await db.HeldOn(db.Today).Where(post => people.Contains(post.PersonId)).ToListAsync(ct)).ToLookup(post => post.PersonId);
+        var posts = (await db.PostsHeldOn(db.Today).Where(post => people.Contains(post.PersonId)).ToListAsync(ct)).ToLookup(post => post.PersonId);
         var slips = new List<PasswordSlip>();
         foreach (var account in accounts)
-            slips.Add(await passwords.Draw(account, [.. posts[account.PersonId]], ct));
+            slips.Add(await passwords.IssuePassword(account, [.. posts[account.PersonId]], ct));
         db.Sessions.RemoveRange(await db.Sessions.Where(session => ids.Contains(session.AccountId)).ToListAsync(ct));
-        var done = request.Forgotten ? "重设口令" : "重发初始口令";
-        await db.CommitAll([.. accounts.Select(account => new AuditRecord("account.password", "account", account.Id, $"{done} {account.UserName}"))], ct);
+        var actionName = request.Forgotten ? "重设口令" : "重发初始口令";
+        await db.CommitAll([.. accounts.Select(account => new AuditRecord("account.password", "account", account.Id, $"{actionName} {account.UserName}"))], ct);
         foreach (var account in accounts)
-            await door.Unlock(account);
+            await credentials.Unlock(account);
         return slips;
     }
 }

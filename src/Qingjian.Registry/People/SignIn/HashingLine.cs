@@ -3,25 +3,25 @@ namespace Qingjian.Registry.People.SignIn;
 /// <summary>Limits password hashing, which takes a tenth of a second of one core: two requests run at once, twenty wait, and more are rejected.</summary>
 internal static class HashingLine
 {
-    private const int Longest = 22;
-    private static readonly SemaphoreSlim Turns = new(2);
-    private static int standing;
+    private const int MaxRequests = 22;
+    private static readonly SemaphoreSlim Slots = new(2);
+    private static int requestCount;
 
     /// <summary>Waits for a slot, which is released when the result is disposed; null when the queue is full.</summary>
     public static async Task<IDisposable?> Enter(CancellationToken ct)
     {
-        if (Interlocked.Increment(ref standing) > Longest)
+        if (Interlocked.Increment(ref requestCount) > MaxRequests)
         {
-            Interlocked.Decrement(ref standing);
+            Interlocked.Decrement(ref requestCount);
             return null;
         }
         try
         {
-            await Turns.WaitAsync(ct);
+            await Slots.WaitAsync(ct);
         }
         catch
         {
-            Interlocked.Decrement(ref standing);
+            Interlocked.Decrement(ref requestCount);
             throw;
         }
         return new HashingSlot();
@@ -31,8 +31,8 @@ internal static class HashingLine
     {
         public void Dispose()
         {
-            Turns.Release();
-            Interlocked.Decrement(ref standing);
+            Slots.Release();
+            Interlocked.Decrement(ref requestCount);
         }
     }
 }

@@ -9,50 +9,50 @@ internal static class IdentifyCaller
 {
     public static async Task Run(HttpContext http, RequestDelegate next)
     {
-        if (await Refuse(http, http.RequestServices) is { } refusal)
+        if (await IdentifyAndCheck(http, http.RequestServices) is { } refusal)
             await refusal.ExecuteAsync(http);
         else
             await next(http);
     }
 
-    private static async Task<Refusal?> Refuse(HttpContext http, IServiceProvider services)
+    private static async Task<Refusal?> IdentifyAndCheck(HttpContext http, IServiceProvider services)
     {
         var (context, address, secret) = (
             services.GetRequiredService<CallerContext>(),
             http.Connection.RemoteIpAddress?.ToString(),
-            Sessions.SecretOf(http.Request)
+            Sessions.ReadSecret(http.Request)
         );
         context.Current = Caller.Nobody with { Address = address };
         if (http.GetEndpoint()?.Metadata.GetMetadata<SameForAll>() is not null)
             return null;
         if (secret?.StartsWith(ApiKey.Prefix, StringComparison.Ordinal) == true)
-            return await services.GetRequiredService<AdmitKey>().Refuse(http, secret);
-        if (ScreenKey.Opens(http.Request) && await ScreenKey.CallerOf(http, services.GetRequiredService<Sessions>(), address) is { } wall)
-            context.Current = wall;
+            return await services.GetRequiredService<AdmitKey>().AuthenticateKey(http, secret);
+        if (ScreenKey.IsScreenRequest(http.Request) && await ScreenKey.FindCaller(http, services.GetRequiredService<Sessions>(), address) is { } screenCaller)
+            context.Current = screenCaller;
         else if (
             secret is not null
-            && await services.GetRequiredService<Sessions>().Find(secret, IsAsked(http.Request), http.RequestAborted) is var (session, account, posts)
+            && await services.GetRequiredService<Sessions>().Find(secret, IsUserActivity(http.Request), http.RequestAborted) is var (session, account, posts)
         )
         {
             context.Current = Sessions.CallerOf(account, posts, address);
             services.GetRequiredService<Sessions>().InUse = session;
             context.Current = await services.GetRequiredService<Sessions>().WithJoinedPosts(context.Current, account, http.RequestAborted);
-            if (Owed(http, session, account, context.Current, await Policy(), services.GetRequiredService<TimeProvider>().GetUtcNow()) is { } owed)
-                return owed;
+            if (CheckSessionDemands(http, session, account, context.Current, await LoadPolicy(), services.GetRequiredService<TimeProvider>().GetUtcNow()) is { } refusal)
+                return refusal;
         }
-        return http.Request.Path.StartsWithSegments("/api") ? services.GetRequiredService<CallRates>().Refuse(http, context.Current, await Policy()) : null;
+        return http.Request.Path.StartsWithSegments("/api") ? services.GetRequiredService<CallRates>().CheckRate(http, context.Current, await LoadPolicy()) : null;
 
-        Task<SignInPolicy> Policy() => services.GetRequiredService<Policies>().InForce(http.RequestAborted);
+        Task<SignInPolicy> LoadPolicy() => services.GetRequiredService<Policies>().GetCurrent(http.RequestAborted);
     }
 
     // Returns a refusal that says what the person must do before this call is served; null when nothing.
-    private static Refusal? Owed(HttpContext http, Session session, Account account, Caller caller, SignInPolicy policy, DateTimeOffset now)
+    private static Refusal? CheckSessionDemands(HttpContext http, Session session, Account account, Caller caller, SignInPolicy policy, DateTimeOffset now)
     {
         var endpoint = http.GetEndpoint()?.Metadata;
         if (endpoint?.GetMetadata<AccessRule>() is not { Permission: { } permission })
             return null;
         // All tabs of a browser share one session. A page names the post that it shows, so that it never acts as somebody else.
-        if (http.Request.Headers["X-Post"] is [{ } shown] && shown != caller.PostId && caller.Together.All(each => each.PostId != shown))
+        if (http.Request.Headers["X-Post"] is [{ } pagePostId] && pagePostId != caller.PostId && caller.Together.All(each => each.PostId != pagePostId))
             return Refusal
                 .Of("signed-out", "这个浏览器换了登录的人员或者岗位，本次操作没有办理。请回到原来的岗位再办。")
                 .WithStatus(StatusCodes.Status401Unauthorized);
@@ -61,20 +61,20 @@ internal static class IdentifyCaller
             return Refusal
                 .Of("other-person", "这个浏览器现在登录的是别人的账号。请在“我”里用您自己的账号重新登录。")
                 .WithStatus(StatusCodes.Status401Unauthorized);
-        var own = http.Request.Path.StartsWithSegments("/api/session");
-        if (!own && session.PasswordDue(account, policy, now))
+        var isSessionEndpoint = http.Request.Path.StartsWithSegments("/api/session");
+        if (!isSessionEndpoint && session.IsPasswordDue(account, policy, now))
             return Refusal.Of("password-due", "首次登录，或者口令被重设、到期、过于简单时，须先修改口令才能继续。").WithStatus(StatusCodes.Status403Forbidden);
-        if (!own && session.FactorDue(account, policy, caller))
+        if (!isSessionEndpoint && session.IsFactorDue(account, policy, caller))
             return Refusal.Of("factor-due", "按登录策略，您须先设置动态码才能继续。请刷新页面，按提示设置。").WithStatus(StatusCodes.Status403Forbidden);
         // A token was made without the second factor, perhaps before there was one.
         if (session.Kind != Sessions.Browser && caller.May(permission) && endpoint.GetMetadata<Reauthentication>() == Reauthentication.Always)
             return Refusal.Of("browser-only", "这一步不能用令牌办理，请登录后在页面上办理。").WithStatus(StatusCodes.Status403Forbidden);
-        return !HttpMethods.IsGet(http.Request.Method) && caller.May(permission) && endpoint.GetMetadata<Reauthentication>()?.Stops(session, policy, now) == true
-            ? ConfirmIdentity.Wanted()
+        return !HttpMethods.IsGet(http.Request.Method) && caller.May(permission) && endpoint.GetMetadata<Reauthentication>()?.NeedsConfirmation(session, policy, now) == true
+            ? ConfirmIdentity.RefuseUnconfirmed()
             : null;
     }
 
     // A page's automatic refresh does not show that a person is present, so it does not count as activity (GB/T 22239: an idle session ends).
-    private static bool IsAsked(HttpRequest request) =>
-        !request.Headers.ContainsKey(AutomaticRefresh.Header) && request.Path != "/api/live" && !ScreenKey.Opens(request);
+    private static bool IsUserActivity(HttpRequest request) =>
+        !request.Headers.ContainsKey(AutomaticRefresh.Header) && request.Path != "/api/live" && !ScreenKey.IsScreenRequest(request);
 }

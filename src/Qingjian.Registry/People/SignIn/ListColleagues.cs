@@ -3,7 +3,7 @@ namespace Qingjian.Registry.People.SignIn;
 /// <summary>Whom to ask about a function that the caller's post may not use: a few of each role whose area contains his, the nearest first.</summary>
 internal static class ListColleagues
 {
-    private const int OfEachRole = 3;
+    private const int MaxPerRole = 3;
 
     internal sealed record Colleague(string Name, string Post, Role Role);
 
@@ -14,7 +14,7 @@ internal static class ListColleagues
     {
         var (me, area) = (db.Caller.PersonId, db.Caller.Division);
         var posts = await (
-            from post in db.Serving()
+            from post in db.QueryActivePosts()
             join account in db.Accounts on post.PersonId equals account.PersonId
             where post.EnterpriseId == null && post.PersonId != me
             select new
@@ -31,7 +31,7 @@ internal static class ListColleagues
                 .OrderByDescending(post => DivisionScope.Prefix(post.Division).Length)
                 .ThenBy(post => post.DisplayName, StringComparer.Ordinal)
                 .GroupBy(post => post.Role)
-                .SelectMany(same => same.Take(OfEachRole))
+                .SelectMany(same => same.Take(MaxPerRole))
                 .Select(post => new Colleague(post.DisplayName, post.Title, post.Role))
                 .ToList()
         );

@@ -12,7 +12,7 @@ internal static class OpenSession
 
     public static async Task<Outcome<SessionView>> Handle(
         Request request,
-        CredentialChecker door,
+        CredentialChecker credentials,
         Sessions sessions,
         FailedSignIns failures,
         Policies policies,
@@ -21,23 +21,23 @@ internal static class OpenSession
     )
     {
         // Checked before the hashing queue, where password guessers would otherwise take the places of real users.
-        if (await door.TurnAway(request.Name, http) is { } away)
-            return away;
+        if (await credentials.CheckAddressLimit(request.Name, http) is { } refusal)
+            return refusal;
         using var turn = await HashingLine.Enter(ct);
         if (turn is null)
         {
-            await failures.Sum(null);
+            await failures.CountForSummary(null);
             return Refusal.TooMany;
         }
         if (
-            !(await door.Admit(request.Name, request.Password, string.IsNullOrWhiteSpace(request.Code) ? null : request.Code)).Try(
+            !(await credentials.Admit(request.Name, request.Password, string.IsNullOrWhiteSpace(request.Code) ? null : request.Code)).Try(
                 out var admitted,
                 out var why
             )
         )
             return why.WithStatus(StatusCodes.Status401Unauthorized);
         // A password chosen under a laxer policy can be checked only at sign-in. It still admits the user, who must then change it.
-        if (PasswordRules.Weakness(await policies.InForce(ct), request.Password) is not null)
+        if (PasswordRules.CheckWeakness(await policies.GetCurrent(ct), request.Password) is not null)
             admitted.Account.MustChange = true;
         return await sessions.Open(admitted, outside: false, http, ct);
     }

@@ -4,12 +4,12 @@ namespace Qingjian.Registry.People.SignIn;
 
 internal sealed class PostHolders(SignInDb db) : IPostHolders, IEndedPosts
 {
-    public async Task<IReadOnlyDictionary<string, string>> Holding(Permission permission, CancellationToken ct) =>
-        (await Posts(permission, ct)).DistinctBy(post => post.PersonId).ToDictionary(post => post.PersonId, post => post.Division);
+    public async Task<IReadOnlyDictionary<string, string>> ListHolders(Permission permission, CancellationToken ct) =>
+        (await ListActivePosts(permission, ct)).DistinctBy(post => post.PersonId).ToDictionary(post => post.PersonId, post => post.Division);
 
-    public async Task<IReadOnlyList<string>> Names(Permission permission, CancellationToken ct)
+    public async Task<IReadOnlyList<string>> ListHolderNames(Permission permission, CancellationToken ct)
     {
-        var people = (await Posts(permission, ct)).OrderBy(post => DivisionScope.Prefix(post.Division).Length).Select(post => post.PersonId).Distinct().ToList();
+        var people = (await ListActivePosts(permission, ct)).OrderBy(post => DivisionScope.Prefix(post.Division).Length).Select(post => post.PersonId).Distinct().ToList();
         var accounts = await db
             .Accounts.Where(each => people.Contains(each.PersonId))
             .Select(each => new { each.PersonId, each.DisplayName })
@@ -17,10 +17,10 @@ internal sealed class PostHolders(SignInDb db) : IPostHolders, IEndedPosts
         return [.. accounts.DistinctBy(each => each.PersonId).OrderBy(each => people.IndexOf(each.PersonId)).Select(each => each.DisplayName)];
     }
 
-    public async Task<IReadOnlySet<string>> Staffed(Permission permission, CancellationToken ct) =>
-        (await Posts(permission, ct)).Select(post => post.OrganisationId).OfType<string>().ToHashSet();
+    public async Task<IReadOnlySet<string>> ListStaffedUnits(Permission permission, CancellationToken ct) =>
+        (await ListActivePosts(permission, ct)).Select(post => post.OrganisationId).OfType<string>().ToHashSet();
 
-    public async Task<IReadOnlyDictionary<string, (string PersonId, string Name)>> Joined(CancellationToken ct) =>
+    public async Task<IReadOnlyDictionary<string, (string PersonId, string Name)>> ListJoinedAccounts(CancellationToken ct) =>
         await db
             .Accounts.Where(each => each.FormerPersonId != null)
             .Select(each => new
@@ -31,7 +31,7 @@ internal sealed class PostHolders(SignInDb db) : IPostHolders, IEndedPosts
             })
             .ToDictionaryAsync(each => each.FormerPersonId!, each => (each.PersonId, each.DisplayName), ct);
 
-    public async Task<IReadOnlyList<PostHolder>> Expected(Role role, CancellationToken ct)
+    public async Task<IReadOnlyList<PostHolder>> ListRoleHolders(Role role, CancellationToken ct)
     {
         var today = db.Today;
         var holders =
@@ -43,27 +43,27 @@ internal sealed class PostHolders(SignInDb db) : IPostHolders, IEndedPosts
         return await holders.ToListAsync(ct);
     }
 
-    public async Task<Caller?> Of(string postId, CancellationToken ct) =>
-        await db.HeldOn(db.Today).FirstOrDefaultAsync(each => each.Id == postId, ct) is { } post
+    public async Task<Caller?> FindCaller(string postId, CancellationToken ct) =>
+        await db.PostsHeldOn(db.Today).FirstOrDefaultAsync(each => each.Id == postId, ct) is { } post
         && await db.Accounts.AsNoTracking().FirstOrDefaultAsync(each => each.PersonId == post.PersonId && !each.Disabled, ct) is { } account
             ? Sessions.CallerOf(account, post, null)
             : null;
 
-    public async Task<IReadOnlySet<string>> HoldingIn(Permission permission, string division, CancellationToken ct) =>
-        (await Posts(permission, ct))
+    public async Task<IReadOnlySet<string>> ListHoldersIn(Permission permission, string division, CancellationToken ct) =>
+        (await ListActivePosts(permission, ct))
             .Where(post => division.StartsWith(DivisionScope.Prefix(post.Division), StringComparison.Ordinal))
             .Select(post => post.PersonId)
             .ToHashSet();
 
-    public async Task<IReadOnlySet<string>> Among(IReadOnlyList<string> postIds, CancellationToken ct)
+    public async Task<IReadOnlySet<string>> FindEnded(IReadOnlyList<string> postIds, CancellationToken ct)
     {
-        var serving = db.Serving();
+        var serving = db.QueryActivePosts();
         return await db.Posts.Where(post => postIds.Contains(post.Id) && !serving.Any(held => held.Id == post.Id)).Select(post => post.Id).ToHashSetAsync(ct);
     }
 
-    private Task<List<Post>> Posts(Permission permission, CancellationToken ct)
+    private Task<List<Post>> ListActivePosts(Permission permission, CancellationToken ct)
     {
         var roles = Enum.GetValues<Role>().Where(role => Permissions.Of(role).Contains(permission)).ToList();
-        return db.Serving().Where(post => roles.Contains(post.Role)).OrderBy(post => post.Since).ToListAsync(ct);
+        return db.QueryActivePosts().Where(post => roles.Contains(post.Role)).OrderBy(post => post.Since).ToListAsync(ct);
     }
 }

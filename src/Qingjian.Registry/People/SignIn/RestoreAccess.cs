@@ -19,17 +19,17 @@ internal static class RestoreAccess
         Request request,
         SignInDb db,
         SecondFactors factors,
-        CredentialChecker door,
+        CredentialChecker credentials,
         CancellationToken ct
     )
     {
-        if (await AccountEndpoints.Mine(db).FirstOrDefaultAsync(a => a.Id == id, ct) is not { } account)
+        if (await AccountEndpoints.QueryManageable(db).FirstOrDefaultAsync(a => a.Id == id, ct) is not { } account)
             return Refusal.NotFound;
-        if (Fault(account, request, db) is { } why)
+        if (ValidateRequest(account, request, db) is { } why)
             return why;
-        await ForgetFactor(account, db, factors, ct);
+        await RemoveFactor(account, db, factors, ct);
         await db.Commit(new AuditRecord("factor.reset", "account", id, $"重置动态码 {account.UserName}") { Reason = request.Reason }, ct);
-        await door.Unlock(account);
+        await credentials.Unlock(account);
         return null;
     }
 
@@ -39,16 +39,16 @@ internal static class RestoreAccess
     {
         var db = scope.GetRequiredService<SignInDb>();
         var account = await scope.GetRequiredService<Microsoft.AspNetCore.Identity.UserManager<Account>>().FindByNameAsync(userName);
-        if (account is null || !(await db.PostsOf(account, ct)).Exists(post => post.Role == Role.SecurityAdministrator))
+        if (account is null || !(await db.ListHeldPosts(account, ct)).Exists(post => post.Role == Role.SecurityAdministrator))
             return Refusal.Of("no-security-administrator", $"“{userName}”不是安全管理员的账号。其他人的动态码请安全管理员在页面上重置。");
-        await ForgetFactor(account, db, scope.GetRequiredService<SecondFactors>(), ct);
+        await RemoveFactor(account, db, scope.GetRequiredService<SecondFactors>(), ct);
         await db.Commit(new AuditRecord("factor.reset", "account", account.Id, $"重置动态码 {account.UserName}") { Reason = "在服务器上执行命令" }, ct);
         await scope.GetRequiredService<CredentialChecker>().Unlock(account);
         return null;
     }
 
     /// <summary>Removes the second factor of an account with its sessions; the caller commits.</summary>
-    internal static async Task ForgetFactor(Account account, SignInDb db, SecondFactors factors, CancellationToken ct)
+    internal static async Task RemoveFactor(Account account, SignInDb db, SecondFactors factors, CancellationToken ct)
     {
         var id = account.Id;
         await factors.Remove(account, ct);
@@ -58,17 +58,17 @@ internal static class RestoreAccess
     }
 
     [Signals("inbox")]
-    private static async Task<Refusal?> Unlock(string id, Request request, SignInDb db, CredentialChecker door, CancellationToken ct)
+    private static async Task<Refusal?> Unlock(string id, Request request, SignInDb db, CredentialChecker credentials, CancellationToken ct)
     {
-        if (await AccountEndpoints.Mine(db).FirstOrDefaultAsync(a => a.Id == id, ct) is not { } account)
+        if (await AccountEndpoints.QueryManageable(db).FirstOrDefaultAsync(a => a.Id == id, ct) is not { } account)
             return Refusal.NotFound;
-        if (Fault(account, request, db) is { } why)
+        if (ValidateRequest(account, request, db) is { } why)
             return why;
         await db.Commit(new AuditRecord("account.unlock", "account", id, $"解除锁定 {account.UserName}") { Reason = request.Reason }, ct);
-        await door.Unlock(account);
+        await credentials.Unlock(account);
         return null;
     }
 
-    private static Refusal? Fault(Account account, Request request, SignInDb db) =>
+    private static Refusal? ValidateRequest(Account account, Request request, SignInDb db) =>
         db.Caller.Is(account.PersonId) ? Refusal.Of("own-account", "自己的账号请由另一位安全管理员办理。") : FormFields.Validate(request);
 }

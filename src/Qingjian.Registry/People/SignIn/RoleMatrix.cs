@@ -4,7 +4,7 @@ namespace Qingjian.Registry.People.SignIn;
 internal static class RoleMatrix
 {
     // Enterprises have thousands of accounts; the list of accounts has them all.
-    private const int MaxNamed = 200;
+    private const int MaxHoldersShown = 200;
 
     internal sealed record View(IReadOnlyList<Column> Roles, IReadOnlyList<Line> Duties);
 
@@ -19,9 +19,9 @@ internal static class RoleMatrix
     public static async Task<Ok<View>> Handle(SignInDb db, CancellationToken ct)
     {
         var (today, scope, roles) = (db.Today, db.ScopeOfCaller, Enum.GetValues<Role>());
-        var knows = db.Caller.May(Permission.ManagePeople) || db.Caller.May(Permission.ReadAudit);
-        var held =
-            from post in db.HeldOn(today)
+        var maySeeHolders = db.Caller.May(Permission.ManagePeople) || db.Caller.May(Permission.ReadAudit);
+        var heldPosts =
+            from post in db.PostsHeldOn(today)
             join account in db.Accounts on post.PersonId equals account.PersonId
             where !account.Disabled && post.Division.StartsWith(scope)
             orderby post.Division, account.DisplayName
@@ -29,9 +29,9 @@ internal static class RoleMatrix
         List<Column> columns = [];
         foreach (var role in roles)
         {
-            var own = held.Where(each => each.post.Role == role);
-            var named = own.Select(each => new Holder(each.DisplayName, each.post.Title, each.post.OrganisationName, each.post.DivisionName, each.post.Until));
-            columns.Add(knows ? new(role, await own.CountAsync(ct), await named.Take(MaxNamed).ToListAsync(ct)) : new(role, null, []));
+            var rolePosts = heldPosts.Where(each => each.post.Role == role);
+            var holders = rolePosts.Select(each => new Holder(each.DisplayName, each.post.Title, each.post.OrganisationName, each.post.DivisionName, each.post.Until));
+            columns.Add(maySeeHolders ? new(role, await rolePosts.CountAsync(ct), await holders.Take(MaxHoldersShown).ToListAsync(ct)) : new(role, null, []));
         }
         var lines = PermissionLabels.All.Select(each => new Line(each.Group, each.Words, [.. roles.Where(role => Permissions.Of(role).Contains(each.Duty))]));
         return TypedResults.Ok(new View(columns, [.. lines]));

@@ -19,7 +19,7 @@ internal static class RotateDataKey
 
     private static async Task<Refusal?> Handle(Request request, KeyRotation rotation, ISuperiors superiors, CancellationToken ct)
     {
-        if (await superiors.Hold(Role.SecurityAdministrator, ct))
+        if (await superiors.HasHolder(Role.SecurityAdministrator, ct))
             return Refusal.Of("data-key-of-superior", "数据密钥对整个系统有效，请由上级的安全管理员更换。");
         if (!Enum.IsDefined(request.Suite))
             return Refusal.OfField("data-key-suite", "suite", "算法请从列出的选项中选择。");

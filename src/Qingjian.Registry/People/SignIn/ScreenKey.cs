@@ -9,7 +9,7 @@ internal static class ScreenKey
         Cookie = "qj_screen",
         Address = "/api/screen";
 
-    private const int LongestDays = 90;
+    private const int MaxDays = 90;
 
     internal sealed record Request(int Days);
 
@@ -25,21 +25,21 @@ internal static class ScreenKey
     public static void Map(IEndpointRouteBuilder app)
     {
         var screen = app.MapGroup(Address).WithTags("screen");
-        screen.MapGet("/area", Read).Requires(Permission.ReadDuty).WithSummary("驾驶舱：所显示的地区");
-        screen.MapPost("/key", Hang).Requires(Permission.WatchCrews).WithMetadata(Reauthentication.ByPolicy).WithSummary("为本浏览器签发驾驶舱的挂屏密钥");
-        screen.MapDelete("/key", TakeDown).Requires(Permission.ReadDuty).WithSummary("撤销驾驶舱的挂屏密钥");
+        screen.MapGet("/area", ShowArea).Requires(Permission.ReadDuty).WithSummary("驾驶舱：所显示的地区");
+        screen.MapPost("/key", IssueKey).Requires(Permission.WatchCrews).WithMetadata(Reauthentication.ByPolicy).WithSummary("为本浏览器签发驾驶舱的挂屏密钥");
+        screen.MapDelete("/key", RevokeKey).Requires(Permission.ReadDuty).WithSummary("撤销驾驶舱的挂屏密钥");
     }
 
-    public static bool Opens(HttpRequest request) => HttpMethods.IsGet(request.Method) && request.Path.StartsWithSegments(Address);
+    public static bool IsScreenRequest(HttpRequest request) => HttpMethods.IsGet(request.Method) && request.Path.StartsWithSegments(Address);
 
     /// <summary>The caller for a request from a wall screen. It has the area of the post but no person's id, so no sealed case is shown.</summary>
-    public static async Task<Caller?> CallerOf(HttpContext http, Sessions sessions, string? address) =>
-        await Find(http, sessions) is var (_, account, posts) ? Sessions.CallerOf(account, posts, address) with { PersonId = Kind } : null;
+    public static async Task<Caller?> FindCaller(HttpContext http, Sessions sessions, string? address) =>
+        await FindSession(http, sessions) is var (_, account, posts) ? Sessions.CallerOf(account, posts, address) with { PersonId = Kind } : null;
 
-    private static async Task<(Session Session, Account Account, IReadOnlyList<Post> Posts)?> Find(HttpContext http, Sessions sessions) =>
-        http.Request.Cookies[Cookie] is { } secret ? await sessions.Find(secret, asked: true, http.RequestAborted, ofScreen: true) : null;
+    private static async Task<(Session Session, Account Account, IReadOnlyList<Post> Posts)?> FindSession(HttpContext http, Sessions sessions) =>
+        http.Request.Cookies[Cookie] is { } secret ? await sessions.Find(secret, isUserActivity: true, http.RequestAborted, isScreenKey: true) : null;
 
-    private static async Task<Ok<Scene>> Read(
+    private static async Task<Ok<Scene>> ShowArea(
         HttpContext http,
         Sessions sessions,
         SignInDb db,
@@ -49,38 +49,38 @@ internal static class ScreenKey
     )
     {
         var (area, code) = (db.Caller.Division, db.Caller.DivisionCode);
-        var bureau = await officers.OrganisationFor(code, OrganisationKind.Branch, ct) ?? await officers.OrganisationFor(code, OrganisationKind.Bureau, ct);
-        var parts = area.Length >= 6 ? [] : divisions.Below(area.Length == 0 ? null : code);
+        var bureau = await officers.FindCovering(code, OrganisationKind.Branch, ct) ?? await officers.FindCovering(code, OrganisationKind.Bureau, ct);
+        var parts = area.Length >= 6 ? [] : divisions.ListChildren(area.Length == 0 ? null : code);
         return TypedResults.Ok(
             new Scene(
                 bureau?.Name ?? divisions.NameOf(code),
                 code[..6],
                 [.. parts.Select(part => new Part(part.Code, part.Name))],
                 db.Now,
-                (await Find(http, sessions))?.Session.EndsAt
+                (await FindSession(http, sessions))?.Session.EndsAt
             )
         );
     }
 
-    private static async Task<Refusal?> Hang(Request request, SignInDb db, HttpContext http, CancellationToken ct)
+    private static async Task<Refusal?> IssueKey(Request request, SignInDb db, HttpContext http, CancellationToken ct)
     {
-        if (request.Days is < 1 or > LongestDays)
-            return Refusal.OfField("screen-days", "days", $"挂屏的天数应在1到{LongestDays}之间。");
-        var (me, secret) = (db.Caller, Sessions.NewSecret());
-        var account = await db.Accounts.AsNoTracking().FirstAsync(each => each.PersonId == me.PersonId, ct);
-        await Forget(db, http, ct);
+        if (request.Days is < 1 or > MaxDays)
+            return Refusal.OfField("screen-days", "days", $"挂屏的天数应在1到{MaxDays}之间。");
+        var (caller, secret) = (db.Caller, Sessions.NewSecret());
+        var account = await db.Accounts.AsNoTracking().FirstAsync(each => each.PersonId == caller.PersonId, ct);
+        await RemoveSession(db, http, ct);
         db.Sessions.Add(
             new Session
             {
                 Hash = Sessions.HashOf(secret),
                 AccountId = account.Id,
-                PostId = me.PostId,
+                PostId = caller.PostId,
                 Kind = Kind,
                 Name = "驾驶舱",
                 CreatedAt = db.Now,
                 SeenAt = db.Now,
                 EndsAt = db.Now.AddDays(request.Days),
-                Address = me.Address,
+                Address = caller.Address,
             }
         );
         await db.Commit(new AuditRecord("screen.hang", "account", account.Id, $"驾驶舱挂屏{request.Days}天"), ct);
@@ -100,15 +100,15 @@ internal static class ScreenKey
         return null;
     }
 
-    private static async Task<NoContent> TakeDown(SignInDb db, HttpContext http, CancellationToken ct)
+    private static async Task<NoContent> RevokeKey(SignInDb db, HttpContext http, CancellationToken ct)
     {
-        await Forget(db, http, ct);
+        await RemoveSession(db, http, ct);
         await db.Commit(new AuditRecord("screen.take-down", "account", db.Caller.PersonId, "结束驾驶舱挂屏"), ct);
         http.Response.Cookies.Delete(Cookie, new CookieOptions { Path = Address });
         return TypedResults.NoContent();
     }
 
-    private static async Task Forget(SignInDb db, HttpContext http, CancellationToken ct)
+    private static async Task RemoveSession(SignInDb db, HttpContext http, CancellationToken ct)
     {
         var hash = Sessions.HashOf(http.Request.Cookies[Cookie] ?? "");
         db.Sessions.RemoveRange(await db.Sessions.Where(each => each.Hash == hash && each.Kind == Kind).ToListAsync(ct));

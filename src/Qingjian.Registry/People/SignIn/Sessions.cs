@@ -22,7 +22,7 @@ internal sealed class Sessions(SignInDb db, TimeProvider clock, Policies policie
     public string? HashInUse { get; private set; }
 
     /// <summary>Loads the account of the session in use, tracked for changes.</summary>
-    public Task<Account> Owner(CancellationToken ct)
+    public Task<Account> LoadAccount(CancellationToken ct)
     {
         var id = InUse.AccountId;
         return db.Accounts.SingleAsync(account => account.Id == id, ct);
@@ -33,7 +33,7 @@ internal sealed class Sessions(SignInDb db, TimeProvider clock, Policies policie
     public static string HashOf(string secret) => Convert.ToHexStringLower(SHA256.HashData(Encoding.ASCII.GetBytes(secret)));
 
     /// <summary>The secret a request carries, from its Authorization header or its cookie.</summary>
-    public static string? SecretOf(HttpRequest request)
+    public static string? ReadSecret(HttpRequest request)
     {
         var header = request.Headers.Authorization.ToString();
         if (header.StartsWith("Bearer ", StringComparison.Ordinal))
@@ -47,14 +47,14 @@ internal sealed class Sessions(SignInDb db, TimeProvider clock, Policies policie
     /// <summary>Finds the session, account and post or posts that a secret stands for now; null when the secret is unknown, the session has ended or been idle
     /// too long, the account is disabled, or the post has ended.</summary>
     /// <param name="secret">The secret as sent in the request.</param>
-    /// <param name="asked">Whether a person made the request, which keeps the session alive.</param>
+    /// <param name="isUserActivity">Whether a person made the request, which keeps the session alive.</param>
     /// <param name="ct">Cancels.</param>
-    /// <param name="ofScreen">Whether the secret is a <see cref="ScreenKey"/>, which is found only with this flag.</param>
+    /// <param name="isScreenKey">Whether the secret is a <see cref="ScreenKey"/>, which is found only with this flag.</param>
     public async Task<(Session Session, Account Account, IReadOnlyList<Post> Posts)?> Find(
         string secret,
-        bool asked,
+        bool isUserActivity,
         CancellationToken ct,
-        bool ofScreen = false
+        bool isScreenKey = false
     )
     {
         if (!secret.StartsWith(TokenPrefix, StringComparison.Ordinal) || secret.Length > 100)
@@ -64,7 +64,7 @@ internal sealed class Sessions(SignInDb db, TimeProvider clock, Policies policie
         var found = await (
             from session in db.Sessions.AsNoTracking().Prepared()
             join account in db.Accounts.AsNoTracking() on session.AccountId equals account.Id
-            join post in db.RunningOn(BeijingTime.DayOf(now)) on session.PostId equals post.Id
+            join post in db.PostsInTermOn(BeijingTime.DayOf(now)) on session.PostId equals post.Id
             where session.Hash == hash
             select new
             {
@@ -75,43 +75,43 @@ internal sealed class Sessions(SignInDb db, TimeProvider clock, Policies policie
                 Several = db.Posts.Any(other => other.PersonId == post.PersonId && other.Id != post.Id),
             }
         ).FirstOrDefaultAsync(ct);
-        if (found is null || found.account.Disabled || found.session.EndsAt <= now || (found.session.Kind == ScreenKey.Kind) != ofScreen)
+        if (found is null || found.account.Disabled || found.session.EndsAt <= now || (found.session.Kind == ScreenKey.Kind) != isScreenKey)
             return null;
         // Every request passes here, so the more expensive query runs only for people who have a last day.
-        if (found.Leaves && !await db.HeldOn(BeijingTime.DayOf(now)).AnyAsync(post => post.Id == found.post.Id, ct))
+        if (found.Leaves && !await db.PostsHeldOn(BeijingTime.DayOf(now)).AnyAsync(post => post.Id == found.post.Id, ct))
             return null;
-        if (found.session.Kind == Browser && (await policies.InForce(ct)).HasEnded(found.session, found.post.Role, now))
+        if (found.session.Kind == Browser && (await policies.GetCurrent(ct)).HasEnded(found.session, found.post.Role, now))
             return null;
         // A commit that waits for a standby would hold up a request that only reads.
-        if (asked && !database.CannotCommit && now - found.session.SeenAt > TimeSpan.FromMinutes(1))
+        if (isUserActivity && !database.CannotCommit && now - found.session.SeenAt > TimeSpan.FromMinutes(1))
             await KeepAlive(hash, found.session.SeenAt, now, ct);
         mayHoldSeveral = found.Several;
-        return (found.session, found.account, found.session.Together ? await PostsOf(found.account.PersonId, ct) : [found.post]);
+        return (found.session, found.account, found.session.Together ? await ListEnterprisePosts(found.account.PersonId, ct) : [found.post]);
     }
 
     /// <summary>Adds the user's other posts of the same area to the caller of the session in use. A token stays in its own post, and a post that the policy
     /// would not let the user switch to is not added.</summary>
-    public async Task<Caller> WithJoinedPosts(Caller me, Account account, CancellationToken ct)
+    public async Task<Caller> WithJoinedPosts(Caller current, Account account, CancellationToken ct)
     {
-        if (!mayHoldSeveral || InUse.Kind != Browser || !JoinedPost.Joins(me.Role!.Value))
-            return me;
-        var policy = await policies.InForce(ct);
+        if (!mayHoldSeveral || InUse.Kind != Browser || !JoinedPost.CanJoin(current.Role!.Value))
+            return current;
+        var policy = await policies.GetCurrent(ct);
         List<JoinedPost> posts =
         [
-            .. from post in await db.PostsOf(account, ct)
-            where JoinedPost.Joins(post.Role) && post.EnterpriseId is null && DivisionScope.Prefix(post.Division) == me.Division
-            where !InUse.FactorDue(account, policy, CallerOf(account, post, me.Address))
+            .. from post in await db.ListHeldPosts(account, ct)
+            where JoinedPost.CanJoin(post.Role) && post.EnterpriseId is null && DivisionScope.Prefix(post.Division) == current.Division
+            where !InUse.IsFactorDue(account, policy, CallerOf(account, post, current.Address))
             select new JoinedPost(post.Id, post.Title, post.Role, post.OrganisationId),
         ];
-        return posts.Count > 1 && posts.Exists(post => post.Id == me.PostId) ? (me with { Posts = posts }).InAllPosts() : me;
+        return posts.Count > 1 && posts.Exists(post => post.Id == current.PostId) ? (current with { Posts = posts }).InAllPosts() : current;
     }
 
-    private async Task KeepAlive(string hash, DateTimeOffset seen, DateTimeOffset now, CancellationToken ct)
+    private async Task KeepAlive(string hash, DateTimeOffset lastSeen, DateTimeOffset now, CancellationToken ct)
     {
         try
         {
             // Of the requests that a page sends together, only the first writes.
-            await db.Sessions.Where(s => s.Hash == hash && s.SeenAt == seen).ExecuteUpdateAsync(set => set.SetProperty(s => s.SeenAt, now), ct);
+            await db.Sessions.Where(s => s.Hash == hash && s.SeenAt == lastSeen).ExecuteUpdateAsync(set => set.SetProperty(s => s.SeenAt, now), ct);
         }
         catch (Exception fault) when (fault.IsDiskFull() || fault.IsStoreAway())
         {
@@ -122,10 +122,10 @@ internal sealed class Sessions(SignInDb db, TimeProvider clock, Policies policie
     /// <summary>Opens a session in the first post of an authenticated user, and sets the browser's cookie.</summary>
     public async Task<SessionView> Open(CredentialChecker.Admitted admitted, bool outside, HttpContext http, CancellationToken ct)
     {
-        var (account, posts, by) = admitted;
+        var (account, posts, signInMethod) = admitted;
         if (!options.Value.Demo)
             await policies.BeginGrace(ct);
-        var (policy, secret, now, agent) = (await policies.InForce(ct), NewSecret(), clock.GetUtcNow(), http.Request.Headers.UserAgent.ToString());
+        var (policy, secret, now, agent) = (await policies.GetCurrent(ct), NewSecret(), clock.GetUtcNow(), http.Request.Headers.UserAgent.ToString());
         var session = new Session
         {
             Hash = HashOf(secret),
@@ -142,12 +142,12 @@ internal sealed class Sessions(SignInDb db, TimeProvider clock, Policies policie
             Outside = outside,
         };
         // The oldest sessions over the limit are ended, except in a demo city, whose accounts are shared by all visitors.
-        var others = db.Sessions.Where(s => s.AccountId == account.Id && s.Kind == Browser).OrderByDescending(s => s.CreatedAt);
+        var existingSessions = db.Sessions.Where(s => s.AccountId == account.Id && s.Kind == Browser).OrderByDescending(s => s.CreatedAt);
         if (!options.Value.Demo)
-            db.Sessions.RemoveRange(await others.Skip(policy.MostSessions - 1).ToListAsync(ct));
+            db.Sessions.RemoveRange(await existingSessions.Skip(policy.MostSessions - 1).ToListAsync(ct));
         db.Sessions.Add(session);
         caller.Current = CallerOf(account, posts[0], session.Address);
-        await db.Commit(new AuditRecord("session.open", "account", account.Id, by.Length == 0 ? "登录" : $"登录（{by}）"), ct);
+        await db.Commit(new AuditRecord("session.open", "account", account.Id, signInMethod.Length == 0 ? "登录" : $"登录（{signInMethod}）"), ct);
         http.Response.Cookies.Append(
             Cookie,
             secret,
@@ -167,27 +167,27 @@ internal sealed class Sessions(SignInDb db, TimeProvider clock, Policies policie
     /// <summary>The session in use as its pages need it.</summary>
     public async Task<SessionView> View(Account account, IReadOnlyList<Post> posts, CancellationToken ct)
     {
-        var (policy, me) = (await policies.InForce(ct), caller.Current);
+        var (policy, current) = (await policies.GetCurrent(ct), caller.Current);
         return new(
             account.DisplayName,
-            [.. posts.Select(SessionView.Of)],
-            SessionView.Of(posts.First(post => post.Id == me.PostId)),
-            [.. me.Duties.Order()],
+            [.. posts.Select(SessionView.ToPostView)],
+            SessionView.ToPostView(posts.First(post => post.Id == current.PostId)),
+            [.. current.Duties.Order()],
             options.Value.Demo,
-            InUse.PasswordDue(account, policy, clock.GetUtcNow())
+            InUse.IsPasswordDue(account, policy, clock.GetUtcNow())
         )
         {
-            Together = me.Together.Count > 0,
-            Joined = [.. me.Posts.Select(post => post.Id).Where(id => id != me.PostId)],
-            FactorDue = InUse.FactorDue(account, policy, me),
+            Together = current.Together.Count > 0,
+            Joined = [.. current.Posts.Select(post => post.Id).Where(id => id != current.PostId)],
+            FactorDue = InUse.IsFactorDue(account, policy, current),
             CameWithSlip = InUse.CameWithSlip(account, clock.GetUtcNow()),
-            PasswordRule = PasswordRules.Wanted(policy, posts),
+            PasswordRule = PasswordRules.DescribeRules(policy, posts),
         };
     }
 
     /// <summary>The posts of a person for enterprises, as they stand today.</summary>
-    public async Task<IReadOnlyList<Post>> PostsOf(string personId, CancellationToken ct) =>
-        await db.HeldOn(db.Today).Where(p => p.PersonId == personId && p.EnterpriseId != null).OrderBy(p => p.Title).ToListAsync(ct);
+    public async Task<IReadOnlyList<Post>> ListEnterprisePosts(string personId, CancellationToken ct) =>
+        await db.PostsHeldOn(db.Today).Where(p => p.PersonId == personId && p.EnterpriseId != null).OrderBy(p => p.Title).ToListAsync(ct);
 
     /// <summary>Builds the caller for an account acting in one or more posts.</summary>
     public static Caller CallerOf(Account account, IReadOnlyList<Post> posts, string? address) =>

@@ -34,39 +34,39 @@ internal sealed class SignInDb(DbContextOptions<SignInDb> options, CallerContext
 
     public Task<bool> IsSmallOffice(CancellationToken ct) => Office.AnyAsync(office => office.Small, ct);
 
-    public async Task<OfficeChoice> OfficeToChange(CancellationToken ct) => await Office.SingleOrDefaultAsync(ct) ?? Office.Add(new()).Entity;
+    public async Task<OfficeChoice> LoadOrAddOffice(CancellationToken ct) => await Office.SingleOrDefaultAsync(ct) ?? Office.Add(new()).Entity;
 
     /// <summary>The one rule of who holds a post on a day: the day lies within its term, and not after the last day of its holder. A security
     /// administrator keeps his post after that day while no other covers his area, because nobody else could correct the day.</summary>
-    public IQueryable<Post> HeldOn(DateOnly day)
+    public IQueryable<Post> PostsHeldOn(DateOnly day)
     {
-        var running = RunningOn(day);
-        var left = Tenures.Where(person => person.LeftOn < day);
-        var successors = running.Where(other =>
+        var postsInTerm = PostsInTermOn(day);
+        var leavers = Tenures.Where(person => person.LeftOn < day);
+        var successors = postsInTerm.Where(other =>
             other.Role == Role.SecurityAdministrator
-            && !left.Any(person => person.Id == other.PersonId)
+            && !leavers.Any(person => person.Id == other.PersonId)
             && Accounts.Any(account => account.PersonId == other.PersonId && !account.Disabled)
         );
         // Trimming the trailing zeros replaces DivisionScope.Prefix, which a query cannot call.
-        return running.Where(post =>
-            !left.Any(person => person.Id == post.PersonId)
+        return postsInTerm.Where(post =>
+            !leavers.Any(person => person.Id == post.PersonId)
             || (post.Role == Role.SecurityAdministrator && !successors.Any(other => post.Division.StartsWith(other.Division.TrimEnd('0'))))
         );
     }
 
     /// <summary>The posts whose term includes a day, whether or not their holder has left.</summary>
-    public IQueryable<Post> RunningOn(DateOnly day) => Posts.AsNoTracking().Where(post => post.Since <= day && (post.Until == null || post.Until >= day));
+    public IQueryable<Post> PostsInTermOn(DateOnly day) => Posts.AsNoTracking().Where(post => post.Since <= day && (post.Until == null || post.Until >= day));
 
     /// <summary>The posts that are held today by somebody who can sign in.</summary>
-    public IQueryable<Post> Serving() => HeldOn(Today).Where(post => Accounts.Any(account => account.PersonId == post.PersonId && !account.Disabled));
+    public IQueryable<Post> QueryActivePosts() => PostsHeldOn(Today).Where(post => Accounts.Any(account => account.PersonId == post.PersonId && !account.Disabled));
 
     /// <summary>The posts that an account holds today, the oldest first. Those of an administrator come last, so that he signs in for his daily work.</summary>
-    public async Task<List<Post>> PostsOf(Account account, CancellationToken ct)
+    public async Task<List<Post>> ListHeldPosts(Account account, CancellationToken ct)
     {
-        var his = HeldOn(Today).Where(post => post.PersonId == account.PersonId).OrderBy(post => post.Since).ThenBy(post => post.Title);
+        var ownPosts = PostsHeldOn(Today).Where(post => post.PersonId == account.PersonId).OrderBy(post => post.Since).ThenBy(post => post.Title);
         return
         [
-            .. (await his.ToListAsync(ct)).OrderBy(post =>
+            .. (await ownPosts.ToListAsync(ct)).OrderBy(post =>
                 post.Role switch
                 {
                     Role.SecurityAdministrator => 1,

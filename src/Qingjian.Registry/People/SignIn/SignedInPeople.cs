@@ -7,9 +7,9 @@ internal sealed class SignedInPeople(SignInDb db, Sessions sessions, Policies po
 {
     public string? SessionName => sessions.HashInUse;
 
-    public async Task<IReadOnlySet<string>> Lasting(IReadOnlyList<string> sessionNames, CancellationToken ct)
+    public async Task<IReadOnlySet<string>> FindActive(IReadOnlyList<string> sessionNames, CancellationToken ct)
     {
-        var (now, policy) = (db.Now, await policies.InForce(ct));
+        var (now, policy) = (db.Now, await policies.GetCurrent(ct));
         var found = await (
             from session in db.Sessions.AsNoTracking()
             join post in db.Posts on session.PostId equals post.Id
@@ -22,14 +22,14 @@ internal sealed class SignedInPeople(SignInDb db, Sessions sessions, Policies po
             .ToHashSet();
     }
 
-    public async Task<IReadOnlyList<Caller>> PostsOf(IReadOnlyList<string> personIds, CancellationToken ct)
+    public async Task<IReadOnlyList<Caller>> ListPosts(IReadOnlyList<string> personIds, CancellationToken ct)
     {
-        var held = await (
-            from post in db.HeldOn(db.Today)
+        var heldPosts = await (
+            from post in db.PostsHeldOn(db.Today)
             join account in db.Accounts on post.PersonId equals account.PersonId
             where personIds.Contains(post.PersonId) && !account.Disabled
             select new { account, post }
         ).ToListAsync(ct);
-        return held.ConvertAll(each => Sessions.CallerOf(each.account, each.post, null));
+        return heldPosts.ConvertAll(each => Sessions.CallerOf(each.account, each.post, null));
     }
 }

@@ -23,13 +23,13 @@ internal sealed class WeComContacts(SignInDb db) : IEnterpriseContacts
     public static void Map(RouteGroupBuilder session, RouteGroupBuilder accounts)
     {
         session.MapGet("/wecom", Show).Requires(Permission.SignedIn).WithSummary("本人的企业微信");
-        session.MapPost("/wecom", Enter).Requires(Permission.SignedIn).WithSummary("登记本人的企业微信");
-        accounts.MapPost("/{id}/wecom", EnterFor).Requires(Permission.ManagePeople).WithSummary("登记账号的企业微信");
+        session.MapPost("/wecom", SetOwnAccount).Requires(Permission.SignedIn).WithSummary("登记本人的企业微信");
+        accounts.MapPost("/{id}/wecom", SetOtherAccount).Requires(Permission.ManagePeople).WithSummary("登记账号的企业微信");
     }
 
-    public async Task<IReadOnlyList<EnterpriseContact>> Of(string enterpriseId, CancellationToken ct)
+    public async Task<IReadOnlyList<EnterpriseContact>> ListContacts(string enterpriseId, CancellationToken ct)
     {
-        var held = await db.HeldOn(db.Today)
+        var holders = await db.PostsHeldOn(db.Today)
             .Where(post => post.EnterpriseId == enterpriseId)
             .Join(
                 db.Accounts.Where(account => !account.Disabled && account.WeCom != null),
@@ -44,27 +44,27 @@ internal sealed class WeComContacts(SignInDb db) : IEnterpriseContacts
                     }
             )
             .ToListAsync(ct);
-        return [.. held.Select(each => new EnterpriseContact($"{each.DisplayName}（{each.Title}）", each.WeCom!))];
+        return [.. holders.Select(each => new EnterpriseContact($"{each.DisplayName}（{each.Title}）", each.WeCom!))];
     }
 
     private static async Task<Ok<Own>> Show(SignInDb db, CancellationToken ct) =>
         TypedResults.Ok(new Own(await db.Accounts.Where(account => account.PersonId == db.Caller.PersonId).Select(account => account.WeCom).FirstAsync(ct)));
 
-    private static async Task<Refusal?> Enter(Request request, SignInDb db, CancellationToken ct) =>
-        await Keep(await db.Accounts.FirstAsync(account => account.PersonId == db.Caller.PersonId, ct), request, db, ct);
+    private static async Task<Refusal?> SetOwnAccount(Request request, SignInDb db, CancellationToken ct) =>
+        await SaveWeComAccount(await db.Accounts.FirstAsync(account => account.PersonId == db.Caller.PersonId, ct), request, db, ct);
 
-    private static async Task<Refusal?> EnterFor(string id, Request request, SignInDb db, CancellationToken ct) =>
-        await AccountEndpoints.Mine(db).FirstOrDefaultAsync(account => account.Id == id, ct) is { } account
-            ? await Keep(account, request, db, ct)
+    private static async Task<Refusal?> SetOtherAccount(string id, Request request, SignInDb db, CancellationToken ct) =>
+        await AccountEndpoints.QueryManageable(db).FirstOrDefaultAsync(account => account.Id == id, ct) is { } account
+            ? await SaveWeComAccount(account, request, db, ct)
             : Refusal.NotFound;
 
-    private static async Task<Refusal?> Keep(Account account, Request request, SignInDb db, CancellationToken ct)
+    private static async Task<Refusal?> SaveWeComAccount(Account account, Request request, SignInDb db, CancellationToken ct)
     {
-        var empty = string.IsNullOrWhiteSpace(request.Account);
-        if (!empty && WeComAccount.Read(request.Account) is null)
-            return Refusal.OfField("wecom-account", "account", WeComAccount.Wanted);
-        account.WeCom = empty ? null : WeComAccount.Read(request.Account);
-        await db.Commit(new AuditRecord("account.wecom", "account", account.Id, empty ? "清空企业微信账号" : "更改企业微信账号"), ct);
+        var isEmpty = string.IsNullOrWhiteSpace(request.Account);
+        if (!isEmpty && WeComAccount.Parse(request.Account) is null)
+            return Refusal.OfField("wecom-account", "account", WeComAccount.InvalidMessage);
+        account.WeCom = isEmpty ? null : WeComAccount.Parse(request.Account);
+        await db.Commit(new AuditRecord("account.wecom", "account", account.Id, isEmpty ? "清空企业微信账号" : "更改企业微信账号"), ct);
         return null;
     }
 }

@@ -71,16 +71,16 @@ internal sealed partial class EnterpriseCheck(Divisions divisions, PlaceCheck pl
         Enterprise? stored = null
     )
     {
-        if (law.Now.Sources.FirstOrDefault(each => each.Code == (form.Kind ?? Enterprise.Ordinary)) is not { } kind)
+        if (law.Now.Sources.FirstOrDefault(each => each.Code == (form.Kind ?? Enterprise.OrdinaryKind)) is not { } kind)
         {
             faults.Add("kind", "请从列表中选择源的种类。");
             kind = law.Now.Sources[0];
         }
         // Only kinds of source that must have a credit code need to declare that they have none.
         form = FormFields.ReadRequest(form, faults) with { NoCreditCode = form.NoCreditCode || !kind.HasCreditCode };
-        var mayWait = fromList || stored is { CreditCodeUnknown: true };
+        var codeMayBeMissing = fromList || stored is { CreditCodeUnknown: true };
         var division = places.Division(faults, notes, form.Division, callerScope, fromList || form.Division == stored?.Division);
-        var at = places.Coordinates(
+        var at = places.CheckCoordinates(
             faults,
             notes,
             form.Longitude,
@@ -90,16 +90,16 @@ internal sealed partial class EnterpriseCheck(Divisions divisions, PlaceCheck pl
             form.CoordinateConfirmed
         );
         // An imported list may omit the industry, and a file imported without one may be edited without adding it.
-        var wanted = kind.HasIndustry && !fromList && !(stored is { Industry: "" } && stored.Kind == kind.Code);
-        var industry = wanted || !string.IsNullOrWhiteSpace(form.Industry) ? ReadIndustry(form.Industry, faults, notes) : "";
-        var known = faults.HasField("industry") ? null : divisions.Industries.Find(industry);
-        var entry = new EnterpriseRules.Entry(form, known is null ? null : (known.Name, known.Level), mayWait, fromList || industry == stored?.Industry);
+        var needsIndustry = kind.HasIndustry && !fromList && !(stored is { Industry: "" } && stored.Kind == kind.Code);
+        var industry = needsIndustry || !string.IsNullOrWhiteSpace(form.Industry) ? ReadIndustry(form.Industry, faults, notes) : "";
+        var industryRow = faults.HasField("industry") ? null : divisions.Industries.Find(industry);
+        var entry = new EnterpriseRules.Entry(form, industryRow is null ? null : (industryRow.Name, industryRow.Level), codeMayBeMissing, fromList || industry == stored?.Industry);
         foreach (var rule in EnterpriseRules.All)
-            if (rule.WhyNow(entry) is { } why)
+            if (rule.CheckNow(entry) is { } why)
                 faults.Add(why);
         return form with
         {
-            CreditCode = ReadCreditCode(form, mayWait, faults, notes),
+            CreditCode = ReadCreditCode(form, codeMayBeMissing, faults, notes),
             PermitNo = ReadPermit(form, fromList, stored?.PermitNo, faults, notes),
             Division = division,
             Industry = industry,
@@ -109,11 +109,11 @@ internal sealed partial class EnterpriseCheck(Divisions divisions, PlaceCheck pl
         };
     }
 
-    private static string? ReadCreditCode(EnterpriseForm form, bool mayWait, List<Refusal> faults, List<FormNote> notes)
+    private static string? ReadCreditCode(EnterpriseForm form, bool codeMayBeMissing, List<Refusal> faults, List<FormNote> notes)
     {
         if (string.IsNullOrWhiteSpace(form.CreditCode))
         {
-            if (!form.NoCreditCode && mayWait)
+            if (!form.NoCreditCode && codeMayBeMissing)
                 notes.Add(new("creditCode", "没有信用代码，列入“信息待补全”；确无代码的单位请注明“无代码”。"));
 
             return null;
@@ -134,7 +134,7 @@ internal sealed partial class EnterpriseCheck(Divisions divisions, PlaceCheck pl
         if (string.IsNullOrWhiteSpace(form.PermitNo))
             return null;
         var value = CodeText.Normalise(form.PermitNo, out _);
-        if (!Permit().IsMatch(value))
+        if (!PermitPattern().IsMatch(value))
         {
             faults.Add("permitNo", $"排污许可证编号应为22位（18位代码、3位数字、1位字母），现为“{form.PermitNo.Trim()}”（{value.Length}位）。");
             return null;
@@ -153,20 +153,20 @@ internal sealed partial class EnterpriseCheck(Divisions divisions, PlaceCheck pl
 
     private string ReadIndustry(string? typed, List<Refusal> faults, List<FormNote> notes)
     {
-        var text = UserInput.Narrow(typed ?? "");
+        var text = UserInput.ToHalfWidth(typed ?? "");
         var code = LeadingCode().Match(text) is { Success: true } found
             ? found.Groups["digits"].Value
-            : (divisions.Industries.Named(text) is [var named, ..] ? named.Code : text);
+            : (divisions.Industries.FindByName(text) is [var named, ..] ? named.Code : text);
         // A spreadsheet turns 0313 into 313.
-        var shorn = text.Length == 3 && text == code ? divisions.Industries.Find($"0{code}") : null;
-        if (shorn is not null && divisions.Industries.Find(code) is null)
-            code = shorn.Code;
+        var zeroPadded = text.Length == 3 && text == code ? divisions.Industries.Find($"0{code}") : null;
+        if (zeroPadded is not null && divisions.Industries.Find(code) is null)
+            code = zeroPadded.Code;
         if (code.Length == 0)
             faults.Add("industry", "请选择行业。");
-        else if (shorn is not null && shorn.Code != code)
+        else if (zeroPadded is not null && zeroPadded.Code != code)
             faults.Add(
                 "industry",
-                $"“{text}”可能是{shorn.Code}（{shorn.Name}，表格软件会去掉开头的0），也可能是{code}（{divisions.IndustryName(code)}），请填写4位代码或者名称。"
+                $"“{text}”可能是{zeroPadded.Code}（{zeroPadded.Name}，表格软件会去掉开头的0），也可能是{code}（{divisions.IndustryName(code)}），请填写4位代码或者名称。"
             );
         else if (divisions.Industries.Find(code) is not { } industry)
             faults.Add("industry", $"没有“{typed}”这个行业，请填写GB/T 4754-2017的4位小类代码或者名称。");
@@ -177,7 +177,7 @@ internal sealed partial class EnterpriseCheck(Divisions divisions, PlaceCheck pl
     }
 
     [GeneratedRegex(@"^[0-9A-Z]{18}\d{3}[A-Z]$")]
-    private static partial Regex Permit();
+    private static partial Regex PermitPattern();
 
     // 3011, C3011, C3011水泥制造, 3011 水泥制造.
     [GeneratedRegex(@"^[A-T]?(?<digits>\d{2,4})(?!\d)", RegexOptions.IgnoreCase)]

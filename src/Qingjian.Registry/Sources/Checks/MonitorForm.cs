@@ -78,7 +78,7 @@ internal static partial class MonitorCheck
                 notes.Add(new("password", "访问密码是出厂默认的123456，建议更换。"));
         }
         var system = CodeText.Normalise(form.SystemType, out _);
-        if (!SystemType().IsMatch(system))
+        if (!SystemTypePattern().IsMatch(system))
             faults.Add("systemType", "系统编码（ST）应与报文一致，为2位数字或者字母（也可以是3位数字），如废气31、废水32。");
         if (form.RtdInterval is < 30 or > 3600)
             faults.Add("rtdInterval", $"实时数据间隔应在30到3600秒之间，现为{form.RtdInterval}。");
@@ -110,5 +110,5 @@ internal static partial class MonitorCheck
     private static partial Regex HeaderText();
 
     [GeneratedRegex("^([0-9A-Z]{2}|[0-9]{3})$")]
-    private static partial Regex SystemType();
+    private static partial Regex SystemTypePattern();
 }

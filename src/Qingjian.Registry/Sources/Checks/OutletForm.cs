@@ -42,7 +42,7 @@ internal sealed partial class OutletCheck(PlaceCheck places)
         var code = CodeText.Normalise(form.Code, out _);
         if (code.Length == 0)
             faults.Add("code", "请填写排放口编号。");
-        else if (!Number().IsMatch(code))
+        else if (!CodePattern().IsMatch(code))
             faults.Add("code", $"排放口编号“{form.Code.Trim()}”应为DA（废气）或者DW（废水）加3位数字，如DA001。");
         else if (Enum.IsDefined(form.Medium) && code[1] == 'A' != (form.Medium == Medium.Air))
             faults.Add("code", $"编号{code}是{(code[1] == 'A' ? "废气" : "废水")}排放口，与所选介质不符。");
@@ -58,10 +58,10 @@ internal sealed partial class OutletCheck(PlaceCheck places)
         }
         if (form.BuiltOn is { } built && (built > today || built.Year < 1949))
             faults.Add("builtOn", "建成日期应在1949年以后、今天以前。");
-        var at = places.Coordinates(faults, notes, form.Longitude, form.Latitude, form.Datum, division, form.CoordinateConfirmed);
+        var at = places.CheckCoordinates(faults, notes, form.Longitude, form.Latitude, form.Datum, division, form.CoordinateConfirmed);
         return form with { Code = code, Longitude = at?.Longitude, Latitude = at?.Latitude, Traits = form.Traits ?? [], Note = form.Note ?? "" };
     }
 
     [GeneratedRegex("^D[AW][0-9]{3}$")]
-    private static partial Regex Number();
+    private static partial Regex CodePattern();
 }

@@ -11,24 +11,24 @@ internal sealed class PlaceCheck(Divisions divisions, Borders borders)
     /// <param name="notes">Takes the remarks on what is accepted.</param>
     /// <param name="typed">611002, 611002000000, 611002 商州区, 商洛市商州区.</param>
     /// <param name="callerScope">Leading digits of the caller's area.</param>
-    /// <param name="cityWillDo">A list may know no more than the city; the county is filled in later.</param>
-    public string Division(List<Refusal> faults, List<FormNote> notes, string? typed, string callerScope, bool cityWillDo = false)
+    /// <param name="allowsCity">A list may know no more than the city; the county is filled in later.</param>
+    public string Division(List<Refusal> faults, List<FormNote> notes, string? typed, string callerScope, bool allowsCity = false)
     {
         var code = divisions.CodeOf(typed, callerScope);
         if (code.Length == 0)
             faults.Add("division", "请选择所在区划。");
         else if (divisions.Find(code) is not { } division)
-            faults.Add("division", Unclear(typed!, callerScope));
-        else if (division.Level == "city" && cityWillDo && code.StartsWith(callerScope, StringComparison.Ordinal))
+            faults.Add("division", DescribeUnclear(typed!, callerScope));
+        else if (division.Level == "city" && allowsCity && code.StartsWith(callerScope, StringComparison.Ordinal))
             notes.Add(new("division", $"只写到{division.Name}，请在企业档案中补到县（市、区），否则县级单位看不到。"));
-        else if (division.Level == "province" || divisions.Below(code).Any(d => d.Level == "county"))
+        else if (division.Level == "province" || divisions.ListChildren(code).Any(d => d.Level == "county"))
             faults.Add("division", $"{division.Name}不是县级或者乡镇级区划，请填写到县（市、区）。");
         else if (!code.StartsWith(callerScope, StringComparison.Ordinal))
             faults.Add("division", $"{divisions.NameOf(code)}不在您的管辖范围内。");
         return code;
     }
 
-    private string Unclear(string typed, string scope) =>
+    private string DescribeUnclear(string typed, string scope) =>
         divisions.Read(typed, scope) is var read && read.Fitting.Count > 1
             ? $"“{typed}”{read.Why}请写明是{string.Join('、', read.Fitting.Select(one => divisions.NameOf(one.Code)))}中的哪一个。"
             : read.Why!;
@@ -41,7 +41,7 @@ internal sealed class PlaceCheck(Divisions divisions, Borders borders)
     /// <param name="datum">Datum given.</param>
     /// <param name="division">Division of the object.</param>
     /// <param name="confirmed">A person has confirmed that the place is right although the map says otherwise.</param>
-    public Coordinates? Coordinates(
+    public Coordinates? CheckCoordinates(
         List<Refusal> faults,
         List<FormNote> notes,
         double? longitude,
@@ -58,16 +58,16 @@ internal sealed class PlaceCheck(Divisions divisions, Borders borders)
             faults.Add(longitude is null ? "longitude" : "latitude", "经度和纬度要一起填写。");
             return null;
         }
-        var at = InCgcs2000(lon, lat, datum);
+        var at = ToCgcs2000(lon, lat, datum);
         if (!at.AreInChina)
         {
             var swapped = new Coordinates(lat, lon).AreInChina ? "，经度和纬度好像填反了" : "";
-            faults.Add("longitude", $"坐标（{Text(lon)}，{Text(lat)}）不在中国范围内{swapped}；请用十进制度填写。");
+            faults.Add("longitude", $"坐标（{FormatDegrees(lon)}，{FormatDegrees(lat)}）不在中国范围内{swapped}；请用十进制度填写。");
             return null;
         }
         at = new(at.Longitude.RoundTo(7), at.Latitude.RoundTo(7));
         if (datum is Datum.Gcj02 or Datum.Bd09)
-            notes.Add(new("longitude", $"已由{(datum == Datum.Gcj02 ? "GCJ-02" : "BD-09")}换算为CGCS2000：{Text(at.Longitude)}，{Text(at.Latitude)}。"));
+            notes.Add(new("longitude", $"已由{(datum == Datum.Gcj02 ? "GCJ-02" : "BD-09")}换算为CGCS2000：{FormatDegrees(at.Longitude)}，{FormatDegrees(at.Latitude)}。"));
         if (division.Length < 6)
             return at;
 
@@ -96,7 +96,7 @@ internal sealed class PlaceCheck(Divisions divisions, Borders borders)
     }
 
     /// <summary>A coordinate of any datum in CGCS2000.</summary>
-    public static Coordinates InCgcs2000(double longitude, double latitude, Datum datum) =>
+    public static Coordinates ToCgcs2000(double longitude, double latitude, Datum datum) =>
         datum switch
         {
             Datum.Gcj02 => Vocabulary.Coordinates.FromGcj02(longitude, latitude),
@@ -104,5 +104,5 @@ internal sealed class PlaceCheck(Divisions divisions, Borders borders)
             _ => new Coordinates(longitude, latitude),
         };
 
-    private static string Text(double degrees) => degrees.ToString("0.######", CultureInfo.InvariantCulture);
+    private static string FormatDegrees(double degrees) => degrees.ToString("0.######", CultureInfo.InvariantCulture);
 }

@@ -3,7 +3,7 @@ namespace Qingjian.Staff.Agencies.ModelUnits;
 /// <summary>认定, where the score allows it.</summary>
 internal sealed class AcceptModelUnit : EntityAction<ModelUnitReview, EmptyRequest>
 {
-    public override Task<Refusal?> Guard(ModelUnitReview entity, UnitOfWork work) => Task.FromResult(entity.Partial(work.Caller) ?? entity.Shortfall());
+    public override Task<Refusal?> Guard(ModelUnitReview entity, UnitOfWork work) => Task.FromResult(entity.CheckImpartial(work.Caller) ?? entity.CheckScore());
 
     public override Task<Refusal?> Execute(ModelUnitReview entity, EmptyRequest request, UnitOfWork work)
     {

@@ -8,14 +8,14 @@ internal static class ApplyAsModelUnit
     internal sealed record Applied(string Id);
 
     /// <summary>The caller's organisation, or why it cannot apply now.</summary>
-    public static async Task<Outcome<OrganisationCard>> Applicant(StaffDb db, IPersonnel personnel, CancellationToken ct)
+    public static async Task<Outcome<OrganisationCard>> FindApplicant(StaffDb db, IPersonnel personnel, CancellationToken ct)
     {
-        var unit = (await personnel.Employers(ct)).FirstOrDefault(each => each.Card.Id == db.Caller.OrganisationId)?.Card;
+        var unit = (await personnel.ListEmployers(ct)).FirstOrDefault(each => each.Card.Id == db.Caller.OrganisationId)?.Card;
         if (unit is null || unit.Kind == OrganisationKind.Station)
             return Refusal.Of("model-unit-no-agency", "当前岗位不属于本辖区的执法机构，请切换到申报单位的岗位。");
-        var standing = db.Set<ModelUnitReview>()
+        var activeReviews = db.Set<ModelUnitReview>()
             .Where(each => each.State == ModelUnitState.Applied || each.State == ModelUnitState.Scored || each.State == ModelUnitState.Accepted);
-        return await standing.AnyAsync(each => each.OrganisationId == unit.Id, ct) ? Twice(unit) : unit;
+        return await activeReviews.AnyAsync(each => each.OrganisationId == unit.Id, ct) ? RefuseDuplicate(unit) : unit;
     }
 
     public static async Task<Outcome<Applied>> Handle(
@@ -31,12 +31,12 @@ internal static class ApplyAsModelUnit
         var sheet = law.On(db.Today);
         if (FormFields.Validate(request) is { } fault)
             return fault;
-        if (!(await Applicant(db, personnel, ct)).Try(out var unit, out var why))
+        if (!(await FindApplicant(db, personnel, ct)).Try(out var unit, out var why))
             return why;
-        if (!ModelUnitMark.For(sheet.Body.Items, request.Marks, explained: false).Try(out var marks, out why))
+        if (!ModelUnitMark.ValidateMarks(sheet.Body.Items, request.Marks, needsReasons: false).Try(out var marks, out why))
             return why;
         if (
-            !(await holders.Holding(Permission.KeepStaffFiles, ct)).Values.Any(post => Above(unit).StartsWith(DivisionScope.Prefix(post), StringComparison.Ordinal))
+            !(await holders.ListHolders(Permission.KeepStaffFiles, ct)).Values.Any(post => FindReviewArea(unit).StartsWith(DivisionScope.Prefix(post), StringComparison.Ordinal))
         )
             return Refusal.Of("model-unit-no-reviewer", "上一级机关在本系统里没有可以评审的岗位，请先请安全管理员为其设置岗位。");
         var review = new ModelUnitReview
@@ -45,7 +45,7 @@ internal static class ApplyAsModelUnit
             Division = unit.Division,
             OrganisationId = unit.Id,
             OrganisationName = unit.ShortName,
-            ReviewedIn = Above(unit),
+            ReviewedIn = FindReviewArea(unit),
             ApplicantId = db.Caller.PersonId,
             Statement = UserInput.Text(request.Statement),
             Lines = [.. sheet.Body.Items.Zip(marks, (item, mark) => new ModelUnitLine(item, mark.Points, mark.Note!))],
@@ -62,17 +62,17 @@ internal static class ApplyAsModelUnit
         {
             // If the application is sent twice at once, the database accepts only one.
             await db.DiscardChanges();
-            if ((await Applicant(db, personnel, ct)).Try(out _, out why))
+            if ((await FindApplicant(db, personnel, ct)).Try(out _, out why))
                 throw;
             return why;
         }
         return new Applied(review.Id);
     }
 
-    private static Refusal Twice(OrganisationCard unit) => Refusal.Of("model-unit-twice", $"{unit.ShortName}已经申报或者已是示范单位，请在列表里查看。");
+    private static Refusal RefuseDuplicate(OrganisationCard unit) => Refusal.Of("model-unit-twice", $"{unit.ShortName}已经申报或者已是示范单位，请在列表里查看。");
 
     // The city reviews its counties and its own team; the province its cities' bureaus.
-    private static string Above(OrganisationCard unit) =>
+    private static string FindReviewArea(OrganisationCard unit) =>
         (AgencyTree.LevelOf(unit), unit.Kind) switch
         {
             (AgencyLevel.Province, OrganisationKind.Bureau) => "000000",

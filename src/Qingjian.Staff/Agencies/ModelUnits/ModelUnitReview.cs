@@ -51,13 +51,13 @@ internal sealed class ModelUnitReview : IStateful<ModelUnitState>
     public DateOnly? WithdrawnOn { get; set; }
 
     /// <summary>Why the caller may not judge this application, or null.</summary>
-    public Refusal? Partial(Caller caller) =>
+    public Refusal? CheckImpartial(Caller caller) =>
         ReviewedIn.StartsWith(caller.Division, StringComparison.Ordinal) && caller.OrganisationId != OrganisationId && !caller.Is(ApplicantId)
             ? null
             : Refusal.OfCaller("model-unit-own", "示范单位由上一级机关评审和认定，申报单位的人员不能办理。");
 
     /// <summary>Why the score is not enough for a model unit, or null.</summary>
-    public Refusal? Shortfall() =>
+    public Refusal? CheckScore() =>
         Lines.FirstOrDefault(line => line is { Item.Key: true, Points: 0 }) is { } failed
             ? Refusal.Of("model-unit-key", $"关键项“{failed.Item.Name}”没有得分，不能认定。")
         : Points < PassPoints ? Refusal.Of("model-unit-points", $"评审得分{Points}分，不到{PassPoints}分，不能认定。")
@@ -98,23 +98,23 @@ internal sealed record ModelUnitLine(ModelUnitItem Item, int Own, string OwnNote
 /// <summary>Points for one item, as they are sent.</summary>
 internal sealed record ModelUnitMark(string Code, int Points, string? Note = null)
 {
-    private const int LongestNote = 300;
+    private const int MaxNoteLength = 300;
 
     /// <summary>Validates that there is one mark for each item and returns them in item order; a refusal names the item's code as its field.</summary>
-    public static Outcome<List<ModelUnitMark>> For(IReadOnlyList<ModelUnitItem> items, IReadOnlyList<ModelUnitMark> marks, bool explained)
+    public static Outcome<List<ModelUnitMark>> ValidateMarks(IReadOnlyList<ModelUnitItem> items, IReadOnlyList<ModelUnitMark> marks, bool needsReasons)
     {
-        List<ModelUnitMark> taken = [];
+        List<ModelUnitMark> validMarks = [];
         foreach (var item in items)
         {
             if (marks.Where(each => each?.Code == item.Code).ToList() is not [var mark] || mark.Points < 0 || mark.Points > item.Worth)
                 return Refusal.OfField("model-unit-mark", item.Code, $"“{item.Name}”请给一个0到{item.Worth}的分数。");
             var note = UserInput.Text(mark.Note);
-            if (note.Length > LongestNote)
-                return Refusal.OfField("model-unit-note", item.Code, $"“{item.Name}”的说明不超过{LongestNote}个字。");
-            if (explained && mark.Points < item.Worth && note.Length == 0)
+            if (note.Length > MaxNoteLength)
+                return Refusal.OfField("model-unit-note", item.Code, $"“{item.Name}”的说明不超过{MaxNoteLength}个字。");
+            if (needsReasons && mark.Points < item.Worth && note.Length == 0)
                 return Refusal.OfField("model-unit-note", item.Code, $"“{item.Name}”没有给满分，请写明扣分的理由。");
-            taken.Add(mark with { Note = note });
+            validMarks.Add(mark with { Note = note });
         }
-        return taken;
+        return validMarks;
     }
 }

@@ -9,7 +9,7 @@ internal static class ReadUnitSheet
 
     internal sealed record Line(ModelUnitItem Item, GaugeReading? Reading, int? Own, string? OwnNote, int? Points, string? Note, string? Seen);
 
-    public static async Task<Outcome<Sheet>> Empty(
+    public static async Task<Outcome<Sheet>> ShowEmptySheet(
         StaffDb db,
         IPersonnel personnel,
         ModelUnitLaw law,
@@ -17,17 +17,17 @@ internal static class ReadUnitSheet
         CancellationToken ct
     )
     {
-        if (!(await ApplyAsModelUnit.Applicant(db, personnel, ct)).Try(out var unit, out var why))
+        if (!(await ApplyAsModelUnit.FindApplicant(db, personnel, ct)).Try(out var unit, out var why))
             return why;
-        var (sheet, read) = (law.On(db.Today), await gauges.Of(unit.Id, ct));
-        var lines = sheet.Body.Items.Select(item => new Line(item, read(item), null, null, null, null, null));
+        var (sheet, readGauge) = (law.On(db.Today), await gauges.LoadReader(unit.Id, ct));
+        var lines = sheet.Body.Items.Select(item => new Line(item, readGauge(item), null, null, null, null, null));
         return new Sheet(unit.ShortName, sheet.Document, sheet.Sha256, sheet.Body.PassPoints, [.. lines]);
     }
 
-    public static async Task<Outcome<Sheet>> Filled([ById<StaffDb>] ModelUnitReview review, ModelUnitLaw law, UnitGauges gauges, CancellationToken ct)
+    public static async Task<Outcome<Sheet>> ShowFilledSheet([ById<StaffDb>] ModelUnitReview review, ModelUnitLaw law, UnitGauges gauges, CancellationToken ct)
     {
-        var (sheet, read) = (law.On(BeijingTime.DayOf(review.AppliedAt)), await gauges.Of(review.OrganisationId, ct));
-        var lines = review.Lines.Select(line => new Line(line.Item, read(line.Item), line.Own, line.OwnNote, line.Points, line.Note, line.Seen));
+        var (sheet, readGauge) = (law.On(BeijingTime.DayOf(review.AppliedAt)), await gauges.LoadReader(review.OrganisationId, ct));
+        var lines = review.Lines.Select(line => new Line(line.Item, readGauge(line.Item), line.Own, line.OwnNote, line.Points, line.Note, line.Seen));
         return new Sheet(review.OrganisationName, sheet.Document, sheet.Sha256, review.PassPoints, [.. lines]);
     }
 }

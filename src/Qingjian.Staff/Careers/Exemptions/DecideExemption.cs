@@ -5,7 +5,7 @@ internal sealed class DecideExemption : EntityAction<Exemption, DecideExemption.
 {
     internal sealed record Request(long Version, [FormField("结论")] ExemptionResult Result, [FormField("依据和理由", MaxLength = 2000)] string Grounds) : IRequest;
 
-    public override Task<Refusal?> Guard(Exemption entity, UnitOfWork work) => Task.FromResult(entity.Involved(work.Caller));
+    public override Task<Refusal?> Guard(Exemption entity, UnitOfWork work) => Task.FromResult(entity.CheckNotInvolved(work.Caller));
 
     public override Task<Refusal?> Execute(Exemption entity, Request request, UnitOfWork work)
     {

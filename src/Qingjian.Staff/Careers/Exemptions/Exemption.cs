@@ -56,7 +56,7 @@ internal sealed class Exemption : IStateful<ExemptionState>
     public ExemptionState State { get; set; }
     public long Version { get; set; }
 
-    public Refusal? Involved(Caller caller) =>
+    public Refusal? CheckNotInvolved(Caller caller) =>
         caller.Is(PersonId) || caller.Is(ReviewerId) ? Refusal.OfCaller("own-exemption", "申请、核查和认定须由不同的人办理，请交给其他人员。") : null;
 
     public InboxSummary DescribeForInbox() =>

@@ -5,7 +5,7 @@ internal sealed class ReviewExemption : EntityAction<Exemption, ReviewExemption.
 {
     internal sealed record Request(long Version, [FormField("核查情况", MaxLength = 2000)] string Findings, [FormField("建议")] ExemptionResult Advice) : IRequest;
 
-    public override Task<Refusal?> Guard(Exemption entity, UnitOfWork work) => Task.FromResult(entity.Involved(work.Caller));
+    public override Task<Refusal?> Guard(Exemption entity, UnitOfWork work) => Task.FromResult(entity.CheckNotInvolved(work.Caller));
 
     public override Task<Refusal?> Execute(Exemption entity, Request request, UnitOfWork work)
     {

@@ -38,9 +38,9 @@ internal sealed class Mentoring : IStateful<MentoringState>
     public MentoringState State { get; set; }
     public long Version { get; set; }
 
-    public Refusal? NotMentor(Caller caller) => caller.Is(MentorId) ? null : Refusal.OfCaller("not-mentor", $"带教情况由师傅{Mentor}填写。");
+    public Refusal? CheckIsMentor(Caller caller) => caller.Is(MentorId) ? null : Refusal.OfCaller("not-mentor", $"带教情况由师傅{Mentor}填写。");
 
-    public Refusal? OwnPair(Caller caller) =>
+    public Refusal? CheckNotInPair(Caller caller) =>
         caller.Is(MentorId) || caller.Is(LearnerId) ? Refusal.OfCaller("own-mentoring", "师徒本人不能考核自己的结对，请其他负责人办理。") : null;
 
     public InboxSummary DescribeForInbox() =>

@@ -7,7 +7,7 @@ internal sealed class PassMentoring : EntityAction<Mentoring, PassMentoring.Requ
 
     public override Task<Refusal?> Guard(Mentoring entity, UnitOfWork work) =>
         Task.FromResult(
-            entity.OwnPair(work.Caller)
+            entity.CheckNotInPair(work.Caller)
                 ?? (
                     entity.Goals.Count(goal => goal.ReachedOn is null) is > 0 and var open
                         ? Refusal.Of("goals-open", $"还有{open}个目标没有达成，请延长带教或者解除结对。")

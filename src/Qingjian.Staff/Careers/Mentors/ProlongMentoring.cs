@@ -5,7 +5,7 @@ internal sealed class ProlongMentoring : EntityAction<Mentoring, ProlongMentorin
 {
     internal sealed record Request(long Version, [FormField("带教至")] DateOnly Until, [FormField("理由", MaxLength = 500)] string Reason) : IRequest, IHasReason;
 
-    public override Task<Refusal?> Guard(Mentoring entity, UnitOfWork work) => Task.FromResult(entity.OwnPair(work.Caller));
+    public override Task<Refusal?> Guard(Mentoring entity, UnitOfWork work) => Task.FromResult(entity.CheckNotInPair(work.Caller));
 
     public override Task<Refusal?> Execute(Mentoring entity, Request request, UnitOfWork work)
     {

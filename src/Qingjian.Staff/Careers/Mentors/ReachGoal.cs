@@ -11,7 +11,7 @@ internal sealed class ReachGoal : EntityAction<Mentoring, ReachGoal.Request>
 
     public override Task<bool> IsOffered(Mentoring entity, UnitOfWork work) => Task.FromResult(entity.Goals.Any(goal => goal.ReachedOn is null));
 
-    public override Task<Refusal?> Guard(Mentoring entity, UnitOfWork work) => Task.FromResult(entity.NotMentor(work.Caller));
+    public override Task<Refusal?> Guard(Mentoring entity, UnitOfWork work) => Task.FromResult(entity.CheckIsMentor(work.Caller));
 
     public override Task<Refusal?> Execute(Mentoring entity, Request request, UnitOfWork work)
     {

@@ -5,7 +5,7 @@ internal sealed class SumUpMentoring : EntityAction<Mentoring, SumUpMentoring.Re
 {
     internal sealed record Request(long Version, [FormField("带教总结", MaxLength = 2000)] string Summary) : IRequest;
 
-    public override Task<Refusal?> Guard(Mentoring entity, UnitOfWork work) => Task.FromResult(entity.NotMentor(work.Caller));
+    public override Task<Refusal?> Guard(Mentoring entity, UnitOfWork work) => Task.FromResult(entity.CheckIsMentor(work.Caller));
 
     public override Task<Refusal?> Execute(Mentoring entity, Request request, UnitOfWork work)
     {

@@ -17,12 +17,12 @@ internal static class IssueUniform
     {
         if (await personnel.Find(request.PersonId, ct) is not { Left: false } person)
             return Refusal.OfField("uniform-person", "personId", "请选择管辖范围内没有离岗的人员。");
-        var before = (await db.UniformIssues.AsNoTracking().Where(each => each.PersonId == person.Id).ToListAsync(ct)).ToLookup(each => each.Garment);
-        if (!Chosen(request, law.On(request.IssuedOn), before).Try(out var garments, out var why))
+        var earlierIssues = (await db.UniformIssues.AsNoTracking().Where(each => each.PersonId == person.Id).ToListAsync(ct)).ToLookup(each => each.Garment);
+        if (!ChooseGarments(request, law.On(request.IssuedOn), earlierIssues).Try(out var garments, out var why))
             return why;
         foreach (var garment in garments)
         {
-            var allowance = garment.In(request.Zone)!;
+            var allowance = garment.FindAllowance(request.Zone)!;
             db.UniformIssues.Add(
                 new()
                 {
@@ -31,7 +31,7 @@ internal static class IssueUniform
                     Garment = garment.Code,
                     Name = garment.Name,
                     Zone = request.Zone,
-                    Pieces = before[garment.Code].Any() ? allowance.RenewedPieces : allowance.FirstPieces,
+                    Pieces = earlierIssues[garment.Code].Any() ? allowance.RenewedPieces : allowance.FirstPieces,
                     Unit = garment.Unit,
                     Size = UserInput.Line(request.Size),
                     IssuedOn = request.IssuedOn,
@@ -41,7 +41,7 @@ internal static class IssueUniform
         }
         var title = $"配发{person.Name}{(garments.Count == 1 ? garments[0].Name : $"制式服装{garments.Count}种")}";
         await db.Commit(
-            new AuditRecord("uniform.issue", "person", person.Id, title) { Reason = UserInput.Text(request.Reason) is { Length: > 0 } said ? said : null },
+            new AuditRecord("uniform.issue", "person", person.Id, title) { Reason = UserInput.Text(request.Reason) is { Length: > 0 } reason ? reason : null },
             ct
         );
         return null;
@@ -61,21 +61,21 @@ internal static class IssueUniform
         return null;
     }
 
-    private static Outcome<List<Garment>> Chosen(Request request, IReadOnlyList<Garment> all, ILookup<string, UniformIssue> before)
+    private static Outcome<List<Garment>> ChooseGarments(Request request, IReadOnlyList<Garment> all, ILookup<string, UniformIssue> earlierIssues)
     {
-        var worn = all.Where(garment => garment.In(request.Zone) is not null).ToList();
+        var zoneGarments = all.Where(garment => garment.FindAllowance(request.Zone) is not null).ToList();
         if (string.IsNullOrEmpty(request.Garment))
-            return worn.FindAll(IsDue) is { Count: > 0 } due
+            return zoneGarments.FindAll(IsDue) is { Count: > 0 } due
                 ? due
                 : Refusal.OfField("uniform-none-due", "garment", "这一天没有未配发或者到期的品种。提前换发的，请选择品种并写明理由。");
-        if (worn.Find(garment => garment.Code == request.Garment) is not { } one)
+        if (zoneGarments.Find(garment => garment.Code == request.Garment) is not { } chosen)
             return Refusal.OfField("uniform-garment", "garment", $"{request.Zone.InChinese()}不配发这个品种，请核对气候区和品种。");
-        if (before[one.Code].Any(each => each.IssuedOn >= request.IssuedOn))
-            return Refusal.OfField("uniform-day", "issuedOn", $"{one.Name}在这一天或者之后已有配发记录，请按先后登记。");
-        if (!IsDue(one) && UserInput.Text(request.Reason).Length == 0)
-            return Refusal.OfField("uniform-early", "reason", $"{one.Name}的使用年限未满，提前换发请写明理由。");
-        return new List<Garment> { one };
+        if (earlierIssues[chosen.Code].Any(each => each.IssuedOn >= request.IssuedOn))
+            return Refusal.OfField("uniform-day", "issuedOn", $"{chosen.Name}在这一天或者之后已有配发记录，请按先后登记。");
+        if (!IsDue(chosen) && UserInput.Text(request.Reason).Length == 0)
+            return Refusal.OfField("uniform-early", "reason", $"{chosen.Name}的使用年限未满，提前换发请写明理由。");
+        return new List<Garment> { chosen };
 
-        bool IsDue(Garment garment) => before[garment.Code].MaxBy(each => each.IssuedOn) is not { } last || last.DueOn <= request.IssuedOn;
+        bool IsDue(Garment garment) => earlierIssues[garment.Code].MaxBy(each => each.IssuedOn) is not { } last || last.DueOn <= request.IssuedOn;
     }
 }

@@ -48,7 +48,7 @@ internal static class ListUniforms
 
     private static async Task<List<Computed<Row>>> Rows(ListQuery query, Filter filter, StaffDb db, IPersonnel personnel, CancellationToken ct)
     {
-        var (today, people) = (db.Today, await personnel.Asked(filter.Person, query, ct));
+        var (today, people) = (db.Today, await personnel.ListRequested(filter.Person, query, ct));
         var ids = people.ConvertAll(person => person.Id);
         var issues = (await db.UniformIssues.AsNoTracking().Where(each => EF.Parameter(ids).Contains(each.PersonId)).ToListAsync(ct)).ToLookup(each =>
             each.PersonId
@@ -81,9 +81,9 @@ internal static class ListUniforms
         ];
     }
 
-    private static UniformState StateOf(UniformIssue issue, IEnumerable<UniformIssue> his, DateOnly today) =>
-        his.Any(other => other.Garment == issue.Garment && other.IssuedOn > issue.IssuedOn) ? UniformState.Replaced
+    private static UniformState StateOf(UniformIssue issue, IEnumerable<UniformIssue> personIssues, DateOnly today) =>
+        personIssues.Any(other => other.Garment == issue.Garment && other.IssuedOn > issue.IssuedOn) ? UniformState.Replaced
         : issue.DueOn <= today ? UniformState.Due
-        : issue.DueOn <= today.AddDays(QualificationTerms.Ahead) ? UniformState.Soon
+        : issue.DueOn <= today.AddDays(QualificationTerms.WarningDays) ? UniformState.Soon
         : UniformState.Worn;
 }

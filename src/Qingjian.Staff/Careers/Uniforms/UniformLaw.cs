@@ -15,7 +15,7 @@ internal sealed class UniformLaw(IOptions<StorageOptions> storage)
 internal sealed record Garment(string Code, string Name, string Unit, IReadOnlyList<GarmentAllowance> Allowances)
 {
     /// <summary>The allowance in a climate zone; null where the garment is not issued there.</summary>
-    public GarmentAllowance? In(ClimateZone zone) => Allowances.FirstOrDefault(each => each.ClimateZones.Contains(zone.InChinese()));
+    public GarmentAllowance? FindAllowance(ClimateZone zone) => Allowances.FirstOrDefault(each => each.ClimateZones.Contains(zone.InChinese()));
 }
 
 internal sealed record GarmentAllowance(IReadOnlyList<string> ClimateZones, int FirstPieces, int RenewedPieces, int ServiceYears);

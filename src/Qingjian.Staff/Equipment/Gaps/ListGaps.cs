@@ -13,12 +13,12 @@ internal static class ListGaps
         "装备配备对照表",
         Permission.ReadPeople,
         ("equipment-gap.export", Type, "list"),
-        Found,
+        LoadLines,
         one => one.Row
     )
     {
         Topic = "equipment",
-        Tabs = AllTabs(),
+        Tabs = BuildTabs(),
         // Unknown figures sort below zero.
         Orders =
         {
@@ -31,18 +31,18 @@ internal static class ListGaps
         ["organisationName"] = new("单位"),
         ["state"] = new("结论"),
         ["basis"] = new("配备标准", 27),
-        ["need"] = new("应配", line => Said(line, line.Need), 11) { As = CellKind.Number },
+        ["need"] = new("应配", line => ToCellValue(line, line.Need), 11) { As = CellKind.Number },
         ["have"] = new("可用", 11),
-        ["gap"] = new("缺口", line => Said(line, line.Gap), 11) { As = CellKind.Number },
+        ["gap"] = new("缺口", line => ToCellValue(line, line.Gap), 11) { As = CellKind.Number },
         ["priceFen"] = new("单价（元）", line => (object?)(line.PriceFen / 100m) ?? Unknown) { As = CellKind.Number },
-        ["costFen"] = new("补齐经费（元）", line => Said(line, line.CostFen / 100m)) { As = CellKind.Number },
+        ["costFen"] = new("补齐经费（元）", line => ToCellValue(line, line.CostFen / 100m)) { As = CellKind.Number },
         ["priceFrom"] = new("单价来源", 21),
     };
 
     public static void Map(RouteGroupBuilder gaps) => Definition.Map<Filter>(gaps, "/lines");
 
     // Each state is a tab of its own, so that the counts include states without rows.
-    private static Tabs<Computed<GapLine>> AllTabs()
+    private static Tabs<Computed<GapLine>> BuildTabs()
     {
         var tabs = new Tabs<Computed<GapLine>>();
         foreach (var state in Enum.GetValues<GapStanding>())
@@ -52,14 +52,14 @@ internal static class ListGaps
         return tabs;
     }
 
-    private static async Task<List<Computed<GapLine>>> Found(CountGaps gaps, IPersonnel personnel, ListQuery query, Filter filter, CancellationToken ct)
+    private static async Task<List<Computed<GapLine>>> LoadLines(CountGaps gaps, IPersonnel personnel, ListQuery query, Filter filter, CancellationToken ct)
     {
-        var within = string.IsNullOrEmpty(filter.Agency) ? null : new AgencyTree(await personnel.Employers(ct)).Within(filter.Agency).ToHashSet();
+        var agencyIds = string.IsNullOrEmpty(filter.Agency) ? null : new AgencyTree(await personnel.ListEmployers(ct)).ListSubtreeIds(filter.Agency).ToHashSet();
         return
         [
-            .. from equipped in await gaps.In(query.Division, ct)
+            .. from equipped in await gaps.CountInArea(query.Division, ct)
             where string.IsNullOrEmpty(filter.OrganisationId) || equipped.Holder.Card.Id == filter.OrganisationId
-            where within?.Contains(equipped.Holder.Card.Id) != false
+            where agencyIds?.Contains(equipped.Holder.Card.Id) != false
             from line in equipped.Lines
             where (string.IsNullOrEmpty(filter.Kind) || line.Kind == filter.Kind) && query.Matches(line.KindName, line.OrganisationName)
             select new Computed<GapLine>(line),
@@ -67,5 +67,5 @@ internal static class ListGaps
     }
 
     // A missing figure is written as a word, because an empty cell would be summed as zero.
-    private static object Said(GapLine line, decimal? figure) => (object?)figure ?? (line.Optional ? "按需" : Unknown);
+    private static object ToCellValue(GapLine line, decimal? figure) => (object?)figure ?? (line.Optional ? "按需" : Unknown);
 }

@@ -13,7 +13,7 @@ internal sealed class NeedSet(CountGaps gaps) : IDataset
             null
         );
 
-    private static readonly DatasetModel Described = new("equipment-needs", "标配装备", null, Permission.ReadPeople)
+    private static readonly DatasetModel NeedModel = new("equipment-needs", "标配装备", null, Permission.ReadPeople)
     {
         Dimensions =
         [
@@ -35,11 +35,11 @@ internal sealed class NeedSet(CountGaps gaps) : IDataset
         ],
     };
 
-    public DatasetModel Model => Described;
+    public DatasetModel Model => NeedModel;
 
     public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken ct) =>
         [
-            .. from agency in await gaps.In(slice.Division, ct)
+            .. from agency in await gaps.CountInArea(slice.Division, ct)
             from line in agency.Lines
             where line is { Optional: false, Need: not null }
             select new Row(line, agency.Holder.Card.Division),

@@ -30,9 +30,9 @@ internal static class SetKindPrice
         CancellationToken ct
     )
     {
-        if (law.Now.Find(kind) is not { } found)
+        if (law.Now.Find(kind) is not { } equipmentKind)
             return Refusal.NotFound;
-        if (Purchase.Fault(request.Price) is { } fault)
+        if (Purchase.Validate(request.Price) is { } fault)
             return fault;
         var id = $"{db.Caller.DivisionCode}-{kind}";
         var price = await db.FindAsync<KindPrice>([id], ct)
@@ -45,8 +45,8 @@ internal static class SetKindPrice
                 }
             ).Entity;
         price.Price = request.Price;
-        var said = request.Price is { } yuan ? $"定为{yuan}元" : "取消";
-        await db.Commit(new AuditRecord("equipment-gap.price", ListGaps.Type, id, $"{found.Name}的参考单价{said}"), ct);
+        var changeText = request.Price is { } yuan ? $"定为{yuan}元" : "取消";
+        await db.Commit(new AuditRecord("equipment-gap.price", ListGaps.Type, id, $"{equipmentKind.Name}的参考单价{changeText}"), ct);
         live.Raise(DeviceStateMachine.Table.Topic);
         return null;
     }

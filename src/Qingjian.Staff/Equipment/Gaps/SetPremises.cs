@@ -30,15 +30,15 @@ internal static class SetPremises
         CancellationToken ct
     )
     {
-        if ((await holders.All(ct)).FirstOrDefault(each => each.Card.Id == id) is not { Card: var card })
+        if ((await holders.ListHolders(ct)).FirstOrDefault(each => each.Card.Id == id) is not { Card: var card })
             return Refusal.NotFound;
         if (request.Offices is { } offices && (offices is < 0 or > MaxOffices || !decimal.IsInteger(offices)))
             return Refusal.OfField("premises-offices", "offices", $"办公室间数应为0到{MaxOffices}的整数。");
         var premises = await db.Set<Premises>().IgnoreQueryFilters().FirstOrDefaultAsync(each => each.Id == id, ct)
             ?? db.Add(new Premises { Id = id, Division = card.Division }).Entity;
         (premises.Division, premises.Offices, premises.Applies) = (card.Division, (int?)request.Offices, request.Applies);
-        var said = $"{(request.Applies ? "适用" : "不适用")}装备标准，办公室{(premises.Offices is { } count ? $"{count}间" : "间数未填")}";
-        await db.Commit(new AuditRecord("equipment-gap.premises", ListGaps.Type, id, $"{card.ShortName}{said}"), ct);
+        var summary = $"{(request.Applies ? "适用" : "不适用")}装备标准，办公室{(premises.Offices is { } count ? $"{count}间" : "间数未填")}";
+        await db.Commit(new AuditRecord("equipment-gap.premises", ListGaps.Type, id, $"{card.ShortName}{summary}"), ct);
         live.Raise(DeviceStateMachine.Table.Topic);
         return null;
     }

@@ -20,11 +20,11 @@ internal static class SumGaps
 
     public static async Task<Ok<Sums>> Handle(string? division, CountGaps gaps, CancellationToken ct)
     {
-        var all = await gaps.In(division, ct);
+        var all = await gaps.CountInArea(division, ct);
         var lines = all.SelectMany(each => each.Lines).Where(line => !line.Optional).ToList();
         return TypedResults.Ok(
             new Sums(
-                Of(lines),
+                SumLines(lines),
                 [
                     .. all.Select(each => new OfOrganisation(
                         each.Holder.Card.Id,
@@ -33,20 +33,20 @@ internal static class SumGaps
                         each.Holder.People,
                         each.Offices,
                         each.Applies,
-                        Of(each.Lines)
+                        SumLines(each.Lines)
                     )),
                 ],
                 [
                     .. lines.GroupBy(
                         line => (line.Kind, line.KindName, line.Unit),
-                        (kind, same) => new OfKind(kind.Kind, kind.KindName, kind.Unit, Of([.. same]))
+                        (kind, same) => new OfKind(kind.Kind, kind.KindName, kind.Unit, SumLines([.. same]))
                     ),
                 ]
             )
         );
     }
 
-    public static Sum Of(IReadOnlyList<GapLine> lines)
+    public static Sum SumLines(IReadOnlyList<GapLine> lines)
     {
         var (unpriced, unknown) = (lines.Where(line => line.IsUnpriced()).Sum(line => line.Gap ?? 0), lines.Count(line => line.State == GapStanding.Unknown));
         if (lines.All(line => line.Need is null))

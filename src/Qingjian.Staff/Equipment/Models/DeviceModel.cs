@@ -27,7 +27,7 @@ internal sealed class DeviceModel : IInstallationWide, IVersioned
 
     /// <summary>The model with this name, added if it is new. Its id is derived from the name, so differences in blanks and capitals create no second
     /// model.</summary>
-    public static async Task<DeviceModel> Named(StaffDb db, EquipmentKind kind, string name, CancellationToken ct)
+    public static async Task<DeviceModel> FindOrAdd(StaffDb db, EquipmentKind kind, string name, CancellationToken ct)
     {
         var id = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"{kind.Code}:{UserInput.NameKey(name)}")), 0, 16);
         return await db.FindAsync<DeviceModel>([id], ct)
@@ -42,10 +42,10 @@ internal sealed class DeviceModel : IInstallationWide, IVersioned
             ).Entity;
     }
 
-    public bool IsKeptBy(Caller caller) =>
+    public bool CanBeEditedBy(Caller caller) =>
         caller.May(Permission.KeepEquipment) && (KeptBy.Length == 0 || KeptBy.StartsWith(caller.Division, StringComparison.Ordinal));
 
-    public ModelGuide Guide() => new(Maker, Parameters, Troubleshooting, Videos, Manuals);
+    public ModelGuide ToGuide() => new(Maker, Parameters, Troubleshooting, Videos, Manuals);
 
     public IEnumerable<GuideFile> Files() => Videos.Concat(Manuals);
 }

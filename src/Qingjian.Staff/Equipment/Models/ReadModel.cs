@@ -11,7 +11,7 @@ internal static class ReadModel
     public static void Map(RouteGroupBuilder models)
     {
         models.MapGet("/{id}", Handle).Requires(Permission.ReadPeople).WithSummary("装备型号详情");
-        models.MapGet("/{id}/files/{fileId}", File).Requires(Permission.ReadPeople).WithSummary("下载装备型号的文件");
+        models.MapGet("/{id}/files/{fileId}", DownloadFile).Requires(Permission.ReadPeople).WithSummary("下载装备型号的文件");
     }
 
     public static Task<DeviceModel?> Find(StaffDb db, string id, CancellationToken ct) =>
@@ -19,10 +19,10 @@ internal static class ReadModel
 
     private static async Task<Outcome<View>> Handle(string id, StaffDb db, CancellationToken ct) =>
         await Find(db, id, ct) is { } model
-            ? new View(model.Name, model.Guide(), await db.Set<Device>().CountAsync(d => d.ModelId == id, ct), model.IsKeptBy(db.Caller), model.Version)
+            ? new View(model.Name, model.ToGuide(), await db.Set<Device>().CountAsync(d => d.ModelId == id, ct), model.CanBeEditedBy(db.Caller), model.Version)
             : Refusal.NotFound;
 
-    private static async Task<Outcome<FileStreamHttpResult>> File(
+    private static async Task<Outcome<FileStreamHttpResult>> DownloadFile(
         string id,
         string fileId,
         StaffDb db,

@@ -11,21 +11,21 @@ internal static class AnalyseBank
 
     public static async Task<Outcome<View>> Handle(string id, StaffDb db, Banks banks, CancellationToken ct)
     {
-        if (await (await banks.Courses(ct)).FirstOrDefaultAsync(each => each.Id == id, ct) is not { } course)
+        if (await (await banks.QueryCourses(ct)).FirstOrDefaultAsync(each => each.Id == id, ct) is not { } course)
             return Refusal.NotFound;
         var bank = await db.ExamQuestions.AsNoTracking().Where(q => q.CourseId == id).OrderBy(q => q.EnteredAt).ThenBy(q => q.Id).ToListAsync(ct);
-        var (tried, papers) = (bank.ToDictionary(q => q.Id, q => (Question: q, Attempts: new List<Attempt>())), 0);
+        var (attemptsByQuestion, papers) = (bank.ToDictionary(q => q.Id, q => (Question: q, Attempts: new List<Attempt>())), 0);
         await foreach (var sitting in db.Sittings.AsNoTracking().Where(s => s.CourseId == id && s.Score != null).AsAsyncEnumerable().WithCancellation(ct))
         {
             papers++;
-            foreach (var sat in sitting.Questions)
-                if (tried.TryGetValue(sat.QuestionId, out var now) && sat.IsStill(now.Question))
-                    now.Attempts.Add(new(sitting.Score!.Value / sitting.FullScore, sat.Earned!.Value / sat.Points));
+            foreach (var satQuestion in sitting.Questions)
+                if (attemptsByQuestion.TryGetValue(satQuestion.QuestionId, out var current) && satQuestion.IsSameAs(current.Question))
+                    current.Attempts.Add(new(sitting.Score!.Value / sitting.FullScore, satQuestion.Earned!.Value / satQuestion.Points));
         }
         var items =
             from q in bank
-            let attempts = tried[q.Id].Attempts
-            select new Item(q.Id, q.Kind, q.Stem, attempts.Count, ItemMeasures.Difficulty(attempts), ItemMeasures.Discrimination(attempts));
-        return new View(course.Title, papers, ItemMeasures.Min, [.. items]);
+            let attempts = attemptsByQuestion[q.Id].Attempts
+            select new Item(q.Id, q.Kind, q.Stem, attempts.Count, ItemMeasures.MeasureDifficulty(attempts), ItemMeasures.MeasureDiscrimination(attempts));
+        return new View(course.Title, papers, ItemMeasures.MinAttempts, [.. items]);
     }
 }

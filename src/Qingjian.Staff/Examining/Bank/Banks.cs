@@ -7,32 +7,32 @@ namespace Qingjian.Staff.Examining.Bank;
 /// in another post.</summary>
 internal sealed class Banks(StaffDb db, Candidacy candidacy)
 {
-    public async Task<IQueryable<Course>> Courses(CancellationToken ct)
+    public async Task<IQueryable<Course>> QueryCourses(CancellationToken ct)
     {
-        var (area, barred) = (db.Caller.Division, await candidacy.Courses(ct));
-        return db.Courses.AsNoTracking().Where(course => course.Division.StartsWith(area) && !barred.Contains(course.Id));
+        var (area, examinedCourseIds) = (db.Caller.Division, await candidacy.ListExaminedCourses(ct));
+        return db.Courses.AsNoTracking().Where(course => course.Division.StartsWith(area) && !examinedCourseIds.Contains(course.Id));
     }
 
-    public async Task<IQueryable<ExamQuestion>> Questions(CancellationToken ct)
+    public async Task<IQueryable<ExamQuestion>> QueryQuestions(CancellationToken ct)
     {
-        var barred = await candidacy.Courses(ct);
-        return db.ExamQuestions.Where(question => !barred.Contains(question.CourseId));
+        var examinedCourseIds = await candidacy.ListExaminedCourses(ct);
+        return db.ExamQuestions.Where(question => !examinedCourseIds.Contains(question.CourseId));
     }
 
     /// <summary>Why a paper of these parts cannot be drawn from a course's bank; null when it can.</summary>
-    public async Task<Refusal?> Short(string courseId, IReadOnlyList<ExamPart> parts, CancellationToken ct)
+    public async Task<Refusal?> CheckEnoughQuestions(string courseId, IReadOnlyList<ExamPart> parts, CancellationToken ct)
     {
-        var stock = await Stock(courseId, ct);
-        return parts.FirstOrDefault(part => part.Count > stock.GetValueOrDefault(part.Kind)) is { } wanting
+        var stock = await CountByKind(courseId, ct);
+        return parts.FirstOrDefault(part => part.Count > stock.GetValueOrDefault(part.Kind)) is { } shortPart
             ? Refusal.OfField(
                 "exam-bank-short",
                 "parts",
-                $"试卷要{wanting.Count}道{wanting.Kind.InChinese()}，题库里只有{stock.GetValueOrDefault(wanting.Kind)}道。请先补充题库。"
+                $"试卷要{shortPart.Count}道{shortPart.Kind.InChinese()}，题库里只有{stock.GetValueOrDefault(shortPart.Kind)}道。请先补充题库。"
             )
             : null;
     }
 
-    public Task<Dictionary<ExamQuestionKind, int>> Stock(string courseId, CancellationToken ct) =>
+    public Task<Dictionary<ExamQuestionKind, int>> CountByKind(string courseId, CancellationToken ct) =>
         db
             .ExamQuestions.Where(q => q.CourseId == courseId)
             .GroupBy(q => q.Kind)

@@ -10,7 +10,7 @@ internal sealed class ImportQuestions(StaffDb db, Banks banks, LiveSignals live)
     private const string Subject = "课程",
         Kind = "题型",
         Stem = "题干",
-        Together = "全部选项",
+        AllOptions = "全部选项",
         Solution = "答案",
         Explanation = "解析";
 
@@ -49,7 +49,7 @@ internal sealed class ImportQuestions(StaffDb db, Banks banks, LiveSignals live)
             new(
                 Subject,
                 "已开设课程的名称。不填的与上一行相同，所以只写在第一行就可以。",
-                Example: (await Offered(ct)).FirstOrDefault()?.Title ?? "",
+                Example: (await ListOfferedCourses(ct)).FirstOrDefault()?.Title ?? "",
                 Width: 24
             )
             {
@@ -64,7 +64,7 @@ internal sealed class ImportQuestions(StaffDb db, Banks banks, LiveSignals live)
                 (letter, at) =>
                     new TemplateColumn($"选项{letter}", "判断题和案例分析题不填。") { Also = [letter, $"{letter}选项", $"选项{at + 1}", $"答案{letter}"] }
             ),
-            new(Together, "选项写在一格里的填这一列，例如：A.三日 B.五日 C.七日。", Width: 24) { Also = ["选项", "备选项", "备选答案", "选项内容"] },
+            new(AllOptions, "选项写在一格里的填这一列，例如：A.三日 B.五日 C.七日。", Width: 24) { Also = ["选项", "备选项", "备选答案", "选项内容"] },
             new(Solution, "选择题写字母（如A、ABD）、序号或者选项的文字；判断题写对或错；案例分析题写参考答案。", Required: true, Example: "A")
             {
                 Also = ["正确答案", "参考答案", "标准答案"],
@@ -74,31 +74,31 @@ internal sealed class ImportQuestions(StaffDb db, Banks banks, LiveSignals live)
 
     public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
     {
-        var courses = await Offered(ct);
-        var known = (await (await banks.Questions(ct)).AsNoTracking().ToListAsync(ct)).Select(question => question.Likeness()).ToHashSet();
-        var above = new HashSet<string>();
+        var courses = await ListOfferedCourses(ct);
+        var storedKeys = (await (await banks.QueryQuestions(ct)).AsNoTracking().ToListAsync(ct)).Select(question => question.GetDuplicateKey()).ToHashSet();
+        var keysInSheet = new HashSet<string>();
         var course = courses is [var only] ? only : null;
         return row =>
         {
             var cells = new Cells(columns, row);
-            course = cells.Optional(Subject) is { } named ? Named(courses, named) : Named(courses, row.Sheet) ?? course;
+            course = cells.Optional(Subject) is { } named ? FindCourse(courses, named) : FindCourse(courses, row.Sheet) ?? course;
             if (course is null)
-                cells.Fault(Subject, "请在“课程”一列写明本单位已开设课程的全名；以下各行属于同一门课程的，可以不再写。");
-            var (options, solution) = (Options(cells), Written(cells, Solution));
-            if (WrittenAnswers.Meanings(solution, options) is { Count: > 1 } meanings)
-                solution = Settled(cells, solution, meanings, options);
-            var question = KindOf(cells, row, options, solution) is { } kind && course is not null ? ExamQuestion.Of(course, kind, db.Now) : null;
+                cells.AddFault(Subject, "请在“课程”一列写明本单位已开设课程的全名；以下各行属于同一门课程的，可以不再写。");
+            var (options, solution) = (ReadOptions(cells), ReadCell(cells, Solution));
+            if (WrittenAnswers.ListMeanings(solution, options) is { Count: > 1 } meanings)
+                solution = ResolveAmbiguous(cells, solution, meanings, options);
+            var question = ReadKind(cells, row, options, solution) is { } kind && course is not null ? ExamQuestion.Of(course, kind, db.Now) : null;
             if (question is not null)
             {
                 QuestionForm.Fill(question, cells.Text(Stem), options, solution, cells.Text(Explanation), cells.Faults);
                 if (cells.IsGood && question.Kind != ExamQuestionKind.CaseAnalysis)
-                    cells.Stores(Solution, question.Kind == ExamQuestionKind.Judgement ? question.Options[question.Solution[0] - 'A'] : question.Solution);
-                if (known.Contains(question.Likeness()))
-                    cells.Known(Stem, "题库里已经有这道题。");
-                else if (cells.IsGood && !above.Add(question.Likeness()))
-                    cells.Fault(Stem, "本表前面已经有这道题。");
+                    cells.ReportStored(Solution, question.Kind == ExamQuestionKind.Judgement ? question.Options[question.Solution[0] - 'A'] : question.Solution);
+                if (storedKeys.Contains(question.GetDuplicateKey()))
+                    cells.MarkKnown(Stem, "题库里已经有这道题。");
+                else if (cells.IsGood && !keysInSheet.Add(question.GetDuplicateKey()))
+                    cells.AddFault(Stem, "本表前面已经有这道题。");
             }
-            return ValueTask.FromResult(cells.Close(Titles, () =>
+            return ValueTask.FromResult(cells.ToCheckedRow(Titles, () =>
                 {
                     db.Add(question!);
                     return Task.FromResult<AuditRecord?>(null);
@@ -106,59 +106,59 @@ internal sealed class ImportQuestions(StaffDb db, Banks banks, LiveSignals live)
         };
     }
 
-    public Task Taken(CancellationToken ct)
+    public Task OnCompleted(CancellationToken ct)
     {
         live.Raise(KeepQuestions.Topic);
         return Task.CompletedTask;
     }
 
-    private async Task<List<Course>> Offered(CancellationToken ct) =>
-        await (await banks.Courses(ct)).Where(course => course.State == CourseState.Offered).OrderBy(course => course.Division).ToListAsync(ct);
+    private async Task<List<Course>> ListOfferedCourses(CancellationToken ct) =>
+        await (await banks.QueryCourses(ct)).Where(course => course.State == CourseState.Offered).OrderBy(course => course.Division).ToListAsync(ct);
 
-    private static Course? Named(List<Course> courses, string? title) =>
+    private static Course? FindCourse(List<Course> courses, string? title) =>
         title is null ? null : courses.Find(course => UserInput.NameKey(course.Title) == UserInput.NameKey(title));
 
     // 无 may be an option or an answer, but a picture or a failed formula is neither.
-    private static string Written(Cells cells, string title) => cells.Optional(title) ?? cells.AsTyped(title);
+    private static string ReadCell(Cells cells, string title) => cells.Optional(title) ?? cells.AsTyped(title);
 
     // Asks the user which option an ambiguous answer means. The choices contain the options' texts, so the same answer 2 in another question is asked about
     // again.
-    private static string Settled(Cells cells, string solution, List<string> meanings, IReadOnlyList<string> options)
+    private static string ResolveAmbiguous(Cells cells, string solution, List<string> meanings, IReadOnlyList<string> options)
     {
-        var said = meanings.ConvertAll(letters =>
-            string.Join('、', letters.Select(letter => $"{letter}.{WrittenAnswers.Unlettered(options[letter - 'A'], letter - 'A')}"))
+        var choices = meanings.ConvertAll(letters =>
+            string.Join('、', letters.Select(letter => $"{letter}.{WrittenAnswers.StripLetter(options[letter - 'A'], letter - 'A')}"))
         );
-        var chosen = cells.Doubt(Solution, solution, said, "既是一个选项的内容，又是另一个选项的序号。");
-        return meanings[Math.Max(0, said.IndexOf(chosen ?? ""))];
+        var chosen = cells.AskMeaning(Solution, solution, choices, "既是一个选项的内容，又是另一个选项的序号。");
+        return meanings[Math.Max(0, choices.IndexOf(chosen ?? ""))];
     }
 
     // 无 and / after the last option are only fillers, unless the answer refers to them.
-    private static IReadOnlyList<string> Options(Cells cells)
+    private static IReadOnlyList<string> ReadOptions(Cells cells)
     {
-        var options = Letters.Select(letter => Written(cells, $"选项{letter}")).ToList();
-        var last = options.FindLastIndex(option => UserInput.Filled(option).Length > 0);
+        var options = Letters.Select(letter => ReadCell(cells, $"选项{letter}")).ToList();
+        var last = options.FindLastIndex(option => UserInput.TextOrEmpty(option).Length > 0);
         if (last < 0)
-            return WrittenAnswers.Parted(cells.Text(Together));
-        var named = WrittenAnswers.Letters(cells.AsTyped(Solution)) is [.., var letter] && letter - 'A' < options.Count ? letter - 'A' : 0;
-        return options[..(Math.Max(last, named) + 1)];
+            return WrittenAnswers.SplitOptions(cells.Text(AllOptions));
+        var answerIndex = WrittenAnswers.ReadLetters(cells.AsTyped(Solution)) is [.., var letter] && letter - 'A' < options.Count ? letter - 'A' : 0;
+        return options[..(Math.Max(last, answerIndex) + 1)];
     }
 
-    private static ExamQuestionKind? KindOf(Cells cells, ImportRow row, IReadOnlyList<string> options, string solution)
+    private static ExamQuestionKind? ReadKind(Cells cells, ImportRow row, IReadOnlyList<string> options, string solution)
     {
         var typed = cells.Text(Kind);
         if (typed is not ("" or "选择题" or "选择"))
             return cells.Choice(Kind, KindWords, null);
         var sheet = typed.Length == 0 ? row.Sheet ?? "" : "";
         ExamQuestionKind? kind =
-            Kinds.Where(each => each.Words.Any(word => UserInput.Mention(sheet, word) >= 0)).ToList() is [var named] ? named.Kind
-            : options.Count > 0 && (WrittenAnswers.Meanings(solution, options).FirstOrDefault() ?? WrittenAnswers.Letters(solution)) is { } letters
+            Kinds.Where(each => each.Words.Any(word => UserInput.FindMention(sheet, word) >= 0)).ToList() is [var named] ? named.Kind
+            : options.Count > 0 && (WrittenAnswers.ListMeanings(solution, options).FirstOrDefault() ?? WrittenAnswers.ReadLetters(solution)) is { } letters
                 ? (letters.Length > 1 ? ExamQuestionKind.MultipleChoice : ExamQuestionKind.SingleChoice)
-            : WrittenAnswers.Truth(solution) is not null ? ExamQuestionKind.Judgement
+            : WrittenAnswers.ReadTruth(solution) is not null ? ExamQuestionKind.Judgement
             : null;
         if (kind is { } found)
-            cells.Stores(Kind, found.InChinese(), "按工作表的名称或者答案判断。");
+            cells.ReportStored(Kind, found.InChinese(), "按工作表的名称或者答案判断。");
         else
-            cells.Fault(Kind, "请写明题型：单选题、多选题、判断题或案例分析题。");
+            cells.AddFault(Kind, "请写明题型：单选题、多选题、判断题或案例分析题。");
         return kind;
     }
 }

@@ -9,22 +9,22 @@ internal readonly record struct Attempt(double Total, double Earned);
 internal static class ItemMeasures
 {
     /// <summary>With fewer attempts each of the two groups would be five people or less.</summary>
-    public const int Min = 20;
+    public const int MinAttempts = 20;
 
     private const double GroupShare = 0.27;
 
     /// <summary>The mean share of the question's points that was earned: the higher, the easier.</summary>
-    public static double? Difficulty(IReadOnlyList<Attempt> attempts) => attempts.Count < Min ? null : attempts.Average(each => each.Earned);
+    public static double? MeasureDifficulty(IReadOnlyList<Attempt> attempts) => attempts.Count < MinAttempts ? null : attempts.Average(each => each.Earned);
 
     /// <summary>The difficulty among the best 27 % minus that among the worst. Examinees who tie with the last of a group are included, so the order does not
     /// matter.</summary>
-    public static double? Discrimination(IReadOnlyList<Attempt> attempts)
+    public static double? MeasureDiscrimination(IReadOnlyList<Attempt> attempts)
     {
-        if (attempts.Count < Min)
+        if (attempts.Count < MinAttempts)
             return null;
         var totals = attempts.Select(each => each.Total).Order().ToList();
-        var group = (int)Math.Ceiling(totals.Count * GroupShare - 1e-9);
-        return attempts.Where(each => each.Total >= totals[^group]).Average(each => each.Earned)
-            - attempts.Where(each => each.Total <= totals[group - 1]).Average(each => each.Earned);
+        var groupSize = (int)Math.Ceiling(totals.Count * GroupShare - 1e-9);
+        return attempts.Where(each => each.Total >= totals[^groupSize]).Average(each => each.Earned)
+            - attempts.Where(each => each.Total <= totals[groupSize - 1]).Average(each => each.Earned);
     }
 }

@@ -22,14 +22,14 @@ internal static class KeepQuestions
 
     internal sealed record Entered(string Id);
 
-    public static async Task<Outcome<Entered>> Enter(Entry request, StaffDb db, Banks banks, LiveSignals live, CancellationToken ct)
+    public static async Task<Outcome<Entered>> Add(Entry request, StaffDb db, Banks banks, LiveSignals live, CancellationToken ct)
     {
-        if (await (await banks.Courses(ct)).FirstOrDefaultAsync(course => course.Id == request.CourseId, ct) is not { } course)
+        if (await (await banks.QueryCourses(ct)).FirstOrDefaultAsync(course => course.Id == request.CourseId, ct) is not { } course)
             return Refusal.OfField("exam-course", "courseId", "请选择本单位开设的课程。");
         var question = ExamQuestion.Of(course, request.Kind, db.Now);
         List<Refusal> faults = [];
         QuestionForm.Fill(question, request.Stem, request.Options, request.Solution, request.Explanation, faults);
-        if (await Unfit(question, faults, db, ct) is { } why)
+        if (await ValidateQuestion(question, faults, db, ct) is { } why)
             return why;
         db.Add(question);
         await db.Commit(new AuditRecord($"{Type}.enter", Type, question.Id, $"{course.Title} 录入{question.Kind.InChinese()}"), ct);
@@ -46,12 +46,12 @@ internal static class KeepQuestions
         CancellationToken ct
     )
     {
-        if (await (await banks.Questions(ct)).FirstOrDefaultAsync(each => each.Id == id, ct) is not { } question)
+        if (await (await banks.QueryQuestions(ct)).FirstOrDefaultAsync(each => each.Id == id, ct) is not { } question)
             return Refusal.NotFound;
         db.ExpectVersion(question, request.Version);
         List<Refusal> faults = [];
         QuestionForm.Fill(question, request.Stem, request.Options, request.Solution, request.Explanation, faults);
-        if (await Unfit(question, faults, db, ct) is { } why)
+        if (await ValidateQuestion(question, faults, db, ct) is { } why)
             return why;
         await db.Commit(new AuditRecord($"{Type}.correct", Type, id, $"修改{question.Kind.InChinese()}"), ct);
         live.Raise(Topic);
@@ -60,29 +60,29 @@ internal static class KeepQuestions
 
     public static async Task<Refusal?> Remove(string id, StaffDb db, Banks banks, LiveSignals live, CancellationToken ct)
     {
-        if (await (await banks.Questions(ct)).FirstOrDefaultAsync(each => each.Id == id, ct) is not { } question)
+        if (await (await banks.QueryQuestions(ct)).FirstOrDefaultAsync(each => each.Id == id, ct) is not { } question)
             return Refusal.NotFound;
-        var stock = (await banks.Stock(question.CourseId, ct))[question.Kind];
-        var open = await db.Exams.AsNoTracking().Where(exam => exam.CourseId == question.CourseId && exam.State == ExamState.Open).ToListAsync(ct);
-        if (open.Find(exam => exam.Parts.Any(part => part.Kind == question.Kind && part.Count >= stock)) is { } needing)
+        var stock = (await banks.CountByKind(question.CourseId, ct))[question.Kind];
+        var openExams = await db.Exams.AsNoTracking().Where(exam => exam.CourseId == question.CourseId && exam.State == ExamState.Open).ToListAsync(ct);
+        if (openExams.Find(exam => exam.Parts.Any(part => part.Kind == question.Kind && part.Count >= stock)) is { } affectedExam)
             return Refusal
-                .Of("exam-question-needed", $"删除后，“{needing.Title}”就抽不够{question.Kind.InChinese()}了。请先补充一道，或者等考试结束。");
+                .Of("exam-question-needed", $"删除后，“{affectedExam.Title}”就抽不够{question.Kind.InChinese()}了。请先补充一道，或者等考试结束。");
         db.Remove(question);
         await db.Commit(new AuditRecord($"{Type}.remove", Type, id, $"删除{question.Kind.InChinese()}"), ct);
         live.Raise(Topic);
         return null;
     }
 
-    private static async Task<Refusal?> Unfit(ExamQuestion question, List<Refusal> faults, StaffDb db, CancellationToken ct)
+    private static async Task<Refusal?> ValidateQuestion(ExamQuestion question, List<Refusal> faults, StaffDb db, CancellationToken ct)
     {
         if (faults.Join() is { } refusal)
             return refusal;
-        await db.ClaimUnique(["exam question", question.Likeness()], ct);
+        await db.ClaimUnique(["exam question", question.GetDuplicateKey()], ct);
         var others = await db
             .ExamQuestions.AsNoTracking()
             .Where(q => q.CourseId == question.CourseId && q.Kind == question.Kind && q.Id != question.Id)
             .ToListAsync(ct);
-        return others.Select(other => other.Likeness()).Contains(question.Likeness())
+        return others.Select(other => other.GetDuplicateKey()).Contains(question.GetDuplicateKey())
             ? Refusal.OfField("exam-question-twice", "stem", "题库里已经有这道题。")
             : null;
     }

@@ -22,10 +22,10 @@ internal static class ListExamQuestions
         "题库",
         Permission.RunTraining,
         ($"{KeepQuestions.Type}.export", KeepQuestions.Type, "list"),
-        Found
+        QueryQuestions
     )
     {
-        ToRows = Dress,
+        ToRows = BuildRows,
         Topic = "exam-questions",
         Texts = [q => q.Stem],
         County = q => q.Division,
@@ -42,10 +42,10 @@ internal static class ListExamQuestions
 
     public static void Map(RouteGroupBuilder questions) => Definition.Map<Filter>(questions);
 
-    private static async Task<IQueryable<ExamQuestion>> Found(Filter filter, Banks banks, CancellationToken ct) =>
-        (await banks.Questions(ct)).AsNoTracking().WhereEquals(q => q.CourseId, filter.CourseId);
+    private static async Task<IQueryable<ExamQuestion>> QueryQuestions(Filter filter, Banks banks, CancellationToken ct) =>
+        (await banks.QueryQuestions(ct)).AsNoTracking().WhereEquals(q => q.CourseId, filter.CourseId);
 
-    private static async Task<List<Row>> Dress(List<ExamQuestion> questions, StaffDb db, CancellationToken ct)
+    private static async Task<List<Row>> BuildRows(List<ExamQuestion> questions, StaffDb db, CancellationToken ct)
     {
         var courses = await db.Courses.Select(c => new { c.Id, c.Title }).ToDictionaryAsync(c => c.Id, c => c.Title, ct);
         return questions.ConvertAll(q => new Row(

@@ -12,13 +12,13 @@ internal static class QuestionForm
     {
         question.Stem = FormFields.ReadText<ExamQuestion>(nameof(question.Stem), stem, faults);
         question.Explanation = FormFields.ReadText<ExamQuestion>(nameof(question.Explanation), explanation, faults);
-        List<string> given =
+        List<string> cleanOptions =
         [
             .. options.Select(
-                (option, at) => FormFields.ReadText(Option, "options", UserInput.Line(WrittenAnswers.Unlettered(UserInput.Text(Untabbed(option)), at)), faults)
+                (option, at) => FormFields.ReadText(Option, "options", UserInput.Line(WrittenAnswers.StripLetter(UserInput.Text(ReplaceTabs(option)), at)), faults)
             ),
         ];
-        given = given[..(given.FindLastIndex(option => option.Length > 0) + 1)];
+        cleanOptions = cleanOptions[..(cleanOptions.FindLastIndex(option => option.Length > 0) + 1)];
         if (UserInput.Text(solution).Length == 0)
         {
             faults.Add("solution", question.Kind == ExamQuestionKind.CaseAnalysis ? "请填写参考答案，阅卷人据此给分。" : "请填写答案。");
@@ -27,25 +27,25 @@ internal static class QuestionForm
         (question.Options, question.Solution) = question.Kind switch
         {
             ExamQuestionKind.CaseAnalysis => ([], FormFields.ReadText(ModelAnswer, "solution", solution, faults)),
-            ExamQuestionKind.Judgement => (WrittenAnswers.TrueOrFalse, Judged(given, solution, faults)),
-            _ => (given, Chosen(question.Kind, given, solution, faults)),
+            ExamQuestionKind.Judgement => (WrittenAnswers.TrueOrFalse, ReadJudgementAnswer(cleanOptions, solution, faults)),
+            _ => (cleanOptions, ReadChoiceAnswer(question.Kind, cleanOptions, solution, faults)),
         };
     }
 
     // A table may have 错误 as its option A, so a letter is read through the option that it names.
-    private static string Judged(List<string> options, string solution, List<Refusal> faults)
+    private static string ReadJudgementAnswer(List<string> options, string solution, List<Refusal> faults)
     {
         var offered = options.Count == 0 ? WrittenAnswers.TrueOrFalse : options;
-        var word = WrittenAnswers.Meanings(solution, offered) is [[var letter and ('A' or 'B')]] ? offered[letter - 'A'] : solution;
-        if (WrittenAnswers.Truth(word) is { } truth)
+        var word = WrittenAnswers.ListMeanings(solution, offered) is [[var letter and ('A' or 'B')]] ? offered[letter - 'A'] : solution;
+        if (WrittenAnswers.ReadTruth(word) is { } truth)
             return truth ? "A" : "B";
         faults.Add("solution", $"判断题的答案“{solution}”认不出，请写对或错。");
         return "";
     }
 
-    private static string Chosen(ExamQuestionKind kind, List<string> options, string solution, List<Refusal> faults)
+    private static string ReadChoiceAnswer(ExamQuestionKind kind, List<string> options, string solution, List<Refusal> faults)
     {
-        var letters = WrittenAnswers.Meanings(solution, options) is [var meant] ? meant : WrittenAnswers.Letters(solution);
+        var letters = WrittenAnswers.ListMeanings(solution, options) is [var onlyMeaning] ? onlyMeaning : WrittenAnswers.ReadLetters(solution);
         if (options.Count is < 2 or > MaxOptions)
             faults.Add("options", $"选择题应有2到{MaxOptions}个选项，现有{options.Count}个。");
         else if (options.IndexOf("") is >= 0 and var gap)
@@ -62,5 +62,5 @@ internal static class QuestionForm
     }
 
     // Text pasted from a document brings its tabs along.
-    private static string Untabbed(string? text) => (text ?? "").Replace('\t', ' ');
+    private static string ReplaceTabs(string? text) => (text ?? "").Replace('\t', ' ');
 }

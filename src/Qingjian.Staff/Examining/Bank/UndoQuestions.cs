@@ -7,7 +7,7 @@ namespace Qingjian.Staff.Examining.Bank;
 /// <summary>A question stays once a paper has drawn it, and while an open examination needs it.</summary>
 internal sealed class UndoQuestions(StaffDb db, Banks banks) : UndoRule
 {
-    private readonly Dictionary<string, HashSet<string>> drawn = [];
+    private readonly Dictionary<string, HashSet<string>> drawnIdsByCourse = [];
 
     public override string Table => "staff_exam_question";
 
@@ -16,37 +16,37 @@ internal sealed class UndoQuestions(StaffDb db, Banks banks) : UndoRule
 
     public override string PathOf(ImportedRecord record) => $"/exam-questions?courseId={record.As<ExamQuestion>().CourseId}";
 
-    public override async Task Hold(IReadOnlyList<ImportedRecord> records, CancellationToken ct)
+    public override async Task KeepNeededRecords(IReadOnlyList<ImportedRecord> records, CancellationToken ct)
     {
-        var kept = await (await banks.Courses(ct)).Select(course => course.Id).ToListAsync(ct);
+        var managedCourseIds = await (await banks.QueryCourses(ct)).Select(course => course.Id).ToListAsync(ct);
         foreach (var ofCourse in records.GroupBy(each => each.As<ExamQuestion>().CourseId))
         {
-            var (course, stock) = (ofCourse.Key, await banks.Stock(ofCourse.Key, ct));
+            var (course, stock) = (ofCourse.Key, await banks.CountByKind(ofCourse.Key, ct));
             // A preview has marked the questions of later rows as deleted, but the database still counts them.
-            foreach (var going in db.ChangeTracker.Entries<ExamQuestion>().Where(each => each.State == EntityState.Deleted && each.Entity.CourseId == course))
-                stock[going.Entity.Kind]--;
-            var open = await db.Exams.AsNoTracking().Where(exam => exam.CourseId == course && exam.State == ExamState.Open).ToListAsync(ct);
-            var sat = await Drawn(course, ct);
+            foreach (var deleted in db.ChangeTracker.Entries<ExamQuestion>().Where(each => each.State == EntityState.Deleted && each.Entity.CourseId == course))
+                stock[deleted.Entity.Kind]--;
+            var openExams = await db.Exams.AsNoTracking().Where(exam => exam.CourseId == course && exam.State == ExamState.Open).ToListAsync(ct);
+            var drawnIds = await LoadDrawnIds(course, ct);
             foreach (var (record, question) in ofCourse.Select(each => (each, each.As<ExamQuestion>())))
-                if (!kept.Contains(course))
-                    record.Stays("您现在不能管理这门课程的题库，请其他人员撤销。");
-                else if (sat.Contains(question.Id))
-                    record.Stays("已经有试卷抽到这道题；题目有误的请在题库里修改或者删除。");
-                else if (open.Find(exam => exam.Parts.Any(part => part.Kind == question.Kind && part.Count >= stock[question.Kind])) is { } needing)
-                    record.Stays($"删除后，“{needing.Title}”就抽不够题了。请先补充题目，或者等考试结束，再撤销一次。", $"/exams/{needing.Id}");
+                if (!managedCourseIds.Contains(course))
+                    record.Keep("您现在不能管理这门课程的题库，请其他人员撤销。");
+                else if (drawnIds.Contains(question.Id))
+                    record.Keep("已经有试卷抽到这道题；题目有误的请在题库里修改或者删除。");
+                else if (openExams.Find(exam => exam.Parts.Any(part => part.Kind == question.Kind && part.Count >= stock[question.Kind])) is { } affectedExam)
+                    record.Keep($"删除后，“{affectedExam.Title}”就抽不够题了。请先补充题目，或者等考试结束，再撤销一次。", $"/exams/{affectedExam.Id}");
                 else
                     stock[question.Kind]--;
         }
     }
 
-    private async Task<HashSet<string>> Drawn(string course, CancellationToken ct)
+    private async Task<HashSet<string>> LoadDrawnIds(string course, CancellationToken ct)
     {
-        if (drawn.TryGetValue(course, out var known))
-            return known;
+        if (drawnIdsByCourse.TryGetValue(course, out var cachedIds))
+            return cachedIds;
         HashSet<string> ids = [];
         var sittings = db.Set<Sitting>().IgnoreQueryFilters().AsNoTracking().Where(sitting => sitting.CourseId == course);
         await foreach (var sitting in sittings.AsAsyncEnumerable().WithCancellation(ct))
             ids.UnionWith(sitting.Questions.Select(question => question.QuestionId));
-        return drawn[course] = ids;
+        return drawnIdsByCourse[course] = ids;
     }
 }

@@ -20,7 +20,7 @@ internal sealed class Candidacy(StaffDb db)
     public async Task<Refusal?> Guard(Exam exam, CancellationToken ct)
     {
         var (caller, person) = (db.Caller, db.Caller.PersonId);
-        if (exam.SetById == person || Centre.IsOf(exam.Division, caller))
+        if (exam.SetById == person || Centre.IsRunBy(exam.Division, caller))
             return Refusal.Of("exam-knows-bank", "您可以查看这次考试的题库，所以不能参加；请参加上级组织的考试。");
         if (!Centre.Serves(exam.Division, caller))
             return Refusal.Of("exam-area", "这次考试只面向组织单位辖区内的人员。");
@@ -37,24 +37,24 @@ internal sealed class Candidacy(StaffDb db)
     }
 
     /// <summary>The examinations that have not closed, and that he has begun or may sit.</summary>
-    public async Task<List<(Exam Exam, bool Begun)>> Facing(CancellationToken ct)
+    public async Task<List<(Exam Exam, bool Begun)>> ListOpenExams(CancellationToken ct)
     {
-        var (area, own) = (NameList.Of([db.Caller.DivisionCode]), Sittings);
-        var open = await db
+        var (area, ownSittings) = (NameList.Of([db.Caller.DivisionCode]), Sittings);
+        var openExams = await db
             .Exams.IgnoreQueryFilters()
             .AsNoTracking()
             .Where(exam => exam.State == ExamState.Open)
             .OrderBy(exam => exam.ClosesAt)
-            .Select(exam => new { Exam = exam, Begun = own.Any(sitting => sitting.ExamId == exam.Id) })
+            .Select(exam => new { Exam = exam, Begun = ownSittings.Any(sitting => sitting.ExamId == exam.Id) })
             .Where(each => each.Begun || each.Exam.Guests.Contains(area))
             .ToListAsync(ct);
-        List<(Exam, bool)> facing = [];
-        foreach (var each in open)
+        List<(Exam, bool)> callerExams = [];
+        foreach (var each in openExams)
             if (each.Begun || await Guard(each.Exam, ct) is null)
-                facing.Add((each.Exam, each.Begun));
-        return facing;
+                callerExams.Add((each.Exam, each.Begun));
+        return callerExams;
     }
 
     /// <summary>The courses of the caller's open examinations. No page may show the caller their solutions.</summary>
-    public async Task<List<string>> Courses(CancellationToken ct) => (await Facing(ct)).ConvertAll(each => each.Exam.CourseId);
+    public async Task<List<string>> ListExaminedCourses(CancellationToken ct) => (await ListOpenExams(ct)).ConvertAll(each => each.Exam.CourseId);
 }

@@ -20,7 +20,7 @@ internal sealed record ExamAward(string Title, QualificationKind Kind, Tier Tier
 {
     /// <summary>The last valid day: the day before the same date after the valid months, or the month's last day where it lacks that date. Null if the award
     /// never expires.</summary>
-    public DateOnly? LastDay(DateOnly first) =>
+    public DateOnly? GetLastValidDay(DateOnly first) =>
         ValidMonths is { } months && first.AddMonths(months) is var then ? then.AddDays(then.Day < first.Day ? 0 : -1) : null;
 }
 
@@ -56,7 +56,7 @@ internal sealed class Exam : IStateful<ExamState>, IShared
 
     public InboxSummary DescribeForInbox() => new("exam", "考试", Title, Award.Title, State.InChinese(), $"/exams/{Id}");
 
-    public static Refusal? UnfitTimes(DateTimeOffset opensAt, DateTimeOffset closesAt, int minutes, DateTimeOffset now) =>
+    public static Refusal? CheckTimes(DateTimeOffset opensAt, DateTimeOffset closesAt, int minutes, DateTimeOffset now) =>
         (closesAt - (opensAt > now ? opensAt : now)).TotalMinutes < minutes - 1 || closesAt <= now || closesAt <= opensAt
             ? Refusal.OfField("exam-time", "closesAt", $"从开考（已经过了的从现在）到截止，应留足答题用的{minutes}分钟。")
             : null;

@@ -12,7 +12,7 @@ internal sealed class ExamInbox(StaffDb db, Candidacy candidacy) : IInboxSource
     {
         if (box != InboxBox.Todo || !db.Caller.May(Permission.ReadPeople))
             return InboxSlice.Empty;
-        var waiting = (await candidacy.Facing(ct)).Where(each => !each.Begun).Select(each => each.Exam).ToList();
+        var waiting = (await candidacy.ListOpenExams(ct)).Where(each => !each.Begun).Select(each => each.Exam).ToList();
         return new(
             [
                 .. waiting

@@ -29,6 +29,6 @@ internal static class ListExams
         ["passScore"] = new("合格线"),
     };
 
-    public static async Task<Ok<List<Row>>> OfSession(string id, StaffDb db, CancellationToken ct) =>
+    public static async Task<Ok<List<Row>>> ListForSession(string id, StaffDb db, CancellationToken ct) =>
         TypedResults.Ok(await db.Exams.Where(e => e.SessionId == id).OrderBy(e => e.OpensAt).Select(Definition.View).ToListAsync(ct));
 }

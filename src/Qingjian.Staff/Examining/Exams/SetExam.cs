@@ -32,7 +32,7 @@ internal static class SetExam
         CancellationToken ct
     )
     {
-        if (await (await banks.Courses(ct)).FirstOrDefaultAsync(c => c.Id == request.CourseId && c.State == CourseState.Offered, ct) is not { } course)
+        if (await (await banks.QueryCourses(ct)).FirstOrDefaultAsync(c => c.Id == request.CourseId && c.State == CourseState.Offered, ct) is not { } course)
             return Refusal.OfField("exam-course", "courseId", "请选择本单位正在开设的课程。");
         if (
             request.SessionId is { } session
@@ -43,9 +43,9 @@ internal static class SetExam
         if (
             (
                 FormFields.Validate(request)
-                ?? Unfit(request, parts)
-                ?? Exam.UnfitTimes(request.OpensAt, request.ClosesAt, request.Minutes, db.Now)
-                ?? await banks.Short(course.Id, parts, ct)
+                ?? ValidateRules(request, parts)
+                ?? Exam.CheckTimes(request.OpensAt, request.ClosesAt, request.Minutes, db.Now)
+                ?? await banks.CheckEnoughQuestions(course.Id, parts, ct)
             ) is
             { } why
         )
@@ -62,7 +62,7 @@ internal static class SetExam
             SessionId = request.SessionId,
             FirstId = id,
             Parts = parts,
-            FullScore = Full(parts),
+            FullScore = SumPoints(parts),
             PassScore = request.PassScore,
             Minutes = request.Minutes,
             OpensAt = request.OpensAt,
@@ -84,9 +84,9 @@ internal static class SetExam
         return new Published(id);
     }
 
-    private static double Full(List<ExamPart> parts) => parts.Sum(part => part.Count * part.Points);
+    private static double SumPoints(List<ExamPart> parts) => parts.Sum(part => part.Count * part.Points);
 
-    private static Refusal? Unfit(Request request, List<ExamPart> parts) =>
+    private static Refusal? ValidateRules(Request request, List<ExamPart> parts) =>
         parts.Count == 0
         || parts.DistinctBy(part => part.Kind).Count() < parts.Count
         || parts.Exists(part => part.Count < 0)
@@ -94,7 +94,7 @@ internal static class SetExam
             ? Refusal.OfField("exam-parts", "parts", $"请填写各题型的题数，一份试卷共1到{MaxQuestions}道题。")
         : parts.Exists(part => part.Points is <= 0 or > 100 || !SatQuestion.IsInHalves(part.Points))
             ? Refusal.OfField("exam-points", "parts", "每题分值应在0.5到100之间，以0.5分为单位。")
-        : request.PassScore <= 0 || request.PassScore > Full(parts) ? Refusal.OfField("exam-pass", "passScore", $"合格线应大于0，不超过满分{Full(parts)}分。")
+        : request.PassScore <= 0 || request.PassScore > SumPoints(parts) ? Refusal.OfField("exam-pass", "passScore", $"合格线应大于0，不超过满分{SumPoints(parts)}分。")
         : request.Minutes is < 1 or > MaxMinutes ? Refusal.OfField("exam-minutes", "minutes", $"答题时间应在1到{MaxMinutes}分钟之间。")
         : null;
 }

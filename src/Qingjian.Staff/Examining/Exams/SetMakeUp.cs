@@ -18,16 +18,16 @@ internal sealed class SetMakeUp(StaffDb db, Banks banks) : EntityAction<Exam, Se
 
     public override async Task<Refusal?> Execute(Exam entity, Request request, UnitOfWork work)
     {
-        if ((Exam.UnfitTimes(request.OpensAt, request.ClosesAt, entity.Minutes, work.Now) ?? await banks.Short(entity.CourseId, entity.Parts, work.Cancellation)) is { } why)
+        if ((Exam.CheckTimes(request.OpensAt, request.ClosesAt, entity.Minutes, work.Now) ?? await banks.CheckEnoughQuestions(entity.CourseId, entity.Parts, work.Cancellation)) is { } why)
             return why;
-        var earlier = await db.Exams.Where(each => each.FirstId == entity.FirstId).Select(each => new { each.Id, each.Title }).ToListAsync(work.Cancellation);
-        var first = earlier.Single(each => each.Id == entity.FirstId).Title;
-        var next = new Exam
+        var earlierExams = await db.Exams.Where(each => each.FirstId == entity.FirstId).Select(each => new { each.Id, each.Title }).ToListAsync(work.Cancellation);
+        var originalTitle = earlierExams.Single(each => each.Id == entity.FirstId).Title;
+        var makeUp = new Exam
         {
             Id = NewId.Make(),
             Division = entity.Division,
             Guests = entity.Guests,
-            Title = earlier.Count == 1 ? $"{first}（补考）" : $"{first}（第{earlier.Count}次补考）",
+            Title = earlierExams.Count == 1 ? $"{originalTitle}（补考）" : $"{originalTitle}（第{earlierExams.Count}次补考）",
             CourseId = entity.CourseId,
             Award = entity.Award,
             SessionId = entity.SessionId,
@@ -40,8 +40,8 @@ internal sealed class SetMakeUp(StaffDb db, Banks banks) : EntityAction<Exam, Se
             ClosesAt = request.ClosesAt,
             SetById = work.Caller.PersonId,
         };
-        entity.MakeUpId = next.Id;
-        work.Create(next, "set", "发布补考").LinkTo($"/exams/{next.Id}");
+        entity.MakeUpId = makeUp.Id;
+        work.Create(makeUp, "set", "发布补考").LinkTo($"/exams/{makeUp.Id}");
         return null;
     }
 }

@@ -47,7 +47,7 @@ internal static class ShowOwnTraining
         var sessions = db.TrainingSessions.Where(s => s.TrainerId == person || db.Enrolments.Any(each => each.SessionId == s.Id && each.PersonId == person));
         return TypedResults.Ok(
             new View(
-                [.. (await candidacy.Facing(ct)).Where(each => !each.Begun).Select(each => AsRow(each.Exam))],
+                [.. (await candidacy.ListOpenExams(ct)).Where(each => !each.Begun).Select(each => AsRow(each.Exam))],
                 await sessions.OrderByDescending(s => s.StartsAt).Select(ListTrainingSessions.Definition.View).ToListAsync(ct),
                 await candidacy.Sittings.OrderByDescending(s => s.BegunAt).Select(AsResult).ToListAsync(ct)
             )
@@ -55,21 +55,21 @@ internal static class ShowOwnTraining
     }
 
     /// <summary>A person's results for the person's page, in whichever post the examinations were sat.</summary>
-    public static async Task<Outcome<Record>> OfPerson(string id, StaffDb db, IPersonnel personnel, CancellationToken ct)
+    public static async Task<Outcome<Record>> ListPersonResults(string id, StaffDb db, IPersonnel personnel, CancellationToken ct)
     {
         if (await personnel.Find(id, ct) is null)
             return Refusal.NotFound;
-        var shown = db.Caller.Is(id) || db.Caller.May(Permission.KeepStaffFiles) || db.Caller.May(Permission.RunTraining);
+        var maySeeResults = db.Caller.Is(id) || db.Caller.May(Permission.KeepStaffFiles) || db.Caller.May(Permission.RunTraining);
         var sittings = db.Sittings.IgnoreQueryFilters().Where(s => s.PersonId == id).OrderByDescending(s => s.BegunAt);
-        return new Record(shown ? await sittings.Select(AsResult).ToListAsync(ct) : null);
+        return new Record(maySeeResults ? await sittings.Select(AsResult).ToListAsync(ct) : null);
     }
 
-    public static async Task<Outcome<Chance>> InExam([ById<StaffDb>] Exam exam, StaffDb db, Candidacy candidacy, CancellationToken ct)
+    public static async Task<Outcome<Chance>> ShowOwnStatus([ById<StaffDb>] Exam exam, StaffDb db, Candidacy candidacy, CancellationToken ct)
     {
-        if (await candidacy.Sittings.Where(s => s.ExamId == exam.Id).Select(AsResult).FirstOrDefaultAsync(ct) is { } sat)
-            return new Chance(null, null, sat);
-        var (barred, now) = (await candidacy.Guard(exam, ct), db.Now);
-        var waits = barred is null && exam.State == ExamState.Open && now < exam.OpensAt;
-        return new Chance((barred ?? BeginSitting.NotNow(exam, now))?.Message, waits ? (exam.OpensAt - now).TotalMilliseconds : null, null);
+        if (await candidacy.Sittings.Where(s => s.ExamId == exam.Id).Select(AsResult).FirstOrDefaultAsync(ct) is { } result)
+            return new Chance(null, null, result);
+        var (refusal, now) = (await candidacy.Guard(exam, ct), db.Now);
+        var isBeforeOpening = refusal is null && exam.State == ExamState.Open && now < exam.OpensAt;
+        return new Chance((refusal ?? BeginSitting.CheckOpen(exam, now))?.Message, isBeforeOpening ? (exam.OpensAt - now).TotalMilliseconds : null, null);
     }
 }

@@ -27,12 +27,12 @@ internal static class ShowResults
                             $"{path}&state={state.ToString().ToLowerInvariant()}"
                         )),
                 ],
-                [.. Enumerable.Range(0, 10).Select(Tenth)],
+                [.. Enumerable.Range(0, 10).Select(BuildTenthFigure)],
                 sat.Average(s => s.Score),
-                Centre.IsOf(exam.Division, db.Caller)
+                Centre.IsRunBy(exam.Division, db.Caller)
             );
 
-        Figure Tenth(int at)
+        Figure BuildTenthFigure(int at)
         {
             var (min, below) = (exam.FullScore * at / 10, exam.FullScore * (at + 1) / 10);
             var count = sat.Count(s => s.Score * 10 >= exam.FullScore * at && (at == 9 || s.Score * 10 < exam.FullScore * (at + 1)));

@@ -11,7 +11,7 @@ internal sealed class AnswerWriter(MainDatabase store) : IDisposable
     private const int MaxAtOnce = 200;
 
     // In a cluster each transaction takes this lock in shared mode, so that the program collecting a paper can wait for the other programs' writes.
-    private const string Writing = "hashtextextended('answers', 1)";
+    private const string LockKeySql = "hashtextextended('answers', 1)";
 
     private const string Upsert = """
         INSERT INTO staff_draft_answer (sitting_id, place, text, turn)
@@ -21,46 +21,46 @@ internal sealed class AnswerWriter(MainDatabase store) : IDisposable
           turn = CASE WHEN excluded.turn < staff_draft_answer.turn THEN staff_draft_answer.turn ELSE excluded.turn END
         """;
 
-    private sealed record Waiting(DraftAnswer Answer, string PersonId, DateTimeOffset At, TaskCompletionSource<bool> Saved);
+    private sealed record PendingAnswer(DraftAnswer Answer, string PersonId, DateTimeOffset At, TaskCompletionSource<bool> Saved);
 
-    private readonly ConcurrentQueue<Waiting> line = new();
-    private readonly SemaphoreSlim pen = new(1);
+    private readonly ConcurrentQueue<PendingAnswer> queue = new();
+    private readonly SemaphoreSlim writeLock = new(1);
 
     /// <summary>Saves an answer; false when the person has no such question in an open sitting at that instant.</summary>
     public async Task<bool> Save(DraftAnswer answer, string personId, DateTimeOffset at)
     {
-        var mine = new Waiting(answer, personId, at, new(TaskCreationOptions.RunContinuationsAsynchronously));
-        line.Enqueue(mine);
-        await pen.WaitAsync();
+        var pending = new PendingAnswer(answer, personId, at, new(TaskCreationOptions.RunContinuationsAsynchronously));
+        queue.Enqueue(pending);
+        await writeLock.WaitAsync();
         try
         {
-            while (!mine.Saved.Task.IsCompleted)
-                await WriteSome();
+            while (!pending.Saved.Task.IsCompleted)
+                await WriteNextBatch();
         }
         finally
         {
-            pen.Release();
+            writeLock.Release();
         }
-        return await mine.Saved.Task;
+        return await pending.Saved.Task;
     }
 
     /// <summary>Returns once the pending answers are written.</summary>
     public async Task Flush()
     {
-        await pen.WaitAsync();
-        pen.Release();
+        await writeLock.WaitAsync();
+        writeLock.Release();
         if (!store.Shared)
             return;
-        await using var others = store.Postgres.CreateCommand($"SELECT pg_advisory_xact_lock({Writing})");
-        await others.ExecuteNonQueryAsync();
+        await using var command = store.Postgres.CreateCommand($"SELECT pg_advisory_xact_lock({LockKeySql})");
+        await command.ExecuteNonQueryAsync();
     }
 
-    public void Dispose() => pen.Dispose();
+    public void Dispose() => writeLock.Dispose();
 
-    private async Task WriteSome()
+    private async Task WriteNextBatch()
     {
-        List<Waiting> batch = [];
-        while (batch.Count < MaxAtOnce && line.TryDequeue(out var next))
+        List<PendingAnswer> batch = [];
+        while (batch.Count < MaxAtOnce && queue.TryDequeue(out var next))
             batch.Add(next);
         try
         {
@@ -75,12 +75,12 @@ internal sealed class AnswerWriter(MainDatabase store) : IDisposable
     }
 
     // No request may cancel this write, because the batch contains other people's answers.
-    private async Task<List<bool>> Write(List<Waiting> batch)
+    private async Task<List<bool>> Write(List<PendingAnswer> batch)
     {
         await using var connection = await store.Open(CancellationToken.None);
         await using var transaction = await connection.BeginTransactionAsync();
         await using var command = connection.CreateCommand();
-        (command.Transaction, command.CommandText) = (transaction, $"SELECT pg_advisory_xact_lock_shared({Writing})");
+        (command.Transaction, command.CommandText) = (transaction, $"SELECT pg_advisory_xact_lock_shared({LockKeySql})");
         if (store.Shared)
             await command.ExecuteNonQueryAsync();
         command.CommandText = Upsert;
@@ -88,7 +88,7 @@ internal sealed class AnswerWriter(MainDatabase store) : IDisposable
         foreach (var (answer, person, at, _) in batch)
         {
             command.Parameters.Clear();
-            Give(
+            AddParameters(
                 command,
                 ("id", answer.SittingId),
                 ("place", answer.Place),
@@ -103,7 +103,7 @@ internal sealed class AnswerWriter(MainDatabase store) : IDisposable
         return saved;
     }
 
-    private static void Give(DbCommand command, params ReadOnlySpan<(string Name, object Value)> values)
+    private static void AddParameters(DbCommand command, params ReadOnlySpan<(string Name, object Value)> values)
     {
         foreach (var (name, value) in values)
         {

@@ -8,7 +8,7 @@ internal static class BeginSitting
 {
     internal sealed record Begun(string Id);
 
-    public static Refusal? NotNow(Exam exam, DateTimeOffset now) =>
+    public static Refusal? CheckOpen(Exam exam, DateTimeOffset now) =>
         exam.State == ExamState.Closed || now >= exam.ClosesAt ? Refusal.Of("exam-over", "这次考试已经截止，请留意补考安排。")
         : now < exam.OpensAt ? Refusal.Of("exam-early", $"{PaperWords.Of(exam.OpensAt)}开考，请到时再来。")
         : null;
@@ -24,13 +24,13 @@ internal static class BeginSitting
     {
         if (await db.Exams.AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } exam)
             return Refusal.NotFound;
-        var earlier = candidacy.Sittings.Where(s => s.ExamId == id).Select(s => new Begun(s.Id));
-        if (await earlier.FirstOrDefaultAsync(ct) is { } begun)
+        var existingSitting = candidacy.Sittings.Where(s => s.ExamId == id).Select(s => new Begun(s.Id));
+        if (await existingSitting.FirstOrDefaultAsync(ct) is { } begun)
             return begun;
         var now = db.Now;
-        if ((await candidacy.Guard(exam, ct) ?? NotNow(exam, now)) is { } why)
+        if ((await candidacy.Guard(exam, ct) ?? CheckOpen(exam, now)) is { } why)
             return why;
-        var questions = await Draw(exam, db, ct);
+        var questions = await DrawQuestions(exam, db, ct);
         if (questions.Count < exam.Parts.Sum(part => part.Count))
             return Refusal.Of("exam-bank-short", "题库里的题不够组卷，请联系组织考试的单位补充。");
         var sitting = new Sitting
@@ -43,7 +43,7 @@ internal static class BeginSitting
             CourseId = exam.CourseId,
             PersonId = db.Caller.PersonId,
             Name = db.Caller.Name,
-            Unit = await units.Own(ct),
+            Unit = await units.GetCallerUnitName(ct),
             Questions = questions,
             Length = questions.Count,
             BegunAt = now,
@@ -58,13 +58,13 @@ internal static class BeginSitting
         catch (DbUpdateException)
         {
             // Two clicks at once: the table allows only one sitting for each person.
-            if (await earlier.FirstOrDefaultAsync(ct) is { } first)
+            if (await existingSitting.FirstOrDefaultAsync(ct) is { } first)
                 return first;
             throw;
         }
     }
 
-    private static async Task<List<SatQuestion>> Draw(Exam exam, StaffDb db, CancellationToken ct)
+    private static async Task<List<SatQuestion>> DrawQuestions(Exam exam, StaffDb db, CancellationToken ct)
     {
         var bank = db.ExamQuestions.IgnoreQueryFilters().AsNoTracking().Where(q => q.CourseId == exam.CourseId);
         var all = await bank.Select(q => new { q.Id, q.Kind }).ToArrayAsync(ct);

@@ -5,7 +5,7 @@ internal sealed class CollectSitting(Grading grading) : EntityAction<Sitting, Em
 {
     public override async Task<Refusal?> Execute(Sitting entity, EmptyRequest request, UnitOfWork work)
     {
-        await grading.Collect(entity, work);
+        await grading.CollectAnswers(entity, work);
         return null;
     }
 }

@@ -14,10 +14,10 @@ internal sealed class CorrectMark(Grading grading, Markers markers) : EntityActi
 
     public override async Task<Refusal?> Execute(Sitting entity, Request request, UnitOfWork work)
     {
-        var (place, before) = (request.Question - 1, entity.Score);
+        var (place, oldScore) = (request.Question - 1, entity.Score);
         if (entity.Questions.ElementAtOrDefault(place) is not { } question)
             return Refusal.OfField("sitting-question", "question", $"这份答卷共{entity.Length}题，请核对题号。");
-        if (!question.Allows(request.Points) || request.Points == question.Earned)
+        if (!question.IsValidScore(request.Points) || request.Points == question.Earned)
             return Refusal.OfField("sitting-corrected", "points", $"这一题满分{question.Points}分，现为{question.Earned}分，请填写另一个分数，以0.5分为单位。");
         var corrected = question with
         {
@@ -25,8 +25,8 @@ internal sealed class CorrectMark(Grading grading, Markers markers) : EntityActi
             Comment = $"{question.Comment}\n评分由{question.Earned}分更正为{request.Points}分：{UserInput.Text(request.Reason)}".Trim(),
         };
         entity.Questions = [.. entity.Questions.Select((each, at) => at == place ? corrected : each)];
-        await grading.Settle(entity, work);
-        work.AddHistory($"更正评分，总分由{before}分改为{entity.Score}分")
+        await grading.SettleResult(entity, work);
+        work.AddHistory($"更正评分，总分由{oldScore}分改为{entity.Score}分")
             .AddEvidenceDetail(
                 new
                 {

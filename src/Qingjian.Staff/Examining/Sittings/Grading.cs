@@ -9,43 +9,43 @@ namespace Qingjian.Staff.Examining.Sittings;
 [Issues("STAFF-PASS")]
 internal sealed class Grading(StaffDb db, AnswerWriter writer, IAgencies agencies, IOfficers officers, EquipmentLaw equipment, PostTrainingLaw postTraining)
 {
-    public async Task Collect(Sitting sitting, UnitOfWork work)
+    public async Task CollectAnswers(Sitting sitting, UnitOfWork work)
     {
         await writer.Flush();
         var drafts = await db.DraftAnswers.Where(each => each.SittingId == sitting.Id).ToDictionaryAsync(each => each.Place, work.Cancellation);
         db.RemoveRange(drafts.Values);
-        sitting.Questions = [.. sitting.Questions.Select((question, place) => question.Answered(drafts.GetValueOrDefault(place)?.Text ?? ""))];
+        sitting.Questions = [.. sitting.Questions.Select((question, place) => question.WithAnswer(drafts.GetValueOrDefault(place)?.Text ?? ""))];
         sitting.HandedAt = work.Now < sitting.EndsAt ? work.Now : sitting.EndsAt;
         if (sitting.Questions.All(question => question.Earned is not null))
-            await Settle(sitting, work);
+            await SettleResult(sitting, work);
     }
 
-    public async Task Settle(Sitting sitting, UnitOfWork work)
+    public async Task SettleResult(Sitting sitting, UnitOfWork work)
     {
         var exam = await db.Exams.IgnoreQueryFilters().AsNoTracking().SingleAsync(each => each.Id == sitting.ExamId, work.Cancellation);
         sitting.Score = sitting.Questions.Sum(question => question.Earned);
         sitting.State = sitting.Score >= exam.PassScore ? SittingState.Passed : SittingState.Failed;
         if (sitting is { State: SittingState.Passed, PaperId: null })
-            await Certify(sitting, exam.Award, work);
+            await IssueCertificate(sitting, exam.Award, work);
         else if (sitting is { State: SittingState.Failed, PaperId: not null })
-            await Revoke(sitting, work);
+            await RevokeCertificate(sitting, work);
     }
 
-    private async Task Revoke(Sitting sitting, UnitOfWork work)
+    private async Task RevokeCertificate(Sitting sitting, UnitOfWork work)
     {
         const string why = "更正评分后不合格";
         await db.Cancel(await db.Set<Paper>().IgnoreQueryFilters().SingleAsync(paper => paper.Id == sitting.PaperId, work.Cancellation), why, work.Cancellation);
-        var earned = db.Qualifications.IgnoreQueryFilters().Where(q => q.PersonId == sitting.PersonId && q.Number == sitting.Number && q.EarnedAt != null);
-        (await earned.SingleAsync(work.Cancellation)).WithdrawnFor ??= why;
+        var earnedQualification = db.Qualifications.IgnoreQueryFilters().Where(q => q.PersonId == sitting.PersonId && q.Number == sitting.Number && q.EarnedAt != null);
+        (await earnedQualification.SingleAsync(work.Cancellation)).WithdrawnFor ??= why;
         (sitting.PaperId, sitting.Number) = (null, null);
     }
 
-    private async Task Certify(Sitting sitting, ExamAward award, UnitOfWork work)
+    private async Task IssueCertificate(Sitting sitting, ExamAward award, UnitOfWork work)
     {
-        var until = award.Kind == QualificationKind.PostTraining ? postTraining.LastDay(work.Today, work.Today) : award.LastDay(work.Today);
-        var person = await officers.Person(sitting.PersonId, work.Cancellation);
+        var until = award.Kind == QualificationKind.PostTraining ? postTraining.GetLastValidDay(work.Today, work.Today) : award.GetLastValidDay(work.Today);
+        var person = await officers.FindPerson(sitting.PersonId, work.Cancellation);
         // The centre numbers its certificates, even in an installation that has registered no bureau yet.
-        var agency = await agencies.For(sitting.CentreDivision, work.Cancellation) ?? new("", "生态环境局", "环境局", sitting.CentreDivision, "环", "", "");
+        var agency = await agencies.FindForDivision(sitting.CentreDivision, work.Cancellation) ?? new("", "生态环境局", "环境局", sitting.CentreDivision, "环", "", "");
         var paper = await work.Issue(
             "STAFF-PASS",
             head =>

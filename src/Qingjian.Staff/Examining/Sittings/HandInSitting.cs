@@ -8,7 +8,7 @@ internal sealed class HandInSitting(Grading grading) : EntityAction<Sitting, Emp
 
     public override async Task<Refusal?> Execute(Sitting entity, EmptyRequest request, UnitOfWork work)
     {
-        await grading.Collect(entity, work.WithoutInboxSignal());
+        await grading.CollectAnswers(entity, work.WithoutInboxSignal());
         return null;
     }
 }

@@ -22,7 +22,7 @@ internal static class ListSittings
     /// <param name="Tenth">The tenth of the full score in which the result lies, from 0 to 9.</param>
     internal sealed record Filter(string? ExamId = null, string? CourseId = null, int? Tenth = null);
 
-    private static readonly ListDefinition<Sitting, Row> Definition = new("考试成绩", Permission.RunTraining, ("sitting.export", "sitting", "list"), Found)
+    private static readonly ListDefinition<Sitting, Row> Definition = new("考试成绩", Permission.RunTraining, ("sitting.export", "sitting", "list"), QuerySittings)
     {
         Topic = "sittings",
         Numbers = [s => s.Number],
@@ -40,11 +40,11 @@ internal static class ListSittings
         ["number"] = new("证书编号", 27),
     };
 
-    public static readonly Func<Sitting, Row> Of = Definition.View.Compile();
+    public static readonly Func<Sitting, Row> ToRow = Definition.View.Compile();
 
     public static void Map(RouteGroupBuilder sittings) => Definition.Map<Filter>(sittings);
 
-    private static IQueryable<Sitting> Found(Filter filter, StaffDb db)
+    private static IQueryable<Sitting> QuerySittings(Filter filter, StaffDb db)
     {
         var rows = db.Sittings.WhereEquals(s => s.ExamId, filter.ExamId).WhereEquals(s => s.CourseId, filter.CourseId);
         if (filter.Tenth is not { } tenth)

@@ -15,14 +15,14 @@ internal sealed class MarkSitting(Grading grading, Markers markers) : EntityActi
         foreach (var (place, question) in entity.Questions.Index().Where(each => each.Item.Earned is null))
         {
             var mark = request.Marks.FirstOrDefault(each => each?.Place == place);
-            if (mark is null || !question.Allows(mark.Points))
+            if (mark is null || !question.IsValidScore(mark.Points))
                 return Refusal.OfField("sitting-points", $"points{place}", $"请给第{place + 1}题打分：0到{question.Points}分，以0.5分为单位。");
             if (mark.Comment?.Length > 500)
                 return Refusal.OfField("sitting-comment", $"comment{place}", $"第{place + 1}题的评语不超过500个字。");
             questions[place] = question with { Earned = mark.Points, Comment = UserInput.Text(mark.Comment) };
         }
         entity.Questions = questions;
-        await grading.Settle(entity, work);
+        await grading.SettleResult(entity, work);
         return null;
     }
 }

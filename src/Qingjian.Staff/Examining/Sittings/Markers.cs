@@ -7,9 +7,9 @@ namespace Qingjian.Staff.Examining.Sittings;
 internal sealed class Markers(Candidacy candidacy)
 {
     public async Task<Refusal?> Guard(Sitting sitting, UnitOfWork work) =>
-        Centre.Only(sitting.CentreDivision, work.Caller)
+        Centre.CheckRunBy(sitting.CentreDivision, work.Caller)
         ?? (
-            work.Caller.Is(sitting.PersonId) || (await candidacy.Courses(work.Cancellation)).Contains(sitting.CourseId)
+            work.Caller.Is(sitting.PersonId) || (await candidacy.ListExaminedCourses(work.Cancellation)).Contains(sitting.CourseId)
                 ? Refusal.OfCaller("sitting-examinee", "考生不能阅卷，请其他同事办理。")
                 : null
         );

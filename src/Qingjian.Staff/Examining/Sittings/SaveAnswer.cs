@@ -5,7 +5,7 @@ namespace Qingjian.Staff.Examining.Sittings;
 /// <summary>Saves one answer as it is entered. It is a draft and leaves no audit record; handing in does.</summary>
 internal static class SaveAnswer
 {
-    private const int MaxSigns = 5000;
+    private const int MaxAnswerLength = 5000;
 
     internal sealed record Request(string Text, long Turn);
 
@@ -19,8 +19,8 @@ internal static class SaveAnswer
         CancellationToken ct
     )
     {
-        if (request.Text.Length > MaxSigns)
-            return Refusal.Of("sitting-long", $"一道题的作答不超过{MaxSigns}个字，请删减。");
+        if (request.Text.Length > MaxAnswerLength)
+            return Refusal.Of("sitting-long", $"一道题的作答不超过{MaxAnswerLength}个字，请删减。");
         if (place < 0 || !id.All(char.IsAsciiHexDigit))
             return Refusal.NotFound;
         var answer = new DraftAnswer

@@ -17,11 +17,11 @@ internal static class ShowSitting
 
     public static async Task<Outcome<View>> Handle([ById<StaffDb>] Sitting sitting, StaffDb db, Candidacy candidacy, CancellationToken ct)
     {
-        var (own, writing) = (db.Caller.Is(sitting.PersonId), sitting.State == SittingState.Writing);
-        var withheld = writing || (await candidacy.Courses(ct)).Contains(sitting.CourseId);
-        if (!own && (withheld || !Centre.IsOf(sitting.CentreDivision, db.Caller)))
+        var (isOwn, isWriting) = (db.Caller.Is(sitting.PersonId), sitting.State == SittingState.Writing);
+        var hideSolutions = isWriting || (await candidacy.ListExaminedCourses(ct)).Contains(sitting.CourseId);
+        if (!isOwn && (hideSolutions || !Centre.IsRunBy(sitting.CentreDivision, db.Caller)))
             return Refusal.NotFound;
-        var drafts = writing ? await db.DraftAnswers.AsNoTracking().Where(each => each.SittingId == sitting.Id).ToDictionaryAsync(each => each.Place, ct) : [];
+        var drafts = isWriting ? await db.DraftAnswers.AsNoTracking().Where(each => each.SittingId == sitting.Id).ToDictionaryAsync(each => each.Place, ct) : [];
         var questions = sitting.Questions.Select(
             (q, place) =>
                 new Question(
@@ -31,9 +31,9 @@ internal static class ShowSitting
                     q.Points,
                     drafts.GetValueOrDefault(place)?.Text ?? q.Given,
                     drafts.GetValueOrDefault(place)?.Turn ?? 0,
-                    withheld ? null : new(q.Solution, q.Explanation, q.Earned, q.Comment)
+                    hideSolutions ? null : new(q.Solution, q.Explanation, q.Earned, q.Comment)
                 )
         );
-        return new View(ListSittings.Of(sitting), sitting.Version, own, db.Now, sitting.EndsAt, [.. questions]);
+        return new View(ListSittings.ToRow(sitting), sitting.Version, isOwn, db.Now, sitting.EndsAt, [.. questions]);
     }
 }

@@ -36,12 +36,12 @@ internal sealed record SatQuestion(
     /// <summary>Halves add up without a rounding error, so a score at the pass mark is a pass.</summary>
     public static bool IsInHalves(double points) => double.IsInteger(points * 2);
 
-    public bool Allows(double earned) => earned >= 0 && earned <= Points && IsInHalves(earned);
+    public bool IsValidScore(double earned) => earned >= 0 && earned <= Points && IsInHalves(earned);
 
-    public bool IsStill(ExamQuestion now) => Stem == now.Stem && Solution == now.Solution && Options.SequenceEqual(now.Options);
+    public bool IsSameAs(ExamQuestion now) => Stem == now.Stem && Solution == now.Solution && Options.SequenceEqual(now.Options);
 
     /// <summary>A choice earns all or nothing. A case analysis waits for a marker, unless nothing was written.</summary>
-    public SatQuestion Answered(string given) =>
+    public SatQuestion WithAnswer(string given) =>
         Kind == ExamQuestionKind.CaseAnalysis
             ? this with
             {
@@ -51,7 +51,7 @@ internal sealed record SatQuestion(
             : this with
             {
                 Given = given,
-                Earned = WrittenAnswers.Letters(given) == Solution ? Points : 0,
+                Earned = WrittenAnswers.ReadLetters(given) == Solution ? Points : 0,
             };
 }
 

@@ -17,8 +17,8 @@ internal sealed class CorrectOpinion(StaffDb db, IEnumerable<IAdvisable> matters
         if (correction.IsPreview)
             return null;
         var papers = db.Set<Paper>().Where(paper => paper.OwnerId == entity.Id && paper.CorrectsId == null);
-        var first = await papers.Select(paper => paper.Id).FirstOrDefaultAsync(ct);
-        await GiveOpinion.Write(entity, correction.Work, $"按签名原件更正录入，以最后一份为准。更正理由：{correction.Reason}", first);
+        var originalPaperId = await papers.Select(paper => paper.Id).FirstOrDefaultAsync(ct);
+        await GiveOpinion.IssuePaper(entity, correction.Work, $"按签名原件更正录入，以最后一份为准。更正理由：{correction.Reason}", originalPaperId);
         return null;
     }
 }

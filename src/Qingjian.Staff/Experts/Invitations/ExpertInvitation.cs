@@ -57,18 +57,18 @@ internal sealed class ExpertInvitation : IStateful<InvitationState>, IShared, IH
     public InvitationState State { get; set; }
     public long Version { get; set; }
 
-    public string Path() => $"/expert-invitations/{Id}";
+    public string GetPath() => $"/expert-invitations/{Id}";
 
     public IEnumerable<string> Files() => Material.Concat(Enclosures).Select(file => file.Id);
 
     /// <summary>The head of enforcement stands in for an inviter who is away.</summary>
-    public Refusal? NotInviter(Caller caller) =>
+    public Refusal? CheckIsInviter(Caller caller) =>
         caller.Is(InviterId) || (caller.May(Permission.DispatchTasks) && Division.StartsWith(caller.Division, StringComparison.Ordinal))
             ? null
             : Refusal.OfCaller("invitation-inviter", "这一步由邀请人或者执法负责人办理。");
 
-    public Refusal? NotAnswering(Caller caller) =>
-        PersonId is null ? NotInviter(caller)
+    public Refusal? CheckMayAnswer(Caller caller) =>
+        PersonId is null ? CheckIsInviter(caller)
         : caller.Is(PersonId) ? null
         : Refusal.OfCaller("invitation-expert", "由受邀的专家本人答复。");
 
@@ -82,7 +82,7 @@ internal sealed class ExpertInvitation : IStateful<InvitationState>, IShared, IH
             Due = DueAt,
             EscalatesWhenDue = true,
         };
-        var waits = State is InvitationState.Invited or InvitationState.Accepted;
-        return new("expert-invitation", "专家咨询", Matter, InviterName, State.InChinese(), Path(), waits ? [entry] : []);
+        var isPending = State is InvitationState.Invited or InvitationState.Accepted;
+        return new("expert-invitation", "专家咨询", Matter, InviterName, State.InChinese(), GetPath(), isPending ? [entry] : []);
     }
 }

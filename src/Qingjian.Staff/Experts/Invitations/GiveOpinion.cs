@@ -16,8 +16,8 @@ internal sealed class GiveOpinion(GuideFiles guideFiles, IEnumerable<IAdvisable>
 
     public override async Task<Refusal?> Guard(ExpertInvitation entity, UnitOfWork work)
     {
-        if (entity.NotAnswering(work.Caller) is { } other)
-            return other;
+        if (entity.CheckMayAnswer(work.Caller) is { } refusal)
+            return refusal;
         foreach (var kind in matters)
             if (await kind.IsArchived(entity.MatterId, work.Cancellation))
                 return Refusal.Of("invitation-archived", "案卷已经归档，不能再增加材料。请邀请人撤回这次邀请。");
@@ -26,20 +26,20 @@ internal sealed class GiveOpinion(GuideFiles guideFiles, IEnumerable<IAdvisable>
 
     public override async Task<Refusal?> Execute(ExpertInvitation entity, Request request, UnitOfWork work)
     {
-        if (!(await guideFiles.Take(request.FileIds, [], "fileIds", work.Cancellation)).Try(out var files, out var why))
+        if (!(await guideFiles.ResolveFiles(request.FileIds, [], "fileIds", work.Cancellation)).Try(out var files, out var why))
             return why;
         if (entity.PersonId is null && files.Count == 0)
             return Refusal.OfField("opinion-unsigned", "fileIds", "代外聘专家录入意见，请上传其签名的意见原件。");
         (entity.Opinion, entity.Enclosures, entity.GivenAt) = (UserInput.Text(request.Opinion), files, work.Now);
         foreach (var file in files)
             work.Audit.AddEvidence("evidence.add", file.Sha256, file.Size);
-        await Write(entity, work, entity.PersonId is null ? $"由{work.Caller.Name}按签名原件录入" : "专家本人登录系统提交");
+        await IssuePaper(entity, work, entity.PersonId is null ? $"由{work.Caller.Name}按签名原件录入" : "专家本人登录系统提交");
         work.AddHistory($"专家{entity.ExpertName}出具意见");
         return null;
     }
 
     /// <summary>Issues the opinion as it stands.</summary>
-    public static Task<Paper> Write(ExpertInvitation entity, UnitOfWork work, string how, string? correctsId = null) =>
+    public static Task<Paper> IssuePaper(ExpertInvitation entity, UnitOfWork work, string submissionMethod, string? correctsId = null) =>
         work.Issue(
             "EXPERT-OPINION",
             head =>
@@ -49,16 +49,16 @@ internal sealed class GiveOpinion(GuideFiles guideFiles, IEnumerable<IAdvisable>
                         new([new("专家", entity.ExpertName), new("单位", entity.ExpertUnit)]),
                         new([new("邀请人", entity.InviterName), new("邀请日期", PaperWords.Of(BeijingTime.DayOf(entity.InvitedAt)))]),
                         new([new("利害关系", "专家已声明与当事人没有利害关系")]),
-                        new([new("提交方式", how)]),
+                        new([new("提交方式", submissionMethod)]),
                     ]),
-                    .. Section("一、咨询的问题", entity.Question),
-                    .. Section("二、专家意见", entity.Opinion!),
+                    .. BuildSection("一、咨询的问题", entity.Question),
+                    .. BuildSection("二、专家意见", entity.Opinion!),
                     .. entity.Enclosures.Select((file, at) => Passages.Body($"附件{at + 1}：{file.Name}")),
                     head.Sign,
                 ],
             correctsId: correctsId
         );
 
-    private static IEnumerable<Block> Section(string heading, string text) =>
+    private static IEnumerable<Block> BuildSection(string heading, string text) =>
         [Passages.Head(heading), .. text.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries).Select(Passages.Body)];
 }

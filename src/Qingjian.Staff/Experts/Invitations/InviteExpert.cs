@@ -19,7 +19,7 @@ internal sealed class InviteExpert(StaffDb db, IEnumerable<IAdvisable> matters, 
     public static Task<Outcome<Invited>> Handle(Request request, InviteExpert inviting, CancellationToken ct) =>
         inviting.Invite(request, ct);
 
-    public async Task<AdvisedMatter?> Matter(string id, CancellationToken ct)
+    public async Task<AdvisedMatter?> FindMatter(string id, CancellationToken ct)
     {
         foreach (var kind in matters)
             if (await kind.Find(id, ct) is { } matter)
@@ -31,8 +31,8 @@ internal sealed class InviteExpert(StaffDb db, IEnumerable<IAdvisable> matters, 
     public Refusal? Guard(AdvisedMatter matter)
     {
         var caller = db.Caller;
-        var leads = caller.May(Permission.DispatchTasks) || caller.May(Permission.DecideCases) || caller.May(Permission.LegalReview);
-        return !matter.Division.StartsWith(caller.Division, StringComparison.Ordinal) || !(leads || caller.IsAmong(matter.Handlers))
+        var isLeadOrReviewer = caller.May(Permission.DispatchTasks) || caller.May(Permission.DecideCases) || caller.May(Permission.LegalReview);
+        return !matter.Division.StartsWith(caller.Division, StringComparison.Ordinal) || !(isLeadOrReviewer || caller.IsAmong(matter.Handlers))
                 ? Refusal.Of("invitation-who", "专家由承办人、法制审核人员或者负责人邀请。")
             : matter.Open ? null
             : Refusal.Of("invitation-ended", "该事项已经办结，不能再邀请专家。");
@@ -40,17 +40,17 @@ internal sealed class InviteExpert(StaffDb db, IEnumerable<IAdvisable> matters, 
 
     private async Task<Outcome<Invited>> Invite(Request request, CancellationToken ct)
     {
-        if (await Matter(request.MatterId, ct) is not { } matter)
+        if (await FindMatter(request.MatterId, ct) is not { } matter)
             return Refusal.NotFound;
         if ((Guard(matter) ?? FormFields.Validate(request, db.Today)) is { } fault)
             return fault;
         var today = db.Today;
         if (await db.Set<Expert>().AsNoTracking().FirstOrDefaultAsync(e => e.Id == request.ExpertId && e.State == ExpertState.Listed, ct) is not { } expert)
             return Refusal.OfField("invitation-unlisted", "expertId", "请选择在库的专家。");
-        var colleague = expert.PersonId is null ? null : (await officers.Colleagues(expert.Division, ct)).FirstOrDefault(c => c.PersonId == expert.PersonId);
-        if ((await Barred(expert, colleague, matter, ct) ?? await Asked(expert, matter, ct)) is { } barred)
-            return barred;
-        if (!(await guideFiles.Take(request.FileIds, [], "fileIds", ct)).Try(out var material, out var why))
+        var colleague = expert.PersonId is null ? null : (await officers.ListColleagues(expert.Division, ct)).FirstOrDefault(c => c.PersonId == expert.PersonId);
+        if ((await CheckExpertEligible(expert, colleague, matter, ct) ?? await CheckEarlierInvitations(expert, matter, ct)) is { } refusal)
+            return refusal;
+        if (!(await guideFiles.ResolveFiles(request.FileIds, [], "fileIds", ct)).Try(out var material, out var why))
             return why;
         var invitation = new ExpertInvitation
         {
@@ -76,7 +76,7 @@ internal sealed class InviteExpert(StaffDb db, IEnumerable<IAdvisable> matters, 
         return new Invited(invitation.Id);
     }
 
-    private async Task<Refusal?> Barred(Expert expert, PersonCard? colleague, AdvisedMatter matter, CancellationToken ct) =>
+    private async Task<Refusal?> CheckExpertEligible(Expert expert, PersonCard? colleague, AdvisedMatter matter, CancellationToken ct) =>
         expert.PersonId is not { } person ? null
         : colleague is null ? Refusal.OfField("invitation-left", "expertId", $"{expert.Name}已不在本市任职，请另选专家，并请负责人更新专家库。")
         : db.Caller.Is(person) || matter.Handlers.Contains(person)
@@ -86,14 +86,14 @@ internal sealed class InviteExpert(StaffDb db, IEnumerable<IAdvisable> matters, 
         : null;
 
     // Also matches by person, because a colleague may be in the pools of several areas.
-    private async Task<Refusal?> Asked(Expert expert, AdvisedMatter matter, CancellationToken ct)
+    private async Task<Refusal?> CheckEarlierInvitations(Expert expert, AdvisedMatter matter, CancellationToken ct)
     {
-        var earlier = await db.Set<ExpertInvitation>()
+        var earlierStates = await db.Set<ExpertInvitation>()
             .Where(each => each.MatterId == matter.Id && (each.ExpertId == expert.Id || (each.PersonId != null && each.PersonId == expert.PersonId)))
             .Select(each => each.State)
             .ToListAsync(ct);
-        return earlier.Contains(InvitationState.Recused) ? Refusal.OfField("invitation-recused", "expertId", $"{expert.Name}已就该事项申明回避，请另选专家。")
-            : earlier.Exists(state => state is InvitationState.Invited or InvitationState.Accepted)
+        return earlierStates.Contains(InvitationState.Recused) ? Refusal.OfField("invitation-recused", "expertId", $"{expert.Name}已就该事项申明回避，请另选专家。")
+            : earlierStates.Exists(state => state is InvitationState.Invited or InvitationState.Accepted)
                 ? Refusal.OfField("invitation-open", "expertId", $"对{expert.Name}的上一次邀请还没有结束，请等其答复，或者先撤回。")
             : null;
     }

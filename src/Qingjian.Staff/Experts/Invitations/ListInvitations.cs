@@ -21,7 +21,7 @@ internal static class ListInvitations
         "专家咨询",
         Permission.ReadCases,
         ("expert-invitation.export", "expert-invitation", "list"),
-        Found
+        QueryInvitations
     )
     {
         Topic = "expert-invitations",
@@ -42,5 +42,5 @@ internal static class ListInvitations
 
     public static void Map(RouteGroupBuilder invitations) => Definition.Map<Filter>(invitations);
 
-    private static IQueryable<ExpertInvitation> Found(Filter filter, StaffDb db) => db.Set<ExpertInvitation>().WhereEquals(i => i.ExpertId, filter.ExpertId);
+    private static IQueryable<ExpertInvitation> QueryInvitations(Filter filter, StaffDb db) => db.Set<ExpertInvitation>().WhereEquals(i => i.ExpertId, filter.ExpertId);
 }

@@ -26,7 +26,7 @@ internal static class ReadInvitation
 
     internal sealed record OfMatter(bool MayInvite, IReadOnlyList<View> Invitations);
 
-    public static View Of(ExpertInvitation i) =>
+    public static View ToView(ExpertInvitation i) =>
         new(
             i.Id,
             i.Division,
@@ -46,15 +46,15 @@ internal static class ReadInvitation
             i.State
         );
 
-    public static async Task<Outcome<OfMatter>> OnMatter(string id, StaffDb db, InviteExpert inviting, CancellationToken ct)
+    public static async Task<Outcome<OfMatter>> ListForMatter(string id, StaffDb db, InviteExpert inviting, CancellationToken ct)
     {
-        if (await inviting.Matter(id, ct) is not { } matter)
+        if (await inviting.FindMatter(id, ct) is not { } matter)
             return Refusal.NotFound;
         var found = await db.Set<ExpertInvitation>().AsNoTracking().Where(each => each.MatterId == id).OrderBy(each => each.InvitedAt).ToListAsync(ct);
-        return new OfMatter(inviting.Guard(matter) is null, found.ConvertAll(Of));
+        return new OfMatter(inviting.Guard(matter) is null, found.ConvertAll(ToView));
     }
 
-    public static async Task<Outcome<FileStreamHttpResult>> File(
+    public static async Task<Outcome<FileStreamHttpResult>> DownloadFile(
         string id,
         string fileId,
         StaffDb db,

@@ -11,11 +11,11 @@ internal sealed class AmendBase(StaffDb db) : EntityAction<TrainingBase, AmendBa
 
     public override async Task<Refusal?> Execute(TrainingBase entity, Request request, UnitOfWork work)
     {
-        if (TrainingBase.Unfit(request.Seats) is { } unfit)
+        if (TrainingBase.CheckSeats(request.Seats) is { } unfit)
             return unfit;
-        var coming = await BaseBooking.Holding(db, work.Now).Where(each => each.BaseId == entity.Id).ToListAsync(work.Cancellation);
-        if (BaseBooking.Busiest(coming, work.Now) is var taken && taken > request.Seats)
-            return Refusal.OfField("base-overbooked", "seats", $"有一个半天已经预约了{taken}人，请先取消一些预约，再减少容量。");
+        var upcomingBookings = await BaseBooking.QueryActive(db, work.Now).Where(each => each.BaseId == entity.Id).ToListAsync(work.Cancellation);
+        if (BaseBooking.CountPeakSeats(upcomingBookings, work.Now) is var peakSeats && peakSeats > request.Seats)
+            return Refusal.OfField("base-overbooked", "seats", $"有一个半天已经预约了{peakSeats}人，请先取消一些预约，再减少容量。");
         (entity.Address, entity.Seats, entity.About) = (UserInput.Line(request.Address), request.Seats, UserInput.Text(request.About));
         return null;
     }

@@ -47,15 +47,15 @@ internal sealed class BaseBooking : IStateful<BaseBookingState>
     public long Version { get; set; }
 
     /// <summary>The bookings of all units that hold seats after an instant.</summary>
-    public static IQueryable<BaseBooking> Holding(StaffDb db, DateTimeOffset after) =>
+    public static IQueryable<BaseBooking> QueryActive(StaffDb db, DateTimeOffset after) =>
         db.Set<BaseBooking>().IgnoreQueryFilters().AsNoTracking().Where(each => each.State == BaseBookingState.Booked && each.EndsAt > after);
 
-    public static int Taken(IEnumerable<BaseBooking> bookings, DateTimeOffset at) =>
+    public static int CountSeatsTaken(IEnumerable<BaseBooking> bookings, DateTimeOffset at) =>
         bookings.Where(each => each.StartsAt <= at && at < each.EndsAt).Sum(each => each.People);
 
     /// <summary>The most seats that the bookings take at once, from an instant on.</summary>
-    public static int Busiest(IReadOnlyList<BaseBooking> bookings, DateTimeOffset from) =>
-        bookings.Select(each => each.StartsAt).Where(at => at > from).Append(from).Max(at => Taken(bookings, at));
+    public static int CountPeakSeats(IReadOnlyList<BaseBooking> bookings, DateTimeOffset from) =>
+        bookings.Select(each => each.StartsAt).Where(at => at > from).Append(from).Max(at => CountSeatsTaken(bookings, at));
 
     public InboxSummary DescribeForInbox() =>
         new(

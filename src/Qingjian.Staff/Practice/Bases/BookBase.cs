@@ -28,7 +28,7 @@ internal static class BookBase
             return fault;
         if (request.People < 1)
             return Refusal.OfField("booking-people", "people", "人数至少为1。");
-        var unit = await units.Own(ct);
+        var unit = await units.GetCallerUnitName(ct);
         // Each lost race means that somebody else has booked; the seats are counted again.
         while (true)
             try
@@ -51,18 +51,18 @@ internal static class BookBase
     {
         if (await db.Set<TrainingBase>().FirstOrDefaultAsync(each => each.Id == request.BaseId, ct) is not { } site)
             return Refusal.NotFound;
-        if (!site.IsBookedBy(db.Caller))
+        if (!site.CanBeBookedBy(db.Caller))
             return Refusal.Of("booking-base", "这个基地已经停用，或者只接待其辖区内的单位，请另选基地。");
         var noon = BeijingTime.StartOf(request.Day) + BaseBooking.HalfDay;
         var starts = request.Part == BookedPart.Afternoon ? noon : noon - BaseBooking.HalfDay;
         var ends = request.Part == BookedPart.Morning ? noon : noon + BaseBooking.HalfDay;
         if (ends <= db.Now)
             return Refusal.OfField("booking-past", "part", "今天上午已经过去，请另选时段。");
-        var others = await BaseBooking.Holding(db, starts).Where(each => each.BaseId == site.Id && each.StartsAt < ends).ToListAsync(ct);
-        if (others.Exists(each => each.Division == db.Caller.DivisionCode && each.Unit == unit))
+        var overlapping = await BaseBooking.QueryActive(db, starts).Where(each => each.BaseId == site.Id && each.StartsAt < ends).ToListAsync(ct);
+        if (overlapping.Exists(each => each.Division == db.Caller.DivisionCode && each.Unit == unit))
             return Refusal.OfField("booking-twice", "part", "本单位已经预约了这个时段；要改人数，请先取消原来的预约。");
-        if (site.Seats - BaseBooking.Busiest(others, starts) is var free && free < request.People)
-            return Refusal.OfField("booking-full", "people", $"这个时段还剩{Math.Max(0, free)}个名额，请减少人数，或者另选时段。");
+        if (site.Seats - BaseBooking.CountPeakSeats(overlapping, starts) is var freeSeats && freeSeats < request.People)
+            return Refusal.OfField("booking-full", "people", $"这个时段还剩{Math.Max(0, freeSeats)}个名额，请减少人数，或者另选时段。");
         var booking = new BaseBooking
         {
             Id = NewId.Make(),

@@ -4,8 +4,8 @@ namespace Qingjian.Staff.Practice.Bases;
 internal sealed class CloseBase(StaffDb db) : EntityAction<TrainingBase, ReasonRequest>
 {
     public override async Task<Refusal?> Guard(TrainingBase entity, UnitOfWork work) =>
-        await BaseBooking.Holding(db, work.Now).CountAsync(each => each.BaseId == entity.Id, work.Cancellation) is > 0 and var coming
-            ? Refusal.Of("base-booked", $"还有{coming}个预约没有结束，请先取消。")
+        await BaseBooking.QueryActive(db, work.Now).CountAsync(each => each.BaseId == entity.Id, work.Cancellation) is > 0 and var upcomingCount
+            ? Refusal.Of("base-booked", $"还有{upcomingCount}个预约没有结束，请先取消。")
             : null;
 
     public override Task<Refusal?> Execute(TrainingBase entity, ReasonRequest request, UnitOfWork work) => Task.FromResult<Refusal?>(null);

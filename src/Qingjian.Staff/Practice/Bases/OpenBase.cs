@@ -23,7 +23,7 @@ internal static class OpenBase
         CancellationToken ct
     )
     {
-        if ((FormFields.Validate(request) ?? TrainingBase.Unfit(request.Seats)) is { } fault)
+        if ((FormFields.Validate(request) ?? TrainingBase.CheckSeats(request.Seats)) is { } fault)
             return fault;
         var name = UserInput.Line(request.Name);
         if (await db.Set<TrainingBase>().AnyAsync(each => each.Name == name, ct))
@@ -32,7 +32,7 @@ internal static class OpenBase
         {
             Id = NewId.Make(),
             Division = db.Caller.DivisionCode,
-            Guests = Centre.Audience(db.Caller.DivisionCode, divisions),
+            Guests = Centre.BuildAudience(db.Caller.DivisionCode, divisions),
             Kind = request.Kind,
             Name = name,
             Address = UserInput.Line(request.Address),

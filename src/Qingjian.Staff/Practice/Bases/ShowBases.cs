@@ -13,7 +13,7 @@ internal static class ShowBases
     /// <param name="Bookable">It is open, and the caller may book it.</param>
     internal sealed record Card(View Base, bool Bookable, IReadOnlyList<FreeDay> Days);
 
-    public static View Of(TrainingBase site) => new(site.Id, site.Kind, site.Name, site.Address, site.Seats, site.About, site.State);
+    public static View ToView(TrainingBase site) => new(site.Id, site.Kind, site.Name, site.Address, site.Seats, site.About, site.State);
 
     /// <param name="later">0 for the fortnight that begins today, 1 for the next.</param>
     public static async Task<Ok<List<Card>>> Handle(byte? later, StaffDb db, CancellationToken ct)
@@ -21,17 +21,17 @@ internal static class ShowBases
         var (now, first) = (db.Now, db.Today.AddDays((later ?? 0) * DaysShown));
         var (from, until) = (BeijingTime.StartOf(first), BeijingTime.StartOf(first.AddDays(DaysShown)));
         var sites = await db.Set<TrainingBase>().AsNoTracking().OrderBy(each => each.Name).ToListAsync(ct);
-        var bookings = (await BaseBooking.Holding(db, from).Where(each => each.StartsAt < until).ToListAsync(ct)).ToLookup(each => each.BaseId);
+        var bookings = (await BaseBooking.QueryActive(db, from).Where(each => each.StartsAt < until).ToListAsync(ct)).ToLookup(each => each.BaseId);
         return TypedResults.Ok(
-            sites.OrderBy(site => (site.State, site.Kind)).Select(site => new Card(Of(site), site.IsBookedBy(db.Caller), [.. Days(site)])).ToList()
+            sites.OrderBy(site => (site.State, site.Kind)).Select(site => new Card(ToView(site), site.CanBeBookedBy(db.Caller), [.. ListFreeDays(site)])).ToList()
         );
 
-        IEnumerable<FreeDay> Days(TrainingBase site) =>
+        IEnumerable<FreeDay> ListFreeDays(TrainingBase site) =>
             Enumerable
                 .Range(0, DaysShown)
                 .Select(first.AddDays)
-                .Select(day => new FreeDay(day, Free(site, BeijingTime.StartOf(day)), Free(site, BeijingTime.StartOf(day) + BaseBooking.HalfDay)));
+                .Select(day => new FreeDay(day, CountFreeSeats(site, BeijingTime.StartOf(day)), CountFreeSeats(site, BeijingTime.StartOf(day) + BaseBooking.HalfDay)));
 
-        int? Free(TrainingBase site, DateTimeOffset half) => half + BaseBooking.HalfDay <= now ? null : site.Seats - BaseBooking.Taken(bookings[site.Id], half);
+        int? CountFreeSeats(TrainingBase site, DateTimeOffset half) => half + BaseBooking.HalfDay <= now ? null : site.Seats - BaseBooking.CountSeatsTaken(bookings[site.Id], half);
     }
 }

@@ -43,9 +43,9 @@ internal sealed class TrainingBase : IStateful<TrainingBaseState>, IShared
     public TrainingBaseState State { get; set; }
     public long Version { get; set; }
 
-    public static Refusal? Unfit(int seats) => seats is < 1 or > MaxSeats ? Refusal.OfField("base-seats", "seats", $"容量应在1到{MaxSeats}人之间。") : null;
+    public static Refusal? CheckSeats(int seats) => seats is < 1 or > MaxSeats ? Refusal.OfField("base-seats", "seats", $"容量应在1到{MaxSeats}人之间。") : null;
 
-    public bool IsBookedBy(Caller caller) => State == TrainingBaseState.Open && caller.May(Permission.KeepStaffFiles) && Centre.Serves(Division, caller);
+    public bool CanBeBookedBy(Caller caller) => State == TrainingBaseState.Open && caller.May(Permission.KeepStaffFiles) && Centre.Serves(Division, caller);
 
     public InboxSummary DescribeForInbox() => new("training-base", "实训基地", Name, Address, State.InChinese(), $"/training-bases/{Id}");
 }

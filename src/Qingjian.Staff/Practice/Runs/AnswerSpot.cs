@@ -5,13 +5,13 @@ internal sealed class AnswerSpot : EntityAction<SceneRun, AnswerSpot.Request>
 {
     internal sealed record Request(long Version, int Place, int Option) : IRequest;
 
-    public override Task<Refusal?> Guard(SceneRun entity, UnitOfWork work) => Task.FromResult(entity.NotPlaying(work));
+    public override Task<Refusal?> Guard(SceneRun entity, UnitOfWork work) => Task.FromResult(entity.CheckMayPlay(work));
 
     public override Task<Refusal?> Execute(SceneRun entity, Request request, UnitOfWork work)
     {
         if (entity.Spots.ElementAtOrDefault(request.Place) is not { Found: true } played || request.Option < 0 || request.Option >= played.Spot.Options.Count)
             return Task.FromResult<Refusal?>(Refusal.Of("run-answer", "没有这道题或者这个选项，请刷新后再答。"));
-        entity.Put(request.Place, played with { Given = request.Option });
+        entity.ReplaceSpot(request.Place, played with { Given = request.Option });
         return Task.FromResult<Refusal?>(null);
     }
 }

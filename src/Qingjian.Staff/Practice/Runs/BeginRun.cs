@@ -13,10 +13,10 @@ internal static class BeginRun
     internal sealed record Begun(string Id);
 
     /// <summary>The bookings of the caller's own area that run at this moment.</summary>
-    public static IQueryable<BaseBooking> Present(StaffDb db)
+    public static IQueryable<BaseBooking> QueryCurrentBookings(StaffDb db)
     {
         var (now, area) = (db.Now, db.Caller.DivisionCode);
-        return BaseBooking.Holding(db, now).Where(each => each.StartsAt <= now && each.Division == area);
+        return BaseBooking.QueryActive(db, now).Where(each => each.StartsAt <= now && each.Division == area);
     }
 
     public static async Task<Outcome<Begun>> Handle(
@@ -29,13 +29,13 @@ internal static class BeginRun
     {
         if (await ReadScene.Find(db, request.SceneId, ct) is not { State: SceneState.Published } scene)
             return Refusal.NotFound;
-        var booking = await Present(db).FirstOrDefaultAsync(each => each.Id == request.BookingId, ct);
+        var booking = await QueryCurrentBookings(db).FirstOrDefaultAsync(each => each.Id == request.BookingId, ct);
         if (booking is null && !string.IsNullOrEmpty(request.BookingId))
             return Refusal.Of("run-booking", "现在不在这个预约的时段内，请刷新后重新选择地点。");
-        var earlier = ShowRun.Own(db).Where(each => each.SceneId == scene.Id);
-        var last = await earlier.OrderByDescending(each => each.Attempt).FirstOrDefaultAsync(ct);
-        if (last is { State: SceneRunState.Playing })
-            return new Begun(last.Id);
+        var earlierRuns = ShowRun.QueryOwnRuns(db).Where(each => each.SceneId == scene.Id);
+        var lastRun = await earlierRuns.OrderByDescending(each => each.Attempt).FirstOrDefaultAsync(ct);
+        if (lastRun is { State: SceneRunState.Playing })
+            return new Begun(lastRun.Id);
         var run = new SceneRun
         {
             Id = NewId.Make(),
@@ -45,15 +45,15 @@ internal static class BeginRun
             Brief = scene.Brief,
             PersonId = db.Caller.PersonId,
             Name = db.Caller.Name,
-            Unit = await units.Own(ct),
+            Unit = await units.GetCallerUnitName(ct),
             BaseId = booking?.BaseId,
             BaseName = booking?.BaseName,
-            Attempt = (last?.Attempt ?? 0) + 1,
-            Counts = last is null && !ReadScene.IsKept(scene, db),
+            Attempt = (lastRun?.Attempt ?? 0) + 1,
+            Counts = lastRun is null && !ReadScene.CanReadSolutions(scene, db),
             BegunAt = db.Now,
             EndsAt = db.Now.AddMinutes(scene.Minutes),
             Pictures = scene.Pictures,
-            Spots = [.. scene.Spots.OrderBy(spot => spot.Kind == HotSpotKind.Fault).Select(Shuffled)],
+            Spots = [.. scene.Spots.OrderBy(spot => spot.Kind == HotSpotKind.Fault).Select(ShuffleOptions)],
         };
         try
         {
@@ -63,13 +63,13 @@ internal static class BeginRun
         catch (DbUpdateException)
         {
             // Two clicks at once: the table allows each attempt number only once.
-            if (await earlier.FirstOrDefaultAsync(each => each.Attempt == run.Attempt, ct) is { } first)
+            if (await earlierRuns.FirstOrDefaultAsync(each => each.Attempt == run.Attempt, ct) is { } first)
                 return new Begun(first.Id);
             throw;
         }
     }
 
-    private static PlayedSpot Shuffled(HotSpot spot)
+    private static PlayedSpot ShuffleOptions(HotSpot spot)
     {
         var options = spot.Options.ToArray();
         RandomNumberGenerator.Shuffle(options.AsSpan());

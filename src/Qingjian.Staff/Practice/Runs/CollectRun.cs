@@ -4,7 +4,7 @@ internal sealed class CollectRun : EntityAction<SceneRun, EmptyRequest>
 {
     public override Task<Refusal?> Execute(SceneRun entity, EmptyRequest request, UnitOfWork work)
     {
-        entity.Settle(work.Now);
+        entity.CalculateScore(work.Now);
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -25,7 +25,7 @@ internal static class ListRuns
 
     public static readonly Expression<Func<SceneRun, bool>> Counted = r => r.Counts && r.State == SceneRunState.Finished;
 
-    public static readonly ListDefinition<SceneRun, Row> Definition = new("实训成绩", Permission.ReadPeople, ("scene-run.export", "scene-run", "list"), Found)
+    public static readonly ListDefinition<SceneRun, Row> Definition = new("实训成绩", Permission.ReadPeople, ("scene-run.export", "scene-run", "list"), QueryRuns)
     {
         Texts = [r => r.Name, r => r.Unit, r => r.Title, r => r.BaseName],
         County = r => r.Division,
@@ -44,12 +44,12 @@ internal static class ListRuns
         ["begunAt"] = new("开始时间"),
     };
 
-    public static readonly Func<SceneRun, Row> Of = Definition.View.Compile();
+    public static readonly Func<SceneRun, Row> ToRow = Definition.View.Compile();
 
     public static void Map(RouteGroupBuilder runs) => Definition.Map<Filter>(runs);
 
-    public static IQueryable<SceneRun> Found(ListQuery query, Filter filter, StaffDb db) =>
-        (db.Caller.May(Permission.RunTraining) || db.Caller.May(Permission.KeepStaffFiles) ? db.Set<SceneRun>() : ShowRun.Own(db))
+    public static IQueryable<SceneRun> QueryRuns(ListQuery query, Filter filter, StaffDb db) =>
+        (db.Caller.May(Permission.RunTraining) || db.Caller.May(Permission.KeepStaffFiles) ? db.Set<SceneRun>() : ShowRun.QueryOwnRuns(db))
             .Between(query, r => r.BegunAt)
             .WhereEquals(r => r.PersonId, filter.Person)
             .WhereEquals(r => r.BaseId, filter.Base)

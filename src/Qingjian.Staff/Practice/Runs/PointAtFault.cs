@@ -9,7 +9,7 @@ internal sealed class PointAtFault : EntityAction<SceneRun, PointAtFault.Request
 
     public override Task<Refusal?> Guard(SceneRun entity, UnitOfWork work) =>
         Task.FromResult(
-            entity.NotPlaying(work)
+            entity.CheckMayPlay(work)
                 ?? (
                     entity.Misses.Count < SceneRun.MaxMisses
                         ? null
@@ -26,7 +26,7 @@ internal sealed class PointAtFault : EntityAction<SceneRun, PointAtFault.Request
         if (hit.Count == 0)
             entity.Misses = [.. entity.Misses, point];
         else if (hit.Find(each => !each.Item.Found) is (var place, { } played))
-            entity.Put(place, played with { Found = true });
+            entity.ReplaceSpot(place, played with { Found = true });
         return Task.FromResult<Refusal?>(null);
     }
 }

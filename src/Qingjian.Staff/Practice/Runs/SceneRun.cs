@@ -47,14 +47,14 @@ internal sealed class SceneRun : IStateful<SceneRunState>
     public SceneRunState State { get; set; }
     public long Version { get; set; }
 
-    public Refusal? NotPlayer(Caller caller) => caller.Is(PersonId) ? null : Refusal.OfCaller("run-player", "实训由本人完成。");
+    public Refusal? CheckIsPlayer(Caller caller) => caller.Is(PersonId) ? null : Refusal.OfCaller("run-player", "实训由本人完成。");
 
-    public Refusal? NotPlaying(UnitOfWork work) => NotPlayer(work.Caller) ?? (work.Now < EndsAt ? null : Refusal.Of("run-over", "时间已到，请结束实训查看成绩。"));
+    public Refusal? CheckMayPlay(UnitOfWork work) => CheckIsPlayer(work.Caller) ?? (work.Now < EndsAt ? null : Refusal.Of("run-over", "时间已到，请结束实训查看成绩。"));
 
-    public void Put(int place, PlayedSpot played) => Spots = [.. Spots.Select((each, at) => at == place ? played : each)];
+    public void ReplaceSpot(int place, PlayedSpot played) => Spots = [.. Spots.Select((each, at) => at == place ? played : each)];
 
     /// <summary>Each right answer is a point, and so is each fault found; the score is their share of a hundred.</summary>
-    public void Settle(DateTimeOffset now)
+    public void CalculateScore(DateTimeOffset now)
     {
         var faults = Spots.FindAll(each => each.Spot.Kind == HotSpotKind.Fault);
         var earned = faults.Count(each => each.Found) + Spots.Count(each => each.Given == each.Spot.Solution);

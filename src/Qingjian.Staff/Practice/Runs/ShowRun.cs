@@ -36,17 +36,17 @@ internal static class ShowRun
     );
 
     /// <summary>The caller's runs, in whichever post they were begun.</summary>
-    public static IQueryable<SceneRun> Own(StaffDb db)
+    public static IQueryable<SceneRun> QueryOwnRuns(StaffDb db)
     {
         var person = db.Caller.PersonId;
         return db.Set<SceneRun>().IgnoreQueryFilters().AsNoTracking().Where(run => run.PersonId == person);
     }
 
-    public static View Of(SceneRun run, DateTimeOffset now)
+    public static View ToView(SceneRun run, DateTimeOffset now)
     {
-        var over = run.State == SceneRunState.Finished;
+        var isFinished = run.State == SceneRunState.Finished;
         return new(
-            ListRuns.Of(run),
+            ListRuns.ToRow(run),
             run.Version,
             run.Brief,
             Math.Max(0, (run.EndsAt - now).TotalSeconds),
@@ -54,26 +54,26 @@ internal static class ShowRun
             run.Spots.Count(each => each.Spot.Kind == HotSpotKind.Fault),
             run.Misses,
             SceneRun.MaxMisses - run.Misses.Count,
-            [.. run.Spots.Select(Shown).Where(spot => over || spot.Found)]
+            [.. run.Spots.Select(ToSpot).Where(spot => isFinished || spot.Found)]
         );
 
-        Spot Shown(PlayedSpot played, int place)
+        Spot ToSpot(PlayedSpot played, int place)
         {
             var (spot, found, given) = played;
-            var key = over ? new Key(spot.Solution, spot.Explanation) : null;
+            var key = isFinished ? new Key(spot.Solution, spot.Explanation) : null;
             return new(place, spot.At, spot.Width, spot.Height, spot.Kind, spot.Name, spot.Question, spot.Options, found, given, key);
         }
     }
 
     public static async Task<Outcome<View>> Handle(string id, StaffDb db, CancellationToken ct) =>
-        await Own(db).FirstOrDefaultAsync(each => each.Id == id, ct) is { } run ? Of(run, db.Now) : Refusal.NotFound;
+        await QueryOwnRuns(db).FirstOrDefaultAsync(each => each.Id == id, ct) is { } run ? ToView(run, db.Now) : Refusal.NotFound;
 
-    public static async Task<Outcome<FileStreamHttpResult>> Picture(
+    public static async Task<Outcome<FileStreamHttpResult>> ShowPicture(
         string id,
         string picture,
         StaffDb db,
         ScenePictures pictures,
         HttpContext http,
         CancellationToken ct
-    ) => await pictures.Show(await Own(db).Where(each => each.Id == id).Select(each => each.Pictures).FirstOrDefaultAsync(ct), picture, http, ct);
+    ) => await pictures.Show(await QueryOwnRuns(db).Where(each => each.Id == id).Select(each => each.Pictures).FirstOrDefaultAsync(ct), picture, http, ct);
 }

@@ -16,15 +16,15 @@ internal static class ShowShelf
 
     public static async Task<Ok<Shelf>> Handle(StaffDb db, CancellationToken ct)
     {
-        var made = await db.Set<Scene>().AsNoTracking().OrderBy(each => each.Title).ToListAsync(ct);
-        var runs = (await ShowRun.Own(db).OrderBy(run => run.Attempt).Select(ListRuns.Definition.View).ToListAsync(ct)).ToLookup(run => run.SceneId);
+        var storedScenes = await db.Set<Scene>().AsNoTracking().OrderBy(each => each.Title).ToListAsync(ct);
+        var runs = (await ShowRun.QueryOwnRuns(db).OrderBy(run => run.Attempt).Select(ListRuns.Definition.View).ToListAsync(ct)).ToLookup(run => run.SceneId);
         var cards =
-            from scene in made.Concat(ShippedScenes.All)
-            let kept = ReadScene.IsKept(scene, db)
+            from scene in storedScenes.Concat(ShippedScenes.All)
+            let kept = ReadScene.CanReadSolutions(scene, db)
             where kept || scene.State == SceneState.Published
             let faults = scene.Spots.Count(spot => spot.Kind == HotSpotKind.Fault)
             select new Card(
-                ReadScene.Of(scene),
+                ReadScene.ToView(scene),
                 scene.Spots.Count - faults,
                 faults,
                 kept,
@@ -32,7 +32,7 @@ internal static class ShowShelf
                 runs[scene.Id].Max(run => run.Score),
                 runs[scene.Id].Any(run => run.State == SceneRunState.Playing)
             );
-        var places = await BeginRun.Present(db).OrderBy(each => each.BaseName).Select(each => new Place(each.Id, each.BaseName, each.Unit)).ToListAsync(ct);
+        var places = await BeginRun.QueryCurrentBookings(db).OrderBy(each => each.BaseName).Select(each => new Place(each.Id, each.BaseName, each.Unit)).ToListAsync(ct);
         return TypedResults.Ok(new Shelf([.. cards], places));
     }
 }

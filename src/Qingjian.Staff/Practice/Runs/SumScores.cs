@@ -12,22 +12,22 @@ internal static class SumScores
     public static async Task<Ok<Means>> Handle(string? division, StaffDb db, CancellationToken ct)
     {
         var runs = await ListRuns
-            .Found(new ListQuery(), new(), db)
+            .QueryRuns(new ListQuery(), new(), db)
             .InDivision(division)
             .Where(ListRuns.Counted)
             .OrderByDescending(run => run.BegunAt)
-            .Select(run => new Scored(run.PersonId, run.Name, run.BaseId, run.BaseName, run.SceneId, run.Title, run.Score))
+            .Select(run => new ScoredRun(run.PersonId, run.Name, run.BaseId, run.BaseName, run.SceneId, run.Title, run.Score))
             .ToListAsync(ct);
-        var area = string.IsNullOrEmpty(division) ? "" : $"&division={Uri.EscapeDataString(division)}";
+        var divisionFilter = string.IsNullOrEmpty(division) ? "" : $"&division={Uri.EscapeDataString(division)}";
         return TypedResults.Ok(
             new Means(
-                By("person", run => run.PersonId, run => run.Name),
-                By("base", run => run.BaseId, run => run.BaseName),
-                By("scene", run => run.SceneId, run => run.Title)
+                AverageBy("person", run => run.PersonId, run => run.Name),
+                AverageBy("base", run => run.BaseId, run => run.BaseName),
+                AverageBy("scene", run => run.SceneId, run => run.Title)
             )
         );
 
-        List<Mean> By(string filter, Func<Scored, string?> key, Func<Scored, string?> name) =>
+        List<Mean> AverageBy(string filter, Func<ScoredRun, string?> key, Func<ScoredRun, string?> name) =>
             [
                 .. from same in runs.GroupBy(key)
                 where same.Key is not null
@@ -36,10 +36,10 @@ internal static class SumScores
                 select new Mean(
                     name(same.First())!,
                     score,
-                    new("实训", same.Count(), "次", "每人每个场景第一次完成的实训；重练的不计。", $"/scene-runs?{filter}={same.Key}&state=counted{area}")
+                    new("实训", same.Count(), "次", "每人每个场景第一次完成的实训；重练的不计。", $"/scene-runs?{filter}={same.Key}&state=counted{divisionFilter}")
                 ),
             ];
     }
 
-    private sealed record Scored(string PersonId, string Name, string? BaseId, string? BaseName, string SceneId, string Title, int? Score);
+    private sealed record ScoredRun(string PersonId, string Name, string? BaseId, string? BaseName, string SceneId, string Title, int? Score);
 }

@@ -14,6 +14,6 @@ internal sealed class AmendScene(ScenePictures pictures) : EntityAction<Scene, A
     {
         (entity.Title, entity.Brief, entity.Minutes) = (UserInput.Line(request.Title), UserInput.Text(request.Brief), request.Minutes);
         work.AddHistory(request.FileIds is { Count: > 0 } added ? $"添加{added.Count}张照片" : "修改");
-        return Scene.Unfit(request.Minutes) ?? await pictures.Add(entity, request.FileIds, work.Cancellation);
+        return Scene.CheckMinutes(request.Minutes) ?? await pictures.Add(entity, request.FileIds, work.Cancellation);
     }
 }

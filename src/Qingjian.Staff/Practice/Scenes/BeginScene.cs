@@ -28,13 +28,13 @@ internal static class BeginScene
         {
             Id = NewId.Make(),
             Division = db.Caller.DivisionCode,
-            Guests = Centre.Audience(db.Caller.DivisionCode, divisions),
-            Maker = await units.Own(ct),
+            Guests = Centre.BuildAudience(db.Caller.DivisionCode, divisions),
+            Maker = await units.GetCallerUnitName(ct),
             Title = UserInput.Line(request.Title),
             Brief = UserInput.Text(request.Brief),
             Minutes = request.Minutes,
         };
-        if ((FormFields.Validate(request) ?? Scene.Unfit(request.Minutes) ?? await pictures.Add(scene, request.FileIds, ct)) is { } fault)
+        if ((FormFields.Validate(request) ?? Scene.CheckMinutes(request.Minutes) ?? await pictures.Add(scene, request.FileIds, ct)) is { } fault)
             return fault;
         await workflow.Commit(scene, workflow.BeginCreate(scene, "begin", "新建场景", ct));
         return new Begun(scene.Id);

@@ -40,7 +40,7 @@ internal sealed record HotSpot(
 {
     public bool Covers(ScenePoint point) => point.Picture == At.Picture && Math.Abs(point.X - At.X) <= Width / 2 && Math.Abs(point.Y - At.Y) <= Height / 2;
 
-    public HotSpot Tidy() =>
+    public HotSpot Normalise() =>
         this with
         {
             Name = UserInput.Line(Name),
@@ -50,7 +50,7 @@ internal sealed record HotSpot(
         };
 
     /// <summary>Why the spot cannot be played, in Chinese; null when it can.</summary>
-    public string? Lack(IEnumerable<string> pictures) =>
+    public string? CheckPlayable(IEnumerable<string> pictures) =>
         !At.IsOn(pictures) || Width is not (> 0 and <= 1) || Height is not (> 0 and <= 1) ? "不在照片上，请删除后重新点选"
         : Name.Length is 0 or > 30 ? "请填写名称，不超过30个字"
         : Question.Length is 0 or > 200 ? "请填写问题，不超过200个字"

@@ -30,7 +30,7 @@ internal sealed class Scene : IStateful<SceneState>, IShared
     public SceneState State { get; set; }
     public long Version { get; set; }
 
-    public static Refusal? Unfit(int minutes) =>
+    public static Refusal? CheckMinutes(int minutes) =>
         minutes is < 1 or > MaxMinutes ? Refusal.OfField("scene-minutes", "minutes", $"限时应在1到{MaxMinutes}分钟之间。") : null;
 
     public InboxSummary DescribeForInbox() => new("scene", "模拟场景", Title, Maker, State.InChinese(), $"/scenes/{Id}");

@@ -5,19 +5,19 @@ namespace Qingjian.Staff.Practice.Scenes;
 /// <summary>A photo enters a scene as an upright copy that every browser shows, without the place and device that the camera wrote into it.</summary>
 internal sealed class ScenePictures(GuideFiles guideFiles, FileStore store, MarkedCopies copies)
 {
-    private const int Max = 8;
+    private const int MaxPictures = 8;
 
     public async Task<Refusal?> Add(Scene scene, IReadOnlyList<string>? fileIds, CancellationToken ct)
     {
-        if (!(await guideFiles.Take(fileIds, [], "fileIds", ct)).Try(out var own, out var why))
+        if (!(await guideFiles.ResolveFiles(fileIds, [], "fileIds", ct)).Try(out var uploads, out var why))
             return why;
-        if (scene.Pictures.Count + own.Count > Max)
-            return Refusal.OfField("scene-pictures", "fileIds", $"一个场景最多{Max}张照片，请去掉一些。");
-        var originals = await store.Find(own.ConvertAll(file => file.Id), ct);
-        foreach (var file in own)
+        if (scene.Pictures.Count + uploads.Count > MaxPictures)
+            return Refusal.OfField("scene-pictures", "fileIds", $"一个场景最多{MaxPictures}张照片，请去掉一些。");
+        var originals = await store.Find(uploads.ConvertAll(file => file.Id), ct);
+        foreach (var file in uploads)
         {
             var original = originals.Single(each => each.Id == file.Id);
-            if (!(await copies.Of(original, [], original.Division, ct)).Try(out var copy, out why))
+            if (!(await copies.SaveMarkedCopy(original, [], original.Division, ct)).Try(out var copy, out why))
                 return Refusal.OfField("scene-photo", "fileIds", $"{file.Name}：{why.Message}");
             scene.Pictures = [.. scene.Pictures, copy.Id];
         }

@@ -5,7 +5,7 @@ internal static class ShippedScenes
 {
     private const string Prefix = "Scenes.";
 
-    private sealed record Written(string Title, string Brief, int Minutes, List<HotSpot> Spots);
+    private sealed record SceneFile(string Title, string Brief, int Minutes, List<HotSpot> Spots);
 
     public static IReadOnlyList<Scene> All { get; } =
     [
@@ -24,18 +24,18 @@ internal static class ShippedScenes
     private static Scene Read(string id)
     {
         using var text = Open($"{id}.json")!;
-        var written = JsonSerializer.Deserialize<Written>(text, StoredJson.Options)!;
+        var sceneFile = JsonSerializer.Deserialize<SceneFile>(text, StoredJson.Options)!;
         return new()
         {
             Id = id,
             Division = "",
             Guests = "",
             Maker = "清鉴项目自编",
-            Title = written.Title,
-            Brief = written.Brief,
-            Minutes = written.Minutes,
+            Title = sceneFile.Title,
+            Brief = sceneFile.Brief,
+            Minutes = sceneFile.Minutes,
             Pictures = [$"{id}.svg"],
-            Spots = written.Spots,
+            Spots = sceneFile.Spots,
             State = SceneState.Published,
         };
     }

@@ -38,14 +38,14 @@ internal sealed class CourseForm(StaffDb db, EquipmentLaw law, PostTrainingLaw p
         if (await db.Courses.AnyAsync(other => other.Division == course.Division && other.Title == title && other.Id != course.Id, ct))
             return Refusal.OfField("course-twice", "title", $"已有课程“{title}”，请换一个名称，例如加上等级。");
         List<string> ids = [.. (facts.FileIds ?? []).Distinct()];
-        var known = (await files.Find(ids, ct))
+        var filesById = (await files.Find(ids, ct))
             .Select(file => new CourseFile(file.Id, file.Name, file.Size, file.Sha256, file.Type))
             .UnionBy(course.Material, file => file.Id)
             .ToDictionary(file => file.Id);
-        if (!ids.TrueForAll(id => id is not null && known.ContainsKey(id)))
+        if (!ids.TrueForAll(id => id is not null && filesById.ContainsKey(id)))
             return Refusal.OfField("course-file", "fileIds", "有的资料没有找到，请重新上传。");
         (course.Title, course.Kind, course.Tier, course.DeviceKind) = (title, facts.Kind, facts.Tier, forDevice ? facts.DeviceKind : null);
-        (course.Hours, course.ValidMonths, course.About, course.Material) = (facts.Hours, months, UserInput.Text(facts.About), ids.ConvertAll(id => known[id]));
+        (course.Hours, course.ValidMonths, course.About, course.Material) = (facts.Hours, months, UserInput.Text(facts.About), ids.ConvertAll(id => filesById[id]));
         return null;
     }
 }

@@ -35,7 +35,7 @@ internal static class ListCourses
     };
 
     /// <summary>All that are offered, for the forms that ask for a course.</summary>
-    public static async Task<Ok<List<Choice>>> Choices(StaffDb db, CancellationToken ct)
+    public static async Task<Ok<List<Choice>>> ListChoices(StaffDb db, CancellationToken ct)
     {
         var offered = await db
             .Courses.Where(c => c.State == CourseState.Offered)
@@ -49,12 +49,12 @@ internal static class ListCourses
             })
             .ToListAsync(ct);
         return TypedResults.Ok(
-            offered.ConvertAll(c => new Choice(c.Id, c.Title, c.Provider, Centre.IsOf(c.Division, db.Caller), Centre.Serves(c.Division, db.Caller)))
+            offered.ConvertAll(c => new Choice(c.Id, c.Title, c.Provider, Centre.IsRunBy(c.Division, db.Caller), Centre.Serves(c.Division, db.Caller)))
         );
     }
 
     /// <summary>Material is read through its course: the centre's uploads lie outside a county's area.</summary>
-    public static async Task<Outcome<FileStreamHttpResult>> Material(
+    public static async Task<Outcome<FileStreamHttpResult>> DownloadMaterial(
         string id,
         string file,
         StaffDb db,

@@ -33,8 +33,8 @@ internal static class OfferCourse
         {
             Id = NewId.Make(),
             Division = division,
-            Guests = Centre.Audience(division, divisions),
-            Provider = await units.Own(ct),
+            Guests = Centre.BuildAudience(division, divisions),
+            Provider = await units.GetCallerUnitName(ct),
             OfferedAt = db.Now,
         };
         if ((FormFields.Validate(request) ?? await form.Fill(course, request, ct)) is { } fault)

@@ -8,14 +8,14 @@ internal static class GatherDemand
     public static async Task<Ok<List<Wanted>>> Handle(StaffDb db, CancellationToken ct)
     {
         var area = db.Caller.Division;
-        var waiting = await db
+        var pendingOrders = await db
             .TrainingOrders.Where(o => o.State == TrainingOrderState.Ordered && o.CentreDivision.StartsWith(area))
             .OrderBy(o => o.WishedBy)
             .ThenBy(o => o.Division)
             .Select(ListTrainingOrders.Definition.View)
             .ToListAsync(ct);
         return TypedResults.Ok(
-            waiting
+            pendingOrders
                 .GroupBy(o => o.CourseId)
                 .Select(same => new Wanted(same.Key, same.MaxBy(o => o.OrderedAt)!.CourseTitle, same.Sum(o => o.People), [.. same]))
                 .OrderByDescending(wanted => wanted.People)

@@ -22,7 +22,7 @@ internal static class OrderTraining
             return Refusal.OfField("training-course", "courseId", "请选择本级或上级正在开设的课程。");
         if (request.WishedBy < db.Today || request.WishedBy.Year > db.Now.Year + 2)
             return Refusal.OfField("training-wished", "wishedBy", "请选择今天到后年年底之间的日期。");
-        var (division, unit) = (db.Caller.DivisionCode, await units.Own(ct));
+        var (division, unit) = (db.Caller.DivisionCode, await units.GetCallerUnitName(ct));
         if (
             await db.TrainingOrders.AnyAsync(
                 o => o.CourseId == course.Id && o.Division == division && o.Unit == unit && o.State == TrainingOrderState.Ordered,

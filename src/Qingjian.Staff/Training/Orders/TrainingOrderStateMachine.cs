@@ -6,7 +6,7 @@ internal static class TrainingOrderStateMachine
 {
     public static readonly StateMachine<TrainingOrder, TrainingOrderState> Table = new StateMachine<TrainingOrder, TrainingOrderState>("training-order", "培训点单")
         .UserAction<ReasonRequest>("decline", "不予安排", Permission.RunTraining, Transition.From(TrainingOrderState.Ordered).To(TrainingOrderState.Declined), (order, caller) =>
-            Centre.Only(order.CentreDivision, caller)
+            Centre.CheckRunBy(order.CentreDivision, caller)
         )
         .UserAction<ReasonRequest>("withdraw", "撤回", Permission.KeepStaffFiles, Transition.From(TrainingOrderState.Ordered).To(TrainingOrderState.Withdrawn), (order, caller) =>
             order.Division == caller.DivisionCode ? null : Refusal.OfCaller("training-order-own", "点单由提出的单位撤回。")

@@ -18,7 +18,7 @@ internal sealed class Enrolment
     public bool? Present { get; set; }
     public SessionFeedback? Feedback { get; set; }
 
-    public static Task<Enrolment?> Own(StaffDb db, string sessionId, CancellationToken ct)
+    public static Task<Enrolment?> FindOwn(StaffDb db, string sessionId, CancellationToken ct)
     {
         var person = db.Caller.PersonId;
         return db.Enrolments.FirstOrDefaultAsync(each => each.SessionId == sessionId && each.PersonId == person, ct);

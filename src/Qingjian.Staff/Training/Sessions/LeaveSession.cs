@@ -4,11 +4,11 @@ namespace Qingjian.Staff.Training.Sessions;
 internal sealed class LeaveSession(StaffDb db) : EntityAction<TrainingSession, EmptyRequest>
 {
     public override async Task<Refusal?> Guard(TrainingSession entity, UnitOfWork work) =>
-        await Enrolment.Own(db, entity.Id, work.Cancellation) is null ? Refusal.OfCaller("training-not-enrolled", "您没有报名这个班。") : null;
+        await Enrolment.FindOwn(db, entity.Id, work.Cancellation) is null ? Refusal.OfCaller("training-not-enrolled", "您没有报名这个班。") : null;
 
     public override async Task<Refusal?> Execute(TrainingSession entity, EmptyRequest request, UnitOfWork work)
     {
-        db.Remove((await Enrolment.Own(db, entity.Id, work.Cancellation))!);
+        db.Remove((await Enrolment.FindOwn(db, entity.Id, work.Cancellation))!);
         entity.Enrolled--;
         return null;
     }

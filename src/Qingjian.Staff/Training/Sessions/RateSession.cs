@@ -6,7 +6,7 @@ internal sealed class RateSession(StaffDb db) : EntityAction<TrainingSession, Ra
     internal sealed record Request(long Version, int Content, int Trainer, int Use, string? Remark = null) : IRequest;
 
     public override async Task<Refusal?> Guard(TrainingSession entity, UnitOfWork work) =>
-        await Enrolment.Own(db, entity.Id, work.Cancellation) is { Present: true, Feedback: null }
+        await Enrolment.FindOwn(db, entity.Id, work.Cancellation) is { Present: true, Feedback: null }
             ? null
             : Refusal.OfCaller("training-rater", "到场的学员可以评价一次。");
 
@@ -18,7 +18,7 @@ internal sealed class RateSession(StaffDb db) : EntityAction<TrainingSession, Ra
         var remark = UserInput.Text(request.Remark);
         if (remark.Length > 500)
             return Refusal.OfField("training-remark", "remark", $"意见建议不超过500个字，现为{remark.Length}个字。");
-        (await Enrolment.Own(db, entity.Id, work.Cancellation))!.Feedback = new(request.Content, request.Trainer, request.Use, remark);
+        (await Enrolment.FindOwn(db, entity.Id, work.Cancellation))!.Feedback = new(request.Content, request.Trainer, request.Use, remark);
         return null;
     }
 }

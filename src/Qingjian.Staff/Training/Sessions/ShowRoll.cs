@@ -28,20 +28,20 @@ internal static class ShowRoll
             .OrderBy(each => each.Area)
             .ThenBy(each => each.Name)
             .ToListAsync(ct);
-        var (leads, said) = (
+        var (isLeader, feedback) = (
             session.IsLedBy(db.Caller),
             roll.Where(each => each.Present == true).Select(each => each.Feedback).OfType<SessionFeedback>().ToList()
         );
         return new View(
                 [
-                    .. roll.Where(each => leads || each.Area.StartsWith(db.Caller.Division, StringComparison.Ordinal))
+                    .. roll.Where(each => isLeader || each.Area.StartsWith(db.Caller.Division, StringComparison.Ordinal))
                         .Select(each => new Pupil(each.PersonId, each.Name, each.Unit, each.Present)),
                 ],
                 await db.TrainingOrders.Where(o => o.SessionId == session.Id).OrderBy(o => o.Division).Select(ListTrainingOrders.Definition.View).ToListAsync(ct),
-                said.Count == 0 ? null : new(said.Count, said.Average(one => one.Content), said.Average(one => one.Trainer), said.Average(one => one.Use)),
+                feedback.Count == 0 ? null : new(feedback.Count, feedback.Average(one => one.Content), feedback.Average(one => one.Trainer), feedback.Average(one => one.Use)),
                 // In an order that does not tell who wrote them.
-                leads ? [.. said.Select(one => one.Remark).Where(remark => remark.Length > 0).Order(StringComparer.Ordinal)] : [],
-                Centre.IsOf(session.Division, db.Caller)
+                isLeader ? [.. feedback.Select(one => one.Remark).Where(remark => remark.Length > 0).Order(StringComparer.Ordinal)] : [],
+                Centre.IsRunBy(session.Division, db.Caller)
             );
     }
 }

@@ -11,12 +11,12 @@ internal sealed class Trainers(StaffDb db, Colleagues colleagues)
         if (string.IsNullOrEmpty(personId) == (name.Length == 0))
             return Refusal.OfField("training-who", "trainerId", "请选择一位讲师，或者填写外请讲师，二者取一。");
         PersonCard? colleague = null;
-        if (name.Length == 0 && !(await colleagues.Chosen(personId, "trainerId", ct)).Try(out colleague, out var why))
+        if (name.Length == 0 && !(await colleagues.FindChosen(personId, "trainerId", ct)).Try(out colleague, out var why))
             return why;
         if (colleague is not null && await db.Enrolments.AnyAsync(each => each.SessionId == session.Id && each.PersonId == personId, ct))
             return Refusal.OfField("training-who", "trainerId", $"{colleague.Name}已报名参加这个班，请先让本人取消报名。");
         session.Guests = NameList.Of([
-            .. NameList.In(session.Guests).Where(guest => guest != session.TrainerId),
+            .. NameList.Split(session.Guests).Where(guest => guest != session.TrainerId),
             .. colleague is null ? [] : new[] { colleague.PersonId },
         ]);
         (session.TrainerId, session.TrainerName, session.TrainerDivision, session.InvitedAt) = (

@@ -57,7 +57,7 @@ internal sealed class TrainingSession : IStateful<TrainingSessionState>, IShared
     public TrainingSessionState State { get; set; }
     public long Version { get; set; }
 
-    public bool IsLedBy(Caller caller) => caller.Is(TrainerId) || Centre.IsOf(Division, caller);
+    public bool IsLedBy(Caller caller) => caller.Is(TrainerId) || Centre.IsRunBy(Division, caller);
 
     public InboxSummary DescribeForInbox() =>
         new(

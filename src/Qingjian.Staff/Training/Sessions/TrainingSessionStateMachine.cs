@@ -8,9 +8,9 @@ internal static class TrainingSessionStateMachine
         Held = TrainingSessionState.Held;
 
     public static readonly StateMachine<TrainingSession, TrainingSessionState> Table = new StateMachine<TrainingSession, TrainingSessionState>("training-session", "培训班")
-        .UserAction<EmptyRequest>("accept", "接受授课", Permission.ReadPeople, Transition.From(Proposed).To(Enrolling), NotTrainer)
+        .UserAction<EmptyRequest>("accept", "接受授课", Permission.ReadPeople, Transition.From(Proposed).To(Enrolling), CheckIsTrainer)
         .ForGuests()
-        .UserAction<ReasonRequest>("decline", "谢绝", Permission.ReadPeople, Transition.From(Proposed).To(Declined), NotTrainer)
+        .UserAction<ReasonRequest>("decline", "谢绝", Permission.ReadPeople, Transition.From(Proposed).To(Declined), CheckIsTrainer)
         .ForGuests()
         .UserAction<EnrolInSession, EmptyRequest>("enrol", "报名", Permission.ReadPeople, Transition.From(Enrolling))
         .ForGuests()
@@ -23,8 +23,8 @@ internal static class TrainingSessionStateMachine
         .UserAction<InviteTrainer, InviteTrainer.Request>("invite", "另请讲师", Permission.RunTraining, Transition.From(Proposed, Declined, Enrolling).To(Proposed))
         .UserAction<CancelSession, ReasonRequest>("cancel", "取消培训班", Permission.RunTraining, Transition.From(Proposed, Declined, Enrolling).To(TrainingSessionState.Cancelled));
 
-    private static Refusal? NotTrainer(TrainingSession session, Caller caller) =>
-        (session.TrainerId is null ? Centre.IsOf(session.Division, caller) : caller.Is(session.TrainerId))
+    private static Refusal? CheckIsTrainer(TrainingSession session, Caller caller) =>
+        (session.TrainerId is null ? Centre.IsRunBy(session.Division, caller) : caller.Is(session.TrainerId))
             ? null
             : Refusal.OfCaller("training-trainer", "由受邀的讲师本人答复；外请讲师的答复由开班单位登记。");
 }

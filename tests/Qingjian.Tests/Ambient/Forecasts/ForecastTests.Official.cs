@@ -222,6 +222,6 @@ public abstract partial class ForecastTests
     {
         var law = new LawTable<ForecastRules>(new StorageOptions(), "forecast-evaluation");
         foreach (var (day, example) in LawExamples.Of("forecast-evaluation"))
-            law.On(day).Body.Around((int)Number(example, "index")).ShouldBe(((int)Number(example, "low"), (int)Number(example, "high")));
+            law.On(day).Body.RangeAround((int)Number(example, "index")).ShouldBe(((int)Number(example, "low"), (int)Number(example, "high")));
     }
 }

@@ -31,8 +31,8 @@ public sealed class LaboratoryLawTests
             };
             var controls = new LabControls(new LaboratoryLaw(House).Controls(day).Body, item);
             var control = example.TryGetProperty("duplicate", out _)
-                ? controls.Duplicate(Number("value"), Number("duplicate"))
-                : controls.Spike(Number("value"), Number("added"), Number("found"));
+                ? controls.JudgeDuplicate(Number("value"), Number("duplicate"))
+                : controls.JudgeSpike(Number("value"), Number("added"), Number("found"));
             control.Passed.ShouldBe(example.GetProperty("passed").GetBoolean(), control.Working);
 
             decimal Number(string name) => example.GetProperty(name).GetDecimal();
@@ -46,7 +46,7 @@ public sealed class LaboratoryLawTests
         {
             var percents = example.GetProperty("percents");
             ScoreCounties
-                .Score(new("611002", "商州区", "611000", "county"), new AppraisalLaw(House).Of(day.Year).Body, measure =>
+                .Score(new("611002", "商州区", "611000", "county"), new AppraisalLaw(House).RulesFor(day.Year).Body, measure =>
                     percents.TryGetProperty($"{measure}".ToLowerInvariant(), out var percent) ? [new("", "", percent.GetDecimal(), 100, "")] : []
                 )
                 .Points.ShouldBe(example.GetProperty("points").Deserialize<decimal?>());

@@ -21,7 +21,7 @@ public sealed class AirYearTests
         foreach (var (day, example) in LawExamples.Of("air-limits"))
         {
             var (limits, code) = (Law.Limits(day).Body, example.GetProperty("code").GetString()!);
-            (limits.OfYear(code) ?? limits.OfDay(code)).ShouldBe(example.GetProperty("limit").GetDecimal());
+            (limits.YearLimit(code) ?? limits.DayLimit(code)).ShouldBe(example.GetProperty("limit").GetDecimal());
         }
         foreach (var (_, example) in LawExamples.Of("quality-evaluation"))
             EvaluationRules
@@ -35,11 +35,11 @@ public sealed class AirYearTests
     [InlineData(2026, 30, 4, true)]
     [InlineData(2026, 30, 5, null)]
     public void A_year_meets_the_limit_of_its_end_and_needs_every_month(int year, int fine, int missing, bool? meets) =>
-        Air.Sum(QualityPeriod.Year(year, new(2027, 1, 1)), Air.OfDays(Days(year, _ => fine).Skip(missing))).Meets.ShouldBe(meets);
+        Air.Summarise(QualityPeriod.Year(year, new(2027, 1, 1)), Air.EvaluateDays(Days(year, _ => fine).Skip(missing))).Meets.ShouldBe(meets);
 
     [Fact]
     public void Twenty_bad_days_fail_a_year_whose_mean_is_good() =>
-        Air.Sum(QualityPeriod.Year(2025, new(2026, 1, 1)), Air.OfDays(Days(2025, day => day.DayOfYear <= 20 ? 80 : 20))).Meets.ShouldBe(false);
+        Air.Summarise(QualityPeriod.Year(2025, new(2026, 1, 1)), Air.EvaluateDays(Days(2025, day => day.DayOfYear <= 20 ? 80 : 20))).Meets.ShouldBe(false);
 
     // 334 days at 28 and 31 to come; the December before had 70, which was good air then and is not now.
     [Theory]
@@ -57,7 +57,7 @@ public sealed class AirYearTests
             FineParticles = max,
             GoodDays = min,
         };
-        var (fine, good) = new AirTracking(Air, Law).Of(
+        var (fine, good) = new AirTracking(Air, Law).TrackYear(
             target,
             QualityPeriod.Year(2026, new(2026, 11, 30)),
             [.. Days(2025, _ => 70).Where(_ => withYearBefore), .. Days(2026, _ => 28)]

@@ -241,7 +241,7 @@ public abstract class AmbientQualityTests(HostFixture host)
                         Factor = "a34013",
                         Hours = "",
                         Valid = day < 31 ? 24 : 0,
-                        Measured = day < 31 ? DayAmount.Scaled(10 * day) : 0,
+                        Measured = day < 31 ? DayAmount.ToScaled(10 * day) : 0,
                         Because = "",
                         Why = "日结",
                     })

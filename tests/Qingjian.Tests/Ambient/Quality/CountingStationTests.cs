@@ -75,7 +75,7 @@ public abstract class CountingStationTests(HostFixture host)
         (await Fine(city)).ShouldBe([20, 30, 40, 30]);
         (await Waiting(city)).ShouldBe(["工地 constant 720", "工地 inverted 720"], ignoreOrder: true);
         var month = new DaySpan(new(2026, 11, 1), new(2026, 11, 30));
-        var released = (await host.InScope(all => all.GetRequiredService<ComparePlaces>().All(Zhenan, month, default))).ConvertAll(place => place.Key);
+        var released = (await host.InScope(all => all.GetRequiredService<ComparePlaces>().ListAll(Zhenan, month, default))).ConvertAll(place => place.Key);
         released.ShouldNotContain($"{id}/a34004");
         released.ShouldContain(key => key.EndsWith("/a34004"));
         // While it counts, its county cannot take it out by naming another department.

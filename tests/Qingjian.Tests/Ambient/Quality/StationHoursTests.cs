@@ -42,7 +42,7 @@ public sealed class StationHoursTests
         var readings = Enumerable
             .Range(0, hours)
             .Select(hour => new SiteReading("", BeijingTime.StartOf(Day).AddHours(hour), new Dictionary<string, decimal> { [code] = value }));
-        SuspectHours.Count(new StationHours([.. readings], Rules, Standards).Suspects(Day, [])).ShouldBe(held);
+        SuspectHours.Count(new StationHours([.. readings], Rules, Standards).FindSuspects(Day, [])).ShouldBe(held);
     }
 
     [Theory]
@@ -69,7 +69,7 @@ public sealed class StationHoursTests
             select new SiteReading("", BeijingTime.InstantOf(DateTime.Parse(cells[0], CultureInfo.InvariantCulture)), values)
         ).ToList();
         var station = new StationHours(readings, Rules, Standards);
-        var held = readings.Select(reading => BeijingTime.DayOf(reading.At)).Distinct().SelectMany(day => station.Suspects(day, [])).ToList();
+        var held = readings.Select(reading => BeijingTime.DayOf(reading.At)).Distinct().SelectMany(day => station.FindSuspects(day, [])).ToList();
         held.ShouldAllBe(each => each.Cause == SuspectCause.Constant && each.Code == "a05024");
         (readings.Count, held.Sum(each => each.Hours.Count)).ShouldBe((8760, 16));
     }

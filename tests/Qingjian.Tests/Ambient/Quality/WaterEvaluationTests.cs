@@ -33,7 +33,7 @@ public sealed class WaterEvaluationTests
     {
         Judged("溶解氧=7.4 水温=28").Grade.Level.ShouldBe(1);
         QualityPeriod.ReadYear(2026, new(2026, 9, 1, 0, 0, 0, TimeSpan.Zero)).Try(out var year, out _).ShouldBeTrue();
-        Water.Of(Section, year!, [new(Day, Values("溶解氧=7.4 水温=28"))])!.Grade.Level.ShouldBe(1);
+        Water.EvaluatePeriod(Section, year!, [new(Day, Values("溶解氧=7.4 水温=28"))])!.Grade.Level.ShouldBe(1);
     }
 
     [Theory]
@@ -43,7 +43,7 @@ public sealed class WaterEvaluationTests
     {
         var (day, sample) = (new DateOnly(year, 5, 1), Values("氨氮=2 总磷=0.1 化学需氧量=20"));
         DayMeans[] days = [new(day, Values("氨氮=0.4 化学需氧量=10")), new(day.AddDays(1), sample) { ByHand = [.. sample.Keys] }];
-        Water.Of(Section, QualityPeriod.Month(day, Day), days)!.Parts.Select(part => part.Value).ShouldBe([15, ammonia.ToDecimal(), 0.1m]);
+        Water.EvaluatePeriod(Section, QualityPeriod.Month(day, Day), days)!.Parts.Select(part => part.Value).ShouldBe([15, ammonia.ToDecimal(), 0.1m]);
     }
 
     [Theory]
@@ -54,7 +54,7 @@ public sealed class WaterEvaluationTests
     public void A_river_goes_by_shares_from_five_judged_sections_on(string ammonia, string? quality, string? basis)
     {
         var sections = ammonia.Split(' ', StringSplitOptions.RemoveEmptyEntries).Select(value => Judged($"氨氮={value}"));
-        var river = new RiverEvaluation(Law, Water).Of([.. sections, null], Day);
+        var river = new RiverEvaluation(Law, Water).Evaluate([.. sections, null], Day);
         (river?.Grade.Name, river?.Basis).ShouldBe((quality, basis));
     }
 
@@ -67,7 +67,7 @@ public sealed class WaterEvaluationTests
                 .ShouldBe(example.Text("quality"));
     }
 
-    private static WaterVerdict Judged(string values) => Water.OfDay(Section, new(Day, Values(values)))!;
+    private static WaterVerdict Judged(string values) => Water.EvaluateDay(Section, new(Day, Values(values)))!;
 
     private static Dictionary<string, decimal> Values(string named) =>
         named

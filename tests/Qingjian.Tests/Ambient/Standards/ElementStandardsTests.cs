@@ -28,7 +28,7 @@ public sealed class ElementStandardsTests
     {
         foreach (var example in Examples("groundwater-classes"))
         {
-            var found = Law.Groundwater(Day).Body.Of(Values(example), lake: false);
+            var found = Law.Groundwater(Day).Body.Classify(Values(example), lake: false);
             (found.Grade?.Level).ShouldBe(Level(example));
             found.Deciding.ShouldBe(example.GetProperty("deciding").Deserialize<string[]>()!);
         }
@@ -40,7 +40,7 @@ public sealed class ElementStandardsTests
         foreach (var example in Examples("soil-farmland").Concat(Examples("soil-building-land")))
         {
             var use = Enum.Parse<SiteZone>(example.GetProperty("use").GetString()!.Replace("_", "", StringComparison.Ordinal), ignoreCase: true);
-            (Law.Soil(use, Day).Body.Of(Values(example), use)?.Max(part => part.Level)).ShouldBe(Level(example));
+            (Law.Soil(use, Day).Body.Evaluate(Values(example), use)?.Max(part => part.Level)).ShouldBe(Level(example));
         }
     }
 
@@ -50,7 +50,7 @@ public sealed class ElementStandardsTests
         var classes = Law.Ecology(Day).Body;
         foreach (var example in Examples("ecology-classes"))
         {
-            var index = classes.IndexOf(Values(example)).ShouldNotBeNull();
+            var index = classes.CalculateIndex(Values(example)).ShouldNotBeNull();
             (index, classes.GradeOf(index).Level).ShouldBe((example.GetProperty("index").GetDecimal(), Level(example)!.Value));
         }
     }

@@ -31,7 +31,7 @@ public sealed class StandardsTests
         {
             var mean = Enum.Parse<AirMean>(example.GetProperty("mean").GetString()!.Replace("_", "", StringComparison.Ordinal), ignoreCase: true);
             var part = Law.Air(DateOnly.ParseExact(day, "O"))
-                .Body.PartOf(example.GetProperty("code").GetString()!, mean, example.GetProperty("concentration").GetDecimal());
+                .Body.CalculatePart(example.GetProperty("code").GetString()!, mean, example.GetProperty("concentration").GetDecimal());
             (part?.Index).ShouldBe(example.GetProperty("index").Deserialize<int?>());
         }
     }
@@ -42,7 +42,7 @@ public sealed class StandardsTests
         foreach (var example in Examples("water-classes/2002-06-01.r2.json"))
         {
             var found = Law.Water(Revised)
-                .Body.Of(example.GetProperty("values").Deserialize<Dictionary<string, decimal>>()!, example.GetProperty("lake").GetBoolean());
+                .Body.Classify(example.GetProperty("values").Deserialize<Dictionary<string, decimal>>()!, example.GetProperty("lake").GetBoolean());
             found.Grade!.Level.ShouldBe(example.GetProperty("level").GetInt32());
             found.Deciding.ShouldBe(example.GetProperty("deciding").Deserialize<string[]>()!);
         }
@@ -52,7 +52,7 @@ public sealed class StandardsTests
     public void The_same_air_is_good_before_the_revision_and_polluted_after_it()
     {
         var day = Day(24, new(Clean) { ["a34004"] = 70 });
-        var (before, after) = (Law.Air(Revised.AddDays(-1)).Body.OfDay(day), Law.Air(Revised).Body.OfDay(day));
+        var (before, after) = (Law.Air(Revised.AddDays(-1)).Body.EvaluateDay(day), Law.Air(Revised).Body.EvaluateDay(day));
         (before.Index, before.Grade!.Name, after.Index, after.Grade!.Name).ShouldBe((94, "良", 110, "轻度污染"));
         after.Primary.ShouldBe(["a34004"]);
     }
@@ -61,10 +61,10 @@ public sealed class StandardsTests
     public void Too_few_hours_or_pollutants_give_no_index_unless_the_air_is_polluted()
     {
         var index = Law.Air(Revised).Body;
-        index.OfDay(Day(20, Clean)).Index.ShouldBe(30);
-        index.OfDay(Day(19, Clean)).Index.ShouldBeNull();
-        index.OfHour(new Dictionary<string, decimal> { ["a34004"] = 60 }).Index.ShouldBeNull();
-        index.OfHour(new Dictionary<string, decimal> { ["a34004"] = 61 }).Index.ShouldBe(101);
+        index.EvaluateDay(Day(20, Clean)).Index.ShouldBe(30);
+        index.EvaluateDay(Day(19, Clean)).Index.ShouldBeNull();
+        index.EvaluateHour(new Dictionary<string, decimal> { ["a34004"] = 60 }).Index.ShouldBeNull();
+        index.EvaluateHour(new Dictionary<string, decimal> { ["a34004"] = 61 }).Index.ShouldBe(101);
     }
 
     private static Dictionary<int, IReadOnlyDictionary<string, decimal>> Day(int hours, Dictionary<string, decimal> values) =>

@@ -66,7 +66,7 @@ public class TrackFileTests
             [.. points.Select(_ => 33.8 + random.NextDouble() * 5e-5)],
             [column]
         );
-        HotSpots.Of(track, column, new(3, 100, 3, 2, 30)).Select(spot => spot.Count).ShouldBe([12_000, 10_000]);
+        HotSpots.FindSpots(track, column, new(3, 100, 3, 2, 30)).Select(spot => spot.Count).ShouldBe([12_000, 10_000]);
     }
 
     [Theory]

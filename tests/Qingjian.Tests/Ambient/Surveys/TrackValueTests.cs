@@ -60,7 +60,7 @@ public sealed class TrackValueTests
         );
         var file = Encoding.UTF8.GetBytes(string.Join('\n', lines.Prepend("时间,经度,纬度,TVOC(μg/m³)")));
         TrackFile.Read(new MemoryStream(file)).Try(out var came, out var why).ShouldBeTrue(why?.Message);
-        came.Cleaned(Datum.Cgcs2000, new(2026, 12, 1, 0, 0, 0, TimeSpan.Zero)).Try(out var track, out why).ShouldBeTrue(why?.Message);
+        came.CleanTrack(Datum.Cgcs2000, new(2026, 12, 1, 0, 0, 0, TimeSpan.Zero)).Try(out var track, out why).ShouldBeTrue(why?.Message);
         return track;
     }
 }

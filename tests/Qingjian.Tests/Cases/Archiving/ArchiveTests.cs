@@ -192,7 +192,7 @@ public abstract class ArchiveTests(HostFixture host)
             body = new { term = "tenYears" },
         };
         var database = host.Services.GetRequiredService<MainDatabase>();
-        await RestoreMark.Leave(database, host.Clock.GetUtcNow(), host.Clock.GetUtcNow(), default);
+        await RestoreMark.Write(database, host.Clock.GetUtcNow(), host.Clock.GetUtcNow(), default);
         await RestoreMark.Confirm(database, default);
         await RestoreMark.Handle(database, host.Clock.GetUtcNow(), default);
         await database.Execute("DELETE FROM platform_number_check", default);
@@ -275,7 +275,7 @@ public abstract class ArchiveTests(HostFixture host)
     [InlineData("..\\../a:b*?\"<>|\n. .", "正卷/007 ....ab")]
     [InlineData("???", "正卷/007")]
     public void Windows_takes_the_name_of_any_piece(string title, string stem) =>
-        PieceReader.Stem(7, new(DossierPart.Evidence, title, null, "", default)).ShouldBe(stem);
+        PieceReader.BuildFileStem(7, new(DossierPart.Evidence, title, null, "", default)).ShouldBe(stem);
 
     private static object Receipt(string receivedOn) =>
         new

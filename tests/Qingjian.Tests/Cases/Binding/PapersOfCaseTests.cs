@@ -282,7 +282,7 @@ public sealed class PapersOfCaseOnSqlite(SqliteHost host) : PapersOfCaseTests(ho
         {
             var db = all.GetRequiredService<MattersDb>();
             var first = await db.Steps.OrderBy(step => step.Position).FirstAsync(step => step.ObjectId == story.Case);
-            return ProvedSteps.Docx(
+            return ProvedSteps.WriteDocx(
                 await db.Set<Case>().SingleAsync(caseFile => caseFile.Id == story.Case),
                 new([new(first, null, null, StepProof.Waiting)], 0, null, null),
                 db.Now

@@ -34,7 +34,7 @@ public sealed class CauseFormTests
     };
 
     private static string Faults(CauseEntry entry) =>
-        string.Concat(new CauseFaults(Shipped, area => area.StartsWith("61", StringComparison.Ordinal)).Of(Tidying.Of(entry)).Select(fault => fault.Says));
+        string.Concat(new CauseFaults(Shipped, area => area.StartsWith("61", StringComparison.Ordinal)).ListFaults(Tidying.Tidy(entry)).Select(fault => fault.Says));
 
     private static CauseEntry Own(params CauseBasis[] bases) => new("L001", "在河道内清洗罐车", "water", bases);
 
@@ -62,7 +62,7 @@ public sealed class CauseFormTests
         faults.ShouldBeEmpty();
         return book.Causes(Today);
 
-        static string Text(CauseDraft version) => CauseVersions.LawFile(version, "演示市生态环境局", "何静", Today);
+        static string Text(CauseDraft version) => CauseVersions.WriteLawFile(version, "演示市生态环境局", "何静", Today);
     }
 
     private static CauseEntry Fined(CauseEntry entry, decimal max) =>
@@ -78,7 +78,7 @@ public sealed class CauseFormTests
         entries.Count.ShouldBeGreaterThan(300);
         entries.Select(entry => (entry.Code, Says: Faults(entry))).Where(each => each.Says.Length > 0).ShouldBeEmpty();
         entries
-            .Where(entry => !CauseVersions.Same(entry, Tidying.Of(CauseVersions.Read(CauseVersions.Write(entry))!)))
+            .Where(entry => !CauseVersions.AreEqual(entry, Tidying.Tidy(CauseVersions.Read(CauseVersions.Write(entry))!)))
             .Select(each => each.Code)
             .ShouldBeEmpty();
     }
@@ -130,7 +130,7 @@ public sealed class CauseFormTests
         foreach (var (basis, says) in slips)
             Faults(Own(basis)).ShouldContain(says);
         Faults(Own(Provincial with { Item = "a" }, Provincial with { Item = "a" })).ShouldContain("同一情形有两条依据");
-        Faults(Own(Provincial) with { Name = Shipped.Entry("V003")!.Name }).ShouldContain("已有同名的案由（V003）");
+        Faults(Own(Provincial) with { Name = Shipped.FindEntry("V003")!.Name }).ShouldContain("已有同名的案由（V003）");
     }
 
     [Fact]
@@ -138,7 +138,7 @@ public sealed class CauseFormTests
     {
         var serious = Provincial.Tiers[0] with { If = Aggravation.Serious };
         var typed = Provincial with { Penalty = " 《演示省河道保护条例》第四十条第（二）项", Tiers = [Provincial.Tiers[0], serious, serious] };
-        var tidy = Tidying.Of(Own(typed, typed));
+        var tidy = Tidying.Tidy(Own(typed, typed));
         tidy.Bases.Select(basis => basis.Key()).ShouldBe(["local", "local/own"]);
         tidy.Bases[0].Penalty.ShouldBe("演示省河道保护条例第40条第2项");
         tidy.Bases[0].Tiers.Select(tier => tier.Id).ShouldBe([null, "serious", "serious-2"]);
@@ -147,32 +147,32 @@ public sealed class CauseFormTests
     [Fact]
     public void Added_words_and_bases_let_a_later_release_through_and_a_correction_is_told_of_it()
     {
-        var first = Shipped.Entry("V260")!;
+        var first = Shipped.FindEntry("V260")!;
         var later = Fined(first, 7);
         var added = Version(first with { Words = [.. first.Words.Skip(1), "楼下开厂"], Bases = [.. first.Bases, Provincial] }, first);
-        var now = Released(later, added).Entry("V260")!;
+        var now = Released(later, added).FindEntry("V260")!;
         now.Bases.Select(basis => basis.Tiers[0].Fine!.Max).ShouldBe([7m, 7m, 100_000m]);
         now.Words.ShouldBe([.. first.Words.Skip(1), "楼下开厂"]);
-        CauseVersions.Released(added, later).ShouldBeEmpty();
-        CauseVersions.Same(CauseVersions.Again(added, later), now).ShouldBeTrue();
+        CauseVersions.ListReleaseChanges(added, later).ShouldBeEmpty();
+        CauseVersions.AreEqual(CauseVersions.RestoreVersion(added, later), now).ShouldBeTrue();
 
         var corrected = Version(Fined(first, 9), first, 2);
-        Released(later, added, corrected).Of("V260").Select(row => row.FineMax).ShouldBe([9m, 9m]);
-        CauseVersions.Released(corrected, first with { Words = ["新词"] }).ShouldBeEmpty();
-        CauseVersions.Released(corrected, later).ShouldContain(change => change.What == "罚款" && change.After == "应当处7元以下");
+        Released(later, added, corrected).ListRows("V260").Select(row => row.FineMax).ShouldBe([9m, 9m]);
+        CauseVersions.ListReleaseChanges(corrected, first with { Words = ["新词"] }).ShouldBeEmpty();
+        CauseVersions.ListReleaseChanges(corrected, later).ShouldContain(change => change.What == "罚款" && change.After == "应当处7元以下");
 
         var back = Released(later, added, corrected, Version(later, later, 3));
-        back.Entry("V260").ShouldBeSameAs(back.Shipped("V260"));
+        back.FindEntry("V260").ShouldBeSameAs(back.FindShipped("V260"));
     }
 
     [Fact]
     public void A_local_regulation_holds_in_its_area_only()
     {
-        var catalogue = Released(Shipped.Entry("V260")!, Version(Own(Provincial with { Area = "611000" }), null));
+        var catalogue = Released(Shipped.FindEntry("V260")!, Version(Own(Provincial with { Area = "611000" }), null));
         foreach (var division in new[] { "", "61", "610000", "6110", "611002", "611002001" })
-            catalogue.In(division).Suggest("河道内清洗罐车", "", Today).ShouldContain("L001", division);
-        catalogue.In("610102").Entry("L001").ShouldBeNull();
-        catalogue.In("610102").Entry("V260").ShouldNotBeNull();
+            catalogue.ForDivision(division).Suggest("河道内清洗罐车", "", Today).ShouldContain("L001", division);
+        catalogue.ForDivision("610102").FindEntry("L001").ShouldBeNull();
+        catalogue.ForDivision("610102").FindEntry("V260").ShouldNotBeNull();
     }
 
     [Theory]
@@ -184,20 +184,20 @@ public sealed class CauseFormTests
     [InlineData("处每台五千元的罚款", "每台5000元", Ordered.Shall, "")]
     public void Selected_words_give_a_range(string words, string range, Ordered order, string when)
     {
-        var read = ReadSelection.Of(words);
+        var read = ReadSelection.ParseSelection(words);
         (read.Fine!.InWords(), read.Fine.Order, read.When ?? "").ShouldBe((range, order, when));
     }
 
     [Fact]
     public void Selected_words_give_further_penalties_and_never_one_range_out_of_two()
     {
-        ReadSelection.Of("处一万元以上五万元以下罚款；情节严重的，处五万元以上十万元以下罚款").Fine.ShouldBeNull();
-        ReadSelection.Of("没收违法所得").Further.Single().InWords().ShouldBe("应当没收违法所得");
+        ReadSelection.ParseSelection("处一万元以上五万元以下罚款；情节严重的，处五万元以上十万元以下罚款").Fine.ShouldBeNull();
+        ReadSelection.ParseSelection("没收违法所得").Further.Single().InWords().ShouldBe("应当没收违法所得");
         ReadSelection
-            .Of("情节严重的，报经有批准权的人民政府批准，可以责令停业、关闭")
+            .ParseSelection("情节严重的，报经有批准权的人民政府批准，可以责令停业、关闭")
             .Further.Single()
             .InWords()
             .ShouldBe("情节严重：可以责令停业、关闭（报政府批准）");
-        ReadSelection.Of("对法定代表人、直接负责的主管人员，处十万元以上一百万元以下的罚款").Who.ShouldBe("法定代表人、直接负责的主管人员");
+        ReadSelection.ParseSelection("对法定代表人、直接负责的主管人员，处十万元以上一百万元以下的罚款").Who.ShouldBe("法定代表人、直接负责的主管人员");
     }
 }

@@ -21,13 +21,13 @@ public sealed class FineLedgerTests
             var random = new Random(seed);
             var (account, counted) = Play(random);
             var book = new FineBook([account], []);
-            var rows = FineLedger.Stretches(new("c", false, "611002", null, "某公司", 1), book).ToList();
+            var rows = FineLedger.BuildStretches(new("c", false, "611002", null, "某公司", 1), book).ToList();
             // The expression that the store is asked with.
             for (var day = random.Next(25); day < Days; day += 1 + random.Next(50))
             {
-                var line = ReadFines.On(rows.AsQueryable(), First.AddDays(day)).Single();
+                var line = ReadFines.QueryLinesOn(rows.AsQueryable(), First.AddDays(day)).Single();
                 (line.LateFee, line.Outstanding, line.Paid + line.ToRefund).ShouldBe(counted[day], $"seed {seed}, day {day}");
-                line.NotYetDue.ShouldBe(account.On(First.AddDays(day)).NotYetDue.Fen, $"seed {seed}, day {day}");
+                line.NotYetDue.ShouldBe(account.BalanceOn(First.AddDays(day)).NotYetDue.Fen, $"seed {seed}, day {day}");
                 line.Overdue.ShouldBeGreaterThanOrEqualTo(0);
                 (line.Imposed + line.LateFee).ShouldBe(line.Paid + line.WrittenOff + line.Cancelled + line.Outstanding);
             }
@@ -50,9 +50,9 @@ public sealed class FineLedgerTests
         {
             ConfiscatedBy = First.AddDays(20),
         };
-        var rows = FineLedger.Stretches(new("c", false, "611002", null, "某公司", 1), new([account], [])).ToList();
+        var rows = FineLedger.BuildStretches(new("c", false, "611002", null, "某公司", 1), new([account], [])).ToList();
         int[] days = [0, 15, 16, 21, 60, 61];
-        days.Select(day => ReadFines.On(rows.AsQueryable(), First.AddDays(day)).Single())
+        days.Select(day => ReadFines.QueryLinesOn(rows.AsQueryable(), First.AddDays(day)).Single())
             .Select(line => (line.Overdue / 100, line.NotYetDue / 100))
             .ShouldBe([(0, 3500), (0, 3500), (1030, 2500), (1680, 2000), (2500, 2000), (4560, 0)]);
     }
@@ -61,7 +61,7 @@ public sealed class FineLedgerTests
     public void Confiscated_gains_are_owed_and_bear_no_late_fee()
     {
         var account = new FineAccount("1号", First, [new(new(1000), First.AddDays(15))], new(5000), 3, []);
-        account.Left(First.AddDays(400)).ShouldBe(new Unpaid(new(1000), new(5000), new(1000)));
+        account.UnpaidOn(First.AddDays(400)).ShouldBe(new Unpaid(new(1000), new(5000), new(1000)));
     }
 
     [Fact]
@@ -71,7 +71,7 @@ public sealed class FineLedgerTests
         {
             Appeals = [new(First.AddDays(5), DateOnly.MaxValue)],
         };
-        account.On(First.AddDays(20)).ShouldBe(new FineBalance(new(1000), 120, new(1120), Money.Zero, Money.Zero, new(180)));
+        account.BalanceOn(First.AddDays(20)).ShouldBe(new FineBalance(new(1000), 120, new(1120), Money.Zero, Money.Zero, new(180)));
     }
 
     // Simulates the days in whole hundredths of a fen, without the product's arithmetic; returns late fee, outstanding and received, in fen.

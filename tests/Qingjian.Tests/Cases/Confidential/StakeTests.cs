@@ -124,7 +124,7 @@ public abstract class StakeTests(HostFixture host)
         async Task<string> Clue() => $"/api/clues/{(await lead.PostAsJsonAsync("/api/clues", found).Done()).Id()}";
         var (first, second) = (await Clue(), await Clue());
         await head.Does(first, "extend-filing", Why);
-        (await head.Said(first)).ShouldContain(OwnApproval.Noted);
+        (await head.Said(first)).ShouldContain(OwnApproval.HistorySuffix);
 
         using var other = await host.As(Role.BureauLeader, county);
         await head.MayNot(second, "extend-filing", Why, "own-approval");
@@ -180,11 +180,11 @@ public abstract class StakeTests(HostFixture host)
 
         // What an officer of the new county is told when he weighs a later violation of the same enterprise.
         async Task<Known> Repeats() =>
-            (await Weighing("611024", (all, later, one) => all.GetRequiredService<GatherKnown>().Of(later, one, false, default))).Single(each =>
+            (await Weighing("611024", (all, later, one) => all.GetRequiredService<GatherKnown>().Gather(later, one, false, default))).Single(each =>
                 each.Fact == KnownFact.Repeats
             );
 
-        Task<LikeCases.Found> Like(string area) => Weighing(area, (all, later, one) => all.GetRequiredService<LikeCases>().Of(later, one, default));
+        Task<LikeCases.Found> Like(string area) => Weighing(area, (all, later, one) => all.GetRequiredService<LikeCases>().FindSimilar(later, one, default));
 
         Task<T> Weighing<T>(string area, Func<IServiceProvider, Qingjian.Cases.Ordinary.Case, Violation, Task<T>> ask) =>
             host.InScope(async all =>

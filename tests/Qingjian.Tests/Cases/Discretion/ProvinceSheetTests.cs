@@ -159,7 +159,7 @@ public sealed class ProvinceSheetTests(SqliteHost host, ITestOutputHelper output
         var read = Read(page);
         read.Select(sheet => sheet.Name).ShouldBe(["未验先投（限期内改正）", "未验先投（逾期未改正）", "未验先投（对个人）"]);
         var found = read.Select(sheet => (Table: Table(sheet), Sheet: sheet))
-            .Select(each => (each.Table.Start, Tier: TierChoice.OfSheet(tiers, each.Table, each.Sheet.Penalty, each.Sheet.Duty)[0].Basis));
+            .Select(each => (each.Table.Start, Tier: TierChoice.MatchSheet(tiers, each.Table, each.Sheet.Penalty, each.Sheet.Duty)[0].Basis));
         found
             .Select(each => (each.Start, each.Tier.FineMax!.Value, each.Tier.Responsible is not null))
             .ShouldBe([(30m, 1_000_000m, false), (60m, 2_000_000m, false), (40m, 200_000m, true)]);
@@ -181,7 +181,7 @@ public sealed class ProvinceSheetTests(SqliteHost host, ITestOutputHelper output
     [Fact]
     public void A_row_of_fines_gives_its_middle_and_holds_heavier_and_lighter_within_it()
     {
-        var table = Table(Read(Invented.Replace("9 万", "9 万元以下").Replace('|', '\t'))[1]).Under(new() { Min = 20_000, Max = 200_000 }, null);
+        var table = Table(Read(Invented.Replace("9 万", "9 万元以下").Replace('|', '\t'))[1]).ForTier(new() { Min = 20_000, Max = 200_000 }, null);
         table.Factors[0].Options.Select(option => option.Text).ShouldBe(["没有记录，小", "没有记录，大"]);
         var chosen = new Dictionary<string, IReadOnlyList<string>> { ["F1"] = ["2"] };
         Qingjian.Judgement.Discretion.Discretion.Suggest(table, chosen, new(AdjustmentKind.Heavier, 50, "屡犯")).Try(out var result, out _).ShouldBeTrue();
@@ -224,7 +224,7 @@ public sealed class ProvinceSheetTests(SqliteHost host, ITestOutputHelper output
             );
             var tier = TierChoice.All(Qingjian.Tests.Judgement.Law.Book, new(2026, 9, 1), "611000").First(each => own.TierKeys().Contains(each.Key));
             var choices = grades.Index().ToDictionary(each => $"F{each.Index + 1}", IReadOnlyList<string> (each) => [$"{each.Item}"]);
-            Qingjian.Judgement.Discretion.Discretion.Suggest(own.Read().Under(tier.Basis.Tier!.Fine!, counted), choices)
+            Qingjian.Judgement.Discretion.Discretion.Suggest(own.Read().ForTier(tier.Basis.Tier!.Fine!, counted), choices)
                 .Try(out var result, out var why)
                 .ShouldBeTrue(why?.Message);
             result.Unknown.ShouldBeEmpty();
@@ -280,7 +280,7 @@ public sealed class ProvinceSheetTests(SqliteHost host, ITestOutputHelper output
     private static DiscretionTable Table(ReadSheet sheet)
     {
         sheet.Faults.ShouldBeEmpty();
-        OwnTable.Read(ImportSheets.Compose("own", new("表", "厅", "文号", new(2022, 1, 1)), sheet)).Try(out var table, out var why).ShouldBeTrue(why?.Message);
+        OwnTable.Read(ImportSheets.ComposeLawFile("own", new("表", "厅", "文号", new(2022, 1, 1)), sheet)).Try(out var table, out var why).ShouldBeTrue(why?.Message);
         return table;
     }
 }

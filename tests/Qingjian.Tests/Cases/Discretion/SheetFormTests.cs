@@ -123,7 +123,7 @@ public sealed class SheetFormTests
     [InlineData("罚款金额按千元取整。", null)]
     [InlineData("超标倍数四舍五入到十位。", null)]
     public void A_remark_rounds_only_where_it_names_the_way_and_the_unit(string remark, string? rule) =>
-        (SheetRemark.Rounding(remark)?.InWords()).ShouldBe(rule);
+        (SheetRemark.ParseRounding(remark)?.InWords()).ShouldBe(rule);
 
     [Fact]
     public void A_sheet_of_grades_takes_the_formula_of_the_general_part()
@@ -133,7 +133,7 @@ public sealed class SheetFormTests
         var table = Table(sheet);
         table.Formula.ShouldBe("LOW+(HIGH-LOW)*((F1/5)^2+mean((F2/5)^2,(F3/5)^2))*0.5");
         table.Factors.Select(factor => (factor.Options[0].Grade, factor.MayNotApply)).ShouldBe([(3m, false), (1m, true), (1m, true)]);
-        (TableTrial.Flaw(table), Matched(sheet).Single()).ShouldBe((null, "V004/pre_code"));
+        (TableTrial.FindFlaw(table), Matched(sheet).Single()).ShouldBe((null, "V004/pre_code"));
     }
 
     [Theory]
@@ -184,7 +184,7 @@ public sealed class SheetFormTests
     }
 
     private static List<string> Matched(ReadSheet sheet) =>
-        TierChoice.OfSheet(Tiers.Value, Table(sheet), sheet.Penalty, sheet.Duty).ConvertAll(tier => tier.Key);
+        TierChoice.MatchSheet(Tiers.Value, Table(sheet), sheet.Penalty, sheet.Duty).ConvertAll(tier => tier.Key);
 
     private static string Bands(ReadSheet sheet) =>
         string.Join(' ', Table(sheet).Factors.Single().Options.Select(option => $"{option.Band!.Least:0}-{option.Band.Most:0}"));
@@ -202,7 +202,7 @@ public sealed class SheetFormTests
     private static DiscretionTable Table(ReadSheet sheet)
     {
         sheet.Faults.ShouldBeEmpty();
-        OwnTable.Read(ImportSheets.Compose("own", new("表", "厅", "文号", new(2022, 1, 1)), sheet)).Try(out var table, out var why).ShouldBeTrue(why?.Message);
+        OwnTable.Read(ImportSheets.ComposeLawFile("own", new("表", "厅", "文号", new(2022, 1, 1)), sheet)).Try(out var table, out var why).ShouldBeTrue(why?.Message);
         return table;
     }
 }

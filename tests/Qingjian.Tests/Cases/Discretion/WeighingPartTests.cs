@@ -123,7 +123,7 @@ public sealed class WeighingPartTests
     [InlineData("氨氮超标0.2倍，总磷超标12倍", 12.0)]
     [InlineData("超过限值，是限值的2倍", null)]
     [InlineData("超过了限值的2.5倍", null)]
-    public void The_multiple_is_taken_from_words_only_where_they_are_plain(string facts, double? times) => Multiple.In(facts).ShouldBe(times?.ToDecimal());
+    public void The_multiple_is_taken_from_words_only_where_they_are_plain(string facts, double? times) => Multiple.FindInText(facts).ShouldBe(times?.ToDecimal());
 
     [Fact]
     public void The_flow_is_that_of_the_greatest_Beijing_day_or_hour_of_normal_readings()
@@ -148,7 +148,7 @@ public sealed class WeighingPartTests
         var facts = example.GetProperty("facts").EnumerateObject();
         List<Known> known =
         [
-            .. facts.Select(each => new Known(Enum.GetValues<KnownFact>().Single(fact => fact.Word() == each.Name), each.Value.GetDecimal(), "", [], [])),
+            .. facts.Select(each => new Known(Enum.GetValues<KnownFact>().Single(fact => fact.ToLawWord() == each.Name), each.Value.GetDecimal(), "", [], [])),
         ];
         item.Conditions.Any(condition => ConditionFit.Of(condition, known).Met == false).ShouldBe(example.GetProperty("barred").GetBoolean());
     }
@@ -172,9 +172,9 @@ public sealed class WeighingPartTests
     public void The_distance_is_the_formula_that_the_page_shows()
     {
         var mine = new Traits(1, 1, 1, "废水超标", "611002", new(2026, 1, 1));
-        Traits.Distance(mine.Apart(mine)).ShouldBe(0);
+        Traits.Distance(mine.MeasureDifferences(mine)).ShouldBe(0);
         // ln 2 ÷ ln 4; ln 30 ÷ ln 30; unknown; one pair of three and three; the same city; the same day.
-        var apart = mine.Apart(new(3, 30, null, "废气超标", "611021", new(2026, 1, 1)));
+        var apart = mine.MeasureDifferences(new(3, 30, null, "废气超标", "611021", new(2026, 1, 1)));
         Traits.Distance(apart).ShouldBe(0.3 * 0.5 + 0.15 + 0.15 * 0.5 + 0.2 * 2 / 3 + 0.1 * 0.25, 1e-9);
     }
 
@@ -183,7 +183,7 @@ public sealed class WeighingPartTests
     {
         FineSpread.Of([new(1), new(2), new(3), new(4)]).ShouldBeNull();
         var alike = FineSpread.Of(Enumerable.Repeat(new Money(100000), 5))!;
-        (alike.Outlier(new(130000)), alike.Outlier(new(70000))).ShouldBe((null, null));
-        alike.Outlier(new(69999))!.ShouldContain("明显低于");
+        (alike.DescribeOutlier(new(130000)), alike.DescribeOutlier(new(70000))).ShouldBe((null, null));
+        alike.DescribeOutlier(new(69999))!.ShouldContain("明显低于");
     }
 }

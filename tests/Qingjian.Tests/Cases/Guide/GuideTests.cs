@@ -18,7 +18,7 @@ public abstract class GuideTests(HostFixture host)
 {
     private sealed class Brought(params string[] numbers) : IEarlierNumbers
     {
-        public Task<IReadOnlyList<string>> Of(int year, CancellationToken ct) => Task.FromResult<IReadOnlyList<string>>(numbers);
+        public Task<IReadOnlyList<string>> ListForYear(int year, CancellationToken ct) => Task.FromResult<IReadOnlyList<string>>(numbers);
     }
 
     private static JsonElement Step(JsonElement guide, string step) => guide.GetProperty("steps").EnumerateArray().Single(each => each.Text("step") == step);
@@ -114,12 +114,12 @@ public abstract class GuideTests(HostFixture host)
         {
             var (db, catalogue) = (all.GetRequiredService<MattersDb>(), all.GetRequiredService<IPaperCatalogue>());
             var (book, kind) = (new NumberBook(catalogue, [earlier]), catalogue.PapersOn(db.Today).Single(each => each.Code == "DOC25"));
-            var others = await book.Unmatched(await book.Of(db, agency, default), 2026, default);
+            var others = await book.ListUnmatched(await book.ListSeries(db, agency, default), 2026, default);
             string[] numbers =
             [
-                await book.Take(db, agency, kind, "a", 2026, default),
-                await book.Take(db, agency, kind, "b", 2026, default),
-                await book.Take(db, agency, kind, "c", 2027, default),
+                await book.TakeNextNumber(db, agency, kind, "a", 2026, default),
+                await book.TakeNextNumber(db, agency, kind, "b", 2026, default),
+                await book.TakeNextNumber(db, agency, kind, "c", 2027, default),
             ];
             await db.DiscardChanges();
             return (numbers, others);

@@ -65,7 +65,7 @@ public abstract partial class PastTests(HostFixture host)
                 (await past.Lead.Box(box)).ShouldNotContain(id);
         }
         (await Reported()).ShouldNotContain(cases[0]!["id"].Word());
-        var numbers = await host.InScope(all => all.GetServices<IEarlierNumbers>().OfType<PastNumbers>().Single().Of(2026, default));
+        var numbers = await host.InScope(all => all.GetServices<IEarlierNumbers>().OfType<PastNumbers>().Single().ListForYear(2026, default));
         numbers.Where(each => each.Contains($"演{past.Tag}环", StringComparison.Ordinal)).Count().ShouldBe(4);
     }
 
@@ -162,9 +162,9 @@ public abstract partial class PastTests(HostFixture host)
         }
         var next = await host.InScope(async all =>
         {
-            var source = await all.GetRequiredService<ISources>().Enterprise(past.Case.EnterpriseId, default);
-            var task = await all.GetRequiredService<Qingjian.Matters.Inquiry.Tasks.MakeTask>().At(source!, "water", "日常检查", default);
-            var refusal = await all.GetRequiredService<Qingjian.Matters.Inquiry.Tasks.VisitBudget>().Refuse(task, new(2026, 11, 20), default);
+            var source = await all.GetRequiredService<ISources>().FindEnterprise(past.Case.EnterpriseId, default);
+            var task = await all.GetRequiredService<Qingjian.Matters.Inquiry.Tasks.MakeTask>().ForSource(source!, "water", "日常检查", default);
+            var refusal = await all.GetRequiredService<Qingjian.Matters.Inquiry.Tasks.VisitBudget>().CheckCap(task, new(2026, 11, 20), default);
             await all.GetRequiredService<MattersDb>().DiscardChanges();
             return (task.Number, refusal?.Code);
         });

@@ -160,7 +160,7 @@ public sealed partial class MeasureTests
         law.On(eve).DailyBasisAfter("水污染防治法第83条第2项").ShouldBe("水污染防治法第95条；环境保护法第59条");
         law.On(eve).DailyBasisAfter("大气污染防治法第99条第3项").ShouldBe("大气污染防治法第123条第3项；环境保护法第59条");
         law.On(eve.AddDays(1)).DailyBasisAfter("水污染防治法第83条第2项").ShouldBe("生态环境法典第1060条");
-        foreach (var cause in host.Services.GetRequiredService<Rulebook>().Causes(eve).For(eve).Where(each => each.Basis.DailyFine == true))
+        foreach (var cause in host.Services.GetRequiredService<Rulebook>().Causes(eve).ListInForce(eve).Where(each => each.Basis.DailyFine == true))
             law.On(eve).DailyBasisAfter(cause.PenaltyArticle).ShouldEndWith("环境保护法第59条");
     }
 

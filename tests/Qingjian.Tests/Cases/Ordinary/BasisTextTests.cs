@@ -19,7 +19,7 @@ public sealed class BasisTextTests
     public void The_range_is_stated_with_its_tier_its_base_and_its_result()
     {
         BasisText
-            .Range(
+            .DescribeRange(
                 Choice(
                     new()
                     {
@@ -30,7 +30,7 @@ public sealed class BasisTextTests
             )
             .ShouldBe("该行为法定罚款幅度为10万元以上100万元以下。");
         BasisText
-            .Range(
+            .DescribeRange(
                 Choice(
                     new()
                     {
@@ -47,7 +47,7 @@ public sealed class BasisTextTests
             )
             .ShouldBe("该行为适用“情节严重”一档，法定罚款幅度为建设项目总投资额1%以上5%以下；本案建设项目总投资额为5600000元，据此计算为56000元至280000元。");
         BasisText
-            .Range(
+            .DescribeRange(
                 Choice(
                     new()
                     {
@@ -63,7 +63,7 @@ public sealed class BasisTextTests
                 )
             )
             .ShouldBe("该行为法定罚款数额为每台5000元；本案共3台，据此计算为15000元。");
-        BasisText.Range(Choice(new())).ShouldBeEmpty();
+        BasisText.DescribeRange(Choice(new())).ShouldBeEmpty();
     }
 
     [Fact]
@@ -76,9 +76,9 @@ public sealed class BasisTextTests
         ];
         var one = new Violation(1, "V1", "", "", "", default, default, default, HarmDone.None) { Law = Choice(new() { Further = further }) };
         BasisText
-            .Further(one, [PenaltyKinds.Stop, PenaltyKinds.Confiscation])
+            .DescribeFurtherBasis(one, [PenaltyKinds.Stop, PenaltyKinds.Confiscation])
             .ShouldBe("责令停工整治的依据是《某条例》第九条第二款；没收违法所得的依据是《某条例》第十二条。");
-        BasisText.Further(one, [PenaltyKinds.Stop]).ShouldBeEmpty();
+        BasisText.DescribeFurtherBasis(one, [PenaltyKinds.Stop]).ShouldBeEmpty();
     }
 
     [Fact]
@@ -91,19 +91,19 @@ public sealed class BasisTextTests
         ];
         var law = Choice(new() { Further = further });
         var one = new Violation(1, "V1", "", "", "", default, default, default, HarmDone.None) { Law = law };
-        BasisText.Worded("禁止从业", [one]).ShouldBe("禁止从业（五年内禁止从事监测业务）");
-        BasisText.Worded("禁止从业", [one with { Law = law with { Found = [Aggravation.Serious] } }]).ShouldContain("十年内");
+        BasisText.FormatKind("禁止从业", [one]).ShouldBe("禁止从业（五年内禁止从事监测业务）");
+        BasisText.FormatKind("禁止从业", [one with { Law = law with { Found = [Aggravation.Serious] } }]).ShouldContain("十年内");
     }
 
     [Fact]
     public void An_order_stops_what_its_article_stops_and_threatens_only_what_the_law_allows()
     {
         var basis = Basis(new(), "责令停止建设，并可以责令恢复原状") with { DailyFine = false };
-        BasisText.Stopped([basis]).ShouldBe("停止建设");
-        BasisText.Stopped([Basis(new(), "责令限期拆除，逾期不拆除的强制拆除"), null]).ShouldBeNull();
-        BasisText.Defied([basis]).ShouldBe("拒不改正的，我局将依法处理。");
+        BasisText.DescribeStopOrders([basis]).ShouldBe("停止建设");
+        BasisText.DescribeStopOrders([Basis(new(), "责令限期拆除，逾期不拆除的强制拆除"), null]).ShouldBeNull();
+        BasisText.DescribeDefiance([basis]).ShouldBe("拒不改正的，我局将依法处理。");
         var stopping = Basis(new() { Further = [new([PenaltyKinds.Stop], Ordered.Shall)] }) with { DailyFine = false };
-        BasisText.Defied([stopping]).ShouldBe("拒不改正的，依法可以责令停产整治或者采取其他措施。");
-        BasisText.Defied([basis, null]).ShouldContain("按日连续处罚");
+        BasisText.DescribeDefiance([stopping]).ShouldBe("拒不改正的，依法可以责令停产整治或者采取其他措施。");
+        BasisText.DescribeDefiance([basis, null]).ShouldContain("按日连续处罚");
     }
 }

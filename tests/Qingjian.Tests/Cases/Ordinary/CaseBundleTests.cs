@@ -38,7 +38,7 @@ public abstract class CaseBundleTests(HostFixture host)
         await story.AssessAndReport();
         await story.ReviewAndNotify();
         var sequencer = host.Services.GetRequiredService<Sequencer>();
-        while (await sequencer.Round(default)) { }
+        while (await sequencer.RunRound(default)) { }
 
         var zip = await story.Leader.GetByteArrayAsync($"/api/evidence/case/{story.Case}/bundle");
         var report = new VerificationReport();
@@ -86,7 +86,7 @@ public abstract class CaseBundleTests(HostFixture host)
         await story.ToNotified(9, 22);
         await story.Does(story.Officer, "statement", new { text = "设备已经修复", fileIds = new[] { statement } });
         var sequencer = host.Services.GetRequiredService<Sequencer>();
-        while (await sequencer.Round(default)) { }
+        while (await sequencer.RunRound(default)) { }
 
         var contents = await county.GetStringAsync($"/api/cases/{story.Case}/dossier/contents");
         var (bound, bundle) = (await Names($"/api/cases/{story.Case}/dossier"), await Names($"/api/evidence/case/{story.Case}/bundle"));

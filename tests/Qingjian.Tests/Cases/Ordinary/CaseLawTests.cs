@@ -26,13 +26,13 @@ public sealed class CaseLawTests
     private static readonly Party Firm = new(PartyKind.Organisation, "某公司", null, null, "", null) { Form = PartyForm.LegalPerson };
     private static readonly Party Trader = Firm with { Form = PartyForm.IndividualBusiness };
 
-    private static IReadOnlyList<LawCandidate> Candidates(string code) => Laws.Candidates(code, new(2026, 7, 1), new(2026, 9, 15));
+    private static IReadOnlyList<LawCandidate> Candidates(string code) => Laws.ListCandidates(code, new(2026, 7, 1), new(2026, 9, 15));
 
     private static AppliedBasis Applied(LawChoice basis, Party? party = null) => new(basis, party ?? Firm, Compared(basis, party), null);
 
-    private static Refusal? Refuse(LawChoice basis, Party party) => BasisRules.Choice.WhyNow(Applied(basis, party));
+    private static Refusal? Refuse(LawChoice basis, Party party) => BasisRules.Choice.FindFirstRefusal(Applied(basis, party));
 
-    private static Refusal? LaterDuty(LawChoice basis, bool written) => BasisRules.DutyOfActDay.WhyNow(Applied(basis) with { DutyTyped = written });
+    private static Refusal? LaterDuty(LawChoice basis, bool written) => BasisRules.DutyOfActDay.CheckNow(Applied(basis) with { DutyTyped = written });
 
     private static string? Choose(string code, string key, decimal? counted = null) => Refuse(Choice(code, key, counted), Firm)?.Code;
 
@@ -42,7 +42,7 @@ public sealed class CaseLawTests
     private static LawComparison? Compared(LawChoice basis, Party? party = null, bool defied = false) =>
         OldOrLighter.Compare(basis, basis.Candidates, party ?? Firm, defied, new(2026, 9, 15), Imposed.Unknown);
 
-    private static string Worded(LawChoice basis) => LawText.Applied(basis, Firm, false, Imposed.Unknown);
+    private static string Worded(LawChoice basis) => LawText.DescribeAppliedLaw(basis, Firm, false, Imposed.Unknown);
 
     [Theory]
     [InlineData("V305/regulation/sample#gains", 499_999, true)]
@@ -54,21 +54,21 @@ public sealed class CaseLawTests
     [InlineData("V463/code", 99_999, true)]
     [InlineData("V003/code", 1, false)]
     public void A_tier_that_parts_at_an_amount_holds_on_its_own_side_only(string key, int yuan, bool outside) =>
-        (TierAmounts.Outside(Choice(key[..4], key, yuan), new Money(yuan)) is not null).ShouldBe(outside);
+        (TierAmounts.CheckAmountInTier(Choice(key[..4], key, yuan), new Money(yuan)) is not null).ShouldBe(outside);
 
     [Fact]
     public void The_gains_that_a_fine_counts_from_fit_its_tier_and_are_those_that_are_confiscated()
     {
         const string key = "V305/regulation/sample#gains";
         Refuse(Choice("V305", key, 250_000), Firm)!.Code.ShouldBe("tier-amount");
-        Cautions.Gains(Choice("V305", key, 600_000), new Money(600_000)).ShouldBeNull();
-        Cautions.Gains(Choice("V305", key, 600_000), new Money(36_000))!.ShouldContain("没收的却是");
-        Cautions.Gains(Choice("V305", key, 600_000), null)!.ShouldContain("却没有没收");
+        Cautions.CheckGains(Choice("V305", key, 600_000), new Money(600_000)).ShouldBeNull();
+        Cautions.CheckGains(Choice("V305", key, 600_000), new Money(36_000))!.ShouldContain("没收的却是");
+        Cautions.CheckGains(Choice("V305", key, 600_000), null)!.ShouldContain("却没有没收");
     }
 
     [Fact]
     public void The_publication_of_a_manager_does_not_make_the_act_of_the_firm_his_own() =>
-        Decisions.Answered("朱伟", new("某公司", "总经理"), "当事人无证经营。").ShouldEndWith("负有责任：该单位无证经营。");
+        Decisions.DescribeResponsibility("朱伟", new("某公司", "总经理"), "当事人无证经营。").ShouldEndWith("负有责任：该单位无证经营。");
 
     [Theory]
     [InlineData("V003", "全年化学需氧量排放量超过总量控制指标", "超总量排放水污染物")]
@@ -79,7 +79,7 @@ public sealed class CaseLawTests
     public void The_title_names_the_act_that_the_facts_tell(string code, string facts, string title)
     {
         var day = new DateOnly(2026, 9, 8);
-        Laws.Title(new(1, code, "", facts, "", day, day, day, HarmDone.None), day).ShouldBe(title);
+        Laws.ComposeTitle(new(1, code, "", facts, "", day, day, day, HarmDone.None), day).ShouldBe(title);
     }
 
     [Theory]
@@ -89,14 +89,14 @@ public sealed class CaseLawTests
     [InlineData("V210/code", "611000", true)]
     [InlineData("V210/code", "610000", false)]
     public void A_fine_of_the_government_or_the_province_is_not_the_bureaus(string key, string agency, bool refused) =>
-        (Laws.NotOurs(Candidates(key[..4]).Single(c => c.Key == key), agency, new(2026, 9, 15)) is not null).ShouldBe(refused);
+        (Laws.CheckOwnPower(Candidates(key[..4]).Single(c => c.Key == key), agency, new(2026, 9, 15)) is not null).ShouldBe(refused);
 
     [Fact]
     public void Text_without_cells_is_named_as_copied_from_a_PDF()
     {
         const string pasted = "§2.3 裁量标准\n处罚依据\n《水污染防治法》第八十三条\n违法行为 裁量要素 违法程度 裁量权重\n超标 倍数 1倍以下 5%";
         using var content = new MemoryStream(Encoding.UTF8.GetBytes(pasted));
-        ImportSheets.WithoutCells(pasted, ImportSheets.Read(content)).ShouldNotBeNull().Message.ShouldContain("没有单元格");
+        ImportSheets.CheckPastedCells(pasted, ImportSheets.Read(content)).ShouldNotBeNull().Message.ShouldContain("没有单元格");
     }
 
     [Theory]
@@ -121,14 +121,14 @@ public sealed class CaseLawTests
     public void A_stop_of_production_falls_on_an_article_that_has_it_only_for_defiance_when_no_other_has_it()
     {
         var (exceeded, unmonitored) = (Under("V003"), Under("V007"));
-        Laws.Carrying([exceeded, unmonitored], PenaltyKinds.Stop, false, new(2026, 9, 15)).ShouldBe([exceeded]);
-        Laws.Carrying([exceeded, unmonitored], PenaltyKinds.Stop, true, new(2026, 9, 15)).ShouldBe([exceeded, unmonitored]);
-        Laws.Carrying([unmonitored], PenaltyKinds.Stop, false, new(2026, 9, 15)).ShouldBe([unmonitored]);
+        Laws.ListCarryingKind([exceeded, unmonitored], PenaltyKinds.Stop, false, new(2026, 9, 15)).ShouldBe([exceeded]);
+        Laws.ListCarryingKind([exceeded, unmonitored], PenaltyKinds.Stop, true, new(2026, 9, 15)).ShouldBe([exceeded, unmonitored]);
+        Laws.ListCarryingKind([unmonitored], PenaltyKinds.Stop, false, new(2026, 9, 15)).ShouldBe([unmonitored]);
 
         static Violation Under(string code)
         {
             var day = new DateOnly(2026, 9, 1);
-            var all = Laws.Candidates(code, day, day);
+            var all = Laws.ListCandidates(code, day, day);
             return new(1, code, "", "", "", day, day, day, HarmDone.None) { Law = new(all[0], all, "", "", default) };
         }
     }
@@ -138,18 +138,18 @@ public sealed class CaseLawTests
     {
         var day = new DateOnly(2026, 9, 1);
         Violation Of(string code) => new(1, code, "", "", "", day, day, day, HarmDone.None);
-        Laws.Title(Of("V003"), day).ShouldBe("超标排放水污染物");
-        Laws.Title(Of("V001"), day).ShouldBe("无证排污");
-        Laws.Title(Of("V040") with { CauseKey = "V040/code/plan" }, day).ShouldBe("未按规定制定危险废物管理计划");
-        var all = Laws.Candidates("V042", day, day);
+        Laws.ComposeTitle(Of("V003"), day).ShouldBe("超标排放水污染物");
+        Laws.ComposeTitle(Of("V001"), day).ShouldBe("无证排污");
+        Laws.ComposeTitle(Of("V040") with { CauseKey = "V040/code/plan" }, day).ShouldBe("未按规定制定危险废物管理计划");
+        var all = Laws.ListCandidates("V042", day, day);
         var collecting = Of("V042") with { Law = new(all.Single(each => each.Key == "V042/code#collect"), all, "", "", default) };
-        Laws.Title(collecting, day).ShouldBe("无许可证收集、贮存危险废物");
-        Laws.Title(collecting with { CauseCode = "V003" }, day).ShouldBe("超标排放水污染物");
-        var his = PersonsLaw.Of(all);
+        Laws.ComposeTitle(collecting, day).ShouldBe("无许可证收集、贮存危险废物");
+        Laws.ComposeTitle(collecting with { CauseCode = "V003" }, day).ShouldBe("超标排放水污染物");
+        var his = PersonsLaw.ToPersonBases(all);
         var manager = collecting with { Title = "无许可证收集、贮存危险废物", Law = new(his.Single(), his, "", "", default) };
-        Laws.Title(manager, day).ShouldBe(manager.Title);
-        Laws.Title(manager with { Title = null }, day).ShouldBe("无许可证从事危险废物经营活动");
-        Laws.Causes(day).Select(cause => Laws.Title(Of(cause.Code), day)).ShouldAllBe(title => !title.Contains('/') && title.Length > 3);
+        Laws.ComposeTitle(manager, day).ShouldBe(manager.Title);
+        Laws.ComposeTitle(manager with { Title = null }, day).ShouldBe("无许可证从事危险废物经营活动");
+        Laws.ListCauses(day).Select(cause => Laws.ComposeTitle(Of(cause.Code), day)).ShouldAllBe(title => !title.Contains('/') && title.Length > 3);
     }
 
     [Fact]
@@ -162,9 +162,9 @@ public sealed class CaseLawTests
         Worded(Choice("V003", "V003/pre_code"))
             .ShouldContain("并不更轻，依照《行政处罚法》第三十七条的规定，适用行为发生时的规定。新的规定是《生态环境法典》第一千一百零七条");
         var stored = Choice("V040", "V040/code/plan");
-        stored.Broken().ShouldBe(stored.Chosen);
+        stored.FindViolatedBasis().ShouldBe(stored.Chosen);
         Worded(stored with { NamesEarlierDuty = true }).ShouldNotContain("第七十八条");
-        (stored with { NamesEarlierDuty = true }).Broken().ViolatedLaw.ShouldStartWith("固体废物污染环境防治法第78条");
+        (stored with { NamesEarlierDuty = true }).FindViolatedBasis().ViolatedLaw.ShouldStartWith("固体废物污染环境防治法第78条");
         Worded(Choice("V040", "V040/code/plan")).ShouldContain("第三十七条的规定，适用新的规定");
         Worded(Choice("V040", "V040/code/plan")).ShouldContain("新的规定处罚较轻");
         Worded(Choice("V040", "V040/pre_code/plan")).ShouldNotContain("较轻");
@@ -177,8 +177,8 @@ public sealed class CaseLawTests
         var written = fresh with { DutyReason = "当时的条款", Chosen = fresh.Chosen with { ViolatedLaw = "固体废物污染环境防治法第78条第2款" } };
         Worded(written).ShouldStartWith("行为发生时的处罚依据是");
         var picked = Choice("V049", "V049/code") with { NamesEarlierDuty = true, Compared = "V049/pre_code/air" };
-        picked.Broken().ViolatedLaw.ShouldBe("大气污染防治法第24条第1款");
-        var tier = stored.Chosen.Terms();
+        picked.FindViolatedBasis().ViolatedLaw.ShouldBe("大气污染防治法第24条第1款");
+        var tier = stored.Chosen.GetTier();
         var crossing = stored.Chosen with { FineMax = 2_000_000, Tier = tier with { Fine = tier.Fine! with { Max = 2_000_000 } } };
         Worded(stored with { Chosen = crossing }).ShouldNotContain("较轻");
     }
@@ -190,11 +190,11 @@ public sealed class CaseLawTests
     public void A_lighter_new_law_or_a_confiscation_of_goods_is_not_passed_over_on_the_spot(string code, string key, string? refusal)
     {
         var choice = Choice(code, key);
-        var fined = OldOrLighter.Compare(choice, choice.Candidates, Firm, false, new(2026, 9, 15), SpotRules.Imposed(new Money(2_000), warns: false));
+        var fined = OldOrLighter.Compare(choice, choice.Candidates, Firm, false, new(2026, 9, 15), SpotRules.ToImposed(new Money(2_000), warns: false));
         (
             SpotRules
-                .OfBasis.Where(rule => rule is { Code: "spot-lighter" or "ordered-by-law", Field: "basisKey" })
-                .WhyNow((Applied(choice) with { Compared = fined }, false))
+                .CatalogueBasisRules.Where(rule => rule is { Code: "spot-lighter" or "ordered-by-law", Field: "basisKey" })
+                .FindFirstRefusal((Applied(choice) with { Compared = fined }, false))
                 ?.Code
         ).ShouldBe(refusal);
     }
@@ -204,7 +204,7 @@ public sealed class CaseLawTests
     [InlineData("某公司未制定计划")]
     [InlineData("该公司未制定计划")]
     [InlineData("未制定计划")]
-    public void Who_acted_is_named_once(string facts) => CaseText.AfterSubject(facts, Firm).ShouldBe("未制定计划");
+    public void Who_acted_is_named_once(string facts) => CaseText.ContinueAfterSubject(facts, Firm).ShouldBe("未制定计划");
 
     [Theory]
     [InlineData("2026年12月24日，你单位未制定计划", "2026年12月24日未制定计划")]
@@ -212,7 +212,7 @@ public sealed class CaseLawTests
     [InlineData("2026-07-01至07-31期间该公司未制定计划", "2026-07-01至07-31期间未制定计划")]
     [InlineData("2026年7月1日夜间，在厂区北侧，某公司倾倒废油", "存在下列情况：2026年7月1日夜间，在厂区北侧，某公司倾倒废油")]
     [InlineData("2026年7月1日未制定计划", "2026年7月1日未制定计划")]
-    public void Facts_that_begin_with_a_date_do_not_name_him_again(string facts, string told) => CaseText.AfterSubject(facts, Firm).ShouldBe(told);
+    public void Facts_that_begin_with_a_date_do_not_name_him_again(string facts, string told) => CaseText.ContinueAfterSubject(facts, Firm).ShouldBe(told);
 
     [Fact]
     public void Where_the_laws_count_differently_the_note_asks_for_what_they_count_from()
@@ -220,7 +220,7 @@ public sealed class CaseLawTests
         Compared(Choice("V039", "V039/code/waste"))!.Said.ShouldContain("请填写所需处置费用");
         Compared(Choice("V025", "V025/code"))!.Said.ShouldContain("请填写建设项目总投资额");
         Compared(Choice("V047", "V047/code"))!.Said.ShouldContain("应当适用行为时的法律");
-        OldOrLighter.Note(Laws.Candidates("V003", new(2026, 9, 1), new(2026, 9, 15)), new(2026, 9, 1), new(2026, 9, 15)).ShouldBeNull();
+        OldOrLighter.Note(Laws.ListCandidates("V003", new(2026, 9, 1), new(2026, 9, 15)), new(2026, 9, 1), new(2026, 9, 15)).ShouldBeNull();
     }
 
     [Theory]
@@ -232,8 +232,8 @@ public sealed class CaseLawTests
     [InlineData("V042", "收集", 200_000, 1_000_000)]
     [InlineData("V042", "其他生产经营者", 20_000, 100_000)]
     public void Each_range_of_an_article_can_be_chosen(string code, string when, int min, int max) =>
-        Laws.Candidates(code, new(2026, 9, 1), new(2026, 9, 1))
-            .ShouldContain(c => c.Range(null) == new FineRange(min, max) && Regex.IsMatch(c.Condition() ?? "", when));
+        Laws.ListCandidates(code, new(2026, 9, 1), new(2026, 9, 1))
+            .ShouldContain(c => c.Range(null) == new FineRange(min, max) && Regex.IsMatch(c.DescribeCondition() ?? "", when));
 
     [Theory]
     // No plan for hazardous waste: 100,000 to 1,000,000 then, 50,000 to 200,000 now.
@@ -259,7 +259,7 @@ public sealed class CaseLawTests
         Compared(old, Trader)!.Ceiling!.Value.Yuan.ShouldBe(100_000);
         Compared(old with { Found = [Aggravation.Serious] }, Trader)!.Ceiling!.Value.Yuan.ShouldBe(500_000);
         Compared(old)!.Ceiling.ShouldBeNull();
-        BasisRules.Reasons.WhyNow(Applied(old))!.Code.ShouldBe("compared-unsaid");
+        BasisRules.Reasons.FindFirstRefusal(Applied(old))!.Code.ShouldBe("compared-unsaid");
         Compared(old with { Compared = "V042/code#collect" })!.Ceiling!.Value.Yuan.ShouldBe(1_000_000);
         Refuse(old with { Compared = "V042/code#other-operator" }, Firm)!.Code.ShouldBe("no-candidate");
     }
@@ -284,7 +284,7 @@ public sealed class CaseLawTests
     [Fact]
     public void No_old_article_is_applied_in_silence_where_the_new_law_has_none_or_fines_only_defiance()
     {
-        var rows = Law.Book.Causes(new(2026, 9, 1)).For(new(2026, 7, 1)).Where(row => row.ValidTo is not null).ToList();
+        var rows = Law.Book.Causes(new(2026, 9, 1)).ListInForce(new(2026, 7, 1)).Where(row => row.ValidTo is not null).ToList();
         var all = rows.ConvertAll(row => (row.Key, row.Basis.Successor, Compared: Compared(Choice(row.Code, row.Key, 1_000_000))));
         all.ShouldAllBe(each => each.Compared != null);
         var gone = all.FindAll(each => each.Successor == CauseBasis.NoSuccessor);
@@ -299,24 +299,24 @@ public sealed class CaseLawTests
     public void An_act_that_outlasts_its_cause_goes_on_under_the_successor()
     {
         var day = new DateOnly(2026, 8, 20);
-        Laws.CauseOrSuccessor("V008", day)!.Code.ShouldBe("V007");
-        Laws.Candidates("V008", day, day).ShouldContain(c => c.Key == "V007/code" && c.InForceOnActDay);
+        Laws.FindCauseOrSuccessor("V008", day)!.Code.ShouldBe("V007");
+        Laws.ListCandidates("V008", day, day).ShouldContain(c => c.Key == "V007/code" && c.InForceOnActDay);
     }
 
     [Fact]
     public void A_fine_from_any_base_or_for_each_unit_needs_its_figure()
     {
         var day = new DateOnly(2026, 9, 1);
-        var counted = Laws.Causes(day).SelectMany(cause => Laws.Candidates(cause.Code, day, day)).Where(c => c.Counts() is not null).ToList();
+        var counted = Laws.ListCauses(day).SelectMany(cause => Laws.ListCandidates(cause.Code, day, day)).Where(c => c.FineBaseName() is not null).ToList();
         counted.Select(c => c.FineBasis).Distinct().ShouldContain("times_of");
         counted.Select(c => c.FineBasis).Distinct().ShouldContain("yuan_per");
         foreach (var tier in counted)
         {
-            var party = tier.Terms().Parties is [var form, ..] ? Firm with { Form = form } : Firm;
+            var party = tier.GetTier().Parties is [var form, ..] ? Firm with { Form = form } : Firm;
             var basis = new LawChoice(tier, [tier], "", "", CaseStory.Beijing(2026, 9, 1, 10));
-            Refuse(basis, party)!.Message.ShouldContain(tier.Counts()!);
+            Refuse(basis, party)!.Message.ShouldContain(tier.FineBaseName()!);
             Refuse(basis with { Counted = 1_000_000 }, party).ShouldBeNull();
-            (basis with { Counted = 3 }).Most().ShouldBe(tier.Terms().Fine!.Range(3)!.Max);
+            (basis with { Counted = 3 }).MaxFine().ShouldBe(tier.GetTier().Fine!.CalculateRange(3)!.Max);
         }
     }
 
@@ -325,14 +325,14 @@ public sealed class CaseLawTests
     [InlineData("2023-03-03", "2025-03-03", true)]
     [InlineData("2023-03-02", "2025-03-03", false)]
     public void An_act_is_punished_only_when_it_was_found_in_time(string ended, string found, bool mayBe) =>
-        (Laws.Lapsed(DateOnly.Parse(ended), DateOnly.Parse(found), HarmDone.None) is null).ShouldBe(mayBe);
+        (Laws.CheckLimitation(DateOnly.Parse(ended), DateOnly.Parse(found), HarmDone.None) is null).ShouldBe(mayBe);
 
     [Fact]
     public void Harm_gives_five_years_and_not_a_day_more()
     {
-        Laws.Lapsed(new(2018, 6, 1), new(2025, 3, 3), HarmDone.LifeOrHealth).ShouldNotBeNull();
-        Laws.Lapsed(new(2021, 6, 1), new(2025, 3, 3), HarmDone.LifeOrHealth).ShouldBeNull();
-        Laws.Lapsed(new(2026, 9, 1), new(2030, 3, 3), HarmDone.Pollution).ShouldBeNull();
+        Laws.CheckLimitation(new(2018, 6, 1), new(2025, 3, 3), HarmDone.LifeOrHealth).ShouldNotBeNull();
+        Laws.CheckLimitation(new(2021, 6, 1), new(2025, 3, 3), HarmDone.LifeOrHealth).ShouldBeNull();
+        Laws.CheckLimitation(new(2026, 9, 1), new(2030, 3, 3), HarmDone.Pollution).ShouldBeNull();
     }
 
     [Theory]
@@ -341,5 +341,5 @@ public sealed class CaseLawTests
     [InlineData("固体废物污染环境防治法第112条第1款第13项、第2款", "《固体废物污染环境防治法》第一百一十二条第一款第十三项、第二款")]
     [InlineData("环境保护法第42条；水污染防治法第10条", "《环境保护法》第四十二条、《水污染防治法》第十条")]
     [InlineData("《水法》第十条", "《水法》第十条")]
-    public void Papers_name_articles_in_words(string article, string words) => CaseText.Article(article).ShouldBe(words);
+    public void Papers_name_articles_in_words(string article, string words) => CaseText.FormatArticle(article).ShouldBe(words);
 }

@@ -45,14 +45,14 @@ public class CaseStateMachineTests
             ],
         };
 
-    private static readonly StateMachine<Case, CaseState> StateMachine = CaseStateMachine.Ordinary();
+    private static readonly StateMachine<Case, CaseState> StateMachine = CaseStateMachine.BuildOrdinary();
 
     private static List<string> Open(CaseState state) => [.. StateMachine.Actions.Where(act => act.IsAllowedFor(In(state))).Select(act => act.Name)];
 
     private static CaseState After(CaseState state, string act)
     {
         var caseFile = In(state);
-        StateMachine.Actions.First(row => row.Name == act && row.IsAllowedFor(caseFile)).Lead(caseFile, state);
+        StateMachine.Actions.First(row => row.Name == act && row.IsAllowedFor(caseFile)).MoveToTarget(caseFile, state);
         return caseFile.State;
     }
 
@@ -102,7 +102,7 @@ public class CaseStateMachineTests
         caseFile.Report = report;
         caseFile.Notice = new(Elsewhere.Id, penalty, true, "", default) { ReceivedOn = new DateOnly(2026, 10, 13) };
         caseFile.HeardUntil = new DateOnly(2026, 10, 20);
-        var discussing = CaseInboxEntries.Of(caseFile).Single(each => each.Permission == Permission.DecideCases);
+        var discussing = CaseInboxEntries.ListEntries(caseFile).Single(each => each.Permission == Permission.DecideCases);
         (discussing.Step, discussing.ShowsFrom).ShouldBe(("期满后集体讨论", BeijingTime.StartOf(new DateOnly(2026, 10, 21))));
 
         caseFile.State = CaseState.Collective;
@@ -120,7 +120,7 @@ public class CaseStateMachineTests
 
         InboxEntry Only(Permission permission)
         {
-            var entry = CaseInboxEntries.Of(caseFile).Where(each => each.Permission != Permission.StateDefence).ShouldHaveSingleItem();
+            var entry = CaseInboxEntries.ListEntries(caseFile).Where(each => each.Permission != Permission.StateDefence).ShouldHaveSingleItem();
             entry.Permission.ShouldBe(permission);
             return entry;
         }
@@ -198,15 +198,15 @@ public class CaseStateMachineTests
     [InlineData(PartyKind.Person, 5000, true)]
     [InlineData(PartyKind.Person, 4999, false)]
     public void The_hearing_is_offered_at_exactly_the_threshold(object kind, double fine, bool offered) =>
-        (new ThresholdForCase(5000, 200000, true, "").Heavy((PartyKind)kind, new(false, new Money(fine.ToDecimal()), [])) is not null).ShouldBe(offered);
+        (new ThresholdForCase(5000, 200000, true, "").ExplainHeavy((PartyKind)kind, new(false, new Money(fine.ToDecimal()), [])) is not null).ShouldBe(offered);
 
     [Fact]
     public void A_penalty_with_a_larger_fine_or_a_kind_not_told_is_heavier()
     {
         var told = new Penalty(false, new Money(200000), []);
-        CaseGuards.Heavier(told with { Fine = new Money(200001) }, told).ShouldBeTrue();
-        CaseGuards.Heavier(told with { Other = ["责令停产整治"] }, told).ShouldBeTrue();
-        CaseGuards.Heavier(told with { Fine = new Money(150000) }, told).ShouldBeFalse();
-        CaseGuards.Heavier(told, told).ShouldBeFalse();
+        CaseGuards.IsHeavier(told with { Fine = new Money(200001) }, told).ShouldBeTrue();
+        CaseGuards.IsHeavier(told with { Other = ["责令停产整治"] }, told).ShouldBeTrue();
+        CaseGuards.IsHeavier(told with { Fine = new Money(150000) }, told).ShouldBeFalse();
+        CaseGuards.IsHeavier(told, told).ShouldBeFalse();
     }
 }

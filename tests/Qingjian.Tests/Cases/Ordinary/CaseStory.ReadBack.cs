@@ -40,7 +40,7 @@ internal sealed partial class CaseStory
     private static IEnumerable<string> Differences(PaperReading reading, PenaltyCase caseFile, bool decided)
     {
         var penalty = decided ? caseFile.Decision!.Penalty : caseFile.Notice!.Penalty;
-        var punished = caseFile.Punished(penalty).Where(one => one.Law is not null).ToList();
+        var punished = caseFile.PunishedViolations(penalty).Where(one => one.Law is not null).ToList();
         var further = Articles([penalty.OtherBasis]);
         (string What, object? Read, object? OnFile)[] pairs =
         [
@@ -50,7 +50,7 @@ internal sealed partial class CaseStory
             (
                 "duty",
                 Joined(Articles(reading.Charges.Select(each => each.Duty))),
-                Joined(Articles(caseFile.Violations().Select(one => one.Law?.Broken().ViolatedLaw)))
+                Joined(Articles(caseFile.Violations().Select(one => one.Law?.FindViolatedBasis().ViolatedLaw)))
             ),
             (
                 "basis",
@@ -67,7 +67,7 @@ internal sealed partial class CaseStory
     private static HashSet<string> Articles(IEnumerable<string?> cited) =>
         [
             .. cited
-                .SelectMany(text => CitationMatching.Places(text))
+                .SelectMany(text => CitationMatching.ParsePlaces(text))
                 .Where(place => !place.Law.Contains("处罚", StringComparison.Ordinal))
                 .Select(place => place.ToString().Replace("中华人民共和国", "", StringComparison.Ordinal)),
         ];

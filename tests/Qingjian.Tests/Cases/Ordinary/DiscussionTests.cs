@@ -45,7 +45,7 @@ public abstract class DiscussionTests(HostFixture host)
         (ForOthers("chair", "方正"), ForOthers("chair", "罗法"), ForOthers("other", "罗法")).ShouldBe((false, true, false));
 
         bool ForOthers(string reader, string desk) =>
-            goal.Chaired(hearing, new(new Dictionary<string, IReadOnlyList<string>> { [CaseDesks.Legal] = [desk] }, [], []), reader).Lacks[0].ForOthers;
+            goal.ForHearingChair(hearing, new(new Dictionary<string, IReadOnlyList<string>> { [CaseDesks.Legal] = [desk] }, [], []), reader).Lacks[0].ForOthers;
     }
 
     [Fact]
@@ -150,7 +150,7 @@ public abstract class DiscussionTests(HostFixture host)
             host.InScope(async all =>
             {
                 var caseFile = await all.GetRequiredService<Qingjian.Matters.MattersDb>().Set<Qingjian.Cases.Ordinary.Case>().FindAsync(story.Case);
-                return all.GetRequiredService<DiscussionLaw>().Told(caseFile!, penalty, story.Today()).Why;
+                return all.GetRequiredService<DiscussionLaw>().DetermineForNotice(caseFile!, penalty, story.Today()).Why;
             });
     }
 

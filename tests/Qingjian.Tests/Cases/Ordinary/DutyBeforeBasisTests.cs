@@ -27,16 +27,16 @@ public sealed class DutyBeforeBasisTests(SqliteHost host) : IClassFixture<Sqlite
     [MemberData(nameof(Days))]
     public void Every_row_that_was_picked_gives_its_own_duty(DateOnly day)
     {
-        var rows = Law.Book.Causes(day).For(day);
+        var rows = Law.Book.Causes(day).ListInForce(day);
         rows.Count.ShouldBeGreaterThan(100);
-        rows.Where(row => Catalogue.Violated(Act(row.Code, day) with { CauseKey = row.Key }) != DutyOf(row)).Select(row => row.Key).ShouldBeEmpty();
+        rows.Where(row => Catalogue.FindViolatedDuty(Act(row.Code, day) with { CauseKey = row.Key }) != DutyOf(row)).Select(row => row.Key).ShouldBeEmpty();
     }
 
     [Theory]
     [MemberData(nameof(Days))]
     public void Every_cause_without_a_pick_gives_the_duty_of_its_general_row_or_the_one_that_its_items_share(DateOnly day)
     {
-        foreach (var rows in Law.Book.Causes(day).For(day).GroupBy(row => row.Code))
+        foreach (var rows in Law.Book.Causes(day).ListInForce(day).GroupBy(row => row.Code))
         {
             var general = rows.Where(row => row.Item is null).MinBy(row => row.Rank);
             var ofItems = rows.Where(row => row.Rank == rows.Min(any => any.Rank)).Select(DutyOf).Distinct().ToList();
@@ -44,7 +44,7 @@ public sealed class DutyBeforeBasisTests(SqliteHost host) : IClassFixture<Sqlite
                 general is not null ? DutyOf(general)
                 : ofItems is [var shared] ? shared
                 : null;
-            Catalogue.Violated(Act(rows.Key, day)).ShouldBe(expected, rows.Key);
+            Catalogue.FindViolatedDuty(Act(rows.Key, day)).ShouldBe(expected, rows.Key);
         }
     }
 
@@ -62,7 +62,7 @@ public sealed class DutyBeforeBasisTests(SqliteHost host) : IClassFixture<Sqlite
             select rows.Key
         ).ToList();
         had.ShouldContain("V003");
-        had.Where(code => Catalogue.Cause(code, day) is not null && Catalogue.Violated(Act(code, day)) is null).ShouldBeEmpty();
+        had.Where(code => Catalogue.FindCause(code, day) is not null && Catalogue.FindViolatedDuty(Act(code, day)) is null).ShouldBeEmpty();
 
         static DateOnly? Day(JsonNode? text) => DateOnly.TryParse((string?)text, out var day) ? day : null;
     }

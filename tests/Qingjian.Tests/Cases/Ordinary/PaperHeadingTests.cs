@@ -160,13 +160,13 @@ public abstract class PaperHeadingTests(HostFixture host)
         using var keeper = await host.As(Role.SecurityAdministrator);
         var (now, path) = (host.Services.GetRequiredService<TimeProvider>().GetUtcNow(), $"/api/organisations/{bureau}/numbers");
         var database = host.Services.GetRequiredService<MainDatabase>();
-        await RestoreMark.Leave(database, now, now, default);
+        await RestoreMark.Write(database, now, now, default);
         await RestoreMark.Confirm(database, default);
         await RestoreMark.Handle(database, now, default);
         var shown = await host.InScope(async all =>
         {
-            var agency = (await all.GetRequiredService<IOfficers>().Agencies(default)).Single(each => each.Id == bureau).AsAgency();
-            return await all.GetRequiredService<CaseServices>().Unfit(agency, default);
+            var agency = (await all.GetRequiredService<IOfficers>().ListAgencies(default)).Single(each => each.Id == bureau).AsAgency();
+            return await all.GetRequiredService<CaseServices>().CheckAgency(agency, default);
         });
         shown.ShouldNotBeNull().Message.ShouldStartWith("数据已从备份恢复");
         (await keeper.Box("todo")).ShouldContain($"numbers-{bureau}");
@@ -183,9 +183,9 @@ public abstract class PaperHeadingTests(HostFixture host)
             host.InScope(async all =>
             {
                 var db = all.GetRequiredService<PlatformDb>();
-                var agency = (await all.GetRequiredService<IOfficers>().Agencies(default)).Single(each => each.Id == bureau).AsAgency();
+                var agency = (await all.GetRequiredService<IOfficers>().ListAgencies(default)).Single(each => each.Id == bureau).AsAgency();
                 var kind = all.GetRequiredService<PaperIssuer>().KindOf("DOC25", db.Today);
-                var number = await all.GetRequiredService<NumberBook>().Take(db, agency, kind, "next", 2026, default);
+                var number = await all.GetRequiredService<NumberBook>().TakeNextNumber(db, agency, kind, "next", 2026, default);
                 await db.DiscardChanges();
                 return number;
             });

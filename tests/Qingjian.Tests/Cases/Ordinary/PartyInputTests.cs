@@ -16,7 +16,7 @@ public sealed class PartyInputTests
     {
         var was = new Party(PartyKind.Organisation, "某砂石厂", Identity, "丁大山", "沙河子镇", null);
         var now = was with { Form = PartyForm.IndividualBusiness, CreditCode = null, OperatorNumber = Identity };
-        string.Concat(PartyChange.Between(was, now).Select(each => each.Said)).ShouldNotContain(Identity);
+        string.Concat(PartyChange.ListDifferences(was, now).Select(each => each.Said)).ShouldNotContain(Identity);
     }
 
     [Theory]
@@ -46,9 +46,9 @@ public sealed class PartyInputTests
             Address = "沙河子镇",
         };
         input.Read(null).Try(out var party, out _).ShouldBeTrue();
-        (party.Described, party.You()).ShouldBe((described, you));
-        new ThresholdForCase(5_000, 200_000, true, "").For(party.CountsAs()).ShouldBe(hearing);
-        party.Lacks().ShouldBeEmpty();
+        (party.Described, party.FormOfAddress()).ShouldBe((described, you));
+        new ThresholdForCase(5_000, 200_000, true, "").AmountFor(party.CountsAs()).ShouldBe(hearing);
+        party.ListMissingFields().ShouldBeEmpty();
     }
 
     [Theory]
@@ -73,7 +73,7 @@ public sealed class PartyInputTests
     [InlineData("某水泥厂", "91611002UM6H1PER9B", false)]
     [InlineData("某水泥有限公司", null, false)]
     public void A_guessed_organisation_is_doubtful_unless_name_or_code_shows_one(string name, string? code, bool doubtful) =>
-        new Party(PartyKind.Organisation, name, code, null, "", null).Doubtful().ShouldBe(doubtful);
+        new Party(PartyKind.Organisation, name, code, null, "", null).MayBeCitizen().ShouldBe(doubtful);
 
     [Fact]
     public void A_fine_counted_from_his_income_is_one_basis_for_all_tiers_of_the_firm()
@@ -88,7 +88,7 @@ public sealed class PartyInputTests
         };
         var firm = new LawCandidate("V053", "事故", "code", null, null, "某法第1条", "某法第9条第1款", 2_000_000, 10_000_000, "yuan", "", true, true, "text");
         FineTier[] tiers = [new() { When = "一般事故", Persons = persons }, new() { Id = "major", Persons = persons }, new() { Id = "none" }];
-        var his = PersonsLaw.Of(tiers.Select(tier => firm with { Tier = tier })).ShouldHaveSingleItem();
+        var his = PersonsLaw.ToPersonBases(tiers.Select(tier => firm with { Tier = tier })).ShouldHaveSingleItem();
         (his.Key, his.PenaltyLaw, his.Range(120_000)!.Max).ShouldBe(("V053/code", "某法第9条第2款", 60_000m));
         his.Range(null).ShouldBeNull();
     }

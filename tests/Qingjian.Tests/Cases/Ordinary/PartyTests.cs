@@ -150,11 +150,11 @@ public abstract class PartyTests(HostFixture host)
         var (text, deeds) = await host.InScope(async all =>
             (
                 await all.GetRequiredService<IDecisions>().Find(his, default),
-                await ActivatorUtilities.CreateInstance<CaseConduct>(all).Of("penalty", [story.EnterpriseId], new(2026, 1, 1), new(2026, 12, 31), default)
+                await ActivatorUtilities.CreateInstance<CaseConduct>(all).ListDeeds("penalty", [story.EnterpriseId], new(2026, 1, 1), new(2026, 12, 31), default)
             )
         );
         deeds.ShouldBeEmpty();
-        var published = string.Concat(PublicText.Of(text!).Select(field => field.After));
+        var published = string.Concat(PublicText.BuildFields(text!).Select(field => field.After));
         published.ShouldContain("丁大山");
         foreach (var hidden in new[] { Identity, Home, Firm })
             published.ShouldNotContain(hidden);

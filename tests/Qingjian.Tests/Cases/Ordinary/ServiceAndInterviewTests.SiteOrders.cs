@@ -94,7 +94,7 @@ public abstract partial class ServiceAndInterviewTests
         var problem = await host.InScope(async all =>
         {
             var record = await all.GetRequiredService<MattersDb>().Inspections.SingleAsync(each => each.ClueId == story.Clue);
-            var what = new ListProblem.What(ProblemSource.Inspection, record.Division, story.EnterpriseId, Firm, "总排口", "超标", new(2026, 9, 9));
+            var what = new ListProblem.NewProblem(ProblemSource.Inspection, record.Division, story.EnterpriseId, Firm, "总排口", "超标", new(2026, 9, 9));
             var made = await all.GetRequiredService<ListProblem>().Make(what with { TaskId = record.TaskId }, default);
             var workflow = all.GetRequiredService<Workflow<Problem>>();
             await workflow.Commit(made, workflow.BeginCreate(made, "list", "测试数据", default));
@@ -107,13 +107,13 @@ public abstract partial class ServiceAndInterviewTests
         (await StateOfProblem()).ShouldBe("assigned");
         var assigned = await host.InScope(all => all.GetRequiredService<MattersDb>().Set<Problem>().SingleAsync(each => each.Id == problem));
         var second = new FollowOrder.Ordered("第二份", "停止排放", new(2026, 10, 20), false, null, null);
-        FollowOrder.Next(assigned, second).ShouldBeNull();
-        FollowOrder.Next(assigned, second with { Replaces = true }).ShouldBe(ProblemState.Assigned);
+        FollowOrder.GetNextState(assigned, second).ShouldBeNull();
+        FollowOrder.GetNextState(assigned, second with { Replaces = true }).ShouldBe(ProblemState.Assigned);
         await Reinspect("2026-09-28", "corrected").Done();
         (await StateOfProblem()).ShouldBe("mended");
         // After 退回整改 the same re-inspection does not submit it again.
         assigned.MendedAt = assigned.ListedAt;
-        FollowOrder.Next(assigned, second with { CorrectedOn = new DateOnly(2026, 9, 28) }).ShouldBeNull();
+        FollowOrder.GetNextState(assigned, second with { CorrectedOn = new DateOnly(2026, 9, 28) }).ShouldBeNull();
         await story.Leader.Take(path, "reopen", new { reason = "结果选错" }).Done();
         (await StateOfProblem()).ShouldBe("assigned");
         await Reinspect("2026-09-28", "continuing").Done();

@@ -180,8 +180,8 @@ public abstract partial class ServiceAndInterviewTests(HostFixture host)
     public async Task A_visit_rests_on_the_power_to_inspect_of_its_day()
     {
         var book = await host.InScope(all => Task.FromResult(all.GetRequiredService<Rulebook>()));
-        VisitNotice.Power(book, new(2026, 8, 14)).ShouldEndWith("环境保护法》第二十四条");
-        VisitNotice.Power(book, new(2026, 8, 15)).ShouldEndWith("生态环境法典》第五十一条");
+        VisitNotice.CiteInspectionPower(book, new(2026, 8, 14)).ShouldEndWith("环境保护法》第二十四条");
+        VisitNotice.CiteInspectionPower(book, new(2026, 8, 15)).ShouldEndWith("生态环境法典》第五十一条");
     }
 
     [Fact]

@@ -53,13 +53,13 @@ public sealed class SkippedRuleTests(SqliteHost host) : IClassFixture<SqliteHost
             return await db.Database.ExecuteSqlRawAsync(Migration[Migration.IndexOf("WITH note", StringComparison.Ordinal)..]);
         });
 
-        (await Findings(story)).ShouldContain($"办理时未满足“{MeasurementRules.Entered.Condition}”");
+        (await Findings(story)).ShouldContain($"办理时未满足“{MeasurementRules.SamplingEntered.Condition}”");
     }
 
     [Fact]
     public async Task The_code_of_each_stored_note_names_one_rule_in_each_step_that_has_it()
     {
-        var steps = await host.InScope(all => Task.FromResult(all.GetRequiredService<CaseSteps>().All()));
+        var steps = await host.InScope(all => Task.FromResult(all.GetRequiredService<CaseSteps>().ListSteps()));
         var codes = Regex.Matches(Migration, "', '([a-z-]+)'").Select(match => match.Groups[1].Value).Distinct().ToList();
 
         codes.Count.ShouldBe(13);
@@ -130,7 +130,7 @@ public sealed class SkippedRuleTests(SqliteHost host) : IClassFixture<SqliteHost
     [Fact]
     public async Task Every_rule_of_a_step_can_be_read()
     {
-        var steps = await host.InScope(all => Task.FromResult(all.GetRequiredService<CaseSteps>().All()));
+        var steps = await host.InScope(all => Task.FromResult(all.GetRequiredService<CaseSteps>().ListSteps()));
         var rules = steps.SelectMany(step => step.Conditions).ToList();
 
         rules.Count.ShouldBeGreaterThan(200);

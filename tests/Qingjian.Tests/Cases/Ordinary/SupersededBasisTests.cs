@@ -30,10 +30,10 @@ public sealed class SupersededBasisTests
         var day = new DateOnly(2026, 8, dayOfAugust);
         Violation ChosenUnder(CaseLaw law)
         {
-            var all = law.Candidates(code, day, Today);
+            var all = law.ListCandidates(code, day, Today);
             return new(1, code, "", "", "", day, day, day, HarmDone.None) { Law = new(all.First(each => each.InForceOnActDay), all, "", "", default) };
         }
-        Present.Superseded(ChosenUnder(Earlier), Today).ShouldBe(again);
-        Present.Superseded(ChosenUnder(Present), Today).ShouldBeFalse();
+        Present.IsSuperseded(ChosenUnder(Earlier), Today).ShouldBe(again);
+        Present.IsSuperseded(ChosenUnder(Present), Today).ShouldBeFalse();
     }
 }

@@ -191,14 +191,14 @@ public sealed partial class TierTests
                 await all.GetRequiredService<MattersDb>().Set<Case>().AsNoTracking().SingleAsync(each => each.Id == story.Case),
                 all.GetRequiredService<ElementLaw>()
             );
-            var ofCause = elements.OfCause(caseFile.Violations()[0]).Select(each => each.Id).ToList();
+            var ofCause = elements.ListCauseElements(caseFile.Violations()[0]).Select(each => each.Id).ToList();
             ofCause.ShouldNotBeEmpty();
             caseFile.Decision = new(new(false, new Money(1), []), false, "", "", "", new(2026, 10, 1), "", host.Clock.GetUtcNow());
-            ofCause.ShouldBeSubsetOf(elements.For(caseFile).Select(each => each.Id));
+            ofCause.ShouldBeSubsetOf(elements.ListElements(caseFile).Select(each => each.Id));
             caseFile.Law = caseFile.Law! with { Chosen = caseFile.Law.Chosen with { Tier = null } };
-            elements.For(caseFile).ShouldNotContain(each => ofCause.Contains(each.Id));
+            elements.ListElements(caseFile).ShouldNotContain(each => ofCause.Contains(each.Id));
             caseFile.CauseCode = "V003";
-            elements.For(caseFile).ShouldContain(each => each.Id == "exceeded");
+            elements.ListElements(caseFile).ShouldContain(each => each.Id == "exceeded");
             return 0;
         });
     }

@@ -56,7 +56,7 @@ public sealed partial class TierTests(SqliteHost host) : IClassFixture<SqliteHos
     }
 
     private static async Task<string> Defects(CaseStory story) =>
-        string.Join('\n', FatalDefects.Of(await Scored.Whole(story)).Select(each => $"{each.Ordinal} {each.Sentence}"));
+        string.Join('\n', FatalDefects.FindAll(await Scored.Whole(story)).Select(each => $"{each.Ordinal} {each.Sentence}"));
 
     private static async Task<List<string>> Ordered(CaseStory story) =>
         [.. (await story.Read(story.Officer))["ordered"]!.AsArray().Select(each => each!["step"].Word())];
@@ -299,8 +299,8 @@ public sealed partial class TierTests(SqliteHost host) : IClassFixture<SqliteHos
     public void A_citizens_tier_is_offered_on_the_spot_and_an_aggravated_one_is_not()
     {
         var (law, day) = (new CaseLaw(host.Services.GetRequiredService<Rulebook>()), new DateOnly(2026, 9, 8));
-        DecideOnSpot.Unaggravated(law.Candidates("V272", day, day)).Select(each => each.Key).ShouldBe(["V272/code", "V272/code#person"]);
-        DecideOnSpot.Unaggravated(law.Candidates("V600", day, day)).ShouldAllBe(each => !each.Key.Contains('#'));
+        DecideOnSpot.WithoutAggravation(law.ListCandidates("V272", day, day)).Select(each => each.Key).ShouldBe(["V272/code", "V272/code#person"]);
+        DecideOnSpot.WithoutAggravation(law.ListCandidates("V600", day, day)).ShouldAllBe(each => !each.Key.Contains('#'));
     }
 
     [Fact]
@@ -309,22 +309,22 @@ public sealed partial class TierTests(SqliteHost host) : IClassFixture<SqliteHos
         var law = new CaseLaw(host.Services.GetRequiredService<Rulebook>());
         var (act, now) = (new DateOnly(2026, 8, 1), new DateTimeOffset(2026, 10, 23, 2, 0, 0, TimeSpan.Zero));
         var (today, barred, stuck) = (new DateOnly(2026, 10, 23), 0, new SortedSet<string>(StringComparer.Ordinal));
-        foreach (var all in law.Causes(act).Select(cause => law.Candidates(cause.Code, act, today)))
+        foreach (var all in law.ListCauses(act).Select(cause => law.ListCandidates(cause.Code, act, today)))
         foreach (var party in Enum.GetValues<PartyForm>().Select(form => new Party(PartyKind.Organisation, "某", null, null, "", null) { Form = form }))
-        foreach (var old in all.Where(each => each.InForceOnActDay && each.Fits(party)))
+        foreach (var old in all.Where(each => each.InForceOnActDay && each.FitsParty(party)))
         {
             var choice = new LawChoice(old, all, "", "", now) { Counted = 300_000 };
             var compared = OldOrLighter.Compare(choice, all, party, false, today, Imposed.Unknown);
             // A choice that was stored before the catalogue had tiers has the same ceiling.
             var stored = choice with { Chosen = old with { Tier = null } };
-            if (old.Tier is { Id: null, If: null } && old.Counts() is null)
+            if (old.Tier is { Id: null, If: null } && old.FineBaseName() is null)
                 (OldOrLighter.Compare(stored, all, party, false, today, Imposed.Unknown)?.Ceiling).ShouldBe(compared?.Ceiling, old.Key);
             if (compared is not { Ceiling.Yuan: > 0, Other: { } newer } || compared.Ceiling?.Yuan >= choice.Range()!.Min)
                 continue;
             barred++;
             var anew = choice with { Chosen = newer, Compared = old.Key, Found = old.Tier!.If is { } condition ? [condition] : [] };
             if (
-                BasisRules.Choice.WhyNow(
+                BasisRules.Choice.FindFirstRefusal(
                     new(anew, party, OldOrLighter.Compare(anew, anew.Candidates, party, false, BeijingTime.DayOf(anew.At), Imposed.Unknown), null)
                 ) is
                 { } why

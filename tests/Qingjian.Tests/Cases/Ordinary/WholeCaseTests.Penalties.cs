@@ -20,7 +20,7 @@ public sealed partial class WholeCaseTests
     public void Fine_and_confiscation_are_each_held_against_the_threshold_by_arts_46_and_89(double? fine, double? gains, bool person, bool heavy)
     {
         var penalty = new Penalty(false, Money.Of(fine?.ToDecimal()), ["没收违法所得"]) { Confiscated = Money.Of(gains?.ToDecimal()) };
-        (new ThresholdForCase(5000, 200000, true, "").Heavy(person ? PartyKind.Person : PartyKind.Organisation, penalty) is not null).ShouldBe(heavy);
+        (new ThresholdForCase(5000, 200000, true, "").ExplainHeavy(person ? PartyKind.Person : PartyKind.Organisation, penalty) is not null).ShouldBe(heavy);
     }
 
     [Fact]

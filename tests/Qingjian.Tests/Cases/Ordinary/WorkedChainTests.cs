@@ -149,7 +149,7 @@ public abstract class WorkedChainTests(HostFixture host)
         ).ShouldBe("task-in-case");
         var problem = await host.InScope(async all =>
         {
-            var what = new ListProblem.What(ProblemSource.Inspection, CaseStory.County, story.EnterpriseId, "某公司", "总排口", "超标", new(2026, 9, 9));
+            var what = new ListProblem.NewProblem(ProblemSource.Inspection, CaseStory.County, story.EnterpriseId, "某公司", "总排口", "超标", new(2026, 9, 9));
             var made = await all.GetRequiredService<ListProblem>().Make(what with { TaskId = task }, default);
             var workflow = all.GetRequiredService<Workflow<Problem>>();
             await workflow.Commit(made, workflow.BeginCreate(made, "list", "测试数据", default));

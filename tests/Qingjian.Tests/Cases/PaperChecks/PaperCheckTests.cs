@@ -198,7 +198,7 @@ public abstract class PaperCheckTests(HostFixture host)
             ("paper-packed", Packages.Zip([new("决定书.txt", Packages.Utf8(Faulty))])),
             ("paper-empty", []),
             ("paper-too-long", Packages.Utf8(Packages.Times(Faulty, 60))),
-            ("paper-too-large", new byte[PaperFileText.Largest + 1]),
+            ("paper-too-large", new byte[PaperFileText.MaxBytes + 1]),
         ];
         foreach (var (code, bytes) in files)
             (await Upload(officer, "决定书.doc", bytes).Code()).ShouldBe(code);

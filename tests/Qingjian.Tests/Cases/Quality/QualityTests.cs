@@ -259,13 +259,13 @@ public sealed class QualityOnSqlite(SqliteHost host) : QualityTests(host), IClas
         checks["录像、轨迹与笔录一致"].Select(each => each.Path).ShouldBe([visit.Path, visit.Path, $"/tasks/{visit.Record.TaskId}"]);
         checks["裁量因素已查明"].Single().Sentence.ShouldContain("持续时间");
         ThreeSystems
-            .Of(whole with { Visits = [visit] })
+            .AssessAll(whole with { Visits = [visit] })
             .Select(each => each.Standing)
             .ShouldBe([SystemStanding.Lacking, SystemStanding.Lacking, SystemStanding.Ahead]);
 
         whole.Case.Decision = new(new(false, new Money(1), []), false, "", "", "", new(2026, 9, 1), "", default);
         whole.Case.Unpublished = "涉及国家秘密";
-        var unpublished = ThreeSystems.Of(whole with { PublishBy = new(2026, 9, 10) })[0].Grounds[^1];
+        var unpublished = ThreeSystems.AssessAll(whole with { PublishBy = new(2026, 9, 10) })[0].Grounds[^1];
         (unpublished.Standing, unpublished.Sentence).ShouldBe((SystemStanding.NotNeeded, "决定不公开：涉及国家秘密"));
 
         // A case for which no event was published is counted by the next run, as stored cases are by the first.
@@ -333,8 +333,8 @@ public sealed class QualityOnSqlite(SqliteHost host) : QualityTests(host), IClas
         async Task Finds(int[] ordinals, Func<WholeFile, WholeFile> spoil)
         {
             var file = spoil(await story.Whole());
-            var broken = await Host.InScope(all => all.GetRequiredService<CaseSteps>().Broken(file.Case, file.Steps, default));
-            FatalDefects.Of(file with { Broken = broken }).Select(each => each.Ordinal).Distinct().ShouldBe(ordinals);
+            var broken = await Host.InScope(all => all.GetRequiredService<CaseSteps>().FindBrokenRules(file.Case, file.Steps, default));
+            FatalDefects.FindAll(file with { Broken = broken }).Select(each => each.Ordinal).Distinct().ShouldBe(ordinals);
         }
 
         static WholeFile Changed(WholeFile file, Action<Case> change)

@@ -29,7 +29,7 @@ public sealed class ScoringRuleTests
         foreach (var each in examples)
         {
             decimal Of(string name) => each![name]!.GetValue<decimal>();
-            Rules.Score(Of("got"), Of("standard"), Of("deducted"), each!["fatal"]!.GetValue<bool>()).ShouldBe(Of("score"));
+            Rules.CalculateScore(Of("got"), Of("standard"), Of("deducted"), each!["fatal"]!.GetValue<bool>()).ShouldBe(Of("score"));
         }
     }
 
@@ -79,6 +79,6 @@ public sealed class ScoringRuleTests
             StartedAt = CaseStory.Beijing(2026, 9, 9, 10),
             EndedAt = CaseStory.Beijing(2026, 9, 9, 12),
         };
-        VisitReader.Absent(record, [new(CaseStory.Beijing(2026, 9, 9, hour), longitude, 33.9, 10)], new(109.9, 33.9, 500, false), rules).ShouldBe(absent);
+        VisitReader.WasAbsent(record, [new(CaseStory.Beijing(2026, 9, 9, hour), longitude, 33.9, 10)], new(109.9, 33.9, 500, false), rules).ShouldBe(absent);
     }
 }

@@ -19,7 +19,7 @@ public sealed class CrimeHintTests
     private static readonly CrimeFacts Oxygen = new("V003", Day, "w01018", 880, 50, false, []);
 
     private static string Found(CrimeFacts facts, CrimeFigures? figures = null) =>
-        string.Join(' ', CrimeHints.Of(Table.On(facts.ActDay).Body, facts, figures ?? new()).Select(hint => $"{hint.Code}:{hint.Standing}"));
+        string.Join(' ', CrimeHints.Evaluate(Table.On(facts.ActDay).Body, facts, figures ?? new()).Select(hint => $"{hint.Code}:{hint.Standing}"));
 
     [Theory]
     [InlineData(29)]
@@ -31,7 +31,7 @@ public sealed class CrimeHintTests
         examples.ShouldNotBeEmpty();
         foreach (var example in examples)
             CrimeHints
-                .Of(
+                .Evaluate(
                     rules.Body,
                     Oxygen with
                     {
@@ -49,7 +49,7 @@ public sealed class CrimeHintTests
     {
         Found(Oxygen).ShouldBe("");
         Found(Oxygen with { Factor = "w20117", Value = 0.15m, Limit = 0.05m }).ShouldBe("metals-3:Reached again-toxic:Below");
-        CrimeHints.Of(Rules.Body, Oxygen with { Factor = "w20121", Value = 9.999m, Limit = 1 }, new())[0].Working.ShouldEndWith("9.99倍（超标8.99倍） < 10倍");
+        CrimeHints.Evaluate(Rules.Body, Oxygen with { Factor = "w20121", Value = 9.999m, Limit = 1 }, new())[0].Working.ShouldEndWith("9.99倍（超标8.99倍） < 10倍");
     }
 
     [Fact]

@@ -114,7 +114,7 @@ public abstract partial class UpwardTests
         using var content = new MemoryStream(Changed(parcel, "manifest.json", "上报〔", "伪造〔"));
         ParcelZip.Open(content).Try(out var opened, out _).ShouldBeTrue();
         var file = await who.PostAsync("/api/files", Lists.Form(opened.Zip.ManifestBytes, "说明.txt")).Done();
-        var attested = await host.InScope(all => all.GetRequiredService<Attestations>().Of(new("file", file.Id()), file.Text("sha256"), default));
+        var attested = await host.InScope(all => all.GetRequiredService<Attestations>().Attest(new("file", file.Id()), file.Text("sha256"), default));
         attested.Try(out var attestation, out _).ShouldBeTrue();
         return (opened.Zip with { Attestation = attestation }).ToBytes();
     }

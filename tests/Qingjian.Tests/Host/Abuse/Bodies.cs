@@ -40,7 +40,7 @@ internal sealed class Bodies(HostFixture host, Dictionary<string, JsonNode> name
     {
         type = Nullable.GetUnderlyingType(type) ?? type;
         var now = host.Clock.GetUtcNow();
-        var asked = FormFields.Of(type).Where(field => !field.Asks.Optional).Select(field => field.Property.Name);
+        var asked = FormFields.ListFields(type).Where(field => !field.Asks.Optional).Select(field => field.Property.Name);
         return wire.GetTypeInfo(type).Kind switch
         {
             JsonTypeInfoKind.Object => new JsonObject(

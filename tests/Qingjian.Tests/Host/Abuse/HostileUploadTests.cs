@@ -116,8 +116,8 @@ public sealed class HostileUploadTests(UploadHost host, ITestOutputHelper output
         foreach (var file in (await host.Made).Files)
         {
             Measure("table", () => SheetReader.ReadAll(new MemoryStream(file.Bytes)));
-            Measure("template", () => TemplateFaults.Of(file.Bytes, ["正文"], []));
-            Measure("viewer", () => Examination.Of(new MemoryStream(file.Bytes), FileKinds.Of(file.Bytes, file.Name) ?? FileKinds.Unknown));
+            Measure("template", () => TemplateFaults.Find(file.Bytes, ["正文"], []));
+            Measure("viewer", () => Examination.Examine(new MemoryStream(file.Bytes), FileKinds.DetectType(file.Bytes, file.Name) ?? FileKinds.Unknown));
             Measure("paper", () => PaperFileText.Read(file.Bytes));
             Measure("size", () => PictureSize.Of(file.Bytes));
 

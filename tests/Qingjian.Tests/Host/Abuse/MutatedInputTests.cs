@@ -68,8 +68,8 @@ public sealed class MutatedInputTests(ITestOutputHelper output)
     {
         var head = new PaperHead(new("", "演示局", "局", "611000", "演环", "环城路1号", "0914-1"), "演环罚〔2026〕1号", new(2026, 10, 23));
         var kind = new TemplateKind("DOC25", "行政处罚决定书", head, new("DOC25", ["一、事实"], ["案由"]));
-        var parts = Packages.Parts(kind.BuiltIn(DateTimeOffset.UnixEpoch));
-        Run(600, () => mutations.Within(parts), bytes => kind.Faults(bytes, DateTimeOffset.UnixEpoch).Count == 0);
+        var parts = Packages.Parts(kind.BuildDefaultTemplate(DateTimeOffset.UnixEpoch));
+        Run(600, () => mutations.Within(parts), bytes => kind.FindFaults(bytes, DateTimeOffset.UnixEpoch).Count == 0);
     }
 
     [Fact]
@@ -77,7 +77,7 @@ public sealed class MutatedInputTests(ITestOutputHelper output)
     {
         using var photo = new MagickImage(SomeMedia.Upright(64));
         var block = photo.GetProfile("exif")!.ToByteArray()!;
-        Run(30_000, () => mutations.Of(block), bytes => Exif.Read(bytes).Believable().Longitude is not null);
+        Run(30_000, () => mutations.Of(block), bytes => Exif.Read(bytes).DropImplausible().Longitude is not null);
     }
 
     [Fact]
@@ -86,16 +86,16 @@ public sealed class MutatedInputTests(ITestOutputHelper output)
         var files =
             "h264.mp4 hevc.mov drone.mov fragments.mp4 h264.avi h264.mkv live.webm camcorder.mts tone.ogg tone.m4a tone.aac tone.mp3 tone.wav silence.amr"
                 .Split(' ')
-                .Select(name => (Bytes: SomeMedia.Named(name), Type: FileKinds.Of(SomeMedia.Named(name), name)!))
+                .Select(name => (Bytes: SomeMedia.Named(name), Type: FileKinds.DetectType(SomeMedia.Named(name), name)!))
                 .ToList();
         var file = files[0];
-        Run(20_000, () => mutations.Of((file = mutations.OneOf(files)).Bytes), bytes => Examination.Of(new MemoryStream(bytes), file.Type).Try(out _, out _));
+        Run(20_000, () => mutations.Of((file = mutations.OneOf(files)).Bytes), bytes => Examination.Examine(new MemoryStream(bytes), file.Type).Try(out _, out _));
     }
 
     [Fact]
     public void Coordinates_as_people_write_them() =>
         Run(100_000, Texts("109.94", "109°56′24.5″", "东经109度56分24秒", "E109 56 24", "33:52:12N", "１０９．９４°"), bytes =>
-            UserInput.Degrees(Encoding.UTF8.GetString(bytes)).Try(out var degrees, out _) && Holds(double.IsFinite(degrees))
+            UserInput.ReadDegrees(Encoding.UTF8.GetString(bytes)).Try(out var degrees, out _) && Holds(double.IsFinite(degrees))
         );
 
     [Fact]
@@ -103,15 +103,15 @@ public sealed class MutatedInputTests(ITestOutputHelper output)
     {
         (string Good, Func<string, bool> Read)[] readers =
         [
-            ("1,234.5", text => UserInput.Number(text).Try(out _, out _)),
-            ("1.2万", text => UserInput.Number(text).Try(out _, out _)),
-            ("6~9", text => UserInput.Bounds(text).Try(out _, out _)),
-            ("2026年1月31日", text => UserInput.Day(text).Try(out _, out _)),
-            ("46053", text => UserInput.Day(text).Try(out _, out _)),
-            ("2026-01-31 24:00", text => UserInput.Moment(text).Try(out _, out _)),
-            ("2026-01-31T10:00:05+08:00", text => UserInput.Moment(text).Try(out _, out _)),
-            ("30 mg/m3", text => UserInput.Measured(text).Try(out _, out _)),
-            ("0914-2312369", text => UserInput.Phone(text).Try(out _, out _)),
+            ("1,234.5", text => UserInput.ReadNumber(text).Try(out _, out _)),
+            ("1.2万", text => UserInput.ReadNumber(text).Try(out _, out _)),
+            ("6~9", text => UserInput.ReadBounds(text).Try(out _, out _)),
+            ("2026年1月31日", text => UserInput.ReadDay(text).Try(out _, out _)),
+            ("46053", text => UserInput.ReadDay(text).Try(out _, out _)),
+            ("2026-01-31 24:00", text => UserInput.ReadMoment(text).Try(out _, out _)),
+            ("2026-01-31T10:00:05+08:00", text => UserInput.ReadMoment(text).Try(out _, out _)),
+            ("30 mg/m3", text => UserInput.ReadWithUnit(text).Try(out _, out _)),
+            ("0914-2312369", text => UserInput.ReadPhone(text).Try(out _, out _)),
             ("91611002MA0000001X", text => CreditCode.Read(text).Try(out _, out _)),
         ];
         var reader = readers[0];

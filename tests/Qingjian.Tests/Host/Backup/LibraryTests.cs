@@ -90,11 +90,11 @@ public sealed class LibraryTests : IDisposable
     public void It_has_one_writer_and_one_house()
     {
         Add(null, Noon, [1]);
-        using var library = BackupLibrary.Hold(Library, null);
-        Should.Throw<DataFolderException>(() => BackupLibrary.Hold(Library, null)).Message.ShouldContain("另一个程序");
-        library.LastOf("ours").ShouldNotBeNull();
-        Should.Throw<DataFolderException>(() => library.LastOf("theirs")).Message.ShouldContain("另一个系统");
-        Should.Throw<DataFolderException>(() => library.LastOf(null));
+        using var library = BackupLibrary.OpenForWriting(Library, null);
+        Should.Throw<DataFolderException>(() => BackupLibrary.OpenForWriting(Library, null)).Message.ShouldContain("另一个程序");
+        library.FindLastPoint("ours").ShouldNotBeNull();
+        Should.Throw<DataFolderException>(() => library.FindLastPoint("theirs")).Message.ShouldContain("另一个系统");
+        Should.Throw<DataFolderException>(() => library.FindLastPoint(null));
     }
 
     [Fact]
@@ -102,11 +102,11 @@ public sealed class LibraryTests : IDisposable
     {
         var points = Enumerable.Range(0, 10).Select(day => Add(null, Noon.AddDays(day), [.. Bytes(99, 600_000), .. Bytes(day, 1000)])).ToList();
         var before = Disk.SizeOf(Library);
-        using var library = BackupLibrary.Hold(Library, null);
+        using var library = BackupLibrary.OpenForWriting(Library, null);
         library.ThinOut(default);
         points.Where(File.Exists).ShouldBe(points[3..]);
         Disk.SizeOf(Library).ShouldBeLessThan(before - 3000);
-        library.Check(library.Points, mend: false, default).Faults.ShouldBeEmpty();
+        library.Check(library.Points, setAsideDamaged: false, default).Faults.ShouldBeEmpty();
     }
 
     [Fact]
@@ -117,13 +117,13 @@ public sealed class LibraryTests : IDisposable
         File.Delete(points[0]);
         File.WriteAllBytes(points[1], new byte[second.Length]);
         var before = Disk.SizeOf(Library);
-        using var library = BackupLibrary.Hold(Library, null);
+        using var library = BackupLibrary.OpenForWriting(Library, null);
         Should.Throw<DamagedBackupException>(() => library.Sweep(default)).Message.ShouldContain(Path.GetFileName(points[1]));
         Disk.SizeOf(Library).ShouldBe(before);
         File.WriteAllBytes(points[1], second);
         library.Sweep(default);
         Disk.SizeOf(Library).ShouldBeLessThan(before - 90_000);
-        library.Check(library.Points, mend: false, default).Faults.ShouldBeEmpty();
+        library.Check(library.Points, setAsideDamaged: false, default).Faults.ShouldBeEmpty();
     }
 
     [Fact]
@@ -131,11 +131,11 @@ public sealed class LibraryTests : IDisposable
     {
         var kept = new List<DateTime>();
         for (var at = new DateTime(2025, 1, 1, 6, 0, 0); at < new DateTime(2026, 11, 19); at = at.AddHours(12))
-            kept = [.. Keeping.Of(kept.Append(at), DateOnly.FromDateTime).Order()];
+            kept = [.. PointRetention.SelectRetained(kept.Append(at), DateOnly.FromDateTime).Order()];
         string.Join(' ', kept.Select(at => FormattableString.Invariant($"{at:MMdd}{(at.Hour == 6 ? "a" : "")}")))
             .ShouldBe("1231 0131 0228 0331 0430 0531 0630 0731 0831 0930 1031 1101 1108 1112 1113 1114 1115 1116 1117a 1117 1118a 1118");
         // A clock that jumps by years costs what one more day does.
-        Keeping.Of(kept.Append(new DateTime(2036, 1, 1)), DateOnly.FromDateTime).Count.ShouldBe(kept.Count + 1 - 4);
+        PointRetention.SelectRetained(kept.Append(new DateTime(2036, 1, 1)), DateOnly.FromDateTime).Count.ShouldBe(kept.Count + 1 - 4);
     }
 
     [Fact]
@@ -144,7 +144,7 @@ public sealed class LibraryTests : IDisposable
         for (var day = 1; day <= 7; day++)
             Add(null, Noon.AddDays(day), Bytes(day, 200_000));
         var before = Disk.SizeOf(Library);
-        using (var library = BackupLibrary.Hold(Library, null))
+        using (var library = BackupLibrary.OpenForWriting(Library, null))
         {
             library.MakeRoom(() => false, default);
             library.Points.Count.ShouldBe(7);
@@ -168,13 +168,13 @@ public sealed class LibraryTests : IDisposable
 
     private string Key(string name)
     {
-        MasterKey.Make(Path.Combine(folder, name));
+        MasterKey.Create(Path.Combine(folder, name));
         return Path.Combine(folder, name);
     }
 
     private string Add(string? key, DateTimeOffset at, byte[] content)
     {
-        using var library = BackupLibrary.Hold(Library, BackupKey.InFile(key));
+        using var library = BackupLibrary.OpenForWriting(Library, BackupKey.FromFile(key));
         var (pieces, size) = library.Pieces.Put(new MemoryStream(content), default);
         return library.PathOf(library.Add(new RestorePoint("1", at, StorageKind.Embedded, "ours", [new("house.db", size, null, pieces)]), default));
     }
@@ -182,7 +182,7 @@ public sealed class LibraryTests : IDisposable
     private byte[] Restore(string? key)
     {
         using var to = new TemporaryFolder();
-        OpenedBackup.Of(Library, BackupKey.InFile(key)).Unpack(to, default);
+        OpenedBackup.Open(Library, BackupKey.FromFile(key)).Unpack(to, default);
         return File.ReadAllBytes(Path.Combine(to, "house.db"));
     }
 }

@@ -35,7 +35,7 @@ public abstract class RestoredCopyTests(HostFixture host) : MessageScenes(host)
         using var receiver = new WebReceiver();
         await Texting(receiver, "611002", "errcode");
         Host.Clock.Advance(TimeSpan.FromHours(1));
-        await RestoreMark.Leave(Store, Host.Clock.GetUtcNow(), Host.Clock.GetUtcNow(), default);
+        await RestoreMark.Write(Store, Host.Clock.GetUtcNow(), Host.Clock.GetUtcNow(), default);
         await Host.Restart();
         await Host.Restart();
         await Place(new OutsideNotice("order.issued", "red", $"督办{way}", "611002", null, []));

@@ -121,7 +121,7 @@ public abstract class ScheduledBackupTests(HostFixture host) : IDisposable
     private async Task DamageFailsTheDrillAndIsMended(byte[] stored)
     {
         var library = Path.Combine(Options.Folder!, "auto");
-        using (var opened = BackupLibrary.Open(library, Options.Cipher()))
+        using (var opened = BackupLibrary.Open(library, Options.CurrentKey()))
         {
             var name = Convert.ToHexStringLower(SHA256.HashData(stored));
             var piece = opened.Read(opened.Points[^1]).Files.Single(file => file.Name.EndsWith(name, StringComparison.Ordinal)).Pieces[1];
@@ -155,7 +155,7 @@ public abstract class ScheduledBackupTests(HostFixture host) : IDisposable
     private async Task<JsonElement> View()
     {
         using var patience = new CancellationTokenSource(TimeSpan.FromMinutes(4));
-        while (await host.Services.GetRequiredService<BackupQueue>().Doing(patience.Token) is not null)
+        while (await host.Services.GetRequiredService<BackupQueue>().FindRunningChore(patience.Token) is not null)
             await Task.Delay(50, patience.Token);
         host.Clock.Advance(TimeSpan.FromMilliseconds(1));
         return await admin.GetAsync("/api/backups").Done();

@@ -30,8 +30,8 @@ public sealed class WaitingCopyTests(SecondPlaceHost host) : IClassFixture<Secon
     {
         var (now, checkpoint) = (host.Clock.GetUtcNow(), Path.Combine(host.Place, "checkpoint"));
         host.Clock.IsSimulated = false;
-        await host.Services.GetRequiredService<WatchClockHold>().Look(default);
-        await RestoreMark.Leave(Store, now, now, default);
+        await host.Services.GetRequiredService<WatchClockHold>().CheckHold(default);
+        await RestoreMark.Write(Store, now, now, default);
         await host.Restart(_ => File.WriteAllText(checkpoint, "of the original"));
         host.Services.GetRequiredService<LocalEvidenceLog>().Sign();
         Directory.GetFiles(host.Place).Select(File.ReadAllText).ShouldBe(["of the original"]);

@@ -50,7 +50,7 @@ public abstract class ClockJumpTests(HostFixture host)
         foreach (var seconds in Seconds)
         {
             host.Clock.Advance(TimeSpan.FromSeconds(seconds));
-            await watch.Look(default);
+            await watch.CheckForJump(default);
             // A jump starts every job in the background. The story goes on when they are through.
             noticed += Math.Abs(seconds) > 1 ? 1 : 0;
             await Feed.Until(() => Task.FromResult(jobs.Runs.TrueForAll(run => run.Runs >= noticed)), "the jobs after a jump");

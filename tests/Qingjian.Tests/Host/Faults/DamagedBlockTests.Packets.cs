@@ -56,7 +56,7 @@ public abstract partial class DamagedBlockTests
         var said = $"2026年11月18日10:00至11月18日10:02收到的2条原始报文（报文块 {ids[1].Chunk}）";
         (await admin.Read("/api/system-health")).Each("parts", "detail").ShouldContain(detail => detail.Contains(said));
         var block = $"/api/damaged-blocks/{(await admin.Read("/api/damaged-blocks?q=报文块&state=found")).Each("items", "id").Single()}";
-        (await host.InScope(all => all.GetRequiredService<RecordDamage>().Months(default))).ShouldBe([new Month(2026, 11)]);
+        (await host.InScope(all => all.GetRequiredService<RecordDamage>().ListDamagedMonths(default))).ShouldBe([new Month(2026, 11)]);
 
         var stations = host.Services.GetRequiredService<IStations>();
         var list = await officer.Read($"/api/packets?monitor={stations.Find(plant.Mn)!.MonitorId}&from=2026-11-18T00:00:00Z");
@@ -66,7 +66,7 @@ public abstract partial class DamagedBlockTests
         var seal = (await officer.Read($"/api/packets/{ids[0].Value}")).GetProperty("seal");
         seal.GetProperty("intact").GetBoolean().ShouldBeFalse();
         seal.Text("unreadable").ShouldContain("有 2 条");
-        var onward = new PacketScan(Raw, stations).After(0, new("", [plant.Mn], [], [2011]), 100);
+        var onward = new PacketScan(Raw, stations).ScanAfter(0, new("", [plant.Mn], [], [2011]), 100);
         (onward.Packets.Count, onward.Damaged.Single().First).ShouldBe((2, ids[1].Chunk));
 
         (await Check()).Faults.ShouldContain(fault => fault.What.Contains(said));
@@ -105,7 +105,7 @@ public abstract partial class DamagedBlockTests
         Send(plant, 2);
         (await host.Stored(plant.Mn)).Count.ShouldBe(2);
         var now = host.Clock.GetUtcNow();
-        host.Services.GetRequiredService<IReadings>().Latest(plant.Mn, PeriodKind.Realtime, now.AddHours(-1), now.AddHours(1))!.Time.ShouldBe(now);
+        host.Services.GetRequiredService<IReadings>().FindLatest(plant.Mn, PeriodKind.Realtime, now.AddHours(-1), now.AddHours(1))!.Time.ShouldBe(now);
         await plant.Run<SealPackets>();
         await Change(damaged, "plain_length = plain_length - 1");
         using var officer = await plant.Officer();

@@ -38,7 +38,7 @@ public abstract class DamagedDatabaseTests(HostFixture host)
 
         // SQLite is checked at each start, as a folder has to be that was copied while it was written.
         if (Store.Kind == StorageKind.Embedded)
-            File.Delete(Path.Combine(host.Folder, DatabaseDamage.Mark));
+            File.Delete(Path.Combine(host.Folder, DatabaseDamage.MarkFileName));
         await host.Restart();
         await NothingIsServed();
         host.Services.GetRequiredService<GatewayService>().Port.ShouldBe(0);

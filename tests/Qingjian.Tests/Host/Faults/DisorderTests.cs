@@ -113,12 +113,12 @@ public abstract class DisorderTests(HostFixture host, ITestOutputHelper output, 
         var (from, until) = (new DateTimeOffset(Begin, TimeSpan.Zero).ToUnixTimeSeconds(), new DateTimeOffset(End, TimeSpan.Zero).ToUnixTimeSeconds());
         PeriodKind[] kinds = [PeriodKind.Realtime, PeriodKind.Minute, PeriodKind.Hour];
         return kinds.SelectMany(kind =>
-            Lines("reading", store.Read(mn, kind, from, until)).Concat(Lines("earlier", store.RevisedIn(kind, from, until).Where(old => old.Mn == mn)))
+            Lines("reading", store.Read(mn, kind, from, until)).Concat(Lines("earlier", store.ReadAllRevisions(kind, from, until).Where(old => old.Mn == mn)))
         );
 
         static IEnumerable<string> Lines(string what, IEnumerable<StoredReading> readings) =>
             from reading in readings
-            from cell in reading.Cells()
+            from cell in reading.UnpackCells()
             select string.Create(CultureInfo.InvariantCulture, $"{what} {reading.Kind} {reading.Time} {cell.Code} {cell.Flag} {string.Join(' ', cell.Values)}");
     }
 }

@@ -26,7 +26,7 @@ public sealed class LostDatabaseTests(SqliteHost host) : IClassFixture<SqliteHos
         page.StatusCode.ShouldBe(HttpStatusCode.ServiceUnavailable);
         (await page.Content.ReadAsStringAsync()).ShouldContain("从备份恢复");
         (await lost.Services.GetRequiredService<MainDatabase>().HasTable("platform_migration", default)).ShouldBeFalse();
-        File.Exists(Path.Combine(lost.Folder, DatabaseDamage.Mark)).ShouldBeFalse();
+        File.Exists(Path.Combine(lost.Folder, DatabaseDamage.MarkFileName)).ShouldBeFalse();
     }
 
     [Fact]

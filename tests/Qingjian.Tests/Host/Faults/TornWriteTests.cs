@@ -46,7 +46,7 @@ public abstract class TornWriteTests
         {
             using var folder = live.Torn(log, at, chance, out var how);
             var whole = ends.Skip(1).Count(end => end <= at);
-            var named = TornLog.In(folder).SingleOrDefault();
+            var named = TornLog.FindAll(folder).SingleOrDefault();
             var dropped = Math.Max(Header, ends[whole]);
             // Until the salt of its first frame is written, a commit cannot be told from what an earlier log left.
             if (named is not null || at >= dropped + 16)
@@ -63,7 +63,7 @@ public abstract class TornWriteTests
             for (var commits = 0; ; commits++)
             {
                 ends.Add(Directory.GetFiles(origin, "*-wal").Sum(path => new FileInfo(path).Length));
-                TornLog.In(origin).ShouldBeEmpty();
+                TornLog.FindAll(origin).ShouldBeEmpty();
                 if (commits == InLog)
                     break;
                 yield return Settled + commits + 1;
@@ -111,7 +111,7 @@ public sealed class TornWritesOfPackets : TornWriteTests
     {
         using var folder = new TemporaryFolder();
         Write(folder, [1, 2]);
-        using var store = new SqliteRawStore(folder, used: 5);
+        using var store = new SqliteRawStore(folder, lastUsedChunk: 5);
         store.Reopen();
         Commit(store, 3);
         store.Next(5).ShouldNotBeNull().First.ShouldBe(6);
@@ -128,13 +128,13 @@ public sealed class TornWritesOfReadings : TornWriteTests
         {
             var packer = new PartPacker();
             packer.Begin();
-            packer.Factor("a34013"u8);
-            packer.Value("Avg"u8, Encoding.ASCII.GetBytes($"{number}"));
+            packer.OpenFactor("a34013"u8);
+            packer.AddValue("Avg"u8, Encoding.ASCII.GetBytes($"{number}"));
             var part = packer.End(new Origin(new RawId(number), Now, number), false);
             store.Write([new IncomingReading("1", PeriodKind.Hour, first + number * 3600, part)], store.Cursor + 1, Now);
         }
-        var held = store.Read("1", PeriodKind.Hour, first, first + 100 * 3600).Select(reading => (int)reading.Cells()[0].Values[0].Number!).ToList();
-        (store.Cursor, store.Changes(0, 1000).Count).ShouldBe((held.Count, held.Count), "cursor and changes");
+        var held = store.Read("1", PeriodKind.Hour, first, first + 100 * 3600).Select(reading => (int)reading.UnpackCells()[0].Values[0].Number!).ToList();
+        (store.Cursor, store.ReadChanges(0, 1000).Count).ShouldBe((held.Count, held.Count), "cursor and changes");
         return held;
     }
 }
@@ -144,7 +144,7 @@ public sealed class TornWritesOfHouseData : TornWriteTests
     private protected override List<int> Write(string folder, IEnumerable<int> numbers)
     {
         using var database = new MainDatabase(Options.Create(new StorageOptions { Folder = folder }));
-        database.Prove(default).GetAwaiter().GetResult();
+        database.VerifyUsable(default).GetAwaiter().GetResult();
         using var connection = (SqliteConnection)database.Open(default).GetAwaiter().GetResult();
         // So that it really closes.
         SqliteConnection.ClearPool(connection);

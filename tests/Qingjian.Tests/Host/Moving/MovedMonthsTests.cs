@@ -33,7 +33,7 @@ public sealed class MovedMonthsTests : IDisposable
             Send(October, "B", October, "a21002");
             // The clock of C is years ahead.
             Send(November, "C", November + 900 * 86_400_000L, "w01018");
-            new Carrier(target, TextWriter.Null).CarryLine(folder.FullName);
+            new Carrier(target, TextWriter.Null).CopyIngestionData(folder.FullName);
 
             readings.Archive(November / 1000, default).ShouldBe(2);
             Send(November, "B", November, "a21002");
@@ -45,8 +45,8 @@ public sealed class MovedMonthsTests : IDisposable
             using (var file = SqliteFile.OpenForWriting(Path.Combine(folder.FullName, "raw-2026-11.db")))
                 file.Run("UPDATE chunk SET bytes = x'0badf00d' WHERE first = 6");
             var last = new Carrier(target, TextWriter.Null);
-            last.CarryLine(folder.FullName);
-            last.SettleLine();
+            last.CopyIngestionData(folder.FullName);
+            last.DropMoveIndex();
             (last.Tables["monitoring.raw_packet"].Rows, last.Tables["monitoring.reading_revision"].Rows).ShouldBe((6, 1));
         }
         using var movedRaw = new PostgresRawStore(source);
@@ -56,7 +56,7 @@ public sealed class MovedMonthsTests : IDisposable
         Packets(movedRaw).ShouldBe(Packets(raw));
         movedRaw.List(new RawQuery("A", 0, long.MaxValue)).Select(key => key.Revision).ShouldBe([1, 0]);
         Values(moved).ShouldBe(Values(readings), ignoreOrder: true);
-        (moved.Cursor, moved.Changes(0, 100).Count).ShouldBe((readings.Cursor, readings.Changes(0, 100).Count));
+        (moved.Cursor, moved.ReadChanges(0, 100).Count).ShouldBe((readings.Cursor, readings.ReadChanges(0, 100).Count));
 
         void Send(long received, string mn, long qn, string code)
         {
@@ -77,8 +77,8 @@ public sealed class MovedMonthsTests : IDisposable
             raw.Commit(batch);
             var packer = new PartPacker();
             packer.Begin();
-            packer.Factor(Encoding.ASCII.GetBytes(code));
-            packer.Value("Avg"u8, frame);
+            packer.OpenFactor(Encoding.ASCII.GetBytes(code));
+            packer.AddValue("Avg"u8, frame);
             var part = packer.End(new Origin(batch.Entries[0].Id, received, qn), false);
             readings.Write([new(mn, PeriodKind.Hour, Math.Min(qn, received) / 3_600_000 * 3600, part)], raw.LastChunk, received);
         }
@@ -95,8 +95,8 @@ public sealed class MovedMonthsTests : IDisposable
 
     private static List<string> Values(IReadingStore store) =>
         [
-            .. from reading in store.ReadAll(PeriodKind.Hour, 0, November).Concat(store.RevisedIn(PeriodKind.Hour, 0, November))
-            from cell in reading.Cells()
+            .. from reading in store.ReadAll(PeriodKind.Hour, 0, November).Concat(store.ReadAllRevisions(PeriodKind.Hour, 0, November))
+            from cell in reading.UnpackCells()
             select $"{reading.Mn} {reading.Time} {reading.Revision} {cell.Code} {cell.Values[0].Number} {cell.Origin}",
         ];
 

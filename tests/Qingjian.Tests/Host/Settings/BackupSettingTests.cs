@@ -136,15 +136,15 @@ public sealed class BackupSettingTests(BackingUpOnSqlite host) : IClassFixture<B
         (await CommandLine.Run(["check", copy, .. host.CommandSettings])).ShouldBe(0);
         (await CommandLine.Run(["drill", .. host.CommandSettings])).ShouldBe(0);
 
-        MasterKey.Make(wrong);
-        MasterKey.Make(kept);
+        MasterKey.Create(wrong);
+        MasterKey.Create(kept);
         await File.WriteAllTextAsync(kept, key + "\r\n");
         string[] restore = ["restore", copy, $"--Storage:Folder={Path.Combine(outside, "restored")}"];
         (await CommandLine.Run(restore)).ShouldBe(4);
         (await CommandLine.Run([.. restore, $"--Backup:Key={wrong}"])).ShouldBe(4);
         (await CommandLine.Run([.. restore, $"--Backup:Key={kept}"])).ShouldBe(0);
         await using var restored = CommandSettings.Build(restore[2..]);
-        var options = await CommandSettings.Backups(restored);
+        var options = await CommandSettings.LoadBackupOptions(restored);
         (options.Folder, options.Secret).ShouldBe((Backups, key), "a restored house goes on backing up");
     }
 

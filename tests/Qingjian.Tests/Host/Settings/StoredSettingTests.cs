@@ -97,7 +97,7 @@ public sealed class FixedSettingTests(FixedSettingTests.Started host) : IClassFi
         given.AddJsonFile(file).AddEnvironmentVariables(prefix).AddCommandLine(["--C="]);
         var stored = new StoredSettings(given, []);
         ((string[])["A", "B", "C", "Blank", "None"])
-            .Select(key => stored.FixedBy([key]))
+            .Select(key => stored.FindFixingSource([key]))
             .ShouldBe([$"配置文件 {file} 中的 A", "环境变量 QINGJIAN_B", "启动参数 --C", null, null]);
     }
 }

@@ -138,7 +138,7 @@ public abstract class TamperTests(HostFixture host)
         foreach (var path in Round(first, 15))
         {
             var name = Path.GetRelativePath(copy, path);
-            var report = await flips.InFile(path, () => Task.FromResult(CheckBackup.Of(copy)));
+            var report = await flips.InFile(path, () => Task.FromResult(CheckBackup.VerifyPlain(copy)));
             report.Faults.ShouldContain(fault => fault.Place == name || fault.What.Contains(name, StringComparison.Ordinal), name);
         }
     }
@@ -240,7 +240,7 @@ public abstract class TamperTests(HostFixture host)
     private async Task Whole()
     {
         await Set();
-        await host.InScope(all => all.GetRequiredService<AuditBatches>().Next(default));
+        await host.InScope(all => all.GetRequiredService<AuditBatches>().EnterNextBatch(default));
         var sequencer = host.Services.GetRequiredService<Sequencer>();
         await sequencer.CatchUp(default);
         await sequencer.SignUpTo(host.Services.GetRequiredService<LocalEvidenceLog>().Current!.Size - 1, default);

@@ -100,7 +100,7 @@ public sealed class TelemetryTests(WatchedHost host) : IClassFixture<WatchedHost
     {
         var (jobs, processHealth) = (host.Services.GetRequiredService<Jobs>(), host.Services.GetRequiredService<ProcessHealth>());
         await jobs.Run(typeof(TellPulse), null, default);
-        host.Services.GetRequiredService<GatewayHealth>().Waited(TimeSpan.FromSeconds(2.5));
+        host.Services.GetRequiredService<GatewayHealth>().RecordWait(TimeSpan.FromSeconds(2.5));
         await jobs.Run(typeof(TellPulse), null, default);
         processHealth.Last!.Parts.ShouldContain(part => part.Figure == "应答过慢" && part.State == HealthLevel.Faulty);
         await jobs.Run(typeof(TellPulse), null, default);
@@ -185,7 +185,7 @@ public sealed class TelemetryTests(WatchedHost host) : IClassFixture<WatchedHost
     {
         var http = new DefaultHttpContext { Connection = { RemoteIpAddress = IPAddress.Parse(peer) }, Request = { Host = new(asked) } };
         http.Request.Headers.Authorization = brought;
-        MetricsEndpoint.Admits(http, token).ShouldBe(admitted);
+        MetricsEndpoint.IsAllowed(http, token).ShouldBe(admitted);
     }
 
     [Theory]

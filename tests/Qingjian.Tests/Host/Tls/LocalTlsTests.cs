@@ -108,7 +108,7 @@ public sealed class LocalTlsTests(PhoneHost host, OfficeHost office) : IClassFix
     [Fact]
     public void The_authority_is_kept_for_its_owner_alone_and_vouches_for_one_name_or_address()
     {
-        var authority = host.Services.GetRequiredService<LocalAuthorities>().At(IPAddress.Loopback);
+        var authority = host.Services.GetRequiredService<LocalAuthorities>().GetAuthority(IPAddress.Loopback);
         var again = new LocalAuthority(PhoneHost.Name, host.Services.GetRequiredService<MainDatabase>(), host.Clock);
         again.Fingerprint.ShouldBe(authority.Fingerprint);
         if (!OperatingSystem.IsWindows())

@@ -33,7 +33,7 @@ public sealed class AnalysisDaysTests
     {
         var day = DateOnly.Parse(today, CultureInfo.InvariantCulture);
         AnalysisDays.Of(Enum.Parse<AnalysisPeriod>(period), null, null, day, day).Try(out var found, out _).ShouldBeTrue();
-        (found.InWords(), found.Against(AnalysisCompare.Before)!.InWords(), found.Against(AnalysisCompare.YearBefore)!.InWords()).ShouldBe(
+        (found.Describe(), found.GetComparisonDays(AnalysisCompare.Before)!.Describe(), found.GetComparisonDays(AnalysisCompare.YearBefore)!.Describe()).ShouldBe(
             (days, before, yearBefore)
         );
     }

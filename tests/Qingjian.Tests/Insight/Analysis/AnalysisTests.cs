@@ -19,9 +19,9 @@ namespace Qingjian.Tests.Insight.Analysis;
 
 /// <summary>Each story has months of its own, so that none counts the complaints of another.</summary>
 [Drives(
-    typeof(KeepBoards),
+    typeof(ManageBoards),
     typeof(ChooseHome),
-    typeof(KeepSchedules),
+    typeof(ManageSchedules),
     typeof(AskCounties),
     typeof(AnswerCanvass),
     typeof(SendBackReply),
@@ -328,7 +328,7 @@ public abstract class AnalysisTests(HostFixture host) : MessageScenes(host)
     private async Task Complain(HttpClient who, int year, int month, int day, params string[] complaints)
     {
         Host.Clock.SetBeijing(year, month, day);
-        if (await Host.InScope(services => services.GetRequiredService<IOfficers>().Bureaux(default)) is [])
+        if (await Host.InScope(services => services.GetRequiredService<IOfficers>().ListBureaux(default)) is [])
         {
             await Office("bureau", "611000", "演示市生态环境局");
             // The records begin with this one.

@@ -28,14 +28,14 @@ public sealed class CountedCellTests
     [Fact]
     public void A_member_of_any_signs_finds_itself_alone()
     {
-        var condition = new CountQuestion().Narrowed("article", "甲;乙|丙:50%*").Conditions().Single();
-        new[] { "甲;乙|丙:50%*", "甲;乙|丙:50%丁", "甲", "" }.Select(key => condition.Holds(new(key, ""))).ShouldBe([true, false, false, false]);
+        var condition = new CountQuestion().WithCondition("article", "甲;乙|丙:50%*").ParseConditions().Single();
+        new[] { "甲;乙|丙:50%*", "甲;乙|丙:50%丁", "甲", "" }.Select(key => condition.Matches(new(key, ""))).ShouldBe([true, false, false, false]);
     }
 
     [Fact]
     public void A_week_begins_on_Monday_in_whichever_year()
     {
-        var week = Periods.DownTo(Grain.Day).Single(period => period.Key == "week");
+        var week = Periods.ListDownTo(Grain.Day).Single(period => period.Key == "week");
         Periods.Between(week, new(2026, 12, 27), new(2027, 1, 4)).Select(member => member.Key).ShouldBe(["2026-12-21", "2026-12-28", "2027-01-04"]);
     }
 }

@@ -54,14 +54,14 @@ public abstract class CountingTests(ReleasedHost host)
         foreach (var dataset in scope.ServiceProvider.GetServices<IDataset>().OfType<IStoredDataset>())
         {
             var (model, rows) = (dataset.Model, await dataset.Read(new(), RowFields.All, default));
-            var dimensions = shared.Of(model).DistinctBy(dimension => dimension.Reads).ToList();
-            await shared.Prepare(dimensions, rows, default);
+            var dimensions = shared.ListDimensions(model).DistinctBy(dimension => dimension.Reads).ToList();
+            await shared.LoadEnterprises(dimensions, rows, default);
             var questions = dimensions
                 .Select(dimension => (Measure: model.Measures[0], By: dimension))
                 .Concat(model.Measures.Skip(1).Select(measure => (Measure: measure, By: dimensions[0])));
             foreach (var (measure, by) in questions)
             {
-                var (fields, what) = (measure.Reads.And(by.Reads), $"{model.Key}.{measure.Key} by {by.Key}");
+                var (fields, what) = (measure.Reads.Union(by.Reads), $"{model.Key}.{measure.Key} by {by.Key}");
                 fields.IsAll.ShouldBeFalse(what);
                 var groups = await dataset.Read(new(), fields, default);
                 Table(groups).ShouldBe(Table(rows), what);
@@ -80,8 +80,8 @@ public abstract class CountingTests(ReleasedHost host)
         var store = host.Services.GetRequiredService<MainDatabase>();
         var (before, asked) = (await Audited(), 0);
         using var warmUp = ActivatorUtilities.CreateInstance<WarmUp>(host.Services);
-        (await warmUp.AskAll(() => Task.FromResult(asked++), default)).ShouldBeEmpty();
-        asked.ShouldBe(WarmUp.Asked.Length);
+        (await warmUp.RequestAll(() => Task.FromResult(asked++), default)).ShouldBeEmpty();
+        asked.ShouldBe(WarmUp.Addresses.Length);
         (await Audited()).ShouldBe(before);
 
         Task<List<long>> Audited() => store.Rows("SELECT count(*) FROM platform_audit WHERE person_id = 'warm-up'", row => row.GetInt64(0), default);
@@ -112,7 +112,7 @@ public abstract class CountingTests(ReleasedHost host)
                     ["mobile_cover_rate"] = (1, 3, "short"),
                     ["mobile_record_count"] = (2, 2, "incomplete"),
                     ["training_person_times"] = (1, 1, "incomplete"),
-                    ["township_cover_rate"] = (1, host.Services.GetRequiredService<IDivisions>().Below("610402").Count, "short"),
+                    ["township_cover_rate"] = (1, host.Services.GetRequiredService<IDivisions>().ListChildren("610402").Count, "short"),
                     ["eight_industries_rate"] = (0, 2, "short"),
                     ["city_check_rate"] = (1, 3, "met"),
                     ["county_check_rate"] = (0, 3, "short"),

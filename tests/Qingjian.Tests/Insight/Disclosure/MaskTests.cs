@@ -13,7 +13,7 @@ public class MaskTests
         ["贾明亮", "秦雪峰"]
     );
 
-    private static string After(string text) => Mask.Text(text, Rules).After;
+    private static string After(string text) => Mask.MaskText(text, Rules).After;
 
     [Theory]
     [InlineData("身份证号610102199001011237", "610102199001011237")]
@@ -66,7 +66,7 @@ public class MaskTests
     [Fact]
     public void Hits_say_where_and_what()
     {
-        var masked = Mask.Text("电话13800138000，车牌陕A12B45", Rules);
+        var masked = Mask.MaskText("电话13800138000，车牌陕A12B45", Rules);
         masked.Hits.Select(h => h.Kind).ShouldBe(["手机号", "车牌号"]);
         masked.Before.Substring(masked.Hits[0].Start, masked.Hits[0].Length).ShouldBe("13800138000");
     }

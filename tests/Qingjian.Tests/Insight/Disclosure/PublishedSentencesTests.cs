@@ -33,7 +33,7 @@ public sealed partial class PublishedSentencesTests
         foreach (var line in File.ReadLines(Path.Combine(Data, "published-facts.jsonl")))
         {
             var reported = JsonElement.Parse(line);
-            var after = Mask.Text(reported.GetProperty("facts").GetString()!, new([], [])).After;
+            var after = Mask.MaskText(reported.GetProperty("facts").GetString()!, new([], [])).After;
             foreach (var secret in reported.GetProperty("hide").EnumerateArray())
                 after.ShouldNotContain(secret.GetString()!);
             foreach (var word in reported.GetProperty("keep").EnumerateArray())
@@ -45,7 +45,7 @@ public sealed partial class PublishedSentencesTests
     private static string? Wrong(Sentence sentence)
     {
         var plain = Marks().Replace(sentence.Marked, "");
-        var masked = Mask.Text(plain, new([], sentence.Persons));
+        var masked = Mask.MaskText(plain, new([], sentence.Persons));
         var (at, place) = (0, ' ');
         foreach (var sign in sentence.Marked)
         {

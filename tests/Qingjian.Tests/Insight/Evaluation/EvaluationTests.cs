@@ -96,7 +96,7 @@ public abstract partial class EvaluationTests(HostFixture host)
         (await county.GetAsync($"{Living}&division=611002").Code()).ShouldBe("evaluation-area");
         (await county.GetAsync("/api/evaluation?from=2026-12-02").Code()).ShouldBe("evaluation-days");
         (await Read<EvaluationSheet>(county, "/api/evaluation?from=2026-11-21&to=2027-01-01")).Before.From.ShouldBe(new(2026, 11, 10));
-        new Extent("611000", new(2026, 1, 1), new(2026, 3, 10)).Before().ShouldBe(new("611000", new(2025, 1, 1), new(2025, 3, 10)));
+        new Extent("611000", new(2026, 1, 1), new(2026, 3, 10)).GetPrevious().ShouldBe(new("611000", new(2025, 1, 1), new(2025, 3, 10)));
     }
 
     private static async Task Breakdowns(WorkedQuarter quarter, EvaluationSheet sheet)
@@ -350,7 +350,7 @@ public abstract partial class EvaluationTests(HostFixture host)
     private static IEnumerable<string> Lines(EvaluationSheet sheet, string table, params int[] columns) =>
         sheet
             .Breakdowns.Single(each => each.Key == table)
-            .Lines.Select(line => $"{line.Name} {string.Join(' ', columns.Select(at => Gauge.Number(line.Cells[at].Value)))}");
+            .Lines.Select(line => $"{line.Name} {string.Join(' ', columns.Select(at => Gauge.FormatNumber(line.Cells[at].Value)))}");
 }
 
 [Trait("run", "quick")]

@@ -81,7 +81,7 @@ internal sealed record WorkedQuarter(CaseStory City, CaseStory Branch, CaseStory
             FirstAt = at,
             LastAt = at,
             Taken = 1,
-            SealedPoints = TrackStretch.Seal([new(at, 109.9, there ? 33.9 : 33.99, 10)], all.GetRequiredService<SecretBox>()),
+            SealedPoints = TrackStretch.EncryptPoints([new(at, 109.9, there ? 33.9 : 33.99, 10)], all.GetRequiredService<SecretBox>()),
         };
     }
 

@@ -71,7 +71,7 @@ internal static class SuspectCity
         var id = await host.InScope(async services =>
         {
             var (db, now) = (services.GetRequiredService<MonitoringDb>(), host.Clock.GetUtcNow());
-            var outlet = (await services.GetRequiredService<ISources>().Outlet(firm, default))!;
+            var outlet = (await services.GetRequiredService<ISources>().FindOutlet(firm, default))!;
             var rule = services.GetRequiredService<Rulebook>().PatternsOn(BeijingTime.DayOf(now))!;
             var finding = new CheckFinding
             {
@@ -98,7 +98,7 @@ internal static class SuspectCity
             db.Add(finding);
             await db.Commit(new AuditRecord("test.find", "outlet", firm, "发现"), default);
             if (weighed)
-                await services.GetRequiredService<RaiseSuspicions>().Look(outlet, default);
+                await services.GetRequiredService<RaiseSuspicions>().RaiseIfDue(outlet, default);
             return finding.Id;
         });
         await host.DeliverEvents();

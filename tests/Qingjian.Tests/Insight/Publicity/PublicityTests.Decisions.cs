@@ -246,6 +246,6 @@ public sealed partial class PublicityOnSqlite
         var (book, faults) = Rulebook.Load([Law.File("rulings.json", Law.Head("rulings", "rulings", "2026-01-01", ruling))]);
         faults.ShouldBeEmpty();
         var fact = new CaseDecided("case", "paper", "演环不罚〔2026〕1号", CaseStory.County, null, new(2026, 10, 23), NoPenalty: true);
-        (PreparePublication.IsShown(fact, book), PreparePublication.IsShown(fact with { NoPenalty = false }, book)).ShouldBe((shown, true));
+        (PreparePublication.ShouldPublish(fact, book), PreparePublication.ShouldPublish(fact with { NoPenalty = false }, book)).ShouldBe((shown, true));
     }
 }

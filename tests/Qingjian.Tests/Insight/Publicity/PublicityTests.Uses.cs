@@ -94,7 +94,7 @@ public sealed partial class PublicityOnSqlite
         await Host.InScope(async all =>
         {
             var (db, text) = (all.GetRequiredService<InsightDb>(), await all.GetRequiredService<IDecisions>().Find(story.Case, default));
-            (await db.Publications.FindAsync(publication.Last()))!.Fields = PublicText.Of(text!);
+            (await db.Publications.FindAsync(publication.Last()))!.Fields = PublicText.BuildFields(text!);
             await db.Commit(new AuditRecord("test.seed", "test", story.Case, "测试数据"), default);
             return 0;
         });

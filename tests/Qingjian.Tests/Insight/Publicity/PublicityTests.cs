@@ -15,7 +15,7 @@ using Xunit;
 namespace Qingjian.Tests.Insight.Publicity;
 
 /// <summary>What touches every table and query; told on both stores.</summary>
-[Drives(typeof(NoteFall), typeof(WithdrawDecision), typeof(EndShowing), typeof(ApplyForRepair), typeof(GrantRepair), typeof(RefuseRepair))]
+[Drives(typeof(RecordRevocation), typeof(WithdrawDecision), typeof(EndShowing), typeof(ApplyForRepair), typeof(GrantRepair), typeof(RefuseRepair))]
 public abstract class PublicityTests(HostFixture host)
 {
     private static readonly object Application = new { statement = "罚款已缴清，已更换曝气设备", promised = true };

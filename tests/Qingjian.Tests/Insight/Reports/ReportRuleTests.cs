@@ -18,14 +18,14 @@ public sealed class ReportRuleTests
     public void A_report_covers_the_whole_period_of_its_day(string kind, string day, string from, string to, string number)
     {
         var chosen = Enum.Parse<ReportKind>(kind, ignoreCase: true);
-        ReportPeriod.Of(chosen, DateOnly.Parse(day)).ShouldBe((DateOnly.Parse(from), DateOnly.Parse(to)));
-        ReportPeriod.Number(chosen, "演环", DateOnly.Parse(from)).ShouldBe(number);
+        ReportPeriod.GetRange(chosen, DateOnly.Parse(day)).ShouldBe((DateOnly.Parse(from), DateOnly.Parse(to)));
+        ReportPeriod.FormatNumber(chosen, "演环", DateOnly.Parse(from)).ShouldBe(number);
     }
 
     [Fact]
     public void The_words_say_the_figures_and_what_changed()
     {
-        var sections = ReportWords.Of(ReportKind.Monthly, "演示市", new(2026, 11, 1), new(2026, 11, 30), Figures(5), Figures(0));
+        var sections = ReportWords.DraftSections(ReportKind.Monthly, "演示市", new(2026, 11, 1), new(2026, 11, 30), Figures(5), Figures(0));
         sections[0]
             .Text.ShouldBe(
                 "2026年11月，演示市污染源自动监控判定小时均值超标12次、日均值超标3天次，涉及企业2家（与上月持平）；数据传输中断涉及数采仪1台，累计5.5小时。"
@@ -36,7 +36,7 @@ public sealed class ReportRuleTests
         sections[^1].Text.ShouldContain("对甲公司、乙公司的超标问题依法核实查处");
 
         var young = Figures(5).Orders with { AnswerNotDue = 5, CloseNotDue = 2 };
-        var early = ReportWords.Of(
+        var early = ReportWords.DraftSections(
             ReportKind.Monthly,
             "演示市",
             new(2026, 11, 1),
@@ -64,7 +64,7 @@ public sealed class ReportRuleTests
             Division = "611000",
             Agency = "演示市生态环境局",
             Figures = Figures(5),
-            Sections = ReportWords.Of(ReportKind.Monthly, "演示市", new(2026, 11, 1), new(2026, 11, 30), Figures(5), Figures(0)),
+            Sections = ReportWords.DraftSections(ReportKind.Monthly, "演示市", new(2026, 11, 1), new(2026, 11, 30), Figures(5), Figures(0)),
             MadeBy = "p",
             MadeByName = "编制人",
         };

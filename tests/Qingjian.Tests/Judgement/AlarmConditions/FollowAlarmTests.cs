@@ -70,7 +70,7 @@ public class FollowAlarmTests
     private static string[] Run(AlarmRule rule, AlarmFeed feed, int minutes) =>
         [
             .. FollowAlarm
-                .To(rule, AlarmState.New(Start), feed, Start.AddMinutes(minutes), Law.Book.Calendar)
+                .Advance(rule, AlarmState.New(Start), feed, Start.AddMinutes(minutes), Law.Book.Calendar)
                 .Events.Select(each => $"{(each.At - Start).TotalMinutes}:{each.Kind}:{each.Level}"),
         ];
 
@@ -134,13 +134,13 @@ public class FollowAlarmTests
     public void Holidays_and_make_up_days_come_from_the_calendar_and_a_night_ends_in_the_morning(string at, AlarmDays days, bool watched)
     {
         var schedule = days == AlarmDays.Every ? new AlarmSchedule([], new(22, 0), new(6, 0), days) : new AlarmSchedule([], new(8, 0), new(18, 0), days);
-        schedule.Watches(DateTime.Parse(at), Law.Book.Calendar).ShouldBe(watched);
+        schedule.IsActiveAt(DateTime.Parse(at), Law.Book.Calendar).ShouldBe(watched);
     }
 
     [Fact]
     public void A_share_of_the_limit_follows_the_limit_in_force_and_the_sentence_has_the_numbers()
     {
-        var (_, events) = FollowAlarm.To(
+        var (_, events) = FollowAlarm.Advance(
             One(Above(80, measure: AlarmMeasure.HourLimit), hold: 20),
             AlarmState.New(Start),
             Feed([170, 170, 170]),
@@ -154,12 +154,12 @@ public class FollowAlarmTests
     [Fact]
     public void A_clearing_number_on_the_wrong_side_an_empty_group_and_a_level_too_many_are_refused()
     {
-        AlarmRuleFaults.Of(Stairs).ShouldBeNull();
-        AlarmRuleFaults.Of(One(Above(80, 90)))!.Code.ShouldBe("alarm-clear");
-        AlarmRuleFaults.Of(One(Join(AlarmTermKind.All)))!.Code.ShouldBe("alarm-term-empty");
-        AlarmRuleFaults.Of(Stairs with { Levels = [.. Stairs.Levels, Stairs.Levels[0] with { Name = "四" }] })!.Code.ShouldBe("alarm-levels");
-        AlarmRuleFaults.Of(One(Above(1) with { Factor = "" }))!.Code.ShouldBe("alarm-factor");
-        AlarmRuleFaults.Of(One(Silence with { Minutes = 0 }))!.Code.ShouldBe("alarm-silence");
+        AlarmRuleFaults.Validate(Stairs).ShouldBeNull();
+        AlarmRuleFaults.Validate(One(Above(80, 90)))!.Code.ShouldBe("alarm-clear");
+        AlarmRuleFaults.Validate(One(Join(AlarmTermKind.All)))!.Code.ShouldBe("alarm-term-empty");
+        AlarmRuleFaults.Validate(Stairs with { Levels = [.. Stairs.Levels, Stairs.Levels[0] with { Name = "四" }] })!.Code.ShouldBe("alarm-levels");
+        AlarmRuleFaults.Validate(One(Above(1) with { Factor = "" }))!.Code.ShouldBe("alarm-factor");
+        AlarmRuleFaults.Validate(One(Silence with { Minutes = 0 }))!.Code.ShouldBe("alarm-silence");
     }
 
     private static readonly AlarmRule[] Rules =
@@ -198,16 +198,16 @@ public class FollowAlarmTests
         Prop.ForAll(Any, any =>
             {
                 var (rule, feed) = (Rules[any.Rule], Random(any.Values));
-                var (end, whole) = FollowAlarm.To(rule, AlarmState.New(Start), feed, Start.AddMinutes(300), Law.Book.Calendar);
+                var (end, whole) = FollowAlarm.Advance(rule, AlarmState.New(Start), feed, Start.AddMinutes(300), Law.Book.Calendar);
                 var (state, pieces) = (AlarmState.New(Start), new List<AlarmEvent>());
                 foreach (var cut in any.Cuts.Append(300).Order())
                 {
-                    var (next, events) = FollowAlarm.To(rule, state, feed, Start.AddMinutes(cut), Law.Book.Calendar);
+                    var (next, events) = FollowAlarm.Advance(rule, state, feed, Start.AddMinutes(cut), Law.Book.Calendar);
                     pieces.AddRange(events);
                     // As the store keeps it between two starts.
                     state = JsonSerializer.Deserialize<AlarmState>(JsonSerializer.Serialize(next, StoredJson.Options), StoredJson.Options)!;
                 }
-                return whole.SequenceEqual(pieces) && end.SameAs(state);
+                return whole.SequenceEqual(pieces) && end.IsSameAs(state);
             })
             .Check(Config.QuickThrowOnFailure.WithMaxTest(300));
 
@@ -217,7 +217,7 @@ public class FollowAlarmTests
             {
                 var (rule, feed) = (Rules[0], Random(any.Values));
                 var level = 0;
-                foreach (var each in FollowAlarm.To(rule, AlarmState.New(Start), feed, Start.AddMinutes(300), Law.Book.Calendar).Events)
+                foreach (var each in FollowAlarm.Advance(rule, AlarmState.New(Start), feed, Start.AddMinutes(300), Law.Book.Calendar).Events)
                 {
                     if (each.Kind != AlarmEventKind.Again && Math.Abs(each.Level - level) != 1)
                         return false;
@@ -227,7 +227,7 @@ public class FollowAlarmTests
                     var of = rule.Levels[each.Level - 1];
                     for (var minute = 1; minute <= of.HoldMinutes; minute++)
                         if (
-                            feed.At("a21026", AlarmPeriod.Minute, each.At.AddMinutes(-minute))?.Of(AlarmValue.Judged) is not { } value
+                            feed.FindReading("a21026", AlarmPeriod.Minute, each.At.AddMinutes(-minute))?.GetField(AlarmValue.Judged) is not { } value
                             || value <= of.When.Number
                         )
                             return false;

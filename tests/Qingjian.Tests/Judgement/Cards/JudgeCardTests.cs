@@ -17,7 +17,7 @@ public sealed class JudgeCardTests
 
     internal static void Example(JsonElement example)
     {
-        var finding = JudgeCard.Of(
+        var finding = JudgeCard.Judge(
             Facts(example.GetProperty("valid").GetInt32(), example.GetProperty("exceeding").GetInt32(), example.GetProperty("over_total").GetBoolean()),
             Rule,
             Listed
@@ -29,9 +29,9 @@ public sealed class JudgeCardTests
     public void The_two_readings_of_the_text_differ_only_where_one_condition_holds_alone()
     {
         var both = Rule with { Join = CardJoin.Both };
-        JudgeCard.Of(Facts(100, 30), both, Listed).Colour.ShouldBeNull();
-        JudgeCard.Of(Facts(100, 0, over: true), both, Listed).Colour.ShouldBeNull();
-        JudgeCard.Of(Facts(100, 30, over: true), both, Listed).Colour.ShouldBe(CardColour.Yellow);
+        JudgeCard.Judge(Facts(100, 30), both, Listed).Colour.ShouldBeNull();
+        JudgeCard.Judge(Facts(100, 0, over: true), both, Listed).Colour.ShouldBeNull();
+        JudgeCard.Judge(Facts(100, 30, over: true), both, Listed).Colour.ShouldBe(CardColour.Yellow);
     }
 
     [Theory]
@@ -43,8 +43,8 @@ public sealed class JudgeCardTests
     public void Red_is_who_was_yellow_and_did_not_correct_in_time(string? due, string? corrected, CardColour? expected)
     {
         var facts = new CardFacts(90, 0, [], true, due is null ? null : DateOnly.Parse(due), corrected is null ? null : DateOnly.Parse(corrected));
-        JudgeCard.Of(facts, Rule, Listed).Colour.ShouldBe(expected);
-        JudgeCard.Of(facts with { YellowBefore = false }, Rule, Listed).Colour.ShouldBeNull();
+        JudgeCard.Judge(facts, Rule, Listed).Colour.ShouldBe(expected);
+        JudgeCard.Judge(facts with { YellowBefore = false }, Rule, Listed).Colour.ShouldBeNull();
     }
 
     [Fact]
@@ -54,8 +54,8 @@ public sealed class JudgeCardTests
                 {
                     var (all, some) = (Math.Max((int)valid, exceeding), (int)exceeding);
                     return some >= all
-                        || JudgeCard.Of(Facts(all, some), Rule, Listed).Colour is null
-                        || JudgeCard.Of(Facts(all, some + 1), Rule, Listed).Colour == CardColour.Yellow;
+                        || JudgeCard.Judge(Facts(all, some), Rule, Listed).Colour is null
+                        || JudgeCard.Judge(Facts(all, some + 1), Rule, Listed).Colour == CardColour.Yellow;
                 }
             )
             .QuickCheckThrowOnFailure();

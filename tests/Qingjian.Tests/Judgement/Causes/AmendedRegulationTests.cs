@@ -14,7 +14,7 @@ public sealed class AmendedRegulationTests
         Decided = new(2026, 12, 1);
     private static readonly CauseCatalogue Catalogue = Law.Book.Causes(Decided);
 
-    private static List<Cause> Rows(string code, DateOnly day) => [.. Catalogue.Of(code).Where(row => row.HoldsOn(day))];
+    private static List<Cause> Rows(string code, DateOnly day) => [.. Catalogue.ListRows(code).Where(row => row.HoldsOn(day))];
 
     [Theory]
     [InlineData("V100")]
@@ -39,19 +39,19 @@ public sealed class AmendedRegulationTests
         (Rows("V365", Before).Single().FineMax, Rows("V365", After).Single().FineMax).ShouldBe((100_000m, 200_000m));
         var all = Catalogue.Provisions("V365", Before, Decided);
         var facts = new ActFacts(Before, Decided, [PartyForm.LegalPerson]) { Fine = 150_000 };
-        ChoiceOfLaw.Of(all.Single(each => each.Key == "V365/regulation/amended"), all, facts)!.Applies.ShouldBe(LawApplied.Old);
+        ChoiceOfLaw.Decide(all.Single(each => each.Key == "V365/regulation/amended"), all, facts)!.Applies.ShouldBe(LawApplied.Old);
     }
 
     [Fact]
     public void No_earlier_act_under_article_42_still_brings_the_stop_of_business()
     {
-        var earlier = Catalogue.For(Before).Where(row => row.PenaltyArticle.StartsWith("生态环境监测条例第42条", StringComparison.Ordinal)).ToList();
+        var earlier = Catalogue.ListInForce(Before).Where(row => row.PenaltyArticle.StartsWith("生态环境监测条例第42条", StringComparison.Ordinal)).ToList();
         earlier.Count.ShouldBe(11);
         var facts = new ActFacts(Before, Decided, [PartyForm.LegalPerson]) { Fine = 50_000, Found = [Aggravation.Defied] };
         var kept =
             from row in earlier
             let all = Catalogue.Provisions(row.Code, Before, Decided)
-            where ChoiceOfLaw.Of(all.Single(each => each.Key == row.Key), all, facts)?.Applies is not (LawApplied.New or LawApplied.ByReview)
+            where ChoiceOfLaw.Decide(all.Single(each => each.Key == row.Key), all, facts)?.Applies is not (LawApplied.New or LawApplied.ByReview)
             select row.Key;
         kept.ShouldBeEmpty();
     }

@@ -31,10 +31,10 @@ public class CauseCatalogueTests
     {
         foreach (var (cause, tier) in Catalogue.All.SelectMany(cause => cause.Basis.Tiers.Select(tier => (cause, tier))))
         {
-            Citation.Read(tier.Penalty ?? cause.PenaltyArticle).ShouldNotBeNull(cause.Key);
+            Citation.Parse(tier.Penalty ?? cause.PenaltyArticle).ShouldNotBeNull(cause.Key);
             // Where no article states the duty, a note says so and the officer fills it in.
             if ((tier.Duty ?? cause.Basis.Duty) is { } duty)
-                Citation.Read(duty).ShouldNotBeNull(cause.Key);
+                Citation.Parse(duty).ShouldNotBeNull(cause.Key);
             else
                 cause.Basis.Note.ShouldNotBeNull(cause.Key);
             tier.Further.SelectMany(each => each.Kinds).ShouldBeSubsetOf(FurtherPenalty.Known, cause.Key);

@@ -17,7 +17,7 @@ public class RealDecisionTests(ITestOutputHelper output)
 
     [FactWithShared(Decisions)]
     public void Each_decision_under_national_law_has_a_cause_with_its_duty_and_penalty() =>
-        National().Where(one => !Catalogue.For(one.Day).Any(row => one.RestsOn(row) && one.Breaks(row))).Select(one => one.Id).ShouldBeEmpty();
+        National().Where(one => !Catalogue.ListInForce(one.Day).Any(row => one.RestsOn(row) && one.Breaks(row))).Select(one => one.Id).ShouldBeEmpty();
 
     [FactWithShared(Decisions)]
     public void Each_can_be_decided_today_under_one_of_the_two_laws() => Undecidable(Decisions).ShouldBeEmpty();
@@ -37,7 +37,7 @@ public class RealDecisionTests(ITestOutputHelper output)
         offered.ShouldBeGreaterThanOrEqualTo((int)Math.Ceiling(all.Count * 0.85));
         wrong.ShouldBeLessThanOrEqualTo((int)(all.Count * 0.05));
 
-        static bool Right(Decision one, CauseHit hit) => Catalogue.Of(hit.Row.Code).Any(row => row.HoldsOn(one.Day) && one.RestsOn(row));
+        static bool Right(Decision one, CauseHit hit) => Catalogue.ListRows(hit.Row.Code).Any(row => row.HoldsOn(one.Day) && one.RestsOn(row));
     }
 
     [Theory]
@@ -80,7 +80,7 @@ public class RealDecisionTests(ITestOutputHelper output)
     [Fact]
     public void Only_the_tiers_that_dispose_of_waste_know_a_daily_fine() =>
         Catalogue
-            .Of("V042")
+            .ListRows("V042")
             .Single(row => row.Key == "V042/code")
             .Basis.Tiers.Where(tier => tier.DailyFine == false)
             .Select(tier => tier.Id)
@@ -89,10 +89,10 @@ public class RealDecisionTests(ITestOutputHelper output)
     private static IEnumerable<string> Undecidable(string file) =>
         from one in National(file)
         let party = Enum.GetValues<PartyForm>().Single(form => form.InChinese() == one.PartyKind)
-        let outcomes = from row in Catalogue.For(one.Day)
+        let outcomes = from row in Catalogue.ListInForce(one.Day)
         where one.RestsOn(row)
         from tier in row.Basis.Tiers
-        select ChoiceOfLaw.Of(Provision.Of(row, tier), Catalogue.Provisions(row.Code, one.Day, Today), new(one.Day, Today, [party]))
+        select ChoiceOfLaw.Decide(Provision.Of(row, tier), Catalogue.Provisions(row.Code, one.Day, Today), new(one.Day, Today, [party]))
         where outcomes.All(outcome => outcome?.Applies == LawApplied.Neither)
         select one.Id;
 
@@ -115,7 +115,7 @@ public class RealDecisionTests(ITestOutputHelper output)
 
         private static bool Cites(string cited, List<Place> places, bool withItem) =>
             places.Exists(place =>
-                Citation.Read(cited)?.Where(each => (each.Law, each.Article) == (place.Law, place.Article)).ToList() is { Count: > 0 } same
+                Citation.Parse(cited)?.Where(each => (each.Law, each.Article) == (place.Law, place.Article)).ToList() is { Count: > 0 } same
                 && (!withItem || place.Item is null || same.TrueForAll(each => each.Item is null) || same.Exists(each => each.Item == place.Item))
             );
     }

@@ -14,7 +14,7 @@ public class TrendTests
     private static readonly TrendRule Rule = Law.Book.TrendsOn(Law.Day)!;
 
     private static IReadOnlyList<Trend> Trend(decimal[] values, decimal? hour = 100m, decimal? day = null) =>
-        Trends.In([.. values.Select((value, n) => (Day.AddHours(n), value))], Day.AddHours(values.Length), hour, day, Rule);
+        Trends.FindTrends([.. values.Select((value, n) => (Day.AddHours(n), value))], Day.AddHours(values.Length), hour, day, Rule);
 
     [Theory]
     [InlineData(new[] { 60.0, 70, 80, 90 }, true)]
@@ -53,7 +53,7 @@ public class TrendTests
     [Fact]
     public void A_gap_ends_a_rise_and_the_last_hour_of_a_day_forecasts_nothing()
     {
-        Trends.In([(Day, 60m), (Day.AddHours(1), 70m), (Day.AddHours(3), 80m), (Day.AddHours(4), 90m)], Day.AddHours(5), 100m, null, Rule).ShouldBeEmpty();
+        Trends.FindTrends([(Day, 60m), (Day.AddHours(1), 70m), (Day.AddHours(3), 80m), (Day.AddHours(4), 90m)], Day.AddHours(5), 100m, null, Rule).ShouldBeEmpty();
         Trend([.. Enumerable.Repeat(60m, 24)], null, 50m).ShouldBeEmpty();
     }
 

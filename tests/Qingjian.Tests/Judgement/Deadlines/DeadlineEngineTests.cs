@@ -233,7 +233,7 @@ public class DeadlineEngineTests
 
     [Fact]
     public void A_published_year_is_never_replaced_by_a_provisional_one() =>
-        Law.Book.WithProvisionalYears(2026, 2027).Calendar.On(Day("2026-10-10"))!.Value.ShouldBe(new CalendarDay(true, "国庆节调休", false));
+        Law.Book.WithProvisionalYears(2026, 2027).Calendar.FindDay(Day("2026-10-10"))!.Value.ShouldBe(new CalendarDay(true, "国庆节调休", false));
 
     [Fact]
     public void Older_than_the_calendar_a_calendar_limit_is_computed_when_its_end_is_loaded_U16()

@@ -49,7 +49,7 @@ public class DeadlinePropertiesTests
             var deadline = Compute(rule.Key, start);
             if (rule.Calendar == DeadlineCalendar.CalendarNoShift || rule.Side == DeadlineSide.Power && rule.Calendar == DeadlineCalendar.Calendar)
                 return deadline.End == deadline.RawEnd;
-            return Book.Calendar.On(deadline.End)!.Value.IsWorkday
+            return Book.Calendar.FindDay(deadline.End)!.Value.IsWorkday
                 && (rule.Backwards ? deadline.End < start : deadline.End >= deadline.RawEnd && (deadline.End > start || rule.Limit == 0));
         });
 
@@ -59,7 +59,7 @@ public class DeadlinePropertiesTests
             var deadline = Compute(sample.Item1.Key, sample.Item2);
             return Enumerable
                 .Range(0, deadline.End.DayNumber - deadline.RawEnd.DayNumber)
-                .All(offset => !Book.Calendar.On(deadline.RawEnd.AddDays(offset))!.Value.IsWorkday);
+                .All(offset => !Book.Calendar.FindDay(deadline.RawEnd.AddDays(offset))!.Value.IsWorkday);
         });
 
     [Fact]
@@ -70,7 +70,7 @@ public class DeadlinePropertiesTests
             {
                 var (rule, start) = sample;
                 var end = Compute(rule.Key, start).End;
-                return Enumerable.Range(1, end.DayNumber - start.DayNumber).Count(offset => Book.Calendar.On(start.AddDays(offset))!.Value.IsWorkday)
+                return Enumerable.Range(1, end.DayNumber - start.DayNumber).Count(offset => Book.Calendar.FindDay(start.AddDays(offset))!.Value.IsWorkday)
                     == rule.Limit;
             }
         );

@@ -13,7 +13,7 @@ public class LateFeeTests
     private static readonly DateOnly Due = new(2026, 3, 17);
 
     private static LateFee After(int days, decimal fine = 100000m, IReadOnlyList<FinePayment>? payments = null, IReadOnlyList<AppealPeriod>? appeals = null) =>
-        LateFee.Of(new Money(fine), Due, Due.AddDays(days), 3, payments ?? [], appeals ?? []);
+        LateFee.Calculate(new Money(fine), Due, Due.AddDays(days), 3, payments ?? [], appeals ?? []);
 
     [Theory]
     [InlineData(0, 0, false)]

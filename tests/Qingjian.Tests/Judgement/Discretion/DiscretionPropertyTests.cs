@@ -13,7 +13,7 @@ public class DiscretionPropertyTests
         Rounds = 300;
 
     private static readonly DiscretionTable General = Law.Book.Discretion("EX-GENERAL-1", Law.Day)!,
-        National = Law.Book.Discretion("NR-EIA", Law.Day)!.Within(new(100_000, 1_000_000));
+        National = Law.Book.Discretion("NR-EIA", Law.Day)!.ForRange(new(100_000, 1_000_000));
 
     public static TheoryData<string> Tables() => [.. Law.Book.DiscretionTables.Select(table => table.Rule.Id).Distinct()];
 
@@ -35,11 +35,11 @@ public class DiscretionPropertyTests
             var some = causes[round % 3 == 0].ToList();
             var cause = some[random.Next(some.Count)];
             var fine = cause.Basis.Tiers[0].Fine!;
-            var range = fine.Range(fine.UnitName() is null ? random.Next(100_000, int.MaxValue) / 100m : random.Next(1, 100))!;
+            var range = fine.CalculateRange(fine.UnitName() is null ? random.Next(100_000, int.MaxValue) / 100m : random.Next(1, 100))!;
             var choices = shipped
                 .Factors.Where(_ => random.Next(5) > 0)
                 .ToDictionary(factor => factor.Id, factor => (IReadOnlyList<string>)[factor.Options[random.Next(factor.Options.Count)].Id]);
-            yield return (range, shipped.Within(range), choices, new((AdjustmentKind)random.Next(4), random.Next(101), "理由"));
+            yield return (range, shipped.ForRange(range), choices, new((AdjustmentKind)random.Next(4), random.Next(101), "理由"));
         }
     }
 
@@ -62,7 +62,7 @@ public class DiscretionPropertyTests
     [MemberData(nameof(Tables))]
     public void A_graver_grade_never_lowers_the_fine_and_an_unknown_factor_never_raises_it(string id)
     {
-        TableTrial.Flaw(Law.Book.Discretion(id, Law.Day)!).ShouldBeNull();
+        TableTrial.FindFlaw(Law.Book.Discretion(id, Law.Day)!).ShouldBeNull();
         foreach (var (_, table, choices, adjustment) in Cases(id).Take(Rounds / 3))
         foreach (var factor in table.Factors)
         {
@@ -85,7 +85,7 @@ public class DiscretionPropertyTests
     [InlineData("NR-PERMIT-AIR", KnownFact.Permit, 2, "简化管理")]
     [InlineData("NR-EIA", KnownFact.Repeats, 4, "3次以上")]
     public void A_number_of_the_file_falls_under_the_grade_whose_words_name_it(string id, KnownFact fact, double value, string words) =>
-        Law.Book.Discretion(id, Law.Day)!.Factors.Single(factor => factor.Facts.Contains(fact)).GradeOf(fact, value.ToDecimal())!.Text.ShouldStartWith(words);
+        Law.Book.Discretion(id, Law.Day)!.Factors.Single(factor => factor.Facts.Contains(fact)).FindGrade(fact, value.ToDecimal())!.Text.ShouldStartWith(words);
 
     [Theory]
     [InlineData("max(LOW, min(f1 * 0.1 * HIGH, 250000.5))", 250001)]
@@ -106,12 +106,12 @@ public class DiscretionPropertyTests
     [InlineData("F1 > 1 ? LOW : HIGH", "只能用")]
     [InlineData("HIGH / F1", "罚款反而减少")]
     public void A_formula_that_is_more_than_arithmetic_or_rewards_the_graver_case_is_a_flaw(string formula, string said) =>
-        TableTrial.Flaw(National with { Formula = formula }).ShouldNotBeNull().ShouldContain(said);
+        TableTrial.FindFlaw(National with { Formula = formula }).ShouldNotBeNull().ShouldContain(said);
 
     [Fact]
     public void Weights_begin_at_nought_and_the_minimum_holds()
     {
-        var weights = General.Within(new(100_000, 1_000_000)) with { Model = "weight_sum" };
+        var weights = General.ForRange(new(100_000, 1_000_000)) with { Model = "weight_sum" };
         Suggest(weights, new() { ["F1"] = ["2"] }).Final.Yuan.ShouldBe(100_000);
         Suggest(weights, new() { ["F1"] = ["3"], ["F6"] = ["3"] }).Final.Yuan.ShouldBe(420_000);
     }
@@ -122,7 +122,7 @@ public class DiscretionPropertyTests
     [InlineData(10000, null, 20000, 50000)]
     public void An_interval_gives_its_middle_with_heavier_above_and_lighter_below(int min, int? max, int usual, int heaviest)
     {
-        var result = Suggest(Law.Book.Discretion("EX-INTERVAL-1", Law.Day)!.Within(new(min, max)), []);
+        var result = Suggest(Law.Book.Discretion("EX-INTERVAL-1", Law.Day)!.ForRange(new(min, max)), []);
         result.Final.Yuan.ShouldBe(usual);
         (result.Allows(heaviest, AdjustmentKind.Heavier), result.Allows(heaviest + 1, AdjustmentKind.Heavier)).ShouldBe((true, false));
         (result.Allows(usual - 1, AdjustmentKind.Lighter), result.Allows(usual, AdjustmentKind.Lighter)).ShouldBe((true, false));

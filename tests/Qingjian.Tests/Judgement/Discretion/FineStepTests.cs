@@ -15,7 +15,7 @@ public sealed class FineStepTests
 
     // Four factors of the grades 1 to 5, and two corrections from -2 to 2. An option's id is its grade.
     private static DiscretionTable Graded(string formula, FineRounding? rounding = null, int min = 100_000, int max = 1_000_000) =>
-        Percents.Within(new(min, max)) with
+        Percents.ForRange(new(min, max)) with
         {
             Model = "expression",
             Formula = formula,
@@ -59,7 +59,7 @@ public sealed class FineStepTests
         result.Final.Yuan.ShouldBe(yuan);
         result.Allows(yuan, AdjustmentKind.None).ShouldBeTrue();
         Suggest(Graded($"floor(({Chongqing})/100)*100", null, 20_000, 200_000), grades).Final.Yuan.ShouldBe(yuan);
-        TableTrial.Flaw(result.Table).ShouldBeNull();
+        TableTrial.FindFlaw(result.Table).ShouldBeNull();
     }
 
     [Theory]
@@ -79,7 +79,7 @@ public sealed class FineStepTests
     [InlineData("sqrt(LOW)", "只能用")]
     [InlineData("HIGH-LOW/F2", "不涉及时算不出")]
     public void What_cannot_be_computed_is_a_flaw_of_the_table(string formula, string said) =>
-        TableTrial.Flaw(Graded(formula)).ShouldNotBeNull().ShouldContain(said);
+        TableTrial.FindFlaw(Graded(formula)).ShouldNotBeNull().ShouldContain(said);
 
     [Theory]
     [InlineData("41850", RoundingWay.Nearest, 100, 41_900)]
@@ -137,7 +137,7 @@ public sealed class FineStepTests
         foreach (var table in Law.Book.DiscretionTables)
         foreach (var kind in Enum.GetValues<AdjustmentKind>())
         {
-            var results = ranges.Select(range => Suggest(table.Within(range), "?", new(kind, 7, "理由"))).ToList();
+            var results = ranges.Select(range => Suggest(table.ForRange(range), "?", new(kind, 7, "理由"))).ToList();
             results.Select(result => string.Join('|', result.Steps.Select(step => step.Name))).Distinct().Count().ShouldBe(1, table.Rule.Id);
             foreach (var result in results)
             {

@@ -20,7 +20,7 @@ public sealed class LinkageTests
             for (var i = 0; i < minutes; i++, at = at.AddMinutes(1))
                 if (kw is { } power)
                     readings.Add(new(at, power));
-        return MeterStates.Of(readings, new(100), Noon, at, Rule);
+        return MeterStates.BuildSpans(readings, new(100), Noon, at, Rule);
     }
 
     private static (int, MeterState)[] Show(IReadOnlyList<MeterSpan> spans) => [.. spans.Select(span => ((int)span.Length.TotalMinutes, span.State))];
@@ -29,7 +29,7 @@ public sealed class LinkageTests
     public void Thresholds_are_shares_of_rated_power_and_a_device_may_have_its_own()
     {
         Show(States((10, 1.9m), (10, 2m), (10, 19.9m), (10, 20m))).ShouldBe([(10, MeterState.Off), (20, MeterState.Idle), (10, MeterState.Running)]);
-        new MeterThresholds(100, 0.1m, 0.5m).At(30, Rule).ShouldBe(MeterState.Idle);
+        new MeterThresholds(100, 0.1m, 0.5m).GetState(30, Rule).ShouldBe(MeterState.Idle);
     }
 
     [Fact]
@@ -47,9 +47,9 @@ public sealed class LinkageTests
     public void Production_without_treatment_is_found_from_ten_minutes_on()
     {
         var production = States((120, 80m));
-        Linkage.Findings([production], [States((60, 60m), (9, 0m), (51, 60m))], LinkageRelation.All, default, default, Rule).ShouldBeEmpty();
+        Linkage.FindFaults([production], [States((60, 60m), (9, 0m), (51, 60m))], LinkageRelation.All, default, default, Rule).ShouldBeEmpty();
         var found = Linkage
-            .Findings([production], [States((60, 60m), (10, 0m), (50, 60m))], LinkageRelation.All, default, default, Rule)
+            .FindFaults([production], [States((60, 60m), (10, 0m), (50, 60m))], LinkageRelation.All, default, default, Rule)
             .ShouldHaveSingleItem();
         (found.Fault, found.From, found.Minutes).ShouldBe((LinkageFault.During, Noon.AddMinutes(60), 10m));
     }
@@ -59,11 +59,11 @@ public sealed class LinkageTests
     {
         var production = States((120, 80m));
         Linkage
-            .Findings([production], [States((60, 60m), (8, 10m), (8, 0m), (44, 60m))], LinkageRelation.All, default, default, Rule)
+            .FindFaults([production], [States((60, 60m), (8, 10m), (8, 0m), (44, 60m))], LinkageRelation.All, default, default, Rule)
             .ShouldHaveSingleItem()
             .Minutes.ShouldBe(16);
-        Linkage.Findings([production], [States((30, 60m), (90, null))], LinkageRelation.All, default, default, Rule).ShouldBeEmpty();
-        Linkage.Findings([production], [], LinkageRelation.All, default, default, Rule).ShouldBeEmpty();
+        Linkage.FindFaults([production], [States((30, 60m), (90, null))], LinkageRelation.All, default, default, Rule).ShouldBeEmpty();
+        Linkage.FindFaults([production], [], LinkageRelation.All, default, default, Rule).ShouldBeEmpty();
     }
 
     [Fact]
@@ -71,8 +71,8 @@ public sealed class LinkageTests
     {
         var production = States((60, 80m));
         IReadOnlyList<IReadOnlyList<MeterSpan>> treatment = [States((60, 60m)), States((60, 0m))];
-        Linkage.Findings([production], treatment, LinkageRelation.Any, default, default, Rule).ShouldBeEmpty();
-        Linkage.Findings([production], treatment, LinkageRelation.All, default, default, Rule).ShouldHaveSingleItem().Minutes.ShouldBe(60);
+        Linkage.FindFaults([production], treatment, LinkageRelation.Any, default, default, Rule).ShouldBeEmpty();
+        Linkage.FindFaults([production], treatment, LinkageRelation.All, default, default, Rule).ShouldHaveSingleItem().Minutes.ShouldBe(60);
     }
 
     [Fact]
@@ -80,8 +80,8 @@ public sealed class LinkageTests
     {
         var production = States((60, 0m), (60, 80m), (60, 0m));
         var lead = TimeSpan.FromMinutes(15);
-        Linkage.Findings([production], [States((40, 0m), (100, 60m), (40, 0m))], LinkageRelation.All, lead, lead, Rule).ShouldBeEmpty();
-        var found = Linkage.Findings([production], [States((50, 0m), (75, 60m), (55, 0m))], LinkageRelation.All, lead, lead, Rule);
+        Linkage.FindFaults([production], [States((40, 0m), (100, 60m), (40, 0m))], LinkageRelation.All, lead, lead, Rule).ShouldBeEmpty();
+        var found = Linkage.FindFaults([production], [States((50, 0m), (75, 60m), (55, 0m))], LinkageRelation.All, lead, lead, Rule);
         found.Select(each => (each.Fault, each.Minutes)).ShouldBe([(LinkageFault.Lead, 5m), (LinkageFault.Lag, 10m)]);
     }
 
@@ -92,7 +92,7 @@ public sealed class LinkageTests
                 var at = Noon;
                 var readings = bytes.Select(each => new PowerReading(at = at.AddMinutes(1 + each % 30), each)).ToList();
                 var until = Noon.AddHours(10);
-                var spans = MeterStates.Of(readings, new(200), Noon, until, Rule);
+                var spans = MeterStates.BuildSpans(readings, new(200), Noon, until, Rule);
                 return spans[0].From == Noon
                     && spans[^1].To == until
                     && spans.Zip(spans.Skip(1)).All(pair => pair.First.To == pair.Second.From && pair.First.State != pair.Second.State);

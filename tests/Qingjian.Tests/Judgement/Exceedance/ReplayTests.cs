@@ -37,7 +37,7 @@ public class ReplayTests
                     .Load(LawFolder.Shipped)
                     .Book.RulesOn(new LimitRequest(Qingjian.Vocabulary.Medium.Air, [new("GB 18485-2014", "生活垃圾焚烧")]), Law.Day);
                 again.Try(out var rules, out _).ShouldBeTrue();
-                return Judge.Hour("o", hour, Law.Incinerator()).Canonical().AsSpan().SequenceEqual(Judge.Hour("o", hour, rules).Canonical());
+                return Judge.Hour("o", hour, Law.Incinerator()).ToCanonicalJson().AsSpan().SequenceEqual(Judge.Hour("o", hour, rules).ToCanonicalJson());
             })
             .Check(Config.QuickThrowOnFailure.WithMaxTest(20));
 
@@ -69,7 +69,7 @@ public class ReplayTests
             Oxygen = 10.0m,
             ValidMinutes = 60,
         };
-        Judge.Hour("o", hour, Law.Kiln()).Digest().ShouldBe(Judge.Hour("o", hour with { ZsAvg = 35.2m, Oxygen = 10m }, Law.Kiln()).Digest());
+        Judge.Hour("o", hour, Law.Kiln()).ComputeDigest().ShouldBe(Judge.Hour("o", hour with { ZsAvg = 35.2m, Oxygen = 10m }, Law.Kiln()).ComputeDigest());
     }
 
     [Fact]
@@ -82,13 +82,13 @@ public class ReplayTests
             ValidMinutes = 60,
             Origin = "raw 1",
         };
-        var first = Judge.Hour("o", hour, Law.Kiln()).Digest();
-        Judge.Hour("o", hour with { Origin = "raw 2" }, Law.Kiln()).Digest().ShouldNotBe(first);
-        Judge.Hour("o", hour with { ZsAvg = 35.3m }, Law.Kiln()).Digest().ShouldNotBe(first);
-        Judge.Hour("p", hour, Law.Kiln()).Digest().ShouldNotBe(first);
+        var first = Judge.Hour("o", hour, Law.Kiln()).ComputeDigest();
+        Judge.Hour("o", hour with { Origin = "raw 2" }, Law.Kiln()).ComputeDigest().ShouldNotBe(first);
+        Judge.Hour("o", hour with { ZsAvg = 35.3m }, Law.Kiln()).ComputeDigest().ShouldNotBe(first);
+        Judge.Hour("p", hour, Law.Kiln()).ComputeDigest().ShouldNotBe(first);
         Judge
             .Hour("o", hour, Law.Kiln(request => request with { Permit = [new("P1", "a34013", LimitPeriod.Hour, "30", "mg/m3", new(2026, 1, 1), null, 10m)] }))
-            .Digest()
+            .ComputeDigest()
             .ShouldNotBe(first);
     }
 
@@ -97,7 +97,7 @@ public class ReplayTests
     {
         var verdict = Judge.Hour("o", new HourValue("w01018", Law.At(8)) { Received = false }, Law.Sewage());
         Encoding
-            .UTF8.GetString(verdict.Canonical())
+            .UTF8.GetString(verdict.ToCanonicalJson())
             .ShouldStartWith(
                 """{"form":1,"subject":"o","pollutant":"w01018","period":"hour","start":"2026-07-01T08:00:00","outcome":"NotJudged","reason":"missing","validity":"Missing","working":["""
             );

@@ -34,15 +34,15 @@ public class AnswerExamplesTests
         foreach (var example in examples)
         {
             var answers = example.Answers.Select(each => new FormAnswer(each.Key, each.Value, "")).ToList();
-            var asked = form.Asked(answers).Select(each => each.Question).ToList();
-            var faults = form.Faults(answers, new HashSet<string>()).ToList();
-            asked.Where(each => each.Condition() is not null || each.Repeat is not null).Select(each => each.Id).ShouldBe(example.Shown, example.Name);
+            var asked = form.ListAsked(answers).Select(each => each.Question).ToList();
+            var faults = form.ListFaults(answers, new HashSet<string>()).ToList();
+            asked.Where(each => each.GetCondition() is not null || each.Repeat is not null).Select(each => each.Id).ShouldBe(example.Shown, example.Name);
             faults.Select(fault => fault.ItemId).ShouldBe(example.Faulty, example.Name);
-            form.Findings(answers).Select(each => each.Question.Id).ShouldBe(example.Findings, example.Name);
+            form.ListFindings(answers).Select(each => each.Question.Id).ShouldBe(example.Findings, example.Name);
             foreach (var (id, why) in example.Wrong)
                 faults.ShouldContain((id, $"“{form.Find(id)!.Question}”{why}"), example.Name);
             foreach (var (id, words) in example.Words)
-                form.Find(id)!.InWords(example.Answers[id]).ShouldBe(words, example.Name);
+                form.Find(id)!.FormatAnswer(example.Answers[id]).ShouldBe(words, example.Name);
         }
     }
 

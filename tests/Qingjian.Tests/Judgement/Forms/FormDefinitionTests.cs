@@ -43,7 +43,7 @@ public class FormDefinitionTests
     private static FormQuestion Ask(string id, AnswerType kind, bool key = false) => new(id, "一", $"{id}？", "", [], kind, [], false, key);
 
     private static string[] Faults(string[] pictured, params (string Item, string Answer)[] answers) =>
-        [.. Form.Faults(answers.Select(each => new FormAnswer(each.Item, each.Answer, "")), pictured.ToHashSet()).Select(fault => fault.Message)];
+        [.. Form.ListFaults(answers.Select(each => new FormAnswer(each.Item, each.Answer, "")), pictured.ToHashSet()).Select(fault => fault.Message)];
 
     [Fact]
     public void A_whole_form_lacks_nothing() =>
@@ -71,8 +71,8 @@ public class FormDefinitionTests
     public void A_concentration_may_lie_below_the_detection_limit_and_a_volume_may_not(string answer, string printed)
     {
         var question = Ask("lead", AnswerType.Number) with { Unit = "mg/L" };
-        (Form with { Items = [question] }).Faults([new("lead", answer, "")], new HashSet<string>()).ShouldBeEmpty();
-        question.InWords(answer).ShouldBe(printed);
+        (Form with { Items = [question] }).ListFaults([new("lead", answer, "")], new HashSet<string>()).ShouldBeEmpty();
+        question.FormatAnswer(answer).ShouldBe(printed);
         Faults(["gate"], ("permit", "na"), ("flow", answer)).ShouldBe(["“flow？”请只填数值，单位为立方米。"]);
     }
 
@@ -85,14 +85,14 @@ public class FormDefinitionTests
     {
         // The second hides the third, too: its own answer does not count any more.
         FormAnswer[] answers = [new("permit", "na", ""), new("until", "2020-01-01", "")];
-        Form.Asked(answers).Select(each => each.Question.Id).ShouldBe(["permit", "kind", "flow", "other flow", "gate"]);
-        Form.Asked([answers[1], new("permit", "yes", "")]).Select(each => each.Question.Id).ShouldContain("late");
+        Form.ListAsked(answers).Select(each => each.Question.Id).ShouldBe(["permit", "kind", "flow", "other flow", "gate"]);
+        Form.ListAsked([answers[1], new("permit", "yes", "")]).Select(each => each.Question.Id).ShouldContain("late");
     }
 
     [Fact]
     public void Answers_are_said_in_the_words_of_their_kind()
     {
-        string Said(string id, string answer) => Form.Items.Single(question => question.Id == id).InWords(answer);
+        string Said(string id, string answer) => Form.Items.Single(question => question.Id == id).FormatAnswer(answer);
         (Said("permit", "na"), Said("until", "2027-06-30"), Said("flow", "120"), Said("kind", "重点管理")).ShouldBe(
             ("不适用", "2027年6月30日", "120立方米", "重点管理")
         );
@@ -107,7 +107,7 @@ public class FormDefinitionTests
             var (rule, form) = Law.Book.ChecklistFor(industry, Day)!.Value;
             (rule.InForceFrom, form.Version).ShouldBe((Day, "1.2"));
             form.Items.Select(question => question.AnswerType).Distinct().ShouldBeSubsetOf(Enum.GetValues<AnswerType>());
-            form.Asked([]).Count.ShouldBe(form.Items.Count - 2);
+            form.ListAsked([]).Count.ShouldBe(form.Items.Count - 2);
         }
         Law.Book.ChecklistFor("0111", Day).ShouldBeNull();
     }

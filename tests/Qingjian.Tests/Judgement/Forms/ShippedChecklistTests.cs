@@ -51,11 +51,11 @@ public class ShippedChecklistTests
     {
         foreach (var question in Questions(Day.AddDays(-1)).Where(each => each.AnswerType == AnswerType.YesNoNa))
         {
-            FoundFacts.Of($"阀门关着。检查“{question.Question}”一项时发现问题。泵停了。").ShouldBe("阀门关着。泵停了。");
-            FoundFacts.Of($"{question.Question}：否。泵停了。", new("", "", "", [], [question])).ShouldBe("泵停了。");
+            FoundFacts.Extract($"阀门关着。检查“{question.Question}”一项时发现问题。泵停了。").ShouldBe("阀门关着。泵停了。");
+            FoundFacts.Extract($"{question.Question}：否。泵停了。", new("", "", "", [], [question])).ShouldBe("泵停了。");
             var said = question.Says!.No!;
             if (said.Contains("执法人员") || said.StartsWith('经') || said.StartsWith("所查", StringComparison.Ordinal))
-                FoundFacts.TellOfInspecting(said).ShouldBeTrue(said);
+                FoundFacts.DescribesInspection(said).ShouldBeTrue(said);
         }
     }
 
@@ -67,15 +67,15 @@ public class ShippedChecklistTests
     [InlineData("经暗管排放废水。执法人员当场采样。", false)]
     [InlineData("检查井内接有软管。", false)]
     [InlineData("拒绝执法人员检查。", false)]
-    public void What_the_officers_did_is_told_from_what_the_party_did(string facts, bool officers) => FoundFacts.TellOfInspecting(facts).ShouldBe(officers);
+    public void What_the_officers_did_is_told_from_what_the_party_did(string facts, bool officers) => FoundFacts.DescribesInspection(facts).ShouldBe(officers);
 
     [Fact]
     public void An_answer_for_a_whole_group_is_no_yes_and_hides_no_finding()
     {
         var question = Questions(Day).Single(each => each.Id == "CK-CEM-10");
         var together = new FormAnswer(question.Id, "yes", "") { Together = true };
-        question.Said(together).ShouldBe("未发现问题");
-        question.Said(together with { Together = null }).ShouldBe("是");
-        question.Said(together with { Answer = "no" }).ShouldBe("否");
+        question.DescribeAnswer(together).ShouldBe("未发现问题");
+        question.DescribeAnswer(together with { Together = null }).ShouldBe("是");
+        question.DescribeAnswer(together with { Answer = "no" }).ShouldBe("否");
     }
 }

@@ -16,7 +16,7 @@ public class FurnaceTests
 
     private static FurnaceMark Mark(string code, double fromHour, double hours) => new(code, January.AddHours(fromHour), January.AddHours(fromHour + hours));
 
-    private static FurnaceYear Year(params FurnaceMark[] marks) => FurnaceYear.Of(marks, _ => 20m, Rule);
+    private static FurnaceYear Year(params FurnaceMark[] marks) => FurnaceYear.Calculate(marks, _ => 20m, Rule);
 
     private static AccountUse Use(FurnaceYear year, string account) => year.Accounts.Single(use => use.Account.Code == account);
 
@@ -33,7 +33,7 @@ public class FurnaceTests
     public void Article_10_an_hour_with_particulate_above_150_or_without_it_is_judged_and_uses_no_account()
     {
         var marks = new[] { Mark("start-up", 0, 3) };
-        var year = FurnaceYear.Of(
+        var year = FurnaceYear.Calculate(
             marks,
             hour =>
                 hour.Hour switch
@@ -88,7 +88,7 @@ public class FurnaceTests
     {
         var year = Year(Mark("cems-maintenance", 0, 40), Mark("stopped", 10, 9 + 40 / 60.0));
         (Use(year, "maintenance").Used, Use(year, "maintenance").Beyond, year.Hours[January.AddHours(19)].Kind).ShouldBe((1800, 20, FurnaceHourKind.Stopped));
-        CemsUpkeep.Of(new(2026, 1, 2), January, year, _ => true, Rule)!.Total.ShouldBe(30 * 60 + 20);
+        CemsUpkeep.Calculate(new(2026, 1, 2), January, year, _ => true, Rule)!.Total.ShouldBe(30 * 60 + 20);
     }
 
     [Fact]
@@ -117,7 +117,7 @@ public class FurnaceTests
 
     [Fact]
     public void A_mark_made_too_late_exempts_nothing_until_it_is_reviewed() =>
-        FurnaceYear.Of([Mark("stopped", 0, 4) with { InTime = false }], _ => 20m, Rule).Hours.ShouldBeEmpty();
+        FurnaceYear.Calculate([Mark("stopped", 0, 4) with { InTime = false }], _ => 20m, Rule).Hours.ShouldBeEmpty();
 
     [Theory]
     [InlineData(2, LowTemperatureOutcome.None)]
@@ -149,8 +149,8 @@ public class FurnaceTests
     [Fact]
     public void The_temperature_is_half_of_the_medians_of_two_sections()
     {
-        FurnaceTemperature.Of([860, 900, 100], [880, 870]).ShouldBe((860m + 875m) / 2);
-        FurnaceTemperature.Of([], [880]).ShouldBeNull();
+        FurnaceTemperature.CombineProbes([860, 900, 100], [880, 870]).ShouldBe((860m + 875m) / 2);
+        FurnaceTemperature.CombineProbes([], [880]).ShouldBeNull();
     }
 
     [Fact]
@@ -166,7 +166,7 @@ public class FurnaceTests
                         )
                 )
                 .ToList();
-            var (one, other) = (FurnaceYear.Of(marks, _ => 20m, Rule), FurnaceYear.Of(marks.AsEnumerable().Reverse(), _ => 20m, Rule));
+            var (one, other) = (FurnaceYear.Calculate(marks, _ => 20m, Rule), FurnaceYear.Calculate(marks.AsEnumerable().Reverse(), _ => 20m, Rule));
             return one.Accounts.SequenceEqual(other.Accounts)
                 && one.Hours.SequenceEqual(other.Hours)
                 && one.Accounts.All(use => use.Used <= use.Account.Minutes);

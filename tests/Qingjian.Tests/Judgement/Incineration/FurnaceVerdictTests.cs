@@ -13,10 +13,10 @@ public class FurnaceVerdictTests
     private static readonly DateTime January = new(2026, 1, 1);
     private static readonly IncinerationRule Rule = Law.Book.IncinerationOn("waste", Law.Day)!;
 
-    private static FurnaceYear Year(params FurnaceMark[] marks) => FurnaceYear.Of(marks, _ => 20m, Rule);
+    private static FurnaceYear Year(params FurnaceMark[] marks) => FurnaceYear.Calculate(marks, _ => 20m, Rule);
 
     private static Verdict Low(int low, int missing = 0) =>
-        FurnaceVerdict.Of(
+        FurnaceVerdict.BuildVerdict(
             "o",
             FurnaceTemperature.Judge(
                 DateOnly.FromDateTime(January),
@@ -49,7 +49,7 @@ public class FurnaceVerdictTests
     }
 
     private static CemsUpkeep Upkeep(double marked, int unmarked, int day = 10, params FurnaceMark[] more) =>
-        CemsUpkeep.Of(
+        CemsUpkeep.Calculate(
             DateOnly.FromDateTime(January.AddDays(day)),
             January,
             Year([.. more, new FurnaceMark("cems-maintenance", January, January.AddHours(marked))]),
@@ -61,8 +61,8 @@ public class FurnaceVerdictTests
     public void Article_12_marked_and_unmarked_hours_count_together()
     {
         (Upkeep(20, 10).Total, Upkeep(20, 11).Total).ShouldBe((30 * 60, 31 * 60));
-        FurnaceVerdict.Of("o", Upkeep(20, 10, 9), Rule).Sentence.ShouldContain("已达到允许时长的100%", Case.Sensitive, "thirty hours are within the allowance");
-        var beyond = FurnaceVerdict.Of("o", Upkeep(20, 11, 9), Rule);
+        FurnaceVerdict.BuildVerdict("o", Upkeep(20, 10, 9), Rule).Sentence.ShouldContain("已达到允许时长的100%", Case.Sensitive, "thirty hours are within the allowance");
+        var beyond = FurnaceVerdict.BuildVerdict("o", Upkeep(20, 11, 9), Rule);
         (beyond.Outcome, beyond.Reason, beyond.Value, beyond.Trust).ShouldBe((VerdictOutcome.Exceeded, "upkeep-beyond", 31m, Trust.Memory));
         beyond.Rules.Single().Clause.ShouldBe("第十二条");
     }
@@ -77,14 +77,14 @@ public class FurnaceVerdictTests
     {
         var marks = Year(new FurnaceMark("cems-maintenance", January, January.AddHours(hours)));
         var last = DateOnly.FromDateTime(January.AddHours(hours).AddMinutes(-1));
-        FurnaceVerdict.Of("o", CemsUpkeep.Of(last, January, marks, _ => true, Rule)!, Rule).Outcome.ShouldBe(outcome);
+        FurnaceVerdict.BuildVerdict("o", CemsUpkeep.Calculate(last, January, marks, _ => true, Rule)!, Rule).Outcome.ShouldBe(outcome);
     }
 
     [Fact]
     public void Article_12_32_hours_of_maintenance_are_a_violation_on_the_day_that_passes_the_allowance_and_only_then()
     {
-        FurnaceVerdict.Of("o", Upkeep(33, 0, 1), Rule).Outcome.ShouldBe(VerdictOutcome.Exceeded);
-        var later = FurnaceVerdict.Of("o", Upkeep(33, 0, 2), Rule);
+        FurnaceVerdict.BuildVerdict("o", Upkeep(33, 0, 1), Rule).Outcome.ShouldBe(VerdictOutcome.Exceeded);
+        var later = FurnaceVerdict.BuildVerdict("o", Upkeep(33, 0, 2), Rule);
         later.Outcome.ShouldBe(VerdictOutcome.Compliant);
         later.Sentence.ShouldContain("此前已超过允许时长");
     }
@@ -94,14 +94,14 @@ public class FurnaceVerdictTests
     {
         Upkeep(0, 24, 10, new FurnaceMark("stopped", January.AddDays(9), January.AddDays(10))).Total.ShouldBe(0);
         CemsUpkeep
-            .Of(DateOnly.FromDateTime(January), January, Year(), _ => true, Law.Book.IncinerationOn("hazardous", Law.Day)!)
+            .Calculate(DateOnly.FromDateTime(January), January, Year(), _ => true, Law.Book.IncinerationOn("hazardous", Law.Day)!)
             .ShouldBeNull("hazardous waste has no such allowance");
     }
 
     [Fact]
     public void Article_10_an_hour_marked_in_vain_says_why()
     {
-        var year = FurnaceYear.Of([new FurnaceMark("start-up", January, January.AddHours(2))], hour => hour == January ? 150.1m : null, Rule);
+        var year = FurnaceYear.Calculate([new FurnaceMark("start-up", January, January.AddHours(2))], hour => hour == January ? 150.1m : null, Rule);
         year.Hours[January].Because.ShouldBe("颗粒物小时均值150.1超过150mg/m³");
         year.Hours[January.AddHours(1)].Because.ShouldBe("没有有效的颗粒物小时均值");
         var full = Year(new FurnaceMark("fault", January, January.AddHours(61)));

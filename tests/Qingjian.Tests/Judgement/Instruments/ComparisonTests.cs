@@ -19,7 +19,7 @@ public class ComparisonTests
         var (rule, factor) = (On(medium == "water" ? Medium.Water : Medium.Air), example.GetProperty("factor").GetString()!);
         var unit = rule.Grades.First(grade => grade.Factors.Contains(factor)).Unit;
         Balances
-            .AgainstManual(factor, new DateTime(2026, 7, 1), Number("automatic"), Number("manual"), unit, rule, Given.Checks)
+            .CompareWithManual(factor, new DateTime(2026, 7, 1), Number("automatic"), Number("manual"), unit, rule, Given.Checks)
             .Count.ShouldBe(example.GetProperty("within").GetBoolean() ? 0 : 1, example.GetProperty("say").GetString());
     }
 
@@ -38,27 +38,27 @@ public class ComparisonTests
                     .SelectMany(bound => new[] { bound - 0.001m, bound, bound + 0.001m })
                     .Append(0m)
             )
-                grades.Count(grade => grade.Holds(value)).ShouldBe(1, $"{factor} {value}");
+                grades.Count(grade => grade.Contains(value)).ShouldBe(1, $"{factor} {value}");
         }
     }
 
     [Fact]
     public void Another_unit_or_an_unknown_factor_of_water_has_no_grade_and_other_gases_have_the_general_one()
     {
-        On(Medium.Air).GradeOf("a21026", 30m, "µg/m3").ShouldBeNull();
-        On(Medium.Air).GradeOf("a21026", 30m, "mg/m³")!.Tolerance.ShouldBe(17m);
-        On(Medium.Air).GradeOf("a21024", 30m, "mg/m3")!.Name.ShouldBe("相对准确度");
-        On(Medium.Water).GradeOf("w20122", 30m, "mg/L").ShouldBeNull();
-        On(Medium.Water).GradeOf("w01001", 7m, "")!.Tolerance.ShouldBe(0.5m);
+        On(Medium.Air).FindGrade("a21026", 30m, "µg/m3").ShouldBeNull();
+        On(Medium.Air).FindGrade("a21026", 30m, "mg/m³")!.Tolerance.ShouldBe(17m);
+        On(Medium.Air).FindGrade("a21024", 30m, "mg/m3")!.Name.ShouldBe("相对准确度");
+        On(Medium.Water).FindGrade("w20122", 30m, "mg/L").ShouldBeNull();
+        On(Medium.Water).FindGrade("w01001", 7m, "")!.Tolerance.ShouldBe(0.5m);
     }
 
     [Fact]
     public void A_manual_value_of_nothing_is_compared_where_the_tolerance_is_absolute()
     {
         Balances
-            .AgainstManual("w21011", new DateTime(2026, 7, 1), 0.05m, 0m, "mg/L", On(Medium.Water), Given.Checks)
+            .CompareWithManual("w21011", new DateTime(2026, 7, 1), 0.05m, 0m, "mg/L", On(Medium.Water), Given.Checks)
             .ShouldHaveSingleItem()
             .Say.ShouldBe("自动监测0.05，手工监测0，相差0.05，绝对误差允许±0.04（HJ 355-2019）");
-        Balances.AgainstManual("w20122", new DateTime(2026, 7, 1), 5m, 0m, "mg/L", On(Medium.Water), Given.Checks).ShouldBeEmpty();
+        Balances.CompareWithManual("w20122", new DateTime(2026, 7, 1), 5m, 0m, "mg/L", On(Medium.Water), Given.Checks).ShouldBeEmpty();
     }
 }

@@ -40,39 +40,39 @@ public class OutOfControlPeriodTests
     [Fact]
     public void A_drift_beyond_the_control_limit_lasts_to_the_next_passed_calibration()
     {
-        var periods = OutOfControlPeriods.Of([Drift(0, 1m), Drift(3, 6m), Drift(3.5, 4m), Drift(4, 1m)], Start.AddDays(5), Air);
+        var periods = OutOfControlPeriods.FindPeriods([Drift(0, 1m), Drift(3, 6m), Drift(3.5, 4m), Drift(4, 1m)], Start.AddDays(5), Air);
         Days(periods).ShouldBe([(3, 4)]);
         periods[0].Because.ShouldBe("7月4日08:00校准不合格：气态污染物零点漂移6%，超过失控指标±5%");
     }
 
     [Fact]
     public void Between_the_two_limits_nothing_is_out_of_control() =>
-        OutOfControlPeriods.Of([Drift(0, 4m), Drift(3, -4.9m)], Start.AddDays(4), Air).ShouldBeEmpty();
+        OutOfControlPeriods.FindPeriods([Drift(0, 4m), Drift(3, -4.9m)], Start.AddDays(4), Air).ShouldBeEmpty();
 
     [Fact]
     public void A_missed_calibration_begins_when_it_was_due_and_lasts_until_one_is_passed()
     {
-        Days(OutOfControlPeriods.Of([Drift(0, 1m), Drift(10, 1m)], Start.AddDays(12), Air)).ShouldBe([(7, 10)]);
-        Days(OutOfControlPeriods.Of([Drift(0, 1m)], Start.AddDays(12), Air)).ShouldBe([(7, null)]);
-        OutOfControlPeriods.Of([Drift(0, 1m)], Start.AddDays(7), Air).ShouldBeEmpty("exactly due is not missed");
+        Days(OutOfControlPeriods.FindPeriods([Drift(0, 1m), Drift(10, 1m)], Start.AddDays(12), Air)).ShouldBe([(7, 10)]);
+        Days(OutOfControlPeriods.FindPeriods([Drift(0, 1m)], Start.AddDays(12), Air)).ShouldBe([(7, null)]);
+        OutOfControlPeriods.FindPeriods([Drift(0, 1m)], Start.AddDays(7), Air).ShouldBeEmpty("exactly due is not missed");
     }
 
     [Fact]
     public void A_check_is_missed_from_the_moment_after_it_was_due_by_factor_and_kind_and_a_failed_one_was_made_all_the_same()
     {
-        MissedChecks.Of([Drift(0, 1m)], Start.AddDays(7), Air).ShouldBeEmpty();
-        var missed = MissedChecks.Of([Drift(0, 1m), Drift(5, 6m, "a34013")], Start.AddDays(8), Air).Single();
+        MissedChecks.Find([Drift(0, 1m)], Start.AddDays(7), Air).ShouldBeEmpty();
+        var missed = MissedChecks.Find([Drift(0, 1m), Drift(5, 6m, "a34013")], Start.AddDays(8), Air).Single();
         (missed.Factor, missed.Kind, missed.Last, missed.Due, missed.Days).ShouldBe(("a21026", InstrumentCheckKind.Calibration, Start, Start.AddDays(7), 7));
-        MissedChecks.Of([Drift(6, 9m), Drift(0, 1m)], Start.AddDays(8), Air).ShouldBeEmpty();
-        MissedChecks.Of([], Start.AddDays(100), Air).ShouldBeEmpty("nothing is known of it");
+        MissedChecks.Find([Drift(6, 9m), Drift(0, 1m)], Start.AddDays(8), Air).ShouldBeEmpty();
+        MissedChecks.Find([], Start.AddDays(100), Air).ShouldBeEmpty("nothing is known of it");
     }
 
     [Fact]
     public void A_failed_sample_of_water_reaches_back_to_the_last_passed_one() =>
-        Days(OutOfControlPeriods.Of([Sample(0, 3m), Sample(5, 14m), Sample(6, 2m)], Start.AddDays(7), Water)).ShouldBe([(0, 6)]);
+        Days(OutOfControlPeriods.FindPeriods([Sample(0, 3m), Sample(5, 14m), Sample(6, 2m)], Start.AddDays(7), Water)).ShouldBe([(0, 6)]);
 
     [Fact]
-    public void Without_any_record_nothing_is_known_and_nothing_is_out_of_control() => OutOfControlPeriods.Of([], Start.AddDays(100), Air).ShouldBeEmpty();
+    public void Without_any_record_nothing_is_known_and_nothing_is_out_of_control() => OutOfControlPeriods.FindPeriods([], Start.AddDays(100), Air).ShouldBeEmpty();
 
     [Fact]
     public void Factors_and_kinds_do_not_mix()
@@ -84,7 +84,7 @@ public class OutOfControlPeriodTests
             Start.AddDays(2),
             new Dictionary<InstrumentFigure, decimal> { [InstrumentFigure.RelativeError] = 20m }
         );
-        Days(OutOfControlPeriods.Of([Drift(0, 1m), Drift(2, 6m, "a21002"), verification, Drift(3, 1m), Drift(3, 1m, "a21002")], Start.AddDays(4), Air))
+        Days(OutOfControlPeriods.FindPeriods([Drift(0, 1m), Drift(2, 6m, "a21002"), verification, Drift(3, 1m), Drift(3, 1m, "a21002")], Start.AddDays(4), Air))
             .ShouldBe([(2, 3), (2, null)]);
     }
 
@@ -97,8 +97,8 @@ public class OutOfControlPeriodTests
                     List<InstrumentCheck> checks = [.. given.Select((each, at) => Drift(each.Item1 / 4.0, each.Item2 % 100 / 10m) with { Id = $"{at:D3}" })];
                     var shuffled = checks.ToArray();
                     new Random(seed).Shuffle(shuffled);
-                    var periods = OutOfControlPeriods.Of(checks, Start.AddDays(70), Air);
-                    OutOfControlPeriods.Of(shuffled, Start.AddDays(70), Air).ShouldBe(periods);
+                    var periods = OutOfControlPeriods.FindPeriods(checks, Start.AddDays(70), Air);
+                    OutOfControlPeriods.FindPeriods(shuffled, Start.AddDays(70), Air).ShouldBe(periods);
                     for (var at = 1; at < periods.Count; at++)
                         periods[at].From.ShouldBeGreaterThanOrEqualTo(periods[at - 1].To!.Value);
                 }
@@ -120,7 +120,7 @@ public class OutOfControlPeriodTests
                 figures[measure] = decimal.Parse(figure.GetString()!, CultureInfo.InvariantCulture);
         var kind = example.GetProperty("check").GetString() == "calibration" ? InstrumentCheckKind.Calibration : InstrumentCheckKind.Verification;
         Law.Book.InstrumentsOn(medium == "air" ? Medium.Air : Medium.Water, day)!
-            .ResultOf(new("e", kind, example.GetProperty("factor").GetString()!, Start, figures))
+            .EvaluateCheck(new("e", kind, example.GetProperty("factor").GetString()!, Start, figures))
             .Result.ShouldBe(
                 example.GetProperty("result").GetString() switch
                 {

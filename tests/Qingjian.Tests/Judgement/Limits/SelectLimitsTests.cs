@@ -13,7 +13,7 @@ public class SelectLimitsTests
         return Law.Book.LimitsFor(more?.Invoke(request) ?? request, DateOnly.Parse(day));
     }
 
-    private static Limit One(LimitSet set, string pollutant, LimitPeriod period) => set.For(pollutant, period).Single();
+    private static Limit One(LimitSet set, string pollutant, LimitPeriod period) => set.ListFor(pollutant, period).Single();
 
     [Theory]
     [InlineData("2014-02-28", SourceAge.New, false)]
@@ -23,7 +23,7 @@ public class SelectLimitsTests
     public void A_standard_holds_for_new_and_existing_sources_from_its_own_days(string day, SourceAge age, bool holds)
     {
         var set = For("GB 4915-2013", "水泥窑及窑尾余热利用系统", day, request => request with { Age = age });
-        set.Names("a21026").ShouldBe(holds);
+        set.HasLimitFor("a21026").ShouldBe(holds);
         if (!holds)
             set.Notes.Single().Code.ShouldBe("standard-not-in-force");
     }
@@ -39,7 +39,7 @@ public class SelectLimitsTests
         One(set, "w01001", LimitPeriod.Instant).Text.ShouldBe("6-9");
         One(set, "w20111", LimitPeriod.Day).Text.ShouldBe("0.001");
         One(For("GB 13223-2011", "火电-燃煤锅炉(新建)", "2026-07-01"), "a20057", LimitPeriod.Hour).Text.ShouldBe("0.03");
-        For("GB 13223-2011", "火电-天然气锅炉", "2026-07-01").Names("a20057").ShouldBeFalse();
+        For("GB 13223-2011", "火电-天然气锅炉", "2026-07-01").HasLimitFor("a20057").ShouldBeFalse();
     }
 
     [Theory]
@@ -69,8 +69,8 @@ public class SelectLimitsTests
     [Fact]
     public void Ammonia_of_a_kiln_is_limited_only_with_an_ammonia_reductant()
     {
-        Law.Kiln().Limits.Names("a21001").ShouldBeFalse();
-        Law.Kiln(request => request with { Traits = ["ammonia-reductant"] }).Limits.Names("a21001").ShouldBeTrue();
+        Law.Kiln().Limits.HasLimitFor("a21001").ShouldBeFalse();
+        Law.Kiln(request => request with { Traits = ["ammonia-reductant"] }).Limits.HasLimitFor("a21001").ShouldBeTrue();
     }
 
     [Theory]
@@ -82,7 +82,7 @@ public class SelectLimitsTests
     {
         var permit = new PermitLimit("91610000X", "a21026", LimitPeriod.Hour, "35", "mg/m3", new(2026, 1, 1), new DateOnly(2026, 12, 31));
         var set = Law.Book.LimitsFor(new LimitRequest(Medium.Air, []) { Permit = [permit] }, DateOnly.Parse(day));
-        set.Names("a21026").ShouldBe(holds);
+        set.HasLimitFor("a21026").ShouldBe(holds);
     }
 
     [Fact]

@@ -71,7 +71,7 @@ public class ShippedLimitsTests
     public void A_category_that_a_further_file_adds_cites_that_file_and_the_others_stay_as_they_were()
     {
         Limit Cod(string category) =>
-            Law.Book.LimitsFor(new(Medium.Water, [new("GB 4287-2012", category)]), Law.Day).For("w01018", LimitPeriod.Day).ShouldHaveSingleItem();
+            Law.Book.LimitsFor(new(Medium.Water, [new("GB 4287-2012", category)]), Law.Day).ListFor("w01018", LimitPeriod.Day).ShouldHaveSingleItem();
         var (direct, indirect) = (Cod("纺织染整(直接排放)"), Cod("纺织染整(间接排放)"));
         (direct.Text, direct.Citation.Path).ShouldBe(("80", "limits/GB-4287-2012/2013-01-01.json"));
         (indirect.Text, indirect.Source, indirect.Citation.Path).ShouldBe(("200", "GB 4287-2012", "limits/GB-4287-2012/2013-01-01.more.json"));

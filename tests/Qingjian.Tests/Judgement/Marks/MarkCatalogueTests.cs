@@ -46,7 +46,7 @@ public class MarkCatalogueTests
         var rule = Law.Book.IncinerationOn(catalogue.Incineration!, Law.Day)!;
         foreach (var mark in catalogue.Marks.Where(mark => mark.Level == MarkLevel.Source))
         {
-            var kind = rule.Kind(mark.Code).ShouldNotBeNull(mark.Code);
+            var kind = rule.FindKind(mark.Code).ShouldNotBeNull(mark.Code);
             mark.Name.ShouldBe(kind.Name);
             (mark.Quota?.Hours).ShouldBe(kind.Account?.Minutes / 60, mark.Code);
             mark.Effect.ShouldBe(
@@ -60,17 +60,17 @@ public class MarkCatalogueTests
             mark.After.Order().ShouldBe(rule.Follows.Where(pair => pair.After == mark.Code).Select(pair => pair.Before).Order(), mark.Code);
         }
         rule.Marks.Where(mark => !mark.OfDevice).Select(mark => mark.Code).ShouldBeSubsetOf(catalogue.Marks.Select(mark => mark.Code));
-        catalogue.Marks.Where(mark => mark.CountsAs is not null).ShouldAllBe(mark => rule.Kind(mark.CountsAs!) != null);
+        catalogue.Marks.Where(mark => mark.CountsAs is not null).ShouldAllBe(mark => rule.FindKind(mark.CountsAs!) != null);
     }
 
     [Fact]
     public void M38_normal_and_fault_may_be_followed_by_a_stop_but_a_stop_not_by_normal()
     {
-        Waste.Follows("normal", "stopped").ShouldBeTrue();
-        Waste.Follows("fault", "stopped").ShouldBeTrue();
-        Waste.Follows("stopped", "normal").ShouldBeFalse();
-        Waste.Follows("drying", "normal").ShouldBeFalse();
-        Waste.Follows("stopped", "maintenance").ShouldBeTrue("device marks lie over any condition");
+        Waste.CanFollow("normal", "stopped").ShouldBeTrue();
+        Waste.CanFollow("fault", "stopped").ShouldBeTrue();
+        Waste.CanFollow("stopped", "normal").ShouldBeFalse();
+        Waste.CanFollow("drying", "normal").ShouldBeFalse();
+        Waste.CanFollow("stopped", "maintenance").ShouldBeTrue("device marks lie over any condition");
     }
 
     [Fact]
@@ -103,11 +103,11 @@ public class MarkCatalogueTests
         if (example.TryGetProperty("counts_as", out var counts))
             kind.CountsAs.ShouldBe(counts.GetString());
         if (example.TryGetProperty("before", out var before))
-            catalogue.Follows(before.GetString()!, code).ShouldBe(example.GetProperty("follows").GetBoolean());
+            catalogue.CanFollow(before.GetString()!, code).ShouldBe(example.GetProperty("follows").GetBoolean());
         if (example.TryGetProperty("late", out var late))
         {
             var at = DateTime.Parse(example.GetProperty("from").GetString()!);
-            StateMark.Parts(at, at.AddHours(1), DateTime.Parse(example.GetProperty("made").GetString()!), catalogue).Single().Late.ShouldBe(late.GetBoolean());
+            StateMark.SplitByDeadline(at, at.AddHours(1), DateTime.Parse(example.GetProperty("made").GetString()!), catalogue).Single().Late.ShouldBe(late.GetBoolean());
         }
     }
 }

@@ -18,7 +18,7 @@ public class MarkDoubtTests
     private static PlacedMark Mark(string code, double from, double to, string id = "m") => new(id, code, Day.AddHours(from), Day.AddHours(to), Day.AddDays(1));
 
     private static IEnumerable<string> Keys(PlacedMark mark, params PlacedMark[] others) =>
-        MarkOrder.Doubts(mark, others, Waste, Checks).Select(doubt => doubt.Key);
+        MarkOrder.FindDoubts(mark, others, Waste, Checks).Select(doubt => doubt.Key);
 
     private static IEnumerable<string> Against(
         PlacedMark mark,
@@ -28,7 +28,7 @@ public class MarkDoubtTests
         params MarkedFactor[] factors
     ) =>
         Contradictions
-            .Of(
+            .FindDoubts(
                 mark,
                 Waste.Find(mark.Code)!,
                 [.. Enumerable.Range(0, minutes / 5).Select(n => (with ?? (sample => sample))(new MarkSample(mark.From.AddMinutes(5 * n), 5)))],
@@ -42,8 +42,8 @@ public class MarkDoubtTests
     public void K01_conditions_that_skip_a_state_are_pointed_out()
     {
         Keys(Mark("start-up", 40, 43), Mark("drying", 10, 40, "a"), Mark("stopped", 0, 10, "b")).ShouldBeEmpty();
-        MarkOrder.Doubts(Mark("start-up", 10, 13), [Mark("stopped", 0, 10, "a")], Waste, Checks).Single().Say.ShouldContain("由“停运”直接变为“启炉”");
-        MarkOrder.Doubts(Mark("shut-down", 20, 22), [Mark("stopped", 0, 10, "a")], Waste, Checks)[0].Say.ShouldContain("由“停运”直接变为“正常运行”");
+        MarkOrder.FindDoubts(Mark("start-up", 10, 13), [Mark("stopped", 0, 10, "a")], Waste, Checks).Single().Say.ShouldContain("由“停运”直接变为“启炉”");
+        MarkOrder.FindDoubts(Mark("shut-down", 20, 22), [Mark("stopped", 0, 10, "a")], Waste, Checks)[0].Say.ShouldContain("由“停运”直接变为“正常运行”");
         Keys(Mark("stopped", 10, 20), Mark("drying", 20, 30, "a")).ShouldBeEmpty("normal to stopped is plausible");
         Keys(Mark("stopped", 0, 10), Mark("shut-down", 10, 12, "after")).ShouldBe(["order"]);
         Checks.Find("order")!.Doubtful.ShouldBeFalse();
@@ -57,7 +57,7 @@ public class MarkDoubtTests
     [InlineData("stopped", 36.1, true)]
     public void K01_what_is_not_marked_after_a_stop_counts_as_normal_once_it_can_no_longer_be_marked_in_time(string code, double? now, bool hit)
     {
-        var doubts = MarkOrder.Doubts(Mark(code, 0, 3), [], Waste, Checks, now is { } hours ? Day.AddHours(hours) : null);
+        var doubts = MarkOrder.FindDoubts(Mark(code, 0, 3), [], Waste, Checks, now is { } hours ? Day.AddHours(hours) : null);
         doubts.Any(doubt => doubt.Key == "order" && doubt.Say.Contains("直接变为“正常运行”")).ShouldBe(hit);
     }
 
@@ -83,9 +83,9 @@ public class MarkDoubtTests
     {
         var rule = Law.Book.IncinerationOn("waste", Law.Day)!;
         FurnaceYear Year(params (int From, int To)[] marks) =>
-            FurnaceYear.Of(marks.Select(mark => new FurnaceMark("fault", Day.AddHours(mark.From), Day.AddHours(mark.To))), _ => 10m, rule);
+            FurnaceYear.Calculate(marks.Select(mark => new FurnaceMark("fault", Day.AddHours(mark.From), Day.AddHours(mark.To))), _ => 10m, rule);
         (int, int)[] used = [.. Enumerable.Range(0, 15).Select(n => (n * 4, Math.Min(from, n * 4 + 4)))];
-        var doubt = FullQuota.Of(Mark("fault", from, to), Year(used), Year([.. used, (from, to)]), Checks);
+        var doubt = FullQuota.FindDoubt(Mark("fault", from, to), Year(used), Year([.. used, (from, to)]), Checks);
         (doubt?.Code, doubt is null ? (int?)null : int.Parse(doubt.Say.Split("有")[1].Split("分钟")[0], CultureInfo.InvariantCulture)).ShouldBe(
             beyond is null ? (null, null) : ("K04", beyond)
         );

@@ -19,14 +19,14 @@ public class MarkTimelinessTests
     private static TimedMark Mark(int from, int to, DateTime made, params string[] factors) => new("校准", At(from), At(to), made, factors);
 
     private static IReadOnlyList<Verdict> Judged(IEnumerable<MarkGap> gaps, params TimedMark[] marks) =>
-        MarkVerdict.Of("o", MarkTimeliness.Of(Day, gaps, marks, Kiln), Kiln.Rule);
+        MarkVerdict.BuildVerdicts("o", MarkTimeliness.Evaluate(Day, gaps, marks, Kiln), Kiln.Rule);
 
     [Fact]
     public void Article_4_hours_without_data_that_nobody_marked_are_said_with_their_number()
     {
         var verdict = Judged([Gap(7), Gap(5), Gap(6), Gap(20)]).Single();
         (verdict.Pollutant, verdict.Outcome, verdict.Reason, verdict.Value, verdict.Limit!.Text).ShouldBe(
-            (MarkVerdict.Unmarked, VerdictOutcome.Warning, "unmarked", 4m, "0")
+            (MarkVerdict.UnmarkedCode, VerdictOutcome.Warning, "unmarked", 4m, "0")
         );
         verdict.Sentence.ShouldContain("5时至8时、20时至21时共4个小时");
         verdict.Sentence.ShouldContain("11月18日12:00");
@@ -51,7 +51,7 @@ public class MarkTimelinessTests
         verdicts.Count.ShouldBe(late ? 1 : 0);
         if (hour != 40)
             return;
-        (verdicts[0].Pollutant, verdicts[0].Reason, verdicts[0].Value).ShouldBe((MarkVerdict.Late, "mark-late", 4.5m));
+        (verdicts[0].Pollutant, verdicts[0].Reason, verdicts[0].Value).ShouldBe((MarkVerdict.LateCode, "mark-late", 4.5m));
         verdicts[0].Working.ShouldContain("“校准”11月17日05:00至11月17日06:00，11月18日16:30标记，超过时限4.5小时");
     }
 
@@ -61,7 +61,7 @@ public class MarkTimelinessTests
         var (gaps, marks) = (new[] { Gap(5), Gap(9), Gap(21) }, new[] { Mark(9, 10, At(50)), Mark(2, 3, At(48)), Mark(21, 22, At(12)) });
         var one = Judged(gaps, marks);
         var other = Judged(gaps.Reverse(), [.. marks.Reverse()]);
-        other.Select(verdict => verdict.Digest()).ShouldBe(one.Select(verdict => verdict.Digest()));
+        other.Select(verdict => verdict.ComputeDigest()).ShouldBe(one.Select(verdict => verdict.ComputeDigest()));
     }
 
     [Fact]

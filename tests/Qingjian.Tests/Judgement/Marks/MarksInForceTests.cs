@@ -21,27 +21,27 @@ public class MarksInForceTests
     {
         PlacedMark first = Mark("a", "drying", 0, 10, 21) with { Position = 1 },
             second = Mark("b", "start-up", 0, 10, 20) with { Position = 2 };
-        MarksInForce.Of([first, second], Waste).ShouldHaveSingleItem().Id.ShouldBe("b");
-        MarksInForce.Of([first, Mark("logger", "start-up", 0, 10, 20)], Waste).ShouldHaveSingleItem().Id.ShouldBe("a");
-        MarksInForce.Of([first, second, Mark("logger", "drying", 0, 10, 22)], Waste).ShouldHaveSingleItem().Id.ShouldBe("logger");
+        MarksInForce.ResolveOverlaps([first, second], Waste).ShouldHaveSingleItem().Id.ShouldBe("b");
+        MarksInForce.ResolveOverlaps([first, Mark("logger", "start-up", 0, 10, 20)], Waste).ShouldHaveSingleItem().Id.ShouldBe("a");
+        MarksInForce.ResolveOverlaps([first, second, Mark("logger", "drying", 0, 10, 22)], Waste).ShouldHaveSingleItem().Id.ShouldBe("logger");
     }
 
     [Fact]
     public void Of_two_overlapping_conditions_the_later_edit_holds_and_the_rest_of_the_earlier_stays()
     {
-        var pieces = MarksInForce.Of([Mark("a", "drying", 0, 10, 20), Mark("b", "start-up", 4, 6, 21)], Waste);
+        var pieces = MarksInForce.ResolveOverlaps([Mark("a", "drying", 0, 10, 20), Mark("b", "start-up", 4, 6, 21)], Waste);
         pieces.Select(piece => (piece.Id, piece.From.Hour, piece.To.Hour)).ShouldBe([("a", 0, 4), ("b", 4, 6), ("a", 6, 10)]);
     }
 
     [Fact]
     public void Device_marks_lie_over_the_condition_and_cut_nothing() =>
-        MarksInForce.Of([Mark("a", "drying", 0, 10, 20), Mark("b", "maintenance", 4, 6, 21)], Waste).Count.ShouldBe(2);
+        MarksInForce.ResolveOverlaps([Mark("a", "drying", 0, 10, 20), Mark("b", "maintenance", 4, 6, 21)], Waste).Count.ShouldBe(2);
 
     [Fact]
     public void What_passes_the_longest_event_of_a_power_plant_is_judged()
     {
         var power = Law.Book.MarksOn(["GB 13223-2011"], Law.Day)!;
-        var granted = MarksInForce.Granted([Mark("a", "grid-connection", 0, 12, 20), Mark("b", "stopped", 13, 20, 20)], power);
+        var granted = MarksInForce.ApplyAllowances([Mark("a", "grid-connection", 0, 12, 20), Mark("b", "stopped", 13, 20, 20)], power);
         granted.Select(piece => (piece.From.Hour, piece.To.Hour)).ShouldBe([(0, 8), (13, 20)]);
     }
 
@@ -52,8 +52,8 @@ public class MarksInForceTests
     public void A_mark_that_another_cuts_gets_the_longest_event_once(int cutAt, string exempt)
     {
         var power = Law.Book.MarksOn(["GB 13223-2011"], Law.Day)!;
-        var pieces = MarksInForce.Of([Mark("a", "grid-connection", 0, 18, 20), Mark("b", "stopped", cutAt, cutAt + 1, 21)], power);
-        var granted = MarksInForce.Granted(pieces, power).Where(piece => piece.Id == "a");
+        var pieces = MarksInForce.ResolveOverlaps([Mark("a", "grid-connection", 0, 18, 20), Mark("b", "stopped", cutAt, cutAt + 1, 21)], power);
+        var granted = MarksInForce.ApplyAllowances(pieces, power).Where(piece => piece.Id == "a");
         string.Join(' ', granted.Select(piece => $"{piece.From.Hour}-{piece.To.Hour}")).ShouldBe(exempt);
     }
 
@@ -61,7 +61,7 @@ public class MarksInForceTests
     public void An_allowance_is_granted_in_order_of_time_and_begins_anew_with_the_year()
     {
         var catalogue = Waste with { Marks = [Waste.Find("fault")! with { Quota = new(5, AccountPeriod.Year) }] };
-        var granted = MarksInForce.Granted(
+        var granted = MarksInForce.ApplyAllowances(
             [Mark("a", "fault", 0, 4, 9), Mark("b", "fault", 10, 14, 9), Mark("c", "fault", 24 * 200, 24 * 200 + 3, 9)],
             catalogue
         );
@@ -85,7 +85,7 @@ public class MarksInForceTests
                             )
                     )
                     .ToList();
-                var (one, other) = (MarksInForce.Of(marks, Waste), MarksInForce.Of(marks.AsEnumerable().Reverse(), Waste));
+                var (one, other) = (MarksInForce.ResolveOverlaps(marks, Waste), MarksInForce.ResolveOverlaps(marks.AsEnumerable().Reverse(), Waste));
                 var minutes = one.SelectMany(piece =>
                         Enumerable.Range(0, (int)(piece.To - piece.From).TotalMinutes).Select(minute => piece.From.AddMinutes(minute))
                     )

@@ -47,13 +47,13 @@ public class StateMarkTests
     [InlineData(12, 1, true)]
     public void The_day_is_marked_in_time_until_noon_of_the_next(int hour, int minute, bool late) =>
         StateMark
-            .Parts(new(2026, 6, 30, 8, 0, 0), new(2026, 6, 30, 9, 0, 0), new(2026, 7, 1, hour, minute, 0), MarkCatalogueTests.Waste)
+            .SplitByDeadline(new(2026, 6, 30, 8, 0, 0), new(2026, 6, 30, 9, 0, 0), new(2026, 7, 1, hour, minute, 0), MarkCatalogueTests.Waste)
             .ShouldBe([new(new(2026, 6, 30, 8, 0, 0), new(2026, 6, 30, 9, 0, 0), new(2026, 7, 1, 12, 0, 0), late)]);
 
     [Fact]
     public void M36_a_mark_over_midnight_is_late_for_one_day_and_in_time_for_the_other()
     {
-        var parts = StateMark.Parts(new(2026, 6, 30, 22, 0, 0), new(2026, 7, 1, 4, 0, 0), new(2026, 7, 1, 13, 0, 0), MarkCatalogueTests.Waste);
+        var parts = StateMark.SplitByDeadline(new(2026, 6, 30, 22, 0, 0), new(2026, 7, 1, 4, 0, 0), new(2026, 7, 1, 13, 0, 0), MarkCatalogueTests.Waste);
         parts.Select(part => (part.To.Day, part.Late)).ShouldBe([(1, true), (1, false)]);
         (parts[0].To, parts[1].From).ShouldBe((new(2026, 7, 1), new DateTime(2026, 7, 1)));
     }
@@ -64,7 +64,7 @@ public class StateMarkTests
             {
                 var from = new DateTime(2026, 6, 1).AddMinutes(picks[0]);
                 var (to, now) = (from.AddMinutes(picks[1] + 1), from.AddMinutes(picks[2]));
-                var parts = StateMark.Parts(from, to, now, MarkCatalogueTests.Waste);
+                var parts = StateMark.SplitByDeadline(from, to, now, MarkCatalogueTests.Waste);
                 return parts.Count is 1 or 2
                     && parts[0].From == from
                     && parts[^1].To == to

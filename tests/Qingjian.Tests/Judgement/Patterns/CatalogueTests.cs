@@ -69,12 +69,12 @@ public class CatalogueTests
             Given.Series(400, factor: "a21026"),
             Given.Series(400, factor: "a34013"),
         ];
-        FindPatterns.In([.. factors.Reverse()], Given.First, Given.Checks).ShouldBe(FindPatterns.In(factors, Given.First, Given.Checks));
+        FindPatterns.FindHits([.. factors.Reverse()], Given.First, Given.Checks).ShouldBe(FindPatterns.FindHits(factors, Given.First, Given.Checks));
     }
 
     [Fact]
     public void Many_hits_of_one_check_weigh_like_the_gravest_of_them() =>
-        Given.Checks.CombinedOf([("P04", 0.5m), ("P04", 0.3m), ("P04", 0.5m), ("P02", 1m)]).ShouldBe(1m - (1m - 0.4m * 0.5m) * (1m - 0.6m));
+        Given.Checks.CombineScores([("P04", 0.5m), ("P04", 0.3m), ("P04", 0.5m), ("P02", 1m)]).ShouldBe(1m - (1m - 0.4m * 0.5m) * (1m - 0.6m));
 
     [Fact]
     public void Days_before_the_catalogue_are_checked_by_the_patterns_of_then()
@@ -82,7 +82,7 @@ public class CatalogueTests
         var before = Law.Book.PatternsOn(new DateOnly(2025, 12, 31))!;
         before.Find("D01").ShouldBeNull();
         FindPatterns
-            .In([Given.Series(100, (_, hour) => hour with { Suspect = true, Value = 0m })], Given.First, before)
+            .FindHits([Given.Series(100, (_, hour) => hour with { Suspect = true, Value = 0m })], Given.First, before)
             .Select(hit => hit.Code)
             .Distinct()
             .ShouldBe(["P01"]);

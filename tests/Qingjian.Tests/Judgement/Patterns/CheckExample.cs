@@ -62,7 +62,7 @@ internal static class Given
     }
 
     /// <summary>Hits of series of hours.</summary>
-    internal static Func<IEnumerable<PatternHit>> In(params FactorSeries[] series) => () => FindPatterns.In(series, First, Checks);
+    internal static Func<IEnumerable<PatternHit>> In(params FactorSeries[] series) => () => FindPatterns.FindHits(series, First, Checks);
 
     /// <summary>Hits of one series that differs from a natural one in one hour.</summary>
     internal static Func<IEnumerable<PatternHit>> OneHour(

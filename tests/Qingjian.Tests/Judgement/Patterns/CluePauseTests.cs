@@ -23,7 +23,7 @@ public class CluePauseTests
         var now = hits.Max(hit => hit.To);
         var matter = ScoreMatters.Of(hits, now, Rule).ShouldHaveSingleItem();
         matter.IsClue(Rule).ShouldBeTrue();
-        return CluePause.Holds([First], matter, now, Rule);
+        return CluePause.IsPaused([First], matter, now, Rule);
     }
 
     [Fact]

@@ -12,7 +12,7 @@ namespace Qingjian.Tests.Judgement;
 public class FindPatternsTests
 {
     private static IReadOnlyList<PatternHit> Hits(string code, params FactorSeries[] series) =>
-        [.. FindPatterns.In(series, First, Checks).Where(hit => hit.Code == code)];
+        [.. FindPatterns.FindHits(series, First, Checks).Where(hit => hit.Code == code)];
 
     [Fact]
     public void A_stretch_that_is_copied_in_several_factors_is_said_once()
@@ -20,14 +20,14 @@ public class FindPatternsTests
         static PatternHit Copied(string factor, int from, int to) =>
             new("P13", factor, new(2027, 1, 5, from, 0, 0), new(2027, 1, 5, to, 0, 0), 8, 8, 1, "相同");
         FindPatterns
-            .SaidOnce([Copied("a34013", 1, 10), Copied("a01012", 0, 9), Copied("a01013", 1, 11), Copied("a34013", 14, 23)])
+            .MergeAcrossFactors([Copied("a34013", 1, 10), Copied("a01012", 0, 9), Copied("a01013", 1, 11), Copied("a34013", 14, 23)])
             .ShouldBe([Copied("", 0, 11) with { Say = "相同（3个因子）" }, Copied("a34013", 14, 23)]);
     }
 
     [Fact]
     public void Natural_values_are_not_hit() =>
         FindPatterns
-            .In([Series(1000, (n, hour) => n % 300 == 299 ? hour with { Flag = 'C', Value = null }
+            .FindHits([Series(1000, (n, hour) => n % 300 == 299 ? hour with { Flag = 'C', Value = null }
                         : n % 300 is 298 or 0 ? hour with { Value = 40m }
                         : hour)], First, Checks)
             .ShouldBeEmpty();
@@ -182,10 +182,10 @@ public class FindPatternsTests
     [Fact]
     public void Scores_combine_and_every_hit_names_its_numbers()
     {
-        var hits = FindPatterns.In([Series(400, (n, hour) => n >= 300 && n < 320 ? hour with { Value = Natural(n - 200) } : hour)], First, Checks);
+        var hits = FindPatterns.FindHits([Series(400, (n, hour) => n >= 300 && n < 320 ? hour with { Value = Natural(n - 200) } : hour)], First, Checks);
         hits.ShouldAllBe(hit => hit.Score >= 0 && hit.Score <= 1 && hit.Say.Length > 8);
-        Checks.Combined(hits).ShouldBe(0.9m * hits.Single(hit => hit.Code == "P13").Score);
-        Checks.Combined([]).ShouldBe(0m);
+        Checks.CombineHits(hits).ShouldBe(0.9m * hits.Single(hit => hit.Code == "P13").Score);
+        Checks.CombineHits([]).ShouldBe(0m);
     }
 
     internal static void Example(JsonElement root, JsonElement example)
@@ -194,7 +194,7 @@ public class FindPatternsTests
         var series = Series(values.Count, (n, hour) => hour with { Value = values[n] });
         var rule = Law.Book.PatternsOn(root.GetProperty("in_force_from").Deserialize<DateOnly>())!;
         FindPatterns
-            .In([series], First, rule)
+            .FindHits([series], First, rule)
             .Any(hit => hit.Code == example.GetProperty("code").GetString())
             .ShouldBe(example.GetProperty("hit").GetBoolean());
     }

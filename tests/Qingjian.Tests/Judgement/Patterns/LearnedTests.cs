@@ -9,7 +9,7 @@ namespace Qingjian.Tests.Judgement;
 public class LearnedTests
 {
     private static IReadOnlyList<PatternHit> Hits(IEnumerable<FactorSeries> plant, DateTime from) =>
-        [.. FindPatterns.In([.. plant], from, Given.Newest).Where(hit => hit.Code[0] == 'P')];
+        [.. FindPatterns.FindHits([.. plant], from, Given.Newest).Where(hit => hit.Code[0] == 'P')];
 
     [Fact]
     public void An_honest_plant_is_not_hit_on_any_day() => Hits(Plant(AsItIs), Given.First).ShouldBeEmpty();
@@ -32,13 +32,13 @@ public class LearnedTests
 
     [Fact]
     public void Days_before_the_models_are_checked_without_them() =>
-        FindPatterns.In(Plant(Times(0.6, Today + 2, 24)), Judged, Given.Checks).ShouldNotContain(hit => hit.Code[0] == 'P');
+        FindPatterns.FindHits(Plant(Times(0.6, Today + 2, 24)), Judged, Given.Checks).ShouldNotContain(hit => hit.Code[0] == 'P');
 
     [Fact]
     public void The_band_holds_the_honest_hours_and_not_the_leap()
     {
         var plant = Plant(Times(2, Today + 9, 1));
-        var lines = Pictures.Of(Hits(plant, Judged).Single(hit => hit.Code == "P29"), plant, Given.Newest)!.Lines;
+        var lines = Pictures.Draw(Hits(plant, Judged).Single(hit => hit.Code == "P29"), plant, Given.Newest)!.Lines;
         var outside = lines[0].Points.Zip(lines[1].Points).Where(pair => pair.First.Value < pair.Second.Low || pair.First.Value > pair.Second.High).ToList();
         outside.Select(pair => pair.First.At).ShouldContain(Judged.AddHours(9));
         outside.Count.ShouldBeLessThan(4);
@@ -48,7 +48,7 @@ public class LearnedTests
     public void The_lows_of_a_sunken_day_lie_below_the_line_that_is_drawn()
     {
         var plant = Plant(Times(0.5, Today, 24));
-        var lines = Pictures.Of(Hits(plant, Judged).Single(hit => hit.Code == "P32"), plant, Given.Newest)!.Lines;
+        var lines = Pictures.Draw(Hits(plant, Judged).Single(hit => hit.Code == "P32"), plant, Given.Newest)!.Lines;
         var below = lines[0].Points.Zip(lines[2].Points).Where(pair => pair.First.Value < pair.Second.Value).ToList();
         below.Count.ShouldBeGreaterThan(2);
         below.ShouldAllBe(pair => pair.First.At >= Judged);
@@ -58,7 +58,7 @@ public class LearnedTests
     public void A_change_point_is_drawn_beside_the_course_that_named_factors_give()
     {
         var plant = Plant(Times(0.6, Today + 2, 24));
-        var picture = Pictures.Of(Hits(plant, Judged).Single(hit => hit.Code == "P31"), plant, Given.Newest)!;
+        var picture = Pictures.Draw(Hits(plant, Judged).Single(hit => hit.Code == "P31"), plant, Given.Newest)!;
         decimal? Mean(PictureLine line) => line.Points.Where(point => point.At >= Judged.AddHours(2)).Average(point => point.Value);
         (Mean(picture.Lines[0]) / Mean(picture.Lines[^1])).ShouldNotBeNull().ShouldBeInRange(0.5m, 0.7m);
         picture.Peers.ShouldNotBeEmpty();
@@ -70,7 +70,7 @@ public class LearnedTests
     {
         var plant = Plant((n, value) => n < Today + 2 ? value : 100 + 0.1 * (n - Today));
         var hit = Hits(plant, Judged).Single(each => each.Code == "P33");
-        Pictures.Of(hit, plant, Given.Newest)!.Lines.ShouldHaveSingleItem().Points[0].At.ShouldBe(hit.From.AddDays(-4));
+        Pictures.Draw(hit, plant, Given.Newest)!.Lines.ShouldHaveSingleItem().Points[0].At.ShouldBe(hit.From.AddDays(-4));
     }
 
     [Theory]
@@ -83,6 +83,6 @@ public class LearnedTests
     {
         var plant = Plant((n, value) => offset + scale * Times(0.3, Today + 9, 9)(n, value));
         foreach (var hit in Hits(plant, Judged.AddDays(-1)))
-            Should.NotThrow(() => Pictures.Of(hit, plant, Given.Newest));
+            Should.NotThrow(() => Pictures.Draw(hit, plant, Given.Newest));
     }
 }

@@ -45,5 +45,5 @@ internal static class LineExamples
         ];
 
     private static Func<IEnumerable<PatternHit>> Line(Func<LineHour, LineHour> change) =>
-        () => LineFaults.In(change(new LineHour(First) { Packets = 100, ClockSeconds = 0m }), Checks);
+        () => LineFaults.FindHits(change(new LineHour(First) { Packets = 100, ClockSeconds = 0m }), Checks);
 }

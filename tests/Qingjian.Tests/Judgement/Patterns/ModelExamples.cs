@@ -112,17 +112,17 @@ internal static class ModelExamples
 
     private static Func<int, double, double> Ruled(int hours) => (n, value) => n >= Today + 2 && n < Today + 2 + hours ? 41 - 0.13 * (n - Today) : value;
 
-    private static Func<IEnumerable<PatternHit>> Found(FactorSeries[] plant) => () => FindPatterns.In(plant, Judged, Newest);
+    private static Func<IEnumerable<PatternHit>> Found(FactorSeries[] plant) => () => FindPatterns.FindHits(plant, Judged, Newest);
 
     private static Func<IEnumerable<PatternHit>> Inspected(Func<int, double, double> change) =>
-        () => Visits.AtInspections(Plant(change), [(Judged.AddHours(9.8), Judged.AddHours(13))], Judged, Newest);
+        () => Visits.FindAtInspections(Plant(change), [(Judged.AddHours(9.8), Judged.AddHours(13))], Judged, Newest);
 
     private static Func<IEnumerable<PatternHit>> Maintained(Func<int, double, double> change, string factor = "a21002") =>
-        () => Visits.AfterMaintenance(Plant(change), [new(Judged.AddHours(-15), Judged.AddHours(-14)) { Factors = [factor] }], Judged, Newest);
+        () => Visits.FindAfterMaintenance(Plant(change), [new(Judged.AddHours(-15), Judged.AddHours(-14)) { Factors = [factor] }], Judged, Newest);
 
     private static Func<IEnumerable<PatternHit>> Neighbours(Func<int, double> own, Func<int, double>? other = null) =>
         () =>
             Twins
-                .Of([Of(Gases[0], own)], Curve.Of("other", [Of(Gases[0], other ?? (n => Gas(n, 7)))]), Judged, Newest.Patterns[Twins.Code])
+                .FindMatches([Of(Gases[0], own)], Curve.Of("other", [Of(Gases[0], other ?? (n => Gas(n, 7)))]), Judged, Newest.Patterns[Twins.Code])
                 .Select(twin => Twins.Hit(twin, "运维公司", "邻厂", Newest.Patterns[Twins.Code]));
 }

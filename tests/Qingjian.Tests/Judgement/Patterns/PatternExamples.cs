@@ -181,7 +181,7 @@ internal static class PatternExamples
 
     private static Func<IEnumerable<PatternHit>> ZeroMinutes(params (string Factor, decimal Value)[] signs) =>
         () =>
-            MinuteValues.In(
+            MinuteValues.FindHits(
                 [
                     .. Stack.Take(3).Select(factor => OfMinutes(factor, n => n < 6 ? Natural(n) : 0m)),
                     .. signs.Select(sign => OfMinutes(sign.Factor, n => sign.Value + n % 2 * 0.2m)),
@@ -195,7 +195,7 @@ internal static class PatternExamples
 
     private static Func<IEnumerable<PatternHit>> Replaced(Func<KnownWork, KnownWork> work) =>
         () =>
-            LoggerEvents.Parameters(
+            LoggerEvents.FindParameterChanges(
                 [new(First, "a21002", "SN", "A1"), new(First.AddDays(1), "a21002", "SN", "B2")],
                 [work(new(First.AddHours(20), First.AddHours(26)))],
                 _ => 100m,
@@ -271,7 +271,7 @@ internal static class PatternExamples
 
     private static Func<IEnumerable<PatternHit>> OfConstant(int tens) =>
         () =>
-            MinuteValues.In(
+            MinuteValues.FindHits(
                 [
                     new(
                         "a21002",
@@ -286,11 +286,11 @@ internal static class PatternExamples
             );
 
     private static Func<IEnumerable<PatternHit>> Realtime(decimal mean, int values) =>
-        () => MinuteValues.In([new("a21002", Medium.Air, TimeSpan.FromMinutes(10), 0.1m, [new(First, 50m, mean, values)])], First, Checks);
+        () => MinuteValues.FindHits([new("a21002", Medium.Air, TimeSpan.FromMinutes(10), 0.1m, [new(First, 50m, mean, values)])], First, Checks);
 
     private static Func<IEnumerable<PatternHit>> Ratio(decimal share, int hours) =>
         () =>
-            Electricity.FlowAgainstPower(
+            Electricity.FindFlowPowerMismatch(
                 [.. Enumerable.Range(0, 200).Select(n => new PowerHour(First.AddHours(n), n >= 150 && n < 150 + hours ? 1000m * share : 1000m, 50m))],
                 First,
                 Checks
@@ -298,7 +298,7 @@ internal static class PatternExamples
 
     private static Func<IEnumerable<PatternHit>> Untreated(int minutes, decimal treatment) =>
         () =>
-            Electricity.ProductionWithoutTreatment(
+            Electricity.FindUntreatedProduction(
                 [
                     .. Enumerable
                         .Range(0, 60)
@@ -311,7 +311,7 @@ internal static class PatternExamples
 
     private static Func<IEnumerable<PatternHit>> Parameter(string code, string before, string after, bool worked = false) =>
         () =>
-            LoggerEvents.Parameters(
+            LoggerEvents.FindParameterChanges(
                 [new(First, "a21002", code, before), new(First.AddDays(1), "a21002", code, after)],
                 worked ? [new(First.AddHours(20), First.AddHours(26))] : [],
                 _ => 100m,
@@ -320,21 +320,21 @@ internal static class PatternExamples
 
     private static Func<IEnumerable<PatternHit>> Door(int? minutes) =>
         () =>
-            LoggerEvents.Doors(
+            LoggerEvents.FindDropsAfterDoor(
                 minutes is { } before ? [First.AddHours(5).AddMinutes(-before)] : [],
                 [new("P04", "a21002", First.AddHours(5), First.AddHours(6), 70m, 40m, 1m, "数值骤降")],
                 Checks
             );
 
     private static Func<IEnumerable<PatternHit>> Balance(Func<PlantBalance, PlantBalance> fill) =>
-        () => Balances.Of(fill(new(First, First.AddDays(1))), Checks);
+        () => Balances.FindHits(fill(new(First, First.AddDays(1))), Checks);
 
     private static Func<IEnumerable<PatternHit>> Manual(decimal automatic, decimal manual, string unit = "mg/m3") =>
-        () => Balances.AgainstManual("a21002", First, automatic, manual, unit, Law.Book.ComparisonOn(Medium.Air, Law.Day), Checks);
+        () => Balances.CompareWithManual("a21002", First, automatic, manual, unit, Law.Book.ComparisonOn(Medium.Air, Law.Day), Checks);
 
     private static Func<IEnumerable<PatternHit>> Cuts(int near) =>
         () =>
-            LoggerEvents.LinkCuts(
+            LoggerEvents.FindLinkCuts(
                 [.. Enumerable.Range(0, 5).Select(n => First.AddDays(n + 1).AddMinutes(30))],
                 Series(24 * 7, (n, hour) =>
                     Enumerable.Range(0, near).Any(k => hour.Start == First.AddDays(k + 1).AddHours(-1)) ? hour with { Value = 97m } : hour

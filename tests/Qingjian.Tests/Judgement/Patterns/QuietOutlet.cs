@@ -44,7 +44,7 @@ internal static class QuietOutlet
     internal static double HalvedAtNight(int hour, double value) => (hour + Past) % 24 is >= 22 or < 6 ? value / 2 : value;
 
     internal static IReadOnlyList<PatternHit> Hits(this FactorSeries[] outlet, PatternRule? rule = null) =>
-        FindPatterns.In(outlet, Onset, rule ?? Given.Newest);
+        FindPatterns.FindHits(outlet, Onset, rule ?? Given.Newest);
 
     internal static IReadOnlyList<ScoredMatter> Scored(this FactorSeries[] outlet, PatternRule rule) =>
         ScoreMatters.Of(outlet.Hits(rule), outlet[0].Hours[^1].Start.AddHours(3), rule);

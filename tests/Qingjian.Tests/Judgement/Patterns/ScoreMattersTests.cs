@@ -45,7 +45,7 @@ public class ScoreMattersTests
         (matter.Cause.Code, matter.IsClue(Rule)).ShouldBe(("level", true));
         matter.Reasons.ShouldContain("数值偏低");
         var then = outlet.Scored(Earlier).ShouldHaveSingleItem();
-        (then.Score, then.IsClue(Earlier)).ShouldBe((Math.Round(Earlier.Combined(then.Hits), 4), false));
+        (then.Score, then.IsClue(Earlier)).ShouldBe((Math.Round(Earlier.CombineHits(then.Hits), 4), false));
     }
 
     [Theory]
@@ -121,7 +121,7 @@ public class ScoreMattersTests
     {
         var start = BeijingTime.InstantOf(Onset);
         var grown = new PastHit("P02", 1m, start.AddDays(1), start.AddDays(5), null) { From = start, Factor = Cod };
-        var clue = new ClueReplay([grown], [], start, start.AddDays(9), Rule.ScoreDays).WeighedBy(Rule)(Rule.ClueFrom).ShouldHaveSingleItem();
+        var clue = new ClueReplay([grown], [], start, start.AddDays(9), Rule.ScoreDays).BuildReplay(Rule)(Rule.ClueFrom).ShouldHaveSingleItem();
         (clue.At, clue.Score).ShouldBe((start.AddDays(3), Matter(Hit(0, 72, "P02")).Score));
     }
 }

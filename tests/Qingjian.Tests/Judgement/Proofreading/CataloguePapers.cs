@@ -14,7 +14,7 @@ internal static class CataloguePapers
         foreach (var (row, tier) in catalogue.All.SelectMany(row => row.Basis.Tiers, (row, tier) => (row, tier)))
         {
             var (duty, penalty) = (tier.Duty ?? row.LawArticle, tier.Penalty ?? row.PenaltyArticle);
-            var range = tier.Fine?.Range(tier.Fine.UnitName() is null ? 1_000_000 : 1);
+            var range = tier.Fine?.CalculateRange(tier.Fine.UnitName() is null ? 1_000_000 : 1);
             var fine =
                 range is null ? null
                 : range.Min > 0 ? range.Min
@@ -33,7 +33,7 @@ internal static class CataloguePapers
         }
     }
 
-    private static bool Same(string read, string cited) => (Citation.Read(read) ?? []).ToHashSet().SetEquals(Citation.Read(cited) ?? []);
+    private static bool Same(string read, string cited) => (Citation.Parse(read) ?? []).ToHashSet().SetEquals(Citation.Parse(cited) ?? []);
 
     private static string Paper(Cause row, FineTier tier, string duty, string penalty, decimal? fine, DateOnly act)
     {

@@ -64,7 +64,7 @@ public class WorkedExamplesTests
                 break;
             case "causes":
                 Law.Book.Causes(Law.Day)
-                    .For(DateOnly.Parse(Text(example, "act_day")))
+                    .ListInForce(DateOnly.Parse(Text(example, "act_day")))
                     .Where(cause => cause.Code == Text(example, "code"))
                     .Select(cause => cause.Regime)
                     .Distinct()
@@ -75,7 +75,7 @@ public class WorkedExamplesTests
                 paper.Served.ShouldBe(example.GetProperty("served").GetBoolean());
                 paper.RequiredFields.ShouldContain(Text(example, "requires"));
                 if (example.TryGetProperty("number", out var number))
-                    paper.NumberOf("演环", "611000", 2026, 1).ShouldBe(number.GetString());
+                    paper.FormatNumber("演环", "611000", 2026, 1).ShouldBe(number.GetString());
                 break;
             case "rulings":
                 Law.Book.RulingsOn(Law.Day)!.Setting(Text(example, "code")).ShouldBe(Text(example, "setting"));
@@ -88,7 +88,7 @@ public class WorkedExamplesTests
                 break;
             case "supervision":
                 LinkSilence
-                    .At(
+                    .Assess(
                         DateTimeOffset.UnixEpoch,
                         DateTimeOffset.UnixEpoch,
                         TimeSpan.FromSeconds(example.GetProperty("rtd_interval_seconds").GetInt32()),
@@ -305,7 +305,7 @@ public class WorkedExamplesTests
         var first = new DateOnly(int.Parse(Text(root, "id"), CultureInfo.InvariantCulture), 1, 1);
         var days = Enumerable
             .Range(0, first.AddYears(1).DayNumber - first.DayNumber)
-            .Select(offset => Law.Book.Calendar.On(first.AddDays(offset))!.Value)
+            .Select(offset => Law.Book.Calendar.FindDay(first.AddDays(offset))!.Value)
             .ToList();
         days.Count.ShouldBe(example.GetProperty("days").GetInt32());
         days.Count(day => !day.IsWorkday).ShouldBe(example.GetProperty("days_off").GetInt32());
@@ -315,7 +315,7 @@ public class WorkedExamplesTests
     {
         var day = DateOnly.Parse(Text(example, "date"));
         var unannounced = LawFolder.Read(LawFolder.Shipped).Where(file => file.Path != $"calendar/{day.Year}.json");
-        var found = Rulebook.Load(unannounced).Book.WithProvisionalYears(day.Year, day.Year).Calendar.On(day)!.Value;
+        var found = Rulebook.Load(unannounced).Book.WithProvisionalYears(day.Year, day.Year).Calendar.FindDay(day)!.Value;
         found.IsWorkday.ShouldBe(example.GetProperty("workday").GetBoolean());
         found.Provisional.ShouldBeTrue();
     }
@@ -341,7 +341,7 @@ public class WorkedExamplesTests
                 .GetProperty("values")
                 .EnumerateArray()
                 .Zip(example.GetProperty("flows").EnumerateArray(), (value, flow) => (Number(value), Number(flow)));
-            Conversion.Round(Conversion.FlowWeighted(pairs)!.Value, 4).ShouldBe(Number(example.GetProperty("mean")));
+            Conversion.Round(Conversion.FlowWeightedMean(pairs)!.Value, 4).ShouldBe(Number(example.GetProperty("mean")));
         }
     }
 

@@ -13,7 +13,7 @@ public sealed class SamplingTests
     internal static void Example(JsonElement example)
     {
         DateTimeOffset? last = example.GetProperty("minutes_since") is { ValueKind: JsonValueKind.Number } minutes ? Now.AddMinutes(-minutes.GetInt32()) : null;
-        (Rule.Against(last, example.GetProperty("empty").GetInt32(), Now) is null).ShouldBe(
+        (Rule.CheckOrder(last, example.GetProperty("empty").GetInt32(), Now) is null).ShouldBe(
             example.GetProperty("allowed").GetBoolean(),
             example.GetProperty("say").GetString()
         );
@@ -21,5 +21,5 @@ public sealed class SamplingTests
 
     [Fact]
     public void A_refusal_says_when_it_may_be_tried_again() =>
-        Rule.Against(Now.AddMinutes(-10), 3, Now)!.Message.ShouldBe("距上次留样指令不足30分钟，请在12:20之后再下达。");
+        Rule.CheckOrder(Now.AddMinutes(-10), 3, Now)!.Message.ShouldBe("距上次留样指令不足30分钟，请在12:20之后再下达。");
 }

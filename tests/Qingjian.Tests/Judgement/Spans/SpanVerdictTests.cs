@@ -33,7 +33,7 @@ public class SpanVerdictTests
             .Zip(multiples, (back, multiple) => Exceeded(day.AddDays(-back.GetInt32()), multiple))
             .ToList();
         JudgePersistence.CountOf(day, exceedances, row).ShouldBe(example.GetProperty("count").GetInt32());
-        (JudgePersistence.Of("o", "a34013", "烟尘", day, exceedances, row) is not null).ShouldBe(example.GetProperty("reached").GetBoolean());
+        (JudgePersistence.Judge("o", "a34013", "烟尘", day, exceedances, row) is not null).ShouldBe(example.GetProperty("reached").GetBoolean());
         root.GetProperty("trust").GetString().ShouldBe(row.Rule.Written.Word());
     }
 
@@ -41,14 +41,14 @@ public class SpanVerdictTests
     {
         decimal Number(string name) => decimal.Parse(example.GetProperty(name).GetString()!, CultureInfo.InvariantCulture);
         JudgeTotal
-            .Of("o", "a21026", "二氧化硫", new(Day, Number("before"), Number("after"), 0, Number("permit")), Law.Book.TotalsOn(Day)!)
+            .Judge("o", "a21026", "二氧化硫", new(Day, Number("before"), Number("after"), 0, Number("permit")), Law.Book.TotalsOn(Day)!)
             ?.Reason.ShouldBe(example.GetProperty("reason").GetString());
     }
 
     [Fact]
     public void The_verdict_of_persistence_tells_each_day_and_cites_its_rule()
     {
-        var verdict = JudgePersistence.Of(
+        var verdict = JudgePersistence.Judge(
             "o",
             "a34013",
             "烟尘",
@@ -76,8 +76,8 @@ public class SpanVerdictTests
             (Trust.Text, PersistenceSubject.Enterprise, "GB 18485-2014", "第十条")
         );
         var days = new[] { 1, 3, 7, 12, 18 }.Select(day => Exceeded(new(2026, 11, day), 0.01m)).ToList();
-        JudgePersistence.Of("o", "", "全厂各焚烧炉", Day, days.Skip(1), row).ShouldBeNull();
-        JudgePersistence.Of("o", "", "全厂各焚烧炉", Day, days, row)!.Rulings.ShouldBe(["M40"]);
+        JudgePersistence.Judge("o", "", "全厂各焚烧炉", Day, days.Skip(1), row).ShouldBeNull();
+        JudgePersistence.Judge("o", "", "全厂各焚烧炉", Day, days, row)!.Rulings.ShouldBe(["M40"]);
     }
 
     [Fact]
@@ -91,11 +91,11 @@ public class SpanVerdictTests
                     .All(row =>
                     {
                         var (one, other) = (
-                            JudgePersistence.Of("o", "f", "烟尘", Day, all, row),
-                            JudgePersistence.Of("o", "f", "烟尘", Day, all.AsEnumerable().Reverse(), row)
+                            JudgePersistence.Judge("o", "f", "烟尘", Day, all, row),
+                            JudgePersistence.Judge("o", "f", "烟尘", Day, all.AsEnumerable().Reverse(), row)
                         );
-                        var more = JudgePersistence.Of("o", "f", "烟尘", Day, all.Append(Exceeded(Day.AddDays(-2), 2)), row);
-                        return one?.Digest() == other?.Digest() && (one is null || more is not null);
+                        var more = JudgePersistence.Judge("o", "f", "烟尘", Day, all.Append(Exceeded(Day.AddDays(-2), 2)), row);
+                        return one?.ComputeDigest() == other?.ComputeDigest() && (one is null || more is not null);
                     });
             })
             .Check(Config.QuickThrowOnFailure.WithMaxTest(100));
@@ -109,7 +109,7 @@ public class SpanVerdictTests
                 {
                     var before = sum;
                     sum += amount;
-                    if (JudgeTotal.Of("o", "a21026", "二氧化硫", new(Day.AddDays(n - 60), before, sum, 0, 10), rule) is { } verdict)
+                    if (JudgeTotal.Judge("o", "a21026", "二氧化硫", new(Day.AddDays(n - 60), before, sum, 0, 10), rule) is { } verdict)
                         passed.Add(verdict.Reason);
                 }
                 return passed.Count(reason => reason == "total-exceeded") == (sum > 10_000 ? 1 : 0)
@@ -136,11 +136,11 @@ public class SpanVerdictTests
                 "当日用电21600千瓦时，为基准21600千瓦时的100%",
                 "基准：14个正常日"
             );
-        var verdict = JudgeStop.Of("o", new string('a', 32), On(ControlResult.NotExecuted), rule)!;
+        var verdict = JudgeStop.Judge("o", new string('a', 32), On(ControlResult.NotExecuted), rule)!;
         (verdict.Reason, verdict.Value, verdict.Limit!.Text, verdict.Pollutant).ShouldBe(("work-in-stop", 21600, "1080", "power:stop-aaaaaaaa"));
         verdict.Sentence.ShouldContain("要求停产期间，当日用电21600千瓦时");
-        JudgeStop.Of("o", new string('a', 32), On(ControlResult.Executed), rule).ShouldBeNull();
-        JudgeStop.Of("o", new string('a', 32), On(ControlResult.Insufficient), rule).ShouldBeNull();
-        JudgeStop.Of("o", new string('a', 32), On(ControlResult.NoBaseline, null), rule).ShouldBeNull();
+        JudgeStop.Judge("o", new string('a', 32), On(ControlResult.Executed), rule).ShouldBeNull();
+        JudgeStop.Judge("o", new string('a', 32), On(ControlResult.Insufficient), rule).ShouldBeNull();
+        JudgeStop.Judge("o", new string('a', 32), On(ControlResult.NoBaseline, null), rule).ShouldBeNull();
     }
 }

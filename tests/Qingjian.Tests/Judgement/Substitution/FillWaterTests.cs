@@ -18,14 +18,14 @@ public class FillWaterTests
     [Fact]
     public void A_filled_value_is_never_taken_for_a_measured_one()
     {
-        var found = FillWater.Of("w01018", Hours(10, 20, 30, 40, null, null, 50, null, null), Rule);
+        var found = FillWater.FillGaps("w01018", Hours(10, 20, 30, 40, null, null, 50, null, null), Rule);
         found.Select(hour => hour.Value).ShouldBe([35m, 35m, 25m, 25m], "the second gap looks back past the first by whole windows");
     }
 
     [Fact]
     public void Nothing_before_leaves_the_gap_open()
     {
-        var found = FillWater.Of("w01018", Hours(null, 5, null, null), Rule);
+        var found = FillWater.FillGaps("w01018", Hours(null, 5, null, null), Rule);
         found.ShouldAllBe(hour => hour.Value == null);
         found[0].Because.ShouldContain("无法补遗");
     }
@@ -34,7 +34,7 @@ public class FillWaterTests
     public void Hours_without_discharge_are_not_filled()
     {
         WaterHour[] hours = [new(Law.At(0), 5m), new(Law.At(1), null, Stopped: true), new(Law.At(2), 7m)];
-        FillWater.Of("w01018", hours, Rule).ShouldBeEmpty();
+        FillWater.FillGaps("w01018", hours, Rule).ShouldBeEmpty();
     }
 
     internal static void Example(JsonElement example)
@@ -42,6 +42,6 @@ public class FillWaterTests
         static decimal? Value(JsonElement text) => text.ValueKind == JsonValueKind.Null ? null : decimal.Parse(text.GetString()!, CultureInfo.InvariantCulture);
         var gap = example.GetProperty("gap").GetInt32();
         var hours = Hours([.. example.GetProperty("before").EnumerateArray().Select(Value), .. Enumerable.Repeat((decimal?)null, gap)]);
-        FillWater.Of(example.GetProperty("factor").GetString()!, hours, Rule)[^1].Value.ShouldBe(Value(example.GetProperty("value")));
+        FillWater.FillGaps(example.GetProperty("factor").GetString()!, hours, Rule)[^1].Value.ShouldBe(Value(example.GetProperty("value")));
     }
 }

@@ -31,7 +31,7 @@ public class SubstituteAmountsTests
     public void A_run_takes_the_highest_of_the_last_valid_amounts_before_it(int run, int looked)
     {
         var hours = Quarter((1000, run, AmountState.Missing));
-        var found = SubstituteAmounts.Of(hours, Rule);
+        var found = SubstituteAmounts.Calculate(hours, Rule);
         found.Count.ShouldBe(run);
         found.ShouldAllBe(hour => hour.Wanted == looked && hour.Used == looked && hour.RunHours == run);
         found[0].Amount.ShouldBe(hours[(1000 - looked)..1000].Max(hour => hour.Amount));
@@ -41,7 +41,7 @@ public class SubstituteAmountsTests
     public void Below_ninety_percent_captured_2160_amounts_are_looked_at_and_fewer_are_named()
     {
         var hours = Quarter((1000, 400, AmountState.Invalid));
-        var found = SubstituteAmounts.Of(hours, Rule);
+        var found = SubstituteAmounts.Calculate(hours, Rule);
         found[0].Capture.ShouldBe((2208 - 400) / 2208m);
         found[0].Wanted.ShouldBe(2160);
         found[0].Used.ShouldBe(1000);
@@ -51,7 +51,7 @@ public class SubstituteAmountsTests
     [Fact]
     public void Below_the_lowest_band_nothing_is_replaced_by_itself()
     {
-        var found = SubstituteAmounts.Of(Quarter((500, 700, AmountState.Missing)), Rule);
+        var found = SubstituteAmounts.Calculate(Quarter((500, 700, AmountState.Missing)), Rule);
         found.ShouldAllBe(hour => hour.Amount == null && hour.Wanted == null);
         found[0].Because.ShouldContain("主管部门");
     }
@@ -62,7 +62,7 @@ public class SubstituteAmountsTests
         var hours = Quarter((900, 1, AmountState.Calibration), (1000, 5, AmountState.OutOfControl));
         // A high value between calibration and loss of control must not count: the analyser was already drifting.
         hours[950] = new(hours[950].Start, AmountState.Valid, 99m);
-        var lost = SubstituteAmounts.Of(hours, Rule).Where(hour => hour.RunFrom == hours[1000].Start).ToList();
+        var lost = SubstituteAmounts.Calculate(hours, Rule).Where(hour => hour.RunFrom == hours[1000].Start).ToList();
         lost.Count.ShouldBe(5);
         lost[0].LookedBefore.ShouldBe(hours[900].Start);
         lost[0].Amount.ShouldBe(hours[720..900].Max(hour => hour.Amount));
@@ -73,7 +73,7 @@ public class SubstituteAmountsTests
     {
         var hours = Quarter((900, 1, AmountState.Calibration), (1000, 5, AmountState.OutOfControl));
         hours[950] = new(hours[950].Start, AmountState.Valid, 99m);
-        SubstitutedHour Found(params DateTime[] passed) => SubstituteAmounts.Of(hours, Rule, passed).First(hour => hour.Start == hours[1000].Start);
+        SubstitutedHour Found(params DateTime[] passed) => SubstituteAmounts.Calculate(hours, Rule, passed).First(hour => hour.Start == hours[1000].Start);
         var earlier = Found(hours[940].Start.AddMinutes(25));
         (earlier.LookedBefore, earlier.Amount).ShouldBe(
             (hours[940].Start, hours[759..940].Where(hour => hour.Amount is not null).TakeLast(180).Max(hour => hour.Amount))
@@ -90,14 +90,14 @@ public class SubstituteAmountsTests
     public void A_passed_check_bears_on_nothing_but_hours_out_of_control()
     {
         var hours = Quarter((1000, 5, AmountState.Missing));
-        SubstituteAmounts.Of(hours, Rule, [hours[980].Start])[0].LookedBefore.ShouldBe(hours[1000].Start);
+        SubstituteAmounts.Calculate(hours, Rule, [hours[980].Start])[0].LookedBefore.ShouldBe(hours[1000].Start);
     }
 
     [Fact]
     public void Out_of_control_without_a_calibration_is_as_any_other_invalid_run()
     {
         var hours = Quarter((1000, 5, AmountState.OutOfControl));
-        SubstituteAmounts.Of(hours, Rule)[0].LookedBefore.ShouldBe(hours[1000].Start);
+        SubstituteAmounts.Calculate(hours, Rule)[0].LookedBefore.ShouldBe(hours[1000].Start);
     }
 
     [Fact]
@@ -109,7 +109,7 @@ public class SubstituteAmountsTests
             (1021, 10, AmountState.Missing),
             (1031, 4, AmountState.OutOfControl)
         );
-        SubstituteAmounts.Of(hours, Rule).Select(hour => hour.RunHours).Distinct().ShouldBe([20, 10, 4]);
+        SubstituteAmounts.Calculate(hours, Rule).Select(hour => hour.RunHours).Distinct().ShouldBe([20, 10, 4]);
     }
 
     [Fact]
@@ -119,7 +119,7 @@ public class SubstituteAmountsTests
         var end = (int)(new DateTime(2026, 10, 1) - hours[0].Start).TotalHours;
         for (var n = end - 100; n < end + 20; n++)
             hours[n] = new(hours[n].Start, AmountState.Missing);
-        var found = SubstituteAmounts.Of(hours, Rule);
+        var found = SubstituteAmounts.Calculate(hours, Rule);
         found.ShouldAllBe(hour => hour.RunHours == 120);
         found[0].Capture.ShouldBe((720 - 100) / 720m);
         found[^1].Capture.ShouldBeGreaterThan(0.99m);
@@ -143,8 +143,8 @@ public class SubstituteAmountsTests
             states =>
             {
                 var hours = states.Select((state, n) => new AmountHour(First.AddHours(n), state, state == AmountState.Valid ? n * 0.1m : null)).ToList();
-                var found = SubstituteAmounts.Of(hours, Rule);
-                var other = SubstituteAmounts.Of(hours.AsEnumerable().Reverse(), Rule);
+                var found = SubstituteAmounts.Calculate(hours, Rule);
+                var other = SubstituteAmounts.Calculate(hours.AsEnumerable().Reverse(), Rule);
                 return found.SequenceEqual(other)
                     && found
                         .Select(hour => hour.Start)

@@ -21,28 +21,28 @@ public class SupervisionRuleTests
     [InlineData(600, 1799, LinkState.Late)]
     [InlineData(600, 1800, LinkState.Silent)]
     public void A_link_is_silent_after_three_intervals_but_not_before_ten_minutes(int interval, int quiet, LinkState state) =>
-        LinkSilence.At(Now.AddSeconds(-quiet), Now, TimeSpan.FromSeconds(interval), Rule).State.ShouldBe(state);
+        LinkSilence.Assess(Now.AddSeconds(-quiet), Now, TimeSpan.FromSeconds(interval), Rule).State.ShouldBe(state);
 
     [Fact]
     public void A_link_that_never_spoke_is_not_silent_and_a_clock_ahead_is_online()
     {
-        LinkSilence.At(null, Now, TimeSpan.FromSeconds(30), Rule).State.ShouldBe(LinkState.Never);
-        LinkSilence.At(Now.AddMinutes(5), Now, TimeSpan.FromSeconds(30), Rule).State.ShouldBe(LinkState.Online);
+        LinkSilence.Assess(null, Now, TimeSpan.FromSeconds(30), Rule).State.ShouldBe(LinkState.Never);
+        LinkSilence.Assess(Now.AddMinutes(5), Now, TimeSpan.FromSeconds(30), Rule).State.ShouldBe(LinkState.Online);
     }
 
     [Fact]
     public void An_order_follows_two_hours_of_silence()
     {
-        LinkSilence.At(Now.AddMinutes(-119), Now, TimeSpan.FromSeconds(30), Rule).OrderDue.ShouldBeFalse();
-        LinkSilence.At(Now.AddMinutes(-120), Now, TimeSpan.FromSeconds(30), Rule).OrderDue.ShouldBeTrue();
+        LinkSilence.Assess(Now.AddMinutes(-119), Now, TimeSpan.FromSeconds(30), Rule).OrderDue.ShouldBeFalse();
+        LinkSilence.Assess(Now.AddMinutes(-120), Now, TimeSpan.FromSeconds(30), Rule).OrderDue.ShouldBeTrue();
     }
 
     [Fact]
     public void A_day_over_the_limit_goes_to_the_county_and_an_hour_to_the_enterprise()
     {
-        Rule.Answer("day_exceeded")!.Value.Class.Recipient.ShouldBe("county");
-        Rule.Answer("hour_exceeded")!.Value.Class.Recipient.ShouldBe("enterprise");
-        Rule.Answer("hour_warning").ShouldBeNull();
+        Rule.FindTrigger("day_exceeded")!.Value.Class.Recipient.ShouldBe("county");
+        Rule.FindTrigger("hour_exceeded")!.Value.Class.Recipient.ShouldBe("enterprise");
+        Rule.FindTrigger("hour_warning").ShouldBeNull();
     }
 
     [Theory]
@@ -78,9 +78,9 @@ public class SupervisionRuleTests
         var pulls = Law.Book.TriggersOn(Law.Day)!;
         string? Text(string name) => example.TryGetProperty(name, out var text) ? text.GetString() : null;
         var pull =
-            Text("finding") is { } code ? pulls.OfFinding(code)
-            : Text("missed") is { } kind ? pulls.OfMissed(Enum.Parse<InstrumentCheckKind>(kind, ignoreCase: true))
-            : pulls.OfDoubt(Text("doubt")!, Enum.Parse<MarkEffect>(Text("effect")!, ignoreCase: true));
+            Text("finding") is { } code ? pulls.FindForFinding(code)
+            : Text("missed") is { } kind ? pulls.FindForMissedCheck(Enum.Parse<InstrumentCheckKind>(kind, ignoreCase: true))
+            : pulls.FindForDoubt(Text("doubt")!, Enum.Parse<MarkEffect>(Text("effect")!, ignoreCase: true));
         pull?.Trigger.ShouldBe(example.GetProperty("trigger").GetString());
         (pull is null).ShouldBe(example.GetProperty("trigger").ValueKind == JsonValueKind.Null);
     }
@@ -110,7 +110,7 @@ public class SupervisionRuleTests
         Both(Of("furnace-low", VerdictOutcome.Exceeded)).ShouldBe(["day_exceeded", "low_temperature_day"]);
         Both(Of("furnace-low-warning", VerdictOutcome.Warning)).ShouldBe(["day_warning", "low_temperature"]);
         Both(Of("persistent", VerdictOutcome.Exceeded)).ShouldBe(["persistent_violation", "persistent_violation"]);
-        first.Answer("persistent_violation").ShouldBeNull();
+        first.FindTrigger("persistent_violation").ShouldBeNull();
         Both(Of("incinerator-hour", VerdictOutcome.Warning, LimitPeriod.Hour)).ShouldBe(["hour_dispatch", "hour_dispatch"]);
         Both(Of("mark-late", VerdictOutcome.Warning)).ShouldBe([null, null]);
         Both(Of("unmarked", VerdictOutcome.Warning, value: 2)).ShouldBe(["unmarked_gap", null]);

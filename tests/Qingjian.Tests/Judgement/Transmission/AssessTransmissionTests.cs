@@ -30,7 +30,7 @@ public class AssessTransmissionTests
         new(new HourValue("a21026", Law.At(hour)) { Received = false, Marks = marks }, null);
 
     private static TransmissionDay Day(IReadOnlyList<HourArrival> hours, DateTime? pending = null) =>
-        AssessTransmission.Day(
+        AssessTransmission.AssessDay(
             hours,
             hours.Where(hour => hour.FirstAt is null || hour.FirstAt <= Rule.InTimeUntil(hour.Value.Start)),
             "a21026",
@@ -71,7 +71,7 @@ public class AssessTransmissionTests
     [Fact]
     public void Before_the_house_listened_it_is_not_asked_when_values_came()
     {
-        var day = AssessTransmission.Day([Came(0, at: Law.At(0).AddYears(1)), Came(1, 'D', Law.At(0).AddYears(1))], null, "a21026", Law.Day, Rules, Rule);
+        var day = AssessTransmission.AssessDay([Came(0, at: Law.At(0).AddYears(1)), Came(1, 'D', Law.At(0).AddYears(1))], null, "a21026", Law.Day, Rules, Rule);
         day.InTime.ShouldBeNull();
         day.Completed.ShouldBe(new TransmissionCount(24, 2, 1));
         DueCell.Of(day.Letters[0]).ShouldBe(DueCell.Earlier);

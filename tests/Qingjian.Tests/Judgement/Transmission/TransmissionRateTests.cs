@@ -20,7 +20,7 @@ public class TransmissionRateTests
     [Fact]
     public void Stopped_hours_are_not_due_and_a_flag_of_stop_without_confirmation_is_received_and_invalid()
     {
-        var result = TransmissionRate.Of([Came(0), new("w01018", Law.At(1), null, false, Stopped: true), Came(2, valid: false, flag: 'F')], Rule);
+        var result = TransmissionRate.CountHours([Came(0), new("w01018", Law.At(1), null, false, Stopped: true), Came(2, valid: false, flag: 'F')], Rule);
         result.Completed.ShouldBe(new TransmissionCount(2, 2, 1));
         result.TakenOut.ShouldBe(1);
     }
@@ -29,9 +29,9 @@ public class TransmissionRateTests
     public void One_check_hour_a_day_of_an_analyser_is_taken_out_and_the_second_is_not()
     {
         var day = Enumerable.Range(0, 24).Select(hour => hour is 3 or 9 ? Came(hour, valid: false, flag: 'C') : Came(hour)).ToList();
-        TransmissionRate.Of(day, Rule).Completed.ShouldBe(new TransmissionCount(23, 23, 22));
+        TransmissionRate.CountHours(day, Rule).Completed.ShouldBe(new TransmissionCount(23, 23, 22));
         TransmissionRate
-            .Of(day.Select(hour => hour with { Factor = "w00000" }), Rule)
+            .CountHours(day.Select(hour => hour with { Factor = "w00000" }), Rule)
             .Completed.ShouldBe(new TransmissionCount(24, 24, 22), "a flow meter makes no such check");
     }
 
@@ -40,7 +40,7 @@ public class TransmissionRateTests
     {
         DueHour At(int hour, DateTime came) => new("w01018", Law.At(hour), came, true);
         var noon = Law.At(0).AddDays(1).AddHours(13);
-        var result = TransmissionRate.Of(
+        var result = TransmissionRate.CountHours(
             [At(0, noon), At(1, noon.AddMinutes(1)), At(2, Law.At(3).AddDays(10)), At(3, Law.At(4).AddDays(10).AddMinutes(1))],
             Rule
         );
@@ -54,7 +54,7 @@ public class TransmissionRateTests
         var day = new DateOnly(2018, 7, 1);
         DueHour At(int hour, int daysLater) =>
             new("w01018", day.ToDateTime(new TimeOnly(hour, 0)), day.ToDateTime(new TimeOnly(hour, 0)).AddHours(1).AddDays(daysLater), true);
-        var result = TransmissionRate.Of([At(0, 10), At(1, 11)], Law.Book.TransmissionOn(day)!);
+        var result = TransmissionRate.CountHours([At(0, 10), At(1, 11)], Law.Book.TransmissionOn(day)!);
         result.InTime.ShouldBe(new TransmissionCount(2, 1, 1));
         result.Completed.ShouldBe(new TransmissionCount(2, 2, 2));
     }
@@ -71,7 +71,7 @@ public class TransmissionRateTests
     public void Gaps_are_named_with_their_first_hour_and_length()
     {
         var hours = new[] { 0, 3, 4, 5, 9 }.Select(hour => new DueHour("w01018", Law.At(hour), null, false)).Append(Came(6));
-        TransmissionRate.Gaps(hours).ShouldBe([(Law.At(0), 1), (Law.At(3), 3), (Law.At(9), 1)]);
+        TransmissionRate.FindGaps(hours).ShouldBe([(Law.At(0), 1), (Law.At(3), 3), (Law.At(9), 1)]);
     }
 
     [Fact]
@@ -82,9 +82,9 @@ public class TransmissionRateTests
                         new DueHour("a21026", Law.At(0).AddHours(n), (bit & 1) == 1 ? Law.At(0).AddHours(n + 1) : null, (bit & 2) == 2, Stopped: bit == 7)
                 )
                 .ToList();
-            var whole = TransmissionRate.Of(hours, Rule).Completed;
-            var backwards = TransmissionRate.Of(hours.AsEnumerable().Reverse(), Rule).Completed;
-            var parts = hours.GroupBy(hour => hour.Start.Date).Select(day => TransmissionRate.Of(day, Rule).Completed).Aggregate((one, other) => one + other);
+            var whole = TransmissionRate.CountHours(hours, Rule).Completed;
+            var backwards = TransmissionRate.CountHours(hours.AsEnumerable().Reverse(), Rule).Completed;
+            var parts = hours.GroupBy(hour => hour.Start.Date).Select(day => TransmissionRate.CountHours(day, Rule).Completed).Aggregate((one, other) => one + other);
             return whole == backwards
                 && whole == parts
                 && whole.Valid <= whole.Received

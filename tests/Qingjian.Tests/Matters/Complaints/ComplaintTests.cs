@@ -378,7 +378,7 @@ public abstract class ComplaintTests(HostFixture host)
         {
             var fine = example.GetProperty("fine");
             table
-                .Body.Of(
+                .Body.CalculateAmount(
                     Enum.Parse<HelpGrade>(example.Text("grade"), ignoreCase: true),
                     fine.ValueKind == JsonValueKind.Null ? null : new Money(fine.GetDecimal())
                 )

@@ -242,7 +242,7 @@ public abstract class InformantTests(HostFixture host)
         // Senders at other addresses, all at once, share what is left of the day.
         await Budget(address: 2, daily: 5);
         var budget = host.Services.GetRequiredService<PublicUploadBudget>();
-        var claims = await Task.WhenAll(Enumerable.Range(1, 8).Select(last => Task.Run(() => budget.Take(new([192, 0, 2, (byte)last]), 1 << 20, 0, default))));
+        var claims = await Task.WhenAll(Enumerable.Range(1, 8).Select(last => Task.Run(() => budget.TryClaim(new([192, 0, 2, (byte)last]), 1 << 20, 0, default))));
         claims.Count(claim => claim is not null).ShouldBe(3);
 
         await lead.Take($"/api/complaints/{gone.Id}", "decline", new { reason = "不属实" }).Done();
@@ -300,7 +300,7 @@ public abstract class InformantTests(HostFixture host)
             .Where(route => route.Metadata.GetMetadata<AccessRule>() is { Permission: null })
             .ToList();
         // The first has the daily budget; the second reads nothing before it has checked the key in its address; the third keeps nothing.
-        open.Where(route => !BodyLimits.IsSmall(route))
+        open.Where(route => !BodyLimits.HasSmallLimit(route))
             .Select(route => (route.RoutePattern.RawText, UploadRoom.TakesFiles(route)))
             .ShouldBe(
                 [($"{Public}/{{code}}/files", true), ("/api/messages/receipts/{channelId}/{key}", false), ("/api/public/papers/check-file", false)],
@@ -308,7 +308,7 @@ public abstract class InformantTests(HostFixture host)
             );
 
         using var stranger = host.Stranger();
-        var posts = open.FindAll(route => BodyLimits.IsSmall(route) && route.Metadata.GetMetadata<IHttpMethodMetadata>()?.HttpMethods is ["POST"]);
+        var posts = open.FindAll(route => BodyLimits.HasSmallLimit(route) && route.Metadata.GetMetadata<IHttpMethodMetadata>()?.HttpMethods is ["POST"]);
         posts.Count.ShouldBeGreaterThan(10);
         foreach (var route in posts)
         foreach (var chunked in new[] { false, true })

@@ -181,7 +181,7 @@ public sealed class OrderTextTests
         Said(new(one, "某局", seen, [], null, null, order)).ShouldContain("12月17日责令被反映方在12月23日前改正");
         Said(new(one, "某局", null, [], null, null)).ShouldBeEmpty();
 
-        static string Said(ReplyDraft.Known known) =>
+        static string Said(ReplyDraft.RecordedFacts known) =>
             string.Concat(ReplyDraft.Of(known, text => text).Parts.SelectMany(part => part.Pieces).Select(piece => piece.Text));
     }
 }

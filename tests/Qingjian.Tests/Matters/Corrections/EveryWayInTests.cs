@@ -184,12 +184,12 @@ public sealed class EveryWayInTests(SqliteHost host) : IClassFixture<SqliteHost>
         foreach (var kind in host.Services.GetServices<ICorrectionKind>())
             kind.GetType().GetProperty("Rules")!.GetValue(kind).ShouldNotBeNull();
         var entities = host.Services.GetServices<IStateMachine>().Select(stateMachine => stateMachine.GetType().GetGenericArguments()[0]).ToList();
-        entities.SelectMany(FormFields.Of).ShouldBeEmpty();
+        entities.SelectMany(FormFields.ListFields).ShouldBeEmpty();
         entities
             .Select(type => type.Assembly)
             .Distinct()
             .SelectMany(each => each.GetTypes())
-            .SelectMany(FormFields.Of)
+            .SelectMany(FormFields.ListFields)
             .ShouldAllBe(field => field.Asks.Label != "");
     }
 

@@ -253,7 +253,7 @@ public abstract class CrossCheckTests(HostFixture host) : IAsyncLifetime
             Manifests,
             [],
             ["单位", "年度"],
-            [new(OwnCheck.Figure, CrossSign.Above, "30")],
+            [new(OwnCheck.FigureField, CrossSign.Above, "30")],
             Counted: "移出量"
         );
         OwnCheck[] each =
@@ -263,13 +263,13 @@ public abstract class CrossCheckTests(HostFixture host) : IAsyncLifetime
             {
                 Shape = CrossShape.Repeats,
                 Counted = "联单编号",
-                Keep = [new(OwnCheck.Figure, CrossSign.Above, "1")],
+                Keep = [new(OwnCheck.FigureField, CrossSign.Above, "1")],
             },
             heavy with
             {
                 Shape = CrossShape.Peers,
                 By = [],
-                Keep = [new("移出量", CrossSign.Above, "3", OwnCheck.Figure)],
+                Keep = [new("移出量", CrossSign.Above, "3", OwnCheck.FigureField)],
             },
             heavy with
             {
@@ -409,7 +409,7 @@ public sealed class WasteCodeTests
     [InlineData("HW02至HW06", "900-402-06 271-001-02", "900-214-08")]
     public void A_licence_covers_what_its_cell_names(string cell, string covered, string others)
     {
-        var ranges = WasteCodes.Covered(Qingjian.Vocabulary.UserInput.Narrow(cell));
+        var ranges = WasteCodes.ParseCoveredRanges(Qingjian.Vocabulary.UserInput.ToHalfWidth(cell));
         $"{covered} {others}"
             .Split(' ')
             .Where(code => ranges.Exists(range => range.From <= WasteCodes.NumberOf(code) && WasteCodes.NumberOf(code) <= range.To))

@@ -78,7 +78,7 @@ public sealed class AnswerCheckTests
     [InlineData("许可条例第33条规定罚三百万元", 12, "只见于提问")]
     [InlineData("许可条例第33条规定罚2万元", 12, "另见于《排污许可管理条例》第三十七条")]
     public void A_mark_says_why(string answer, int month, string why) =>
-        AnswerCheck.Of(answer, OfLaw with { Day = new(2026, month, 1) }, Texts).Single(each => each.Check?.Found == false).Check!.Says.ShouldContain(why);
+        AnswerCheck.Check(answer, OfLaw with { Day = new(2026, month, 1) }, Texts).Single(each => each.Check?.Found == false).Check!.Says.ShouldContain(why);
 
     [Fact]
     public void Any_jumble_of_numerals_and_signs_comes_back_whole()
@@ -90,14 +90,14 @@ public sealed class AnswerCheckTests
         for (var round = 0; round < 150; round++)
         {
             var text = string.Concat(random.GetItems(parts, 30));
-            string.Concat(AnswerCheck.Of(text, OfFile, Texts).Select(each => each.Text)).ShouldBe(VisibleText.Of(text));
+            string.Concat(AnswerCheck.Check(text, OfFile, Texts).Select(each => each.Text)).ShouldBe(VisibleText.Clean(text));
         }
     }
 
-    private static ShownArticle Shown(int number, string law = "排污许可管理条例") => ArticlesForQuestion.Whole(new(law, number, null, null), Today, Texts)!;
+    private static ShownArticle Shown(int number, string law = "排污许可管理条例") => ArticlesForQuestion.FindWholeArticle(new(law, number, null, null), Today, Texts)!;
 
     private static string Marked(string answer, AnswerSources sources) =>
         string.Concat(
-            AnswerCheck.Of(string.Concat(answer.Split('«', '»')), sources, Texts).Select(each => each.Check?.Found == false ? $"«{each.Text}»" : each.Text)
+            AnswerCheck.Check(string.Concat(answer.Split('«', '»')), sources, Texts).Select(each => each.Check?.Found == false ? $"«{each.Text}»" : each.Text)
         );
 }

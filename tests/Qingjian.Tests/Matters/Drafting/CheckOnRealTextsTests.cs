@@ -57,7 +57,7 @@ public sealed partial class CheckOnRealTextsTests(ITestOutputHelper output)
     {
         var missed = Questions
             .Where(each =>
-                !Citation.Read(each.Articles)!.Select(place => ArticlesForQuestion.Whole(place, Today, Texts.Value)).Intersect(Found(each.Question)).Any()
+                !Citation.Parse(each.Articles)!.Select(place => ArticlesForQuestion.FindWholeArticle(place, Today, Texts.Value)).Intersect(Found(each.Question)).Any()
             )
             .ToList();
         output.WriteLine(
@@ -74,7 +74,7 @@ public sealed partial class CheckOnRealTextsTests(ITestOutputHelper output)
         Measure(
             from law in Texts.Value.All
             from article in law.Articles
-            from paragraph in StatuteParagraph.Of(article).Index()
+            from paragraph in StatuteParagraph.SplitArticle(article).Index()
             where Figure.IsMatch(paragraph.Item.Lead)
             let words = Figure.Replace(paragraph.Item.Lead, figure => ChineseNumber.Read(figure.Value)?.ToString("0") ?? figure.Value)
             select (
@@ -106,17 +106,17 @@ public sealed partial class CheckOnRealTextsTests(ITestOutputHelper output)
         var (texts, items, wrong, seeded, caught) = (0, 0, 0, 0, 0);
         foreach (var (written, sources, names) in answers)
         {
-            var text = VisibleText.Of(written);
-            var pieces = AnswerCheck.Of(text, sources, Texts.Value);
+            var text = VisibleText.Clean(written);
+            var pieces = AnswerCheck.Check(text, sources, Texts.Value);
             var marks = pieces.FindAll(each => each.Check?.Found == false);
             (texts, items, wrong) = (texts + 1, items + pieces.Count(each => each.Check is not null), wrong + marks.Count);
             marks.ForEach(each => output.WriteLine($"false mark: {each.Text} {each.Check!.Says}"));
             var digits = FirstDigit.Matches(text).Select(digit => (At: digit.Index, By: (char)('1' + ((digit.Value[0] - '0') % 9))));
-            var letters = names.Where(name => name.Length > 2).Select(name => (At: text.IndexOf(VisibleText.Of(name), StringComparison.Ordinal) + 1, By: '鑫'));
+            var letters = names.Where(name => name.Length > 2).Select(name => (At: text.IndexOf(VisibleText.Clean(name), StringComparison.Ordinal) + 1, By: '鑫'));
             foreach (var (at, by) in digits.Concat(letters).Where(each => !IsMarked(pieces, each.At)))
             {
                 var altered = $"{text[..at]}{by}{text[(at + 1)..]}";
-                var after = AnswerCheck.Of(altered, sources, Texts.Value);
+                var after = AnswerCheck.Check(altered, sources, Texts.Value);
                 seeded++;
                 // Another 款 that exists is caught by the amounts that it lacks.
                 if (after.Count(each => each.Check?.Found == false) > marks.Count)

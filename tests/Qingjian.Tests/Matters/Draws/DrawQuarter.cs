@@ -73,7 +73,7 @@ internal sealed class DrawQuarter(HostFixture host)
                     {
                         Id = NewId.Make(),
                         Name = n == 0 ? "二龙山水库水源地" : $"抽查{n}厂",
-                        Kind = n == 0 ? "water-source" : Enterprise.Ordinary,
+                        Kind = n == 0 ? "water-source" : Enterprise.OrdinaryKind,
                         Division = "611002",
                         Industry = n == 0 ? "" : "2110",
                         Address = $"工业路{n}号",

@@ -118,7 +118,7 @@ public sealed class DrawQuarterTests(SqliteHost host) : IClassFixture<SqliteHost
         }
 
         static async Task<int> LeftOut(HttpClient who) =>
-            (await who.Read("/api/draws/proposal")).Each("leftOut", "reason").Count(why => why == RecordWriters.Lacking);
+            (await who.Read("/api/draws/proposal")).Each("leftOut", "reason").Count(why => why == RecordWriters.NoPostMessage);
     }
 
     private static object Wish(string valueOn, string[] labels, int percent) =>

@@ -20,7 +20,7 @@ public sealed class DrawScheduleTests
     [InlineData("early late", "", "")]
     [InlineData("free", "gone", "free")]
     public void A_substitute_shares_a_day_with_his_partner(string reserve, string staying, string coming) =>
-        (Schedule([], "").StepIn(People(reserve), People(staying), "firm", "611002") ?? []).ShouldBe(People(coming));
+        (Schedule([], "").FindSubstitutes(People(reserve), People(staying), "firm", "611002") ?? []).ShouldBe(People(coming));
 
     [Theory]
     [InlineData("late partner", "late partner free", nameof(DrawRemedy.Inspector))]
@@ -48,7 +48,7 @@ public sealed class DrawScheduleTests
             DrawnCrew = People(crew),
             Crew = [.. People(crew).Select(person => new CrewMember(person, person, "", ""))],
         };
-        Schedule([task], listed).Causes().ShouldHaveSingleItem().Remedy.ToString().ShouldBe(remedy);
+        Schedule([task], listed).ListCauses().ShouldHaveSingleItem().Remedy.ToString().ShouldBe(remedy);
     }
 
     private static string[] People(string names) => names.Split(' ', StringSplitOptions.RemoveEmptyEntries);

@@ -209,7 +209,7 @@ public sealed class DrawRatioTests
                 share.TryGetProperty("quarter_percent", out var percent) ? percent.GetDecimal() : null,
                 share.TryGetProperty("per_inspector_year", out var each) ? each.GetInt32() : null
             )
-                .Least(example.GetProperty("objects").GetInt32(), example.GetProperty("inspectors").GetInt32())
+                .MinimumToDraw(example.GetProperty("objects").GetInt32(), example.GetProperty("inspectors").GetInt32())
                 .ShouldBe(example.GetProperty("least").GetInt32(), example.ToString());
         }
     }

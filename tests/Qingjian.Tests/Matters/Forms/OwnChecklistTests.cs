@@ -41,7 +41,7 @@ public abstract class OwnChecklistTests(HostFixture host)
 
     private Task<string?> Holding(string industry, string division, int dayOfDecember) =>
         host.InScope(async services =>
-            (await services.GetRequiredService<ChecklistsInForce>().For(industry, division, new(2026, 12, dayOfDecember), default))?.Form.Version
+            (await services.GetRequiredService<ChecklistsInForce>().FindChecklist(industry, division, new(2026, 12, dayOfDecember), default))?.Form.Version
         );
 
     [Fact]

@@ -53,7 +53,7 @@ public sealed class XlsFormTests(SqliteHost host) : IClassFixture<SqliteHost>
         foreach (var form in forms)
         {
             form.Items.Count.ShouldBeInRange(20, 35);
-            form.Industries.ShouldAllBe(code => Codes.Industry(code) != null && Law.Book.ChecklistFor(code, Day)!.Value.Form == form);
+            form.Industries.ShouldAllBe(code => Codes.FindIndustryName(code) != null && Law.Book.ChecklistFor(code, Day)!.Value.Form == form);
             form.Items.ShouldContain(question => question.Factor != null);
         }
         foreach (var question in forms.SelectMany(form => form.Items))
@@ -67,10 +67,10 @@ public sealed class XlsFormTests(SqliteHost host) : IClassFixture<SqliteHost>
             );
             question.How.ShouldNotBeEmpty(question.Id);
             (question.SameAs ?? []).ShouldBeSubsetOf(asked);
-            question.ViolationCodes.ShouldAllBe(code => Codes.Cause(code) != null);
+            question.ViolationCodes.ShouldAllBe(code => Codes.FindCauseName(code) != null);
         }
-        var banks = host.Services.GetRequiredService<QuestionBanks>().On(Day);
-        banks.SelectMany(bank => bank.ViolationCodes).ShouldAllBe(code => Codes.Cause(code) != null);
+        var banks = host.Services.GetRequiredService<QuestionBanks>().ListInForce(Day);
+        banks.SelectMany(bank => bank.ViolationCodes).ShouldAllBe(code => Codes.FindCauseName(code) != null);
         forms.SelectMany(form => form.Items).SelectMany(each => each.ViolationCodes).Except(banks.SelectMany(bank => bank.ViolationCodes)).ShouldBeEmpty();
     }
 
@@ -84,7 +84,7 @@ public sealed class XlsFormTests(SqliteHost host) : IClassFixture<SqliteHost>
     {
         var form = Read(Workbook.Of($"type|name|label|facts\nselect_one yn|a|是否正常|{cell}")).Form;
         form.Items[0].Facts.ShouldBe([new FormFact(label, sentence)]);
-        string.Concat(ChecklistFlaws.Of(form, Codes).Select(each => each.Message)).ShouldMatch(flaw ?? "^$");
+        string.Concat(ChecklistFlaws.ListAll(form, Codes).Select(each => each.Message)).ShouldMatch(flaw ?? "^$");
     }
 
     [Fact]
@@ -149,7 +149,7 @@ public sealed class XlsFormTests(SqliteHost host) : IClassFixture<SqliteHost>
         form.Items.Select(each => each.AnswerType).ShouldBe([AnswerType.YesNoNa, AnswerType.Several, AnswerType.Number, AnswerType.Position, AnswerType.Text]);
         form.Items[1].Choices.ShouldBe(["废水", "废气", "固体废物"]);
         (form.Items[2].Range, form.Items[4].Default).ShouldBe((new FormRange(0, 14, false), "无"));
-        ChecklistFlaws.Of(form, Codes).Select(flaw => flaw.Message.Split('，')[0]).ShouldBe(["请填写清单名称", "请填写版本号", "请选择适用行业"]);
+        ChecklistFlaws.ListAll(form, Codes).Select(flaw => flaw.Message.Split('，')[0]).ShouldBe(["请填写清单名称", "请填写版本号", "请选择适用行业"]);
     }
 
     // Each form is given answers, and must ask these questions, with a ! behind those whose answer it does not take.
@@ -170,10 +170,10 @@ public sealed class XlsFormTests(SqliteHost host) : IClassFixture<SqliteHost>
         var read = Read(Workbook.Of($"type|name|label|bind::relevant|constraint\n{rows}", choices, settings: null));
         read.Remarks.ShouldAllBe(remark => !remark.Contains("没有导入"));
         var form = read.Form with { Id = "f", Title = "清单", Version = "1", Industries = ["3031"] };
-        ChecklistFlaws.Of(form, Codes).ShouldBeEmpty();
+        ChecklistFlaws.ListAll(form, Codes).ShouldBeEmpty();
         var answers = given.Split(';').Select(each => new FormAnswer(each.Split('=')[0], each.Split('=')[1], "所见")).ToList();
-        var faulty = form.Faults(answers, new HashSet<string>()).Select(fault => fault.ItemId).ToList();
-        string.Join(' ', form.Asked(answers).Select(each => each.Question.Id + (faulty.Contains(each.Question.Id) ? "!" : ""))).ShouldBe(expected);
+        var faulty = form.ListFaults(answers, new HashSet<string>()).Select(fault => fault.ItemId).ToList();
+        string.Join(' ', form.ListAsked(answers).Select(each => each.Question.Id + (faulty.Contains(each.Question.Id) ? "!" : ""))).ShouldBe(expected);
         JsonSerializer.Serialize(Read(XlsFormWriter.Write(form)).Form).ShouldBe(JsonSerializer.Serialize(form));
     }
 
@@ -231,7 +231,7 @@ public sealed class XlsFormTests(SqliteHost host) : IClassFixture<SqliteHost>
         var read = Read(
             Workbook.Of($"type|name|label|relevant|required\nselect_one yn|a|甲\ncalculate|sum\nselect_one towns|town|镇\ntext|b|乙|{condition}|yes")
         );
-        var question = read.Form.Asked([])[^1].Question;
+        var question = read.Form.ListAsked([])[^1].Question;
         (question.Id, question.Key).ShouldBe(("b", false));
         read.Remarks.ShouldContain(remark => remark.StartsWith("survey表 第5行 D列（relevant）", StringComparison.Ordinal) && remark.Contains(condition));
     }

@@ -12,7 +12,7 @@ public sealed class CatalogueAgainstTextsTests
 {
     private static readonly DateOnly Today = new(2026, 12, 1);
     private static readonly Lazy<Statutes> AllTexts = new(() => new(LawFiles.Shipped.Concat(LawFiles.Whole)));
-    private static readonly Lazy<CatalogueCheck> Checked = new(() => CatalogueCheck.Of(AllTexts.Value, Law.Book.Causes(Today), Today));
+    private static readonly Lazy<CatalogueCheck> Checked = new(() => CatalogueCheck.CheckCatalogue(AllTexts.Value, Law.Book.Causes(Today), Today));
 
     [FactWithShared(LawFiles.Folder)]
     public void Every_citation_and_amount_of_the_catalogue_stands_in_the_whole_texts()
@@ -41,7 +41,7 @@ public sealed class CatalogueAgainstTextsTests
     [Fact]
     public void The_shipped_excerpts_contradict_nothing_and_what_they_lack_is_named()
     {
-        var check = CatalogueCheck.Of(new(LawFiles.Shipped), Law.Book.Causes(Today), Today);
+        var check = CatalogueCheck.CheckCatalogue(new(LawFiles.Shipped), Law.Book.Causes(Today), Today);
         check.Differences.ShouldBeEmpty();
         check.Missing[0].Title.ShouldBe("中华人民共和国生态环境法典");
         check.Missing.ShouldNotContain(law => law.Name == "排污许可管理条例");
@@ -78,7 +78,7 @@ public sealed class CatalogueAgainstTextsTests
     [Fact]
     public void Amounts_are_read_as_old_and_new_laws_write_them() =>
         WrittenAmount
-            .In("百分之一以上百分之五以下；1％以上5％以下；1至3倍；百分之零点五；千分之二；２０，０００元；二万以上二十万元以下")
+            .FindAll("百分之一以上百分之五以下；1％以上5％以下；1至3倍；百分之零点五；千分之二；２０，０００元；二万以上二十万元以下")
             .ShouldBe([
                 new('%', 1, 5),
                 new('%', 1, 5),
@@ -93,7 +93,7 @@ public sealed class CatalogueAgainstTextsTests
     public void An_act_is_given_the_wording_of_its_day()
     {
         var statutes = new Statutes([Text(new(2020, 1, 1), true, "旧的。")]);
-        statutes.Take([Text(new(2024, 1, 1), true, "新的：", "（一）甲；", "（二）乙；", "（三）丙。") with { InForceUntil = new(2025, 12, 31) }]);
+        statutes.SetLoadedTexts([Text(new(2024, 1, 1), true, "新的：", "（一）甲；", "（二）乙；", "（三）丙。") with { InForceUntil = new(2025, 12, 31) }]);
         string? Words(int year, int? item = null) => statutes.Read(new("某条例", 1, null, item), new(year, 12, 31))?.Words;
         (Words(2019), Words(2023), Words(2024, 2), Words(2026)).ShouldBe((null, "旧的。", "新的：……（二）乙；……", null));
     }

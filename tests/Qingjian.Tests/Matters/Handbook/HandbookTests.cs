@@ -56,7 +56,7 @@ public sealed class HandbookTests(SqliteHost host) : IClassFixture<SqliteHost>
         using var shared = JsonDocument.Parse(File.ReadAllBytes(Path.Combine(HostFixture.Repository, "web/src/field/law/reckon.examples.json")));
         foreach (var example in shared.RootElement.GetProperty("conversions").EnumerateArray())
             Conversion
-                .Round(Conversion.ByReferenceOxygen(Number(example, "measured"), Number(example, "oxygen"), Number(example, "reference")), 4)
+                .Round(Conversion.ToReferenceOxygen(Number(example, "measured"), Number(example, "oxygen"), Number(example, "reference")), 4)
                 .ShouldBe(Number(example, "converted"));
         foreach (var example in shared.RootElement.GetProperty("workdays").EnumerateArray())
             Law.Book.Calendar.WorkdaysAfter(Day(example, "from"), example.GetProperty("count").GetInt32()).Day.ShouldBe(Day(example, "day"));

@@ -11,7 +11,7 @@ using Xunit;
 
 namespace Qingjian.Tests.Matters.Handbook;
 
-[Drives(typeof(BringStatute), typeof(ConfirmStatute), typeof(DescribeStatute), typeof(MendArticles), typeof(CorrectStatute), typeof(WithdrawStatute))]
+[Drives(typeof(ImportStatute), typeof(ConfirmStatute), typeof(DescribeStatute), typeof(MendArticles), typeof(CorrectStatute), typeof(WithdrawStatute))]
 public abstract class LoadingStatutesTests(HostFixture host)
 {
     private const string City = "611000";
@@ -53,7 +53,7 @@ public abstract class LoadingStatutesTests(HostFixture host)
         // A program that starts now has it too.
         var fresh = new Statutes([]);
         using var loaded = new LoadedStatutes(host.Services.GetRequiredService<MainDatabase>(), fresh, host.Services.GetRequiredService<ClusterNotifications>());
-        await loaded.Take(default);
+        await loaded.Reload(default);
         fresh.Versions("某省河道保护条例").Single().Articles.Select(each => each.Number!.Value).ShouldBe(AllThree);
 
         var copy = $"/api/statute-texts/{(await first.Take(path, "correct", new { reason = "已经废止" }).Done()).Id()}";

@@ -33,9 +33,9 @@ public sealed class StatuteReadingTests
         {
             var head = StatuteHead.Of(ArticleSplitter.Split(LawFiles.Lines(law)), "下载.docx");
             if (
-                StatuteNames.Of(head.Title) != law.Id
+                StatuteNames.ToShortName(head.Title) != law.Id
                 || StatuteNames.TitleOf(law.Id) != law.Title
-                || (head.FirstDay([]).Day ?? law.InForceFrom) != law.InForceFrom
+                || (head.InferFirstDay([]).Day ?? law.InForceFrom) != law.InForceFrom
             )
                 wrong.Add($"{law.Id}: {head}");
         }
@@ -53,8 +53,8 @@ public sealed class StatuteReadingTests
         );
         var head = StatuteHead.Of(read, "a.txt");
         (head.Title, head.Issuer).ShouldBe(("中华人民共和国某某防治法", "全国人民代表大会常务委员会"));
-        head.FirstDay([]).Day.ShouldBeNull();
-        head.FirstDay([new(2008, 6, 1), new(2018, 1, 1)]).Day.ShouldBe(new DateOnly(2018, 1, 1));
+        head.InferFirstDay([]).Day.ShouldBeNull();
+        head.InferFirstDay([new(2008, 6, 1), new(2018, 1, 1)]).Day.ShouldBe(new DateOnly(2018, 1, 1));
     }
 
     [Fact]
@@ -176,7 +176,7 @@ public sealed class StatuteReadingTests
         // One copy has a paragraph that ends in a comma, which is rightly joined to the next.
         static string Whole(StatuteArticle article) =>
             StatuteNames
-                .Narrow($"{article.Heading}/{article.Number}/{article.Label}/{string.Join('|', article.Paragraphs)}")
+                .ToHalfWidth($"{article.Heading}/{article.Number}/{article.Label}/{string.Join('|', article.Paragraphs)}")
                 .Replace(" ", "", StringComparison.Ordinal)
                 .Replace(",|", ",", StringComparison.Ordinal);
     }

@@ -8,7 +8,7 @@ using Xunit;
 
 namespace Qingjian.Tests.Matters.Help;
 
-[Drives(typeof(AskForHelp), typeof(AnswerHelp), typeof(AgreeOnDay), typeof(HoldHelp), typeof(MakeAudit), typeof(MendProblem))]
+[Drives(typeof(AskForHelp), typeof(AnswerHelp), typeof(AgreeOnDay), typeof(RecordHelpVisit), typeof(MakeAudit), typeof(MendProblem))]
 public abstract class HelpTests(HostFixture host)
 {
     [Fact]

@@ -149,7 +149,7 @@ public abstract partial class NotebookTests(HostFixture host)
                 ignoreOrder: true
             );
 
-        while (await host.Services.GetRequiredService<Sequencer>().Round(default)) { }
+        while (await host.Services.GetRequiredService<Sequencer>().RunRound(default)) { }
         var receipt = (await first.Submit()).GetProperty("receipt");
         (await first.Submit()).GetProperty("receipt").ToString().ShouldBe(receipt.ToString());
         var (index, at) = (receipt.GetProperty("logIndex").GetInt64(), receipt.GetProperty("at").GetDateTimeOffset().ToUnixTimeMilliseconds());

@@ -72,6 +72,6 @@ public abstract partial class PermitTests
         now.ShouldContain(question => question.Question.Contains("TA003"));
         now.Where(question => question.Key).Select(question => question.Id).ShouldBe(["permit-1", "permit-2", "permit-3"]);
         now.ShouldAllBe(question => question.Key != question.EvidenceOnNo);
-        now.ShouldAllBe(question => question.Says == null && !question.Flaws().Any());
+        now.ShouldAllBe(question => question.Says == null && !question.ListFlaws().Any());
     }
 }

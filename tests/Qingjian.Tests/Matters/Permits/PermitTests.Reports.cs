@@ -185,7 +185,7 @@ public abstract partial class PermitTests
     [Fact]
     public void Some_grams_in_a_report_are_not_quoted_as_nought() =>
         new ComparedAmount("DW001", "w20121", "总镍", 0.00002m, 0.02m, 0, 100) { Match = AmountMatch.Understated }
-            .InWords()
+            .Describe()
             .ShouldContain("报告0.00002吨");
 
     [Theory]
@@ -251,8 +251,8 @@ public abstract partial class PermitTests
                         Factor = factor,
                         Hours = "",
                         Valid = valid,
-                        Measured = DayAmount.Scaled(kilograms),
-                        Substituted = DayAmount.Scaled(substituted),
+                        Measured = DayAmount.ToScaled(kilograms),
+                        Substituted = DayAmount.ToScaled(substituted),
                         Because = "",
                         Why = "日结",
                     })

@@ -58,7 +58,7 @@ public sealed class CoverageTests
     public void The_start_is_read_from_the_file_or_its_name(string name, int? within, int? start, string? from)
     {
         var facts = MediaFacts.None with { Length = TimeSpan.FromMinutes(10), MadeAt = within is { } minute ? Nine.AddMinutes(minute) : null };
-        var read = RecorderWords.StartOf(facts, name, Nine, Nine.AddMinutes(100));
+        var read = RecorderWords.InferStart(facts, name, Nine, Nine.AddMinutes(100));
         ((int?)(read?.At - Nine)?.TotalMinutes, read?.From.ToString()).ShouldBe((start, from));
     }
 

@@ -19,7 +19,7 @@ namespace Qingjian.Tests.Matters.Samples;
 [Drives(typeof(HandOverSample), typeof(HandOverFromPhone), typeof(ReceiveSample), typeof(ReportSample), typeof(TellSampleResult))]
 public abstract class FieldSampleTests(HostFixture host)
 {
-    private readonly string bottle = BottleCode.Of(NewId.Make()[^10..]);
+    private readonly string bottle = BottleCode.Normalise(NewId.Make()[^10..]);
 
     private DateTimeOffset Now => host.Clock.GetUtcNow();
 
@@ -62,7 +62,7 @@ public abstract class FieldSampleTests(HostFixture host)
         (corrected.GetProperty("state").GetString(), corrected.GetProperty("reports").GetArrayLength()).ShouldBe(("reported", 2));
 
         var sequencer = host.Services.GetRequiredService<Sequencer>();
-        while (await sequencer.Round(default)) { }
+        while (await sequencer.RunRound(default)) { }
         var zip = await lead.GetByteArrayAsync($"/api/evidence/inspection/{record}/bundle");
         var verdict = new VerificationReport();
         BundleVerification.Run(new MemoryStream(zip), [], verdict);

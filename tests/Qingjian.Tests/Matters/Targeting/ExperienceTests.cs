@@ -31,9 +31,9 @@ public sealed class ExperienceTests
     public void Own_history_and_a_hit_that_has_paid_add_up()
     {
         // Its own: (0.35 + 1) / 6 = 0.225.
-        Known.Of("甲", "30", [], default).Chance.Value.ShouldBe(22.5m);
+        Known.EstimateChance("甲", "30", [], default).Chance.Value.ShouldBe(22.5m);
         // The model: (4 × (0.075 + 0.925 × 0.4) + 4) / (4 + 4.8) = 0.6568. Together 1 − 0.775 × 0.3432 / 0.925.
-        var (chance, reasons) = Known.Of("甲", "30", [Grave], default);
+        var (chance, reasons) = Known.EstimateChance("甲", "30", [Grave], default);
         chance.Value.ShouldBe(71.2m);
         reasons[0].Say.ShouldBe("命中“多因子同步”，估计查实率66%（参考了折合4.8次的核查结论）");
         // Variances 0.0249 and 0.0269 give 0.0202 for the product: as much as 9.1 visits.
@@ -42,8 +42,8 @@ public sealed class ExperienceTests
 
     [Fact]
     public void A_hit_of_a_model_that_finds_no_more_than_routine_adds_nothing() =>
-        Known.Of("乙", "30", [Idle], default).Chance.ShouldBe(Known.Of("乙", "30", [], default).Chance);
+        Known.EstimateChance("乙", "30", [Idle], default).Chance.ShouldBe(Known.EstimateChance("乙", "30", [], default).Chance);
 
     [Fact]
-    public void The_band_is_that_of_Wilson() => Rule.Banded(0.3, 20).ShouldBe(new(30, 16.4m, 48.4m));
+    public void The_band_is_that_of_Wilson() => Rule.WithInterval(0.3, 20).ShouldBe(new(30, 16.4m, 48.4m));
 }

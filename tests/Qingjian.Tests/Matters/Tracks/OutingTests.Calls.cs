@@ -37,7 +37,7 @@ public abstract partial class OutingTests
         (await Health()).Single().State.ShouldBe(HealthLevel.Faulty);
         (await admin.Read("/api/settings/media")).Text("advice").ShouldContain("没有安装 MediaMTX");
 
-        Task<IReadOnlyList<HealthPart>> Health() => host.InScope(scope => scope.GetRequiredService<MediaHealth>().Look(default));
+        Task<IReadOnlyList<HealthPart>> Health() => host.InScope(scope => scope.GetRequiredService<MediaHealth>().CheckHealth(default));
     }
 
     [Fact]

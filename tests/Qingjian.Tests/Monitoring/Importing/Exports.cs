@@ -82,7 +82,7 @@ internal sealed record Exports(SupervisionScene Scene, HttpClient Engineer) : ID
         var source = await Scene.Host.InScope(services =>
             services
                 .GetRequiredService<Qingjian.Monitoring.Ingestion.Gateway.ImportedHistory.ImportedReadings>()
-                .Of(Scene.OutletId, Enum.Parse<Qingjian.Monitoring.Contract.PeriodKind>(kind), At(from), At(to), default)
+                .LoadReadings(Scene.OutletId, Enum.Parse<Qingjian.Monitoring.Contract.PeriodKind>(kind), At(from), At(to), default)
         );
         return source.ConvertAll(row =>
             $"{row.Time:dd HH:mm} "

@@ -152,7 +152,7 @@ public abstract class JudgeImportsTests(HostFixture host)
     {
         using var exports = await Exports.Of(SupervisionScene.Kiln(host));
         await exports.Import("时间,氯化氢,氧量\n2026-11-17 01:00,900,10\n", given: exports.Outlet("DA001"));
-        var open = await host.InScope(all => all.GetRequiredService<FindUnjudged>().Of([exports.Scene.OutletId], default));
+        var open = await host.InScope(all => all.GetRequiredService<FindUnjudged>().ListSubjects([exports.Scene.OutletId], default));
         open.Single().Factors.Select(each => each.Row.Code).ShouldBe(["a21024"]);
     }
 

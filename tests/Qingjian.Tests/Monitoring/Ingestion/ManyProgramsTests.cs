@@ -50,7 +50,7 @@ public sealed class ManyProgramsTests : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        MasterKey.Make(Key);
+        MasterKey.Create(Key);
         database = (await PreparedInstallation.Copy(StorageKind.Postgres, folder))!;
     }
 
@@ -94,7 +94,7 @@ public sealed class ManyProgramsTests : IAsyncLifetime
         List<SupervisionScene> plants = [];
         while (
             !new[] { one, two }.All(each =>
-                each.Get<OwnLanes>().Mine is var mine && plants.Exists(p => mine.Carry(p.Mn)) && plants.Exists(p => mine.Carry(p.OutletId))
+                each.Get<OwnLanes>().Mine is var mine && plants.Exists(p => mine.ContainsKey(p.Mn)) && plants.Exists(p => mine.ContainsKey(p.OutletId))
             )
         )
             plants.Add(await SupervisionScene.Kiln(web));
@@ -215,7 +215,7 @@ public sealed class ManyProgramsTests : IAsyncLifetime
             .GetInt32()
             .ShouldBe(1);
         var now = gateway.Clock.GetUtcNow();
-        await Until(() => gateway.Get<IReadings>().Latest(mn, PeriodKind.Realtime, now.AddHours(-1), now) is not null);
+        await Until(() => gateway.Get<IReadings>().FindLatest(mn, PeriodKind.Realtime, now.AddHours(-1), now) is not null);
     }
 
     private static Task<bool> WhoLostHisTurnWritesNothing(Member worker) =>
@@ -251,7 +251,7 @@ public sealed class ManyProgramsTests : IAsyncLifetime
     {
         Task<int> Verdicts() => at.InScope(all => all.GetRequiredService<MonitoringDb>().Verdicts.CountAsync(verdict => verdict.Factor == "a34013"));
         await Until(async () => await Verdicts() >= hours);
-        (await Verdicts(), at.Get<IReadings>().Changes(0, 1000).Count).ShouldBe((hours, hours));
+        (await Verdicts(), at.Get<IReadings>().ListChanges(0, 1000).Count).ShouldBe((hours, hours));
     }
 
     private static async Task Run(Member at, string sql)

@@ -114,16 +114,16 @@ public sealed class ManyWritersTests
             for (var n = 0; n < 30; n++)
             {
                 packer.Begin();
-                packer.Cell(new("a21026", 'N', true, default, [new("Avg", n, null)], default, false));
+                packer.AddCell(new("a21026", 'N', true, default, [new("Avg", n, null)], default, false));
                 one.Write([new("A", PeriodKind.Hour, Nov22 / 1000, packer.End(new(new RawId(n), Nov22, n), false))], n + 1, Nov22);
             }
-            return one.Revisions("A", PeriodKind.Hour, Nov22 / 1000);
+            return one.ReadRevisions("A", PeriodKind.Hour, Nov22 / 1000);
         });
         while (!correcting.IsCompleted)
             two.Archive((Nov22 + 40 * Day) / 1000, default);
         (await correcting)
             .Concat(two.Read("A", PeriodKind.Hour, 0, Nov22))
-            .Select(hour => (int)hour.Cells()[0].Values[0].Number!)
+            .Select(hour => (int)hour.UnpackCells()[0].Values[0].Number!)
             .ShouldBe(Enumerable.Range(0, 30));
     }
 
@@ -154,7 +154,7 @@ public sealed class ManyWritersTests
         Ask(database, "ALTER SYSTEM SET synchronous_standby_names = 'absent'");
         Ask(database, "SELECT pg_reload_conf()");
         // The server takes a moment to begin waiting.
-        while (await Cancelled(() => one.Prove(0)) is null) { }
+        while (await Cancelled(() => one.ProveWritable(0)) is null) { }
 
         (await Cancelled(() => one.Commit(Batch(("A", Nov22 + 1))))).ShouldBeOfType<StoreException>();
         Ask(database, "SELECT count(*) FROM monitoring.raw_packet").ShouldBe(2L);
@@ -181,7 +181,7 @@ public sealed class ManyWritersTests
     public void Lanes_go_on_from_the_one_cursor_and_back_and_a_worker_who_wakes_writes_nothing()
     {
         using var database = House(PostgresServer.NewDatabase());
-        var lane = Lanes.From([Lanes.Of("A")]);
+        var lane = Lanes.From([Lanes.LaneOf("A")]);
         var rest = new Lanes(Lanes.All.Bits & ~lane.Bits);
         using (var alone = new PostgresReadingStore(database.Postgres))
             alone.Write([], 7, Nov22);
@@ -190,26 +190,26 @@ public sealed class ManyWritersTests
                 other = new(database.Postgres, database)
         )
         {
-            var before = sleeper.PlacesOf(lane);
+            var before = sleeper.GetLanePlaces(lane);
             before.Least.ShouldBe(7);
             other.Write([Hour("A")], before, 10, Nov22);
             Should.Throw<StoreException>(() => sleeper.Write([Hour("A")], before, 10, Nov22));
-            sleeper.Write([], sleeper.PlacesOf(rest), 8, Nov22);
-            sleeper.Changes(0, 9).ShouldHaveSingleItem().Mn.ShouldBe("A");
-            sleeper.ReadAll(PeriodKind.Hour, 0, long.MaxValue).ShouldHaveSingleItem().Cells().ShouldHaveSingleItem().Code.ShouldBe("a21026");
+            sleeper.Write([], sleeper.GetLanePlaces(rest), 8, Nov22);
+            sleeper.ReadChanges(0, 9).ShouldHaveSingleItem().Mn.ShouldBe("A");
+            sleeper.ReadAll(PeriodKind.Hour, 0, long.MaxValue).ShouldHaveSingleItem().UnpackCells().ShouldHaveSingleItem().Code.ShouldBe("a21026");
         }
         SpinWait.SpinUntil(() =>
             Ask(database, "SELECT count(*) FROM pg_stat_activity WHERE application_name = 'qingjian readings' AND datname = current_database()") is 0L
         );
         using var again = new PostgresReadingStore(database.Postgres);
-        (again.Cursor, again.PlacesOf(Lanes.All).Lack("A", 10), again.PlacesOf(Lanes.All).Behind(9)).ShouldBe((8, false, rest));
+        (again.Cursor, again.GetLanePlaces(Lanes.All).NeedsWork("A", 10), again.GetLanePlaces(Lanes.All).LanesBehind(9)).ShouldBe((8, false, rest));
 
         static IncomingReading Hour(string mn)
         {
             var packer = new PartPacker();
             packer.Begin();
-            packer.Factor("a21026"u8);
-            packer.Value("Avg"u8, "1"u8);
+            packer.OpenFactor("a21026"u8);
+            packer.AddValue("Avg"u8, "1"u8);
             return new(mn, PeriodKind.Hour, Nov22 / 1000, packer.End(new Origin(new RawId(9, 0), Nov22, Nov22), late: false));
         }
     }

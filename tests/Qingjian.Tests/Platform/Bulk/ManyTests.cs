@@ -85,9 +85,9 @@ public abstract class ManyTests(HostFixture host)
         (answer.Each("refused", "code").Single(), Ids(answer, "done").Single()).ShouldBe(("changed-by-other", tasks[1]));
         (await Take(lead, "task", "urge", tasks, check, new { reason = "请办" }).Done()).Each("refused", "code").Count.ShouldBe(2, "sent twice");
 
-        List<string> toMany = [.. Enumerable.Range(0, CheckBulkAction.Max + 1).Select(each => $"{each}")];
+        List<string> toMany = [.. Enumerable.Range(0, CheckBulkAction.MaxIds + 1).Select(each => $"{each}")];
         (await lead.PostAsJsonAsync("/api/many/check", new { ids = toMany }).Code()).ShouldBe("too-many-things");
-        (await Take(lead, "task", "urge", toMany[..(RunBulkAction.Max + 1)], check).Code()).ShouldBe("too-many-things");
+        (await Take(lead, "task", "urge", toMany[..(RunBulkAction.MaxEntities + 1)], check).Code()).ShouldBe("too-many-things");
     }
 
     [Fact]

@@ -17,7 +17,7 @@ namespace Qingjian.Tests.Platform.Clocks;
 [Trait("run", "full")]
 public sealed class ClockHoldAlarmTests(SqliteHost host) : MessageScenes(host), IClassFixture<SqliteHost>
 {
-    private Task Look() => Host.Services.GetRequiredService<WatchClockHold>().Look(default);
+    private Task Look() => Host.Services.GetRequiredService<WatchClockHold>().CheckHold(default);
 
     [Fact]
     public async Task A_hold_and_its_end_are_sent_as_alarms_and_no_other_message_leaves_in_between()
@@ -32,7 +32,7 @@ public sealed class ClockHoldAlarmTests(SqliteHost host) : MessageScenes(host), 
             {
                 channelId,
                 address = "13900000001",
-                kinds = new[] { TellAlarm.Kind },
+                kinds = new[] { AlarmNotifier.Kind },
                 leastLevel = "red",
             }
         );

@@ -31,7 +31,7 @@ public abstract class ClockHoldTests(HostFixture host) : IAsyncLifetime
     private T Get<T>()
         where T : notnull => host.Services.GetRequiredService<T>();
 
-    private Task Look() => Get<WatchClockHold>().Look(default);
+    private Task Look() => Get<WatchClockHold>().CheckHold(default);
 
     public async ValueTask InitializeAsync()
     {
@@ -57,7 +57,7 @@ public abstract class ClockHoldTests(HostFixture host) : IAsyncLifetime
         await host.Restart(services =>
         {
             host.Clock.Set(time);
-            store.RowsNow(sql, _ => "");
+            store.RowsSync(sql, _ => "");
         });
     }
 
@@ -199,7 +199,7 @@ public abstract class ClockHoldTests(HostFixture host) : IAsyncLifetime
                 await deadlines.EndAll(owner.Id, db.Today, "作废", default);
                 await deadlines.Start(owner, "statement", db.Today, paper, null, default);
                 await db.Commit(new AuditRecord("test.seed", "test", owner.Id, "测试数据"), default);
-                return await deadlines.Latest(owner.Id, "statement", default);
+                return await deadlines.FindLatest(owner.Id, "statement", default);
             });
             latest!.PaperId.ShouldBe(paper);
             host.Clock.Advance(TimeSpan.FromMinutes(-20));
@@ -244,20 +244,20 @@ public abstract class ClockHoldTests(HostFixture host) : IAsyncLifetime
         var clock = new SettableClock(Right.AddYears(-1)) { IsSimulated = false };
         var (hold, node) = (new ClockHold(clock), new Node(Options.Create(new ClusterOptions { Name = "other" })));
         using var other = ActivatorUtilities.CreateInstance<WatchClockHold>(host.Services, hold, node, clock);
-        await other.Look(default);
+        await other.CheckHold(default);
         (hold.IsHeld, Get<ClockHold>().IsHeld).ShouldBe((true, false));
         (await Notice(lead)).ShouldNotBeNull().ShouldStartWith("服务器 other 的时间是2025年11月18日");
 
         // A confirmation on the machine whose clock is right does not free the other.
         await host.Services.ConfirmDate(BeijingTime.DayOf(Right), default);
-        await other.Look(default);
+        await other.CheckHold(default);
         (await Notice(lead)).ShouldNotBeNull();
 
         clock.Set(Right.AddDays(40));
         host.Clock.Set(Right.AddDays(40));
         await host.Services.ConfirmDate(BeijingTime.DayOf(Right.AddDays(40)), default);
         await Look();
-        await other.Look(default);
+        await other.CheckHold(default);
         (hold.IsHeld, Get<ClockHold>().IsHeld).ShouldBe((false, false));
         (await Notice(lead)).ShouldBeNull();
     }

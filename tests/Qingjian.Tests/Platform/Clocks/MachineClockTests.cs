@@ -13,13 +13,13 @@ public sealed class MachineClockTests
     public void A_clock_that_a_server_contradicts_is_in_doubt_until_it_is_right()
     {
         var installation = new MachineClock(clock, () => false);
-        installation.Doubted().ShouldBeNull();
-        installation.Hear("example.test", clock.GetUtcNow().AddSeconds(40));
-        installation.Doubted().ShouldBeNull();
-        installation.Hear("example.test", clock.GetUtcNow().AddMinutes(-7));
-        installation.Doubted().ShouldNotBeNull().ToString().ShouldBe("本机时钟可能快了7分钟（example.test的时间与本机不同）");
+        installation.FindDoubt().ShouldBeNull();
+        installation.RecordWitness("example.test", clock.GetUtcNow().AddSeconds(40));
+        installation.FindDoubt().ShouldBeNull();
+        installation.RecordWitness("example.test", clock.GetUtcNow().AddMinutes(-7));
+        installation.FindDoubt().ShouldNotBeNull().ToString().ShouldBe("本机时钟可能快了7分钟（example.test的时间与本机不同）");
         clock.Advance(TimeSpan.FromDays(1));
-        installation.Doubted().ShouldBeNull();
+        installation.FindDoubt().ShouldBeNull();
     }
 
     [Fact]
@@ -27,12 +27,12 @@ public sealed class MachineClockTests
     {
         var (set, installation) = (false, default(MachineClock));
         installation = new MachineClock(clock, () => set);
-        installation.Hear("多数数采仪", clock.GetUtcNow().AddHours(3));
-        installation.Doubted().ShouldNotBeNull().ToString().ShouldContain("慢了3小时");
+        installation.RecordWitness("多数数采仪", clock.GetUtcNow().AddHours(3));
+        installation.FindDoubt().ShouldNotBeNull().ToString().ShouldContain("慢了3小时");
         set = true;
-        installation.Doubted().ShouldBeNull();
+        installation.FindDoubt().ShouldBeNull();
         set = false;
-        installation.Hear("数据库服务器", clock.GetUtcNow());
-        installation.Doubted().ShouldBeNull();
+        installation.RecordWitness("数据库服务器", clock.GetUtcNow());
+        installation.FindDoubt().ShouldBeNull();
     }
 }

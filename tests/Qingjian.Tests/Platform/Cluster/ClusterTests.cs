@@ -55,7 +55,7 @@ public sealed class ClusterTests : IAsyncLifetime
     {
         database = Kept((await PreparedInstallation.Copy(StorageKind.Postgres, folder))!);
         var first = await Start("first", null);
-        var (old, film) = (Table(100), Table(3 * SharedContents.Piece));
+        var (old, film) = (Table(100), Table(3 * SharedContents.PieceBytes));
         using var before = await first.As(Role.EnforcementOfficer, "611002");
         var oldId = await Upload(before, old);
         await first.Services.GetRequiredService<Sequencer>().CatchUp(default);
@@ -152,7 +152,7 @@ public sealed class ClusterTests : IAsyncLifetime
         (await admin.PostAsJsonAsync("/api/calendar/", year)).EnsureSuccessStatusCode();
         await Until(() => all.All(Knows));
         var database = at.Services.GetRequiredService<MainDatabase>();
-        await Until(() => database.Postgres.Sql("SELECT count(*) FROM platform_outbox WHERE told_at IS NULL").Value() is 0L);
+        await Until(() => database.Postgres.Sql("SELECT count(*) FROM platform_outbox WHERE told_at IS NULL").ReadValue() is 0L);
     }
 
     private static bool Knows(Whole program) => program.Services.GetRequiredService<ILawInForce>().Book.Calendar.Years.Any(year => year.Year == 2031);
@@ -160,13 +160,13 @@ public sealed class ClusterTests : IAsyncLifetime
     private async Task ABackupAtOneProgramShowsAtTheOther(Whole one, Whole two)
     {
         var (here, there) = (one.Services.GetRequiredService<BackupQueue>(), two.Services.GetRequiredService<BackupQueue>());
-        var wish = new BackupWish(Chore.Drill, NewId.Make(), folder, "某人");
-        (await here.Take(wish), await there.Take(wish)).ShouldBe((true, false));
+        var wish = new BackupRequest(Chore.Drill, NewId.Make(), folder, "某人");
+        (await here.TryEnqueue(wish), await there.TryEnqueue(wish)).ShouldBe((true, false));
         using var admin = await two.As(Role.SystemAdministrator, "000000");
         var view = await admin.GetFromJsonAsync<JsonElement>("/api/backups");
         (view.GetProperty("doing").GetString(), view.GetProperty("archive").GetProperty("figure").GetString()).ShouldBe(("正在演练", "未开启"));
         await here.Clear();
-        (await there.Doing(default)).ShouldBeNull();
+        (await there.FindRunningChore(default)).ShouldBeNull();
     }
 
     // The commands get no roles, and the master key only where they read encrypted rows.
@@ -178,7 +178,7 @@ public sealed class ClusterTests : IAsyncLifetime
         var law = $"--Storage:LawFolder={HostFixture.Repository}/law";
         var drilled = await CommandLine.Run(["drill", $"--Backup:DrillServer={database}", $"--Storage:MasterKey={Key}", law, .. Settings("command", database)]);
         await using (var living = new PostgresServers(database))
-            (drilled, living.Sql("SELECT coalesce(fault, '') FROM platform_backup_drill").Value() as string).ShouldBe((0, ""));
+            (drilled, living.Sql("SELECT coalesce(fault, '') FROM platform_backup_drill").ReadValue() as string).ShouldBe((0, ""));
         (await CommandLine.Run(["restore", copy, .. Settings("again", again)])).ShouldBe(0);
         string[] check = ["check", .. Settings("again", again), $"--Storage:MasterKey={Key}", law];
         (await CommandLine.Run(check)).ShouldBe(0);
@@ -217,7 +217,7 @@ public sealed class ClusterTests : IAsyncLifetime
             await (next = other = Bare("c", "worker")).Start();
         }
         await Until(() => next.Runs > 0);
-        log.NextKey();
+        log.CreateNextKey();
         var newer = await Signed(300);
         ConsistencyProof
             .Verify(Sha256TreeHash.Instance, older.Size, older.Root, newer.Size, newer.Root, log.Current!.Consistency(older.Size, newer.Size))
@@ -244,8 +244,8 @@ public sealed class ClusterTests : IAsyncLifetime
     private async Task WrongStartsAreRefused()
     {
         var (another, open) = (Path.Combine(folder, "another.key"), Path.Combine(folder, "open.key"));
-        MasterKey.Make(another);
-        Should.Throw<DataFolderException>(() => MasterKey.Make(another));
+        MasterKey.Create(another);
+        Should.Throw<DataFolderException>(() => MasterKey.Create(another));
         File.Copy(Key, open);
         if (!OperatingSystem.IsWindows())
             File.SetUnixFileMode(open, UnixFileMode.UserRead | UnixFileMode.GroupRead);
@@ -259,11 +259,11 @@ public sealed class ClusterTests : IAsyncLifetime
         var upload = NewId.Make();
         await one.Get<FileParts>().Put(upload, 1, "part"u8.ToArray(), default);
         await two.Get<FileParts>().Put(upload, 0, "one "u8.ToArray(), default);
-        one.Get<FileParts>().Have(upload).ShouldBe([0, 1]);
+        one.Get<FileParts>().ListParts(upload).ShouldBe([0, 1]);
         using (var joined = new StreamReader(two.Get<FileParts>().Open(upload, 2)))
             (await joined.ReadToEndAsync()).ShouldBe("one part");
-        one.Get<FileParts>().Forget(upload);
-        two.Get<FileParts>().Have(upload).ShouldBeEmpty();
+        one.Get<FileParts>().Delete(upload);
+        two.Get<FileParts>().ListParts(upload).ShouldBeEmpty();
 
         one.Get<IKeyManager>().GetAllKeys().ShouldHaveSingleItem();
         var made = one.Get<IKeyManager>().CreateNewKey(DateTimeOffset.UtcNow, DateTimeOffset.UtcNow.AddDays(90)).KeyId;
@@ -294,7 +294,7 @@ public sealed class ClusterTests : IAsyncLifetime
         (await there.GetStringAsync($"{ExportsModule.Root}/{kept}/file")).ShouldStartWith("立案文号");
         var stored = session.Sql("SELECT encode(bytes, 'hex') FROM platform_part").Rows(row => row.GetString(0)).ShouldHaveSingleItem();
         var dump = "";
-        await PostgresDump.Pour(database, bytes => dump = new StreamReader(bytes).ReadToEnd(), default);
+        await PostgresDump.StreamDump(database, bytes => dump = new StreamReader(bytes).ReadToEnd(), default);
         (dump.Contains(kept, StringComparison.Ordinal), dump.Contains(stored, StringComparison.Ordinal)).ShouldBe((true, false));
     }
 

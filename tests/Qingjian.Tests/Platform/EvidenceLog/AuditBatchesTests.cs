@@ -68,7 +68,7 @@ public abstract class AuditBatchesTests(StorageKind kind) : IDisposable
         await _house.Stop();
     }
 
-    private Task<int> Next() => _house.InScope(db => new AuditBatches(db, _house.Clock).Next(default));
+    private Task<int> Next() => _house.InScope(db => new AuditBatches(db, _house.Clock).EnterNextBatch(default));
 }
 
 public sealed class AuditBatchesOnSqlite() : AuditBatchesTests(StorageKind.Embedded);

@@ -71,9 +71,9 @@ public abstract class EvidenceHttpTests(HostFixture host)
         var content = Encoding.UTF8.GetBytes("a,b\n1," + NewId.Make());
         var (file, digest) = (await Upload(officer, content), Convert.ToHexStringLower(System.Security.Cryptography.SHA256.HashData(content)));
         await Enter(0);
-        var index = await host.InScope(all => all.GetRequiredService<LogPlaces>().Of(file, digest, default));
+        var index = await host.InScope(all => all.GetRequiredService<LogPlaces>().FindIndex(file, digest, default));
         (await officer.GetStringAsync($"/api/log/entry/{index}")).ShouldContain(digest);
-        (await host.InScope(all => all.GetRequiredService<LogPlaces>().Of(NewId.Make(), digest, default))).ShouldBeNull();
+        (await host.InScope(all => all.GetRequiredService<LogPlaces>().FindIndex(NewId.Make(), digest, default))).ShouldBeNull();
     }
 
     [Theory]
@@ -206,7 +206,7 @@ public abstract class EvidenceHttpTests(HostFixture host)
     private async Task MoveAll()
     {
         var sequencer = host.Services.GetRequiredService<Sequencer>();
-        while (await sequencer.Round(default)) { }
+        while (await sequencer.RunRound(default)) { }
     }
 
     private static async Task<string> Upload(HttpClient client, byte[] content)

@@ -103,7 +103,7 @@ public sealed class EvidenceInstallation : IDisposable
 
     public async Task MoveAll()
     {
-        while (await Sequencer.Round(default)) { }
+        while (await Sequencer.RunRound(default)) { }
     }
 
     /// <summary>Each row stands in the log once, at the place it names, and nothing else does; the log is what was signed.</summary>
@@ -115,7 +115,7 @@ public sealed class EvidenceInstallation : IDisposable
         var entries = await File.ReadAllLinesAsync(Path.Combine(Folder, "evidence", "entries.jsonl"));
         entries.Length.ShouldBe(rows.Count);
         foreach (var row in rows)
-            entries[row.LogIndex!.Value].ShouldBe(System.Text.Encoding.UTF8.GetString(LogEntries.Of(row).ToBytes()));
+            entries[row.LogIndex!.Value].ShouldBe(System.Text.Encoding.UTF8.GetString(LogEntries.ToEntry(row).ToBytes()));
         var report = new VerificationReport();
         DataVerification.Run(Folder, [], null, "", [Sm3TreeHash.Instance], report);
         report.Faults.ShouldBeEmpty();

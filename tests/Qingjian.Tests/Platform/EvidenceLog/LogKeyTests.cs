@@ -19,19 +19,19 @@ public sealed class LogKeyTests : IDisposable
     {
         var first = Sm2Keys(Noon).ShouldHaveSingleItem();
         Checks(first, Noon).ShouldBe(NoteRefusal.None);
-        Keys.Trees(Origin, sm3: true, Noon)[0].Known.OfType<Sm2Verifier>().ShouldBeEmpty();
+        Keys.BuildTrees(Origin, sm3: true, Noon)[0].Known.OfType<Sm2Verifier>().ShouldBeEmpty();
 
-        Keys.Next(Origin, Noon);
+        Keys.CreateNextKey(Origin, Noon);
         var second = Sm2Keys(Noon)[1];
         (Checks(first, Noon), Checks(second, Noon)).ShouldBe((NoteRefusal.None, NoteRefusal.None));
         (Checks(first, Noon.AddDays(2)), Checks(second, Noon.AddDays(2))).ShouldBe((NoteRefusal.NoKnownKey, NoteRefusal.None));
     }
 
-    private List<Sm2Verifier> Sm2Keys(DateTimeOffset now) => [.. Keys.Trees(Origin, sm3: true, now)[1].Known.OfType<Sm2Verifier>()];
+    private List<Sm2Verifier> Sm2Keys(DateTimeOffset now) => [.. Keys.BuildTrees(Origin, sm3: true, now)[1].Known.OfType<Sm2Verifier>()];
 
     private NoteRefusal Checks(Sm2Verifier key, DateTimeOffset now)
     {
-        var tree = Keys.Trees(Origin, sm3: true, now)[1];
+        var tree = Keys.BuildTrees(Origin, sm3: true, now)[1];
         return Checkpoint.Open(new Checkpoint(tree.Origin, 1, tree.Hash.Leaf("entry"u8)).Sign(tree.Signers), [key], out _, tree.Origin);
     }
 

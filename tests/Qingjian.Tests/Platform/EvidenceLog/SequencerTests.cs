@@ -57,7 +57,7 @@ public abstract class SequencerTests(StorageKind kind) : IDisposable
         await _house.MoveAll();
         await _house.Commit(30);
         var waiting = (await _house.Rows()).Where(r => r.LogIndex is null).ToList();
-        _house.Log.InFolder!.Append([.. waiting.Take(20).Select(LogEntries.Of)]); // durable in the log, then the power goes
+        _house.Log.InFolder!.Append([.. waiting.Take(20).Select(LogEntries.ToEntry)]); // durable in the log, then the power goes
         await _house.Stop(crash: true);
 
         await _house.Start(run: true);
@@ -165,7 +165,7 @@ public abstract class SequencerTests(StorageKind kind) : IDisposable
         await _house.MoveAll();
         using var second = _house.Beside();
         await second.Start(run: false);
-        (await second.Sequencer.Round(default)).ShouldBeFalse();
+        (await second.Sequencer.RunRound(default)).ShouldBeFalse();
         second.Log.State.ShouldBe(LogState.Waiting);
 
         await _house.Stop(crash: true);
@@ -222,7 +222,7 @@ public sealed class SequencerOnPostgres() : SequencerTests(StorageKind.Postgres)
         await Eventually(async () => await Ask($"SELECT pg_try_advisory_lock({key})") is true);
 
         await House.Commit(3);
-        (await House.Sequencer.Round(default)).ShouldBeFalse();
+        (await House.Sequencer.RunRound(default)).ShouldBeFalse();
         House.Log.State.ShouldBe(LogState.Waiting);
         (await House.Rows()).Count(row => row.LogIndex is null).ShouldBe(3);
 

@@ -115,7 +115,7 @@ public abstract partial class ExportTests
         var definition = (ListDefinition<T, TRow>)typeof(TRow).DeclaringType!.GetField("Register", BindingFlags.Static | BindingFlags.NonPublic)!.GetValue(null)!;
         var rows = (await lead.Read(list)).GetProperty("items").Deserialize<List<TRow>>(StoredJson.Options)!;
         using var ofPage = new MemoryStream();
-        SheetExport.WriteCsv(ofPage, definition.Sheet.Chosen(null), rows);
+        SheetExport.WriteCsv(ofPage, definition.Sheet.SelectColumns(null), rows);
         Encoding.UTF8.GetString(await lead.GetByteArrayAsync($"{list}/export?format=csv")).ShouldBe(Encoding.UTF8.GetString(ofPage.ToArray()));
         return rows;
     }

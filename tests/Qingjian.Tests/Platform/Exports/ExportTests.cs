@@ -116,7 +116,7 @@ public abstract partial class ExportTests(HostFixture host)
         await Forget();
         folders.Select(Directory.Exists).ShouldBe([false, true]);
 
-        host.Clock.Advance(KeptExport.KeptFor);
+        host.Clock.Advance(KeptExport.Retention);
         (await lead.GetAsync($"{Own}/{old.Id()}/file").Code()).ShouldBe("not-found");
         await Forget();
         folders.Select(Directory.Exists).ShouldBe([false, false]);
@@ -204,7 +204,7 @@ public abstract partial class ExportTests(HostFixture host)
             var call = new ExportCall(new DefaultHttpContext { RequestServices = all }, KeptExport.PostOf(caller), async http =>
                 await TypedResults.File(await file.WaitAsync(http.RequestAborted), XlsxBook.MediaType, "表.xlsx").ExecuteAsync(http)
             );
-            _ = call.Progress.Counting(new int[10], default).ElementAt(3);
+            _ = call.Progress.TrackRows(new int[10], default).ElementAt(3);
             (await Running.TakeOver(call, all.GetRequiredService<PlatformDb>())).Try(out var export, out _).ShouldBeTrue();
             return (export!.Id, call.Answered);
         });

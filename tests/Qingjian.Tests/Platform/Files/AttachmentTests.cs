@@ -47,7 +47,7 @@ public sealed class FileKindsTests
 
     [Theory, MemberData(nameof(Heads))]
     public void The_first_bytes_say_what_a_file_is_and_the_name_where_they_are_alike(string name, string head, string? type) =>
-        FileKinds.Of(Convert.FromHexString(head), name).ShouldBe(type);
+        FileKinds.DetectType(Convert.FromHexString(head), name).ShouldBe(type);
 }
 
 public abstract class AttachmentTests(HostFixture host)
@@ -110,13 +110,13 @@ public abstract class AttachmentTests(HostFixture host)
         {
             var (store, db) = (services.GetRequiredService<FileStore>(), services.GetRequiredService<PlatformDb>());
             var sha256 = Convert.ToHexStringLower(SHA256.HashData("abc"u8));
-            (await store.Keep(new MemoryStream("abd"u8.ToArray()), "a.dav", "611002", sha256, default)).Try(out _, out var why).ShouldBeFalse();
+            (await store.SaveEvidence(new MemoryStream("abd"u8.ToArray()), "a.dav", "611002", sha256, default)).Try(out _, out var why).ShouldBeFalse();
             why.Code.ShouldBe("file-digest");
 
-            (await store.Keep(new MemoryStream("abc"u8.ToArray()), "a.dav", "611002", sha256, default)).Try(out var kept, out _).ShouldBeTrue();
+            (await store.SaveEvidence(new MemoryStream("abc"u8.ToArray()), "a.dav", "611002", sha256, default)).Try(out var kept, out _).ShouldBeTrue();
             // The example of GB/T 32905.
             (kept.Type, kept.Sm3).ShouldBe((FileKinds.Unknown, "66c7f0f462eeedd9d1f2d46bdc10e4e24167c4875cf2f7a2297da02b8f4ba8e0"));
-            LogEntries.Of(await db.Evidence.SingleAsync(row => row.ObjectType == "file" && row.ObjectId == kept.Id)).Sm3!.Value.ToHex().ShouldBe(kept.Sm3);
+            LogEntries.ToEntry(await db.Evidence.SingleAsync(row => row.ObjectType == "file" && row.ObjectId == kept.Id)).Sm3!.Value.ToHex().ShouldBe(kept.Sm3);
             (await db.Files.CountAsync(file => file.Name == "a.dav")).ShouldBe(1);
             return 0;
         });

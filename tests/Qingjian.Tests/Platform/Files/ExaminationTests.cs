@@ -33,7 +33,7 @@ public sealed class ExaminationTests
     public void A_film_or_sound_says_codec_and_length_and_is_refused_when_its_end_is_missing(string name, string type, string codec)
     {
         var bytes = SomeMedia.Named(name);
-        FileKinds.Of(bytes, name).ShouldBe(type);
+        FileKinds.DetectType(bytes, name).ShouldBe(type);
         var facts = Facts(bytes, name);
         facts.Codec.ShouldBe(codec);
         facts.Length!.Value.TotalSeconds.ShouldBe(2, 0.15);
@@ -80,7 +80,7 @@ public sealed class ExaminationTests
         {
             var changed = bytes.ToArray();
             changed[random.Next(changed.Length)] = (byte)(round % 2 == 0 ? 255 : random.Next(256));
-            Should.NotThrow(() => Examination.Of(new MemoryStream(changed), type));
+            Should.NotThrow(() => Examination.Examine(new MemoryStream(changed), type));
         }
     }
 
@@ -92,7 +92,7 @@ public sealed class ExaminationTests
     {
         var bytes = SomeMedia.Named(name);
         Facts(bytes, name).Codec.ShouldBe(codec);
-        FileKinds.Of(MarkedCopies.Draw(new MemoryStream(bytes), FileKinds.Of(bytes, name)!, ["排放口"]), "").ShouldBe("image/jpeg");
+        FileKinds.DetectType(MarkedCopies.Draw(new MemoryStream(bytes), FileKinds.DetectType(bytes, name)!, ["排放口"]), "").ShouldBe("image/jpeg");
         Refused(bytes[..^40], name).ShouldBeOneOf("file-cut", "file-damaged");
     }
 
@@ -156,7 +156,7 @@ public sealed class ExaminationTests
 
     private static MagickImage Marked(params string[] lines) => new(MarkedCopies.Draw(new MemoryStream(SomeMedia.Upright()), "image/jpeg", lines));
 
-    private static Outcome<MediaFacts> Examine(byte[] bytes, string name) => Examination.Of(new MemoryStream(bytes), FileKinds.Of(bytes, name)!);
+    private static Outcome<MediaFacts> Examine(byte[] bytes, string name) => Examination.Examine(new MemoryStream(bytes), FileKinds.DetectType(bytes, name)!);
 
     private static MediaFacts Facts(byte[] bytes, string name)
     {

@@ -14,20 +14,20 @@ public sealed class FilePartsTests : IDisposable
     [Fact]
     public async Task Parts_come_in_any_order_and_twice_and_are_read_as_one()
     {
-        Parts.Have(Upload).ShouldBeEmpty();
+        Parts.ListParts(Upload).ShouldBeEmpty();
         await Task.WhenAll(
             Enumerable.Range(0, 24).Select(each => Task.Run(() => Parts.Put(Upload, 11 - (each / 2), new[] { (byte)(11 - (each / 2)) }, default)))
         );
         await File.WriteAllTextAsync(Path.Combine(folder, FileParts.Folder, Upload, ".torn"), "half");
-        Parts.Have(Upload).ShouldBe(Enumerable.Range(0, 12));
+        Parts.ListParts(Upload).ShouldBe(Enumerable.Range(0, 12));
 
         using var joined = new MemoryStream();
         await using (var parts = Parts.Open(Upload, 12))
             await parts.CopyToAsync(joined);
         joined.ToArray().ShouldBe(Enumerable.Range(0, 12).Select(each => (byte)each));
-        Parts.Forget(Upload);
-        Parts.Forget(Upload);
-        Parts.Have(Upload).ShouldBeEmpty();
+        Parts.Delete(Upload);
+        Parts.Delete(Upload);
+        Parts.ListParts(Upload).ShouldBeEmpty();
     }
 
     [Theory]
@@ -39,11 +39,11 @@ public sealed class FilePartsTests : IDisposable
         var upload = new DirectoryInfo(Path.Combine(folder, FileParts.Folder, Upload));
         upload.LastWriteTimeUtc = upload.LastWriteTimeUtc.AddDays(-days);
         await new ForgetAbandonedParts(Parts).Run(default);
-        Parts.Have(Upload).Count.ShouldBe(left);
+        Parts.ListParts(Upload).Count.ShouldBe(left);
     }
 
     [Fact]
-    public void A_name_that_is_not_hexadecimal_is_no_upload() => Should.Throw<ArgumentException>(() => Parts.Have(new string('z', 64)));
+    public void A_name_that_is_not_hexadecimal_is_no_upload() => Should.Throw<ArgumentException>(() => Parts.ListParts(new string('z', 64)));
 
     public void Dispose() => Directory.Delete(folder, recursive: true);
 }

@@ -18,7 +18,7 @@ public sealed class HealthRuleTests
         ProgramReport? last = null;
         var seen = beats.Select(beat =>
         {
-            last = new ProgramReport("a", "a", "1", Now, Now, [new("磁盘", beat == 'x' ? HealthLevel.Faulty : HealthLevel.Doubtful, "", "")], []).After(last);
+            last = new ProgramReport("a", "a", "1", Now, Now, [new("磁盘", beat == 'x' ? HealthLevel.Faulty : HealthLevel.Doubtful, "", "")], []).CarryOverFaults(last);
             return last.Lasting.Count == 0 ? '.' : 'A';
         });
         string.Concat(seen).ShouldBe(lasting);
@@ -36,7 +36,7 @@ public sealed class HealthRuleTests
         Part(60, minute => minute * GB, minutes: 10).State.ShouldBe(HealthLevel.Sound, "ten minutes are no rate");
 
         static HealthPart Part(long free, Func<int, long>? written = null, int minutes = 60) =>
-            DiskRoom.Part(
+            DiskRoom.BuildPart(
                 free * GB,
                 (100 - free) * GB,
                 [
@@ -59,7 +59,7 @@ public sealed class HealthRuleTests
     [InlineData(8, 9, "一致", false)]
     public void A_clock_is_wrong_beyond_two_seconds_and_not_by_a_slow_answer(double said, double answered, string figure, bool faulty)
     {
-        var part = ClockHealth.Part(null, ClockHealth.Ahead(Now, Now.AddSeconds(said), Now.AddSeconds(answered)));
+        var part = ClockHealth.BuildPart(null, ClockHealth.CalculateLead(Now, Now.AddSeconds(said), Now.AddSeconds(answered)));
         (part.Figure, part.State == HealthLevel.Faulty).ShouldBe((figure, faulty));
     }
 
@@ -72,17 +72,17 @@ public sealed class HealthRuleTests
     [InlineData("", "", "")]
     public void A_standby_that_is_named_and_does_not_follow_is_missed(string named, string primary, string missing)
     {
-        var all = Standbys.With([new("s2", StandbyState.Synchronous, 0, 0)], named, primary);
+        var all = Standbys.AddMissing([new("s2", StandbyState.Synchronous, 0, 0)], named, primary);
         string.Concat(all.Where(one => one.State == StandbyState.Missing).Select(one => one.Name)).ShouldBe(missing);
-        Standbys.Part(all).State.ShouldBe(missing.Length > 0 ? HealthLevel.Faulty : HealthLevel.Sound);
+        Standbys.BuildPart(all).State.ShouldBe(missing.Length > 0 ? HealthLevel.Faulty : HealthLevel.Sound);
     }
 
     [Fact]
     public void A_database_whose_commits_wait_for_no_standby_is_in_doubt()
     {
-        Standbys.Part([]).State.ShouldBe(HealthLevel.Doubtful);
-        Standbys.Part([new("s2", StandbyState.Asynchronous, 0, 0)]).Advice!.ShouldContain("synchronous_standby_names");
-        Standbys.Part([new("s2", StandbyState.Asynchronous, 0, 0), new("s3", StandbyState.Synchronous, 0, 0)]).State.ShouldBe(HealthLevel.Sound);
+        Standbys.BuildPart([]).State.ShouldBe(HealthLevel.Doubtful);
+        Standbys.BuildPart([new("s2", StandbyState.Asynchronous, 0, 0)]).Advice!.ShouldContain("synchronous_standby_names");
+        Standbys.BuildPart([new("s2", StandbyState.Asynchronous, 0, 0), new("s3", StandbyState.Synchronous, 0, 0)]).State.ShouldBe(HealthLevel.Sound);
     }
 
     [Fact]
@@ -96,7 +96,7 @@ public sealed class HealthRuleTests
 
         static (HealthLevel, bool) Of(params StandbyState[] states)
         {
-            var part = Standbys.Part([.. states.Select(state => new Standby("s", state, 0, 0))], needed: true);
+            var part = Standbys.BuildPart([.. states.Select(state => new Standby("s", state, 0, 0))], needed: true);
             return (part.State, part.Grave);
         }
     }
@@ -104,8 +104,8 @@ public sealed class HealthRuleTests
     [Fact]
     public void While_nothing_can_be_written_the_standby_comes_first_and_other_advice_points_to_it()
     {
-        var (sound, cause) = (new HealthPart("磁盘", HealthLevel.Sound, "", ""), Standbys.Part([], needed: true));
-        var shown = Standbys.CauseFirst([sound, sound.Unless(true, HealthLevel.Faulty, "请重启程序。"), cause]);
+        var (sound, cause) = (new HealthPart("磁盘", HealthLevel.Sound, "", ""), Standbys.BuildPart([], needed: true));
+        var shown = Standbys.PutCauseFirst([sound, sound.WorsenIf(true, HealthLevel.Faulty, "请重启程序。"), cause]);
         shown.Select(part => part.Advice).ShouldBe([cause.Advice, null, "请先恢复数据库备库。恢复后如果仍有此项：请重启程序。"]);
     }
 
@@ -123,5 +123,5 @@ public sealed class HealthRuleTests
     }
 
     [Fact]
-    public void A_standby_is_faulty_a_minute_behind() => Standbys.Part([new("s2", StandbyState.Asynchronous, 61, GB)]).State.ShouldBe(HealthLevel.Faulty);
+    public void A_standby_is_faulty_a_minute_behind() => Standbys.BuildPart([new("s2", StandbyState.Asynchronous, 61, GB)]).State.ShouldBe(HealthLevel.Faulty);
 }

@@ -32,7 +32,7 @@ public abstract class SystemAlarmTests(HostFixture host) : MessageScenes(host)
         {
             channelId = channel,
             address = "13900000001",
-            kinds = new[] { TellAlarm.Kind },
+            kinds = new[] { AlarmNotifier.Kind },
             leastLevel = "red",
         };
         (await officer.PostAsJsonAsync("/api/messages/subscriptions", wish).Code()).ShouldBe("kind-unknown");
@@ -83,7 +83,7 @@ public abstract class SystemAlarmTests(HostFixture host) : MessageScenes(host)
         (alarm.Text("state"), alarm.Text("where")).ShouldBe(("raised", "w1、w2"));
         (await Forget("w1").Code()).ShouldBe("program-running");
 
-        Host.Clock.Advance(ProcessHealth.Silent);
+        Host.Clock.Advance(ProcessHealth.SilentAfter);
         await Report("w2");
         await Minutes(2);
         (await Alarms(admin, "程序 w")).Select(each => (each.Text("part"), each.Text("state"))).ShouldBe([("程序 w1", "raised")]);
@@ -92,7 +92,7 @@ public abstract class SystemAlarmTests(HostFixture host) : MessageScenes(host)
         await Forget("w1").Done();
         await Minutes(2);
         (await Alarms(admin, "程序 w")).Concat(await Alarms(admin, "打印机")).Select(each => each.Text("state")).ShouldBe(["over", "over"]);
-        Host.Clock.Advance(ProcessHealth.Silent);
+        Host.Clock.Advance(ProcessHealth.SilentAfter);
         await Forget("w2").Done();
 
         Task<HttpResponseMessage> Forget(string name) => admin.PostAsJsonAsync("/api/system-health/forget", new { id = $"named {name}" });
@@ -118,7 +118,7 @@ public abstract class SystemAlarmTests(HostFixture host) : MessageScenes(host)
             };
             await Host.InScope(async all =>
             {
-                await beat.Keep(all.GetRequiredService<PlatformDb>(), default);
+                await beat.Save(all.GetRequiredService<PlatformDb>(), default);
                 return 0;
             });
         }
@@ -205,7 +205,7 @@ public sealed class LoneWebHost() : HostFixture(StorageKind.Postgres)
 
     protected override Task<string?> Furnish()
     {
-        MasterKey.Make(Key);
+        MasterKey.Create(Key);
         return base.Furnish();
     }
 }

@@ -246,7 +246,7 @@ public abstract class ListFiltersTests(HostFixture host)
     public async Task Rows_that_are_dressed_for_an_export_keep_the_asked_order_and_may_ask_the_database() =>
         (
             await Over(async rows =>
-                string.Join(' ', await rows.ToAllDressed(new ListQuery(Sort: "madeAt"), new() { ["madeAt"] = m => m.MadeAt }, Tabs, Dress(rows), default))
+                string.Join(' ', await rows.ToAllInBatches(new ListQuery(Sort: "madeAt"), new() { ["madeAt"] = m => m.MadeAt }, Tabs, Dress(rows), default))
             )
         ).ShouldBe("A_1/4 AB1/4 c%2/4 d\\3/4");
 

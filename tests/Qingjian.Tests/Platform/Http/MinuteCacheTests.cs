@@ -12,14 +12,14 @@ public sealed class MinuteCacheTests
     {
         var (clock, slow, begun) = (new SettableClock(DateTimeOffset.UnixEpoch), new TaskCompletionSource(), 0);
         var cache = new MinuteCache<int>(clock);
-        var asked = Enumerable.Range(0, 9).Select(_ => cache.Of(Work, default)).ToList();
-        (await cache.Of("other", () => Task.FromResult(7), default)).ShouldBe(7);
+        var asked = Enumerable.Range(0, 9).Select(_ => cache.GetOrCompute(Work, default)).ToList();
+        (await cache.GetOrCompute("other", () => Task.FromResult(7), default)).ShouldBe(7);
         slow.SetResult();
         (await Task.WhenAll(asked)).ShouldAllBe(answer => answer == 1);
 
         clock.Advance(TimeSpan.FromMinutes(1));
-        await Should.ThrowAsync<IOException>(() => cache.Of(() => throw new IOException(), default));
-        (await cache.Of(Work, default)).ShouldBe(2);
+        await Should.ThrowAsync<IOException>(() => cache.GetOrCompute(() => throw new IOException(), default));
+        (await cache.GetOrCompute(Work, default)).ShouldBe(2);
 
         async Task<int> Work()
         {

@@ -96,7 +96,7 @@ public sealed class ProxyTests(SqliteHost host) : IClassFixture<SqliteHost>
     [InlineData("10.0.0.5", "10.0.0.5/32")]
     [InlineData("10.0.0.5/24, fd00::/8", "10.0.0.0/24 fd00::/8")]
     [InlineData("", "")]
-    public void Proxies_are_addresses_or_networks(string text, string networks) => string.Join(' ', Proxies.Trusted(Setting(text))).ShouldBe(networks);
+    public void Proxies_are_addresses_or_networks(string text, string networks) => string.Join(' ', Proxies.ReadTrustedNetworks(Setting(text))).ShouldBe(networks);
 
     [Theory]
     [InlineData("proxy.example.gov.cn")]
@@ -104,7 +104,7 @@ public sealed class ProxyTests(SqliteHost host) : IClassFixture<SqliteHost>
     [InlineData("0.0.0.0/0")]
     public void What_is_no_proxy_is_refused_with_what_to_write(string text) =>
         Should
-            .Throw<OptionsValidationException>(() => Proxies.Trusted(Setting(text)))
+            .Throw<OptionsValidationException>(() => Proxies.ReadTrustedNetworks(Setting(text)))
             .Failures.ShouldHaveSingleItem()
             .ShouldContain($"“{text}”不能用。请写代理服务器的地址");
 
@@ -130,7 +130,7 @@ public sealed class ProxyTests(SqliteHost host) : IClassFixture<SqliteHost>
             var accounts = scope.GetRequiredService<Accounts>();
             (await accounts.Create(name, "Right-Pass-2026", person, "王某")).Try(out var account, out var why).ShouldBeTrue(why?.Message);
             (
-                await accounts.Give(
+                await accounts.GivePost(
                     new Post
                     {
                         Id = NewId.Make(),

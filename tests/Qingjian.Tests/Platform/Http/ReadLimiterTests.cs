@@ -65,7 +65,7 @@ public sealed class ReadLimiterTests : IDisposable
     {
         using var brief = new ReadLimiter(cores: 1) { Longest = TimeSpan.FromMilliseconds(1) };
         List<Task> exports = [Ask(brief, Request()), Ask(brief, Request())];
-        await brief.Take(Request(), _ => Task.CompletedTask).WaitAsync(TimeSpan.FromMinutes(1));
+        await brief.RunInSlot(Request(), _ => Task.CompletedTask).WaitAsync(TimeSpan.FromMinutes(1));
         exports.ShouldAllBe(export => !export.IsCompleted);
         answered.SetResult();
         await Task.WhenAll(exports);
@@ -89,7 +89,7 @@ public sealed class ReadLimiterTests : IDisposable
 
     private static DefaultHttpContext Request(string path = "/api/cases", string method = "GET") => new() { Request = { Path = path, Method = method } };
 
-    private Task Ask(ReadLimiter installation, HttpContext http) => installation.Take(http, _ =>
+    private Task Ask(ReadLimiter installation, HttpContext http) => installation.RunInSlot(http, _ =>
         {
             Interlocked.Increment(ref begun);
             return answered.Task;

@@ -156,9 +156,9 @@ public abstract class SharedAnswerTests(HostFixture host)
         using var patience = new CancellationTokenSource(TimeSpan.FromMinutes(1));
         while (!await IsSeen())
             await Task.Delay(20, patience.Token);
-        open.Among([first, second], entries => entries.Length > 0).ShouldBe([first, second]);
+        open.FilterIds([first, second], entries => entries.Length > 0).ShouldBe([first, second]);
 
-        async Task<bool> IsSeen() => await open.CatchUp(default) && open.Among([first], entries => entries.Any(entry => entry.Tag == "外部修改")) is [_];
+        async Task<bool> IsSeen() => await open.CatchUp(default) && open.FilterIds([first], entries => entries.Any(entry => entry.Tag == "外部修改")) is [_];
     }
 
     [Fact]
@@ -178,11 +178,11 @@ public abstract class SharedAnswerTests(HostFixture host)
         writes.Note(null);
         (await Ask()).ShouldBe(3);
 
-        Task<int> Ask() => kept.Of<int>(new("question", new("somebody"), TimeSpan.FromHours(1), Work), default);
+        Task<int> Ask() => kept.GetOrCompute<int>(new("question", new("somebody"), TimeSpan.FromHours(1), Work), default);
 
         async Task<int> Work()
         {
-            ModuleDb.ReadsPlainly("view");
+            ModuleDb.NotePlainRead("view");
             await slow.Task;
             return ++runs;
         }

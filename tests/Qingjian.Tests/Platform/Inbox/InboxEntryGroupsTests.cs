@@ -34,7 +34,7 @@ public sealed class InboxEntryGroupsTests
             HashSet<string> hidden = [$"{random.Next(50)}", $"{random.Next(50)}"];
             var (found, expected) = (piles.Find(asked, hidden), Expected(rows, asked, hidden));
             found.Sum(each => each.Count).ShouldBe(expected.Count);
-            InboxEntryGroups.Sorted(found.SelectMany(each => each.First)).Take(asked.Most).ShouldBe(expected.Take(asked.Most));
+            InboxEntryGroups.SortByDue(found.SelectMany(each => each.First)).Take(asked.Most).ShouldBe(expected.Take(asked.Most));
             shown += expected.Count;
         }
         shown.ShouldBeGreaterThan(2_000);

@@ -47,7 +47,7 @@ public sealed class WorkbenchOnSqlite(SqliteHost host) : IClassFixture<SqliteHos
             return (
                 await inbox.Read(InboxBox.Overdue, "许可", 20, default),
                 await inbox.Read(InboxBox.Todo, "许可", 1, default),
-                await inbox.Kinds(InboxBox.Todo, default)
+                await inbox.CountByKind(InboxBox.Todo, default)
             );
         });
         (late.Total, late.Items.Single().Id).ShouldBe((1, "许可-75"));
@@ -93,7 +93,7 @@ public sealed class WorkbenchOnSqlite(SqliteHost host) : IClassFixture<SqliteHos
         using var lead = await host.As(Role.EnforcementLead, BareThings.Place);
         var row = (await lead.Read("/api/workbench/box")).GetProperty("items").EnumerateArray().Single(each => each.Id() == caseFile.Id);
         (row.Text("step"), row.Text("group")).ShouldBe(("补签机构意见", "approve"));
-        TurnRow.Of(caseFile, host.Clock.GetUtcNow()).Single(each => each.Step == "开始调查").WorkGroup.ShouldBe(WorkGroup.Cases);
+        TurnRow.BuildRows(caseFile, host.Clock.GetUtcNow()).Single(each => each.Step == "开始调查").WorkGroup.ShouldBe(WorkGroup.Cases);
     }
 
     [Fact]

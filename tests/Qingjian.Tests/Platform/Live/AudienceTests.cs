@@ -113,7 +113,7 @@ public sealed class AudienceTests(AudienceTests.Crowded host) : IClassFixture<Au
         (await host.ReadAsPage(officer, "/api/workbench/team")).ShouldNotContain(task);
         using (var chief = await host.As(Role.EnforcementLead, name: "只看工作台"))
             (await host.ReadAsPage(chief, "/api/workbench/team")).ShouldContain(task);
-        var looks = await host.InScope(services => Qingjian.Platform.Core.Audit.VisitLooks.LooksOf(services.GetRequiredService<PlatformDb>(), task, default));
+        var looks = await host.InScope(services => Qingjian.Platform.Core.Audit.VisitLooks.ListLooks(services.GetRequiredService<PlatformDb>(), task, default));
         looks.ShouldContain(look => look.Name == "只看工作台");
         await Compare();
         await host.InScope(services =>

@@ -75,20 +75,20 @@ public sealed class LiveTests(SqliteHost host) : IClassFixture<SqliteHost>
         using var limit = new CancellationTokenSource(TimeSpan.FromMinutes(1));
         await using var topics = line.Listen(limit.Token).GetAsyncEnumerator(limit.Token);
         (await topics.MoveNextAsync()).ShouldBeTrue();
-        topics.Current.ShouldContain(new Look(LiveTopics.Heartbeat));
+        topics.Current.ShouldContain(new LiveEvent(LiveTopics.Heartbeat));
     }
 
     [Fact]
     public async Task A_slow_reader_loses_nothing()
     {
         var line = new LiveConnection(Caller.System, null);
-        line.Tell([new Look("cases", ["a"]), new("cases", ["b"]), new("tasks"), new("tasks", ["c"]), new("orders", ["d"]), new("orders")]);
-        line.Tell(Enumerable.Range(0, 5 * LiveConnection.MaxIds).Select(number => new Look("clues", [$"{number}"])));
+        line.Notify([new LiveEvent("cases", ["a"]), new("cases", ["b"]), new("tasks"), new("tasks", ["c"]), new("orders", ["d"]), new("orders")]);
+        line.Notify(Enumerable.Range(0, 5 * LiveConnection.MaxIds).Select(number => new LiveEvent("clues", [$"{number}"])));
         var told = await line.Listen(default).FirstAsync();
         told.Select(look => $"{look.Topic} {string.Concat(look.Ids ?? ["all"])}").ShouldBe(["cases ab", "tasks all", "orders all", "clues all"]);
     }
 
-    private IReadOnlyList<string> Declared() => LiveTopics.With(host.Services.GetServices<IStateMachine>().Select(stateMachine => stateMachine.Topic));
+    private IReadOnlyList<string> Declared() => LiveTopics.ListAll(host.Services.GetServices<IStateMachine>().Select(stateMachine => stateMachine.Topic));
 
     private static IEnumerable<string> Quoted(string code) => Regex.Matches(code, """(?<!\$)["']([\w-]+)["']""").Select(word => word.Groups[1].Value);
 

@@ -22,7 +22,7 @@ public sealed class DocumentNumberTests
             var pair = Any(brackets);
             var number = $"{Any(places)}{Any(kinds)}{Any("", "字")}{pair[0]}{random.Next(2015, 2030)}{pair[1]}{Any("", "第", "0")}{random.Next(1, 102003)}号";
             var text = Any(before) + number + Any(after);
-            var masked = Mask.Text(text, Known).After;
+            var masked = Mask.MaskText(text, Known).After;
             masked.ShouldContain(number, customMessage: text);
             masked.ShouldNotMatch("李明|张建国|13912345678", text);
         }
@@ -39,12 +39,12 @@ public sealed class DocumentNumberTests
     [InlineData("送达负责人王强郑环罚〔2026〕8号", "送达负责人某甲郑环罚〔2026〕8号")]
     [InlineData("环保员李明出具郑政办〔2020〕5号", "环保员某甲出具郑政办〔2020〕5号")]
     [InlineData("经（2021）苏1302行初91号判决", "经（2021）苏1302行初91号判决")]
-    public void A_name_ends_where_the_number_begins(string text, string published) => Mask.Text(text, Known).After.ShouldBe(published);
+    public void A_name_ends_where_the_number_begins(string text, string published) => Mask.MaskText(text, Known).After.ShouldBe(published);
 
     [Fact]
-    public void The_number_of_an_article_raises_no_doubt() => Mask.Text("违反《生态环境法典》第五百三十四条第二款", Known).Hits.ShouldBeEmpty();
+    public void The_number_of_an_article_raises_no_doubt() => Mask.MaskText("违反《生态环境法典》第五百三十四条第二款", Known).Hits.ShouldBeEmpty();
 
     [Fact]
     public void A_number_that_would_tell_the_party_of_an_unnamed_case_is_hidden_all_the_same() =>
-        Mask.Text("见郑环罚〔2026〕8号", Known with { Unnamed = ["郑环罚〔2026〕8号"] }).After.ShouldBe("见***");
+        Mask.MaskText("见郑环罚〔2026〕8号", Known with { Unnamed = ["郑环罚〔2026〕8号"] }).After.ShouldBe("见***");
 }

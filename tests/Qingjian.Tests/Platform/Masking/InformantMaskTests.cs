@@ -24,7 +24,7 @@ public sealed class InformantMaskTests
 
     private static string Hide(string text) => InformantMask.Of("", "", text).Hide(text);
 
-    private static string Published(string text) => Mask.Text(text, new([], [])).After;
+    private static string Published(string text) => Mask.MaskText(text, new([], [])).After;
 
     [Theory]
     [InlineData(
@@ -121,13 +121,13 @@ public sealed class InformantMaskTests
     [InlineData("", "举报人电话0914-2388123", false)]
     [InlineData("2388123", "该厂电话0914-2388123", false)]
     public void The_telephone_of_the_firm_stays_unless_it_is_his(string phone, string text, bool stays) =>
-        InformantMask.Sparing(["0914-2388123"], "", phone, text).Hide(text).Contains("2388123", StringComparison.Ordinal).ShouldBe(stays);
+        InformantMask.SparingFirmPhones(["0914-2388123"], "", phone, text).Hide(text).Contains("2388123", StringComparison.Ordinal).ShouldBe(stays);
 
     [Fact]
     public void A_copy_of_a_stored_text_is_recognised_when_it_was_cut_quoted_or_put_into_json()
     {
         var mask = InformantMask.Of("邬岚", "");
-        StoredQuotes.Add([.. mask.QuotesIn("夜里有烟\n邬岚\u3000说\"很呛\"，电话13900000417。"), .. mask.QuotesIn("邬岚家")]);
+        StoredQuotes.Add([.. mask.FindQuotes("夜里有烟\n邬岚\u3000说\"很呛\"，电话13900000417。"), .. mask.FindQuotes("邬岚家")]);
         StoredQuotes.Hide("经查：夜里有烟\n邬岚").ShouldBe("经查：夜里有烟\n***");
         StoredQuotes.Hide("\"很呛\"，电话13900000417；已回访").ShouldBe("\"很呛\"，电话***；已回访");
         StoredQuotes.Hide("邬岚家", keepLength: true).ShouldBe("**家");
@@ -227,7 +227,7 @@ public sealed class InformantMaskTests
     private static byte[] Shown(byte[] original)
     {
         using var shown = new MemoryStream();
-        BlankedStream.Over(new MemoryStream(original), EmbeddedPosition.Find(new MemoryStream(original))).CopyTo(shown, 4099);
+        BlankedStream.Wrap(new MemoryStream(original), EmbeddedPosition.Find(new MemoryStream(original))).CopyTo(shown, 4099);
         shown.Length.ShouldBe(original.Length);
         return shown.ToArray();
     }

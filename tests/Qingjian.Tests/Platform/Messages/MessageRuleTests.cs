@@ -24,7 +24,7 @@ public sealed class MessageRuleTests
         int leaveHour
     ) =>
         QuietHours
-            .Leave(new(2026, 11, day, hour, minute, 0, Beijing), Channel(from, to), level)
+            .GetSendTime(new(2026, 11, day, hour, minute, 0, Beijing), Channel(from, to), level)
             .ShouldBe(new DateTimeOffset(2026, 11, leaveDay, leaveHour, 0, 0, Beijing));
 
     [Theory]
@@ -36,7 +36,7 @@ public sealed class MessageRuleTests
     public void Outside_the_quiet_hours_and_at_a_passing_level_it_leaves_at_once(string? from, string? to, int hour, int minute, string level)
     {
         var at = new DateTimeOffset(2026, 11, 18, hour, minute, 0, Beijing);
-        QuietHours.Leave(at, Channel(from, to), level).ShouldBe(at);
+        QuietHours.GetSendTime(at, Channel(from, to), level).ShouldBe(at);
     }
 
     [Fact]
@@ -44,7 +44,7 @@ public sealed class MessageRuleTests
     {
         var now = new DateTimeOffset(2026, 11, 18, 10, 0, 0, Beijing);
         var channel = Channel(null, null);
-        var message = PlaceMessages.New(channel, "值班员", "", new("order.issued", "blue", "督〔2026〕00001号", "611002", null, []), "文", now, null);
+        var message = PlaceMessages.CreateMessage(channel, "值班员", "", new("order.issued", "blue", "督〔2026〕00001号", "611002", null, []), "文", now, null);
         int[] waits = [30, 120];
         List<TimeSpan?> next = [];
         for (var attempt = 0; attempt < 3; attempt++)
@@ -66,8 +66,8 @@ public sealed class MessageRuleTests
     public async Task A_text_message_is_escaped_as_its_media_type_asks(string type, string written)
     {
         var notice = new OutsideNotice("order.issued", "blue", "1", "611002", null, []);
-        var message = PlaceMessages.New(Channel(null, null), "值班员", "13800000000", notice, "一 <&+", default, null);
-        using var call = GatewayCall.Make(new(Url: "http://127.0.0.1/?to={手机}", Body: "{内容}", ContentType: type), "", message);
+        var message = PlaceMessages.CreateMessage(Channel(null, null), "值班员", "13800000000", notice, "一 <&+", default, null);
+        using var call = GatewayCall.BuildRequest(new(Url: "http://127.0.0.1/?to={手机}", Body: "{内容}", ContentType: type), "", message);
         EncodedText.Read(await call.Content!.ReadAsByteArrayAsync()).ShouldBe(written);
         call.Content.Headers.ContentType!.MediaType.ShouldBe(type.Split(';')[0]);
         call.RequestUri!.Query.ShouldBe("?to=13800000000");
@@ -78,7 +78,7 @@ public sealed class MessageRuleTests
     {
         MessageText
             .Fill(
-                MessageText.Usual,
+                MessageText.DefaultTemplate,
                 new("order.issued", "督办单下发"),
                 new("order.issued", "yellow", "督〔2026〕00001号", "611002", "e", []),
                 new(2026, 11, 18, 10, 5, 0, Beijing)

@@ -18,7 +18,7 @@ public sealed class ServiceSignatureTests
     [InlineData("１３８-0000-0000", "13800000000")]
     [InlineData("13800000000 13900000000", null)]
     public void A_mobile_number_is_taken_as_people_write_it(string typed, string? used) =>
-        SubscriptionActions.AddressFor(ChannelKind.TencentSms, typed).ShouldBe(used);
+        SubscriptionActions.ParseAddress(ChannelKind.TencentSms, typed).ShouldBe(used);
 
     // 阿里云, V3版本请求体&签名机制, 固定参数示例.
     [Fact]

@@ -358,7 +358,7 @@ public abstract partial class OfficialSealTests(HostFixture host)
         {
             var task = (await all.GetRequiredService<MattersDb>().Set<FieldTask>().FindAsync(id))!;
             var arrival = new ArriveByPhone.Arrival("notebook", host.Clock.GetUtcNow(), task.Crew, task.VisitOn!.Value, null);
-            return (await all.GetRequiredService<ArriveByPhone>().Hindrance(task, arrival, default))?.Code;
+            return (await all.GetRequiredService<ArriveByPhone>().CheckVisitCounts(task, arrival, default))?.Code;
         });
 
     private static string IdOf(string path) => path.Split('/')[^1];

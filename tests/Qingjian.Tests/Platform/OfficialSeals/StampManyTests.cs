@@ -34,7 +34,7 @@ public sealed class StampManyTests(SqliteHost host) : IClassFixture<SqliteHost>
         approved.Count.ShouldBe(Papers);
         await Take(seal.Keeper, "stamp", approved[..1]);
         var converter = await host.InScope(all => Task.FromResult(all.GetRequiredService<PdfConverter>()));
-        papers.Count(paper => converter.Has(paper.DocxSha256)).ShouldBeGreaterThanOrEqualTo(ApplyStamp.ConvertedTogether);
+        papers.Count(paper => converter.IsCached(paper.DocxSha256)).ShouldBeGreaterThanOrEqualTo(ApplyStamp.ConversionBatchSize);
         // Ten a call, as the pages send them.
         foreach (var some in approved.Skip(1).Chunk(10))
             await Take(seal.Keeper, "stamp", [.. some]);

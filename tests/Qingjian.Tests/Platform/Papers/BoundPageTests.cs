@@ -38,7 +38,7 @@ public class BoundPageTests
         using var photo = new MagickImage(new MagickColor(200, 80, 40), 64, 64);
         photo.SetProfile(ColorProfiles.SRGB);
         photo.TransformColorSpace(ColorProfiles.AdobeRGB1998);
-        var pdf = PicturePage.Of(new MemoryStream(photo.ToByteArray(MagickFormat.Jpeg)), "image/jpeg")!;
+        var pdf = PicturePage.ToPdf(new MemoryStream(photo.ToByteArray(MagickFormat.Jpeg)), "image/jpeg")!;
         using var shown = new MagickImage(pdf[pdf.AsSpan().IndexOf((ReadOnlySpan<byte>)[0xFF, 0xD8, 0xFF])..]);
         using var pixels = shown.GetPixels();
         ((int)pixels.GetPixel(32, 32).ToColor()!.R).ShouldBeInRange(196, 204);

@@ -117,13 +117,13 @@ public sealed class IssuePaperTests(IssuePaperTests.LendingHost host) : IClassFi
     [Fact]
     public void The_program_says_at_start_which_paper_has_no_row_and_who_issues_it()
     {
-        host.Services.PapersWithoutRow().ShouldBeEmpty();
+        host.Services.FindUnknownPapers().ShouldBeEmpty();
         using var lawless = new ServiceCollection()
             .AddSingleton(TimeProvider.System)
             .AddSingleton<IPaperCatalogue, NoPapers>()
             .AddSingleton(new MigrationSource("matters", typeof(MattersModule).Assembly))
             .BuildServiceProvider();
-        lawless.PapersWithoutRow().ShouldContain(new DeclaredPaper("DOC02", "DispatchTask"));
+        lawless.FindUnknownPapers().ShouldContain(new DeclaredPaper("DOC02", "DispatchTask"));
     }
 
     private sealed class NoPapers : IPaperCatalogue

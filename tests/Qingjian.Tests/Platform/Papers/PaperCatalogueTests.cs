@@ -87,7 +87,7 @@ public class PaperCatalogueTests
         faults.ShouldBeEmpty();
         string.Concat(book.PapersOn(new(2026, 3, 1)).Select(paper => paper.Name)).ShouldBe("甲乙丙");
         string.Concat(book.PapersOn(new(2026, 7, 1)).Select(paper => paper.Name)).ShouldBe("甲乙二丙");
-        book.PaperOn("C", new(2026, 7, 1)).NumberOf("演环", "611000", 2026, 3).ShouldBe("演环借3号");
+        book.PaperOn("C", new(2026, 7, 1)).FormatNumber("演环", "611000", 2026, 3).ShouldBe("演环借3号");
     }
 
     [Theory]
@@ -96,7 +96,7 @@ public class PaperCatalogueTests
     [InlineData("DOC15", 3, "演环责改〔2026〕3号")]
     [InlineData("DOC26", 100, "演环不罚〔2026〕100号")]
     public void Numbers_carry_hexagonal_brackets_and_no_leading_zero(string code, int sequence, string number) =>
-        Law.Book.PaperOn(code, Newest).NumberOf("演环", "611000", 2026, sequence).ShouldBe(number);
+        Law.Book.PaperOn(code, Newest).FormatNumber("演环", "611000", 2026, sequence).ShouldBe(number);
 
     // Real forms of other agencies, as published: each is a template, none a constant.
     [Theory]
@@ -104,5 +104,5 @@ public class PaperCatalogueTests
     [InlineData("豫{div4}环{kind}〔{yyyy}〕{seq}号", "", "罚决字", 2023, 22, "豫0185环罚决字〔2023〕22号")]
     [InlineData("{prefix}{kind}〔{yyyy}〕{seq}号", "陕E白水环", "罚", 2024, 1, "陕E白水环罚〔2024〕1号")]
     public void Templates_write_the_numbers_that_agencies_use(string template, string prefix, string kind, int year, int sequence, string number) =>
-        (Law.Book.PaperOn("DOC25", Newest) with { NumberWord = kind, NumberTemplate = template }).NumberOf(prefix, "410185", year, sequence).ShouldBe(number);
+        (Law.Book.PaperOn("DOC25", Newest) with { NumberWord = kind, NumberTemplate = template }).FormatNumber(prefix, "410185", year, sequence).ShouldBe(number);
 }

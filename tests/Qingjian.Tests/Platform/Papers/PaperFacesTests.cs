@@ -33,14 +33,14 @@ public sealed class PaperFacesTests
     [Fact]
     public void The_table_leaves_alone_what_is_installed_and_prints_the_title_heavier()
     {
-        var table = PaperFaces.Configuration(PaperFaces.Choose(new HashSet<string> { "仿宋_GB2312", "Noto Serif CJK SC" }));
+        var table = PaperFaces.BuildFontConfig(PaperFaces.ChooseStandIns(new HashSet<string> { "仿宋_GB2312", "Noto Serif CJK SC" }));
         table.ShouldNotContain("仿宋_GB2312");
         table.ShouldContain("<string>方正小标宋简体</string>");
         System.Xml.Linq.XDocument.Parse(table).Descendants("const").ShouldHaveSingleItem().Value.ShouldBe("bold");
     }
 
     private static List<(string Face, string? By, bool Alike)> By(params string[] families) =>
-        [.. PaperFaces.Choose(families.ToHashSet()).Select(each => (each.Face.Name, each.By, each.Alike))];
+        [.. PaperFaces.ChooseStandIns(families.ToHashSet()).Select(each => (each.Face.Name, each.By, each.Alike))];
 }
 
 /// <summary>What LibreOffice makes of the table.</summary>
@@ -118,7 +118,7 @@ public sealed partial class PrintedFacesTests(SqliteHost host) : IClassFixture<S
             [new Paragraph("一、违法事实", ParagraphKind.Heading), new Paragraph("超标排放。")]
         );
         var docx = PaperWriter.Write(paper, PaperLook.Official, DateTimeOffset.UnixEpoch);
-        var table = await host.Services.GetRequiredService<PaperFaces>().Look(default);
+        var table = await host.Services.GetRequiredService<PaperFaces>().Refresh(default);
         var made = await host.Services.GetRequiredService<PdfConverter>().Convert([docx], default);
         if (!made.Try(out var pdf, out var why))
         {

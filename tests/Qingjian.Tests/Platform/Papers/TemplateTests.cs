@@ -21,7 +21,7 @@ public class TemplateTests
     private static readonly DateTimeOffset Now = DateTimeOffset.UnixEpoch;
     private static readonly PaperHead Top = new(new("", "演示局", "局", "611000", "演环", "环城路1号", "0914-1"), "演环罚〔2026〕1号", new(2026, 10, 23));
     private static readonly TemplateKind Kind = new("DOC25", "行政处罚决定书", Top, new("DOC25", ["一、事实", "二、救济"], ["案由"]));
-    private static readonly byte[] BuiltIn = Kind.BuiltIn(Now);
+    private static readonly byte[] BuiltIn = Kind.BuildDefaultTemplate(Now);
     private static readonly PaperContent Paper = new(
         "DOC25",
         "演示局",
@@ -73,15 +73,15 @@ public class TemplateTests
 
     [Theory]
     [MemberData(nameof(Faults))]
-    public void Each_fault_is_named(string fault) => Kind.Faults(BuiltIn.Edit(Faulty[fault]), Now).ShouldContain(said => said.Contains(fault));
+    public void Each_fault_is_named(string fault) => Kind.FindFaults(BuiltIn.Edit(Faulty[fault]), Now).ShouldContain(said => said.Contains(fault));
 
     [Fact]
     public void What_is_no_docx_or_unpacks_too_large_is_told_how_to_save_it()
     {
-        Kind.Faults([0xD0, 0xCF, 0x11, 0xE0, 0xA1], Now).ShouldHaveSingleItem().ShouldContain(".doc 或者 .wps");
+        Kind.FindFaults([0xD0, 0xCF, 0x11, 0xE0, 0xA1], Now).ShouldHaveSingleItem().ShouldContain(".doc 或者 .wps");
         foreach (var file in new byte[][] { [], "{\\rtf1}"u8.ToArray(), BuiltIn[..900], Zip("a.txt", 1) })
-            Kind.Faults(file, Now).ShouldHaveSingleItem().ShouldContain("另存为");
-        Kind.Faults(Zip("word/media/a.bmp", 9 << 20), Now).ShouldHaveSingleItem().ShouldContain("8 MB");
+            Kind.FindFaults(file, Now).ShouldHaveSingleItem().ShouldContain("另存为");
+        Kind.FindFaults(Zip("word/media/a.bmp", 9 << 20), Now).ShouldHaveSingleItem().ShouldContain("8 MB");
 
         static byte[] Zip(string name, int size)
         {
@@ -95,7 +95,7 @@ public class TemplateTests
 
     [Fact]
     public void A_hiding_style_that_nothing_uses_is_no_fault() =>
-        Kind.Faults(BuiltIn.Edit((_, main) => main.StyleDefinitionsPart!.Styles!.Append(Hiding())), Now).ShouldBeEmpty();
+        Kind.FindFaults(BuiltIn.Edit((_, main) => main.StyleDefinitionsPart!.Styles!.Append(Hiding())), Now).ShouldBeEmpty();
 
     [Theory]
     [InlineData("1587.4015748")]
@@ -110,17 +110,17 @@ public class TemplateTests
                 TemplateFill.TextWidth((W.SectionProperties)body.LastChild!).ShouldBe(8844);
             }
         );
-        Kind.Faults(template, Now).ShouldBeEmpty();
+        Kind.FindFaults(template, Now).ShouldBeEmpty();
     }
 
     [Fact]
     public void A_word_with_an_unseen_mark_is_filled_in_with_a_blank() =>
-        (Kind with { Head = Top with { Number = "罚\v1号" } }).Sample(BuiltIn, Now, null).Docx.Lines().ShouldContain("罚 1号");
+        (Kind with { Head = Top with { Number = "罚\v1号" } }).BuildSample(BuiltIn, Now, null).Docx.Lines().ShouldContain("罚 1号");
 
     [Fact]
     public void The_built_in_template_gives_the_text_of_the_built_in_layout()
     {
-        Kind.Faults(BuiltIn, Now).ShouldBeEmpty();
+        Kind.FindFaults(BuiltIn, Now).ShouldBeEmpty();
         var (content, docx) = Fill(BuiltIn, Paper);
         docx.Lines().ShouldBe(PaperWriter.Write(Paper, PaperLook.Official, Now).Lines());
         content.Margins.ShouldBe(["演环罚〔2026〕1号　第 × 页，共 × 页", "— × —"]);
@@ -141,7 +141,7 @@ public class TemplateTests
                     main.DeleteParts(main.HeaderParts);
                 }
             );
-        Kind.Faults(template, Now).ShouldBeEmpty();
+        Kind.FindFaults(template, Now).ShouldBeEmpty();
         var (content, docx) = Fill(template, Paper);
 
         docx.Lines().ShouldBe(Frozen(content));
@@ -167,8 +167,8 @@ public class TemplateTests
     [Fact]
     public void The_template_of_a_kind_begins_with_the_letterhead_of_the_general_one()
     {
-        var own = Kind.Within((Kind with { Outline = null }).BuiltIn(Now).WithLetterhead(), Now);
-        Kind.Faults(own, Now).ShouldBeEmpty();
+        var own = Kind.ExpandGeneral((Kind with { Outline = null }).BuildDefaultTemplate(Now).WithLetterhead(), Now);
+        Kind.FindFaults(own, Now).ShouldBeEmpty();
         Fill(own, Paper).Docx.Lines().ShouldBe(Fill(BuiltIn.WithLetterhead(), Paper).Docx.Lines());
     }
 
@@ -190,12 +190,12 @@ public class TemplateTests
                 "a.docx",
             ];
             using var office = Process.Start(
-                new ProcessStartInfo(PdfConverter.Program()!, arguments) { WorkingDirectory = folder, RedirectStandardOutput = true }
+                new ProcessStartInfo(PdfConverter.FindLibreOffice()!, arguments) { WorkingDirectory = folder, RedirectStandardOutput = true }
             )!;
             await office.WaitForExitAsync();
             var saved = await File.ReadAllBytesAsync(Path.Combine(folder, "saved", "a.docx"));
 
-            Kind.Faults(saved, Now).ShouldBeEmpty();
+            Kind.FindFaults(saved, Now).ShouldBeEmpty();
             var (again, first) = (Fill(saved, Paper), Fill(BuiltIn.WithLetterhead(), Paper));
             again.Content.ToJson().ShouldBe(first.Content.ToJson());
             again.Docx.Lines().ShouldBe(first.Docx.Lines());
@@ -207,7 +207,7 @@ public class TemplateTests
     }
 
     private static (PaperContent Content, byte[] Docx) Fill(byte[] template, PaperContent paper) =>
-        TemplateFill.Of(template, paper, new Dictionary<string, string>(Kind.Words) { ["案由"] = "{{机关名称}}案" }, Now, _ => "https://example.test/p");
+        TemplateFill.Fill(template, paper, new Dictionary<string, string>(Kind.Words) { ["案由"] = "{{机关名称}}案" }, Now, _ => "https://example.test/p");
 
     private static List<string> Frozen(PaperContent content) =>
         [

@@ -34,7 +34,7 @@ public abstract partial class QueuedJobTests(HostFixture host)
         await using var provider = services.BuildServiceProvider();
         var jobs = provider.GetRequiredService<Jobs>();
         await jobs.StartAsync(default);
-        jobs.Ask(typeof(Noting));
+        jobs.RequestRun(typeof(Noting));
         await last.Task.WaitAsync(TimeSpan.FromMinutes(3));
         // It waits for the portion that is under way.
         await jobs.Run(typeof(Noting), null, default);

@@ -120,7 +120,7 @@ public sealed class RecurringTests
     public async Task Due_jobs_begin_one_after_the_other_the_most_frequent_first()
     {
         JobKind[] jobs = [new(typeof(Last), 2 * Hour), new(typeof(Slow), Hour)];
-        var all = Jobs.OneAfterAnother(jobs, job => ((Job)Activator.CreateInstance(job.Type, this)!).Run(default), default);
+        var all = Jobs.StartInSequence(jobs, job => ((Job)Activator.CreateInstance(job.Type, this)!).Run(default), default);
         ran.ShouldBe(["Slow"]);
         released.SetResult();
         await all;

@@ -53,8 +53,8 @@ public sealed class SearchIndexTests(PostgresHost host) : IClassFixture<Postgres
     {
         var queries = await host.InScope(services =>
             Task.FromResult<string[]>([
-                ListComplaints.Definition.Narrowed(services.GetRequiredService<MattersDb>().Set<Complaint>(), new("扬尘")).ToQueryString(),
-                ListRatings.Definition.Narrowed(services.GetRequiredService<RegistryDb>().Set<CreditRating>(), new("水泥")).ToQueryString(),
+                ListComplaints.Definition.ApplyFilters(services.GetRequiredService<MattersDb>().Set<Complaint>(), new("扬尘")).ToQueryString(),
+                ListRatings.Definition.ApplyFilters(services.GetRequiredService<RegistryDb>().Set<CreditRating>(), new("水泥")).ToQueryString(),
             ])
         );
         queries.ShouldAllBe(sql => sql.Contains("search_holds"));

@@ -44,18 +44,18 @@ public abstract class EncryptionTests(HostFixture host)
     {
         var planted = await Planted.In(host);
         await host.Reencrypted();
-        await Informants(2 * Reencrypt.AtOnce + 50);
+        await Informants(2 * Reencrypt.BatchSize + 50);
         var before = await Read(planted);
         var old = host.Services.GetRequiredService<SecretBox>().Seal("from a backup");
         await Rotate("sm4");
         (await Step()).ShouldBeFalse("other programs may still write under the former key");
 
-        host.Clock.Advance(Reencrypt.Settled);
+        host.Clock.Advance(Reencrypt.SettleTime);
         while (Number(await Part("举报人的姓名和电话"), "done") == 0)
             (await Step()).ShouldBeTrue();
         await host.Restart();
         var half = await Part("举报人的姓名和电话");
-        (Number(half, "done"), half.GetProperty("finished").GetBoolean()).ShouldBe((Reencrypt.AtOnce, false));
+        (Number(half, "done"), half.GetProperty("finished").GetBoolean()).ShouldBe((Reencrypt.BatchSize, false));
         (await Read(planted)).ShouldBe(before);
 
         // A program that was frozen writes under the former key, behind the walk.
@@ -94,9 +94,9 @@ public abstract class EncryptionTests(HostFixture host)
         var box = host.Services.GetRequiredService<SecretBox>();
         var (read, written, damaged) = (box.Seal("read"), box.Seal("written"), box.Seal("damaged")[..^4]);
         await Sql("INSERT INTO matters_informant (id, sealed_name, sealed_phone) VALUES ('1', @p0, @p1)", written, damaged);
-        var column = await host.InScope(all => Task.FromResult(EncryptedColumn.All(all).Single(each => each.Name == "matters_informant.sealed_name")));
+        var column = await host.InScope(all => Task.FromResult(EncryptedColumn.ListAll(all).Single(each => each.Name == "matters_informant.sealed_name")));
         await using (var connection = await host.Services.GetRequiredService<MainDatabase>().Open(default))
-            (await column.Exchange(connection, ["1"], read, box.Seal("read"), default)).ShouldBeFalse();
+            (await column.TryReplace(connection, ["1"], read, box.Seal("read"), default)).ShouldBeFalse();
 
         await Rotate("aes");
         await host.Reencrypted();
@@ -117,13 +117,13 @@ public abstract class EncryptionTests(HostFixture host)
         await Rotate("aes");
         var stored = host.Services.GetRequiredService<SecretBox>().Seal("新");
         DataKey.HeadOf(stored).ShouldNotBe(former);
-        other.Of(DataKey.HeadOf(stored)!).Decrypt(stored).ShouldBe("新");
-        host.Clock.Advance(DataKeys.Remembered);
+        other.FindByHead(DataKey.HeadOf(stored)!).Decrypt(stored).ShouldBe("新");
+        host.Clock.Advance(DataKeys.CacheLifetime);
         late.Newest!.Head.ShouldBe(DataKey.HeadOf(stored));
 
         var ring = new Microsoft.AspNetCore.DataProtection.EphemeralDataProtectionProvider();
         using var withoutSealingKeys = new DataKeys(host.Services.GetRequiredService<IServiceScopeFactory>(), ring, host.Clock);
-        Should.Throw<CryptographicException>(() => withoutSealingKeys.Of(former));
+        Should.Throw<CryptographicException>(() => withoutSealingKeys.FindByHead(former));
     }
 
     [Fact]

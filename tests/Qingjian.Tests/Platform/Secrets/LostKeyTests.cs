@@ -65,7 +65,7 @@ public sealed class LostKeyTests(SqliteHost host) : IClassFixture<SqliteHost>
         using var again = await host.As(Role.EnforcementLead);
         (await again.Read("/api/cases")).Each("items", "party").ShouldBe(["演示丹江水质净化有限公司"]);
 
-        IReadOnlyList<QuarantineEntry> Held() => host.Services.GetRequiredService<ReplayQuarantined>().Held(mn, null);
+        IReadOnlyList<QuarantineEntry> Held() => host.Services.GetRequiredService<ReplayQuarantined>().ListHeld(mn, null);
 
         Task<int> Release() =>
             host.InScope(async all =>
@@ -78,7 +78,7 @@ public sealed class LostKeyTests(SqliteHost host) : IClassFixture<SqliteHost>
     private Task<(string, string)> Figures() =>
         host.InScope(async all =>
         {
-            var parts = await all.GetServices<IHealthSource>().OfType<KeyHealth>().Single().Look(default);
+            var parts = await all.GetServices<IHealthSource>().OfType<KeyHealth>().Single().CheckHealth(default);
             return (parts.Single(part => part.Name == "密封密钥").Figure, parts.Single(part => part.Name == "存证密钥").Figure);
         });
 }

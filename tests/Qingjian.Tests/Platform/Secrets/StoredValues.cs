@@ -31,7 +31,7 @@ internal static class StoredValues
     public static Task<bool> Reencrypted(this HostFixture host) =>
         host.InScope(async scope =>
         {
-            host.Clock.Advance(Reencrypt.Settled);
+            host.Clock.Advance(Reencrypt.SettleTime);
             while (await scope.GetRequiredService<Reencrypt>().Step(default)) { }
             return true;
         });
@@ -40,7 +40,7 @@ internal static class StoredValues
     /// <returns>The columns that hold any.</returns>
     public static async Task<List<string>> AllUnderNewestKey(this HostFixture host)
     {
-        var declared = await host.InScope(scope => Task.FromResult(EncryptedColumn.All(scope).ConvertAll(column => column.Name)));
+        var declared = await host.InScope(scope => Task.FromResult(EncryptedColumn.ListAll(scope).ConvertAll(column => column.Name)));
         var head = host.Services.GetRequiredService<DataKeys>().Read()[^1].Head;
         var values = (await host.Stored()).ToLookup(each => declared.Contains(each.Column));
         values[true].Where(each => DataKey.HeadOf(each.Value) != head).Select(each => each.Column).Distinct().ShouldBeEmpty();

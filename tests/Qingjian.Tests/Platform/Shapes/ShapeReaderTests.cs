@@ -83,7 +83,7 @@ public sealed class ShapeReaderTests
     public void The_import_of_lists_reads_them_as_tables(string file)
     {
         SheetReader.Read(new MemoryStream(Sample(file))).Try(out var rows, out var why).ShouldBeTrue(why?.Message);
-        rows[0].Cells.ShouldContain(GeoSheets.Border);
+        rows[0].Cells.ShouldContain(GeoSheets.BorderHeading);
         rows[3].Cells.ShouldContain("宁东基地");
         rows[3].Cells.ShouldContain(cell => cell.Contains("106.8 38.3", StringComparison.Ordinal));
     }

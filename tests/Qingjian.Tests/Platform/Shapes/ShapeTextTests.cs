@@ -93,12 +93,12 @@ public sealed class ShapeTextTests
             // Stars that overlap, hold one another or lie apart, most with a hole.
             var parts = Enumerable.Range(0, random.Next(1, 6)).Select(_ => Star(random)).ToList();
             SheetReader.Read(new MemoryStream(Encoding.UTF8.GetBytes(FileOf(parts, turn % 3)))).Try(out var rows, out var why).ShouldBeTrue(why?.Message);
-            var stored = new Area(Outline.Rings(Made(rows[1].Cell(rows[0].Cells.ToList().IndexOf(GeoSheets.Border)))));
+            var stored = new Area(Outline.ToRings(Made(rows[1].Cell(rows[0].Cells.ToList().IndexOf(GeoSheets.BorderHeading)))));
             for (var tried = 0; tried < 150; tried++)
             {
                 var point = new Point(109.98 + (0.09 * random.NextDouble()), 33.78 + (0.09 * random.NextDouble()));
                 if (parts.TrueForAll(part => part.Boundary.Distance(point) > 1e-5))
-                    stored.Holds(new(point.X, point.Y)).ShouldBe(parts.Exists(part => part.Contains(point)), $"turn {turn}, {point}");
+                    stored.Contains(new(point.X, point.Y)).ShouldBe(parts.Exists(part => part.Contains(point)), $"turn {turn}, {point}");
             }
         }
     }
@@ -141,8 +141,8 @@ public sealed class ShapeTextTests
 
     private static Outcome<Geometry> Read(string text, bool area) =>
         !ShapeText.Read(text, area).Try(out var read, out var why) ? why
-        : area ? Outlines.Area(read.Geometry)
-        : Outlines.Line(read.Geometry);
+        : area ? Outlines.BuildArea(read.Geometry)
+        : Outlines.BuildLine(read.Geometry);
 
     private static Geometry Made(string text, bool area = true)
     {

@@ -89,7 +89,7 @@ public class SheetRoundTripTests
     [InlineData("a\u0001b", "ab")]
     public void Text_that_looks_like_a_formula_is_disarmed_and_reads_back(string text, string written)
     {
-        SheetText.Safe(text).ShouldBe(written);
+        SheetText.ToCsvText(text).ShouldBe(written);
         SheetText.Read(written).ShouldBe(text.Replace("\u0001", "", StringComparison.Ordinal));
     }
 
@@ -102,7 +102,7 @@ public class SheetRoundTripTests
                 SheetExport.WriteCsv(file, [new SheetColumn<string>("列", t => t)], rows);
                 file.Position = 0;
                 SheetReader.Read(file).Try(out var read, out _).ShouldBeTrue();
-                string Expected(string t) => SheetText.Read(SheetText.Safe(t).Trim());
+                string Expected(string t) => SheetText.Read(SheetText.ToCsvText(t).Trim());
                 read.Skip(1).Select(r => r.Cell(0)).ShouldBe(rows.Select(Expected).Where(t => t.Length > 0));
             })
             .QuickCheckThrowOnFailure();

@@ -72,7 +72,7 @@ public sealed class ShownCellTests
         var moments = Enumerable.Range(0, 300).Select(_ => new DateTime(2015, 1, 1).AddHours(random.Next(100_000))).ToList();
         foreach (var format in new[] { "22", "yyyy年m月d日 h时", "0" })
             Read(format, [.. moments.Select(at => at.ToOADate() - random.NextDouble() * 1e-7)])
-                .Select(text => UserInput.Moment(text).Try(out var at, out _) ? at : default)
+                .Select(text => UserInput.ReadMoment(text).Try(out var at, out _) ? at : default)
                 .ShouldBe(moments, format);
         var amounts = Enumerable.Range(0, 300).Select(_ => random.Next(1, 100_000_000) / 100m).ToList();
         foreach (var (format, yuan) in new[] { ("4", 1), ("0.00\"万元\"", 10_000), ("0\\.0,\"万\"", 1), ("#,##0,\"千元\"", 1), ("\"¥\"#,##0\"元\"", 1) })

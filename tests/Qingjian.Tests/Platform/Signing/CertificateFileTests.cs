@@ -24,7 +24,7 @@ public sealed class CertificateFileTests
         var said = await scene.Run("openssl", $"req -in own.csr -noout -verify -subject -nameopt utf8 {id}");
         said.ShouldContain("verify OK");
         said.ShouldContain($"CN=#1,{Bureau}");
-        var trial = key.TrialCertificate(Bureau, Now).View;
+        var trial = key.CreateTrialCertificate(Bureau, Now).View;
         (trial.Subject, trial.Trial).ShouldBe(($"{Bureau}（试用，自签名）", true));
 
         var own = Issue(key.Public);
@@ -42,12 +42,12 @@ public sealed class CertificateFileTests
         await scene.Run("openssl", $"{(algorithm == KeyAlgorithm.Rsa ? "rsa -traditional" : "ec")} -in own.key -out old.key");
 
         foreach (var names in new[] { "own.cer ca.pem", "ca.pem bare.txt", "text.p7b", "binary.p7b" })
-            Value(await CertificateChoice.Among(Read(names).Certificates, null, key.Signer, Now, default)).Chain.ShouldBe([own, Authority], names);
+            Value(await CertificateChoice.FindMatching(Read(names).Certificates, null, key.Signer, Now, default)).Chain.ShouldBe([own, Authority], names);
         foreach (var names in new[] { "new.pfx", "old.p12", "all.pem", "own.key text.p7b", "old.key text.p7b" })
         {
             var files = Read(names);
             var signer = StoredKey.Of(files.Keys.Single()).ShouldNotBeNull(names).Signer;
-            Value(await CertificateChoice.Among(files.Certificates, null, signer, Now, default)).Chain.ShouldBe([own, Authority], names);
+            Value(await CertificateChoice.FindMatching(files.Certificates, null, signer, Now, default)).Chain.ShouldBe([own, Authority], names);
         }
         Why(CertificateFiles.Read([scene.Get("new.pfx")], "4321")).Code.ShouldBe("certificate-password");
         Why(CertificateFiles.Read([scene.Get("all.pem")], null)).Code.ShouldBe("certificate-password");
@@ -67,6 +67,6 @@ public sealed class CertificateFileTests
         (await Code(Issue(key.Public, until: 2025))).ShouldBe("certificate-expired");
 
         async Task<string> Code(Org.BouncyCastle.X509.X509Certificate offered) =>
-            Why(await CertificateChoice.Among([offered], null, key.Signer, Now, default)).Code;
+            Why(await CertificateChoice.FindMatching([offered], null, key.Signer, Now, default)).Code;
     }
 }

@@ -27,10 +27,10 @@ public sealed class IssuedSealTests
         var seal = Value(IssuedSeal.Read(Encoding.ASCII.GetBytes(Convert.ToBase64String(file, Base64FormattingOptions.InsertLineBreaks))));
 
         (seal.View.Code, seal.View.Name, seal.View.SelfMade).ShouldBe((MockSealMaker.Code, MockSealMaker.Name, false));
-        seal.FaultAt(Now, User.Certificate).ShouldBeNull();
-        seal.FaultAt(Now, Province.Maker.Certificate)!.Code.ShouldBe("seal-certificate-unlisted");
-        seal.FaultAt(Now.AddYears(-2), User.Certificate)!.Code.ShouldBe("seal-early");
-        seal.FaultAt(Now.AddYears(14), User.Certificate)!.Message.ShouldContain("2040年1月1日8时00分到期");
+        seal.CheckUsableAt(Now, User.Certificate).ShouldBeNull();
+        seal.CheckUsableAt(Now, Province.Maker.Certificate)!.Code.ShouldBe("seal-certificate-unlisted");
+        seal.CheckUsableAt(Now.AddYears(-2), User.Certificate)!.Code.ShouldBe("seal-early");
+        seal.CheckUsableAt(Now.AddYears(14), User.Certificate)!.Message.ShouldContain("2040年1月1日8时00分到期");
         var ofd = Value(await OfdSignature.Sign(Plain("ofd"), User, Mark with { Issued = seal.File }, Now, default));
         SignedFile.Check(ofd).SignedAt.ShouldBe(Now);
         Part(ofd, "Seal.esl").ShouldBe(file);
@@ -45,7 +45,7 @@ public sealed class IssuedSealTests
         Why(IssuedSeal.Read(file)).Code.ShouldBe("seal-maker-signature");
         Why(IssuedSeal.Read(await MadeBy(2020, 2024))).Code.ShouldBe("seal-maker-certificate");
         IssuedSeal.Read(await MadeBy(2026, 2030)).Fault().ShouldBeNull();
-        Value(IssuedSeal.Read(await MadeBy(2020, 2026))).FaultAt(Now, User.Certificate).ShouldBeNull();
+        Value(IssuedSeal.Read(await MadeBy(2020, 2026))).CheckUsableAt(Now, User.Certificate).ShouldBeNull();
 
         static Task<byte[]> MadeBy(int from, int until) => (Province with { Maker = Key(KeyAlgorithm.Sm2, from, until) }).Issue();
     }
@@ -55,7 +55,7 @@ public sealed class IssuedSealTests
     {
         Value(IssuedSeal.Read(Part(Value(await Seal("ofd", User)), "Seal.esl"))).View.SelfMade.ShouldBeTrue();
         var key = StoredKey.Make(KeyAlgorithm.Sm2);
-        var unknown = Province with { Maker = new VerifiedKey(key.TrialCertificate("某人", Now.AddYears(-2)), key.Signer) };
+        var unknown = Province with { Maker = new VerifiedKey(key.CreateTrialCertificate("某人", Now.AddYears(-2)), key.Signer) };
         Value(IssuedSeal.Read(await unknown.Issue())).View.SelfMade.ShouldBeTrue();
     }
 
@@ -81,7 +81,7 @@ public sealed class IssuedSealTests
     [Fact]
     public async Task The_picture_takes_the_stated_shape_and_has_a_transparent_ground()
     {
-        using var picture = new MagickImage(SealPicture.Of(Value(IssuedSeal.Read(await Province.Issue())), 45)!.Png);
+        using var picture = new MagickImage(SealPicture.FromIssuedSeal(Value(IssuedSeal.Read(await Province.Issue())), 45)!.Png);
         using var pixels = picture.GetPixels();
 
         ((double)picture.Width / picture.Height).ShouldBe(1.5, 0.01);

@@ -203,7 +203,7 @@ public sealed class SigningKeyTests(SigningKeyTests.SigningHost host) : IClassFi
         async Task<string> Direct(SigningOptions options)
         {
             using var client = new SealServiceClient(Options.Create(options));
-            return Why(await client.Signer(service.Address, MockSealService.Token, "k1")(key.Certificate, [1], default)).Code;
+            return Why(await client.CreateSigner(service.Address, MockSealService.Token, "k1")(key.Certificate, [1], default)).Code;
         }
     }
 
@@ -244,7 +244,7 @@ public sealed class SigningKeyTests(SigningKeyTests.SigningHost host) : IClassFi
                 .EnumerateObject()
                 .Select(each => each.Name)
                 .ShouldBe(JsonElement.Parse(byCode).EnumerateObject().Select(each => each.Name));
-            var forged = Value(await Seal(format, new VerifiedKey(stranger.TrialCertificate(Bureau, Now), stranger.Signer)));
+            var forged = Value(await Seal(format, new VerifiedKey(stranger.CreateTrialCertificate(Bureau, Now), stranger.Signer)));
             (byte[], string)[] bad =
             [
                 (forged, "foreign"),
@@ -274,8 +274,8 @@ public sealed class SigningKeyTests(SigningKeyTests.SigningHost host) : IClassFi
         after.GetRawText().ShouldNotContain("marker");
 
         anybody.DefaultRequestHeaders.ExpectContinue = true;
-        (await Check(new byte[CheckSealedFile.Largest + 1]).Code()).ShouldBe("too-large");
-        for (var sent = 0; sent < CheckSealedFile.AnHour; sent++)
+        (await Check(new byte[CheckSealedFile.MaxBytes + 1]).Code()).ShouldBe("too-large");
+        for (var sent = 0; sent < CheckSealedFile.CallsPerHour; sent++)
             (await Check([1])).Dispose();
         (await Check(pdf)).StatusCode.ShouldBe(HttpStatusCode.TooManyRequests);
 

@@ -26,7 +26,7 @@ internal static class PapersToSeal
 
     public static SealDrawing Drawing => new(new PaperFaces(Options.Create(new FontOptions()), NullLogger<PaperFaces>.Instance));
 
-    public static Task<Outcome<SealPicture>> Seal => field ??= Drawing.Draw(Agency, "行政执法专用章", SealPicture.Usual, default);
+    public static Task<Outcome<SealPicture>> Seal => field ??= Drawing.Draw(Agency, "行政执法专用章", SealPicture.UsualWidth, default);
 
     public static T Made<T>(Outcome<T> outcome) => outcome.Try(out var made, out var why) ? made : throw new InvalidOperationException(why.Message);
 
@@ -113,7 +113,7 @@ internal static class PapersToSeal
             lines[^2].Append(new W.Run(new W.RunProperties(new W.RunFonts { Ascii = "DejaVu Sans", HighAnsi = "DejaVu Sans" }), new W.Text("tţ")));
         }
         var paper = new PaperContent("DOC25", Agency, "责令改正决定书", null, [Passages.Body(Finding), Sign]);
-        return TemplateFill.Of(file.ToArray(), paper, new Dictionary<string, string> { ["机关名称"] = Agency }, DateTimeOffset.UnixEpoch, _ => Check).Docx;
+        return TemplateFill.Fill(file.ToArray(), paper, new Dictionary<string, string> { ["机关名称"] = Agency }, DateTimeOffset.UnixEpoch, _ => Check).Docx;
     }
 
     private static byte[] Photo()

@@ -37,10 +37,10 @@ public sealed class LocalDiskTests
         try
         {
             File.WriteAllText(file, "nas:/export / nfs4 rw 0 0\n");
-            var why = Should.Throw<NetworkDiskException>(() => LocalDisk.Demand("/data", file)).Message;
+            var why = Should.Throw<NetworkDiskException>(() => LocalDisk.EnsureLocal("/data", file)).Message;
             why.ShouldContain("网络磁盘");
             why.ShouldContain("network disk (nfs4)");
-            Should.NotThrow(() => LocalDisk.Demand("/data", "/no/such/file"));
+            Should.NotThrow(() => LocalDisk.EnsureLocal("/data", "/no/such/file"));
         }
         finally
         {
@@ -58,8 +58,8 @@ public sealed class LocalDiskTests
             Directory.CreateSymbolicLink(Path.Combine(folder, "data"), Path.Combine(folder, "share"));
             var mounts = Path.Combine(folder, "mounts");
             File.WriteAllText(mounts, $"/dev/vda / ext4 rw 0 0\nnas:/export {folder}/share nfs4 rw 0 0\n");
-            Should.Throw<NetworkDiskException>(() => LocalDisk.Demand(Path.Combine(folder, "data", "house"), mounts));
-            Should.NotThrow(() => LocalDisk.Demand(folder, mounts));
+            Should.Throw<NetworkDiskException>(() => LocalDisk.EnsureLocal(Path.Combine(folder, "data", "house"), mounts));
+            Should.NotThrow(() => LocalDisk.EnsureLocal(folder, mounts));
         }
         finally
         {

@@ -40,7 +40,7 @@ public sealed class PostgresLockTests : IAsyncLifetime
     {
         PostgresLock.TryTake(first, Key).ShouldBeTrue();
         PostgresLock.TryTake(second, Key).ShouldBeFalse();
-        PostgresLock.Refusal(second, Key).Message.ShouldContain($"pg_terminate_backend({first.ProcessID})");
+        PostgresLock.BuildLockError(second, Key).Message.ShouldContain($"pg_terminate_backend({first.ProcessID})");
         var refused = await Should.ThrowAsync<UnfitStoreException>(() => PostgresLock.WaitUntilFree(second, [1, Key], TimeSpan.Zero, _ => { }, default));
         refused.Message.ShouldContain($"来自 127.0.0.1，会话 {first.ProcessID}");
 

@@ -48,18 +48,18 @@ public sealed class PostgresVersionTests(PostgresHost host) : IClassFixture<Post
         // A newer server may have kept the grant through an upgrade, and released versions start on it.
         if (await IsOld())
         {
-            var refusal = await Should.ThrowAsync<UnfitStoreException>(() => store.Prove(default));
+            var refusal = await Should.ThrowAsync<UnfitStoreException>(() => store.VerifyUsable(default));
             PostgresServer.Ask(database, Regex.Match(refusal.Message, "REVOKE.*;").Value);
         }
-        await Should.NotThrowAsync(() => store.Prove(default));
+        await Should.NotThrowAsync(() => store.VerifyUsable(default));
         Should.NotThrow(() => PostgresServer.Ask(own, "CREATE TABLE own (n int)"));
     }
 
     [Fact]
     public void A_cluster_needs_version_15()
     {
-        Should.Throw<UnfitStoreException>(() => PostgresFitness.DemandForCluster(new(14, 9))).Message.ShouldContain("Cluster:Roles");
-        Should.NotThrow(() => PostgresFitness.DemandForCluster(new(15, 0)));
+        Should.Throw<UnfitStoreException>(() => PostgresFitness.EnsureFitForCluster(new(14, 9))).Message.ShouldContain("Cluster:Roles");
+        Should.NotThrow(() => PostgresFitness.EnsureFitForCluster(new(15, 0)));
     }
 
     [Theory]
@@ -82,9 +82,9 @@ public sealed class PostgresVersionTests(PostgresHost host) : IClassFixture<Post
     [InlineData("Host=192.0.2.5;SSL Mode=Disable;Channel Binding=Require", "require", "require")]
     public void A_server_on_another_machine_has_to_prove_who_it_is_to_the_program_and_to_pg_dump(string given, string mode, string? binding)
     {
-        var settings = PostgresServers.Settings(given);
+        var settings = PostgresServers.ParseSettings(given);
         settings.RequireAuth.ShouldBe(binding is null ? null : "ScramSHA256");
-        var variables = Qingjian.Host.Backup.PostgresDump.Address(settings);
+        var variables = Qingjian.Host.Backup.PostgresDump.BuildEnvironment(settings);
         (variables["PGSSLMODE"], variables["PGCHANNELBINDING"]).ShouldBe((mode, binding));
     }
 
@@ -95,7 +95,7 @@ public sealed class PostgresVersionTests(PostgresHost host) : IClassFixture<Post
     {
         await using var servers = new PostgresServers($"{Store.Postgres.ConnectionString};{demand}");
         var fault = await Should.ThrowAsync<NpgsqlException>(() => servers.ServerVersion(default));
-        Qingjian.Host.PostgresFaults.Say(fault).ShouldContain("请为它启用 SSL");
+        Qingjian.Host.PostgresFaults.Describe(fault).ShouldContain("请为它启用 SSL");
     }
 
     private async Task<bool> IsOld() => (await Store.Postgres.ServerVersion(default)).Major < 15;

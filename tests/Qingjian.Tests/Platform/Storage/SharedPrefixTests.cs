@@ -67,7 +67,7 @@ public abstract class SharedPrefixTests(HostFixture host)
         {
             var database = host.Services.GetRequiredService<MainDatabase>();
             await database.Execute("DELETE FROM platform_counter WHERE last > 100000", default);
-            await RestoreMark.Leave(database, backupAt, now, default);
+            await RestoreMark.Write(database, backupAt, now, default);
             await RestoreMark.Confirm(database, default);
             await RestoreMark.Handle(database, now, default);
         }

@@ -12,7 +12,7 @@ public sealed class SqliteLibraryTests
     {
         using var connection = new SqliteConnection("Data Source=:memory:");
         connection.Open();
-        Should.NotThrow(() => SqliteLibrary.Demand(connection.ServerVersion));
+        Should.NotThrow(() => SqliteLibrary.EnsureFixed(connection.ServerVersion));
     }
 
     [Theory]
@@ -27,8 +27,8 @@ public sealed class SqliteLibraryTests
     public void A_library_with_the_fault_is_refused_with_what_to_do(string version, bool taken)
     {
         if (taken)
-            Should.NotThrow(() => SqliteLibrary.Demand(version));
+            Should.NotThrow(() => SqliteLibrary.EnsureFixed(version));
         else
-            Should.Throw<UnfitStoreException>(() => SqliteLibrary.Demand(version)).Message.ShouldContain($"{version}，这个版本有一个会损坏数据库的错误");
+            Should.Throw<UnfitStoreException>(() => SqliteLibrary.EnsureFixed(version)).Message.ShouldContain($"{version}，这个版本有一个会损坏数据库的错误");
     }
 }

@@ -39,7 +39,7 @@ public abstract class SubmissionTests(HostFixture host)
         thing.Text("title")!.ShouldContain("企业反馈");
         thing.GetProperty("content").EnumerateArray().Select(line => line.Text("label")).ShouldBe(["情况说明", "措施"]);
         var marked = new AnswerOrder.Request(1, "", "", "", [new("calibration", DateTimeOffset.UnixEpoch, DateTimeOffset.UnixEpoch, "通标气")], []);
-        FilledIn.Of(marked, new Dictionary<string, string> { ["calibration"] = "校准" }).ShouldHaveSingleItem().Value.ShouldStartWith("校准，自");
+        FilledIn.ListFields(marked, new Dictionary<string, string> { ["calibration"] = "校准" }).ShouldHaveSingleItem().Value.ShouldStartWith("校准，自");
         thing.GetProperty("dueAt").ValueKind.ShouldNotBe(JsonValueKind.Null);
         file.GetProperty("next").EnumerateArray().Select(next => next.Text("act")).ShouldBe(["sign", "sendBack"]);
 

@@ -68,11 +68,11 @@ public abstract class CatchUpTests(HostFixture host)
     {
         var (caughtUp, runs) = (host.Services.GetRequiredService<CaughtUp>(), 0);
         foreach (var law in new[] { "one law", "one law", "another law" })
-            await caughtUp.Once(law, () => Task.FromResult(++runs), default);
+            await caughtUp.RunOnce(law, () => Task.FromResult(++runs), default);
         runs.ShouldBe(2);
 
-        await Should.ThrowAsync<IOException>(() => caughtUp.Once("a third law", () => throw new IOException("cut off"), default));
-        await caughtUp.Once("another law", () => Task.FromResult(++runs), default);
+        await Should.ThrowAsync<IOException>(() => caughtUp.RunOnce("a third law", () => throw new IOException("cut off"), default));
+        await caughtUp.RunOnce("another law", () => Task.FromResult(++runs), default);
         runs.ShouldBe(3);
         await host.Restart();
     }

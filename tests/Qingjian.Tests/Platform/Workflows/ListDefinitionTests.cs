@@ -45,10 +45,10 @@ public sealed class ListDefinitionTests
         };
         var row = definition.View.Compile()(new Pass());
         definition
-            .Sheet.Chosen(null)
+            .Sheet.SelectColumns(null)
             .Select(column => (column.Title, column.Value(row)))
             .ShouldBe([("来访人", "王五"), ("状态", "在用"), ("押金（元）", 12.5m), ("交回", null)]);
-        definition.Sheet.Chosen("state,visitor").Select(column => column.Title).ShouldBe(["状态", "来访人"]);
+        definition.Sheet.SelectColumns("state,visitor").Select(column => column.Title).ShouldBe(["状态", "来访人"]);
     }
 
     [Fact]

@@ -19,14 +19,14 @@ public sealed class CameraLineTests
         var line = Line("127.0.0.1");
         using var film = new MockCamera(Rtsp);
         using var page = new MockCamera(Closed);
-        (await line.Fault($"rtsp://{film.Address}/live", default)).ShouldBe("");
-        (await line.Fault($"http://{page.Address}/live", default)).ShouldBe("");
-        (await line.Fault($"rtsp://{page.Address}/live", default)).ShouldBe("对方不是视频服务");
-        (await line.Fault($"https://{page.Address}/live", default)).ShouldStartWith("建立不了加密连接");
+        (await line.CheckReachable($"rtsp://{film.Address}/live", default)).ShouldBe("");
+        (await line.CheckReachable($"http://{page.Address}/live", default)).ShouldBe("");
+        (await line.CheckReachable($"rtsp://{page.Address}/live", default)).ShouldBe("对方不是视频服务");
+        (await line.CheckReachable($"https://{page.Address}/live", default)).ShouldStartWith("建立不了加密连接");
         film.Silent = true;
-        (await line.Fault($"rtsp://{film.Address}/live", default)).ShouldBe("3秒内没有应答");
+        (await line.CheckReachable($"rtsp://{film.Address}/live", default)).ShouldBe("3秒内没有应答");
         page.Dispose();
-        (await line.Fault($"http://{page.Address}/live", default)).ShouldBe("连接不上");
+        (await line.CheckReachable($"http://{page.Address}/live", default)).ShouldBe("连接不上");
     }
 
     [Fact]
@@ -37,12 +37,12 @@ public sealed class CameraLineTests
         using var nothing = MockCamera.Web([]);
         using var giant = MockCamera.Web([0xFF, 0xD8, 0xFF, .. new byte[6 << 20]]);
         foreach (var camera in new[] { page, nothing, giant })
-            (await line.Picture($"http://{camera.Address}/now.jpg", null, default)).Fault.ShouldContain("不是图片");
+            (await line.FetchPicture($"http://{camera.Address}/now.jpg", null, default)).Fault.ShouldContain("不是图片");
         using var closed = new MockCamera(Closed);
-        (await line.Picture($"http://{closed.Address}/now.jpg", null, default)).Fault.ShouldBe("需要账号");
+        (await line.FetchPicture($"http://{closed.Address}/now.jpg", null, default)).Fault.ShouldBe("需要账号");
         // A redirect is not followed.
         using var elsewhere = new MockCamera(Elsewhere);
-        (await line.Picture($"http://{elsewhere.Address}/now.jpg", null, default)).Fault.ShouldBe("对方拒绝（302）");
+        (await line.FetchPicture($"http://{elsewhere.Address}/now.jpg", null, default)).Fault.ShouldBe("对方拒绝（302）");
         elsewhere.Calls.ShouldBe(1);
     }
 
@@ -52,7 +52,7 @@ public sealed class CameraLineTests
     [InlineData("SHA-256", "753927fa0e85d155564e2e272a28d1802ca10daf4496794697cf8db5856cb6c1")]
     public void Digest_gives_the_response_of_the_standard(string algorithm, string response) =>
         new CameraLogin("1", "Mufasa", "Circle of Life", false)
-            .Digest(
+            .AnswerDigest(
                 $"Digest realm=\"http-auth@example.org\", qop=\"auth, auth-int\", algorithm={algorithm}, "
                     + "nonce=\"7ypf/xlj9XXwfDPEoM4URrv/xwf94BcCAzFZH4GiTo0v\"",
                 "GET",
@@ -94,8 +94,8 @@ public sealed class CameraLineTests
         var line = Line(networks);
         using var camera = new MockCamera(Closed);
         foreach (var scheme in new[] { "rtsp", "http" })
-            (await line.Fault($"{scheme}://{camera.Address}/live", default)).ShouldBeNull();
-        (await line.Picture($"http://{camera.Address}/now.jpg", null, default)).Fault.ShouldContain("网段");
+            (await line.CheckReachable($"{scheme}://{camera.Address}/live", default)).ShouldBeNull();
+        (await line.FetchPicture($"http://{camera.Address}/now.jpg", null, default)).Fault.ShouldContain("网段");
         (await line.Probe($"rtsp://{camera.Address}/live", null, default)).Fault.ShouldContain("网段");
         (await line.Source($"rtsp://{camera.Address}/live", null, default)).ShouldBeNull();
         camera.Calls.ShouldBe(0);

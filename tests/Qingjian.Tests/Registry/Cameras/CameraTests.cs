@@ -102,7 +102,7 @@ public abstract partial class CameraTests(HostFixture host) : IAsyncLifetime
         List<JsonElement> kept = [];
         await Allowed(async scope =>
         {
-            await scope.GetRequiredService<ICameras>().Want("alarm-1", outlet, default);
+            await scope.GetRequiredService<ICameras>().RequestPictures("alarm-1", outlet, default);
             // The program itself may have begun taking a picture already.
             for (var left = 600; left > 0 && !kept.Exists(picture => picture.Text("fileId").Length > 0); left--)
             {

@@ -36,7 +36,7 @@ public sealed class PictureCheckTests
         {
             var before = health.Confirmed;
             byte[] grey = [.. Enumerable.Range(0, PictureCheck.Width * PictureCheck.Height).Select(cell => (byte)brightness(cell, at))];
-            PictureCheck.See(health, grey, at, PictureCheck.IsDaylight(at, longitude));
+            PictureCheck.ApplyPicture(health, grey, at, PictureCheck.IsDaylight(at, longitude));
             if (health.Confirmed && !before)
                 raised.Add(health.Seen);
         }

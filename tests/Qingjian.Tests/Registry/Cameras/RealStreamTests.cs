@@ -37,7 +37,7 @@ public sealed class RealStreamTests(RealStreamTests.VideoHost host) : IClassFixt
             """
         );
         Start("mediamtx", "cameras.yml");
-        await Until(async () => await line.Fault($"rtsp://127.0.0.1:{port}/", default) == "" && await media.Missing(default) is null);
+        await Until(async () => await line.CheckReachable($"rtsp://127.0.0.1:{port}/", default) == "" && await media.CheckAvailable(default) is null);
         (string Name, string Source, string Codec, string Detail)[] cameras =
         [
             ("good", "life", "libx264", "^$"),
@@ -80,7 +80,7 @@ public sealed class RealStreamTests(RealStreamTests.VideoHost host) : IClassFixt
         foreach (var id in new[] { ids["good"], ids["hevc"] })
         {
             await Until(async () =>
-                (await media.Recorded($"camera-{id}", from, from.AddMinutes(10), default)).Any(span => (span.To - span.From).TotalSeconds > 3)
+                (await media.ListRecordedSpans($"camera-{id}", from, from.AddMinutes(10), default)).Any(span => (span.To - span.From).TotalSeconds > 3)
             );
             await engineer
                 .PostAsJsonAsync(
@@ -115,7 +115,7 @@ public sealed class RealStreamTests(RealStreamTests.VideoHost host) : IClassFixt
         var bare = await engineer.NewCamera(firm, "球机", $"rtsp://{camera.Address}/1");
         var withStills = await engineer.NewCamera(firm, "枪机", $"rtsp://{camera.Address}/2", $"http://{stills.Address}/now.jpg");
         await engineer.SetPassword(await engineer.CamerasOf(firm), Password).Done();
-        await Until(async () => await media.Missing(default) is null);
+        await Until(async () => await media.CheckAvailable(default) is null);
         try
         {
             foreach (var algorithms in new[] { "MD5 SHA-256", "SHA-256" })
@@ -156,14 +156,14 @@ public sealed class RealStreamTests(RealStreamTests.VideoHost host) : IClassFixt
     [FactWithPrograms("mediamtx", "ffmpeg")]
     public async Task The_media_server_serves_no_protocol_that_is_not_used()
     {
-        await Until(async () => await host.Services.GetRequiredService<MediaServer>().Missing(default) is null);
+        await Until(async () => await host.Services.GetRequiredService<MediaServer>().CheckAvailable(default) is null);
         using var answer = await host
             .Services.GetRequiredService<MediaConnection>()
             .Send(MediaPort.Control, HttpMethod.Get, "v3/config/global/get", null, default);
         var running = await MediaConnection.Read<Dictionary<string, JsonElement>>(answer, default);
-        MediaConfiguration.Unwanted(running).ShouldBeEmpty();
+        MediaConfiguration.ListUnwantedServers(running).ShouldBeEmpty();
         running["srt"] = running["api"];
-        MediaConfiguration.Unwanted(running).ShouldContain("srt :8890");
+        MediaConfiguration.ListUnwantedServers(running).ShouldContain("srt :8890");
     }
 
     public void Dispose()

@@ -79,10 +79,10 @@ public abstract class PatrolTests(HostFixture host)
     public void Coverage_is_the_share_of_days_on_which_the_last_round_was_recent_enough()
     {
         var now = new DateTimeOffset(2026, 11, 30, 12, 0, 0, TimeSpan.FromHours(8));
-        Coverage.Of([], 7, 30, now).ShouldBe(0);
-        Coverage.Of([now.AddDays(-29), now.AddDays(-22), now.AddDays(-15), now.AddDays(-8), now.AddDays(-1)], 7, 30, now).ShouldBe(100);
-        Coverage.Of([now.AddDays(-2)], 7, 30, now).ShouldBe(10);
-        Coverage.Of([now.AddDays(-60)], 90, 30, now).ShouldBe(100);
+        Coverage.CalculatePercent([], 7, 30, now).ShouldBe(0);
+        Coverage.CalculatePercent([now.AddDays(-29), now.AddDays(-22), now.AddDays(-15), now.AddDays(-8), now.AddDays(-1)], 7, 30, now).ShouldBe(100);
+        Coverage.CalculatePercent([now.AddDays(-2)], 7, 30, now).ShouldBe(10);
+        Coverage.CalculatePercent([now.AddDays(-60)], 90, 30, now).ShouldBe(100);
     }
 
     private sealed record Found(string SourceCode, string SourceSubcode, string FoundAt, string Place, string Element, string Content, string PatrolId);

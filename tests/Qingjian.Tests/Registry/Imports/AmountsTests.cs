@@ -28,7 +28,7 @@ public sealed class AmountsTests
     [InlineData("化学需氧量COD", "")]
     [InlineData("工艺提升", "")]
     [InlineData("pH", "")]
-    public void The_unit_of_a_heading(string heading, string unit) => Amounts.UnitOf(heading).ShouldBe(unit);
+    public void The_unit_of_a_heading(string heading, string unit) => Amounts.ExtractUnit(heading).ShouldBe(unit);
 
     [Theory]
     [InlineData("500", "t", "500")]

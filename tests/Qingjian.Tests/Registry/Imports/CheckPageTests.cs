@@ -245,7 +245,7 @@ public sealed class ImportTallyTests
                     Changes = number == 20_000 ? [new(0, "旧", "新")] : null,
                 }
             );
-        var found = tally.Result([]);
+        var found = tally.BuildResult([]);
         found.Counts.ShouldBe(new(13_998, 1, 0, 1, 6_000, 13_999, 20_000, 1));
         found.Rows.Count.ShouldBe(CheckImport.MaxShown);
         found.Rows.Select(row => row.Row.Number).Where(number => number > 19_000).ShouldBe([19_998, 19_999, 20_000]);

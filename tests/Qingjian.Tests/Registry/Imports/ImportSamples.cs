@@ -76,7 +76,7 @@ internal sealed class ImportSamples
         var examples = host.Services.GetRequiredService<CrossLaw>().On(DateOnly.MaxValue).SelectMany(file => file.Body.Examples[0].Tables).ToList();
         foreach (var table in CrossTables.Imported)
         {
-            var lines = examples.First(each => CrossTables.Named(each.Key)!.Fields == table.Fields).Value;
+            var lines = examples.First(each => CrossTables.FindByName(each.Key)!.Fields == table.Fields).Value;
             All[$"cross-{table.Key}"] = (
                 Lead,
                 string.Join(
@@ -223,7 +223,7 @@ internal sealed class ImportSamples
         All["sites"] = (Engineer, $"{sites}\nS0,改了名的点位,空气,市控,611002,109.91,33.9\nS99,新点位,空气,市控,611002,109.9,33.9");
         foreach (var (at, kind) in kinds.Index())
         {
-            var factor = host.Services.GetRequiredService<Qingjian.Ambient.Sites.SiteLaw>().Of(kind).Factors[0];
+            var factor = host.Services.GetRequiredService<Qingjian.Ambient.Sites.SiteLaw>().GetNetwork(kind).Factors[0];
             All[$"site-values-{new Word<SiteKind>(kind)}"] = (
                 Engineer,
                 $"点位,监测时间,时间含义,监测因子,监测值\nS{at},2026-03-01 13:00,手工采样,{factor.Code},{factor.Least + 7}"

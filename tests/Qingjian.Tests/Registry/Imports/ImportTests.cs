@@ -105,7 +105,7 @@ public abstract class ImportTests(HostFixture host)
         {
             var faulty = row.GetProperty("faults").EnumerateArray().Select(f => columns[f.GetProperty("column").GetInt32()]).ToHashSet();
             // A code comes back when it is wrong, or when nothing tells its row from an earlier one.
-            var code = Qingjian.Registry.Contract.Plants.CodeOf(unit[1]);
+            var code = Qingjian.Registry.Contract.Plants.NormaliseCode(unit[1]);
             var wrong = code.Length > 1 && !Qingjian.Vocabulary.CreditCode.Read(code).Try(out _, out _);
             var twice = row.Each("faults", "message").Any(message => message.Contains("重复", StringComparison.Ordinal));
             faulty.Contains("统一社会信用代码").ShouldBe(wrong || twice, row.ToString());

@@ -53,9 +53,9 @@ public sealed class MeaningTests(SqliteHost host) : IClassFixture<SqliteHost>, I
         foreach (var word in list.OrderBy(_ => random.Next()).Take(12))
         foreach (var turned in before.Select(sign => around[random.Next(around.Length)] + sign + word).Concat(behind.Select(sign => word + sign)))
         {
-            list.ElementAtOrDefault(UserInput.Choice(turned, list)).ShouldNotBe(word, turned);
+            list.ElementAtOrDefault(UserInput.MatchChoice(turned, list)).ShouldNotBe(word, turned);
             // Nor the other way round.
-            UserInput.Choice(word, [turned]).ShouldBe(-1, turned);
+            UserInput.MatchChoice(word, [turned]).ShouldBe(-1, turned);
         }
     }
 
@@ -87,14 +87,14 @@ public sealed class MeaningTests(SqliteHost host) : IClassFixture<SqliteHost>, I
         Stored("2.4E+04", cells => cells.Number("列")).ShouldBe("24000");
         Stored("45783", cells => cells.Day("列")).ShouldBe("2025-05-06");
         Stored("2025/5/6 下午3:00", cells => cells.Moment("列")).ShouldBe("2025-05-06 15:00");
-        Stored("500 μg/L", cells => cells.Measured("列", "mg/L", Amounts.Ratio)).ShouldBe("0.5 mg/L");
-        Stored("未检出", cells => cells.Measured("列", "mg/L", Amounts.Ratio)).ShouldBe("没有数值");
-        Stored("", cells => ImportComplaints.KindOf(cells, "列")).ShouldBe("其他");
-        Stored("水，大气", cells => cells.Several("列", ["废水", "废气"])).ShouldBe("废水、废气");
+        Stored("500 μg/L", cells => cells.ReadMeasured("列", "mg/L", Amounts.Ratio)).ShouldBe("0.5 mg/L");
+        Stored("未检出", cells => cells.ReadMeasured("列", "mg/L", Amounts.Ratio)).ShouldBe("没有数值");
+        Stored("", cells => ImportComplaints.ReadKind(cells, "列")).ShouldBe("其他");
+        Stored("水，大气", cells => cells.ReadChoices("列", ["废水", "废气"])).ShouldBe("废水、废气");
         Stored("2025/5/6 9:00", cells => cells.Moment("列")).ShouldBeNull();
         Stored("1,200.0", cells => cells.Number("列")).ShouldBeNull();
-        ImportTally.IsToCheck(Read("", cells => cells.Fills("列", "在产"))).ShouldBeFalse();
-        ImportTally.IsToCheck(Read("", cells => cells.Fills("列", "废水", "没有填写，按名称判断。"))).ShouldBeTrue();
+        ImportTally.IsToCheck(Read("", cells => cells.ReportFilled("列", "在产"))).ShouldBeFalse();
+        ImportTally.IsToCheck(Read("", cells => cells.ReportFilled("列", "废水", "没有填写，按名称判断。"))).ShouldBeTrue();
         Read("1.39E+10", cells => cells.Text("列")).Faults.ShouldHaveSingleItem().Message.ShouldContain("末几位已经丢失");
     }
 
@@ -113,7 +113,7 @@ public sealed class MeaningTests(SqliteHost host) : IClassFixture<SqliteHost>, I
     [InlineData("水泥厂占地", "其他")]
     [InlineData("非噪声问题", "其他")]
     public void The_kind_of_a_complaint_is_what_is_complained_of(string typed, string kind) =>
-        Read(typed, cells => ImportComplaints.KindOf(cells, "列").InChinese().ShouldBe(kind)).IsGood.ShouldBe(typed[0] != '非');
+        Read(typed, cells => ImportComplaints.ReadKind(cells, "列").InChinese().ShouldBe(kind)).IsGood.ShouldBe(typed[0] != '非');
 
     [FactWithShared(Reported)]
     public async Task Reported_results()
@@ -252,7 +252,7 @@ public sealed class MeaningTests(SqliteHost host) : IClassFixture<SqliteHost>, I
     {
         var cells = new Cells([new TemplateColumn("列", "")], new(2, [cell]) { Settled = chosen is null ? null : [new(0, cell, chosen)] });
         read(cells);
-        return cells.Close(new Dictionary<string, string>(), () => Task.FromResult<Qingjian.Platform.Core.Storage.AuditRecord?>(null));
+        return cells.ToCheckedRow(new Dictionary<string, string>(), () => Task.FromResult<Qingjian.Platform.Core.Storage.AuditRecord?>(null));
     }
 
     private static string? Stored(string cell, Action<Cells> read) => Read(cell, read).Stored.SingleOrDefault()?.Value;

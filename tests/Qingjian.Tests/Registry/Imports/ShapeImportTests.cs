@@ -28,7 +28,7 @@ public abstract class ShapeImportTests(HostFixture host)
         (wells.Length, Holds(wells, 110.2, 33.78), Holds(wells, 110.21, 33.71)).ShouldBe((3, false, true));
 
         await engineer.TakeIn(await Send(engineer, "zones", "zones-corner-table.csv"));
-        Outline.Text((await Zone(engineer, "试验水库")).Single()).ShouldBe("110.1 33.8, 110.12 33.8, 110.12 33.82, 110.1 33.82, 110.1 33.8");
+        Outline.FormatCorners((await Zone(engineer, "试验水库")).Single()).ShouldBe("110.1 33.8, 110.12 33.8, 110.12 33.82, 110.1 33.82, 110.1 33.8");
 
         var park = await Send(engineer, "zones", "zones-park.kml", new() { ["given"] = """{"类别":"园区"}""" });
         var drawn = (await Shapes(engineer, park)).ShouldHaveSingleItem();
@@ -37,7 +37,7 @@ public abstract class ShapeImportTests(HostFixture host)
 
         await engineer.TakeIn(await Send(engineer, "rivers", "rivers-parts-out-of-order.geojson"));
         var reach = (await engineer.Read("/api/rivers")).GetProperty("reaches").EnumerateArray().Single(one => one.Text("code") == "SY-01");
-        Outline.Text(reach.GetProperty("line").Deserialize<double[][]>()!).ShouldBe("109.95 33.86, 110 33.83, 110.05 33.8, 110.1 33.78");
+        Outline.FormatCorners(reach.GetProperty("line").Deserialize<double[][]>()!).ShouldBe("109.95 33.86, 110 33.83, 110.05 33.8, 110.1 33.78");
     }
 
     [FactWithShared(Reported)]
@@ -190,7 +190,7 @@ public abstract class ShapeImportTests(HostFixture host)
 
     private static double[][][] Rings(JsonElement area) => area.GetProperty("rings").Deserialize<double[][][]>()!;
 
-    private static bool Holds(double[][][] rings, double east, double north) => new Area(rings).Holds(new(east, north));
+    private static bool Holds(double[][][] rings, double east, double north) => new Area(rings).Contains(new(east, north));
 
     private static async Task<string> Upload(HttpClient client, byte[] file) =>
         (await client.PostAsync("/api/files", Lists.Form(file, "走航.csv")).Done()).Id();

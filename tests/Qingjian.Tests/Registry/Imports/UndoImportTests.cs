@@ -136,7 +136,7 @@ public abstract class UndoImportTests(HostFixture host)
             await ActivatorUtilities.CreateInstance<WatchProblems>(all).Run(default);
             return true;
         });
-        (await engineer.GetStringAsync($"/api{listing}")).ShouldContain(WatchListings.TimeOver);
+        (await engineer.GetStringAsync($"/api{listing}")).ShouldContain(WatchListings.ExpiredReason);
 
         Count(await Undo(engineer, listings), "removedRows").ShouldBe(1);
         Count(await Undo(lead, problems), "removedRows").ShouldBe(1);
@@ -323,14 +323,14 @@ public abstract class UndoImportTests(HostFixture host)
         var engineer = (await Of(host)).Engineer;
         var site = await Import(engineer, "sites", "点位编码,名称,要素,事权,所在区县,经度,纬度\nL1,长表站,空气,市控,611002,109.9,33.9");
         var hours = Enumerable
-            .Range(0, ImportPart.Max)
+            .Range(0, ImportPart.MaxRows)
             .Select(hour => $"\nL1,{new DateTime(2026, 6, 1, 1, 0, 0).AddHours(hour):yyyy-MM-dd HH:mm},小时开始,二氧化硫,9");
         var table = $"点位,监测时间,时间含义,监测因子,监测值{string.Concat(hours)}\nL1,2026-06-01 01:00,小时开始,二氧化氮,20";
         var values = await Import(engineer, "site-values-air", table);
         Kept(await Undo(engineer, site)).ShouldHaveSingleItem().ShouldContain("已经有数据");
 
         foreach (var report in new[] { await engineer.Read($"{values}/undo"), await Undo(engineer, values) })
-            (Count(report, "removedRows"), Count(report, "restoredRows"), Count(report, "keptRows")).ShouldBe((ImportPart.Max, 1, 0));
+            (Count(report, "removedRows"), Count(report, "restoredRows"), Count(report, "keptRows")).ShouldBe((ImportPart.MaxRows, 1, 0));
         Count(await Undo(engineer, site), "removedRows").ShouldBe(1);
     }
 
@@ -410,7 +410,7 @@ public abstract class UndoImportTests(HostFixture host)
                             ' ',
                             from at in Enumerable.Range(0, reader.FieldCount)
                             where reader.GetName(at) is not ("version" or "since")
-                            select $"{reader.GetName(at)}={ColumnCipher.Clear(Convert.ToString(reader.GetValue(at), CultureInfo.InvariantCulture) ?? "")}"
+                            select $"{reader.GetName(at)}={ColumnCipher.Decrypt(Convert.ToString(reader.GetValue(at), CultureInfo.InvariantCulture) ?? "")}"
                         )
                 );
         }

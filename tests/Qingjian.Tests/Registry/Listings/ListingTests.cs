@@ -112,7 +112,7 @@ public abstract class ListingTests(HostFixture host)
         foreach (var path in new[] { "/api/sources?tag=重点排污单位", "/api/disclosures?year=2026" })
             (await engineer.GetAsync($"{path}&q={Uri.EscapeDataString("年度乙厂")}").Done()).GetProperty("total").GetInt32().ShouldBe(1, path);
         (await engineer.GetAsync($"/api/disclosures?year=2025&q={Uri.EscapeDataString("年度乙厂")}").Done()).GetProperty("total").GetInt32().ShouldBe(0);
-        (await host.InScope(services => services.GetRequiredService<ISources>().KeyUnits(default))).ShouldContain(named);
+        (await host.InScope(services => services.GetRequiredService<ISources>().ListKeyUnitIds(default))).ShouldContain(named);
 
         // Who is on it already is not listed twice, and an old list is history at once.
         await engineer.TakeIn(await Year(list, 2026));
@@ -179,7 +179,7 @@ public abstract class ListingTests(HostFixture host)
             .ShouldBe(["打勾甲厂 水环境", "打勾甲厂 大气环境", "打勾乙厂 大气环境"], ignoreOrder: true);
     }
 
-    private Task<string?> Exempt(string firm) => host.InScope(services => services.GetRequiredService<IListings>().ExemptsFromVisit(firm, default));
+    private Task<string?> Exempt(string firm) => host.InScope(services => services.GetRequiredService<IListings>().FindExemptingList(firm, default));
 
     private static object Form(string firm, string list, string? category = null) =>
         new

@@ -20,7 +20,7 @@ public class ReachTests
     public void A_ring_is_round_on_the_earth_not_in_degrees(double lon, double lat, bool inside)
     {
         var reach = Reach.Read("109.9,33.87,5")!;
-        reach.Holds(new Coordinates(lon, lat)).ShouldBe(inside);
+        reach.Contains(new Coordinates(lon, lat)).ShouldBe(inside);
         if (inside)
             (lon > reach.West && lon < reach.East && lat > reach.South && lat < reach.North).ShouldBeTrue();
     }
@@ -30,7 +30,7 @@ public class ReachTests
     [InlineData(33.90003, true)]
     [InlineData(33.90009, false)]
     public void The_border_of_an_area_runs_where_it_was_drawn(double lat, bool inside) =>
-        Reach.Read("109.8,33.8;110,33.8;110,34")!.Holds(new Coordinates(109.9, lat)).ShouldBe(inside);
+        Reach.Read("109.8,33.8;110,33.8;110,34")!.Contains(new Coordinates(109.9, lat)).ShouldBe(inside);
 
     [Theory]
     [InlineData(null)]
@@ -50,7 +50,7 @@ public class ReachTests
     [InlineData(109.8, 33.78, "西南")]
     [InlineData(109.899, 34.0, "北")]
     public void A_direction_is_said_as_people_say_it(double lon, double lat, string word) =>
-        Compass.Word(new Coordinates(109.9, 33.87).DegreesTo(new Coordinates(lon, lat))).ShouldBe(word);
+        Compass.ToWord(new Coordinates(109.9, 33.87).DegreesTo(new Coordinates(lon, lat))).ShouldBe(word);
 }
 
 public class WindTests
@@ -62,7 +62,7 @@ public class WindTests
     [InlineData(338, 1)]
     [InlineData(180, 0)]
     public void A_source_counts_the_hours_in_which_the_wind_came_from_it(double direction, int hours) =>
-        Wind.Read("0,15,90")!.HoursFrom(direction).ShouldBe(hours);
+        Wind.Read("0,15,90")!.CountHoursFrom(direction).ShouldBe(hours);
 
     [Theory]
     [InlineData("N")]

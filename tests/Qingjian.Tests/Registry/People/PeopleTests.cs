@@ -125,8 +125,8 @@ public abstract class PeopleTests(HostFixture host)
         await host.InScope(async services =>
         {
             var officers = services.GetRequiredService<IOfficers>();
-            (await officers.OrganisationFor("610921102", OrganisationKind.Bureau, default))!.Id.ShouldBe(county);
-            (await officers.OrganisationFor("610922", OrganisationKind.Bureau, default))!.Id.ShouldBe(city);
+            (await officers.FindCovering("610921102", OrganisationKind.Bureau, default))!.Id.ShouldBe(county);
+            (await officers.FindCovering("610922", OrganisationKind.Bureau, default))!.Id.ShouldBe(city);
             return 0;
         });
     }
@@ -231,7 +231,7 @@ public abstract class PeopleTests(HostFixture host)
         );
 
     private Task<List<string>> Qualified(DateTimeOffset at) =>
-        host.InScope(async services => (await services.GetRequiredService<IOfficers>().Qualified("611002", at, default)).Select(o => o.PersonId).ToList());
+        host.InScope(async services => (await services.GetRequiredService<IOfficers>().ListQualified("611002", at, default)).Select(o => o.PersonId).ToList());
 }
 
 [Trait("run", "full")]

@@ -30,8 +30,8 @@ public class BordersTests
     [Fact]
     public void Borders_are_handed_out_by_division_and_missing_ones_are_null()
     {
-        borders.GeoJson("611000")!.Split("\"Feature\"").Length.ShouldBe(8);
-        borders.GeoJson("611002")!.Split("\"Feature\"").Length.ShouldBe(2);
-        borders.GeoJson("110000").ShouldBeNull();
+        borders.BuildGeoJson("611000")!.Split("\"Feature\"").Length.ShouldBe(8);
+        borders.BuildGeoJson("611002")!.Split("\"Feature\"").Length.ShouldBe(2);
+        borders.BuildGeoJson("110000").ShouldBeNull();
     }
 }

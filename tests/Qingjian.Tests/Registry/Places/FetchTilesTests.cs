@@ -35,7 +35,7 @@ public sealed class FetchTilesTests : IDisposable
         var map = Map("good?LAYER=vec&TILEMATRIX={z}&TILEROW={y}&TILECOL={x}&tk={key}");
         map.LevelShift = -2;
         using var tiles = Tiles(map);
-        (await tiles.Of(map, map.Address, 9, 412, 205, default)).Picture.ShouldBe(Picture);
+        (await tiles.GetTile(map, map.Address, 9, 412, 205, default)).Picture.ShouldBe(Picture);
         asked.ShouldHaveSingleItem().ShouldBe("/good?LAYER=vec&TILEMATRIX=7&TILEROW=205&TILECOL=412&tk=a%26b");
     }
 
@@ -50,7 +50,7 @@ public sealed class FetchTilesTests : IDisposable
     {
         var map = Map(kind + "?{z}{x}{y}");
         using var tiles = Tiles(map);
-        var tile = await tiles.Of(map, map.Address, 1, 0, 0, default);
+        var tile = await tiles.GetTile(map, map.Address, 1, 0, 0, default);
         (tile.Picture, tile.Failed).ShouldBe((null, failed));
     }
 
@@ -60,10 +60,10 @@ public sealed class FetchTilesTests : IDisposable
         var map = Map("refuses?{z}{x}{y}");
         using var tiles = Tiles(map);
         for (var time = 0; time < 8; time++)
-            (await tiles.Of(map, map.Address, 1, 0, 0, default)).Failed.ShouldBeTrue();
+            (await tiles.GetTile(map, map.Address, 1, 0, 0, default)).Failed.ShouldBeTrue();
         asked.Count.ShouldBe(5);
         clock.Advance(TimeSpan.FromSeconds(31));
-        await tiles.Of(map, map.Address, 1, 0, 0, default);
+        await tiles.GetTile(map, map.Address, 1, 0, 0, default);
         asked.Count.ShouldBe(6);
     }
 
@@ -73,10 +73,10 @@ public sealed class FetchTilesTests : IDisposable
         var (refused, imagery) = (Map("refuses?{z}{x}{y}"), Map("imagery?{z}{x}{y}"));
         using var tiles = Tiles(refused);
         for (var time = 0; time < 8; time++)
-            (await tiles.Of(refused, refused.Address, 1, 0, 0, default)).Why.ShouldEndWith("对方答复：301012 权限类型错误 请更换 …");
-        (await tiles.Of(imagery, imagery.Address, 1, 0, 0, default)).Type.ShouldBe("image/jpeg");
-        tiles.FaultOf(imagery).ShouldBeNull();
-        log.Lines.ShouldHaveSingleItem().ShouldEndWith(tiles.FaultOf(refused).ShouldNotBeNull());
+            (await tiles.GetTile(refused, refused.Address, 1, 0, 0, default)).Why.ShouldEndWith("对方答复：301012 权限类型错误 请更换 …");
+        (await tiles.GetTile(imagery, imagery.Address, 1, 0, 0, default)).Type.ShouldBe("image/jpeg");
+        tiles.FindLastFault(imagery).ShouldBeNull();
+        log.Lines.ShouldHaveSingleItem().ShouldEndWith(tiles.FindLastFault(refused).ShouldNotBeNull());
     }
 
     [Theory]
@@ -104,9 +104,9 @@ public sealed class FetchTilesTests : IDisposable
         clock.Advance(TimeSpan.FromDays(8));
         down = true;
         (await One()).Picture.ShouldBe(Picture);
-        tiles.FaultOf(map).ShouldNotBeNull();
+        tiles.FindLastFault(map).ShouldNotBeNull();
 
-        Task<FetchTiles.Tile> One() => tiles.Of(map, map.Address, 1, 0, 0, default);
+        Task<FetchTiles.Tile> One() => tiles.GetTile(map, map.Address, 1, 0, 0, default);
     }
 
     [Fact]
@@ -115,9 +115,9 @@ public sealed class FetchTilesTests : IDisposable
         var map = Map("imagery?{z}{x}{y}");
         using var tiles = Tiles(map, megabytes: 1);
         for (var column = 0; column < 10; column++)
-            (await tiles.Of(map, map.Address, 5, column, 0, default)).Picture.ShouldNotBeNull();
+            (await tiles.GetTile(map, map.Address, 5, column, 0, default)).Picture.ShouldNotBeNull();
         down = true;
-        var again = await Task.WhenAll(Enumerable.Range(0, 10).Select(column => tiles.Of(map, map.Address, 5, column, 0, default)));
+        var again = await Task.WhenAll(Enumerable.Range(0, 10).Select(column => tiles.GetTile(map, map.Address, 5, column, 0, default)));
         again.Count(tile => tile.Picture is not null).ShouldBeLessThanOrEqualTo(3);
     }
 
@@ -133,7 +133,7 @@ public sealed class FetchTilesTests : IDisposable
 
     private FetchTiles Tiles(BaseMapOptions map, int megabytes = 64)
     {
-        map.Fault().ShouldBeNull();
+        map.CheckSettings().ShouldBeNull();
         return new(
             Options.Create(
                 new MapOptions { Patience = TimeSpan.FromSeconds(map.Address.Contains("slow", StringComparison.Ordinal) ? 2 : 60), CacheMegabytes = megabytes }

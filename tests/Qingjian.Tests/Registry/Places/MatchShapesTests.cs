@@ -28,6 +28,6 @@ public sealed class MatchShapesTests
     public void A_shape_is_matched_by_any_column_and_never_by_a_name_that_is_in_doubt(string columns, string? code)
     {
         var shape = new Shape(columns.Split(',').Select(column => column.Split('=')).ToDictionary(pair => pair[0], pair => pair[1]), null);
-        (Match.Of([shape]).ShouldHaveSingleItem()?.Code).ShouldBe(code);
+        (Match.MatchAll([shape]).ShouldHaveSingleItem()?.Code).ShouldBe(code);
     }
 }

@@ -88,7 +88,7 @@ public abstract class OwnBorderTests(HostFixture host)
         preview.GetProperty("asksDatum").GetBoolean().ShouldBeFalse();
         var shapes = preview.GetProperty("shapes");
         shapes.EnumerateArray().Select(shape => shape.GetProperty("division").GetString()).ShouldBe(["640104", "640181", null]);
-        Divisions.At(106.35, 38.5).ShouldBeNull();
+        Divisions.Locate(106.35, 38.5).ShouldBeNull();
 
         (await admin.PostAsJsonAsync("/api/place/zones", new { name = "灵武市" }).Code()).ShouldBe("zone-name");
         (await admin.PostAsJsonAsync("/api/place/zones", new { name = "宁东", code = "640104" }).Code()).ShouldBe("zone-code");
@@ -99,7 +99,7 @@ public abstract class OwnBorderTests(HostFixture host)
         (await ofCounty.DeleteAsync($"/api/place/zones/{zone}").Refused()).Status.ShouldBe(404);
         await Store(admin, ("640104", shapes[0]), ("640181", shapes[1]), (zone, shapes[2])).Done();
 
-        new[] { Divisions.At(106.35, 38.5), Divisions.At(106.42, 38.47), Divisions.At(107.04, 38.01), Divisions.At(106.6, 38.1) }.ShouldBe([
+        new[] { Divisions.Locate(106.35, 38.5), Divisions.Locate(106.42, 38.47), Divisions.Locate(107.04, 38.01), Divisions.Locate(106.6, 38.1) }.ShouldBe([
             "640104",
             null,
             "640181",
@@ -123,7 +123,7 @@ public abstract class OwnBorderTests(HostFixture host)
         // Two shapes for one county replace its border as one.
         await Store(admin, ("640104", shapes[0]), ("640104", shapes[1])).Done();
         await admin.PostAsJsonAsync("/api/place/borders/remove", new { divisions = new List<string> { "640181", zone } }).Done();
-        Divisions.At(106.6, 38.1).ShouldBe("640104");
+        Divisions.Locate(106.6, 38.1).ShouldBe("640104");
 
         // The new border puts 灵武甲厂 into 兴庆区, and it is moved there. After the next change of borders it is kept where it is.
         var misplaced = await engineer.Read("/api/sources/misplaced");
@@ -153,7 +153,7 @@ public abstract class OwnBorderTests(HostFixture host)
         (await admin.Read("/api/place")).Each("parts", "name").ShouldBe(["兴庆区", "西夏区", "金凤区", "永宁县", "贺兰县", "灵武市", "宁东基地"]);
 
         await host.Restart();
-        (Divisions.At(106.6, 38.1), Divisions.NameOf(slip), Divisions.CodeOf("误添区", "")).ShouldBe(("640104", "银川市误添区", "误添区"));
+        (Divisions.Locate(106.6, 38.1), Divisions.NameOf(slip), Divisions.CodeOf("误添区", "")).ShouldBe(("640104", "银川市误添区", "误添区"));
     }
 
     internal static Task<HttpResponseMessage> Store(HttpClient admin, params (string Division, JsonElement Shape)[] pieces) =>

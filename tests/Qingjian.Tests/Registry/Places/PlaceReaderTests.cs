@@ -63,10 +63,10 @@ public sealed class PlaceReaderTests
     [Fact]
     public void Every_county_of_the_country_is_found_by_its_whole_name()
     {
-        var counties = All.Below(null).SelectMany(province => All.Counties(province.Code)).ToList();
+        var counties = All.ListChildren(null).SelectMany(province => All.Counties(province.Code)).ToList();
         counties.Count.ShouldBeGreaterThan(2900);
         counties
-            .Select(one => (one.Code, Name: string.Concat(All.Upward(one.Code).Reverse().Where(above => !above.IsHeading()).Select(above => above.Name))))
+            .Select(one => (one.Code, Name: string.Concat(All.WalkUp(one.Code).Reverse().Where(above => !above.IsHeading()).Select(above => above.Name))))
             .Where(one => All.CodeOf(one.Name, "") != one.Code)
             .ShouldBeEmpty();
     }

@@ -60,7 +60,7 @@ public sealed class TiandituBorderTests : IClassFixture<TiandituHost>, IDisposab
             (false, "天地图没有给出平罗县的边界，可以另用文件导入。")
         );
         await OwnBorderTests.Store(admin, ("640202", preview.GetProperty("shapes")[0])).Done();
-        host.Services.GetRequiredService<IDivisions>().At(106.4, 39.01).ShouldBe("640202");
+        host.Services.GetRequiredService<IDivisions>().Locate(106.4, 39.01).ShouldBe("640202");
 
         foreach (
             var (status, body, code) in new[]

@@ -22,25 +22,25 @@ public class RiverNetworkTests
     [Fact]
     public void A_place_sees_what_flows_to_it_from_every_arm_and_nothing_below()
     {
-        var above = Rivers.Above(Rivers.Find(new(110.001, 33.95))!, 10_000);
+        var above = Rivers.FindUpstream(Rivers.FindSpot(new(110.001, 33.95))!, 10_000);
         above.Keys.ShouldBe(["main", "left", "right"], ignoreOrder: true);
         Down(110, 34.03).ShouldBe(8895, 2);
         Down(110, 33.96).ShouldBe(1112, 2);
         Down(110, 33.94).ShouldBeNull("below the place");
         Down(110, 34.06).ShouldBeNull("farther than ten kilometres");
         Down(110.5, 33.95).ShouldBeNull("another river");
-        Rivers.Find(new(110.03, 33.95)).ShouldBeNull("too far from every reach");
+        Rivers.FindSpot(new(110.03, 33.95)).ShouldBeNull("too far from every reach");
         // Where the arms meet, both lie upstream.
-        Rivers.Above(Rivers.Find(new(110, 34))!, 5_000).Keys.ShouldBe(["main", "left", "right"], ignoreOrder: true);
+        Rivers.FindUpstream(Rivers.FindSpot(new(110, 34))!, 5_000).Keys.ShouldBe(["main", "left", "right"], ignoreOrder: true);
 
-        double? Down(double lon, double lat) => Rivers.Down(Rivers.Find(new(lon, lat))!, above) is { } metres ? Math.Round(metres) : null;
+        double? Down(double lon, double lat) => Rivers.MeasureDownstream(Rivers.FindSpot(new(lon, lat))!, above) is { } metres ? Math.Round(metres) : null;
     }
 
     [Fact]
     public void A_ring_of_reaches_ends()
     {
         var ring = new RiverNetwork([Reach("a", "b", [110, 34], [110, 33.9]), Reach("b", "a", [110, 33.9], [110, 34])]);
-        ring.Above(ring.Find(new(110, 33.95))!, 1_000_000).Count.ShouldBe(2);
+        ring.FindUpstream(ring.FindSpot(new(110, 33.95))!, 1_000_000).Count.ShouldBe(2);
     }
 
     private static RiverReach Reach(string code, string? next, params double[][] line) =>

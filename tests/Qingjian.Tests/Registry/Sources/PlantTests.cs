@@ -38,7 +38,7 @@ public abstract class PlantTests(HostFixture host)
 
         (await engineer.Read($"/api/sources/{first}")).Each("sisters", "name").ShouldBe(["清流水务二厂", "清流水务三厂"], ignoreOrder: true);
         (await county.Read($"/api/sources/{second.Id()}")).Each("sisters", "name").ShouldBeEmpty();
-        (await host.InScope(all => all.GetRequiredService<ISources>().Enterprise(second.Id(), default)))!.PartyName.ShouldBe("清流水务有限公司");
+        (await host.InScope(all => all.GetRequiredService<ISources>().FindEnterprise(second.Id(), default)))!.PartyName.ShouldBe("清流水务有限公司");
         (await engineer.Read("/api/sources/doubles")).ToString().ShouldNotContain(first);
 
         var merge = $"/api/sources/{second.Id()}/merge";

@@ -258,7 +258,7 @@ public abstract class SourceTests(HostFixture host)
         using var engineer = await host.Engineer();
         var stations = host.Services.GetRequiredService<IStations>();
         var (one, other) = (await engineer.NewEnterprise("改名的厂"), await engineer.NewEnterprise("不动的厂"));
-        while (StationShares.Of(one) == StationShares.Of(other))
+        while (StationShares.GetShare(one) == StationShares.GetShare(other))
             other = await engineer.NewEnterprise($"不动的厂{other}");
         foreach (var id in new[] { one, other })
             await engineer.PostAsJsonAsync($"/api/sources/{id}/monitors", new { monitor = RegistryHosts.Monitor(id[..24]) }).Done();
@@ -270,7 +270,7 @@ public abstract class SourceTests(HostFixture host)
         stations.Find(one.AsSpan(0, 24))!.EnterpriseName.ShouldBe("改了名的厂");
         (await engineer.GetStringAsync("/api/sources?q=改名的厂")).ShouldContain(one);
         (await engineer.Read($"/api/sources/{one}")).GetProperty("formerNames")[0].GetString().ShouldBe("改名的厂");
-        (await host.InScope(all => all.GetRequiredService<Qingjian.Platform.Core.Http.IEnterpriseNames>().RenamedTo("改了名", default))).ShouldContain(one);
+        (await host.InScope(all => all.GetRequiredService<Qingjian.Platform.Core.Http.IEnterpriseNames>().FindRenamedTo("改了名", default))).ShouldContain(one);
         await stations.Refresh(default);
         stations.Find(untouched.Mn).ShouldBeSameAs(untouched);
         await engineer.PostAsJsonAsync($"/api/sources/{one}/merge", new { intoId = other, reason = "同一家" }).Done();

@@ -55,7 +55,7 @@ public abstract class PeopleSheetTests(HostFixture host)
         var opening = await Opening("6401");
         opening.Lacks.ShouldAllBe(lack => lack.Stops == null);
         (opening.Ready, opening.Of).ShouldBe((1, 2));
-        var team = (await InCity("6401", scope => scope.GetRequiredService<ICaseTeams>().Best(default))).ShouldNotBeNull();
+        var team = (await InCity("6401", scope => scope.GetRequiredService<ICaseTeams>().FindBest(default))).ShouldNotBeNull();
         team.People[TrialStage.Investigation].ShouldBe(["田甜", "贺强"], ignoreOrder: true);
         new[] { TrialStage.Clue, TrialStage.Review, TrialStage.LegalReview, TrialStage.Decision }
             .Select(stage => team.People[stage].Single())

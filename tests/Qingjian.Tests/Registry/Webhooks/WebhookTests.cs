@@ -406,7 +406,7 @@ public abstract class WebhookTests(HostFixture host) : IAsyncLifetime
         foreach (var id in ids)
             await host.InScope(async all =>
             {
-                await all.GetRequiredService<IWebhooks>().Tell(new(id, "verdict", "reached", id, division, host.Clock.GetUtcNow(), "/"), default);
+                await all.GetRequiredService<IWebhooks>().Publish(new(id, "verdict", "reached", id, division, host.Clock.GetUtcNow(), "/"), default);
                 return true;
             });
     }
@@ -428,7 +428,7 @@ public abstract class WebhookTests(HostFixture host) : IAsyncLifetime
     {
         await host.DeliverEvents();
         await host.Services.GetRequiredService<Sequencer>().CatchUp(default);
-        await host.Services.GetRequiredService<ServeWebhooks>().Step(default);
+        await host.Services.GetRequiredService<ServeWebhooks>().ServeOnce(default);
     }
 
     private Task<bool> Change(Func<RegistryDb, Task> change) =>
@@ -465,7 +465,7 @@ public sealed class WebhookSignatureTests
     [Fact]
     public void The_test_vector_of_standard_webhooks_is_met() =>
         WebhookSignature
-            .Of("whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw", "msg_p5jXN8AQM9LWM0D4loKWxJek", 1614265330, """{"test": 2432232314}""")
+            .Sign("whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw", "msg_p5jXN8AQM9LWM0D4loKWxJek", 1614265330, """{"test": 2432232314}""")
             .ShouldBe("v1,g0hM9SsE+OTPJTGt/tmIKtSyZlE3uFJELVlNIOLJ1OE=");
 }
 

@@ -24,7 +24,7 @@ public abstract class ModelUnitTests(HostFixture host)
         foreach (var example in file.RootElement.GetProperty("examples").EnumerateArray())
             sheet
                 .Body.Items.Single(item => item.Code == example.Text("code"))
-                .Suggest(example.GetProperty("part").GetInt32(), example.GetProperty("whole").GetInt32())
+                .SuggestPoints(example.GetProperty("part").GetInt32(), example.GetProperty("whole").GetInt32())
                 .ShouldBe(example.GetProperty("suggested").GetInt32());
     }
 

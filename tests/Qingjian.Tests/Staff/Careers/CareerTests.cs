@@ -323,7 +323,7 @@ public abstract class CareerTests(HostFixture host)
         );
 
     private async Task<bool> MayBeSent(string person) =>
-        (await host.InScope(scope => scope.GetRequiredService<IOfficers>().Qualified("611002", host.Clock.GetUtcNow(), default))).Any(each =>
+        (await host.InScope(scope => scope.GetRequiredService<IOfficers>().ListQualified("611002", host.Clock.GetUtcNow(), default))).Any(each =>
             each.PersonId == person
         );
 }

@@ -59,9 +59,9 @@ public abstract class EquipmentTests(HostFixture host)
             ("", "? "),
         ];
         names.Select(name => (name.Typed, Found(name.Typed))).ShouldBe(names);
-        kinds.ShouldAllBe(kind => KindNames.Meant(kind.Name, kinds) == kind);
+        kinds.ShouldAllBe(kind => KindNames.FindKind(kind.Name, kinds) == kind);
 
-        string Found(string typed) => KindNames.Meant(typed, kinds)?.Code ?? $"? {string.Join(' ', KindNames.Nearest(typed, kinds).Select(kind => kind.Code))}";
+        string Found(string typed) => KindNames.FindKind(typed, kinds)?.Code ?? $"? {string.Join(' ', KindNames.SuggestKinds(typed, kinds).Select(kind => kind.Code))}";
     }
 
     [Fact]

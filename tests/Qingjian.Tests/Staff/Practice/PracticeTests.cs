@@ -167,7 +167,7 @@ public abstract class PracticeTests(HostFixture host)
         {
             XDocument.Parse(await officer.GetStringAsync($"/api/scenes/{scene.Id}/pictures/{scene.Pictures[0]}")).Root!.Name.LocalName.ShouldBe("svg");
             (await officer.GetAsync($"/api/scenes/{scene.Id}/pictures/{scene.Id}.json").Code()).ShouldBe("not-found");
-            scene.Spots.Select(spot => spot.Lack(scene.Pictures)).ShouldAllBe(lack => lack == null, scene.Id);
+            scene.Spots.Select(spot => spot.CheckPlayable(scene.Pictures)).ShouldAllBe(lack => lack == null, scene.Id);
             scene.Spots.Select(spot => spot.Kind).Distinct().Count().ShouldBe(4, scene.Id);
             foreach (var fault in scene.Spots.Where(spot => spot.Kind == HotSpotKind.Fault))
                 scene.Spots.Where(spot => fault.Covers(spot.At)).ShouldBe([fault], scene.Id);

@@ -102,7 +102,7 @@ public abstract class QualificationTests(HostFixture host)
             var heads = (await lead.Read("/api/datasets/head-count/table?measures=days")).GetProperty("total")[0].GetProperty("value").GetDecimal();
             var rate = (await lead.Read("/api/datasets/officers/table?measures=count,certified-rate")).GetProperty("total");
             var counted = Math.Round(rate[0].GetProperty("value").GetDecimal() * rate[1].GetProperty("value").GetDecimal() / 100);
-            var roll = await host.InScope(all => all.GetRequiredService<IOfficerRoll>().On(new(2026, 11, 18), default));
+            var roll = await host.InScope(all => all.GetRequiredService<IOfficerRoll>().ListOnRoll(new(2026, 11, 18), default));
             new[] { heads, counted, roll.Count }.ShouldAllBe(figure => figure == listed);
             return listed;
         }
@@ -145,7 +145,7 @@ public abstract class QualificationTests(HostFixture host)
 
         // Trainings of 2016 and 2021 leave 11 to 16 November 2021 uncovered.
         await Enter(lead, scene.Wang, "postTraining", "2016-11-10").Done();
-        var lapses = await host.InScope(all => all.GetRequiredService<IAssignmentBars>().Lapses(new(2026, 11, 18), [scene.Wang], default));
+        var lapses = await host.InScope(all => all.GetRequiredService<IAssignmentBars>().ListLapses(new(2026, 11, 18), [scene.Wang], default));
         lapses[scene.Wang].ShouldBe([(new DateOnly(2021, 11, 11), new DateOnly(2021, 11, 16))]);
 
         async Task<JsonElement> Card() =>

@@ -38,7 +38,7 @@ internal static class ListReminders
         bool Exceeded
     );
 
-    private static readonly ListDefinition<TrendReminder, Row> Definition = new("苗头性问题提醒", Permission.ReadOrders, ("reminder.export", "list", "reminders"), Rows)
+    private static readonly ListDefinition<TrendReminder, Row> Definition = new("苗头性问题提醒", Permission.ReadOrders, ("reminder.export", "list", "reminders"), QueryReminders)
     {
         Topic = "reminders",
         ToRows = Views,
@@ -74,11 +74,11 @@ internal static class ListReminders
     public static void Map(RouteGroupBuilder reminders)
     {
         Definition.Map<Filter>(reminders);
-        reminders.MapPost("/{id}/seen", See).Requires(Permission.AnswerOrders).WithSummary("企业确认已阅苗头提醒");
+        reminders.MapPost("/{id}/seen", MarkSeen).Requires(Permission.AnswerOrders).WithSummary("企业确认已阅苗头提醒");
     }
 
     // The enterprise's first viewing counts as the receipt.
-    private static async Task<Refusal?> See([ById<MonitoringDb>] TrendReminder reminder, MonitoringDb db, LiveSignals live, CancellationToken ct)
+    private static async Task<Refusal?> MarkSeen([ById<MonitoringDb>] TrendReminder reminder, MonitoringDb db, LiveSignals live, CancellationToken ct)
     {
         if (reminder.SeenAt is { } seen)
             return Refusal.Of("reminder-seen", $"这条提醒已于{BeijingTime.ClockOf(seen):M月d日HH:mm}由{reminder.SeenBy}查看，不需要再次确认。");
@@ -122,7 +122,7 @@ internal static class ListReminders
             )
         );
 
-    private static IQueryable<TrendReminder> Rows(MonitoringDb db, Filter filter) =>
+    private static IQueryable<TrendReminder> QueryReminders(MonitoringDb db, Filter filter) =>
         db
             .Reminders.AsNoTracking()
             .WhereEquals(r => r.Kind, filter.Kind)

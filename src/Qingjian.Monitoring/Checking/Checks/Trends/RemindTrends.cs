@@ -29,7 +29,7 @@ internal sealed class RemindTrends(
     public static readonly TimeSpan Every = TimeSpan.FromSeconds(10);
 
     /// <summary>Position in the list of changes.</summary>
-    public const string Cursor = "trend-cursor";
+    public const string CursorKey = "trend-cursor";
 
     private const int LookBackDays = 2;
     private const int ChangesAtOnce = 20_000;
@@ -37,27 +37,27 @@ internal sealed class RemindTrends(
     public async Task Run(CancellationToken ct)
     {
         var now = BeijingTime.ClockOf(clock.GetUtcNow());
-        var full = now.Date.AddHours(now.Hour);
-        var known = (await db.States.AsNoTracking().FirstOrDefaultAsync(state => state.Key == Cursor, ct))?.Value ?? 0;
-        var (arrived, cursor) = Arrived(known, full.AddHours(-1));
-        if (cursor == known)
+        var fullHour = now.Date.AddHours(now.Hour);
+        var storedCursor = (await db.States.AsNoTracking().FirstOrDefaultAsync(state => state.Key == CursorKey, ct))?.Value ?? 0;
+        var (arrived, cursor) = FindArrivedOutlets(storedCursor, fullHour.AddHours(-1));
+        if (cursor == storedCursor)
             return;
         if (arrived.Count > 0)
-            await Look(full, arrived, ct);
-        await db.MoveTo(Cursor, cursor, ct);
+            await CheckOutlets(fullHour, arrived, ct);
+        await db.SavePosition(CursorKey, cursor, ct);
     }
 
     // Considers only the hour that has just ended. Older hours that arrive late are left to the verdicts.
-    private (HashSet<string> Outlets, long Cursor) Arrived(long cursor, DateTime hour)
+    private (HashSet<string> Outlets, long Cursor) FindArrivedOutlets(long cursor, DateTime hour)
     {
         var outlets = new HashSet<string>(StringComparer.Ordinal);
-        while (readings.Changes(cursor, ChangesAtOnce) is { Count: > 0 } changes)
+        while (readings.ListChanges(cursor, ChangesAtOnce) is { Count: > 0 } changes)
         {
             foreach (var change in changes)
             {
                 if (change.Kind != PeriodKind.Hour || BeijingTime.ClockOf(change.Time) != hour || stations.Find(change.Mn) is not { } station)
                     continue;
-                outlets.UnionWith(station.Bindings.Where(binding => binding.Holds(DateOnly.FromDateTime(hour))).Select(binding => binding.OutletId));
+                outlets.UnionWith(station.Bindings.Where(binding => binding.IsValidOn(DateOnly.FromDateTime(hour))).Select(binding => binding.OutletId));
             }
             cursor = changes[^1].Position;
         }
@@ -65,14 +65,14 @@ internal sealed class RemindTrends(
     }
 
     /// <summary>Looks at outlets as they stood at a full hour (Beijing clock).</summary>
-    internal async Task Look(DateTime now, IReadOnlyCollection<string> outlets, CancellationToken ct)
+    internal async Task CheckOutlets(DateTime now, IReadOnlyCollection<string> outlets, CancellationToken ct)
     {
         var day = DateOnly.FromDateTime(now.AddTicks(-1));
         if (book.TrendsOn(day) is not { } rule)
             return;
         var duties = await sources.DutiesOf(outlets, day, ct);
-        var stops = (await CheckHours.StopsOf(db, outlets, now, ct)).ToLookup(mark => mark.OutletId);
-        var told = (
+        var stops = (await CheckHours.LoadStopMarks(db, outlets, now, ct)).ToLookup(mark => mark.OutletId);
+        var sentReminders = (
             await db
                 .Reminders.AsNoTracking()
                 .Where(reminder => reminder.Day == day && outlets.Contains(reminder.OutletId))
@@ -88,21 +88,21 @@ internal sealed class RemindTrends(
         {
             if (!duties.TryGetValue(id, out var duty) || duty.Outlet.Closed || OutletLaw.Of(book, duty) is not { } law)
                 continue;
-            var gathered = gather.Of(duty, now, now, [.. stops[id]], LookBackDays);
+            var gathered = gather.Load(duty, now, now, [.. stops[id]], LookBackDays);
             foreach (var series in gathered.Factors)
             {
-                var (hourly, daily) = (Bound(law, series.Factor, LimitPeriod.Hour), Bound(law, series.Factor, LimitPeriod.Day));
+                var (hourly, daily) = (FindUpperLimit(law, series.Factor, LimitPeriod.Hour), FindUpperLimit(law, series.Factor, LimitPeriod.Day));
                 if (hourly is null && daily is null)
                     continue;
                 var hours = series.Hours.Where(hour => hour.Value is not null).Select(hour => (hour.Start, hour.Value!.Value)).ToList();
-                foreach (var trend in Judgement.Checks.Trends.In(hours, now, hourly?.Range.High, daily?.Range.High, rule))
-                    if (told.Add((id, series.Factor, trend.Kind)))
-                        await Tell(duty, series.Factor, trend, (trend.Kind == TrendKind.Rising ? hourly : daily)!, now, rule, ct);
+                foreach (var trend in Judgement.Checks.Trends.FindTrends(hours, now, hourly?.Range.High, daily?.Range.High, rule))
+                    if (sentReminders.Add((id, series.Factor, trend.Kind)))
+                        await SendReminder(duty, series.Factor, trend, (trend.Kind == TrendKind.Rising ? hourly : daily)!, now, rule, ct);
             }
         }
     }
 
-    private async Task Tell(OutletDuties duty, string factor, Trend trend, Limit limit, DateTime now, TrendRule rule, CancellationToken ct)
+    private async Task SendReminder(OutletDuties duty, string factor, Trend trend, Limit limit, DateTime now, TrendRule rule, CancellationToken ct)
     {
         var (outlet, name, day) = (duty.Outlet, GatherSeries.NameOf(factor), DateOnly.FromDateTime(now.AddTicks(-1)));
         var reminder = new TrendReminder
@@ -151,7 +151,7 @@ internal sealed class RemindTrends(
                     new OutsideNotice("trend.reminder", "", "", outlet.Division, outlet.EnterpriseId, ["enterprise"]) { Path = "/reminders", InPerson = true }
                 )
                 .Publish(new TrendReminded(reminder.Id, outlet.Id, outlet.EnterpriseId, outlet.Division, factor, name, summary, reminder.At))
-                .Publish(Warning(reminder, limit, now, summary, rule)),
+                .Publish(BuildWarningEvent(reminder, limit, now, summary, rule)),
             ct
         );
         db.ChangeTracker.Clear();
@@ -159,7 +159,7 @@ internal sealed class RemindTrends(
     }
 
     // The supervision rules say what a trend leads to: a warning for the 24-hour watch and among the orders, closed automatically.
-    private static SupervisionEvent Warning(TrendReminder reminder, Limit limit, DateTime now, string summary, TrendRule rule) =>
+    private static SupervisionEvent BuildWarningEvent(TrendReminder reminder, Limit limit, DateTime now, string summary, TrendRule rule) =>
         new(
             $"trend-{reminder.Id}",
             "trend",
@@ -180,6 +180,6 @@ internal sealed class RemindTrends(
         };
 
     // Ranges (pH) are skipped, because they have no single limit that a value rises towards.
-    private static Limit? Bound(OutletLaw law, string factor, LimitPeriod period) =>
-        law.Rules.Limits.For(factor, period).Where(limit => limit is { ManualOnly: false, IsBinding: true, Range.Low: null }).MinBy(limit => limit.Range.High);
+    private static Limit? FindUpperLimit(OutletLaw law, string factor, LimitPeriod period) =>
+        law.Rules.Limits.ListFor(factor, period).Where(limit => limit is { ManualOnly: false, IsBinding: true, Range.Low: null }).MinBy(limit => limit.Range.High);
 }

@@ -10,10 +10,10 @@ namespace Qingjian.Monitoring.Devices.Meters.Controls;
 internal sealed class AssessOrders(MonitoringDb db, MeterPower power, Rulebook book, LiveSignals live) : IRecurringJob
 {
     public static readonly TimeSpan Every = TimeSpan.FromMinutes(5);
-    private static readonly TimeSpan Again = TimeSpan.FromDays(5);
+    private static readonly TimeSpan ReassessWindow = TimeSpan.FromDays(5);
 
     /// <summary>A day is assessed this long after its end, so that the last readings have arrived.</summary>
-    private static readonly TimeSpan Settle = TimeSpan.FromMinutes(30);
+    private static readonly TimeSpan SettleDelay = TimeSpan.FromMinutes(30);
 
     public async Task Run(CancellationToken ct)
     {
@@ -21,7 +21,7 @@ internal sealed class AssessOrders(MonitoringDb db, MeterPower power, Rulebook b
         foreach (
             var order in await db.Set<ControlOrder>()
                 .AsNoTracking()
-                .Where(each => each.FromAt < now && (each.ToAt > now - Again || each.IssuedAt > now - Again))
+                .Where(each => each.FromAt < now && (each.ToAt > now - ReassessWindow || each.IssuedAt > now - ReassessWindow))
                 .ToListAsync(ct)
         )
         foreach (
@@ -49,21 +49,21 @@ internal sealed class AssessOrders(MonitoringDb db, MeterPower power, Rulebook b
             .ToListAsync(ct);
         if (meters.Count == 0)
             return;
-        var known = await db.Set<ControlDay>().Where(each => each.TargetId == target.Id).ToDictionaryAsync(each => each.Day, ct);
-        var changed = await Baseline(order, target, meters, first, rule, ct);
-        var earliest = BeijingTime.DayOf(now - Again);
-        foreach (var (day, from, to) in Days(order, now))
+        var storedDays = await db.Set<ControlDay>().Where(each => each.TargetId == target.Id).ToDictionaryAsync(each => each.Day, ct);
+        var changed = await UpdateBaseline(order, target, meters, first, rule, ct);
+        var earliest = BeijingTime.DayOf(now - ReassessWindow);
+        foreach (var (day, from, to) in ListEndedDays(order, now))
         {
-            if (day < earliest && known.ContainsKey(day))
+            if (day < earliest && storedDays.ContainsKey(day))
                 continue;
-            var energy = Sum(power.Of(meters, from, to, rule).Values, from, to, rule);
+            var energy = SumEnergy(power.ReadPower(meters, from, to, rule).Values, from, to, rule);
             var hours = (to - from).TotalHours.ToDecimal();
-            var finding = AssessControl.Day(order.Measure, order.LimitShare, target.BaselineKwh, energy, hours, rule);
-            if (known.TryGetValue(day, out var row) && row.Result == finding.Result && row.Say == finding.Say)
+            var finding = AssessControl.AssessDay(order.Measure, order.LimitShare, target.BaselineKwh, energy, hours, rule);
+            if (storedDays.TryGetValue(day, out var row) && row.Result == finding.Result && row.Say == finding.Say)
                 continue;
             if (row is null)
             {
-                row = known[day] = new()
+                row = storedDays[day] = new()
                 {
                     Id = NewId.Make(),
                     TargetId = target.Id,
@@ -90,16 +90,16 @@ internal sealed class AssessOrders(MonitoringDb db, MeterPower power, Rulebook b
         }
         if (!changed)
             return;
-        target.Result = AssessControl.Whole(known.Values.Select(day => day.Result));
-        var audit = new AuditRecord("control.assess", "control", order.Id, $"核查{order.Number}：{target.EnterpriseName}{ControlWords.Of(target.Result)}");
+        target.Result = AssessControl.AssessOrder(storedDays.Values.Select(day => day.Result));
+        var audit = new AuditRecord("control.assess", "control", order.Id, $"核查{order.Number}：{target.EnterpriseName}{ControlWords.Describe(target.Result)}");
         if (
             target.ToldAt is null
-            && known.Values.Where(day => day.Result is ControlResult.Partly or ControlResult.NotExecuted).MinBy(day => day.Day) is { } breach
+            && storedDays.Values.Where(day => day.Result is ControlResult.Partly or ControlResult.NotExecuted).MinBy(day => day.Day) is { } breach
         )
         {
             target.ToldAt = now;
             var summary =
-                $"{order.Number}（{ControlWords.Of(order.Kind)}，{ControlWords.Measure(order.Measure, order.LimitShare)}）：{breach.Day:yyyy-MM-dd}{breach.Say}。"
+                $"{order.Number}（{ControlWords.Describe(order.Kind)}，{ControlWords.DescribeMeasure(order.Measure, order.LimitShare)}）：{breach.Day:yyyy-MM-dd}{breach.Say}。"
                 + $"{target.BaselineSay}";
             audit.Publish(
                 new ElectricityBreach(
@@ -119,7 +119,7 @@ internal sealed class AssessOrders(MonitoringDb db, MeterPower power, Rulebook b
     }
 
     /// <summary>Parts of days under the order that are over.</summary>
-    internal static IEnumerable<(DateOnly Day, DateTimeOffset From, DateTimeOffset To)> Days(ControlOrder order, DateTimeOffset now)
+    internal static IEnumerable<(DateOnly Day, DateTimeOffset From, DateTimeOffset To)> ListEndedDays(ControlOrder order, DateTimeOffset now)
     {
         for (var day = BeijingTime.DayOf(order.FromAt); BeijingTime.StartOf(day) < order.ToAt; day = day.AddDays(1))
         {
@@ -128,7 +128,7 @@ internal sealed class AssessOrders(MonitoringDb db, MeterPower power, Rulebook b
                 from = order.FromAt;
             if (order.ToAt < to)
                 to = order.ToAt;
-            if (to + Settle > now)
+            if (to + SettleDelay > now)
                 yield break;
             if (to > from)
                 yield return (day, from, to);
@@ -136,13 +136,13 @@ internal sealed class AssessOrders(MonitoringDb db, MeterPower power, Rulebook b
     }
 
     /// <summary>The electricity of several meters together. The coverage is the lowest of any of them.</summary>
-    internal static Energy Sum(IEnumerable<IReadOnlyList<PowerReading>> meters, DateTimeOffset from, DateTimeOffset to, ElectricityRule rule)
+    internal static Energy SumEnergy(IEnumerable<IReadOnlyList<PowerReading>> meters, DateTimeOffset from, DateTimeOffset to, ElectricityRule rule)
     {
         var each = meters.Select(readings => Energy.Between(readings, from, to, rule)).ToList();
         return new(each.Sum(energy => energy.Kwh), each.Count == 0 ? 0 : each.Min(energy => energy.Covered));
     }
 
-    private async Task<bool> Baseline(
+    private async Task<bool> UpdateBaseline(
         ControlOrder order,
         ControlTarget target,
         List<MeterPoint> meters,
@@ -157,7 +157,7 @@ internal sealed class AssessOrders(MonitoringDb db, MeterPower power, Rulebook b
         var days = rows.GroupBy(row => row.Day)
             .Where(group => group.Count() == ids.Count)
             .Select(group => new DayEnergy(group.Key, group.Sum(row => row.Kwh), group.Min(row => row.Covered)));
-        var others = await db.Set<ControlOrder>()
+        var earlierOrders = await db.Set<ControlOrder>()
             .AsNoTracking()
             .Where(each =>
                 each.Id != order.Id
@@ -165,14 +165,14 @@ internal sealed class AssessOrders(MonitoringDb db, MeterPower power, Rulebook b
                 && db.Set<ControlTarget>().Any(other => other.OrderId == each.Id && other.EnterpriseId == target.EnterpriseId)
             )
             .ToListAsync(ct);
-        var controlled = others
+        var controlledDays = earlierOrders
             .SelectMany(each =>
                 Enumerable
                     .Range(0, BeijingTime.DayOf(each.ToAt).DayNumber - BeijingTime.DayOf(each.FromAt).DayNumber + 1)
                     .Select(n => BeijingTime.DayOf(each.FromAt).AddDays(n))
             )
             .ToHashSet();
-        var baseline = ControlBaseline.Before(days, first, controlled, rule);
+        var baseline = ControlBaseline.Calculate(days, first, controlledDays, rule);
         if (baseline is null || baseline.Kwh == target.BaselineKwh)
             return false;
         (target.BaselineKwh, target.BaselineSay) = (baseline.Kwh, baseline.Sentence);

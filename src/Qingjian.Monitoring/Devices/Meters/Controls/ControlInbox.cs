@@ -22,10 +22,10 @@ internal sealed class ControlInbox(MonitoringDb db) : IInboxSource
                     row.order.Id,
                     $"{row.order.Number} {row.target.EnterpriseName}",
                     row.target.ReceivedAt is null ? "签收" : "已签收",
-                    $"{ControlWords.Of(row.order.Kind)}{ControlWords.Measure(row.order.Measure, row.order.LimitShare)}",
+                    $"{ControlWords.Describe(row.order.Kind)}{ControlWords.DescribeMeasure(row.order.Measure, row.order.LimitShare)}",
                     row.order.IssuedAt,
                     row.target.ReceivedAt is null ? row.order.FromAt : null,
-                    ControlWords.Of(row.target.Result),
+                    ControlWords.Describe(row.target.Result),
                     $"/control-orders/{row.order.Id}"
                 )),
             ],

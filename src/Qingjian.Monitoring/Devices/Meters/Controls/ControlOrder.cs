@@ -118,7 +118,7 @@ internal sealed class ControlDay : IDivisionScoped, IOfEnterprise
 /// <summary>Words of orders for people.</summary>
 internal static class ControlWords
 {
-    public static string Of(ControlKind kind) =>
+    public static string Describe(ControlKind kind) =>
         kind switch
         {
             ControlKind.PeakShift => "错峰生产",
@@ -127,9 +127,9 @@ internal static class ControlWords
             _ => "重大活动保障",
         };
 
-    public static string Of(ControlLevel? level) => level?.InChinese() ?? "";
+    public static string Describe(ControlLevel? level) => level?.InChinese() ?? "";
 
-    public static string Of(ControlResult? result) =>
+    public static string Describe(ControlResult? result) =>
         result switch
         {
             ControlResult.Executed => "已执行",
@@ -140,5 +140,5 @@ internal static class ControlWords
             _ => "尚未核查",
         };
 
-    public static string Measure(ControlMeasure measure, decimal limit) => measure == ControlMeasure.Stop ? "停产" : $"限产至{limit * 100:0.#}%";
+    public static string DescribeMeasure(ControlMeasure measure, decimal limit) => measure == ControlMeasure.Stop ? "停产" : $"限产至{limit * 100:0.#}%";
 }

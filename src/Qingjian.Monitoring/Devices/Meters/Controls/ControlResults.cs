@@ -4,9 +4,9 @@ namespace Qingjian.Monitoring.Devices.Meters.Controls;
 
 internal sealed class ControlResults(MonitoringDb db) : IControlResults
 {
-    public async Task<IReadOnlyList<ControlKept>> Of(IReadOnlyCollection<string> stageIds, CancellationToken ct)
+    public async Task<IReadOnlyList<ControlCompliance>> ListResults(IReadOnlyCollection<string> stageIds, CancellationToken ct)
     {
-        var producing = db.Set<MeterPoint>().Where(meter => meter.Kind == MeterKind.Production && meter.RetiredAt == null);
+        var productionMeters = db.Set<MeterPoint>().Where(meter => meter.Kind == MeterKind.Production && meter.RetiredAt == null);
         var rows = await (
             from order in db.Set<ControlOrder>().AsNoTracking()
             where stageIds.Contains(order.StageId!) && order.ToAt > order.FromAt
@@ -16,14 +16,14 @@ internal sealed class ControlResults(MonitoringDb db) : IControlResults
             {
                 Order = order,
                 Target = target,
-                Metered = producing.Any(meter => meter.EnterpriseId == target.EnterpriseId),
+                Metered = productionMeters.Any(meter => meter.EnterpriseId == target.EnterpriseId),
             }
         ).ToListAsync(ct);
-        return rows.ConvertAll(row => new ControlKept(
+        return rows.ConvertAll(row => new ControlCompliance(
             row.Order.Id,
             row.Order.Number,
             row.Order.Level,
-            ControlWords.Measure(row.Order.Measure, row.Order.LimitShare),
+            ControlWords.DescribeMeasure(row.Order.Measure, row.Order.LimitShare),
             row.Target.EnterpriseId!,
             row.Target.EnterpriseName,
             row.Target.ReceivedAt is not null,

@@ -29,13 +29,13 @@ internal sealed class IssueControl(MonitoringDb db, ISources sources, Rulebook b
         string Basis
     );
 
-    internal sealed record Lifting(long Version, string Reason);
+    internal sealed record LiftRequest(long Version, string Reason);
 
     public static void Map(RouteGroupBuilder controls)
     {
         controls
             .MapPost("/", async Task<Outcome<string>> (Request request, IssueControl act, CancellationToken ct) =>
-                (await act.Enter(request, ct))
+                (await act.Create(request, ct))
             )
             .Requires(Permission.CheckOrders)
             .WithSummary("下达停限产指令");
@@ -43,7 +43,7 @@ internal sealed class IssueControl(MonitoringDb db, ISources sources, Rulebook b
         controls.MapPost("/{id}/receive", Receive).Requires(Permission.AnswerOrders).WithSummary("企业签收停限产指令");
     }
 
-    private static Refusal? Fault(Request request, int? longestDays)
+    private static Refusal? Validate(Request request, int? longestDays)
     {
         if (!Enum.IsDefined(request.Kind) || !Enum.IsDefined(request.Measure))
             return Refusal.OfField("control-kind", "kind", "请选择指令的类别和措施。");
@@ -63,14 +63,14 @@ internal sealed class IssueControl(MonitoringDb db, ISources sources, Rulebook b
     }
 
     /// <summary>Issues a new order and returns its id.</summary>
-    public async Task<Outcome<string>> Enter(Request request, CancellationToken ct)
+    public async Task<Outcome<string>> Create(Request request, CancellationToken ct)
     {
-        if (Fault(request, book.ElectricityOn(db.Today)?.LongestOrderDays) is { } fault)
+        if (Validate(request, book.ElectricityOn(db.Today)?.LongestOrderDays) is { } fault)
             return fault;
-        var named = await sources.Enterprises([.. request.EnterpriseIds.Distinct()], ct);
-        if (named.Count != request.EnterpriseIds.Distinct().Count())
+        var namedEnterprises = await sources.LoadEnterprises([.. request.EnterpriseIds.Distinct()], ct);
+        if (namedEnterprises.Count != request.EnterpriseIds.Distinct().Count())
             return Refusal.OfField("enterprise-unknown", "enterpriseIds", "有企业不存在或者不在您的辖区，请从列表中选择。");
-        var metered = await db.Set<MeterPoint>()
+        var meteredPlants = await db.Set<MeterPoint>()
             .AsNoTracking()
             .Where(meter => meter.Kind == MeterKind.Production && meter.RetiredAt == null)
             .Select(meter => new
@@ -82,15 +82,15 @@ internal sealed class IssueControl(MonitoringDb db, ISources sources, Rulebook b
             .Distinct()
             .ToListAsync(ct);
         var prefixes = request.Areas.Select(DivisionScope.Prefix).ToList();
-        var bound = metered
+        var targets = meteredPlants
             .Where(plant => prefixes.Exists(prefix => plant.Division.StartsWith(prefix, StringComparison.Ordinal)))
             .ToDictionary(plant => plant.EnterpriseId!, plant => (plant.EnterpriseName, plant.Division));
-        foreach (var each in named.Values)
-            bound[each.Id] = (each.Name, each.Division);
-        if (bound.Count == 0)
+        foreach (var each in namedEnterprises.Values)
+            targets[each.Id] = (each.Name, each.Division);
+        if (targets.Count == 0)
             return Refusal.OfField("control-nobody", "areas", "所选区域内没有安装生产用电监控的企业，也没有点名企业；请选择企业，或者先登记用电监控点。");
 
-        return await Issue(request, null, bound, (db.Caller.Name, db.Caller.Division), ct);
+        return await Issue(request, null, targets, (db.Caller.Name, db.Caller.Division), ct);
     }
 
     /// <summary>Issues an order that was decided with a card.</summary>
@@ -133,12 +133,12 @@ internal sealed class IssueControl(MonitoringDb db, ISources sources, Rulebook b
     private async Task<string> Issue(
         Request request,
         string? cardId,
-        Dictionary<string, (string Name, string Division)> bound,
-        (string Name, string Division) by,
+        Dictionary<string, (string Name, string Division)> targets,
+        (string Name, string Division) issuer,
         CancellationToken ct
     )
     {
-        var (_, audit) = await Add(request, (cardId, null), bound, by, ct);
+        var (_, audit) = await Add(request, (cardId, null), targets, issuer, ct);
         await db.Commit(audit, ct);
         live.Raise("controls");
         live.Raise("inbox");
@@ -148,8 +148,8 @@ internal sealed class IssueControl(MonitoringDb db, ISources sources, Rulebook b
     private async Task<(ControlOrder Order, AuditRecord Act)> Add(
         Request request,
         (string? CardId, string? StageId) source,
-        Dictionary<string, (string Name, string Division)> bound,
-        (string Name, string Division) by,
+        Dictionary<string, (string Name, string Division)> targets,
+        (string Name, string Division) issuer,
         CancellationToken ct
     )
     {
@@ -168,12 +168,12 @@ internal sealed class IssueControl(MonitoringDb db, ISources sources, Rulebook b
             Basis = request.Basis.Trim(),
             CardId = source.CardId,
             StageId = source.StageId,
-            Division = by.Division,
-            IssuedByName = by.Name,
+            Division = issuer.Division,
+            IssuedByName = issuer.Name,
             IssuedAt = db.Now,
         };
         db.Add(order);
-        foreach (var (enterprise, (name, division)) in bound)
+        foreach (var (enterprise, (name, division)) in targets)
             db.Add(
                 new ControlTarget
                 {
@@ -188,7 +188,7 @@ internal sealed class IssueControl(MonitoringDb db, ISources sources, Rulebook b
             "control.issue",
             "control",
             order.Id,
-            $"下达{ControlWords.Of(order.Kind)}{ControlWords.Measure(order.Measure, order.LimitShare)}指令 {order.Number}，{bound.Count}家企业"
+            $"下达{ControlWords.Describe(order.Kind)}{ControlWords.DescribeMeasure(order.Measure, order.LimitShare)}指令 {order.Number}，{targets.Count}家企业"
         ).AddEvidence(
             "decision",
             new
@@ -202,16 +202,16 @@ internal sealed class IssueControl(MonitoringDb db, ISources sources, Rulebook b
                 order.ToAt,
                 order.Areas,
                 order.Basis,
-                enterprises = bound.Keys,
+                enterprises = targets.Keys,
             }
         );
         return (order, audit);
     }
 
     [Signals("controls")]
-    private static async Task<Refusal?> Lift(string id, Lifting request, MonitoringDb db, CancellationToken ct)
+    private static async Task<Refusal?> Lift(string id, LiftRequest request, MonitoringDb db, CancellationToken ct)
     {
-        if (await ReadControl.Visible(db).FirstOrDefaultAsync(each => each.Id == id, ct) is not { } order)
+        if (await ReadControl.QueryVisible(db).FirstOrDefaultAsync(each => each.Id == id, ct) is not { } order)
             return Refusal.NotFound;
         if (!order.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal))
             return Refusal.Of("control-foreign", "这道指令由上级下达，只能由下达机关解除。").WithStatus(StatusCodes.Status409Conflict);

@@ -59,9 +59,9 @@ internal static class ListControls
             ["issuedAt"] = o => o.IssuedAt,
         },
         ["number"] = new("文号", 24),
-        ["kind"] = new("类别", o => ControlWords.Of(o.Kind), 24),
-        ["level"] = new("级别", o => ControlWords.Of(o.Level), 8),
-        ["measure"] = new("措施", o => ControlWords.Measure(o.Measure, o.LimitShare), 15),
+        ["kind"] = new("类别", o => ControlWords.Describe(o.Kind), 24),
+        ["level"] = new("级别", o => ControlWords.Describe(o.Level), 8),
+        ["measure"] = new("措施", o => ControlWords.DescribeMeasure(o.Measure, o.LimitShare), 15),
         ["fromAt"] = new("开始", 20),
         ["toAt"] = new("结束", 20),
         ["targets"] = new("企业（家）", 10),
@@ -74,7 +74,7 @@ internal static class ListControls
 
     public static void Map(RouteGroupBuilder controls) => Definition.Map(controls);
 
-    private static Tabbed<ControlOrder> WithTabs(MonitoringDb db, ListQuery query) => new(Rows(db, query), Tabs(db.Now));
+    private static Tabbed<ControlOrder> WithTabs(MonitoringDb db, ListQuery query) => new(QueryOrders(db, query), BuildTabs(db.Now));
 
     private static async Task<List<Row>> Views(IReadOnlyList<ControlOrder> orders, MonitoringDb db, CancellationToken ct)
     {
@@ -112,10 +112,10 @@ internal static class ListControls
             o.Version
         );
 
-    private static IQueryable<ControlOrder> Rows(MonitoringDb db, ListQuery query) =>
-        ReadControl.Visible(db).AsNoTracking().Between(query, o => o.FromAt, o => o.ToAt);
+    private static IQueryable<ControlOrder> QueryOrders(MonitoringDb db, ListQuery query) =>
+        ReadControl.QueryVisible(db).AsNoTracking().Between(query, o => o.FromAt, o => o.ToAt);
 
-    private static Tabs<ControlOrder> Tabs(DateTimeOffset now) =>
+    private static Tabs<ControlOrder> BuildTabs(DateTimeOffset now) =>
         new()
         {
             ["ahead"] = o => o.FromAt > now,

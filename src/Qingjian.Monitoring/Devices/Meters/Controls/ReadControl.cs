@@ -49,26 +49,26 @@ internal static class ReadControl
         ["kwh"] = new("生产用电（千瓦时）", line => line.Day.Kwh, 16),
         ["allowedKwh"] = new("允许用电（千瓦时）", line => line.Day.AllowedKwh, 16),
         ["covered"] = new("数据覆盖（%）", line => line.Day.Covered * 100, 12),
-        ["result"] = new("结果", line => ControlWords.Of(line.Day.Result), 12),
+        ["result"] = new("结果", line => ControlWords.Describe(line.Day.Result), 12),
         ["say"] = new("说明", line => line.Day.Say, 80),
     };
 
     /// <summary>Orders that bind an enterprise whom the caller may see.</summary>
-    public static IQueryable<ControlOrder> Visible(MonitoringDb db) =>
+    public static IQueryable<ControlOrder> QueryVisible(MonitoringDb db) =>
         db.Set<ControlOrder>().Where(order => db.Set<ControlTarget>().Any(target => target.OrderId == order.Id));
 
     public static void Map(RouteGroupBuilder controls)
     {
         controls.MapGet("/{id}", Read).Requires(Permission.ReadOrders).WithSummary("停限产指令详情");
         controls.MapGet("/{id}/export", Export).Requires(Permission.ReadOrders);
-        controls.MapGet("/{id}/curve", OfCurve).Requires(Permission.ReadOrders).WithSummary("停限产指令期间的用电曲线");
+        controls.MapGet("/{id}/curve", ReadCurve).Requires(Permission.ReadOrders).WithSummary("停限产指令期间的用电曲线");
     }
 
     private static async Task<Outcome<File>> Read(string id, MonitoringDb db, CancellationToken ct)
     {
-        if (await Visible(db).AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } order)
+        if (await QueryVisible(db).AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } order)
             return Refusal.NotFound;
-        var (targets, days) = await Targets(id, db, ct);
+        var (targets, days) = await LoadTargetsAndDays(id, db, ct);
         var plants = targets.ConvertAll(target => target.EnterpriseId);
         var metered = (
             await db.Set<MeterPoint>()
@@ -107,9 +107,9 @@ internal static class ReadControl
         CancellationToken ct
     )
     {
-        if (await Visible(db).AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } order)
+        if (await QueryVisible(db).AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } order)
             return Refusal.NotFound;
-        var (targets, days) = await Targets(id, db, ct);
+        var (targets, days) = await LoadTargetsAndDays(id, db, ct);
         var lines = targets.SelectMany(target => days[target.Id].OrderBy(day => day.Day).Select(day => new Line(target.EnterpriseName, View(day)))).ToList();
         return await sheet.Answer(
             $"停限产核查 {order.Number}",
@@ -124,7 +124,7 @@ internal static class ReadControl
     /// <param name="id">The order.</param>
     /// <param name="enterpriseId">One of its enterprises.</param>
     /// <param name="day">Beijing day; without it from the day before the order to its end, at most four days.</param>
-    private static async Task<Outcome<Curve>> OfCurve(
+    private static async Task<Outcome<Curve>> ReadCurve(
         string id,
         string enterpriseId,
         MonitoringDb db,
@@ -154,11 +154,11 @@ internal static class ReadControl
         var points = new List<CurvePoint>();
         if (meters.Count > 0 && until > from)
         {
-            var read = power.Of(meters, from, until, rule).Values.ToList();
+            var powerReadings = power.ReadPower(meters, from, until, rule).Values.ToList();
             for (var at = from; at < until; at = at.AddMinutes(15))
             {
                 var end = at.AddMinutes(15) < until ? at.AddMinutes(15) : until;
-                var energy = AssessOrders.Sum(read, at, end, rule);
+                var energy = AssessOrders.SumEnergy(powerReadings, at, end, rule);
                 points.Add(
                     new(
                         at.ToOffset(BeijingTime.Offset),
@@ -179,7 +179,7 @@ internal static class ReadControl
             );
     }
 
-    private static async Task<(List<ControlTarget> Targets, ILookup<string, ControlDay> Days)> Targets(string order, MonitoringDb db, CancellationToken ct) =>
+    private static async Task<(List<ControlTarget> Targets, ILookup<string, ControlDay> Days)> LoadTargetsAndDays(string order, MonitoringDb db, CancellationToken ct) =>
         (
             await db.Set<ControlTarget>().AsNoTracking().Where(each => each.OrderId == order).OrderBy(each => each.EnterpriseName).ToListAsync(ct),
             (await db.Set<ControlDay>().AsNoTracking().Where(each => each.OrderId == order).ToListAsync(ct)).ToLookup(each => each.TargetId)

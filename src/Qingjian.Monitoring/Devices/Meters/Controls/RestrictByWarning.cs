@@ -10,21 +10,21 @@ internal sealed class RestrictByWarning(MonitoringDb db, IssueControl issue, Liv
     public async Task HandleEvent(PollutionWarningChanged message, CancellationToken ct)
     {
         var ids = message.Stages.Select(stage => stage.Id).ToList();
-        var given = (await db.Set<ControlOrder>().Where(order => ids.Contains(order.StageId!)).ToListAsync(ct)).ToLookup(order => order.StageId);
+        var ordersByStage = (await db.Set<ControlOrder>().Where(order => ids.Contains(order.StageId!)).ToListAsync(ct)).ToLookup(order => order.StageId);
         var (audits, now) = (new List<AuditRecord>(), db.Now);
         foreach (var stage in message.Stages)
         {
             // An enterprise that acknowledged the old end date must acknowledge the new one.
-            var longer = given[stage.Id].Where(order => stage.To > order.ToAt && order.LiftedAt is null).Select(order => order.Id).ToList();
-            foreach (var target in await db.Set<ControlTarget>().Where(each => longer.Contains(each.OrderId)).ToListAsync(ct))
+            var extendedIds = ordersByStage[stage.Id].Where(order => stage.To > order.ToAt && order.LiftedAt is null).Select(order => order.Id).ToList();
+            foreach (var target in await db.Set<ControlTarget>().Where(each => extendedIds.Contains(each.OrderId)).ToListAsync(ct))
                 (target.ReceivedAt, target.ReceivedBy) = (null, null);
             // An order that was lifted by hand stays lifted.
-            foreach (var order in given[stage.Id].Where(order => stage.To < order.ToAt || (stage.To > order.ToAt && order.LiftedAt is null)))
+            foreach (var order in ordersByStage[stage.Id].Where(order => stage.To < order.ToAt || (stage.To > order.ToAt && order.LiftedAt is null)))
                 audits.Add(stage.To < order.ToAt ? order.Lift(stage.To, db.Now, message.Why) : Extend(order, stage.To, message.Why));
-            if (given.Contains(stage.Id) || stage.To <= stage.From)
+            if (ordersByStage.Contains(stage.Id) || stage.To <= stage.From)
                 continue;
-            var earlier = message.Recorded && stage == message.Stages[0] ? await Earlier(stage, now, ct) : null;
-            var parts = from cut in stage.Cuts from part in Unbound(stage, cut, earlier, now) group cut by (cut.Percent, part.From, part.To);
+            var earlierOrders = message.Recorded && stage == message.Stages[0] ? await LoadEarlierOrders(stage, now, ct) : null;
+            var parts = from cut in stage.Cuts from part in ListUncoveredPeriods(stage, cut, earlierOrders, now) group cut by (cut.Percent, part.From, part.To);
             foreach (var same in parts.OrderByDescending(same => same.Key.Percent).ThenBy(same => same.Key.From))
             {
                 var (order, audit) = await issue.Add(message, stage with { From = same.Key.From, To = same.Key.To }, same.Key.Percent, same, ct);
@@ -42,7 +42,7 @@ internal sealed class RestrictByWarning(MonitoringDb db, IssueControl issue, Liv
     }
 
     // The heavy-pollution orders that bound each plant during the past part of a stage.
-    private async Task<ILookup<string, ControlOrder>> Earlier(WarningStage stage, DateTimeOffset now, CancellationToken ct)
+    private async Task<ILookup<string, ControlOrder>> LoadEarlierOrders(WarningStage stage, DateTimeOffset now, CancellationToken ct)
     {
         var (since, until) = (stage.From, stage.To < now ? stage.To : now);
         var bound = await (
@@ -56,15 +56,15 @@ internal sealed class RestrictByWarning(MonitoringDb db, IssueControl issue, Liv
     }
 
     // Leaves out past hours in which the plant was already under an order at least as strict; otherwise they would be assessed, and counted against it, twice.
-    private static IEnumerable<(DateTimeOffset From, DateTimeOffset To)> Unbound(
+    private static IEnumerable<(DateTimeOffset From, DateTimeOffset To)> ListUncoveredPeriods(
         WarningStage stage,
         OrderedCut cut,
-        ILookup<string, ControlOrder>? earlier,
+        ILookup<string, ControlOrder>? earlierOrders,
         DateTimeOffset now
     )
     {
         var from = stage.From;
-        foreach (var order in earlier?[cut.EnterpriseId].Where(order => order.LimitShare <= 1 - cut.Percent / 100m) ?? [])
+        foreach (var order in earlierOrders?[cut.EnterpriseId].Where(order => order.LimitShare <= 1 - cut.Percent / 100m) ?? [])
         {
             if (order.FromAt > from)
                 yield return (from, order.FromAt);

@@ -21,7 +21,7 @@ internal static class ConfirmAddress
     {
         if (stations.Find(id) is not { } station)
             return Refusal.NotFound;
-        if (Read(request, out var address) is { } why)
+        if (ParseRequest(request, out var address) is { } why)
             return why;
         var text = address.ToString();
         if (await db.ConfirmedAddresses.AnyAsync(row => row.MonitorId == id && row.Address == text, ct))
@@ -41,7 +41,7 @@ internal static class ConfirmAddress
             }
         );
         await db.Commit(new AuditRecord("monitor.address.confirm", "monitor", id, $"核实 {station.Mn} 的来源地址 {text}") { Reason = request.Note.Trim() }, ct);
-        await known.Changed(ct);
+        await known.AnnounceChange(ct);
         return null;
     }
 
@@ -50,18 +50,18 @@ internal static class ConfirmAddress
     {
         if (stations.Find(id) is not { } station)
             return Refusal.NotFound;
-        if (Read(request, out var address) is { } why)
+        if (ParseRequest(request, out var address) is { } why)
             return why;
         var text = address.ToString();
         if (await db.ConfirmedAddresses.SingleOrDefaultAsync(row => row.MonitorId == id && row.Address == text, ct) is not { } row)
             return Refusal.NotFound;
         db.ConfirmedAddresses.Remove(row);
         await db.Commit(new AuditRecord("monitor.address.withdraw", "monitor", id, $"撤销 {station.Mn} 的来源地址 {text}") { Reason = request.Note.Trim() }, ct);
-        await known.Changed(ct);
+        await known.AnnounceChange(ct);
         return null;
     }
 
-    private static Refusal? Read(Request request, out IPAddress address)
+    private static Refusal? ParseRequest(Request request, out IPAddress address)
     {
         if (!IPAddress.TryParse(request.Address?.Trim(), out address!))
             return Refusal.OfField("address-shape", "address", "请填写一个 IP 地址，如 10.20.3.4。");

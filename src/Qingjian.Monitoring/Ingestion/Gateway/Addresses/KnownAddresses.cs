@@ -11,8 +11,8 @@ namespace Qingjian.Monitoring.Ingestion.Gateway.Addresses;
 /// answered like any other but marked 来源未核实, because MN and PW are sent in clear text and prove nothing.</summary>
 internal sealed class KnownAddresses(IOptions<GatewayOptions> options)
 {
-    private readonly IReadOnlyList<IPNetwork> trusted = [.. options.Value.TrustedNetworks.Select(ConnectionLimits.NetworkOf)];
-    private volatile FrozenDictionary<string, FrozenSet<IPAddress>> confirmed = FrozenDictionary<string, FrozenSet<IPAddress>>.Empty;
+    private readonly IReadOnlyList<IPNetwork> trustedNetworks = [.. options.Value.TrustedNetworks.Select(ConnectionLimits.NetworkOf)];
+    private volatile FrozenDictionary<string, FrozenSet<IPAddress>> confirmedByMn = FrozenDictionary<string, FrozenSet<IPAddress>>.Empty;
     private long generation;
 
     /// <summary>Incremented on every change, so that callers know when to check again.</summary>
@@ -20,21 +20,21 @@ internal sealed class KnownAddresses(IOptions<GatewayOptions> options)
 
     public bool Trusts(string mn, IPAddress peer)
     {
-        foreach (var network in trusted)
+        foreach (var network in trustedNetworks)
             if (network.Contains(peer))
                 return true;
-        return confirmed.TryGetValue(mn, out var own) && own.Contains(peer);
+        return confirmedByMn.TryGetValue(mn, out var monitorAddresses) && monitorAddresses.Contains(peer);
     }
 
     /// <summary>Whether the program may send to this address on its own initiative. If engineers have confirmed addresses, only to those; otherwise only to a
     /// sender that had to know the password, because a command contains it.</summary>
-    public bool MaySpeakTo(Station station, IPAddress peer) => Trusts(station.Mn, peer) || !station.AcceptWrongPassword && !confirmed.ContainsKey(station.Mn);
+    public bool MaySendTo(Station station, IPAddress peer) => Trusts(station.Mn, peer) || !station.AcceptWrongPassword && !confirmedByMn.ContainsKey(station.Mn);
 
     /// <summary>Reads what has been confirmed.</summary>
     public async Task Load(MainDatabase database, CancellationToken ct)
     {
         var rows = await database.Rows("SELECT mn, address FROM monitoring_confirmed_address", row => (Mn: row.GetString(0), Address: row.GetString(1)), ct);
-        confirmed = rows.GroupBy(row => row.Mn, StringComparer.OrdinalIgnoreCase)
+        confirmedByMn = rows.GroupBy(row => row.Mn, StringComparer.OrdinalIgnoreCase)
             .ToFrozenDictionary(group => group.Key, group => group.Select(row => IPAddress.Parse(row.Address)).ToFrozenSet(), StringComparer.OrdinalIgnoreCase);
         Interlocked.Increment(ref generation);
     }
@@ -45,7 +45,7 @@ internal sealed class LoadAddresses(MainDatabase database, KnownAddresses addres
     : KeptInStep("line.addresses", node, news, log),
         IStartsEarly
 {
-    public Task StartingAsync(CancellationToken ct) => Renew(ct);
+    public Task StartingAsync(CancellationToken ct) => Reload(ct);
 
     protected override Task Read(CancellationToken ct) => addresses.Load(database, ct);
 }

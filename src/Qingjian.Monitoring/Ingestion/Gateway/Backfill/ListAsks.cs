@@ -27,7 +27,7 @@ internal static class ListAsks
         public string EnterpriseName { get; init; } = "";
     }
 
-    private static readonly ListDefinition<BackfillAsk, AskRow> Definition = new("自动补数记录", Permission.ReadReadings, ("backfill.export", "list", "backfill"), Rows)
+    private static readonly ListDefinition<BackfillAsk, AskRow> Definition = new("自动补数记录", Permission.ReadReadings, ("backfill.export", "list", "backfill"), QueryAsks)
     {
         Topic = "conversations",
         ToRows = View,
@@ -54,7 +54,7 @@ internal static class ListAsks
         ["name"] = new("数采仪", 30),
         ["enterpriseName"] = new("企业", 29),
         ["mn"] = new("MN", 30),
-        ["kind"] = new("数据", a => WordOf(a.Kind), 14),
+        ["kind"] = new("数据", a => DescribeKind(a.Kind), 14),
         ["from"] = new("自"),
         ["to"] = new("至"),
         ["periods"] = new("缺（组）", 17),
@@ -101,10 +101,10 @@ internal static class ListAsks
             a.ConversationId
         )
         {
-            EnterpriseName = stations.OfMn(a.Mn)?.EnterpriseName ?? "",
+            EnterpriseName = stations.FindByMn(a.Mn)?.EnterpriseName ?? "",
         };
 
-    private static string WordOf(string kind) =>
+    private static string DescribeKind(string kind) =>
         kind switch
         {
             "hour" => "小时",
@@ -112,5 +112,5 @@ internal static class ListAsks
             _ => "日",
         };
 
-    private static IQueryable<BackfillAsk> Rows(Filter filter, GatewayDb db) => db.BackfillAsks.AsNoTracking().WhereEquals(a => a.MonitorId, filter.Monitor);
+    private static IQueryable<BackfillAsk> QueryAsks(Filter filter, GatewayDb db) => db.BackfillAsks.AsNoTracking().WhereEquals(a => a.MonitorId, filter.Monitor);
 }

@@ -10,7 +10,7 @@ namespace Qingjian.Monitoring.Ingestion.Gateway.Backfill;
 /// first value of a kind.</summary>
 internal static class MissingPeriods
 {
-    private static readonly TimeSpan Habit = TimeSpan.FromDays(30);
+    private static readonly TimeSpan HistoryLookBack = TimeSpan.FromDays(30);
 
     /// <summary>The command that requests each kind of period.</summary>
     public static readonly IReadOnlyList<(PeriodKind Kind, int Command)> Kinds = [(PeriodKind.Hour, 2061), (PeriodKind.Minute, 2051), (PeriodKind.Day, 2031)];
@@ -29,38 +29,38 @@ internal static class MissingPeriods
     /// <param name="kind">Minute, hour or day.</param>
     /// <param name="now">Beijing clock.</param>
     /// <param name="rule">When a value is missing, and how far back-fill counts.</param>
-    /// <param name="stopped">Whether a period is covered by a confirmed stop.</param>
-    public static List<DateTime> Of(
+    /// <param name="isStopped">Whether a period is covered by a confirmed stop.</param>
+    public static List<DateTime> ListMissing(
         IReadingStore store,
         Station station,
         PeriodKind kind,
         DateTime now,
         TransmissionRule rule,
-        Func<DateTime, TimeSpan, bool> stopped
+        Func<DateTime, TimeSpan, bool> isStopped
     )
     {
         var step = StepOf(kind, station);
-        var reach = now - rule.Window;
+        var windowStart = now - rule.Window;
         // A period may be as late after its end as an hour value of the same medium.
         var dueBefore = now - step - (rule.MissingAfter(station.Medium) - TimeSpan.FromHours(1));
-        var from = kind == PeriodKind.Day ? reach.Date.AddDays(1) : reach.Date.AddHours(reach.Hour + 1);
-        var there = store.Read(station.Mn, kind, Seconds(from), Seconds(now)).Select(reading => DateTime.UnixEpoch.AddSeconds(reading.Time)).ToHashSet();
-        if (store.Latest(station.Mn, kind, Seconds(from - Habit), Seconds(from)) is null)
+        var from = kind == PeriodKind.Day ? windowStart.Date.AddDays(1) : windowStart.Date.AddHours(windowStart.Hour + 1);
+        var presentStarts = store.Read(station.Mn, kind, ToLocalSeconds(from), ToLocalSeconds(now)).Select(reading => DateTime.UnixEpoch.AddSeconds(reading.Time)).ToHashSet();
+        if (store.FindLatest(station.Mn, kind, ToLocalSeconds(from - HistoryLookBack), ToLocalSeconds(from)) is null)
         {
-            if (there.Count == 0)
+            if (presentStarts.Count == 0)
                 return [];
-            from = there.Min();
+            from = presentStarts.Min();
         }
         var missing = new List<DateTime>();
         for (var start = from; start <= dueBefore; start += step)
-            if (!there.Contains(start) && station.Bindings.Any(binding => binding.Holds(DateOnly.FromDateTime(start))) && !stopped(start, step))
+            if (!presentStarts.Contains(start) && station.Bindings.Any(binding => binding.IsValidOn(DateOnly.FromDateTime(start))) && !isStopped(start, step))
                 missing.Add(start);
         return missing;
     }
 
     /// <summary>How many of the periods are there.</summary>
-    public static int Present(IReadingStore store, Station station, PeriodKind kind, DateTime from, DateTime to) =>
-        store.Read(station.Mn, kind, Seconds(from), Seconds(to) + 1).Count;
+    public static int CountPresent(IReadingStore store, Station station, PeriodKind kind, DateTime from, DateTime to) =>
+        store.Read(station.Mn, kind, ToLocalSeconds(from), ToLocalSeconds(to) + 1).Count;
 
-    private static long Seconds(DateTime clock) => Beijing.LocalSeconds(BeijingTime.InstantOf(clock));
+    private static long ToLocalSeconds(DateTime clock) => Beijing.LocalSeconds(BeijingTime.InstantOf(clock));
 }

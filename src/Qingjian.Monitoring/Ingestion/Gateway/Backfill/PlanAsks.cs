@@ -16,34 +16,34 @@ internal static class PlanAsks
 {
     /// <param name="missing">Starts of missing periods, in order.</param>
     /// <param name="step">Length of a period.</param>
-    /// <param name="asked">Requests made before for this logger and kind.</param>
+    /// <param name="earlierAsks">Requests made before for this logger and kind.</param>
     /// <param name="now">Beijing clock.</param>
-    /// <param name="again">The times of the repetitions, counted from the first request.</param>
-    /// <param name="max">Most periods of one request.</param>
+    /// <param name="retryDelays">The times of the repetitions, counted from the first request.</param>
+    /// <param name="maxPeriods">Most periods of one request.</param>
     /// <returns>Requests in order of time, and when the next repetition is due (null for none).</returns>
-    public static (IReadOnlyList<PlannedAsk> Asks, DateTime? Next) Of(
+    public static (IReadOnlyList<PlannedAsk> Asks, DateTime? Next) Plan(
         IReadOnlyList<DateTime> missing,
         TimeSpan step,
-        IReadOnlyList<AskedBefore> asked,
+        IReadOnlyList<AskedBefore> earlierAsks,
         DateTime now,
-        IReadOnlyList<TimeSpan> again,
-        int max
+        IReadOnlyList<TimeSpan> retryDelays,
+        int maxPeriods
     )
     {
         var asks = new List<PlannedAsk>();
         DateTime? next = null;
         foreach (var start in missing)
         {
-            var (times, first) = Before(asked, start);
-            if (times > again.Count)
+            var (times, first) = CountEarlierAsks(earlierAsks, start);
+            if (times > retryDelays.Count)
                 continue;
-            if (times > 0 && now < first + again[times - 1])
+            if (times > 0 && now < first + retryDelays[times - 1])
             {
-                if (next is null || first + again[times - 1] < next)
-                    next = first + again[times - 1];
+                if (next is null || first + retryDelays[times - 1] < next)
+                    next = first + retryDelays[times - 1];
                 continue;
             }
-            if (asks.Count > 0 && asks[^1] is var last && last.Turn == times + 1 && last.To + step == start && last.Periods < max)
+            if (asks.Count > 0 && asks[^1] is var last && last.Turn == times + 1 && last.To + step == start && last.Periods < maxPeriods)
                 asks[^1] = last with { To = start, Periods = last.Periods + 1 };
             else
                 asks.Add(new(start, start, 1, times + 1));
@@ -51,10 +51,10 @@ internal static class PlanAsks
         return (asks, next);
     }
 
-    private static (int Times, DateTime First) Before(IReadOnlyList<AskedBefore> asked, DateTime start)
+    private static (int Times, DateTime First) CountEarlierAsks(IReadOnlyList<AskedBefore> earlierAsks, DateTime start)
     {
         var (times, first) = (0, DateTime.MaxValue);
-        foreach (var request in asked)
+        foreach (var request in earlierAsks)
         {
             if (start < request.From || start > request.To)
                 continue;

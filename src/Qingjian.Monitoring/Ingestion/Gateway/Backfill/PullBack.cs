@@ -30,19 +30,19 @@ internal sealed class PullBack(
     /// <summary>Who asks, as the conversation names it.</summary>
     public const string AskedBy = "系统自动补数";
 
-    private readonly ConcurrentDictionary<string, Watched> watched = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, WatchedSession> watched = new(StringComparer.Ordinal);
 
     /// <summary>How long the answers to a request may take to become readings, before those that are there are counted.</summary>
     internal TimeSpan Arrival { get; set; } = TimeSpan.FromSeconds(3);
 
     /// <summary>A connection and when it is to be looked at.</summary>
-    private sealed record Watched(StationSession Session, DateTimeOffset NextAt);
+    private sealed record WatchedSession(StationSession Session, DateTimeOffset NextAt);
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
         if (!options.Value.Enabled)
             return;
-        arrivals.Arrived += Notice;
+        arrivals.Arrived += NoteLateData;
         try
         {
             while (!stoppingToken.IsCancellationRequested)
@@ -51,7 +51,7 @@ internal sealed class PullBack(
                 try
                 {
                     if (!hold.IsHeld)
-                        await Look(stoppingToken);
+                        await AskDueLoggers(stoppingToken);
                 }
                 catch (Exception fault) when (fault is not OperationCanceledException)
                 {
@@ -62,47 +62,47 @@ internal sealed class PullBack(
         catch (OperationCanceledException) { }
         finally
         {
-            arrivals.Arrived -= Notice;
+            arrivals.Arrived -= NoteLateData;
         }
     }
 
     // A logger that is resending late data by itself is left to finish.
-    private void Notice(IReadOnlyList<IncomingReading> batch)
+    private void NoteLateData(IReadOnlyList<IncomingReading> batch)
     {
         var now = clock.GetUtcNow();
         foreach (var reading in batch)
             if (reading.Part.Marks.HasFlag(PartMarks.Late))
-                links.Of(reading.Mn).CameLate(now);
+                links.GetOrAdd(reading.Mn).RecordLateData(now);
     }
 
     /// <summary>Looks at every connected logger whose time has come, and asks for what is missing until all answers are in.</summary>
     /// <returns>Requests made.</returns>
-    public async Task<int> Look(CancellationToken ct)
+    public async Task<int> AskDueLoggers(CancellationToken ct)
     {
         var now = clock.GetUtcNow();
-        var due = Due(now);
+        var due = ListDueStations(now);
         if (due.Count == 0 || RuleOn(now) is not { } rule)
             return 0;
         var stopped = await stops.Read(now - rule.Window, ct);
-        using var places = new SemaphoreSlim(options.Value.AtOnce);
+        using var slots = new SemaphoreSlim(options.Value.AtOnce);
         var asks = await Task.WhenAll(
             due.Select(async station =>
             {
-                await places.WaitAsync(ct);
+                await slots.WaitAsync(ct);
                 try
                 {
-                    return await Pull(station, rule, stopped, ct);
+                    return await AskForMissing(station, rule, stopped, ct);
                 }
                 finally
                 {
-                    places.Release();
+                    slots.Release();
                 }
             })
         );
         return asks.Sum();
     }
 
-    private List<Station> Due(DateTimeOffset now)
+    private List<Station> ListDueStations(DateTimeOffset now)
     {
         var due = new List<Station>();
         foreach (var station in stations.All)
@@ -121,23 +121,23 @@ internal sealed class PullBack(
         return due;
     }
 
-    private async Task<int> Pull(Station station, TransmissionRule rule, StopsOfSources.Stopped stopped, CancellationToken ct)
+    private async Task<int> AskForMissing(Station station, TransmissionRule rule, StopsOfSources.StopSnapshot stopped, CancellationToken ct)
     {
-        var asked = 0;
+        var askCount = 0;
         DateTime? next = null;
-        if (!stopped.Closed(station))
+        if (!stopped.IsClosed(station))
             foreach (var (kind, command) in MissingPeriods.Kinds)
             {
                 var now = BeijingTime.ClockOf(clock.GetUtcNow());
-                var missing = damaged.OrNull(() =>
-                    MissingPeriods.Of(readings, station, kind, now, rule, (start, step) => stopped.Covers(station, start, step))
+                var missing = damaged.ReadOrNull(() =>
+                    MissingPeriods.ListMissing(readings, station, kind, now, rule, (start, step) => stopped.Covers(station, start, step))
                 );
                 if (missing is null or [])
                     continue;
-                var plan = PlanAsks.Of(
+                var plan = PlanAsks.Plan(
                     missing,
                     MissingPeriods.StepOf(kind, station),
-                    await Before(station, command, now - rule.Window, ct),
+                    await LoadEarlierAsks(station, command, now - rule.Window, ct),
                     now,
                     rule.AskAgainAfter,
                     options.Value.MostPeriods
@@ -146,18 +146,18 @@ internal sealed class PullBack(
                     next = again;
                 foreach (var request in plan.Asks)
                 {
-                    if (asked >= options.Value.MostAsks)
+                    if (askCount >= options.Value.MostAsks)
                         break;
-                    if (!await Ask(station, kind, command, request, ct))
-                        return Watch(station, null, asked);
-                    asked++;
+                    if (!await SendRequest(station, kind, command, request, ct))
+                        return ScheduleNextCheck(station, null, askCount);
+                    askCount++;
                 }
             }
-        return Watch(station, next, asked);
+        return ScheduleNextCheck(station, next, askCount);
     }
 
     // Schedules the next check for when the coming hour would count as missing, or when a repeated request is due.
-    private int Watch(Station station, DateTime? next, int asked)
+    private int ScheduleNextCheck(Station station, DateTime? next, int askCount)
     {
         var now = BeijingTime.ClockOf(clock.GetUtcNow());
         var hour = now
@@ -165,18 +165,18 @@ internal sealed class PullBack(
             .AddMinutes(10)
             .AddSeconds(string.GetHashCode(station.Mn, StringComparison.Ordinal) is var hash ? Math.Abs(hash % 120) : 0);
         var at =
-            asked >= options.Value.MostAsks ? now
+            askCount >= options.Value.MostAsks ? now
             : next is { } again && again < hour ? again
             : hour;
         if (watched.TryGetValue(station.Mn, out var known))
             watched[station.Mn] = known with { NextAt = BeijingTime.InstantOf(at) };
-        return asked;
+        return askCount;
     }
 
-    private async Task<bool> Ask(Station station, PeriodKind kind, int command, PlannedAsk request, CancellationToken ct)
+    private async Task<bool> SendRequest(Station station, PeriodKind kind, int command, PlannedAsk request, CancellationToken ct)
     {
         var shift = station.DataTimeIsPeriodEnd ? MissingPeriods.StepOf(kind, station) : TimeSpan.Zero;
-        var fields = new Dictionary<string, string> { ["BeginTime"] = Text(request.From + shift), ["EndTime"] = Text(request.To + shift) };
+        var fields = new Dictionary<string, string> { ["BeginTime"] = FormatTime(request.From + shift), ["EndTime"] = FormatTime(request.To + shift) };
         var askedAt = clock.GetUtcNow();
         var sent = await conversations.Send(station.Mn, command, fields, Caller.System with { Name = AskedBy }, over: null, ct);
         if (!sent.Try(out var conversation, out var why))
@@ -184,8 +184,8 @@ internal sealed class PullBack(
             log.LogDebug("{Mn} was not asked for {Command}: {Why}", station.Mn, command, why.Code);
             return false;
         }
-        await conversations.Ended(conversation);
-        var got = await Arrived(station, kind, request, ct);
+        await conversations.WaitForEnd(conversation);
+        var got = await WaitForReadings(station, kind, request, ct);
         await using var scope = scopes.CreateAsyncScope();
         scope.ServiceProvider.GetRequiredService<CallerContext>().Current = Caller.System with { Name = AskedBy };
         var db = scope.ServiceProvider.GetRequiredService<GatewayDb>();
@@ -216,19 +216,19 @@ internal sealed class PullBack(
     }
 
     // Answers are stored raw first and become readings a moment later.
-    private async Task<int> Arrived(Station station, PeriodKind kind, PlannedAsk request, CancellationToken ct)
+    private async Task<int> WaitForReadings(Station station, PeriodKind kind, PlannedAsk request, CancellationToken ct)
     {
         var until = Environment.TickCount64 + (long)Arrival.TotalMilliseconds;
         while (true)
         {
-            var got = MissingPeriods.Present(readings, station, kind, request.From, request.To);
+            var got = MissingPeriods.CountPresent(readings, station, kind, request.From, request.To);
             if (got >= request.Periods || Environment.TickCount64 > until)
                 return got;
             await Task.Delay(100, ct);
         }
     }
 
-    private async Task<IReadOnlyList<AskedBefore>> Before(Station station, int command, DateTime since, CancellationToken ct)
+    private async Task<IReadOnlyList<AskedBefore>> LoadEarlierAsks(Station station, int command, DateTime since, CancellationToken ct)
     {
         await using var scope = scopes.AsSystem();
         var from = BeijingTime.InstantOf(since);
@@ -252,5 +252,5 @@ internal sealed class PullBack(
         return scope.ServiceProvider.GetRequiredService<Rulebook>().TransmissionOn(BeijingTime.DayOf(now));
     }
 
-    private static string Text(DateTime clock) => clock.ToString("yyyyMMddHHmmss", CultureInfo.InvariantCulture);
+    private static string FormatTime(DateTime clock) => clock.ToString("yyyyMMddHHmmss", CultureInfo.InvariantCulture);
 }

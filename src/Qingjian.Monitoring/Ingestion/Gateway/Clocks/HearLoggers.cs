@@ -6,15 +6,15 @@ namespace Qingjian.Monitoring.Ingestion.Gateway.Clocks;
 internal sealed class HearLoggers(LinkBoard links, MachineClock machineClock, TimeProvider clock)
 {
     private const string Witness = "多数数采仪";
-    private const int Fewest = 5;
+    private const int MinLoggers = 5;
 
-    public void Listen()
+    public void ReportMajorityTime()
     {
-        var off = links.All.Select(link => link.ClockDifference).OfType<TimeSpan>().Order().ToList();
-        var middle = off.Count == 0 ? TimeSpan.Zero : off[off.Count / 2];
-        var agreeing = off.Count(each => (each - middle).Duration() < MachineClock.Limit);
-        if (off.Count >= Fewest && agreeing * 3 >= off.Count * 2)
-            machineClock.Hear(Witness, clock.GetUtcNow() + middle);
+        var clockDifferences = links.All.Select(link => link.ClockDifference).OfType<TimeSpan>().Order().ToList();
+        var median = clockDifferences.Count == 0 ? TimeSpan.Zero : clockDifferences[clockDifferences.Count / 2];
+        var agreeing = clockDifferences.Count(each => (each - median).Duration() < MachineClock.Tolerance);
+        if (clockDifferences.Count >= MinLoggers && agreeing * 3 >= clockDifferences.Count * 2)
+            machineClock.RecordWitness(Witness, clock.GetUtcNow() + median);
         else
             machineClock.Forget(Witness);
     }

@@ -28,16 +28,16 @@ internal sealed class SetClocks(
     public const string AskedBy = "系统自动校时";
 
     // Limits the attempts for a logger that ignores the command, or whose clock keeps drifting.
-    private const int MaxADay = 3;
+    private const int MaxPerDay = 3;
 
-    private static readonly TimeSpan Pause = TimeSpan.FromHours(1),
+    private static readonly TimeSpan MinInterval = TimeSpan.FromHours(1),
         AroundHour = TimeSpan.FromMinutes(2);
-    private readonly SemaphoreSlim asked = new(0),
+    private readonly SemaphoreSlim wakeSignal = new(0),
         mutex = new(1, 1);
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        if (!node.Plays(NodeRoles.Gateway))
+        if (!node.HasAnyRole(NodeRoles.Gateway))
             return;
         links.TimeAsked += Wake;
         // The port opened sooner, so loggers may have asked already.
@@ -49,11 +49,11 @@ internal sealed class SetClocks(
         {
             while (true)
             {
-                await asked.WaitAsync(stoppingToken);
-                while (asked.Wait(0, stoppingToken)) { }
+                await wakeSignal.WaitAsync(stoppingToken);
+                while (wakeSignal.Wait(0, stoppingToken)) { }
                 try
                 {
-                    await Look(stoppingToken);
+                    await SetDueClocks(stoppingToken);
                 }
                 catch (Exception fault) when (fault is not OperationCanceledException)
                 {
@@ -68,28 +68,28 @@ internal sealed class SetClocks(
         }
     }
 
-    private void Wake() => asked.Release();
+    private void Wake() => wakeSignal.Release();
 
     /// <summary>Sends the time to every connected logger that wants or needs it and may receive it now.</summary>
     /// <returns>Commands sent.</returns>
-    public async Task<int> Look(CancellationToken ct)
+    public async Task<int> SetDueClocks(CancellationToken ct)
     {
         await mutex.WaitAsync(ct);
         try
         {
             // If our own clock were wrong, the error would spread to every logger. It is compared with their clocks on every run, because after a start no
             // comparison has been made yet.
-            loggers.Listen();
-            if (hold.IsHeld || machineClock.Doubted() is not null)
+            loggers.ReportMajorityTime();
+            if (hold.IsHeld || machineClock.FindDoubt() is not null)
                 return 0;
             var now = clock.GetUtcNow();
-            var due = links.All.SelectMany(link => Due(link, now).Select(polId => (Link: link, PolId: polId))).ToList();
+            var due = links.All.SelectMany(link => ListDueTargets(link, now).Select(polId => (Link: link, PolId: polId))).ToList();
             if (due.Count == 0)
                 return 0;
-            var told = await ToldSince(now - TimeSpan.FromDays(1), ct);
+            var sendTimes = await LoadSendTimes(now - TimeSpan.FromDays(1), ct);
             var sent = 0;
             foreach (var (link, polId) in due)
-                if (stations.Find(link.Mn) is { } station && await Tell(station, link, polId, told, ct))
+                if (stations.Find(link.Mn) is { } station && await SendTime(station, link, polId, sendTimes, ct))
                     sent++;
             return sent;
         }
@@ -100,7 +100,7 @@ internal sealed class SetClocks(
     }
 
     // The targets that need the time: an empty string is the logger itself, any other an analyser.
-    private IReadOnlyList<string> Due(Link link, DateTimeOffset now)
+    private IReadOnlyList<string> ListDueTargets(Link link, DateTimeOffset now)
     {
         var wanted = link.TimeWanted;
         return
@@ -123,41 +123,41 @@ internal sealed class SetClocks(
         return past < AroundHour || past > TimeSpan.FromHours(1) - AroundHour;
     }
 
-    private async Task<bool> Tell(Station station, Link link, string polId, ILookup<(string, string), DateTimeOffset> told, CancellationToken ct)
+    private async Task<bool> SendTime(Station station, Link link, string polId, ILookup<(string, string), DateTimeOffset> sendTimes, CancellationToken ct)
     {
         var now = clock.GetUtcNow();
         var isAsked = link.TimeWanted.Contains(polId);
         if (!isAsked && station.State != MonitorState.Active)
             return false;
-        var before = told[(station.MonitorId, polId)].ToList();
-        if (before.Any(at => now - at < Pause))
+        var earlierSends = sendTimes[(station.MonitorId, polId)].ToList();
+        if (earlierSends.Any(at => now - at < MinInterval))
         {
             // The time was sent recently. A repeated request is remembered only while the logger's clock is off.
             if (!IsOff(link))
-                link.TimeTold(polId);
+                link.ClearTimeRequest(polId);
             return false;
         }
-        if (!isAsked && before.Count >= MaxADay)
+        if (!isAsked && earlierSends.Count >= MaxPerDay)
             return false;
-        if (link.SessionFrom(peer => addresses.MaySpeakTo(station, peer)) is not { } session)
+        if (link.FindSessionFrom(peer => addresses.MaySendTo(station, peer)) is not { } session)
             return false;
 
         var time = BeijingTime.ClockOf(clock.GetUtcNow() + TimeSpan.FromMilliseconds(500));
         var fields = new Dictionary<string, string> { ["PolId"] = polId, ["SystemTime"] = time.ToString("yyyyMMddHHmmss", CultureInfo.InvariantCulture) };
         if ((await conversations.Send(station.Mn, 1012, fields, Caller.System with { Name = AskedBy }, session, ct)).Try(out _, out var why))
         {
-            link.TimeTold(polId);
+            link.ClearTimeRequest(polId);
             return true;
         }
         log.LogDebug("{Mn} was not told the time: {Why}", station.Mn, why.Code);
         // If another command is under way, the request waits for the next run. An analyser's name that cannot be sent will never succeed, so that request is
         // dropped.
         if (why.Code == "command-fields")
-            link.TimeTold(polId);
+            link.ClearTimeRequest(polId);
         return false;
     }
 
-    private async Task<ILookup<(string, string), DateTimeOffset>> ToldSince(DateTimeOffset since, CancellationToken ct)
+    private async Task<ILookup<(string, string), DateTimeOffset>> LoadSendTimes(DateTimeOffset since, CancellationToken ct)
     {
         await using var scope = scopes.AsSystem();
         var rows = await scope
@@ -176,7 +176,7 @@ internal sealed class SetClocks(
 
     public override void Dispose()
     {
-        asked.Dispose();
+        wakeSignal.Dispose();
         mutex.Dispose();
         base.Dispose();
     }
@@ -188,5 +188,5 @@ internal sealed class WatchClocks(SetClocks clocks) : IRecurringJob
 {
     public static readonly TimeSpan Every = TimeSpan.FromMinutes(1);
 
-    public Task Run(CancellationToken ct) => clocks.Look(ct);
+    public Task Run(CancellationToken ct) => clocks.SetDueClocks(ct);
 }

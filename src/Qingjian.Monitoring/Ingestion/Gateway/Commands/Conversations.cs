@@ -22,17 +22,17 @@ internal sealed class Conversations(
     ILogger<Conversations> log
 ) : IPacketListener, IHostedService, IDisposable
 {
-    private static readonly TimeSpan ShowEvery = TimeSpan.FromMilliseconds(300);
+    private static readonly TimeSpan ProgressInterval = TimeSpan.FromMilliseconds(300);
 
     private readonly ConcurrentDictionary<string, Talk> underWay = new(StringComparer.OrdinalIgnoreCase);
     private readonly ConcurrentDictionary<string, Task> running = new(StringComparer.OrdinalIgnoreCase);
     private readonly CancellationTokenSource ending = new();
     private long lastQn;
 
-    public Talk? UnderWay(string conversationId) => underWay.Values.FirstOrDefault(talk => talk.Record.Id == conversationId);
+    public Talk? FindRunningTalk(string conversationId) => underWay.Values.FirstOrDefault(talk => talk.Record.Id == conversationId);
 
     /// <summary>Completes when the conversation has ended and its end is written; at once for one that is over.</summary>
-    public Task Ended(string conversationId) => running.GetValueOrDefault(conversationId) ?? Task.CompletedTask;
+    public Task WaitForEnd(string conversationId) => running.GetValueOrDefault(conversationId) ?? Task.CompletedTask;
 
     /// <param name="over">The connection to use; null for the newest.</param>
     public async Task<Outcome<string>> Send(
@@ -48,11 +48,11 @@ internal sealed class Conversations(
             return Refusal.Of("monitor-unknown", "没有登记这台数采仪");
         if (station.PasswordLost || station.KeyLost)
             return Refusal.Of("key-lost", "平台的密封密钥丢失，访问密码或加密密钥读不出来，命令未发送；请系统管理员按“系统健康”的提示放回密钥");
-        if (Hj212.Commands.Find(command, Direction.Down) is not { } known || known.Since == 2005)
+        if (Hj212.Commands.Find(command, Direction.Down) is not { } commandSpec || commandSpec.Since == 2005)
             return Refusal.Of("command-unknown", $"{command} 不是可以下发的命令，请从命令表中选择");
         if (links.Find(station.Mn) is not { } link || (over ?? link.Session) is not { } session)
             return Refusal.Of("logger-not-connected", "该数采仪当前没有连接，命令未发送；请待其上线后再试");
-        var composed = Composition.Of(known, fields);
+        var composed = Composition.Of(commandSpec, fields);
         if (composed.Command is not { } outgoing)
             return new Refusal(
                 "command-fields",
@@ -61,8 +61,8 @@ internal sealed class Conversations(
             );
 
         KeyCommand? newKey = null;
-        if (command == KeyCommand.Number && !KeyCommand.Of(station, session, fields).Try(out newKey, out var unsafeKey))
-            return unsafeKey;
+        if (command == KeyCommand.Number && !KeyCommand.Of(station, session, fields).Try(out newKey, out var keyRefusal))
+            return keyRefusal;
 
         var qn = NextQn();
         var heading = new Heading
@@ -71,7 +71,7 @@ internal sealed class Conversations(
             St = station.SystemType,
             Command = command,
             Pw = Encoding.ASCII.GetString(station.Password.Span),
-            Mn = session.SpellingOf(station.Mn),
+            Mn = session.GetMnSpelling(station.Mn),
             Version = command is 1002 or KeyCommand.Number ? ProtocolVersion.V2025 : VersionOf(station, link),
             AnswerWanted = true,
         };
@@ -87,7 +87,7 @@ internal sealed class Conversations(
             MonitorId = station.MonitorId,
             Mn = station.Mn,
             Command = command,
-            Title = $"{known.NameZh}（{command}）",
+            Title = $"{commandSpec.NameZh}（{command}）",
             Fields = fields.Where(field => field.Key is not ("NewPW" or KeyCommand.KeyField)).ToDictionary(),
             Qn = qn.ToString("yyyyMMddHHmmssfff", CultureInfo.InvariantCulture),
             AskedBy = askedBy.Name,
@@ -95,7 +95,7 @@ internal sealed class Conversations(
             Gateway = node.Clustered ? node.Name : null,
             ClockOff = command == 1012 && link.ClockDifference is { } off ? (long)off.TotalMilliseconds : null,
         };
-        var talk = new Talk(record, frame.WrittenSpan.ToArray(), known.Kind, bytes => session.Send(bytes), options.Value, clock)
+        var talk = new Talk(record, frame.WrittenSpan.ToArray(), commandSpec.Kind, bytes => session.Send(bytes), options.Value, clock)
         {
             Shown = newKey is null ? null : $"（已加密）{Texts.Decode(newKey.Area.Bytes)}",
         };
@@ -130,13 +130,13 @@ internal sealed class Conversations(
         await Task.Yield();
         var run = talk.Run(ending.Token);
         if (node.Clustered)
-            await Show(talk, run);
+            await PublishProgress(talk, run);
         await run;
         if (newKey is not null && talk.Record.State == ConversationState.Done)
-            await Confirm(station, newKey.Key);
+            await ConfirmKey(station, newKey.Key);
         underWay.TryRemove(talk.Record.Mn, out _);
         if (talk.Record is { Command: 1012, State: ConversationState.Done })
-            links.Find(talk.Record.Mn)?.ClockSet();
+            links.Find(talk.Record.Mn)?.MarkClockSet();
         try
         {
             await using var scope = scopes.AsSystem();
@@ -147,7 +147,7 @@ internal sealed class Conversations(
                 CancellationToken.None
             );
         }
-        catch (Exception fault) when (fault is DbUpdateException || fault.IsOfStore())
+        catch (Exception fault) when (fault is DbUpdateException || fault.IsStoreFault())
         {
             log.LogError(fault, "The end of conversation {Id} could not be written.", talk.Record.Id);
         }
@@ -155,7 +155,7 @@ internal sealed class Conversations(
         live.Raise("conversations");
     }
 
-    private async Task Confirm(Station station, ReadOnlyMemory<byte> key)
+    private async Task ConfirmKey(Station station, ReadOnlyMemory<byte> key)
     {
         try
         {
@@ -169,13 +169,13 @@ internal sealed class Conversations(
     }
 
     // Lets pages of other programs see the conversation's progress. That is not an action: the audit record of the conversation's end covers all its steps.
-    private async Task Show(Talk talk, Task run)
+    private async Task PublishProgress(Talk talk, Task run)
     {
-        var shown = (ConversationState.Asking, 0);
-        while (await Task.WhenAny(run, Task.Delay(ShowEvery)) != run)
+        var lastPublished = (ConversationState.Asking, 0);
+        while (await Task.WhenAny(run, Task.Delay(ProgressInterval)) != run)
         {
             var (id, state, steps) = (talk.Record.Id, talk.Record.State, talk.Steps);
-            if ((state, steps.Count) == shown || state is not (ConversationState.Asking or ConversationState.Executing))
+            if ((state, steps.Count) == lastPublished || state is not (ConversationState.Asking or ConversationState.Executing))
                 continue;
             try
             {
@@ -184,7 +184,7 @@ internal sealed class Conversations(
                     .ServiceProvider.GetRequiredService<GatewayDb>()
                     .Conversations.Where(row => row.Id == id && row.EndedAt == null)
                     .ExecuteUpdateAsync(set => set.SetProperty(row => row.State, state).SetProperty(row => row.Steps, steps));
-                shown = (state, steps.Count);
+                lastPublished = (state, steps.Count);
                 live.Raise("conversations");
             }
             catch (Exception fault)
@@ -230,7 +230,7 @@ internal sealed class Conversations(
         // Answers repeat our QN; data of a history request carry their own and are known by MN and CN.
         if (isAnswer ? qn != talk.Record.Qn : packet.Command != talk.Record.Command)
             return;
-        talk.Hear(new Heard(packet.Command, qn, ReturnCodeOf(packet), Texts.Decode(packet.Segment), clock.GetUtcNow()));
+        talk.Hear(new LoggerReply(packet.Command, qn, ReturnCodeOf(packet), Texts.Decode(packet.Segment), clock.GetUtcNow()));
     }
 
     private static int? ReturnCodeOf(in Packet packet)

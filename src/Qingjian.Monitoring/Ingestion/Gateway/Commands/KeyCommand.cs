@@ -16,10 +16,10 @@ internal sealed record KeyCommand(ReadOnlyMemory<byte> Key, DataArea Area)
     private static readonly TimeSpan TakenWithin = TimeSpan.FromMinutes(1);
 
     /// <summary>The fields for a key that we generate. A key that was sent before is sent again, because the logger may have adopted it.</summary>
-    public static Dictionary<string, string> FieldsFor(Station station, DateTimeOffset now) =>
+    public static Dictionary<string, string> BuildFields(Station station, DateTimeOffset now) =>
         new()
         {
-            [KeyField] = station.KeyNext.IsEmpty ? RandomNumberGenerator.GetString(Letters, Sm4Key.Size) : TextOf(station.KeyNext.ToArray()),
+            [KeyField] = station.KeyNext.IsEmpty ? RandomNumberGenerator.GetString(Letters, Sm4Key.Size) : FormatKey(station.KeyNext.ToArray()),
             [TimeField] = BeijingTime.ClockOf(now).ToString("yyyyMMddHHmmssfff", CultureInfo.InvariantCulture),
         };
 
@@ -35,15 +35,15 @@ internal sealed record KeyCommand(ReadOnlyMemory<byte> Key, DataArea Area)
         if (station.Key.Span.SequenceEqual(key))
             return Refusal.OfField("command-fields", KeyField, "新密钥与现用的密钥相同，请换一个");
         // A 9012 alone does not prove that the last key is in use, and a further change would invalidate the key before it.
-        if (session.Key is { } used ? !used.Is(station.Key) : station.KeySentAt is not null)
+        if (session.Key is { } usedKey ? !usedKey.Is(station.Key) : station.KeySentAt is not null)
             return Refusal.Of("key-unsettled", "该数采仪最近的报文用的不是登记的现用密钥，命令未发送；请等它用现用密钥上报后再试");
         var wasNotTaken = DateTimeOffset.FromUnixTimeMilliseconds(session.KeyUsedAt) - station.KeySentAt > TakenWithin;
         if (!station.KeyNext.IsEmpty && !station.KeyNext.Span.SequenceEqual(key) && !wasNotTaken)
             return Refusal.Of("key-unsettled", "还不知道数采仪是否启用了上次下发的密钥，命令未发送；请过一分钟，等它再次上报后重试");
         // What follows the last whole block of 16 bytes stays plain. With the key at the end, five of its characters could be read on the line.
-        return new KeyCommand(key, new DataArea().Field(KeyField, TextOf(key)).Field(TimeField, fields[TimeField].PadRight(17, '0')));
+        return new KeyCommand(key, new DataArea().Field(KeyField, FormatKey(key)).Field(TimeField, fields[TimeField].PadRight(17, '0')));
     }
 
-    private static string TextOf(byte[] key) =>
+    private static string FormatKey(byte[] key) =>
         key.All(each => char.IsAsciiLetterOrDigit((char)each)) ? Encoding.ASCII.GetString(key) : Convert.ToHexString(key);
 }

@@ -26,7 +26,7 @@ internal static class ListConversations
         "指令记录",
         Permission.ReadReadings,
         ("conversation.export", "list", "conversations"),
-        Rows
+        QueryConversations
     )
     {
         Topic = "conversations",
@@ -60,21 +60,21 @@ internal static class ListConversations
     {
         var conversations = app.MapGroup("/api/conversations").WithTags("commands");
         Definition.Map<Filter>(conversations);
-        conversations.MapGet("/{id}", Open).Requires(Permission.ReadReadings).WithSummary("一次指令及其应答");
+        conversations.MapGet("/{id}", ReadOne).Requires(Permission.ReadReadings).WithSummary("一次指令及其应答");
     }
 
-    private static async Task<Outcome<ConversationView>> Open(string id, GatewayDb db, Conversations running, CancellationToken ct) =>
+    private static async Task<Outcome<ConversationView>> ReadOne(string id, GatewayDb db, Conversations running, CancellationToken ct) =>
         await db.Conversations.AsNoTracking().FirstOrDefaultAsync(row => row.Id == id, ct) is { } row
             ? View(row, running)
             : Refusal.NotFound;
 
-    private static IQueryable<Conversation> Rows(Filter filter, GatewayDb db) => db.Conversations.AsNoTracking().WhereEquals(row => row.MonitorId, filter.Monitor);
+    private static IQueryable<Conversation> QueryConversations(Filter filter, GatewayDb db) => db.Conversations.AsNoTracking().WhereEquals(row => row.MonitorId, filter.Monitor);
 
     // While it runs the newest steps are in memory only.
     private static ConversationView View(Conversation row, Conversations running)
     {
-        var talk = running.UnderWay(row.Id);
-        var now = talk?.Record ?? row;
+        var talk = running.FindRunningTalk(row.Id);
+        var current = talk?.Record ?? row;
         return new ConversationView(
             row.Id,
             row.MonitorId,
@@ -82,11 +82,11 @@ internal static class ListConversations
             row.Command,
             row.Title,
             row.Qn,
-            now.State,
-            now.Outcome,
+            current.State,
+            current.Outcome,
             row.AskedBy,
             row.AskedAt,
-            now.EndedAt,
+            current.EndedAt,
             row.Fields,
             talk?.Steps ?? row.Steps
         );

@@ -23,20 +23,20 @@ internal static class SendCommand
 
     private static Ok<IReadOnlyList<CommandForm>> List() =>
         TypedResults.Ok<IReadOnlyList<CommandForm>>([
-            .. Hj212.Commands.Current.Where(command => command.GoesDown && command.Kind != CommandKind.Interaction).Select(Form),
+            .. Hj212.Commands.Current.Where(command => command.GoesDown && command.Kind != CommandKind.Interaction).Select(ToForm),
         ]);
 
-    private static CommandForm Form(Command command) =>
+    private static CommandForm ToForm(Command command) =>
         new(
             command.Cn,
             command.NameZh,
             GroupOf(command.Cn),
             command.Kind == CommandKind.Notify ? "通知" : "请求",
             command.Since,
-            [.. command.Fields.Select(Input)]
+            [.. command.Fields.Select(ToInput)]
         );
 
-    private static CommandInput Input(CommandField field)
+    private static CommandInput ToInput(CommandField field)
     {
         var term = field.PerCode ? Terms.Default.Suffix(field.Name) : Terms.Default.Field(field.Name);
         var name = field.PerCode ? $"{(field.Code.Length > 0 ? field.Code : "*")}-{field.Name}" : field.Name;

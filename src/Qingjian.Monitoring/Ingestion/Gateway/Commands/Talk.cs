@@ -4,7 +4,7 @@ using Qingjian.Hj212;
 namespace Qingjian.Monitoring.Ingestion.Gateway.Commands;
 
 /// <summary>A packet from a logger that may belong to a conversation.</summary>
-internal readonly record struct Heard(int Command, string Qn, int? ReturnCode, string Text, DateTimeOffset At);
+internal readonly record struct LoggerReply(int Command, string Qn, int? ReturnCode, string Text, DateTimeOffset At);
 
 /// <summary>One running conversation: sends, waits, resends, and records every step (HJ 212-2017 6.1, table 1). A command that gets no answer at all is resent;
 /// one whose execution falls silent is not.</summary>
@@ -12,7 +12,7 @@ internal sealed class Talk(Conversation record, byte[] frame, CommandKind kind, 
 {
     // A command that sets the time is never resent, because the time would be out of date.
     private readonly int resends = record.Command == 1012 ? 0 : options.CommandResends;
-    private readonly Channel<Heard> heard = Channel.CreateBounded<Heard>(new BoundedChannelOptions(1000) { FullMode = BoundedChannelFullMode.DropWrite });
+    private readonly Channel<LoggerReply> replies = Channel.CreateBounded<LoggerReply>(new BoundedChannelOptions(1000) { FullMode = BoundedChannelFullMode.DropWrite });
     private readonly List<ConversationStep> steps = [];
     private readonly Lock guard = new();
 
@@ -34,15 +34,15 @@ internal sealed class Talk(Conversation record, byte[] frame, CommandKind kind, 
         }
     }
 
-    public void Hear(Heard word) => heard.Writer.TryWrite(word);
+    public void Hear(LoggerReply reply) => replies.Writer.TryWrite(reply);
 
     /// <summary>Runs to the end; the record then holds state, outcome and steps.</summary>
     public async Task Run(CancellationToken ct)
     {
         try
         {
-            if (await Ask(ct))
-                await Follow(ct);
+            if (await SendAndAwait(ct))
+                await AwaitResult(ct);
         }
         catch (OperationCanceledException)
         {
@@ -53,33 +53,33 @@ internal sealed class Talk(Conversation record, byte[] frame, CommandKind kind, 
     }
 
     // True when the logger executes and more is to come.
-    private async Task<bool> Ask(CancellationToken ct)
+    private async Task<bool> SendAndAwait(CancellationToken ct)
     {
         for (var attempt = 0; attempt <= resends; attempt++)
         {
             if (!send(frame))
                 return End(ConversationState.NoAnswer, "连接已断开，命令没有送达；请待数采仪上线后重试");
             Note(true, attempt == 0 ? "发送命令" : $"第 {attempt} 次重发", Shown ?? Texts.Decode(frame).TrimEnd());
-            while (await Next(ct) is { } word)
+            while (await NextReply(ct) is { } reply)
             {
-                switch (word.Command)
+                switch (reply.Command)
                 {
                     case 9011:
-                        var code = word.ReturnCode ?? 100;
-                        Note(false, $"请求应答：{ReturnCodes.OfRequest(code) ?? "未知返回码"}（{code}）", word.Text);
+                        var code = reply.ReturnCode ?? 100;
+                        Note(false, $"请求应答：{ReturnCodes.OfRequest(code) ?? "未知返回码"}（{code}）", reply.Text);
                         if (code != 1)
                             return End(ConversationState.Refused, $"数采仪拒绝执行：{ReturnCodes.OfRequest(code) ?? "未知返回码"}（{code}）");
                         State(ConversationState.Executing);
                         return true;
                     case 9013:
-                        Note(false, "通知应答", word.Text);
+                        Note(false, "通知应答", reply.Text);
                         return End(ConversationState.Done, "数采仪已确认收到通知");
                     case 9012:
                         // Some loggers leave out 9011.
-                        Note(false, "未见请求应答，直接收到执行结果", word.Text);
-                        return Finish(word);
+                        Note(false, "未见请求应答，直接收到执行结果", reply.Text);
+                        return Finish(reply);
                     default:
-                        Note(false, $"收到数据：{ListLinks.NameOf(word.Command)}", word.Text);
+                        Note(false, $"收到数据：{ListLinks.CommandNameOf(reply.Command)}", reply.Text);
                         State(ConversationState.Executing);
                         return true;
                 }
@@ -89,49 +89,49 @@ internal sealed class Talk(Conversation record, byte[] frame, CommandKind kind, 
         return End(ConversationState.NoAnswer, $"{(resends > 0 ? $"重发 {resends} 次仍无应答，链路不可用" : "数采仪没有应答")}；请检查数采仪是否支持该命令");
     }
 
-    private async Task Follow(CancellationToken ct)
+    private async Task AwaitResult(CancellationToken ct)
     {
-        var data = 0;
-        while (await Next(ct) is { } word)
+        var dataCount = 0;
+        while (await NextReply(ct) is { } reply)
         {
-            if (word.Command is 9011)
+            if (reply.Command is 9011)
                 continue;
-            if (word.Command is 9012 or 9013)
+            if (reply.Command is 9012 or 9013)
             {
-                Finish(word, data);
+                Finish(reply, dataCount);
                 return;
             }
-            data++;
+            dataCount++;
             // A long history would fill the record; its packets are kept as raw packets anyway.
-            if (data <= 50)
-                Note(false, $"收到数据：{ListLinks.NameOf(word.Command)}", word.Text);
+            if (dataCount <= 50)
+                Note(false, $"收到数据：{ListLinks.CommandNameOf(reply.Command)}", reply.Text);
             Moved?.Invoke();
         }
-        if (data > 0 && kind == CommandKind.Request)
-            End(ConversationState.Done, $"收到 {data} 条数据，未收到执行结果（9012），按已完成处理");
+        if (dataCount > 0 && kind == CommandKind.Request)
+            End(ConversationState.Done, $"收到 {dataCount} 条数据，未收到执行结果（9012），按已完成处理");
         else
             End(ConversationState.TimedOut, $"数采仪应答后 {options.CommandWithin.TotalSeconds:0} 秒内无执行结果，按标准不再重发");
     }
 
-    private bool Finish(Heard word, int data = 0)
+    private bool Finish(LoggerReply reply, int dataCount = 0)
     {
-        if (word.Command == 9013)
+        if (reply.Command == 9013)
             return End(ConversationState.Done, "数采仪已确认收到通知");
-        var code = word.ReturnCode ?? 2;
-        Note(false, $"执行结果：{ReturnCodes.OfResult(code) ?? "未知返回码"}（{code}）", word.Text);
-        var with = data > 0 ? $"，收到 {data} 条数据" : "";
+        var code = reply.ReturnCode ?? 2;
+        Note(false, $"执行结果：{ReturnCodes.OfResult(code) ?? "未知返回码"}（{code}）", reply.Text);
+        var dataNote = dataCount > 0 ? $"，收到 {dataCount} 条数据" : "";
         return code == 1
-            ? End(ConversationState.Done, $"执行成功{with}")
-            : End(ConversationState.Failed, $"{ReturnCodes.OfResult(code) ?? "未知返回码"}（{code}）{with}");
+            ? End(ConversationState.Done, $"执行成功{dataNote}")
+            : End(ConversationState.Failed, $"{ReturnCodes.OfResult(code) ?? "未知返回码"}（{code}）{dataNote}");
     }
 
-    private async Task<Heard?> Next(CancellationToken ct)
+    private async Task<LoggerReply?> NextReply(CancellationToken ct)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(ct);
         limit.CancelAfter(options.CommandWithin);
         try
         {
-            return await heard.Reader.ReadAsync(limit.Token);
+            return await replies.Reader.ReadAsync(limit.Token);
         }
         catch (OperationCanceledException) when (!ct.IsCancellationRequested)
         {
@@ -142,7 +142,7 @@ internal sealed class Talk(Conversation record, byte[] frame, CommandKind kind, 
     private void Note(bool down, string note, string text)
     {
         lock (guard)
-            steps.Add(new ConversationStep(clock.GetUtcNow(), down, note, MaskPassword.In(text)));
+            steps.Add(new ConversationStep(clock.GetUtcNow(), down, note, MaskPassword.Apply(text)));
         Moved?.Invoke();
     }
 

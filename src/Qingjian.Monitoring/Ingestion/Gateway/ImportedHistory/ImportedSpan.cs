@@ -77,7 +77,7 @@ internal sealed record ImportedValue(
 {
     /// <summary>Merges this value with the fields of an earlier file, such as a converted value to go with a measured one. Nothing is kept of an earlier value
     /// that this one contradicts, because its converted value would be as wrong as its measured one.</summary>
-    public ImportedValue Over(ImportedValue? earlier) =>
+    public ImportedValue MergeOver(ImportedValue? earlier) =>
         earlier is null || (Value ?? Converted ?? Total) is null || Differ(Value, earlier.Value) || Differ(Converted, earlier.Converted)
             ? this
             : new(Value ?? earlier.Value, Converted ?? earlier.Converted, Total ?? earlier.Total, Flag ?? earlier.Flag, Hours ?? earlier.Hours);

@@ -39,7 +39,7 @@ internal static class AfterRegistering
         var result = await replay.RunFor(station.Mn, ct);
         if (result.Released > 0)
         {
-            await db.Commit(new AuditRecord("quarantine.release", "monitor", monitor, TextOf(station.Mn, result)), ct);
+            await db.Commit(new AuditRecord("quarantine.release", "monitor", monitor, DescribeReplay(station.Mn, result)), ct);
             live.Raise("quarantine");
         }
         // The handler of the registration event may have released some packets already.
@@ -52,7 +52,7 @@ internal static class AfterRegistering
             );
     }
 
-    internal static string TextOf(string mn, ReplayResult result) =>
+    internal static string DescribeReplay(string mn, ReplayResult result) =>
         result is { Released: 0, StillHeld.Count: 0 }
             ? $"登记 {mn}，隔离区没有待重放的报文"
             : string.Create(CultureInfo.InvariantCulture, $"登记 {mn} 后重放隔离报文，入库 {result.Released} 条");

@@ -11,12 +11,12 @@ internal sealed class KnowSuffixes(MainDatabase database, ProtocolRules rules, N
 {
     private List<string> known = [];
 
-    public Task StartingAsync(CancellationToken ct) => Renew(ct);
+    public Task StartingAsync(CancellationToken ct) => Reload(ct);
 
     protected override async Task Read(CancellationToken ct)
     {
         var suffixes = await database.Rows("SELECT id FROM monitoring_makers_suffix ORDER BY id", row => row.GetString(0), ct);
         if (!suffixes.SequenceEqual(known))
-            rules.Know(known = suffixes);
+            rules.SetMakersSuffixes(known = suffixes);
     }
 }

@@ -57,7 +57,7 @@ internal static class ListQuarantine
         "隔离区报文",
         Permission.ManageMonitors,
         ("quarantine.export", "list", "quarantine"),
-        Found
+        ListEntries
     )
     {
         Numbers = [entry => entry.Mn],
@@ -94,13 +94,13 @@ internal static class ListQuarantine
     {
         var quarantine = app.MapGroup("/api/quarantine").WithTags("quarantine");
         Definition.Map<Filter>(quarantine);
-        quarantine.MapGet("/strangers", Strangers).Requires(Permission.ManageMonitors).WithSummary("未登记而发来报文的数采仪");
-        quarantine.MapGet("/dropped", Dropped).Requires(Permission.ManageMonitors).WithSummary("被拒收且未应答的报文统计");
-        quarantine.MapGet("/{id}", Open).Requires(Permission.ManageMonitors).WithSummary("隔离报文详情");
+        quarantine.MapGet("/strangers", ListStrangers).Requires(Permission.ManageMonitors).WithSummary("未登记而发来报文的数采仪");
+        quarantine.MapGet("/dropped", ListDropped).Requires(Permission.ManageMonitors).WithSummary("被拒收且未应答的报文统计");
+        quarantine.MapGet("/{id}", ReadEntry).Requires(Permission.ManageMonitors).WithSummary("隔离报文详情");
     }
 
     // Few packets are ever held at once, so the search text and the caller's area are matched in memory against the newest entries.
-    private static List<QuarantineEntry> Found(ListQuery query, Filter filter, IRawStore raw, IStations stations, VisibleStations visible) =>
+    private static List<QuarantineEntry> ListEntries(ListQuery query, Filter filter, IRawStore raw, IStations stations, VisibleStations visible) =>
         [
             .. raw.ListQuarantine(
                     new QuarantineQuery
@@ -115,7 +115,7 @@ internal static class ListQuarantine
                 .Where(_ => query.State is null || Definition.Tabs!.ContainsKey(query.State))
                 .Where(entry =>
                     MaySee(entry, stations, visible)
-                    && query.Matches(entry.Mn, entry.Detail, query.Text is null ? null : ListPackets.TextOf(entry.Bytes), stations.Find(entry.Mn)?.Name)
+                    && query.Matches(entry.Mn, entry.Detail, query.Text is null ? null : ListPackets.ToMaskedText(entry.Bytes), stations.Find(entry.Mn)?.Name)
                 ),
         ];
 
@@ -137,13 +137,13 @@ internal static class ListQuarantine
             station?.MonitorId,
             station?.Name,
             entry.Cn,
-            entry.Cn == 0 ? "" : ListLinks.NameOf(entry.Cn),
+            entry.Cn == 0 ? "" : ListLinks.CommandNameOf(entry.Cn),
             entry.State,
-            ListPackets.TextOf(entry.Bytes)
+            ListPackets.ToMaskedText(entry.Bytes)
         );
     }
 
-    private static Outcome<HeldFile> Open(string id, IRawStore raw, IStations stations, VisibleStations visible, ProtocolRules rules)
+    private static Outcome<HeldFile> ReadEntry(string id, IRawStore raw, IStations stations, VisibleStations visible, ProtocolRules rules)
     {
         if (
             !long.TryParse(id, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
@@ -152,18 +152,18 @@ internal static class ListQuarantine
         )
             return Refusal.NotFound;
         var reports = Inspection.All(entry.Bytes, ListPackets.SettingsFor(rules, stations.Find(entry.Mn)));
-        return new HeldFile(Row(entry, stations), ListPackets.Masked(reports), entry.Reason == "suffix-unknown" ? SuffixOf(entry.Bytes, reports) : null);
+        return new HeldFile(Row(entry, stations), ListPackets.MaskSecrets(reports), entry.Reason == "suffix-unknown" ? FindUnknownSuffix(entry.Bytes, reports) : null);
     }
 
     // The offset of the refusal points just after the first hyphen of the field name.
-    private static string? SuffixOf(ReadOnlySpan<byte> packet, IReadOnlyList<InspectionReport> reports) =>
+    private static string? FindUnknownSuffix(ReadOnlySpan<byte> packet, IReadOnlyList<InspectionReport> reports) =>
         reports is [{ Refusal.Offset: >= 0 and var at }, ..] && at < packet.Length && packet[at..].IndexOf((byte)'=') is > 0 and var length
             ? Encoding.ASCII.GetString(packet.Slice(at, length)).Trim() is var suffix && Terms.MayBeSuffix(suffix)
                 ? suffix
                 : null
             : null;
 
-    private static async Task<Ok<List<DroppedRow>>> Dropped(LinkBoard links, GatewayDb db, CancellationToken ct) =>
+    private static async Task<Ok<List<DroppedRow>>> ListDropped(LinkBoard links, GatewayDb db, CancellationToken ct) =>
         TypedResults.Ok(
             (await KeepDropped.Read(links.Strangers, db, ct))
                 .Where(one => one.Mn.Length == 0)
@@ -171,7 +171,7 @@ internal static class ListQuarantine
                 .ToList()
         );
 
-    private static async Task<Ok<IReadOnlyList<StrangerRow>>> Strangers(
+    private static async Task<Ok<IReadOnlyList<StrangerRow>>> ListStrangers(
         IRawStore raw,
         IStations stations,
         ProtocolRules rules,
@@ -200,7 +200,7 @@ internal static class ListQuarantine
                 .Distinct()
                 .Take(40)
                 .ToList();
-            var head = reports.SelectMany(report => report.Fields).ToList();
+            var allFields = reports.SelectMany(report => report.Fields).ToList();
             rows.Add(
                 new StrangerRow(
                     stranger.Mn,
@@ -208,12 +208,12 @@ internal static class ListQuarantine
                     Beijing.FromInstant(stranger.LastSeen),
                     stranger.Packets,
                     new IPAddress(stranger.LastPeer).ToString(),
-                    LookAtLink.EditionOf(reports.FirstOrDefault()?.Version ?? ProtocolVersion.Auto),
-                    ValueOf(head, "ST"),
-                    ValueOf(head, "PW"),
+                    LookAtLink.DescribeEdition(reports.FirstOrDefault()?.Version ?? ProtocolVersion.Auto),
+                    ValueOf(allFields, "ST"),
+                    ValueOf(allFields, "PW"),
                     codes,
                     newest.Count == 0 ? "" : newest[0].Detail,
-                    newest.Count == 0 ? "" : ListPackets.TextOf(newest[0].Bytes),
+                    newest.Count == 0 ? "" : ListPackets.ToMaskedText(newest[0].Bytes),
                     dropped[stranger.Mn].Sum()
                 )
             );

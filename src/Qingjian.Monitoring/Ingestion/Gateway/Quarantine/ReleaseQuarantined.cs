@@ -7,7 +7,7 @@ namespace Qingjian.Monitoring.Ingestion.Gateway.Quarantine;
 /// <summary>释放、忽略与厂商后缀: what an engineer may do with held packets.</summary>
 internal static class ReleaseQuarantined
 {
-    private const int MaxPlain = 20_000;
+    private const int MaxPlainPackets = 20_000;
 
     /// <param name="AllowTime">The device time has been reviewed and is accepted although it is outside the window.</param>
     /// <param name="AllowPlain">Plain packets of loggers that have a key were verified to be theirs.</param>
@@ -23,9 +23,9 @@ internal static class ReleaseQuarantined
     {
         var quarantine = app.MapGroup("/api/quarantine").WithTags("quarantine");
         quarantine.MapPost("/release", Handle).Requires(Permission.ManageMonitors).WithSummary("放行隔离的报文");
-        quarantine.MapPost("/dismiss", SetAside).Requires(Permission.ManageMonitors).WithSummary("放弃隔离的报文");
-        quarantine.MapPost("/suffixes", Know).Requires(Permission.ManageMonitors).WithSummary("认可一个厂商自定义后缀");
-        quarantine.MapGet("/suffixes", Suffixes).Requires(Permission.ManageMonitors).WithSummary("已认可的厂商自定义后缀");
+        quarantine.MapPost("/dismiss", DismissPackets).Requires(Permission.ManageMonitors).WithSummary("放弃隔离的报文");
+        quarantine.MapPost("/suffixes", AllowSuffix).Requires(Permission.ManageMonitors).WithSummary("认可一个厂商自定义后缀");
+        quarantine.MapGet("/suffixes", ListSuffixes).Requires(Permission.ManageMonitors).WithSummary("已认可的厂商自定义后缀");
     }
 
     private static async Task<Outcome<ReplayResult>> Handle(
@@ -39,18 +39,18 @@ internal static class ReleaseQuarantined
         CancellationToken ct
     )
     {
-        var held = Find(request.Ids, request.PlainOf, raw, stations, visible);
-        if (held.Count == 0)
+        var entries = FindEntries(request.Ids, request.PlainOf, raw, stations, visible);
+        if (entries.Count == 0)
             return Refusal.NotFound;
-        var result = await replay.Run(held, request.AllowTime, ct, request.AllowPlain);
+        var result = await replay.Run(entries, request.AllowTime, ct, request.AllowPlain);
         await db.Commit(
             new AuditRecord(
                 "quarantine.release",
                 "quarantine",
-                held[0].Id.ToString(CultureInfo.InvariantCulture),
+                entries[0].Id.ToString(CultureInfo.InvariantCulture),
                 string.Create(
                     CultureInfo.InvariantCulture,
-                    $"重放隔离报文 {held.Count} 条，入库 {result.Released} 条{(request.AllowPlain ? "，已核实未加密报文的来源" : "")}"
+                    $"重放隔离报文 {entries.Count} 条，入库 {result.Released} 条{(request.AllowPlain ? "，已核实未加密报文的来源" : "")}"
                 )
             )
             {
@@ -64,18 +64,18 @@ internal static class ReleaseQuarantined
     }
 
     [Signals("quarantine", "inbox")]
-    private static async Task<Refusal?> SetAside(Dismiss request, IRawStore raw, IStations stations, VisibleStations visible, GatewayDb db, CancellationToken ct)
+    private static async Task<Refusal?> DismissPackets(Dismiss request, IRawStore raw, IStations stations, VisibleStations visible, GatewayDb db, CancellationToken ct)
     {
-        var held = Find(request.Ids, request.PlainOf, raw, stations, visible);
-        if (held.Count == 0)
+        var entries = FindEntries(request.Ids, request.PlainOf, raw, stations, visible);
+        if (entries.Count == 0)
             return Refusal.NotFound;
-        raw.SetQuarantineState([.. held.Select(entry => entry.Id)], QuarantineState.Dismissed);
+        raw.SetQuarantineState([.. entries.Select(entry => entry.Id)], QuarantineState.Dismissed);
         await db.Commit(
             new AuditRecord(
                 "quarantine.dismiss",
                 "quarantine",
-                held[0].Id.ToString(CultureInfo.InvariantCulture),
-                string.Create(CultureInfo.InvariantCulture, $"忽略隔离报文 {held.Count} 条")
+                entries[0].Id.ToString(CultureInfo.InvariantCulture),
+                string.Create(CultureInfo.InvariantCulture, $"忽略隔离报文 {entries.Count} 条")
             )
             {
                 Reason = request.Reason,
@@ -85,7 +85,7 @@ internal static class ReleaseQuarantined
         return null;
     }
 
-    private static async Task<Outcome<ReplayResult>> Know(
+    private static async Task<Outcome<ReplayResult>> AllowSuffix(
         KnowSuffix request,
         GatewayDb db,
         ProtocolRules rules,
@@ -111,17 +111,17 @@ internal static class ReleaseQuarantined
             }
         );
         await db.Commit(new AuditRecord("suffix.allow", "suffix", suffix, $"放行厂商后缀 {suffix}") { Reason = request.Note }, ct);
-        await suffixes.Changed(ct);
-        var result = await replay.Run(replay.Held(null, Findings.Of(Finding.SuffixUnknown).Code), allowTime: false, ct);
+        await suffixes.AnnounceChange(ct);
+        var result = await replay.Run(replay.ListHeld(null, Findings.Of(Finding.SuffixUnknown).Code), allowTime: false, ct);
         live.Raise("quarantine");
         return result;
     }
 
-    private static async Task<Ok<List<MakersSuffix>>> Suffixes(GatewayDb db, CancellationToken ct) =>
+    private static async Task<Ok<List<MakersSuffix>>> ListSuffixes(GatewayDb db, CancellationToken ct) =>
         TypedResults.Ok(await db.MakersSuffixes.AsNoTracking().OrderBy(row => row.Id).ToListAsync(ct));
 
     // A null id is skipped like any unknown id, because a refusal at the commit would come after the packets have already been moved.
-    private static List<QuarantineEntry> Find(
+    private static List<QuarantineEntry> FindEntries(
         IReadOnlyList<string?> ids,
         IReadOnlyList<string?>? plainOf,
         IRawStore raw,
@@ -136,10 +136,10 @@ internal static class ReleaseQuarantined
                 .Concat(
                     (plainOf ?? [])
                         .Take(1000)
-                        .Select(mn => visible.OfMn(mn ?? ""))
+                        .Select(mn => visible.FindByMn(mn ?? ""))
                         .OfType<Station>()
-                        .SelectMany(station => raw.ListQuarantine(QuarantineQuery.PlainOf(station.Mn) with { Take = MaxPlain }))
-                        .Take(MaxPlain)
+                        .SelectMany(station => raw.ListQuarantine(QuarantineQuery.HeldUnencrypted(station.Mn) with { Take = MaxPlainPackets }))
+                        .Take(MaxPlainPackets)
                 )
                 .DistinctBy(entry => entry.Id),
         ];
@@ -154,7 +154,7 @@ internal sealed class ReleaseRegistered(ReplayQuarantined replay, IStations stat
         await stations.Refresh(ct);
         var result = await replay.RunFor(message.Mn, ct);
         // The receipt of the event is written with this record.
-        await db.Commit(new AuditRecord("quarantine.release", "monitor", message.MonitorId, AfterRegistering.TextOf(message.Mn, result)), ct);
+        await db.Commit(new AuditRecord("quarantine.release", "monitor", message.MonitorId, AfterRegistering.DescribeReplay(message.Mn, result)), ct);
         live.Raise("quarantine");
     }
 }

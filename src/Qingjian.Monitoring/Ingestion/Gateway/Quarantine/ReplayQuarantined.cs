@@ -13,7 +13,7 @@ internal sealed record ReplayResult(int Released, IReadOnlyDictionary<string, in
 /// reception and marked as released. No answer is sent, because the logger is no longer waiting for one.</summary>
 internal sealed class ReplayQuarantined(IRawStore raw, GatewayService gateway, IStations stations, ProtocolRules rules, TimeProvider clock) : IDisposable
 {
-    private const int AtOnce = 1000;
+    private const int BatchSize = 1000;
     private readonly SemaphoreSlim mutex = new(1, 1);
 
     private long? generationSeen;
@@ -23,7 +23,7 @@ internal sealed class ReplayQuarantined(IRawStore raw, GatewayService gateway, I
     /// <returns>Packets now stored.</returns>
     public async Task<int> RunForFoundKeys(CancellationToken ct)
     {
-        var (generation, released, passed) = (stations.Generation, 0, 0);
+        var (generation, released, skipCount) = (stations.Generation, 0, 0);
         if (generation == generationSeen)
             return 0;
         await mutex.WaitAsync(ct);
@@ -33,12 +33,12 @@ internal sealed class ReplayQuarantined(IRawStore raw, GatewayService gateway, I
             {
                 Reason = RefusalReasons.KeyLost,
                 State = QuarantineState.Held,
-                Take = AtOnce,
+                Take = BatchSize,
             };
-            while (raw.ListQuarantine(query with { Skip = passed }) is { Count: > 0 } held)
+            while (raw.ListQuarantine(query with { Skip = skipCount }) is { Count: > 0 } entries)
             {
-                var done = await Run([.. held.Where(entry => stations.Find(entry.Mn) is { PasswordLost: false, KeyLost: false })], allowTime: false, ct);
-                (released, passed) = (released + done.Released, passed + held.Count - done.Released);
+                var done = await Run([.. entries.Where(entry => stations.Find(entry.Mn) is { PasswordLost: false, KeyLost: false })], allowTime: false, ct);
+                (released, skipCount) = (released + done.Released, skipCount + entries.Count - done.Released);
             }
             generationSeen = generation;
             return released;
@@ -56,7 +56,7 @@ internal sealed class ReplayQuarantined(IRawStore raw, GatewayService gateway, I
         await mutex.WaitAsync(ct);
         try
         {
-            return await Run(Held(mn, null), allowTime: false, ct);
+            return await Run(ListHeld(mn, null), allowTime: false, ct);
         }
         finally
         {
@@ -66,17 +66,17 @@ internal sealed class ReplayQuarantined(IRawStore raw, GatewayService gateway, I
 
     /// <param name="allowTime">A person has reviewed the device time and accepts it.</param>
     /// <param name="allowPlain">A person vouches for plain packets of loggers that have a key.</param>
-    public async Task<ReplayResult> Run(IReadOnlyList<QuarantineEntry> held, bool allowTime, CancellationToken ct, bool allowPlain = false)
+    public async Task<ReplayResult> Run(IReadOnlyList<QuarantineEntry> entries, bool allowTime, CancellationToken ct, bool allowPlain = false)
     {
         var (released, refused) = (0, new Dictionary<string, int>(StringComparer.Ordinal));
-        foreach (var part in held.OrderBy(entry => entry.ReceivedAt).Chunk(AtOnce))
+        foreach (var part in entries.OrderBy(entry => entry.ReceivedAt).Chunk(BatchSize))
         {
-            var waiting = new Waiting();
+            var waiter = new CommitWaiter();
             var done = new List<long>();
             foreach (var entry in part)
             {
-                await gateway.Commits.Room(forKept: true).WaitAsync(ct);
-                var reason = Admit(entry, allowTime, allowPlain, waiting);
+                await gateway.Commits.WaitForRoom(forKept: true).WaitAsync(ct);
+                var reason = Admit(entry, allowTime, allowPlain, waiter);
                 if (reason is null)
                     done.Add(entry.Id);
                 else
@@ -84,7 +84,7 @@ internal sealed class ReplayQuarantined(IRawStore raw, GatewayService gateway, I
             }
             if (done.Count == 0)
                 continue;
-            await waiting.All(done.Count).WaitAsync(TimeSpan.FromSeconds(30), ct);
+            await waiter.WaitForAll(done.Count).WaitAsync(TimeSpan.FromSeconds(30), ct);
             raw.SetQuarantineState(done, QuarantineState.Released);
             released += done.Count;
         }
@@ -92,7 +92,7 @@ internal sealed class ReplayQuarantined(IRawStore raw, GatewayService gateway, I
     }
 
     /// <summary>The held entries that match, newest first, at most 10,000.</summary>
-    public IReadOnlyList<QuarantineEntry> Held(string? mn, string? reason) =>
+    public IReadOnlyList<QuarantineEntry> ListHeld(string? mn, string? reason) =>
         raw.ListQuarantine(
             new QuarantineQuery
             {
@@ -103,7 +103,7 @@ internal sealed class ReplayQuarantined(IRawStore raw, GatewayService gateway, I
             }
         );
 
-    private string? Admit(QuarantineEntry entry, bool allowTime, bool allowPlain, Waiting waiting)
+    private string? Admit(QuarantineEntry entry, bool allowTime, bool allowPlain, CommitWaiter waiter)
     {
         using var frames = new FrameReader(rules.Rulings, rules.NewArrivalCodec());
         var input = new ReadOnlySequence<byte>(entry.Bytes);
@@ -117,9 +117,9 @@ internal sealed class ReplayQuarantined(IRawStore raw, GatewayService gateway, I
         var admission = AdmitPacket.Decide(frame, packet, station, rules.Rulings, at, allowPlain);
         if (!admission.IsAdmitted && !(allowTime && admission.Reason == RefusalReasons.OutsideTimeWindow))
             return admission.Reason;
-        var packed = RawEntry.Of(packet, frame, station!, admission.Marks | RawMarks.Released, entry.Peer, entry.ReceivedAt);
-        packed.Owner = waiting;
-        gateway.Commits.Add(packed, frame.Raw, default, wasKept: true);
+        var rawEntry = RawEntry.Of(packet, frame, station!, admission.Marks | RawMarks.Released, entry.Peer, entry.ReceivedAt);
+        rawEntry.Owner = waiter;
+        gateway.Commits.Add(rawEntry, frame.Raw, default, wasKept: true);
         return null;
     }
 
@@ -128,7 +128,7 @@ internal sealed class ReplayQuarantined(IRawStore raw, GatewayService gateway, I
 
     public void Dispose() => mutex.Dispose();
 
-    private sealed class Waiting : IAwaitCommit
+    private sealed class CommitWaiter : IAwaitCommit
     {
         private readonly TaskCompletionSource all = new(TaskCreationOptions.RunContinuationsAsynchronously);
         private int committed,
@@ -140,7 +140,7 @@ internal sealed class ReplayQuarantined(IRawStore raw, GatewayService gateway, I
                 all.TrySetResult();
         }
 
-        public Task All(int count)
+        public Task WaitForAll(int count)
         {
             Volatile.Write(ref wanted, count);
             if (Volatile.Read(ref committed) >= count)

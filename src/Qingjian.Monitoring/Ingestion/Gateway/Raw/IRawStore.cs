@@ -15,7 +15,7 @@ internal interface IRawStore : IDisposable
 
     /// <summary>Commits one row to prove that the store accepts writes.</summary>
     /// <param name="now">Unix milliseconds UTC.</param>
-    void Prove(long now);
+    void ProveWritable(long now);
 
     /// <summary>The newest committed chunk, 0 when there is none.</summary>
     long LastChunk { get; }

@@ -13,7 +13,7 @@ internal static class PostgresQuarantine
 
     public static IReadOnlyList<QuarantineEntry> List(PostgresServers source, QuarantineQuery query)
     {
-        using var command = Command(
+        using var command = BuildCommand(
             source,
             $"SELECT {Columns} FROM monitoring.raw_quarantine WHERE {Where} ORDER BY id DESC LIMIT $6 OFFSET $7",
             query,
@@ -23,17 +23,17 @@ internal static class PostgresQuarantine
         using var rows = command.ExecuteReader();
         var found = new List<QuarantineEntry>();
         while (rows.Read())
-            found.Add(Read(rows));
+            found.Add(ReadEntry(rows));
         return found;
     }
 
     public static int Count(PostgresServers source, QuarantineQuery query)
     {
-        using var command = Command(source, $"SELECT count(*)::int FROM monitoring.raw_quarantine WHERE {Where}", query);
+        using var command = BuildCommand(source, $"SELECT count(*)::int FROM monitoring.raw_quarantine WHERE {Where}", query);
         return (int)command.ExecuteScalar()!;
     }
 
-    private static NpgsqlCommand Command(PostgresServers source, string sql, QuarantineQuery query, params object[] more)
+    private static NpgsqlCommand BuildCommand(PostgresServers source, string sql, QuarantineQuery query, params object[] more)
     {
         var command = source.CreateCommand(sql);
         object[] values = [query.From, query.Until, query.Mn ?? "", query.Reason ?? "", query.State is { } state ? (int)state : -1, .. more];
@@ -47,10 +47,10 @@ internal static class PostgresQuarantine
         using var command = source.CreateCommand($"SELECT {Columns} FROM monitoring.raw_quarantine WHERE id = $1");
         command.Parameters.Add(new() { Value = id });
         using var row = command.ExecuteReader();
-        return row.Read() ? Read(row) : null;
+        return row.Read() ? ReadEntry(row) : null;
     }
 
-    private static QuarantineEntry Read(NpgsqlDataReader row) =>
+    private static QuarantineEntry ReadEntry(NpgsqlDataReader row) =>
         new(row.GetInt64(1), row.GetFieldValue<byte[]>(2), row.GetString(3), row.GetString(4), row.GetString(5), row.GetInt32(6), row.GetFieldValue<byte[]>(8))
         {
             Id = row.GetInt64(0),
@@ -65,7 +65,7 @@ internal static class PostgresQuarantine
         command.ExecuteNonQuery();
     }
 
-    public static IReadOnlyList<Stranger> Strangers(PostgresServers source)
+    public static IReadOnlyList<Stranger> ListStrangers(PostgresServers source)
     {
         using var command = source.CreateCommand(
             """

@@ -11,7 +11,7 @@ internal sealed class PostgresRawBlocks(PostgresServers source) : RawBlocks
 
     public PostgresNames<string> Stations { get; } = new(source, "monitoring.raw_station", "mn", 0, row => row.GetString(0));
 
-    public override RawChunk? After(long commit)
+    public override RawChunk? FindAfter(long commit)
     {
         using var connection = source.OpenConnection();
         return After(connection, commit);
@@ -22,7 +22,7 @@ internal sealed class PostgresRawBlocks(PostgresServers source) : RawBlocks
         Read(connection, $"monitoring.raw_chunk WHERE last > $1 AND first >= coalesce((SELECT first FROM {UpTo}), $1) ORDER BY first LIMIT 1", commit)
             .FirstOrDefault();
 
-    public override RawChunk? Holding(long commit)
+    public override RawChunk? FindContaining(long commit)
     {
         using var connection = source.OpenConnection();
         return Read(connection, UpTo, commit).Find(chunk => chunk.Last >= commit);
@@ -33,19 +33,19 @@ internal sealed class PostgresRawBlocks(PostgresServers source) : RawBlocks
     {
         try
         {
-            return Rows(connection, $"SELECT {Columns}, bytes FROM {from}", values).ConvertAll(each => Open(each.Row, each.Bytes, Stations));
+            return ReadRows(connection, $"SELECT {Columns}, bytes FROM {from}", values).ConvertAll(each => Open(each.Row, each.Bytes, Stations));
         }
         // Large byte values are stored apart from their rows, so the rows can still be read, and then the bytes of each row separately.
         catch (PostgresException fault) when (fault.IsDamage())
         {
             connection.OpenAgain();
-            return Rows(connection, $"SELECT {Columns}, ''::bytea FROM {from}", values).ConvertAll(each => Open(each.Row, BytesOf(each.Row), Stations));
+            return ReadRows(connection, $"SELECT {Columns}, ''::bytea FROM {from}", values).ConvertAll(each => Open(each.Row, BytesOf(each.Row), Stations));
         }
 
         byte[] BytesOf(RawRow row) => connection.BytesOrEmpty("SELECT bytes FROM monitoring.raw_chunk WHERE first = $1", row.First);
     }
 
-    private static List<(RawRow Row, byte[] Bytes)> Rows(NpgsqlConnection connection, string sql, object[] values)
+    private static List<(RawRow Row, byte[] Bytes)> ReadRows(NpgsqlConnection connection, string sql, object[] values)
     {
         using var command = connection.Command(sql, values);
         using var row = command.ExecuteReader();
@@ -67,7 +67,7 @@ internal sealed class PostgresRawBlocks(PostgresServers source) : RawBlocks
     public override IEnumerable<RawId> IdsIn(IReadOnlyList<RawChunk> chunks, CancellationToken ct)
     {
         using var connection = source.OpenConnection();
-        using var command = connection.Command($"SELECT id FROM monitoring.raw_packet WHERE {Within(chunks)}");
+        using var command = connection.Command($"SELECT id FROM monitoring.raw_packet WHERE {BuildIdCondition(chunks)}");
         command.CommandTimeout = 0;
         using var cancel = ct.Register(command.Cancel);
         using var keys = command.ExecuteReader();

@@ -29,12 +29,12 @@ internal sealed class PostgresRawStore : IRawStore
         CREATE TABLE IF NOT EXISTS monitoring.raw_proof (one INTEGER PRIMARY KEY CHECK (one = 1), times BIGINT NOT NULL);
         """;
 
-    private const string Head = "SELECT coalesce((SELECT last FROM monitoring.raw_chunk ORDER BY first DESC LIMIT 1), 0)";
+    private const string LastChunkSql = "SELECT coalesce((SELECT last FROM monitoring.raw_chunk ORDER BY first DESC LIMIT 1), 0)";
 
     // After wrongly assuming that packets are new, this many batches look up their keys first, because a logger that resends old packets tends to keep doing
     // so.
     private const int WaryBatches = 50;
-    private int wary;
+    private int waryBatchesLeft;
 
     private readonly PostgresServers source;
     private readonly MainDatabase? cluster;
@@ -46,7 +46,7 @@ internal sealed class PostgresRawStore : IRawStore
 
     // The newest chunk as the writer knows it, and the newest that is known to survive a fail-over.
     private long lastChunk,
-        sureChunk,
+        confirmedChunk,
         lastQuarantine;
 
     /// <param name="source">The servers to read from.</param>
@@ -64,8 +64,8 @@ internal sealed class PostgresRawStore : IRawStore
         get
         {
             if (cluster is null)
-                return Interlocked.Read(ref sureChunk);
-            using var head = source.CreateCommand(Head);
+                return Interlocked.Read(ref confirmedChunk);
+            using var head = source.CreateCommand(LastChunkSql);
             return (long)head.ExecuteScalar()!;
         }
     }
@@ -77,26 +77,26 @@ internal sealed class PostgresRawStore : IRawStore
         stations.Forget();
         newest.Forget();
         writer = new PostgresWriter(source, PostgresWriter.Raw, cluster);
-        writer.Lay(Schema, ["monitoring.raw_proof"]);
+        writer.EnsureTables(Schema, ["monitoring.raw_proof"]);
         // Keys arrive in order of time: probing the index beats any scan, whatever the planner believes of a young partition.
         writer.Run("SET enable_hashjoin=off; SET enable_mergejoin=off; SET enable_seqscan=off");
         ReadHead();
-        Interlocked.Exchange(ref sureChunk, cluster is null ? lastChunk : 0);
+        Interlocked.Exchange(ref confirmedChunk, cluster is null ? lastChunk : 0);
     }
 
     private void ReadHead()
     {
-        using var command = writer!.Command($"{Head}, (SELECT coalesce(max(id), 0) FROM monitoring.raw_quarantine)");
+        using var command = writer!.Command($"{LastChunkSql}, (SELECT coalesce(max(id), 0) FROM monitoring.raw_quarantine)");
         using var row = command.ExecuteReader();
         row.Read();
         (lastChunk, lastQuarantine) = (row.GetInt64(0), row.GetInt64(1));
     }
 
-    public void Prove(long now)
+    public void ProveWritable(long now)
     {
         using var transaction = writer!.Begin(writer.Turn);
         writer.Run("INSERT INTO monitoring.raw_proof VALUES (1, 1) ON CONFLICT (one) DO UPDATE SET times = monitoring.raw_proof.times + 1");
-        transaction.CommitSurely(wrote: true);
+        transaction.CommitDurably(wrote: true);
     }
 
     public void Commit(RawBatch batch)
@@ -105,28 +105,28 @@ internal sealed class PostgresRawStore : IRawStore
             return;
         try
         {
-            Commit(batch, guess: (wary = Math.Max(0, wary - 1)) == 0);
+            Commit(batch, assumeNew: (waryBatchesLeft = Math.Max(0, waryBatchesLeft - 1)) == 0);
         }
         catch (PostgresException known) when (known.SqlState == PostgresErrorCodes.UniqueViolation)
         {
-            wary = WaryBatches;
-            Commit(batch, guess: false);
+            waryBatchesLeft = WaryBatches;
+            Commit(batch, assumeNew: false);
         }
     }
 
-    private void Commit(RawBatch batch, bool guess)
+    private void Commit(RawBatch batch, bool assumeNew)
     {
         using var transaction = Begin(batch);
-        var numbers = new int[batch.Count];
-        for (var n = 0; n < numbers.Length; n++)
-            numbers[n] = stations.Known(batch.Entries[n].Mn)!.Value;
-        var fresh = Sort(batch, numbers, Known(batch, numbers, guess), lastChunk + 1);
-        var last = WriteFresh(batch, numbers, fresh);
+        var stationNumbers = new int[batch.Count];
+        for (var n = 0; n < stationNumbers.Length; n++)
+            stationNumbers[n] = stations.FindCached(batch.Entries[n].Mn)!.Value;
+        var fresh = ClassifyEntries(batch, stationNumbers, LoadKnownKeys(batch, stationNumbers, assumeNew), lastChunk + 1);
+        var last = WriteFresh(batch, stationNumbers, fresh);
         foreach (var entry in batch.Quarantined)
             Insert(entry);
         // A batch of only repeats is answered because of earlier rows, which may never have reached a standby.
-        transaction.CommitSurely(wrote: fresh.Count + batch.Quarantined.Count > 0);
-        Interlocked.Exchange(ref sureChunk, lastChunk = last);
+        transaction.CommitDurably(wrote: fresh.Count + batch.Quarantined.Count > 0);
+        Interlocked.Exchange(ref confirmedChunk, lastChunk = last);
     }
 
     // A connection that broke while idle is simply reopened. No packet is lost, because none has been written yet.
@@ -138,7 +138,7 @@ internal sealed class PostgresRawStore : IRawStore
         {
             return Prepare(batch);
         }
-        catch (Exception fault) when (fault.IsOfStore() && writer.Connection.State != ConnectionState.Open)
+        catch (Exception fault) when (fault.IsStoreFault() && writer.Connection.State != ConnectionState.Open)
         {
             Reopen();
             return Prepare(batch);
@@ -150,9 +150,9 @@ internal sealed class PostgresRawStore : IRawStore
         MakePartitions(batch);
         var unknown = new List<string>();
         foreach (ref readonly var entry in batch.Entries)
-            if (stations.Known(entry.Mn) is null)
+            if (stations.FindCached(entry.Mn) is null)
                 unknown.Add(entry.Mn);
-        stations.Enter(writer!, unknown.Distinct().ToArray());
+        stations.AssignNumbers(writer!, unknown.Distinct().ToArray());
         var transaction = writer!.Begin(writer.Turn);
         if (cluster is not null)
             ReadHead();
@@ -170,16 +170,16 @@ internal sealed class PostgresRawStore : IRawStore
                 sent.Add(Month.OfLocal(entry.QnTime));
         }
         foreach (var month in received)
-            writer!.Partition("monitoring.raw_chunk", month, 1);
+            writer!.EnsurePartition("monitoring.raw_chunk", month, 1);
         foreach (var month in sent)
-            writer!.Partition("monitoring.raw_packet", month, "monitoring.raw_packet_rest", "qn");
+            writer!.EnsurePartition("monitoring.raw_packet", month, "monitoring.raw_packet_rest", "qn");
     }
 
     // Classifies entries as new, repeat or conflict, and gives ids to those to be stored. There is only one writer at a time, so nobody else can add a key that
     // is missing now.
-    private static List<(int Index, int Revision)> Sort(
+    private static List<(int Index, int Revision)> ClassifyEntries(
         RawBatch batch,
-        int[] numbers,
+        int[] stationNumbers,
         Dictionary<(long, int, int, int), List<(long Id, UInt128 Hash)>> known,
         long firstChunk
     )
@@ -189,7 +189,7 @@ internal sealed class PostgresRawStore : IRawStore
         for (var n = 0; n < entries.Length; n++)
         {
             ref var entry = ref entries[n];
-            var key = (entry.QnTime, numbers[n], entry.Cn, entry.Pno);
+            var key = (entry.QnTime, stationNumbers[n], entry.Cn, entry.Pno);
             var hash = entry.Hash;
             var same = known.TryGetValue(key, out var earlier) ? earlier.FindIndex(one => one.Hash == hash) : -1;
             if (same >= 0)
@@ -209,11 +209,11 @@ internal sealed class PostgresRawStore : IRawStore
         return fresh;
     }
 
-    private Dictionary<(long, int, int, int), List<(long Id, UInt128 Hash)>> Known(RawBatch batch, int[] numbers, bool guess)
+    private Dictionary<(long, int, int, int), List<(long Id, UInt128 Hash)>> LoadKnownKeys(RawBatch batch, int[] stationNumbers, bool assumeNew)
     {
         var known = new Dictionary<(long, int, int, int), List<(long, UInt128)>>(batch.Count);
-        var asked = Enumerable.Range(0, batch.Count).Where(n => !(newest.IsNew(numbers[n], batch.Entries[n].QnTime) && guess)).ToArray();
-        if (asked.Length == 0)
+        var indexesToLookUp = Enumerable.Range(0, batch.Count).Where(n => !(newest.IsNew(stationNumbers[n], batch.Entries[n].QnTime) && assumeNew)).ToArray();
+        if (indexesToLookUp.Length == 0)
             return known;
         using var find = new NpgsqlCommand(
             """
@@ -225,10 +225,10 @@ internal sealed class PostgresRawStore : IRawStore
         {
             Parameters =
             {
-                new() { Value = Array.ConvertAll(asked, n => batch.Entries[n].QnTime) },
-                new() { Value = Array.ConvertAll(asked, n => numbers[n]) },
-                new() { Value = Array.ConvertAll(asked, n => batch.Entries[n].Cn) },
-                new() { Value = Array.ConvertAll(asked, n => batch.Entries[n].Pno) },
+                new() { Value = Array.ConvertAll(indexesToLookUp, n => batch.Entries[n].QnTime) },
+                new() { Value = Array.ConvertAll(indexesToLookUp, n => stationNumbers[n]) },
+                new() { Value = Array.ConvertAll(indexesToLookUp, n => batch.Entries[n].Cn) },
+                new() { Value = Array.ConvertAll(indexesToLookUp, n => batch.Entries[n].Pno) },
             },
         };
         using var rows = find.ExecuteReader();
@@ -242,7 +242,7 @@ internal sealed class PostgresRawStore : IRawStore
         return known;
     }
 
-    private long WriteFresh(RawBatch batch, int[] numbers, List<(int Index, int Revision)> fresh)
+    private long WriteFresh(RawBatch batch, int[] stationNumbers, List<(int Index, int Revision)> fresh)
     {
         if (fresh.Count == 0)
             return lastChunk;
@@ -254,7 +254,7 @@ internal sealed class PostgresRawStore : IRawStore
                 copy.StartRow();
                 copy.Write(entry.QnTime, NpgsqlDbType.Bigint);
                 copy.Write(entry.Id.Value, NpgsqlDbType.Bigint);
-                copy.Write(numbers[index], NpgsqlDbType.Integer);
+                copy.Write(stationNumbers[index], NpgsqlDbType.Integer);
                 copy.Write(entry.Cn, NpgsqlDbType.Integer);
                 copy.Write(entry.Pno, NpgsqlDbType.Integer);
                 copy.Write(revision, NpgsqlDbType.Integer);
@@ -268,7 +268,7 @@ internal sealed class PostgresRawStore : IRawStore
             chunk++;
             var which = Array.ConvertAll(part, one => one.Index);
             buffer.ResetWrittenCount();
-            RawChunk.Write(buffer, batch, which, Array.ConvertAll(which, index => numbers[index]), chunk);
+            RawChunk.Write(buffer, batch, which, Array.ConvertAll(which, index => stationNumbers[index]), chunk);
             long until = 0;
             foreach (var index in which)
                 until = Math.Max(until, batch.Entries[index].ReceivedAt + Month.BeijingOffset);
@@ -329,12 +329,12 @@ internal sealed class PostgresRawStore : IRawStore
         using var connection = source.OpenConnection();
         var chunk = blocks.After(connection, after);
         // Readers store their position, so they must not be given a chunk that a fail-over could roll back and renumber.
-        if (cluster is not null && chunk?.Last > Interlocked.Read(ref sureChunk))
+        if (cluster is not null && chunk?.Last > Interlocked.Read(ref confirmedChunk))
         {
-            using var head = connection.Command(Head);
+            using var head = connection.Command(LastChunkSql);
             var seen = (long)head.ExecuteScalar()!;
-            connection.Confirm();
-            Interlocked.Exchange(ref sureChunk, seen);
+            connection.ConfirmDurable();
+            Interlocked.Exchange(ref confirmedChunk, seen);
         }
         return chunk;
     }
@@ -368,7 +368,7 @@ internal sealed class PostgresRawStore : IRawStore
 
     public void SetQuarantineState(IReadOnlyList<long> ids, QuarantineState state) => PostgresQuarantine.SetState(source, ids, state);
 
-    public IReadOnlyList<Stranger> ListStrangers() => PostgresQuarantine.Strangers(source);
+    public IReadOnlyList<Stranger> ListStrangers() => PostgresQuarantine.ListStrangers(source);
 
     public int Repack(long before, CancellationToken ct) => PostgresRepack.Run(source, blocks, before, ct);
 
@@ -381,7 +381,7 @@ internal sealed class PostgresRawStore : IRawStore
         held.ExecuteNonQuery();
     }
 
-    public long BytesOnDisk() => PostgresSize.Of(source, "raw_");
+    public long BytesOnDisk() => PostgresSize.SumTableBytes(source, "raw_");
 
     public void Dispose() => writer?.Dispose();
 }

@@ -10,7 +10,7 @@ internal static class PostgresRepack
     private const int BlockBytes = 2 * 1024 * 1024;
 
     // The server sends every row of a result whether it is read or not, so the query selects only enough rows to fill a block.
-    private static readonly string Waiting = $"""
+    private static readonly string UnpackedChunksSql = $"""
         (SELECT *, sum(plain_length) OVER (ORDER BY first) - plain_length AS ahead FROM monitoring.raw_chunk
             WHERE first > $1 AND NOT packed AND received_until < $2 ORDER BY first LIMIT 2000) waiting
         WHERE ahead < {BlockBytes} ORDER BY first
@@ -21,7 +21,7 @@ internal static class PostgresRepack
         using var connection = source.OpenConnection();
         var (moved, cursor) = (0, 0L);
         var block = new ArrayBufferWriter<byte>(BlockBytes);
-        while (!ct.IsCancellationRequested && blocks.Read(connection, Waiting, cursor, before + Month.BeijingOffset) is [var first, ..] read)
+        while (!ct.IsCancellationRequested && blocks.Read(connection, UnpackedChunksSql, cursor, before + Month.BeijingOffset) is [var first, ..] read)
         {
             // A block must not span a stretch that is packed already, nor a damaged commit.
             var commits = read.TakeWhile((commit, place) => !commit.IsDamaged && commit.First == first.First + place).ToList();
@@ -30,12 +30,12 @@ internal static class PostgresRepack
                 continue;
             block.ResetWrittenCount();
             commits.ForEach(commit => block.Write(commit.Bytes.Span));
-            moved += Swap(connection, first.First, cursor, commits.Count, commits.Max(commit => commit.ReceivedUntil) + Month.BeijingOffset, block.WrittenSpan);
+            moved += ReplaceWithBlock(connection, first.First, cursor, commits.Count, commits.Max(commit => commit.ReceivedUntil) + Month.BeijingOffset, block.WrittenSpan);
         }
         return moved;
     }
 
-    private static int Swap(NpgsqlConnection connection, long first, long last, int commits, long until, ReadOnlySpan<byte> plain)
+    private static int ReplaceWithBlock(NpgsqlConnection connection, long first, long last, int commits, long until, ReadOnlySpan<byte> plain)
     {
         var packed = RawChunk.Compress(plain);
         if (!RawChunk.Decompress(packed, plain.Length).AsSpan().SequenceEqual(plain))

@@ -42,7 +42,7 @@ internal sealed record QuarantineQuery
     public int Take { get; init; } = 20;
 
     /// <summary>A query for the unencrypted packets of a logger with a key on which nobody has decided yet.</summary>
-    public static QuarantineQuery PlainOf(string mn) =>
+    public static QuarantineQuery HeldUnencrypted(string mn) =>
         new()
         {
             Mn = mn,

@@ -15,10 +15,10 @@ internal abstract class RawBlocks
     public bool IsDamaged(RawId id) => Damaged.Any(chunk => chunk.First <= id.Chunk && id.Chunk <= chunk.Last);
 
     /// <summary>The first chunk that reaches beyond a commit.</summary>
-    public abstract RawChunk? After(long commit);
+    public abstract RawChunk? FindAfter(long commit);
 
     /// <summary>The chunk that holds a commit.</summary>
-    public abstract RawChunk? Holding(long commit);
+    public abstract RawChunk? FindContaining(long commit);
 
     /// <summary>The month with which retention would delete a chunk, and the last reception time of the preceding chunk, which is null where unknown.</summary>
     public abstract (Month Month, long? ReceivedBefore) PlaceOf(RawChunk chunk);
@@ -29,12 +29,12 @@ internal abstract class RawBlocks
     /// <summary>Packets in the order asked; those that are gone or damaged are left out.</summary>
     public IReadOnlyList<RawPacket> Find(IReadOnlyList<RawId> ids)
     {
-        var (wanted, found, read) = (ids.ToHashSet(), new Dictionary<RawId, RawPacket>(), 0L);
+        var (wanted, found, lastReadCommit) = (ids.ToHashSet(), new Dictionary<RawId, RawPacket>(), 0L);
         foreach (var commit in ids.Select(id => id.Chunk).Distinct().Order())
         {
-            if (commit <= read || Holding(commit) is not { } chunk)
+            if (commit <= lastReadCommit || FindContaining(commit) is not { } chunk)
                 continue;
-            read = chunk.Last;
+            lastReadCommit = chunk.Last;
             foreach (var packet in chunk)
                 if (wanted.Contains(packet.Id))
                     found[packet.Id] = new(packet.Id, packet.Mn, packet.ReceivedAt, packet.Marks, packet.Peer.ToArray(), packet.Frame.ToArray());
@@ -53,6 +53,6 @@ internal abstract class RawBlocks
     }
 
     /// <summary>A condition on the column <c>id</c>.</summary>
-    protected static string Within(IEnumerable<RawChunk> chunks) =>
+    protected static string BuildIdCondition(IEnumerable<RawChunk> chunks) =>
         string.Join(" OR ", chunks.Select(chunk => $"(id >= {new RawId(chunk.First, 0).Value} AND id < {new RawId(chunk.Last + 1, 0).Value})"));
 }

@@ -59,21 +59,21 @@ internal sealed record RawChunk(long First, long Last, ReadOnlyMemory<byte> Byte
     public RawChunkReader GetEnumerator() => new(Bytes.Span, Stations);
 
     /// <summary>Writes one commit: number, first reception, then for each packet its head, then all frames.</summary>
-    public static void Write(ArrayBufferWriter<byte> to, RawBatch batch, ReadOnlySpan<int> which, ReadOnlySpan<int> stations, long chunk)
+    public static void Write(ArrayBufferWriter<byte> to, RawBatch batch, ReadOnlySpan<int> entryIndexes, ReadOnlySpan<int> stations, long chunk)
     {
         var entries = batch.Entries;
         var first = long.MaxValue;
-        foreach (var index in which)
+        foreach (var index in entryIndexes)
             first = Math.Min(first, entries[index].ReceivedAt);
 
         var head = to.GetSpan(3 * Varint.MaxLength);
         var at = Varint.Write(head, (ulong)chunk);
         at += Varint.Write(head[at..], (ulong)first);
-        at += Varint.Write(head[at..], (ulong)which.Length);
+        at += Varint.Write(head[at..], (ulong)entryIndexes.Length);
         to.Advance(at);
-        for (var n = 0; n < which.Length; n++)
+        for (var n = 0; n < entryIndexes.Length; n++)
         {
-            ref readonly var entry = ref entries[which[n]];
+            ref readonly var entry = ref entries[entryIndexes[n]];
             var span = to.GetSpan(4 * Varint.MaxLength + 17);
             at = Varint.Write(span, (ulong)(entry.ReceivedAt - first));
             at += Varint.Write(span[at..], (ulong)entry.Marks);
@@ -84,7 +84,7 @@ internal sealed record RawChunk(long First, long Last, ReadOnlyMemory<byte> Byte
             at += Varint.Write(span[at..], (ulong)entry.Length);
             to.Advance(at);
         }
-        foreach (var index in which)
+        foreach (var index in entryIndexes)
             to.Write(batch.FrameOf(in entries[index]));
     }
 
@@ -95,7 +95,7 @@ internal sealed record RawChunk(long First, long Last, ReadOnlyMemory<byte> Byte
         var packed = new byte[BrotliEncoder.GetMaxCompressedLength(plain.Length) + sizeof(uint)];
         if (!BrotliEncoder.TryCompress(plain, packed, out var written, quality: 7, window: 22))
             throw new InvalidOperationException("compression did not fit its own bound");
-        BinaryPrimitives.WriteUInt32LittleEndian(packed.AsSpan(written), SumOf(plain));
+        BinaryPrimitives.WriteUInt32LittleEndian(packed.AsSpan(written), ComputeCrc(plain));
         return packed[..(written + sizeof(uint))];
     }
 
@@ -109,12 +109,12 @@ internal sealed record RawChunk(long First, long Last, ReadOnlyMemory<byte> Byte
         if (decoder.Decompress(packed, plain, out var read, out var written) != OperationStatus.Done || written != plainLength)
             throw new InvalidDataException("a block of raw packets does not unpack");
         hasSum = read < packed.Length;
-        if (hasSum && (packed.Length - read != sizeof(uint) || BinaryPrimitives.ReadUInt32LittleEndian(packed[read..]) != SumOf(plain)))
+        if (hasSum && (packed.Length - read != sizeof(uint) || BinaryPrimitives.ReadUInt32LittleEndian(packed[read..]) != ComputeCrc(plain)))
             throw new InvalidDataException("a block of raw packets does not fit its check sum");
         return plain;
     }
 
-    private static uint SumOf(ReadOnlySpan<byte> bytes)
+    private static uint ComputeCrc(ReadOnlySpan<byte> bytes)
     {
         var sum = uint.MaxValue;
         for (; bytes.Length >= sizeof(ulong); bytes = bytes[sizeof(ulong)..])
@@ -134,8 +134,8 @@ internal ref struct RawChunkReader(ReadOnlySpan<byte> bytes, IReadOnlyList<strin
 {
     private readonly ReadOnlySpan<byte> bytes = bytes;
     private readonly IReadOnlyList<string> stations = stations;
-    private int heads,
-        frames;
+    private int headOffset,
+        frameOffset;
     private long chunk,
         first;
     private int count,
@@ -157,35 +157,35 @@ internal ref struct RawChunkReader(ReadOnlySpan<byte> bytes, IReadOnlyList<strin
     {
         if (++position >= count)
         {
-            if (frames >= bytes.Length)
+            if (frameOffset >= bytes.Length)
                 return false;
-            OpenNext();
+            OpenNextCommit();
         }
-        ReceivedAt = first + (long)Varint.Read(bytes, ref heads);
-        Marks = (RawMarks)Varint.Read(bytes, ref heads);
-        Mn = stations[(int)Varint.Read(bytes, ref heads)];
-        int peer = bytes[heads++];
-        Peer = bytes.Slice(heads, peer);
-        heads += peer;
-        var length = (int)Varint.Read(bytes, ref heads);
-        Frame = bytes.Slice(frames, length);
-        FrameStart = frames;
-        frames += length;
+        ReceivedAt = first + (long)Varint.Read(bytes, ref headOffset);
+        Marks = (RawMarks)Varint.Read(bytes, ref headOffset);
+        Mn = stations[(int)Varint.Read(bytes, ref headOffset)];
+        int peer = bytes[headOffset++];
+        Peer = bytes.Slice(headOffset, peer);
+        headOffset += peer;
+        var length = (int)Varint.Read(bytes, ref headOffset);
+        Frame = bytes.Slice(frameOffset, length);
+        FrameStart = frameOffset;
+        frameOffset += length;
         Id = new RawId(chunk, position);
         return true;
     }
 
     // The heads of one commit stand before its frames, so the frames begin where a first walk over the heads ends.
-    private void OpenNext()
+    private void OpenNextCommit()
     {
-        heads = frames;
-        chunk = (long)Varint.Read(bytes, ref heads);
-        first = (long)Varint.Read(bytes, ref heads);
-        count = (int)Varint.Read(bytes, ref heads);
+        headOffset = frameOffset;
+        chunk = (long)Varint.Read(bytes, ref headOffset);
+        first = (long)Varint.Read(bytes, ref headOffset);
+        count = (int)Varint.Read(bytes, ref headOffset);
         if (count is < 1 or > RawId.MaxPerChunk)
             throw new InvalidDataException("a commit has an impossible number of packets");
         position = 0;
-        var walk = heads;
+        var walk = headOffset;
         for (var n = 0; n < count; n++)
         {
             Varint.Read(bytes, ref walk);
@@ -194,6 +194,6 @@ internal ref struct RawChunkReader(ReadOnlySpan<byte> bytes, IReadOnlyList<strin
             walk += 1 + bytes[walk];
             Varint.Read(bytes, ref walk);
         }
-        frames = walk;
+        frameOffset = walk;
     }
 }

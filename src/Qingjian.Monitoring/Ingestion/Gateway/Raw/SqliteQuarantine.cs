@@ -22,10 +22,10 @@ internal static class SqliteQuarantine
                 continue;
             if (skip > 0)
             {
-                var here = Count(lease.File, query);
-                if (here <= skip)
+                var countInMonth = Count(lease.File, query);
+                if (countInMonth <= skip)
                 {
-                    skip -= here;
+                    skip -= countInMonth;
                     continue;
                 }
             }
@@ -33,7 +33,7 @@ internal static class SqliteQuarantine
             BindTo(list, query).Bind(6, query.Take - found.Count).Bind(7, skip);
             skip = 0;
             while (list.Step())
-                found.Add(Read(list));
+                found.Add(ReadEntry(list));
         }
         return found;
     }
@@ -70,14 +70,14 @@ internal static class SqliteQuarantine
             using var find = lease.File.Prepare($"SELECT {Columns} FROM quarantine WHERE id=?1");
             find.Bind(1, id);
             if (find.Step())
-                return Read(find);
+                return ReadEntry(find);
         }
         return null;
     }
 
     private const string Columns = "id, received, peer, reason, detail, mn, cn, state, bytes";
 
-    private static QuarantineEntry Read(SqliteStatement row) =>
+    private static QuarantineEntry ReadEntry(SqliteStatement row) =>
         new(row.Int64(1), row.Blob(2).ToArray(), row.Text(3), row.Text(4), row.Text(5), row.Int32(6), row.Blob(8).ToArray())
         {
             Id = row.Int64(0),
@@ -97,7 +97,7 @@ internal static class SqliteQuarantine
         }
     }
 
-    public static IReadOnlyList<Stranger> Strangers(MonthFiles files)
+    public static IReadOnlyList<Stranger> ListStrangers(MonthFiles files)
     {
         var all = new Dictionary<string, Stranger>(StringComparer.Ordinal);
         foreach (var month in files.List())

@@ -6,11 +6,11 @@ namespace Qingjian.Monitoring.Ingestion.Gateway.Raw;
 /// readable.</summary>
 internal sealed class SqliteRawBlocks(MonthFiles files) : RawBlocks
 {
-    public const string Rows = "SELECT first, last, received_until, plain_length, packed FROM chunk";
-    private const string UpTo = $"{Rows} WHERE first <= ?1 ORDER BY first DESC LIMIT 1",
-        Beyond = $"{Rows} WHERE first > ?1 ORDER BY first LIMIT 1";
+    public const string SelectRowsSql = "SELECT first, last, received_until, plain_length, packed FROM chunk";
+    private const string UpToSql = $"{SelectRowsSql} WHERE first <= ?1 ORDER BY first DESC LIMIT 1",
+        BeyondSql = $"{SelectRowsSql} WHERE first > ?1 ORDER BY first LIMIT 1";
 
-    private readonly Lock reading = new();
+    private readonly Lock namesLock = new();
     private readonly Dictionary<Month, IReadOnlyList<string>> stationNames = [];
 
     public static RawRow RowOf(SqliteStatement row) => new(row.Int64(0), row.Int64(1), row.Int64(2), row.Int32(3), row.Int64(4) != 0);
@@ -19,7 +19,7 @@ internal sealed class SqliteRawBlocks(MonthFiles files) : RawBlocks
 
     public RawChunk Read(SqliteFile file, RawRow row, IReadOnlyList<string> stations) => Open(row, BytesOf(file, row), stations);
 
-    public override RawChunk? After(long commit)
+    public override RawChunk? FindAfter(long commit)
     {
         foreach (var month in files.List())
         {
@@ -27,19 +27,19 @@ internal sealed class SqliteRawBlocks(MonthFiles files) : RawBlocks
             if (lease is null)
                 continue;
             // A block that holds commits on both sides of the cursor begins at or before it.
-            var around = Row(lease.File, UpTo, commit);
-            if ((around?.Last > commit ? around : Row(lease.File, Beyond, commit)) is { } row)
+            var around = Row(lease.File, UpToSql, commit);
+            if ((around?.Last > commit ? around : Row(lease.File, BeyondSql, commit)) is { } row)
                 return Read(lease.File, row, StationNames(month, lease.File));
         }
         return null;
     }
 
-    public override RawChunk? Holding(long commit)
+    public override RawChunk? FindContaining(long commit)
     {
         foreach (var month in files.List().Reverse())
         {
             using var lease = files.Rent(month);
-            if (lease is not null && Row(lease.File, UpTo, commit) is { } row && row.Last >= commit)
+            if (lease is not null && Row(lease.File, UpToSql, commit) is { } row && row.Last >= commit)
                 return Read(lease.File, row, StationNames(month, lease.File));
         }
         return null;
@@ -50,8 +50,8 @@ internal sealed class SqliteRawBlocks(MonthFiles files) : RawBlocks
         foreach (var month in files.List())
         {
             using var lease = files.Rent(month);
-            if (lease is not null && Row(lease.File, UpTo, chunk.First)?.First == chunk.First)
-                return (month, Row(lease.File, UpTo, chunk.First - 1)?.ReceivedUntil);
+            if (lease is not null && Row(lease.File, UpToSql, chunk.First)?.First == chunk.First)
+                return (month, Row(lease.File, UpToSql, chunk.First - 1)?.ReceivedUntil);
         }
         return (Month.OfInstant(chunk.ReceivedUntil), null);
     }
@@ -62,7 +62,7 @@ internal sealed class SqliteRawBlocks(MonthFiles files) : RawBlocks
         {
             ct.ThrowIfCancellationRequested();
             using var lease = files.Rent(month.Key);
-            using var keys = lease?.File.Prepare($"SELECT id FROM packet WHERE {Within(month)}");
+            using var keys = lease?.File.Prepare($"SELECT id FROM packet WHERE {BuildIdCondition(month)}");
             while (keys?.Step() == true)
                 yield return new(keys.Int64(0));
         }
@@ -71,7 +71,7 @@ internal sealed class SqliteRawBlocks(MonthFiles files) : RawBlocks
     // Numbers are only ever added, so a longer list replaces a shorter one.
     public IReadOnlyList<string> StationNames(Month month, SqliteFile file)
     {
-        lock (reading)
+        lock (namesLock)
         {
             stationNames.TryGetValue(month, out var known);
             if (known is not null && known.Count == file.Scalar("SELECT count(*) FROM station"))

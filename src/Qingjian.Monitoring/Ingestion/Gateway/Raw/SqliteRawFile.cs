@@ -33,7 +33,7 @@ internal sealed class SqliteRawFile : IDisposable
     private readonly Dictionary<string, int> stations = new(StringComparer.Ordinal);
     private readonly WalKeeper wal;
     private readonly ArrayBufferWriter<byte> buffer = new(256 * 1024);
-    private int[] fresh = new int[512],
+    private int[] freshIndexes = new int[512],
         freshStations = new int[512];
     private long lastQuarantineId;
 
@@ -70,12 +70,12 @@ internal sealed class SqliteRawFile : IDisposable
             var station = StationNumber(entry.Mn);
             if (!Insert(ref entry, station, new RawId(chunk, count), earlier))
                 continue;
-            if (count == fresh.Length)
+            if (count == freshIndexes.Length)
             {
-                Array.Resize(ref fresh, count * 2);
+                Array.Resize(ref freshIndexes, count * 2);
                 Array.Resize(ref freshStations, count * 2);
             }
-            fresh[count] = n;
+            freshIndexes[count] = n;
             freshStations[count++] = station;
             if (count == RawId.MaxPerChunk)
             {
@@ -88,7 +88,7 @@ internal sealed class SqliteRawFile : IDisposable
         foreach (var entry in batch.Quarantined)
             Insert(entry);
         file.Run("COMMIT");
-        wal.Committed();
+        wal.OnCommitted();
         return chunk - 1;
     }
 
@@ -145,9 +145,9 @@ internal sealed class SqliteRawFile : IDisposable
     private void WriteChunk(RawBatch batch, long chunk, int count)
     {
         buffer.ResetWrittenCount();
-        RawChunk.Write(buffer, batch, fresh.AsSpan(0, count), freshStations.AsSpan(0, count), chunk);
+        RawChunk.Write(buffer, batch, freshIndexes.AsSpan(0, count), freshStations.AsSpan(0, count), chunk);
         long until = 0;
-        foreach (var index in fresh.AsSpan(0, count))
+        foreach (var index in freshIndexes.AsSpan(0, count))
             until = Math.Max(until, batch.Entries[index].ReceivedAt);
         insertChunk.Bind(1, chunk).Bind(2, until).Bind(3, buffer.WrittenCount).Bind(4, buffer.WrittenSpan).Execute();
     }

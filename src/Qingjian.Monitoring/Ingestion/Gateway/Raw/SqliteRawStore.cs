@@ -10,18 +10,18 @@ internal sealed class SqliteRawStore : IRawStore
     private readonly string folder;
     private readonly MonthFiles files;
     private readonly SqliteRawBlocks blocks;
-    private SqliteRawFile? current;
-    private SqliteRawLookup? earlier;
+    private SqliteRawFile? currentFile;
+    private SqliteRawLookup? previousMonth;
     private Month currentMonth;
     private long lastChunk;
     private bool hasPackets;
 
     /// <param name="folder">The folder of the files.</param>
-    /// <param name="used">The last chunk that was turned into readings. If a disk has lost it, its number is not reused, because the new chunk would then be
+    /// <param name="lastUsedChunk">The last chunk that was turned into readings. If a disk has lost it, its number is not reused, because the new chunk would then be
     /// skipped.</param>
-    public SqliteRawStore(string folder, long used = 0)
+    public SqliteRawStore(string folder, long lastUsedChunk = 0)
     {
-        (this.folder, lastChunk) = (folder, used);
+        (this.folder, lastChunk) = (folder, lastUsedChunk);
         Directory.CreateDirectory(folder);
         files = new MonthFiles(folder, Prefix);
         blocks = new SqliteRawBlocks(files);
@@ -35,9 +35,9 @@ internal sealed class SqliteRawStore : IRawStore
         if (batch.IsEmpty)
             return;
         hasPackets = true;
-        DiskReserve.DemandForPackets(folder);
-        Use(Month.OfInstant(LatestReception(batch)));
-        var last = current!.Commit(batch, lastChunk, earlier);
+        DiskReserve.EnsureRoomForPackets(folder);
+        OpenMonth(Month.OfInstant(LatestReception(batch)));
+        var last = currentFile!.Commit(batch, lastChunk, previousMonth);
         Interlocked.Exchange(ref lastChunk, last);
     }
 
@@ -51,19 +51,19 @@ internal sealed class SqliteRawStore : IRawStore
         return latest;
     }
 
-    private void Use(Month month)
+    private void OpenMonth(Month month)
     {
         // A clock set back keeps writing the newer file: chunk numbers must rise with the files.
-        if (current is not null && month.CompareTo(currentMonth) <= 0)
+        if (currentFile is not null && month.CompareTo(currentMonth) <= 0)
             return;
         Close();
         var existing = files.List();
         if (existing.Count > 0 && existing[^1].CompareTo(month) > 0)
             month = existing[^1];
-        current = new SqliteRawFile(files.PathOf(month));
+        currentFile = new SqliteRawFile(files.PathOf(month));
         currentMonth = month;
         if (files.Rent(month.Before, snapshot: false) is { } lease)
-            earlier = new SqliteRawLookup(lease);
+            previousMonth = new SqliteRawLookup(lease);
     }
 
     public void Reopen()
@@ -74,7 +74,7 @@ internal sealed class SqliteRawStore : IRawStore
         var last = 0L;
         if (months.Count > 0)
         {
-            Use(months[^1]);
+            OpenMonth(months[^1]);
             for (var n = months.Count - 1; n >= 0 && last == 0; n--)
             {
                 using var lease = files.Rent(months[n]);
@@ -84,17 +84,17 @@ internal sealed class SqliteRawStore : IRawStore
         Interlocked.Exchange(ref lastChunk, Math.Max(last, LastChunk));
     }
 
-    public void Prove(long now)
+    public void ProveWritable(long now)
     {
         // The start is not refused for lack of disk space, because people have to be able to sign in.
         if (hasPackets)
-            DiskReserve.DemandForPackets(folder);
-        if (current is null)
-            Use(Month.OfInstant(now));
-        current!.Prove();
+            DiskReserve.EnsureRoomForPackets(folder);
+        if (currentFile is null)
+            OpenMonth(Month.OfInstant(now));
+        currentFile!.Prove();
     }
 
-    public RawChunk? Next(long after) => after >= LastChunk ? null : blocks.After(after);
+    public RawChunk? Next(long after) => after >= LastChunk ? null : blocks.FindAfter(after);
 
     public RawBlocks Blocks => blocks;
 
@@ -134,7 +134,7 @@ internal sealed class SqliteRawStore : IRawStore
 
     public void SetQuarantineState(IReadOnlyList<long> ids, QuarantineState state) => SqliteQuarantine.SetState(files, ids, state);
 
-    public IReadOnlyList<Stranger> ListStrangers() => SqliteQuarantine.Strangers(files);
+    public IReadOnlyList<Stranger> ListStrangers() => SqliteQuarantine.ListStrangers(files);
 
     public int Repack(long before, CancellationToken ct)
     {
@@ -163,10 +163,10 @@ internal sealed class SqliteRawStore : IRawStore
 
     private void Close()
     {
-        earlier?.Dispose();
-        current?.Dispose();
-        earlier = null;
-        current = null;
+        previousMonth?.Dispose();
+        currentFile?.Dispose();
+        previousMonth = null;
+        currentFile = null;
     }
 
     public void Dispose()

@@ -12,7 +12,7 @@ internal static class SqliteRepack
     public static int Run(string path, SqliteRawBlocks blocks, Month month, long before, CancellationToken ct)
     {
         using var file = SqliteFile.OpenForWriting(path);
-        using var next = file.Prepare($"{SqliteRawBlocks.Rows} WHERE first > ?1 AND packed = 0 AND received_until < ?2 ORDER BY first LIMIT 2000");
+        using var next = file.Prepare($"{SqliteRawBlocks.SelectRowsSql} WHERE first > ?1 AND packed = 0 AND received_until < ?2 ORDER BY first LIMIT 2000");
         var moved = 0;
         var (cursor, written) = (0L, 0L);
         var block = new ArrayBufferWriter<byte>(BlockBytes);
@@ -22,7 +22,7 @@ internal static class SqliteRepack
             long first = 0,
                 last = 0,
                 until = 0;
-            var (began, stations) = (cursor, (IReadOnlyList<string>?)null);
+            var (cursorAtStart, stations) = (cursor, (IReadOnlyList<string>?)null);
             next.Bind(1, cursor).Bind(2, before);
             while (block.WrittenCount < BlockBytes && next.Step())
             {
@@ -40,11 +40,11 @@ internal static class SqliteRepack
                 block.Write(commit.Bytes.Span);
             }
             next.Reset();
-            if (cursor == began)
+            if (cursor == cursorAtStart)
                 break;
             if (first == 0)
                 continue;
-            moved += Swap(file, first, last, until, block.WrittenSpan);
+            moved += ReplaceWithBlock(file, first, last, until, block.WrittenSpan);
             written += file.TakeBytesWritten();
             if (written < WalKeeper.BytesBeforeCheckpoint)
                 continue;
@@ -60,7 +60,7 @@ internal static class SqliteRepack
         return moved;
     }
 
-    private static int Swap(SqliteFile file, long first, long last, long until, ReadOnlySpan<byte> plain)
+    private static int ReplaceWithBlock(SqliteFile file, long first, long last, long until, ReadOnlySpan<byte> plain)
     {
         var packed = RawChunk.Compress(plain);
         if (!RawChunk.Decompress(packed, plain.Length).AsSpan().SequenceEqual(plain))

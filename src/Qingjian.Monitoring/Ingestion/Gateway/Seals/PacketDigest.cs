@@ -23,7 +23,7 @@ internal static class PacketDigest
     }
 
     /// <summary>Digests of the stored packets from one id to another, inclusive, in order.</summary>
-    public static List<(RawId Id, string Digest)> Between(IRawStore raw, RawId first, RawId last)
+    public static List<(RawId Id, string Digest)> ListDigests(IRawStore raw, RawId first, RawId last)
     {
         var found = new List<(RawId, string)>();
         for (var at = first.Chunk - 1; raw.Next(at) is { } chunk && chunk.First <= last.Chunk; at = chunk.Last)
@@ -37,7 +37,7 @@ internal static class PacketDigest
     /// <returns>The position from 1, or 0 when the packet is not among them; and a Chinese sentence on the packets in damaged blocks, null for none.</returns>
     public static (bool Intact, int Place, string? Unreadable) Check(IRawStore raw, RawSeal seal, RawId packet)
     {
-        var found = Between(raw, new RawId(seal.FirstPacket), new RawId(seal.LastPacket));
+        var found = ListDigests(raw, new RawId(seal.FirstPacket), new RawId(seal.LastPacket));
         var damaged = raw
             .Blocks.Damaged.Where(chunk => chunk.First <= new RawId(seal.LastPacket).Chunk && chunk.Last >= new RawId(seal.FirstPacket).Chunk)
             .ToList();

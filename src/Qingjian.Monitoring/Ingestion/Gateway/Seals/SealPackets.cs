@@ -20,25 +20,25 @@ internal sealed class SealPackets(IRawStore raw, GatewayDb db) : IRecurringJob
     /// <summary>Seals the next packets; false when none are left.</summary>
     public async Task<bool> SealNext(CancellationToken ct)
     {
-        var after = await LastSealed(ct);
+        var after = await FindLastSealed(ct);
         var seals = new List<RawSeal>();
-        var open = new List<(RawId Id, string Digest)>(MaxPackets);
+        var pendingDigests = new List<(RawId Id, string Digest)>(MaxPackets);
         for (var at = new RawId(after).Chunk - 1; seals.Count < SealsAtOnce && raw.Next(Math.Max(0, at)) is { } chunk; at = chunk.Last)
         {
             // A seal never spans unreadable packets, because it would no longer match if they were restored.
-            if (chunk.IsDamaged && open.Count > 0)
-                Close(open, seals);
+            if (chunk.IsDamaged && pendingDigests.Count > 0)
+                AddSeal(pendingDigests, seals);
             foreach (var packet in chunk)
             {
                 if (packet.Id.Value <= after || seals.Count == SealsAtOnce)
                     continue;
-                open.Add((packet.Id, PacketDigest.Of(packet)));
-                if (open.Count == MaxPackets)
-                    Close(open, seals);
+                pendingDigests.Add((packet.Id, PacketDigest.Of(packet)));
+                if (pendingDigests.Count == MaxPackets)
+                    AddSeal(pendingDigests, seals);
             }
         }
-        if (open.Count > 0 && seals.Count < SealsAtOnce)
-            Close(open, seals);
+        if (pendingDigests.Count > 0 && seals.Count < SealsAtOnce)
+            AddSeal(pendingDigests, seals);
         if (seals.Count == 0)
             return false;
         var audit = new AuditRecord("packets.seal", "packets", seals[^1].Id, $"原始报文存证 {seals.Sum(seal => seal.Packets)} 条");
@@ -55,7 +55,7 @@ internal sealed class SealPackets(IRawStore raw, GatewayDb db) : IRecurringJob
         {
             // Another program sealed from the same packet, as happens while the lead changes hands. This program continues after the other's seals.
             await db.DiscardChanges();
-            if (await LastSealed(ct) > after)
+            if (await FindLastSealed(ct) > after)
                 return true;
             throw;
         }
@@ -63,21 +63,21 @@ internal sealed class SealPackets(IRawStore raw, GatewayDb db) : IRecurringJob
         return seals.Count == SealsAtOnce;
     }
 
-    private async Task<long> LastSealed(CancellationToken ct) => await db.RawSeals.MaxAsync(seal => (long?)seal.LastPacket, ct) ?? 0;
+    private async Task<long> FindLastSealed(CancellationToken ct) => await db.RawSeals.MaxAsync(seal => (long?)seal.LastPacket, ct) ?? 0;
 
-    private void Close(List<(RawId Id, string Digest)> open, List<RawSeal> seals)
+    private void AddSeal(List<(RawId Id, string Digest)> pendingDigests, List<RawSeal> seals)
     {
         seals.Add(
             new RawSeal
             {
                 Id = NewId.Make(),
-                FirstPacket = open[0].Id.Value,
-                LastPacket = open[^1].Id.Value,
-                Packets = open.Count,
-                Root = BatchRoot.Of([.. open.Select(one => one.Digest)]),
+                FirstPacket = pendingDigests[0].Id.Value,
+                LastPacket = pendingDigests[^1].Id.Value,
+                Packets = pendingDigests.Count,
+                Root = BatchRoot.Of([.. pendingDigests.Select(one => one.Digest)]),
                 At = db.Now,
             }
         );
-        open.Clear();
+        pendingDigests.Clear();
     }
 }

@@ -12,7 +12,7 @@ namespace Qingjian.Monitoring.Judging.Rules.Drafts;
 /// of the draft's first day, so that only the draft makes the difference.</summary>
 internal sealed class CompareDraft(MonitoringDb db, ISources sources, GatherHours gather, JudgeDays days, JudgeFurnace furnaces)
 {
-    private static readonly (string, string, string) NoLimit = (
+    private static readonly (string, string, string) NoLimitTexts = (
         "无适用限值",
         "现行规则对该因子没有适用的限值，不作判定。",
         "按草案，该因子没有适用的限值，不作判定。"
@@ -24,15 +24,15 @@ internal sealed class CompareDraft(MonitoringDb db, ISources sources, GatherHour
     /// <param name="Furnace">The verdicts on the furnace; empty where the draft does not touch furnaces.</param>
     private sealed record Side(OutletLaw? Law, IReadOnlyDictionary<string, List<HourValue>> Hours, IReadOnlyList<Verdict> Furnace)
     {
-        public Dictionary<(LimitPeriod Period, DateTime Start, string Factor), Brief> Briefs { get; } = Of(Law, Hours, Furnace);
+        public Dictionary<(LimitPeriod Period, DateTime Start, string Factor), Brief> Briefs { get; } = BuildBriefs(Law, Hours, Furnace);
 
-        private static Dictionary<(LimitPeriod, DateTime, string), Brief> Of(
+        private static Dictionary<(LimitPeriod, DateTime, string), Brief> BuildBriefs(
             OutletLaw? law,
             IReadOnlyDictionary<string, List<HourValue>> hours,
             IReadOnlyList<Verdict> furnace
         )
         {
-            var briefs = law is null ? [] : JudgeOutlet.Brief(law, hours);
+            var briefs = law is null ? [] : JudgeOutlet.JudgeBriefly(law, hours);
             foreach (var verdict in furnace)
                 briefs[(verdict.Period, verdict.Start, verdict.Pollutant)] = new(verdict.Outcome, verdict.Reason);
             return briefs;
@@ -45,7 +45,7 @@ internal sealed class CompareDraft(MonitoringDb db, ISources sources, GatherHour
     /// <param name="Was">Exceedances by the rules in force, from which the spans of days are judged.</param>
     /// <param name="Would">Exceedances with the draft.</param>
     /// <param name="Over">The outlets that exceeded on either side.</param>
-    public sealed record Compared(int Count, List<DraftDifference> Differing, List<SpanExceedance> Was, List<SpanExceedance> Would, List<OutletDuties> Over);
+    public sealed record DayComparison(int Count, List<DraftDifference> Differing, List<SpanExceedance> Was, List<SpanExceedance> Would, List<OutletDuties> Over);
 
     /// <summary>How many verdicts there are on the day, and those that differ.</summary>
     /// <param name="trial">Which draft, and whose outlets.</param>
@@ -54,7 +54,7 @@ internal sealed class CompareDraft(MonitoringDb db, ISources sources, GatherHour
     /// <param name="rulesOf">The draft's first day.</param>
     /// <param name="day">Beijing day of the data.</param>
     /// <param name="ct">Cancels.</param>
-    public async Task<Compared> Day(DraftTrial trial, Rulebook present, Rulebook drafted, DateOnly rulesOf, DateOnly day, CancellationToken ct)
+    public async Task<DayComparison> CompareDay(DraftTrial trial, Rulebook present, Rulebook drafted, DateOnly rulesOf, DateOnly day, CancellationToken ct)
     {
         var prefix = DivisionScope.Prefix(trial.Division);
         var duties = (await sources.MonitoredDuties(day, ct))
@@ -62,50 +62,50 @@ internal sealed class CompareDraft(MonitoringDb db, ISources sources, GatherHour
             .ToList();
         var outlets = duties.ConvertAll(duty => duty.Outlet.Id);
         // Only an incineration rule changes how marks are applied.
-        var known = present.Rules.Select(rule => rule.Digest).ToHashSet();
-        var changed = drafted.Rules.Where(rule => !known.Contains(rule.Digest)).ToList();
-        var ofFurnaces = changed.Exists(rule => rule.Kind == "incineration");
-        var decided = await days.DecisionsOf(outlets, day, present, rulesOf, ct);
-        var anew = ofFurnaces ? await days.DecisionsOf(outlets, day, drafted, rulesOf, ct) : decided;
+        var presentDigests = present.Rules.Select(rule => rule.Digest).ToHashSet();
+        var changed = drafted.Rules.Where(rule => !presentDigests.Contains(rule.Digest)).ToList();
+        var changesFurnaces = changed.Exists(rule => rule.Kind == "incineration");
+        var presentDecisions = await days.LoadDecisions(outlets, day, present, rulesOf, ct);
+        var draftDecisions = changesFurnaces ? await days.LoadDecisions(outlets, day, drafted, rulesOf, ct) : presentDecisions;
         var first = JudgedRow.SlotOf(LimitPeriod.Hour, day.ToDateTime(TimeOnly.MinValue));
         var rows = (await new JudgedRows(db).Read(LimitPeriod.Hour, outlets, first, first + 23, ct)).Values.ToLookup(row => row.OutletId);
 
         // A draft that concerns only spans leaves the verdict on every hour and day unchanged.
-        var ofDays = !changed.TrueForAll(rule => CompareSpans.OwnKinds.Contains(rule.Kind));
+        var changesDays = !changed.TrueForAll(rule => CompareSpans.SpanRuleKinds.Contains(rule.Kind));
         var (compared, differing, wasOver, wouldOver) = (0, new List<DraftDifference>(), new List<SpanExceedance>(), new List<SpanExceedance>());
         foreach (var duty in duties)
         {
-            var (was, would) = await Sides(
+            var (presentSide, draftSide) = await JudgeBothSides(
                 duty,
                 present,
                 drafted,
                 rulesOf,
                 rows[duty.Outlet.Id].ToDictionary(row => row.Start),
-                decided(duty.Outlet.Id),
-                anew(duty.Outlet.Id),
-                ofFurnaces,
+                presentDecisions(duty.Outlet.Id),
+                draftDecisions(duty.Outlet.Id),
+                changesFurnaces,
                 ct
             );
-            wasOver.AddRange(Exceeded(was, duty.Outlet));
-            if (!ofDays)
+            wasOver.AddRange(ListExceedances(presentSide, duty.Outlet));
+            if (!changesDays)
                 continue;
-            wouldOver.AddRange(Exceeded(would, duty.Outlet));
-            foreach (var key in was.Briefs.Keys.Union(would.Briefs.Keys).OrderBy(key => key.Start).ThenBy(key => key.Factor, StringComparer.Ordinal))
+            wouldOver.AddRange(ListExceedances(draftSide, duty.Outlet));
+            foreach (var key in presentSide.Briefs.Keys.Union(draftSide.Briefs.Keys).OrderBy(key => key.Start).ThenBy(key => key.Factor, StringComparer.Ordinal))
             {
                 compared++;
-                var (before, after) = (Of(was.Briefs, key), Of(would.Briefs, key));
+                var (before, after) = (FindBrief(presentSide.Briefs, key), FindBrief(draftSide.Briefs, key));
                 if (before != after)
-                    differing.Add(Difference(trial.Id, duty.Outlet, Whole(was, key), Whole(would, key), drafted, day));
+                    differing.Add(BuildDifference(trial.Id, duty.Outlet, BuildFullVerdict(presentSide, key), BuildFullVerdict(draftSide, key), drafted, day));
             }
         }
-        var over = wasOver.Concat(wouldOver).Select(each => each.OutletId).ToHashSet();
-        return new(compared, differing, wasOver, ofDays ? wouldOver : wasOver, duties.FindAll(duty => over.Contains(duty.Outlet.Id)));
+        var exceededOutlets = wasOver.Concat(wouldOver).Select(each => each.OutletId).ToHashSet();
+        return new(compared, differing, wasOver, changesDays ? wouldOver : wasOver, duties.FindAll(duty => exceededOutlets.Contains(duty.Outlet.Id)));
     }
 
-    private static IEnumerable<SpanExceedance> Exceeded(Side side, SourceOutlet outlet)
+    private static IEnumerable<SpanExceedance> ListExceedances(Side side, SourceOutlet outlet)
     {
         foreach (var key in side.Briefs.Where(each => each.Value == new Brief(VerdictOutcome.Exceeded, "exceeded")).Select(each => each.Key))
-            if (Whole(side, key) is { } verdict)
+            if (BuildFullVerdict(side, key) is { } verdict)
                 yield return new(
                     outlet.EnterpriseId,
                     outlet.Id,
@@ -118,56 +118,56 @@ internal sealed class CompareDraft(MonitoringDb db, ISources sources, GatherHour
                         verdict.Multiple,
                         verdict.Value,
                         verdict.Unit,
-                        verdict.Digest()
+                        verdict.ComputeDigest()
                     )
                 );
     }
 
-    private async Task<(Side Was, Side Would)> Sides(
+    private async Task<(Side Was, Side Would)> JudgeBothSides(
         OutletDuties duty,
         Rulebook present,
         Rulebook drafted,
         DateOnly rulesOf,
-        Dictionary<DateTime, JudgedRow> known,
-        Decisions decided,
-        Decisions anew,
-        bool ofFurnaces,
+        Dictionary<DateTime, JudgedRow> storedRows,
+        Decisions presentDecisions,
+        Decisions draftDecisions,
+        bool changesFurnaces,
         CancellationToken ct
     )
     {
-        var (one, other) = (OutletLaw.Of(present, duty, rulesOf), OutletLaw.Of(drafted, duty, rulesOf));
+        var (presentLaw, draftLaw) = (OutletLaw.Of(present, duty, rulesOf), OutletLaw.Of(drafted, duty, rulesOf));
         // A value comes out the same for both as long as the same rule says which flags and minutes count.
-        var same = one is not null && other is not null && one.Rules.Validity.Rule.Digest == other.Rules.Validity.Rule.Digest;
-        var values = same ? Values(one! with { Factors = [.. one.Factors.UnionBy(other!.Factors, factor => factor.Code)] }) : null;
-        return (new(one, Mine(one, decided), await Furnace(one, present)), new(other, Mine(other, anew), await Furnace(other, drafted)));
+        var sameValidity = presentLaw is not null && draftLaw is not null && presentLaw.Rules.Validity.Rule.Digest == draftLaw.Rules.Validity.Rule.Digest;
+        var values = sameValidity ? GatherValues(presentLaw! with { Factors = [.. presentLaw.Factors.UnionBy(draftLaw!.Factors, factor => factor.Code)] }) : null;
+        return (new(presentLaw, ValuesForSide(presentLaw, presentDecisions), await JudgeFurnaceOf(presentLaw, present)), new(draftLaw, ValuesForSide(draftLaw, draftDecisions), await JudgeFurnaceOf(draftLaw, drafted)));
 
-        IReadOnlyDictionary<string, List<HourValue>> Values(OutletLaw law) =>
-            gather.Of(law, 0, 24, decided, (factor, hour) => JudgeDays.MinutesOf(known, factor, hour));
+        IReadOnlyDictionary<string, List<HourValue>> GatherValues(OutletLaw law) =>
+            gather.GatherByFactor(law, 0, 24, presentDecisions, (factor, hour) => JudgeDays.FindValidMinutes(storedRows, factor, hour));
 
-        IReadOnlyDictionary<string, List<HourValue>> Mine(OutletLaw? law, Decisions marks)
+        IReadOnlyDictionary<string, List<HourValue>> ValuesForSide(OutletLaw? law, Decisions marks)
         {
             if (law is null)
                 return new Dictionary<string, List<HourValue>>();
-            var all = values ?? Values(law);
+            var all = values ?? GatherValues(law);
             return law.Factors.ToDictionary(
                 factor => factor.Code,
                 factor =>
-                    ReferenceEquals(marks, decided) || ReferenceEquals(marks.Marks, decided.Marks)
+                    ReferenceEquals(marks, presentDecisions) || ReferenceEquals(marks.Marks, presentDecisions.Marks)
                         ? all[factor.Code]
-                        : all[factor.Code].ConvertAll(hour => hour with { Marks = marks.Marks.Over(hour.Pollutant, hour.Start) }),
+                        : all[factor.Code].ConvertAll(hour => hour with { Marks = marks.Marks.ListHourMarks(hour.Pollutant, hour.Start) }),
                 StringComparer.Ordinal
             );
         }
 
-        async Task<IReadOnlyList<Verdict>> Furnace(OutletLaw? law, Rulebook by) =>
-            law is null || !ofFurnaces ? [] : await furnaces.Of(law, JudgeFurnace.RuleOf(duty, by, rulesOf), ct);
+        async Task<IReadOnlyList<Verdict>> JudgeFurnaceOf(OutletLaw? law, Rulebook by) =>
+            law is null || !changesFurnaces ? [] : await furnaces.JudgeDay(law, JudgeFurnace.FindRule(duty, by, rulesOf), ct);
     }
 
-    private static Brief? Of(Dictionary<(LimitPeriod, DateTime, string), Brief> briefs, (LimitPeriod, DateTime, string) key) =>
+    private static Brief? FindBrief(Dictionary<(LimitPeriod, DateTime, string), Brief> briefs, (LimitPeriod, DateTime, string) key) =>
         briefs.TryGetValue(key, out var brief) ? brief : null;
 
     // The full verdict with its sentence is built only for results that are reported.
-    private static Verdict? Whole(Side side, (LimitPeriod Period, DateTime Start, string Factor) key)
+    private static Verdict? BuildFullVerdict(Side side, (LimitPeriod Period, DateTime Start, string Factor) key)
     {
         if (side.Law is not { } law || !side.Briefs.ContainsKey(key))
             return null;
@@ -179,10 +179,10 @@ internal sealed class CompareDraft(MonitoringDb db, ISources sources, GatherHour
             : Judge.Hour(law.Duties.Outlet.Id, hours.First(hour => hour.Start == key.Start), law.Rules);
     }
 
-    private static DraftDifference Difference(string trial, SourceOutlet outlet, Verdict? before, Verdict? after, Rulebook book, DateOnly day)
+    private static DraftDifference BuildDifference(string trial, SourceOutlet outlet, Verdict? before, Verdict? after, Rulebook book, DateOnly day)
     {
         var code = (after ?? before)!.Pollutant;
-        return Difference(trial, outlet, DayFinding.NameOf(code) ?? book.FactorOn(code, day)?.Name ?? code, before, after, NoLimit);
+        return BuildDifference(trial, outlet, DayFinding.NameOf(code) ?? book.FactorOn(code, day)?.Name ?? code, before, after, NoLimitTexts);
     }
 
     /// <summary>A difference in words.</summary>
@@ -192,7 +192,7 @@ internal sealed class CompareDraft(MonitoringDb db, ISources sources, GatherHour
     /// <param name="before">By the rules in force; null for none.</param>
     /// <param name="after">With the draft; null for none.</param>
     /// <param name="none">The texts to use where there is no verdict: the word, and the sentence for each side.</param>
-    internal static DraftDifference Difference(
+    internal static DraftDifference BuildDifference(
         string trial,
         SourceOutlet outlet,
         string name,

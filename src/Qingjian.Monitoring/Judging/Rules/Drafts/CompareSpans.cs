@@ -9,13 +9,13 @@ namespace Qingjian.Monitoring.Judging.Rules.Drafts;
 internal sealed class CompareSpans(TotalSpans totals, StopSpans stops)
 {
     /// <summary>The kinds of law files that concern only spans.</summary>
-    internal static readonly IReadOnlyList<string> OwnKinds = ["persistence", "totals", "electricity"];
+    internal static readonly IReadOnlyList<string> SpanRuleKinds = ["persistence", "totals", "electricity"];
 
-    private static readonly (string, string, string) None = ("未达到", "按现行规则，当日没有达到累计认定的条件。", "按草案，当日没有达到累计认定的条件。");
+    private static readonly (string, string, string) NoVerdictTexts = ("未达到", "按现行规则，当日没有达到累计认定的条件。", "按草案，当日没有达到累计认定的条件。");
 
     /// <summary>The first day that a span ending on a day looks at, by either side.</summary>
-    public static DateOnly BackFrom(Rulebook present, Rulebook drafted, DateOnly rulesOf, DateOnly day) =>
-        new[] { SpanLaw.As(present, rulesOf).BackFrom(day), SpanLaw.As(drafted, rulesOf).BackFrom(day) }.Min();
+    public static DateOnly FindFirstDayNeeded(Rulebook present, Rulebook drafted, DateOnly rulesOf, DateOnly day) =>
+        new[] { SpanLaw.AsOfDay(present, rulesOf).FindWindowStart(day), SpanLaw.AsOfDay(drafted, rulesOf).FindWindowStart(day) }.Min();
 
     /// <summary>How many spans either side finds in the days of a trial, and those that differ.</summary>
     /// <param name="trial">Which days, and whose outlets.</param>
@@ -24,21 +24,21 @@ internal sealed class CompareSpans(TotalSpans totals, StopSpans stops)
     /// <param name="rulesOf">The draft's first day.</param>
     /// <param name="days">The days of the trial and those before that spans look back to.</param>
     /// <param name="ct">Cancels.</param>
-    public async Task<(int Count, List<DraftDifference> Differing)> Of(
+    public async Task<(int Count, List<DraftDifference> Differing)> Compare(
         DraftTrial trial,
         Rulebook present,
         Rulebook drafted,
         DateOnly rulesOf,
-        IReadOnlyList<CompareDraft.Compared> days,
+        IReadOnlyList<CompareDraft.DayComparison> days,
         CancellationToken ct
     )
     {
         var duties = days.SelectMany(day => day.Over).ToDictionary(duty => (duty.Outlet.Id, duty.Day));
         var outlets = duties.Values.Select(duty => duty.Outlet).DistinctBy(outlet => outlet.Id).ToDictionary(outlet => outlet.Id);
-        var was = await Side(trial, [.. days.SelectMany(day => day.Was)], duties, outlets, SpanLaw.As(present, rulesOf), ct);
-        var would = await Side(trial, [.. days.SelectMany(day => day.Would)], duties, outlets, SpanLaw.As(drafted, rulesOf), ct);
-        var keys = was
-            .Keys.Union(would.Keys)
+        var presentSpans = await JudgeSide(trial, [.. days.SelectMany(day => day.Was)], duties, outlets, SpanLaw.AsOfDay(present, rulesOf), ct);
+        var draftSpans = await JudgeSide(trial, [.. days.SelectMany(day => day.Would)], duties, outlets, SpanLaw.AsOfDay(drafted, rulesOf), ct);
+        var keys = presentSpans
+            .Keys.Union(draftSpans.Keys)
             .OrderBy(key => key.Start)
             .ThenBy(key => key.Outlet, StringComparer.Ordinal)
             .ThenBy(key => key.Code, StringComparer.Ordinal)
@@ -46,16 +46,16 @@ internal sealed class CompareSpans(TotalSpans totals, StopSpans stops)
         var differing = new List<DraftDifference>();
         foreach (var key in keys)
         {
-            var (before, after) = (was.GetValueOrDefault(key), would.GetValueOrDefault(key));
+            var (before, after) = (presentSpans.GetValueOrDefault(key), draftSpans.GetValueOrDefault(key));
             if (before?.Verdict.Outcome == after?.Verdict.Outcome && before?.Verdict.Reason == after?.Verdict.Reason)
                 continue;
             var either = (after ?? before)!;
-            differing.Add(CompareDraft.Difference(trial.Id, either.Outlet, either.Name, before?.Verdict, after?.Verdict, None));
+            differing.Add(CompareDraft.BuildDifference(trial.Id, either.Outlet, either.Name, before?.Verdict, after?.Verdict, NoVerdictTexts));
         }
         return (keys.Count, differing);
     }
 
-    private async Task<Dictionary<(string Outlet, string Code, DateTime Start), SpanJudged>> Side(
+    private async Task<Dictionary<(string Outlet, string Code, DateTime Start), SpanJudged>> JudgeSide(
         DraftTrial trial,
         List<SpanExceedance> found,
         Dictionary<(string, DateOnly), OutletDuties> duties,
@@ -64,13 +64,13 @@ internal sealed class CompareSpans(TotalSpans totals, StopSpans stops)
         CancellationToken ct
     )
     {
-        IReadOnlyCollection<string> Standards(string outlet, DateOnly day) =>
+        IReadOnlyCollection<string> StandardsOf(string outlet, DateOnly day) =>
             duties.TryGetValue((outlet, day), out var duty) ? [.. duty.Standards.Select(standard => standard.StandardNo)] : [];
         var prefix = DivisionScope.Prefix(trial.Division);
         var judged = PersistentSpans
-            .Of(found, trial.From, trial.To, outlets, Standards, law)
-            .Concat(await totals.Of(trial.From, trial.To, null, law, ct))
-            .Concat(await stops.Of(trial.From, trial.To, null, law, ct));
+            .JudgeAll(found, trial.From, trial.To, outlets, StandardsOf, law)
+            .Concat(await totals.JudgeDays(trial.From, trial.To, null, law, ct))
+            .Concat(await stops.JudgeDays(trial.From, trial.To, null, law, ct));
         return judged
             .Where(each => each.Outlet.Division.StartsWith(prefix, StringComparison.Ordinal))
             .ToDictionary(each => (each.Verdict.Subject, each.Verdict.Pollutant, each.Verdict.Start));

@@ -28,7 +28,7 @@ internal static class DraftStateMachine
         "规则草案",
         refusal: "draft-ended",
         topic: "rules",
-        trail: "draft"
+        auditPrefix: "draft"
     )
         .SystemAction<TryDraft, TryDraft.Request>("try", "试算", From(Draft), Permission.ConfirmRules)
         .SystemAction<EnactDraft, ReasonRequest>("enact", "施行", From(Draft).To(Enacted), Permission.ReadDrafts)

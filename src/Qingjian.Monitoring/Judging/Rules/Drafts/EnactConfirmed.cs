@@ -5,13 +5,13 @@ namespace Qingjian.Monitoring.Judging.Rules.Drafts;
 
 /// <summary>Stores a law file that two people are responsible for as an enacted draft, from which every program loads it.</summary>
 [StoredName("EnactConfirmed", Title = "启用已确认的规则文件")]
-internal sealed class EnactConfirmed(ILawInForce law, Workflow<RuleDraft> workflow, EnactedDrafts enacted, LiveSignals live) : IHandle<LawFileConfirmed>
+internal sealed class EnactConfirmed(ILawInForce law, Workflow<RuleDraft> workflow, EnactedDrafts enactedDrafts, LiveSignals live) : IHandle<LawFileConfirmed>
 {
     public async Task HandleEvent(LawFileConfirmed message, CancellationToken ct)
     {
-        await enacted.Renew(ct);
+        await enactedDrafts.Reload(ct);
         // A faulty file among those in force would keep every program from starting.
-        if (!law.With(new LawFile(message.Path, Encoding.UTF8.GetBytes(message.Text))).Try(out var book, out var why))
+        if (!law.TryWithFiles(new LawFile(message.Path, Encoding.UTF8.GetBytes(message.Text))).Try(out var book, out var why))
             throw new InvalidDataException(why.Message);
         var rule = book.Rules.Single(each => each.Path == message.Path);
         var draft = new RuleDraft
@@ -36,7 +36,7 @@ internal sealed class EnactConfirmed(ILawInForce law, Workflow<RuleDraft> workfl
         };
         var work = workflow.BeginCreate(draft, "enact", $"经{message.Confirmed.Name}确认，施行", ct).WithReason(draft.EndReason).AttachDigest(draft.Sha256);
         await workflow.Commit(draft, work.AddEvidenceDetail(new { draft.Path, draft.Text }));
-        await enacted.Changed(CancellationToken.None);
+        await enactedDrafts.AnnounceChange(CancellationToken.None);
         live.Raise("rules");
     }
 }

@@ -14,8 +14,8 @@ internal sealed class EnactDraft(MonitoringDb db, ILawInForce law, RuleArea area
     {
         if (!RuleDraft.MayEnact(work.Caller))
             return Refusal.OfCaller("no-duty", "草案由法制审核人员或者局领导核对后施行。");
-        if (await area.NotCovered(work.Cancellation) is { } beyond)
-            return beyond;
+        if (await area.CheckCovered(work.Cancellation) is { } areaRefusal)
+            return areaRefusal;
         if (work.Caller.Is(entity.DraftedBy))
             return Refusal.OfCaller("own-draft", "起草人不能自己施行，请另一名法制审核人员或者局领导核对后施行。");
         if (entity.Uploaded)
@@ -32,7 +32,7 @@ internal sealed class EnactDraft(MonitoringDb db, ILawInForce law, RuleArea area
     public override Task<Refusal?> Execute(RuleDraft entity, ReasonRequest request, UnitOfWork work)
     {
         // Another draft of the same rule may have been put in force since.
-        if (!law.With(entity.File).Try(out _, out var why))
+        if (!law.TryWithFiles(entity.File).Try(out _, out var why))
             return Task.FromResult<Refusal?>(why);
         entity.End(work);
         if (entity.Uploaded)
@@ -63,11 +63,11 @@ internal sealed class EnactDraft(MonitoringDb db, ILawInForce law, RuleArea area
         CancellationToken ct
     )
     {
-        await using var lease = await leases.Await("monitoring.enacting", ct);
-        await enacted.Renew(ct);
+        await using var lease = await leases.WaitForLease("monitoring.enacting", ct);
+        await enacted.Reload(ct);
         if (!(await workflow.RunForUser<EnactDraft, ReasonRequest>(id, request, ct)).Try(out _, out var problem))
             return problem;
-        await enacted.Changed(CancellationToken.None);
+        await enacted.AnnounceChange(CancellationToken.None);
         return null;
     }
 }

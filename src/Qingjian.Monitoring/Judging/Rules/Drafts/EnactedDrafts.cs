@@ -6,7 +6,7 @@ using Qingjian.Platform.Operations.Cluster;
 namespace Qingjian.Monitoring.Judging.Rules.Drafts;
 
 /// <summary>Loads the enacted drafts into this program's law, whichever program enacted them.</summary>
-internal sealed class EnactedDrafts(MainDatabase database, LawInForce law, OwnLaw own, Node node, ClusterNotifications news, ILogger<EnactedDrafts> log)
+internal sealed class EnactedDrafts(MainDatabase database, LawInForce law, OwnLaw ownLaw, Node node, ClusterNotifications news, ILogger<EnactedDrafts> log)
     : KeptInStep("drafts", node, news, log)
 {
     protected override async Task Read(CancellationToken ct)
@@ -18,10 +18,10 @@ internal sealed class EnactedDrafts(MainDatabase database, LawInForce law, OwnLa
             nameof(DraftState.Enacted)
         );
         if (!files.TrueForAll(law.Holds))
-            law.Take(files);
+            law.AddFiles(files);
         // An enacted draft is never withdrawn or changed, so comparing the counts is enough.
-        var uploaded = files.FindAll(file => OwnLaw.Has(file.Path));
-        if (uploaded.Count != own.Files.Count)
-            own.Files = [.. uploaded.OrderBy(file => file.Path, StringComparer.Ordinal).Select(file => (file.Path, file.Bytes))];
+        var uploaded = files.FindAll(file => OwnLaw.IsUploaded(file.Path));
+        if (uploaded.Count != ownLaw.Files.Count)
+            ownLaw.Files = [.. uploaded.OrderBy(file => file.Path, StringComparer.Ordinal).Select(file => (file.Path, file.Bytes))];
     }
 }

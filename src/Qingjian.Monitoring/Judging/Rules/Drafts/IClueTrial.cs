@@ -15,5 +15,5 @@ internal interface IClueTrial
     const string Hit = "模型命中";
 
     /// <summary>How many clues and hits either side gives in the days of a trial, and those that only one does.</summary>
-    Task<(int Count, List<DraftDifference> Differing)> Of(DraftTrial trial, PatternRule present, PatternRule drafted, CancellationToken ct);
+    Task<(int Count, List<DraftDifference> Differing)> Compare(DraftTrial trial, PatternRule present, PatternRule drafted, CancellationToken ct);
 }

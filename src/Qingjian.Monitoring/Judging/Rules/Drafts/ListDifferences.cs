@@ -40,7 +40,7 @@ internal static class ListDifferences
         d.AfterSentence
     );
 
-    private static readonly ListDefinition<DraftDifference, Row> Definition = new(Title, Permission.ReadDrafts, ("draft.export", "rule-draft", "list"), Found, View)
+    private static readonly ListDefinition<DraftDifference, Row> Definition = new(Title, Permission.ReadDrafts, ("draft.export", "rule-draft", "list"), LoadPage, View)
     {
         Head = (ListQuery query, Filter filter) => new ExportHead(Title, query.Scope, filter.Id),
         Sort = "startAt",
@@ -76,20 +76,20 @@ internal static class ListDifferences
     public static void Map(RouteGroupBuilder drafts) => Definition.Map<Filter>(drafts, "/{id}/trials/{trialId}");
 
     // A difference has no id, so its position keeps equal rows in one order from page to page.
-    private static async Task<Page<DraftDifference>> Found(MonitoringDb db, ListQuery query, Filter filter, CancellationToken ct)
+    private static async Task<Page<DraftDifference>> LoadPage(MonitoringDb db, ListQuery query, Filter filter, CancellationToken ct)
     {
-        var rows = Rows(db, filter.Id, filter.TrialId, query);
+        var rows = QueryRows(db, filter.Id, filter.TrialId, query);
         var counts = await rows.GroupBy(d => d.Change).Select(g => new { g.Key, Count = g.Count() }).ToDictionaryAsync(g => g.Key, g => g.Count, ct);
-        var sorted = (IOrderedQueryable<DraftDifference>)InState(rows, query).Sorted(query, Definition.Orders);
+        var sorted = (IOrderedQueryable<DraftDifference>)FilterByChange(rows, query).Sorted(query, Definition.Orders);
         return await sorted.ThenBy(d => d.Position).ToPage(query, new Orders<DraftDifference>(), d => d, ct, counts);
     }
 
-    private static IQueryable<DraftDifference> Rows(MonitoringDb db, string id, string trialId, ListQuery query) =>
+    private static IQueryable<DraftDifference> QueryRows(MonitoringDb db, string id, string trialId, ListQuery query) =>
         db.Set<DraftDifference>()
             .AsNoTracking()
             .Where(d => d.TrialId == trialId && db.Set<DraftTrial>().Any(trial => trial.Id == trialId && trial.DraftId == id))
             .WhereContains(query, d => d.EnterpriseName, d => d.OutletName, d => d.FactorName);
 
-    private static IQueryable<DraftDifference> InState(IQueryable<DraftDifference> rows, ListQuery query) =>
+    private static IQueryable<DraftDifference> FilterByChange(IQueryable<DraftDifference> rows, ListQuery query) =>
         query.State is { Length: > 0 } change ? rows.Where(d => d.Change == change) : rows;
 }

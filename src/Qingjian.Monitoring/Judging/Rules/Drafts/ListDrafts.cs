@@ -64,13 +64,13 @@ internal static class ListDrafts
     private static async Task<Outcome<File>> Read([ById<MonitoringDb>] RuleDraft draft, MonitoringDb db, TrialProgress progress, Workflow<RuleDraft> workflow, CancellationToken ct)
     {
         var trials = await db.Set<DraftTrial>().AsNoTracking().Where(trial => trial.DraftId == draft.Id).OrderByDescending(trial => trial.AskedAt).ToListAsync(ct);
-        var running = await progress.All(ct);
+        var running = await progress.LoadDaysDone(ct);
         return new File(
                 View(draft),
                 draft.Text,
                 [.. trials.Select(trial => View(trial, running.GetValueOrDefault(trial.Id)))],
                 db.Caller.Is(draft.DraftedBy),
-                await db.Steps.AsNoTracking().Of([draft.Id]).ToListAsync(ct),
+                await db.Steps.AsNoTracking().ToHistory([draft.Id]).ToListAsync(ct),
                 await workflow.NextActions(draft, ct)
             )
             {

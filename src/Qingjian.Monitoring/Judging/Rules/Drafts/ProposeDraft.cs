@@ -8,8 +8,8 @@ namespace Qingjian.Monitoring.Judging.Rules.Drafts;
 /// yet.</summary>
 internal static class ProposeDraft
 {
-    private const int LongestText = 500_000;
-    private static readonly string[] Judged = ["limits", "validity", "rulings", "factors", "incineration", .. CompareSpans.OwnKinds];
+    private const int MaxTextLength = 500_000;
+    private static readonly string[] TriableKinds = ["limits", "validity", "rulings", "factors", "incineration", .. CompareSpans.SpanRuleKinds];
 
     /// <param name="Text">The law file, JSON.</param>
     /// <param name="Reason">Why it is proposed.</param>
@@ -28,20 +28,20 @@ internal static class ProposeDraft
         CancellationToken ct
     )
     {
-        if (await area.NotCovered(ct) is { } beyond)
-            return beyond.WithStatus(StatusCodes.Status403Forbidden);
+        if (await area.CheckCovered(ct) is { } areaRefusal)
+            return areaRefusal.WithStatus(StatusCodes.Status403Forbidden);
         if (string.IsNullOrWhiteSpace(request.Reason))
             return Refusal.OfField("reason-missing", "reason", "请写明为什么要改，例如：执行某地方标准的新限值。");
-        if (!Read(request.Text ?? "", db.Today, law).Try(out var rule, out var why))
+        if (!ValidateFile(request.Text ?? "", db.Today, law).Try(out var rule, out var why))
             return why;
         var sha256 = RuleDraft.DigestOf(request.Text!);
         if (await db.Set<RuleDraft>().AnyAsync(each => each.Sha256 == sha256 && each.State == DraftState.Draft, ct))
             return Refusal.OfField("draft-known", "text", "同样内容的草案已经在列表中，不需要再次起草。").WithStatus(StatusCodes.Status409Conflict);
-        return await Keep(rule, request.Text!, request.Reason.Trim(), db, workflow, ct);
+        return await CreateDraft(rule, request.Text!, request.Reason.Trim(), db, workflow, ct);
     }
 
-    /// <summary>Creates the draft of a file that <see cref="Read"/> has accepted.</summary>
-    internal static async Task<Proposed> Keep(Rule rule, string text, string reason, MonitoringDb db, Workflow<RuleDraft> workflow, CancellationToken ct)
+    /// <summary>Creates the draft of a file that <see cref="ValidateFile"/> has accepted.</summary>
+    internal static async Task<Proposed> CreateDraft(Rule rule, string text, string reason, MonitoringDb db, Workflow<RuleDraft> workflow, CancellationToken ct)
     {
         var draft = RuleDraft.Of(rule, text, reason, db);
         db.Add(draft);
@@ -53,22 +53,22 @@ internal static class ProposeDraft
     /// <param name="text">The law file, JSON.</param>
     /// <param name="today">Beijing day.</param>
     /// <param name="law">The rules beside which it would stand.</param>
-    /// <param name="written">A further kind, where the program itself wrote the file.</param>
-    internal static Outcome<Rule> Read(string text, DateOnly today, ILawInForce law, string? written = null)
+    /// <param name="extraKind">A further kind, where the program itself wrote the file.</param>
+    internal static Outcome<Rule> ValidateFile(string text, DateOnly today, ILawInForce law, string? extraKind = null)
     {
-        if (text.Length is 0 or > LongestText)
+        if (text.Length is 0 or > MaxTextLength)
             return Refusal.OfField(
                 "text",
                 "text",
-                text.Length == 0 ? "请填写规则文件，可以从现行规则复制后修改。" : $"规则文件不超过{LongestText}个字符，请拆成几个文件。"
+                text.Length == 0 ? "请填写规则文件，可以从现行规则复制后修改。" : $"规则文件不超过{MaxTextLength}个字符，请拆成几个文件。"
             );
-        var (alone, faults) = Rulebook.Load([new LawFile("draft.json", Encoding.UTF8.GetBytes(text))]);
+        var (parsedBook, faults) = Rulebook.Load([new LawFile("draft.json", Encoding.UTF8.GetBytes(text))]);
         if (faults.Count > 0)
             return Refusal.OfField("law-file", "text", string.Join("；", faults.Select(fault => fault.Message)));
-        var head = alone.Rules[0];
+        var head = parsedBook.Rules[0];
         if (head.Kind == "causes")
             return Refusal.OfField("kind", "text", "案由不必写成规则文件：请在“案由库”里新增或者修改，另一人确认后即可使用。") with { Path = "/causes" };
-        if (!Judged.Contains(head.Kind) && head.Kind != written)
+        if (!TriableKinds.Contains(head.Kind) && head.Kind != extraKind)
             return Refusal.OfField(
                 "kind",
                 "text",
@@ -78,7 +78,7 @@ internal static class ProposeDraft
         if (head.InForceFrom <= today)
             return Refusal.OfField("in-force-from", "text", $"in_force_from 要晚于今天（{today:yyyy-MM-dd}）：已经作出的判定按当时的规则，不能事后改变。");
         var path = $"local/{head.Kind}/{head.Id}/{head.InForceFrom:yyyy-MM-dd}.json";
-        return law.With(new LawFile(path, Encoding.UTF8.GetBytes(text))).Try(out _, out var why)
+        return law.TryWithFiles(new LawFile(path, Encoding.UTF8.GetBytes(text))).Try(out _, out var why)
             ? head with
             {
                 Path = path,

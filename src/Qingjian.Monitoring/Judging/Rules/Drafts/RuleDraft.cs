@@ -42,7 +42,7 @@ internal sealed class RuleDraft : IStateful<DraftState>, IInstallationWide
     public LawFile File => new(Path, Encoding.UTF8.GetBytes(Text));
 
     /// <summary>Whether the draft was uploaded as a sheet: the text of a rule that others issued, which may hold already and needs no trial.</summary>
-    public bool Uploaded => OwnLaw.Has(Path);
+    public bool Uploaded => OwnLaw.IsUploaded(Path);
 
     public static string DigestOf(string text) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
 

@@ -8,10 +8,10 @@ internal sealed class TrialProgress(MonitoringDb db)
 {
     private const string Prefix = "trial-";
 
-    private (string Trial, int Done) last;
+    private (string Trial, int Done) lastSaved;
 
     /// <summary>The number of days done for each running trial.</summary>
-    public async Task<IReadOnlyDictionary<string, int>> All(CancellationToken ct) =>
+    public async Task<IReadOnlyDictionary<string, int>> LoadDaysDone(CancellationToken ct) =>
         await db
             .States.AsNoTracking()
             .Where(state => state.Key.StartsWith(Prefix))
@@ -19,9 +19,9 @@ internal sealed class TrialProgress(MonitoringDb db)
 
     public async Task Set(string trial, int done, CancellationToken ct)
     {
-        if ((trial, done) != last)
-            await db.MoveTo(Prefix + trial, done, ct);
-        last = (trial, done);
+        if ((trial, done) != lastSaved)
+            await db.SavePosition(Prefix + trial, done, ct);
+        lastSaved = (trial, done);
     }
 
     public Task Clear(string trial, CancellationToken ct) => db.States.Where(state => state.Key == Prefix + trial).ExecuteDeleteAsync(ct);
@@ -47,19 +47,19 @@ internal sealed class RunTrials(
         while (await db.Set<DraftTrial>().Where(trial => trial.DoneAt == null).OrderBy(trial => trial.AskedAt).FirstOrDefaultAsync(ct) is { } trial)
         {
             var draft = await db.Set<RuleDraft>().FirstAsync(each => each.Id == trial.DraftId, ct);
-            await Try(trial, draft, ct);
+            await RunTrial(trial, draft, ct);
             await progress.Clear(trial.Id, ct);
         }
     }
 
-    private async Task Try(DraftTrial trial, RuleDraft draft, CancellationToken ct)
+    private async Task RunTrial(DraftTrial trial, RuleDraft draft, CancellationToken ct)
     {
         var present = law.Book;
-        var drafted = law.With(draft.File).Try(out var book, out var why) ? book : throw new InvalidDataException(why.Message);
+        var drafted = law.TryWithFiles(draft.File).Try(out var book, out var why) ? book : throw new InvalidDataException(why.Message);
         if (draft.Kind == IClueTrial.Kind)
-            Count(trial, await clues.Of(trial, present.PatternsOn(draft.InForceFrom)!, drafted.PatternsOn(draft.InForceFrom)!, ct));
+            Count(trial, await clues.Compare(trial, present.PatternsOn(draft.InForceFrom)!, drafted.PatternsOn(draft.InForceFrom)!, ct));
         else
-            await Judge(trial, draft, present, drafted, ct);
+            await CompareVerdicts(trial, draft, present, drafted, ct);
         (trial.DoneAt, trial.Book) = (db.Now, present.Digest);
         await workflow.Commit(
             draft,
@@ -81,20 +81,20 @@ internal sealed class RunTrials(
         );
     }
 
-    private async Task Judge(DraftTrial trial, RuleDraft draft, Rulebook present, Rulebook drafted, CancellationToken ct)
+    private async Task CompareVerdicts(DraftTrial trial, RuleDraft draft, Rulebook present, Rulebook drafted, CancellationToken ct)
     {
         // Days before the stretch are judged too, as far as spans that end in it look back; they are not listed.
-        var first = CompareSpans.BackFrom(present, drafted, draft.InForceFrom, trial.From);
-        var judged = new List<CompareDraft.Compared>();
+        var first = CompareSpans.FindFirstDayNeeded(present, drafted, draft.InForceFrom, trial.From);
+        var judged = new List<CompareDraft.DayComparison>();
         for (var day = first; day <= trial.To; day = day.AddDays(1))
         {
             await progress.Set(trial.Id, day.DayNumber - first.DayNumber, ct);
-            var each = await compare.Day(trial, present, drafted, draft.InForceFrom, day, ct);
+            var each = await compare.CompareDay(trial, present, drafted, draft.InForceFrom, day, ct);
             judged.Add(each with { Differing = [] });
             if (day >= trial.From)
                 Count(trial, (each.Count, each.Differing));
         }
-        Count(trial, await spans.Of(trial, present, drafted, draft.InForceFrom, judged, ct));
+        Count(trial, await spans.Compare(trial, present, drafted, draft.InForceFrom, judged, ct));
     }
 
     private void Count(DraftTrial trial, (int Compared, List<DraftDifference> Differing) more)

@@ -34,7 +34,7 @@ internal sealed class TryDraft(MonitoringDb db) : EntityAction<RuleDraft, TryDra
 
     public override Task<Refusal?> Execute(RuleDraft entity, Request request, UnitOfWork work)
     {
-        if (Fault(request, work.Today) is { } fault)
+        if (Validate(request, work.Today) is { } fault)
             return Task.FromResult<Refusal?>(fault);
         db.Add(
             new DraftTrial
@@ -52,7 +52,7 @@ internal sealed class TryDraft(MonitoringDb db) : EntityAction<RuleDraft, TryDra
         return Task.FromResult<Refusal?>(null);
     }
 
-    private static Refusal? Fault(Request request, DateOnly today) =>
+    private static Refusal? Validate(Request request, DateOnly today) =>
         request.To < request.From || request.To.DayNumber - request.From.DayNumber >= MaxDays
             ? Refusal.OfField("period", "from", $"请选择一段不超过{MaxDays}天的日期，起始日不晚于截止日。")
         : request.To >= today ? Refusal.OfField("period-open", "to", "截止日要早于今天：当天的数据还没有收齐。")

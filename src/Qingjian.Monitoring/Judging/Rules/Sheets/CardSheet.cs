@@ -41,36 +41,36 @@ internal sealed class CardSheet(FactorWords words, ISourceRules factors) : IRule
         public void Add(Cells cells, ImportRow row)
         {
             if (body is not null)
-                cells.Fault("", "黄红牌办法只填一行。");
-            var (share, days, join) = (cells.Percent(Share, 1), cells.Whole(Days), cells.Choice(Join, Joins, ""));
+                cells.AddFault("", "黄红牌办法只填一行。");
+            var (share, days, join) = (cells.Percent(Share, 1), cells.ReadInteger(Days), cells.Choice(Join, Joins, ""));
             if (share is not (> 0 and <= 100))
-                cells.Fault(Share, "请填写1到100之间的比例。");
+                cells.AddFault(Share, "请填写1到100之间的比例。");
             if (days is not (> 0 and <= 365))
-                cells.Fault(Days, "请填写1到365之间的天数。");
+                cells.AddFault(Days, "请填写1到365之间的天数。");
             if (cells.Text(Join).Length == 0)
-                cells.Fault(Join, $"请选择{Join}。");
+                cells.AddFault(Join, $"请选择{Join}。");
             if (cells.Text(Air).Length + cells.Text(Water).Length == 0)
-                cells.Fault(Air, "请至少填写一个因子。");
+                cells.AddFault(Air, "请至少填写一个因子。");
             body = new()
             {
                 ["yellow_share"] = share / 100,
                 ["yellow_join"] = join,
-                ["air_factors"] = Codes(cells, Air, Medium.Air),
-                ["water_factors"] = Codes(cells, Water, Medium.Water),
+                ["air_factors"] = ReadFactorCodes(cells, Air, Medium.Air),
+                ["water_factors"] = ReadFactorCodes(cells, Water, Medium.Water),
                 ["correction_days"] = days,
             };
         }
 
-        private JsonArray Codes(Cells cells, string column, Medium medium)
+        private JsonArray ReadFactorCodes(Cells cells, string column, Medium medium)
         {
             var codes = new JsonArray();
             foreach (var name in cells.Text(column).Split(['、', '，', ',', '；', ';'], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries))
-                if (words.Code(name, medium).Try(out var code, out _) && factors.Factor(code)?.Medium == medium)
+                if (words.Code(name, medium).Try(out var code, out _) && factors.FindFactor(code)?.Medium == medium)
                     codes.Add((JsonNode)code);
                 else
-                    cells.Fault(column, $"“{name}”不是{column}，请核对名称。");
+                    cells.AddFault(column, $"“{name}”不是{column}，请核对名称。");
             if (codes.Count > 0)
-                cells.Stores(column, string.Join('、', codes.Select(code => factors.Factor((string)code!)!.Name)));
+                cells.ReportStored(column, string.Join('、', codes.Select(code => factors.FindFactor((string)code!)!.Name)));
             return codes;
         }
     }

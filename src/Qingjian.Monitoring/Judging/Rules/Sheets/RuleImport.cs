@@ -15,14 +15,14 @@ internal sealed class RuleImport(IRuleSheet sheet, MonitoringDb db, ILawInForce 
         From = "施行日期";
 
     /// <summary>Heading of the column that names the version which is corrected, where its first day was wrong.</summary>
-    internal const string Corrected = "被更正版本的施行日期";
+    internal const string CorrectedColumn = "被更正版本的施行日期";
 
     private static readonly Dictionary<string, string> NoTitles = [];
-    private readonly List<Read> rules = [];
+    private readonly List<ParsedRule> rules = [];
 
     /// <param name="Place">Its first row.</param>
     /// <param name="Corrects">Path of the version whose place it takes.</param>
-    private sealed record Read(string Id, string Title, string Document, string Issuer, DateOnly From, string? Corrects, string Place, IRuleRows Rows);
+    private sealed record ParsedRule(string Id, string Title, string Document, string Issuer, DateOnly From, string? Corrects, string Place, IRuleRows Rows);
 
     public string Key => sheet.Kind.Key;
     public string Name => sheet.Kind.Name;
@@ -44,35 +44,35 @@ internal sealed class RuleImport(IRuleSheet sheet, MonitoringDb db, ILawInForce 
                 Also = ["实施日期", "生效日期"],
             },
             .. sheet.Columns,
-            new(Corrected, "一般不填。以前导入的版本填错了施行日期时，在这里写那个错的日期。", Width: 20),
+            new(CorrectedColumn, "一般不填。以前导入的版本填错了施行日期时，在这里写那个错的日期。", Width: 20),
         ]);
 
     public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
     {
         rules.Clear();
         var kind = sheet.Kind.Law;
-        var waiting = await db.Set<RuleDraft>().Where(each => each.Kind == kind && each.State == DraftState.Draft).Select(each => each.Path).ToListAsync(ct);
-        var beyond = await area.NotCovered(ct);
-        Read? above = null;
+        var pendingPaths = await db.Set<RuleDraft>().Where(each => each.Kind == kind && each.State == DraftState.Draft).Select(each => each.Path).ToListAsync(ct);
+        var areaRefusal = await area.CheckCovered(ct);
+        ParsedRule? ruleAbove = null;
         var count = 0;
         return row =>
         {
             var cells = new Cells(columns, row);
-            if (beyond is not null)
-                cells.Fault("", beyond.Message);
+            if (areaRefusal is not null)
+                cells.AddFault("", areaRefusal.Message);
             else if (++count > MaxRows)
-                cells.Fault("", $"一份{Name}最多{MaxRows}行，请核对是不是这种表。");
+                cells.AddFault("", $"一份{Name}最多{MaxRows}行，请核对是不是这种表。");
             else
-                (above = RuleOf(cells, row, above, waiting))?.Rows.Add(cells, row);
-            return ValueTask.FromResult(cells.Close(NoTitles, () => Task.FromResult<AuditRecord?>(null)));
+                (ruleAbove = FindOrAddRule(cells, row, ruleAbove, pendingPaths))?.Rows.Add(cells, row);
+            return ValueTask.FromResult(cells.ToCheckedRow(NoTitles, () => Task.FromResult<AuditRecord?>(null)));
         };
     }
 
-    public async Task<Outcome<string>> Take(string fileName, CancellationToken ct)
+    public async Task<Outcome<string>> StoreAll(string fileName, CancellationToken ct)
     {
-        var whole = await area.Division(ct);
-        var files = rules.ConvertAll(rule => File(rule, fileName, whole));
-        if (!law.With(files).Try(out var book, out var why))
+        var homeDivision = await area.Division(ct);
+        var files = rules.ConvertAll(rule => BuildLawFile(rule, fileName, homeDivision));
+        if (!law.TryWithFiles(files).Try(out var book, out var why))
             return why;
         var drafts = files.ConvertAll(file =>
             RuleDraft.Of(book.Rules.Single(rule => rule.Path == file.Path), Encoding.UTF8.GetString(file.Bytes.Span), $"由表格“{fileName}”导入", db)
@@ -96,41 +96,41 @@ internal sealed class RuleImport(IRuleSheet sheet, MonitoringDb db, ILawInForce 
     }
 
     // A row that names no document belongs to the rule above it.
-    private Read? RuleOf(Cells cells, ImportRow row, Read? above, List<string> waiting)
+    private ParsedRule? FindOrAddRule(Cells cells, ImportRow row, ParsedRule? ruleAbove, List<string> pendingPaths)
     {
-        var (numbered, titled) = (sheet.Kind.DocumentColumn, sheet.Kind.TitleColumn);
-        var (document, title, issuer, from) = (Line(numbered), Line(titled), Line(Issuer), cells.Day(From));
-        var id = document.Length > 0 ? sheet.IdOf(document) : above?.Id;
+        var (documentColumn, titleColumn) = (sheet.Kind.DocumentColumn, sheet.Kind.TitleColumn);
+        var (document, title, issuer, from) = (ReadText(documentColumn), ReadText(titleColumn), ReadText(Issuer), cells.Day(From));
+        var id = document.Length > 0 ? sheet.IdOf(document) : ruleAbove?.Id;
         if (rules.Find(rule => rule.Id == id) is { } known)
         {
             (string Column, bool Differs)[] head =
             [
-                (numbered, id == IRuleSheet.OnlyId && Differs(document, known.Document)),
-                (titled, Differs(title, known.Title)),
+                (documentColumn, id == IRuleSheet.OnlyId && Differs(document, known.Document)),
+                (titleColumn, Differs(title, known.Title)),
                 (Issuer, Differs(issuer, known.Issuer)),
                 (From, from is { } day && day != known.From),
             ];
             foreach (var (column, _) in head.Where(each => each.Differs))
-                cells.Fault(column, $"与{known.Place}的{column}不同。同一份文件的各行应当一致，或者留空。");
+                cells.AddFault(column, $"与{known.Place}的{column}不同。同一份文件的各行应当一致，或者留空。");
             return known;
         }
-        foreach (var column in new[] { numbered, titled, Issuer, From }.Where(column => cells.Text(column).Length == 0))
-            cells.Fault(column, $"请填写{column}。");
+        foreach (var column in new[] { documentColumn, titleColumn, Issuer, From }.Where(column => cells.Text(column).Length == 0))
+            cells.AddFault(column, $"请填写{column}。");
         if (id is null || from is not { } first || title.Length == 0 || issuer.Length == 0)
             return null;
         if (first.Year < 1970 || first.Year > db.Today.Year + 10)
-            cells.Fault(From, $"{first:yyyy-MM-dd}不像施行日期，请核对年份。");
+            cells.AddFault(From, $"{first:yyyy-MM-dd}不像施行日期，请核对年份。");
         // Dragging a cell down in an office program counts its number up.
-        if (rules.Find(rule => rule.Title == title) is { } twin)
-            cells.Fault(numbered, $"{titled}与{twin.Place}相同，{numbered}却不同，请核对。");
-        if (waiting.Exists(path => path.StartsWith(FolderOf(id), StringComparison.Ordinal)))
-            cells.Fault(numbered, "已经有一份在等待核对。请先到“规则草案”里施行或者撤回那一份。");
+        if (rules.Find(rule => rule.Title == title) is { } sameTitleRule)
+            cells.AddFault(documentColumn, $"{titleColumn}与{sameTitleRule.Place}相同，{documentColumn}却不同，请核对。");
+        if (pendingPaths.Exists(path => path.StartsWith(FolderOf(id), StringComparison.Ordinal)))
+            cells.AddFault(documentColumn, "已经有一份在等待核对。请先到“规则草案”里施行或者撤回那一份。");
         // A standard is cited by its number, in one spelling.
         var cited = id == IRuleSheet.OnlyId ? document : id;
-        rules.Add(new(id, title, cited, issuer, first, Corrects(cells, id, first), row.Place(), sheet.Begin(id, first, cells)));
+        rules.Add(new(id, title, cited, issuer, first, Corrects(cells, id, first), row.DescribePlace(), sheet.Begin(id, first, cells)));
         return rules[^1];
 
-        string Line(string column) => cells.ReadLine(column, 100);
+        string ReadText(string column) => cells.ReadLine(column, 100);
         static bool Differs(string typed, string first) => typed.Length > 0 && UserInput.NameKey(typed) != UserInput.NameKey(first);
     }
 
@@ -138,25 +138,25 @@ internal sealed class RuleImport(IRuleSheet sheet, MonitoringDb db, ILawInForce 
     {
         var corrected = law.Book.Rules.Select(rule => rule.Corrects).ToHashSet();
         var versions = law.Book.Rules.Where(rule => rule.Kind == sheet.Kind.Law && rule.Id == id && !corrected.Contains(rule.Path)).ToList();
-        var same = versions.Find(rule => rule.InForceFrom == from);
-        if (cells.Day(Corrected) is { } wrong && wrong != from)
+        var replacedVersion = versions.Find(rule => rule.InForceFrom == from);
+        if (cells.Day(CorrectedColumn) is { } wrongDate && wrongDate != from)
         {
-            if (same is not null)
-                cells.Fault(From, $"{from:yyyy-MM-dd}起已经有另一个版本，请核对。");
-            same = versions.Find(rule => rule.InForceFrom == wrong && OwnLaw.Has(rule.Path));
-            if (same is null)
-                cells.Fault(Corrected, $"本单位没有导入过自{wrong:yyyy-MM-dd}起施行的版本，请核对。");
+            if (replacedVersion is not null)
+                cells.AddFault(From, $"{from:yyyy-MM-dd}起已经有另一个版本，请核对。");
+            replacedVersion = versions.Find(rule => rule.InForceFrom == wrongDate && OwnLaw.IsUploaded(rule.Path));
+            if (replacedVersion is null)
+                cells.AddFault(CorrectedColumn, $"本单位没有导入过自{wrongDate:yyyy-MM-dd}起施行的版本，请核对。");
         }
-        if (same is not null)
-            cells.Note(From, $"将更正自{same.InForceFrom:yyyy-MM-dd}起施行的版本。");
+        if (replacedVersion is not null)
+            cells.Note(From, $"将更正自{replacedVersion.InForceFrom:yyyy-MM-dd}起施行的版本。");
         else if (versions.Count > 0)
             cells.Note(From, "将作为新的版本，此前的日子仍按原来的版本。");
-        return same?.Path;
+        return replacedVersion?.Path;
     }
 
     private string FolderOf(string id) => $"{OwnLaw.Folder}{sheet.Kind.Law}/{id.Replace('/', '-').Replace(" ", "", StringComparison.Ordinal)}/";
 
-    private LawFile File(Read rule, string fileName, string? division)
+    private LawFile BuildLawFile(ParsedRule rule, string fileName, string? division)
     {
         var file = new JsonObject
         {

@@ -59,25 +59,25 @@ internal sealed class StandardSheet(LawInForce law, ISourceRules factors, Factor
     // GB18918—2002 and GB 18918-2002 are one standard.
     public string IdOf(string document)
     {
-        var number = StandardNumber.In(document).ToList() is [var one] ? one : UserInput.Narrow(document);
-        return law.Book.Rules.FirstOrDefault(rule => rule.Kind == "limits" && StandardNumber.Key(rule.Id) == StandardNumber.Key(number))?.Id ?? number;
+        var number = StandardNumber.FindAll(document).ToList() is [var one] ? one : UserInput.ToHalfWidth(document);
+        return law.Book.Rules.FirstOrDefault(rule => rule.Kind == "limits" && StandardNumber.ToKey(rule.Id) == StandardNumber.ToKey(number))?.Id ?? number;
     }
 
     public IRuleRows Begin(string id, DateOnly from, Cells first)
     {
         var versions = law.Book.Rules.Where(rule => rule.Kind == "limits" && rule.Id == id).ToList();
-        var shipped = versions.Where(rule => !OwnLaw.Has(rule.Path) && rule.InForceFrom <= from).MaxBy(rule => rule.InForceFrom);
+        var shipped = versions.Where(rule => !OwnLaw.IsUploaded(rule.Path) && rule.InForceFrom <= from).MaxBy(rule => rule.InForceFrom);
         var (existing, until) = (first.Day(Existing), first.LastDay(Until));
         if (existing < from)
-            first.Fault(Existing, "早于施行日期，请核对。");
+            first.AddFault(Existing, "早于施行日期，请核对。");
         // Only one version applies on a day, so existing units would have no limit between the two dates.
-        else if (existing > from && versions.Exists(rule => rule.InForceFrom < from) && first.Text(RuleImport.Corrected).Length == 0)
-            first.Fault(Existing, "这个标准已有更早的版本，新版本不能对现有企业另定日期。请把新建企业的限值另列一类，到现有企业执行时再导入一版。");
+        else if (existing > from && versions.Exists(rule => rule.InForceFrom < from) && first.Text(RuleImport.CorrectedColumn).Length == 0)
+            first.AddFault(Existing, "这个标准已有更早的版本，新版本不能对现有企业另定日期。请把新建企业的限值另列一类，到现有企业执行时再导入一版。");
         if (until < from)
-            first.Fault(Until, "早于施行日期，请核对。");
+            first.AddFault(Until, "早于施行日期，请核对。");
         if (shipped is not null)
             first.Note(Kind.DocumentColumn, "本系统已有这个标准。表中各行替换或者增加相应的限值，随程序发布的其余限值保留。");
-        IEnumerable<Rule> kept = shipped is null ? [] : [shipped, .. law.Book.SupplementsOf(id)];
-        return new StandardRows(id, from, existing, until, [.. kept.Select(law.TextOf)], factors, words);
+        IEnumerable<Rule> shippedFiles = shipped is null ? [] : [shipped, .. law.Book.SupplementsOf(id)];
+        return new StandardRows(id, from, existing, until, [.. shippedFiles.Select(law.TextOf)], factors, words);
     }
 }

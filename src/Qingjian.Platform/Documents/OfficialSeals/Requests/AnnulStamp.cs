@@ -10,12 +10,12 @@ internal sealed class AnnulStamp(PlatformDb db, StampRouting routing, IArchivedP
 {
     public override async Task<Refusal?> Guard(StampRequest entity, UnitOfWork work)
     {
-        if (!entity.IsUnder(work.Caller) && await routing.NotApprover(entity, work) is { } other)
-            return other;
+        if (!entity.IsManagedBy(work.Caller) && await routing.CheckApprover(entity, work) is { } refusal)
+            return refusal;
         return
             await db.Set<Paper>().SingleOrDefaultAsync(each => each.Id == entity.PaperId, work.Cancellation) is { } paper
             && !(paper.Service?.RecordedAt >= entity.StampedAt)
-            && !await archive.Hold(paper, work.Cancellation)
+            && !await archive.IsArchived(paper, work.Cancellation)
             ? null
             : Refusal.Of("paper-served", "盖章的文书已经送达或者归档，不能作废盖章；文字有误的请制作补正书。");
     }

@@ -9,41 +9,41 @@ namespace Qingjian.Platform.Documents.OfficialSeals.Requests;
 /// <summary>盖章. Whatever fails, nothing is written: the approval stays and the keeper tries again.</summary>
 internal sealed class ApplyStamp(PlatformDb db, StampRouting routing, Stamper stamper, PdfConverter converter) : EntityAction<StampRequest, EmptyRequest>
 {
-    public const int ConvertedTogether = 20;
+    public const int ConversionBatchSize = 20;
 
     public override async Task<Refusal?> Guard(StampRequest entity, UnitOfWork work) =>
-        await Barred(entity, work)
+        await CheckMayStamp(entity, work)
         ?? (
-            (await stamper.KeysOf((await db.SealOf(entity, work.Cancellation))!, work.Cancellation))?.Both.Min(key => key.Certificate?.NotAfter) < work.Now
+            (await stamper.LoadKeys((await db.FindSeal(entity, work.Cancellation))!, work.Cancellation))?.Both.Min(key => key.Certificate?.NotAfter) < work.Now
                 ? Refusal.Of("certificate-expired", "印章的证书已经到期，请局领导在“签名密钥”中导入新证书。批准仍然有效，换证后再点“盖章”即可。")
                 : null
         );
 
-    private async Task<Refusal?> Barred(StampRequest entity, UnitOfWork work) =>
-        await routing.NotKeeper(entity, work)
-        ?? await routing.NoLonger(entity, work.Cancellation)
+    private async Task<Refusal?> CheckMayStamp(StampRequest entity, UnitOfWork work) =>
+        await routing.CheckKeeper(entity, work)
+        ?? await routing.CheckStillWanted(entity, work.Cancellation)
         ?? (
-            await db.SealOf(entity, work.Cancellation) is { State: OfficialSealState.InUse }
+            await db.FindSeal(entity, work.Cancellation) is { State: OfficialSealState.InUse }
                 ? null
                 : Refusal.Of("seal-suspended", "印章已停用。批准仍然有效，请在局领导重新启用后盖章。")
         );
 
     public override async Task<Refusal?> Execute(StampRequest entity, EmptyRequest request, UnitOfWork work)
     {
-        var (seal, paper) = ((await db.SealOf(entity, work.Cancellation))!, (await db.PaperOf(entity.PaperId, work.Cancellation))!);
+        var (seal, paper) = ((await db.FindSeal(entity, work.Cancellation))!, (await db.FindPaper(entity.PaperId, work.Cancellation))!);
         var docx = (await db.Set<PaperFile>().AsNoTracking().SingleAsync(each => each.PaperId == paper.Id, work.Cancellation)).Docx;
         if (Stamper.Digest(docx) != paper.DocxSha256)
             return Refusal.Of("paper-damaged", "保存的文书与制作时的摘要不符，不能盖章。请系统管理员核验并从备份恢复。");
-        if (!converter.Has(paper.DocxSha256))
+        if (!converter.IsCached(paper.DocxSha256))
             await ConvertWithNeighbours(entity, docx, work.Cancellation);
         if (!(await stamper.Stamp(seal, docx, $"{paper.Title}{paper.Number}", work.Cancellation)).Try(out var made, out var why))
-            return Refusal.Of(why.Code, $"{Passages.Ended(why.Message)}文书没有盖章；批准仍然有效，解决后再点“盖章”即可。");
+            return Refusal.Of(why.Code, $"{Passages.WithFullStop(why.Message)}文书没有盖章；批准仍然有效，解决后再点“盖章”即可。");
 
         // A signing device takes seconds. Meanwhile the paper may have been cancelled, the seal suspended, or a second click completed.
-        await db.OneAtATime(entity.Division, work.Cancellation);
-        if (await Barred(entity, work) is { } meanwhile)
-            return meanwhile;
-        if ((await db.Stamped([paper.Id], work.Cancellation)).Count > 0)
+        await db.LockDivision(entity.Division, work.Cancellation);
+        if (await CheckMayStamp(entity, work) is { } lateRefusal)
+            return lateRefusal;
+        if ((await db.FindStamped([paper.Id], work.Cancellation)).Count > 0)
             return Refusal.Of("already-stamped", "这份文书刚才已经盖章，请刷新页面。");
 
         (entity.StampedBy, entity.StampedAt, entity.CertificateSerial) = (work.Caller.Name, made.At, made.Certificate.Serial);
@@ -111,9 +111,9 @@ internal sealed class ApplyStamp(PlatformDb db, StampRouting routing, Stamper st
             )
             .ToListAsync(ct);
         var nearest = approved
-            .Where(each => !converter.Has(each.DocxSha256))
+            .Where(each => !converter.IsCached(each.DocxSha256))
             .OrderBy(each => (each.AskedAt - entity.AskedAt).Duration())
-            .Take(ConvertedTogether - 1)
+            .Take(ConversionBatchSize - 1)
             .Select(each => each.Id)
             .ToList();
         if (nearest.Count == 0)

@@ -15,7 +15,7 @@ internal sealed record StampDue(string PaperId, OriginalActor By, bool InPerson)
 /// <summary>Requests the stamp for each new paper that must be served or stamped, and ends the requests of the papers that it replaces.</summary>
 internal sealed class StampNewPapers : IFollowsPapers
 {
-    public async Task Issued(ModuleDb db, Paper paper, PaperKind kind, string agency, AuditRecord audit, CancellationToken ct)
+    public async Task OnIssued(ModuleDb db, Paper paper, PaperKind kind, string agency, AuditRecord audit, CancellationToken ct)
     {
         if (!await db.HasOfficialSeal(agency, paper.Division, ct))
             return;
@@ -40,25 +40,25 @@ internal sealed class AskForStamp(PlatformDb db, Workflow<StampRequest> workflow
 
     public async Task HandleEvent(StampDue message, CancellationToken ct)
     {
-        if (await db.PaperOf(message.PaperId, ct) is { } paper)
-            await db.DoneBy(message.By, () => Begin(paper, message.By, message.InPerson, automatic: true, ct));
+        if (await db.FindPaper(message.PaperId, ct) is { } paper)
+            await db.RunAsDoneBy(message.By, () => CreateRequest(paper, message.By, message.InPerson, automatic: true, ct));
     }
 
     public async Task<Outcome<Asked>> Handle(Request request, CancellationToken ct)
     {
-        if (await db.PaperOf(request.PaperId, ct) is not { } paper)
+        if (await db.FindPaper(request.PaperId, ct) is not { } paper)
             return Refusal.NotFound;
         if (!PaperReaders.WorksOn(paper, db.Caller))
             return OnlyReads;
-        var made = await Begin(paper, new(db.Caller.PersonId, db.Caller.Name, db.Caller.PostTitle), inPerson: false, automatic: false, ct);
-        return made.Try(out var asked, out var why) ? asked : why;
+        var outcome = await CreateRequest(paper, new(db.Caller.PersonId, db.Caller.Name, db.Caller.PostTitle), inPerson: false, automatic: false, ct);
+        return outcome.Try(out var asked, out var why) ? asked : why;
     }
 
-    private async Task<Outcome<Asked>> Begin(Paper paper, OriginalActor by, bool inPerson, bool automatic, CancellationToken ct)
+    private async Task<Outcome<Asked>> CreateRequest(Paper paper, OriginalActor requester, bool inPerson, bool automatic, CancellationToken ct)
     {
         if (!TakesSeal(paper))
             return Refusal.Of("paper-internal", $"《{paper.Title}》没有机关落款，不加盖印章。");
-        if (await db.SealOf(paper, ct) is not { } seal)
+        if (await db.FindSeal(paper, ct) is not { } seal)
             return Refusal.Of("no-official-seal", "制作这份文书的机关还没有启用电子印章。请局领导在“电子印章”中登记，或者打印后加盖实物印章。");
         var request = new StampRequest
         {
@@ -69,23 +69,23 @@ internal sealed class AskForStamp(PlatformDb db, Workflow<StampRequest> workflow
             PaperId = paper.Id,
             Title = paper.Title,
             Number = paper.Number,
-            Addressee = PaperParty.Of(paper),
+            Addressee = PaperParty.FindName(paper),
             SealId = seal.Id,
             SealName = seal.Name,
             SealDivision = seal.Division == paper.Division ? null : seal.Division,
             Automatic = automatic,
-            AskedById = by.PersonId,
-            AskedBy = by.Name,
+            AskedById = requester.PersonId,
+            AskedBy = requester.Name,
             AskedAt = db.Now,
         };
-        if (await routing.NoLonger(request, ct) is { } why)
+        if (await routing.CheckStillWanted(request, ct) is { } why)
             return why;
-        var approves = inPerson && seal.IsApprovedBy(by.PersonId);
+        var approves = inPerson && seal.IsApprovedBy(requester.PersonId);
         if (approves)
-            (request.State, request.ApprovedById, request.ApprovedBy, request.ApprovedAt) = (StampRequestState.Approved, by.PersonId, by.Name, db.Now);
-        await routing.Route(request, ct);
+            (request.State, request.ApprovedById, request.ApprovedBy, request.ApprovedAt) = (StampRequestState.Approved, requester.PersonId, requester.Name, db.Now);
+        await routing.UpdateWaitsFor(request, ct);
 
-        await db.OneAtATime(paper.Division, ct);
+        await db.LockDivision(paper.Division, ct);
         if (
             await workflow.All.AnyAsync(
                 each => each.PaperId == paper.Id && each.State != StampRequestState.Dropped && each.State != StampRequestState.Annulled,
@@ -96,13 +96,13 @@ internal sealed class AskForStamp(PlatformDb db, Workflow<StampRequest> workflow
             await db.DiscardChanges();
             return Refusal.Of("stamp-asked", "这份文书已经申请过用印，请刷新页面查看进展。");
         }
-        var line = (automatic, approves) switch
+        var historyText = (automatic, approves) switch
         {
             (true, true) => "签发文书，同时批准用印",
             (true, false) => "制作文书，同时申请用印",
             _ => "申请用印",
         };
-        await workflow.Commit(request, workflow.BeginCreate(request, "ask", line, ct).AttachDigest(paper.DocxSha256));
+        await workflow.Commit(request, workflow.BeginCreate(request, "ask", historyText, ct).AttachDigest(paper.DocxSha256));
         return new Asked(request.Id);
     }
 }

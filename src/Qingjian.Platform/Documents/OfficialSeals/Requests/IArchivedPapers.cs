@@ -6,5 +6,5 @@ namespace Qingjian.Platform.Documents.OfficialSeals.Requests;
 public interface IArchivedPapers
 {
     /// <summary>Whether the paper belongs to an archived file.</summary>
-    Task<bool> Hold(Paper paper, CancellationToken ct);
+    Task<bool> IsArchived(Paper paper, CancellationToken ct);
 }

@@ -9,15 +9,15 @@ internal sealed class NameStampStandIn(StampRouting routing) : EntityAction<Stam
     internal sealed record Request(long Version, string PersonId) : IRequest;
 
     public override Task<Refusal?> Guard(StampRequest entity, UnitOfWork work) =>
-        Task.FromResult(entity.IsUnder(work.Caller) ? null : Refusal.OfCaller("not-own-seal", "这是上级机关的印章，盖章人由该机关的负责人指定。"));
+        Task.FromResult(entity.IsManagedBy(work.Caller) ? null : Refusal.OfCaller("not-own-seal", "这是上级机关的印章，盖章人由该机关的负责人指定。"));
 
     public override async Task<Refusal?> Execute(StampRequest entity, Request request, UnitOfWork work)
     {
         entity.StandInId = request.PersonId;
-        await routing.Route(entity, work.Cancellation);
-        if (entity.WaitsFor.FirstOrDefault(each => each.Id == request.PersonId) is not { } named)
+        await routing.UpdateWaitsFor(entity, work.Cancellation);
+        if (entity.WaitsFor.FirstOrDefault(each => each.Id == request.PersonId) is not { } standIn)
             return Refusal.OfField("stand-in", "personId", "盖章人须是能查看这份文书的在岗人员，并且不是批准人。请另选一人。");
-        work.AddHistory($"指定{named.Name}为这份文书盖章");
+        work.AddHistory($"指定{standIn.Name}为这份文书盖章");
         return null;
     }
 }

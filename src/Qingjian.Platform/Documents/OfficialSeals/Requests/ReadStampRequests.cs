@@ -69,7 +69,7 @@ internal static class ReadStampRequests
             it.Addressee,
             it.SealName,
             it.State,
-            it.Waiting(),
+            it.DescribeWaiting(),
             it.AskedBy,
             it.AskedAt,
             it.ApprovedBy,
@@ -83,31 +83,31 @@ internal static class ReadStampRequests
         );
 
     /// <param name="ids">Comma-separated ids of papers.</param>
-    public static async Task<Ok<List<OfPaper>>> OfPapers(PlatformDb db, IArchivedPapers archive, CancellationToken ct, string ids = "")
+    public static async Task<Ok<List<OfPaper>>> ListForPapers(PlatformDb db, IArchivedPapers archive, CancellationToken ct, string ids = "")
     {
-        List<string> asked = [.. ids.Split(',').Take(MaxPapers)];
-        var papers = await db.Set<Paper>().AsNoTracking().Where(paper => asked.Contains(paper.Id)).OrderBy(paper => paper.Id).ToListAsync(ct);
+        List<string> paperIds = [.. ids.Split(',').Take(MaxPapers)];
+        var papers = await db.Set<Paper>().AsNoTracking().Where(paper => paperIds.Contains(paper.Id)).OrderBy(paper => paper.Id).ToListAsync(ct);
         var requests = await db.Set<StampRequest>()
             .AsNoTracking()
-            .Where(each => asked.Contains(each.PaperId) && each.State != StampRequestState.Dropped && each.State != StampRequestState.Annulled)
+            .Where(each => paperIds.Contains(each.PaperId) && each.State != StampRequestState.Dropped && each.State != StampRequestState.Annulled)
             .ToDictionaryAsync(each => each.PaperId, View, ct);
         var found = new List<OfPaper>();
         foreach (var paper in papers.Where(AskForStamp.TakesSeal))
         {
             var request = requests.GetValueOrDefault(paper.Id);
-            var free = request is null && PaperReaders.WorksOn(paper, db.Caller) && await db.SealOf(paper, ct) is not null;
-            found.Add(new(paper.Id, request, free && await db.Obsolete(paper, ct) is null && !await archive.Hold(paper, ct)));
+            var mayRequest = request is null && PaperReaders.WorksOn(paper, db.Caller) && await db.FindSeal(paper, ct) is not null;
+            found.Add(new(paper.Id, request, mayRequest && await db.FindObsoleteReason(paper, ct) is null && !await archive.IsArchived(paper, ct)));
         }
         return TypedResults.Ok(found);
     }
 
-    public static async Task<Outcome<List<NamedOfficial>>> Readers(
+    public static async Task<Outcome<List<NamedOfficial>>> ListReaders(
         string id,
         PlatformDb db,
         PaperReaders readers,
         CancellationToken ct
     ) =>
-        await db.PaperOf(id, ct) is { } paper && PaperReaders.WorksOn(paper, db.Caller)
-            ? await readers.Of(paper, _ => true, ct)
+        await db.FindPaper(id, ct) is { } paper && PaperReaders.WorksOn(paper, db.Caller)
+            ? await readers.ListReaders(paper, _ => true, ct)
             : Refusal.NotFound;
 }

@@ -10,7 +10,7 @@ internal sealed class StampBriefs(PlatformDb db) : IBriefs
 {
     public string Type => "stamp-request";
 
-    public async Task<IReadOnlyList<SigningBrief>> Of(IReadOnlyList<string> ids, CancellationToken ct)
+    public async Task<IReadOnlyList<SigningBrief>> BuildBriefs(IReadOnlyList<string> ids, CancellationToken ct)
     {
         var waiting = await (
             from request in db.Set<StampRequest>().AsNoTracking()
@@ -26,19 +26,19 @@ internal sealed class StampBriefs(PlatformDb db) : IBriefs
         ).ToListAsync(ct);
         return waiting.ConvertAll(each =>
         {
-            var (request, his) = (each.request, db.Caller.Is(each.IssuedBy));
-            var made = $"{(his ? "您" : each.IssuedByName)}于{PaperWords.Of(BeijingTime.DayOf(each.IssuedAt))}制作{request.Title}{request.Number}，";
+            var (request, issuedByCaller) = (each.request, db.Caller.Is(each.IssuedBy));
+            var opening = $"{(issuedByCaller ? "您" : each.IssuedByName)}于{PaperWords.Of(BeijingTime.DayOf(each.IssuedAt))}制作{request.Title}{request.Number}，";
             return new SigningBrief(
                 request.Id,
                 request.Version,
                 $"用印：{request.Title}",
-                made,
-                request.Addressee is { Length: > 0 } to ? $"发给{to}" : $"{request.AskedBy}申请用印",
-                $"。{(request.ApprovedBy is { } by ? $"{by}已批准" : "拟")}加盖{request.SealName}。"
+                opening,
+                request.Addressee is { Length: > 0 } addressee ? $"发给{addressee}" : $"{request.AskedBy}申请用印",
+                $"。{(request.ApprovedBy is { } approver ? $"{approver}已批准" : "拟")}加盖{request.SealName}。"
             )
             {
                 Waiting = request.AskedBy,
-                Tag = his ? "您签发的文书" : null,
+                Tag = issuedByCaller ? "您签发的文书" : null,
                 Routine =
                     request.State == StampRequestState.Asked ? new("approve", "批准", "用印", "批准后交印章保管人盖章") { Back = "sendBack" }
                     : request.WaitsFor.Count > 0 ? new("stamp", "盖章", "盖章", "盖章后可以发出") { Back = "sendBack" }

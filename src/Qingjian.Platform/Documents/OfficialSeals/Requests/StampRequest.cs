@@ -29,7 +29,7 @@ internal enum StampRequestState
 /// <summary>用印: one use of the official seal on one paper. It is hidden from whoever may not see the entity that owns the paper.</summary>
 internal sealed class StampRequest : IStateful<StampRequestState>, ITellsOfTask
 {
-    public static readonly IReadOnlyList<StampRequestState> Open = [StampRequestState.Asked, StampRequestState.Approved, StampRequestState.Refused];
+    public static readonly IReadOnlyList<StampRequestState> OpenStates = [StampRequestState.Asked, StampRequestState.Approved, StampRequestState.Refused];
 
     public required string Id { get; init; }
     public required string Division { get; init; }
@@ -72,18 +72,18 @@ internal sealed class StampRequest : IStateful<StampRequestState>, ITellsOfTask
     public StampRequestState State { get; set; }
     public long Version { get; set; }
 
-    string? ITellsOfTask.TaskTold() => OwnerType == "task" ? OwnerId : null;
+    string? ITellsOfTask.RevealedTaskId() => OwnerType == "task" ? OwnerId : null;
 
-    public bool IsUnder(Caller head) => head.May(Permission.ManageSeals) && (SealDivision ?? Division).StartsWith(head.Division, StringComparison.Ordinal);
+    public bool IsManagedBy(Caller head) => head.May(Permission.ManageSeals) && (SealDivision ?? Division).StartsWith(head.Division, StringComparison.Ordinal);
 
     /// <summary>Whom the request waits for, in a few words; null once it has ended.</summary>
-    public string? Waiting() =>
+    public string? DescribeWaiting() =>
         (State, WaitsFor.Count) switch
         {
             (StampRequestState.Asked, 0) => "等局领导批准用印",
-            (StampRequestState.Asked, _) => $"等{PaperReaders.Names(WaitsFor)}批准用印",
+            (StampRequestState.Asked, _) => $"等{PaperReaders.JoinNames(WaitsFor)}批准用印",
             (StampRequestState.Approved, 0) => "等局领导指定盖章人",
-            (StampRequestState.Approved, _) => $"等{PaperReaders.Names(WaitsFor)}盖章",
+            (StampRequestState.Approved, _) => $"等{PaperReaders.JoinNames(WaitsFor)}盖章",
             (StampRequestState.Refused, _) => $"用印已退回{AskedBy}",
             _ => null,
         };

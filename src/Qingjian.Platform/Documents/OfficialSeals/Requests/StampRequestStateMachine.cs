@@ -10,10 +10,10 @@ internal static class StampRequestStateMachine
     public static readonly StateMachine<StampRequest, StampRequestState> Table = new StateMachine<StampRequest, StampRequestState>("stamp-request", "用印申请")
         .UserAction<ApproveStamp, EmptyRequest>("approve", "批准用印", Permission.ReadCases, Transition.From(Asked).To(Approved))
         .RequiresReauthentication()
-        .Together()
+        .AllowInBulk()
         .UserAction<ApplyStamp, EmptyRequest>("stamp", "盖章", Permission.ReadCases, Transition.From(Approved).To(Stamped))
         .RequiresReauthentication()
-        .Together()
+        .AllowInBulk()
         .UserAction<RefuseStamp, ReasonRequest>("send-back", "退回", Permission.ReadCases, Transition.From(Asked, Approved).To(Refused))
         .UserAction<AskStampAgain, ReasonRequest>("ask-again", "重新申请", Permission.ReadCases, Transition.From(Refused).To(Asked))
         .UserAction<NameStampStandIn, NameStampStandIn.Request>("name-stand-in", "指定盖章人", Permission.ManageSeals, Transition.From(Approved))
@@ -25,12 +25,12 @@ internal static class StampRequestStateMachine
 internal sealed class ApproveStamp(StampRouting routing) : EntityAction<StampRequest, EmptyRequest>
 {
     public override async Task<Refusal?> Guard(StampRequest entity, UnitOfWork work) =>
-        await routing.NotApprover(entity, work) ?? await routing.NoLonger(entity, work.Cancellation);
+        await routing.CheckApprover(entity, work) ?? await routing.CheckStillWanted(entity, work.Cancellation);
 
     public override async Task<Refusal?> Execute(StampRequest entity, EmptyRequest request, UnitOfWork work)
     {
         (entity.ApprovedById, entity.ApprovedBy, entity.ApprovedAt) = (work.Caller.PersonId, work.Caller.Name, work.Now);
-        await routing.Route(entity, work.Cancellation);
+        await routing.UpdateWaitsFor(entity, work.Cancellation);
         return null;
     }
 }
@@ -39,7 +39,7 @@ internal sealed class ApproveStamp(StampRouting routing) : EntityAction<StampReq
 internal sealed class RefuseStamp(StampRouting routing) : EntityAction<StampRequest, ReasonRequest>
 {
     public override async Task<Refusal?> Guard(StampRequest entity, UnitOfWork work) =>
-        entity.State == Approved && await routing.NotKeeper(entity, work) is null ? null : await routing.NotApprover(entity, work);
+        entity.State == Approved && await routing.CheckKeeper(entity, work) is null ? null : await routing.CheckApprover(entity, work);
 
     public override Task<Refusal?> Execute(StampRequest entity, ReasonRequest request, UnitOfWork work)
     {
@@ -52,12 +52,12 @@ internal sealed class RefuseStamp(StampRouting routing) : EntityAction<StampRequ
 internal sealed class AskStampAgain(StampRouting routing) : EntityAction<StampRequest, ReasonRequest>
 {
     public override async Task<Refusal?> Guard(StampRequest entity, UnitOfWork work) =>
-        work.Caller.Role == Role.SuperiorReader ? AskForStamp.OnlyReads : await routing.NoLonger(entity, work.Cancellation);
+        work.Caller.Role == Role.SuperiorReader ? AskForStamp.OnlyReads : await routing.CheckStillWanted(entity, work.Cancellation);
 
     public override async Task<Refusal?> Execute(StampRequest entity, ReasonRequest request, UnitOfWork work)
     {
         (entity.AskedById, entity.AskedBy, entity.AskedAt, entity.Reason) = (work.Caller.PersonId, work.Caller.Name, work.Now, null);
-        await routing.Route(entity, work.Cancellation);
+        await routing.UpdateWaitsFor(entity, work.Cancellation);
         return null;
     }
 }

@@ -23,44 +23,44 @@ internal sealed class WatchStampRequests(
     PdfConverter converter
 ) : IRecurringJob, IHandle<StampingChanged>
 {
-    public static readonly TimeSpan Every = TimeSpan.FromMinutes(2);
-    private const int ConvertedAhead = 20;
+    public static readonly TimeSpan Interval = TimeSpan.FromMinutes(2);
+    private const int MaxPreconverted = 20;
 
-    public Task HandleEvent(StampingChanged message, CancellationToken ct) => Tidy(message.Id, ct);
+    public Task HandleEvent(StampingChanged message, CancellationToken ct) => RefreshRequests(message.Id, ct);
 
     public async Task Run(CancellationToken ct)
     {
-        await Tidy(null, ct);
+        await RefreshRequests(null, ct);
         // Converts papers in advance, so that the keeper need not wait for LibreOffice. If this fails, the keeper sees the reason when stamping.
-        var newest = workflow.All.Where(each => StampRequest.Open.Contains(each.State)).OrderByDescending(each => each.AskedAt).Take(ConvertedAhead);
+        var newest = workflow.All.Where(each => StampRequest.OpenStates.Contains(each.State)).OrderByDescending(each => each.AskedAt).Take(MaxPreconverted);
         await converter.Convert(
             await db.Set<PaperFile>().Where(file => newest.Select(each => each.PaperId).Contains(file.PaperId)).Select(file => file.Docx).ToListAsync(ct),
             ct
         );
     }
 
-    private async Task Tidy(string? about, CancellationToken ct)
+    private async Task RefreshRequests(string? sealOrOwnerId, CancellationToken ct)
     {
-        var open = workflow.All.Where(each => StampRequest.Open.Contains(each.State) && (about == null || each.SealId == about || each.OwnerId == about));
-        foreach (var seen in await open.ToListAsync(ct))
-            if (await routing.Lapsed(seen, ct) is { } why)
-                await workflow.RunOnEach<DropStamp, ReasonRequest>([seen.Id], request => new(request.Version, why), ct);
-            else if (seen.State != StampRequestState.Refused && await routing.Route(seen, ct))
-                await workflow.Amend(
-                    [seen.Id],
-                    request => request.Version == seen.Version,
+        var openRequests = workflow.All.Where(each => StampRequest.OpenStates.Contains(each.State) && (sealOrOwnerId == null || each.SealId == sealOrOwnerId || each.OwnerId == sealOrOwnerId));
+        foreach (var snapshot in await openRequests.ToListAsync(ct))
+            if (await routing.FindLapseReason(snapshot, ct) is { } why)
+                await workflow.RunOnEach<DropStamp, ReasonRequest>([snapshot.Id], request => new(request.Version, why), ct);
+            else if (snapshot.State != StampRequestState.Refused && await routing.UpdateWaitsFor(snapshot, ct))
+                await workflow.AmendEach(
+                    [snapshot.Id],
+                    request => request.Version == snapshot.Version,
                     "route",
                     request =>
                     {
-                        request.WaitsFor = seen.WaitsFor;
-                        return $"改为{request.Waiting()}";
+                        request.WaitsFor = snapshot.WaitsFor;
+                        return $"改为{request.DescribeWaiting()}";
                     },
                     ct
                 );
 
-        var unsigned = signatures.All.Where(each => each.State == CountersignatureState.Waiting && (about == null || each.OwnerId == about));
-        foreach (var seen in await unsigned.ToListAsync(ct))
-            if (await db.PaperOf(seen.PaperId, ct) is { } paper && await db.Voided(paper, ct) is { } why)
-                await signatures.RunOnEach<DropCountersignature, ReasonRequest>([seen.Id], asked => new(asked.Version, why), ct);
+        var unsigned = signatures.All.Where(each => each.State == CountersignatureState.Waiting && (sealOrOwnerId == null || each.OwnerId == sealOrOwnerId));
+        foreach (var snapshot in await unsigned.ToListAsync(ct))
+            if (await db.FindPaper(snapshot.PaperId, ct) is { } paper && await db.FindVoidReason(paper, ct) is { } why)
+                await signatures.RunOnEach<DropCountersignature, ReasonRequest>([snapshot.Id], asked => new(asked.Version, why), ct);
     }
 }

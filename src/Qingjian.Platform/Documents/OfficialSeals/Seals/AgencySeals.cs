@@ -17,65 +17,65 @@ public static class AgencySeals
 
     /// <summary>Whether papers in an agency's name are to be stamped in a division. A seal that is suspended counts.</summary>
     public static Task<bool> HasOfficialSeal(this ModuleDb db, string agency, string division, CancellationToken ct) =>
-        db.SealsOf(agency, division).AnyAsync(ct);
+        db.QuerySeals(agency, division).AnyAsync(ct);
 
     /// <summary>Why a paper cannot have been served electronically on a Beijing day: its agency had a seal, and the paper was not stamped by then.</summary>
-    public static async Task<Refusal?> LacksStamp(this ModuleDb db, Paper paper, DateOnly sent, CancellationToken ct)
+    public static async Task<Refusal?> CheckStampedInTime(this ModuleDb db, Paper paper, DateOnly sentOn, CancellationToken ct)
     {
-        if (await db.SealOf(paper, ct) is not { EnabledAt: { } since } || sent < BeijingTime.DayOf(since))
+        if (await db.FindSeal(paper, ct) is not { EnabledAt: { } since } || sentOn < BeijingTime.DayOf(since))
             return null;
-        if ((await db.Stamped([paper.Id], ct)).TryGetValue(paper.Id, out var stamped))
-            return BeijingTime.DayOf(stamped.StampedAt) is var day && sent < day
+        if ((await db.FindStamped([paper.Id], ct)).TryGetValue(paper.Id, out var stamped))
+            return BeijingTime.DayOf(stamped.StampedAt) is var day && sentOn < day
                 ? Refusal.Of("sent-before-stamp", $"《{paper.Title}》{PaperWords.Of(day)}才加盖电子印章，电子送达不能早于这一天。请发送盖章的文件后再登记。")
                 : null;
         var open = await db.Set<StampRequest>()
             .AsNoTracking()
-            .SingleOrDefaultAsync(each => each.PaperId == paper.Id && StampRequest.Open.Contains(each.State), ct);
-        var next = await db.Obsolete(paper, ct) is { } why ? $"{why}，不再盖章，请改用其他方式送达" : open?.Waiting() ?? "请在文书旁点“申请用印”";
-        return Refusal.Of("paper-unstamped", $"《{paper.Title}》还没有加盖电子印章，不能电子送达。{next}。");
+            .SingleOrDefaultAsync(each => each.PaperId == paper.Id && StampRequest.OpenStates.Contains(each.State), ct);
+        var advice = await db.FindObsoleteReason(paper, ct) is { } why ? $"{why}，不再盖章，请改用其他方式送达" : open?.DescribeWaiting() ?? "请在文书旁点“申请用印”";
+        return Refusal.Of("paper-unstamped", $"《{paper.Title}》还没有加盖电子印章，不能电子送达。{advice}。");
     }
 
     /// <summary>Why the papers of the given entities cannot be archived yet: a paper still waits for its stamp or for a signature.</summary>
-    public static async Task<Refusal?> AwaitsStampOrSignature(this ModuleDb db, IReadOnlyCollection<string> entities, CancellationToken ct)
+    public static async Task<Refusal?> CheckNonePending(this ModuleDb db, IReadOnlyCollection<string> entities, CancellationToken ct)
     {
-        var stamps = db.Set<StampRequest>().AsNoTracking().Where(each => entities.Contains(each.OwnerId) && StampRequest.Open.Contains(each.State));
+        var stamps = db.Set<StampRequest>().AsNoTracking().Where(each => entities.Contains(each.OwnerId) && StampRequest.OpenStates.Contains(each.State));
         if (await stamps.OrderBy(each => each.Id).FirstOrDefaultAsync(ct) is { } stamp)
-            return Refusal.Of("paper-unstamped", $"《{stamp.Title}》{stamp.Waiting()}。请办完或者撤回申请后再归档。") with { Path = stamp.DescribeForInbox().Path };
+            return Refusal.Of("paper-unstamped", $"《{stamp.Title}》{stamp.DescribeWaiting()}。请办完或者撤回申请后再归档。") with { Path = stamp.DescribeForInbox().Path };
         var signatures = db.Set<Countersignature>().AsNoTracking().Where(each => entities.Contains(each.OwnerId) && each.State == CountersignatureState.Waiting);
-        return await signatures.OrderBy(each => each.Id).FirstOrDefaultAsync(ct) is { } asked
-            ? Refusal.Of("paper-unsigned", $"《{asked.Title}》等{asked.Signer}签名。请签完或者取消网上签名后再归档。") with
+        return await signatures.OrderBy(each => each.Id).FirstOrDefaultAsync(ct) is { } pendingSignature
+            ? Refusal.Of("paper-unsigned", $"《{pendingSignature.Title}》等{pendingSignature.Signer}签名。请签完或者取消网上签名后再归档。") with
             {
-                Path = asked.DescribeForInbox().Path,
+                Path = pendingSignature.DescribeForInbox().Path,
             }
             : null;
     }
 
     /// <summary>Ids of the requests for a stamp or a signature on the papers of the given entities. The requests become confidential with those
     /// entities.</summary>
-    public static async Task<List<string>> RequestIdsOnPapers(this ModuleDb db, IReadOnlyList<string> entities, CancellationToken ct) =>
+    public static async Task<List<string>> ListRequestIds(this ModuleDb db, IReadOnlyList<string> entities, CancellationToken ct) =>
         [
             .. await db.Set<StampRequest>().IgnoreQueryFilters().Where(each => entities.Contains(each.OwnerId)).Select(each => each.Id).ToListAsync(ct),
             .. await db.Set<Countersignature>().IgnoreQueryFilters().Where(each => entities.Contains(each.OwnerId)).Select(each => each.Id).ToListAsync(ct),
         ];
 
     /// <summary>The seal for a paper; of two, that of the smaller area.</summary>
-    internal static Task<OfficialSeal?> SealOf(this ModuleDb db, Paper paper, CancellationToken ct) =>
-        db.SealsOf(PaperContent.FromJson(paper.Content).Agency, paper.Division).OrderByDescending(seal => seal.Division).FirstOrDefaultAsync(ct);
+    internal static Task<OfficialSeal?> FindSeal(this ModuleDb db, Paper paper, CancellationToken ct) =>
+        db.QuerySeals(PaperContent.FromJson(paper.Content).Agency, paper.Division).OrderByDescending(seal => seal.Division).FirstOrDefaultAsync(ct);
 
-    internal static Task<OfficialSeal?> SealOf(this ModuleDb db, StampRequest request, CancellationToken ct) =>
+    internal static Task<OfficialSeal?> FindSeal(this ModuleDb db, StampRequest request, CancellationToken ct) =>
         db.Set<OfficialSeal>().IgnoreQueryFilters().AsNoTracking().SingleOrDefaultAsync(seal => seal.Id == request.SealId, ct);
 
     /// <summary>Makes others who take this lock for the division wait until the next commit, so that a double click creates only one row.</summary>
-    internal static Task OneAtATime(this ModuleDb db, string division, CancellationToken ct) => db.NextNumber("official-seal", division, 0, ct);
+    internal static Task LockDivision(this ModuleDb db, string division, CancellationToken ct) => db.NextNumber("official-seal", division, 0, ct);
 
-    private static IQueryable<OfficialSeal> SealsOf(this ModuleDb db, string agency, string division)
+    private static IQueryable<OfficialSeal> QuerySeals(this ModuleDb db, string agency, string division)
     {
         var code = division.PadRight(6, '0');
-        List<string> around = [code, code[..6], $"{code[..4]}00", $"{code[..2]}0000"];
+        List<string> enclosingCodes = [code, code[..6], $"{code[..4]}00", $"{code[..2]}0000"];
         return db.Set<OfficialSeal>()
             .IgnoreQueryFilters()
             .AsNoTracking()
-            .Where(seal => seal.AgencyName == agency && around.Contains(seal.Division))
+            .Where(seal => seal.AgencyName == agency && enclosingCodes.Contains(seal.Division))
             .Where(seal => seal.State == OfficialSealState.InUse || seal.State == OfficialSealState.Suspended);
     }
 }

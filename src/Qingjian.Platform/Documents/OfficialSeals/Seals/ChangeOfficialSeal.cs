@@ -14,10 +14,10 @@ internal sealed class ChangeOfficialSeal(OfficialSealForm form, Stamper stamper)
         var (keys, picture, issued) = ((entity.KeyId, entity.PdfKeyId), entity.Picture, entity.IssuedFile);
         if (await form.Fill(entity, request.Seal, work.Cancellation) is { } why)
             return why;
-        var replaced = (keys == (entity.KeyId, entity.PdfKeyId) ? "" : "更换密钥，") + (picture.SequenceEqual(entity.Picture) ? "" : "更换图样，");
+        var changesText = (keys == (entity.KeyId, entity.PdfKeyId) ? "" : "更换密钥，") + (picture.SequenceEqual(entity.Picture) ? "" : "更换图样，");
         if (issued != entity.IssuedFile)
-            replaced += entity.Issued() is { } next ? $"导入印章{next.View.Code}，" : "改用自制印章，";
-        work.AddHistory($"修改：{replaced}{OfficialSealForm.People(entity)}").AddEvidenceDetail(OfficialSealForm.Detail(entity)).Publish(new StampingChanged(entity.Id));
-        return entity is { State: OfficialSealState.InUse, TriedAt: null } ? await stamper.Sample(entity, work) : null;
+            changesText += entity.GetIssuedSeal() is { } next ? $"导入印章{next.View.Code}，" : "改用自制印章，";
+        work.AddHistory($"修改：{changesText}{OfficialSealForm.DescribePeople(entity)}").AddEvidenceDetail(OfficialSealForm.BuildEvidenceDetail(entity)).Publish(new StampingChanged(entity.Id));
+        return entity is { State: OfficialSealState.InUse, TriedAt: null } ? await stamper.StampSample(entity, work) : null;
     }
 }

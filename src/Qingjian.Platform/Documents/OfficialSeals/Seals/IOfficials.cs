@@ -7,10 +7,10 @@ namespace Qingjian.Platform.Documents.OfficialSeals.Seals;
 public interface IOfficials
 {
     /// <summary>Every organisation in whose name papers may go out, in all areas.</summary>
-    Task<IReadOnlyList<Agency>> Agencies(CancellationToken ct);
+    Task<IReadOnlyList<Agency>> ListAgencies(CancellationToken ct);
 
     /// <summary>The posts of the bureau's own staff who read papers, as far as somebody can sign in to them today.</summary>
-    Task<IReadOnlyList<Caller>> Posts(CancellationToken ct);
+    Task<IReadOnlyList<Caller>> ListPosts(CancellationToken ct);
 
     /// <summary>Whether somebody who reads supervision orders can sign in today for an organisation, or for exactly its division.</summary>
     Task<bool> HasStaff(string organisationId, CancellationToken ct);

@@ -59,7 +59,7 @@ internal sealed class OfficialSeal : IStateful<OfficialSealState>
     public OfficialSealState State { get; set; }
     public long Version { get; set; }
 
-    public IssuedSeal? Issued() => IssuedFile is null ? null : new(IssuedFile);
+    public IssuedSeal? GetIssuedSeal() => IssuedFile is null ? null : new(IssuedFile);
 
     public bool IsKeptBy(string personId) => Keepers.Any(each => each.Id == personId);
 

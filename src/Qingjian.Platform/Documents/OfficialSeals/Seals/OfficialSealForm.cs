@@ -31,12 +31,12 @@ internal sealed record OfficialSealFields(
 /// <summary>Checks what was entered and puts it on the seal.</summary>
 internal sealed class OfficialSealForm(PlatformDb db, PaperReaders readers, SigningKeys keys, FileStore files, SealDrawing drawing, Stamper stamper)
 {
-    private const int LargestPicture = 10 << 20;
+    private const int MaxPictureBytes = 10 << 20;
 
     /// <summary>The line of the history that says who is responsible from now on.</summary>
-    public static string People(OfficialSeal seal) => $"保管人{PaperReaders.Names(seal.Keepers)}，审批人{PaperReaders.Names(seal.Approvers)}";
+    public static string DescribePeople(OfficialSeal seal) => $"保管人{PaperReaders.JoinNames(seal.Keepers)}，审批人{PaperReaders.JoinNames(seal.Approvers)}";
 
-    public static object Detail(OfficialSeal seal) =>
+    public static object BuildEvidenceDetail(OfficialSeal seal) =>
         new
         {
             seal.Name,
@@ -51,9 +51,9 @@ internal sealed class OfficialSealForm(PlatformDb db, PaperReaders readers, Sign
 
     public async Task<Refusal?> Fill(OfficialSeal seal, OfficialSealFields fields, CancellationToken ct)
     {
-        if (FormFields.Validate(fields) is { } unfit)
-            return unfit;
-        var staff = await readers.In(seal.Division, ct);
+        if (FormFields.Validate(fields) is { } invalid)
+            return invalid;
+        var staff = await readers.ListInDivision(seal.Division, ct);
         foreach (var (field, ids) in new[] { ("keeperIds", fields.KeeperIds), ("approverIds", fields.ApproverIds) })
             if (ids.Except(staff.Select(each => each.Id)).Any())
                 return Refusal.OfField("seal-person", field, "所选人员中有人已经离岗、账号已停用，或者岗位管不到用这枚印章的全部地区。请重新选择。");
@@ -61,30 +61,30 @@ internal sealed class OfficialSealForm(PlatformDb db, PaperReaders readers, Sign
             return Refusal.OfField("seal-same-person", "keeperIds", "批准用印的人不能同时保管印章，请另选保管人。");
         // Only what changes is checked, so that the people can be changed whatever state the keys and the issued seal are in.
         var pdfKeyId = fields.PdfKeyId ?? seal.PdfKeyId ?? fields.KeyId;
-        var otherKeys = (fields.KeyId, pdfKeyId) != (seal.KeyId, seal.PdfKeyId ?? seal.KeyId);
-        if (otherKeys && await RefuseKeys(seal, fields.KeyId, pdfKeyId, ct) is { } wrongKey)
+        var keysChanged = (fields.KeyId, pdfKeyId) != (seal.KeyId, seal.PdfKeyId ?? seal.KeyId);
+        if (keysChanged && await CheckKeys(seal, fields.KeyId, pdfKeyId, ct) is { } wrongKey)
             return wrongKey;
-        var issued = fields is { Draw: false, PictureFileId: null } ? seal.Issued() : null;
+        var issued = fields is { Draw: false, PictureFileId: null } ? seal.GetIssuedSeal() : null;
         if (fields.IssuedFile is { } file && !IssuedSeal.Read(file).Try(out issued, out var unread))
             return Refusal.OfField(unread.Code, "issuedFile", unread.Message);
-        var otherSeal = issued?.File != seal.IssuedFile;
-        if (issued is not null && (otherSeal || fields.KeyId != seal.KeyId) && await stamper.Unusable(issued, fields.KeyId, ct) is { } unusable)
-            return Refusal.OfField(unusable.Code, otherSeal ? "issuedFile" : "keyId", unusable.Message);
-        if (!(await (issued is null ? Picture(seal, fields, ct) : IssuedPicture(seal, issued, fields, ct))).Try(out var picture, out var why))
+        var sealFileChanged = issued?.File != seal.IssuedFile;
+        if (issued is not null && (sealFileChanged || fields.KeyId != seal.KeyId) && await stamper.CheckIssuedSeal(issued, fields.KeyId, ct) is { } unusable)
+            return Refusal.OfField(unusable.Code, sealFileChanged ? "issuedFile" : "keyId", unusable.Message);
+        if (!(await (issued is null ? ResolvePicture(seal, fields, ct) : ResolveIssuedPicture(seal, issued, fields, ct))).Try(out var picture, out var why))
             return Refusal.OfField(why.Code, "pictureFileId", why.Message);
 
-        if (otherKeys || otherSeal || picture.Millimetres != seal.Millimetres || !picture.Png.SequenceEqual(seal.Picture))
+        if (keysChanged || sealFileChanged || picture.Millimetres != seal.Millimetres || !picture.Png.SequenceEqual(seal.Picture))
             seal.TriedAt = null;
         (seal.KeyId, seal.PdfKeyId) = (fields.KeyId, pdfKeyId == fields.KeyId ? null : pdfKeyId);
         (seal.Name, seal.IssuedFile) = (issued?.View.Name ?? UserInput.Line(fields.Name), issued?.File);
         (seal.Picture, seal.Millimetres) = (picture.Png, picture.Millimetres);
-        seal.Registration = UserInput.Line(fields.Registration) is { Length: > 0 } recorded ? recorded : null;
+        seal.Registration = UserInput.Line(fields.Registration) is { Length: > 0 } registration ? registration : null;
         seal.Keepers = staff.FindAll(each => fields.KeeperIds.Contains(each.Id));
         seal.Approvers = staff.FindAll(each => fields.ApproverIds.Contains(each.Id));
         return null;
     }
 
-    private async Task<Refusal?> RefuseKeys(OfficialSeal seal, string ofdId, string pdfId, CancellationToken ct)
+    private async Task<Refusal?> CheckKeys(OfficialSeal seal, string ofdId, string pdfId, CancellationToken ct)
     {
         var offered = await keys.List(ct);
         foreach (var (field, id) in new[] { ("keyId", ofdId), ("pdfKeyId", pdfId) })
@@ -93,26 +93,26 @@ internal sealed class OfficialSealForm(PlatformDb db, PaperReaders readers, Sign
         return db.CheckNow(SealKeys.Rules, new SealKeys((await keys.Find(ofdId, ct))!, (await keys.Find(pdfId, ct))!));
     }
 
-    private async Task<Outcome<SealPicture>> IssuedPicture(OfficialSeal seal, IssuedSeal issued, OfficialSealFields fields, CancellationToken ct)
+    private async Task<Outcome<SealPicture>> ResolveIssuedPicture(OfficialSeal seal, IssuedSeal issued, OfficialSealFields fields, CancellationToken ct)
     {
         if (fields.IssuedFile is null)
             return new SealPicture(seal.Picture, seal.Millimetres);
         var millimetres = SealPicture.HasSize(issued) ? issued.Width : fields.Millimetres;
-        if (SealPicture.Of(issued, millimetres) is { } own)
-            return own;
+        if (SealPicture.FromIssuedSeal(issued, millimetres) is { } embeddedPicture)
+            return embeddedPicture;
         if (fields.PictureFileId is null)
             return Refusal.Of("seal-picture-needed", "印章文件里的图样不能直接印到 PDF 上。请再上传同一枚印章的 PNG 或者 JPG 图片。");
-        return await Picture(seal, fields with { Draw = false, Millimetres = millimetres }, ct);
+        return await ResolvePicture(seal, fields with { Draw = false, Millimetres = millimetres }, ct);
     }
 
-    private async Task<Outcome<SealPicture>> Picture(OfficialSeal seal, OfficialSealFields fields, CancellationToken ct)
+    private async Task<Outcome<SealPicture>> ResolvePicture(OfficialSeal seal, OfficialSealFields fields, CancellationToken ct)
     {
         if (fields.Draw)
             return await drawing.Draw(seal.AgencyName, UserInput.Line(fields.LowerLine) is { Length: > 0 } lower ? lower : null, fields.Millimetres, ct);
         if (fields.PictureFileId is not { } id)
             return seal.Picture.Length > 0 ? new SealPicture(seal.Picture, fields.Millimetres) : Refusal.Of("required", "请上传印章图样，或者选择由系统绘制。");
-        if (await files.Find([id], ct) is not [{ Size: <= LargestPicture } file] || !db.Caller.Is(file.By))
-            return Refusal.Of("no-file", $"请重新上传印章图样，图片不超过 {LargestPicture >> 20} MB。");
+        if (await files.Find([id], ct) is not [{ Size: <= MaxPictureBytes } file] || !db.Caller.Is(file.By))
+            return Refusal.Of("no-file", $"请重新上传印章图样，图片不超过 {MaxPictureBytes >> 20} MB。");
         await using var content = files.Open(file);
         var bytes = new byte[file.Size];
         await content.ReadExactlyAsync(bytes, ct);

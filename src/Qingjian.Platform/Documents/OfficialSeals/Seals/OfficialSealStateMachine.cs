@@ -8,26 +8,26 @@ namespace Qingjian.Platform.Documents.OfficialSeals.Seals;
 internal static class OfficialSealStateMachine
 {
     public static readonly StateMachine<OfficialSeal, OfficialSealState> Table = new StateMachine<OfficialSeal, OfficialSealState>("official-seal", "电子印章")
-        .AllSingly("印章须逐枚办理。")
+        .AllOneAtATime("印章须逐枚办理。")
         .UserAction<EnableOfficialSeal, EmptyRequest>("enable", "启用", Permission.ManageSeals, Transition.From(Draft, Suspended).To(InUse))
         .RequiresReauthentication()
         .UserAction<TryOfficialSeal, EmptyRequest>("try", "试盖样张", Permission.ReadCases, Transition.From(Draft, InUse, Suspended))
         .UserAction<ChangeOfficialSeal, ChangeOfficialSeal.Request>("change", "修改", Permission.ManageSeals, Transition.From(Draft, InUse, Suspended))
         .RequiresReauthentication()
-        .UserAction<ReasonRequest>("suspend", "停用", Permission.ReadCases, Transition.From(InUse).To(Suspended), NotInCharge)
+        .UserAction<ReasonRequest>("suspend", "停用", Permission.ReadCases, Transition.From(InUse).To(Suspended), CheckInCharge)
         .UserAction<RetireOfficialSeal, ReasonRequest>("retire", "注销", Permission.ManageSeals, Transition.From(Draft, InUse, Suspended).To(Retired))
         .RequiresReauthentication();
 
-    public static Refusal? NotInCharge(OfficialSeal seal, Caller caller) =>
+    public static Refusal? CheckInCharge(OfficialSeal seal, Caller caller) =>
         caller.May(Permission.ManageSeals) || seal.IsKeptBy(caller.PersonId) ? null : Refusal.OfCaller("not-keeper", "这一步由印章保管人或者局领导办理。");
 }
 
 /// <summary>试盖样张: shows that picture, key and certificate work together.</summary>
 internal sealed class TryOfficialSeal(Stamper stamper) : EntityAction<OfficialSeal, EmptyRequest>
 {
-    public override Task<Refusal?> Guard(OfficialSeal entity, UnitOfWork work) => Task.FromResult(OfficialSealStateMachine.NotInCharge(entity, work.Caller));
+    public override Task<Refusal?> Guard(OfficialSeal entity, UnitOfWork work) => Task.FromResult(OfficialSealStateMachine.CheckInCharge(entity, work.Caller));
 
-    public override Task<Refusal?> Execute(OfficialSeal entity, EmptyRequest request, UnitOfWork work) => stamper.Sample(entity, work);
+    public override Task<Refusal?> Execute(OfficialSeal entity, EmptyRequest request, UnitOfWork work) => stamper.StampSample(entity, work);
 }
 
 /// <summary>启用: only a seal that has just stamped a sample comes into use.</summary>
@@ -36,7 +36,7 @@ internal sealed class EnableOfficialSeal(Stamper stamper, SealableTemplates temp
     public override async Task<Refusal?> Execute(OfficialSeal entity, EmptyRequest request, UnitOfWork work)
     {
         entity.EnabledAt ??= work.Now;
-        return await templates.Refuse(entity, work.Cancellation) ?? await stamper.Sample(entity, work);
+        return await templates.Check(entity, work.Cancellation) ?? await stamper.StampSample(entity, work);
     }
 }
 

@@ -9,37 +9,37 @@ internal sealed class PaperReaders(PlatformDb db, IOfficials officials, IService
 {
     private IReadOnlyList<Caller>? posts;
 
-    public static string Names(IEnumerable<NamedOfficial> people) => string.Join('、', people.Select(each => each.Name));
+    public static string JoinNames(IEnumerable<NamedOfficial> people) => string.Join('、', people.Select(each => each.Name));
 
     /// <summary>Whether the caller works on a paper that he reads, unlike a guest or a reader of the bureau above.</summary>
     public static bool WorksOn(Paper paper, Caller caller) =>
         caller.Role is not (null or Role.SuperiorReader) && paper.Division.StartsWith(caller.Division, StringComparison.Ordinal);
 
     /// <summary>The officials whose post covers a whole division.</summary>
-    public async Task<List<NamedOfficial>> In(string division, CancellationToken ct) => Named(await Covering(division, ct));
+    public async Task<List<NamedOfficial>> ListInDivision(string division, CancellationToken ct) => ToOfficials(await ListCoveringPosts(division, ct));
 
     /// <summary>The officials who may open a paper.</summary>
-    public async Task<List<NamedOfficial>> Of(Paper paper, Func<string, bool> among, CancellationToken ct)
+    public async Task<List<NamedOfficial>> ListReaders(Paper paper, Func<string, bool> includesPerson, CancellationToken ct)
     {
-        var asked = (await Covering(paper.Division, ct)).FindAll(post => among(post.PersonId));
+        var candidates = (await ListCoveringPosts(paper.Division, ct)).FindAll(post => includesPerson(post.PersonId));
         var owner = paper.OwnerId;
         if (!await db.CaseSeals.AnyAsync(each => each.ObjectId == owner, ct) && !await db.ComingVisits.AnyAsync(each => each.ObjectId == owner, ct))
-            return Named(asked);
+            return ToOfficials(candidates);
         // The query filters themselves answer for each post, so that their rules are not written twice.
         await using var scope = scopes.CreateAsyncScope();
-        var (his, reading) = (scope.ServiceProvider.GetRequiredService<PlatformDb>(), new List<Caller>());
-        foreach (var post in asked)
+        var (postDb, readerPosts) = (scope.ServiceProvider.GetRequiredService<PlatformDb>(), new List<Caller>());
+        foreach (var post in candidates)
         {
-            his.Caller = post;
-            if (await his.Set<Paper>().AnyAsync(each => each.Id == paper.Id, ct))
-                reading.Add(post);
+            postDb.Caller = post;
+            if (await postDb.Set<Paper>().AnyAsync(each => each.Id == paper.Id, ct))
+                readerPosts.Add(post);
         }
-        return Named(reading);
+        return ToOfficials(readerPosts);
     }
 
-    private async Task<List<Caller>> Covering(string division, CancellationToken ct) =>
-        [.. (posts ??= await officials.Posts(ct)).Where(post => division.StartsWith(post.Division, StringComparison.Ordinal))];
+    private async Task<List<Caller>> ListCoveringPosts(string division, CancellationToken ct) =>
+        [.. (posts ??= await officials.ListPosts(ct)).Where(post => division.StartsWith(post.Division, StringComparison.Ordinal))];
 
-    private static List<NamedOfficial> Named(List<Caller> some) =>
-        [.. some.DistinctBy(post => post.PersonId).Select(post => new NamedOfficial(post.PersonId, post.Name))];
+    private static List<NamedOfficial> ToOfficials(List<Caller> selectedPosts) =>
+        [.. selectedPosts.DistinctBy(post => post.PersonId).Select(post => new NamedOfficial(post.PersonId, post.Name))];
 }

@@ -43,12 +43,12 @@ internal static class ReadOfficialSeals
         ["name"] = new("印章名称", 32),
         ["state"] = new("状态"),
         ["agencyName"] = new("所属机关", 26),
-        ["keptBy"] = new("保管人", row => PaperReaders.Names(row.Keepers), 18),
-        ["approvedBy"] = new("用印审批人", row => PaperReaders.Names(row.Approvers), 18),
+        ["keptBy"] = new("保管人", row => PaperReaders.JoinNames(row.Keepers), 18),
+        ["approvedBy"] = new("用印审批人", row => PaperReaders.JoinNames(row.Approvers), 18),
         ["enabledAt"] = new("启用时间") { EmptyText = "未启用" },
     };
 
-    public static async Task<Outcome<Condition>> ConditionOf(
+    public static async Task<Outcome<Condition>> ReadCondition(
         string id,
         PlatformDb db,
         Stamper stamper,
@@ -58,15 +58,15 @@ internal static class ReadOfficialSeals
     {
         if (await Find(db, id, ct) is not { } seal)
             return Refusal.NotFound;
-        var keys = await stamper.KeysOf(seal, ct);
-        var picture = OfficialSealStateMachine.NotInCharge(seal, db.Caller) is null ? seal.Picture : null;
-        var texts = (await warnings.Of(seal, ct)).ConvertAll(each => each.Text);
-        return new Condition(keys?.Ofd.Name, keys?.Ofd.Certificate, texts, picture, keys?.Pdf.Name, keys?.Pdf.Certificate, seal.Issued()?.View);
+        var keys = await stamper.LoadKeys(seal, ct);
+        var picture = OfficialSealStateMachine.CheckInCharge(seal, db.Caller) is null ? seal.Picture : null;
+        var texts = (await warnings.ListWarnings(seal, ct)).ConvertAll(each => each.Text);
+        return new Condition(keys?.Ofd.Name, keys?.Ofd.Certificate, texts, picture, keys?.Pdf.Name, keys?.Pdf.Certificate, seal.GetIssuedSeal()?.View);
     }
 
-    public static async Task<Outcome<FileContentHttpResult>> Sample(string id, PlatformDb db, CancellationToken ct, bool ofd = false) =>
+    public static async Task<Outcome<FileContentHttpResult>> DownloadSample(string id, PlatformDb db, CancellationToken ct, bool ofd = false) =>
         await Find(db, id, ct) is { TriedAt: not null } seal
-        && OfficialSealStateMachine.NotInCharge(seal, db.Caller) is null
+        && OfficialSealStateMachine.CheckInCharge(seal, db.Caller) is null
         && await db.Set<StampedFiles>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is { } files
             ? files.Download("电子印章样张", ofd)
             : Refusal.NotFound;

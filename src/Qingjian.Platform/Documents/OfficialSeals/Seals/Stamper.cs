@@ -19,7 +19,7 @@ internal sealed class Stamper(PlatformDb db, PdfConverter converter, IServiceSco
 
     public static string Digest(byte[] bytes) => Convert.ToHexStringLower(SHA256.HashData(bytes));
 
-    public async Task<SealKeys?> KeysOf(OfficialSeal seal, CancellationToken ct)
+    public async Task<SealKeys?> LoadKeys(OfficialSeal seal, CancellationToken ct)
     {
         await using var scope = scopes.AsSystem();
         var keys = scope.ServiceProvider.GetRequiredService<SigningKeys>();
@@ -29,11 +29,11 @@ internal sealed class Stamper(PlatformDb db, PdfConverter converter, IServiceSco
     }
 
     /// <summary>Why an issued seal cannot be used now with a key; null when it can.</summary>
-    public async Task<Refusal?> Unusable(IssuedSeal issued, string keyId, CancellationToken ct)
+    public async Task<Refusal?> CheckIssuedSeal(IssuedSeal issued, string keyId, CancellationToken ct)
     {
         await using var scope = scopes.AsSystem();
         var keys = scope.ServiceProvider.GetRequiredService<SigningKeys>();
-        return (await keys.Open(keyId, ct)).Try(out var key, out var why) ? issued.FaultAt(db.Now, key.Certificate) : why;
+        return (await keys.Open(keyId, ct)).Try(out var key, out var why) ? issued.CheckUsableAt(db.Now, key.Certificate) : why;
     }
 
     public async Task<Outcome<Result>> Stamp(OfficialSeal seal, byte[] docx, string title, CancellationToken ct)
@@ -46,14 +46,14 @@ internal sealed class Stamper(PlatformDb db, PdfConverter converter, IServiceSco
             return why with { Message = $"PDF 签名密钥：{why.Message}" };
         if (!(await converter.Convert(docx, Digest(docx), ct)).Try(out var pdf, out why))
             return why;
-        var (now, issued) = (db.Now, seal.Issued());
-        if (issued?.FaultAt(now, ofdKey.Certificate) is { } unusable)
+        var (now, issued) = (db.Now, seal.GetIssuedSeal());
+        if (issued?.CheckUsableAt(now, ofdKey.Certificate) is { } unusable)
             return unusable;
         var name = issued is { View.SelfMade: false } ? seal.Name : seal.Name + AgencySeals.SelfMadeMark;
         var use = new SealUse(seal.AgencyName, seal.Id, name, title, now, seal.IssuedFile);
-        var (ofOfd, ofPdf) = (ofdKey.Certificate.View, pdfKey.Certificate.View);
+        var (ofdCertificate, pdfCertificate) = (ofdKey.Certificate.View, pdfKey.Certificate.View);
         if ((await PaperSealer.Seal(pdf, new(seal.Picture, seal.Millimetres), pdfKey, ofdKey, use, ct)).Try(out var pages, out why))
-            return new Result(pages.Pdf, pages.Ofd, ofOfd.Trial || ofPdf.Trial ? name + AgencySeals.TrialMark : name, ofOfd, ofPdf, now);
+            return new Result(pages.Pdf, pages.Ofd, ofdCertificate.Trial || pdfCertificate.Trial ? name + AgencySeals.TrialMark : name, ofdCertificate, pdfCertificate, now);
         // The pages may have lacked a font that is uploaded before the next try. A fault of the key says nothing about them.
         if (!why.Code.StartsWith("signing-", StringComparison.Ordinal))
             converter.Forget(docx);
@@ -61,7 +61,7 @@ internal sealed class Stamper(PlatformDb db, PdfConverter converter, IServiceSco
     }
 
     /// <summary>Stamps a sample page of fixed text, which is stored under the seal's id and replaces the previous sample.</summary>
-    public async Task<Refusal?> Sample(OfficialSeal seal, UnitOfWork work)
+    public async Task<Refusal?> StampSample(OfficialSeal seal, UnitOfWork work)
     {
         var page = new PaperContent(
             "SAMPLE",
@@ -70,18 +70,18 @@ internal sealed class Stamper(PlatformDb db, PdfConverter converter, IServiceSco
             null,
             [Passages.Body("本页只用于检查印章的图样、位置和数字签名，不是执法文书，不得作其他用途。"), new SignOff(seal.AgencyName, work.Today)]
         );
-        if (!(await Stamp(seal, PaperWriter.Write(page, PaperLook.Official, work.Now, null), page.Title, work.Cancellation)).Try(out var made, out var why))
+        if (!(await Stamp(seal, PaperWriter.Write(page, PaperLook.Official, work.Now, null), page.Title, work.Cancellation)).Try(out var stamped, out var why))
             return why;
         var files = new StampedFiles
         {
             Id = seal.Id,
-            Pdf = made.Pdf,
-            Ofd = made.Ofd,
+            Pdf = stamped.Pdf,
+            Ofd = stamped.Ofd,
         };
-        await db.OneAtATime(seal.Division, work.Cancellation);
+        await db.LockDivision(seal.Division, work.Cancellation);
         db.Entry(files).State = await db.Set<StampedFiles>().AnyAsync(each => each.Id == seal.Id, work.Cancellation) ? EntityState.Modified : EntityState.Added;
-        seal.TriedAt = made.At;
-        work.AttachDigest(Digest(made.Pdf));
+        seal.TriedAt = stamped.At;
+        work.AttachDigest(Digest(stamped.Pdf));
         return null;
     }
 }

@@ -22,37 +22,37 @@ internal sealed class AskToCountersign(PlatformDb db, Workflow<Countersignature>
 
     internal sealed record Asked(string Id);
 
-    public static async Task<Refusal?> TooLate(ModuleDb db, IArchivedPapers archive, Paper? paper, CancellationToken ct) =>
-        paper is null || await db.Voided(paper, ct) is not null || await archive.Hold(paper, ct)
+    public static async Task<Refusal?> CheckStillSignable(ModuleDb db, IArchivedPapers archive, Paper? paper, CancellationToken ct) =>
+        paper is null || await db.FindVoidReason(paper, ct) is not null || await archive.IsArchived(paper, ct)
             ? Refusal.Of("paper-obsolete", "文书已经作废、换发或者归档，签名不再变动。")
             : null;
 
     // A signer without an account that can open the paper is not asked: the paper has a line for a handwritten signature.
     public async Task HandleEvent(SignatureDue message, CancellationToken ct)
     {
-        if (await db.PaperOf(message.PaperId, ct) is { } paper)
-            await Begin(paper, message, new(paper.IssuedBy, paper.IssuedByName), ct);
+        if (await db.FindPaper(message.PaperId, ct) is { } paper)
+            await CreateRequest(paper, message, new(paper.IssuedBy, paper.IssuedByName), ct);
     }
 
     public async Task<Outcome<Asked>> Handle(Request request, CancellationToken ct)
     {
-        if (await db.PaperOf(request.PaperId, ct) is not { } paper)
+        if (await db.FindPaper(request.PaperId, ct) is not { } paper)
             return Refusal.NotFound;
-        if ((PaperReaders.WorksOn(paper, db.Caller) ? FormFields.Validate(request) : AskForStamp.OnlyReads) is { } unfit)
-            return unfit;
-        var made = await Begin(paper, new(paper.Id, UserInput.Line(request.Capacity), request.PersonId, Own: false), new(db.Caller.PersonId, db.Caller.Name), ct);
-        return made.Try(out var asked, out var why) ? asked : why;
+        if ((PaperReaders.WorksOn(paper, db.Caller) ? FormFields.Validate(request) : AskForStamp.OnlyReads) is { } refusal)
+            return refusal;
+        var outcome = await CreateRequest(paper, new(paper.Id, UserInput.Line(request.Capacity), request.PersonId, Own: false), new(db.Caller.PersonId, db.Caller.Name), ct);
+        return outcome.Try(out var asked, out var why) ? asked : why;
     }
 
-    private async Task<Outcome<Asked>> Begin(Paper paper, SignatureDue due, NamedOfficial by, CancellationToken ct)
+    private async Task<Outcome<Asked>> CreateRequest(Paper paper, SignatureDue due, NamedOfficial requester, CancellationToken ct)
     {
-        if (await TooLate(db, archive, paper, ct) is { } late)
+        if (await CheckStillSignable(db, archive, paper, ct) is { } late)
             return late;
-        if ((due.SignerId is null ? "局领导" : (await readers.Of(paper, person => person == due.SignerId, ct)).FirstOrDefault()?.Name) is not { } signer)
+        if ((due.SignerId is null ? "局领导" : (await readers.ListReaders(paper, person => person == due.SignerId, ct)).FirstOrDefault()?.Name) is not { } signer)
             return Refusal.OfField("not-signer", "personId", "请选择能查看这份文书的在岗人员。");
-        await db.OneAtATime(paper.Division, ct);
-        var his = workflow.All.Where(each => each.PaperId == paper.Id && each.SignerId == due.SignerId && each.Capacity == due.Capacity);
-        if (await his.AnyAsync(each => each.State != CountersignatureState.Dropped, ct))
+        await db.LockDivision(paper.Division, ct);
+        var sameRequests = workflow.All.Where(each => each.PaperId == paper.Id && each.SignerId == due.SignerId && each.Capacity == due.Capacity);
+        if (await sameRequests.AnyAsync(each => each.State != CountersignatureState.Dropped, ct))
         {
             await db.DiscardChanges();
             return Refusal.OfField("signature-asked", "personId", $"已经请{signer}签名了。");
@@ -65,17 +65,17 @@ internal sealed class AskToCountersign(PlatformDb db, Workflow<Countersignature>
             PaperId = paper.Id,
             Title = paper.Title,
             Number = paper.Number,
-            Party = PaperParty.Of(paper),
+            Party = PaperParty.FindName(paper),
             Capacity = due.Capacity,
             SignerId = due.SignerId,
             Signer = signer,
-            AskedById = by.Id,
-            AskedBy = by.Name,
+            AskedById = requester.Id,
+            AskedBy = requester.Name,
             AskedAt = db.Now,
             NeededBy = due.NeededBy,
         };
         if (due.Own)
-            (asked.State, asked.AnsweredAt, asked.Picture) = (CountersignatureState.Signed, paper.IssuedAt, await HandSignature.Of(db, by.Id, ct) ?? []);
+            (asked.State, asked.AnsweredAt, asked.Picture) = (CountersignatureState.Signed, paper.IssuedAt, await HandSignature.LoadPicture(db, requester.Id, ct) ?? []);
         var work = workflow.BeginCreate(asked, "ask", due.Own ? $"{signer}制作文书，同时签名" : $"请{signer}作为{due.Capacity}签名", ct);
         await workflow.Commit(
             asked,

@@ -23,7 +23,7 @@ internal enum CountersignatureState
 /// <summary>文书签名: a colleague signs a paper after it was issued. The paper stays as it is, and a page of signatures follows it in the file.</summary>
 internal sealed class Countersignature : IStateful<CountersignatureState>
 {
-    private static readonly TimeSpan ShownToAsker = TimeSpan.FromDays(7);
+    private static readonly TimeSpan DeclineNoticeTime = TimeSpan.FromDays(7);
 
     public required string Id { get; init; }
     public required string Division { get; init; }
@@ -58,7 +58,7 @@ internal sealed class Countersignature : IStateful<CountersignatureState>
     public CountersignatureState State { get; set; }
     public long Version { get; set; }
 
-    public Refusal? NotSigner(Caller caller) =>
+    public Refusal? CheckSigner(Caller caller) =>
         (SignerId is null ? caller.May(Permission.ApproveFiling) : caller.Is(SignerId)) ? null : Refusal.OfCaller("not-signer", $"须由{Signer}本人签名。");
 
     public InboxSummary DescribeForInbox() =>
@@ -76,16 +76,16 @@ internal sealed class Countersignature : IStateful<CountersignatureState>
                         {
                             Permission = Permission.ReadCases,
                             People = [AskedById],
-                            ShowsUntil = AnsweredAt + ShownToAsker,
+                            ShowsUntil = AnsweredAt + DeclineNoticeTime,
                         },
                     ]
                 : State != CountersignatureState.Waiting ? []
-                : SignerId is null ? [ToSign() with { Permission = Permission.ApproveFiling }]
-                : [ToSign() with { Permission = Permission.ReadCases, People = [SignerId] }]
+                : SignerId is null ? [CreateSignEntry() with { Permission = Permission.ApproveFiling }]
+                : [CreateSignEntry() with { Permission = Permission.ReadCases, People = [SignerId] }]
         )
         {
             AuditTitle = $"{Title}{Number}",
         };
 
-    private InboxEntry ToSign() => new("签名", AskedAt, NeededBy is null ? WorkGroup.Seal : WorkGroup.Depart) { Due = NeededBy };
+    private InboxEntry CreateSignEntry() => new("签名", AskedAt, NeededBy is null ? WorkGroup.Seal : WorkGroup.Depart) { Due = NeededBy };
 }

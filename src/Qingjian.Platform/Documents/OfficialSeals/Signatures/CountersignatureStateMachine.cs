@@ -15,7 +15,7 @@ internal static class CountersignatureStateMachine
     )
         .UserAction<Countersign, EmptyRequest>("sign", "签名确认", Permission.ReadCases, Transition.From(Waiting, Declined).To(Signed))
         .RequiresReauthentication()
-        .Together()
+        .AllowInBulk()
         .UserAction<DeclineCountersignature, ReasonRequest>("decline", "不同意签名", Permission.ReadCases, Transition.From(Waiting, Signed).To(Declined))
         .UserAction<DropCountersignature, ReasonRequest>("take-back", "取消网上签名", Permission.ReadCases, Transition.From(Waiting).To(Dropped));
 }
@@ -24,7 +24,7 @@ internal static class CountersignatureStateMachine
 internal abstract class SignerAction<TRequest>(IArchivedPapers archive) : EntityAction<Countersignature, TRequest>
 {
     public override async Task<Refusal?> Guard(Countersignature entity, UnitOfWork work) =>
-        entity.NotSigner(work.Caller) ?? await AskToCountersign.TooLate(work.Db, archive, await work.Db.PaperOf(entity.PaperId, work.Cancellation), work.Cancellation);
+        entity.CheckSigner(work.Caller) ?? await AskToCountersign.CheckStillSignable(work.Db, archive, await work.Db.FindPaper(entity.PaperId, work.Cancellation), work.Cancellation);
 }
 
 /// <summary>签名确认: the evidence entry ties account, time and handwriting to the digest of the paper.</summary>
@@ -33,8 +33,8 @@ internal sealed class Countersign(IArchivedPapers archive) : SignerAction<EmptyR
     public override async Task<Refusal?> Execute(Countersignature entity, EmptyRequest request, UnitOfWork work)
     {
         (entity.SignerId, entity.Signer, entity.AnsweredAt, entity.Reason) = (work.Caller.PersonId, work.Caller.Name, work.Now, null);
-        entity.Picture = await HandSignature.Of(work.Db, work.Caller.PersonId, work.Cancellation) ?? [];
-        work.AttachDigest((await work.Db.PaperOf(entity.PaperId, work.Cancellation))!.DocxSha256).AddEvidenceDetail(new { entity.Capacity, Picture = Stamper.Digest(entity.Picture) });
+        entity.Picture = await HandSignature.LoadPicture(work.Db, work.Caller.PersonId, work.Cancellation) ?? [];
+        work.AttachDigest((await work.Db.FindPaper(entity.PaperId, work.Cancellation))!.DocxSha256).AddEvidenceDetail(new { entity.Capacity, Picture = Stamper.Digest(entity.Picture) });
         return null;
     }
 }
@@ -54,7 +54,7 @@ internal sealed class DeclineCountersignature(IArchivedPapers archive) : SignerA
 internal sealed class DropCountersignature : EntityAction<Countersignature, ReasonRequest>
 {
     public override Task<Refusal?> Guard(Countersignature entity, UnitOfWork work) =>
-        Task.FromResult(work.Caller.Is(entity.AskedById) || work.Caller.May(Permission.ApproveFiling) ? null : entity.NotSigner(work.Caller));
+        Task.FromResult(work.Caller.Is(entity.AskedById) || work.Caller.May(Permission.ApproveFiling) ? null : entity.CheckSigner(work.Caller));
 
     public override Task<Refusal?> Execute(Countersignature entity, ReasonRequest request, UnitOfWork work)
     {

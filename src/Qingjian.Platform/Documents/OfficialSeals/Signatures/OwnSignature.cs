@@ -8,8 +8,8 @@ namespace Qingjian.Platform.Documents.OfficialSeals.Signatures;
 /// <summary>我的签名. No route names a person, so nobody can read or set the signature of another.</summary>
 internal static class OwnSignature
 {
-    private const int Widest = 480,
-        Highest = 160;
+    private const int MaxWidth = 480,
+        MaxHeight = 160;
 
     internal sealed record Request(string FileId);
 
@@ -18,8 +18,8 @@ internal static class OwnSignature
 
     public static async Task<Ok<Kept>> Read(PlatformDb db, CancellationToken ct)
     {
-        var own = await Find(db, ct);
-        return TypedResults.Ok(new Kept(own?.Picture, own?.SavedAt));
+        var signature = await Find(db, ct);
+        return TypedResults.Ok(new Kept(signature?.Picture, signature?.SavedAt));
     }
 
     public static async Task<Refusal?> Save(Request request, PlatformDb db, FileStore files, CancellationToken ct)
@@ -27,7 +27,7 @@ internal static class OwnSignature
         if (await files.Find([request.FileId], ct) is not [{ Type: "image/png" or "image/jpeg" } file] || !db.Caller.Is(file.By))
             return Refusal.OfField("no-file", "fileId", "请由本人书写签名，或者上传 PNG、JPG 格式的签名图片。");
         await using var content = files.Open(file);
-        if (!Strokes(content, file.Type).Try(out var picture, out var why))
+        if (!ExtractStrokes(content, file.Type).Try(out var picture, out var why))
             return why;
         var own = await Find(db, ct) ?? db.Add(new HandSignature { Id = db.Caller.PersonId }).Entity;
         (own.Picture, own.SavedAt) = (picture, db.Now);
@@ -51,7 +51,7 @@ internal static class OwnSignature
     }
 
     // Reduces a picture to dark strokes on white, without the paper around them and without camera metadata.
-    private static Outcome<byte[]> Strokes(Stream content, string type)
+    private static Outcome<byte[]> ExtractStrokes(Stream content, string type)
     {
         try
         {
@@ -66,7 +66,7 @@ internal static class OwnSignature
                 if (picture.Width < 16 || picture.Height < 8)
                     return Refusal.OfField("signature-blank", "fileId", "图片里看不出签名。请用深色笔写在白纸上再拍，或者直接在框内书写。");
                 picture.ResetPage();
-                picture.Resize(new MagickGeometry(Widest, Highest) { Greater = true });
+                picture.Resize(new MagickGeometry(MaxWidth, MaxHeight) { Greater = true });
                 picture.Strip();
                 return picture.ToByteArray(MagickFormat.Png);
             });

@@ -41,12 +41,12 @@ internal static class ReadCountersignatures
         ["answeredAt"] = new("办理时间") { EmptyText = "未办理" },
     };
 
-    public static async Task<Outcome<OfPaper>> Sheet(string id, PlatformDb db, IArchivedPapers archive, CancellationToken ct)
+    public static async Task<Outcome<OfPaper>> ReadSheet(string id, PlatformDb db, IArchivedPapers archive, CancellationToken ct)
     {
-        if (await db.PaperOf(id, ct) is not { } paper)
+        if (await db.FindPaper(id, ct) is not { } paper)
             return Refusal.NotFound;
-        var sheet = (await db.SignaturePagesOf([paper], ct)).TryGetValue(id, out var signed) ? ReadPaper.PaperSheet.Of(signed.Page) : null;
-        var mayAsk = !paper.ForParty && PaperReaders.WorksOn(paper, db.Caller) && await AskToCountersign.TooLate(db, archive, paper, ct) is null;
+        var sheet = (await db.LoadSignaturePages([paper], ct)).TryGetValue(id, out var signed) ? ReadPaper.PaperSheet.Of(signed.Page) : null;
+        var mayAsk = !paper.ForParty && PaperReaders.WorksOn(paper, db.Caller) && await AskToCountersign.CheckStillSignable(db, archive, paper, ct) is null;
         return new OfPaper(sheet, mayAsk);
     }
 }

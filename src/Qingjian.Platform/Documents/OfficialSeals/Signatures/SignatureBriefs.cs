@@ -17,7 +17,7 @@ internal sealed class SignatureBriefs(PlatformDb db, IEnumerable<IPaperBriefs> o
 {
     public string Type => "countersignature";
 
-    public async Task<IReadOnlyList<SigningBrief>> Of(IReadOnlyList<string> ids, CancellationToken ct)
+    public async Task<IReadOnlyList<SigningBrief>> BuildBriefs(IReadOnlyList<string> ids, CancellationToken ct)
     {
         var waiting = await (
             from asked in db.Set<Countersignature>().AsNoTracking()
@@ -28,8 +28,8 @@ internal sealed class SignatureBriefs(PlatformDb db, IEnumerable<IPaperBriefs> o
         var briefs = new List<SigningBrief>();
         foreach (var (asked, paper) in waiting.Select(each => (each.asked, each.paper)))
         {
-            var made = $"{paper.IssuedByName}于{PaperWords.Of(BeijingTime.DayOf(paper.IssuedAt))}制作{paper.Title}{paper.Number}，";
-            var brief = new SigningBrief(asked.Id, asked.Version, $"签名：{asked.Title} {asked.Party}".Trim(), made, $"请您作为{asked.Capacity}签名", "。")
+            var opening = $"{paper.IssuedByName}于{PaperWords.Of(BeijingTime.DayOf(paper.IssuedAt))}制作{paper.Title}{paper.Number}，";
+            var brief = new SigningBrief(asked.Id, asked.Version, $"签名：{asked.Title} {asked.Party}".Trim(), opening, $"请您作为{asked.Capacity}签名", "。")
             {
                 Waiting = asked.AskedBy,
                 Routine = new("sign", "签名", asked.Title, "签名附在文书之后，随文书入卷") { Back = "decline" },

@@ -17,7 +17,7 @@ public static class SignaturePages
     /// <param name="people">Their ids; null for any one head of the agency.</param>
     public static async Task AskToSign(this UnitOfWork work, Paper paper, string capacity, IEnumerable<string>? people)
     {
-        if (await work.Db.SealOf(paper, work.Cancellation) is null)
+        if (await work.Db.FindSeal(paper, work.Cancellation) is null)
             return;
         foreach (var person in people?.Distinct() ?? new string?[] { null }.AsEnumerable())
             work.Publish(new SignatureDue(paper.Id, capacity, person, work.Caller.Is(person) && work.Db.Doer is null));
@@ -29,10 +29,10 @@ public static class SignaturePages
         work.Publish(new SignatureDue(paper.Id, "机关负责人", null, Own: false, neededBy));
 
     /// <summary>Whether the agency of a paper has an official seal here. An agency without one may sign its papers by hand.</summary>
-    public static async Task<bool> IsSignedHere(this ModuleDb db, Paper paper, CancellationToken ct) => await db.SealOf(paper, ct) is not null;
+    public static async Task<bool> IsSignedHere(this ModuleDb db, Paper paper, CancellationToken ct) => await db.FindSeal(paper, ct) is not null;
 
     /// <summary>The 签名页 and the time of its last change, by paper id, for those of the papers that somebody was asked to sign.</summary>
-    public static async Task<Dictionary<string, (PaperContent Page, DateTimeOffset At)>> SignaturePagesOf(
+    public static async Task<Dictionary<string, (PaperContent Page, DateTimeOffset At)>> LoadSignaturePages(
         this ModuleDb db,
         IReadOnlyList<Paper> papers,
         CancellationToken ct
@@ -47,18 +47,18 @@ public static class SignaturePages
             .ToListAsync(ct);
         return all.GroupBy(each => each.PaperId)
             .ToDictionary(
-                some => some.Key,
-                some => (Page(papers.First(paper => paper.Id == some.Key), some), some.Max(each => each.AnsweredAt ?? each.AskedAt))
+                ofPaper => ofPaper.Key,
+                ofPaper => (BuildPage(papers.First(paper => paper.Id == ofPaper.Key), ofPaper), ofPaper.Max(each => each.AnsweredAt ?? each.AskedAt))
             );
     }
 
     /// <summary>One sentence for each awaited or declined signature on the given papers, except cancelled papers.</summary>
-    public static async Task<string> MissingSignatures(this ModuleDb db, IEnumerable<Paper> papers, CancellationToken ct, bool awaited = true)
+    public static async Task<string> DescribeMissingSignatures(this ModuleDb db, IEnumerable<Paper> papers, CancellationToken ct, bool includeAwaited = true)
     {
         var ids = papers.Where(paper => paper.CancelledReason is null).Select(paper => paper.Id).ToList();
         var missing = await db.Set<Countersignature>()
             .Where(each =>
-                ids.Contains(each.PaperId) && ((awaited && each.State == CountersignatureState.Waiting) || each.State == CountersignatureState.Declined)
+                ids.Contains(each.PaperId) && ((includeAwaited && each.State == CountersignatureState.Waiting) || each.State == CountersignatureState.Declined)
             )
             .OrderBy(each => each.AskedAt)
             .ThenBy(each => each.Id)
@@ -75,29 +75,29 @@ public static class SignaturePages
     }
 
     /// <summary>For each signature that was given, the id of the entity that owns the signed paper.</summary>
-    public static IQueryable<string> SignedOwners(this ModuleDb db) =>
+    public static IQueryable<string> QuerySignedOwnerIds(this ModuleDb db) =>
         db.Set<Countersignature>().Where(each => each.State == CountersignatureState.Signed).Select(each => each.OwnerId);
 
-    private static PaperContent Page(Paper paper, IEnumerable<Countersignature> signatures) =>
+    private static PaperContent BuildPage(Paper paper, IEnumerable<Countersignature> signatures) =>
         new(
             "SIGNATURES",
             PaperContent.FromJson(paper.Content).Agency,
             "签名页",
             null,
             [
-                new Form([new([new("所签文书", $"《{paper.Title}》{paper.Number}")]), .. signatures.Select(each => new FormRow([Line(each, paper)], 2))]),
+                new Form([new([new("所签文书", $"《{paper.Title}》{paper.Number}")]), .. signatures.Select(each => new FormRow([ToField(each, paper)], 2))]),
                 new Paragraph($"签名由本人登录后作出，已记入存证日志。所签文书的摘要（SHA-256）：{paper.DocxSha256}", ParagraphKind.Note),
             ]
         );
 
     // The head who signs the approval of a visit approves it; anybody else only confirms what he read.
-    private static string Meaning(Countersignature it, Paper paper) =>
+    private static string DescribeMeaning(Countersignature it, Paper paper) =>
         paper.Code == "DOC02" && it.Capacity == "机关负责人" ? "同意实施检查。" : "已阅读上述文书，签名确认。";
 
-    private static Field Line(Countersignature it, Paper paper) =>
+    private static Field ToField(Countersignature it, Paper paper) =>
         it.AnsweredAt is not { } at
             ? new(it.Capacity, $"{it.Signer}尚未签名。")
-            : new(it.Capacity, it.State == CountersignatureState.Signed ? Meaning(it, paper) : $"不同意签名：{it.Reason}", $"{it.Signer}\n{PaperWords.Of(at)}")
+            : new(it.Capacity, it.State == CountersignatureState.Signed ? DescribeMeaning(it, paper) : $"不同意签名：{it.Reason}", $"{it.Signer}\n{PaperWords.Of(at)}")
             {
                 Handwriting = it.Picture.Length > 0 ? it.Picture : null,
             };

@@ -24,5 +24,5 @@ public sealed record Agency(string Id, string Name, string ShortName, string Div
 public interface IAgencies
 {
     /// <summary>The bureau that covers a division; null when there is none.</summary>
-    Task<Agency?> For(string division, CancellationToken ct);
+    Task<Agency?> FindForDivision(string division, CancellationToken ct);
 }

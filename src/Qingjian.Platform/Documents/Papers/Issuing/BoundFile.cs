@@ -19,7 +19,7 @@ public sealed record BoundSheet(string Title, byte[]? Docx, StoredFile? File)
 public sealed class BoundFile(PdfConverter converter, FileStore files)
 {
     /// <summary>The most bytes of stored files in one PDF, which is built in memory.</summary>
-    public const long Max = 500L << 20;
+    public const long MaxBytes = 500L << 20;
 
     /// <summary>The PDF, or why there is none.</summary>
     /// <param name="sheets">The documents in order.</param>
@@ -32,54 +32,54 @@ public sealed class BoundFile(PdfConverter converter, FileStore files)
     /// <summary>Binds the PDF and reports progress.</summary>
     /// <param name="sheets">The documents in order.</param>
     /// <param name="catalogue">Builds the catalogue from the first page numbers.</param>
-    /// <param name="done">Called repeatedly with the number of documents that are ready. Once all are ready, only the catalogue and the binding remain.</param>
+    /// <param name="onProgress">Called repeatedly with the number of documents that are ready. Once all are ready, only the catalogue and the binding remain.</param>
     /// <param name="ct">Cancels.</param>
     public async Task<Outcome<byte[]>> Bind(
         IReadOnlyList<BoundSheet> sheets,
         Func<IReadOnlyList<int?>, byte[]> catalogue,
-        Func<int, Task> done,
+        Func<int, Task> onProgress,
         CancellationToken ct
     )
     {
         ArgumentNullException.ThrowIfNull(sheets);
         ArgumentNullException.ThrowIfNull(catalogue);
-        ArgumentNullException.ThrowIfNull(done);
-        if (sheets.Where(Binds).Sum(sheet => sheet.File!.Size) > Max)
-            return Refusal.Of("file-too-large", $"案卷中的扫描件和照片合计超过 {Max >> 20} MB，不能合成一份 PDF。请下载案卷 ZIP。");
+        ArgumentNullException.ThrowIfNull(onProgress);
+        if (sheets.Where(IsBindableFile).Sum(sheet => sheet.File!.Size) > MaxBytes)
+            return Refusal.Of("file-too-large", $"案卷中的扫描件和照片合计超过 {MaxBytes >> 20} MB，不能合成一份 PDF。请下载案卷 ZIP。");
         var papers = Enumerable.Range(0, sheets.Count).Where(at => sheets[at] is { Docx: not null, StampedPdf: null }).ToList();
-        if (!(await converter.Convert([.. papers.Select(at => sheets[at].Docx!)], done, ct)).Try(out var made, out var why))
+        if (!(await converter.Convert([.. papers.Select(at => sheets[at].Docx!)], onProgress, ct)).Try(out var converted, out var why))
             return why;
         var parts = new PdfDocument?[sheets.Count];
-        foreach (var (at, pdf) in papers.Zip(made))
+        foreach (var (at, pdf) in papers.Zip(converted))
             parts[at] = Open(pdf);
         var ready = papers.Count;
         foreach (var at in Enumerable.Range(0, sheets.Count).Except(papers))
         {
             if (sheets[at].StampedPdf is { } stamped)
                 parts[at] = Open(stamped);
-            else if (Binds(sheets[at]) && await Pdf(sheets[at].File!, ct) is { } pdf)
+            else if (IsBindableFile(sheets[at]) && await ReadAsPdf(sheets[at].File!, ct) is { } pdf)
                 parts[at] = Open(pdf);
-            await done(++ready);
+            await onProgress(++ready);
         }
 
         var pages = 0;
-        var firsts = new List<int?>();
+        var firstPages = new List<int?>();
         foreach (var part in parts)
         {
-            firsts.Add(part is null ? null : pages + 1);
+            firstPages.Add(part is null ? null : pages + 1);
             pages += part?.PageCount ?? 0;
         }
-        return (await converter.Convert([catalogue(firsts)], ct)).Try(out var front, out why) ? Join(Open(front[0])!, parts, sheets) : why;
+        return (await converter.Convert([catalogue(firstPages)], ct)).Try(out var cataloguePdf, out why) ? Join(Open(cataloguePdf[0])!, parts, sheets) : why;
     }
 
     /// <summary>The number of pages of a PDF; null for one that is locked or broken.</summary>
-    public static int? PagesOf(byte[] pdf)
+    public static int? CountPages(byte[] pdf)
     {
         using var opened = Open(pdf);
         return opened?.PageCount;
     }
 
-    private static bool Binds(BoundSheet sheet) =>
+    private static bool IsBindableFile(BoundSheet sheet) =>
         sheet is { Docx: null, File.Type: "application/pdf" or "image/jpeg" or "image/png" or "image/webp" or "image/heic" };
 
     private static byte[] Join(PdfDocument catalogue, PdfDocument?[] parts, IReadOnlyList<BoundSheet> sheets)
@@ -104,11 +104,11 @@ public sealed class BoundFile(PdfConverter converter, FileStore files)
         return stream.ToArray();
     }
 
-    private async Task<byte[]?> Pdf(StoredFile file, CancellationToken ct)
+    private async Task<byte[]?> ReadAsPdf(StoredFile file, CancellationToken ct)
     {
         await using var content = files.Open(file);
         if (file.Type != "application/pdf")
-            return PicturePage.Of(content, file.Type);
+            return PicturePage.ToPdf(content, file.Type);
         var bytes = new byte[content.Length];
         await content.ReadExactlyAsync(bytes, ct);
         return bytes;

@@ -37,20 +37,20 @@ internal static class CheckPaper
         string? number = null
     )
     {
-        var asked = digest.Trim().ToLowerInvariant();
-        if (asked.Length is < PublicSite.DigitsShown or > 64 || !asked.All(char.IsAsciiHexDigit))
+        var digestPrefix = digest.Trim().ToLowerInvariant();
+        if (digestPrefix.Length is < PublicSite.DigitsShown or > 64 || !digestPrefix.All(char.IsAsciiHexDigit))
             return Refusal.OfField("digest", "digest", "摘要应为文书核验码中的 32 位（或者完整的 64 位）十六进制数（0-9、a-f）。");
-        var named = UserInput.Optional(number);
+        var paperNumber = UserInput.Optional(number);
         // The caller has no post, so papers of every area are searched. Only the paper with this digest matches.
         foreach (var kind in kinds)
-            if (await kind.Find(asked, named, ct) is { } issued)
-                return await Of(db, issued, ct);
+            if (await kind.Find(digestPrefix, paperNumber, ct) is { } issued)
+                return await BuildResult(db, issued, ct);
         return Refusal
             .Of("paper-unknown", "没有与此文号和摘要相符的文书。请核对是否扫全了核验码；若文书来自他处，它可能被改动过，或者不是本系统制作的。")
             .WithStatus(StatusCodes.Status404NotFound);
     }
 
-    public static async Task<Checked> Of(PlatformDb db, Issued issued, CancellationToken ct)
+    public static async Task<Checked> BuildResult(PlatformDb db, Issued issued, CancellationToken ct)
     {
         var entry = await db.Set<EvidenceRow>()
             .IgnoreQueryFilters()

@@ -17,7 +17,7 @@ public static class CorrectionPaper
     /// <param name="by">Who corrects.</param>
     /// <param name="agency">Agency.</param>
     /// <param name="today">Date of the correction.</param>
-    public static IReadOnlyList<Block> Blocks(
+    public static IReadOnlyList<Block> BuildBlocks(
         string party,
         string title,
         string? number,
@@ -33,8 +33,8 @@ public static class CorrectionPaper
         [
             Flush($"{party}："),
             Body($"我局于{PaperWords.Of(on)}制作的《{title}》{(number is null ? "" : $"（{number}）")}有误，现补正如下："),
-            .. wrong is null ? new Block[] { Body(Ended(right)) } : [Body($"原文：{Ended(wrong)}"), Body($"补正为：{Ended(right)}")],
-            Body($"补正理由：{Ended(reason)}"),
+            .. wrong is null ? new Block[] { Body(WithFullStop(right)) } : [Body($"原文：{WithFullStop(wrong)}"), Body($"补正为：{WithFullStop(right)}")],
+            Body($"补正理由：{WithFullStop(reason)}"),
             Body("除上述补正外，原文书的其他内容不变。本补正书与原文书一并保存，原文书不作改动。"),
             Body($"经办人：{by}"),
             new Paragraph($"被补正文书的内容摘要（SHA-256）：{digest}", ParagraphKind.Note),

@@ -12,16 +12,16 @@ public sealed record DeclaredPaper(string Code, string Issuer);
 public static class DeclaredPapers
 {
     /// <summary>The papers that the modules issue and for which <c>law/documents</c> has no row today.</summary>
-    public static IReadOnlyList<DeclaredPaper> PapersWithoutRow(this IServiceProvider services)
+    public static IReadOnlyList<DeclaredPaper> FindUnknownPapers(this IServiceProvider services)
     {
         var today = BeijingTime.DayOf(services.GetRequiredService<TimeProvider>().GetUtcNow());
-        var known = services.GetRequiredService<IPaperCatalogue>().PapersOn(today).Select(paper => paper.Code).ToHashSet();
+        var knownCodes = services.GetRequiredService<IPaperCatalogue>().PapersOn(today).Select(paper => paper.Code).ToHashSet();
         return
         [
-            .. from room in services.GetServices<MigrationSource>().Select(source => source.Assembly).Distinct()
-            from type in room.GetTypes()
+            .. from assembly in services.GetServices<MigrationSource>().Select(source => source.Assembly).Distinct()
+            from type in assembly.GetTypes()
             from code in type.GetCustomAttribute<IssuesAttribute>()?.Codes ?? []
-            where !known.Contains(code)
+            where !knownCodes.Contains(code)
             select new DeclaredPaper(code, type.Name),
         ];
     }

@@ -4,14 +4,14 @@ namespace Qingjian.Platform.Documents.Papers.Issuing;
 internal static class FactForm
 {
     /// <summary>A refusal that lists the missing facts that the law requires; null when none is missing.</summary>
-    public static Refusal? Missing(PaperKind kind, IReadOnlyList<Field> facts)
+    public static Refusal? CheckRequiredFacts(PaperKind kind, IReadOnlyList<Field> facts)
     {
         var missing = kind.RequiredFields.Except(facts.Where(fact => !string.IsNullOrWhiteSpace(fact.Value)).Select(fact => fact.Label)).ToList();
         return missing.Count == 0 ? null : Refusal.Of("fact-missing", $"《{kind.Name}》须写明{string.Join("、", missing)}，现在还没有填写，请补充后再办理。");
     }
 
     /// <summary>Builds the form. If nobody signs in it, agency and date are printed below.</summary>
-    public static IReadOnlyList<Block> Blocks(PaperHead head, IReadOnlyList<Field> facts) =>
+    public static IReadOnlyList<Block> BuildBlocks(PaperHead head, IReadOnlyList<Field> facts) =>
         [
             new Form([
                 .. facts.Select(fact => new FormRow(

@@ -9,29 +9,29 @@ namespace Qingjian.Platform.Documents.Papers.Issuing;
 /// <summary>Fonts as fontconfig sees them: those of the machine, and the uploaded ones, which each program copies out of the stored files.</summary>
 internal sealed class FontFiles(MainDatabase database, IOptions<FontOptions> options, IServiceScopeFactory scopes)
 {
-    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan ToolTimeout = TimeSpan.FromSeconds(60);
 
     /// <summary>Every name of every font of the machine; null where fontconfig is not used.</summary>
-    public static async Task<string[]?> Installed(CancellationToken ct) =>
-        await Ask("fc-list", ["--format=%{family}\n"], ct) is { } said ? Names(said) : null;
+    public static async Task<string[]?> ListInstalled(CancellationToken ct) =>
+        await RunTool("fc-list", ["--format=%{family}\n"], ct) is { } output ? SplitNames(output) : null;
 
     /// <summary>One name for each Chinese font of the machine.</summary>
-    public static async Task<IEnumerable<string>> Chinese(CancellationToken ct) =>
-        (await Ask("fc-list", ["--format=%{family}\n", ":lang=zh-cn"], ct) ?? "")
+    public static async Task<IEnumerable<string>> ListChinese(CancellationToken ct) =>
+        (await RunTool("fc-list", ["--format=%{family}\n", ":lang=zh-cn"], ct) ?? "")
             .Split('\n', StringSplitOptions.RemoveEmptyEntries)
-            .Select(names => new UploadedFont { Families = names }.Family())
+            .Select(names => new UploadedFont { Families = names }.GetDisplayName())
             .Distinct();
 
     /// <summary>A Chinese font of the machine that has every character of a text: the regular weight of a family if it does, else the nearest.</summary>
     /// <returns>Its file, and its number among the fonts of that file.</returns>
-    public static async Task<(string Path, string Index)?> WithAll(string text, string? family, CancellationToken ct)
+    public static async Task<(string Path, string Index)?> FindCoveringFont(string text, string? family, CancellationToken ct)
     {
         var characters = string.Join(' ', text.EnumerateRunes().Select(rune => $"{rune.Value:x}"));
-        var said = await Ask("fc-list", ["--format=%{file}\t%{index}\t%{family}\t%{style}\n", $":lang=zh-cn:charset={characters}"], ct) ?? "";
-        var best = said.Split('\n', StringSplitOptions.RemoveEmptyEntries)
+        var output = await RunTool("fc-list", ["--format=%{file}\t%{index}\t%{family}\t%{style}\n", $":lang=zh-cn:charset={characters}"], ct) ?? "";
+        var best = output.Split('\n', StringSplitOptions.RemoveEmptyEntries)
             .Order(StringComparer.Ordinal)
             .Select(line => line.Split('\t'))
-            .MaxBy(font => (Names(font[2]).Contains(family), font[2].Contains("Serif CJK SC"), font[2].Contains(" SC"), font[3] == "Regular"));
+            .MaxBy(font => (SplitNames(font[2]).Contains(family), font[2].Contains("Serif CJK SC"), font[2].Contains(" SC"), font[3] == "Regular"));
         return best is null ? null : (best[0], best[1]);
     }
 
@@ -52,12 +52,12 @@ internal sealed class FontFiles(MainDatabase database, IOptions<FontOptions> opt
             content.Position = 0;
             await using (var copy = File.Create(path))
                 await content.CopyToAsync(copy, ct);
-            if (await Ask("fc-scan", ["--format=%{family}\t%{lang}\n", path], ct) is not { } said)
+            if (await RunTool("fc-scan", ["--format=%{family}\t%{lang}\n", path], ct) is not { } output)
                 return Refusal.Of("font-no-printer", "服务器没有安装 LibreOffice，用不上字体文件。请先按安装手册安装。");
-            var fonts = said.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(line => line.Split('\t')).ToList();
+            var fonts = output.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(line => line.Split('\t')).ToList();
             if (fonts.Count == 0)
                 return notFont;
-            var names = fonts.Where(font => font[^1].Split('|').Contains("zh-cn")).SelectMany(font => Names(font[0])).Distinct().ToList();
+            var names = fonts.Where(font => font[^1].Split('|').Contains("zh-cn")).SelectMany(font => SplitNames(font[0])).Distinct().ToList();
             if (names.Count == 0)
                 return Refusal.OfField("font-not-chinese", "file", "这个字体缺少常用的简体汉字，不能用于文书。请换一个中文字体。");
             content.Position = 0;
@@ -70,7 +70,7 @@ internal sealed class FontFiles(MainDatabase database, IOptions<FontOptions> opt
     }
 
     /// <summary>A folder for each uploaded font, so that one that was removed is not found. Backups leave them out: they have the stored files.</summary>
-    public async Task<List<string>> Folders(CancellationToken ct)
+    public async Task<List<string>> PrepareFolders(CancellationToken ct)
     {
         var folders = new List<string>();
         await using var scope = scopes.AsSystem();
@@ -79,7 +79,7 @@ internal sealed class FontFiles(MainDatabase database, IOptions<FontOptions> opt
         {
             folders.Add(Directory.CreateDirectory(Path.Combine(database.Folder, "tmp", "fonts", file.Sha256)).FullName);
             var path = Path.Combine(folders[^1], "font.ttf");
-            if (new FileInfo(path) is { Exists: true } there && there.Length == file.Size)
+            if (new FileInfo(path) is { Exists: true } existing && existing.Length == file.Size)
                 continue;
             await using var content = store.Open(file);
             await using var copy = File.Create(path);
@@ -88,16 +88,16 @@ internal sealed class FontFiles(MainDatabase database, IOptions<FontOptions> opt
         return folders;
     }
 
-    private static string[] Names(string said) => said.Split([',', '\n'], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
+    private static string[] SplitNames(string output) => output.Split([',', '\n'], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
 
-    private static async Task<string?> Ask(string program, string[] arguments, CancellationToken ct)
+    private static async Task<string?> RunTool(string program, string[] arguments, CancellationToken ct)
     {
         if (!OperatingSystem.IsLinux())
             return null;
         try
         {
             using var limit = CancellationTokenSource.CreateLinkedTokenSource(ct);
-            limit.CancelAfter(Limit);
+            limit.CancelAfter(ToolTimeout);
             return (await Process.RunAndCaptureTextAsync(program, arguments, limit.Token)).StandardOutput;
         }
         catch (OperationCanceledException) when (!ct.IsCancellationRequested)

@@ -20,5 +20,5 @@ internal sealed class UploadedFont
     public string Families { get; set; } = "";
 
     /// <summary>The name that people know: the Chinese one, if it has one.</summary>
-    public string Family() => Families.Split(',').OrderBy(name => name.All(char.IsAscii)).First();
+    public string GetDisplayName() => Families.Split(',').OrderBy(name => name.All(char.IsAscii)).First();
 }

@@ -13,6 +13,6 @@ internal sealed class HandSignature
     public byte[] Picture { get; set; } = [];
     public DateTimeOffset SavedAt { get; set; }
 
-    public static async Task<byte[]?> Of(ModuleDb db, string personId, CancellationToken ct) =>
+    public static async Task<byte[]?> LoadPicture(ModuleDb db, string personId, CancellationToken ct) =>
         (await db.Set<HandSignature>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == personId, ct))?.Picture;
 }

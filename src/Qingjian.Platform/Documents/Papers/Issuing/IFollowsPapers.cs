@@ -5,5 +5,5 @@ namespace Qingjian.Platform.Documents.Papers.Issuing;
 /// <summary>Adds the consequences of a paper to the action that issues it.</summary>
 internal interface IFollowsPapers
 {
-    Task Issued(ModuleDb db, Paper paper, PaperKind kind, string agency, AuditRecord audit, CancellationToken ct);
+    Task OnIssued(ModuleDb db, Paper paper, PaperKind kind, string agency, AuditRecord audit, CancellationToken ct);
 }

@@ -8,12 +8,12 @@ internal sealed class IssuedPapers(PlatformDb db) : IIssued
     public async Task<Issued?> Find(string digest, string? number, CancellationToken ct)
     {
         var found = db.Set<Paper>().IgnoreQueryFilters().AsNoTracking().Where(p => p.ContentSha256.StartsWith(digest) && p.Number == number);
-        return await found.FirstOrDefaultAsync(ct) is { } paper ? await Of(db, paper, ct) : null;
+        return await found.FirstOrDefaultAsync(ct) is { } paper ? await ToIssued(db, paper, ct) : null;
     }
 
-    public static async Task<Issued> Of(ModuleDb db, Paper paper, CancellationToken ct)
+    public static async Task<Issued> ToIssued(ModuleDb db, Paper paper, CancellationToken ct)
     {
         var agency = PaperContent.FromJson(paper.Content).Agency;
-        return new(paper.Id, paper.Title, paper.Number, agency, paper.PrintedOn, paper.DocxSha256, true, await db.Voided(paper, ct) is not null);
+        return new(paper.Id, paper.Title, paper.Number, agency, paper.PrintedOn, paper.DocxSha256, true, await db.FindVoidReason(paper, ct) is not null);
     }
 }

@@ -25,7 +25,7 @@ internal sealed class KeptPapers(PlatformDb db) : IKeptEvidence
             check.Rows++;
             try
             {
-                await Look(check, paper.Id, place, subject, ct);
+                await CheckOnePaper(check, paper.Id, place, subject, ct);
             }
             catch (Exception fault) when (RowCheck.IsDamage(fault))
             {
@@ -34,24 +34,24 @@ internal sealed class KeptPapers(PlatformDb db) : IKeptEvidence
         }
     }
 
-    private async Task Look(RowCheck check, string id, string place, string subject, CancellationToken ct)
+    private async Task CheckOnePaper(RowCheck check, string id, string place, string subject, CancellationToken ct)
     {
         var paper = await db.Set<Paper>().AsNoTracking().SingleAsync(each => each.Id == id, ct);
         if (
-            check.Digest(place, subject, "文书正文", Encoding.UTF8.GetBytes(paper.Content), paper.ContentSha256)
+            check.CheckDigest(place, subject, "文书正文", Encoding.UTF8.GetBytes(paper.Content), paper.ContentSha256)
             && PaperContent.FromJson(paper.Content).Number != paper.Number
         )
             check.Add(new IntegrityFault(place, subject, "文号与文书正文中的不同"));
         var file = await db.Set<PaperFile>().AsNoTracking().SingleOrDefaultAsync(each => each.PaperId == id, ct);
-        check.Digest(place, subject, "文书文件", file?.Docx, paper.DocxSha256);
-        await check.Entered(place, subject, "文书文件", paper.DocxSha256, paper.OwnerId, ct);
-        if (!(await db.Stamped([id], ct)).TryGetValue(id, out var stamped))
+        check.CheckDigest(place, subject, "文书文件", file?.Docx, paper.DocxSha256);
+        await check.CheckEntered(place, subject, "文书文件", paper.DocxSha256, paper.OwnerId, ct);
+        if (!(await db.FindStamped([id], ct)).TryGetValue(id, out var stamped))
             return;
         var files = await db.Set<StampedFiles>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == stamped.Id, ct);
         foreach (var (what, bytes, digest) in new[] { ("盖章的 PDF 文件", files?.Pdf, stamped.PdfSha256), ("盖章的 OFD 文件", files?.Ofd, stamped.OfdSha256) })
         {
-            check.Digest(place, subject, what, bytes, digest);
-            await check.Entered(place, subject, what, digest, paper.OwnerId, ct);
+            check.CheckDigest(place, subject, what, bytes, digest);
+            await check.CheckEntered(place, subject, what, digest, paper.OwnerId, ct);
         }
     }
 }

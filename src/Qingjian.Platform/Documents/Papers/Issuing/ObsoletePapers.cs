@@ -9,31 +9,31 @@ public static class ObsoletePapers
     public static async Task Cancel(this ModuleDb db, Paper paper, string reason, CancellationToken ct)
     {
         paper.CancelledReason = reason;
-        if (await db.Set<PaperNumber>().IgnoreQueryFilters().SingleOrDefaultAsync(number => number.PaperId == paper.Id, ct) is { } taken)
-            taken.CancelledReason = reason;
+        if (await db.Set<PaperNumber>().IgnoreQueryFilters().SingleOrDefaultAsync(number => number.PaperId == paper.Id, ct) is { } registered)
+            registered.CancelledReason = reason;
     }
 
-    internal static Task<Paper?> PaperOf(this ModuleDb db, string id, CancellationToken ct) =>
+    internal static Task<Paper?> FindPaper(this ModuleDb db, string id, CancellationToken ct) =>
         db.Set<Paper>().AsNoTracking().SingleOrDefaultAsync(paper => paper.Id == id, ct);
 
     /// <summary>Why a paper is no longer valid as issued, in a few words; null while it is. A 补正书 does not replace its paper: both are served.</summary>
-    internal static async Task<string?> Obsolete(this ModuleDb db, Paper paper, CancellationToken ct) =>
-        await db.Voided(paper, ct)
+    internal static async Task<string?> FindObsoleteReason(this ModuleDb db, Paper paper, CancellationToken ct) =>
+        await db.FindVoidReason(paper, ct)
         ?? (
-            await Beside(db, paper).AnyAsync(each => each.CorrectsId == paper.Id && each.Code != "COR" && each.Code != "COR-IN", ct)
+            await QueryRelatedPapers(db, paper).AnyAsync(each => each.CorrectsId == paper.Id && each.Code != "COR" && each.Code != "COR-IN", ct)
                 ? "文书已被新的文书取代"
                 : null
         );
 
     /// <summary>Why a paper is entirely void, in a few words; null if it is not.</summary>
-    internal static async Task<string?> Voided(this ModuleDb db, Paper paper, CancellationToken ct) =>
+    internal static async Task<string?> FindVoidReason(this ModuleDb db, Paper paper, CancellationToken ct) =>
         paper.CancelledReason is not null ? "文书已作废"
         : await db.Withdrawals.AnyAsync(mark => mark.Id == paper.OwnerId, ct) ? "所属事项已撤回"
         // Approval and notice of a visit are issued anew when its crew or day changes.
-        : paper.Code is "DOC02" or "DOC03" && await Beside(db, paper).AnyAsync(each => each.Code == paper.Code && each.IssuedAt > paper.IssuedAt, ct)
+        : paper.Code is "DOC02" or "DOC03" && await QueryRelatedPapers(db, paper).AnyAsync(each => each.Code == paper.Code && each.IssuedAt > paper.IssuedAt, ct)
             ? "文书已换发"
         : null;
 
-    private static IQueryable<Paper> Beside(ModuleDb db, Paper paper) =>
+    private static IQueryable<Paper> QueryRelatedPapers(ModuleDb db, Paper paper) =>
         db.Set<Paper>().IgnoreQueryFilters().Where(each => each.CancelledReason == null && (each.OwnerId == paper.OwnerId || each.CorrectsId == paper.Id));
 }

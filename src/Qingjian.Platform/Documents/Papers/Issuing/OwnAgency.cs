@@ -6,31 +6,31 @@ namespace Qingjian.Platform.Documents.Papers.Issuing;
 /// <summary>The agency whose templates and numbers the caller sees, and its kinds of papers today.</summary>
 internal sealed class OwnAgency(PlatformDb db, IAgencies agencies, IPaperCatalogue catalogue, IEnumerable<PaperOutline> outlines)
 {
-    public static readonly Refusal None = Refusal.Of("no-agency", "您的岗位不属于制作文书的生态环境局。请先在“机构”中登记，或者切换岗位。");
+    public static readonly Refusal NoAgency = Refusal.Of("no-agency", "您的岗位不属于制作文书的生态环境局。请先在“机构”中登记，或者切换岗位。");
 
     // These papers are laid out from their record on every request, so a template would change earlier ones.
-    private static readonly string[] OfRecords = ["DOC04", "DOC05", "DOC06", "DOC07", "DOC48", "REPORT"];
+    private static readonly string[] RecordCodes = ["DOC04", "DOC05", "DOC06", "DOC07", "DOC48", "REPORT"];
 
     public DateOnly Today => db.Today;
     public IReadOnlyList<PaperKind> Papers => catalogue.PapersOn(Today);
 
-    public Task<Agency?> Find(CancellationToken ct) => agencies.For(db.Caller.DivisionCode, ct);
+    public Task<Agency?> Find(CancellationToken ct) => agencies.FindForDivision(db.Caller.DivisionCode, ct);
 
     /// <summary>Why the caller may not change settings of the whole agency; null if he may.</summary>
-    public Refusal? Beyond(Agency agency) =>
+    public Refusal? CheckMayManage(Agency agency) =>
         agency.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal)
             ? null
             : Refusal.Of("not-own-agency", $"文书以{agency.Name}的名义制作，模板和文号格式请由该局的法制审核人员修改。");
 
     /// <summary>The general template first.</summary>
-    public IReadOnlyList<TemplateKind> Kinds(Agency agency)
+    public IReadOnlyList<TemplateKind> ListTemplateKinds(Agency agency)
     {
         var head = new PaperHead(agency, $"{agency.DocumentPrefix}样〔{Today.Year}〕0号", Today);
         return
         [
             new(PaperTemplate.General, "各种文书通用", head, null),
             .. Papers
-                .Where(kind => !OfRecords.Contains(kind.Code))
+                .Where(kind => !RecordCodes.Contains(kind.Code))
                 .Select(kind => new TemplateKind(kind.Code, kind.Name, head, outlines.FirstOrDefault(each => each.Code == kind.Code)))
                 .OrderBy(kind => kind.Outline is null)
                 .ThenBy(kind => !kind.Code.StartsWith("DOC", StringComparison.Ordinal))

@@ -8,7 +8,7 @@ namespace Qingjian.Platform.Documents.Papers.Issuing;
 [SearchIndex(nameof(Number), nameof(Title))]
 public sealed class Paper : IShared, ISearched, IVersioned, ISequenced, ITellsOfTask
 {
-    string? ITellsOfTask.TaskTold() => OwnerType == "task" ? OwnerId : null;
+    string? ITellsOfTask.RevealedTaskId() => OwnerType == "task" ? OwnerId : null;
 
     public required string Id { get; init; }
 

@@ -43,7 +43,7 @@ internal sealed class PaperFaces(IOptions<FontOptions> options, ILogger<PaperFac
         new("宋体", "页眉和页码", Song, Hei),
     ];
 
-    private string said = "";
+    private string lastWarning = "";
 
     /// <param name="Name">Name in the papers.</param>
     /// <param name="Use">What is printed in it, in Chinese.</param>
@@ -65,29 +65,29 @@ internal sealed class PaperFaces(IOptions<FontOptions> options, ILogger<PaperFac
 
     /// <summary>Checks which fonts are installed, and logs a warning when the result has changed.</summary>
     /// <returns>One stand-in for each face; none where the machine has no fontconfig and prints by other means.</returns>
-    public async Task<IReadOnlyList<StandIn>> Look(CancellationToken ct)
+    public async Task<IReadOnlyList<StandIn>> Refresh(CancellationToken ct)
     {
-        if (await FontFiles.Installed(ct) is not { } installed)
+        if (await FontFiles.ListInstalled(ct) is not { } installed)
             return [];
         var fonts = options.Value;
-        var table = Choose(installed.Concat(fonts.Files.SelectMany(file => file.Families.Split(','))).ToHashSet(), fonts.Faces);
+        var table = ChooseStandIns(installed.Concat(fonts.Files.SelectMany(file => file.Families.Split(','))).ToHashSet(), fonts.Faces);
         NoneInstalled = table.All(each => each.By is null);
-        var others = table.Where(each => !each.Alike).Select(each => $"{each.Face.Name}→{each.By}").ToList();
-        var now =
+        var substitutions = table.Where(each => !each.Alike).Select(each => $"{each.Face.Name}→{each.By}").ToList();
+        var warning =
             NoneInstalled ? NoFont
-            : others.Count > 0 ? $"PDF 中用别的字体代替：{string.Join("，", others)}。请在“系统设置”里上传单位已获授权的字体文件。"
+            : substitutions.Count > 0 ? $"PDF 中用别的字体代替：{string.Join("，", substitutions)}。请在“系统设置”里上传单位已获授权的字体文件。"
             : "";
-        if (now != said && now.Length > 0)
-            log.LogWarning("{Fonts}", now);
-        said = now;
+        if (warning != lastWarning && warning.Length > 0)
+            log.LogWarning("{Fonts}", warning);
+        lastWarning = warning;
         return table;
     }
 
     /// <summary>A pure function that picks a stand-in for each face, given the available families and those that were chosen for faces.</summary>
-    public static IReadOnlyList<StandIn> Choose(IReadOnlySet<string> families, IReadOnlyDictionary<string, string>? chosen = null) =>
+    public static IReadOnlyList<StandIn> ChooseStandIns(IReadOnlySet<string> families, IReadOnlyDictionary<string, string>? chosen = null) =>
         [
             .. Faces.Select(face =>
-                chosen?.GetValueOrDefault(face.Name) is { } own && families.Contains(own) ? new StandIn(face, own, !face.Legible.Contains(own))
+                chosen?.GetValueOrDefault(face.Name) is { } chosenFamily && families.Contains(chosenFamily) ? new StandIn(face, chosenFamily, !face.Legible.Contains(chosenFamily))
                 : families.Contains(face.Name) ? new StandIn(face, face.Name, true)
                 : face.Alike.FirstOrDefault(families.Contains) is { } alike ? new(face, alike, true)
                 : new(face, face.Legible.FirstOrDefault(families.Contains), false)
@@ -96,7 +96,7 @@ internal sealed class PaperFaces(IOptions<FontOptions> options, ILogger<PaperFac
 
     /// <summary>The table as fontconfig reads it, before the settings of the machine.</summary>
     /// <param name="folders">The folders with uploaded fonts.</param>
-    public static string Configuration(IEnumerable<StandIn> table, params IEnumerable<string> folders)
+    public static string BuildFontConfig(IEnumerable<StandIn> table, params IEnumerable<string> folders)
     {
         var rules = table
             .Where(each => each.By is not null && each.By != each.Face.Name)
@@ -108,13 +108,13 @@ internal sealed class PaperFaces(IOptions<FontOptions> options, ILogger<PaperFac
 
                     """
             );
-        var machine = Environment.GetEnvironmentVariable("FONTCONFIG_FILE") is { Length: > 0 } own ? own : "/etc/fonts/fonts.conf";
+        var systemConfig = Environment.GetEnvironmentVariable("FONTCONFIG_FILE") is { Length: > 0 } customFile ? customFile : "/etc/fonts/fonts.conf";
         return $"""
             <?xml version="1.0"?>
             <!DOCTYPE fontconfig SYSTEM "fonts.dtd">
             <fontconfig>
             {string.Concat(folders.Select(folder => $"<dir>{SecurityElement.Escape(folder)}</dir>"))}
-            {string.Concat(rules)}<include>{SecurityElement.Escape(machine)}</include>
+            {string.Concat(rules)}<include>{SecurityElement.Escape(systemConfig)}</include>
             </fontconfig>
             """;
     }

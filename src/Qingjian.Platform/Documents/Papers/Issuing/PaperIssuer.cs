@@ -60,20 +60,20 @@ internal sealed class PaperIssuer(IPaperCatalogue catalogue, IAgencies agencies,
         var now = db.Now;
         var today = BeijingTime.DayOf(now);
         var kind = KindOf(draft.Code, today);
-        var agency = draft.Agency ?? await agencies.For(draft.Division, ct) ?? new("", "生态环境局", "环境局", draft.Division, "环", "", "");
+        var agency = draft.Agency ?? await agencies.FindForDivision(draft.Division, ct) ?? new("", "生态环境局", "环境局", draft.Division, "环", "", "");
         var id = draft.Id ?? NewId.Make();
-        var number = draft.Number ?? (kind.NumberWord is null ? null : await numbers.Take(db, agency, kind, id, today.Year, ct));
+        var number = draft.Number ?? (kind.NumberWord is null ? null : await numbers.TakeNextNumber(db, agency, kind, id, today.Year, ct));
         if (kind.Numbered && number is null)
             throw new InvalidOperationException($"{draft.Code} is numbered: give it a number_word in law/documents, or the act a number.");
         // The paper's text keeps the number that the party read.
-        var registered = draft.MadeOn is null ? number : await db.RegisteredNumber(number!, draft.Id, ct);
+        var registeredNumber = draft.MadeOn is null ? number : await db.ResolveRegisteredNumber(number!, draft.Id, ct);
 
         var (head, title) = (new PaperHead(agency, number, today), draft.Title?.Invoke(kind.Name) ?? kind.Name);
-        var written = new PaperContent(draft.Code, agency.Name, title, number, await forms.Sign(draft.Words(head), audit.ObjectId, db, ct));
-        var template = draft.MadeOn is not null ? null : await PaperTemplate.For(db, agency.Division, draft.Code, ct);
+        var draftContent = new PaperContent(draft.Code, agency.Name, title, number, await forms.Sign(draft.Words(head), audit.ObjectId, db, ct));
+        var template = draft.MadeOn is not null ? null : await PaperTemplate.FindInForce(db, agency.Division, draft.Code, ct);
         var (content, docx) = template is null
-            ? (written, PaperWriter.Write(written, PaperLook.Official, now, Check(written)))
-            : TemplateFill.Of(template.Docx, written, Placeholders.Words(head, title).Concat(draft.Names).ToDictionary(), now, Check);
+            ? (draftContent, PaperWriter.Write(draftContent, PaperLook.Official, now, BuildCheckAddress(draftContent)))
+            : TemplateFill.Fill(template.Docx, draftContent, Placeholders.BuildCommonWords(head, title).Concat(draft.Names).ToDictionary(), now, BuildCheckAddress);
         var json = content.ToJson();
         var digest = Digest(Encoding.UTF8.GetBytes(json));
         var paper = new Paper
@@ -84,7 +84,7 @@ internal sealed class PaperIssuer(IPaperCatalogue catalogue, IAgencies agencies,
             Division = draft.Division,
             Code = draft.Code,
             Title = title,
-            Number = registered,
+            Number = registeredNumber,
             ForParty = kind.Served,
             Content = json,
             ContentSha256 = digest,
@@ -101,10 +101,10 @@ internal sealed class PaperIssuer(IPaperCatalogue catalogue, IAgencies agencies,
         db.Add(new PaperFile { PaperId = id, Docx = docx });
         audit.AddEvidence(draft.Code is "DOC25" or "DOC26" or "DOC28" ? "decision" : "evidence.add", paper.DocxSha256, docx.Length);
         if (draft.MadeOn is null)
-            await follower.Issued(db, paper, kind, agency.Name, audit, ct);
+            await follower.OnIssued(db, paper, kind, agency.Name, audit, ct);
         return paper;
 
-        string? Check(PaperContent words) => site.CheckAddress(registered, Digest(Encoding.UTF8.GetBytes(words.ToJson())));
+        string? BuildCheckAddress(PaperContent words) => site.CheckAddress(registeredNumber, Digest(Encoding.UTF8.GetBytes(words.ToJson())));
     }
 
     private static string Digest(byte[] bytes) => Convert.ToHexStringLower(SHA256.HashData(bytes));

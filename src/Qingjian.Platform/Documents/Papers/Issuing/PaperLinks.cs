@@ -26,7 +26,7 @@ public static class PaperLinks
             .ToListAsync(ct);
 
     /// <summary>The papers of some objects as issued, for a bundle of evidence.</summary>
-    public static async Task<IReadOnlyList<BundlePaper>> IssuedPapers(this ModuleDb db, IReadOnlyCollection<string> ownerIds, CancellationToken ct)
+    public static async Task<IReadOnlyList<BundlePaper>> LoadForBundle(this ModuleDb db, IReadOnlyCollection<string> ownerIds, CancellationToken ct)
     {
         var papers = await db.Set<Paper>()
             .AsNoTracking()
@@ -48,20 +48,20 @@ public static class PaperLinks
                     }
             )
             .ToListAsync(ct);
-        var copies = new List<BundlePaper>();
-        var stamped = await db.Stamped(papers.ConvertAll(p => p.Id), ct);
+        var stampedCopies = new List<BundlePaper>();
+        var stamped = await db.FindStamped(papers.ConvertAll(p => p.Id), ct);
         foreach (var p in papers.Where(each => stamped.ContainsKey(each.Id)))
-            copies.AddRange((await db.FilesOf(stamped[p.Id], ct)).InBundle($"{p.Title}{p.Number}"));
+            stampedCopies.AddRange((await db.LoadStampedFiles(stamped[p.Id], ct)).ToBundlePapers($"{p.Title}{p.Number}"));
         return
         [
             .. papers.Select(p => new BundlePaper($"{p.Title}{p.Number}.docx", p.Docx)
             {
                 Facts = [("制作人", p.IssuedByName), ("落款日期", $"{p.PrintedOn:yyyy-MM-dd}")],
             }),
-            .. copies,
+            .. stampedCopies,
         ];
     }
 
     /// <summary>Both stamped files under the name of their paper.</summary>
-    public static IEnumerable<BundlePaper> InBundle(this StampedFiles files, string name) => [new($"{name}.pdf", files.Pdf), new($"{name}.ofd", files.Ofd)];
+    public static IEnumerable<BundlePaper> ToBundlePapers(this StampedFiles files, string name) => [new($"{name}.pdf", files.Pdf), new($"{name}.ofd", files.Ofd)];
 }

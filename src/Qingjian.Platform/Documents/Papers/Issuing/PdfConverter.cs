@@ -8,12 +8,12 @@ namespace Qingjian.Platform.Documents.Papers.Issuing;
 public sealed class PdfConverter : IDisposable
 {
     // PDF/A-2b, the form for archives, takes no longer than a plain PDF. LibreOffice reads this option from 7.4 on.
-    private const string Format = """pdf:writer_pdf_Export:{"SelectPdfVersion":{"type":"long","value":"2"}}""";
-    private const string FontTable = "fonts.conf";
-    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(60);
-    private static readonly TimeSpan More = TimeSpan.FromSeconds(5);
+    private const string ExportFormat = """pdf:writer_pdf_Export:{"SelectPdfVersion":{"type":"long","value":"2"}}""";
+    private const string FontConfigFile = "fonts.conf";
+    private static readonly TimeSpan BaseTimeout = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan TimeoutPerPaper = TimeSpan.FromSeconds(5);
 
-    private static readonly TimeSpan Glance = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(250);
 
     // Setting up a LibreOffice profile takes a third of a conversion, so one profile is kept for the life of the program.
     private readonly string profile = Path.Combine(Path.GetTempPath(), $"qj-office-{NewId.Make()}");
@@ -28,44 +28,44 @@ public sealed class PdfConverter : IDisposable
 
     /// <summary>The PDF bytes, or why there are none: LibreOffice or a Chinese font is missing, or the conversion took longer than 60 s.</summary>
     public async Task<Outcome<byte[]>> Convert(byte[] docx, string sha256, CancellationToken ct) =>
-        (await Make([(docx, sha256)], _ => Task.CompletedTask, ct)).Try(out var made, out var why) ? made[0] : why;
+        (await ConvertCached([(docx, sha256)], _ => Task.CompletedTask, ct)).Try(out var made, out var why) ? made[0] : why;
 
     /// <summary>Converts several papers in one run of LibreOffice, and returns the PDFs in their order.</summary>
     public Task<Outcome<IReadOnlyList<byte[]>>> Convert(IReadOnlyList<byte[]> papers, CancellationToken ct) => Convert(papers, _ => Task.CompletedTask, ct);
 
     /// <summary>Converts several papers, repeatedly reporting how many are ready.</summary>
-    public Task<Outcome<IReadOnlyList<byte[]>>> Convert(IReadOnlyList<byte[]> papers, Func<int, Task> done, CancellationToken ct) =>
-        Make([.. papers.Select(docx => (docx, System.Convert.ToHexStringLower(SHA256.HashData(docx))))], done, ct);
+    public Task<Outcome<IReadOnlyList<byte[]>>> Convert(IReadOnlyList<byte[]> papers, Func<int, Task> onProgress, CancellationToken ct) =>
+        ConvertCached([.. papers.Select(docx => (docx, System.Convert.ToHexStringLower(SHA256.HashData(docx))))], onProgress, ct);
 
-    private async Task<Outcome<IReadOnlyList<byte[]>>> Make(IReadOnlyList<(byte[] Docx, string Sha256)> papers, Func<int, Task> done, CancellationToken ct)
+    private async Task<Outcome<IReadOnlyList<byte[]>>> ConvertCached(IReadOnlyList<(byte[] Docx, string Sha256)> papers, Func<int, Task> onProgress, CancellationToken ct)
     {
-        var missing = papers.Where(paper => !File.Exists(Kept(paper.Sha256))).DistinctBy(paper => paper.Sha256).ToList();
-        if (missing.Count > 0 && await Print(missing, printed => done(papers.Count - missing.Count + printed), ct) is { } why)
+        var missing = papers.Where(paper => !File.Exists(CachePath(paper.Sha256))).DistinctBy(paper => paper.Sha256).ToList();
+        if (missing.Count > 0 && await Print(missing, printed => onProgress(papers.Count - missing.Count + printed), ct) is { } why)
             return why;
         var made = new List<byte[]>();
         foreach (var (_, sha256) in papers)
-            made.Add(await File.ReadAllBytesAsync(Kept(sha256), ct));
+            made.Add(await File.ReadAllBytesAsync(CachePath(sha256), ct));
         return made;
     }
 
     /// <summary>Deletes the cached PDF of a paper that could not be sealed, so that it is made again once the missing font is there.</summary>
-    public void Forget(byte[] docx) => File.Delete(Kept(System.Convert.ToHexStringLower(SHA256.HashData(docx))));
+    public void Forget(byte[] docx) => File.Delete(CachePath(System.Convert.ToHexStringLower(SHA256.HashData(docx))));
 
     /// <summary>Whether the PDF of the DOCX with this digest is there already.</summary>
-    internal bool Has(string sha256) => File.Exists(Kept(sha256));
+    internal bool IsCached(string sha256) => File.Exists(CachePath(sha256));
 
-    private string Kept(string sha256) => Path.Combine(database.Folder, "pdf", $"{sha256}.pdf");
+    private string CachePath(string sha256) => Path.Combine(database.Folder, "pdf", $"{sha256}.pdf");
 
-    private async Task<Refusal?> Print(IReadOnlyList<(byte[] Docx, string Sha256)> papers, Func<int, Task> done, CancellationToken ct)
+    private async Task<Refusal?> Print(IReadOnlyList<(byte[] Docx, string Sha256)> papers, Func<int, Task> onProgress, CancellationToken ct)
     {
-        if (Program() is not { } soffice)
+        if (FindLibreOffice() is not { } soffice)
             return Refusal.Of(
                 "no-libreoffice",
                 "本机没有安装 LibreOffice，不能生成 PDF。"
                     + "请管理员执行 apt-get install --no-install-recommends libreoffice-writer-nogui fonts-noto-cjk fonts-arphic-ukai；"
                     + "也可以下载 Word 文档或者使用浏览器打印。"
             );
-        var table = await faces.Look(ct);
+        var table = await faces.Refresh(ct);
         if (faces.NoneInstalled)
             return Refusal.Of("no-chinese-font", $"{PaperFaces.NoFont}；也可以下载 Word 文档。");
 
@@ -74,26 +74,26 @@ public sealed class PdfConverter : IDisposable
         try
         {
             // The conversion that ran meanwhile may have made the same papers.
-            if (papers.All(paper => File.Exists(Kept(paper.Sha256))))
+            if (papers.All(paper => File.Exists(CachePath(paper.Sha256))))
                 return null;
             var sources = papers.Select(paper => Path.Combine(work.FullName, $"{paper.Sha256}.docx")).ToList();
             foreach (var (source, paper) in sources.Zip(papers))
                 await File.WriteAllBytesAsync(source, PrintCopy.Of(paper.Docx), ct);
             if (table.Count > 0)
-                await File.WriteAllTextAsync(Path.Combine(work.FullName, FontTable), PaperFaces.Configuration(table, await fonts.Folders(ct)), ct);
-            if (!await Run(soffice, work.FullName, sources, done, ct))
+                await File.WriteAllTextAsync(Path.Combine(work.FullName, FontConfigFile), PaperFaces.BuildFontConfig(table, await fonts.PrepareFolders(ct)), ct);
+            if (!await Run(soffice, work.FullName, sources, onProgress, ct))
                 return Refusal.Of("pdf-failed", "生成 PDF 超时或者失败，请稍后再试；也可以下载 Word 文档。");
             Directory.CreateDirectory(Path.Combine(database.Folder, "pdf"));
             foreach (var source in sources)
             {
-                var made = Path.ChangeExtension(source, ".pdf");
-                if (!File.Exists(made))
+                var pdfPath = Path.ChangeExtension(source, ".pdf");
+                if (!File.Exists(pdfPath))
                     return Refusal.Of("pdf-failed", "生成 PDF 失败，请下载 Word 文档，并告诉系统管理员检查 LibreOffice。");
                 // The temporary folder may be on another disk, so the file is copied and then renamed. Nobody may read a partial copy.
-                var kept = Kept(Path.GetFileNameWithoutExtension(source));
-                var part = $"{kept}.{NewId.Make()}.part";
-                File.Copy(made, part);
-                File.Move(part, kept, overwrite: true);
+                var cachePath = CachePath(Path.GetFileNameWithoutExtension(source));
+                var part = $"{cachePath}.{NewId.Make()}.part";
+                File.Copy(pdfPath, part);
+                File.Move(part, cachePath, overwrite: true);
             }
             return null;
         }
@@ -104,21 +104,21 @@ public sealed class PdfConverter : IDisposable
         }
     }
 
-    private async Task<bool> Run(string soffice, string folder, List<string> sources, Func<int, Task> done, CancellationToken ct)
+    private async Task<bool> Run(string soffice, string folder, List<string> sources, Func<int, Task> onProgress, CancellationToken ct)
     {
-        string[] arguments = [$"-env:UserInstallation=file://{profile}", "--headless", "--norestore", "--convert-to", Format, "--outdir", folder, .. sources];
+        string[] arguments = [$"-env:UserInstallation=file://{profile}", "--headless", "--norestore", "--convert-to", ExportFormat, "--outdir", folder, .. sources];
         using var discarded = File.OpenNullHandle();
         var start = new ProcessStartInfo(soffice, arguments) { StandardOutputHandle = discarded, StandardErrorHandle = discarded };
-        if (Path.Combine(folder, FontTable) is var table && File.Exists(table))
+        if (Path.Combine(folder, FontConfigFile) is var table && File.Exists(table))
             start.Environment["FONTCONFIG_FILE"] = table;
         using var process = Process.Start(start)!;
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(ct);
-        limit.CancelAfter(Limit + More * (sources.Count - 1));
+        limit.CancelAfter(BaseTimeout + TimeoutPerPaper * (sources.Count - 1));
         try
         {
             var ended = process.WaitForExitAsync(limit.Token);
-            while (await Task.WhenAny(ended, Task.Delay(Glance, CancellationToken.None)) != ended)
-                await done(Directory.GetFiles(folder, "*.pdf").Length);
+            while (await Task.WhenAny(ended, Task.Delay(PollInterval, CancellationToken.None)) != ended)
+                await onProgress(Directory.GetFiles(folder, "*.pdf").Length);
             await ended;
             return process.ExitCode == 0;
         }
@@ -132,7 +132,7 @@ public sealed class PdfConverter : IDisposable
             {
                 process.Kill(entireProcessTree: true);
                 await process.WaitForExitAsync(CancellationToken.None);
-                ForgetProfile();
+                DeleteProfile();
             }
         }
     }
@@ -141,17 +141,17 @@ public sealed class PdfConverter : IDisposable
     public void Dispose()
     {
         mutex.Dispose();
-        ForgetProfile();
+        DeleteProfile();
     }
 
-    private void ForgetProfile()
+    private void DeleteProfile()
     {
         if (Directory.Exists(profile))
             Directory.Delete(profile, recursive: true);
     }
 
     /// <summary>Path of LibreOffice; null when it is not installed.</summary>
-    internal static string? Program() =>
+    internal static string? FindLibreOffice() =>
         (Environment.GetEnvironmentVariable("PATH") ?? "")
             .Split(Path.PathSeparator)
             .SelectMany(folder => new[] { Path.Combine(folder, "soffice"), Path.Combine(folder, "libreoffice") })

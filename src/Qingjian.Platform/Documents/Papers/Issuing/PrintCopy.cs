@@ -17,15 +17,15 @@ internal static partial class PrintCopy
         copy.Write(docx);
         using (var paper = WordprocessingDocument.Open(copy, isEditable: true))
             foreach (var text in paper.MainDocumentPart!.Document!.Descendants<Text>())
-                text.Text = Held(text.Text);
+                text.Text = PreventBreaks(text.Text);
         return copy.ToArray();
     }
 
-    internal static string Held(string text) => Loose().Replace(BeforeUnit().Replace(text, ""), $"{Joiner}");
+    internal static string PreventBreaks(string text) => UnwantedBreak().Replace(BeforeUnit().Replace(text, ""), $"{Joiner}");
 
     [GeneratedRegex(@"(?<=\d)\u00A0(?=\S)")]
     private static partial Regex BeforeUnit();
 
     [GeneratedRegex(@"(?<=[A-Za-z]/)(?=[A-Za-z])|(?<=[A-Za-z0-9²³%])(?=[，。；：、）])")]
-    private static partial Regex Loose();
+    private static partial Regex UnwantedBreak();
 }

@@ -5,7 +5,7 @@ namespace Qingjian.Platform.Documents.Papers.Issuing;
 
 /// <summary>Addresses of the public pages. Printed matter carries the address in the setting <c>Site:PublicAddress</c> (e.g. https://example.gov.cn) or none,
 /// because the address that an officer uses may be internal, and a paper never changes.</summary>
-public sealed class PublicSite(IConfiguration settings, IHttpContextAccessor reached)
+public sealed class PublicSite(IConfiguration settings, IHttpContextAccessor httpAccessor)
 {
     /// <summary>Hexadecimal digits of the digest that go into the code: 128 bits, so that the code stays small enough to print.</summary>
     public const int DigitsShown = 32;
@@ -21,12 +21,12 @@ public sealed class PublicSite(IConfiguration settings, IHttpContextAccessor rea
 
     /// <summary>Full address of a public page for print; null without the setting.</summary>
     /// <param name="path">Path from the root, e.g. <c>/public/visit/…</c>.</param>
-    public string? Address(string path) => settings["Site:PublicAddress"] is { Length: > 0 } told ? told.TrimEnd('/') + path : null;
+    public string? Address(string path) => settings["Site:PublicAddress"] is { Length: > 0 } publicAddress ? publicAddress.TrimEnd('/') + path : null;
 
     /// <summary>Full address of a page for a link or code that is shown on a screen. Without the setting it is the one of the present request.</summary>
     public string AddressOnScreen(string path) =>
-        Address(path) ?? (reached.HttpContext?.Request is { } request ? $"{request.Scheme}://{request.Host}{path}" : path);
+        Address(path) ?? (httpAccessor.HttpContext?.Request is { } request ? $"{request.Scheme}://{request.Host}{path}" : path);
 
     /// <summary>An address as a QR code, PNG.</summary>
-    public static byte[] Picture(string address) => Pictures.Code(address);
+    public static byte[] ToQrCode(string address) => Pictures.Code(address);
 }

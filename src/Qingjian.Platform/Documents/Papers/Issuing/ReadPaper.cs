@@ -73,7 +73,7 @@ public static class ReadPaper
         public static PaperSheet Of(PaperContent content)
         {
             ArgumentNullException.ThrowIfNull(content);
-            return new(content.Title, content.Number, content.Agency, [.. content.Blocks.SelectMany(ReadPaper.Lines)])
+            return new(content.Title, content.Number, content.Agency, [.. content.Blocks.SelectMany(ReadPaper.ToLines)])
             {
                 Head = content.Head,
                 Margins = content.Margins,
@@ -86,82 +86,82 @@ public static class ReadPaper
 
     internal static void Map(RouteGroupBuilder papers)
     {
-        papers.MapGet("/{id}", Text).Requires(Reads).WithSummary("阅读文书");
-        papers.MapGet("/{id}/docx", Docx).Requires(Reads).WithSummary("下载文书（Word）");
-        papers.MapGet("/{id}/pdf", Pdf).Requires(Reads).WithSummary("下载文书（PDF）");
-        papers.MapGet("/{id}/ofd", Ofd).Requires(Reads).WithSummary("下载盖章的文书（OFD）");
+        papers.MapGet("/{id}", ReadText).Requires(Reads).WithSummary("阅读文书");
+        papers.MapGet("/{id}/docx", DownloadDocx).Requires(Reads).WithSummary("下载文书（Word）");
+        papers.MapGet("/{id}/pdf", DownloadPdf).Requires(Reads).WithSummary("下载文书（PDF）");
+        papers.MapGet("/{id}/ofd", DownloadOfd).Requires(Reads).WithSummary("下载盖章的文书（OFD）");
     }
 
-    private static async Task<Outcome<PaperText>> Text(string id, PlatformDb db, PublicSite site, CancellationToken ct) =>
+    private static async Task<Outcome<PaperText>> ReadText(string id, PlatformDb db, PublicSite site, CancellationToken ct) =>
         await Find(db, id, ct) is { } paper ? await View(db, site, paper, false, ct) : Refusal.NotFound;
 
-    private static async Task<Outcome<FileContentHttpResult>> Docx(string id, PlatformDb db, CancellationToken ct) =>
-        await Find(db, id, ct) is { } paper ? await Bytes(db, paper, ct) : Refusal.NotFound;
+    private static async Task<Outcome<FileContentHttpResult>> DownloadDocx(string id, PlatformDb db, CancellationToken ct) =>
+        await Find(db, id, ct) is { } paper ? await LoadDocx(db, paper, ct) : Refusal.NotFound;
 
-    private static async Task<Outcome<FileContentHttpResult>> Pdf(
+    private static async Task<Outcome<FileContentHttpResult>> DownloadPdf(
         string id,
         PlatformDb db,
         PdfConverter converter,
         CancellationToken ct
-    ) => await Find(db, id, ct) is { } paper ? await Converted(db, paper, converter, ct) : Refusal.NotFound;
+    ) => await Find(db, id, ct) is { } paper ? await LoadPdf(db, paper, converter, ct) : Refusal.NotFound;
 
-    private static async Task<Outcome<FileContentHttpResult>> Ofd(string id, PlatformDb db, CancellationToken ct) =>
-        await Find(db, id, ct) is { } paper ? await StampedOfd(db, paper, ct) : Refusal.NotFound;
+    private static async Task<Outcome<FileContentHttpResult>> DownloadOfd(string id, PlatformDb db, CancellationToken ct) =>
+        await Find(db, id, ct) is { } paper ? await LoadStampedOfd(db, paper, ct) : Refusal.NotFound;
 
     private static Task<Paper?> Find(PlatformDb db, string id, CancellationToken ct) =>
         db.Set<Paper>().AsNoTracking().SingleOrDefaultAsync(p => p.Id == id, ct);
 
     /// <summary>The DOCX as issued.</summary>
-    public static async Task<FileContentHttpResult> Bytes(ModuleDb db, Paper paper, CancellationToken ct)
+    public static async Task<FileContentHttpResult> LoadDocx(ModuleDb db, Paper paper, CancellationToken ct)
     {
         var file = await db.Set<PaperFile>().AsNoTracking().SingleAsync(f => f.PaperId == paper.Id, ct);
-        return TypedResults.File(file.Docx, DocxType, $"{Name(paper)}.docx");
+        return TypedResults.File(file.Docx, DocxType, $"{FileNameOf(paper)}.docx");
     }
 
     /// <summary>The OFD as it was stamped, or why there is none.</summary>
-    public static async Task<Outcome<FileContentHttpResult>> StampedOfd(ModuleDb db, Paper paper, CancellationToken ct) =>
-        await Stamped(db, paper, ofd: true, ct)
+    public static async Task<Outcome<FileContentHttpResult>> LoadStampedOfd(ModuleDb db, Paper paper, CancellationToken ct) =>
+        await LoadStampedFile(db, paper, ofd: true, ct)
         ?? Refusal.Of("paper-unstamped", "这份文书没有加盖电子印章，没有 OFD 文件。").WithStatus(StatusCodes.Status404NotFound);
 
     /// <summary>The file for an addressee who has a single link to the paper: the stamped PDF, or else the DOCX.</summary>
-    public static async Task<Outcome<FileContentHttpResult>> AsSent(ModuleDb db, Paper paper, CancellationToken ct) =>
-        await Stamped(db, paper, ofd: false, ct) ?? await Bytes(db, paper, ct);
+    public static async Task<Outcome<FileContentHttpResult>> LoadAsSent(ModuleDb db, Paper paper, CancellationToken ct) =>
+        await LoadStampedFile(db, paper, ofd: false, ct) ?? await LoadDocx(db, paper, ct);
 
-    private static async Task<Outcome<FileContentHttpResult>?> Stamped(ModuleDb db, Paper paper, bool ofd, CancellationToken ct)
+    private static async Task<Outcome<FileContentHttpResult>?> LoadStampedFile(ModuleDb db, Paper paper, bool ofd, CancellationToken ct)
     {
-        if (!(await db.Stamped([paper.Id], ct)).TryGetValue(paper.Id, out var stamped))
+        if (!(await db.FindStamped([paper.Id], ct)).TryGetValue(paper.Id, out var stamped))
             return null;
-        var file = (await db.FilesOf(stamped, ct)).Download($"{Name(paper)}（{(paper.CancelledReason is null ? "已盖章" : "已作废")}）", ofd);
+        var file = (await db.LoadStampedFiles(stamped, ct)).Download($"{FileNameOf(paper)}（{(paper.CancelledReason is null ? "已盖章" : "已作废")}）", ofd);
         if (Convert.ToHexStringLower(SHA256.HashData(file.FileContents.Span)) != (ofd ? stamped.OfdSha256 : stamped.PdfSha256))
             return Refusal.Of("paper-damaged", "保存的文件与盖章时的摘要不符，不能下载。请系统管理员核验并从备份恢复。");
         return file;
     }
 
     /// <summary>The PDF as it was stamped, or else one without a seal, or why there is none.</summary>
-    public static async Task<Outcome<FileContentHttpResult>> Converted(
+    public static async Task<Outcome<FileContentHttpResult>> LoadPdf(
         ModuleDb db,
         Paper paper,
         PdfConverter converter,
         CancellationToken ct
     )
     {
-        if (await Stamped(db, paper, ofd: false, ct) is { } stamped)
+        if (await LoadStampedFile(db, paper, ofd: false, ct) is { } stamped)
             return stamped;
         var file = await db.Set<PaperFile>().AsNoTracking().SingleAsync(f => f.PaperId == paper.Id, ct);
         return (await converter.Convert(file.Docx, paper.DocxSha256, ct)).Try(out var pdf, out var why)
-            ? TypedResults.File(pdf, "application/pdf", $"{Name(paper)}.pdf")
+            ? TypedResults.File(pdf, "application/pdf", $"{FileNameOf(paper)}.pdf")
             : why.WithStatus(StatusCodes.Status503ServiceUnavailable);
     }
 
-    private static string Name(Paper paper) => paper.Number is { } number ? $"{paper.Title} {number}" : paper.Title;
+    private static string FileNameOf(Paper paper) => paper.Number is { } number ? $"{paper.Title} {number}" : paper.Title;
 
     /// <summary>Its text; the party is shown only those corrections that were served on it.</summary>
     public static async Task<PaperText> View(ModuleDb db, PublicSite site, Paper paper, bool forParty, CancellationToken ct)
     {
         var content = PaperContent.FromJson(paper.Content);
-        var near = await db.Set<Paper>().AsNoTracking().Where(p => p.CorrectsId == paper.Id || p.Id == paper.CorrectsId).OldestFirst().ToListAsync(ct);
+        var related = await db.Set<Paper>().AsNoTracking().Where(p => p.CorrectsId == paper.Id || p.Id == paper.CorrectsId).OldestFirst().ToListAsync(ct);
         // The party sees a correction once it was served like any other paper.
-        var shown = near.Where(p => !forParty || p.Service is not null)
+        var visibleLinks = related.Where(p => !forParty || p.Service is not null)
             .Select(p => (p.Id, Link: new PaperLink(p.Id, p.Code, p.Title, p.Number, p.PrintedOn, p.IssuedByName)))
             .ToList();
         return new(
@@ -170,7 +170,7 @@ public static class ReadPaper
             paper.Title,
             paper.Number,
             content.Agency,
-            [.. content.Blocks.SelectMany(Lines)],
+            [.. content.Blocks.SelectMany(ToLines)],
             paper.PrintedOn,
             paper.IssuedByName,
             paper.ContentSha256,
@@ -179,19 +179,19 @@ public static class ReadPaper
             paper.CancelledReason,
             paper.OwnerType,
             paper.OwnerId,
-            shown.Find(p => p.Id == paper.CorrectsId).Link,
-            [.. shown.Where(p => p.Id != paper.CorrectsId).Select(p => p.Link)],
+            visibleLinks.Find(p => p.Id == paper.CorrectsId).Link,
+            [.. visibleLinks.Where(p => p.Id != paper.CorrectsId).Select(p => p.Link)],
             site.AddressOnScreen(PublicSite.CheckPath(paper.Number, paper.ContentSha256))
         )
         {
             ForParty = paper.ForParty,
-            StampedWith = (await db.Stamped([paper.Id], ct)).GetValueOrDefault(paper.Id)?.SealName,
+            StampedWith = (await db.FindStamped([paper.Id], ct)).GetValueOrDefault(paper.Id)?.SealName,
             Head = content.Head,
             Margins = content.Margins,
         };
     }
 
-    private static IEnumerable<PaperLine> Lines(Block block) =>
+    private static IEnumerable<PaperLine> ToLines(Block block) =>
         block switch
         {
             Paragraph paragraph => paragraph

@@ -42,17 +42,17 @@ public sealed class StampedFiles
 public static class StampedPapers
 {
     /// <summary>The valid stamps of the given papers, by paper id.</summary>
-    public static Task<Dictionary<string, StampedPaper>> Stamped(this ModuleDb db, IReadOnlyCollection<string> paperIds, CancellationToken ct) =>
+    public static Task<Dictionary<string, StampedPaper>> FindStamped(this ModuleDb db, IReadOnlyCollection<string> paperIds, CancellationToken ct) =>
         db.Set<StampedPaper>()
             .AsNoTracking()
             .Where(each => paperIds.Contains(each.PaperId) && each.AnnulledReason == null)
             .ToDictionaryAsync(each => each.PaperId, ct);
 
     /// <summary>The PDF and the OFD as they were signed.</summary>
-    public static Task<StampedFiles> FilesOf(this ModuleDb db, StampedPaper stamped, CancellationToken ct) =>
+    public static Task<StampedFiles> LoadStampedFiles(this ModuleDb db, StampedPaper stamped, CancellationToken ct) =>
         db.Set<StampedFiles>().AsNoTracking().SingleAsync(each => each.Id == stamped.Id, ct);
 
     /// <summary>The stamped paper whose PDF or OFD has this SHA-256 (lower-case hexadecimal), in any area and even if it was annulled.</summary>
-    public static Task<StampedPaper?> StampedWithDigest(this ModuleDb db, string sha256, CancellationToken ct) =>
+    public static Task<StampedPaper?> FindStampedByDigest(this ModuleDb db, string sha256, CancellationToken ct) =>
         db.Set<StampedPaper>().AsNoTracking().OrderBy(each => each.Id).FirstOrDefaultAsync(each => each.PdfSha256 == sha256 || each.OfdSha256 == sha256, ct);
 }

@@ -12,10 +12,10 @@ public static class HandedOverNumbers
     /// <param name="number">The number as printed on the paper.</param>
     /// <param name="paperId">The id for which it was reserved; null for a number that the server did not give.</param>
     /// <param name="ct">Cancels.</param>
-    public static async Task<string> RegisteredNumber(this ModuleDb db, string number, string? paperId, CancellationToken ct)
+    public static async Task<string> ResolveRegisteredNumber(this ModuleDb db, string number, string? paperId, CancellationToken ct)
     {
         var papers = db.Set<Paper>().IgnoreQueryFilters();
-        if (!await papers.AnyAsync(paper => paper.Number == number, ct) && !await IsGiven(db, number, paperId, ct))
+        if (!await papers.AnyAsync(paper => paper.Number == number, ct) && !await IsAlreadyIssued(db, number, paperId, ct))
             return number;
         for (var count = 1; ; count++)
         {
@@ -26,15 +26,15 @@ public static class HandedOverNumbers
     }
 
     // People write the brackets and the zeros of one number in many ways.
-    private static async Task<bool> IsGiven(ModuleDb db, string number, string? paperId, CancellationToken ct)
+    private static async Task<bool> IsAlreadyIssued(ModuleDb db, string number, string? paperId, CancellationToken ct)
     {
         if (WrittenNumber.Read(number) is not { } written)
             return false;
-        var alike = await db.Set<PaperNumber>()
+        var sameSequence = await db.Set<PaperNumber>()
             .IgnoreQueryFilters()
             .Where(given => given.Year == written.Year && given.Sequence == written.Sequence && given.PaperId != paperId)
             .Select(given => given.Number)
             .ToListAsync(ct);
-        return alike.Exists(given => WrittenNumber.Read(given) is { } other && WrittenNumber.SameLead(other.Lead, written.Lead));
+        return sameSequence.Exists(given => WrittenNumber.Read(given) is { } other && WrittenNumber.IsSameLead(other.Lead, written.Lead));
     }
 }

@@ -5,5 +5,5 @@ namespace Qingjian.Platform.Documents.Papers.Numbers;
 public interface IEarlierNumbers
 {
     /// <summary>Every such number whose text contains the year, as it was written and from every area.</summary>
-    Task<IReadOnlyList<string>> Of(int year, CancellationToken ct);
+    Task<IReadOnlyList<string>> ListForYear(int year, CancellationToken ct);
 }

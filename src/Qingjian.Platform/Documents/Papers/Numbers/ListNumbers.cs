@@ -12,7 +12,7 @@ internal static class ListNumbers
 
     internal sealed record Filter(string? Kind = null);
 
-    private static readonly ListDefinition<Paper, Row> Definition = new("文号登记簿", ReadPaper.Reads, ("document.export", "list", "paper-numbers"), Found)
+    private static readonly ListDefinition<Paper, Row> Definition = new("文号登记簿", ReadPaper.Reads, ("document.export", "list", "paper-numbers"), QueryPapers)
     {
         Topic = "cases",
         Numbers = [p => p.Number],
@@ -36,7 +36,7 @@ internal static class ListNumbers
 
     public static void Map(RouteGroupBuilder numbers) => Definition.Map<Filter>(numbers);
 
-    private static IQueryable<Paper> Found(Filter filter, PlatformDb db) =>
+    private static IQueryable<Paper> QueryPapers(Filter filter, PlatformDb db) =>
         db.Set<Paper>()
             .AsNoTracking()
             .Where(p => p.Number != null && db.Set<PaperNumber>().Any(n => n.PaperId == p.Id && (filter.Kind == null || n.Kind == filter.Kind)));

@@ -15,5 +15,5 @@ internal sealed class NumberForm
     public bool Padded { get; set; }
 
     /// <summary>Returns the kind of paper with this format for its numbers.</summary>
-    public PaperKind Over(PaperKind kind) => kind with { NumberTemplate = Lead + (Padded ? "〔{yyyy}〕{seq:000}号" : "〔{yyyy}〕{seq}号") };
+    public PaperKind ApplyTo(PaperKind kind) => kind with { NumberTemplate = Lead + (Padded ? "〔{yyyy}〕{seq:000}号" : "〔{yyyy}〕{seq}号") };
 }

@@ -27,22 +27,22 @@ internal static class NumberSeries
         numbers.MapPost("/series", Change).Requires(Permission.LegalReview).WithSummary("设置文号格式");
     }
 
-    private static async Task<Ok<List<Series>>> List(PlatformDb db, OwnAgency own, NumberBook book, CancellationToken ct)
+    private static async Task<Ok<List<Series>>> List(PlatformDb db, OwnAgency ownAgency, NumberBook book, CancellationToken ct)
     {
         List<Series> all = [];
-        if (await own.Find(ct) is not { } agency)
+        if (await ownAgency.Find(ct) is not { } agency)
             return TypedResults.Ok(all);
-        var year = own.Today.Year;
-        foreach (var series in await book.Of(db, agency, ct))
+        var year = ownAgency.Today.Year;
+        foreach (var series in await book.ListSeries(db, agency, ct))
         {
-            var (kind, used) = (series.Kind, series.Used);
+            var (kind, lastUsed) = (series.Kind, series.Used);
             var given = db.Set<PaperNumber>().Where(n => n.Division == agency.Division && n.Year == year && n.Kind == kind);
-            var (cancelled, above) =
+            var (cancelled, countAbove) =
                 series.Given == 0
                     ? (0, 0)
-                    : (await given.CountAsync(n => n.CancelledReason != null, ct), await given.CountAsync(n => n.Sequence > used, ct));
-            var last = Math.Max(used, series.Given);
-            all.Add(new(kind, series.Papers, last, cancelled, last - used - above, series.Lead, series.Padded, series.Next));
+                    : (await given.CountAsync(n => n.CancelledReason != null, ct), await given.CountAsync(n => n.Sequence > lastUsed, ct));
+            var last = Math.Max(lastUsed, series.Given);
+            all.Add(new(kind, series.Papers, last, cancelled, last - lastUsed - countAbove, series.Lead, series.Padded, series.Next));
         }
         return TypedResults.Ok<List<Series>>([.. all.OrderByDescending(each => each.Last)]);
     }
@@ -50,21 +50,21 @@ internal static class NumberSeries
     private static async Task<Refusal?> Change(
         Request request,
         PlatformDb db,
-        OwnAgency own,
+        OwnAgency ownAgency,
         NumberBook book,
         CancellationToken ct
     )
     {
-        if (await own.Find(ct) is not { } agency)
-            return OwnAgency.None;
-        if ((own.Beyond(agency) ?? FormFields.Validate(request)) is { } fault)
+        if (await ownAgency.Find(ct) is not { } agency)
+            return OwnAgency.NoAgency;
+        if ((ownAgency.CheckMayManage(agency) ?? FormFields.Validate(request)) is { } fault)
             return fault;
-        var all = await book.Of(db, agency, ct);
+        var all = await book.ListSeries(db, agency, ct);
         if (!all.Exists(each => each.Kind == request.Kind))
             return Refusal.NotFound;
         var (lead, kind, division) = (request.Lead.Trim(), request.Kind, agency.Division);
-        if (await NumberBook.Reform(db, agency, all, kind, lead, request.Padded, "lead", ct) is { } unfit)
-            return unfit;
+        if (await NumberBook.ChangeForm(db, agency, all, kind, lead, request.Padded, "lead", ct) is { } refusal)
+            return refusal;
         var form = new
         {
             division,

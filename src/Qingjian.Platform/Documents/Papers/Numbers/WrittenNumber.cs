@@ -5,11 +5,11 @@ namespace Qingjian.Platform.Documents.Papers.Numbers;
 internal sealed partial record WrittenNumber(string Lead, int Year, int Sequence, string Text)
 {
     [GeneratedRegex(@"^(?<lead>.+?)[〔﹝【\[(<](?<year>[0-9]{4})年?[〕﹞】\])>]第?(?<sequence>[0-9]{1,6})(?![0-9])")]
-    private static partial Regex Form { get; }
+    private static partial Regex NumberPattern { get; }
 
     /// <summary>Null for a text of another form.</summary>
     public static WrittenNumber? Read(string text) =>
-        Form.Match(UserInput.NameKey(text)) is { Success: true, Groups: var parts }
+        NumberPattern.Match(UserInput.NameKey(text)) is { Success: true, Groups: var parts }
             ? new(
                 parts["lead"].Value,
                 int.Parse(parts["year"].Value, CultureInfo.InvariantCulture),
@@ -19,5 +19,5 @@ internal sealed partial record WrittenNumber(string Lead, int Year, int Sequence
             : null;
 
     /// <summary>Whether two 代字 name one series. People write or leave out the closing 字.</summary>
-    public static bool SameLead(string one, string other) => UserInput.NameKey(one).TrimEnd('字') == UserInput.NameKey(other).TrimEnd('字');
+    public static bool IsSameLead(string one, string other) => UserInput.NameKey(one).TrimEnd('字') == UserInput.NameKey(other).TrimEnd('字');
 }

@@ -15,34 +15,34 @@ internal static class ChangeTemplates
     {
         templates.MapPost("/kinds/{code}", Upload).Requires(Permission.LegalReview).DisableAntiforgery().WithSummary("上传一类文书的模板");
         templates
-            .MapPost("/{id}/enact", (string id, PlatformDb db, OwnAgency own, ITemplateCheck check, CancellationToken ct) =>
-                Put(id, true, db, own, check, ct)
+            .MapPost("/{id}/enact", (string id, PlatformDb db, OwnAgency ownAgency, ITemplateCheck check, CancellationToken ct) =>
+                SetInForce(id, true, db, ownAgency, check, ct)
             )
             .Requires(Permission.LegalReview)
             .WithSummary("启用文书模板");
         templates
-            .MapPost("/{id}/retire", (string id, PlatformDb db, OwnAgency own, ITemplateCheck check, CancellationToken ct) =>
-                Put(id, false, db, own, check, ct)
+            .MapPost("/{id}/retire", (string id, PlatformDb db, OwnAgency ownAgency, ITemplateCheck check, CancellationToken ct) =>
+                SetInForce(id, false, db, ownAgency, check, ct)
             )
             .Requires(Permission.LegalReview)
             .WithSummary("停用文书模板");
     }
 
-    private static async Task<Outcome<Taken>> Upload(string code, IFormFile file, PlatformDb db, OwnAgency own, CancellationToken ct)
+    private static async Task<Outcome<Taken>> Upload(string code, IFormFile file, PlatformDb db, OwnAgency ownAgency, CancellationToken ct)
     {
-        if (await own.Find(ct) is not { } agency)
-            return OwnAgency.None;
-        if (own.Kinds(agency).FirstOrDefault(each => each.Code == code) is not { } kind)
+        if (await ownAgency.Find(ct) is not { } agency)
+            return OwnAgency.NoAgency;
+        if (ownAgency.ListTemplateKinds(agency).FirstOrDefault(each => each.Code == code) is not { } kind)
             return Refusal.NotFound;
-        if (own.Beyond(agency) is { } beyond)
-            return beyond;
-        if (file.Length > TemplateFaults.Max)
-            return Faulty([TemplateFaults.TooLarge]);
+        if (ownAgency.CheckMayManage(agency) is { } notAllowed)
+            return notAllowed;
+        if (file.Length > TemplateFaults.MaxBytes)
+            return RefuseFaults([TemplateFaults.TooLargeFault]);
         var docx = new byte[file.Length];
         await using (var sent = file.OpenReadStream())
             await sent.ReadExactlyAsync(docx, ct);
-        if (kind.Faults(docx, db.Now) is [_, ..] faults)
-            return Faulty(faults);
+        if (kind.FindFaults(docx, db.Now) is [_, ..] faults)
+            return RefuseFaults(faults);
 
         var name = UserInput.Line(Path.GetFileNameWithoutExtension(file.FileName));
         var template = new PaperTemplate
@@ -51,7 +51,7 @@ internal static class ChangeTemplates
             Division = agency.Division,
             Code = code,
             Edition = await db.NextNumberAbove(0, $"template.{code}", agency.Division, 0, ct),
-            FileName = $"{SentName.Kept(name, 80)}.docx",
+            FileName = $"{SentName.Sanitise(name, 80)}.docx",
             Sha256 = Convert.ToHexStringLower(SHA256.HashData(docx)),
             Docx = docx,
             UploadedByName = db.Caller.Name,
@@ -62,30 +62,30 @@ internal static class ChangeTemplates
         return new Taken(template.Id, template.Edition);
     }
 
-    private static Refusal Faulty(IReadOnlyList<string> faults) =>
+    private static Refusal RefuseFaults(IReadOnlyList<string> faults) =>
         new Refusal(
             "template-faults",
             $"模板有{faults.Count}处须修改，没有保存。",
             new Dictionary<string, string[]> { ["file"] = [.. faults.Take(50)] }
         );
 
-    private static async Task<Refusal?> Put(
+    private static async Task<Refusal?> SetInForce(
         string id,
         bool inForce,
         PlatformDb db,
-        OwnAgency own,
+        OwnAgency ownAgency,
         ITemplateCheck check,
         CancellationToken ct
     )
     {
-        if (await ReadTemplates.Find(id, db, own, ct) is not var (template, kind))
+        if (await ReadTemplates.Find(id, db, ownAgency, ct) is not var (template, kind))
             return Refusal.NotFound;
-        if (own.Beyond(kind.Head.Agency) is { } beyond)
-            return beyond;
+        if (ownAgency.CheckMayManage(kind.Head.Agency) is { } notAllowed)
+            return notAllowed;
         if (template.InForce == inForce)
             return Refusal.Of("template-state", $"这一版{(inForce ? "已经启用" : "没有启用")}，请刷新后核对。");
-        if (inForce && await check.Refuse(template, kind.Head.Agency, ct) is { } unfit)
-            return unfit;
+        if (inForce && await check.Check(template, kind.Head.Agency, ct) is { } refusal)
+            return refusal;
         var former = db.Set<PaperTemplate>().Where(each => each.Division == template.Division && each.Code == template.Code && each.InForce);
         foreach (var each in await former.ToListAsync(ct))
             each.InForce = false;

@@ -5,5 +5,5 @@ namespace Qingjian.Platform.Documents.Papers.Templates;
 /// <summary>A check that another part of the program runs on a template before it is put in force.</summary>
 internal interface ITemplateCheck
 {
-    Task<Refusal?> Refuse(PaperTemplate template, Agency agency, CancellationToken ct);
+    Task<Refusal?> Check(PaperTemplate template, Agency agency, CancellationToken ct);
 }

@@ -29,7 +29,7 @@ internal sealed class PaperTemplate : IVersioned
     public string? PutByName { get; set; }
 
     /// <summary>The template that a paper of this agency and kind gets now; null for the built-in layout.</summary>
-    public static Task<PaperTemplate?> For(ModuleDb db, string division, string code, CancellationToken ct) =>
+    public static Task<PaperTemplate?> FindInForce(ModuleDb db, string division, string code, CancellationToken ct) =>
         db.Set<PaperTemplate>()
             .AsNoTracking()
             .Where(each => each.Division == division && each.InForce && (each.Code == code || each.Code == General))

@@ -10,31 +10,31 @@ internal static partial class Placeholders
     public const string Agency = "机关名称",
         Title = "文书标题",
         Number = "文号";
-    public const string Whole = "正文",
+    public const string WholeText = "正文",
         Opening = "当事人",
         Closing = "落款";
 
     /// <summary>Words that every paper has in its head.</summary>
-    public static readonly string[] Head = [Agency, Title, Number];
+    public static readonly string[] HeadWords = [Agency, Title, Number];
 
     /// <summary>The placeholder paragraph that stands for agency and date when a template is generated.</summary>
-    public static readonly Paragraph ClosingLine = new(Written(Closing));
+    public static readonly Paragraph ClosingLine = new(ToPlaceholder(Closing));
 
     /// <summary>Also with the braces and blanks of a Chinese keyboard.</summary>
     [GeneratedRegex(@"[{｛]{2}\s*([^{}｛｝]*?)\s*[}｝]{2}")]
     public static partial Regex Pattern { get; }
 
-    public static string Written(string name) => "{{" + name + "}}";
+    public static string ToPlaceholder(string name) => "{{" + name + "}}";
 
     /// <summary>The sections of a kind, in their order.</summary>
-    public static IReadOnlyList<string> Sections(PaperOutline? outline) =>
-        outline is null ? [Whole, Closing] : [Opening, .. outline.Headings.Select(NameOf), Closing];
+    public static IReadOnlyList<string> ListSections(PaperOutline? outline) =>
+        outline is null ? [WholeText, Closing] : [Opening, .. outline.Headings.Select(StripOrdinal), Closing];
 
     /// <summary>A heading without its ordinal.</summary>
-    public static string NameOf(string heading) => heading[(heading.IndexOf('、', StringComparison.Ordinal) + 1)..];
+    public static string StripOrdinal(string heading) => heading[(heading.IndexOf('、', StringComparison.Ordinal) + 1)..];
 
     /// <summary>The words that every paper has, by name.</summary>
-    public static Dictionary<string, string> Words(PaperHead head, string title) =>
+    public static Dictionary<string, string> BuildCommonWords(PaperHead head, string title) =>
         new()
         {
             [Agency] = head.Agency.Name,
@@ -46,31 +46,31 @@ internal static partial class Placeholders
         };
 
     /// <summary>The name of the placeholder that makes up a whole paragraph; null for anything else.</summary>
-    public static string? Alone(OpenXmlElement element) =>
-        element is W.Paragraph paragraph && Said(paragraph).Trim() is var text && Pattern.Match(text) is { Success: true } found && found.Length == text.Length
+    public static string? FindSolePlaceholder(OpenXmlElement element) =>
+        element is W.Paragraph paragraph && GetText(paragraph).Trim() is var text && Pattern.Match(text) is { Success: true } found && found.Length == text.Length
             ? found.Groups[1].Value
             : null;
 
     /// <summary>The paragraphs that are printed. A text box is stored twice, and its copy for older programs is skipped.</summary>
-    public static IEnumerable<W.Paragraph> Paragraphs(OpenXmlElement within) =>
+    public static IEnumerable<W.Paragraph> ListParagraphs(OpenXmlElement within) =>
         within.Descendants().Prepend(within).OfType<W.Paragraph>().Where(each => !each.Ancestors<AlternateContentFallback>().Any());
 
     /// <summary>The text of a paragraph, with × for a page number.</summary>
-    public static string Said(W.Paragraph paragraph)
+    public static string GetText(W.Paragraph paragraph)
     {
-        var (said, fields) = (new List<string>(), 0);
-        foreach (var each in Own<OpenXmlElement>(paragraph))
+        var (parts, fieldDepth) = (new List<string>(), 0);
+        foreach (var each in OwnDescendants<OpenXmlElement>(paragraph))
         {
             var mark = (each as W.FieldChar)?.FieldCharType?.Value;
-            fields +=
+            fieldDepth +=
                 mark == W.FieldCharValues.Begin ? 1
                 : mark == W.FieldCharValues.End ? -1
                 : 0;
-            said.Add(
+            parts.Add(
                 each switch
                 {
                     _ when each is W.SimpleField || mark == W.FieldCharValues.Begin => "×",
-                    _ when fields > 0 || each.Ancestors<W.SimpleField>().Any() => "",
+                    _ when fieldDepth > 0 || each.Ancestors<W.SimpleField>().Any() => "",
                     W.Text text => text.Text,
                     W.TabChar => "　",
                     W.NoBreakHyphen => "-",
@@ -79,18 +79,18 @@ internal static partial class Placeholders
                 }
             );
         }
-        return string.Concat(said);
+        return string.Concat(parts);
     }
 
     /// <summary>Replaces the placeholders, each in the formatting of its first brace, because office programs may split a placeholder over several runs.
     /// Inserted text is not scanned again, so it stays plain text.</summary>
     public static void Fill(W.Paragraph paragraph, IReadOnlyDictionary<string, string> words)
     {
-        var texts = Own<W.Text>(paragraph).ToList();
+        var texts = OwnDescendants<W.Text>(paragraph).ToList();
         var lengths = texts.ConvertAll(text => text.Text.Length);
         foreach (var found in Pattern.Matches(string.Concat(texts.Select(text => text.Text))).Reverse())
         {
-            var (start, word) = (0, XmlText.Of(words.GetValueOrDefault(found.Groups[1].Value, "")));
+            var (start, word) = (0, XmlText.Sanitise(words.GetValueOrDefault(found.Groups[1].Value, "")));
             foreach (var (text, length) in texts.Zip(lengths))
             {
                 var (from, to) = (Math.Max(found.Index - start, 0), Math.Min(found.Index + found.Length - start, length));
@@ -102,6 +102,6 @@ internal static partial class Placeholders
         }
     }
 
-    private static IEnumerable<T> Own<T>(W.Paragraph paragraph)
+    private static IEnumerable<T> OwnDescendants<T>(W.Paragraph paragraph)
         where T : OpenXmlElement => paragraph.Descendants<T>().Where(each => each.Ancestors<W.Paragraph>().First() == paragraph);
 }

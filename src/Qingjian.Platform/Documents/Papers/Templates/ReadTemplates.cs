@@ -30,18 +30,18 @@ internal static class ReadTemplates
     {
         templates.MapGet("/", List).Requires(ReadPaper.Reads).WithSummary("各类文书的模板");
         templates
-            .MapGet("/kinds/{code}/docx", Present)
+            .MapGet("/kinds/{code}/docx", DownloadCurrent)
             .Requires(ReadPaper.Reads)
             .Produces<string>(StatusCodes.Status200OK, ReadPaper.DocxType)
             .WithSummary("下载一类文书现行的模板");
         templates
-            .MapGet("/{id}/docx", Uploaded)
+            .MapGet("/{id}/docx", DownloadUploaded)
             .Requires(ReadPaper.Reads)
             .Produces<string>(StatusCodes.Status200OK, ReadPaper.DocxType)
             .WithSummary("下载文书模板");
-        templates.MapGet("/{id}/sample", Sample).Requires(ReadPaper.Reads).WithSummary("文书模板的样张");
+        templates.MapGet("/{id}/sample", ReadSample).Requires(ReadPaper.Reads).WithSummary("文书模板的样张");
         templates
-            .MapGet("/{id}/sample/pdf", SamplePdf)
+            .MapGet("/{id}/sample/pdf", DownloadSamplePdf)
             .Requires(ReadPaper.Reads)
             .Produces<string>(StatusCodes.Status200OK, "application/pdf")
             .WithSummary("下载文书模板的样张（PDF）");
@@ -51,7 +51,7 @@ internal static class ReadTemplates
     public static async Task<(PaperTemplate Template, TemplateKind Kind)?> Find(string id, PlatformDb db, OwnAgency own, CancellationToken ct) =>
         await own.Find(ct) is { } agency
         && await db.Set<PaperTemplate>().SingleOrDefaultAsync(each => each.Id == id && each.Division == agency.Division, ct) is { } template
-        && own.Kinds(agency).FirstOrDefault(each => each.Code == template.Code) is { } kind
+        && own.ListTemplateKinds(agency).FirstOrDefault(each => each.Code == template.Code) is { } kind
             ? (template, kind)
             : null;
 
@@ -64,31 +64,31 @@ internal static class ReadTemplates
             .OrderByDescending(t => t.Edition)
             .Select(t => new Edition(t.Id, t.Code, t.Edition, t.FileName, t.UploadedByName, t.UploadedAt, t.InForce, t.PutAt, t.PutByName))
             .ToListAsync(ct);
-        var kinds = own.Kinds(agency).Select(k => new Kind(k.Code, k.Name, k.Sections, [.. k.Words.Keys], editions.FindAll(each => each.Code == k.Code)));
+        var kinds = own.ListTemplateKinds(agency).Select(k => new Kind(k.Code, k.Name, k.Sections, [.. k.Words.Keys], editions.FindAll(each => each.Code == k.Code)));
         return TypedResults.Ok(new Shelf(agency.Name, [.. kinds]));
     }
 
-    private static async Task<Outcome<FileContentHttpResult>> Present(string code, PlatformDb db, OwnAgency own, CancellationToken ct)
+    private static async Task<Outcome<FileContentHttpResult>> DownloadCurrent(string code, PlatformDb db, OwnAgency own, CancellationToken ct)
     {
-        if (await own.Find(ct) is not { } agency || own.Kinds(agency).FirstOrDefault(each => each.Code == code) is not { } kind)
+        if (await own.Find(ct) is not { } agency || own.ListTemplateKinds(agency).FirstOrDefault(each => each.Code == code) is not { } kind)
             return Refusal.NotFound;
-        var template = await PaperTemplate.For(db, agency.Division, code, ct);
+        var template = await PaperTemplate.FindInForce(db, agency.Division, code, ct);
         var docx =
-            template is null ? kind.BuiltIn(db.Now)
+            template is null ? kind.BuildDefaultTemplate(db.Now)
             : template.Code == code || kind.Outline is null ? template.Docx
-            : kind.Within(template.Docx, db.Now);
+            : kind.ExpandGeneral(template.Docx, db.Now);
         return TypedResults.File(docx, ReadPaper.DocxType, $"{kind.Name.Replace('/', '、')} 模板.docx");
     }
 
-    private static async Task<Outcome<FileContentHttpResult>> Uploaded(string id, PlatformDb db, OwnAgency own, CancellationToken ct) =>
+    private static async Task<Outcome<FileContentHttpResult>> DownloadUploaded(string id, PlatformDb db, OwnAgency own, CancellationToken ct) =>
         await Find(id, db, own, ct) is var (template, _) ? TypedResults.File(template.Docx, ReadPaper.DocxType, template.FileName) : Refusal.NotFound;
 
-    private static async Task<Outcome<ReadPaper.PaperSheet>> Sample(string id, PlatformDb db, OwnAgency own, CancellationToken ct) =>
+    private static async Task<Outcome<ReadPaper.PaperSheet>> ReadSample(string id, PlatformDb db, OwnAgency own, CancellationToken ct) =>
         await Find(id, db, own, ct) is var (template, kind)
-            ? ReadPaper.PaperSheet.Of(kind.Sample(template.Docx, db.Now, null).Content)
+            ? ReadPaper.PaperSheet.Of(kind.BuildSample(template.Docx, db.Now, null).Content)
             : Refusal.NotFound;
 
-    private static async Task<Outcome<FileContentHttpResult>> SamplePdf(
+    private static async Task<Outcome<FileContentHttpResult>> DownloadSamplePdf(
         string id,
         PlatformDb db,
         OwnAgency own,
@@ -99,7 +99,7 @@ internal static class ReadTemplates
     {
         if (await Find(id, db, own, ct) is not var (template, kind))
             return Refusal.NotFound;
-        var docx = kind.Sample(template.Docx, db.Now, site.Address("/public/paper")).Docx;
+        var docx = kind.BuildSample(template.Docx, db.Now, site.Address("/public/paper")).Docx;
         return (await converter.Convert(docx, Convert.ToHexStringLower(SHA256.HashData(docx)), ct)).Try(out var pdf, out var why)
             ? TypedResults.File(pdf, "application/pdf", $"样张 第{template.Edition}版.pdf")
             : why.WithStatus(StatusCodes.Status503ServiceUnavailable);

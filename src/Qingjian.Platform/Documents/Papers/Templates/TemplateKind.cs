@@ -9,57 +9,57 @@ namespace Qingjian.Platform.Documents.Papers.Templates;
 /// <param name="Outline">Null where the text is one piece.</param>
 internal sealed record TemplateKind(string Code, string Name, PaperHead Head, PaperOutline? Outline)
 {
-    public IReadOnlyList<string> Sections => Placeholders.Sections(Outline);
+    public IReadOnlyList<string> Sections => Placeholders.ListSections(Outline);
 
     /// <summary>Every word that the template may use, with a sample.</summary>
     public IReadOnlyDictionary<string, string> Words =>
-        Placeholders.Words(Head, Name).Concat((Outline?.Words ?? []).Select(word => KeyValuePair.Create(word, $"（{word}）"))).ToDictionary();
+        Placeholders.BuildCommonWords(Head, Name).Concat((Outline?.Words ?? []).Select(word => KeyValuePair.Create(word, $"（{word}）"))).ToDictionary();
 
     /// <summary>The built-in layout as a template.</summary>
-    public byte[] BuiltIn(DateTimeOffset at) =>
-        PaperWriter.Write(new(Code, Written(Placeholders.Agency), Written(Title), Written(Number), [.. Text(Written), ClosingLine]), PaperLook.Official, at);
+    public byte[] BuildDefaultTemplate(DateTimeOffset at) =>
+        PaperWriter.Write(new(Code, ToPlaceholder(Placeholders.Agency), ToPlaceholder(Title), ToPlaceholder(Number), [.. BuildBlocks(ToPlaceholder), ClosingLine]), PaperLook.Official, at);
 
     /// <summary>The general template with this kind's sections in place of the placeholder for the whole text.</summary>
-    public byte[] Within(byte[] general, DateTimeOffset at) =>
+    public byte[] ExpandGeneral(byte[] general, DateTimeOffset at) =>
         TemplateFill
-            .Of(general, new(Code, Head.Agency.Name, Name, null, [.. Text(Written), ClosingLine]), Words.Keys.ToDictionary(word => word, Written), at, _ =>
+            .Fill(general, new(Code, Head.Agency.Name, Name, null, [.. BuildBlocks(ToPlaceholder), ClosingLine]), Words.Keys.ToDictionary(word => word, ToPlaceholder), at, _ =>
                 null
             )
             .Docx;
 
     /// <summary>Why a file cannot be the template of this kind. A file without a fault is filled once as a trial, so that no action fails on it
     /// later.</summary>
-    public IReadOnlyList<string> Faults(byte[] file, DateTimeOffset at)
+    public IReadOnlyList<string> FindFaults(byte[] file, DateTimeOffset at)
     {
-        if (TemplateFaults.Of(file, Sections, [.. Words.Keys]) is [_, ..] faults)
+        if (TemplateFaults.Find(file, Sections, [.. Words.Keys]) is [_, ..] faults)
             return faults;
         try
         {
-            Sample(file, at, "sample");
+            BuildSample(file, at, "sample");
             return [];
         }
         catch (Exception fault) when (fault is not OutOfMemoryException)
         {
-            return [TemplateFaults.Unreadable];
+            return [TemplateFaults.UnreadableFault];
         }
     }
 
     /// <summary>A paper of sample words, set into a template.</summary>
-    public (PaperContent Content, byte[] Docx) Sample(byte[] template, DateTimeOffset at, string? check) =>
-        TemplateFill.Of(
+    public (PaperContent Content, byte[] Docx) BuildSample(byte[] template, DateTimeOffset at, string? check) =>
+        TemplateFill.Fill(
             template,
-            new(Code, Head.Agency.Name, Name, Head.Number, [.. Text(name => $"（样张：这里是“{name}”部分，制作文书时由系统按案卷写入。）"), Head.Sign]),
+            new(Code, Head.Agency.Name, Name, Head.Number, [.. BuildBlocks(name => $"（样张：这里是“{name}”部分，制作文书时由系统按案卷写入。）"), Head.Sign]),
             Words,
             at,
             _ => check
         );
 
-    private IEnumerable<Block> Text(Func<string, string> section) =>
+    private IEnumerable<Block> BuildBlocks(Func<string, string> section) =>
         Outline is null
-            ? [Passages.Body(section(Whole))]
+            ? [Passages.Body(section(WholeText))]
             :
             [
                 Passages.Flush(section(Opening)),
-                .. Outline.Headings.SelectMany(heading => new[] { Passages.Head(heading), Passages.Body(section(NameOf(heading))) }),
+                .. Outline.Headings.SelectMany(heading => new[] { Passages.Head(heading), Passages.Body(section(StripOrdinal(heading))) }),
             ];
 }

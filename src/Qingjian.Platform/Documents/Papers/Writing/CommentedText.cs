@@ -25,26 +25,26 @@ public static class CommentedText
         {
             var main = file.AddMainDocumentPart();
             PaperWriter.AddStyles(main, PaperLook.Official);
-            main.Document = new Document(new Body(Paragraphs(text, remarks)));
+            main.Document = new Document(new Body(BuildParagraphs(text, remarks)));
             main.AddNewPart<WordprocessingCommentsPart>().Comments = new Comments(
                 remarks.Select(
                     (remark, at) =>
-                        new Comment(remark.Lines.Select(line => new W.Paragraph(PaperBlocks.Run(line)))) { Id = Id(at), Author = XmlText.Of(author) }
+                        new Comment(remark.Lines.Select(line => new W.Paragraph(PaperBlocks.Run(line)))) { Id = Id(at), Author = XmlText.Sanitise(author) }
                 )
             );
         }
         return stream.ToArray();
     }
 
-    private static IEnumerable<OpenXmlElement> Paragraphs(string text, IReadOnlyList<MarginRemark> remarks)
+    private static IEnumerable<OpenXmlElement> BuildParagraphs(string text, IReadOnlyList<MarginRemark> remarks)
     {
         var starts = remarks.Index().ToLookup(each => Math.Clamp(each.Item.Start, 0, text.Length), each => Id(each.Index));
         var ends = remarks.Index().ToLookup(each => Math.Clamp(each.Item.End, 0, text.Length), each => Id(each.Index));
-        var (paragraph, from) = (PaperBlocks.Styled(PaperLook.Body, ""), 0);
+        var (paragraph, from) = (PaperBlocks.StyledParagraph(PaperLook.Body, ""), 0);
         for (var at = 0; at <= text.Length; at++)
         {
-            var breaks = at == text.Length || text[at] == '\n';
-            if (!breaks && !starts.Contains(at) && !ends.Contains(at))
+            var endsParagraph = at == text.Length || text[at] == '\n';
+            if (!endsParagraph && !starts.Contains(at) && !ends.Contains(at))
                 continue;
             if (at > from)
                 paragraph.Append(PaperBlocks.Run(text[from..at]));
@@ -53,10 +53,10 @@ public static class CommentedText
                 paragraph.Append(new CommentRangeStart { Id = id });
             foreach (var id in ends[at])
                 paragraph.Append(new CommentRangeEnd { Id = id }, new Run(new CommentReference { Id = id }));
-            if (!breaks)
+            if (!endsParagraph)
                 continue;
             yield return paragraph;
-            (paragraph, from) = (PaperBlocks.Styled(PaperLook.Body, ""), at + 1);
+            (paragraph, from) = (PaperBlocks.StyledParagraph(PaperLook.Body, ""), at + 1);
         }
     }
 

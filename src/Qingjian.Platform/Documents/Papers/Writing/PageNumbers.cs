@@ -25,19 +25,19 @@ internal static class PageNumbers
                 page.Resources.Elements["/Font"] = fonts = new PdfDictionary(bound);
             fonts.Elements[FontName] = font.Reference;
             page.Contents.PrependContent().CreateStream("q\n"u8.ToArray());
-            var number = FormattableString.Invariant($"{Place(page)} Tm ({at - unnumbered + 1:000}) Tj");
+            var number = FormattableString.Invariant($"{BuildTextMatrix(page)} Tm ({at - unnumbered + 1:000}) Tj");
             // The number is first drawn as a white outline, for a scan that is dark in that corner.
             var stamp = $"\nQ q 0 g 1 G 2 w 1 j BT {FontName} 12 Tf 1 Tr {number} 0 Tr {number} ET Q\n";
             page.Contents.AppendContent().CreateStream(Encoding.ASCII.GetBytes(stamp));
         }
     }
 
-    private static string Place(PdfPage page)
+    private static string BuildTextMatrix(PdfPage page)
     {
-        var box = Shown(page);
+        var box = GetVisibleBox(page);
         // Scanner apps use one point per pixel. Such a page is read and printed scaled down to A4.
-        var size = Math.Max(1, Math.Min(box.Width, box.Height) / A4Width);
-        var (inward, down) = (56 * size, 30 * size);
+        var scale = Math.Max(1, Math.Min(box.Width, box.Height) / A4Width);
+        var (inward, down) = (56 * scale, 30 * scale);
         var (cos, sin, x, y) = ((page.Elements.GetInteger("/Rotate") % 360 + 360) % 360) switch
         {
             90 => (0, 1, box.X + down, box.Y + box.Height - inward),
@@ -45,15 +45,15 @@ internal static class PageNumbers
             270 => (0, -1, box.X + box.Width - down, box.Y + inward),
             _ => (1, 0, box.X + box.Width - inward, box.Y + box.Height - down),
         };
-        return FormattableString.Invariant($"{cos * size:0.##} {sin * size:0.##} {-sin * size:0.##} {cos * size:0.##} {x:0.#} {y:0.#}");
+        return FormattableString.Invariant($"{cos * scale:0.##} {sin * scale:0.##} {-sin * scale:0.##} {cos * scale:0.##} {x:0.#} {y:0.#}");
     }
 
     // A box may be given by any two opposite corners, and readers show the intersection of both boxes.
-    private static XRect Shown(PdfPage page)
+    private static XRect GetVisibleBox(PdfPage page)
     {
-        var sheet = Between(page.MediaBox);
-        return XRect.Intersect(sheet, Between(page.Elements.GetRectangle("/CropBox"))) is { Width: > 0, Height: > 0 } cropped ? cropped : sheet;
+        var sheet = ToRect(page.MediaBox);
+        return XRect.Intersect(sheet, ToRect(page.Elements.GetRectangle("/CropBox"))) is { Width: > 0, Height: > 0 } cropped ? cropped : sheet;
 
-        static XRect Between(PdfRectangle box) => new(new XPoint(box.X1, box.Y1), new XPoint(box.X2, box.Y2));
+        static XRect ToRect(PdfRectangle box) => new(new XPoint(box.X1, box.Y1), new XPoint(box.X2, box.Y2));
     }
 }

@@ -11,8 +11,8 @@ internal static class PaperBlocks
     private const int LabelWidth = 1500;
 
     // In characters. A row that may not be split is cut off if it is higher than a page, and a formula of very few words (同意结案) says nothing by itself.
-    private const int LongestUnsplit = 500,
-        LongestFormula = 40;
+    private const int MaxUnsplitLength = 500,
+        MaxFormulaLength = 40;
 
     public static void Append(Body body, IEnumerable<Block> blocks, PaperLook look, MainDocumentPart main)
     {
@@ -21,30 +21,30 @@ internal static class PaperBlocks
         {
             // The seal reaches below the date, and must not cover an annex.
             if (last is SignOff && block is Paragraph { Kind: ParagraphKind.Caption })
-                body.Append(Styled(PaperLook.Flush, ""), Styled(PaperLook.Flush, ""));
+                body.Append(StyledParagraph(PaperLook.Flush, ""), StyledParagraph(PaperLook.Flush, ""));
             last = block;
             if (block is SignOff or SignatureLines or SignedLine)
                 KeepWithNext(body, 2);
             else if (block is Paragraph { Ends: true })
                 KeepWithNext(body, 1);
-            body.Append(Of(block, look, main));
+            body.Append(RenderBlock(block, look, main));
         }
     }
 
-    private static IEnumerable<OpenXmlElement> Of(Block block, PaperLook look, MainDocumentPart main) =>
+    private static IEnumerable<OpenXmlElement> RenderBlock(Block block, PaperLook look, MainDocumentPart main) =>
         block switch
         {
-            Paragraph paragraph => paragraph.Text.Split('\n').Select(line => Styled(StyleOf(paragraph.Kind), line)),
+            Paragraph paragraph => paragraph.Text.Split('\n').Select(line => StyledParagraph(StyleOf(paragraph.Kind), line)),
             Form form => [Table(form, main)],
             DataTable table => [Table(table), Gap(20, 20)],
-            Diagram diagram => [Chart(diagram, main)],
-            SignOff sign => look.IsOfficial ? Sealed(sign, main) : Signed(sign),
-            SignedLine signed => [Signed(signed, main)],
-            SignatureLines lines => lines.Lines.Select((line, at) => Held(Styled(PaperLook.Flush, line), at < lines.Lines.Count - 1)),
-            Photo photo => Sheet(photo, main),
+            Diagram diagram => [RenderChart(diagram, main)],
+            SignOff sign => look.IsOfficial ? RenderSealSignOff(sign, main) : RenderSignOff(sign),
+            SignedLine signed => [RenderSignedLine(signed, main)],
+            SignatureLines lines => lines.Lines.Select((line, at) => WithKeepNext(StyledParagraph(PaperLook.Flush, line), at < lines.Lines.Count - 1)),
+            Photo photo => RenderPhoto(photo, main),
         };
 
-    public static W.Paragraph Styled(string style, string text)
+    public static W.Paragraph StyledParagraph(string style, string text)
     {
         var paragraph = new W.Paragraph(new ParagraphProperties { ParagraphStyleId = new ParagraphStyleId { Val = style } });
         if (text.Length > 0)
@@ -56,18 +56,18 @@ internal static class PaperBlocks
     private static void KeepWithNext(Body body, int lines)
     {
         var kept = 0;
-        foreach (var line in body.ChildElements.Reverse().SelectMany(Upwards))
+        foreach (var line in body.ChildElements.Reverse().SelectMany(LinesBottomUp))
         {
-            Keep(line);
+            SetKeepNext(line);
             if (line.InnerText.Length > 0 && ++kept == lines)
                 return;
         }
 
-        static IEnumerable<OpenXmlElement> Upwards(OpenXmlElement each) => each is W.Table ? each.Elements<TableRow>().Reverse() : new[] { each };
+        static IEnumerable<OpenXmlElement> LinesBottomUp(OpenXmlElement each) => each is W.Table ? each.Elements<TableRow>().Reverse() : new[] { each };
     }
 
     // A row is kept with what follows by marking its paragraphs.
-    private static void Keep(OpenXmlElement line)
+    private static void SetKeepNext(OpenXmlElement line)
     {
         foreach (var paragraph in line.Descendants().Prepend(line).OfType<W.Paragraph>().ToList())
         {
@@ -77,10 +77,10 @@ internal static class PaperBlocks
     }
 
     /// <summary>A paragraph of one point after a closing table, so that it opens no page of its own.</summary>
-    public static W.Paragraph Last() =>
+    public static W.Paragraph TrailingParagraph() =>
         new(new ParagraphProperties(new SnapToGrid { Val = false }, new SpacingBetweenLines { Line = "20", LineRule = LineSpacingRuleValues.Exact }));
 
-    public static Run Run(string text) => new(new Text(UnbrokenText.Of(XmlText.Of(text))) { Space = SpaceProcessingModeValues.Preserve });
+    public static Run Run(string text) => new(new Text(UnbrokenText.KeepUnitsTogether(XmlText.Sanitise(text))) { Space = SpaceProcessingModeValues.Preserve });
 
     public static SimpleField PageField(string name) => new(Run("1")) { Instruction = $" {name} " };
 
@@ -95,7 +95,7 @@ internal static class PaperBlocks
             _ => PaperLook.Note,
         };
 
-    private static W.Paragraph Held(W.Paragraph line, bool withNext)
+    private static W.Paragraph WithKeepNext(W.Paragraph line, bool withNext)
     {
         line.ParagraphProperties!.KeepNext = withNext ? new KeepNext() : null;
         return line;
@@ -114,9 +114,9 @@ internal static class PaperBlocks
             )
         );
 
-    private static W.Paragraph Signed(SignedLine signed, MainDocumentPart main)
+    private static W.Paragraph RenderSignedLine(SignedLine signed, MainDocumentPart main)
     {
-        var line = Styled(PaperLook.Flush, signed.Before);
+        var line = StyledParagraph(PaperLook.Flush, signed.Before);
         // The picture is higher than a line of text: this line grows with it.
         line.ParagraphProperties!.SpacingBetweenLines = new SpacingBetweenLines { Line = $"{PaperLook.LinePitch}", LineRule = LineSpacingRuleValues.AtLeast };
         if (Pictures.Signature(main, signed.Picture) is { } picture)
@@ -126,7 +126,7 @@ internal static class PaperBlocks
     }
 
     // Picture and words stay on one page; two photos fit on it.
-    private static IEnumerable<W.Paragraph> Sheet(Photo photo, MainDocumentPart main)
+    private static IEnumerable<W.Paragraph> RenderPhoto(Photo photo, MainDocumentPart main)
     {
         if (photo.Picture is { } bytes && Pictures.Photo(main, bytes, photo.Large) is { } picture)
         {
@@ -138,40 +138,40 @@ internal static class PaperBlocks
         }
         for (var at = 0; at < photo.Lines.Count; at++)
         {
-            var line = Styled(PaperLook.Note, photo.Lines[at]);
+            var line = StyledParagraph(PaperLook.Note, photo.Lines[at]);
             if (at < photo.Lines.Count - 1)
                 line.ParagraphProperties!.KeepNext = new KeepNext();
             yield return line;
         }
     }
 
-    private static W.Paragraph Chart(Diagram diagram, MainDocumentPart main)
+    private static W.Paragraph RenderChart(Diagram diagram, MainDocumentPart main)
     {
         var paragraph = Gap(120, 120);
         paragraph.Append(Pictures.Chart(main, diagram));
         return paragraph;
     }
 
-    private static IEnumerable<OpenXmlElement> Signed(SignOff sign) =>
-        [Gap(0, 60, 360), Styled(PaperLook.Sign, sign.Agency), Styled(PaperLook.Sign, PaperWords.Of(sign.Date))];
+    private static IEnumerable<OpenXmlElement> RenderSignOff(SignOff sign) =>
+        [Gap(0, 60, 360), StyledParagraph(PaperLook.Sign, sign.Agency), StyledParagraph(PaperLook.Sign, PaperWords.Of(sign.Date))];
 
     // Two lines of room for the seal; agency and date four characters in from the right, the shorter centred on the longer.
-    private static IEnumerable<OpenXmlElement> Sealed(SignOff sign, MainDocumentPart main)
+    private static IEnumerable<OpenXmlElement> RenderSealSignOff(SignOff sign, MainDocumentPart main)
     {
-        yield return Styled(PaperLook.Sign, "");
-        yield return Styled(PaperLook.Sign, "");
+        yield return StyledParagraph(PaperLook.Sign, "");
+        yield return StyledParagraph(PaperLook.Sign, "");
         // Programs that put an electronic seal on a paper look for a bookmark.
         var marks = main.Document!.Descendants<BookmarkStart>().Count();
-        var (agency, mark) = (Placed(sign.Agency), $"{1000 + marks}");
+        var (agency, mark) = (BuildIndentedLine(sign.Agency), $"{1000 + marks}");
         agency.Append(new BookmarkStart { Id = mark, Name = "印章" }, new BookmarkEnd { Id = mark });
         yield return agency;
-        var date = Placed(PaperWords.Of(sign.Date));
+        var date = BuildIndentedLine(PaperWords.Of(sign.Date));
         date.ParagraphProperties!.KeepNext = new KeepNext { Val = false };
         yield return date;
 
-        W.Paragraph Placed(string text)
+        W.Paragraph BuildIndentedLine(string text)
         {
-            var line = Styled(PaperLook.Sign, text);
+            var line = StyledParagraph(PaperLook.Sign, text);
             var widest = Math.Max(Width(sign.Agency), Width(PaperWords.Of(sign.Date)));
             line.ParagraphProperties!.Indentation = new Indentation { Right = $"{(int)(320 * (3 + (widest - Width(text)) / 2))}" };
             return line;
@@ -188,27 +188,27 @@ internal static class PaperBlocks
         foreach (var row in form.Rows)
         {
             // An opinion stays with its signature, and a signature below a mere formula with the row above.
-            var whole = row.Fields.Any(field => field.Signature is not null) && row.Fields.All(field => field.Value.Length <= LongestUnsplit);
-            var properties = whole ? new TableRowProperties(new CantSplit()) : new TableRowProperties();
-            if (row.Fields.All(field => field is { Signature: not null, Value.Length: <= LongestFormula }) && table.LastChild is TableRow above)
-                Keep(above);
+            var unsplittable = row.Fields.Any(field => field.Signature is not null) && row.Fields.All(field => field.Value.Length <= MaxUnsplitLength);
+            var properties = unsplittable ? new TableRowProperties(new CantSplit()) : new TableRowProperties();
+            if (row.Fields.All(field => field is { Signature: not null, Value.Length: <= MaxFormulaLength }) && table.LastChild is TableRow above)
+                SetKeepNext(above);
             var line = new TableRow(properties);
             properties.Append(new TableRowHeight { Val = (uint)Math.Max(520, row.Lines * 380 + 140), HeightType = HeightRuleValues.AtLeast });
             for (var i = 0; i < row.Fields.Count; i++)
             {
                 var field = row.Fields[i];
-                line.Append(Cell(columns[i * 2], [Styled(PaperLook.Label, field.Label)]));
+                line.Append(Cell(columns[i * 2], [StyledParagraph(PaperLook.Label, field.Label)]));
                 var wide = row.Fields.Count == 1;
                 var width = wide ? PaperLook.TextWidth - LabelWidth : columns[i * 2 + 1];
-                var lines = field.Value.Split('\n').Select(text => Styled(PaperLook.Cell, text)).ToList();
-                if (field.Handwriting is { } written && Pictures.Signature(main, written) is { } picture)
+                var lines = field.Value.Split('\n').Select(text => StyledParagraph(PaperLook.Cell, text)).ToList();
+                if (field.Handwriting is { } handwriting && Pictures.Signature(main, handwriting) is { } picture)
                 {
-                    lines.Add(Styled(PaperLook.CellSign, ""));
+                    lines.Add(StyledParagraph(PaperLook.CellSign, ""));
                     lines[^1].ParagraphProperties!.SpacingBetweenLines = new SpacingBetweenLines { Line = "380", LineRule = LineSpacingRuleValues.AtLeast };
                     lines[^1].Append(picture);
                 }
                 if (field.Signature is { } signed)
-                    lines.AddRange(signed.Split('\n').Select(text => Styled(PaperLook.CellSign, text)));
+                    lines.AddRange(signed.Split('\n').Select(text => StyledParagraph(PaperLook.CellSign, text)));
                 line.Append(Cell(width, lines, wide ? 3 : 1));
             }
             table.Append(line);
@@ -230,7 +230,7 @@ internal static class PaperBlocks
                     at == 0 ? PaperLook.TableHead
                     : column >= data.FiguresFrom ? PaperLook.TableFigure
                     : PaperLook.TableText;
-                line.Append(Cell(columns[column], [Styled(style, row[column])], shade: at == 0 ? "E8EDF2" : null));
+                line.Append(Cell(columns[column], [StyledParagraph(style, row[column])], shade: at == 0 ? "E8EDF2" : null));
             }
             table.Append(line);
         }

@@ -35,18 +35,18 @@ public sealed record PaperChart(string Title, IReadOnlyList<string> Categories, 
                 C + "chart",
                 new XElement(
                     C + "title",
-                    new XElement(C + "tx", new XElement(C + "rich", new XElement(A + "bodyPr"), Words(Title, 1300, true))),
+                    new XElement(C + "tx", new XElement(C + "rich", new XElement(A + "bodyPr"), BuildParagraph(Title, 1300, true))),
                     Val("overlay", "0")
                 ),
                 Val("autoTitleDeleted", "0"),
                 new XElement(
                     C + "plotArea",
                     new XElement(C + "layout"),
-                    Plot(Series.Select((series, at) => Draw(series, at, sheet))),
-                    Slices is null ? Axes() : null
+                    BuildPlot(Series.Select((series, at) => BuildSeries(series, at, sheet))),
+                    Slices is null ? BuildAxes() : null
                 ),
                 Series.Count > 1 || Slices is not null
-                    ? new XElement(C + "legend", Val("legendPos", Slices is null ? "b" : "r"), Val("overlay", "0"), Small())
+                    ? new XElement(C + "legend", Val("legendPos", Slices is null ? "b" : "r"), Val("overlay", "0"), SmallTextStyle())
                     : null,
                 Val("plotVisOnly", "1"),
                 Val("dispBlanksAs", "gap")
@@ -55,24 +55,24 @@ public sealed record PaperChart(string Title, IReadOnlyList<string> Categories, 
         return Encoding.UTF8.GetBytes(new XDocument(new XDeclaration("1.0", "UTF-8", "yes"), root).Declaration + root.ToString(SaveOptions.DisableFormatting));
     }
 
-    private XElement Plot(IEnumerable<XElement> drawn) =>
-        Slices is not null ? new(C + "pieChart", Val("varyColors", "1"), drawn.Take(1), Val("firstSliceAng", "0"))
-        : Lines ? new(C + "lineChart", Val("grouping", "standard"), Val("varyColors", "0"), drawn, Val("marker", "1"), Val("axId", "1"), Val("axId", "2"))
+    private XElement BuildPlot(IEnumerable<XElement> seriesElements) =>
+        Slices is not null ? new(C + "pieChart", Val("varyColors", "1"), seriesElements.Take(1), Val("firstSliceAng", "0"))
+        : Lines ? new(C + "lineChart", Val("grouping", "standard"), Val("varyColors", "0"), seriesElements, Val("marker", "1"), Val("axId", "1"), Val("axId", "2"))
         : new(
             C + "barChart",
             Val("barDir", Lying ? "bar" : "col"),
             Val("grouping", "clustered"),
             Val("varyColors", "0"),
-            drawn,
+            seriesElements,
             Val("gapWidth", "60"),
             Val("axId", "1"),
             Val("axId", "2")
         );
 
-    private IEnumerable<XElement> Axes()
+    private IEnumerable<XElement> BuildAxes()
     {
         var values = Series.SelectMany(series => series.Values).OfType<decimal>().ToList();
-        var signed = values.Exists(value => value < 0);
+        var hasNegative = values.Exists(value => value < 0);
         yield return new(
             C + "catAx",
             Val("axId", "1"),
@@ -81,15 +81,15 @@ public sealed record PaperChart(string Title, IReadOnlyList<string> Categories, 
             Val("axPos", Lying ? "l" : "b"),
             Val("majorTickMark", "none"),
             Val("minorTickMark", "none"),
-            Val("tickLblPos", signed ? "low" : "nextTo"),
-            Small(),
+            Val("tickLblPos", hasNegative ? "low" : "nextTo"),
+            SmallTextStyle(),
             Val("crossAx", "2"),
             Val("crosses", "autoZero")
         );
         yield return new(
             C + "valAx",
             Val("axId", "2"),
-            new XElement(C + "scaling", Val("orientation", "minMax"), signed ? null : Val("min", "0")),
+            new XElement(C + "scaling", Val("orientation", "minMax"), hasNegative ? null : Val("min", "0")),
             Val("delete", "0"),
             Val("axPos", Lying ? "b" : "l"),
             new XElement(C + "majorGridlines", Line("D9D9D9", 6350)),
@@ -97,7 +97,7 @@ public sealed record PaperChart(string Title, IReadOnlyList<string> Categories, 
             Val("majorTickMark", "none"),
             Val("minorTickMark", "none"),
             Val("tickLblPos", "nextTo"),
-            Small(),
+            SmallTextStyle(),
             Val("crossAx", "1"),
             Val("crosses", Lying ? "max" : "autoZero"),
             Val("crossBetween", "between"),
@@ -108,7 +108,7 @@ public sealed record PaperChart(string Title, IReadOnlyList<string> Categories, 
         );
     }
 
-    private XElement Draw(ChartSeries series, int at, string sheet) =>
+    private XElement BuildSeries(ChartSeries series, int at, string sheet) =>
         new(
             C + "ser",
             Val("idx", at),
@@ -121,10 +121,10 @@ public sealed record PaperChart(string Title, IReadOnlyList<string> Categories, 
                     new XElement(C + "strCache", Val("ptCount", 1), Point(0, series.Name))
                 )
             ),
-            Look(series.Colour),
+            BuildSeriesStyle(series.Colour),
             new XElement(
                 C + "dLbls",
-                Small(),
+                SmallTextStyle(),
                 Slices is null ? null : Val("dLblPos", "outEnd"),
                 Val("showLegendKey", "0"),
                 Val("showVal", Lines || Categories.Count > 16 ? "0" : "1"),
@@ -157,20 +157,20 @@ public sealed record PaperChart(string Title, IReadOnlyList<string> Categories, 
             Lines ? Val("smooth", "0") : null
         );
 
-    private IEnumerable<XElement> Look(string colour) =>
+    private IEnumerable<XElement> BuildSeriesStyle(string colour) =>
         Slices is not null ? Slices.Select((slice, at) => new XElement(C + "dPt", Val("idx", at), Val("bubble3D", "0"), new XElement(C + "spPr", Fill(slice))))
         : Lines ? [Line(colour, 22225), new XElement(C + "marker", Val("symbol", "circle"), Val("size", "4"), new XElement(C + "spPr", Fill(colour)))]
         : [new XElement(C + "spPr", Fill(colour)), Val("invertIfNegative", "0")];
 
     private static XElement Val(string name, object value) => new(C + name, new XAttribute("val", value));
 
-    private static XElement Point(int at, string value) => new(C + "pt", new XAttribute("idx", at), new XElement(C + "v", XmlText.Of(value)));
+    private static XElement Point(int at, string value) => new(C + "pt", new XAttribute("idx", at), new XElement(C + "v", XmlText.Sanitise(value)));
 
     private static XElement Fill(string colour) => new(A + "solidFill", new XElement(A + "srgbClr", new XAttribute("val", colour)));
 
     private static XElement Line(string colour, int width) => new(C + "spPr", new XElement(A + "ln", new XAttribute("w", width), Fill(colour)));
 
-    private static XElement Small() =>
+    private static XElement SmallTextStyle() =>
         new(
             C + "txPr",
             new XElement(A + "bodyPr"),
@@ -181,14 +181,14 @@ public sealed record PaperChart(string Title, IReadOnlyList<string> Categories, 
             )
         );
 
-    private static XElement Words(string text, int size, bool bold) =>
+    private static XElement BuildParagraph(string text, int size, bool bold) =>
         new(
             A + "p",
             new XElement(A + "pPr", new XElement(A + "defRPr", new XAttribute("sz", size), new XAttribute("b", bold ? 1 : 0))),
             new XElement(
                 A + "r",
                 new XElement(A + "rPr", new XAttribute("lang", "zh-CN"), new XAttribute("sz", size), new XAttribute("b", bold ? 1 : 0)),
-                new XElement(A + "t", XmlText.Of(text))
+                new XElement(A + "t", XmlText.Sanitise(text))
             )
         );
 }

@@ -27,21 +27,21 @@ public sealed class PaperLook
         Footer = "QFooter";
 
     /// <summary>Width of the text on A4 between margins of 28 and 26 mm.</summary>
-    internal const int TextWidth = 11906 - Left - Right;
-    internal const int Left = 1587,
-        Right = 1474;
+    internal const int TextWidth = 11906 - LeftMargin - RightMargin;
+    internal const int LeftMargin = 1587,
+        RightMargin = 1474;
 
     /// <summary>225 mm in 22 lines.</summary>
     internal const int LinePitch = 579;
 
     // Fits 28 characters of 16 pt into 156 mm by making each two per cent narrower. A character grid would spread Latin letters, and office programs interpret
     // it differently. With condensed letter spacing, LibreOffice drops a comma at the end of a line.
-    private const int Narrower = 98;
+    private const int NarrowPercent = 98;
     private const string Fangsong = "仿宋_GB2312",
         Kaiti = "楷体_GB2312",
         Heiti = "黑体",
-        Song = "方正小标宋简体",
-        Plain = "宋体",
+        Xiaobiaosong = "方正小标宋简体",
+        Songti = "宋体",
         Times = "Times New Roman";
 
     // 二号 22 pt, 三号 16 pt, 四号 14 pt, 小四 12 pt, 小五 9 pt.
@@ -52,7 +52,7 @@ public sealed class PaperLook
         Small5 = 18;
 
     // Tables look the same in every paper.
-    private static readonly PaperStyle[] Tables =
+    private static readonly PaperStyle[] TableStyles =
     [
         new(TableHead, "列表栏目", Heiti, 21)
         {
@@ -92,27 +92,27 @@ public sealed class PaperLook
             {
                 Top = 2098,
                 Bottom = 1984,
-                Left = Left,
-                Right = Right,
+                Left = LeftMargin,
+                Right = RightMargin,
                 Header = 850,
                 Footer = 1361,
                 Gutter = 0,
             },
             new("", "", Fangsong, No3),
             [
-                new(Body, "正文（文书）", Fangsong, No3) { Indented = true, Width = Narrower },
-                new(Flush, "顶格", Fangsong, No3) { Width = Narrower },
+                new(Body, "正文（文书）", Fangsong, No3) { Indented = true, Width = NarrowPercent },
+                new(Flush, "顶格", Fangsong, No3) { Width = NarrowPercent },
                 new(Heading, "一级标题", Heiti, No3)
                 {
                     Indented = true,
                     KeepNext = true,
-                    Width = Narrower,
+                    Width = NarrowPercent,
                 },
                 new(Subheading, "二级标题", Kaiti, No3)
                 {
                     Indented = true,
                     KeepNext = true,
-                    Width = Narrower,
+                    Width = NarrowPercent,
                 },
                 new(Note, "附注", Fangsong, Small4) { Line = 400 },
                 new(Caption, "表题", Heiti, Small4)
@@ -121,13 +121,13 @@ public sealed class PaperLook
                     Line = 400,
                     KeepNext = true,
                 },
-                new(Agency, "机关名称", Song, No2)
+                new(Agency, "机关名称", Xiaobiaosong, No2)
                 {
                     At = JustificationValues.Center,
                     Line = 760,
                     KeepNext = true,
                 },
-                new(Title, "文书标题", Song, No2)
+                new(Title, "文书标题", Xiaobiaosong, No2)
                 {
                     At = JustificationValues.Center,
                     Line = 760,
@@ -139,20 +139,20 @@ public sealed class PaperLook
                     At = JustificationValues.Center,
                     After = 289,
                     KeepNext = true,
-                    Width = Narrower,
+                    Width = NarrowPercent,
                 },
                 new(Sign, "落款", Fangsong, No3)
                 {
                     At = JustificationValues.Right,
                     KeepNext = true,
-                    Width = Narrower,
+                    Width = NarrowPercent,
                 },
                 new(Label, "表格栏目", Heiti, Small4) { At = JustificationValues.Center, Line = 380 },
                 new(Cell, "表格内容", Fangsong, Small4) { At = JustificationValues.Left, Line = 380 },
                 new(CellSign, "表格签署", Fangsong, Small4) { At = JustificationValues.Right, Line = 380 },
-                new(Header, "页眉", Plain, Small5) { At = JustificationValues.Right, Line = 240 },
-                new(Footer, "页码", Plain, No4) { Line = 360 },
-                .. Tables,
+                new(Header, "页眉", Songti, Small5) { At = JustificationValues.Right, Line = 240 },
+                new(Footer, "页码", Songti, No4) { Line = 360 },
+                .. TableStyles,
             ]
         );
 
@@ -164,43 +164,43 @@ public sealed class PaperLook
             {
                 Top = 1701,
                 Bottom = 1701,
-                Left = Left,
-                Right = Right,
+                Left = LeftMargin,
+                Right = RightMargin,
                 Header = 850,
                 Footer = 992,
                 Gutter = 0,
             },
             new("", "", Times, 22) { Line = null },
             [
-                Loose(Body, "正文（报告）", Fangsong, 30) with
+                ReportStyle(Body, "正文（报告）", Fangsong, 30) with
                 {
                     Indented = true,
                 },
-                Loose(Heading, "标题", Heiti, No3) with
+                ReportStyle(Heading, "标题", Heiti, No3) with
                 {
                     At = JustificationValues.Left,
                     KeepNext = true,
                 },
-                Loose(Caption, "表题", Heiti, Small4) with
+                ReportStyle(Caption, "表题", Heiti, Small4) with
                 {
                     At = JustificationValues.Center,
                     KeepNext = true,
                 },
-                Loose(Agency, "机关名称", Song, No3) with
+                ReportStyle(Agency, "机关名称", Xiaobiaosong, No3) with
                 {
                     At = JustificationValues.Center,
                     Colour = "C00000",
                 },
-                Loose(Title, "报告标题", Song, 40) with
+                ReportStyle(Title, "报告标题", Xiaobiaosong, 40) with
                 {
                     At = JustificationValues.Center,
                 },
-                Loose(Number, "编号", Fangsong, No4) with
+                ReportStyle(Number, "编号", Fangsong, No4) with
                 {
                     At = JustificationValues.Center,
                     After = 240,
                 },
-                Loose(Sign, "落款", Fangsong, 30) with
+                ReportStyle(Sign, "落款", Fangsong, 30) with
                 {
                     At = JustificationValues.Right,
                 },
@@ -212,7 +212,7 @@ public sealed class PaperLook
                     After = 20,
                     Line = null,
                 },
-                .. Tables,
+                .. TableStyles,
             ]
         );
 
@@ -224,7 +224,7 @@ public sealed class PaperLook
     internal PaperStyle Basis { get; }
     internal IReadOnlyList<PaperStyle> Styles { get; }
 
-    private static PaperStyle Loose(string id, string name, string face, int size) =>
+    private static PaperStyle ReportStyle(string id, string name, string face, int size) =>
         new(id, name, face, size)
         {
             Latin = Times,
@@ -291,11 +291,11 @@ internal sealed record PaperStyle(string Id, string Name, string Face, int Size)
         if (Indented)
             paragraph.Indentation = new Indentation { FirstLine = $"{Size * 20}", FirstLineChars = 200 };
         paragraph.Justification = new Justification { Val = At };
-        var letters = new StyleRunProperties(Fonts);
+        var runProperties = new StyleRunProperties(Fonts);
         if (Colour is not null)
-            letters.Append(new Color { Val = Colour });
-        letters.Append(new CharacterScale { Val = Width }, new FontSize { Val = $"{Size}" }, new FontSizeComplexScript { Val = $"{Size}" });
-        return new Style(new StyleName { Val = Name }, new PrimaryStyle(), paragraph, letters)
+            runProperties.Append(new Color { Val = Colour });
+        runProperties.Append(new CharacterScale { Val = Width }, new FontSize { Val = $"{Size}" }, new FontSizeComplexScript { Val = $"{Size}" });
+        return new Style(new StyleName { Val = Name }, new PrimaryStyle(), paragraph, runProperties)
         {
             Type = StyleValues.Paragraph,
             StyleId = Id,

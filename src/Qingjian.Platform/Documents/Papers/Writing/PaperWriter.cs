@@ -11,8 +11,8 @@ public static class PaperWriter
     /// <param name="paper">The text.</param>
     /// <param name="look">Its page and styles.</param>
     /// <param name="at">Instant in the file's properties.</param>
-    /// <param name="check">Address behind the check code in the head of each page of an official paper; null leaves the code out.</param>
-    public static byte[] Write(PaperContent paper, PaperLook look, DateTimeOffset at, string? check = null)
+    /// <param name="checkAddress">Address behind the check code in the head of each page of an official paper; null leaves the code out.</param>
+    public static byte[] Write(PaperContent paper, PaperLook look, DateTimeOffset at, string? checkAddress = null)
     {
         using var stream = new MemoryStream();
         using (var file = WordprocessingDocument.Create(stream, WordprocessingDocumentType.Document))
@@ -22,26 +22,26 @@ public static class PaperWriter
             var body = new Body();
             main.Document = new Document(body);
 
-            body.Append(PaperBlocks.Styled(PaperLook.Agency, paper.Agency));
-            body.Append(PaperBlocks.Styled(PaperLook.Title, paper.Title));
+            body.Append(PaperBlocks.StyledParagraph(PaperLook.Agency, paper.Agency));
+            body.Append(PaperBlocks.StyledParagraph(PaperLook.Title, paper.Title));
             if (paper.Number is { } number)
-                body.Append(PaperBlocks.Styled(PaperLook.Number, number));
+                body.Append(PaperBlocks.StyledParagraph(PaperLook.Number, number));
             PaperBlocks.Append(body, paper.Blocks, look, main);
             // A document may not end with a table.
             if (paper.Blocks is [.., Form])
-                body.Append(PaperBlocks.Last());
+                body.Append(PaperBlocks.TrailingParagraph());
 
-            body.Append(look.IsOfficial ? OfficialPage(main, look, paper, check is null ? null : Pictures.Code(check)) : PlainPage(main, look));
-            Describe(file, paper, at);
+            body.Append(look.IsOfficial ? BuildOfficialSection(main, look, paper, checkAddress is null ? null : Pictures.Code(checkAddress)) : BuildPlainSection(main, look));
+            SetProperties(file, paper, at);
         }
         return stream.ToArray();
     }
 
-    internal static void Describe(WordprocessingDocument file, PaperContent paper, DateTimeOffset at)
+    internal static void SetProperties(WordprocessingDocument file, PaperContent paper, DateTimeOffset at)
     {
         var properties = file.PackageProperties;
-        properties.Title = XmlText.Of(paper.Number is { } number ? $"{paper.Title} {number}" : paper.Title);
-        properties.Creator = XmlText.Of(paper.Agency);
+        properties.Title = XmlText.Sanitise(paper.Number is { } number ? $"{paper.Title} {number}" : paper.Title);
+        properties.Creator = XmlText.Sanitise(paper.Agency);
         properties.LastModifiedBy = null;
         properties.Created = at.UtcDateTime;
         properties.Modified = at.UtcDateTime;
@@ -50,14 +50,14 @@ public static class PaperWriter
     internal static void AddStyles(MainDocumentPart main, PaperLook look)
     {
         var (basis, size) = (look.Basis, $"{look.Basis.Size}");
-        var letters = new RunPropertiesBaseStyle(basis.Fonts, new FontSize { Val = size }, new FontSizeComplexScript { Val = size });
+        var runDefaults = new RunPropertiesBaseStyle(basis.Fonts, new FontSize { Val = size }, new FontSizeComplexScript { Val = size });
         if (look.IsOfficial)
             // Figures and Latin letters are not marked as Chinese, because under that language office programs break them anywhere.
-            letters.Append(new Languages { Val = "en-US", EastAsia = "zh-CN" });
+            runDefaults.Append(new Languages { Val = "en-US", EastAsia = "zh-CN" });
         var lines = basis.Lines;
         lines.Before = "0";
         main.AddNewPart<StyleDefinitionsPart>().Styles = new Styles([
-            new DocDefaults(new RunPropertiesDefault(letters), new ParagraphPropertiesDefault(new ParagraphPropertiesBaseStyle(lines))),
+            new DocDefaults(new RunPropertiesDefault(runDefaults), new ParagraphPropertiesDefault(new ParagraphPropertiesBaseStyle(lines))),
             .. look.Styles.Select(style => style.ToXml()),
         ]);
         if (!look.IsOfficial)
@@ -77,48 +77,48 @@ public static class PaperWriter
     }
 
     // A sheet is printed on both sides: page numbers stand one character in from the outer margin.
-    private static SectionProperties OfficialPage(MainDocumentPart main, PaperLook look, PaperContent paper, byte[]? code)
+    private static SectionProperties BuildOfficialSection(MainDocumentPart main, PaperLook look, PaperContent paper, byte[]? code)
     {
-        var odd = PageNumber(main, paper.SignedOnEachPage, line =>
+        var oddFooterId = AddFooter(main, paper.SignedOnEachPage, line =>
             (line.Justification, line.Indentation) = (new() { Val = JustificationValues.Right }, new() { Right = "280" })
         );
-        var even = PageNumber(main, paper.SignedOnEachPage, line =>
+        var evenFooterId = AddFooter(main, paper.SignedOnEachPage, line =>
             (line.Justification, line.Indentation) = (new() { Val = JustificationValues.Left }, new() { Left = "280" })
         );
-        var head = PageHead(main, paper, code);
-        var headEven = PageHead(main, paper, code);
+        var head = AddHeader(main, paper, code);
+        var headEven = AddHeader(main, paper, code);
         return new SectionProperties(
             new HeaderReference { Type = HeaderFooterValues.Default, Id = head },
             new HeaderReference { Type = HeaderFooterValues.Even, Id = headEven },
-            new FooterReference { Type = HeaderFooterValues.Default, Id = odd },
-            new FooterReference { Type = HeaderFooterValues.Even, Id = even },
+            new FooterReference { Type = HeaderFooterValues.Default, Id = oddFooterId },
+            new FooterReference { Type = HeaderFooterValues.Even, Id = evenFooterId },
             A4(),
             look.Margin.CloneNode(true),
             new DocGrid { Type = DocGridValues.Lines, LinePitch = PaperLook.LinePitch }
         );
     }
 
-    private static SectionProperties PlainPage(MainDocumentPart main, PaperLook look) =>
-        new(new FooterReference { Type = HeaderFooterValues.Default, Id = PageNumber(main, null) }, A4(), look.Margin.CloneNode(true));
+    private static SectionProperties BuildPlainSection(MainDocumentPart main, PaperLook look) =>
+        new(new FooterReference { Type = HeaderFooterValues.Default, Id = AddFooter(main, null) }, A4(), look.Margin.CloneNode(true));
 
     private static PageSize A4() => new() { Width = 11906, Height = 16838 };
 
-    private static string PageNumber(MainDocumentPart main, string? signer, Action<ParagraphProperties>? place = null)
+    private static string AddFooter(MainDocumentPart main, string? signer, Action<ParagraphProperties>? place = null)
     {
         var part = main.AddNewPart<FooterPart>();
-        var line = PaperBlocks.Styled(PaperLook.Footer, "");
+        var line = PaperBlocks.StyledParagraph(PaperLook.Footer, "");
         place?.Invoke(line.ParagraphProperties!);
         line.Append(PaperBlocks.Run("— "), PaperBlocks.PageField("PAGE"), PaperBlocks.Run(" —"));
         part.Footer = signer is null
             ? new Footer(line)
-            : new Footer(PaperBlocks.Styled(PaperLook.Note, $"{signer}（签名）：　　　　　　　　　　日期：　　　　年　　月　　日"), line);
+            : new Footer(PaperBlocks.StyledParagraph(PaperLook.Note, $"{signer}（签名）：　　　　　　　　　　日期：　　　　年　　月　　日"), line);
         return main.GetIdOfPart(part);
     }
 
-    private static string PageHead(MainDocumentPart main, PaperContent paper, byte[]? code)
+    private static string AddHeader(MainDocumentPart main, PaperContent paper, byte[]? code)
     {
         var part = main.AddNewPart<HeaderPart>();
-        var line = PaperBlocks.Styled(PaperLook.Header, "");
+        var line = PaperBlocks.StyledParagraph(PaperLook.Header, "");
         line.Append(
             PaperBlocks.Run($"{paper.Number ?? paper.Title}　第 "),
             PaperBlocks.PageField("PAGE"),

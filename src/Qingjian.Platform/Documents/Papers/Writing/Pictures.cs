@@ -25,7 +25,7 @@ internal static class Pictures
     /// <summary>The check code, 18 mm square, in the page header. It floats over the margin and moves no text.</summary>
     public static Run CheckCode(HeaderPart part, byte[] png)
     {
-        var graphic = Graphic(part.AddImagePart(ImagePartType.Png), png, part, 18 * Millimetre, 18 * Millimetre, 1, "核验码");
+        var graphic = CreateGraphic(part.AddImagePart(ImagePartType.Png), png, part, 18 * Millimetre, 18 * Millimetre, 1, "核验码");
         var anchor = new Wp.Anchor(
             new Wp.SimplePosition { X = 0, Y = 0 },
             new Wp.HorizontalPosition(new Wp.PositionOffset($"{26 * Millimetre}")) { RelativeFrom = Wp.HorizontalRelativePositionValues.Page },
@@ -71,11 +71,11 @@ internal static class Pictures
         var jpeg = picture.AsSpan().StartsWith((ReadOnlySpan<byte>)[0xFF, 0xD8, 0xFF]);
         if (!jpeg && !picture.AsSpan().StartsWith((ReadOnlySpan<byte>)[0x89, 0x50, 0x4E, 0x47]))
             return null;
-        var (width, height) = Fitted(PictureSize.Of(picture) ?? new(5, 2), 50, 12);
-        var id = Next(main);
+        var (width, height) = ScaleToFit(PictureSize.Of(picture) ?? new(5, 2), 50, 12);
+        var id = NextPictureId(main);
         var part = main.AddImagePart(jpeg ? ImagePartType.Jpeg : ImagePartType.Png);
-        var graphic = Graphic(part, picture, main, width, height, id, "签名");
-        return InLine(graphic, width, height, new Wp.DocProperties { Id = id, Name = $"签名{id - 1}" });
+        var graphic = CreateGraphic(part, picture, main, width, height, id, "签名");
+        return CreateInlineRun(graphic, width, height, new Wp.DocProperties { Id = id, Name = $"签名{id - 1}" });
     }
 
     /// <summary>A photo in its own proportions, at most 150 mm wide and 82 mm high, a large one 115. Nothing for bytes that are no PNG or JPEG.</summary>
@@ -83,23 +83,23 @@ internal static class Pictures
     {
         if (PictureSize.Of(picture) is not { } size)
             return null;
-        var (width, height) = Fitted(size, 150, large ? 115 : 82);
-        var id = Next(main);
+        var (width, height) = ScaleToFit(size, 150, large ? 115 : 82);
+        var id = NextPictureId(main);
         var part = main.AddImagePart(picture[0] == 0xFF ? ImagePartType.Jpeg : ImagePartType.Png);
-        return InLine(Graphic(part, picture, main, width, height, id, "照片"), width, height, new Wp.DocProperties { Id = id, Name = $"照片{id - 1}" });
+        return CreateInlineRun(CreateGraphic(part, picture, main, width, height, id, "照片"), width, height, new Wp.DocProperties { Id = id, Name = $"照片{id - 1}" });
     }
 
     /// <summary>A chart over the whole width of the text.</summary>
     public static Run Chart(MainDocumentPart main, Diagram diagram)
     {
-        var id = Next(main);
+        var id = NextPictureId(main);
         var part = main.AddNewPart<ChartPart>();
         using (var xml = new MemoryStream(diagram.Chart.ToXml()))
             part.FeedData(xml);
         var graphic = new A.Graphic(
             new A.GraphicData(new Charts.ChartReference { Id = main.GetIdOfPart(part) }) { Uri = "http://schemas.openxmlformats.org/drawingml/2006/chart" }
         );
-        return InLine(
+        return CreateInlineRun(
             graphic,
             PaperLook.TextWidth * 635L,
             diagram.Height * Millimetre,
@@ -112,16 +112,16 @@ internal static class Pictures
         );
     }
 
-    private static (long Width, long Height) Fitted(PictureSize size, double across, double down)
+    private static (long Width, long Height) ScaleToFit(PictureSize size, double maxWidth, double maxHeight)
     {
-        var scale = Math.Min(across * Millimetre / size.Width, down * Millimetre / size.Height);
+        var scale = Math.Min(maxWidth * Millimetre / size.Width, maxHeight * Millimetre / size.Height);
         return ((long)(size.Width * scale), (long)(size.Height * scale));
     }
 
     // The check code is number 1.
-    private static uint Next(MainDocumentPart main) => (uint)(main.ImageParts.Count() + main.ChartParts.Count()) + 2;
+    private static uint NextPictureId(MainDocumentPart main) => (uint)(main.ImageParts.Count() + main.ChartParts.Count()) + 2;
 
-    private static Run InLine(A.Graphic graphic, long width, long height, Wp.DocProperties name) =>
+    private static Run CreateInlineRun(A.Graphic graphic, long width, long height, Wp.DocProperties name) =>
         new(
             new Drawing(
                 new Wp.Inline(
@@ -146,7 +146,7 @@ internal static class Pictures
             )
         );
 
-    private static A.Graphic Graphic(ImagePart part, byte[] bytes, OpenXmlPart owner, long width, long height, uint id, string name)
+    private static A.Graphic CreateGraphic(ImagePart part, byte[] bytes, OpenXmlPart owner, long width, long height, uint id, string name)
     {
         using (var content = new MemoryStream(bytes))
             part.FeedData(content);

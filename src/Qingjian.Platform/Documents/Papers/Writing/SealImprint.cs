@@ -8,16 +8,16 @@ internal static class SealImprint
     /// <param name="page">A page of a paper that this program stamped, after it was copied into the bound file.</param>
     public static void Flatten(PdfPage page)
     {
-        if (page.Elements.GetArray("/Annots") is not { } marks)
+        if (page.Elements.GetArray("/Annots") is not { } annotations)
             return;
-        for (var at = 0; at < marks.Elements.Count; at++)
+        for (var at = 0; at < annotations.Elements.Count; at++)
         {
-            if (marks.Elements.GetDictionary(at) is not { } mark || mark.Elements.GetDictionary("/AP")?.Elements.GetDictionary("/N") is not { } look)
+            if (annotations.Elements.GetDictionary(at) is not { } annotation || annotation.Elements.GetDictionary("/AP")?.Elements.GetDictionary("/N") is not { } appearance)
                 continue;
             if (page.Resources.Elements.GetDictionary("/XObject") is not { } drawings)
                 page.Resources.Elements["/XObject"] = drawings = new PdfDictionary(page.Owner);
-            drawings.Elements[$"/QjSeal{at}"] = look.Reference;
-            var (place, box) = (mark.Elements.GetRectangle("/Rect"), look.Elements.GetRectangle("/BBox"));
+            drawings.Elements[$"/QjSeal{at}"] = appearance.Reference;
+            var (place, box) = (annotation.Elements.GetRectangle("/Rect"), appearance.Elements.GetRectangle("/BBox"));
             var matrix = FormattableString.Invariant(
                 $"{place.Width / box.Width:0.####} 0 0 {place.Height / box.Height:0.####} {place.X1:0.##} {place.Y1:0.##}"
             );

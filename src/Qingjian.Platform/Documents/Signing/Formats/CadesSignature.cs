@@ -13,29 +13,29 @@ internal static class CadesSignature
 {
     public static async Task<Outcome<byte[]>> Make(byte[] content, ISigningKey key, CancellationToken ct)
     {
-        var attributes = Attributes(content, key.Certificate);
+        var attributes = BuildAttributes(content, key.Certificate);
         return (await key.Sign(attributes.GetEncoded(), ct)).Try(out var signature, out var why) ? Encode(key.Certificate, attributes, signature) : why;
     }
 
     /// <summary>Who signed the content; null when anything differs. Only zeros may follow the signature.</summary>
-    public static SignerCertificate? Signer(byte[] content, byte[] padded)
+    public static SignerCertificate? FindSigner(byte[] content, byte[] padded)
     {
         using var reader = new Asn1InputStream(padded);
         var data = SignedData.GetInstance(ContentInfo.GetInstance(reader.ReadObject()).Content);
         var signer = SignerInfo.GetInstance(data.SignerInfos[0]);
         var chain = data.Certificates.Select(each => new X509Certificate(each.GetEncoded()));
         var certificate = new SignerCertificate([.. chain.OrderByDescending(each => Id(each).Equals(signer.SignerID))]);
-        var (attributes, signature) = (Attributes(content, certificate), signer.Signature.GetOctets());
+        var (attributes, signature) = (BuildAttributes(content, certificate), signer.Signature.GetOctets());
         var expected = Encode(certificate, attributes, signature);
         var same = padded.AsSpan().StartsWith(expected) && !padded.AsSpan(expected.Length).ContainsAnyExcept((byte)0);
         return same && certificate.Verifies(attributes.GetEncoded(), signature) ? certificate : null;
     }
 
     /// <summary>CMS does not sign the certificates of the issuers, so this digest of them is put into the signed content.</summary>
-    public static string ChainDigest(SignerCertificate certificate) => Convert.ToHexString(SHA256.HashData(Certificates(certificate).GetEncoded()));
+    public static string ChainDigest(SignerCertificate certificate) => Convert.ToHexString(SHA256.HashData(ToCertificateSet(certificate).GetEncoded()));
 
     // PAdES takes the time from the PDF's entry /M, and allows no attribute for it.
-    private static DerSet Attributes(byte[] content, SignerCertificate certificate) =>
+    private static DerSet BuildAttributes(byte[] content, SignerCertificate certificate) =>
         new(
             new Attribute(CmsAttributes.ContentType, new DerSet(CmsObjectIdentifiers.Data)),
             new Attribute(CmsAttributes.MessageDigest, new DerSet(new DerOctetString(certificate.Algorithm.Digest(content)))),
@@ -46,12 +46,12 @@ internal static class CadesSignature
     {
         var digest = certificate.Algorithm.DigestId();
         var signer = new SignerInfo(Id(certificate.Own), digest, attributes, certificate.Algorithm.SignatureId(), new DerOctetString(signature), null);
-        var data = new SignedData(new DerSet(digest), new ContentInfo(CmsObjectIdentifiers.Data, null), Certificates(certificate), null, new DerSet(signer));
+        var data = new SignedData(new DerSet(digest), new ContentInfo(CmsObjectIdentifiers.Data, null), ToCertificateSet(certificate), null, new DerSet(signer));
         return new ContentInfo(CmsObjectIdentifiers.SignedData, data).GetEncoded(Asn1Encodable.Der);
     }
 
     private static SignerIdentifier Id(X509Certificate certificate) => new(new IssuerAndSerialNumber(certificate.CertificateStructure));
 
-    private static DerSet Certificates(SignerCertificate certificate) =>
+    private static DerSet ToCertificateSet(SignerCertificate certificate) =>
         new(certificate.Chain.Select(each => (Asn1Encodable)each.CertificateStructure).ToArray());
 }

@@ -11,31 +11,31 @@ internal sealed record IssuedSealView(string Code, string Name, CertificateView 
 /// <summary>A seal as a seal-making system issues it: the structure SESeal of version 1 (GM/T 0031-2014), 4 (GB/T 38540) or 5 (GM/T 0031-2025).</summary>
 internal sealed class IssuedSeal
 {
-    private const int Largest = 1 << 20;
-    private const int LongestName = 100;
+    private const int MaxBytes = 1 << 20;
+    private const int MaxNameLength = 100;
 
     private readonly SignerCertificate maker;
     private readonly DateTimeOffset madeAt;
-    private readonly byte[] signed;
+    private readonly byte[] signedContent;
     private readonly byte[] signature;
 
     // The certificates that may use the seal, or their digests.
-    private readonly List<byte[]> users;
+    private readonly List<byte[]> allowedCertificates;
 
     /// <summary>For a file that <see cref="Read"/> has accepted. Any other may throw.</summary>
     public IssuedSeal(byte[] file)
     {
-        var whole = Asn1Sequence.GetInstance(file);
-        var content = (Asn1Sequence)whole[0];
+        var sealSequence = Asn1Sequence.GetInstance(file);
+        var content = (Asn1Sequence)sealSequence[0];
         var (property, picture) = ((Asn1Sequence)content[2], (Asn1Sequence)content[3]);
-        (File, Version) = (file, SesSignature.VersionOf(whole));
+        (File, Version) = (file, SesSignature.VersionOf(sealSequence));
         // Version 1 nests the maker's three fields, signs two of them too, and has no field for the kind of its list.
-        var proof = (Version == 1 ? (Asn1Sequence)whole[1] : whole.Skip(1)).ToList();
+        var proof = (Version == 1 ? (Asn1Sequence)sealSequence[1] : sealSequence.Skip(1)).ToList();
         var terms = property.Skip(Version == 1 ? 2 : 3).ToList();
-        signed = (Version == 1 ? new DerSequence(content, proof[0], proof[1]) : content).GetEncoded();
+        signedContent = (Version == 1 ? new DerSequence(content, proof[0], proof[1]) : content).GetEncoded();
         signature = KeyAlgorithms.AsDer(((DerBitString)proof[2]).GetOctets());
         maker = new([new X509Certificate(((Asn1OctetString)proof[0]).GetOctets())]);
-        users =
+        allowedCertificates =
         [
             .. ((Asn1Sequence)terms[0])
                 .Select(each => each is Asn1Sequence digest ? digest[1] : each)
@@ -46,12 +46,12 @@ internal sealed class IssuedSeal
         Picture = ((Asn1OctetString)picture[1]).GetOctets();
         (Width, Height) = (((DerInteger)picture[2]).IntValueExact, ((DerInteger)picture[3]).IntValueExact);
         View = new(
-            Text(content[1]),
-            Text(property[1]),
+            ReadText(content[1]),
+            ReadText(property[1]),
             maker.View,
             SesSignature.InstantOf(terms[2]),
             SesSignature.InstantOf(terms[3]),
-            maker.View.Trial || Lists(maker)
+            maker.View.Trial || ListsCertificate(maker)
         );
     }
 
@@ -69,12 +69,12 @@ internal sealed class IssuedSeal
     /// <summary>The seal in a file, binary or Base64, if its maker has signed it with a certificate that had not expired.</summary>
     public static Outcome<IssuedSeal> Read(byte[] file)
     {
-        if (file.Length > Largest || Malformed.OrNull(() => Parse(file)) is not { Version: 1 or 4 or 5, View.Name.Length: > 0 } seal)
+        if (file.Length > MaxBytes || Malformed.OrNull(() => Parse(file)) is not { Version: 1 or 4 or 5, View.Name.Length: > 0 } seal)
             return Refusal.Of(
                 "seal-file",
                 "所选文件里读不出电子印章。请向制章单位索取符合 GB/T 38540 的印章文件（一般是 .esl，不超过 1 MB）；图片、证书和压缩包都不是。"
             );
-        if (Malformed.OrNull(() => seal.maker.Verifies(seal.signed, seal.signature) ? seal : null) is null)
+        if (Malformed.OrNull(() => seal.maker.Verifies(seal.signedContent, seal.signature) ? seal : null) is null)
             return Refusal.Of(
                 "seal-maker-signature",
                 "制章人的签名没有通过验证：文件被改动过，或者签名算法不受支持。请向制章单位重新索取国密 SM2 的印章文件。"
@@ -86,12 +86,12 @@ internal sealed class IssuedSeal
     }
 
     /// <summary>Why the holder of a certificate cannot use the seal at that instant; null when he can.</summary>
-    public Refusal? FaultAt(DateTimeOffset at, SignerCertificate user) =>
+    public Refusal? CheckUsableAt(DateTimeOffset at, SignerCertificate user) =>
         at > View.NotAfter
-            ? Refusal.Of("seal-expired", $"印章已于{SignerCertificate.Minute(View.NotAfter)}到期。请向制章单位办理续期，再由局领导导入新的印章文件。")
+            ? Refusal.Of("seal-expired", $"印章已于{SignerCertificate.FormatMinute(View.NotAfter)}到期。请向制章单位办理续期，再由局领导导入新的印章文件。")
         : at < View.NotBefore
-            ? Refusal.Of("seal-early", $"印章从{SignerCertificate.Minute(View.NotBefore)}起才有效。请届时再办；已过这个时间的，请核对服务器的时钟。")
-        : !Lists(user)
+            ? Refusal.Of("seal-early", $"印章从{SignerCertificate.FormatMinute(View.NotBefore)}起才有效。请届时再办；已过这个时间的，请核对服务器的时钟。")
+        : !ListsCertificate(user)
             ? Refusal.Of(
                 "seal-certificate-unlisted",
                 $"OFD 签名密钥的证书（序列号 {user.View.Serial}）不在印章的证书列表里。请局领导选用申领印章时所用的密钥；换过证书的，请制章单位重新制章后再导入。"
@@ -107,12 +107,12 @@ internal sealed class IssuedSeal
         return Asn1Object.FromByteArray(binary).GetEncoded(Asn1Encodable.Der).SequenceEqual(binary) ? new(binary) : null;
     }
 
-    private bool Lists(SignerCertificate certificate)
+    private bool ListsCertificate(SignerCertificate certificate)
     {
-        var own = certificate.Own.GetEncoded();
-        return new[] { own, KeyAlgorithms.Sm3(own), SHA256.HashData(own) }.Any(form => users.Exists(user => user.SequenceEqual(form)));
+        var encoded = certificate.Own.GetEncoded();
+        return new[] { encoded, KeyAlgorithms.Sm3(encoded), SHA256.HashData(encoded) }.Any(form => allowedCertificates.Exists(user => user.SequenceEqual(form)));
     }
 
-    private static string Text(Asn1Encodable field) =>
-        string.Concat(((IAsn1String)field).GetString().Where(each => !char.IsControl(each)).Take(LongestName)).Trim();
+    private static string ReadText(Asn1Encodable field) =>
+        string.Concat(((IAsn1String)field).GetString().Where(each => !char.IsControl(each)).Take(MaxNameLength)).Trim();
 }

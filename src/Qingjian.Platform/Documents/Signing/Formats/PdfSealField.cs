@@ -16,16 +16,16 @@ internal static class PdfSealField
     {
         using var document = PdfDocument.Open(pdf);
         var (update, catalog) = (new PdfUpdate(pdf), document.Structure.Catalog.CatalogDictionary);
-        var (number, page, box) = Pages(catalog.Data["Pages"], null).ElementAt(mark.Page);
+        var (number, page, box) = ListPages(catalog.Data["Pages"], null).ElementAt(mark.Page);
         var (width, height) = (mark.Width * PointsPerMillimetre, mark.Height * PointsPerMillimetre);
         var left = Read<NumericToken>(box[0]).Double + (mark.Left * PointsPerMillimetre);
         var top = Read<NumericToken>(box[3]).Double - (mark.Top * PointsPerMillimetre);
         var field = update.Add(
-            $"<</Type/Annot/Subtype/Widget/FT/Sig/T(Seal)/TU{Text(mark.Name)}/F {PrintedAndLocked}/P {number} 0 R"
+            $"<</Type/Annot/Subtype/Widget/FT/Sig/T(Seal)/TU{ToPdfString(mark.Name)}/F {PrintedAndLocked}/P {number} 0 R"
                 + FormattableString.Invariant($"/Rect[{left:F3} {top - height:F3} {left + width:F3} {top:F3}]")
-                + $"/AP<</N {Appearance(update, mark.Png, width, height)} 0 R>>/V {update.Add(signature)} 0 R>>"
+                + $"/AP<</N {AddAppearance(update, mark.Png, width, height)} 0 R>>/V {update.Add(signature)} 0 R>>"
         );
-        var form = catalog.Data.TryGetValue("AcroForm", out var present) ? Read<DictionaryToken>(present) : new(new Dictionary<NameToken, IToken>());
+        var form = catalog.Data.TryGetValue("AcroForm", out var existingForm) ? Read<DictionaryToken>(existingForm) : new(new Dictionary<NameToken, IToken>());
         form = WithField(form, "Fields").With("SigFlags", new NumericToken(SignedAndAppendOnly));
         var extensions = PdfUpdate.Reference(update.Add("<</ESIC<</BaseVersion/1.7/ExtensionLevel 2>>>>"));
         update.Replace(number, WithField(page, "Annots"));
@@ -40,21 +40,21 @@ internal static class PdfSealField
                 new ArrayToken([.. owner.Data.TryGetValue(list, out var others) ? Read<ArrayToken>(others).Data : [], PdfUpdate.Reference(field)])
             );
 
-        IEnumerable<(long, DictionaryToken, ArrayToken)> Pages(IToken reference, IToken? inheritedBox)
+        IEnumerable<(long, DictionaryToken, ArrayToken)> ListPages(IToken reference, IToken? inheritedBox)
         {
             var node = Read<DictionaryToken>(reference);
             var ownBox = node.Data.GetValueOrDefault("MediaBox") ?? inheritedBox;
             return node.Data.TryGetValue("Kids", out var kids)
-                ? Read<ArrayToken>(kids).Data.SelectMany(kid => Pages(kid, ownBox))
+                ? Read<ArrayToken>(kids).Data.SelectMany(kid => ListPages(kid, ownBox))
                 : [(((IndirectReferenceToken)reference).Data.ObjectNumber, node, Read<ArrayToken>(ownBox!))];
         }
     }
 
     /// <summary>A text in the syntax of PDF.</summary>
-    public static string Text(string text) => $"<FEFF{Convert.ToHexString(Encoding.BigEndianUnicode.GetBytes(text))}>";
+    public static string ToPdfString(string text) => $"<FEFF{Convert.ToHexString(Encoding.BigEndianUnicode.GetBytes(text))}>";
 
     // The multiply blend mode keeps the text under the seal black, as under real ink.
-    private static long Appearance(PdfUpdate update, byte[] png, double width, double height)
+    private static long AddAppearance(PdfUpdate update, byte[] png, double width, double height)
     {
         using var picture = new MagickImage(png, MagickFormat.Png);
         using var pixels = picture.GetPixels();

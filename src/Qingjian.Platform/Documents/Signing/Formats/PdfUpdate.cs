@@ -18,10 +18,10 @@ internal sealed class PdfUpdate
     {
         var start = pdf.AsSpan().LastIndexOf("trailer"u8);
         (original, trailer) = (pdf, start >= 0 ? Encoding.Latin1.GetString(pdf.AsSpan(start)) : throw new InvalidDataException("The PDF has no trailer."));
-        size = Number("/Size");
+        size = ReadTrailerNumber("/Size");
     }
 
-    public long Root => Number("/Root");
+    public long Root => ReadTrailerNumber("/Root");
 
     public static IndirectReferenceToken Reference(long number) => new(new IndirectReference(number, 0));
 
@@ -57,10 +57,10 @@ internal sealed class PdfUpdate
             table += $"{number} 1\n{file.Length:D10} 00000 n \n";
             file.Write([.. Encoding.ASCII.GetBytes($"{number} 0 obj\n"), .. content, .. "\nendobj\n"u8]);
         }
-        var kept = string.Concat(Regex.Matches(trailer, @"/(Root|Info)\s+\d+\s+\d+\s+R|/ID\s*\[[^\]]*\]").Select(entry => entry.Value));
-        file.Write(Encoding.Latin1.GetBytes($"{table}trailer\n<</Size {size}{kept}/Prev {Number("startxref")}>>\nstartxref\n{file.Length}\n%%EOF\n"));
+        var keptEntries = string.Concat(Regex.Matches(trailer, @"/(Root|Info)\s+\d+\s+\d+\s+R|/ID\s*\[[^\]]*\]").Select(entry => entry.Value));
+        file.Write(Encoding.Latin1.GetBytes($"{table}trailer\n<</Size {size}{keptEntries}/Prev {ReadTrailerNumber("startxref")}>>\nstartxref\n{file.Length}\n%%EOF\n"));
         return file.ToArray();
     }
 
-    private long Number(string after) => long.Parse(Regex.Match(trailer, after + @"\s+(\d+)").Groups[1].Value, CultureInfo.InvariantCulture);
+    private long ReadTrailerNumber(string key) => long.Parse(Regex.Match(trailer, key + @"\s+(\d+)").Groups[1].Value, CultureInfo.InvariantCulture);
 }

@@ -13,7 +13,7 @@ internal static class SesSignature
     private const string ClockOfVersion1 = "yyyy-MM-dd HH:mm:ss";
 
     /// <summary>The issued seal unchanged, or else a self-made one that its own key signs.</summary>
-    public static Task<Outcome<byte[]>> Seal(ISigningKey key, SealMark mark, DateTimeOffset at, CancellationToken ct)
+    public static Task<Outcome<byte[]>> BuildSeal(ISigningKey key, SealMark mark, DateTimeOffset at, CancellationToken ct)
     {
         if (mark.Issued is { } issued)
             return Task.FromResult<Outcome<byte[]>>(issued);
@@ -29,7 +29,7 @@ internal static class SesSignature
         );
         var (width, height) = (DerInteger.ValueOf((int)Math.Round(mark.Width)), DerInteger.ValueOf((int)Math.Round(mark.Height)));
         var picture = new DerSequence(new DerIA5String("png"), new DerOctetString(mark.Png), width, height);
-        return Signed(new(header, new DerIA5String(mark.SealId), property, picture), key, ct);
+        return SignStructure(new(header, new DerIA5String(mark.SealId), property, picture), key, ct);
     }
 
     /// <summary>Signs one use of the seal, in the seal's own version, over the description at this path of the OFD.</summary>
@@ -38,7 +38,7 @@ internal static class SesSignature
         var (seal, digest) = (Asn1Sequence.GetInstance(sealFile), new DerBitString(KeyAlgorithms.Sm3(description)));
         var version = DerInteger.ValueOf(VersionOf(seal));
         if (!version.HasValue(1))
-            return await Signed(new(version, seal, Time(at), digest, new DerIA5String(path)), key, ct);
+            return await SignStructure(new(version, seal, Time(at), digest, new DerIA5String(path)), key, ct);
         // Version 1 has the time as text, and the certificate inside what is signed.
         var clock = new DerBitString(Encoding.ASCII.GetBytes(BeijingTime.ClockOf(at).ToString(ClockOfVersion1, CultureInfo.InvariantCulture)));
         var certificate = new DerOctetString(key.Certificate.Own.GetEncoded());
@@ -51,9 +51,9 @@ internal static class SesSignature
     /// <summary>Who signed the description and when; null where the signature does not fit it.</summary>
     public static (SignerCertificate Signer, DateTimeOffset At)? Read(byte[] value, byte[] description)
     {
-        var whole = Asn1Sequence.GetInstance(value);
-        var signed = (Asn1Sequence)whole[0];
-        var (certificate, signature) = ((DerInteger)signed[0]).HasValue(1) ? (signed[5], whole[1]) : (whole[1], whole[3]);
+        var signatureSequence = Asn1Sequence.GetInstance(value);
+        var signed = (Asn1Sequence)signatureSequence[0];
+        var (certificate, signature) = ((DerInteger)signed[0]).HasValue(1) ? (signed[5], signatureSequence[1]) : (signatureSequence[1], signatureSequence[3]);
         var signer = new SignerCertificate([new X509Certificate(((Asn1OctetString)certificate).GetOctets())]);
         var fits = ((DerBitString)signed[3]).GetOctets().SequenceEqual(KeyAlgorithms.Sm3(description));
         return fits && signer.Verifies(signed.GetEncoded(Asn1Encodable.Der), ((DerBitString)signature).GetOctets()) ? (signer, InstantOf(signed[2])) : null;
@@ -70,7 +70,7 @@ internal static class SesSignature
             ? BeijingTime.InstantOf(DateTime.ParseExact(Encoding.ASCII.GetString(clock.GetOctets()), ClockOfVersion1, CultureInfo.InvariantCulture))
             : new DateTimeOffset(Org.BouncyCastle.Asn1.X509.Time.GetInstance(time).ToDateTime().Ticks, TimeSpan.Zero);
 
-    private static async Task<Outcome<byte[]>> Signed(DerSequence content, ISigningKey key, CancellationToken ct)
+    private static async Task<Outcome<byte[]>> SignStructure(DerSequence content, ISigningKey key, CancellationToken ct)
     {
         if (!(await key.Sign(content.GetEncoded(), ct)).Try(out var signature, out var why))
             return why;
@@ -78,7 +78,7 @@ internal static class SesSignature
         return new DerSequence(content, certificate, key.Certificate.Algorithm.SignatureId().Algorithm, new DerBitString(signature)).GetEncoded();
     }
 
-    public static string Utc(DateTimeOffset at) => at.UtcDateTime.ToString("yyyyMMddHHmmss'Z'", CultureInfo.InvariantCulture);
+    public static string FormatUtc(DateTimeOffset at) => at.UtcDateTime.ToString("yyyyMMddHHmmss'Z'", CultureInfo.InvariantCulture);
 
-    private static DerGeneralizedTime Time(DateTimeOffset at) => new(Utc(at));
+    private static DerGeneralizedTime Time(DateTimeOffset at) => new(FormatUtc(at));
 }

@@ -56,7 +56,7 @@ public sealed record SignatureCheck(SignatureVerdict Verdict, string Message, Ce
     {
         var (verdict, message) =
             appended ? (SignatureVerdict.Appended, "这个文件在盖章之后被追加了内容（例如批注、页面或者别的签名），看到的可能与盖章时不同。请以原件为准。")
-            : signer.FaultAt(at) is not null ? (SignatureVerdict.OutOfValidity, "文件没有改动，但盖章的时间不在证书的有效期内。请向制作机关核实。")
+            : signer.CheckValidAt(at) is not null ? (SignatureVerdict.OutOfValidity, "文件没有改动，但盖章的时间不在证书的有效期内。请向制作机关核实。")
             : (SignatureVerdict.Whole, "文件自盖章以来没有任何改动。");
         return new(verdict, message + (signer.View.Trial ? "所用的是试用（自签名）证书，未经电子认证机构认证。" : ""), signer.View, at);
     }
@@ -72,5 +72,5 @@ public static class SignedFile
         : SignatureCheck.Unreadable;
 
     /// <summary>A file that was just signed is handed out only if it passes the check.</summary>
-    internal static Outcome<byte[]> Verified(byte[] file) => Check(file).Verdict == SignatureVerdict.Whole ? file : VerifiedKey.Wrong;
+    internal static Outcome<byte[]> EnsureVerified(byte[] file) => Check(file).Verdict == SignatureVerdict.Whole ? file : VerifiedKey.WrongSignature;
 }

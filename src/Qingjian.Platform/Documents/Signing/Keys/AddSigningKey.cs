@@ -15,8 +15,8 @@ internal static class AddSigningKey
 
     public static void Map(RouteGroupBuilder keys)
     {
-        keys.MapPost("/make", Make).Requires(SigningModule.Manages).WithMetadata(Reauthentication.ByPolicy).WithSummary("生成签名密钥");
-        keys.MapPost("/import", Import).Requires(SigningModule.Manages).WithMetadata(Reauthentication.ByPolicy).WithSummary("导入签名密钥及其证书");
+        keys.MapPost("/make", Make).Requires(SigningModule.ManagePermission).WithMetadata(Reauthentication.ByPolicy).WithSummary("生成签名密钥");
+        keys.MapPost("/import", Import).Requires(SigningModule.ManagePermission).WithMetadata(Reauthentication.ByPolicy).WithSummary("导入签名密钥及其证书");
     }
 
     private static async Task<Outcome<SigningKeyView>> Make([Validated] ToMake request, PlatformDb db, SigningKeys keys, KeySigners signers, CancellationToken ct)
@@ -25,7 +25,7 @@ internal static class AddSigningKey
             return Refusal.OfField("field-unfit", "algorithm", "请选择算法。");
         if (request.Trial)
             return await keys.MakeTrial(UserInput.Line(request.Name), db.Caller.DivisionCode, request.Algorithm, ct);
-        var row = db.Add(signers.RowOf(StoredKey.Make(request.Algorithm), UserInput.Line(request.Name), db.Caller.DivisionCode)).Entity;
+        var row = db.Add(signers.CreateRow(StoredKey.Make(request.Algorithm), UserInput.Line(request.Name), db.Caller.DivisionCode)).Entity;
         return await row.Commit(db, "make", "生成签名密钥", ct);
     }
 
@@ -41,10 +41,10 @@ internal static class AddSigningKey
                 : "这把私钥不能使用。请向电子认证机构申请 SM2、ECDSA P-256 或者 2048 至 4096 位 RSA 的证书。"
         );
         foreach (var key in files.Keys.Select(each => Malformed.OrNull(() => StoredKey.Of(each))).OfType<StoredKey>())
-            if ((await CertificateChoice.Among(files.Certificates, null, key.Signer, db.Now, ct)).Try(out var certificate, out why))
+            if ((await CertificateChoice.FindMatching(files.Certificates, null, key.Signer, db.Now, ct)).Try(out var certificate, out why))
             {
-                var row = db.Add(signers.RowOf(key, UserInput.Line(request.Name), db.Caller.DivisionCode)).Entity;
-                row.Take(certificate, db.Now);
+                var row = db.Add(signers.CreateRow(key, UserInput.Line(request.Name), db.Caller.DivisionCode)).Entity;
+                row.SetCertificate(certificate, db.Now);
                 return await row.Commit(db, "import", "导入签名密钥", ct);
             }
         return why;

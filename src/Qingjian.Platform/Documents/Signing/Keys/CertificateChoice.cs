@@ -5,8 +5,8 @@ namespace Qingjian.Platform.Documents.Signing.Keys;
 /// <summary>Finds among some certificates the one that belongs to a key, by having the key sign.</summary>
 internal static class CertificateChoice
 {
-    private const int LongestChain = 6;
-    private const int MaxTried = 8;
+    private const int MaxChainLength = 6;
+    private const int MaxCandidates = 8;
 
     public static readonly Refusal Mismatch = Refusal.OfField(
         "certificate-mismatch",
@@ -14,32 +14,32 @@ internal static class CertificateChoice
         "证书与这把密钥不配对，没有保存。请核对它是不是为这把密钥签发的；拿到两张证书的，请选签名证书。"
     );
 
-    public static byte[] Challenge() => [.. "Qingjian key test "u8, .. RandomNumberGenerator.GetBytes(16)];
+    public static byte[] CreateChallenge() => [.. "Qingjian key test "u8, .. RandomNumberGenerator.GetBytes(16)];
 
     /// <summary>The fitting certificate with its issuers. One that is valid now is preferred, and an expired one is refused.</summary>
-    /// <param name="known">The certificate that the key has so far; its issuers may be those of the new one.</param>
-    public static async Task<Outcome<SignerCertificate>> Among(
+    /// <param name="current">The certificate that the key has so far; its issuers may be those of the new one.</param>
+    public static async Task<Outcome<SignerCertificate>> FindMatching(
         List<X509Certificate> offered,
-        SignerCertificate? known,
+        SignerCertificate? current,
         SignMessage sign,
         DateTimeOffset now,
         CancellationToken ct
     )
     {
-        List<X509Certificate> all = [.. offered.Union(known?.Chain ?? [])];
+        List<X509Certificate> all = [.. offered.Union(current?.Chain ?? [])];
         var candidates = offered
             .Distinct()
             .Where(each => each.GetKeyUsage() is null or [true, ..] or [_, true, ..])
-            .Select(each => Malformed.OrNull(() => WithIssuers(each, all)))
+            .Select(each => Malformed.OrNull(() => BuildChain(each, all)))
             .OfType<SignerCertificate>()
             .OrderBy(each => each.Own.GetBasicConstraints() >= 0)
-            .ThenBy(each => each.FaultAt(now) is not null)
+            .ThenBy(each => each.CheckValidAt(now) is not null)
             .ThenByDescending(each => each.View.NotAfter)
             .ToList();
-        foreach (var candidate in candidates.Take(MaxTried))
-            if ((await new VerifiedKey(candidate, sign).Sign(Challenge(), ct)).Try(out _, out var why))
-                return now > candidate.View.NotAfter ? candidate.FaultAt(now)! : candidate;
-            else if (why != VerifiedKey.Wrong)
+        foreach (var candidate in candidates.Take(MaxCandidates))
+            if ((await new VerifiedKey(candidate, sign).Sign(CreateChallenge(), ct)).Try(out _, out var why))
+                return now > candidate.View.NotAfter ? candidate.CheckValidAt(now)! : candidate;
+            else if (why != VerifiedKey.WrongSignature)
                 return why;
         return candidates.Count > 0
             ? Mismatch
@@ -50,16 +50,16 @@ internal static class CertificateChoice
             );
     }
 
-    public static SignerCertificate WithIssuers(X509Certificate own, List<X509Certificate> all)
+    public static SignerCertificate BuildChain(X509Certificate own, List<X509Certificate> all)
     {
         // A public key that is malformed throws here, and not at the first signature.
         own.GetPublicKey();
         List<X509Certificate> chain = [own];
-        while (chain.Count < LongestChain && all.Except(chain).FirstOrDefault(each => Issued(each, chain[^1])) is { } issuer)
+        while (chain.Count < MaxChainLength && all.Except(chain).FirstOrDefault(each => IsIssuerOf(each, chain[^1])) is { } issuer)
             chain.Add(issuer);
         return new(chain);
     }
 
-    private static bool Issued(X509Certificate issuer, X509Certificate issued) =>
+    private static bool IsIssuerOf(X509Certificate issuer, X509Certificate issued) =>
         issuer.SubjectDN.Equivalent(issued.IssuerDN) && Malformed.OrNull(() => issued.IsSignatureValid(issuer.GetPublicKey()) ? issuer : null) is not null;
 }

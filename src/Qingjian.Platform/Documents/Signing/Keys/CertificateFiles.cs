@@ -10,27 +10,27 @@ namespace Qingjian.Platform.Documents.Signing.Keys;
 /// <summary>What a certification authority hands out: PFX, P12, CER, P7B and PEM, in binary or as text. The content decides, not the name.</summary>
 internal sealed partial record CertificateFiles(List<X509Certificate> Certificates, List<AsymmetricKeyParameter> Keys)
 {
-    private const int Largest = 64 << 10;
+    private const int MaxFileBytes = 64 << 10;
     private const int MaxFiles = 8;
 
     public static Outcome<CertificateFiles> Read(IReadOnlyList<byte[]>? files, string? password)
     {
         files ??= [];
-        if (files.Count > MaxFiles || files.Any(file => file is not { Length: <= Largest }))
-            return Refusal.OfField("certificate-file", "files", $"证书文件最多{MaxFiles}个，每个不超过{Largest >> 10} KB。请核对是否选错了文件。");
+        if (files.Count > MaxFiles || files.Any(file => file is not { Length: <= MaxFileBytes }))
+            return Refusal.OfField("certificate-file", "files", $"证书文件最多{MaxFiles}个，每个不超过{MaxFileBytes >> 10} KB。请核对是否选错了文件。");
         var found = new CertificateFiles([], []);
         foreach (var file in files)
         {
             using var reader = new StreamReader(new MemoryStream(file));
             var text = reader.ReadToEnd();
             var binary = Malformed.OrNull(() => Convert.FromBase64String(text)) ?? file;
-            var pfx = Malformed.OrNull(() => Pfx.GetInstance(binary)) is not null;
+            var isPfx = Malformed.OrNull(() => Pfx.GetInstance(binary)) is not null;
             var read = Malformed.OrNull(() =>
-                pfx ? FromPfx(binary, password ?? "")
-                : Block().IsMatch(text) ? FromPem(text, password ?? "")
+                isPfx ? FromPfx(binary, password ?? "")
+                : PemBlock().IsMatch(text) ? FromPem(text, password ?? "")
                 : new(FromDer(binary), [])
             );
-            if (read is null && (pfx || text.Contains("ENCRYPTED", StringComparison.Ordinal)))
+            if (read is null && (isPfx || text.Contains("ENCRYPTED", StringComparison.Ordinal)))
                 return Refusal.OfField("certificate-password", "password", "文件打不开：口令不对，或者它的加密方式不受支持。请核对电子认证机构给的口令。");
             if (read is null or { Certificates: [], Keys: [] })
                 return Refusal.OfField(
@@ -55,7 +55,7 @@ internal sealed partial record CertificateFiles(List<X509Certificate> Certificat
     private static CertificateFiles FromPem(string text, string password)
     {
         var found = new CertificateFiles([], []);
-        foreach (Match block in Block().Matches(text))
+        foreach (Match block in PemBlock().Matches(text))
             if (block.Groups[1].Value is "CERTIFICATE" or "PKCS7" or "CMS")
                 found.Certificates.AddRange(FromDer(Convert.FromBase64String(block.Groups[2].Value)));
             else if (block.Groups[1].Value.EndsWith("PRIVATE KEY", StringComparison.Ordinal))
@@ -75,7 +75,7 @@ internal sealed partial record CertificateFiles(List<X509Certificate> Certificat
             : [new X509Certificate(file)];
 
     [GeneratedRegex("-----BEGIN ([A-Z0-9 ]+)-----(.*?)-----END [A-Z0-9 ]+-----", RegexOptions.Singleline)]
-    private static partial Regex Block();
+    private static partial Regex PemBlock();
 
     private sealed class Password(string text) : IPasswordFinder
     {

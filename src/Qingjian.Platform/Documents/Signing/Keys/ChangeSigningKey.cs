@@ -13,9 +13,9 @@ internal static class ChangeSigningKey
 
     public static void Map(RouteGroupBuilder keys)
     {
-        keys.MapPost("/{id}/certificate", Certify).Requires(SigningModule.Manages).WithMetadata(Reauthentication.ByPolicy).WithSummary("导入签名密钥的证书");
-        keys.MapPut("/{id}", Change).Requires(SigningModule.Manages).WithMetadata(Reauthentication.ByPolicy).WithSummary("为签名密钥改名、停用或者恢复使用");
-        keys.MapPost("/{id}/test", Test).Requires(SigningModule.Manages).WithSummary("测试签名密钥");
+        keys.MapPost("/{id}/certificate", Certify).Requires(SigningModule.ManagePermission).WithMetadata(Reauthentication.ByPolicy).WithSummary("导入签名密钥的证书");
+        keys.MapPut("/{id}", Change).Requires(SigningModule.ManagePermission).WithMetadata(Reauthentication.ByPolicy).WithSummary("为签名密钥改名、停用或者恢复使用");
+        keys.MapPost("/{id}/test", Test).Requires(SigningModule.ManagePermission).WithSummary("测试签名密钥");
     }
 
     private static async Task<Outcome<SigningKeyView>> Certify(
@@ -31,15 +31,15 @@ internal static class ChangeSigningKey
         db.ExpectVersion(row, request.Version);
         if (!CertificateFiles.Read(request.Files, request.Password).Try(out var files, out var why))
             return why;
-        var (known, offered) = (row.Certificate(), files.Certificates);
+        var (current, offered) = (row.Certificate(), files.Certificates);
         // The certificates of the issuers may come later than the key's own.
-        if (known is not null && offered.Count > 0 && !offered.Except(CertificateChoice.WithIssuers(known.Own, [.. offered, .. known.Chain]).Chain).Any())
-            offered.Add(known.Own);
-        if (!(await CertificateChoice.Among(offered, known, signers.Of(row), db.Now, ct)).Try(out var certificate, out why))
+        if (current is not null && offered.Count > 0 && !offered.Except(CertificateChoice.BuildChain(current.Own, [.. offered, .. current.Chain]).Chain).Any())
+            offered.Add(current.Own);
+        if (!(await CertificateChoice.FindMatching(offered, current, signers.CreateSigner(row), db.Now, ct)).Try(out var certificate, out why))
             return why == CertificateChoice.Mismatch && files.Keys.Count > 0
                 ? Refusal.OfField(why.Code, "files", "这个文件里是另一把密钥。请用“添加密钥”导入它，再为印章换用新密钥。")
                 : why;
-        return row.Take(certificate, db.Now) is { } early ? early : await row.Commit(db, "certify", "导入印章证书", ct);
+        return row.SetCertificate(certificate, db.Now) is { } refusal ? refusal : await row.Commit(db, "certify", "导入印章证书", ct);
     }
 
     private static async Task<Outcome<SigningKeyView>> Change(string id, Request request, PlatformDb db, CancellationToken ct)
@@ -61,7 +61,7 @@ internal static class ChangeSigningKey
     {
         if (await Find(id, db, ct) is not { } row)
             return Refusal.NotFound;
-        if (!(await keys.Open(id, ct)).Try(out var key, out var why) || !(await key.Sign(CertificateChoice.Challenge(), ct)).Try(out _, out why))
+        if (!(await keys.Open(id, ct)).Try(out var key, out var why) || !(await key.Sign(CertificateChoice.CreateChallenge(), ct)).Try(out _, out why))
             return why;
         await db.Commit(new AuditRecord("signing-key.test", "signing-key", id, $"测试签名密钥：{row.Name}"), ct);
         return null;

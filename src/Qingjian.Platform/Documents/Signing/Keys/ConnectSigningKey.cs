@@ -25,8 +25,8 @@ internal static class ConnectSigningKey
 
     public static void Map(RouteGroupBuilder keys)
     {
-        keys.MapPost("/connect", Add).Requires(SigningModule.Manages).WithMetadata(Reauthentication.ByPolicy).WithSummary("连接签名设备或者签章服务中的密钥");
-        keys.MapPost("/{id}/connect", Again).Requires(SigningModule.Manages).WithMetadata(Reauthentication.ByPolicy).WithSummary("重新连接签名设备或者签章服务");
+        keys.MapPost("/connect", Add).Requires(SigningModule.ManagePermission).WithMetadata(Reauthentication.ByPolicy).WithSummary("连接签名设备或者签章服务中的密钥");
+        keys.MapPost("/{id}/connect", Reconnect).Requires(SigningModule.ManagePermission).WithMetadata(Reauthentication.ByPolicy).WithSummary("重新连接签名设备或者签章服务");
     }
 
     private static async Task<Outcome<SigningKeyView>> Add(
@@ -48,7 +48,7 @@ internal static class ConnectSigningKey
             : await db.Add(row).Entity.Commit(db, "connect", "连接签名密钥", ct);
     }
 
-    private static async Task<Outcome<SigningKeyView>> Again([ById<PlatformDb>(ChecksVersion = true)] SigningKeyRow row, Request request, PlatformDb db, KeySigners signers, SigningDevices devices, CancellationToken ct)
+    private static async Task<Outcome<SigningKeyView>> Reconnect([ById<PlatformDb>(ChecksVersion = true)] SigningKeyRow row, Request request, PlatformDb db, KeySigners signers, SigningDevices devices, CancellationToken ct)
     {
         if (await Connect(row, request, signers, devices, db.Now, ct) is not { } why)
             return await row.Commit(db, "connect", "重新连接签名密钥", ct);
@@ -71,9 +71,9 @@ internal static class ConnectSigningKey
             return Refusal.Of("key-kind", "只有签名设备和签章服务需要连接，保管方式也不能更改。请另外添加一把密钥。");
         if (!CertificateFiles.Read(request.Files, null).Try(out var files, out var why))
             return why;
-        var (known, offered, secret) = (row.Certificate(), files.Certificates, request.Secret.Trim());
-        if (offered.Count == 0 && known is not null)
-            offered.Add(known.Own);
+        var (current, offered, secret) = (row.Certificate(), files.Certificates, request.Secret.Trim());
+        if (offered.Count == 0 && current is not null)
+            offered.Add(current.Own);
         (row.Name, row.KeyName) = (UserInput.Line(request.Name), request.KeyName?.Trim() ?? "");
         row.Location = (row.Kind == SigningKeyKind.Device ? request.Device : request.Address)?.Trim() ?? "";
         if (row.Kind == SigningKeyKind.Device)
@@ -83,11 +83,11 @@ internal static class ConnectSigningKey
             (row.TokenLabel, row.KeyName) = (found.Token, found.KeyName);
             offered.AddRange(found.Certificates);
         }
-        else if (SealServiceClient.Fault(row.Location, secret) is { } unfit)
-            return unfit;
+        else if (SealServiceClient.CheckSettings(row.Location, secret) is { } invalid)
+            return invalid;
         signers.SetSecret(row, secret);
-        return (await CertificateChoice.Among(offered, known, signers.Of(row, typed: true), now, ct)).Try(out var chosen, out why)
-            ? row.Take(chosen, now)
+        return (await CertificateChoice.FindMatching(offered, current, signers.CreateSigner(row, justTyped: true), now, ct)).Try(out var chosen, out why)
+            ? row.SetCertificate(chosen, now)
             : why;
     }
 }

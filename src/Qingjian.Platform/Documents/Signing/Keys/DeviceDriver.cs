@@ -18,19 +18,19 @@ internal sealed class DeviceLogin(string token, string pin, string? storedAs)
 /// <summary>One PKCS#11 module. Calls run one at a time on a thread of their own, because a native call that hangs cannot be cancelled.</summary>
 internal sealed class DeviceDriver(string path, TimeSpan timeout) : IDisposable
 {
-    public const string Away = "signing-away";
+    public const string UnavailableCode = "signing-away";
 
     public static readonly Refusal PinRefused = Refusal.Of(
         "signing-pin",
         "签名设备不接受保存的 PIN，或者只剩最后一次机会。为免设备被锁，系统不再尝试。请在“签名密钥”中点“重新连接”，输入正确的 PIN。"
     );
 
-    private static readonly Refusal Silent = Refusal.Of(Away, "签名设备没有响应。请检查它的连接，或者拔下后重新插上，然后再试。");
+    private static readonly Refusal NoResponse = Refusal.Of(UnavailableCode, "签名设备没有响应。请检查它的连接，或者拔下后重新插上，然后再试。");
     private static readonly Pkcs11InteropFactories Factories = new();
 
     private readonly SemaphoreSlim mutex = new(1);
     private readonly HashSet<string> refusedPins = [];
-    private volatile Task overdue = Task.CompletedTask;
+    private volatile Task timedOutCall = Task.CompletedTask;
     private IPkcs11Library? library;
 
     // The library asks for libdl.so, which servers have only under its versioned name.
@@ -43,17 +43,17 @@ internal sealed class DeviceDriver(string path, TimeSpan timeout) : IDisposable
     public async Task<Outcome<T>> Use<T>(DeviceLogin login, Func<ISession, string, Outcome<T>> work, CancellationToken ct)
     {
         while (!await mutex.WaitAsync(TimeSpan.FromMilliseconds(100), ct))
-            if (!overdue.IsCompleted)
-                return Silent;
-        var call = Task.Factory.StartNew(() => InTurn(login, work), CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+            if (!timedOutCall.IsCompleted)
+                return NoResponse;
+        var call = Task.Factory.StartNew(() => RunAndRelease(login, work), CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
         try
         {
             return await call.WaitAsync(timeout, CancellationToken.None);
         }
         catch (TimeoutException)
         {
-            overdue = call;
-            return Silent;
+            timedOutCall = call;
+            return NoResponse;
         }
     }
 
@@ -65,20 +65,20 @@ internal sealed class DeviceDriver(string path, TimeSpan timeout) : IDisposable
         mutex.Dispose();
     }
 
-    private Outcome<T> InTurn<T>(DeviceLogin login, Func<ISession, string, Outcome<T>> work)
+    private Outcome<T> RunAndRelease<T>(DeviceLogin login, Func<ISession, string, Outcome<T>> work)
     {
         try
         {
             if (login.StoredAs is { } stored && refusedPins.Contains(stored))
                 return PinRefused;
             // Many modules notice a device that was plugged in again only when they are reloaded.
-            for (var fresh = library is null; ; fresh = true)
+            for (var freshlyLoaded = library is null; ; freshlyLoaded = true)
             {
                 var outcome = Attempt(login, work);
-                if (outcome is not Refusal { Code: Away })
+                if (outcome is not Refusal { Code: UnavailableCode })
                     return outcome;
                 Unload();
-                if (fresh)
+                if (freshlyLoaded)
                     return outcome;
             }
         }
@@ -93,17 +93,17 @@ internal sealed class DeviceDriver(string path, TimeSpan timeout) : IDisposable
         try
         {
             library ??= Factories.Pkcs11LibraryFactory.LoadPkcs11Library(Factories, path, AppType.MultiThreaded);
-            var present = library
+            var tokens = library
                 .GetSlotList(SlotsType.WithTokenPresent)
                 .Select(slot => (Slot: slot, Token: slot.GetTokenInfo()))
                 .Where(each => each.Token.TokenFlags.TokenInitialized)
                 .ToList();
-            if (present.Count == 0)
-                return Refusal.Of(Away, "没有找到签名设备。请确认它已插在服务器上（密码机已经连通），然后再试。");
-            if (present.FindAll(each => login.Token.Length == 0 || each.Token.Label == login.Token) is not [var found])
+            if (tokens.Count == 0)
+                return Refusal.Of(UnavailableCode, "没有找到签名设备。请确认它已插在服务器上（密码机已经连通），然后再试。");
+            if (tokens.FindAll(each => login.Token.Length == 0 || each.Token.Label == login.Token) is not [var found])
                 return Refusal.Of(
-                    Away,
-                    $"不能确定所需的签名设备。现在接着的是：{string.Join('、', present.Select(each => each.Token.Label))}。请核对令牌名称。"
+                    UnavailableCode,
+                    $"不能确定所需的签名设备。现在接着的是：{string.Join('、', tokens.Select(each => each.Token.Label))}。请核对令牌名称。"
                 );
             // Closing the only session logs out.
             using var session = found.Slot.OpenSession(SessionType.ReadOnly);
@@ -116,11 +116,11 @@ internal sealed class DeviceDriver(string path, TimeSpan timeout) : IDisposable
         }
         catch (Pkcs11Exception fault)
         {
-            return Refusal.Of(Away, $"签名设备报告故障（{fault.RV}）。请检查它的连接后再试；仍然不行的，请把括号里的代码告诉设备厂商。");
+            return Refusal.Of(UnavailableCode, $"签名设备报告故障（{fault.RV}）。请检查它的连接后再试；仍然不行的，请把括号里的代码告诉设备厂商。");
         }
         catch (Exception fault) when (fault is UnmanagedException or LibraryArchitectureException or DllNotFoundException)
         {
-            return Refusal.Of(Away, "签名设备的驱动加载不了。请运维人员核对服务器配置 Signing:Devices 中的路径，以及驱动是否适合这台服务器。");
+            return Refusal.Of(UnavailableCode, "签名设备的驱动加载不了。请运维人员核对服务器配置 Signing:Devices 中的路径，以及驱动是否适合这台服务器。");
         }
     }
 

@@ -7,7 +7,7 @@ namespace Qingjian.Platform.Documents.Signing.Keys;
 /// <summary>The one place that encrypts and opens the secret of a key.</summary>
 internal sealed class KeySigners(SecretBox box, SigningDevices devices, SealServiceClient service, IServiceScopeFactory scopes)
 {
-    public SigningKeyRow RowOf(StoredKey key, string name, string division) =>
+    public SigningKeyRow CreateRow(StoredKey key, string name, string division) =>
         new()
         {
             Division = division,
@@ -18,17 +18,17 @@ internal sealed class KeySigners(SecretBox box, SigningDevices devices, SealServ
 
     public void SetSecret(SigningKeyRow row, string secret) => (row.Secret, row.PinRefused) = (box.Seal(secret), false);
 
-    public StoredKey Stored(SigningKeyRow row) => new(row.Algorithm, Convert.FromBase64String(box.Open(row.Secret)));
+    public StoredKey OpenStoredKey(SigningKeyRow row) => new(row.Algorithm, Convert.FromBase64String(box.Open(row.Secret)));
 
-    /// <param name="typed">A person has just entered the secret, and the row is not saved yet.</param>
-    public SignMessage Of(SigningKeyRow row, bool typed = false)
+    /// <param name="justTyped">A person has just entered the secret, and the row is not saved yet.</param>
+    public SignMessage CreateSigner(SigningKeyRow row, bool justTyped = false)
     {
         if (row.Kind == SigningKeyKind.Stored)
-            return Stored(row).Signer;
+            return OpenStoredKey(row).Signer;
         if (row.Kind == SigningKeyKind.Service)
-            return service.Signer(row.Location, box.Open(row.Secret), row.KeyName);
+            return service.CreateSigner(row.Location, box.Open(row.Secret), row.KeyName);
         // The encrypted PIN differs each time that it is entered, so a refusal lasts until somebody enters it again.
-        var sign = devices.Signer(row.Location, new(row.TokenLabel, box.Open(row.Secret), typed ? null : row.Secret), row.KeyName);
+        var sign = devices.CreateSigner(row.Location, new(row.TokenLabel, box.Open(row.Secret), justTyped ? null : row.Secret), row.KeyName);
         return async (certificate, message, ct) =>
         {
             if (row.PinRefused)
@@ -41,11 +41,11 @@ internal sealed class KeySigners(SecretBox box, SigningDevices devices, SealServ
     }
 
     // Storing the refusal stops the other processes too, and survives a restart.
-    private async Task NoteRefusedPin(SigningKeyRow used)
+    private async Task NoteRefusedPin(SigningKeyRow usedKey)
     {
         await using var scope = scopes.AsSystem();
         var db = scope.ServiceProvider.GetRequiredService<PlatformDb>();
-        if (await db.Set<SigningKeyRow>().FirstOrDefaultAsync(each => each.Id == used.Id && each.Version == used.Version) is not { } row)
+        if (await db.Set<SigningKeyRow>().FirstOrDefaultAsync(each => each.Id == usedKey.Id && each.Version == usedKey.Version) is not { } row)
             return;
         row.PinRefused = true;
         try

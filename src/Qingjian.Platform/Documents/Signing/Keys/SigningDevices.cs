@@ -11,8 +11,8 @@ namespace Qingjian.Platform.Documents.Signing.Keys;
 /// <summary>Keys behind PKCS#11: on a USB token or in a hardware security module.</summary>
 internal sealed class SigningDevices(IOptions<SigningOptions> options) : IDisposable
 {
-    private static readonly Refusal Unknown = Refusal.OfField(
-        DeviceDriver.Away,
+    private static readonly Refusal UnknownDevice = Refusal.OfField(
+        DeviceDriver.UnavailableCode,
         "device",
         "这台服务器没有配置所选的签名设备。请运维人员把它的驱动写入服务器配置 Signing:Devices。"
     );
@@ -29,20 +29,20 @@ internal sealed class SigningDevices(IOptions<SigningOptions> options) : IDispos
     /// <summary>Reads the labels of token and key, and the certificates on the token. Either label may be left empty if there is only one.</summary>
     public Task<Outcome<Contents>> Read(string device, DeviceLogin login, string keyName, CancellationToken ct)
     {
-        return Use(device, login, Work, ct);
+        return Use(device, login, ReadContents, ct);
 
-        Outcome<Contents> Work(ISession session, string token)
+        Outcome<Contents> ReadContents(ISession session, string token)
         {
-            if (!Key(session, keyName).Try(out var key, out var why))
+            if (!FindKey(session, keyName).Try(out var key, out var why))
                 return why;
-            var certificates = Objects(session, CKO.CKO_CERTIFICATE)
-                .Select(each => Attribute(session, each, CKA.CKA_VALUE))
+            var certificates = FindObjects(session, CKO.CKO_CERTIFICATE)
+                .Select(each => ReadAttribute(session, each, CKA.CKA_VALUE))
                 .Select(value => Malformed.OrNull(() => new X509Certificate(value.GetValueAsByteArray())));
             return new Contents(token, key.Label, [.. certificates.OfType<X509Certificate>()]);
         }
     }
 
-    public SignMessage Signer(string device, DeviceLogin login, string keyName) =>
+    public SignMessage CreateSigner(string device, DeviceLogin login, string keyName) =>
         (certificate, message, ct) => Use(device, login, (session, _) => Sign(session, options.Value.Devices[device], keyName, certificate, message), ct);
 
     public void Dispose()
@@ -52,39 +52,39 @@ internal sealed class SigningDevices(IOptions<SigningOptions> options) : IDispos
     }
 
     private async Task<Outcome<T>> Use<T>(string device, DeviceLogin login, Func<ISession, string, Outcome<T>> work, CancellationToken ct) =>
-        options.Value.Devices.TryGetValue(device, out var known) ? await drivers[known.Module].Use(login, work, ct) : Unknown;
+        options.Value.Devices.TryGetValue(device, out var configured) ? await drivers[configured.Module].Use(login, work, ct) : UnknownDevice;
 
     private static Outcome<byte[]> Sign(ISession session, SigningOptions.Device device, string keyName, SignerCertificate certificate, byte[] message)
     {
-        if (!Key(session, keyName).Try(out var key, out var why))
+        if (!FindKey(session, keyName).Try(out var key, out var why))
             return why;
-        var rsa = certificate.Algorithm == KeyAlgorithm.Rsa;
-        if (rsa != (Attribute(session, key.Handle, CKA.CKA_KEY_TYPE).GetValueAsUlong() == (ulong)CKK.CKK_RSA))
-            return VerifiedKey.Wrong;
-        if ((certificate.Algorithm == KeyAlgorithm.Sm2 ? device.Sm2Mechanism : (ulong)(rsa ? CKM.CKM_RSA_PKCS : CKM.CKM_ECDSA)) is not { } number)
+        var isRsa = certificate.Algorithm == KeyAlgorithm.Rsa;
+        if (isRsa != (ReadAttribute(session, key.Handle, CKA.CKA_KEY_TYPE).GetValueAsUlong() == (ulong)CKK.CKK_RSA))
+            return VerifiedKey.WrongSignature;
+        if ((certificate.Algorithm == KeyAlgorithm.Sm2 ? device.Sm2Mechanism : (ulong)(isRsa ? CKM.CKM_RSA_PKCS : CKM.CKM_ECDSA)) is not { } number)
             return Refusal.Of("signing-mechanism", "用这个设备作 SM2 签名，须由运维人员按厂商的说明，在服务器配置中填写 Sm2Mechanism。");
         using var mechanism = session.Factories.MechanismFactory.Create(number);
         var digest = certificate.DigestToSign(message);
-        return session.Sign(mechanism, key.Handle, rsa ? new DigestInfo(new(NistObjectIdentifiers.IdSha256, DerNull.Instance), digest).GetEncoded() : digest);
+        return session.Sign(mechanism, key.Handle, isRsa ? new DigestInfo(new(NistObjectIdentifiers.IdSha256, DerNull.Instance), digest).GetEncoded() : digest);
     }
 
-    private static Outcome<(IObjectHandle Handle, string Label)> Key(ISession session, string name)
+    private static Outcome<(IObjectHandle Handle, string Label)> FindKey(ISession session, string name)
     {
-        var keys = Objects(session, CKO.CKO_PRIVATE_KEY)
-            .Where(each => Attribute(session, each, CKA.CKA_SIGN).GetValueAsBool())
-            .Select(each => (Handle: each, Label: Attribute(session, each, CKA.CKA_LABEL).GetValueAsString() ?? ""))
+        var keys = FindObjects(session, CKO.CKO_PRIVATE_KEY)
+            .Where(each => ReadAttribute(session, each, CKA.CKA_SIGN).GetValueAsBool())
+            .Select(each => (Handle: each, Label: ReadAttribute(session, each, CKA.CKA_LABEL).GetValueAsString() ?? ""))
             .ToList();
         if (keys.FindAll(each => name.Length == 0 || each.Label == name) is [var only])
             return only;
         var listed = string.Join('、', keys.Select(each => each.Label).DefaultIfEmpty("无"));
-        return Refusal.Of(DeviceDriver.Away, $"不能确定所需的密钥。设备里可以签名的密钥：{listed}。请核对设备和密钥名称。");
+        return Refusal.Of(DeviceDriver.UnavailableCode, $"不能确定所需的密钥。设备里可以签名的密钥：{listed}。请核对设备和密钥名称。");
     }
 
-    private static List<IObjectHandle> Objects(ISession session, CKO kind)
+    private static List<IObjectHandle> FindObjects(ISession session, CKO kind)
     {
         using var wanted = session.Factories.ObjectAttributeFactory.Create(CKA.CKA_CLASS, kind);
         return session.FindAllObjects([wanted]);
     }
 
-    private static IObjectAttribute Attribute(ISession session, IObjectHandle owner, CKA kind) => session.GetAttributeValue(owner, new List<CKA> { kind })[0];
+    private static IObjectAttribute ReadAttribute(ISession session, IObjectHandle owner, CKA kind) => session.GetAttributeValue(owner, new List<CKA> { kind })[0];
 }

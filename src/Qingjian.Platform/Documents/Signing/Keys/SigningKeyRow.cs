@@ -62,24 +62,24 @@ internal sealed class SigningKeyRow : IVersioned, IDivisionScoped
     public SignerCertificate? Certificate() => Chain is null ? null : SignerCertificate.FromText(Chain);
 
     /// <summary>Sets the certificate, unless it is not valid yet and the current one still is.</summary>
-    public Refusal? Take(SignerCertificate certificate, DateTimeOffset now)
+    public Refusal? SetCertificate(SignerCertificate certificate, DateTimeOffset now)
     {
-        if (certificate.FaultAt(now) is { } early && Certificate() is { } present && present.FaultAt(now) is null)
-            return early;
+        if (certificate.CheckValidAt(now) is { } notYetValid && Certificate() is { } current && current.CheckValidAt(now) is null)
+            return notYetValid;
         (Chain, Algorithm) = (certificate.ToText(), certificate.Algorithm);
         if (!Fingerprints.Contains(certificate.View.Sha256, StringComparison.Ordinal))
             Fingerprints += $"{certificate.View.Sha256} ";
         return null;
     }
 
-    public Refusal? FaultAt(DateTimeOffset now) =>
+    public Refusal? CheckUsableAt(DateTimeOffset now) =>
         Retired ? Refusal.Of("key-retired", "这把签名密钥已经停用。请为印章换一把密钥，或者在“签名密钥”中恢复使用。")
         : PinRefused ? DeviceDriver.PinRefused
-        : Certificate() is { } certificate ? certificate.FaultAt(now)
+        : Certificate() is { } certificate ? certificate.CheckValidAt(now)
         : Refusal.Of("certificate-missing", "这把密钥尚无证书。请在“签名密钥”中下载证书申请，交给电子认证机构，再导入发回的证书。");
 
     public SigningKeyView View(DateTimeOffset now) =>
-        new(Id, Version, Division, Name, Kind, Algorithm, Certificate()?.View, Retired, FaultAt(now)?.Message, Location, TokenLabel, KeyName);
+        new(Id, Version, Division, Name, Kind, Algorithm, Certificate()?.View, Retired, CheckUsableAt(now)?.Message, Location, TokenLabel, KeyName);
 
     /// <summary>Commits a change of the key, and enters its state in the evidence log.</summary>
     public async Task<SigningKeyView> Commit(PlatformDb db, string act, string title, CancellationToken ct)

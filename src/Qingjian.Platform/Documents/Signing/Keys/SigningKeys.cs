@@ -12,7 +12,7 @@ public sealed class SigningKeys
 
     internal SigningKeys(PlatformDb db, KeySigners signers) => (this.db, this.signers) = (db, signers);
 
-    private IQueryable<SigningKeyRow> OfAllAreas => db.Set<SigningKeyRow>().IgnoreQueryFilters().AsNoTracking();
+    private IQueryable<SigningKeyRow> AllAreaKeys => db.Set<SigningKeyRow>().IgnoreQueryFilters().AsNoTracking();
 
     /// <summary>The keys of the caller's area.</summary>
     public async Task<IReadOnlyList<SigningKeyView>> List(CancellationToken ct) =>
@@ -20,18 +20,18 @@ public sealed class SigningKeys
 
     /// <summary>A key of any area.</summary>
     public async Task<SigningKeyView?> Find(string id, CancellationToken ct) =>
-        (await OfAllAreas.FirstOrDefaultAsync(row => row.Id == id, ct))?.View(db.Now);
+        (await AllAreaKeys.FirstOrDefaultAsync(row => row.Id == id, ct))?.View(db.Now);
 
     /// <summary>A key of any area, ready to sign. Sign outside a transaction: a device may be slow, and a refused PIN is committed by itself.</summary>
     public async Task<Outcome<ISigningKey>> Open(string id, CancellationToken ct)
     {
-        if (await OfAllAreas.FirstOrDefaultAsync(each => each.Id == id, ct) is not { } row)
+        if (await AllAreaKeys.FirstOrDefaultAsync(each => each.Id == id, ct) is not { } row)
             return Refusal.Of("key-unknown", "没有找到这把签名密钥，请为印章重新选择。");
-        if (row.FaultAt(db.Now) is { } fault)
+        if (row.CheckUsableAt(db.Now) is { } fault)
             return fault;
         try
         {
-            return new VerifiedKey(row.Certificate()!, signers.Of(row));
+            return new VerifiedKey(row.Certificate()!, signers.CreateSigner(row));
         }
         catch (LostKeyException)
         {
@@ -43,8 +43,8 @@ public sealed class SigningKeys
     public async Task<Outcome<SigningKeyView>> MakeTrial(string name, string division, KeyAlgorithm algorithm, CancellationToken ct)
     {
         var key = StoredKey.Make(algorithm);
-        var row = db.Add(signers.RowOf(key, name, division)).Entity;
-        row.Take(key.TrialCertificate(name, db.Now), db.Now);
+        var row = db.Add(signers.CreateRow(key, name, division)).Entity;
+        row.SetCertificate(key.CreateTrialCertificate(name, db.Now), db.Now);
         return await row.Commit(db, "make", "生成签名密钥和试用（自签名）证书", ct);
     }
 
@@ -52,6 +52,6 @@ public sealed class SigningKeys
     public async Task<SignatureCheck> Check(byte[] file, CancellationToken ct)
     {
         var check = SignedFile.Check(file);
-        return check.Signer?.Sha256 is not { } used || await OfAllAreas.AnyAsync(row => row.Fingerprints.Contains(used), ct) ? check : SignatureCheck.Foreign;
+        return check.Signer?.Sha256 is not { } fingerprint || await AllAreaKeys.AnyAsync(row => row.Fingerprints.Contains(fingerprint), ct) ? check : SignatureCheck.Foreign;
     }
 }

@@ -34,8 +34,8 @@ internal sealed class StoredKey(KeyAlgorithm algorithm, byte[] pkcs8)
 
     /// <summary>Null for a key of another algorithm or size.</summary>
     public static StoredKey? Of(AsymmetricKeyParameter key) =>
-        PublicOf(key) is { } open && KeyAlgorithms.Of(SubjectPublicKeyInfoFactory.CreateSubjectPublicKeyInfo(open)) is { } known
-            ? new(known, PrivateKeyInfoFactory.CreatePrivateKeyInfo(key).GetEncoded())
+        PublicOf(key) is { } publicKey && KeyAlgorithms.Detect(SubjectPublicKeyInfoFactory.CreateSubjectPublicKeyInfo(publicKey)) is { } detected
+            ? new(detected, PrivateKeyInfoFactory.CreatePrivateKeyInfo(key).GetEncoded())
             : null;
 
     public SignMessage Signer => (_, message, _) => Task.FromResult<Outcome<byte[]>>(Sign(message));
@@ -43,14 +43,14 @@ internal sealed class StoredKey(KeyAlgorithm algorithm, byte[] pkcs8)
     /// <summary>A PKCS#10 request in PEM, for a certification authority.</summary>
     public string Request(string name)
     {
-        var request = new Pkcs10CertificationRequest(new Asn1SignatureFactory(algorithm.StandardName(), Private), Subject(name), Public, null);
+        var request = new Pkcs10CertificationRequest(new Asn1SignatureFactory(algorithm.StandardName(), Private), BuildSubject(name), Public, null);
         return PemEncoding.WriteString("CERTIFICATE REQUEST", request.GetEncoded()) + "\n";
     }
 
     /// <summary>A self-signed certificate for one year. Its name says what it is, so that other programs show that too.</summary>
-    public SignerCertificate TrialCertificate(string name, DateTimeOffset now)
+    public SignerCertificate CreateTrialCertificate(string name, DateTimeOffset now)
     {
-        var (generator, subject) = (new X509V3CertificateGenerator(), Subject($"{name}（试用，自签名）"));
+        var (generator, subject) = (new X509V3CertificateGenerator(), BuildSubject($"{name}（试用，自签名）"));
         generator.SetSerialNumber(new BigInteger(1, RandomNumberGenerator.GetBytes(16)));
         generator.SetSubjectDN(subject);
         generator.SetIssuerDN(subject);
@@ -78,7 +78,7 @@ internal sealed class StoredKey(KeyAlgorithm algorithm, byte[] pkcs8)
     }
 
     // The library drops the backslash. Without it, a name that begins with # would be read as encoded bytes.
-    private static X509Name Subject(string name) => new([X509Name.C, X509Name.CN], new List<string> { "CN", $"\\{name}" });
+    private static X509Name BuildSubject(string name) => new([X509Name.C, X509Name.CN], new List<string> { "CN", $"\\{name}" });
 
     private static AsymmetricKeyParameter? PublicOf(AsymmetricKeyParameter key) =>
         key switch

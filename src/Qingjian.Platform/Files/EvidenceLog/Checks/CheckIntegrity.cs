@@ -25,12 +25,12 @@ public sealed class CheckIntegrity
     /// <summary>Reads everything once; takes about as long as reading the stored files does.</summary>
     public async Task<IntegrityReport> Run(CancellationToken ct)
     {
-        if (!store.LookIfShared())
-            return await Run(evidenceLog.Folder, OnDisk, ct);
-        var copy = NewCopy();
+        if (!store.RefreshShared())
+            return await Run(evidenceLog.Folder, VerifyOnDisk, ct);
+        var copy = NewCopyPath();
         try
         {
-            return await Run(copy, keys => shared.Run(copy, keys, Second, ct), ct);
+            return await Run(copy, keys => shared.Run(copy, keys, SecondCheckpoint, ct), ct);
         }
         finally
         {
@@ -39,12 +39,12 @@ public sealed class CheckIntegrity
     }
 
     /// <summary>Checks the log and stored files of a cluster, but not its rows, which may be those of an earlier version.</summary>
-    public VerificationReport InDatabase(CancellationToken ct)
+    public VerificationReport CheckInDatabase(CancellationToken ct)
     {
-        var copy = NewCopy();
+        var copy = NewCopyPath();
         try
         {
-            return shared.Run(copy, Keys(), Second, ct);
+            return shared.Run(copy, LoadVerifierKeys(), SecondCheckpoint, ct);
         }
         finally
         {
@@ -52,9 +52,9 @@ public sealed class CheckIntegrity
         }
     }
 
-    private string Second => Path.GetFullPath(Path.Combine(evidenceLog.SecondPlace, "checkpoint"));
+    private string SecondCheckpoint => Path.GetFullPath(Path.Combine(evidenceLog.SecondPlace, "checkpoint"));
 
-    private string NewCopy() => Path.Combine(store.Folder, "tmp", $"log-{NewId.Make()}");
+    private string NewCopyPath() => Path.Combine(store.Folder, "tmp", $"log-{NewId.Make()}");
 
     private static void Remove(string copy)
     {
@@ -64,37 +64,37 @@ public sealed class CheckIntegrity
 
     private async Task<IntegrityReport> Run(string folder, Func<IReadOnlyCollection<INoteVerifier>, VerificationReport> verify, CancellationToken ct)
     {
-        await using var asking = scopes.AsSystem();
-        var check = new RowCheck(asking.ServiceProvider.GetRequiredService<PlatformDb>());
-        var keys = Keys();
-        var dataKeys = asking.ServiceProvider.GetRequiredService<DataKeys>();
-        var shut = dataKeys.Read().FindAll(key => !dataKeys.Opens(key));
-        var disk = await Task.Run(() => verify(keys), ct);
-        foreach (var fault in disk.Faults)
-            check.Add(FaultOf(fault));
-        foreach (var file in new[] { folder, evidenceLog.SecondPlace }.SelectMany(Checkpoints))
+        await using var checkScope = scopes.AsSystem();
+        var check = new RowCheck(checkScope.ServiceProvider.GetRequiredService<PlatformDb>());
+        var keys = LoadVerifierKeys();
+        var dataKeys = checkScope.ServiceProvider.GetRequiredService<DataKeys>();
+        var unopenableKeys = dataKeys.Read().FindAll(key => !dataKeys.CanOpen(key));
+        var diskReport = await Task.Run(() => verify(keys), ct);
+        foreach (var fault in diskReport.Faults)
+            check.Add(ToIntegrityFault(fault));
+        foreach (var file in new[] { folder, evidenceLog.SecondPlace }.SelectMany(ListCheckpointFiles))
             if (
-                !AllSigned(await File.ReadAllBytesAsync(file, ct), keys)
-                && Shown(file, folder) is var place
+                !AreAllSignaturesValid(await File.ReadAllBytesAsync(file, ct), keys)
+                && ToDisplayPath(file, folder) is var place
                 && check.Faults.All(fault => fault.Place != place)
             )
                 check.Add(new IntegrityFault(place, null, "检查点的签名不成立"));
 
-        await using var reading = scopes.AsSystem();
-        await new KeptEntries(reading.ServiceProvider.GetRequiredService<PlatformDb>(), folder, disk.Checkpoint?.Size ?? 0, keys).Check(check, ct);
-        foreach (var kept in reading.ServiceProvider.GetServices<IKeptEvidence>())
-            await kept.Check(check, ct);
+        await using var readScope = scopes.AsSystem();
+        await new KeptEntries(readScope.ServiceProvider.GetRequiredService<PlatformDb>(), folder, diskReport.Checkpoint?.Size ?? 0, keys).Check(check, ct);
+        foreach (var evidenceCheck in readScope.ServiceProvider.GetServices<IKeptEvidence>())
+            await evidenceCheck.Check(check, ct);
         // Data that cannot be decrypted look changed, so the likely cause is listed first.
-        List<IntegrityFault> causes = [.. shut.Where(key => check.FaultCount > 0 || DataKeys.OpensAnywhere(key)).Select(Shut)];
-        var count = causes.Count + check.FaultCount + disk.FaultCount - disk.Faults.Count;
-        return new IntegrityReport(disk.Entries, disk.Files, check.Rows, count, [.. causes, .. check.Faults]) { Acknowledged = [.. check.Acknowledged] };
+        List<IntegrityFault> causes = [.. unopenableKeys.Where(key => check.FaultCount > 0 || DataKeys.CanOpenAnywhere(key)).Select(ToKeyFault)];
+        var count = causes.Count + check.FaultCount + diskReport.FaultCount - diskReport.Faults.Count;
+        return new IntegrityReport(diskReport.Entries, diskReport.Files, check.Rows, count, [.. causes, .. check.Faults]) { Acknowledged = [.. check.Acknowledged] };
 
-        static IntegrityFault Shut(DataKeyRow key) =>
+        static IntegrityFault ToKeyFault(DataKeyRow key) =>
             new($"platform_data_key/{key.Number}", null, "这把数据密钥打不开，用它加密的行因此都显示为不符。请给出密钥目录（集群是主密钥）再核验");
     }
 
     /// <summary>Converts a fault of the offline verifier into this program's wording; log files are named relative to the data folder.</summary>
-    public static IntegrityFault FaultOf(Fault fault)
+    public static IntegrityFault ToIntegrityFault(Fault fault)
     {
         var place =
             Path.IsPathRooted(fault.File) || fault.File.StartsWith(DataVerification.FilesFolder, StringComparison.Ordinal)
@@ -110,27 +110,27 @@ public sealed class CheckIntegrity
     }
 
     // The installation knows all of its keys, so here no line of a note may be skipped as somebody else's signature.
-    internal static bool AllSigned(byte[] note, IReadOnlyCollection<INoteVerifier> keys) =>
+    internal static bool AreAllSignaturesValid(byte[] note, IReadOnlyCollection<INoteVerifier> keys) =>
         SignedNote.Open(note, keys, out var text, out var signedBy) == NoteRefusal.None
         && signedBy.Count == note.AsSpan(Encoding.UTF8.GetByteCount(text) + 1).Count((byte)'\n');
 
-    private VerificationReport OnDisk(IReadOnlyCollection<INoteVerifier> keys)
+    private VerificationReport VerifyOnDisk(IReadOnlyCollection<INoteVerifier> keys)
     {
-        var kept = File.Exists(Second) ? File.ReadAllBytes(Second) : null;
-        var before = Lengths();
+        var secondCheckpoint = File.Exists(SecondCheckpoint) ? File.ReadAllBytes(SecondCheckpoint) : null;
+        var before = SumLogFileSizes();
         var report = new VerificationReport();
-        DataVerification.Run(store.Folder, keys, kept, Second, [Sm3TreeHash.Instance], report);
-        if (report.FaultCount == 0 || before == Lengths())
+        DataVerification.Run(store.Folder, keys, secondCheckpoint, SecondCheckpoint, [Sm3TreeHash.Instance], report);
+        if (report.FaultCount == 0 || before == SumLogFileSizes())
             return report;
 
         // The log grew while it was read, so its files may only seem to disagree. A copy of the signed part does not change.
-        var copy = NewCopy();
+        var copy = NewCopyPath();
         try
         {
             LogCopy.Run(evidenceLog.Folder, copy);
-            var again = new VerificationReport();
-            DataVerification.Run(store.Folder, copy, keys, kept, Second, [Sm3TreeHash.Instance], again);
-            return again;
+            var copyReport = new VerificationReport();
+            DataVerification.Run(store.Folder, copy, keys, secondCheckpoint, SecondCheckpoint, [Sm3TreeHash.Instance], copyReport);
+            return copyReport;
         }
         catch (IOException)
         {
@@ -142,7 +142,7 @@ public sealed class CheckIntegrity
         }
     }
 
-    private long Lengths() =>
+    private long SumLogFileSizes() =>
         Directory.Exists(evidenceLog.Folder)
             ? new DirectoryInfo(evidenceLog.Folder)
                 .EnumerateFiles("*", SearchOption.AllDirectories)
@@ -151,7 +151,7 @@ public sealed class CheckIntegrity
             : 0;
 
     // A running program derives these keys from its signing keys; the command reads the published list.
-    private List<INoteVerifier> Keys()
+    private List<INoteVerifier> LoadVerifierKeys()
     {
         var published = Path.Combine(evidenceLog.Folder, LogLayout.Keys);
         var lines =
@@ -161,9 +161,9 @@ public sealed class CheckIntegrity
         return [.. lines.Split('\n').Select(static line => NoteKey.TryParse(line, out var key) ? LogKeys.VerifierOf(key!) : null).OfType<INoteVerifier>()];
     }
 
-    private static IEnumerable<string> Checkpoints(string folder) => Trees.Select(tree => Path.Combine(folder, LogLayout.Checkpoint(tree))).Where(File.Exists);
+    private static IEnumerable<string> ListCheckpointFiles(string folder) => Trees.Select(tree => Path.Combine(folder, LogLayout.Checkpoint(tree))).Where(File.Exists);
 
-    private static string Shown(string file, string folder) =>
+    private static string ToDisplayPath(string file, string folder) =>
         file.StartsWith(folder + Path.DirectorySeparatorChar, StringComparison.Ordinal)
             ? Path.Combine(DataVerification.LogFolder, Path.GetRelativePath(folder, file))
             : Path.GetFullPath(file);

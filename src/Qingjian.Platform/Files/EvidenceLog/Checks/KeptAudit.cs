@@ -24,22 +24,22 @@ internal sealed class KeptAudit(PlatformDb db) : IKeptEvidence
         {
             var places = await db.Set<AuditPlace>().AsNoTracking().Where(each => each.Batch == batch.ObjectId).OrderBy(each => each.Place).ToListAsync(ct);
             var positions = places.ConvertAll(each => each.RowPosition);
-            var today = new Dictionary<long, string>();
-            await check.Each(
+            var currentDigests = new Dictionary<long, string>();
+            await check.CheckEachRow(
                 "platform_audit",
                 db.Audit.Where(row => positions.Contains(row.Position)).OrderBy(row => row.Position),
                 row => row.Position,
-                (row, _) => Task.FromResult(today[row.Position] = AuditBatches.DigestOf(row)),
+                (row, _) => Task.FromResult(currentDigests[row.Position] = AuditBatches.DigestOf(row)),
                 ct
             );
-            var root = BatchRoot.Of(positions.Where(today.ContainsKey).Select(position => today[position]));
+            var root = BatchRoot.Of(positions.Where(currentDigests.ContainsKey).Select(position => currentDigests[position]));
             if (root == batch.Sha256)
                 continue;
             var subject = $"audit/{batch.ObjectId}";
-            var changed = places.FindAll(each => !today.TryGetValue(each.RowPosition, out var found) || found != (each.Sha256 ?? found));
+            var changed = places.FindAll(each => !currentDigests.TryGetValue(each.RowPosition, out var found) || found != (each.Sha256 ?? found));
             foreach (var each in changed)
             {
-                var found = today.GetValueOrDefault(each.RowPosition);
+                var found = currentDigests.GetValueOrDefault(each.RowPosition);
                 var place = FormattableString.Invariant($"platform_audit/{each.RowPosition}");
                 check.Add(new IntegrityFault(place, subject, found is null ? "审计记录被删除" : "审计记录与存证时不同", each.Sha256, found));
             }

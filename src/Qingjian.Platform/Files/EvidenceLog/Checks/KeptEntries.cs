@@ -11,9 +11,9 @@ namespace Qingjian.Platform.Files.EvidenceLog.Checks;
 /// checkpoint has valid signatures.</summary>
 /// <param name="db">The rows.</param>
 /// <param name="folder">The folder of the log.</param>
-/// <param name="signed">Entries under the checkpoint; later ones may not have their rows marked yet.</param>
+/// <param name="signedCount">Entries under the checkpoint; later ones may not have their rows marked yet.</param>
 /// <param name="keys">All keys of the log.</param>
-internal sealed class KeptEntries(PlatformDb db, string folder, long signed, IReadOnlyCollection<INoteVerifier> keys) : IKeptEvidence
+internal sealed class KeptEntries(PlatformDb db, string folder, long signedCount, IReadOnlyCollection<INoteVerifier> keys) : IKeptEvidence
 {
     public async Task Check(RowCheck check, CancellationToken ct)
     {
@@ -21,44 +21,44 @@ internal sealed class KeptEntries(PlatformDb db, string folder, long signed, IRe
             File.Exists(Path.Combine(folder, LogLayout.Entries)) && File.Exists(Path.Combine(folder, LogLayout.Index))
                 ? EntriesFile.Open(folder, writable: false)
                 : null;
-        var claimed = new System.Collections.BitArray(checked((int)signed));
-        await check.Each("platform_evidence", db.Evidence.OrderBy(row => row.Position), row => row.Position, Look, ct);
-        for (var index = 0; index < claimed.Length; index++)
-            if (!claimed[index])
+        var hasRow = new System.Collections.BitArray(checked((int)signedCount));
+        await check.CheckEachRow("platform_evidence", db.Evidence.OrderBy(row => row.Position), row => row.Position, CheckRow, ct);
+        for (var index = 0; index < hasRow.Length; index++)
+            if (!hasRow[index])
                 check.Add(
                     new IntegrityFault(
                         FormattableString.Invariant($"platform_evidence/log_index={index}"),
-                        Subjects.Of(Read(index)),
+                        Subjects.Of(ReadEntry(index)),
                         "日志中有这一条，数据库里没有它的行"
                     )
                 );
-        await check.Each("platform_checkpoint", db.Set<KeptCheckpoint>().OrderBy(kept => kept.Hour), kept => kept.Hour, LookAtCheckpoint, ct);
+        await check.CheckEachRow("platform_checkpoint", db.Set<KeptCheckpoint>().OrderBy(kept => kept.Hour), kept => kept.Hour, CheckCheckpoint, ct);
 
-        Task Look(EvidenceRow row, string place)
+        Task CheckRow(EvidenceRow row, string place)
         {
             var subject = LogEntries.SubjectOf(row.ObjectType, row.ObjectId);
-            if (row.LogIndex is { } index && Read(index) is { } entered)
+            if (row.LogIndex is { } index && ReadEntry(index) is { } entryBytes)
             {
-                if (index < signed)
-                    claimed[(int)index] = true;
-                if (Differs(row, entered) is { } fields)
-                    check.Add(new IntegrityFault(place, Subjects.Of(entered) ?? subject, FormattableString.Invariant($"与日志第 {index} 条不同：{fields}")));
+                if (index < signedCount)
+                    hasRow[(int)index] = true;
+                if (DescribeDifferences(row, entryBytes) is { } fields)
+                    check.Add(new IntegrityFault(place, Subjects.Of(entryBytes) ?? subject, FormattableString.Invariant($"与日志第 {index} 条不同：{fields}")));
             }
             if (row.Salt.Length > 0 && ContentDigest(row) is var found && found != row.Sha256)
                 check.Add(new IntegrityFault(place, subject, "记录内容与摘要不符", row.Sha256, found));
             return Task.CompletedTask;
         }
 
-        Task LookAtCheckpoint(KeptCheckpoint kept, string place)
+        Task CheckCheckpoint(KeptCheckpoint kept, string place)
         {
             var note = Encoding.UTF8.GetBytes(kept.Note);
-            if (!CheckIntegrity.AllSigned(note, keys) || Checkpoint.Open(note, keys, out var head) != NoteRefusal.None || head!.Size != kept.Size)
+            if (!CheckIntegrity.AreAllSignaturesValid(note, keys) || Checkpoint.Open(note, keys, out var head) != NoteRefusal.None || head!.Size != kept.Size)
                 check.Add(new IntegrityFault(place, null, "公布过的检查点与签名不符"));
             return Task.CompletedTask;
         }
 
         // Null if the log has no such entry, or is damaged there. The log's own check reports that.
-        byte[]? Read(long index)
+        byte[]? ReadEntry(long index)
         {
             try
             {
@@ -77,14 +77,14 @@ internal sealed class KeptEntries(PlatformDb db, string folder, long signed, IRe
             : null;
 
     // The fields in which row and entry differ; null when they do not.
-    private static string? Differs(EvidenceRow row, byte[] entered)
+    private static string? DescribeDifferences(EvidenceRow row, byte[] entryBytes)
     {
         try
         {
-            var today = LogEntries.Of(row).ToBytes();
-            return today.AsSpan().SequenceEqual(entered)
+            var currentBytes = LogEntries.ToEntry(row).ToBytes();
+            return currentBytes.AsSpan().SequenceEqual(entryBytes)
                 ? null
-                : string.Join('、', RowCheck.Differences(JsonNode.Parse(entered), JsonNode.Parse(today)).DefaultIfEmpty("salt"));
+                : string.Join('、', RowCheck.FindDifferences(JsonNode.Parse(entryBytes), JsonNode.Parse(currentBytes)).DefaultIfEmpty("salt"));
         }
         catch (Exception fault) when (fault is InvalidDataException || RowCheck.IsDamage(fault))
         {

@@ -6,7 +6,7 @@ namespace Qingjian.Platform.Files.EvidenceLog.Checks;
 internal sealed class KeptFiles(PlatformDb db) : IKeptEvidence
 {
     public Task Check(RowCheck check, CancellationToken ct) =>
-        check.Each(
+        check.CheckEachRow(
             "platform_file",
             from file in db.Files
             where

@@ -6,42 +6,42 @@ namespace Qingjian.Platform.Files.EvidenceLog.Checks;
 /// added without <c>ModuleDb.Commit</c>.</summary>
 internal sealed class KeptRows(PlatformDb db, MainDatabase store, IServiceProvider scope) : IKeptEvidence
 {
-    private sealed record Entered(string Owner, int Records, bool Removed);
+    private sealed record EnteredRow(string Owner, int Records, bool Removed);
 
     public async Task Check(RowCheck check, CancellationToken ct)
     {
         // The entries are counted before the rows are read and again after. A row that is written meanwhile is left to the next check.
-        var known = new Dictionary<string, Entered>();
+        var enteredByRow = new Dictionary<string, EnteredRow>();
         var entries = db
             .Evidence.Where(row => row.ObjectType == RowRecord.ObjectType)
             .OrderBy(row => row.Position)
             .Select(row => new { row.ObjectId, row.Content });
         await foreach (var entry in entries.AsAsyncEnumerable().WithCancellation(ct))
             if (RowRecord.Read(entry.Content) is { } record)
-                known[record.Row] = new(entry.ObjectId, (known.GetValueOrDefault(record.Row)?.Records ?? 0) + 1, record.Columns is null);
+                enteredByRow[record.Row] = new(entry.ObjectId, (enteredByRow.GetValueOrDefault(record.Row)?.Records ?? 0) + 1, record.Columns is null);
 
-        var caughtUp = await EarlierRows.CaughtUp(db, ct);
-        foreach (var table in TamperEvidentTable.All(scope))
+        var caughtUp = await EarlierRows.ListCaughtUpTables(db, ct);
+        foreach (var table in TamperEvidentTable.ListAll(scope))
         {
-            await foreach (var (owner, today) in table.Rows(store, ct))
+            await foreach (var (owner, current) in table.ReadRows(store, ct))
             {
                 check.Rows++;
-                var entered = known.Remove(today.Row, out var found) ? found : new(owner, 0, true);
-                var records = await Records(entered.Owner, today.Row, ct);
+                var entered = enteredByRow.Remove(current.Row, out var found) ? found : new(owner, 0, true);
+                var records = await LoadRecords(entered.Owner, current.Row, ct);
                 if (records.Count != entered.Records || (records.Count == 0 && !caughtUp.Contains(table.Name)))
                     continue;
-                if ((entered.Removed ? "这一行没有存证条目" : Differs(records, today)) is { } fault)
-                    check.Add(new IntegrityFault(today.Row, $"{table.OwnerType}/{entered.Owner}", fault));
+                if ((entered.Removed ? "这一行没有存证条目" : DescribeDifferences(records, current)) is { } fault)
+                    check.Add(new IntegrityFault(current.Row, $"{table.OwnerType}/{entered.Owner}", fault));
             }
-            foreach (var (row, entered) in known.Where(each => !each.Value.Removed && each.Key.StartsWith($"{table.Name}/", StringComparison.Ordinal)))
-                if ((await Records(entered.Owner, row, ct)).Count == entered.Records)
+            foreach (var (row, entered) in enteredByRow.Where(each => !each.Value.Removed && each.Key.StartsWith($"{table.Name}/", StringComparison.Ordinal)))
+                if ((await LoadRecords(entered.Owner, row, ct)).Count == entered.Records)
                     check.Add(new IntegrityFault(row, $"{table.OwnerType}/{entered.Owner}", "存证过的这一行已被删除"));
         }
     }
 
-    private async Task<List<RowRecord>> Records(string owner, string row, CancellationToken ct)
+    private async Task<List<RowRecord>> LoadRecords(string owner, string row, CancellationToken ct)
     {
-        var opening = RowRecord.Opening(row);
+        var opening = RowRecord.FormatPrefix(row);
         var texts = await db
             .Evidence.Where(entry => entry.ObjectType == RowRecord.ObjectType && entry.ObjectId == owner && entry.Content!.StartsWith(opening))
             .OrderBy(entry => entry.Position)
@@ -51,9 +51,9 @@ internal sealed class KeptRows(PlatformDb db, MainDatabase store, IServiceProvid
     }
 
     // A column that the table got later has no digest until it is written.
-    private static string? Differs(List<RowRecord> records, RowRecord today)
+    private static string? DescribeDifferences(List<RowRecord> records, RowRecord current)
     {
-        var changed = today
+        var changed = current
             .Columns!.Where(column =>
                 records.FindLast(record => record.Columns?.ContainsKey(column.Key) == true) is { } last && last.Columns![column.Key] != column.Value
             )

@@ -37,13 +37,13 @@ internal static class RequestIntegrityCheck
     public static void Map(RouteGroupBuilder evidence)
     {
         evidence.MapGet("/check", Read).Requires(Permission.ReadAudit).WithSummary("最近一次存证自检的结果");
-        evidence.MapPost("/check", Ask).Requires(Permission.ReadAudit).WithSummary("发起存证自检");
+        evidence.MapPost("/check", RequestCheck).Requires(Permission.ReadAudit).WithSummary("发起存证自检");
     }
 
     private static async Task<Ok<Newest>> Read(PlatformDb db, CancellationToken ct) =>
         TypedResults.Ok(Newest.Of(await HouseCheck.NewestFirst(db).FirstOrDefaultAsync(ct)));
 
-    private static async Task<Outcome<Newest>> Ask(PlatformDb db, CancellationToken ct)
+    private static async Task<Outcome<Newest>> RequestCheck(PlatformDb db, CancellationToken ct)
     {
         if (await db.Set<HouseCheck>().AnyAsync(check => check.EndedAt == null, ct))
             return Refusal.Of("check-running", "全面核验正在进行，请等它结束。");
@@ -63,7 +63,7 @@ internal static class RequestIntegrityCheck
 [Job("执行存证全面核验")]
 internal sealed class RunHouseChecks(PlatformDb db, CheckIntegrity installation, LocalEvidenceLog log, LiveSignals live) : IRecurringJob
 {
-    public static readonly TimeSpan Every = TimeSpan.FromSeconds(10);
+    public static readonly TimeSpan Interval = TimeSpan.FromSeconds(10);
 
     public async Task Run(CancellationToken ct)
     {

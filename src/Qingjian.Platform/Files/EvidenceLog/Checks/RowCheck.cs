@@ -40,9 +40,9 @@ public sealed class RowCheck
     /// <param name="table">Name of the table, for the place of a fault.</param>
     /// <param name="rows">The rows, ordered by their key.</param>
     /// <param name="key">Key of a row.</param>
-    /// <param name="look">Gets a row and its place.</param>
+    /// <param name="checkRow">Gets a row and its place.</param>
     /// <param name="ct">Cancels.</param>
-    public async Task Each<T>(string table, IQueryable<T> rows, Func<T, object> key, Func<T, string, Task> look, CancellationToken ct)
+    public async Task CheckEachRow<T>(string table, IQueryable<T> rows, Func<T, object> key, Func<T, string, Task> checkRow, CancellationToken ct)
         where T : class
     {
         string? place = null;
@@ -51,7 +51,7 @@ public sealed class RowCheck
             await foreach (var row in rows.AsNoTracking().AsAsyncEnumerable().WithCancellation(ct))
             {
                 Rows++;
-                await look(row, place = FormattableString.Invariant($"{table}/{key(row)}"));
+                await checkRow(row, place = FormattableString.Invariant($"{table}/{key(row)}"));
             }
         }
         catch (Exception fault) when (IsDamage(fault))
@@ -73,7 +73,7 @@ public sealed class RowCheck
 
     /// <summary>Checks that a content has the digest that its row names.</summary>
     /// <returns>True when the digest matches.</returns>
-    public bool Digest(string place, string subject, string what, ReadOnlySpan<byte> content, string? sha256)
+    public bool CheckDigest(string place, string subject, string what, ReadOnlySpan<byte> content, string? sha256)
     {
         var found = SaltedDigest.Of(content).ToHex();
         if (found != sha256)
@@ -88,7 +88,7 @@ public sealed class RowCheck
     /// <param name="sha256">Its plain digest.</param>
     /// <param name="objectId">The object under which it entered; null for any.</param>
     /// <param name="ct">Cancels.</param>
-    public async Task Entered(string place, string subject, string what, string? sha256, string? objectId, CancellationToken ct)
+    public async Task CheckEntered(string place, string subject, string what, string? sha256, string? objectId, CancellationToken ct)
     {
         if (!await db.Evidence.AnyAsync(row => row.Sha256 == sha256 && (objectId == null || row.ObjectId == objectId), ct))
             Add(new IntegrityFault(place, subject, $"{what}的摘要不在存证日志里", null, sha256));
@@ -97,17 +97,17 @@ public sealed class RowCheck
     /// <summary>Finds where the current form of a record differs from the one that was entered. Fields that the entered record did not yet have are
     /// skipped.</summary>
     /// <returns>Paths such as <c>record.photos.2.proves</c>.</returns>
-    public static IEnumerable<string> Differences(JsonNode? entered, JsonNode? today, string path = "") =>
-        (entered, today) switch
+    public static IEnumerable<string> FindDifferences(JsonNode? entered, JsonNode? current, string path = "") =>
+        (entered, current) switch
         {
             (JsonObject was, JsonObject now) => was.Where(field => now.ContainsKey(field.Key))
-                .SelectMany(field => Differences(field.Value, now[field.Key], $"{path}.{field.Key}")),
-            (JsonArray was, JsonArray now) when was.Count == now.Count => was.SelectMany((each, i) => Differences(each, now[i], $"{path}.{i}")),
-            _ => JsonNode.DeepEquals(entered, today) || SameInstant(entered, today) ? [] : [path.TrimStart('.')],
+                .SelectMany(field => FindDifferences(field.Value, now[field.Key], $"{path}.{field.Key}")),
+            (JsonArray was, JsonArray now) when was.Count == now.Count => was.SelectMany((each, i) => FindDifferences(each, now[i], $"{path}.{i}")),
+            _ => JsonNode.DeepEquals(entered, current) || IsSameInstant(entered, current) ? [] : [path.TrimStart('.')],
         };
 
     // Rows store only milliseconds.
-    private static bool SameInstant(JsonNode? one, JsonNode? other) =>
+    private static bool IsSameInstant(JsonNode? one, JsonNode? other) =>
         one is JsonValue a
         && other is JsonValue b
         && a.TryGetValue<DateTimeOffset>(out var first)

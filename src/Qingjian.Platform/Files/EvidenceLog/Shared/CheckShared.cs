@@ -15,24 +15,24 @@ internal sealed class CheckShared(MainDatabase database, SharedContents contents
 {
     /// <param name="folder">Gets the copy of the log.</param>
     /// <param name="keys">The keys to trust.</param>
-    /// <param name="second">File of a checkpoint that the log must extend, if it is there.</param>
+    /// <param name="secondCheckpointPath">File of a checkpoint that the log must extend, if it is there.</param>
     /// <param name="ct">Cancels.</param>
-    public VerificationReport Run(string folder, IReadOnlyCollection<INoteVerifier> keys, string second, CancellationToken ct)
+    public VerificationReport Run(string folder, IReadOnlyCollection<INoteVerifier> keys, string secondCheckpointPath, CancellationToken ct)
     {
-        var kept = File.Exists(second) ? File.ReadAllBytes(second) : null;
-        WriteOut(folder);
+        var secondCheckpoint = File.Exists(secondCheckpointPath) ? File.ReadAllBytes(secondCheckpointPath) : null;
+        ExportLog(folder);
         var (report, awaited) = (new VerificationReport(), new AwaitedFiles());
-        LogVerification.Run(folder, keys, kept, second, [Sm3TreeHash.Instance], report, awaited.Read);
-        foreach (var named in contents.All())
+        LogVerification.Run(folder, keys, secondCheckpoint, secondCheckpointPath, [Sm3TreeHash.Instance], report, awaited.Read);
+        foreach (var storedDigest in contents.ListDigests())
         {
             ct.ThrowIfCancellationRequested();
             report.Files++;
-            var subject = TreeDigest.TryParseHex(named, out var digest) ? awaited.Found(digest) : null;
-            if (DigestOf(named) is var found && found != named)
-                report.Add(new Fault(FaultCode.FileChanged, subject, $"{DataVerification.FilesFolder}/{named}", null, named, found));
+            var subject = TreeDigest.TryParseHex(storedDigest, out var digest) ? awaited.Found(digest) : null;
+            if (DigestOf(storedDigest) is var found && found != storedDigest)
+                report.Add(new Fault(FaultCode.FileChanged, subject, $"{DataVerification.FilesFolder}/{storedDigest}", null, storedDigest, found));
         }
-        foreach (var (named, subject) in awaited.Missing)
-            report.Add(new Fault(FaultCode.FileMissing, subject, $"{DataVerification.FilesFolder}/{named.ToHex()}", null, named.ToHex(), null));
+        foreach (var (storedDigest, subject) in awaited.Missing)
+            report.Add(new Fault(FaultCode.FileMissing, subject, $"{DataVerification.FilesFolder}/{storedDigest.ToHex()}", null, storedDigest.ToHex(), null));
         return report;
     }
 
@@ -51,21 +51,21 @@ internal sealed class CheckShared(MainDatabase database, SharedContents contents
     }
 
     // Writes the signed part of the log from one snapshot of the database.
-    private void WriteOut(string folder)
+    private void ExportLog(string folder)
     {
         using var session = database.Postgres.OpenConnection();
-        using var moment = session.BeginTransaction(IsolationLevel.RepeatableRead);
+        using var snapshot = session.BeginTransaction(IsolationLevel.RepeatableRead);
         var log = new SharedView(session.Sql);
         File.WriteAllText(Path.Combine(Directory.CreateDirectory(folder).FullName, LogLayout.Keys), log.Keys);
         using (var entries = EntriesFile.Open(folder, writable: true))
-            for (var from = 0L; log.Entries(from, log.Head()?.Checkpoint.Size ?? log.Size) is [.., var last] some; from = last.Place + 1)
-                entries.Append(some.ConvertAll(static entry => entry.Bytes));
+            for (var from = 0L; log.Entries(from, log.Head()?.Checkpoint.Size ?? log.Size) is [.., var last] batch; from = last.Place + 1)
+                entries.Append(batch.ConvertAll(static entry => entry.Bytes));
         foreach (var tree in log.Trees)
         {
             File.WriteAllBytes(Path.Combine(folder, LogLayout.Checkpoint(tree)), log.Note(tree)!);
             Directory.CreateDirectory(Path.GetDirectoryName(LogLayout.Tiles(folder, tree, 0))!);
-            using var ask = session.Sql("SELECT level, hashes FROM platform_log_tile WHERE tree = $1 ORDER BY level, place", tree).Patient();
-            using var tiles = ask.ExecuteReader();
+            using var command = session.Sql("SELECT level, hashes FROM platform_log_tile WHERE tree = $1 ORDER BY level, place", tree).WithoutTimeout();
+            using var tiles = command.ExecuteReader();
             while (tiles.Read())
                 File.AppendAllBytes(LogLayout.Tiles(folder, tree, tiles.GetInt32(0)), tiles.GetFieldValue<byte[]>(1));
         }

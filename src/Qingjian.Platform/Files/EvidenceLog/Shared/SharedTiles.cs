@@ -18,46 +18,46 @@ internal sealed class SharedTiles(Func<string, object[], NpgsqlCommand> sql, ITr
     /// <exception cref="EvidenceLogBrokenException">The tiles do not cover this node.</exception>
     public TreeDigest Node(int level, long index)
     {
-        var (stored, below) = Math.DivRem(level, TileFiles.Span);
+        var (tileLevel, below) = Math.DivRem(level, TileFiles.Span);
         var (place, first) = Math.DivRem(index << below, Width);
-        return Root(Hashes((stored, place), (int)first + (1 << below))[((int)first * TreeDigest.Length)..]);
+        return ComputeRoot(ReadHashes((tileLevel, place), (int)first + (1 << below))[((int)first * TreeDigest.Length)..]);
     }
 
     /// <summary>Adds a completed subtree, as <see cref="CompactRange"/> reports it.</summary>
-    public void Take(int level, long index, TreeDigest node)
+    public void AddSubtree(int level, long index, TreeDigest node)
     {
         if (level % TileFiles.Span != 0)
             return;
         var tile = (level / TileFiles.Span, index / Width);
-        _read[tile] = [.. index % Width == 0 ? [] : Hashes(tile, (int)(index % Width)), .. node.Span];
+        _read[tile] = [.. index % Width == 0 ? [] : ReadHashes(tile, (int)(index % Width)), .. node.Span];
         _grown.Add(tile);
     }
 
     public async Task Write(CancellationToken ct)
     {
-        const string keep = """
+        const string upsertSql = """
             INSERT INTO platform_log_tile (tree, level, place, hashes) VALUES ($1, $2, $3, $4)
             ON CONFLICT (tree, level, place) DO UPDATE SET hashes = excluded.hashes
             """;
         foreach (var tile in _grown)
-            await sql(keep, [hash.Name, tile.Level, tile.Place, _read[tile]]).Run(ct);
+            await sql(upsertSql, [hash.Name, tile.Level, tile.Place, _read[tile]]).Run(ct);
         _grown.Clear();
         _read.Clear();
     }
 
     // The given number of hashes from the start of a tile.
-    private ReadOnlySpan<byte> Hashes((int Level, long Place) tile, int count)
+    private ReadOnlySpan<byte> ReadHashes((int Level, long Place) tile, int count)
     {
         if (!_read.TryGetValue(tile, out var bytes))
         {
-            var ask = sql("SELECT hashes FROM platform_log_tile WHERE tree = $1 AND level = $2 AND place = $3", [hash.Name, tile.Level, tile.Place]);
-            _read[tile] = bytes = ask.Value() as byte[] ?? [];
+            var command = sql("SELECT hashes FROM platform_log_tile WHERE tree = $1 AND level = $2 AND place = $3", [hash.Name, tile.Level, tile.Place]);
+            _read[tile] = bytes = command.ReadValue() as byte[] ?? [];
         }
         return bytes.Length >= count * TreeDigest.Length
             ? bytes.AsSpan(0, count * TreeDigest.Length)
             : throw new EvidenceLogBrokenException($"Tile {tile.Place} of level {tile.Level} of the {hash.Name} tree has fewer than {count} hashes.");
     }
 
-    private TreeDigest Root(ReadOnlySpan<byte> hashes) =>
-        hashes.Length == TreeDigest.Length ? new(hashes) : hash.Node(Root(hashes[..(hashes.Length / 2)]), Root(hashes[(hashes.Length / 2)..]));
+    private TreeDigest ComputeRoot(ReadOnlySpan<byte> hashes) =>
+        hashes.Length == TreeDigest.Length ? new(hashes) : hash.Node(ComputeRoot(hashes[..(hashes.Length / 2)]), ComputeRoot(hashes[(hashes.Length / 2)..]));
 }

@@ -27,7 +27,7 @@ internal sealed class SharedView : ISignedLog
                 DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(3))
             ));
         // The size is read after the checkpoints, so that it includes every entry that they cover.
-        Size = (long)sql("SELECT coalesce(max(place) + 1, 0) FROM platform_log_entry", []).Value()!;
+        Size = (long)sql("SELECT coalesce(max(place) + 1, 0) FROM platform_log_entry", []).ReadValue()!;
     }
 
     public long Size { get; }
@@ -48,7 +48,7 @@ internal sealed class SharedView : ISignedLog
             : null;
 
     public byte[] Entry(long index) =>
-        _sql("SELECT entry FROM platform_log_entry WHERE place = $1", [index]).Value() as byte[]
+        _sql("SELECT entry FROM platform_log_entry WHERE place = $1", [index]).ReadValue() as byte[]
         ?? throw new EvidenceLogBrokenException($"Entry {index} of the log is missing.");
 
     /// <summary>Up to a few thousand entries, from one index up to a size.</summary>

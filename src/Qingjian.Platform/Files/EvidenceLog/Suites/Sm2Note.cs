@@ -13,7 +13,7 @@ namespace Qingjian.Platform.Files.EvidenceLog.Suites;
 public sealed class Sm2Signer : INoteSigner
 {
     internal static readonly byte[] KeyType = [0xFF, .. "qingjian-sm2-v1"u8];
-    internal static readonly ECDomainParameters Curve = Domain();
+    internal static readonly ECDomainParameters Curve = CreateDomain();
     private readonly ECPrivateKeyParameters _key;
 
     /// <summary>A signer from the 32 bytes of the private number.</summary>
@@ -43,7 +43,7 @@ public sealed class Sm2Signer : INoteSigner
         return signer.GenerateSignature();
     }
 
-    private static ECDomainParameters Domain()
+    private static ECDomainParameters CreateDomain()
     {
         var curve = GMNamedCurves.GetByName("sm2p256v1");
         return new ECDomainParameters(curve.Curve, curve.G, curve.N, curve.H);

@@ -9,7 +9,7 @@ namespace Qingjian.Platform.Operations.Health.Alarms;
 /// <summary>Reconciles the alarms with the reports of all programs. Every program runs this job, since any other may be the one that is down; all read the same
 /// reports, one at a time.</summary>
 [Job("发出和解除系统告警", InEach = Node.AnyRole)]
-internal sealed class RaiseAlarms(PlatformDb db, Workflow<SystemAlarm> workflow, TellAlarm tell, Leases leases, Node node, SendMessages messages) : IRecurringJob
+internal sealed class RaiseAlarms(PlatformDb db, Workflow<SystemAlarm> workflow, AlarmNotifier tell, Leases leases, Node node, SendMessages messages) : IRecurringJob
 {
     public static readonly TimeSpan Every = TimeSpan.FromSeconds(30);
 
@@ -17,18 +17,18 @@ internal sealed class RaiseAlarms(PlatformDb db, Workflow<SystemAlarm> workflow,
     {
         await using (var lease = await leases.TryTake("system alarms", ct))
             if (lease is not null)
-                await Agree(ct);
-        if (node.Plays(NodeRoles.Web) && !node.Plays(NodeRoles.Worker))
+                await Reconcile(ct);
+        if (node.HasAnyRole(NodeRoles.Web) && !node.HasAnyRole(NodeRoles.Worker))
             await SendForWorkers(ct);
     }
 
-    private async Task Agree(CancellationToken ct)
+    private async Task Reconcile(CancellationToken ct)
     {
-        var reports = await ProcessHealth.Stored(db, ct);
+        var reports = await ProcessHealth.LoadReports(db, ct);
         // After a long stop nothing is known until the first heartbeat.
         if (reports.TrueForAll(report => report.IsSilent(db.Now)))
             return;
-        var troubles = Trouble.In(reports, db.Now);
+        var troubles = Trouble.FromReports(reports, db.Now);
         foreach (var alarm in await db.Set<SystemAlarm>().Where(alarm => alarm.EndedAt == null).ToListAsync(ct))
             if (!troubles.Remove(alarm.Part, out var trouble))
                 await workflow.Run<EndAlarm, EmptyRequest>(alarm, new(alarm.Version), ct);
@@ -42,7 +42,7 @@ internal sealed class RaiseAlarms(PlatformDb db, Workflow<SystemAlarm> workflow,
                 Part = part,
                 BeganAt = db.Now,
             };
-            alarm.Learn(trouble);
+            alarm.UpdateFrom(trouble);
             await tell.Add(alarm, ct);
             await workflow.Commit(alarm, workflow.BeginCreate(alarm, "raise", "发出告警", ct));
         }
@@ -52,10 +52,10 @@ internal sealed class RaiseAlarms(PlatformDb db, Workflow<SystemAlarm> workflow,
     private async Task SendForWorkers(CancellationToken ct)
     {
         var now = db.Now;
-        if (!await db.Messages.AnyAsync(message => message.NextAt != null && message.NextAt <= now && message.Kind == TellAlarm.Kind, ct))
+        if (!await db.Messages.AnyAsync(message => message.NextAt != null && message.NextAt <= now && message.Kind == AlarmNotifier.Kind, ct))
             return;
-        await using var free = await leases.TryTake(SendMessages.Work, ct);
-        if (free is not null)
+        await using var sendLease = await leases.TryTake(SendMessages.LeaseName, ct);
+        if (sendLease is not null)
             await messages.Step(ct);
     }
 }

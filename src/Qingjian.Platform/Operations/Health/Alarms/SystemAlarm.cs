@@ -40,7 +40,7 @@ internal sealed class SystemAlarm : IStateful<SystemAlarmState>, IInstallationWi
     /// <summary>Whether the trouble is graver, or affects more programs, than the alarm records.</summary>
     public bool IsOutgrownBy(Trouble trouble) => (trouble.Part.Grave && !Grave) || trouble.Programs.Except(Programs).Any();
 
-    public void Learn(Trouble trouble)
+    public void UpdateFrom(Trouble trouble)
     {
         var part = trouble.Part;
         (Figure, Detail, Advice, Path, Grave) = (part.Figure, part.Detail, part.Advice ?? "", part.Path, Grave || part.Grave);

@@ -7,12 +7,12 @@ internal sealed record Trouble(HealthPart Part, IReadOnlyList<string> Programs)
 {
     /// <summary>What a silent program last reported about the installation is left to the other programs to report. Its own disk counts as full until it
     /// reports otherwise.</summary>
-    public static Dictionary<string, Trouble> In(IEnumerable<ProgramReport> reports, DateTimeOffset now) =>
+    public static Dictionary<string, Trouble> FromReports(IEnumerable<ProgramReport> reports, DateTimeOffset now) =>
         reports
             .SelectMany(report => report.Lasting.Where(part => !part.OfHouse || !report.IsSilent(now)), (report, part) => (report.Machine, Part: part))
-            .GroupBy(said => said.Part.Name)
+            .GroupBy(finding => finding.Part.Name)
             .ToDictionary(
-                same => same.Key,
-                same => new Trouble(same.MaxBy(said => said.Part.Grave).Part, [.. same.Where(said => !said.Part.OfHouse).Select(said => said.Machine)])
+                findings => findings.Key,
+                findings => new Trouble(findings.MaxBy(finding => finding.Part.Grave).Part, [.. findings.Where(finding => !finding.Part.OfHouse).Select(finding => finding.Machine)])
             );
 }

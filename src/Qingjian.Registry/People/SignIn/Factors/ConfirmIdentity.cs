@@ -7,28 +7,28 @@ namespace Qingjian.Registry.People.SignIn.Factors;
 /// <summary>再次验证身份: asks for the password or a code again, for the calls marked with <see cref="Reauthentication"/>.</summary>
 internal static class ConfirmIdentity
 {
-    private static readonly TimeSpan Lasts = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan ProofLifetime = TimeSpan.FromMinutes(5);
 
     /// <param name="Secret">The password, or a code of six digits.</param>
     [StableSchema("ConfirmationRequest")]
     internal sealed record Request(string Secret);
 
-    public static bool Stops(this Reauthentication request, Session session, SignInPolicy policy, DateTimeOffset now) =>
-        (request == Reauthentication.Always || policy.AsksAgain) && !(session.ProvenAt + Lasts > now);
+    public static bool NeedsConfirmation(this Reauthentication request, Session session, SignInPolicy policy, DateTimeOffset now) =>
+        (request == Reauthentication.Always || policy.AsksAgain) && !(session.ProvenAt + ProofLifetime > now);
 
-    public static Refusal Wanted() =>
+    public static Refusal RefuseUnconfirmed() =>
         Refusal.Of("confirm-wanted", "这一步须再次验证身份，请输入口令或动态码后再办理。").WithStatus(StatusCodes.Status428PreconditionRequired);
 
     /// <summary>Applies <see cref="Reauthentication.ByPolicy"/> inside an endpoint of which only some calls grant rights; null when no confirmation is
     /// needed.</summary>
-    public static async Task<Refusal?> Owed(Sessions sessions, Policies policies, DateTimeOffset now, CancellationToken ct) =>
-        Reauthentication.ByPolicy.Stops(sessions.InUse, await policies.InForce(ct), now) ? Wanted() : null;
+    public static async Task<Refusal?> CheckConfirmed(Sessions sessions, Policies policies, DateTimeOffset now, CancellationToken ct) =>
+        Reauthentication.ByPolicy.NeedsConfirmation(sessions.InUse, await policies.GetCurrent(ct), now) ? RefuseUnconfirmed() : null;
 
     public static async Task<Refusal?> Handle(
         Request request,
         SignInDb db,
         Sessions sessions,
-        CredentialChecker door,
+        CredentialChecker credentials,
         AuditTrail audit,
         CancellationToken ct
     )
@@ -36,17 +36,17 @@ internal static class ConfirmIdentity
         using var turn = await HashingLine.Enter(ct);
         if (turn is null)
             return Refusal.TooMany;
-        var account = await sessions.Owner(ct);
+        var account = await sessions.LoadAccount(ct);
         var auditRecord = new AuditRecord("session.confirm", "account", account.Id, "再次验证身份");
         // No password is as short as a code.
-        if (account.TwoFactorEnabled && UserInput.Narrow(request.Secret).Length <= OneTimeCodes.Digits + 1)
+        if (account.TwoFactorEnabled && UserInput.ToHalfWidth(request.Secret).Length <= OneTimeCodes.Digits + 1)
         {
-            if (!(await door.ByCode(account, request.Secret)).Try(out _, out var why))
+            if (!(await credentials.VerifyCode(account, request.Secret)).Try(out _, out var why))
                 return why;
         }
-        else if (await door.Knows(account, request.Secret) is not { } right)
+        else if (await credentials.VerifyPassword(account, request.Secret) is not { } isCorrect)
             return Refusal.Of("password-locked", "口令连续输错，已暂时锁定，请稍后再试；忘记口令请联系安全管理员。");
-        else if (!right)
+        else if (!isCorrect)
         {
             await audit.RecordRefusal(auditRecord, "口令不对", CancellationToken.None);
             return Refusal.Of("password-current", "口令不对，请重新输入；连续输错会暂时锁定。");

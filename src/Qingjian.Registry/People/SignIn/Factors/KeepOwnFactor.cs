@@ -32,7 +32,7 @@ internal static class KeepOwnFactor
         factor.MapGet("/offer", MakeOffer).WithSummary("取得设置动态码用的二维码");
         factor.MapPost("/", SetUp).WithMetadata(Reauthentication.Always).WithSummary("启用本人的动态码");
         factor.MapDelete("/", Remove).WithMetadata(Reauthentication.Always).WithSummary("关闭本人的动态码");
-        factor.MapPost("/recovery-codes", Renew).WithMetadata(Reauthentication.Always).WithSummary("重新生成恢复码");
+        factor.MapPost("/recovery-codes", RenewRecoveryCodes).WithMetadata(Reauthentication.Always).WithSummary("重新生成恢复码");
     }
 
     private static async Task<Ok<View>> Show(SignInDb db, Sessions sessions, Policies policies, CancellationToken ct)
@@ -42,14 +42,14 @@ internal static class KeepOwnFactor
             new View(
                 await db.Factors.Where(factor => factor.AccountId == id).Select(factor => (DateTimeOffset?)factor.Since).SingleOrDefaultAsync(ct),
                 await db.RecoveryCodes.CountAsync(code => code.AccountId == id, ct),
-                (await policies.InForce(ct)).WantsFactor(db.Caller.Role!.Value, db.Caller.Address)
+                (await policies.GetCurrent(ct)).RequiresFactor(db.Caller.Role!.Value, db.Caller.Address)
             )
         );
     }
 
     private static async Task<Ok<Offer>> MakeOffer(Sessions sessions, Policies policies, IDataProtectionProvider protection, CancellationToken ct)
     {
-        var (account, hash) = (await sessions.Owner(ct), (await policies.InForce(ct)).CodeHash);
+        var (account, hash) = (await sessions.LoadAccount(ct), (await policies.GetCurrent(ct)).CodeHash);
         // The secret has the length of the hash output (RFC 6238, 5.1).
         var secret = Base32Encoding.ToString(RandomNumberGenerator.GetBytes(hash == CodeHash.Sha1 ? 20 : 32)).TrimEnd('=');
         var (issuer, name) = (Uri.EscapeDataString(Issuer), Uri.EscapeDataString(account.UserName!));
@@ -58,7 +58,7 @@ internal static class KeepOwnFactor
             QRCodeGenerator.ECCLevel.M
         );
         using var png = new PngByteQRCode(data);
-        var ticket = Tickets(protection, sessions).Protect($"{hash} {secret}");
+        var ticket = CreateTicketProtector(protection, sessions).Protect($"{hash} {secret}");
         return TypedResults.Ok(new Offer(ticket, secret, hash, $"data:image/png;base64,{Convert.ToBase64String(png.GetGraphic(4))}"));
     }
 
@@ -72,12 +72,12 @@ internal static class KeepOwnFactor
         CancellationToken ct
     )
     {
-        var account = await sessions.Owner(ct);
+        var account = await sessions.LoadAccount(ct);
         if (account.TwoFactorEnabled)
             return Refusal.Of("factor-set", "这个账号已经设置了动态码。换手机的，请先解除再设置。");
-        if (Opened(Tickets(protection, sessions), request.Ticket) is not var (hash, secret))
+        if (ReadTicket(CreateTicketProtector(protection, sessions), request.Ticket) is not var (hash, secret))
             return Refusal.Of("factor-offer", "这个二维码已经失效，请刷新页面重新扫码。");
-        if (OneTimeCodes.StepOf(Base32Encoding.ToBytes(secret), hash, OneTimeCodes.Bare(request.Code), db.Now) is not { } step)
+        if (OneTimeCodes.FindStep(Base32Encoding.ToBytes(secret), hash, OneTimeCodes.NormaliseCode(request.Code), db.Now) is not { } step)
             return Refusal.OfField("factor-code", "code", $"动态码不对。请核对手机的时间，并确认验证器支持 {hash.InChinese()}。");
         db.Factors.Add(
             new SecondFactor
@@ -91,35 +91,35 @@ internal static class KeepOwnFactor
         );
         account.TwoFactorEnabled = true;
         // Ends the other browser sessions, which were opened without the second factor.
-        var mine = sessions.InUse.Hash;
-        db.Sessions.RemoveRange(await db.Sessions.Where(s => s.AccountId == account.Id && s.Kind == Sessions.Browser && s.Hash != mine).ToListAsync(ct));
-        var codes = await factors.Renew(account, ct);
+        var currentHash = sessions.InUse.Hash;
+        db.Sessions.RemoveRange(await db.Sessions.Where(s => s.AccountId == account.Id && s.Kind == Sessions.Browser && s.Hash != currentHash).ToListAsync(ct));
+        var codes = await factors.RenewRecoveryCodes(account, ct);
         await db.Commit(new AuditRecord("factor.set-up", "account", account.Id, "设置动态码"), ct);
         return new Recovery(codes);
     }
 
     private static async Task<NoContent> Remove(SignInDb db, Sessions sessions, SecondFactors factors, CancellationToken ct)
     {
-        var account = await sessions.Owner(ct);
+        var account = await sessions.LoadAccount(ct);
         await factors.Remove(account, ct);
         await db.Commit(new AuditRecord("factor.remove", "account", account.Id, "解除本人的动态码"), ct);
         return TypedResults.NoContent();
     }
 
-    private static async Task<Outcome<Recovery>> Renew(SignInDb db, Sessions sessions, SecondFactors factors, CancellationToken ct)
+    private static async Task<Outcome<Recovery>> RenewRecoveryCodes(SignInDb db, Sessions sessions, SecondFactors factors, CancellationToken ct)
     {
-        var account = await sessions.Owner(ct);
+        var account = await sessions.LoadAccount(ct);
         if (!account.TwoFactorEnabled)
             return Refusal.Of("factor-missing", "这个账号还没有设置动态码，请先设置。");
-        var codes = await factors.Renew(account, ct);
+        var codes = await factors.RenewRecoveryCodes(account, ct);
         await db.Commit(new AuditRecord("factor.recovery-codes", "account", account.Id, "重新生成恢复码"), ct);
         return new Recovery(codes);
     }
 
-    private static IDataProtector Tickets(IDataProtectionProvider protection, Sessions sessions) =>
+    private static IDataProtector CreateTicketProtector(IDataProtectionProvider protection, Sessions sessions) =>
         protection.CreateProtector("qingjian.factor-offer.1", sessions.InUse.Hash);
 
-    private static (CodeHash Hash, string Secret)? Opened(IDataProtector tickets, string ticket)
+    private static (CodeHash Hash, string Secret)? ReadTicket(IDataProtector tickets, string ticket)
     {
         try
         {

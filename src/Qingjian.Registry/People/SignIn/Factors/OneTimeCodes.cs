@@ -23,16 +23,16 @@ internal static class OneTimeCodes
 {
     public const int Digits = 6;
 
-    public static string At(byte[] secret, CodeHash hash, DateTimeOffset at) => Of(secret, hash).ComputeTotp(at.UtcDateTime);
+    public static string ComputeCode(byte[] secret, CodeHash hash, DateTimeOffset at) => CreateTotp(secret, hash).ComputeTotp(at.UtcDateTime);
 
     /// <summary>The step that a code belongs to, the present one or a neighbour; null for none.</summary>
-    public static long? StepOf(byte[] secret, CodeHash hash, string code, DateTimeOffset now) =>
-        Of(secret, hash).VerifyTotp(now.UtcDateTime, code, out var step, new VerificationWindow(previous: 1, future: 1)) ? step : null;
+    public static long? FindStep(byte[] secret, CodeHash hash, string code, DateTimeOffset now) =>
+        CreateTotp(secret, hash).VerifyTotp(now.UtcDateTime, code, out var step, new VerificationWindow(previous: 1, future: 1)) ? step : null;
 
     /// <summary>Normalises a typed code by removing blanks and hyphens and converting full-width characters.</summary>
-    public static string Bare(string typed) => string.Concat(UserInput.Narrow(typed).Where(char.IsAsciiLetterOrDigit)).ToUpperInvariant();
+    public static string NormaliseCode(string typed) => string.Concat(UserInput.ToHalfWidth(typed).Where(char.IsAsciiLetterOrDigit)).ToUpperInvariant();
 
-    private static Totp Of(byte[] secret, CodeHash hash) =>
+    private static Totp CreateTotp(byte[] secret, CodeHash hash) =>
         hash == CodeHash.Sm3 ? new(new Sm3Key(secret)) : new(secret, mode: hash == CodeHash.Sha256 ? OtpHashMode.Sha256 : OtpHashMode.Sha1);
 
     private sealed class Sm3Key(byte[] secret) : IKeyProvider

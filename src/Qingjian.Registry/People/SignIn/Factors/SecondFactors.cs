@@ -28,24 +28,24 @@ internal sealed class RecoveryCode
 /// <summary>Consumes each code with a single SQL statement, so that only one of two programs that receive the same code accepts it.</summary>
 internal sealed class SecondFactors(SignInDb db, SecretBox box, ILogger<SecondFactors> log)
 {
-    private const int Recoveries = 10;
+    private const int RecoveryCodeCount = 10;
 
     // Leaves out characters that look alike; sixteen of these characters carry 80 bits.
-    private const string Signs = "ABCDEFGHJKLMNPQRSTUVWXYZ23456789";
+    private const string Alphabet = "ABCDEFGHJKLMNPQRSTUVWXYZ23456789";
 
     /// <returns>The Chinese name of the kind of code used; null for a code that is wrong or already used.</returns>
-    public async Task<string?> Spend(Account account, string typed)
+    public async Task<string?> ConsumeCode(Account account, string typed)
     {
-        var code = OneTimeCodes.Bare(typed);
+        var code = OneTimeCodes.NormaliseCode(typed);
         if (code.Length != OneTimeCodes.Digits)
         {
             var hash = HashOf(account, code);
             return await db.RecoveryCodes.Where(each => each.AccountId == account.Id && each.Hash == hash).ExecuteDeleteAsync() == 1 ? "恢复码" : null;
         }
-        var own = db.Factors.Where(factor => factor.AccountId == account.Id);
-        if (await own.AsNoTracking().SingleOrDefaultAsync() is not { } kept || StepOf(kept, code) is not { } step)
+        var factorQuery = db.Factors.Where(factor => factor.AccountId == account.Id);
+        if (await factorQuery.AsNoTracking().SingleOrDefaultAsync() is not { } storedFactor || FindStep(storedFactor, code) is not { } step)
             return null;
-        return await own.Where(factor => factor.LastStep < step).ExecuteUpdateAsync(set => set.SetProperty(factor => factor.LastStep, step)) == 1
+        return await factorQuery.Where(factor => factor.LastStep < step).ExecuteUpdateAsync(set => set.SetProperty(factor => factor.LastStep, step)) == 1
             ? "动态码"
             : null;
     }
@@ -53,12 +53,12 @@ internal sealed class SecondFactors(SignInDb db, SecretBox box, ILogger<SecondFa
     /// <summary>Whether a code of the authenticator was typed that cannot be checked, because the sealing key is missing.</summary>
     public async Task<bool> CannotCheck(Account account, string typed)
     {
-        if (OneTimeCodes.Bare(typed).Length != OneTimeCodes.Digits)
+        if (OneTimeCodes.NormaliseCode(typed).Length != OneTimeCodes.Digits)
             return false;
         try
         {
-            if (await db.Factors.AsNoTracking().SingleOrDefaultAsync(factor => factor.AccountId == account.Id) is { } kept)
-                box.Open(kept.Secret);
+            if (await db.Factors.AsNoTracking().SingleOrDefaultAsync(factor => factor.AccountId == account.Id) is { } storedFactor)
+                box.Open(storedFactor.Secret);
             return false;
         }
         catch (CryptographicException fault)
@@ -68,10 +68,10 @@ internal sealed class SecondFactors(SignInDb db, SecretBox box, ILogger<SecondFa
     }
 
     /// <summary>Puts new recovery codes in the place of the old ones; the caller commits.</summary>
-    public async Task<IReadOnlyList<string>> Renew(Account account, CancellationToken ct)
+    public async Task<IReadOnlyList<string>> RenewRecoveryCodes(Account account, CancellationToken ct)
     {
-        await DropRecoveries(account, ct);
-        var codes = Enumerable.Range(0, Recoveries).Select(_ => RandomNumberGenerator.GetString(Signs, 16)).ToList();
+        await RemoveRecoveryCodes(account, ct);
+        var codes = Enumerable.Range(0, RecoveryCodeCount).Select(_ => RandomNumberGenerator.GetString(Alphabet, 16)).ToList();
         db.RecoveryCodes.AddRange(codes.Select(code => new RecoveryCode { AccountId = account.Id, Hash = HashOf(account, code) }));
         return codes.ConvertAll(code => string.Join('-', code.Chunk(4).Select(part => new string(part))));
     }
@@ -80,15 +80,15 @@ internal sealed class SecondFactors(SignInDb db, SecretBox box, ILogger<SecondFa
     public async Task Remove(Account account, CancellationToken ct)
     {
         db.Factors.RemoveRange(await db.Factors.Where(factor => factor.AccountId == account.Id).ToListAsync(ct));
-        await DropRecoveries(account, ct);
+        await RemoveRecoveryCodes(account, ct);
         account.TwoFactorEnabled = false;
     }
 
-    private long? StepOf(SecondFactor factor, string code)
+    private long? FindStep(SecondFactor factor, string code)
     {
         try
         {
-            return OneTimeCodes.StepOf(Base32Encoding.ToBytes(box.Open(factor.Secret)), factor.Hash, code, db.Now);
+            return OneTimeCodes.FindStep(Base32Encoding.ToBytes(box.Open(factor.Secret)), factor.Hash, code, db.Now);
         }
         catch (CryptographicException fault)
         {
@@ -97,7 +97,7 @@ internal sealed class SecondFactors(SignInDb db, SecretBox box, ILogger<SecondFa
         }
     }
 
-    private async Task DropRecoveries(Account account, CancellationToken ct) =>
+    private async Task RemoveRecoveryCodes(Account account, CancellationToken ct) =>
         db.RecoveryCodes.RemoveRange(await db.RecoveryCodes.Where(each => each.AccountId == account.Id).ToListAsync(ct));
 
     private static string HashOf(Account account, string code) => Sessions.HashOf($"{account.Id} {code}");

@@ -17,9 +17,9 @@ internal sealed class CredentialChecker(
 )
 {
     private static readonly TimeSpan LongestLock = TimeSpan.FromHours(4),
-        KnownFor = TimeSpan.FromDays(90);
+        KnownAddressLifetime = TimeSpan.FromDays(90);
 
-    private static readonly TallyKind[] Locking = [TallyKind.Pair, TallyKind.Account, TallyKind.Code, TallyKind.Again];
+    private static readonly TallyKind[] LockingKinds = [TallyKind.Pair, TallyKind.Account, TallyKind.Code, TallyKind.Again];
 
     /// <param name="By">How the user authenticated, for the audit log.</param>
     internal sealed record Admitted(Account Account, IReadOnlyList<Post> Posts, string By);
@@ -28,70 +28,70 @@ internal sealed class CredentialChecker(
 
     private static readonly Refusal CodeWrong = Refusal.Of("code-wrong", "动态码不对或已经用过。请等下一个再输入，并核对手机的时间；连续输错会暂时锁定。");
 
-    private static readonly Refusal Wrong = Refusal.Of(
+    private static readonly Refusal SignInFailed = Refusal.Of(
         "sign-in-failed",
         "用户名或口令不对，或账号暂时不能登录。连续失败会暂时锁定，这时设置过动态码的可以连同动态码一起输入；忘记口令请联系安全管理员。"
     );
 
-    private string Source => Tallies.SourceOf(db.Caller.Address);
+    private string Source => Tallies.NormaliseAddress(db.Caller.Address);
 
     /// <summary>Returns 429 for an address that has failed too often, unless this user name has signed in from it before; otherwise null.</summary>
-    public async Task<Refusal?> TurnAway(string name, HttpContext http)
+    public async Task<Refusal?> CheckAddressLimit(string name, HttpContext http)
     {
-        var policy = await policies.InForce(CancellationToken.None);
-        if (await tallies.Read(new(TallyKind.Address, "", Source)) is not { } failed || failed.Count < policy.TriesOfAddress || await IsKnown(name))
+        var policy = await policies.GetCurrent(CancellationToken.None);
+        if (await tallies.Read(new(TallyKind.Address, "", Source)) is not { } addressFailures || addressFailures.Count < policy.TriesOfAddress || await IsKnownAddress(name))
             return null;
-        await failures.Sum(null);
-        return Later.Answer(http, failed.Until - db.Now, Refusal.Of("too-many-sign-ins", "这个网络地址登录失败的次数太多，请十分钟后再试。"));
+        await failures.CountForSummary(null);
+        return RetryLater.Refuse(http, addressFailures.Until - db.Now, Refusal.Of("too-many-sign-ins", "这个网络地址登录失败的次数太多，请十分钟后再试。"));
     }
 
     /// <summary>Authenticates a user by name and password, and by a code if the account has a second factor.</summary>
     public async Task<Outcome<Admitted>> Admit(string name, string password, string? code)
     {
-        var policy = await policies.InForce(CancellationToken.None);
-        var (pause, subject) = (TimeSpan.FromMinutes(policy.LockMinutes), Tallies.SubjectOf(name));
-        var (pair, all) = (new TallyKey(TallyKind.Pair, subject, Source), new TallyKey(TallyKind.Account, subject));
+        var policy = await policies.GetCurrent(CancellationToken.None);
+        var (pause, subject) = (TimeSpan.FromMinutes(policy.LockMinutes), Tallies.NormaliseName(name));
+        var (pairKey, accountKey) = (new TallyKey(TallyKind.Pair, subject, Source), new TallyKey(TallyKind.Account, subject));
         var account = await users.FindByNameAsync(name);
-        var fromHere = await tallies.Try(pair, policy.Tries, pause, LongestLock);
-        var fromAll = fromHere == 0 ? 0 : await tallies.Try(all, policy.TriesOfAccount, pause, pause);
-        var open = fromAll > 0 || (fromHere > 0 && await IsKnown(name));
+        var pairAttempt = await tallies.ReserveAttempt(pairKey, policy.Tries, pause, LongestLock);
+        var accountAttempt = pairAttempt == 0 ? 0 : await tallies.ReserveAttempt(accountKey, policy.TriesOfAccount, pause, pause);
+        var isUnlocked = accountAttempt > 0 || (pairAttempt > 0 && await IsKnownAddress(name));
         // An attempt that is not verified is not counted against the address, which may be the owner's.
-        if (fromHere > 0 && !open)
-            await tallies.GiveBack(pair);
+        if (pairAttempt > 0 && !isUnlocked)
+            await tallies.Subtract(pairKey);
 
         // While the account is locked, password and code are verified together, and the response does not say which was wrong.
-        var weighed = open || (account is { TwoFactorEnabled: true } && code is not null);
-        var right = await IsRight(weighed ? account : null, password);
-        var posts = right ? await db.PostsOf(account!, CancellationToken.None) : [];
-        if (account is null || !right || account.Disabled || posts.Count == 0)
+        var mayVerify = isUnlocked || (account is { TwoFactorEnabled: true } && code is not null);
+        var isCorrect = await IsPasswordCorrect(mayVerify ? account : null, password);
+        var posts = isCorrect ? await db.ListHeldPosts(account!, CancellationToken.None) : [];
+        if (account is null || !isCorrect || account.Disabled || posts.Count == 0)
         {
             var why =
                 account is null ? "没有这个账号"
-                : !right
-                    ? open ? "口令不对"
+                : !isCorrect
+                    ? isUnlocked ? "口令不对"
                         : "锁定期间"
                 : account.Disabled ? "账号已停用"
                 : "没有在任的岗位";
             await failures.Note(account, subject, why);
-            if (account is not null && fromAll == policy.TriesOfAccount)
-                await failures.Alarm(account, $"累计输错口令{fromAll}次");
-            return Wrong;
+            if (account is not null && accountAttempt == policy.TriesOfAccount)
+                await failures.RaiseAlarm(account, $"累计输错口令{accountAttempt}次");
+            return SignInFailed;
         }
 
-        if (fromAll > 0)
-            await tallies.GiveBack(all);
-        if (open)
-            await tallies.GiveBack(pair);
-        if (!(await ByCode(account, code)).Try(out var by, out var refused))
-            return open ? refused : Wrong;
-        await tallies.Clear(pair);
-        await Know(account);
-        return new Admitted(account, posts, by.Length == 0 ? "" : $"口令和{by}");
+        if (accountAttempt > 0)
+            await tallies.Subtract(accountKey);
+        if (isUnlocked)
+            await tallies.Subtract(pairKey);
+        if (!(await VerifyCode(account, code)).Try(out var codeKind, out var refused))
+            return isUnlocked ? refused : SignInFailed;
+        await tallies.Clear(pairKey);
+        await RememberAddress(account);
+        return new Admitted(account, posts, codeKind.Length == 0 ? "" : $"口令和{codeKind}");
     }
 
     /// <summary>Verifies the second factor of a user who has passed the first step.</summary>
     /// <returns>The Chinese name of the kind of code given; empty for an account without a second factor.</returns>
-    public async Task<Outcome<string>> ByCode(Account account, string? code)
+    public async Task<Outcome<string>> VerifyCode(Account account, string? code)
     {
         if (!account.TwoFactorEnabled)
             return "";
@@ -99,42 +99,42 @@ internal sealed class CredentialChecker(
             return CodeWanted;
         if (await factors.CannotCheck(account, code))
             return Refusal.OfField("key-lost", "code", "服务器上的密封密钥丢失，暂时不能核对动态码。请改用恢复码登录，并请系统管理员从备份放回密钥。");
-        var (policy, key) = (await policies.InForce(CancellationToken.None), new TallyKey(TallyKind.Code, Tallies.SubjectOf(account.UserName!)));
-        var tried = await tallies.Try(key, policy.Tries, TimeSpan.FromMinutes(policy.LockMinutes), LongestLock);
-        if (tried > 0 && await factors.Spend(account, code) is { } by)
+        var (policy, key) = (await policies.GetCurrent(CancellationToken.None), new TallyKey(TallyKind.Code, Tallies.NormaliseName(account.UserName!)));
+        var attempt = await tallies.ReserveAttempt(key, policy.Tries, TimeSpan.FromMinutes(policy.LockMinutes), LongestLock);
+        if (attempt > 0 && await factors.ConsumeCode(account, code) is { } codeKind)
         {
             await tallies.Clear(key);
-            return by;
+            return codeKind;
         }
-        await failures.Note(account, key.Subject, tried > 0 ? "动态码不对" : "动态码锁定期间");
-        if (tried == policy.Tries)
-            await failures.Alarm(account, $"连续输错动态码{tried}次，口令可能已经泄露");
+        await failures.Note(account, key.Subject, attempt > 0 ? "动态码不对" : "动态码锁定期间");
+        if (attempt == policy.Tries)
+            await failures.RaiseAlarm(account, $"连续输错动态码{attempt}次，口令可能已经泄露");
         return CodeWrong;
     }
 
     /// <summary>Whether a signed-in user has entered the correct password; null after too many attempts.</summary>
-    public async Task<bool?> Knows(Account account, string password)
+    public async Task<bool?> VerifyPassword(Account account, string password)
     {
-        var (policy, key) = (await policies.InForce(CancellationToken.None), new TallyKey(TallyKind.Again, Tallies.SubjectOf(account.UserName!)));
-        var tried = await tallies.Try(key, policy.Tries, TimeSpan.FromMinutes(policy.LockMinutes), LongestLock);
-        if (tried == 0)
+        var (policy, key) = (await policies.GetCurrent(CancellationToken.None), new TallyKey(TallyKind.Again, Tallies.NormaliseName(account.UserName!)));
+        var attempt = await tallies.ReserveAttempt(key, policy.Tries, TimeSpan.FromMinutes(policy.LockMinutes), LongestLock);
+        if (attempt == 0)
             return null;
-        var right = await IsRight(account, password);
-        if (right)
+        var isCorrect = await IsPasswordCorrect(account, password);
+        if (isCorrect)
             await tallies.Clear(key);
-        else if (tried == policy.Tries)
-            await failures.Alarm(account, $"在已登录的会话里连续输错口令{tried}次");
-        return right;
+        else if (attempt == policy.Tries)
+            await failures.RaiseAlarm(account, $"在已登录的会话里连续输错口令{attempt}次");
+        return isCorrect;
     }
 
     /// <summary>Which of these normalised user names are locked by any counter.</summary>
-    public async Task<List<string>> Locked(List<string> subjects, CancellationToken ct)
+    public async Task<List<string>> ListLocked(List<string> subjects, CancellationToken ct)
     {
-        var policy = await policies.InForce(ct);
-        var (some, all) = (policy.Tries, policy.TriesOfAccount);
+        var policy = await policies.GetCurrent(ct);
+        var (maxTries, maxAccountTries) = (policy.Tries, policy.TriesOfAccount);
         return await tallies
-            .Standing()
-            .Where(tally => Locking.Contains(tally.Kind) && subjects.Contains(tally.Subject) && tally.Count >= (tally.Kind == TallyKind.Account ? all : some))
+            .QueryUnexpired()
+            .Where(tally => LockingKinds.Contains(tally.Kind) && subjects.Contains(tally.Subject) && tally.Count >= (tally.Kind == TallyKind.Account ? maxAccountTries : maxTries))
             .Select(tally => tally.Subject)
             .Distinct()
             .ToListAsync(ct);
@@ -143,11 +143,11 @@ internal sealed class CredentialChecker(
     /// <summary>Lifts the locks of an account and clears its alarm.</summary>
     public Task Unlock(Account account)
     {
-        var subject = Tallies.SubjectOf(account.UserName!);
-        return db.Tallies.Where(tally => (Locking.Contains(tally.Kind) || tally.Kind == TallyKind.Alarm) && tally.Subject == subject).ExecuteDeleteAsync();
+        var subject = Tallies.NormaliseName(account.UserName!);
+        return db.Tallies.Where(tally => (LockingKinds.Contains(tally.Kind) || tally.Kind == TallyKind.Alarm) && tally.Subject == subject).ExecuteDeleteAsync();
     }
 
-    private async Task<bool> IsRight(Account? account, string password)
+    private async Task<bool> IsPasswordCorrect(Account? account, string password)
     {
         if (account is { PasswordHash: not null })
             return await users.CheckPasswordAsync(account, password);
@@ -156,9 +156,9 @@ internal sealed class CredentialChecker(
         return false;
     }
 
-    private async Task<bool> IsKnown(string name) => await tallies.Read(new(TallyKind.Known, Tallies.SubjectOf(name), Source)) is not null;
+    private async Task<bool> IsKnownAddress(string name) => await tallies.Read(new(TallyKind.Known, Tallies.NormaliseName(name), Source)) is not null;
 
     /// <summary>Remembers that the account has signed in from this address.</summary>
-    public async Task Know(Account account) =>
-        await tallies.Try(new(TallyKind.Known, Tallies.SubjectOf(account.UserName!), Source), int.MaxValue, KnownFor, KnownFor);
+    public async Task RememberAddress(Account account) =>
+        await tallies.ReserveAttempt(new(TallyKind.Known, Tallies.NormaliseName(account.UserName!), Source), int.MaxValue, KnownAddressLifetime, KnownAddressLifetime);
 }

@@ -8,19 +8,19 @@ namespace Qingjian.Registry.People.SignIn.Guessing;
 /// sums by account (<see cref="SumFailedSignIns"/>).</summary>
 internal sealed class FailedSignIns(SignInDb db, Policies policies, Tallies tallies, AuditTrail audit, LiveSignals live)
 {
-    public const int OneByOne = 100;
+    public const int MaxSingleRecords = 100;
     public static readonly TimeSpan Window = TimeSpan.FromMinutes(10),
-        AlarmLasts = TimeSpan.FromHours(24);
+        AlarmLifetime = TimeSpan.FromHours(24);
 
     /// <param name="account">Null when no account has the name.</param>
     /// <param name="name">The name in the audit log where there is no account.</param>
     /// <param name="why">For the audit log only.</param>
     public async Task Note(Account? account, string name, string why)
     {
-        var (policy, source) = (await policies.InForce(CancellationToken.None), Tallies.SourceOf(db.Caller.Address));
+        var (policy, source) = (await policies.GetCurrent(CancellationToken.None), Tallies.NormaliseAddress(db.Caller.Address));
         if (await tallies.Add(new(TallyKind.Address, "", source), db.Now + Window) == policy.TriesOfAddress)
         {
-            await tallies.Add(new(TallyKind.Alarm, "", source), db.Now + AlarmLasts);
+            await tallies.Add(new(TallyKind.Alarm, "", source), db.Now + AlarmLifetime);
             live.Raise("inbox");
         }
         await Record(account, name, why);
@@ -30,26 +30,26 @@ internal sealed class FailedSignIns(SignInDb db, Policies policies, Tallies tall
     public async Task Record(Account? account, string name, string why)
     {
         ErrorCounters.SignInFailed();
-        if (await tallies.Add(new(TallyKind.Told, ""), db.Now + Window) > OneByOne)
-            await Untold(account);
+        if (await tallies.Add(new(TallyKind.Told, ""), db.Now + Window) > MaxSingleRecords)
+            await AddUnrecorded(account);
         else
             await audit.RecordRefusal(new AuditRecord("session.open", "account", account?.Id ?? name, $"登录失败：{account?.UserName ?? name}"), why, CancellationToken.None);
     }
 
     /// <summary>Counts a failure for the next sum.</summary>
-    public Task Sum(Account? account)
+    public Task CountForSummary(Account? account)
     {
         ErrorCounters.SignInFailed();
-        return Untold(account);
+        return AddUnrecorded(account);
     }
 
-    private Task<int> Untold(Account? account) => tallies.Add(new(TallyKind.Untold, account?.Id ?? ""), DateTimeOffset.MaxValue);
+    private Task<int> AddUnrecorded(Account? account) => tallies.Add(new(TallyKind.Untold, account?.Id ?? ""), DateTimeOffset.MaxValue);
 
     /// <summary>Reports that an account has reached a limit: always writes an audit record, and adds an item to the security administrator's inbox.</summary>
-    public async Task Alarm(Account account, string why)
+    public async Task RaiseAlarm(Account account, string why)
     {
         await audit.RecordRefusal(new AuditRecord("account.lock", "account", account.Id, $"锁定账号 {account.UserName}"), why, CancellationToken.None);
-        await tallies.Add(new(TallyKind.Alarm, Tallies.SubjectOf(account.UserName!)), db.Now + AlarmLasts);
+        await tallies.Add(new(TallyKind.Alarm, Tallies.NormaliseName(account.UserName!)), db.Now + AlarmLifetime);
         live.Raise("inbox");
     }
 }

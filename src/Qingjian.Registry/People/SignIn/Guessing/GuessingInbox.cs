@@ -13,13 +13,13 @@ internal sealed class GuessingInbox(SignInDb db, Tallies tallies) : IInboxSource
     {
         if (box != InboxBox.Todo || !db.Caller.May(Permission.ManagePeople))
             return InboxSlice.Empty;
-        var alarms = tallies.Standing().Where(tally => tally.Kind == TallyKind.Alarm);
+        var alarms = tallies.QueryUnexpired().Where(tally => tally.Kind == TallyKind.Alarm);
         var accounts = await alarms
-            .Join(AccountEndpoints.Mine(db), tally => tally.Subject, account => account.NormalizedUserName, (tally, account) => new { tally, account })
+            .Join(AccountEndpoints.QueryManageable(db), tally => tally.Subject, account => account.NormalizedUserName, (tally, account) => new { tally, account })
             .OrderBy(each => each.tally.Until)
             .ToListAsync(ct);
         var lines = accounts.ConvertAll(each =>
-            Line(
+            ToInboxItem(
                 each.account.Id,
                 $"有人反复猜测{each.account.DisplayName}（{each.account.UserName}）的口令或动态码，已锁定{each.tally.Count}次",
                 "向本人核实",
@@ -28,19 +28,19 @@ internal sealed class GuessingInbox(SignInDb db, Tallies tallies) : IInboxSource
             )
         );
         var addresses = alarms.Where(tally => tally.Subject == "");
-        if (await addresses.OrderByDescending(tally => tally.Until).FirstOrDefaultAsync(ct) is { } last)
+        if (await addresses.OrderByDescending(tally => tally.Until).FirstOrDefaultAsync(ct) is { } latestAlarm)
             lines.Add(
-                Line(
+                ToInboxItem(
                     "addresses",
-                    $"{await addresses.CountAsync(ct)}个地址因登录失败太多被暂时拒绝，最近的是{last.Source}",
+                    $"{await addresses.CountAsync(ct)}个地址因登录失败太多被暂时拒绝，最近的是{latestAlarm.Source}",
                     "核对登录策略",
-                    last,
+                    latestAlarm,
                     "/sign-in-policy"
                 )
             );
         return new([.. lines.Take(max)], lines.Count);
     }
 
-    private static InboxItem Line(string id, string title, string step, SignInTally alarm, string path) =>
-        new(Kind, id, title, step, "登录防护", alarm.Until - FailedSignIns.AlarmLasts, null, "需留意", path);
+    private static InboxItem ToInboxItem(string id, string title, string step, SignInTally alarm, string path) =>
+        new(Kind, id, title, step, "登录防护", alarm.Until - FailedSignIns.AlarmLifetime, null, "需留意", path);
 }

@@ -8,15 +8,15 @@ internal sealed class SumFailedSignIns(SignInDb db, Tallies tallies, AuditTrail 
 {
     public async Task Run(CancellationToken ct)
     {
-        foreach (var untold in await db.Tallies.AsNoTracking().Where(tally => tally.Kind == TallyKind.Untold && tally.Count > 0).ToListAsync(ct))
+        foreach (var unrecorded in await db.Tallies.AsNoTracking().Where(tally => tally.Kind == TallyKind.Untold && tally.Count > 0).ToListAsync(ct))
         {
-            var name = await db.Accounts.Where(account => account.Id == untold.Subject).Select(account => account.UserName).FirstOrDefaultAsync(ct);
+            var name = await db.Accounts.Where(account => account.Id == unrecorded.Subject).Select(account => account.UserName).FirstOrDefaultAsync(ct);
             await audit.RecordRefusal(
-                new AuditRecord("session.failures", "account", untold.Subject, $"登录失败{untold.Count}次：{name ?? "不存在的账号或已被拒绝的地址"}"),
+                new AuditRecord("session.failures", "account", unrecorded.Subject, $"登录失败{unrecorded.Count}次：{name ?? "不存在的账号或已被拒绝的地址"}"),
                 "失败太多，没有逐条记录",
                 ct
             );
-            await tallies.GiveBack(new(TallyKind.Untold, untold.Subject), untold.Count);
+            await tallies.Subtract(new(TallyKind.Untold, unrecorded.Subject), unrecorded.Count);
         }
         // The number of past locks is kept for a day, so that the next lock is longer.
         var (now, yesterday) = (db.Now, db.Now.AddDays(-1));

@@ -59,50 +59,50 @@ internal readonly record struct TallyKey(TallyKind Kind, string Subject, string 
 /// limit.</summary>
 internal sealed class Tallies(SignInDb db)
 {
-    private const int LongestName = 64;
+    private const int MaxNameLength = 64;
 
     /// <summary>Normalises a user name for counting, whether or not an account has it.</summary>
-    public static string SubjectOf(string name) =>
-        string.Concat(name.Where(sign => !char.IsControl(sign) && !char.IsSurrogate(sign)).Take(LongestName)).ToUpperInvariant();
+    public static string NormaliseName(string name) =>
+        string.Concat(name.Where(sign => !char.IsControl(sign) && !char.IsSurrogate(sign)).Take(MaxNameLength)).ToUpperInvariant();
 
     /// <summary>Normalises an address for counting. An IPv6 address counts as its /64, because its owner has the whole range.</summary>
-    public static string SourceOf(string? address) =>
+    public static string NormaliseAddress(string? address) =>
         !IPAddress.TryParse(address, out var from) ? ""
         : from.IsIPv4MappedToIPv6 ? from.MapToIPv4().ToString()
         : from.AddressFamily == AddressFamily.InterNetworkV6 ? $"{new IPAddress([.. from.GetAddressBytes()[..8], .. new byte[8]])}/64"
         : from.ToString();
 
     /// <summary>The counters that have not expired.</summary>
-    public IQueryable<SignInTally> Standing()
+    public IQueryable<SignInTally> QueryUnexpired()
     {
         var now = db.Now;
         return db.Tallies.AsNoTracking().Where(tally => tally.Until > now);
     }
 
-    public Task<SignInTally?> Read(TallyKey key) => Of(Standing(), key).SingleOrDefaultAsync();
+    public Task<SignInTally?> Read(TallyKey key) => WhereKey(QueryUnexpired(), key).SingleOrDefaultAsync();
 
     /// <summary>Reserves an attempt before it is made. The counter expires one pause after its last attempt; the pause doubles each time the limit is reached
     /// again.</summary>
     /// <returns>The number of this attempt; 0 when none is left.</returns>
-    public async Task<int> Try(TallyKey key, int max, TimeSpan pause, TimeSpan longest)
+    public async Task<int> ReserveAttempt(TallyKey key, int max, TimeSpan pause, TimeSpan longest)
     {
-        var (now, min, limit) = (db.Now.ToUnixTimeMilliseconds(), (long)pause.TotalMilliseconds, (long)longest.TotalMilliseconds);
-        var taken = await db
+        var (now, pauseMs, longestMs) = (db.Now.ToUnixTimeMilliseconds(), (long)pause.TotalMilliseconds, (long)longest.TotalMilliseconds);
+        var attempts = await db
             .Database.SqlQuery<int>(
                 $"""
                 INSERT INTO registry_sign_in_tally AS t (kind, subject, source, count, locks, until)
-                VALUES ({key.Kind.ToString()}, {key.Subject}, {key.Source}, 1, 0, {now + min})
+                VALUES ({key.Kind.ToString()}, {key.Subject}, {key.Source}, 1, 0, {now + pauseMs})
                 ON CONFLICT (kind, subject, source) DO UPDATE SET
                   count = CASE WHEN t.until <= {now} THEN 1 ELSE t.count + 1 END,
                   locks = CASE WHEN t.count >= {max} AND t.locks < 10 THEN t.locks + 1 ELSE t.locks END,
-                  until = {now} + CASE WHEN t.until <= {now} OR t.count + 1 < {max} THEN {min}
-                                       WHEN ({min} << t.locks) < {limit} THEN ({min} << t.locks) ELSE {limit} END
+                  until = {now} + CASE WHEN t.until <= {now} OR t.count + 1 < {max} THEN {pauseMs}
+                                       WHEN ({pauseMs} << t.locks) < {longestMs} THEN ({pauseMs} << t.locks) ELSE {longestMs} END
                 WHERE t.until <= {now} OR t.count < {max}
                 RETURNING count AS "Value"
                 """
             )
             .ToListAsync();
-        return taken.FirstOrDefault();
+        return attempts.FirstOrDefault();
     }
 
     /// <summary>Adds to a counter that expires at a fixed instant, which the first addition sets.</summary>
@@ -125,14 +125,14 @@ internal sealed class Tallies(SignInDb db)
         return count[0];
     }
 
-    public Task GiveBack(TallyKey key, int amount = 1) =>
-        Of(db.Tallies, key)
+    public Task Subtract(TallyKey key, int amount = 1) =>
+        WhereKey(db.Tallies, key)
             .Where(tally => tally.Count >= amount)
             .ExecuteUpdateAsync(set => set.SetProperty(tally => tally.Count, tally => tally.Count - amount));
 
-    public Task Clear(TallyKey key) => Of(db.Tallies, key).ExecuteDeleteAsync();
+    public Task Clear(TallyKey key) => WhereKey(db.Tallies, key).ExecuteDeleteAsync();
 
-    private static IQueryable<SignInTally> Of(IQueryable<SignInTally> all, TallyKey key)
+    private static IQueryable<SignInTally> WhereKey(IQueryable<SignInTally> all, TallyKey key)
     {
         var (kind, subject, source) = key;
         return all.Where(tally => tally.Kind == kind && tally.Subject == subject && tally.Source == source);

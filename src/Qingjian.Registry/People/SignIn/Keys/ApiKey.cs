@@ -65,11 +65,11 @@ internal sealed class ApiKey : IStateful<ApiKeyState>
 
     public InboxSummary DescribeForInbox()
     {
-        var soon = BeijingTime.StartOf(LastDay.AddDays(-WarnDays));
-        var renew = new InboxEntry("续期", soon)
+        var warnFrom = BeijingTime.StartOf(LastDay.AddDays(-WarnDays));
+        var renew = new InboxEntry("续期", warnFrom)
         {
             Permission = Permission.ManagePeople,
-            ShowsFrom = soon,
+            ShowsFrom = warnFrom,
             Due = BeijingTime.EndOf(LastDay),
         };
         var draw = new InboxEntry("领取密钥", IssuedAt) { Permission = Permission.ManageSettings, Due = FormerUntil };

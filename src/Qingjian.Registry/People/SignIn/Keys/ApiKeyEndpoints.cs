@@ -22,7 +22,7 @@ internal static class ApiKeyEndpoints
         ApiKeyState State
     )
     {
-        public bool ReadOnly => !Duties.Any(KeyRights.Writes);
+        public bool ReadOnly => !Duties.Any(KeyRights.IsWriteRight);
     }
 
     internal sealed record Right(Permission Duty, string Words, bool Writes);
@@ -38,7 +38,7 @@ internal static class ApiKeyEndpoints
         ["name"] = new("对方系统", 26),
         ["state"] = new("状态"),
         ["ending"] = new("尾号", row => row.Ending.Length > 0 ? row.Ending : "未领取"),
-        ["duties"] = new("权限", row => string.Join('；', row.Duties.Select(KeyRights.WordsOf))),
+        ["duties"] = new("权限", row => string.Join('；', row.Duties.Select(KeyRights.DescribeRight))),
         ["division"] = new("数据范围"),
         ["networks"] = new("来源地址", row => row.Networks.Length > 0 ? row.Networks : "不限", 21),
         ["perMinute"] = new("每分钟限额") { Hidden = true },
@@ -51,25 +51,25 @@ internal static class ApiKeyEndpoints
     {
         var keys = app.MapGroup("/api/api-keys").WithTags("accounts").WithMetadata(Reauthentication.ByPolicy);
         keys.MapPost("/", IssueApiKey.Handle).Requires(Permission.ManagePeople).WithSummary("签发接口密钥，密钥由系统管理员另行领取");
-        keys.MapGet("/rights", Rights).Requires(Permission.ReadApiKeys).WithSummary("可以授给接口密钥的权限");
+        keys.MapGet("/rights", ListRights).Requires(Permission.ReadApiKeys).WithSummary("可以授给接口密钥的权限");
         keys.MapGet("/{id}/use", ShowUse).Requires(Permission.ReadApiKeys).WithSummary("接口密钥近期的调用次数");
         keys.MapWorkflow(ApiKeyStateMachine.Table, Definition);
     }
 
-    private static Ok<List<Right>> Rights() =>
-        TypedResults.Ok(KeyRights.Offered.Select(duty => new Right(duty, KeyRights.WordsOf(duty), KeyRights.Writes(duty))).ToList());
+    private static Ok<List<Right>> ListRights() =>
+        TypedResults.Ok(KeyRights.Offered.Select(duty => new Right(duty, KeyRights.DescribeRight(duty), KeyRights.IsWriteRight(duty))).ToList());
 
-    private static async Task<Outcome<Use>> ShowUse(string id, RegistryDb registry, SignInDb db, KeyUse use, CancellationToken ct)
+    private static async Task<Outcome<Use>> ShowUse(string id, RegistryDb registry, SignInDb db, KeyUse keyUse, CancellationToken ct)
     {
         if (!await registry.ApiKeys.AnyAsync(key => key.Id == id, ct))
             return Refusal.NotFound;
-        await use.Write();
-        var used = await db.KeyDays.AsNoTracking().Where(day => day.KeyId == id).OrderByDescending(day => day.Day).Take(DaysShown).ToListAsync(ct);
+        await keyUse.Flush();
+        var storedDays = await db.KeyDays.AsNoTracking().Where(day => day.KeyId == id).OrderByDescending(day => day.Day).Take(DaysShown).ToListAsync(ct);
         var days =
             from ago in Enumerable.Range(0, DaysShown).Reverse()
             let day = db.Today.AddDays(-ago)
-            let calls = used.Find(each => each.Day == day)
+            let calls = storedDays.Find(each => each.Day == day)
             select new UseOfDay(day, calls?.Served ?? 0, calls?.Refused ?? 0);
-        return new Use([.. days], used.FirstOrDefault()?.LastAt);
+        return new Use([.. days], storedDays.FirstOrDefault()?.LastAt);
     }
 }

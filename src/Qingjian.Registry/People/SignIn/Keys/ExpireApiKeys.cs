@@ -7,7 +7,7 @@ internal sealed class ExpireApiKeys(RegistryDb db, Workflow<ApiKey> workflow) : 
     public async Task Run(CancellationToken ct)
     {
         var today = db.Today;
-        var over = await db.ApiKeys.Where(key => key.State == ApiKeyState.InUse && key.LastDay < today).Select(key => key.Id).ToListAsync(ct);
-        await workflow.RunOnEach<StateChange<ApiKey, EmptyRequest>, EmptyRequest>(over, key => key.LastDay < today ? new(key.Version) : null, ct);
+        var expiredIds = await db.ApiKeys.Where(key => key.State == ApiKeyState.InUse && key.LastDay < today).Select(key => key.Id).ToListAsync(ct);
+        await workflow.RunOnEach<StateChange<ApiKey, EmptyRequest>, EmptyRequest>(expiredIds, key => key.LastDay < today ? new(key.Version) : null, ct);
     }
 }

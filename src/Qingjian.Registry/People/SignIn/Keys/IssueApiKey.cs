@@ -24,8 +24,8 @@ internal static class IssueApiKey
     {
         if (!request.Duties.All(KeyRights.Offered.Contains))
             return Refusal.OfField("key-duty", "duties", "检查、审核、审批、决定和系统管理须由人办理，不能授给接口密钥。请只选列出的权限。");
-        var own = request.Division == db.Caller.DivisionCode;
-        if (!own && (!request.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal) || divisions.Find(request.Division) is null))
+        var isCallersDivision = request.Division == db.Caller.DivisionCode;
+        if (!isCallersDivision && (!request.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal) || divisions.Find(request.Division) is null))
             return Refusal.OfField("key-area", "division", "数据范围须是您管辖的地区或其下级，请重新选择。");
         var key = new ApiKey
         {
@@ -36,11 +36,11 @@ internal static class IssueApiKey
             Duties = [.. KeyRights.Offered.Intersect(request.Duties)],
             IssuedAt = db.Now,
         };
-        if ((RenewApiKey.Set(key, request.LastDay, db.Today) ?? LimitApiKey.Set(key, request.Networks, request.PerMinute, request.PerDay)) is { } why)
+        if ((RenewApiKey.SetLastDay(key, request.LastDay, db.Today) ?? LimitApiKey.SetLimits(key, request.Networks, request.PerMinute, request.PerDay)) is { } why)
             return why;
         key.AwaitDrawing();
         var work = workflow.BeginCreate(key, "issue", "签发，待系统管理员领取", ct);
-        await workflow.Commit(key, work.WithReason($"{divisions.NameOf(key.Division)}：{string.Join('；', key.Duties.Select(KeyRights.WordsOf))}"));
+        await workflow.Commit(key, work.WithReason($"{divisions.NameOf(key.Division)}：{string.Join('；', key.Duties.Select(KeyRights.DescribeRight))}"));
         return new Issued(key.Id);
     }
 }

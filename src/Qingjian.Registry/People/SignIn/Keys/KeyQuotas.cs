@@ -8,7 +8,7 @@ namespace Qingjian.Registry.People.SignIn.Keys;
 internal sealed class KeyQuotas
 {
     private const int LargestShare = 500;
-    private readonly ConcurrentDictionary<string, Purse> purses = new();
+    private readonly ConcurrentDictionary<string, Allowance> allowances = new();
 
     /// <param name="Words">Chinese name of the quota that is used up.</param>
     /// <param name="Until">When the quota is reset.</param>
@@ -16,51 +16,51 @@ internal sealed class KeyQuotas
     internal sealed record Spent(string Words, DateTimeOffset Until, bool First);
 
     /// <summary>Consumes one call. Returns null on success, or the quota that is used up.</summary>
-    public async Task<Spent?> Take(ApiKey key, Tallies tallies, DateTimeOffset now)
+    public async Task<Spent?> ConsumeCall(ApiKey key, Tallies tallies, DateTimeOffset now)
     {
-        var purse = purses.GetOrAdd(key.Id, _ => new(new(1), new("今天", 100), new("这一分钟", 20)));
-        var minute = now.AddTicks(TimeSpan.TicksPerMinute - now.UtcTicks % TimeSpan.TicksPerMinute);
-        await purse.Turn.WaitAsync();
+        var allowance = allowances.GetOrAdd(key.Id, _ => new(new(1), new("今天", 100), new("这一分钟", 20)));
+        var minuteEnd = now.AddTicks(TimeSpan.TicksPerMinute - now.UtcTicks % TimeSpan.TicksPerMinute);
+        await allowance.Turn.WaitAsync();
         try
         {
-            var spent = await purse.Day.Fill(new(TallyKind.Drawn, key.Id, "day"), key.PerDay, BeijingTime.StartOf(BeijingTime.DayOf(now).AddDays(1)), tallies)
-                ?? await purse.Minute.Fill(new(TallyKind.Drawn, key.Id, "minute"), key.PerMinute, minute, tallies);
+            var spent = await allowance.Day.Refill(new(TallyKind.Drawn, key.Id, "day"), key.PerDay, BeijingTime.StartOf(BeijingTime.DayOf(now).AddDays(1)), tallies)
+                ?? await allowance.Minute.Refill(new(TallyKind.Drawn, key.Id, "minute"), key.PerMinute, minuteEnd, tallies);
             if (spent is null)
-                (purse.Day.Left, purse.Minute.Left) = (purse.Day.Left - 1, purse.Minute.Left - 1);
+                (allowance.Day.Left, allowance.Minute.Left) = (allowance.Day.Left - 1, allowance.Minute.Left - 1);
             return spent;
         }
         finally
         {
-            purse.Turn.Release();
+            allowance.Turn.Release();
         }
     }
 
-    private sealed record Purse(SemaphoreSlim Turn, Share Day, Share Minute);
+    private sealed record Allowance(SemaphoreSlim Turn, Share Day, Share Minute);
 
-    private sealed class Share(string words, int parts)
+    private sealed class Share(string quotaName, int parts)
     {
-        private (int Most, DateTimeOffset Until) drawnFor;
-        private bool dry;
+        private (int Most, DateTimeOffset Until) reservedFor;
+        private bool isExhausted;
 
         public int Left { get; set; }
 
-        public async Task<Spent?> Fill(TallyKey count, int max, DateTimeOffset until, Tallies tallies)
+        public async Task<Spent?> Refill(TallyKey tallyKey, int max, DateTimeOffset until, Tallies tallies)
         {
             // A call that waited for the lock may still carry the previous minute.
-            if (drawnFor.Most != max || drawnFor.Until < until)
-                (drawnFor, Left, dry) = ((max, until), 0, false);
+            if (reservedFor.Most != max || reservedFor.Until < until)
+                (reservedFor, Left, isExhausted) = ((max, until), 0, false);
             if (Left > 0)
                 return null;
-            if (dry)
-                return new(words, drawnFor.Until, First: false);
+            if (isExhausted)
+                return new(quotaName, reservedFor.Until, First: false);
             // Each window has its own counter, so programs whose clocks differ slightly do not reset one another's counts.
-            var (share, window) = (Math.Clamp(max / parts, 1, LargestShare), count with { Source = $"{count.Source} {drawnFor.Until.ToUnixTimeSeconds()}" });
-            var before = await tallies.Add(window, drawnFor.Until + FailedSignIns.Window, share) - share;
-            Left = Math.Clamp(max - before, 0, share);
+            var (share, window) = (Math.Clamp(max / parts, 1, LargestShare), tallyKey with { Source = $"{tallyKey.Source} {reservedFor.Until.ToUnixTimeSeconds()}" });
+            var reservedBefore = await tallies.Add(window, reservedFor.Until + FailedSignIns.Window, share) - share;
+            Left = Math.Clamp(max - reservedBefore, 0, share);
             if (Left < share)
-                await tallies.GiveBack(window, share - Left);
-            dry = Left == 0;
-            return dry ? new(words, drawnFor.Until, First: true) : null;
+                await tallies.Subtract(window, share - Left);
+            isExhausted = Left == 0;
+            return isExhausted ? new(quotaName, reservedFor.Until, First: true) : null;
         }
     }
 }

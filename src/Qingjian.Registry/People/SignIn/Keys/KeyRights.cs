@@ -7,7 +7,7 @@ namespace Qingjian.Registry.People.SignIn.Keys;
 /// added later.</summary>
 internal static class KeyRights
 {
-    private static readonly Permission[] Reading =
+    private static readonly Permission[] ReadPermissions =
     [
         Permission.ReadSources,
         Permission.ReadReadings,
@@ -22,9 +22,9 @@ internal static class KeyRights
         Permission.ReadSettings,
     ];
 
-    private static readonly FrozenSet<Permission> Read = Permissions.Set(Reading);
+    private static readonly FrozenSet<Permission> ReadPermissionSet = Permissions.Set(ReadPermissions);
 
-    private static readonly (Permission Duty, string Words, string[] Calls)[] Writing =
+    private static readonly (Permission Duty, string Words, string[] Calls)[] WriteRights =
     [
         (Permission.EditSources, "登记、修改企业和排放口", ["POST /api/sources", "PUT /api/sources/{id}", "POST /api/sources/{id}/outlets", "PUT /api/outlets/{id}"]),
         (Permission.ManageMonitors, "报送环境质量点位的数据", ["POST /api/sites/{id}/values"]),
@@ -35,33 +35,33 @@ internal static class KeyRights
     private static readonly string[] ForEveryKey = ["GET /api/divisions/tree", "GET /api/industries", "GET /api/matters/{kind}/{id}"],
         Files = ["GET /api/files/{id}", "GET /api/files/{id}/about"];
 
-    public static IReadOnlyList<Permission> Offered { get; } = [.. Reading, .. Writing.Select(each => each.Duty)];
+    public static IReadOnlyList<Permission> Offered { get; } = [.. ReadPermissions, .. WriteRights.Select(each => each.Duty)];
 
     /// <summary>Every call that is named here, as method and route.</summary>
-    public static IEnumerable<string> Named => [.. Writing.SelectMany(each => each.Calls), .. ForEveryKey, .. Files];
+    public static IEnumerable<string> NamedCalls => [.. WriteRights.SelectMany(each => each.Calls), .. ForEveryKey, .. Files];
 
-    public static bool Writes(Permission permission) => !Reading.Contains(permission);
+    public static bool IsWriteRight(Permission permission) => !ReadPermissions.Contains(permission);
 
-    public static string WordsOf(Permission permission) =>
+    public static string DescribeRight(Permission permission) =>
         permission == Permission.ReadEvidence ? "查看、导出存证，按编号下载附件"
-        : Writes(permission) ? Writing.First(each => each.Duty == permission).Words
+        : IsWriteRight(permission) ? WriteRights.First(each => each.Duty == permission).Words
         : PermissionLabels.All.First(each => each.Duty == permission).Words;
 
     /// <summary>Whether some key may make a call, given as method and route, that requires a permission.</summary>
-    public static bool Opens(string call, Permission asked) => Named.Contains(call) || (call.StartsWith("GET ", StringComparison.Ordinal) && Read.Contains(asked));
+    public static bool CanAnyKeyCall(string call, Permission asked) => NamedCalls.Contains(call) || (call.StartsWith("GET ", StringComparison.Ordinal) && ReadPermissionSet.Contains(asked));
 
     /// <summary>The permissions with which a key makes a call; null when the key may not make it.</summary>
     /// <param name="key">The key.</param>
     /// <param name="call">Method and route.</param>
     /// <param name="asked">The permission that the endpoint requires; null for an open endpoint.</param>
-    public static FrozenSet<Permission>? For(ApiKey key, string call, Permission? asked)
+    public static FrozenSet<Permission>? FindPermissions(ApiKey key, string call, Permission? asked)
     {
-        var reads = Permissions.Set(key.Duties.Intersect(Reading));
-        var named =
-            Writing.Any(each => key.Duties.Contains(each.Duty) && each.Calls.Contains(call))
+        var reads = Permissions.Set(key.Duties.Intersect(ReadPermissions));
+        var isNamedCall =
+            WriteRights.Any(each => key.Duties.Contains(each.Duty) && each.Calls.Contains(call))
             || ForEveryKey.Contains(call)
             || (reads.Contains(Permission.ReadEvidence) && Files.Contains(call));
-        if (named)
+        if (isNamedCall)
             return reads.Append(asked!.Value).ToFrozenSet();
         return call.StartsWith("GET ", StringComparison.Ordinal) && (asked is not { } permission || reads.Contains(permission)) ? reads : null;
     }

@@ -13,7 +13,7 @@ internal sealed class KeyUse(IServiceScopeFactory scopes, TimeProvider clock, IL
     public void Count(ApiKey key, DateTimeOffset at, bool served) => Add((key.Id, BeijingTime.DayOf(at)), new(served ? 1 : 0, served ? 0 : 1, at));
 
     /// <summary>Writes what was counted; what cannot be written waits for the next time.</summary>
-    public async Task Write()
+    public async Task Flush()
     {
         foreach (var (key, day) in unwritten.Keys)
         {
@@ -48,18 +48,18 @@ internal sealed class KeyUse(IServiceScopeFactory scopes, TimeProvider clock, IL
     public override async Task StopAsync(CancellationToken ct)
     {
         await base.StopAsync(ct);
-        await Write();
+        await Flush();
     }
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
         using var timer = new PeriodicTimer(TimeSpan.FromSeconds(10), clock);
         while (await timer.WaitForNextTickAsync(stoppingToken))
-            await Write();
+            await Flush();
     }
 
-    private void Add((string Key, DateOnly Day) of, Calls more) =>
-        unwritten.AddOrUpdate(of, more, (_, calls) =>
+    private void Add((string Key, DateOnly Day) keyAndDay, Calls more) =>
+        unwritten.AddOrUpdate(keyAndDay, more, (_, calls) =>
             new(calls.Served + more.Served, calls.Refused + more.Refused, calls.LastAt > more.LastAt ? calls.LastAt : more.LastAt)
         );
 }

@@ -16,12 +16,12 @@ internal sealed class LimitApiKey : EntityAction<ApiKey, LimitApiKey.Request>
 
     public override Task<Refusal?> Execute(ApiKey entity, Request request, UnitOfWork work)
     {
-        var why = Set(entity, request.Networks, request.PerMinute, request.PerDay);
+        var why = SetLimits(entity, request.Networks, request.PerMinute, request.PerDay);
         work.AddHistory($"限额调整为每分钟{request.PerMinute}次、每天{request.PerDay}次").WithReason($"来源地址：{(entity.Networks.Length > 0 ? entity.Networks : "不限")}");
         return Task.FromResult(why);
     }
 
-    internal static Refusal? Set(ApiKey key, string? networks, int perMinute, int perDay)
+    internal static Refusal? SetLimits(ApiKey key, string? networks, int perMinute, int perDay)
     {
         if (perMinute is < 1 or > MaxPerMinute)
             return Refusal.OfField("key-quota", "perMinute", $"每分钟的次数应在1到{MaxPerMinute}之间，请改正。");

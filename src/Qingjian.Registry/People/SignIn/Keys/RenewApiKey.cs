@@ -10,10 +10,10 @@ internal sealed class RenewApiKey : EntityAction<ApiKey, RenewApiKey.Request>
     public override Task<Refusal?> Execute(ApiKey entity, Request request, UnitOfWork work)
     {
         work.AddHistory($"有效期改至{BeijingTime.InChinese(request.LastDay)}");
-        return Task.FromResult(Set(entity, request.LastDay, work.Today));
+        return Task.FromResult(SetLastDay(entity, request.LastDay, work.Today));
     }
 
-    internal static Refusal? Set(ApiKey key, DateOnly lastDay, DateOnly today)
+    internal static Refusal? SetLastDay(ApiKey key, DateOnly lastDay, DateOnly today)
     {
         if (lastDay < today || lastDay > today.AddYears(MaxYears))
             return Refusal.OfField("key-days", "lastDay", "有效期应在今天到两年以内，请改正。");

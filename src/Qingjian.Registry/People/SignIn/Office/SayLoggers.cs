@@ -13,11 +13,11 @@ internal static class SayLoggers
         CancellationToken ct
     )
     {
-        if (await area.NotCovered("这项设置", "安全管理员办理", ct) is { } beyond)
-            return beyond;
+        if (await area.CheckCovered("这项设置", "安全管理员办理", ct) is { } refusal)
+            return refusal;
         if (request.None && await registry.Outlets.IgnoreQueryFilters().AnyAsync(ct))
             return Refusal.Of("outlets-exist", "已经登记了排放口。不用在线监控的，请系统管理员在“系统设置”里停用这项功能。");
-        (await db.OfficeToChange(ct)).NoLoggers = request.None;
+        (await db.LoadOrAddOffice(ct)).NoLoggers = request.None;
         await db.Commit(
             new AuditRecord("office.loggers", "account", OfficeChoice.OnlyId, request.None ? "登记本局不接收自动监测数据" : "登记本局接收自动监测数据"),
             ct

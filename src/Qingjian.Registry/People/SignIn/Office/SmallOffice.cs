@@ -25,11 +25,11 @@ internal static class SmallOffice
 
     internal sealed record ActRow(string Id, DateTimeOffset At, string Person, string Post, string Title, bool Done, string? Reason);
 
-    private static readonly ListDefinition<AuditRow, ActRow> Acts = new(
+    private static readonly ListDefinition<AuditRow, ActRow> ActsDefinition = new(
         "管理员的操作",
         Permission.DecideCases,
         ("audit.export", "list", "administrators"),
-        ActsOfAdministrators
+        QueryAdministratorActs
     )
     {
         ToRows = Rows,
@@ -51,52 +51,52 @@ internal static class SmallOffice
         app.MapGroup("/api").MapPut("/opening/loggers", SayLoggers.Handle).Requires(Permission.ManagePeople).WithTags("开通向导").WithSummary("登记本局是否接收自动监测数据");
         var office = app.MapGroup("/api/small-office").WithTags("accounts");
         office.MapGet("/", Show).Requires(Permission.DecideCases).WithSummary("管理员兼任的安排，以及等待批准的岗位");
-        Acts.Map(office, "/acts").WithSummary("列出兼任的单位里管理员的操作");
-        Weighty(office.MapPut("/", Record), "允许或者不再允许管理员兼任");
-        Weighty(office.MapPost("/posts/{id}/approve", Approve), "批准等待中的岗位");
-        Weighty(office.MapPost("/posts/{id}/refuse", Refuse), "不批准等待中的岗位");
-        Weighty(office.MapPost("/administrators/{id}/restore", Restore), "重设管理员的口令和动态码");
+        ActsDefinition.Map(office, "/acts").WithSummary("列出兼任的单位里管理员的操作");
+        RequireConfirmedHead(office.MapPut("/", Record), "允许或者不再允许管理员兼任");
+        RequireConfirmedHead(office.MapPost("/posts/{id}/approve", Approve), "批准等待中的岗位");
+        RequireConfirmedHead(office.MapPost("/posts/{id}/refuse", Refuse), "不批准等待中的岗位");
+        RequireConfirmedHead(office.MapPost("/administrators/{id}/restore", RestoreAdministrator), "重设管理员的口令和动态码");
 
-        static void Weighty(RouteHandlerBuilder route, string summary) => route.Requires(Permission.DecideCases).WithMetadata(Reauthentication.ByPolicy).WithSummary(summary);
+        static void RequireConfirmedHead(RouteHandlerBuilder route, string summary) => route.Requires(Permission.DecideCases).WithMetadata(Reauthentication.ByPolicy).WithSummary(summary);
     }
 
     /// <summary>The posts that wait for the calling head: those in his area, and all of them where that is the whole installation.</summary>
-    public static async Task<List<Post>> WaitingFor(SignInDb db, IInstallationArea area, CancellationToken ct)
+    public static async Task<List<Post>> ListWaitingPosts(SignInDb db, IInstallationArea area, CancellationToken ct)
     {
         var today = db.Today;
         var all = await db
             .Posts.Where(post => post.AskedFrom != null && (post.Until == null || post.Until >= today))
             .OrderBy(post => post.Id)
             .ToListAsync(ct);
-        var whole = all.Count > 0 && await area.NotCovered("", "", ct) is null;
-        return all.FindAll(post => !db.Caller.Is(post.PersonId) && (whole || post.Division.StartsWith(db.ScopeOfCaller, StringComparison.Ordinal)));
+        var coversInstallation = all.Count > 0 && await area.CheckCovered("", "", ct) is null;
+        return all.FindAll(post => !db.Caller.Is(post.PersonId) && (coversInstallation || post.Division.StartsWith(db.ScopeOfCaller, StringComparison.Ordinal)));
     }
 
     private static async Task<Ok<View>> Show(SignInDb db, IInstallationArea area, CancellationToken ct)
     {
-        var (small, waiting) = (await db.IsSmallOffice(ct), await WaitingFor(db, area, ct));
-        var held = await HeldByAdministrators(db, ct);
-        List<string> people = [.. waiting.Select(post => post.PersonId), .. held.Select(his => his.Key)];
+        var (small, waiting) = (await db.IsSmallOffice(ct), await ListWaitingPosts(db, area, ct));
+        var administratorPosts = await LoadAdministratorPosts(db, ct);
+        List<string> people = [.. waiting.Select(post => post.PersonId), .. administratorPosts.Select(ofPerson => ofPerson.Key)];
         var accounts = (await db.Accounts.AsNoTracking().Where(each => people.Contains(each.PersonId)).ToListAsync(ct)).ToLookup(each => each.PersonId);
-        var asked =
+        var waitingRows =
             from post in waiting
             from account in accounts[post.PersonId].Take(1)
-            let why = held.Contains(post.PersonId)
-                ? $"此人现任{string.Join('、', held[post.PersonId].Select(each => each.Title))}。管理员能开设账号、重设口令，请确认可以兼任。"
+            let why = administratorPosts.Contains(post.PersonId)
+                ? $"此人现任{string.Join('、', administratorPosts[post.PersonId].Select(each => each.Title))}。管理员能开设账号、重设口令，请确认可以兼任。"
                 : "此人与办理授权的安全管理员同名，或者另有管理员岗位。请当面核实；是管理员本人另开的账号的，不要批准。"
             select new Waiting(post.Id, account.DisplayName, account.UserName!, post.Role, post.OrganisationName, post.DivisionName, post.Until, why);
         var administrators =
-            from his in held
+            from ofPerson in administratorPosts
             where small
-            from account in accounts[his.Key].Where(each => !each.Disabled)
-            select new Administrator(account.Id, account.DisplayName, account.UserName!, [.. his.Select(post => post.Title)]);
-        return TypedResults.Ok(new View(small, [.. asked], [.. administrators]));
+            from account in accounts[ofPerson.Key].Where(each => !each.Disabled)
+            select new Administrator(account.Id, account.DisplayName, account.UserName!, [.. ofPerson.Select(post => post.Title)]);
+        return TypedResults.Ok(new View(small, [.. waitingRows], [.. administrators]));
     }
 
-    private static async Task<ILookup<string, Post>> HeldByAdministrators(SignInDb db, CancellationToken ct)
+    private static async Task<ILookup<string, Post>> LoadAdministratorPosts(SignInDb db, CancellationToken ct)
     {
-        var (serving, roles) = (db.Serving(), Accounts.Administrators.ToList());
-        var posts = await serving.Where(post => serving.Any(his => his.PersonId == post.PersonId && roles.Contains(his.Role))).ToListAsync(ct);
+        var (serving, roles) = (db.QueryActivePosts(), Accounts.Administrators.ToList());
+        var posts = await serving.Where(post => serving.Any(ofPerson => ofPerson.PersonId == post.PersonId && roles.Contains(ofPerson.Role))).ToListAsync(ct);
         return posts.OrderBy(post => post.Role).ToLookup(post => post.PersonId);
     }
 
@@ -108,7 +108,7 @@ internal static class SmallOffice
         return
         [
             .. from row in records
-            let title = KeptLines.Shown(row.ObjectType, row.Kind, row.Title)
+            let title = KeptLines.MaskForDisplay(row.ObjectType, row.Kind, row.Title)
             let owner = owners.GetValueOrDefault(row.ObjectId, "")
             select new ActRow(
                 row.Position.ToString(CultureInfo.InvariantCulture),
@@ -117,13 +117,13 @@ internal static class SmallOffice
                 row.Post,
                 title.Contains(owner, StringComparison.Ordinal) ? title : $"{owner}的账号：{title}",
                 row.Result == "done",
-                KeptLines.Shown(row.ObjectType, row.Kind, row.Reason)
+                KeptLines.MaskForDisplay(row.ObjectType, row.Kind, row.Reason)
             ),
         ];
     }
 
     // Matches audit records by the title of the post, so ended posts count too, whatever id their holder had then.
-    private static async Task<IQueryable<AuditRow>> ActsOfAdministrators(SignInDb db, CancellationToken ct)
+    private static async Task<IQueryable<AuditRow>> QueryAdministratorActs(SignInDb db, CancellationToken ct)
     {
         var roles = await db.IsSmallOffice(ct) ? Accounts.Administrators.ToList() : [];
         var titles = await db.Posts.Where(post => roles.Contains(post.Role)).Select(post => post.Title).Distinct().ToListAsync(ct);
@@ -133,13 +133,13 @@ internal static class SmallOffice
     [Signals("people")]
     private static async Task<Refusal?> Record(Choice request, SignInDb db, IInstallationArea area, CancellationToken ct)
     {
-        if (await area.NotCovered("管理员兼任", "局领导决定", ct) is { } beyond)
-            return beyond;
+        if (await area.CheckCovered("管理员兼任", "局领导决定", ct) is { } refusal)
+            return refusal;
         var today = db.Today;
         var posts = await db.Posts.AsNoTracking().Where(post => post.EnterpriseId == null && (post.Until == null || post.Until >= today)).ToListAsync(ct);
-        if (!request.Small && posts.GroupBy(post => post.PersonId).Any(his => Accounts.AreJoined(his.Select(post => post.Role))))
+        if (!request.Small && posts.GroupBy(post => post.PersonId).Any(ofPerson => Accounts.MixesAdministratorRole(ofPerson.Select(post => post.Role))))
             return Refusal.Of("posts-joined", "还有管理员兼任或者申请兼任其他岗位。请安全管理员先把这些岗位交给别人并结束，再办理。");
-        (await db.OfficeToChange(ct)).Small = request.Small;
+        (await db.LoadOrAddOffice(ct)).Small = request.Small;
         await db.Commit(new AuditRecord("office.small", "account", OfficeChoice.OnlyId, request.Small ? "允许管理员经批准兼任其他岗位" : "不再允许管理员兼任"), ct);
         return null;
     }
@@ -150,7 +150,7 @@ internal static class SmallOffice
         IInstallationArea area,
         LiveSignals live,
         CancellationToken ct
-    ) => Answer(id, true, db, area, live, ct);
+    ) => DecidePost(id, true, db, area, live, ct);
 
     private static Task<Refusal?> Refuse(
         string id,
@@ -158,9 +158,9 @@ internal static class SmallOffice
         IInstallationArea area,
         LiveSignals live,
         CancellationToken ct
-    ) => Answer(id, false, db, area, live, ct);
+    ) => DecidePost(id, false, db, area, live, ct);
 
-    private static async Task<Refusal?> Answer(
+    private static async Task<Refusal?> DecidePost(
         string id,
         bool approved,
         SignInDb db,
@@ -169,7 +169,7 @@ internal static class SmallOffice
         CancellationToken ct
     )
     {
-        if ((await WaitingFor(db, area, ct)).Find(post => post.Id == id) is not { AskedFrom: { } from } post)
+        if ((await ListWaitingPosts(db, area, ct)).Find(post => post.Id == id) is not { AskedFrom: { } from } post)
             return Refusal.NotFound;
         var account = await db.Accounts.AsNoTracking().OrderBy(each => each.Disabled).FirstAsync(each => each.PersonId == post.PersonId, ct);
         if (approved)
@@ -184,26 +184,26 @@ internal static class SmallOffice
     }
 
     // The head resets an administrator's password and second factor, because a small office has no second security administrator to do it.
-    private static async Task<Outcome<PasswordSlip>> Restore(
+    private static async Task<Outcome<PasswordSlip>> RestoreAdministrator(
         string id,
         RestoreAccess.Request request,
         SignInDb db,
         IInstallationArea area,
         SecondFactors factors,
         FirstPasswords passwords,
-        CredentialChecker door,
+        CredentialChecker credentials,
         CancellationToken ct
     )
     {
-        var (held, account) = (await HeldByAdministrators(db, ct), await db.Accounts.FirstOrDefaultAsync(each => each.Id == id && !each.Disabled, ct));
-        if (account is null || !held.Contains(account.PersonId) || !await db.IsSmallOffice(ct))
+        var (administratorPosts, account) = (await LoadAdministratorPosts(db, ct), await db.Accounts.FirstOrDefaultAsync(each => each.Id == id && !each.Disabled, ct));
+        if (account is null || !administratorPosts.Contains(account.PersonId) || !await db.IsSmallOffice(ct))
             return Refusal.NotFound;
-        if ((await area.NotCovered("管理员的账号", "局领导办理", ct) ?? FormFields.Validate(request)) is { } why)
+        if ((await area.CheckCovered("管理员的账号", "局领导办理", ct) ?? FormFields.Validate(request)) is { } why)
             return why;
-        await RestoreAccess.ForgetFactor(account, db, factors, ct);
-        var slip = await passwords.Draw(account, [.. held[account.PersonId]], ct);
+        await RestoreAccess.RemoveFactor(account, db, factors, ct);
+        var slip = await passwords.IssuePassword(account, [.. administratorPosts[account.PersonId]], ct);
         await db.Commit(new AuditRecord("factor.reset", "account", id, $"重设管理员的口令和动态码 {account.UserName}") { Reason = request.Reason }, ct);
-        await door.Unlock(account);
+        await credentials.Unlock(account);
         return slip;
     }
 }

@@ -11,7 +11,7 @@ internal sealed class WaitingPostInbox(SignInDb db, IInstallationArea area) : II
 
     public async Task<InboxSlice> Read(InboxBox box, int max, CancellationToken ct)
     {
-        if (box != InboxBox.Todo || !db.Caller.May(Permission.DecideCases) || await SmallOffice.WaitingFor(db, area, ct) is not [_, ..] posts)
+        if (box != InboxBox.Todo || !db.Caller.May(Permission.DecideCases) || await SmallOffice.ListWaitingPosts(db, area, ct) is not [_, ..] posts)
             return InboxSlice.Empty;
         var people = posts.ConvertAll(post => post.PersonId);
         var accounts = await db.Accounts.AsNoTracking().Where(each => people.Contains(each.PersonId)).ToListAsync(ct);

@@ -17,16 +17,16 @@ internal static class BindIdentity
 
     public static void Map(IEndpointRouteBuilder app, RouteGroupBuilder accounts)
     {
-        app.MapGroup(IdentityService.Address).MapPost("/bind", Own)
+        app.MapGroup(IdentityService.Address).MapPost("/bind", BindOwnAccount)
             .Requires(Permission.SignedIn)
             .WithTags("session")
             .WithMetadata(Reauthentication.Always)
             .WithSummary("把统一身份绑定到本人的账号");
-        accounts.MapPost("/{id}/outside", For).Requires(Permission.ManagePeople).WithMetadata(Reauthentication.ByPolicy).WithSummary("为账号绑定统一身份");
+        accounts.MapPost("/{id}/outside", BindOtherAccount).Requires(Permission.ManagePeople).WithMetadata(Reauthentication.ByPolicy).WithSummary("为账号绑定统一身份");
     }
 
     // Within the last minutes the user has proved both the identity at the service and the password of the account.
-    private static async Task<Refusal?> Own(
+    private static async Task<Refusal?> BindOwnAccount(
         SignInDb db,
         Sessions sessions,
         Tallies tallies,
@@ -35,17 +35,17 @@ internal static class BindIdentity
         CancellationToken ct
     )
     {
-        if (await IdentityService.Read(http, options.Value) is not { } seen)
-            return SignInFromOutside.Lapsed;
-        var (account, provider) = (await sessions.Owner(ct), seen.Provider);
+        if (await IdentityService.ReadTicket(http, options.Value) is not { } identity)
+            return SignInFromOutside.TicketExpired;
+        var (account, provider) = (await sessions.LoadAccount(ct), identity.Provider);
         if (await db.Bindings.AnyAsync(binding => binding.UserId == account.Id && binding.LoginProvider == provider, ct))
             return Refusal.Of("outside-other", "这个账号已经绑定了统一身份。要更换，请安全管理员先解除。");
-        return await SignInFromOutside.Spend(seen, tallies, db, http)
-            ? await Keep(account, provider, seen.Subject, db, ct)
-            : SignInFromOutside.Lapsed;
+        return await SignInFromOutside.ConsumeTicket(identity, tallies, db, http)
+            ? await SaveBinding(account, provider, identity.Subject, db, ct)
+            : SignInFromOutside.TicketExpired;
     }
 
-    private static async Task<Refusal?> For(
+    private static async Task<Refusal?> BindOtherAccount(
         string id,
         Request request,
         SignInDb db,
@@ -53,16 +53,16 @@ internal static class BindIdentity
         CancellationToken ct
     )
     {
-        if (await AccountEndpoints.Mine(db).FirstOrDefaultAsync(a => a.Id == id, ct) is not { } account)
+        if (await AccountEndpoints.QueryManageable(db).FirstOrDefaultAsync(a => a.Id == id, ct) is not { } account)
             return Refusal.NotFound;
         if (db.Caller.Is(account.PersonId))
             return Refusal.Of("own-account", "自己的账号请由另一位安全管理员办理。");
         if (options.Value.Service is not { } service)
             return Refusal.Of("outside-missing", "本系统没有接入统一身份认证，请先在“统一身份认证”页设置。");
-        return FormFields.Validate(request) is { } fault ? fault : await Keep(account, service.Key, UserInput.Line(request.Subject), db, ct);
+        return FormFields.Validate(request) is { } fault ? fault : await SaveBinding(account, service.Key, UserInput.Line(request.Subject), db, ct);
     }
 
-    private static async Task<Refusal?> Keep(Account account, string provider, string subject, SignInDb db, CancellationToken ct)
+    private static async Task<Refusal?> SaveBinding(Account account, string provider, string subject, SignInDb db, CancellationToken ct)
     {
         if (await db.Bindings.AnyAsync(binding => binding.LoginProvider == provider && binding.ProviderKey == subject, ct))
             return Refusal.OfField("outside-taken", "subject", "这个统一身份已经绑定了账号。要改绑，请先在那个账号上解除。");

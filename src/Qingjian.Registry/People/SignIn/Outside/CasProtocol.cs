@@ -8,18 +8,18 @@ namespace Qingjian.Registry.People.SignIn.Outside;
 internal static class CasProtocol
 {
     /// <summary>The field with the user's name at the service. No attribute can have this name.</summary>
-    public const string User = "cas:user";
+    public const string UserField = "cas:user";
 
     private static readonly XNamespace Cas = "http://www.yale.edu/tp/cas";
 
-    public static string Login(IdentityProvider service, string back) => $"{service.Address}/login?service={Uri.EscapeDataString(back)}";
+    public static string BuildLoginUrl(IdentityProvider service, string returnUrl) => $"{service.Address}/login?service={Uri.EscapeDataString(returnUrl)}";
 
-    public static async Task<IdentityFields> Validate(IdentityProvider service, string back, string ticket, HttpClient line, CancellationToken ct)
+    public static async Task<IdentityFields> Validate(IdentityProvider service, string returnUrl, string ticket, HttpClient client, CancellationToken ct)
     {
         var path = service.Protocol == IdentityProtocol.Cas3 ? "p3/serviceValidate" : "serviceValidate";
-        var address = new Uri($"{service.Address}/{path}?service={Uri.EscapeDataString(back)}&ticket={Uri.EscapeDataString(ticket)}");
-        using var answer = await line.GetAsync(address, ct);
-        var result = ResultOf(await answer.Content.ReadAsStringAsync(ct));
+        var address = new Uri($"{service.Address}/{path}?service={Uri.EscapeDataString(returnUrl)}&ticket={Uri.EscapeDataString(ticket)}");
+        using var answer = await client.GetAsync(address, ct);
+        var result = ParseResult(await answer.Content.ReadAsStringAsync(ct));
         if (result?.Name == Cas + "authenticationFailure")
             throw new AuthenticationFailureException(
                 $"认证服务不承认这张票据。对方答复：{result.Attribute("code")?.Value} {result.Value.Trim().Replace(ticket, "…", StringComparison.Ordinal)}"
@@ -29,15 +29,15 @@ internal static class CasProtocol
         // Servers write an attribute as an element of its name, or as one with a name and a value.
         var attributes = result.Elements(Cas + "attributes").Elements().Concat(result.Elements(Cas + "attribute"));
         return new([
-            .. result.Elements(Cas + "user").Select(user => (User, user.Value.Trim())),
+            .. result.Elements(Cas + "user").Select(user => (UserField, user.Value.Trim())),
             .. attributes
                 .Select(each => (Name: each.Attribute("name")?.Value ?? each.Name.LocalName, Value: (each.Attribute("value")?.Value ?? each.Value).Trim()))
-                .Where(each => each.Name != User),
+                .Where(each => each.Name != UserField),
         ]);
     }
 
     // Accepts only a response with exactly one result: a refusal repeats the ticket, and not every server escapes it.
-    private static XElement? ResultOf(string text)
+    private static XElement? ParseResult(string text)
     {
         try
         {

@@ -10,7 +10,7 @@ internal sealed class ClientSecretLine(HttpMessageHandler inner) : DelegatingHan
     public bool InHeader { get; set; }
 
     /// <summary>RFC 6749, 2.3.1.</summary>
-    public static AuthenticationHeaderValue Basic(string client, string secret) =>
+    public static AuthenticationHeaderValue BuildBasicHeader(string client, string secret) =>
         new("Basic", Convert.ToBase64String(Encoding.ASCII.GetBytes($"{Uri.EscapeDataString(client)}:{Uri.EscapeDataString(secret)}")));
 
     protected override async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken ct)
@@ -20,7 +20,7 @@ internal sealed class ClientSecretLine(HttpMessageHandler inner) : DelegatingHan
             var form = QueryHelpers.ParseQuery(await content.ReadAsStringAsync(ct)).ToDictionary(each => each.Key, each => $"{each.Value}");
             if (form.Remove("client_secret", out var secret))
             {
-                request.Headers.Authorization = Basic(form["client_id"], secret);
+                request.Headers.Authorization = BuildBasicHeader(form["client_id"], secret);
                 request.Content = new FormUrlEncodedContent(form);
             }
         }

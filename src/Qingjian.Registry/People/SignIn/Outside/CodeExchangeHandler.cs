@@ -14,7 +14,7 @@ internal sealed class CodeExchangeHandler(
     IDataProtectionProvider protection
 ) : RemoteAuthenticationHandler<CodeExchangeHandler.Settings>(options, logger, encoder)
 {
-    private const string Verifier = "verifier";
+    private const string VerifierKey = "verifier";
 
     internal sealed class Settings : RemoteAuthenticationOptions
     {
@@ -22,57 +22,57 @@ internal sealed class CodeExchangeHandler(
         public string Secret { get; set; } = "";
     }
 
-    private PropertiesDataFormat States => new(protection.CreateProtector("identity service", Options.Service.Key));
+    private PropertiesDataFormat StateFormat => new(protection.CreateProtector("identity service", Options.Service.Key));
 
     // The callback URL is never built from the Host header: whoever chose that header could present a CAS ticket that was issued for another site.
-    private string Back => Options.Service.Site + Options.CallbackPath.Value;
+    private string CallbackUrl => Options.Service.Site + Options.CallbackPath.Value;
 
     protected override Task HandleChallengeAsync(AuthenticationProperties properties)
     {
         var (service, verifier) = (Options.Service, RandomNumberGenerator.GetHexString(64));
         if (!service.IsCas)
-            properties.SetString(Verifier, verifier);
+            properties.SetString(VerifierKey, verifier);
         GenerateCorrelationId(properties);
-        var state = States.Protect(properties);
-        Response.Redirect(service.IsCas ? CasProtocol.Login(service, $"{Back}?state={state}") : OauthProtocol.Login(service, Back, state, verifier));
+        var state = StateFormat.Protect(properties);
+        Response.Redirect(service.IsCas ? CasProtocol.BuildLoginUrl(service, $"{CallbackUrl}?state={state}") : OauthProtocol.BuildLoginUrl(service, CallbackUrl, state, verifier));
         return Task.CompletedTask;
     }
 
     protected override async Task<HandleRequestResult> HandleRemoteAuthenticateAsync()
     {
         var state = Request.Query["state"].ToString();
-        if (States.Unprotect(state) is not { } way)
+        if (StateFormat.Unprotect(state) is not { } properties)
             return HandleRequestResult.Fail("认证服务没有原样带回 state 参数，或者登录不是从本系统发起的。");
-        if (!ValidateCorrelationId(way))
-            return HandleRequestResult.Fail($"登录已超时，或者不是在这个浏览器里从 {Options.Service.Site} 发起的。", way);
+        if (!ValidateCorrelationId(properties))
+            return HandleRequestResult.Fail($"登录已超时，或者不是在这个浏览器里从 {Options.Service.Site} 发起的。", properties);
         try
         {
-            return HandleRequestResult.Success(new(PersonOf(await Exchange(state, way)), way, Scheme.Name));
+            return HandleRequestResult.Success(new(ToPrincipal(await ExchangeCode(state, properties)), properties, Scheme.Name));
         }
         // If the exception propagated, the page that the user asked for would be lost.
         catch (Exception fault) when (!Context.RequestAborted.IsCancellationRequested)
         {
-            return HandleRequestResult.Fail(fault, way);
+            return HandleRequestResult.Fail(fault, properties);
         }
     }
 
-    private Task<IdentityFields> Exchange(string state, AuthenticationProperties way)
+    private Task<IdentityFields> ExchangeCode(string state, AuthenticationProperties properties)
     {
-        var (service, line, ct) = (Options.Service, Options.Backchannel, Context.RequestAborted);
+        var (service, client, ct) = (Options.Service, Options.Backchannel, Context.RequestAborted);
         if (Request.Query[service.IsCas ? "ticket" : "code"] is not [{ Length: > 0 } code])
-            throw new IdentityFields(Request.Query.Select(each => (each.Key, each.Value.ToString()))).Lacks(service.IsCas ? "票据" : "授权码");
+            throw new IdentityFields(Request.Query.Select(each => (each.Key, each.Value.ToString()))).CreateMissingError(service.IsCas ? "票据" : "授权码");
         return service.IsCas
-            ? CasProtocol.Validate(service, $"{Back}?state={state}", code, line, ct)
-            : OauthProtocol.Redeem(service, Options.Secret, Back, code, way.GetString(Verifier)!, line, ct);
+            ? CasProtocol.Validate(service, $"{CallbackUrl}?state={state}", code, client, ct)
+            : OauthProtocol.RedeemCode(service, Options.Secret, CallbackUrl, code, properties.GetString(VerifierKey)!, client, ct);
     }
 
-    private ClaimsPrincipal PersonOf(IdentityFields fields)
+    private ClaimsPrincipal ToPrincipal(IdentityFields fields)
     {
-        var field = Options.Service.SubjectField is { Length: > 0 } named ? named : CasProtocol.User;
-        var subject = fields.First(field) ?? throw fields.Lacks($"标识字段 {field}，或者它有多个值");
+        var field = Options.Service.SubjectField is { Length: > 0 } named ? named : CasProtocol.UserField;
+        var subject = fields.FindFirstValue(field) ?? throw fields.CreateMissingError($"标识字段 {field}，或者它有多个值");
         // Services mask numbers as 138****0000, and return 0 or "null" for a missing user. Several people would share such a subject.
         if (subject is "0" or "null" or { Length: > 200 } || subject.Contains("**", StringComparison.Ordinal))
             throw new AuthenticationFailureException($"字段 {field} 的值是空值、打了星号或者太长，不能区分用户。请换一个标识字段。");
-        return new(new ClaimsIdentity([new("sub", subject), new("name", fields.First(Options.Service.NameField) ?? subject)], Scheme.Name));
+        return new(new ClaimsIdentity([new("sub", subject), new("name", fields.FindFirstValue(Options.Service.NameField) ?? subject)], Scheme.Name));
     }
 }

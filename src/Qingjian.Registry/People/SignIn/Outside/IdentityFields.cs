@@ -10,19 +10,19 @@ internal sealed class IdentityFields(IEnumerable<(string Path, string Value)> fi
     private readonly ILookup<string, string> values = fields.Distinct().ToLookup(each => each.Path, each => each.Value);
 
     /// <summary>The first of these fields that has exactly one value; null for none.</summary>
-    public string? First(params IEnumerable<string> paths) =>
+    public string? FindFirstValue(params IEnumerable<string> paths) =>
         paths.Select(path => values[path].ToList() is [var only] && !string.IsNullOrWhiteSpace(only) ? only : null).OfType<string>().FirstOrDefault();
 
     /// <summary>The error that the service reports, as a sentence; empty when it reports none.</summary>
-    public string Complaint() =>
-        $"{First("error", "errcode", "errorCode", "code")} {First("error_description", "errmsg", "errorMsg", "msg", "message")}".Trim() is { Length: > 0 } said
-            ? $"对方答复：{secrets.Where(each => each.Length > 0).Aggregate(said, (text, each) => text.Replace(each, "…", StringComparison.Ordinal))}。"
+    public string DescribeError() =>
+        $"{FindFirstValue("error", "errcode", "errorCode", "code")} {FindFirstValue("error_description", "errmsg", "errorMsg", "msg", "message")}".Trim() is { Length: > 0 } errorText
+            ? $"对方答复：{secrets.Where(each => each.Length > 0).Aggregate(errorText, (text, each) => text.Replace(each, "…", StringComparison.Ordinal))}。"
             : "";
 
     /// <summary>The exception for a missing field. It lists the field names, which help an administrator who mistyped one, but not their values, which are
     /// personal data or tokens.</summary>
-    public AuthenticationFailureException Lacks(string what) =>
-        new($"答复里没有{what}。{Complaint()}答复的字段有：{string.Join("、", values.Select(each => each.Key).DefaultIfEmpty("无"))}。");
+    public AuthenticationFailureException CreateMissingError(string what) =>
+        new($"答复里没有{what}。{DescribeError()}答复的字段有：{string.Join("、", values.Select(each => each.Key).DefaultIfEmpty("无"))}。");
 
     public static IEnumerable<(string Path, string Value)> Flatten(JsonElement value, string path = "") =>
         value.ValueKind switch

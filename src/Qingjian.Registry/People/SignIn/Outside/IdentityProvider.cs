@@ -89,14 +89,14 @@ internal sealed record IdentityProvider(
     internal (IdentityProtocol, string) SecretReceiver => (Protocol, Protocol == IdentityProtocol.Oauth ? TokenAddress : Address);
 
     /// <summary>Returns a copy without surrounding blanks, and without the address suffixes that people paste from a service's guide.</summary>
-    public IdentityProvider Tidied() =>
+    public IdentityProvider Normalise() =>
         this with
         {
             Name = UserInput.Line(Name),
             Address =
                 Protocol == IdentityProtocol.Oauth
                     ? Address.Trim()
-                    : WithoutEnd(Address.Trim().Split('?')[0].TrimEnd('/'), IsCas ? "/login" : "/.well-known/openid-configuration"),
+                    : TrimSuffix(Address.Trim().Split('?')[0].TrimEnd('/'), IsCas ? "/login" : "/.well-known/openid-configuration"),
             Site = IsAddress(Site.Trim()) ? new Uri(Site.Trim()).GetLeftPart(UriPartial.Authority) : "",
             ClientId = ClientId.Trim(),
             TokenAddress = TokenAddress.Trim(),
@@ -109,32 +109,32 @@ internal sealed record IdentityProvider(
         };
 
     /// <summary>Returns the first invalid setting as a refusal; null when all are valid.</summary>
-    public Refusal? Fault() =>
+    public Refusal? Validate() =>
         this switch
         {
-            _ when !Enum.IsDefined(Protocol) || !Enum.IsDefined(Exchange) || !Enum.IsDefined(TokenPlace) => Wrong("protocol", "请选择协议。"),
-            { Name.Length: 0 or > 20 } => Wrong("name", "请填写名称，最多 20 个字。"),
-            { Site.Length: 0 } => Wrong("site", "请填写大家打开本系统所用的地址，以 https:// 或 http:// 开头。"),
-            _ when FaultOf("address", Address) is { } fault => fault,
+            _ when !Enum.IsDefined(Protocol) || !Enum.IsDefined(Exchange) || !Enum.IsDefined(TokenPlace) => RefuseField("protocol", "请选择协议。"),
+            { Name.Length: 0 or > 20 } => RefuseField("name", "请填写名称，最多 20 个字。"),
+            { Site.Length: 0 } => RefuseField("site", "请填写大家打开本系统所用的地址，以 https:// 或 http:// 开头。"),
+            _ when CheckAddress("address", Address) is { } fault => fault,
             _ when string.Concat(ClientId, Scope, SubjectField, NameField, ClientIdParameter, SecretParameter, TokenAddress, UserAddress).Length > 2000 =>
-                Wrong("protocol", "填写的内容太长，请核对是否粘贴了多余的文字。"),
-            { IsCas: false, ClientId.Length: 0 } => Wrong("clientId", "请填写认证服务分配给本系统的应用编号。"),
+                RefuseField("protocol", "填写的内容太长，请核对是否粘贴了多余的文字。"),
+            { IsCas: false, ClientId.Length: 0 } => RefuseField("clientId", "请填写认证服务分配给本系统的应用编号。"),
             { Protocol: not IdentityProtocol.Oauth } => null,
-            _ when (FaultOf("tokenAddress", TokenAddress) ?? FaultOf("userAddress", UserAddress)) is { } fault => fault,
-            { SubjectField: "" or "code" or "status" or "msg" or "message" or "errcode" or "client_id" } => Wrong(
+            _ when (CheckAddress("tokenAddress", TokenAddress) ?? CheckAddress("userAddress", UserAddress)) is { } fault => fault,
+            { SubjectField: "" or "code" or "status" or "msg" or "message" or "errcode" or "client_id" } => RefuseField(
                 "subjectField",
                 "请填写用户信息里每人不同、不会改变的字段，例如 data.userId。"
             ),
-            { ClientIdParameter.Length: 0 } or { SecretParameter.Length: 0 } => Wrong("parameters", "请填写参数名，通常是 client_id 和 client_secret。"),
+            { ClientIdParameter.Length: 0 } or { SecretParameter.Length: 0 } => RefuseField("parameters", "请填写参数名，通常是 client_id 和 client_secret。"),
             _ => null,
         };
 
-    private Refusal? FaultOf(string field, string address) =>
-        !IsAddress(address) ? Wrong(field, "请填写以 https:// 开头的完整地址，向认证服务的提供方索取。")
-        : IdentityServiceOptions.IsGuarded(address) ? null
-        : Protocol == IdentityProtocol.Oidc ? Wrong(field, "这种协议的地址须以 https:// 开头。")
+    private Refusal? CheckAddress(string field, string address) =>
+        !IsAddress(address) ? RefuseField(field, "请填写以 https:// 开头的完整地址，向认证服务的提供方索取。")
+        : IdentityServiceOptions.IsSecureUrl(address) ? null
+        : Protocol == IdentityProtocol.Oidc ? RefuseField(field, "这种协议的地址须以 https:// 开头。")
         : PlainHttp ? null
-        : Wrong(field, "这个地址不加密。请改用 https://；对方在内网而且没有的，请勾选“允许不加密的地址”。");
+        : RefuseField(field, "这个地址不加密。请改用 https://；对方在内网而且没有的，请勾选“允许不加密的地址”。");
 
     private static bool IsAddress(string text) =>
         text.Length <= 500
@@ -142,7 +142,7 @@ internal sealed record IdentityProvider(
         && Uri.TryCreate(text, UriKind.Absolute, out var address)
         && address is { Scheme: "http" or "https", UserInfo: "" };
 
-    private static string WithoutEnd(string text, string end) => text.EndsWith(end, StringComparison.Ordinal) ? text[..^end.Length] : text;
+    private static string TrimSuffix(string text, string end) => text.EndsWith(end, StringComparison.Ordinal) ? text[..^end.Length] : text;
 
-    private static Refusal Wrong(string field, string message) => Refusal.OfField("identity-service", field, message);
+    private static Refusal RefuseField(string field, string message) => Refusal.OfField("identity-service", field, message);
 }

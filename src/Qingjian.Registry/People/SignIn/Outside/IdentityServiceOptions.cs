@@ -31,10 +31,10 @@ public sealed class IdentityServiceOptions
             : Stored.Length > 0 ? JsonSerializer.Deserialize<IdentityProvider>(Stored, StoredJson.Options)
             : null;
 
-    internal bool IsFit => Authority.Length == 0 || (IsGuarded(Authority) && ClientId.Length > 0 && Seconds is >= 1 and <= 60);
+    internal bool IsFit => Authority.Length == 0 || (IsSecureUrl(Authority) && ClientId.Length > 0 && Seconds is >= 1 and <= 60);
 
     /// <summary>Whether requests to an address cannot be read in transit: HTTPS, or HTTP to the loopback address.</summary>
-    internal static bool IsGuarded(string url) =>
+    internal static bool IsSecureUrl(string url) =>
         Uri.TryCreate(url, UriKind.Absolute, out var address)
         && (address.Scheme == Uri.UriSchemeHttps || (address.Scheme == Uri.UriSchemeHttp && address.IsLoopback));
 }

@@ -27,24 +27,24 @@ internal static class IdentitySettings
     {
         var settings = app.MapGroup(Address).WithTags("accounts").ForWholeInstallation();
         settings.MapGet("/", Show).Requires(Permission.ManagePeople).WithSummary("查看统一身份认证的设置");
-        settings.MapPut("/", Set).Requires(Permission.ManagePeople).WithMetadata(Reauthentication.ByPolicy).WithSummary("设置统一身份认证");
-        settings.MapGet("/trial", Try).Requires(Permission.ManagePeople).ExcludeFromDescription();
+        settings.MapPut("/", SaveSettings).Requires(Permission.ManagePeople).WithMetadata(Reauthentication.ByPolicy).WithSummary("设置统一身份认证");
+        settings.MapGet("/trial", StartTrial).Requires(Permission.ManagePeople).ExcludeFromDescription();
     }
 
     private static async Task<Ok<View>> Show(SettingsStore settingsStore, IOptions<IdentityServiceOptions> options, SignInDb db, HttpContext http, CancellationToken ct)
     {
-        var state = await settingsStore.StateOf(Group, ct);
-        var now = options.Value;
-        var trial = (await http.AuthenticateAsync(IdentityService.Trial)).Principal is { } seen
-            ? new Tried(seen.FindFirstValue("sub"), seen.FindFirstValue("name"), seen.FindFirstValue("fault"))
+        var state = await settingsStore.LoadState(Group, ct);
+        var current = options.Value;
+        var trial = (await http.AuthenticateAsync(IdentityService.TrialScheme)).Principal is { } trialResult
+            ? new Tried(trialResult.FindFirstValue("sub"), trialResult.FindFirstValue("name"), trialResult.FindFirstValue("fault"))
             : null;
-        return TypedResults.Ok(new View(state, now.Service, now.ClientSecret.Length > 0, await Bound(now.Service?.Key, db, ct), trial));
+        return TypedResults.Ok(new View(state, current.Service, current.ClientSecret.Length > 0, await CountBindings(current.Service?.Key, db, ct), trial));
     }
 
-    private static async Task<IResult> Try(HttpContext http, IOptions<IdentityServiceOptions> options) =>
-        options.Value.Service is { } service ? await IdentityService.Begin(http, service, Page, trial: true) : Refusal.NotFound.ToProblem();
+    private static async Task<IResult> StartTrial(HttpContext http, IOptions<IdentityServiceOptions> options) =>
+        options.Value.Service is { } service ? await IdentityService.BeginSignIn(http, service, Page, trial: true) : Refusal.NotFound.ToProblem();
 
-    private static async Task<Refusal?> Set(
+    private static async Task<Refusal?> SaveSettings(
         Choice choice,
         SettingsStore settingsStore,
         IOptions<IdentityServiceOptions> options,
@@ -53,14 +53,14 @@ internal static class IdentitySettings
         CancellationToken ct
     )
     {
-        if (await settingsStore.Barred(Group, choice.Version, ct) is { } barred)
-            return barred;
-        var (now, service) = (options.Value, choice.Service?.Tidied());
-        if (service?.Fault() is { } fault)
+        if (await settingsStore.CheckChangeable(Group, choice.Version, ct) is { } refusal)
+            return refusal;
+        var (current, service) = (options.Value, choice.Service?.Normalise());
+        if (service?.Validate() is { } fault)
             return fault;
-        if (!SecretOf(service, choice.Secret?.Trim() ?? "", now).Try(out var secret, out var why))
+        if (!ResolveSecret(service, choice.Secret?.Trim() ?? "", current).Try(out var secret, out var why))
             return why;
-        if (!choice.Rebind && service?.Key != now.Service?.Key && await Bound(now.Service?.Key, db, ct) is > 0 and var bound)
+        if (!choice.Rebind && service?.Key != current.Service?.Key && await CountBindings(current.Service?.Key, db, ct) is > 0 and var bound)
             return Refusal
                 .Of("identity-rebind", $"换了认证服务或标识字段，已绑定的 {bound} 个账号须用口令登录一次，重新绑定。确定的请勾选后再保存。");
         var change = new SettingChange(
@@ -73,23 +73,23 @@ internal static class IdentitySettings
             change.Secrets["SignIn:Outside:ClientSecret"] = secret;
         }
         // The result of an earlier trial does not apply to the new settings.
-        await http.SignOutAsync(IdentityService.Trial);
+        await http.SignOutAsync(IdentityService.TrialScheme);
         return await settingsStore.Save(Group, change, ct);
     }
 
     // A user who changes where the secret is sent must enter it again; otherwise the user could have it sent to an address of their own.
-    private static Outcome<string> SecretOf(IdentityProvider? service, string typed, IdentityServiceOptions now)
+    private static Outcome<string> ResolveSecret(IdentityProvider? service, string typed, IdentityServiceOptions current)
     {
         if (service is null || service.IsCas)
             return "";
         if (typed.Length > 1000)
             return Refusal.OfField("identity-secret", "secret", "密钥太长，请核对后重新粘贴。");
-        if (typed.Length > 0 || now.Service is null || now.ClientSecret.Length == 0)
+        if (typed.Length > 0 || current.Service is null || current.ClientSecret.Length == 0)
             return typed;
-        return service.SecretReceiver == now.Service.SecretReceiver
-            ? now.ClientSecret
+        return service.SecretReceiver == current.Service.SecretReceiver
+            ? current.ClientSecret
             : Refusal.OfField("identity-secret", "secret", "改了协议或地址，请重新填写应用密钥。");
     }
 
-    private static Task<int> Bound(string? key, SignInDb db, CancellationToken ct) => db.Bindings.CountAsync(binding => binding.LoginProvider == key, ct);
+    private static Task<int> CountBindings(string? key, SignInDb db, CancellationToken ct) => db.Bindings.CountAsync(binding => binding.LoginProvider == key, ct);
 }

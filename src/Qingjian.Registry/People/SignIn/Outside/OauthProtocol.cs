@@ -10,12 +10,12 @@ internal static partial class OauthProtocol
 {
     private static readonly string[] Envelopes = ["", "data.", "result."];
 
-    public static string Login(IdentityProvider service, string back, string state, string verifier)
+    public static string BuildLoginUrl(IdentityProvider service, string returnUrl, string state, string verifier)
     {
         var query = new Dictionary<string, string?>
         {
             [service.ClientIdParameter] = service.ClientId,
-            ["redirect_uri"] = back,
+            ["redirect_uri"] = returnUrl,
             ["response_type"] = "code",
             ["scope"] = service.Scope.Length > 0 ? service.Scope : null,
             ["state"] = state,
@@ -25,71 +25,71 @@ internal static partial class OauthProtocol
         return QueryHelpers.AddQueryString(service.Address, query);
     }
 
-    public static async Task<IdentityFields> Redeem(
+    public static async Task<IdentityFields> RedeemCode(
         IdentityProvider service,
         string secret,
-        string back,
+        string returnUrl,
         string code,
         string verifier,
-        HttpClient line,
+        HttpClient client,
         CancellationToken ct
     )
     {
-        using var forToken = TokenRequest(service, secret, back, code, verifier);
-        var granted = await Ask(forToken, "令牌地址", [secret, code], line, ct);
-        var token = Granted("access_token") ?? Granted("accessToken") ?? throw granted.Lacks("令牌");
+        using var tokenRequest = BuildTokenRequest(service, secret, returnUrl, code, verifier);
+        var tokenFields = await SendRequest(tokenRequest, "令牌地址", [secret, code], client, ct);
+        var token = FindTokenField("access_token") ?? FindTokenField("accessToken") ?? throw tokenFields.CreateMissingError("令牌");
         var address = Placeholder()
-            .Replace(service.UserAddress, name => Uri.EscapeDataString(Granted(name.Groups[1].Value) ?? throw granted.Lacks(name.Value)));
-        using HttpRequestMessage forUser = service.TokenPlace switch
+            .Replace(service.UserAddress, name => Uri.EscapeDataString(FindTokenField(name.Groups[1].Value) ?? throw tokenFields.CreateMissingError(name.Value)));
+        using HttpRequestMessage userRequest = service.TokenPlace switch
         {
             TokenPlace.Query => new(HttpMethod.Get, QueryHelpers.AddQueryString(address, "access_token", token)),
             TokenPlace.Form => new(HttpMethod.Post, address) { Content = new FormUrlEncodedContent([new("access_token", token)]) },
             _ => new(HttpMethod.Get, address) { Headers = { Authorization = new("Bearer", token) } },
         };
-        return await Ask(forUser, "用户信息地址", [token], line, ct);
+        return await SendRequest(userRequest, "用户信息地址", [token], client, ct);
 
-        string? Granted(string name) => granted.First(Envelopes.Select(envelope => envelope + name));
+        string? FindTokenField(string name) => tokenFields.FindFirstValue(Envelopes.Select(envelope => envelope + name));
     }
 
-    private static HttpRequestMessage TokenRequest(IdentityProvider service, string secret, string back, string code, string verifier)
+    private static HttpRequestMessage BuildTokenRequest(IdentityProvider service, string secret, string returnUrl, string code, string verifier)
     {
-        var given = new Dictionary<string, string?>
+        var parameters = new Dictionary<string, string?>
         {
             ["grant_type"] = "authorization_code",
             ["code"] = code,
-            ["redirect_uri"] = back,
+            ["redirect_uri"] = returnUrl,
             [service.ClientIdParameter] = service.ClientId,
         };
         if (service.Pkce)
-            given["code_verifier"] = verifier;
+            parameters["code_verifier"] = verifier;
         if (secret.Length > 0 && service.Exchange != TokenExchange.Basic)
-            given[service.SecretParameter] = secret;
+            parameters[service.SecretParameter] = secret;
         if (service.Exchange is TokenExchange.Get or TokenExchange.Query)
-            return new(service.Exchange == TokenExchange.Get ? HttpMethod.Get : HttpMethod.Post, QueryHelpers.AddQueryString(service.TokenAddress, given));
+            return new(service.Exchange == TokenExchange.Get ? HttpMethod.Get : HttpMethod.Post, QueryHelpers.AddQueryString(service.TokenAddress, parameters));
         return new(HttpMethod.Post, service.TokenAddress)
         {
-            Headers = { Authorization = service.Exchange == TokenExchange.Basic ? ClientSecretLine.Basic(service.ClientId, secret) : null },
+            Headers = { Authorization = service.Exchange == TokenExchange.Basic ? ClientSecretLine.BuildBasicHeader(service.ClientId, secret) : null },
             Content =
                 service.Exchange == TokenExchange.Json
-                    ? new StringContent(JsonSerializer.Serialize(given), Encoding.UTF8, "application/json")
-                    : new FormUrlEncodedContent(given),
+                    ? new StringContent(JsonSerializer.Serialize(parameters), Encoding.UTF8, "application/json")
+                    : new FormUrlEncodedContent(parameters),
         };
     }
 
-    private static async Task<IdentityFields> Ask(HttpRequestMessage request, string called, string[] secrets, HttpClient line, CancellationToken ct)
+    private static async Task<IdentityFields> SendRequest(HttpRequestMessage request, string endpointName, string[] secrets, HttpClient client, CancellationToken ct)
     {
         request.Headers.Accept.Add(new("application/json"));
-        using var answer = await line.SendAsync(request, ct);
-        var read = FieldsOf((await answer.Content.ReadAsStringAsync(ct)).Trim());
-        var fields = new IdentityFields(read ?? [], secrets);
-        return answer.IsSuccessStatusCode && read is not null
+        using var answer = await client.SendAsync(request, ct);
+        var parsedFields = ParseFields((await answer.Content.ReadAsStringAsync(ct)).Trim());
+        var fields = new IdentityFields(parsedFields ?? [], secrets);
+        return answer.IsSuccessStatusCode && parsedFields is not null
             ? fields
             : throw new AuthenticationFailureException(
-                $"{called}没有给出结果（{(int)answer.StatusCode}）。{fields.Complaint()}请核对地址、应用编号、密钥和调用方式。"
+                $"{endpointName}没有给出结果（{(int)answer.StatusCode}）。{fields.DescribeError()}请核对地址、应用编号、密钥和调用方式。"
             );
     }
 
-    private static List<(string, string)>? FieldsOf(string text)
+    private static List<(string, string)>? ParseFields(string text)
     {
         // Services that follow a draft of the standard send a form-encoded response.
         if (text.StartsWith("access_token=", StringComparison.Ordinal) || text.StartsWith("error=", StringComparison.Ordinal))

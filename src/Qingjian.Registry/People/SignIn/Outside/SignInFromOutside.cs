@@ -15,7 +15,7 @@ internal static class SignInFromOutside
 
     internal sealed record Request(string? Code = null);
 
-    public static Refusal Lapsed { get; } = Refusal.Of("outside-lapsed", "统一身份认证的结果已经过期或用过，请在登录页重新点它的按钮。");
+    public static Refusal TicketExpired { get; } = Refusal.Of("outside-lapsed", "统一身份认证的结果已经过期或用过，请在登录页重新点它的按钮。");
 
     public static void Map(IEndpointRouteBuilder app)
     {
@@ -24,7 +24,7 @@ internal static class SignInFromOutside
         outside
             .MapGet("/start", Start)
             .Open()
-            .AtMost(StartsAnHour, "这个网络一小时内发起的登录太多，请稍后再试，或者用账号和口令登录。")
+            .LimitPerHour(StartsAnHour, "这个网络一小时内发起的登录太多，请稍后再试，或者用账号和口令登录。")
             .ExcludeFromDescription();
         outside.MapPost("/", Handle).Open().WithSummary("完成统一身份认证登录");
     }
@@ -33,13 +33,13 @@ internal static class SignInFromOutside
         TypedResults.Ok(options.Value.Service is { Enabled: true } service ? new Service(service.Name, service.Site) : new(null, ""));
 
     private static async Task<IResult> Start(string? then, HttpContext http, IOptions<IdentityServiceOptions> options) =>
-        options.Value.Service is { Enabled: true } service ? await IdentityService.Begin(http, service, then) : Refusal.NotFound.ToProblem();
+        options.Value.Service is { Enabled: true } service ? await IdentityService.BeginSignIn(http, service, then) : Refusal.NotFound.ToProblem();
 
     private static async Task<Outcome<SessionView>> Handle(
         Request request,
         SignInDb db,
         Sessions sessions,
-        CredentialChecker door,
+        CredentialChecker credentials,
         Tallies tallies,
         FailedSignIns failures,
         HttpContext http,
@@ -47,34 +47,34 @@ internal static class SignInFromOutside
         CancellationToken ct
     )
     {
-        if (await IdentityService.Read(http, options.Value) is not { } seen)
-            return Lapsed.WithStatus(StatusCodes.Status401Unauthorized);
-        var bound = db.Bindings.Where(binding => binding.LoginProvider == seen.Provider && binding.ProviderKey == seen.Subject);
-        if (await db.Accounts.FirstOrDefaultAsync(each => bound.Any(binding => binding.UserId == each.Id), ct) is not { } account)
+        if (await IdentityService.ReadTicket(http, options.Value) is not { } identity)
+            return TicketExpired.WithStatus(StatusCodes.Status401Unauthorized);
+        var bindings = db.Bindings.Where(binding => binding.LoginProvider == identity.Provider && binding.ProviderKey == identity.Subject);
+        if (await db.Accounts.FirstOrDefaultAsync(each => bindings.Any(binding => binding.UserId == each.Id), ct) is not { } account)
         {
-            await failures.Record(null, seen.Name, "统一身份没有绑定账号");
+            await failures.Record(null, identity.Name, "统一身份没有绑定账号");
             return Refusal
-                .Of("outside-unbound", $"“{seen.Name}”还没有绑定本系统的账号。请用账号和口令登录一次，即可绑定；没有账号的请联系安全管理员。")
+                .Of("outside-unbound", $"“{identity.Name}”还没有绑定本系统的账号。请用账号和口令登录一次，即可绑定；没有账号的请联系安全管理员。")
                 .WithStatus(StatusCodes.Status401Unauthorized);
         }
-        var posts = await db.PostsOf(account, ct);
+        var posts = await db.ListHeldPosts(account, ct);
         if (account.Disabled || posts.Count == 0)
         {
-            await failures.Record(account, seen.Name, account.Disabled ? "账号已停用" : "没有在任的岗位");
+            await failures.Record(account, identity.Name, account.Disabled ? "账号已停用" : "没有在任的岗位");
             return Refusal.Of("outside-barred", "您在本系统的账号已停用，或者没有在任的岗位，请联系安全管理员。").WithStatus(StatusCodes.Status401Unauthorized);
         }
-        if (!(await door.ByCode(account, string.IsNullOrWhiteSpace(request.Code) ? null : request.Code)).Try(out var by, out var why))
+        if (!(await credentials.VerifyCode(account, string.IsNullOrWhiteSpace(request.Code) ? null : request.Code)).Try(out var codeKind, out var why))
             return why.WithStatus(StatusCodes.Status401Unauthorized);
-        if (!await Spend(seen, tallies, db, http))
-            return Lapsed.WithStatus(StatusCodes.Status401Unauthorized);
-        await door.Know(account);
-        return await sessions.Open(new(account, posts, by.Length == 0 ? "统一身份认证" : $"统一身份认证和{by}"), outside: true, http, ct);
+        if (!await ConsumeTicket(identity, tallies, db, http))
+            return TicketExpired.WithStatus(StatusCodes.Status401Unauthorized);
+        await credentials.RememberAddress(account);
+        return await sessions.Open(new(account, posts, codeKind.Length == 0 ? "统一身份认证" : $"统一身份认证和{codeKind}"), outside: true, http, ct);
     }
 
     /// <summary>Consumes a ticket; false when it was already used.</summary>
-    internal static async Task<bool> Spend(IdentityService.Seen seen, Tallies tallies, SignInDb db, HttpContext http)
+    internal static async Task<bool> ConsumeTicket(IdentityService.OutsideIdentity identity, Tallies tallies, SignInDb db, HttpContext http)
     {
-        await http.SignOutAsync(IdentityService.Ticket);
-        return await tallies.Add(new(TallyKind.Spent, seen.Id), db.Now + 2 * IdentityService.TicketLasts) == 1;
+        await http.SignOutAsync(IdentityService.TicketScheme);
+        return await tallies.Add(new(TallyKind.Spent, identity.Id), db.Now + 2 * IdentityService.TicketLifetime) == 1;
     }
 }

@@ -8,29 +8,29 @@ namespace Qingjian.Registry.People.SignIn.Policy;
 internal sealed class CallRates(TimeProvider clock)
 {
     // Signing in has limits of its own; suppliers and text gateways bring keys of their own.
-    private static readonly PathString[] NoStrangers = ["/api/session", "/api/supply", "/api/messages/receipts"];
+    private static readonly PathString[] ExemptAnonymousPaths = ["/api/session", "/api/supply", "/api/messages/receipts"];
 
     private readonly Window minute = new(TimeSpan.FromMinutes(1)),
         hour = new(TimeSpan.FromHours(1));
 
     /// <summary>The refusal for a call over its rate limit; null for a call within it.</summary>
-    public Refusal? Refuse(HttpContext http, Caller caller, SignInPolicy policy)
+    public Refusal? CheckRate(HttpContext http, Caller caller, SignInPolicy policy)
     {
         var (path, now) = (http.Request.Path, clock.GetUtcNow());
         // One look at a map asks for dozens of tiles.
-        if (path.StartsWithSegments("/api/base-maps") || (caller.Role is null && Array.Exists(NoStrangers, door => path.StartsWithSegments(door))))
+        if (path.StartsWithSegments("/api/base-maps") || (caller.Role is null && Array.Exists(ExemptAnonymousPaths, prefix => path.StartsWithSegments(prefix))))
             return null;
         // A bulk action counts as one call.
         if (InnerCalls.IsInner(http))
             return null;
-        var who = caller.Role is null ? Tallies.SourceOf(caller.Address) : $"{caller.PersonId} {caller.PostId}";
-        if (minute.Over(who, caller.Role is null ? policy.CallsOfStrangers : policy.CallsPerMinute, now) is { } soon)
-            return Later.Answer(http, soon, Refusal.Of("too-many", "一分钟内的请求太多，请稍后再试。"));
-        var exports = caller.Role is not null && path.Value!.TrimEnd('/').EndsWith("/export", StringComparison.OrdinalIgnoreCase);
-        return exports && hour.Over(who, policy.ExportsPerHour, now) is { } late
-            ? Later.Answer(
+        var callerKey = caller.Role is null ? Tallies.NormaliseAddress(caller.Address) : $"{caller.PersonId} {caller.PostId}";
+        if (minute.CountCall(callerKey, caller.Role is null ? policy.CallsOfStrangers : policy.CallsPerMinute, now) is { } minuteWait)
+            return RetryLater.Refuse(http, minuteWait, Refusal.Of("too-many", "一分钟内的请求太多，请稍后再试。"));
+        var isExport = caller.Role is not null && path.Value!.TrimEnd('/').EndsWith("/export", StringComparison.OrdinalIgnoreCase);
+        return isExport && hour.CountCall(callerKey, policy.ExportsPerHour, now) is { } hourWait
+            ? RetryLater.Refuse(
                 http,
-                late,
+                hourWait,
                 Refusal.Of("too-many-exports", $"每小时最多导出{policy.ExportsPerHour}次，请到下一个整点再试，或请安全管理员调整登录策略。")
             )
             : null;
@@ -39,17 +39,17 @@ internal sealed class CallRates(TimeProvider clock)
     private sealed class Window(TimeSpan length)
     {
         private readonly ConcurrentDictionary<string, int> calls = new();
-        private long number;
+        private long windowNumber;
 
         /// <summary>Counts a call and returns how long to wait if it exceeds the limit; otherwise null.</summary>
-        public TimeSpan? Over(string who, int max, DateTimeOffset now)
+        public TimeSpan? CountCall(string callerKey, int max, DateTimeOffset now)
         {
             if (max == 0)
                 return null;
-            var (present, passed) = Math.DivRem(now.UtcTicks, length.Ticks);
-            if (Interlocked.Exchange(ref number, present) != present)
+            var (currentWindow, elapsedTicks) = Math.DivRem(now.UtcTicks, length.Ticks);
+            if (Interlocked.Exchange(ref windowNumber, currentWindow) != currentWindow)
                 calls.Clear();
-            return calls.AddOrUpdate(who, 1, (_, count) => count + 1) > max ? length - TimeSpan.FromTicks(passed) : null;
+            return calls.AddOrUpdate(callerKey, 1, (_, count) => count + 1) > max ? length - TimeSpan.FromTicks(elapsedTicks) : null;
         }
     }
 }

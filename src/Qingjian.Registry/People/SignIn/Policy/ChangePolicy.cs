@@ -13,18 +13,18 @@ internal static class ChangePolicy
         CancellationToken ct
     )
     {
-        if (await superiors.Hold(Role.SecurityAdministrator, ct))
+        if (await superiors.HasHolder(Role.SecurityAdministrator, ct))
             return Refusal.Of("policy-of-superior", "登录策略对整个系统有效，请由上级的安全管理员修改。");
-        if (!Checked(request.Policy).Try(out var policy, out var why))
+        if (!ValidatePolicy(request.Policy).Try(out var policy, out var why))
             return why;
         var row = await db.Policies.SingleOrDefaultAsync(ct) ?? db.Policies.Add(new()).Entity;
         if (row.Version != request.Version)
             return Refusal.ChangedByOther;
-        var inForce = (await policies.Read(ct)).Rules;
-        if (PolicyLines.All.FirstOrDefault(line => line.IsKept && line.MeetsLevelThree(inForce) && !line.MeetsLevelThree(policy)) is { } lowered)
-            return Refusal.OfField("policy-lowered", lowered.Field, $"“{lowered.Word}”不能低于等级保护三级的要求，请改回。");
+        var inForce = (await policies.Reload(ct)).Rules;
+        if (PolicyLines.All.FirstOrDefault(line => line.IsKept && line.MeetsLevelThree(inForce) && !line.MeetsLevelThree(policy)) is { } loweredLine)
+            return Refusal.OfField("policy-lowered", loweredLine.Field, $"“{loweredLine.Word}”不能低于等级保护三级的要求，请改回。");
         // After the grace period has ended, saving removes its row, so the saved policy applies unchanged from now on.
-        if (await policies.LevelThreeOn(ct) <= db.Today)
+        if (await policies.FindLevelThreeDay(ct) <= db.Today)
             db.Grace.RemoveRange(await db.Grace.ToListAsync(ct));
         var changes = PolicyLines
             .All.Where(line => line.Says(inForce) != line.Says(policy))
@@ -38,14 +38,14 @@ internal static class ChangePolicy
             new AuditRecord("policy.change", "sign-in-policy", row.Id, "修改登录策略") { Reason = string.Join('；', changes.DefaultIfEmpty("没有变化")) },
             ct
         );
-        await policies.Read(ct);
+        await policies.Reload(ct);
         return null;
     }
 
-    private static Outcome<SignInPolicy> Checked(SignInPolicy policy)
+    private static Outcome<SignInPolicy> ValidatePolicy(SignInPolicy policy)
     {
-        if (PolicyLines.All.Select(line => line.Fault?.Invoke(policy)).FirstOrDefault(fault => fault is not null) is { } range)
-            return range;
+        if (PolicyLines.All.Select(line => line.Fault?.Invoke(policy)).FirstOrDefault(fault => fault is not null) is { } rangeFault)
+            return rangeFault;
         if (!Enum.IsDefined(policy.Profile) || !Enum.IsDefined(policy.CodeHash) || !policy.FactorRoles.All(Enum.IsDefined))
             return Refusal.Of("policy-range", "口令规则、动态码算法和角色请从列出的选项中选择。");
         if (policy is { Profile: PasswordProfile.Asvs, LeastLength: < 12 })

@@ -6,59 +6,59 @@ namespace Qingjian.Registry.People.SignIn.Policy;
 /// person chooses must not contain the person's name, unit or the product name either.</summary>
 internal sealed class PasswordRules(Policies policies) : IPasswordValidator<Account>
 {
-    private const int Longest = 128,
-        OfAnyKind = 16;
+    private const int MaxLength = 128,
+        PassphraseLength = 16;
 
-    private static readonly string[] Product = ["qingjian", "清鉴"];
+    private static readonly string[] ProductNames = ["qingjian", "清鉴"];
 
     public async Task<IdentityResult> ValidateAsync(UserManager<Account> manager, Account user, string? password) =>
-        Unfit(await policies.InForce(CancellationToken.None), user.UserName, Narrow(password), administrator: false) is { } why
+        CheckBasicRules(await policies.GetCurrent(CancellationToken.None), user.UserName, ToHalfWidth(password), administrator: false) is { } why
             ? IdentityResult.Failed(new IdentityError { Code = "weak-password", Description = why })
             : IdentityResult.Success;
 
     /// <summary>Why a person may not take this password; null when he may.</summary>
-    internal static string? Faults(SignInPolicy policy, Account account, IReadOnlyList<Post> posts, string? password)
+    internal static string? CheckPassword(SignInPolicy policy, Account account, IReadOnlyList<Post> posts, string? password)
     {
-        var text = Narrow(password);
-        if (Unfit(policy, account.UserName, text, IsAdministrator(posts)) is { } why)
+        var text = ToHalfWidth(password);
+        if (CheckBasicRules(policy, account.UserName, text, IsAdministrator(posts)) is { } why)
             return why;
-        string[] words = [account.DisplayName, .. posts.Select(p => p.OrganisationName), .. Product];
+        string[] words = [account.DisplayName, .. posts.Select(p => p.OrganisationName), .. ProductNames];
         if (words.Any(word => word.Length > 1 && text.Contains(word, StringComparison.OrdinalIgnoreCase)))
             return "口令不能包含姓名、单位名称或产品名称。";
-        return Weakness(policy, text);
+        return CheckWeakness(policy, text);
     }
 
     /// <summary>Why the policy refuses this password as easy to guess; null when it does not.</summary>
-    internal static string? Weakness(SignInPolicy policy, string password) =>
-        (policy.RefusesWeak || policy.Profile == PasswordProfile.Asvs) && WeakPasswords.MadeOf(Narrow(password)) is { } parts
+    internal static string? CheckWeakness(SignInPolicy policy, string password) =>
+        (policy.RefusesWeak || policy.Profile == PasswordProfile.Asvs) && WeakPasswords.DescribeWeakParts(ToHalfWidth(password)) is { } parts
             ? $"这个口令容易被猜到：它主要由{parts}组成。请换成几个不相干的词，或者加长。"
             : null;
 
     /// <summary>The password requirements for somebody with these posts, as a sentence.</summary>
-    internal static string Wanted(SignInPolicy policy, IReadOnlyList<Post> posts) => Wanted(policy, IsAdministrator(posts));
+    internal static string DescribeRules(SignInPolicy policy, IReadOnlyList<Post> posts) => DescribeRules(policy, IsAdministrator(posts));
 
-    private static string Wanted(SignInPolicy policy, bool administrator) =>
-        Least(policy, administrator) is var min && (policy.Profile == PasswordProfile.Asvs || min >= OfAnyKind)
+    private static string DescribeRules(SignInPolicy policy, bool administrator) =>
+        GetMinLength(policy, administrator) is var min && (policy.Profile == PasswordProfile.Asvs || min >= PassphraseLength)
             ? $"口令至少 {min} 个字符。"
-            : $"口令至少 {min} 个字符，并含大写、小写、数字、符号中的三种；或至少 {OfAnyKind} 个字符。";
+            : $"口令至少 {min} 个字符，并含大写、小写、数字、符号中的三种；或至少 {PassphraseLength} 个字符。";
 
-    private static string? Unfit(SignInPolicy policy, string? name, string text, bool administrator)
+    private static string? CheckBasicRules(SignInPolicy policy, string? name, string text, bool administrator)
     {
         var kinds =
             (text.Any(char.IsUpper) ? 1 : 0)
             + (text.Any(char.IsLower) ? 1 : 0)
             + (text.Any(char.IsDigit) ? 1 : 0)
             + (text.Any(c => !char.IsLetterOrDigit(c)) ? 1 : 0);
-        if (text.Length > Longest)
-            return $"口令最长 {Longest} 个字符。";
-        if (text.Length < Least(policy, administrator) || (policy.Profile == PasswordProfile.Djcp3 && kinds < 3 && text.Length < OfAnyKind))
-            return Wanted(policy, administrator);
+        if (text.Length > MaxLength)
+            return $"口令最长 {MaxLength} 个字符。";
+        if (text.Length < GetMinLength(policy, administrator) || (policy.Profile == PasswordProfile.Djcp3 && kinds < 3 && text.Length < PassphraseLength))
+            return DescribeRules(policy, administrator);
         return name is { Length: > 2 } && text.Contains(name, StringComparison.OrdinalIgnoreCase) ? "口令不能包含登录名。" : null;
     }
 
-    private static int Least(SignInPolicy policy, bool administrator) => Math.Max(policy.LeastLength, administrator ? policy.LeastLengthOfAdministrators : 0);
+    private static int GetMinLength(SignInPolicy policy, bool administrator) => Math.Max(policy.LeastLength, administrator ? policy.LeastLengthOfAdministrators : 0);
 
     private static bool IsAdministrator(IReadOnlyList<Post> posts) => posts.Any(p => Accounts.Administrators.Contains(p.Role));
 
-    private static string Narrow(string? password) => string.Concat((password ?? "").Select(CodeText.Narrow));
+    private static string ToHalfWidth(string? password) => string.Concat((password ?? "").Select(CodeText.ToHalfWidth));
 }

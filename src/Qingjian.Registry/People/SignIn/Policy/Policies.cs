@@ -2,26 +2,26 @@ namespace Qingjian.Registry.People.SignIn.Policy;
 
 /// <summary>The policy in force. Every request needs it, so each program caches it for a few seconds; other programs see a change only after that
 /// time.</summary>
-internal sealed class Policies(SignInDb db, Policies.Memory memory, TimeProvider clock)
+internal sealed class Policies(SignInDb db, Policies.Cache cache, TimeProvider clock)
 {
-    private static readonly TimeSpan Fresh = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan CacheLifetime = TimeSpan.FromSeconds(5);
 
-    public async Task<SignInPolicy> InForce(CancellationToken ct) =>
-        memory.Last is { } last && clock.GetElapsedTime(last.At) < Fresh ? last.Row.Rules : (await Read(ct)).Rules;
+    public async Task<SignInPolicy> GetCurrent(CancellationToken ct) =>
+        cache.Last is { } last && clock.GetElapsedTime(last.At) < CacheLifetime ? last.Row.Rules : (await Reload(ct)).Rules;
 
     /// <summary>Reads the stored policy, raised to level 3 once the grace period of an upgraded installation has ended.</summary>
-    public async Task<KeptPolicy> Read(CancellationToken ct)
+    public async Task<KeptPolicy> Reload(CancellationToken ct)
     {
-        var asked = clock.GetTimestamp();
+        var readStart = clock.GetTimestamp();
         var row = await db.Policies.AsNoTracking().SingleOrDefaultAsync(ct) ?? new();
-        if (await LevelThreeOn(ct) <= db.Today)
-            row.Rules = PolicyLines.AtLevelThree(row.Rules);
-        memory.Keep(new(row, asked));
+        if (await FindLevelThreeDay(ct) <= db.Today)
+            row.Rules = PolicyLines.RaiseToLevelThree(row.Rules);
+        cache.Store(new(row, readStart));
         return row;
     }
 
     /// <summary>The day from which level 3 is enforced on an upgraded installation; null for others.</summary>
-    public Task<DateOnly?> LevelThreeOn(CancellationToken ct) => db.Grace.Select(grace => grace.LevelThreeOn).SingleOrDefaultAsync(ct);
+    public Task<DateOnly?> FindLevelThreeDay(CancellationToken ct) => db.Grace.Select(grace => grace.LevelThreeOn).SingleOrDefaultAsync(ct);
 
     /// <summary>Begins the grace if it has not begun. One that began while the clock was ahead is shortened to its proper length.</summary>
     public async Task BeginGrace(CancellationToken ct)
@@ -32,19 +32,19 @@ internal sealed class Policies(SignInDb db, Policies.Memory memory, TimeProvider
             await waiting.ExecuteUpdateAsync(set => set.SetProperty(grace => grace.LevelThreeOn, latest), ct);
     }
 
-    internal sealed record Look(KeptPolicy Row, long At);
+    internal sealed record Snapshot(KeptPolicy Row, long At);
 
-    internal sealed class Memory
+    internal sealed class Cache
     {
         private readonly Lock gate = new();
 
-        public Look? Last { get; private set; }
+        public Snapshot? Last { get; private set; }
 
         // Stores a snapshot unless a newer one is cached, so that a slow read cannot restore an outdated policy.
-        public void Keep(Look look)
+        public void Store(Snapshot snapshot)
         {
             lock (gate)
-                Last = Last?.At > look.At ? Last : look;
+                Last = Last?.At > snapshot.At ? Last : snapshot;
         }
     }
 }

@@ -22,12 +22,12 @@ internal static class ShowPolicy
 
     public static async Task<Ok<View>> Handle(SignInDb db, Policies policies, IOptions<AccessOptions> options, HttpContext http, CancellationToken ct)
     {
-        var (row, today) = (await policies.Read(ct), db.Today);
-        var (policy, raised) = (row.Rules, PolicyLines.AtLevelThree(row.Rules));
-        var (serving, held) = (AccountEndpoints.Mine(db).Where(a => !a.Disabled), db.HeldOn(today));
+        var (row, today) = (await policies.Reload(ct), db.Today);
+        var (policy, raised) = (row.Rules, PolicyLines.RaiseToLevelThree(row.Rules));
+        var (enabledAccounts, heldPosts) = (AccountEndpoints.QueryManageable(db).Where(a => !a.Disabled), db.PostsHeldOn(today));
         var roles = raised.FactorRoles.ToList();
-        var bare = await serving.CountAsync(a => !a.TwoFactorEnabled && held.Any(p => p.PersonId == a.PersonId && roles.Contains(p.Role)), ct);
-        var guards = await serving.CountAsync(a => held.Any(p => p.PersonId == a.PersonId && p.Role == Role.SecurityAdministrator), ct);
+        var withoutFactorCount = await enabledAccounts.CountAsync(a => !a.TwoFactorEnabled && heldPosts.Any(p => p.PersonId == a.PersonId && roles.Contains(p.Role)), ct);
+        var securityAdminCount = await enabledAccounts.CountAsync(a => heldPosts.Any(p => p.PersonId == a.PersonId && p.Role == Role.SecurityAdministrator), ct);
         var (rounds, demo, tls) = (options.Value.PasswordRounds, options.Value.Demo, http.Request.IsHttps);
         var small = await db.IsSmallOffice(ct);
         List<Check> checks =
@@ -35,14 +35,14 @@ internal static class ShowPolicy
             .. from line in PolicyLines.All
             where line.Raise is not null
             select new Check(line.Field, line.Word, line.Says(policy), line.Says(raised), line.MeetsLevelThree(policy)),
-            new(null, "应设而未设动态码的账号", $"{bare}个", "0个；本人下次登录时设置", bare == 0),
-            new(null, "安全管理员", $"{guards}人", "至少2人，丢了手机可以互相重置", guards >= 2),
+            new(null, "应设而未设动态码的账号", $"{withoutFactorCount}个", "0个；本人下次登录时设置", withoutFactorCount == 0),
+            new(null, "安全管理员", $"{securityAdminCount}人", "至少2人，丢了手机可以互相重置", securityAdminCount >= 2),
             new(null, "三员分立", small ? "允许管理员兼任" : "不兼任", "不兼任；由局领导在“管理员兼任”中决定", !small),
             new(null, "加密传输", tls ? "已加密" : "未加密", "已加密；由系统管理员配置证书", tls),
             new(null, "口令散列", $"{rounds}轮", $"至少{MinRounds}轮；由系统管理员配置", rounds >= MinRounds),
             new(null, "演示账号", demo ? "有，口令是公开的" : "无", "无；正式使用请另建数据目录", !demo),
         ];
-        var due = await policies.LevelThreeOn(ct);
-        return TypedResults.Ok(new View(policy, row.Version, raised, checks, db.Caller.Address, due > today ? due : null));
+        var levelThreeDay = await policies.FindLevelThreeDay(ct);
+        return TypedResults.Ok(new View(policy, row.Version, raised, checks, db.Caller.Address, levelThreeDay > today ? levelThreeDay : null));
     }
 }

@@ -79,11 +79,11 @@ internal sealed record SignInPolicy(
     private const string PrivateNetworks = "10.0.0.0/8,172.16.0.0/12,192.168.0.0/16,127.0.0.0/8,fc00::/7,::1";
 
     /// <summary>Whether the password has to be changed before anything else is done.</summary>
-    public bool PasswordDue(Account account, DateTimeOffset now) =>
+    public bool IsPasswordDue(Account account, DateTimeOffset now) =>
         account.MustChange || (Profile == PasswordProfile.Djcp3 && PasswordDays > 0 && account.PasswordSince?.AddDays(PasswordDays) <= now);
 
-    public bool WantsFactor(Role role, string? address) =>
-        FactorRoles.Contains(role) || (FactorOutside && !NetworkList.Holds(OfficeNetworks.Length > 0 ? OfficeNetworks : PrivateNetworks, address));
+    public bool RequiresFactor(Role role, string? address) =>
+        FactorRoles.Contains(role) || (FactorOutside && !NetworkList.ContainsAddress(OfficeNetworks.Length > 0 ? OfficeNetworks : PrivateNetworks, address));
 
     public bool HasEnded(Session session, Role role, DateTimeOffset now) =>
         session.CreatedAt.AddHours(SessionHours) <= now

@@ -4,18 +4,18 @@ namespace Qingjian.Registry.People.SignIn.Policy;
 /// weak when fewer than eight are left.</summary>
 internal static partial class WeakPasswords
 {
-    private const int Enough = 8,
-        Shortest = 3;
+    private const int MinScore = 8,
+        MinRunLength = 3;
 
     // The words that staff of an environment bureau think of first, in English and pinyin.
-    private static readonly string[] Words = (
+    private static readonly string[] CommonWords = (
         "password passwd pass administrator admin root system manager login welcome hello test guest user default secret master iloveyou love china "
         + "mima guanliyuan xitong anquan shenji denglu yonghu ceshi nihao woaini zhongguo beijing shanghai 5201314 1314 520 "
         + "huanbaoju huanbao shengtai huanjing sthjj sthj hbj zhifa jiance jiankong jianguan zhidui dadui juzhang paiwu qiye lvshui qingshan 12369 "
         + "密码 口令 管理员 环保 生态环境 执法 监测 绿水青山 金山银山"
     ).Split(' ');
 
-    private static readonly string[] Runs =
+    private static readonly string[] KeySequences =
     [
         .. from run in (string[])
             [
@@ -37,38 +37,38 @@ internal static partial class WeakPasswords
     ];
 
     /// <summary>What a weak password is made of, in words; null for one that is not weak.</summary>
-    public static string? MadeOf(string password)
+    public static string? DescribeWeakParts(string password)
     {
-        var (text, left, found) = (password.ToLowerInvariant(), 0, new List<string>());
-        var plain = string.Concat(text.Select(Unmasked));
+        var (text, score, weakKinds) = (password.ToLowerInvariant(), 0, new List<string>());
+        var plain = string.Concat(text.Select(UndoSubstitution));
         for (var at = 0; at < text.Length; )
         {
             (int Length, string Kind)[] stretches =
             [
-                (Words.Max(word => Begins(text, at, word) || Begins(plain, at, word) ? word.Length : 0), "常见的词"),
-                (AtLeast(Runs.Max(run => Longest(text, at, run, run.Length))), "键盘上或顺序上相连的字符"),
-                (AtLeast(Longest(text, at, text, at)), "重复的字符"),
+                (CommonWords.Max(word => HasWordAt(text, at, word) || HasWordAt(plain, at, word) ? word.Length : 0), "常见的词"),
+                (IgnoreShortRun(KeySequences.Max(run => MeasureMatch(text, at, run, run.Length))), "键盘上或顺序上相连的字符"),
+                (IgnoreShortRun(MeasureMatch(text, at, text, at)), "重复的字符"),
                 (DateOrPhone().Match(text, at).Length, "年份、日期或手机号"),
             ];
             var (length, kind) = stretches.MaxBy(stretch => stretch.Length);
             if (length > 0)
-                found.Add(kind);
+                weakKinds.Add(kind);
             // A Chinese character counts double, because there are thousands to choose from.
-            left += length == 0 && text[at] > '\u2e7f' ? 2 : 1;
+            score += length == 0 && text[at] > '\u2e7f' ? 2 : 1;
             at += Math.Max(length, 1);
         }
-        return left < Enough ? string.Join('、', found.Distinct()) : null;
+        return score < MinScore ? string.Join('、', weakKinds.Distinct()) : null;
     }
 
-    private static int AtLeast(int length) => length < Shortest ? 0 : length;
+    private static int IgnoreShortRun(int length) => length < MinRunLength ? 0 : length;
 
-    private static bool Begins(string text, int at, string word) => text.AsSpan(at).StartsWith(word, StringComparison.Ordinal);
+    private static bool HasWordAt(string text, int at, string word) => text.AsSpan(at).StartsWith(word, StringComparison.Ordinal);
 
     // The length of the longest match between the text from this position and the other string, starting at any of that string's first positions.
-    private static int Longest(string text, int at, string other, int places) =>
-        Enumerable.Range(0, places).Select(from => text.AsSpan(at).CommonPrefixLength(other.AsSpan(from))).DefaultIfEmpty().Max();
+    private static int MeasureMatch(string text, int at, string other, int startCount) =>
+        Enumerable.Range(0, startCount).Select(from => text.AsSpan(at).CommonPrefixLength(other.AsSpan(from))).DefaultIfEmpty().Max();
 
-    private static char Unmasked(char sign) =>
+    private static char UndoSubstitution(char sign) =>
         sign switch
         {
             '@' or '4' => 'a',

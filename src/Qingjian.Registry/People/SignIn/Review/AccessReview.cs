@@ -18,7 +18,7 @@ internal static class AccessReview
         "权限清理",
         Permission.ManagePeople,
         ("account.export", "list", "access-review"),
-        (FindDoubtfulAccess find, CancellationToken ct) => find.All(ct)
+        (FindDoubtfulAccess find, CancellationToken ct) => find.ListFindings(ct)
     )
     {
         Topic = "people",
@@ -44,19 +44,19 @@ internal static class AccessReview
         var ids = request.Ids.ToHashSet();
         if (ids.Count is 0 or > MaxAtOnce)
             return Refusal.OfField("review-rows", "ids", $"一次请勾选1到{MaxAtOnce}行。");
-        var rows = (await find.All(ct)).FindAll(each => ids.Contains(each.Id));
-        var (lasting, reason, done) = (await LastAdministrator.Lasting(db, ct), request.Reason.Trim(), 0);
-        List<string> kept = rows.Count == ids.Count ? [] : [$"有{ids.Count - rows.Count}行已经不在清单里，没有处理。"];
+        var rows = (await find.ListFindings(ct)).FindAll(each => ids.Contains(each.Id));
+        var (permanentPosts, reason, done) = (await LastAdministrator.ListPermanentPosts(db, ct), request.Reason.Trim(), 0);
+        List<string> failures = rows.Count == ids.Count ? [] : [$"有{ids.Count - rows.Count}行已经不在清单里，没有处理。"];
         foreach (var row in rows)
-            if (await Remedy(row) is { } why)
-                kept.Add($"{row.Name}：{why.Message}");
+            if (await ApplyRemedy(row) is { } why)
+                failures.Add($"{row.Name}：{why.Message}");
             else
                 done++;
         live.Raise("people");
         live.Raise("inbox");
-        return new Withdrawn(done, kept);
+        return new Withdrawn(done, failures);
 
-        async Task<Refusal?> Remedy(AccessFinding row)
+        async Task<Refusal?> ApplyRemedy(AccessFinding row)
         {
             if (row.Remedy == AccessRemedy.RevokeKey)
                 return await keys.RunOnEach<RevokeApiKey, ReasonRequest>([row.Id], key => new(key.Version, reason), ct) == 1
@@ -65,14 +65,14 @@ internal static class AccessReview
             var account = await db.Accounts.SingleAsync(each => each.Id == row.AccountId, ct);
             if (db.Caller.Is(account.PersonId) && row.Remedy != AccessRemedy.EndToken)
                 return Refusal.Of("own-account", "自己的账号和岗位请由另一位安全管理员办理。");
-            bool Ends(Post post) => row.Remedy == AccessRemedy.Disable ? post.PersonId == account.PersonId : post.Id == row.Id;
-            if (LastAdministrator.Refuse(lasting, Ends) is { } last)
-                return last;
-            lasting.RemoveAll(Ends);
+            bool IsEnding(Post post) => row.Remedy == AccessRemedy.Disable ? post.PersonId == account.PersonId : post.Id == row.Id;
+            if (LastAdministrator.CheckMayEnd(permanentPosts, IsEnding) is { } refusal)
+                return refusal;
+            permanentPosts.RemoveAll(IsEnding);
             var audit = row.Remedy switch
             {
                 AccessRemedy.Disable => await AccountEndpoints.SetDisabled(account, true, db, ct),
-                AccessRemedy.EndPost => await AccountEndpoints.End(await db.Posts.SingleAsync(post => post.Id == row.Id, ct), account.Id, db, ct),
+                AccessRemedy.EndPost => await AccountEndpoints.EndPostAndSessions(await db.Posts.SingleAsync(post => post.Id == row.Id, ct), account.Id, db, ct),
                 _ => await EndToken(row, db, ct),
             };
             await db.Commit(audit with { Reason = $"{row.Doubt.InChinese()}：{reason}" }, ct);

@@ -104,8 +104,8 @@ public abstract class LoadCalendarYearTests(HostFixture host)
         await host.DeliverEvents();
 
         // The notice comes with a new build: the estimate gives way, and what waited is worked out again at the start.
-        host.Services.GetRequiredService<ILawInForce>().Take(new LawFile("calendar/2027.json", await File.ReadAllBytesAsync(Shipped)));
-        await host.Services.RecallCalendar(default);
+        host.Services.GetRequiredService<ILawInForce>().AddFiles(new LawFile("calendar/2027.json", await File.ReadAllBytesAsync(Shipped)));
+        await host.Services.LoadCalendar(default);
         await RecountBesideAClockThatDidNotWait();
         (await story.Clock("decision"))["provisional"]!.GetValue<bool>().ShouldBeFalse();
 
@@ -130,7 +130,7 @@ public abstract class LoadCalendarYearTests(HostFixture host)
             }
         );
         (await late.Content.ReadAsStringAsync()).ShouldContain("calendar-published");
-        await host.Services.RecallCalendar(default);
+        await host.Services.LoadCalendar(default);
         var shown = (await admin.GetFromJsonAsync<JsonNode>("/api/calendar/2027"))!;
         shown["year"]!["provisional"]!.GetValue<bool>().ShouldBeFalse();
         shown["year"]!["loadings"]!.AsArray().Count.ShouldBe(2);

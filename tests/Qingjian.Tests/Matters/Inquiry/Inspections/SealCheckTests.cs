@@ -89,7 +89,7 @@ public sealed class SealCheckTests
     }
 
     [Fact]
-    public void A_whole_record_lacks_nothing() => SealCheck.Of(Record(Whole), [Photo], Now).ShouldBeEmpty();
+    public void A_whole_record_lacks_nothing() => SealCheck.ListFaults(Record(Whole), [Photo], Now).ShouldBeEmpty();
 
     public static TheoryData<string> RequiredFields =>
         [
@@ -130,29 +130,29 @@ public sealed class SealCheckTests
             "found" => Whole with { Found = null },
             _ => Whole with { Measures = "" },
         };
-        SealCheck.Of(Record(content), [Photo], Now).ShouldHaveSingleItem().Field.ShouldBe($"content.{field}");
+        SealCheck.ListFaults(Record(content), [Photo], Now).ShouldHaveSingleItem().Field.ShouldBe($"content.{field}");
     }
 
     [Fact]
     public void The_end_lies_after_the_start_and_not_in_the_future()
     {
-        SealCheck.Of(Record(Whole, Start), [Photo], Now).ShouldContain(f => f.Field == "endedAt");
-        SealCheck.Of(Record(Whole, Now.AddMinutes(1)), [Photo], Now).ShouldContain(f => f.Field == "endedAt");
+        SealCheck.ListFaults(Record(Whole, Start), [Photo], Now).ShouldContain(f => f.Field == "endedAt");
+        SealCheck.ListFaults(Record(Whole, Now.AddMinutes(1)), [Photo], Now).ShouldContain(f => f.Field == "endedAt");
     }
 
     [Fact]
     public void Certificates_are_shown_during_the_visit() =>
         SealCheck
-            .Of(Record(Whole with { CertificateShownAt = Start.AddMinutes(-1) }), [Photo], Now)
+            .ListFaults(Record(Whole with { CertificateShownAt = Start.AddMinutes(-1) }), [Photo], Now)
             .ShouldHaveSingleItem()
             .Field.ShouldBe("content.certificateShownAt");
 
     [Fact]
     public void A_no_on_the_checklist_asks_for_a_word_and_a_photo()
     {
-        SealCheck.Of(Record(Whole, photos: []), [], Now).ShouldContain(f => f.Field == "answers.K-2");
-        SealCheck.Of(Record(Whole with { Answers = [new("K-1", "yes", ""), new("K-2", "no", "")] }), [Photo], Now).ShouldContain(f => f.Field == "answers.K-2");
-        SealCheck.Of(Record(Whole with { Answers = [new("K-2", "no", "停")] }), [Photo], Now).ShouldContain(f => f.Field == "answers.K-1");
+        SealCheck.ListFaults(Record(Whole, photos: []), [], Now).ShouldContain(f => f.Field == "answers.K-2");
+        SealCheck.ListFaults(Record(Whole with { Answers = [new("K-1", "yes", ""), new("K-2", "no", "")] }), [Photo], Now).ShouldContain(f => f.Field == "answers.K-2");
+        SealCheck.ListFaults(Record(Whole with { Answers = [new("K-2", "no", "停")] }), [Photo], Now).ShouldContain(f => f.Field == "answers.K-1");
     }
 
     [Fact]
@@ -161,8 +161,8 @@ public sealed class SealCheckTests
         var first = new Interview("甲", "", "", "办公室", Start.AddMinutes(10), Start.AddMinutes(30), true, [new("问", "答")]);
         var record = Record(Whole with { Interviews = [first, first with { Person = "乙" }, first with { Person = "吴某" }] });
         var refuses = new SignInspection.Request(1, SignatureRole.Interviewee, null, "甲", null, true, "不肯签", "录像");
-        SignInspection.Decide(record, refuses with { Name = "丙" }, null, "", Now).Try(out _, out _).ShouldBeFalse();
-        SignInspection.Decide(record, refuses, null, "", Now).Try(out var signature, out _).ShouldBeTrue();
+        SignInspection.BuildSignature(record, refuses with { Name = "丙" }, null, "", Now).Try(out _, out _).ShouldBeFalse();
+        SignInspection.BuildSignature(record, refuses, null, "", Now).Try(out var signature, out _).ShouldBeTrue();
         record.Signatures = [signature!];
         var lines = RecordPaper
             .Of(record, "笔录", "市局", [], [], new Dictionary<string, byte[]>())
@@ -179,10 +179,10 @@ public sealed class SealCheckTests
     {
         var first = new Interview("甲", "", "", "办公室", Start.AddMinutes(10), Start.AddMinutes(30), true, [new("问", "答")]);
         var second = first with { Person = "乙", From = Start.AddMinutes(29), To = Start.AddMinutes(40) };
-        SealCheck.Of(Record(Whole with { Interviews = [first, second] }), [Photo], Now).ShouldHaveSingleItem().Field.ShouldBe("interviews");
-        SealCheck.Of(Record(Whole with { Interviews = [first, second with { From = Start.AddMinutes(30) }] }), [Photo], Now).ShouldBeEmpty();
+        SealCheck.ListFaults(Record(Whole with { Interviews = [first, second] }), [Photo], Now).ShouldHaveSingleItem().Field.ShouldBe("interviews");
+        SealCheck.ListFaults(Record(Whole with { Interviews = [first, second with { From = Start.AddMinutes(30) }] }), [Photo], Now).ShouldBeEmpty();
         SealCheck
-            .Of(Record(Whole with { Interviews = [first with { RightsTold = false }] }), [Photo], Now)
+            .ListFaults(Record(Whole with { Interviews = [first with { RightsTold = false }] }), [Photo], Now)
             .ShouldHaveSingleItem()
             .Field.ShouldBe("interviews.0");
     }
@@ -191,8 +191,8 @@ public sealed class SealCheckTests
     public void An_interview_ends_no_later_than_the_inspection()
     {
         var talk = new Interview("甲", "", "", "办公室", Start.AddHours(1), Start.AddHours(2), true, [new("问", "答")]);
-        SealCheck.LateInterviews(Record(Whole with { Interviews = [talk] })).ShouldBeEmpty();
-        SealCheck.LateInterviews(Record(Whole with { Interviews = [talk] }, Start.AddMinutes(119))).ShouldHaveSingleItem().Field.ShouldBe("interviews.0");
+        SealCheck.CheckLateInterviews(Record(Whole with { Interviews = [talk] })).ShouldBeEmpty();
+        SealCheck.CheckLateInterviews(Record(Whole with { Interviews = [talk] }, Start.AddMinutes(119))).ShouldHaveSingleItem().Field.ShouldBe("interviews.0");
     }
 
     [Theory]
@@ -217,7 +217,7 @@ public sealed class SealCheckTests
     {
         var record = Record(Whole);
         record.Content = Whole with { Violation = "超标排放两次" };
-        var faults = SealCheck.Of(record, [Photo], Now);
+        var faults = SealCheck.ListFaults(record, [Photo], Now);
         faults.Count(f => f.Field == "signatures.officers").ShouldBe(2);
         faults.ShouldContain(f => f.Field == "signatures.party");
         DraftRecord.DropStaleSignatures(record, [Photo]).ShouldBe(3);
@@ -228,7 +228,7 @@ public sealed class SealCheckTests
     public void A_refusal_to_sign_needs_reason_and_witness_and_officers_cannot_refuse()
     {
         var record = Record(Whole, signed: false);
-        string Code(SignInspection.Request request) => SignInspection.Decide(record, request, null, "d", Now).Try(out _, out var why) ? "" : why.Code;
+        string Code(SignInspection.Request request) => SignInspection.BuildSignature(record, request, null, "d", Now).Try(out _, out var why) ? "" : why.Code;
         Code(new(1, SignatureRole.Party, null, "吴某", null, true, "", "")).ShouldBe("refusal-reason");
         Code(new(1, SignatureRole.Party, null, "吴某", null, true, "拒绝", "")).ShouldBe("refusal-witness");
         Code(new(1, SignatureRole.Officer, "p1", null, null, true, "拒绝", "无")).ShouldBe("officer-must-sign");

@@ -105,12 +105,12 @@ public sealed class TaskStateMachineTests
         var steps = law.Steps(new DateOnly(2026, 12, 28)).Body;
         var since = new DateTimeOffset(2026, 11, 18, 10, 0, 0, TimeSpan.FromHours(8));
         foreach (var state in Enum.GetValues<TaskState>())
-            steps.Due(state, TaskPriority.Normal, false, since).HasValue.ShouldBe(!TaskStateMachine.Ended.Contains(state), state.ToString());
+            steps.CalculateDue(state, TaskPriority.Normal, false, since).HasValue.ShouldBe(!TaskStateMachine.Ended.Contains(state), state.ToString());
 
         using var file = JsonDocument.Parse(File.ReadAllText(Path.Combine(HostFixture.Repository, "law", "task-steps", "2024-10-01.json")));
         foreach (var example in file.RootElement.GetProperty("examples").EnumerateArray())
         {
-            var due = steps.Due(
+            var due = steps.CalculateDue(
                 Enum.Parse<TaskState>(example.GetProperty("state").GetString()!, true),
                 Enum.Parse<TaskPriority>(example.GetProperty("priority").GetString()!, true),
                 example.GetProperty("alert").GetBoolean(),
@@ -133,7 +133,7 @@ public sealed class TaskStateMachineTests
         var since = new DateTimeOffset(2026, 11, 18, 0, 0, 0, TimeSpan.Zero);
         var task = In(Accepted);
         (task.StepSince, task.StepDue, task.Escalated) = (since, since.AddMinutes(100), told);
-        EscalateTasks.Reached(task, law.Steps(new DateOnly(2026, 11, 18)).Body, since.AddMinutes(percent)).ShouldBe(expected);
+        EscalateTasks.FindReachedMark(task, law.Steps(new DateOnly(2026, 11, 18)).Body, since.AddMinutes(percent)).ShouldBe(expected);
     }
 
     private static InquiryLaw Law() => new(Options.Create(new StorageOptions { LawFolder = Path.Combine(HostFixture.Repository, "law") }));

@@ -203,7 +203,7 @@ public abstract class TeamworkTests(HostFixture host)
 
         var held = await host.InScope(async services =>
         {
-            await services.GetRequiredService<Workflow<FieldTask>>().RunOnEach<EscalateTask, EscalateTask.Late>([id], _ => new(150), default);
+            await services.GetRequiredService<Workflow<FieldTask>>().RunOnEach<EscalateTask, EscalateTask.Escalation>([id], _ => new(150), default);
             return services.GetRequiredService<MattersDb>().ChangeTracker.Entries().Count();
         });
         held.ShouldBe(0, "an act on many things lets go of each before the next");

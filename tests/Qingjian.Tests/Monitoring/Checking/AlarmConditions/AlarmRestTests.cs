@@ -45,9 +45,9 @@ public sealed class AlarmRestTests
             {
                 var feed = Feed("", AlarmPeriod.Realtime, came.Where(at => at < now && at > now.AddHours(-3)));
                 // A condition without hours of watch asks no calendar.
-                (state, var events) = FollowAlarm.To(rule, state, feed, feed.KnownUntil(rule, now), null!);
+                (state, var events) = FollowAlarm.Advance(rule, state, feed, feed.KnownUntil(rule, now), null!);
                 steps.AddRange(events.Select(step => (now, step)));
-                (until, looks) = (rest ? AlarmRest.Until(rule, state, feed, now) : null, looks + 1);
+                (until, looks) = (rest ? AlarmRest.CalculateRestEnd(rule, state, feed, now) : null, looks + 1);
             }
             return (steps, looks);
         }
@@ -59,7 +59,7 @@ public sealed class AlarmRestTests
     [InlineData(AlarmPeriod.Realtime, 0, false)]
     public void A_comparison_rests_only_when_all_that_came_is_taken_up_and_arrivals_will_tell_of_more(AlarmPeriod period, int lookedTo, bool rests) =>
         AlarmRest
-            .Until(
+            .CalculateRestEnd(
                 Rule(new(AlarmTermKind.Compare) { Factor = "a34013", Period = period }),
                 AlarmState.New(Begin.AddMinutes(lookedTo)),
                 Feed("a34013", period, [Begin]),

@@ -15,8 +15,8 @@ public sealed class OwnThresholdsTests
     public void Every_model_but_those_that_the_manual_names_can_be_tuned_from_a_value_within_its_range()
     {
         var models = Law.Book.PatternVersions[^1].Patterns.Values.Where(check => check.Code.StartsWith('P')).ToList();
-        models.Where(model => !OwnThresholds.Of(model).Any()).Select(model => model.Code).Order().ShouldBe(["P12", "P16", "P17", "P18", "P19", "P21"]);
-        models.SelectMany(OwnThresholds.Of).Select(own => own.Threshold).ShouldAllBe(own => own.Value >= own.Least && own.Value <= own.Most);
+        models.Where(model => !OwnThresholds.ListThresholds(model).Any()).Select(model => model.Code).Order().ShouldBe(["P12", "P16", "P17", "P18", "P19", "P21"]);
+        models.SelectMany(OwnThresholds.ListThresholds).Select(own => own.Threshold).ShouldAllBe(own => own.Value >= own.Least && own.Value <= own.Most);
     }
 
     [Fact]
@@ -40,11 +40,11 @@ public sealed class OwnThresholdsTests
         var (applied, shipped) = (book.PatternsOn(new(2027, 1, 10))!, Law.Book.PatternsOn(new(2027, 1, 10))!);
         (applied.ClueFrom, applied.Patterns["P02"].Weight, applied.CauseOf("P02").Code).ShouldBe((0.77m, 0.11m, "standstill"));
         applied.Patterns.Keys.ShouldBe(shipped.Patterns.Keys);
-        OwnThresholds.Changed(shipped, applied).Select(change => (change.Was.Key, change.Now)).ShouldBe([("P02.hours_air", 17m)]);
+        OwnThresholds.ListChanged(shipped, applied).Select(change => (change.Was.Key, change.Now)).ShouldBe([("P02.hours_air", 17m)]);
         book.PatternsOn(new(2026, 12, 27))!.ClueFrom.ShouldBe(0.6m);
     }
 
     [Fact]
     public void A_draft_that_is_older_than_a_model_changes_none_of_its_thresholds() =>
-        OwnThresholds.Changed(Law.Book.PatternVersions[^1], Law.Book.PatternVersions[0]).ShouldNotContain(change => change.Check.Code == "P29");
+        OwnThresholds.ListChanged(Law.Book.PatternVersions[^1], Law.Book.PatternVersions[0]).ShouldNotContain(change => change.Check.Code == "P29");
 }

@@ -21,7 +21,7 @@ public abstract class ReminderTests(HostFixture host)
     {
         await host.InScope(async services =>
         {
-            await services.GetRequiredService<RemindTrends>().Look(new DateTime(2026, 11, 18, hour, 0, 0), [scene.OutletId], default);
+            await services.GetRequiredService<RemindTrends>().CheckOutlets(new DateTime(2026, 11, 18, hour, 0, 0), [scene.OutletId], default);
             return true;
         });
         await host.DeliverEvents();

@@ -61,7 +61,7 @@ public abstract class LedgerTests(HostFixture host)
         var begun = await scene;
         await host.InScope(async services =>
         {
-            await services.GetRequiredService<MonitoringDb>().MoveTo(RunBalances.Ran, 0, default);
+            await services.GetRequiredService<MonitoringDb>().SavePosition(RunBalances.LastRunKey, 0, default);
             return true;
         });
         return begun;

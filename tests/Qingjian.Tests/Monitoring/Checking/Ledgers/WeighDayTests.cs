@@ -25,12 +25,12 @@ public class WeighDayTests
             EnterpriseId = "e",
             Division = "611002",
             Factor = factor,
-            Hours = HourItem.Write(items),
+            Hours = HourItem.Format(items),
             Valid = items.Count(item => item.State == AmountState.Valid),
             Missing = items.Count(item => item.State == AmountState.Missing),
             Stopped = items.Count(item => item.State == AmountState.Stopped),
-            Measured = DayAmount.Scaled(items.Sum(item => item.Amount ?? 0m)),
-            Substituted = DayAmount.Scaled(substituted),
+            Measured = DayAmount.ToScaled(items.Sum(item => item.Amount ?? 0m)),
+            Substituted = DayAmount.ToScaled(substituted),
             SubstitutedHours = replaced,
             Because = "",
             Why = "日结",
@@ -60,13 +60,13 @@ public class WeighDayTests
         };
 
     private static (PlantBalance Balance, string Missing) Gas(DayAmount amount) =>
-        WeighDay.Of(
+        WeighDay.BuildBalance(
             new(Day, Medium.Air, new Dictionary<string, DayAmount> { [amount.Factor] = amount }, Ledger(500m), null),
             Law.Book.MeansOn(Medium.Air, Day)!
         );
 
     private static (PlantBalance Balance, string Missing) Water(IEnumerable<HourItem> demand, IEnumerable<HourItem> flow, LedgerDay? ledger, InletDay? inlet) =>
-        WeighDay.Of(
+        WeighDay.BuildBalance(
             new(
                 Day,
                 Medium.Water,

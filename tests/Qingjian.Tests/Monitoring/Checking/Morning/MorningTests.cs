@@ -166,10 +166,10 @@ public abstract class MorningTests(HostFixture host)
             host.Clock.Set(BeijingTime.InstantOf(hit.To).AddHours(2));
             await host.InScope(async services =>
             {
-                var outlet = (await services.GetRequiredService<ISources>().Outlet(scene.OutletId, default))!;
+                var outlet = (await services.GetRequiredService<ISources>().FindOutlet(scene.OutletId, default))!;
                 var rule = services.GetRequiredService<Rulebook>().PatternsOn(DateOnly.FromDateTime(from))!;
-                await services.GetRequiredService<KeepFindings>().Keep(outlet, [hit], rule, null, hit.To, _ => false, default);
-                await services.GetRequiredService<RaiseSuspicions>().Look(outlet, default);
+                await services.GetRequiredService<KeepFindings>().StoreHits(outlet, [hit], rule, null, hit.To, _ => false, default);
+                await services.GetRequiredService<RaiseSuspicions>().RaiseIfDue(outlet, default);
                 return true;
             });
             await host.DeliverEvents();
@@ -369,11 +369,11 @@ public abstract class MorningTests(HostFixture host)
         host.Clock.SetBeijing(hit.To.Year, hit.To.Month, hit.To.Day);
         await host.InScope(async services =>
         {
-            var outlet = (await services.GetRequiredService<ISources>().Outlet(outletId, default))!;
+            var outlet = (await services.GetRequiredService<ISources>().FindOutlet(outletId, default))!;
             var rule = services.GetRequiredService<Rulebook>().PatternsOn(version ?? DateOnly.FromDateTime(hit.To))!;
-            await services.GetRequiredService<KeepFindings>().Keep(outlet, [hit], rule, null, hit.To, _ => false, default);
+            await services.GetRequiredService<KeepFindings>().StoreHits(outlet, [hit], rule, null, hit.To, _ => false, default);
             if (weighed)
-                await services.GetRequiredService<RaiseSuspicions>().Look(outlet, default);
+                await services.GetRequiredService<RaiseSuspicions>().RaiseIfDue(outlet, default);
             return true;
         });
         await host.DeliverEvents();

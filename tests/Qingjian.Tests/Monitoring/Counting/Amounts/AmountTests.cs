@@ -57,8 +57,8 @@ public abstract class AmountTests(HostFixture host)
         row.GetProperty("expected").GetDecimal().ShouldBe(297m + 297m * 43);
         row.GetProperty("expectedShare").GetDecimal().ShouldBeGreaterThan(1m);
         // A day of which nothing is known does not halve the mean.
-        AmountRows.PerDay(297_000_000, days: 2, unknownHours: 24).ShouldBe(297m);
-        AmountRows.PerDay(0, days: 1, unknownHours: 24).ShouldBeNull();
+        AmountRows.KilogramsPerDay(297_000_000, days: 2, unknownHours: 24).ShouldBe(297m);
+        AmountRows.KilogramsPerDay(0, days: 1, unknownHours: 24).ShouldBeNull();
         // What is left lasts five days, and not a sixth.
         (row.GetProperty("left").GetDecimal(), row.GetProperty("usedUpOn").GetString()).ShouldBe((1703m, "2026-11-24"));
         var lines = (await Hours(engineer, scene, "a34013")).GetProperty("lines").EnumerateArray().ToList();

@@ -61,7 +61,7 @@ public abstract class TransmissionTests(HostFixture host)
         (await Due(new(2026, 11, 19))).ShouldBe(72L);
 
         async Task<long> Due(DateOnly day) =>
-            (await host.InScope(all => all.GetRequiredService<CountDays>().Of(day, [scene.OutletId], day, null, default)))
+            (await host.InScope(all => all.GetRequiredService<CountDays>().CountDay(day, [scene.OutletId], day, null, default)))
                 .Single()
                 .Factors.Sum(factor => factor.Completed.Due);
     }

@@ -14,9 +14,9 @@ public sealed class PlanPeriodsTests
     [InlineData("每年", "2026-12-31", "")]
     [InlineData("每小时", "2026-12-31", "")]
     public void A_span_is_due_once_it_is_over(string frequency, string today, string spans) =>
-        string.Join(' ', PlanPeriods.Over(frequency, 2026, DateOnly.Parse(today, System.Globalization.CultureInfo.InvariantCulture))).ShouldBe(spans);
+        string.Join(' ', PlanPeriods.ListEndedSpans(frequency, 2026, DateOnly.Parse(today, System.Globalization.CultureInfo.InvariantCulture))).ShouldBe(spans);
 
     [Fact]
     public void A_year_has_365_days_and_52_weeks() =>
-        (PlanPeriods.Over("每日", 2026, new(2027, 1, 1)).Count, PlanPeriods.Over("每周", 2026, new(2027, 1, 1)).Count).ShouldBe((365, 52));
+        (PlanPeriods.ListEndedSpans("每日", 2026, new(2027, 1, 1)).Count, PlanPeriods.ListEndedSpans("每周", 2026, new(2027, 1, 1)).Count).ShouldBe((365, 52));
 }

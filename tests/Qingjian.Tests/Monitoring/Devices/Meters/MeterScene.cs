@@ -91,8 +91,8 @@ internal sealed class MeterScene
             packer.Begin();
             foreach (var (code, kw) in new[] { ("d10001", mill), ("d20001", fan) })
             {
-                packer.Factor(Encoding.ASCII.GetBytes(code));
-                packer.Value("Rtd"u8, Encoding.ASCII.GetBytes(kw.ToString(CultureInfo.InvariantCulture)));
+                packer.OpenFactor(Encoding.ASCII.GetBytes(code));
+                packer.AddValue("Rtd"u8, Encoding.ASCII.GetBytes(kw.ToString(CultureInfo.InvariantCulture)));
                 packer.Flag('N');
             }
             var number = Interlocked.Increment(ref packets);

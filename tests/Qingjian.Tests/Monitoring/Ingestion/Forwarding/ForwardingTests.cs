@@ -65,9 +65,9 @@ public abstract class ForwardingTests(HostFixture host)
         // What waits is counted, told and kept beyond its time.
         await Until(engineer, toDown, "unreachable", sent: 0, waiting: 7);
         (await Until(engineer, toSilent, "silent", sent: 0, waiting: 7)).Each("held", "mn").ShouldBe([a, b]);
-        (await host.InScope(all => all.GetServices<IHealthSource>().OfType<RelayHealth>().Single().Look(default)))[0].State.ShouldBe(HealthLevel.Doubtful);
+        (await host.InScope(all => all.GetServices<IHealthSource>().OfType<RelayHealth>().Single().CheckHealth(default)))[0].State.ShouldBe(HealthLevel.Doubtful);
         var (awaited, later) = (host.Services.GetRequiredService<AwaitedPackets>(), host.Clock.GetUtcNow().AddYears(1));
-        (await awaited.Spare(later, default)).ShouldBe(host.Clock.GetUtcNow());
+        (await awaited.LimitDropTime(later, default)).ShouldBe(host.Clock.GetUtcNow());
 
         // A pump that begins anew finds its queue in the store.
         foreach (var relay in new[] { toDown, toSilent })
@@ -109,7 +109,7 @@ public abstract class ForwardingTests(HostFixture host)
         (await engineer.GetAsync("/api/relays").Done()).GetProperty("platforms").GetArrayLength().ShouldBe(4);
         foreach (var relay in new[] { toSecond, toDown, toSilent, toPicky })
             await engineer.Take(relay, "end", new { reason = "不再报送" }).Done();
-        (await awaited.Spare(later, default)).ShouldBe(later);
+        (await awaited.LimitDropTime(later, default)).ShouldBe(later);
     }
 
     /// <summary>Nothing here is called: each is refused when it is saved.</summary>
@@ -134,7 +134,7 @@ public abstract class ForwardingTests(HostFixture host)
     [Fact]
     public void An_answer_of_2005_names_no_monitor_and_has_its_QN_among_the_data()
     {
-        var answer = PacketHead.Of("ST=91;CN=9014;CP=&&QN=20261118090000001;CN=2011&&"u8);
+        var answer = PacketHead.Parse("ST=91;CN=9014;CP=&&QN=20261118090000001;CN=2011&&"u8);
         (answer.IsAnswer, answer.Answers(new(2011, "20261118090000001", "A", true)), answer.Answers(new(2011, "2", "A", true))).ShouldBe((true, true, false));
     }
 
@@ -164,7 +164,7 @@ public abstract class ForwardingTests(HostFixture host)
         static Outbound Of(string mn)
         {
             var frame = Encoding.ASCII.GetBytes(GatewayBench.Frame($"QN=20261118090000000;ST=31;CN=2011;PW=123456;MN={mn};Flag=5;CP=&&&&"));
-            return new(new(default, mn, 0, default, [], frame), PacketHead.Of(frame));
+            return new(new(default, mn, 0, default, [], frame), PacketHead.Parse(frame));
         }
     }
 

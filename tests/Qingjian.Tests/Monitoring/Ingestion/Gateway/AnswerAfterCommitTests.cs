@@ -111,11 +111,11 @@ public sealed class AnswerAfterCommitTests
             inner.Commit(batch);
         }
 
-        public void Prove(long now)
+        public void ProveWritable(long now)
         {
             if (Fault is { } fault)
                 throw fault;
-            inner.Prove(now);
+            inner.ProveWritable(now);
         }
 
         public void Reopen() => inner.Reopen();

@@ -11,7 +11,7 @@ namespace Qingjian.Tests.Monitoring.Ingestion.Gateway;
 /// <summary>Loggers that ask for the time, and loggers whose clocks are off.</summary>
 public abstract class ClockTests(HostFixture host)
 {
-    private Task<int> Look() => host.Services.GetRequiredService<SetClocks>().Look(default);
+    private Task<int> Look() => host.Services.GetRequiredService<SetClocks>().SetDueClocks(default);
 
     private static string Word(string frame, string name)
     {

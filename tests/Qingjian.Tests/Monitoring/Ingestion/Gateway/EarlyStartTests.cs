@@ -51,7 +51,7 @@ public sealed class EarlyStartTests(SqliteHost host) : IClassFixture<SqliteHost>
             logger.Send(ClockTests.Packet(mn, right));
             Until(() => Get<LinkBoard>().Find(mn)!.ClockDifference == TimeSpan.Zero);
         }
-        await Get<SetClocks>().Look(default);
+        await Get<SetClocks>().SetDueClocks(default);
         foreach (var logger in loggers)
             new[] { logger.Answer()!, logger.Answer()! }.ShouldContain(frame => frame.Contains(SystemTime(right), StringComparison.Ordinal));
         loggers.ForEach(logger => logger.Dispose());
@@ -70,8 +70,8 @@ public sealed class EarlyStartTests(SqliteHost host) : IClassFixture<SqliteHost>
 
         async Task NobodyIsTold()
         {
-            Until(() => Get<MachineClock>().Doubted() is not null);
-            await Get<SetClocks>().Look(default);
+            Until(() => Get<MachineClock>().FindDoubt() is not null);
+            await Get<SetClocks>().SetDueClocks(default);
             (await host.InScope(all => all.GetRequiredService<GatewayDb>().Conversations.CountAsync())).ShouldBe(0);
         }
     }

@@ -84,7 +84,7 @@ public abstract partial class Edition2025Tests(HostFixture host)
         var station = StationOf(logger.Mn);
         var due = station.KeySince!.Value.AddDays(90);
         KeyPlan.IsWanted(station, due).ShouldBeTrue();
-        KeyPlan.Warning(station, due).ShouldBeNull();
+        KeyPlan.DescribeWarning(station, due).ShouldBeNull();
         host.Clock.Advance(TimeSpan.FromDays(91));
         var warnings = (await engineer.Read($"/api/links/{monitor}")).GetProperty("link").GetProperty("warnings");
         warnings[0].GetString().ShouldStartWith("密钥到期后没有换成");
@@ -140,8 +140,8 @@ public abstract partial class Edition2025Tests(HostFixture host)
         (KeyOf(one.Mn), KeyOf(other.Mn)).ShouldBe((taken, First));
         await KeyIs(engineer, missed, "unconfirmed");
         var once = StationOf(other.Mn);
-        KeyPlan.Warning(once, once.KeySentAt!.Value).ShouldBeNull();
-        KeyPlan.Warning(once, once.KeySentAt.Value.AddHours(1)).ShouldBe("更换密钥没有得到确认");
+        KeyPlan.DescribeWarning(once, once.KeySentAt!.Value).ShouldBeNull();
+        KeyPlan.DescribeWarning(once, once.KeySentAt.Value.AddHours(1)).ShouldBe("更换密钥没有得到确认");
         (await ByHand(engineer, missed, "Abcdefgh12345678").Code()).ShouldBe("key-unsettled");
 
         host.Clock.Advance(TimeSpan.FromHours(1));
@@ -231,7 +231,7 @@ public abstract partial class Edition2025Tests(HostFixture host)
         await KeyIs(engineer, monitor, "unstated");
         (await engineer.Box("todo")).ShouldContain("logger-keys-unstated");
         (await engineer.Read("/api/logger-keys?state=unstated")).Each("items", "id").ShouldContain(monitor);
-        (await Change(engineer, monitor)).Each("refused", "why").ShouldBe([KeyPlan.Unstated]);
+        (await Change(engineer, monitor)).Each("refused", "why").ShouldBe([KeyPlan.SharingUnstated]);
         (await State(engineer, null).Code()).ShouldBe("keys-sharing");
         using var foreign = await host.Engineer("611026");
         (await State(foreign, false).Refused()).Status.ShouldBe(404);

@@ -138,7 +138,7 @@ internal sealed class TestStations(params Station[] stations) : IStations
 
     public IReadOnlyCollection<Station> All => byMn.Values;
 
-    public IReadOnlyList<Station> SpeakingFor(string outletId) =>
+    public IReadOnlyList<Station> ListForOutlet(string outletId) =>
         [.. byMn.Values.Where(station => station.Bindings.Any(binding => binding.OutletId == outletId))];
 
     public long Generation { get; private set; } = 1;

@@ -108,7 +108,7 @@ public abstract class GatewayHttpTests(HostFixture host)
             (Of(loud), Of(quiet), Of(coded)).ShouldBe(((4, 3L), (1, 0L), (1, 0L)));
 
             // The count is written down, and added to.
-            await host.Services.GetRequiredService<KeepLinks>().Keep(default);
+            await host.Services.GetRequiredService<KeepLinks>().StoreChanged(default);
             logger.Send(Realtime(loud, 8));
             await GatewayHosts.Until(async () => strangers = await engineer.GetAsync("/api/quarantine/strangers").Done(), _ => Of(loud).Item2 == 4);
             Of(loud).ShouldBe((4, 4L));
@@ -292,7 +292,7 @@ public abstract class GatewayHttpTests(HostFixture host)
             new Dictionary<string, DateTimeOffset> { ["10.9.8.7"] = now },
             []
         );
-        host.Services.GetRequiredService<LinkBoard>().Of(mn).Recall(memory);
+        host.Services.GetRequiredService<LinkBoard>().GetOrAdd(mn).AddMemory(memory);
         async Task<string> Warnings() => (await engineer.GetAsync($"/api/links/{monitor}").Done()).GetProperty("link").GetProperty("warnings").ToString();
 
         (await Warnings()).ShouldContain("来自未核实的地址 10.9.8.7");
@@ -360,7 +360,7 @@ public abstract class GatewayHttpTests(HostFixture host)
             new Dictionary<string, DateTimeOffset>(),
             []
         );
-        host.Services.GetRequiredService<LinkBoard>().Of(mn).Recall(memory);
+        host.Services.GetRequiredService<LinkBoard>().GetOrAdd(mn).AddMemory(memory);
         var warnings = (await engineer.GetAsync($"/api/links/{monitor}").Done())
             .GetProperty("link")
             .GetProperty("warnings")
@@ -383,8 +383,8 @@ public abstract class GatewayHttpTests(HostFixture host)
             logger.Send(Realtime(mn, 3, pw: "654321"));
             await Held(engineer, mn);
         }
-        var before = host.Services.GetRequiredService<LinkBoard>().Find(mn)!.Look(null, host.Clock.GetUtcNow());
-        await host.Services.GetRequiredService<KeepLinks>().Keep(default);
+        var before = host.Services.GetRequiredService<LinkBoard>().Find(mn)!.TakeSnapshot(null, host.Clock.GetUtcNow());
+        await host.Services.GetRequiredService<KeepLinks>().StoreChanged(default);
 
         var board = new LinkBoard(_ => null, TimeSpan.Zero);
         using var after = new KeepLinks(
@@ -396,7 +396,7 @@ public abstract class GatewayHttpTests(HostFixture host)
             NullLogger<KeepLinks>.Instance
         );
         await after.StartingAsync(default);
-        var kept = board.Find(mn)!.Look(null, host.Clock.GetUtcNow());
+        var kept = board.Find(mn)!.TakeSnapshot(null, host.Clock.GetUtcNow());
         (kept.Packets, kept.LastPacketAt, kept.LastCommand, kept.ClockDifference).ShouldBe(
             (before.Packets, before.LastPacketAt, before.LastCommand, before.ClockDifference)
         );

@@ -45,10 +45,10 @@ public sealed class GatewayTests : IDisposable
 
         gateway.Settle();
         var at = new DateTimeOffset(2026, 7, 1, 8, 30, 0, TimeSpan.FromHours(8));
-        var reading = gateway.Readings.Latest(GatewayBench.Mn, PeriodKind.Realtime, Beijing.LocalSeconds(at), Beijing.LocalSeconds(at) + 1).ShouldNotBeNull();
-        var so2 = reading.Cells().Single(cell => cell.Code == "a21026");
+        var reading = gateway.Readings.FindLatest(GatewayBench.Mn, PeriodKind.Realtime, Beijing.LocalSeconds(at), Beijing.LocalSeconds(at) + 1).ShouldNotBeNull();
+        var so2 = reading.UnpackCells().Single(cell => cell.Code == "a21026");
         (so2.Values[0].Number, so2.Values[1].Number, so2.Flag, so2.Late).ShouldBe((21.35m, 28.59m, 'N', true));
-        reading.Cells().Count.ShouldBe(9);
+        reading.UnpackCells().Count.ShouldBe(9);
         Encoding.ASCII.GetString(gateway.Raw.Find(so2.Origin.Raw)!.Frame).ShouldBe(Realtime);
     }
 
@@ -99,8 +99,8 @@ public sealed class GatewayTests : IDisposable
         gateway.Settle();
         gateway.Raw.List(new RawQuery(GatewayBench.Mn, 0, long.MaxValue)).Count.ShouldBe(2);
         var eight = Beijing.LocalSeconds(new DateTimeOffset(2026, 7, 1, 8, 0, 0, TimeSpan.FromHours(8)));
-        gateway.Readings.Latest(GatewayBench.Mn, PeriodKind.Hour, eight, eight + 1)!.Revision.ShouldBe(1);
-        gateway.Readings.Revisions(GatewayBench.Mn, PeriodKind.Hour, eight).Single().Cells()[0].Values[0].Number.ShouldBe(35.1m);
+        gateway.Readings.FindLatest(GatewayBench.Mn, PeriodKind.Hour, eight, eight + 1)!.Revision.ShouldBe(1);
+        gateway.Readings.ReadRevisions(GatewayBench.Mn, PeriodKind.Hour, eight).Single().UnpackCells()[0].Values[0].Number.ShouldBe(35.1m);
     }
 
     [Fact]
@@ -180,8 +180,8 @@ public sealed class GatewayTests : IDisposable
         gateway.Settle();
         var eight = Beijing.LocalSeconds(new DateTimeOffset(2026, 7, 1, 8, 0, 0, TimeSpan.FromHours(8)));
         gateway
-            .Readings.Latest(GatewayBench.OldMn, PeriodKind.Hour, eight, eight + 1)!
-            .Cells()
+            .Readings.FindLatest(GatewayBench.OldMn, PeriodKind.Hour, eight, eight + 1)!
+            .UnpackCells()
             .Select(cell => cell.Code)
             .ShouldBe(["w01018", "w00000"], ignoreOrder: true);
     }
@@ -215,7 +215,7 @@ public sealed class GatewayTests : IDisposable
 
         gateway.Settle();
         var midnight = Beijing.LocalSeconds(new DateTimeOffset(2026, 12, 18, 0, 0, 0, TimeSpan.FromHours(8)));
-        decimal? At(PeriodKind kind, long time) => gateway.Readings.Latest(mn, kind, time, time + 1)?.Cells().Single().Values[0].Number;
+        decimal? At(PeriodKind kind, long time) => gateway.Readings.FindLatest(mn, kind, time, time + 1)?.UnpackCells().Single().Values[0].Number;
         At(PeriodKind.Hour, periodEnd ? midnight - 3600 : midnight).ShouldBe(31.5m);
         At(PeriodKind.Minute, periodEnd ? midnight - 600 : midnight).ShouldBe(30.8m);
     }
@@ -250,8 +250,8 @@ public sealed class GatewayTests : IDisposable
             var start = Beijing.LocalSeconds(new DateTimeOffset(DateTime.ParseExact(day, "yyyyMMdd", null), TimeSpan.FromHours(8)));
             string Value(int hour) =>
                 gateway
-                    .Readings.Latest(GatewayBench.OldMn, PeriodKind.Hour, start + hour * 3600, start + (hour + 1) * 3600)
-                    ?.Cells()
+                    .Readings.FindLatest(GatewayBench.OldMn, PeriodKind.Hour, start + hour * 3600, start + (hour + 1) * 3600)
+                    ?.UnpackCells()
                     .FirstOrDefault(cell => cell.Code == "w01018")
                     ?.Values.Single(value => value.Field == "Avg")
                     .Number?.ToString(System.Globalization.CultureInfo.InvariantCulture)
@@ -277,7 +277,7 @@ public sealed class GatewayTests : IDisposable
                 ' ',
                 gateway
                     .Readings.ReadAll(PeriodKind.Hour, 0, long.MaxValue / 2000)
-                    .SelectMany(reading => reading.Cells())
+                    .SelectMany(reading => reading.UnpackCells())
                     .Select(cell => $"{cell.Code}:{string.Join(',', cell.Values.Select(value => value.Number))}:{cell.Flag}")
             )
             .ShouldBe(stored);
@@ -293,7 +293,7 @@ public sealed class GatewayTests : IDisposable
         clone.Send(Hour(8));
         clone.Answer().ShouldNotBeNull();
 
-        var link = gateway.Links.Find(GatewayBench.Mn)!.Look(GatewayBench.StationOf(GatewayBench.Mn), gateway.Clock.GetUtcNow());
+        var link = gateway.Links.Find(GatewayBench.Mn)!.TakeSnapshot(GatewayBench.StationOf(GatewayBench.Mn), gateway.Clock.GetUtcNow());
         (link.State, link.Packets, link.Connections, link.Recent.Count).ShouldBe((LinkState.Online, 2, 2, 2));
         link.ClonedAt.ShouldNotBeNull();
         link.ClockDifference!.Value.ShouldBe(TimeSpan.FromMinutes(-5), TimeSpan.FromSeconds(1));

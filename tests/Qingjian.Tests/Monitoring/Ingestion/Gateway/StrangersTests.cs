@@ -19,7 +19,7 @@ public class StrangersTests
     };
 
     private int Kept(string mn, int packets, IPAddress peer, DateTimeOffset? at = null) =>
-        Enumerable.Range(0, packets).Count(_ => strangers.Keeps(mn, peer, options, at ?? Now));
+        Enumerable.Range(0, packets).Count(_ => strangers.TryKeep(mn, peer, options, at ?? Now));
 
     private long Dropped(string mn, IPAddress peer) => strangers.Dropped.SingleOrDefault(one => one.Mn == mn && one.Peer == peer.ToString())?.Packets ?? 0;
 
@@ -48,7 +48,7 @@ public class StrangersTests
     {
         Kept("", 5, Here).ShouldBe(3);
         Kept("", 5, There).ShouldBe(2);
-        strangers.Take().Sum(one => one.Packets).ShouldBe(5);
+        strangers.TakeDropped().Sum(one => one.Packets).ShouldBe(5);
         strangers.Dropped.ShouldBeEmpty();
     }
 }

@@ -63,7 +63,7 @@ public abstract class EnteredOutageTests(HostFixture host)
         (await Gaps(plant), await Gaps(dead) > 0, await Upkeep(furnace)).ShouldBe((0, true, false));
         var (last, now) = (BeijingTime.ClockOf(At(18, 20)), BeijingTime.ClockOf(At(20, 3)));
         AlarmTerm[] silence = [new(AlarmTermKind.NoData) { Period = AlarmPeriod.Hour, Minutes = 60 }];
-        var feed = await host.InScope(all => all.GetRequiredService<GatherFeed>().Of(plant.OutletId, silence, last, now, _ => null, default));
+        var feed = await host.InScope(all => all.GetRequiredService<GatherFeed>().LoadFeed(plant.OutletId, silence, last, now, _ => null, default));
         feed.SilentAt(last, 60).ShouldBe(BeijingTime.ClockOf(At(20, 1, 40)));
 
         // What is sent afterwards counts, for better or worse, and does not lower the figure in time.
@@ -87,9 +87,9 @@ public abstract class EnteredOutageTests(HostFixture host)
     public void Overlapping_outages_count_once_and_time_is_counted_around_them()
     {
         var ours = new OurFault([Of(2, 6), Of(3, 4), Of(5, 8), Of(9, null)], At(18, 12));
-        ours.Within(At(18, 0), At(19, 0)).TotalHours.ShouldBe(9);
-        ours.After(At(18, 1), TimeSpan.FromHours(3)).ShouldBe(At(18, 13));
-        ours.Before(At(18, 9), TimeSpan.FromHours(2)).ShouldBe(At(18, 1));
+        ours.MeasureOverlap(At(18, 0), At(19, 0)).TotalHours.ShouldBe(9);
+        ours.AddUptime(At(18, 1), TimeSpan.FromHours(3)).ShouldBe(At(18, 13));
+        ours.SubtractUptime(At(18, 9), TimeSpan.FromHours(2)).ShouldBe(At(18, 1));
 
         static Outage Of(int from, int? until) =>
             new()

@@ -112,7 +112,7 @@ public abstract class OutageTests(HostFixture host)
         using var engineer = await host.Engineer();
         (await Triggers(engineer)).ShouldNotContain("data_missing");
         var ours = await host.InScope(all => OurFault.Read(all.GetRequiredService<MonitoringDb>(), default));
-        Enumerable.Range(9, 10).Where(hour => ours.OfHour(BeijingTime.InstantOf(new(2026, 11, 18, hour, 0, 0))) is null).ShouldBe([9, 18]);
+        Enumerable.Range(9, 10).Where(hour => ours.FindOutageOfHour(BeijingTime.InstantOf(new(2026, 11, 18, hour, 0, 0))) is null).ShouldBe([9, 18]);
     }
 
     private async Task TheClockWasAhead()
@@ -165,7 +165,7 @@ public abstract class OutageTests(HostFixture host)
     private static async Task<List<string>> Triggers(HttpClient engineer) => (await engineer.GetAsync("/api/orders?size=50").Done()).Each("items", "trigger");
 
     private async Task<string> GapAt(int hour) =>
-        (await host.InScope(all => all.GetRequiredService<ExplainGaps>().Of(plants[0].OutletId, new(2026, 11, 18, hour, 0, 0), 1, default))).Code;
+        (await host.InScope(all => all.GetRequiredService<ExplainGaps>().FindCause(plants[0].OutletId, new(2026, 11, 18, hour, 0, 0), 1, default))).Code;
 }
 
 [Trait("run", "full")]

@@ -34,7 +34,7 @@ public abstract class AssemblePartsContract : IDisposable
     {
         gateway.Settle();
         var at = Beijing.LocalSeconds(new DateTimeOffset(2026, 7, 1, hour, 0, 0, TimeSpan.FromHours(8)));
-        return gateway.Readings.Latest(GatewayBench.Mn, PeriodKind.Hour, at, at + 1);
+        return gateway.Readings.FindLatest(GatewayBench.Mn, PeriodKind.Hour, at, at + 1);
     }
 
     private static string Show(StoredReading? reading) =>
@@ -43,7 +43,7 @@ public abstract class AssemblePartsContract : IDisposable
             : string.Join(
                 ' ',
                 reading
-                    .Cells()
+                    .UnpackCells()
                     .OrderBy(cell => cell.Code)
                     .Select(cell => $"{cell.Code}:{string.Join('/', cell.Values.Select(value => $"{value.Field}={value.Number}"))}:{cell.Flag}")
             );
@@ -54,7 +54,7 @@ public abstract class AssemblePartsContract : IDisposable
     private const string Whole = "a19001:Avg=9.8:N a21002:Avg=47.0/Max=51.5:N a21026:Avg=35.125:N a34013:Avg=4.2:M";
 
     private long Times(Finding finding) =>
-        gateway.Links.Find(GatewayBench.Mn)!.Look(null, gateway.Clock.GetUtcNow()).Findings.TryGetValue(finding, out var seen) ? seen.Times : 0;
+        gateway.Links.Find(GatewayBench.Mn)!.TakeSnapshot(null, gateway.Clock.GetUtcNow()).Findings.TryGetValue(finding, out var seen) ? seen.Times : 0;
 
     [Fact]
     public void A_message_cut_anywhere_and_sent_in_any_order_becomes_one_reading()
@@ -132,7 +132,7 @@ public abstract class AssemblePartsContract : IDisposable
         Show(Hour(8)).ShouldBe("a21026:Avg=35.1:N");
         logger.Send(Part(2, 2, "7.5,a21002-Flag=N"));
         logger.Answer()!.ShouldContain("CN=9014");
-        SpinWait.SpinUntil(() => Hour(8)!.Cells().Count == 2, 60_000);
+        SpinWait.SpinUntil(() => Hour(8)!.UnpackCells().Count == 2, 60_000);
         Show(Hour(8)).ShouldBe("a21002:Avg=47.5:N a21026:Avg=35.1:N");
         Hour(8)!.Revision.ShouldBe(0);
     }

@@ -89,14 +89,14 @@ public sealed class HourBlockTests
             packer.Begin();
             for (var factor = Wild() ? random.Next(1, 4) : 2; factor > 0; factor--)
             {
-                packer.Factor([(byte)('a' + factor)]);
+                packer.OpenFactor([(byte)('a' + factor)]);
                 for (var field = Wild() ? random.Next(3) : 2; field > 0; field--)
                 {
                     var text = Wild() ? Odd[random.Next(Odd.Length)] : (random.Next(-500, 9000) * 0.01m).ToString(CultureInfo.InvariantCulture);
-                    packer.Value([(byte)('A' + field)], Encoding.UTF8.GetBytes(text));
+                    packer.AddValue([(byte)('A' + field)], Encoding.UTF8.GetBytes(text));
                 }
                 packer.Flag(Wild() ? (char)random.Next(256) : 'N');
-                packer.Mark(Wild() ? (FactorMarks)random.Next(16) : FactorMarks.None);
+                packer.AddMark(Wild() ? (FactorMarks)random.Next(16) : FactorMarks.None);
             }
             return packer.End(new(new RawId(Whole()), Whole(), Whole()), Wild());
         }

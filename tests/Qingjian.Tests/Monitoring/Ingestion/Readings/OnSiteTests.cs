@@ -41,7 +41,7 @@ public sealed class OnSiteTests : IDisposable
         var from = Beijing.LocalSeconds(new DateTimeOffset(2026, 7, 1, 9, 0, 0, TimeSpan.FromHours(8)));
         var told = gateway
             .Readings.Read(GatewayBench.Mn, PeriodKind.OnSite, from, from + 60)
-            .SelectMany(reading => reading.Cells())
+            .SelectMany(reading => reading.UnpackCells())
             .SelectMany(cell =>
                 cell.Values.Select(value =>
                     $"{cell.Code}:{value.Field}={value.Text ?? value.Number?.ToString(System.Globalization.CultureInfo.InvariantCulture)}"

@@ -28,7 +28,7 @@ public sealed class PostgresReadingStoreTests : ReadingStoreContract
         var mns = Enumerable.Range(0, 2000).Select(number => $"{number:D24}").ToList();
         store.Write(mns.ConvertAll(mn => Reading("a21026:Avg=1", 1, PeriodKind.Day, mn: mn)), 1, 0);
         store.Write([.. mns.SelectMany(mn => new[] { Reading("a21026:Avg=2", 2, mn: mn), Reading("a21002:Avg=3", 3, mn: mn) })], 2, 0);
-        store.ReadAll(PeriodKind.Hour, Eight, Eight + 1).Count(hour => hour.Cells().Count == 2).ShouldBe(mns.Count);
+        store.ReadAll(PeriodKind.Hour, Eight, Eight + 1).Count(hour => hour.UnpackCells().Count == 2).ShouldBe(mns.Count);
 
         // A session tells its counts when it ends.
         Restart();

@@ -37,14 +37,14 @@ public abstract class ReadingStoreContract : IDisposable
         packer.Begin();
         foreach (var item in text.Split(';'))
         {
-            packer.Factor(Encoding.UTF8.GetBytes(item.Split(':')[0]));
+            packer.OpenFactor(Encoding.UTF8.GetBytes(item.Split(':')[0]));
             foreach (var pair in item.Split(':')[1].Split(',', StringSplitOptions.RemoveEmptyEntries))
             {
                 var (name, value) = (pair.Split('=')[0], pair.Split('=')[1]);
                 if (name == "Flag")
                     packer.Flag(value[0]);
                 else
-                    packer.Value(Encoding.UTF8.GetBytes(name), Encoding.UTF8.GetBytes(value));
+                    packer.AddValue(Encoding.UTF8.GetBytes(name), Encoding.UTF8.GetBytes(value));
             }
         }
         return new IncomingReading(mn, kind, time ?? Eight, packer.End(new Origin(new RawId(raw), Now + raw, qn ?? raw), late));
@@ -58,14 +58,14 @@ public abstract class ReadingStoreContract : IDisposable
             : string.Join(
                 ';',
                 reading
-                    .Cells()
+                    .UnpackCells()
                     .OrderBy(cell => cell.Code, StringComparer.Ordinal)
                     .Select(cell =>
                         $"{cell.Code}:{string.Join(',', cell.Values.Select(v => $"{v.Field}={v.Number?.ToString(System.Globalization.CultureInfo.InvariantCulture) ?? v.Text ?? "-"}"))},{cell.Flag}"
                     )
             );
 
-    private string Current(PeriodKind kind = PeriodKind.Hour, long? time = null) => Show(Store.Latest(Mn, kind, time ?? Eight, (time ?? Eight) + 1));
+    private string Current(PeriodKind kind = PeriodKind.Hour, long? time = null) => Show(Store.FindLatest(Mn, kind, time ?? Eight, (time ?? Eight) + 1));
 
     [Fact]
     public void Spans_that_are_read_ahead_are_those_that_are_read_singly()
@@ -89,7 +89,7 @@ public abstract class ReadingStoreContract : IDisposable
         foreach (var span in spans.Concat(spans))
         {
             var singly = Store.Read(span.Mn, span.Kind, span.From, span.Until).Select(Text).ToList();
-            ahead.Of(span).Select(reading => reading.Mn).ShouldBe(span.LastOnly ? singly.TakeLast(1) : singly, $"{span}");
+            ahead.Read(span).Select(reading => reading.Mn).ShouldBe(span.LastOnly ? singly.TakeLast(1) : singly, $"{span}");
             Store.ReadAll(span.Kind, span.From, span.Until, new HashSet<string> { span.Mn }).Select(Text).ShouldBe(singly, ignoreOrder: true);
         }
 
@@ -108,7 +108,7 @@ public abstract class ReadingStoreContract : IDisposable
 
         var stored = Store.Read(Mn, PeriodKind.Hour, Eight, Eight + 86_400).Select(each => $"{(each.Time - Eight) / 3600}/{each.Revision}");
         stored.ShouldBe(["0/0", "1/0", "2/0", "3/1", "4/0", "9/0", "10/0"]);
-        Store.Changes(0, 20).Count.ShouldBe(8);
+        Store.ReadChanges(0, 20).Count.ShouldBe(8);
     }
 
     [Fact]
@@ -129,8 +129,8 @@ public abstract class ReadingStoreContract : IDisposable
     {
         Write(Reading("a21026:Avg=1", 1, time: Eight + 10 * 86_400));
         Write(Reading("a21026:Avg=2", 2));
-        Store.Changes(0, 1).ShouldHaveSingleItem().Time.Month.ShouldBe(12);
-        Store.Changes(0, 9).Select(change => change.Time.Month).ShouldBe([12, 11]);
+        Store.ReadChanges(0, 1).ShouldHaveSingleItem().Time.Month.ShouldBe(12);
+        Store.ReadChanges(0, 9).Select(change => change.Time.Month).ShouldBe([12, 11]);
     }
 
     [Theory]
@@ -149,7 +149,7 @@ public abstract class ReadingStoreContract : IDisposable
     {
         Write(Reading("a21026:Avg=35.1,Flag=N", 1));
         Write(Reading("a21026:Avg=35.10,Flag=N", 2, qn: 50));
-        var reading = Store.Latest(Mn, PeriodKind.Hour, Eight, Eight + 1)!;
+        var reading = Store.FindLatest(Mn, PeriodKind.Hour, Eight, Eight + 1)!;
         reading.Revision.ShouldBe(0);
         reading.Parts.Single().Origin.ShouldBe(new Origin(new RawId(1), Now + 1, 50));
         // A third value, younger than the first but older than its repeat, does not become current.
@@ -163,8 +163,8 @@ public abstract class ReadingStoreContract : IDisposable
         Write(Reading("a21026:Avg=35.1,Flag=N;a21002:Avg=7,Flag=N", 1));
         Write(Reading("a21026:Avg=20,Flag=N;a21002:Avg=7,Flag=N", 2));
         Current().ShouldBe("a21002:Avg=7,N;a21026:Avg=20,N");
-        Store.Latest(Mn, PeriodKind.Hour, Eight, Eight + 1)!.Revision.ShouldBe(1);
-        var old = Store.Revisions(Mn, PeriodKind.Hour, Eight).Single();
+        Store.FindLatest(Mn, PeriodKind.Hour, Eight, Eight + 1)!.Revision.ShouldBe(1);
+        var old = Store.ReadRevisions(Mn, PeriodKind.Hour, Eight).Single();
         Show(old).ShouldBe("a21026:Avg=35.1,N");
         old.Parts.Single().Origin.Raw.ShouldBe(new RawId(1));
     }
@@ -178,7 +178,7 @@ public abstract class ReadingStoreContract : IDisposable
         Write(Reading("a21026:Avg=44,Flag=N", 4, qn: 15));
         Write(Reading("a21026:Avg=44,Flag=N", 5, qn: 15));
         Current().ShouldBe("a21026:Avg=20,N");
-        Store.Revisions(Mn, PeriodKind.Hour, Eight).Select(Show).ShouldBe(["a21026:Avg=35.1,N", "a21026:Avg=44,N"]);
+        Store.ReadRevisions(Mn, PeriodKind.Hour, Eight).Select(Show).ShouldBe(["a21026:Avg=35.1,N", "a21026:Avg=44,N"]);
     }
 
     [Fact]
@@ -188,7 +188,7 @@ public abstract class ReadingStoreContract : IDisposable
         Write(Reading("a21026:Avg=2,Flag=N", 2));
         Write(Reading("a21026:Avg=1,Flag=N", 3));
         Current().ShouldBe("a21026:Avg=1,N");
-        Store.Latest(Mn, PeriodKind.Hour, Eight, Eight + 1)!.Revision.ShouldBe(2);
+        Store.FindLatest(Mn, PeriodKind.Hour, Eight, Eight + 1)!.Revision.ShouldBe(2);
     }
 
     [Fact]
@@ -196,9 +196,9 @@ public abstract class ReadingStoreContract : IDisposable
     {
         Write(Reading("w01018:Avg=40,Flag=N", 2), Reading("w00000:Avg=17.5,Flag=N", 1));
         Current().ShouldBe("w00000:Avg=17.5,N;w01018:Avg=40,N");
-        var reading = Store.Latest(Mn, PeriodKind.Hour, Eight, Eight + 1)!;
+        var reading = Store.FindLatest(Mn, PeriodKind.Hour, Eight, Eight + 1)!;
         reading.Revision.ShouldBe(0);
-        reading.Cells().Single(cell => cell.Code == "w00000").Origin.Raw.ShouldBe(new RawId(1));
+        reading.UnpackCells().Single(cell => cell.Code == "w00000").Origin.Raw.ShouldBe(new RawId(1));
     }
 
     [Fact]
@@ -207,7 +207,7 @@ public abstract class ReadingStoreContract : IDisposable
         Write(Reading("a21026:Avg=35.1,Flag=N", 1));
         Write(Reading("a21026:Avg=35.1,Flag=M", 2));
         Current().ShouldBe("a21026:Avg=35.1,M");
-        Store.Revisions(Mn, PeriodKind.Hour, Eight).Count.ShouldBe(1);
+        Store.ReadRevisions(Mn, PeriodKind.Hour, Eight).Count.ShouldBe(1);
     }
 
     [Fact]
@@ -215,13 +215,13 @@ public abstract class ReadingStoreContract : IDisposable
     {
         var batch = new[] { Reading("a21026:Avg=1,Flag=N", 1), Reading("a21026:Avg=2,Flag=N", 2) };
         Store.Write(batch, 7, Now);
-        var told = Store.Changes(0, 100).Count;
+        var told = Store.ReadChanges(0, 100).Count;
         Restart();
         Store.Cursor.ShouldBe(7);
         Store.Write(batch, 7, Now);
         Current().ShouldBe("a21026:Avg=2,N");
-        Store.Revisions(Mn, PeriodKind.Hour, Eight).Count.ShouldBe(1);
-        Store.Changes(0, 100).Count.ShouldBeGreaterThan(told);
+        Store.ReadRevisions(Mn, PeriodKind.Hour, Eight).Count.ShouldBe(1);
+        Store.ReadChanges(0, 100).Count.ShouldBeGreaterThan(told);
     }
 
     [Fact]
@@ -231,13 +231,13 @@ public abstract class ReadingStoreContract : IDisposable
         Write(Reading("a21026:Avg=1,Flag=N", 3));
         Write(Reading("a21026:Avg=9,Flag=N", 4, late: true));
         Restart();
-        var changes = Store.Changes(0, 100);
+        var changes = Store.ReadChanges(0, 100);
         changes.Count.ShouldBe(2);
         changes[0].Revised.ShouldBeEmpty();
         changes[0].Time.ShouldBe(new DateTimeOffset(2026, 11, 22, 8, 0, 0, TimeSpan.FromHours(8)));
         changes[1].Revised.ShouldBe(["a21026"]);
         changes[1].Late.ShouldBeTrue();
-        Store.Changes(changes[0].Position, 100).Count.ShouldBe(1);
+        Store.ReadChanges(changes[0].Position, 100).Count.ShouldBe(1);
     }
 
     [Fact]
@@ -258,7 +258,7 @@ public abstract class ReadingStoreContract : IDisposable
             .Select(Show)
             .ShouldBe(["a21026:Avg=1,N", "a21026:Avg=2,N", "a21026:Avg=3,N", "a21026:Avg=4,N"]);
         Store.ReadAll(PeriodKind.Hour, start, start + 7200).Count.ShouldBe(4);
-        Store.Latest(Mn, PeriodKind.Hour, start, start + 86400)!.Time.ShouldBe(start + (5 * 3600));
+        Store.FindLatest(Mn, PeriodKind.Hour, start, start + 86400)!.Time.ShouldBe(start + (5 * 3600));
     }
 
     [Fact]
@@ -266,7 +266,7 @@ public abstract class ReadingStoreContract : IDisposable
     {
         Write(Reading("a21026:Rtd=1,Flag=N", 1, PeriodKind.Realtime, Eight), Reading("a21026:Rtd=2,Flag=N", 2, PeriodKind.Realtime, Eight + 30));
         Store.Read(Mn, PeriodKind.Realtime, Eight, Eight + 60).Count.ShouldBe(2);
-        Store.Latest(Mn, PeriodKind.Realtime, Eight - 600, Eight + 60)!.Time.ShouldBe(Eight + 30);
+        Store.FindLatest(Mn, PeriodKind.Realtime, Eight - 600, Eight + 60)!.Time.ShouldBe(Eight + 30);
     }
 
     [Fact]
@@ -278,10 +278,10 @@ public abstract class ReadingStoreContract : IDisposable
             Reading("a21026:Rtd=2,Flag=N", 2, PeriodKind.Realtime, Eight + (9 * day), "OTHER")
         );
         Write(Reading("a21026:Rtd=3,Flag=N", 3, PeriodKind.Realtime, Eight + (3 * day)));
-        Store.Latest(Mn, PeriodKind.Realtime, Eight - day, Eight + (9 * day))!.Time.ShouldBe(Eight + (3 * day));
-        Store.Latest(Mn, PeriodKind.Realtime, Eight - day, Eight + (3 * day))!.Time.ShouldBe(Eight);
-        Store.Latest(Mn, PeriodKind.Realtime, Eight + 60, Eight + (3 * day)).ShouldBeNull();
-        Store.Latest(Mn, PeriodKind.Minute, Eight - day, Eight + (9 * day)).ShouldBeNull();
+        Store.FindLatest(Mn, PeriodKind.Realtime, Eight - day, Eight + (9 * day))!.Time.ShouldBe(Eight + (3 * day));
+        Store.FindLatest(Mn, PeriodKind.Realtime, Eight - day, Eight + (3 * day))!.Time.ShouldBe(Eight);
+        Store.FindLatest(Mn, PeriodKind.Realtime, Eight + 60, Eight + (3 * day)).ShouldBeNull();
+        Store.FindLatest(Mn, PeriodKind.Minute, Eight - day, Eight + (9 * day)).ShouldBeNull();
     }
 
     [Fact]
@@ -297,8 +297,8 @@ public abstract class ReadingStoreContract : IDisposable
             .Read(Mn, PeriodKind.Hour, Eight - 7200, Eight + 7200)
             .Select(Show)
             .ShouldBe(["a21026:Avg=7,N", "a21026:Avg=8,N", "a21026:Avg=2,N", "a21026:Avg=4,N"]);
-        Show(Store.Revisions(Mn, PeriodKind.Hour, Eight).ShouldHaveSingleItem()).ShouldBe("a21026:Avg=1,N");
-        Store.Changes(0, 9).Select(change => change.Revised.Count).ShouldBe([0, 0, 0, 1, 0, 1]);
+        Show(Store.ReadRevisions(Mn, PeriodKind.Hour, Eight).ShouldHaveSingleItem()).ShouldBe("a21026:Avg=1,N");
+        Store.ReadChanges(0, 9).Select(change => change.Revised.Count).ShouldBe([0, 0, 0, 1, 0, 1]);
     }
 
     [Theory]
@@ -323,9 +323,9 @@ public abstract class ReadingStoreContract : IDisposable
         for (var hour = 0; hour < 3; hour++)
             Store.Write([Reading("a21026:Avg=1", hour + 1, time: Eight + (hour * 3600))], hour + 1, Now + hour);
         Store.Drop(PeriodKind.Realtime, Eight, Now + 2);
-        Store.Changes(0, 9).ShouldHaveSingleItem().Position.ShouldBe(3);
+        Store.ReadChanges(0, 9).ShouldHaveSingleItem().Position.ShouldBe(3);
         Store.Drop(PeriodKind.Realtime, Eight, Now + 3);
-        Store.Changes(0, 9).ShouldBeEmpty();
+        Store.ReadChanges(0, 9).ShouldBeEmpty();
     }
 
     [Fact]
@@ -334,7 +334,7 @@ public abstract class ReadingStoreContract : IDisposable
         Store.Write([Reading("a21026:Avg=1", 1)], 1, Now + 5 * 86_400_000L);
         Write([.. Enumerable.Range(0, 4500).Select(n => Reading("a21026:Avg=1", n, PeriodKind.Minute, Eight + n * 60))]);
         Store.Drop(PeriodKind.Minute, Eight - 180 * 86_400, Now + 1);
-        Store.Changes(0, 9).ShouldHaveSingleItem().Kind.ShouldBe(PeriodKind.Hour);
+        Store.ReadChanges(0, 9).ShouldHaveSingleItem().Kind.ShouldBe(PeriodKind.Hour);
         Store.ReadAll(PeriodKind.Minute, 0, 2 * Eight).Count.ShouldBe(4500);
         Store.Drop(PeriodKind.Minute, Eight + 62 * 86_400, 0);
         Store.ReadAll(PeriodKind.Minute, 0, 2 * Eight).ShouldBeEmpty();
@@ -361,7 +361,7 @@ public abstract class ReadingStoreContract : IDisposable
             Compare();
         }
         archived.ShouldBeGreaterThan(200);
-        var told = Store.Changes(0, 9999).ToLookup(change => change.Kind, change => $"{change.Mn} {change.Time} {string.Join(',', change.Revised)}");
+        var told = Store.ReadChanges(0, 9999).ToLookup(change => change.Kind, change => $"{change.Mn} {change.Time} {string.Join(',', change.Revised)}");
         told[PeriodKind.Hour].ShouldBe(told[PeriodKind.Sample]);
 
         // The first and the last hours of days, and so of blocks and months.
@@ -372,13 +372,13 @@ public abstract class ReadingStoreContract : IDisposable
         void Compare()
         {
             Same(kind => Sorted(Store.ReadAll(kind, 0, 2 * Eight)));
-            Same(kind => Store.RevisedIn(kind, 0, 2 * Eight));
+            Same(kind => Store.ReadAllRevisions(kind, 0, 2 * Eight));
             for (var question = 0; question < 6; question++)
             {
                 var (mn, one, other, max) = (Logger(), Time(), Time(), random.Next(1, 9));
                 var (first, end) = (Math.Min(one, other), Math.Max(one, other));
                 Same(kind => Store.Read(mn, kind, first, end));
-                Same(kind => [Store.Latest(mn, kind, first, end)]);
+                Same(kind => [Store.FindLatest(mn, kind, first, end)]);
                 Same(kind => Store.Take(mn, kind, first, end, max, newestFirst: one < other));
                 Same(kind => Sorted(Store.ReadAll(kind, first, end, new HashSet<string> { mn, "MN0" })));
             }

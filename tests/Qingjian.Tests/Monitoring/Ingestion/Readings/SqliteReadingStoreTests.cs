@@ -74,8 +74,8 @@ public sealed class SqliteReadingStoreTests : ReadingStoreContract
             file.Run("DROP TABLE heard; DROP TABLE block");
         store = new SqliteReadingStore(folder.FullName);
         store.Write([Reading("a21026:Rtd=2,Flag=N", 2, PeriodKind.Realtime, Eight + 86_400)], 2, Eight * 1000);
-        store.Latest(Mn, PeriodKind.Realtime, Eight - 600, Eight + 600)!.Time.ShouldBe(Eight);
-        store.Latest(Mn, PeriodKind.Realtime, Eight, Eight + 900_000)!.Time.ShouldBe(Eight + 86_400);
+        store.FindLatest(Mn, PeriodKind.Realtime, Eight - 600, Eight + 600)!.Time.ShouldBe(Eight);
+        store.FindLatest(Mn, PeriodKind.Realtime, Eight, Eight + 900_000)!.Time.ShouldBe(Eight + 86_400);
     }
 
     [Fact]

@@ -58,10 +58,10 @@ public abstract class AnyOrderTests(HostFixture host, int rounds)
         await host.InScope(async services =>
         {
             var judged = (
-                await services.GetRequiredService<Qingjian.Monitoring.Judging.Exceedance.Replay>().Day(scene.OutletId, DayStory.Day, null, default)
+                await services.GetRequiredService<Qingjian.Monitoring.Judging.Exceedance.Replay>().RejudgeDay(scene.OutletId, DayStory.Day, null, default)
             )!.Now;
             foreach (
-                var counted in (await services.GetRequiredService<CountDays>().Of(DayStory.Day, [scene.OutletId], DayStory.Day, null, default)).SelectMany(
+                var counted in (await services.GetRequiredService<CountDays>().CountDay(DayStory.Day, [scene.OutletId], DayStory.Day, null, default)).SelectMany(
                     each => each.Factors
                 )
             )
@@ -84,13 +84,13 @@ public abstract class AnyOrderTests(HostFixture host, int rounds)
                 if (verdicts.Count > 0)
                     verdicts.Select(verdict => verdict.Start).Distinct().Count().ShouldBe(verdicts.Count);
             }
-            foreach (var measured in await services.GetRequiredService<MeasureAmounts>().Of(DayStory.Day, [scene.OutletId], default))
+            foreach (var measured in await services.GetRequiredService<MeasureAmounts>().MeasureDay(DayStory.Day, [scene.OutletId], default))
             {
                 var states = measured.Hours.Select(hour => hour.State).ToList();
                 states.Count.ShouldBe(24);
                 states.ShouldAllBe(state => Enum.IsDefined(state));
                 var rule = Qingjian.Tests.Judgement.Law.Book.SubstitutionOn(Qingjian.Vocabulary.Medium.Air, DayStory.Day)!;
-                var replaced = SubstituteAmounts.Of(
+                var replaced = SubstituteAmounts.Calculate(
                     measured.Hours.Select((hour, at) => new AmountHour(DayStory.Day.ToDateTime(TimeOnly.MinValue).AddHours(at), hour.State, hour.Amount)),
                     rule
                 );

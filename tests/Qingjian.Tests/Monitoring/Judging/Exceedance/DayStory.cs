@@ -158,16 +158,16 @@ internal sealed partial class DayStory
     public static Task<List<string>> Said(SupervisionScene scene, DateOnly day) =>
         scene.Host.InScope(async services =>
         {
-            var replay = (await services.GetRequiredService<Replay>().Day(scene.OutletId, day, null, default))!;
+            var replay = (await services.GetRequiredService<Replay>().RejudgeDay(scene.OutletId, day, null, default))!;
             var said = new List<string>();
             foreach (var now in replay.Now.OrderBy(each => each.Row.Period).ThenBy(each => each.Row.Start))
             {
                 var stored = replay.Stored.GetValueOrDefault((now.Row.Period, now.Row.Start));
                 said.Add(
-                    $"{now.Row.Period} {now.Row.Start:HH} {stored?.Layout} {Convert.ToHexString((stored?.Body() ?? []).Skip(8).ToArray())} "
+                    $"{now.Row.Period} {now.Row.Start:HH} {stored?.Layout} {Convert.ToHexString((stored?.ToBytes() ?? []).Skip(8).ToArray())} "
                         + $"{(stored?.Digest == now.Row.Digest ? "as replayed" : "NOT AS REPLAYED")}"
                 );
-                said.AddRange(now.Verdicts.Select(verdict => Masked(System.Text.Encoding.UTF8.GetString(verdict.Canonical()), scene)));
+                said.AddRange(now.Verdicts.Select(verdict => Masked(System.Text.Encoding.UTF8.GetString(verdict.ToCanonicalJson()), scene)));
             }
             var records = await services
                 .GetRequiredService<MonitoringDb>()

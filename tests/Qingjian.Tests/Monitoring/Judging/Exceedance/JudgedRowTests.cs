@@ -28,7 +28,7 @@ public class JudgedRowTests
     public void A_packed_row_comes_back_as_it_was() =>
         Prop.ForAll(Rows.ToArbitrary(), row =>
             {
-                var read = JudgedRow.Read("o", LimitPeriod.Hour, row.Slot, row.Layout, row.Body());
+                var read = JudgedRow.Read("o", LimitPeriod.Hour, row.Slot, row.Layout, row.ToBytes());
                 return (read.Start, read.Digest, read.Layout) == (row.Start, row.Digest, row.Layout) && read.Factors.SequenceEqual(row.Factors);
             })
             .QuickCheckThrowOnFailure();
@@ -36,7 +36,7 @@ public class JudgedRowTests
     [Fact]
     public void A_row_of_five_factors_takes_eighteen_bytes() =>
         new JudgedRow("o", LimitPeriod.Hour, DateTime.UnixEpoch, 1, [.. Enumerable.Range(0, 5).Select(at => new JudgedFactor($"a{at}", Reasons[0], null))])
-            .Body()
+            .ToBytes()
             .Length.ShouldBe(18);
 
     [Theory]

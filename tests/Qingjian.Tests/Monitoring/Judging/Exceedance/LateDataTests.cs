@@ -67,7 +67,7 @@ public abstract class LateDataTests(HostFixture host, int rounds)
             Change(7, "B", PeriodKind.FiveMinute, 65),
         ];
 
-        host.Services.GetRequiredService<JudgeArrivals>().Stretch(waiting).Select(change => change.Position).ShouldBe([2, 4, 5, 6, 7]);
+        host.Services.GetRequiredService<JudgeArrivals>().SelectBatch(waiting).Select(change => change.Position).ShouldBe([2, 4, 5, 6, 7]);
 
         static ReadingChange Change(long position, string mn, PeriodKind kind, int minute) =>
             new(position, mn, kind, new DateTimeOffset(2026, 11, 18, 10, 0, 0, TimeSpan.FromHours(8)).AddMinutes(minute), [], Late: true);

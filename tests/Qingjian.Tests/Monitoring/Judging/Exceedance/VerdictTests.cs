@@ -54,7 +54,7 @@ public abstract partial class VerdictTests(HostFixture host)
         why.GetProperty("digest").GetString().ShouldBe(file.GetProperty("digest").GetString());
         file.GetProperty("orderNumber").GetString()!.ShouldStartWith("督〔2026〕");
 
-        var printed = (await host.InScope(all => all.GetRequiredService<IPrintedVerdicts>().Of([id!, "unknown"], default))).ShouldHaveSingleItem();
+        var printed = (await host.InScope(all => all.GetRequiredService<IPrintedVerdicts>().BuildBlocks([id!, "unknown"], default))).ShouldHaveSingleItem();
         printed.OfType<Paragraph>().ShouldNotContain(line => line.Text == "依据：本系统设置 全部");
         printed.OfType<DataTable>().Single().Rows[1][2].ShouldContain("原始报文");
         printed.OfType<Paragraph>().ShouldContain(line => line.Text.Contains("35.2 > 30", StringComparison.Ordinal));

@@ -303,7 +303,7 @@ public abstract class FlagTests(HostFixture host)
         await FromTheStart(scene);
         await scene.Run<HearSites>();
         (await Counting()).ShouldBe(["a21005"]);
-        Store.Read(mn, PeriodKind.Hour, Seconds(8), Seconds(9)).Single().Cells().ShouldContain(cell => cell.FlagText == "Td");
+        Store.Read(mn, PeriodKind.Hour, Seconds(8), Seconds(9)).Single().UnpackCells().ShouldContain(cell => cell.FlagText == "Td");
 
         Task<List<string>> Counting() =>
             host.InScope(async all => (await all.GetRequiredService<AmbientDb>().Values.SingleAsync(row => row.SiteId == site)).Measured.Keys.ToList());
@@ -314,7 +314,7 @@ public abstract class FlagTests(HostFixture host)
         await host.InScope(async all =>
         {
             foreach (var key in new[] { RereadProgress.FirstKey, RereadProgress.LastKey, RereadProgress.NextKey })
-                await all.GetRequiredService<MonitoringDb>().MoveTo(key, Day.DayNumber, default);
+                await all.GetRequiredService<MonitoringDb>().SavePosition(key, Day.DayNumber, default);
             return true;
         });
         await host.Migrate(DataMigration.DataFlags);
@@ -335,7 +335,7 @@ public abstract class FlagTests(HostFixture host)
             await using var turn = await all.GetRequiredService<JudgingLock>().Take(db, default);
             Replace(3, cell => cell with { Flag = 'M', Origin = cell.Origin with { Raw = new RawId(1_000_000, 3) } });
             Replace(4, cell => cell);
-            await db.MoveTo(JudgementState.Cursor, Store.Changes(0, 100_000)[^1].Position, default);
+            await db.SavePosition(JudgementState.Cursor, Store.ReadChanges(0, 100_000)[^1].Position, default);
             return Store.Archive(Seconds(0) + 60 * 86_400, default);
         });
 
@@ -350,7 +350,7 @@ public abstract class FlagTests(HostFixture host)
                         QnTime = last.QnTime + later,
                         Raw = hour.Time == Seconds(goneHour) ? new RawId(1_000_000, 0) : last.Raw,
                     }
-                    let cells = hour.Cells()
+                    let cells = hour.UnpackCells()
                         .Select(cell =>
                             cell with
                             {
@@ -389,7 +389,7 @@ public abstract class FlagTests(HostFixture host)
     private Task<string> Reasons(SupervisionScene scene, string factor = Sulphur, bool replays = true) =>
         host.InScope(async all =>
         {
-            var day = (await all.GetRequiredService<Replay>().Day(scene.OutletId, Day, null, default))!;
+            var day = (await all.GetRequiredService<Replay>().RejudgeDay(scene.OutletId, Day, null, default))!;
             var rows = day
                 .Now.Where(now => now.Row.Period == Qingjian.Judgement.Limits.LimitPeriod.Hour)
                 .Select(now => (Now: now.Row, Stored: day.Stored[(now.Row.Period, now.Row.Start)]))

@@ -16,7 +16,7 @@ public abstract class ConfirmRuleTests(HostFixture host)
     private Rule Of(string path) => host.Services.GetRequiredService<Rulebook>().Rules.Single(rule => rule.Path == path);
 
     private Task<IReadOnlyList<UnconfirmedRule>> Missing(params string[] digests) =>
-        host.InScope(services => services.GetRequiredService<IRuleConfirmations>().Missing(digests, default));
+        host.InScope(services => services.GetRequiredService<IRuleConfirmations>().ListUnconfirmed(digests, default));
 
     [Fact]
     public async Task A_rule_from_memory_is_confirmed_once_by_the_legal_desk_with_name_and_date()

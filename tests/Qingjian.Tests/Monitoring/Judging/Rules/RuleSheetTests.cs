@@ -171,14 +171,14 @@ public abstract class RuleSheetTests(HostFixture host)
         await Enact(legal, draft).Done();
         // As a program finds it that was not the one at which it was put in force.
         host.Services.GetRequiredService<OwnLaw>().Files = [];
-        await host.Services.RecallRules(default);
+        await host.Services.LoadEnactedRules(default);
         host.Clock.SetBeijing(2026, 12, 28);
         var matters = (await lead.Read("/api/tasks/matters")).EnumerateArray().ToList();
         (matters.Count, matters[0].Text("code"), matters[0].GetProperty("questions").GetArrayLength(), matters[1].Text("basis")).ShouldBe(
             (248, "water", 2, "某条例第八条")
         );
         var catalogue = host.Services.GetRequiredService<InquiryLaw>().Matters(new(2026, 12, 28)).Body;
-        catalogue.Of(["water", "radiation"]).Select(each => (each.Name, each.Percent)).ShouldBe([("水污染防治", 30), ("辐射安全检查", 100)]);
+        catalogue.ListByCodes(["water", "radiation"]).Select(each => (each.Name, each.Percent)).ShouldBe([("水污染防治", 30), ("辐射安全检查", 100)]);
     }
 
     [Fact]
@@ -187,7 +187,7 @@ public abstract class RuleSheetTests(HostFixture host)
         using var lead = await As(Role.EnforcementLead);
         using var legal = await As(Role.LegalReviewer);
         var day = new DateOnly(2026, 9, 30);
-        var holds = LawPlaces.HoldsIn(City);
+        var holds = LawPlaces.AppliesIn(City);
         var rewards = host.Services.GetRequiredService<RewardLaw>();
         (Book.CardsOn(day, holds), holds(rewards.On(day).Path)).ShouldBe((null, false));
 
@@ -213,7 +213,7 @@ public abstract class RuleSheetTests(HostFixture host)
         var cards = Book.CardsOn(day, holds).ShouldNotBeNull();
         (cards.YellowShare, string.Join(' ', cards.WaterFactors), cards.CorrectionDays).ShouldBe((0.15m, "w01018 w21003", 20));
         holds(rewards.On(day).Path).ShouldBeTrue();
-        rewards.On(day).Body.Of(HelpGrade.First, new Money(600_000)).Amount.ShouldBe(new Money(50_000));
+        rewards.On(day).Body.CalculateAmount(HelpGrade.First, new Money(600_000)).Amount.ShouldBe(new Money(50_000));
     }
 
     [Fact]

@@ -62,7 +62,7 @@ public abstract class UnjudgedTests(HostFixture host)
         (await engineer.Read("/api/overview/today")).GetProperty("unjudged").GetProperty("value").GetInt32().ShouldBe(2);
         (await engineer.Read("/api/readings/latest")).Each("items", "state").ShouldBe(["unjudged", "unjudged"]);
         (
-            await host.InScope(all => all.GetRequiredService<ISupervisionFigures>().Of("611023", new(2026, 11, 12), new(2026, 11, 12), default))
+            await host.InScope(all => all.GetRequiredService<ISupervisionFigures>().Count("611023", new(2026, 11, 12), new(2026, 11, 12), default))
         ).Unjudged.ShouldBe(1);
         var waiting = await Step();
         waiting.Lacks.ShouldContain(lack => lack.Path.EndsWith("reason=noStandard", StringComparison.Ordinal));

@@ -9,9 +9,9 @@ public sealed class WaitingRoundTests
     [Fact]
     public void Each_of_very_many_gets_its_turn_in_every_round()
     {
-        var (round, waiting) = (new WaitingRound(), Enumerable.Range(0, 3 * WaitingRound.Max - 7).Select(number => $"{number}").ToList());
-        round.Next(waiting[..WaitingRound.Max]).ShouldBeNull();
+        var (round, waiting) = (new WaitingRound(), Enumerable.Range(0, 3 * WaitingRound.MaxPerRound - 7).Select(number => $"{number}").ToList());
+        round.PickNext(waiting[..WaitingRound.MaxPerRound]).ShouldBeNull();
         for (var rounds = 0; rounds < 2; rounds++)
-            waiting.Except(Enumerable.Range(0, 3).SelectMany(_ => round.Next(waiting)!)).ShouldBeEmpty();
+            waiting.Except(Enumerable.Range(0, 3).SelectMany(_ => round.PickNext(waiting)!)).ShouldBeEmpty();
     }
 }

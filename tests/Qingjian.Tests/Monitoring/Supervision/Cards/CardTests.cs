@@ -141,7 +141,7 @@ public abstract class CardTests(HostFixture host)
                     Factor = Cod,
                     Hours = string.Join(',', Enumerable.Repeat(tonnes * 1000 / 24, 24)),
                     Valid = 24,
-                    Measured = DayAmount.Scaled(tonnes * 1000m),
+                    Measured = DayAmount.ToScaled(tonnes * 1000m),
                     Because = "",
                     CountedAt = db.Now,
                     Why = "日结",

@@ -15,7 +15,7 @@ public sealed class PlanShiftsTests
     [Fact]
     public void Days_are_covered_without_a_gap_and_people_take_turns()
     {
-        PlanShifts.Of(new(2026, 11, 18), new(2026, 11, 19), TwoTurns, People(3), 1).Try(out var shifts, out _).ShouldBeTrue();
+        PlanShifts.Plan(new(2026, 11, 18), new(2026, 11, 19), TwoTurns, People(3), 1).Try(out var shifts, out _).ShouldBeTrue();
         shifts.Select(shift => shift.Name).ShouldBe(["白班", "夜班", "白班", "夜班"]);
         shifts.Select(shift => shift.People.Single().Name).ShouldBe(["人员1", "人员2", "人员3", "人员1"]);
         shifts[0].From.ShouldBe(new DateTimeOffset(2026, 11, 18, 8, 0, 0, TimeSpan.FromHours(8)));
@@ -28,7 +28,7 @@ public sealed class PlanShiftsTests
     public void Turns_that_do_not_make_a_whole_day_are_refused(int first, int hours, int second, int secondHours, string code)
     {
         PlanShifts
-            .Of(new(2026, 11, 18), new(2026, 11, 19), [new("白班", new(first, 0), hours), new("夜班", new(second, 0), secondHours)], People(4), 1)
+            .Plan(new(2026, 11, 18), new(2026, 11, 19), [new("白班", new(first, 0), hours), new("夜班", new(second, 0), secondHours)], People(4), 1)
             .Try(out _, out var why)
             .ShouldBeFalse();
         why.Code.ShouldBe(code);
@@ -40,7 +40,7 @@ public sealed class PlanShiftsTests
             {
                 var ((days, perShift), more) = drawn;
                 var from = new DateOnly(2026, 11, 1);
-                PlanShifts.Of(from, from.AddDays(days - 1), TwoTurns, People((2 * perShift) + more), perShift).Try(out var shifts, out _).ShouldBeTrue();
+                PlanShifts.Plan(from, from.AddDays(days - 1), TwoTurns, People((2 * perShift) + more), perShift).Try(out var shifts, out _).ShouldBeTrue();
                 shifts.Count.ShouldBe(2 * days);
                 foreach (var (one, next) in shifts.Zip(shifts.Skip(1)))
                 {

@@ -32,7 +32,7 @@ public abstract class OutletHoursTests(HostFixture host)
 
     [Fact]
     public void Values_that_no_limit_binds_are_not_called_normal() =>
-        GatherLatest.StateOf(stands: false, [new("a19001", 10, null, null, null, null)], null, missing: false).ShouldBe(LatestState.NoLimit);
+        GatherLatest.StateOf(plantStopped: false, [new("a19001", 10, null, null, null, null)], null, missing: false).ShouldBe(LatestState.NoLimit);
 
     private static async Task<JsonElement> Row(HttpClient client, SupervisionScene scene, string day) =>
         (await client.GetFromJsonAsync<JsonElement>($"/api/readings/latest/hours?day={day}"))

@@ -47,7 +47,7 @@ public class OrderDecisionTests
 
     private static string Refused(AnswerOrder.Request request)
     {
-        AnswerOrder.Decide(Order(), request, Rule, Issued.AddHours(1)).Try(out _, out var why).ShouldBeFalse();
+        AnswerOrder.ValidateAnswer(Order(), request, Rule, Issued.AddHours(1)).Try(out _, out var why).ShouldBeFalse();
         return why.Code;
     }
 
@@ -57,18 +57,18 @@ public class OrderDecisionTests
     [InlineData("SentBack", 25, true)]
     [InlineData("Answered", 1, true)]
     public void An_exceedance_is_upheld_after_the_answer_or_after_its_time(string state, int hours, bool allowed) =>
-        (UpholdOrder.Blocked(Order(Enum.Parse<OrderState>(state)), Issued.AddHours(hours)) is null).ShouldBe(allowed);
+        (UpholdOrder.CheckOrderState(Order(Enum.Parse<OrderState>(state)), Issued.AddHours(hours)) is null).ShouldBe(allowed);
 
     [Fact]
     public void What_was_judged_anew_or_is_a_silence_cannot_be_upheld()
     {
         var gone = Order(OrderState.Answered);
         gone.Occurrences = [gone.Occurrences[0] with { Withdrawn = "达标" }];
-        UpholdOrder.Blocked(gone, Issued)!.Code.ShouldBe("verdicts-gone");
-        UpholdOrder.Blocked(Order(OrderState.Answered, "silence"), Issued)!.Code.ShouldBe("silence-not-upheld");
+        UpholdOrder.CheckOrderState(gone, Issued)!.Code.ShouldBe("verdicts-gone");
+        UpholdOrder.CheckOrderState(Order(OrderState.Answered, "silence"), Issued)!.Code.ShouldBe("silence-not-upheld");
         var restored = Order(OrderState.Issued, "silence");
         restored.Ongoing = false;
-        EscalateOrder.Recovery(restored).ShouldEndWith("恢复。");
+        EscalateOrder.DescribeRecovery(restored).ShouldEndWith("恢复。");
     }
 
     [Theory]
@@ -78,16 +78,16 @@ public class OrderDecisionTests
     [InlineData(96, 2)]
     [InlineData(192, 3)]
     public void A_late_order_stands_at_the_level_of_its_lateness(int hours, int level) =>
-        (EscalateOrder.Due(Order(), Issued.AddHours(hours), Rule)?.Level.Level ?? 0).ShouldBe(level);
+        (EscalateOrder.FindDueEscalation(Order(), Issued.AddHours(hours), Rule)?.Level.Level ?? 0).ShouldBe(level);
 
     [Fact]
-    public void An_answered_order_never_climbs() => EscalateOrder.Due(Order(OrderState.Answered), Issued.AddDays(100), Rule).ShouldBeNull();
+    public void An_answered_order_never_climbs() => EscalateOrder.FindDueEscalation(Order(OrderState.Answered), Issued.AddDays(100), Rule).ShouldBeNull();
 
     [Fact]
     public void An_answer_needs_cause_text_measures_and_marks_that_fit()
     {
         AnswerOrder
-            .Decide(Order(), Answer(marks: new AnswerOrder.MarkRequest("calibration", Issued.AddHours(-2), Issued.AddHours(-1), "校准")), Rule, Issued)
+            .ValidateAnswer(Order(), Answer(marks: new AnswerOrder.MarkRequest("calibration", Issued.AddHours(-2), Issued.AddHours(-1), "校准")), Rule, Issued)
             .Try(out var marks, out _)
             .ShouldBeTrue();
         marks.Single().Name.ShouldBe("自动监测设备校准、核查");
@@ -99,6 +99,6 @@ public class OrderDecisionTests
         Refused(Answer(marks: new AnswerOrder.MarkRequest("stopped", Issued, Issued.AddHours(5), ""))).ShouldBe("mark-future");
         var early = Answer(marks: new AnswerOrder.MarkRequest("stopped", Issued.AddDays(-9), Issued.AddDays(-8), ""));
         Refused(early).ShouldBe("mark-elsewhere");
-        AnswerOrder.Decide(Order(), early, Rule with { MarkBesideDays = 10 }, Issued).Try(out _, out _).ShouldBeTrue();
+        AnswerOrder.ValidateAnswer(Order(), early, Rule with { MarkBesideDays = 10 }, Issued).Try(out _, out _).ShouldBeTrue();
     }
 }

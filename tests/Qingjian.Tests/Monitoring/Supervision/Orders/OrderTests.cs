@@ -224,10 +224,10 @@ public abstract class OrderTests(HostFixture host)
         await scope.ServiceProvider.GetRequiredService<IOrders>().CloseOrder(id, "案件已结案", "/cases", established, default);
 
         var conduct = scope.ServiceProvider.GetServices<IConduct>().OfType<SupervisionConduct>().Single();
-        (await conduct.Of("exceedance", [scene.EnterpriseId], new(2026, 1, 1), new(2027, 12, 31), default)).Count.ShouldBe(counted);
+        (await conduct.ListDeeds("exceedance", [scene.EnterpriseId], new(2026, 1, 1), new(2027, 12, 31), default)).Count.ShouldBe(counted);
 
         await scope.ServiceProvider.GetRequiredService<IOrders>().CloseOrder(id, "决定有变", "/cases", !established, default);
-        (await conduct.Of("exceedance", [scene.EnterpriseId], new(2026, 1, 1), new(2027, 12, 31), default)).Count.ShouldBe(1 - counted);
+        (await conduct.ListDeeds("exceedance", [scene.EnterpriseId], new(2026, 1, 1), new(2027, 12, 31), default)).Count.ShouldBe(1 - counted);
     }
 
     [Fact]
@@ -312,7 +312,7 @@ public abstract class OrderTests(HostFixture host)
         province.GetProperty("inSystem").GetBoolean().ShouldBeFalse();
         order.GetProperty("levelName").GetString().ShouldNotBe("省厅");
         order.GetProperty("steps").EnumerateArray().Select(step => step.GetProperty("title").GetString()).ShouldNotContain("逾期未反馈，升级至省厅");
-        var conditions = await host.InScope(all => ActivatorUtilities.CreateInstance<OrderConditions>(all).Of([scene.EnterpriseId], default));
+        var conditions = await host.InScope(all => ActivatorUtilities.CreateInstance<OrderConditions>(all).LoadConditions([scene.EnterpriseId], default));
         conditions[scene.EnterpriseId].Word.ShouldBe("督办逾期", "the exceedance is eight days old");
         order.GetProperty("goesOn").GetBoolean().ShouldBeFalse();
         using var lead = await host.As(Role.EnforcementLead);
@@ -467,7 +467,7 @@ public abstract class OrderTests(HostFixture host)
         // The mean is 62.041666…; a trace keeps more decimals.
         foreach (var list in new[] { "orders", "verdicts" })
             (await officer.GetStringAsync($"/api/{list}/export?format=csv&columns=value&outletId={scene.OutletId}")).ShouldContain("62.0417");
-        ExportedValue.Of(0.0000123456m).ShouldBe(0.00001235m);
+        ExportedValue.Round(0.0000123456m).ShouldBe(0.00001235m);
         // Five workdays after Wednesday 2026-11-18 end on Wednesday 11-25; the check is due at its midnight.
         order.GetProperty("checkDueAt").GetDateTimeOffset().ShouldBe(new DateTimeOffset(2026, 11, 26, 0, 0, 0, TimeSpan.FromHours(8)));
     }

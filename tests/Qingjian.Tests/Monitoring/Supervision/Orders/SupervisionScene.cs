@@ -169,7 +169,7 @@ public sealed class SupervisionScene
             if (factors.Contains(MeasureAmounts.GasFlow))
                 await SetFlowBasis.Record(
                     new(scene.OutletId, Qingjian.Judgement.Exceedance.FlowState.StandardDry),
-                    (await services.GetRequiredService<ISources>().Outlet(scene.OutletId, default))!,
+                    (await services.GetRequiredService<ISources>().FindOutlet(scene.OutletId, default))!,
                     services.GetRequiredService<MonitoringDb>(),
                     default
                 );
@@ -227,14 +227,14 @@ public sealed class SupervisionScene
         packer.Begin();
         foreach (var item in text.Split(';'))
         {
-            packer.Factor(Encoding.UTF8.GetBytes(item.Split(':')[0]));
+            packer.OpenFactor(Encoding.UTF8.GetBytes(item.Split(':')[0]));
             var parts = item.Split(':')[1].Split(",Flag=");
             foreach (var pair in parts[0].Split(','))
-                packer.Value(Encoding.UTF8.GetBytes(pair.Split('=')[0]), Encoding.UTF8.GetBytes(pair.Split('=')[1]));
+                packer.AddValue(Encoding.UTF8.GetBytes(pair.Split('=')[0]), Encoding.UTF8.GetBytes(pair.Split('=')[1]));
             var usual = item.StartsWith("a19001", StringComparison.Ordinal) ? 'N' : flag;
             packer.Flag(parts.Length > 1 ? parts[1][0] : usual);
             if (suspect && !item.StartsWith("a19001", StringComparison.Ordinal))
-                packer.Mark(FactorMarks.Suspect);
+                packer.AddMark(FactorMarks.Suspect);
         }
         var number = Interlocked.Increment(ref raw);
         var received = Host.Clock.GetUtcNow().ToUnixTimeMilliseconds();

@@ -90,7 +90,7 @@ internal static class TellerScenes
                 scene.Dust(hour, dust);
             await host.InScope(async services =>
             {
-                await services.GetRequiredService<RemindTrends>().Look(new DateTime(2026, 11, 18, 9, 0, 0), [scene.OutletId], default);
+                await services.GetRequiredService<RemindTrends>().CheckOutlets(new DateTime(2026, 11, 18, 9, 0, 0), [scene.OutletId], default);
                 return true;
             });
             await host.DeliverEvents();
@@ -277,7 +277,7 @@ internal static class TellerScenes
             var (judge, write) = (services.GetRequiredService<JudgeDays>(), services.GetRequiredService<WriteVerdicts>());
             foreach (var day in days.Length > 0 ? days : [15, 16, 17])
                 await write.Write(
-                    await judge.Judge([new JudgeDays.Wanted(scene.OutletId, new DateOnly(2026, 11, day), [], true)], default),
+                    await judge.Judge([new JudgeDays.DayToJudge(scene.OutletId, new DateOnly(2026, 11, day), [], true)], default),
                     "日终判定",
                     [],
                     default

@@ -17,7 +17,7 @@ public abstract class TellerTests(HostFixture host)
     private static readonly SupervisionRule Rule = Qingjian.Tests.Judgement.Law.Book.SupervisionOn(new(2026, 11, 18))!;
 
     /// <summary>Verdicts over many days: their orders are opened by <see cref="Judging.Spans.JudgeSpansTests"/>.</summary>
-    private static readonly string[] OfSpans = [.. Rule.Pulls!.WordsOf(SpanVerdict.Reasons)];
+    private static readonly string[] OfSpans = [.. Rule.Pulls!.ListTriggerCodes(SpanVerdict.Reasons)];
 
     public static TheoryData<string> Triggers =>
         [.. Rule.Triggers.Where(trigger => trigger.Class != "none").Select(trigger => trigger.Verdict).Except(OfSpans)];
@@ -43,7 +43,7 @@ public abstract class TellerTests(HostFixture host)
         var row = (await scene.Orders(officer)).GetProperty("items").EnumerateArray().Single(each => each.GetProperty("trigger").GetString() == trigger);
         var order = await officer.GetFromJsonAsync<JsonElement>($"/api/orders/{row.GetProperty("id").GetString()}");
 
-        var (known, kind) = rule.Answer(trigger)!.Value;
+        var (known, kind) = rule.FindTrigger(trigger)!.Value;
         order.GetProperty("class").GetString().ShouldBe(kind.Code);
         order.GetProperty("state").GetString().ShouldBe(kind.NeedsAnswer ? "issued" : "reminded");
         string[] to = ["enterprise", kind.Recipient, .. kind.CopyTo, .. known.CopyTo];

@@ -126,11 +126,11 @@ public abstract class ApiKeyTests(HostFixture host)
             from endpoint in host.Services.GetRequiredService<EndpointDataSource>().Endpoints.OfType<RouteEndpoint>()
             from method in endpoint.Metadata.GetMetadata<HttpMethodMetadata>()?.HttpMethods ?? []
             let call = ActObserver.NameOf(method, endpoint)
-            where KeyRights.For(key, call, endpoint.Metadata.GetMetadata<AccessRule>()?.Permission) is not null
+            where KeyRights.FindPermissions(key, call, endpoint.Metadata.GetMetadata<AccessRule>()?.Permission) is not null
             select (Call: call, Reads: method == "GET", Moves: endpoint.Metadata.GetMetadata<DeclaredAction>() is not null)
         ).ToList();
-        KeyRights.Named.Except(calls.Select(each => each.Call)).ShouldBeEmpty();
-        calls.Where(each => each.Moves || !(each.Reads || KeyRights.Named.Contains(each.Call))).ShouldBeEmpty();
+        KeyRights.NamedCalls.Except(calls.Select(each => each.Call)).ShouldBeEmpty();
+        calls.Where(each => each.Moves || !(each.Reads || KeyRights.NamedCalls.Contains(each.Call))).ShouldBeEmpty();
     }
 
     [Fact]
@@ -223,7 +223,7 @@ public abstract class ApiKeyTests(HostFixture host)
             {
                 var taken = 0;
                 for (var i = 0; i < calls; i++)
-                    taken += await program.Take(key, scope.GetRequiredService<Tallies>(), now) is null ? 1 : 0;
+                    taken += await program.ConsumeCall(key, scope.GetRequiredService<Tallies>(), now) is null ? 1 : 0;
                 return taken;
             });
     }

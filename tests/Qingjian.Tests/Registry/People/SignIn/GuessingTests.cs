@@ -63,7 +63,7 @@ public abstract class GuessingTests(HostFixture host)
             .Where(row => row.Kind == "session.failures")
             .Sum(row => int.Parse(Regex.Match(row.Title, "[0-9]+").Value, CultureInfo.InvariantCulture));
         (summed + refused.Count(row => row.Kind == "session.open")).ShouldBe(guesses + 3);
-        refused.Count.ShouldBeLessThanOrEqualTo(FailedSignIns.OneByOne + 5);
+        refused.Count.ShouldBeLessThanOrEqualTo(FailedSignIns.MaxSingleRecords + 5);
 
         using var security = await host.As(Role.SecurityAdministrator);
         (await security.Box("todo")).Intersect([leader.Id, officer.Id]).Count().ShouldBe(2);

@@ -182,8 +182,8 @@ public sealed class IdentitySettingTests(IdentitySettingTests.WithServices host)
     public void An_address_without_TLS_has_to_be_allowed()
     {
         var plain = Cas with { Address = "http://id.example.test/cas" };
-        plain.Fault().ShouldNotBeNull().Message.ShouldContain("不加密");
-        (plain with { PlainHttp = true }).Fault().ShouldBeNull();
+        plain.Validate().ShouldNotBeNull().Message.ShouldContain("不加密");
+        (plain with { PlainHttp = true }).Validate().ShouldBeNull();
     }
 
     private IdentityProvider Oauth(string exchange = "form", string place = "header") =>

@@ -42,7 +42,7 @@ public abstract class PolicyGraceTests(HostFixture host)
 
         host.Clock.SetBeijing(2027, 3, 31);
         // A program keeps the policy for five real seconds.
-        await host.InScope(scope => scope.GetRequiredService<Policies>().Read(default));
+        await host.InScope(scope => scope.GetRequiredService<Policies>().Reload(default));
         using var leader = await host.SignedIn(head);
         (await leader.GetAsync("/api/inbox?box=todo").Code()).ShouldBe("factor-due");
         await host.SetUpFactor(leader);

@@ -33,12 +33,12 @@ public abstract class SecondFactorTests(HostFixture host)
 
         using var again = host.Browser();
         (await again.Enter(account)).ShouldBe("code-wanted");
-        (await again.Enter(account, OneTimeCodes.At(phone.Secret, phone.Hash, host.Clock.GetUtcNow()))).ShouldBe("code-wrong", "it was spent on setting up");
+        (await again.Enter(account, OneTimeCodes.ComputeCode(phone.Secret, phone.Hash, host.Clock.GetUtcNow()))).ShouldBe("code-wrong", "it was spent on setting up");
         var code = phone.Next(host);
         (await again.Enter(account, code, password: "wrong")).ShouldBe("sign-in-failed");
         // Scopes of their own share nothing but the database, as programs do.
         var spent = await Task.WhenAll(
-            Enumerable.Range(0, 6).Select(_ => Task.Run(() => host.InScope(scope => scope.GetRequiredService<SecondFactors>().Spend(account, code))))
+            Enumerable.Range(0, 6).Select(_ => Task.Run(() => host.InScope(scope => scope.GetRequiredService<SecondFactors>().ConsumeCode(account, code))))
         );
         spent.OfType<string>().ShouldHaveSingleItem();
         var (old, late) = (phone.Next(host), phone.Next(host));
@@ -162,8 +162,8 @@ public sealed class OneTimeCodeTests
     public void Codes_are_those_of_the_standard(long seconds, string sha1, string sha256, string sm3)
     {
         var (key, at) = (Encoding.ASCII.GetBytes("12345678901234567890123456789012"), DateTimeOffset.FromUnixTimeSeconds(seconds));
-        OneTimeCodes.At(key[..20], CodeHash.Sha1, at).ShouldBe(sha1);
-        OneTimeCodes.At(key, CodeHash.Sha256, at).ShouldBe(sha256);
-        OneTimeCodes.At(key[..20], CodeHash.Sm3, at).ShouldBe(sm3);
+        OneTimeCodes.ComputeCode(key[..20], CodeHash.Sha1, at).ShouldBe(sha1);
+        OneTimeCodes.ComputeCode(key, CodeHash.Sha256, at).ShouldBe(sha256);
+        OneTimeCodes.ComputeCode(key[..20], CodeHash.Sm3, at).ShouldBe(sm3);
     }
 }

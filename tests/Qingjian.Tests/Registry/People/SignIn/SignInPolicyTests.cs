@@ -151,14 +151,14 @@ public sealed class SignInPolicyTests(SqliteHost host) : IClassFixture<SqliteHos
             "Li#13900001111",
             "绿水青山就是金山银山2026",
         ];
-        weak.Where(password => WeakPasswords.MadeOf(password) is null).ShouldBeEmpty();
-        WeakPasswords.MadeOf("Zhao1985-03-12").ShouldBe("年份、日期或手机号");
-        WeakPasswords.MadeOf("午饭吃了两碗面条还加蛋").ShouldBeNull();
+        weak.Where(password => WeakPasswords.DescribeWeakParts(password) is null).ShouldBeEmpty();
+        WeakPasswords.DescribeWeakParts("Zhao1985-03-12").ShouldBe("年份、日期或手机号");
+        WeakPasswords.DescribeWeakParts("午饭吃了两碗面条还加蛋").ShouldBeNull();
         var (random, signs) = (new Random(9), Enumerable.Range('!', 94).Select(code => (char)code).ToArray());
         Enumerable
             .Range(0, 200)
             .Select(_ => new string(random.GetItems(signs, 12)))
-            .Where(password => WeakPasswords.MadeOf(password) is not null)
+            .Where(password => WeakPasswords.DescribeWeakParts(password) is not null)
             .ShouldBeEmpty();
     }
 

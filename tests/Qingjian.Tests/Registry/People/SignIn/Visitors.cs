@@ -26,7 +26,7 @@ internal static class Visitors
         public string Next(HostFixture host)
         {
             host.Clock.Advance(TimeSpan.FromSeconds(30));
-            return OneTimeCodes.At(Secret, Hash, host.Clock.GetUtcNow());
+            return OneTimeCodes.ComputeCode(Secret, Hash, host.Clock.GetUtcNow());
         }
     }
 
@@ -96,7 +96,7 @@ internal static class Visitors
             var db = scope.GetRequiredService<SignInDb>();
             (await db.Policies.SingleOrDefaultAsync() ?? db.Policies.Add(new()).Entity).Rules = policy;
             await db.Commit(new AuditRecord("test.policy", "sign-in-policy", "test", "测试"), default);
-            return await scope.GetRequiredService<Policies>().Read(default);
+            return await scope.GetRequiredService<Policies>().Reload(default);
         });
 
     public static Task<List<AuditRow>> Trail(this HostFixture host, string objectId) =>

@@ -28,7 +28,7 @@ public class CatalogueExampleTests
     [Fact]
     public void Every_code_of_the_catalogue_has_examples_of_the_three_kinds()
     {
-        var codes = CheckCatalogue.Of(Law.Book).Select(entry => entry.Code).ToList();
+        var codes = CheckCatalogue.ListEntries(Law.Book).Select(entry => entry.Code).ToList();
         var elsewhere = Given.Newest.Patterns.Keys.Concat(Findings.All.Select(entry => entry.Code)).ToHashSet();
         var missing =
             from code in codes.Where(code => !elsewhere.Contains(code))
@@ -42,7 +42,7 @@ public class CatalogueExampleTests
     [Fact]
     public void Every_reason_of_a_verdict_stands_in_the_catalogue_with_what_it_means_and_the_law_of_its_version()
     {
-        var entries = CheckCatalogue.Of(Law.Book).Where(entry => entry.Group == CheckGroup.Verdict).ToDictionary(entry => entry.Code);
+        var entries = CheckCatalogue.ListEntries(Law.Book).Where(entry => entry.Group == CheckGroup.Verdict).ToDictionary(entry => entry.Code);
         JudgedReason
             .Everything.Where(reason => reason.Code is not ("compliant" or "other"))
             .Select(reason => $"J{reason.Number:D2}")

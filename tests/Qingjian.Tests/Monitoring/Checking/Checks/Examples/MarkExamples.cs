@@ -61,12 +61,12 @@ internal static class MarkExamples
     private static PlacedMark Mark(string code, double from, double to, string id = "m") => new(id, code, Day.AddHours(from), Day.AddHours(to), Day.AddDays(4));
 
     private static Func<bool> Among(string check, PlacedMark mark, params PlacedMark[] others) =>
-        () => MarkOrder.Doubts(mark, others, Waste, Checks).Any(doubt => doubt.Code == check);
+        () => MarkOrder.FindDoubts(mark, others, Waste, Checks).Any(doubt => doubt.Code == check);
 
     private static Func<bool> Against(string check, PlacedMark mark, int minutes, Func<MarkSample, MarkSample> with, params MarkedFactor[] factors) =>
         () =>
             Contradictions
-                .Of(
+                .FindDoubts(
                     mark,
                     Waste.Find(mark.Code)!,
                     [.. Enumerable.Range(0, minutes / 5).Select(n => with(new MarkSample(mark.From.AddMinutes(5 * n), 5)))],
@@ -115,8 +115,8 @@ internal static class MarkExamples
         {
             var rule = Qingjian.Tests.Judgement.Law.Book.IncinerationOn("waste", Qingjian.Tests.Judgement.Law.Day)!;
             FurnaceYear Year(IEnumerable<(int From, int To)> marks) =>
-                FurnaceYear.Of(marks.Select(mark => new FurnaceMark("fault", Day.AddHours(mark.From), Day.AddHours(mark.To))), _ => 10m, rule);
+                FurnaceYear.Calculate(marks.Select(mark => new FurnaceMark("fault", Day.AddHours(mark.From), Day.AddHours(mark.To))), _ => 10m, rule);
             List<(int, int)> used = [.. Enumerable.Range(0, 15).Select(n => (n * 4, Math.Min(from, n * 4 + 4)))];
-            return FullQuota.Of(Mark("fault", from, to), Year(used), Year([.. used, (from, to)]), Checks)?.Code == "K04";
+            return FullQuota.FindDoubt(Mark("fault", from, to), Year(used), Year([.. used, (from, to)]), Checks)?.Code == "K04";
         };
 }

@@ -78,7 +78,7 @@ internal static class SpanExamples
             var means = Enumerable
                 .Range(0, 288)
                 .ToDictionary(slot => Midnight.AddMinutes(5 * slot), slot => slot < count ? celsius ?? by.FurnaceCelsius - 1 : by.FurnaceCelsius + 50);
-            return FurnaceVerdict.Of("o", FurnaceTemperature.Judge(Day, means, FurnaceYear.Of([], _ => 20m, by), by), by).Reason;
+            return FurnaceVerdict.BuildVerdict("o", FurnaceTemperature.Judge(Day, means, FurnaceYear.Calculate([], _ => 20m, by), by), by).Reason;
         };
 
     // Hours without valid data before the day and on it; others lie so many days earlier.
@@ -87,13 +87,13 @@ internal static class SpanExamples
         {
             bool Valid(DateTime hour) =>
                 hour >= Midnight ? hour >= Midnight.AddHours(day) : hour < Midnight.AddHours(-before) && hour >= Midnight.AddDays(-20).AddHours(earlier);
-            return FurnaceVerdict.Of("o", CemsUpkeep.Of(Day, Midnight.AddDays(-20), FurnaceYear.Of([], _ => 20m, Furnace), Valid, Furnace)!, Furnace).Reason;
+            return FurnaceVerdict.BuildVerdict("o", CemsUpkeep.Calculate(Day, Midnight.AddDays(-20), FurnaceYear.Calculate([], _ => 20m, Furnace), Valid, Furnace)!, Furnace).Reason;
         };
 
     private static Func<string?> Marking(int[] gaps, params TimedMark[] marks) =>
         () =>
             MarkVerdict
-                .Of("o", MarkTimeliness.Of(Day, gaps.Select(hour => new MarkGap(Midnight.AddHours(hour), ["a34013"])), marks, Kiln), Kiln.Rule)
+                .BuildVerdicts("o", MarkTimeliness.Evaluate(Day, gaps.Select(hour => new MarkGap(Midnight.AddHours(hour), ["a34013"])), marks, Kiln), Kiln.Rule)
                 .SingleOrDefault()
                 ?.Reason;
 
@@ -107,7 +107,7 @@ internal static class SpanExamples
 
     private static string? Persistent(string row, IEnumerable<(DateTime At, decimal Over)> exceedances) =>
         JudgePersistence
-            .Of(
+            .Judge(
                 "o",
                 "a34013",
                 "烟尘",
@@ -127,15 +127,15 @@ internal static class SpanExamples
             ?.Reason;
 
     private static Func<string?> Year(decimal before, decimal after) =>
-        () => JudgeTotal.Of("o", "a21026", "二氧化硫", new(Day, before, after, 0, 10), Law.Book.TotalsOn(Day)!)?.Reason;
+        () => JudgeTotal.Judge("o", "a21026", "二氧化硫", new(Day, before, after, 0, 10), Law.Book.TotalsOn(Day)!)?.Reason;
 
     private static Func<string?> Stop(decimal kwh, decimal covered = 1) =>
         () =>
         {
             var rule = Law.Book.ElectricityOn(Day)!;
-            var (result, allowed, say) = AssessControl.Day(ControlMeasure.Stop, 0, 10000m, new(kwh, covered), 24, rule);
+            var (result, allowed, say) = AssessControl.AssessDay(ControlMeasure.Stop, 0, 10000m, new(kwh, covered), 24, rule);
             return JudgeStop
-                .Of(
+                .Judge(
                     "o",
                     new string('a', 32),
                     new(Day, "管控〔2026〕0001号", "橙色预警通知", "停产", 24, kwh, allowed, covered, result, say, "基准：14个正常日"),

@@ -133,7 +133,7 @@ public abstract class PullBackTests(HostFixture host)
     private Task<int> Look()
     {
         host.Services.GetRequiredService<IOptions<BackfillOptions>>().Value.LeaveAlone = TimeSpan.Zero;
-        return host.Services.GetRequiredService<PullBack>().Look(default);
+        return host.Services.GetRequiredService<PullBack>().AskDueLoggers(default);
     }
 
     [Fact]
